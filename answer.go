@@ -319,10 +319,12 @@ func (d *Data) FindNewest(nodes []string) string {
 	if d == nil || d.Risk == DataDiverged || d.Risk == DataForced {
 		return ""
 	}
+
 	rows := slices.DeleteFunc(slices.Clone(d.Nodes), func(n NodeData) bool { return !slices.Contains(nodes, n.Node) })
 	if len(rows) < len(nodes) {
 		return ""
 	}
+
 	for _, n := range rows {
 		isBehind := slices.ContainsFunc(rows, func(o NodeData) bool {
 			if o.Node == n.Node || o.IsEmpty() {
@@ -461,12 +463,15 @@ func (d *Deviation) Locations() (all []*Location) {
 	if d.Location != nil {
 		all = append(all, d.Location)
 	}
+
 	for i := range d.Callers {
 		all = append(all, &d.Callers[i])
 	}
+
 	for i := range d.Related {
 		all = append(all, &d.Related[i].Location)
 	}
+
 	for _, s := range d.Stacks {
 		for i := range s.Frames {
 			all = append(all, &s.Frames[i])

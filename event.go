@@ -98,6 +98,7 @@ func (c *Config) String() string {
 	if c == nil {
 		return "voters=?"
 	}
+
 	ids := func(list []NodeID) string {
 		var b strings.Builder
 		for i, n := range list {
@@ -108,6 +109,7 @@ func (c *Config) String() string {
 		}
 		return "(" + b.String() + ")"
 	}
+
 	s := "voters=" + ids(c.Voters)
 	if len(c.VotersOutgoing) > 0 {
 		s += "&&" + ids(c.VotersOutgoing)
@@ -156,12 +158,14 @@ func (e *Event) message(w *words) {
 		}
 		w.add(from + "->" + to)
 	}
+
 	if e.Has(HasType) {
 		w.add(e.Type.String())
 	}
 	if e.Has(HasTerm) {
 		w.num("Term:", uint64(e.Term))
 	}
+
 	switch {
 	case e.Has(HasLogTerm | HasIndex):
 		w.add("Log:" + strconv.FormatUint(uint64(e.LogTerm), 10) + "/" + strconv.FormatUint(uint64(e.Index), 10))
@@ -170,6 +174,7 @@ func (e *Event) message(w *words) {
 	case e.Has(HasLogTerm):
 		w.add("Log:" + strconv.FormatUint(uint64(e.LogTerm), 10) + "/?")
 	}
+
 	if e.Reject {
 		if e.Has(HasHint) {
 			w.add("Rejected (Hint: " + strconv.FormatUint(uint64(e.Hint), 10) + ")")
@@ -177,15 +182,18 @@ func (e *Event) message(w *words) {
 			w.add("Rejected")
 		}
 	}
+
 	if e.Has(HasCommit) && e.Commit > 0 {
 		w.num("Commit:", uint64(e.Commit))
 	}
+
 	if e.Has(HasEntries) && e.Entries > 0 {
 		w.num("Entries:", e.Entries)
 		if e.Has(HasEntryTerm) {
 			w.num("EntryTerm:", uint64(e.EntryTerm))
 		}
 	}
+
 	if e.Has(HasSnapshot) {
 		w.num("Snapshot:", uint64(e.Snapshot))
 	}
@@ -210,6 +218,7 @@ func (e *Event) String() string {
 		e.inferred(&w)
 		return w.String()
 	}
+
 	e.fields(&w)
 	e.inferred(&w)
 	return w.String()
@@ -244,6 +253,7 @@ func (e *Event) Line() string {
 	if e.Group != "" {
 		w.add(e.Group)
 	}
+
 	w.add(e.String())
 	return w.String()
 }

@@ -182,6 +182,7 @@ func appendTerminalSafe(b []byte, j string) []byte {
 	if !strings.ContainsFunc(j, isTerminalControl) {
 		return append(b, j...)
 	}
+
 	for _, r := range j {
 		if isTerminalControl(r) {
 			b = fmt.Appendf(b, "\\u%04x", r)
@@ -252,6 +253,7 @@ func readConfig(e *Event, raw json.RawMessage) error {
 	if err := json.Unmarshal(raw, &w); err != nil {
 		return err
 	}
+
 	c := &Config{}
 	for key, to := range map[string]*[]NodeID{"voters": &c.Voters, "voters_outgoing": &c.VotersOutgoing,
 		"learners": &c.Learners, "learners_next": &c.LearnersNext} {
@@ -262,6 +264,7 @@ func readConfig(e *Event, raw json.RawMessage) error {
 		if err := json.Unmarshal(w[key], &list); err != nil {
 			return err
 		}
+
 		for _, id := range list {
 			var n NodeID
 			if err := readID(id, &n); err != nil {
@@ -273,11 +276,13 @@ func readConfig(e *Event, raw json.RawMessage) error {
 			*to = append(*to, n)
 		}
 	}
+
 	if w["auto_leave"] != nil {
 		if err := json.Unmarshal(w["auto_leave"], &c.AutoLeave); err != nil {
 			return err
 		}
 	}
+
 	e.Config = c
 	return nil
 }
@@ -292,6 +297,7 @@ func (e *Event) AppendJSON(b []byte) []byte {
 		b = e.Time.Time().AppendFormat(b, time.RFC3339Nano)
 		b = append(b, `",`...)
 	}
+
 	if e.Node != 0 {
 		b = append(b, `"node":`...)
 		b = append(appendID(b, e.Node), ',')
@@ -304,6 +310,7 @@ func (e *Event) AppendJSON(b []byte) []byte {
 		b = append(b, `"writer":`...)
 		b = append(appendString(b, e.Writer), ',')
 	}
+
 	b = append(b, `"kind":"`...)
 	b = append(b, e.Kind.String()...)
 	b = append(b, '"')
@@ -315,12 +322,14 @@ func (e *Event) AppendJSON(b []byte) []byte {
 			b = f.append(b, e)
 		}
 	}
+
 	b = e.Trace.appendJSON(b)
 	if keys := e.Set.Inferred(); keys != nil {
 		b = append(b, `,"inferred":["`...)
 		b = append(b, strings.Join(keys, `","`)...)
 		b = append(b, `"]`...)
 	}
+
 	if !e.Pos.IsZero() {
 		b = append(b, `,"source":`...)
 		b = appendString(b, e.Pos.Source)
@@ -351,6 +360,7 @@ func (e *Event) ResolveNodeZero() {
 	if printsZero(HasFrom, e.From) && (isNodeZero || e.Kind == Received) {
 		e.From = NodeZero
 	}
+
 	if printsZero(HasTo, e.To) && (isNodeZero || e.Kind != Received) {
 		e.To = NodeZero
 	}
@@ -367,20 +377,24 @@ func (e *Event) UnmarshalJSON(data []byte) error {
 	if err := json.Unmarshal(data, &m); err != nil {
 		return err
 	}
+
 	*e = Event{}
 	var name string
 	if m["kind"] == nil || json.Unmarshal(m["kind"], &name) != nil {
 		return ErrNoKind
 	}
+
 	kind, ok := KindByName(name)
 	if !ok {
 		return fmt.Errorf("%w: %q", ErrNoKind, name)
 	}
+
 	e.Kind = kind
 	for key, raw := range m {
 		if string(raw) == "null" {
 			continue
 		}
+
 		var err error
 		switch key {
 		case "kind":
@@ -390,7 +404,8 @@ func (e *Event) UnmarshalJSON(data []byte) error {
 				e.Time = cmp.Or(Stamp(t.UnixNano()), 1) // a simulated clock may start at the epoch, which would be NoStamp
 			}
 		case "node":
-			if err = readID(raw, &e.Node); e.Node == 0 {
+			err = readID(raw, &e.Node)
+			if e.Node == 0 {
 				e.Node = NodeZero
 			}
 		case "inferred":
@@ -422,10 +437,12 @@ func (e *Event) UnmarshalJSON(data []byte) error {
 				e.Set |= f.bit
 			}
 		}
+
 		if err != nil {
 			return fmt.Errorf("event field %s: %w", key, err)
 		}
 	}
+
 	e.Trace = readTrace(kind, m)
 	e.ResolveNodeZero()
 	return nil
@@ -445,6 +462,7 @@ func (t *EventTrace) appendJSON(b []byte) []byte {
 	if t.Site != nil {
 		b = appendSite(append(b, ','), t.Site)
 	}
+
 	if t.Names != nil {
 		b = appendStrings(append(b, `,"names":`...), *t.Names)
 	}
@@ -479,6 +497,7 @@ func appendTracer(b []byte, t *Tracer) []byte {
 	if len(t.Sites) == 0 {
 		return b
 	}
+
 	b = append(b, `,"sites":{`...)
 	for i, part := range slices.Sorted(maps.Keys(t.Sites)) {
 		if i > 0 {
@@ -523,6 +542,7 @@ func readTrace(kind Kind, m jsonObject) EventTrace {
 			t.Hash = hash
 		}
 	}
+
 	if names := valueOrZero[[]string](m["names"]); len(names) > 0 {
 		t.Names = &names
 	}
@@ -560,6 +580,7 @@ func readTracer(m jsonObject) *Tracer {
 			t.Sites[part] = site
 		}
 	}
+
 	if t.Name == "" && t.Covers == nil && t.Sites == nil {
 		return nil
 	}

@@ -543,11 +543,13 @@ func (g *Group) Rank() RunVerdict {
 	if g.Replay.IsExplained() && !slices.ContainsFunc(g.Episodes, func(e Episode) bool { return e.Impact == NoImpact }) {
 		worst = Fault
 	}
+
 	for i := range g.Violations {
 		if v := g.Violations[i].Verdict(); v.Worse(worst) {
 			worst = v
 		}
 	}
+
 	for i := range g.Episodes {
 		if v := g.Episodes[i].Verdict(); v.Worse(worst) {
 			worst = v

@@ -411,12 +411,14 @@ func LevelByName(s string) (Level, bool) {
 	if len(s) > len(lower) {
 		return UnknownLevel, false
 	}
+
 	for i := range len(s) {
 		lower[i] = s[i]
 		if c := s[i]; c >= 'A' && c <= 'Z' {
 			lower[i] = c + 'a' - 'A'
 		}
 	}
+
 	switch string(lower[:len(s)]) {
 	case "t", "trace", "trc", "finest", "finer":
 		return Trace, true
@@ -476,18 +478,21 @@ func appendSymptom(b []byte, e *Event) []byte {
 	if s == nil {
 		s = &Symptom{}
 	}
+
 	list := func(b []byte, key string, words []string) []byte {
 		if len(words) == 0 {
 			return b
 		}
 		return appendStrings(append(append(append(b, `,"`...), key...), `":`...), words)
 	}
+
 	b = append(append(append(b, `{"sign":"`...), s.Sign.String()...), '"')
 	for _, f := range [...]struct{ key, value string }{{"trouble", s.Trouble.String()}, {"level", s.Level.String()}, {"way", s.Way.String()}} {
 		if f.value != "" {
 			b = append(append(append(append(append(b, `,"`...), f.key...), `":"`...), f.value...), '"')
 		}
 	}
+
 	b = list(b, "self", s.Self)
 	b = list(b, "peer", s.Peer)
 	for i, m := range s.Members {
@@ -502,6 +507,7 @@ func appendSymptom(b []byte, e *Event) []byte {
 		}
 		b = append(b, '}')
 	}
+
 	if len(s.Members) > 0 {
 		b = append(b, ']')
 	}
@@ -514,6 +520,7 @@ func appendSymptom(b []byte, e *Event) []byte {
 	if s.Election != 0 {
 		b = strconv.AppendInt(append(b, `,"election_ns":`...), int64(s.Election), 10)
 	}
+
 	if s.Heartbeat != 0 {
 		b = strconv.AppendInt(append(b, `,"heartbeat_ns":`...), int64(s.Heartbeat), 10)
 	}
@@ -525,6 +532,7 @@ func readSymptom(e *Event, raw json.RawMessage) error {
 	if err := json.Unmarshal(raw, &w); err != nil {
 		return err
 	}
+
 	s := &Symptom{Self: w.Self, Peer: w.Peer, Members: w.Members, What: w.What,
 		Condition: w.Condition, Election: w.Election, Heartbeat: w.Heartbeat}
 	var ok bool
@@ -534,16 +542,19 @@ func readSymptom(e *Event, raw json.RawMessage) error {
 	if s.Trouble, ok = TroubleByName(w.Trouble); !ok {
 		return fmt.Errorf("unknown trouble %q", w.Trouble)
 	}
+
 	for i, n := range levelNames {
 		if n == w.Level {
 			s.Level = Level(i)
 		}
 	}
+
 	for i, n := range wayNames {
 		if n == w.Way {
 			s.Way = Way(i)
 		}
 	}
+
 	e.Symptom = s
 	return nil
 }
@@ -553,6 +564,7 @@ func (s *Symptom) String() string {
 	if s == nil {
 		return "none"
 	}
+
 	var w words
 	w.add(s.Sign.String())
 	for _, part := range [...]string{s.Trouble.String(), s.Way.String()} {
@@ -560,12 +572,14 @@ func (s *Symptom) String() string {
 			w.add(part)
 		}
 	}
+
 	if len(s.Self) > 0 {
 		w.add("Self:" + strings.Join(s.Self, "="))
 	}
 	if len(s.Peer) > 0 {
 		w.add("Peer:" + strings.Join(s.Peer, "="))
 	}
+
 	for i, m := range s.Members {
 		word := strings.Join(m.Words, "=")
 		if m.Learner {
@@ -576,6 +590,7 @@ func (s *Symptom) String() string {
 		}
 		w.add(word)
 	}
+
 	if s.What != "" {
 		w.add("What:" + s.What)
 	}

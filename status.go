@@ -121,6 +121,7 @@ func (s *Status) String() string {
 	case len(s.Leader) > 0:
 		w.add("Leader:" + s.Leader[0])
 	}
+
 	for _, p := range s.Peers {
 		if len(p.Words) == 0 {
 			continue
@@ -133,14 +134,17 @@ func (s *Status) String() string {
 			w.add("Heard:" + p.Contact.Ago.String())
 		}
 	}
+
 	for _, t := range s.Timings {
 		if t.Count > 0 && t.Count < 1<<63 {
 			w.add(strings.TrimSuffix(string(t.Kind)+":"+t.Peer, ":") + "=" + (t.Total / time.Duration(t.Count)).String())
 		}
 	}
+
 	for _, t := range s.Troubles {
 		w.add("Trouble:" + t)
 	}
+
 	if s.Failed != "" {
 		w.add("Failed:" + s.Failed)
 	}

@@ -80,6 +80,7 @@ func (s boltGroup) load() (k persisted, err error) {
 			k.conf.Unmarshal(b.Get(keyConfState))); err != nil {
 			return err
 		}
+
 		c := b.Bucket(keyEntries).Cursor()
 		for key, v := c.Seek(bigEndian(k.snap.Metadata.Index + 1)); key != nil; key, v = c.Next() {
 			var e raftpb.Entry
@@ -88,6 +89,7 @@ func (s boltGroup) load() (k persisted, err error) {
 			}
 			k.entries = append(k.entries, e)
 		}
+
 		k.applied = binary.BigEndian.Uint64(b.Get(keyApplied))
 		k.state = append([]byte(nil), b.Get(keyState)...)
 		return nil
@@ -105,6 +107,7 @@ func (s boltGroup) save(rd raft.Ready) error {
 				return err
 			}
 		}
+
 		if len(rd.Entries) > 0 {
 			log := b.Bucket(keyEntries)
 			if err := cut(log, rd.Entries[0].Index); err != nil {
@@ -116,6 +119,7 @@ func (s boltGroup) save(rd raft.Ready) error {
 				}
 			}
 		}
+
 		if !raft.IsEmptyHardState(rd.HardState) {
 			return put(b, keyHardState, &rd.HardState)
 		}
@@ -161,6 +165,7 @@ func (f boltDisks) corrupt(id uint64, group string) error {
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(d.db.Update(func(tx *bbolt.Tx) error {
 		b := tx.Bucket([]byte(group)).Bucket(keyEntries)
 		k, v := b.Cursor().Last()
@@ -176,6 +181,7 @@ func (f boltDisks) empty(id uint64) error {
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(d.db.Update(func(tx *bbolt.Tx) error {
 		return tx.ForEach(func(_ []byte, b *bbolt.Bucket) error {
 			var hs raftpb.HardState
@@ -208,6 +214,7 @@ func cut(b *bbolt.Bucket, index uint64) error {
 	for k, _ := c.Seek(bigEndian(index)); k != nil; k, _ = c.Next() {
 		keys = append(keys, k)
 	}
+
 	for _, k := range keys {
 		if err := b.Delete(k); err != nil {
 			return err

@@ -142,11 +142,13 @@ func catalogue() []FaultInfo {
 				if !s.await(func() bool { return s.c.settled(s.group) }) {
 					return
 				}
+
 				keep := s.nodes["keep"]
 				if len(keep) == 0 {
 					keep = s.c.resolve("followers", s.group, s.c.leader(s.group))
 					keep = keep[:(len(s.c.hosts)-1)/2]
 				}
+
 				var down []*host
 				for _, b := range s.c.hosts {
 					if !slices.Contains(keep, b.id) {
@@ -171,6 +173,7 @@ func catalogue() []FaultInfo {
 					}
 					return passage{}
 				})
+
 				for s.sleep(time.Duration(s.c.o.electionTick-2) * s.c.o.Tick) {
 					for _, b := range s.c.hosts {
 						if n := b.running(); n != nil {
@@ -256,6 +259,7 @@ func catalogue() []FaultInfo {
 				s.onHeal(lead.hooks.leaves.add(func(g string, m raftpb.Message) bool {
 					return g != s.group || m.Type != raftpb.MsgApp || !s.in("on", m.To)
 				}))
+
 				for s.sleep(s.c.o.Tick / 2) {
 					s.do(lead, func(r *replica) {
 						for _, id := range s.nodes["on"] {
@@ -668,6 +672,7 @@ func catalogue() []FaultInfo {
 						old = r.Commit - 1
 					}
 				}
+
 				for _, b := range s.hosts("on") {
 					s.onHeal(b.hooks.taken.add(func(g string, rd *raft.Ready) {
 						for m := range outgoing(rd) {
@@ -880,6 +885,7 @@ func catalogue() []FaultInfo {
 					}
 					return passage{}
 				})
+
 				behind := false
 				for s.sleep(2 * s.c.o.Tick) {
 					if l := s.leader(); l != nil {

@@ -78,15 +78,18 @@ func newScope(parents ...*scope) *scope {
 func (s *scope) adopt(child *scope) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.err != nil {
 		return false
 	}
+
 	live := s.children[:0]
 	for _, k := range s.children {
 		if k.Err() == nil {
 			live = append(live, k)
 		}
 	}
+
 	clear(s.children[len(live):])
 	s.children = append(live, child)
 	return true
@@ -99,6 +102,7 @@ func (s *scope) end() {
 		s.err = context.Canceled
 		close(s.done)
 	}
+
 	s.children = nil
 	s.mu.Unlock()
 	for _, k := range children {
@@ -170,6 +174,7 @@ func (wallClock) await(ctx context.Context, until time.Time, b *notifier, cond f
 		case ctx.Err() != nil:
 			return false
 		}
+
 		if late == nil && !until.IsZero() {
 			d := time.Until(until)
 			if d <= 0 {
@@ -179,6 +184,7 @@ func (wallClock) await(ctx context.Context, until time.Time, b *notifier, cond f
 			defer t.Stop()
 			late = t.C
 		}
+
 		select {
 		case <-signalled:
 		case <-ctx.Done():

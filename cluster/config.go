@@ -148,6 +148,7 @@ func (c Config) options() (*options, error) {
 	if c.Log == nil {
 		c.Log = func(uint64) io.Writer { return io.Discard }
 	}
+
 	hasWrongIDCount := c.IDs != nil && len(c.IDs) != c.Nodes
 	hasWrongNameCount := c.Names != nil && len(c.Names) != c.Groups
 	hasNegativeDuration := min(c.Latency, c.Timeout) < 0 || c.Virtual != nil && c.Virtual.Disk < 0
@@ -170,22 +171,26 @@ func (c Config) options() (*options, error) {
 	case hasNegativeDuration || c.Size < 0:
 		return nil, fmt.Errorf("latency, timeout, size and write duration must not be negative")
 	}
+
 	o := &options{
 		Config: c, ids: c.IDs, groups: c.Names, electionTick: c.Election, heartbeatTick: c.Heartbeat,
 		sendTimeout: 10 * c.Tick, slow: 100 * time.Millisecond, maxInflight: 256, queue: 256,
 		raftID: func(id uint64) uint64 { return id },
 		truth:  &truth{traces: c.Virtual != nil},
 	}
+
 	if o.ids == nil {
 		for i := range c.Nodes {
 			o.ids = append(o.ids, uint64(i+1))
 		}
 	}
+
 	if o.groups == nil {
 		for g := range c.Groups {
 			o.groups = append(o.groups, fmt.Sprintf("orders-%d", g))
 		}
 	}
+
 	o.votersOf = func(uint64) []uint64 { return slices.Clone(o.ids) }
 	return o, nil
 }

@@ -122,10 +122,12 @@ func ParseFault(s string) (Fault, error) {
 	if !ok {
 		return Fault{}, fmt.Errorf("unknown fault %q (hint: %s)", name, nearest(name))
 	}
+
 	f := Fault{Name: info.Name, At: info.At, For: info.For}
 	if rest == "" {
 		return f, nil
 	}
+
 	seen := map[string]bool{}
 	for part := range strings.SplitSeq(rest, ",") {
 		key, value, ok := strings.Cut(part, "=")
@@ -157,6 +159,7 @@ func (f *Fault) set(info *FaultInfo, key, value string) error {
 		}
 		return nil
 	}
+
 	i := slices.IndexFunc(info.Params, func(p Param) bool { return p.Name == key })
 	if i < 0 {
 		names := []string{"at", "for"}
@@ -165,6 +168,7 @@ func (f *Fault) set(info *FaultInfo, key, value string) error {
 		}
 		return fmt.Errorf("unknown parameter (hint: %s)", strings.Join(names, ", "))
 	}
+
 	v, err := info.Params[i].read(value, info.words)
 	if err != nil {
 		return err
@@ -175,6 +179,7 @@ func (f *Fault) set(info *FaultInfo, key, value string) error {
 	if f.Params == nil {
 		f.Params = map[string]string{}
 	}
+
 	f.Params[key] = v
 	return nil
 }
@@ -227,6 +232,7 @@ func (p Param) read(s string, words []string) (string, error) {
 		}
 		return s, nil
 	}
+
 	if s == "" || strings.ContainsAny(s, "=,: ") {
 		return "", fmt.Errorf("invalid group %q", s)
 	}
@@ -242,11 +248,13 @@ func (f Fault) String() string {
 			parts = append(parts, k+"="+f.Params[k])
 		}
 	}
+
 	for _, p := range info.Params {
 		if v, ok := f.Params[p.Name]; ok {
 			parts = append(parts, p.Name+"="+v)
 		}
 	}
+
 	if f.At != info.At {
 		parts = append(parts, "at="+f.At.String())
 	}
@@ -303,6 +311,7 @@ func (f *Fault) check(o *options) error {
 	if !ok || info.Name != f.Name {
 		return fmt.Errorf("unknown fault (hint: %s)", nearest(f.Name))
 	}
+
 	for _, p := range info.Params {
 		v := f.param(p.Name)
 		if _, err := p.read(v, info.words); v != "" && err != nil {
@@ -317,11 +326,13 @@ func (f *Fault) check(o *options) error {
 			}
 		}
 	}
+
 	if g := f.param("group"); g != "" {
 		if !slices.Contains(o.groups, g) {
 			return fmt.Errorf("unknown group %s", g)
 		}
 	}
+
 	if o.Duration > 0 && f.At >= o.Duration {
 		return fmt.Errorf("starts at %v, but the run lasts only %v (hint: use a longer run, or set at=)", f.At, o.Duration)
 	}
@@ -343,6 +354,7 @@ func nearest(name string) string {
 			}
 		}
 	}
+
 	if len(near) == 0 {
 		return "raftdiag cluster --list-faults"
 	}

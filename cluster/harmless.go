@@ -21,6 +21,7 @@ func harmless() []FaultInfo {
 			OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Example: name, perGroup: true, leader: true, inject: inject,
 		}
 	}
+
 	return []FaultInfo{
 		benign("idle", "clients stop proposing", nil, func(s *injection) { s.pauseClient() }),
 		benign("burst", "many proposals arrive at once", []Param{{"count", "60", "number of proposals", count}}, func(s *injection) {
@@ -125,6 +126,7 @@ func harmless() []FaultInfo {
 						n.stop("terminated")
 					}
 				}
+
 				s.sleep(30 * s.c.o.Tick)
 				for _, b := range s.c.hosts {
 					s.do(b, func(r *replica) {
@@ -133,6 +135,7 @@ func harmless() []FaultInfo {
 						}
 					})
 				}
+
 				for _, b := range down {
 					s.restart(b)
 				}
@@ -182,6 +185,7 @@ func learnerPromoted(benign harmlessMaker) FaultInfo {
 			s.reconfigure(raftpb.ConfChangeAddNode, id)
 		}
 	})
+
 	i.build = func(_ *Fault, o *options) { o.Learners = max(1, o.Learners) }
 	i.check = func(_ *Fault, o *options) error {
 		if o.Nodes < 2 {
@@ -202,6 +206,7 @@ func skewedClock(benign harmlessMaker) FaultInfo {
 			}
 		}
 	}
+
 	i.At, i.perGroup, i.leader = 0, false, false
 	return i
 }

@@ -71,6 +71,7 @@ type gate struct {
 func (g *gate) close() (reopen func()) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+
 	g.shut++
 	var once sync.Once
 	return func() {

@@ -30,6 +30,7 @@ type injection struct {
 // inject runs a fault's script at its time. It calls release once that has begun.
 func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 	defer release()
+
 	f := &c.o.Faults[i]
 	info := f.info()
 	if info.inject == nil {
@@ -39,6 +40,7 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 	if !c.clock.Sleep(ctx, start.Add(f.At).Sub(c.clock.Now())) {
 		return
 	}
+
 	groups := c.groups
 	if g := f.param("group"); g != "" {
 		groups = []string{g}
@@ -46,6 +48,7 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 	if !info.perGroup {
 		groups = groups[:1]
 	}
+
 	var injections []*injection
 	all := map[string][]uint64{}
 	for _, g := range groups {
@@ -58,6 +61,7 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 			c.await(timeout, func() bool { return c.isIdle(g) })
 			timeout.end()
 		}
+
 		lead := c.leader(g)
 		if f.isFromBoot() {
 			lead = c.firstLeader
@@ -65,6 +69,7 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 		if info.leader && lead == 0 && !c.await(ctx, func() bool { lead = c.leader(g); return lead != 0 }) { // it stepped down meanwhile
 			return
 		}
+
 		s := &injection{c: c, f: f, group: g, lead: lead, nodes: map[string][]uint64{}}
 		for _, p := range info.Params {
 			if p.kind == nodeSet {
@@ -74,21 +79,25 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 		}
 		injections = append(injections, s)
 	}
+
 	injected := Struck{Fault: *f, Nodes: all, At: c.clock.Now(), index: i}
 	for _, g := range c.groups {
 		injected.Then = append(injected.Then, c.replicas(g)...)
 	}
+
 	index := c.o.truth.recordFault(injected)
 	heal := newScope(ctx)
 	if f.For > 0 {
 		heal = c.within(ctx, f.For)
 	}
 	defer heal.end()
+
 	for _, s := range injections {
 		s.ctx, s.isSetUp = heal, func() {}
 		if f.isFromBoot() {
 			s.isSetUp = c.setup.close()
 		}
+
 		c.tasks.Go(c.clock, func() {
 			info.inject(s)
 			s.isSetUp()
@@ -101,6 +110,7 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 			}
 		})
 	}
+
 	release()
 	c.clock.await(heal, never, nil, nil)
 }
@@ -112,6 +122,7 @@ func (c *cluster) settled(group string) bool {
 	if lead == 0 {
 		return false
 	}
+
 	for _, r := range c.replicas(group) {
 		steppedDown := r.Node == lead && r.Role != raft.StateLeader
 		if r.Lead == 0 || r.Commit < 2 || steppedDown {
@@ -150,9 +161,11 @@ func (c *cluster) resolve(expr, group string, lead uint64) []uint64 {
 			followers = append(followers, b.id)
 		}
 	}
+
 	if lead == 0 {
 		lead, followers = followers[0], followers[1:]
 	}
+
 	n := len(c.hosts)
 	var ids []uint64
 	for part := range strings.SplitSeq(expr, "+") {
@@ -218,12 +231,14 @@ func (s *injection) do(b *host, f func(r *replica)) bool {
 	if n == nil {
 		return false
 	}
+
 	d := n.byName[s.group]
 	var done atomic.Bool
 	var over notifier
 	if !d.post(func() { f(d.replica); done.Store(true); over.broadcast() }) {
 		return false
 	}
+
 	timeout := s.c.within(s.ctx, 20*s.c.o.Tick)
 	defer timeout.end()
 	return s.c.clock.await(timeout, never, &over, func() bool { return done.Load() || n.dead.Load() }) && done.Load()

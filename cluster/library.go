@@ -68,6 +68,7 @@ func (n *node) report(listen func(uint64, LibraryLine), group string, level slog
 			at = v.Clock(b.id, at)
 		}
 	}
+
 	line := LibraryLine{raftdiag.Stamp(at.UnixNano() + b.skew.Load()), group, level, text}
 	n.processLog.mu.Lock()
 	ended := n.processLog.closed

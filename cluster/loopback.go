@@ -65,10 +65,12 @@ func serviceDesc() *grpc.ServiceDesc {
 			MethodName: "Send",
 			Handler: func(srv any, ctx context.Context, dec func(any) error, _ grpc.UnaryServerInterceptor) (any, error) {
 				defer abort.ExitOnPanic()
+
 				var in []byte
 				if err := dec(&in); err != nil {
 					return nil, err
 				}
+
 				var out rejections
 				for index := 0; len(in) > 0; index++ {
 					f, rest, err := chunk(in)
@@ -162,6 +164,7 @@ func (t *grpcCarrier) carry(addr string, frames [][]byte, deadline time.Time) []
 		}
 		return errs
 	}
+
 	if addr != t.addr {
 		if t.conn != nil {
 			_ = t.conn.Close()
@@ -172,17 +175,21 @@ func (t *grpcCarrier) carry(addr string, frames [][]byte, deadline time.Time) []
 		}
 		t.addr, t.conn = addr, conn
 	}
+
 	var in []byte
 	for _, f := range frames {
 		in = appendChunk(in, f)
 	}
+
 	ctx, cancel := context.WithDeadline(t.ctx, deadline)
 	defer cancel()
+
 	ctx = metadata.AppendToOutgoingContext(ctx, clusterIDKey, strconv.FormatUint(t.o.clusterID(), 16))
 	var out rejections
 	if err := t.conn.Invoke(ctx, sendMethod, &in, &out.b); err != nil {
 		return fail(err)
 	}
+
 	if err := out.each(func(index int, err error) {
 		if index < len(errs) {
 			errs[index] = err

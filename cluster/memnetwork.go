@@ -96,14 +96,17 @@ func (c *memCarrier) carry(addr string, frames [][]byte, deadline time.Time) []e
 		}
 		return errs
 	}
+
 	to := c.net.at(addr)
 	if c.net.streams && c.net.wires.cut(c.from, to) {
 		return errs // silently lost
 	}
+
 	needsHandshake := c.port == nil && !c.net.streams
 	if !c.passable(c.from, to, deadline) || needsHandshake && !c.passable(to, c.from, deadline) {
 		return fail(c.net.words.late)
 	}
+
 	port := c.net.ports[addr]
 	switch {
 	case port == nil:
@@ -112,12 +115,15 @@ func (c *memCarrier) carry(addr string, frames [][]byte, deadline time.Time) []e
 	case port != c.port && c.net.stale[to] > 0:
 		return fail(c.net.words.handshake)
 	}
+
 	c.port = port
 	life := newScope(port.life, c.life)
 	defer life.end()
+
 	if !c.net.streams {
 		life.deadline = deadline
 	}
+
 	for i, f := range frames {
 		switch {
 		case c.net.streams:
@@ -126,6 +132,7 @@ func (c *memCarrier) carry(addr string, frames [][]byte, deadline time.Time) []e
 			errs[i] = port.take(life, c.o.clusterID(), f)
 		}
 	}
+
 	switch {
 	case c.net.streams:
 		return errs

@@ -73,6 +73,7 @@ func (d memDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, erro
 func (s *memGroup) load() (persisted, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	k := s.persisted
 	k.entries = slices.Clone(k.entries)
 	for _, e := range k.entries {
@@ -91,11 +92,13 @@ func (s *memGroup) load() (persisted, error) {
 func (s *memGroup) save(rd raft.Ready) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if !raft.IsEmptySnap(rd.Snapshot) {
 		m := rd.Snapshot.Metadata
 		s.persisted.snap, s.persisted.conf, s.persisted.entries = rd.Snapshot, m.ConfState, nil
 		s.persisted.applied, s.persisted.state = m.Index, rd.Snapshot.Data
 	}
+
 	if len(rd.Entries) > 0 {
 		s.cut(rd.Entries[0].Index)
 		s.persisted.entries = append(s.persisted.entries, rd.Entries...)

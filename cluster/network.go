@@ -91,20 +91,25 @@ func (t *transport) send(group string, m raftpb.Message, id int) error {
 	if _, ok := t.book.get(m.To); !ok {
 		return fmt.Errorf("no address for peer %d", m.To)
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if t.ctx.Err() != nil {
 		return errClosed
 	}
+
 	p := t.peers[m.To]
 	if p == nil {
 		p = &peer{way: t.net.carrier(t.from, t.ctx, t.o)}
 		t.peers[m.To] = p
 		t.tasks.Go(t.o.clock, func() { t.run(p) })
 	}
+
 	if len(p.queue) >= t.o.queue {
 		return errQueueFull
 	}
+
 	p.queue = append(p.queue, queued{group, m, id, t.o.clock.Now()})
 	p.more.broadcast()
 	return nil
@@ -131,7 +136,8 @@ func (t *transport) shift(p *peer) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	p.queue[0] = queued{}
-	if p.queue = p.queue[1:]; len(p.queue) == 0 {
+	p.queue = p.queue[1:]
+	if len(p.queue) == 0 {
 		p.queue = nil
 	}
 }
@@ -142,24 +148,29 @@ const batchSize = 64
 // run sends what is in the peer's queue: one message, or all that are due.
 func (t *transport) run(p *peer) {
 	defer p.way.close()
+
 	waits := func() bool {
 		_, ok := t.first(p)
 		return ok
 	}
+
 	for {
 		if !t.o.clock.await(t.ctx, never, &p.more, waits) || t.ctx.Err() != nil {
 			return
 		}
+
 		next, _ := t.first(p)
 		t.shift(p)
 		if !t.o.pass(t.ctx) {
 			return
 		}
+
 		way := t.passage(next)
 		due := next.at.Add(way.delay)
 		if !t.o.clock.Sleep(t.ctx, due.Sub(t.o.clock.Now())) {
 			return
 		}
+
 		batch, ways := []queued{next}, []passage{way}
 		for len(batch) < batchSize {
 			q, ok := t.first(p)
@@ -173,10 +184,12 @@ func (t *transport) run(p *peer) {
 			t.shift(p)
 			batch, ways = append(batch, q), append(ways, way)
 		}
+
 		errs := t.deliver(p, batch, ways, due.Add(t.o.timeout))
 		if t.ctx.Err() != nil || !t.o.pass(t.ctx) {
 			return
 		}
+
 		for i, q := range batch {
 			t.o.sent(q.group, q.m, q.id, errs[i])
 		}
@@ -207,6 +220,7 @@ func (t *transport) deliver(p *peer, batch []queued, ways []passage, deadline ti
 			errs[i] = fmt.Errorf("no address for peer %d", q.m.To)
 			continue
 		}
+
 		f, err := frame(q.group, q.id, q.m)
 		if err != nil {
 			errs[i] = err
@@ -215,13 +229,16 @@ func (t *transport) deliver(p *peer, batch []queued, ways []passage, deadline ti
 		if ways[i].garble {
 			f = garbled(f)
 		}
+
 		for range 1 + ways[i].again {
 			frames, indexes = append(frames, f), append(indexes, i)
 		}
 	}
+
 	if len(frames) == 0 {
 		return errs
 	}
+
 	for i, err := range p.way.carry(addr, frames, deadline) {
 		errs[indexes[i]] = err
 	}
@@ -309,6 +326,7 @@ func parseFrame(b []byte) (group string, id int, m raftpb.Message, err error) {
 	if err != nil {
 		return "", 0, m, err
 	}
+
 	n, w := binary.Uvarint(b)
 	if w <= 0 || n > math.MaxInt32 {
 		return string(name), 0, m, errors.New("frame is cut short")
@@ -347,14 +365,17 @@ func (v *rejections) each(f func(index int, err error)) error {
 		if w <= 0 {
 			return errors.New("answer is cut short")
 		}
+
 		code, w2 := binary.Uvarint(b[w:])
 		if w2 <= 0 {
 			return errors.New("answer is cut short")
 		}
+
 		text, rest, err := chunk(b[w+w2:])
 		if err != nil {
 			return err
 		}
+
 		f(int(index), status.Error(codes.Code(code), string(text)))
 		b = rest
 	}

@@ -162,16 +162,19 @@ func (c *cluster) boot(b *host) error {
 	if err != nil {
 		return err
 	}
+
 	n := &node{c: c, host: b, disk: d, byName: map[string]*driver{}, ctx: newScope(), gone: newScope()}
 	n.processLog = &processLog{out: b.out}
 	b.sent = map[string][]int{}
 	n.sink = c.voice(b, n.processLog)
 	n.log = raftlog.New(n.sink, b.raft, "")
+
 	n.net = newTransport(c.net, c.wires, b.id, b.book, sending{
 		clock: c.clock, timeout: c.o.sendTimeout, queue: c.o.queue, sent: n.sent, clusterID: b.clusterID.Load,
 		lost: func(id int) { n.lost(id, LostOnWay, nil) },
 		pass: func(ctx context.Context) bool { return b.pause.pass(c.clock, ctx) && b.wire.pass(c.clock, ctx) },
 	})
+
 	for _, g := range c.groups {
 		log := raftlog.New(n.sink, b.raft, g)
 		r, err := newReplica(n, b.raft, g, c.o, &b.hooks, log, d)
@@ -187,10 +190,12 @@ func (c *cluster) boot(b *host) error {
 		n.drivers = append(n.drivers, dr)
 		n.byName[g] = dr
 	}
+
 	if err := n.listen(); err != nil {
 		n.net.close()
 		return errors.Join(err, d.close())
 	}
+
 	b.mu.Lock()
 	b.node = n
 	b.mu.Unlock()
@@ -208,14 +213,17 @@ func (c *cluster) boot(b *host) error {
 func (n *node) listen() error {
 	n.port.Lock()
 	defer n.port.Unlock()
+
 	if n.port.l != nil || n.ctx.Err() != nil {
 		return nil
 	}
+
 	old := n.c.net.address(n.host.id)
 	l, err := n.c.net.serve(n.host.id, n.receive)
 	if err != nil {
 		return err
 	}
+
 	n.port.l = l
 	n.c.moved(n.host.id, old)
 	return nil
@@ -302,6 +310,7 @@ func (n *node) loop(d *driver) {
 		if n.ctx.Err() != nil {
 			return
 		}
+
 		step, more := d.tick, true
 		if now := n.now(); !now.Before(next) {
 			if late := now.Sub(next); n.c.o.watchTicks && late > 2*period {
@@ -321,9 +330,11 @@ func (n *node) loop(d *driver) {
 		} else {
 			continue
 		}
+
 		if !n.host.pause.pass(n.c.clock, n.ctx) || !frozen.pass(n.c.clock, n.ctx) {
 			return
 		}
+
 		step()
 		d.drain(more)
 		if err := d.ready(); err != nil {
@@ -399,6 +410,7 @@ func (d *driver) drain(messages bool) {
 		}
 		d.stepLocal(m)
 	}
+
 	for n := 0; messages && n < 64; n++ {
 		m, ok := d.message()
 		if !ok {
@@ -407,6 +419,7 @@ func (d *driver) drain(messages bool) {
 		d.step(m)
 		messages = m.Type != raftpb.MsgProp
 	}
+
 	for range 64 {
 		f := d.call()
 		if f == nil {
@@ -447,6 +460,7 @@ func (n *node) applyLoop(d *driver) {
 		defer d.mu.Unlock()
 		return len(d.backlog) > 0
 	}
+
 	for n.c.clock.await(n.ctx, never, &d.more, waits) && n.ctx.Err() == nil {
 		d.mu.Lock()
 		b := d.backlog[0]
@@ -455,11 +469,13 @@ func (n *node) applyLoop(d *driver) {
 		if !n.host.pause.pass(n.c.clock, n.ctx) {
 			return
 		}
+
 		if err := d.applyBatch(n.ctx, b); err != nil {
 			d.log.ApplyFailed(0, err)
 			n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
 			return
 		}
+
 		for _, m := range b.done {
 			d.respond(m)
 		}
@@ -473,6 +489,7 @@ func (n *node) storeLoop(d *driver) {
 		defer d.mu.Unlock()
 		return len(d.writes) > 0
 	}
+
 	for n.c.clock.await(n.ctx, never, &d.disk, waits) && n.ctx.Err() == nil {
 		d.mu.Lock()
 		list := d.writes
@@ -481,6 +498,7 @@ func (n *node) storeLoop(d *driver) {
 		if !n.host.pause.pass(n.c.clock, n.ctx) {
 			return
 		}
+
 		for i, w := range list {
 			if err := d.keep(w.message, i == 0); err != nil {
 				n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
@@ -489,6 +507,7 @@ func (n *node) storeLoop(d *driver) {
 			if !n.host.pause.pass(n.c.clock, n.ctx) {
 				return
 			}
+
 			for i, m := range w.message.Responses {
 				if d.own(m) {
 					d.respond(m)
@@ -556,6 +575,7 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 	if !n.host.pause.pass(n.c.clock, ctx) {
 		return ctx.Err()
 	}
+
 	group, id, m, err := parseFrame(frame)
 	d := n.byName[group]
 	if own := n.host.clusterID.Load(); clusterID != own {
@@ -565,17 +585,20 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 		}
 		return refused(codes.FailedPrecondition, err)
 	}
+
 	if err != nil {
 		e := raftdiag.Event{Kind: raftdiag.StepFailed, Set: raftdiag.HasText, Node: raftdiag.NodeID(n.host.raft), Group: group, Text: err.Error()}
 		n.sink.Emit(&e)
 		n.logTransport(group, slog.LevelWarn, "failed to process raft message: %v", err)
 		return refused(codes.InvalidArgument, err)
 	}
+
 	if d == nil {
 		err := fmt.Errorf("no group %s here", group)
 		n.log.StepFailed(m, err)
 		return refused(codes.NotFound, err)
 	}
+
 	n.received(d, id, m)
 	for _, f := range n.host.hooks.steps.all() {
 		ok, err := (*f)(group, m)
@@ -586,6 +609,7 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 			return nil
 		}
 	}
+
 	if !d.deliver(m) {
 		d.stepFailed(m, errInboxFull)
 		return refused(codes.ResourceExhausted, errInboxFull)
@@ -617,6 +641,7 @@ func (n *node) propose(group string, c command, size int, end func(Fate, uint64)
 			return
 		}
 	}
+
 	d.waiters.add(c.id, &waiter{since: n.now(), size: len(data), end: end})
 	if !d.post(func() { d.propose(c.id, data) }) {
 		d.log.ProposalDropped(len(data), errInboxFull)
@@ -629,6 +654,7 @@ func (n *node) expire(timeout time.Duration) {
 	if n.host.pause.closed() {
 		return
 	}
+
 	now := n.now()
 	for _, d := range n.drivers {
 		for _, id := range d.waiters.late(now.Add(-timeout)) {

@@ -128,9 +128,11 @@ func (o *Outcome) String() string {
 		}
 		b.WriteByte('\n')
 	}
+
 	for _, f := range o.Missed {
 		fmt.Fprintf(&b, "fault %s was not injected\n", f)
 	}
+
 	var zero time.Time
 	fmt.Fprintf(&b, "proposals %d: committed %d, dropped %d, timed out %d, waiting %d\n", len(o.Proposals),
 		o.Count(Committed, zero), o.Count(Dropped, zero), o.Count(TimedOut, zero), o.Count(Waits, zero))
@@ -142,6 +144,7 @@ func (o *Outcome) String() string {
 		if n.Error != "" {
 			state += ": " + n.Error
 		}
+
 		fmt.Fprintf(&b, "node %d %s\n", n.Node, state)
 		for _, r := range n.Replicas {
 			fmt.Fprintf(&b, "  %s %s term %d lead %d commit %d last %d applied %d voters %v\n",

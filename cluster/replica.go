@@ -81,16 +81,19 @@ func newReplica(e env, id uint64, group string, o *options, h *hooks, log *raftl
 	if err != nil {
 		return nil, err
 	}
+
 	m, err := restore(state)
 	if err != nil {
 		return nil, err
 	}
+
 	r := &replica{env: e, id: id, group: group, o: o, hooks: h, log: log, store: s}
 	r.sm = stateMachine{machine: m, applied: applied}
 	r.waiters.byID = map[uint64]*waiter{}
 	hs, cs, _ := s.InitialState()
 	first, _ := s.FirstIndex()
 	last, _ := s.LastIndex()
+
 	// The commit index may be persisted after the apply, or never. Raft delivers the entries above it again.
 	applied = min(applied, hs.Commit)
 	log.Boot(hs, cs, first, last, applied)
@@ -100,9 +103,11 @@ func newReplica(e env, id uint64, group string, o *options, h *hooks, log *raftl
 		MaxUncommittedEntriesSize: o.maxUncommitted, CheckQuorum: o.CheckQuorum, PreVote: o.PreVote,
 		DisableProposalForwarding: o.noForwarding, AsyncStorageWrites: o.AsyncWrites, Logger: e.library(group),
 	})
+
 	if err != nil {
 		return nil, err
 	}
+
 	r.resetTimeout()
 	r.publishState()
 	return r, nil
@@ -118,8 +123,10 @@ func (r *replica) tick() {
 		r.rn.Tick()
 		return
 	}
+
 	r.rn.TickQuiesced()
-	if r.idle++; r.idle >= r.until {
+	r.idle++
+	if r.idle >= r.until {
 		r.resetTimeout()
 		_ = r.rn.Campaign() // a no-op on a non-voter
 	}
@@ -146,12 +153,14 @@ func (r *replica) resetTimeoutAfter(m raftpb.Message) {
 func (r *replica) step(m raftpb.Message) {
 	err := error(nil)
 	defer r.resetTimeoutAfter(m)
+
 	if m.Type == raftpb.MsgProp && r.rn.BasicStatus().RaftState != raft.StateLeader {
 		// Forwarding it once more could send it round in circles.
 		err = raft.ErrProposalDropped
 	} else {
 		err = r.rn.Step(m)
 	}
+
 	if err != nil {
 		r.stepFailed(m, err)
 	}
@@ -171,14 +180,17 @@ func (r *replica) status() {
 	if !r.log.Enabled() {
 		return
 	}
+
 	first, err := r.store.FirstIndex()
 	if err != nil {
 		return
 	}
+
 	last, err := r.store.LastIndex()
 	if err != nil {
 		return
 	}
+
 	st := r.rn.Status()
 	// Report the state machine's index: Raft counts an entry as applied as soon as it is delivered.
 	st.Applied = min(st.Applied, r.sm.index())
@@ -188,21 +200,25 @@ func (r *replica) status() {
 // ready handles Readys until none is left. An error is fatal to the node.
 func (r *replica) ready() error {
 	defer r.publishState()
+
 	if r.rn.BasicStatus().Term != r.began {
 		r.resetTimeout() // a fault forced a campaign
 	}
 	if r.silent > 2*r.o.heartbeatTick && !r.rn.HasReady() {
 		r.status()
 	}
+
 	for r.rn.HasReady() {
 		r.status()
 		if !allow(&r.hooks.drains, func(f func(string) bool) bool { return f(r.group) }) {
 			return nil
 		}
+
 		rd := r.rn.Ready()
 		for _, f := range r.hooks.taken.all() {
 			(*f)(r.group, &rd)
 		}
+
 		r.log.Ready(rd)
 		r.follow(rd)
 		if r.o.AsyncWrites {
@@ -212,6 +228,7 @@ func (r *replica) ready() error {
 			r.publishState()
 			continue
 		}
+
 		// A leader may send in parallel with its own disk write. Other nodes must persist first, since their messages
 		// acknowledge it.
 		leads := r.role == raft.StateLeader
@@ -224,12 +241,14 @@ func (r *replica) ready() error {
 		if !leads {
 			r.send(rd.Messages)
 		}
+
 		if err := r.configure(rd.CommittedEntries); err != nil {
 			return err
 		}
 		if len(rd.CommittedEntries) > 0 || !raft.IsEmptySnap(rd.Snapshot) {
 			r.env.apply(r, batch{snapshot: rd.Snapshot, entries: rd.CommittedEntries})
 		}
+
 		r.rn.Advance(rd)
 		r.publishState()
 	}
@@ -245,6 +264,7 @@ func (r *replica) follow(rd raft.Ready) {
 		r.log.Role(r.role, rd.SoftState.RaftState, r.term, rd.SoftState.Lead)
 		r.role = rd.SoftState.RaftState
 	}
+
 	for i := range rd.Entries {
 		e := &rd.Entries[i]
 		c, ok := decodeCommand(e.Data)
@@ -315,12 +335,14 @@ func (r *replica) transmit(m raftpb.Message, line int) error {
 		r.env.lost(id, Withheld, nil)
 		return nil
 	}
+
 	r.env.logTransport(r.group, slog.LevelInfo, "send %v", described(m))
 	if err := r.handOver(m, id); err != nil {
 		r.env.lost(id, Refused, err)
 		r.sendFailed(m, err)
 		return err
 	}
+
 	r.log.HandedOver(m)
 	return nil
 }
@@ -375,6 +397,7 @@ func (r *replica) save(rd raft.Ready, wait bool, commit func() uint64) error {
 	if !writes {
 		return nil
 	}
+
 	logged := rd
 	if !allow(&r.hooks.stores, func(f func(string) bool) bool { return f(r.group) }) {
 		rd.Entries = nil
@@ -385,6 +408,7 @@ func (r *replica) save(rd raft.Ready, wait bool, commit func() uint64) error {
 	if !r.o.AsyncWrites {
 		logged = rd // a synchronous loop logs only what it appended; an asynchronous one assumes that it did
 	}
+
 	began := r.env.now()
 	var err error
 	if wait {
@@ -395,17 +419,21 @@ func (r *replica) save(rd raft.Ready, wait bool, commit func() uint64) error {
 			err = errors.Join(err, fail)
 		}
 	}
+
 	if err == nil {
 		err = r.store.save(rd)
 	}
+
 	if err != nil {
 		err = fmt.Errorf("append: %w", err)
 		r.log.StorageFailed(err)
 		return err
 	}
+
 	if took := r.env.now().Sub(began); took > r.o.slow {
 		r.log.Slow("append", took)
 	}
+
 	r.log.Stored(logged)
 	for _, f := range r.hooks.stored.all() {
 		(*f)(r.group, r.store, commit())
@@ -433,6 +461,7 @@ func (r *replica) configure(entries []raftpb.Entry) error {
 		default:
 			continue
 		}
+
 		cs := r.rn.ApplyConfChange(cc)
 		if err := r.store.saveConf(*cs); err != nil {
 			return err
@@ -464,9 +493,11 @@ func (r *replica) publishState() {
 		Commit: st.Commit, Last: last, Applied: r.sm.index(),
 		Voters: slices.Sorted(maps.Keys(st.Config.Voters.IDs())), Progress: map[uint64]PeerState{},
 	}
+
 	for id, p := range st.Progress {
 		v.Progress[id] = PeerState{Match: p.Match, Next: p.Next, State: p.State.String(), Paused: p.IsPaused(), Pending: p.PendingSnapshot}
 	}
+
 	r.mu.Lock()
 	r.view = v
 	r.mu.Unlock()
@@ -512,33 +543,39 @@ func (r *replica) applyBatch(ctx context.Context, b batch) error {
 		r.sm.mu.Unlock()
 		r.log.Applied(b.snapshot.Metadata.Index, 0)
 	}
+
 	for i := range b.entries {
 		e := &b.entries[i]
 		for _, f := range r.hooks.applies.all() {
 			(*f)(ctx, r.group)
 		}
+
 		if ctx.Err() != nil {
 			return nil
 		}
 		if e.Index <= r.sm.index() {
 			continue // applied before the process was restarted
 		}
+
 		c, ok := decodeCommand(e.Data)
 		ok = ok && e.Type == raftpb.EntryNormal
 		r.sm.mu.Lock()
 		if ok {
 			r.sm.machine.apply(c)
 		}
+
 		r.sm.applied = e.Index
 		r.sm.mu.Unlock()
 		index, state := r.sm.snapshot()
 		if err := r.store.apply(index, state); err != nil {
 			return fmt.Errorf("apply %d: %w", e.Index, err)
 		}
+
 		r.log.Applied(e.Index, 1)
 		if !ok {
 			continue
 		}
+
 		r.o.truth.applied(c.id, e.Index)
 		if !r.waiters.waits(c.id) || !allow(&r.hooks.notifies, func(f func(string) bool) bool { return f(r.group) }) {
 			continue

@@ -41,12 +41,14 @@ func (c *cluster) stopInTurn(ctx *scope, out *Outcome) {
 	if v == nil || v.StopGap <= 0 {
 		return
 	}
+
 	for _, b := range c.hosts {
 		if n := b.running(); n != nil && !b.pause.closed() { // a paused process handles no signal
 			n.stop("shutdown")
 			c.clock.Sleep(ctx, v.StopGap)
 		}
 	}
+
 	c.o.truth.mu.Lock()
 	defer c.o.truth.mu.Unlock()
 	out.Messages = append(out.Messages[:0], c.o.truth.messages...)

@@ -49,20 +49,24 @@ func run(ctx context.Context, conf Config, watch func(c *cluster, end func())) (
 	if err != nil {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
+
 	for i := range o.Faults {
 		if err := o.Faults[i].check(o); err != nil {
 			return nil, fmt.Errorf("cluster: fault %s: %w", o.Faults[i], err)
 		}
 	}
+
 	for i := range o.Faults {
 		if info := o.Faults[i].info(); info.build != nil {
 			info.build(&o.Faults[i], o)
 		}
 	}
+
 	c := &cluster{o: o, groups: o.groups, wires: &networkFaults{}}
 	if o.Virtual != nil {
 		return c.virtually(ctx, watch)
 	}
+
 	c.clock, c.random = wallClock{}, newRandom(rand.Uint64())
 	c.wires.latency = func() time.Duration { return o.Latency }
 	net := newLoopback(c.wires)
@@ -71,17 +75,20 @@ func run(ctx context.Context, conf Config, watch func(c *cluster, end func())) (
 			return nil, fmt.Errorf("cluster: certificates: %w", err)
 		}
 	}
+
 	c.net = net
 	dir, err := c.prepareDir()
 	if err != nil {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
+
 	c.disks = boltDisks{dir, o.Sync}
 	defer func() {
 		if o.Dir == "" {
 			err = errors.Join(err, abort.RemoveAll(dir))
 		}
 	}()
+
 	c.ctx = newScope()
 	defer context.AfterFunc(ctx, c.ctx.end)()
 	return c.live(watch)
@@ -94,6 +101,7 @@ func (c *cluster) virtually(ctx context.Context, watch func(c *cluster, end func
 	if v.Start.IsZero() {
 		clock.now = time.Date(2025, 10, 20, 12, 0, 0, 0, time.UTC)
 	}
+
 	c.clock, c.random, c.disks, c.ctx = clock, newRandom(v.Seed), &memDisks{}, newScope()
 	c.wires.latency = func() time.Duration { return c.o.Latency + c.random.upTo(v.Jitter) }
 	net := &memNetwork{clock: clock, wires: c.wires, ids: c.o.ids, streams: v.Streams, words: grpcErrors,
@@ -107,6 +115,7 @@ func (c *cluster) virtually(ctx context.Context, watch func(c *cluster, end func
 	if v.Late != "" {
 		net.words.late = v.Late
 	}
+
 	c.net = net
 	deadlock := clock.drive(func() { out, err = c.live(watch) }, func() {
 		if ctx.Err() != nil {
@@ -199,6 +208,7 @@ func (c *cluster) stop() {
 			n.closeLog("shutdown")
 		}
 	}
+
 	for _, b := range c.hosts {
 		if n := b.last(); n != nil {
 			n.stop("")
@@ -217,10 +227,12 @@ func (c *cluster) prepareDir() (dir string, err error) {
 	if c.o.Dir == "" {
 		return abort.MkdirTemp("raftdiag-cluster-")
 	}
+
 	dir = c.o.Dir
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return "", err
 	}
+
 	for _, id := range c.o.ids {
 		path := boltDisks{dir: dir}.path(id)
 		if _, err := os.Stat(path); err == nil {
@@ -252,6 +264,7 @@ func (c *cluster) reserve() error {
 		}
 		l.close()
 	}
+
 	for _, b := range c.hosts {
 		for _, p := range c.hosts {
 			b.book.set(p.id, c.net.address(p.id))
@@ -273,10 +286,12 @@ func (b *host) state() NodeState {
 	if n == nil {
 		return s
 	}
+
 	s.Alive = !n.dead.Load()
 	if !s.Alive {
 		s.Error = n.err
 	}
+
 	for _, d := range n.drivers {
 		r := d.state()
 		r.Node = b.id
@@ -344,14 +359,18 @@ func (c *cluster) client(ctx *scope) {
 	if c.o.Rate > 0 {
 		period = c.clock.Now().Add(c.period())
 	}
+
 	for {
 		at := sweep
 		if !period.IsZero() && period.Before(sweep) {
 			at = period
 		}
-		if c.clock.await(ctx, at, nil, nil); ctx.Err() != nil {
+
+		c.clock.await(ctx, at, nil, nil)
+		if ctx.Err() != nil {
 			return
 		}
+
 		now := c.clock.Now()
 		if !now.Before(sweep) {
 			for _, b := range c.hosts {
@@ -361,6 +380,7 @@ func (c *cluster) client(ctx *scope) {
 			}
 			sweep = after(sweep, c.o.Tick, now)
 		}
+
 		if !period.IsZero() && !now.Before(period) {
 			if c.clientPauses.Load() == 0 {
 				c.ask()
@@ -375,7 +395,8 @@ func (c *cluster) period() time.Duration { return time.Duration(float64(time.Sec
 
 // after returns the next due time of a ticker with period d, skipping missed ticks.
 func after(t time.Time, d time.Duration, now time.Time) time.Time {
-	if t = t.Add(d); t.Before(now) {
+	t = t.Add(d)
+	if t.Before(now) {
 		return now.Add(d)
 	}
 	return t
@@ -389,14 +410,17 @@ func (c *cluster) ask() {
 		turn := int(c.turn.Add(1) - 1)
 		b := c.hosts[turn%len(c.hosts)]
 		group = c.groups[turn/len(c.hosts)%len(c.groups)]
-		if n = b.running(); n != nil && b.avoided.Load() == 0 {
+		n = b.running()
+		if n != nil && b.avoided.Load() == 0 {
 			break
 		}
 		n = nil
 	}
+
 	if n == nil {
 		return
 	}
+
 	id := c.o.truth.propose(n.host.id, group, c.clock.Now())
 	end := func(f Fate, index uint64) { c.o.truth.end(id, f, index, c.clock.Now()) }
 	if n.host.pause.closed() {

@@ -173,16 +173,20 @@ func pendSnapshot(s *injection) {
 	if len(behind) == 0 {
 		return
 	}
+
 	b := behind[0]
 	if !s.fallBehind(lead, b) || !s.await(func() bool { return s.peer(b.id).State == "StateReplicate" }) {
 		return
 	}
+
 	for _, from := range s.c.hosts {
 		s.onHeal(from.hooks.leaves.add(func(g string, m raftpb.Message) bool { return g != s.group || m.Type != raftpb.MsgSnap }))
 	}
+
 	if !s.fallBehind(lead, b) {
 		return
 	}
+
 	for _, other := range s.c.hosts {
 		if other == b || other == lead {
 			continue
@@ -201,6 +205,7 @@ func (s *injection) fallBehind(lead, b *host) bool {
 		return g != s.group || m.Type != raftpb.MsgApp || m.To != b.id
 	})
 	defer send()
+
 	commit := func() uint64 {
 		for _, r := range s.c.replicas(s.group) {
 			if r.Node == s.lead {
@@ -209,10 +214,12 @@ func (s *injection) fallBehind(lead, b *host) bool {
 		}
 		return 0
 	}
+
 	was := commit()
 	if !s.await(func() bool { return commit() > was+2 }) {
 		return false
 	}
+
 	for _, b := range s.c.hosts {
 		s.do(b, func(r *replica) {
 			if err := r.compact(); err != nil {
@@ -220,6 +227,7 @@ func (s *injection) fallBehind(lead, b *host) bool {
 			}
 		})
 	}
+
 	behind := s.peer(b.id).Match
 	for p := s.peer(b.id); p.State != "StateSnapshot" && p.Match == behind; p = s.peer(b.id) {
 		s.do(lead, func(r *replica) { r.rn.ReportUnreachable(b.id) })

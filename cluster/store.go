@@ -84,10 +84,12 @@ func (s *store) reload() (applied uint64, state []byte, err error) {
 	if err != nil {
 		return 0, nil, err
 	}
+
 	mem := raft.NewMemoryStorage()
 	if err := cmp.Or(mem.ApplySnapshot(k.snap), mem.SetHardState(k.hard), mem.Append(k.entries)); err != nil {
 		return 0, nil, err
 	}
+
 	s.mu.Lock()
 	s.mem, s.conf = mem, k.conf
 	s.mu.Unlock()
@@ -117,6 +119,7 @@ func (s *store) save(rd raft.Ready) error {
 	if len(rd.Entries) == 0 && raft.IsEmptyHardState(rd.HardState) && raft.IsEmptySnap(rd.Snapshot) {
 		return nil
 	}
+
 	mem := s.memory()
 	if last, _ := mem.LastIndex(); s.lost && len(rd.Entries) > 0 && rd.Entries[0].Index > last+1 {
 		rd.Entries = nil
@@ -124,12 +127,14 @@ func (s *store) save(rd raft.Ready) error {
 	if err := s.groupDisk.save(rd); err != nil {
 		return err
 	}
+
 	if !raft.IsEmptySnap(rd.Snapshot) {
 		if err := mem.ApplySnapshot(rd.Snapshot); err != nil {
 			return err
 		}
 		s.configure(rd.Snapshot.Metadata.ConfState)
 	}
+
 	if !raft.IsEmptyHardState(rd.HardState) {
 		if err := mem.SetHardState(rd.HardState); err != nil {
 			return err

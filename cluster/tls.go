@@ -31,11 +31,13 @@ func newCertificates(ids []uint64) (*certificates, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	now := time.Now()
 	root := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "cluster authority"}, IsCA: true, BasicConstraintsValid: true,
 		NotBefore: now.Add(-48 * time.Hour), NotAfter: now.Add(48 * time.Hour), KeyUsage: x509.KeyUsageCertSign,
 	}
+
 	der, err := x509.CreateCertificate(rand.Reader, root, root, &key.PublicKey, key)
 	if err != nil {
 		return nil, err
@@ -43,6 +45,7 @@ func newCertificates(ids []uint64) (*certificates, error) {
 	if root, err = x509.ParseCertificate(der); err != nil {
 		return nil, err
 	}
+
 	p := &certificates{trust: x509.NewCertPool(), valid: map[uint64]*tls.Certificate{}, stale: map[uint64]*tls.Certificate{},
 		gone: map[uint64]int{}}
 	p.trust.AddCert(root)
@@ -52,6 +55,7 @@ func newCertificates(ids []uint64) (*certificates, error) {
 			IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, KeyUsage: x509.KeyUsageDigitalSignature,
 			ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		}
+
 		for _, kind := range []struct {
 			list   map[uint64]*tls.Certificate
 			expiry time.Time
@@ -82,6 +86,7 @@ func (p *certificates) server(id uint64) credentials.TransportCredentials {
 	if p == nil {
 		return insecure.NewCredentials()
 	}
+
 	return credentials.NewTLS(&tls.Config{
 		MinVersion: tls.VersionTLS13,
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) {

@@ -70,8 +70,10 @@ func (t *truth) lost(id int, fate MessageFate, why error) {
 	if id == 0 {
 		return
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	m := &t.messages[id-1]
 	if m.Fate == InFlight {
 		m.Fate = fate
@@ -102,8 +104,10 @@ func (t *truth) state(at time.Time, r ReplicaState) {
 	if !t.traces {
 		return
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	key := replicaKey{r.Node, r.Group}
 	if i, ok := t.last[key]; ok {
 		was := t.states[i]
@@ -114,6 +118,7 @@ func (t *truth) state(at time.Time, r ReplicaState) {
 	} else if t.last == nil {
 		t.last = map[replicaKey]int{}
 	}
+
 	r.Progress = nil
 	t.last[key] = len(t.states)
 	t.states = append(t.states, Moment{at, r})

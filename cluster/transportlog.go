@@ -19,11 +19,14 @@ func (n *node) logTransport(group string, level slog.Level, format string, args 
 	if n.c.o.Transport == nil && !n.writes(Transport) {
 		return
 	}
+
 	line := n.report(n.c.o.Transport, group, level, fmt.Sprintf(format, args...))
 	if !n.writes(Transport) {
 		return
 	}
-	if at := line.Time.Time().UTC(); len(n.c.groups) == 1 {
+
+	at := line.Time.Time().UTC()
+	if len(n.c.groups) == 1 {
 		fmt.Fprintf(n.processLog, "%s %s\n", at.Format("2006/01/02 15:04:05.000000"), line.Text)
 	} else {
 		fmt.Fprintf(n.processLog, "time=%s level=%s msg=%q group=%s\n", at.Format("2006-01-02T15:04:05.000000Z"), level, line.Text, group)

@@ -148,6 +148,7 @@ func (v *virtualClock) await(ctx context.Context, until time.Time, b *notifier, 
 	if hasDeadline && (until.IsZero() || sc.deadline.Before(until)) {
 		until = sc.deadline
 	}
+
 	for {
 		switch {
 		case cond != nil && cond():
@@ -157,6 +158,7 @@ func (v *virtualClock) await(ctx context.Context, until time.Time, b *notifier, 
 		case !until.IsZero() && !v.now.Before(until):
 			return false
 		}
+
 		s := v.running
 		s.waits++
 		s.asleep = true
@@ -165,11 +167,13 @@ func (v *virtualClock) await(ctx context.Context, until time.Time, b *notifier, 
 			b.rest.add(s)
 			b.mu.Unlock()
 		}
+
 		if sc != nil {
 			sc.notifier.mu.Lock()
 			sc.notifier.rest.add(s)
 			sc.notifier.mu.Unlock()
 		}
+
 		if !until.IsZero() {
 			v.made++
 			heap.Push(&v.alarms, alarm{until, v.made, sleeper{s, s.waits}})

@@ -81,7 +81,8 @@ func TestFaultsVirtually(t *testing.T) {
 					c.Virtual = &Virtual{Seed: 100*seed + uint64(i), Jitter: time.Duration(seed) * time.Millisecond, Streams: streams}
 				}
 				book = &recordingTB{TB: t}
-				if v.run(book, pace); !book.failed {
+				v.run(book, pace)
+				if !book.failed {
 					break
 				}
 			}
@@ -113,7 +114,8 @@ func TestAsyncWritesVirtually(t *testing.T) {
 		at := stored[m.From]
 		switch {
 		case m.Type == raftpb.MsgAppResp && !at.IsZero():
-			if answers++; m.Made.Before(at.Add(disk)) {
+			answers++
+			if m.Made.Before(at.Add(disk)) {
 				t.Fatalf("an answer leaves %v after the append arrived: %+v", m.Made.Sub(at), m)
 			}
 			delete(stored, m.From)

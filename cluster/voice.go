@@ -55,6 +55,7 @@ func (v Voice) Hides(fault string) string {
 	if v != Transport {
 		return ""
 	}
+
 	switch fault {
 	case "forwarding-disabled", "not-leader", "quota-exceeded":
 		return "the proposal is rejected before it becomes a message"
@@ -141,6 +142,7 @@ func (s *virtualSink) Emit(e *raftdiag.Event) {
 	if f := s.c.o.Virtual.Clock; f != nil {
 		at = f(b.id, at)
 	}
+
 	e.Time = raftdiag.Stamp(at.UnixNano() + b.skew.Load())
 	sent := e.Kind == raftdiag.Sent
 	before := b.out.count()
@@ -148,6 +150,7 @@ func (s *virtualSink) Emit(e *raftdiag.Event) {
 	if !sent {
 		return
 	}
+
 	line := b.out.count()
 	if line == before {
 		line = 0

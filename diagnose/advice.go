@@ -19,6 +19,7 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 	if r.Answer == nil {
 		return
 	}
+
 	a := *r.Answer
 	a.Proof = l.completeFatalRecords(a.Proof)
 	if len(a.Proof) > 0 && a.State != raftdiag.Fine {
@@ -26,6 +27,7 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 			a.Means = reading.Rule.Note
 		}
 	}
+
 	if errors := l.listUnknownErrors(r.Inputs, formats); a.UnknownError == nil && len(errors) > 0 {
 		a.UnknownError = &errors[0].ErrorLine
 	}
@@ -35,6 +37,7 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 	if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == a.Group }); i >= 0 {
 		a.Untested = answer.SayUntested(r, &a, &r.Groups[i], systems.Set(formats.Packs()).Info)
 	}
+
 	a.Bugs = l.findBugs(quotes, formats.Packs())
 	if len(a.Bugs) > 0 && a.Bugs[0].LosesData {
 		answer.PutCopyFirst(&a)
@@ -53,6 +56,7 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 		if errors.Lines == 0 || in.IsPassedOver {
 			continue
 		}
+
 		last := raftdiag.Quote{Source: in.Source, Line: errors.Last}
 		last.Text = l.Text(last.Position())
 		annotateQuotes([]*raftdiag.Quote{&last}, inputs, formats)
@@ -63,10 +67,12 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 		if t := parser.Times([]string{last.Text}, formats)[0]; at == raftdiag.NoStamp && in.Last != nil && t > phrase.DecodeStamp(in.Last) {
 			at = t // the error follows the last recognised line
 		}
+
 		e := hypotheses.UnknownError{ErrorLine: raftdiag.ErrorLine{Lines: errors.Lines, Last: last, Message: message}, At: at}
 		if class := errclass.Trouble(message); class != raftdiag.TimedOut || errclass.IsAboutNetwork(message) {
 			e.Reason = hypotheses.ExplainError(class).Means
 		}
+
 		if e.Reason != "" {
 			classified = append(classified, e)
 		} else {
@@ -93,6 +99,7 @@ func (l *Logs) findBugs(quotes []*raftdiag.Quote, packs systems.Set) (found []ra
 			}
 		}
 	}
+
 	losing := slices.DeleteFunc(slices.Clone(found), func(b raftdiag.KnownBug) bool { return !b.LosesData })
 	return append(losing, slices.DeleteFunc(found, func(b raftdiag.KnownBug) bool { return b.LosesData })...)
 }

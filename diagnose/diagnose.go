@@ -110,6 +110,7 @@ type Logs struct {
 // Open reads logs. They must be closed.
 func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	defer recovered(&err)
+
 	store := timeline.New()
 	open, resume := store.Open, store.Continue
 	if o.Tap != nil {
@@ -120,6 +121,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 			return o.Tap(source, order, store.Continue(source, order))
 		}
 	}
+
 	calls := &calltrace.Trace{}
 	result, err := parser.Read(ctx, paths, parser.Options{
 		Stdin:    o.Stdin,
@@ -130,9 +132,11 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		Held:     o.Held,
 		Progress: o.Progress,
 	})
+
 	if err != nil {
 		return nil, err
 	}
+
 	result.Notes = append(result.Notes, calls.Finish()...)
 	store.Discard(result.IsLeftOut)
 	store.DiscardSpeakers(result.IsBystander)
@@ -166,6 +170,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	for _, in := range l.Inputs {
 		detected[in.Source] = l.SystemOf(in.Source)
 	}
+
 	return hypotheses.Options{
 		Calls:     l.Calls,
 		Patience:  o.Patience,
@@ -200,11 +205,13 @@ func (l *Logs) addInputs(r *raftdiag.Report) *raftdiag.Report {
 	if names := l.Timelines.Names; len(names) > 0 {
 		nodenames.Restorer(names).Report(r)
 	}
+
 	if slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool {
 		return in.Format == "events" && phrase.ParseTime(in.First).Year() == 1970
 	}) {
 		r.Notes = append(r.Notes, "these logs use simulated time; a tick count is shown as milliseconds")
 	}
+
 	l.removeZones(r)
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -233,6 +240,7 @@ func listUnread(r *parser.Result) []hypotheses.Unread {
 	for _, name := range r.Incomplete() {
 		out = append(out, hypotheses.Unread{Source: name, Incomplete: true})
 	}
+
 	for _, in := range r.Inputs {
 		if logpath.IsOfHost(in.Source) && hasServerLog {
 			continue
@@ -263,10 +271,12 @@ func (l *Logs) checkGroups(wanted []string) error {
 	if len(wanted) == 0 {
 		return nil
 	}
+
 	groups := append(l.Groups(), hypotheses.ClusterGroups(l.Timelines.Speakers(), l.judgeOptions(Options{}))...)
 	if len(groups) == 0 {
 		return nil
 	}
+
 	for _, g := range wanted {
 		if !slices.Contains(groups, g) {
 			return &GroupError{Group: g, Groups: groups}
@@ -290,6 +300,7 @@ func nameWriters(r *raftdiag.Report) {
 			}
 		}
 	}
+
 	for i := range r.Inputs {
 		if w := writers[r.Inputs[i].Source]; w != "" {
 			r.Inputs[i].Node = &w
@@ -303,28 +314,33 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 		d, _ := hypotheses.Lookup(name)
 		return d.Title
 	}
+
 	var quotes []*raftdiag.Quote
 	cite := func(list []raftdiag.Quote) {
 		for i := range list {
 			quotes = append(quotes, &list[i])
 		}
 	}
+
 	findings := func(list []raftdiag.Finding) {
 		for i := range list {
 			cite(list[i].Evidence)
 		}
 	}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if g.Answer != nil {
 			cite(g.Answer.Proof)
 		}
+
 		findings(g.Hypotheses)
 		for k := range g.Violations {
 			v := &g.Violations[k]
 			v.Title = title(v.Name)
 			cite(v.Evidence)
 		}
+
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
 			findings(e.Hypotheses)
@@ -336,10 +352,12 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 				cite(e.Followers[f].Evidence)
 			}
 		}
+
 		for k := range g.Notes {
 			cite(g.Notes[k].Evidence)
 		}
 	}
+
 	annotateQuotes(quotes, r.Inputs, formats)
 	hypotheses.Decide(r)
 	l.addPackAdvice(r, quotes, formats)
@@ -351,15 +369,18 @@ func annotateQuotes(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *
 		*raftdiag.Input
 		first, last raftdiag.Stamp
 	}
+
 	of := map[string]*input{}
 	for i := range inputs {
 		in := &inputs[i]
 		of[in.Source] = &input{in, phrase.DecodeStamp(in.First), phrase.DecodeStamp(in.Last)}
 	}
+
 	lines := make([]string, len(quotes))
 	for i, q := range quotes {
 		lines[i] = q.Text
 	}
+
 	for i, t := range parser.Times(lines, formats) {
 		in := of[quotes[i].Source]
 		if in == nil {

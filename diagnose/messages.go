@@ -23,10 +23,12 @@ func (l *Logs) Messages(r *raftdiag.Report) {
 	if g == nil || g.Verdict == raftdiag.Healthy || len(g.Ledgers.Pairs) == 0 {
 		return
 	}
+
 	begins, ok := beginning(g)
 	if !ok {
 		return
 	}
+
 	l.Timelines.Visit(g.Group, func(lives []*timeline.Timeline) {
 		if len(lives) == 0 {
 			return
@@ -61,21 +63,27 @@ func window(all iter.Seq[raftdiag.Passage], begins raftdiag.Stamp) iter.Seq[raft
 		left := mostMessages
 		for p := range all {
 			if left == mostMessages && at(&p) < begins {
-				if before = append(before, p); len(before) > mostMessages/2 {
+				before = append(before, p)
+				if len(before) > mostMessages/2 {
 					before = append(before[:0], before[len(before)-mostMessages/4:]...)
 				}
 				continue
 			}
+
 			for _, b := range before[max(0, len(before)-mostMessages/4):] {
-				if left--; !yield(b) {
+				left--
+				if !yield(b) {
 					return
 				}
 			}
+
 			before = nil
-			if left--; !yield(p) || left <= 0 {
+			left--
+			if !yield(p) || left <= 0 {
 				return
 			}
 		}
+
 		for _, b := range before[max(0, len(before)-mostMessages/4):] {
 			if !yield(b) {
 				return
@@ -96,6 +104,7 @@ func row(p *raftdiag.Passage) raftdiag.MessageRow {
 	if e == nil {
 		e = p.Received
 	}
+
 	out := raftdiag.MessageRow{Type: e.Type.String(), From: e.From.String(), To: e.To.String(), Fate: p.Fate}
 	if e.Has(raftdiag.HasTerm) {
 		out.Term = new(uint64(e.Term))
@@ -103,6 +112,7 @@ func row(p *raftdiag.Passage) raftdiag.MessageRow {
 	if e.Has(raftdiag.HasIndex) {
 		out.Index = new(uint64(e.Index))
 	}
+
 	end := func(e *raftdiag.Event) (when *string, where *raftdiag.Where) {
 		if e == nil {
 			return nil, nil
@@ -112,6 +122,7 @@ func row(p *raftdiag.Passage) raftdiag.MessageRow {
 		}
 		return when, &raftdiag.Where{Source: e.Pos.Source, Line: e.Pos.Line}
 	}
+
 	out.Sent, out.SentAt = end(p.Sent)
 	out.Received, out.ReceivedAt = end(p.Received)
 	return out

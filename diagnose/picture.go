@@ -25,6 +25,7 @@ func (l *Logs) draw(r *raftdiag.Report, rec *picture.Recorder, messages bool) *p
 	if in.Group == nil {
 		return picture.Build(in)
 	}
+
 	name := in.Group.Group
 	in.Sayings = hypotheses.GroupChronology(l.Timelines.Speakers(), name, l.judgeOptions(Options{}))
 	if !messages || l.Timelines.CountNodes(name) > hypotheses.MostNodes {

@@ -29,7 +29,8 @@ func (s *simulation) event(node int, kind, fields string, args ...any) {
 
 func (s *simulation) send(from, to, term int, kind, fields string, isLost bool) {
 	header := fmt.Sprintf(`"type":%q,"from":%q,"to":%q,"term":%d,%s`, kind, s.ids[from], s.ids[to], term, fields)
-	if s.event(from, "sent", "%s", header); !isLost {
+	s.event(from, "sent", "%s", header)
+	if !isLost {
 		s.event(to, "received", "%s", header)
 	}
 }
@@ -44,7 +45,8 @@ func (s *simulation) run(fault string) {
 		broadcast := func(kind, request, response string, isLost bool) {
 			s.tick++
 			for _, n := range []int{(leader + 1) % 3, (leader + 2) % 3} {
-				if s.send(leader, n, term, kind, request, isLost); !isLost {
+				s.send(leader, n, term, kind, request, isLost)
+				if !isLost {
 					s.send(n, leader, term, kind+"Resp", response, false)
 				}
 			}

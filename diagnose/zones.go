@@ -19,6 +19,7 @@ func (l *Logs) removeZones(r *raftdiag.Report) {
 			}
 		}
 	}
+
 	for i := range r.Inputs {
 		in := &r.Inputs[i]
 		if in.Node == nil || zones[*in.Node] == 0 || in.First == nil {

@@ -67,9 +67,11 @@ func Compare(good, bad *Run, minSlowdown time.Duration) *Result {
 			r.Groups = append(r.Groups, g)
 		}
 	}
+
 	if !measured {
 		r.Notes = append(r.Notes, "no group has entries in both runs, so the stages of a write were not compared")
 	}
+
 	r.Same = len(r.Groups) == 0
 	return r
 }
@@ -92,6 +94,7 @@ func pairs(good, bad []raftdiag.Group) []pair {
 	for i, g := range good {
 		indexes[g.Group] = i
 	}
+
 	renamed := !slices.ContainsFunc(bad, func(g raftdiag.Group) bool { _, ok := indexes[g.Group]; return ok })
 	var out []pair
 	taken := make([]bool, len(good))
@@ -107,6 +110,7 @@ func pairs(good, bad []raftdiag.Group) []pair {
 		taken[k] = true
 		out = append(out, pair{&good[k], &bad[i]})
 	}
+
 	for i := range good {
 		if !taken[i] {
 			out = append(out, pair{good: &good[i]})
@@ -128,12 +132,14 @@ func changes(good, bad *raftdiag.Group) []Change {
 	if a != b {
 		out = append(out, Change{"verdict", string(a), string(b)})
 	}
+
 	before, after := findings(good), findings(bad)
 	for _, f := range before {
 		if !slices.Contains(after, f) {
 			out = append(out, Change{Name: f, Good: "found"})
 		}
 	}
+
 	for _, f := range after {
 		if !slices.Contains(before, f) {
 			out = append(out, Change{Name: f, Bad: "found"})
@@ -147,15 +153,18 @@ func findings(g *raftdiag.Group) []string {
 	if g == nil || g.Verdict == raftdiag.Healthy {
 		return nil
 	}
+
 	var out []string
 	add := func(name string) {
 		if !slices.Contains(out, name) {
 			out = append(out, name)
 		}
 	}
+
 	for _, v := range g.Violations {
 		add(v.Name)
 	}
+
 	for i := range g.Episodes {
 		for _, name := range names(&g.Episodes[i]) {
 			add(name)

@@ -31,6 +31,7 @@ func diverges(p pair, good, bad *groupStats) *Divergence {
 	if p.bad.Verdict == raftdiag.Healthy {
 		return nil
 	}
+
 	known, isGoodHealthy := findings(p.good), p.good == nil || p.good.Verdict == raftdiag.Healthy
 	var first *raftdiag.Episode
 	for i := range p.bad.Episodes {
@@ -42,9 +43,11 @@ func diverges(p pair, good, bad *groupStats) *Divergence {
 			first = e
 		}
 	}
+
 	if first == nil {
 		return nil
 	}
+
 	d := &Divergence{Term: first.Term, Gate: first.Gate, FailurePoint: first.FailurePoint, At: first.StartAt,
 		Bad: first.Summary, Followers: passed(first.Followers)}
 	if first.Index != nil && *first.Index > 0 {

@@ -49,9 +49,11 @@ const maxSamples = 1 << 16
 
 func (s *sample) add(d time.Duration) {
 	s.stride = max(s.stride, 1)
-	if s.seen++; s.seen%s.stride != 0 {
+	s.seen++
+	if s.seen%s.stride != 0 {
 		return
 	}
+
 	if len(s.times) == maxSamples {
 		for i := range maxSamples / 2 {
 			s.times[i] = s.times[2*i+1]

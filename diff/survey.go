@@ -58,6 +58,7 @@ func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *groupStats 
 				s.committed = max(s.committed, p.Index)
 			}
 		}
+
 		times(&p, func(s stage, d time.Duration) {
 			if took[s] == nil {
 				took[s] = &sample{}
@@ -68,6 +69,7 @@ func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *groupStats 
 			}
 		})
 	}
+
 	for s, list := range took {
 		w.took[s] = list.sum()
 		w.resolution = min(w.resolution, resolution(list.times))
@@ -82,6 +84,7 @@ func times(p *raftdiag.ProposalPath, yield func(stage, time.Duration)) {
 			yield(s, time.Duration(to-from))
 		}
 	}
+
 	proposed, committed, applied := at(p.Steps, "proposed"), at(p.Steps, "committed"), at(p.Steps, "applied")
 	var sent, heard []raftdiag.Stamp
 	for _, peer := range p.Peers {
@@ -95,15 +98,18 @@ func times(p *raftdiag.ProposalPath, yield func(stage, time.Duration)) {
 			heard = append(heard, h)
 		}
 	}
+
 	between(proposedToCommitted, proposed, committed)
 	if len(sent) > 0 {
 		between(proposedToSent, proposed, slices.Min(sent))
 	}
+
 	// The leader itself counts towards the majority.
 	if needed := (len(p.Peers) + 1) / 2; needed > 0 && len(heard) >= needed {
 		slices.SortFunc(heard, cmp.Compare[raftdiag.Stamp])
 		between(heardToCommitted, heard[needed-1], committed)
 	}
+
 	between(committedToApplied, committed, applied)
 	between(appliedToReplied, applied, at(p.Steps, "replied"))
 }

@@ -81,13 +81,16 @@ const maxContinuedBytes = 500
 
 func (f *aggregator) addLine(l *parser.Line) {
 	if l.Level == raftdiag.UnknownLevel && crash.Match(l.Message[:min(len(l.Message), 80)]) {
-		if l.Level = raftdiag.Fatal; l.HasStamp && l.Message[0]|0x20 == 'e' {
+		l.Level = raftdiag.Fatal
+		if l.HasStamp && l.Message[0]|0x20 == 'e' {
 			l.Level = raftdiag.Error // a logger without levels
 		}
 	}
+
 	if l.Time != raftdiag.NoStamp {
 		l.Time -= f.offsets[l.Pos.Source]
 	}
+
 	inheritsTime := !l.HasStamp && l.Time != raftdiag.NoStamp
 	isBare := inheritsTime && !l.IsKnown && l.Level == raftdiag.UnknownLevel
 	if continues := isBare && l.Pos.Source == f.pending.Pos.Source && l.Writer == f.pending.Writer; continues {
@@ -101,6 +104,7 @@ func (f *aggregator) addLine(l *parser.Line) {
 		}
 		return
 	}
+
 	f.flush()
 	f.pending = *l
 	isAfterWindow := f.until != raftdiag.NoStamp && l.Time > f.until
@@ -108,10 +112,12 @@ func (f *aggregator) addLine(l *parser.Line) {
 		f.outsideWindow++
 		return
 	}
+
 	f.shape.setLine(l)
 	if f.group != "" {
 		isNamed := l.Group == f.group || l.Group == "" && f.namesGroup.Match(f.shape.text)
-		if f.isGroupNamed = f.isGroupNamed || isNamed; !isNamed && (l.Group != "" || !l.IsKnown) {
+		f.isGroupNamed = f.isGroupNamed || isNamed
+		if !isNamed && (l.Group != "" || !l.IsKnown) {
 			f.outsideGroup++
 			return
 		}
@@ -124,23 +130,29 @@ func (f *aggregator) flush() {
 	if !f.isPending {
 		return
 	}
+
 	f.isPending = false
 	l := &f.pending
 	n, at := f.findNode(nodeKey{l.Log, l.Writer, l.Time != raftdiag.NoStamp}), int64(l.Time)
-	if n.relevance = l.Relevance; !n.isDated {
+	n.relevance = l.Relevance
+	if !n.isDated {
 		at = l.Pos.Line
 	}
-	if n.runs.add(at); l.IsKnown {
+
+	n.runs.add(at)
+	if l.IsKnown {
 		n.known++
 	}
 	if at >= n.last.at {
 		n.last = example{node: n, at: at, pos: l.Pos, text: string(f.shape.text)}
 	}
+
 	k := f.findKind()
 	if k == nil {
 		f.beyond++
 		return
 	}
+
 	key := seriesKey{n, f.findGroup(l.Group)}
 	s := k.series[key]
 	if s == nil {
@@ -148,12 +160,14 @@ func (f *aggregator) flush() {
 			f.beyond++
 			return
 		}
-		if f.series++; n.relevance == parser.Unrelated {
+		f.series++
+		if n.relevance == parser.Unrelated {
 			f.unrelatedSeries++
 		}
 		s = &series{seriesKey: key}
 		k.series[key] = s
 	}
+
 	slots := f.shape.slots[:min(len(k.labels), len(f.shape.slots))]
 	if e := &k.example; e.node == nil || len(slots) == len(k.labels) && e.isWorseThan(n, at) {
 		*e = example{node: n, at: at, pos: l.Pos, text: string(f.shape.text)}
@@ -185,23 +199,28 @@ func (f *aggregator) findKind() *kind {
 	if k := f.kindOf[string(key)]; k != nil {
 		return k
 	}
+
 	k := &kind{level: f.pending.Level, isKnown: f.pending.IsKnown, variant: f.variants[string(head)]}
-	if k.isPooled = k.variant >= maxVariants; k.isPooled {
+	k.isPooled = k.variant >= maxVariants
+	if k.isPooled {
 		key = append([]byte("pool "), head...)
 		if pool := f.kindOf[string(key)]; pool != nil {
 			return pool
 		}
 	}
+
 	isFull := f.series >= maxSeries || f.series >= maxSeries/2 && k.level < raftdiag.Warn
 	if isFull || f.isUnrelatedFull() {
 		return nil
 	}
+
 	if !k.isPooled {
 		f.variants[string(head)]++
 		for _, s := range f.shape.slots {
 			k.labels = append(k.labels, string(s.label))
 		}
 	}
+
 	k.series = map[seriesKey]*series{}
 	f.kindOf[string(key)], f.kinds = k, append(f.kinds, k)
 	return k
@@ -212,13 +231,16 @@ func (f *aggregator) findGroup(group string) string {
 	if group == "" {
 		return ""
 	}
+
 	hasOwn, isSeen := f.hasOwn[group]
 	if !isSeen && len(f.hasOwn) < maxNamed {
-		if hasOwn = len(f.groups) < maxGroups; hasOwn {
+		hasOwn = len(f.groups) < maxGroups
+		if hasOwn {
 			f.groups = append(f.groups, group)
 		}
 		f.hasOwn[group] = hasOwn
 	}
+
 	if hasOwn {
 		return group
 	}

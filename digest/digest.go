@@ -64,20 +64,24 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	if o.Budget < MinBudget {
 		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the minimum is %d)", o.Budget, MinBudget)}
 	}
+
 	f := newAggregator(o.Group)
 	if err := f.setWindow(o, time.Unix(0, 1)); err != nil { // before the inputs are read
 		return "", err
 	}
+
 	read := diagnose.Options{Stdin: o.Stdin, Held: o.Held, Formats: o.Formats, Progress: o.Progress}
 	if o.Redact {
 		f.redactor = redact.New(o.RedactKey)
 		read.Tap = func(_ string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) { return f.redactor.Tap(next) }
 	}
+
 	logs, err := diagnose.Open(ctx, inputs, read)
 	if err != nil {
 		return "", err
 	}
 	defer logs.Close()
+
 	end := logs.End().Time()
 	// The diagnosis knows the nodes' names and clock offsets. The digest does not depend on its success.
 	if r, _ := logs.Report(read); r != nil {
@@ -89,9 +93,11 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 			f.redactor.LearnReport(r)
 		}
 	}
+
 	if err := f.setWindow(o, end); err != nil {
 		return "", err
 	}
+
 	logs.Lines(ctx, f.addLine)
 	f.flush()
 	unread := logs.Unreadable()

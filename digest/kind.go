@@ -66,11 +66,13 @@ func (s *shape) setLine(l *parser.Line) {
 		s.addWords(l.Logger)
 		s.addWords([]byte(": "))
 	}
+
 	s.addWords(bytes.TrimSpace(l.Message))
 	for _, f := range l.Fields {
 		if len(f.Value) == 0 || len(s.text) > maxTextBytes {
 			continue
 		}
+
 		s.addWords([]byte(" "))
 		s.addWords(f.Key)
 		s.addWords([]byte("="))
@@ -78,6 +80,7 @@ func (s *shape) setLine(l *parser.Line) {
 		if bytes.IndexByte(value, ' ') >= 0 {
 			value = append(append([]byte{'"'}, value...), '"')
 		}
+
 		if bytes.Contains(f.Key, []byte("err")) || bytes.Contains(f.Key, []byte("reason")) {
 			s.addWords(value)
 		} else {
@@ -111,7 +114,8 @@ func (s *shape) addSlot(label, value []byte) {
 	if len(s.key) >= maxKeyBytes {
 		return
 	}
-	if s.key = append(s.key, slotMark); len(s.slots) < maxSlots {
+	s.key = append(s.key, slotMark)
+	if len(s.slots) < maxSlots {
 		s.slots = append(s.slots, slot{s.keep(label), s.text[len(s.text)-len(value):], len(s.text) - len(value)})
 	}
 }
@@ -137,6 +141,7 @@ func measureWord(text []byte) (n int, isSlot bool) {
 			return end, true
 		}
 	}
+
 	for ; n < len(text); n++ {
 		c := text[n]
 		if !isAlphanumeric(c) && !joinsWord(text, n, isSlot) {
@@ -173,7 +178,8 @@ func (s *shape) head() []byte {
 	words := 0
 	for i, c := range s.key {
 		if c == ' ' {
-			if words++; words == headWords {
+			words++
+			if words == headWords {
 				return s.key[:i]
 			}
 		}

@@ -43,6 +43,7 @@ func newPage(f *aggregator) *page {
 			p.dir = p.dir[:len(p.dir)-1]
 		}
 	}
+
 	switch span := time.Duration(p.to - p.from); {
 	case span < 10*time.Minute:
 		p.layout = "15:04:05.0"
@@ -53,6 +54,7 @@ func newPage(f *aggregator) *page {
 	default:
 		p.layout = "2006-01-02T15:04:05"
 	}
+
 	p.nameNodes()
 	p.bursts = p.findBursts()
 	return p
@@ -66,7 +68,8 @@ func (p *page) nameNodes() {
 	uses := map[string]int{}
 	for _, n := range p.nodes {
 		file := strings.TrimSuffix(p.redactPath(strings.TrimPrefix(n.log, p.dir)), ".log")
-		if n.name = cmp.Or(p.redactText(n.writer), file); n.writer == "" && n.log == "-" {
+		n.name = cmp.Or(p.redactText(n.writer), file)
+		if n.writer == "" && n.log == "-" {
 			n.name = "stdin"
 		}
 		if namespace, _ := logpath.Container("", n.writer); namespace != "" {
@@ -74,6 +77,7 @@ func (p *page) nameNodes() {
 		}
 		uses[n.name]++
 	}
+
 	for _, n := range p.nodes {
 		if uses[n.name] > 1 && n.writer != "" {
 			n.name = p.redactText(n.writer) + ":" + p.redactPath(strings.TrimPrefix(n.log, p.dir))
@@ -99,6 +103,7 @@ func (p *page) write(budget int, unread []error) string {
 	for i, k := range p.kinds {
 		rows[i] = p.makeRow(k)
 	}
+
 	if p.aggregator.redactor != nil {
 		p.redactor, rows = p.aggregator.redactor, chooseRows(rows, budget)
 		p.learnNames(rows)
@@ -107,15 +112,18 @@ func (p *page) write(budget int, unread []error) string {
 			rows[i] = p.makeRow(rows[i].kind)
 		}
 	}
+
 	var b strings.Builder
 	p.writeTitle(&b)
 	p.writeNodes(&b, max(budget/3, MinBudget/2))
 	b.WriteString("\nKINDS OF LINES, each with its first line, the values that differ (a|b, " +
 		"or first..last), and each node's counts and times\n")
 	chosen := chooseRows(rows, budget-b.Len()-len(p.describeRest(0, unread))-len(phrase.Count(len(p.kinds))))
+
 	for _, r := range chosen {
 		b.WriteString(r.text)
 	}
+
 	b.WriteString(p.describeRest(len(chosen), unread))
 	return b.String()
 }
@@ -132,10 +140,12 @@ func (p *page) writeNodes(b *strings.Builder, room int) {
 		}
 		b.WriteString(text)
 	}
+
 	others := map[string]bool{}
 	for _, n := range p.nodes[len(nodes):] {
 		others[n.log] = true
 	}
+
 	if len(others) > 0 {
 		fmt.Fprintf(b, "Also read: %s of other programs, whose lines have a lower priority.\n", phrase.CountOf(len(others), "log"))
 	}
@@ -146,11 +156,13 @@ func (p *page) writeTitle(b *strings.Builder) {
 	for _, n := range p.nodes {
 		lines += n.runs.count()
 	}
+
 	fmt.Fprintf(b, "DIGEST of %s %s", phrase.Count(lines), phrase.Plural(int(min(lines, 2)), "line", "lines"))
 	if p.to != 0 {
 		from, to := time.Unix(0, p.from), time.Unix(0, p.to)
 		fmt.Fprintf(b, ", from %s to %s (%s)", phrase.Moment(from), phrase.Moment(to), phrase.Duration(to.Sub(from)))
 	}
+
 	b.WriteString(". It makes no diagnosis.\n")
 	if len(p.hasOwn) > 1 {
 		fmt.Fprintf(b, "%s groups, first %s\n", phrase.Count(len(p.hasOwn)), shorten(p.redactText(strings.Join(p.groups, ", ")), 160))
@@ -164,14 +176,17 @@ func (p *page) describeNode(n *node) string {
 	if !n.isDated {
 		return fmt.Sprintf("%s, no timestamps\n  last: %s\n", text, shorten(p.redactText(n.last.text), 200))
 	}
+
 	sc := p.scaleOf(n)
 	if early := p.to - n.runs.last(); early > sc.shortest {
 		text += ", ends " + phrase.Duration(time.Duration(early)) + " before the last log"
 	}
+
 	var silences runs
 	for all, i := n.runs.joined(sc), 1; i < len(all); i++ {
 		silences = append(silences, run{from: all[i-1].to, to: all[i].from})
 	}
+
 	slices.SortStableFunc(silences, func(a, b run) int { return cmp.Compare(a.to-a.from, b.to-b.from) })
 	text += p.listLastThree(n, "silent", silences) + p.listLastThree(n, "many new kinds of lines start at", p.bursts[n])
 	return fmt.Sprintf("%s\n  last: %s\n", text, shorten(p.redactText(n.last.text), 200))
@@ -182,10 +197,12 @@ func (p *page) listLastThree(n *node, title string, all runs) string {
 	if len(all) == 0 {
 		return ""
 	}
+
 	var words []string
 	for _, r := range slices.SortedFunc(slices.Values(all[max(len(all)-3, 0):]), func(a, b run) int { return cmp.Compare(a.from, b.from) }) {
 		words = append(words, p.formatRange(n, r.from, r.to))
 	}
+
 	if len(all) > len(words) {
 		words = append(words, "and at other times")
 	}
@@ -198,6 +215,7 @@ func (p *page) describeRest(shown int, unread []error) string {
 	if shown < len(p.kinds) {
 		text += " Use a larger budget or a shorter time range to see more."
 	}
+
 	for _, left := range []struct {
 		lines int64
 		why   string
@@ -206,6 +224,7 @@ func (p *page) describeRest(shown int, unread []error) string {
 			text += fmt.Sprintf(" Omitted: %s %s.", phrase.CountOf(int(left.lines), "line"), left.why)
 		}
 	}
+
 	if len(unread) > 0 {
 		text += fmt.Sprintf("\nNot read in full: %s; %s", phrase.CountOf(len(unread), "input"), shorten(p.redactText(unread[0].Error()), 200))
 	}
@@ -245,7 +264,8 @@ func (p *page) formatRange(n *node, from, to int64) string {
 
 // shorten makes text from a log safe, and cuts the middle out of one that is longer than most bytes.
 func shorten(text string, most int) string {
-	if text = report.Safe(text); len(text) <= most {
+	text = report.Safe(text)
+	if len(text) <= most {
 		return text
 	}
 	return strings.ToValidUTF8(text[:most*2/3], "") + "…" + strings.ToValidUTF8(text[len(text)-most/3+len("…"):], "")

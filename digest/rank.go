@@ -23,6 +23,7 @@ func (p *page) findBursts() map[*node]runs {
 			}
 		}
 	}
+
 	bursts := map[*node]runs{}
 	for n, times := range begins {
 		slices.Sort(times)
@@ -58,6 +59,7 @@ func (p *page) score(k *kind, hasNotes bool) float64 {
 		isAtEnd = isAtEnd || s.runs.last() > n.runs.last()-pause
 		isRoutine = isRoutine && p.isInBursts(s)
 	}
+
 	score := float64(min(count, steadyCount))/steadyCount - float64(k.variant)/4
 	for _, term := range []struct {
 		holds  bool
@@ -91,6 +93,7 @@ func chooseRows(rows []row, room int) []row {
 			chosen, room = append(chosen, r), room-len(r.text)
 		}
 	}
+
 	slices.SortFunc(chosen, func(a, b row) int {
 		x, y := &a.kind.example, &b.kind.example
 		return cmp.Or(cmp.Compare(x.at, y.at), cmp.Compare(x.pos.Source, y.pos.Source), cmp.Compare(x.pos.Line, y.pos.Line))

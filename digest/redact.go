@@ -17,6 +17,7 @@ func (p *page) learnNames(rows []row) {
 		}
 		p.redactor.Learn(n.last.text)
 	}
+
 	for _, r := range rows {
 		e := &r.kind.example
 		p.redactor.Learn(e.text)

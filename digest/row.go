@@ -36,16 +36,19 @@ func (p *page) makeRow(k *kind) row {
 	if k.level != raftdiag.UnknownLevel {
 		level = strings.ToUpper(k.level.String()) + " "
 	}
+
 	e := &k.example
 	fmt.Fprintf(&b, "%s %s%s\n", p.formatPlace(e), level, shorten(p.redactText(e.text), maxExampleBytes))
 	if len(all) == 1 && all[0].runs.count() == 1 && !k.isPooled {
 		return row{k, b.String(), p.score(k, false)}
 	}
+
 	if k.isPooled {
 		b.WriteString("  and other lines with the same prefix\n")
 	} else if values := p.describeValues(k, all); values != "" {
 		fmt.Fprintf(&b, "  values: %s\n", values)
 	}
+
 	var plain, noted []string
 	for _, s := range all {
 		name := s.node.name
@@ -59,10 +62,12 @@ func (p *page) makeRow(k *kind) row {
 			plain = append(plain, text)
 		}
 	}
+
 	shown := slices.Concat(noted, plain)
 	if more := len(shown) - maxSeriesShown; more > 0 {
 		shown = append(shown[:maxSeriesShown], fmt.Sprintf("and %d more", more))
 	}
+
 	fmt.Fprintf(&b, "  %s\n", strings.Join(shown, "; "))
 	return row{k, b.String(), p.score(k, len(noted) > 0)}
 }
@@ -86,15 +91,18 @@ func (p *page) describeValues(k *kind, all []*series) string {
 				}
 			}
 		}
+
 		separator := "|"
 		if isMany || len(values) > maxValues {
 			values, separator = []string{earliest.slots[i].first, string(latest.slots[i].last)}, ".."
 		} else if len(values) == 1 {
 			continue
 		}
+
 		for n, v := range values {
 			values[n] = shorten(longID.ReplaceAllString(p.redactValue(k, i, v), "$1…"), maxValueShown)
 		}
+
 		text := strings.Join(values, separator)
 		if !slices.Contains(seen, text) && len(out) < maxSlotsShown {
 			seen, out = append(seen, text), append(out, labelValue(p.redactLabel(k, i), text))
@@ -116,9 +124,11 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 	} else if s.runs.isInterrupted(sc, n.runs.last()) {
 		notes = append(notes, "PAUSES")
 	}
+
 	if s.group == otherGroups {
 		return notes
 	}
+
 	isSplit := false
 	for i := range s.slots {
 		v := &s.slots[i]
@@ -129,14 +139,17 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 			isSplit = true
 			notes = append(notes, fmt.Sprintf("with %s ONLY %s", describe(one.value), p.formatRuns(n, one.runs)))
 		}
+
 		c := &v.counter
 		if !c.countsUp() || len(notes) >= maxSlotsShown {
 			continue
 		}
+
 		st := c.longest
 		if c.now.to-c.now.from > sc.shortest {
 			st = c.now
 		}
+
 		// A counter that always rises slowly is not stuck.
 		if length := st.to - st.from; st.count >= steadyCount && length > max(sc.shortest,
 			pauseFactor/2*((s.runs.last()-s.runs.first()-length)/int64(c.rises))) {
@@ -180,6 +193,7 @@ func (p *page) formatRuns(n *node, rs runs) string {
 		}
 		words = append(words, text)
 	}
+
 	if last := len(all) - 2; last > 2 {
 		words = append([]string{words[0], phrase.Count(all[1:last].count()) + " more"}, words[last:]...)
 	}

@@ -19,10 +19,12 @@ func (rs *runs) add(at int64) {
 	for i > 0 && list[i-1].from > at {
 		i--
 	}
+
 	if i > 0 && at <= list[i-1].to {
 		list[i-1].count++
 		return
 	}
+
 	list = slices.Insert(list, i, run{at, at, 1})
 	if len(list) > maxRuns {
 		nearest := 1
@@ -72,7 +74,8 @@ func (rs runs) pause(s scale) int64 {
 func (rs runs) joined(s scale) runs {
 	pause, out := rs.pause(s), runs{rs[0]}
 	for i, r := range rs[1:] {
-		if last := &out[len(out)-1]; rs.pauseBefore(i+1) <= pause {
+		last := &out[len(out)-1]
+		if rs.pauseBefore(i+1) <= pause {
 			last.to, last.count = r.to, last.count+r.count
 		} else {
 			out = append(out, r)

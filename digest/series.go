@@ -49,15 +49,18 @@ func (s *series) add(at int64, slots []slot) {
 	if isFirst {
 		s.slots = make([]slotValues, len(slots))
 	}
+
 	for i := range min(len(slots), len(s.slots)) {
 		v, value := &s.slots[i], slots[i].value[:min(len(slots[i].value), maxValueBytes)]
-		if v.last = append(v.last[:0], value...); isFirst {
+		v.last = append(v.last[:0], value...)
+		if isFirst {
 			v.first = string(value)
 			v.few = []valueRuns{{value: v.first}}
 		}
 		if n, ok := parseCount(value); ok {
 			v.counter.add(at, n)
 		}
+
 		switch k := slices.IndexFunc(v.few, func(x valueRuns) bool { return x.value == string(value) }); {
 		case k >= 0:
 			v.few[k].runs.add(at)

@@ -44,15 +44,18 @@ func CSV(w io.Writer, r *Run) error {
 	if err := out.Write(columns); err != nil {
 		return err
 	}
+
 	rows := 0
 	put := func(x *tableRow) bool {
 		rows++
 		return out.Write(x.cells()) == nil // the writer keeps the error
 	}
+
 	var traffic iter.Seq[Traffic] = func(func(Traffic) bool) {}
 	if r.Traffic != nil {
 		traffic = r.Traffic
 	}
+
 	for t := range traffic {
 		names := map[string]string{}
 		for i := range r.Report.Groups {
@@ -60,26 +63,31 @@ func CSV(w io.Writer, r *Run) error {
 				names = picture.Names(g)
 			}
 		}
+
 		nodeName := func(n raftdiag.NodeID) string {
 			if name, ok := names[n.String()]; ok {
 				return name
 			}
 			return n.String()
 		}
+
 		for p := range t.Messages {
 			if !put(messageRow(t.Group, &p, nodeName)) {
 				break
 			}
 		}
+
 		for p := range t.Proposals {
 			if !put(proposalRow(t.Group, &p, nodeName)) {
 				break
 			}
 		}
 	}
+
 	if rows == 0 {
 		put(&tableRow{record: "note", note: r.explainNoMessages()})
 	}
+
 	out.Flush()
 	return out.Error()
 }
@@ -104,6 +112,7 @@ func messageRow(group string, p *raftdiag.Passage, nodeName func(raftdiag.NodeID
 	if one == nil {
 		return x
 	}
+
 	x.node, x.peer = nodeName(one.From), nodeName(one.To)
 	if p.Sent == nil {
 		x.node, x.peer = x.peer, x.node
@@ -114,6 +123,7 @@ func messageRow(group string, p *raftdiag.Passage, nodeName func(raftdiag.NodeID
 			x.end = p.Received.Time
 		}
 	}
+
 	x.kind = one.Type.String()
 	term, index, entries := uint64(one.Term), uint64(one.Index), one.Entries
 	if one.Has(raftdiag.HasTerm) {
@@ -125,6 +135,7 @@ func messageRow(group string, p *raftdiag.Passage, nodeName func(raftdiag.NodeID
 	if one.Has(raftdiag.HasEntries) {
 		x.entries = &entries
 	}
+
 	x.measure()
 	return x
 }
@@ -145,6 +156,7 @@ func proposalRow(group string, p *raftdiag.ProposalPath, nodeName func(raftdiag.
 			}
 		}
 	}
+
 	if p.Decider != 0 {
 		x.peer, x.note = nodeName(p.Decider), "the peer's response completed the majority"
 	}

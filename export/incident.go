@@ -55,6 +55,7 @@ func (r *Run) excerpt() *excerpt {
 		}
 		list = append(list, x)
 	}
+
 	if e != nil {
 		d.from, d.to = e.From, e.To
 		first, _ := slices.BinarySearchFunc(list, e.From, func(x picture.Message, t int64) int { return cmp.Compare(x.Sent, t) })
@@ -66,6 +67,7 @@ func (r *Run) excerpt() *excerpt {
 			d.note(e.To, -1, "The incident ends")
 		}
 	}
+
 	for i := range list {
 		x := &list[i]
 		switch {
@@ -81,14 +83,17 @@ func (r *Run) excerpt() *excerpt {
 			d.steps = append(d.steps, s)
 		}
 	}
+
 	for i := range m.Nodes {
 		d.addNodeNotes(i)
 	}
+
 	for _, t := range m.Troubles {
 		if at := m.Aligned(t.Node, t.From); t.Kind != "lost" && at <= d.to && m.Aligned(t.Node, t.Until) >= d.from {
 			d.note(max(at, d.from), t.Node, t.Says+times(t.Times))
 		}
 	}
+
 	slices.SortStableFunc(d.steps, func(x, y step) int { return cmp.Compare(x.at, y.at) })
 	return d
 }
@@ -123,6 +128,7 @@ func (d *excerpt) addNodeNotes(i int) {
 			d.note(d.from, i, "is down")
 		}
 	}
+
 	for _, r := range n.Roles {
 		text := "becomes leader"
 		if r.Role == "candidate" {
@@ -134,16 +140,19 @@ func (d *excerpt) addNodeNotes(i int) {
 		if r.Role == "candidate" {
 			text += times(r.Times)
 		}
+
 		switch {
 		case within(r.From):
 			d.note(at(r.From), i, text)
 		case at(r.From) < d.from && at(r.To) >= d.from:
 			d.note(d.from, i, text+", since "+d.clock(at(r.From)))
 		}
+
 		if r.Role == "leader" && within(r.To) && r.To < d.Model.End && !d.ends(n, r.To) {
 			d.note(at(r.To), i, "loses leadership")
 		}
 	}
+
 	if p := n.Pause; p != nil && at(p[0]) <= d.to && at(p[1]) >= d.from {
 		d.note(max(at(p[0]), d.from), i, "is paused")
 		if within(p[1]) {
@@ -162,12 +171,14 @@ func cutMiddle(steps []step, limit int) ([]step, int) {
 	if len(steps) <= limit {
 		return steps, 0
 	}
+
 	head := limit * 2 / 3
 	tail := len(steps) - (limit - head - 1)
 	cut := 0
 	for _, s := range steps[head:tail] {
 		cut += s.times
 	}
+
 	gap := step{at: steps[head].at, link: link{from: -1, to: -1}, note: true, gap: true}
 	return slices.Concat(steps[:head], []step{gap}, steps[tail:]), cut
 }
@@ -189,6 +200,7 @@ func (d *excerpt) describeOmitted(cut int) string {
 			parts = append(parts, fmt.Sprintf("%d %s", p.n, p.what))
 		}
 	}
+
 	switch {
 	case len(parts) > 0:
 		return "Omitted: " + strings.Join(parts, ", ")

@@ -29,6 +29,7 @@ func Mermaid(w io.Writer, r *Run) error {
 	if len(steps) > maxSteps {
 		steps = d.merge(func(x, y *step) bool { return x.link == y.link })
 	}
+
 	steps, cut := cutMiddle(steps, maxSteps)
 	text := d.write(steps, cut)
 	for len(text) > maxDiagram && len(steps) > 2 {
@@ -37,6 +38,7 @@ func Mermaid(w io.Writer, r *Run) error {
 		cut += more
 		text = d.write(steps, cut)
 	}
+
 	_, err := io.WriteString(w, text)
 	return err
 }
@@ -57,6 +59,7 @@ func (d *diagram) merge(far func(x, y *step) bool) []step {
 			since = len(out)
 			continue
 		}
+
 		k := len(out) - 1
 		if k < since || out[k].link != s.link {
 			k = since + slices.IndexFunc(out[since:], func(o step) bool { return far(&o, &s) })
@@ -65,6 +68,7 @@ func (d *diagram) merge(far func(x, y *step) bool) []step {
 				continue
 			}
 		}
+
 		out[k].times++
 		out[k].index = max(out[k].index, s.index)
 	}
@@ -76,6 +80,7 @@ func (d *diagram) write(steps []step, cut int) string {
 	for _, s := range steps {
 		d.used[s.from], d.used[s.to] = true, true
 	}
+
 	delete(d.used, -1)
 	var b strings.Builder
 	b.WriteString("sequenceDiagram\n")
@@ -83,19 +88,23 @@ func (d *diagram) write(steps []step, cut int) string {
 	for i := range d.Model.Nodes {
 		if d.used[i] || len(d.used) == 0 {
 			fmt.Fprintf(&b, "    participant n%d as %s\n", i, label(d.nodeName(i)))
-			if last = i; first < 0 {
+			last = i
+			if first < 0 {
 				first = i
 			}
 		}
 	}
+
 	if first < 0 {
 		first, last = 0, 0
 		b.WriteString("    participant n0 as raftdiag\n")
 	}
+
 	over := fmt.Sprintf("n%d,n%d: wrap", first, last) // long texts break into lines
 	if first == last {
 		over = fmt.Sprintf("n%d", first)
 	}
+
 	fmt.Fprintf(&b, "    Note over %s:%s\n", over, label(cmp.Or(d.Model.Headline, d.Model.Summary, "no verdict")))
 	for _, s := range steps {
 		switch {
@@ -109,6 +118,7 @@ func (d *diagram) write(steps []step, cut int) string {
 			fmt.Fprintf(&b, "    n%d%sn%d: %s\n", s.from, arrow(&s), s.to, label(s.describe()))
 		}
 	}
+
 	if left := d.describeOmitted(cut); left != "" {
 		fmt.Fprintf(&b, "    Note over %s:%s\n", over, label(left))
 	}
@@ -134,11 +144,13 @@ func label(s string) string {
 	if r := []rune(s); len(r) > maxLabel {
 		s = string(r[:maxLabel-1]) + "…"
 	}
+
 	words := strings.Fields(s)
 	for i, w := range words {
 		if strings.Trim(w, "0123456789:.") == "" {
 			continue
 		}
+
 		var b strings.Builder
 		for k, r := range w {
 			if r == ':' && k == len(w)-1 && !strings.HasSuffix(w, "wrap:") { // wrap: is a Mermaid option

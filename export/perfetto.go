@@ -44,11 +44,13 @@ func Perfetto(w io.Writer, r *Run) error {
 	if r.Model.End == 0 {
 		start = ""
 	}
+
 	head, err := json.Marshal(map[string]any{"start": start, "verdict": r.Model.Verdict, "headline": report.Safe(r.Model.Headline),
 		"group": report.Safe(r.Model.Group)})
 	if err != nil {
 		return err
 	}
+
 	fmt.Fprintf(t.w, `{"displayTimeUnit":"ms","otherData":%s,"traceEvents":[`, report.Harmless(head))
 	name := "Raft"
 	if r.Model.Group != "" {
@@ -57,16 +59,19 @@ func Perfetto(w io.Writer, r *Run) error {
 	if start != "" {
 		name += ", from " + start
 	}
+
 	t.put(traceEvent{Name: "process_name", Phase: "M", PID: 1, TID: 1, Args: map[string]any{"name": name}})
 	t.incidents()
 	tracks := make([]int, len(r.Model.Nodes))
 	for i := range r.Model.Nodes {
 		tracks[i] = t.node(i)
 	}
+
 	t.messages(tracks)
 	if t.err != nil {
 		return t.err
 	}
+
 	t.w.WriteString("\n]}\n")
 	return t.w.Flush()
 }
@@ -85,9 +90,12 @@ func (t *trace) put(e traceEvent) {
 		t.err = cmp.Or(t.err, err)
 		return
 	}
-	if t.events++; t.events > 1 {
+
+	t.events++
+	if t.events > 1 {
 		t.w.WriteByte(',')
 	}
+
 	t.w.WriteByte('\n')
 	t.w.Write(report.Harmless(data))
 }
@@ -136,6 +144,7 @@ func (t *trace) incidents() {
 	if m.Remedy != "" {
 		whole.args["next step"] = report.Safe(m.Remedy)
 	}
+
 	t.slice(track, "verdict", whole)
 	var list []slice
 	for _, e := range m.Episodes {
@@ -170,9 +179,11 @@ func (t *trace) node(i int) int {
 			runs = append(runs, down)
 		}
 	}
+
 	if !n.Logged && len(n.Runs) == 0 {
 		runs = append(runs, slice{from: 0, to: t.Model.End + 1, name: "no log provided", color: "grey"})
 	}
+
 	for _, r := range n.Roles {
 		s := slice{from: at(r.From), to: at(r.To), name: r.Role, color: "thread_state_running", args: map[string]any{"term": r.Term}}
 		if r.Term > 0 {
@@ -183,16 +194,20 @@ func (t *trace) node(i int) int {
 		}
 		inside = append(inside, s)
 	}
+
 	if n.Pause != nil {
 		inside = append(inside, slice{from: at(n.Pause[0]), to: at(n.Pause[1]), name: "paused", color: "terrible"})
 	}
+
 	runs = makeDisjoint(runs)
 	for _, s := range runs {
 		t.slice(track, "process", s)
 	}
+
 	for _, s := range clip(makeDisjoint(inside), runs) {
 		t.slice(track, "role", s)
 	}
+
 	var failures []slice
 	for _, x := range t.Model.Troubles {
 		if x.Node == i && x.Kind != "lost" { // lost messages are on the node's own track
@@ -200,6 +215,7 @@ func (t *trace) node(i int) int {
 				slice{from: at(x.From), to: max(at(x.Until), at(x.To)), name: x.Says, color: "bad", args: map[string]any{"lines": x.Times}})
 		}
 	}
+
 	if len(failures) > 0 {
 		name := t.nodeName(i) + " reports"
 		t.spread(name, "trouble", t.track(name), failures)
@@ -253,6 +269,7 @@ func (t *trace) messages(tracks []int) {
 			left),
 			Cat: "note", Phase: "i", Scope: "t", PID: 1, TID: 1})
 	}
+
 	files := t.files()
 	ends := make([]end, 0, 2*len(list))
 	for i := range list {
@@ -262,6 +279,7 @@ func (t *trace) messages(tracks []int) {
 			ends = append(ends, end{at: max(m.Received, m.Sent), arrives: true, message: i})
 		}
 	}
+
 	slices.SortStableFunc(ends, func(x, y end) int {
 		if x.at == y.at && x.arrives != y.arrives {
 			if y.arrives {
@@ -271,6 +289,7 @@ func (t *trace) messages(tracks []int) {
 		}
 		return cmp.Compare(x.at, y.at)
 	})
+
 	free := make([]int64, len(tracks)) // the earliest free time of each track
 	sent := make([]int64, len(list))   // when each message left, as drawn
 	for _, e := range ends {
@@ -302,10 +321,12 @@ func (t *trace) message(m *picture.Message, e end, at int64, track int, files []
 	if m.Why != "" {
 		args["why"] = report.Safe(m.Why)
 	}
+
 	name := m.Label + " to " + t.nodeName(m.To)
 	if e.arrives || m.SentLine == 0 {
 		name = m.Label + " from " + t.nodeName(m.From)
 	}
+
 	if !m.Arrived || m.SentLine == 0 {
 		x := traceEvent{Name: name + ": " + cmp.Or(fateWords[m.Fate], string(m.Fate)),
 			Cat: "message", Phase: "i", Scope: "t", At: at, PID: 1, TID: track, Args: args}
@@ -315,6 +336,7 @@ func (t *trace) message(m *picture.Message, e end, at int64, track int, files []
 		t.put(x)
 		return
 	}
+
 	t.slice(track, "message", slice{from: at, to: at + 1, name: name, args: args})
 	flow := traceEvent{Name: m.Label, Cat: "message", Phase: "s", At: at, PID: 1, TID: track, ID: e.message + 1}
 	if e.arrives {

@@ -93,6 +93,7 @@ func (r *Run) messages(limit int) (kept []picture.Message, left int64) {
 		}
 		kept = append(kept, m)
 	}
+
 	if len(kept) > limit {
 		from := len(kept) - limit
 		if e := r.incident(); e != nil {

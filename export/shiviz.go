@@ -30,12 +30,15 @@ func ShiViz(w io.Writer, r *Run) error {
 	s.lanes = make([][]*hostEvent, len(s.hosts))
 	s.add(len(r.Model.Nodes), &hostEvent{at: d.from, text: cmp.Or(r.Model.Headline, r.Model.Summary, "no verdict")})
 	sends := map[send]*hostEvent{}
+
 	for i := range steps {
 		s.step(&steps[i], sends)
 	}
+
 	if left := d.describeOmitted(cut); left != "" {
 		s.add(len(r.Model.Nodes), &hostEvent{at: d.to, text: left})
 	}
+
 	out := bufio.NewWriter(w)
 	fmt.Fprintf(out, "%s\n\n", shivizForm)
 	for _, h := range s.order() {
@@ -92,14 +95,17 @@ func (s *shiviz) step(x *step, sends map[send]*hostEvent) {
 		s.add(host, &hostEvent{at: x.at, text: text})
 		return
 	}
+
 	var sent *hostEvent
 	if m.SentLine > 0 {
 		key := send{m.From, m.To, m.SentLine, m.Sent, m.Index, m.Type}
-		if sent = sends[key]; sent == nil {
+		sent = sends[key]
+		if sent == nil {
 			sent = s.add(m.From, &hostEvent{at: m.Sent, line: m.SentLine, text: x.describeMessage() + " to " + s.nodeName(m.To) + x.describeFate()})
 			sends[key] = sent
 		}
 	}
+
 	if m.ReadLine > 0 {
 		at := m.Sent
 		if m.Arrived {
@@ -120,11 +126,13 @@ func (s *shiviz) order() []*hostEvent {
 	for _, lane := range s.lanes {
 		slices.SortStableFunc(lane, func(x, y *hostEvent) int { return cmp.Or(cmp.Compare(x.at, y.at), cmp.Compare(x.line, y.line)) })
 	}
+
 	next := make([]int, len(s.lanes))
 	latest := make([][]int, len(s.lanes))
 	for i := range latest {
 		latest[i] = make([]int, len(s.lanes))
 	}
+
 	for {
 		var first, stuck *hostEvent
 		for i, lane := range s.lanes {
@@ -140,12 +148,14 @@ func (s *shiviz) order() []*hostEvent {
 				first = h
 			}
 		}
+
 		if first == nil {
 			if stuck == nil {
 				return out
 			}
 			stuck.cause, first = nil, stuck
 		}
+
 		own := latest[first.host]
 		own[first.host]++
 		if first.cause != nil {
@@ -153,6 +163,7 @@ func (s *shiviz) order() []*hostEvent {
 				own[i] = max(own[i], n)
 			}
 		}
+
 		first.clock = slices.Clone(own)
 		next[first.host]++
 		out = append(out, first)
@@ -185,9 +196,11 @@ func hosts(r *Run) []string {
 		}
 		out = append(out, name)
 	}
+
 	for _, n := range r.Model.Nodes {
 		add(cmp.Or(n.Name, "unnamed"))
 	}
+
 	add("incident")
 	return out
 }

@@ -46,16 +46,19 @@ func NewDir(path string) (*Dir, error) {
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return nil, fmt.Errorf("create the output directory: %w", err)
 	}
+
 	entries, err := os.ReadDir(path)
 	if err != nil {
 		return nil, fmt.Errorf("read the output directory: %w", err)
 	}
+
 	for _, e := range entries {
 		if !strings.HasPrefix(e.Name(), ".") {
 			return nil,
 				fmt.Errorf("%s is not empty: it contains %s (hint: choose a new directory; raftdiag analyze accepts several)", path, e.Name())
 		}
 	}
+
 	work, err := os.MkdirTemp(path, ".partial-")
 	if err != nil {
 		return nil, fmt.Errorf("create a directory for unfinished files: %w", err)
@@ -67,12 +70,14 @@ func NewDir(path string) (*Dir, error) {
 func (d *Dir) Line(l Line) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	f := d.writers[l.Writer]
 	if f == nil {
 		f = &file{writer: l.Writer, path: filepath.Join(d.work, fmt.Sprintf("%06d.log", len(d.order)))}
 		d.writers[l.Writer] = f
 		d.order = append(d.order, f)
 	}
+
 	text := withTimestamp(l)
 	f.text.WriteString(text)
 	f.text.WriteByte('\n')
@@ -109,6 +114,7 @@ func (d *Dir) Object(name string, modified time.Time, content io.Reader) error {
 	for i, p := range parts {
 		parts[i] = clean(p, false)
 	}
+
 	path := filepath.Join(parts...)
 	d.mu.Lock()
 	out, err := d.create(path)
@@ -121,13 +127,16 @@ func (d *Dir) Object(name string, modified time.Time, content io.Reader) error {
 			path = fmt.Sprintf("%d_%s", n, strings.Join(parts, "_"))
 		}
 	}
+
 	if err == nil {
 		d.objects = append(d.objects, path)
 	}
+
 	d.mu.Unlock()
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(out, content)
 	if err = errors.Join(err, out.Close()); err != nil {
 		return err
@@ -158,13 +167,16 @@ func (d *Dir) Unfinished() string { return d.work }
 func (d *Dir) Close() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if err := d.flushAll(); err != nil {
 		return err
 	}
+
 	var writers []Writer
 	for _, f := range d.order {
 		writers = append(writers, f.writer)
 	}
+
 	for i, name := range FileNames(writers) {
 		f := d.order[i]
 		if !f.last.IsZero() {
@@ -177,6 +189,7 @@ func (d *Dir) Close() error {
 			return err
 		}
 	}
+
 	if len(d.objects) > 0 {
 		from := filepath.Join(d.work, "objects")
 		entries, err := os.ReadDir(from)

@@ -55,6 +55,7 @@ func fields(doc gjson.Result) map[string]string {
 			return true
 		})
 	}
+
 	add("", doc, 0)
 	return all
 }
@@ -74,12 +75,15 @@ func writerOf(get func(string) string, by string) Writer {
 	if by != "" {
 		return Writer{Name: get(by)}
 	}
+
 	w := Writer{Name: firstField(get, podFields), Container: firstField(get, containerFields)}
 	if w.Name != "" {
 		w.Space = firstField(get, spaceFields)
 		return w
 	}
-	if w.Name = firstField(get, hostFields); w.Name == "" {
+
+	w.Name = firstField(get, hostFields)
+	if w.Name == "" {
 		w.Name, w.Container = w.Container, ""
 	}
 	if w.Name == "" {
@@ -94,6 +98,7 @@ func readDocument(text string, by *nodeField) (l Line, offset int64, ok bool) {
 	if !strings.HasPrefix(text, "{") || !gjson.Valid(text) {
 		return Line{}, 0, false
 	}
+
 	doc := gjson.Parse(text)
 	all := fields(doc)
 	get := func(name string) string { return all[name] }
@@ -104,6 +109,7 @@ func readDocument(text string, by *nodeField) (l Line, offset int64, ok bool) {
 	if l.Writer.Name == "" && l.Time.IsZero() {
 		return Line{}, 0, false // a program's own JSON
 	}
+
 	for _, name := range lineFields {
 		line := all[name]
 		if line == "" {
@@ -114,6 +120,7 @@ func readDocument(text string, by *nodeField) (l Line, offset int64, ok bool) {
 		}
 		break
 	}
+
 	l.Text = strings.TrimRight(l.Text, "\r\n")
 	offset, _ = strconv.ParseInt(get("log.offset"), 10, 64)
 	return l, offset, true

@@ -105,14 +105,17 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 		if err != nil {
 			return fmt.Errorf("search in %s: %w", e.Index, err)
 		}
+
 		for _, hit := range page {
 			if err := to.Line(hitLine(hit, by)); err != nil {
 				return err
 			}
 		}
+
 		if len(page) < size {
 			return by.check()
 		}
+
 		after = json.RawMessage(page[len(page)-1].Get("sort").Raw)
 		if len(after) == 0 {
 			return errors.New("search: the server returned no sort values, so the next page cannot be requested")
@@ -151,9 +154,11 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 		}
 		return snapshot{}, errors.New("not an Elasticsearch response: it has no id")
 	}
+
 	if !isUnknownRequest(err) {
 		return snapshot{}, err
 	}
+
 	// By default OpenSearch omits the shards that are down, and later searches do not report them.
 	body, errOpen := c.do(ctx, "POST", e.Index+"/_search/point_in_time",
 		url.Values{"keep_alive": {keep}, "allow_partial_pit_creation": {"false"}}, nil)
@@ -163,6 +168,7 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 		}
 		return snapshot{}, err
 	}
+
 	if id := gjson.GetBytes(body, "pit_id").String(); id != "" {
 		return snapshot{id: id, open: true, failed: gjson.GetBytes(body, "_shards.failed").Int()}, nil
 	}
@@ -194,15 +200,18 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 	if e.Query != "" {
 		filter = append(filter, object{"query_string": object{"query": e.Query}})
 	}
+
 	order := []any{
 		// An empty index has no mapping yet.
 		object{e.time(): object{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date_nanos"}},
 		// Filebeat's timestamps have only milliseconds; the file offset breaks ties.
 		object{"log.offset": object{"order": "asc", "unmapped_type": "long"}},
 	}
+
 	for _, field := range ties {
 		order = append(order, object{field: object{"order": "asc"}})
 	}
+
 	search := object{
 		"size":             size,
 		"query":            object{"bool": object{"filter": filter}},
@@ -210,13 +219,16 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 		"sort":             order,
 		"track_total_hits": false,
 	}
+
 	if after != nil {
 		search["search_after"] = after
 	}
+
 	body, err := json.Marshal(search)
 	if err != nil {
 		return nil, err
 	}
+
 	// Without the parameter, a failed shard is silently omitted.
 	body, err = c.do(ctx, "POST", "_search", url.Values{"allow_partial_search_results": {"false"}}, body)
 	if err != nil {
@@ -225,6 +237,7 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 	if !gjson.ValidBytes(body) || !gjson.GetBytes(body, "hits.hits").IsArray() {
 		return nil, errors.New("not an Elasticsearch response: it has no hits")
 	}
+
 	answer := gjson.ParseBytes(body)
 	if failed := answer.Get("_shards.failed").Int(); failed > 0 || answer.Get("timed_out").Bool() {
 		return nil, fmt.Errorf("%d shards did not respond, so lines are missing", max(failed, 1))
@@ -244,6 +257,7 @@ func hitLine(hit gjson.Result, by *nodeField) Line {
 	if l.Writer.Name == "" {
 		l.Writer.Name = hit.Get("_index").String()
 	}
+
 	if l.Time.IsZero() {
 		// The first sort value is the time, as nanoseconds or milliseconds since 1970.
 		switch at := hit.Get("sort.0").Int(); {

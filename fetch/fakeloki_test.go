@@ -76,7 +76,8 @@ func (f *fakeLoki) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		if at := e.at.UnixNano(); at < from || at >= end {
 			continue
 		}
-		if limit--; limit < 0 {
+		limit--
+		if limit < 0 {
 			break
 		}
 		key := fmt.Sprint(e.labels)

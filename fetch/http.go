@@ -53,6 +53,7 @@ func (t transport) config() (*tls.Config, error) {
 			return nil, fmt.Errorf("read the CA certificate: %s contains no PEM certificate", t.CA)
 		}
 	}
+
 	if t.Cert != "" || t.Key != "" {
 		pair, err := tls.LoadX509KeyPair(t.Cert, t.Key)
 		if err != nil {
@@ -72,16 +73,19 @@ func newClient(address string, t transport) (*client, error) {
 	if err != nil || !isHTTPURL(base) {
 		return nil, errors.New("the server's address is not a URL such as https://logs.example.com")
 	}
+
 	c := &client{base: base, header: http.Header{}}
 	if base.User != nil {
 		password, _ := base.User.Password()
 		c.basicAuth(base.User.Username(), password)
 		base.User = nil
 	}
+
 	config, err := t.config()
 	if err != nil {
 		return nil, err
 	}
+
 	wire := http.DefaultTransport.(*http.Transport).Clone()
 	wire.TLSClientConfig = config
 	if t.Proxy != "" {
@@ -91,6 +95,7 @@ func newClient(address string, t transport) (*client, error) {
 		}
 		wire.Proxy = http.ProxyURL(proxy)
 	}
+
 	reached := false
 	c.http = &retryablehttp.Client{
 		HTTPClient:   &http.Client{Transport: wire, Timeout: answerTimeout},
@@ -103,6 +108,7 @@ func newClient(address string, t transport) (*client, error) {
 			if err != nil && !reached {
 				return false, nil // report a wrong address at once
 			}
+
 			reached = true
 			if err == nil {
 				// A truncated response is retried.
@@ -116,6 +122,7 @@ func newClient(address string, t transport) (*client, error) {
 					return false, nil
 				}
 			}
+
 			again, _ := retryablehttp.DefaultRetryPolicy(ctx, resp, err)
 			return again, ctx.Err()
 		},
@@ -141,6 +148,7 @@ func (c *client) moveLogin(header string) {
 	if login == "" {
 		return
 	}
+
 	c.header.Del("Authorization")
 	c.header.Set(header, login)
 	c.http.HTTPClient.CheckRedirect = func(next *http.Request, via []*http.Request) error {
@@ -180,16 +188,20 @@ func (c *client) do(ctx context.Context, method, path string, query url.Values, 
 	if body != nil {
 		content = body
 	}
+
 	req, err := retryablehttp.NewRequestWithContext(ctx, method, at.String(), content)
 	if err != nil {
 		return nil, c.secret.hide(err)
 	}
+
 	for name, values := range c.header {
 		req.Header[name] = values
 	}
+
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
+
 	resp, err := c.http.Do(req)
 	if err != nil {
 		if u := (*url.Error)(nil); errors.As(err, &u) {
@@ -198,10 +210,12 @@ func (c *client) do(ctx context.Context, method, path string, query url.Values, 
 		return nil, c.secret.hide(fmt.Errorf("request to %s: %w", c.base.Host, err))
 	}
 	defer resp.Body.Close()
+
 	answer, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return nil, c.secret.hide(fmt.Errorf("read the response from %s: %w", c.base.Host, err))
 	}
+
 	if resp.StatusCode/100 != 2 {
 		text := strings.Join(strings.Fields(string(answer)), " ")
 		if len(text) > 600 {

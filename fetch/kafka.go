@@ -46,10 +46,12 @@ func (k Kafka) Fetch(ctx context.Context, r Range, to Sink) error {
 	if err != nil || len(parts) == 0 {
 		return err
 	}
+
 	dir := ""
 	if d, ok := to.(*Dir); ok {
 		dir = d.Unfinished() // has room for the logs
 	}
+
 	by := k.nodeField()
 	return k.consume(ctx, r, parts, by, dir, func(s *spool) error {
 		if err := by.check(); err != nil {
@@ -89,10 +91,12 @@ func (k Kafka) withOptions(do func([]kgo.Opt) error) error {
 	if err != nil {
 		return err
 	}
+
 	brokers := append(slices.Clone(k.Brokers), config.brokers...)
 	if len(brokers) == 0 {
 		return errors.New("no broker specified")
 	}
+
 	options := []kgo.Opt{kgo.SeedBrokers(brokers...), kgo.ClientID("raftdiag-fetch"),
 		kgo.RequestRetries(attempts), kgo.RetryTimeout(time.Minute)}
 	return config.secret.hide(do(append(options, config.options...)))
@@ -107,11 +111,13 @@ func (k Kafka) consume(ctx context.Context, r Range, parts []Partition, by *node
 		}
 		starts[p.Topic][p.Number] = kgo.NewOffset().At(p.Next)
 	}
+
 	wait, err := newSpool(dir)
 	if err != nil {
 		return err
 	}
 	defer wait.remove()
+
 	err = k.withOptions(func(options []kgo.Opt) error {
 		cl, err := kgo.NewClient(append(options,
 			kgo.ConsumePartitions(starts),
@@ -126,6 +132,7 @@ func (k Kafka) consume(ctx context.Context, r Range, parts []Partition, by *node
 		defer cl.Close()
 		return k.read(ctx, cl, parts, r, by, wait)
 	})
+
 	if err != nil {
 		return err
 	}
@@ -140,13 +147,16 @@ func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Pa
 		return nil, fmt.Errorf("connect to Kafka: %w", err)
 	}
 	defer cl.Close()
+
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
+
 	if err := cl.Ping(ctx); errors.Is(err, io.EOF) {
 		return nil, errors.New("connect to Kafka: the broker closed the connection (hint: check security.protocol, the user and the password)")
 	} else if err != nil {
 		return nil, fmt.Errorf("connect to Kafka: %w", err)
 	}
+
 	admin := kadm.NewClient(cl)
 	list := func(f func() (kadm.ListedOffsets, error)) (kadm.ListedOffsets, error) {
 		found, err := f()
@@ -158,16 +168,19 @@ func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Pa
 		}
 		return found, nil
 	}
+
 	ends, err := list(func() (kadm.ListedOffsets, error) { return admin.ListCommittedOffsets(ctx, k.Topics...) })
 	if err != nil {
 		return nil, err
 	}
+
 	begins, err := list(func() (kadm.ListedOffsets, error) {
 		return admin.ListOffsetsAfterMilli(ctx, r.Since.UnixMilli(), k.Topics...)
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	var parts []Partition
 	ends.Each(func(end kadm.ListedOffset) {
 		begin, _ := begins.Lookup(end.Topic, end.Partition)
@@ -175,6 +188,7 @@ func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Pa
 			parts = append(parts, Partition{Topic: end.Topic, Number: end.Partition, Next: begin.Offset, End: end.Offset})
 		}
 	})
+
 	slices.SortFunc(parts, func(a, b Partition) int {
 		if c := strings.Compare(a.Topic, b.Topic); c != 0 {
 			return c
@@ -190,10 +204,12 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 		topic  string
 		number int32
 	}
+
 	at := map[place]int{} // in parts
 	for i, p := range parts {
 		at[place{p.Topic, p.Number}] = i
 	}
+
 	heard := time.Now()
 	for left := len(parts); left > 0; {
 		poll, cancel := context.WithTimeout(ctx, 5*time.Second)
@@ -202,11 +218,13 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
+
 		for _, e := range fetches.Errors() {
 			if !errors.Is(e.Err, context.DeadlineExceeded) {
 				return fmt.Errorf("read partition %d of %s: %w", e.Partition, e.Topic, e.Err)
 			}
 		}
+
 		for _, rec := range fetches.Records() {
 			n, ok := at[place{rec.Topic, rec.Partition}]
 			if !ok || rec.Offset < parts[n].Next {
@@ -221,6 +239,7 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 			}
 			p.Next, heard = rec.Offset+1, time.Now()
 		}
+
 		left = 0
 		for _, p := range parts {
 			if p.done() {
@@ -241,6 +260,7 @@ func (k Kafka) record(rec *kgo.Record, by *nodeField) record {
 	if !utf8.ValidString(text) {
 		text = strings.ToValidUTF8(text, "\uFFFD")
 	}
+
 	l, offset, ok := readDocument(text, by)
 	if !ok {
 		l = Line{Text: strings.TrimRight(text, "\r\n")}

@@ -25,6 +25,7 @@ func ReadProperties(path string) (map[string]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the client properties: %w", err)
 	}
+
 	loader := properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}
 	p, err := loader.LoadBytes(b)
 	if err != nil {
@@ -46,15 +47,18 @@ var jaasOption = regexp.MustCompile(`(\w+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'([^']*)
 func readKafkaConfig(p map[string]string) (kafkaConfig, error) {
 	var c kafkaConfig
 	for broker := range strings.SplitSeq(p["bootstrap.servers"], ",") {
-		if broker = strings.TrimSpace(broker); broker != "" {
+		broker = strings.TrimSpace(broker)
+		if broker != "" {
 			c.brokers = append(c.brokers, broker)
 		}
 	}
+
 	for name, value := range p {
 		if strings.Contains(name, "password") || strings.Contains(name, "keystore.key") || name == "sasl.jaas.config" {
 			c.secret.add(value)
 		}
 	}
+
 	protocol := strings.ToUpper(p["security.protocol"])
 	switch protocol {
 	case "", "PLAINTEXT", "SASL_PLAINTEXT":
@@ -68,6 +72,7 @@ func readKafkaConfig(p map[string]string) (kafkaConfig, error) {
 	default:
 		return c, fmt.Errorf("client properties: unknown security.protocol=%s", protocol)
 	}
+
 	if strings.HasPrefix(protocol, "SASL_") {
 		mechanism, err := c.sasl(p)
 		if err != nil {
@@ -83,11 +88,13 @@ func (c *kafkaConfig) sasl(p map[string]string) (sasl.Mechanism, error) {
 	for _, m := range jaasOption.FindAllStringSubmatch(p["sasl.jaas.config"], -1) {
 		login[m[1]] = strings.NewReplacer(`\"`, `"`, `\\`, `\`).Replace(m[2]) + m[3] + m[4]
 	}
+
 	user, password := login["username"], login["password"]
 	c.secret.add(password)
 	if user == "" {
 		return nil, errors.New(`client properties: sasl.jaas.config has no username="..."`)
 	}
+
 	switch mechanism := p["sasl.mechanism"]; mechanism {
 	case "PLAIN":
 		return plain.Auth{User: user, Pass: password}.AsMechanism(), nil
@@ -108,16 +115,19 @@ func kafkaTLS(p map[string]string) (*tls.Config, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if trusted != nil {
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(trusted) {
 			return nil, errors.New("client properties: the truststore contains no PEM certificate")
 		}
 	}
+
 	chain, err := pemOf(p, "ssl.keystore", "ssl.keystore.certificate.chain")
 	if err != nil {
 		return nil, err
 	}
+
 	if chain != nil {
 		key := chain // a file holds both
 		if k := p["ssl.keystore.key"]; k != "" {
@@ -129,6 +139,7 @@ func kafkaTLS(p map[string]string) (*tls.Config, error) {
 		}
 		config.Certificates = []tls.Certificate{pair}
 	}
+
 	if check, set := p["ssl.endpoint.identification.algorithm"]; set && check == "" {
 		// Only the host name check is skipped; the chain is still verified.
 		config.InsecureSkipVerify = true
@@ -148,15 +159,18 @@ func pemOf(p map[string]string, store, inline string) ([]byte, error) {
 	if text := p[inline]; text != "" {
 		return []byte(text), nil
 	}
+
 	path := p[store+".location"]
 	if path == "" {
 		return nil, nil
 	}
+
 	if kind := strings.ToUpper(p[store+".type"]); kind != "PEM" {
 		return nil,
 			fmt.Errorf("client properties: %s.type must be PEM (hint: keytool -importkeystore -srckeystore %s -destkeystore "+
 				"store.p12 -deststoretype PKCS12, then openssl pkcs12 -in store.p12 -out store.pem)", store, path)
 	}
+
 	b, err := os.ReadFile(path)
 	if err != nil {
 		return nil, fmt.Errorf("client properties: %w", err)

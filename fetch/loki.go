@@ -91,9 +91,11 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 			size, limit, most = min(size, allowed), allowed, allowed
 			continue
 		}
+
 		if err != nil {
 			return fmt.Errorf("query Loki: %w", err)
 		}
+
 		last := from
 		left := maps.Clone(delivered)
 		for _, e := range page {
@@ -111,6 +113,7 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 				return err
 			}
 		}
+
 		switch {
 		case len(page) < limit: // the rest of the window is empty
 			from = until
@@ -147,15 +150,18 @@ func (l Loki) page(ctx context.Context, c *client, from, until int64, limit int)
 		"query": {l.Query}, "direction": {"forward"}, "limit": {strconv.Itoa(limit)},
 		"start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(until, 10)},
 	}, nil)
+
 	if err != nil {
 		return nil, err
 	}
+
 	var answer struct {
 		Data struct {
 			ResultType string          `json:"resultType"`
 			Result     json.RawMessage `json:"result"`
 		} `json:"data"`
 	}
+
 	if err := json.Unmarshal(body, &answer); err != nil {
 		return nil, fmt.Errorf("not a Loki response: %w", err)
 	}
@@ -163,10 +169,12 @@ func (l Loki) page(ctx context.Context, c *client, from, until int64, limit int)
 		return nil, fmt.Errorf("the query returns a %s, not log lines (hint: use only a selector and filters, as in '{app=\"etcd\"}')",
 			answer.Data.ResultType)
 	}
+
 	var streams []lokiStream
 	if err := json.Unmarshal(answer.Data.Result, &streams); err != nil {
 		return nil, fmt.Errorf("not a Loki response: %w", err)
 	}
+
 	var page []entry
 	for _, s := range streams {
 		name := labelText(s.Labels)
@@ -174,6 +182,7 @@ func (l Loki) page(ctx context.Context, c *client, from, until int64, limit int)
 		if writer.Name == "" {
 			writer.Name = name
 		}
+
 		for _, v := range s.Values {
 			e := entry{stream: name, writer: writer}
 			ok := len(v) >= 2
@@ -188,6 +197,7 @@ func (l Loki) page(ctx context.Context, c *client, from, until int64, limit int)
 			page = append(page, e)
 		}
 	}
+
 	slices.SortStableFunc(page, func(a, b entry) int {
 		if a.at != b.at {
 			return int(max(-1, min(1, a.at-b.at)))

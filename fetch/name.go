@@ -16,6 +16,7 @@ func FileNames(writers []Writer) []string {
 		func(w Writer) []string { return []string{w.Space, w.Name} },
 		func(w Writer) []string { return []string{w.Space, w.Container, w.Name} },
 	}
+
 	names := make([]string, len(writers))
 	for _, way := range ways {
 		taken := map[string]bool{}
@@ -32,10 +33,12 @@ func FileNames(writers []Writer) []string {
 			apart = apart && names[i] != "" && !taken[key]
 			taken[key] = true
 		}
+
 		if apart {
 			break
 		}
 	}
+
 	// Names that collide after sanitising get a number.
 	taken := map[string]bool{}
 	for i := range names {
@@ -45,6 +48,7 @@ func FileNames(writers []Writer) []string {
 		}
 		taken[strings.ToLower(names[i])] = true
 	}
+
 	for i := range names {
 		names[i] += ".log"
 	}
@@ -66,6 +70,7 @@ func clean(name string, slashes bool) string {
 		}
 		return r
 	}, strings.ToValidUTF8(name, "_"))
+
 	if len(name) > longest {
 		name = strings.ToValidUTF8(name[len(name)-longest:], "")
 	}

@@ -36,11 +36,13 @@ func (f *nodeField) check() error {
 	if f.found || f.others == nil {
 		return nil
 	}
+
 	const most = 30
 	var names []string
 	for _, name := range f.others[:min(len(f.others), most)] {
 		names = append(names, clean(name, true))
 	}
+
 	if len(f.others) > most {
 		names = append(names, "...")
 	}

@@ -32,6 +32,7 @@ func ParseRange(since, until string, now time.Time) (Range, error) {
 			return r, fmt.Errorf("--until: %w", err)
 		}
 	}
+
 	if r.Since, err = readTime(since, r.Until); err != nil {
 		return r, fmt.Errorf("--since: %w", err)
 	}
@@ -45,10 +46,12 @@ func readTime(text string, before time.Time) (time.Time, error) {
 	if d, err := time.ParseDuration(text); err == nil && d >= 0 {
 		return before.Add(-d), nil
 	}
+
 	var days int
 	if n, err := fmt.Sscanf(text+"\n", "%dd\n", &days); n == 1 && err == nil && days >= 0 {
 		return before.AddDate(0, 0, -days), nil
 	}
+
 	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05",
 		"2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02"} {
 		if t, err := time.Parse(layout, text); err == nil {

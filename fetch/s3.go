@@ -35,24 +35,29 @@ func (s S3) Fetch(ctx context.Context, r Range, to Sink) error {
 	if !ok || bucket == "" {
 		return errors.New("the location must be s3://BUCKET/PREFIX")
 	}
+
 	where := s.Endpoint
 	if where == "" {
 		where = "https://s3.amazonaws.com"
 	}
+
 	endpoint, err := url.Parse(where)
 	if err != nil || !isHTTPURL(endpoint) || endpoint.User != nil {
 		return errors.New("the endpoint is not a URL such as https://minio.example.com:9000")
 	}
+
 	var secret secrets
 	login, errLogin := findAWSLogin(&secret)
 	if profile := os.Getenv("AWS_PROFILE"); errLogin != nil && profile != "" {
 		return fmt.Errorf("log in with the profile %s: %w (hint: %s)", profile, errLogin, exportHint)
 	}
+
 	cl, err := minio.New(endpoint.Host,
 		&minio.Options{Creds: login, Secure: endpoint.Scheme == "https", Region: s.Region, MaxRetries: attempts})
 	if err != nil {
 		return fmt.Errorf("connect to %s: %w", endpoint.Host, err)
 	}
+
 	err = s.copy(ctx, cl, bucket, prefix, r, to)
 	if refusal := (minio.ErrorResponse{}); errLogin != nil && errors.As(err, &refusal) && refusal.StatusCode == http.StatusForbidden {
 		err = fmt.Errorf("%w\nThe request was not signed. Neither the environment nor the default profile provided keys: %w (hint: %s)",
@@ -76,6 +81,7 @@ func findAWSLogin(secret *secrets) (*credentials.Credentials, error) {
 		}
 		why = err
 	}
+
 	if why == nil {
 		why = errors.New("it has no keys, and role_arn is not supported")
 	}
@@ -85,6 +91,7 @@ func findAWSLogin(secret *secrets) (*credentials.Credentials, error) {
 func (s S3) copy(ctx context.Context, cl *minio.Client, bucket, prefix string, r Range, to Sink) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the listing
+
 	earliest, latest := r.Since.Add(-s.Delay), r.Until.Add(s.Delay)
 	folder := prefix[:strings.LastIndexByte(prefix, '/')+1]
 	for o := range cl.ListObjects(ctx, bucket, minio.ListObjectsOptions{Prefix: prefix, Recursive: true}) {
@@ -122,11 +129,13 @@ func (o *object) Read(p []byte) (int, error) {
 		if o.at >= o.info.Size {
 			return 0, io.EOF
 		}
+
 		if o.body == nil {
 			if err := o.open(); err != nil {
 				return 0, err
 			}
 		}
+
 		n, err := o.body.Read(p)
 		o.at += int64(n)
 		if n > 0 {
@@ -136,13 +145,17 @@ func (o *object) Read(p []byte) (int, error) {
 		if err == nil {
 			continue
 		}
+
 		o.close()
 		if o.at >= o.info.Size {
 			return 0, io.EOF
 		}
-		if o.broken++; o.broken > attempts || o.ctx.Err() != nil {
+
+		o.broken++
+		if o.broken > attempts || o.ctx.Err() != nil {
 			return 0, fmt.Errorf("it ends after %d of %d bytes: %w", o.at, o.info.Size, err)
 		}
+
 		select {
 		case <-o.ctx.Done():
 			return 0, o.ctx.Err()
@@ -160,11 +173,13 @@ func (o *object) open() error {
 			return err
 		}
 	}
+
 	if o.info.ETag != "" {
 		if err := options.SetMatchETag(o.info.ETag); err != nil {
 			return err
 		}
 	}
+
 	core := minio.Core{Client: o.cl}
 	body, _, _, err := core.GetObject(o.ctx, o.bucket, o.info.Key, options)
 	if e := minio.ToErrorResponse(err); err != nil && e.StatusCode == http.StatusPreconditionFailed {
@@ -173,6 +188,7 @@ func (o *object) open() error {
 	if err != nil {
 		return err
 	}
+
 	o.body = body
 	return nil
 }

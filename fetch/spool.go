@@ -62,6 +62,7 @@ func (s *spool) add(number int, r record) error {
 		s.runs[key] = to
 		s.order = append(s.order, to)
 	}
+
 	before := to.text.Len()
 	head := binary.AppendVarint(to.text.AvailableBuffer(), r.at)
 	head = binary.AppendVarint(head, r.offset)
@@ -73,6 +74,7 @@ func (s *spool) add(number int, r record) error {
 	if to.text.Len() > maxFileBuffer {
 		return s.flush(to)
 	}
+
 	if s.pending > maxTotalBuffer {
 		for _, r := range s.order {
 			if err := s.flush(r); err != nil {
@@ -114,6 +116,7 @@ func (s *spool) eachWriter(each func(Writer, []io.Reader) error) error {
 	for _, r := range s.order {
 		of[r.writer] = append(of[r.writer], r)
 	}
+
 	one := func(w Writer) error {
 		slices.SortFunc(of[w], func(a, b *run) int { return a.number - b.number })
 		var runs []io.Reader
@@ -128,9 +131,11 @@ func (s *spool) eachWriter(each func(Writer, []io.Reader) error) error {
 			defer f.Close()
 			runs = append(runs, f)
 		}
+
 		delete(of, w)
 		return each(w, runs)
 	}
+
 	for _, r := range s.order {
 		if of[r.writer] == nil {
 			continue
@@ -150,6 +155,7 @@ func MergeRuns(w Writer, runs []io.Reader, to Sink) error {
 		next   record
 		number int
 	}
+
 	var open []*reader
 	for number, run := range runs {
 		in := &reader{in: bufio.NewReader(run), number: number}
@@ -159,6 +165,7 @@ func MergeRuns(w Writer, runs []io.Reader, to Sink) error {
 		}
 		open = append(open, in)
 	}
+
 	for len(open) > 0 {
 		first := slices.MinFunc(open, func(a, b *reader) int {
 			return cmp.Or(cmp.Compare(a.next.at, b.next.at), cmp.Compare(a.next.offset, b.next.offset), cmp.Compare(a.number, b.number))
@@ -181,12 +188,14 @@ func readRecord(in *bufio.Reader, w Writer) (record, error) {
 	if err != nil {
 		return record{}, err
 	}
+
 	offset, err1 := binary.ReadVarint(in)
 	when, err2 := binary.ReadVarint(in)
 	size, err3 := binary.ReadUvarint(in)
 	if err := errors.Join(err1, err2, err3); err != nil {
 		return record{}, fmt.Errorf("read the buffered lines: %v", err)
 	}
+
 	text := make([]byte, size)
 	if _, err := io.ReadFull(in, text); err != nil {
 		return record{}, fmt.Errorf("read the buffered lines: %v", err)

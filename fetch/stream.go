@@ -52,6 +52,7 @@ func (s *Stream) Object(name string, _ time.Time, content io.Reader) error {
 	if err != nil {
 		return err
 	}
+
 	r := bufio.NewReaderSize(plain, 64<<10)
 	for {
 		line, err := r.ReadString('\n')
@@ -82,6 +83,7 @@ func unpack(r io.Reader) (io.Reader, error) {
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
+
 	switch {
 	case strings.HasPrefix(string(head), "\x1f\x8b"):
 		return gzip.NewReader(in)

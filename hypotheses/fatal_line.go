@@ -16,6 +16,7 @@ func judgeFatalLines(groups []raftdiag.Group, ends check.Endings, unknown []*tim
 	if len(groups) != 1 || o.Text == nil {
 		return
 	}
+
 	for _, sp := range unknown {
 		for i := range sp.Seen {
 			if s := &sp.Seen[i]; endsProcess(sp, s, o) {
@@ -45,6 +46,7 @@ func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
 		Proof:   []raftdiag.Quote{{Source: s.LastPos.Source, Line: s.LastPos.Line, Text: text}},
 		Unknown: []string{"These logs do not show whether the other members have a leader."},
 		Steps:   []raftdiag.AnswerStep{{Says: "Read this error and the lines before it. Back up the data directory before any repair.", Run: []string{}}}}
+
 	// Only the operating system's errors mean the same in every program.
 	switch class := s.Symptom.Trouble; class {
 	case raftdiag.PortInUse, raftdiag.AddressNotLocal, raftdiag.DiskFull, raftdiag.OutOfMemory:

@@ -33,7 +33,8 @@ func FuzzJudge(f *testing.F) {
 				continue
 			}
 			e.Pos.Source = fmt.Sprintf("n%d.log", e.Node%4)
-			if lines[e.Pos.Source]++; lines[e.Pos.Source] == 1 {
+			lines[e.Pos.Source]++
+			if lines[e.Pos.Source] == 1 {
 				names = append(names, e.Pos.Source)
 			}
 			e.Pos.Line = lines[e.Pos.Source]

@@ -77,6 +77,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
+
 	groups := make([]raftdiag.Group, len(names))
 	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
@@ -86,6 +87,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		calls = contract.Check(o.Calls)
 		probes = follow.Check(o.Calls)
 	}
+
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
 			groups[i] = check.NewGroup(names[i])
@@ -94,6 +96,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
 		}
+
 		t.Visit(names[i], func(lives []*timeline.Timeline) {
 			if c := calls[names[i]]; c != nil {
 				groups[i] = judgeCalls(lives, o.forChecks(), c, probes[names[i]])
@@ -101,6 +104,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 				groups[i] = judgeMessages(lives, o.forChecks())
 			}
 		})
+
 		nameNodes(&groups[i], t.Names)
 		if alone && i > 0 {
 			shortenHealthy(&groups[i])
@@ -119,6 +123,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	if len(groups)+len(t.Unattributed)+len(o.Groups) == 0 {
 		groups, _ = mergeServerLogs(groups, ends, t.HintSpeakers(), o)
 	}
+
 	groups, data := judgeStored(groups, ends, histories, t.Answers(), o)
 	judgeUnknownErrors(groups, ends, histories, o.Errors)
 	judgeFatalLines(groups, ends, t.HintSpeakers(), o)
@@ -127,6 +132,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	if len(t.Speakers()) == 0 {
 		judgeLeaderless(groups, ends)
 	}
+
 	mergeOpenraft(groups, ends, t.Speakers(), o)
 	verifier := &decision.Verifier{Histories: histories, IsHeuristic: o.IsHeuristic}
 	for i := range groups {
@@ -135,23 +141,28 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
 		data[i].Advise(g.Answer)
 	}
+
 	dropHealthyTables(groups)
 	if len(groups) > raftdiag.MostWhole {
 		for i := range groups[1:] {
 			shortenHealthy(&groups[1+i])
 		}
 	}
+
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: groups, Inputs: []raftdiag.Input{}, Notes: []string{}}
 	decision.SetReportVerdict(r, countUnattributed(t))
 	r.System = o.System
 	catalogue.CiteRules(r)
 	remedies.Advisor{Packs: o.Packs, ByWords: o.ByWords}.Advise(r, o.SystemOf)
+
 	for i := range groups {
 		decision.Publish(&groups[i])
 	}
+
 	r.Harmless = remedies.Harmless(r, o.Alarms)
 	for i := range r.Harmless {
-		if q := &r.Harmless[i].First; o.Text != nil {
+		q := &r.Harmless[i].First
+		if o.Text != nil {
 			q.Text = o.Text(q.Position())
 		}
 	}
@@ -197,9 +208,11 @@ func runParallel(names []string, workers int, do func(i int)) {
 			}
 		})
 	}
+
 	for i := range names {
 		next <- i
 	}
+
 	close(next)
 	wg.Wait()
 	if broken != nil {

@@ -26,6 +26,7 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 		isUnlisted := func(m raftdiag.MemberState) bool { return g.Members.Find(m.Name) == nil }
 		g.Members = members.Merge(g.Members, slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted))
 	}
+
 	byName := statuses.SortByGroup(outputs)
 	for _, name := range generic.SortedKeys(byName) {
 		if at := statuses.FindGroup(groups, name, byName[name]); at >= 0 {

@@ -13,6 +13,7 @@ func nameNodes(g *raftdiag.Group, names raftdiag.NodeNames) {
 	if len(names) == 0 {
 		return
 	}
+
 	nodenames.Restorer(names).Group(g)
 	slices.Sort(g.Voters)
 	slices.SortFunc(g.Nodes, func(a, b raftdiag.NodeState) int { return cmp.Compare(a.Node, b.Node) })

@@ -21,6 +21,7 @@ func judgeUnknownErrors(groups []raftdiag.Group, ends check.Endings, histories h
 	if len(errors) == 0 {
 		return
 	}
+
 	isOpen := map[*history.History]map[int]bool{} // many groups share one history
 	for _, h := range histories {
 		isOpen[h] = map[int]bool{}
@@ -31,6 +32,7 @@ func judgeUnknownErrors(groups []raftdiag.Group, ends check.Endings, histories h
 			})
 		}
 	}
+
 	for i := range groups {
 		g := &groups[i]
 		h, _ := histories.FindGroup(g.Group)

@@ -31,6 +31,7 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 	if len(unread) == 0 {
 		return
 	}
+
 	placed := map[string]bool{}
 	for i := range groups {
 		for _, n := range groups[i].Nodes {
@@ -39,6 +40,7 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 			}
 		}
 	}
+
 	for i := range groups {
 		g := &groups[i]
 		at := slices.IndexFunc(unread, func(u Unread) bool {
@@ -47,6 +49,7 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 		if at < 0 {
 			continue
 		}
+
 		u := unread[at]
 		ends[g.Group] = append(ends[g.Group], newDoubt(u.describe()))
 		if u.CutEnds || u.CutStarts {
@@ -74,6 +77,7 @@ func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 	}) {
 		return
 	}
+
 	doubt := newDoubt("no line names a leader", "add the later lines of these logs, or log more (raftdiag explain logging)")
 	for _, g := range groups {
 		ends[g.Group] = append(ends[g.Group], doubt)
@@ -127,6 +131,7 @@ func matchUnreadLogs(groups []raftdiag.Group, sources []string) {
 		name, _, _ := strings.Cut(filepath.Base(source), ".")
 		byName[name], byName[name[len(strings.TrimRight(name, "0123456789")):]] = source, source
 	}
+
 	for _, g := range groups {
 		for i, n := range g.Nodes {
 			if !n.Logged && byName[n.Node] != "" {

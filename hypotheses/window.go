@@ -15,17 +15,20 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 	if since == raftdiag.NoStamp && until == raftdiag.NoStamp || r.Verdict == nil {
 		return
 	}
+
 	outside := func(from, to raftdiag.Stamp) bool {
 		endsBefore := since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < since
 		beginsAfter := until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > until
 		return endsBefore || beginsAfter
 	}
+
 	isAllOutside := func(quotes []raftdiag.Quote) bool {
 		return len(quotes) > 0 && !slices.ContainsFunc(quotes, func(q raftdiag.Quote) bool {
 			t := phrase.DecodeStamp(&q.Time)
 			return !outside(t, t)
 		})
 	}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		episodes, states := len(g.Episodes), len(g.Violations)
@@ -38,6 +41,7 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 			decision.SumUpRest(g, 1)
 		}
 	}
+
 	decision.SetReportVerdict(r, 0)
 	Decide(r)
 }
@@ -50,7 +54,8 @@ func dropDeviations(g *raftdiag.Group, isAllOutside func([]raftdiag.Quote) bool)
 	}
 	isDropped := func(d raftdiag.Deviation) bool { return isAllOutside(d.Proof) && !(d.Explains && len(g.Episodes) > 0) }
 	before := g.Replay.Deviations
-	if g.Replay.Deviations = slices.DeleteFunc(slices.Clone(before), isDropped); isDropped(before[0]) {
+	g.Replay.Deviations = slices.DeleteFunc(slices.Clone(before), isDropped)
+	if isDropped(before[0]) {
 		g.Replay.Scene = nil
 	}
 	return len(before) - len(g.Replay.Deviations)

@@ -25,6 +25,7 @@ func WithoutPairs(s []byte) []byte {
 	if bytes.IndexByte(s, '\\') < 0 || utf8.Valid(s) {
 		return nil
 	}
+
 	var out []byte
 	for i := 0; i+1 < len(s); i++ {
 		if s[i] < 0x80 {

@@ -80,6 +80,7 @@ func rolesOf(cells []cell) columnRoles {
 	for r := range found {
 		found[r] = -1
 	}
+
 	for i, c := range cells {
 		if strings.TrimSpace(c.value) == "" || c.value == "-" || c.value == "null" {
 			continue
@@ -92,6 +93,7 @@ func rolesOf(cells []cell) columnRoles {
 			bestRank[r], found[r] = n, i
 		}
 	}
+
 	if found[messageRole] < 0 { // use the longest cell that looks like a message
 		longest := 20
 		for i, c := range cells {
@@ -100,11 +102,13 @@ func rolesOf(cells []cell) columnRoles {
 			}
 		}
 	}
+
 	for r := timeRole; r < numRoles; r++ {
 		if found[r] == found[messageRole] {
 			found[r] = -1
 		}
 	}
+
 	if found[timeRole] < 0 {
 		for i, c := range cells {
 			if _, ok := parseTimeCell(c.value); ok && i != found[messageRole] && !isDigits(c.value) {

@@ -114,11 +114,13 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 		return nil, err
 	}
 	defer file.Close()
+
 	in := bufio.NewReaderSize(file, headSize)
 	head, err := in.Peek(headSize)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
+
 	f := &Found{}
 	if isZip(head) {
 		info, err := file.Stat()
@@ -148,11 +150,13 @@ func plainStart(start []byte) bool {
 	if PackingOf(start) != Unpacked || IsArchive(start) || !isText(start) {
 		return false
 	}
+
 	line, _, _ := bytes.Cut(start, []byte{'\n'})
 	mayBeExport := isOneOf(start[0], `"[`) || start[0] == '{' && !bytes.HasSuffix(bytes.TrimSpace(line), []byte{'}'})
 	if _, ok := findTimestamp(string(line)); !ok || mayBeExport {
 		return false
 	}
+
 	var o timeOrder
 	for line := range bytes.Lines(start) {
 		if t, ok := findTimestamp(string(line)); ok {
@@ -191,6 +195,7 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 	if p.depth > 0 {
 		discardZeros(in)
 	}
+
 	head, err := in.Peek(headSize)
 	if err != nil && len(head) == 0 {
 		if errors.Is(err, io.EOF) {
@@ -198,6 +203,7 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 		}
 		return false, err
 	}
+
 	whole := err != nil
 	switch packing := PackingOf(head); {
 	case packing != Unpacked && p.packed >= maxCompressionLayers:
@@ -210,15 +216,18 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 				return true, err
 			}
 		}
+
 		z, err := Unpack(in, packing)
 		if err != nil {
 			return false, explainTruncation(err)
 		}
 		defer z.Close()
+
 		inner := p
 		inner.packed++
 		before := len(f.Logs)
-		if _, err = d.readStream(ctx, f, inner, bufio.NewReaderSize(z, headSize)); p.depth == 0 {
+		_, err = d.readStream(ctx, f, inner, bufio.NewReaderSize(z, headSize))
+		if p.depth == 0 {
 			if f.Archive {
 				f.Form += " in " + packing.String()
 			} else if len(f.Logs) > before {
@@ -258,6 +267,7 @@ func (d *Desk) plainWithin(head []byte, packing Packing) (bool, error) {
 		return true, nil // the caller's reader will report the error
 	}
 	defer z.Close()
+
 	inner := make([]byte, headSize)
 	n, err := io.ReadFull(z, inner)
 	inner = inner[:n]
@@ -293,7 +303,8 @@ func (r contextReader) Read(b []byte) (int, error) {
 
 // admitMember counts an archive member and reports whether its name allows it to be read.
 func (d *Desk) admitMember(f *Found, name string) error {
-	if f.files++; f.files > d.limits.Files {
+	f.files++
+	if f.files > d.limits.Files {
 		f.Logs = nil // a partial result would omit the nodes whose logs come later
 		return archiveLimitError{&Refusal{fmt.Sprintf("it contains more than %d files", d.limits.Files), "unpack it and pass the log directory"}}
 	}
@@ -308,6 +319,7 @@ func (d *Desk) admitMember(f *Found, name string) error {
 func (d *Desk) readMember(ctx context.Context, f *Found, p streamOrigin, r io.Reader) error {
 	in, release := borrowReader(&headReaders, r, headSize)
 	defer release()
+
 	archives := f.Archive
 	_, err := d.readStream(ctx, f, p, in)
 	f.Archive = archives
@@ -355,6 +367,7 @@ func (d *Desk) readTar(ctx context.Context, f *Found, r io.Reader, outer string,
 	if d.isTooDeep(f, outer, depth) {
 		return nil
 	}
+
 	t := tar.NewReader(r)
 	for ctx.Err() == nil {
 		h, err := t.Next()
@@ -366,12 +379,14 @@ func (d *Desk) readTar(ctx context.Context, f *Found, r io.Reader, outer string,
 		case h.Typeflag != tar.TypeReg || h.Size == 0:
 			continue
 		}
+
 		name := memberPath(outer, h.Name)
 		if err := d.admitMember(f, name); errors.Is(err, errNotLog) {
 			continue
 		} else if err != nil {
 			return err
 		}
+
 		if err := d.readMember(ctx, f, streamOrigin{name: name, written: h.ModTime, depth: depth}, t); err != nil {
 			return err
 		}
@@ -383,10 +398,12 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 	if d.isTooDeep(f, outer, depth) {
 		return nil
 	}
+
 	z, err := zip.NewReader(r, length)
 	if err != nil {
 		return &Refusal{"the zip archive cannot be read: " + err.Error(), "copy the file again"}
 	}
+
 	locked := 0
 	for _, x := range z.File {
 		if ctx.Err() != nil {
@@ -395,22 +412,26 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 		if x.FileInfo().IsDir() || !x.Mode().IsRegular() || x.UncompressedSize64 == 0 {
 			continue
 		}
+
 		name := memberPath(outer, strings.ReplaceAll(x.Name, `\`, "/"))
 		if err := d.admitMember(f, name); errors.Is(err, errNotLog) {
 			continue
 		} else if err != nil {
 			return err
 		}
+
 		if x.Flags&1 != 0 {
 			locked++
 			f.Passed++
 			continue
 		}
+
 		in, err := x.Open()
 		if err != nil {
 			f.Passed++
 			continue
 		}
+
 		member := &decompressReader{in: &byteCounter{n: min(int64(x.CompressedSize64), length)}, r: in}
 		err = d.readMember(ctx, f, streamOrigin{name: name, written: x.Modified, depth: depth}, contextReader{ctx, member})
 		in.Close()
@@ -421,6 +442,7 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 			return err
 		}
 	}
+
 	if locked > 0 && len(f.Logs) == 0 {
 		return &Refusal{"the zip archive is encrypted", "unpack it and pass the directory"}
 	}
@@ -466,12 +488,14 @@ func (l *Log) Raw(each func(pos int64, raw []byte) bool) error {
 		at, whole = pos, append(append(whole[:0], line...), '\n')
 		return nil
 	}
+
 	var err error
 	if l.Turned {
 		err = l.text.eachLineReversed(l.lines, emit)
 	} else {
 		err = EachLine(l.Open(), func(line []byte, n int64) error { return emit(bytes.TrimSuffix(line, []byte{'\n'}), n) })
 	}
+
 	if err == nil && len(whole) > 0 {
 		each(at, whole)
 	}

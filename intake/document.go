@@ -27,7 +27,8 @@ type document struct {
 func isJSONLines(s []byte) bool {
 	whole := false // the line above is a record
 	for line := range bytes.Lines(s) {
-		if line = bytes.TrimSpace(line); len(line) == 0 {
+		line = bytes.TrimSpace(line)
+		if len(line) == 0 {
 			continue
 		}
 		if whole && bytes.IndexByte([]byte("]},"), line[0]) < 0 {
@@ -48,6 +49,7 @@ func documentOf(head []byte) *document {
 	if clusterDump.Match(head) {
 		return nil
 	}
+
 	for titles := 0; titles < 6; titles++ {
 		if s := bytes.TrimLeft(head, " \t\r"); len(s) > 0 && (s[0] == '{' || s[0] == '[') {
 			d := jsonOf(s)
@@ -56,6 +58,7 @@ func documentOf(head []byte) *document {
 			}
 			return d
 		}
+
 		nl := bytes.IndexByte(head, '\n')
 		if nl < 0 || nl > 500 {
 			return nil
@@ -73,6 +76,7 @@ func jsonOf(s []byte) *document {
 	if len(s) < 2 || s[0] != '{' && s[0] != '[' {
 		return nil
 	}
+
 	next := bytes.TrimLeft(s[1:], " \t\r\n")
 	validNext := `"`
 	if s[0] == '[' {
@@ -81,10 +85,12 @@ func jsonOf(s []byte) *document {
 	if len(next) == 0 || !isOneOf(next[0], validNext) {
 		return nil
 	}
+
 	line := s
 	if nl := bytes.IndexByte(s, '\n'); nl >= 0 {
 		line = bytes.TrimSpace(s[:nl])
 	}
+
 	if s[0] == '{' && gjson.ValidBytes(line) {
 		// This is JSON Lines, unless the line wraps several records. OpenTelemetry always has one message per line, however
 		// many records it contains.
@@ -92,9 +98,11 @@ func jsonOf(s []byte) *document {
 			return nil
 		}
 	}
+
 	if s[0] == '{' && isJSONLines(s) {
 		return nil
 	}
+
 	manifest := bytes.Contains(s[:min(len(s), 4096)], []byte(`"apiVersion"`)) && bytes.Contains(s, []byte(`"kind"`))
 	for depth := range 7 {
 		found := 0
@@ -105,20 +113,25 @@ func jsonOf(s []byte) *document {
 			if isTraceRecord(unit) {
 				return errFound
 			}
+
 			for _, r := range recordsOf(unit) {
-				if found++; found >= 1 && isLogRecord(r) {
+				found++
+				if found >= 1 && isLogRecord(r) {
 					return errFound
 				}
 			}
+
 			if found > 20 {
 				return io.EOF
 			}
 			return nil
 		})
+
 		if errors.Is(err, errFound) {
 			return &document{depth: depth, manifest: manifest}
 		}
 	}
+
 	// The first record may be longer than the head.
 	for _, sign := range []string{`"values":[[`, `"rows":[[`} {
 		if i := bytes.Index(stripSpace(s[:min(len(s), 1<<14)]), []byte(sign)); i >= 0 {
@@ -134,6 +147,7 @@ func jsonOf(s []byte) *document {
 			return &document{depth: max(depth-1, 0), manifest: manifest}
 		}
 	}
+
 	if manifest {
 		return &document{manifest: true}
 	}
@@ -148,6 +162,7 @@ func isLogRecord(cells []cell) bool {
 	if eventRecord(cells) {
 		return true
 	}
+
 	found := rolesOf(cells)
 	m := found[messageRole]
 	if m < 0 {
@@ -156,6 +171,7 @@ func isLogRecord(cells []cell) bool {
 	if _, stamped := findTimestamp(cells[m].value); stamped {
 		return true
 	}
+
 	isBareMessage := len(cells) == 1 && cells[m].name == "" && looksLikeMessage(cells[m].value)
 	return isBareMessage || found[timeRole] >= 0 && rankColumnName(messageRole, cells[m].name) >= 40
 }
@@ -166,7 +182,8 @@ func wrapsRecords(unit []byte) bool {
 	for depth := 1; depth < 7 && !many; depth++ {
 		n := 0
 		splitJSON(bufio.NewReader(bytes.NewReader(unit)), depth, len(unit), func(inner []byte, _ int64) error {
-			if n++; n > 20 {
+			n++
+			if n > 20 {
 				return io.EOF
 			}
 			if inner[0] != '{' && inner[0] != '[' {
@@ -213,6 +230,7 @@ func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int
 		line    = int64(1)
 		begin   int64
 	)
+
 	end := func() error {
 		taking = false
 		if tooLong || len(unit) == 0 {
@@ -220,6 +238,7 @@ func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int
 		}
 		return each(unit, begin)
 	}
+
 	for {
 		c, err := r.ReadByte()
 		if err != nil {
@@ -233,6 +252,7 @@ func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int
 			}
 			return err
 		}
+
 		here := len(open) == depth && (depth == 0 || open[depth-1] == '[')
 		if here && !quoted {
 			isSeparator := c == ',' || c == ']' || isJSONSpace(rune(c))
@@ -244,6 +264,7 @@ func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int
 				}
 			}
 		}
+
 		if taking {
 			if len(unit) < most {
 				unit = append(unit, c)
@@ -251,6 +272,7 @@ func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int
 				tooLong = true
 			}
 		}
+
 		switch {
 		case c == '\n':
 			line++
@@ -298,12 +320,14 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 			}
 		}
 	}
+
 	err = splitJSON(r, doc.depth, d.limits.Record, func(unit []byte, line int64) error {
 		if text := unsafe.String(unsafe.SliceData(unit), len(unit)); !gjson.Valid(text) {
 			if other := WithoutPairs(unit); other != nil {
 				unit = other
 			}
 		}
+
 		text := unsafe.String(unsafe.SliceData(unit), len(unit))
 		if unit[0] == '{' && !gjson.Valid(text) { // the parser repairs it or counts it as garbled
 			s.records++
@@ -312,6 +336,7 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 		if isTraceRecord(unit) {
 			return s.writeTraceRecord(unit, line+above)
 		}
+
 		lines := &lineCounter{text: text, line: line + above}
 		for _, cells := range recordsOf(unit) {
 			found := rolesOf(cells)
@@ -322,10 +347,12 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 			if m < 0 {
 				continue
 			}
+
 			pos := lines.lineAt(cells[m].at)
 			if !event {
 				names[strings.Clone(cells[m].name)]++ // unit's buffer is reused
 			}
+
 			if (event || isLoggerRecord(cells, found)) && gjson.Valid(text) {
 				if t, ok := parseTimeCell(cells[max(found[timeRole], 0)].value); ok && found[timeRole] >= 0 {
 					s.order.add("", t)
@@ -336,18 +363,21 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 				}
 				continue
 			}
+
 			if _, err := s.writeRecord(cells, found, pos); err != nil {
 				return err
 			}
 		}
 		return nil
 	})
+
 	best := ""
 	for name, n := range names {
 		if n > names[best] || n == names[best] && name < best {
 			best = name
 		}
 	}
+
 	s.numberByRecord()
 	if best == "" {
 		return "JSON document", explainTruncation(err)
@@ -370,6 +400,7 @@ func eventRecord(cells []cell) bool {
 			line = strings.TrimLeft(c.value, "0123456789.,eE+ \u00a0") == ""
 		}
 	}
+
 	hasPosition := source && line
 	return kind && node && hasPosition
 }
@@ -380,11 +411,13 @@ func isLoggerRecord(cells []cell, found columnRoles) bool {
 	if !cells[m].whole {
 		return false
 	}
+
 	for _, c := range cells {
 		if c.name == "kind" && cells[m].name == "msg" {
 			return true // an event of raftdiag's own
 		}
 	}
+
 	in := func(i int, names string) bool {
 		return i < 0 || cells[i].parent == "" && strings.Contains(names, " "+cells[i].name+" ")
 	}
@@ -399,6 +432,7 @@ func recordsOf(unit []byte) [][]cell {
 	if !gjson.Valid(text) {
 		return nil
 	}
+
 	v := gjson.Parse(text)
 	switch {
 	case v.Type == gjson.String:
@@ -408,11 +442,13 @@ func recordsOf(unit []byte) [][]cell {
 	case !v.IsObject():
 		return nil
 	}
+
 	if values := v.Get("values"); values.IsArray() && values.Get("0").IsArray() { // Loki's streams
 		var labels []cell
 		for _, key := range [...]string{"stream", "labels", "metric"} {
 			labels = flattenObject(labels, key, key, v.Get(key), text, 1)
 		}
+
 		var out [][]cell
 		values.ForEach(func(_, x gjson.Result) bool {
 			cells := arrayCells(x, text)
@@ -426,6 +462,7 @@ func recordsOf(unit []byte) [][]cell {
 		})
 		return out
 	}
+
 	if rows, columns := v.Get("rows"), v.Get("columns"); rows.Get("0").IsArray() && columns.IsArray() { // Azure Monitor's tables
 		var names []string
 		columns.ForEach(func(_, x gjson.Result) bool {
@@ -436,6 +473,7 @@ func recordsOf(unit []byte) [][]cell {
 			names = append(names, name)
 			return true
 		})
+
 		var out [][]cell
 		rows.ForEach(func(_, x gjson.Result) bool {
 			var cells []cell
@@ -450,6 +488,7 @@ func recordsOf(unit []byte) [][]cell {
 		})
 		return out
 	}
+
 	cells := flattenObject(nil, "", "", v, text, 0)
 	for i := range cells {
 		cells[i].whole = true
@@ -464,6 +503,7 @@ func arrayCells(v gjson.Result, text string) []cell {
 		if len(cells) >= maxCells {
 			return false
 		}
+
 		if x.IsObject() {
 			for _, key := range [...]string{"field", "name", "key"} {
 				if name, value := x.Get(key), x.Get("value"); name.Exists() && value.Exists() {
@@ -473,6 +513,7 @@ func arrayCells(v gjson.Result, text string) []cell {
 			}
 			return true
 		}
+
 		cells = append(cells, cell{value: x.String(), at: offsetIn(x.Raw, text)})
 		return true
 	})
@@ -489,16 +530,19 @@ func flattenObject(cells []cell, prefix, parent string, v gjson.Result, text str
 		if len(cells) >= maxCells {
 			return false
 		}
+
 		name := k.String()
 		if prefix != "" {
 			name = prefix + "." + name
 		}
+
 		if x.IsArray() { // Elasticsearch's fields have arrays of one
 			if one := x.Get("#").Int(); one != 1 {
 				return true
 			}
 			x = x.Get("0")
 		}
+
 		switch {
 		case x.IsObject():
 			if depth < 6 {

@@ -37,16 +37,19 @@ func encodingOf(head []byte) encoding {
 	case hasPrefix(head, "\xfe\xff"):
 		return utf16Big
 	}
+
 	s := head[:min(len(head), 4096)&^3]
 	if len(s) < 16 {
 		return utf8Text
 	}
+
 	var zeros [4]int
 	for i, c := range s {
 		if c == 0 {
 			zeros[i&3]++
 		}
 	}
+
 	quarter := len(s) / 4
 	most, few := quarter*3/4, quarter/8
 	switch {
@@ -59,6 +62,7 @@ func encodingOf(head []byte) encoding {
 	case zeros[1]+zeros[3] <= 2*few && zeros[0]+zeros[2] >= 2*most:
 		return utf16Big
 	}
+
 	if n := bytes.IndexByte(head, '\r'); n >= 0 && n < len(head)-1 && bytes.IndexByte(head, '\n') < 0 {
 		return returns
 	}

@@ -204,7 +204,8 @@ func TestLimits(t *testing.T) {
 	l.Files = 10
 	for _, archive := range [][]byte{tarOf(t, many...), zipOf(t, many...)} {
 		f := lookWithin(t, l, "a", archive)
-		if wantRefusal(t, f, "more than 10 files"); len(f.Logs) != 0 {
+		wantRefusal(t, f, "more than 10 files")
+		if len(f.Logs) != 0 {
 			t.Errorf("%d logs of a refused archive are kept", len(f.Logs))
 		}
 	}
@@ -222,7 +223,8 @@ func TestLimits(t *testing.T) {
 		t.Errorf("%+v", f)
 	}
 	beside := look(t, "a", zipOf(t, member{"deep.tar", string(deep)}, member{"a.log", inOrder}))
-	if wantRefusal(t, beside, "deep.tar/more.tar was not opened"); len(beside.Logs) != 1 {
+	wantRefusal(t, beside, "deep.tar/more.tar was not opened")
+	if len(beside.Logs) != 1 {
 		t.Errorf("%d logs beside an archive that lies too deep, want 1", len(beside.Logs))
 	}
 	z, err := Unpack(bytes.NewReader(pack(t, Zstd, bytes.Repeat([]byte{'a'}, 300<<20))), Zstd)

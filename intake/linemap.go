@@ -58,12 +58,14 @@ func (p *lineMap) firstLineAt(pos int64) int64 {
 	if len(p.runs) == 0 {
 		return pos
 	}
+
 	if p.sorted == nil {
 		p.sorted = slices.Clone(p.runs)
 		slices.SortFunc(p.sorted, func(a, b lineRun) int {
 			return cmp.Or(cmp.Compare(a.minPosition(), b.minPosition()), cmp.Compare(a.line, b.line))
 		})
 	}
+
 	// Runs overlap if records were nested, so check some earlier ones too.
 	i := sort.Search(len(p.sorted), func(i int) bool { return p.sorted[i].minPosition() > pos })
 	found := int64(0)
@@ -72,6 +74,7 @@ func (p *lineMap) firstLineAt(pos int64) int64 {
 		if pos > r.maxPosition() {
 			continue
 		}
+
 		line := r.line
 		if r.step != 0 {
 			if (pos-r.pos)%r.step != 0 {
@@ -79,6 +82,7 @@ func (p *lineMap) firstLineAt(pos int64) int64 {
 			}
 			line += (pos - r.pos) / r.step
 		}
+
 		if found == 0 || line < found {
 			found = line
 		}

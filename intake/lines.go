@@ -22,25 +22,30 @@ func EachLine(r io.Reader, each func(line []byte, n int64) error) error {
 		if len(long) == 0 {
 			part = TrimZeros(part)
 		}
+
 		if isPartial := errors.Is(err, bufio.ErrBufferFull); isPartial || len(long) > 0 {
 			long = append(long, part[:min(len(part), MaxLine-len(long))]...)
 			if isPartial {
 				continue
 			}
-			if part = long; err == nil && long[len(long)-1] != '\n' {
+			part = long
+			if err == nil && long[len(long)-1] != '\n' {
 				part = append(long, '\n')
 			}
 		}
+
 		if len(part) > 0 {
 			if err := each(part, n); err != nil {
 				return err
 			}
 		}
+
 		if errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
 			return err
 		}
+
 		long = long[:0]
 		n++
 	}

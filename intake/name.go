@@ -32,11 +32,13 @@ func Writer(path string) string {
 	if !strings.Contains(path, "/") && !strings.Contains(path, `\`) {
 		return ""
 	}
+
 	parts := strings.Split(strings.ReplaceAll(path, `\`, "/"), "/")
 	base := parts[len(parts)-1]
 	if m := podLink.FindStringSubmatch(base); m != nil {
 		return m[1]
 	}
+
 	host := ""
 	for i, p := range parts[:len(parts)-1] {
 		if m := podFolder.FindStringSubmatch(p); m != nil {
@@ -53,6 +55,7 @@ func Writer(path string) string {
 			host = m[1]
 		}
 	}
+
 	if genericNames[base] {
 		for i := len(parts) - 2; i > 0; i-- {
 			if !genericNames[parts[i]] {

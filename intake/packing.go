@@ -51,6 +51,7 @@ func Unpack(r io.Reader, p Packing) (io.ReadCloser, error) {
 	if p == Unpacked {
 		return io.NopCloser(r), nil
 	}
+
 	in := &byteCounter{r: r}
 	// Without buffering, the decompressors would read one byte at a time.
 	buffered := bufio.NewReaderSize(in, 1<<16)
@@ -178,6 +179,7 @@ func isTar(head []byte) bool {
 	if string(head[257:262]) == "ustar" {
 		return true
 	}
+
 	// Old archives have no magic string, so verify the header checksum.
 	sum, want := 0, 0
 	for i, c := range head[:512] {
@@ -186,6 +188,7 @@ func isTar(head []byte) bool {
 		}
 		sum += int(c)
 	}
+
 	digits := bytes.Trim(head[148:156], " \x00")
 	for _, c := range digits {
 		if c < '0' || c > '7' {

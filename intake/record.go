@@ -20,16 +20,19 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, pos int64) (boo
 	if at < 0 || at >= len(cells) {
 		return false, nil
 	}
+
 	value := func(r columnRole) string {
 		if i := roles[r]; i >= 0 && i < len(cells) {
 			return strings.TrimSpace(cells[i].value)
 		}
 		return ""
 	}
+
 	message := strings.TrimRight(cells[at].value, "\r\n")
 	if strings.TrimSpace(message) == "" {
 		return false, nil
 	}
+
 	s.records++
 	node, level := value(nodeRole), value(levelRole)
 	t, timed := parseTimeCell(value(timeRole))
@@ -39,6 +42,7 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, pos int64) (boo
 	} else if stamped {
 		s.order.add(node, inner)
 	}
+
 	stamped = stamped && inner.Year() != noYear
 	var tail bytes.Buffer
 	add := func(key, value string) {
@@ -47,6 +51,7 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, pos int64) (boo
 		tail.WriteByte(':')
 		tail.Write(quoteJSON(value))
 	}
+
 	switch {
 	case !timed || stamped:
 	case hasSlashDate(value(timeRole)): // the parser infers the day/month order from the whole log
@@ -54,12 +59,14 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, pos int64) (boo
 	default:
 		add("time", t.UTC().Format(time.RFC3339Nano))
 	}
+
 	if node != "" {
 		add("pod", node)
 	}
 	if level != "" && !stamped {
 		add("level", level)
 	}
+
 	if !stamped && !strings.HasPrefix(message, "{") {
 		// Keep the fields that a collector extracted from the message.
 		for i, c := range cells {
@@ -76,6 +83,7 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, pos int64) (boo
 			add(key, c.value)
 		}
 	}
+
 	for i, line := range strings.Split(message, "\n") {
 		line = strings.TrimSuffix(line, "\r")
 		text := []byte(line)
@@ -130,6 +138,7 @@ func Shown(line []byte) []byte {
 	if !bytes.HasPrefix(line, []byte(head)) || !gjson.ValidBytes(line) {
 		return line
 	}
+
 	var out []byte
 	gjson.ParseBytes(line).ForEach(func(k, v gjson.Result) bool {
 		switch k.Str {

@@ -12,17 +12,20 @@ func (t *storedText) eachLineReversed(lines int64, each func(line []byte, n int6
 		if err != nil {
 			return err
 		}
+
 		buf = data[:0]
 		if ended {
 			data = bytes.TrimSuffix(data, []byte{'\n'})
 			ended = false
 		}
+
 		for {
 			nl := bytes.LastIndexByte(data, '\n')
 			if nl < 0 {
 				rest = append(bytes.Clone(data), rest...)
 				break
 			}
+
 			line := data[nl+1:]
 			if len(rest) > 0 {
 				line = append(bytes.Clone(line), rest...)
@@ -31,10 +34,12 @@ func (t *storedText) eachLineReversed(lines int64, each func(line []byte, n int6
 			if err := each(line, n); err != nil {
 				return err
 			}
+
 			n--
 			data = data[:nl]
 		}
 	}
+
 	if n == 1 {
 		return each(rest, 1)
 	}
@@ -49,6 +54,7 @@ func (d *Desk) reverseRecords(l *Log) error {
 		line []byte
 		n    int64
 	}
+
 	var record []kept
 	err := l.text.eachLineReversed(l.lines, func(line []byte, n int64) error {
 		record = append(record, kept{bytes.Clone(line), n})
@@ -63,12 +69,15 @@ func (d *Desk) reverseRecords(l *Log) error {
 		record = record[:0]
 		return nil
 	})
-	if e := reversed.text.finish(); err == nil {
+
+	e := reversed.text.finish()
+	if err == nil {
 		err = e
 	}
 	if err != nil {
 		return err
 	}
+
 	*l = *reversed
 	return nil
 }

@@ -41,19 +41,24 @@ func (s *store) compressFrame(from int64, piece []byte) (frame, error) {
 	f.len = len(packed)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.total += int64(len(piece)); s.total > s.limits.Text {
+
+	s.total += int64(len(piece))
+	if s.total > s.limits.Text {
 		return f, archiveLimitError{&Refusal{fmt.Sprintf("it contains more than %s of text", formatSize(s.limits.Text)),
 			"unpack it and pass only the logs from the relevant time"}}
 	}
+
 	if s.memory+int64(len(packed)) <= s.limits.Memory {
 		s.memory += int64(len(packed))
 		f.data = packed[:len(packed):len(packed)]
 		return f, nil
 	}
+
 	if s.end+int64(len(packed)) > s.limits.Disk {
 		return f, archiveLimitError{&Refusal{fmt.Sprintf("its text needs more than %s of temporary space", formatSize(s.limits.Disk)),
 			"unpack it and pass only the logs from the relevant time"}}
 	}
+
 	if s.file == nil {
 		file, err := os.CreateTemp("", "raftdiag-*.s2")
 		if err != nil {
@@ -64,9 +69,11 @@ func (s *store) compressFrame(from int64, piece []byte) (frame, error) {
 		// it.
 		os.Remove(file.Name())
 	}
+
 	if _, err := s.file.WriteAt(packed, s.end); err != nil {
 		return f, tempSpaceError(err)
 	}
+
 	f.at = s.end
 	s.end += int64(len(packed))
 	return f, nil
@@ -123,12 +130,14 @@ func (t *storedText) flush() error {
 	if len(t.rest) == 0 {
 		return nil
 	}
+
 	f, err := t.in.compressFrame(t.size-int64(len(t.rest)), t.rest)
 	if err != nil {
 		t.size -= int64(len(t.rest))
 		t.rest = t.rest[:0]
 		return err
 	}
+
 	t.frames = append(t.frames, f)
 	t.rest = t.rest[:0]
 	return nil
@@ -147,6 +156,7 @@ func (t *storedText) frameAt(at int64, buf []byte) (data []byte, from int64, err
 	if i < 0 || at >= t.size {
 		return nil, 0, io.EOF
 	}
+
 	f := t.frames[i]
 	packed := f.data
 	if packed == nil {
@@ -155,6 +165,7 @@ func (t *storedText) frameAt(at int64, buf []byte) (data []byte, from int64, err
 			return nil, 0, err
 		}
 	}
+
 	data, err = s2.Decode(buf, packed)
 	return data, f.from, err
 }
@@ -178,6 +189,7 @@ func (r *textReader) Read(b []byte) (int, error) {
 		}
 		r.data, r.from = data, from
 	}
+
 	n := copy(b, r.data[r.at-r.from:])
 	r.at += int64(n)
 	return n, nil
@@ -190,9 +202,11 @@ func (r *textReader) Seek(offset int64, whence int) (int64, error) {
 	case io.SeekEnd:
 		offset += r.t.size
 	}
+
 	if offset < 0 {
 		return 0, errors.New("seek before the start")
 	}
+
 	r.at = offset
 	return offset, nil
 }

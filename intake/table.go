@@ -58,6 +58,7 @@ func (r *rowReader) readLine() (string, error) {
 		r.line++
 		return s, nil
 	}
+
 	var out []byte
 	for {
 		part, err := r.r.ReadSlice('\n')
@@ -85,6 +86,7 @@ func (r *rowReader) next() (row, error) {
 		if strings.Trim(first, " \t\"\x00"+string(r.comma)) == "" {
 			continue
 		}
+
 		x := rowSplitter{comma: r.comma, text: first}
 		out := row{line: r.line}
 		var lines []string
@@ -93,6 +95,7 @@ func (r *rowReader) next() (row, error) {
 			if r.stray < maxStray {
 				more, err = r.readLine()
 			}
+
 			isTooLong := len(x.text) > maxRowBytes || len(lines) > maxRowLines
 			if err != nil || r.stray >= maxStray || isTooLong {
 				// Treat the quote as a literal character.
@@ -106,9 +109,11 @@ func (r *rowReader) next() (row, error) {
 				out.raw = out.cells
 				return out, nil
 			}
+
 			lines = append(lines, more)
 			x.text += "\n" + more
 		}
+
 		out.cells, out.raw = x.cells, x.raw
 		return out, nil
 	}
@@ -138,9 +143,11 @@ func (c *rowSplitter) split() bool {
 				c.quoted, c.value, c.seen = true, nil, at+1
 			}
 		}
+
 		end := len(c.text)
 		if c.quoted {
-			if end = c.findClosingQuote(); end < 0 {
+			end = c.findClosingQuote()
+			if end < 0 {
 				return false
 			}
 			c.cells = append(c.cells, string(c.value))
@@ -151,6 +158,7 @@ func (c *rowSplitter) split() bool {
 			}
 			c.cells = append(c.cells, c.text[c.at:end])
 		}
+
 		c.raw = append(c.raw, c.text[c.at:end])
 		if end == len(c.text) {
 			return true
@@ -168,6 +176,7 @@ func (c *rowSplitter) findClosingQuote() int {
 			c.seen = len(c.text)
 			return -1
 		}
+
 		c.value = append(c.value, c.text[c.seen:c.seen+q]...)
 		c.seen += q + 1
 		if c.seen < len(c.text) && c.text[c.seen] == '"' {
@@ -175,10 +184,12 @@ func (c *rowSplitter) findClosingQuote() int {
 			c.seen++
 			continue
 		}
+
 		end := c.seen
 		for end < len(c.text) && c.text[end] == ' ' {
 			end++
 		}
+
 		if end == len(c.text) || c.text[end] == c.comma {
 			return end
 		}
@@ -191,16 +202,19 @@ func tableOf(head []byte) *table {
 	if isKibanaCopy(head) {
 		return &table{comma: '\t', names: []string{"time", "message", "host"}, header: -1, column: 1}
 	}
+
 	start, _, _ := strings.Cut(strings.TrimLeft(string(head[:min(len(head), 1<<10)]), " \t\r\n"), "\n")
 	if _, ok := findTimestamp(start); ok && !strings.HasPrefix(start, `"`) || strings.HasPrefix(start, "{") {
 		return nil // a line of a log
 	}
+
 	var best *table
 	most := 0
 	for _, comma := range []byte(",;\t|") {
 		if bytes.IndexByte(head, comma) < 0 && comma != ',' {
 			continue
 		}
+
 		r := &rowReader{r: bufio.NewReader(bytes.NewReader(head)), comma: comma}
 		var rows []row
 		for len(rows) < 60 {
@@ -210,6 +224,7 @@ func tableOf(head []byte) *table {
 			}
 			rows = append(rows, x)
 		}
+
 		if t := findHeaderRow(rows, comma); t != nil && len(t.names) > most {
 			best, most = t, len(t.names)
 		} else if t := findHeaderlessTable(rows, comma); best == nil && t != nil {
@@ -265,9 +280,11 @@ func headedBy(rows []row, comma byte, known bool) *table {
 				short = false
 			}
 		}
+
 		if !short || len(names) > 500 {
 			return nil // a data row, with no header above it
 		}
+
 		below := rows[h+1:]
 		same, quotes := 0, 0
 		for _, r := range below {
@@ -278,6 +295,7 @@ func headedBy(rows []row, comma byte, known bool) *table {
 				quotes++
 			}
 		}
+
 		t := &table{comma: comma, names: names, header: h}
 		switch {
 		case same*10 < len(below)*8 && same < len(below)-1: // allow for a final code fence or total
@@ -294,6 +312,7 @@ func headedBy(rows []row, comma byte, known bool) *table {
 				continue
 			}
 		}
+
 		t.column = t.messageColumn(below)
 		if t.column >= 0 {
 			return t
@@ -323,14 +342,18 @@ func findHeaderlessTable(rows []row, comma byte) *table {
 			}
 		}
 	}
+
 	if len(rows) == 0 || len(rows[0].cells) < 2 || quoted < len(rows) {
 		return nil
 	}
+
 	t := &table{comma: comma, names: make([]string, len(rows[0].cells)), header: -1}
 	if !hasTimeAndMessage(t, rows) {
 		return nil
 	}
-	if t.column = t.messageColumn(rows); t.column < 0 {
+
+	t.column = t.messageColumn(rows)
+	if t.column < 0 {
 		return nil
 	}
 	return t
@@ -348,6 +371,7 @@ func hasTimeAndMessage(t *table, rows []row) bool {
 			}
 		}
 	}
+
 	timed, worded := false, false
 	for i := range t.names {
 		timed = timed || times[i]*10 >= len(rows)*8
@@ -363,7 +387,8 @@ func (t *table) messageColumn(rows []row) int {
 	for _, r := range rows {
 		cells := t.namedCells(r)
 		if m := rolesOf(cells)[messageRole]; m >= 0 && m < len(t.names) {
-			if votes[m]++; best < 0 || votes[m] > votes[best] {
+			votes[m]++
+			if best < 0 || votes[m] > votes[best] {
 				best = m
 			}
 		}
@@ -387,6 +412,7 @@ func (t *table) namedCells(r row) []cell {
 		joined := strings.Join(r.raw[at:at+extra+1], string(t.comma))
 		values = append(append(append([]string{}, values[:at]...), joined), values[at+extra+1:]...)
 	}
+
 	out := make([]cell, 0, len(t.names))
 	for i, v := range values {
 		name := ""
@@ -395,6 +421,7 @@ func (t *table) namedCells(r row) []cell {
 		}
 		out = append(out, cell{name: name, value: v})
 	}
+
 	for i, v := range values {
 		if i >= len(t.names) || t.names[i] == "" || !strings.HasPrefix(v, "{") || len(v) >= 1<<14 {
 			continue
@@ -419,6 +446,7 @@ func (d *Desk) readTable(s *logWriter, t *table, r *bufio.Reader) error {
 		case n <= t.header:
 			continue
 		}
+
 		cells := t.namedCells(x)
 		if eventRecord(cells) {
 			if err := s.writeEvent(cells, x.line); err != nil {
@@ -426,6 +454,7 @@ func (d *Desk) readTable(s *logWriter, t *table, r *bufio.Reader) error {
 			}
 			continue
 		}
+
 		found := rolesOf(cells)
 		if t.column < len(cells) && strings.TrimSpace(cells[t.column].value) != "" {
 			found[messageRole] = t.column

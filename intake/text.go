@@ -31,16 +31,20 @@ func detectFormat(head []byte, whole bool) textFormat {
 	if s.encoding != utf8Text {
 		head, _ = io.ReadAll(newUTF8Reader(bytes.NewReader(head), s.encoding))
 	}
+
 	head = bytes.TrimPrefix(head, []byte(mark))
 	if !isText(head) {
 		return s
 	}
+
 	if !whole { // the last line may be cut; a very long one may be a document below its title
 		if n := bytes.LastIndexByte(head, '\n'); n > len(head)/16 {
 			head = head[:n+1]
 		}
 	}
-	if s.wrap = wrapOf(head); s.wrap != nil {
+
+	s.wrap = wrapOf(head)
+	if s.wrap != nil {
 		var whole []byte
 		_ = s.wrap.eachUnwrappedLine(bufio.NewReader(bytes.NewReader(head)), func(line []byte, _ int64) error {
 			whole = append(append(whole, line...), '\n')
@@ -49,12 +53,17 @@ func detectFormat(head []byte, whole bool) textFormat {
 		s.newest = newestFirst(whole)
 		return s
 	}
-	if s.document = documentOf(head); s.document != nil {
+
+	s.document = documentOf(head)
+	if s.document != nil {
 		return s
 	}
-	if s.table = tableOf(head); s.table != nil {
+
+	s.table = tableOf(head)
+	if s.table != nil {
 		return s
 	}
+
 	s.newest = newestFirst(head)
 	return s
 }
@@ -85,6 +94,7 @@ func newestFirst(head []byte) bool {
 		} else {
 			head = nil
 		}
+
 		text := string(line[:min(len(line), 400)])
 		if t, ok := findTimestamp(text); ok {
 			series := ""
@@ -108,10 +118,12 @@ func (o *timeOrder) add(writer string, t time.Time) {
 	if o.last == nil {
 		o.last = map[string]time.Time{}
 	}
+
 	was, ok := o.last[writer]
 	if !ok && len(o.last) > 1<<12 {
 		return
 	}
+
 	o.last[strings.Clone(writer)] = t // the record's buffer is reused
 	switch {
 	case !ok, (was.Year() == noYear) != (t.Year() == noYear):
@@ -143,6 +155,7 @@ func (s *logWriter) numberByRecord() {
 	if s.records < 2 || l.positions.countPositions()*2 > s.records {
 		return
 	}
+
 	l.Counted = true
 	var p lineMap
 	n := int64(0)
@@ -184,14 +197,17 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	if p.depth > 0 && shape.document != nil && shape.document.manifest {
 		return false, errNotLog
 	}
+
 	log := &Log{Name: p.name, Written: p.written, text: &storedText{in: &d.kept}}
 	s := &logWriter{log: log}
 	file := &lineCountingReader{r: newUTF8Reader(contextReader{ctx, in}, shape.encoding)}
 	r, release := borrowReader(&lineReaders, file, MaxLine)
 	defer release()
+
 	if b, _ := r.Peek(len(mark)); string(b) == mark {
 		r.Discard(len(mark))
 	}
+
 	forms := []string{}
 	switch {
 	case shape.document != nil:
@@ -211,27 +227,32 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 		_, err = io.CopyBuffer(log.text, text, make([]byte, min(len(head)+1, 32<<10)))
 		log.lines, err = text.lines(), explainTruncation(err)
 	}
+
 	if !log.Counted {
 		log.last = file.lines()
 	}
 	if e := log.text.finish(); err == nil {
 		err = e
 	}
+
 	if log.lines == 0 {
 		if err == nil {
 			err = errNotLog
 		}
 		return false, err
 	}
+
 	if shape.newest || shape.isExport() && s.order.isNewestFirst(2) {
 		if e := d.reverseRecords(log); e != nil && err == nil {
 			err = e
 		}
 		forms = append(forms, "newest first")
 	}
+
 	if name := shape.encoding.String(); name != "" {
 		forms = append(forms, name)
 	}
+
 	log.Form = strings.Join(forms, ", ")
 	f.Logs = append(f.Logs, log)
 	return false, err
@@ -255,10 +276,12 @@ func plainLines(s *logWriter, r *bufio.Reader) error {
 			if e := s.writeLine(bytes.TrimRight(line, "\r\n"), n, stamped && !ok); e != nil {
 				return e
 			}
+
 			for err == bufio.ErrBufferFull { // the rest of a line that is too long
 				_, err = r.ReadSlice('\n')
 			}
 		}
+
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil

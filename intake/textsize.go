@@ -22,16 +22,20 @@ func TextSize(paths []string) int64 {
 		if err != nil || !info.Mode().IsRegular() {
 			continue
 		}
+
 		f, err := os.Open(path)
 		if err != nil {
 			continue
 		}
+
 		in := &byteCounter{r: f}
 		r := bufio.NewReaderSize(in, 16)
 		head, _ := r.Peek(16) // a shorter file has less
 		packing := PackingOf(head)
 		k := &kinds[packing]
-		if k.size += info.Size(); packing != Unpacked && k.samples < maxSamples {
+		k.size += info.Size()
+
+		if packing != Unpacked && k.samples < maxSamples {
 			if z, err := Unpack(r, packing); err == nil {
 				n, _ := io.CopyN(io.Discard, z, sampled) // damage is reported when the file is read in full
 				k.packed, k.text, k.samples = k.packed+in.n, k.text+n, k.samples+1
@@ -40,6 +44,7 @@ func TextSize(paths []string) int64 {
 		}
 		f.Close()
 	}
+
 	total := int64(0)
 	for _, k := range kinds {
 		if k.text > 0 {

@@ -19,6 +19,7 @@ func parseTimeCell(s string) (time.Time, bool) {
 	if t, ok := sinceEpoch(s); ok {
 		return t, true
 	}
+
 	signs, digits := 0, 0
 	for i := range len(s) {
 		switch {
@@ -28,9 +29,11 @@ func parseTimeCell(s string) (time.Time, bool) {
 			signs++
 		}
 	}
+
 	if signs == 0 || digits < 7 { // 1/2/06 3:04 PM
 		return time.Time{}, false
 	}
+
 	s = spaces.Replace(s)
 	for _, layout := range layouts {
 		if t, err := time.Parse(layout, s); err == nil && t.Year() > 1990 {
@@ -73,11 +76,13 @@ func sinceEpoch(s string) (time.Time, bool) {
 	if err != nil || len(whole) < 9 {
 		return time.Time{}, false
 	}
+
 	for _, c := range part {
 		if c < '0' || c > '9' {
 			return time.Time{}, false
 		}
 	}
+
 	var t time.Time
 	switch {
 	case n < 1e11:
@@ -114,6 +119,7 @@ func parseTimestamp(s string) (time.Time, int) {
 	if !hasClock || !hasDateSeparators(s) {
 		return time.Time{}, 0
 	}
+
 	y, m, d, h, mi, sec := parseDigits(s[:4]), parseDigits(s[5:7]), parseDigits(s[8:10]), parseDigits(s[11:13]), parseDigits(s[14:16]),
 		parseDigits(s[17:19])
 	isValidDate := y >= 1990 && inRange(m, 1, 12) && inRange(d, 1, 31)
@@ -121,6 +127,7 @@ func parseTimestamp(s string) (time.Time, int) {
 	if !isValidDate || !isValidTime {
 		return time.Time{}, 0
 	}
+
 	n, nanos := 19, 0
 	if n+1 < len(s) && isOneOf(s[n], ".,") && isDigit(s[n+1]) {
 		unit := int(1e8)
@@ -129,12 +136,14 @@ func parseTimestamp(s string) (time.Time, int) {
 			unit /= 10
 		}
 	}
+
 	t := time.Date(y, time.Month(m), d, h, mi, sec, nanos, time.UTC)
 	rest := s[n:]
 	space := len(rest) > 1 && rest[0] == ' '
 	if space {
 		rest = rest[1:]
 	}
+
 	switch {
 	case strings.HasPrefix(rest, "Z"), strings.HasPrefix(rest, "UTC"), strings.HasPrefix(rest, "GMT"):
 		n += 1
@@ -149,6 +158,7 @@ func parseTimestamp(s string) (time.Time, int) {
 		if rest[3] == ':' && len(rest) >= 6 {
 			w, minutes = 6, rest[4:6]
 		}
+
 		if m := parseDigits(minutes); m >= 0 {
 			off := time.Duration(parseDigits(rest[1:3])*60+m) * time.Minute
 			if rest[0] == '-' {
@@ -185,10 +195,12 @@ func findTimestamp(line string) (time.Time, bool) {
 			}
 		}
 	}
+
 	for i := 0; i+8 < len(line) && i < 200; i++ {
 		if i > 0 && isAlphanumeric(line[i-1]) && line[i-1] != 'T' {
 			continue
 		}
+
 		switch c := line[i]; {
 		case c == '2' || c == '1' && line[i+1] == '9':
 			if t, n := parseTimestamp(line[i:]); n > 0 {

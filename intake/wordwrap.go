@@ -24,9 +24,11 @@ func wordWrapOf(lines [][]byte) *lineWrap {
 			w.columns = max(w.columns, utf8.RuneCount(line))
 		}
 	}
+
 	if records < 2 || w.columns < minColumns || w.columns > maxWordColumns {
 		return nil
 	}
+
 	rests, others, widths := 0, 0, map[int]bool{}
 	for i, line := range lines[1:] {
 		switch {
@@ -37,6 +39,7 @@ func wordWrapOf(lines [][]byte) *lineWrap {
 			others++
 		}
 	}
+
 	if len(widths) < 3 || rests < 4*others || rests*3 < records {
 		return nil
 	}

@@ -53,25 +53,30 @@ func wrapOf(head []byte) *lineWrap {
 	if len(lines) < 5 {
 		return nil
 	}
+
 	for i, line := range lines {
 		lines[i] = bytes.TrimRight(line, "\r")
 		if len(line) > 4*maxColumns {
 			return nil
 		}
 	}
+
 	if areMetrics(lines) {
 		return nil
 	}
 	if w := wordWrapOf(lines); w != nil {
 		return w
 	}
+
 	w := &lineWrap{}
 	for _, line := range lines {
 		w.columns = max(w.columns, utf8.RuneCount(line))
 	}
+
 	if w.columns < minColumns || w.columns > maxColumns {
 		return nil
 	}
+
 	starts, short, full := map[[8]byte]int{}, 0, 0
 	for i, line := range lines[1:] {
 		if w.fillsRow(lines[i]) || isBanner(line) {
@@ -79,19 +84,23 @@ func wrapOf(head []byte) *lineWrap {
 		}
 		short++
 		s := startOf(line)
-		if starts[s]++; starts[s] > starts[w.start] {
+		starts[s]++
+		if starts[s] > starts[w.start] {
 			w.start = s
 		}
 	}
+
 	if starts[w.start]*10 < short*8 || short < 3 {
 		return nil
 	}
+
 	rest, indented, records := 0, 0, 0
 	for i, line := range lines[1:] {
 		if !w.fillsRow(lines[i]) {
 			continue
 		}
-		if full++; startOf(lines[i]) == w.start {
+		full++
+		if startOf(lines[i]) == w.start {
 			records++
 		}
 		if startOf(line) != w.start && !stampFirst.Match(line) {
@@ -101,6 +110,7 @@ func wrapOf(head []byte) *lineWrap {
 			}
 		}
 	}
+
 	// If no full-width line starts like a record, they are something else, such as a repeated command.
 	areMostlyContinued := rest >= 3 && rest*10 >= full*8
 	if records == 0 || !areMostlyContinued || indented*2 > rest {
@@ -153,6 +163,7 @@ func (w *lineWrap) continues(above, line []byte) (more, blank bool) {
 	if w.fillsRow(above) {
 		return true, false
 	}
+
 	blank = utf8.RuneCount(above) == w.columns-1
 	return blank, blank
 }
@@ -179,12 +190,14 @@ func (w *lineWrap) eachUnwrappedLine(r *bufio.Reader, each func(line []byte, n i
 				}
 				record, first = record[:0], n
 			}
+
 			record = append(record, line...)
 			above = append(above[:0], line...)
 			for err == bufio.ErrBufferFull { // the rest of a line that is too long
 				_, err = r.ReadSlice('\n')
 			}
 		}
+
 		if err != nil {
 			if first > 0 {
 				if e := each(record, first); e != nil {

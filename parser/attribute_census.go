@@ -52,10 +52,12 @@ func (c *census) addItem(it *item.Item, line int64) {
 	if line > c.total {
 		c.total, c.endsInPanic = line, false
 	}
+
 	sign := raftdiag.OtherLine
 	if e.Kind == raftdiag.SymptomSeen {
 		sign = e.Symptom.Sign
 	}
+
 	switch {
 	case it.Dialect == dialect.Freeform:
 		c.hasExactLine = c.hasExactLine || it.Row&freeform.FromHarness != 0

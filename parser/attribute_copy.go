@@ -26,6 +26,7 @@ func (w *writer) skipPrivateCopy(it *item.Item) {
 	case !w.isPrivateCopy, e.Kind == raftdiag.Panicked, y != nil && slices.Contains(failuresOfData, y.Sign), y == nil && e.Kind == raftdiag.NoKind:
 		return
 	}
+
 	*it = item.Item{Line: it.Line, Row: -1, Envelope: it.Envelope, Event: raftdiag.Event{Time: e.Time, Writer: e.Writer}}
 	it.SetOtherLine(e.Time, it.Envelope)
 }

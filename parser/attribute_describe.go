@@ -56,6 +56,7 @@ func (sc *describerState) isRepeat(e *raftdiag.Event, wording int64) bool {
 			return true
 		}
 	}
+
 	sc.recent[sc.nrecent%len(sc.recent)] = printedMessage{e.Message, e.Kind, wording, false}
 	sc.nrecent++
 	return false
@@ -106,6 +107,7 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 		r.addMessage(w, sc, it)
 		return
 	}
+
 	e := &it.Event
 	isNextOfWriter := w.name != "" && w.lines <= sc.lines+1
 	below := sc.headed || r.at <= sc.touched+1 || isNextOfWriter
@@ -113,17 +115,20 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 		r.close(w, sc)
 		sc.section, sc.node, sc.command = item.NoSection, 0, item.NoSection
 	}
+
 	sc.touched, sc.lines = r.at, w.lines
 	if e.Time == raftdiag.NoStamp && below {
 		e.Time = sc.time // the logger timestamps only the first line
 	} else {
 		sc.time = e.Time
 	}
+
 	if e.Group == "" && below {
 		e.Group = sc.group
 	} else {
 		sc.group = e.Group
 	}
+
 	switch it.Part {
 	case item.NodeHead:
 		r.close(w, sc)
@@ -179,6 +184,7 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 			r.flush(w)
 			return
 		}
+
 		r.flush(w)
 		if sc.section == item.ReadySection || sc.section == item.EntriesSection {
 			c := e.Config
@@ -247,11 +253,13 @@ func (r *resolver) flush(w *writer) {
 	if sc == nil {
 		return
 	}
+
 	if sc.hasSoft {
 		sc.hasSoft = false
 		it := sc.soft
 		r.emitPart(w, sc, &it)
 	}
+
 	if sc.hasMsg {
 		sc.hasMsg = false
 		it := sc.msg
@@ -269,7 +277,8 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
 	e := &it.Event
 	if sc.hasMsg {
 		m := &sc.msg.Event
-		if sc.waited++; sc.nested || sc.waited > maxWaitingLines {
+		sc.waited++
+		if sc.nested || sc.waited > maxWaitingLines {
 			return
 		}
 		if sc.msg.Row&(item.ToThread|item.FromThread) != 0 && m.Entries == 0 {
@@ -278,10 +287,12 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
 		if e.Index != m.Index+raftdiag.Index(m.Entries)+1 {
 			return // not contiguous, so it belongs to something else
 		}
+
 		m.Entries++
 		m.EntryTerm, m.Set = e.Term, m.Set|raftdiag.HasEntryTerm
 		return
 	}
+
 	r.flush(w)
 	switch sc.section {
 	case item.CommittedSection:
@@ -308,6 +319,7 @@ func (r *resolver) addMessage(w *writer, sc *describerState, it *item.Item) {
 	if sc.nested {
 		return // a response that is sent only once its append is stored
 	}
+
 	r.flush(w)
 	e := &it.Event
 	if r.firstPass && it.Row&(item.ToThread|item.FromThread) == 0 {
@@ -317,6 +329,7 @@ func (r *resolver) addMessage(w *writer, sc *describerState, it *item.Item) {
 		sc.msg, sc.hasMsg, sc.entries = *it, true, it.Row&item.EntriesOpen != 0
 		return
 	}
+
 	sc.nested = it.Row&item.ResponsesOpen != 0
 	r.resolveDirection(w, sc, it)
 }
@@ -339,6 +352,7 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 			return
 		case item.NoSection, item.ReadySection, item.OtherSection, item.EntriesSection, item.CommittedSection, item.StatusSection:
 		}
+
 		if e.Kind == raftdiag.NoKind {
 			switch self := r.knownNode(w, sc, e); {
 			case self == 0 || e.From == e.To:
@@ -355,19 +369,23 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 			}
 		}
 	}
+
 	if it.Row&item.ToThread != 0 {
 		return
 	}
+
 	if e.Kind == raftdiag.NoKind {
 		if !r.firstPass && it.Row&item.FromThread == 0 {
 			r.src.undirected++
 		}
 		return
 	}
+
 	r.setSectionNode(w, sc, it)
 	if e.Kind == raftdiag.Received && e.Node == 0 && sc.headed {
 		e.Node = e.To
 	}
+
 	switch {
 	case it.Row&item.FromThread != 0, e.From == e.To && e.From != 0:
 		r.addSelfMessage(w, sc, it)
@@ -381,6 +399,7 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 		}
 		e.Peer, e.Set = e.To, e.Set|raftdiag.HasPeer
 	}
+
 	hasDirection := e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received
 	if hasDirection && it.Dialect == dialect.Describe && sc.isRepeat(e, it.Row&item.WordingBits) {
 		if e.Kind == raftdiag.Received {
@@ -388,6 +407,7 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 		}
 		e.Kind = raftdiag.HandedOver
 	}
+
 	if sc.section == item.MessagesSection && sc.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
 		sc.node = e.From
 	}
@@ -403,6 +423,7 @@ func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) 
 	if e.Node == 0 {
 		e.Node = e.To
 	}
+
 	switch {
 	case e.Type == raftdiag.MsgAppResp && !e.Reject && e.Index > 0:
 		e.Kind, e.Set = raftdiag.Appended, raftdiag.HasTerm|raftdiag.HasIndex
@@ -414,6 +435,7 @@ func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) 
 	default:
 		return
 	}
+
 	acked := e.Type == raftdiag.MsgAppResp
 	e.Message = raftdiag.Message{Term: e.Term, Index: e.Index}
 	r.emitPart(w, sc, it)
@@ -448,6 +470,7 @@ func (r *resolver) knownNode(w *writer, sc *describerState, e *raftdiag.Event) r
 	case r.node != 0:
 		return r.node
 	}
+
 	if w.all.merged {
 		return 0
 	}
@@ -493,6 +516,7 @@ func (r *resolver) addTraceState(w *writer, sc *describerState, it *item.Item) {
 	if boot {
 		st.hasState = false
 	}
+
 	hasNoBaseline := boot || st.config == nil
 	if config != nil && (hasNoBaseline || !sameConfig(st.config, config)) {
 		st.config = config
@@ -504,6 +528,7 @@ func (r *resolver) addTraceState(w *writer, sc *describerState, it *item.Item) {
 			r.attribute(w, nil, &x)
 		}
 	}
+
 	if !boot {
 		e.Config = nil
 		now := raftdiag.Event{Role: e.Role, Vote: e.Vote, Last: e.Last, Message: raftdiag.Message{Term: e.Term, Commit: e.Commit}}

@@ -59,6 +59,7 @@ func (o *freeformLog) applyCounter(it *item.Item, isFirstPass bool) {
 	if it.Row&freeform.HasCounter == 0 || it.Dialect != dialect.Freeform {
 		return
 	}
+
 	now := it.Event.Duration
 	it.Event.Duration = 0
 	switch {
@@ -83,9 +84,11 @@ func (r *resolver) addFreeformLine(w *writer, it *item.Item) {
 		}
 		return
 	}
+
 	if open != nil {
 		r.closeMessage(w, open)
 	}
+
 	if it.Row&freeform.Continues != 0 {
 		o := &openMessage{it: *it, text: []byte(it.Event.Text)}
 		o.depth = bracketBalance(o.text)
@@ -103,7 +106,8 @@ func (r *resolver) addFreeformLine(w *writer, it *item.Item) {
 func (r *resolver) addFieldLine(w *writer, o *openMessage, text string) {
 	o.text = append(append(o.text, ' '), text...)
 	o.depth += bracketBalance([]byte(text))
-	if o.lines++; o.depth <= 0 || len(o.text) > maxOpenMessage {
+	o.lines++
+	if o.depth <= 0 || len(o.text) > maxOpenMessage {
 		r.closeMessage(w, o)
 	}
 }
@@ -126,11 +130,13 @@ func (r *resolver) closeMessage(w *writer, o *openMessage) {
 	if r.multiline == nil {
 		r.multiline = &freeform.Line{Classify: scan.Trouble}
 	}
+
 	var e raftdiag.Event
 	row, ok := r.multiline.Read(o.text, raftdiag.UnknownLevel, &e)
 	if !ok {
 		return
 	}
+
 	was := &o.it.Event
 	e.Time, e.Writer, e.Pos = was.Time, was.Writer, was.Pos
 	if e.Group == "" {
@@ -139,12 +145,15 @@ func (r *resolver) closeMessage(w *writer, o *openMessage) {
 	if e.Node == 0 {
 		e.Node = was.Node
 	}
+
 	o.it.Event, o.it.Row = e, int64(row&^freeform.Continues)|o.it.Row&freeform.NamesRaft
 	if r.firstPass {
 		r.freeform.fields += o.lines
 	}
+
 	read := r.src.freeformLines
-	if r.resolveFreeform(w, &o.it); r.src.freeformLines > read {
+	r.resolveFreeform(w, &o.it)
+	if r.src.freeformLines > read {
 		r.src.freeformLines += int64(o.lines)
 	}
 }
@@ -162,6 +171,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 				o.commits++
 			}
 		}
+
 		if it.Row&freeform.NamesRaft != 0 && identifiesRaft(e) {
 			o.raft++
 		}
@@ -179,6 +189,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	} else if it.Row&freeform.Implied != 0 && o.printedResponses[e.Type] {
 		return // the response has a line of its own
 	}
+
 	if e.Kind == raftdiag.SymptomSeen {
 		if !r.firstPass {
 			r.src.countFreeform(e)
@@ -186,6 +197,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 		}
 		return
 	}
+
 	if !o.countsFromZero {
 		if e.Lead == raftdiag.NodeZero {
 			e.Lead = 0
@@ -194,6 +206,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 			e.Vote = 0
 		}
 	}
+
 	if it.Row&freeform.UncertainNode != 0 && writerNumber(e.Writer).ok {
 		r.clearNode(e) // the prefix identifies the node more reliably
 	}
@@ -206,17 +219,20 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	if it.Row&freeform.FromHarness != 0 && e.Node == 0 { // it concerns the whole group, and any lane can hold it
 		e.Node, e.Set = cmp.Or(o.leader, w.namedNode, 1), e.Set|raftdiag.InferredNode
 	}
+
 	if it.Row&freeform.RepeatedRole != 0 {
 		n := o.nodes[freeformKey{w, e.Node, e.Group}]
 		if r.firstPass || n != nil && n.isRoleRedundant(e) {
 			return
 		}
 	}
+
 	commits := false
 	if !r.firstPass && it.Row&freeform.FromHarness == 0 {
 		commits = r.completeFromHistory(w, it)
 		r.src.countFreeform(e)
 	}
+
 	actsAsLeader := e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type)
 	if e.Node != 0 && actsAsLeader {
 		o.leader = e.Node
@@ -224,11 +240,13 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	if e.Node != 0 {
 		o.loggingNodes[e.Node] = true
 	}
+
 	for _, n := range [...]raftdiag.NodeID{e.Node, e.From, e.To, e.Peer, e.Lead, e.Vote} {
 		if n != 0 {
 			o.mentioned[n] = true
 		}
 	}
+
 	r.attributeFreeform(w, it)
 	if commits {
 		x := *it
@@ -280,6 +298,7 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 		n = &freeformNode{pending: map[raftdiag.MessageType][]raftdiag.Message{}}
 		r.freeform.nodes[key] = n
 	}
+
 	learn := func(t raftdiag.Term) {
 		if t > n.Term {
 			if n.Has(raftdiag.HasTerm) && n.Has(raftdiag.HasRole) {
@@ -288,11 +307,13 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 			n.Term, n.Set = t, n.Set|raftdiag.HasTerm
 		}
 	}
+
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received:
 		if e.Type == raftdiag.MsgProp {
 			break
 		}
+
 		hasNodeTerm := e.Kind == raftdiag.Sent || freeform.IsResponse(e.Type)
 		switch {
 		case isPreVote(e.Type):
@@ -301,12 +322,14 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 		case hasNodeTerm && n.Has(raftdiag.HasTerm):
 			e.Term, e.Set = n.Term, e.Set|raftdiag.HasTerm|raftdiag.InferredTerm
 		}
+
 		if freeform.IsResponse(e.Type) {
 			if e.Kind == raftdiag.Sent {
 				n.completeResponse(e)
 			}
 			break
 		}
+
 		if e.Kind == raftdiag.Received {
 			list := append(n.pending[e.Type], e.Message)
 			if len(list) > maxPendingRequests { // the log does not show a response for each request
@@ -329,6 +352,7 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 			learn(e.Term)
 			n.Term = e.Term
 		}
+
 		if !e.Has(raftdiag.HasRole) && n.Has(raftdiag.HasRole) {
 			e.Role, e.Set = n.Role, e.Set|raftdiag.HasRole|raftdiag.InferredRole
 		} else if e.Has(raftdiag.HasRole) {
@@ -337,6 +361,7 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 			}
 			n.Role, n.Set = e.Role, n.Set|raftdiag.HasRole
 		}
+
 		if !e.Has(raftdiag.HasCommit) && n.Has(raftdiag.HasCommit) {
 			e.Commit, e.Set = n.Commit, e.Set|raftdiag.HasCommit|raftdiag.InferredCommit
 		} else if e.Has(raftdiag.HasCommit) {
@@ -346,6 +371,7 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 			}
 			n.Commit, n.Set = e.Commit, n.Set|raftdiag.HasCommit
 		}
+
 		if !e.Has(raftdiag.HasLead) && e.Role == raftdiag.Leader && e.Node != 0 {
 			e.Lead, e.Set = e.Node, e.Set|raftdiag.HasLead
 		}
@@ -376,20 +402,24 @@ func (n *freeformNode) completeResponse(e *raftdiag.Event) {
 		if freeform.ResponseTypes[t] != e.Type || len(list) == 0 {
 			continue
 		}
+
 		if e.Has(raftdiag.HasTerm) && t != raftdiag.MsgPreVote { // requests from older terms will not be answered
 			if now := slices.IndexFunc(list, func(m raftdiag.Message) bool { return m.Term >= e.Term }); now > 0 {
 				list = list[now:]
 			}
 		}
+
 		if !e.Has(raftdiag.HasTo) && slices.ContainsFunc(list, func(m raftdiag.Message) bool { return m.From != list[0].From }) {
 			n.pending[t] = list[1:]
 			return // several nodes are waiting, so the receiver is ambiguous
 		}
+
 		acksIndex := t == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && !e.Reject
 		at := max(0, slices.IndexFunc(list, func(m raftdiag.Message) bool {
 			matchesReceiver := !e.Has(raftdiag.HasTo) || e.To == m.From
 			return matchesReceiver && (!acksIndex || e.Index == m.LastIndex())
 		}))
+
 		request := list[at]
 		n.pending[t] = list[at+1:]
 		if e.Has(raftdiag.HasTo) && e.To != request.From {
@@ -398,8 +428,10 @@ func (n *freeformNode) completeResponse(e *raftdiag.Event) {
 		if !e.Has(raftdiag.HasTo) && request.From != 0 {
 			e.To, e.Set = request.From, e.Set|raftdiag.HasTo|raftdiag.InferredTo
 		}
+
 		if t == raftdiag.MsgApp && len(list) == 1 && !e.Has(raftdiag.HasIndex) && e.Has(raftdiag.HasReject) {
-			if e.Index = request.Index; !e.Reject {
+			e.Index = request.Index
+			if !e.Reject {
 				e.Index = request.LastIndex()
 			}
 			e.Set |= raftdiag.HasIndex | raftdiag.InferredIndex
@@ -418,6 +450,7 @@ func (r *resolver) attributeFreeform(w *writer, it *item.Item) {
 			r.noteGroup(w, e.Group)
 		}
 	}
+
 	id.learn(e)
 	if r.firstPass {
 		return
@@ -425,6 +458,7 @@ func (r *resolver) attributeFreeform(w *writer, it *item.Item) {
 	if r.node != 0 && e.Node == 0 {
 		e.Node = r.node
 	}
+
 	r.countRuns(it, id)
 	isOneNode := !w.all.merged && id.other == 0
 	wouldReceiveOwnMessage := e.Kind == raftdiag.Received && e.From == id.self
@@ -446,6 +480,7 @@ func (s *source) countFreeform(e *raftdiag.Event) {
 	if len(s.examples) >= maxFreeformExamples {
 		return
 	}
+
 	kind := fmt.Sprint(e.Kind, e.Type)
 	for _, o := range s.examples {
 		if o.kind == kind {
@@ -467,6 +502,7 @@ func (s *source) freeformNote() string {
 	if s.restored != nil {
 		return s.restored.freeformNote
 	}
+
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s was parsed heuristically: %d of %s", s.name, s.freeformLines, count(s.lines, "line"))
 	for i, o := range s.examples {
@@ -477,6 +513,7 @@ func (s *source) freeformNote() string {
 		}
 		fmt.Fprintf(&b, "line %d as %q", o.line, o.meaning)
 	}
+
 	b.WriteString(" (hint: raftdiag explain logging shows how to log exact events)")
 	return b.String()
 }

@@ -34,6 +34,7 @@ func (r *resolver) acceptsHint(it *item.Item) bool {
 	if it.Role == item.Hint || r.src.hasDialect(dialect.ReadyLoop) || r.src.hasDialect(dialect.Events) {
 		return false
 	}
+
 	hasErrorClass := y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble
 	return it.Role == item.ModuleHint || y.Sign != raftdiag.UnknownError || hasErrorClass
 }

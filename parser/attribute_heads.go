@@ -58,12 +58,14 @@ func (r *ring) fit(it *item.Item, at int64, alone bool) *head {
 		if at-h.touched > headLife || isFinished {
 			continue
 		}
+
 		exact, may := h.fits(it)
 		// A row whose own head is late or lost must not join another group's head that happens to expect its number.
 		followsDirectly := exact && at-h.touched <= 1 && !h.isLate(it)
 		if may && !followsDirectly && h.contradicts(it) {
 			continue
 		}
+
 		switch {
 		case !exact:
 			if may && loose == nil {
@@ -81,6 +83,7 @@ func (r *ring) fit(it *item.Item, at int64, alone bool) *head {
 			}
 		}
 	}
+
 	if best == nil {
 		return loose
 	}
@@ -119,10 +122,12 @@ func (h *head) score(it *item.Item) int {
 	if e.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && e.Time < h.time {
 		return 1 // no row is older than its head
 	}
+
 	grade := plausible
 	if h.isLate(it) {
 		grade -= 60
 	}
+
 	switch it.Role {
 	case item.MessageRow:
 		if id.canCheck(e) {
@@ -136,9 +141,11 @@ func (h *head) score(it *item.Item) int {
 				grade++
 			}
 		}
+
 		if !id.rows || !e.Has(raftdiag.HasIndex|raftdiag.HasType) || e.Reject {
 			return grade
 		}
+
 		covers := e.Index
 		switch e.Type {
 		case raftdiag.MsgApp:
@@ -147,6 +154,7 @@ func (h *head) score(it *item.Item) int {
 		default:
 			return grade
 		}
+
 		switch {
 		case covers > id.last:
 			grade -= 40
@@ -175,9 +183,11 @@ func (h *head) fits(it *item.Item) (exact, may bool) {
 		}
 		return true, true
 	}
+
 	if h.total >= 0 && it.Row >= h.total {
 		return false, false
 	}
+
 	canCheckIndex := it.Role == item.EntryRow && h.first > 0 && it.Event.Has(raftdiag.HasIndex)
 	if canCheckIndex && it.Event.Index != h.first+raftdiag.Index(it.Row) {
 		return false, false
@@ -224,10 +234,12 @@ func (w *writer) ring(thread uint32, which int) *ring {
 			return &w.heads[i].rings[which]
 		}
 	}
+
 	if len(w.heads) < maxThreads {
 		w.heads = append(w.heads, threadHeads{thread: thread})
 		return &w.heads[len(w.heads)-1].rings[which]
 	}
+
 	w.evicted++
 	old := &w.heads[w.evicted%maxThreads]
 	*old = threadHeads{thread: thread}

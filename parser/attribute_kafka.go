@@ -23,6 +23,7 @@ func (p *reader) findKafkaMode(rec *envelope.Record) item.KafkaMode {
 	if len(logger) == 0 {
 		logger = p.rec.Logger // of the line in which the record was found
 	}
+
 	switch {
 	case containsOneOf(context, kraftNames...) || containsOneOf(logger, kraftNames...) || containsOneOf(rec.Msg, kraftWords...):
 		return item.WithKRaft
@@ -42,6 +43,7 @@ func (r *resolver) checkKafkaMode(it *item.Item) {
 	if it.Kafka > mode {
 		mode, r.kafka[e.Writer] = it.Kafka, it.Kafka
 	}
+
 	isOfKafka := it.Dialect == dialect.KRaft
 	isFatal := e.Symptom != nil && e.Symptom.Sign == raftdiag.Died // a server may exit before any line shows KRaft
 	isUnconfirmed := isOfKafka && mode == item.AnyKafka && !isFatal

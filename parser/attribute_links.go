@@ -47,6 +47,7 @@ func (links openLinks) findSender(peer raftdiag.NodeID) raftdiag.NodeID {
 			latest, senders = o, senders+1
 		}
 	}
+
 	if senders > 1 && latest.messages < failingMessages {
 		return 0
 	}

@@ -50,17 +50,20 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 	id := w.ident(e.Group)
 	key := blockKey{it.Thread, e.Group}
 	var b *readyBlock
+
 	// A duplicated line gets the same node as its first copy.
 	content := *e
 	content.Pos, content.Config = raftdiag.Position{}, nil
 	if c := &r.claimed; e.Time != raftdiag.NoStamp && r.at == c.line+1 && content == c.ev {
 		c.line = r.at
-		if e.Node = c.node; e.Node == 0 && c.block != nil && c.block.closed {
+		e.Node = c.node
+		if e.Node == 0 && c.block != nil && c.block.closed {
 			e.Node = c.block.writer()
 		}
 		r.emitInOrder(it, id, c.block)
 		return
 	}
+
 	switch {
 	case e.Kind == raftdiag.State:
 		prev := w.blocks[key]
@@ -71,6 +74,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			// lines could belong to either.
 			b.doubtful = w.seenExtracting && prev.extracts == 0 && r.at-prev.begin < blockLife
 		}
+
 		if e.Role == raftdiag.Leader && e.Has(raftdiag.HasLead) && e.Lead != 0 {
 			b.id = e.Lead
 			if e.Node == 0 {
@@ -107,7 +111,8 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			h.block = b
 		}
 	case e.Kind == raftdiag.Ready:
-		if b = r.openBlock(w, key); b != nil {
+		b = r.openBlock(w, key)
+		if b != nil {
 			b.extracts++
 			w.seenExtracting = true
 			if e.Has(raftdiag.HasImmediate) {
@@ -124,7 +129,8 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			}
 		}
 	case e.Kind == raftdiag.LogRow:
-		if b = r.openBlock(w, key); b != nil {
+		b = r.openBlock(w, key)
+		if b != nil {
 			b.rows++
 			if b.rows > 1 {
 				b.doubtful = true
@@ -135,13 +141,15 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			b = h.block
 		}
 	case e.Kind == raftdiag.Committed:
-		if b = r.openBlock(w, key); b != nil && w.seenExtracting && b.extracts == 0 {
+		b = r.openBlock(w, key)
+		if b != nil && w.seenExtracting && b.extracts == 0 {
 			b = nil // entries follow EXTRACTING, so these belong to another node
 		}
 		if h != nil {
 			h.block = b
 		}
 	}
+
 	if open := w.blocks[key]; open != nil && open != b && !open.closed {
 		switch {
 		case e.Node != 0:
@@ -150,12 +158,14 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			open.addLine()
 		}
 	}
+
 	if b != nil {
 		b.addLine()
 		if b.closed && e.Node == 0 {
 			e.Node = b.writer()
 		}
 	}
+
 	w.links.attribute(e, r.at) // after the check for interleaving: another task logs a send error, at any point of a Ready
 	r.claimed.ev, r.claimed.line, r.claimed.node, r.claimed.block = content, r.at, e.Node, b
 	r.emitInOrder(it, id, b)
@@ -195,6 +205,7 @@ func (b *readyBlock) writer() raftdiag.NodeID {
 	if b.doubtful {
 		return 0
 	}
+
 	// Applications list the messages before the append, after it, or both.
 	before, after := b.announced[0], b.announced[1]
 	canCheckCount := before >= 0 && b.sent > 0
@@ -202,6 +213,7 @@ func (b *readyBlock) writer() raftdiag.NodeID {
 	if canCheckCount && b.sent != before && !listsLaterMessages {
 		return 0
 	}
+
 	for _, n := range b.within {
 		if n != b.id {
 			return 0
@@ -231,6 +243,7 @@ func (b *readyBlock) addMessage(e *raftdiag.Event, row bool) {
 	if row {
 		b.sent++
 	}
+
 	b.addLine()
 	carriesOwnTerm := e.Has(raftdiag.HasTerm) && !isPreVote(e.Type) && !e.Reject
 	switch {
@@ -240,6 +253,7 @@ func (b *readyBlock) addMessage(e *raftdiag.Event, row bool) {
 		b.hasTerm && carriesOwnTerm && e.Term != b.term:
 		b.doubtful = true
 	}
+
 	if b.id == 0 {
 		b.id = e.From
 	}
@@ -271,6 +285,7 @@ func (r *resolver) release() {
 		}
 		r.emitItem(&x.it, x.id)
 	}
+
 	if n > 0 {
 		r.held = r.held[:copy(r.held, r.held[n:])]
 	}
@@ -285,6 +300,7 @@ func (r *resolver) closeAll() {
 			}
 		}
 	}
+
 	for i := range r.held {
 		if b := r.held[i].block; b != nil {
 			b.closed = true

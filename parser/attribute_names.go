@@ -19,9 +19,11 @@ func numberIn(name string) raftdiag.NodeID {
 	for i > 0 && ascii.IsDigit(name[i-1]) {
 		i--
 	}
+
 	if i == len(name) || len(name)-i > 19 {
 		return 0
 	}
+
 	n, err := strconv.ParseUint(name[i:], 10, 64)
 	if err != nil {
 		return 0
@@ -42,6 +44,7 @@ func numberOf(name string, loose bool) nameNumber {
 	if from, to := dateIn("." + name); from > 0 {
 		name = name[:from-1] + name[to-1:]
 	}
+
 	name = strings.TrimRight(name, ".-_")
 	lower := strings.ToLower(name)
 	found := nameNumber{}
@@ -50,20 +53,24 @@ func numberOf(name string, loose bool) nameNumber {
 			i++
 			continue
 		}
+
 		j := i
 		for j < len(lower) && ascii.IsDigit(lower[j]) {
 			j++
 		}
+
 		before := strings.TrimRight(lower[:i], "-_.")
 		w := len(before)
 		for w > 0 && before[w-1] >= 'a' && before[w-1] <= 'z' {
 			w--
 		}
+
 		word := before[w:]
 		known := slices.ContainsFunc(envelope.NodeWords, func(k string) bool { return word == k || len(k) > 2 && strings.HasSuffix(word, k) })
 		isNumber := j-i <= 19 && (j == len(lower) || !ascii.IsLower(lower[j]))
 		isVersionOrRun := word == "v" || word == "run" || word == "test"
 		isNodeSuffix := loose && j == len(lower) && !isVersionOrRun
+
 		if isNumber && (known || isNodeSuffix) {
 			if n, err := strconv.ParseUint(lower[i:j], 10, 64); err == nil {
 				found = nameNumber{n, lower[:i] + "#" + lower[j:], true}
@@ -99,9 +106,11 @@ func folderName(path string) string {
 		}
 		return ""
 	}
+
 	if !genericNames[strings.ToLower(stem)] {
 		return ""
 	}
+
 	for i := len(dirs) - 1; i >= 0 && i >= len(dirs)-5; i-- {
 		d := dirs[i]
 		if pod := strings.Split(d, "_"); len(pod) == 3 {
@@ -120,22 +129,27 @@ func fileNumber(path string) nameNumber {
 	if name := folderName(path); name != "" {
 		return numberOf(name, true)
 	}
+
 	path = filepath.ToSlash(path)
 	if writer := intake.Writer(path); writer != "" { // in 12.log, the number counts container restarts
 		return numberOf(writer, true)
 	}
+
 	dir, base := "", path
 	if i := strings.LastIndexByte(path, '/'); i >= 0 {
 		dir, base = path[:i], path[i+1:]
 	}
+
 	stem := rotationOf(base).stem
 	for _, end := range []string{".log", ".txt", ".out", ".err", ".jsonl", ".ndjson", ".json", ".stdout", ".stderr"} {
 		stem = strings.TrimSuffix(stem, end)
 	}
+
 	if n := numberOf(stem, true); n.ok {
 		n.stem = dir + "/" + n.stem
 		return n
 	}
+
 	for range 3 {
 		if dir == "" {
 			break
@@ -159,6 +173,7 @@ func writerNumber(writer string) nameNumber {
 	if writer == "" {
 		return nameNumber{}
 	}
+
 	// Docker compose counts the containers of a service: node2_1 is the first, and
 	// so far the only one, of node2.
 	if service, ok := strings.CutSuffix(writer, "_1"); ok {
@@ -166,12 +181,14 @@ func writerNumber(writer string) nameNumber {
 			return n
 		}
 	}
+
 	if namespace, _ := logpath.Container("", writer); namespace != "" || strings.HasPrefix(writer, "pod/") {
 		parts := strings.Split(writer, "/")
 		if n := numberOf(parts[1], true); n.ok {
 			return n
 		}
 	}
+
 	if envelope.FileEnd([]byte(writer)) == len(writer) {
 		return fileNumber(writer)
 	}

@@ -25,7 +25,8 @@ func (r *Result) node(s *source, writerName, group string) (raftdiag.NodeID, str
 	n, how := r.nodeByEvidence(s, writerName, group)
 	if n == 0 && how == "" {
 		if res := r.streams[s]; res != nil && res.writers[writerName] != nil {
-			if n = res.writers[writerName].list[0].assignedNode; n != 0 {
+			n = res.writers[writerName].list[0].assignedNode
+			if n != 0 {
 				how = "guest"
 			}
 		}
@@ -42,6 +43,7 @@ func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.N
 	if res.node != 0 {
 		return res.node, "label"
 	}
+
 	all := res.writers[writerName]
 	if all == nil {
 		return r.nodeByName(s, writerName)
@@ -55,6 +57,7 @@ func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.N
 	if selves := all.nodes(); len(selves) > 1 {
 		return 0, "parts"
 	}
+
 	w := all.firstSender()
 	id := w.idents[group]
 	if id != nil && id.self != 0 {
@@ -63,6 +66,7 @@ func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.N
 	if w.namedNode != 0 {
 		return w.namedNode, "line"
 	}
+
 	elsewhere := w.self()
 	if group == "" && elsewhere != 0 {
 		return elsewhere, "sends"
@@ -76,6 +80,7 @@ func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.N
 	if id != nil && id.toAll {
 		return id.to, "receives"
 	}
+
 	if group == "" {
 		var all raftdiag.NodeID
 		for _, other := range w.idents {
@@ -145,9 +150,11 @@ func (r *Result) nodeByName(s *source, writer string) (raftdiag.NodeID, string) 
 		}
 		return 0, ""
 	}
+
 	if s.pipe {
 		return 0, ""
 	}
+
 	if n := s.nameNumber(); n.ok && zeros {
 		return freeform.NodeID(n.n), "file name"
 	} else if n.ok && n.n != 0 && !r.zeros[n.stem] {

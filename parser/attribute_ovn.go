@@ -24,7 +24,8 @@ func ovnDatabase(name string) string {
 // setOVNGroup sets the group of an ovsdb-server line to its database, if a name identifies it.
 func (r *resolver) setOVNGroup(it *item.Item) {
 	if e := &it.Event; it.Envelope == envelope.OVS && e.Group == "" {
-		if e.Group = ovnDatabase(e.Writer); e.Group == "" {
+		e.Group = ovnDatabase(e.Writer)
+		if e.Group == "" {
 			e.Group = r.db
 		}
 	}

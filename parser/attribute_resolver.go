@@ -78,6 +78,7 @@ func (r *resolver) reset() {
 	r.firstTime = raftdiag.NoStamp
 	r.src, r.srcNo, r.line = nil, -1, 0
 	r.freeform.nodes, r.freeform.open = map[freeformKey]*freeformNode{}, map[*writer]*openMessage{}
+
 	for name, was := range old {
 		now := r.writer(name)
 		now.all.merged, now.named, now.only = was.merged, was.list[0].named, was.list[0].only
@@ -98,14 +99,18 @@ func (r *resolver) beginSource(s *source) {
 	if r.src != nil {
 		r.finish()
 	}
+
 	r.before += r.line
 	r.src, r.line, r.tail, r.row = s, 0, "", lastRow{}
-	if r.folder = ""; !s.pipe && s.label == "" {
+	r.folder = ""
+	if !s.pipe && s.label == "" {
 		r.folder = folderName(s.name)
 	}
+
 	r.srcNo++
 	dir, name := filepath.Split(s.name)
-	if r.db = ovnDatabase(name); r.db == "" {
+	r.db = ovnDatabase(name)
+	if r.db == "" {
 		r.db = ovnDatabase(filepath.Base(dir))
 	}
 }
@@ -226,6 +231,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		if e.Has(raftdiag.HasFirst) {
 			first = e.First
 		}
+
 		h = w.ring(it.Thread, int(it.Role-item.ProgressHead)).open()
 		h.group, h.id, h.time, h.touched, h.total, h.first, h.node = e.Group, w.ident(e.Group), e.Time, r.before+at, total, first, e.Node
 		if it.Role == item.ProgressHead {
@@ -242,6 +248,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		if e.Group != "" {
 			break
 		}
+
 		if r.row.isRepeatedBy(w, it, at) {
 			h = r.row.head
 			e.Group = h.group
@@ -251,6 +258,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		} else if !r.setOnlyGroup(w, e) {
 			return
 		}
+
 		if h != nil {
 			if e.Node == 0 {
 				e.Node = h.node
@@ -286,12 +294,14 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 	} else {
 		id = w.ident(e.Group)
 	}
+
 	if !id.noted {
 		id.noted = true
 		if e.Group != "" {
 			r.noteGroup(w, e.Group)
 		}
 	}
+
 	if e.Node == 0 || it.Dialect.SometimesNamesNode() {
 		id.learn(e)
 	}
@@ -305,6 +315,7 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 	if r.node != 0 && e.Node == 0 {
 		e.Node = r.node
 	}
+
 	r.countRuns(it, id)
 	switch {
 	case w.all.merged:
@@ -331,6 +342,7 @@ func (r *resolver) emitSymptom(it *item.Item) {
 	if it.Harmless != 0 {
 		s.alarm(it.Harmless, e)
 	}
+
 	if it.Dialect != dialect.None {
 		s.events++
 		s.formats[it.Dialect][it.Envelope]++
@@ -341,6 +353,7 @@ func (r *resolver) emitSymptom(it *item.Item) {
 	} else if e.Time != raftdiag.NoStamp {
 		s.lastOther = max(s.lastOther, e.Time)
 	}
+
 	if s.emit != nil {
 		s.emit(e)
 	}
@@ -365,6 +378,7 @@ func (r *resolver) setOnlyGroup(w *writer, e *raftdiag.Event) bool {
 	if len(named) == 0 {
 		named, only = r.named, r.only
 	}
+
 	switch len(named) {
 	case 0:
 		return true
@@ -372,6 +386,7 @@ func (r *resolver) setOnlyGroup(w *writer, e *raftdiag.Event) bool {
 		e.Group = only
 		return true
 	}
+
 	if !r.firstPass {
 		r.src.orphans++
 	}
@@ -391,11 +406,13 @@ func (r *resolver) emitOrHoldPanic(it *item.Item, id *identity) {
 			}
 			return
 		}
+
 		r.flushPanic()
 		copied := *it
 		r.panic, r.panicAt = &copied, it.Event.Pos.Line
 		return
 	}
+
 	if r.panic != nil {
 		r.flushPanic()
 	}
@@ -415,6 +432,7 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 	if r.failure.isHeld {
 		r.flushFailure()
 	}
+
 	e := &it.Event
 	s := r.src
 	s.events++
@@ -426,12 +444,14 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 			s.lostEvents++
 		}
 	}
+
 	if it.Dialect == dialect.Openraft {
 		r.appends.completeResponse(e)
 	}
 	if it.Flaw != 0 && it.Dialect == dialect.Events {
 		s.countFlaw(it)
 	}
+
 	s.countStamp(e.Time)
 	if e.Node == 0 && e.Kind != raftdiag.Garbled && e.Kind != raftdiag.Called { // the pulse of a process has no node
 		for len(id.zero) <= r.srcNo {
@@ -439,6 +459,7 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 		}
 		id.zero[r.srcNo]++
 	}
+
 	if s.emit != nil {
 		s.emit(e)
 	}
@@ -455,6 +476,7 @@ func (r *resolver) finish() {
 			}
 		}
 	}
+
 	r.closeAll()
 	r.flushFailure()
 	r.flushPanic()

@@ -26,7 +26,8 @@ func (m *lastAppends) completeResponse(e *raftdiag.Event) {
 		}
 		e.To, e.Set = request.From, e.Set|raftdiag.HasTo|raftdiag.InferredTo
 		if !e.Has(raftdiag.HasIndex) { // 0.9, which responds to a request before it reads the next
-			if e.Index, e.Set = request.LastIndex(), e.Set|raftdiag.HasIndex; e.Reject {
+			e.Index, e.Set = request.LastIndex(), e.Set|raftdiag.HasIndex
+			if e.Reject {
 				e.Index = request.Index
 			}
 		}

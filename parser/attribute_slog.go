@@ -26,9 +26,11 @@ func (p *reader) readCompactSlog(rec *envelope.Record, it *item.Item) bool {
 		}
 		return ok
 	}
+
 	if !rec.IsCompactSlog || len(rec.Fields)+len(rec.Logger) > 0 {
 		return false
 	}
+
 	whole, event := *rec, it.Event
 	rec.SplitSlogFields()
 	rec.Logger = []byte("raft::raft") // the format omits the module, which the rules of raft-rs require without raft_id
@@ -37,6 +39,7 @@ func (p *reader) readCompactSlog(rec *envelope.Record, it *item.Item) bool {
 		p.hit = r
 		return true
 	}
+
 	*rec, it.Event = whole, event
 	return false
 }
@@ -59,15 +62,20 @@ func (h *slogHeading) apply(it *item.Item) {
 		*e = raftdiag.Event{Time: e.Time, Writer: e.Writer}
 		it.SetOtherLine(e.Time, it.Envelope)
 	}
+
 	if h.node == 0 || h.isContradicted || !isOfLibrary {
 		return
 	}
+
 	name, s := h.node.String(), e.Symptom
 	isVoteForIt := s != nil && s.Sign == raftdiag.VoteGranted && slices.Contains(s.Peer, name)
-	if h.isContradicted = isVoteForIt || e.Node != 0 && e.Node != h.node; h.isContradicted {
+	h.isContradicted = isVoteForIt || e.Node != 0 && e.Node != h.node
+	if h.isContradicted {
 		return
 	}
-	if e.Node = h.node; s != nil && len(s.Self) == 0 {
+
+	e.Node = h.node
+	if s != nil && len(s.Self) == 0 {
 		e.Symptom = new(*s) // other lines may share it
 		e.Symptom.Self = []string{name}
 	}

@@ -30,6 +30,7 @@ func (r *resolver) dateItem(it *item.Item, at int64) {
 		r.releaseItems(true)
 		r.calendar.Restart()
 	}
+
 	var line stamp.Line
 	fillStampLine(&line, it)
 	if t, ok := r.calendar.Pass(&line); ok {
@@ -37,6 +38,7 @@ func (r *resolver) dateItem(it *item.Item, at int64) {
 		r.addItem(it, at)
 		return
 	}
+
 	r.undated = append(r.undated, undatedItem{*it, at})
 	r.releaseItems(it.Event.Kind == raftdiag.StatusSeen)
 }
@@ -50,7 +52,9 @@ func (r *resolver) releaseItems(isEnd bool) {
 		r.addItem(&u.Item, u.at)
 		n++
 	}
-	if r.undated = r.undated[n:]; isEnd {
+
+	r.undated = r.undated[n:]
+	if isEnd {
 		r.undated = nil
 	}
 }

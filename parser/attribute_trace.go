@@ -40,6 +40,7 @@ func findException(rec *envelope.Record) []byte {
 	if rec.Level != raftdiag.UnknownLevel && !rec.IsWrapped {
 		return nil // the program's own line begins with an exception
 	}
+
 	s := bytes.TrimPrefix(rec.Msg, []byte("Caused by: "))
 	end, name := 0, 0
 	for ; end < len(s); end++ {
@@ -49,6 +50,7 @@ func findException(rec *envelope.Record) []byte {
 			break
 		}
 	}
+
 	isClassName := name > 0 && (end == len(s) || s[end] == ':')
 	if !isClassName || !ascii.HasSuffix(s[:end], "Exception") && !ascii.HasSuffix(s[:end], "Error") {
 		return nil
@@ -101,9 +103,11 @@ func (r *resolver) emitOrHoldFailure(it *item.Item) {
 			return // an extra item guessed from a line of the trace
 		}
 	}
+
 	if it.Role == item.TraceLine && e.Symptom == &item.OtherLine {
 		return
 	}
+
 	r.flushFailure()
 	if canHaveTrace(it) {
 		*f = heldFailure{Item: *it, isHeld: true, end: e.Pos.Line}
@@ -118,6 +122,7 @@ func (f *heldFailure) addTraceLine(e *raftdiag.Event) {
 	if !e.Has(raftdiag.HasText) {
 		return
 	}
+
 	errorClass := e.Symptom.Trouble
 	if errorClass == raftdiag.NoTrouble {
 		errorClass = scan.Trouble(ascii.Bytes(e.Text))
@@ -133,11 +138,13 @@ func (r *resolver) flushFailure() {
 	if !f.isHeld {
 		return
 	}
+
 	f.isHeld = false
 	e, s := &f.Event, *f.Event.Symptom
 	if s.Sign == raftdiag.NoiseLine && rules.RevokeNoise(&s, f.errorClass) {
 		f.errorClass, s.Trouble, f.Harmless = s.Trouble, raftdiag.NoTrouble, 0 // the reason is added below
 	}
+
 	if f.reason != "" && s.Sign != raftdiag.NoiseLine && !scan.IsSpecific(s.Trouble) {
 		if s.Trouble == raftdiag.NoTrouble || scan.IsSpecific(f.errorClass) {
 			s.Trouble = f.errorClass

@@ -48,6 +48,7 @@ func findErlangReason(msg []byte) []byte {
 	if hasErlangReasonHead(msg) {
 		return msg
 	}
+
 	if bytes.Contains(msg, []byte(",e")) {
 		switch scan.Trouble(msg) {
 		case raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.PermissionDenied, raftdiag.TooManyFiles,

@@ -23,6 +23,7 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 		w    *writer
 		name string
 	}
+
 	var left []unnamed
 	mentioned, claimed := map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	done := map[*resolver]bool{}
@@ -31,10 +32,12 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 		if res == nil || done[res] {
 			continue
 		}
+
 		done[res] = true
 		for n := range res.freeform.mentioned {
 			mentioned[n] = true
 		}
+
 		for _, w := range sortedWriters(res) {
 			if w.all.merged {
 				for n := range res.freeform.loggingNodes {
@@ -49,9 +52,11 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 			}
 		}
 	}
+
 	if len(left) == 0 || len(left) == 1 && len(mentioned) == 0 {
 		return
 	}
+
 	slices.SortFunc(left, func(a, b unnamed) int { return strings.Compare(a.name, b.name) })
 	var free []raftdiag.NodeID
 	for n := range mentioned {
@@ -59,6 +64,7 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 			free = append(free, n)
 		}
 	}
+
 	next := raftdiag.NodeID(1)
 	for _, u := range left {
 		g := unnamedLog{name: u.name}

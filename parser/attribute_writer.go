@@ -102,12 +102,14 @@ func (r *resolver) writer(name string) *writer {
 	if r.recent != nil && r.recent.name == name {
 		return r.recent
 	}
+
 	all := r.writers[name]
 	if all == nil {
 		all = &writerParts{namedNode: r.nodeByName(name)}
 		r.writers[name] = all
 		newWriter(name, all)
 	}
+
 	r.recent = all.list[len(all.list)-1]
 	return r.recent
 }
@@ -153,6 +155,7 @@ func (w *writer) ident(group string) *identity {
 	if len(w.cache) == 0 {
 		w.cache = make([]*identity, 64)
 	}
+
 	// Readers intern group names, so hashing the address is enough.
 	hash := uint64(uintptr(unsafe.Pointer(unsafe.StringData(group)))) * 0x9e3779b97f4a7c15
 	slot := &w.cache[hash>>32&uint64(len(w.cache)-1)]
@@ -170,6 +173,7 @@ func (w *writer) ident(group string) *identity {
 		}
 		*slot = id
 	}
+
 	w.latestID = *slot
 	return *slot
 }
@@ -205,6 +209,7 @@ func (w *writer) rememberTerm(it *item.Item) {
 	if !isRoleChange || !e.Has(raftdiag.HasTerm) || len(e.Symptom.Self) == 0 {
 		return
 	}
+
 	if n, ok := ascii.ParseUint([]byte(strings.TrimPrefix(e.Symptom.Self[0], "tikv-peer-"))); ok {
 		if w.terms == nil {
 			w.terms = map[termKey]raftdiag.Term{}
@@ -264,6 +269,7 @@ func (id *identity) learn(e *raftdiag.Event) {
 			} else if id.to != e.To {
 				id.toAll = false
 			}
+
 			if hasNetworkSender(e) && len(id.sent) < 16 {
 				if x := (messageEnds{e.From, e.To}); !slices.Contains(id.sent, x) {
 					if id.sent == nil {
@@ -276,14 +282,17 @@ func (id *identity) learn(e *raftdiag.Event) {
 		}
 		return
 	}
+
 	if self == 0 || self == id.self {
 		return
 	}
+
 	if id.self == 0 {
 		id.self = self
 		id.detectMerged()
 		return
 	}
+
 	id.other = self
 	id.w.all.merged = true
 }
@@ -295,6 +304,7 @@ func (id *identity) detectMerged() {
 	if id.self == 0 || id.self == id.w.all.namedNode {
 		return
 	}
+
 	var at raftdiag.NodeID
 	for _, x := range id.sent {
 		switch {

@@ -27,6 +27,7 @@ func Formats() []Format {
 			envelopes = append(envelopes, f)
 		}
 	}
+
 	for _, d := range rules.BuiltinPacks().Dialects() {
 		x := Format{Name: d.Name, Class: "dialect", Doc: d.Doc}
 		for _, s := range d.Samples {
@@ -34,6 +35,7 @@ func Formats() []Format {
 		}
 		dialects = append(dialects, x)
 	}
+
 	for name, doc := range envelope.Descriptions {
 		if !slices.ContainsFunc(envelopes, func(f Format) bool { return f.Name == name }) {
 			envelopes = append(envelopes, Format{Name: name, Class: "envelope", Doc: doc})

@@ -59,6 +59,7 @@ func Cover(ctx context.Context, inputs []string, o Options, most int) []Coverage
 	res := &Result{cursors: map[string]*cursor{}}
 	all := res.openArchives(ctx, expand(inputs), &o)
 	defer res.Close()
+
 	p := o.Formats.reader()
 	total := &progress{report: o.Progress}
 	var out []Coverage
@@ -78,10 +79,12 @@ func Cover(ctx context.Context, inputs []string, o Options, most int) []Coverage
 				break
 			}
 		}
+
 		if c != nil {
 			out = append(out, c.result(most))
 		}
 	}
+
 	for _, s := range all {
 		if s.err != nil && !slices.ContainsFunc(out, func(c Coverage) bool { return c.Source == s.name }) {
 			out = append(out, Coverage{Source: s.name, Err: s.err})
@@ -108,9 +111,11 @@ func (c *coverageCounter) block(p *reader, b *block) {
 	for rest := b.data; len(rest) > 0; {
 		from := len(b.data) - len(rest)
 		line, n := lineAt(rest)
-		if rest = rest[n:]; n == len(line) { // it has no newline
+		rest = rest[n:]
+		if n == len(line) { // it has no newline
 			p.IsCut = b.cut
 		}
+
 		if status.Opens(line) {
 			if out := outputs.At(b.data, from); out != nil {
 				rest = b.data[from+out.Bytes:]
@@ -119,9 +124,11 @@ func (c *coverageCounter) block(p *reader, b *block) {
 				continue
 			}
 		}
+
 		if len(line) >= maxLine {
 			line, p.IsCut = line[:maxLine], true
 		}
+
 		c.line(p, line)
 		p.IsCut = false
 	}
@@ -134,6 +141,7 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	got := p.readLine(line, &it)
 	isRecognised := got == item.Raft && !item.IsUnrecognised(&it)
 	isFrame := it.Role == item.TraceLine && it.Event.Text == "" && !isRecognised
+
 	switch {
 	case got == item.Unreadable:
 		c.c.Garbled++
@@ -152,20 +160,24 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 		c.shares[name]++
 		return
 	}
+
 	rec := p.openRecord(line)
 	if guess.IsAboutLease(rec) {
 		c.c.Leases++
 		c.c.Other++
 		return
 	}
+
 	if !guess.IsAboutRaft(rec) {
 		c.c.Other++
 		return
 	}
+
 	c.c.Missed++
 	if isRoutine(line, rec) {
 		c.c.Routine++
 	}
+
 	c.buf = appendShape(c.buf[:0], rec.Msg)
 	s := c.shapes[string(c.buf)]
 	if s == nil {
@@ -194,13 +206,16 @@ func (c *coverageCounter) result(most int) Coverage {
 	} else if c.c.Lines == 0 {
 		c.c.Err = (&source{name: c.src.name}).explainNoEvents()
 	}
+
 	for name, n := range c.shares {
 		c.c.Formats = append(c.c.Formats, Share{name, n})
 	}
+
 	slices.SortFunc(c.c.Formats, func(a, b Share) int { return cmp.Or(cmp.Compare(b.Lines, a.Lines), cmp.Compare(a.Name, b.Name)) })
 	for _, s := range c.shapes {
 		c.c.Shapes = append(c.c.Shapes, *s)
 	}
+
 	slices.SortFunc(c.c.Shapes, func(a, b Shape) int {
 		return cmp.Or(cmp.Compare(b.Lines, a.Lines), cmp.Compare(a.First.Line, b.First.Line))
 	})
@@ -215,11 +230,13 @@ func (p *reader) openRecord(s []byte) *envelope.Record {
 	if bytes.IndexByte(s, 0x1b) >= 0 {
 		rec.Msg = p.envelopes.WithoutColour(s, true)
 	}
+
 	for depth := 0; depth < 8 && len(rec.Msg) > 0; depth++ {
 		if !(p.custom != nil && p.custom.OpenEnvelope(p.envelopes, rec)) && !p.envelopes.OpenOne(rec) {
 			break
 		}
 	}
+
 	rec.Level = cmp.Or(rec.Level, rec.Priority)
 	return rec
 }
@@ -248,10 +265,12 @@ func appendShape(b, s []byte) []byte {
 				continue
 			}
 		}
+
 		if ascii.IsDigit(c) {
 			b, i = append(b, '#'), skipDigits(s, i, ".")
 			continue
 		}
+
 		b = append(b, c)
 		i++
 	}

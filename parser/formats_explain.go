@@ -45,6 +45,7 @@ func (f *Described) ReadMessage(line string) string {
 			}
 		}
 	}
+
 	rec := f.reader().openRecord([]byte(line))
 	message := string(rec.Msg)
 	for _, key := range []string{"error", "err"} {
@@ -60,6 +61,7 @@ func DescribeTemplate(text string) string {
 	if text == "" {
 		return ""
 	}
+
 	var b strings.Builder
 	for _, part := range template.MustParse(text).Parts {
 		if part.Hole == "" {

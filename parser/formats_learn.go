@@ -45,6 +45,7 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 	all := expand(inputs)
 	res := &Result{cursors: map[string]*cursor{}}
 	defer res.Close()
+
 	p := newReader()
 	drafts, missed := map[string]*draftRule{}, map[string]int{}
 	lines, known, zero := 0, 0, false // zero: nodes count from 0
@@ -60,6 +61,7 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 				got := p.readLine(line, &it)
 				p.Extra = p.Extra[:0]
 				isFreeformEvent := got == item.Raft && it.Dialect == dialect.Freeform && it.Event.Kind != raftdiag.SymptomSeen
+
 				switch {
 				case isFreeformEvent && it.Row&(freeform.FieldLine|freeform.Continues) == 0:
 					known++
@@ -72,21 +74,25 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 					}
 				}
 			}
+
 			if b.end {
 				break
 			}
 		}
 	}
+
 	for _, s := range all {
 		if s.err != nil {
 			return "", s.err
 		}
 	}
+
 	if len(drafts) == 0 {
 		return "",
 			fmt.Errorf("none of %s is recognisable as a Raft log line, or a known format already covers them all (hint: "+
 				"raftdiag formats LOG shows which; docs/FORMATS.md describes a format file)", count(int64(lines), "line"))
 	}
+
 	list := slices.Collect(maps.Values(drafts))
 	slices.SortFunc(list, func(a, b *draftRule) int { return cmp.Or(cmp.Compare(b.count, a.count), cmp.Compare(a.text, b.text)) })
 	list = list[:min(len(list), maxDraftRules)]
@@ -109,43 +115,52 @@ func (p *reader) learnFrom(line string, zero bool, drafts map[string]*draftRule)
 		_, ok := o.Read(p.guess.AppendFields([]byte(s), fields), rec.Level, &e)
 		return e, ok
 	}
+
 	base, ok := read(msg)
 	if !ok || base.Kind == raftdiag.RuleBroken || base.Kind == raftdiag.SymptomSeen {
 		return
 	}
+
 	tokens := slices.Clone(o.Tokens)
 	l := &draftRule{kind: base.Kind, line: line, count: 1, set: map[string]string{}}
 	var b strings.Builder
 	at, taken := 0, map[string]bool{}
 	literal := func(to int) { b.WriteString(strings.ReplaceAll(msg[at:to], "{", "{{")) }
+
 	for i := 0; i < len(tokens); i++ {
 		t := &tokens[i]
 		if t.Start < at || t.End > len(msg) {
 			continue
 		}
+
 		if t.Kind == '[' && i > 1 && tokens[i-2].Key == freeform.EntriesKey { // a list of entries
 			end, depth := i, 0
 			for ; end < len(tokens); end++ {
 				if ascii.IsOpenBracket(tokens[end].Kind) {
 					depth++
 				} else if c := tokens[end].Kind; c == ']' || c == '}' || c == ')' {
-					if depth--; depth == 0 {
+					depth--
+					if depth == 0 {
 						break
 					}
 				}
 			}
+
 			if end == len(tokens) {
 				return
 			}
+
 			literal(t.Start)
 			b.WriteString("{}")
 			at, l.list = tokens[end].End, true
 			continue
 		}
+
 		digits := t.Start
 		for digits < t.End && !ascii.IsDigit(msg[digits]) {
 			digits++
 		}
+
 		isFraction := digits > 0 && msg[digits-1] == '.'
 		if !t.HasNumber || digits == t.End || isFraction {
 			if t.Kind == 'n' {
@@ -155,10 +170,12 @@ func (p *reader) learnFrom(line string, zero bool, drafts map[string]*draftRule)
 			}
 			continue
 		}
+
 		end := digits
 		for end < t.End && ascii.IsDigit(msg[end]) {
 			end++
 		}
+
 		// No log has this number.
 		const sentinel = 987654321
 		e, ok := read(msg[:digits] + strconv.Itoa(sentinel) + msg[end:])
@@ -166,15 +183,18 @@ func (p *reader) learnFrom(line string, zero bool, drafts map[string]*draftRule)
 		if ok && e.Kind == base.Kind {
 			hole = fieldOf(&e, sentinel, taken)
 		}
+
 		prefix := msg[t.Start:digits]
 		isOneWord := t.Kind == 'w' && !strings.ContainsAny(prefix, "-_") && t.EndSubword > t.FirstSubword
 		if hole == "" && isOneWord && !freeform.NodeNouns[strings.ToLower(prefix)] {
 			continue // the digit is part of a word, as in LOG1
 		}
+
 		from := digits
 		if rules.NodeHoles[hole] {
 			from = t.Start
 		}
+
 		literal(from)
 		switch {
 		case hole == "":
@@ -186,9 +206,11 @@ func (p *reader) learnFrom(line string, zero bool, drafts map[string]*draftRule)
 		default:
 			b.WriteString("{" + hole + ":name}")
 		}
+
 		taken[hole] = hole != ""
 		at = end
 	}
+
 	literal(len(msg))
 	l.text = b.String()
 	if old := drafts[l.text]; old != nil {
@@ -201,6 +223,7 @@ func (p *reader) learnFrom(line string, zero bool, drafts map[string]*draftRule)
 	if base.Has(raftdiag.HasReject) {
 		l.set["reject"] = strconv.FormatBool(base.Reject)
 	}
+
 	if base.Has(raftdiag.HasRole) {
 		l.set["role"] = base.Role.String()
 	}
@@ -235,6 +258,7 @@ func keepValidRules(name string, list []*draftRule) ([]*draftRule, error) {
 		return nil, err
 	}
 	defer abort.RemoveAll(dir)
+
 	path := filepath.Join(dir, "draft.yaml")
 	load := func(list []*draftRule) (*Described, error) {
 		text, err := draft(name, list, nil, 0, 0)
@@ -246,14 +270,17 @@ func keepValidRules(name string, list []*draftRule) ([]*draftRule, error) {
 		}
 		return ReadFormats(path)
 	}
+
 	list = slices.DeleteFunc(list, func(l *draftRule) bool { _, err := load([]*draftRule{l}); return err != nil })
 	if len(list) == 0 {
 		return nil, fmt.Errorf("no rule can be derived from these logs (hint: docs/FORMATS.md describes a format file)")
 	}
+
 	f, err := load(list)
 	if err != nil {
 		return nil, err
 	}
+
 	for i, t := range f.Try() {
 		list[i].means = t.Got
 	}
@@ -270,17 +297,20 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 		if len(l.set) > 0 {
 			m.add("set", inRow(l.set))
 		}
+
 		n := m.node()
 		n.HeadComment = "# " + count(int64(l.count), "line")
 		if l.list {
 			n.HeadComment += ": no placeholder counts the entries in a list; log their number (entries=2) instead"
 		}
+
 		rules.Content = append(rules.Content, n)
 		s := &yamlMap{}
 		s.put("line", l.line)
 		s.put("means", cmp.Or(l.means, "nothing"))
 		samples.Content = append(samples.Content, s.node())
 	}
+
 	d := &yamlMap{}
 	d.put("name", name)
 	d.put("doc", "drafted from a log; every rule is a heuristic guess")
@@ -289,6 +319,7 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 	top := &yamlMap{}
 	top.add("dialects", &yaml.Node{Kind: yaml.SequenceNode, Content: []*yaml.Node{d.node()}})
 	var b bytes.Buffer
+
 	if lines > 0 {
 		fmt.Fprintf(&b, "# Drafted from %s, of which %d were parsed heuristically.\n", count(int64(lines), "line"), known)
 		b.WriteString("# Review each rule: is the kind correct, and does each placeholder match its name?\n")
@@ -296,6 +327,7 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 		b.WriteString("#   raftdiag formats test FILE         how the samples are parsed\n")
 		b.WriteString("#   raftdiag formats --format-file FILE LOG    how much of the log is recognised\n")
 	}
+
 	e := yaml.NewEncoder(&b)
 	e.SetIndent(2)
 	if err := e.Encode(top.node()); err != nil {
@@ -304,6 +336,7 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 	if err := e.Close(); err != nil {
 		return "", err
 	}
+
 	if len(missed) > 0 {
 		b.WriteString("\n# These speak of Raft and are not understood (# stands for a number). Where one says\n# what a message, " +
 			"a role, a term or an index is, it is worth a rule.\n")

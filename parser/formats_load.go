@@ -59,10 +59,12 @@ func ShowFormat(name string) (string, bool, error) {
 	if d, ok := rules.BuiltinDialect(name); ok {
 		packName, file = string(d.Pack), ""
 	}
+
 	pack := systems.Builtin(raftdiag.System(packName))
 	if pack == nil {
 		return "", false, nil
 	}
+
 	file = cmp.Or(file, systems.LinesFile)
 	text, err := pack.ReadFile(file)
 	if err != nil {

@@ -34,6 +34,7 @@ func (f *Described) Try() (list []Trial) {
 			list = append(list, f.tryEnvelope(e, s))
 		}
 	}
+
 	for _, d := range f.set.Dialects {
 		for _, r := range rulesOf(d) {
 			for _, s := range r.Samples {
@@ -71,6 +72,7 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 		if p.hit != nil && p.hit.Family() != it.Dialect {
 			p.hit = nil // another reader overrode the rule
 		}
+
 		switch {
 		case p.hit != nil && slices.Contains(f.set.Dialects, p.hit.Dialect()):
 			t.Rule, t.Template = cmp.Or(p.hit.At, p.hit.Dialect().At).String(), p.hit.Text
@@ -80,10 +82,12 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 		case r == nil && s.As == "":
 			t.Hints = append(t.Hints, "a built-in dialect read the line, no rule of the file")
 		}
+
 		if want, got := cmp.Or(s.As, d.Family), dialect.Names[it.Dialect]; want != "" && got != want {
 			t.Problems = append(t.Problems, fmt.Sprintf("it is parsed as %q, not as %q", got, want))
 		}
 	}
+
 	switch {
 	case r == nil || p.hit != nil && p.hit.Rule == r:
 	case p.hit != nil:
@@ -93,9 +97,11 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 	default:
 		t.Problems = append(t.Problems, "the line does not reach its rule, at "+r.At.String())
 	}
+
 	if t.Got != s.Means {
 		t.Problems = append(t.Problems, "it means "+s.Means)
 	}
+
 	e := &it.Event
 	for _, x := range []struct{ what, want, got string }{
 		{"node", s.Node, e.Node.String()}, {"group", s.Group, e.Group},
@@ -104,6 +110,7 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 			t.Problems = append(t.Problems, fmt.Sprintf("%s is %q, not %q", x.what, x.got, x.want))
 		}
 	}
+
 	t.Problems = append(t.Problems, timeProblem(s.Time, e.Time)...)
 	if len(p.OddNode) > 0 {
 		t.Hints = append(t.Hints, fmt.Sprintf("%q identifies a node but is not a number (hint: words: {node: {%s: 1}})", p.OddNode, p.OddNode))
@@ -116,6 +123,7 @@ func timeProblem(want string, got raftdiag.Stamp) []string {
 	if want == "" {
 		return nil
 	}
+
 	w, err := time.Parse(time.RFC3339Nano, want)
 	if err != nil {
 		return []string{fmt.Sprintf("time: %q is not written as 2025-10-20T12:00:00.123Z", want)}
@@ -145,6 +153,7 @@ func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Tr
 			return t
 		}
 	}
+
 	t.Rule, t.Template = e.At.String(), e.Line
 	got := map[string]string{"time": r.Time.String(), "level": r.Level.String(), "logger": string(r.Logger), "writer": r.Writer,
 		"self": string(r.Self), "group": string(r.Group), "msg": string(r.Msg)}
@@ -154,9 +163,11 @@ func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Tr
 			words = append(words, fmt.Sprintf("%s=%q", part, got[part]))
 		}
 	}
+
 	for _, x := range r.Fields {
 		words = append(words, fmt.Sprintf("fields.%s=%q", x.Key, x.Value))
 	}
+
 	t.Got = strings.Join(words, " ")
 	wanted := map[string]*string{"time": s.Time, "level": s.Level, "logger": s.Logger,
 		"writer": s.Writer, "self": s.Self, "group": s.Group, "msg": s.Msg}
@@ -175,6 +186,7 @@ func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Tr
 			t.Problems = append(t.Problems, fmt.Sprintf("%s is %q, not %q", part, got[part], want))
 		}
 	}
+
 	for _, want := range s.Fields {
 		if v := string(r.Get(want.Key)); v != want.Value {
 			t.Problems = append(t.Problems, fmt.Sprintf("the field %s is %q, not %q", want.Key, v, want.Value))
@@ -197,11 +209,13 @@ func (f *Described) Untried(trials []Trial) (list []string) {
 	for _, t := range trials {
 		hit[t.Rule] = true
 	}
+
 	for _, e := range f.set.Envelopes {
 		if len(e.Samples) == 0 {
 			list = append(list, e.At.String()+": no sample tries the envelope "+e.Name)
 		}
 	}
+
 	for _, d := range f.set.Dialects {
 		for _, r := range d.Rules {
 			if !hit[r.At.String()] && !r.Unverified {

@@ -49,6 +49,7 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 		default:
 			found, err = r.desk.Look(ctx, s.path)
 		}
+
 		var refusal *intake.Refusal
 		switch {
 		case errors.As(err, &refusal):

@@ -87,6 +87,7 @@ func (f *blockReader) read(b *block) bool {
 			return true
 		}
 	}
+
 	src := f.st.sources[f.next]
 	f.fill(b, src)
 	b.src, b.log, b.seq = src, f.st.sources[0].order, f.seq
@@ -111,6 +112,7 @@ func (f *blockReader) fill(b *block, src *source) {
 			copy(grown, data)
 			data = grown
 		}
+
 		from := len(data)
 		if !src.pipe && f.ctx.Err() != nil {
 			err = io.EOF
@@ -120,6 +122,7 @@ func (f *blockReader) fill(b *block, src *source) {
 			data = data[:from+n]
 			f.taken += int64(n)
 		}
+
 		if b.offset == 0 && len(data) > 0 && data[0] == 0 {
 			data = data[:copy(data, intake.TrimZeros(data))]
 		}
@@ -127,6 +130,7 @@ func (f *blockReader) fill(b *block, src *source) {
 			f.inspect(data[from:], src)
 			src.export = src.export || b.offset == 0 && ascii.HasPrefix(data, exportHead)
 		}
+
 		if f.skip { // within a line that is too long
 			nl := bytes.IndexByte(data[from:], '\n')
 			if nl < 0 {
@@ -136,20 +140,25 @@ func (f *blockReader) fill(b *block, src *source) {
 				data = append(data[:from], data[from+nl:]...)
 			}
 		}
+
 		if err != nil {
 			break
 		}
+
 		if nl := bytes.LastIndexByte(data[from:], '\n'); nl >= 0 && !f.skip {
 			end := from + nl + 1
-			if end = lastRecordEnd(data[:end], src.export); end == 0 {
+			end = lastRecordEnd(data[:end], src.export)
+			if end == 0 {
 				continue // no record is complete yet
 			}
+
 			if whole := status.Whole(data[:end]); !src.export && whole < end {
 				if whole == 0 && len(data) < maxOutputBytes {
 					continue
 				}
 				end = cmp.Or(whole, end)
 			}
+
 			f.carry = append(f.carry, data[end:]...)
 			data = data[:end]
 			if len(data) < f.size && len(data) < 1<<12 && f.size > 1<<12 {
@@ -160,24 +169,29 @@ func (f *blockReader) fill(b *block, src *source) {
 			}
 			break
 		}
+
 		if start := bytes.LastIndexByte(data, '\n') + 1; !f.skip && len(data)-start > maxLine {
 			if data[start] == 0 { // a sparse region before the line
 				data = append(data[:start], intake.TrimZeros(data[start:])...)
 			}
-			if f.skip = len(data)-start > maxLine; f.skip {
+			f.skip = len(data)-start > maxLine
+			if f.skip {
 				data = data[:start+maxLine]
 			}
 		}
 	}
+
 	if err != nil && !errors.Is(err, io.EOF) {
 		// The read failed, so drop the partial last line.
 		data = data[:bytes.LastIndexByte(data, '\n')+1]
 	}
+
 	b.data, b.export = data, src.export
 	if b.offset == 0 {
 		src.dayOrder = stamp.FindDayOrder(data)
 		src.damage, src.cutWidth = findDamage(data)
 	}
+
 	b.dayOrder, b.damage, b.cutWidth = src.dayOrder, src.damage, src.cutWidth
 	if err != nil {
 		if src.sniffed == 0 { // nothing but zeros
@@ -221,6 +235,7 @@ func (f *blockReader) open(src *source) error {
 		f.r, f.file = file, file
 		return nil
 	}
+
 	var file io.ReadCloser
 	if src.pipe && src.held == nil {
 		file = src.in
@@ -231,6 +246,7 @@ func (f *blockReader) open(src *source) error {
 		}
 		file = fd
 	}
+
 	counted := &countingReader{r: file, total: f.total}
 	head := make([]byte, 512)
 	n, err := io.ReadFull(counted, head)
@@ -243,6 +259,7 @@ func (f *blockReader) open(src *source) error {
 		file.Close()
 		return fmt.Errorf("read %s: %w", src.name, err)
 	}
+
 	src.kind = intake.PackingOf(head)
 	r, err := intake.Unpack(io.MultiReader(bytes.NewReader(head), counted), src.kind)
 	if err != nil {
@@ -252,8 +269,10 @@ func (f *blockReader) open(src *source) error {
 		}
 		return readError(src, err)
 	}
+
 	f.r, f.file = r, closerPair{r, file}
-	if f.size = cmp.Or(f.o.block, defaultBlock); src.info != nil && src.kind == intake.Unpacked && opensWithOutput(head) {
+	f.size = cmp.Or(f.o.block, defaultBlock)
+	if src.info != nil && src.kind == intake.Unpacked && opensWithOutput(head) {
 		f.size = int(min(max(src.info.Size()+1, int64(f.size)), maxOutputBytes))
 	}
 	return nil
@@ -294,11 +313,13 @@ func (b *block) parse(p *reader) {
 	p.Clock.Written, p.Clock.Yearless, p.Clock.DayOrder = b.src.written(), 0, b.dayOrder
 	p.rules.Versions, b.errorTallies = nil, nil
 	defer func() { b.yearless, b.markers, b.versions = p.Clock.Yearless, p.rules.Markers, p.rules.Versions }()
+
 	b.findMarkers(p)
 	p.setting = setting{log: b.log, dayOrder: b.dayOrder, isAtStart: b.offset < markedFrom}
 	if b.src != nil {
 		p.skipsFreeform, p.hasRuleLines = b.src.skipsFreeform.Load(), b.src.hasRuleLines.Load()
 	}
+
 	p.outputs = status.Finder{}
 	rest := b.data
 	for len(rest) > 0 {
@@ -309,16 +330,19 @@ func (b *block) parse(p *reader) {
 			line, rest = rest, nil
 			p.IsCut = b.cut
 		}
+
 		b.lines++
 		if len(line) > 0 && (line[0] == 0xef || line[0] == 0) { // each of several concatenated files may start with a BOM or zeros
 			line = bytes.TrimPrefix(bytes.TrimLeft(line, "\x00"), []byte("\ufeff"))
 		}
+
 		if b.firstLine == 0 && len(line) > 0 {
 			b.firstLine = b.lines
 			if b.offset == 0 && !b.export {
 				line = append(findLostHead(line, rest), line...)
 			}
 		}
+
 		if status.Opens(line) && b.readStatusOutput(p, len(b.data)-len(rest), &rest) {
 			continue
 		}
@@ -332,6 +356,7 @@ func (b *block) parse(p *reader) {
 			line, p.IsCut = line[:maxLine], true
 			b.capped++
 		}
+
 		n := len(b.items)
 		it := b.add()
 		it.Line = b.lines - 1
@@ -347,6 +372,7 @@ func (b *block) parse(p *reader) {
 				p.IsCut = b.cut
 			}
 		}
+
 		if s := p.trimLine(line); b.readTestLine(s, len(rest) == 0) {
 			b.items = b.items[:n]
 		} else if p.readMessageLine(s, it) {
@@ -359,6 +385,7 @@ func (b *block) parse(p *reader) {
 			}
 			b.keepItems(p, v.outcome, line, it, n)
 		}
+
 		p.IsCut = false
 		if len(p.strayLines) > 0 {
 			for _, a := range p.strayLines {
@@ -382,6 +409,7 @@ func (b *block) keepItems(p *reader, got item.Outcome, line []byte, it *item.Ite
 			Line: it.Line, Envelope: it.Envelope, Dialect: it.Dialect, Flaw: it.Flaw, Row: -1}
 		p.SetText(&it.Event, bytes.TrimRight(bytes.ToValidUTF8(line[:min(len(line), 160)], []byte("?")), " \t"))
 	}
+
 	if len(p.Extra) > 0 {
 		for i := range p.Extra {
 			p.Extra[i].Line = first
@@ -398,11 +426,13 @@ func (b *block) add() *item.Item {
 	if cap(b.items) == 0 {
 		b.items = make([]item.Item, 0, bytes.Count(b.data, []byte{'\n'})+1)
 	}
+
 	if n == cap(b.items) {
 		b.items = append(b.items, item.Item{})
 	} else {
 		b.items = b.items[:n+1]
 	}
+
 	it := &b.items[n]
 	if n < b.used {
 		*it = item.Item{}

@@ -38,6 +38,7 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 	if i >= 0 {
 		at = s.marks[i]
 	}
+
 	canSeek := c.file != nil && c.seekable
 	switch {
 	case canSeek && (c.line > line || at.line+1 > c.line):
@@ -52,8 +53,10 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		c.file, c.done = f, func() error { return nil }
-		if c.seekable = s.kind == intake.Unpacked; c.seekable {
+		c.seekable = s.kind == intake.Unpacked
+		if c.seekable {
 			if _, err := f.Seek(at.offset, io.SeekStart); err != nil {
 				return nil, err
 			}
@@ -66,9 +69,11 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 			c.r, c.line, c.done = bufio.NewReaderSize(z, 1<<16), 1, z.Close
 		}
 	}
+
 	if c.seekable {
 		c.skipTo(line)
 	}
+
 	for {
 		var kept []byte
 		for {
@@ -87,7 +92,9 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 			}
 			break
 		}
-		if c.line++; !c.seekable {
+
+		c.line++
+		if !c.seekable {
 			c.unpacked++
 		}
 		if c.line > line {
@@ -120,24 +127,29 @@ func (r *Result) makeSeekable(c *cursor, s *source) {
 	if c.copied || c.unpacked < 2*s.lines {
 		return
 	}
+
 	c.copied = true
 	f, err := s.open()
 	if err != nil {
 		return
 	}
 	defer f.Close()
+
 	z, err := intake.Unpack(f, s.kind)
 	if err != nil {
 		return
 	}
 	defer z.Close()
+
 	if r.copies == nil {
 		r.copies = intake.New(copyLimits)
 	}
+
 	text, err := r.copies.Keep(z)
 	if err != nil {
 		return
 	}
+
 	c.close()
 	c.file, c.done, c.seekable = text, func() error { return nil }, true
 	c.r, c.line = bufio.NewReaderSize(text, 1<<15), 1

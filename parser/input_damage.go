@@ -42,29 +42,36 @@ func findDamage(data []byte) (d Damage, cutWidth int) {
 	var lines, openEnds, openStarts, width int
 	var widest, undated [][]byte
 	for line := range bytes.Lines(data) {
-		if line = bytes.TrimRight(line, "\r\n"); len(line) == 0 {
+		line = bytes.TrimRight(line, "\r\n")
+		if len(line) == 0 {
 			continue
 		}
-		if lines++; lines > maxLines {
+
+		lines++
+		if lines > maxLines {
 			break
 		}
+
 		if n := utf8.RuneCount(line); n > width {
 			width, widest = n, append(widest[:0], line)
 		} else if n == width {
 			widest = append(widest, line)
 		}
+
 		if line[0] != '{' && line[0] != '[' && restOfHead.Match(line[:min(len(line), 20)]) {
 			openStarts++
 		}
 		if len(line) > maxWidth {
 			continue
 		}
+
 		if !bytes.Contains(line, []byte(`":"`)) {
 			if findTimeOfDay(line) < 0 {
 				undated = append(undated, line)
 			}
 			continue
 		}
+
 		switch object := bytes.IndexByte(line, '{'); {
 		case object < 0 && ascii.HasSuffix(line, `"}`) && bytes.Contains(line, []byte(`","`)):
 			openStarts++
@@ -74,11 +81,13 @@ func findDamage(data []byte) (d Damage, cutWidth int) {
 			}
 		}
 	}
+
 	isMany := func(n int) bool { return n >= least && n*10 >= lines }
 	hasCutStarts := isMany(openStarts) || len(undated)*10 >= lines*9 && startWithinWords(undated)
 	if width <= maxWidth && isMany(len(widest)) && countWordings(widest, hasCutStarts) >= least {
 		cutWidth = width
 	}
+
 	switch {
 	case isMany(openEnds), cutWidth > 0 && !hasCutStarts:
 		return CutEnds, cutWidth
@@ -106,6 +115,7 @@ func startWithinWords(lines [][]byte) bool {
 			words[string(word)] = true
 		}
 	}
+
 	fragments, count := 0, 0
 	for start, n := range starts {
 		if words[start] {
@@ -118,6 +128,7 @@ func startWithinWords(lines [][]byte) bool {
 			}
 		}
 	}
+
 	isCutBetweenFields := len(lines) >= 20 && indented*10 >= len(lines)*9
 	return fragments >= 3 && count*4 >= len(lines) || isCutBetweenFields
 }
@@ -128,11 +139,13 @@ func dropFragments(line []byte, d Damage, cutWidth int) []byte {
 	if bytes.Contains(line, []byte(`":"`)) {
 		return line
 	}
+
 	text := bytes.TrimSuffix(line, []byte("\r"))
 	first, last := bytes.IndexByte(text, ' '), bytes.LastIndexByte(text, ' ')
 	if last < 0 {
 		return line
 	}
+
 	endsInCutName := bytes.ContainsAny(text[last:], ascii.Digits) && ascii.HasSuffix(text, "…")
 	if cutWidth > 0 && utf8.RuneCount(text) == cutWidth || endsInCutName {
 		line = text[:last]

@@ -21,12 +21,14 @@ func findLostHead(first, rest []byte) []byte {
 	if at < 0 {
 		return nil
 	}
+
 	for range maxComparedLines {
 		line, more, _ := bytes.Cut(rest, []byte{'\n'})
 		lost := findTimeOfDay(line) - at
 		if lost == 0 {
 			return nil
 		}
+
 		if lost > 0 && isWithinField(line[lost-1]) && hasSameForm(first[:at], line[lost:]) {
 			head := bytes.Clone(line[:lost])
 			if lost == 1 && bytes.IndexByte([]byte(envelope.KlogLevels), head[0]) >= 0 && ascii.IsDigit(first[0]) {
@@ -34,7 +36,9 @@ func findLostHead(first, rest []byte) []byte {
 			}
 			return head
 		}
-		if rest = more; len(rest) == 0 {
+
+		rest = more
+		if len(rest) == 0 {
 			return nil
 		}
 	}

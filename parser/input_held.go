@@ -25,6 +25,7 @@ func Find(inputs []string) []File {
 	for _, in := range inputs {
 		expandOne(in, "", list.add)
 	}
+
 	var out []File
 	indexes := map[*source]int{}
 	for i, s := range list.all {
@@ -33,6 +34,7 @@ func Find(inputs []string) []File {
 			out = append(out, File{Name: s.name, Label: s.label, Err: s.err})
 		}
 	}
+
 	for _, st := range streams(list.all) {
 		for _, s := range st.sources {
 			out = append(out, File{Name: s.name, Label: s.label, Log: s.label + "\x00" + st.name, Place: indexes[s], Info: s.info, Pipe: s.pipe})

@@ -50,7 +50,8 @@ func TestHeld(t *testing.T) {
 		t.Fatalf("%d events, want %d", len(got), len(want))
 	}
 	for i := range got {
-		if want[i].Pos.Source = name; got[i] != want[i] {
+		want[i].Pos.Source = name
+		if got[i] != want[i] {
 			t.Fatalf("%+v, want %+v", got[i], want[i])
 		}
 	}

@@ -31,6 +31,7 @@ func criTag(line []byte) (tag byte, stream, text int) {
 	if len(line) < 30 || !ascii.IsDigit(line[0]) || line[10] != 'T' {
 		return 0, 0, 0
 	}
+
 	i := ascii.IndexSpace(line, 19) // the end of the timestamp
 	if i < 0 || line[i+1] != 's' || len(line) < i+10 {
 		return 0, 0, 0
@@ -38,6 +39,7 @@ func criTag(line []byte) (tag byte, stream, text int) {
 	if !ascii.HasPrefix(line[i:], " stdout ") && !ascii.HasPrefix(line[i:], " stderr ") {
 		return 0, 0, 0
 	}
+
 	switch line[i+9] {
 	case ' ':
 		return line[i+8], i + 1, i + 10
@@ -60,6 +62,7 @@ func mayContinue(line []byte) bool {
 	if len(line) < 37 || !ascii.IsDigit(line[0]) {
 		return ascii.IsDigit(line[0]) || isJavaHead(line)
 	}
+
 	// The stream name must follow the first space, which is usually within these sixteen bytes.
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
 	x, y := binary.LittleEndian.Uint64(line[19:])^' '*ones, binary.LittleEndian.Uint64(line[27:])^' '*ones
@@ -109,6 +112,7 @@ func partBefore(data []byte, end int) int {
 		if tag == 0 {
 			break
 		}
+
 		which := 0
 		if data[start+stream+3] == 'e' {
 			which = 1
@@ -116,7 +120,9 @@ func partBefore(data []byte, end int) int {
 		if tag == 'P' && !seen[which] {
 			return start
 		}
-		if seen[which] = true; seen[1-which] {
+
+		seen[which] = true
+		if seen[1-which] {
 			break
 		}
 		at = start
@@ -137,16 +143,19 @@ func lastRecordEnd(data []byte, export bool) int {
 		}
 		return end
 	}
+
 	end = openRustcDiagnostic(data)
 	for end > 0 {
 		start := bytes.LastIndexByte(data[:end-1], '\n') + 1
 		if !isContinued(data[start : end-1]) {
-			if start = partBefore(data, end); start == end {
+			start = partBefore(data, end)
+			if start == end {
 				break
 			}
 		}
 		end = start
 	}
+
 	if len(data)-end > maxLine {
 		return len(data)
 	}
@@ -164,6 +173,7 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 			if t == 0 {
 				break
 			}
+
 			if !bytes.Equal(next[s:s+6], line[stream:stream+6]) {
 				if len(p.strayLines) == maxStrayLines {
 					break
@@ -173,6 +183,7 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 				p.keepStrayLine(next, s, at, t, lines)
 				continue
 			}
+
 			out = append(out, bytes.TrimSuffix(next[at:], []byte("\r"))...)
 			taken += n
 			lines++
@@ -180,9 +191,11 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 				break
 			}
 		}
+
 		p.joined = out
 		return out, lines, taken
 	}
+
 	if from, to := dockerPart(line); to > 0 {
 		out := append(p.joined[:0], line[:to]...)
 		for len(out) < maxLine && taken < len(rest) {
@@ -190,6 +203,7 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 			if !ascii.HasPrefix(next, `{"log":"`) {
 				break
 			}
+
 			_, end := dockerPart(next)
 			if end == 0 {
 				out = append(out, next[from:]...)
@@ -198,20 +212,24 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 				p.joined = out
 				return out, lines, taken
 			}
+
 			out = append(out, next[from:end]...)
 			taken += n
 			lines++
 		}
+
 		out = append(out, line[to:]...)
 		p.joined = out
 		return out, lines, taken
 	}
+
 	if isJavaHead(line) {
 		next, n := lineAt(rest)
 		if whole := javaRecord(line, next); whole != nil {
 			return whole, 1, n
 		}
 	}
+
 	if ascii.HasPrefix(line, exportHead) { // only in a source that starts with exportHead
 		return p.readJournalExport(line, rest)
 	}
@@ -258,20 +276,24 @@ func (p *reader) readJournalExport(line, rest []byte) (whole []byte, lines int64
 		if len(bytes.TrimRight(next, "\r")) == 0 {
 			break
 		}
+
 		if ascii.HasPrefix(next, exportHead) { // the empty line is missing
 			taken -= n
 			lines--
 			break
 		}
+
 		key, value, ok := bytes.Cut(next, []byte("="))
 		if !ok {
 			if len(rest)-taken < 8 {
 				break
 			}
+
 			size := binary.LittleEndian.Uint64(rest[taken:])
 			if size > uint64(len(rest)-taken-8) || size > maxLine {
 				break
 			}
+
 			value = rest[taken+8 : taken+8+int(size)]
 			lines += int64(bytes.Count(rest[taken:taken+8+int(size)], []byte("\n")))
 			taken += 8 + int(size)
@@ -280,14 +302,17 @@ func (p *reader) readJournalExport(line, rest []byte) (whole []byte, lines int64
 				lines++
 			}
 		}
+
 		switch k := string(key); k {
 		case "__REALTIME_TIMESTAMP", "_SOURCE_REALTIME_TIMESTAMP", "_HOSTNAME", "CONTAINER_NAME", "PRIORITY", "MESSAGE":
 			fields[k] = string(value)
 		}
 	}
+
 	if len(fields) == 0 {
 		return line, lines, taken
 	}
+
 	out, err := json.Marshal(fields)
 	if err != nil {
 		return line, lines, taken

@@ -29,6 +29,7 @@ func javaRecord(head, line []byte) []byte {
 	if colon < 4 || colon > 7 {
 		return nil
 	}
+
 	level, ok := raftdiag.LevelByName(string(line[:colon]))
 	switch string(line[:colon]) {
 	case "SEVERE":
@@ -36,9 +37,11 @@ func javaRecord(head, line []byte) []byte {
 	case "CONFIG":
 		level, ok = raftdiag.Debug, true
 	}
+
 	if !ok {
 		return nil
 	}
+
 	head = bytes.ReplaceAll(head, []byte("\u202f"), []byte(" ")) // before PM, since Java 20
 	stamp, n := time.Time{}, 0
 	for _, half := range [...]string{" AM ", " PM "} {
@@ -50,10 +53,12 @@ func javaRecord(head, line []byte) []byte {
 			stamp, n = t, i+4
 		}
 	}
+
 	class, _, _ := bytes.Cut(head[n:], []byte(" ")) // drop the method name
 	if n == 0 || len(class) == 0 {
 		return nil
 	}
+
 	out := stamp.AppendFormat(nil, "2006-01-02 15:04:05 [main] ")
 	out = append(append(append(out, bytes.ToUpper([]byte(level.String()))...), ' '), class...)
 	return append(append(out, " - "...), line[colon+2:]...)

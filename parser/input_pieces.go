@@ -55,6 +55,7 @@ func joinPieces(all []*source, formats *Described) {
 			folders[key] = append(folders[key], s)
 		}
 	}
+
 	var p *reader
 	for _, files := range folders {
 		if len(files) < 2 || areNamedForNodes(files) {
@@ -63,16 +64,19 @@ func joinPieces(all []*source, formats *Described) {
 		if p == nil {
 			p = formats.reader()
 		}
+
 		var pieces []*piece
 		for _, s := range files {
 			x := &piece{src: s, selves: map[string]bool{}}
 			x.readHead(p)
 			pieces = append(pieces, x)
 		}
+
 		chains := groupByEnvelope(pieces)
 		for _, chain := range chains {
 			if len(chain) > 1 && followEachOther(chain, p) {
-				if chain = insertUndated(chain, pieces); len(chains) == 1 {
+				chain = insertUndated(chain, pieces)
+				if len(chains) == 1 {
 					chain = prependBanner(chain, pieces)
 				}
 				markPieces(chain)
@@ -89,6 +93,7 @@ func markUploads(all []*source) {
 			folders[pieceFolder(s)] = append(folders[pieceFolder(s)], s)
 		}
 	}
+
 	for _, files := range folders {
 		if areNamedForNodes(files) {
 			continue
@@ -140,7 +145,8 @@ func followEachOther(chain []*piece, p *reader) bool {
 	for i, x := range chain[:len(chain)-1] {
 		next := chain[i+1].first
 		endsBeforeNext := func() bool { return x.last-next <= min(seamOverlap, (x.last-x.first)/2) }
-		if x.readTail(p, endsBeforeNext); !endsBeforeNext() {
+		x.readTail(p, endsBeforeNext)
+		if !endsBeforeNext() {
 			return false
 		}
 	}
@@ -155,11 +161,13 @@ func insertUndated(chain, all []*piece) []*piece {
 	if !slices.IsSortedFunc(chain, byName) || slices.ContainsFunc(chain, func(x *piece) bool { return logpath.Program(x.src.name) != series }) {
 		return chain
 	}
+
 	for _, x := range all {
 		if x.rank == 0 && x.src.piece == 0 && logpath.Program(x.src.name) == series {
 			chain = append(chain, x)
 		}
 	}
+
 	slices.SortFunc(chain, byName)
 	return chain
 }
@@ -189,6 +197,7 @@ func markPieces(chain []*piece) {
 	if !isNodeFolder && container == "" && first.src.label == "" && !hasOneWriter {
 		return
 	}
+
 	for i, x := range chain {
 		x.src.piece, x.src.firstPiece = i+1, first.src.name
 		if isNodeFolder {
@@ -203,6 +212,7 @@ func (x *piece) openText() (text io.ReadCloser, file io.ReadSeekCloser, isPacked
 	if err != nil {
 		return nil, nil, false
 	}
+
 	head := make([]byte, 512)
 	n, _ := io.ReadFull(file, head)
 	packing := intake.PackingOf(head[:n])
@@ -233,16 +243,19 @@ func (x *piece) readTail(p *reader, isNeeded func() bool) {
 		return
 	}
 	defer closerPair{text, file}.Close()
+
 	var from io.Reader = text
 	if !isPacked {
 		if _, err := file.Seek(-pieceSample, io.SeekEnd); err == nil {
 			from = file
 		}
 	}
+
 	for isNeeded() {
 		data, _ := io.ReadAll(io.LimitReader(from, 64*pieceSample))
 		_, lines, _ := bytes.Cut(data[max(len(data)-pieceSample, 0):], []byte{'\n'})
-		if x.addLines(p, lines[:bytes.LastIndexByte(lines, '\n')+1]); len(data) < 64*pieceSample {
+		x.addLines(p, lines[:bytes.LastIndexByte(lines, '\n')+1])
+		if len(data) < 64*pieceSample {
 			return
 		}
 	}
@@ -254,6 +267,7 @@ func (x *piece) addLines(p *reader, data []byte) {
 	if folder := path.Base(pieceFolder(x.src)); len(folder) > 3 && strings.ContainsAny(folder, "0123456789") && strings.Trim(folder, "0123456789-") != "" {
 		x.namesFolder = x.namesFolder || bytes.Contains(data, []byte(folder))
 	}
+
 	p.Clock.Written, p.skipsFreeform = x.src.written(), true
 	for line := range bytes.Lines(data) {
 		var it item.Item
@@ -262,11 +276,13 @@ func (x *piece) addLines(p *reader, data []byte) {
 		if y := it.Event.Symptom; y != nil && len(y.Self) > 0 && !isOnEveryHost.MatchString(y.Self[0]) {
 			x.selves[strings.Clone(y.Self[0])] = true
 		}
+
 		if y := it.Event.Symptom; y != nil {
 			x.hasStart = x.hasStart || y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.NamesItself
 			isExit := y.Sign == raftdiag.Died || y.Sign == raftdiag.ShuttingDown
 			x.hasFailure = x.hasFailure || y.Level >= raftdiag.Error || isExit
 		}
+
 		rank := 1
 		if it.Envelope != envelope.Bare {
 			rank += 2
@@ -280,7 +296,9 @@ func (x *piece) addLines(p *reader, data []byte) {
 		if rank > x.rank {
 			x.rank, x.first, x.envelopes = rank, it.Event.Time, nil
 		}
-		if x.last = it.Event.Time; !slices.Contains(x.envelopes, it.Envelope) {
+
+		x.last = it.Event.Time
+		if !slices.Contains(x.envelopes, it.Envelope) {
 			x.envelopes = append(x.envelopes, it.Envelope)
 		}
 	}

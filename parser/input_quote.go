@@ -17,14 +17,17 @@ import (
 func (r *Result) Close() error {
 	r.texts.Lock()
 	defer r.texts.Unlock()
+
 	for _, c := range r.cursors {
 		c.close()
 	}
+
 	r.cursors = map[string]*cursor{}
 	var first error
 	for _, s := range r.spools {
 		first = cmp.Or(first, s.remove())
 	}
+
 	r.spools = nil
 	for _, d := range []*intake.Desk{r.desk, r.copies} {
 		if d != nil {
@@ -74,16 +77,19 @@ func (s *source) raw(each func(line int64, raw []byte) bool) error {
 	if s.lines == 0 {
 		return nil
 	}
+
 	f, err := s.open()
 	if err != nil {
 		return readError(s, unwrapPath(err))
 	}
 	defer f.Close()
+
 	z, err := intake.Unpack(f, s.kind)
 	if err != nil {
 		return readError(s, err)
 	}
 	defer z.Close()
+
 	errDone := errors.New("done")
 	err = intake.EachLine(z, func(text []byte, line int64) error {
 		if line > s.lines || !each(line, text) || line == s.lines {
@@ -91,6 +97,7 @@ func (s *source) raw(each func(line int64, raw []byte) bool) error {
 		}
 		return nil
 	})
+
 	if err != nil && err != errDone {
 		return readError(s, err)
 	}
@@ -106,6 +113,7 @@ func (r *Result) Text(p raftdiag.Position) string {
 	if s == nil || p.Line <= 0 {
 		return ""
 	}
+
 	if s.restored != nil {
 		t, ok := s.restored.line(p.Line)
 		if ok {
@@ -118,12 +126,15 @@ func (r *Result) Text(p raftdiag.Position) string {
 			return ""
 		}
 	}
+
 	line := s.lineAt(p.Line)
 	if line <= 0 || line > s.lines {
 		return ""
 	}
+
 	r.texts.Lock()
 	defer r.texts.Unlock()
+
 	c := r.cursors[s.name]
 	if c == nil {
 		c = &cursor{cache: map[int64]string{}}
@@ -132,9 +143,11 @@ func (r *Result) Text(p raftdiag.Position) string {
 			r.lost = append(r.lost, err)
 		}
 	}
+
 	if t, ok := c.cache[p.Line]; ok {
 		return t
 	}
+
 	r.makeSeekable(c, s)
 	raw, err := c.seek(s, line)
 	if err != nil {
@@ -144,9 +157,11 @@ func (r *Result) Text(p raftdiag.Position) string {
 		c.close()
 		return ""
 	}
+
 	if s.log != nil && s.log.Form != "" {
 		raw = intake.Shown(bytes.TrimRight(raw, "\r\n"))
 	}
+
 	t := c.withPanicMessage(s, line, sanitize(raw))
 	if len(c.cache) < 4096 {
 		c.cache[p.Line] = t
@@ -159,6 +174,7 @@ func sanitize(s []byte) string {
 	if line := bytes.TrimRight(s, "\r\n"); len(line) <= maxQuote && isPrintable(line) {
 		return string(bytes.TrimRight(line, " "))
 	}
+
 	var b strings.Builder
 	b.Grow(min(len(s), maxQuote))
 	n := 0
@@ -178,6 +194,7 @@ func sanitize(s []byte) string {
 			}
 			continue
 		}
+
 		c, w := utf8.DecodeRune(s[i:])
 		i += w
 		switch {
@@ -188,7 +205,9 @@ func sanitize(s []byte) string {
 		case unicode.IsControl(c), unicode.Is(unicode.Cf, c), c == '\u2028', c == '\u2029':
 			continue
 		}
-		if n++; n > maxQuote {
+
+		n++
+		if n > maxQuote {
 			b.WriteString("…")
 			break
 		}

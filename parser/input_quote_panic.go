@@ -17,15 +17,18 @@ func (c *cursor) withPanicMessage(s *source, line int64, quote string) string {
 	if !strings.HasSuffix(quote, ":") || line >= s.lines {
 		return quote
 	}
+
 	head := rustPanicHead.FindStringSubmatch(quote)
 	if head == nil {
 		return quote
 	}
+
 	raw, err := c.seek(s, line+1)
 	if err != nil {
 		c.close()
 		return quote
 	}
+
 	next, n := sanitize(raw), len(head[1])
 	if len(next) <= n || timeOfLine.ReplaceAllString(next[:n], "") != timeOfLine.ReplaceAllString(head[1], "") {
 		return quote

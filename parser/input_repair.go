@@ -19,6 +19,7 @@ func (p *reader) repair(s []byte) []byte {
 	if !brace && !escaped && isPlainASCII(s) {
 		return nil
 	}
+
 	out := s
 	p.cutInText = false
 	if escaped {
@@ -30,6 +31,7 @@ func (p *reader) repair(s []byte) []byte {
 	if !ascii.Valid(out) && hasTypography(out) {
 		out = replaceTypography(out)
 	}
+
 	if !brace {
 		// There is no JSON to unescape.
 	} else if i := bytes.Index(out, []byte(`="{\"`)); i >= 0 && scan.ObjectLength(unescapeOnce(out[i+2:])) == 0 { // truncated JSON in logfmt
@@ -39,9 +41,11 @@ func (p *reader) repair(s []byte) []byte {
 	} else if i := bytes.Index(out, []byte(`{""`)); i >= 0 && !bytes.Contains(out, []byte(`{"":`)) { // CSV quoting
 		out = append(bytes.Clone(out[:i]), bytes.ReplaceAll(bytes.TrimRight(out[i:], `"`), []byte(`""`), []byte(`"`))...)
 	}
+
 	if whole := restoreObjectStart(out); whole != nil {
 		out = whole
 	}
+
 	if object := bytes.Index(out, []byte(`{"`)); object >= 0 {
 		if whole := scan.RepairObject(out[object:]); whole != nil {
 			out = append(bytes.Clone(out[:object]), whole...)
@@ -51,9 +55,11 @@ func (p *reader) repair(s []byte) []byte {
 			p.cutInText = bytes.HasSuffix(out, []byte(`"}`))
 		}
 	}
+
 	if len(out) == len(s) && bytes.Equal(out, s) {
 		return nil
 	}
+
 	p.repaired = ascii.WithSpareCapacity(append(p.repaired[:0], out...))
 	return p.repaired
 }
@@ -145,6 +151,7 @@ func closeObject(s []byte) []byte {
 	var open []byte
 	quoted, key, last := false, false, 0 // last is where the last whole member ends
 	start := 0
+
 	for i := 0; i < len(s); i++ {
 		switch c := s[i]; {
 		case quoted && c == '\\':
@@ -170,6 +177,7 @@ func closeObject(s []byte) []byte {
 			key = false
 		}
 	}
+
 	out := bytes.Clone(s)
 	switch {
 	case key, quoted && bytes.IndexByte(s[start:], ' ') < 0:
@@ -190,6 +198,7 @@ func closeObject(s []byte) []byte {
 			out = t[:last]
 		}
 	}
+
 	for i := len(open) - 1; i >= 0; i-- {
 		out = append(out, open[i])
 	}

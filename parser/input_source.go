@@ -172,24 +172,29 @@ func (l *sources) add(s *source) {
 				return
 			}
 		}
+
 		key := copyKey{}
 		if s.info.Size() > 0 && !l.unopened {
 			key = s.copyKey()
 		}
+
 		for _, have := range l.byCopyKey[key] {
 			if have.isCopy(s) {
 				have.copies = append(have.copies, s.name)
 				return
 			}
 		}
+
 		l.byInfo[info] = append(l.byInfo[info], s)
 		if s.info.Size() > 0 && !l.unopened {
 			l.byCopyKey[key] = append(l.byCopyKey[key], s)
 		}
 	}
+
 	if have := l.byName[s.name]; have != nil && have.pipe == s.pipe {
 		return
 	}
+
 	l.byName[s.name] = s
 	l.all = append(l.all, s)
 }
@@ -211,16 +216,19 @@ func (s *source) isCopy(o *source) bool {
 	if s.label != o.label { // s may have been labelled after its key was computed
 		return false
 	}
+
 	a, err := s.open()
 	if err != nil {
 		return false
 	}
 	defer a.Close()
+
 	b, err := o.open()
 	if err != nil {
 		return false
 	}
 	defer b.Close()
+
 	var x, y [1 << 16]byte
 	for {
 		n, errA := io.ReadFull(a, x[:])
@@ -239,6 +247,7 @@ func expandOne(in, label string, add func(*source)) {
 		add(&source{name: in, label: label, node: numberIn(label), pipe: true})
 		return
 	}
+
 	info, err := os.Stat(in)
 	switch {
 	case err == nil && info.IsDir():
@@ -248,6 +257,7 @@ func expandOne(in, label string, add func(*source)) {
 		add(fileSource(in, label, info))
 		return
 	}
+
 	if strings.ContainsAny(in, "*?[") {
 		if names, globErr := filepath.Glob(strings.TrimRight(in, "/")); globErr == nil && len(names) > 0 {
 			for _, name := range names {
@@ -256,10 +266,12 @@ func expandOne(in, label string, add func(*source)) {
 			return
 		}
 	}
+
 	if at := strings.IndexByte(in, '='); at > 0 && label == "" && !strings.ContainsAny(in[:at], "/\\") {
 		expandOne(in[at+1:], in[:at], add)
 		return
 	}
+
 	hint := "pass files, directories, LABEL=FILE, or - for standard input"
 	switch {
 	case strings.ContainsAny(in, "*?["):
@@ -294,16 +306,19 @@ func walk(dir, label string, add func(*source)) {
 		if visited[real] {
 			return nil
 		}
+
 		visited[real] = true
 		entries, err := os.ReadDir(dir)
 		if err != nil {
 			return err
 		}
+
 		for _, d := range entries {
 			path := filepath.Join(dir, d.Name())
 			if strings.HasPrefix(d.Name(), ".") {
 				continue
 			}
+
 			info, err := os.Stat(path)
 			switch {
 			case err != nil:
@@ -316,11 +331,13 @@ func walk(dir, label string, add func(*source)) {
 			case !info.Mode().IsRegular(), intake.NoLog(filepath.Ext(path)):
 				continue
 			}
+
 			found++
 			add(fileSource(path, label, info))
 		}
 		return nil
 	}
+
 	if err := visit(dir); err != nil {
 		add(&source{name: dir, err: fmt.Errorf("read %s: %w", dir, unwrapPath(err))})
 	} else if found == 0 {
@@ -345,6 +362,7 @@ func rotationOf(path string) rotation {
 	for _, end := range []string{".gz", ".zst", ".zstd", ".xz", ".bz2"} {
 		base = strings.TrimSuffix(base, end)
 	}
+
 	at, end := dateIn(base)
 	run, piece := base, "~" // the kubelet's 0.log.20251020-120000 comes before 0.log
 	if at > 0 && end == len(base) {
@@ -353,12 +371,14 @@ func rotationOf(path string) rotation {
 	if stem, n, ok := intake.Run(dir + run); ok {
 		return rotation{stem: stem, rotated: true, date: strconv.Itoa(n) + piece}
 	}
+
 	i := strings.LastIndexByte(base, '.')
 	hasNumericSuffix := i > 0 && ascii.AllDigits(base[i+1:]) && len(base)-i-1 <= 4
 	if hasNumericSuffix && (end < len(base) || !isIndexedDate(base[at:])) {
 		n, _ := strconv.Atoi(base[i+1:])
 		return rotation{stem: dir + base[:i], rotated: true, age: n}
 	}
+
 	if at >= 0 {
 		stem := strings.TrimRight(base[:at], ".-_") + base[end:]
 		if stem != "" && stem[0] != '.' {
@@ -399,6 +419,7 @@ func streams(all []*source) []*stream {
 			bare[rotationOf(s.name).stem] = true
 		}
 	}
+
 	key := func(s *source) string {
 		if s.pipe {
 			return s.name
@@ -413,12 +434,14 @@ func streams(all []*source) []*stream {
 		}
 		return s.label + "\x00" + r.stem
 	}
+
 	for _, s := range all {
 		if s.err == nil {
 			k := key(s)
 			byStem[k] = append(byStem[k], s)
 		}
 	}
+
 	var out []*stream
 	for k, list := range byStem {
 		slices.SortFunc(list, func(a, b *source) int {
@@ -436,16 +459,19 @@ func streams(all []*source) []*stream {
 			}
 			return cmp.Or(cmp.Compare(rb.age, ra.age), cmp.Compare(a.name, b.name))
 		})
+
 		_, name, ok := strings.Cut(k, "\x00")
 		if !ok {
 			name = k
 		}
 		out = append(out, &stream{name: name, sources: list})
 	}
+
 	slices.SortFunc(out, func(a, b *stream) int {
 		return cmp.Or(compareNatural(a.name, b.name), cmp.Compare(a.sources[0].name, b.sources[0].name),
 			cmp.Compare(a.sources[0].label, b.sources[0].label))
 	})
+
 	n := 0
 	for _, st := range out {
 		for _, s := range st.sources {
@@ -474,6 +500,7 @@ func compareNatural(a, b string) int {
 			i, j = m, n
 			continue
 		}
+
 		if a[i] != b[j] {
 			return cmp.Compare(a[i], b[j])
 		}

@@ -46,19 +46,24 @@ func (r *Result) spool(ctx context.Context, s *source, o *Options) (io.ReadClose
 		}
 		in, named = f, f
 	}
+
 	if in == nil {
 		return nil, errors.New("read -: no standard input")
 	}
+
 	sp := &spool{ctx: ctx, name: s.name, chunks: make(chan chunk, 4)}
 	s.path, s.copy = sp.create(), sp
 	r.texts.Lock()
 	r.spools = append(r.spools, sp)
 	r.texts.Unlock()
+
 	go func() {
 		defer abort.ExitOnPanic()
+
 		if named != nil {
 			defer named.Close()
 		}
+
 		for {
 			buf := make([]byte, 1<<16)
 			n, err := in.Read(buf)
@@ -71,6 +76,7 @@ func (r *Result) spool(ctx context.Context, s *source, o *Options) (io.ReadClose
 					return
 				}
 			}
+
 			if err != nil {
 				return
 			}
@@ -85,6 +91,7 @@ func (s *spool) Read(b []byte) (int, error) {
 		if s.err != nil {
 			return 0, s.err
 		}
+
 		select {
 		case c := <-s.chunks:
 			s.take(c)
@@ -102,6 +109,7 @@ func (s *spool) Read(b []byte) (int, error) {
 			}
 		}
 	}
+
 	n := copy(b, s.rest)
 	s.rest = s.rest[n:]
 	return n, nil
@@ -115,6 +123,7 @@ func (s *spool) take(c chunk) {
 		s.size += int64(n)
 		data, s.full = data[n:], err
 	}
+
 	if s.full != nil {
 		n := min(len(data), maxTailBytes-len(s.tail))
 		s.tail = append(s.tail, data[:n]...)
@@ -125,9 +134,11 @@ func (s *spool) take(c chunk) {
 // create creates the temporary file and returns a path to it. Where /proc allows, the file is unlinked at once, so that it
 // disappears however the process exits.
 func (s *spool) create() string {
-	if s.file, s.full = os.CreateTemp("", "raftdiag-*.log"); s.full != nil {
+	s.file, s.full = os.CreateTemp("", "raftdiag-*.log")
+	if s.full != nil {
 		return ""
 	}
+
 	path := fmt.Sprintf("/proc/self/fd/%d", s.file.Fd())
 	was, err := s.file.Stat()
 	is, procErr := os.Stat(path)
@@ -135,6 +146,7 @@ func (s *spool) create() string {
 	if isInProc && os.Remove(s.file.Name()) == nil {
 		return path
 	}
+
 	s.named = true
 	return s.file.Name()
 }
@@ -144,6 +156,7 @@ func (s *spool) remove() error {
 	if s.file == nil {
 		return nil
 	}
+
 	s.file.Close()
 	if !s.named {
 		return nil
@@ -159,7 +172,8 @@ func (s *spool) ReadAt(b []byte, at int64) (int, error) {
 	if at < s.size {
 		return s.file.ReadAt(b[:min(int64(len(b)), s.size-at)], at)
 	}
-	if at -= s.size; at >= int64(len(s.tail)) {
+	at -= s.size
+	if at >= int64(len(s.tail)) {
 		return 0, io.EOF
 	}
 	return copy(b, s.tail[at:]), nil

@@ -22,12 +22,14 @@ func (b *block) readStatusOutput(p *reader, lineEnd int, rest *[]byte) bool {
 	if out == nil {
 		return false
 	}
+
 	first := b.lines - 1 // from 0
 	for i := range out.Events {
 		it := b.add()
 		it.Event, it.Line, it.Row, it.Dialect = out.Events[i], first+out.Events[i].Pos.Line-1, first, dialect.Status
 		it.Event.Pos = raftdiag.Position{}
 	}
+
 	*rest = b.data[from+out.Bytes:]
 	b.lines += int64(out.Lines) - 1
 	b.outputs = append(b.outputs, lineRange{first - int64(out.Above), first + int64(out.Lines)})
@@ -39,33 +41,40 @@ func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 	if r.firstPass {
 		return
 	}
+
 	e, s := &it.Event, it.Event.Status
 	before := at - 1 // lines above the output
 	if it.Row >= 0 {
 		before += it.Row - it.Line
 	}
+
 	position := func(line int64) int64 { return r.src.originalLine(before + line) }
 	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
 	s.Begin = position(s.Begin)
 	if s.LeaderLine > 0 {
 		s.LeaderLine = position(s.LeaderLine)
 	}
+
 	for i := range s.Lines {
 		s.Lines[i] = position(s.Lines[i])
 	}
+
 	for i := range s.Timings {
 		s.Timings[i].Line = position(s.Timings[i].Line)
 	}
+
 	for i := range s.Peers {
 		if l := &s.Peers[i].Line; *l > 0 {
 			*l = position(*l)
 		}
 	}
+
 	if e.Time == raftdiag.NoStamp {
 		if w := r.src.written(); !w.IsZero() {
 			s.Saved = raftdiag.Stamp(w.UnixNano())
 		}
 	}
+
 	if r.src.statusSystem == raftdiag.UnknownSystem {
 		r.src.statusSystem = s.System
 	}

@@ -27,18 +27,21 @@ func Units(inputs []string) []Unit {
 		}
 		return s.name
 	}
+
 	var out []Unit
 	for _, s := range all {
 		if s.err != nil {
 			out = append(out, Unit{Inputs: []string{again(s)}, Err: s.err})
 		}
 	}
+
 	for _, st := range streams(all) {
 		u := Unit{Copies: map[string][]string{}, Alone: true}
 		for _, s := range st.sources {
 			u.Alone = u.Alone && s.isPlainText()
 			u.Inputs = append(u.Inputs, again(s))
-			if u.Pipe = s.pipe; !s.pipe {
+			u.Pipe = s.pipe
+			if !s.pipe {
 				u.Size += s.info.Size()
 			}
 			if s.copies != nil {
@@ -57,6 +60,7 @@ func Pieces(names []string) [][]string {
 	for i, name := range names {
 		all[i] = &source{name: name, writerName: intake.Writer(name)}
 	}
+
 	markUploads(all)
 	var out [][]string
 	for _, st := range streams(all) {
@@ -88,11 +92,13 @@ func (s *source) isPlainText() bool {
 	if s.pipe {
 		return false
 	}
+
 	f, err := s.open()
 	if err != nil {
 		return false
 	}
 	defer f.Close()
+
 	var head [512]byte
 	n, _ := io.ReadFull(f, head[:])
 	return intake.PackingOf(head[:n]) == intake.Unpacked && bytes.IndexByte(head[:n], 0) < 0 && !bytes.HasPrefix(head[:n], []byte("PK"))

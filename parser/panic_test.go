@@ -22,7 +22,8 @@ func TestPanicReachesCaller(t *testing.T) {
 			_, err := Read(context.Background(), files, Options{Workers: 3, block: 1000, window: 10, Open: func(string, int) func(*raftdiag.Event) {
 				n := 0
 				return func(*raftdiag.Event) {
-					if n++; n == at {
+					n++
+					if n == at {
 						panic("enough")
 					}
 				}

@@ -94,6 +94,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	if o.window <= 0 {
 		o.window = defaultWindow
 	}
+
 	res := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}}
 	all := res.openArchives(ctx, applyRename(o.Rename, expand(inputs, o.Held...)), &o)
 	joinPieces(all, o.Formats)
@@ -101,9 +102,11 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	if o.Converted != nil && slices.ContainsFunc(all, (*source).isConverted) {
 		o.Converted()
 	}
+
 	total := &progress{report: o.Progress}
 	for _, s := range all {
-		if s.described = o.Formats; s.err != nil {
+		s.described = o.Formats
+		if s.err != nil {
 			continue
 		}
 		if s.pipe {
@@ -112,6 +115,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			total.size += s.info.Size()
 		}
 	}
+
 	var jobs []*streamJob
 	for _, st := range streams(all) {
 		r := newResolver(st, int64(o.window))
@@ -127,11 +131,13 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 		jobs = append(jobs, &streamJob{r: r, done: map[int]*block{},
 			feed: blockReader{ctx: ctx, st: st, o: &o, total: total, size: o.block, res: res}})
 	}
+
 	for _, s := range all {
 		if _, ok := res.sources[s.name]; !ok {
 			res.sources[s.name] = s
 		}
 	}
+
 	p := &workerPool{jobs: jobs, limit: 2*o.Workers + 2, formats: o.Formats, parsesAll: o.parsesAll,
 		names: intern.Shared{Names: map[string]string{}}}
 	p.cond.L = &p.mu
@@ -144,11 +150,13 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			p.work()
 		}()
 	}
+
 	wg.Wait()
 	if p.panicValue != nil {
 		_ = res.Close()
 		panic(p.panicValue)
 	}
+
 	total.flush()
 	res.summarize(all, ctx.Err() != nil)
 	for _, sp := range res.spools {
@@ -220,11 +228,13 @@ func (p *workerPool) work() {
 	if !p.parsesAll {
 		reader.filter = newFilter()
 	}
+
 	for {
 		f, b := p.take()
 		if f == nil {
 			return
 		}
+
 		ok := false
 		p.runRecovering(func() { ok = f.feed.read(b) })
 		p.mu.Lock()
@@ -232,6 +242,7 @@ func (p *workerPool) work() {
 		if !ok || b.end {
 			f.fed = true
 		}
+
 		if !ok {
 			f.inFlight--
 			p.free = append(p.free, b)
@@ -246,6 +257,7 @@ func (p *workerPool) work() {
 			p.mu.Unlock()
 			continue
 		}
+
 		p.cond.Broadcast()
 		p.mu.Unlock()
 		p.runRecovering(func() { b.parse(reader) })
@@ -257,10 +269,12 @@ func (p *workerPool) work() {
 func (p *workerPool) take() (*streamJob, *block) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	for p.panicValue == nil {
 		for len(p.jobs) > 0 && p.jobs[0].over {
 			p.jobs = p.jobs[1:] // there may be thousands
 		}
+
 		over := true
 		for _, f := range p.jobs {
 			over = over && f.over
@@ -277,6 +291,7 @@ func (p *workerPool) take() (*streamJob, *block) {
 			}
 			return f, b
 		}
+
 		if over {
 			return nil, nil
 		}
@@ -289,16 +304,19 @@ func (p *workerPool) take() (*streamJob, *block) {
 func (p *workerPool) deliver(f *streamJob, b *block) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	f.done[b.seq] = b
 	if f.resolving {
 		return
 	}
+
 	f.resolving = true
 	for {
 		next := f.done[f.next]
 		if next == nil || p.panicValue != nil {
 			break
 		}
+
 		delete(f.done, f.next)
 		f.next++
 		p.mu.Unlock()
@@ -306,6 +324,7 @@ func (p *workerPool) deliver(f *streamJob, b *block) {
 		p.runRecovering(func() { free = f.resolve(next) })
 		p.mu.Lock()
 		f.inFlight--
+
 		for _, b := range free {
 			if len(p.free) < p.limit { // a window releases many blocks at once
 				p.free = append(p.free, b)
@@ -313,6 +332,7 @@ func (p *workerPool) deliver(f *streamJob, b *block) {
 		}
 		p.cond.Broadcast()
 	}
+
 	if f.fed && f.needsFinish() && p.panicValue == nil {
 		p.mu.Unlock()
 		p.runRecovering(f.finish)
@@ -328,20 +348,24 @@ func (f *streamJob) resolve(b *block) []*block {
 	if b.firstLine > 0 && b.src.firstLine == 0 {
 		b.src.firstLine = b.src.lines + b.firstLine
 	}
+
 	b.src.marks = append(b.src.marks, mark{b.src.lines, b.offset})
 	for _, o := range b.outputs {
 		if len(b.src.outputs) < maxOutputs {
 			b.src.outputs = append(b.src.outputs, lineRange{b.src.lines + o.from, b.src.lines + o.to})
 		}
 	}
+
 	b.src.addDiagnostics(b.diagnostics)
 	for _, t := range b.errorTallies {
 		t.last += b.src.lines
 		b.src.errorTallies = addTally(b.src.errorTallies, t)
 	}
+
 	for _, t := range b.tests {
 		b.src.tests = append(b.src.tests, TestLine{b.src.lines + t.Line, t.Text})
 	}
+
 	b.src.versions.AddAll(b.versions)
 	b.src.lines += b.lines
 	b.src.capped += b.capped
@@ -352,6 +376,7 @@ func (f *streamJob) resolve(b *block) []*block {
 		f.r.addBlock(b, 0)
 		return append(f.one[:0], b)
 	}
+
 	b.data = nil // the items hold all that is needed
 	f.pending = append(f.pending, b)
 	f.lines += b.lines
@@ -370,6 +395,7 @@ func (f *streamJob) closeWindow() []*block {
 		f.r.addBlock(b, lines)
 		lines += b.lines
 	}
+
 	f.r.releaseItems(true)
 	f.r.firstPass = false
 	f.r.freeform.end(min(lines, f.r.window))
@@ -379,10 +405,12 @@ func (f *streamJob) closeWindow() []*block {
 			s.hasRuleLines.Store(f.r.freeform.exact > 0)
 		}
 	}
+
 	f.r.reset()
 	for _, b := range f.pending {
 		f.r.addBlock(b, 0)
 	}
+
 	done := f.pending
 	f.pending = nil
 	return done

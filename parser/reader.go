@@ -74,7 +74,8 @@ func newReader() *reader { return new(Described).reader() }
 
 // readLine parses one line, without its newline, into an item that must be zero except for its Line.
 func (p *reader) readLine(s []byte, it *item.Item) item.Outcome {
-	if s = p.trimLine(s); p.readMessageLine(s, it) {
+	s = p.trimLine(s)
+	if p.readMessageLine(s, it) {
 		return item.Raft
 	}
 	return p.readAnyLine(s, it)
@@ -87,9 +88,11 @@ func (p *reader) trimLine(s []byte) []byte {
 	for n := len(s); n > 0 && isPadding(s[n-1]); n-- {
 		s = s[:n-1]
 	}
+
 	if len(s) > 0 && (s[0] == '\r' || s[0] == escape) {
 		s = trimCursorMoves(s)
 	}
+
 	mayHaveFrame := len(s) > 0 && (frameEnds[s[len(s)-1]] || s[0] == '>')
 	if mayHaveFrame && p.custom == nil {
 		s = trimFrame(s)
@@ -112,6 +115,7 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	if p.isUnknownError(got, it) {
 		v.isUnknownError, v.env = true, p.rec.Envelope
 	}
+
 	if p.rec.Msg != nil {
 		isUnread := got == item.NotRaft || it.Dialect == dialect.Freeform
 		isGuessed := it.Dialect == dialect.None || item.IsUnrecognised(it) && p.hit == nil
@@ -122,6 +126,7 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 			OnlyRaftHint: p.hasRuleLines,
 		})
 	}
+
 	it.Style = p.Clock.Style
 	for i := range p.Extra {
 		p.Extra[i].Style = it.Style
@@ -142,12 +147,14 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 		}
 		return item.NotRaft
 	}
+
 	if ascii.HasPrefix(s, "{"+testrecord.Key) { // it may quote any error; see readTestLine
 		return item.NotRaft
 	}
 	if !ascii.IsDigit(s[0]) && s[0] != '{' && p.readHeading(s, it) {
 		return item.Raft
 	}
+
 	got := item.NotRaft
 	if p.custom != nil {
 		got = p.readDescribed(s, it)
@@ -156,6 +163,7 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 	} else {
 		got = p.readBuiltin(s, it)
 	}
+
 	if got == item.Raft && it.Event.Kind == raftdiag.Panicked {
 		p.guess.AddPanicViolation(it)
 	}
@@ -172,19 +180,23 @@ func (p *reader) readBuiltin(s []byte, it *item.Item) item.Outcome {
 	if got == item.Unreadable && it.Dialect == dialect.Events && startsPlainObject(s) {
 		return got // a truncated event: repairing it could yield a wrong number
 	}
+
 	isCompleteObject := got == item.Raft && len(p.envelopes.Walked) == len(s)
 	if isCompleteObject && bytes.IndexByte(s, '\\') < 0 && isPlainASCII(s) {
 		return got // it cannot contain an escaped record
 	}
+
 	repaired := p.repair(s)
 	if repaired == nil {
 		return got
 	}
+
 	other, extra := item.Item{Line: it.Line, Row: -1}, len(p.Extra)
 	p.isRepairing, p.rules.IsCutInText = true, p.cutInText
 	again := p.readAsWritten(repaired, &other)
 	p.isRepairing, p.rules.IsCutInText = false, false
 	isBetter := again == item.Raft
+
 	switch {
 	case !isBetter:
 	case other.Dialect == dialect.None:
@@ -192,12 +204,15 @@ func (p *reader) readBuiltin(s []byte, it *item.Item) item.Outcome {
 	case other.Dialect == dialect.Freeform:
 		isBetter = got != item.Raft || it.Dialect != dialect.Freeform
 	}
+
 	if !isBetter {
 		p.Extra = p.Extra[:extra]
 		return got
 	}
+
 	p.Extra = append(p.Extra[:before], p.Extra[extra:]...)
-	if *it = other; it.Event.Time == raftdiag.NoStamp && s[0] != '{' && repaired[0] == '{' { // repair dropped a partial timestamp
+	*it = other
+	if it.Event.Time == raftdiag.NoStamp && s[0] != '{' && repaired[0] == '{' { // repair dropped a partial timestamp
 		head, _, _ := bytes.Cut(s, []byte(`,"`))
 		if at := bytes.IndexByte(head, ':') - 2; at >= 0 {
 			if since, n := stamp.ReadTimeOfDay(head[at:]); n > 0 {
@@ -231,10 +246,12 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 		}
 		p.envelopes.Walked, p.Clock.Yearless = nil, guessed
 	}
+
 	got := p.messages.ReadLine(s, it, &p.rec)
 	if got == item.Unreadable && (bytes.Contains(s, []byte("{}")) || bytes.Contains(s, []byte("{:?}"))) {
 		return item.NotRaft // source code, or a text about logs
 	}
+
 	if got == item.Raft && it.Role == item.OnlyGroup && it.Event.Group == "" {
 		// A library's line has its group, and with raft-rs its node, in the envelope.
 		saved := *it
@@ -246,18 +263,23 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 		it.CopySlogContext(&p.rec)
 		return item.Raft
 	}
+
 	if got == item.NotRaft {
-		if got = p.events.ReadRespelled(s, it); got != item.NotRaft {
+		got = p.events.ReadRespelled(s, it)
+		if got != item.NotRaft {
 			return got
 		}
 	}
+
 	if got == item.NotRaft && byRules == item.Raft {
 		*it = *other
 		return item.Raft
 	}
+
 	if got == item.NotRaft {
 		writer, stamp := it.Event.Writer, it.Event.Time
-		if got = p.readRecord(s, it); got == item.Raft {
+		got = p.readRecord(s, it)
+		if got == item.Raft {
 			return got
 		}
 		it.Event = raftdiag.Event{Time: stamp, Writer: writer}

@@ -18,6 +18,7 @@ func (p *reader) readDescribed(s []byte, it *item.Item) item.Outcome {
 	if bytes.IndexByte(s, 0x1b) >= 0 {
 		rec.Msg = bytes.Clone(p.envelopes.WithoutColour(s, true))
 	}
+
 	inner, within := s, envelope.Record{}
 	for depth := 0; depth < 8 && len(rec.Msg) > 0; depth++ {
 		if f.OpenEnvelope(p.envelopes, rec) {
@@ -30,16 +31,19 @@ func (p *reader) readDescribed(s []byte, it *item.Item) item.Outcome {
 			break
 		}
 	}
+
 	if r := p.rules.MatchOwn(rec, it); r != nil {
 		p.hit = r
 		return item.Raft
 	}
+
 	p.outer = within
 	got := item.NotRaft
 	if len(inner) >= 8 {
 		inner = bytes.Clone(inner) // it may alias a buffer that the readers reuse
 		got = p.readBuiltin(inner, it)
 	}
+
 	p.outer = envelope.Record{}
 	if it.Event.Time == raftdiag.NoStamp {
 		it.Event.Time = within.Time
@@ -47,6 +51,7 @@ func (p *reader) readDescribed(s []byte, it *item.Item) item.Outcome {
 	if it.Event.Writer == "" {
 		it.Event.Writer = within.Writer
 	}
+
 	if got == item.Raft && it.Event.Kind != raftdiag.SymptomSeen && within.Envelope != envelope.Bare {
 		if it.Event.Node == 0 && len(within.Self) > 0 {
 			it.Event.Node, _ = p.Node(f.NodeWord(within.Self), false)

@@ -31,6 +31,7 @@ func (p *reader) readServerLine(s []byte, it *item.Item) bool {
 	if got != envelope.ServerLine {
 		return got == envelope.ClientLine && it.SetOtherLine(rec.Time, rec.Envelope)
 	}
+
 	extra := len(p.Extra)
 	if p.readOpened(rec, it) == item.Raft && it.Part == item.NoPart {
 		isIntactWithoutRule := it.Dialect == dialect.None && rec.IsKnownSystem() && p.repair(text) == nil
@@ -38,6 +39,7 @@ func (p *reader) readServerLine(s []byte, it *item.Item) bool {
 			return true
 		}
 	}
+
 	*it, p.Extra = item.Item{Line: it.Line, Row: -1}, p.Extra[:extra]
 	return false
 }

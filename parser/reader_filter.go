@@ -61,6 +61,7 @@ func (p *reader) readFiltered(s []byte, it *item.Item) verdict {
 	if f == nil || !isEligible || f.isPaused(p.skipsFreeform) {
 		return p.readAndGuess(s, it)
 	}
+
 	known := f.find(s, p.log)
 	for _, m := range known.models {
 		if m.isFor(p) && shape.Matches(s, m.line, m.mask) && m.repeat(p, s, it) {
@@ -69,8 +70,10 @@ func (p *reader) readFiltered(s []byte, it *item.Item) verdict {
 			return m.verdict
 		}
 	}
+
 	f.debt = max(f.debt-1, 0)
-	if known.misses++; known.misses >= known.backoff && f.debt < maxDebt {
+	known.misses++
+	if known.misses >= known.backoff && f.debt < maxDebt {
 		known.misses, known.backoff, f.debt = 0, 3*known.backoff, f.debt+modelCost
 		if m := p.learnModel(s); m != nil {
 			used := slices.DeleteFunc(known.models, func(old *model) bool { return !old.wasUsed })
@@ -87,8 +90,11 @@ func (f *filter) isPaused(isAfterWindow bool) bool {
 	if f.isAfterWindow != isAfterWindow {
 		f.isAfterWindow, f.tried, f.hits = isAfterWindow, 0, 0
 	}
-	if f.tried++; f.tried == trialLines {
-		if f.tried = 0; f.hits < minHits {
+
+	f.tried++
+	if f.tried == trialLines {
+		f.tried = 0
+		if f.hits < minHits {
 			f.tried = -pauseLines
 		}
 		f.hits = 0
@@ -106,7 +112,8 @@ func (f *filter) find(s []byte, log int) *knownShape {
 	known := f.shapes[key]
 	if known == nil {
 		const bytesOfShape = 128 // including its map entry
-		if f.size += bytesOfShape; f.size > maxFilterBytes {
+		f.size += bytesOfShape
+		if f.size > maxFilterBytes {
 			clear(f.shapes)
 			f.size = 0
 		}

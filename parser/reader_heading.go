@@ -38,14 +38,17 @@ func (p *reader) readHeading(s []byte, it *item.Item) bool {
 		}
 	case mayBePrompt(s):
 		if m := shellPrompt.FindSubmatch(s); m != nil {
-			if name = findShownWriter(string(m[1]), strings.Fields(string(m[2]))); name != "" {
+			name = findShownWriter(string(m[1]), strings.Fields(string(m[2])))
+			if name != "" {
 				it.Row = belowPrompt
 			}
 		}
 	}
+
 	if name == "" {
 		return false
 	}
+
 	it.Role, it.Event.Writer = item.FileHead, p.Names.String([]byte(name))
 	return true
 }
@@ -77,6 +80,7 @@ func findShownWriter(host string, words []string) string {
 	if end := slices.IndexFunc(words, func(w string) bool { return strings.ContainsAny(w[:1], "|>;&") || strings.HasPrefix(w, "2>") }); end >= 0 {
 		words = words[:end]
 	}
+
 	var args []string // without options
 	for i, w := range words {
 		isFlagValue := i > 0 && slices.Contains(valueFlags, words[i-1])
@@ -84,9 +88,11 @@ func findShownWriter(host string, words []string) string {
 			args = append(args, w)
 		}
 	}
+
 	if len(args) < 2 {
 		return host
 	}
+
 	tool, logs := path.Base(args[0]), slices.Index(args, "logs")
 	hasLogsTarget := logs > 0 && logs+1 < len(args)
 	switch {

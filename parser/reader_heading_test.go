@@ -22,7 +22,8 @@ func TestHeadings(t *testing.T) {
 		"==== START logs for container etcd of pod db/etcd-0 ====":  "db/etcd-0/etcd",
 	} {
 		var it item.Item
-		if newReader().readHeading([]byte(line), &it); it.Event.Writer != want {
+		newReader().readHeading([]byte(line), &it)
+		if it.Event.Writer != want {
 			t.Errorf("%s: %q, want %q", line, it.Event.Writer, want)
 		}
 	}

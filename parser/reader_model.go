@@ -64,6 +64,7 @@ func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
 	if !ok || slices.ContainsFunc(m.numbers, func(i int) bool { return (s[i] == '0') != (m.line[i] == '0') }) {
 		return false
 	}
+
 	line := it.Line
 	m.copyItem(it, 0, at, zone)
 	it.Line = line
@@ -71,7 +72,9 @@ func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
 		p.Extra = append(p.Extra, item.Item{})
 		m.copyItem(&p.Extra[len(p.Extra)-1], i, at, zone)
 	}
-	if p.Clock.Yearless += m.yearless; m.hit != nil {
+
+	p.Clock.Yearless += m.yearless
+	if m.hit != nil {
 		p.rules.NoteMarker(m.hit)
 	}
 	return true
@@ -84,6 +87,7 @@ func (m *model) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool)
 			return 0, 0, false
 		}
 	}
+
 	if m.clock >= 0 {
 		at = m.midnight + readTimeOfDay(s[m.stamps[m.clock]:])
 	}
@@ -95,7 +99,8 @@ func (m *model) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool)
 
 // copyItem makes a copy of an item of the model, at another time.
 func (m *model) copyItem(to *item.Item, i int, at raftdiag.Stamp, zone stamp.Zone) {
-	if *to = m.items[i]; to.Event.Time != raftdiag.NoStamp {
+	*to = m.items[i]
+	if to.Event.Time != raftdiag.NoStamp {
 		to.Event.Time, to.Zone = at, zone
 	}
 	if y := to.Event.Symptom; y != nil && y != &item.OtherLine {
@@ -118,17 +123,21 @@ func (p *reader) learnModel(s []byte) *model {
 	if m.parsed, ok = p.parseIsolated(m.line); !ok || len(m.stamps) > maxStamps {
 		return nil
 	}
+
 	m.isGuessed = m.yearless > 0 || slices.ContainsFunc(m.items, func(it item.Item) bool { return it.Guess != stamp.Exact })
 	if !p.rules.HasFitted && p.custom == nil { // a user's envelope may depend on any digit
 		m.mask, m.numbers = maskNumbers(s), findJSONNumbers(s)
 		keepWhereFound(m.mask, s, ascii.Bytes(m.items[0].Event.Writer))
 		m.keepRequiredDigits(p.rules.DigitTexts())
-		if m.maskStamps(); m.findClock(p) {
+		m.maskStamps()
+		if m.findClock(p) {
 			return m
 		}
 	}
+
 	m.mask = bytes.Repeat([]byte{sameByte}, len(s))
-	if m.maskStamps(); m.findClock(p) {
+	m.maskStamps()
+	if m.findClock(p) {
 		return m
 	}
 	return nil
@@ -140,19 +149,23 @@ func (p *reader) parseIsolated(s []byte) (r parsed, ok bool) {
 	extra, yearless, markers, versions := p.Extra, p.Clock.Yearless, p.rules.Markers, p.rules.Versions
 	p.Extra, p.rules.Markers, p.rules.Versions, p.rules.HasFitted = nil, nil, nil, false
 	it := item.Item{Row: -1}
-	if r.verdict = p.readAndGuess(s, &it); r.verdict.outcome == item.NotRaft {
+	r.verdict = p.readAndGuess(s, &it)
+	if r.verdict.outcome == item.NotRaft {
 		it = item.Item{Row: -1}
 	}
+
 	r.items, r.hit, r.yearless = append([]item.Item{it}, p.Extra...), p.hit, p.Clock.Yearless-yearless
 	found := p.rules.Markers
 	hasOnlyRuleMarker := len(found) == 1 && r.hit != nil && found[0] == r.hit.Marker()
 	canRepeatEffects := p.rules.Versions == nil && (len(found) == 0 || hasOnlyRuleMarker)
 	ok = r.verdict.outcome != item.Unreadable && canRepeatEffects
+
 	for i := range r.items {
 		if isDropped := i == 0 && r.verdict.outcome == item.NotRaft; !isDropped {
 			ok = ok && r.items[i].Event.Kind == raftdiag.SymptomSeen && r.items[i].Part == item.NoPart
 		}
 	}
+
 	p.Extra, p.Clock.Yearless, p.rules.Markers, p.rules.Versions = extra, yearless, markers, versions
 	return r, ok
 }
@@ -219,6 +232,7 @@ func (m *model) maskStamps() {
 		_, zoneBytes := stamp.ReadOffset(zone)
 		fillBytes(m.mask[max(at-dateBytes, 0):len(m.line)-len(zone)+zoneBytes], sameByte)
 	}
+
 	for _, at := range m.stamps {
 		_, n := stamp.ReadTimeOfDay(m.line[at:])
 		for i := at; i < at+n; i++ {
@@ -266,10 +280,12 @@ func (m *model) findClock(p *reader) bool {
 		}
 		lines, results = slices.Insert(lines, 0, line), slices.Insert(results, 0, r) // a variant refutes a wrong model sooner
 	}
+
 	at := raftdiag.NoStamp
 	if i := slices.IndexFunc(m.items, func(it item.Item) bool { return it.Event.Time != raftdiag.NoStamp }); i >= 0 {
 		at = m.items[i].Event.Time
 	}
+
 	for m.clock = len(m.stamps) - 1; m.clock >= -1; m.clock-- {
 		if m.clock >= 0 {
 			m.midnight = at - readTimeOfDay(m.line[m.stamps[m.clock]:])
@@ -297,6 +313,7 @@ func (m *model) vary(digit byte) []byte {
 			line[i] = '1' // JSON has no leading zeros
 		}
 	}
+
 	for i, at := range m.stamps {
 		copy(line[at:], []byte{'1', digit, ':', '3', digit, ':', '0' + byte(i)*(digit&1), '1' + byte(i)})
 	}
@@ -309,6 +326,7 @@ func (m *model) predicts(line []byte, r parsed) bool {
 	if m.verdict != r.verdict || m.hit != r.hit || m.yearless != r.yearless || len(m.items) != len(r.items) {
 		return false
 	}
+
 	var predicted item.Item
 	for i := range r.items {
 		m.copyItem(&predicted, i, at, zone)

@@ -19,6 +19,7 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 	if bytes.IndexByte(s, 0x1b) >= 0 {
 		rec.Msg = p.envelopes.WithoutColour(s, true)
 	}
+
 	p.envelopes.Waiting = p.envelopes.Waiting[:0]
 	p.envelopes.Open(rec)
 	p.splitLines(rec)
@@ -26,11 +27,14 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 	if it.Event.Time == rec.Time {
 		it.Guess, it.Zone = max(it.Guess, rec.Guess), rec.Zone
 	}
+
 	for i := 0; i < len(p.envelopes.Waiting); i++ { // the line holds more records
 		*rec = p.envelopes.Waiting[i]
-		if rec.IsWrapped = true; rec.Envelope == envelope.Bare {
+		rec.IsWrapped = true
+		if rec.Envelope == envelope.Bare {
 			rec.Envelope = envelope.OTLP
 		}
+
 		p.envelopes.Open(rec)
 		if got == item.NotRaft {
 			line := it.Line
@@ -38,6 +42,7 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 			got = p.readOpened(rec, it)
 			continue
 		}
+
 		x := item.Item{Row: -1}
 		n := len(p.Extra)
 		p.Extra = append(p.Extra, x)
@@ -55,6 +60,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	if len(rec.Msg) == 0 {
 		return item.NotRaft
 	}
+
 	c := rec.Msg[0]
 	mayBeFrame := c == 'a' || c == '.' || c == 'S'
 	if mayBeFrame && isStackFrame(rec.Msg) {
@@ -64,6 +70,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	if rec.IsWrapped && p.messages.ReadWrapped(rec, it) || p.readCompactSlog(rec, it) {
 		return item.Raft
 	}
+
 	// CockroachDB quotes the library's texts in lines of its own.
 	prefersRules := rec.Envelope == envelope.CockroachDB || rec.Envelope == envelope.NATS || rec.IsOfSystem
 	if !prefersRules && !rec.IsConsulRaft() {
@@ -71,11 +78,13 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 			return got
 		}
 	}
+
 	if r := p.rules.Match(rec, &it.Event); r != nil {
 		if r.Dialect().Messages && p.guess.ReadFullMessage(rec, it) {
 			return item.Raft
 		}
-		if p.rules.Accept(r, rec, it); !r.StatesFact() && findException(rec) != nil {
+		p.rules.Accept(r, rec, it)
+		if !r.StatesFact() && findException(rec) != nil {
 			it.Role = item.TraceLine
 		}
 		if it.Dialect == dialect.KRaft {
@@ -84,23 +93,28 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		p.hit = r
 		return item.Raft
 	}
+
 	if rec.Envelope == envelope.CockroachDB {
 		if got := p.messages.ReadLibraryText(rec, it); got != item.NotRaft {
 			return got
 		}
 	}
+
 	if isErlangDetail(rec) {
 		return p.readErlangDetail(rec, it)
 	}
+
 	if got := p.readAfterPrefix(rec, it); got == item.Raft {
 		if it.Dialect == dialect.KRaft || !envelope.IsKafkaClass(rec.Logger) {
 			return item.Raft
 		}
 		*it, p.hit = item.Item{Line: it.Line, Row: -1}, nil // another system's rule matched by accident
 	}
+
 	if exception := findException(rec); exception != nil {
 		return p.setTraceLine(rec, it, exception)
 	}
+
 	dated := rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec)
 	wouldBeDropped := p.skipsFreeform && dated && rec.Level < raftdiag.Error
 	if !rec.IsNested && !rec.IsKnownSystem() && !wouldBeDropped && !rec.IsOfRustLibrary() && p.guess.ReadFreeform(rec, it) {
@@ -112,6 +126,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	if rec.Level >= raftdiag.Error && p.guess.ReadError(rec, it) {
 		return item.Raft
 	}
+
 	it.Event = raftdiag.Event{}
 	it.Event.Writer = rec.Writer
 	it.SetOtherLine(rec.Time, rec.Envelope)
@@ -125,10 +140,12 @@ func (p *reader) splitLines(r *envelope.Record) {
 	if i < 0 || !r.IsWrapped || messages.IsDescribed(msg) {
 		return
 	}
+
 	r.Msg = msg[:i]
 	for rest := msg[i+1:]; len(rest) > 0 && len(p.envelopes.Waiting) < envelope.MaxRecords; {
 		line, after, _ := bytes.Cut(rest, []byte("\n"))
-		if rest = after; len(bytes.TrimSpace(line)) > 0 {
+		rest = after
+		if len(bytes.TrimSpace(line)) > 0 {
 			next := *r
 			next.Msg, next.Fields = bytes.Clone(line), nil
 			p.envelopes.Waiting = append(p.envelopes.Waiting, next)

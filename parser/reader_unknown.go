@@ -25,6 +25,7 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 	if len(s) < 12 || outer.IsNested || hasNoPrefix {
 		return item.NotRaft
 	}
+
 	offsets, n := p.rules.FindWithin(s)
 	if n == 0 {
 		return item.NotRaft
@@ -32,12 +33,14 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 	if !p.isRepairing && p.repair(s) != nil {
 		return item.NotRaft // readBuiltin retries with the repaired line
 	}
+
 	at := offsets[0]
 	line, object := it.Line, bytes.Index(s[:at], []byte(`{"`))
 	before := s[:at]
 	if object >= 0 {
 		before = s[:object]
 	}
+
 	around := p.envelopes.ParsePrefix(before)
 	try := func(from int, rec envelope.Record) bool {
 		inner := &p.deeper
@@ -45,22 +48,27 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 		*inner = rec
 		inner.Fields, inner.IsCut, inner.IsNested = fields, outer.IsCut, true
 		inner.Msg = s[from:]
+
 		if inner.IsHeadless {
 			inner.Msg, inner.Fields = envelope.SplitFields(inner.Msg, inner.IsCut, inner.Fields)
 		} else {
 			p.envelopes.Open(inner)
 		}
+
 		if inner.Time == raftdiag.NoStamp {
 			inner.Time, inner.Guess = around.Time, around.Guess
 			if inner.Time == raftdiag.NoStamp {
 				inner.Time, inner.Guess = outer.Time, outer.Guess
 			}
 		}
+
 		if inner.Level == raftdiag.UnknownLevel {
-			if inner.Level = around.Level; inner.Level == raftdiag.UnknownLevel {
+			inner.Level = around.Level
+			if inner.Level == raftdiag.UnknownLevel {
 				inner.Level = outer.Level
 			}
 		}
+
 		if outer.Writer != "" {
 			inner.Writer = outer.Writer
 		}
@@ -73,19 +81,23 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 		if outer.Guess != stamp.Exact && inner.Guess == stamp.Exact {
 			inner.Zone = stamp.ZoneBetween(outer.Time, inner.Time)
 		}
+
 		if p.readOpened(inner, it) == item.Raft && it.Dialect != dialect.None {
 			it.Guess, it.Zone = inner.Guess, inner.Zone
 			return true
 		}
+
 		*it = item.Item{Line: line, Row: -1}
 		return false
 	}
+
 	if object >= 0 {
 		if object > 0 && try(object, envelope.Record{}) {
 			return item.Raft
 		}
 		return item.NotRaft
 	}
+
 	if stamp := around.Stamp; stamp.To > 0 {
 		if from := envelope.HeadStart(s, stamp.From); from > 0 && try(from, envelope.Record{}) {
 			return item.Raft
@@ -94,9 +106,11 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 			return item.Raft
 		}
 	}
+
 	if bracket := bytes.LastIndexByte(s[:at], '['); bracket > 0 && try(bracket, envelope.Record{Time: around.Time, Guess: around.Guess}) {
 		return item.Raft
 	}
+
 	for _, at := range offsets[:n] {
 		if at > 0 && envelope.CanStartMessage(s[:at], around) && try(at, envelope.Record{Time: around.Time, Guess: around.Guess, IsHeadless: true, Logger: envelope.LoggerBefore(s[:at])}) {
 			return item.Raft

@@ -27,6 +27,7 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 			}
 		}
 	}
+
 	r.zeros = map[string]bool{}
 	for _, s := range all {
 		if n := s.nameNumber(); n.ok && n.n == 0 {
@@ -40,11 +41,13 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 			}
 		}
 	}
+
 	r.numberUnnamedLogs(all)
 	all = r.passOver(all, cancelled)
 	for _, s := range all {
 		r.Inputs = append(r.Inputs, r.input(s, cancelled))
 	}
+
 	for i, s := range all {
 		r.addNotes(s, r.Inputs[i])
 	}
@@ -62,6 +65,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	if res := r.streams[s]; res != nil {
 		in.IsHeuristic = res.freeform.isHeuristicOnly()
 	}
+
 	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last
@@ -70,9 +74,11 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 			in.LastLine = s.lastOther.String()
 		}
 	}
+
 	if s.events > 0 {
 		in.Incarnation = 1
 	}
+
 	in.Unknown = s.orphans
 	if res := r.streams[s]; res != nil {
 		no := slices.Index(res.st.sources, s)
@@ -81,9 +87,11 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 			if all.isBystander {
 				continue
 			}
+
 			for _, n := range all.nodes() {
 				nodes[n] = true
 			}
+
 			for _, w := range all.list {
 				in.Incarnation = max(in.Incarnation, w.panics+1)
 				for _, id := range w.idents {
@@ -97,19 +105,23 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 					}
 				}
 			}
+
 			if all.merged {
 				nodes[0] = true
 			}
 		}
+
 		if s.events == 0 {
 			in.Incarnation = 0
 		}
+
 		if len(nodes) == 1 && !nodes[0] && s.events > 0 {
 			for n := range nodes {
 				in.Node = new(n.String())
 			}
 		}
 	}
+
 	err := s.err
 	isMostlyUnrecognised := s.events*3 < s.lines && !s.hasBystanders
 	if s.err == nil && !cancelled && isMostlyUnrecognised {
@@ -123,10 +135,12 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 			}
 		}
 	}
+
 	if err == nil && s.hasBystanders && r.streams[s].hasOnlyBystanders() {
 		err = fmt.Errorf("read %s: none of its containers is a Raft server (hint: pass the servers' logs, "+
 			"such as etcd's; they may run outside the cluster)", s.name)
 	}
+
 	foundNothing := err == nil && s.events == 0 && !cancelled
 	if foundNothing && (s.isBinary() || !r.hasEvents(s)) {
 		err = s.explainNoEvents()
@@ -157,11 +171,13 @@ func (s *source) explainNoEvents() error {
 		return fmt.Errorf("read %s:%d: none of its %d lines can be parsed, although %d start like Raft log lines",
 			s.name, max(s.firstLine, 1), s.lines, s.garbled)
 	}
+
 	if s.coverage != nil {
 		if err := s.explainUnknownFormat(); err != nil {
 			return err
 		}
 	}
+
 	return fmt.Errorf("read %s:%d: no Raft log lines in %s (hint: check that it is the log of a Raft server; "+
 		"raftdiag explain logging shows what to log)", s.name, max(s.firstLine, 1), count(s.lines, "line"))
 }
@@ -186,6 +202,7 @@ func (s *source) format() string {
 		name, env string
 		n         int64
 	}
+
 	var list []share
 	for d := range s.formats {
 		best, at, sum := int64(0), 0, int64(0)
@@ -200,6 +217,7 @@ func (s *source) format() string {
 		}
 		list = append(list, share{dialect.Names[d], envelope.Names[at], sum})
 	}
+
 	slices.SortStableFunc(list, func(a, b share) int { return cmp.Compare(b.n, a.n) })
 	var b strings.Builder
 	for i, x := range list {
@@ -220,33 +238,40 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	if res == nil || s.events == 0 {
 		return
 	}
+
 	add := func(format string, args ...any) { r.Notes = append(r.Notes, fmt.Sprintf(format, args...)) }
 	if res.hasOnlyBystanders() {
 		return
 	}
+
 	if r.IsLeftOut(s.name) {
 		add("%s was skipped: its format is unknown, and the other logs have known formats (hint: "+
 			"analyze it separately, or see raftdiag explain format-files)", s.name)
 		return
 	}
+
 	if s.flawed.Count > 0 {
 		r.Notes = append(r.Notes, s.describeFlaw())
 	}
+
 	if s.freeformLines > 0 {
 		r.Notes = append(r.Notes, s.freeformNote())
 		if res.st.sources[0] == s {
 			r.Notes = append(r.Notes, r.unnamedLogNotes(res, s)...)
 		}
 	}
+
 	for _, c := range s.copies {
 		add("%s is identical to %s and was read only once", c, s.name)
 	}
+
 	if s.log != nil && s.log.Turned {
 		add("%s is sorted newest first; it was read in reverse", s.name)
 	}
 	if s.log != nil && s.log.Counted {
 		add("%s has all its records on one line: positions such as %s:2 count records", s.name, filepath.Base(s.name))
 	}
+
 	first := res.st.sources[0] == s
 	merged := false
 	writers := sortedWriters(res)
@@ -269,6 +294,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		}
 		merged = res.node == 0
 	}
+
 	switch {
 	case in.Unknown > 0 && merged:
 		add("%s of %s could not be attributed to a node; skipped", count(in.Unknown, "event"), s.name)
@@ -276,6 +302,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		add("%s of %s %s no node (hint: label it, as in 2=%s)",
 			count(in.Unknown-s.orphans, "event"), s.name, verb(in.Unknown-s.orphans, "names", "name"), s.name)
 	}
+
 	if s.orphans > 0 && !merged {
 		add("%s of %s %s no group and had no group header; skipped", count(s.orphans, "line"), s.name, verb(s.orphans, "names", "name"))
 	}
@@ -286,15 +313,18 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	if s.dayOrder == stamp.AmbiguousOrder && s.stamped > 0 {
 		add("%s has dates such as 05/06/2024, which are ambiguous; month first was assumed", s.name)
 	}
+
 	switch s.damage {
 	case CutEnds:
 		add("lines of %s are truncated at the end (hint: %s)", s.name, wholeLinesHint)
 	case CutStarts:
 		add("lines of %s are truncated at the start (hint: %s)", s.name, wholeLinesHint)
 	}
+
 	if s.capped > 0 {
 		add("%s: %s longer than %d KiB; only the beginning was read", s.name, count(s.capped, "line"), maxLine>>10)
 	}
+
 	if res.calendar.LatestWithYear == raftdiag.NoStamp && s.yearless > 0 && s.stamped > 0 {
 		switch {
 		case s.written().IsZero():
@@ -303,6 +333,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 			add("%s has incomplete dates; the missing part was taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
 		}
 	}
+
 	if s.coverage != nil && s.coverage.countDoubtful(s.system()) > s.events {
 		add("%s: %s about Raft %s not recognised%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
 			verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
@@ -313,16 +344,19 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	if !first {
 		return
 	}
+
 	for _, w := range writers {
 		if w.all.merged || len(w.all.nodes()) > 1 {
 			continue
 		}
+
 		reported := map[raftdiag.NodeID]bool{}
 		for _, group := range slices.Sorted(maps.Keys(w.idents)) {
 			id := w.idents[group]
 			if id.self == 0 || reported[id.self] {
 				continue
 			}
+
 			reported[id.self] = true
 			by, how := r.nodeByName(s, w.name)
 			what := s.name
@@ -332,6 +366,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 			if res.node != 0 {
 				by, how, what = res.node, "label", "the label of "+s.name
 			}
+
 			if by != 0 && by != id.self {
 				if how == "label" {
 					add("%s indicates node %s, but its messages are sent as node %s; the label takes precedence "+
@@ -378,6 +413,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 		name        string
 		first, last raftdiag.Stamp
 	}
+
 	var list []times
 	at := map[*resolver]int{}
 	for _, s := range all {
@@ -394,6 +430,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 		}
 		list[i].first, list[i].last = min(list[i].first, s.first), max(list[i].last, s.last)
 	}
+
 	// The order of the inputs does not matter.
 	slices.SortFunc(list, func(a, b times) int { return cmp.Or(cmp.Compare(a.first, b.first), strings.Compare(a.name, b.name)) })
 	reported := 0
@@ -411,17 +448,22 @@ func (r *Result) noteDisjointTimes(all []*source) {
 				near = b
 			}
 		}
+
 		if !alone || i == 1 && reported > 0 { // the first note names the first two
 			continue
 		}
-		if reported++; reported > 5 {
+
+		reported++
+		if reported > 5 {
 			continue
 		}
+
 		note := fmt.Sprintf("%s (%s) and %s (%s) do not overlap in time "+
 			"(hint: check that they cover the same incident and that the clocks are correct)",
 			a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last))
 		r.Notes, r.disjoint = append(r.Notes, note), append(r.disjoint, disjointNote{note, [2]string{a.name, near.name}})
 	}
+
 	if reported > 5 {
 		r.Notes = append(r.Notes, fmt.Sprintf("%d more inputs do not overlap in time with the others", reported-5))
 	}

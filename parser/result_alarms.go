@@ -23,11 +23,13 @@ func (s *source) alarm(n uint16, e *raftdiag.Event) {
 	if s.alarms == nil {
 		s.alarms = map[uint16]*alarmCount{}
 	}
+
 	w := s.alarms[n]
 	if w == nil {
 		w = &alarmCount{first: e.Pos.Line, from: e.Time, to: e.Time, begun: e.Time}
 		s.alarms[n] = w
 	}
+
 	w.times++
 	if e.Time != raftdiag.NoStamp {
 		w.gap = max(w.gap, time.Duration(e.Time-w.to))
@@ -36,11 +38,13 @@ func (s *source) alarm(n uint16, e *raftdiag.Event) {
 			w.begun, w.minute = e.Time, 0
 		}
 	}
+
 	w.minute++
 	w.busiest = max(w.busiest, w.minute)
 	if e.Has(raftdiag.HasDuration) {
 		w.longest = max(w.longest, e.Duration)
 	}
+
 	w.level = max(w.level, e.Symptom.Level)
 	classes := s.described.packsInForce().FindHarmless(n).Troubles
 	if classes != nil && !slices.Contains(classes, e.Symptom.Trouble.String()) {
@@ -64,6 +68,7 @@ func (s *source) alarmList() []raftdiag.Alarm {
 	if s.restored != nil {
 		return s.restored.alarms
 	}
+
 	var out []raftdiag.Alarm
 	for _, n := range slices.Sorted(maps.Keys(s.alarms)) {
 		w, k := s.alarms[n], s.described.packsInForce().FindHarmless(n)

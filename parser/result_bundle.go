@@ -30,6 +30,7 @@ func provesServer(it *item.Item) bool {
 	case y.What == raftdiag.ClientLink || y.What == raftdiag.ClientRequest || y.What == raftdiag.Hint:
 		return false
 	}
+
 	isSpecific := len(y.Self) > 0 || y.Condition != ""
 	switch y.Sign {
 	case raftdiag.OtherLine, raftdiag.UnknownError:
@@ -55,6 +56,7 @@ func (r *Result) findServers(all []*source) servers {
 		if res == nil || res.st.sources[0] != s {
 			continue
 		}
+
 		for name, w := range res.writers {
 			if !w.isServer && !res.freeform.isRaftLog() {
 				continue
@@ -79,11 +81,13 @@ func (r *Result) markBystanders(all []*source, known servers) {
 		if res == nil || res.st.sources[0] != s || res.freeform.isRaftLog() {
 			continue
 		}
+
 		hasContainers, isDump := false, false
 		for name := range res.writers {
 			namespace, container := logpath.Container("", name)
 			hasContainers, isDump = hasContainers || container != "", isDump || namespace != ""
 		}
+
 		for name, w := range res.writers {
 			switch _, container := logpath.Container(s.name, name); {
 			case w.isServer:
@@ -146,6 +150,7 @@ func (r *Result) isPassedOver(s *source, known servers) bool {
 	case !r.isInBundle(s):
 		return false
 	}
+
 	if _, container := logpath.Container(s.name, ""); container != "" {
 		return !known.containers[container] || s.lines == 0
 	}
@@ -155,6 +160,7 @@ func (r *Result) isPassedOver(s *source, known servers) bool {
 	if s.restored == nil {
 		s.coverage = r.survey(s)
 	}
+
 	const mostly = 4 // a log is about Raft if more than one line in this many is
 	return !known.programs[logpath.Program(s.name)] && (s.coverage == nil || s.coverage.Missed*mostly <= s.coverage.Lines)
 }
@@ -167,8 +173,10 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 	r.markBystanders(all, known)
 	var kept []*source
 	logs, passed, lines := map[*archive]int64{}, map[*archive]int64{}, map[*archive]int64{} // the key is nil outside archives
+
 	for _, s := range all {
-		if s.isSkipped = r.isPassedOver(s, known); s.isSkipped {
+		s.isSkipped = r.isPassedOver(s, known)
+		if s.isSkipped {
 			passed[s.archive]++
 			lines[s.archive] += s.originalLines()
 			if s.archive == nil {
@@ -181,9 +189,11 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 		kept = append(kept, s)
 		r.noteBystanders(s)
 	}
+
 	if passed[nil] > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("%s read, %s skipped", count(logs[nil], "log"), count(passed[nil], "other file")))
 	}
+
 	for _, h := range r.archives {
 		others := passed[h] + int64(h.found.Passed)
 		if h.found.Err != nil {
@@ -193,6 +203,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 			r.Notes = append(r.Notes, fmt.Sprintf("%s: %s, %s, %s skipped", h.name, h.found.Form, count(n, "log"), count(others, "other file")))
 			continue
 		}
+
 		in := raftdiag.Input{Source: h.name, Format: h.found.Form, Lines: lines[h]}
 		if !cancelled {
 			text := fmt.Sprintf("read %s: no Raft log lines in the %s in this archive (hint: check that it contains the nodes' logs)",
@@ -213,27 +224,32 @@ func (r *Result) noteBystanders(s *source) {
 	if res == nil || res.st.sources[0] != s {
 		return
 	}
+
 	var others int64
 	var first, last raftdiag.Stamp
 	for name, all := range res.writers {
 		if all.isBystander {
-			if s.hasBystanders = true; name != "" {
+			s.hasBystanders = true
+			if name != "" {
 				others++
 			}
 			continue
 		}
 		for _, w := range all.list {
-			if last = max(last, w.latest); w.begin != raftdiag.NoStamp && (first == raftdiag.NoStamp || w.begin < first) {
+			last = max(last, w.latest)
+			if w.begin != raftdiag.NoStamp && (first == raftdiag.NoStamp || w.begin < first) {
 				first = w.begin
 			}
 		}
 	}
+
 	if others == 0 {
 		return
 	}
 	if res.hasOnlyBystanders() {
 		return // already reported as the input's error
 	}
+
 	r.Notes = append(r.Notes, fmt.Sprintf("%s: the lines of %s were skipped", s.name, count(others, "other program")))
 	if first != raftdiag.NoStamp && len(res.st.sources) == 1 {
 		s.first, s.last, s.lastOther = max(s.first, first), min(s.last, last), min(s.lastOther, last)

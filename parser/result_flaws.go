@@ -20,7 +20,8 @@ func (s *source) countFlaw(it *item.Item) {
 	if key == "node" && !isInvalid && s.label != "" {
 		return
 	}
-	if s.flawed.Count++; s.flawed.Count == 1 {
+	s.flawed.Count++
+	if s.flawed.Count == 1 {
 		s.flawed.Line, s.flawed.Key, s.flawed.IsInvalid = it.Event.Pos.Line, key, isInvalid
 	}
 }

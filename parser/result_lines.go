@@ -80,6 +80,7 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 				s.in = &spooled{bufio.NewReader(in), in}
 			}
 		}
+
 		l := lineReader{p: r.formats.reader(), line: Line{Log: st.name}, each: each, bystanders: map[string]bool{}, hasServer: r.hasServer}
 		l.line.Relevance = r.relevanceOf(st.sources[0])
 		if res := r.streams[st.sources[0]]; res != nil {
@@ -92,6 +93,7 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 				l.bystanders[name] = isOtherProgram && (container != "" || !res.hasOnlyBystanders())
 			}
 		}
+
 		feed := &blockReader{ctx: ctx, st: st, o: &Options{}, total: &progress{}, size: defaultBlock, res: r}
 		for b := (&block{}); feed.read(b); {
 			l.readBlock(b)
@@ -121,6 +123,7 @@ func (l *lineReader) readBlock(b *block) {
 		l.release(true)
 		l.src, l.number, l.heading = b.src, 0, ""
 	}
+
 	p.Clock.Written, p.Clock.DayOrder, p.skipsFreeform = b.src.written(), b.dayOrder, true
 	for rest := b.data; len(rest) > 0; {
 		text, n := lineAt(rest)
@@ -140,9 +143,11 @@ func (l *lineReader) readBlock(b *block) {
 }
 
 func (l *lineReader) readLine(text []byte, number int64) {
-	if text = bytes.TrimRight(bytes.TrimPrefix(text, []byte("\ufeff")), " \r\x00"); len(text) == 0 {
+	text = bytes.TrimRight(bytes.TrimPrefix(text, []byte("\ufeff")), " \r\x00")
+	if len(text) == 0 {
 		return
 	}
+
 	p, out := l.p, &l.line
 	var it item.Item
 	got, e := p.readLine(text, &it), &it.Event
@@ -153,14 +158,17 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		l.heading, out.Writer = e.Writer, e.Writer
 		return
 	}
+
 	if ascii.HasPrefix(text, "==== END logs for container ") {
 		return
 	}
+
 	rec := p.openRecord(text)
 	p.envelopes.Waiting = p.envelopes.Waiting[:0]
 	if e.Time == raftdiag.NoStamp {
 		e.Time, it.Guess = rec.Time, rec.Guess
 	}
+
 	var printed stamp.Line
 	fillStampLine(&printed, &it)
 	out.HasStamp = e.Time != raftdiag.NoStamp
@@ -169,30 +177,36 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	if named := cmp.Or(e.Writer, rec.Writer); named != "" || !isContinuation {
 		out.Writer = cmp.Or(named, l.heading, l.src.label, l.src.writerName)
 	}
+
 	skipsUnknownWriters := l.src.hasBystanders && l.hasServer
 	if isBystander, isKnown := l.bystanders[out.Writer]; isBystander || !isKnown && skipsUnknownWriters {
 		l.date(nil, &printed)
 		return
 	}
+
 	isRow := it.Role == item.ProgressRow || it.Role == item.MessageRow || it.Role == item.EntryRow
 	if !isRow || e.Group != "" {
 		out.Group = cmp.Or(e.Group, string(rec.Group))
 	}
+
 	isNoise := e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine
 	out.IsKnown = got == item.Raft && isExact(it.Dialect) && !isNoise
 	out.Level, out.Logger, out.Message, out.Fields = rec.Level, rec.Logger, rec.Msg, out.Fields[:0]
 	if got == item.Raft && it.Dialect == dialect.Events {
-		if out.Message = []byte(e.String()); e.Node != 0 {
+		out.Message = []byte(e.String())
+		if e.Node != 0 {
 			out.Writer = "node " + e.Node.String()
 		}
 		l.date(out, &printed)
 		return
 	}
+
 	if rec.Time == raftdiag.NoStamp && out.HasStamp { // no known envelope stripped the timestamp
 		if m, ok := p.Clock.Find(rec.Msg, 0); ok {
 			out.Message = append(bytes.Clone(rec.Msg[:m.From]), rec.Msg[m.To:]...)
 		}
 	}
+
 	for _, f := range rec.Fields {
 		out.Fields = append(out.Fields, LineField{f.Key, f.Value})
 	}
@@ -205,6 +219,7 @@ func (l *lineReader) date(line *Line, printed *stamp.Line) {
 		l.emit(line, t)
 		return
 	}
+
 	if line != nil {
 		line = new(*line)
 		line.Logger, line.Message, line.Fields = bytes.Clone(line.Logger), bytes.Clone(line.Message), slices.Clone(line.Fields)
@@ -212,6 +227,7 @@ func (l *lineReader) date(line *Line, printed *stamp.Line) {
 			line.Fields[i] = LineField{bytes.Clone(f.Key), bytes.Clone(f.Value)}
 		}
 	}
+
 	l.undated = append(l.undated, line)
 	l.release(false)
 }
@@ -225,7 +241,8 @@ func (l *lineReader) release(isEnd bool) {
 }
 
 func (l *lineReader) emit(line *Line, t raftdiag.Stamp) {
-	if l.time = cmp.Or(t, l.time); line != nil {
+	l.time = cmp.Or(t, l.time)
+	if line != nil {
 		line.Time = l.time
 		l.each(line)
 	}

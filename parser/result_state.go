@@ -163,11 +163,13 @@ func (r *Result) State() *State {
 		out.Archives = append(out.Archives, a)
 		archives[h] = len(out.Archives)
 	}
+
 	for _, s := range r.all {
 		x := s.state()
 		x.Archive = archives[s.archive]
 		out.Sources = append(out.Sources, x)
 	}
+
 	done := map[*resolver]bool{}
 	for _, s := range r.all {
 		if res := r.streams[s]; res != nil && !done[res] {
@@ -175,6 +177,7 @@ func (r *Result) State() *State {
 			out.Streams = append(out.Streams, res.state())
 		}
 	}
+
 	for _, sp := range r.spools {
 		if n := sp.note(); n != "" {
 			out.Notes = append(out.Notes, n)
@@ -194,6 +197,7 @@ func (s *source) state() SourceState {
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 		Piece: s.piece, FirstPiece: s.firstPiece,
 	}
+
 	if n := s.originalLines(); n != s.lines {
 		x.Places = n
 	}
@@ -206,20 +210,24 @@ func (s *source) state() SourceState {
 	if s.info != nil {
 		x.Size = s.info.Size()
 	}
+
 	if s.err != nil {
 		x.Error = s.err.Error()
 	}
+
 	if s.coverage != nil {
 		seen := *s.coverage
 		seen.Err = nil
 		x.Seen = &seen
 	}
+
 	if x.Converted || s.path == "" {
 		return x
 	}
 	if abs, err := filepath.Abs(s.path); err == nil {
 		x.Path, x.Begin = abs, s.readHead()
 	}
+
 	last := mark{}
 	for _, m := range s.marks {
 		x.Marks = append(x.Marks, m.line-last.line, m.offset-last.offset)
@@ -233,9 +241,11 @@ func (res *resolver) state() StreamState {
 		Dated:     res.calendar.LatestWithYear != raftdiag.NoStamp,
 		WordsOnly: res.freeform.isHeuristicOnly(), Exact: res.freeform.hasExactRaft,
 		Mentioned: numbers(res.freeform.mentioned), Speakers: numbers(res.freeform.loggingNodes)}
+
 	for _, s := range res.st.sources {
 		out.Sources = append(out.Sources, s.name)
 	}
+
 	for _, w := range sortedWriters(res) {
 		x := WriterState{Name: w.name, Merged: w.all.merged, Server: w.all.isServer, Dated: w.all.isDated,
 			Named: w.all.merged && !w.all.hasUnnamed}
@@ -264,6 +274,7 @@ func (w *writer) traces(dedupe bool) []TraceState {
 		Trace
 		group string
 	}
+
 	at := map[class]int{}
 	var out []TraceState
 	for group, id := range w.idents {
@@ -271,12 +282,14 @@ func (w *writer) traces(dedupe bool) []TraceState {
 		if group == "" || !dedupe {
 			c.group = "\x00" + group
 		}
+
 		i, ok := at[c]
 		if !ok {
 			i = len(out)
 			at[c] = i
 			out = append(out, TraceState{Group: group, Trace: c.Trace})
 		}
+
 		t := &out[i]
 		t.Group, t.Runs = min(t.Group, group), max(t.Runs, id.runs)
 		for k, n := range id.zero {
@@ -286,6 +299,7 @@ func (w *writer) traces(dedupe bool) []TraceState {
 			t.Zero[k] += n
 		}
 	}
+
 	slices.SortFunc(out, func(a, b TraceState) int { return strings.Compare(a.Group, b.Group) })
 	return out
 }
@@ -333,6 +347,7 @@ func Join(states []*State, formats *Described, text func(source string, line int
 			}
 			holders = append(holders, h)
 		}
+
 		r.archives = append(r.archives, holders...)
 		for i := range st.Sources {
 			x := &st.Sources[i]
@@ -348,6 +363,7 @@ func Join(states []*State, formats *Described, text func(source string, line int
 			r.sources[s.name] = s
 			all = append(all, s)
 		}
+
 		for i := range st.Streams {
 			res := st.Streams[i].resolver()
 			for _, name := range st.Streams[i].Sources {
@@ -356,6 +372,7 @@ func Join(states []*State, formats *Described, text func(source string, line int
 		}
 		notes = append(notes, st.Notes...)
 	}
+
 	slices.SortStableFunc(all, func(a, b *source) int { return comparePaths(a.name, b.name) })
 	slices.SortStableFunc(r.archives, func(a, b *archive) int { return comparePaths(a.name, b.name) })
 	for _, st := range streams(all) {
@@ -369,6 +386,7 @@ func Join(states []*State, formats *Described, text func(source string, line int
 			}
 		}
 	}
+
 	r.summarize(all, false)
 	r.Notes = append(r.Notes, notes...)
 	return r, nil
@@ -389,11 +407,13 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
 		piece: x.Piece, firstPiece: x.FirstPiece, tests: x.Tests,
 	}
+
 	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors,
 		freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, originalLines: x.Places}
 	if text != nil {
 		known.text = func(line int64) (string, bool) { return text(x.Name, line) }
 	}
+
 	s.restored = known
 	if x.Turned || x.Counted {
 		s.log = &intake.Log{Turned: x.Turned, Counted: x.Counted}
@@ -404,6 +424,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 	if x.Error != "" {
 		s.err = errors.New(x.Error)
 	}
+
 	last := mark{}
 	for i := 0; i+1 < len(x.Marks); i += 2 {
 		last.line, last.offset = last.line+x.Marks[i], last.offset+x.Marks[i+1]
@@ -421,13 +442,16 @@ func (x *StreamState) resolver() *resolver {
 	if x.Dated {
 		res.calendar.LatestWithYear = 1
 	}
+
 	res.freeform.mentioned, res.freeform.loggingNodes = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	for _, n := range x.Mentioned {
 		res.freeform.mentioned[raftdiag.NodeID(n)] = true
 	}
+
 	for _, n := range x.Speakers {
 		res.freeform.loggingNodes[raftdiag.NodeID(n)] = true
 	}
+
 	for _, w := range x.Writers {
 		all := &writerParts{merged: w.Merged, hasUnnamed: !w.Named, isServer: w.Server, isDated: w.Dated}
 		res.writers[w.Name] = all

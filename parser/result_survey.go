@@ -36,9 +36,11 @@ func (r *Result) survey(s *source) *Coverage {
 		c.line(p, bytes.TrimRight(raw, "\r\n"))
 		return line < maxSurveyLines
 	})
+
 	if err != nil {
 		return nil // the file is no longer readable
 	}
+
 	seen := c.result(3)
 	seen.LastError = lastError
 	if head.Len() > 0 {

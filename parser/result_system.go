@@ -57,17 +57,21 @@ func (r *Result) SystemOf(source string) raftdiag.System {
 func (r *Result) System() raftdiag.System {
 	var all, ofServers []raftdiag.System
 	for _, in := range r.Inputs {
-		if all = append(all, in.System); r.streams[r.sources[in.Source]].hasServer() {
+		all = append(all, in.System)
+		if r.streams[r.sources[in.Source]].hasServer() {
 			ofServers = append(ofServers, in.System)
 		}
 	}
+
 	if _, agree := systems.Set(r.formats.Packs()).CommonSystem(all); !agree && len(ofServers) > 0 {
 		all = ofServers // the other logs only have lines that any program may write
 	}
+
 	s, _ := systems.Set(r.formats.Packs()).CommonSystem(all)
 	if s != raftdiag.Etcd {
 		return s
 	}
+
 	// These files from raftdiag collect are not inputs if none of their commands returned Raft data. The commands still show
 	// the distribution's paths and namespace.
 	for name, src := range r.sources {
@@ -75,6 +79,7 @@ func (r *Result) System() raftdiag.System {
 			all = append(all, src.system())
 		}
 	}
+
 	distribution, _ := systems.Set(r.formats.Packs()).CommonSystem(all)
 	return cmp.Or(distribution, s)
 }
@@ -86,6 +91,7 @@ func (r *Result) Versions(source string) []systems.Version {
 	if r.streams[s] == nil {
 		return nil
 	}
+
 	pieces := r.streams[s].st.sources
 	for _, piece := range slices.Backward(pieces[:slices.Index(pieces, s)+1]) {
 		if len(piece.versions) > 0 {

@@ -12,7 +12,8 @@ func Times(lines []string, formats *Described) []raftdiag.Stamp {
 	reader := formats.reader()
 	for i, line := range lines {
 		it := item.Item{}
-		if out[i] = raftdiag.NoStamp; len(line) > 0 {
+		out[i] = raftdiag.NoStamp
+		if len(line) > 0 {
 			reader.readLine([]byte(line), &it)
 			out[i] = it.Event.Time
 		}

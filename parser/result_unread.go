@@ -16,6 +16,7 @@ func (r *Result) Unread(source string) int64 {
 	if s == nil {
 		return 0
 	}
+
 	lost := s.garbled
 	if s.coverage != nil && s.events > 0 { // without an event, it may be the log of anything
 		lost += s.coverage.countDoubtful(s.system())
@@ -43,6 +44,7 @@ func (r *Result) FailedStart(source string) int64 {
 	if !endsInError || r.hasEvents(s) {
 		return 0
 	}
+
 	_, container := logpath.Container(s.name, "")
 	isLikeServer := false
 	for other := range r.streams {
@@ -55,6 +57,7 @@ func (r *Result) FailedStart(source string) int64 {
 			isLikeServer = true
 		}
 	}
+
 	if !isLikeServer {
 		return 0
 	}
@@ -70,6 +73,7 @@ func (r *Result) Incomplete() []string {
 			names = append(names, in.Source)
 		}
 	}
+
 	for _, h := range r.archives {
 		if h.found.Err != nil {
 			names = append(names, h.name)
@@ -88,6 +92,7 @@ func (r *Result) Unreadable() []error {
 			errs = append(errs, s.explainNoEvents())
 		}
 	}
+
 	for _, h := range r.archives {
 		if h.found.Err != nil {
 			errs = append(errs, fmt.Errorf("read %s: %w", h.name, h.found.Err))

@@ -62,20 +62,24 @@ func Build(in Input) *Model {
 	if v := in.Report.Verdict; v != nil {
 		b.m.Verdict = string(*v)
 	}
+
 	for _, g := range in.Report.Groups {
 		if !b.m.Unproven && b.m.Verdict == string(raftdiag.Healthy) {
 			b.m.Unproven = len(g.Nodes) > 0 && !report.SeesCommits(&g)
 		}
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
 	}
+
 	if b.Group == nil {
 		b.m.Headline, b.m.Summary = cmp.Or(b.m.Headline, "No Raft-related lines were found"), b.capital(in.Report.Summary)
 		return b.m
 	}
+
 	b.m.Group = b.Group.Group
 	if r := b.Group.Replay; r != nil && r.Scene != nil && len(r.Deviations) > 0 {
 		b.m.Deviation = &Deviation{r.Deviations[0].Node, r.Deviations[0].Summary, r.Scene}
 	}
+
 	b.main = mainEpisode(b.Group, b.answer)
 	b.order()
 	b.nodes()
@@ -101,10 +105,12 @@ func (b *builder) head() {
 	if g == nil {
 		g = Worst(b.Report)
 	}
+
 	b.Group, b.answer, b.m.Rows = g, a, []Row{}
 	if a == nil {
 		return
 	}
+
 	b.m.Screen = screen.New(b.Report, a, g, screen.Options{})
 	b.m.State, b.m.Headline, b.m.Rows = string(a.State), b.m.Screen.Headline, listRows(b.m.Screen)
 	if a.Unsafe {
@@ -121,9 +127,11 @@ func listRows(s *screen.Screen) []Row {
 	for _, line := range s.Lines {
 		rows = append(rows, Row{Text: line, Run: []string{}})
 	}
+
 	for _, n := range slices.Concat(s.Notes, s.Details) {
 		rows = append(rows, Row{Label: string(n.Kind), Text: n.Text, Run: []string{}})
 	}
+
 	for _, p := range s.Procedures {
 		label := "Procedure " + strconv.Itoa(p.Number)
 		rows = append(rows, Row{label, strings.TrimSpace(p.Pointer().Text + " " + p.Caution()), p.Run, true, p.IsDestructive})
@@ -151,11 +159,13 @@ func (b *builder) order() {
 	for _, n := range b.Group.Nodes {
 		b.names = append(b.names, n.Node)
 	}
+
 	if leader := b.leader(); leader != "" && b.Messages != nil {
 		if i := slices.Index(b.names, leader); i >= 0 {
 			b.names = slices.Insert(slices.Delete(b.names, i, i+1), len(b.names)/2, leader)
 		}
 	}
+
 	for i, n := range b.names {
 		for w, node := range alias {
 			if node == n {
@@ -195,6 +205,7 @@ func (b *builder) writer(t *track) int {
 	if i := b.laneOf(t.writer); i >= 0 && t.writer != "" {
 		return i
 	}
+
 	if b.Node != nil {
 		if n := b.Node(t.source, t.writer, t.group); n != 0 {
 			if i := b.laneOf(n.String()); i >= 0 {
@@ -202,6 +213,7 @@ func (b *builder) writer(t *track) int {
 			}
 		}
 	}
+
 	found := -1
 	for _, n := range b.Group.Nodes {
 		if slices.Contains(n.Sources, t.source) {
@@ -248,6 +260,7 @@ func (b *builder) stuck() {
 	if e == nil || e.Leader == nil || len(e.Followers) == 0 {
 		return
 	}
+
 	s := &Stuck{Leader: b.laneOf(*e.Leader), Followers: []Follower{}}
 	if e.Index != nil {
 		s.Index = *e.Index
@@ -255,11 +268,13 @@ func (b *builder) stuck() {
 	if e.Gate != nil {
 		s.Gate = *e.Gate
 	}
+
 	for _, f := range e.Followers {
 		if i := b.laneOf(f.Node); i >= 0 && !f.Leader {
 			s.Followers = append(s.Followers, Follower{i, f.Gate, f.Status, append([]string{}, f.Passed...), f.Summary})
 		}
 	}
+
 	if s.Leader >= 0 && len(s.Followers) > 0 {
 		b.m.Stuck = s
 	}
@@ -270,10 +285,12 @@ func (b *builder) proof() {
 	if b.answer == nil {
 		return
 	}
+
 	quotes := slices.Clone(b.answer.Proof)
 	if e := b.answer.UnknownError; e != nil {
 		quotes = append(quotes, e.Last)
 	}
+
 	for _, x := range b.m.Screen.Evidence {
 		q := raftdiag.Quote{Source: x.Source, Line: x.Line, Text: x.Text, Says: x.Note}
 		if i := slices.IndexFunc(quotes, func(q raftdiag.Quote) bool { return q.Source == x.Source && q.Line == x.Line }); i >= 0 {
@@ -293,19 +310,24 @@ func (b *builder) texts() {
 			files = append(files, path.Base(in.Source))
 		}
 	}
+
 	if len(files) > 6 {
 		files = []string{path.Dir(b.Report.Inputs[0].Source) + "/"}
 	}
+
 	m.Command = "raftdiag timeline " + shell.Files(files...)
 	for _, h := range b.Report.Harmless {
 		m.Harmless = append(m.Harmless, Harmless{h.Kind, h.Times, h.Why, path.Base(h.First.Source) + ":" + number(uint64(h.First.Line))})
 	}
+
 	for _, h := range b.Group.Hypotheses {
 		m.Hypotheses = append(m.Hypotheses, Finding{h.Name, string(h.Verdict), h.Summary})
 	}
+
 	if b.main == nil {
 		return
 	}
+
 	m.Summary, m.Remedy = b.capital(b.main.Summary), b.main.Remedy
 	q := b.main.ToDecide
 	asks := q != nil && q.Run != ""
@@ -315,6 +337,7 @@ func (b *builder) texts() {
 	if asks {
 		m.Decide = &Question{"Run this on " + q.On + ". It takes " + q.Takes + " and shows " + q.Shows + ".", q.Run}
 	}
+
 	for _, r := range b.main.Remedies {
 		if asks && r.Cause == "" {
 			continue // the same question in short
@@ -325,9 +348,11 @@ func (b *builder) texts() {
 		}
 		m.Remedies = append(m.Remedies, x)
 	}
+
 	if b.main.Index != nil && *b.main.Index > 0 && m.Stuck != nil {
 		m.Command += " --index " + number(*b.main.Index)
 	}
+
 	if len(b.main.Causes) > 0 {
 		for _, n := range b.main.Causes[0].Nodes {
 			if i := b.laneOf(n); i >= 0 {
@@ -335,6 +360,7 @@ func (b *builder) texts() {
 			}
 		}
 	}
+
 	if len(b.main.Hypotheses) > 0 {
 		m.Hypotheses = m.Hypotheses[:0]
 		for _, h := range b.main.Hypotheses {

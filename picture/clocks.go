@@ -6,10 +6,12 @@ func (b *builder) clocks() {
 	if b.Messages == nil {
 		return
 	}
+
 	middle := b.laneOf(b.leader())
 	if middle < 0 {
 		return
 	}
+
 	for _, c := range b.Group.Ledgers.Clocks {
 		from, to := b.laneOf(c.From), b.laneOf(c.To)
 		isBounded := c.Low != nil && c.High != nil
@@ -18,10 +20,12 @@ func (b *builder) clocks() {
 		if !provesSkew || !involvesLeader || min(from, to) < 0 {
 			continue
 		}
+
 		off, drift := (*c.Low+*c.High)/2000, 0.0
 		if c.DriftPM != nil {
 			drift = *c.DriftPM
 		}
+
 		if from == middle { // To is ahead
 			b.m.Nodes[to].Shift, b.m.Nodes[to].Drift = -off, -drift
 		} else {

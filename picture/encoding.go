@@ -87,7 +87,9 @@ func (s *Source) ReadTrack(b []byte, group string) ([]byte, error) {
 		m.word = r.text()
 		t.marks = append(t.marks, m)
 	}
-	if t.activity = s.f.activities[t.writer]; t.activity == nil {
+
+	t.activity = s.f.activities[t.writer]
+	if t.activity == nil {
 		return nil, errDamaged
 	}
 	if t.group == "" || t.group == group {

@@ -16,12 +16,14 @@ func (b *builder) entries() {
 	if b.Proposals == nil {
 		return
 	}
+
 	begin := int64(math.MaxInt64)
 	if b.main != nil {
 		if t, ok := parse(b.main.Start); ok {
 			begin = b.at(t)
 		}
 	}
+
 	var took waits
 	var before, since []raftdiag.ProposalPath // relative to the start of the incident
 	for p := range b.Proposals {
@@ -34,11 +36,13 @@ func (b *builder) entries() {
 			before = append(before[:0], before[maxEntries:]...)
 		}
 	}
+
 	b.stages(&took)
 	room := maxEntries - len(since)
 	if len(since) > 0 {
 		room = max(room, maxEntries/4)
 	}
+
 	for _, p := range slices.Concat(before[max(len(before)-room, 0):], since) {
 		leader := b.laneOf(p.Leader.String())
 		e := Entry{Index: uint64(p.Index), Leader: leader, Fate: p.Fate, Steps: []Step{}}

@@ -17,6 +17,7 @@ func (b *builder) loggedErrors() {
 		if node < 0 || s.Event == nil || s.Event.Time == raftdiag.NoStamp {
 			continue
 		}
+
 		from, to := b.at(s.Event.Time), b.at(max(s.Until, s.Event.Time))
 		if y := s.Event.Symptom; y != nil && len(y.Peer) > 0 && isAboutLink(y.Sign) {
 			if peer := b.peer(y.Peer); peer >= 0 && peer != node {
@@ -28,9 +29,11 @@ func (b *builder) loggedErrors() {
 				continue
 			}
 		}
+
 		if s.Mood != raftdiag.Ailing {
 			continue
 		}
+
 		kind := ""
 		if s.Event.Symptom != nil {
 			kind = s.Event.Symptom.Sign.String()
@@ -38,15 +41,18 @@ func (b *builder) loggedErrors() {
 		if took := s.Longest.Microseconds(); slow(s.Event) && took > 0 {
 			from -= took // the line is logged when the wait ends
 		}
+
 		t := Trouble{Node: node, Peers: []int{}, From: max(from, 0), To: to, Until: to, Times: s.Times, Kind: kind, Says: s.Says}
 		if kind == raftdiag.RequestSlow.String() && isCovered(t, waits) {
 			continue
 		}
 		b.m.Troubles = append(b.m.Troubles, t)
 	}
+
 	for pair, c := range links {
 		b.m.Troubles = append(b.m.Troubles, b.linkFailures(pair, c)...)
 	}
+
 	b.m.Troubles = mergeLinkFailures(b.m.Troubles, b)
 	slices.SortStableFunc(b.m.Troubles, func(x, y Trouble) int {
 		return cmp.Or(cmp.Compare(x.From, y.From), cmp.Compare(x.Node, y.Node), cmp.Compare(x.Says, y.Says))
@@ -119,12 +125,14 @@ func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
 		if now == nil {
 			return
 		}
+
 		runs := b.m.Nodes[pair[0]].Runs
 		for i := sort.Search(len(runs), func(i int) bool { return max(runs[i].To, runs[i].Last) >= now.To }); i < len(runs) && runs[i].From <= now.To; i++ {
 			if runs[i].End != "runs" {
 				until = min(until, runs[i].To) // a node that is down makes no connections
 			}
 		}
+
 		now.Until = max(now.To, until)
 		best := ""
 		for w, n := range why {
@@ -133,10 +141,12 @@ func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
 				best = w
 			}
 		}
+
 		now.reason, now.Says = best, cannotReach([]string{b.nodeName(pair[1])}, best)
 		out, now = append(out, *now), nil
 		clear(why)
 	}
+
 	for _, x := range c.list {
 		if x.up {
 			finish(x.from)
@@ -152,6 +162,7 @@ func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
 		now.Times += x.times
 		why[x.why] += x.times
 	}
+
 	if now != nil {
 		end := now.To
 		if runs := b.m.Nodes[pair[1]].Runs; len(runs) > 0 && runs[len(runs)-1].End == "died" {
@@ -176,6 +187,7 @@ func mergeLinkFailures(all []Trouble, b *builder) []Trouble {
 	})
 	out := []Trouble{}
 	var open []int // the links in out that last until t begins
+
 	for _, t := range all {
 		open = slices.DeleteFunc(open, func(i int) bool { return out[i].Node != t.Node || out[i].To < t.From })
 		joined := false
@@ -186,15 +198,18 @@ func mergeLinkFailures(all []Trouble, b *builder) []Trouble {
 			if !isSameFailure || slices.Contains(o.Peers, t.Peers[0]) {
 				continue
 			}
+
 			o.From, o.To, o.Until, o.Times = min(o.From, t.From), max(o.To, t.To), max(o.Until, t.Until), o.Times+t.Times
 			o.Peers = append(o.Peers, t.Peers...)
 			names := make([]string, len(o.Peers))
 			for k, p := range o.Peers {
 				names[k] = b.nodeName(p)
 			}
+
 			o.Says, joined = cannotReach(names, o.reason), true
 			break
 		}
+
 		if joined {
 			continue
 		}

@@ -14,6 +14,7 @@ func (m *Model) Lanes() []raftdiag.Lane {
 	if m.End == 0 {
 		return nil
 	}
+
 	at := func(us int64) string { return time.UnixMicro(m.Start + us).UTC().Format(time.RFC3339Nano) }
 	var out []raftdiag.Lane
 	for i, n := range m.Nodes {
@@ -21,12 +22,15 @@ func (m *Model) Lanes() []raftdiag.Lane {
 		for _, r := range n.Runs {
 			l.Lives = append(l.Lives, raftdiag.Life{From: at(r.From), To: at(r.To), LastLine: at(r.Last), End: r.End})
 		}
+
 		for _, r := range n.Roles {
 			l.Roles = append(l.Roles, raftdiag.RoleTime{From: at(r.From), To: at(r.To), Role: r.Role, Term: r.Term, Campaigns: r.Times})
 		}
+
 		if n.Pause != nil {
 			l.Paused = &raftdiag.Span{From: at(n.Pause[0]), To: at(n.Pause[1])}
 		}
+
 		for _, t := range m.Troubles {
 			if t.Node != i || t.Kind == "lost" { // the ledger counts lost messages
 				continue
@@ -39,6 +43,7 @@ func (m *Model) Lanes() []raftdiag.Lane {
 		}
 		out = append(out, l)
 	}
+
 	slices.SortFunc(out, func(x, y raftdiag.Lane) int { return cmp.Compare(x.Node, y.Node) })
 	return out
 }

@@ -67,9 +67,11 @@ func (b *builder) messages() {
 	for _, f := range messageFates {
 		m.Fates = append(m.Fates, string(f))
 	}
+
 	if b.Messages == nil {
 		return
 	}
+
 	var rows []row
 	whys := map[string]int16{"": 0}
 	for p := range b.Messages {
@@ -86,12 +88,14 @@ func (b *builder) messages() {
 		r.why = why
 		rows = append(rows, r)
 	}
+
 	slices.SortStableFunc(rows, func(x, y row) int { return cmp.Compare(x.at, y.at) })
 	if len(rows) > maxMessages {
 		all := len(rows)
 		rows = b.nearby(rows)
 		m.Left = int64(all - len(rows))
 	}
+
 	b.losses(rows)
 	last := int64(0)
 	for _, r := range rows {
@@ -113,21 +117,25 @@ func (b *builder) row(p *raftdiag.Passage) (row, bool) {
 	if one == nil || one.Time == raftdiag.NoStamp {
 		return row{}, false
 	}
+
 	from, to := b.laneOf(one.From.String()), b.laneOf(one.To.String())
 	if from < 0 || to < 0 || from == to {
 		return row{}, false
 	}
+
 	r := row{at: b.at(one.Time), latency: noTime, from: int8(from), to: int8(to), kind: int8(typeOf(one.Type)), fate: int8(max(slices.Index(messageFates, p.Fate), 0)),
 		term: uint64(one.Term), index: uint64(one.Index), n: one.Entries}
 	if p.Sent != nil {
 		r.sentLine = p.Sent.Pos.Line
 	}
+
 	if p.Received != nil {
 		r.inLine = p.Received.Pos.Line
 		if p.Received.Time != raftdiag.NoStamp {
 			r.latency = b.at(p.Received.Time) - r.at
 		}
 	}
+
 	if p.Fate == raftdiag.Superseded && p.Received == nil && b.isDuringStall(r.at) {
 		r.fate = fateLost // it did not arrive while writes waited for it
 	}
@@ -198,11 +206,13 @@ func (b *builder) losses(rows []row) {
 			x.times++
 			x.kinds[r.kind] = true
 		case fateDelivered:
-			if arrived[k]++; arrived[k] >= healedAfter {
+			arrived[k]++
+			if arrived[k] >= healedAfter {
 				delete(open, k)
 			}
 		}
 	}
+
 	for pair, list := range found {
 		for _, x := range mergeLosses(list) {
 			b.m.Troubles = append(b.m.Troubles, Trouble{Node: int(pair[0]), Peers: []int{int(pair[1])}, From: x.from, To: x.to, Until: x.to,
@@ -238,12 +248,14 @@ func (x *loss) says(to string) string {
 			n++
 		}
 	}
+
 	switch {
 	case n > 1 || what == "other":
 		what = "messages"
 	case x.times > 1:
 		what += "s"
 	}
+
 	if x.times == 1 && what == "messages" {
 		what = "message"
 	}

@@ -24,6 +24,7 @@ func (b *builder) nodes() {
 					of = append(of, t)
 				}
 			}
+
 			slices.SortFunc(of, func(x, y *track) int {
 				return cmp.Or(cmp.Compare(x.group, y.group), cmp.Compare(x.writer, y.writer), cmp.Compare(x.node, y.node))
 			})
@@ -32,15 +33,18 @@ func (b *builder) nodes() {
 					tracks[i] = append(tracks[i], t)
 				}
 			}
+
 			for _, v := range f.activities {
 				first, last = min(first, v.first), max(last, v.last)
 			}
 		}
 	}
+
 	if last != raftdiag.NoStamp {
 		b.start = first
 		b.m.Start, b.m.End = int64(first)/1000, int64(last-first)/1000
 	}
+
 	missed := b.missed(tracks)
 	for i, name := range b.names {
 		n := Node{Name: name, Runs: []Run{}, Roles: []Role{}}
@@ -85,6 +89,7 @@ func (b *builder) missed(tracks [][]*track) [][]raftdiag.Stamp {
 			}
 		}
 	}
+
 	for _, s := range out {
 		slices.Sort(s)
 	}
@@ -102,6 +107,7 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 		marks = append(marks, t.marks...)
 		first, last = min(first, t.activity.first), max(last, t.activity.last)
 	}
+
 	slices.SortStableFunc(marks, func(x, y mark) int { return cmp.Compare(x.at, y.at) })
 	run := Run{From: b.at(first), End: "runs"}
 	said := map[string]bool{} // the lines of this run's start
@@ -113,12 +119,14 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 			role = nil
 		}
 	}
+
 	before := int64(0)
 	for _, m := range marks {
 		at := b.at(m.at)
 		if role != nil && role.Role == "candidate" && at-before > longestGap {
 			closeRole(before)
 		}
+
 		before = at
 		switch m.what {
 		case began:
@@ -135,6 +143,7 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 				run = Run{From: b.at(m.down.to), End: "runs"}
 				clear(said)
 			}
+
 			said[m.word] = true
 			continue
 		case ended, died:
@@ -156,6 +165,7 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 			role = b.enterRole(n, role, m, closeRole)
 		}
 	}
+
 	run.To, run.Last = b.at(last), b.at(last)
 	b.end(&run, missed, b.down(n.Name, run))
 	closeRole(run.To)
@@ -194,6 +204,7 @@ func (b *builder) enterRole(n *Node, role *Role, m mark, closeRole func(int64)) 
 		closeRole(at)
 		return &Role{From: at, Role: "candidate", Term: uint64(m.term), Times: 1}
 	}
+
 	closeRole(at)
 	return nil
 }
@@ -250,6 +261,7 @@ func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 			return overlaps && findFirstCause(e, name) == "process-paused"
 		})
 	}
+
 	var longest silence
 	for _, t := range tracks {
 		for _, s := range t.activity.silences {
@@ -258,6 +270,7 @@ func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 			}
 		}
 	}
+
 	if longest.to == longest.from {
 		return nil
 	}

@@ -114,12 +114,14 @@ func (f *feed) add(e *raftdiag.Event) {
 		t.add(e)
 		return
 	}
+
 	slot := (uint64(e.Node) + uint64(uintptr(unsafe.Pointer(unsafe.StringData(e.Group))))) * 0x9e3779b97f4a7c15 >> 32
 	at := &f.recent[slot&uint64(len(f.recent)-1)]
 	t := *at
 	if t == nil || !t.isOf(e) {
 		key := trackKey{e.Node, e.Writer, e.Group}
-		if t = f.tracks[key]; t == nil {
+		t = f.tracks[key]
+		if t == nil {
 			t = f.begin(key, e.Time)
 			if n := len(f.recent); len(f.tracks) > n/8 && n < 1<<18 {
 				f.recent = make([]*track, 4*n)
@@ -127,6 +129,7 @@ func (f *feed) add(e *raftdiag.Event) {
 		}
 		*at = t
 	}
+
 	f.newest = t
 	t.add(e)
 }
@@ -163,6 +166,7 @@ func (t *track) add(e *raftdiag.Event) {
 	if e.Kind == raftdiag.State && t.took == (roleIn{e.Role, e.Term, true}) {
 		return // the common case
 	}
+
 	m, ok := changeIn(e)
 	if !ok {
 		return
@@ -173,6 +177,7 @@ func (t *track) add(e *raftdiag.Event) {
 	if len(t.marks) >= maxMarks {
 		return
 	}
+
 	m.at, m.word = e.Time, strings.Clone(m.word)
 	if m.what == began {
 		m.down = t.activity.restart()
@@ -186,6 +191,7 @@ func (v *activity) observe(t raftdiag.Stamp) {
 		v.first = min(v.first, t)
 		return
 	}
+
 	gap := silence{v.last, t}
 	v.last = t
 	v.recent[uint(v.lines)%bannerLines] = gap
@@ -197,13 +203,16 @@ func (v *activity) observe(t raftdiag.Stamp) {
 	if gap.to-gap.from <= v.shortest {
 		return
 	}
+
 	short := 0
 	for i, s := range v.silences {
 		if s.to-s.from < v.silences[short].to-v.silences[short].from {
 			short = i
 		}
 	}
-	if v.shortest = v.silences[short].to - v.silences[short].from; gap.to-gap.from > v.shortest {
+
+	v.shortest = v.silences[short].to - v.silences[short].from
+	if gap.to-gap.from > v.shortest {
 		v.silences[short] = gap
 	}
 }

@@ -30,14 +30,17 @@ func Write(w io.Writer, m *Model) error {
 	if !ok {
 		return errors.New("the page has no place for a model")
 	}
+
 	safe(reflect.ValueOf(m).Elem())
 	shown := *m
 	shown.Rows, shown.Decide, shown.Remedies, shown.Hypotheses, shown.Harmless = nil, nil, nil, nil, nil // the page takes these from Screen
+
 	// Marshal escapes <, > and &: log text cannot end the element that it is in.
 	data, err := json.Marshal(&shown)
 	if err != nil {
 		return err
 	}
+
 	data = report.Harmless(data)
 	kind := "application/json"
 	if len(data) >= packFrom {
@@ -46,6 +49,7 @@ func Write(w io.Writer, m *Model) error {
 		}
 		kind = "application/gzip"
 	}
+
 	for _, part := range [][]byte{before, []byte(`<script type="` + kind + `" id="model">`), data, []byte("</script>"), after} {
 		if _, err := w.Write(part); err != nil {
 			return err

@@ -25,15 +25,18 @@ func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict
 	if err != nil {
 		fmt.Fprintf(&b, "A log is not complete: %s\n", report.Safe(err.Error()))
 	}
+
 	if size == 0 {
 		if err == nil {
 			b.WriteString("nothing: no node wrote to its log (hint: give Node(name) or its Handler to the logger of each node)")
 		}
 		return b.String(), ""
 	}
+
 	dir, _ := r.folder() // it exists, since something was written
 	ctx, stop := context.WithTimeout(context.Background(), patience)
 	defer stop()
+
 	o := r.Options
 	o.Test = raftdiag.TestRun{Outcome: outcome, Name: r.t.Name()}
 	arguments := "--test-outcome " + string(outcome) + " " + shell.Files(dir)
@@ -45,6 +48,7 @@ func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict
 	} else {
 		fmt.Fprintln(&b, report.Safe(err.Error()))
 	}
+
 	if command := "raftdiag analyze --full " + arguments; !strings.Contains(b.String(), command) { // raftdiag run needs this line
 		b.WriteString("More: " + command)
 	}
@@ -57,7 +61,8 @@ func (r *Recorder) size() (total int64, first error) {
 	defer r.mu.Unlock()
 	for _, n := range r.nodes {
 		size, err := n.state()
-		if total += size; first == nil {
+		total += size
+		if first == nil {
 			first = err
 		}
 	}

@@ -24,14 +24,18 @@ type Node struct {
 func (n *Node) Write(text []byte) (int, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	if n.closed || n.err != nil {
 		return len(text), nil
 	}
+
 	if n.out == nil {
-		if n.out, n.err = n.create(); n.err != nil {
+		n.out, n.err = n.create()
+		if n.err != nil {
 			return len(text), nil
 		}
 	}
+
 	k, err := n.out.Write(text)
 	n.size, n.err = n.size+int64(k), err
 	return len(text), nil
@@ -54,7 +58,8 @@ func (n *Node) create() (*os.File, error) {
 func (n *Node) close() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.closed = true; n.out != nil {
+	n.closed = true
+	if n.out != nil {
 		if err := n.out.Close(); n.err == nil {
 			n.err = err
 		}

@@ -85,6 +85,7 @@ func New(t testing.TB) *Recorder {
 		left := time.Until(end)
 		r.timer = time.AfterFunc(left-min(left/5, beforeTimeout), r.timeout)
 	}
+
 	t.Cleanup(r.finish)
 	return r
 }
@@ -134,6 +135,7 @@ func plain(name string) string {
 		}
 		return '_'
 	}, name)
+
 	name = strings.TrimLeft(name, "-.")
 	if name == "" {
 		return "node"
@@ -147,6 +149,7 @@ func (r *Recorder) finish() {
 	if r.timer != nil {
 		r.timer.Stop()
 	}
+
 	r.close()
 	isFirst := false
 	r.verdict.Do(func() { isFirst = true })
@@ -157,6 +160,7 @@ func (r *Recorder) finish() {
 		}
 		return
 	}
+
 	if r.FailIfUnsafe {
 		switch text, verdict := r.diagnosis(raftdiag.TestPassed); verdict {
 		case raftdiag.Unsafe:
@@ -167,6 +171,7 @@ func (r *Recorder) finish() {
 			return
 		}
 	}
+
 	if isFirst { // else the timeout report refers to the logs
 		r.remove()
 	}
@@ -212,9 +217,11 @@ func (r *Recorder) close() {
 func (r *Recorder) folder() (_ string, err error) {
 	r.disk.Lock()
 	defer r.disk.Unlock()
+
 	if r.dir != "" {
 		return r.dir, nil
 	}
+
 	base := os.Getenv("RAFTDIAG_ARTIFACTS")
 	if r.artifacts != "" {
 		base = r.artifacts
@@ -223,6 +230,7 @@ func (r *Recorder) folder() (_ string, err error) {
 			return dir, nil
 		}
 	}
+
 	pattern := "raftdiag-" + plain(r.t.Name()) + "-*"
 	_ = os.MkdirAll(base, 0o777) // MkdirTemp fails if this does
 	if r.dir, err = os.MkdirTemp(base, pattern); err != nil {

@@ -35,7 +35,8 @@ func benchLoop(b *testing.B, s Sink, settle func(*cluster)) {
 	for b.Loop() {
 		must(b, lead.rn.Propose(data))
 		settle(c)
-		if n++; n%1024 == 0 {
+		n++
+		if n%1024 == 0 {
 			for _, p := range c.peers {
 				last, err := p.storage.LastIndex()
 				must(b, err)

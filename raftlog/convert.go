@@ -15,6 +15,7 @@ func message(m *raftpb.Message) eventlog.Message {
 		Type: raftdiag.MessageType(m.Type), From: m.From, To: m.To, Term: m.Term, LogTerm: m.LogTerm, Index: m.Index,
 		Commit: m.Commit, Reject: m.Reject, RejectHint: m.RejectHint, Entries: len(m.Entries),
 	}
+
 	if n := len(m.Entries); n > 0 {
 		out.EntryTerm = m.Entries[n-1].Term
 	}
@@ -53,10 +54,12 @@ func fillReady(out *eventlog.Ready, rd *raft.Ready) {
 	if rd.SoftState != nil {
 		out.HasSoft, out.Soft = true, softState(rd.SoftState)
 	}
+
 	for i := range rd.CommittedEntries {
 		e := &rd.CommittedEntries[i]
 		out.Committed = append(out.Committed, eventlog.Entry{Index: e.Index, Term: e.Term, Type: raftdiag.EntryType(e.Type), Size: len(e.Data)})
 	}
+
 	for i := range rd.Messages {
 		m := &rd.Messages[i]
 		if m.Type != raftpb.MsgStorageAppend && m.Type != raftpb.MsgStorageApply {
@@ -79,6 +82,7 @@ func fillStatus(out *eventlog.Status, st *raft.Status) {
 		Voters: st.Config.Voters[0], VotersOutgoing: st.Config.Voters[1],
 		Learners: st.Config.Learners, LearnersNext: st.Config.LearnersNext, AutoLeave: st.Config.AutoLeave,
 	}
+
 	for id, pr := range st.Progress {
 		p := eventlog.Progress{
 			Peer: id, Match: pr.Match, Next: pr.Next, State: progressState(pr.State), Paused: pr.IsPaused(),

@@ -20,11 +20,13 @@ func (l *Log) Open(s raft.Storage, applied uint64) {
 	if !l.Enabled() {
 		return
 	}
+
 	hs, cs, err := s.InitialState()
 	if err != nil {
 		l.StorageFailed(err)
 		return
 	}
+
 	first, last, err := bounds(s)
 	if err != nil {
 		l.StorageFailed(err)

@@ -21,6 +21,7 @@ func printAtExit(line, path string) (cancel func(), err error) {
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
+
 	return func() {
 		_ = cmd.Process.Kill() // it fails only if the shell has ended
 		_ = cmd.Wait()

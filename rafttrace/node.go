@@ -79,6 +79,7 @@ func start(at caller, c Config, snapshot *int) *Node {
 	if c.ZeroIndexed {
 		n.offset = 1
 	}
+
 	n.root = at.moduleRoot()
 	n.state.Set(c.State)
 	n.setVoters(c.Voters)
@@ -90,10 +91,12 @@ func start(at caller, c Config, snapshot *int) *Node {
 	if snapshot != nil {
 		b.Num("snapshot", n.index(*snapshot))
 	}
+
 	b.Word("tracer", "rafttrace")
 	if last > 0 { // a boot event has no field for the last term
 		n.lastEntry(b)
 	}
+
 	b.Flush()
 	return n
 }
@@ -131,6 +134,7 @@ func (n *Node) Proposed(index, term int, err error) {
 	if n == nil {
 		return
 	}
+
 	b := n.begin(here())
 	switch {
 	case b == nil:
@@ -158,10 +162,12 @@ func (n *Node) Persisted(s State) {
 	if n == nil {
 		return
 	}
+
 	b := n.begin(here())
 	if b == nil {
 		return
 	}
+
 	old := n.state.Get()
 	n.state.Set(s)
 	if s.Term != old.Term || s.VotedFor != old.VotedFor {
@@ -179,10 +185,12 @@ func (n *Node) Committed(index, term int) {
 	if n == nil {
 		return
 	}
+
 	b := n.begin(here())
 	if b == nil {
 		return
 	}
+
 	if e, old := (entry{n.index(index), unsigned(term)}), n.commit.Get(); e.index > 0 && e != old {
 		if e.index > old.index+1 {
 			b.Event("committed").Num("first", old.index+1).Num("last", e.index).Num("count", e.index-old.index)

@@ -191,7 +191,8 @@ func (w *panickingWriter) Write([]byte) (int, error) {
 
 func TestOutputPanics(t *testing.T) {
 	var w panickingWriter
-	if Start(Config{Output: &w}).Stop(); w.calls != 2 {
+	Start(Config{Output: &w}).Stop()
+	if w.calls != 2 {
 		t.Errorf("%d writes, want 2", w.calls)
 	}
 }

@@ -61,17 +61,20 @@ func Test(t TB) io.Writer {
 		t.Log("rafttrace: this test is not traced:", err)
 		return io.Discard
 	}
+
 	var timer *time.Timer
 	if end, ok := deadline(t); ok {
 		left := time.Until(end)
 		// The analysis needs time before the process ends, but a short -timeout must leave most of its time to the test.
 		timer = time.AfterFunc(left-min(left/5, beforeTimeout), r.timeout)
 	}
+
 	cancel, err := printAtExit("rafttrace: the process exited during "+t.Name()+". "+r.kept("failed"), r.path())
 	if err != nil { // there is no shell
 		fmt.Fprintf(stderr, "rafttrace: if %s crashes, its trace is in %s\n", t.Name(), r.path())
 		cancel = func() {}
 	}
+
 	t.Cleanup(func() {
 		t.Helper()
 		if timer != nil {
@@ -121,11 +124,13 @@ func (r *run) create() error {
 	if err := os.MkdirAll(base, 0o777); err != nil {
 		return err
 	}
+
 	name := unsafeInFileName.ReplaceAllString(r.t.Name(), "_")
 	// A file name has at most 255 bytes, and the name of a subtest may be longer.
 	if r.dir, err = os.MkdirTemp(base, "raftdiag-"+name[:min(len(name), 100)]+"-*"); err != nil {
 		return err
 	}
+
 	r.file, err = sink.Create(r.path(), r.t.Name())
 	return err
 }
@@ -138,10 +143,12 @@ func (r *run) finish() {
 	r.file.Close()
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	outcome := "passed"
 	if r.t.Failed() || isPanicking() {
 		outcome = "failed"
 	}
+
 	report, isUnsafe, err := r.analyze(outcome)
 	switch {
 	case errors.Is(err, errEmpty):
@@ -184,15 +191,19 @@ func (r *run) analyze(outcome string) (report string, isUnsafe bool, err error) 
 	case size == 0:
 		return "", false, errEmpty
 	}
+
 	program, err := exec.LookPath(cmp.Or(os.Getenv("RAFTDIAG"), "raftdiag"))
 	if err != nil {
 		return "", false, fmt.Errorf("%w\nInstall raftdiag in $PATH: %s", err, install)
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), analysisLimit)
 	defer cancel()
+
 	out, err := exec.CommandContext(ctx, program, "analyze", "--test-outcome", outcome, "--fail-on", "unsafe", r.path()).CombinedOutput()
 	var exit *exec.ExitError
-	if isUnsafe = errors.As(err, &exit) && exit.ExitCode() == exitUnsafe; err != nil && !isUnsafe {
+	isUnsafe = errors.As(err, &exit) && exit.ExitCode() == exitUnsafe
+	if err != nil && !isUnsafe {
 		return "", false, fmt.Errorf("%s analyze: %w\n%s", program, err, strings.TrimSpace(string(out)))
 	}
 	return strings.TrimSpace(string(out)) + "\n", isUnsafe, nil

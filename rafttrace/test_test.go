@@ -37,7 +37,8 @@ func setUp(t *testing.T, exit string) (kept func() []string) {
 	t.Setenv("RAFTDIAG_ARTIFACTS", dir)
 	t.Setenv("RAFTDIAG_KEEP", "")
 	t.Setenv("FAKE_EXIT", exit)
-	if t.Setenv("RAFTDIAG", os.Args[0]); exit == "" {
+	t.Setenv("RAFTDIAG", os.Args[0])
+	if exit == "" {
 		t.Setenv("RAFTDIAG", filepath.Join(dir, "absent"))
 	}
 	return func() (traces []string) {

@@ -35,6 +35,7 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 		if whole == raftdiag.Etcd && r.System.Info().Runs == whole { // only a status output shows the distribution
 			whole = r.System
 		}
+
 		library := answer.LibraryOf(g, cmp.Or(whole, r.System))
 		chooseWords(g, library)
 		for k := range g.Episodes {
@@ -43,6 +44,7 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 			a.adviseEpisode(g, e)
 			e.ToDecide = a.episodeQuestion(g, e)
 		}
+
 		whole = cmp.Or(whole, r.System)
 		g.ToDecide = a.groupQuestion(g, whole)
 		if answer.IsProduct(whole) && !g.IsInstrumented {
@@ -63,6 +65,7 @@ func (a Advisor) adviseEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 		addCodeRemedies(e, answer.LibraryOf(g, e.System))
 		return
 	}
+
 	a.addRemedies(g, e)
 	if a.isForAuthor(g, e.System) {
 		dropServerSteps(e.Remedies)
@@ -79,6 +82,7 @@ func addCodeRemedies(e *raftdiag.Episode, library raftdiag.System) {
 	if e.FailurePoint != nil {
 		point = *e.FailurePoint
 	}
+
 	for i := range e.Causes[:min(len(e.Causes), maxCauses)] {
 		c := &e.Causes[i]
 		step := cmp.Or(answer.CodeStep(c.Name, point, library), c.Remedy)
@@ -88,7 +92,8 @@ func addCodeRemedies(e *raftdiag.Episode, library raftdiag.System) {
 		if e.Remedy == c.Remedy {
 			e.Remedy = step
 		}
-		if c.Remedy = step; step != "" && !slices.ContainsFunc(e.Remedies, func(o raftdiag.Remedy) bool { return o.Title == step }) {
+		c.Remedy = step
+		if step != "" && !slices.ContainsFunc(e.Remedies, func(o raftdiag.Remedy) bool { return o.Title == step }) {
 			e.Remedies = append(e.Remedies, raftdiag.Remedy{Cause: c.Name, Title: step, Steps: []raftdiag.RemedyStep{}})
 		}
 	}
@@ -109,6 +114,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		if s.isGuessed {
 			list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" })
 		}
+
 		for _, r := range list {
 			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
 				return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)
@@ -124,6 +130,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 		return len(list) > 0
 	}
+
 	top := e.Causes[:min(len(e.Causes), maxCauses)]
 	for i := range top {
 		c := &top[i]
@@ -132,6 +139,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		}) {
 			continue
 		}
+
 		from := len(e.Remedies)
 		if !add(c.Name, c.Nodes, c.Evidence) {
 			if c.Remedy != "" {
@@ -139,6 +147,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			}
 			continue
 		}
+
 		if from < len(e.Remedies) && (e.System != raftdiag.UnknownSystem || countVoters(g) == 1) {
 			old := c.Remedy
 			c.Remedy = summarize(e.Remedies[from])
@@ -147,6 +156,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			}
 		}
 	}
+
 	if len(e.Causes) == 0 && e.FailurePoint != nil {
 		noneKnownAbsent := causes.Has(*e.FailurePoint, causes.NamesObservers) && len(absentVoters(g, nil)) == 0
 		// If every node of an unknown system has a log, there is no node to start.
@@ -160,6 +170,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			}
 		}
 	}
+
 	if len(e.Remedies) == 0 {
 		e.Remedies = append(e.Remedies, a.askCluster(e.System)...)
 	}
@@ -197,6 +208,7 @@ func absentVoters(g *raftdiag.Group, present []string) []string {
 	if !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged }) {
 		return nil
 	}
+
 	for _, n := range g.Nodes {
 		responds := n.Commit != nil || g.Members.StatusOf(n.Node) == raftdiag.MemberRunning
 		if !n.Logged && !responds && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
@@ -249,11 +261,13 @@ func (a Advisor) systemOfEpisode(e *raftdiag.Episode, system func(string) raftdi
 	if e.StartAt != nil {
 		all = append(all, system(e.StartAt.Source))
 	}
+
 	for _, c := range e.Causes {
 		for _, q := range c.Evidence {
 			all = append(all, system(q.Source))
 		}
 	}
+
 	s, _ := a.Packs.CommonSystem(all)
 	return s
 }

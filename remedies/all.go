@@ -12,6 +12,7 @@ func (a Advisor) All(cause string, system raftdiag.System) []raftdiag.Remedy {
 	if isDamage(cause) {
 		clusters = append(clusters, Cluster{AllDamaged: true})
 	}
+
 	clusters = append(clusters, Cluster{Voters: 1})
 	for _, p := range a.Packs.Lineage(system) {
 		for _, r := range remediesOf(p, cause) {
@@ -20,6 +21,7 @@ func (a Advisor) All(cause string, system raftdiag.System) []raftdiag.Remedy {
 			}
 		}
 	}
+
 	var list []raftdiag.Remedy
 	for _, c := range clusters {
 		c.System = system

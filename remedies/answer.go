@@ -19,31 +19,38 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	if i := found.Episode; system == "openraft" && i != nil && *i < len(g.Episodes) && g.Episodes[*i].Mistake != "" {
 		return // its step names the method or the setting
 	}
+
 	var name string
 	if known := cmp.Or(found.Cause, found.FailurePoint); known != nil {
 		name = *known
 	}
+
 	nodes := answer.CauseNodes(found)
 	isNodeOutage := name == "node-down" && found.State == raftdiag.Down
 	if absent := g.Members.AbsentVoters(); isNodeOutage && len(absent) > 1 && g.Members.LacksQuorum() {
 		name, nodes = "dead-voters", absent // its remedies cover the permanent loss of those voters
 	}
+
 	s := a.newScene(g, system, name, addDamaged(g, name, findConcerned(g, name, nodes)))
 	c := Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s), AllDamaged: s.isAllDamaged(), Quoted: joinQuotes(found.Proof)}
 	list := withoutUnmet(a.fillRemedies(s, c), s)
 	if !c.Stuck && !showsAbsentMajority(g) {
 		list = withoutQuorumLoss(list, name)
 	}
+
 	for i := range list {
 		list[i].Cause = *cmp.Or(found.Cause, found.FailurePoint, &name)
 		s.fillDataDir(&list[i], found.Proof)
 	}
+
 	if a.isForAuthor(g, system) {
 		hasOwnRemedy := system.IsLibrary() && len(remediesOf(a.Packs.Find(system), name)) > 0
-		if dropServerSteps(list); addCodeStep(found, name, answer.LibraryOf(g, system)) && !hasOwnRemedy {
+		dropServerSteps(list)
+		if addCodeStep(found, name, answer.LibraryOf(g, system)) && !hasOwnRemedy {
 			list = nil
 		}
 	}
+
 	if d := found.Data; d != nil && d.Risk != raftdiag.NoRisk {
 		// Most remedies assume that the majority's data is right. Those tested in drills name the side that they keep.
 		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
@@ -54,12 +61,15 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 			return
 		}
 	}
+
 	if c.AllDamaged && name == "log-corrupt" && len(found.Steps) == 1 { // the judge's backup names one member
 		found.Steps = []raftdiag.AnswerStep{answer.CopyFirst()}
 	}
+
 	q := &raftdiag.Question{Logs: askForLogs(g, system)}
 	if answer.IsUnexplainedDelay(found) { // the metrics come first, where the system has them
-		if a.addCommand(q, g, system, []string{"slow-network"}, nil); q.Run != "" {
+		a.addCommand(q, g, system, []string{"slow-network"}, nil)
+		if q.Run != "" {
 			found.Steps = slices.Concat(answer.AskSteps(q)[:1], found.Steps)
 		}
 		if found.Cause == nil {
@@ -67,12 +77,14 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		}
 		q = &raftdiag.Question{Logs: q.Logs}
 	}
+
 	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)
 	fixBeforeStart(g, name, nodes)
 	if s.isGuessed || found.Certainty == raftdiag.Possible {
 		answer.DropLosses(found)
 	}
+
 	dropLinuxCommands(found)
 	if s.mayBeAlone() && answer.IsProduct(system) {
 		offerRestore(found, system)

@@ -45,18 +45,22 @@ func (a Advisor) isGuessed(g *raftdiag.Group) bool {
 func addCodeStep(found *raftdiag.Answer, cause string, library raftdiag.System) bool {
 	for i := range found.Steps {
 		s := &found.Steps[i]
-		if s.Run = slices.DeleteFunc(s.Run, serverCommand.MatchString); len(s.Run) == 0 {
+		s.Run = slices.DeleteFunc(s.Run, serverCommand.MatchString)
+		if len(s.Run) == 0 {
 			s.On = nil
 		}
 	}
+
 	step := answer.CodeStep(cause, "", library)
 	if cause == "" || step == "" {
 		return false
 	}
+
 	at := 0
 	if len(found.Steps) > 0 && found.Steps[0].IsBackup {
 		at = 1
 	}
+
 	found.Steps = slices.Insert(found.Steps, at, raftdiag.AnswerStep{Says: step, Run: []string{}})
 	return true
 }
@@ -103,6 +107,7 @@ func chooseWords(g *raftdiag.Group, library raftdiag.System) {
 	if !causes.IsRust(library) && !causes.RunsOwnLoop(library) {
 		return
 	}
+
 	list := func(r *causes.Row) []string { return append([]string{r.Title, r.Remedy, r.Rule, r.Ask}, r.Needs...) }
 	choose := func(name string, fields ...*string) {
 		for _, field := range fields {
@@ -111,6 +116,7 @@ func chooseWords(g *raftdiag.Group, library raftdiag.System) {
 			}
 		}
 	}
+
 	chooseAsks := func(findings []raftdiag.Finding) {
 		for i, f := range findings {
 			choose(f.Name, &findings[i].Ask)
@@ -119,11 +125,13 @@ func chooseWords(g *raftdiag.Group, library raftdiag.System) {
 			}
 		}
 	}
+
 	chooseAsks(g.Hypotheses)
 	for i := range g.Violations {
 		v := &g.Violations[i]
 		choose(v.Name, &v.Title, &v.Remedy, &v.Rule)
 	}
+
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		chooseAsks(e.Hypotheses)

@@ -75,11 +75,13 @@ func (a Advisor) chooseProbe(system raftdiag.System, causes, suspects []string) 
 				worth += max(6-2*i, 1)
 			}
 		}
+
 		for _, name := range suspects {
 			if slices.Contains(p.Decides, name) {
 				worth += 2
 			}
 		}
+
 		if worth > most {
 			best, most = &probes[k], worth
 		}

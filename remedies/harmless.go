@@ -20,23 +20,28 @@ func Harmless(r *raftdiag.Report, alarms []raftdiag.Alarm) []raftdiag.Harmless {
 	serious := map[string]bool{}
 	for i := range alarms {
 		a := &alarms[i]
-		if serious[a.Kind] = serious[a.Kind] || !isHarmless(r, a); serious[a.Kind] {
+		serious[a.Kind] = serious[a.Kind] || !isHarmless(r, a)
+		if serious[a.Kind] {
 			continue
 		}
+
 		k := slices.IndexFunc(out, func(h raftdiag.Harmless) bool { return h.Kind == a.Kind })
 		if k < 0 {
 			out = append(out, a.Harmless)
 			continue
 		}
+
 		out[k].Times += a.Times
 		if level(a.Level) > level(out[k].Level) {
 			out[k].Level = a.Level
 		}
 	}
+
 	out = slices.DeleteFunc(out, func(h raftdiag.Harmless) bool { return serious[h.Kind] })
 	for i := range out {
 		out[i].System = cmp.Or(out[i].System, r.System)
 	}
+
 	slices.SortStableFunc(out, func(a, b raftdiag.Harmless) int {
 		return cmp.Or(cmp.Compare(level(b.Level), level(a.Level)), cmp.Compare(b.Times, a.Times), strings.Compare(a.Kind, b.Kind))
 	})

@@ -30,6 +30,7 @@ func (s *scene) fillRemedy(r systems.Remedy) raftdiag.Remedy {
 	if when, action, isSpecialCase := r.SplitTitle(); when != "" {
 		out.When, out.Action, out.IsSpecialCase = fill(when), fill(action), isSpecialCase
 	}
+
 	steps := slices.DeleteFunc(slices.Clone(r.Steps), func(step systems.Step) bool { return step.Unless != "" && s.roles[role(step.Unless)] != nil })
 	for len(steps) > 0 {
 		n := 1
@@ -58,6 +59,7 @@ func (s *scene) fillBlock(block []systems.Step) (out []raftdiag.RemedyStep) {
 		}
 		return out
 	}
+
 	for i := range nodes {
 		for _, step := range block {
 			out = append(out, s.fillStep(step, nodes[i:i+1], nodes[:i+1]))
@@ -76,6 +78,7 @@ func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.Rem
 		}
 		return word
 	})
+
 	fill := func(text string) string { return s.fillProse(text, subject) }
 	out := raftdiag.RemedyStep{Run: run, Does: fill(step.Does), Destroys: fill(step.Destroys), ReadOnly: step.IsReadOnly()}
 	if place, on, action := step.SplitDoes(); place != "" {
@@ -105,9 +108,11 @@ func (s *scene) findValue(word string, subject, done []string) string {
 	case "PEERS":
 		return s.joinValues(s.roles[intact], s.formatPeer)
 	}
+
 	if len(subject) != 1 {
 		return ""
 	}
+
 	node := subject[0]
 	host, port, _ := net.SplitHostPort(s.findAlias(node, address)) // both are empty without an address
 	switch word {
@@ -154,6 +159,7 @@ func (s *scene) formatPeer(node string) string {
 	case len(s.roles[intact]) == 1: // the logs may name an id that an earlier peers.json got wrong
 		id = `'"$(cat ` + s.settings.IDFile + `)"'`
 	}
+
 	if id == "" || at == "" {
 		return ""
 	}
@@ -168,6 +174,7 @@ func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
 	if dir == "" && r.Destroys == "" { // a path from an error never goes into a command that moves data
 		dir = findDirInPaths(s.dataFolder, proof)
 	}
+
 	if dir != "" {
 		texts := []*string{&r.Title, &r.When, &r.Action, &r.Destroys, &r.NotWhen, &r.Keep}
 		for i := range r.Steps {
@@ -196,7 +203,9 @@ func (s *scene) findNodesOfDataDir(steps []raftdiag.RemedyStep) string {
 			places = append(places, step.On)
 		}
 	}
-	if places = slices.Compact(places); len(places) == 1 && places[0] != "" {
+
+	places = slices.Compact(places)
+	if len(places) == 1 && places[0] != "" {
 		return places[0]
 	}
 	return s.fillProse("REMAINING", nil)
@@ -232,10 +241,12 @@ func fillGroup(command string, how *systems.GroupName, group string) string {
 	if how == nil {
 		return command
 	}
+
 	match := how.Match.FindStringSubmatchIndex(group)
 	if match == nil {
 		return command
 	}
+
 	var pairs []string
 	for _, p := range how.Fill {
 		if word := string(how.Match.ExpandString(nil, p.Value, group, match)); isSafeArgument(word) {

@@ -38,6 +38,7 @@ func withoutUnmet(list []raftdiag.Remedy, s *scene) []raftdiag.Remedy {
 	if causes.Has(s.cause, causes.NamesObservers) && len(nodes) == 0 && isComplete && !slices.ContainsFunc(g.Members, mayBeDown) {
 		return nil // there is no voter to start, and none is lost
 	}
+
 	// A node that has just logged a fatal error still has its machine and its disk, and removing a member takes a leader.
 	isLeaderless := g.Answer != nil && g.Answer.Claim != nil && g.Answer.Claim.Kind == raftdiag.ClaimNoLeader
 	if s.cause == "node-down" && (isLeaderless || len(listCrashed(g, nodes)) > 0) {

@@ -18,6 +18,7 @@ func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdi
 	if e.FailurePoint != nil || e.Impact == raftdiag.NoImpact {
 		return nil
 	}
+
 	q := &raftdiag.Question{Decides: []string{}}
 	on, asked := "", false
 	if e.ToDecide != nil {
@@ -26,14 +27,17 @@ func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdi
 	if g.IsOfTest() && a.isGuessed(g) && len(answer.NodesWithoutLog(g)) > 0 { // a test has no other log to add
 		q.Logs = askForEvents
 	}
+
 	q.Logs = cmp.Or(askAboutUnreadLog(g), q.Logs, askForLogs(g, e.System))
 	if e.End != nil || e.EndAt != nil || asked {
 		return q // a status command would add nothing
 	}
+
 	var causes []string
 	for _, c := range e.Causes {
 		causes = append(causes, c.Name)
 	}
+
 	a.addCommand(q, g, e.System, causes, unknownHypotheses(e.Hypotheses))
 	if on != "" && q.Run != "" {
 		q.On = on
@@ -71,6 +75,7 @@ func (a Advisor) addCommand(q *raftdiag.Question, g *raftdiag.Group, system raft
 	if strings.HasPrefix(probe.Run, "kubectl ") && !runsOnKubernetes(g) {
 		return
 	}
+
 	c := newCommand(probe)
 	q.Run, q.Shows, q.Decides, q.Takes, q.Heed, q.Read = fillGroup(c.Run, probe.Group, g.Group), c.Shows, c.Decides, c.Takes, c.Heed, !c.Unread
 	q.Collect, q.On = a.CollectCommand(system), c.On
@@ -108,12 +113,14 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 	if ask := askAboutUnreadLog(g); ask != "" {
 		return ask
 	}
+
 	var unlogged []string
 	for _, n := range g.Nodes {
 		if !n.Logged && !strings.Contains(n.Node, " ") { // a space marks a description, such as phrase.UnnamedNode
 			unlogged = append(unlogged, n.Node)
 		}
 	}
+
 	switch {
 	case len(unlogged) > 0 && len(g.Nodes)-len(unlogged) == 1 && len(g.Ledgers.Pairs) == 0: // one of the names may be its own
 		return "Add the other nodes' logs, starting a few minutes before the incident."
@@ -126,6 +133,7 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 	case len(g.Ledgers.Pairs) == 0:
 		return askForMessages(system)
 	}
+
 	for _, f := range g.Hypotheses {
 		if f.Verdict == raftdiag.Unknown && f.Ask != "" {
 			return strings.ToUpper(f.Ask[:1]) + f.Ask[1:]

@@ -43,6 +43,7 @@ func (c Cluster) hasSize(size systems.ClusterSize) bool {
 	if c.AllDamaged || size == systems.AllDamaged { // the other sizes rely on a peer
 		return c.AllDamaged && (size == systems.AllDamaged || size == systems.AnyCluster)
 	}
+
 	canRemove := c.Voters != 1 && c.Voters != 2 && !c.Stuck
 	switch size {
 	case systems.OneVoter:
@@ -136,6 +137,7 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 				list = append(list, r)
 			}
 		}
+
 		if slices.ContainsFunc(list, func(r systems.Remedy) bool { return len(r.Errors) > 0 }) {
 			return slices.DeleteFunc(list, func(r systems.Remedy) bool { return len(r.Errors) == 0 })
 		}
@@ -165,6 +167,7 @@ func inheritSteps(steps []systems.Step, client string, setup *systems.Step) ([]s
 		}
 		hasCommand = hasCommand || s.Run != ""
 	}
+
 	if hasCommand && setup != nil {
 		steps = append([]systems.Step{*setup}, steps...)
 	}

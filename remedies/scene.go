@@ -52,14 +52,17 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 			s.settings = *p.Settings
 		}
 	}
+
 	if len(nodes) == 0 || slices.Contains(nodes, raftdiag.NodeID(0).String()) { // no line identifies the node
 		return s
 	}
+
 	s.roles[concerned] = slices.Sorted(slices.Values(nodes))
 	isConcerned := func(node string) bool { return slices.Contains(nodes, node) }
 	if node := s.findHealthy(isConcerned); node != "" {
 		s.roles[healthy] = []string{node}
 	}
+
 	isDamaged := causes.Has(cause, causes.RemedyMovesData) || cause == "forced-new-cluster"
 	members := slices.Clone(g.Voters)
 	for _, n := range g.Nodes {
@@ -69,6 +72,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 			members = append(members, n.Node)
 		}
 	}
+
 	if causes.Has(cause, causes.LacksQuorum|causes.NamesObservers) || cause == "ghost-voters" {
 		members = slices.DeleteFunc(members, func(node string) bool { return isConcerned(node) || isEmpty(g, node) })
 	}
@@ -78,12 +82,14 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 	if len(members) == 0 {
 		return s
 	}
+
 	slices.Sort(members)
 	s.roles[remaining] = members
 	candidates := members
 	if isDamaged {
 		candidates = slices.DeleteFunc(slices.Clone(members), isConcerned)
 	}
+
 	s.roles[intact] = candidates
 	if node := findNewest(g, candidates); node != "" {
 		s.roles[newest] = []string{node}
@@ -100,10 +106,12 @@ func (s *scene) findHealthy(isConcerned func(string) bool) (node string) {
 		if n.Term != nil {
 			isNewest = *n.Term > term
 		}
+
 		switch {
 		case !n.Logged || isConcerned(n.Node) || answer.IsNamedByFile(s.group, n.Node):
 		case n.Role == "Leader" && isNewest:
-			if node = n.Node; n.Term != nil {
+			node = n.Node
+			if n.Term != nil {
 				term = *n.Term
 			}
 		case node == "" && slices.Contains(s.voters, n.Node):
@@ -167,6 +175,7 @@ func (s *scene) fillProse(text string, subject []string) string {
 	if len(subject) > 1 || len(subject) == 0 && strings.Contains(text, "MISSING") {
 		number = "$2"
 	}
+
 	return roleWord.ReplaceAllStringFunc(numberHole.ReplaceAllString(text, number), func(word string) string {
 		nodes := s.roles[role(word)]
 		if word == "NODE" || word == "MISSING" {

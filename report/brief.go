@@ -29,12 +29,14 @@ func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
 	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {
 		how.Program = program
 	}
+
 	a, g := hypotheses.AnswersOf(r).OfReport()
 	if s := screen.New(r, a, g, how); s == nil {
 		p.nothingRead(r)
 	} else {
 		p.b.WriteString(newFitter(p, s, o).fit(cmp.Or(o.Rows, screenRows)))
 	}
+
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }
@@ -100,6 +102,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	if o.Rows > 0 {
 		f.widest = cmp.Or(o.Width, p.width)
 	}
+
 	headline := f.add(headSection, func(p *page) { p.headline(s, 2) })
 	f.offer(rankHeadline, headline, func(p *page) { p.headline(s, 5) })
 	for i, line := range s.Lines {
@@ -110,11 +113,13 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 			f.offer(rankUnabridged, x, func(p *page) { p.subline(s, line, 0) })
 		}
 	}
+
 	if s.Code != nil {
 		code := f.add(codeSection, nil)
 		f.offer(rankHeadline, code, func(p *page) { p.code(&screen.Code{Place: s.Code.Place, Source: s.Code.Source}) })
 		f.offer(rankCause, code, func(p *page) { p.code(s.Code) })
 	}
+
 	f.addCentre(s)
 	f.addEvidence(s)
 	i := 0 // the caveat for an untested system is always shown, and does not take the first note's rank
@@ -130,6 +135,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 		}
 		f.offer(rank, f.add(noteSection, nil), func(p *page) { p.note(n) })
 	}
+
 	f.addSteps(s)
 	f.addMore(s, o)
 	return f
@@ -190,6 +196,7 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 				p.evidence(x, column, rows)
 			}
 		}
+
 		part := f.add(evidenceSection, nil)
 		switch {
 		case s.IsOfCall && s.Label != screen.Unsafe:
@@ -227,11 +234,13 @@ func (f *fitter) addSteps(s *screen.Screen) {
 	default:
 		return
 	}
+
 	next := f.add(nextSection, func(p *page) { p.writeLabelled(label, first.Reference()) })
 	if n := s.Next; n == nil || len(n.Run)+len(n.Steps) > 0 {
 		f.offer(rank, next, func(p *page) { p.writeLabelled(label, first.Text, styled(faint, first.Reference())) })
 		rank = rankNextCommands
 	}
+
 	if n := s.Next; n != nil {
 		if commands := n.Commands(); commands != nil {
 			f.offer(rank, next, func(p *page) {
@@ -246,6 +255,7 @@ func (f *fitter) addSteps(s *screen.Screen) {
 			p.numberedSteps(n.Steps)
 		})
 	}
+
 	for i, x := range pointers {
 		part, rank, t := f.add(pointerSection, nil), rankPointer, normal
 		if x.IsDestructive {
@@ -265,6 +275,7 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 	if len(s.More) == 0 && o.Command == "" {
 		return
 	}
+
 	more := f.add(moreSection, func(p *page) { p.line(styled(strong, "More: "), styled(normal, "run the same command with --full")) })
 	for i := range slices.Backward(s.More) {
 		limit := f.page.width
@@ -274,6 +285,7 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 		if lipgloss.Width("More: "+s.More[i]) > limit { // a long list of files
 			return
 		}
+
 		f.offer(min(rankMore+(len(s.More)-1-i)*rankNotes, rankNotes), more, func(p *page) {
 			label := "More: "
 			for _, command := range s.More[i:] {
@@ -321,10 +333,12 @@ func (f *fitter) fit(rows int) string {
 		if u.part.section == evidenceSection && !f.arePredecessorsShown(u.part) {
 			continue
 		}
-		if *u.part = u.form; f.compose(nil) > rows {
+		*u.part = u.form
+		if f.compose(nil) > rows {
 			*u.part = before
 		}
 	}
+
 	var b strings.Builder
 	f.compose(&b)
 	return b.String()
@@ -347,7 +361,8 @@ func (f *fitter) compose(b *strings.Builder) (rows int) {
 		if x.section != section && !(x.section == moreSection && section == pointerSection) { // a pointer leads to that command
 			gap = "\n"
 		}
-		if section, rows = x.section, rows+len(gap)+x.rows; b != nil {
+		section, rows = x.section, rows+len(gap)+x.rows
+		if b != nil {
 			b.WriteString(gap + x.text)
 		}
 	}
@@ -363,10 +378,12 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 		p.writeLabelled("Next step:", r.Inputs[i].WithoutRaft.Hint)
 		return
 	}
+
 	p.wrapToWidth([]span{styled(badStrong, "NOTHING READ"), styled(normal, "  ")}, p.measure, 2, styled(strong, nothingReadHeadline))
 	if len(r.Inputs) > 0 {
 		p.blank()
 	}
+
 	for i, in := range r.Inputs {
 		if i == 4 && len(r.Inputs) > 5 {
 			p.line(styledf(faint, "  and %s more", phrase.Count(len(r.Inputs)-i)))
@@ -378,10 +395,12 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 		}
 		p.wrapToWidth([]span{styled(normal, "  ")}, p.measure, 2, styled(normal, why))
 	}
+
 	if len(r.Notes) > 0 {
 		p.blank()
 		p.writeLabelled("Note:", r.Notes[0])
 	}
+
 	p.blank()
 	p.writeLabelled("Next step:", nothingReadStep)
 	p.commands([]string{"raftdiag explain logging"}, 2)

@@ -121,6 +121,7 @@ func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate 
 		}
 		k = c.addColumn(id, name)
 	}
+
 	n := c.nodes[k]
 	*n = columnNode{id: id, name: n.name, last: n.last, shown: n.shown, recent: map[string]int{}}
 	for e := range events {
@@ -148,9 +149,11 @@ func (c *Columns) Say(list []raftdiag.Saying) {
 		if !read || k < 0 {
 			k = slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.name == s.Node })
 		}
+
 		if k < 0 {
 			k = c.addColumn(0, s.Node)
 		}
+
 		c.nodes[k].name = s.Node // prefer the name to the numeric ID
 		at := c.newCell(k, s.Event)
 		at.times, at.until = max(s.Times, 1), max(s.Until, s.Event.Time)
@@ -209,6 +212,7 @@ func (c *Columns) addCell(n *columnNode, at cell, s statement) {
 	if c.Topics != 0 && s.topics&c.Topics == 0 || !c.isInRange(at.order, max(at.order, at.until)) {
 		return
 	}
+
 	if i, ok := n.recent[s.text]; ok {
 		if x := &c.cells[i]; (s.isPeriodic || n.shown-x.index <= mergeWindow) && !x.pausedBefore(at.time) {
 			x.times += at.times
@@ -216,9 +220,11 @@ func (c *Columns) addCell(n *columnNode, at cell, s statement) {
 			return
 		}
 	}
+
 	if s.isRoleChange {
 		clear(n.recent) // never merge events across a role change
 	}
+
 	at.topics, at.text, at.index = s.topics, s.text, n.shown
 	n.shown++
 	n.recent[s.text] = len(c.cells)
@@ -248,9 +254,11 @@ func (c *Columns) Write(w io.Writer, o Options) error {
 	} else if err := c.draw(w, p); err != nil {
 		return err
 	}
+
 	if len(c.rows) > 0 && (c.Topics == 0 || c.Topics&Replication != 0) {
 		c.drawProgress(p)
 	}
+
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }
@@ -316,6 +324,7 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 			p.blank()
 			c.writeHeader(p, order, at)
 		}
+
 		rows++
 		was := day
 		p.writeDateChange(e, &day)
@@ -325,6 +334,7 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 		} else {
 			clock = now
 		}
+
 		p.writeCell(x, now, at, column[x.node], width, len(at) > 1 && at[1]-at[0] < 6, c.nodes[x.node].name)
 		if p.b.Len() >= 1<<16 {
 			if _, err := io.WriteString(w, p.b.String()); err != nil {
@@ -365,10 +375,12 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 			break
 		}
 	}
+
 	text := x.text
 	if crowded {
 		text = name + ": " + text
 	}
+
 	spans := []span{styled(look.tone, text)}
 	if x.times > 1 {
 		often := phrase.Count(x.times) + " times"
@@ -377,12 +389,14 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 		}
 		spans = append(spans, keepTogether(faint, often))
 	}
+
 	room := max(width-cellsMargin-1, 8)
 	lines := p.breakLines(room, spans)
 	if len(lines) > maxCellLines {
 		lines = lines[:maxCellLines]
 		lines[maxCellLines-1] = p.cutWords(lines[maxCellLines-1], room)
 	}
+
 	for i, l := range lines {
 		runs := []span{{text: pad(clock, clockWidth), tone: faint}}
 		clock = ""
@@ -391,6 +405,7 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 			if start < reached {
 				continue
 			}
+
 			runs = appendRun(runs, normal, strings.Repeat(" ", start-reached))
 			if k != column {
 				if k > 0 && start == at[k-1] {
@@ -400,10 +415,12 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 				reached = start + 1
 				continue
 			}
+
 			glyph := p.displayText(look.glyph)
 			if i > 0 {
 				glyph = " "
 			}
+
 			runs = appendRun(appendRun(runs, faint, p.displayText("│")+" "), look.tone, glyph+" ")
 			reached = start + cellsMargin
 			for j, word := range l {
@@ -414,6 +431,7 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 				runs = appendRun(runs, word.tone, lead+word.text)
 				reached += len(lead) + lipgloss.Width(word.text)
 			}
+
 			reached++ // a space before the next bar
 			runs = appendRun(runs, normal, " ")
 		}
@@ -450,9 +468,11 @@ func (c *Columns) addProgress(n *columnNode, at cell, e *raftdiag.Event) {
 	if n.touched == nil {
 		n.touched, n.at = map[raftdiag.NodeID]bool{}, at
 	}
+
 	if n.progress == nil {
 		n.progress = map[raftdiag.NodeID]progressCell{}
 	}
+
 	n.touched[e.Peer] = true
 	n.progress[e.Peer] = progressCell{e.Match, e.Next, e.Set & (raftdiag.HasMatch | raftdiag.HasNext), e.State}
 }
@@ -468,10 +488,12 @@ func (c *Columns) closeRow(n *columnNode) {
 	if n.touched == nil {
 		return
 	}
+
 	n.touched = nil
 	if maps.Equal(n.progress, n.before) || !c.isInRange(n.at.order, n.at.order) {
 		return
 	}
+
 	row := progressRow{at: n.at, peers: maps.Clone(n.progress), regressed: map[raftdiag.NodeID]bool{}}
 	for peer, now := range n.progress {
 		was := n.before[peer]
@@ -480,6 +502,7 @@ func (c *Columns) closeRow(n *columnNode) {
 			row.regressed[peer] = true
 		}
 	}
+
 	n.before = row.peers
 	if k := len(c.rows) - 1; k >= 0 && row.supersedes(&c.rows[k]) {
 		c.rows[k] = row
@@ -499,6 +522,7 @@ func (c *Columns) drawProgress(p *page) {
 		}
 		return "node " + id.String()
 	}
+
 	text := func(r *progressRow, peer raftdiag.NodeID) string {
 		x, ok := r.peers[peer]
 		if !ok {
@@ -513,6 +537,7 @@ func (c *Columns) drawProgress(p *page) {
 		}
 		return p.displayText(t)
 	}
+
 	for i := range c.rows {
 		r := &c.rows[i]
 		leaders = max(leaders, lipgloss.Width(p.displayText(c.nodes[r.at.node].name)))
@@ -522,10 +547,12 @@ func (c *Columns) drawProgress(p *page) {
 			width = max(width, lipgloss.Width(text(r, peer)), lipgloss.Width(name(peer)))
 		}
 	}
+
 	p.section("Match and next of each follower")
 	if regressed {
 		p.wrap([]span{styled(normal, "  ")}, styled(bad, "✗ match decreased, which Raft forbids within a term"))
 	}
+
 	perTable := max((p.width-clockWidth-leaders)/(width+2), 1)
 	for list := range slices.Chunk(slices.Sorted(maps.Keys(peers)), perTable) {
 		p.blank()
@@ -533,6 +560,7 @@ func (c *Columns) drawProgress(p *page) {
 		for _, peer := range list {
 			runs = appendRun(runs, strong, "  "+pad(name(peer), width))
 		}
+
 		p.writeRuns(runs)
 		day := ""
 		var before string
@@ -547,11 +575,13 @@ func (c *Columns) drawProgress(p *page) {
 				}
 				runs = appendRun(runs, t, "  "+pad(text(r, peer), width))
 			}
+
 			if now := fmt.Sprint(runs); now == before {
 				continue // the change concerns a follower in another part of the table
 			} else {
 				before = now
 			}
+
 			p.writeDateChange(e, &day)
 			p.writeRuns(append([]span{{text: timeOf(e) + " ", tone: faint}}, runs...))
 		}

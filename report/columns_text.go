@@ -137,10 +137,12 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 	if e.Has(raftdiag.HasLead) {
 		lead = e.Lead
 	}
+
 	if role != n.role || term != n.term || lead != n.lead {
 		if role != n.role || term != n.term {
 			n.progress, n.before, n.touched = nil, nil, nil
 		}
+
 		n.role, n.term, n.lead = role, term, lead
 		text := "term " + fmt.Sprint(uint64(term))
 		if role != raftdiag.UnknownRole {
@@ -154,6 +156,7 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 		}
 		out = append(out, statement{topics: Elections, text: text, isRoleChange: true})
 	}
+
 	if e.Has(raftdiag.HasVote) && e.Vote != 0 && e.Vote != n.vote {
 		who := e.Vote.String()
 		if e.Vote == n.id {
@@ -161,6 +164,7 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 		}
 		out = append(out, statement{topics: Elections, text: fmt.Sprintf("votes for %s, term %d", who, n.term)})
 	}
+
 	if e.Has(raftdiag.HasVote) {
 		n.vote = e.Vote
 	}
@@ -197,6 +201,7 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftd
 		}
 		return yes
 	}
+
 	switch e.Type {
 	case raftdiag.MsgApp:
 		switch {
@@ -245,12 +250,14 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftd
 			s.text = e.Type.String()
 		}
 	}
+
 	if known && peer != 0 {
 		s.text = arrow + peer.String() + " " + s.text
 	}
 	if term {
 		s.text += fmt.Sprintf(", term %d", e.Term)
 	}
+
 	if f != "" {
 		word, _, _ := describeFate(f)
 		s.text += " " + word
@@ -278,12 +285,14 @@ func sayingTopics(s *raftdiag.Saying) Topic {
 	if s.Event.Symptom != nil {
 		t = signTopics[s.Event.Symptom.Sign]
 	}
+
 	switch s.Mood {
 	case raftdiag.Ruling:
 		t |= Elections
 	case raftdiag.Ailing:
 		t |= Trouble
 	}
+
 	t = cmp.Or(t, Nodes)
 	return t
 }

@@ -24,10 +24,12 @@ func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
 	if slices.ContainsFunc(transcripts, showsEntry) {
 		transcripts = slices.DeleteFunc(transcripts, func(t raftdiag.Transcript) bool { return !showsEntry(t) })
 	}
+
 	p := newPage(o)
 	if len(transcripts) == 0 {
 		p.line(styled(warn, "These logs contain no Raft messages or proposals."))
 	}
+
 	for i := range transcripts {
 		if i > 0 {
 			p.blank()
@@ -40,6 +42,7 @@ func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
 			p.writeMessageGroups(t.Passages, entryRows-(p.height()-top))
 		}
 	}
+
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }
@@ -67,10 +70,12 @@ func (p *page) writeEntry(t *raftdiag.Transcript) {
 		p.wrap(nil, styled(warn, title+" does not appear in these logs."))
 		return
 	}
+
 	p.wrap(nil, styled(strong, title+":"), entryOutcome(x))
 	if origin := entryOrigin(x); origin != "" {
 		p.wrap(nil, styled(normal, origin))
 	}
+
 	p.blank()
 	rows := entryTable(x, clockTime)
 	if tableWidth(rows) > p.width {
@@ -79,6 +84,7 @@ func (p *page) writeEntry(t *raftdiag.Transcript) {
 			p.wrap([]span{styled(normal, "  ")}, styled(faint, "Times are relative to "+timeOf(start)+"."))
 		}
 	}
+
 	p.writeGrid(rows)
 	legend := "ACKNOWLEDGED: the leader received the ack. -: not logged."
 	if slices.ContainsFunc(x.Nodes, func(n raftdiag.EntryProgress) bool {
@@ -99,6 +105,7 @@ func entryOutcome(x *raftdiag.EntryPath) span {
 			applied++
 		}
 	}
+
 	switch {
 	case committed == applied && applied > 0:
 		return styledf(good, "committed and applied on %d of %s.", applied, phrase.CountOf(len(x.Nodes), "node"))
@@ -120,17 +127,20 @@ func entryOrigin(x *raftdiag.EntryPath) string {
 	if len(created) == 0 {
 		return ""
 	}
+
 	in := func(l *raftdiag.ProposalPath) string {
 		if l.Term == nil {
 			return ""
 		}
 		return " in term " + formatNumber(l.Term)
 	}
+
 	last := &created[len(created)-1]
 	text := "Leader " + last.Leader.String() + " appended it" + in(last)
 	if e := appendedAt(last); e.Time != raftdiag.NoStamp {
 		text += " on " + e.Time.Time().Format(time.DateOnly) + " at " + timeOf(e)
 	}
+
 	switch earlier := len(created) - 1; {
 	case earlier == 1:
 		text += ". Leader " + created[0].Leader.String() + " had appended another entry at this index" + in(&created[0])
@@ -161,6 +171,7 @@ func entryTable(x *raftdiag.EntryPath, when func(*raftdiag.Event) string) [][]sp
 	for _, name := range []string{"NODE", "SENT", "RECEIVED", "ACKNOWLEDGED", "COMMITTED", "APPLIED"} {
 		head = append(head, styled(faint, name))
 	}
+
 	rows := [][]span{head}
 	for i := range x.Nodes {
 		n := &x.Nodes[i]
@@ -242,7 +253,8 @@ func (p *page) writeGrid(rows [][]span) {
 	for _, row := range rows {
 		var line []span
 		for k, cell := range row {
-			if cell.text = "  " + cell.text; k < len(row)-1 {
+			cell.text = "  " + cell.text
+			if k < len(row)-1 {
 				cell.text = pad(cell.text, 2+widths[k])
 			}
 			line = append(line, cell)
@@ -268,11 +280,13 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, room int) {
 	for i := range list {
 		if e := sendOrReceive(&list[i]); e != nil {
 			k := messageGroup{cmp.Or(e.From, e.Node), cmp.Or(e.To, e.Node), e.Type, e.Term, e.Reject, list[i].Fate}
-			if groups[k] = append(groups[k], e); len(groups[k]) == 1 {
+			groups[k] = append(groups[k], e)
+			if len(groups[k]) == 1 {
 				order = append(order, k)
 			}
 		}
 	}
+
 	const frame, fewest = 2, 3 // the heading and the last row; groups
 	shown := slices.Clone(order)
 	isRoutine := func(k messageGroup) int {
@@ -281,6 +295,7 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, room int) {
 		}
 		return 1
 	}
+
 	slices.SortStableFunc(shown, func(a, b messageGroup) int { return isRoutine(a) - isRoutine(b) })
 	shown = shown[:min(len(shown), max(room-frame, fewest))]
 	rows := [][]span{{styled(faint, "FIRST"), styled(faint, "LAST"), styled(faint, "COUNT"), styled(faint, "MESSAGE"),
@@ -289,10 +304,12 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, room int) {
 		if !slices.Contains(shown, k) {
 			continue
 		}
+
 		events, last := groups[k], ""
 		if len(events) > 1 {
 			last = clockTime(events[len(events)-1])
 		}
+
 		message := fmt.Sprintf("%s->%s %s", k.from, k.to, k.kind)
 		if k.reject {
 			message += " reject"
@@ -300,18 +317,22 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, room int) {
 		if k.term > 0 {
 			message += fmt.Sprintf(" term %d", k.term)
 		}
+
 		word, _, t := describeFate(k.fate)
 		if k.fate == raftdiag.InFlight { // it may not have been sent yet
 			word = "logs end first"
 		}
+
 		rows = append(rows, []span{styled(normal, clockTime(events[0])), styled(normal, last), styled(normal, phrase.Count(len(events))),
 			styled(normal, message), styled(t, strings.ToLower(word))})
 	}
+
 	if tableWidth(rows) > p.width {
 		for i := range rows {
 			rows[i] = slices.Delete(rows[i], 1, 2)
 		}
 	}
+
 	p.writeGrid(rows)
 	more := "Add --full to list"
 	if left := len(order) - len(shown); left > 0 {

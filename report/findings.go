@@ -51,17 +51,21 @@ func (h head) plainLines() []string {
 	for _, line := range s.Lines {
 		lines = append(lines, capText(line))
 	}
+
 	if c := s.Code; c != nil {
 		for _, c := range append([]screen.Code{*c}, c.Others...) {
 			lines = append(lines, capText(strings.TrimSuffix(c.Place+": "+c.Source, ": ")))
 		}
 	}
+
 	for _, x := range s.Hypotheses {
 		lines = append(lines, strings.Join(strings.Fields(x.Mark.Glyph()+" "+x.ID+" "+x.Name), " ")+": "+capText(x.Counts))
 	}
+
 	for _, x := range s.Evidence[:min(len(s.Evidence), screenEvidence)] {
 		lines = append(lines, fmt.Sprintf("Evidence: %s:%d: %s", capText(x.Source), x.Line, logtext.Shorten(Safe(x.Text), 200, "…")))
 	}
+
 	pointers := s.Pointers
 	if p := s.Next; p != nil && len(strings.Join(p.Lines(), "")) > mostProcedure {
 		pointers = slices.Insert(pointers, 0, p.Pointer())
@@ -72,9 +76,11 @@ func (h head) plainLines() []string {
 		}
 		lines = append(lines, "Next step: "+strings.Join(whole, "\n"))
 	}
+
 	for _, p := range pointers {
 		lines = append(lines, logtext.Defuse(capText(p.Text))+" "+p.Reference())
 	}
+
 	for _, n := range s.Notes {
 		lines = append(lines, string(n.Kind)+": "+capText(n.Text))
 	}
@@ -115,12 +121,15 @@ func listCIFindings(h head) []ciFinding {
 	if g.Verdict == raftdiag.Healthy {
 		return nil
 	}
+
 	out := []ciFinding{newCIFinding(g, h.answer, g.Verdict)}
 	if d := answer.AnnotatedDeviation(g); d != nil {
-		if out[0].deviation = d; out[0].rule == "" {
+		out[0].deviation = d
+		if out[0].rule == "" {
 			out[0].rule, out[0].title = d.Rule, d.Rule
 		}
 	}
+
 	mainViolation, mainEpisode := answer.MainFinding(g)
 	for i := range g.Violations {
 		v := &g.Violations[i]
@@ -130,6 +139,7 @@ func listCIFindings(h head) []ciFinding {
 		a := h.source.OfViolation(g, v)
 		out = append(out, newCIFinding(g, &a, v.Verdict()))
 	}
+
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		if e == mainEpisode {
@@ -150,11 +160,13 @@ func newCIFinding(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVer
 			n.title = v.Title
 		}
 	}
+
 	for i := 0; i < len(g.Episodes) && a.Cause != nil && n.title == ""; i++ {
 		if causes := g.Episodes[i].Causes; len(causes) > 0 && causes[0].Name == n.rule {
 			n.title = cmp.Or(causes[0].Title, n.rule)
 		}
 	}
+
 	n.title = cmp.Or(n.title, n.rule)
 	return n
 }

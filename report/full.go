@@ -81,16 +81,19 @@ func (f *fullReport) writeAnswer(a *raftdiag.Answer, g *raftdiag.Group) {
 		}
 		f.quotes(s.Evidence)
 	}
+
 	verdict := string(*f.report.Verdict)
 	if worst, _ := Worst(f.report); worst != nil && worst.Verdict != raftdiag.Healthy {
 		verdict += " (" + describeProblem(worst) + ")"
 	}
+
 	notes := slices.DeleteFunc(slices.Concat(s.Notes, s.Details), func(n screen.Note) bool { return n.Kind == screen.InputNote })
 	f.blank()
 	f.notes(append(notes, screen.Note{Kind: "Verdict", Text: verdict}))
 	for _, p := range s.Procedures {
 		f.writeProcedure(p)
 	}
+
 	if g != nil {
 		f.otherProcedures(g)
 	}
@@ -116,15 +119,18 @@ func (f *fullReport) otherProcedures(g *raftdiag.Group) {
 			}
 		}
 	}
+
 	if question != nil && question.Run != "" {
 		probes := screen.Procedures(answer.AskSteps(question))
 		list = append(list, slices.DeleteFunc(probes, func(p screen.Procedure) bool { return len(p.Run) == 0 })...)
 	}
+
 	for _, p := range list {
 		if !slices.ContainsFunc(f.procedures, p.IsLike) {
 			f.writeProcedure(p)
 		}
 	}
+
 	isProbe := func(p screen.Procedure) bool { return slices.Contains(p.Run, question.Run) }
 	if question != nil && question.Heed != "" && slices.ContainsFunc(f.procedures, isProbe) {
 		f.blank()
@@ -146,13 +152,15 @@ func (f *fullReport) writeGroups(main *raftdiag.Group) {
 	if len(groups) > 1 {
 		f.writeOverview(kinds, countGroups(groups))
 	}
+
 	shown := 0
 	for _, k := range kinds {
 		if k.verdict == raftdiag.Healthy && len(kinds) > 1 {
 			continue
 		}
 		for _, g := range k.groups {
-			if shown++; shown <= maxKinds {
+			shown++
+			if shown <= maxKinds {
 				f.writeGroup(g, k, g == main)
 			}
 			if k.verdict != raftdiag.Healthy {
@@ -160,6 +168,7 @@ func (f *fullReport) writeGroups(main *raftdiag.Group) {
 			}
 		}
 	}
+
 	if shown > maxKinds {
 		f.blank()
 		f.paragraph(styledf(warn, "%s more are not shown. Select one with --group NAME, or see the JSON report.", phrase.Count(shown-maxKinds)))
@@ -180,6 +189,7 @@ func (f *fullReport) writeOverview(kinds []groupClass, total int) {
 		rows = append(rows, []span{styled(verdictTone(k.verdict), string(k.verdict)), styled(normal, phrase.Count(k.size())),
 			styled(normal, k.title+": "+strings.Join(names, ", "))})
 	}
+
 	f.title(phrase.Count(total) + " groups")
 	f.table([]string{"verdict", "groups", "finding"}, rows)
 	f.leftOut(len(kinds) - len(rows))
@@ -222,15 +232,18 @@ func (f *fullReport) writeHistory(list []raftdiag.HistoryRow) {
 			seen[d.Day] = true
 		}
 	}
+
 	if len(seen) < 2 {
 		return
 	}
+
 	days := slices.Sorted(maps.Keys(seen))
 	days = days[max(len(days)-historyDays, 0):]
 	head := []string{"event", "all"}
 	for _, day := range days {
 		head = append(head, day[max(len(day)-len("01-02"), 0):])
 	}
+
 	var rows [][]span
 	for _, h := range list {
 		row := []span{styled(normal, answer.NameHistoryRow(&h)), styled(normal, phrase.Count(h.Count))}
@@ -242,6 +255,7 @@ func (f *fullReport) writeHistory(list []raftdiag.HistoryRow) {
 		}
 		rows = append(rows, row)
 	}
+
 	f.title("History (the last days with events, UTC)")
 	f.table(head, rows)
 }
@@ -257,10 +271,12 @@ func (f *fullReport) writeInputs() {
 	if len(list) > maxInputs {
 		slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(inputSeverity(b), inputSeverity(a)) })
 	}
+
 	var items, notes [][]span
 	for _, in := range list[:min(len(list), maxInputs)] {
 		items = append(items, describeInput(in))
 	}
+
 	if len(items) > 0 {
 		f.title(countOf(len(list), "input"))
 		if dir := commonDir(list); dir != "" {
@@ -269,6 +285,7 @@ func (f *fullReport) writeInputs() {
 		f.list(items)
 		f.leftOut(len(list) - len(items))
 	}
+
 	for _, n := range f.report.Notes {
 		notes = append(notes, []span{styled(normal, n)})
 	}
@@ -292,6 +309,7 @@ func describeInput(in raftdiag.Input) []span {
 			facts = append(facts, text)
 		}
 	}
+
 	add(in.Node != nil, phrase.Node(deref(in.Node)))
 	add(true, cmp.Or(in.Format, "format not recognised"))
 	add(true, countOf(in.Lines, "line")+", "+countOf(in.Events, "event"))

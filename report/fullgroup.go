@@ -19,30 +19,36 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
 	if g.Group == "" && len(f.report.Groups) == 1 {
 		name = "Details"
 	}
+
 	f.rule(name, g.Verdict)
 	if others := k.size() - 1; others > 0 && g.Verdict != raftdiag.Healthy {
 		f.paragraph(styledf(faint, "Same finding in %s. Select one with --group NAME.", countOf(others, "more group")))
 	}
+
 	e := g.WorstEpisode()
 	if e == nil && len(g.Violations) == 0 {
 		f.paragraph(styled(normal, g.Summary))
 	}
+
 	for _, v := range g.Violations {
 		f.title("Impossible state: " + v.Name + answer.DescribeNodes(v.Nodes))
 		f.writeFinding(v.Summary, v.Evidence, v.Rule, v.Remedy)
 	}
+
 	if e != nil {
 		f.writeEpisode(g, e)
 	}
 	if !isMain && g.Verdict != raftdiag.Healthy {
 		f.otherProcedures(g)
 	}
+
 	if g.Verdict != raftdiag.Healthy || len(f.report.Groups) == 1 {
 		f.writeHypotheses(g, e)
 		f.writeEpisodeList(g)
 		f.writeLeaders(g)
 		f.writeNodes(g)
 	}
+
 	f.writeMissingEvidence(g)
 	for i, n := range g.Notes[:min(len(g.Notes), maxNotes)] {
 		if i == 0 {
@@ -59,10 +65,12 @@ func (f *fullReport) writeFinding(summary string, evidence []raftdiag.Quote, rul
 	if summary != "" {
 		f.paragraph(styled(normal, summary))
 	}
+
 	f.writeEvidence(evidence, maxQuotes)
 	if rule != "" {
 		f.paragraph(styled(strong, "Raft rule:"), styled(normal, rule))
 	}
+
 	isWritten := func(p screen.Procedure) bool {
 		return strings.Contains(strings.ToLower(p.Title), strings.ToLower(strings.TrimSuffix(remedy, "."))) || strings.HasSuffix(remedy, p.Title)
 	}
@@ -76,6 +84,7 @@ func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 	if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Summary == e.Summary }) {
 		f.paragraph(styled(normal, e.Summary))
 	}
+
 	f.paragraph(append([]span{styled(strong, "Impact:"), styled(normal, describeImpact(e)+", from")}, describeSpan(e)...)...)
 	if len(e.Causes) == 0 && len(e.Remedies) == 0 {
 		f.writeFinding("", nil, "", e.Remedy)
@@ -83,6 +92,7 @@ func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 	if answer.FollowsEntry(e) {
 		f.gates(newPicture(e))
 	}
+
 	for i, c := range e.Causes {
 		if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == c.Name && v.Summary == c.Summary }) {
 			continue
@@ -97,6 +107,7 @@ func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 		f.writeFinding(c.Summary, c.Evidence, c.Rule, c.Remedy)
 	}
+
 	if e.FailurePoint == nil && len(e.Suspects) > 0 {
 		var rows [][]span
 		for _, x := range e.Suspects {
@@ -119,6 +130,7 @@ func describeSpan(e *raftdiag.Episode) (out []span) {
 	if len(out) == 0 {
 		out = append(out, styled(normal, "the start of the log"))
 	}
+
 	switch took := formatTimeRange(e.Start, e.End); {
 	case e.IsOngoing():
 		return append(out, styled(normal, "to the end of the log"))
@@ -138,10 +150,12 @@ func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 		if i == 0 {
 			f.title("Progress of the entry on each node")
 		}
+
 		name := phrase.Node(x.Node)
 		if x.Leader {
 			name = "leader " + x.Node
 		}
+
 		t, status := bad, x.Status
 		switch x.Status {
 		case "passed":
@@ -155,10 +169,12 @@ func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 		case "unknown":
 			t, status = warn, "unknown from "+x.Gate+" on"
 		}
+
 		line := []span{styled(strong, name+":"), styled(t, status+"."), styled(normal, x.Summary)}
 		if !x.Logged && x.Status != "unknown" { // where it is unknown, the summary says why
 			line = append(line, styled(faint, "(its log is missing)"))
 		}
+
 		f.paragraph(line...)
 		f.writeEvidence(x.Evidence, 4)
 	}
@@ -183,6 +199,7 @@ func (f *fullReport) writeHypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 		case mark == screen.NotLogged: // its summary argues from another hypothesis
 			reason = "no line bears on it"
 		}
+
 		if reason == before && reason != "" {
 			reason = "same reason"
 		} else {
@@ -190,6 +207,7 @@ func (f *fullReport) writeHypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 		rows = append(rows, []span{styled(t, verdict), styled(normal, answer.WithID(h.Name)), styled(normal, reason)})
 	}
+
 	if len(rows) > 0 {
 		f.title("Hypotheses")
 		f.table([]string{"verdict", "hypothesis", "reason"}, rows)
@@ -221,9 +239,11 @@ func (f *fullReport) writeMissingEvidence(g *raftdiag.Group) {
 			texts = append(texts, h.Ask)
 		}
 	}
+
 	if g.Verdict == raftdiag.Healthy && !g.Short() {
 		texts = listUnlogged(g)
 	}
+
 	var items [][]span
 	for i, text := range texts {
 		if text != "" && !slices.Contains(texts[:i], text) {
@@ -244,11 +264,13 @@ func listUnlogged(g *raftdiag.Group) (out []string) {
 		hasRole = hasRole || n.Role != "" && n.Role != raftdiag.UnknownRole.String()
 		hasApplied = hasApplied || n.Applied != nil
 	}
+
 	add := func(is bool, text string) {
 		if is {
 			out = append(out, text)
 		}
 	}
+
 	add(len(nodes) > 0, phrase.Plural(len(nodes), "the log of ", "the logs of ")+phrase.SomeNodes(nodes, ""))
 	add(len(g.Ledgers.Pairs) == 0, "Raft messages")
 	add(!SeesCommits(g), "commits")
@@ -276,6 +298,7 @@ func (f *fullReport) writeEpisodeList(g *raftdiag.Group) {
 		facts = append(facts, describeImpact(e), "from")
 		items = append(items, append([]span{styled(strong, episodeTitle(e)+":"), styled(normal, strings.Join(facts, ", "))}, describeSpan(e)...))
 	}
+
 	if len(items) > 0 {
 		f.title(countOf(len(g.Episodes), "incident") + ", newest first")
 		f.list(items)
@@ -295,6 +318,7 @@ func (f *fullReport) writeLeaders(g *raftdiag.Group) {
 			}
 			continue
 		}
+
 		term, text := formatNumber(&t.Term), describeTenure(&t)
 		if t.Term == 0 { // the log prints none
 			term = "?"
@@ -304,6 +328,7 @@ func (f *fullReport) writeLeaders(g *raftdiag.Group) {
 		}
 		rows = append(rows, []span{styled(normal, term), styled(normal, cmp.Or(deref(t.Leader), "none")), styled(normal, text)})
 	}
+
 	if len(rows) > 0 {
 		f.title("Leaders")
 		f.table([]string{"term", "leader", "tenure"}, rows)
@@ -336,10 +361,12 @@ func (f *fullReport) writeNodes(g *raftdiag.Group) {
 		for _, figure := range []*uint64{n.Term, n.Commit, n.Last, n.Applied} {
 			row = append(row, styled(normal, formatNumber(figure)))
 		}
-		if rows = append(rows, row); describeNode(&n) != "" {
+		rows = append(rows, row)
+		if describeNode(&n) != "" {
 			remarks = append(remarks, []span{styled(strong, phrase.Node(n.Node)+":"), styled(normal, describeNode(&n))})
 		}
 	}
+
 	for i := len(head) - 1; i >= 2; i-- {
 		if !slices.ContainsFunc(rows, func(row []span) bool { return row[i].text != "?" }) {
 			head = slices.Delete(head, i, i+1)
@@ -348,6 +375,7 @@ func (f *fullReport) writeNodes(g *raftdiag.Group) {
 			}
 		}
 	}
+
 	if len(rows) > 0 {
 		f.title("Nodes at the end of their logs")
 		f.table(head, rows)

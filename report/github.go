@@ -28,11 +28,13 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	if r.Verdict == nil {
 		writeAnnotation(&b, "error", "", 0, "Raft: nothing read", "No input yielded a Raft event, so nothing is known about the cluster.")
 	}
+
 	h := headOf(r)
 	groups := groupsWorstFirst(r)
 	if i := slices.Index(groups, h.group); i > 0 {
 		groups = slices.Insert(slices.Delete(groups, i, i+1), 0, h.group)
 	}
+
 	shown, more, seen := 0, 0, annotated{}
 	for _, g := range groups {
 		if r.Verdict == nil || g.Verdict == raftdiag.Healthy {
@@ -41,15 +43,18 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 		if seen.repeats(answer.AnnotatedDeviation(g), g.Verdict) {
 			continue
 		}
-		if shown++; shown > maxAnnotations {
+		shown++
+		if shown > maxAnnotations {
 			more += max(g.Alike, 1)
 			continue
 		}
 		annotateAnswer(&b, h.forGroup(g), commonDir(listLogs(r)), o)
 	}
+
 	if more > 0 {
 		writeAnnotation(&b, "warning", "", 0, "Raft: more findings", phrase.Count(more)+" more groups have findings; the report lists them.")
 	}
+
 	// Healthy and omitted groups have no annotation that would quote their test.
 	if failures := listFailures(r); len(failures) > 1 || len(failures) == 1 && shown == 0 {
 		for i := range failures {
@@ -57,6 +62,7 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 		}
 		writeAnnotation(&b, "notice", "", 0, "Raft: failed tests", failures...)
 	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -68,6 +74,7 @@ func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 	if h.group.Group != "" {
 		title += " in " + h.group.Group
 	}
+
 	a := *h.answer
 	a.Proof, a.Harmless, a.UnknownError = slices.Clone(a.Proof[:min(len(a.Proof), annotatedLines)]), nil, nil
 	file, line := "", int64(0)
@@ -79,10 +86,12 @@ func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 		}
 		q.Source = cmp.Or(path, strings.TrimPrefix(capText(q.Source), dir))
 	}
+
 	d := answer.AnnotatedDeviation(h.group)
 	if path := o.codePath(d); path != "" {
 		file, line = path, int64(d.Location.Line)
 	}
+
 	h.answer = &a
 	writeAnnotation(b, annotationLevel(h.group.Verdict), file, line, title, h.plainLines()...)
 }
@@ -106,17 +115,20 @@ func writeAnnotation(b *strings.Builder, level, file string, line int64, title s
 			fmt.Fprintf(b, "line=%d,", line)
 		}
 	}
+
 	b.WriteString("title=" + commandProperty(truncate(Safe(title), 200, "…")) + "::")
 	var lines []string
 	size := 0
 	for _, t := range text {
-		if size += len(t) + 1; size > maxAnnotation { // a procedure must not be cut
+		size += len(t) + 1
+		if size > maxAnnotation { // a procedure must not be cut
 			break
 		}
 		for line := range strings.SplitSeq(t, "\n") {
 			lines = append(lines, strings.TrimSpace(Safe(line)))
 		}
 	}
+
 	all := cmp.Or(strings.Join(lines, "\n"), "See the full report.") // GitHub drops a command without a text
 	b.WriteString(commandData(all) + "\n")
 }
@@ -139,6 +151,7 @@ func (o Options) repositoryPath(source string) string {
 	case source != "-" && filepath.IsLocal(source):
 		path = filepath.ToSlash(filepath.Clean(source))
 	}
+
 	if path != Safe(path) || strings.TrimSpace(path) == "" { // not a plausible repository path
 		return ""
 	}

@@ -211,7 +211,8 @@ func TestReportWithoutAnswer(t *testing.T) {
 	if stored.Answer != nil || stored.Groups[0].Answer != nil {
 		t.Error("rendering changes the report")
 	}
-	if report.Headlines(&stored); !strings.HasPrefix(before, "DOWN ") || screen(t, &stored, 80) != before {
+	report.Headlines(&stored)
+	if !strings.HasPrefix(before, "DOWN ") || screen(t, &stored, 80) != before {
 		t.Errorf("without an answer:\n%swith one:\n%s", before, screen(t, &stored, 80))
 	}
 }

@@ -372,7 +372,8 @@ func wellFormed(t fataler, doc string) {
 	fence, cells, folded := "", 0, false
 	for _, line := range strings.Split(doc, "\n") {
 		if fence == "" && (folds.MatchString(line) || line == "</details>") {
-			if folded = !folded; folded != (line != "</details>") {
+			folded = !folded
+			if folded != (line != "</details>") {
 				t.Fatalf("%q in the wrong place of\n%s", line, doc)
 			}
 			continue

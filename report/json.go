@@ -27,16 +27,19 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 			head.HealthyGroups = append(head.HealthyGroups, raftdiag.HealthyGroup{Group: g.Group, Summary: g.Summary})
 		}
 	}
+
 	whole, err := marshalCompact(new(bytes.Buffer), &head)
 	if err != nil {
 		return err
 	}
+
 	before, behind, _ := bytes.Cut(whole, []byte(`"groups":[]`))
 	p := &indenter{w: bufio.NewWriterSize(w, 1<<16)}
 	p.write(before)
 	p.write([]byte(`"groups":`))
 	next := byte('[')
 	var room bytes.Buffer
+
 	for i := range r.Groups {
 		if short(i) {
 			continue
@@ -49,11 +52,13 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 		p.write(g)
 		next = ','
 	}
+
 	if next == '[' {
 		p.write([]byte(`[]`))
 	} else {
 		p.write([]byte(`]`))
 	}
+
 	p.write(behind)
 	p.w.WriteByte('\n')
 	return p.w.Flush()
@@ -88,7 +93,8 @@ func (p *indenter) write(b []byte) {
 			for ordinary[b[end]] {
 				end++
 			}
-			if end++; b[end-1] == '"' {
+			end++
+			if b[end-1] == '"' {
 				out = append(out, b[i:end]...)
 			} else {
 				end = stringEnd(b, i)
@@ -117,6 +123,7 @@ func (p *indenter) write(b []byte) {
 		}
 		i++
 	}
+
 	p.w.Write(out)
 	p.out = out
 }
@@ -154,6 +161,7 @@ func withEmptySlices(v reflect.Value) reflect.Value {
 	if !hasNilSlice(v) {
 		return v
 	}
+
 	switch v.Kind() {
 	case reflect.Pointer:
 		p := reflect.New(v.Type().Elem())
@@ -212,6 +220,7 @@ func Harmless(json []byte) []byte {
 	if !bytes.Contains(json, []byte("##")) && !bytes.ContainsFunc(json, func(r rune) bool { return r != '\n' && logtext.IsHidden(r) }) {
 		return json
 	}
+
 	out := make([]byte, 0, len(json)+16)
 	for i := 0; i < len(json); {
 		if json[i] != '"' {
@@ -234,19 +243,24 @@ func appendEscapedString(out, b []byte) []byte {
 		for i < len(b) && b[i] < 0x7F && b[i] != '#' {
 			i++
 		}
-		if out = append(out, b[start:i]...); i == len(b) {
+
+		out = append(out, b[start:i]...)
+		if i == len(b) {
 			break
 		}
+
 		if b[i] == '#' && i > 0 && b[i-1] == '#' {
 			out = append(out, `\u0023`...)
 			i++
 			continue
 		}
+
 		if b[i] < utf8.RuneSelf && b[i] != 0x7F {
 			out = append(out, b[i])
 			i++
 			continue
 		}
+
 		r, n := utf8.DecodeRune(b[i:])
 		switch {
 		case !logtext.IsHidden(r):

@@ -27,24 +27,28 @@ func JUnit(w io.Writer, r *raftdiag.Report) error {
 	if r.Verdict == nil {
 		suites = []suite{nothingReadSuite(r)}
 	}
+
 	h := headOf(r)
 	for i := range r.Groups {
 		if r.Verdict != nil {
 			suites = append(suites, groupSuite(h.forGroup(&r.Groups[i])))
 		}
 	}
+
 	x := &xmlWriter{}
 	x.b.WriteString(xml.Header)
 	total := suite{name: "raftdiag"}
 	for _, s := range suites {
 		total.cases = append(total.cases, s.cases...)
 	}
+
 	x.openElement("testsuites", append([]string{"name", "raftdiag"}, total.countAttributes("skipped")...)...)
 	for _, s := range suites {
 		attrs := append([]string{"name", s.name}, s.countAttributes()...)
 		if at := junitTimestamp(r); at != "" {
 			attrs = append(attrs, "timestamp", at)
 		}
+
 		x.openElement("testsuite", attrs...)
 		if len(s.properties) > 0 {
 			x.openElement("properties")
@@ -53,6 +57,7 @@ func JUnit(w io.Writer, r *raftdiag.Report) error {
 			}
 			x.closeElement("properties")
 		}
+
 		for _, c := range s.cases {
 			attrs := []string{"classname", c.class, "name", c.name, "time", "0"}
 			if c.result == "" {
@@ -65,6 +70,7 @@ func JUnit(w io.Writer, r *raftdiag.Report) error {
 		}
 		x.closeElement("testsuite")
 	}
+
 	x.closeElement("testsuites")
 	_, err := w.Write(x.b.Bytes())
 	return err
@@ -89,6 +95,7 @@ func (s *suite) countAttributes(without ...string) []string {
 	for _, c := range s.cases {
 		n[c.result]++
 	}
+
 	out := []string{"tests", fmt.Sprint(len(s.cases))}
 	for _, c := range [][2]string{{"failures", "failure"}, {"errors", "error"}, {"skipped", "skipped"}} {
 		if !slices.Contains(without, c[0]) {
@@ -111,11 +118,13 @@ func nothingReadSuite(r *raftdiag.Report) suite {
 		}
 		lines = append(lines, line)
 	}
+
 	for i, n := range r.Notes {
 		if i < maxNotes {
 			lines = append(lines, capText(n))
 		}
 	}
+
 	return suite{name: "raftdiag", cases: []testcase{{class: "raftdiag", name: "inputs", result: "error", kind: "nothing-read",
 		message: "no input yielded a Raft event", body: strings.Join(lines, "\n")}}}
 }
@@ -128,6 +137,7 @@ func groupSuite(h head) suite {
 	if text := describeFailure(g.TestRun); text != "" {
 		s.properties = append(s.properties, "test", text)
 	}
+
 	decided := testcase{class: class, name: "decided", kind: string(raftdiag.Undecided)}
 	if g.Verdict == raftdiag.Undecided {
 		decided.result, decided.message, decided.body = "error", screen.Summary(a), strings.Join(h.plainLines(), "\n")
@@ -136,11 +146,13 @@ func groupSuite(h head) suite {
 		decided.result, decided.kind = "failure", string(raftdiag.Fault)
 		decided.message, decided.body = screen.Summary(a), strings.Join(h.plainLines(), "\n")
 	}
+
 	s.cases = append(s.cases, decided)
 	if d := answer.MainDeviation(g); d != nil && g.Verdict.Worse(raftdiag.Degraded) {
 		s.cases = append(s.cases, testcase{class: class, name: "rule " + d.Rule, kind: d.Rule, result: "failure",
 			message: screen.Summary(a), body: strings.Join(h.plainLines(), "\n")})
 	}
+
 	for _, f := range g.Hypotheses {
 		c := testcase{class: class, name: visibleNameOr(answer.WithID(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
 		switch {
@@ -158,12 +170,14 @@ func groupSuite(h head) suite {
 		}
 		s.cases = append(s.cases, c)
 	}
+
 	names := slices.Clone(stateNames)
 	for _, v := range g.Violations {
 		if !slices.Contains(names, v.Name) {
 			names = append(names, v.Name)
 		}
 	}
+
 	for _, name := range names {
 		c := testcase{class: class, name: "impossible state " + name, kind: name}
 		var bodies, messages []string
@@ -174,6 +188,7 @@ func groupSuite(h head) suite {
 				bodies = append(bodies, evidenceText(v.Evidence, v.Remedy))
 			}
 		}
+
 		c.message, c.body = strings.Join(messages, "; "), strings.Join(bodies, "\n")
 		if c.result != "" && name == deref(a.Cause) {
 			c.message, c.body = screen.Summary(a), strings.Join(append(h.plainLines(), c.body), "\n")
@@ -201,9 +216,11 @@ func failureBody(g *raftdiag.Group, f raftdiag.Finding) string {
 			e = o
 		}
 	}
+
 	if e == nil || len(e.Causes) == 0 {
 		return evidenceText(f.Evidence, "")
 	}
+
 	var parts []string
 	for _, c := range e.Causes {
 		head := "cause: " + capText(c.Name)
@@ -224,6 +241,7 @@ func evidenceText(list []raftdiag.Quote, remedy string) string {
 		}
 		lines = append(lines, fmt.Sprintf("%s:%d: %s", capText(q.Source), q.Line, strings.TrimSpace(capText(q.Text))))
 	}
+
 	if remedy != "" {
 		lines = append(lines, "what to do: "+capText(remedy))
 	}
@@ -241,6 +259,7 @@ func junitTimestamp(r *raftdiag.Report) string {
 			first = t
 		}
 	}
+
 	if first.IsZero() || first.Year() < 1 || first.Year() > 9999 {
 		return ""
 	}
@@ -306,6 +325,7 @@ func (x *xmlWriter) writeResult(c testcase) {
 		x.emptyElement(c.result, attrs...)
 		return
 	}
+
 	x.startTag(c.result, attrs)
 	x.b.WriteByte('>')
 	for i, line := range strings.Split(c.body, "\n") {

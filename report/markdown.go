@@ -32,6 +32,7 @@ func Markdown(w io.Writer, r *raftdiag.Report) error {
 		d.writeBlock(fmt.Sprintf("This document was cut to fit a comment (%s characters): %s omitted from: %s. The JSON report has everything.",
 			phrase.Count(maxMarkdown), countOf(d.cut, "part"), strings.Join(d.cutFrom, "; ")))
 	}
+
 	_, err := io.WriteString(w, d.b.String())
 	return err
 }
@@ -63,7 +64,8 @@ func (d *document) addBlocks(parts ...string) {
 // countOmitted counts an omitted part and records its section.
 func (d *document) countOmitted() {
 	const most = 8
-	if d.cut++; len(d.cutFrom) < most && len(d.section) < room/most/2 && !slices.Contains(d.cutFrom, d.section) {
+	d.cut++
+	if len(d.cutFrom) < most && len(d.section) < room/most/2 && !slices.Contains(d.cutFrom, d.section) {
 		d.cutFrom = append(d.cutFrom, d.section)
 	}
 }
@@ -103,6 +105,7 @@ func escapeMarkdown(text string) string {
 		if i+1 < len(text) {
 			next = text[i+1]
 		}
+
 		switch c {
 		case '<':
 			b.WriteString("&lt;")
@@ -126,6 +129,7 @@ func escapeMarkdown(text string) string {
 		default:
 			b.WriteByte(c)
 		}
+
 		if needsZeroWidthSpace(text, i, c, next) {
 			b.WriteString("&#8203;")
 		}
@@ -212,18 +216,22 @@ func (d *document) head(s *screen.Screen) {
 	for _, line := range s.Lines {
 		d.paragraph(styled(normal, line))
 	}
+
 	if c := s.Code; c != nil {
 		for _, c := range append([]screen.Code{*c}, c.Others...) {
-			if d.paragraph(styled(strong, c.Place)); c.Source != "" {
+			d.paragraph(styled(strong, c.Place))
+			if c.Source != "" {
 				d.addBlocks(codeBlock(Safe(c.Source)))
 			}
 		}
 	}
+
 	var rows [][]span
 	for _, h := range s.Hypotheses {
 		_, t := markTones(h.Mark)
 		rows = append(rows, []span{styled(t, h.Mark.Glyph()), styled(t, h.ID+" "+h.Name), styled(t, h.Counts)})
 	}
+
 	if len(rows) > 0 {
 		d.table([]string{"", "hypothesis", "counts"}, rows)
 	}
@@ -299,6 +307,7 @@ func (d *document) quotes(list []screen.Evidence) {
 		}
 		lines = append(lines, line)
 	}
+
 	d.addBlocks(codeBlock(lines[:min(len(lines), openQuotes)]...))
 	if n := len(lines) - openQuotes; n > 0 {
 		d.addBlocks("<details><summary>"+countOf(n, "more log line")+"</summary>", codeBlock(lines[openQuotes:]...), "</details>")
@@ -312,17 +321,20 @@ func (d *document) procedure(p screen.Procedure) {
 	for _, fact := range listRisks(p) {
 		risks = append(risks, "- **"+fact[0]+"** "+escapeMarkdown(fact[1]))
 	}
+
 	if p.Source != "" {
 		risks = append(risks, "- **See:** "+codeSpan(p.Source))
 	}
 	if len(risks) > 0 {
 		parts = append(parts, strings.Join(risks, "\n"))
 	}
+
 	addCommands := func(commands []string) {
 		for _, command := range commands {
 			parts = append(parts, codeBlock(Safe(command)))
 		}
 	}
+
 	addCommands(p.Run)
 	for i, s := range p.Steps {
 		parts = append(parts, fmt.Sprintf("**%d.** %s", i+1, escapeMarkdown(s.Text)))

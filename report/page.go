@@ -121,6 +121,7 @@ func commonDir(inputs []raftdiag.Input) string {
 			dir = dir[:strings.LastIndexByte(strings.TrimSuffix(dir, "/"), '/')+1]
 		}
 	}
+
 	if lipgloss.Width(dir) < longDir {
 		return ""
 	}
@@ -148,10 +149,12 @@ func newPage(o Options) *page {
 	if o.Names != nil {
 		p.names = *o.Names
 	}
+
 	p.measure = min(p.width, maxMeasure)
 	if !o.Color {
 		return p
 	}
+
 	r := lipgloss.NewRenderer(io.Discard)
 	r.SetColorProfile(termenv.ANSI) // sixteen colours, so that the terminal's theme decides; yellow is left out: it cannot be read on white
 	st := func(color string) lipgloss.Style {
@@ -161,6 +164,7 @@ func newPage(o Options) *page {
 		}
 		return st
 	}
+
 	p.styles = &[numTones]lipgloss.Style{
 		normal: st(""), strong: st("").Bold(true), faint: st("").Faint(true),
 		bad: st("1"), warn: st("5"), good: st("2"), place: st("6"),
@@ -179,6 +183,7 @@ func (p *page) displayText(text string) string {
 	if !p.ascii {
 		return strings.ReplaceAll(text, "\u00A0", " ")
 	}
+
 	text = asciiGlyphs.Replace(text)
 	for i := 0; i < len(text); i++ {
 		if text[i] >= 0x80 {
@@ -220,14 +225,17 @@ func (p *page) blank() { p.b.WriteByte('\n') }
 // writeRuns writes runs of shown text as one line, without spaces at its end.
 func (p *page) writeRuns(runs []span) {
 	for n := len(runs); n > 0; n-- {
-		if runs[n-1].text = strings.TrimRight(runs[n-1].text, " "); runs[n-1].text != "" {
+		runs[n-1].text = strings.TrimRight(runs[n-1].text, " ")
+		if runs[n-1].text != "" {
 			break
 		}
 	}
+
 	var bare strings.Builder
 	for _, r := range runs {
 		bare.WriteString(r.text)
 	}
+
 	command := logtext.Defuse(bare.String()) != bare.String()
 	for _, r := range runs {
 		if k := strings.IndexByte(r.text, ':'); command && k >= 0 {
@@ -301,6 +309,7 @@ func (p *page) wrapToWidth(label []span, width, limit int, spans ...span) int {
 		indent += lipgloss.Width(text)
 		runs = appendRun(runs, sp.tone, text)
 	}
+
 	if indent > width*2/3 {
 		p.writeRuns(runs) // the label takes a line of its own
 		indent = min(8, len(label[0].text)+2)
@@ -317,6 +326,7 @@ func (p *page) wrapHanging(runs []span, indent, width, limit int, spans []span) 
 	if cutOff {
 		lines = lines[:limit]
 	}
+
 	for i, l := range lines {
 		if i > 0 {
 			runs = appendRun(nil, normal, strings.Repeat(" ", indent))
@@ -324,6 +334,7 @@ func (p *page) wrapHanging(runs []span, indent, width, limit int, spans []span) 
 		if cutOff && i == len(lines)-1 {
 			l = p.cutWords(l, width-indent)
 		}
+
 		for k, w := range l {
 			if k > 0 && (w.tone != l[k-1].tone || w.url != "") {
 				runs = appendRun(runs, normal, strings.Repeat(" ", w.lead))
@@ -334,6 +345,7 @@ func (p *page) wrapHanging(runs []span, indent, width, limit int, spans []span) 
 		}
 		p.writeRuns(runs)
 	}
+
 	if len(lines) == 0 {
 		p.writeRuns(runs)
 		return 1
@@ -347,10 +359,13 @@ func (p *page) cutWords(l []span, width int) []span {
 	for len(l) > 1 && lineWidth(l)+lipgloss.Width(e) > width {
 		l = l[:len(l)-1]
 	}
+
 	l = append([]span(nil), l...)
-	if last := &l[len(l)-1]; lineWidth(l)+lipgloss.Width(e) > width {
+	last := &l[len(l)-1]
+	if lineWidth(l)+lipgloss.Width(e) > width {
 		last.text = prefixOfWidth(last.text, max(width-lipgloss.Width(e), 1))
 	}
+
 	l[len(l)-1].text += e
 	return l
 }
@@ -379,6 +394,7 @@ func (p *page) breakLines(width int, spans []span) [][]span {
 		}
 		line, used = nil, 0
 	}
+
 	put := func(w span, n int) {
 		if len(line) > 0 {
 			used += w.lead
@@ -386,20 +402,24 @@ func (p *page) breakLines(width int, spans []span) [][]span {
 		used += n
 		line = append(line, w)
 	}
+
 	for _, sp := range spans {
 		text := p.displayText(sp.text)
 		if sp.whole && !sp.literal {
 			text = strings.TrimPrefix(text, p.displayText(p.dir))
 		}
+
 		words := strings.Fields(text)
 		if sp.whole || sp.keep && lipgloss.Width(text) <= width {
 			words = []string{text}
 		}
+
 		for i, word := range words {
 			lead := 1
 			if i == 0 {
 				lead = max(sp.lead, 1)
 			}
+
 			for {
 				n := lipgloss.Width(word)
 				if len(line) > 0 && used+lead+n > width {
@@ -416,6 +436,7 @@ func (p *page) breakLines(width int, spans []span) [][]span {
 			}
 		}
 	}
+
 	flush()
 	return lines
 }
@@ -431,6 +452,7 @@ func truncate(text string, n int, ellipsis string) string {
 	if n <= lipgloss.Width(ellipsis) {
 		return strings.Repeat(".", max(n, 0))
 	}
+
 	head := prefixOfWidth(text, n-lipgloss.Width(ellipsis)) // one rune at least, which may be two columns wide
 	if lipgloss.Width(head)+lipgloss.Width(ellipsis) > n {
 		return ellipsis
@@ -450,9 +472,11 @@ func prefixOfWidth(text string, n int) string {
 			break
 		}
 	}
+
 	if len(ends) <= 4*n+16 {
 		ends = append(ends, len(text))
 	}
+
 	lo, hi := 0, len(ends)-1 // the widest that fits lies in ends[lo..hi], or none does
 	for lo < hi {
 		mid := (lo + hi + 1) / 2

@@ -68,6 +68,7 @@ func newPicture(e *raftdiag.Episode) picture {
 	if e.Gate != nil && *e.Gate == "forwarded" {
 		p.gates = gateNames
 	}
+
 	stop := func(status string) gateMark {
 		switch status {
 		case "passed":
@@ -81,6 +82,7 @@ func newPicture(e *raftdiag.Episode) picture {
 		}
 		return unknown
 	}
+
 	first := gateRank("sent")
 	for _, f := range sortedPlaces(e.Followers) {
 		l := lane{label: phrase.Node(f.Node), marks: make([]gateMark, len(p.gates))}
@@ -90,6 +92,7 @@ func newPicture(e *raftdiag.Episode) picture {
 		} else if !f.Voter {
 			l.label = "learner " + f.Node
 		}
+
 		end := gateRank(f.Gate)
 		for i, g := range p.gates {
 			r := gateRank(g)
@@ -105,6 +108,7 @@ func newPicture(e *raftdiag.Episode) picture {
 				l.marks[i] = ahead
 			}
 		}
+
 		if f.Leader && e.Index != nil {
 			l.marks[slices.Index(p.gates, "proposed")] = passed
 			for i := slices.Index(p.gates, "sent"); i < slices.Index(p.gates, "matched"); i++ {
@@ -113,6 +117,7 @@ func newPicture(e *raftdiag.Episode) picture {
 		}
 		p.lanes = append(p.lanes, l)
 	}
+
 	p.lanes = append(p.lanes, quorumLane(e, p.lanes, p.gates))
 	p.gates = slices.Clone(p.gates)
 	for i, gate := range p.gates {
@@ -136,16 +141,19 @@ func quorumLane(e *raftdiag.Episode, lanes []lane, gates []string) lane {
 	if len(e.Followers) == 0 {
 		l.label = "entry"
 	}
+
 	end := len(gateNames)
 	if e.Gate != nil {
 		end = gateRank(*e.Gate)
 	}
+
 	voters := 0
 	for _, f := range e.Followers {
 		if f.Voter {
 			voters++
 		}
 	}
+
 	for i, g := range gates {
 		r := gateRank(g)
 		yes := 0
@@ -154,6 +162,7 @@ func quorumLane(e *raftdiag.Episode, lanes []lane, gates []string) lane {
 				yes++
 			}
 		}
+
 		switch {
 		case g == "forwarded" && r != end:
 		case r == end && e.Impact == raftdiag.SlowedBy:
@@ -199,20 +208,24 @@ func (p *page) writePicture(pic picture, indent int) {
 		l.label = truncate(p.displayText(l.label), max(p.width/4, 9), p.ellipsis())
 		labels = max(labels, lipgloss.Width(l.label))
 	}
+
 	names := 0
 	for _, g := range pic.gates {
 		names += len(g)
 	}
+
 	gap := (p.measure - indent - labels - names) / len(pic.gates)
 	if gap < 1 {
 		p.writeNarrowPicture(pic, indent, labels)
 		return
 	}
+
 	gap = min(gap, 3)
 	head := []span{styled(normal, strings.Repeat(" ", indent+labels))}
 	for _, g := range pic.gates {
 		head = append(head, styled(faint, strings.Repeat(" ", gap)+g))
 	}
+
 	p.line(head...)
 	for _, l := range pic.lanes {
 		row := []span{styled(normal, strings.Repeat(" ", indent)), styled(l.tone, pad(l.label, labels))}
@@ -264,6 +277,7 @@ func (p *page) writeNarrowPicture(pic picture, indent, labels int) {
 				at = pic.gates[i]
 			}
 		}
+
 		if at != "" {
 			row = append(row, styled(faint, "  "+at))
 		}
@@ -279,6 +293,7 @@ func (p *page) writeLegend(pic picture, indent int) {
 			used[m] = true
 		}
 	}
+
 	var parts []span
 	for m := passed; m <= ahead; m++ {
 		if used[m] {

@@ -97,20 +97,24 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 		run.Invocations[0].Notifications = append(run.Invocations[0].Notifications, sarifNotification{level, sarifMessage(text)})
 	}
 	h := headOf(r)
+
 	if r.Verdict == nil {
 		notify("error", "No input yielded a Raft event, so nothing is known about the cluster.")
 	} else {
 		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict)), "state": string(h.answer.State),
 			"answer": capText(screen.Summary(h.answer))}
 	}
+
 	for i, n := range r.Notes {
 		if i < maxNotes {
 			notify("note", n)
 		}
 	}
+
 	for _, text := range listFailures(r) {
 		notify("note", text)
 	}
+
 	left, seen := 0, annotated{}
 	for _, g := range groupsWorstFirst(r) {
 		if r.Verdict == nil {
@@ -127,13 +131,16 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 			run.add(g.Group, n, o)
 		}
 	}
+
 	if left > 0 {
 		notify("warning", phrase.Count(left)+" more findings are left out; the JSON report has them.")
 	}
+
 	data, err := json.MarshalIndent(sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}}, "", "  ")
 	if err != nil {
 		return err
 	}
+
 	_, err = w.Write(append(data, '\n'))
 	return err
 }
@@ -144,6 +151,7 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 	if strings.TrimSpace(Safe(rule)) == "" {
 		rule, title = "unclear", "writes may be held up, and the logs do not show where"
 	}
+
 	rule = capText(rule)
 	rules := &run.Tool.Driver.Rules
 	index := slices.IndexFunc(*rules, func(r sarifRule) bool { return r.ID == rule })
@@ -151,14 +159,17 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 		index = len(*rules)
 		*rules = append(*rules, sarifRule{rule, sarifMessage(title), sarifMessage("raftdiag explain " + rule + " says what it is and what to do."), causesPage})
 	}
+
 	text := string(screen.LabelOf(n.Answer))
 	if group != "" {
 		text += " in " + group
 	}
+
 	text += ": " + screen.Summary(n.Answer)
 	if len(n.Steps) > 0 && n.Steps[0].When == nil {
 		text += " " + strings.Join(append([]string{n.Steps[0].Says}, n.Steps[0].Run...), " ")
 	}
+
 	hash := sha256.Sum256([]byte(strings.Join(append([]string{group, rule}, n.Nodes...), "\x00")))
 	result := sarifResult{RuleID: rule, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifMessage(text),
 		Fingerprints: map[string]string{fingerprint: hex.EncodeToString(hash[:16])}}
@@ -169,6 +180,7 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 		hash = sha256.Sum256([]byte(strings.Join([]string{n.deviation.Rule, path, at.Function}, "\x00")))
 		result.Fingerprints[fingerprint] = hex.EncodeToString(hash[:16])
 	}
+
 	for i, q := range n.Proof[:min(len(n.Proof), 1+maxQuotes)] {
 		path := o.repositoryPath(q.Source)
 		if path == "" {
@@ -177,6 +189,7 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 			}
 			continue
 		}
+
 		l := locate(path, q.Line, q.Text)
 		if q.Says != "" {
 			l.Message = new(sarifMessage(q.Says))
@@ -185,6 +198,7 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 			result.Locations = []sarifLocation{l}
 			continue
 		}
+
 		l.ID = len(result.Related) + 1
 		result.Related = append(result.Related, l)
 	}
@@ -195,7 +209,8 @@ func locate(path string, line int64, text string) (l sarifLocation) {
 	l.Physical.Artifact.URI, l.Physical.Artifact.Base = (&url.URL{Path: path}).String(), "%SRCROOT%"
 	if line > 0 {
 		l.Physical.Region = &sarifRegion{StartLine: line}
-		if text = strings.TrimSpace(capText(text)); text != "" {
+		text = strings.TrimSpace(capText(text))
+		if text != "" {
 			l.Physical.Region.Snippet = &sarifText{text}
 		}
 	}
@@ -220,7 +235,8 @@ var placeholder = regexp.MustCompile(`\{(\d+)\}`)
 // sarifMessage escapes text so that nothing in it is a link or a placeholder.
 func sarifMessage(text string) sarifText {
 	text = strings.ReplaceAll(capText(text), "](", "] (")
-	if text = placeholder.ReplaceAllString(text, "{ $1 }"); strings.TrimSpace(text) == "" {
+	text = placeholder.ReplaceAllString(text, "{ $1 }")
+	if strings.TrimSpace(text) == "" {
 		text = "(empty)"
 	}
 	return sarifText{text}

@@ -36,6 +36,7 @@ func (o object) MarshalJSON() ([]byte, error) {
 			return nil, err
 		}
 	}
+
 	b.WriteByte('}')
 	return b.Bytes(), nil
 }
@@ -74,6 +75,7 @@ func EventSchema() []byte {
 	ids := object{{"type", "array"}, {"items", object{{"$ref", "#/$defs/id"}}}}
 	config := object{{"type", "object"}, {"required", []string{"voters"}}, {"properties", object{
 		{"voters", ids}, {"voters_outgoing", ids}, {"learners", ids}, {"learners_next", ids}, {"auto_leave", object{{"type", "boolean"}}}}}}
+
 	props := object{
 		{"time", object{{"description", "wall clock of the node that wrote the line; left out if it printed none"}, {"type", "string"}, {"format", "date-time"}}},
 		{"node", object{{"description", "the node that states the fact"}, {"$ref", "#/$defs/id"}}},
@@ -83,6 +85,7 @@ func EventSchema() []byte {
 		{"source", object{{"description", "the input that the event was read from"}, {"type", "string"}}},
 		{"line", object{{"description", "the line there, from 1"}, {"type", "integer"}, {"minimum", 1}}},
 	}
+
 	fields := raftdiag.FieldList()
 	for _, f := range fields {
 		v := object{{"description", f.Doc}}
@@ -99,11 +102,13 @@ func EventSchema() []byte {
 		}
 		props = append(props, member{f.Key, v})
 	}
+
 	props = append(props, member{"inferred", object{{"description", "keys of fields that the line leaves out, and that earlier lines of the node tell"}, {"type", "array"}, {"items", object{{"type", "string"}}}}})
 	props = append(props, traceSchema()...)
 	props = append(props, member{"call", callSchema()})
 	var names []string
 	var kinds []any
+
 	for _, k := range raftdiag.Kinds() {
 		names = append(names, k.Name)
 		sets := []string{}
@@ -118,6 +123,7 @@ func EventSchema() []byte {
 		}
 		kinds = append(kinds, object{{"title", k.Name}, {"description", doc}, {"const", k.Name}})
 	}
+
 	return marshalIndented(object{
 		{"$schema", draft},
 		{"$id", "https://github.com/raftdiag/raftdiag/docs/event.schema.json"},
@@ -165,6 +171,7 @@ func symptomSchema() object {
 		signs = append(signs, s.Name)
 		docs = append(docs, object{{"title", s.Name}, {"description", s.Doc}, {"const", s.Name}})
 	}
+
 	words := object{{"type", "array"}, {"items", object{{"type", "string"}}}}
 	return object{{"type", "object"}, {"required", []string{"sign"}}, {"properties", object{
 		{"sign", object{{"type", "string"}, {"enum", signs}, {"oneOf", docs}}},
@@ -195,10 +202,12 @@ func statusSchema() object {
 	index := func(doc string) object {
 		return append(number(doc), member{"minimum", 0}, member{"maximum", maxUint64})
 	}
+
 	contact := object{{"type", "object"}, {"required", []string{"ago_ns"}}, {"properties", object{
 		{"ago_ns", number("how long ago the node was heard")},
 		{"never", yes("it was not heard since the start of the one who says so")},
 	}}}
+
 	return object{{"type", "object"}, {"required", []string{"system", "format", "begin"}}, {"properties", object{
 		{"system", text("the system that was asked")},
 		{"format", text("the command that prints such an output")},
@@ -292,6 +301,7 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 	if t == reflect.TypeFor[time.Time]() {
 		return object{{"type", "string"}, {"format", "date-time"}}
 	}
+
 	switch t.Kind() {
 	case reflect.Struct:
 		if !known[t.Name()] {
@@ -320,9 +330,11 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 		}
 		return object{{"type", "integer"}, {"minimum", 0}}
 	}
+
 	if set := enums[path]; len(set) > 0 {
 		return object{{"enum", set}}
 	}
+
 	switch path {
 	case "Input.first", "Input.last", "Input.last_line", "Episode.start", "Episode.end", "Quote.time", "Answer.since", "Answer.until":
 		return object{{"type", "string"}, {"format", "date-time"}}

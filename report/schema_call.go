@@ -74,6 +74,7 @@ func callSchema() object {
 	} {
 		props = append(props, member{key.key, object{{"description", key.value}}})
 	}
+
 	return object{{"description", "object, in call: one call into a Raft library, written when it returns. " +
 		"hashicorp/raft adds the ops start, bootstrapped, change_member, configuration, role, term, commit, leaderless, send, " +
 		"send_failed, step_failed, installed, declare and dispatch, and enter and return for its calls of the program. " +

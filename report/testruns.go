@@ -41,28 +41,36 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 	if len(runs) == 1 {
 		p.writeRunSummary(total, runs, kinds)
 	}
+
 	for _, k := range kinds {
 		first := k.runs[0]
 		if first.Report == nil && first.Timeout == nil {
 			continue
 		}
-		if p.blank(); len(runs) > 1 {
+
+		p.blank()
+		if len(runs) > 1 {
 			p.wrap([]span{styled(faint, "=== ")}, styled(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
 		}
+
 		own, below := o, newPage(o)
 		if d := first.deviation(); first.Timeout != nil && (d == nil || len(d.Stacks) == 0) {
 			below.writeTestTimeout(first.Timeout)
 		}
+
 		more := "raftdiag analyze --full " + first.Arguments
 		isLong := first.deviation() != nil || first.Report != nil && len("More: "+more) > p.width // the screen would drop the path
-		if own.Arguments = first.Arguments; isLong && first.Arguments != "" {
+		own.Arguments = first.Arguments
+		if isLong && first.Arguments != "" {
 			own.Arguments, own.Command = "", ""
 			below.blank()
 			below.line(styled(strong, "More: "), span{text: more, whole: true})
 		}
+
 		if len(runs) == 1 { // the command has scrolled off, so only the prompt needs a row
 			own.Rows = min(screenRows, screenRows+1-below.terminalRows())
 		}
+
 		if first.Report != nil {
 			if err := write(&p.b, first.Report, own); err != nil {
 				return err
@@ -70,9 +78,11 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 		}
 		p.b.WriteString(below.b.String())
 	}
+
 	if len(runs) != 1 {
 		p.writeRunSummary(total, runs, kinds)
 	}
+
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }
@@ -95,6 +105,7 @@ func (p *page) writeRunSummary(total int, runs []FailedRun, kinds []*failureKind
 		}
 		p.line(styled(normal, "    "), span{text: k.runs[0].Logs, tone: place, whole: true})
 	}
+
 	if i := slices.IndexFunc(kinds, func(k *failureKind) bool { return k.runs[0].Report != nil && k.runs[0].Arguments != "" }); i >= 0 {
 		p.line(styled(faint, "Picture: "), span{text: "raftdiag analyze -o html=raft.html " + kinds[i].runs[0].Arguments, whole: true})
 	}
@@ -129,24 +140,28 @@ func sortIntoKinds(runs []FailedRun) (kinds []*failureKind) {
 		}
 		byKey[key].runs = append(byKey[key].runs, r)
 	}
+
 	for _, k := range kinds { // the first run is shown, and must not hide a safety violation in a later one
 		if i := slices.IndexFunc(k.runs, func(r *FailedRun) bool { return r.answer().Unsafe }); i > 0 {
 			k.runs = slices.Concat(k.runs[i:i+1], k.runs[:i], k.runs[i+1:])
 		}
 		k.reason = k.runs[0].reason()
 	}
+
 	for _, k := range kinds { // two causes under one failure point need their names
 		isAlike := func(o *failureKind) bool { return o != k && o.runs[0].reason() == k.runs[0].reason() }
 		if cause := k.runs[0].answer().Cause; cause != nil && slices.ContainsFunc(kinds, isAlike) {
 			k.reason += " (" + *cause + ")"
 		}
 	}
+
 	rank := func(k *failureKind) int {
 		if k.runs[0].answer().Unsafe {
 			return -len(runs) - len(k.runs)
 		}
 		return -len(k.runs)
 	}
+
 	slices.SortStableFunc(kinds, func(a, b *failureKind) int { return rank(a) - rank(b) })
 	return kinds
 }
@@ -215,6 +230,7 @@ func (r *FailedRun) reason() string {
 	default:
 		reason = "with " + deref(a.Cause)
 	}
+
 	if r.Timeout != nil {
 		return "timed out " + reason
 	}
@@ -234,6 +250,7 @@ func (k *failureKind) label() string {
 	if d := k.runs[0].deviation(); d != nil && d.Location != nil { // all nodes run that code
 		return k.reason
 	}
+
 	nodes := answer.CauseNodes(k.runs[0].answer())
 	differs := func(r *FailedRun) bool {
 		return !r.isDiagnosed() || !slices.Equal(answer.CauseNodes(r.answer()), nodes)
@@ -250,10 +267,12 @@ func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
 	if total > 1 {
 		text = fmt.Sprintf("%s of %s runs failed", phrase.Count(len(runs)), phrase.Count(total))
 	}
+
 	var parts []string
 	for _, k := range kinds {
 		parts = append(parts, phrase.Count(len(k.runs))+" "+k.label())
 	}
+
 	text += ": " + strings.Join(parts, ", ") + "."
 	passed := 0
 	for _, r := range runs {
@@ -261,6 +280,7 @@ func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
 			passed++
 		}
 	}
+
 	if passed > 0 {
 		tool := "go test"
 		if runs[0].IsRust {
@@ -285,6 +305,7 @@ func nameRuns(runs []*FailedRun) string {
 		}
 		names = append(names, name)
 	}
+
 	text := strings.Join(names, ", ")
 	if len(runs) > most {
 		text += " and " + phrase.Count(len(runs)-most) + " more"
@@ -304,6 +325,7 @@ func (p *page) writeTestTimeout(t *raftdiag.TestTimeout) {
 		p.wrap(nil, styledf(normal, "No goroutine of the program was blocked at the timeout (%s).", t.Limit))
 		return
 	}
+
 	p.line(styledf(strong, "Blocked at the timeout (%s)", t.Limit))
 	for _, c := range t.Blocked[:min(len(t.Blocked), most)] {
 		who := phrase.CountOf(c.Goroutines, "goroutine")
@@ -313,6 +335,7 @@ func (p *page) writeTestTimeout(t *raftdiag.TestTimeout) {
 		p.wrap([]span{styled(normal, "  "+pad(who, 15))}, keepTogether(bad, c.Call), keepTogether(normal, "in "+c.Function),
 			keepTogether(place, c.Position))
 	}
+
 	if more := len(t.Blocked) - most; more > 0 {
 		p.line(styledf(faint, "  and at %s", phrase.CountOf(more, "other call")))
 	}

@@ -55,11 +55,13 @@ func (p *page) head(s *screen.Screen) {
 	for _, line := range s.Lines {
 		p.subline(s, line, 0)
 	}
+
 	if s.Code != nil {
 		p.blank()
 		p.code(s.Code)
 		p.stacks(s.Code.Stacks)
 	}
+
 	if s.Hypotheses != nil || s.Members != nil {
 		p.blank()
 		p.writeCentre(s)
@@ -161,6 +163,7 @@ func (p *page) table(head []string, rows [][]span) {
 	for _, title := range head {
 		titles = append(titles, styled(faint, strings.ToUpper(title)))
 	}
+
 	rows = slices.Insert(slices.Clone(rows), 0, titles)
 	widths := make([]int, len(head))
 	for _, row := range rows {
@@ -168,6 +171,7 @@ func (p *page) table(head []string, rows [][]span) {
 			widths[i] = max(widths[i], lipgloss.Width(p.cellText(cell)))
 		}
 	}
+
 	last := len(head) - 1
 	used := func() (n int) {
 		for _, w := range widths[:last] {
@@ -175,11 +179,13 @@ func (p *page) table(head []string, rows [][]span) {
 		}
 		return n + 2
 	}
+
 	const leastText, leastName = 20, 12
 	room := min(widths[last], leastText)
 	if over := used() + room - p.measure; over > 0 && widths[0] > leastName { // long names give way first
 		widths[0] = max(widths[0]-over, leastName)
 	}
+
 	for _, row := range rows {
 		if used()+max(room, 8) > p.measure {
 			cells := slices.Clone(row)
@@ -231,6 +237,7 @@ func (p *page) evidence(x screen.Evidence, column, limit int) {
 	} else {
 		runs = appendRun(runs, normal, strings.Repeat(" ", column+2-lipgloss.Width(p.cellText(position))))
 	}
+
 	whole, width := p.displayText(capText(x.Text)), p.measure-offset
 	spans := []span{styled(normal, whole)}
 	if x.Note != "" {
@@ -239,6 +246,7 @@ func (p *page) evidence(x screen.Evidence, column, limit int) {
 	if limit > 0 && len(p.breakLines(width, spans)) > limit && len(p.breakLines(width, spans[1:])) >= limit {
 		spans = spans[:1]
 	}
+
 	for room := limit * width; room > 8 && len(p.breakLines(width, spans)) > limit; room -= 4 {
 		spans[0].text = logtext.Shorten(whole, room, p.ellipsis())
 	}
@@ -296,10 +304,12 @@ func (p *page) procedure(x screen.Procedure) {
 	if x.IsDestructive {
 		t = warn
 	}
+
 	p.wrap(nil, styledf(strong, "Procedure %d:", x.Number), styled(t, x.Title))
 	for _, fact := range listRisks(x) {
 		p.wrapHanging(slices.Clone(indent), 4, p.measure, 0, []span{styled(strong, fact[0]), styled(normal, fact[1])})
 	}
+
 	p.commands(x.Run, 2)
 	p.numberedSteps(x.Steps)
 	if x.Source != "" {

@@ -26,9 +26,11 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 		p.b.Reset()
 		return err
 	}
+
 	if len(transcripts) == 0 && len(sayings) == 0 {
 		p.line(styled(warn, "These logs contain no Raft messages or proposals."))
 	}
+
 	for i := range transcripts {
 		t := &transcripts[i]
 		if i > 0 {
@@ -38,6 +40,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 			p.writeEntry(t)
 			p.blank()
 		}
+
 		p.line(styled(strong, groupTitle(t.Group)))
 		p.writeTotals(t)
 		p.writeLosses(t)
@@ -52,6 +55,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 				}
 			}
 		}
+
 		if len(t.Proposals) > 0 {
 			p.section("Proposals")
 			for k := range t.Proposals {
@@ -61,6 +65,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 				}
 			}
 		}
+
 		p.writeClocks(t.Clocks)
 		if len(t.Notes) > 0 {
 			p.section("Notes")
@@ -69,10 +74,12 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 			}
 		}
 	}
+
 	if len(sayings) > 0 {
 		if len(transcripts) > 0 {
 			p.blank()
 		}
+
 		p.line(styled(strong, "Events"))
 		// Cap the column of node names to leave room for the event text.
 		names, several, day := 0, false, ""
@@ -80,6 +87,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 			names = max(names, lipgloss.Width(p.displayText(sayings[i].Node)))
 			several = several || sayings[i].Event.Group != sayings[0].Event.Group
 		}
+
 		for i := range sayings {
 			p.writeChronologyLine(&sayings[i], min(names, max(p.width/4, 8), 24), several, &day)
 			if err := flush(1 << 16); err != nil {
@@ -100,12 +108,14 @@ func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, d
 	case raftdiag.Ailing:
 		glyph, t, text = "✗", bad, bad
 	}
+
 	node := pad(truncate(p.displayText(s.Node), names, p.ellipsis()), names)
 	label := []span{styled(faint, "    "+timeOf(s.Event)+" "), styled(t, glyph), styled(strong, " "+node), styled(normal, "  ")}
 	line := []span{styled(text, p.displayText(s.Says))}
 	if groups && s.Event.Group != "" {
 		line = append(line, withLeadingSpaces(2, keepTogether(faint, "group "+p.displayText(s.Event.Group))))
 	}
+
 	if s.Longest > 0 {
 		longest := formatDuration(s.Longest)
 		if s.Times > 1 {
@@ -113,6 +123,7 @@ func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, d
 		}
 		line = append(line, withLeadingSpaces(2, keepTogether(warn, longest)))
 	}
+
 	if s.Times > 1 {
 		often := phrase.Count(s.Times) + " times"
 		if s.Until > s.Event.Time {
@@ -120,6 +131,7 @@ func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, d
 		}
 		line = append(line, withLeadingSpaces(2, keepTogether(faint, often)))
 	}
+
 	if !s.Event.Pos.IsZero() {
 		line = append(line, withLeadingSpaces(2, positionSpan(s.Event.Pos.Source, s.Event.Pos.Line)))
 	}
@@ -159,6 +171,7 @@ func (p *page) writeTotals(t *raftdiag.Transcript) {
 	for i := range t.Passages {
 		n[t.Passages[i].Fate]++
 	}
+
 	parts := []span{styled(normal, phrase.Count(len(t.Passages))+phrase.Plural(len(t.Passages), " message", " messages"))}
 	for _, f := range fates {
 		if n[f] > 0 {
@@ -166,6 +179,7 @@ func (p *page) writeTotals(t *raftdiag.Transcript) {
 			parts = append(parts, withLeadingSpaces(2, keepTogether(tone, phrase.Count(n[f])+" "+strings.ToLower(word))))
 		}
 	}
+
 	parts = append(parts, withLeadingSpaces(2, keepTogether(normal,
 		phrase.Count(len(t.Proposals))+phrase.Plural(len(t.Proposals), " proposal", " proposals"))))
 	p.wrap([]span{styled(normal, "  ")}, parts...)
@@ -203,6 +217,7 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 	if e == nil {
 		return
 	}
+
 	p.writeDateChange(e, day)
 	word, glyph, t := describeFate(x.Fate)
 	label := []span{styled(faint, "    "+timeOf(e)+" "), styled(t, glyph), styled(normal, " ")}
@@ -210,6 +225,7 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 	if t == badStrong {
 		message = bad
 	}
+
 	line := []span{}
 	text := p.messageText(e)
 	fits := lipgloss.Width(text) <= p.width-20
@@ -218,6 +234,7 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 	} else {
 		line = append(line, styled(message, text))
 	}
+
 	end := word
 	if x.Fate == raftdiag.Delivered {
 		end = "" // the normal case needs only the glyph
@@ -225,6 +242,7 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 	if l := formatLatency(x.Low, x.High); l != "" {
 		end = strings.TrimSpace(end + " " + l)
 	}
+
 	gap := max(messages-lipgloss.Width(text), 0) + 2
 	if end != "" {
 		line = append(line, withLeadingSpaces(gap, keepTogether(t, end)))
@@ -238,6 +256,7 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 		line = append(line, withLeadingSpaces(gap, styled(faint, x.Why)))
 		gap = 2
 	}
+
 	if t == badStrong || p.width >= 110 {
 		for _, o := range []*raftdiag.Event{x.Sent, x.Received} {
 			if o != nil && !o.Pos.IsZero() {
@@ -291,12 +310,14 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 	case "stuck", "replaced":
 		t = badStrong
 	}
+
 	for _, s := range x.Steps {
 		if s.At != nil {
 			p.writeDateChange(s.At, day)
 			break
 		}
 	}
+
 	head := []span{styled(strong, fmt.Sprintf("entry %d", x.Index))}
 	if x.Term != nil {
 		head = append(head, withLeadingSpaces(2, keepTogether(normal, "term "+formatNumber(x.Term))))
@@ -304,6 +325,7 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 	if x.Leader != 0 {
 		head = append(head, withLeadingSpaces(2, keepTogether(normal, "leader "+x.Leader.String())))
 	}
+
 	head = append(head, withLeadingSpaces(2, styled(t, x.Fate)))
 	if x.ToCommit != nil {
 		head = append(head, withLeadingSpaces(2, keepTogether(faint, "committed after "+formatDuration(*x.ToCommit))))
@@ -314,15 +336,18 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 	if x.Decider != 0 {
 		head = append(head, withLeadingSpaces(2, keepTogether(faint, "quorum completed by node "+x.Decider.String())))
 	}
+
 	p.wrap([]span{styled(normal, "    ")}, head...)
 	names := len("leader")
 	for _, peer := range x.Peers {
 		names = max(names, len(p.displayText("node "+peer.Node.String())))
 	}
+
 	names = min(names, p.width/3)
 	if len(x.Steps) > 0 {
 		p.writeSteps("leader", names, x.Steps)
 	}
+
 	for _, peer := range x.Peers {
 		p.writeSteps(p.displayText("node "+peer.Node.String()), names, peer.Steps)
 	}
@@ -342,6 +367,7 @@ func (p *page) writeSteps(who string, names int, steps []raftdiag.Step) {
 		}
 		line = append(line, withLeadingSpaces(2, keepTogether(normal, text)))
 	}
+
 	if len(line) == 0 {
 		line = []span{styled(faint, "not in the logs")}
 	}
@@ -366,6 +392,7 @@ func (p *page) writeClocks(rows []raftdiag.ClockRow) {
 		} else {
 			line = append(line, styled(normal, "relative to node "+r.From+": unknown"))
 		}
+
 		t := good
 		switch r.Grade {
 		case "approximate", "one-way", "none":
@@ -373,6 +400,7 @@ func (p *page) writeClocks(rows []raftdiag.ClockRow) {
 		case "contradictory":
 			t = bad
 		}
+
 		line = append(line, withLeadingSpaces(2, styled(t, r.Grade)),
 			withLeadingSpaces(2, keepTogether(faint, phrase.Count(r.Pairs)+phrase.Plural(r.Pairs, " message", " messages"))))
 		if r.DriftPM != nil {

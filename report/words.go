@@ -99,6 +99,7 @@ func describeProblem(g *raftdiag.Group) string {
 			states = append(states, v.Name)
 		}
 	}
+
 	if len(unsafe) > 0 {
 		return strings.Join(unsafe, ", ")
 	}
@@ -119,6 +120,7 @@ func episodeTitle(e *raftdiag.Episode) string {
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
 	}
+
 	switch {
 	case len(e.OpenPoints) > 0:
 		return strings.TrimSuffix(answer.NamePoints(e.OpenPoints, "or")+" · "+cause, " · ")
@@ -180,10 +182,12 @@ func formatTimeRange(from, to *string) string {
 	if from == nil || to == nil {
 		return ""
 	}
+
 	a, err := time.Parse(time.RFC3339Nano, *from)
 	if err != nil {
 		return ""
 	}
+
 	b, err := time.Parse(time.RFC3339Nano, *to)
 	if err != nil || b.Before(a) {
 		return ""
@@ -217,6 +221,7 @@ func describeImpact(e *raftdiag.Episode) string {
 	case e.Impact == raftdiag.NoImpact && e.Served == nil:
 		return "no blocked write is logged"
 	}
+
 	switch e.Impact {
 	case raftdiag.NoImpact:
 		return "no write was affected"

@@ -39,6 +39,7 @@ func eachFile(dir, pattern string, do func(name string, content io.Reader) error
 	if err != nil {
 		return err
 	}
+
 	for _, e := range entries {
 		if ok, _ := filepath.Match(pattern, e.Name()); !ok {
 			continue

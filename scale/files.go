@@ -51,6 +51,7 @@ func list(ctx context.Context, inputs []string) ([]logFiles, error) {
 		}
 		objects = append(objects, names...)
 	}
+
 	slices.Sort(objects)
 	groups := parser.Pieces(slices.Compact(objects))
 	for _, u := range parser.Units(paths) {
@@ -62,6 +63,7 @@ func list(ctx context.Context, inputs []string) ([]logFiles, error) {
 		}
 		groups = append(groups, u.Inputs)
 	}
+
 	var logs []logFiles
 	for _, names := range groups {
 		pieces, err := statPieces(ctx, names)
@@ -79,11 +81,14 @@ func listObjects(ctx context.Context, pattern string) ([]string, error) {
 		return nil, err
 	}
 	defer store.Close()
+
 	names, err := store.List(ctx, pattern)
 	if err != nil {
 		return nil, err
 	}
-	if names = slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "/") }); len(names) == 0 {
+
+	names = slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "/") })
+	if len(names) == 0 {
 		return nil, errors.New("no object matches (hint: use a pattern with a * for each level, such as s3://logs/prod/*/*.log)")
 	}
 	return names, nil
@@ -96,6 +101,7 @@ func statPieces(ctx context.Context, names []string) ([]piece, error) {
 		return nil, err
 	}
 	defer store.Close()
+
 	var pieces []piece
 	for _, name := range names {
 		p := piece{Name: name}
@@ -124,6 +130,7 @@ func settled(ctx context.Context, wait time.Duration, list func() ([]logFiles, e
 	if err != nil || wait <= 0 {
 		return logs, err
 	}
+
 	for range mostWaits {
 		select {
 		case <-ctx.Done():
@@ -163,18 +170,22 @@ func (p piece) copyTo(ctx context.Context, local string) error {
 		return err
 	}
 	defer store.Close()
+
 	in, err := store.OpenRead(ctx, p.Name)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
+
 	if err := os.MkdirAll(filepath.Dir(local), 0o700); err != nil {
 		return err
 	}
+
 	out, err := os.Create(local)
 	if err != nil {
 		return err
 	}
+
 	n, err := io.CopyN(out, in, p.Size)
 	if errors.Is(err, io.EOF) {
 		err = fmt.Errorf("it ends after %d of the %d bytes that it had when the job began", n, p.Size)
@@ -182,6 +193,7 @@ func (p piece) copyTo(ctx context.Context, local string) error {
 	if err := errors.Join(err, out.Close()); err != nil {
 		return err
 	}
+
 	modified := time.Unix(0, p.Modified)
 	return os.Chtimes(local, modified, modified)
 }

@@ -53,6 +53,7 @@ func (k Kafka) scan(ctx context.Context, s beam.Scope, o Options) (beam.PCollect
 	if err != nil {
 		return beam.PCollection{}, err
 	}
+
 	partitions, err := source.Partitions(ctx, k.Range)
 	if err != nil {
 		return beam.PCollection{}, err
@@ -60,6 +61,7 @@ func (k Kafka) scan(ctx context.Context, s beam.Scope, o Options) (beam.PCollect
 	if len(partitions) == 0 {
 		return beam.PCollection{}, fmt.Errorf("no record in %s %s (hint: is --since early enough?)", strings.Join(k.Topics, ", "), k.Range)
 	}
+
 	runs, writers := beam.ParDo2(s, &readKafkaFn{k}, beam.Reshuffle(s, beam.CreateList(s, partitions)))
 	return beam.ParDo(s, &scanWriterFn{o}, beam.GroupByKey(s, runs), beam.SideInput{Input: writers}), nil
 }
@@ -98,6 +100,7 @@ func mergeRuns(w fetch.Writer, dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	var runs []io.Reader
 	for _, e := range entries {
 		f, err := os.Open(filepath.Join(dir, e.Name()))
@@ -107,6 +110,7 @@ func mergeRuns(w fetch.Writer, dir string) (string, error) {
 		defer f.Close()
 		runs = append(runs, f)
 	}
+
 	logs := filepath.Join(dir, "logs")
 	sink, err := fetch.NewDir(logs)
 	if err != nil {

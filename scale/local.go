@@ -19,6 +19,7 @@ func StartLocal(ctx context.Context) (exposed int, err error) {
 	if err != nil {
 		return 0, err
 	}
+
 	port := l.Addr().(*net.TCPAddr).Port
 	if err := l.Close(); err != nil {
 		return 0, err
@@ -26,6 +27,7 @@ func StartLocal(ctx context.Context) (exposed int, err error) {
 	if _, err := prism.CreateJobServer(ctx, prism.Options{Port: port}); err != nil {
 		return 0, fmt.Errorf("start the local runner: %w", err)
 	}
+
 	*jobopts.Endpoint, *jobopts.EnvironmentType = fmt.Sprint("localhost:", port), "loopback"
 	if !restrictToLoopback(port) {
 		exposed = port

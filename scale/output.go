@@ -30,15 +30,18 @@ func writeOutput(ctx context.Context, dir string, m *steps.Merged) error {
 	if err := m.Lanes(); err != nil {
 		return err
 	}
+
 	page, err := m.Picture()
 	if err != nil {
 		return err
 	}
+
 	store, err := filesystem.New(ctx, dir)
 	if err != nil {
 		return err
 	}
 	defer store.Close()
+
 	for _, file := range []struct {
 		name  string
 		write func(io.Writer) error
@@ -57,6 +60,7 @@ func writeOutput(ctx context.Context, dir string, m *steps.Merged) error {
 			return fmt.Errorf("write %s: %w", within(dir, file.name), err)
 		}
 	}
+
 	verdict := ""
 	if v := m.Report.Verdict; v != nil {
 		verdict = string(*v)

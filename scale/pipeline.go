@@ -64,12 +64,14 @@ func init() {
 
 // Build lists the job's logs and adds its transforms to s.
 func (j Job) Build(ctx context.Context, s beam.Scope) error {
-	if j.Parts = cmp.Or(j.Parts, steps.DefaultParts); j.Parts < 1 || j.Parts > steps.MostParts {
+	j.Parts = cmp.Or(j.Parts, steps.DefaultParts)
+	if j.Parts < 1 || j.Parts > steps.MostParts {
 		return fmt.Errorf("invalid number of parts: %d (hint: 1 to %d)", j.Parts, steps.MostParts)
 	}
 	if _, err := j.formats(); err != nil {
 		return err
 	}
+
 	var scans []beam.PCollection
 	if len(j.Files) > 0 {
 		logs, err := settled(ctx, j.Settle, func() ([]logFiles, error) { return list(ctx, j.Files) })
@@ -79,6 +81,7 @@ func (j Job) Build(ctx context.Context, s beam.Scope) error {
 		s := s.Scope("scan files")
 		scans = append(scans, beam.ParDo(s, &scanFilesFn{j.Options}, beam.Reshuffle(s, beam.CreateList(s, logs))))
 	}
+
 	if len(j.Kafka.Topics) > 0 {
 		scan, err := j.Kafka.scan(ctx, s.Scope("scan Kafka"), j.Options)
 		if err != nil {
@@ -86,9 +89,11 @@ func (j Job) Build(ctx context.Context, s beam.Scope) error {
 		}
 		scans = append(scans, scan)
 	}
+
 	if len(scans) == 0 {
 		return errors.New("no input (hint: pass files or Kafka topics)")
 	}
+
 	j.diagnose(s, beam.Flatten(s, scans...))
 	return nil
 }

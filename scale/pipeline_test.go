@@ -97,7 +97,8 @@ func equal(t *testing.T, got, want string) {
 	for at < min(len(got), len(want)) && got[at] == want[at] {
 		at++
 	}
-	if from := max(0, at-100); got != want {
+	from := max(0, at-100)
+	if got != want {
 		t.Errorf("the reports differ at byte %d:\ngot  %.300s\nwant %.300s", at, got[from:], want[from:])
 	}
 }

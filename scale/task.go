@@ -37,6 +37,7 @@ func (o Options) task(ctx context.Context, do func(*parser.Described) error) err
 	if err != nil {
 		return err
 	}
+
 	n := cmp.Or(o.Tasks, runtime.GOMAXPROCS(0))
 	v, _ := slots.LoadOrStore(n, make(chan struct{}, n))
 	taken := v.(chan struct{})
@@ -56,6 +57,7 @@ func inTempDir(do func(dir string) error, inputs ...func(*chunk) bool) (err erro
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+
 	for _, next := range inputs {
 		if err := receive(dir, next); err != nil {
 			return err
@@ -71,6 +73,7 @@ func (o Options) scan(ctx context.Context, dir string, originals map[string]stri
 	for path := range originals {
 		paths = append(paths, path)
 	}
+
 	out := filepath.Join(dir, "scan")
 	err := o.task(ctx, func(formats *parser.Described) error {
 		return steps.Scan(ctx, paths, steps.Dir(out), steps.ScanOptions{Parts: o.Parts, Originals: originals, Formats: formats, Workers: 1})
@@ -94,6 +97,7 @@ func (f *judgeFn) ProcessElement(ctx context.Context, part int, events, facts fu
 			return steps.Judge(ctx, []fs.FS{os.DirFS(dir)}, part, &partial, steps.JudgeOptions{Patience: o.Patience, Complete: o.Complete, Formats: formats, Workers: 1})
 		})
 	}, events, facts)
+
 	if err != nil {
 		return err
 	}
@@ -106,6 +110,7 @@ func (o Options) merge(ctx context.Context, files func(*chunk) bool, then func(*
 	if err != nil {
 		return err
 	}
+
 	return inTempDir(func(dir string) error {
 		var partials []*steps.Partial
 		err := eachFile(dir, "*"+partialEnd, func(name string, content io.Reader) error {
@@ -113,9 +118,11 @@ func (o Options) merge(ctx context.Context, files func(*chunk) bool, then func(*
 			partials = append(partials, p)
 			return err
 		})
+
 		if err != nil {
 			return err
 		}
+
 		m, err := steps.Merge(ctx, []fs.FS{os.DirFS(dir)}, partials, steps.MergeOptions{Formats: formats, Workers: o.Tasks})
 		if err != nil && !errors.Is(err, diagnose.ErrNothingRead) { // the report already states that
 			return err

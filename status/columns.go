@@ -16,10 +16,12 @@ func (p *page) takeColumns() table {
 	if !ok {
 		return t
 	}
+
 	var at []int
 	for _, h := range splitAt(line) {
 		t.head, at = append(t.head, strings.ToUpper(h.text)), append(at, h.at)
 	}
+
 	for {
 		line, ok := p.peek()
 		if !ok || strings.TrimSpace(line) == "" || strings.HasPrefix(line, "```") {
@@ -29,10 +31,12 @@ func (p *page) takeColumns() table {
 			p.next()
 			continue
 		}
+
 		cells := splitAt(line)
 		if len(cells) < 2 || len(cells) > len(t.head) || strings.HasSuffix(cells[0].text, ":") { // or the next output's "key:  value"
 			return t
 		}
+
 		p.next()
 		r := row{cells: make([]string, len(t.head)), line: p.lines}
 		for i, c := range cells {

@@ -24,6 +24,7 @@ var dataDirectory = format{
 			}
 			p.next()
 		}
+
 		if len(a.Self) == 0 {
 			return nil
 		}

@@ -52,24 +52,29 @@ func (p *page) newEndpointAnswer(line int, r endpointRow) *answer {
 			a.Self = append(a.Self, w)
 		}
 	}
+
 	if n := indexOf(r.commit); n != nil {
 		a.setCommit(uint64(*n))
 	}
+
 	if n := indexOf(r.applied); n != nil {
 		a.setApplied(uint64(*n))
 		if term := indexOf(r.term); term != nil {
 			a.setEntry(uint64(*n), uint64(*term))
 		}
 	}
+
 	if r.leads == "true" {
 		a.setRole("Leader")
 		if len(a.Self) > 0 {
 			a.setLeader(a.Self[0])
 		}
 	}
+
 	if r.learns == "true" {
 		a.Peers = []raftdiag.Standing{{Words: a.Self, Self: true, Learner: true, Line: int64(line)}}
 	}
+
 	a.etcdErrors(r.errors)
 	return a
 }
@@ -102,7 +107,8 @@ var talosStatus = format{
 			a := p.newEndpointAnswer(r.line, endpointRow{endpoint: t.cell(r, "NODE"), id: id, leads: strconv.FormatBool(id == leader),
 				learns: t.cell(r, "LEARNER"), term: t.cell(r, "RAFT TERM"), commit: t.cell(r, "RAFT INDEX"),
 				applied: t.cell(r, "RAFT APPLIED INDEX"), errors: t.cell(r, "ERRORS")})
-			if a.System = "talos"; id != leader && !a.NoLeader {
+			a.System = "talos"
+			if id != leader && !a.NoLeader {
 				a.setLeader(leader)
 			}
 			out = append(out, a)
@@ -153,6 +159,7 @@ var endpointFields = format{
 			if line, _ := p.peek(); !strings.HasPrefix(line, `"ClusterID" :`) {
 				return out
 			}
+
 			fields, line := map[string]string{}, 0
 			for _, x := range p.takePairs(" : ") {
 				key := strings.Trim(x.key, `"`)
@@ -161,10 +168,12 @@ var endpointFields = format{
 					line = x.line
 				}
 			}
+
 			if line == 0 {
 				p.at, p.lines = at, lines
 				return out
 			}
+
 			r := endpointRow{endpoint: fields["Endpoint"], id: toHexID(fields["MemberID"]), learns: fields["IsLearner"], term: fields["RaftTerm"],
 				commit: fields["RaftIndex"], applied: fields["RaftAppliedIndex"], errors: fields["Errors"], cluster: toHexID(fields["ClusterID"])}
 			out = append(out, p.newEndpointAnswer(line, r).setLeaderByID(fields["MemberID"], fields["Leader"]))
@@ -230,10 +239,12 @@ var endpointJSON = document{
 			if !s.field("header").exists() {
 				continue
 			}
+
 			errors := ""
 			for _, e := range s.field("errors").list() {
 				errors += e.text() + ", "
 			}
+
 			id, endpoint := s.field("header", "member_id").text(), x.field("Endpoint").text()
 			r := endpointRow{endpoint: endpoint, id: toHexID(id), commit: s.field("raftIndex").text(), applied: s.field("raftAppliedIndex").text(), term: s.field("raftTerm").text(), errors: errors,
 				cluster: toHexID(s.field("header", "cluster_id").text())}
@@ -265,6 +276,7 @@ var endpointError = format{
 			p.next()
 			out = append(out, p.newFailedAnswer(p.lines, m[1], m[2]))
 		}
+
 		at, lines := p.at, p.lines
 		for _, f := range []*format{&boxOutput, &endpointSimple, &endpointFields, &jsonOutput} {
 			if more := f.read(p); len(more) > 0 && more[0].Format == endpointStatus {

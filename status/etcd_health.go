@@ -170,6 +170,7 @@ func (a *answer) addMember(line int, id, state, name, peer, client string, learn
 			}
 		}
 	}
+
 	if len(a.Peers) == 0 {
 		a.Pos.Line = int64(line)
 	}

@@ -52,6 +52,7 @@ func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answ
 	v.field("commit").ifNumber(a.setCommit)
 	a.setLeader(v.field("lead").text())
 	progress := v.field("progress").object()
+
 	for _, peer := range slices.Sorted(maps.Keys(progress)) {
 		x := value{progress[peer]}
 		s := raftdiag.Standing{Words: []string{peer}, Self: peer == id, Match: x.field("match").index(), Next: x.field("next").index(), State: x.field("state").text(),
@@ -61,6 +62,7 @@ func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answ
 		}
 		a.Peers = append(a.Peers, s)
 	}
+
 	a.Complete = len(a.Peers) > 0
 	return a
 }
@@ -73,6 +75,7 @@ func Within(text []byte, system raftdiag.System, called map[string]string, down 
 	if !ok || !v.has("raftState", "commit") {
 		return nil
 	}
+
 	a := p.libraryStatus(v, 1, func(string) int { return 1 })
 	a.System = system
 	rename := func(words []string) {
@@ -80,6 +83,7 @@ func Within(text []byte, system raftdiag.System, called map[string]string, down 
 			words[0] = called[words[0]]
 		}
 	}
+
 	rename(a.Self)
 	rename(a.Leader)
 	for i := range a.Peers {

@@ -41,12 +41,15 @@ func Readers() []string {
 			names = append(names, f.name)
 		}
 	}
+
 	for _, d := range documents {
 		names = append(names, d.name)
 	}
+
 	for _, b := range boxes {
 		names = append(names, b.name)
 	}
+
 	slices.Sort(names)
 	return slices.Compact(names)
 }
@@ -82,12 +85,14 @@ func Opens(line []byte) bool {
 	if len(line) == 0 || isLogLine(line) {
 		return false
 	}
+
 	if c := line[0]; c == ' ' || c == '\t' || c == '>' {
 		line = line[quotePrefixLen(line):]
 		if len(line) == 0 {
 			return false
 		}
 	}
+
 	for i := range byHead[line[0]] {
 		if h := byHead[line[0]][i].head; len(line) >= len(h) && line[len(h)-1] == h[len(h)-1] && string(line[:len(h)]) == h {
 			if f := byHead[line[0]][i].of; f.opens == nil || f.opens(line) {
@@ -103,6 +108,7 @@ func isLogLine(s []byte) bool {
 	if len(s) <= 10 {
 		return false
 	}
+
 	switch s[0] {
 	case '2':
 		hasDate := s[4] == '-' && s[7] == '-'
@@ -133,25 +139,30 @@ func (f *Finder) At(text []byte, from int) *Output {
 	if nl := bytes.IndexByte(line, '\n'); nl >= 0 {
 		line = line[:nl]
 	}
+
 	skip := quotePrefixLen(line)
 	line = line[skip:]
 	if len(line) == 0 {
 		return nil
 	}
+
 	for _, h := range byHead[line[0]] {
 		if !bytes.HasPrefix(line, []byte(h.head)) || h.of.opens != nil && !h.of.opens(line) {
 			continue
 		}
+
 		p := &page{text: text[from:], quote: skip, format: h.of, head: func() heading { return f.last.findNext(text[f.end:from]) }}
 		list := h.of.read(p)
 		if len(list) == 0 || p.lines == 0 {
 			continue
 		}
+
 		head := p.head()
 		out := &Output{Lines: p.lines, Bytes: p.at, Above: head.lines}
 		for _, a := range list {
 			out.Events = append(out.Events, a.toEvent(&head, len(list) == 1))
 		}
+
 		f.end, f.last = from+p.at, head
 		return out
 	}
@@ -172,11 +183,13 @@ func (a *answer) toEvent(h *heading, only bool) raftdiag.Event {
 	if e.Time == raftdiag.NoStamp {
 		e.Time = h.time
 	}
+
 	s.Command, s.Typed, s.Begin = h.command, h.typed, 1
 	switch s.System { // they share formats
 	case raftdiag.UnknownSystem, raftdiag.Consul, raftdiag.Nomad, raftdiag.Vault:
 		s.System = cmp.Or(h.askedSystem(), s.System)
 	}
+
 	if h.target != "" && len(s.Self) > 0 {
 		for i, w := range s.Self { // a loopback address means the host on which the command ran
 			host, _, err := net.SplitHostPort(w[strings.LastIndexByte(w, '/')+1:])
@@ -185,6 +198,7 @@ func (a *answer) toEvent(h *heading, only bool) raftdiag.Event {
 			}
 		}
 	}
+
 	if only && h.target != "" && s.Format != endpointStatus && !slices.Contains(s.Self, h.target) {
 		s.Self = append(s.Self, h.target)
 	}
@@ -244,11 +258,13 @@ func Whole(text []byte) int {
 	if from := findLastScrape(text); from < len(text) {
 		return findHeadingStart(text, from)
 	}
+
 	least, logLines := max(0, len(text)-lookBack), 0
 	for end := len(text); end > least; {
 		from := bytes.LastIndexByte(text[:end-1], '\n') + 1
 		if isLogLine(text[from:end]) {
-			if logLines++; logLines > maxLogLines {
+			logLines++
+			if logLines > maxLogLines {
 				break
 			}
 		} else if Opens(text[from : end-1]) {

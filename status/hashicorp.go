@@ -23,6 +23,7 @@ var infoBlocks = format{
 			if !found && strings.HasSuffix(strings.TrimSpace(line), " =") {
 				key, found = strings.TrimSuffix(strings.TrimSpace(line), " ="), true
 			}
+
 			key = strings.TrimSpace(key)
 			name, hasColon := strings.CutSuffix(strings.TrimSpace(line), ":")
 			isBlockName := hasColon && name != "" && !strings.ContainsAny(name, " \t")
@@ -39,10 +40,12 @@ var infoBlocks = format{
 			}
 			break
 		}
+
 		raft := blocks["raft"]
 		if raft["last_log_index"].value == "" {
 			return nil
 		}
+
 		a := p.hashiRaft(func(key string) (string, int) { return raft[key].value, raft[key].line })
 		switch {
 		case blocks["consul"] != nil:
@@ -113,6 +116,7 @@ func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 		}
 		return uint64(*n)
 	}
+
 	state, _ := get("state")
 	a.setRole(state)
 	number("term", a.setTerm)
@@ -120,6 +124,7 @@ func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 	if term := number("last_log_term", nil); term > 0 {
 		a.setEntry(last, term)
 	}
+
 	number("commit_index", a.setCommit)
 	if text, _ := get("fsm_pending"); indexOf(text) != nil {
 		a.Undone = new(uint64(*indexOf(text)))
@@ -127,19 +132,23 @@ func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 	if text, _ := get("last_contact"); state != "Leader" {
 		a.Contact = parseContact(text)
 	}
+
 	if state == "Candidate" {
 		a.setLeader()
 		_, line := get("state")
 		a.LeaderLine = int64(line)
 	}
+
 	if _, line := get("last_log_index"); line > 0 {
 		a.Lines = append(a.Lines, int64(line))
 	}
+
 	servers, at := get("latest_configuration")
 	for _, m := range serverOf.FindAllStringSubmatch(servers, -1) {
 		a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{m[2], m[3]}, Learner: m[1] != "Voter", Line: int64(at)})
 		a.Complete = true
 	}
+
 	if state == "Shutdown" {
 		a.Failed = "its Raft is shut down"
 	}
@@ -164,16 +173,19 @@ var peerColumns = format{
 		if !t.hasColumns("RAFTPROTOCOL") {
 			a.System, a.Format = raftdiag.Vault, "vault operator raft list-peers"
 		}
+
 		for i, r := range t.rows {
 			if i == 0 {
 				a.Pos.Line = int64(r.line)
 			}
+
 			s := raftdiag.Standing{Learner: t.cell(r, "VOTER") == "false", Line: int64(r.line)}
 			for _, column := range []string{"ID", "NODE", "ADDRESS"} {
 				if w := t.cell(r, column); w != "" && w != "(unknown)" {
 					s.Words = append(s.Words, w)
 				}
 			}
+
 			if n := indexOf(t.cell(r, "COMMIT INDEX")); n != nil && *n > 0 {
 				s.Last = n
 			}
@@ -185,9 +197,11 @@ var peerColumns = format{
 			}
 			a.Peers = append(a.Peers, s)
 		}
+
 		if len(a.Peers) == 0 {
 			return nil
 		}
+
 		a.Complete, a.NoLeader = true, len(a.Leader) == 0
 		return []*answer{a}
 	},
@@ -247,6 +261,7 @@ var autopilotState = format{
 			if !ok || strings.TrimSpace(line) == "" || !belongsToOutput {
 				break
 			}
+
 			p.next()
 			switch {
 			case !strings.HasPrefix(line, " ") && key == "Leader":
@@ -278,9 +293,11 @@ var autopilotState = format{
 				}
 			}
 		}
+
 		if len(a.Peers) == 0 {
 			return nil
 		}
+
 		a.Complete = true
 		return []*answer{a}
 	},
@@ -318,13 +335,16 @@ var vaultStatus = format{
 		if len(t.head) != 2 {
 			return nil
 		}
+
 		values, lines := map[string]string{}, map[string]int{}
 		for _, r := range t.rows {
 			values[r.cells[0]], lines[r.cells[0]] = r.cells[1], r.line
 		}
+
 		if values["Sealed"] == "" {
 			return nil
 		}
+
 		a := p.newAnswer(max(lines["Raft Committed Index"], lines["Sealed"]))
 		a.System = raftdiag.Vault
 		ifNumber(values["Raft Committed Index"], a.setCommit)
@@ -335,12 +355,14 @@ var vaultStatus = format{
 		case "standby", "perf-standby":
 			a.setRole("Follower")
 		}
+
 		switch active := values["Active Node Address"]; {
 		case active == "<none>":
 			a.setLeader()
 		case active != "" && values["HA Mode"] != "active":
 			a.setLeader(active)
 		}
+
 		if values["Sealed"] == "true" {
 			a.Failed, a.Pos.Line = "it is sealed", int64(lines["Sealed"])
 			a.Troubles = listSealed(values["Initialized"] == "true")
@@ -386,6 +408,7 @@ var vaultJSON = document{
 		if n, ok := v.field("raft_applied_index").number(); ok && n > 0 {
 			a.setApplied(n)
 		}
+
 		switch leader := v.field("leader_address").text(); {
 		case v.field("sealed").isTrue():
 			a.Failed, a.Troubles, a.Pos.Line = "it is sealed", listSealed(v.field("initialized").isTrue()), int64(p.lineWith(`"sealed"`))

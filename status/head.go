@@ -45,6 +45,7 @@ func (h heading) findNext(above []byte) heading {
 			found.time, found.lines = t, len(lines)-i
 			continue
 		}
+
 		if m := watched.FindStringSubmatch(line); m != nil {
 			found.lines = len(lines) - i
 			found.setCommand(m[1], m[2])
@@ -53,6 +54,7 @@ func (h heading) findNext(above []byte) heading {
 			}
 			return found
 		}
+
 		if m := prompt.FindStringSubmatch(line); m != nil && commands.MatchString(m[2]) {
 			found.lines = len(lines) - i
 			found.setCommand(m[2], m[1])
@@ -60,6 +62,7 @@ func (h heading) findNext(above []byte) heading {
 		}
 		other++
 	}
+
 	if other == 0 {
 		found.command, found.target = h.command, h.target
 	}

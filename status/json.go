@@ -61,10 +61,12 @@ func keyAt(s []byte) (key string, after []byte) {
 	if len(s) == 0 || s[0] != '"' {
 		return "", nil
 	}
+
 	end := bytes.IndexByte(s[1:min(len(s), 80)], '"')
 	if end < 0 {
 		return "", nil
 	}
+
 	after = bytes.TrimLeft(s[end+2:], " ")
 	if len(after) == 0 || after[0] != ':' {
 		return "", nil
@@ -94,10 +96,12 @@ func readJSON(p *page) []*answer {
 	if key == "" || !firstKeys[key] && !hasObjectValue {
 		return nil
 	}
+
 	v, ok := p.takeJSON()
 	if !ok {
 		return nil
 	}
+
 	for _, d := range documents {
 		if !d.is(v) {
 			continue
@@ -119,22 +123,26 @@ func (p *page) takeJSON() (value, bool) {
 	if bytes.IndexByte(text[:min(p.quote, len(text))], '>') >= 0 {
 		return p.takeQuotedJSON()
 	}
+
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
 	var v any
 	if d.Decode(&v) != nil {
 		return value{}, false
 	}
+
 	end := int(d.InputOffset())
 	if nl := bytes.IndexByte(text[end:], '\n'); nl >= 0 {
 		end += nl + 1
 	} else {
 		end = len(text)
 	}
+
 	p.lines += bytes.Count(text[:end], []byte{'\n'})
 	if text[end-1] != '\n' {
 		p.lines++
 	}
+
 	p.at += end
 	return value{v}, true
 }
@@ -149,10 +157,12 @@ func (p *page) takeQuotedJSON() (value, bool) {
 			p.at, p.lines = at, lines
 			return value{}, false
 		}
+
 		all.WriteString(line)
 		if end := strings.TrimRight(line, " "); !strings.HasSuffix(end, "}") && !strings.HasSuffix(end, "]") {
 			continue
 		}
+
 		d := json.NewDecoder(strings.NewReader(all.String()))
 		d.UseNumber()
 		var v any
@@ -269,6 +279,7 @@ func parseContact(s string) *raftdiag.Contact {
 	if s == "0" {
 		return &raftdiag.Contact{}
 	}
+
 	d, err := time.ParseDuration(strings.ReplaceAll(s, "μ", "µ"))
 	if err != nil || d < 0 {
 		return nil

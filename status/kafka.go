@@ -29,9 +29,11 @@ var kafkaStatus = format{
 			p.next()
 			values[key], lines[key] = strings.TrimSpace(value), p.lines
 		}
+
 		if values["LeaderEpoch"] == "" || values["HighWatermark"] == "" {
 			return nil
 		}
+
 		a := p.newAnswer(lines["HighWatermark"])
 		a.System = raftdiag.Kafka
 		if id := values["LeaderId"]; id != "-1" && id != "" {
@@ -41,15 +43,18 @@ var kafkaStatus = format{
 		} else {
 			a.setLeader()
 		}
+
 		ifNumber(values["LeaderEpoch"], a.setTerm)
 		if n := indexOf(values["HighWatermark"]); n != nil && *n > 0 {
 			a.setCommit(uint64(*n) - 1)
 		}
+
 		for i, column := range []string{"CurrentVoters", "CurrentObservers"} {
 			var list []any
 			if json.Unmarshal([]byte(values[column]), &list) != nil {
 				continue
 			}
+
 			for _, x := range list {
 				s := raftdiag.Standing{Learner: i > 0, Line: int64(lines[column])}
 				switch x := x.(type) {
@@ -62,6 +67,7 @@ var kafkaStatus = format{
 				a.Peers, a.Complete = append(a.Peers, s), true
 			}
 		}
+
 		a.Peers = markReformatted(a.Peers)
 		return []*answer{a}
 	},
@@ -134,11 +140,13 @@ var kafkaReplication = format{
 				now, _ = strconv.ParseInt(t.cell(r, "LASTFETCHTIMESTAMP"), 10, 64)
 			}
 		}
+
 		for _, r := range t.rows {
 			s := raftdiag.Standing{Words: []string{t.cell(r, "NODEID")}, Learner: t.cell(r, "STATUS") == "Observer", Line: int64(r.line)}
 			if n := indexOf(t.cell(r, "LOGENDOFFSET")); n != nil && *n > 0 {
 				s.Match = new(*n - 1)
 			}
+
 			stamp := t.cell(r, "LASTFETCHTIMESTAMP")
 			if ms, ok := strings.CutSuffix(stamp, " ms ago"); ok {
 				if n, err := strconv.ParseInt(ms, 10, 64); err == nil {
@@ -149,6 +157,7 @@ var kafkaReplication = format{
 			} else if err == nil && now > 0 {
 				s.Contact = &raftdiag.Contact{Ago: time.Duration(max(now-n, 0)) * time.Millisecond}
 			}
+
 			if t.cell(r, "STATUS") == "Leader" {
 				s.Self, s.Contact, a.Pos.Line = true, nil, int64(r.line)
 				a.Self = s.Words
@@ -160,12 +169,14 @@ var kafkaReplication = format{
 			}
 			a.Peers = append(a.Peers, s)
 		}
+
 		if len(a.Self) == 0 {
 			return nil
 		}
 		if now > 1e12 {
 			a.Time = raftdiag.Stamp(now * 1e6)
 		}
+
 		a.Peers, a.Complete = markReformatted(a.Peers), true
 		return []*answer{a}
 	},

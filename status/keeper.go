@@ -102,25 +102,30 @@ var redisRaft = format{
 			}
 			values[key], lines[key] = value, p.lines
 		}
+
 		if values["current_index"] == "" || values["commit_index"] == "" {
 			return nil
 		}
+
 		a.System, a.Pos.Line = raftdiag.UnknownSystem, int64(lines["commit_index"])
 		a.setRole(values["role"])
 		ifNumber(values["current_term"], a.setTerm)
 		ifNumber(values["current_index"], a.setLast)
 		ifNumber(values["commit_index"], a.setCommit)
 		ifNumber(values["last_applied_index"], a.setApplied)
+
 		if id := values["node_id"]; id != "" {
 			a.Self = []string{id}
 			a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{id}, Self: true, Learner: values["is_voting"] == "no", Line: int64(lines["node_id"])})
 			a.Complete = true
 		}
+
 		if leader := values["leader_id"]; leader == "-1" || leader == "0" {
 			a.setLeader()
 		} else if leader != "" {
 			a.setLeader(leader)
 		}
+
 		a.Lines = []int64{int64(lines["current_index"])}
 		return []*answer{a}
 	},
@@ -135,10 +140,12 @@ func redisNode(value string, line int) raftdiag.Standing {
 		k, v, _ := strings.Cut(f, "=")
 		fields[k] = v
 	}
+
 	s.Words = []string{fields["id"]}
 	if fields["addr"] != "" {
 		s.Words = append(s.Words, fields["addr"]+":"+fields["port"])
 	}
+
 	s.Learner, s.Down = fields["voting"] == "no", fields["state"] == "connecting" || fields["state"] == "disconnected"
 	return s
 }

@@ -99,16 +99,19 @@ var kubectlPod = format{
 			if !ok || isNextPod || strings.HasPrefix(line, "Events:") || strings.HasPrefix(line, "```") || prompt.MatchString(line) {
 				break
 			}
+
 			p.next()
 			if m == nil {
 				continue
 			}
+
 			value := strings.TrimSpace(m[3])
 			switch key := m[2]; {
 			case m[1] == "" && key == "Name":
 				name = value
 			case key == "State" || key == "Last State":
-				if under = key; key == "State" && state == "" {
+				under = key
+				if key == "State" && state == "" {
 					state, at = value, p.lines
 				}
 			case under != "" && (key == "Reason" || key == "Exit Code"):
@@ -124,6 +127,7 @@ var kubectlPod = format{
 				under = ""
 			}
 		}
+
 		if state != "Waiting" && state != "Terminated" || len(why) == 0 {
 			return nil
 		}

@@ -85,6 +85,7 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 		}
 		return peers[id]
 	}
+
 	isInactive, isMember := map[string]bool{}, map[string]bool{}
 	var fast *uint64
 	syncs, size, quota := uint64(0), 0.0, 0.0
@@ -94,6 +95,7 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 		if !ok {
 			continue
 		}
+
 		switch s.name {
 		case "etcd_server_has_leader":
 			if n == 0 {
@@ -135,12 +137,14 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 			peer(s.labels["From"], s.line).Received = &n
 		}
 	}
+
 	if syncs > 0 && fast != nil {
 		a.Syncs = &raftdiag.Syncs{Count: syncs, Slow: syncs - min(*fast, syncs)}
 	}
 	if quota > 0 && size >= quota {
 		a.Troubles = append(a.Troubles, "quota-exceeded")
 	}
+
 	// etcd keeps the series of removed members. Before 3.6, they are indistinguishable from members that are down.
 	isRemoved := func(id string) bool { is, isListed := isMember[id]; return isListed && !is }
 	for _, id := range slices.Sorted(maps.Keys(peers)) {
@@ -148,10 +152,12 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 			a.Peers = append(a.Peers, *peers[id])
 		}
 	}
+
 	if len(a.Peers) > 0 && len(a.Self) > 0 {
 		a.Peers = append(a.Peers, raftdiag.Standing{Words: a.Self, Self: true})
 		a.Complete = !slices.ContainsFunc(a.Peers, func(p raftdiag.Standing) bool { return isInactive[p.Words[0]] && !isMember[p.Words[0]] })
 	}
+
 	a.addTimings(slices.DeleteFunc(all, func(s series) bool { return isRemoved(s.labels["To"]) }), etcdTimers, 0)
 	return a
 }

@@ -62,6 +62,7 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 	if term, ok := g.field("pterm").number(); ok {
 		a.setEntry(uint64(a.Last), term)
 	}
+
 	a.setLeader(g.field("leader").text())
 	if n, ok := g.field("ipq_apply_len").number(); ok {
 		a.Undone = &n
@@ -69,6 +70,7 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 	if g.field("wal_error").exists() {
 		a.Troubles = append(a.Troubles, "disk-failed")
 	}
+
 	a.Lines = []int64{int64(at(`"pindex"`))}
 	leads := a.Role == raftdiag.Leader
 	zero := raftdiag.Index(0)
@@ -80,17 +82,20 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 			s.Words = append(s.Words, w)
 		}
 		if leads {
-			if s.Match = x.field("last_replicated_index").index(); s.Match == nil {
+			s.Match = x.field("last_replicated_index").index()
+			if s.Match == nil {
 				s.Match = &zero
 			}
 		}
 		s.Contact = parseContact(x.field("last_seen").text())
 		a.Peers = append(a.Peers, s)
 	}
+
 	own := raftdiag.Standing{Words: []string{id}, Self: true, Line: a.Pos.Line}
 	if leads {
 		own.Match = new(a.Last)
 	}
+
 	a.Peers = append(a.Peers, own)
 	size, _ := g.field("size").number()
 	a.Complete = len(a.Peers) == int(size)
@@ -110,6 +115,7 @@ var jsz = document{
 		if id := v.field("server_id").text(); id != "" {
 			a.Self = []string{id}
 		}
+
 		a.setLeader(meta.field("leader").text())
 		if t, err := time.Parse(time.RFC3339Nano, v.field("now").text()); err == nil {
 			a.Time = raftdiag.Stamp(t.UnixNano())
@@ -138,9 +144,11 @@ var natsMeta = boxed{
 					s.Words = append(s.Words, w)
 				}
 			}
+
 			if len(s.Words) == 0 {
 				continue
 			}
+
 			s.Down = t.cell(r, "ONLINE") == "false" || t.cell(r, "OFFLINE") == "true"
 			if t.cell(r, "LEADER") == "yes" {
 				s.Self, s.Contact, a.Pos.Line = true, nil, int64(r.line)
@@ -150,9 +158,11 @@ var natsMeta = boxed{
 			}
 			a.Peers = append(a.Peers, s)
 		}
+
 		if len(a.Peers) == 0 {
 			return nil
 		}
+
 		a.Complete = true
 		return []*answer{a}
 	},

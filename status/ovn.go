@@ -32,6 +32,7 @@ var clusterStatus = format{
 		if line, _ := p.peek(); !strings.HasPrefix(line, "Cluster ID: ") {
 			return nil
 		}
+
 		nick, leader, last := "", "", uint64(0)
 		down := map[string]bool{}
 		count := func(text string) *uint64 {
@@ -41,11 +42,13 @@ var clusterStatus = format{
 			}
 			return new(last - uint64(*n))
 		}
+
 		for {
 			line, ok := p.peek()
 			if !ok || strings.HasPrefix(line, "```") {
 				break
 			}
+
 			if strings.TrimSpace(line) == "" {
 				at, lines := p.at, p.lines
 				p.next()
@@ -55,6 +58,7 @@ var clusterStatus = format{
 				}
 				continue
 			}
+
 			if m := ovnServer.FindStringSubmatch(line); m != nil && strings.HasPrefix(line, " ") {
 				p.next()
 				s := raftdiag.Standing{Words: []string{m[1], strings.TrimPrefix(strings.TrimPrefix(m[3], "tcp:"), "ssl:")}, Self: strings.Contains(m[4], "(self)"),
@@ -69,17 +73,21 @@ var clusterStatus = format{
 				if ms, err := strconv.ParseInt(m[7], 10, 64); err == nil {
 					s.Contact = &raftdiag.Contact{Ago: time.Duration(ms) * time.Millisecond}
 				}
+
 				a.Peers = append(a.Peers, s)
 				continue
 			}
+
 			key, value, found := strings.Cut(line, ":")
 			if !found || strings.HasPrefix(line, " ") {
 				break
 			}
+
 			value = strings.TrimSpace(value)
 			if len(a.Peers) > 0 {
 				break
 			}
+
 			p.next()
 			switch key {
 			case "Server ID":
@@ -120,6 +128,7 @@ var clusterStatus = format{
 				}
 			}
 		}
+
 		switch leader {
 		case "self":
 			a.setLeader(nick)
@@ -128,6 +137,7 @@ var clusterStatus = format{
 		default:
 			a.setLeader(leader)
 		}
+
 		a.Complete = len(a.Peers) > 0 && a.Role != raftdiag.UnknownRole
 		return []*answer{a}
 	},

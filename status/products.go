@@ -21,13 +21,17 @@ var rpkHealth = format{
 		if controller.line == 0 {
 			return nil
 		}
+
 		a := p.newAnswer(controller.line)
-		if a.System, a.NoLeader = "redpanda", controller.value == "-1"; !a.NoLeader {
+		a.System, a.NoLeader = "redpanda", controller.value == "-1"
+		if !a.NoLeader {
 			a.Leader = []string{controller.value} // not setLeader: 0 is a valid broker ID
 		}
+
 		for id := range strings.FieldsSeq(strings.Trim(all.value, "[]")) {
 			s := raftdiag.Standing{Words: []string{id}, Line: int64(all.line)}
-			if s.Down = strings.Contains(" "+strings.Trim(down.value, "[]")+" ", " "+id+" "); s.Down {
+			s.Down = strings.Contains(" "+strings.Trim(down.value, "[]")+" ", " "+id+" ")
+			if s.Down {
 				s.Line = int64(down.line)
 			}
 			a.Peers, a.Complete = append(a.Peers, s), true
@@ -60,16 +64,19 @@ var microk8sStatus = format{
 	read: func(p *page) []*answer {
 		line, _ := p.next()
 		a := p.newAnswer(1)
-		if a.System = "microk8s"; strings.Contains(line, " not ") {
+		a.System = "microk8s"
+		if strings.Contains(line, " not ") {
 			a.Failed = "microk8s is not running"
 			return []*answer{a}
 		}
+
 		fields := indexPairs(p.takePairs(":"))
 		for _, key := range []string{"datastore master nodes", "datastore standby nodes"} {
 			for address := range strings.FieldsSeq(strings.TrimPrefix(fields[key].value, "none")) {
 				a.addMember(fields[key].line, address, "", "", "", "", strings.Contains(key, "standby"))
 			}
 		}
+
 		a.Complete = len(a.Peers) > 0
 		return []*answer{a}
 	},
@@ -96,14 +103,17 @@ var k8sStatus = format{
 		a.System = "canonical-kubernetes"
 		for line, _ := p.peek(); k8sStatusLine.MatchString(line); line, _ = p.peek() {
 			p.next()
-			if isList = strings.HasPrefix(line, "control plane nodes:") || isList && line[0] == ' '; !isList {
+			isList = strings.HasPrefix(line, "control plane nodes:") || isList && line[0] == ' '
+			if !isList {
 				continue
 			}
 			for _, m := range controlPlaneNode.FindAllStringSubmatch(line, -1) {
 				a.addMember(p.lines, m[1], "", "", "", "", m[2] != "voter")
 			}
 		}
-		if a.Complete = len(a.Peers) > 0; !a.Complete {
+
+		a.Complete = len(a.Peers) > 0
+		if !a.Complete {
 			return nil
 		}
 		return []*answer{a}
@@ -130,11 +140,14 @@ var lxdMembers = boxed{
 			isVoter := isLeader || hasVoterRole || t.cell(r, "DATABASE") == "YES"
 			a.addMember(r.line, t.cell(r, "NAME"), "", "", t.cell(r, "URL"), "", !isVoter)
 			s := &a.Peers[len(a.Peers)-1]
-			if s.Down = t.cell(r, "STATE") == "OFFLINE"; isLeader {
+			s.Down = t.cell(r, "STATE") == "OFFLINE"
+			if isLeader {
 				a.Leader = s.Words
 			}
 		}
-		if a.Complete = len(a.Peers) > 0; !a.Complete {
+
+		a.Complete = len(a.Peers) > 0
+		if !a.Complete {
 			return nil
 		}
 		return []*answer{a}

@@ -26,6 +26,7 @@ func isScrapeLine(line []byte) bool {
 	if bytes.HasPrefix(line, []byte("# HELP ")) || bytes.HasPrefix(line, []byte("# TYPE ")) {
 		return true
 	}
+
 	end := bytes.IndexAny(line, "{ ")
 	if end < 0 || end == len(line)-1 {
 		return false
@@ -63,24 +64,29 @@ func (p *page) takeScrape() []series {
 			p.next()
 			continue
 		}
+
 		m := metricLine.FindStringSubmatch(strings.TrimSpace(line))
 		if !ok || m == nil || seen[m[1]+m[2]] {
 			return out
 		}
+
 		value, err := strconv.ParseFloat(m[3], 64)
 		if err != nil {
 			return out
 		}
+
 		s := series{name: m[1], labels: map[string]string{}, value: value, line: p.lines + 1}
 		for _, l := range metricLabel.FindAllStringSubmatch(m[2], -1) {
 			s.labels[l[1]] = l[2]
 		}
+
 		if s.name == etcdRoundTrip+"_sum" || s.name == etcdRoundTrip+"_bucket" {
 			if s.labels["To"] < lastPeer {
 				return out
 			}
 			lastPeer = s.labels["To"]
 		}
+
 		p.next()
 		seen[m[1]+m[2]], out = true, append(out, s)
 	}

@@ -57,6 +57,7 @@ func shareMemberList(list []*answer) []*answer {
 		learner := len(a.Peers) > 0 && a.Peers[0].Learner
 		peers = append(peers, raftdiag.Standing{Words: a.Self, Learner: learner, Line: a.Pos.Line})
 	}
+
 	mayLead := slices.ContainsFunc(list, func(a *answer) bool { return a.Role == raftdiag.Leader || a.Failed != "" })
 	for _, a := range list {
 		a.NoLeader = a.NoLeader || !mayLead
@@ -74,6 +75,7 @@ func (p *page) newReplicaAnswer(line int, cell func(columns ...string) string) *
 	ifNumber(cell("LAST LOG INDEX", "LOG INDEX"), a.setLast)
 	ifNumber(cell("COMMIT INDEX"), a.setCommit)
 	ifNumber(cell("LAST APPLIED"), a.setApplied)
+
 	switch {
 	case state == "leader":
 		a.setLeader(a.Self[0])
@@ -83,6 +85,7 @@ func (p *page) newReplicaAnswer(line int, cell func(columns ...string) string) *
 	case a.Role == raftdiag.UnknownRole:
 		a.Failed = state
 	}
+
 	if m := cell("MEMBERSHIP"); m != "" && m != "voter" {
 		a.Peers = []raftdiag.Standing{{Words: a.Self, Learner: true}}
 	}
@@ -107,6 +110,7 @@ var replicasJSON = document{
 				}
 				cells[strings.ToUpper(key)] = text
 			}
+
 			out = append(out, p.newReplicaAnswer(p.lineWith(`"`+cells["NODE NAME"]+`"`), func(columns ...string) string {
 				for _, c := range columns {
 					if t, ok := cells[c]; ok {
@@ -141,7 +145,8 @@ var rabbitAlarms = format{
 			p.next()
 			a := p.newAnswer(p.lines)
 			a.System, a.Self = raftdiag.RabbitMQ, []string{m[2]}
-			if a.Troubles = []string{"overloaded"}; m[1] == "Free disk space" {
+			a.Troubles = []string{"overloaded"}
+			if m[1] == "Free disk space" {
 				a.Troubles = []string{"disk-full"}
 			}
 			out = append(out, a)

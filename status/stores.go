@@ -23,11 +23,13 @@ var rqliteStatus = document{
 		if id := store.field("node_id").text(); id != "" {
 			a.Self = []string{id}
 		}
+
 		store.field("fsm_index").ifNumber(a.setApplied)
 		if l := store.field("leader"); l.exists() {
 			a.Leader = nil
 			a.setLeader(l.field("node_id").text(), l.field("addr").text())
 		}
+
 		if nodes := store.field("nodes").list(); len(nodes) > 0 {
 			a.Peers, a.Complete = nil, true
 			for _, n := range nodes {
@@ -52,14 +54,17 @@ var weaviateStatistics = document{
 			for key, x := range node.field("raft").object() {
 				raft[strings.ToLower(key)] = value{x}.text()
 			}
+
 			if raft["state"] == "" || name == "" {
 				continue
 			}
+
 			a := p.hashiRaft(func(key string) (string, int) {
 				return raft[strings.ReplaceAll(key, "_", "")], p.lineWith(`"` + name + `"`)
 			})
 			a.System, a.Self = "weaviate", []string{name}
 			a.setLeader(node.field("leaderId").text(), node.field("leaderAddress").text())
+
 			for _, s := range node.field("raft", "latestConfiguration").list() {
 				a.addMember(int(a.Pos.Line), s.field("id").text(), "", "", s.field("address").text(), "", s.field("suffrage").text() == "1")
 				a.Complete = true
@@ -90,6 +95,7 @@ var cockroachRange = document{
 			if key := x.field("state", "state", "desc", "range_id|rangeId").text(); key != "" {
 				a.Group = "r" + key
 			}
+
 			a.setRole(s.field("state").text())
 			s.field("hard_state|hardState", "term").ifNumber(a.setTerm)
 			s.field("hard_state|hardState", "commit").ifNumber(a.setCommit)
@@ -98,6 +104,7 @@ var cockroachRange = document{
 			if n, ok := x.field("state", "num_pending|numPending").number(); ok {
 				a.Waiting = &n
 			}
+
 			a.setLeader(s.field("lead").text())
 			a.addProgress(p, s.field("progress"), id)
 			out = append(out, a)
@@ -113,12 +120,14 @@ func replicaStates(v value) []value {
 	if v.field("raft_state|raftState", "hard_state|hardState").exists() {
 		return []value{v}
 	}
+
 	var out []value
 	for _, key := range slices.Sorted(maps.Keys(v.object())) {
 		if x := (value{v.object()[key]}); x.object() != nil || len(x.list()) > 0 {
 			out = append(out, replicaStates(x)...)
 		}
 	}
+
 	for _, x := range v.list() {
 		out = append(out, replicaStates(x)...)
 	}
@@ -178,10 +187,12 @@ var pdRegion = document{
 		if l := v.field("leader", "store_id").text(); l != "" && l != "0" {
 			a.setLeader("store " + l)
 		}
+
 		down := map[string]bool{}
 		for _, x := range v.field("down_peers").list() {
 			down[x.field("peer", "store_id").text()] = true
 		}
+
 		for _, peer := range v.field("peers").list() {
 			store := peer.field("store_id").text()
 			s := raftdiag.Standing{Words: []string{"store " + store}, Learner: peer.field("role_name|role").text() == "Learner", Down: down[store], Line: a.Pos.Line}
@@ -190,6 +201,7 @@ var pdRegion = document{
 			}
 			a.Peers = append(a.Peers, s)
 		}
+
 		a.Complete = len(a.Peers) > 0
 		return []*answer{a}
 	},

@@ -30,12 +30,16 @@ var dockerNodes = format{
 			}
 			a.Peers = append(a.Peers, s)
 		}
+
 		if len(a.Peers) == 0 {
 			return nil
 		}
-		if a.NoLeader = len(a.Leader) == 0; !a.NoLeader && len(a.Self) > 0 && a.Leader[0] == a.Self[0] {
+
+		a.NoLeader = len(a.Leader) == 0
+		if !a.NoLeader && len(a.Self) > 0 && a.Leader[0] == a.Self[0] {
 			a.setRole("Leader")
 		}
+
 		a.Complete = true
 		return []*answer{a}
 	},

@@ -45,6 +45,7 @@ func (p *page) takeBoxTable() table {
 		if !ok {
 			return t
 		}
+
 		if isRuleLine(line) {
 			p.next()
 			after, _ := p.peek()
@@ -53,10 +54,12 @@ func (p *page) takeBoxTable() table {
 			}
 			continue
 		}
+
 		cells := cellsOf(line)
 		if cells == nil {
 			return t
 		}
+
 		p.next()
 		switch {
 		case t.head == nil:

@@ -50,6 +50,7 @@ func (a *answer) addTimings(all []series, timers []timer, period time.Duration) 
 		if !isSum || at < 0 {
 			continue
 		}
+
 		t := &timers[at]
 		peer, total := sum.labels[t.peerLabel], sum.value*float64(t.unit)
 		at = slices.IndexFunc(all, func(s series) bool { return s.name == name+"_count" && maps.Equal(s.labels, sum.labels) })
@@ -58,6 +59,7 @@ func (a *answer) addTimings(all []series, timers []timer, period time.Duration) 
 		if at < 0 || !isInRange || lacksPeer {
 			continue
 		}
+
 		count, ok := all[at].asCount()
 		if !ok {
 			continue
@@ -70,11 +72,13 @@ func (a *answer) addTiming(t raftdiag.Timing) {
 	if t.Peer != "" && !slices.ContainsFunc(a.Peers, func(p raftdiag.Standing) bool { return slices.Contains(p.Words, t.Peer) }) {
 		a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{t.Peer}, Line: t.Line})
 	}
+
 	i := slices.IndexFunc(a.Timings, func(o raftdiag.Timing) bool { return o.Kind == t.Kind && o.Peer == t.Peer })
 	if i < 0 {
 		a.Timings = append(a.Timings, t)
 		return
 	}
+
 	old := &a.Timings[i]
 	if t.Total > old.Total {
 		old.Line = t.Line
@@ -93,6 +97,7 @@ func (p *page) readHashicorpMetrics(all []series, period time.Duration) []*answe
 	hasLabels := slices.ContainsFunc(all, func(s series) bool {
 		return strings.HasSuffix(s.name, hashicorpHeartbeat+"_sum") && s.labels["peer_id"] != ""
 	})
+
 	for _, s := range all {
 		system, name, ok := splitHashicorpMetric(s.name)
 		if !ok {
@@ -102,11 +107,13 @@ func (p *page) readHashicorpMetrics(all []series, period time.Duration) []*answe
 			a = p.newAnswer(s.line)
 			a.System, a.Format = system, hashicorpMetricsName
 		}
+
 		// A quantile is NaN without recent samples.
 		hasRecentSamples := s.value > 0 && (period > 0 || s.labels["quantile"] != "")
 		if strings.HasPrefix(name, hashicorpHeartbeat) && hasRecentSamples {
 			a.setRole("leader")
 		}
+
 		rest, _ := strings.CutPrefix(name, hashicorpHeartbeat+"_")
 		if end := strings.LastIndexByte(rest, '_'); rest != name && end > 0 && !hasLabels {
 			peer := rest[:end]
@@ -115,12 +122,15 @@ func (p *page) readHashicorpMetrics(all []series, period time.Duration) []*answe
 			}
 			name, s.labels = hashicorpHeartbeat+rest[end:], map[string]string{"peer_id": peer}
 		}
+
 		s.name = name
 		own = append(own, s)
 	}
+
 	if a == nil {
 		return nil
 	}
+
 	a.addTimings(own, hashicorpTimers, period)
 	return []*answer{a}
 }
@@ -163,6 +173,7 @@ var hashicorpMetrics = document{
 			all = append(all, series{name + "_sum", labels, s.field("Sum").float(), line},
 				series{name + "_count", labels, s.field("Count").float(), line})
 		}
+
 		list := p.readHashicorpMetrics(all, 10*time.Second)
 		if at, err := time.Parse("2006-01-02 15:04:05 -0700 MST", v.field("Timestamp").text()); err == nil && list != nil {
 			list[0].Time = cmp.Or(p.head().time, raftdiag.Stamp(at.Add(10*time.Second).UnixNano()))

@@ -46,12 +46,14 @@ func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 			r.time, r.line = 0, 0
 			continue
 		}
+
 		if id == uint64(len(r.shapes)+1) {
 			r.shapes = append(r.shapes, shape{kind: raftdiag.Kind(r.number()), set: raftdiag.Field(r.number()), what: r.number()})
 		}
 		if id > uint64(len(r.shapes)) {
 			return errDamaged
 		}
+
 		s := r.shapes[id-1]
 		lane := r.number()
 		switch {
@@ -60,18 +62,22 @@ func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 		case lane == uint64(len(r.lanes)+1):
 			r.lanes = append(r.lanes, laneName{writer: r.string(), group: r.string(), node: raftdiag.NodeID(r.number()), source: r.source})
 		}
+
 		if lane == 0 || lane > uint64(len(r.lanes)) {
 			return errDamaged
 		}
+
 		r.lane = lane
 		r.time += raftdiag.Stamp(r.signed())
 		r.line += r.signed()
 		l, e := &r.lanes[lane-1], &r.ev
 		*e = raftdiag.Event{Kind: s.kind, Set: s.set, Pos: raftdiag.Position{Source: r.source, Line: r.line}, Time: r.time,
 			Node: l.node, Group: l.group, Writer: l.writer}
+
 		for m := s.what & (1<<isReject - 1); m != 0; m &= m - 1 {
 			r.put(bits.TrailingZeros64(m))
 		}
+
 		if s.what>>isReject != 0 {
 			e.Reject, e.Paused = s.what>>isReject&1 != 0, s.what>>isPaused&1 != 0
 			e.RecentActive, e.Learner = s.what>>isActive&1 != 0, s.what>>isLearner&1 != 0
@@ -81,10 +87,12 @@ func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 				}
 			}
 		}
+
 		if !r.bad {
 			each(e)
 		}
 	}
+
 	if r.bad {
 		return errDamaged
 	}
@@ -164,6 +172,7 @@ func (r *decoder) rest(what uint64) error {
 	if what>>hasText&1 != 0 {
 		e.Text = r.text()
 	}
+
 	if what>>hasConfig&1 != 0 {
 		c := &raftdiag.Config{}
 		e.Config = c
@@ -180,6 +189,7 @@ func (r *decoder) rest(what uint64) error {
 		}
 		c.AutoLeave = r.number() != 0
 	}
+
 	if what>>hasSymptom&1 != 0 {
 		y := &raftdiag.Symptom{}
 		e.Symptom = y
@@ -192,17 +202,20 @@ func (r *decoder) rest(what uint64) error {
 		y.What, y.Condition, _ = strings.Cut(r.text(), conditionMark)
 		y.Election, y.Heartbeat = time.Duration(r.number()), time.Duration(r.number())
 	}
+
 	if what>>hasStatus&1 != 0 {
 		e.Status = &raftdiag.Status{}
 		if err := json.Unmarshal([]byte(r.string()), e.Status); err != nil {
 			return errDamaged
 		}
 	}
+
 	if what>>hasTrace&1 != 0 {
 		if err := r.trace(); err != nil {
 			return err
 		}
 	}
+
 	if what>>hasCall&1 != 0 {
 		r.ev.Trace.Call = new(r.string())
 	}
@@ -222,6 +235,7 @@ func (r *decoder) trace() error {
 		}
 		t, r.traces[text] = shared.Trace, shared.Trace
 	}
+
 	t.Seq, t.Request, t.Hash = seq, request, hash
 	r.ev.Trace = t
 	return nil
@@ -233,11 +247,13 @@ func (r *decoder) number() uint64 {
 		r.b = r.b[1:]
 		return uint64(v)
 	}
+
 	v, n := binary.Uvarint(r.b)
 	if n <= 0 {
 		r.b, r.bad = nil, true
 		return 0
 	}
+
 	r.b = r.b[n:]
 	return v
 }
@@ -273,6 +289,7 @@ func (r *decoder) text() string {
 		}
 		return s
 	}
+
 	if id > uint64(len(r.texts)) {
 		r.b, r.bad = nil, true
 		return ""

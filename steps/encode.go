@@ -204,11 +204,13 @@ func (w *encoder) shape(s shape) (uint32, bool) {
 	if at.id != 0 && at.shape == s {
 		return at.id, true
 	}
+
 	id, ok := w.shapes[s]
 	if !ok {
 		id = uint32(len(w.shapes) + 1)
 		w.shapes[s] = id
 	}
+
 	at.shape, at.id = s, id
 	return id, ok
 }
@@ -217,6 +219,7 @@ func (w *encoder) rest(e *raftdiag.Event) {
 	if e.Text != "" {
 		w.text(e.Text)
 	}
+
 	if c := e.Config; c != nil {
 		for _, list := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
 			if list == nil {
@@ -230,6 +233,7 @@ func (w *encoder) rest(e *raftdiag.Event) {
 		}
 		w.number(boolBit(c.AutoLeave))
 	}
+
 	if y := e.Symptom; y != nil {
 		w.number(uint64(y.Sign))
 		w.number(uint64(y.Trouble))
@@ -238,18 +242,22 @@ func (w *encoder) rest(e *raftdiag.Event) {
 		w.list(y.Self)
 		w.list(y.Peer)
 		w.number(uint64(len(y.Members)))
+
 		for _, m := range y.Members {
 			w.list(m.Words)
 			w.number(boolBit(m.Learner))
 		}
+
 		if y.Condition == "" {
 			w.text(y.What)
 		} else {
 			w.text(y.What + conditionMark + y.Condition)
 		}
+
 		w.number(uint64(y.Election))
 		w.number(uint64(y.Heartbeat))
 	}
+
 	if e.Status != nil {
 		b, err := json.Marshal(e.Status)
 		if err != nil { // numbers, strings and lists always marshal
@@ -257,6 +265,7 @@ func (w *encoder) rest(e *raftdiag.Event) {
 		}
 		w.buf = appendString(w.buf, string(b))
 	}
+
 	if e.Trace != (raftdiag.EventTrace{}) {
 		w.trace(e.Trace)
 	}

@@ -38,23 +38,28 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 	if g == nil || m.drawn != nil {
 		return m.drawn, m.recorder, nil
 	}
+
 	l, rec := m.scanSet, &picture.Recorder{}
 	files := []int{factsFile}
 	if part := m.DrawnPart(); part != NoPart {
 		files = append(files, part)
 	}
+
 	store := timeline.New()
 	l.shard(store, g.Group == "")
 	drawn := map[string]*picture.Source{}
 	for _, t := range l.result.Turns() {
 		drawn[t.Source] = rec.Source(t.Source, t.Order)
 	}
+
 	calls, isDerived := &calltrace.Trace{}, false
 	defer calls.Close()
+
 	tap := func(next sink) sink {
 		tracks := map[laneKey]*picture.Track{}
 		return calls.Tap(func(e *raftdiag.Event) {
-			if key := (laneKey{e.Writer, e.Group, e.Node}); isDerived { // the scan has drawn the others
+			key := (laneKey{e.Writer, e.Group, e.Node})
+			if isDerived { // the scan has drawn the others
 				if tracks[key] == nil {
 					tracks[key] = drawn[e.Pos.Source].Track(e, e.Writer, e.Group)
 				}
@@ -63,9 +68,11 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 			next(e)
 		})
 	}
+
 	if err := l.replay(m.ctx, store, files, &g.Group, m.options.Workers, tap); err != nil {
 		return nil, nil, err
 	}
+
 	isDerived = true
 	calls.Finish()
 	for _, s := range l.logs {
@@ -73,6 +80,7 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 			if !s.has(part) {
 				continue
 			}
+
 			err := sections(s.from, fileName(s.name, part), string(rune(tagPicture)), func(_ byte, b []byte) error {
 				d := &decoder{b: b}
 				source := drawn[d.string()]
@@ -88,11 +96,13 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 				}
 				return err
 			})
+
 			if err != nil {
 				return nil, nil, err
 			}
 		}
 	}
+
 	t := store.Finish(l.result.Node)
 	t.Hear(m.logs.Timelines)
 	m.drawn, m.recorder = &diagnose.Logs{Result: l.result, Timelines: t}, rec

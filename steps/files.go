@@ -109,6 +109,7 @@ func (f *memFile) Close() error  { return nil }
 func (m *Files) Open(name string) (fs.File, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if name == "." {
 		d := &memDir{}
 		for n, data := range m.data {
@@ -116,6 +117,7 @@ func (m *Files) Open(name string) (fs.File, error) {
 		}
 		return d, nil
 	}
+
 	data, ok := m.data[name]
 	if !ok {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
@@ -256,6 +258,7 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 		}
 		return fmt.Errorf("read %s: %w", name, err)
 	}
+
 	head := fmt.Appendf(nil, fileHead, Version)
 	got := make([]byte, len(head))
 	if n, err := io.ReadFull(in, got); err != nil || !bytes.Equal(got, head) {
@@ -264,11 +267,13 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 		}
 		return &VersionError{name, string(got[:n])}
 	}
+
 	for {
 		tag, err := in.ReadByte()
 		if err != nil {
 			return short(err)
 		}
+
 		if tag == tagEnd {
 			sum := in.sum
 			var b [4]byte
@@ -280,16 +285,19 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 			}
 			return nil
 		}
+
 		size, err := binary.ReadUvarint(in)
 		if err != nil {
 			return short(err)
 		}
+
 		if want != "" && !strings.Contains(want, string(rune(tag))) {
 			if _, err := io.CopyN(io.Discard, in, int64(size&(1<<62-1))); err != nil {
 				return short(err)
 			}
 			continue
 		}
+
 		var b []byte
 		if size <= 1<<24 {
 			b = make([]byte, size)
@@ -299,6 +307,7 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 			_, err = io.CopyN(&grown, in, int64(size&(1<<62-1)))
 			b = grown.Bytes()
 		}
+
 		if err != nil {
 			return short(err)
 		}

@@ -78,21 +78,26 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		return err
 	}
 	defer l.result.Close()
+
 	if part < 0 || part >= l.parts {
 		return fmt.Errorf("part %d does not exist (hint: the logs were scanned in %d parts, numbered from 0)", part, l.parts)
 	}
+
 	store := timeline.New()
 	l.shard(store, part == 0)
 	calls := &calltrace.Trace{}
 	defer calls.Close()
+
 	if err := l.replay(ctx, store, []int{factsFile, part}, nil, o.Workers, calls.Tap); err != nil {
 		return err
 	}
+
 	notes := calls.Finish()
 	store.Discard(l.result.IsLeftOut)
 	store.DiscardSpeakers(l.result.IsBystander)
 	logs := &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node), Calls: calls}
 	atLeast := 0
+
 	for _, s := range l.logs {
 		if s.Symptom {
 			atLeast = 0
@@ -100,6 +105,7 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		}
 		atLeast = max(atLeast, s.Groups)
 	}
+
 	groups, err := logs.Alone(o.options(), atLeast)
 	if err != nil {
 		return err
@@ -107,11 +113,13 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 	if err := errors.Join(ctx.Err(), l.quoteError()); err != nil {
 		return err
 	}
+
 	head := partial{Part: part, Parts: l.parts, Patience: o.Patience, Complete: o.Complete, Logs: l.sum(), Scans: o.Scans,
 		Mixed: logs.Timelines.Mixed, Unattributed: logs.Timelines.Unattributed, Notes: notes}
 	for _, c := range calls.Clusters {
 		head.Clusters = append(head.Clusters, c.Name)
 	}
+
 	w := newSectionWriter(out)
 	put := func(tag byte, v any) error {
 		b, err := json.Marshal(v)
@@ -120,9 +128,11 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		}
 		return err
 	}
+
 	if err := put(tagHeader, head); err != nil {
 		return err
 	}
+
 	for some := range slices.Chunk(groups, groupsAtOnce) {
 		if err := put(tagGroups, some); err != nil {
 			return err
@@ -152,6 +162,7 @@ func ReadPartial(in io.Reader, name string) (*Partial, error) {
 		}
 		return errDamaged
 	})
+
 	if err == nil && p.Parts == 0 {
 		return nil, fmt.Errorf("read %s: not a partial report (hint: raftdiag judge writes them)", name)
 	}
@@ -213,12 +224,14 @@ func (l *scanSet) indexPartials(partials []*Partial) (map[int]*Partial, error) {
 		}
 		by[p.Part] = p
 	}
+
 	var missing []string
 	for part := range l.parts {
 		if by[part] == nil {
 			missing = append(missing, fmt.Sprint(part))
 		}
 	}
+
 	if n := len(missing); n > 0 {
 		return nil, fmt.Errorf("%d of %d parts are missing: %s (hint: run judge for them too)", n, l.parts,
 			strings.Join(missing[:min(n, 20)], ", "))
@@ -231,10 +244,12 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 	if err != nil {
 		return nil, err
 	}
+
 	store := timeline.New()
 	if err := l.replay(ctx, store, []int{signsFile}, nil, o.Workers, nil); err != nil {
 		return nil, err
 	}
+
 	store.Discard(l.result.IsLeftOut)
 	store.DiscardSpeakers(l.result.IsBystander)
 	t := store.Signs(l.result.Node)
@@ -247,9 +262,11 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 		}
 		t.Mixed = t.Mixed || p.Mixed
 	}
+
 	if t.Mixed {
 		groups = nil
 	}
+
 	slices.SortFunc(groups, func(a, b raftdiag.Group) int { return strings.Compare(a.Group, b.Group) })
 	first := by[0]
 	m := &Merged{ctx: ctx, scanSet: l, logs: &diagnose.Logs{Result: l.result, Timelines: t},

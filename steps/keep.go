@@ -25,9 +25,11 @@ func (k *keptLines) add(line int64, file int) {
 	if line <= 0 {
 		return
 	}
+
 	for int64(len(k.first)) <= line {
 		k.first = append(k.first, 0)
 	}
+
 	switch code := uint16(file + fileBias); {
 	case k.first[line] == 0:
 		k.first[line] = code
@@ -44,6 +46,7 @@ func (f *feed) keep(file int, e *raftdiag.Event) {
 	if !f.s.o.KeepLines {
 		return
 	}
+
 	f.kept.add(e.Pos.Line, file)
 	if st := e.Status; st != nil {
 		f.kept.add(st.Begin, file)
@@ -65,11 +68,13 @@ func (s *scanner) keepLines(r *parser.Result) error {
 	if !s.o.KeepLines {
 		return nil
 	}
+
 	pack, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedFastest))
 	if err != nil {
 		return err
 	}
 	defer pack.Close()
+
 	for _, f := range s.feeds {
 		f.writeLines(r, pack)
 	}
@@ -82,10 +87,12 @@ func (f *feed) writeLines(r *parser.Result, pack *zstd.Encoder) {
 		first, last int64
 		text        []byte
 	}
+
 	open := map[int]*block{}
 	end := func(file int) {
 		b, to := open[file], f.s.files[file]
-		if f.s.flush(file, to); f.s.firstErr != nil {
+		f.s.flush(file, to)
+		if f.s.firstErr != nil {
 			return
 		}
 		head := appendString(nil, f.source)
@@ -93,6 +100,7 @@ func (f *feed) writeLines(r *parser.Result, pack *zstd.Encoder) {
 		head = binary.AppendUvarint(head, uint64(b.last))
 		to.to.section(tagLines, pack.EncodeAll(b.text, head))
 	}
+
 	put := func(file int, line int64, text string) {
 		b := open[file]
 		switch {
@@ -106,6 +114,7 @@ func (f *feed) writeLines(r *parser.Result, pack *zstd.Encoder) {
 		b.text = appendString(binary.AppendUvarint(b.text, uint64(line-b.last)), text)
 		b.last = line
 	}
+
 	for i, code := range f.kept.first {
 		if code == 0 {
 			continue
@@ -117,6 +126,7 @@ func (f *feed) writeLines(r *parser.Result, pack *zstd.Encoder) {
 			put(file, line, text)
 		}
 	}
+
 	for _, file := range slices.Sorted(maps.Keys(open)) {
 		end(file)
 	}

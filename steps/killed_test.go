@@ -74,14 +74,16 @@ type dyingFile struct {
 }
 
 func (f *dyingFile) Write(b []byte) (int, error) {
-	if f.d.left--; f.d.left < 0 {
+	f.d.left--
+	if f.d.left < 0 {
 		return 0, errKilled
 	}
 	return f.File.Write(b)
 }
 
 func (f *dyingFile) Commit() error {
-	if f.d.left--; f.d.left < 0 {
+	f.d.left--
+	if f.d.left < 0 {
 		return errKilled
 	}
 	return f.File.Commit()
@@ -175,7 +177,8 @@ func TestDamaged(t *testing.T) {
 			if steps.Part(name) != of {
 				return b
 			}
-			if at := rng.IntN(len(b)); rng.IntN(2) == 0 {
+			at := rng.IntN(len(b))
+			if rng.IntN(2) == 0 {
 				return b[:at]
 			} else {
 				b[at] ^= byte(1 + rng.IntN(255))

@@ -41,6 +41,7 @@ func (l *lines) add(b []byte) error {
 func (l *lines) text(source string, line int64) (string, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for _, b := range l.blocks[source] {
 		if line < b.first || line > b.last {
 			continue
@@ -65,16 +66,19 @@ func (l *lines) read(b lineBlock) error {
 			return err
 		}
 	}
+
 	text, err := l.unpack.DecodeAll(b.packed, nil)
 	if err != nil {
 		return err
 	}
+
 	l.open, l.newest = map[int64]string{}, &b.packed[0]
 	d := &decoder{b: text}
 	for line := b.first; len(d.b) > 0; {
 		line += int64(d.number())
 		l.open[line] = d.string()
 	}
+
 	if d.bad {
 		return errDamaged
 	}

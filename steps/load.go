@@ -55,28 +55,34 @@ func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*scanS
 		if err != nil {
 			return nil, err
 		}
+
 		for _, name := range names {
 			if err := ctx.Err(); err != nil {
 				return nil, err
 			}
+
 			s := &scanned{from: from, name: strings.TrimSuffix(name, factsEnd)}
 			err := sections(from, name, string(rune(tagHeader)), func(_ byte, b []byte) error {
 				s.head = b
 				return json.Unmarshal(b, &s.facts)
 			})
+
 			if err != nil {
 				return nil, err
 			}
 			if same := byName[s.name]; same != nil && bytes.Equal(same.head, s.head) {
 				continue // the log was scanned twice
 			}
+
 			byName[s.name] = s
 			l.logs = append(l.logs, s)
 		}
 	}
+
 	if len(l.logs) == 0 {
 		return nil, errors.New("no scan found (hint: raftdiag scan LOG... -o DIR writes one)")
 	}
+
 	l.parts = l.logs[0].Parts
 	var states []*parser.State
 	for _, s := range l.logs {
@@ -87,11 +93,13 @@ func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*scanS
 		states = append(states, s.State)
 		s.State = nil
 	}
+
 	l.lines = &lines{blocks: map[string][]lineBlock{}}
 	var err error
 	if l.result, err = parser.Join(states, formats, l.lines.text); err != nil {
 		return nil, err
 	}
+
 	for _, s := range l.logs {
 		for _, x := range s.Samples {
 			if x.Trace != nil {
@@ -113,10 +121,12 @@ func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int
 		if t.GoesOn {
 			open = store.Continue
 		}
-		if add[t.Source] = open(t.Source, t.Order); tap != nil {
+		add[t.Source] = open(t.Source, t.Order)
+		if tap != nil {
 			add[t.Source] = tap(add[t.Source])
 		}
 	}
+
 	each := func(s *scanned) error {
 		for _, part := range files {
 			if !s.has(part) {
@@ -131,9 +141,11 @@ func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int
 		}
 		return nil
 	}
+
 	if workers <= 0 {
 		workers = runtime.GOMAXPROCS(0)
 	}
+
 	next := make(chan *scanned)
 	errs := make([]error, min(workers, len(l.logs)))
 	var wg sync.WaitGroup
@@ -147,9 +159,11 @@ func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int
 			}
 		})
 	}
+
 	for _, s := range l.logs {
 		next <- s
 	}
+
 	close(next)
 	wg.Wait()
 	return errors.Join(errs...)
@@ -167,12 +181,14 @@ func (l *scanSet) replayFile(s *scanned, part int, add map[string]func(*raftdiag
 		case tagLines:
 			return l.lines.add(b)
 		}
+
 		return d.events(b, func(e *raftdiag.Event) {
 			if only != nil && e.Group != "" && e.Group != *only {
 				return
 			}
 			if to == nil || e.Pos.Source != source {
-				if source, to = e.Pos.Source, add[e.Pos.Source]; to == nil {
+				source, to = e.Pos.Source, add[e.Pos.Source]
+				if to == nil {
 					d.bad = true
 					return
 				}
@@ -180,6 +196,7 @@ func (l *scanSet) replayFile(s *scanned, part int, add map[string]func(*raftdiag
 			to(e)
 		})
 	})
+
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("the scan of %s is incomplete: %s is missing (hint: copy that file too, or scan the log again)", s.Log, path.Base(name))
 	}
@@ -190,6 +207,7 @@ func (l *scanSet) replayFile(s *scanned, part int, add map[string]func(*raftdiag
 func (l *scanSet) follow(d *decoder, b []byte) error {
 	l.following.Lock()
 	defer l.following.Unlock()
+
 	for len(b) > 0 {
 		var v [4]uint64
 		for i := range v {

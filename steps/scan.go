@@ -93,6 +93,7 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 	if len(logs) == 0 {
 		return errors.New("scan: no input")
 	}
+
 	o.Parts = cmp.Or(o.Parts, DefaultParts)
 	if o.Parts < 1 || o.Parts > MostParts {
 		return fmt.Errorf("scan: invalid number of parts: %d (hint: 1 to %d)", o.Parts, MostParts)
@@ -100,12 +101,14 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
+
 	units := parser.Units(logs)
 	workers := min(o.Workers, len(units))
 	next := make(chan parser.Unit)
 	errs := make([]error, workers)
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
+
 	progress := sumProgress(o.Progress, units)
 	var wg sync.WaitGroup
 	for i := range workers {
@@ -113,7 +116,8 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 			defer abort.ExitOnPanic()
 			for u := range next {
 				s := &scanner{unit: u, out: out, o: o}
-				if s.o.Workers = max(o.Workers/workers, 1); !u.Alone {
+				s.o.Workers = max(o.Workers/workers, 1)
+				if !u.Alone {
 					s.o.Workers = 1
 				}
 				s.o.Progress = progress()
@@ -124,9 +128,11 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 			}
 		})
 	}
+
 	for _, u := range units {
 		next <- u
 	}
+
 	close(next)
 	wg.Wait()
 	for _, err := range errs {
@@ -145,6 +151,7 @@ func sumProgress(report func(done, total int64), units []parser.Unit) func() fun
 	if report == nil {
 		return func() func(int64, int64) { return nil }
 	}
+
 	var mu sync.Mutex
 	var done, total int64
 	if !slices.ContainsFunc(units, func(u parser.Unit) bool { return u.Pipe }) {
@@ -152,6 +159,7 @@ func sumProgress(report func(done, total int64), units []parser.Unit) func() fun
 			total += u.Size
 		}
 	}
+
 	return func() func(int64, int64) {
 		var before int64
 		return func(now, _ int64) {
@@ -210,6 +218,7 @@ func Part(name string) int {
 	case strings.HasSuffix(name, signsEnd):
 		return NoPart
 	}
+
 	var n int
 	if at := strings.TrimSuffix(name, partEnd); at != name && len(at) > 5 {
 		if _, err := fmt.Sscanf(at[len(at)-4:], "%04d", &n); err == nil {
@@ -241,6 +250,7 @@ func (s *scanner) scan(ctx context.Context) (err error) {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	s.files = map[int]*stream{}
 	s.name = s.unitName()
 	s.o.KeepLines = s.o.KeepLines || !s.unit.Alone || len(s.o.Originals) > 0
@@ -251,14 +261,17 @@ func (s *scanner) scan(ctx context.Context) (err error) {
 			}
 		}
 	}()
+
 	result, err := parser.Read(ctx, s.unit.Inputs, parser.Options{
 		Stdin: s.o.Stdin, Open: s.open, Continue: s.open, Workers: s.o.Workers, Formats: s.o.Formats, Progress: s.o.Progress,
 		Rename: s.o.name, Converted: func() { s.o.KeepLines = true },
 	})
+
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, result.Close()) }()
+
 	if err := errors.Join(ctx.Err(), s.firstErr); err != nil {
 		return err
 	}
@@ -271,6 +284,7 @@ func (s *scanner) unitName() string {
 	for _, in := range s.unit.Inputs {
 		inputs = append(inputs, s.o.name(in))
 	}
+
 	sum := sha256.Sum256([]byte(strings.Join(inputs, "\x00")))
 	base := strings.Map(func(r rune) rune {
 		switch {
@@ -279,6 +293,7 @@ func (s *scanner) unitName() string {
 		}
 		return '_'
 	}, filepath.Base(inputs[len(inputs)-1]))
+
 	base = strings.TrimLeft(base[:min(len(base), 60)], ".")
 	return cmp.Or(base, "log") + "." + hex.EncodeToString(sum[:6])
 }
@@ -303,10 +318,12 @@ func (s *scanner) flush(part int, f *stream) {
 		}
 		f.file, f.to = file, newSectionWriter(file)
 	}
+
 	if s.firstErr != nil {
 		f.buf = f.buf[:0]
 		return
 	}
+
 	if len(f.buf) > 0 {
 		f.to.section(tagEvents, f.buf)
 		f.buf = f.buf[:0]
@@ -362,17 +379,20 @@ func (f *feed) add(e *raftdiag.Event) {
 		f.addCall(e)
 		return
 	}
+
 	l := f.newest
 	if l == nil || !l.holds(e) {
 		l = f.lane(e)
 		f.newest = l
 	}
+
 	if e.Time != raftdiag.NoStamp {
 		if l.track == nil {
 			l.track = f.drawn.Track(e, l.writer, l.group)
 		}
 		l.track.Add(e)
 	}
+
 	if timeline.Speaks(e.Kind) {
 		signs := s.stream(signsFile)
 		signs.add(e, &l.signID)
@@ -386,10 +406,12 @@ func (f *feed) add(e *raftdiag.Event) {
 			return
 		}
 	}
+
 	if l.home == nil {
 		l.part = s.fileOf(l.group)
 		l.home = s.stream(l.part)
 	}
+
 	l.home.add(e, &l.id)
 	f.keep(l.part, e)
 	if len(l.home.buf) >= sectionSize {
@@ -404,11 +426,13 @@ func (f *feed) addCall(e *raftdiag.Event) {
 	if f.callLanes == nil {
 		f.callLanes = map[laneKey]laneID{}
 	}
+
 	to, key := f.s.stream(callsPart), laneKey{e.Writer, e.Group, e.Node}
 	id := f.callLanes[key]
 	to.add(e, &id)
 	f.callLanes[key] = id
-	if f.keep(callsPart, e); len(to.buf) >= sectionSize {
+	f.keep(callsPart, e)
+	if len(to.buf) >= sectionSize {
 		f.s.flush(callsPart, to)
 	}
 }
@@ -423,6 +447,7 @@ func (f *feed) lane(e *raftdiag.Event) *lane {
 	if l := *slot; l != nil && l.holds(e) {
 		return l
 	}
+
 	key := laneKey{e.Writer, e.Group, e.Node}
 	l := f.lanes[key]
 	if l == nil {
@@ -435,6 +460,7 @@ func (f *feed) lane(e *raftdiag.Event) *lane {
 			return l
 		}
 	}
+
 	*slot = l
 	return l
 }
@@ -456,19 +482,23 @@ func (s *scanner) finish(r *parser.Result) error {
 			}
 		}
 	}
+
 	if err := s.keepLines(r); err != nil {
 		return err
 	}
+
 	for _, f := range slices.SortedFunc(slices.Values(s.feeds), func(a, b *feed) int { return strings.Compare(a.source, b.source) }) {
 		head.Groups = max(head.Groups, f.trace(r, head))
 		f.draw()
 	}
+
 	head.Symptom, head.Signs = s.symptom, s.files[signsFile] != nil
 	for _, part := range slices.Sorted(maps.Keys(s.files)) {
 		if part >= 0 {
 			head.Holds = append(head.Holds, part)
 		}
 	}
+
 	s.stream(factsFile)
 	for _, part := range slices.Backward(slices.Sorted(maps.Keys(s.files))) {
 		if part == factsFile {
@@ -478,6 +508,7 @@ func (s *scanner) finish(r *parser.Result) error {
 			return err
 		}
 	}
+
 	b, err := json.Marshal(head)
 	if err != nil {
 		return fmt.Errorf("write the events of %s: %w", head.Log, err)
@@ -494,9 +525,11 @@ func (s *scanner) commit(part int, head []byte) error {
 	if len(f.traces) > 0 {
 		f.to.section(tagTraces, f.traces)
 	}
+
 	for _, b := range f.drawn {
 		f.to.section(tagPicture, b)
 	}
+
 	if head != nil {
 		f.to.section(tagHeader, head)
 	}
@@ -517,12 +550,14 @@ func (f *feed) trace(r *parser.Result, head *facts) int {
 		node   raftdiag.NodeID
 		trace  parser.Trace
 	}
+
 	sampled := map[sampleKey]int{}
 	sure := map[string]bool{}
 	for _, l := range f.order {
 		if l.group == "" || l.home == nil {
 			continue
 		}
+
 		v := sampleKey{writer: l.writer, node: l.node}
 		x := sampleOf{Source: f.source, Writer: l.writer, Group: l.group, Node: uint64(l.node)}
 		if l.node == 0 {
@@ -536,7 +571,9 @@ func (f *feed) trace(r *parser.Result, head *facts) int {
 		} else if len(sure) <= raftdiag.MostWhole {
 			sure[l.group] = true
 		}
-		if sampled[v]++; sampled[v] <= timeline.MostSampled {
+
+		sampled[v]++
+		if sampled[v] <= timeline.MostSampled {
 			head.Samples = append(head.Samples, x)
 		}
 	}
@@ -561,6 +598,7 @@ func (f *feed) draw() {
 			writers = append(writers, l.writer)
 		}
 	}
+
 	drawn := map[int][]byte{factsFile: f.drawn.AppendVoices(appendString(nil, f.source), writers)}
 	for _, l := range f.order {
 		if l.track == nil {
@@ -572,6 +610,7 @@ func (f *feed) draw() {
 		}
 		drawn[part] = l.track.AppendTo(drawn[part])
 	}
+
 	for part, b := range drawn {
 		to := f.s.stream(part)
 		to.drawn = append(to.drawn, b)

@@ -132,17 +132,20 @@ func (p *Pack) checkAdvice() error {
 	if err := checkOneLine(p.Title, p.Logging); err != nil { // the title appears in a comment in the script
 		problems = append(problems, p.At.Errorf("%w", err))
 	}
+
 	packs := Set{p}
 	probes, _ := packs.Probes(p.Name)
 	collect, _ := packs.Collect(p.Name)
 	if p.Collect != nil && !hasScript(probes) {
 		problems = append(problems, p.Collect.At.Errorf("collect needs a probe with a script"))
 	}
+
 	for _, probe := range p.Probes {
 		if probe.Script != "" && collect == nil {
 			problems = append(problems, probe.At.Errorf("the probe has a script, so the system needs collect"))
 		}
 	}
+
 	if len(p.Adopts) > 0 && p.Runs == "" {
 		problems = append(problems, p.At.Errorf("adopts is for a distribution, so the system needs runs"))
 	}
@@ -168,6 +171,7 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 			}
 		}
 	}
+
 	for _, probe := range p.Probes {
 		check(probe.At, "decides", probe.Decides)
 		check(probe.At, "hints", probe.Hints)
@@ -175,11 +179,13 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 			problems = append(problems, probe.At.Errorf("status: %w", err))
 		}
 	}
+
 	check(p.At, "adopts", p.Adopts)
 	remedies, _ := p.Remedies() // Check reports that error
 	for _, r := range remedies {
 		check(r.At, "causes", r.Causes)
 	}
+
 	messages, _ := p.Messages()
 	for _, m := range messages {
 		check(m.At, "cause", strings.Fields(m.Cause))
@@ -189,6 +195,7 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 			}
 		}
 	}
+
 	conditions, _ := p.Conditions()
 	for _, name := range slices.Sorted(maps.Keys(conditions)) {
 		c := conditions[name]

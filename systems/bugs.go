@@ -111,7 +111,8 @@ type bugCache struct {
 func (p *Pack) Bugs() ([]Bug, error) {
 	c := &p.bugs
 	c.once.Do(func() {
-		if _, c.err = p.Decode(BugsFile, &c.list); c.err != nil {
+		_, c.err = p.Decode(BugsFile, &c.list)
+		if c.err != nil {
 			c.list = nil
 		}
 	})

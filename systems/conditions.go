@@ -118,6 +118,7 @@ func (p *Pack) inherit(rows map[string]NodeCondition, c NodeCondition, depth int
 	default:
 		return c, fmt.Errorf("like: %q is not another condition of this pack or of the pack common", c.Like)
 	}
+
 	(&decoder{file: c.At.File, budget: math.MaxInt}).decode(c.At.node, reflect.ValueOf(&base).Elem())
 	base.ancestors = append(slices.Clip(base.ancestors), c.Like)
 	return base, err

@@ -81,6 +81,7 @@ func Decode(file string, content []byte, into any) error {
 	if err != nil {
 		return err
 	}
+
 	var doc yaml.Node
 	if err := yaml.Unmarshal(content, &doc); err != nil {
 		return yamlError(file, content, err)
@@ -88,6 +89,7 @@ func Decode(file string, content []byte, into any) error {
 	if len(doc.Content) == 0 {
 		return Position{File: file, Line: 1}.Errorf("%w", ErrEmpty)
 	}
+
 	d := &decoder{file: file, budget: 16*len(content) + 1<<16}
 	d.decode(doc.Content[0], reflect.ValueOf(into).Elem())
 	return errors.Join(d.problems...)
@@ -107,12 +109,14 @@ func (d *decoder) report(n *yaml.Node, format string, args ...any) {
 }
 
 func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
-	if d.budget--; d.budget <= 0 {
+	d.budget--
+	if d.budget <= 0 {
 		if d.budget == 0 {
 			d.report(n, "aliases repeat too much of the file")
 		}
 		return
 	}
+
 	if n.Kind == yaml.AliasNode {
 		n = n.Alias
 	}
@@ -120,6 +124,7 @@ func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
 		v.Set(reflect.New(v.Type().Elem()))
 		v = v.Elem()
 	}
+
 	before := len(d.problems)
 	switch {
 	case v.Type() == reflect.TypeFor[Unread]():
@@ -132,6 +137,7 @@ func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
 	default:
 		d.decodeStruct(n, v)
 	}
+
 	if value, ok := v.Addr().Interface().(interface{ Validate() error }); ok && len(d.problems) == before && d.budget > 0 {
 		if err := value.Validate(); err != nil {
 			d.report(n, "%w", err)
@@ -152,6 +158,7 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 		d.report(n, "expected a string (hint: quote a string that starts with { or [)")
 		return
 	}
+
 	var err error
 	switch to := v.Addr().Interface().(type) {
 	case encoding.TextUnmarshaler:
@@ -171,6 +178,7 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 	default:
 		v.SetString(n.Value)
 	}
+
 	if err != nil {
 		d.report(n, "%w", err)
 	}
@@ -185,6 +193,7 @@ func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
 		d.report(n, "expected a list, with - before each item")
 		return
 	}
+
 	v.Set(reflect.MakeSlice(v.Type(), len(items), len(items)))
 	for i, item := range items {
 		d.decode(item, v.Index(i))
@@ -199,6 +208,7 @@ func (d *decoder) decodeMapping(n *yaml.Node, v reflect.Value) {
 	if v.Kind() == reflect.Map {
 		v.Set(reflect.MakeMap(v.Type()))
 	}
+
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		item := reflect.New(v.Type().Elem()).Elem()
 		if v.Kind() == reflect.Map {
@@ -224,6 +234,7 @@ func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value) {
 	if at := v.FieldByName("At"); at.IsValid() && at.Type() == reflect.TypeFor[Position]() {
 		at.Set(reflect.ValueOf(d.at(n)))
 	}
+
 	seen := make([]bool, len(keys))
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		name := n.Content[i]
@@ -238,6 +249,7 @@ func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value) {
 			d.decode(n.Content[i+1], v.FieldByIndex(keys[k].Index))
 		}
 	}
+
 	for i, k := range keys {
 		field := v.FieldByIndex(k.Index)
 		isMissing := !seen[i] || field.Kind() == reflect.String && field.Len() == 0
@@ -262,6 +274,7 @@ func keysOf(t reflect.Type) (keys []key) {
 	if known, ok := knownKeys.Load(t); ok {
 		return known.([]key)
 	}
+
 	for i := range t.NumField() {
 		field := t.Field(i)
 		switch name, option, _ := strings.Cut(field.Tag.Get("yaml"), ","); {
@@ -274,6 +287,7 @@ func keysOf(t reflect.Type) (keys []key) {
 			keys = append(keys, key{field, name, option == "required"})
 		}
 	}
+
 	knownKeys.Store(t, keys)
 	return keys
 }
@@ -296,6 +310,7 @@ func nounOf(t reflect.Type) string {
 		}
 		noun = append(noun, unicode.ToLower(c))
 	}
+
 	switch {
 	case len(noun) == 0:
 		return "an entry"

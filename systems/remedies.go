@@ -151,7 +151,8 @@ type remedyCache struct {
 func (p *Pack) Remedies() ([]Remedy, error) {
 	c := &p.remedies
 	c.once.Do(func() {
-		if _, c.err = p.Decode(RemediesFile, &c.list); c.err != nil {
+		_, c.err = p.Decode(RemediesFile, &c.list)
+		if c.err != nil {
 			c.list = nil
 		}
 	})

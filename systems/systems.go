@@ -171,10 +171,12 @@ func (p *Pack) Check() error {
 	if p.Runs != "" && (p.Runs == p.Name || !slices.Contains(Names(), p.Runs)) {
 		problems = append(problems, p.At.Errorf("runs: no other built-in system is called %q", p.Runs))
 	}
+
 	known := []string{SystemFile, LinesFile, ConditionsFile, RemediesFile, BugsFile, MessagesFile}
 	if p.Name == CommonPack {
 		known = append(known, "causes.yaml", "errors.yaml") // compiled in by go generate
 	}
+
 	entries, _ := fs.ReadDir(p.files, ".")
 	for _, e := range entries {
 		if ext := path.Ext(e.Name()); (ext == ".yaml" || ext == ".yml") && !slices.Contains(known, e.Name()) {

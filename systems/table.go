@@ -90,6 +90,7 @@ func dropSamples(d *Dialect) {
 		}
 		r.Samples, r.Unverified, r.Source = nil, false, ""
 	}
+
 	if d.Otherwise != nil {
 		d.Otherwise.Samples, d.Otherwise.Unverified = nil, false
 	}

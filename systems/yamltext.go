@@ -15,6 +15,7 @@ func plainYAML(name string, b []byte) ([]byte, error) {
 	if hasPrefix(b, "\xff\xfe", "\xfe\xff") {
 		return b, nil // the YAML decoder detects UTF-16 by its BOM
 	}
+
 	if !utf8.Valid(b) {
 		for i, line := range bytes.Split(b, []byte{'\n'}) {
 			if !utf8.Valid(line) {
@@ -22,6 +23,7 @@ func plainYAML(name string, b []byte) ([]byte, error) {
 			}
 		}
 	}
+
 	b = bytes.ReplaceAll(b, []byte("\u00a0"), []byte{' '})
 	if fenced := bytes.TrimLeft(b, "\ufeff \t\r\n"); hasPrefix(fenced, "```", "~~~") {
 		lines := bytes.SplitAfter(b, []byte{'\n'})
@@ -46,6 +48,7 @@ func yamlError(name string, b []byte, err error) error {
 			}
 		}
 	}
+
 	lines := bytes.Split(b, []byte{'\n'})
 	for i := max(at-2, 0); i < min(at+1, len(lines)); i++ {
 		if indent := lines[i][:len(lines[i])-len(bytes.TrimLeft(lines[i], " \t"))]; bytes.IndexByte(indent, '\t') >= 0 {

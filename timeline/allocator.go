@@ -40,16 +40,20 @@ const (
 func (a *allocator) replacePart(s *strip) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	if s.part == nil {
 		a.strips++
 		s.part = a.newPart(0)
 		return
 	}
+
 	if len(s.parts) == 0 {
 		a.holders = append(a.holders, s)
 	}
+
 	s.parts = append(s.parts, s.part)
-	if a.full += cap(s.part); a.limit > 0 && a.full > a.limit {
+	a.full += cap(s.part)
+	if a.limit > 0 && a.full > a.limit {
 		a.spillFullParts()
 	}
 	s.part = a.newPart(min(sizeClass(cap(s.part))+1, sizeClass(max(openLimit/a.strips, crowdedPart)), sizes-1))
@@ -73,6 +77,7 @@ func (a *allocator) newPart(class int) []byte {
 		}
 		return p[:0:size]
 	}
+
 	switch {
 	case len(a.slab) >= size:
 	case a.cut < largeSlab/4:
@@ -81,6 +86,7 @@ func (a *allocator) newPart(class int) []byte {
 		a.slab = make([]byte, largeSlab)
 		preferLargePages(a.slab)
 	}
+
 	p := a.slab[:0:size]
 	a.slab, a.cut = a.slab[size:], a.cut+size
 	return p
@@ -95,6 +101,7 @@ func (a *allocator) spillFullParts() {
 		a.limit = 0
 		return
 	}
+
 	for i, s := range a.holders {
 		for _, p := range s.parts {
 			class := sizeClass(cap(p))

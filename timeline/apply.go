@@ -42,6 +42,7 @@ func (l *Lane) lastingApplyStall(p Patience, applies []Step, rows []int32) (Appl
 	if !ok || first.Open {
 		return first, ok
 	}
+
 	applied := applies[len(applies)-1].Value
 	if i := slices.IndexFunc(l.commits, func(c Step) bool { return c.Value > applied }); i >= 0 {
 		if last, ok := l.applyStall(p, l.commits[i:], applies, rows); ok && last.Open {
@@ -57,6 +58,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 	if len(applies) == 0 {
 		return ApplyStall{}, false
 	}
+
 	k := 0
 	var waits *ApplyStall // fallback: the first stall that slow storage explains
 	for _, c := range commits {
@@ -64,13 +66,16 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 		for k < len(applies) && int(applies[k].At) < inc.Begin {
 			k++
 		}
+
 		for k < len(applies) && applies[k].Value < c.Value && int(applies[k].At) < inc.End {
 			k++
 		}
+
 		reached := inc.End
 		if k < len(applies) && int(applies[k].At) < inc.End {
 			reached = int(applies[k].At)
 		}
+
 		open, until := reached == inc.End && inc.End == l.hi, reached
 		if rows != nil {
 			n := lastIndexBefore(rows, reached)
@@ -79,10 +84,12 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 			}
 			until = int(rows[n])
 		}
+
 		shown := firstStepFrom(applies, inc.Begin)
 		if shown < 0 || rows == nil && shown > int(c.At) {
 			continue // this incarnation has not logged an applied index yet
 		}
+
 		factor := healedFactor
 		if open {
 			factor = 1
@@ -96,6 +103,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 		if rows == nil && !l.isApplyMissing(c, until, factor*p.Rounds) {
 			continue // a line or two may be lost
 		}
+
 		a := ApplyStall{Commit: c.Value, CommitBy: Proof{l, int(c.At)}, Open: open, To: min(reached, l.hi-1)}
 		before, _ := valueBefore(applies, int(c.At)+1)
 		for n := len(applies) - 1; n >= 0; n-- {
@@ -104,6 +112,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 				break
 			}
 		}
+
 		lastApplyWasPrompt := open && a.AppliedBy.OK() && !l.Passed(p, 1, int(c.At), a.AppliedBy.I)
 		hasStopped := lastApplyWasPrompt && l.Passed(p, 1, a.AppliedBy.I, until)
 		a.Moving = a.Applied > before && !hasStopped
@@ -112,9 +121,11 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 				a.AppliedBy = Proof{l, int(rows[n])}
 			}
 		}
+
 		if f, ok := l.First(raftdiag.ApplyFailed, int(c.At), until+1); ok {
 			a.Failed = f
 		}
+
 		a.Unstored = l.findUnstoredCommit(p, c, until)
 		isLong := l.Passed(p, healedFactor, int(c.At), until)
 		isStuck := open && isLong && !a.Moving
@@ -126,6 +137,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 		}
 		return a, true
 	}
+
 	if waits != nil {
 		return *waits, true
 	}
@@ -168,9 +180,11 @@ func (l *Lane) isApplyMissing(c Step, end, enough int) bool {
 			n++
 		}
 	}
+
 	if n >= enough {
 		return true
 	}
+
 	for i := int(c.At); i < end; i++ {
 		switch r := l.rec(i); r.kind {
 		case raftdiag.ApplyFailed:
@@ -219,6 +233,7 @@ func (l *Lane) ClientsWait(a ApplyStall) bool {
 	if k := sort.Search(len(l.commits), func(k int) bool { return int(l.commits[k].At) >= from }); k > 0 {
 		from = int(l.commits[k-1].At)
 	}
+
 	for i := from; i < l.hi; i++ {
 		r := l.rec(i)
 		switch r.kind {
@@ -248,12 +263,14 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 	if len(l.Incarnations) > 1 {
 		return // a restart resets the applied index and disconnects waiting clients
 	}
+
 	replied := map[raftdiag.Index]bool{}
 	for _, r := range l.byKind[raftdiag.Replied] {
 		if x, ok := l.indexOf(r); ok {
 			replied[x] = true
 		}
 	}
+
 	covers := func(i raftdiag.Index, before int) (Proof, bool) {
 		n := sort.Search(len(l.applies), func(k int) bool { return l.applies[k].Value >= i })
 		if n == len(l.applies) || int(l.applies[n].At) >= before || !l.sameEntry(i, before) {
@@ -261,6 +278,7 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 		}
 		return Proof{l, int(l.applies[n].At)}, true
 	}
+
 	for _, w := range l.byKind[raftdiag.ProposalTimedOut] {
 		x, ok := l.indexOf(w)
 		if !ok || replied[x] {
@@ -270,9 +288,11 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 			return Proof{l, int(w)}, a, true
 		}
 	}
+
 	if l.kinds[raftdiag.Replied] == 0 {
 		return
 	}
+
 	for _, w := range l.byKind[raftdiag.Waiting] {
 		x, ok := l.indexOf(w)
 		if !ok || replied[x] {
@@ -295,7 +315,8 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 		if x, ok := l.indexOf(p); !ok || x != i {
 			continue
 		}
-		if n++; n > 1 {
+		n++
+		if n > 1 {
 			return false // two clients were given one index
 		}
 		at, proposed = int(p), 0
@@ -303,6 +324,7 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 			proposed = e.Term
 		}
 	}
+
 	if at < 0 {
 		k := sort.Search(len(l.lasts), func(k int) bool { return l.lasts[k].Value >= i })
 		if k == len(l.lasts) {
@@ -314,12 +336,14 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 			proposed = r.term()
 		}
 	}
+
 	if proposed == 0 {
 		proposed = l.sentIn(i, at)
 	}
 	if then, known := l.RoleAt(at + blockRows); proposed == 0 && known {
 		proposed = then.Term
 	}
+
 	for _, c := range l.byKind[raftdiag.EntryCommitted] {
 		if x, ok := l.indexOf(c); ok && x == i {
 			if e := l.Event(int(c)); e.Has(raftdiag.HasTerm) {
@@ -327,10 +351,12 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 			}
 		}
 	}
+
 	n = sort.Search(len(l.applies), func(k int) bool { return l.applies[k].Value >= i })
 	if n == len(l.applies) {
 		return true
 	}
+
 	now, ok := l.RoleAt(int(l.applies[n].At) + 1)
 	return !ok || proposed == 0 || now.Term == proposed
 }
@@ -357,6 +383,7 @@ func (l *Lane) Unanswered(p Patience) (Proof, int, bool) {
 	if n := len(l.commits); n > 0 {
 		from = int(l.commits[n-1].At)
 	}
+
 	var first Proof
 	n := 0
 	for i := from + 1; i < l.hi; i++ {
@@ -364,13 +391,15 @@ func (l *Lane) Unanswered(p Patience) (Proof, int, bool) {
 		switch {
 		case r.kind == raftdiag.Proposing, r.kind == raftdiag.Proposed && l.kinds[raftdiag.Proposing] == 0,
 			r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgProp && l.kinds[raftdiag.Proposing]+l.kinds[raftdiag.Proposed] == 0:
-			if n++; n == 1 {
+			n++
+			if n == 1 {
 				first = Proof{l, i}
 			}
 		case r.kind == raftdiag.ProposalDropped:
 			n--
 		}
 	}
+
 	if n <= 0 {
 		return Proof{}, 0, false
 	}

@@ -78,8 +78,10 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	if a == nil || b == nil || a == b {
 		return c
 	}
+
 	mem := clockMemories.Get().(*clockMemory)
 	defer clockMemories.Put(mem)
+
 	uppers, lowers, x0, d0 := t.offsetBounds(a, b, mem)
 	c.Pairs = len(uppers) + len(lowers)
 	if a.sharesClock(b) {
@@ -89,6 +91,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	if c.Pairs == 0 {
 		return c
 	}
+
 	r := newRegime(x0, d0, mem, uppers, lowers)
 	if len(uppers) == 0 || len(lowers) == 0 {
 		c.Grade = oneWay
@@ -96,12 +99,14 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 		c.mergeRegimes()
 		return c
 	}
+
 	var bounds []offsetBound
 	if r.b1 <= r.b2 {
 		c.regimes = []clockRegime{r} // the common case: no clock step
 	} else {
 		bounds, _ = sortRuns(slices.Concat(uppers, lowers), nil, precedesInBothLogs)
 	}
+
 	for len(bounds) > 0 {
 		n := regimeLength(bounds, mem)
 		c.regimes = append(c.regimes, newRegime(x0, d0, mem, bounds[:n]))
@@ -110,6 +115,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 			break
 		}
 	}
+
 	fitting := c.Pairs - len(bounds)
 	if len(c.regimes) > 1 {
 		// Messages that were in flight during a step fit neither regime.
@@ -121,15 +127,18 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 			return brief
 		})
 	}
+
 	if len(c.regimes) > maxRegimes || 4*fitting < 3*c.Pairs {
 		c.Grade, c.regimes = contradictory, nil
 		return c
 	}
+
 	c.Steps = len(c.regimes) - 1
 	c.Grade = approximate
 	if r := &c.regimes[0]; c.Steps == 0 && min(r.uppers, r.lowers) >= manyPoints {
 		c.Grade = accurate
 	}
+
 	c.mergeRegimes()
 	return c
 }
@@ -153,11 +162,13 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 			if i < 0 || p.Twice[j] || p.Vague(int(i)) {
 				continue
 			}
+
 			sendAt, receiveAt := p.Sends[i], p.Receives[j]
 			s, r := sender.rec(int(sendAt)).time, receiver.rec(int(receiveAt)).time
 			if s == 0 || r == 0 {
 				continue
 			}
+
 			if upper {
 				out = append(out, offsetBound{x: s, d: r + tb - s, upper: true, a: sendAt, b: receiveAt})
 			} else {
@@ -166,17 +177,20 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 		}
 		return out
 	}
+
 	uppers, lowers = mem.uppers[:0], mem.lowers[:0]
 	for _, c := range a.sends.channels {
 		if c.From == a.Node && c.To == b.Node {
 			uppers = add(uppers, t.Pair(c), true)
 		}
 	}
+
 	for _, c := range b.sends.channels {
 		if c.From == b.Node && c.To == a.Node {
 			lowers = add(lowers, t.Pair(c), false)
 		}
 	}
+
 	uppers, mem.merged = sortRuns(uppers, mem.merged, precedesInBothLogs)
 	lowers, mem.merged = sortRuns(lowers, mem.merged, precedesInBothLogs)
 	mem.uppers, mem.lowers = uppers, lowers
@@ -186,6 +200,7 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 	case len(lowers) > 0:
 		x0, d0 = lowers[0].x, lowers[0].d
 	}
+
 	for _, part := range [...][]offsetBound{uppers, lowers} {
 		for i := range part {
 			part[i].x -= x0
@@ -208,6 +223,7 @@ func sortRuns[T any](list, other []T, less func(a, b *T) bool) (sorted, free []T
 			ends = append(ends, i)
 		}
 	}
+
 	ends = append(ends, len(list))
 	for len(ends) > 2 {
 		other = slices.Grow(other[:0], len(list))
@@ -225,6 +241,7 @@ func sortRuns[T any](list, other []T, less func(a, b *T) bool) (sorted, free []T
 			}
 			merged = append(merged, end)
 		}
+
 		list, other = other, list
 		ends, merged = merged, ends
 	}
@@ -252,6 +269,7 @@ func (l *Lane) countTick() int64 {
 			g.add(l.rec(i).time)
 		}
 	}
+
 	if g.tick == 1 {
 		return 0
 	}
@@ -271,10 +289,12 @@ func (g *resolutionFinder) add(t int64) {
 	if t == g.last {
 		return
 	}
+
 	d := t
 	if t^g.last >= 0 { // otherwise the difference may overflow
 		d -= g.last
 	}
+
 	for !isMultiple(d, g.tick) {
 		g.tick /= 10
 	}
@@ -296,14 +316,17 @@ func regimeLength(bounds []offsetBound, mem *clockMemory) int {
 		r := newRegime(0, 0, mem, bounds[:n])
 		return r.b1 <= r.b2
 	}
+
 	lo, hi := 1, 2 // lo fits
 	for hi < len(bounds) && fits(hi) {
 		lo, hi = hi, 2*hi
 	}
+
 	hi = min(hi, len(bounds))
 	if fits(hi) {
 		return hi
 	}
+
 	for hi-lo > 1 {
 		if mid := (lo + hi) / 2; fits(mid) {
 			lo = mid
@@ -327,6 +350,7 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegi
 			}
 		}
 	}
+
 	mem.points = slices.Grow(mem.points[:0], all)
 	points := mem.points[:all]
 	up, down := points[:0:uppers], points[uppers:uppers]
@@ -340,6 +364,7 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegi
 			if n == 0 {
 				ends[0] = *q
 			}
+
 			ends[1] = *q
 			p := point{float64(q.x), float64(q.d)}
 			r.x1, r.x2 = min(r.x1, p.x), max(r.x2, p.x)
@@ -353,14 +378,17 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegi
 			}
 		}
 	}
+
 	r.up, r.down = slices.Clone(lowerHull(up)), slices.Clone(lowerHull(down))
 	for i := range r.down {
 		r.down[i].d = -r.down[i].d
 	}
+
 	r.b1, r.b2 = -maxDrift, maxDrift
 	if r.uppers == 0 || r.lowers == 0 {
 		return r
 	}
+
 	// gap is concave in the slope. Its peak decides whether any line fits, and bisection from there finds both ends.
 	gap := func(b float64) float64 { return r.maxIntercept(b) - r.minIntercept(b) }
 	peak := argmaxConcave(gap, -maxDrift, maxDrift)
@@ -369,6 +397,7 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegi
 		r.b1, r.b2 = 1, -1
 		return r
 	}
+
 	edge := func(in, out float64) float64 {
 		if gap(out) >= -slack {
 			return out
@@ -382,6 +411,7 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegi
 		}
 		return out // round outwards to include every feasible slope
 	}
+
 	r.b1, r.b2 = edge(peak, -maxDrift), edge(peak, maxDrift)
 	return r
 }
@@ -407,6 +437,7 @@ func lowerHull(points []point) []point {
 			break
 		}
 	}
+
 	h := points[:0] // writes never overtake reads
 	for _, p := range points {
 		if n := len(h); n > 0 && h[n-1].x == p.x {
@@ -478,6 +509,7 @@ func (c *Clock) mergeRegimes() {
 			low, high = min(low, l), max(high, h)
 		}
 	}
+
 	d0 := c.regimes[0].d0
 	if !math.IsInf(low, 0) {
 		c.Low = new(time.Duration(d0 + int64(math.Floor(low))))
@@ -497,8 +529,10 @@ func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks i
 	if r == nil {
 		return nil, nil
 	}
+
 	l, h := r.offsetRangeAt(float64(x - r.x0))
 	raw := received - sent
+
 	// The offset is To minus From, so its sign flips for a message from To. The origin is applied in integer arithmetic.
 	if upper {
 		raw -= r.d0
@@ -506,6 +540,7 @@ func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks i
 		raw += r.d0
 		l, h = -h, -l
 	}
+
 	set := func(v float64) *time.Duration {
 		return new(max(time.Duration(v), 0))
 	}
@@ -526,6 +561,7 @@ func (c *Clock) regimeAt(a, b int32) *clockRegime {
 		}
 		return &c.regimes[0]
 	}
+
 	for i := range c.regimes {
 		r := &c.regimes[i]
 		if r.encloses(a, b, true) && r.encloses(a, b, false) {

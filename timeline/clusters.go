@@ -29,6 +29,7 @@ func (t *Timelines) splitClusters() {
 	if len(nodes) < 4 || k < 0 {
 		return
 	}
+
 	var clusters [][]raftdiag.NodeID
 	for n := range nodes {
 		joined := append([]raftdiag.NodeID{n}, t.store.feeds[k].members[n]...)
@@ -42,6 +43,7 @@ func (t *Timelines) splitClusters() {
 		slices.Sort(joined)
 		clusters = append(clusters, slices.Compact(joined))
 	}
+
 	groups := map[string]map[raftdiag.NodeID]*nodeRows{}
 	for _, c := range clusters {
 		rows, name := map[raftdiag.NodeID]*nodeRows{}, []string{"nodes"}
@@ -55,6 +57,7 @@ func (t *Timelines) splitClusters() {
 		}
 		groups[strings.Join(name, "-")] = rows
 	}
+
 	delete(t.groups, "")
 	maps.Copy(t.groups, groups)
 }

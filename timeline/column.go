@@ -76,11 +76,13 @@ func (r *record) hasSameContent(o *record, s *Store) bool {
 	if r.time != o.time || r.kind != o.kind {
 		return false
 	}
+
 	sameNumbers := r.b == o.b && r.c == o.c && r.d == o.d
 	sameChannel := r.mtype == o.mtype && r.from == o.from && r.to == o.to
 	if !sameNumbers || !sameChannel {
 		return false
 	}
+
 	sameFlags := (r.flags^o.flags)&(1<<repeatShift-1) == 0 && (r.set^o.set)&(setMask|wideBit) == 0
 	if !sameFlags || s.textKey(r) != s.textKey(o) {
 		return false
@@ -103,6 +105,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	if !fitsHeader || !fitsFlags || e.Config != nil {
 		return false
 	}
+
 	// Assign field by field: copying a freshly built record stalls on store forwarding.
 	*r = record{}
 	r.time, r.line, r.kind, r.mtype, r.set = int64(e.Time), uint32(e.Pos.Line), e.Kind, e.Type, uint64(e.Set)
@@ -114,6 +117,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	if e.Text != "" {
 		r.text = f.internText(e.Text)
 	}
+
 	ok1, ok2 := true, true
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.StepFailed:
@@ -131,6 +135,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 				r.set &^= uint64(raftdiag.HasPeer)
 			}
 		}
+
 		r.from, r.to = f.internNode(from), f.internNode(to)
 		r.a, ok1 = packUint32s(uint64(e.Term), uint64(e.LogTerm))
 		r.b, r.c = uint64(e.Index), uint64(e.Commit)
@@ -149,6 +154,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 				tail, others = x.n, others&^uint64(x.bit)
 			}
 		}
+
 		if tail != 0 {
 			r.set &^= others
 		}
@@ -216,11 +222,13 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 		Kind: r.kind, Set: raftdiag.Field(r.set & setMask), Time: raftdiag.Stamp(r.time), Role: r.role(),
 		OldRole: raftdiag.Role(r.flags >> oldRoleShift & 7), EntryType: raftdiag.EntryType(r.flags >> entryShift & 3),
 	}
+
 	if r.kind == raftdiag.LogRow {
 		e.First = raftdiag.Index(r.text)
 	} else {
 		e.Text = texts[r.text]
 	}
+
 	e.Pos.Line = int64(r.line)
 	e.Type, e.Reject = r.mtype, r.isReject()
 	from, to := nodes[r.from], nodes[r.to]
@@ -231,11 +239,13 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 		} else {
 			e.From = from
 		}
+
 		e.To = to
 		e.Term, e.LogTerm = raftdiag.Term(r.a>>32), raftdiag.Term(uint32(r.a))
 		e.Index, e.Commit = raftdiag.Index(r.b), raftdiag.Index(r.c)
 		e.EntryTerm = raftdiag.Term(r.d >> 32)
 		tail := uint64(uint32(r.d))
+
 		switch {
 		case e.Has(raftdiag.HasHint) && tail != 0:
 			e.Hint = raftdiag.Index(tail)

@@ -56,10 +56,12 @@ func (t *Timeline) shareLogging() {
 		all.handed |= l.handed
 		all.commits = all.commits || l.kinds[raftdiag.Committed]+l.kinds[raftdiag.EntryCommitted] > 0
 	}
+
 	all.isMute = len(t.Lanes) > 1 && len(t.tenures) == 0 && all.types[In] == 0
 	for _, l := range t.Lanes {
 		l.group = all
 	}
+
 	for _, l := range t.Lanes {
 		for _, c := range l.receives.channels {
 			if from := t.Lane(c.From); from != nil && from != l {
@@ -114,6 +116,7 @@ func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
 	if d == Out && l.group.delivered.has(mt) {
 		return true
 	}
+
 	hasSent := l.group.delivered != 0 || l.messageTypes(In)&responseTypes != 0
 	if d == Out && hasSent && l.kinds[raftdiag.Sent] == 0 {
 		return true
@@ -124,6 +127,7 @@ func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
 	if !replicationTypes.has(mt) || d == Out && l.group.types[Out].has(mt) {
 		return false
 	}
+
 	// A commit shows replication: a leader's that it sent requests and received responses, a follower's the reverse.
 	asLeader, asFollower := l.Replicated()
 	if (d == In) == responseTypes.has(mt) {
@@ -141,6 +145,7 @@ func (l *Lane) Replicated() (asLeader, asFollower bool) {
 			first = min(first, int(positions[0]))
 		}
 	}
+
 	rises := func(lo, hi int) bool {
 		for _, c := range stepsBetween(l.commits, max(lo, first), hi) {
 			before, isKnown := l.CommitAt(int(c.At))
@@ -150,6 +155,7 @@ func (l *Lane) Replicated() (asLeader, asFollower bool) {
 		}
 		return false
 	}
+
 	from := l.lo
 	for _, ten := range l.tenures {
 		asLeader, asFollower = asLeader || rises(ten.Begin, ten.End), asFollower || rises(from, ten.Begin)
@@ -165,6 +171,7 @@ func (l *Lane) HandOverCoverage(mt raftdiag.MessageType, p Patience) Coverage {
 	if !responseTypes.has(mt) {
 		alike = ^responseTypes
 	}
+
 	switch isRaftlog := l.IsRaftlog(); {
 	case l.handed.has(mt):
 		return Logged

@@ -16,6 +16,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	if p.From == nil || p.To == nil || p.To.Prints(In, c.Type) == 0 {
 		return nil
 	}
+
 	lo, hi := p.From.hi, p.From.lo
 	for _, other := range p.From.sends.channels {
 		if other.From != c.From || other.To != c.To {
@@ -28,6 +29,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 			}
 		}
 	}
+
 	var covered, lost []Proof
 	vague := false
 	down := t.peerDowntimes(p.From, p.To)
@@ -44,15 +46,18 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 			lost = append(lost, Proof{p.From, int(i)})
 		}
 	}
+
 	if !vague {
 		if len(lost) > 0 && (t.isLinkLossy(c, len(lost), len(covered)) || t.mayBeLogLoss(c, lost)) {
 			return nil
 		}
 		return lost
 	}
+
 	if x := t.lossesOf(p.To); len(x.holes) > 0 {
 		covered = slices.DeleteFunc(covered, func(s Proof) bool { return x.overlapsHole(t.expectedReceiveRange(c.From, c.To, s.I, s.I)) })
 	}
+
 	n := len(covered) - len(p.Receives)
 	if c.Type == raftdiag.MsgProp {
 		n -= p.To.col.forwards
@@ -60,6 +65,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	if n <= 0 {
 		return nil
 	}
+
 	lost = covered[len(covered)-n:]
 	if t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.mayBeLogLoss(c, lost) {
 		return nil
@@ -77,6 +83,7 @@ func (t *Timeline) peerDowntimes(from, to *Lane) []gap {
 		if to.Incarnations[k].Opened == "file" {
 			continue
 		}
+
 		g := gap{int32(from.lo - 1), int32(from.hi)}
 		for _, c := range from.sends.channels {
 			if c.From != from.Node || c.To != to.Node {
@@ -93,6 +100,7 @@ func (t *Timeline) peerDowntimes(from, to *Lane) []gap {
 				}
 			}
 		}
+
 		was, _ := from.RoleAt(int(g.after) + 1)
 		for _, r := range from.roles {
 			if r.At > g.after && r.Term > was.Term {
@@ -124,16 +132,19 @@ func (t *Timeline) isLinkLossy(c Channel, n, all int) bool {
 		if mt == c.Type {
 			continue
 		}
+
 		p := t.Pair(Channel{c.From, c.To, mt})
 		if p.From == nil || p.To == nil || len(p.Receives) == 0 {
 			continue
 		}
+
 		sent += len(p.Sends)
 		for _, r := range p.ReceiveOf {
 			if r < 0 {
 				missing++
 			}
 		}
+
 		for _, s := range p.SendOf {
 			if s < 0 {
 				missing++ // here the line of the send is missing
@@ -152,6 +163,7 @@ func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
 		if len(p.Receives) == 0 {
 			continue
 		}
+
 		runs, run, arrived := 0, 0, false
 		for k := range p.Sends {
 			if p.ReceiveOf[k] < 0 {
@@ -163,6 +175,7 @@ func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
 			}
 			run, arrived = 0, true
 		}
+
 		if run >= 3 && arrived {
 			runs++
 		}
@@ -186,6 +199,7 @@ func (t *Timeline) UnpairedTail(c Channel) []Proof {
 	if p.From != nil && p.To != nil {
 		down = t.peerDowntimes(p.From, p.To)
 	}
+
 	for k, i := range p.Sends {
 		if p.ReceiveOf[k] >= 0 {
 			out = nil

@@ -28,12 +28,14 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 			return exit, "its log ends with a " + kind.String()
 		}
 	}
+
 	reporters := 0
 	var failed Proof // the first error in the series that ends with the refusal
 	for _, l := range t.Lanes {
 		if l.Node == n {
 			continue
 		}
+
 		fails := l.failures[n]
 		if len(fails) == 0 {
 			continue
@@ -41,6 +43,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		if !l.endsRefused(fails) {
 			return Proof{}, ""
 		}
+
 		first := -1 // the first refusal after the last message from n
 		heard := l.lastReceiptFrom(n)
 		for _, i := range fails {
@@ -49,15 +52,18 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 				break
 			}
 		}
+
 		if first < 0 {
 			return Proof{}, ""
 		}
+
 		reporters++
 		if !by.OK() {
 			by = Proof{l, first}
 			failed = Proof{l, int(positionsIn(fails, heard, first+1)[0])}
 		}
 	}
+
 	switch {
 	case reporters == 0:
 		return Proof{}, ""
@@ -85,10 +91,12 @@ func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 		if l.Node == n || len(fails) == 0 {
 			continue
 		}
+
 		newest := int(fails[len(fails)-1])
 		if !l.endsRefused(fails) || l.lastReceiptFrom(n) > newest {
 			continue
 		}
+
 		if f := t.Lane(n); f != nil && len(f.Incarnations) > 1 {
 			then, known := l.CommitAt(newest)
 			start, _ := f.CommitAt(f.Incarnations[len(f.Incarnations)-1].Begin)
@@ -112,11 +120,13 @@ func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
 			last = max(last, int(positions[len(positions)-1]))
 		}
 	}
+
 	for c, positions := range f.sends.all() { // a response implies a received request
 		if c.Type.IsResponse() && len(positions) > 0 {
 			last = max(last, int(positions[len(positions)-1]))
 		}
 	}
+
 	if f.Prints(In, raftdiag.MsgHeartbeat) == 0 {
 		return countBetween(f.rounds[electionRound], last, f.hi) > 0
 	}
@@ -140,6 +150,7 @@ func (t *Timeline) reachesLaterTerm(refusal Proof, n raftdiag.NodeID) bool {
 	if f := t.Lane(n); f != nil && f.Term() > role.Term {
 		return true
 	}
+
 	for _, l := range t.Lanes {
 		for c, positions := range l.receives.all() {
 			if c.From != n || l.Node == n || !c.Type.IsNetwork() || len(positions) == 0 {
@@ -185,6 +196,7 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 		if l.Node == n || !ok {
 			continue
 		}
+
 		heard := max(l.lastReceiptFrom(n), t.lastDeliveredSend(l, n))
 		since, asks := int(role.At), false
 		switch {
@@ -206,6 +218,7 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 		default:
 			continue
 		}
+
 		from := max(heard, since)
 		if f := t.Lane(n); f != nil {
 			if then, ok := l.RoleAt(from + 1); ok && f.Term() > then.Term {
@@ -218,6 +231,7 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 				continue // n has resumed after an equally long silence before
 			}
 		}
+
 		campaignsInVain := asks && countBetween(l.rounds[electionRound], from, l.hi) >= p.Rounds
 		if campaignsInVain || !asks && l.Passed(p, 1, from, l.hi) {
 			return true
@@ -234,6 +248,7 @@ func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 			heard = append(heard, positionsIn(l.Receives(c), since, l.hi)...)
 		}
 	}
+
 	slices.Sort(heard)
 	most := 0
 	for k := 1; k < len(heard); k++ {

@@ -20,6 +20,7 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 	if !ok || stop.Time() == raftdiag.NoStamp {
 		return false
 	}
+
 	stops, ahead := []raftdiag.Stamp{stop.Time()}, t.clockOffsets(f)
 	for _, l := range t.Lanes {
 		if _, isComparable := ahead[l]; !isComparable && l.unansweredFor(f.Node) > time.Duration(len(t.Lanes)-1)*stopInterval {
@@ -31,6 +32,7 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 			return false
 		}
 	}
+
 	slices.Sort(stops)
 	for k := range stops[1:] {
 		if gap := time.Duration(stops[k+1] - stops[k]); gap > stopInterval && gap > electionBeats*f.heartbeatInterval() {
@@ -111,6 +113,7 @@ func (t *Timeline) EndsBefore(n raftdiag.NodeID, v Vacancy, p Patience) bool {
 	if own := f.Vacancies(); len(own) > 0 && own[len(own)-1].Open && own[len(own)-1].Campaigns > 0 {
 		return false // it had no leader while it still ran, so the end of its log does not explain v
 	}
+
 	campaigns := positionsIn(l.rounds[electionRound], max(v.From-1, l.lastReceiptFrom(n)), l.hi)
 	isLong := len(campaigns) > 1 && l.Outlasts(max(l.lo, l.lastReceiptFrom(n)), p.Clock) // an election timeout may be seconds
 	if len(campaigns) < p.Rounds && !isLong || f.End().Time()-t.clockOffsets(l)[f] >= l.StampNear(int(campaigns[0])) {
@@ -119,6 +122,7 @@ func (t *Timeline) EndsBefore(n raftdiag.NodeID, v Vacancy, p Patience) bool {
 	if _, leads := f.LeadsAtEnd(); leads && t.GoesOn(n, l.Node, p) {
 		return false
 	}
+
 	_, isHung := t.Hang(f, p)
 	return !isHung && !t.isCutShort(f)
 }

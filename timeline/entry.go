@@ -15,12 +15,14 @@ func (t *Timeline) traceEntry(index raftdiag.Index, messages []tracedMessage) *r
 	for k, n := range t.Nodes {
 		out.Nodes[k] = t.Lane(n).progressOf(n, index)
 	}
+
 	row := func(n raftdiag.NodeID) *raftdiag.EntryProgress {
 		if k := slices.Index(t.Nodes, n); k >= 0 {
 			return &out.Nodes[k]
 		}
 		return new(raftdiag.EntryProgress)
 	}
+
 	for _, m := range (&messageSequence{messages: slices.Clone(messages)}).filter(f) {
 		r := m.rec()
 		if r.has(raftdiag.HasTerm) && r.term() < since || m.channel.From == m.channel.To {
@@ -60,6 +62,7 @@ func (l *Lane) progressOf(n raftdiag.NodeID, index raftdiag.Index) raftdiag.Entr
 	if l == nil {
 		return p
 	}
+
 	first := func(steps []Step) *raftdiag.Milestone {
 		k := slices.IndexFunc(steps, func(s Step) bool { return s.Value >= index })
 		if k < 0 {
@@ -70,8 +73,10 @@ func (l *Lane) progressOf(n raftdiag.NodeID, index raftdiag.Index) raftdiag.Entr
 		isFirst := k == 0 || l.incarnationAt(int(steps[k-1].At)) != l.incarnationAt(int(steps[k].At))
 		return &raftdiag.Milestone{At: &e, OrEarlier: isFirst && (isSample || steps[k].Value > index)}
 	}
+
 	p.Committed = first(l.commits)
-	if p.Applied = first(l.machine); p.Applied == nil && len(l.machine) == 0 {
+	p.Applied = first(l.machine)
+	if p.Applied == nil && len(l.machine) == 0 {
 		p.Applied = first(l.applies)
 	}
 	return p
@@ -86,11 +91,14 @@ func (m *tracedMessage) noteAppend(p *raftdiag.EntryProgress) {
 	case p.Sent == nil && m.sent >= 0:
 		p.Stopped = raftdiag.AppendNotSent
 	}
+
 	if m.received >= 0 && p.Received == nil && m.receiver.Node == p.Node {
 		p.Received, p.Stopped = m.receiver.milestone(m.received), ""
 	}
+
 	if isSent && p.Received == nil && p.Stopped != raftdiag.AppendLost {
-		if p.Stopped = ""; m.verdict.fate == lost {
+		p.Stopped = ""
+		if m.verdict.fate == lost {
 			p.Stopped = raftdiag.AppendLost
 		}
 	}

@@ -48,15 +48,18 @@ func (f *sourceFeed) extend(r *record, e *raftdiag.Event) bool {
 	if uint64(offset) > math.MaxUint32 {
 		return false
 	}
+
 	x := extension{extText: uint64(r.text), extSeq: e.Trace.Seq, extRequest: e.Trace.Request, extHash: e.Trace.Hash,
 		extSite: f.internSite(e.Trace.Site)}
 	if value := extensionValue(e); value != nil {
 		x[extValue] = *value
 	}
+
 	f.extensions = append(f.extensions, 0)
 	for _, n := range x {
 		f.extensions = binary.AppendUvarint(f.extensions, n)
 	}
+
 	f.extensions[offset] = byte(len(f.extensions) - offset)
 	r.text, r.set = uint32(offset), r.set|extendedBit
 	return true
@@ -67,10 +70,12 @@ func (f *sourceFeed) internSite(site *raftdiag.Location) uint64 {
 	if id, ok := f.sites[site]; ok || site == nil {
 		return id
 	}
+
 	key := fmt.Sprintf("%q %d %q %q", site.File, site.Line, site.Function, site.Guards)
 	s := f.store
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	id, ok := s.siteIDs[key]
 	if !ok {
 		id = uint64(len(s.sites))
@@ -79,6 +84,7 @@ func (f *sourceFeed) internSite(site *raftdiag.Location) uint64 {
 	if f.sites == nil || len(f.sites) == maxShared {
 		f.sites = map[*raftdiag.Location]uint64{}
 	}
+
 	f.sites[site] = id
 	return id
 }

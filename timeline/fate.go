@@ -153,6 +153,7 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 			several++
 		}
 	}
+
 	if r.from != nil {
 		for _, c := range r.from.sends.channels {
 			if c.From == a && c.To == b && isNetworkMessage(c.Type) {
@@ -160,6 +161,7 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 			}
 		}
 	}
+
 	if r.to != nil {
 		for _, c := range r.to.receives.channels {
 			if c.From == a && c.To == b && isNetworkMessage(c.Type) {
@@ -167,6 +169,7 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 			}
 		}
 	}
+
 	lastHeard := -1
 	r.pairings = r.memory[:0]
 	for mt := 0; len(r.pairings) < several; mt++ {
@@ -180,9 +183,11 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 			lastHeard = max(lastHeard, int(p.Receives[n-1]))
 		}
 	}
+
 	if r.from == nil || r.to == nil {
 		return r
 	}
+
 	r.tracesReceipts = r.to.traces("messages")
 	for _, c := range r.from.receives.channels {
 		if c.From != b || c.To != a {
@@ -198,9 +203,11 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 			}
 		}
 	}
+
 	if lastHeard < 0 {
 		lastHeard = r.to.lo
 	}
+
 	r.continues = r.to.Rounds(lastHeard, r.to.hi) >= DefaultPatience.Rounds
 	return r
 }
@@ -215,6 +222,7 @@ func (r *directedLink) noteArrivals(p *Pairing) {
 			break
 		}
 	}
+
 	found := 0
 	for k := len(p.ReceiveOf) - 1; k >= 0 && found < len(r.newest); k-- {
 		if p.ReceiveOf[k] < 0 || p.Vague(k) {
@@ -270,6 +278,7 @@ func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
 			receives[j] = messageFate{fate: delivered, ambiguous: p.Vague(int(k))}
 		}
 	}
+
 	open := false
 	for k, j := range p.ReceiveOf {
 		if j >= 0 {
@@ -278,6 +287,7 @@ func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
 			open = true
 		}
 	}
+
 	if open {
 		r.decideUnpairedFates(p, sends)
 	}
@@ -288,6 +298,7 @@ func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
 func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 	mt := p.Channel.Type
 	strays := r.findMisdelivered(p)
+
 	// Track the first and last sends that were certainly delivered, and the highest accept delivered later in the same term.
 	firstSure, lastSure := len(p.Sends), -1
 	for k, j := range p.ReceiveOf {
@@ -295,11 +306,13 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 			firstSure, lastSure = min(firstSure, k), k
 		}
 	}
+
 	var later struct {
 		term  raftdiag.Term
 		index raftdiag.Index
 		ok    bool
 	}
+
 	handed := r.from.handed.has(mt)
 	overdueBefore := r.overdueBefore()
 	for k := len(p.Sends) - 1; k >= 0; k-- {
@@ -316,6 +329,7 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 			}
 			continue
 		}
+
 		v := &sends[k]
 		if at := r.findTransportError(p, k); at >= 0 {
 			*v = messageFate{fate: lost, reason: byTransport, by: at}
@@ -325,6 +339,7 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 			*v = messageFate{fate: lost, reason: byStray, by: other}
 			continue
 		}
+
 		isCoveredLater := later.ok && later.term == term && later.index >= index
 		isOverdue := rec.time != 0 && rec.time < overdueBefore && r.tracesReceiverAt(rec.time)
 		switch {
@@ -396,15 +411,18 @@ func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 	if len(fails) == 0 {
 		return -1
 	}
+
 	s := p.Sends[k]
 	near := positionsIn(fails, int(s)+1, int(s)+failureReach)
 	if len(near) == 0 {
 		return -1
 	}
+
 	next := s + failureReach
 	if k+1 < len(p.Sends) {
 		next = min(next, p.Sends[k+1])
 	}
+
 	sent := r.from.Event(int(s))
 	for _, f := range near {
 		e := r.from.Event(int(f))
@@ -430,12 +448,14 @@ func (r *directedLink) findMisdelivered(p *Pairing) map[int]int32 {
 		if l.Node == p.Channel.To || len(positions) == 0 {
 			continue
 		}
+
 		stray := &Pairing{From: r.from, To: l, Sends: p.Sends, Receives: positions}
 		mask := stray.commonFields()
 		have := map[uint64]bool{}
 		for _, key := range appendHeaderKeys(nil, l, positions, mask) {
 			have[key] = true
 		}
+
 		for k, key := range appendHeaderKeys(nil, r.from, p.Sends, mask) {
 			if have[key] {
 				if out == nil {
@@ -474,12 +494,14 @@ func (t *Timeline) nodePairsOf(channels []Channel) []nodePair {
 			out = append(out, w)
 		}
 	}
+
 	failed := false
 	for _, l := range t.Lanes {
 		for n := range l.failures {
 			out, failed = append(out, nodePair{l.Node, n}), true
 		}
 	}
+
 	if failed {
 		slices.SortFunc(out, func(a, b nodePair) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 		out = slices.Compact(out)
@@ -499,6 +521,7 @@ func (t *Timeline) channels() []Channel {
 			}
 		}
 	}
+
 	slices.SortFunc(out, compareChannels)
 	return append([]Channel(nil), slices.Compact(out)...)
 }

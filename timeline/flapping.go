@@ -26,6 +26,7 @@ func (proc *openProcess) foldFlapping() {
 	failures, recoveries := map[int]run{}, map[int]run{} // by symptom
 	recovered := map[subject]int{}                       // how many recoveries were seen
 	kept, newest := proc.Seen[:0], len(proc.Seen)-exactSeen
+
 	for i := range proc.Seen {
 		s := &proc.Seen[i]
 		isNoise := s.Symptom != nil && s.Symptom.Sign == raftdiag.NoiseLine && s.Symptom.Condition == ""
@@ -33,6 +34,7 @@ func (proc *openProcess) foldFlapping() {
 			kept = append(kept, *s) // it changes no state
 			continue
 		}
+
 		isPeriodicRecovery := s.Symptom != nil && isPeriodic[i] && isRecovery(&s.Event)
 		mayFlap := isPeriodicRecovery || s.Symptom != nil && isFailure(&s.Event)
 		if !mayFlap || i >= newest {
@@ -41,11 +43,13 @@ func (proc *openProcess) foldFlapping() {
 			kept = append(kept, *s)
 			continue
 		}
+
 		about, open := subjectOf(&s.Event), failures
 		if isRecovery(&s.Event) {
 			recovered[about]++
 			open = recoveries
 		}
+
 		r, isOpen := open[symptoms[i]]
 		if isOpen && isPeriodic[i] {
 			into := &kept[r.at]
@@ -56,7 +60,9 @@ func (proc *openProcess) foldFlapping() {
 			open[symptoms[i]] = run{r.at, recovered[about]}
 			continue
 		}
-		if delete(open, symptoms[i]); isPeriodic[i] {
+
+		delete(open, symptoms[i])
+		if isPeriodic[i] {
 			open[symptoms[i]] = run{len(kept), recovered[about]}
 		}
 		if !isRecovery(&s.Event) {
@@ -64,6 +70,7 @@ func (proc *openProcess) foldFlapping() {
 		}
 		kept = append(kept, *s)
 	}
+
 	clear(proc.Seen[len(kept):])
 	proc.Seen = kept
 	clear(proc.runs)
@@ -79,17 +86,21 @@ func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 		term         raftdiag.Term
 		what, others string
 	}
+
 	type occurrence struct {
 		symptom, at  int
 		predecessors int
 	}
+
 	symptoms, isPeriodic = make([]int, len(seen)), make([]bool, len(seen))
 	latest := map[key][]occurrence{}
 	for i := range seen {
 		s := &seen[i]
-		if symptoms[i] = i; s.Symptom == nil || s.Time == raftdiag.NoStamp {
+		symptoms[i] = i
+		if s.Symptom == nil || s.Time == raftdiag.NoStamp {
 			continue
 		}
+
 		k := key{subjectOf(&s.Event), s.Symptom.Sign, s.Symptom.Trouble, s.Term, s.Symptom.What, strings.Join(s.Symptom.Peer, " ")}
 		list := latest[k]
 		n := slices.IndexFunc(list, func(o occurrence) bool { return seen[o.at].isSameMessage(&s.Event) })
@@ -97,6 +108,7 @@ func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 			latest[k] = append(list[max(len(list)-maxRuns, 0):], occurrence{i, i, 0})
 			continue
 		}
+
 		before := list[n]
 		symptoms[i], list[n] = before.symptom, occurrence{before.symptom, i, 0}
 		if seen[before.at].near(s, flapPeriod) {

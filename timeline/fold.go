@@ -28,6 +28,7 @@ func (proc *openProcess) condense() {
 			proc.foldRepeats(proc.fold, nil)
 		}
 	}
+
 	if len(proc.Seen) > proc.full/2 && proc.full >= manySeen {
 		proc.foldFlapping()
 	}
@@ -38,6 +39,7 @@ func (proc *openProcess) condense() {
 		proc.full *= 2
 		return
 	}
+
 	proc.foldRepeats(day, func(*raftdiag.Event) bool { return true })
 	if n := len(proc.Seen); n > maxSeen*3/4 {
 		proc.Dropped += n / 4
@@ -65,6 +67,7 @@ func (proc *openProcess) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag
 		}
 		kept = append(kept, *s)
 	}
+
 	clear(proc.Seen[len(kept):])
 	proc.Seen = kept
 }
@@ -96,6 +99,7 @@ func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
 		}
 		return seen[at].isSameMessage(e) && (!coarse || seen[at].Symptom.Trouble == e.Symptom.Trouble)
 	})
+
 	if len(open) == maxRuns {
 		open = slices.Delete(open, 0, 1)
 	}
@@ -186,6 +190,7 @@ func (proc *openProcess) extendsRun(e *raftdiag.Event) bool {
 	if !proc.folded && (len(proc.Seen) < someSeen || !routine[e.Symptom.Sign]) {
 		return false
 	}
+
 	if s := proc.runs.find(proc.Seen, e, false); s != nil && e.Time != raftdiag.NoStamp {
 		since := s.Time
 		if proc.folded {
@@ -197,6 +202,7 @@ func (proc *openProcess) extendsRun(e *raftdiag.Event) bool {
 			return true
 		}
 	}
+
 	proc.runs.begin(proc.Seen, e, false)
 	return false
 }
@@ -214,6 +220,7 @@ func (proc *openProcess) endRuns() {
 	if !proc.folded {
 		return
 	}
+
 	var last []Sighting
 	for _, at := range slices.Sorted(slices.Values(slices.Concat(slices.Collect(maps.Values(proc.runs))...))) {
 		if run := &proc.Seen[at]; run.Times > 1 && run.Until != raftdiag.NoStamp {
@@ -223,8 +230,10 @@ func (proc *openProcess) endRuns() {
 			run.Times--
 		}
 	}
+
 	clear(proc.runs)
 	slices.SortStableFunc(last, func(a, b Sighting) int { return cmp.Compare(a.Time, b.Time) })
+
 	// Both lists are merged from their ends, in place.
 	old := len(proc.Seen)
 	proc.Seen = append(proc.Seen, last...)

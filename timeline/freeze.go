@@ -34,6 +34,7 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 		if len(l.tenures) == 0 {
 			continue
 		}
+
 		var found []Freeze
 		most, next := 0, 0 // the highest and second highest Freeze.States
 		l.idleLoops(func(f Freeze) {
@@ -41,11 +42,13 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 			if !f.First.OK() {
 				return
 			}
+
 			for _, ten := range l.tenures {
 				if f.Last.I >= ten.Begin && f.Last.I < ten.End {
 					f.Tenure = ten
 				}
 			}
+
 			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != raftdiag.Leader {
 				return
 			}
@@ -53,6 +56,7 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 				found = append(found, f)
 			}
 		})
+
 		for _, f := range found {
 			usual := most
 			if f.States == most {
@@ -76,14 +80,17 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 	if boot, ok := l.First(raftdiag.Booted, f.First.I, end); ok { // later inputs go to another process
 		end = boot.I
 	}
+
 	inputs := [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Received, raftdiag.ProposalTimedOut}
 	for end > f.First.I+1 && !slices.Contains(inputs[:], l.rec(end-1).kind) {
 		end--
 	}
+
 	wait := l.elapsed(f.First.I, end)
 	if wait >= p.Clock || f.Waiting < p.Rounds {
 		return wait >= p.Clock
 	}
+
 	later := false // the peers timed out and elected another leader
 	if f.Next.OK() {
 		role, _ := l.RoleAt(f.Next.I + blockRows)
@@ -94,6 +101,7 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 			later = later || c.Term > f.Tenure.Term && c.By.Lane != l
 		}
 	}
+
 	if later {
 		return f.Received >= p.Rounds || wait >= p.Clock/2
 	}
@@ -131,6 +139,7 @@ func (l *Lane) idleLoops(see func(Freeze)) {
 	if l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Sent] == 0 { // the loop logs only its state
 		taken |= 1<<raftdiag.State | 1<<raftdiag.LogRow
 	}
+
 	last := -1 // the loop's last activity since the node started
 	f := Freeze{}
 	done := func() {
@@ -140,6 +149,7 @@ func (l *Lane) idleLoops(see func(Freeze)) {
 		}
 		f = Freeze{}
 	}
+
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
 		if taken>>(r.kind&63)&1 != 0 {
@@ -150,6 +160,7 @@ func (l *Lane) idleLoops(see func(Freeze)) {
 			last = i
 			continue
 		}
+
 		switch r.kind {
 		case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting:
 			if !f.First.OK() {

@@ -93,6 +93,7 @@ func (t *Timeline) Place(s *Stall, n raftdiag.NodeID, pat Patience) Place {
 	if p.Lane != nil && p.Lane.Adrift {
 		p.Lane = nil
 	}
+
 	v := voterView{t: t, s: s, p: &p, pat: pat, l: s.Tenure.Lane, f: p.Lane, term: s.Tenure.Term, leader: s.Tenure.Leader}
 	v.collectMessages()
 	v.markGates()
@@ -102,6 +103,7 @@ func (t *Timeline) Place(s *Stall, n raftdiag.NodeID, pat Patience) Place {
 			return p
 		}
 	}
+
 	p.Stop = Committed
 	return p
 }
@@ -111,12 +113,14 @@ func (t *Timeline) markLeaderGates(p *Place, s *Stall) {
 	for g := Sent; g <= Heard; g++ {
 		p.Marks[g] = Mark{Answer: Yes, Why: "its own entry"}
 	}
+
 	l := s.Tenure.Lane
 	p.Stop, p.MatchAt = Matched, s.From
 	if l == nil {
 		p.Marks[Matched] = Mark{Answer: CannotSay, Why: "the leader's log was not provided", Missing: fmt.Sprintf("node %s's log", p.Node)}
 		return
 	}
+
 	hi := s.To
 	if rows := l.progressRows(p.Node); len(rows) > 0 {
 		if k := lastIndexBefore(rows, hi); k >= 0 && int(rows[k]) >= s.Tenure.Begin {
@@ -138,16 +142,19 @@ func (t *Timeline) markLeaderGates(p *Place, s *Stall) {
 			}
 		}
 	}
+
 	// Without a Progress row for the leader itself, fall back on its last index.
 	for i := hi - 1; i > s.From; i-- {
 		r := l.rec(i)
 		if r.kind != raftdiag.LogRow || r.isWide() || !r.has(raftdiag.HasLast) {
 			continue
 		}
+
 		lastIndex, unstable := raftdiag.Index(r.a), raftdiag.Index(0)
 		if r.has(raftdiag.HasUnstable) {
 			unstable = raftdiag.Index(r.d)
 		}
+
 		switch {
 		case lastIndex < s.Index:
 			p.Marks[Matched] = Mark{Answer: No, Proof: Proof{l, i},
@@ -161,6 +168,7 @@ func (t *Timeline) markLeaderGates(p *Place, s *Stall) {
 		}
 		return
 	}
+
 	// Absent evidence to the contrary, assume that the leader stored its own entry.
 	p.Marks[Matched] = Mark{Answer: Yes, Why: "nothing in its log suggests that its own append failed"}
 	p.Stop = Committed
@@ -192,6 +200,7 @@ func (v *voterView) ofTerm(l *Lane, positions []int32) []int32 {
 	if n < 0 {
 		return slices.Clip(positions) // the common case needs no copy
 	}
+
 	out := append(make([]int32, 0, len(positions)), positions[:n]...)
 	for _, i := range positions[n:] {
 		if mine(i) {
@@ -216,6 +225,7 @@ func (v *voterView) collectMessages() {
 				base = prev
 			}
 		}
+
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap} {
 			sends := v.ofTerm(v.l, positionsIn(v.l.Sends(Channel{v.leader, n, mt}), v.lo, v.hi))
 			v.sends = slices.Grow(v.sends, len(sends))
@@ -225,6 +235,7 @@ func (v *voterView) collectMessages() {
 				}
 			}
 		}
+
 		slices.Sort(v.sends)
 		v.snapshotOnly()
 		if len(v.sends) > 0 {
@@ -232,19 +243,23 @@ func (v *voterView) collectMessages() {
 			p.HeadLast = lastIndexCarried(v.l.rec(int(v.sends[0])))
 			p.Attempts = len(v.sends)
 		}
+
 		v.heard = v.ofTerm(v.l, positionsIn(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi))
 		for _, i := range positionsIn(v.l.failures[n], max(v.lo, v.l.StartupEnd(n, s.From)), v.hi) {
 			p.Failures = append(p.Failures, Proof{v.l, int(i)})
 		}
+
 		for _, i := range v.heard {
 			if r := v.l.rec(int(i)); r.isReject() && int(i) > s.From {
 				p.Rejects = append(p.Rejects, Proof{v.l, int(i)})
 			}
 		}
 	}
+
 	if p.HeadLast == 0 {
 		p.HeadLast = s.Index
 	}
+
 	if v.f != nil {
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap} {
 			receipts := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, n, mt}))
@@ -258,6 +273,7 @@ func (v *voterView) collectMessages() {
 		slices.Sort(v.receipts)
 		v.replies = v.ofTerm(v.f, v.f.Sends(Channel{n, v.leader, raftdiag.MsgAppResp}))
 	}
+
 	v.skipRejected()
 	for _, other := range v.t.Lanes {
 		if other == v.f {
@@ -282,22 +298,27 @@ func (v *voterView) skipRejected() {
 	if len(p.Rejects) == 0 || !v.s.Open {
 		return
 	}
+
 	at := p.Rejects[len(p.Rejects)-1].I
 	if countBetween(v.l.rounds[beatRound], at, v.hi) < timeoutFactor*v.pat.Rounds {
 		return
 	}
+
 	v.sends, p.Rejects, p.Head = positionsIn(v.sends, at, v.hi), nil, Proof{}
-	if p.Attempts = len(v.sends); len(v.sends) > 0 {
+	p.Attempts = len(v.sends)
+	if len(v.sends) > 0 {
 		p.Head = Proof{v.l, int(v.sends[0])}
 	}
 	if v.f == nil {
 		return
 	}
+
 	pair := v.t.Pair(Channel{v.leader, p.Node, raftdiag.MsgApp})
 	v.receipts = slices.DeleteFunc(slices.Clone(v.receipts), func(i int32) bool {
 		j, ok := slices.BinarySearch(pair.Receives, i)
 		return ok && (pair.SendOf[j] < 0 || int(pair.Sends[pair.SendOf[j]]) < at)
 	})
+
 	from := v.f.hi
 	if len(v.receipts) > 0 {
 		from = int(v.receipts[0])
@@ -327,12 +348,14 @@ func (v *voterView) snapshotOnly() {
 	if row := v.p.Row.Event(); row.Progress.State != raftdiag.Snapshot {
 		return
 	}
+
 	var snaps []int32
 	for _, i := range v.sends {
 		if v.l.rec(int(i)).mtype == raftdiag.MsgSnap {
 			snaps = append(snaps, i)
 		}
 	}
+
 	if len(snaps) > 0 || len(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgSnap})) > 0 {
 		v.sends = snaps
 	}
@@ -350,6 +373,7 @@ func (v *voterView) findMatchIndex() {
 			matches = append(matches, i)
 		}
 	}
+
 	if len(rows) > 0 {
 		p.Row = Proof{v.l, int(rows[len(rows)-1])}
 	}
@@ -357,12 +381,14 @@ func (v *voterView) findMatchIndex() {
 		p.MatchBy = Proof{v.l, int(matches[k-1])}
 		p.Match = raftdiag.Index(v.l.rec(int(matches[k-1])).a)
 	}
+
 	for _, i := range matches {
 		if raftdiag.Index(v.l.rec(int(i)).a) >= v.s.Index {
 			p.MatchAt = int(i)
 			break
 		}
 	}
+
 	for _, i := range v.ofTerm(v.l, positionsIn(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi)) {
 		r := v.l.rec(int(i))
 		idx := r.index()
@@ -372,9 +398,11 @@ func (v *voterView) findMatchIndex() {
 			}
 			continue
 		}
+
 		if k := len(matches); k > 0 && int(i) < int(matches[k-1]) && v.l.Rounds(int(i), int(matches[k-1])) > 0 {
 			break
 		}
+
 		p.Match, p.MatchBy = idx, Proof{v.l, int(i)}
 		if idx >= v.s.Index && (p.MatchAt < 0 || int(i) < p.MatchAt) {
 			p.MatchAt = int(i)
@@ -403,6 +431,7 @@ func (v *voterView) markGates() {
 	if _, ok := v.findUncountedAccept(); ok || v.retractsMatch() {
 		p.Match = s.Index - 1
 	}
+
 	if p.MatchBy.OK() && p.Match >= s.Index {
 		why := fmt.Sprintf("the leader has match index %d", p.Match)
 		for g := Sent; g <= Matched; g++ {
@@ -412,10 +441,12 @@ func (v *voterView) markGates() {
 			return
 		}
 	}
+
 	if !s.Open && v.l != nil {
 		v.markDelayedGate()
 		return
 	}
+
 	v.markMatched()
 	v.markHeard()
 	v.markAnswered()
@@ -423,10 +454,12 @@ func (v *voterView) markGates() {
 	if responseSeemsLost && !v.leaderLogCoversResponse() {
 		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the response could arrive", v.leader)
 	}
+
 	v.markReceived()
 	if v.pat.CreatedOnly && p.Reply.OK() {
 		v.setMark(Received, Yes, p.Reply, "node %s created a response to it", p.Node)
 	}
+
 	v.markSent()
 	v.markPausedProbe()
 	v.markStrippedEntries()
@@ -460,6 +493,7 @@ func (v *voterView) findUncountedAccept() (Proof, bool) {
 	if v.l == nil || v.p.Row.OK() || v.p.MatchAt < 0 {
 		return Proof{}, false
 	}
+
 	var accepted raftdiag.Index
 	var again []int32
 	answers := positionsIn(v.heard, v.p.MatchAt, v.hi)
@@ -473,6 +507,7 @@ func (v *voterView) findUncountedAccept() (Proof, bool) {
 			again = append(again, i)
 		}
 	}
+
 	beats := len(positionsIn(v.l.Sends(Channel{v.leader, n, raftdiag.MsgHeartbeat}), v.p.MatchAt, v.hi))
 	if beats < v.pat.Rounds || len(again) < max(v.pat.Rounds, beats/2) {
 		return Proof{}, false
@@ -544,6 +579,7 @@ func (v *voterView) aliveMeanwhile() bool {
 	if v.l == nil {
 		return false
 	}
+
 	for c, positions := range v.l.receives.all() {
 		if c.From != n {
 			continue
@@ -552,6 +588,7 @@ func (v *voterView) aliveMeanwhile() bool {
 			return true
 		}
 	}
+
 	return v.f != nil && slices.ContainsFunc(v.l.sends.channels, func(c Channel) bool {
 		return c.To == n && isAppendOrHeartbeat(c.Type) && v.receivesLateSend(v.t.Pair(c))
 	})
@@ -567,6 +604,7 @@ func (v *voterView) receivesLateSend(p *Pairing) bool {
 			return true
 		}
 	}
+
 	for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > v.s.From; k-- {
 		if p.isDelivered(k) {
 			return isLate(p.Sends[k])
@@ -583,6 +621,7 @@ func (v *voterView) firstSightOfEntry() int {
 	if len(v.receipts) > 0 {
 		return int(v.receipts[0])
 	}
+
 	for _, i := range v.replies {
 		if v.f.rec(int(i)).accepts(v.s.Index) {
 			return int(i)

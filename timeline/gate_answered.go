@@ -14,10 +14,12 @@ func (v *voterView) markAnswered() {
 		v.setUnknown(Answered, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
 		return
 	}
+
 	receipt := v.f.hi
 	if len(v.receipts) > 0 {
 		receipt = int(v.receipts[0])
 	}
+
 	var held Proof // a response that was created but never sent
 	helds := 0
 	var made Proof // a response that may or may not have been sent
@@ -28,6 +30,7 @@ func (v *voterView) markAnswered() {
 		if i > receipt && r.acceptsBelow(p.HeadLast) && !v.acksHeartbeat(r.index()) {
 			short++
 		}
+
 		if !r.has(raftdiag.HasIndex) {
 			if i > receipt {
 				v.setUnknown(Answered, fmt.Sprintf("the index in node %s's responses", p.Node),
@@ -36,6 +39,7 @@ func (v *voterView) markAnswered() {
 			}
 			continue
 		}
+
 		if r.accepts(p.HeadLast) || r.isReject() && i > receipt {
 			switch v.f.handOver(i, v.pat) {
 			case No:
@@ -46,6 +50,7 @@ func (v *voterView) markAnswered() {
 				made = Proof{v.f, i}
 				continue
 			}
+
 			if r0 := int(v.replies[sort.Search(k, func(n int) bool { return int(v.replies[n]) > receipt })]); receipt < i &&
 				p.Marks[Heard].Answer == No && v.patienceExpired(v.f, receipt, r0) {
 				if !v.respondsLate(receipt, r0) {
@@ -56,18 +61,22 @@ func (v *voterView) markAnswered() {
 				p.Reply = Proof{v.f, i}
 				return
 			}
+
 			if !v.f.handed.has(r.mtype) && v.markIfBlocked(i, receipt) {
 				return
 			}
+
 			p.Reply = Proof{v.f, i}
 			word := "accepts"
 			if r.isReject() {
 				word = "rejects"
 			}
+
 			v.setMark(Answered, Yes, p.Reply, "node %s %s it", p.Node, word)
 			return
 		}
 	}
+
 	switch {
 	case held.OK() && v.markIfLogLoss(Answered, v.f, receipt, v.f.hi, helds, "that the send of its response may be among them"):
 		return
@@ -85,16 +94,19 @@ func (v *voterView) markAnswered() {
 			"node %s responds %d times with an index that does not cover it", p.Node, short)
 		return
 	}
+
 	if len(v.receipts) == 0 {
 		v.setUnknown(Answered, "", "it is unknown whether node %s received it", p.Node)
 		return
 	}
+
 	by := Proof{v.f, receipt}
 	coverage := v.f.Coverage(Out, raftdiag.MsgAppResp, v.pat)
 	if coverage != Logged && v.f.listsAll(receipt, v.f.hi) {
 		coverage = Logged
 	}
 	defer v.noteAssumption(Answered, coverage, AssumesMessage(Out, raftdiag.MsgAppResp))
+
 	fellSilent := v.pat.Whole && v.l != nil && v.leaderPatienceExpired()
 	switch {
 	case coverage == NotLogged:
@@ -125,6 +137,7 @@ func (v *voterView) markIfBlocked(reply, receipt int) bool {
 		}
 		return true
 	}
+
 	n := v.countUnprocessed(receipt)
 	if n == 0 {
 		return false
@@ -150,6 +163,7 @@ func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 		if r.d == 0 && n == 0 {
 			continue // the row predates the append
 		}
+
 		hasUnstable, hasMoved := r.d > 0 && r.d <= r.a, n > 0 && r.a-r.d != stored
 		if !hasUnstable || hasMoved || raftdiag.Index(r.a-r.d) >= v.s.Index {
 			return Proof{}, false
@@ -157,9 +171,11 @@ func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 		if n == 0 {
 			first = int(i)
 		}
+
 		stored, at = r.a-r.d, int(i)
 		n++
 	}
+
 	if n == 0 {
 		return Proof{}, false
 	}
@@ -173,16 +189,19 @@ func (v *voterView) countUnprocessed(receipt int) int {
 	if k == len(v.replies) {
 		return 0
 	}
+
 	first, n := -1, 0
 	for _, way := range [][2]raftdiag.MessageType{{raftdiag.MsgApp, raftdiag.MsgAppResp}, {raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}} {
 		if v.f.Prints(Out, way[1]) == 0 {
 			continue
 		}
 		list := v.ofTerm(v.f, positionsIn(v.f.Receives(Channel{v.leader, v.p.Node, way[0]}), int(v.replies[k]), v.f.hi))
-		if n += len(list); len(list) > 0 && (first < 0 || int(list[0]) < first) {
+		n += len(list)
+		if len(list) > 0 && (first < 0 || int(list[0]) < first) {
 			first = int(list[0])
 		}
 	}
+
 	if n < v.pat.Rounds {
 		return 0
 	}
@@ -205,6 +224,7 @@ func (v *voterView) markPausedProbe() {
 	if !v.isSentWithBothLogs() || len(v.sends) != 1 || p.Marks[Received].Answer == Yes {
 		return
 	}
+
 	responses := v.ofTerm(v.f, v.f.Sends(back))
 	coverage := v.l.Coverage(In, back.Type, v.pat)
 	isPaused := p.Row.OK() && p.Row.Event().Paused
@@ -212,16 +232,19 @@ func (v *voterView) markPausedProbe() {
 	if !isPaused || !noneArrived || len(responses) < healedFactor*v.pat.Rounds {
 		return
 	}
+
 	held := v.f.HeldBack(back, int(responses[0]), v.f.hi, v.pat)
 	if len(held) > 0 && v.f.Tracer() == "calltrace" {
 		return // H2 says that the append arrived, and a trace of calls proves that it did not
 	}
+
 	v.setMark(Received, Yes, Proof{}, "node %s receives the leader's heartbeats", p.Node)
 	if len(held) > 0 {
 		v.setMark(Answered, No, held[0], "its heartbeat responses are created but never handed to the transport")
 		v.noteAssumption(Answered, v.f.HandOverCoverage(back.Type, v.pat), AssumesHandOver(back.Type))
 		return
 	}
+
 	p.Reply = Proof{v.f, int(responses[0])}
 	v.setMark(Answered, Yes, p.Reply, "node %s responds to them", p.Node)
 	v.setMark(Heard, No, Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses))

@@ -15,6 +15,7 @@ func (v *voterView) markDelayedGate() {
 	for g := Sent; g <= Matched; g++ {
 		p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: "passed eventually"}
 	}
+
 	first := -1
 	for _, i := range v.heard {
 		if v.l.rec(int(i)).accepts(s.Index) {
@@ -22,11 +23,13 @@ func (v *voterView) markDelayedGate() {
 			break
 		}
 	}
+
 	late := func(g Gate, by Proof, why string, args ...any) {
 		for h := g; h <= Matched; h++ {
 			p.Marks[h] = Mark{Answer: No, Proof: by, Why: fmt.Sprintf(why, args...), Late: true}
 		}
 	}
+
 	if first >= 0 && v.l.Rounds(s.From, first) < v.pat.Rounds { // the accept arrived in time
 		if row, ok := v.findIgnoredAccept(first); ok {
 			late(Matched, row, "its acknowledgement arrived, but its match index stayed below entry %d for a long time", s.Index)
@@ -37,26 +40,31 @@ func (v *voterView) markDelayedGate() {
 		}
 		return
 	}
+
 	end := first
 	if end < 0 {
 		end = v.hi
 	}
+
 	var sends []int32
 	for _, i := range v.ofTerm(v.l, positionsIn(v.l.Sends(Channel{v.leader, p.Node, raftdiag.MsgApp}), v.lo, end)) {
 		if r := v.l.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) >= s.Index {
 			sends = append(sends, i)
 		}
 	}
+
 	var rejects []Proof // excludes those whose hint shows that the voter has the entry
 	for _, r := range p.Rejects {
 		if !v.l.rec(r.I).hintCovers(s.Index) {
 			rejects = append(rejects, r)
 		}
 	}
+
 	if len(rejects) >= v.pat.Rounds && v.l.Rounds(s.From, rejects[len(rejects)-1].I) >= v.pat.Rounds {
 		late(Matched, rejects[0], "its responses were rejections")
 		return
 	}
+
 	// A voter that keeps rejecting appends is receiving them, so a late send is not the cause.
 	maySendLate := len(p.Rejects) < v.pat.Rounds && len(sends) > 0
 	if maySendLate && v.l.Rounds(s.From, int(sends[0])) >= v.pat.Rounds &&
@@ -64,17 +72,20 @@ func (v *voterView) markDelayedGate() {
 		late(Sent, Proof{v.l, int(sends[0])}, "the leader sent it late")
 		return
 	}
+
 	if i, over := v.heldBack(sends); maySendLate && i >= 0 && v.l.Rounds(s.From, over) >= v.pat.Rounds {
 		p.Head = Proof{v.l, i}
 		late(Sent, p.Head, "it was created but not handed to the transport for a long time")
 		return
 	}
+
 	for _, fail := range p.Failures {
 		if fail.I > s.From && fail.I < end {
 			late(Received, fail, "the transport reported: %s", fail.Event().Text)
 			return
 		}
 	}
+
 	unknown := func() {
 		missing := fmt.Sprintf("node %s's log", p.Node)
 		if v.f != nil {
@@ -84,25 +95,30 @@ func (v *voterView) markDelayedGate() {
 			v.setUnknown(g, missing, "the logs do not show where it was delayed")
 		}
 	}
+
 	if v.f == nil || len(sends) == 0 {
 		unknown()
 		return
 	}
+
 	var receipts, accepts []int32
 	for _, i := range v.ofTerm(v.f, v.f.Receives(Channel{v.leader, p.Node, raftdiag.MsgApp})) {
 		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && r.index() < s.Index && lastIndexCarried(r) >= s.Index {
 			receipts = append(receipts, i)
 		}
 	}
+
 	for _, i := range v.replies {
 		if v.f.rec(int(i)).accepts(s.Index) && v.f.handOver(int(i), v.pat) != No {
 			accepts = append(accepts, i)
 		}
 	}
+
 	if len(receipts) == 0 || len(accepts) == 0 {
 		unknown()
 		return
 	}
+
 	p.Receipt, p.Reply = Proof{v.f, int(receipts[0])}, Proof{v.f, int(accepts[0])}
 	lostThere, lostBack := v.countLost(v.leader, p.Node, end), v.countLost(p.Node, v.leader, end)
 	switch short := v.shortReplies(int(receipts[0]), int(accepts[0])); {
@@ -153,12 +169,14 @@ func (v *voterView) isDelayedInTransit(send, receipt, reply int32, heard int) bo
 	if !isRoundTrip || !v.patienceExpired(v.l, int(send), heard) {
 		return false
 	}
+
 	wait := v.l.elapsed(int(send), heard+1)
 	since := v.f.rec(int(receipt)).time - int64(wait)
 	from := int(receipt)
 	for from > v.f.lo && (v.f.rec(from-1).time == 0 || v.f.rec(from-1).time > since) {
 		from--
 	}
+
 	isMeasurable := wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0
 	isPrompt := isMeasurable && 4*(v.f.elapsed(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait
 	return isPrompt && 4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
@@ -172,6 +190,7 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 	if v.l == nil || v.f == nil || v.f.Adrift {
 		return 0, 0
 	}
+
 	there, back := t.Pair(Channel{v.leader, n, raftdiag.MsgApp}), t.Pair(Channel{n, v.leader, raftdiag.MsgAppResp})
 	for k, i := range positionsIn(back.Receives, s.Tenure.Begin, s.To) {
 		k += sort.Search(len(back.Receives), func(k int) bool { return int(back.Receives[k]) >= s.Tenure.Begin })
@@ -179,6 +198,7 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 		if back.SendOf[k] < 0 || int(i) < s.From || !r.isAccept() {
 			continue
 		}
+
 		reply := back.Sends[back.SendOf[k]]
 		// The accept responds to the last matching append before it.
 		at := sort.Search(len(there.Receives), func(k int) bool { return there.Receives[k] >= reply }) - 1
@@ -187,14 +207,17 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 				break
 			}
 		}
+
 		if at < 0 || there.SendOf[at] < 0 {
 			continue
 		}
+
 		all++
 		if v.isDelayedInTransit(there.Sends[there.SendOf[at]], there.Receives[at], reply, int(i)) {
 			slow++
 		}
 	}
+
 	if there.hasGaps(s) || back.hasGaps(s) {
 		return 0, all
 	}
@@ -300,6 +323,7 @@ func (v *voterView) findIgnoredAccept(heard int) (Proof, bool) {
 		row = int(i)
 		turns++
 	}
+
 	if turns < v.pat.Rounds || !v.l.Passed(v.pat, 1, heard, row+1) {
 		return Proof{}, false
 	}
@@ -326,6 +350,7 @@ func (v *voterView) respondsLate(receipt, reply int) bool {
 	if !v.patienceExpired(v.f, receipt, reply) || v.isBacklog(receipt, reply) {
 		return false
 	}
+
 	turns := 0
 	for i := receipt + 1; i < reply; i++ {
 		switch r := v.f.rec(i); r.kind {
@@ -448,6 +473,7 @@ func (v *voterView) missesFirst(sends []int32, receipt int) bool {
 		}
 		n, end = n+1, int(i)
 	}
+
 	lo, _ := v.t.expectedReceiveRange(v.leader, v.p.Node, int(sends[0]), end)
 	return max(n, 1) >= v.t.Chance(v.f, lo, receipt)
 }
@@ -461,6 +487,7 @@ func (v *voterView) countLost(from, to raftdiag.NodeID, end int) int {
 		if p.From == nil || p.To == nil || p.To.Prints(In, mt) == 0 {
 			continue
 		}
+
 		if p.From == v.l {
 			for k, i := range p.Sends {
 				if int(i) <= v.s.From || int(i) >= end {
@@ -473,6 +500,7 @@ func (v *voterView) countLost(from, to raftdiag.NodeID, end int) int {
 			}
 			continue
 		}
+
 		// The stall is a range of the leader's lane, so locate the voter's lost sends by the arrivals around them.
 		missing, over := 0, false
 		for k := range p.Sends {
@@ -487,10 +515,12 @@ func (v *voterView) countLost(from, to raftdiag.NodeID, end int) int {
 			}
 			missing = 0
 		}
+
 		if !over {
 			n, sent = n+missing, sent+missing
 		}
 	}
+
 	if l := v.t.Lane(to); l != nil && float64(n) < 2*v.t.missingShare(l)*float64(sent) {
 		return 0 // the receiver's log loses lines at a similar rate
 	}

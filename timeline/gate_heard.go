@@ -14,6 +14,7 @@ func (v *voterView) markHeard() {
 		v.setUnknown(Heard, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 		return
 	}
+
 	for k := len(v.heard) - 1; k >= 0; k-- {
 		i := int(v.heard[k])
 		r := v.l.rec(i)
@@ -22,10 +23,12 @@ func (v *voterView) markHeard() {
 			return
 		}
 	}
+
 	if k := len(p.Rejects); k > 0 && (len(v.sends) == 0 || p.Rejects[k-1].I > int(v.sends[0])) {
 		v.setMark(Heard, Yes, p.Rejects[k-1], "its rejection arrived")
 		return
 	}
+
 	// Responses may keep arriving after the head was sent without acknowledging anything new.
 	n := v.staleResponses()
 	repeatsStale := len(n) >= v.pat.Rounds && (!v.acceptsHead() || v.areAltered(n))
@@ -33,6 +36,7 @@ func (v *voterView) markHeard() {
 		v.setMark(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
 		return
 	}
+
 	coverage := v.l.Coverage(In, raftdiag.MsgAppResp, v.pat)
 	switch {
 	case coverage == NotLogged:
@@ -66,6 +70,7 @@ func (v *voterView) leaderLogCoversResponse() bool {
 	if v.pat.Complete || v.pat.Whole {
 		return true
 	}
+
 	n := v.p.Node
 	first := v.p.Reply.I
 	for _, i := range v.replies {
@@ -74,6 +79,7 @@ func (v *voterView) leaderLogCoversResponse() bool {
 			break
 		}
 	}
+
 	later := 0 // messages that the voter received after its response
 	for _, c := range v.f.sends.channels {
 		if c.From != n || c.To != v.leader {
@@ -86,22 +92,26 @@ func (v *voterView) leaderLogCoversResponse() bool {
 			}
 		}
 	}
+
 	for _, c := range v.f.receives.channels {
 		if c.From == v.leader && c.To == n {
 			later += len(positionsIn(v.f.Receives(c), first+1, v.f.hi))
 		}
 	}
+
 	if later >= v.pat.Rounds && v.f.Rounds(first, v.f.hi) >= v.pat.Rounds {
 		return v.sentLater(first)
 	}
 	if len(v.receipts) == 0 || v.patienceExpired(v.f, int(v.receipts[0]), first) {
 		return false
 	}
+
 	p := v.t.Pair(Channel{v.leader, n, raftdiag.MsgApp})
 	j, ok := slices.BinarySearch(p.Receives, v.receipts[0])
 	if !ok || p.SendOf[j] < 0 {
 		return false
 	}
+
 	send := int(p.Sends[p.SendOf[j]])
 	if p.Vague(int(p.SendOf[j])) {
 		// The send is one of several identical ones. Assume the latest that leaves a send for each later receipt.
@@ -152,6 +162,7 @@ func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
 	if v.l == nil || len(v.sends) == 0 || v.l.Prints(Out, raftdiag.MsgHeartbeat) > 0 {
 		return false
 	}
+
 	if v.beats == nil {
 		v.beats = map[raftdiag.Index]int{}
 		for _, i := range positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), int(v.sends[0]), v.hi) {
@@ -170,6 +181,7 @@ func (v *voterView) staleResponses() []Proof {
 	if len(v.sends) == 0 {
 		return nil
 	}
+
 	var top raftdiag.Index
 	for _, i := range positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp}), int(v.sends[0]), v.hi) {
 		r := v.l.rec(int(i))

@@ -16,6 +16,7 @@ func (v *voterView) markReceived() {
 		}
 		return
 	}
+
 	if len(v.receipts) > 0 {
 		p.Receipt = Proof{v.f, int(v.receipts[0])}
 		if v.isDeliveredTooLate() {
@@ -26,6 +27,7 @@ func (v *voterView) markReceived() {
 		v.setMark(Received, Yes, p.Receipt, "node %s received it", p.Node)
 		return
 	}
+
 	if w, ok := v.findLogGrowth(); ok {
 		v.setMark(Received, Yes, w, "node %s's log grew to cover it", p.Node)
 		return
@@ -37,6 +39,7 @@ func (v *voterView) markReceived() {
 		v.setUnknown(Received, "", "it is unknown whether it was sent")
 		return
 	}
+
 	coverage := v.f.Coverage(In, raftdiag.MsgApp, v.pat)
 	switch why, ok := v.voterCovers(); {
 	case coverage == NotLogged:
@@ -63,11 +66,13 @@ func (v *voterView) isDeliveredTooLate() bool {
 	if v.l == nil || len(v.sends) == 0 || !v.isStaleAppend(int(v.receipts[0])) {
 		return false
 	}
+
 	p := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgApp})
 	j, ok := slices.BinarySearch(p.Receives, v.receipts[0])
 	if !ok || p.SendOf[j] < 0 || p.Vague(int(p.SendOf[j])) {
 		return false
 	}
+
 	first := int(v.sends[0])
 	return v.patienceExpired(v.l, first, int(p.Sends[p.SendOf[j]])) &&
 		v.countLost(v.leader, v.p.Node, int(p.Sends[p.SendOf[j]])) >= v.pat.Rounds
@@ -79,11 +84,13 @@ func (v *voterView) markIfReceiptLost() bool {
 	if v.l == nil || len(v.sends) == 0 {
 		return false
 	}
+
 	head := int(v.sends[0])
 	lo, hi := v.t.expectedReceiveRange(v.leader, v.p.Node, head, head)
 	n := len(v.sends)
 	beats := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat})
 	lost := 0
+
 	for k, i := range beats.Sends {
 		if int(i) < head || int(i) >= v.hi {
 			continue
@@ -117,9 +124,11 @@ func (v *voterView) findLogGrowth() (Proof, bool) {
 			break
 		}
 	}
+
 	if begin < 0 {
 		return Proof{}, false
 	}
+
 	before, _ := v.f.LastAt(begin)
 	for _, s := range v.f.lasts {
 		if int(s.At) >= begin && s.Value >= v.p.HeadLast && before < v.p.HeadLast {
@@ -138,6 +147,7 @@ func (v *voterView) checkUndeliverable() bool {
 	if v.l == nil || len(v.sends) == 0 {
 		return false
 	}
+
 	head := int(v.sends[0])
 	for _, s := range p.Strays {
 		if e := s.Event(); e.From == v.leader {
@@ -145,15 +155,18 @@ func (v *voterView) checkUndeliverable() bool {
 			return true
 		}
 	}
+
 	var after []Proof
 	for _, fail := range p.Failures {
 		if fail.I > head {
 			after = append(after, fail)
 		}
 	}
+
 	if len(after) == 0 {
 		return false
 	}
+
 	// A response after the last failure shows that the link has recovered.
 	lastFail := after[len(after)-1].I
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
@@ -161,6 +174,7 @@ func (v *voterView) checkUndeliverable() bool {
 			return false
 		}
 	}
+
 	e := after[0].Event()
 	v.setMark(Received, No, after[0], "the transport reports: %s", e.Text)
 	p.Refused = v.l.endsRefused(positionsIn(v.l.failures[p.Node], head, v.hi))
@@ -205,10 +219,12 @@ func (v *voterView) voterCovers() (string, bool) {
 	if !v.beginsBefore() {
 		return fmt.Sprintf("node %s's log may begin after the append", n), false
 	}
+
 	bothOutlastTerm := v.f.Term() > v.term && len(v.f.Incarnations) == 1 && v.l.Term() > v.term
 	if v.pat.Complete || v.pat.Whole || bothOutlastTerm {
 		return "", true
 	}
+
 	// Count the delivered heartbeats that were sent after the head, including empty appends used as heartbeats.
 	later := 0
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
@@ -220,9 +236,11 @@ func (v *voterView) voterCovers() (string, bool) {
 			}
 		}
 	}
+
 	if later >= v.pat.Rounds {
 		return "", true
 	}
+
 	from := v.lastHeard()
 	if from < 0 {
 		from = v.voteFor()
@@ -243,6 +261,7 @@ func (v *voterView) voteFor() int {
 			return int(i)
 		}
 	}
+
 	for k, r := range v.f.roles {
 		if r.Term >= v.term && (k > 0 || r.Term > v.term) {
 			return int(r.At)
@@ -259,17 +278,20 @@ func (v *voterView) beginsBefore() bool {
 			return true
 		}
 	}
+
 	if len(v.f.roles) > 0 && v.f.roles[0].Term > 0 && v.f.roles[0].Term < v.term {
 		return true
 	}
 	if len(v.f.Incarnations) > 0 && v.f.kinds[raftdiag.Booted] > 0 {
 		return true
 	}
+
 	for _, i := range v.f.Sends(Channel{v.p.Node, v.leader, raftdiag.MsgVoteResp}) {
 		if v.f.rec(int(i)).hasTerm(v.term) {
 			return true
 		}
 	}
+
 	// If more heartbeats arrived than were sent after the head, some predate it.
 	c := Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}
 	after := len(positionsIn(v.l.Sends(c), int(v.sends[0]), v.l.hi))
@@ -282,6 +304,7 @@ func (v *voterView) markStrippedEntries() {
 	if !v.isSentWithBothLogs() || len(v.sends) == 0 {
 		return
 	}
+
 	c, head := Channel{v.leader, v.p.Node, raftdiag.MsgApp}, v.l.rec(int(v.sends[0]))
 	surplus, at := 0, 0 // empty appends at the head's index that arrive beyond those that were sent
 	for _, i := range v.ofTerm(v.f, v.f.Receives(c)) {
@@ -293,14 +316,17 @@ func (v *voterView) markStrippedEntries() {
 			surplus, at = surplus+1, int(i)
 		}
 	}
+
 	for _, i := range v.ofTerm(v.l, v.l.Sends(c)) {
 		if r := v.l.rec(int(i)); r.b == head.b && uint32(r.d) == 0 {
 			surplus--
 		}
 	}
+
 	if surplus < v.pat.Rounds || !v.l.BeginsWithBoot() {
 		return
 	}
+
 	v.p.Emptied = Proof{v.f, at}
 	for g := Received; g <= Matched; g++ {
 		v.setMark(g, No, v.p.Emptied, "the appends arrive without their entries")

@@ -13,6 +13,7 @@ func (v *voterView) markSent() {
 		v.setUnknown(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 		return
 	}
+
 	if len(v.sends) > 0 {
 		over, held := CannotSay, 0
 		for _, i := range v.sends {
@@ -24,6 +25,7 @@ func (v *voterView) markSent() {
 				held++
 			}
 		}
+
 		switch over {
 		case CannotSay:
 			v.setUnknown(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
@@ -43,13 +45,16 @@ func (v *voterView) markSent() {
 			v.noteAssumption(Sent, v.l.HandOverCoverage(mt, v.pat), AssumesHandOver(mt))
 			return
 		}
+
 		v.setMark(Sent, Yes, p.Head, "the leader sent it")
 		return
 	}
+
 	coverage := v.l.Coverage(Out, raftdiag.MsgApp, v.pat)
 	if coverage != Logged && v.l.listsAll(s.From, v.hi) {
 		coverage = Logged
 	}
+
 	switch {
 	case !v.showsEntryCreation():
 		v.setUnknown(Sent, fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended")
@@ -86,11 +91,13 @@ func (v *voterView) showsEntryCreation() bool {
 	if !v.p.MatchBy.OK() {
 		want = v.s.Index
 	}
+
 	for _, st := range v.l.lasts {
 		if int(st.At) >= inc.Begin && int(st.At) <= v.s.From && st.Value < want {
 			return true
 		}
 	}
+
 	// The stall's first rows may themselves create the entry.
 	for i := v.s.From; want >= v.s.Index && i < v.hi && i < v.s.From+blockRows; i++ {
 		r := v.l.rec(i)
@@ -100,6 +107,7 @@ func (v *voterView) showsEntryCreation() bool {
 			return true
 		}
 	}
+
 	// Seeing the start of the tenure is enough, since a new leader probes every peer.
 	for _, r := range v.l.roles {
 		precedesTenure := int(r.At) >= inc.Begin && int(r.At) < v.s.Tenure.Begin
@@ -124,6 +132,7 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 	default:
 		return CannotSay
 	}
+
 	torn := false
 	hands := func(o *record) bool {
 		isTransport := o.kind == raftdiag.HandedOver || o.kind == raftdiag.SendFailed
@@ -136,6 +145,7 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 		torn = torn || o.kind == raftdiag.HandedOver // this log normally includes the type, so the line is incomplete
 		return o.kind == raftdiag.SendFailed
 	}
+
 	continues := false
 	end := l.Incarnations[l.incarnationAt(i)].End // pending messages do not survive a restart
 	for k := i + 1; k < end && k < i+256; k++ {
@@ -148,12 +158,14 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 			return Yes
 		}
 	}
+
 	// Lines written at the same time may be reordered. Look for an earlier hand-over that no earlier message accounts for.
 	spare, needed := 0, 0
 	for k := i - 1; k >= max(l.lo, i-64) && r.time != 0; k-- {
 		if spare <= 0 && k < i-16 {
 			break
 		}
+
 		o := l.rec(k)
 		hasOtherIndex := o.has(raftdiag.HasIndex) && r.has(raftdiag.HasIndex) && o.b != r.b
 		switch {
@@ -169,6 +181,7 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 			spare--
 		}
 	}
+
 	if spare > 0 {
 		return Yes
 	}
@@ -207,6 +220,7 @@ func (l *Lane) listsAll(i, j int) bool {
 	for n := 0; n < 2*blockRows && i > l.lo && l.rec(i).kind != raftdiag.Ready; n++ {
 		i-- // back up to the Ready that starts this block
 	}
+
 	for k := i; k < j; k++ {
 		r := l.rec(k)
 		switch r.kind {

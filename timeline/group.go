@@ -48,6 +48,7 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 		store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
 		Unattributed: map[string]int64{}, Dropped: s.dropped, Names: s.collectNames(),
 	}
+
 	s.parts.finish(s.feeds)
 	s.contentIDs = s.wide.contentIDs()
 	t.collectProcesses(s.feeds, node)
@@ -55,11 +56,13 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 	named := false
 	var nameless []segment // columns whose node is not known
 	var orphans []laneKey
+
 	for _, f := range s.feeds {
 		for key := range f.strips {
 			named = named || key.group != ""
 		}
 	}
+
 	named = named || s.apart.hasNamedGroup()
 	for _, f := range s.feeds {
 		for _, key := range slices.SortedFunc(maps.Keys(f.strips), compareKeys) {
@@ -71,6 +74,7 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 			if id == 0 && key.group == "" {
 				id = f.soleNode(key.writer, node)
 			}
+
 			if id == 0 {
 				if key.group != "" || !s.apart.ungroupedIsRemote() {
 					t.Unattributed[f.name] += int64(strip.n)
@@ -78,11 +82,13 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 				nameless, orphans = append(nameless, segment{feed: f, strip: strip}), append(orphans, key)
 				continue
 			}
+
 			if key.group == "" && named {
 				// Every group needs these rows.
 				t.common[id] = append(t.common[id], segment{feed: f, col: f.decodeStrip(strip)})
 				continue
 			}
+
 			into := t.groups[key.group]
 			if into == nil {
 				into = map[raftdiag.NodeID]*nodeRows{}
@@ -93,18 +99,21 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 			}
 			into[id].segments = append(into[id].segments, segment{feed: f, strip: strip})
 		}
+
 		f.strips, f.cache, f.newest, f.nodes, f.texts = nil, nil, nil, nil, nil
 		if f.shapes != nil {
 			f.shapes.ids, f.shapes.cache = nil, nil
 		}
 		f.processes = &processSet{}
 	}
+
 	if len(t.groups) == 0 && len(t.common) == 0 && !s.apart.hasKnownNode(node) {
 		t.addAnonymousLog(nameless, orphans)
 	}
 	if s.apart.ungroupedIsRemote() {
 		delete(t.groups, "")
 	}
+
 	t.splitClusters()
 	t.names = slices.Sorted(maps.Keys(t.groups))
 	if s.apart.countGroups(t.names, node) > manyGroups {
@@ -132,6 +141,7 @@ func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
 			s = map[raftdiag.NodeID]*nodeRows{0: {}}
 			groups[keys[k].group] = s
 		}
+
 		col := seg.feed.decodeStrip(seg.strip)
 		switch other := first[keys[k].group]; {
 		case other == nil:
@@ -140,6 +150,7 @@ func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
 			t.Mixed = true
 			return
 		}
+
 		if col.mixesNodes() {
 			t.Mixed = true
 			return
@@ -164,15 +175,18 @@ func (c *column) mixesNodes() bool {
 			}
 			last = r.a
 		}
+
 		if r.kind != raftdiag.State || r.isWide() {
 			continue
 		}
+
 		if r.has(raftdiag.HasTerm) {
 			if r.a < term {
 				falls++
 			}
 			term = r.a
 		}
+
 		if r.has(raftdiag.HasLead) && r.role() == raftdiag.Leader && r.to != 0 {
 			if leader != 0 && r.to != leader {
 				return true
@@ -272,6 +286,7 @@ func (t *Timelines) Visit(group string, see func([]*Timeline)) {
 			spareLanes.Put(l)
 		}
 	}
+
 	for _, st := range t.groups[group] {
 		st.releaseColumn(&t.pool)
 	}
@@ -297,27 +312,33 @@ func (t *Timelines) buildGroup(group string, from *columnPool) []*Timeline {
 				st.segments = nil
 			}
 		}
+
 		l := spareLanes.Get().(*Lane)
 		l.Node, l.Group, l.store, l.col, l.hi = id, group, t.store, st.col, st.col.n
 		l.findIncarnations()
 		lanes = append(lanes, l)
 	}
+
 	ids := make([]raftdiag.NodeID, 0, 16)
 	for id := range nodes {
 		ids = append(ids, id)
 	}
+
 	slices.Sort(ids)
 	for _, id := range ids {
 		add(id, nodes[id])
 	}
+
 	for _, id := range t.ungroupedNodes(nodes) {
 		add(id, &nodeRows{})
 	}
+
 	slices.SortFunc(lanes, func(a, b *Lane) int { return cmp.Compare(a.Node, b.Node) })
 	out := splitAtBootstraps(group, lanes)
 	for _, tl := range out {
 		tl.Names = t.Names
 	}
+
 	if from == nil {
 		for _, tl := range out {
 			for _, l := range tl.Lanes {
@@ -349,6 +370,7 @@ func (t *Timelines) ungroupedNodes(nodes map[raftdiag.NodeID]*nodeRows) []raftdi
 			}
 		}
 	}
+
 	for _, st := range nodes {
 		for i := 0; i < st.col.n && len(want) > 0; i++ {
 			r := st.col.at(i)
@@ -373,12 +395,14 @@ func (s *Store) keepFirstAndLast(col *column) *column {
 		peer uint16
 		text uint32
 	}
+
 	const keep = 64
 	total, seen := map[what]int{}, map[what]int{}
 	of := func(r *record) what { return what{r.kind, r.from, s.textOf(r)} }
 	for i := range col.n {
 		total[of(col.at(i))]++
 	}
+
 	out := &column{}
 	for i := range col.n {
 		r := col.at(i)

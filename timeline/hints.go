@@ -28,7 +28,8 @@ func (proc *Speaker) addHint(e *raftdiag.Event) {
 func (proc *Speaker) hintsOnly() *Speaker {
 	only := *proc
 	only.Seen = slices.DeleteFunc(slices.Clone(proc.Hints), func(s Sighting) bool { return s.Symptom.What != raftdiag.Hint })
-	if only.Hints = nil; len(only.Seen) == 0 {
+	only.Hints = nil
+	if len(only.Seen) == 0 {
 		return nil
 	}
 	return &only

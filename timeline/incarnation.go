@@ -63,6 +63,7 @@ func (l *Lane) findIncarnations() {
 			}
 			source = s
 		}
+
 		switch r.kind {
 		case raftdiag.Booted:
 			// A process and each of its groups may log a boot line for the same start.
@@ -75,6 +76,7 @@ func (l *Lane) findIncarnations() {
 			w.isFatal = w.isFatal || r.kind == raftdiag.Panicked && !errclass.IsThreadPanic(l.Event(i).Text)
 			continue
 		}
+
 		if isRaft(r.kind) {
 			if w.exit != "" && w.hasExited(i) {
 				w.openIncarnation(i, w.exit)
@@ -83,10 +85,12 @@ func (l *Lane) findIncarnations() {
 			}
 			w.live = true
 		}
+
 		if (r.kind == raftdiag.State || r.kind == raftdiag.LogRow) && !r.isWide() {
 			w.visitRow(i, r)
 		}
 	}
+
 	for k := range l.Incarnations {
 		end := l.hi
 		if k+1 < len(l.Incarnations) {
@@ -128,6 +132,7 @@ func (w *restartFinder) openIncarnation(at int, how string) {
 	case how == "boot":
 		incs[len(incs)-1].Opened = how
 	}
+
 	w.begin = at
 	// Values from before the restart are not comparable with later ones.
 	for n := range w.now {
@@ -149,6 +154,7 @@ func (w *restartFinder) visitRow(i int, r *record) {
 		}
 		w.now[n] = sample{v, i, true}
 	}
+
 	switch r.kind {
 	case raftdiag.State:
 		if r.has(raftdiag.HasRole | raftdiag.HasTerm) {
@@ -190,6 +196,7 @@ func (w *restartFinder) noteFall(n, i int, to uint64) {
 		joint = joint || w.falls[k].What != f.What
 		toStart = toStart && w.falls[k].To <= 1
 	}
+
 	leads := w.role == raftdiag.Leader && w.led == w.term
 	followsExit := w.exit != "" && n != lastNumber && !leads // a running follower may truncate its log
 	if followsExit || joint && (!leads || toStart) {
@@ -223,12 +230,14 @@ func (l *Lane) Exit() (Proof, bool) {
 	for active >= begin && !isRaft(l.rec(active).kind) {
 		active--
 	}
+
 	if crash, ok := l.Panic(); ok && crash.I > active {
 		survivesPanics := active > begin && l.Count(raftdiag.Panicked, begin, active) > 0
 		if !survivesPanics || !errclass.IsThreadPanic(crash.Event().Text) {
 			return crash, true
 		}
 	}
+
 	// The Raft loop runs on during a graceful shutdown. If it does so for long, the signal did not stop the process.
 	if stop, ok := l.Last(raftdiag.Stopped, l.hi); ok && stop.I >= begin && l.elapsed(stop.I, active+1) < DefaultPatience.Clock {
 		return stop, true

@@ -43,6 +43,7 @@ func (l *Lane) BrokenRows() []Proof {
 		if k := l.incarnationAt(i); k != inc {
 			inc, committed = k, false
 		}
+
 		last, commit, app := r.a, r.b, r.c
 		if committed && r.has(raftdiag.HasApplied|raftdiag.HasCommit) && app > commit && !applied {
 			applied = true
@@ -63,6 +64,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 	if !ten.short {
 		return Proof{}, Proof{}, false
 	}
+
 	l := ten.Lane
 	var best raftdiag.Index
 	var by Proof
@@ -71,6 +73,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 		if r.isWide() {
 			continue
 		}
+
 		switch r.kind {
 		case raftdiag.ProgressRow:
 			if p := l.store.nodes.list[r.from]; p != l.Node && r.has(raftdiag.HasMatch) && raftdiag.Index(r.a) > best {
@@ -104,17 +107,20 @@ func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match
 	if len(rows) == 0 {
 		return
 	}
+
 	at := int(rows[len(rows)-1])
 	r := l.rec(at)
 	if !r.has(raftdiag.HasMatch) {
 		return
 	}
+
 	match = raftdiag.Index(r.a)
 	for i := ten.Begin; i < at; i++ {
 		o := l.rec(i)
 		if o.isWide() {
 			continue
 		}
+
 		var have raftdiag.Index
 		switch o.kind {
 		case raftdiag.LogRow:
@@ -124,6 +130,7 @@ func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match
 		case raftdiag.Appended:
 			have = max(raftdiag.Index(o.a), raftdiag.Index(o.d))
 		}
+
 		if have > match && l.Rounds(i, at) >= p.Rounds {
 			return Proof{l, at}, Proof{l, i}, match, have, true
 		}
@@ -166,6 +173,7 @@ func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 	if l.IsRaftlog() && l.kinds[raftdiag.HardStateSaved] == 0 {
 		return false // with asynchronous storage writes the loop continues while responses wait for the disk
 	}
+
 	loop := l.kinds[raftdiag.Ready]+l.kinds[raftdiag.State] > 0
 	// raft-rs's own log continues while the response waits, until it reports the entry as persisted.
 	awaitsStorage := !loop && !l.ShowsIn() && l.kinds[raftdiag.Appended] > 0 && r.mtype == raftdiag.MsgAppResp
@@ -188,6 +196,7 @@ func (t *Timeline) isMatched(l *Lane, i, end int) bool {
 	if r.mtype != raftdiag.MsgAppResp {
 		return false
 	}
+
 	later := positionsIn(l.Sends(Channel{l.Node, l.store.nodes.list[r.to], r.mtype}), end, l.hi)
 	return slices.ContainsFunc(t.Tenures(), func(ten *Tenure) bool {
 		if ten.Term != r.term() {
@@ -256,6 +265,7 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 		if now.Opened == "file" {
 			continue
 		}
+
 		ack, index = Proof{}, 0
 		var term raftdiag.Term
 		for c, positions := range l.sends.all() {
@@ -271,9 +281,11 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 				}
 			}
 		}
+
 		if !ack.OK() {
 			continue
 		}
+
 		isLost := func(last raftdiag.Index) bool { return last < index && (last > 0 || !t.WasRemovedAfter(ack)) }
 		for i := now.Begin; i < now.End && i < now.Begin+4*blockRows; i++ {
 			r := l.rec(i)
@@ -286,6 +298,7 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 				}
 				continue
 			}
+
 			if r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) {
 				if isLost(raftdiag.Index(r.a)) {
 					return ack, Proof{l, i}, index, raftdiag.Index(r.a), true
@@ -304,6 +317,7 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 		if after.Opened == "file" {
 			continue
 		}
+
 		vote, was = Proof{}, 0
 		for c, positions := range l.sends.all() {
 			if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgAppResp || c.From != l.Node {
@@ -317,9 +331,11 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 				}
 			}
 		}
+
 		if !vote.OK() {
 			continue
 		}
+
 		for i := after.Begin; i < after.End && i < after.Begin+4*blockRows; i++ {
 			e := l.Event(i)
 			if (e.Kind == raftdiag.State || e.Kind == raftdiag.Booted) && e.Has(raftdiag.HasTerm) {
@@ -367,6 +383,7 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		var before map[refusal]bool
 		n, part := 0, 0 // part numbers the files whose order is unknown
 		counted := map[raftdiag.Index]int{}
+
 		for _, i := range positions {
 			r := l.rec(int(i))
 			if hasUnorderedFiles {
@@ -374,14 +391,17 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 					part, term = k, 0
 				}
 			}
+
 			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasReject) || r.b == 0 {
 				continue
 			}
+
 			if t := r.term(); t != term {
 				best, by, term, n = 0, Proof{}, t, 0
 				clear(counted)
 				clear(before)
 			}
+
 			idx := r.index()
 			isSendersRejection := r.isReject() && enough == 1
 			deniesAccepted := by.OK() && idx <= best && !r.hintCovers(idx)
@@ -399,7 +419,8 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 				n = 0
 			case deniesAccepted && answers(by.I, int(i), idx, counted[idx]):
 				counted[idx]++
-				if n++; n >= enough {
+				n++
+				if n >= enough {
 					ack, reject = by, Proof{l, int(i)}
 					return true
 				}
@@ -407,12 +428,14 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		}
 		return false
 	}
+
 	for c, positions := range l.sends.all() {
 		maySendRejections := l.rejected[Out] && c.Type == raftdiag.MsgAppResp && c.From == l.Node
 		if maySendRejections && scan(positions, 1, func(int, int, raftdiag.Index, int) bool { return true }) {
 			return ack, reject, true
 		}
 	}
+
 	for c, positions := range l.receives.all() {
 		mayReceiveRejections := l.rejected[In] && c.Type == raftdiag.MsgAppResp && c.To == l.Node
 		if mayReceiveRejections && scan(positions, 3, l.rejectionMatcher(c.From)) {
@@ -434,7 +457,8 @@ func (l *Lane) rejectionMatcher(peer raftdiag.NodeID) func(by, i int, prev raftd
 		n := 0
 		for _, s := range positionsIn(sends, by, i) {
 			if r := l.rec(int(s)); r.has(raftdiag.HasIndex) && r.index() == prev {
-				if n++; n > already {
+				n++
+				if n > already {
 					return true
 				}
 			}

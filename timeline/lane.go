@@ -93,6 +93,7 @@ func (l *Lane) ReadEvent(i int, e *raftdiag.Event) {
 	default:
 		unpack(r, e, l.store.nodes.list, l.store.texts.list)
 	}
+
 	e.Node, e.Group = l.Node, l.Group
 	// A line may omit the local end of a message.
 	switch {

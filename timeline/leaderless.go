@@ -38,11 +38,13 @@ func (l *Lane) findVacancies() []Vacancy {
 		}
 		begin = -1
 	}
+
 	var contacts, spare []int32
 	if s := l.scratch; s != nil {
 		contacts, spare = s.contacts, s.spare
 		defer func() { s.contacts, s.spare = contacts, spare }()
 	}
+
 	for k, r := range l.roles {
 		switch {
 		case r.Role == raftdiag.Leader || r.Lead != 0:
@@ -51,10 +53,12 @@ func (l *Lane) findVacancies() []Vacancy {
 		case begin < 0:
 			begin = int(r.At)
 		}
+
 		until := l.hi
 		if k+1 < len(l.roles) {
 			until = int(l.roles[k+1].At)
 		}
+
 		// A message from a leader ends the vacancy even without a role change.
 		contacts, spare = l.leaderContacts(contacts, spare, int(r.At), until)
 		for _, at := range contacts {
@@ -62,6 +66,7 @@ func (l *Lane) findVacancies() []Vacancy {
 			begin = int(at)
 		}
 	}
+
 	end(l.hi, true)
 	return out
 }
@@ -97,11 +102,14 @@ func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 			v.Terms++
 		}
 	}
+
 	v.Rounds = max(v.Campaigns, v.Terms)
-	if idle := countBetween(l.rounds[idleRound], from, to); open && v.Campaigns > 0 && l.Count(raftdiag.Ready,
+	idle := countBetween(l.rounds[idleRound], from, to)
+	if open && v.Campaigns > 0 && l.Count(raftdiag.Ready,
 		from, to)+l.Count(raftdiag.Sent, from, to) == 0 {
 		v.Rounds = max(v.Rounds, idle/timeoutFactor) // its campaigns do not show, since nothing leaves its loop
 	}
+
 	if v.Campaigns == 0 {
 		// A node that does not campaign must print that it has no leader.
 		logged := 0
@@ -117,6 +125,7 @@ func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 			v.Rounds = max(v.Rounds, min(logged, countBetween(l.rounds[idleRound], from, to)))
 		}
 	}
+
 	for c, positions := range l.receives.all() {
 		if (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && c.From != l.Node {
 			v.Ignored += len(positionsIn(positions, from+1, to))
@@ -185,6 +194,7 @@ func (l *Lane) Tally(lo, hi int) Tally {
 			*list = append(*list, n)
 		}
 	}
+
 	for c, positions := range l.sends.all() {
 		if !isVoteRequest(c.Type) {
 			continue
@@ -196,10 +206,12 @@ func (l *Lane) Tally(lo, hi int) Tally {
 			}
 		}
 	}
+
 	for c, positions := range l.receives.all() {
 		if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgPreVoteResp {
 			continue
 		}
+
 		for _, i := range positionsIn(positions, lo, hi) {
 			r := l.rec(int(i))
 			if role, _ := l.RoleAt(int(i)); c.Type == raftdiag.MsgVoteResp && r.has(raftdiag.HasTerm) && r.term() < role.Term {
@@ -214,9 +226,11 @@ func (l *Lane) Tally(lo, hi int) Tally {
 			}
 		}
 	}
+
 	for _, m := range []raftdiag.MessageType{raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp} {
 		t.HearsVotes = t.HearsVotes || l.Prints(In, m) > 0
 	}
+
 	slices.Sort(t.Asked)
 	slices.Sort(t.Granted)
 	slices.Sort(t.Refused)
@@ -234,11 +248,14 @@ func (v Vacancy) Unanswered() Vacancy {
 		}
 		shown = shown || answers || isVoteRequest(c.Type)
 	}
+
 	campaigns := positionsIn(l.rounds[electionRound], v.From-1, first)
 	if n := len(campaigns); first < v.To && n > 0 {
 		campaigns, v.To = campaigns[:n-1], int(campaigns[n-1])
 	}
-	if v.Campaigns = len(campaigns); !shown {
+
+	v.Campaigns = len(campaigns)
+	if !shown {
 		v.Campaigns = 0
 	}
 	return v
@@ -273,10 +290,12 @@ func (ten *Tenure) Deposer() (raftdiag.NodeID, Proof, bool) {
 	if l == nil || ten.Ended == "log end" {
 		return 0, Proof{}, false
 	}
+
 	after, ok := l.RoleAt(min(ten.End+1, l.hi))
 	if !ok || after.Term <= ten.Term {
 		return 0, Proof{}, false
 	}
+
 	for i := min(ten.End, l.hi-1); i >= ten.Begin && i > ten.End-512; i-- {
 		r := l.rec(i)
 		if r.kind != raftdiag.Received || r.isWide() || isPreVote(r.mtype) {
@@ -297,12 +316,14 @@ func (t *Timeline) Candidates() map[raftdiag.Term][]raftdiag.NodeID {
 			out[term] = append(out[term], n)
 		}
 	}
+
 	for _, l := range t.Lanes {
 		for _, r := range l.roles {
 			if r.Role == raftdiag.Candidate {
 				put(r.Term, l.Node)
 			}
 		}
+
 		for c, positions := range l.receives.all() {
 			if c.Type != raftdiag.MsgVote {
 				continue

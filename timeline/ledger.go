@@ -33,6 +33,7 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 		ends = append(ends, a.sourcePosition(i), b.sourcePosition(j))
 		return &ends[len(ends)-2], &ends[len(ends)-1]
 	}
+
 	for _, w := range t.nodePairsOf(channels) {
 		r := t.pairLink(w.from, w.to)
 		refused := int64(0)
@@ -44,6 +45,7 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 			} else {
 				r.countFates(p, &row)
 			}
+
 			refused += row.Refused
 			switch {
 			case len(p.Sends) > 0 && len(p.Receives) > 0 && p.SendOf[0] < 0:
@@ -55,9 +57,11 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 			}
 			out = append(out, row)
 		}
+
 		if r.from == nil {
 			continue
 		}
+
 		// Errors that belong to no message that the log shows.
 		if fails := r.from.failures[w.to]; int64(len(fails)) > refused {
 			out = append(out, raftdiag.PairRow{From: from, To: to, Type: anyType,
@@ -83,6 +87,7 @@ func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
 			row.Refused++
 		}
 	}
+
 	for _, v := range receives {
 		if v.fate == unseenSend {
 			row.Delivered++ // it arrived, whether or not its send shows
@@ -120,17 +125,20 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 		}
 		return b
 	}
+
 	for _, l := range t.Lanes {
 		for _, ten := range l.tenures {
 			b := summaryOf(ten.Term, Proof{l, ten.Begin})
 			b.leader = ten.Leader
 			b.tenures = append(b.tenures, ten)
 		}
+
 		for _, r := range l.roles {
 			if r.Role == raftdiag.Candidate {
 				appendUnlessLast(&summaryOf(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
 			}
 		}
+
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
 			for c, positions := range x.all() {
 				if c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgVoteResp {
@@ -140,18 +148,21 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 		}
 		l.recordOwnVotes(summaryOf)
 	}
+
 	for _, claim := range t.Leaders() {
 		by := claim.By.Lane.firstFrom(claim)
 		if b := summaryOf(claim.Term, by); b.leader == 0 {
 			b.leader, b.at = claim.Leader, by
 		}
 	}
+
 	var terms []raftdiag.Term
 	for term := range summaries {
 		if term > 0 {
 			terms = append(terms, term)
 		}
 	}
+
 	slices.Sort(terms)
 	out := []raftdiag.TermRow{}
 	for _, term := range terms {
@@ -177,6 +188,7 @@ func (l *Lane) firstFrom(claim Claim) Proof {
 	if l.rec(best.I).kind != raftdiag.Received {
 		return best
 	}
+
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
 		for _, i := range l.Receives(Channel{claim.Leader, l.Node, mt}) {
 			if int(i) >= best.I {
@@ -198,6 +210,7 @@ func (l *Lane) recordVoteMessages(c Channel, positions []int32, summaryOf func(r
 		if !r.has(raftdiag.HasTerm) {
 			continue
 		}
+
 		b := summaryOf(r.term(), Proof{l, int(i)})
 		switch {
 		case c.Type == raftdiag.MsgVote:
@@ -263,14 +276,17 @@ func (b *termSummary) describeEnd(t *Timeline) string {
 		}
 		return fmt.Sprintf("unknown: node %s's log does not show it as leader", b.leader)
 	}
+
 	if len(b.tenures) > 1 && b.tenures[0].Leader != b.tenures[len(b.tenures)-1].Leader {
 		return "two nodes led"
 	}
+
 	ten := b.tenures[len(b.tenures)-1]
 	l := ten.Lane
 	if to := l.transferee(ten); to != 0 && ten.Ended != "log end" {
 		return "transfer to " + to.String()
 	}
+
 	switch ten.Ended {
 	case "file":
 		return "log ends"
@@ -306,6 +322,7 @@ func (l *Lane) transferee(ten *Tenure) raftdiag.NodeID {
 			at, to = int(in[len(in)-1]), c.To
 		}
 	}
+
 	if at < 0 || l.Rounds(at, ten.End) > 10 {
 		return 0
 	}
@@ -332,12 +349,14 @@ func (t *Timeline) memberRows() []raftdiag.MemberRow {
 				v.At = l.lastVoteRequest()
 			}
 		}
+
 		if !ok {
 			v, ok = l.progressVoters(l.hi)
 		}
 		if !ok {
 			v = l.knownNodes()
 		}
+
 		row := raftdiag.MemberRow{Node: l.Node.String(), Voters: nodeNames(v.All()), From: v.From}
 		if v.At.OK() {
 			row.At = wherePtr(v.At.Lane, int32(v.At.I))
@@ -372,6 +391,7 @@ func (l *Lane) knownNodes() Voters {
 			}
 		}
 	}
+
 	slices.Sort(v.Incoming)
 	v.Incoming = slices.Compact(v.Incoming)
 	return v

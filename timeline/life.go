@@ -35,6 +35,7 @@ func (l *Lane) highestTermAndIndex(inc Incarnation) (term, last uint64) {
 			}
 			continue
 		}
+
 		switch r.kind {
 		case raftdiag.State, raftdiag.HardStateSaved:
 			term, last = max(term, r.a), max(last, r.b)
@@ -60,6 +61,7 @@ func (l *Lane) initialTermAndIndex(inc Incarnation) (term, last uint64, ok bool)
 			}
 			continue
 		}
+
 		switch r.kind {
 		case raftdiag.State:
 			if !ok && r.has(raftdiag.HasTerm) {
@@ -87,6 +89,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 		}
 		most = max(most, len(resets[k]))
 	}
+
 	n := 1
 	if most > 0 {
 		// A reset of most lanes starts a new life. A reset of fewer is data loss on those nodes.
@@ -100,10 +103,12 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 			n = max(least, 1) + 1
 		}
 	}
+
 	out := make([]*Timeline, n)
 	for life := range out {
 		out[life] = &Timeline{Group: group, Life: life, Lives: n, Lanes: make([]*Lane, 0, len(lanes))}
 	}
+
 	for k, l := range lanes {
 		cuts := append(make([]int, 0, 8), l.lo)
 		if n > 1 {
@@ -113,6 +118,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 				cuts = append(cuts, l.Incarnations[inc].Begin)
 			}
 		}
+
 		cuts = append(cuts, l.hi)
 		have := len(cuts) - 1
 		for c := range have {
@@ -124,6 +130,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 			}
 		}
 	}
+
 	for _, tl := range out {
 		tl.finish()
 	}
@@ -135,15 +142,18 @@ func (l *Lane) slice(lo, hi int) *Lane {
 	if lo == l.lo && hi == l.hi {
 		return l
 	}
+
 	part := &Lane{Node: l.Node, Group: l.Group, store: l.store, col: l.col, lo: lo, hi: hi}
 	for _, inc := range l.Incarnations {
 		if inc.Begin >= lo && inc.End <= hi {
 			part.Incarnations = append(part.Incarnations, inc)
 		}
 	}
+
 	if len(part.Incarnations) == 0 {
 		part.Incarnations = []Incarnation{{Begin: lo, End: hi, Opened: "start"}}
 	}
+
 	for _, f := range l.Falls {
 		if f.At > lo && f.At < hi && f.Before >= lo {
 			part.Falls = append(part.Falls, f)
@@ -164,14 +174,17 @@ func (t *Timeline) finish() {
 				}
 			}
 		}
+
 		for _, i := range l.configs {
 			c := l.Event(int(i)).Config
 			seen = append(append(append(append(seen, c.Voters...), c.VotersOutgoing...), c.Learners...), c.LearnersNext...)
 		}
+
 		for _, p := range l.peers {
 			seen = append(seen, p.node)
 		}
 	}
+
 	t.collectTenures()
 	t.shareLogging()
 	slices.Sort(seen)

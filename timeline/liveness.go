@@ -53,17 +53,20 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 	if countBetween(l.rounds[beatRound], ten.Begin, ten.End) < need {
 		return nil
 	}
+
 	var requests, heard [][]int32
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
 		if l.Coverage(In, responseTo[mt], p) != NotLogged {
 			requests = append(requests, l.Sends(Channel{l.Node, n, mt}))
 		}
 	}
+
 	for c, positions := range l.receives.all() {
 		if c.From == n && c.Type.IsResponse() {
 			heard = append(heard, positions)
 		}
 	}
+
 	// Iterate over heartbeat rounds, which under load are far fewer than messages.
 	beats := positionsIn(l.rounds[beatRound], ten.Begin, ten.End)
 	for k := 0; k < len(beats); k += need / 2 {
@@ -72,14 +75,17 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 		if to < ten.End {
 			a.Back = Proof{l, to}
 		}
+
 		from = max(from, ten.Begin-1)
 		silent := len(positionsIn(beats, from, a.End()))
 		if silent < need {
 			continue
 		}
+
 		for _, positions := range requests {
 			a.Requests += len(positionsIn(positions, from, a.End()))
 		}
+
 		if _, first := neighbours(requests, from, 0, l.hi); a.Requests >= need/2 && countBetween(beats, first, a.End()) >= need-1 {
 			a.First = Proof{l, first}
 			out = append(out, a)
@@ -146,18 +152,22 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 			at = max(at, int(positions[len(positions)-1]))
 		}
 	}
+
 	if l.kinds[raftdiag.Sent] == 0 || l.Count(raftdiag.Panicked, at, l.hi) > 0 {
 		return Hang{}, false
 	}
+
 	for _, k := range [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.ProposalTimedOut, raftdiag.Received} {
 		later, ok := l.Last(k, l.hi)
 		if ok && later.I > at && l.Count(raftdiag.Stopped, at, later.I) == 0 && l.Overdue(p, at, later.I) {
 			return Hang{Proof{l, at}, later}, true
 		}
 	}
+
 	if !p.OneProcess || l.Count(raftdiag.Stopped, at, l.hi) > 0 {
 		return Hang{}, false
 	}
+
 	// A node cannot exit alone in a shared process. A request to a disconnected node fails, whereas one to a blocked node
 	// waits.
 	for _, other := range t.Lanes {
@@ -193,20 +203,24 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 	if f.Adrift || f.Term() != ten.Term {
 		return lag, false
 	}
+
 	wouldLogCommits := p.InfersTypes && f.group.commits && f.BeginsWithBoot()
 	if !f.printsCommit() && !wouldLogCommits {
 		return lag, false
 	}
+
 	var has raftdiag.Index // in any of its runs: after a restart, a node need not log its old entries again
 	if committed := f.CommitRange(); committed != nil {
 		has = committed[1]
 	}
+
 	applied, _ := f.AppliedAt(f.hi)
 	commits := stepsBetween(l.commits, ten.Begin, ten.End)
 	k := slices.IndexFunc(commits, func(c Step) bool { return c.Value > max(has, applied) })
 	if k < 0 {
 		return lag, false
 	}
+
 	lag = CommitLag{Index: commits[k].Value, Committed: Proof{l, int(commits[k].At)}}
 	from, first := max(ten.firstAccept(f.Node, lag.Index), lag.Committed.I), f.hi
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
@@ -219,6 +233,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 			}
 		}
 	}
+
 	// Messages that are altered in transit do not pair. An entry that the leader appended after the commit also proves the
 	// order.
 	known, _ := l.LastAt(lag.Committed.I + 1)
@@ -227,6 +242,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 		lag.Messages = f.Count(raftdiag.Received, first, f.hi)
 		lag.Receipt, _ = f.Last(raftdiag.Received, f.hi)
 	}
+
 	// A Ready loop may step many messages at once, and shows its commit index only in the next Ready.
 	awaitsReady := f.kinds[raftdiag.Ready] > 0 && f.Count(raftdiag.Ready, first, f.hi) == 0
 	if p.Whole && !awaitsReady {
@@ -301,10 +317,12 @@ func (l *Lane) IdleSinceBoot() (Proof, bool) {
 	if !ok || slices.ContainsFunc(activity, follows) {
 		return boot, false
 	}
+
 	isActive := func(r RoleStep) bool {
 		campaignsOrLeads := r.Role != raftdiag.Follower && r.Role != raftdiag.UnknownRole
 		return int(r.At) > boot.I && (r.Lead != 0 || campaignsOrLeads)
 	}
+
 	settled := boot.I // a Ready loop commits its bootstrap entries in its first turn
 	if readies := l.positionsOf(raftdiag.Ready, boot.I, l.hi); len(readies) > 0 {
 		settled = int(readies[0])

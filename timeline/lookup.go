@@ -115,6 +115,7 @@ func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 	if l.Node == to {
 		return Proof{}, false
 	}
+
 	best := Proof{}
 	for c, positions := range l.receives.all() {
 		isStray := c.From == from && c.To == to && len(positions) > 0

@@ -29,12 +29,14 @@ func (t *Timeline) lossesOf(l *Lane) *missingLines {
 	if x != nil {
 		return x
 	}
+
 	x = &missingLines{}
 	pairings := make([]*Pairing, 0, 16)
 	for _, other := range t.Lanes {
 		if other == l {
 			continue
 		}
+
 		for _, c := range other.receives.channels {
 			if c.From != l.Node || c.To != other.Node || l.Prints(Out, c.Type) == 0 {
 				continue
@@ -42,6 +44,7 @@ func (t *Timeline) lossesOf(l *Lane) *missingLines {
 			if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgAppResp {
 				continue // other types repeat their headers, so the missing line cannot be located
 			}
+
 			p := t.Pair(c)
 			pairings = append(pairings, p)
 			before := int32(l.lo - 1)
@@ -63,6 +66,7 @@ func (t *Timeline) lossesOf(l *Lane) *missingLines {
 			}
 		}
 	}
+
 	if len(x.gaps) > 0 {
 		x.shown = make([]int32, 0, x.sends)
 		for _, p := range pairings {
@@ -75,6 +79,7 @@ func (t *Timeline) lossesOf(l *Lane) *missingLines {
 		slices.Sort(x.shown)
 		x.findHoles()
 	}
+
 	t.mu.Lock()
 	l.losses = x
 	t.mu.Unlock()
@@ -116,6 +121,7 @@ func (t *Timeline) Chance(l *Lane, lo, hi int) int {
 	if l == nil {
 		return 1
 	}
+
 	x := t.lossesOf(l)
 	if len(x.gaps) == 0 {
 		return 1 + l.Count(raftdiag.Garbled, lo, hi)
@@ -123,21 +129,25 @@ func (t *Timeline) Chance(l *Lane, lo, hi int) int {
 	if x.overlapsHole(lo, hi) {
 		return math.MaxInt
 	}
+
 	a := sort.Search(len(x.shown), func(k int) bool { return int(x.shown[k]) >= lo })
 	b := sort.Search(len(x.shown), func(k int) bool { return int(x.shown[k]) > hi })
 	for b-a < lossSample && (a > 0 || b < len(x.shown)) {
 		a, b = max(a-1, 0), min(b+1, len(x.shown))
 	}
+
 	if a > 0 {
 		lo = min(lo, int(x.shown[a]))
 	} else {
 		lo = l.lo
 	}
+
 	if b < len(x.shown) {
 		hi = max(hi, int(x.shown[b-1]))
 	} else {
 		hi = l.hi
 	}
+
 	missing := 0
 	for _, g := range x.gaps {
 		if int(g.before) >= lo && int(g.after) <= hi {
@@ -168,19 +178,23 @@ func (t *Timeline) mayReach(l, to *Lane) bool {
 		if c.To != to.Node || !isAppendOrHeartbeat(c.Type) {
 			continue
 		}
+
 		p := t.Pair(c)
 		last := len(p.Sends) - 1
 		if last < 0 || !p.Vague(last) {
 			continue
 		}
+
 		n, all := 0, 0
 		for k := int(p.vagueFrom[last]); k <= last; k++ {
 			if p.Vague(k) && p.vagueFrom[k] == p.vagueFrom[last] {
-				if all++; p.ReceiveOf[k] < 0 {
+				all++
+				if p.ReceiveOf[k] < 0 {
 					n++
 				}
 			}
 		}
+
 		if t.lineLossExplains(to, n, all) {
 			return true
 		}
@@ -211,18 +225,21 @@ func (t *Timeline) expectedReceiveRange(from, to raftdiag.NodeID, i, k int) (lo,
 	if f == nil || l == nil {
 		return 0, 0
 	}
+
 	lo, hi = l.lo, l.hi
 	for _, c := range f.sends.channels {
 		if c.From != from || c.To != to || !isNetworkMessage(c.Type) {
 			continue
 		}
+
 		p := t.Pair(c)
 		for n, s := range p.Sends {
 			j := p.ReceiveOf[n]
 			if j < 0 || p.Vague(n) {
 				continue
 			}
-			if r := int(p.Receives[j]); int(s) < i {
+			r := int(p.Receives[j])
+			if int(s) < i {
 				lo = max(lo, r)
 			} else if int(s) > k {
 				hi = min(hi, r)

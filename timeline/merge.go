@@ -48,6 +48,7 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		time int64 // first timestamp
 		last int64 // first timestamp of its last file
 	}
+
 	var sources []source
 	forwards := 0
 	for i := 0; i < len(segments); {
@@ -55,6 +56,7 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		for j < len(segments) && segments[j].feed == segments[i].feed {
 			j++
 		}
+
 		col := oneSource(segments[i:j], from)
 		if s.isNumbered(col) {
 			s.dropRepeatedNumbers(col)
@@ -62,11 +64,13 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		} else {
 			forwards += s.dedupe(col)
 		}
+
 		// Concatenate the files of a rotated log even if their timestamps overlap. A file is out of order only if it starts
 		// before both ends of its predecessor: if the clock was set back there, the predecessor ends early too.
 		next := source{feed: segments[i].feed, col: col, time: col.firstTime()}
 		n := len(sources)
 		isNextFile := n > 0 && next.feed.continues && next.feed.order == sources[n-1].feed.order+1
+
 		if isNextFile && next.time >= min(sources[n-1].last, sources[n-1].col.lastTime()) {
 			into := &sources[n-1]
 			into.col.mergeAfter(col)
@@ -78,12 +82,14 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		}
 		i = j
 	}
+
 	slices.SortStableFunc(sources, func(a, b source) int {
 		if a.time == 0 && b.time == 0 {
 			return 0
 		}
 		return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.feed.name, b.feed.name))
 	})
+
 	if len(sources) == 0 {
 		return &column{}
 	}
@@ -91,11 +97,13 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		sources[0].col.forwards = forwards
 		return sources[0].col
 	}
+
 	// Sources rarely overlap, so allocate once and append.
 	total := 0
 	for _, next := range sources {
 		total += next.col.n
 	}
+
 	first := sources[0].col
 	col, ascends := &column{rows: from.get(total)}, first.isSortedByTime()
 	col.mergeAfter(first)
@@ -105,6 +113,7 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		col = s.mergeByTime(col, next.col, ascends, from)
 		ascends = ascends && nextAscends && next.time != 0
 	}
+
 	col.forwards = forwards
 	return col
 }
@@ -125,6 +134,7 @@ func oneSource(segments []segment, from *columnPool) *column {
 			into = k
 		}
 	}
+
 	col := &column{rows: from.get(total)}
 	if inOrder && len(segments) > 1 {
 		// Segments rarely interleave.
@@ -140,9 +150,11 @@ func oneSource(segments []segment, from *columnPool) *column {
 			return col
 		}
 	}
+
 	if into >= 0 {
 		col.appendStrip(segments[into].feed, segments[into].strip)
 	}
+
 	for k, g := range segments {
 		switch {
 		case k == into:
@@ -244,6 +256,7 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 		}
 		return a
 	}
+
 	if b.firstTime() == 0 && a.firstTime() == 0 {
 		switch {
 		case s.containsRows(a, b):
@@ -254,6 +267,7 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 		a.mergeAfter(b)
 		return a
 	}
+
 	if first := b.firstTime(); ascends && a.firstTime() != 0 && a.firstTime() < first {
 		n := a.n
 		for k := n; k > 0; k-- {
@@ -265,15 +279,18 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 				n = k - 1
 			}
 		}
+
 		if n < a.n {
 			tail := &column{rows: slices.Clone(a.rows[n:a.n]), n: a.n - n}
 			a.truncate(n)
 			b = s.mergeByTime(tail, b, false, from)
 		}
+
 		a.mergeAfter(b)
 		from.put(b.rows)
 		return a
 	}
+
 	out := &column{rows: from.get(a.n + b.n)}
 	copyRun := func(c *column, r timeRun) { out.n += copy(out.rows[out.n:], c.rows[r.lo:r.hi]) }
 	x, y := a.timeRunAt(0, a.firstTime()), b.timeRunAt(0, b.firstTime())
@@ -290,6 +307,7 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 			x, y = a.timeRunAt(x.hi, x.time), b.timeRunAt(y.hi, y.time)
 		}
 	}
+
 	from.put(a.rows)
 	from.put(b.rows)
 	return out
@@ -309,6 +327,7 @@ func (s *Store) mergeRuns(out, a *column, x timeRun, b *column, y timeRun) {
 		key := a.at(i).contentKey(s)
 		have[key] = append(have[key], int32(i))
 	}
+
 	// extra holds the rows unique to b, keyed by the row of a that they precede.
 	extra := map[int][]int{}
 	var waiting []int
@@ -325,9 +344,11 @@ func (s *Store) mergeRuns(out, a *column, x timeRun, b *column, y timeRun) {
 		extra[before] = append(extra[before], waiting...)
 		waiting, anchor = nil, before
 	}
+
 	if anchor < x.lo {
 		anchor = x.hi - 1 // nothing in common: a's rows come first
 	}
+
 	for i := x.lo; i < x.hi; i++ {
 		for _, j := range extra[i] {
 			*out.appendRow() = *b.at(j)
@@ -380,17 +401,20 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	for i := 0; i < col.n && i < manyBounds && g.tick > 1; i++ {
 		g.add(col.at(i).time)
 	}
+
 	if col.n > 4*blockRows && col.at(0).time != 0 && col.at(0).time == col.lastTime() {
 		g.tick = int64(time.Second) // a frozen simulated clock cannot distinguish a resend from a duplicate line
 	}
 	if col.n < manyBounds {
 		col.tick = g.tick // dropping duplicates does not change the set of timestamps
 	}
+
 	fine, rough := g.tick < int64(time.Millisecond), g.tick >= int64(coarse)
 	n := 0
 	var newest int64
 	var marks monotonicValues
 	effort := maxCompared
+
 	for i := 0; i < col.n; i++ {
 		r := col.at(i)
 		if marks.update(r) && !fine {
@@ -400,6 +424,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 				continue
 			}
 		}
+
 		isComparable := r.time != 0 && !(rough && r.isMessage())
 		repeatsTime := n > 0 && col.at(n-1).time == r.time
 		goesBack := n > 0 && fine && r.time < newest
@@ -414,12 +439,14 @@ func (s *Store) dedupe(col *column) (forwards int) {
 				continue
 			}
 		}
+
 		newest = max(newest, r.time)
 		if n != i {
 			*col.at(n) = *r
 		}
 		n++
 	}
+
 	col.truncate(n)
 	return forwards
 }
@@ -433,12 +460,14 @@ func (m *monotonicValues) update(r *record) (fell bool) {
 	if r.isWide() || r.kind != raftdiag.State && r.kind != raftdiag.LogRow {
 		return false
 	}
+
 	put := func(f raftdiag.Field, n int, v uint64) {
 		if r.has(f) {
 			fell = fell || v < m[n]
 			m[n] = v
 		}
 	}
+
 	if r.kind == raftdiag.State {
 		put(raftdiag.HasTerm, termNumber, r.a)
 		put(raftdiag.HasCommit, commitNumber, r.b)
@@ -446,6 +475,7 @@ func (m *monotonicValues) update(r *record) (fell bool) {
 		put(raftdiag.HasLast, lastNumber, r.d)
 		return fell
 	}
+
 	put(raftdiag.HasLast, lastNumber, r.a)
 	put(raftdiag.HasCommit, commitNumber, r.b)
 	put(raftdiag.HasApplied, appliedNumber, r.c)
@@ -465,10 +495,12 @@ func (s *Store) findDuplicatedRange(col *column, n, i int, effort *int) (back, o
 		if !s.hasSameContent(col.at(k), col.at(i)) {
 			continue
 		}
+
 		back = 0
 		for back < n-1-k && back <= k-1 && s.hasSameContent(col.at(k-1-back), col.at(n-1-back)) {
 			back++
 		}
+
 		a, b := k+1, i+1
 		for a < n-back && b < col.n {
 			if s.hasSameContent(col.at(a), col.at(b)) {
@@ -478,6 +510,7 @@ func (s *Store) findDuplicatedRange(col *column, n, i int, effort *int) (back, o
 			}
 			b++
 		}
+
 		on = b - i
 		*effort -= back + on
 		if back+on >= few && (a >= n-back-blockRows || b == col.n) {
@@ -501,6 +534,7 @@ func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest i
 	if !fine {
 		return -1
 	}
+
 	const window = 64
 	if r.time >= newest {
 		for k := n - 1; k >= 0 && k >= n-window && col.at(k).time == r.time; k-- {
@@ -510,6 +544,7 @@ func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest i
 		}
 		return -1
 	}
+
 	// An older timestamp may belong to a copy of an earlier section.
 	lo := col.searchTime(n, r.time)
 	for k := lo; k < n && k < lo+window; k++ {

@@ -38,6 +38,7 @@ func (s *Store) dropRepeatedNumbers(col *column) {
 		highest uint64         // number in the incarnation
 		newest  int64
 	)
+
 	for i := range col.n {
 		r := col.at(i)
 		seq := s.seqOf(r)

@@ -68,7 +68,8 @@ func (s *Streak) Lasts(at raftdiag.Stamp) bool {
 }
 
 func (s *Streak) add(e *raftdiag.Event) {
-	if s.Times++; s.Times == 1 {
+	s.Times++
+	if s.Times == 1 {
 		s.First = *e
 	} else {
 		s.LongestGap = max(s.LongestGap, e.Time-s.Last.Time)
@@ -105,8 +106,10 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 		}
 		proc.Openraft = &OpenraftLog{groups: map[string][]*OpenraftNode{}}
 	}
+
 	l := proc.Openraft
 	l.End = max(l.End, e.Time)
+
 	// Another line reports the same start or stop, or the same error with its peer.
 	repeatsError := !isOwnLine && y != nil && y.Sign == raftdiag.LinkDown && len(y.Peer) == 0
 	if repeatsError || e.Kind == raftdiag.Booted || e.Kind == raftdiag.Stopped {
@@ -115,6 +118,7 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 	if !isOwnLine && e.Kind != raftdiag.Panicked {
 		return e
 	}
+
 	line := *e
 	line.Time = cmp.Or(e.Time, l.End) // a panic has no timestamp
 	if !isOwnLine {
@@ -127,7 +131,9 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 		}
 		return e
 	}
-	if l.add(&line); y.Sign == raftdiag.NoiseLine && len(y.Members) > 0 {
+
+	l.add(&line)
+	if y.Sign == raftdiag.NoiseLine && len(y.Members) > 0 {
 		line.Symptom = &raftdiag.Symptom{Sign: y.Sign, Level: y.Level, Self: y.Self} // or each report of metrics would be kept
 		return new(line)
 	}
@@ -152,11 +158,13 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 	case step == "tick", step == "dequeued":
 		l.backlog--
 	}
+
 	// Elsewhere the ID comes from a span, which may be the program's.
 	statesID := y.Sign == raftdiag.StartedUp || slices.Contains([]string{"identity", "metrics", "heartbeat"}, step) || e.Duration > 0
 	n := l.followExit(l.findNode(e, statesID), e)
 	startsAsLeader := step == "identity" && y.Sign != raftdiag.CampaignBegun &&
 		slices.ContainsFunc(l.starting, func(s raftdiag.Event) bool { return s.Symptom.Sign == raftdiag.StartedUp })
+
 	if y.Sign == raftdiag.StartedUp || startsAsLeader {
 		*n = OpenraftNode{Group: n.Group, ID: n.ID, Starts: n.Starts + 1, Initialized: n.Initialized}
 		for _, hasVote := range []bool{true, false} { // one line of each kind, since the starts of several nodes may overlap
@@ -172,6 +180,7 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 		n.Start.add(e)
 		l.Panic = raftdiag.Position{}
 	}
+
 	if y.Sign == raftdiag.CampaignBegun && e.Term == 1 && l.members.Symptom != nil && len(n.Initialized) < 2 {
 		call := l.members
 		if !slices.EqualFunc(call.Symptom.Members, y.Members, func(a, b raftdiag.Member) bool { return slices.Equal(a.Words[:1], b.Words) }) {
@@ -179,7 +188,9 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 		}
 		n.Initialized = append(n.Initialized, call)
 	}
-	switch n.add(e, step); step {
+
+	n.add(e, step)
+	switch step {
 	case "queued":
 		l.backlog++
 		receivers := l.groups[n.Group]
@@ -223,7 +234,8 @@ func (l *OpenraftLog) followExit(n *OpenraftNode, e *raftdiag.Event) *OpenraftNo
 func (l *OpenraftLog) findNode(e *raftdiag.Event, statesID bool) *OpenraftNode {
 	group, self, id := e.Group, e.Symptom.Self, ""
 	if len(l.groups) == 1 {
-		if first := l.Nodes[0].Group; group == "" {
+		first := l.Nodes[0].Group
+		if group == "" {
 			group = first
 		} else if first == "" {
 			l.groups = map[string][]*OpenraftNode{group: slices.Clone(l.Nodes)}
@@ -232,19 +244,23 @@ func (l *OpenraftLog) findNode(e *raftdiag.Event, statesID bool) *OpenraftNode {
 			}
 		}
 	}
+
 	if statesID && len(self) > 0 {
 		id, self = self[0], self[:1]
 	}
+
 	nodes := l.groups[group]
 	if len(nodes) == 1 && (id == "" || nodes[0].ID == "") {
 		nodes[0].ID = cmp.Or(id, nodes[0].ID)
 		return nodes[0]
 	}
+
 	for _, name := range slices.Backward(append([]string{id}, self...)) {
 		if i := slices.IndexFunc(nodes, func(n *OpenraftNode) bool { return n.ID == name }); i >= 0 {
 			return nodes[i]
 		}
 	}
+
 	n := &OpenraftNode{Group: group, ID: id}
 	l.Nodes, l.groups[group] = append(l.Nodes, n), append(nodes, n)
 	return n
@@ -252,22 +268,26 @@ func (l *OpenraftLog) findNode(e *raftdiag.Event, statesID bool) *OpenraftNode {
 
 func (n *OpenraftNode) add(e *raftdiag.Event, step string) {
 	y := e.Symptom
-	if n.Seen.add(e); len(y.Members) > 0 && step != "initialize" {
+	n.Seen.add(e)
+	if len(y.Members) > 0 && step != "initialize" {
 		n.Voters = y.Members
 	}
 	if strings.HasPrefix(y.Condition, "openraft/") {
 		entryOf(&n.Faults, y.Condition).repeat(e)
 	}
+
 	switch y.Sign {
 	case raftdiag.ShuttingDown:
 		n.Stop.add(e)
 	case raftdiag.CampaignBegun:
 		n.Vote = *e
 	case raftdiag.LeaderKnown:
-		if n.Vote = *e; !slices.Contains(y.Peer, n.ID) {
+		n.Vote = *e
+		if !slices.Contains(y.Peer, n.ID) {
 			n.Links = nil // a follower calls nobody
 		}
 	}
+
 	switch step {
 	case "tick":
 		n.HasTicks = true
@@ -292,11 +312,13 @@ func (k *OpenraftLink) add(e *raftdiag.Event, step string) {
 	case step == "batch":
 		k.prev, k.last = e.Index, max(e.Index, e.Last)
 	case step == "response":
-		if k.Responded = e.Time; k.Batch == 0 || e.Index > k.failed { // heartbeats may pass while entries fail
+		k.Responded = e.Time
+		if k.Batch == 0 || e.Index > k.failed { // heartbeats may pass while entries fail
 			k.Errors, k.Batch = Streak{}, 0
 		}
 	case e.Symptom.Sign == raftdiag.LinkDown:
-		if k.Errors.repeat(e); k.Errors.Times == 1 && step == "append" {
+		k.Errors.repeat(e)
+		if k.Errors.Times == 1 && step == "append" {
 			k.Batch, k.failed = uint64(k.last-k.prev), k.prev
 		} else if step != "append" || k.prev == k.last {
 			k.Batch = 0

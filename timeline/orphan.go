@@ -16,6 +16,7 @@ func (t *Timeline) Orphans(p Patience) []Stall {
 			committed = max(committed, s.Value)
 		}
 	}
+
 	var out []Stall
 	for _, c := range t.Leaders() {
 		if t.Lane(c.Leader) != nil || slices.ContainsFunc(t.tenures, func(ten *Tenure) bool { return ten.Term == c.Term }) {
@@ -44,6 +45,7 @@ func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.I
 		if l.Heard(ten.Leader, raftdiag.MsgApp, raftdiag.MsgHeartbeat) {
 			followers++
 		}
+
 		for _, s := range l.findHeardStalls(ten, p, committed) {
 			k := slices.IndexFunc(heard, func(o heardStall) bool { return s.Index <= o.Last && o.Index <= s.Last })
 			if k < 0 {
@@ -51,11 +53,13 @@ func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.I
 				continue
 			}
 			o := &heard[k]
-			if o.lanes, o.isProven = o.lanes+1, o.isProven || s.isProven; s.Index < o.Index {
+			o.lanes, o.isProven = o.lanes+1, o.isProven || s.isProven
+			if s.Index < o.Index {
 				o.Stall = s.Stall
 			}
 		}
 	}
+
 	var out []Stall
 	for _, s := range heard {
 		if s.isProven || s.lanes >= followers {
@@ -75,17 +79,20 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 	var waiting []Step // the appends whose entries the leader has not committed
 	var commit raftdiag.Index
 	lastAppend, lastMessage, lastRise := 0, 0, 0
+
 	newStall := func() heardStall {
 		from := int(waiting[0].At)
 		s := Stall{Tenure: ten, Index: commit + 1, Last: waiting[len(waiting)-1].Value, Commit: commit,
 			Rounds: l.Rounds(from, lastMessage+1), Receipt: Proof{l, from}}
 		return heardStall{Stall: s, lanes: 1, isProven: l.Rounds(from, lastAppend+1) >= healedFactor*p.Rounds}
 	}
+
 	for _, position := range positions {
 		i, r := int(position), l.rec(int(position))
 		if !r.has(raftdiag.HasTerm|raftdiag.HasCommit) || r.term() != ten.Term {
 			continue
 		}
+
 		if now := raftdiag.Index(r.c); now > commit {
 			if len(waiting) > 0 {
 				s := newStall()
@@ -99,10 +106,12 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 				waiting = waiting[1:]
 			}
 		}
+
 		lastMessage = i
 		if r.mtype != raftdiag.MsgApp {
 			continue
 		}
+
 		lastAppend = i
 		carriesUncommitted := r.has(raftdiag.HasIndex|raftdiag.HasEntries) && lastIndexCarried(r) > commit
 		if n := len(waiting); carriesUncommitted && (n == 0 || lastIndexCarried(r) > waiting[n-1].Value) {
@@ -114,7 +123,9 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 			waiting = append(waiting, Step{position, lastIndexCarried(r)})
 		}
 	}
-	if waiting = slices.DeleteFunc(waiting, func(s Step) bool { return s.Value <= committed }); len(waiting) > 0 {
+
+	waiting = slices.DeleteFunc(waiting, func(s Step) bool { return s.Value <= committed })
+	if len(waiting) > 0 {
 		commit = max(commit, committed)
 		if s := newStall(); s.Rounds >= p.Rounds {
 			s.Open, s.isProven = true, true

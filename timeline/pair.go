@@ -66,6 +66,7 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	if to != nil {
 		receives = len(to.Receives(c))
 	}
+
 	p, none, marks := t.arena.allocPairing(sends+receives, 2*receives)
 	*p = Pairing{Channel: c, From: from, To: to}
 	if p.From != nil {
@@ -74,20 +75,24 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	if p.To != nil {
 		p.Receives = p.To.Receives(c)
 	}
+
 	for i := range none {
 		none[i] = -1
 	}
+
 	p.ReceiveOf, p.SendOf = none[:sends:sends], none[sends:]
 	p.Twice, p.Overtaken = marks[:receives:receives], marks[receives:]
 	if len(p.Sends) == 0 || len(p.Receives) == 0 {
 		return p
 	}
+
 	// Fast path: everything arrived, in order, with the same fields.
 	mask := raftdiag.Field(p.From.rec(int(p.Sends[0])).set&p.To.rec(int(p.Receives[0])).set) & headerFields
 	numbers := raftdiag.Field(0)
 	if p.hasRequestNumbers() {
 		numbers = byRequest
 	}
+
 	mask |= numbers
 	n := p.inOrder(mask)
 	if n == len(p.Sends) && n == len(p.Receives) {
@@ -97,8 +102,10 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 		mask = all
 		n = p.inOrder(mask)
 	}
+
 	mem := pairMemories.Get().(*pairMemory)
 	defer pairMemories.Put(mem)
+
 	mem.a, mem.b = appendHeaderKeys(mem.a[:0], p.From, p.Sends, mask), appendHeaderKeys(mem.b[:0], p.To, p.Receives, mask)
 	a, b := mem.a, mem.b
 	failed := p.findFailedSends(a, b, mask)
@@ -107,11 +114,13 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 			p.ReceiveOf[n-1], p.SendOf[n-1] = -1, -1
 		}
 	}
+
 	toggleKeys(a, failed)
 	for i, j := n, n; i < len(a) && j < len(b); {
 		if i, j = p.pairInOrder(a, b, i, len(a), j, len(b), true); i >= len(a) || j >= len(b) {
 			break
 		}
+
 		// Resynchronize on anchors in the next block or, if it has too few, in all remaining messages.
 		ni, nj := min(i+pairBlock, len(a)), min(j+pairBlock, len(b))
 		list := findAnchors(a[i:ni], b[j:nj])
@@ -123,6 +132,7 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 			ni, nj = len(a), len(b)
 			list = findAnchors(a[i:], b[j:])
 		}
+
 		di, dj := i, j
 		for _, at := range list {
 			s, r := int(at[0])+di, int(at[1])+dj
@@ -130,9 +140,11 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 			p.ReceiveOf[s], p.SendOf[r] = int32(r), int32(s)
 			i, j = s+1, r+1
 		}
+
 		p.pairInOrder(a, b, i, ni, j, nj, false)
 		i, j = ni, nj
 	}
+
 	toggleKeys(a, failed)
 	counts := mem.emptyTallies()
 	p.countUnpaired(a, b, counts)
@@ -224,21 +236,25 @@ func (p *Pairing) countUnpaired(a, b []uint64, m map[uint64]tally) {
 	if !slices.Contains(p.ReceiveOf, -1) && !slices.Contains(p.SendOf, -1) {
 		return
 	}
+
 	var bloom [1 << 10]uint64 // avoids a map lookup for most headers
 	note := func(k uint64) {
 		m[k] = tally{}
 		bloom[k>>6&(1<<10-1)] |= 1 << (k & 63)
 	}
+
 	for i, j := range p.ReceiveOf {
 		if j < 0 {
 			note(a[i])
 		}
 	}
+
 	for j, i := range p.SendOf {
 		if i < 0 {
 			note(b[j])
 		}
 	}
+
 	for _, k := range a {
 		if bloom[k>>6&(1<<10-1)]&(1<<(k&63)) == 0 {
 			continue
@@ -248,6 +264,7 @@ func (p *Pairing) countUnpaired(a, b []uint64, m map[uint64]tally) {
 			m[k] = t
 		}
 	}
+
 	for _, k := range b {
 		if bloom[k>>6&(1<<10-1)]&(1<<(k&63)) == 0 {
 			continue
@@ -268,17 +285,20 @@ func findAnchors(a, b []uint64) [][2]int32 {
 		t.sent++
 		counts[k] = t
 	}
+
 	for _, k := range b {
 		t := counts[k]
 		t.received++
 		counts[k] = t
 	}
+
 	positions := make(map[uint64][]int32)
 	for j, k := range b {
 		if t := counts[k]; t.sent == t.received {
 			positions[k] = append(positions[k], int32(j))
 		}
 	}
+
 	var pairs [][2]int32
 	for i, k := range a {
 		if list := positions[k]; len(list) > 0 {
@@ -306,10 +326,12 @@ func longestAscendingChain(pairs [][2]int32) [][2]int32 {
 			tails[n] = int32(k)
 		}
 	}
+
 	out := make([][2]int32, len(tails))
 	if len(tails) == 0 {
 		return out
 	}
+
 	for n, k := len(tails)-1, tails[len(tails)-1]; k >= 0; n, k = n-1, before[k] {
 		out[n] = pairs[k]
 	}
@@ -326,6 +348,7 @@ func (p *Pairing) pairInOrder(a, b []uint64, i, ni, j, nj int, strict bool) (int
 	if strict {
 		need = inStep
 	}
+
 	for i < ni && j < nj {
 		if a[i] == b[j] {
 			p.ReceiveOf[i], p.SendOf[j] = int32(j), int32(i)
@@ -333,6 +356,7 @@ func (p *Pairing) pairInOrder(a, b []uint64, i, ni, j, nj int, strict bool) (int
 			j++
 			continue
 		}
+
 		skip := findResync(a[i:ni], b[j:nj], need)  // sends to skip for this receive
 		extra := findResync(b[j:nj], a[i:ni], need) // receives to skip for this send
 		switch {
@@ -378,6 +402,7 @@ func appendHeaderKeys(out []uint64, l *Lane, positions []int32, f raftdiag.Field
 		if f&raftdiag.HasIndex != 0 {
 			add(r.b)
 		}
+
 		if f&raftdiag.HasCommit != 0 {
 			add(r.c)
 		}
@@ -390,6 +415,7 @@ func appendHeaderKeys(out []uint64, l *Lane, positions []int32, f raftdiag.Field
 		if f&raftdiag.HasReject != 0 && r.isReject() {
 			add(1)
 		}
+
 		if f&byRequest != 0 {
 			add(l.requestOf(r))
 		}
@@ -405,15 +431,18 @@ func (p *Pairing) pairLeftovers(a, b []uint64, counts map[uint64]tally) {
 	if !slices.Contains(p.SendOf, -1) {
 		return
 	}
+
 	type candidates struct {
 		free        []int32
 		first, last int32 // of the paired sends
 	}
+
 	byKey := make(map[uint64]*candidates)
 	for i, key := range a {
 		if t, ok := counts[key]; !ok || t.received == 0 {
 			continue // none of its receives is left over
 		}
+
 		pl := byKey[key]
 		if pl == nil {
 			pl = &candidates{first: -1}
@@ -428,6 +457,7 @@ func (p *Pairing) pairLeftovers(a, b []uint64, counts map[uint64]tally) {
 		}
 		pl.last = int32(i)
 	}
+
 	for j, key := range b {
 		if p.SendOf[j] >= 0 {
 			continue
@@ -483,16 +513,20 @@ func (p *Pairing) markAmbiguous(a, b []uint64, counts map[uint64]tally) {
 			break
 		}
 	}
+
 	if !p.Blurred {
 		return
 	}
+
 	marks, positions := make([]bool, len(a)+len(b)), make([]int32, 2*len(a))
 	p.vague, p.vagueR = marks[:len(a)], marks[len(a):]
 	p.vagueFrom, p.vagueTo = positions[:len(a)], positions[len(a):]
 	type span struct{ from, to int32 }
 	spans := map[uint64]span{}
+
 	for i, k := range a {
-		if p.vague[i] = counts[k].isAmbiguous(); !p.vague[i] {
+		p.vague[i] = counts[k].isAmbiguous()
+		if !p.vague[i] {
 			continue
 		}
 		s, ok := spans[k]
@@ -502,11 +536,13 @@ func (p *Pairing) markAmbiguous(a, b []uint64, counts map[uint64]tally) {
 		s.to = int32(i)
 		spans[k] = s
 	}
+
 	for i, k := range a {
 		if p.vague[i] {
 			p.vagueFrom[i], p.vagueTo[i] = spans[k].from, spans[k].to
 		}
 	}
+
 	for j, k := range b {
 		p.vagueR[j] = counts[k].isAmbiguous()
 	}

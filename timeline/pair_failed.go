@@ -14,9 +14,11 @@ func (p *Pairing) findFailedSends(a, b []uint64, mask raftdiag.Field) (failed []
 		r := p.From.rec(int(i))
 		return r.mtype != p.Channel.Type || r.isWide() || !r.has(mask&headerFields)
 	})
+
 	if len(failures) == 0 {
 		return nil
 	}
+
 	keys := appendHeaderKeys(nil, p.From, failures, mask)
 	sent, received := countKeys(a, keys), countKeys(b, keys)
 	open, next := map[uint64][]int{}, 0
@@ -31,6 +33,7 @@ func (p *Pairing) findFailedSends(a, b []uint64, mask raftdiag.Field) (failed []
 			sent[key]--
 		}
 	}
+
 	slices.Sort(failed)
 	return failed
 }

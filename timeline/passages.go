@@ -63,6 +63,7 @@ func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 			progress[k] = t.newTenureProgress(tenures[k], later)
 			later = progress[k].prependTo(slices.Clone(later))
 		}
+
 		for _, c := range progress {
 			for i := max(c.first, 1, f.Index); i > 0 && i <= c.last && (f.Index == 0 || i == f.Index); i = c.nextProposal(i) {
 				at := c.firstPositionOf(i)

@@ -25,10 +25,12 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 	if n < 16 || best.Silence < 20*l.elapsed(l.lo, l.hi)/time.Duration(n) {
 		return Gap{}, false
 	}
+
 	// A node that has not sent anything yet waits for its first election.
 	if l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.Sent, l.lo, best.Last+1) == 0 {
 		return Gap{}, false
 	}
+
 	// Recurring silences are the normal rhythm of an isolated node.
 	alike := 0
 	for i := l.lo; i+1 < l.hi; i++ {
@@ -36,6 +38,7 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 			alike++
 		}
 	}
+
 	if alike > p.Rounds {
 		return Gap{}, false
 	}
@@ -43,6 +46,7 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 		best.Witness = successor
 		return best, true
 	}
+
 	for _, ten := range t.Tenures() {
 		o := ten.Lane
 		if o == l {
@@ -96,6 +100,7 @@ func (t *Timeline) findSuccessorDuring(l *Lane, gap Gap) Proof {
 	if k < 0 || k+1 == len(all) || all[k].Ended != "term" {
 		return Proof{}
 	}
+
 	beat, next := l.heartbeatInterval(), all[k+1]
 	isReplaced := next.Lane != l && 2*l.elapsed(gap.Last+1, all[k].End) < gap.Silence
 	if beat == 0 || gap.Silence < electionBeats*beat || !isReplaced {

@@ -30,6 +30,7 @@ func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left i
 		if f.Index > 0 {
 			lo, hi = max(lo, f.Index), min(hi, f.Index)
 		}
+
 		for i := hi; i >= lo && i > 0; i-- {
 			at := c.firstPositionOf(i)
 			if !f.includesTime(c.l.StampNear(at)) {
@@ -43,6 +44,7 @@ func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left i
 		}
 		later = c.prependTo(later)
 	}
+
 	slices.Reverse(out)
 	return out, left
 }
@@ -116,19 +118,23 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 		proposed: map[raftdiag.Index]int32{}, replied: map[raftdiag.Index]int32{}}
 	begin, lastKnown := l.LastAt(ten.Begin + 1)
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
-	if steps := stepsBetween(l.lasts, ten.Begin, ten.End); !lastKnown {
+	steps := stepsBetween(l.lasts, ten.Begin, ten.End)
+
+	if !lastKnown {
 		// The log starts mid-tenure, so treat the first entries that it shows as inherited.
 		begin = commit
 		if !commitKnown && len(steps) > 0 {
 			begin = steps[0].Value
 		}
 	}
+
 	c.lasts = append([]Step{{int32(ten.Begin), begin}}, stepsBetween(l.lasts, ten.Begin, ten.End)...)
 	c.commits = append([]Step{{int32(ten.Begin), commit}}, stepsBetween(l.commits, ten.Begin, ten.End)...)
 	c.applies = stepsBetween(l.applies, ten.Begin, ten.End)
 	if a, ok := l.AppliedAt(ten.Begin + 1); ok {
 		c.applies = append([]Step{{int32(ten.Begin), a}}, c.applies...)
 	}
+
 	for i := ten.Begin; i < ten.End; i++ {
 		r := l.rec(i)
 		if !r.shows(raftdiag.Proposed, raftdiag.HasIndex) && !r.shows(raftdiag.Replied, raftdiag.HasIndex) {
@@ -142,25 +148,30 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 			m[raftdiag.Index(r.a)] = int32(i)
 		}
 	}
+
 	c.first = begin + 1
 	if commitKnown {
 		c.first = min(c.first, commit+1)
 	}
+
 	r := l.rec(ten.Begin)
 	if r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgApp && ten.Begin > l.lo && c.own > 0 {
 		c.first = min(c.first, max(c.own, r.index()+1)) // the append that shows the leadership carries its first entries
 	}
+
 	c.last, c.commitEnd = c.lasts[len(c.lasts)-1].Value, c.commits[len(c.commits)-1].Value
 	for _, i := range l.configs {
 		if int(i) > ten.Begin && int(i) < ten.End {
 			c.configs = append(c.configs, i)
 		}
 	}
+
 	for _, s := range ten.Stalls(DefaultPatience) {
 		if s.Open {
 			c.stuck = append(c.stuck, s)
 		}
 	}
+
 	for _, n := range t.Nodes {
 		if n != ten.Leader {
 			if p := c.tracePeer(n); len(p.sent)+len(p.received)+len(p.answered)+len(p.heard)+len(p.matched) > 0 {
@@ -185,6 +196,7 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 		}
 		return steps
 	}
+
 	accepts := func(l *Lane, positions []int32) (steps []Step) {
 		for _, i := range positions {
 			r := l.rec(int(i))
@@ -197,6 +209,7 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 		}
 		return steps
 	}
+
 	back := Channel{n, leader, raftdiag.MsgAppResp}
 	p.sent = appends(c.l, &c.l.sends, c.ten.Begin, c.ten.End)
 	p.heard = accepts(c.l, positionsIn(c.l.Receives(back), c.ten.Begin, c.ten.End))
@@ -206,12 +219,14 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 			matched = append(matched, Step{i, raftdiag.Index(r.a)})
 		}
 	}
+
 	// An accept raises the match index before any Progress row shows it.
 	matched = append(matched, p.heard...)
 	slices.SortStableFunc(matched, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	for _, s := range matched {
 		p.matched = appendIfHigher(p.matched, s.At, s.Value)
 	}
+
 	if p.lane != nil {
 		p.received = appends(p.lane, &p.lane.receives, p.lane.lo, p.lane.hi)
 		p.answered = accepts(p.lane, p.lane.Sends(back))
@@ -236,16 +251,19 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	if c.own > 0 && i >= c.own {
 		p.Term = new(uint64(c.ten.Term))
 	}
+
 	step := func(steps []raftdiag.Step, gate Gate, l *Lane, at int) []raftdiag.Step {
 		if at < 0 {
 			return steps
 		}
 		return append(steps, raftdiag.Step{Gate: gate.String(), At: new(l.Event(at))})
 	}
+
 	inherited := c.isInherited(i)
 	if !inherited {
 		p.Steps = step(p.Steps, Proposed, l, at)
 	}
+
 	committed := positionReaching(c.commits, i)
 	applied := positionReaching(c.applies, i)
 	p.Steps = step(p.Steps, Committed, l, committed)
@@ -253,6 +271,7 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	if r, ok := c.replied[i]; ok {
 		p.Steps = append(p.Steps, raftdiag.Step{Gate: "replied", At: new(l.Event(int(r)))})
 	}
+
 	for k := range c.peers {
 		q := &c.peers[k]
 		path := raftdiag.PeerPath{Node: q.node, Steps: []raftdiag.Step{}}
@@ -265,6 +284,7 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 		path.Steps = step(path.Steps, Matched, l, positionReaching(q.matched, i))
 		p.Peers = append(p.Peers, path)
 	}
+
 	p.Fate = c.entryFate(i)
 	if committed >= 0 {
 		p.Decider = c.decidingPeer(i, committed)
@@ -301,6 +321,7 @@ func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 	if i <= c.commitEnd {
 		return fateCommitted
 	}
+
 	for k := len(c.later) - 1; k >= 0; k-- {
 		o := c.later[k]
 		switch {
@@ -311,6 +332,7 @@ func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 			return fateCommitted // the later leader inherited it
 		}
 	}
+
 	for _, s := range c.stuck {
 		if s.Index <= i && c.firstPositionOf(i) <= s.To {
 			return fateStuck
@@ -326,16 +348,19 @@ func (c *tenureProgress) decidingPeer(i raftdiag.Index, committed int) raftdiag.
 	if v == nil || !v.Printed() && v.From != "progress" {
 		return 0
 	}
+
 	type match struct {
 		node raftdiag.NodeID
 		at   int
 	}
+
 	var list []match
 	for k := range c.peers {
 		if at := positionReaching(c.peers[k].matched, i); at >= 0 {
 			list = append(list, match{c.peers[k].node, at})
 		}
 	}
+
 	slices.SortStableFunc(list, func(a, b match) int { return cmp.Compare(a.at, b.at) })
 	votes := map[raftdiag.NodeID]bool{c.ten.Leader: true}
 	for _, m := range list {

@@ -23,9 +23,11 @@ func (l *Lane) Unlisted(lo, hi int, p Patience) (Proof, bool) {
 			immediate += int(e.Immediate)
 		}
 	}
+
 	if readies < p.Rounds {
 		return Proof{}, false
 	}
+
 	listed := l.Count(raftdiag.Sent, first.I, hi)
 	sendsUnlisted := listed == 0 && l.Count(raftdiag.HandedOver, first.I, hi)+l.Count(raftdiag.SendFailed, first.I, hi) > int(l.emptyHandOvers)
 	return first, listed <= immediate && !sendsUnlisted
@@ -72,7 +74,8 @@ func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
 	for i := lo; i < hi; i++ {
 		switch e := l.Event(i); e.Kind {
 		case raftdiag.Ready:
-			if counted += e.Count; !e.Has(raftdiag.HasCount) {
+			counted += e.Count
+			if !e.Has(raftdiag.HasCount) {
 				return false
 			}
 		case raftdiag.Committed:
@@ -87,6 +90,7 @@ func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
 			return false
 		}
 	}
+
 	// In etcd's raft, and with asynchronous writes, a Ready hands out the entry.
 	first, _ := l.First(raftdiag.Ready, lo, hi)
 	if !first.OK() || l.rec(lo).c+first.Event().Count >= uint64(index) || l.RestartBetween(lo, hi) {

@@ -20,6 +20,7 @@ func (ten *Tenure) StuckBelowMatch(peer raftdiag.NodeID, p Patience) (Proof, boo
 		if !ok {
 			return Proof{}, false
 		}
+
 		match, end := raftdiag.Index(l.rec(first.I).a), ten.End
 		for _, i := range positionsIn(l.progressRows(peer), first.I, ten.End) {
 			if r := l.rec(int(i)); r.b > r.a || raftdiag.Index(r.a) > match {
@@ -27,6 +28,7 @@ func (ten *Tenure) StuckBelowMatch(peer raftdiag.NodeID, p Patience) (Proof, boo
 				break
 			}
 		}
+
 		if ten.waitsAt(match, first.I, end, p) {
 			return first, true
 		}
@@ -40,6 +42,7 @@ func (ten *Tenure) waitsAt(match raftdiag.Index, lo, hi int, p Patience) bool {
 	if commit, ok := l.CommitAt(hi); !ok || commit >= match { // otherwise the matched entry itself is pending
 		lo += sort.Search(hi-lo, func(k int) bool { last, _ := l.LastAt(lo + k + 1); return last > match })
 	}
+
 	switch {
 	case lo == hi:
 		return false
@@ -60,6 +63,7 @@ func (l *Lane) MayBeReordered(responses []int32, first, last int, p Patience) bo
 			return r.accepts(index) && r.mayHaveTerm(rejection.term())
 		})
 	}
+
 	if l.endsSoonAfter(first, p) && isAccepted(1) { // the logs have matched in this term
 		return true
 	}
@@ -118,6 +122,7 @@ func (ten *Tenure) showsReordering() bool {
 	if _, _, hasLostEntries := l.TakenBack(); hasLostEntries {
 		return false
 	}
+
 	isReject := func(i int32) bool { return l.rec(int(i)).isReject() }
 	for c, positions := range l.receives.all() {
 		if c.Type == raftdiag.MsgAppResp && slices.ContainsFunc(positionsIn(positions, ten.firstAccept(c.From, 1), ten.End), isReject) {

@@ -48,12 +48,14 @@ func (s *scratch) scanOf(c Channel) *channelScan {
 	if *slot > 0 && s.scans[*slot-1].Channel == c {
 		return &s.scans[*slot-1]
 	}
+
 	n, ok := s.numbers[c]
 	if !ok {
 		n = len(s.scans)
 		s.numbers[c] = n
 		s.scans = append(s.scans, channelScan{Channel: c})
 	}
+
 	*slot = n + 1
 	return &s.scans[n]
 }
@@ -93,17 +95,20 @@ func (s *scratch) lendTo(l *Lane) {
 			s.channels, s.positions = append(s.channels, p.Channel), append(s.positions, s.lists[p.sends-1])
 		}
 	}
+
 	n := len(s.channels)
 	for k := range s.scans {
 		if p := &s.scans[k]; p.receives > 0 {
 			s.channels, s.positions = append(s.channels, p.Channel), append(s.positions, s.lists[p.receives-1])
 		}
 	}
+
 	l.sends, l.receives = traffic{s.channels[:n:n], s.positions[:n:n]}, traffic{s.channels[n:], s.positions[n:]}
 	for k := range s.peers {
 		p := &s.peers[k]
 		p.rows = s.lists[p.list-1]
 	}
+
 	l.peers = s.peers
 	s.lane = l.laneLists
 	l.scratch = s
@@ -119,17 +124,21 @@ func (l *Lane) detachFromScratch() {
 			positions = append(positions, &x.positions[k])
 		}
 	}
+
 	l.peers = slices.Clone(l.peers)
 	for k := range l.peers {
 		positions = append(positions, &l.peers[k].rows)
 	}
+
 	positions = append(positions, &l.samples, &l.busy, &l.sampled)
 	for k := range l.rounds {
 		positions = append(positions, &l.rounds[k])
 	}
+
 	for k := range l.byKind {
 		positions = append(positions, &l.byKind[k])
 	}
+
 	copyToSharedArray(positions...)
 	copyToSharedArray(&l.commits, &l.lasts, &l.applies, &l.machine)
 	copyToSharedArray(&l.roles)

@@ -78,10 +78,12 @@ func (a *remoteGroups) countGroups(own []string, node func(source, writer, group
 	if a == nil {
 		return len(own)
 	}
+
 	all := map[string]bool{}
 	for _, g := range own {
 		all[g] = true
 	}
+
 	for source, list := range a.samples {
 		for _, k := range list {
 			if !all[k.group] && k.group != "" && nodeOfLane(source, k, node) != 0 {

@@ -45,6 +45,7 @@ func (f *spill) write(strips []*strip) ([]extent, error) {
 			return nil, err
 		}
 	}
+
 	// The writer keeps its first error for Flush.
 	w := bufio.NewWriterSize(io.NewOffsetWriter(f.file, f.size), 1<<20)
 	extents, end := make([]extent, len(strips)), f.size
@@ -58,9 +59,11 @@ func (f *spill) write(strips []*strip) ([]extent, error) {
 		}
 		end += extents[i].size
 	}
+
 	if err := w.Flush(); err != nil {
 		return nil, err
 	}
+
 	f.size = end
 	return extents, nil
 }
@@ -77,6 +80,7 @@ func (f *spill) read(newest extent) [][]byte {
 		parts = append(parts, b[extentHead:])
 		e = extent{int64(binary.LittleEndian.Uint64(b)), int64(binary.LittleEndian.Uint64(b[8:]))}
 	}
+
 	slices.Reverse(parts)
 	return parts
 }
@@ -87,8 +91,10 @@ func (f *spill) readAt(b []byte, at int64) error {
 		_, err := f.file.ReadAt(b, at)
 		return err
 	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	for len(b) > 0 {
 		from := at - at%spillPage
 		p, size := &f.pages[at/spillPage%spillPages], int(min(spillPage, f.size-from))

@@ -52,6 +52,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 	if l == nil {
 		return nil
 	}
+
 	commits, lasts := stepsBetween(l.commits, ten.Begin, ten.End), stepsBetween(l.lasts, ten.Begin, ten.End)
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
 	commitKnown = commitKnown || p.InfersTypes && l.startsEmpty(ten.Begin)
@@ -60,12 +61,14 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		at   int
 		last raftdiag.Index
 	}
+
 	var queue []pendingEntry
 	head := 0 // of the queue
 	var stalls []Stall
 	if last > commit && commitKnown {
 		queue = append(queue, pendingEntry{ten.Begin, last})
 	}
+
 	// A wait is that of the oldest pending entry at a commit or at the end of the tenure. Completed waits are kept only if
 	// they are long.
 	type wait struct {
@@ -73,12 +76,14 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		commit, last raftdiag.Index
 		open         bool
 	}
+
 	long := func(from, to, rounds int) bool {
 		return rounds >= healedFactor*p.Rounds || rounds == 0 && l.elapsed(from, to) >= healedFactor*p.Clock
 	}
 	var all []wait
 	var pace waitHistogram
 	next := 0
+
 	for _, c := range append(slices.Clip(commits), Step{At: int32(ten.End)}) {
 		for ; next < len(lasts) && lasts[next].At <= c.At; next++ {
 			if lasts[next].Value > last {
@@ -89,6 +94,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 				queue = append(queue, pendingEntry{int(lasts[next].At), last})
 			}
 		}
+
 		open := int(c.At) == ten.End
 		if commitKnown && head < len(queue) {
 			from := queue[head].at
@@ -101,17 +107,21 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 				all = append(all, wait{from, int(c.At), commit, last, open})
 			}
 		}
+
 		if open {
 			break
 		}
+
 		commit, commitKnown = max(commit, c.Value), true
 		for head < len(queue) && queue[head].last <= commit {
 			head++
 		}
+
 		if head == len(queue) {
 			queue, head = queue[:0], 0
 		}
 	}
+
 	usual := pace.lowerQuartile()
 	for _, w := range all {
 		s, ok := ten.evaluateStall(p, usual, w.from, w.to, w.commit, w.last, w.open)
@@ -157,6 +167,7 @@ func (ten *Tenure) Waiting() (Stall, bool) {
 	if !ok || !known || last <= commit {
 		return Stall{}, false
 	}
+
 	s := Stall{Tenure: ten, Index: commit + 1, Last: last, From: ten.Begin, To: ten.End, Open: true, Commit: commit}
 	for _, st := range l.lasts {
 		if int(st.At) >= ten.Begin && st.Value > commit {
@@ -164,6 +175,7 @@ func (ten *Tenure) Waiting() (Stall, bool) {
 			break
 		}
 	}
+
 	s.Rounds = l.Rounds(s.From, s.To)
 	return s, true
 }
@@ -192,9 +204,11 @@ func (w *waitHistogram) lowerQuartile() int {
 	if w.n < 3 {
 		return 0
 	}
+
 	seen := 0
 	for rounds, n := range w.count {
-		if seen += n; 4*seen >= w.n {
+		seen += n
+		if 4*seen >= w.n {
 			return rounds
 		}
 	}
@@ -219,6 +233,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	} else {
 		need *= healedFactor
 	}
+
 	switch {
 	case open && p.Complete && ten.End == l.hi:
 		return s, true
@@ -268,9 +283,11 @@ func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
 			return true
 		}
 	}
+
 	if l.heartbeatsConfirm(from, to, need, commit) || l.hearsOnlyOlderAccepts(from, to, commit) {
 		return true
 	}
+
 	// A node that logs its commits would have logged this one.
 	logsCommits := l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.kinds[raftdiag.Replied] > 0
 	return logsCommits || len(l.commits) == 0
@@ -303,6 +320,7 @@ func (l *Lane) heartbeatsConfirm(from, to, need int, commit raftdiag.Index) bool
 		if c.Type != raftdiag.MsgHeartbeat {
 			continue
 		}
+
 		positions := l.Sends(c)
 		k := lastIndexBefore(positions, to)
 		if k < 0 || int(positions[k]) <= from {
@@ -325,9 +343,11 @@ func (l *Lane) elapsed(i, j int) time.Duration {
 	for k := i; k < j && a == 0; k++ {
 		a = l.rec(k).time
 	}
+
 	for k := min(j, l.hi) - 1; k > i && b == 0; k-- {
 		b = l.rec(k).time
 	}
+
 	if a == 0 || b == 0 {
 		return 0
 	}
@@ -375,11 +395,13 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	if !ok {
 		return Stall{}, false
 	}
+
 	match, known := ten.Match(n)
 	isPeer := known || len(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp})) > 0 || len(l.failures[n]) > 0
 	if !isPeer || match >= commit {
 		return Stall{}, false
 	}
+
 	from := ten.Begin
 	for _, s := range l.lasts {
 		if int(s.At) >= ten.Begin && s.Value > match {
@@ -387,6 +409,7 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 			break
 		}
 	}
+
 	// Appends sent while the voter was unreachable do not explain why it fails to catch up now.
 	if list := ten.Absences(n, p); len(list) > 0 && list[len(list)-1].Back.OK() && list[len(list)-1].Back.I > from {
 		since := *ten
@@ -396,6 +419,7 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 			return Stall{}, false
 		}
 	}
+
 	s := Stall{Tenure: ten, Index: match + 1, Last: commit, From: from, To: ten.End, Open: true, Commit: match}
 	s.Rounds = l.Rounds(from, ten.End)
 	since := from

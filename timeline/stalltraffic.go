@@ -16,16 +16,19 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	if l == nil || p.Leader {
 		return nil
 	}
+
 	lo, hi := s.From, s.To
 	if p.Head.OK() {
 		lo = min(lo, p.Head.I)
 	}
+
 	count := func(l *Lane, d Direction, mt raftdiag.MessageType, n int) *int {
 		if n == 0 && l.Coverage(d, mt, pat) == NotLogged {
 			return nil
 		}
 		return &n
 	}
+
 	v := voterView{term: s.Tenure.Term}
 	appends, responses := Channel{leader, p.Node, raftdiag.MsgApp}, Channel{p.Node, leader, raftdiag.MsgAppResp}
 	out := &raftdiag.Traffic{
@@ -34,10 +37,12 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		SnapshotsSent:      len(positionsIn(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
 		HeartbeatResponses: len(positionsIn(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
 	}
+
 	out.IsAcknowledged = s.Tenure.firstAccept(p.Node, s.Index) < hi
 	if p.MatchBy.OK() {
 		out.Match = new(uint64(p.Match))
 	}
+
 	heard := positionsIn(l.Receives(responses), lo, hi)
 	if f != nil {
 		from, to := t.Pair(appends).receivedSpan(lo, hi)
@@ -48,6 +53,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 				to = f.hi
 			}
 		}
+
 		out.AppendsReceived = count(f, In, raftdiag.MsgApp, len(v.ofTerm(f, positionsIn(f.Receives(appends), from, to))))
 		if from < to {
 			sent := positionsIn(f.Sends(responses), from, to)
@@ -57,6 +63,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 			}
 		}
 	}
+
 	out.ResponsesReceived = count(l, In, raftdiag.MsgAppResp, len(heard))
 	for _, i := range heard {
 		if r := l.rec(int(i)); r.has(raftdiag.HasReject) && r.isReject() {
@@ -76,8 +83,10 @@ func (p *Pairing) receivedSpan(lo, hi int) (from, to int) {
 	if k < 0 {
 		return 0, 0
 	}
+
 	from, to = int(p.Receives[p.ReceiveOf[first+k]]), p.To.hi
-	if k = slices.IndexFunc(p.ReceiveOf[end:], hasArrived); k >= 0 {
+	k = slices.IndexFunc(p.ReceiveOf[end:], hasArrived)
+	if k >= 0 {
 		to = max(from+1, int(p.Receives[p.ReceiveOf[end+k]]))
 	}
 	return from, to

@@ -131,16 +131,19 @@ func (s *Store) Open(name string, order int) func(*raftdiag.Event) {
 func (s *Store) openFeed(name string, order int, continues bool) *sourceFeed {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	f := &sourceFeed{
 		name: name, order: order, index: len(s.feeds), continues: continues, store: s, strips: map[laneKey]*strip{},
 		nodes: map[raftdiag.NodeID]uint16{}, texts: map[string]uint32{}, cache: make([]*strip, firstCache),
 	}
+
 	if n := len(s.feeds); continues && n > 0 && s.feeds[n-1].order == order-1 {
 		f.processes = s.feeds[n-1].processes
 	} else {
 		f.processes = &processSet{full: max(manySeen>>(s.logs/fewLogs), fewSeen)}
 		s.logs++
 	}
+
 	s.feeds = append(s.feeds, f)
 	return f
 }
@@ -179,6 +182,7 @@ func (f *sourceFeed) findNode(n raftdiag.NodeID) uint16 {
 		f.store.mu.Unlock()
 		f.nodes[n] = id
 	}
+
 	f.lastNode[n%8], f.lastNodeN[n%8] = n, id
 	return id
 }
@@ -204,6 +208,7 @@ func (f *sourceFeed) stripFor(e *raftdiag.Event) *strip {
 	if f.newest != nil && f.newest.holdsLaneOf(e) {
 		return f.newest
 	}
+
 	h := uint64(e.Node)*0x9e3779b97f4a7c15 ^ uint64(stringAddress(e.Group))*0xd6e8feb86659fd93 ^
 		uint64(stringAddress(e.Writer))*0xa0761d6478bd642f
 	at := &f.cache[h>>32&uint64(len(f.cache)-1)]
@@ -226,6 +231,7 @@ func (f *sourceFeed) stripFor(e *raftdiag.Event) *strip {
 		}
 		*at = s
 	}
+
 	f.newest = *at
 	return *at
 }
@@ -238,17 +244,20 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 		f.addStatus(e)
 		return
 	}
+
 	if isProcessEvent(e.Kind) {
 		f.processes.add(f, e)
 		if e.Kind == raftdiag.SymptomSeen {
 			return
 		}
 	}
+
 	if e.From == unnamed {
 		e.From, e.Set = 0, e.Set&^raftdiag.HasFrom
 	} else if e.To == unnamed {
 		e.To, e.Set = 0, e.Set&^raftdiag.HasTo
 	}
+
 	if e.Trace.Names != nil {
 		f.noteNames(*e.Trace.Names)
 	}
@@ -258,6 +267,7 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 	if e.Config != nil {
 		f.noteMembers(e)
 	}
+
 	r := &f.row
 	if !f.pack(r, e) || needsExtension(e) && !f.extend(r, e) {
 		f.store.mu.Lock()
@@ -265,6 +275,7 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 			set: uint64(e.Set)&setMask | wideBit, a: f.store.wide.add(e)}
 		f.store.mu.Unlock()
 	}
+
 	if f.shapes == nil {
 		f.shapes = new(shapeTable)
 	}

@@ -86,6 +86,7 @@ func (s *shapeTable) id(x rowShape) (uint16, bool) {
 			return at.id - 1, true
 		}
 	}
+
 	id, ok := s.ids[x]
 	if !ok {
 		if len(s.list) == maxShapes {
@@ -102,6 +103,7 @@ func (s *shapeTable) id(x rowShape) (uint16, bool) {
 			s.shift = uint8(64 - bits.TrailingZeros(uint(len(s.cache))))
 		}
 	}
+
 	s.cache[hash>>s.shift] = numberedShape{x, id + 1}
 	return id, true
 }
@@ -128,23 +130,27 @@ func (s *strip) add(r *record, header rowShape, shapes *shapeTable) {
 	if cap(s.part)-len(s.part) < rowSize {
 		s.from.replacePart(s)
 	}
+
 	n := len(s.part)
 	p := (*[rowSize]byte)(s.part[n : n+rowSize])
 	form, ok := shapes.id(header)
 	i := 6
 	word := uint32(0)
+
 	long := func(v uint64, shift int) {
 		w := (bits.Len64(v) + 7) / 8
 		binary.LittleEndian.PutUint64(p[i:], v)
 		word |= uint32(w) << shift
 		i += w
 	}
+
 	short := func(v uint32, shift int) {
 		w := (bits.Len32(v) + 7) / 8
 		binary.LittleEndian.PutUint32(p[i:], v)
 		word |= uint32(w) << shift
 		i += w
 	}
+
 	d := r.time - s.time
 	long(uint64(d<<1^d>>63), timeLen)
 	long(r.b, bLen)
@@ -154,17 +160,20 @@ func (s *strip) add(r *record, header rowShape, shapes *shapeTable) {
 	short(uint32(r.a), aLow)
 	short(uint32(r.d>>32), dHigh)
 	short(uint32(r.d), dLow)
+
 	if r.text != 0 {
 		word |= hasText
 		binary.LittleEndian.PutUint32(p[i:], r.text)
 		i += 4
 	}
+
 	if !ok {
 		word |= inlineShape
 		binary.LittleEndian.PutUint64(p[i:], header.set)
 		binary.LittleEndian.PutUint64(p[i+8:], header.header)
 		i += 16
 	}
+
 	binary.LittleEndian.PutUint32(p[:], word)
 	binary.LittleEndian.PutUint16(p[4:], form)
 	s.part = s.part[:n+i]
@@ -174,6 +183,7 @@ func (s *strip) add(r *record, header rowShape, shapes *shapeTable) {
 	case r.line < s.line:
 		s.first, s.peak = min(s.first, r.line), max(s.peak, s.line)
 	}
+
 	s.time, s.line = r.time, r.line
 	s.n++
 }
@@ -188,11 +198,13 @@ func (s *strip) decodeRows(out []record, shapes []rowShape, source int) {
 	if s.spilled.size > 0 {
 		parts = append(s.from.spill.read(s.spilled), parts...)
 	}
+
 	for k := range len(parts) + 1 {
 		part := s.part
 		if k < len(parts) {
 			part = parts[k]
 		}
+
 		b, end := part[:cap(part)], len(part)
 		for i := 0; i < end; {
 			r := &out[at]
@@ -224,6 +236,7 @@ func (s *strip) decodeRows(out []record, shapes []rowShape, source int) {
 			r.d = uint64(high)<<32 | uint64(low)
 			r.text = 0
 			var x rowShape
+
 			if word&(hasText|inlineShape) != 0 {
 				if word&hasText != 0 {
 					r.text = binary.LittleEndian.Uint32(p[n:])
@@ -234,9 +247,11 @@ func (s *strip) decodeRows(out []record, shapes []rowShape, source int) {
 					n += 16
 				}
 			}
+
 			if word&inlineShape == 0 {
 				x = shapes[form]
 			}
+
 			r.set = x.set | src
 			r.setHeader(x.header)
 			i += n
@@ -268,8 +283,10 @@ func (p *columnPool) get(n int) []record {
 	if p == nil {
 		return make([]record, n)
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	// Prefer the most recently used, which is still in the CPU cache.
 	for k := len(p.spare) - 1; k >= 0; k-- {
 		if rows := p.spare[k]; len(rows) >= n {
@@ -277,9 +294,11 @@ func (p *columnPool) get(n int) []record {
 			return rows
 		}
 	}
+
 	if len(p.spare) > 0 { // discard one, since later requests are unlikely to be smaller
 		p.spare = p.spare[:len(p.spare)-1]
 	}
+
 	const step = 1 << 10
 	return make([]record, (n+n/8+step-1)/step*step)
 }

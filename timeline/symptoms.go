@@ -104,6 +104,7 @@ func (s *processSet) processOf(f *sourceFeed, e *raftdiag.Event) *openProcess {
 	if proc != nil && proc.feed != f && proc.continuesAt(e.Time) {
 		proc.feed, proc.Later = f, append(proc.Later, f.name)
 	}
+
 	if proc == nil || proc.feed != f || proc.startsAnotherLog(e.Time) && !proc.Openraft.mayBeLate(e) {
 		if s.by == nil {
 			s.by = map[string]*openProcess{}
@@ -113,6 +114,7 @@ func (s *processSet) processOf(f *sourceFeed, e *raftdiag.Event) *openProcess {
 		s.by[proc.Writer] = proc
 		s.list = append(s.list, proc.Speaker)
 	}
+
 	s.newest = proc
 	return proc
 }
@@ -135,22 +137,27 @@ func (proc *Speaker) isBanner() bool {
 func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	proc := s.processOf(f, e)
 	proc.noteActivity(e)
 	e = proc.followOpenraft(e)
 	if e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
 	}
+
 	y := e.Symptom
 	isHint, isNoise := y != nil && y.What == raftdiag.Hint, y != nil && y.Sign == raftdiag.NoiseLine
 	if isHint || isNoise && y.Trouble != raftdiag.NoTrouble {
-		if proc.addHint(e); isHint {
+		proc.addHint(e)
+		if isHint {
 			return
 		}
 	}
+
 	proc.total++
 	known := proc.symptoms
-	if proc.symptoms = proc.symptoms || e.Symptom != nil; !proc.symptoms && len(proc.Seen) >= manyStarts {
+	proc.symptoms = proc.symptoms || e.Symptom != nil
+	if !proc.symptoms && len(proc.Seen) >= manyStarts {
 		proc.Seen = slices.Delete(proc.Seen, 0, manyStarts/2)
 		clear(proc.runs)
 	}
@@ -158,6 +165,7 @@ func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
 		proc.condense()
 		clear(proc.names)
 	}
+
 	if isNoise && y.Condition == "" && len(y.Members) == 0 && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
 		if key == (nameKey{}) && known || proc.names[key] {
@@ -167,6 +175,7 @@ func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
 	} else if proc.hasLine(e) || proc.extendsRun(e) {
 		return
 	}
+
 	kept := *e
 	kept.Text, kept.Group = strings.Clone(e.Text), strings.Clone(e.Group)
 	kept.Symptom = withoutInvalidNames(e.Symptom)
@@ -181,6 +190,7 @@ func (proc *Speaker) hasLine(e *raftdiag.Event) bool {
 	if e.Symptom == nil || e.Time == raftdiag.NoStamp {
 		return false
 	}
+
 	late := e.Time < proc.Spans[len(proc.Spans)-1].To || len(proc.Seen) > 0 && e.Time < proc.Seen[len(proc.Seen)-1].Until
 	for i := len(proc.Seen) - 1; i >= max(len(proc.Seen)-fewSeen, 0); i-- {
 		s := &proc.Seen[i]
@@ -215,6 +225,7 @@ func withoutInvalidNames(y *raftdiag.Symptom) *raftdiag.Symptom {
 		!slices.ContainsFunc(y.Members, func(m raftdiag.Member) bool { return slices.ContainsFunc(m.Words, odd) }) {
 		return y
 	}
+
 	kept := *y
 	kept.Self, kept.Peer = slices.DeleteFunc(slices.Clone(y.Self), odd), slices.DeleteFunc(slices.Clone(y.Peer), odd)
 	kept.Members = slices.Clone(y.Members)
@@ -229,6 +240,7 @@ func (proc *Speaker) noteActivity(e *raftdiag.Event) {
 	if e.Time == raftdiag.NoStamp {
 		return
 	}
+
 	if n := len(proc.Spans); n > 0 {
 		last := &proc.Spans[n-1]
 		if e.Time-last.To <= pause && e.Time >= last.From-pause || n >= maxSpans {
@@ -280,9 +292,11 @@ func (t *Timelines) collectProcesses(feeds []*sourceFeed, node func(source, writ
 		if i > 0 && f.processes == feeds[i-1].processes {
 			continue
 		}
+
 		for _, proc := range f.processes.by {
 			proc.endRuns()
 		}
+
 		for _, proc := range f.processes.list {
 			if !slices.ContainsFunc(proc.Seen, isRaftEvidence) && proc.Openraft == nil {
 				if only := proc.hintsOnly(); only != nil {

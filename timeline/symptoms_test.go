@@ -94,7 +94,8 @@ func TestFlappingLinkIsAggregated(t *testing.T) {
 		if next.Symptom.Sign != raftdiag.LinkUp {
 			t.Errorf("no recovery follows the failure at line %d", s.Pos.Line)
 		} else if next.Time-s.Time > flapPeriod {
-			if outages++; s.Pos.Line != outageLine || next.Pos.Line != outageLine+1 {
+			outages++
+			if s.Pos.Line != outageLine || next.Pos.Line != outageLine+1 {
 				t.Errorf("an outage from line %d to %d, want line %d to the next", s.Pos.Line, next.Pos.Line, outageLine)
 			}
 		}

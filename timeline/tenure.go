@@ -37,6 +37,7 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 		term   raftdiag.Term
 		leader raftdiag.NodeID
 	}
+
 	seen := map[key]bool{}
 	var out []Claim
 	claim := func(term raftdiag.Term, leader raftdiag.NodeID, by Proof) {
@@ -45,15 +46,18 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 			out = append(out, Claim{term, leader, by})
 		}
 	}
+
 	for _, l := range t.Lanes {
 		for _, ten := range l.tenures {
 			claim(ten.Term, ten.Leader, Proof{l, ten.Begin})
 		}
 	}
+
 	for _, l := range t.Lanes {
 		for _, r := range l.roles {
 			claim(r.Term, r.Lead, Proof{l, int(r.At)})
 		}
+
 		for c, positions := range l.receives.all() {
 			if !isLeaderMessage(c.Type) {
 				continue
@@ -67,6 +71,7 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 			}
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b Claim) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Leader, b.Leader)) })
 	return out
 }
@@ -80,12 +85,14 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	if ten.Term == 1 {
 		return 1
 	}
+
 	best := raftdiag.Index(0)
 	found := func(i raftdiag.Index) {
 		if i > 0 && (best == 0 || i < best) {
 			best = i
 		}
 	}
+
 	votes := func(l *Lane, positions []int32) {
 		for _, i := range positions {
 			if r := l.rec(int(i)); r.has(raftdiag.HasTerm|raftdiag.HasIndex) && r.term() == ten.Term {
@@ -93,6 +100,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			}
 		}
 	}
+
 	for _, l := range t.Lanes {
 		for c, positions := range l.receives.all() {
 			if c.From == ten.Leader && c.Type == raftdiag.MsgVote {
@@ -100,28 +108,34 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			}
 		}
 	}
+
 	l := ten.Lane
 	if l == nil {
 		return best
 	}
+
 	for c, positions := range l.sends.all() {
 		if c.Type == raftdiag.MsgVote {
 			votes(l, positions)
 		}
 	}
+
 	if best > 0 {
 		return best
 	}
+
 	elected := false // the lane shows the time before the election
 	for _, r := range l.roles {
 		if int(r.At) < ten.Begin && int(r.At) >= l.Incarnations[l.incarnationAt(ten.Begin)].Begin && r.Role != raftdiag.Leader {
 			elected = true
 		}
 	}
+
 	for c, positions := range l.sends.all() {
 		if c.Type != raftdiag.MsgApp {
 			continue
 		}
+
 		first := true
 		for _, i := range positionsIn(positions, ten.Begin, ten.End) {
 			r := l.rec(int(i))
@@ -131,6 +145,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			if first && elected && r.has(raftdiag.HasEntries) && uint32(r.d) == 1 {
 				found(r.index() + 1)
 			}
+
 			first = false
 			if r.has(raftdiag.HasLogTerm) && raftdiag.Term(uint32(r.a)) == ten.Term {
 				found(r.index())
@@ -140,6 +155,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			}
 		}
 	}
+
 	for i := ten.Begin; i < ten.End && best == 0; i++ {
 		if r := l.rec(i); r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) {
 			found(raftdiag.Index(r.a))
@@ -247,6 +263,7 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 			match, known = raftdiag.Index(r.a), true
 		}
 	}
+
 	for _, i := range positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
 		if r := l.rec(int(i)); r.isAccept() && r.mayHaveTerm(ten.Term) {
 			match, known = max(match, r.index()), true
@@ -263,11 +280,13 @@ func (l *Lane) Transferring(i int) bool {
 			begin = t.Begin
 		}
 	}
+
 	for c, positions := range l.sends.all() {
 		if c.Type == raftdiag.MsgTimeoutNow && len(positionsIn(positions, begin, i)) > 0 {
 			return true
 		}
 	}
+
 	for c, positions := range l.receives.all() {
 		if c.Type == raftdiag.MsgTransferLeader && len(positionsIn(positions, begin, i)) > 0 {
 			return true

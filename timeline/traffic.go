@@ -45,6 +45,7 @@ func (x *traffic) positionsOf(c Channel) []int32 {
 			hi = mid
 		}
 	}
+
 	if lo < len(x.channels) && x.channels[lo] == c {
 		return x.positions[lo]
 	}

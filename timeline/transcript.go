@@ -32,6 +32,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	if f.Limit <= 0 {
 		f.Limit = defaultLimit
 	}
+
 	out := raftdiag.Transcript{Group: t.Group, Names: t.Names, Passages: []raftdiag.Passage{}, Proposals: []raftdiag.ProposalPath{},
 		Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
 	note := func(format string, args ...any) { out.Notes = append(out.Notes, fmt.Sprintf(format, args...)) }
@@ -39,6 +40,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	for _, c := range t.Clocks() {
 		out.Clocks = append(out.Clocks, c.reportRow())
 	}
+
 	s := t.sequenceMessages(Filter{})
 	if s.cycles > 0 {
 		note("the logs disagree on the order of events %d times (hint: is a log labelled with the wrong node, or sorted by time?)", s.cycles)
@@ -46,24 +48,29 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	if f.Index > 0 {
 		out.Entry = t.traceEntry(f.Index, s.messages)
 	}
+
 	kept := s.filter(f)
 	if n := len(kept) - f.Limit; n > 0 {
 		note("%d earlier messages are not shown", n)
 		kept = kept[n:]
 	}
+
 	for _, m := range kept {
 		out.Passages = append(out.Passages, m.toPassage(t.Lanes, clocks, ticks))
 	}
+
 	var left int
 	out.Proposals, left = t.traceProposals(f)
 	if left > 0 {
 		note("%d earlier proposals are not shown", left)
 	}
+
 	for _, n := range t.Nodes {
 		if t.Lane(n) == nil {
 			note("node %s's log was not provided", n)
 		}
 	}
+
 	if t.Lives > 1 {
 		note("the cluster was bootstrapped again; this is incarnation %d of %d", t.Life+1, t.Lives)
 	}
@@ -92,6 +99,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 			s.messages = append(s.messages, m)
 		}
 	}
+
 	for _, w := range t.nodePairs() {
 		r := t.pairLink(w.from, w.to)
 		for _, p := range r.pairings {
@@ -103,6 +111,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 				}
 				add(l)
 			}
+
 			for j, k := range p.SendOf {
 				switch {
 				case k < 0:
@@ -112,6 +121,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 				}
 			}
 		}
+
 		// Add the messages that were delivered to the wrong node.
 		for n, l := range t.Lanes {
 			if l.Node == w.to {
@@ -128,6 +138,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 			}
 		}
 	}
+
 	s.sortCausally(t.Lanes)
 	return s
 }
@@ -147,6 +158,7 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 	for n, l := range lanes {
 		number[l] = n
 	}
+
 	for k := range s.messages {
 		m := &s.messages[k]
 		if m.sent >= 0 && m.verdict.fate != duplicated {
@@ -158,14 +170,17 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 			ends[n] = append(ends[n], messageEnd{m.received, int32(k), true})
 		}
 	}
+
 	for n := range ends {
 		slices.SortStableFunc(ends[n], func(a, b messageEnd) int { return cmp.Compare(a.at, b.at) })
 	}
+
 	next := make([]int, len(lanes))
 	now := make([]int64, len(lanes)) // the latest timestamp of each lane, including its next row
 	sent := make([]bool, len(s.messages))
 	listed := make([]bool, len(s.messages))
 	out := make([]tracedMessage, 0, len(s.messages))
+
 	look := func(n int) {
 		if next[n] < len(ends[n]) {
 			if x := lanes[n].rec(int(ends[n][next[n]].at)).time; x != 0 {
@@ -173,9 +188,11 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 			}
 		}
 	}
+
 	for n := range lanes {
 		look(n)
 	}
+
 	// One process writes its lines in order, also while its simulated clock stands still.
 	precedes := func(a, b int) bool {
 		if now[a] != now[b] || !lanes[a].sharesClock(lanes[b]) {
@@ -183,12 +200,14 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 		}
 		return lanes[a].rec(int(ends[a][next[a]].at)).line < lanes[b].rec(int(ends[b][next[b]].at)).line
 	}
+
 	for {
 		best, waiting, unsure := -1, -1, -1
 		for n := range lanes {
 			if next[n] >= len(ends[n]) {
 				continue
 			}
+
 			e := ends[n][next[n]]
 			m := &s.messages[e.message]
 			if e.receive && m.sent >= 0 && m.verdict.fate != duplicated && !sent[e.message] {
@@ -200,10 +219,12 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 				}
 				continue
 			}
+
 			if best < 0 || precedes(n, best) {
 				best = n
 			}
 		}
+
 		switch {
 		case best >= 0:
 		case unsure >= 0:
@@ -223,12 +244,14 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 			s.messages = out
 			return
 		}
+
 		e := ends[best][next[best]]
 		sent[e.message] = sent[e.message] || !e.receive
 		if !listed[e.message] {
 			listed[e.message] = true
 			out = append(out, s.messages[e.message])
 		}
+
 		next[best]++
 		look(best)
 	}
@@ -241,6 +264,7 @@ func (s *messageSequence) filter(f Filter) []tracedMessage {
 	if f.Index > 0 {
 		carry = map[Channel]map[uint64]bool{}
 	}
+
 	out := s.messages[:0]
 	for _, m := range s.messages {
 		fromMatches, toMatches := f.From == 0 || m.channel.From == f.From, f.To == 0 || m.channel.To == f.To
@@ -267,6 +291,7 @@ func (m *tracedMessage) isInTimeRange(since, until raftdiag.Stamp) bool {
 	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
 		return true
 	}
+
 	within := func(l *Lane, i int32) bool {
 		if i < 0 {
 			return false
@@ -286,6 +311,7 @@ func (m *tracedMessage) concernsEntry(i raftdiag.Index, carry map[Channel]map[ui
 	if !r.has(raftdiag.HasIndex) && r.mtype != raftdiag.MsgSnap {
 		return false
 	}
+
 	switch r.mtype {
 	case raftdiag.MsgApp:
 		if r.index() >= i || lastIndexCarried(r) < i {
@@ -324,10 +350,12 @@ func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, tic
 	if m.received >= 0 {
 		p.Received = new(m.receiver.Event(int(m.received)))
 	}
+
 	isPaired := p.Sent != nil && p.Received != nil && !p.Ambiguous
 	if !isPaired || p.Sent.Time == raftdiag.NoStamp || p.Received.Time == raftdiag.NoStamp {
 		return p
 	}
+
 	sent, received := int64(p.Sent.Time), int64(p.Received.Time)
 	if m.sender.sharesClock(m.receiver) {
 		if received >= sent { // otherwise the clock was set back in between
@@ -335,6 +363,7 @@ func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, tic
 		}
 		return p
 	}
+
 	ticked := max(ticks[m.sender], ticks[m.receiver])
 	if c := clocks[nodePair{m.channel.From, m.channel.To}]; c != nil {
 		p.Low, p.High = c.latency(sent, sent, received, m.sent, m.received, true, ticked)

@@ -22,10 +22,12 @@ func (l *Lane) Turns() Turns {
 	if l.kinds[raftdiag.Ready] == 0 {
 		return Turns{}
 	}
+
 	t := Turns{Beat: l.heartbeatInterval()}
 	if t.Beat == 0 {
 		return t
 	}
+
 	waits := make([]time.Duration, 0, 32)
 	ready, arrived, writing := -1, int64(0), false
 	writes, first := 0, 0 // Ready rows with something to write, and which of them is the first slow one
@@ -51,11 +53,13 @@ func (l *Lane) Turns() Turns {
 					t.Others++
 				}
 			}
+
 			arrived = 0
 			if r.kind == raftdiag.State {
 				ready = -1
 				continue
 			}
+
 			ready, writing = i, r.isWide() || r.b>>32 > 0 || r.has(raftdiag.HasCommit) // a HardState is written as well
 			if writing {
 				writes++
@@ -64,9 +68,11 @@ func (l *Lane) Turns() Turns {
 			ready = -1
 		}
 	}
+
 	if len(t.Slow) == 0 {
 		return t
 	}
+
 	slices.Sort(waits)
 	t.Wait = waits[len(waits)/2]
 	return t
@@ -86,9 +92,11 @@ func (l *Lane) heartbeatInterval() time.Duration {
 			break
 		}
 	}
+
 	if len(gaps) < blockRows {
 		return 0
 	}
+
 	slices.Sort(gaps)
 	return gaps[len(gaps)/2]
 }

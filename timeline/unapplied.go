@@ -15,10 +15,12 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	if !isLogged && !l.IsRaftlog() && !isAssumed {
 		return a, false
 	}
+
 	a = ApplyStall{Open: true, To: l.hi - 1}
 	if k := len(l.machine) - 1; k >= 0 && int(l.machine[k].At) >= begin {
 		a.Applied, a.AppliedBy = l.machine[k].Value, Proof{l, int(l.machine[k].At)}
 	}
+
 	var due []int32 // lines of committed entries that are not applied
 	for _, i := range slices.Backward(l.positionsOf(raftdiag.EntryCommitted, begin, l.hi)) {
 		index, _ := l.indexOf(i)
@@ -29,12 +31,14 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 			due, a.Commit, a.CommitBy = append(due, i), index, Proof{l, int(i)} // programs skip empty entries and changes of membership
 		}
 	}
+
 	if len(due) == 0 || l.Count(raftdiag.Replied, a.CommitBy.I, l.hi) > 0 {
 		return a, false
 	}
 	if !isLogged {
 		a.Assumes = "the program logs every entry that it applies"
 	}
+
 	at := a.CommitBy.I
 	if l.beyondChance(1) > 1 || t.Chance(l, at, l.hi) > 1 {
 		return a, false // the log lacks lines
@@ -43,6 +47,7 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 		a.Hang = hang
 		return a, isLogged || len(due) == 1
 	}
+
 	isOverdue := l.Passed(p, healedFactor, at, l.hi) || p.Whole && l.Passed(p, 1, at, l.hi)
 	if !isOverdue || l.atOnce(at, l.hi) {
 		return a, false
@@ -50,6 +55,7 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	if applied, _ := l.AppliedAt(l.hi); isLogged && len(due) == 1 && applied >= a.Commit {
 		return a, false // Raft counts the entry as applied, and one missing line does not refute that
 	}
+
 	appliedElsewhere := slices.ContainsFunc(t.Lanes, func(o *Lane) bool {
 		return o.kinds[raftdiag.Applied] > 0 && len(o.machine) > 0 && o.machine[len(o.machine)-1].Value >= a.Commit
 	})

@@ -34,6 +34,7 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 	if l == nil || l.Coverage(Out, raftdiag.MsgApp, p) == NotLogged {
 		return nil
 	}
+
 	// If entries are logged, Stalls covers them. Only proposals that never become entries remain to be checked here.
 	logsEntries := l.kinds[raftdiag.LogRow]+l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0
 	var out []Unsent
@@ -43,11 +44,13 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 		if later := stepsBetween(l.lasts, from, ten.End); len(later) > 0 {
 			to = int(later[0].At)
 		}
+
 		waiting := positionsIn(proposals, from, to)
 		proposals = proposals[len(waiting):]
 		if logsEntries && (to < ten.End || !l.Passed(p, healedFactor, from, to)) {
 			continue
 		}
+
 		if u, ok := ten.checkUnsent(p, waiting, to); ok {
 			if logsEntries {
 				u.Appended = No
@@ -84,14 +87,17 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 	if len(proposals) < p.Rounds || countBetween(l.rounds[beatRound], from, to) < need {
 		return Unsent{}, false
 	}
+
 	commit, isKnown := l.CommitAt(to)
 	if last, _ := l.LastAt(to); !isKnown || commit < last || !l.heartbeatsConfirm(from, to, need, commit) {
 		return Unsent{}, false
 	}
+
 	taken := len(proposals) - l.Count(raftdiag.ProposalDropped, from, to) - l.Count(raftdiag.StepFailed, from, to)
 	if taken < p.Rounds || 2*taken <= len(proposals) || l.Transferring(int(proposals[p.Rounds-1])) {
 		return Unsent{}, false
 	}
+
 	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
 	u.Assumes = l.Coverage(Out, raftdiag.MsgApp, p).Assumption(AssumesMessage(Out, raftdiag.MsgApp))
 	for c, positions := range l.sends.all() {
@@ -101,6 +107,7 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 			u.Heartbeat = Proof{l, int(positions[k])}
 		}
 	}
+
 	if to < ten.End {
 		u.Next = Proof{l, to}
 	}
@@ -115,6 +122,7 @@ func (ten *Tenure) checkAppended(p Patience, u *Unsent, later []int32) Answer {
 	if len(beats) > p.Rounds {
 		end = int(beats[p.Rounds])
 	}
+
 	last, _ := l.LastAt(end)
 	entries := int(last-u.Commit) - len(positionsIn(later, u.Next.I, end))
 	commit, _ := l.CommitAt(end)

@@ -45,6 +45,7 @@ func (v *Voters) Vote(votes map[raftdiag.NodeID]bool) quorum.VoteResult {
 			c[i][uint64(n)] = struct{}{}
 		}
 	}
+
 	m := make(map[uint64]bool, len(votes))
 	for n, yes := range votes {
 		m[uint64(n)] = yes
@@ -61,17 +62,20 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 			return t.newerConfig(v, lane, i)
 		}
 	}
+
 	for _, l := range t.Lanes {
 		if v, ok := l.configAt(l.hi); ok && l != lane {
 			return v
 		}
 	}
+
 	asked, campaigned := votersByCampaign(t.Lanes)
 	if lane != nil {
 		if v, ok := lane.progressVoters(i); ok && !(campaigned && slices.Equal(v.Incoming, asked.Incoming)) {
 			return v // the leader's rows are newer, and the membership may have changed
 		}
 	}
+
 	if campaigned {
 		return asked
 	}
@@ -90,11 +94,13 @@ func (t *Timeline) newerConfig(v Voters, lane *Lane, i int) Voters {
 		}
 		return 0
 	}
+
 	newest := index(v.At.Event())
 	commit, ok := lane.CommitAt(i)
 	if newest == 0 || !ok {
 		return v
 	}
+
 	for _, l := range t.Lanes {
 		for _, k := range l.configs {
 			e := l.Event(int(k))
@@ -114,10 +120,12 @@ func (t *Timeline) Unprinted(v Voters, lane *Lane, i int) (Proof, bool) {
 	if !v.At.OK() {
 		return Proof{}, false
 	}
+
 	by := v.At.Event()
 	if !by.Has(raftdiag.HasIndex) {
 		return Proof{}, false
 	}
+
 	known := by.Index
 	commit, _ := lane.CommitAt(i)
 	for _, l := range t.Lanes {
@@ -156,6 +164,7 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 		to   raftdiag.NodeID
 		at   int
 	}
+
 	var best Voters
 	var newest raftdiag.Term
 	asks := make([]ask, 0, 32)
@@ -171,6 +180,7 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 				}
 			}
 		}
+
 		slices.SortFunc(asks, func(a, b ask) int { return cmp.Or(cmp.Compare(a.term, b.term), cmp.Compare(a.to, b.to)) })
 		for rest := asks; len(rest) > 0; {
 			term, n, asked, at := rest[0].term, 0, 1, 0 // the candidate counts too
@@ -180,6 +190,7 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 				}
 				at = max(at, rest[n].at)
 			}
+
 			if asked > len(best.Incoming) || asked == len(best.Incoming) && term > newest {
 				all := append(make([]raftdiag.NodeID, 0, asked), l.Node)
 				for k, a := range rest[:n] {
@@ -205,6 +216,7 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 		if k < 0 || p.node == 0 || p.node == l.Node { // the node's own row is no evidence of peers
 			continue
 		}
+
 		row := int(p.rows[k])
 		if e := l.Event(row); e.Learner {
 			v.Learners = append(v.Learners, p.node)
@@ -213,12 +225,15 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 		if v.Incoming == nil {
 			v.Incoming = append(make([]raftdiag.NodeID, 0, 1+len(l.peers)+len(l.sends.channels)), l.Node)
 		}
+
 		v.Incoming = append(v.Incoming, p.node)
 		v.At = Proof{l, max(row, v.At.I)}
 	}
+
 	if !v.At.OK() {
 		return Voters{}, false
 	}
+
 	// A row may be missing, so add the peers that the leader replicates to.
 	for c, positions := range l.sends.all() {
 		replicatesToVoter := isAppendOrHeartbeat(c.Type) && c.To != 0 && !slices.Contains(v.Learners, c.To)
@@ -226,6 +241,7 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 			v.Incoming = append(v.Incoming, c.To)
 		}
 	}
+
 	slices.Sort(v.Incoming)
 	slices.Sort(v.Learners)
 	v.Incoming = slices.Compact(v.Incoming)

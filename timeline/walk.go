@@ -58,10 +58,12 @@ func (l *Lane) walk() {
 			w.inc++
 			w.noteRestart(i)
 		}
+
 		r := l.rec(i)
 		if w.then != 0 && r.time != 0 && time.Duration(r.time-w.then) > l.silence.Silence {
 			l.silence = Gap{Last: i - 1, Silence: time.Duration(r.time - w.then)}
 		}
+
 		w.then = r.time
 		k := r.kind & 63
 		l.kinds[k]++
@@ -70,6 +72,7 @@ func (l *Lane) walk() {
 			w.visitWide(i, r)
 			continue
 		}
+
 		switch r.kind {
 		case raftdiag.Sent:
 			p := w.scanOf(w.channelOf(r))
@@ -87,6 +90,7 @@ func (l *Lane) walk() {
 			w.visitRow(i, r)
 		}
 	}
+
 	w.endTenure(l.hi, "log end", Proof{})
 	from.lendTo(l)
 }
@@ -120,6 +124,7 @@ func (w *walker) visitWide(i int, r *record) {
 		if e.Has(raftdiag.HasLast) {
 			w.noteLastIndex(i, e.Last)
 		}
+
 		if e.Has(raftdiag.HasApplied) {
 			w.noteApplied(i, e.Applied)
 		}
@@ -224,12 +229,14 @@ func (w *walker) setRole(i int, role raftdiag.Role, t raftdiag.Term, lead raftdi
 	if role == w.role.Role && t == w.role.Term && lead == w.role.Lead {
 		return
 	}
+
 	startsElection := role == raftdiag.Candidate && (w.role.Role != role || t > w.role.Term)
 	startsPreVote := role == raftdiag.PreCandidate && w.role.Role != role
 	if startsElection || startsPreVote {
 		w.noteRound(electionRound, i)
 		w.forgetPreVotes()
 	}
+
 	was := w.role
 	w.role = RoleStep{int32(i), role, t, lead}
 	w.l.roles = append(w.l.roles, w.role)
@@ -298,17 +305,20 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		if own && w.role.Term == term && w.role.Role == raftdiag.Follower && w.role.Lead != 0 && w.role.Lead != w.l.Node {
 			return // the message belongs to another group, whose header line was lost
 		}
+
 		// A queued message of an older term may be logged after its sender stepped down.
 		isNewLeadership := w.role.Term < term || w.role.Term == term && w.role.Role != raftdiag.Leader
 		if own && isNewLeadership && w.mayInfer(raftdiag.Leader) && !w.hasLedOnHashicorp(term) {
 			w.setRole(i, raftdiag.Leader, term, w.l.Node)
 		}
+
 		if r.has(raftdiag.HasCommit) {
 			w.noteCommit(i, raftdiag.Index(r.c))
 			if r.mtype == raftdiag.MsgApp {
 				w.l.samples = append(w.l.samples, int32(i))
 			}
 		}
+
 		switch r.mtype {
 		case raftdiag.MsgApp:
 			if r.has(raftdiag.HasIndex | raftdiag.HasEntries) {
@@ -407,6 +417,7 @@ func (w *walker) isNewBeat(from, i int) bool {
 		w.instantBeats = 0
 		return true
 	}
+
 	if sent := w.l.byKind[raftdiag.Sent]; len(sent) > 0 && w.l.rec(w.l.lo).kind == raftdiag.Booted {
 		first := w.l.rec(int(sent[0]))
 		isElection := first.mtype == raftdiag.MsgVote || first.mtype == raftdiag.MsgVoteResp
@@ -494,9 +505,11 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 				}
 			}
 		}
+
 		if r.has(raftdiag.HasTerm) && term > w.role.Term && c.To == w.l.Node {
 			w.noteTerm(i, term)
 		}
+
 		// A follower adopts a heartbeat's commit index unchanged.
 		isCurrentHeartbeat := r.mtype == raftdiag.MsgHeartbeat && r.hasTerm(w.role.Term) && c.To == w.l.Node
 		if isCurrentHeartbeat && r.has(raftdiag.HasCommit) && !w.l.printsCommit() {
@@ -524,16 +537,19 @@ func (w *walker) visitRow(i int, r *record) {
 		if r.has(raftdiag.HasTerm) {
 			term = raftdiag.Term(r.a)
 		}
+
 		if r.has(raftdiag.HasRole) {
 			role, w.stated = r.role(), r.role()
 		} else if term != w.role.Term {
 			role = raftdiag.UnknownRole
 		}
+
 		if r.has(raftdiag.HasLead) {
 			lead = nodes[r.to]
 		} else if term != w.role.Term {
 			lead = 0
 		}
+
 		w.setRole(i, role, term, lead)
 		if r.kind == raftdiag.State {
 			w.noteVote(i, r, r.a)
@@ -574,6 +590,7 @@ func (w *walker) visitRow(i int, r *record) {
 				w.stored = raftdiag.Index(r.a - min(r.a, r.d))
 			}
 		}
+
 		if r.has(raftdiag.HasCommit) {
 			w.noteCommit(i, raftdiag.Index(r.b))
 			w.l.samples = append(w.l.samples, int32(i))
@@ -653,6 +670,7 @@ func (w *walker) noteIdleReady(i int, r *record) {
 	case w.commit == w.idleCommit && !w.idleHeard:
 		w.l.busy = append(w.l.busy, int32(i))
 	}
+
 	if moved || fresh {
 		w.idleCommit, w.idleLast, w.idleTime, w.idleHeard = w.commit, w.last, r.time, false
 		w.idleStored = w.stored

@@ -36,6 +36,7 @@ func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 		e.Config = w.internConfig(e.Config)
 		row.rest, known = w.shared[e]
 	}
+
 	if !known {
 		rest := e
 		rest.Text = strings.Clone(e.Text) // it may be part of a large buffer
@@ -44,6 +45,7 @@ func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 			w.shared[rest] = row.rest
 		}
 	}
+
 	w.rows = append(w.rows, row)
 	return uint64(len(w.rows) - 1)
 }
@@ -56,6 +58,7 @@ func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
 	if w.configs == nil {
 		w.configs, w.shared = map[string]*raftdiag.Config{}, map[raftdiag.Event]uint32{}
 	}
+
 	w.key = w.key[:0]
 	for _, list := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
 		w.key = binary.AppendUvarint(w.key, uint64(len(list)))
@@ -63,6 +66,7 @@ func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
 			w.key = binary.AppendUvarint(w.key, uint64(n))
 		}
 	}
+
 	if c.AutoLeave {
 		w.key = append(w.key, 1)
 	}
@@ -92,6 +96,7 @@ func (w *wideEvents) contentIDs() []uint64 {
 		time raftdiag.Stamp
 		kind raftdiag.Kind
 	}
+
 	// Most events have a unique time and kind, and need not be serialized for comparison.
 	first := make(map[moment]int, len(w.rows))
 	seen := map[string]uint64{}
@@ -103,6 +108,7 @@ func (w *wideEvents) contentIDs() []uint64 {
 		}
 		contentIDs[i] = seen[key]
 	}
+
 	for i, row := range w.rows {
 		at := moment{row.time, w.rests[row.rest].Kind}
 		switch other, ok := first[at]; {

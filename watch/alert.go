@@ -72,6 +72,7 @@ func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) 
 	if silence != nil && a.State != raftdiag.Down {
 		next.State, next.Summary = StateSilent, silence.What
 	}
+
 	switch {
 	case !next.isChangeFrom(t.sent):
 		next = nil

@@ -66,6 +66,7 @@ func (t *logBuffer) dropOldest() int64 {
 		}
 		t.compressBlock(end)
 	}
+
 	p := t.pieces[0]
 	t.pieces[0] = compressedBlock{} // release the block, which the backing array would keep alive
 	t.pieces = t.pieces[1:]
@@ -103,11 +104,13 @@ func (r *bufferReader) Read(b []byte) (int, error) {
 	if r.at >= r.size {
 		return 0, io.EOF
 	}
+
 	if r.at < r.from || r.at >= r.from+int64(len(r.data)) {
 		if err := r.loadBlock(); err != nil {
 			return 0, err
 		}
 	}
+
 	n := copy(b, r.data[r.at-r.from:])
 	r.at += int64(n)
 	return n, nil
@@ -132,9 +135,11 @@ func (r *bufferReader) Seek(offset int64, whence int) (int64, error) {
 	case io.SeekEnd:
 		offset += r.size
 	}
+
 	if offset < 0 {
 		return 0, errors.New("seek before the start")
 	}
+
 	r.at = offset
 	return offset, nil
 }

@@ -70,6 +70,7 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 	if l.began && !hasAnnounced && end.Sub(l.end) > 2*now.Sub(l.at)+3*time.Second {
 		l.entries, l.began, l.past = nil, false, 0
 	}
+
 	l.end, l.at = end, now
 	var kept []*trackedIncident
 	matched, rest := l.match(found)
@@ -83,16 +84,19 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 			kept = append(kept, e)
 			continue
 		}
+
 		x.keepCause(&e.Incident)
 		hasNewDiagnosis := e.Cause != x.Cause || e.Verdict != x.Verdict || e.What != x.What
 		hasNewEnd := e.Open != x.Open || !x.Open && x.End.Sub(e.End) > timeTolerance
 		if hasNewDiagnosis || hasNewEnd {
 			e.since = now
 		}
+
 		e.past = e.past && !x.Open
 		e.Incident = x
 		kept = append(kept, e)
 	}
+
 	for _, e := range rest { // no longer found
 		if e.announced != nil && e.announced.Open && !e.past {
 			if e.Verdict != "" {
@@ -135,23 +139,28 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		case e.mayBeRecovering():
 			needs = settleEnd
 		}
+
 		if e.past || !final && now.Sub(e.since) < needs {
 			return false
 		}
+
 		over := e.isOver() && (final || now.Sub(e.since) >= settleEnd)
 		if e.Verdict == "" {
 			out = append(out, Change{Withdrawn, *e.announced})
 			return true
 		}
+
 		if e.announced == nil || e.Open && !e.announced.Open {
 			out = append(out, Change{Opened, e.Incident})
 		} else if e.hasNewCause() && !(over && e.announced.Open) { // the line on its end has the cause
 			out = append(out, Change{Explained, e.Incident})
 		}
+
 		announced := e.Incident
 		if e.announced != nil {
 			announced.also = cmp.Or(announced.also, e.announced.also)
 		}
+
 		if over && (e.announced == nil || e.announced.Open) {
 			out = append(out, Change{Ended, e.Incident})
 		} else if !e.State && (e.announced == nil || e.announced.Open) {
@@ -159,6 +168,7 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		} else if e.announced != nil {
 			announced.End = e.announced.End
 		}
+
 		e.announced = &announced
 		return false
 	})

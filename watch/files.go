@@ -98,6 +98,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 	for _, p := range f.parts {
 		names[p.name] = p
 	}
+
 	listed, logs, places := map[*logFile]bool{}, map[string]bool{}, map[string]int{}
 	clear(f.errors)
 	for _, x := range slices.Backward(parser.Find(f.inputs)) { // a log before its rotated files
@@ -107,6 +108,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 			f.errors[x.Name] = x.Err
 			continue
 		}
+
 		p := names[x.Name] // most files keep their names
 		isFollowed := p != nil && !p.copied && p.info != nil
 		if !isFollowed || x.Pipe || !os.SameFile(p.info, x.Info) {
@@ -121,6 +123,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 			p.name, p.log, p.place, listed[p] = x.Name, x.Log, x.Place, true
 		}
 	}
+
 	for _, p := range f.parts {
 		if !listed[p] && !p.pipe && p.gone.IsZero() {
 			was := p.name
@@ -131,6 +134,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 			}
 		}
 	}
+
 	f.parts = slices.DeleteFunc(f.parts, func(p *logFile) bool {
 		isDisposable := p.size == 0 || p.copied || now.Sub(p.gone) > goneAfter
 		over := !p.gone.IsZero() && isDisposable
@@ -141,6 +145,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 		}
 		return over
 	})
+
 	f.started = true
 	return changed
 }
@@ -155,7 +160,8 @@ func (f *fileSet) findTracked(x parser.File, now time.Time) *logFile {
 			}
 		case p.info != nil && os.SameFile(p.info, x.Info):
 			if p.copied && !p.whole && x.Info.Size() != p.info.Size() {
-				if p.info = x.Info; now.Sub(p.written) > shutAfter { // still growing, so it is a separate log
+				p.info = x.Info
+				if now.Sub(p.written) > shutAfter { // still growing, so it is a separate log
 					p.copied, p.written = false, time.Time{}
 					p.file, _ = os.Open(x.Name)
 				}
@@ -173,41 +179,51 @@ func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time
 	if !f.started {
 		p.age = -f.ages // older files are opened later
 	}
+
 	if x.Pipe {
 		f.parts = append(f.parts, p)
 		f.readPipe(ctx, p)
 		return p
 	}
+
 	file, err := os.Open(x.Name)
 	if err != nil {
 		f.errors[x.Name] = err
 		return nil
 	}
+
 	if p.info, err = file.Stat(); err != nil {
 		file.Close()
 		f.errors[x.Name] = err
 		return nil
 	}
+
 	if real, err := filepath.EvalSymlinks(x.Name); err == nil {
 		p.real = real
 	}
-	if p.head, p.whole = headOf(file); p.whole && len(p.head) == 0 && f.started { // it is still being compressed
+
+	p.head, p.whole = headOf(file)
+	if p.whole && len(p.head) == 0 && f.started { // it is still being compressed
 		file.Close()
 		return nil
 	}
+
 	p.file = file
 	f.parts = append(f.parts, p)
-	if p.copied = !newest && f.isBuffered(p); p.copied {
+	p.copied = !newest && f.isBuffered(p)
+	if p.copied {
 		p.closeFile()
 		p.written = now
 		return p
 	}
+
 	held := int64(0)
 	for _, o := range f.parts {
 		if o.log == p.log {
 			held += o.bufferShare()
 		}
 	}
+
 	if !newest && held >= f.limit { // no room for this rotated file
 		p.read = p.info.Size()
 		return p
@@ -215,6 +231,7 @@ func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time
 	if !p.whole {
 		p.skip(ctx, p.info.Size()-f.limit)
 	}
+
 	f.readAppended(ctx, p)
 	return p
 }
@@ -241,11 +258,13 @@ func headOf(file *os.File) (head []byte, whole bool) {
 	if packing == intake.Unpacked {
 		return bytes.Clone(raw[:min(n, headSize)]), intake.IsArchive(raw)
 	}
+
 	z, err := intake.Unpack(bytes.NewReader(raw), packing)
 	if err != nil {
 		return nil, true
 	}
 	defer z.Close()
+
 	head = make([]byte, headSize)
 	n, _ = io.ReadFull(z, head)
 	return head[:n], true
@@ -281,6 +300,7 @@ func (f *fileSet) findRotatedName(p *logFile, now time.Time) {
 			}
 		}
 	}
+
 	p.gone = now
 	if slices.ContainsFunc(f.parts, func(o *logFile) bool { return o != p && o.name == p.name }) {
 		p.name += "-" + now.UTC().Format("2006-01-02T15:04:05") // which sorts before its successor
@@ -299,6 +319,7 @@ func (p *logFile) skip(ctx context.Context, n int64) {
 				b, n = b[:n+int64(end)], 0
 			}
 		}
+
 		p.read += int64(len(b))
 		p.before += int64(bytes.Count(b, []byte{'\n'}))
 		if n > 0 {
@@ -330,6 +351,7 @@ func (f *fileSet) readAppended(ctx context.Context, p *logFile) bool {
 	if f.wasTruncated(p, info) {
 		f.splitAtTruncation(p, f.clock())
 	}
+
 	p.written = info.ModTime()
 	buf := make([]byte, 1<<18)
 	grew := false
@@ -345,6 +367,7 @@ func (f *fileSet) readAppended(ctx context.Context, p *logFile) bool {
 			break
 		}
 	}
+
 	if !p.whole && len(p.head) < headSize {
 		p.head, _ = headOf(p.file)
 	}
@@ -359,10 +382,12 @@ func (f *fileSet) wasTruncated(p *logFile, info fs.FileInfo) bool {
 	if info.Size() < p.read {
 		return true
 	}
+
 	now := make([]byte, len(p.head))
 	if p.whole {
 		return info.Size() != p.read
 	}
+
 	n, _ := p.file.ReadAt(now, 0)
 	return !bytes.Equal(now[:n], p.head)
 }
@@ -390,13 +415,16 @@ func (f *fileSet) trimToLimit() {
 		}
 		total += p.bufferShare()
 	}
+
 	if total <= f.limit {
 		return
 	}
+
 	logs := map[string]int64{}
 	for _, p := range f.parts {
 		logs[p.log] += p.bufferShare()
 	}
+
 	for total > f.limit {
 		longest := ""
 		for log, n := range logs {
@@ -404,6 +432,7 @@ func (f *fileSet) trimToLimit() {
 				longest = log
 			}
 		}
+
 		var oldest *logFile
 		for _, p := range f.parts {
 			isOlder := oldest == nil || p.age < oldest.age
@@ -411,13 +440,16 @@ func (f *fileSet) trimToLimit() {
 				oldest = p
 			}
 		}
+
 		if oldest == nil {
 			return
 		}
+
 		was := oldest.bufferShare()
 		for oldest.dropOldest(); oldest.whole && oldest.size > 0; {
 			oldest.dropOldest()
 		}
+
 		logs[longest] -= was - oldest.bufferShare()
 		total -= was - oldest.bufferShare()
 	}

@@ -47,6 +47,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 				o.Groups = append(o.Groups, group)
 				return
 			}
+
 			if o.isOneFault(&x) { // the fault may persist in one group, or after writes succeed again
 				if !slices.Contains(o.Groups, group) {
 					o.Groups = append(o.Groups, group)
@@ -59,6 +60,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 		}
 		out = append(out, x)
 	}
+
 	source := answer.NewSource(r)
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -69,6 +71,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			x.isMain = v == mainViolation
 			add(g.Group, x)
 		}
+
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
 			a := source.OfEpisode(g, e)
@@ -83,6 +86,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			add(g.Group, x)
 		}
 	}
+
 	first, end := oldestLineTime(r), newestLineTime(r)
 	campaign := campaigningNodes(r)
 	for i := range out {
@@ -94,6 +98,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			x.Open, x.End = true, time.Time{}
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b Incident) int { return a.Start.Compare(b.Start) })
 	return out
 }
@@ -139,10 +144,12 @@ func (x *Incident) takeCause(g *raftdiag.Group, a *raftdiag.Answer) {
 	if a.Cause == nil {
 		return
 	}
+
 	x.Cause, x.Nodes, x.certainty = *a.Cause, answer.CauseNodes(a), a.Certainty
 	if a.Certainty != raftdiag.Proven || causes.Has(x.Cause, causes.EndsProcess|causes.IsConsequence|causes.LooksLikeDown|causes.IsInferred) {
 		return
 	}
+
 	x.stated = answer.SayPastCause(g, x.Cause, x.Nodes)
 	if x.Open && len(a.Also) > 0 {
 		x.also, x.What = a.Also[0], x.What+" "+a.Also[0]

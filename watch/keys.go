@@ -18,16 +18,19 @@ func (s *Screen) Quit() <-chan struct{} { return s.quit }
 // standard input may bring the logs.
 func (s *Screen) readKeys() {
 	defer abort.ExitOnPanic()
+
 	keyboard, err := os.Open(keyboardPath)
 	if err != nil {
 		return // Ctrl-C still ends the view
 	}
+
 	go func() {
 		defer abort.ExitOnPanic()
 		if _, err := bufio.NewReader(keyboard).ReadString('q'); err == nil {
 			close(s.quit)
 		}
 	}()
+
 	<-s.done
 	keyboard.Close()
 }

@@ -18,14 +18,17 @@ func (c Change) String() string {
 	if at.IsZero() {
 		at = c.seen
 	}
+
 	when := "no time in the logs"
 	if !at.IsZero() {
 		when = report.Moment(at)
 	}
+
 	news := string(c.News)
 	if c.News == Ended && c.End.After(c.Start) && !c.Start.IsZero() {
 		news += " after " + report.Lasting(c.End.Sub(c.Start))
 	}
+
 	text := fmt.Sprintf("%s  %-9s  %s: %s%s", when, strings.ToUpper(string(c.Verdict)), news, c.formatGroups(), c.What)
 	if proof := c.formatEvidence(); proof != "" && (c.News != Ended || c.Proof.Source != "-") {
 		text += "  proof: " + proof

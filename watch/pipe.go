@@ -21,6 +21,7 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 	in, name := f.stdin, p.name
 	go func() {
 		defer abort.ExitOnPanic()
+
 		var err error
 		if name != "-" {
 			var file *os.File
@@ -31,6 +32,7 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 		} else if in == nil {
 			err = errors.New("no standard input")
 		}
+
 		for {
 			a := pipeChunk{part: p, err: err}
 			if err == nil {
@@ -38,11 +40,13 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 				n, readErr := in.Read(buf)
 				a.data, a.err = buf[:n], readErr
 			}
+
 			select {
 			case f.arrivals <- a:
 			case <-ctx.Done():
 				return
 			}
+
 			if a.err != nil {
 				return
 			}

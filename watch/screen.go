@@ -74,10 +74,13 @@ func (s *Screen) Close() {
 // refresh redraws when the terminal is resized, when the process resumes after a suspend, and once a second.
 func (s *Screen) refresh() {
 	defer abort.ExitOnPanic()
+
 	stops, end := notifySuspend()
 	defer end()
+
 	tick := time.NewTicker(200 * time.Millisecond)
 	defer tick.Stop()
+
 	var drawn time.Time
 	width, height := 0, 0
 	for {
@@ -110,13 +113,16 @@ func (s *Screen) refresh() {
 func (s *Screen) draw(now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.closed {
 		return
 	}
+
 	width, height, err := term.GetSize(int(s.tty.Fd()))
 	if err != nil || width <= 0 || height <= 0 {
 		width, height = 80, 24
 	}
+
 	lines := renderScreen(s.update, s.notes, now, width, height, s.color)
 	// A row is erased before it is written: afterwards, a full one would lose its last character.
 	fmt.Fprint(s.tty, "\x1b[H\x1b[K"+strings.Join(lines, "\r\n\x1b[K")+"\x1b[J")

@@ -49,14 +49,17 @@ func Serve(ctx context.Context, address string) (*Server, error) {
 	if err != nil {
 		host, port = "", address // a port alone
 	}
+
 	host = cmp.Or(host, "127.0.0.1")
 	if n, err := strconv.Atoi(port); err != nil || n < 0 || n > 65535 {
 		return nil, fmt.Errorf("%q is no address (hint: 127.0.0.1:8080)", address)
 	}
+
 	l, err := net.Listen("tcp", net.JoinHostPort(host, port))
 	if err != nil {
 		return nil, err
 	}
+
 	s := newServer(l.Addr(), host)
 	h := &http.Server{Handler: s, ReadHeaderTimeout: 5 * time.Second, ReadTimeout: 10 * time.Second, WriteTimeout: time.Minute, IdleTimeout: time.Minute, MaxHeaderBytes: 1 << 14,
 		ErrorLog: log.New(io.Discard, "", 0)} // it would log clients that disconnect
@@ -64,6 +67,7 @@ func Serve(ctx context.Context, address string) (*Server, error) {
 		defer abort.ExitOnPanic()
 		_ = h.Serve(l) // ends with Close
 	}()
+
 	context.AfterFunc(ctx, func() { h.Close() })
 	return s, nil
 }
@@ -73,6 +77,7 @@ func newServer(address net.Addr, host string) *Server {
 	if tcp, ok := address.(*net.TCPAddr); ok {
 		s.local = tcp.IP.IsLoopback()
 	}
+
 	if !s.local {
 		s.names = append(s.names, host)
 		if name, err := os.Hostname(); err == nil {
@@ -120,23 +125,28 @@ func (s *Server) refusalReason(r *http.Request) string {
 	if h, _, err := net.SplitHostPort(host); err == nil {
 		host = h
 	}
+
 	host = strings.Trim(host, "[]")
 	// Check the host against DNS rebinding, in which another site's name resolves to this server.
 	known := false
 	if ip := net.ParseIP(host); ip != nil {
 		known = !s.local || ip.IsLoopback()
 	}
+
 	for _, name := range s.names {
 		known = known || strings.EqualFold(host, name)
 	}
+
 	if !known {
 		return "unknown host name (hint: open " + s.URL() + ")"
 	}
+
 	if origin := r.Header.Get("Origin"); origin != "" {
 		if u, err := url.Parse(origin); err != nil || u.Host != r.Host {
 			return "cross-site requests are not allowed"
 		}
 	}
+
 	switch site := r.Header.Get("Sec-Fetch-Site"); site {
 	case "", "none", "same-origin":
 	default:
@@ -161,11 +171,13 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, why, http.StatusForbidden)
 		return
 	}
+
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		h.Set("Allow", "GET, HEAD")
 		http.Error(w, "only GET and HEAD are allowed", http.StatusMethodNotAllowed)
 		return
 	}
+
 	switch r.URL.Path {
 	case "/":
 		s.serveFile(w, "index.html", "text/html; charset=utf-8")
@@ -199,9 +211,11 @@ func (s *Server) serveFile(w http.ResponseWriter, name, kind string) {
 func (s *Server) reportStatus() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.version == 0 {
 		return "\nWaiting for lines about Raft"
 	}
+
 	text := "Live"
 	if s.update.Final {
 		text = "The input has ended"
@@ -223,17 +237,20 @@ func (s *Server) serveReport(w http.ResponseWriter) {
 		http.Error(w, "no Raft log lines yet", http.StatusNotFound)
 		return
 	}
+
 	if s.drawn != s.version {
 		var b bytes.Buffer
 		s.err = picture.Write(&b, s.update.Picture)
 		s.page, s.drawn = b.Bytes(), s.version
 	}
+
 	page, err := s.page, s.err
 	s.mu.Unlock()
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
+
 	h := w.Header()
 	h.Set("Content-Security-Policy", "frame-ancestors 'self'")
 	h.Set("X-Frame-Options", "SAMEORIGIN")

@@ -32,11 +32,13 @@ func (u Update) Healthy() bool {
 	if a := u.Report.Answer; a != nil && a.State == raftdiag.Down {
 		return false
 	}
+
 	for _, g := range u.Report.Groups {
 		if g.Verdict == raftdiag.Undecided && len(g.Episodes) == 0 {
 			return false
 		}
 	}
+
 	return len(campaigningNodes(u.Report)) == 0 && !slices.ContainsFunc(listIncidents(u.Report),
 		func(x Incident) bool { return x.Open || x.State })
 }

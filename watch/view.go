@@ -92,17 +92,21 @@ func renderScreen(u Update, notes []string, now time.Time, width, height int, co
 	} else {
 		v.writeDiagnosis(u, now)
 	}
-	if notes = slices.Concat(notes, u.Notes()); len(notes) > 0 && v.rowsLeft() > 1 {
+
+	notes = slices.Concat(notes, u.Notes())
+	if len(notes) > 0 && v.rowsLeft() > 1 {
 		v.addLine()
 		for _, n := range notes[:min(len(notes), v.rowsLeft())] {
 			v.addLine(v.styled(faint, "%s", n))
 		}
 	}
+
 	v.lines = v.lines[:min(len(v.lines), v.height-1)]
 	keys := "Ctrl-C"
 	if canReadKeys(u) {
 		keys = "q or Ctrl-C"
 	}
+
 	v.addLine(v.styled(faint, "Press %s to quit. Full report: raftdiag analyze --full LOGS", keys))
 	return v.lines[:min(len(v.lines), v.height)]
 }
@@ -118,6 +122,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 			over = append(over, x)
 		}
 	}
+
 	slices.SortStableFunc(open, func(a, b Incident) int {
 		switch {
 		case a.Verdict.Worse(b.Verdict):
@@ -127,6 +132,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		}
 		return 0
 	})
+
 	a, g := hypotheses.AnswersOf(r).OfReport()
 	v.writeStatus(u, end, now)
 	if u.Silent != nil { // the answer is based on logs that have stopped
@@ -135,14 +141,17 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		}
 		v.addLine(v.styled(faint, "Last known state:"))
 	}
+
 	if nodes := campaigningNodes(r); len(nodes) > 0 && a.State != raftdiag.Down {
 		v.addLine(v.styled(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
 	}
+
 	isStale := now.Sub(u.Newest) > minSilence || !u.Settled
 	v.writeFirstScreen(r, v.color && !(isStale && answer.IsAllClear(a))) // an all-clear that may be outdated is not green
 	if g != nil && (answer.SeesCommits(g) || screen.New(r, a, g, screen.Options{}).Members == nil) {
 		v.writeGroups(r, g, end)
 	}
+
 	open = slices.DeleteFunc(open, func(x Incident) bool { return x.isMain && slices.Contains(x.Groups, a.Group) })
 	if len(open) > 0 && v.rowsLeft() > 2 {
 		v.addLine()
@@ -151,6 +160,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 			v.writeIncident(&x, end)
 		}
 	}
+
 	if len(over) > 0 && v.rowsLeft() > 2 {
 		v.addLine()
 		v.addLine(v.styled(strong, "Past incidents"), v.styled(faint, "  (newest first)"))
@@ -217,10 +227,12 @@ func (v *view) writeIncident(x *Incident, end time.Time) {
 	if v.rowsLeft() < 1 {
 		return
 	}
+
 	since := formatTimeOfDay(x.Start, end)
 	if !x.State && end.After(x.Start) && !x.Start.IsZero() {
 		since += ", " + report.Lasting(end.Sub(x.Start))
 	}
+
 	v.addLine(v.styled(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))), v.styled(normal, "  since %s", since))
 	v.writeField("finding", x.formatGroups()+x.What)
 	v.writeCommand("next step", x.Do)
@@ -249,6 +261,7 @@ func (v *view) writeGroups(r *raftdiag.Report, g *raftdiag.Group, end time.Time)
 	if g == nil || v.rowsLeft() < 4 {
 		return
 	}
+
 	v.addLine()
 	if g.Group != "" || len(r.Groups) > 1 {
 		title := "Group " + cmp.Or(g.Group, "(no name)")
@@ -279,28 +292,34 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 			known++
 		}
 	}
+
 	last, down := lastLines(r), downNodes(g)
 	for _, n := range g.Nodes {
 		lag, silent, role := "", "", n.Role
 		if n.Commit != nil && known > 1 {
 			lag = strconv.FormatUint(first-*n.Commit, 10)
 		}
+
 		if t := last[n.Node]; !t.IsZero() {
-			if silent = t.Format(time.TimeOnly); end.Sub(t) >= 10*time.Second {
+			silent = t.Format(time.TimeOnly)
+			if end.Sub(t) >= 10*time.Second {
 				silent = report.Lasting(end.Sub(t)) + " ago"
 			}
 		}
+
 		switch {
 		case slices.Contains(down, n.Node):
 			role = "down"
 		case !n.Logged || role == raftdiag.UnknownRole.String():
 			role = "?"
 		}
+
 		for i, cell := range []string{n.Node, role, formatNumber(n.Term), formatNumber(n.Commit), lag, formatNumber(n.Applied), silent,
 			trimEventCount(n.Summary)} {
 			columns[i].cells = append(columns[i].cells, report.Safe(cell))
 		}
 	}
+
 	columns = slices.DeleteFunc(columns, func(c column) bool { return !slices.ContainsFunc(c.cells, func(s string) bool { return s != "" }) })
 	for i := range columns { // a long name must not displace the other columns
 		for k, s := range columns[i].cells {
@@ -309,6 +328,7 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 			}
 		}
 	}
+
 	for tableWidth(columns) > v.width && len(columns) > 2 {
 		dearest := 0
 		for i, c := range columns {
@@ -321,11 +341,13 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 		}
 		columns = slices.Delete(columns, dearest, dearest+1)
 	}
+
 	for row := -1; row < len(g.Nodes) && v.rowsLeft() > 0; row++ {
 		if v.rowsLeft() == 1 && row < len(g.Nodes)-1 {
 			v.addLine(v.styled(faint, "and %d more nodes", len(g.Nodes)-row))
 			return
 		}
+
 		var cells []string
 		for i, c := range columns {
 			text, t := strings.ToUpper(c.head), faint
@@ -339,10 +361,12 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 					t = bad
 				}
 			}
+
 			room := strings.Repeat(" ", max(c.width()-ansi.StringWidth(text), 0))
 			if i == len(columns)-1 && !c.right {
 				room = ""
 			}
+
 			if c.right {
 				cells = append(cells, room+v.styled(t, "%s", text))
 			} else {

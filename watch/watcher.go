@@ -71,8 +71,10 @@ type watcher struct {
 func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 	w := newWatcher(o)
 	defer w.files.close()
+
 	stopped, stop := context.WithCancel(ctx)
 	defer stop()
+
 	w.files.scan(ctx)
 	w.dirty, w.silence.last = true, w.files.lastWriteTime()
 	var (
@@ -86,6 +88,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 		scan       = begun.Add(scanEvery)
 	)
 	defer tick.Stop()
+
 	for {
 		select {
 		case <-ctx.Done():
@@ -111,11 +114,13 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 				w.dirty = w.files.scan(ctx) || w.dirty
 				scan = time.Now().Add(max(scanEvery, scanTimes*time.Since(now)))
 			}
+
 			hasSlowed := !isCaughtUp && piped < backlogRate && w.files.size() > 0
 			isCaughtUp = isCaughtUp || hasSlowed || now.Sub(begun) > backlogWait
 			if came {
 				w.silence.noteArrival(now, w.healthySince)
 			}
+
 			came, piped = false, 0
 			if !busy && isCaughtUp && now.After(w.next) && w.needsDiagnosis(now) {
 				busy, w.dirty = true, false
@@ -125,10 +130,12 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 					looks <- w.runDiagnosis(stopped, held, quiet)
 				}()
 			}
+
 			if u, isDue := w.dueUpdate(now); isDue && !show(u) {
 				return w.finalUpdate(false)
 			}
 		}
+
 		if ctx.Err() != nil || w.files.allPipesEnded() {
 			if busy {
 				w.recordDiagnosis(<-looks, time.Now())
@@ -183,12 +190,14 @@ func (w *watcher) currentUpdate(news []Change, now time.Time, final bool) Update
 		w.alerts.observe(w.look.Report.Answer, u.Silent, now)
 		u.Alert = w.alerts.takeDue(now, final)
 	}
+
 	switch {
 	case !u.Healthy():
 		w.healthySince = time.Time{}
 	case w.healthySince.IsZero():
 		w.healthySince = now
 	}
+
 	w.wasStable = w.isStable(now) || !w.healthySince.IsZero() && w.files.allPipesEnded()
 	u.Calm = w.wasStable
 	return u
@@ -209,14 +218,17 @@ func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
 	if l.Report == nil && w.look != nil { // the previous report is better than none
 		l.Report, l.Picture = w.look.Report, w.look.Picture
 	}
+
 	w.look = l
 	if l.Report == nil {
 		return
 	}
+
 	found := listIncidents(l.Report)
 	for i := range found {
 		found[i].quiet = l.quiet
 	}
+
 	w.incidents.observe(found, newestLineTime(l.Report), now)
 	w.files.markNonRaftFiles(l.Report)
 }
@@ -235,24 +247,30 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 	for _, h := range held {
 		l.Held += h.Size
 	}
+
 	if len(held) == 0 {
 		l.Err = diagnose.ErrNothingRead
 		return l
 	}
+
 	o := diagnose.Options{Groups: w.Groups, Patience: w.Patience, Formats: w.Formats, Held: held, Workers: 1}
 	rec := &picture.Recorder{}
 	if w.Picture {
 		o.Tap = rec.Tap
 	}
+
 	logs, err := diagnose.Open(ctx, nil, o)
 	if err != nil {
 		l.Err = err
 		return l
 	}
 	defer logs.Close()
-	if l.Err = ctx.Err(); l.Err != nil { // it was not read to its end
+
+	l.Err = ctx.Err()
+	if l.Err != nil { // it was not read to its end
 		return l
 	}
+
 	l.Report, l.Err = logs.Report(o)
 	if l.Err == nil {
 		l.Report = afterQuiet(l.Report, logs, o, quiet)
@@ -260,6 +278,7 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 	if w.Picture && l.Report != nil {
 		l.Picture = logs.Picture(l.Report, rec)
 	}
+
 	l.Took = time.Since(l.At)
 	return l
 }

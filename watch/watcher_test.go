@@ -28,7 +28,8 @@ func TestRun(t *testing.T) {
 	looks := 0
 	last := Run(ctx, Options{Inputs: []string{dir}, Picture: true}, func(u Update) bool {
 		s.Show(u)
-		if looks++; looks == 1 {
+		looks++
+		if looks == 1 {
 			go func() {
 				w := httptest.NewRecorder()
 				s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://127.0.0.1:8080/report", nil))

@@ -40,6 +40,7 @@ func newAnalyze() *cobra.Command {
 		redacts     bool
 		key         string
 	)
+
 	cmd := &cobra.Command{
 		Use:   "analyze [INPUT...]",
 		Short: "Diagnose a Raft cluster from its logs (the default command)",
@@ -92,11 +93,13 @@ interrupt during the analysis terminates it.`,
 			if err != nil {
 				return err
 			}
+
 			for i := range outs {
 				if outs[i] == (output{format: "text"}) && !full {
 					outs[i].format = "summary"
 				}
 			}
+
 			threshold, err := parseFailLevel(failOn)
 			if err != nil {
 				return err
@@ -110,6 +113,7 @@ interrupt during the analysis terminates it.`,
 			if q.patience < 0 || q.jobs < 0 {
 				return usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
 			}
+
 			if o := string(q.givenOutcome); o != "" && !slices.Contains(testOutcomes, o) {
 				return usagef("--test-outcome %s: unknown outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
 			}
@@ -119,14 +123,17 @@ interrupt during the analysis terminates it.`,
 			if err := w.check(); err != nil {
 				return err
 			}
+
 			if evidenceOut != "" {
 				if err := checkEvidenceDir(evidenceOut); err != nil {
 					return err
 				}
 			}
+
 			if q.redactor, err = newRedactor(redacts, cmd.Flags().Changed("redact-key"), key); err != nil {
 				return err
 			}
+
 			q.stdin, q.formatFiles, q.module = cmd.InOrStdin(), formats, gotest.FindModule(".")
 			q.test.Outcome = q.givenOutcome
 			if err := q.takeTestOutput(); err != nil {
@@ -135,6 +142,7 @@ interrupt during the analysis terminates it.`,
 			return runAnalyze(cmd.Context(), q, w, outs, evidenceOut, threshold, cmd.OutOrStdout(), cmd.ErrOrStderr(), quiet, color)
 		},
 	}
+
 	outputFlag(cmd, &specs, analyzeFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
@@ -210,6 +218,7 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 		}
 	default:
 		defer logs.Close()
+
 		r, err = logs.diagnoseThen(ctx, judged, func(r *openedLogs, rep *raftdiag.Report) error {
 			if q.unreadFailure != "" {
 				rep.Notes = slices.Insert(rep.Notes, 0, q.unreadFailure)
@@ -221,6 +230,7 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 				r.Lanes(rep, judged.recorder)
 				r.Messages(rep)
 			}
+
 			if draws {
 				since, until, err := w.resolve(end(rep.Inputs))
 				if err != nil {
@@ -325,14 +335,17 @@ func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
 		if in.Error == nil || in.IsPassedOver {
 			continue
 		}
-		if bad++; bad <= maxListed {
+		bad++
+		if bad <= maxListed {
 			text, _, _ := strings.Cut(report.Safe(*in.Error), " (hint: ") // the report has the hints
 			fmt.Fprintf(w, "raftdiag: warning: %s\n", text)
 		}
 	}
+
 	if bad > maxListed {
 		fmt.Fprintf(w, "raftdiag: warning: %d more inputs have errors (analyze --full lists them)\n", bad-maxListed)
 	}
+
 	for _, n := range notes {
 		fmt.Fprintf(w, "raftdiag: warning: %s\n", report.Safe(n))
 	}
@@ -363,6 +376,7 @@ func inputsOr(cmd *cobra.Command, args []string) ([]string, error) {
 				arg, cmp.Or(label, "LABEL"))
 		}
 	}
+
 	if len(args) > 0 {
 		return args, nil
 	}

@@ -15,9 +15,11 @@ func (q query) arguments(w window) string {
 		isStdin := name == "-" || strings.HasSuffix(name, "=-")
 		return isStdin || strings.Contains(name, "/dev/") || strings.Contains(name, "/proc/self/")
 	}
+
 	if len(q.inputs) == 0 || q.redactor != nil || slices.ContainsFunc(q.inputs, isStream) {
 		return ""
 	}
+
 	var words []string
 	add := func(flag string, values ...string) {
 		for _, value := range values {
@@ -26,6 +28,7 @@ func (q query) arguments(w window) string {
 			}
 		}
 	}
+
 	add("--format-file", q.formatFiles...)
 	add("--group", q.groups...)
 	add("--since", w.since)
@@ -37,6 +40,7 @@ func (q query) arguments(w window) string {
 	if q.complete {
 		words = append(words, "--complete")
 	}
+
 	words = append(words, shell.Files(q.inputs...))
 	if q.testOutput != "" {
 		words = append(words, shell.Files(q.testOutput))

@@ -140,7 +140,8 @@ func readCase(t testing.TB, path string) caseFile {
 			c.stdin = unescape(f.Data)
 		case "want":
 			for line := range strings.Lines(string(f.Data)) {
-				if line = strings.TrimSpace(line); line != "" {
+				line = strings.TrimSpace(line)
+				if line != "" {
 					c.want = append(c.want, line)
 				}
 			}

@@ -46,15 +46,18 @@ type child struct {
 func (c *child) run() (code int, err error) {
 	cmd := exec.Command(c.args[0], c.args[1:]...)
 	cmd.Env, cmd.SysProcAttr = append(os.Environ(), c.env...), c.attributes
-	if cmd.Stdin = c.stdin; c.stdin == nil {
+	cmd.Stdin = c.stdin
+	if c.stdin == nil {
 		cmd.Stdin = os.Stdin
 	}
+
 	var streams []*stream
 	defer func() {
 		for _, s := range streams {
 			s.in.Close()
 		}
 	}()
+
 	open := func(to io.Writer) (*os.File, error) {
 		if c.dumps != "" && isTerminal(to) {
 			to = &godump.Folder{To: to, Kept: c.dumps, Keeps: true}
@@ -66,6 +69,7 @@ func (c *child) run() (code int, err error) {
 		}
 		return out, err
 	}
+
 	switch {
 	case c.copy == nil:
 		cmd.Stdout, cmd.Stderr = c.stdout, c.stderr
@@ -87,27 +91,33 @@ func (c *child) run() (code int, err error) {
 			}
 		}
 	}
+
 	// A child would inherit our ignored SIGPIPE. Installing a handler gives it the default action instead.
 	signals := make(chan os.Signal, 16)
 	signal.Notify(signals, forwardedSignals...)
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	defer signal.Ignore(syscall.SIGPIPE)
 	defer signal.Stop(signals)
+
 	signalOwner.Add(1)
 	err = cmd.Start()
 	for _, s := range streams {
 		s.out.Close()
 	}
+
 	switch {
 	case errors.Is(err, exec.ErrNotFound) || errors.Is(err, fs.ErrNotExist):
 		return exitNotFound, err
 	case err != nil:
 		return exitNotRun, err
 	}
+
 	ended := make(chan struct{})
 	defer close(ended)
+
 	go func() {
 		defer abort.ExitOnPanic()
+
 		for {
 			select {
 			case s := <-signals:
@@ -122,17 +132,21 @@ func (c *child) run() (code int, err error) {
 			}
 		}
 	}()
+
 	for _, s := range streams {
 		go s.pass()
 	}
+
 	err = cmd.Wait()
 	for _, s := range streams {
 		s.over.Store(true)
 		_ = s.in.SetReadDeadline(time.Now().Add(lateOutput)) // without deadline support, wait for EOF
 	}
+
 	for _, s := range streams {
 		<-s.done
 	}
+
 	if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
 		return 0, err
 	}
@@ -160,9 +174,11 @@ func (s *stream) pass() {
 	defer close(s.done)
 	defer s.lines.end()
 	defer s.in.Close()
+
 	if folder, ok := s.to.(*godump.Folder); ok {
 		defer folder.Close()
 	}
+
 	buf := make([]byte, 64<<10)
 	for {
 		n, err := s.in.Read(buf)
@@ -174,10 +190,12 @@ func (s *stream) pass() {
 			if _, err := s.to.Write(shown); err != nil {
 				return
 			}
-			if s.lines.add(buf[:n]); s.betweenLines != nil && (buf[n-1] == '\n' || s.to == io.Discard) {
+			s.lines.add(buf[:n])
+			if s.betweenLines != nil && (buf[n-1] == '\n' || s.to == io.Discard) {
 				s.betweenLines()
 			}
 		}
+
 		if err != nil {
 			return
 		}

@@ -28,6 +28,7 @@ func newCluster() *cobra.Command {
 		list   bool
 		lab    virtualRun
 	)
+
 	cmd := &cobra.Command{
 		Use:   "cluster",
 		Short: "Run a Raft cluster with injected faults and record its logs",
@@ -56,6 +57,7 @@ receives truth.json, which records what happened to every message and proposal.`
 			if list {
 				return listFaults(stdout)
 			}
+
 			warnLateFaults(cmd.ErrOrStderr(), faults)
 			var err error
 			if lab.on {
@@ -70,6 +72,7 @@ receives truth.json, which records what happened to every message and proposal.`
 			if c.Faults, err = parseFaults(faults); err != nil {
 				return err
 			}
+
 			if !hasPositiveSettings(&c) {
 				return usagef("--nodes, --groups, --rate and --timeout must be greater than 0")
 			}
@@ -82,6 +85,7 @@ receives truth.json, which records what happened to every message and proposal.`
 			return runCluster(cmd.Context(), c, out, stdout)
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.IntVar(&c.Nodes, "nodes", 3, "number of nodes")
 	flags.IntVar(&c.Groups, "groups", 1, "number of Raft groups on each node")
@@ -150,11 +154,13 @@ func parseFault(text string) (cluster.Fault, error) {
 	if err == nil {
 		return f, nil
 	}
+
 	name, _, _ := strings.Cut(text, ":")
 	names := faultNames()
 	if slices.Contains(names, name) {
 		return f, usagef("fault %s: %w (hint: raftdiag cluster --list-faults)", text, err)
 	}
+
 	hint := cmp.Or(didYouMean(name, names), " (hint: raftdiag cluster --list-faults)")
 	return f, usagef("unknown fault %q%s", name, hint)
 }
@@ -209,16 +215,19 @@ func openLogs(dir string, stdout io.Writer) (*clusterLogs, error) {
 func (l *clusterLogs) node(n uint64) io.Writer {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	if l.dir == "" {
 		p := &prefixed{logs: l, prefix: fmt.Sprintf("node%d | ", n)}
 		l.tails = append(l.tails, p)
 		return p
 	}
+
 	f, err := os.Create(filepath.Join(l.dir, fmt.Sprintf("node%d.log", n)))
 	if err != nil {
 		l.fail(err)
 		return io.Discard
 	}
+
 	l.files = append(l.files, f)
 	return f
 }
@@ -255,6 +264,7 @@ type prefixed struct {
 func (p *prefixed) Write(b []byte) (int, error) {
 	p.logs.mu.Lock()
 	defer p.logs.mu.Unlock()
+
 	n := len(b)
 	p.out = p.out[:0]
 	for {
@@ -268,6 +278,7 @@ func (p *prefixed) Write(b []byte) (int, error) {
 		p.out = append(p.out, b[:i+1]...)
 		p.rest, b = p.rest[:0], b[i+1:]
 	}
+
 	if len(p.out) > 0 {
 		if _, err := p.logs.out.Write(p.out); err != nil {
 			p.logs.fail(err)
@@ -295,6 +306,7 @@ func listFaults(w io.Writer) error {
 		if i > 0 {
 			p.line("")
 		}
+
 		p.line(f.Name)
 		p.text("  ", f.Doc)
 		p.text("  ", "expected diagnosis: "+expectation(f))
@@ -305,6 +317,7 @@ func listFaults(w io.Writer) error {
 			}
 			p.hanging("  "+param.Name+": ", "    ", param.Doc+def)
 		}
+
 		p.hanging("  when: ", "    ", f.DefaultSchedule()+" (at=, for=)")
 		p.text("  ", "--fault "+f.Example)
 	}
@@ -317,12 +330,14 @@ func expectation(f cluster.FaultInfo) string {
 	for _, v := range f.OrVerdict {
 		verdicts = append(verdicts, string(v))
 	}
+
 	s := strings.Join(verdicts, " or ")
 	var names []string
 	for _, p := range points(f) {
 		p = cmp.Or(p, "no failure point")
 		names = append(names, p)
 	}
+
 	if len(names) > 0 {
 		s += ", " + strings.Join(names, " or ")
 	}

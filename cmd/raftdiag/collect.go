@@ -54,6 +54,7 @@ archive's missed.md.
 			if err != nil {
 				return err
 			}
+
 			system, err := systemNamed(args[0], packs)
 			if err != nil {
 				return err
@@ -61,15 +62,18 @@ archive's missed.md.
 			if method != "" && !slices.Contains(collect.Ways(), method) {
 				return usagef("--by must be one of %s, not %q%s", strings.Join(collect.Ways(), ", "), method, didYouMean(method, collect.Ways()))
 			}
+
 			o.Packs, o.Way, o.Nodes = packs, collect.Way(method), args[1:]
 			for _, n := range o.Nodes {
 				if strings.HasPrefix(n, "-") || strings.ContainsAny(n, " \t\n") {
 					return usagef("invalid node name %q", n)
 				}
 			}
+
 			if o.URL, err = withoutUser(o.URL); err != nil {
 				return err
 			}
+
 			script, err := collect.Script(system, o)
 			if errors.Is(err, collect.ErrNoScript) {
 				return usagef("there is no collection script for %s (hint: raftdiag explain commands %s; "+
@@ -81,6 +85,7 @@ archive's missed.md.
 			if cmd.Flags().Changed("minutes") && o.Minutes <= 0 {
 				return usagef("--minutes must be at least 1")
 			}
+
 			for _, flag := range collect.ListUnusedFlags(system, o) {
 				if cmd.Flags().Changed(flag) {
 					fmt.Fprintf(cmd.ErrOrStderr(),
@@ -88,6 +93,7 @@ archive's missed.md.
 						flag, packs.Info(system).Title)
 				}
 			}
+
 			if origin := collect.Origin(system, packs); origin != "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "raftdiag: "+origin)
 			}
@@ -97,6 +103,7 @@ archive's missed.md.
 			return nil
 		},
 	}
+
 	formatFileFlag(cmd, &files)
 	f := cmd.Flags()
 	f.StringVar(&method, "by", "", "reach the nodes by `METHOD`: ssh, local, docker or kubectl (default depends on the system)")

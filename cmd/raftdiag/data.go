@@ -31,6 +31,7 @@ host. Stop the server first for a consistent result.`,
 			if len(args) == 0 {
 				return usagef("missing directory (hint: raftdiag data /var/lib/etcd)")
 			}
+
 			for _, arg := range args {
 				dirs, _ := datadir.Find(arg)
 				if len(dirs) == 0 {
@@ -39,6 +40,7 @@ host. Stop the server first for a consistent result.`,
 					}
 					return exitError{exitNoEvent, errNoDirectory(arg)}
 				}
+
 				for _, dir := range dirs {
 					d, err := datadir.Read(cmd.Context(), dir)
 					if err != nil {
@@ -70,18 +72,22 @@ func readDirectories(ctx context.Context, inputs []string) (logs []string, held 
 				prefix, path = label+"=", file
 			}
 		}
+
 		dirs, others := datadir.Find(path)
 		if len(dirs) == 0 || in == "-" {
 			logs = append(logs, in)
 			continue
 		}
+
 		for _, other := range others {
 			logs = append(logs, prefix+other)
 		}
+
 		for _, dir := range dirs {
 			if slices.Contains(seen, dir) {
 				continue
 			}
+
 			seen = append(seen, dir)
 			d, err := datadir.Read(ctx, dir)
 			if err != nil {
@@ -91,6 +97,7 @@ func readDirectories(ctx context.Context, inputs []string) (logs []string, held 
 			if prefix != "" && len(dirs) == 1 {
 				d.Label = strings.TrimSuffix(prefix, "=")
 			}
+
 			text := d.String()
 			held = append(held, parser.Held{Name: dir, Size: int64(len(text)), Open: func() io.ReadSeekCloser {
 				return heldText{strings.NewReader(text)}

@@ -65,16 +65,19 @@ With --voice transport, only the verdict and the failure point are compared.`,
 			if reason := d.config.Voice.Hides(d.info.Name); reason != "" {
 				return usagef("--voice %s cannot show %s: %s (hint: --voice readyloop)", voice, d.info.Name, reason)
 			}
+
 			if d.config.Voice == cluster.Transport {
 				d.info.Causes = nil // messages show where an entry stopped, not why a process held it back
 			}
 			if d.config.Duration <= 0 {
 				return usagef("--for must be greater than 0 (hint: omit it to use the default)")
 			}
+
 			fault, err := parseFault(d.text)
 			if err != nil {
 				return err
 			}
+
 			d.config.Faults = []cluster.Fault{fault}
 			if err := d.config.Check(); err != nil {
 				return usagef("%w", err)
@@ -82,6 +85,7 @@ With --voice transport, only the verdict and the failure point are compared.`,
 			return d.run(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs")
 	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR` (by default they are removed)")
@@ -133,9 +137,11 @@ func faultFor(hypothesis string) (cluster.FaultInfo, bool) {
 		name, ok := showcases[hypothesis]
 		return f.Hypothesis == hypothesis && (!ok || f.Name == name)
 	})
+
 	if i < 0 {
 		return cluster.FaultInfo{}, false
 	}
+
 	f := list[i]
 	f.OrHypothesis = nil
 	return f, true
@@ -153,12 +159,14 @@ func demoFault(arg string) (cluster.FaultInfo, string, error) {
 		}
 		return f, f.Name, nil
 	}
+
 	if d, ok := hypotheses.Lookup(arg); ok && d.Class == "hypothesis" {
 		if f, ok := faultFor(d.Name); ok {
 			return f, f.Name, nil
 		}
 		return cluster.FaultInfo{}, "", usagef("the reference cluster has no fault that causes %s (hint: raftdiag cluster --list-faults)", d.Name)
 	}
+
 	hint := cmp.Or(didYouMean(arg, demoNames()), " (hint: raftdiag cluster --list-faults)")
 	return cluster.FaultInfo{}, "", usagef("unknown fault or hypothesis %q%s", arg, hint)
 }
@@ -171,20 +179,24 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 		}
 		defer func() { err = errors.Join(err, abort.RemoveAll(dir)) }()
 	}
+
 	done := d.tick(stderr)
 	err = runCluster(ctx, d.config, dir, io.Discard)
 	done()
 	if err != nil {
 		return err
 	}
+
 	r, err := d.diagnose(context.WithoutCancel(ctx), dir)
 	if err != nil {
 		return err
 	}
+
 	differs := difference(r, d.info)
 	err = buffered(stdout, func(w io.Writer) error {
 		o, footer := renderOptions(stdout, d.color), d.verdict(differs)
-		if o.Rows = demoRows - strings.Count(footer, "\n"); d.keep != "" {
+		o.Rows = demoRows - strings.Count(footer, "\n")
+		if d.keep != "" {
 			o.Arguments = shell.Files(d.keep)
 		}
 		if err := report.Brief(w, r, o); err != nil {
@@ -193,6 +205,7 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 		_, err := io.WriteString(w, footer)
 		return err
 	})
+
 	if err != nil && !isClosed(err) {
 		return err
 	}
@@ -216,6 +229,7 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, er
 		defer func() { err = errors.Join(err, os.Chdir(home)) }()
 		dir = ""
 	}
+
 	logs, err := filepath.Glob(filepath.Join(dir, "node*.log"))
 	if err != nil {
 		return nil, err
@@ -253,13 +267,16 @@ func (d *demo) tick(w io.Writer) (done func()) {
 	if !isTerminal(w) {
 		return func() {}
 	}
+
 	quit, gone := make(chan struct{}), make(chan struct{})
 	end := time.Now().Add(d.config.Duration)
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(gone)
+
 		t := time.NewTicker(200 * time.Millisecond)
 		defer t.Stop()
+
 		for {
 			left := max(time.Until(end), 0).Round(time.Second)
 			fmt.Fprintf(w, "\r\x1b[Kcluster running with %s, %s left", d.config.Faults[0], left)
@@ -286,10 +303,12 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		}
 		out = append(out, "the "+what+" is "+strings.Join(got, ", ")+", expected "+strings.Join(want, " or "))
 	}
+
 	verdict := raftdiag.RunVerdict("none")
 	if r.Verdict != nil {
 		verdict = *r.Verdict
 	}
+
 	if verdict != want.Verdict && !slices.Contains(want.OrVerdict, verdict) {
 		verdicts := []string{string(want.Verdict)}
 		for _, v := range want.OrVerdict {
@@ -297,12 +316,14 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		}
 		wrong("verdict", []string{string(verdict)}, verdicts...)
 	}
+
 	right := points(want)
 	var found, causes []string
 	for _, g := range r.Groups {
 		for _, v := range g.Violations {
 			causes = append(causes, v.Name)
 		}
+
 		for _, e := range g.Episodes {
 			if e.FailurePoint == nil {
 				if e.Impact == raftdiag.NoImpact { // a degraded episode has only causes
@@ -312,6 +333,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 				}
 				continue
 			}
+
 			if !slices.Contains(found, *e.FailurePoint) {
 				found = append(found, *e.FailurePoint)
 			}
@@ -320,6 +342,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 			}
 		}
 	}
+
 	switch {
 	case len(right) == 0:
 		if len(found) > 0 {
@@ -329,6 +352,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 	case len(found) == 0 || slices.ContainsFunc(found, func(p string) bool { return !slices.Contains(right, p) }):
 		wrong("failure point", found, right...)
 	}
+
 	if len(want.Causes) > 0 && verdict != raftdiag.Healthy && !slices.ContainsFunc(causes, func(c string) bool {
 		return slices.Contains(want.Causes, c)
 	}) {

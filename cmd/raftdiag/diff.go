@@ -33,6 +33,7 @@ func newDiff() *cobra.Command {
 		quiet       bool
 		minSlowdown time.Duration
 	)
+
 	cmd := &cobra.Command{
 		Use:   "diff GOOD BAD",
 		Short: "Compare a bad run with a good one: divergence and slowdowns",
@@ -67,6 +68,7 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 			if args[0] == "-" && args[1] == "-" {
 				return usagef("only one of the two runs can be read from standard input")
 			}
+
 			if err := refuseOverwritingInputs(outs, args); err != nil {
 				return err
 			}
@@ -79,23 +81,27 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 			if q.formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+
 			q.stdin, q.formatFiles = cmd.InOrStdin(), formats
 			r, err := compare(cmd.Context(), q, args[0], args[1], minSlowdown, cmd.ErrOrStderr(), quiet)
 			if err != nil {
 				return err
 			}
+
 			err = writeAll(outs, cmd.OutOrStdout(), report.Options{}, func(format string, w io.Writer, _ report.Options) error {
 				if format == "json" {
 					return diffJSON(w, r)
 				}
 				return diffText(w, r)
 			})
+
 			if err != nil || r.Same {
 				return err
 			}
 			return exit(exitDiffers)
 		},
 	}
+
 	outputFlag(cmd, &specs, diffFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
@@ -118,6 +124,7 @@ func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Du
 			runs[i] = diff.Survey(r, l.proposals)
 			return nil
 		})
+
 		m.clear()
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", report.Safe(input), err)
@@ -162,6 +169,7 @@ func diffText(w io.Writer, r *diff.Result) error {
 	if r.Same {
 		head = "NO DIFFERENCE FOUND"
 	}
+
 	line("%s", head)
 	line("good       %s", side(r.Good))
 	line("bad        %s", side(r.Bad))
@@ -171,6 +179,7 @@ func diffText(w io.Writer, r *diff.Result) error {
 		} else {
 			line("")
 		}
+
 		for _, c := range g.Verdicts {
 			switch {
 			case c.Name == "verdict":
@@ -181,17 +190,21 @@ func diffText(w io.Writer, r *diff.Result) error {
 				line("resolved   %s", c.Name)
 			}
 		}
+
 		if g.First != nil {
 			divergence(line, g.First)
 		}
+
 		for _, s := range g.Slower {
 			line("slower     %s, %s to %s: median %s, was %s; p90 %s, was %s",
 				s.Role, phrase.Stage(s.From), phrase.Stage(s.To), short(s.Bad.Median), short(s.Good.Median), short(s.Bad.Most), short(s.Good.Most))
 		}
 	}
+
 	for _, n := range r.Notes {
 		line("note       %s", n)
 	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -219,11 +232,13 @@ func divergence(line func(string, ...any), d *diff.Divergence) {
 	if d.At != nil {
 		where = append(where, fmt.Sprintf("%s:%d", report.Safe(d.At.Source), d.At.Line))
 	}
+
 	line("diverges   %s", strings.Join(where, ", "))
 	line("           bad: %s", report.Safe(d.Bad))
 	if d.Good != "" {
 		line("           good: %s", d.Good)
 	}
+
 	if len(d.Followers) > 0 {
 		var gates []string
 		for _, f := range d.Followers {

@@ -18,6 +18,7 @@ func newDigest() *cobra.Command {
 		formats []string
 		quiet   bool
 	)
+
 	cmd := &cobra.Command{
 		Use:   "digest [INPUT...]",
 		Short: "Summarise any logs on one page, without a diagnosis",
@@ -40,6 +41,7 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+
 			m := newMeter(cmd.ErrOrStderr(), quiet)
 			o.Stdin, o.Progress, o.RedactKey = cmd.InOrStdin(), m.progress(), os.Getenv(redactKeyVariable)
 			page, err := digest.Page(cmd.Context(), inputs, o)
@@ -52,12 +54,14 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 			case err != nil:
 				return err
 			}
+
 			if _, err := io.WriteString(cmd.OutOrStdout(), page); err != nil && !isClosed(err) {
 				return fmt.Errorf("write the digest: %w", err)
 			}
 			return nil
 		},
 	}
+
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.IntVar(&o.Budget, "budget", digest.DefaultBudget, "maximum size of the page in `BYTES`")

@@ -26,6 +26,7 @@ func newEvents() *cobra.Command {
 		jobs    int
 		quiet   bool
 	)
+
 	cmd := &cobra.Command{
 		Use:   "events [INPUT...]",
 		Short: "Print the parsed events as JSON lines",
@@ -39,19 +40,23 @@ log. Output starts once all input has been read.`,
 			if inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
+
 			described, err := formatFiles(formats)
 			if err != nil {
 				return err
 			}
+
 			stderr := cmd.ErrOrStderr()
 			m := newMeter(stderr, quiet)
 			if quiet {
 				stderr = io.Discard
 			}
+
 			o := parser.Options{Stdin: cmd.InOrStdin(), Workers: jobs, Formats: described, Progress: m.progress()}
 			return events(cmd.Context(), inputs, o, m, cmd.OutOrStdout(), stderr)
 		},
 	}
+
 	formatFileFlag(cmd, &formats)
 	cmd.Flags().IntVar(&jobs, "jobs", 0, "use `N` CPUs (default all)")
 	cmd.Flags().BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
@@ -63,11 +68,13 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 		mu     sync.Mutex
 		spools []*spool
 	)
+
 	defer func() {
 		for _, s := range spools {
 			err = errors.Join(err, s.close())
 		}
 	}()
+
 	o.Open = func(source string, order int) func(*raftdiag.Event) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -75,12 +82,14 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 		spools = append(spools, s)
 		return s.add
 	}
+
 	r, err := parser.Read(ctx, inputs, o)
 	m.clear()
 	if err != nil {
 		return err
 	}
 	defer r.Close()
+
 	warn(stderr, r.Inputs, r.Notes)
 	slices.SortStableFunc(spools, func(a, b *spool) int { return a.order - b.order })
 	var count int64
@@ -93,6 +102,7 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 		}
 		return nil
 	})
+
 	switch {
 	case isClosed(err):
 		return nil
@@ -128,16 +138,19 @@ func (s *spool) add(e *raftdiag.Event) {
 	if s.err != nil || e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
 	}
+
 	s.count++
 	var who uint64
 	if e.Node == 0 {
 		v := writerKey{e.Writer, e.Group}
-		if who = s.writers[v]; who == 0 {
+		who = s.writers[v]
+		if who == 0 {
 			s.list = append(s.list, v)
 			who = uint64(len(s.list))
 			s.writers[v] = who
 		}
 	}
+
 	s.line = e.AppendJSON(s.line[:0])
 	var head [2 * binary.MaxVarintLen64]byte
 	n := binary.PutUvarint(head[:], who)
@@ -164,6 +177,7 @@ func (s *spool) writeTo(w io.Writer, node func(source, writer, group string) raf
 	if s.err != nil {
 		return s.err
 	}
+
 	var from io.Reader = &s.buf
 	if s.file != nil {
 		if _, err := s.file.Seek(0, io.SeekStart); err != nil {
@@ -171,20 +185,24 @@ func (s *spool) writeTo(w io.Writer, node func(source, writer, group string) raf
 		}
 		from = io.MultiReader(s.file, &s.buf)
 	}
+
 	nodes := make([]raftdiag.NodeID, len(s.list)+1)
 	for i, v := range s.list {
 		nodes[i+1] = node(s.source, v.writer, v.group)
 	}
+
 	in := bufio.NewReaderSize(from, 64<<10)
 	for range s.count {
 		who, err := binary.ReadUvarint(in)
 		if err != nil {
 			return err
 		}
+
 		size, err := binary.ReadUvarint(in)
 		if err != nil {
 			return err
 		}
+
 		s.line = append(s.line[:0], make([]byte, size)...)
 		if _, err := io.ReadFull(in, s.line); err != nil {
 			return err

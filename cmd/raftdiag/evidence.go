@@ -25,16 +25,19 @@ func (r *openedLogs) evidence(ctx context.Context, q query, rep *raftdiag.Report
 	if q.redactor == nil {
 		return evidence.Cut(ctx, r.Logs, rep, search)
 	}
+
 	// Unredacted lines must never be written to dir, even temporarily.
 	var err error
 	if search.Dir, err = abort.MkdirTemp("raftdiag-redact-*"); err != nil {
 		return nil, err
 	}
 	defer abort.RemoveAll(search.Dir)
+
 	minimal, err := evidence.Cut(ctx, r.Logs, rep, search)
 	if err != nil {
 		return nil, err
 	}
+
 	q.redactor.LearnReport(rep)
 	if err := minimal.Learn(search.Dir, q.redactor); err != nil {
 		return nil, err
@@ -68,18 +71,22 @@ func reproduce(s *evidence.Slice, q query, dir string) string {
 	if q.patience > 0 {
 		command += fmt.Sprintf(" --patience %d", q.patience)
 	}
+
 	for _, f := range q.formatFiles {
 		command += " --format-file " + shell.Quote(f)
 	}
+
 	files := s.Files(dir)
 	if !slices.ContainsFunc(files, func(f string) bool { // it needs a label, or a directory scan would skip it
 		return strings.Contains(f, "=") || intake.NoLog(filepath.Ext(f)) || strings.HasPrefix(filepath.Base(f), ".")
 	}) {
 		files = []string{dir}
 	}
+
 	if f := q.test.Failure; dependsOnOutput(f) && len(q.held) == 0 {
 		files = append(files, f.Shown.Source)
 	}
+
 	early := ""
 	if !s.Minimal {
 		early = " (minimisation stopped early)"

@@ -26,6 +26,7 @@ func copyRun(o commandOutput, r *gotest.Run, withSubtests bool) (*excerpt, error
 	if err != nil {
 		return nil, err
 	}
+
 	before, copyErr := r.Copy(file, o.text, withSubtests)
 	size, err := file.Seek(0, io.SeekCurrent)
 	if err := errors.Join(copyErr, err); err != nil {
@@ -48,12 +49,14 @@ func (e *excerpt) skipTo(line int64) error {
 	var skipped int64
 	for e.before < line-1 {
 		text, err := in.ReadSlice('\n')
-		if skipped += int64(len(text)); err == nil {
+		skipped += int64(len(text))
+		if err == nil {
 			e.before++
 		} else if !errors.Is(err, bufio.ErrBufferFull) {
 			return err
 		}
 	}
+
 	e.text = io.NewSectionReader(e.text, skipped, e.text.Size()-skipped)
 	return nil
 }

@@ -82,6 +82,7 @@ func verdictCode(v *raftdiag.RunVerdict) int {
 	if v == nil {
 		return exitNoEvent
 	}
+
 	switch *v {
 	case raftdiag.Healthy, raftdiag.Degraded:
 		return exitHealthy

@@ -58,6 +58,7 @@ Other topics:
 			if len(args) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
+
 			var words []string
 			for _, s := range explainable() {
 				for _, t := range s.topics {
@@ -72,6 +73,7 @@ Other topics:
 			if err != nil {
 				return err
 			}
+
 			packs := formats.Packs()
 			p := page{width: pageWidth(out), advice: remedies.Advisor{Packs: packs}}
 			if system != "" {
@@ -81,12 +83,14 @@ Other topics:
 				}
 				p.system = s
 			}
+
 			if err := p.explain(args, formats, cmd.InOrStdin()); err != nil {
 				return err
 			}
 			return p.print(out)
 		},
 	}
+
 	cmd.Flags().StringVar(&system, "system", "", "show the commands for `SYSTEM`, such as etcd, k3s or consul")
 	formatFileFlag(cmd, &files)
 	_ = cmd.RegisterFlagCompletionFunc("system", cobra.FixedCompletions(systemNames(nil), cobra.ShellCompDirectiveNoFileComp))
@@ -112,11 +116,13 @@ func explainable() []section {
 		{"violation", "Safety violations"},
 		{"note", "Notes"},
 	}
+
 	all := hypotheses.Catalogue()
 	states := section{title: "States"}
 	for _, s := range lookup.States() {
 		states.topics = append(states.topics, topic{s.Label, s.Title, func(p *page) { p.cards([]lookup.Card{s.Card()}) }})
 	}
+
 	list := []section{states}
 	for _, c := range classes {
 		s := section{title: c.title}
@@ -127,16 +133,19 @@ func explainable() []section {
 		}
 		list = append(list, s)
 	}
+
 	list = append(list,
 		ruleSection("a hand-written Raft", hypotheses.Rules()),
 		contractSection(),
 		ruleSection("a program on hashicorp/raft", hypotheses.HashicorpRules()),
 		ruleSection("a Go program's own code", hypotheses.ProbeRules()),
 		mistakeSection(), openraftSection())
+
 	logs := section{title: "Log formats"}
 	for _, f := range parser.Formats() {
 		logs.topics = append(logs.topics, topic{f.Name, firstSentence(f.Doc), func(p *page) { p.format(f) }})
 	}
+
 	return append(list, logs, section{"More", []topic{
 		{"commands", "read-only status commands for each system", (*page).commands},
 		{"gates", "the stages of a write, and the hypothesis for a failure at each", (*page).gates},
@@ -161,7 +170,8 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 	text := strings.Join(args, " ")
 	switch {
 	case len(args) == 0:
-		if stdin = findPiped(stdin); stdin == nil {
+		stdin = findPiped(stdin)
+		if stdin == nil {
 			p.list(explainable())
 			return nil
 		}
@@ -179,6 +189,7 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 	case text != "-":
 		stdin = nil
 	}
+
 	index, err := lookup.NewIndex(formats)
 	switch {
 	case err != nil:
@@ -190,6 +201,7 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 	case strings.Contains(text, " "):
 		return usagef("no known name or log line matches %q (hint: leave out its values, or run raftdiag analyze on the whole log)", text)
 	}
+
 	var names []string
 	for _, s := range explainable() {
 		for _, t := range s.topics {
@@ -210,12 +222,14 @@ func (p *page) explainName(name string) bool {
 		found = true
 		t.show(p)
 	}
+
 	if d, ok := hypotheses.Lookup(name); ok {
 		name = d.Name // resolves an ID such as H3
 	}
 	if s, ok := lookup.FindState(name); ok {
 		name = s.Label
 	}
+
 	for _, s := range explainable() {
 		for _, t := range s.topics {
 			if strings.EqualFold(t.name, name) {
@@ -270,6 +284,7 @@ func (p *page) hanging(first, rest, s string) {
 		line += word
 		empty = false
 	}
+
 	if !empty || strings.TrimSpace(first) != "" {
 		p.line(strings.TrimRight(line, " "))
 	}
@@ -306,6 +321,7 @@ func (p *page) list(sections []section) {
 			wide = max(wide, len(t.name))
 		}
 	}
+
 	for i, s := range sections {
 		if len(s.topics) == 0 {
 			continue
@@ -318,6 +334,7 @@ func (p *page) list(sections []section) {
 			p.hanging(fmt.Sprintf("  %-*s  ", wide, t.name), strings.Repeat(" ", wide+4), t.title)
 		}
 	}
+
 	p.line("")
 	p.line(`For details, run raftdiag explain NAME or raftdiag explain "LOG LINE".`)
 }
@@ -331,6 +348,7 @@ func (p *page) doc(d hypotheses.Doc) {
 	if d.ID != "" {
 		head = d.ID + " " + head
 	}
+
 	p.hanging(head+" ("+classTitles[d.Class]+"): ", "  ", d.Title)
 	p.block("What it means", d.Doc)
 	p.block("The Raft rule involved", d.Rule)
@@ -343,9 +361,11 @@ func (p *page) doc(d hypotheses.Doc) {
 		p.remedies(d.Name)
 		p.alike(d.Name)
 	}
+
 	if d.Class != "hypothesis" {
 		return
 	}
+
 	var causes []string
 	for _, c := range hypotheses.Catalogue() {
 		for _, u := range c.Under {
@@ -397,6 +417,7 @@ func (p *page) exitCodes() {
 	for _, c := range exitCodes {
 		p.hanging(fmt.Sprintf("  %2d  ", c.code), "      ", c.doc)
 	}
+
 	p.line("")
 	p.text("",
 		"run exits with the code of its command, or with 3 if that is 0 and --fail-on unsafe finds a violation. "+
@@ -453,6 +474,7 @@ func (p *page) limits() {
 		p.line("")
 		p.hanging("  - ", "    ", l)
 	}
+
 	p.line("")
 	p.text("", "Causes that logs cannot distinguish. If a report identifies one of them, check the others too:")
 	for _, c := range hypotheses.Alikes() {
@@ -487,6 +509,7 @@ func (p *page) formatFiles() {
 	} {
 		p.line("    " + l)
 	}
+
 	p.line("")
 	for _, c := range []struct{ command, doc string }{
 		{"raftdiag formats kinds", "list the event kinds and their placeholders"},
@@ -515,12 +538,14 @@ func (p *page) logging() {
 	p.line("")
 	var texts []string
 	titles := map[string][]string{} // of the systems that share a text
+
 	for _, pack := range p.advice.Packs.All() {
 		if pack.Logging != "" && titles[pack.Logging] == nil {
 			texts = append(texts, pack.Logging)
 		}
 		titles[pack.Logging] = append(titles[pack.Logging], pack.Title)
 	}
+
 	for _, text := range texts {
 		p.hanging(fmt.Sprintf("  %-22s ", strings.Join(titles[text], ", ")), strings.Repeat(" ", 25), text)
 	}

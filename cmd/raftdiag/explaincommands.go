@@ -35,12 +35,14 @@ func (p *page) commands() {
 			if len(list) == 0 {
 				continue
 			}
+
 			p.line("")
 			if title := s.Title; title != string(s.System) && s.System != raftdiag.UnknownSystem {
 				p.line(title + " (" + string(s.System) + ")")
 			} else {
 				p.line(title)
 			}
+
 			for _, c := range list {
 				p.line("    " + c.Run) // never wrapped, so that it can be copied
 				what := "confirms or rules out " + strings.Join(c.Decides, ", ")
@@ -50,21 +52,25 @@ func (p *page) commands() {
 				p.text("      ", "on "+c.On+": "+what)
 			}
 		}
+
 		p.line("")
 		p.text("", "These distributions have their own certificates and tools: "+strings.Join(distributions, ", ")+".")
 		return
 	}
+
 	title := p.advice.Packs.Info(p.system).Title
 	list := p.advice.Commands(p.system)
 	if len(list) == 0 {
 		p.text("", "No status command is known for "+title+". Use its logs instead: see raftdiag explain logging.")
 		return
 	}
+
 	p.text("", "Read-only status commands for "+title+". Replace the words in capitals with your values, and pass the output to "+
 		"raftdiag analyze along with the logs.")
 	if command := p.advice.CollectCommand(p.system); command != "" {
 		p.lines("To print a script that runs them on all nodes:", []string{command})
 	}
+
 	for i, c := range list {
 		p.line("")
 		p.hanging(fmt.Sprintf("%d. ", i+1), "   ", upper(c.Shows))
@@ -77,6 +83,7 @@ func (p *page) commands() {
 				p.hanging("   "+x.name+": ", "     ", x.text)
 			}
 		}
+
 		if c.Unread {
 			p.line("   Inspect it yourself: raftdiag does not read this output.")
 		}
@@ -100,6 +107,7 @@ func (p *page) deciders(name string) {
 			}
 		}
 	}
+
 	if p.system != raftdiag.UnknownSystem {
 		p.lines("Read-only commands that confirm it or rule it out", runs)
 	} else if len(systems) > 0 {

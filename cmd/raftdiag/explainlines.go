@@ -41,7 +41,9 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 		if err != nil && err != io.EOF {
 			return fmt.Errorf("read standard input: %w", err)
 		}
-		if line = strings.TrimSpace(line); line != "" {
+
+		line = strings.TrimSpace(line)
+		if line != "" {
 			lines = append(lines[:min(len(lines), 1)], line)
 			found := x.FindLine(line, raftdiag.UnknownSystem)
 			if found == nil {
@@ -50,6 +52,7 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 			if found == nil {
 				unknown++
 			}
+
 			found = slices.DeleteFunc(found, func(e lookup.Entry) bool {
 				return slices.ContainsFunc(entries, func(o lookup.Entry) bool { return o.Text == e.Text && o.Cause == e.Cause })
 			})
@@ -59,10 +62,12 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 				more++
 			}
 		}
+
 		if err == io.EOF {
 			break
 		}
 	}
+
 	switch {
 	case len(lines) == 0:
 		return usagef("standard input is empty (hint: grep -i error node1.log | raftdiag explain -)")
@@ -71,6 +76,7 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 	case len(entries) == 0:
 		return usagef("none of these lines was recognised (hint: run raftdiag analyze on the whole log)")
 	}
+
 	p.cards(x.Cards(entries, p.system))
 	p.line("")
 	if unknown > 0 {
@@ -79,6 +85,7 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 	if more > 0 {
 		p.text("", fmt.Sprintf("Only the first %d messages are explained; %s omitted.", len(entries), phrase.CountOf(more, "line")))
 	}
+
 	p.text("", "To diagnose the cluster from these lines, run raftdiag analyze.")
 	return nil
 }
@@ -88,12 +95,14 @@ func (p *page) cards(cards []lookup.Card) {
 		if i > 0 {
 			p.line("")
 		}
+
 		p.hanging("", "  ", c.Title)
 		p.rows(c.Rows)
 		if c.Procedure != nil {
 			p.procedure("Recovery: ", *c.Procedure)
 			p.line("")
 		}
+
 		label := "More"
 		for _, command := range c.More {
 			p.line(fmt.Sprintf("  %-11s%s", label, command))
@@ -120,12 +129,14 @@ func findPiped(in io.Reader) io.Reader {
 	if isTerminal(in) {
 		return nil
 	}
+
 	r, hasBegun := bufio.NewReader(in), make(chan bool, 1)
 	go func() {
 		defer abort.ExitOnPanic()
 		_, err := r.Peek(1)
 		hasBegun <- err == nil
 	}()
+
 	select {
 	case ok := <-hasBegun:
 		if ok {

@@ -89,6 +89,7 @@ func (p *page) loggingIn(language string) error {
 	if other, ok := map[string]string{"golang": "go", "cpp": "c++", "py": "python", "ts": "typescript", "rs": "rust"}[language]; ok {
 		language = other
 	}
+
 	switch language {
 	case "go":
 		p.WriteString(traceGuide + "\n" + goGuide)
@@ -102,10 +103,12 @@ func (p *page) loggingIn(language string) error {
 		p.eventFormat()
 		return nil
 	}
+
 	for _, h := range helpers {
 		if strings.ToLower(h.language) != language {
 			continue
 		}
+
 		p.eventFormat()
 		p.line("")
 		p.line("Copy this " + h.language + " helper into your program:")
@@ -119,6 +122,7 @@ func (p *page) loggingIn(language string) error {
 		p.line("\n    raftdiag analyze node1.log node2.log node3.log")
 		return nil
 	}
+
 	hint := cmp.Or(didYouMean(language, helperLanguages()), " (hint: choose one of "+strings.Join(helperLanguages(), ", ")+")")
 	return usagef("no helper for the language %q%s", language, hint)
 }
@@ -130,6 +134,7 @@ func (p *page) eventFormat() {
 	for _, f := range lineFields {
 		p.hanging(fmt.Sprintf("  %-8s ", f.name), strings.Repeat(" ", 11), f.doc)
 	}
+
 	p.line("")
 	p.line("When to log each kind:")
 	p.line("")

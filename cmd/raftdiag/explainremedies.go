@@ -23,10 +23,12 @@ func (p *page) remedies(cause string) {
 		}
 		return
 	}
+
 	systems := p.advice.Systems(cause)
 	if len(systems) == 0 {
 		return
 	}
+
 	p.line("")
 	p.line("Procedures by system")
 	for _, s := range systems {

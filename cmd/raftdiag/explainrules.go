@@ -29,6 +29,7 @@ func contractSection() section {
 	for _, r := range hypotheses.EtcdRules() {
 		etcd[r.Name] = r.NextStep
 	}
+
 	for _, r := range hypotheses.ContractRules() {
 		s.topics = append(s.topics, topic{r.Name, r.Title, func(p *page) {
 			if etcd[r.Name] == "" {

@@ -44,18 +44,21 @@ built-in pack of the same name.`,
 			if err != nil {
 				return err
 			}
+
 			out := cmd.OutOrStdout()
 			if len(args) == 0 {
 				p := page{width: pageWidth(out)}
 				p.formats(parser.Formats())
 				return p.print(out)
 			}
+
 			if args, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
 			return coverage(cmd.Context(), args, parser.Options{Stdin: cmd.InOrStdin(), Formats: described}, out, cmd.ErrOrStderr())
 		},
 	}
+
 	formatFileFlag(cmd, &files)
 	cmd.AddCommand(newFormatsTest(), newFormatsShow(), newFormatsLearn(),
 		newFormatsWords("signs", "List the meanings that a rule can assign to a server's log line", (*page).signs),
@@ -103,15 +106,18 @@ has its expected meaning, and with 1 if one does not or a file is invalid.`,
 			if len(args) == 0 {
 				return usagef("missing file (hint: raftdiag formats test my.yaml)")
 			}
+
 			for _, name := range args {
 				if _, err := os.Stat(name); err != nil {
 					return usagef("%w", err)
 				}
 			}
+
 			f, err := readFormats(args)
 			if err != nil {
 				return exitError{exitFault, errors.New(safeLines(err))}
 			}
+
 			out := cmd.OutOrStdout()
 			p := page{width: pageWidth(out)}
 			bad := p.trials(f)
@@ -138,21 +144,26 @@ func (p *page) trials(f *parser.Described) (bad bool) {
 			mark = "FAIL"
 			wrong++
 		}
+
 		p.line(fmt.Sprintf("%s  %s  %s", mark, report.Safe(t.At), report.Safe(t.Line)))
 		if t.Rule != "" {
 			p.line(report.Safe(fmt.Sprintf("      by %s  %s", t.Rule, t.Template)))
 		}
+
 		p.line("      → " + report.Safe(t.Got))
 		for _, problem := range t.Problems {
 			p.line("      ✗ " + report.Safe(problem))
 		}
+
 		for _, hint := range t.Hints {
 			p.line("      hint: " + report.Safe(hint))
 		}
 	}
+
 	for _, u := range f.Untried(trials) {
 		p.line("note  " + report.Safe(u))
 	}
+
 	p.line(fmt.Sprintf("%s, %s, %s, %s: %d wrong", phrase.CountOf(envelopes, "envelope"),
 		phrase.CountOf(dialects, "dialect"), phrase.CountOf(rules, "rule"), phrase.CountOf(len(trials), "sample"), wrong))
 	if !recognised {
@@ -186,6 +197,7 @@ Unrecognised lines about Raft are included as comments.`,
 			return err
 		},
 	}
+
 	cmd.Flags().StringVar(&name, "name", "mine", "`NAME` of the format")
 	return cmd
 }
@@ -209,6 +221,7 @@ rules. PACK/FILE prints another file of the pack.`,
 			if len(args) == 0 {
 				return usagef("missing name (hint: raftdiag formats lists them)")
 			}
+
 			name := strings.Join(args, " ")
 			text, ok, err := parser.ShowFormat(name)
 			switch {
@@ -263,6 +276,7 @@ func (p *page) formats(list []parser.Format) {
 	for _, f := range list {
 		wide = max(wide, len(f.Name))
 	}
+
 	for i, class := range []string{"dialect", "envelope"} {
 		if i > 0 {
 			p.line("")
@@ -274,6 +288,7 @@ func (p *page) formats(list []parser.Format) {
 			}
 		}
 	}
+
 	p.line("")
 	p.line("raftdiag formats FILE... shows how much of a log they recognise.")
 }
@@ -289,6 +304,7 @@ func coverage(ctx context.Context, inputs []string, o parser.Options, stdout, st
 	m.clear()
 	p := page{width: pageWidth(stdout)}
 	known := false
+
 	for i, c := range list {
 		if i > 0 {
 			p.line("")
@@ -296,6 +312,7 @@ func coverage(ctx context.Context, inputs []string, o parser.Options, stdout, st
 		known = known || len(c.Formats) > 0
 		p.coverage(c)
 	}
+
 	if err := p.print(stdout); err != nil {
 		return err
 	}
@@ -312,6 +329,7 @@ func (p *page) coverage(c parser.Coverage) {
 			return
 		}
 	}
+
 	p.line(fmt.Sprintf("%s: %s", report.Safe(c.Source), phrase.CountOf(int(c.Lines), "line")))
 	row := func(n int64, what string) {
 		p.line(fmt.Sprintf("  %9d  %5.1f %%  %s", n, float64(n)*100/float64(max(c.Lines, 1)), what))
@@ -319,6 +337,7 @@ func (p *page) coverage(c parser.Coverage) {
 	for _, s := range c.Formats {
 		row(s.Lines, report.Safe(s.Name))
 	}
+
 	if c.Other > 0 {
 		row(c.Other, "unrelated to Raft")
 	}
@@ -328,6 +347,7 @@ func (p *page) coverage(c parser.Coverage) {
 	if c.Missed == 0 {
 		return
 	}
+
 	row(c.Missed, "appear to be about Raft but are not recognised:")
 	for _, s := range c.Shapes {
 		p.line(fmt.Sprintf("  %9d ×  %s  %s", s.Lines, report.Safe(s.First.String()), report.Safe(s.Text)))

@@ -38,6 +38,7 @@ func newGrade() *cobra.Command {
 		verbose  bool
 		quiet    bool
 	)
+
 	cmd := &cobra.Command{
 		Use:   "grade",
 		Short: "Measure diagnostic accuracy on injected faults",
@@ -65,6 +66,7 @@ Damages: ` + damageNames() + `.`,
 			if err != nil {
 				return err
 			}
+
 			var p matrix
 			if p.first, p.last, err = parseSeeds(seeds); err != nil {
 				return err
@@ -75,24 +77,29 @@ Damages: ` + damageNames() + `.`,
 			if p.damages, err = parseDamages(damages); err != nil {
 				return err
 			}
+
 			if e.fromBoot {
 				p.cases = slices.DeleteFunc(p.cases, func(c cluster.FaultInfo) bool { return !c.CanBeginAtBoot() })
 				if len(p.cases) == 0 {
 					return usagef("--from-boot: none of these faults can start at boot")
 				}
 			}
+
 			p.evidence = evidence
-			if e.matrices = []matrix{p}; full {
+			e.matrices = []matrix{p}
+			if full {
 				e.matrices = fullMatrices()
 			}
 			if e.parallel < 1 {
 				return usagef("--parallel must be at least 1")
 			}
+
 			e.reportProgress(cmd.ErrOrStderr(), verbose, quiet)
 			t, err := e.run(cmd.Context())
 			if err != nil {
 				return err
 			}
+
 			tables := t.Tables()
 			stdout := cmd.OutOrStdout()
 			return writeAll(outs, stdout, renderOptions(stdout, colorNever), func(format string, w io.Writer, _ report.Options) error {
@@ -110,6 +117,7 @@ Damages: ` + damageNames() + `.`,
 			})
 		},
 	}
+
 	outputFlag(cmd, &specs, gradeFormats)
 	flags := cmd.Flags()
 	flags.StringVar(&seeds, "seeds", "1-10", "range of seeds, as `FIRST-LAST`")
@@ -158,12 +166,14 @@ func parseCases(names []string) ([]cluster.FaultInfo, error) {
 	if len(names) == 0 {
 		return slices.DeleteFunc(all, func(c cluster.FaultInfo) bool { return lab.HeldOut(c.Name) }), nil
 	}
+
 	switch {
 	case slices.Equal(names, []string{"all"}):
 		return all, nil
 	case slices.Equal(names, []string{"harmless"}):
 		return slices.DeleteFunc(all, func(c cluster.FaultInfo) bool { return !lab.Harmless(c) }), nil
 	}
+
 	var list []cluster.FaultInfo
 	for _, name := range names {
 		i := slices.IndexFunc(all, func(c cluster.FaultInfo) bool { return c.Name == name })
@@ -242,9 +252,11 @@ func (e *grader) reportProgress(w io.Writer, verbose, quiet bool) {
 				}
 			}
 		}
+
 		if quiet {
 			return
 		}
+
 		spent := time.Since(start)
 		left := (spent * time.Duration(all-done) / time.Duration(done)).Round(time.Second)
 		switch {
@@ -266,12 +278,15 @@ func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 		c    cluster.FaultInfo
 		seed uint64
 	}
+
 	all := 0
 	for i := range e.matrices {
 		all += e.matrices[i].runs()
 	}
+
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
+
 	tasks := make(chan task)
 	t := &lab.Tally{}
 	var mu sync.Mutex
@@ -279,6 +294,7 @@ func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 	for range max(1, e.parallel) {
 		wg.Go(func() {
 			defer abort.ExitOnPanic()
+
 			for k := range tasks {
 				r, marks, err := e.grade(ctx, k.matrix, k.c, k.seed)
 				if err != nil {
@@ -294,6 +310,7 @@ func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 			}
 		})
 	}
+
 	for i := range e.matrices {
 		p := &e.matrices[i]
 		for seed := p.first; seed <= p.last && ctx.Err() == nil; seed++ {
@@ -305,6 +322,7 @@ func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 			}
 		}
 	}
+
 	close(tasks)
 	wg.Wait()
 	return t, context.Cause(ctx)
@@ -319,10 +337,12 @@ func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed
 	if e.fromBoot {
 		plan.FromBoot()
 	}
+
 	run, err := plan.Do(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	var marks []*lab.Mark
 	for _, d := range p.damages {
 		files := run.Logs(d)
@@ -330,6 +350,7 @@ func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed
 		if err != nil {
 			return nil, nil, err
 		}
+
 		m := run.Judge(files, d, got)
 		marks = append(marks, m)
 		for _, b := range lab.Baselines() {
@@ -337,6 +358,7 @@ func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed
 				marks = append(marks, run.Compare(b, files, d))
 			}
 		}
+
 		if e.keep != "" && m.Grade != lab.Right {
 			if err := store(filepath.Join(e.keep, fmt.Sprintf("%s-%d-%s", c.Name, seed, d.Name)), files, run); err != nil {
 				return nil, nil, err
@@ -369,6 +391,7 @@ func store(dir string, files []lab.File, run *lab.Run) error {
 	if _, err := writeLogs(dir, files); err != nil {
 		return err
 	}
+
 	truth, err := json.MarshalIndent(run.GroundTruth(), "", "  ")
 	if err != nil {
 		return err
@@ -385,23 +408,28 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 			got = lab.Diagnosis{Crash: "panic: " + first}
 		}
 	}()
+
 	dir, err := abort.MkdirTemp("raftdiag-grade-*")
 	if err != nil {
 		return got, err
 	}
 	defer func() { err = errors.Join(err, abort.RemoveAll(dir)) }()
+
 	inputs, err := writeLogs(dir, files)
 	if err != nil || len(inputs) == 0 {
 		return got, err
 	}
+
 	q := query{inputs: inputs, jobs: 1}
 	r, err := read(ctx, q)
 	if err != nil {
 		return got, err
 	}
 	defer r.Close()
+
 	got.Report, got.Alike = r.judge(q), hypotheses.LookAlike
-	if got.Paired = pairs; pairs {
+	got.Paired = pairs
+	if pairs {
 		got.Pairs = pairsOf(r.timelines, dir)
 	}
 	if minimize && got.Report.Verdict != nil && *got.Report.Verdict != raftdiag.Healthy {
@@ -420,10 +448,12 @@ func (r *openedLogs) minimize(ctx context.Context, q query, rep *raftdiag.Report
 		return nil, err
 	}
 	defer abort.RemoveAll(dir)
+
 	f := &lab.Evidence{}
 	for _, in := range rep.Inputs {
 		f.Of += int(in.Lines)
 	}
+
 	cut, err := r.evidence(ctx, q, rep, dir, labEffort)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
@@ -441,6 +471,7 @@ func pairsOf(all *timeline.Timelines, dir string) (list []lab.Pair) {
 		p.Source = filepath.ToSlash(strings.TrimPrefix(strings.TrimPrefix(p.Source, dir), string(filepath.Separator)))
 		return p
 	}
+
 	for _, g := range all.Groups() {
 		for _, t := range all.Build(g) {
 			for _, l := range t.Lanes {

@@ -31,6 +31,7 @@ func groupCommands(cmd *cobra.Command) []commandGroup {
 	if cmd.HasParent() {
 		return []commandGroup{{"Available", rest}}
 	}
+
 	take := func(title string, names ...string) commandGroup {
 		g := commandGroup{title: title}
 		for _, name := range names {
@@ -40,6 +41,7 @@ func groupCommands(cmd *cobra.Command) []commandGroup {
 		}
 		return g
 	}
+
 	groups := []commandGroup{
 		take("Diagnose", "analyze", "run", "watch", "explain"),
 		take("Investigate", "timeline", "digest", "diff", "events", "formats", "mcp"),
@@ -90,10 +92,12 @@ func writeShortHelp(w io.Writer, cmd *cobra.Command) {
 		}
 		list.WriteString(wrapText(strings.Join(names, ", "), fmt.Sprintf("  %-13s", g.title)))
 	}
+
 	writeSection(w, "Commands", list.String())
 	if cmd.HasParent() {
 		writeSection(w, "Flags", selectFlags(cmd, commonFlags[cmd.Name()]).FlagUsagesWrapped(helpWidth))
 	}
+
 	examples := strings.Split(cmd.Example, "\n")
 	writeSection(w, "Examples", strings.Join(examples[:min(len(examples), shortExamples)], "\n"))
 	fmt.Fprintf(w, "\nRun \"%s --help\" for the complete help.\n", cmd.CommandPath())
@@ -111,10 +115,12 @@ func writeLongHelp(w io.Writer, cmd *cobra.Command) {
 			fmt.Fprint(w, wrapText(paragraph, ""))
 		}
 	}
+
 	writeSection(w, "Usage", usageLines(cmd))
 	for _, g := range groupCommands(cmd) {
 		writeSection(w, g.title+" commands", listCommands(g))
 	}
+
 	writeSection(w, "Flags", cmd.LocalFlags().FlagUsagesWrapped(helpWidth))
 	writeSection(w, "Examples", cmd.Example)
 	if cmd.HasAvailableSubCommands() {
@@ -151,6 +157,7 @@ func selectFlags(cmd *cobra.Command, names []string) *pflag.FlagSet {
 	for _, name := range names {
 		set.AddFlag(cmd.Flags().Lookup(name))
 	}
+
 	if len(names) == 0 {
 		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 			if f.Name != "help" {

@@ -15,6 +15,7 @@ func newJudge() *cobra.Command {
 		out     string
 		formats []string
 	)
+
 	cmd := &cobra.Command{
 		Use:   "judge DIR... --part K -o PARTIAL",
 		Short: "Step 2: analyze the Raft groups in one part of a scan",
@@ -40,6 +41,7 @@ reach those paths, run scan with --keep-lines.`,
 			case o.Patience < 0 || o.Workers < 0:
 				return usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
 			}
+
 			scans, paths, err := scanDirs(args)
 			if err != nil {
 				return err
@@ -47,8 +49,10 @@ reach those paths, run scan with --keep-lines.`,
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+
 			o.Scans = paths
 			defer killOnInterrupt(cmd.Context())()
+
 			write := func(w io.Writer) error { return steps.Judge(cmd.Context(), scans, part, w, o) }
 			if out == "-" {
 				return buffered(cmd.OutOrStdout(), write)
@@ -56,6 +60,7 @@ reach those paths, run scan with --keep-lines.`,
 			return writeFile(out, write)
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.IntVar(&part, "part", 0, "analyze part `K`, from 0 to scan's --parts minus 1")
 	flags.StringVarP(&out, "output", "o", "", "write the partial report to `FILE`, or - for stdout")

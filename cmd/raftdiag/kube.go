@@ -105,6 +105,7 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 			return k.answerAll(cmd.Context(), clusters)
 		},
 	}
+
 	f := cmd.Flags()
 	f.BoolVar(&k.isDryRun, "dry-run", false, "list the pods and print the remaining commands without running them")
 	f.StringVarP(&k.options.Namespace, "namespace", "n", "", "search only this `NAMESPACE` (default all)")
@@ -137,6 +138,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 			return usagef("there is no collection script for %s (hint: kubectl logs -l LABELS --prefix --tail=-1 | %s analyze)", k.system, k.program)
 		}
 	}
+
 	for _, flag := range []string{"selector", "container", "group", "url", "cacert", "cert", "key"} {
 		switch {
 		case !cmd.Flags().Changed(flag):
@@ -146,6 +148,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 			return usagef("--%s has no effect on the queries for %s (hint: omit it)", flag, k.system)
 		}
 	}
+
 	if k.options.Minutes <= 0 {
 		return usagef("--minutes must be at least 1")
 	}
@@ -158,6 +161,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 	if k.isAll {
 		k.options.Namespace = ""
 	}
+
 	for _, flag := range inpod.KubectlFlags() {
 		if f := cmd.Flags().Lookup(flag); f.Changed {
 			values, err := cmd.Flags().GetStringArray(flag)
@@ -169,12 +173,14 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 			}
 		}
 	}
+
 	k.kubectl.flags, k.kubectl.in, k.kubectl.errOut = k.options.KubectlFlags, cmd.InOrStdin(), k.errOut
 	for _, program := range []string{"kubectl", "sh"} {
 		if _, err := exec.LookPath(program); err != nil {
 			return usagef("%s needs %s in the PATH", k.formatName(), program)
 		}
 	}
+
 	if k.dir == "" {
 		k.dir = "raftdiag-" + time.Now().UTC().Format("20060102T150405Z")
 	}
@@ -204,6 +210,7 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 		}
 		return k.kubectl.listPods(ctx, args)
 	}
+
 	where := []string{"--all-namespaces"}
 	if k.options.Namespace != "" {
 		where = []string{"-n", k.options.Namespace}
@@ -211,6 +218,7 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 	if !k.isDryRun {
 		fmt.Fprintln(k.errOut, "listing pods")
 	}
+
 	pods, err := list(where...)
 	if errors.Is(err, errForbidden) && k.options.Namespace == "" && !k.isAll {
 		fmt.Fprintln(k.errOut, "raftdiag: warning: not allowed to list pods in all namespaces; searching only the context's namespace")
@@ -219,6 +227,7 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	clusters := collect.FindClusters(pods, k.system, k.options)
 	if len(clusters) == 0 {
 		return nil,
@@ -239,6 +248,7 @@ func (k *kubeRun) printPlans(ctx context.Context, clusters []collect.Cluster) er
 		return err
 	}
 	defer abort.RemoveAll(scratch)
+
 	fmt.Fprintln(k.out, "# The remaining commands were not run. Each pod's status would be queried twice.")
 	for _, c := range clusters {
 		c.Folder = scratch
@@ -264,18 +274,22 @@ func (k *kubeRun) answerAll(ctx context.Context, clusters []collect.Cluster) err
 	if err := os.MkdirAll(k.dir, 0o700); err != nil {
 		return usagef("%w (hint: choose another directory with --dir)", err)
 	}
+
 	mildestFirst := []int{exitHealthy, exitNoEvent, exitUsage, exitInternal, exitUndecided, exitFault, exitUnsafe}
 	worst := 0
 	named := map[string]int{}
 	for i, c := range clusters {
 		name := c.Namespace + "_" + string(c.System)
-		if named[name]++; named[name] > 1 {
+		named[name]++
+		if named[name] > 1 {
 			name += fmt.Sprintf("_%d", named[name])
 		}
+
 		c.Folder = filepath.Join(k.dir, name)
 		if i > 0 {
 			fmt.Fprintln(k.out)
 		}
+
 		fmt.Fprintf(k.out, "== %s\n", describeCluster(c))
 		worst = max(worst, slices.Index(mildestFirst, exitCode(k.answer(ctx, c), k.errOut)))
 		if ctx.Err() != nil {
@@ -291,6 +305,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	if err != nil {
 		return err
 	}
+
 	cmd := exec.CommandContext(ctx, "sh", "-c", script)
 	cmd.Stderr, cmd.WaitDelay = k.errOut, time.Second
 	if err := cmd.Run(); err != nil { // logs that end early would look like dead nodes
@@ -302,10 +317,12 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	if err := k.checkCollected(ctx, c); err != nil {
 		return err
 	}
+
 	format := "summary"
 	if k.isFull {
 		format = "text"
 	}
+
 	const quiet = true // the script has already listed the failed requests
 	return runAnalyze(ctx, query{inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
 		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color)
@@ -321,17 +338,20 @@ func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
 	for _, m := range forbiddenPattern.FindAllSubmatch(missed, -1) {
 		denied = append(denied, fmt.Sprintf("%s %s", m[1], m[2]))
 	}
+
 	slices.Sort(denied)
 	why := "the failed requests above have the reasons"
 	if len(denied) > 0 {
 		why = fmt.Sprintf("not allowed to %s in namespace %s (hint: ask for these permissions, or impersonate a user who has them with --as)",
 			phrase.List(slices.Compact(denied)), c.Namespace)
 	}
+
 	if logs, _ := fs.Glob(os.DirFS(c.Folder), "*/*.log"); len(logs) == 0 {
 		if _, err := library.Files(ctx, c.Folder); errors.Is(err, library.ErrNothingRead) {
 			return exitError{exitNoEvent, errors.New("no log or status was collected: " + why)}
 		}
 	}
+
 	if len(denied) > 0 {
 		fmt.Fprintf(k.errOut, "raftdiag: warning: evidence is missing: %s\n", why)
 	}

@@ -65,12 +65,14 @@ func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, er
 		defer abort.ExitOnPanic()
 		cancel(k.watchServer(limited, stderr))
 	})
+
 	cmd := k.command(limited, args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = k.in, &list, stderr
 	err := cmd.Run()
 	gaveUp := context.Cause(limited)
 	cancel(nil)
 	watcher.Wait()
+
 	switch text := stderr.String(); {
 	case err == nil || errors.Is(err, exec.ErrWaitDelay):
 		return collect.ReadPods(&list)
@@ -101,18 +103,22 @@ func (k kubectl) watchServer(ctx context.Context, stderr *transcript) error {
 			return true
 		}
 	}
+
 	deadline := time.Now().Add(k.timeout)
 	if !pause(min(k.timeout/4, 2*time.Second)) {
 		return nil
 	}
+
 	stderr.note("no response yet; checking whether the API server is ready")
 	limited, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
+
 	out, err := k.command(limited, "get", "--raw", "/readyz").CombinedOutput()
 	isResponding := err == nil || bytes.Contains(out, []byte("[+]etcd ok")) || bytes.Contains(out, []byte("(Forbidden)"))
 	if !pause(time.Until(deadline)) {
 		return nil
 	}
+
 	switch text := stderr.String(); {
 	case bytes.Contains(out, []byte("[-]etcd")):
 		return errEtcdDown
@@ -122,6 +128,7 @@ func (k kubectl) watchServer(ctx context.Context, stderr *transcript) error {
 	default:
 		return fmt.Errorf("%w (waited %s; for a slow link or a login, raise --request-timeout)", errAPIDown, k.timeout)
 	}
+
 	if !pause(listLimit) {
 		return nil
 	}

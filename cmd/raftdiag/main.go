@@ -57,6 +57,7 @@ func interruptible() (ctx context.Context, stop func()) {
 	if !signal.Ignored(syscall.SIGHUP) {
 		signal.Notify(signals, syscall.SIGHUP)
 	}
+
 	ctx, cancel := context.WithCancelCause(context.Background())
 	go func() {
 		defer abort.ExitOnPanic()
@@ -68,6 +69,7 @@ func interruptible() (ctx context.Context, stop func()) {
 			}
 		}
 	}()
+
 	return ctx, func() {
 		signal.Stop(signals)
 		close(signals)

@@ -33,6 +33,7 @@ func writeMan(w io.Writer, root *cobra.Command) error {
 	fmt.Fprintf(&b, ".SH NAME\nraftdiag \\- %s\n", roff(strings.ToLower(root.Short[:1])+root.Short[1:]))
 	fmt.Fprintf(&b, ".SH SYNOPSIS\n.B %s\n", roff(root.UseLine()))
 	groups := groupCommands(root)
+
 	for i := range groups {
 		g := &groups[i]
 		g.commands = slices.DeleteFunc(g.commands, func(c *cobra.Command) bool { return c.Name() == "help" || c.Name() == "completion" })
@@ -40,6 +41,7 @@ func writeMan(w io.Writer, root *cobra.Command) error {
 			fmt.Fprintf(&b, ".br\n.B %s\n", roff(c.UseLine()))
 		}
 	}
+
 	b.WriteString(".SH DESCRIPTION\n")
 	roffText(&b, root.Long)
 	for _, g := range groups {
@@ -48,10 +50,12 @@ func writeMan(w io.Writer, root *cobra.Command) error {
 			roffCommand(&b, c)
 		}
 	}
+
 	b.WriteString(".SH EXIT STATUS\n")
 	for _, e := range exitCodes {
 		fmt.Fprintf(&b, ".TP\n%d\n%s\n", e.code, roff(e.doc))
 	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -65,10 +69,12 @@ func roffCommand(b *strings.Builder, c *cobra.Command) {
 			roffFlag(b, f)
 		}
 	})
+
 	if c.Example != "" {
 		b.WriteString(".PP\nExamples:\n")
 		roffVerbatim(b, c.Example)
 	}
+
 	for _, sub := range c.Commands() {
 		roffCommand(b, sub)
 	}
@@ -80,6 +86,7 @@ func roffFlag(b *strings.Builder, f *pflag.Flag) {
 	if f.Shorthand != "" {
 		fmt.Fprintf(b, "\\-%s\\fR, \\fB", f.Shorthand)
 	}
+
 	b.WriteString(roff("--" + f.Name))
 	b.WriteString("\\fR")
 	if name != "" {

@@ -17,6 +17,7 @@ func newMCP() *cobra.Command {
 		files   []string
 		redacts bool
 	)
+
 	cmd := &cobra.Command{
 		Use:   "mcp FOLDER...",
 		Short: "Serve diagnosis tools to an assistant (Model Context Protocol)",
@@ -33,6 +34,7 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 			if len(args) == 0 {
 				return usagef("missing folder (hint: raftdiag mcp logs/ lets an assistant read the files under logs/)")
 			}
+
 			o := mcpserver.Options{Folders: args, Version: versionString()}
 			if o.Formats, err = formatFiles(files); err != nil {
 				return err
@@ -40,12 +42,14 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 			if o.Redactor, err = newRedactor(redacts, false, ""); err != nil {
 				return err
 			}
+
 			o.Explain = func(text, system string) (string, error) { return explainToString(text, system, o.Formats) }
 			server, err := mcpserver.New(o)
 			if err != nil {
 				return exitError{exitUsage, err}
 			}
 			defer server.Close()
+
 			err = server.Run(cmd.Context(), &mcp.IOTransport{Reader: io.NopCloser(cmd.InOrStdin()), Writer: unclosed{cmd.OutOrStdout()}})
 			if cmd.Context().Err() != nil { // clients end a server with a signal
 				return nil
@@ -53,6 +57,7 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 			return err
 		},
 	}
+
 	formatFileFlag(cmd, &files)
 	cmd.Flags().BoolVar(&redacts, "redact",
 		false, "replace addresses, names, IDs, keys and values with pseudonyms in all responses; set $"+

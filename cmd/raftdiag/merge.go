@@ -28,6 +28,7 @@ func newMerge() *cobra.Command {
 		quiet   bool
 		full    bool
 	)
+
 	cmd := &cobra.Command{
 		Use:   "merge PARTIAL...",
 		Short: "Step 3: combine the partial reports into one report",
@@ -45,18 +46,22 @@ they have moved.`,
 			if len(args) == 0 {
 				return usagef("merge: missing partial reports (hint: raftdiag merge PARTIAL..., with every file that judge wrote)")
 			}
+
 			outs, err := parseOutputs(specs, formatNames())
 			if err != nil {
 				return err
 			}
+
 			for i := range outs {
 				if outs[i] == (output{format: "text"}) && !full {
 					outs[i].format = "summary"
 				}
 			}
+
 			if err := refuseOverwritingInputs(outs, args); err != nil {
 				return err
 			}
+
 			threshold, err := parseFailLevel(failOn)
 			if err != nil {
 				return err
@@ -70,6 +75,7 @@ they have moved.`,
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+
 			partials, err := readPartials(args)
 			if err != nil {
 				return err
@@ -77,14 +83,17 @@ they have moved.`,
 			if len(dirs) == 0 {
 				dirs = partials[0].Scans()
 			}
+
 			r, drawn, err := mergeParts(cmd.Context(), dirs, partials, o, outs)
 			if err != nil {
 				return err
 			}
+
 			since, until, err := w.resolve(end(r.Inputs))
 			if err != nil {
 				return err
 			}
+
 			library.Between(r, since, until)
 			if !quiet && (r.Verdict != nil || !toStdout(outs, "summary")) {
 				notes := r.Notes
@@ -93,6 +102,7 @@ they have moved.`,
 				}
 				warn(cmd.ErrOrStderr(), r.Inputs, notes)
 			}
+
 			how := renderOptions(cmd.OutOrStdout(), color)
 			how.Command = "raftdiag merge"
 			err = writeAll(outs, cmd.OutOrStdout(), how, func(format string, w io.Writer, o report.Options) error {
@@ -101,6 +111,7 @@ they have moved.`,
 				}
 				return writeReport(format, w, r, o)
 			})
+
 			switch {
 			case err != nil:
 				return err
@@ -110,6 +121,7 @@ they have moved.`,
 			return exit(threshold.exitCode(r))
 		},
 	}
+
 	outputFlag(cmd, &specs, formatNames())
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
@@ -148,11 +160,13 @@ func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o
 		return nil, nil, err
 	}
 	defer killOnInterrupt(ctx)()
+
 	m, err := steps.Merge(ctx, scans, partials, o)
 	if err != nil && !errors.Is(err, library.ErrNothingRead) { // the report covers an empty input
 		return nil, nil, err
 	}
 	defer func() { err = errors.Join(err, m.Close()) }()
+
 	wants := func(format string) bool {
 		return slices.ContainsFunc(outs, func(o output) bool { return o.format == format })
 	}
@@ -161,6 +175,7 @@ func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o
 			return nil, nil, err
 		}
 	}
+
 	if wants("html") {
 		if drawn, err = m.Picture(); err != nil {
 			return nil, nil, err

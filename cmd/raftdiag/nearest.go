@@ -11,6 +11,7 @@ func nearest(word string, names []string) []string {
 		name  string
 		edits int
 	}
+
 	word = strings.ToLower(word)
 	var list []scored
 	for _, n := range names {
@@ -24,6 +25,7 @@ func nearest(word string, names []string) []string {
 		}
 		list = append(list, scored{n, edits})
 	}
+
 	slices.SortStableFunc(list, func(a, b scored) int { return a.edits - b.edits })
 	var out []string
 	for _, s := range list[:min(3, len(list))] {
@@ -40,9 +42,11 @@ func distance(a, b string) int {
 		d[i] = make([]int, len(y)+1)
 		d[i][0] = i
 	}
+
 	for j := range y {
 		d[0][j+1] = j + 1
 	}
+
 	for i := range x {
 		for j := range y {
 			cost := 1

@@ -30,10 +30,12 @@ func (c *clusterStarts) observe(e *raftdiag.Event) {
 	if e.Kind != raftdiag.Booted || !e.Set.Has(raftdiag.HasTerm) || e.Term != 0 || e.Last != 0 {
 		return
 	}
+
 	node := e.Writer
 	if e.Node != 0 {
 		node = e.Node.String()
 	}
+
 	switch {
 	case node == "":
 	case c.nodes == nil:

@@ -181,13 +181,15 @@ func TestOfferedLines(t *testing.T) {
 				t.Fatalf("%q: no command is offered:\n%s", name, c.output)
 			}
 			for _, m := range found {
-				if lines = append(lines, m[1]); !slices.Contains(commands, m[1]) {
+				lines = append(lines, m[1])
+				if !slices.Contains(commands, m[1]) {
 					t.Errorf("%q: the line is not one whole command: %s", name, m[1])
 				}
 			}
 		}
 		_, more, _ := strings.Cut(analyze(), "\nMore: ")
-		if lines = append(lines, strings.TrimSpace(more)); strings.HasPrefix(more, "run the same") {
+		lines = append(lines, strings.TrimSpace(more))
+		if strings.HasPrefix(more, "run the same") {
 			lines = lines[:len(lines)-1] // the path is too long for the screen
 		} else {
 			wanted = append(wanted, "raftdiag|analyze|--full|"+file)

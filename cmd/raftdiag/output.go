@@ -72,6 +72,7 @@ func parseOutputs(specs, names []string) ([]output, error) {
 	if len(specs) == 0 {
 		specs = []string{"text"}
 	}
+
 	var outs []output
 	taken := map[string]string{}
 	for _, spec := range specs {
@@ -86,10 +87,12 @@ func parseOutputs(specs, names []string) ([]output, error) {
 		if path == "-" {
 			path = ""
 		}
+
 		key := path
 		if key != "" {
 			key = filepath.Clean(key)
 		}
+
 		if other, ok := taken[key]; ok {
 			where := "stdout"
 			if key != "" {
@@ -97,6 +100,7 @@ func parseOutputs(specs, names []string) ([]output, error) {
 			}
 			return nil, usagef("-o %s and -o %s both write to %s (hint: send one to a file, as in -o %s=FILE)", other, spec, where, name)
 		}
+
 		taken[key] = spec
 		if err := writable(spec, path); err != nil {
 			return nil, err
@@ -114,6 +118,7 @@ func writable(spec, path string) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return usagef("-o %s: %s is a directory (hint: add a file name)", spec, path)
 	}
+
 	info, err := os.Stat(filepath.Dir(path))
 	if err != nil {
 		return usagef("-o %s: %w", spec, err)
@@ -131,6 +136,7 @@ func refuseOverwritingInputs(outs []output, inputs []string) error {
 		if o.path == "" || err != nil || !target.Mode().IsRegular() {
 			continue
 		}
+
 		for _, in := range inputs {
 			if _, file, ok := strings.Cut(in, "="); ok {
 				if info, err := os.Stat(file); err == nil && os.SameFile(info, target) {
@@ -188,6 +194,7 @@ func writeFile(path string, write func(io.Writer) error) error {
 	if stream := ownStream(path); stream != nil {
 		return buffered(stream, write)
 	}
+
 	if info, serr := os.Stat(path); serr == nil && (!info.Mode().IsRegular() || strings.HasPrefix(path, "/dev/fd/")) {
 		f, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
 		if err != nil {
@@ -195,14 +202,17 @@ func writeFile(path string, write func(io.Writer) error) error {
 		}
 		return errors.Join(buffered(f, write), f.Close())
 	}
+
 	if target, lerr := filepath.EvalSymlinks(path); lerr == nil {
 		path = target // replace what a link points to, not the link
 	}
+
 	mode := fs.FileMode(0o666)
 	info, serr := os.Stat(path)
 	if serr == nil {
 		mode = info.Mode().Perm()
 	}
+
 	var f *os.File
 	unfinished, err := abort.Track(func() (name string, err error) {
 		if f, err = createBeside(path, mode); err != nil {
@@ -210,13 +220,16 @@ func writeFile(path string, write func(io.Writer) error) error {
 		}
 		return f.Name(), nil
 	})
+
 	if err != nil {
 		return err
 	}
 	defer abort.RemoveAll(unfinished)
+
 	if err := errors.Join(buffered(f, write), f.Close()); err != nil {
 		return err
 	}
+
 	if serr == nil {
 		if err := os.Chmod(f.Name(), mode); err != nil {
 			return err
@@ -271,6 +284,7 @@ func colorFlags(cmd *cobra.Command, when *string) {
 		*when = s
 		return nil
 	})
+
 	flags.BoolFunc("no-color", "disable colour (same as NO_COLOR)", func(s string) error {
 		no, err := strconv.ParseBool(s)
 		if no {
@@ -329,6 +343,7 @@ func renderOptions(w io.Writer, color string) report.Options {
 	if n, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && n > 0 {
 		o.Width = n
 	}
+
 	f, ok := w.(*os.File)
 	if ok && o.Width == 0 && isPipe(f) {
 		o.Width = pagerWidth()
@@ -339,7 +354,9 @@ func renderOptions(w io.Writer, color string) report.Options {
 	if n, _, err := term.GetSize(int(f.Fd())); err == nil && n > 0 && o.Width == 0 {
 		o.Width = n
 	}
-	if o.Color = colored(color, true); o.Color && supportsLinks() {
+
+	o.Color = colored(color, true)
+	if o.Color && supportsLinks() {
 		host, _ := os.Hostname()
 		o.Links = fileLinks{host}
 	}

@@ -38,6 +38,7 @@ func checkPackNames(packs systems.Set) error {
 			causes = append(causes, d.Name)
 		}
 	}
+
 	var problems []error
 	for _, p := range packs {
 		problems = append(problems, p.CheckNames(causes, status.Readers()))

@@ -57,10 +57,13 @@ func (q query) options() library.Options {
 		Formats:  q.formats,
 		Progress: q.progress,
 	}
+
 	if q.recorder != nil {
 		o.Tap = q.recorder.Tap
 	}
-	if record := o.Tap; q.redactor != nil {
+
+	record := o.Tap
+	if q.redactor != nil {
 		o.Test.Package = "" // an import path identifies its owner
 		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 			if record != nil {
@@ -96,10 +99,12 @@ func read(ctx context.Context, q query) (*openedLogs, error) {
 	if len(logs)+len(held) == 0 && len(notes) > 0 {
 		return nil, exitError{exitNoEvent, errors.New(notes[0])}
 	}
+
 	l, err := library.Open(ctx, logs, o)
 	if err != nil {
 		return nil, err
 	}
+
 	l.Notes = slices.Concat(l.Notes, notes, q.notes)
 	return &openedLogs{Logs: l, timelines: l.Timelines}, nil
 }
@@ -147,10 +152,12 @@ func checkGroups(wanted, groups []string) error {
 	if len(wanted) > 0 && wanted[0] != "" && slices.Equal(groups, []string{""}) {
 		return usagef("group %q not found: these logs name no groups (hint: omit --group)", wanted[0])
 	}
+
 	known := make(map[string]bool, len(groups))
 	for _, g := range groups {
 		known[g] = true
 	}
+
 	for _, g := range wanted {
 		if !known[g] {
 			hint := cmp.Or(didYouMean(g, groups), " (hint: choose from "+quoteFirstFew(groups)+")")

@@ -48,6 +48,7 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 	if m.draws && slices.Contains(inputs, "-") {
 		time.AfterFunc(slowInput, m.explainWait)
 	}
+
 	var paths []string
 	size := int64(0)
 	for _, f := range parser.Find(inputs) {
@@ -55,6 +56,7 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 			paths, size = append(paths, f.Name), size+f.Info.Size()
 		}
 	}
+
 	if size < hugeInput/maxCompression {
 		return m
 	}
@@ -130,11 +132,13 @@ func bar(done, total int64, took time.Duration) string {
 	if total <= 0 {
 		return fmt.Sprintf("reading: %d MB%s", done/mb, rate)
 	}
+
 	done = min(done, total)
 	if done > 0 && done < total && took >= time.Second {
 		left := time.Duration(float64(took) * float64(total-done) / float64(done))
 		rate += fmt.Sprintf(", %s left", max(left.Round(time.Second), time.Second))
 	}
+
 	const width = 24
 	full := int(done * width / total)
 	cells := make([]byte, width)

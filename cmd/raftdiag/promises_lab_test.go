@@ -339,7 +339,8 @@ func checkInterleaving(t tester, tr *trial, r *lab.Run) {
 		for _, block := range rest[k][:n] {
 			woven = append(woven, block...)
 		}
-		if rest[k] = rest[k][n:]; len(rest[k]) == 0 {
+		rest[k] = rest[k][n:]
+		if len(rest[k]) == 0 {
 			nodes = slices.Delete(nodes, i, i+1)
 		}
 	}
@@ -363,7 +364,8 @@ func drawClocks(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.Rate = float64(rapid.IntRange(70, 150).Draw(t, "rate")) / 100
 	tr.Jitter = rapid.SampledFrom([]int64{0, 1000, int64(30 * time.Millisecond)}).Draw(t, "jitter")
 	tr.Chance = rapid.Uint64().Draw(t, "chance")
-	if tr.How = rapid.SampledFrom([]string{"steady", "bent"}).Draw(t, "how"); tr.How == "bent" {
+	tr.How = rapid.SampledFrom([]string{"steady", "bent"}).Draw(t, "how")
+	if tr.How == "bent" {
 		tr.Sizes = rapid.SliceOfN(rapid.IntRange(5, 2000), 2, 8).Draw(t, "paces") // in percent, one after the other
 	}
 }

@@ -88,7 +88,8 @@ func TestRedact(t *testing.T) {
 		for _, system := range []string{"consul", "etcd", "hraft", "nats", "nomad", "ovsdb", "rabbitmq", "vault"} {
 			fixtures = append(fixtures, "../../fixtures/real/"+system+"-two-killed")
 		}
-		if every = 4; os.Getenv("RAFTDIAG_ALL") != "" { // make long sets it; CI takes a fixed quarter
+		every = 4
+		if os.Getenv("RAFTDIAG_ALL") != "" { // make long sets it; CI takes a fixed quarter
 			every = 1
 		}
 		for _, pattern := range []string{"../../fixtures/*/node1.log*", "../../fixtures/*/*/node1.log*"} {

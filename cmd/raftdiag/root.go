@@ -43,11 +43,13 @@ it as a path, such as ./data.`,
 		// Shells offer the commands, and files if none matches.
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault),
 	}
+
 	root.SetHelpFunc(printHelp)
 	root.SetVersionTemplate("raftdiag {{.Version}}\n")
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return usagef("%w (hint: %s --help)", err, cmd.CommandPath())
 	})
+
 	root.AddCommand(
 		newAnalyze(),
 		newRun(),
@@ -82,10 +84,12 @@ func run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer
 			code = exitInternal
 		}
 	}()
+
 	root := newRoot()
 	if isPlugin() {
 		args = addPluginCommand(root, args)
 	}
+
 	root.SetIn(in)
 	root.SetOut(out)
 	root.SetErr(errOut)
@@ -99,6 +103,7 @@ func addDefaultCommand(root *cobra.Command, args []string) []string {
 	if len(args) == 0 {
 		return args
 	}
+
 	if args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd {
 		typed := args[1:max(1, len(args)-1)] // the last word is incomplete
 		if full := addDefaultCommand(root, typed); len(full) > len(typed) && full[0] == "analyze" {
@@ -106,11 +111,13 @@ func addDefaultCommand(root *cobra.Command, args []string) []string {
 		}
 		return args
 	}
+
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	if cmd, _, _ := root.Find(args); cmd != root {
 		return args
 	}
+
 	analyze := newAnalyze()
 	analyze.InitDefaultHelpFlag()
 	_ = analyze.ParseFlags(args) // the command that runs reports a bad flag
@@ -136,10 +143,12 @@ func unknownCommand(cmd *cobra.Command, args []string) error {
 		writeShortHelp(cmd.ErrOrStderr(), cmd)
 		return usagef("no command or input (hint: raftdiag logs/, or raftdiag - to read standard input)")
 	}
+
 	var names []string
 	for _, c := range cmd.Commands() {
 		names = append(names, c.Name())
 	}
+
 	if slices.Contains(names, args[0]) {
 		return usagef("flags must follow the command (hint: raftdiag %s --help)", args[0])
 	}

@@ -47,6 +47,7 @@ func newRun() *cobra.Command {
 		isTraced bool
 		redacts  bool
 	)
+
 	cmd := &cobra.Command{
 		Use:   "run [flags] -- COMMAND [ARG...]",
 		Short: "Run a command such as go test or cargo test, and diagnose it if it fails",
@@ -97,6 +98,7 @@ through a pipe, so the command may turn off colour.`,
 			if !slices.Contains(runFailNames, failOn) {
 				return usagef("run --fail-on %s: unsupported verdict (hint: %s)", failOn, strings.Join(runFailNames, ", "))
 			}
+
 			var err error
 			if len(specs) > 0 {
 				if r.outs, err = parseOutputs(specs, formatNames()); err != nil {
@@ -106,22 +108,26 @@ through a pipe, so the command may turn off colour.`,
 					return usagef("run -o: standard output is reserved for the command (hint: -o %s=FILE)", r.outs[0].format)
 				}
 			}
+
 			if r.q.formats, err = formatFiles(formats); err != nil {
 				return err
 			}
 			if r.q.redactor, err = newRedactor(redacts, false, ""); err != nil {
 				return err
 			}
+
 			if r.evidenceOut != "" {
 				if err := checkEvidenceDir(r.evidenceOut); err != nil {
 					return err
 				}
 			}
+
 			r.q.module, r.q.started = gotest.FindModule(workingDir(args)), time.Now()
 			r.q.formatFiles, r.stderr, r.checksSafety = formats, cmd.ErrOrStderr(), failOn == string(raftdiag.Unsafe)
 			if isTerminal(r.stderr) && colored(r.color, true) {
 				args = rusttrace.WithColor(args)
 			}
+
 			c := &child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: r.stderr}
 			if isTraced {
 				return r.runTraced(c)
@@ -130,6 +136,7 @@ through a pipe, so the command may turn off colour.`,
 			return r.run(c)
 		},
 	}
+
 	cmd.Flags().SetInterspersed(false)
 	outputFlag(cmd, &specs, formatNames())
 	formatFileFlag(cmd, &formats)
@@ -174,6 +181,7 @@ func (r *runner) run(c *child) error {
 	if r.checksSafety {
 		c.env = append(c.env, gotest.FailOnVariable+"="+string(raftdiag.Unsafe))
 	}
+
 	if len(r.logs) == 0 {
 		release, err := r.watch(c)
 		if err != nil && r.checksSafety {
@@ -183,20 +191,24 @@ func (r *runner) run(c *child) error {
 		}
 		defer release()
 	}
+
 	if r.tracesGo {
 		if err := r.startGo(c); err != nil {
 			return err
 		}
 	}
+
 	code, err := c.run()
 	if r.watcher != nil {
 		r.watcher.finish()
 	}
+
 	if r.goTrace != nil {
 		r.goTrace.IsInterrupted = c.isInterrupted.Load()
 		r.closeGo()
 		defer r.goTrace.release()
 	}
+
 	if r.rust != nil {
 		r.rust.IsInterrupted = c.isInterrupted.Load()
 		r.warnOfRust()
@@ -205,6 +217,7 @@ func (r *runner) run(c *child) error {
 		code = cmp.Or(code, exitInternal)
 		return exitError{code, fmt.Errorf("run: %w", err)}
 	}
+
 	// A loop exits with the code of its last run.
 	hasFailed := code != 0 || r.goTrace != nil && r.goTrace.hasFailure
 	if !hasFailed && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
@@ -215,9 +228,11 @@ func (r *runner) run(c *child) error {
 		}
 		return exit(code)
 	}
+
 	// The signal that ended the command must not end the diagnosis.
 	ctx, stop := interruptible()
 	defer stop()
+
 	err = r.analyze(ctx, hasFailed)
 	isUnsafe := r.report != nil && *r.report.Verdict == raftdiag.Unsafe
 	switch {
@@ -228,11 +243,13 @@ func (r *runner) run(c *child) error {
 		r.judgeUnowned()
 		return nil
 	}
+
 	for _, err := range []error{err, r.write(code)} {
 		if err != nil {
 			fmt.Fprintf(r.stderr, "raftdiag: warning: could not diagnose the failure: %s\n", report.Safe(err.Error()))
 		}
 	}
+
 	if code == 0 && r.checksSafety && isUnsafe {
 		code = exitUnsafe
 	}
@@ -276,7 +293,8 @@ func (r *runner) watch(c *child) (release func(), err error) {
 	}
 
 	var echo io.Writer
-	if c.args, c.isCaptured = withJSON(c.args, r.checksSafety || r.tracesGo); c.isCaptured {
+	c.args, c.isCaptured = withJSON(c.args, r.checksSafety || r.tracesGo)
+	if c.isCaptured {
 		echo = c.stdout
 	}
 	progress := newTestProgress(r.stderr, c.isCaptured && isTerminal(r.stderr))
@@ -310,6 +328,7 @@ func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
 		g.isCommandReported = true
 		return r.commandTraces(ctx, []rusttrace.Part{{Path: g.Command.Trace()}})
 	}
+
 	if r.rust != nil && r.rust.HasTrace() {
 		if traces, err := r.attachRustTraces(ctx, hasFailed); err != nil {
 			return err
@@ -317,6 +336,7 @@ func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
 			return r.commandTraces(ctx, traces)
 		}
 	}
+
 	w := r.watcher
 	switch {
 	case w == nil:
@@ -329,6 +349,7 @@ func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
 	case w.splitter.HasBuildFailed: // do not parse compiler errors as logs
 		return w.err
 	}
+
 	r.q.held = []parser.Held{(&excerpt{commandOutput: commandOutput{"output", w.output.reader()}}).held()}
 	if err := r.files(ctx, nil); err != nil {
 		return err
@@ -361,9 +382,11 @@ func (r *runner) redact() *raftdiag.Report {
 	if r.report != nil {
 		with.LearnReport(r.report)
 	}
+
 	for _, f := range r.results {
 		with.LearnReport(cmp.Or(f.Report, &raftdiag.Report{Groups: []raftdiag.Group{{TestRun: f.TestRun}}}))
 	}
+
 	for i := range r.results {
 		f := &r.results[i]
 		f.Package, f.Failure, f.Report, f.Timeout = "", redact.Copy(with, f.Failure), redact.Copy(with, f.Report), redact.Copy(with, f.Timeout)
@@ -395,13 +418,15 @@ func (r *runner) write(code int) error {
 	var err error
 	w := r.watcher
 	allRunsPassed := w != nil && w.total > 0 && len(w.kept) == 0
+
 	switch {
 	case r.hasSummary():
 		total := w.total
 		if w.unattributable > 0 {
 			total = 0
 		}
-		if err = report.TestRuns(r.stderr, total, r.results, write, o); len(w.kept) > 1 {
+		err = report.TestRuns(r.stderr, total, r.results, write, o)
+		if len(w.kept) > 1 {
 			fmt.Fprintf(r.stderr, "The logs of all %s are in %s\n", phrase.CountOf(len(w.kept), "run"), report.Safe(w.dir))
 		}
 	case rep == nil && w != nil && w.splitter.HasBuildFailed:
@@ -428,6 +453,7 @@ func (r *runner) write(code int) error {
 		fmt.Fprint(r.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")
 		err = write(r.stderr, rep, o)
 	}
+
 	if err != nil {
 		return err
 	}

@@ -55,12 +55,14 @@ func (g *goTrace) readOutput(binary *goshim.Test, r io.Reader) {
 		output = &tail{err: err} // the watcher reports it
 	}
 	defer output.close()
+
 	w := newTestWatcher(output, binary.Dir, newTestProgress(io.Discard, false), nil)
 	lines, buf := lineWriter{to: output}, make([]byte, 64<<10)
 	var marks gotest.Unmarker
 	for n, err := r.Read(buf); err == nil; n, err = r.Read(buf) {
 		lines.add(marks.Remove(buf[:n]))
 	}
+
 	lines.end()
 	w.finish()
 	g.mu.Lock()
@@ -72,6 +74,7 @@ func (g *goTrace) readOutput(binary *goshim.Test, r io.Reader) {
 func (g *goTrace) follow() {
 	g.following.Go(func() {
 		defer abort.ExitOnPanic()
+
 		for isLast := false; !isLast; {
 			select {
 			case <-g.stop:
@@ -79,7 +82,8 @@ func (g *goTrace) follow() {
 			case <-time.After(200 * time.Millisecond):
 			}
 			for _, t := range g.Ended() {
-				if number := g.count(t); t.Outcome == raftdiag.TestFailed {
+				number := g.count(t)
+				if t.Outcome == raftdiag.TestFailed {
 					g.failed, g.numbers[t] = append(g.failed, t), number
 				} else {
 					g.dismiss(t, number)
@@ -94,11 +98,14 @@ func (g *goTrace) count(t *goshim.Test) int {
 	if t.Outcome == raftdiag.TestUnfinished {
 		return 0
 	}
+
 	key := [2]string{t.Package, t.Name}
 	tally := cmp.Or(g.tallies[key], &runTally{})
-	if g.tallies[key] = tally; t.Outcome == raftdiag.TestFailed {
+	g.tallies[key] = tally
+	if t.Outcome == raftdiag.TestFailed {
 		tally.failures++
 	}
+
 	g.total++
 	tally.runs++
 	return tally.runs
@@ -124,12 +131,15 @@ func (g *goTrace) checks(r *gotest.Run) bool {
 func (g *goTrace) dismiss(t *goshim.Test, number int) {
 	isChecked := g.watcher.checker != nil && t.Outcome == raftdiag.TestPassed
 	t.IsDiscarded = !isChecked && os.Getenv(keepVariable) == ""
-	if g.Finish(t); t.IsDiscarded {
+	g.Finish(t)
+	if t.IsDiscarded {
 		discardTraces(t)
 		return
 	}
+
 	run := g.silentRun(t, number)
-	if g.attach(t, run); isChecked {
+	g.attach(t, run)
+	if isChecked {
 		g.watcher.checker.queue <- run
 	} else {
 		_ = os.Remove(run.path) // a leftover file does no harm
@@ -156,10 +166,12 @@ func (g *goTrace) silentRun(t *goshim.Test, number int) savedRun {
 // attach makes the traces of a test and its subtests the logs of their runs, and adds the outcome to each.
 func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 	text, release, err := openUnpacked(saved.path)
-	if g.err = cmp.Or(g.err, err); err != nil {
+	g.err = cmp.Or(g.err, err)
+	if err != nil {
 		return
 	}
 	defer release()
+
 	runs := gotest.All([]*gotest.Run{saved.Run})
 	attachStacks(top, runs)
 	for _, t := range top.All() {
@@ -169,6 +181,7 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 			}
 			continue
 		}
+
 		r := &gotest.Run{TestRun: raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: t.Outcome}}
 		if i := slices.IndexFunc(runs, func(r *gotest.Run) bool { return r.Name == t.Name }); i >= 0 {
 			r = runs[i]
@@ -177,10 +190,12 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 		} else {
 			saved.Subtests = append(saved.Subtests, r)
 		}
+
 		record := raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: r.Outcome}
 		if r.Outcome == raftdiag.TestFailed {
 			record.Failure = g.q.readFailure(commandOutput{saved.path, text}, r, t.Trace())
 		}
+
 		r.Logs = append(r.Logs, t.Trace())
 		g.err = cmp.Or(g.err, testrecord.Append(t.Trace(), record, t.Process))
 	}
@@ -194,6 +209,7 @@ func (g *goTrace) finish() {
 	w := g.watcher
 	g.q.module.Root = cmp.Or(g.Root, g.q.module.Root)
 	tests := append(g.failed, g.Unfinished()...)
+
 	for binary, o := range g.outputs { // a failure outside of tests, as in TestMain
 		hasCrashed := slices.ContainsFunc(o.kept, func(r savedRun) bool { return r.Name == "" })
 		isInTest := slices.ContainsFunc(tests, func(t *goshim.Test) bool { return t.Binary == binary && t.Ended.IsZero() })
@@ -201,12 +217,14 @@ func (g *goTrace) finish() {
 			tests = append(tests, &goshim.Test{Package: binary.Package, Binary: binary, Dir: filepath.Join(binary.Dir, "main")})
 		}
 	}
+
 	runsOf := func(r savedRun) []*goshim.Test {
 		return slices.DeleteFunc(slices.Clone(tests), func(t *goshim.Test) bool {
 			isSameTest := r.Name == t.Name || r.Name == "" && t.Ended.IsZero()
 			return !isSameTest || cmp.Or(r.Package, t.Package) != t.Package
 		})
 	}
+
 	isReplaced := func(r savedRun) bool {
 		same := runsOf(r)
 		if len(same) == 1 && same[0].Binary.Dir == "" { // the binary had no wrapper, so this is the only copy of its output
@@ -217,19 +235,25 @@ func (g *goTrace) finish() {
 		}
 		return len(same) > 0
 	}
-	if w.kept = slices.DeleteFunc(w.kept, isReplaced); w.interrupted != nil && isReplaced(*w.interrupted) {
+
+	w.kept = slices.DeleteFunc(w.kept, isReplaced)
+	if w.interrupted != nil && isReplaced(*w.interrupted) {
 		w.interrupted = nil
 	}
+
 	others := len(w.kept)
 	for _, t := range g.outside() {
 		g.Finish(t)
 	}
+
 	for _, t := range tests {
 		g.keep(t)
 	}
+
 	for _, r := range w.kept[others:] {
 		g.addTotals(r.Run)
 	}
+
 	for _, t := range g.outside() {
 		if w.checker != nil && t.Trace() != "" && !g.isReported(t) {
 			t.Outcome = raftdiag.TestPassed
@@ -238,6 +262,7 @@ func (g *goTrace) finish() {
 			w.checker.queue <- run
 		}
 	}
+
 	if g.total > 0 && others == 0 {
 		w.total, w.unattributable = g.total, 0
 		w.progress.update(g.total, len(w.kept), g.total > len(g.tallies))
@@ -264,12 +289,14 @@ func (g *goTrace) keep(t *goshim.Test) {
 		t.Outcome = run.Outcome
 		g.numbers[t] = g.count(t)
 	}
+
 	isFailed := t.Outcome == raftdiag.TestFailed
 	isNeeded := len(w.kept) == 0 && w.interrupted == nil && !t.IsPaused
 	if !isFailed && !isNeeded {
 		g.dismiss(t, 0)
 		return
 	}
+
 	if hasOutput {
 		run.Aborted = run.Aborted || run.Name == ""
 		run.Name, run.Package, run.Number = t.Name, t.Package, g.numbers[t]
@@ -279,6 +306,7 @@ func (g *goTrace) keep(t *goshim.Test) {
 	} else {
 		run = g.silentRun(t, g.numbers[t])
 	}
+
 	t.Output, run.order = run.path, w.saved+len(w.kept)
 	g.Finish(t)
 	g.attach(t, run)
@@ -288,6 +316,7 @@ func (g *goTrace) keep(t *goshim.Test) {
 			run.Logs = []string{shared.Trace()}
 		}
 	}
+
 	if isFailed {
 		w.kept, g.hasFailure = append(w.kept, run), true
 	} else {
@@ -301,6 +330,7 @@ func (g *goTrace) takeOutput(t *goshim.Test) (run savedRun, ok bool) {
 	if o == nil {
 		return run, false
 	}
+
 	g.err = cmp.Or(g.err, o.err)
 	hasCrashed := t.Ended.IsZero() && !t.IsPaused
 	if i := slices.IndexFunc(o.kept, func(r savedRun) bool { return r.Name == t.Name || r.Name == "" && hasCrashed }); i >= 0 {

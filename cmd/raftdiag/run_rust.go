@@ -201,6 +201,7 @@ func (r *runner) commandTraces(ctx context.Context, traces []rusttrace.Part) err
 		fmt.Fprintf(r.stderr, "raftdiag: the trace is in %s\n", report.Safe(traces[0].Path))
 		return r.files(ctx, []string{traces[0].Path})
 	}
+
 	// The command ran tests and hid their output, so it is unknown which of them failed.
 	fmt.Fprintf(r.stderr, "raftdiag: the traces are in %s\n", report.Safe(r.watcher.dir))
 	r.names = map[string]bool{}

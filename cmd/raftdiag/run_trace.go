@@ -33,7 +33,8 @@ func (r *runner) runTraced(c *child) error {
 	if len(r.logs) > 0 {
 		return usagef("run --trace: cannot be combined with --logs (hint: the trace replaces the nodes' logs)")
 	}
-	if r.tracesGo = !rusttrace.IsCargo(c.args); goshim.IsGo(c.args[0]) {
+	r.tracesGo = !rusttrace.IsCargo(c.args)
+	if goshim.IsGo(c.args[0]) {
 		return r.run(c)
 	}
 	return r.runRust(c)
@@ -44,14 +45,17 @@ func (r *runner) startGo(c *child) error {
 	g := newGoTrace(r.watcher, r.q)
 	g.Tracers, g.Print = goTracers(), func(lines []string) {
 		for i, line := range lines {
-			if line = report.Safe(line); i == 0 || !strings.HasPrefix(line, " ") {
+			line = report.Safe(line)
+			if i == 0 || !strings.HasPrefix(line, " ") {
 				line = "raftdiag: " + line
 			}
 			fmt.Fprintln(r.stderr, line)
 		}
 	}
+
 	ctx, stop := interruptible()
 	defer stop()
+
 	dir, _ := os.Getwd() // go reports a missing directory
 	args, env, err := g.Start(ctx, dir, c.args, append(os.Environ(), c.env...))
 	if err != nil {
@@ -63,6 +67,7 @@ func (r *runner) startGo(c *child) error {
 		_, _ = g.Close() // nothing was built
 		return exit(exitSignal + int(syscall.SIGINT))
 	}
+
 	c.args, c.env, r.goTrace, r.watcher.traces = args, append(c.env, env...), g, g
 	g.follow()
 	return nil

@@ -26,6 +26,7 @@ func newScan() *cobra.Command {
 		quiet   bool
 		list    bool
 	)
+
 	cmd := &cobra.Command{
 		Use:   "scan [INPUT...] -o DIR",
 		Short: "Step 1: parse logs that are too large for one machine",
@@ -51,12 +52,14 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			if err != nil {
 				return err
 			}
+
 			if list {
 				if out != "" {
 					return usagef("--list writes no scan (hint: omit -o)")
 				}
 				return listLogs(cmd.OutOrStdout(), inputs)
 			}
+
 			if out == "" {
 				return usagef("scan: missing output directory (hint: raftdiag scan LOG... -o DIR)")
 			}
@@ -69,6 +72,7 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+
 			o.Stdin = cmd.InOrStdin()
 			m := newMeter(cmd.ErrOrStderr(), quiet).announce(inputs, func(total int64) string {
 				return fmt.Sprintf("%s of logs need up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventCompression), out)
@@ -79,6 +83,7 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			return err
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.StringVarP(&out, "output", "o", "", "output `DIR`; created if missing")
 	flags.IntVar(&o.Parts, "parts", steps.DefaultParts, "divide the groups into `N` parts; must be the same in all scans")
@@ -100,6 +105,7 @@ func listLogs(w io.Writer, inputs []string) error {
 		if u.Pipe {
 			return usagef("--list: %s is a pipe, which another scan cannot read (hint: save it as a file)", u.Inputs[0])
 		}
+
 		// The report names a file's copies, so its scan has to see them, under the same label.
 		args := slices.Clone(u.Inputs)
 		for _, name := range slices.Sorted(maps.Keys(u.Copies)) {
@@ -111,6 +117,7 @@ func listLogs(w io.Writer, inputs []string) error {
 				args = append(args, label+duplicate)
 			}
 		}
+
 		if err := json.NewEncoder(w).Encode(args); err != nil {
 			return err
 		}
@@ -130,6 +137,7 @@ func scanDirs(dirs []string) (scans []fs.FS, paths []string, err error) {
 		case !info.IsDir():
 			return nil, nil, usagef("%s is not a scan directory", dir)
 		}
+
 		path, err := filepath.Abs(dir)
 		if err != nil {
 			return nil, nil, fmt.Errorf("find %s: %w", dir, err)

@@ -86,7 +86,8 @@ func checkValues(t *testing.T, a *raftdiag.Answer) {
 	t.Helper()
 	texts := slices.Concat([]string{a.Headline, a.Because, a.Detail}, a.Also, a.Unknown)
 	for _, s := range a.Steps {
-		if texts = append(texts, s.Says); s.When != nil {
+		texts = append(texts, s.Says)
+		if s.When != nil {
 			texts = append(texts, *s.When)
 		}
 		if slices.ContainsFunc(s.Run, emptyArgument.MatchString) {

@@ -48,7 +48,8 @@ func readSituations(t *testing.T) (list []situation) {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(string(data)) {
-		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+		line = strings.TrimSpace(line)
+		if line == "" || line[0] == '#' {
 			continue
 		}
 		parts := strings.Split(line, "|")
@@ -78,7 +79,8 @@ func drawGates(seed uint64) situation {
 		}
 		left := nodes
 		for i, g := range gates {
-			if left -= stopped[i]; left <= nodes/2 {
+			left -= stopped[i]
+			if left <= nodes/2 {
 				s.want = []string{g.point, "gate=" + g.gate, "may=log-lost"}
 				return s
 			}
@@ -144,7 +146,8 @@ func stageSituations(t *testing.T, seed uint64, list ...situation) *lab.Run {
 				check(err)
 				until, err = time.ParseDuration(b)
 			default:
-				if name, params, _ := strings.Cut(word, ":"); len(list) > 1 {
+				name, params, _ := strings.Cut(word, ":")
+				if len(list) > 1 {
 					word = strings.TrimSuffix(name+":group="+c.Names[i]+","+params, ",")
 				}
 				var f cluster.Fault

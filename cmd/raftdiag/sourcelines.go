@@ -14,6 +14,7 @@ func (q query) quoteSource(r *raftdiag.Report) {
 	if q.redactor != nil {
 		return
 	}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if f := g.TestRun.Failure; f != nil {

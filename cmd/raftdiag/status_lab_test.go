@@ -89,7 +89,8 @@ func TestStatusDecides(t *testing.T) {
 		}
 	}
 	for system, n := range could {
-		if t.Logf("two outputs of %s decide %d of %d", system, did[system], n); did[system]*10 < n*8 {
+		t.Logf("two outputs of %s decide %d of %d", system, did[system], n)
+		if did[system]*10 < n*8 {
 			t.Fail()
 		}
 	}

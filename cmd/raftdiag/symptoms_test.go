@@ -130,7 +130,8 @@ func TestSymptomSilence(t *testing.T) {
 					var kept []byte
 					n := 0
 					for line := range bytes.Lines(f.Data) {
-						if n++; !lines[s][f.Name][n] {
+						n++
+						if !lines[s][f.Name][n] {
 							kept = append(kept, line...)
 						}
 					}

@@ -37,12 +37,14 @@ func newTail(dir string, size int64) (*tail, error) {
 func (s *tail) add(lines []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.follower != nil { // even if the disk is full, since it may forward the output
 		defer func() { _, _ = s.follower.Write(lines) }()
 	}
 	if s.err != nil {
 		return
 	}
+
 	if s.size+int64(len(lines)) > s.half && s.size > 0 {
 		f, err := createUnlinked(s.dir)
 		if err != nil {
@@ -55,6 +57,7 @@ func (s *tail) add(lines []byte) {
 		}
 		s.old, s.oldSize, s.current, s.size = s.current, s.size, f, 0
 	}
+
 	n, err := s.current.Write(lines)
 	s.size += int64(n)
 	s.err = errors.Join(s.err, err)
@@ -126,7 +129,9 @@ func (w *lineWriter) add(text []byte) {
 			w.to.add(text[:end])
 		}
 	}
-	if w.rest = append(w.rest, text[end:]...); len(w.rest) > maxPartialLine {
+
+	w.rest = append(w.rest, text[end:]...)
+	if len(w.rest) > maxPartialLine {
 		w.end()
 	}
 }

@@ -16,6 +16,7 @@ func wrapTestBinary(args []string, stderr io.Writer) (code int, isTool bool) {
 	if shim.Name(args[0]) != goshim.WrapperName || len(args) < 2 {
 		return 0, false
 	}
+
 	runtime.LockOSThread() // see dieWithParent
 	session, env, err := goshim.OpenOutput()
 	c := &child{args: args[1:], stdout: os.Stdout, stderr: stderr, env: env, attributes: dieWithParent()}
@@ -25,6 +26,7 @@ func wrapTestBinary(args []string, stderr io.Writer) (code int, isTool bool) {
 	if code, err = c.run(); err != nil {
 		return shim.ExitCode(err, stderr), true
 	}
+
 	signal, status := syscall.Signal(code-exitSignal), fmt.Sprint("exit status ", code)
 	isKilled := signal == syscall.SIGINT || signal == syscall.SIGTERM || signal == syscall.SIGKILL
 	if isKilled {

@@ -17,9 +17,11 @@ func withJSON(args []string, isChecked bool) ([]string, bool) {
 	} else if len(args) > 1 && strings.HasPrefix(args[1], "-C=") {
 		at = 2
 	}
+
 	if len(args) <= at || strings.TrimSuffix(filepath.Base(args[0]), ".exe") != "go" || args[at] != "test" {
 		return args, false
 	}
+
 	flags, count := slices.Concat(strings.Fields(os.Getenv("GOFLAGS")), args[at+1:]), 1
 	for i, arg := range flags {
 		if !strings.HasPrefix(arg, "-") {
@@ -36,9 +38,11 @@ func withJSON(args []string, isChecked bool) ([]string, bool) {
 			count, _ = strconv.Atoi(value) // go test reports a bad number
 		}
 	}
+
 	if count < 2 && !isChecked {
 		return args, false
 	}
+
 	at++
 	if at+1 < len(args) && args[at] == "-C" { // which must be the first flag
 		at += 2

@@ -21,21 +21,25 @@ func (q *query) takeTestOutput() error {
 	if len(traces) == 0 || output == "" {
 		return nil
 	}
+
 	text, release, err := openUnpacked(output)
 	if err != nil {
 		return nil // the normal read reports the error
 	}
 	defer release()
+
 	runs, err := gotest.Read(io.NewSectionReader(text, 0, text.Size()))
 	if err != nil {
 		return fmt.Errorf("read %s: %w", output, err)
 	}
+
 	q.inputs, q.testOutput = traces, output
 	r := runOfTrace(runs, traces[0])
 	if r == nil {
 		q.notes = append(q.notes, output+" was ignored: it does not show which test run wrote the trace (hint: pass the output of that run only)")
 		return nil
 	}
+
 	q.test = raftdiag.TestRun{Name: r.Name, Outcome: cmp.Or(q.test.Outcome, r.Outcome)}
 	if q.test.Outcome == raftdiag.TestFailed && r.Outcome != raftdiag.TestPassed {
 		q.test.Failure = q.readFailure(commandOutput{output, text}, r, traces[0])
@@ -51,6 +55,7 @@ func splitTestOutput(inputs []string) (traces []string, output string) {
 	if len(files) < 2 {
 		return nil, ""
 	}
+
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
 		if !isUnlabelledFile(f) {
@@ -88,6 +93,7 @@ func runOfTrace(runs []*gotest.Run, trace string) *gotest.Run {
 			return r
 		}
 	}
+
 	if dir, ok := parseTraceDir(filepath.Dir(trace)); ok {
 		runs = slices.DeleteFunc(gotest.All(runs), func(r *gotest.Run) bool { return !dir.mayBelongTo(r) })
 	}

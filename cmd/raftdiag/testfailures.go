@@ -20,6 +20,7 @@ func (d *runDiagnosis) failures(ctx context.Context, w *testWatcher) error {
 	for _, r := range w.kept {
 		all = append(all, r.Run)
 	}
+
 	d.readsTraces = true
 	whole := &commandOutput{"output", io.NewSectionReader(w.output.whole(), 0, math.MaxInt64)}
 	if len(all) == 0 && w.interrupted != nil { // the user may have stopped a test that hangs
@@ -33,6 +34,7 @@ func (d *runDiagnosis) failures(ctx context.Context, w *testWatcher) error {
 		}
 		return d.conclude(ctx, nil, nil)
 	}
+
 	d.failed, d.names = gotest.Failed(all), map[string]bool{}
 	d.isAlone = len(w.kept) == 1 && len(d.failed) <= 1
 	adoptTraces(w.dir, all)
@@ -47,12 +49,14 @@ func (d *runDiagnosis) failures(ctx context.Context, w *testWatcher) error {
 		}
 		d.results = append(d.results, resultOf(r, d.runs[before:]))
 	}
+
 	if err := d.silentTests(ctx, whole); err != nil {
 		return err
 	}
 	if err := d.conclude(ctx, []commandOutput{{"output", w.output.reader()}}, all); err != nil {
 		return err
 	}
+
 	for i, r := range all[:len(d.results)] {
 		if shared := d.sharedReports[r.Shared]; d.results[i].Report == nil && shared != nil {
 			d.results[i].Report, d.results[i].Arguments = shared, "" // its file lacks the shared lines
@@ -82,6 +86,7 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 		result.Timeout = gotest.ReadTimeout(f)
 		f.Close()
 	}
+
 	i := slices.IndexFunc(judged, judgedRun.isUnsafe)
 	if i < 0 {
 		i = slices.IndexFunc(judged, func(j judgedRun) bool { return j.Outcome == raftdiag.TestFailed })
@@ -89,6 +94,7 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 	if i < 0 {
 		return result
 	}
+
 	j := judged[i]
 	result.Name, result.Failure, result.Report = j.Name, j.Failure, j.report
 	if j.note != "" {
@@ -97,6 +103,7 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 	if r.Cut {
 		j.report.Notes = append(j.report.Notes, cutNote)
 	}
+
 	if testrecord.IsAppended(j.trace) && !r.IsRust { // the errors that a Rust program logs are only in its output
 		result.Logs, result.Arguments = j.trace, shell.Files(j.trace)
 	} else if j.trace != "" {

@@ -27,6 +27,7 @@ func diagnoseTests(ctx context.Context, q *query, evidenceOut string) (d *runDia
 			f()
 		}
 	}
+
 	isCut := false
 	if slices.Equal(q.inputs, []string{"-"}) {
 		copied, err := q.pipedTests(ctx)
@@ -45,6 +46,7 @@ func diagnoseTests(ctx context.Context, q *query, evidenceOut string) (d *runDia
 			outputs, closers = append(outputs, commandOutput{name, text}), append(closers, closeText)
 		}
 	}
+
 	d = &runDiagnosis{q: *q, evidenceOut: evidenceOut}
 	d.q.groups, d.q.recorder, d.q.progress = nil, nil, nil
 	if _, err := d.tests(ctx, outputs); err != nil || d.report == nil {
@@ -62,13 +64,16 @@ func filterGroups(r *raftdiag.Report, wanted []string) error {
 	if len(wanted) == 0 {
 		return nil
 	}
+
 	var names []string
 	for _, g := range r.Groups {
 		names = append(names, g.Group)
 	}
+
 	if err := checkGroups(wanted, names); err != nil {
 		return err
 	}
+
 	r.Groups = slices.DeleteFunc(r.Groups, func(g raftdiag.Group) bool { return !slices.Contains(wanted, g.Group) })
 	*r.Verdict = raftdiag.Healthy
 	for _, g := range r.Groups {
@@ -76,6 +81,7 @@ func filterGroups(r *raftdiag.Report, wanted []string) error {
 			*r.Verdict, r.Summary = g.Verdict, g.Summary
 		}
 	}
+
 	hypotheses.Decide(r)
 	return nil
 }
@@ -116,6 +122,7 @@ func sniff(name string) (head, tail []byte) {
 		return nil, nil
 	}
 	defer f.Close()
+
 	part := make([]byte, sniffSize)
 	n, _ := f.ReadAt(part, 0)
 	head = part[:n]
@@ -126,7 +133,8 @@ func sniff(name string) (head, tail []byte) {
 		}
 		defer text.Close()
 		data, _ := io.ReadAll(io.LimitReader(text, maxUnpacked))
-		if head = data[:min(len(data), sniffSize)]; len(data) < maxUnpacked {
+		head = data[:min(len(data), sniffSize)]
+		if len(data) < maxUnpacked {
 			tail = data[max(len(data)-sniffSize, 0):]
 		}
 	} else {
@@ -134,6 +142,7 @@ func sniff(name string) (head, tail []byte) {
 		tail = make([]byte, min(size, sniffSize))
 		_, _ = f.ReadAt(tail, size-int64(len(tail))) // an error shows when the file is read in full
 	}
+
 	if intake.IsArchive(head) {
 		return nil, nil
 	}
@@ -146,19 +155,23 @@ func openUnpacked(name string) (*io.SectionReader, func(), error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	head := make([]byte, 16)
 	n, _ := f.ReadAt(head, 0)
 	if packing := intake.PackingOf(head[:n]); packing != intake.Unpacked {
 		defer f.Close()
+
 		text, err := intake.Unpack(f, packing)
 		if err != nil {
 			return nil, nil, err
 		}
 		defer text.Close()
+
 		copied, err := createUnlinked("")
 		if err != nil {
 			return nil, nil, err
 		}
+
 		size, err := io.Copy(copied, text)
 		if err != nil {
 			remove(copied)
@@ -166,6 +179,7 @@ func openUnpacked(name string) (*io.SectionReader, func(), error) {
 		}
 		return io.NewSectionReader(copied, 0, size), func() { remove(copied) }, nil
 	}
+
 	size, err := f.Seek(0, io.SeekEnd)
 	if err != nil {
 		f.Close()
@@ -181,6 +195,7 @@ func (q *query) pipedTests(ctx context.Context) (*tail, error) {
 	if in == nil {
 		return nil, nil
 	}
+
 	// A read may block forever, so the goroutine is abandoned if ctx is cancelled.
 	read := make(chan []byte)
 	go func() {
@@ -198,19 +213,23 @@ func (q *query) pipedTests(ctx context.Context) (*tail, error) {
 		case <-ctx.Done():
 		}
 	}()
+
 	var head []byte
 	select {
 	case head = <-read:
 	case <-ctx.Done():
 	}
+
 	if !gotest.Begins(head) {
 		q.stdin = io.MultiReader(bytes.NewReader(head), in)
 		return nil, nil
 	}
+
 	s, err := newTail("", maxKeptOutput)
 	if err != nil {
 		return nil, err
 	}
+
 	done := make(chan struct{})
 	go func() {
 		defer abort.ExitOnPanic()
@@ -227,6 +246,7 @@ func (q *query) pipedTests(ctx context.Context) (*tail, error) {
 			}
 		}
 	}()
+
 	select {
 	case <-done:
 	case <-ctx.Done():

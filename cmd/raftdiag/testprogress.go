@@ -41,14 +41,17 @@ func (p *testProgress) update(total, failed int, isRepeated bool) {
 func (p *testProgress) show() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	now, every := time.Now(), progressEvery
 	if p.redraw {
 		every = meterEvery
 	}
+
 	isDue := p.failed != p.shownFail || now.Sub(p.last) >= every
 	if !p.isRepeated || p.total == p.shown || !isDue {
 		return
 	}
+
 	p.last, p.shown, p.shownFail, p.isOnScreen = now, p.total, p.failed, p.redraw
 	text := fmt.Sprintf("raftdiag: %s finished, %s failed (%s)", phrase.CountOf(p.total, "run"), phrase.Count(p.failed),
 		now.Sub(p.start).Round(time.Second))

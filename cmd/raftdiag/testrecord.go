@@ -219,7 +219,8 @@ func (all *recordedRuns) judge(ctx context.Context, q query, evidenceOut string)
 			return nil, err
 		}
 	}
-	if d.report = d.merge(); d.report == nil {
+	d.report = d.merge()
+	if d.report == nil {
 		return nil, noEvent()
 	}
 	return d, filterGroups(d.report, q.groups)

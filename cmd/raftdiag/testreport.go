@@ -17,12 +17,14 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 	if len(d.runs) == 0 {
 		return nil
 	}
+
 	all := &raftdiag.Report{Schema: raftdiag.ReportSchema}
 	note := func(text string) {
 		if text != "" && !slices.Contains(all.Notes, text) {
 			all.Notes = append(all.Notes, text)
 		}
 	}
+
 	runs := d.runs
 	if len(d.failed) > 0 {
 		runs = nil
@@ -37,11 +39,13 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 			runs = []judgedRun{d.unjudged(d.failed[0])}
 		}
 	}
+
 	for _, run := range runs {
 		r := run.report
 		if all.Verdict == nil || r.Verdict.Worse(*all.Verdict) {
 			all.Verdict, all.Summary, all.System = r.Verdict, r.Summary, r.System
 		}
+
 		for _, g := range r.Groups {
 			g.Group = strings.TrimPrefix(strings.TrimSuffix(run.name+"/"+g.Group, "/"), "/")
 			if len(runs) > 1 && len(r.Inputs) > 0 && r.Inputs[0].Last != nil {
@@ -52,12 +56,14 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 			}
 			all.Groups = append(all.Groups, g)
 		}
+
 		all.Inputs, all.Harmless = append(all.Inputs, r.Inputs...), append(all.Harmless, r.Harmless...)
 		note(run.note)
 		for _, n := range r.Notes {
 			note(n)
 		}
 	}
+
 	hypotheses.Decide(all)
 	return all
 }
@@ -79,7 +85,8 @@ func (d *runDiagnosis) unjudged(r *gotest.Run) judgedRun {
 // openReport returns an undecided report for a run. summary gives the reason, and ask the next step.
 func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 	g := hypotheses.Unjudged(summary, ask)
-	if g.TestRun = run; run.Outcome == raftdiag.TestFailed {
+	g.TestRun = run
+	if run.Outcome == raftdiag.TestFailed {
 		g.Test = cmp.Or(run.Name, run.Package)
 	}
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Verdict: new(g.Verdict), Summary: g.Summary, Groups: []raftdiag.Group{g}}
@@ -93,13 +100,16 @@ func (d *runDiagnosis) name(r raftdiag.TestRun) string {
 	if r.Number > 0 {
 		base += fmt.Sprintf("#%d", r.Number)
 	}
+
 	name := base
 	if d.names[name] && r.Package != "" {
 		name = r.Package + "." + base
 	}
+
 	for n := 2; d.names[name]; n++ {
 		name = fmt.Sprintf("%s-%d", base, n)
 	}
+
 	d.names[name] = true
 	return name
 }

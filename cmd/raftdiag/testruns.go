@@ -99,6 +99,7 @@ func (d *runDiagnosis) tests(ctx context.Context, outputs []commandOutput) (bool
 		}
 		all = append(all, runs[i]...)
 	}
+
 	gotest.Number(all)
 	d.failed, d.names = gotest.Failed(all), map[string]bool{}
 	d.isAlone = len(d.failed) == 1 || len(gotest.All(all)) == 1
@@ -109,6 +110,7 @@ func (d *runDiagnosis) tests(ctx context.Context, outputs []commandOutput) (bool
 			}
 		}
 	}
+
 	if err := d.silentTests(ctx, nil); err != nil {
 		return false, err
 	}
@@ -135,6 +137,7 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 	if ctx.Err() != nil {
 		return nil
 	}
+
 	if d.readsTraces {
 		if slices.ContainsFunc(r.Logs, isPresent) { // its subtests may have clusters of their own as well
 			for _, sub := range gotest.All(r.Subtests) {
@@ -147,6 +150,7 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 			return err
 		}
 	}
+
 	if r.IsRust {
 		return d.rustTest(ctx, o, r)
 	}
@@ -154,11 +158,13 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 		d.reported++
 		return nil
 	}
+
 	p, err := copyRun(o, r, false)
 	if err != nil {
 		return err
 	}
 	defer func() { p.close() }()
+
 	if len(r.Subtests) > 0 {
 		if isShared, err := hasRaftLines(ctx, p.held(), d.q.formats); err != nil {
 			return err
@@ -170,23 +176,28 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 			}
 			return nil
 		}
+
 		p.close()
 		if p, err = copyRun(o, r, true); err != nil {
 			return err
 		}
 	}
+
 	run := judgedRun{TestRun: r.TestRun, isMixed: r.Mixed}
 	if failed := gotest.Failed([]*gotest.Run{r}); len(failed) == 1 {
 		run.TestRun = failed[0].TestRun
 	}
+
 	if run.Outcome == raftdiag.TestFailed {
 		if f := d.readFailure(o, r, run.Name); dependsOnOutput(f) { // any other line may be part of the Raft logs
 			run.Failure = f
 		}
 	}
+
 	if r.Interleaved {
 		run.note = interleavedNote
 	}
+
 	if r.Mixed {
 		run.note = mixedNote
 		line, err := newestCluster(ctx, p.held(), d.q.formats)
@@ -200,6 +211,7 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 			run.note = lastClusterNote
 		}
 	}
+
 	if p.text.Size() == 0 {
 		return nil
 	}
@@ -225,6 +237,7 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 	case evidenceOut != "" && !d.isAlone:
 		evidenceOut = filepath.Join(evidenceOut, fileName(run.name))
 	}
+
 	q := d.q
 	q.inputs, q.held, q.test, q.groups = inputs, held, run.TestRun, run.groups
 	run.report, err = d.diagnose(ctx, q, evidenceOut)
@@ -234,6 +247,7 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 		run.report.Inputs = inputs
 		q.quoteSource(run.report)
 	}
+
 	if err != nil || run.report.Verdict == nil {
 		delete(d.names, run.name)
 		return err
@@ -242,6 +256,7 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			"run the test again with go test -v or -json")
 	}
+
 	d.runs = append(d.runs, run)
 	return nil
 }
@@ -251,6 +266,7 @@ func (d *runDiagnosis) interleaved(ctx context.Context, outputs []commandOutput,
 	if len(d.failed) > 0 {
 		r = d.failed[0]
 	}
+
 	for _, o := range outputs {
 		if has, err := hasRaftLines(ctx, (&excerpt{commandOutput: o}).held(), d.q.formats); err != nil {
 			return err
@@ -272,12 +288,14 @@ func (d *runDiagnosis) diagnose(ctx context.Context, q query, evidenceOut string
 		if err := os.MkdirAll(filepath.Dir(evidenceOut), 0o777); err != nil {
 			return err
 		}
+
 		d.evidenceRuns++
 		minimal, err := r.evidence(ctx, q, rep, evidenceOut, evidence.Usual)
 		if err != nil {
 			d.evidenceNotes += fmt.Sprintf("raftdiag: warning: --evidence-out: %s\n", report.Safe(err.Error()))
 			return nil
 		}
+
 		d.evidenceNotes += fmt.Sprintf("raftdiag: %s\n", report.Safe(reproduce(minimal, q, evidenceOut)))
 		if d.evidenceRuns == maxEvidenceRuns {
 			d.evidenceNotes += fmt.Sprintf("raftdiag: --evidence-out stops after %d test runs\n", maxEvidenceRuns)

@@ -34,11 +34,13 @@ func (d *runDiagnosis) rustTest(ctx context.Context, o commandOutput, r *gotest.
 	if r.Outcome == raftdiag.TestFailed {
 		r.Failure = d.readFailure(o, r, r.Name)
 	}
+
 	p, err := copyRun(o, r, false)
 	if err != nil {
 		return err
 	}
 	defer p.close()
+
 	hasRaft := false
 	res, err := eachEvent(ctx, p.held(), d.q.formats, func(e *raftdiag.Event) {
 		hasRaft = hasRaft || isAboutRaft(e)
@@ -47,6 +49,7 @@ func (d *runDiagnosis) rustTest(ctx context.Context, o commandOutput, r *gotest.
 		return err
 	}
 	defer res.Close()
+
 	before := len(d.runs)
 	if hasRaft {
 		err = d.judge(ctx, judgedRun{TestRun: r.TestRun}, nil, []parser.Held{p.held()})
@@ -74,25 +77,31 @@ func (d *runDiagnosis) silentTests(ctx context.Context, whole *commandOutput) er
 			return err
 		}
 	}
+
 	hasLogs := len(d.runs) > 0
 	for _, has := range hasSharedLogs {
 		hasLogs = hasLogs || has
 	}
+
 	if !hasLogs && whole == nil { // analyze reports that it has read nothing
 		return nil
 	}
+
 	for _, r := range d.silent {
 		isJudged := slices.ContainsFunc(d.runs, func(j judgedRun) bool { return j.TestRun == r.TestRun })
 		isNeeded := r.Outcome == raftdiag.TestFailed || hasSharedLogs[r.Shared] && len(d.runs) == 0
 		if isJudged || !isNeeded {
 			continue
 		}
+
 		ask := "if this test runs Raft, trace it: raftdiag run --trace -- cargo test"
 		if hasSharedLogs[r.Shared] {
 			ask = separateRustTests
 		}
+
 		run := judgedRun{TestRun: r.TestRun, name: d.name(r.TestRun), report: openReport(r.TestRun, noOwnLines, ask)}
-		if d.runs = append(d.runs, run); hasSharedLogs[r.Shared] && d.sharedReports[r.Shared] == nil {
+		d.runs = append(d.runs, run)
+		if hasSharedLogs[r.Shared] && d.sharedReports[r.Shared] == nil {
 			d.sharedReports[r.Shared] = run.report
 		}
 	}
@@ -108,6 +117,7 @@ func (d *runDiagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bo
 		return false, err
 	}
 	defer p.close()
+
 	starts, lastLine := map[string][]raftdiag.NodeID{}, map[string]int64{}
 	res, err := eachEvent(ctx, p.held(), d.q.formats, func(e *raftdiag.Event) {
 		if e.Kind == raftdiag.Booted {
@@ -117,10 +127,12 @@ func (d *runDiagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bo
 			lastLine[e.Group] = max(lastLine[e.Group], e.Pos.Line)
 		}
 	})
+
 	if err != nil {
 		return false, err
 	}
 	defer res.Close()
+
 	run := judgedRun{TestRun: r.Shared.TestRun, note: sharedNote}
 	for group, nodes := range starts {
 		slices.Sort(nodes)
@@ -129,20 +141,25 @@ func (d *runDiagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bo
 			run.groups = append(run.groups, group)
 		}
 	}
+
 	if len(run.groups) == 0 {
 		return len(lastLine) > 0, nil
 	}
+
 	var failed []string
 	for _, f := range d.failed {
 		if f.Shared == r.Shared {
 			failed = append(failed, f.Name)
 		}
 	}
+
 	if len(failed) == 1 {
 		run.TestRun = r.TestRun
 	}
+
 	before := len(d.runs)
-	if err = d.judge(ctx, run, nil, []parser.Held{p.held()}); len(d.runs) > before {
+	err = d.judge(ctx, run, nil, []parser.Held{p.held()})
+	if len(d.runs) > before {
 		rep := d.runs[before].report
 		for i := 0; len(failed) > 1 && i < len(rep.Groups); i++ { // any of them may own the group
 			rep.Groups[i].Test = phrase.List(failed)

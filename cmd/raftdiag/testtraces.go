@@ -69,6 +69,7 @@ func adoptTraces(dir string, runs []*gotest.Run) {
 			return slices.ContainsFunc(r.Logs, func(p string) bool { return p == path || filepath.Dir(p) == path })
 		})
 	}
+
 	for _, r := range all {
 		hasCrashed := r.Aborted || r.Name == ""
 		if !hasCrashed || len(r.Logs) > 0 {

@@ -72,6 +72,7 @@ func (w *testWatcher) ended(r *gotest.Run) {
 		}
 		return
 	}
+
 	if r.Mixed {
 		w.unattributable++
 	}
@@ -81,10 +82,12 @@ func (w *testWatcher) ended(r *gotest.Run) {
 	if isFailed {
 		w.failed++
 	}
+
 	w.progress.update(w.total, w.failed, r.Number > 1)
 	if !isFailed && (w.checker == nil || r.Mixed || w.traces.checks(r)) {
 		return
 	}
+
 	saved, err := w.save(r)
 	switch {
 	case err != nil:
@@ -115,6 +118,7 @@ func outputPath(dir string, r *gotest.Run) string {
 	if r.Number > 0 {
 		name += "-" + strconv.Itoa(r.Number)
 	}
+
 	path := filepath.Join(dir, name+".log")
 	for n := 2; ; n++ { // another package or process may have a test of that name
 		if _, err := os.Stat(path); err != nil {
@@ -142,6 +146,7 @@ func copyFile(to io.Writer, path string) error {
 		return err
 	}
 	defer f.Close()
+
 	folder := &godump.Folder{To: to, Kept: path}
 	_, err = io.Copy(folder, f)
 	if err = cmp.Or(err, folder.Close()); err != nil && !isClosed(err) {
@@ -156,12 +161,15 @@ func (w *testWatcher) finish() {
 	if w.output.err != nil {
 		w.err = cmp.Or(w.err, fmt.Errorf("keep a copy of the output: %w", w.output.err))
 	}
+
 	for _, r := range w.kept {
 		r.AddTotals()
 	}
+
 	if w.traces != nil {
 		w.traces.finish()
 	}
+
 	if c := w.checker; c != nil {
 		close(c.queue)
 		c.done.Wait()
@@ -174,6 +182,7 @@ func (w *testWatcher) finish() {
 		}
 		w.kept, w.err = append(w.kept, c.unsafe...), cmp.Or(w.err, c.err)
 	}
+
 	w.progress.clear()
 	slices.SortFunc(w.kept, func(a, b savedRun) int { return a.order - b.order })
 }
@@ -193,6 +202,7 @@ func newSafetyChecker(q query) *safetyChecker {
 	q.jobs = 1
 	c.done.Go(func() {
 		defer abort.ExitOnPanic()
+
 		for r := range c.queue {
 			d := runDiagnosis{q: q, names: map[string]bool{}, readsTraces: r.test != nil}
 			err := d.saved(context.Background(), r)

@@ -38,6 +38,7 @@ func newTimeline() *cobra.Command {
 		full         bool
 		topics       []string
 	)
+
 	cmd := &cobra.Command{
 		Use:   "timeline [INPUT...]",
 		Short: "Show all nodes' events and messages in order",
@@ -67,16 +68,19 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if full && index == 0 {
 				return usagef("--full needs --index: without it every message is listed")
 			}
+
 			var grid *grid
 			if columns || len(topics) > 0 {
 				if !columns {
 					return usagef("--topic requires --columns")
 				}
+
 				for _, name := range []string{"index", "from", "to"} {
 					if cmd.Flags().Changed(name) {
 						return usagef("--columns cannot be combined with --%s (hint: filter with --topic, --since and --until)", name)
 					}
 				}
+
 				if slices.ContainsFunc(outs, func(o output) bool { return o.format != "text" }) {
 					return usagef("--columns supports only text output")
 				}
@@ -84,6 +88,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 					return err
 				}
 			}
+
 			if q.inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
@@ -93,11 +98,13 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if q.formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+
 			q.stdin = cmd.InOrStdin()
 			window := window{since: since, until: until}
 			if err := window.check(); err != nil {
 				return err
 			}
+
 			filter := timeline.Filter{Index: raftdiag.Index(index), From: parseNode(from), To: parseNode(to)}
 			stderr := cmd.ErrOrStderr()
 			m := newMeter(stderr, quiet)
@@ -105,6 +112,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if quiet {
 				warnings = io.Discard
 			}
+
 			list, sayings, err := transcripts(cmd.Context(), q, filter, window, m, warnings, grid)
 			if err != nil {
 				return err
@@ -115,6 +123,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if grid != nil {
 				grid.addChronology(sayings, timeline.Filter{})
 			}
+
 			stdout := cmd.OutOrStdout()
 			return writeAll(outs, stdout, renderOptions(stdout, color), func(format string, w io.Writer, o report.Options) error {
 				if format == "json" {
@@ -133,6 +142,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			})
 		},
 	}
+
 	outputFlag(cmd, &specs, timelineFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
@@ -266,6 +276,7 @@ func writeTranscripts(w io.Writer, list []raftdiag.Transcript, sayings []raftdia
 	if sayings == nil {
 		sayings = []raftdiag.Saying{}
 	}
+
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
 	enc.SetIndent("", "  ")
@@ -275,9 +286,11 @@ func writeTranscripts(w io.Writer, list []raftdiag.Transcript, sayings []raftdia
 		Transcripts []raftdiag.Transcript `json:"transcripts"`
 		Sayings     []raftdiag.Saying     `json:"sayings"`
 	}{timelineSchema, list, sayings})
+
 	if err != nil {
 		return err
 	}
+
 	_, err = w.Write(report.Harmless(b.Bytes()))
 	return err
 }

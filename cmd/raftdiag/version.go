@@ -30,6 +30,7 @@ func versionString() string {
 	if !ok {
 		return cmp.Or(version, "(devel)")
 	}
+
 	v := cmp.Or(version, info.Main.Version, "(devel)")
 	var commit, dirty string
 	for _, s := range info.Settings {
@@ -40,6 +41,7 @@ func versionString() string {
 			dirty = "+dirty"
 		}
 	}
+
 	if len(commit) > 12 {
 		commit = commit[:12]
 	}

@@ -23,6 +23,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 			return usagef("--%s cannot be combined with --virtual: the seed determines it", f)
 		}
 	}
+
 	switch {
 	case out == "":
 		return usagef("--virtual requires --out DIR for the logs and truth.json")
@@ -31,14 +32,17 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 	case len(faults) == 0:
 		faults = []string{"healthy"}
 	}
+
 	fault, err := parseFault(faults[0])
 	if err != nil {
 		return err
 	}
+
 	d, ok := lab.DamageByName(v.damage)
 	if !ok {
 		return usagef("unknown damage %q (hint: %s)", v.damage, damageNames())
 	}
+
 	info, _ := cluster.Lookup(fault.Name)
 	var set []func(*cluster.Config)
 	given := func(flag string, f func(*cluster.Config)) {
@@ -46,6 +50,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 			set = append(set, f)
 		}
 	}
+
 	given("nodes", func(to *cluster.Config) { to.Nodes = c.Nodes })
 	given("groups", func(to *cluster.Config) { to.Groups = c.Groups })
 	given("for", func(to *cluster.Config) { to.Duration = c.Duration })
@@ -57,10 +62,12 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 	if !hasPositiveSettings(c) || c.Nodes > 15 || c.Duration < 0 {
 		return usagef("--nodes (at most 15), --groups, --rate, --timeout and --for must be greater than 0")
 	}
+
 	plan, err := lab.Draw(info, v.seed, set...)
 	if err != nil {
 		return usagef("%w", err)
 	}
+
 	if strings.Contains(faults[0], ":") {
 		// Explicit parameters override those drawn from the seed.
 		plan.Config.Faults = []cluster.Fault{fault}
@@ -68,6 +75,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 			return usagef("%w", err)
 		}
 	}
+
 	run, err := plan.Do(cmd.Context())
 	if err != nil {
 		return err

@@ -32,6 +32,7 @@ func newWatch() *cobra.Command {
 		program     string
 		programArgs []string
 	)
+
 	cmd := &cobra.Command{
 		Use:   "watch [INPUT...]",
 		Short: "Follow live logs and report incidents as they start and end",
@@ -85,6 +86,7 @@ exit-codes").`,
 			if !slices.Contains(watchFormats, format) {
 				return usagef("-o %s: unknown format for watch (hint: %s)", format, strings.Join(watchFormats, ", "))
 			}
+
 			hasProgram := cmd.Flags().Changed("exec")
 			if len(programArgs) > 0 && !hasProgram {
 				return usagef("--exec-arg requires --exec")
@@ -98,14 +100,17 @@ exit-codes").`,
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+
 			if allAbsent(o.Inputs) {
 				return exitError{exitNoEvent, fmt.Errorf("no such file: %s", report.Safe(strings.Join(o.Inputs, ", ")))}
 			}
+
 			o.Stdin, o.Hold = cmd.InOrStdin(), int64(keep)<<20
 			s := &watchReporter{until: until, groups: o.Groups, out: cmd.OutOrStdout(), warn: cmd.ErrOrStderr(), printed: map[string]bool{}}
 			if quiet {
 				s.warn = io.Discard
 			}
+
 			s.isJSON = format == "json"
 			if hasProgram {
 				if s.notifier, err = startNotifier(program, programArgs, notifierLimit, cmd.ErrOrStderr()); err != nil {
@@ -113,8 +118,10 @@ exit-codes").`,
 				}
 				defer s.notifier.finish()
 			}
+
 			ctx, quit := context.WithCancel(cmd.Context())
 			defer quit()
+
 			var notes []string
 			if cmd.Flags().Changed("serve") {
 				if s.server, err = watch.Serve(ctx, serve); err != nil {
@@ -122,9 +129,11 @@ exit-codes").`,
 				}
 				o.Picture, notes = true, []string{s.server.Exposes()}
 			}
+
 			if !plain && !s.isJSON && !hasProgram { // the live view would hide the program's output
 				s.screen = watch.OpenScreen(s.out, colored(color, true), notes...)
 			}
+
 			if s.screen == nil {
 				for _, n := range notes {
 					fmt.Fprintf(s.warn, "raftdiag: %s\n", n)
@@ -141,6 +150,7 @@ exit-codes").`,
 			}
 			defer s.close()
 			defer context.AfterFunc(ctx, s.close)() // a second interrupt kills
+
 			last := watch.Run(ctx, o, s.show)
 			if s.server != nil && until == "" && ctx.Err() == nil { // keep serving the page
 				s.show(last)
@@ -150,6 +160,7 @@ exit-codes").`,
 			return s.result(last)
 		},
 	}
+
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.Groups, "group", nil, "analyze only this `GROUP` (repeatable)")
@@ -210,28 +221,34 @@ func (s *watchReporter) show(u watch.Update) bool {
 	if u.Alert != nil && !s.alert(u.Alert) {
 		return false
 	}
+
 	news := u.News
 	if s.isJSON {
 		news = nil
 	}
+
 	if s.screen != nil {
 		s.deferred = append(s.deferred, news...)
 		s.deferred, news = s.deferred[max(0, len(s.deferred)-maxDeferred):], nil
 		s.screen.Show(u)
 	}
+
 	for _, c := range news {
 		if _, err := fmt.Fprintln(s.out, c); err != nil {
 			return false // stdout is closed
 		}
 	}
+
 	for _, c := range u.News {
 		if c.News != watch.Withdrawn && c.Verdict.Worse(s.worst) {
 			s.worst = c.Verdict
 		}
 	}
+
 	if s.screen == nil {
 		s.printNotices(u)
 	}
+
 	switch s.until {
 	case "":
 	case string(raftdiag.Healthy):
@@ -248,6 +265,7 @@ func (s *watchReporter) alert(a *watch.Alert) bool {
 	if err != nil { // an Alert always marshals
 		panic(err)
 	}
+
 	line = append(line, '\n')
 	if s.notifier != nil {
 		s.notifier.send(line)
@@ -269,12 +287,15 @@ func (s *watchReporter) printNotices(u watch.Update) {
 			fmt.Fprintf(s.warn, "raftdiag: %s\n", report.Safe(fmt.Sprintf(format, args...)))
 		}
 	}
+
 	for _, note := range u.Notes() {
 		once(note, "%s", note)
 	}
+
 	if u.Look == nil {
 		return
 	}
+
 	unknown := (*library.GroupError)(nil)
 	switch {
 	case errors.As(u.Err, &unknown):
@@ -290,6 +311,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 				logs++
 			}
 		}
+
 		for _, g := range u.Report.Groups {
 			for _, n := range g.Nodes {
 				if n.Logged {
@@ -308,6 +330,7 @@ func (s *watchReporter) result(u watch.Update) error {
 	for _, c := range s.deferred {
 		fmt.Fprintln(s.out, c)
 	}
+
 	unknown := (*library.GroupError)(nil)
 	switch {
 	case u.Look != nil && errors.As(u.Err, &unknown):

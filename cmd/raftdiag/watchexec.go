@@ -32,6 +32,7 @@ func startNotifier(program string, args []string, limit time.Duration, errOut io
 	if _, err := exec.LookPath(program); err != nil {
 		return nil, usagef("--exec: %w (hint: it is not run by a shell; pass only the program, and each argument with --exec-arg)", err)
 	}
+
 	n := &notifier{program: program, args: args, limit: limit, errOut: errOut,
 		waiting: make(chan []byte, maxQueuedAlerts), done: make(chan struct{})}
 	go func() {
@@ -48,6 +49,7 @@ func startNotifier(program string, args []string, limit time.Duration, errOut io
 func (n *notifier) run(line []byte) {
 	ctx, cancel := context.WithTimeout(context.Background(), n.limit)
 	defer cancel()
+
 	cmd := exec.CommandContext(ctx, n.program, n.args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = bytes.NewReader(line), n.errOut, n.errOut, time.Second
 	err := cmd.Run()

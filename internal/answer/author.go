@@ -49,6 +49,7 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	case point != "" && (step == "" || hasJudgesStep):
 		step = e.Remedy
 	}
+
 	if step != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(step),
 			Destroys: CodeStep(cause, point, library) == "" && causes.Has(cause, causes.RemedyMovesData)}}

@@ -19,6 +19,7 @@ func LimitCause(a *raftdiag.Answer, g *raftdiag.Group) {
 			a.Because = Say("not-responding", About(g, CauseNodes(a)))
 		}
 	}
+
 	if causes.Has(cause, causes.IsGeneric) && isGuess(a, g) {
 		a.Cause, a.CauseNodes, a.Because, a.Rule, a.Certainty, a.Steps = nil, nil, "", "", raftdiag.Proven, nil
 	}
@@ -30,6 +31,7 @@ func isGuess(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	if a.Episode != nil && *a.Episode < len(g.Episodes) {
 		e = g.Episodes[*a.Episode]
 	}
+
 	switch a.Certainty {
 	case raftdiag.Possible:
 		return a.State == raftdiag.Open || a.FailurePoint == nil && e.Index != nil

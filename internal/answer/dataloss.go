@@ -35,13 +35,15 @@ func addBackup(a *raftdiag.Answer) {
 	})
 	hasNoHeading := slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.Destroys && s.Heading == nil && !s.IsPart })
 	backup := Say("backup", phrase.Values{})
+
 	switch {
 	case isAtRisk || hasNoHeading:
 		PutCopyFirst(a)
 	case !slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.Says == backup }):
 		var steps []raftdiag.AnswerStep
 		for _, s := range a.Steps {
-			if steps = append(steps, s); s.Destroys && s.Heading != nil {
+			steps = append(steps, s)
+			if s.Destroys && s.Heading != nil {
 				steps = append(steps, raftdiag.AnswerStep{Says: backup, Run: []string{}, When: s.When, IsPart: true})
 			}
 		}
@@ -88,7 +90,8 @@ func GuardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
 func DropLosses(a *raftdiag.Answer) {
 	kept, isDropped := []raftdiag.AnswerStep{}, false
 	for _, step := range a.Steps {
-		if isDropped = step.Destroys || isDropped && step.IsPart; !isDropped {
+		isDropped = step.Destroys || isDropped && step.IsPart
+		if !isDropped {
 			kept = append(kept, step)
 		}
 	}

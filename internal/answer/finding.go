@@ -17,6 +17,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		Headline: SayCause(v.Name, v.Title, About(g, v.Nodes)), Proof: selectProof(v.Evidence)}
 	a.Detail = ToSentence(v.Summary)
 	e := MainEpisode(g)
+
 	switch {
 	case e != nil && s.StateOf(g, e) == raftdiag.Down:
 		a.State = raftdiag.Down
@@ -31,6 +32,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 	case causes.Has(v.Name, causes.StopsNode):
 		a.State = raftdiag.Down
 	}
+
 	if len(a.Proof) > 0 && a.Proof[0].Time != "" {
 		a.Since = new(a.Proof[0].Time)
 	}
@@ -40,6 +42,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 	if v.Mistake != "" {
 		a.Headline, a.Detail, a.Rule, a.Also = a.Detail, "", "", nil
 	}
+
 	if g.IsInstrumented && v.Remedy != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(v.Remedy)}}
 	} else if v.Remedy != "" {
@@ -60,6 +63,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 			a.Episode = &i
 		}
 	}
+
 	if len(e.Causes) > 0 {
 		c := &e.Causes[0]
 		a.Cause, a.CauseNodes, a.Certainty = new(c.Name), c.Nodes, certaintyOf(g, e, c)
@@ -67,6 +71,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 			a.Because = because
 		}
 	}
+
 	a.IsStartUnknown = e.Start != nil && len(g.Ledgers.Pairs) == 0 && phrase.ParseTime(e.Start).Equal(s.from)
 	if e.MemberPoint != "" {
 		a.FailurePoint = new(e.MemberPoint)
@@ -74,11 +79,13 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 	if e.Leader != nil && isLeadersFault(&a) {
 		a.CauseNodes = []string{*e.Leader}
 	}
+
 	if out := s.listAbsent(g, e); len(out) > 0 {
 		a.Headline += " " + Say("not-back", About(g, out))
 	} else if behind := nodesBehind(g, e); a.State == raftdiag.Impaired && len(behind) > 0 {
 		a.Headline += " " + Say("behind", About(g, behind))
 	}
+
 	switch {
 	case e.Impact == raftdiag.NoImpact && e.Served != nil:
 		a.Detail = Say("served", phrase.Values{})
@@ -87,7 +94,9 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 	case e.Impact == raftdiag.NoImpact:
 		a.Unknown = []string{Say("commits-unknown", phrase.Values{})}
 	}
-	if LimitCause(&a, g); s.isForAuthor(g, e) {
+
+	LimitCause(&a, g)
+	if s.isForAuthor(g, e) {
 		addAuthorsAdvice(&a, g, e, LibraryOf(g, s.report.System))
 	}
 	if e.Mistake != "" {
@@ -96,12 +105,14 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 	if a.Detail == a.Headline {
 		a.Detail = ""
 	}
+
 	if e.Assumes != "" {
 		if a.Cause == nil {
 			a.Certainty = raftdiag.Likely
 		}
 		a.Unknown = append(a.Unknown, Say("assumes", phrase.Values{What: e.Assumes}))
 	}
+
 	if len(a.Steps) == 0 {
 		AddAdvice(&a, g, e.Remedies, cmp.Or(e.ToDecide, g.ToDecide))
 	}
@@ -192,9 +203,11 @@ func (s *Source) showsSuccess(g *raftdiag.Group, e *raftdiag.Episode) bool {
 		}
 		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return deref(n.Commit) >= *e.Index })
 	}
+
 	if e.FailurePoint != nil || len(e.Causes) == 0 || !causes.Has(e.Causes[0].Name, causes.NodeIsDown) {
 		return true // a leader, a quorum or a write is what ended it
 	}
+
 	return !slices.ContainsFunc(e.Causes[0].Nodes, func(n string) bool {
 		return g.Members.StatusOf(n) == raftdiag.MemberUnknown && s.lastLine[n].IsZero()
 	})
@@ -211,6 +224,7 @@ func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
 	case len(e.Causes) == 0 || !causes.Has(e.Causes[0].Name, causes.NodeIsDown|causes.StopsNode):
 		return nil
 	}
+
 	return slices.DeleteFunc(slices.Clone(e.Causes[0].Nodes), func(n string) bool {
 		last, hasLog := s.lastLine[n]
 		return !hasLog || !last.Before(phrase.ParseTime(e.End))
@@ -304,6 +318,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
 	}
+
 	isNumbered := len(g.Ledgers.Pairs) > 0 || s.isForAuthor(g, e)
 	countsDeadVoters := cause == "dead-voters" && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes)
 	isInTransit := deref(e.Gate) == "received" || deref(e.Gate) == "heard"
@@ -340,6 +355,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	case key == "no-delivery" && hasBothEnds && isInTransit:
 		key += "/" + *e.Gate
 	}
+
 	text, isKnown := sentences[key]
 	if !isKnown {
 		return ToSentence(e.Summary)
@@ -363,6 +379,7 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 		}
 		return ToSentence(e.Summary)
 	}
+
 	v := phrase.Values{Index: *e.Index}
 	switch {
 	case e.Impact == raftdiag.Lost:
@@ -372,6 +389,7 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	case e.Impact == raftdiag.SlowedBy:
 		return Say("entry-late", v)
 	}
+
 	for _, n := range g.Nodes {
 		if n.Node == deref(e.Leader) && e.IsOngoing() && n.Commit != nil && deref(n.Last) > *n.Commit {
 			v = phrase.Values{Index: *n.Commit, Count: int64(*n.Last - *n.Commit)}

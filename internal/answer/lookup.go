@@ -29,6 +29,7 @@ func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
 	if f.Name == "no-leader" && StopPoint(e) == "no-quorum" {
 		return !FollowsEntry(e)
 	}
+
 	stop := firstGates[StopPoint(e)]
 	if e.Gate != nil {
 		stop = *e.Gate
@@ -111,10 +112,12 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
 		return &g.Violations[i], nil
 	}
+
 	e := MainEpisode(g)
 	if len(g.Violations) == 0 {
 		return nil, e
 	}
+
 	v := &g.Violations[0]
 	if e == nil {
 		return v, nil
@@ -145,10 +148,12 @@ func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 			e.Impact != raftdiag.NoImpact,
 			e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost,
 		} {
-			if weight *= 2; counts {
+			weight *= 2
+			if counts {
 				weight++
 			}
 		}
+
 		if weight > most {
 			best, most = e, weight
 		}
@@ -169,6 +174,7 @@ func InvolvedNodes(e *raftdiag.Episode) []string {
 			atGate = append(atGate, f.Node)
 		}
 	}
+
 	switch {
 	case len(atGate) > 0:
 		return atGate

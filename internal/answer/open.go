@@ -75,6 +75,7 @@ func LacksRunningQuorum(g *raftdiag.Group, e *raftdiag.Episode) bool {
 			down++
 		}
 	}
+
 	absent := len(AbsentVotersDuring(g, e))
 	return down > 0 && 2*down >= voters || absent > 0 && 2*absent >= g.Members.CountVoters()
 }

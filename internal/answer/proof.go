@@ -16,6 +16,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 	if len(e.Causes) > 0 {
 		list = append(list, e.Causes[0].Evidence...)
 	}
+
 	for _, f := range e.Followers {
 		if f.Status == "passed" || len(f.Evidence) == 0 {
 			continue
@@ -26,25 +27,30 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 		}
 		list = append(list, withoutGateNotes(f.Evidence)...)
 	}
+
 	for _, c := range e.Causes[min(len(e.Causes), 1):] {
 		if slices.ContainsFunc(c.Nodes, func(n string) bool { return slices.Contains(e.Causes[0].Nodes, n) }) {
 			list = append(list, c.Evidence...)
 		}
 	}
+
 	hasLines := len(list) > 0
 	for _, f := range e.Hypotheses {
 		if f.Verdict == raftdiag.Confirmed || !hasLines && f.Verdict == raftdiag.Unknown {
 			list = append(list, f.Evidence...)
 		}
 	}
+
 	if len(list) == 0 { // how far the entry came
 		for _, f := range e.Followers {
 			list = append(list, withoutGateNotes(f.Evidence)...)
 		}
 	}
+
 	if len(list) == 0 && e.StartAt != nil {
 		list = []raftdiag.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "start of the incident"}}
 	}
+
 	list = selectProof(list)
 	if nodes := InvolvedNodes(e); len(nodes) == 1 && IsNamedByFile(g, nodes[0]) {
 		for i := range list {

@@ -21,6 +21,7 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 	if !HasRecoveryHeadline(a, g) {
 		return
 	}
+
 	key, from, to := "past/incident", phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
 	e := FindIncident(a, g)
 	hasSpan := e != nil && e.Start != nil && e.End != nil
@@ -34,6 +35,7 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 			from, to = trimLed(g, from, to, 10*time.Second)
 		}
 	}
+
 	v := phrase.Values{What: "at " + s.Clock(from)}
 	if a.IsStartUnknown && !to.IsZero() {
 		v.What = "until " + s.Clock(to)

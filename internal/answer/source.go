@@ -28,14 +28,17 @@ func NewSource(r *raftdiag.Report) *Source {
 		if g.Group == "" && len(r.Groups) > 1 { // lines of the process, beside those of its groups
 			continue
 		}
-		if s.groups += max(g.Alike, 1); g.Verdict != raftdiag.Healthy {
+		s.groups += max(g.Alike, 1)
+		if g.Verdict != raftdiag.Healthy {
 			s.unhealthy += max(g.Alike, 1)
 		}
 	}
+
 	for _, in := range r.Inputs {
 		if in.Events == 0 {
 			continue
 		}
+
 		s.lines += in.Lines
 		s.logs++
 		s.isDateGuessed = s.isDateGuessed || in.IsDateGuessed

@@ -17,6 +17,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	if g.IsOfTest() { // a test has no machines to repair
 		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
+
 	own, m := a.Steps, chooseRemedy(a, remedies)
 	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
 	hasNoStep, wouldRestart := m == nil && len(own) == 0, m != nil && causes.Has(m.Cause, causes.NeedsStart)
@@ -24,6 +25,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		a.Steps = []raftdiag.AnswerStep{{Says: Say("fix-crash", About(g, a.Nodes))}} // another start would fail in the same way
 		return
 	}
+
 	var steps []raftdiag.AnswerStep
 	isPremature := m != nil && !isSettled(a) && !isWorthOffering(a, m)
 	switch {
@@ -50,6 +52,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	default:
 		steps = append(confirmingSteps(a, m, q), alternativeSteps(a, m, remedies)...)
 	}
+
 	a.Steps = slices.Concat(own, withoutRepeats(steps, own))
 	GuardUnjustifiedLosses(a, g)
 }
@@ -63,6 +66,7 @@ func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 	if a.State == raftdiag.Down && isBestCopyUnknown && touchesData {
 		addBackup(a)
 	}
+
 	lacks := len(a.Steps) == 0 && !IsAllClear(a)
 	isLossJustified := IsProven(a) && HasBetterCopy(a, g, CauseNodes(a))
 	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !isLossJustified
@@ -113,6 +117,7 @@ func findCheck(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
 	if len(steps) == 0 || !steps[0].ReadOnly {
 		return probeSteps(q)
 	}
+
 	check := steps[0]
 	check.When, check.IsPart, check.Run = nil, false, append(setup, check.Run...)
 	return []raftdiag.AnswerStep{check}
@@ -124,6 +129,7 @@ func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Re
 	if !IsFailing(a) || a.Certainty == raftdiag.Possible {
 		return nil
 	}
+
 	lacksUsual := m.IsSpecialCase
 	for i := range list {
 		other := &list[i]
@@ -157,10 +163,12 @@ func withoutRepeats(steps, earlier []raftdiag.AnswerStep) (kept []raftdiag.Answe
 			given[keyOf(command)] = true
 		}
 	}
+
 	isNew := func(s raftdiag.AnswerStep) bool {
 		hasNewCommand := slices.ContainsFunc(strings.Split(strings.Join(s.Run, "; "), "; "), func(c string) bool { return !given[keyOf(c)] })
 		return s.Destroys || hasNewCommand && s.Heading == nil
 	}
+
 	for len(steps) > 0 {
 		n := 1
 		for n < len(steps) && steps[n].IsPart {
@@ -240,11 +248,13 @@ func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 	if m.When != "" {
 		head.When = new(m.When)
 	}
+
 	for _, risk := range [][2]string{{"destroys", m.Destroys}, {"not-when", m.NotWhen}, {"keep", m.Keep}} {
 		if risk[1] != "" {
 			head.Says += " " + Say(risk[0], phrase.Values{What: strings.TrimSuffix(risk[1], ".")})
 		}
 	}
+
 	origin := ""
 	if m.Tried != "" || m.Source != "" || m.Destroys != "" {
 		origin = m.Origin()
@@ -254,6 +264,7 @@ func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 		head.Heading = &raftdiag.Heading{Title: title, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions,
 			Origin: origin, Source: m.Source}
 	}
+
 	steps := []raftdiag.AnswerStep{head}
 	for _, s := range m.Steps {
 		step := raftdiag.AnswerStep{Says: describeStep(s), When: head.When, IsPart: true, ReadOnly: s.ReadOnly,

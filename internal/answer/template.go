@@ -48,7 +48,8 @@ func fill(template string, v phrase.Values) string {
 // ToSentence gives a clause its capital and its full stop. A first word that is no plain
 // word may be a name, and keeps its case.
 func ToSentence(clause string) string {
-	if clause = strings.TrimSpace(clause); clause == "" {
+	clause = strings.TrimSpace(clause)
+	if clause == "" {
 		return ""
 	}
 	if first, _, _ := strings.Cut(clause, " "); isPlainWord(strings.TrimRight(first, ",:")) {

@@ -19,20 +19,24 @@ func SayUntested(r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, info
 	if system != raftdiag.UnknownSystem {
 		return tested.Caveat(infoOf(system))
 	}
+
 	for _, in := range r.Inputs { // they may be of several systems
 		if caveat := tested.Caveat(infoOf(in.System)); in.System != raftdiag.UnknownSystem && !in.IsPassedOver && caveat != "" {
 			return caveat
 		}
 	}
+
 	isOfServer := func(in raftdiag.Input) bool {
 		family, _, _ := strings.Cut(in.Format, " in ")
 		return strings.HasPrefix(family, "Raft") || strings.HasPrefix(family, "NuRaft")
 	}
+
 	// A single event is typically a panic, which looks the same in every program.
 	isExact := func(in raftdiag.Input) bool {
 		isMostlyHeuristic := in.IsHeuristic || strings.HasPrefix(in.Format, "own words") // the most frequent format comes first
 		return in.Format != "" && !isMostlyHeuristic && in.Events > 1
 	}
+
 	isKnown := slices.ContainsFunc(r.Inputs, isExact) && !slices.ContainsFunc(r.Inputs, isOfServer)
 	if isKnown || g.IsOfTest() || g.IsInstrumented || len(r.Inputs) == 0 {
 		return ""

@@ -60,6 +60,7 @@ func Fill(text string, library raftdiag.System) string {
 	if !strings.Contains(text, "{") {
 		return text
 	}
+
 	for _, t := range etcdTerms {
 		term := strings.Trim(t.placeholder, "{}")
 		if library == raftdiag.RaftRs {
@@ -69,6 +70,7 @@ func Fill(text string, library raftdiag.System) string {
 		}
 		text = strings.ReplaceAll(text, t.placeholder, term)
 	}
+
 	for _, t := range parts {
 		term := t.other
 		switch library {
@@ -109,6 +111,7 @@ func (r Row) wordFor(library raftdiag.System) Row {
 	if IsRust(library) {
 		rust = r.Rust
 	}
+
 	pick := func(texts ...string) string { return Fill(cmp.Or(texts...), library) }
 	r.Title, r.Says, r.Ask = pick(r.Title), pick(own.Says, rust.Says, r.Says), pick(own.Ask, rust.Ask, r.Ask)
 	r.Remedy, r.Code = pick(own.Remedy, rust.Remedy, r.Remedy), pick(own.Code, rust.Code, r.Code)
@@ -116,6 +119,7 @@ func (r Row) wordFor(library raftdiag.System) Row {
 	for i, need := range r.Needs {
 		r.Needs[i] = pick(need)
 	}
+
 	for point, w := range r.At {
 		r.At[point] = Wording{Says: pick(w.Says), Code: pick(own.CodeAt[point], rust.CodeAt[point], w.Code)}
 	}

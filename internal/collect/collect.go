@@ -97,6 +97,7 @@ func Origin(system raftdiag.System, packs systems.Set) string {
 			dirs = append(dirs, strconv.Quote(p.Dir))
 		}
 	}
+
 	if len(dirs) == 0 {
 		return ""
 	}
@@ -111,6 +112,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if !o.Packs.CanCollect(system) {
 		return "", ErrNoScript
 	}
+
 	probes, _ := o.Packs.Probes(system)
 	usual, _ := o.Packs.Collect(system)
 	c := withOptions(*usual, o)
@@ -119,6 +121,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if !ok {
 		return "", fmt.Errorf("unknown access method %q (hint: %s)", way, strings.Join(Ways(), ", "))
 	}
+
 	main, promise := mainPart, onlyReads
 	if origin := Origin(system, o.Packs); origin != "" {
 		main, promise = strings.Replace(main, onlyReads, "", 1), "\n# "+origin
@@ -126,6 +129,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if o.Minutes <= 0 {
 		o.Minutes = 60
 	}
+
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	line("#!/bin/sh")
@@ -145,14 +149,17 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if body == "" {
 		return "", ErrNoScript
 	}
+
 	if !strings.Contains(body, "get_peer ") {
 		main = removeFunction(removeFunction(main, "get_peer()"), "schemes()")
 	}
+
 	if strings.Contains(body, "get_peer ") && strings.HasPrefix(c.URL, "http:") {
 		body = "check_client || return\n" + body
 	} else {
 		main = removeFunction(main, "check_client()")
 	}
+
 	if !strings.Contains(body, "optional ") && !strings.Contains(body, forwards) {
 		main = removeFunction(main, "optional()")
 	}
@@ -162,6 +169,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if !isHTTP(body) {
 		part, main = removeFunction(part, "fetch()"), removeFunction(main, "get()")
 	}
+
 	for _, v := range []struct{ name, value, about string }{
 		{"url", c.URL, "a node's client URL, as seen from its own host"}, {"peers", c.PeerURL, "its peer URL"},
 		{"cacert", c.TLS.CACert, "files for curl and the system's own client"}, {"cert", c.TLS.Cert, ""}, {"key", c.TLS.Key, ""},
@@ -172,20 +180,24 @@ func Script(system raftdiag.System, o Options) (string, error) {
 			line("%s", strings.TrimSuffix(v.name+"="+shell.Quote(v.value)+" # "+v.about, " # "))
 		}
 	}
+
 	if way == Kubectl {
 		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log",
 			shell.Quote(c.Namespace), shell.Quote(c.Selector), shell.Quote(c.Container), shell.Quote(c.LogContainer))
 		line(`kubectl() { exec %s "$@"; }`, quoteAll(append([]string{"kubectl"}, o.KubectlFlags...)))
 	}
+
 	if way == Docker {
 		line("name=%s # part of the containers' names", shell.Quote(cmp.Or(c.Container, string(system))))
 	}
+
 	line(`
 # The status queries, which run twice on each node.
 state() {`)
 	for l := range strings.SplitSeq(body, "\n") {
 		line("\t%s", l)
 	}
+
 	line("}\n")
 	if way == SSH || way == Local {
 		line("# The logs of each node.\nlogs() {")
@@ -194,13 +206,16 @@ state() {`)
 		}
 		line("}\n")
 	}
+
 	if len(o.Nodes) > 0 {
 		part = removeFunction(part, "nodes()")
 	}
+
 	b.WriteString(part)
 	if len(o.Nodes) > 0 {
 		line("\nnodes() { echo %s; }", quoteAll(o.Nodes))
 	}
+
 	b.WriteString("\n" + secrets.ShellFunction() + "\n" + main)
 	return b.String(), nil
 }
@@ -272,6 +287,7 @@ func logLines(c *systems.Collect) string {
 	if len(c.Files) == 0 {
 		return fmt.Sprintf(`log "$folder/current.log" run journalctl -u %s -o short-iso --no-pager --since "-${minutes}min"`, shell.Quote(c.Unit))
 	}
+
 	var lines []string
 	for _, f := range c.Files {
 		newestPart := "cat " + quoteGlob(f.Path) + " | tail -c 50000000"

@@ -19,6 +19,7 @@ func ListUnusedFlags(system raftdiag.System, o Options) (unused []string) {
 	if o.Unit != "" {
 		o.Unit = "the-given-unit"
 	}
+
 	script, _ := Script(system, o)
 	// What follows mainBegins is the same in all scripts, and only names the minutes.
 	requests, _, _ := strings.Cut(script, mainBegins)
@@ -29,9 +30,11 @@ func ListUnusedFlags(system raftdiag.System, o Options) (unused []string) {
 			unused = append(unused, flag)
 		}
 	}
+
 	if o.Unit == "" || !strings.Contains(requests, o.Unit) {
 		unused = append(unused, "unit")
 	}
+
 	slices.Sort(unused)
 	return unused
 }

@@ -68,22 +68,26 @@ func FindClusters(pods []Pod, named raftdiag.System, o Options) []Cluster {
 		if pod.isOwnedBy("Job") {
 			continue // a chart's backups and hooks have the labels of its servers
 		}
+
 		c, ok := pod.findSystem(named, o)
 		if !ok {
 			continue
 		}
+
 		c.Way, c.Namespace = Kubectl, pod.Metadata.Namespace
 		for _, label := range installationLabels {
 			if value, ok := pod.Metadata.Labels[label]; ok && !slices.Contains(strings.Split(c.Selector, ","), label+"="+value) {
 				c.Selector += "," + label + "=" + value
 			}
 		}
+
 		i := slices.IndexFunc(clusters, func(other Cluster) bool {
 			return other.System == c.System && other.Namespace == c.Namespace && other.Selector == c.Selector
 		})
 		if i < 0 {
 			i, clusters = len(clusters), append(clusters, c)
 		}
+
 		clusters[i].Nodes = append(clusters[i].Nodes, pod.Metadata.Name)
 		clusters[i].pods = append(clusters[i].pods,
 			inpod.Pod{Name: pod.Metadata.Name, Node: pod.Spec.NodeName, IsStatic: pod.isOwnedBy("Node"), IsRunning: pod.isRunning()})
@@ -114,6 +118,7 @@ func (p *Pod) findSystem(named raftdiag.System, o Options) (found Cluster, ok bo
 		if c.System != named && (named != "" || usual.OnlyByName) {
 			continue
 		}
+
 		settings := withOptions(*usual, o)
 		hasContainers := p.hasContainer(settings.Container) && p.hasContainer(settings.LogContainer)
 		switch {
@@ -122,6 +127,7 @@ func (p *Pod) findSystem(named raftdiag.System, o Options) (found Cluster, ok bo
 		case !hasContainers && o.Container == "" && len(p.Spec.Containers) > 0:
 			c.Container = p.Spec.Containers[0].Name
 		}
+
 		c.Selector = settings.Selector
 		if !ok || p.hasMounted(usual.TLS) {
 			found, ok = c, true

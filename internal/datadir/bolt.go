@@ -46,21 +46,25 @@ func walkBolt(ctx context.Context, path string, visit func(bucket string, key, v
 		return err
 	}
 	defer f.Close()
+
 	info, err := f.Stat()
 	if err != nil || info.Size() == 0 {
 		return err
 	}
+
 	b := &boltFile{ctx: ctx, r: f, visit: visit}
 	meta := b.findMeta()
 	if meta == nil {
 		return damagef("neither of its two meta pages is valid")
 	}
+
 	b.pageSize = uint64(le.Uint32(meta[8:]))
 	b.pages = min(le.Uint64(meta[40:]), uint64(info.Size())/b.pageSize)
 	b.seen = make([]bool, b.pages)
 	if err := b.walkTree(le.Uint64(meta[16:]), nil, 0); err != nil {
 		return err
 	}
+
 	if id := le.Uint64(meta[32:]); id != noFreelist && b.damage == nil {
 		page, err := b.readPage(id)
 		if err == nil && le.Uint16(page[8:]) != freelistPage {
@@ -79,6 +83,7 @@ func (b *boltFile) findMeta() (best []byte) {
 		if _, err := b.r.ReadAt(meta, at+pageHeader); err != nil {
 			break
 		}
+
 		sum := fnv.New64a()
 		sum.Write(meta[:56])
 		size := int64(le.Uint32(meta[8:]))
@@ -103,20 +108,24 @@ func (b *boltFile) readPage(id uint64) ([]byte, error) {
 	if id < 2 || id >= b.pages {
 		return nil, damagef("page %d is outside the file", id)
 	}
+
 	page := make([]byte, b.pageSize)
 	if _, err := b.r.ReadAt(page, int64(id*b.pageSize)); err != nil {
 		return nil, err
 	}
+
 	more := uint64(le.Uint32(page[12:]))
 	if le.Uint64(page) != id || more >= b.pages-id || more*b.pageSize > maxPageSize {
 		return nil, damagef("page %d, at byte %d, has an invalid header", id, id*b.pageSize)
 	}
+
 	for n := id; n <= id+more; n++ {
 		if b.seen[n] {
 			return nil, damagef("page %d is used twice", n)
 		}
 		b.seen[n] = true
 	}
+
 	page = append(page, make([]byte, more*b.pageSize)...)
 	_, err := b.r.ReadAt(page[b.pageSize:], int64((id+1)*b.pageSize))
 	return page, err
@@ -142,10 +151,12 @@ func (b *boltFile) walkPage(id uint64, page []byte, path []string, depth int) er
 	if len(page) < pageHeader || depth > maxTreeDepth {
 		return damagef("page %d has a corrupt bucket", id)
 	}
+
 	flags, count := le.Uint16(page[8:]), int(le.Uint16(page[10:]))
 	if flags != branchPage && flags != leafPage || pageHeader+count*elementSize > len(page) {
 		return damagef("page %d, at byte %d, has an invalid header", id, id*b.pageSize)
 	}
+
 	used := uint64(pageHeader + count*elementSize) // elements do not overlap
 	for i := range count {
 		element := page[pageHeader+i*elementSize:]
@@ -155,12 +166,14 @@ func (b *boltFile) walkPage(id uint64, page []byte, path []string, depth int) er
 			}
 			continue
 		}
+
 		from := uint64(pageHeader+i*elementSize) + uint64(le.Uint32(element[4:]))
 		mid := from + uint64(le.Uint32(element[8:]))
 		to := mid + uint64(le.Uint32(element[12:]))
 		if from < used || to > uint64(len(page)) {
 			return damagef("page %d has an element outside its bounds", id)
 		}
+
 		used = to
 		if err := b.walkElement(id, le.Uint32(element)&bucketElement != 0, page[from:mid], page[mid:to], path, depth); err != nil {
 			return err
@@ -178,6 +191,7 @@ func (b *boltFile) walkElement(id uint64, isBucket bool, key, value []byte, path
 	case len(value) < bucketHeader:
 		return damagef("page %d has a corrupt bucket", id)
 	}
+
 	path = append(path[:len(path):len(path)], string(key))
 	if root := le.Uint64(value); root != 0 {
 		return b.walkTree(root, path, depth+1)

@@ -101,6 +101,7 @@ func Read(ctx context.Context, path string) (*Directory, error) {
 	if isEtcd(path) {
 		read = readEtcd
 	}
+
 	for tries := 1; ; tries++ {
 		d, before := &Directory{Path: path}, listTimes(path)
 		err := read(ctx, d)
@@ -158,6 +159,7 @@ func (d *Directory) String() string {
 			fmt.Fprintf(&b, format+"\n", args...)
 		}
 	}
+
 	line(true, "raftdiag data directory: %s", toWord(d.Path))
 	line(true, "system: %s", d.System)
 	line(true, "self: %s", strings.Join(d.listOwnWords(), " "))
@@ -170,12 +172,14 @@ func (d *Directory) String() string {
 			line(true, "%s: %d", figure.key, *figure.n)
 		}
 	}
+
 	line(d.Vote != "", "vote: %s", toWord(d.Vote))
 	line(d.Snapshot.Index > 0, "snapshot: index %d, term %d", d.Snapshot.Index, d.Snapshot.Term)
 	last := d.Last()
 	line(!d.IsPartial, "last entry: index %d, term %d", last.Index, last.Term)
 	line(d.IsPartial, "last entry read: index %d, term %d", last.Index, last.Term)
 	var runs []string
+
 	for rest := d.Log; len(rest) > 0; {
 		n, sum := 0, uint32(0)
 		for ; n < len(rest) && rest[n].Term == rest[0].Term; n++ {
@@ -184,16 +188,20 @@ func (d *Directory) String() string {
 		runs, rest = append(runs,
 			fmt.Sprintf("entries: %d to %d, term %d, checksum %08x", rest[0].Index, rest[n-1].Index, rest[0].Term, sum)), rest[n:]
 	}
+
 	for _, run := range runs[max(len(runs)-maxTerms, 0):] {
 		line(true, "%s", run)
 	}
+
 	for _, m := range d.Members {
 		line(!m.IsLearner, "voter: %s", strings.Join(m.listWords(), " "))
 		line(m.IsLearner, "learner: %s", strings.Join(m.listWords(), " "))
 	}
+
 	for _, damage := range d.Damage {
 		line(true, "damage: %s", strings.Map(toPrintable, damage))
 	}
+
 	line(d.IsInUse, "in use: a server wrote to the files while they were read, so they were not checked for damage")
 	return b.String()
 }
@@ -209,7 +217,9 @@ func (d *Directory) listOwnWords() []string {
 	}); i >= 0 {
 		self = d.Members[i]
 	}
-	if self.Name = cmp.Or(d.Label, self.Name); self.ID+self.Name == "" {
+
+	self.Name = cmp.Or(d.Label, self.Name)
+	if self.ID+self.Name == "" {
 		self.Name = strings.TrimPrefix(d.Host+"@"+d.Path, "@")
 	}
 	return self.listWords()

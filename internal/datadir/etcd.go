@@ -23,18 +23,21 @@ func readEtcd(ctx context.Context, d *Directory) error {
 	if err := readWAL(ctx, d); err != nil {
 		return err
 	}
+
 	if names := listFiles(d.Path, "snap", ".snap"); len(names) > 0 {
 		name := names[len(names)-1]
 		if err := d.note(name, checkEtcdSnapshot(filepath.Join(d.Path, name))); err != nil {
 			return err
 		}
 	}
+
 	if !isFile(d.Path, "snap", "db") {
 		if d.Snapshot.Index > 0 { // without a snapshot, etcd rebuilds it from the log
 			d.Damage = append(d.Damage, "snap/db is missing")
 		}
 		return nil
 	}
+
 	var members []Member
 	err := walkBolt(ctx, filepath.Join(d.Path, "snap", "db"), func(bucket string, key, value []byte) error {
 		if bucket == "meta" && string(key) == "consistent_index" && len(value) == 8 {
@@ -44,6 +47,7 @@ func readEtcd(ctx context.Context, d *Directory) error {
 		}
 		return nil
 	})
+
 	if len(members) > 0 && (err == nil || len(d.Members) == 0) {
 		d.Members = members
 	}
@@ -55,10 +59,12 @@ func checkEtcdSnapshot(path string) error {
 	if info, err := os.Stat(path); err != nil || info.Size() > maxRecordSize { // a large one holds the v2 store
 		return err
 	}
+
 	content, err := os.ReadFile(path)
 	if err != nil {
 		return err
 	}
+
 	m, ok := parseMessage(content)
 	hasValidChecksum := ok && len(m.bytes[2]) > 0 && uint64(crc32.Checksum(m.bytes[2], castagnoli)) == m.numbers[1]
 	if !hasValidChecksum || new(raftpb.Snapshot).Unmarshal(m.bytes[2]) != nil {

@@ -31,6 +31,7 @@ func Find(path string) (dirs, others []string) {
 	if !isFile(path) {
 		return findBelow(path, maxSearchDepth)
 	}
+
 	dir := filepath.Dir(path)
 	switch base := filepath.Base(path); {
 	case base == "vault.db":
@@ -40,6 +41,7 @@ func Find(path string) (dirs, others []string) {
 	case base != "raft.db":
 		return nil, nil
 	}
+
 	if !Is(dir) {
 		return nil, nil
 	}
@@ -50,6 +52,7 @@ func findBelow(dir string, depth int) (dirs, others []string) {
 	if Is(dir) || hasRaftWAL(dir) {
 		return []string{dir}, nil
 	}
+
 	entries, _ := os.ReadDir(dir) // the log reader reports unreadable directories
 	for _, e := range entries {
 		path := filepath.Join(dir, e.Name())
@@ -64,13 +67,15 @@ func findBelow(dir string, depth int) (dirs, others []string) {
 			others = append(others, path)
 		default:
 			below, rest := findBelow(path, depth-1)
-			if dirs = append(dirs, below...); len(below) > 0 {
+			dirs = append(dirs, below...)
+			if len(below) > 0 {
 				others = append(others, rest...)
 			} else if !isEmpty(path) {
 				others = append(others, path)
 			}
 		}
 	}
+
 	if len(dirs) == 0 {
 		return nil, nil
 	}

@@ -24,6 +24,7 @@ func readHashicorp(ctx context.Context, d *Directory) error {
 	if hasRaftWAL(d.Path) { // any raft.db is left over from the previous backend
 		return errors.New("its log is in raft-wal format, but only raft.db is supported (hint: pass the server's log instead)")
 	}
+
 	r := &hashicorpReader{Directory: d}
 	d.System, d.Self = "hashicorp/raft", strings.TrimSpace(string(readSmallFile(filepath.Join(d.Path, "..", "node-id"))))
 	r.readSnapshots()
@@ -33,6 +34,7 @@ func readHashicorp(ctx context.Context, d *Directory) error {
 			return err
 		}
 	}
+
 	err := walkBolt(ctx, filepath.Join(d.Path, "raft.db"), r.readLogStore)
 	d.IsPartial = err != nil
 	return d.note("raft.db", err)
@@ -60,6 +62,7 @@ func (r *hashicorpReader) readSnapshots() {
 				}
 			}
 		}
+
 		content := readSmallFile(filepath.Join(r.Path, "snapshots", folder.Name(), "meta.json"))
 		if strings.HasSuffix(folder.Name(), ".tmp") || json.Unmarshal(content, &meta) != nil {
 			continue
@@ -67,6 +70,7 @@ func (r *hashicorpReader) readSnapshots() {
 		if meta.Index < r.Snapshot.Index || meta.Index == r.Snapshot.Index && meta.Term < r.Snapshot.Term {
 			continue
 		}
+
 		r.Snapshot, r.membersAt, r.Members = Entry{Index: meta.Index, Term: meta.Term}, meta.Index, nil
 		for _, s := range meta.Configuration.Servers {
 			r.Members = append(r.Members, Member{ID: s.ID, Address: s.Address, IsLearner: s.Suffrage != 0})
@@ -79,6 +83,7 @@ func (r *hashicorpReader) readVaultState(bucket string, key, value []byte) error
 	if bucket != "config" {
 		return nil
 	}
+
 	switch m, _ := parseMessage(value); string(key) {
 	case "latest_indexes":
 		r.Snapshot, r.Applied = Entry{Term: m.numbers[1], Index: m.numbers[2]}, new(m.numbers[2])

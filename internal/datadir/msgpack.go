@@ -4,7 +4,8 @@ package datadir
 // strings and extensions []byte, arrays []any and maps map[string]any. It returns nil for anything else.
 func parseMsgpack(b []byte) any {
 	d := &msgpackDecoder{rest: b}
-	if v := d.decode(0); !d.isBroken {
+	v := d.decode(0)
+	if !d.isBroken {
 		return v
 	}
 	return nil
@@ -61,6 +62,7 @@ func (d *msgpackDecoder) decode(depth int) any {
 	case c == 0xde, c == 0xdf:
 		return d.decodeMap(d.takeNumber(2<<(c-0xde)), depth)
 	}
+
 	d.isBroken = true
 	return nil
 }

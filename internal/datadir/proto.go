@@ -17,6 +17,7 @@ func parseMessage(b []byte) (m message, ok bool) {
 		if n < 0 {
 			return m, false
 		}
+
 		_, _, tag := protowire.ConsumeTag(b)
 		switch {
 		case int(field) >= len(m.numbers):

@@ -55,19 +55,23 @@ func readWAL(ctx context.Context, d *Directory) error {
 			d.Damage, d.IsPartial = append(d.Damage, "the file before "+name+" is missing"), true
 			break
 		}
+
 		next = number + 1
 		if err := r.readFile(ctx, name, i == len(names)-1); err != nil {
-			if d.IsPartial = true; d.note(name, err) != nil {
+			d.IsPartial = true
+			if d.note(name, err) != nil {
 				return err
 			}
 			break
 		}
 	}
+
 	for _, s := range r.snapshots {
 		if d.Commit != nil && s.Index <= *d.Commit { // etcd records a snapshot before the hard state that makes it valid
 			d.Snapshot = s
 		}
 	}
+
 	if len(d.Log) > 0 && d.Log[0].Index == 1 {
 		r.replayChanges()
 	}
@@ -82,6 +86,7 @@ func (r *walReader) readFile(ctx context.Context, name string, isLast bool) erro
 		return err
 	}
 	defer f.Close()
+
 	in := bufio.NewReaderSize(f, 1<<16)
 	var frame bytes.Buffer
 	for at := uint64(0); ctx.Err() == nil; {
@@ -91,6 +96,7 @@ func (r *walReader) readFile(ctx context.Context, name string, isLast bool) erro
 		} else if err != nil {
 			return err
 		}
+
 		size, padding := le.Uint64(head[:])&(1<<56-1), uint64(0)
 		if head[7]&0x80 != 0 {
 			padding = uint64(head[7] & 7)
@@ -98,12 +104,14 @@ func (r *walReader) readFile(ctx context.Context, name string, isLast bool) erro
 		if size > maxRecordSize {
 			return r.checkEnd(at, false)
 		}
+
 		frame.Reset()
 		if _, err := io.CopyN(&frame, in, int64(size+padding)); errors.Is(err, io.EOF) {
 			return r.checkEnd(at, isLast && !hasLongZeros(frame.Bytes()))
 		} else if err != nil {
 			return err
 		}
+
 		if size == 0 || !r.readRecord(frame.Bytes()[:size]) {
 			isBlank, err := hasOnlyZeros(in)
 			if err != nil {
@@ -169,18 +177,22 @@ func (r *walReader) readRecord(record []byte) bool {
 	if ok && kind == checksumRecord && r.sum == 0 { // the oldest remaining file seeds the checksum
 		r.sum = sum
 	}
-	if r.sum = crc32.Update(r.sum, castagnoli, data); !ok || r.sum != sum {
+
+	r.sum = crc32.Update(r.sum, castagnoli, data)
+	if !ok || r.sum != sum {
 		return false
 	}
 	if kind == entryRecord {
 		return r.readEntry(data)
 	}
+
 	m, ok = parseMessage(data)
 	switch kind {
 	case metadataRecord:
 		r.Self, r.Cluster = formatID(m.numbers[1]), formatID(m.numbers[2])
 	case stateRecord:
-		if r.Term, r.Vote, r.Commit = new(m.numbers[1]), "", new(m.numbers[3]); m.numbers[2] != 0 {
+		r.Term, r.Vote, r.Commit = new(m.numbers[1]), "", new(m.numbers[3])
+		if m.numbers[2] != 0 {
 			r.Vote = formatID(m.numbers[2])
 		}
 	case snapshotRecord:
@@ -196,10 +208,12 @@ func (r *walReader) readEntry(data []byte) bool {
 	if e.Unmarshal(data) != nil {
 		return false
 	}
+
 	r.Log.add(Entry{e.Index, e.Term, crc32.Checksum(e.Data, castagnoli)})
 	for n := len(r.changes); n > 0 && r.changes[n-1].index >= e.Index; n-- {
 		r.changes = r.changes[:n-1]
 	}
+
 	if c := (change{index: e.Index}); e.Type == raftpb.EntryConfChange && c.Unmarshal(e.Data) == nil {
 		r.changes = append(r.changes, c)
 	}

@@ -69,9 +69,11 @@ func (p *phrase) match(s string, i int) int {
 			return 0
 		}
 	}
+
 	for p.isStem && !isBoundary(s, i) {
 		i++
 	}
+
 	isKeyOrPath := i < len(s) && (s[i] == '=' || s[i] == '/')
 	if isKeyOrPath || !isBoundary(s, i) {
 		return 0

@@ -51,6 +51,7 @@ func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *
 		}
 		return err
 	}
+
 	for _, x := range s.sources {
 		old := filepath.Join(from, x.path)
 		data, err := os.ReadFile(old)
@@ -64,26 +65,31 @@ func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *
 		if err != nil {
 			return undo(err)
 		}
+
 		var out bytes.Buffer
 		for line := range bytes.Lines(data) {
 			text := bytes.TrimRight(line, "\r\n")
 			out.WriteString(w.Text(string(text)))
 			out.Write(line[len(text):])
 		}
+
 		name := filepath.Join(to, x.path)
 		if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
 			return undo(err)
 		}
+
 		written = append(written, name)
 		if err := os.WriteFile(name, out.Bytes(), 0o666); err != nil {
 			return undo(err)
 		}
+
 		if info, err := os.Stat(old); err == nil { // a log without years is dated by its file
 			if err := os.Chtimes(name, time.Time{}, info.ModTime()); err != nil {
 				return undo(err)
 			}
 		}
 	}
+
 	o.Stdin, o.Progress, o.Tap = nil, nil, nil
 	for _, s.labels = range []bool{s.labels, true} {
 		l, err := diagnose.Open(ctx, s.Files(to), o)

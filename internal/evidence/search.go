@@ -21,6 +21,7 @@ func (c *cutter) write(units []unit, dir string) error {
 	for _, s := range c.out.sources {
 		s.kept = s.kept[:0]
 	}
+
 	sorted := slices.Clone(units)
 	slices.SortFunc(sorted, func(a, b unit) int { return cmp.Or(cmp.Compare(a.src, b.src), cmp.Compare(a.from, b.from)) })
 	for _, u := range sorted {
@@ -34,6 +35,7 @@ func (c *cutter) write(units []unit, dir string) error {
 			last[u.src] = l
 		}
 	}
+
 	for i, s := range c.out.sources {
 		name := filepath.Join(dir, s.path)
 		if texts[i].Len() == 0 {
@@ -42,12 +44,14 @@ func (c *cutter) write(units []unit, dir string) error {
 			}
 			continue
 		}
+
 		if err := abort.Delay(func() error { return os.MkdirAll(filepath.Dir(name), 0o777) }); err != nil {
 			return err
 		}
 		if err := os.WriteFile(name, texts[i].Bytes(), 0o666); err != nil {
 			return err
 		}
+
 		if info, err := os.Stat(s.name); err == nil && info.Mode().IsRegular() { // a log without years is dated by its file
 			if err := os.Chtimes(name, time.Time{}, info.ModTime()); err != nil {
 				return err
@@ -63,7 +67,8 @@ func (c *cutter) reproduces(units []unit) bool {
 		return false
 	}
 	c.out.analyses++
-	if c.err = c.write(units, c.tmp); c.err != nil {
+	c.err = c.write(units, c.tmp)
+	if c.err != nil {
 		return false
 	}
 	return c.reproducesFrom(c.tmp)
@@ -75,6 +80,7 @@ func (c *cutter) reproducesFrom(dir string) bool {
 	if len(files) == 0 {
 		return false
 	}
+
 	l, err := diagnose.Open(c.ctx, files, c.Options)
 	if err != nil {
 		c.err = err
@@ -101,19 +107,24 @@ func (c *cutter) reduce(units []unit) []unit {
 		units = rest
 		return true
 	}
+
 	for _, x := range distinctKeys(units, func(u unit) class { return u.class }) {
 		without(func(u unit) bool { return u.class == x })
 	}
+
 	for _, x := range distinctKeys(units, func(u unit) int { return u.src }) {
 		without(func(u unit) bool { return u.src == x })
 	}
+
 	type one struct {
 		src   int
 		class class
 	}
+
 	for _, x := range distinctKeys(units, func(u unit) one { return one{u.src, u.class} }) {
 		without(func(u unit) bool { return u.src == x.src && u.class == x.class })
 	}
+
 	for size := len(units) / 2; size >= 1; size /= 2 {
 		for again := true; again; {
 			again = false
@@ -123,6 +134,7 @@ func (c *cutter) reduce(units []unit) []unit {
 				for _, u := range part {
 					drop[u] = true
 				}
+
 				switch {
 				case without(func(u unit) bool { return drop[u] }):
 					again = size == 1
@@ -133,11 +145,13 @@ func (c *cutter) reduce(units []unit) []unit {
 					from += size
 				}
 			}
+
 			if c.isExhausted() {
 				return units
 			}
 		}
 	}
+
 	c.out.Minimal = !c.isExhausted()
 	return units
 }
@@ -153,6 +167,7 @@ func distinctKeys[K comparable](units []unit, of func(unit) K) []K {
 		}
 		count[k]++
 	}
+
 	slices.SortStableFunc(order, func(a, b K) int { return cmp.Compare(count[b], count[a]) })
 	return order
 }

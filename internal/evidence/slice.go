@@ -102,6 +102,7 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 		return nil, err
 	}
 	defer abort.RemoveAll(tmp)
+
 	c := &cutter{Search: s, ctx: ctx, logs: logs, want: verdictOf(rep), out: &Slice{},
 		by: map[string]int{}, end: time.Now().Add(s.Effort.Time), tmp: tmp}
 	c.Options.Stdin, c.Options.Progress, c.Options.Tap = nil, nil, nil
@@ -110,22 +111,27 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 	if err != nil {
 		return nil, err
 	}
+
 	units = c.reduce(units)
 	if c.err != nil {
 		return nil, c.err
 	}
+
 	for _, u := range units {
 		c.out.Lines += int(u.to - u.from + 1)
 	}
+
 	if err := c.write(units, s.Dir); err != nil {
 		return nil, err
 	}
+
 	for range 2 { // retry with labels: the directory's name may be mistaken for a node's
 		if c.reproducesFrom(s.Dir) {
 			return c.out, nil
 		}
 		c.out.labels = true
 	}
+
 	return c.out, cmp.Or(c.err,
 		fmt.Errorf("the lines in %s do not reproduce the verdict from that directory (hint: choose a name without a number)", s.Dir))
 }
@@ -138,6 +144,7 @@ func (c *cutter) assignPaths(rep *raftdiag.Report) {
 			away = append(away, filepath.Dir(in.Source))
 		}
 	}
+
 	common := commonDir(away)
 	labels := map[string]string{}
 	for _, in := range c.Inputs {
@@ -145,6 +152,7 @@ func (c *cutter) assignPaths(rep *raftdiag.Report) {
 			labels[file] = label
 		}
 	}
+
 	taken := map[string]bool{}
 	onlyHints := !slices.ContainsFunc(rep.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 })
 	for _, in := range rep.Inputs {
@@ -152,15 +160,18 @@ func (c *cutter) assignPaths(rep *raftdiag.Report) {
 		if in.Events == 0 && !onlyHints {
 			continue
 		}
+
 		s := &source{name: in.Source, raw: map[int32][]byte{}}
 		for file, label := range labels {
 			if in.Source == file || strings.HasPrefix(in.Source, strings.TrimSuffix(file, "/")+"/") {
 				s.label, s.given = label, true
 			}
 		}
+
 		if s.label == "" && in.Node != nil {
 			s.label = *in.Node
 		}
+
 		path := in.Source
 		switch {
 		case path == "-":
@@ -177,12 +188,15 @@ func (c *cutter) assignPaths(rep *raftdiag.Report) {
 			}
 			path = rel
 		}
+
 		for _, packed := range []string{".gz", ".zst", ".zstd"} {
 			path = strings.TrimSuffix(path, packed)
 		}
+
 		for taken[path] {
 			path = "more-" + path
 		}
+
 		taken[path] = true
 		s.path = path
 		c.by[in.Source] = len(c.out.sources)

@@ -48,6 +48,7 @@ func (c class) isContext() bool {
 		raftdiag.CampaignBegun, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved, raftdiag.MemberPromoted, raftdiag.SelfRemoved:
 		return true
 	}
+
 	switch c.kind {
 	case raftdiag.Booted, raftdiag.Stopped, raftdiag.Panicked, raftdiag.RoleChanged, raftdiag.ConfigChanged, raftdiag.Misconfigured,
 		raftdiag.StorageFailed, raftdiag.ApplyFailed, raftdiag.ProposalDropped:
@@ -74,11 +75,13 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 	seen := 0
 	collect := make([][]unit, len(c.out.sources))
 	inputs := c.logs.Again(c.Inputs)
+
 	for i, in := range inputs {
 		if in != c.Inputs[i] { // a copy of piped input
 			c.by[in[strings.IndexByte(in, '=')+1:]] = c.by["-"]
 		}
 	}
+
 	open := func(source string, _ int) func(*raftdiag.Event) {
 		src, ok := c.by[source]
 		return func(e *raftdiag.Event) {
@@ -86,16 +89,19 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			if !ok || isOtherGroup {
 				return
 			}
-			if seen++; seen > maxEvents && !classOf(e).isContext() {
+			seen++
+			if seen > maxEvents && !classOf(e).isContext() {
 				return
 			}
 			collect[src] = append(collect[src], unit{src: src, from: int32(e.Pos.Line), to: int32(e.Pos.Line), class: classOf(e)})
 		}
 	}
+
 	res, err := parser.Read(c.ctx, inputs, parser.Options{Workers: 1, Formats: c.Options.Formats, Held: c.Held, Open: open})
 	if err != nil {
 		return nil, err
 	}
+
 	res.Close()
 	for src, list := range collect {
 		at := map[int32]bool{}
@@ -104,27 +110,33 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			if !cited[key] && !u.class.isContext() {
 				continue
 			}
+
 			at[u.from] = true
 			if !isRow(u.class.kind) {
 				continue
 			}
+
 			// Keep the rows above it, and the header that identifies their node.
 			from := u.from
 			for k := i; k > 0 && list[k-1].class.kind == u.class.kind && list[k-1].from >= from-1; k-- {
 				from = list[k-1].from
 			}
+
 			for l := from; l < u.from; l++ {
 				at[l] = true
 			}
+
 			if from > 1 {
 				at[from-1] = true
 			}
 		}
+
 		for key := range cited {
 			if key.src == src {
 				at[key.line] = true
 			}
 		}
+
 		for _, l := range slices.Sorted(maps.Keys(at)) {
 			u := unit{src: src, from: l, to: l, pinned: pinned[position{src, l}]}
 			if i, ok := slices.BinarySearchFunc(list, l, func(u unit, l int32) int { return cmp.Compare(u.from, l) }); ok {
@@ -132,9 +144,11 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			}
 			frame = append(frame, u)
 		}
+
 		if seen > maxEvents {
 			continue
 		}
+
 		// Rows may follow a header that has no event of its own.
 		for i, u := range list {
 			if i > 0 && u.from == list[i-1].from {
@@ -149,6 +163,7 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			all = append(all, u)
 		}
 	}
+
 	sizes := [][]unit{frame, all, c.everything(rep, pinned)}
 	for labels := range 2 {
 		c.out.labels = labels == 1
@@ -185,21 +200,25 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 			cited[position{src, int32(line)}] = true
 		}
 	}
+
 	quotes := func(list []raftdiag.Quote) {
 		for _, q := range list {
 			add(q.Source, q.Line)
 		}
 	}
+
 	where := func(w *raftdiag.Where) {
 		if w != nil {
 			add(w.Source, w.Line)
 		}
 	}
+
 	findings := func(list []raftdiag.Finding) {
 		for _, f := range list {
 			quotes(f.Evidence)
 		}
 	}
+
 	g, worst := report.Worst(rep)
 	if g == nil {
 		return cited, pinned
@@ -207,6 +226,7 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 	if g.Answer != nil {
 		quotes(g.Answer.Proof)
 	}
+
 	if a := rep.Answer; a != nil {
 		for _, bug := range a.Bugs {
 			quotes([]raftdiag.Quote{bug.Shown})
@@ -215,13 +235,16 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 			quotes([]raftdiag.Quote{a.UnknownError.Last})
 		}
 	}
+
 	findings(g.Hypotheses)
 	for _, v := range g.Violations {
 		quotes(v.Evidence)
 	}
+
 	for _, n := range g.Notes {
 		quotes(n.Evidence)
 	}
+
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		where(e.StartAt)
@@ -234,16 +257,20 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 			quotes(f.Evidence)
 		}
 	}
+
 	for _, row := range g.Ledgers.Leadership {
 		where(row.At)
 	}
+
 	for _, row := range g.Ledgers.Membership {
 		where(row.At)
 	}
+
 	for _, row := range g.Ledgers.Pairs {
 		where(row.First)
 		where(row.Last)
 	}
+
 	if worst != nil && len(worst.Causes) > 0 {
 		for _, q := range worst.Causes[0].Evidence {
 			if src, ok := c.by[q.Source]; ok {
@@ -263,10 +290,12 @@ func (c *cutter) everything(rep *raftdiag.Report, pinned map[position]bool) (uni
 		if !ok {
 			continue
 		}
+
 		var before int64
 		if i := slices.IndexFunc(c.Held, func(h parser.Held) bool { return h.Name == in.Source }); i >= 0 {
 			before = c.Held[i].Before
 		}
+
 		for from, last := int32(before+1), before+in.Lines; int64(from) <= last; from += size {
 			u := unit{src: src, from: from, to: int32(min(int64(from+size-1), last))}
 			for l := u.from; l <= u.to; l++ {
@@ -286,6 +315,7 @@ func (c *cutter) load(units []unit) error {
 		if len(list) == 0 {
 			continue
 		}
+
 		slices.SortFunc(list, func(a, b unit) int { return cmp.Compare(a.from, b.from) })
 		k := 0
 		err := c.logs.Raw(s.name, func(line int64, raw []byte) bool {
@@ -301,10 +331,12 @@ func (c *cutter) load(units []unit) error {
 			}
 			return total <= maxBytes
 		})
+
 		if err != nil {
 			return err
 		}
 	}
+
 	if total > maxBytes {
 		return fmt.Errorf("more than %d MiB would have to be searched (hint: use --group, or pass fewer inputs)", maxBytes>>20)
 	}

@@ -33,11 +33,13 @@ func verdictOf(r *raftdiag.Report) verdict {
 	if r.Verdict == nil {
 		return verdict{}
 	}
+
 	v := verdict{run: *r.Verdict}
 	g, e := report.Worst(r)
 	if g == nil {
 		return v
 	}
+
 	v.group = g.Group
 	v.worst = episodeVerdict(e)
 	for i := range g.Episodes {
@@ -46,6 +48,7 @@ func verdictOf(r *raftdiag.Report) verdict {
 			break
 		}
 	}
+
 	if v.run == raftdiag.Unsafe || e == nil {
 		var names []string
 		for _, x := range g.Violations {
@@ -65,6 +68,7 @@ func episodeVerdict(e *raftdiag.Episode) string {
 	if e == nil {
 		return ""
 	}
+
 	var b strings.Builder
 	switch {
 	case e.FailurePoint != nil:
@@ -72,6 +76,7 @@ func episodeVerdict(e *raftdiag.Episode) string {
 	case len(e.Suspects) > 0:
 		b.WriteString("perhaps " + e.Suspects[0].Name)
 	}
+
 	if e.Gate != nil {
 		b.WriteString(" at " + *e.Gate)
 	}

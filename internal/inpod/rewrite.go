@@ -41,6 +41,7 @@ func (t *Target) Rewrite(r *raftdiag.Report) {
 	if t == nil {
 		return
 	}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		w := &rewriter{Target: t, group: g, clients: listClients(t.System)}
@@ -50,6 +51,7 @@ func (t *Target) Rewrite(r *raftdiag.Report) {
 				a.Steps = w.rewriteAnswer(a.Steps)
 			}
 		}
+
 		w.rewriteQuestion(g.ToDecide)
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
@@ -109,8 +111,10 @@ func (w *rewriter) rewriteAnswer(steps []raftdiag.AnswerStep) []raftdiag.AnswerS
 		for ; n < len(steps) && steps[n].IsPart; n++ {
 			commands = append(commands, steps[n].Run...)
 		}
+
 		procedure := slices.Clone(steps[:n])
-		if steps = steps[n:]; w.isForHost(commands) {
+		steps = steps[n:]
+		if w.isForHost(commands) {
 			if head := &procedure[0]; head.Heading != nil {
 				heading := *head.Heading
 				heading.Title = w.addHostNote(heading.Title)
@@ -120,14 +124,17 @@ func (w *rewriter) rewriteAnswer(steps []raftdiag.AnswerStep) []raftdiag.AnswerS
 			out = append(out, procedure...)
 			continue
 		}
+
 		for _, s := range procedure {
 			if isOnly := len(out)+len(steps) == 0; len(s.Run) == 1 && isObsolete(s.Run[0]) && !isOnly {
 				continue
 			}
+
 			place, run := "", []string{}
 			if s.On != nil {
 				place = *s.On
 			}
+
 			for _, command := range s.Run {
 				if isObsolete(command) && len(s.Run) > 1 {
 					continue
@@ -137,9 +144,11 @@ func (w *rewriter) rewriteAnswer(steps []raftdiag.AnswerStep) []raftdiag.AnswerS
 				}
 				run = append(run, w.rewriteCommand(command, place, s.ReadOnly)...)
 			}
+
 			if len(run) > 0 && !slices.ContainsFunc(run, func(c string) bool { return slices.Contains(s.Run, c) }) {
 				s.On = nil // they run wherever kubectl does
 			}
+
 			s.Run = run
 			out = append(out, s)
 		}
@@ -152,6 +161,7 @@ func (w *rewriter) rewriteRemedy(m *raftdiag.Remedy) {
 	for _, s := range m.Steps {
 		commands = append(commands, s.Run)
 	}
+
 	if w.isForHost(commands) {
 		m.Title = w.addHostNote(m.Title)
 		if m.Action != "" {
@@ -159,6 +169,7 @@ func (w *rewriter) rewriteRemedy(m *raftdiag.Remedy) {
 		}
 		return
 	}
+
 	m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s raftdiag.RemedyStep) bool { return isObsolete(s.Run) })
 	for i := range m.Steps {
 		s := &m.Steps[i]
@@ -190,29 +201,34 @@ func (w *rewriter) rewriteForPod(command, pod string, isReadOnly bool) string {
 	if w.isStart(command) {
 		return w.formatKubectl("-n", w.Namespace, "describe", "pod", pod)
 	}
+
 	command = replace(journal, command, func(m []string) string {
 		if w.isStatic() { // the unit is another program's
 			return m[0]
 		}
 		return w.formatKubectl(withValue(withValue([]string{"-n", w.Namespace, "logs", pod}, "-c", w.LogContainer), "--tail", m[1])...)
 	})
+
 	command = replace(localCurl, command, func(m []string) string {
 		if w.isStatic() { // it listens on the node's loopback interface
 			return m[0]
 		}
 		return w.formatKubectl("get", "--raw", "/api/v1/namespaces/"+w.Namespace+"/pods/"+pod+":"+m[1]+"/proxy/"+m[2]) + m[3]
 	})
+
 	return replace(program, command, func(m []string) string {
 		name := m[2]
 		isClient := slices.Contains(w.clients, name) || strings.HasPrefix(name, string(w.System)) && name != string(w.System)
 		if !isClient && (w.isStatic() || !slices.Contains(podTools, name)) {
 			return m[0]
 		}
+
 		args := []string{"-n", w.Namespace, "exec"}
 		mayPrompt := isClient && !isReadOnly && !w.isStatic() // as for an unseal key
 		if mayPrompt && !strings.ContainsAny(command, "|$;") {
 			args = append(args, "-it")
 		}
+
 		args = append(withValue(append(args, pod), "-c", w.Container), "--", name)
 		if name == "etcdctl" && !strings.Contains(command, "--endpoints") {
 			args = withValue(args, "--endpoints", w.URL)

@@ -62,11 +62,13 @@ func Load(dir string) (*Target, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return nil, nil
 	}
+
 	file := filepath.Join(dir, fileName)
 	text, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
+
 	t := &Target{}
 	if err == nil {
 		err = json.Unmarshal(text, t)
@@ -85,15 +87,18 @@ func (t *Target) validate() error {
 	if len(t.Pods) == 0 || len(t.Flags)%2 != 0 {
 		return errors.New("the list of pods or of flags is incomplete")
 	}
+
 	for pair := range slices.Chunk(t.Flags, 2) {
 		if name, ok := strings.CutPrefix(pair[0], "--"); !ok || !slices.Contains(KubectlFlags(), name) {
 			return fmt.Errorf("unexpected kubectl flag %q", pair[0])
 		}
 	}
+
 	names := []string{t.Namespace}
 	for _, p := range t.Pods {
 		names = append(names, p.Name)
 	}
+
 	for _, name := range names {
 		if !shell.IsPlain(name) || name[0] == '-' {
 			return fmt.Errorf("invalid name %q", name)
@@ -114,6 +119,7 @@ func (t *Target) findPods(g *raftdiag.Group, place string, suspects []string) (n
 			}
 		}
 	}
+
 	for word := range strings.FieldsSeq(strings.ReplaceAll(place, ",", " ")) {
 		if pod := t.findPod(g, word); pod != "" {
 			names = append(names, pod)
@@ -121,13 +127,16 @@ func (t *Target) findPods(g *raftdiag.Group, place string, suspects []string) (n
 			names = append(names, "POD")
 		}
 	}
+
 	if len(names) > 0 {
 		return slices.Compact(names)
 	}
+
 	namesRole := strings.Contains(place, "newest") || strings.Contains(place, "missing") || strings.Contains(place, "leader")
 	if namesRole || place == "the node" {
 		return []string{"POD"} // a particular member that the logs do not identify
 	}
+
 	rank := func(p Pod) int {
 		switch {
 		case !p.IsRunning:
@@ -151,6 +160,7 @@ func (t *Target) findPod(g *raftdiag.Group, member string) string {
 		}
 		names = append(names, g.Nodes[i].Also...)
 	}
+
 	for _, name := range names {
 		host, _, _ := strings.Cut(name, ".") // vault-0.vault-internal:8201
 		for _, p := range t.Pods {

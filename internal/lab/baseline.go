@@ -84,12 +84,14 @@ func grep(files []File) *raftdiag.Report {
 			}
 		}
 	}
+
 	order := make([]int, 0, len(counts))
 	for i, n := range counts {
 		if n > 0 {
 			order = append(order, i)
 		}
 	}
+
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(counts[b], counts[a]) })
 	var points, causes []string
 	for _, i := range order {
@@ -98,9 +100,11 @@ func grep(files []File) *raftdiag.Report {
 		}
 		causes = append(causes, knownMessages[i].cause)
 	}
+
 	if len(points) == 0 {
 		return guess("")
 	}
+
 	r := guess(points[0], points[1:]...)
 	for _, c := range causes {
 		e := &r.Groups[0].Episodes[0]
@@ -119,11 +123,13 @@ func merge(files []File) *raftdiag.Report {
 			}
 		}
 	}
+
 	slices.SortStableFunc(events, func(a, b *raftdiag.Event) int { return cmp.Compare(a.Time, b.Time) })
 	groups := map[string][]*raftdiag.Event{}
 	for _, e := range events {
 		groups[e.Group] = append(groups[e.Group], e)
 	}
+
 	for _, g := range slices.Sorted(maps.Keys(groups)) {
 		if p := firstMissing(groups[g]); p != "" {
 			return guess(p)
@@ -152,6 +158,7 @@ func firstMissing(events []*raftdiag.Event) string {
 			leads = e.Lead != 0
 		}
 	}
+
 	if last <= commit {
 		switch {
 		case !leads:
@@ -163,6 +170,7 @@ func firstMissing(events []*raftdiag.Event) string {
 		}
 		return ""
 	}
+
 	stuck := commit + 1
 	steps := []struct {
 		point string
@@ -184,6 +192,7 @@ func firstMissing(events []*raftdiag.Event) string {
 			return e.Kind == raftdiag.ProgressRow && e.Match >= stuck && e.Peer != e.Node
 		}},
 	}
+
 	at := raftdiag.Stamp(0)
 	for _, s := range steps {
 		found := false
@@ -213,6 +222,7 @@ func guess(point string, others ...string) *raftdiag.Report {
 		g.Episodes = append(g.Episodes, e)
 		g.Hypotheses = append(g.Hypotheses, raftdiag.Finding{Name: point, Verdict: raftdiag.Confirmed})
 	}
+
 	g.Verdict = verdict
 	return &raftdiag.Report{Verdict: &verdict, Groups: []raftdiag.Group{g}}
 }

@@ -83,6 +83,7 @@ func Damages() []Damage {
 		}},
 		{Name: "crlf", Doc: "lines have Windows line endings", end: "\r\n"},
 	}
+
 	for _, n := range []int{5, 10, 20, 30, 50} {
 		list = append(list, Damage{Name: "drop" + strconv.Itoa(n), Doc: fmt.Sprintf("%d %% of all lines are lost at random", n), IsLossy: true,
 			lines: func(rng *rand.Rand, _ *Run, lines []Line) []Line {
@@ -110,10 +111,12 @@ func (r *Run) Logs(d Damage) []File {
 	if d.events != nil {
 		events = d.events(rng, r, events)
 	}
+
 	style := &r.Style
 	if d.style != nil {
 		style = new(d.style(rng, *style))
 	}
+
 	var lines []Line
 	switch {
 	case d.library:
@@ -125,13 +128,16 @@ func (r *Run) Logs(d Damage) []File {
 	default:
 		lines = style.Print(events)
 	}
+
 	if d.lines != nil {
 		lines = d.lines(rng, r, lines)
 	}
+
 	files := style.Lay(lines)
 	if d.files != nil {
 		files = d.files(rng, r, files)
 	}
+
 	end := cmp.Or(d.end, "\n")
 	for i := range files {
 		files[i].Bytes(end)
@@ -155,6 +161,7 @@ func (r *Run) leader() uint64 {
 			}
 		}
 	}
+
 	for _, m := range r.Truth.States {
 		if m.Role == raft.StateLeader {
 			return m.Node
@@ -173,6 +180,7 @@ func without(which string) func(*rand.Rand, *Run, []Line) []Line {
 				others = append(others, id)
 			}
 		}
+
 		gone := map[uint64]bool{}
 		switch which {
 		case "leader":
@@ -294,7 +302,8 @@ func shuffled(rng *rand.Rand, r *Run, lines []Line) []Line {
 	for _, id := range r.Config.IDs {
 		late, left := 0, 0
 		for _, i := range indexesOf(lines, id) {
-			if left--; left < 0 {
+			left--
+			if left < 0 {
 				late, left = rng.IntN(reach), rng.IntN(1+reach/4)
 			}
 			due[i] = i + late
@@ -319,13 +328,16 @@ func swapped(rng *rand.Rand, r *Run, lines []Line) []Line {
 			for to < len(mine) && to < from+4 && lines[mine[to]].Event.Time.Time().Sub(lines[mine[from]].Event.Time.Time()) < time.Millisecond {
 				to++
 			}
+
 			order := make([]int, to-from)
 			for k := range order {
 				order[k] = k
 			}
+
 			if rng.IntN(4) == 0 {
 				rng.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
 			}
+
 			for k, o := range order {
 				due[mine[from+k]] = mine[from+o]
 			}
@@ -355,6 +367,7 @@ func warp(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent {
 		offset time.Duration
 		pace   []float64
 	}
+
 	distortions := map[uint64]distortion{}
 	for _, id := range r.Config.IDs {
 		b := distortion{offset: time.Duration(rng.Int64N(int64(20*time.Hour))) - 10*time.Hour}
@@ -363,6 +376,7 @@ func warp(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent {
 		}
 		distortions[id] = b
 	}
+
 	piece := r.Config.Duration/8 + 1
 	last, shown := map[uint64]time.Time{}, map[uint64]time.Time{}
 	for i := range events {

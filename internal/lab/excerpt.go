@@ -17,9 +17,11 @@ func (r *Run) Excerpts() (list [][]byte) {
 		looks = append(looks, Style{Voice: "text", Prefix: prefix, Types: []string{"rs", "etcd", "number"}[n%3], Msg: n%2 > 0, Total: n%3 > 0,
 			Under: n%2 == 0, Topics: n%2 > 0})
 	}
+
 	for i, voice := range []string{"slog", "slogtext", "plain", "spaced", "shuffled"} {
 		looks = append(looks, Style{Voice: voice, Bare: i%2 > 0})
 	}
+
 	const dozen = 12
 	for i := range looks {
 		l := &looks[i]
@@ -52,11 +54,13 @@ func (r *Run) few(each int) (few []NodeEvent) {
 		of   raftdiag.MessageType
 		role raftdiag.Role
 	}
+
 	seen := map[sort]int{}
 	for i := range r.Events {
 		w := &r.Events[i]
 		s := sort{w.Kind, w.Type, w.Role}
-		if seen[s]++; seen[s] <= each {
+		seen[s]++
+		if seen[s] <= each {
 			few = append(few, *w)
 		}
 	}

@@ -103,6 +103,7 @@ func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Mark {
 	if got.Paired && d.Name != cluster.Transport.String() { // the truth has no line numbers for that voice
 		r.pairs(m, files, got.Pairs)
 	}
+
 	r.clocks(m, got.Report)
 	m.Evidence = got.Evidence
 	return m
@@ -146,12 +147,14 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 		for _, v := range g.Violations {
 			violations = append(violations, v.Name)
 		}
+
 		for _, h := range g.Hypotheses {
 			m.Ask = m.Ask || h.Ask != ""
 			if h.Verdict == raftdiag.Confirmed && !slices.Contains(m.Points, h.Name) {
 				m.Points = append(m.Points, h.Name)
 			}
 		}
+
 		for _, e := range g.Episodes {
 			for _, h := range e.Hypotheses {
 				isFailurePoint := e.FailurePoint != nil && h.Name == *e.FailurePoint
@@ -159,20 +162,24 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 					m.Points = append(m.Points, h.Name)
 				}
 			}
+
 			if e.FailurePoint != nil && m.Point == "" {
 				m.Point = *e.FailurePoint
 			}
 			if len(e.Suspects) > 0 && m.Score == 0 {
 				m.Score, m.First = e.Suspects[0].Score, e.Suspects[0].Name
 			}
+
 			for i, s := range e.Suspects[:min(3, len(e.Suspects))] {
 				if slices.Contains(allowed, s.Name) && s.Name != "" {
 					m.Rank = bestRank(m.Rank, i)
 				}
 			}
+
 			if e.FailurePoint != nil && slices.Contains(allowed, *e.FailurePoint) {
 				m.Rank = 1
 			}
+
 			for i, c := range e.Causes[:min(3, len(e.Causes))] {
 				if i == 0 {
 					causes = append(causes, c.Name)
@@ -273,6 +280,7 @@ func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
 			present[l.Node] = true
 		}
 	}
+
 	var missing []string
 	for _, id := range r.Config.IDs {
 		if !present[id] {
@@ -280,9 +288,11 @@ func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
 			missing = append(missing, r.Style.aliases(id)...)
 		}
 	}
+
 	if report == nil {
 		return
 	}
+
 	inspect := func(text string) {
 		if !namesLog.MatchString(text) {
 			return
@@ -292,6 +302,7 @@ func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
 			m.AskMissing = m.AskMissing || hasWord(text, name)
 		}
 	}
+
 	findings := func(list []raftdiag.Finding) {
 		for _, f := range list {
 			if f.Verdict == raftdiag.Unknown {
@@ -302,6 +313,7 @@ func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
 			}
 		}
 	}
+
 	for _, g := range report.Groups {
 		findings(g.Hypotheses)
 		for _, e := range g.Episodes {
@@ -324,6 +336,7 @@ func (r *Run) mayViolate(violation string) bool {
 	if slices.Contains(r.Case.Causes, violation) {
 		return true
 	}
+
 	switch r.Case.Name {
 	case "disk-wiped":
 		return slices.Contains([]string{"log-lost", "term-regressed", "double-vote", "two-leaders", "committed-conflict"}, violation)

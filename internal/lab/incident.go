@@ -28,12 +28,14 @@ func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 	if err := p.inject(at, election); err != nil {
 		return nil, err
 	}
+
 	if f := conf.Faults[0]; f.For > 0 {
 		conf.Duration = max(conf.Duration, f.At+f.For+3*election)
 	}
 	if err := conf.Check(); err != nil {
 		return nil, fmt.Errorf("lab: %s: %w", p, err)
 	}
+
 	p.Style = Style{Voice: "slog", Grain: time.Microsecond, Layout: "files", File: "node%d.log"}
 	if source(seed, "voice "+c.Name).IntN(3) == 0 {
 		p.Style.Voice, p.Style.Prefix, p.Style.Types = "text", "tracing", "rs"
@@ -65,11 +67,13 @@ func (r *Run) Expect() Expected {
 		p = cmp.Or(p, "none")
 		g.FailurePoint = append(g.FailurePoint, p)
 	}
+
 	for _, p := range pointNames {
 		if !slices.Contains(allowed, p) && r.refutes(p) != "" {
 			g.NotConfirmed = append(g.NotConfirmed, p)
 		}
 	}
+
 	for _, v := range violationNames {
 		if r.mayViolate(v) {
 			g.MayViolate = append(g.MayViolate, v)

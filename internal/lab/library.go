@@ -40,6 +40,7 @@ func drawLibraryStyle(rng *rand.Rand, groups int) libraryStyle {
 	if groups == 1 { // these formats have no field for the group
 		forms = append(forms, "default", "default", "default", "capnslog", "bare")
 	}
+
 	l := libraryStyle{
 		form:    pick(rng, forms...),
 		debug:   rng.IntN(2) == 0,
@@ -50,6 +51,7 @@ func drawLibraryStyle(rng *rand.Rand, groups int) libraryStyle {
 		layout:  pick(rng, "files", "files", "files", "compose", "pods"),
 		group:   pick(rng, "group", "group_id", "shard"),
 	}
+
 	if l.form == "fabric" {
 		l.wording = "fabric"
 	} else if l.wording == "fields" && slices.Contains([]string{"default", "capnslog", "bare"}, l.form) {
@@ -67,6 +69,7 @@ func (r *Run) library(rng *rand.Rand) (*Style, []Line) {
 	style.Layout = lib.layout
 	p := &libraryPrinter{run: r, style: lib, lead: map[string]uint64{}, failed: map[string]int{}}
 	heard := r.Library
+
 	for i := 0; i <= len(r.Events); i++ {
 		for len(heard) > 0 && (i == len(r.Events) || heard[0].After <= i) {
 			h := heard[0]
@@ -99,6 +102,7 @@ func (p *libraryPrinter) printEvent(w *NodeEvent) {
 			p.print(w.Node, e.Kind, e.Time, level, e.Group, "app", text, fields...)
 		}
 	}
+
 	by := p.style.wording == "fields"
 	hex := func(n raftdiag.NodeID) string { return strconv.FormatUint(uint64(n), 16) }
 	switch e.Kind {
@@ -115,10 +119,13 @@ func (p *libraryPrinter) printEvent(w *NodeEvent) {
 		if e.Has(raftdiag.HasPeer) {
 			peer = e.Peer
 		}
+
 		link := fmt.Sprint(w.Node, peer)
-		if p.failed[link]++; (p.failed[link]-1)%p.style.every != 0 {
+		p.failed[link]++
+		if (p.failed[link]-1)%p.style.every != 0 {
 			return
 		}
+
 		switch {
 		case by:
 			app(slog.LevelWarn, "failed to send raft message", field{"to", hex(peer)}, field{"type", e.Type.String()}, field{"error", e.Text})
@@ -168,6 +175,7 @@ func (p *libraryPrinter) printLeaderChange(w *NodeEvent) {
 	if was == now {
 		return
 	}
+
 	p.lead[key] = now
 	text := fmt.Sprintf("raft.node: %x lost leader %x at term %d", uint64(e.Node), was, uint64(e.Term))
 	switch {
@@ -191,6 +199,7 @@ func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.S
 	if len(p.run.Config.Names) > 1 && p.style.form != "fabric" {
 		fields = append([]field{{p.style.group, group}}, fields...)
 	}
+
 	var s string
 	switch p.style.form {
 	case "default":

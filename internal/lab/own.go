@@ -54,6 +54,7 @@ func (r *Run) own(s *ownStyle) (*Style, []Line) {
 	} else if style.Layout == "merged" {
 		style.Layout = "files" // merged lines would not identify their node
 	}
+
 	p := &ownPrinter{run: r, begin: map[uint64]raftdiag.Stamp{}, state: map[string]raftdiag.Event{}, last: map[string]raftdiag.Index{}}
 	for i := range r.Events {
 		p.event = &r.Events[i]
@@ -123,19 +124,23 @@ func (t *Tally) ownStyles() Table {
 		Note: "Runs with an impact whose failure point is right in a known format, read without configuration. " +
 			"Other point: consistent with the logs, but not the injected one.",
 		Head: []string{"style", "runs", "point correct", "other point", "undecided", "no alarm", "false findings"}}
+
 	exact := map[string]bool{}
 	for _, m := range t.Marks {
 		if m.isUnder("none") && hasImpact(m) && m.Grade <= Near {
 			exact[m.Plan] = true
 		}
 	}
+
 	for _, style := range ownStyles {
 		var n, right, other, open, quiet, wrong int
 		for _, m := range t.Marks {
 			if m.Tool != "raftdiag" || m.Damage != style.name || !exact[m.Plan] {
 				continue
 			}
-			switch n++; {
+
+			n++
+			switch {
 			case m.Grade == Wrong:
 				wrong++
 			case m.Grade == Right, m.Grade == Near && m.Rank == 1:
@@ -148,6 +153,7 @@ func (t *Tally) ownStyles() Table {
 				open++
 			}
 		}
+
 		if n > 0 {
 			x.row(style.name, n, share(right, n), share(other, n), share(open, n), share(quiet, n), wrong)
 		}

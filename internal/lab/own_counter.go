@@ -20,6 +20,7 @@ func printCounter(p *ownPrinter, e *raftdiag.Event) {
 		}
 		p.line("%06d %s S%d %s%s", p.since(e).Microseconds()/100, topic, self, fmt.Sprintf(format, args...), group)
 	}
+
 	switch e.Kind {
 	case raftdiag.Booted:
 		logf("INFO", "starts at T%d, log ends at %d, commitIndex %d", e.Term, e.Last, e.Commit)

@@ -23,6 +23,7 @@ func printDebug(p *ownPrinter, e *raftdiag.Event) {
 		}
 		p.line("[node %d] %s%s", p.event.Node, group, fmt.Sprintf(format, args...))
 	}
+
 	switch e.Kind {
 	case raftdiag.Booted:
 		logf("starting with term=%d last_log_index=%d commit_index=%d", e.Term, e.Last, e.Commit)

@@ -20,6 +20,7 @@ func printRecord(p *ownPrinter, e *raftdiag.Event) {
 		p.line("%s [raft-worker] %-5s c.ferry.raft.%s - %s%s",
 			e.Time.Time().UTC().Format("15:04:05.000"), level, class, group, fmt.Sprintf(format, args...))
 	}
+
 	switch e.Kind {
 	case raftdiag.Booted:
 		logf("INFO", "Server", "Server %d started: currentTerm=%d, lastLogIndex=%d, commitIndex=%d", e.Node, e.Term, e.Last, e.Commit)

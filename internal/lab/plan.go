@@ -172,18 +172,21 @@ func (p *Plan) fault(rng *rand.Rand, at, election time.Duration) (string, error)
 		d = times(d, scale*between(rng, 0.9, 1.6))
 		parts = append(parts, param.Name+"="+d.Round(time.Millisecond).String())
 	}
+
 	rest := p.Config.Duration - at
 	if c.At > 0 {
 		parts = append(parts, "at="+at.Round(time.Millisecond).String())
 	} else {
 		rest = p.Config.Duration
 	}
+
 	switch {
 	case c.For > 0:
 		parts = append(parts, "for="+times(c.For, scale*between(rng, 0.9, 1.4)).Round(time.Millisecond).String())
 	case c.At > 0 && rng.IntN(3) == 0 && !isPermanent(c.Name):
 		parts = append(parts, "for="+times(rest, 0.5+0.2*rng.Float64()).Round(time.Millisecond).String())
 	}
+
 	switch c.Name {
 	case "partition":
 		parts = append(parts, pick(rng, []string{"a=leader", "b=followers"}, []string{"a=all", "b=all"})...)
@@ -201,6 +204,7 @@ func (p *Plan) fault(rng *rand.Rand, at, election time.Duration) (string, error)
 	case "big-appends-lost":
 		parts = append(parts, fmt.Sprintf("bytes=%d", p.Config.Size-1))
 	}
+
 	if len(parts) == 0 {
 		return c.Name, nil
 	}
@@ -256,6 +260,7 @@ func ids(rng *rand.Rand, n int) []uint64 {
 			list[i] = uint64(i + 1)
 		}
 	}
+
 	slices.Sort(list)
 	return list
 }
@@ -289,15 +294,18 @@ func clocks(rng *rand.Rand, ids []uint64, start time.Time) func(uint64, time.Tim
 	if rng.IntN(3) == 0 {
 		return nil
 	}
+
 	type skew struct {
 		offset time.Duration
 		drift  float64
 	}
+
 	skews := map[uint64]skew{}
 	reach := pick(rng, 20*time.Millisecond, 2*time.Second, 10*time.Minute)
 	for _, id := range ids {
 		skews[id] = skew{times(reach, 2*rng.Float64()-1), 300e-6 * (2*rng.Float64() - 1)}
 	}
+
 	return func(id uint64, t time.Time) time.Time {
 		f := skews[id]
 		return t.Add(f.offset + times(t.Sub(start), f.drift))

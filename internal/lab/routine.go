@@ -12,6 +12,7 @@ func (p *Plan) drawRoutine(election time.Duration) (delay time.Duration) {
 	if p.Seed < RoutineSeeds {
 		return 0
 	}
+
 	rng, conf, v := source(p.Seed, "routine "+p.Case.Name), &p.Config, p.Config.Virtual
 	if rng.IntN(2) == 0 {
 		// As if each message were sent by a task of its own. A delay near the heartbeat interval would be a slow network.
@@ -26,6 +27,7 @@ func (p *Plan) drawRoutine(election time.Duration) (delay time.Duration) {
 	if rng.IntN(2) == 0 {
 		v.StartGap = times(election, between(rng, 0.2, 4))
 	}
+
 	if rng.IntN(2) == 0 {
 		v.IdleAfter, v.IdleFor = times(election, between(rng, 2, 4)), times(election, between(rng, 2, 8))
 	}

@@ -76,16 +76,19 @@ func (p *Plan) Do(ctx context.Context) (*Run, error) {
 	if r.Truth, err = runCluster(ctx, conf, &r.Events); err != nil {
 		return nil, err
 	}
+
 	if len(p.Config.Faults) == 0 {
 		r.Control = r.Truth
 		return r, nil
 	}
+
 	r.expectNoLeader()
 	faultless := p.Config
 	faultless.Faults = nil
 	if r.Control, err = runCluster(ctx, faultless, nil); err != nil {
 		return nil, err
 	}
+
 	r.Impact = impact(r.Truth, r.Control, &p.Config)
 	return r, nil
 }
@@ -162,21 +165,25 @@ func impact(a, b *cluster.Outcome, conf *cluster.Config) Impact {
 		slices.Sort(waits)
 		return bad, waits
 	}
+
 	badA, waitsA := served(a)
 	badB, waitsB := served(b)
 	if badA > badB {
 		return Blocked
 	}
+
 	longest := func(l []time.Duration) time.Duration {
 		if len(l) == 0 {
 			return 0
 		}
 		return l[len(l)-1]
 	}
+
 	beat := time.Duration(conf.Heartbeat) * conf.Tick
 	if longest(waitsA) > 2*longest(waitsB) && longest(waitsA) > 2*beat {
 		return Slow
 	}
+
 	for i, n := range a.Nodes {
 		m := b.Nodes[i]
 		if n.Alive != m.Alive {
@@ -191,6 +198,7 @@ func impact(a, b *cluster.Outcome, conf *cluster.Config) Impact {
 			}
 		}
 	}
+
 	if terms(a) > terms(b) {
 		return Harm
 	}

@@ -33,9 +33,11 @@ func (r *Run) Status(at time.Time) string {
 		return fmt.Sprintf("https://10.0.0.%d:2379", 1+slices.Index(r.Config.IDs, node))
 	}
 	var endpoints []string
+
 	for _, id := range r.Config.IDs {
 		endpoints = append(endpoints, address(id))
 	}
+
 	patience := r.silenceLimit()
 	now := raftdiag.Stamp(at.UnixNano())
 	states := map[uint64]*nodeState{}
@@ -53,6 +55,7 @@ func (r *Run) Status(at time.Time) string {
 			fmt.Fprintf(&b, "%s\n", p.vars(id))
 		}
 	}
+
 	fmt.Fprintf(&b, "$ date -u +%%FT%%TZ; etcdctl --endpoints=%s endpoint status\n%s\n",
 		strings.Join(endpoints, ","), at.UTC().Format(time.RFC3339Nano))
 	table := ""
@@ -69,6 +72,7 @@ func (r *Run) Status(at time.Time) string {
 		table += fmt.Sprintf("%s, %s, 3.5.21, 104 MB, %t, false, %d, %d, %d, %s\n",
 			address(id), hexID(id), uint64(e.Lead) == id, uint64(e.Term), uint64(e.Commit), uint64(e.Applied), fault)
 	}
+
 	b.WriteString(table)
 	return b.String()
 }
@@ -99,6 +103,7 @@ func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
 		if w.Config != nil && w.Group == r.Config.Names[0] {
 			p.voters = w.Config.Voters
 		}
+
 		switch e := &w.Event; {
 		case e.Kind == raftdiag.Booted:
 			p.alive = true
@@ -118,6 +123,7 @@ func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
 			p.rows[uint64(e.Peer)] = e
 		}
 	}
+
 	// A killed node does not log its exit.
 	isSilent := p.state != nil && until-p.at > r.silenceLimit()
 	for _, n := range r.Truth.Nodes {
@@ -135,6 +141,7 @@ func (p *nodeState) vars(id uint64) []byte {
 		Next  uint64 `json:"next"`
 		State string `json:"state"`
 	}
+
 	e := p.state
 	rows := map[string]row{}
 	if e.Role == raftdiag.Leader {
@@ -142,6 +149,7 @@ func (p *nodeState) vars(id uint64) []byte {
 			rows[hexID(peer)] = row{uint64(x.Match), uint64(x.Next), "State" + x.Progress.State.String()}
 		}
 	}
+
 	out, err := json.Marshal(struct {
 		ID       string         `json:"id"`
 		Term     uint64         `json:"term"`
@@ -154,6 +162,7 @@ func (p *nodeState) vars(id uint64) []byte {
 		Transfer string         `json:"leadtransferee"`
 	}{hexID(id), uint64(e.Term), hexID(uint64(e.Vote)), uint64(e.Commit), hexID(uint64(e.Lead)), "State" + e.Role.String(),
 		uint64(e.Commit), rows, "0"})
+
 	if err != nil {
 		panic(err) // it has only numbers and strings
 	}

@@ -44,6 +44,7 @@ func (r *Run) StatusOf(system raftdiag.System, at time.Time) string {
 			}
 		}
 	}
+
 	var b strings.Builder
 	style := statusStyles[system]
 	for _, id := range s.ids {
@@ -78,10 +79,12 @@ func consulInfo(b *strings.Builder, s *moment, id uint64) {
 	for _, peer := range s.votersOf(id) {
 		voters = append(voters, fmt.Sprintf("{Suffrage:Voter ID:node%d Address:10.0.0.%[1]d:8300}", s.number(peer)))
 	}
+
 	leader := ""
 	if p.state.Lead != 0 {
 		leader = fmt.Sprintf("10.0.0.%d:8300", s.number(uint64(p.state.Lead)))
 	}
+
 	fmt.Fprintf(b, "consul:\n\tleader = %t\n\tleader_addr = %s\n", p.state.Role == raftdiag.Leader, leader)
 	fmt.Fprintf(b, "raft:\n\tapplied_index = %d\n\tcommit_index = %[1]d\n\tfsm_pending = %d\n\tlast_log_index = %d\n"+
 		"\tlatest_configuration = %v\n\tnum_peers = %d\n\tstate = %s\n\tterm = %d\n",
@@ -102,10 +105,12 @@ func natsRaftz(b *strings.Builder, s *moment, id uint64) {
 		}
 		peers = append(peers, fmt.Sprintf(`%q:{"name":"node%d","known":true%s}`, name(peer), s.number(peer), match))
 	}
+
 	leader := ""
 	if p.state.Lead != 0 {
 		leader = fmt.Sprintf(`"leader":%q,`, name(uint64(p.state.Lead)))
 	}
+
 	fmt.Fprintf(b, `{"$SYS":{"_meta_":{"id":%q,"state":%q,"size":%d,"quorum_needed":%d,"committed":%d,"applied":%d,%s"term":%d,`+
 		`"pterm":%d,"pindex":%d,"peers":{%s}}}}`+"\n",
 		name(id), strings.ToUpper(p.role()), len(peers)+1, (len(peers)+1)/2+1, p.state.Commit, p.state.Applied, leader, p.state.Term,
@@ -121,11 +126,13 @@ func ovnStatus(b *strings.Builder, s *moment, id uint64) {
 	} else if lead != 0 {
 		leader = name(lead)
 	}
+
 	last := max(p.last, p.state.Commit)
 	fmt.Fprintf(b, "Name: OVN_Northbound\nCluster ID: c1d0 (c1d00000-0000-4000-8000-000000000000)\n"+
 		"Server ID: %s (%[1]s0000-0000-4000-8000-000000000000)\nAddress: tcp:node%d:6643\nStatus: cluster member\nRole: %s\nTerm: %d\n"+
 		"Leader: %s\n\n",
 		name(id), s.number(id), strings.ToLower(p.role()), p.state.Term, leader)
+
 	fmt.Fprintf(b, "Election timer: 1000\nLog: [2, %d]\nEntries not yet committed: %d\nEntries not yet applied: %d\nServers:\n",
 		last+1, last-p.state.Commit, last-p.state.Applied)
 	for _, peer := range s.votersOf(id) {
@@ -152,6 +159,7 @@ func rabbitStatus(b *strings.Builder, s *moment, id uint64) {
 			newest = n
 		}
 	}
+
 	for _, peer := range s.votersOf(newest) {
 		if p := s.nodes[peer]; p != nil {
 			fmt.Fprintf(b, "│ rabbit@node%d │ %s │ %d │ %d │ %d │ %d │\n",
@@ -169,13 +177,16 @@ func kafkaReplication(b *strings.Builder, s *moment, id uint64) {
 	if p.state.Role != raftdiag.Leader {
 		return
 	}
+
 	fmt.Fprintf(b, "NodeId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus\n%d\t%d\t0\t%d\t%[3]d\tLeader\n",
 		s.number(id), p.last+1, s.now/1e6)
 	for _, peer := range slices.Sorted(maps.Keys(p.rows)) {
-		if match := p.rows[peer].Match; peer != id && slices.Contains(s.votersOf(id), peer) {
+		match := p.rows[peer].Match
+		if peer != id && slices.Contains(s.votersOf(id), peer) {
 			fmt.Fprintf(b, "%d\t%d\t%d\t%d\t%[4]d\tFollower\n", s.number(peer), match+1, p.last-min(match, p.last), p.heard[peer]/1e6)
 		}
 	}
+
 	fmt.Fprintf(b, "$ kafka-metadata-quorum.sh describe --status\nLeaderId: %d\nLeaderEpoch: %d\nHighWatermark: %d\n",
 		s.number(id), p.state.Term, p.state.Commit+1)
 }

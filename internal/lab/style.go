@@ -52,9 +52,11 @@ func drawStyle(rng *rand.Rand, ids []uint64, _ time.Time) Style {
 		seed:   rng.Uint64(),
 		names:  map[uint64]string{},
 	}
+
 	if l.Layout == "merged" && (l.Voice == "text") {
 		l.Layout = "files" // merged text lines would not identify their node
 	}
+
 	for i, id := range ids {
 		l.names[id] = string(rune('a'+i)) + pick(rng, "", "-east", "lpha")
 	}
@@ -88,9 +90,11 @@ func (l *Style) Print(events []NodeEvent) []Line {
 		}
 		lines = p.print(lines, w)
 	}
+
 	if l.Voice == "text" && l.Total {
 		totals(lines)
 	}
+
 	if l.Voice == "text" {
 		for i := range lines {
 			lines[i].Text = l.prefix(lines[i])
@@ -132,6 +136,7 @@ func (p *printer) print(lines []Line, w *NodeEvent) []Line {
 	default:
 		p.sink.Emit(&e)
 	}
+
 	text := strings.TrimSuffix(p.buf.String(), "\n")
 	if text == "" {
 		return lines // this voice has no line for it
@@ -139,6 +144,7 @@ func (p *printer) print(lines []Line, w *NodeEvent) []Line {
 	if p.style.Voice != "text" && p.style.Bare {
 		text = numbers(text)
 	}
+
 	parts := strings.Split(text, "\n")
 	for i, t := range parts {
 		line := Line{Node: w.Node, Kind: e.Kind, Event: &w.Event, Text: t}
@@ -159,10 +165,12 @@ func (p *printer) json(e *raftdiag.Event) {
 		fields = append(fields, field{key.Raw, value.Raw})
 		return true
 	})
+
 	slices.SortFunc(fields, func(a, b field) int { return strings.Compare(a.key, b.key) })
 	if p.style.Voice == "shuffled" {
 		p.rng.Shuffle(len(fields), func(i, j int) { fields[i], fields[j] = fields[j], fields[i] })
 	}
+
 	p.buf.WriteByte('{')
 	for i, f := range fields {
 		if i > 0 {
@@ -187,6 +195,7 @@ func totals(lines []Line) {
 		if !strings.HasPrefix(h.Text, "Outgoing messages from ") {
 			continue
 		}
+
 		n := 0
 		for _, m := range lines[i+1:] {
 			if m.Node != h.Node {
@@ -230,18 +239,21 @@ func (l *Style) prefix(line Line) string {
 			return key + "=" + t.String()
 		})
 	}
+
 	if l.Msg {
 		text = rowField.ReplaceAllString(text, "  Msg[$1]:")
 	}
 	if l.Under {
 		text = strings.Replace(text, "unstable entries=", "unstable_entries=", 1)
 	}
+
 	if l.Topics && line.Kind == raftdiag.Committed {
 		group := line.Event.Group
 		i := strings.LastIndexByte(group, '-')
 		text = fmt.Sprintf("Committed entries ready for application node_id=%d topic=%s partition=%s count=%d first_index=%d last_index=%d",
 			line.Event.Node, group[:i], group[i+1:], line.Event.Count, line.Event.First, line.Event.Last)
 	}
+
 	level, target := "INFO", "app::raft::replica"
 	switch line.Kind {
 	case raftdiag.SendFailed, raftdiag.StepFailed, raftdiag.StorageFailed, raftdiag.ApplyFailed:
@@ -264,6 +276,7 @@ func (l *Style) wrap(node uint64, when raftdiag.Stamp, level, target, text strin
 	case time.Second:
 		layout = "2006-01-02T15:04:05Z"
 	}
+
 	stamp := at.Format(layout)
 	colour := map[string]int{"DEBUG": 34, "INFO": 32, "WARN": 33, "ERROR": 31}[level]
 	switch l.Prefix {
@@ -284,10 +297,12 @@ func (l *Style) wrap(node uint64, when raftdiag.Stamp, level, target, text strin
 	case "thread":
 		return fmt.Sprintf("%s %5s ThreadId(%02d) %s: %s", stamp, level, 2+node%7, target, text)
 	}
+
 	esc := "\x1b"
 	if l.Prefix == "lost" {
 		esc = ""
 	}
+
 	return fmt.Sprintf("%[1]s[2m%[2]s%[1]s[0m %[1]s[%[3]dm%5[4]s%[1]s[0m %[1]s[2m%[5]s%[1]s[0m%[1]s[2m:%[1]s[0m %[6]s",
 		esc, stamp, colour, level, target, text)
 }
@@ -307,6 +322,7 @@ func (l *Style) Lay(lines []Line) []File {
 		}
 		return fmt.Sprintf(l.File, node)
 	}
+
 	if l.Layout != "files" {
 		f := File{Name: "all.log", Lines: slices.Clone(lines)}
 		for i := range f.Lines {
@@ -322,6 +338,7 @@ func (l *Style) Lay(lines []Line) []File {
 		}
 		return []File{f}
 	}
+
 	var files []File
 	at := map[uint64]int{}
 	for _, line := range lines {
@@ -333,6 +350,7 @@ func (l *Style) Lay(lines []Line) []File {
 		}
 		files[i].Lines = append(files[i].Lines, line)
 	}
+
 	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	return files
 }

@@ -22,6 +22,7 @@ func (t *Tally) Add(r *Run, marks []*Mark) {
 	if t.NoImpact == nil {
 		t.NoImpact, t.Faults = map[string]int{}, map[string]int{}
 	}
+
 	t.Runs++
 	if !Harmless(r.Case) {
 		t.Faults[r.Case.Name]++
@@ -70,6 +71,7 @@ func (s *Score) add(m *Mark) {
 	case Wrong:
 		s.Wrong++
 	}
+
 	if m.Rank > 0 || m.Grade == Right || m.Grade == Near {
 		s.Rank3++
 	}
@@ -184,10 +186,12 @@ func (t *Tally) tools() Table {
 			"\"Cause in top 3\" accepts causes that no log can distinguish (raftdiag explain limits); \"exact cause\" does not.",
 		Head: []string{"", "runs", "point correct", "among decided", "point in top 3", "cause in top 3", "exact cause",
 			"unknown", "missed", "false findings", "healthy runs", "alarms per 1,000"}}
+
 	tools := []string{"raftdiag"}
 	for _, b := range Baselines() {
 		tools = append(tools, b.Name)
 	}
+
 	for _, tool := range tools {
 		s, c := t.scoreByImpact(func(m *Mark) bool { return m.Tool == tool && m.Damage == "none" && isDevelopment(m) })
 		if s.N+c.N == 0 {
@@ -208,6 +212,7 @@ func (t *Tally) falseAlarms() Table {
 	for _, c := range Cases() {
 		harmless[c.Name] = Harmless(c)
 	}
+
 	isHealthyRun := func(m *Mark) bool { return m.Tool == "raftdiag" && m.ExpectHealthy && isDevelopment(m) }
 	row := func(name string, of func(m *Mark) bool) {
 		whole := t.score(func(m *Mark) bool { return isHealthyRun(m) && of(m) && m.Damage == "none" })
@@ -216,6 +221,7 @@ func (t *Tally) falseAlarms() Table {
 			x.row(name, whole.N, whole.Wrong, whole.Unknown, part.N, part.Wrong, perThousand(part.Wrong, part.N))
 		}
 	}
+
 	row("healthy", func(m *Mark) bool { return m.Case == "healthy" })
 	row("harmless look-alikes", func(m *Mark) bool { return m.Case != "healthy" && harmless[m.Case] })
 	row("faults without impact", func(m *Mark) bool { return !harmless[m.Case] })
@@ -239,11 +245,13 @@ func (t *Tally) heldOut() Table {
 			x.row(name, s.N, share(s.Point(), s.N), share(s.Alike3, s.N), share(s.Cause3, s.N), share(s.Unknown, s.N), share(s.Missed, s.N), s.Wrong)
 		}
 	}
+
 	for _, name := range t.keys(func(m *Mark) string { return m.Case }) {
 		if HeldOut(name) {
 			add(name, func(m *Mark) bool { return m.Case == name && hasImpact(m) })
 		}
 	}
+
 	add("seeds, with impact", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && hasImpact(m) })
 	add("seeds, healthy", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && m.ExpectHealthy })
 	return x
@@ -275,9 +283,11 @@ func (t *Tally) curve() Table {
 			x.Head, columns = append(x.Head, "none"), append(columns, d)
 		}
 	}
+
 	if len(columns) < 2 {
 		return x
 	}
+
 	row := func(name string, noImpact bool, of func(s *Score) string) {
 		cells := []any{name}
 		for _, d := range columns {
@@ -285,6 +295,7 @@ func (t *Tally) curve() Table {
 		}
 		x.row(cells...)
 	}
+
 	row("point correct", false, func(s *Score) string { return share(s.Point(), s.N) })
 	row("correct or unknown", false, func(s *Score) string { return share(s.Point()+s.Unknown, s.N) })
 	row("false findings", false, func(s *Score) string { return share(s.Wrong, s.N) })
@@ -300,6 +311,7 @@ func (t *Tally) library() Table {
 			"progress or commits. Rows are the cases' failure points. Undecided: a stall is reported without its failure point. " +
 			"No alarm: the lines do not show the fault, or it is reported as delaying no write. Neither counts as wrong.",
 		Head: []string{"failure point", "runs", "right", "near", "undecided", "no alarm", "false findings"}}
+
 	row := func(name string, want func(m *Mark) bool) {
 		is := func(m *Mark) bool { return m.isUnder("library") && want(m) }
 		s := t.score(is)
@@ -308,9 +320,11 @@ func (t *Tally) library() Table {
 			x.row(name, s.N, share(s.Right, s.N), share(s.Near, s.N), share(undecided.N, s.N), share(s.Unknown-undecided.N, s.N), s.Wrong)
 		}
 	}
+
 	for _, p := range pointNames {
 		row(p, func(m *Mark) bool { return m.Expect == p })
 	}
+
 	row("no failure point", func(m *Mark) bool { return m.Expect == "" && !m.ExpectHealthy })
 	row("healthy", func(m *Mark) bool { return m.ExpectHealthy })
 	return x
@@ -325,16 +339,19 @@ func (t *Tally) oneLog() Table {
 			"the remaining logs show a working cluster, and the report says which log is missing.",
 		Head: []string{"damage", "runs", "decided", "false findings", "inconclusive", "with next step", "asks for a log",
 			"asks for the missing log", "decided with all logs", "no alarm", "names the missing log", "decided with all logs"}}
+
 	type run struct {
 		name string
 		seed uint64
 	}
+
 	whole := map[run]*Mark{}
 	for _, m := range t.Marks {
 		if m.Tool == "raftdiag" && m.Damage == "none" {
 			whole[run{m.Case, m.Seed}] = m
 		}
 	}
+
 	decided := func(m *Mark) bool { return m.Grade == Right || m.Grade == Near }
 	for _, d := range []string{"no-leader-log", "no-follower-log", "one-log"} {
 		var runs, right, wrong, open, ask, log, gone, given, quiet, named, namedGiven int
@@ -344,6 +361,7 @@ func (t *Tally) oneLog() Table {
 			if !isIncompleteIncident || full == nil {
 				continue
 			}
+
 			runs++
 			switch {
 			case decided(m):
@@ -362,6 +380,7 @@ func (t *Tally) oneLog() Table {
 				count(&given, m.AskMissing && decided(full))
 			}
 		}
+
 		if runs > 0 {
 			x.row(d, runs, share(right, runs), share(wrong, runs), open, ask, log, gone, share(given, gone), quiet, named, share(namedGiven, named))
 		}
@@ -377,18 +396,21 @@ func (t *Tally) points() Table {
 		Note: "Undamaged logs. Precision: the fraction of confirmations that are consistent with the truth. Recall: " +
 			"the fraction of the hypothesis's runs in which the right failure point was reported.",
 		Head: []string{"hypothesis", "confirmed", "precision", "runs", "recall"}}
+
 	for _, p := range pointNames {
 		confirmed, correct, runs, found := 0, 0, 0, 0
 		for _, m := range t.Marks {
 			if !m.isUnder("none") {
 				continue
 			}
+
 			if slices.Contains(m.Points, p) {
 				confirmed++
 				if m.Grade != Wrong {
 					correct++
 				}
 			}
+
 			if m.Expect == p {
 				runs++
 				if m.Grade == Right || m.Grade == Near {
@@ -396,6 +418,7 @@ func (t *Tally) points() Table {
 				}
 			}
 		}
+
 		if confirmed+runs > 0 {
 			x.row(p, confirmed, share(correct, confirmed), runs, share(found, runs))
 		}
@@ -416,9 +439,11 @@ func (t *Tally) confusion() Table {
 				n++
 			}
 		}
+
 		if n == 0 {
 			continue
 		}
+
 		cells := []any{cmp.Or(p, "none")}
 		for _, q := range append(slices.Clone(pointNames), "") {
 			cells = append(cells, counts[q])
@@ -433,6 +458,7 @@ func (t *Tally) messages() Table {
 		Note: "Sends paired with their receives, among messages for which both lines are present, in every fifth seed; " +
 			"coverage is the share of clock offset intervals that contain the true offset.",
 		Head: []string{"damage", "pairs", "recall", "precision", "clock intervals", "coverage"}}
+
 	for _, d := range t.damages() {
 		var pairs, mine, right, clocks, covered int
 		for _, m := range t.Marks {
@@ -453,6 +479,7 @@ func (t *Tally) evidence() Table {
 	var sizes []int
 	var shares []float64
 	same := 0
+
 	for _, m := range t.Marks {
 		if m.Evidence == nil || !isDevelopment(m) {
 			continue
@@ -462,6 +489,7 @@ func (t *Tally) evidence() Table {
 		}
 		sizes, shares = append(sizes, m.Evidence.Lines), append(shares, float64(m.Evidence.Lines)/float64(max(m.Evidence.Of, 1)))
 	}
+
 	if n := len(sizes); n > 0 {
 		slices.Sort(sizes)
 		slices.Sort(shares)
@@ -477,13 +505,16 @@ func (t *Tally) calibration() Table {
 	type bin struct{ n, correct int }
 	bins := map[string]*bin{}
 	order := []string{"confirmed", "suspect 0.8 to 1", "suspect 0.6 to 0.8", "suspect 0.4 to 0.6", "suspect 0.2 to 0.4", "suspect below 0.2"}
+
 	for _, k := range order {
 		bins[k] = &bin{}
 	}
+
 	for _, m := range t.Marks {
 		if m.Tool != "raftdiag" || !isDevelopment(m) {
 			continue
 		}
+
 		switch {
 		case m.Certain:
 			b := bins["confirmed"]
@@ -499,6 +530,7 @@ func (t *Tally) calibration() Table {
 			}
 		}
 	}
+
 	for _, k := range order {
 		if b := bins[k]; b.n > 0 {
 			x.row(k, b.n, share(b.correct, b.n))
@@ -526,10 +558,12 @@ func (t *Tally) withoutImpact() Table {
 	for _, n := range t.Faults {
 		all += n
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(t.NoImpact)) {
 		withoutImpact += t.NoImpact[name]
 		x.row(name, t.Faults[name], share(t.NoImpact[name], t.Faults[name]))
 	}
+
 	if all > 0 {
 		x.row("all", all, share(withoutImpact, all))
 	}
@@ -543,6 +577,7 @@ func Text(list []Table) string {
 		if i > 0 {
 			b.WriteByte('\n')
 		}
+
 		fmt.Fprintf(&b, "%s\n", strings.ToUpper(t.Title))
 		widths := make([]int, len(t.Head))
 		for _, row := range append([][]string{t.Head}, t.Rows...) {
@@ -550,6 +585,7 @@ func Text(list []Table) string {
 				widths[i] = max(widths[i], len(c))
 			}
 		}
+
 		for _, row := range append([][]string{t.Head}, t.Rows...) {
 			var line strings.Builder
 			for i, c := range row {

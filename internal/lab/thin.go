@@ -33,6 +33,7 @@ func drawThin(rng *rand.Rand) thin {
 		leaderOnly:  rng.IntN(6) == 0,
 		errorsOnly:  rng.IntN(10) == 0,
 	}
+
 	if rng.IntN(4) == 0 {
 		t.omittedKinds = pick(rng, []string{"progress"}, []string{"sent"}, []string{"received"}, []string{"state"}, []string{"log"},
 			[]string{"committed", "entry"})
@@ -54,6 +55,7 @@ func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 		}
 		return !t.prints(&w.Event, roles[key])
 	})
+
 	for i := range events {
 		switch events[i].Kind {
 		case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver:
@@ -69,6 +71,7 @@ func (t *thin) prints(e *raftdiag.Event, role raftdiag.Role) bool {
 	if isBelowLevel || slices.Contains(t.omittedKinds, e.Kind.String()) {
 		return false
 	}
+
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver:
 		printsType := t.heartbeats || e.Type != raftdiag.MsgHeartbeat && e.Type != raftdiag.MsgHeartbeatResp

@@ -46,10 +46,12 @@ func (r *Run) refutes(point string) string {
 			if m.Fate == cluster.LostOnWay || m.Fate == cluster.Refused {
 				return ""
 			}
+
 			// If hand-overs are not logged, a withheld message that was logged as sent looks lost.
 			if m.Fate == cluster.Withheld && m.Line > 0 && !r.handover {
 				return ""
 			}
+
 			// A long delay is equivalent to a loss.
 			patience := 3 * time.Duration(r.Config.Heartbeat) * r.Config.Tick
 			arrivedLate := len(m.Arrivals) > 0 && m.Arrivals[0].At.Sub(m.Made) > patience/2
@@ -104,6 +106,7 @@ func (r *Run) unanswered() bool {
 		group    string
 		term     uint64
 	}
+
 	answers := map[channel][]time.Time{}
 	for _, m := range r.Truth.Messages {
 		if m.Type == raftpb.MsgAppResp {
@@ -111,14 +114,17 @@ func (r *Run) unanswered() bool {
 			answers[w] = append(answers[w], m.Made)
 		}
 	}
+
 	for _, m := range r.Truth.Messages {
 		if m.Type != raftpb.MsgApp || len(m.Arrivals) == 0 {
 			continue
 		}
+
 		at := m.Arrivals[0].At
 		if at.Add(r.election()).After(r.Truth.End) {
 			continue
 		}
+
 		answered := false
 		for _, t := range answers[channel{m.To, m.From, m.Group, m.Term}] {
 			if !t.Before(at) && t.Before(at.Add(r.election())) {
@@ -126,6 +132,7 @@ func (r *Run) unanswered() bool {
 				break
 			}
 		}
+
 		if !answered {
 			return true
 		}
@@ -140,11 +147,13 @@ func (r *Run) ignoredForwardedProposal() bool {
 		node  uint64
 		group string
 	}
+
 	made := map[replica][]time.Time{}
 	for _, m := range r.Truth.Messages {
 		k := replica{m.From, m.Group}
 		made[k] = append(made[k], m.Made)
 	}
+
 	for _, m := range r.Truth.Messages {
 		if m.Type != raftpb.MsgProp || len(m.Arrivals) == 0 {
 			continue
@@ -169,11 +178,13 @@ func (r *Run) leaderless() time.Duration {
 		wasLed bool
 		total  time.Duration
 	}
+
 	groups := map[string]*group{}
 	started := r.Truth.Start.Add(time.Duration(r.Config.Nodes-1) * r.Config.Virtual.StartGap) // a staggered start is no outage
 	for _, name := range r.Config.Names {
 		groups[name] = &group{leads: map[uint64]bool{}, since: started}
 	}
+
 	var worst time.Duration
 	for _, m := range r.Truth.States {
 		g := groups[m.Group]
@@ -183,6 +194,7 @@ func (r *Run) leaderless() time.Duration {
 		} else {
 			delete(g.leads, m.Node)
 		}
+
 		switch has := len(g.leads) > 0; {
 		case had && !has:
 			g.since = m.At
@@ -192,6 +204,7 @@ func (r *Run) leaderless() time.Duration {
 			g.wasLed, worst = true, max(worst, m.At.Sub(g.since))
 		}
 	}
+
 	for _, g := range groups {
 		if len(g.leads) == 0 {
 			g.total += r.Truth.End.Sub(g.since)
@@ -207,6 +220,7 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 		node uint64
 		line int
 	}
+
 	at := map[string][]Line{}
 	kept := map[lineID]bool{}
 	for _, f := range files {
@@ -215,6 +229,7 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 			kept[lineID{l.Node, l.Number}] = true
 		}
 	}
+
 	type pair struct{ a, b lineID }
 	truth := map[pair]bool{}
 	for _, msg := range r.Truth.Messages {
@@ -227,6 +242,7 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 			}
 		}
 	}
+
 	resolve := func(p raftdiag.Position) lineID {
 		lines := at[p.Source]
 		if p.Line < 1 || int(p.Line) > len(lines) {
@@ -235,6 +251,7 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 		l := lines[p.Line-1]
 		return lineID{l.Node, l.Number}
 	}
+
 	m.Pairs = len(truth)
 	seen := map[pair]bool{}
 	for _, f := range found {
@@ -255,14 +272,17 @@ func (r *Run) clocks(m *Mark, report *raftdiag.Report) {
 	if report == nil || m.Damage != "none" {
 		return
 	}
+
 	clock := r.Config.Virtual.Clock
 	if clock == nil {
 		clock = func(_ uint64, t time.Time) time.Time { return t }
 	}
+
 	skew := map[uint64]time.Duration{}
 	for _, n := range r.Truth.Nodes {
 		skew[n.Node] = n.Skew
 	}
+
 	at := r.Truth.Start.Add(r.Config.Duration / 2)
 	for _, g := range report.Groups {
 		for _, c := range g.Ledgers.Clocks {
@@ -271,6 +291,7 @@ func (r *Run) clocks(m *Mark, report *raftdiag.Report) {
 			if c.Low == nil || c.High == nil || c.Steps > 0 || !ok1 || !ok2 {
 				continue
 			}
+
 			ahead := clock(to, at).Sub(clock(from, at)).Nanoseconds()
 			// With drift, the true offset is itself a range.
 			first := clock(to, r.Truth.Start).Sub(clock(from, r.Truth.Start)).Nanoseconds()

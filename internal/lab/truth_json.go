@@ -98,6 +98,7 @@ func (r *Run) GroundTruth() *GroundTruth {
 		Settings: Settings{c.IDs, c.Learners, c.Names, c.Tick.String(), c.Heartbeat, c.Election, c.PreVote, c.CheckQuorum, c.AsyncWrites,
 			c.Latency.String(), c.Virtual.Jitter.String(), c.Virtual.Streams, c.Rate, r.Style.Voice, r.Style.Layout},
 	}
+
 	for _, f := range o.Faults {
 		sf := TruthFault{Fault: f.Fault.String(), Nodes: f.Nodes, At: since(f.At)}
 		if !f.Until.IsZero() {
@@ -105,9 +106,11 @@ func (r *Run) GroundTruth() *GroundTruth {
 		}
 		s.Faults = append(s.Faults, sf)
 	}
+
 	for _, p := range o.Proposals {
 		s.Proposals = append(s.Proposals, TruthProposal{p.Node, p.Group, since(p.At), p.Fate.String(), p.Index, p.Took.Seconds()})
 	}
+
 	for i := range o.Messages {
 		m := &o.Messages[i]
 		sm := TruthMessage{From: m.From, To: m.To, Group: m.Group, Type: m.Type.String(), Term: m.Term, Index: m.Index,
@@ -120,6 +123,7 @@ func (r *Run) GroundTruth() *GroundTruth {
 		}
 		s.Messages = append(s.Messages, sm)
 	}
+
 	for _, m := range o.States {
 		s.States = append(s.States, TruthState{since(m.At), m.Node, m.Group, role(m), m.Term, m.Lead, m.Commit, m.Last, m.Applied})
 	}

@@ -31,6 +31,7 @@ func (r *Run) printTransport(rng *rand.Rand) (*Style, []Line) {
 	if len(r.Config.Names) == 1 { // the standard logger has no field for the group
 		forms = append(forms, "log", "log", "log", "log")
 	}
+
 	p := &libraryPrinter{run: r, style: libraryStyle{form: pick(rng, forms...), group: "group"}}
 	for _, h := range r.Transport {
 		kind := raftdiag.NoKind
@@ -39,6 +40,7 @@ func (r *Run) printTransport(rng *rand.Rand) (*Style, []Line) {
 		}
 		p.print(h.Node, kind, h.Time, h.Level, h.Group, "app", h.Text)
 	}
+
 	var lines []Line
 	for _, l := range p.lines {
 		for text := range strings.SplitSeq(l.Text, "\n") {
@@ -55,6 +57,7 @@ func (r *Run) printMixed(rng *rand.Rand) (*Style, []Line) {
 	if style.Layout == "merged" {
 		style.Layout = "files" // merged text lines would not identify their node
 	}
+
 	isRust, hasDebug := rng.IntN(2) == 0, rng.IntN(3) == 0
 	loop, heard := style.Print(r.Events), r.Library
 	var lines []Line
@@ -73,6 +76,7 @@ func (r *Run) printMixed(rng *rand.Rand) (*Style, []Line) {
 			}
 			lines = append(lines, Line{Node: h.Node, Text: style.wrap(h.Node, h.Time, h.Level.String(), target, text)})
 		}
+
 		for ; len(loop) > 0 && loop[0].Event == &r.Events[i].Event; loop = loop[1:] {
 			lines = append(lines, loop[0])
 		}

@@ -15,7 +15,8 @@ func TestTransportVoice(t *testing.T) {
 	r := run(t, "dropped-before-send", 2)
 	var sent, received, withheld int
 	for _, m := range r.Truth.Messages {
-		if received += len(m.Arrivals); m.Fate == cluster.Withheld {
+		received += len(m.Arrivals)
+		if m.Fate == cluster.Withheld {
 			withheld++
 		} else {
 			sent++

@@ -26,12 +26,14 @@ func (t *Tally) ScoreVoice(v cluster.Voice) VoiceScore {
 		if !m.isUnder(v.String()) {
 			continue
 		}
+
 		if m.ExpectHealthy {
 			s.Healthy++
 			count(&s.FalseAlarms, m.Grade == Wrong)
 			count(&s.Undecided, m.Verdict == string(raftdiag.Undecided))
 			continue
 		}
+
 		isShown := m.Expect != "" && v.Hides(m.Case) == ""
 		count(&s.Shown, isShown)
 		count(&s.Right, isShown && hasRightPoint(m))
@@ -59,6 +61,7 @@ func (t *Tally) voices() Table {
 			"False findings are counted over all runs with an impact.",
 		Head: []string{"style", "diagnosable runs", "point correct", "other runs with an impact",
 			"false findings", "healthy runs", "false alarms", "healthy and undecided"}}
+
 	for _, v := range gradedVoices {
 		if s := t.ScoreVoice(v); s != (VoiceScore{}) {
 			x.row(v, s.Shown, share(s.Right, s.Shown), s.Others, s.Wrong, s.Healthy, s.FalseAlarms, s.Undecided)
@@ -83,6 +86,7 @@ func (t *Tally) hiddenFaults() Table {
 			}
 			faults[reason] = append(faults[reason], c.Name)
 		}
+
 		for _, reason := range reasons {
 			x.row(strings.Join(faults[reason], ", "), v, reason)
 		}

@@ -29,9 +29,11 @@ func Container(source, writer string) (namespace, container string) {
 		}
 		return m[1], m[2]
 	}
+
 	if name, ok := CutContainerID(writer); ok {
 		return "", name
 	}
+
 	source = strings.ReplaceAll(source, `\`, "/")
 	for _, re := range podPaths {
 		if m := re.FindStringSubmatch(source); m != nil {
@@ -91,6 +93,7 @@ func Program(source string) string {
 	if service := path.Base(dir); strings.HasPrefix(service, "snap.") {
 		name = service + "/" + name
 	}
+
 	return strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' {
 			return -1

@@ -39,7 +39,8 @@ func describeCall(line string) string {
 		rest = " …"
 	}
 	decoder := json.NewDecoder(strings.NewReader(line))
-	if decoder.UseNumber(); decoder.Decode(&e) != nil || e.Kind != "call" || e.Node == nil {
+	decoder.UseNumber()
+	if decoder.Decode(&e) != nil || e.Kind != "call" || e.Node == nil {
 		return ""
 	}
 	list := func(v any) []any { items, _ := v.([]any); return items }

@@ -15,11 +15,13 @@ func Essence(text string) string {
 	if call := describeCall(text); call != "" {
 		return call
 	}
+
 	text = strings.TrimSpace(Safe(text))
 	open := strings.IndexByte(text, '{')
 	if open < 0 || len(text) > maxJSONBytes {
 		return withoutPrefix(text)
 	}
+
 	fields, isComplete := objectFields(text[open:])
 	slices.SortStableFunc(fields, func(a, b field) int { return cmp.Compare(a.weight(), b.weight()) })
 	if i := slices.IndexFunc(fields, func(f field) bool { return f.key == "kind" }); i >= 0 && fields[0].weight() > 0 {
@@ -27,6 +29,7 @@ func Essence(text string) string {
 	} else if len(fields) == 0 || fields[0].weight() > 1 { // it has no message, like the output of a status command
 		return withoutPrefix(text)
 	}
+
 	const minMessage = 12 // a shorter message is less informative than the other fields
 	message, reason := fields[0].value(), ""
 	var rest []field
@@ -40,9 +43,11 @@ func Essence(text string) string {
 			rest = append(rest, f)
 		}
 	}
+
 	if fields[0].value() == "raft" || fields[0].key == "kind" {
 		return describeEvent(message, rest) + reason
 	}
+
 	isTerse := len(fields[0].value()) < minMessage && reason == ""
 	for _, f := range rest {
 		isLocator := f.key == "peer" || f.key == "path" || strings.HasSuffix(f.key, "cluster-id")
@@ -51,6 +56,7 @@ func Essence(text string) string {
 			message += " " + f.key + "=" + f.value()
 		}
 	}
+
 	if reason != "" {
 		message = strings.TrimSuffix(message, ":")
 	} else if !isComplete && !strings.HasSuffix(message, "…") { // the rest of the line may have an error
@@ -71,10 +77,12 @@ func describeEvent(kind string, fields []field) string {
 	for _, f := range fields {
 		values[f.key] = f.value()
 	}
+
 	isMessage := values["type"] != "" && values["from"] != "" && values["to"] != ""
 	if isMessage {
 		kind += " " + values["type"] + " " + values["from"] + "->" + values["to"]
 	}
+
 	for _, f := range fields {
 		if slices.Contains(tracerKeys, f.key) {
 			continue
@@ -119,7 +127,8 @@ var openraftPrefix = regexp.MustCompile(`^(?:\w+(?:\{[^{}]*\})?:)+ openraft(?:::
 func withoutPrefix(text string) string {
 	rest := text[len(writerHead.FindString(text)):]
 	rest = rest[len(ovsPrefix.FindString(rest)):]
-	if rest = rest[len(linePrefix.FindString(rest)):]; len(rest) < 8 {
+	rest = rest[len(linePrefix.FindString(rest)):]
+	if len(rest) < 8 {
 		return text
 	}
 	return rest[len(openraftPrefix.FindString(rest)):]
@@ -140,9 +149,12 @@ func Shorten(text string, n int, ellipsis string) string {
 	if at := quotedError.FindStringIndex(text); at != nil && at[1] < len(text)-1 {
 		text = text[:at[1]] + " " + ellipsis
 	}
-	if text = payload.ReplaceAllString(text, "$1"+ellipsis); fits() {
+
+	text = payload.ReplaceAllString(text, "$1"+ellipsis)
+	if fits() {
 		return text
 	}
+
 	runes := []rune(text)
 	end := string(runes[len(runes)-max(n-utf8.RuneCountInString(ellipsis)-1, 1):])
 	if i := strings.IndexByte(end, ' '); i >= 0 && i < len(end)/3 {

@@ -35,6 +35,7 @@ func objectFields(text string) (list []field, complete bool) {
 	if len(text) < 2 || text[0] != '{' {
 		return nil, false
 	}
+
 	depth, start, quoted := 0, 1, false
 	end := func(i int) bool {
 		f := strings.TrimSpace(text[start:i])
@@ -46,6 +47,7 @@ func objectFields(text string) (list []field, complete bool) {
 		list = append(list, field{key, f})
 		return ok
 	}
+
 	for i := 1; i < len(text); i++ {
 		switch c := text[i]; {
 		case quoted && c == '\\':
@@ -68,6 +70,7 @@ func objectFields(text string) (list []field, complete bool) {
 			return list, true
 		}
 	}
+
 	end(len(text))
 	return list, false
 }

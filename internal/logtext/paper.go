@@ -39,31 +39,37 @@ func InPaperTerms(line string, omitsZero bool) string {
 	if open < 0 || len(line) > maxJSONBytes {
 		return ""
 	}
+
 	fields, _ := objectFields(Safe(line[open:]))
 	v := map[string]string{}
 	for _, f := range fields {
 		v[f.key] = f.value()
 	}
+
 	form, isKnown := paperForms[cmp.Or(v["type"], v["kind"])]
 	if !isKnown || v["kind"] == "" || v["node"] == "" {
 		return ""
 	}
+
 	text := "node " + v["node"] + " " + form.name
 	if v["type"] != "" {
 		verb := map[string]string{"send_failed": "no reply to", "step_failed": "error in"}[v["kind"]]
 		text = cmp.Or(verb, v["kind"]) + " " + form.name + " " + cmp.Or(v["from"], "?") + "->" + cmp.Or(v["to"], v["peer"], "?")
 	}
+
 	if v["vote"] == "0" {
 		v["vote"] = "none"
 	} else if v["vote"] == "" && omitsZero && v["seq"] != "" && v["term"] != "" {
 		v["vote"] = "0"
 	}
+
 	v["reject"] = map[string]string{"true": "false", "false": "true"}[v["reject"]]
 	for pair := range strings.FieldsSeq(form.fields) {
 		if key, name, _ := strings.Cut(pair, ":"); v[key] != "" {
 			text += " " + name + "=" + v[key]
 		}
 	}
+
 	if v["text"] != "" {
 		text += ": " + v["text"]
 	}

@@ -15,6 +15,7 @@ func Safe(s string) string {
 	if plain(s) {
 		return s
 	}
+
 	var b strings.Builder
 	b.Grow(len(s))
 	for i := 0; i < len(s); {
@@ -22,8 +23,10 @@ func Safe(s string) string {
 			i += n
 			continue
 		}
+
 		r, n := utf8.DecodeRuneInString(s[i:])
-		switch i += n; {
+		i += n
+		switch {
 		case r == utf8.RuneError && n == 1:
 			b.WriteRune(utf8.RuneError)
 		case strings.ContainsRune("\n\r\t\v\f\u0085\u2028\u2029", r):
@@ -80,6 +83,7 @@ func escape(s string) int {
 	default:
 		return 0
 	}
+
 	switch kind {
 	case '[':
 		i := n
@@ -105,9 +109,11 @@ func escape(s string) int {
 		}
 		return n
 	}
+
 	if s[0] == 0xC2 {
 		return n
 	}
+
 	if kind >= 0x20 && kind < 0x7F {
 		// ESC, intermediates, final.
 		i := 1

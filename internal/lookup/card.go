@@ -54,16 +54,19 @@ func (x *Index) Explain(text string, system raftdiag.System) (r Result) {
 	if s, ok := FindState(strings.TrimSpace(text)); ok {
 		return Result{Cards: []Card{s.Card()}}
 	}
+
 	entries := x.Find(text, system)
 	shown := min(len(entries), maxCards)
 	if shown > 0 && entries[0].Pack == "" {
 		shown = 1 // a class of errors, which means the same in any line
 	}
+
 	r.Cards = x.Cards(entries[:shown], system)
 	others := entries[shown:]
 	for _, e := range others[:min(len(others), maxOthers)] {
 		r.Others = append(r.Others, report.Safe(e.Dialect+": "+e.Text))
 	}
+
 	if len(others) > maxOthers {
 		r.Others = append(r.Others, fmt.Sprintf("and %d more; the whole line gives an exact match", len(others)-maxOthers))
 	}
@@ -94,16 +97,19 @@ func (x *Index) makeCard(e Entry) Card {
 	for _, b := range e.Bugs {
 		c.add("Known bug", b.Describe()+" "+b.Source)
 	}
+
 	c.add("Source", e.Source)
 	if e.Cause == "" {
 		return c
 	}
+
 	advisor := remedies.Advisor{Packs: x.packs}
 	for _, system := range e.Systems {
 		if len(advisor.All(e.Cause, system)) > 0 {
 			c.More = append(c.More, "raftdiag explain "+e.Cause+" --system "+string(system))
 		}
 	}
+
 	if c.More == nil || len(c.More) > 2 {
 		c.More = []string{"raftdiag explain " + e.Cause}
 	}

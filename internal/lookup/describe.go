@@ -46,9 +46,11 @@ func describeEvent(e *raftdiag.Event) string {
 		}
 		doc = e.Symptom.Sign.Info().Doc
 	}
+
 	if e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine || doc == "" {
 		return "This is a routine message."
 	}
+
 	doc, _, _ = strings.Cut(doc, ";")
 	doc, _, _ = strings.Cut(doc, ":")
 	return makeSentence(capitalize(doc))

@@ -61,13 +61,16 @@ func NewIndex(formats *parser.Described) (*Index, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		messages, err := pack.Messages()
 		if err != nil {
 			return nil, err
 		}
+
 		for _, m := range messages {
 			x.messages = append(x.messages, message{m, pack})
 		}
+
 		for _, d := range lines.Dialects {
 			for i := range d.Rules {
 				x.rules = append(x.rules, rule{&d.Rules[i], pack, d.Name, lines.Harmless, strings.ToLower(parser.DescribeTemplate(d.Rules[i].Text))})
@@ -98,6 +101,7 @@ func (x *Index) Find(text string, system raftdiag.System) []Entry {
 	if entries := x.FindLine(text, system); entries != nil {
 		return entries
 	}
+
 	message := x.formats.ReadMessage(text)
 	matches := x.search(message, system)
 	isWholeMessage := len(matches) > 0 && matches[0].rate(message) == fitsText
@@ -108,10 +112,12 @@ func (x *Index) Find(text string, system raftdiag.System) []Entry {
 			entries = append(entries, e)
 		}
 	}
+
 	known := x.FindMessages(text, system)
 	if len(known) == 0 {
 		known = x.completeMessage(message, system)
 	}
+
 	reason := hypotheses.ExplainError(parser.ClassifyError(message))
 	switch {
 	case isWholeMessage && len(known) > 0:
@@ -155,12 +161,15 @@ func (x *Index) explainReading(reading parser.Reading, line string) Entry {
 		isSameRule := reading.Rule != nil && r.Text == reading.Rule.Text && r.Note == reading.Rule.Note
 		return isSameRule && r.pack.Name == reading.Pack && r.dialect == reading.Dialect
 	})
+
 	if i >= 0 {
 		return x.explainEvent(x.rules[i], &reading.Event, line)
 	}
+
 	own := rule{Rule: cmp.Or(reading.Rule, &systems.Rule{}), pack: x.packs.Find(raftdiag.UnknownSystem), dialect: reading.Dialect}
 	e := x.explainEvent(own, &reading.Event, line)
-	if e.Text = cmp.Or(e.Text, x.formats.ReadMessage(line)); reading.Event.Kind == raftdiag.Panicked {
+	e.Text = cmp.Or(e.Text, x.formats.ReadMessage(line))
+	if reading.Event.Kind == raftdiag.Panicked {
 		e.Dialect = "a panic"
 	}
 	return e
@@ -176,6 +185,7 @@ func (x *Index) explainRule(r rule, text string) Entry {
 	if r.Kind != "" {
 		event.Kind, _ = raftdiag.KindByName(r.Kind)
 	}
+
 	sample, shown := "", *r.Rule
 	isGenericExit := r.Sign == raftdiag.Died.String() && r.Raises == ""
 	dependsOnError := len(r.Cases) > 0 || r.Hook != "" || isGenericExit
@@ -185,6 +195,7 @@ func (x *Index) explainRule(r rule, text string) Entry {
 			event.Symptom.Level = reading.Event.Symptom.Level
 		}
 	}
+
 	if line := r.findSample(text); line != "" && r.rate(text) == inSample {
 		if reading, ok := x.formats.ReadLine(line); ok && reading.Event.Symptom != nil {
 			y := *reading.Event.Symptom
@@ -193,10 +204,12 @@ func (x *Index) explainRule(r rule, text string) Entry {
 		}
 		shown.Text = strings.TrimSpace(shown.Text) + " {} " + strings.ReplaceAll(text, "{", "{{")
 	}
+
 	r.Rule = &shown
 	e := x.explainEvent(r, &event, text)
 	e.IsProven = e.IsProven && !dependsOnError
-	if e.Sample = sample; text == "" {
+	e.Sample = sample
+	if text == "" {
 		e.Bugs = x.findBugs(e.Text)
 	}
 	return e
@@ -215,6 +228,7 @@ func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 	if event.Symptom != nil {
 		e.Level = event.Symptom.Level
 	}
+
 	e.Explanation = hypotheses.ExplainEvent(event, x.packs)
 	if isNoise := event.Symptom != nil && event.Symptom.Sign == raftdiag.NoiseLine; isNoise == (r.Sign == raftdiag.NoiseLine.String()) {
 		e.Note, e.Means = r.Note, strings.TrimSpace(r.Note+" "+e.Means) // unless one of the rule's cases changed the line's meaning
@@ -222,14 +236,18 @@ func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 	if cause, ok := hypotheses.Lookup(e.Cause); ok && e.Step == "" {
 		e.Step = cause.Remedy
 	}
-	if e.Step = quoteWords.Replace(e.Step); e.Means == "" {
+
+	e.Step = quoteWords.Replace(e.Step)
+	if e.Means == "" {
 		e.Means = describeEvent(event)
 	}
+
 	isClassified := event.Symptom != nil && event.Symptom.Trouble != raftdiag.NoTrouble && event.Symptom.Trouble != raftdiag.UnclearTrouble
 	i := slices.IndexFunc(r.harmless, func(h systems.HarmlessLine) bool {
 		isOtherError := isClassified && h.Troubles != nil && !slices.Contains(h.Troubles, event.Symptom.Trouble.String())
 		return strings.Contains(r.words, strings.ToLower(h.Text)) && !isOtherError
 	})
+
 	if i >= 0 && !e.IsStated {
 		e.Excuse, e.Matters, e.IsProven = r.harmless[i].Text, hypotheses.DescribeExcuse(r.harmless[i].Why, r.harmless[i].Unless), false
 	}

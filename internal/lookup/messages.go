@@ -50,19 +50,23 @@ func (x *Index) selectMessages(system raftdiag.System, fits func(text string) bo
 
 func (x *Index) explainMessage(m message) Entry {
 	e := Entry{Text: m.Text, Also: m.Also, Pack: m.pack.Name, Bugs: x.findBugs(m.Text)}
-	if e.Explanation = (hypotheses.Explanation{Step: m.Step.Says, Run: m.Step.Run, Cause: m.Cause}); m.Step.Says == "" {
+	e.Explanation = (hypotheses.Explanation{Step: m.Step.Says, Run: m.Step.Run, Cause: m.Cause})
+	if m.Step.Says == "" {
 		e.Explanation = hypotheses.ExplainError(parser.ClassifyError(m.Text))
 	}
+
 	e.Means, e.Matters, e.IsProven = m.Means, m.Impact, m.Proves
 	names := m.Systems
 	if names == nil && m.pack.Name != systems.CommonPack {
 		names = []string{string(m.pack.Name)}
 	}
+
 	var titles []string
 	for _, name := range names {
 		e.Systems = append(e.Systems, raftdiag.System(name))
 		titles = append(titles, x.packs.Info(raftdiag.System(name)).Title)
 	}
+
 	e.Dialect = strings.Join(titles, ", ")
 	return e
 }

@@ -31,6 +31,7 @@ func newProcedure(r raftdiag.Remedy, scope []string) Procedure {
 	if scope != nil {
 		notes.add("Only for", "clusters "+strings.Join(scope, ", or ")+".")
 	}
+
 	notes.add("Only if", makeSentence(r.If))
 	notes.add("Loses", makeSentence(r.Destroys))
 	notes.add("Not when", makeSentence(r.NotWhen))
@@ -39,6 +40,7 @@ func newProcedure(r raftdiag.Remedy, scope []string) Procedure {
 	notes.add("Status", makeSentence(r.Origin()))
 	notes.add("Source", r.Source)
 	p := Procedure{Title: r.Title, Notes: notes.Rows}
+
 	for _, s := range r.Steps {
 		step := Step{Text: makeSentence(capitalize(s.Does)), Run: s.Run}
 		if s.Destroys != "" {
@@ -76,6 +78,7 @@ func ListProcedures(a remedies.Advisor, cause string, system raftdiag.System) (l
 			scopes[r.Title] = append(scopes[r.Title], shape.words)
 		}
 	}
+
 	restores := a.For(cause, remedies.Cluster{System: system, AllDamaged: true})
 	for _, r := range a.All(cause, system) {
 		scope := scopes[r.Title]

@@ -39,12 +39,14 @@ func (x *Index) search(text string, system raftdiag.System) []rule {
 		}
 		found = append(found, r)
 	}
+
 	slices.SortStableFunc(found, func(a, b rule) int {
 		if best == fitsText {
 			return cmp.Compare(b.countShared(text), a.countShared(text))
 		}
 		return cmp.Compare(countNoise(a), countNoise(b))
 	})
+
 	if best == fitsText {
 		most := found[0].countShared(text)
 		found = slices.DeleteFunc(found, func(r rule) bool { return r.countShared(text) < most })

@@ -29,15 +29,18 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 		return "", err
 	}
 	defer r.Close()
+
 	shown := r.report
 	if s.options.Redactor != nil {
 		shown = redact.Copy(s.options.Redactor, shown)
 	}
+
 	found, group := hypotheses.AnswersOf(shown).OfReport()
 	layout := screen.New(shown, found, group, screen.Options{})
 	if in.Procedure != 0 {
 		return describeProcedure(layout, in.Procedure)
 	}
+
 	var b strings.Builder
 	if a := shown.Answer; a != nil {
 		b.WriteString(report.Safe(describeFields(a, shown.System)) + "\n\n")
@@ -51,6 +54,7 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 	if n := len(layout.Procedures); n > 0 {
 		fmt.Fprintf(&b, "\nMore: the full report has %s. Call diagnose with procedure=N for all steps of one.\n", phrase.CountOf(n, "procedure"))
 	}
+
 	const least = 300 // bytes for each list, however long the screen is
 	b.WriteString("\nLogs:\n" + fitRows(listInputs(r, shown), least+100, "digest lists the logs"))
 	if incidents := listIncidents(r, shown); len(incidents) > 0 {
@@ -83,19 +87,23 @@ func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
 			text += " " + key + "=" + value
 		}
 	}
+
 	add("nodes", a.Nodes...)
 	if a.Cause != nil {
 		add("cause", *a.Cause)
 		add("certainty", string(a.Certainty))
 		add("cause_nodes", answer.CauseNodes(a)...)
 	}
+
 	if a.FailurePoint != nil {
 		add("failure_point", *a.FailurePoint)
 	}
+
 	add("open_points", a.OpenPoints...)
 	if a.Unsafe {
 		add("unsafe", "true")
 	}
+
 	add("group", a.Group)
 	add("system", string(system))
 	return text
@@ -116,6 +124,7 @@ func listInputs(r *reading, shown *raftdiag.Report) (rows []string) {
 		}
 		rows = append(rows, report.Safe(row))
 	}
+
 	if others := len(shown.Inputs) - len(rows); others > 0 {
 		rows = append(rows, fmt.Sprintf("Files without recognised Raft lines: %d", others))
 	}
@@ -128,15 +137,18 @@ func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
 		start raftdiag.Stamp
 		row   string
 	}
+
 	var incidents []incident
 	for _, g := range shown.Groups {
 		group := ""
 		if len(shown.Groups) > 1 {
 			group = " group=" + g.Group
 		}
+
 		for _, v := range g.Violations {
 			rows = append(rows, report.Safe(fmt.Sprintf("impossible state %s(%s)%s", v.Name, strings.Join(v.Nodes, ","), group)))
 		}
+
 		for _, e := range g.Episodes {
 			end := r.formatTime(parseTime(e.End))
 			if e.Ongoing {
@@ -149,6 +161,7 @@ func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
 			incidents = append(incidents, incident{parseTime(e.Start), report.Safe(row)})
 		}
 	}
+
 	slices.SortStableFunc(incidents, func(a, b incident) int { return cmp.Compare(a.start, b.start) })
 	for _, i := range incidents {
 		rows = append(rows, i.row)

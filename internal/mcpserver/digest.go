@@ -16,14 +16,17 @@ func (s *Server) digest(ctx context.Context, in Selection) (page string, err err
 		}
 		return digest.Page(ctx, nil, o)
 	}
+
 	r, err := s.read(ctx, Selection{Paths: in.Paths})
 	if err != nil {
 		return "", err
 	}
 	defer r.Close()
+
 	if o.Held, err = s.rewriteLogs(ctx, r); err != nil {
 		return "", err
 	}
+
 	o.Group = s.hide(s.reveal(in.Group))
 	return digest.Page(ctx, nil, o)
 }

@@ -27,6 +27,7 @@ func (s *Server) explain(ctx context.Context, in explainArguments) (string, erro
 			text = *cmp.Or(a.Cause, a.FailurePoint, new(""))
 		}
 	}
+
 	if text == "" {
 		return "", errors.New("the diagnosis names no cause to explain (hint: give a name or a log line as text)")
 	}

@@ -111,6 +111,7 @@ func (list folders) find(paths []string) ([]parser.Held, error) {
 	if len(paths) == 0 {
 		paths = []string{"."}
 	}
+
 	f := finder{folders: list, seen: map[string]int{}}
 	for _, p := range paths {
 		isFound := f.addMatches(p, "")
@@ -125,6 +126,7 @@ func (list folders) find(paths []string) ([]parser.Held, error) {
 			return nil, fmt.Errorf("%q names no file below the server's folders (hint: leave paths out to read all of them)", p)
 		}
 	}
+
 	if len(f.logs) == 0 {
 		return nil, errors.New("these directories have no logs (hint: hidden files, programs and data files are skipped)")
 	}
@@ -148,13 +150,16 @@ func (f *finder) addMatches(pattern, label string) (isFound bool) {
 				below, ok = findBelow(dir.real, pattern)
 			}
 		}
+
 		if !ok {
 			continue
 		}
+
 		v, names := view{dir, f.folders}, []string{filepath.ToSlash(below)}
 		if _, err := v.Stat(names[0]); err != nil {
 			names, _ = fs.Glob(v, names[0]) // a malformed glob matches nothing
 		}
+
 		for _, name := range names {
 			if info, err := v.Stat(name); err == nil {
 				f.add(v, name, label, info)
@@ -171,6 +176,7 @@ func (f *finder) add(v view, name, label string, info fs.FileInfo) {
 	if err != nil {
 		return
 	}
+
 	real := filepath.Join(root.Name(), below)
 	if i, ok := f.seen[real]; ok {
 		if i >= 0 && f.logs[i].Label == "" {
@@ -178,21 +184,25 @@ func (f *finder) add(v view, name, label string, info fs.FileInfo) {
 		}
 		return
 	}
+
 	shown := name
 	if len(f.folders) > 1 {
 		shown = filepath.Join(v.name, filepath.FromSlash(name))
 	}
+
 	if !info.IsDir() {
 		f.seen[real] = len(f.logs)
 		f.logs = append(f.logs, parser.Held{Name: shown, Label: label, Written: info.ModTime(), Size: info.Size(),
 			Open: func() io.ReadSeekCloser { return openLog(root, below, info.Size()) }})
 		return
 	}
+
 	f.seen[real] = -1
 	entries, err := fs.ReadDir(v, name)
 	if err != nil { // the logs in it may change the answer
 		f.err = fmt.Errorf("read %s: %w (hint: name the readable logs in paths)", shown, err)
 	}
+
 	for _, e := range slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return strings.HasPrefix(e.Name(), ".") }) {
 		child := path.Join(name, e.Name())
 		if info, err := v.Stat(child); err == nil && (info.IsDir() || !intake.NoLog(path.Ext(child))) {

@@ -41,10 +41,12 @@ func parsePlace(text string) (lineRange, error) {
 	if m == nil {
 		return lineRange{text, 1, math.MaxInt64}, nil
 	}
+
 	from, _ := strconv.ParseInt(m[2], 10, 64)
 	if m[3] == "" {
 		return lineRange{m[1], from - contextLines, from + contextLines}, nil
 	}
+
 	to, _ := strconv.ParseInt(m[3], 10, 64)
 	if to < from {
 		return lineRange{}, fmt.Errorf("the place %q ends before it begins", text)
@@ -64,32 +66,39 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 	if cmp.Or(in.Place, in.Pattern, in.Since, in.Until) == "" {
 		return "", errors.New("no lines selected (hint: set place, pattern, since or until)")
 	}
+
 	pattern, err := regexp.Compile(in.Pattern)
 	if err != nil {
 		return "", fmt.Errorf("pattern: %w", err)
 	}
+
 	at, err := parsePlace(in.Place)
 	if err != nil {
 		return "", err
 	}
+
 	r, err := s.read(ctx, in.Selection)
 	if err != nil {
 		return "", err
 	}
 	defer r.Close()
+
 	if s.options.Redactor != nil && at.to-at.from > 1000 {
 		if err := s.learnLines(ctx, r); err != nil {
 			return "", err
 		}
 	}
+
 	sources := s.findSources(r, at.file)
 	if len(sources) == 0 {
 		return "", fmt.Errorf("no log named %q (hint: diagnose lists the logs)", at.file)
 	}
+
 	limit := maxLineBytes
 	if at.from == at.to {
 		limit = linesBudget / 2 / len(sources)
 	}
+
 	isSelected := r.selectLines(ctx)
 	var found []*matches
 	var failures []string
@@ -103,6 +112,7 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 			}
 			return number < at.to && ctx.Err() == nil
 		})
+
 		if err != nil {
 			failures = append(failures, report.Safe(s.hide(err.Error())))
 		}
@@ -110,6 +120,7 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 			found = append(found, m)
 		}
 	}
+
 	unread := fitRows(failures, 500, "more files could not be read")
 	return unread + writeMatches(found, linesBudget-len(unread)), nil
 }
@@ -133,10 +144,12 @@ func (r *reading) selectLines(ctx context.Context) func(source string, number in
 	if r.since == raftdiag.NoStamp && r.until == raftdiag.NoStamp && r.group == "" {
 		return func(string, int64) bool { return true }
 	}
+
 	type change struct {
 		number     int64
 		isSelected bool
 	}
+
 	changes := map[string][]change{}
 	r.Lines(ctx, func(l *parser.Line) {
 		isInGroup := r.group == "" || l.Group == "" || l.Group == r.group
@@ -147,9 +160,11 @@ func (r *reading) selectLines(ctx context.Context) func(source string, number in
 			last.number = l.Pos.Line
 		}
 	})
+
 	for _, list := range changes {
 		slices.SortFunc(list, func(a, b change) int { return cmp.Compare(a.number, b.number) })
 	}
+
 	return func(source string, number int64) bool {
 		list := changes[source]
 		i, _ := slices.BinarySearchFunc(list, number+1, func(c change, n int64) int { return cmp.Compare(c.number, n) })
@@ -162,10 +177,12 @@ func writeMatches(found []*matches, budget int) string {
 	if len(found) == 0 {
 		return "No line matches."
 	}
+
 	var others []string
 	for _, m := range found[min(len(found), maxFiles):] {
 		others = append(others, report.Safe(fmt.Sprintf("%s, matching lines: %d (not shown)", m.file, m.count)))
 	}
+
 	found = found[:min(len(found), maxFiles)]
 	var b strings.Builder
 	rest := fitRows(others, 500, "name fewer paths")

@@ -35,12 +35,14 @@ func (t *traffic) add(p raftdiag.Passage) {
 		t.received++
 		t.lastReceived = max(t.lastReceived, p.Received.Time)
 	}
+
 	switch p.Fate {
 	case raftdiag.LostOnWay:
 		t.lost++
 	case raftdiag.NotSent:
 		t.dropped++
 	}
+
 	if p.Low != nil && p.High != nil {
 		t.low, t.high = append(t.low, max(*p.Low, 0)), append(t.high, max(*p.High, 0))
 	}
@@ -64,10 +66,12 @@ func (s *Server) links(ctx context.Context, in Selection) (string, error) {
 		return "", err
 	}
 	defer r.Close()
+
 	g, text, err := r.chooseGroup()
 	if err != nil {
 		return "", err
 	}
+
 	const hint = "narrow since or until"
 	messages, complaints := listTraffic(r, g), listLinkErrors(r, g)
 	if len(messages) == 0 {
@@ -76,9 +80,11 @@ func (s *Server) links(ctx context.Context, in Selection) (string, error) {
 		text += "lost: proven not to arrive. dropped: never passed to the transport. A delay is a range, since the clocks differ.\n" +
 			"link type sent received lost dropped median_ms max_ms last_received\n" + fitRows(messages, tableBudget*2/3, hint)
 	}
+
 	if len(complaints) == 0 {
 		return s.hide(text + "No connection errors were logged in this interval."), nil
 	}
+
 	text += "Connection errors, by the node that logs them:\n"
 	return s.hide(text + fitRows(complaints, tableBudget-len(text), hint)), nil
 }
@@ -95,6 +101,7 @@ func listTraffic(r *reading, g *raftdiag.Group) (rows []string) {
 			links[key].add(p)
 		}
 	}
+
 	names := picture.Names(g)
 	for _, key := range slices.SortedFunc(maps.Keys(links), func(a, b link) int {
 		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to), cmp.Compare(a.message, b.message))

@@ -49,28 +49,33 @@ func (s *Server) read(ctx context.Context, in Selection) (_ *reading, err error)
 	if r.held, err = s.findLogs(in); err != nil {
 		return nil, err
 	}
+
 	o := diagnose.Options{Held: r.held, Formats: s.options.Formats, Tap: r.recorder.Tap}
 	if redactor := s.options.Redactor; redactor != nil {
 		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 			return redactor.Tap(r.recorder.Tap(source, order, next))
 		}
 	}
+
 	if r.group != "" {
 		o.Groups = []string{r.group}
 	}
 	if r.Logs, err = diagnose.Open(ctx, nil, o); err != nil {
 		return nil, err
 	}
+
 	r.report, err = r.Report(o)
 	if unknown, ok := errors.AsType[*diagnose.GroupError](err); ok {
 		err = fmt.Errorf("%w (hint: there are %q)", err, unknown.Groups[:min(len(unknown.Groups), 5)])
 	} else if err == nil || errors.Is(err, diagnose.ErrNothingRead) {
 		err = r.setWindow(in, r.End().Time())
 	}
+
 	if err != nil {
 		r.Close()
 		return nil, err
 	}
+
 	diagnose.Between(r.report, r.since, r.until)
 	s.learnReport(r)
 	return r, nil

@@ -44,25 +44,31 @@ func (s *Server) progress(ctx context.Context, in Selection) (string, error) {
 		return "", err
 	}
 	defer r.Close()
+
 	g, text, err := r.chooseGroup()
 	if err != nil {
 		return "", err
 	}
+
 	t := &tracker{reading: r, group: g.Group, names: picture.Names(g)}
 	again, err := parser.Read(ctx, nil, parser.Options{Held: r.held, Formats: s.options.Formats, Open: t.openSource})
 	if err != nil {
 		return "", err
 	}
 	defer again.Close()
+
 	var tracks []*track
 	for _, k := range t.tracks {
-		if t.flush(k); k.count > 0 {
+		t.flush(k)
+		if k.count > 0 {
 			tracks = append(tracks, k)
 		}
 	}
+
 	if len(tracks) == 0 {
 		return s.hide(text + "No role, term or index was logged in this interval."), nil
 	}
+
 	slices.SortFunc(tracks, func(a, b *track) int { return cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.order, b.order)) })
 	text = s.hide(text) + "A row has the time (UTC), the line, and the values that the node last logged. Most systems log indexes only at startup.\n"
 	const most = 12
@@ -71,6 +77,7 @@ func (s *Server) progress(ctx context.Context, in Selection) (string, error) {
 		share := (tableBudget - len(text)) / (min(len(tracks), most) - i)
 		text += head + s.hide(k.fit(share-len(head), "narrow since or until"))
 	}
+
 	if len(tracks) > most {
 		text += fmt.Sprintf("... %d more logs; name fewer paths\n", len(tracks)-most)
 	}
@@ -92,17 +99,20 @@ func (t *tracker) openSource(source string, order int) func(*raftdiag.Event) {
 	if i < 0 || t.IsLeftOut(source) {
 		return func(*raftdiag.Event) {}
 	}
+
 	in, tracks := t.report.Inputs[i], map[string]*track{}
 	from, to := max(parseTime(in.First), t.since), parseTime(in.Last)
 	if t.until != raftdiag.NoStamp {
 		to = min(to, t.until)
 	}
+
 	return func(e *raftdiag.Event) {
 		isOtherGroup := e.Group != t.group && e.Group != ""
 		isAfterWindow := t.until != raftdiag.NoStamp && e.Time > t.until
 		if isOtherGroup || isAfterWindow || e.Kind == raftdiag.Garbled {
 			return
 		}
+
 		node := t.findWriter(e, &in)
 		if tracks[node] == nil {
 			tracks[node] = &track{node: node, order: order}
@@ -110,6 +120,7 @@ func (t *tracker) openSource(source string, order int) func(*raftdiag.Event) {
 			t.tracks = append(t.tracks, tracks[node])
 			t.mu.Unlock()
 		}
+
 		period := e.Pos.Line * periods / (in.Lines + 1)
 		if e.Time != raftdiag.NoStamp {
 			period = int64(e.Time-from) / (max(int64(to-from), 0)/periods + 1)
@@ -122,15 +133,18 @@ func (t *tracker) findWriter(e *raftdiag.Event, in *raftdiag.Input) string {
 	if in.Node != nil && e.Kind != raftdiag.StatusSeen {
 		return *in.Node
 	}
+
 	var words []string
 	if e.Symptom != nil {
 		words = slices.Clone(e.Symptom.Self)
 	} else if e.Status != nil {
 		words = slices.Clone(e.Status.Self)
 	}
+
 	if id := cmp.Or(e.Node, t.Node(in.Source, e.Writer, e.Group)); id != 0 {
 		words = append(words, id.String())
 	}
+
 	words = append(words, e.Writer)
 	return cmp.Or(nameNode(t.names, words...), cmp.Or(words...), "an unnamed node")
 }
@@ -144,6 +158,7 @@ func (t *tracker) add(k *track, e *raftdiag.Event, period int64) {
 		k.changed.Time = raftdiag.NoStamp
 		t.flush(k)
 	}
+
 	k.lastSeen = raftdiag.Event{Kind: e.Kind, Time: e.Time, Pos: e.Pos}
 	next, isChanged := k.state.apply(e)
 	isTurn := next.role != k.state.role || !isEqual(next.term, k.state.term) || e.Kind == raftdiag.Booted
@@ -153,7 +168,9 @@ func (t *tracker) add(k *track, e *raftdiag.Event, period int64) {
 		}
 		k.changed, k.period = k.lastSeen, period
 	}
-	if k.state = next; isTurn {
+
+	k.state = next
+	if isTurn {
 		t.flush(k)
 	}
 }
@@ -175,6 +192,7 @@ func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
 	if e.Kind == raftdiag.Booted || e.Symptom != nil && e.Symptom.Sign == raftdiag.StartedUp {
 		s, isChanged = nodeState{}, true
 	}
+
 	if e.Kind == raftdiag.ProgressRow && e.Has(raftdiag.HasPeer|raftdiag.HasMatch) {
 		if old, ok := s.match[e.Peer]; !ok || old != e.Match {
 			match := map[raftdiag.NodeID]raftdiag.Index{}
@@ -182,9 +200,11 @@ func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
 			match[e.Peer], s.match, isChanged = e.Match, match, true
 		}
 	}
+
 	if !isAboutWriter(e) {
 		return s, isChanged
 	}
+
 	isNewRole := e.Has(raftdiag.HasRole) && e.Role.String() != s.role
 	if isNewRole || e.Has(raftdiag.HasTerm) && !isEqual(s.term, new(uint64(e.Term))) {
 		// Most systems log indexes only at startup, and those would look current in a later row.
@@ -193,11 +213,13 @@ func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
 	if isNewRole {
 		s.role = e.Role.String()
 	}
+
 	set := func(to **uint64, field raftdiag.Field, value uint64) {
 		if e.Has(field) && !isEqual(*to, &value) {
 			*to, isChanged = new(value), true
 		}
 	}
+
 	set(&s.term, raftdiag.HasTerm, uint64(e.Term))
 	set(&s.commit, raftdiag.HasCommit, uint64(e.Commit))
 	set(&s.last, raftdiag.HasLast, uint64(e.Last))
@@ -229,11 +251,13 @@ func (s nodeState) describe(names map[string]string) (text string) {
 	if s.role != "" {
 		text = " " + s.role
 	}
+
 	for i, value := range []*uint64{s.term, s.commit, s.last, s.applied} {
 		if value != nil {
 			text += fmt.Sprintf(" %s=%d", []string{"term", "commit", "last", "applied"}[i], *value)
 		}
 	}
+
 	for _, peer := range slices.Sorted(maps.Keys(s.match)) {
 		text += fmt.Sprintf(" match[%s]=%d", nameID(names, peer), s.match[peer])
 	}

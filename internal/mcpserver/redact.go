@@ -18,10 +18,12 @@ func (s *Server) hide(text string) string {
 	if s.options.Redactor == nil {
 		return text
 	}
+
 	lines := strings.Split(text, "\n")
 	for _, line := range lines {
 		s.options.Redactor.Learn(line)
 	}
+
 	for i, line := range lines {
 		lines[i] = s.options.Redactor.Text(line)
 	}
@@ -70,6 +72,7 @@ func (s *Server) learnLines(ctx context.Context, r *reading) error {
 			return size <= maxRedactedBytes && ctx.Err() == nil
 		})
 	}
+
 	if size > maxRedactedBytes {
 		return fmt.Errorf("these logs have more than %d MiB of text, which is too much to redact line by line (hint: name fewer paths; diagnose, links, progress and lines by place have no limit)", maxRedactedBytes>>20)
 	}
@@ -81,6 +84,7 @@ func (s *Server) rewriteLogs(ctx context.Context, r *reading) (logs []parser.Hel
 	if err := s.learnLines(ctx, r); err != nil {
 		return nil, err
 	}
+
 	for _, in := range r.report.Inputs {
 		var text []byte
 		next := int64(1)
@@ -90,10 +94,12 @@ func (s *Server) rewriteLogs(ctx context.Context, r *reading) (logs []parser.Hel
 			text, next = append(text, s.options.Redactor.Text(line)+"\n"...), number+1
 			return ctx.Err() == nil
 		})
+
 		log := parser.Held{Name: s.hideFile(in.Source), Size: int64(len(text)), Written: r.End().Time()}
 		if in.Node != nil {
 			log.Label = s.options.Redactor.Text(*in.Node)
 		}
+
 		log.Open = func() io.ReadSeekCloser {
 			if err != nil && len(text) == 0 {
 				return unreadable{fmt.Errorf("%s", s.hide(err.Error()))}

@@ -16,7 +16,8 @@ type rowList struct {
 }
 
 func (l *rowList) add(row string) {
-	if l.count++; len(l.rows) == 2*keptRows {
+	l.count++
+	if len(l.rows) == 2*keptRows {
 		l.rows = slices.Delete(l.rows, keptRows, keptRows+1)
 	}
 	l.rows = append(l.rows, row)
@@ -28,6 +29,7 @@ func (l rowList) fit(budget int, hint string) string {
 	if whole := joinRows(l.rows); len(whole) <= budget && l.count == len(l.rows) {
 		return whole
 	}
+
 	const gap = "... %d omitted; %s\n"
 	room, first, last := budget-len(gap)-len(hint)-8, 0, len(l.rows)
 	for first < last {
@@ -35,7 +37,8 @@ func (l rowList) fit(budget int, hint string) string {
 		if isFirst {
 			next = l.rows[first]
 		}
-		if room -= len(next) + 1; room < 0 {
+		room -= len(next) + 1
+		if room < 0 {
 			break
 		}
 		if isFirst {

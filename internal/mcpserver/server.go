@@ -68,6 +68,7 @@ func (s *Server) Run(ctx context.Context, t mcp.Transport) error {
 	if s.options.Redactor == nil {
 		about = instructions + "\nIt reads files under: " + strings.Join(s.folders.names(), ", ")
 	}
+
 	m := mcp.NewServer(&mcp.Implementation{Name: "raftdiag", Version: s.options.Version},
 		&mcp.ServerOptions{Instructions: about, Capabilities: &mcp.ServerCapabilities{}})
 	addTool(s, m, "diagnose", s.diagnose, "The state of the cluster, the cause, the nodes, the evidence, the next step, and the incidents in the logs. Call this first.")
@@ -91,6 +92,7 @@ func addTool[In any](s *Server, m *mcp.Server, name string, reply func(context.C
 				err = fmt.Errorf("internal error: %s", s.hide(fmt.Sprint(p)))
 			}
 		}()
+
 		text, failure := reply(ctx, in)
 		if ctx.Err() != nil { // the reply is about a part of the logs
 			return nil, nil, ctx.Err()

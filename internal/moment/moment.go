@@ -19,6 +19,7 @@ func Parse(option, s string, end time.Time) (raftdiag.Stamp, error) {
 	if t, err := time.Parse(time.RFC3339Nano, s); err == nil {
 		return raftdiag.Stamp(t.UnixNano()), nil
 	}
+
 	clock, clockErr := time.Parse("15:04:05", s)
 	ago, agoErr := time.ParseDuration(strings.TrimPrefix(s, "-"))
 	if clockErr != nil && (agoErr != nil || ago < 0) {
@@ -30,6 +31,7 @@ func Parse(option, s string, end time.Time) (raftdiag.Stamp, error) {
 	if clockErr != nil {
 		return raftdiag.Stamp(end.Add(-ago).UnixNano()), nil
 	}
+
 	end = end.UTC()
 	t := time.Date(end.Year(), end.Month(), end.Day(), clock.Hour(), clock.Minute(), clock.Second(), clock.Nanosecond(), time.UTC)
 	if t.After(end) {

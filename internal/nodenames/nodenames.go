@@ -35,6 +35,7 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	each(g.LastWrite, n.row)
 	each(g.Episodes, n.episode)
 	each(g.Members, n.member)
+
 	each(g.Lanes, func(l *raftdiag.Lane) {
 		n.texts(&l.Node)
 		each(l.Troubles, func(c *raftdiag.Complaint) {
@@ -42,20 +43,24 @@ func (n Restorer) Group(g *raftdiag.Group) {
 			n.lists(&c.Peers)
 		})
 	})
+
 	each(g.Messages, func(m *raftdiag.MessageRow) { n.texts(&m.From, &m.To) })
 	each(g.Nodes, func(s *raftdiag.NodeState) {
 		n.texts(&s.Node, &s.Summary)
 		n.lists(&s.Also, &s.OwnWords)
 	})
+
 	each(g.Violations, func(v *raftdiag.Violation) {
 		n.texts(&v.Summary, &v.Remedy, &v.Title)
 		n.lists(&v.Nodes)
 		each(v.Evidence, n.quote)
 	})
+
 	each(g.Notes, func(note *raftdiag.Note) {
 		n.texts(&note.Summary)
 		each(note.Evidence, n.quote)
 	})
+
 	each(g.History, func(h *raftdiag.HistoryRow) {
 		n.texts(&h.Says)
 		each(h.Nodes, func(c *raftdiag.NodeCount) { n.texts(&c.Node) })
@@ -68,6 +73,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	if a == nil {
 		return
 	}
+
 	n.texts(&a.Headline, &a.Because, &a.Detail)
 	n.lists(&a.Nodes, &a.CauseNodes, &a.Also, &a.Unknown)
 	n.claim(a.Claim)
@@ -79,6 +85,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	each(a.Pending, n.obligation)
 	each(a.Members, n.member)
 	each(a.Bugs, func(b *raftdiag.KnownBug) { n.quote(&b.Shown) })
+
 	each(a.Steps, func(s *raftdiag.AnswerStep) {
 		n.texts(&s.Says, s.On, s.When)
 		n.lists(&s.Run)
@@ -86,11 +93,13 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 			n.texts(&h.Title, &h.Destroys, &h.NotWhen, &h.Keep)
 		}
 	})
+
 	if d := a.Data; d != nil {
 		n.texts(&d.Says)
 		n.lists(&d.Keep)
 		each(d.Nodes, func(d *raftdiag.NodeData) { n.texts(&d.Node) })
 	}
+
 	if a.UnknownError != nil {
 		n.quote(&a.UnknownError.Last)
 	}
@@ -105,10 +114,12 @@ func (n Restorer) episode(e *raftdiag.Episode) {
 		n.lists(&c.Nodes)
 		each(c.Evidence, n.quote)
 	})
+
 	each(e.Followers, func(p *raftdiag.Place) {
 		n.texts(&p.Node, &p.Summary)
 		each(p.Evidence, n.quote)
 	})
+
 	each(e.Remedies, func(r *raftdiag.Remedy) {
 		n.texts(&r.Title, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
 		each(r.Steps, func(s *raftdiag.RemedyStep) { n.texts(&s.Run, &s.Does, &s.Destroys, &s.On, &s.Place) })
@@ -132,6 +143,7 @@ func (n Restorer) replay(r *raftdiag.Replay) {
 	if r == nil {
 		return
 	}
+
 	each(r.Deviations, n.deviation)
 	each(r.Errors, n.quote)
 	if r.Ending != nil {
@@ -140,6 +152,7 @@ func (n Restorer) replay(r *raftdiag.Replay) {
 			n.quote(r.Ending.SendError)
 		}
 	}
+
 	if r.Scene != nil {
 		each(r.Scene.Nodes, func(s *raftdiag.SceneNode) { n.texts(&s.Node) })
 		each(r.Scene.Steps, func(s *raftdiag.SceneStep) { n.texts(&s.From, &s.To) })

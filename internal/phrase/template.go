@@ -47,6 +47,7 @@ func (v Values) Fill(template string) string {
 	if v.IsPast {
 		tense = "$2"
 	}
+
 	template = tensePart.ReplaceAllString(optionalPart.ReplaceAllString(template, optional), tense)
 	number := v.firstNumber(strings.ToLower(template))
 	return strings.TrimSpace(placeholder.ReplaceAllStringFunc(template, func(p string) string {
@@ -78,6 +79,7 @@ func (v Values) Fill(template string) string {
 		case "took":
 			return Duration(v.Took)
 		}
+
 		one, several, _ := strings.Cut(name, "|")
 		return Plural(max(number, 1), one, several)
 	}))
@@ -102,6 +104,7 @@ func (v Values) firstNumber(template string) int {
 			return len(v.Peers)
 		}
 	}
+
 	if strings.Contains(template, "{count}") && v.Count != 1 {
 		return 2
 	} else if strings.Contains(template, "{count}") {

@@ -184,18 +184,21 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 			r.LearnNode(*in.Node)
 		}
 	}
+
 	for _, g := range rep.Groups {
 		if g.Answer != nil {
 			for _, n := range slices.Concat(g.Answer.Nodes, g.Answer.CauseNodes) {
 				r.LearnNode(n)
 			}
 		}
+
 		if f := g.TestRun.Failure; f != nil {
 			r.learnFile(f.Shown.Source)
 			if f.Location != nil {
 				r.learnFile(f.Location.File)
 			}
 		}
+
 		if g.Answer != nil {
 			for _, d := range g.Answer.Deviations {
 				for _, l := range d.Locations() {
@@ -205,6 +208,7 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 				}
 			}
 		}
+
 		r.groups[g.Group], r.stale = true, true
 		for _, n := range g.Nodes {
 			r.LearnNode(n.Node)
@@ -212,13 +216,16 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 				r.LearnNode(w)
 			}
 		}
+
 		for _, m := range g.Members {
 			r.LearnNode(m.Name)
 		}
+
 		for _, v := range g.Voters {
 			r.LearnNode(v)
 		}
 	}
+
 	visit(reflect.ValueOf(rep), text, func(s string, is rule) string {
 		switch is {
 		case text:
@@ -242,6 +249,7 @@ func Copy[T any](r *Redactor, v *T) *T {
 	if v == nil {
 		return nil
 	}
+
 	seen := map[string]string{} // texts are often the same
 	return visit(reflect.ValueOf(v), text, func(s string, is rule) string {
 		switch is {
@@ -265,6 +273,7 @@ func Copy[T any](r *Redactor, v *T) *T {
 				return "" // a pseudonym could take the place of a quote
 			}
 		}
+
 		to, ok := seen[s]
 		if !ok {
 			to = r.Text(s)

@@ -28,11 +28,13 @@ func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 		defer r.mu.Unlock()
 		to[w], r.stale = true, true
 	}
+
 	node := func(n raftdiag.NodeID) {
 		if n >= 1e9 && n != raftdiag.NodeZero {
 			hear(n.String(), r.nodes)
 		}
 	}
+
 	return func(e *raftdiag.Event) {
 		hear(e.Writer, r.nodes)
 		hear(e.Group, r.groups)
@@ -43,11 +45,13 @@ func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 		if site := e.Trace.Site; site != nil {
 			hear(site.File, r.files)
 		}
+
 		if t := e.Trace.Tracer; t != nil {
 			for _, site := range t.Sites {
 				hear(site.File, r.files)
 			}
 		}
+
 		if s := e.Symptom; s != nil {
 			for _, list := range [][]string{s.Self, s.Peer} {
 				for _, w := range list {
@@ -60,6 +64,7 @@ func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 				}
 			}
 		}
+
 		if s := e.Status; s != nil {
 			for _, list := range [][]string{s.Self, s.Leader} {
 				for _, w := range list {
@@ -84,6 +89,7 @@ func (r *Redactor) Learn(s string) {
 			r.LearnNode(m[1])
 		}
 	}
+
 	for _, find := range []*regexp.Regexp{f.home, f.mail} {
 		for _, m := range find.FindAllStringSubmatch(s, -1) {
 			if !r.users[m[1]] {
@@ -91,17 +97,21 @@ func (r *Redactor) Learn(s string) {
 			}
 		}
 	}
+
 	if m := f.syslog.FindStringSubmatch(s); m != nil {
 		r.LearnNode(m[1])
 	}
+
 	for _, host := range secrets.FindHosts(s) {
 		r.LearnNode(host)
 	}
+
 	for _, m := range f.url.FindAllStringSubmatch(s, -1) {
 		if !isPublished(m[3]) {
 			r.LearnNode(m[3])
 		}
 	}
+
 	for _, m := range f.host.FindAllStringIndex(s, -1) {
 		if isHost(s, m[0], m[1]) {
 			r.LearnNode(s[m[0]:m[1]])
@@ -125,19 +135,23 @@ func (r *Redactor) buildIndex() {
 	if !r.stale {
 		return
 	}
+
 	r.stale, r.index, r.exact = false, map[string][]word{}, map[string]string{}
 	derived := map[string]bool{} // ids that NATS made from names
 	for w := range r.nodes {
 		derived[natsID(w)] = true
 	}
+
 	for _, w := range slices.Sorted(maps.Keys(r.nodes)) {
 		if !derived[w] {
 			r.enter("node", w) // with its id
 		}
 	}
+
 	for _, w := range slices.Sorted(maps.Keys(r.users)) {
 		r.enter("user", w)
 	}
+
 	for _, w := range slices.Sorted(maps.Keys(r.groups)) {
 		for _, part := range strings.Split(w, " > ") {
 			// Some lines print the topic and the number separately: __meta and 0 for __meta-0.
@@ -148,11 +162,13 @@ func (r *Redactor) buildIndex() {
 			}
 		}
 	}
+
 	for _, w := range slices.Sorted(maps.Keys(r.files)) {
 		if p := r.Path(w); p != w {
 			r.put(w, p)
 		}
 	}
+
 	for _, list := range r.index {
 		slices.SortFunc(list, func(a, b word) int {
 			return cmp.Or(cmp.Compare(len(b.text), len(a.text)), cmp.Compare(a.text, b.text))
@@ -172,12 +188,14 @@ func (r *Redactor) enter(kind, w string) {
 	if _, err := netip.ParseAddr(w); err == nil || w == "" {
 		return // it is recognised by its shape
 	}
+
 	// Replace the parts separately, because parsers recognise a node by its form, as in rabbit@mq1.
 	if at := strings.IndexAny(w, "/@>"); at >= 0 {
 		r.enter(kind, w[:at])
 		r.enter(kind, w[at+1:])
 		return
 	}
+
 	digits, letters, _ := classes(w)
 	isTooShort := letters <= 2 && digits == 0
 	switch {
@@ -188,6 +206,7 @@ func (r *Redactor) enter(kind, w string) {
 	case r.isNumbered(w):
 		return
 	}
+
 	p := r.rename(kind, w)
 	r.put(w, p)
 	if kind == "node" {
@@ -231,15 +250,18 @@ func (r *Redactor) rename(kind, w string) string {
 	if p, ok := r.shaped(w); ok {
 		return p
 	}
+
 	digits, letters, hex := classes(w)
 	if hex && digits > 0 && letters > 0 && len(w) >= 4 {
 		return r.hex(w)
 	}
+
 	if base, name, ok := strings.Cut(w, "-"); ok && (base == "S" || base == "C") { // a group of NATS: S-R3F-7PLt22RT
 		if copies, id, ok := strings.Cut(name, "-"); ok && len(id) == 8 {
 			return base + "-" + copies + "-" + r.mixed(id)
 		}
 	}
+
 	if strings.Contains(w, ".") && kind != "user" && !strings.Contains(w, " ") {
 		return r.host(w)
 	}

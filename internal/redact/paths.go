@@ -26,6 +26,7 @@ func (r *Redactor) part(p string) string {
 	if p == "" || ordinary[strings.ToLower(p)] {
 		return p
 	}
+
 	stem, ends := splitFile(p)
 	if q := r.exact[stem]; q != "" {
 		return q + ends
@@ -39,9 +40,11 @@ func (r *Redactor) part(p string) string {
 	if strings.ContainsAny(stem, ":%") || r.finds.ipv4.MatchString(stem) {
 		return r.pass(stem, []step{r.uuids, r.addresses, r.addresses6, r.hosts, r.names, r.ids}) + ends
 	}
+
 	if q, ok := r.shaped(stem); ok {
 		return q + ends
 	}
+
 	if strings.Contains(stem, "_") { // as Kubernetes names the directories of pods
 		list := strings.Split(stem, "_")
 		for i, x := range list {
@@ -49,14 +52,17 @@ func (r *Redactor) part(p string) string {
 		}
 		return strings.Join(list, "_") + ends
 	}
+
 	if i := strings.LastIndexByte(stem, '-'); i > 0 && len(stem)-i > 32 { // and the logs of containers
 		if q, ok := r.shaped(stem[i+1:]); ok {
 			return r.part(stem[:i]) + "-" + q + ends
 		}
 	}
+
 	if isHost(stem, 0, len(stem)) {
 		return r.host(stem) + ends
 	}
+
 	kind := "dir"
 	if ends != "" {
 		kind = "file"

@@ -86,6 +86,7 @@ func (r *Redactor) pass(s string, steps []step) string {
 	if len(steps) == 0 || s == "" {
 		return s
 	}
+
 	out := []byte(nil)
 	for s != "" {
 		from, to, with := steps[0](s)
@@ -127,11 +128,13 @@ func (r *Redactor) pseudonym(kind, word string, form func(d *draw) string) strin
 	if p, ok := r.made[id]; ok {
 		return p
 	}
+
 	d := &draw{key: r.key, seed: []byte(id)}
 	p := form(d)
 	for tries := 0; tries < 1000 && (p == word || r.taken[kind+"\x00"+p]); tries++ {
 		p = form(d)
 	}
+
 	r.made[id], r.taken[kind+"\x00"+p] = p, true
 	return p
 }

@@ -52,7 +52,8 @@ func TestText(t *testing.T) {
 			t.Errorf("more was changed than should be:\n%s\n%s", l, got)
 		}
 		for _, secret := range mark.FindAllString(l, -1) {
-			if secret = strings.Trim(secret, "⟦⟧"); strings.Contains(got, secret) {
+			secret = strings.Trim(secret, "⟦⟧")
+			if strings.Contains(got, secret) {
 				t.Errorf("%s is left:\n%s", secret, got)
 			}
 		}

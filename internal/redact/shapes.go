@@ -24,9 +24,11 @@ func (r *Redactor) address(a netip.Addr) string {
 			return fmt.Sprintf("2001:db8::%x:%x", 1+d.below(0xffff), 1+d.below(0xffff))
 		})
 	}
+
 	tries := 0
 	return r.pseudonym("ip", a.String(), func(d *draw) string {
-		if tries++; tries > 20 {
+		tries++
+		if tries > 20 {
 			return fmt.Sprintf("198.%d.%d.%d", 18+d.below(2), d.below(256), 1+d.below(254))
 		}
 		return [...]string{"192.0.2.", "198.51.100.", "203.0.113."}[d.below(3)] + strconv.Itoa(1+d.below(254))
@@ -43,6 +45,7 @@ func (r *Redactor) host(h string) string {
 			first = r.rename("node", first)
 		}
 	}
+
 	if strings.Contains(rest, ".") {
 		first += "." + r.letters("domain", strings.ToLower(rest))
 	}
@@ -54,10 +57,12 @@ func (r *Redactor) shaped(w string) (string, bool) {
 	if r.finds.uuid.FindString(w) == w && w != "" {
 		return r.uuid(w), true
 	}
+
 	digits, letters, hex := classes(w)
 	if digits+letters < len(w) {
 		return "", false
 	}
+
 	switch {
 	case letters == 0:
 		if n, ok := number(w); ok {
@@ -88,6 +93,7 @@ func (r *Redactor) hex(w string) string {
 		}
 		return string(append(b, d.from("0123456789"), d.from("abcdef"))[:len(short)])
 	})
+
 	p := head
 	if len(low) > 4 {
 		p = r.pseudonym("hex", low, func(d *draw) string {
@@ -98,6 +104,7 @@ func (r *Redactor) hex(w string) string {
 			return string(b)
 		})
 	}
+
 	if w != low {
 		return strings.ToUpper(p)
 	}

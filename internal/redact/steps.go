@@ -12,6 +12,7 @@ func (r *Redactor) payloads(s string) (int, int, string) {
 		if m == nil {
 			break
 		}
+
 		var from, to int
 		if m[2] >= 0 {
 			from = at + m[3]
@@ -19,6 +20,7 @@ func (r *Redactor) payloads(s string) (int, int, string) {
 		} else {
 			from, to = at+m[4], at+m[5]
 		}
+
 		if !isTrivial(s[from:to]) {
 			return from, to, "data-" + r.letters("data", s[from:to])
 		}
@@ -96,20 +98,24 @@ func (r *Redactor) urls(s string) (int, int, string) {
 	if m == nil {
 		return -1, 0, ""
 	}
+
 	part := func(i int) string {
 		if m[2*i] < 0 {
 			return ""
 		}
 		return s[m[2*i]:m[2*i+1]]
 	}
+
 	host := part(3)
 	if isPublished(host) {
 		return m[0], m[1], s[m[0]:m[1]]
 	}
+
 	out := part(1)
 	if user := part(2); user != "" {
 		out += "user-" + r.letters("user", user) + "@"
 	}
+
 	path, query, asks := strings.Cut(part(5), "?")
 	out += r.machine(host) + part(4) + r.Path(path)
 	if asks {
@@ -195,12 +201,14 @@ func (r *Redactor) addresses6(s string) (int, int, string) {
 		if m == nil {
 			return -1, 0, ""
 		}
+
 		from, to := at+m[0], at+m[1]
 		at = to
 		text := strings.TrimRight(s[from:to], ".")
 		if strings.HasSuffix(text, ":") && !strings.HasSuffix(text, "::") {
 			text = text[:len(text)-1]
 		}
+
 		to = from + len(text)
 		followsWord, precedesWord := from > 0 && isWordByte(s[from-1]), to < len(s) && isWordByte(s[to])
 		if followsWord || precedesWord || !strings.ContainsAny(text, "0123456789") {
@@ -232,7 +240,8 @@ func (r *Redactor) hosts(s string) (int, int, string) {
 			return -1, 0, ""
 		}
 		from, to := at+m[0], at+m[1]
-		if w := s[from:to]; isHost(s, from, to) {
+		w := s[from:to]
+		if isHost(s, from, to) {
 			if p := r.exact[w]; p != "" {
 				return from, to, p
 			}
@@ -252,12 +261,14 @@ func isHost(s string, from, to int) bool {
 	if !isAlphabetic || isExtension || isPublished(w) {
 		return false
 	}
+
 	port := 0
 	if rest := s[to:]; strings.HasPrefix(rest, ":") {
 		for port+1 < len(rest) && isDigit(rest[port+1]) {
 			port++
 		}
 	}
+
 	isLikelyDomain := ambiguousDomains[last] && (strings.Count(w, ".") > 1 || strings.ContainsAny(w, "0123456789"))
 	return domains[last] || isLikelyDomain || port > 2
 }
@@ -270,6 +281,7 @@ func (r *Redactor) names(s string) (int, int, string) {
 			i++
 			continue
 		}
+
 		for _, w := range r.index[run] {
 			if !strings.HasPrefix(s[i:], w.text) {
 				continue

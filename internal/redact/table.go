@@ -18,6 +18,7 @@ func (r *Redactor) Table(w io.Writer, write func(io.Writer) error) error {
 		out.CloseWithError(write(out))
 	}()
 	defer in.Close() // ends write if w fails
+
 	from, to := csv.NewReader(in), csv.NewWriter(w)
 	from.FieldsPerRecord, to.UseCRLF = -1, true
 	var columns []string
@@ -31,6 +32,7 @@ func (r *Redactor) Table(w io.Writer, write func(io.Writer) error) error {
 		if err != nil {
 			return err
 		}
+
 		if columns == nil {
 			columns = row
 		} else {
@@ -45,6 +47,7 @@ func (r *Redactor) Table(w io.Writer, write func(io.Writer) error) error {
 				}
 			}
 		}
+
 		if err := to.Write(row); err != nil {
 			return err
 		}

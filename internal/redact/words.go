@@ -103,6 +103,7 @@ func ordinal(w string) (base, number string) {
 	for i > 0 && isDigit(w[i-1]) {
 		i--
 	}
+
 	if len(w)-i > 3 || i == len(w) {
 		return w, ""
 	}

@@ -13,6 +13,7 @@ func (s *Screen) Abridge(line string) string {
 	if failure == nil {
 		return line
 	}
+
 	test, hasMessage := strings.CutSuffix(line, ": "+failure.Message)
 	isEvidenceShown := len(s.Evidence) > 0 && !s.IsOfCall
 	switch {

@@ -37,18 +37,23 @@ func (b *builder) code() *Code {
 	} else if d.Location != nil {
 		all = append(all, newCode("", *d.Location))
 	}
+
 	for _, at := range d.Callers[:min(len(d.Callers), mostCallers)] {
-		if at.Before, at.After = nil, nil; len(d.Related) > 0 { // those need the rows
+		at.Before, at.After = nil, nil
+		if len(d.Related) > 0 { // those need the rows
 			at.Source = ""
 		}
 		all = append(all, newCode("called from", at))
 	}
+
 	for _, r := range d.Related {
 		all = append(all, newCode(r.Label, r.Location))
 	}
+
 	if len(all) == 0 {
 		return nil
 	}
+
 	all[0].Others, all[0].Stacks = all[1:], d.Stacks
 	return &all[0]
 }
@@ -61,6 +66,7 @@ func newCode(label string, at raftdiag.Location) Code {
 			c.Around[i] = strings.ReplaceAll(line, "\t", "    ")
 		}
 	}
+
 	if at.Function != "" {
 		c.Place += ", in " + at.Function
 	}
@@ -97,6 +103,7 @@ func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 	for _, d := range b.answer.Deviations {
 		texts = append(texts, answer.SayDeviation(&d))
 	}
+
 	if b.suspect() != nil {
 		return texts[1:], HintNote
 	}
@@ -130,6 +137,7 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 	if scene == nil || len(scene.Nodes) == 0 {
 		return nil
 	}
+
 	t := &Table{Columns: []string{"NODE", "ROLE", "TERM", "LOG (INDEX:TERM)", "COMMIT", ""}}
 	for _, n := range scene.Nodes {
 		cells := []string{n.Node, n.Role, fmt.Sprint(n.Term), describeLog(n.Log), fmt.Sprint(n.Commit), ""}
@@ -139,10 +147,12 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 		if n.Injected != "" {
 			cells[5] = n.Injected + " by the test"
 		}
+
 		row := Member{raftdiag.MemberRunning, cells}
 		if n.Role == string(raftdiag.MemberStopped) {
 			row.Status = raftdiag.MemberStopped
 		}
+
 		alike := slices.IndexFunc(t.Rows, func(m Member) bool { return m.Cells[0] != offender && slices.Equal(m.Cells[1:], cells[1:]) })
 		switch {
 		case n.Node == offender:
@@ -153,6 +163,7 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 			t.Rows = append(t.Rows, row)
 		}
 	}
+
 	t.dropEmptyColumns()
 	return t
 }
@@ -163,6 +174,7 @@ func describeLog(runs []raftdiag.EntryRange) string {
 	if runs == nil {
 		return "?"
 	}
+
 	text := ""
 	for _, run := range slices.Backward(runs) {
 		term := "?"

@@ -35,10 +35,12 @@ func (b *builder) evidence() (title string, list []Evidence) {
 			x.Note = b.nameID(x.Text)
 		}
 	}
+
 	e := a.UnknownError
 	if e == nil {
 		return title, list
 	}
+
 	last := Quote(e.Last, dir)
 	last.Text = e.Message
 	i := slices.IndexFunc(list, func(x Evidence) bool { return x.Source == last.Source && x.Line == last.Line })

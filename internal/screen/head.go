@@ -31,6 +31,7 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 	case s.IsOfRows && detailHasDuration(a, e):
 		when = ""
 	}
+
 	lines = []string{cause, strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeGroup()}
 	return headline, slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 }
@@ -82,6 +83,7 @@ func (b *builder) describeTime() string {
 	if last := b.group.TestRun.LastLine; last != "" { // the other inputs belong to other runs
 		end, logs = phrase.ParseTime(&last), 1
 	}
+
 	from, to := phrase.ParseTime(b.answer.Since), phrase.ParseTime(b.answer.Until)
 	switch {
 	case from.IsZero(), b.answer.IsStartUnknown:
@@ -91,6 +93,7 @@ func (b *builder) describeTime() string {
 	case !to.IsZero() || end.Sub(from) < shortest:
 		return "At " + b.Clock(from) + "."
 	}
+
 	ends := phrase.Plural(logs, "log ends", "logs end")
 	return fmt.Sprintf("Since %s, %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), ends)
 }
@@ -110,6 +113,7 @@ func (b *builder) describeLeader() string {
 	if len(terms) == 0 {
 		return ""
 	}
+
 	last := terms[len(terms)-1]
 	since := phrase.ParseTime(last.From)
 	isCurrent := last.Leader != nil && last.To == nil && !b.group.Members.StatusOf(*last.Leader).IsAbsent()
@@ -126,6 +130,7 @@ func (b *builder) describeGroup() string {
 	if g.Group == "" {
 		name = "The unnamed group"
 	}
+
 	switch {
 	case b.Groups <= 1:
 		return ""
@@ -138,9 +143,11 @@ func (b *builder) describeGroup() string {
 	case g.Alike > 1:
 		name += fmt.Sprintf(" and %s more like it", phrase.Count(g.Alike-1))
 	}
+
 	if b.Groups == max(g.Alike, 1) {
 		return name + "."
 	}
+
 	verb := phrase.Plural(b.Unhealthy, "has", "have")
 	if b.answer.State == raftdiag.Open {
 		verb = "may have"
@@ -154,6 +161,7 @@ func (b *builder) describeTest() string {
 	if !g.IsOfTest() {
 		return ""
 	}
+
 	run, runs := g.TestRun, b.testRuns()
 	if len(runs) > 1 && b.answer.State == raftdiag.Fine {
 		if slices.ContainsFunc(runs, func(r raftdiag.TestRun) bool { return r.Outcome != raftdiag.TestPassed }) {
@@ -161,6 +169,7 @@ func (b *builder) describeTest() string {
 		}
 		return fmt.Sprintf("%s test runs passed, each analysed separately.", phrase.Count(len(runs)))
 	}
+
 	outcome := "failed"
 	switch run.Outcome {
 	case raftdiag.TestPassed:
@@ -168,6 +177,7 @@ func (b *builder) describeTest() string {
 	case raftdiag.TestUnfinished:
 		outcome = "did not finish"
 	}
+
 	text := cmp.Or(g.Test, run.Name, run.Package, "The test") + " " + outcome
 	if b.isOfCalls() && run.Name+run.Package == "" { // it may be a server or a script
 		text = "The run " + outcome
@@ -178,6 +188,7 @@ func (b *builder) describeTest() string {
 	if run.Failures > 1 {
 		text += fmt.Sprintf(" (%d of its runs failed)", run.Failures)
 	}
+
 	text += describePackage(run)
 	isOfDeviation := b.deviation != nil && b.deviation.Summary == b.answer.Headline && !b.isOfCalls()
 	if f := run.Failure; f != nil && !(f.IsPanic && isOfDeviation) { // a panic is in the headline
@@ -192,6 +203,7 @@ func (b *builder) describeTestRuns() string {
 	if a.State == raftdiag.Fine {
 		return ""
 	}
+
 	alike := map[raftdiag.TestRun]bool{}
 	for i := range b.report.Groups {
 		g := &b.report.Groups[i]
@@ -207,6 +219,7 @@ func (b *builder) describeTestRuns() string {
 			alike[runKey(g.TestRun)] = true
 		}
 	}
+
 	runs := "test runs"
 	if b.group.Test != "" {
 		runs = "failed runs with Raft logs"

@@ -19,6 +19,7 @@ func (b *builder) describeEarlier() (texts []string) {
 			now = start
 		}
 	}
+
 	for i := range g.History {
 		row := &g.History[i]
 		isAtEnd := row.First != nil && !phrase.ParseTime(row.First).Before(b.To)
@@ -42,6 +43,7 @@ func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
 			text += ", " + phrase.Times(row.Count)
 		}
 	}
+
 	first, last := phrase.ParseTime(row.First), phrase.ParseTime(row.Last)
 	switch n := len(row.Days); {
 	case last.IsZero():
@@ -53,10 +55,12 @@ func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
 	default:
 		text += fmt.Sprintf(" in %s, the last at %s", phrase.Duration(last.Sub(first)), b.Moment(last))
 	}
+
 	// Shorter periods are failovers, whose length adds little.
 	if from, to := phrase.ParseTime(row.LeaderlessFrom), phrase.ParseTime(row.LeaderlessTo); to.Sub(from) >= 30*time.Second {
 		text += fmt.Sprintf(". Longest time without a leader: %s from %s", phrase.Duration(to.Sub(from)), b.Moment(from))
 	}
+
 	if row.Count > 1 && len(row.Nodes) > 1 && row.Nodes[0].Count > row.Nodes[len(row.Nodes)-1].Count {
 		lead := ". By node: "
 		if row.Kind == raftdiag.KindLeaderChange {
@@ -82,6 +86,7 @@ func (b *builder) describeRoutine() string {
 			}
 		}
 	}
+
 	switch {
 	case !hasMore:
 		return ""

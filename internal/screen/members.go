@@ -36,6 +36,7 @@ func (b *builder) members() *Table {
 	if b.Logs == 1 && !b.addsPeer() {
 		return nil
 	}
+
 	t := &Table{Columns: []string{"MEMBER", "STATUS", "ROLE", "LAST INDEX", "LAST LINE"}}
 	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int {
 		return cmp.Or(cmp.Compare(len(m.Name), len(o.Name)), cmp.Compare(m.Name, o.Name))
@@ -44,6 +45,7 @@ func (b *builder) members() *Table {
 		slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int { return cmp.Compare(b.interestOf(&o), b.interestOf(&m)) })
 		list, t.Folded = list[:maxMembers-1], countStatuses(list[maxMembers-1:])
 	}
+
 	for _, m := range list {
 		index := "?"
 		if m.LastIndex != nil {
@@ -51,6 +53,7 @@ func (b *builder) members() *Table {
 		}
 		t.Rows = append(t.Rows, Member{m.Status, []string{m.Name, string(m.Status), cmp.Or(deref(m.Role), "-"), index, b.describeLastLine(&m)}})
 	}
+
 	t.dropEmptyColumns()
 	return t
 }
@@ -95,10 +98,12 @@ func countStatuses(list raftdiag.Members) string {
 	counts := map[raftdiag.MemberStatus]int{}
 	var order []raftdiag.MemberStatus
 	for _, m := range list {
-		if counts[m.Status]++; counts[m.Status] == 1 {
+		counts[m.Status]++
+		if counts[m.Status] == 1 {
 			order = append(order, m.Status)
 		}
 	}
+
 	var parts []string
 	for _, status := range order {
 		parts = append(parts, phrase.Count(counts[status])+" "+string(status))
@@ -115,6 +120,7 @@ func (b *builder) describeLastLine(m *raftdiag.MemberState) string {
 	if m.LastLine == nil {
 		return noLog
 	}
+
 	text := "line " + strconv.FormatInt(m.LastLine.Line, 10)
 	if at := m.LastLine.Time; !at.IsZero() {
 		text = strings.TrimSuffix(b.Clock(at), " UTC")

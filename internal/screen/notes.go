@@ -58,9 +58,11 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 			}
 		}
 	}
+
 	if a.Because != "" && s.Label == Unknown && b.describeCause(s) == "" {
 		add(false, CaveatNote, causeLine(a))
 	}
+
 	if d := a.Data; d != nil {
 		isStored := slices.ContainsFunc(d.Nodes, func(n raftdiag.NodeData) bool { return n.IsStored })
 		figures := describeData(d)
@@ -72,22 +74,27 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 			add(isStored && s.Members == nil, FiguresNote, strings.Join(figures, "; "))
 		}
 	}
+
 	for _, bug := range a.Bugs {
 		add(true, BugNote, describeBug(bug))
 	}
+
 	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, raftdiag.System.Info)))
 	for _, o := range a.Pending {
 		add(true, PendingNote, o.Summary)
 	}
+
 	add(true, OutputNote, b.ownErrors()...)
 	others, otherKind := b.otherDeviations()
 	add(true, AlsoNote, slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return slices.Contains(others, text) })...)
 	for _, text := range others {
 		add(slices.Contains(a.Also, text), otherKind, text)
 	}
+
 	for _, text := range a.Unknown {
 		add(text != answer.CommitsUnknown && (!s.IsOfRows || text != answer.SaySuspects(b.episode)), CaveatNote, text)
 	}
+
 	if e := a.UnknownError; e != nil {
 		_, reason, _ := strings.Cut(e.Message, ": ") // each layer logs an error again, behind a prefix of its own
 		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool {
@@ -98,14 +105,17 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 			add(a.Until == nil || phrase.ParseTime(&e.Last.Time).After(phrase.ParseTime(a.Until)), ErrorNote, b.describeUnknownError(e))
 		}
 	}
+
 	add(s.Members == nil && !s.IsOfRows || s.Label == Unknown, MeaningNote, a.Means)
 	add(a.Unsafe, RuleNote, a.Rule)
 	isLong := b.To.Sub(b.From) > time.Hour
 	add(answer.IsAllClear(a) || isLong, EarlierNote, b.describeEarlier()...)
 	add(a.State == raftdiag.Fine && isLong, RoutineNote, b.describeRoutine())
+
 	for _, h := range a.Harmless {
 		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))
 	}
+
 	for i, text := range b.report.Notes {
 		add(i == 0, InputNote, text)
 	}
@@ -154,6 +164,7 @@ func describeData(d *raftdiag.Data) (texts []string) {
 	for _, n := range d.Nodes {
 		ids[n.ClusterID] = true
 	}
+
 	for _, n := range d.Nodes {
 		var parts []string
 		add := func(is bool, format string, args ...any) {
@@ -161,10 +172,12 @@ func describeData(d *raftdiag.Data) (texts []string) {
 				parts = append(parts, fmt.Sprintf(format, args...))
 			}
 		}
+
 		last, term := deref(n.LastIndex), ""
 		if n.LastTerm != nil {
 			term = fmt.Sprintf(" (term %d)", *n.LastTerm)
 		}
+
 		add(n.LastIndex != nil && n.IsCurrent && last == 0, "no entries")
 		add(n.IsCurrent && last > 0, "last index %d%s", last, term)
 		isLowerBound := !n.IsCurrent && last > 0

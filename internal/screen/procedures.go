@@ -59,23 +59,28 @@ func Procedures(steps []raftdiag.AnswerStep) []Procedure {
 		if on := deref(s.On); on != "" && len(s.Run) > 0 && !strings.Contains(text, on) {
 			text += " Run this on " + on + "."
 		}
+
 		if isPart && len(list) > 0 {
 			p := &list[len(list)-1]
 			p.Steps = append(p.Steps, Step{text, append([]string{}, s.Run...), deref(s.On), s.ReadOnly})
 			p.IsDestructive = p.IsDestructive || s.Destroys
 			continue
 		}
+
 		p := Procedure{Number: len(list) + 1, Title: text, Run: append([]string{}, s.Run...), Steps: []Step{}, IsDestructive: s.Destroys,
 			isBackup: s.IsBackup}
 		if h := s.Heading; h != nil {
 			p.Title, p.Destroys, p.NotWhen, p.Keep = h.Title, h.Destroys, h.NotWhen, h.Keep
 			p.Versions, p.Origin, p.Source = h.Versions, h.Origin, h.Source
 		}
-		if p.action, p.isConditional = p.Title, s.When != nil; p.isConditional {
+
+		p.action, p.isConditional = p.Title, s.When != nil
+		if p.isConditional {
 			p.Title = "If " + *s.When + ", " + answer.Uncapitalize(p.Title, nil)
 		}
 		list = append(list, p)
 	}
+
 	for i := range list {
 		list[i].of = len(list)
 	}
@@ -128,12 +133,14 @@ func (p *Procedure) Lines() []string {
 	if p.Keep != "" {
 		head = strings.TrimSpace(head) + " Keep " + strings.TrimSuffix(p.Keep, ".") + "."
 	}
+
 	lines := []string{strings.TrimSpace(head)}
 	addCommands := func(commands []string) {
 		for _, command := range commands {
 			lines = append(lines, "    "+command)
 		}
 	}
+
 	addCommands(p.Run)
 	for i, s := range p.Steps {
 		lines = append(lines, fmt.Sprintf("%d. %s", i+1, s.Text))
@@ -172,6 +179,7 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 	if !all[0].IsDestructive {
 		next, all = &all[0], all[1:]
 	}
+
 	hasSafe, hasDestructive := next == nil, false
 	for _, p := range all {
 		isFirstSafe := !p.IsDestructive && !hasSafe && !hasDestructive
@@ -183,6 +191,7 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 		default:
 			continue
 		}
+
 		x := p.Pointer()
 		if next != nil && !p.isConditional {
 			x.Text = "Then: " + answer.Uncapitalize(x.Text, a.Nodes)
@@ -196,10 +205,12 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 func (b *builder) chooseCheck(all []Procedure) *Procedure {
 	question, remedy := b.group.ToDecide, ""
 	if e := b.episode; e != nil {
-		if question = cmp.Or(e.ToDecide, question); len(e.Causes) > 0 && b.answer.Cause == nil {
+		question = cmp.Or(e.ToDecide, question)
+		if len(e.Causes) > 0 && b.answer.Cause == nil {
 			remedy = e.Causes[0].Remedy // of a cause that the answer does not state
 		}
 	}
+
 	isCheck := func(p Procedure) bool {
 		return len(p.Steps) == 0 && !p.IsDestructive && p.Title != remedy && !p.isConditional
 	}

@@ -69,6 +69,7 @@ func LabelOf(a *raftdiag.Answer) Label {
 	if a.Unsafe {
 		return Unsafe
 	}
+
 	switch a.State {
 	case raftdiag.Down:
 		return Down
@@ -106,10 +107,12 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	if g == nil {
 		g = &raftdiag.Group{}
 	}
+
 	b := &builder{Source: source, Extent: source.Extent(), report: r, answer: a, group: g, episode: answer.FindIncident(a, g)}
 	if len(a.Deviations) > 0 {
 		b.deviation = answer.MainDeviation(g)
 	}
+
 	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}, testRun: g.TestRun}
 	d := cmp.Or(b.deviation, b.suspect())
 	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
@@ -117,11 +120,13 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	if !s.IsOfRows {
 		s.Members = b.table()
 	}
+
 	s.Headline, s.Lines = b.head(s)
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)
 	s.Procedures = Procedures(a.Steps)
 	s.Next, s.Pointers = b.chooseNext(s.Procedures)
+
 	if o.Arguments != "" {
 		program := cmp.Or(o.Program, "raftdiag")
 		e := b.episode

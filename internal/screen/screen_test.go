@@ -39,7 +39,8 @@ func TestHypotheses(t *testing.T) {
 	} {
 		s, marks, failure := screenOf(t, fixture), "", ""
 		for _, h := range s.Hypotheses {
-			if marks += h.Mark.Glyph(); h.Mark == screen.Failed {
+			marks += h.Mark.Glyph()
+			if h.Mark == screen.Failed {
 				failure = h.Counts
 			}
 		}

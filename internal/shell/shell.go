@@ -26,6 +26,7 @@ func Quote(s string) string {
 	if IsPlain(s) {
 		return s
 	}
+
 	var b strings.Builder
 	b.WriteByte('\'')
 	for len(s) > 0 {

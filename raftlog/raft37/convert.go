@@ -15,6 +15,7 @@ func message(m *raftpb.Message) eventlog.Message {
 		Type: raftdiag.MessageType(m.GetType()), From: m.GetFrom(), To: m.GetTo(), Term: m.GetTerm(), LogTerm: m.GetLogTerm(),
 		Index: m.GetIndex(), Commit: m.GetCommit(), Reject: m.GetReject(), RejectHint: m.GetRejectHint(), Entries: len(m.GetEntries()),
 	}
+
 	if n := len(m.GetEntries()); n > 0 {
 		out.EntryTerm = m.Entries[n-1].GetTerm()
 	}
@@ -50,11 +51,13 @@ func fillReady(out *eventlog.Ready, rd *raft.Ready) {
 	if rd.SoftState != nil {
 		out.HasSoft, out.Soft = true, softState(rd.SoftState)
 	}
+
 	for _, e := range rd.CommittedEntries {
 		out.Committed = append(out.Committed, eventlog.Entry{
 			Index: e.GetIndex(), Term: e.GetTerm(), Type: raftdiag.EntryType(e.GetType()), Size: len(e.GetData()),
 		})
 	}
+
 	for _, m := range rd.Messages {
 		if t := m.GetType(); t != raftpb.MsgStorageAppend && t != raftpb.MsgStorageApply {
 			out.Messages = append(out.Messages, message(m))
@@ -76,6 +79,7 @@ func fillStatus(out *eventlog.Status, st *raft.Status) {
 		Voters: st.Config.Voters[0], VotersOutgoing: st.Config.Voters[1],
 		Learners: st.Config.Learners, LearnersNext: st.Config.LearnersNext, AutoLeave: st.Config.AutoLeave,
 	}
+
 	for id, pr := range st.Progress {
 		p := eventlog.Progress{
 			Peer: id, Match: pr.Match, Next: pr.Next, State: progressState(pr.State), Paused: pr.IsPaused(),

@@ -145,7 +145,8 @@ func TestAppendedFollowsStorage(t *testing.T) {
 		if err := n.Step(context.Background(), m); err != nil {
 			t.Fatal(err)
 		}
-		if rd := <-n.Ready(); stores {
+		rd := <-n.Ready()
+		if stores {
 			_ = storage.Append(rd.Entries)
 			out.await(t, "kind:appended,term:2,index:2")
 		} else if n.Advance(); strings.Contains(out.String(), "appended") {
@@ -165,7 +166,8 @@ func messageFrom[M Message](t *testing.T, _ func(context.Context, M) error, kind
 
 func TestDiscardWrapsNothing(t *testing.T) {
 	n, _ := start(t, 1, "[1]", io.Discard)
-	if Applied(n, 1); tracerOf(n) != nil {
+	Applied(n, 1)
+	if tracerOf(n) != nil {
 		t.Error("the node is wrapped")
 	}
 }

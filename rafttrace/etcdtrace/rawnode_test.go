@@ -43,7 +43,8 @@ func TestRawNode(t *testing.T) {
 	settle(nodes[0].Campaign())
 	settle(nodes[0].Propose([]byte("secret")))
 	before := out.String()
-	if settle(nil); out.String() != before || strings.Contains(before, "node:2") {
+	settle(nil)
+	if out.String() != before || strings.Contains(before, "node:2") {
 		t.Errorf("an empty Ready or a discarded node is traced:\n%s", &out)
 	}
 	nodes[0].ReportSnapshot(2, raft.SnapshotFinish)

@@ -40,10 +40,12 @@ func (t *tracer) boot(applied uint64) {
 	last, lastErr := t.storage.LastIndex()
 	b := t.log.Begin().Event("boot").Word("tracer", "etcdtrace")
 	defer b.Flush()
+
 	if err := errors.Join(stateErr, firstErr, lastErr); err != nil {
 		b.Event("storage_failed").Err(err)
 		return
 	}
+
 	t.hard, t.first, t.last = hardStateOf(ref[raftpb.HardState](&hs)), first, last
 	t.hard.addTo(b).Num("applied", applied).Num("first", first).Num("last", last).Config(members(ref[raftpb.ConfState](&cs)))
 }
@@ -99,11 +101,13 @@ func (t *tracer) update(rd *raft.Ready, hard hardState, snapshot position) {
 	if snapshot.index > 0 {
 		t.snapshot, t.last, t.unstable = snapshot, snapshot.index, 0
 	}
+
 	if end := lastEntry(rd.Entries); end.index > 0 {
 		// New entries may replace stored ones, which then count as unstable again.
 		stable := min(t.last-t.unstable, entryAt(rd.Entries, 0).index-1)
 		t.unstableEnd, t.last, t.unstable = end, end.index, end.index-stable
 	}
+
 	t.appliesUpTo = max(snapshot.index, lastEntry(rd.CommittedEntries).index)
 	switch {
 	case !t.pollsStorage, t.unstable == 0 && t.snapshot.index == 0:
@@ -126,6 +130,7 @@ func (t *tracer) outgoing(rd *raft.Ready) (messages []sink.Message, afterAppend 
 			}
 		}
 	}
+
 	for i := range rd.Messages {
 		m := ref[raftpb.Message](&rd.Messages[i])
 		add(m)
@@ -133,6 +138,7 @@ func (t *tracer) outgoing(rd *raft.Ready) (messages []sink.Message, afterAppend 
 			add(ref[raftpb.Message](&m.Responses[j]))
 		}
 	}
+
 	t.sentMessages = messages
 	return messages, afterAppend
 }
@@ -207,6 +213,7 @@ func (t *tracer) advanced() {
 		return
 	}
 	defer b.Flush()
+
 	t.checkStorage(b)
 	if t.owesHard {
 		t.hard.addTo(b.Event("hardstate"))

@@ -48,6 +48,7 @@ func (t *tracer) step(m *raftpb.Message, call func() error) error {
 			t.log.Begin().Event("applied").Num("index", last.index).Flush()
 		}
 	}
+
 	err := call()
 	if err != nil && isRemote {
 		t.log.Begin().Message("step_failed", h).Err(err).Flush()

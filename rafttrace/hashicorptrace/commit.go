@@ -49,10 +49,12 @@ func (t *tracer) begin() *sink.Batch {
 		t.commit = commit
 		b.Event("committed").Num("commit", commit)
 	}
+
 	passed := t.applied
 	for passed < t.commit && t.bypassing[passed+1] {
 		passed++
 	}
+
 	t.noteApplied(b, passed)
 	return b
 }

@@ -37,17 +37,20 @@ func NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, stable raft.St
 	if isHashed {
 		name = string(conf.LocalID)
 	}
+
 	t := &tracer{log: sink.Open(output, id, name), id: id, lastRole: "Follower",
 		rpcs: make(chan raft.RPC), stopped: make(chan struct{})}
 	if t.log == nil {
 		return raft.NewRaft(conf, fsm, logs, stable, snaps, trans)
 	}
+
 	t.boot(logs, stable, snaps)
 	r, err := raft.NewRaft(conf, t.wrapFSM(fsm), t.wrapLogs(logs), stableStore{stable, t}, snapshotStore{snaps, t}, t.wrapTransport(trans))
 	if err != nil {
 		t.log.Stop()
 		return nil, err
 	}
+
 	t.raft.Store(r)
 	r.RegisterObserver(raft.NewObserver(nil, false, t.observe))
 	restored := r.GetConfiguration().Configuration()
@@ -86,10 +89,12 @@ func (t *tracer) boot(logs raft.LogStore, stable raft.StableStore, snaps raft.Sn
 	if len(snapshots) > 0 {
 		t.applied = snapshots[0].Index
 	}
+
 	// The FSM never reports entries that bypass it, so those at the end of the restored log would look unapplied.
 	for e, i := new(raft.Log), last; i > t.applied && logs.GetLog(i, e) == nil && e.Type != raft.LogCommand; i-- {
 		t.noteStored(e)
 	}
+
 	last = max(last, t.applied)
 	b := t.log.Begin().Event("boot").Word("tracer", "hashicorptrace")
 	if termErr == nil || termErr.Error() == "not found" { // the library's test for a new store
@@ -125,12 +130,14 @@ func (t *tracer) observe(o *raft.Observation) bool {
 func (t *tracer) watchLeader(r *raft.Raft, interval time.Duration) {
 	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
+
 	for {
 		select {
 		case <-ticker.C:
 		case <-t.stopped:
 			return
 		}
+
 		leader, _ := r.LeaderWithID()
 		b, term := t.begin(), t.term.Load()
 		switch {

@@ -71,7 +71,8 @@ func (m stateMachine) Restore(data io.ReadCloser) error {
 	index := m.t.openedSnapshot.Load()
 	m.t.begin().Event("snapshot_restoring").Num("index", index).Flush()
 	err := m.FSM.Restore(data)
-	if b := m.t.begin(); err != nil {
+	b := m.t.begin()
+	if err != nil {
 		b.Event("apply_failed").Num("index", index).Err(err).Flush()
 	} else if b != nil {
 		m.t.setApplied(b, index).Num("snapshot", index).Flush()

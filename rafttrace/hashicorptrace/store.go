@@ -72,18 +72,21 @@ func (s logStore) store(entries []*raft.Log, write func() error) error {
 		}
 		b.Flush()
 	}
+
 	err := write()
 	b := s.t.log.Begin()
 	if b == nil {
 		return err
 	}
 	defer b.Flush()
+
 	if err != nil {
 		b.Event("storage_failed").Err(err)
 	} else if n := len(entries); n > 0 {
 		b.Event("appended").Num("term", entries[n-1].Term).Num("index", entries[n-1].Index).Num("count", uint64(n))
 		for _, e := range entries {
-			if s.t.noteStored(e); e.Type == raft.LogConfiguration {
+			s.t.noteStored(e)
+			if e.Type == raft.LogConfiguration {
 				addConfig(b.Event("config").Num("index", e.Index), raft.DecodeConfiguration(e.Data))
 			}
 		}

@@ -27,14 +27,16 @@ type flakyFSM struct {
 }
 
 func (f *flakyFSM) Snapshot() (raft.FSMSnapshot, error) {
-	if f.snapshots++; f.snapshots == 1 {
+	f.snapshots++
+	if f.snapshots == 1 {
 		return nil, errors.New("cannot encode")
 	}
 	return f.MockFSM.Snapshot()
 }
 
 func (f *flakyFSM) Restore(data io.ReadCloser) error {
-	if f.restores++; f.restores == 1 {
+	f.restores++
+	if f.restores == 1 {
 		return errors.New("cannot decode")
 	}
 	return f.MockFSM.Restore(data)

@@ -34,6 +34,7 @@ func (tr transport) SetHeartbeatHandler(handle func(raft.RPC)) {
 		tr.Transport.SetHeartbeatHandler(nil)
 		return
 	}
+
 	tr.Transport.SetHeartbeatHandler(func(rpc raft.RPC) {
 		m, responses := tr.t.received(rpc), make(chan raft.RPCResponse, 1)
 		handle(raft.RPC{Command: rpc.Command, Reader: rpc.Reader, RespChan: responses})
@@ -205,6 +206,7 @@ func (t *tracer) respond(rpc raft.RPC, m sink.Message, r raft.RPCResponse) {
 		}
 		b.Message("sent", reply)
 	}
+
 	b.Flush()
 	rpc.RespChan <- r
 }

@@ -35,7 +35,8 @@ file). The user needs permission to read the index and to open a point in time.`
 			if len(args) > 1 {
 				source.Query = args[1]
 			}
-			if source.Address = firstOf(address, os.Getenv("ELASTICSEARCH_URL")); source.Address == "" {
+			source.Address = firstOf(address, os.Getenv("ELASTICSEARCH_URL"))
+			if source.Address == "" {
 				return errors.New("no server specified (hint: set ELASTICSEARCH_URL or pass --addr)")
 			}
 			source.APIKey = firstOf(os.Getenv("ELASTICSEARCH_API_KEY"), os.Getenv("ELASTIC_API_KEY"))
@@ -44,6 +45,7 @@ file). The user needs permission to read the index and to open a point in time.`
 			return j.run(cmd.Context(), cmd.ErrOrStderr(), cmd.OutOrStdout(), source)
 		},
 	}
+
 	j.flags(cmd)
 	cmd.Flags().StringVar(&address, "addr", "", "the server's `URL` (default: ELASTICSEARCH_URL)")
 	cmd.Flags().StringVar(&source.By, "by", "", "`FIELD` that identifies the node (default: the pod name, else the host name)")

@@ -43,6 +43,7 @@ ssl.keystore.* and ssl.endpoint.identification.algorithm.`,
 			return j.run(cmd.Context(), cmd.ErrOrStderr(), cmd.OutOrStdout(), source)
 		},
 	}
+
 	j.flags(cmd)
 	cmd.Flags().StringSliceVar(&source.Brokers, "bootstrap-server", nil, "bootstrap brokers, as `HOST:PORT`")
 	cmd.Flags().StringVar(&config, "command-config", "", "properties `FILE` of a Kafka client")

@@ -29,9 +29,11 @@ LOKI_TLS_SKIP_VERIFY, LOKI_AUTH_HEADER, LOKI_HTTP_PROXY_URL.`,
 		Args: oneArgument("a query, as in '{app=\"etcd\"}'"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			source.Query = args[0]
-			if source.Address = firstOf(address, os.Getenv("LOKI_ADDR")); source.Address == "" {
+			source.Address = firstOf(address, os.Getenv("LOKI_ADDR"))
+			if source.Address == "" {
 				return errors.New("no server specified (hint: set LOKI_ADDR or pass --addr)")
 			}
+
 			source.Username, source.Password = os.Getenv("LOKI_USERNAME"), os.Getenv("LOKI_PASSWORD")
 			source.BearerToken, source.Tenant = os.Getenv("LOKI_BEARER_TOKEN"), os.Getenv("LOKI_ORG_ID")
 			if file := os.Getenv("LOKI_BEARER_TOKEN_FILE"); file != "" && source.BearerToken == "" {
@@ -41,6 +43,7 @@ LOKI_TLS_SKIP_VERIFY, LOKI_AUTH_HEADER, LOKI_HTTP_PROXY_URL.`,
 				}
 				source.BearerToken = strings.TrimSpace(string(b))
 			}
+
 			source.CA, source.Cert, source.Key = os.Getenv("LOKI_CA_CERT_PATH"),
 				os.Getenv("LOKI_CLIENT_CERT_PATH"), os.Getenv("LOKI_CLIENT_KEY_PATH")
 			source.AuthHeader, source.Proxy = os.Getenv("LOKI_AUTH_HEADER"), os.Getenv("LOKI_HTTP_PROXY_URL")
@@ -48,6 +51,7 @@ LOKI_TLS_SKIP_VERIFY, LOKI_AUTH_HEADER, LOKI_HTTP_PROXY_URL.`,
 			return j.run(cmd.Context(), cmd.ErrOrStderr(), cmd.OutOrStdout(), source)
 		},
 	}
+
 	j.flags(cmd)
 	cmd.Flags().StringVar(&address, "addr", "", "the server's `URL` (default: LOKI_ADDR)")
 	cmd.Flags().StringVar(&source.By, "by", "", "`LABEL` that identifies the node (default: the pod, else the host)")

@@ -37,17 +37,20 @@ func (j *job) run(ctx context.Context, messages, out io.Writer, from fetch.Sourc
 	if j.out == "" {
 		return stream(ctx, messages, out, r, from)
 	}
+
 	dir, err := fetch.NewDir(j.out)
 	if err != nil {
 		return err
 	}
+
 	stop := progress(messages, dir)
 	err = from.Fetch(ctx, r, dir)
 	stop()
 	records, writers := dir.Counts()
 	switch {
 	case records == 0 || errors.Is(err, fetch.ErrNoNodeField):
-		if removeErr := dir.Discard(); err == nil {
+		removeErr := dir.Discard()
+		if err == nil {
 			err = removeErr
 		}
 		if err == nil {
@@ -58,9 +61,11 @@ func (j *job) run(ctx context.Context, messages, out io.Writer, from fetch.Sourc
 		return fmt.Errorf("%w\nThe logs are incomplete. The partial files are in %s. Do not analyze them: "+
 			"a node whose log ends early appears to be down", err, dir.Unfinished())
 	}
+
 	if err := dir.Close(); err != nil {
 		return fmt.Errorf("write to %s: %w", j.out, err)
 	}
+
 	fmt.Fprintf(messages, "%s: %s, %s\nnext: raftdiag analyze %s\n", j.out, counted(records, writers), r,
 		quote(filepath.Clean(j.out)+string(filepath.Separator)))
 	return nil
@@ -72,6 +77,7 @@ func stream(ctx context.Context, messages, out io.Writer, r fetch.Range, from fe
 	if closeErr := to.Close(); err == nil && closeErr != nil {
 		err = fmt.Errorf("write to standard output: %w", closeErr)
 	}
+
 	records, writers := to.Counts()
 	if err != nil {
 		if records > 0 && !errors.Is(err, fetch.ErrNoNodeField) {
@@ -79,9 +85,11 @@ func stream(ctx context.Context, messages, out io.Writer, r fetch.Range, from fe
 		}
 		return err
 	}
+
 	if records == 0 {
 		return nothing(r)
 	}
+
 	fmt.Fprintf(messages, "%s, %s\n", counted(records, writers), r)
 	return nil
 }
@@ -122,6 +130,7 @@ func progress(w io.Writer, dir *fetch.Dir) func() {
 	if info, err := f.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {
 		return func() {}
 	}
+
 	end, ended := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -138,6 +147,7 @@ func progress(w io.Writer, dir *fetch.Dir) func() {
 			}
 		}
 	}()
+
 	return func() {
 		close(end)
 		<-ended

@@ -33,6 +33,7 @@ AWS_REGION and AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL are also supported.`,
 			return j.run(cmd.Context(), cmd.ErrOrStderr(), cmd.OutOrStdout(), source)
 		},
 	}
+
 	j.flags(cmd)
 	cmd.Flags().StringVar(&endpoint, "endpoint-url", "", "the server's `URL`, if it is not Amazon's")
 	cmd.Flags().DurationVar(&source.Delay, "upload-delay", time.Hour, "include objects dated up to this long before or after the range")

@@ -52,6 +52,7 @@ func NewClaim(basis Basis, a raftdiag.Answer) *Result {
 	if len(a.Proof) > 0 {
 		r.From = Moment{Time: a.Since, Line: &raftdiag.Where{Source: a.Proof[0].Source, Line: a.Proof[0].Line}}
 	}
+
 	if a.Cause != nil {
 		doc, _ := catalogue.Lookup(*a.Cause)
 		r.SetCauses([]raftdiag.Cause{{Name: *a.Cause, Nodes: append([]string{}, a.CauseNodes...), Summary: doc.Title, Remedy: doc.Remedy,

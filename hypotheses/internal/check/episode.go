@@ -27,6 +27,7 @@ func NewEpisode(r *Result) raftdiag.Episode {
 		Suspects: generic.OrEmpty(r.Suspects), Causes: generic.OrEmpty(r.Causes), Followers: generic.OrEmpty(r.Followers),
 		Hypotheses: make([]raftdiag.Finding, len(catalogue.Points)),
 	}
+
 	for i, h := range catalogue.Points {
 		f, verdict := r.Finding(h), raftdiag.Unknown
 		switch {

@@ -13,6 +13,7 @@ func RespondsSince(ten *timeline.Tenure, n raftdiag.NodeID, p timeline.Patience)
 	if list := ten.Absences(n, p); len(list) > 0 {
 		first = list[len(list)-1].Back
 	}
+
 	l := ten.Lane
 	// around returns the nearest responses at or before position i and after it, within the tenure.
 	around := func(i int) (before, after int) {
@@ -29,12 +30,14 @@ func RespondsSince(ten *timeline.Tenure, n raftdiag.NodeID, p timeline.Patience)
 		}
 		return before, after
 	}
+
 	for _, failure := range slices.Backward(l.Failures(n, first.I, ten.End)) {
 		if e := failure.Event(); e.Has(raftdiag.HasType) && e.Type != raftdiag.MsgSnap {
 			_, first.I = around(failure.I)
 			break
 		}
 	}
+
 	last, _ := around(ten.End)
 	return first.I, ok && first.OK() && !l.Passed(p, 2, last, ten.End)
 }

@@ -95,7 +95,8 @@ func (r *Result) Finding(h *catalogue.Hypothesis) *Finding {
 
 // SetCauses sets the causes, and the remedy of the first one.
 func (r *Result) SetCauses(causes []raftdiag.Cause) {
-	if r.Causes = causes; len(causes) > 0 {
+	r.Causes = causes
+	if len(causes) > 0 {
 		r.Remedy = causes[0].Remedy
 	}
 }

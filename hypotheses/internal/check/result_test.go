@@ -14,13 +14,16 @@ func TestConfirm(t *testing.T) {
 	if r.State != Open || r.Point() != nil || r.Finding(h).IsRuledOut {
 		t.Errorf("a new result is not open: %+v", r)
 	}
-	if r.Confirm(h, nil); r.Point() != nil || r.ToDecide == nil || len(r.Suspects) != 1 {
+	r.Confirm(h, nil)
+	if r.Point() != nil || r.ToDecide == nil || len(r.Suspects) != 1 {
 		t.Errorf("without a line, the point is not just suspected: %+v", r)
 	}
-	if r.Confirm(h, []raftdiag.Quote{{Source: "a.log", Line: 1}}); r.Point() != h {
+	r.Confirm(h, []raftdiag.Quote{{Source: "a.log", Line: 1}})
+	if r.Point() != h {
 		t.Errorf("with a line, the point is %v", r.Point())
 	}
-	if r.Lower("give more"); r.Point() != nil || len(r.Finding(h).Proof) != 1 || r.ToDecide.Logs != "Give more" {
+	r.Lower("give more")
+	if r.Point() != nil || len(r.Finding(h).Proof) != 1 || r.ToDecide.Logs != "Give more" {
 		t.Errorf("a lowered result must keep its line and ask: %+v", r)
 	}
 }

@@ -32,14 +32,17 @@ func OverallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string,
 			}
 		}
 	}
+
 	if best != nil {
 		return *best
 	}
+
 	f := NewFinding(h, raftdiag.RuledOut, activity)
 	if activity == "" {
 		f = NewFinding(h, raftdiag.Unknown, "the logs show no proposal or append to trace")
 		f.Missing, f.Ask = append([]string{}, h.Lines...), h.Ask
 	}
+
 	LeaveOpen(&f, h, blanks)
 	return f
 }
@@ -51,16 +54,20 @@ func SummarizeGroup(g *raftdiag.Group, activity string, blanks []CoverageGap) st
 			return v.Summary
 		}
 	}
+
 	if e := g.WorstEpisode(); e != nil {
 		return e.Summary
 	}
+
 	for _, v := range g.Violations {
 		return v.Summary
 	}
+
 	s := "no sign of a fault: " + activity
 	if activity == "" {
 		s = "no sign of a fault, but also no proposal that could have been delayed"
 	}
+
 	for i := range blanks {
 		s += "; " + blanks[i].Summary
 	}

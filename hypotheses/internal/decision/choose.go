@@ -25,6 +25,7 @@ func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.C
 	} else {
 		best, deciding = claims[i], []int{i}
 	}
+
 	for basis := check.UnknownError; basis <= check.CutLines; basis++ {
 		i := slices.IndexFunc(claims, func(c check.Claim) bool { return c.Basis == basis })
 		if i < 0 {
@@ -32,11 +33,13 @@ func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.C
 		}
 		p := pair{g, best, claims[i]}
 		if r := findRule(&p); r != nil {
-			if best = r.then(p); r.decides {
+			best = r.then(p)
+			if r.decides {
 				deciding = append(deciding, i)
 			}
 		}
 	}
+
 	if best.Basis != check.Episodes {
 		answer.LimitCause(&best.Answer, g)
 	}
@@ -207,7 +210,8 @@ func doubtHealth(p pair) check.Claim {
 
 // weaken lowers an inferred cause to possible, since truncation may have removed the text that contradicts it.
 func weaken(p pair) check.Claim {
-	if p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown); p.best.Cause != nil && p.best.Certainty == raftdiag.Likely {
+	p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown)
+	if p.best.Cause != nil && p.best.Certainty == raftdiag.Likely {
 		p.best.Certainty = raftdiag.Possible
 	}
 	return p.best
@@ -243,7 +247,8 @@ func recovery(p pair) check.Claim {
 // putRiskFirst takes the claim, and keeps an outage beside it.
 func putRiskFirst(p pair) check.Claim {
 	a, outage := p.claim, p.best
-	if a.Since = cmp.Or(a.Since, outage.Since); outage.State == raftdiag.Down {
+	a.Since = cmp.Or(a.Since, outage.Since)
+	if outage.State == raftdiag.Down {
 		a.State, a.Scope, a.FailurePoint, a.Also = raftdiag.Down, outage.Scope, outage.FailurePoint, []string{outage.Headline}
 	}
 	return a

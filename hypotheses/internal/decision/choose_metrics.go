@@ -20,11 +20,13 @@ func isSlowdown(p *pair) bool {
 	if !mayBeSlow || c.Cause != nil && c.State != raftdiag.Impaired {
 		return false
 	}
+
 	if answer.IsProven(a) {
 		// Metrics may cover only some members, and must not clear one that the logs prove slow.
 		isOmitted := func(n string) bool { return !slices.Contains(c.CauseNodes, n) }
 		return answer.IsProven(c) && *c.Cause == *a.Cause && !slices.ContainsFunc(answer.CauseNodes(a), isOmitted)
 	}
+
 	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	isGuess := a.Cause == nil || a.Certainty == raftdiag.Possible
 	isVague := p.best.Basis == check.LogEnd && a.State == raftdiag.Open && a.FailurePoint == nil && isGuess
@@ -70,7 +72,8 @@ func replaceSlowdown(p pair) check.Claim {
 	a, logs := p.claim, p.best
 	hasUnexplainedLines := logs.Cause == nil && len(logs.Proof) > 0
 	isSymptom := logs.State == raftdiag.Impaired || logs.Claim != nil || hasUnexplainedLines
-	if a.Also = slices.Concat(a.Also, logs.Also); isSymptom && !(answer.IsProven(&logs.Answer) && *logs.Cause == *a.Cause) {
+	a.Also = slices.Concat(a.Also, logs.Also)
+	if isSymptom && !(answer.IsProven(&logs.Answer) && *logs.Cause == *a.Cause) {
 		a.Also = slices.Insert(a.Also, 0, logs.Headline)
 	}
 	return a
@@ -89,8 +92,11 @@ func narrowSlowdown(p pair) check.Claim {
 	if nodes := answer.CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
 		a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
 	}
-	if a.Also, a.Unknown = append(slices.Clip(a.Also), strings.TrimSpace(c.Headline+" "+c.Detail)), c.Unknown; len(c.Unknown) == 0 {
-		if a.Claim = nil; a.Cause == nil { // more scrapes would add nothing
+
+	a.Also, a.Unknown = append(slices.Clip(a.Also), strings.TrimSpace(c.Headline+" "+c.Detail)), c.Unknown
+	if len(c.Unknown) == 0 {
+		a.Claim = nil
+		if a.Cause == nil { // more scrapes would add nothing
 			a.Steps = c.Steps
 		}
 	}

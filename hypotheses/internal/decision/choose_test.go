@@ -16,7 +16,8 @@ func claimOf(basis check.Basis, text string) check.Claim {
 	words := strings.Split(strings.ReplaceAll(" "+text, " -", " ")[1:], " ")
 	c := check.Claim{Basis: basis}
 	c.State, c.Certainty, c.CauseNodes = raftdiag.AnswerState(words[0]), raftdiag.Certainty(words[2]), words[3:]
-	if c.Headline, c.IsAtStart = text, strings.HasSuffix(text, " start"); words[1] != "" {
+	c.Headline, c.IsAtStart = text, strings.HasSuffix(text, " start")
+	if words[1] != "" {
 		c.Cause = &words[1]
 	}
 	return c

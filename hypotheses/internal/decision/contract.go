@@ -21,7 +21,8 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 	others := r.Deviations
 	switch {
 	case r.IsExplained():
-		if a, others = dc.ofBrokenCall(g, &others[0]), others[1:]; a.Unsafe && !r.Deviations[0].Unsafe {
+		a, others = dc.ofBrokenCall(g, &others[0]), others[1:]
+		if a.Unsafe && !r.Deviations[0].Unsafe {
 			others = addViolation(&a, g, others)
 		}
 	case len(others) > 0 && others[0].IsSuspect:
@@ -76,7 +77,8 @@ func limitToCalls(a *raftdiag.Answer, g *raftdiag.Group) {
 	e := answer.MainEpisode(g)
 	switch {
 	case a.State == raftdiag.Fine:
-		if a.Headline = "No fault found in the calls into Raft."; answer.ShowsCommit(g) {
+		a.Headline = "No fault found in the calls into Raft."
+		if answer.ShowsCommit(g) {
 			a.Headline = "Raft commits entries."
 		}
 		a.Headline += " Whether the program applies entries and answers clients is not traced."
@@ -97,8 +99,10 @@ func (dc *Decider) ofStall(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
 	if e == nil || !e.IsOngoing() {
 		return a, false
 	}
+
 	a = dc.OfEpisode(g, e)
 	a.Cause, a.CauseNodes, a.Because, a.Rule, a.Unknown, a.Also, a.Steps = nil, nil, "", "", nil, nil, nil
+
 	// Unanswered heartbeats also count as H2, whose sentence says that an append arrived. A trace of calls would show that.
 	hasArrived := func(p raftdiag.PairRow) bool { return p.Type == raftdiag.MsgApp.String() && p.Delivered > 0 }
 	if generic.Deref(a.FailurePoint) == "no-response" && !slices.ContainsFunc(g.Ledgers.Pairs, hasArrived) {
@@ -112,7 +116,8 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 	// A Node still accepts input while its loop stands still, so the stage at which a write waits is chance.
 	isLoopStuck := g.Replay.Contract == string(raftdiag.EtcdRaft) && (d.Rule == "loop-blocked" || d.Rule == "no-advance")
 	if isStalled && !isLoopStuck && !d.Unsafe {
-		if a.Because, a.Detail, a.Since = d.Summary, "", nil; d.Cause == nil { // the screen labels only the causes of the catalogue
+		a.Because, a.Detail, a.Since = d.Summary, "", nil
+		if d.Cause == nil { // the screen labels only the causes of the catalogue
 			a.Because = "Cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
 		}
 	} else {
@@ -150,6 +155,7 @@ func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftd
 	if !isStalled {
 		a, isStalled = ofLongWait(g)
 	}
+
 	if !isStalled {
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Likely, Headline: "No call into " + g.Replay.Contract + " is proven wrong."}
 		if e := answer.MainEpisode(g); e != nil && e.IsOngoing() && e.FailurePoint == nil && !dc.decidesNothing(g) {
@@ -158,6 +164,7 @@ func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftd
 	} else {
 		a.Certainty, a.Detail, a.Since = raftdiag.Possible, "", nil
 	}
+
 	a.Because, a.Proof = "Possible cause: "+answer.Uncapitalize(d.Summary, d.Nodes), d.Proof
 	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
 	return a

@@ -39,7 +39,8 @@ func New(r *raftdiag.Report, isVerified bool) *Decider {
 // Fill sets the answers and the headlines of the report and of its groups. Shortened groups get no answer.
 func (dc *Decider) Fill() {
 	r := dc.report
-	if r.Answer = nil; r.Verdict != nil {
+	r.Answer = nil
+	if r.Verdict != nil {
 		r.Answer, _ = dc.findWorst(func(g *raftdiag.Group) *raftdiag.Answer {
 			a := dc.decide(g)
 			if !g.Short() {
@@ -127,9 +128,11 @@ func (dc *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*
 			worst.Members = g.Members
 		}
 	}
+
 	if group == nil {
 		worst = *dc.decide(&raftdiag.Group{Verdict: *r.Verdict, Summary: r.Summary})
 	}
+
 	worst.Harmless = slices.Clip(worst.Harmless)
 	for _, h := range r.Harmless {
 		if !slices.ContainsFunc(worst.Harmless, func(o raftdiag.Harmless) bool { return o.Kind == h.Kind }) {
@@ -167,6 +170,7 @@ func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanG
 	if hasSuspectCall(a) != hasSuspectCall(than) {
 		return hasSuspectCall(a)
 	}
+
 	if isCleared(g) != isCleared(thanGroup) { // the service is blamed only if every group is cleared
 		return isCleared(thanGroup)
 	}

@@ -30,7 +30,8 @@ func answerOf(t *testing.T, groups ...raftdiag.Group) *raftdiag.Answer {
 	r := reportOf(groups...)
 	New(r, false).Fill()
 	first := *r.Answer
-	if New(r, false).Fill(); !reflect.DeepEqual(first, *r.Answer) {
+	New(r, false).Fill()
+	if !reflect.DeepEqual(first, *r.Answer) {
 		t.Errorf("a second Fill changes %+v to %+v", first, *r.Answer)
 	}
 	return r.Answer

@@ -35,23 +35,28 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 			Detail: answer.ToSentence(g.Summary)}
 		a.Steps = answer.AskSteps(g.ToDecide)
 	}
+
 	for i := range g.Violations {
 		if o := &g.Violations[i]; o.Name != generic.Deref(a.Cause) {
 			addAlso(&a, answer.SayCause(o.Name, o.Title, answer.About(g, o.Nodes)))
 		}
 	}
+
 	for _, n := range g.Notes {
 		if n.Name == "needless-election" && n.Name != generic.Deref(a.Cause) {
 			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
 		}
 	}
+
 	// A guessed cause or a heuristically parsed line may be wrong, and must not lead to a step that loses data.
 	isExact := func(q raftdiag.Quote) bool { return !dc.IsHeuristic(q.Source) }
 	if a.Certainty == raftdiag.Possible || len(a.Proof) > 0 && !slices.ContainsFunc(a.Proof, isExact) {
 		answer.DropLosses(&a)
 	}
+
 	answer.GuardUnjustifiedLosses(&a, g)
 	dc.addOtherEpisodes(&a, g, e)
+
 	// A member that was added under a wrong ID does not exist, so it has no log to ask for.
 	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
 		key := "logs-missing"
@@ -77,10 +82,12 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	default:
 		a.Unknown = []string{answer.Say("commits-unknown", phrase.Values{})}
 	}
+
 	a.Headline = answer.Say(key, phrase.Values{Count: dc.Extent().Lines})
 	if l := answer.LastLeader(g); l != nil {
 		a.Detail = answer.Say("last-leader", answer.About(g, []string{*l.Leader}))
 	}
+
 	// The test failed, so finding nothing in its logs is no all-clear.
 	if g.Test != "" {
 		a.State, a.Headline, a.Detail = raftdiag.Open, answer.Say("test-open", phrase.Values{}), a.Headline
@@ -119,6 +126,7 @@ func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main 
 			addAlso(a, dc.HeadlineOf(g, e))
 		}
 	}
+
 	if over > 0 {
 		a.Also = append(a.Also, answer.Say("other-incidents", phrase.Values{Count: int64(over)}))
 	}

@@ -21,7 +21,8 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	others := g.Replay.Deviations
 	switch d := answer.MainDeviation(g); {
 	case d != nil:
-		if a, others = dc.ofDeviation(g, d), others[1:]; a.Unsafe && !d.Unsafe {
+		a, others = dc.ofDeviation(g, d), others[1:]
+		if a.Unsafe && !d.Unsafe {
 			others = addViolation(&a, g, others)
 		}
 	case isCleared(g):
@@ -57,7 +58,8 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 	case !d.Explains && e.FailurePoint == nil && dc.StateOf(g, e) == raftdiag.Open: // it only asks for more logs
 	case !d.Explains:
 		// The stall and the deviation are separate findings, and the state is that of the worse.
-		if a.Also = []string{dc.HeadlineOf(g, e)}; dc.StateOf(g, e) == raftdiag.Down {
+		a.Also = []string{dc.HeadlineOf(g, e)}
+		if dc.StateOf(g, e) == raftdiag.Down {
 			a.State = raftdiag.Down
 		}
 	case !g.TestRun.Outcome.IsFinished(): // the deviation is the reason for the hypothesis that fails
@@ -75,14 +77,18 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 			a.Unknown = []string{answer.Say("assumes", phrase.Values{What: e.Assumes})}
 		}
 	}
+
 	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
 	isAssumed := a.Episode != nil && g.Episodes[*a.Episode].Assumes != ""
+
 	// A missing line can make a correct program look wrong. On such a trace, only lines that are present make a deviation unsafe.
 	if isAssumed || g.Replay.IsIncomplete && !d.Unsafe {
 		a.Certainty = raftdiag.Likely
 	}
+
 	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
-	if a.Unsafe = g.Verdict == raftdiag.Unsafe; d.Certainty != "" && !d.Unsafe {
+	a.Unsafe = g.Verdict == raftdiag.Unsafe
+	if d.Certainty != "" && !d.Unsafe {
 		a.Certainty, a.Detail = d.Certainty, strings.TrimSpace(a.Detail+" "+sayCertainty(d))
 	}
 	if g.TestRun.Outcome == raftdiag.TestFailed && !d.Explains {
@@ -138,12 +144,14 @@ func addViolation(a *raftdiag.Answer, g *raftdiag.Group, others []raftdiag.Devia
 	if v == nil {
 		return others
 	}
+
 	a.Detail, a.Proof = "Safety violation: "+v.Summary+".", slices.Clone(a.Proof)
 	for _, q := range v.Evidence {
 		if !slices.ContainsFunc(a.Proof, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }) {
 			a.Proof = append(a.Proof, q)
 		}
 	}
+
 	if i := slices.IndexFunc(others, func(d raftdiag.Deviation) bool { return d.Unsafe }); i >= 0 {
 		return slices.Delete(slices.Clone(others), i, i+1)
 	}
@@ -158,6 +166,7 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 		a.Also = []string{"At the end of the trace, " + g.Notes[i].Summary + "."}
 		step = "Check whether the test leaves a majority running and connected, and allows for a change of leader. Then check the transport."
 	}
+
 	// Tests cut links on purpose, so a stall at the end is the lead only if the test failed by waiting.
 	if kind, _ := testfail.Classify(g.TestRun.Failure); a.Also == nil || !kind.IsStall() {
 		step = cmp.Or(kind.NextStep(), step)
@@ -171,6 +180,7 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 	if applied := findCommonApplied(g); applied > 0 {
 		a.Detail = fmt.Sprintf("All nodes applied the log up to index %d.", applied)
 	}
+
 	a.Steps = []raftdiag.AnswerStep{{Says: step}}
 	return a
 }

@@ -23,11 +23,13 @@ func setHeadlines(r *raftdiag.Report) {
 		}
 		g.Headline = groupHeadline(g)
 	}
+
 	r.Headline, r.Ongoing = "", false
 	if r.Verdict == nil {
 		r.Headline = "no input yielded a Raft event"
 		return
 	}
+
 	var worst *raftdiag.Group
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -46,6 +48,7 @@ func groupHeadline(g *raftdiag.Group) string {
 	if e := g.WorstEpisode(); findLeadingViolation(g, e) == nil && e != nil {
 		return episodeHeadline(g, e)
 	}
+
 	var titles []string
 	unsafe := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe })
 	for _, v := range g.Violations {
@@ -53,6 +56,7 @@ func groupHeadline(g *raftdiag.Group) string {
 			titles = append(titles, title)
 		}
 	}
+
 	switch {
 	case len(titles) > 0:
 		return strings.Join(titles, "; ")
@@ -63,6 +67,7 @@ func groupHeadline(g *raftdiag.Group) string {
 	case answer.ShowsCommit(g):
 		return "proposals commit"
 	}
+
 	if answer.HasNote(g, "nothing-waits") {
 		return "no entries were uncommitted when the status was taken"
 	}
@@ -80,6 +85,7 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 			likely, joint = "not proven; check first whether ", "; check first whether "
 		}
 	}
+
 	isInferredDelay := e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e)
 	hasUsableCause := cause != "" && (answer.HasBeginning(e) || e.Causes[0].Suggested)
 	point := ""
@@ -87,7 +93,8 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	case len(e.OpenPoints) > 0 && e.Impact != raftdiag.NoImpact:
 		point = "writes stop at " + answer.NamePoints(e.OpenPoints, "or")
 	case e.FailurePoint != nil:
-		if point = answer.PointTitles[*e.FailurePoint]; point == "" {
+		point = answer.PointTitles[*e.FailurePoint]
+		if point == "" {
 			point = *e.FailurePoint
 		}
 	case e.Impact == raftdiag.NoImpact && cause != "" && e.Causes[0].Suggested:
@@ -118,6 +125,7 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	default:
 		return "writes do not commit; the logs do not show where they stop"
 	}
+
 	if cause == "" {
 		return point
 	}
@@ -145,6 +153,7 @@ func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
 	if !lasts {
 		is = "went" // it may still be down although the cluster recovered
 	}
+
 	switch {
 	case c.Name == "dead-voters" && n > 0 && len(g.Voters) >= n:
 		return fmt.Sprintf("%d of %d voters %s down", n, len(g.Voters), is)
@@ -163,6 +172,7 @@ func findLeadingViolation(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Viol
 	if len(g.Violations) == 0 {
 		return nil
 	}
+
 	isFirst := func(c raftdiag.Cause) bool { return c.Name == g.Violations[0].Name }
 	if e == nil || e.FailurePoint == nil && !slices.ContainsFunc(e.Causes, isFirst) {
 		return &g.Violations[0]

@@ -19,6 +19,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 		// The starts that a library logs without a group were judged with the symptoms of the named groups.
 		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
 	}
+
 	judged := len(groups)
 	for _, j := range results {
 		j.Group.Verdict = j.Group.Rank()
@@ -26,6 +27,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 		if hasMessages && g.Verdict == raftdiag.Healthy {
 			continue // the messages say more
 		}
+
 		i := slices.IndexFunc(groups, func(o raftdiag.Group) bool { return o.Group == g.Group })
 		if i < 0 && g.Group == "" {
 			// A library's own lines name no group, and concern the groups of their nodes.
@@ -38,6 +40,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 				}
 			}
 		}
+
 		switch {
 		case i < 0 && (o.Groups == nil || slices.Contains(o.Groups, g.Group)):
 			groups, ends[g.Group] = append(groups, g), []*check.Result{j.End}
@@ -51,6 +54,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 		}
 		requireCommits(&j.End.Claim.Answer, o.Packs.Find(o.System))
 	}
+
 	explainReadyPanics(groups, ends)
 	return groups
 }
@@ -74,22 +78,27 @@ func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings,
 	if symptoms.Verdict == raftdiag.Healthy && g.Verdict.Worse(raftdiag.Healthy) {
 		return // quiet server logs do not refute a finding
 	}
+
 	hasOwnViolation := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return !hasViolation(symptoms, v) })
 	if len(g.Episodes)+len(g.Violations) == 0 || !hasOwnViolation && len(g.Ledgers.Pairs) == 0 {
 		symptoms.Ledgers.Pairs, symptoms.Ledgers.Clocks, symptoms.Ledgers.Membership = g.Ledgers.Pairs, g.Ledgers.Clocks, g.Ledgers.Membership
-		if symptoms.IsInstrumented = g.IsInstrumented; keepsNotes {
+		symptoms.IsInstrumented = g.IsInstrumented
+		if keepsNotes {
 			symptoms.Notes = append(g.Notes, symptoms.Notes...)
 		}
 		*g, ends[symptoms.Group] = *symptoms, []*check.Result{j.End}
 		return
 	}
+
 	hasCause := slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.End == nil && e.EndAt == nil })
 	hidesCause := hasCause && claim.State == raftdiag.Fine
 	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) && !hidesCause {
-		if ends[g.Group] = []*check.Result{j.End}; claim.Episode != nil {
+		ends[g.Group] = []*check.Result{j.End}
+		if claim.Episode != nil {
 			claim.Episode = new(*claim.Episode + len(g.Episodes))
 		}
 	}
+
 	g.Episodes = append(g.Episodes, symptoms.Episodes...)
 	g.Notes = append(g.Notes, symptoms.Notes...)
 	if symptoms.Verdict.Worse(g.Verdict) {
@@ -109,17 +118,20 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 			g.Violations = append(g.Violations, v)
 		}
 	}
+
 	own := len(g.Episodes)
 	isVoter := func(n string) bool { return slices.Contains(g.Voters, n) }
 	for _, e := range symptoms.Episodes {
 		if g.IsInstrumented { // the symptoms leave out its message lines, so a gap between them is no pause
 			e.Causes = slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool { return c.Name == "process-paused" })
 		}
+
 		k := slices.IndexFunc(g.Episodes[:own], func(o raftdiag.Episode) bool { return isConcurrent(&o, &e) })
 		isDuring, isAfter := CompareWithMessages(g, e.StartAt)
 		isOfNode := len(e.Causes) > 0 && !e.Causes[0].Suggested && canExplain(e.Causes[0].Name, "")
 		isRemoval := isOfNode && e.Causes[0].Name == "member-removed"
 		addsNoPoint := e.FailurePoint == nil || isDuring && !isOfNode
+
 		switch {
 		case isOfNode && isFinalStop(g, &e, isDuring):
 		case isOfNode && hasCaughtUp(g, e.Causes[0]):
@@ -134,6 +146,7 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 			g.Episodes = append(g.Episodes, e)
 		}
 	}
+
 	if before := g.Verdict; rank(g).Worse(before) {
 		g.Verdict, g.Summary = rank(g), check.SummarizeGroup(g, "", nil)
 		for i, h := range catalogue.Points {

@@ -12,7 +12,8 @@ func TestSymptomsOfInstrumentedGroup(t *testing.T) {
 		for isInstrumented, want := range map[bool]int{false: 1, true: 0} {
 			g := raftdiag.Group{IsInstrumented: isInstrumented, Verdict: raftdiag.Fault}
 			e := raftdiag.Episode{FailurePoint: new("no-leader"), Causes: []raftdiag.Cause{{Name: cause}}}
-			if addSymptoms(&g, &raftdiag.Group{Episodes: []raftdiag.Episode{e}}); len(g.Episodes) != want {
+			addSymptoms(&g, &raftdiag.Group{Episodes: []raftdiag.Episode{e}})
+			if len(g.Episodes) != want {
 				t.Errorf("%s, instrumented %t: %d episodes, want %d", cause, isInstrumented, len(g.Episodes), want)
 			}
 		}
@@ -25,7 +26,8 @@ func TestSymptomOfRepairedLoss(t *testing.T) {
 		g := raftdiag.Group{Verdict: raftdiag.Fault, Violations: []raftdiag.Violation{{Name: "log-lost"}},
 			Nodes: []raftdiag.NodeState{{Node: "1", Commit: new(uint64(9))}, {Node: "2", Commit: &commit}}}
 		e := raftdiag.Episode{Impact: raftdiag.NoImpact, Causes: []raftdiag.Cause{{Name: "log-lost", Nodes: []string{"2"}}}}
-		if addSymptoms(&g, &raftdiag.Group{Episodes: []raftdiag.Episode{e}}); len(g.Episodes) != want {
+		addSymptoms(&g, &raftdiag.Group{Episodes: []raftdiag.Episode{e}})
+		if len(g.Episodes) != want {
 			t.Errorf("commit %d of 9: %d episodes, want %d", commit, len(g.Episodes), want)
 		}
 	}

@@ -68,6 +68,7 @@ func decideOpenEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 	if i < 0 || r.State == check.Impaired {
 		return false
 	}
+
 	open, by := &g.Episodes[i], check.NewEpisode(r.Result)
 	open.FailurePoint, open.Gate, open.Summary, open.Suspects, open.Hypotheses = by.FailurePoint,
 		by.Gate, by.Summary, by.Suspects, by.Hypotheses
@@ -75,6 +76,7 @@ func decideOpenEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 	if open.StartAt == nil {
 		open.Start, open.StartAt = by.Start, by.StartAt
 	}
+
 	open.Leader, open.Term, open.Index = cmp.Or(by.Leader, open.Leader), cmp.Or(by.Term, open.Term), cmp.Or(by.Index, open.Index)
 	open.Causes, open.Remedy = check.AppendNewCauses(by.Causes, open.Causes...), by.Remedy
 	if len(by.Followers) > 0 {
@@ -89,19 +91,23 @@ func supportEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 	if r.About == nil {
 		return false
 	}
+
 	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		isOngoingFailure := e.FailurePoint != nil && e.End == nil && e.EndAt == nil
 		return isOngoingFailure && (*e.FailurePoint == r.About.Name || followsFrom(*e.FailurePoint, r.About))
 	})
+
 	if i < 0 {
 		return false
 	}
+
 	e := &g.Episodes[i]
 	for k := range e.Hypotheses {
 		if f := &e.Hypotheses[k]; f.Name == r.About.Name && f.Verdict == raftdiag.Confirmed {
 			f.Evidence = check.AddQuotes(f.Evidence, r.Lines...)
 		}
 	}
+
 	e.Causes = check.AppendNewCauses(e.Causes, r.Causes...)
 	return true
 }
@@ -133,9 +139,11 @@ func closeWithCommits(g *raftdiag.Group, commits *statuses.CommitRise) {
 			e.Summary += "; " + note.Summary
 		}
 	}
+
 	if hasBlockedWrites(g) {
 		return
 	}
+
 	for i := range g.Hypotheses {
 		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && f.Name != catalogue.ApplyStalled.Name &&
 			f.Name != catalogue.ProposalDropped.Name {
@@ -151,6 +159,7 @@ func addQuestions(g *raftdiag.Group, questions []*statuses.Question) {
 	if i >= 0 && g.Verdict == raftdiag.Healthy {
 		g.Episodes = append(g.Episodes, check.NewEpisode(questions[i].Result()))
 	}
+
 	for _, q := range questions {
 		g.Notes = append(g.Notes, raftdiag.Note{Name: "status-open", Summary: q.Says + "; to narrow this down, " + q.Ask, Evidence: q.Lines})
 		for i := range g.Hypotheses {

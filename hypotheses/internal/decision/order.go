@@ -52,7 +52,8 @@ func rankCalls(calls *check.Calls, episodes []raftdiag.Episode, outcome raftdiag
 	var ranked []*check.Lead
 	for i := range leads {
 		l := &leads[i]
-		if standings[l] = t.weigh(l); standings[l] != isOmitted {
+		standings[l] = t.weigh(l)
+		if standings[l] != isOmitted {
 			ranked = append(ranked, l)
 		}
 	}
@@ -159,6 +160,7 @@ func addDeviation(list []raftdiag.Deviation, d raftdiag.Deviation) []raftdiag.De
 		here, there := generic.Deref(d.Location), generic.Deref(o.Location)
 		return o.Rule == d.Rule && o.Call == d.Call && here.File == there.File && here.Line == there.Line
 	})
+
 	switch {
 	case i >= 0 && slices.Contains(d.Parts, "send"):
 		list[i].Count += d.Count

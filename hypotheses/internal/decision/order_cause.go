@@ -58,6 +58,7 @@ func (t *trial) touchesFailure(l *check.Lead) bool {
 	case l.Effect == check.RejectsWrites:
 		return t.LastWrite < l.Until || t.isOverdueAt(l.Touched)
 	}
+
 	// The rest is a state at the end of the trace, such as a wrong member, which no commit disproves.
 	return true
 }

@@ -28,9 +28,11 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 					c.Nodes, c.Evidence = other.Nodes, []raftdiag.Quote{other.Evidence[at]}
 				}
 			}
+
 			if c.Evidence == nil || !e.IsOngoing() {
 				continue
 			}
+
 			c.Remedy = mistakes.Advice(mistake, raftdiag.RaftRs)
 			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []raftdiag.Cause{c})
 			if end := ends.FindLogEnd(g.Group); end != nil {

@@ -19,10 +19,12 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 		if a.Unsafe || isPanic && (g.Replay.IsExplained() || a.FailurePoint != nil || a.Cause != nil) { // a panic is often the effect
 			found[0].Explains, found[0].IsSuspect = false, false
 		}
+
 		isBlockedCall := len(a.Deviations) > 0 && includesBlocked(&found[0], &a.Deviations[0])
 		if isBlockedCall && found[0].IsSuspect { // the mutex belongs to a running node
 			found[0].Certainty = raftdiag.Likely
 		}
+
 		a.Deviations = testfail.Merge(found, slices.Clone(a.Deviations), isBlockedCall)
 		for _, d := range found {
 			if d.Rule != "panic" { // the test's message has it
@@ -30,9 +32,11 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 			}
 		}
 	}
+
 	if len(a.Deviations) == 0 || !testfail.IsFromStacks(a.Deviations[0]) {
 		return
 	}
+
 	d := &a.Deviations[0]
 	switch {
 	case d.Rule == "panic" || d.Explains && isReplayed: // reportPanic or ofDeviation has made the answer
@@ -50,6 +54,7 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 		d.IsSuspect = false
 		return
 	}
+
 	a.Also = slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return text == answer.SayDeviation(d) })
 	a.Proof, a.Steps = d.Proof, []raftdiag.AnswerStep{{Says: d.NextStep}}
 }

@@ -34,12 +34,14 @@ func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 	if f == nil || !f.IsPanic || !isUnexplained {
 		return
 	}
+
 	headline := "The program panicked."
 	if at := f.Location; at != nil && at.Function == "" { // Rust names no function without a backtrace
 		headline = fmt.Sprintf("The program panicked at %s:%d.", path.Base(at.File), at.Line)
 	} else if at != nil {
 		headline = fmt.Sprintf("The program panicked in %s, at %s:%d.", at.Function, path.Base(at.File), at.Line)
 	}
+
 	*a = raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group, Headline: headline,
 		Proof: []raftdiag.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
 		Steps: []raftdiag.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}

@@ -37,6 +37,7 @@ func rankAgain(g *raftdiag.Group) {
 			}
 		}
 	}
+
 	for i := range g.Episodes { // violations are ranked already
 		if v := g.Episodes[i].Verdict(); v.Worse(g.Verdict) {
 			g.Verdict, g.Summary = v, g.WorstEpisode().Summary
@@ -57,12 +58,14 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 	if rest := g.Rank(); g.Verdict.Worse(rest) {
 		g.Verdict = rest
 	}
+
 	var first *raftdiag.Episode // of those with the worst verdict
 	for i := range g.Episodes {
 		if e := &g.Episodes[i]; first == nil || e.Verdict().Worse(first.Verdict()) {
 			first = e
 		}
 	}
+
 	switch {
 	case first != nil:
 		g.Summary = first.Summary
@@ -71,10 +74,12 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 	default:
 		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", removed)
 	}
+
 	if first != nil && len(first.Hypotheses) == len(g.Hypotheses) {
 		g.Hypotheses = first.Hypotheses
 		return
 	}
+
 	for i := range g.Hypotheses {
 		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && first == nil {
 			f.Verdict, f.Summary, f.Evidence = raftdiag.Unknown, "confirmed only outside this time range", []raftdiag.Quote{}

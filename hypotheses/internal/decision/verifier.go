@@ -29,6 +29,7 @@ func (v *Verifier) verify(g *raftdiag.Group) {
 		}
 		in.Events = &verify.Events{Lines: v.lines, Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
 	}
+
 	withdrawUnsupported(in)
 	if a := g.Answer; h != nil && a.Since != nil {
 		a.IsStartUnknown = !h.ShowsStateBefore(phrase.DecodeStamp(a.Since))
@@ -44,6 +45,7 @@ func listLines(e *history.Evidence) []verify.Line {
 			lines[i].About = f.About.Name
 		}
 	}
+
 	for _, m := range e.Members { // errors that no rule knows
 		for _, sp := range m.Logs {
 			for i := range sp.Hints {
@@ -53,6 +55,7 @@ func listLines(e *history.Evidence) []verify.Line {
 			}
 		}
 	}
+
 	slices.SortStableFunc(lines, func(a, b verify.Line) int { return cmp.Compare(a.From, b.From) })
 	return lines
 }

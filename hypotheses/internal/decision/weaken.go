@@ -43,13 +43,15 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 		return
 	}
+
 	switch f.Kind {
 	case raftdiag.ClaimUnsafe:
 		a.Unsafe, a.Certainty = false, raftdiag.Likely
 	case raftdiag.ClaimSince:
 		a.Since = nil
 	case raftdiag.ClaimVerdict:
-		if a.State = raftdiag.Impaired; g.Verdict == raftdiag.Healthy {
+		a.State = raftdiag.Impaired
+		if g.Verdict == raftdiag.Healthy {
 			a.State = raftdiag.Open
 		}
 	case raftdiag.ClaimFine, raftdiag.ClaimRecovered:
@@ -91,7 +93,8 @@ func withdrawState(a *raftdiag.Answer, headline string) {
 func withdrawCause(a *raftdiag.Answer) {
 	isInHeadline := a.Because == ""
 	a.Cause, a.CauseNodes, a.Episode, a.Because, a.Rule, a.Steps = nil, []string{}, nil, "", "", []raftdiag.AnswerStep{}
-	if a.Certainty = raftdiag.Likely; isInHeadline {
+	a.Certainty = raftdiag.Likely
+	if isInHeadline {
 		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 	}
 }

@@ -16,21 +16,25 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 	if len(results) == 0 && !isNeeded {
 		return
 	}
+
 	claims := make([]check.Claim, len(results))
 	for i, r := range results {
 		claims[i] = *r.Claim
 	}
+
 	chosen, deciding := New(&raftdiag.Report{}, true).choose(g, claims)
 	a := &chosen.Answer
 	for _, i := range deciding {
 		a.Episode = recordEpisode(g, results[i], a)
 	}
+
 	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, generic.OrEmpty(a.Nodes), generic.OrEmpty(a.CauseNodes),
 		generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
 	a.Proof, a.Harmless, a.Steps = generic.OrEmpty(a.Proof), generic.OrEmpty(a.Harmless), generic.OrEmpty(a.Steps)
 	if len(deciding) > 0 {
 		rankAgain(g)
 	}
+
 	switch {
 	case chosen.Basis == check.LibraryLog: // it is worded for the program's author, and rests on lines that the histories omit
 		g.Answer, v = a, &Verifier{IsHeuristic: v.IsHeuristic}
@@ -40,6 +44,7 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 	case isNeeded:
 		g.Answer, a.Steps = a, []raftdiag.AnswerStep{} // the advice comes later
 	}
+
 	if g.Answer != nil {
 		v.verify(g)
 	}
@@ -52,6 +57,7 @@ func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int 
 		others := slices.DeleteFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name })
 		g.Violations, g.Verdict, g.Summary = slices.Insert(others, 0, *v), v.Verdict(), v.Summary
 	}
+
 	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
 	switch basis := r.Claim.Basis; {
 	case basis <= check.Directories: // it is among the episodes already; a status output may have added causes
@@ -76,8 +82,10 @@ func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int 
 	case len(r.Causes) == 0:
 		return nil
 	}
+
 	e := &g.Episodes[i]
-	if e.Causes = check.PutFirst(e.Causes, r.Causes); a.State == raftdiag.Down && e.Impact == raftdiag.NoImpact {
+	e.Causes = check.PutFirst(e.Causes, r.Causes)
+	if a.State == raftdiag.Down && e.Impact == raftdiag.NoImpact {
 		e.Impact = check.Open.Impact()
 	}
 	return &i

@@ -85,12 +85,14 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 			return raftdiag.MemberDown, crash
 		}
 	}
+
 	if refusal, _ := t.DownProof(n, p); refusal.OK() {
 		return raftdiag.MemberDown, refusal
 	}
 	if own != nil && !isOutlived(t, own, p) {
 		return raftdiag.MemberRunning, lastRow(own)
 	}
+
 	var heard, missed timeline.Proof
 	for _, l := range t.Lanes {
 		if l == own {
@@ -106,6 +108,7 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 			heard = l.Proof(received)
 		}
 	}
+
 	switch {
 	case heard.OK():
 		return raftdiag.MemberRunning, heard

@@ -43,6 +43,7 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 	h := l.h
 	voters, size := h.Voters(group)
 	hasServer := slices.ContainsFunc(h.Members, h.LogsAsServer)
+
 	// Behind proxies, peers call each member by an address that its own log never shows.
 	logs := len(generic.Filter(voters, (*history.Member).HasLog))
 	seesAllTwice := !h.HasVoterList(group) && logs >= 3 && len(generic.Filter(voters, isOnlyAddress)) == logs
@@ -55,11 +56,13 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 		if isOutsider || m.IsWitness {
 			continue
 		}
+
 		isDuplicate := isOnlyAddress(m) && (seesAllTwice || l.isHostOfLog(m))
 		isClient := m.HasLog() && hasServer && !h.LogsAsServer(m)
 		if isDuplicate || isClient && row.Status != raftdiag.MemberDown {
 			continue
 		}
+
 		l.addRaftState(&row, m, group, isLeader)
 		if same := table.Find(row.Name); same != nil { // two loggers in one file
 			same.Voter = same.Voter || row.Voter
@@ -68,6 +71,7 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 			table = append(table, row)
 		}
 	}
+
 	if len(voters) < size {
 		table = append(table, l.listUnseenVoters(group, size)...)
 	}
@@ -85,6 +89,7 @@ func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group 
 		if f.Group != group {
 			continue
 		}
+
 		switch {
 		case f.Sign == raftdiag.RoleTaken && f.Has(raftdiag.HasRole):
 			role = f.Role
@@ -97,7 +102,9 @@ func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group 
 		case f.View == history.Leaderless && role == raftdiag.Leader:
 			role = raftdiag.UnknownRole
 		}
-		switch hasLeader = f.ShowsLeader() || hasLeader && f.View != history.Leaderless; {
+
+		hasLeader = f.ShowsLeader() || hasLeader && f.View != history.Leaderless
+		switch {
 		case hasLeader:
 			row.LastIndex = nil
 		case f.HasSign(raftdiag.VoteAsked, raftdiag.CampaignBegun) && f.Has(raftdiag.HasIndex):
@@ -129,9 +136,11 @@ func (l *Logs) listUnseenVoters(group string, size int) (rows raftdiag.Members) 
 		_, n := l.h.ListedVoters(f)
 		return n == size && (f.Group == group || f.Group == "")
 	})
+
 	if i < 0 {
 		return nil
 	}
+
 	add := func(name string) {
 		rows = append(rows, raftdiag.MemberState{Name: name, Status: raftdiag.MemberUnknown, Voter: true})
 	}
@@ -144,6 +153,7 @@ func (l *Logs) listUnseenVoters(group string, size int) (rows raftdiag.Members) 
 		}
 		return rows
 	}
+
 	for _, x := range f.Symptom.Members {
 		if !x.Learner && len(x.Words) > 0 && !slices.ContainsFunc(x.Words, func(w string) bool { return l.h.ByAlias[w] != nil }) {
 			add(x.Words[0])

@@ -20,11 +20,13 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime) (raftd
 		}
 		return status, l.locate(f.LastPos, f.End)
 	}
+
 	seenAt, seen := m.LastLineAt(), lastLine
 	isResponseNewer := response != nil && h.IsAligned && response.End > seenAt
 	if isResponseNewer || response != nil && lastLine == nil {
 		seenAt, seen = response.End, l.locate(response.LastPos, response.End)
 	}
+
 	failures := generic.Filter(about, func(f *history.Fact) bool {
 		if h.IsLateVoteTimeout(f) {
 			return false
@@ -35,6 +37,7 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime) (raftd
 		followsResponse := f.End > response.End || f.End == response.End && f.Seq > response.Seq
 		return followsResponse && isFailedContact(f) && !l.restatesRejection(f, response)
 	})
+
 	last := history.Latest(failures)
 	isMissedSinceSeen := last != nil && (last.End > seenAt || !m.HasLog())
 	switch {
@@ -66,6 +69,7 @@ func (l *Logs) findExit(m *history.Member) (status raftdiag.MemberStatus, exit *
 			status, exit = "", nil
 		}
 	}
+
 	if exit != nil && h.HasStamps && !h.IsUndatedTail(exit) && m.LastLineAt()-exit.End > h.Timeouts(history.Retried) {
 		return "", nil // the process kept logging
 	}
@@ -91,9 +95,11 @@ func (l *Logs) logsWhileMissed(m *history.Member, failures []*history.Fact) bool
 		isRefusedBefore = isRefusedBefore || isBefore && f.Trouble == raftdiag.Refused
 		isRefusedAfter = isRefusedAfter || f.End >= m.LastLineAt() && f.Trouble == raftdiag.Refused
 	}
+
 	if isRefusedAfter && !isRefusedBefore {
 		return false // its port closed when its log ended
 	}
+
 	isRecent := history.Latest(failures).End-m.LastLineAt() <= l.h.Timeouts(history.Quiet)
 	return m.HasLog() && hasEarlierFailure && isRecent
 }
@@ -124,10 +130,12 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact,
 			return f.HasTrouble(classes...) && f.End >= seenAt-h.Timeouts(history.AtOnce)
 		}))
 	}
+
 	exit := lastWith(raftdiag.Refused)
 	if exit == nil && m.HasLog() && lastWith(raftdiag.TimedOut, raftdiag.NoRoute) == nil {
 		exit = lastWith(raftdiag.Closed)
 	}
+
 	switch last := history.Latest(failures); {
 	case last == nil, (exit == nil || !m.HasLog()) && l.hasCeased(failures), !m.HasLog() && l.isDialledAfter(last):
 		return raftdiag.MemberUnknown, nil

@@ -22,11 +22,13 @@ func Merge(table, other raftdiag.Members) raftdiag.Members {
 		if m == nil && len(table) > 0 && o.Name == phrase.UnnamedNode {
 			continue // it is one of the others
 		}
+
 		if m == nil {
 			o.Voter = o.Voter && (!hasVoters || table.CountVoters() < other.CountVoters())
 			table = append(table, o)
 			continue
 		}
+
 		if supersedes(&o, m) {
 			m.Status, m.Evidence, m.Role = o.Status, o.Evidence, cmp.Or(o.Role, m.Role)
 		}
@@ -36,7 +38,9 @@ func Merge(table, other raftdiag.Members) raftdiag.Members {
 		if m.LastLine == nil || isLater(o.LastLine, m.LastLine) {
 			m.LastLine = o.LastLine
 		}
-		if m.Voter = m.Voter || o.Voter && !hasVoters; m.Status != raftdiag.MemberRunning {
+
+		m.Voter = m.Voter || o.Voter && !hasVoters
+		if m.Status != raftdiag.MemberRunning {
 			m.Role = nil
 		}
 	}

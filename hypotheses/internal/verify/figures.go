@@ -18,11 +18,13 @@ func checkSince(in *Input, _ raftdiag.Claim) string {
 	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {
 		return ""
 	}
+
 	if len(in.Nodes) == 1 && in.Scope == raftdiag.NodeScope && in.State == raftdiag.Down {
 		if start := in.Events.findRejoin(in.Nodes[0]); start != nil && since < start.From-in.Events.Timeout {
 			return "the node has restarted and found a leader since that time"
 		}
 	}
+
 	return unless(slices.ContainsFunc(in.Events.Lines, func(l Line) bool { // an incident may begin in another group
 		return l.From-in.Events.Timeout <= since && since <= l.To+in.Events.Timeout
 	}), "no line about Raft has that time")
@@ -33,6 +35,7 @@ func checkCount(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
+
 	quoted := in.Events.findQuoted(in.Proof)
 	n, _ := in.Events.count(func(l *Line) bool {
 		return slices.ContainsFunc(quoted, func(q *Line) bool {

@@ -55,10 +55,12 @@ func checkMajorityDown(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
+
 	missed := in.Events.last(func(l *Line) bool {
 		failsToReachThem := slices.Contains(c.Nodes, l.About) && l.isFailedContact()
 		return failsToReachThem || slices.Contains(c.Nodes, l.By) || l.lacksLeader()
 	})
+
 	// After a failed pre-vote, a node may go back to following the leader that is down.
 	led := in.Events.last(func(l *Line) bool { return l.namesLeader() && !slices.Contains(c.Nodes, l.About) })
 	return unless(led == nil || missed == nil || !in.Events.follows(led, missed), "a later line names a leader")
@@ -70,6 +72,7 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
+
 	failedAt, workedAt := map[[2]string]raftdiag.Stamp{}, map[[2]string]raftdiag.Stamp{}
 	in.Events.each(func(l *Line) bool {
 		isOfIncident := in.Since == nil || l.To >= phrase.DecodeStamp(in.Since)
@@ -82,6 +85,7 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 			workedAt[link] = max(workedAt[link], l.To)
 		}
 	})
+
 	for link, at := range failedAt {
 		if at >= workedAt[link] {
 			return ""
@@ -100,6 +104,7 @@ func checkRepair(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {
 		return ""
 	}
+
 	return unless(!slices.ContainsFunc(c.Nodes, func(n string) bool {
 		return in.Events.last(func(l *Line) bool { return l.By == n || l.About == n }) == nil
 	}), "no line is about the node")

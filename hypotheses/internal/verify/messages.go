@@ -16,6 +16,7 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 	isAppend := func(p raftdiag.PairRow) bool {
 		return slices.Contains([]string{raftdiag.MsgApp.String(), raftdiag.MsgHeartbeat.String(), raftdiag.MsgSnap.String()}, p.Type)
 	}
+
 	switch point := *in.FailurePoint; {
 	case len(ledgers.Pairs) == 0:
 		return ""
@@ -72,19 +73,23 @@ func checkStuckEntry(in *Input, point string) string {
 	if e.IsTentative {
 		return "the entry has not waited long enough to count as stuck"
 	}
+
 	if slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool {
 		return e.Leader != nil && n.Node == *e.Leader && n.Commit != nil && *n.Commit >= *e.Index
 	}) {
 		return "the leader's commit index covers the entry"
 	}
+
 	voters, matched := 0, 0
 	for _, f := range e.Followers {
 		if f.Voter {
-			if voters++; f.Status == "passed" {
+			voters++
+			if f.Status == "passed" {
 				matched++
 			}
 		}
 	}
+
 	isJoint := slices.ContainsFunc(in.Group.Members, func(m raftdiag.MemberState) bool { return m.Joint != "" })
 	switch {
 	case voters == 0 || isJoint:

@@ -17,6 +17,7 @@ func checkQuorumLost(in *Input, _ raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
+
 	isReport := func(l *Line) bool {
 		return l.lacksLeader() || l.is(raftdiag.RequestFailed, raftdiag.CommitStuck) || l.isFailedContact()
 	}
@@ -25,6 +26,7 @@ func checkQuorumLost(in *Input, _ raftdiag.Claim) string {
 		level := l.symptom().Level
 		return level != raftdiag.UnknownLevel && level <= raftdiag.Info && !l.lacksLeader()
 	}
+
 	isSilent := n == 0 && in.Claim != nil // the headline is about nodes that never campaign
 	warning := in.Events.last(func(l *Line) bool { return isReport(l) && !isRoutine(l) })
 	return unless(isSilent || span >= in.Events.Timeout || warning != nil, "no member keeps reporting that it has no leader or no majority")
@@ -38,6 +40,7 @@ func checkNoLeader(in *Input, c raftdiag.Claim) string {
 	if reason := checkQuorumLost(in, c); reason != "" {
 		return reason
 	}
+
 	for _, n := range c.Nodes {
 		missed := in.Events.last(func(l *Line) bool {
 			if l.By != n {
@@ -50,6 +53,7 @@ func checkNoLeader(in *Input, c raftdiag.Claim) string {
 			return "a later line names a leader"
 		}
 	}
+
 	missed, led := in.Events.last((*Line).lacksLeader), in.Events.last((*Line).namesLeader)
 	isLed := missed != nil && led != nil && in.Events.follows(led, missed)
 	return unless(in.Scope != raftdiag.ClusterScope || !isLed, "a later line names a leader")
@@ -76,12 +80,14 @@ func checkFine(in *Input, _ raftdiag.Claim) string {
 		}
 		return m.Status == raftdiag.MemberUnreachable && m.Voter
 	}
+
 	if slices.ContainsFunc(in.Group.Members, isDown) {
 		return "a member is down or unreachable"
 	}
 	if in.Events == nil {
 		return ""
 	}
+
 	isOpen, isStopping := map[string]bool{}, map[string]bool{}
 	in.Events.each(func(*Line) bool { return true }, func(l *Line) {
 		switch {
@@ -129,6 +135,7 @@ func checkCrashLoop(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
+
 	runs, isNewRun := 0, true
 	in.Events.each(func(l *Line) bool { return slices.Contains(c.Nodes, l.By) }, func(l *Line) {
 		if l.Sign == raftdiag.StartedUp {
@@ -145,10 +152,12 @@ func checkProven(in *Input, _ raftdiag.Claim) string {
 	if in.Events == nil || len(in.Proof) != 1 {
 		return unless(len(in.Proof) > 0 || in.Events == nil, "no line is quoted")
 	}
+
 	quoted := in.Events.findQuoted(in.Proof)
 	if len(quoted) != 1 {
 		return ""
 	}
+
 	q := quoted[0]
 	level := q.symptom().Level
 	isWarning := level <= raftdiag.Warn && (level != raftdiag.UnknownLevel || q.symptom().Trouble == raftdiag.UnclearTrouble)
@@ -156,6 +165,7 @@ func checkProven(in *Input, _ raftdiag.Claim) string {
 	if class := q.symptom().Trouble; level == raftdiag.Warn && (class == raftdiag.DiskFull || class == raftdiag.DiskBroken) {
 		return "" // the operating system states the fault
 	}
+
 	n, _ := in.Events.count(func(l *Line) bool { return l.By == q.By && (l.Sign == q.Sign || l.Sign == raftdiag.Died) })
 	return unless(!isWarning || !isRetried || n > 1, "it rests on one warning that the system retries")
 }

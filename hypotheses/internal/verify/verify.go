@@ -58,9 +58,11 @@ func (in *Input) FindFailure() *Failure {
 	if in.Claim != nil {
 		claims = slices.Insert(claims, 0, *in.Claim)
 	}
+
 	for i, c := range claims {
 		if check := checks[c.Kind]; check != nil { // a stored report may have a kind of a later release
-			if c.Reason = check(in, c); c.Reason != "" {
+			c.Reason = check(in, c)
+			if c.Reason != "" {
 				return &Failure{c, i == 0 && in.Claim != nil}
 			}
 		}

@@ -118,6 +118,7 @@ func (e *Entry) Answer(p *timeline.Place, g timeline.Gate) timeline.Answer {
 	if p.Marks[g].Answer == timeline.Yes {
 		return timeline.Yes
 	}
+
 	for h := timeline.Sent; h <= g; h++ {
 		if p.Marks[h].Answer == timeline.No {
 			return timeline.No
@@ -154,6 +155,7 @@ func (e *Entry) GhostVoters() []*timeline.Place {
 	if e.Voters.From != "config" {
 		return nil
 	}
+
 	var out []*timeline.Place
 	others := 0
 	for i := range e.Places {
@@ -171,6 +173,7 @@ func (e *Entry) GhostVoters() []*timeline.Place {
 			out = append(out, p)
 		}
 	}
+
 	if others == 0 {
 		return nil
 	}

@@ -34,11 +34,13 @@ func (e *Entry) FindGate() Ruling {
 		return Ruling{Point: catalogue.NoQuorum, Gate: timeline.Matched, Because: gone,
 			Why: fmt.Sprintf("%s %s down, so no quorum can form", phrase.NodeIDs(NodesOf(gone)), phrase.Plural(len(gone), "is", "are"))}
 	}
+
 	if ghosts := e.GhostVoters(); e.LacksQuorumWithout(ghosts) {
 		return Ruling{Point: catalogue.NoQuorum, Gate: timeline.Matched, Because: ghosts,
 			Why: fmt.Sprintf("the configuration includes %s, which never %s",
 				phrase.NodeIDs(NodesOf(ghosts)), phrase.Plural(len(ghosts), "appears", "appear"))}
 	}
+
 	pending := timeline.NumGates
 	for g := timeline.Sent; g <= timeline.Matched; g++ {
 		v := e.Vote(g)
@@ -51,12 +53,14 @@ func (e *Entry) FindGate() Ruling {
 			if g == timeline.Matched && !e.Voters.Printed() && e.someFollowerMatches() {
 				return Ruling{From: g, To: timeline.Committed, Why: "the voters are not logged, and some Progress rows may belong to learners"}
 			}
+
 			if refused := e.refusingVoters(); len(refused) > 0 && g == timeline.Received && !e.LacksQuorumWithout(e.stoppedExcept(g, refused)) {
 				return Ruling{From: g, To: timeline.Matched,
 					Why: fmt.Sprintf("%s %s connections; to find out whether %s down or unreachable, check %s own log",
 						phrase.NodeIDs(NodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"),
 						phrase.Plural(len(refused), "it is", "they are"), phrase.Plural(len(refused), "its", "their"))}
 			}
+
 			if g == timeline.Matched && !e.hadTimeToStep() && !e.waitsForStorage() {
 				return Ruling{From: g, To: timeline.Committed,
 					Why: "responses that cover the entry arrived, but the log does not show whether the leader had time to process them"}
@@ -64,9 +68,11 @@ func (e *Entry) FindGate() Ruling {
 			return Ruling{Point: catalogue.PointAt(g), Gate: g, Because: e.StoppedAt(g)}
 		}
 	}
+
 	if pending < timeline.NumGates {
 		return Ruling{From: pending, To: timeline.Committed, Why: e.pendingWhy(pending)}
 	}
+
 	// A majority matches.
 	switch {
 	case e.Voters.From == "seen" && !e.Stall.Tenure.Lane.BeginsWithBoot(),

@@ -33,6 +33,7 @@ func (e *Entry) hadTimeToStep() bool {
 	if l == nil || e.Patience.Complete || !e.Stall.Open {
 		return true
 	}
+
 	var early []*timeline.Place
 	slow := l.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds // incoming messages queue up
 	for _, p := range e.StoppedAt(timeline.Matched) {
@@ -54,6 +55,7 @@ func (e *Entry) waitsForStorage() bool {
 	if storage, _ := e.CountSlowOperations(); storage < e.Patience.Rounds {
 		return false
 	}
+
 	for _, p := range e.StoppedAt(timeline.Matched) {
 		at, ok := e.firstAccept(p)
 		if row, turned := l.LoopRow(at, e.Stall.To); ok && (!turned || !l.Passed(e.Patience, 1, at, row.I+1)) {
@@ -95,6 +97,7 @@ func (e *Entry) MajorityAt() (int, bool) {
 			places = append(places, p.MatchAt)
 		}
 	}
+
 	slices.Sort(places)
 	for _, at := range places {
 		votes := map[raftdiag.NodeID]bool{}

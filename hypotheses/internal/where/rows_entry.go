@@ -245,7 +245,8 @@ func (x *entryRows) describeMissingQuorum(at, down followers) fact {
 }
 
 func (x *entryRows) describeMissingAppends(at followers) fact {
-	if n := at.count(appendsSent); at.count(appendsHeld).least > 0 {
+	n := at.count(appendsSent)
+	if at.count(appendsHeld).least > 0 {
 		return say("%s created %s %s for %s and sent none", x.leader, phrase.Count(n.total), x.Append, at.names()).counting(0).outOf(n.total)
 	}
 	return say("%s sent 0 %s with %s to %s", x.leader, x.Append, x.name, at.names()).counting(0)

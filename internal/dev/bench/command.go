@@ -40,6 +40,7 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 	if c.processors > 0 {
 		cmd.Env = append(cmd.Env, "GOMAXPROCS="+strconv.Itoa(c.processors))
 	}
+
 	// Not the null device: grep sees that nobody reads it, and stops at the
 	// first match.
 	cmd.Stdout = io.Discard
@@ -51,6 +52,7 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 	if ctx.Err() != nil {
 		return s, errors.New("interrupted")
 	}
+
 	var exit *exec.ExitError
 	if errors.As(err, &exit) && c.ok != nil && c.ok(exit.ExitCode()) {
 		err = nil
@@ -58,6 +60,7 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 	if err != nil {
 		return s, fmt.Errorf("run %s: %w\n%s", c.name, err, strings.TrimSpace(stderr.String()))
 	}
+
 	s.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	s.peak = peak.Of(cmd.ProcessState)
 	s.speed = float64(c.bytes) / 1e6 / max(s.cpu.Seconds(), 1e-3)

@@ -53,24 +53,29 @@ func findMissingTools() (names []string) {
 func compareInput(ctx context.Context, o options, in input, dir string, stderr io.Writer) (c comparison, err error) {
 	fmt.Fprintf(stderr, "bench: %d MB of %s\n", o.size/1e6, in.name)
 	defer os.RemoveAll(dir)
+
 	files, size, err := in.write(o, dir)
 	if err != nil {
 		return c, fmt.Errorf("write the logs: %w", err)
 	}
+
 	var turns []*command
 	for _, bin := range o.bins {
 		args := append([]string{bin, "analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json")}, files...)
 		turns = append(turns, &command{name: filepath.Base(bin), args: args, processors: 1, bytes: size, ok: verdict})
 	}
+
 	for _, t := range tools {
 		if _, err := exec.LookPath(t.program); err == nil {
 			finds := func(code int) bool { return code == 0 || code == 1 && t.program == "rg" } // 1 is its code for no match
 			turns = append(turns, &command{name: t.name, args: append([]string{t.program}, t.args(in, files)...), bytes: size, ok: finds})
 		}
 	}
+
 	if err := runInTurn(ctx, o.runs, turns...); err != nil {
 		return c, err
 	}
+
 	ours := turns[0]
 	c = comparison{Input: in.name, Speed: ours.median(func(s sampleOf) float64 { return s.speed }), Peak: ours.medianPeak()}
 	for _, other := range turns[1:] {
@@ -92,10 +97,12 @@ func writeComparisons(b *bytes.Buffer, list []comparison, missing []string) {
 	if len(list) == 0 {
 		return
 	}
+
 	b.WriteString("\n## The CPU time of a diagnosis on one core, relative to other programs\n\n| logs | MB per CPU-second | peak MiB |")
 	for _, r := range list[0].Ratios {
 		fmt.Fprintf(b, " %s |", r.To)
 	}
+
 	b.WriteString("\n| --- |" + strings.Repeat(" ---: |", 2+len(list[0].Ratios)) + "\n")
 	for _, c := range list {
 		fmt.Fprintf(b, "| %s | %.0f | %d |", c.Input, c.Speed, c.Peak>>20)
@@ -104,6 +111,7 @@ func writeComparisons(b *bytes.Buffer, list []comparison, missing []string) {
 		}
 		b.WriteString("\n")
 	}
+
 	if len(missing) > 0 {
 		fmt.Fprintf(b, "\nNot installed here: %s.\n", strings.Join(missing, ", "))
 	}

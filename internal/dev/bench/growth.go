@@ -58,9 +58,11 @@ func loads(size int64) []load {
 }
 
 func (l load) write(o options, dir string) error {
-	if o.size = l.size; l.groups > 0 {
+	o.size = l.size
+	if l.groups > 0 {
 		o.groups = l.groups
 	}
+
 	files, _, err := l.logs(o, dir)
 	for _, name := range files {
 		if err == nil && l.filesOfNode > 0 {
@@ -97,9 +99,11 @@ func measureGrowth(ctx context.Context, o options, dir string, stderr io.Writer)
 			pair[i] = &command{name: "raftdiag analyze, " + l.String(), bytes: o.size, ok: verdict,
 				args: []string{o.bins[0], "analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json"), logs}}
 		}
+
 		if err := runInTurn(ctx, o.runs, pair[:]...); err != nil {
 			return nil, err
 		}
+
 		list = append(list, growth{l.String(), relative(pair[0], pair[1]), pair[1].medianPeak()})
 		if err := os.RemoveAll(dir); err != nil {
 			return nil, err

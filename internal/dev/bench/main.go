@@ -135,6 +135,7 @@ func (r *result) measureSpeed(ctx context.Context, o options, dir string, stderr
 		}
 		r.Forms = append(r.Forms, m)
 	}
+
 	o.size /= 5
 	for _, in := range inputs {
 		c, err := compareInput(ctx, o, in, filepath.Join(dir, "compared"), stderr)
@@ -143,6 +144,7 @@ func (r *result) measureSpeed(ctx context.Context, o options, dir string, stderr
 		}
 		r.Compared = append(r.Compared, c)
 	}
+
 	r.Missing = findMissingTools()
 	return nil
 }
@@ -153,6 +155,7 @@ func parseSize(s string) (int64, error) {
 		name string
 		size float64
 	}{{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}, {"GB", 1e9}, {"MB", 1e6}, {"kB", 1e3}, {"KB", 1e3}, {"B", 1}, {"", 1}}
+
 	for _, u := range units {
 		digits, ok := strings.CutSuffix(s, u.name)
 		if !ok {
@@ -185,6 +188,7 @@ func generate(o options, form loggen.Form, dir string) (files []string, stats lo
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, stats, err
 	}
+
 	var outs [loggen.Nodes + 1]*os.File
 	for id := 1; id <= loggen.Nodes; id++ {
 		name := filepath.Join(dir, fmt.Sprintf("node%d.log", id))
@@ -196,6 +200,7 @@ func generate(o options, form loggen.Form, dir string) (files []string, stats lo
 		outs[id] = f
 		files = append(files, name)
 	}
+
 	stats, err = loggen.Write(loggen.Config{Seed: 1, Form: form, Groups: o.groups, Size: o.size}, func(id int) io.Writer { return outs[id] })
 	return files, stats, err
 }
@@ -210,10 +215,12 @@ func sample(file, to string) (size int64, err error) {
 		return 0, err
 	}
 	defer in.Close()
+
 	out, err := os.Create(to)
 	if err != nil {
 		return 0, err
 	}
+
 	w := bufio.NewWriter(out)
 	for r := bufio.NewReader(in); size < sampleSize; {
 		line, err := r.ReadSlice('\n')
@@ -276,6 +283,7 @@ func measureForm(ctx context.Context, o options, form loggen.Form, dir string, s
 		} else {
 			fmt.Fprintf(stderr, "bench: run %d of %d\n", run, o.runs)
 		}
+
 		var yardstick sampleOf
 		for _, c := range turns {
 			s, err := c.run(ctx)
@@ -308,6 +316,7 @@ func readReport(file string) (events int64, verdict string, err error) {
 	if err != nil {
 		return 0, "", fmt.Errorf("read the report of analyze: %w", err)
 	}
+
 	var r struct {
 		Verdict *string `json:"verdict"`
 		Inputs  []struct {
@@ -316,15 +325,18 @@ func readReport(file string) (events int64, verdict string, err error) {
 			Error  *string `json:"error"`
 		} `json:"inputs"`
 	}
+
 	if err := json.Unmarshal(data, &r); err != nil {
 		return 0, "", fmt.Errorf("read the report of analyze: %w", err)
 	}
+
 	for _, in := range r.Inputs {
 		if in.Error != nil && *in.Error != "" {
 			return 0, "", fmt.Errorf("analyze could not read %s: %s", in.Source, *in.Error)
 		}
 		events += in.Events
 	}
+
 	if events == 0 || r.Verdict == nil {
 		return 0, "", errors.New("analyze found no events in the logs (hint: is -bin raftdiag?)")
 	}

@@ -69,6 +69,7 @@ func (m *formResult) sum(turns []*command, one, two *command) {
 		if seen[c] {
 			continue
 		}
+
 		seen[c] = true
 		r := commandResult{
 			Name:  c.name,
@@ -78,12 +79,14 @@ func (m *formResult) sum(turns []*command, one, two *command) {
 			Wall:  c.median(func(s sampleOf) float64 { return s.wall.Seconds() }),
 			Peak:  c.medianPeak(),
 		}
+
 		r.WallSpeed = float64(c.bytes) / 1e6 / r.Wall
 		m.Commands = append(m.Commands, r)
 	}
 
 	add := func(b bar, known bool) {
-		if met := b.Value <= b.Bar; known {
+		met := b.Value <= b.Bar
+		if known {
 			if b.Least {
 				met = b.Value >= b.Bar
 			}
@@ -117,10 +120,12 @@ func (r *result) markdown(w io.Writer) error {
 	if r.Load != "" {
 		fmt.Fprintf(&b, ", load %s before the first run", r.Load)
 	}
+
 	fmt.Fprintf(&b, ".\nMedians of %d runs, the commands in turn. MB is 10^6 bytes.\n", r.Runs)
 	if r.Processors < 2 {
 		b.WriteString("There is one processor: the figures for two cores show the cost of two threads on it.\n")
 	}
+
 	for _, m := range r.Forms {
 		fmt.Fprintf(&b, "\n## %s: %s MB, %s lines, %s events, verdict %s\n\n",
 			m.Form, phrase.Count(m.Bytes/1e6), phrase.Count(m.Lines), phrase.Count(m.Events), m.Verdict)
@@ -133,12 +138,14 @@ func (r *result) markdown(w io.Writer) error {
 			}
 			fmt.Fprintf(&b, "| %s | %.0f | %.3f | %.0f | %.2f | %.2f | %s |\n", c.Name, c.Speed, c.Ratio, c.WallSpeed, c.CPU, c.Wall, peak)
 		}
+
 		b.WriteString("\n| bar | measured | wanted | |\n| --- | ---: | ---: | --- |\n")
 		for _, x := range m.Bars {
 			wanted, met := "at most ", "not met"
 			if x.Least {
 				wanted = "at least "
 			}
+
 			value := strconv.FormatFloat(x.Value, 'f', decimals(x.Bar), 64)
 			switch {
 			case x.Met == nil:
@@ -146,15 +153,18 @@ func (r *result) markdown(w io.Writer) error {
 			case *x.Met:
 				met = "met"
 			}
+
 			if x.Note != "" {
 				met += " (" + x.Note + ")"
 			}
 			fmt.Fprintf(&b, "| %s | %s | %s%v | %s |\n", x.Name, value, wanted, x.Bar, met)
 		}
+
 		if len(m.Notes) > 0 {
 			fmt.Fprintf(&b, "\nNote: %s.\n", strings.Join(m.Notes, "; "))
 		}
 	}
+
 	growths(&b, r.Growth)
 	writeComparisons(&b, r.Compared, r.Missing)
 	_, err := w.Write(b.Bytes())

@@ -45,6 +45,7 @@ func UnpackLogs(t *testing.T, path string) (paths []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	dir := t.TempDir()
 	for _, f := range archive.Files {
 		if slices.Contains([]string{"want", "args"}, f.Name) {

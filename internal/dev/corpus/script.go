@@ -33,26 +33,32 @@ func (s *script) run(t *testing.T, lines []string) {
 		if line == "" || strings.HasPrefix(line, "#") {
 			continue
 		}
+
 		if n, ok := strings.CutPrefix(line, "repeat "); ok {
 			times, err := strconv.Atoi(n)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			end := i + 1
 			for strings.TrimSpace(lines[end]) != "end" {
 				end++
 			}
+
 			for range times {
 				s.run(t, lines[i+1:end])
 				s.now += 100_000_000
 			}
+
 			i = end
 			continue
 		}
+
 		if name, ok := strings.CutPrefix(line, "file "); ok {
 			s.file = name
 			continue
 		}
+
 		if text, ok := strings.CutPrefix(line, "sleep "); ok {
 			d, err := time.ParseDuration(text)
 			if err != nil {
@@ -88,18 +94,22 @@ func (s *script) line(t *testing.T, line string) {
 			}
 		}
 	}
+
 	raw, err := json.Marshal(obj)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var e raftdiag.Event
 	if err := e.UnmarshalJSON(raw); err != nil {
 		t.Fatalf("%s: %v", line, err)
 	}
+
 	src := cmp.Or(s.file, "n"+fields[0])
 	if s.feeds[src] == nil {
 		s.feeds[src] = s.store.Open(src, len(s.feeds))
 	}
+
 	s.now += 1_000_000
 	s.lines[src]++
 	e.Time, e.Pos = s.now, raftdiag.Position{Source: src, Line: s.lines[src]}

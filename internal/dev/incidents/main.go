@@ -92,6 +92,7 @@ func one(ctx context.Context, dir string, c cluster.FaultInfo, seed uint64) erro
 	if err != nil {
 		return err
 	}
+
 	run, err := plan.Do(ctx)
 	if err != nil {
 		return err
@@ -105,6 +106,7 @@ func one(ctx context.Context, dir string, c cluster.FaultInfo, seed uint64) erro
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
+
 	none, _ := lab.DamageByName("none")
 	for _, f := range run.Logs(none) {
 		name, data := f.Name, f.Data
@@ -122,10 +124,12 @@ func one(ctx context.Context, dir string, c cluster.FaultInfo, seed uint64) erro
 			}
 			name, data = name+".gz", b.Bytes()
 		}
+
 		if err := os.WriteFile(filepath.Join(dir, name), data, 0o666); err != nil {
 			return err
 		}
 	}
+
 	expect := run.Expect()
 	text, err := expect.JSON()
 	if err != nil {
@@ -149,6 +153,7 @@ func readme(run *lab.Run, expect lab.Expected) string {
 	if point == "none" {
 		point = "none, since no write fails"
 	}
+
 	fmt.Fprintf(&b, "Expected: verdict %s; failure point %s; cause %s.\n", verdicts(expect), point, strings.Join(g.Causes, " or "))
 	if len(g.NotConfirmed) > 0 {
 		fmt.Fprintf(&b, "Must not be confirmed: %s.\n", strings.Join(g.NotConfirmed, ", "))

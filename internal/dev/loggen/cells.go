@@ -38,6 +38,7 @@ func (c *cell) Write(lines []byte) (int, error) {
 		if lines[i] != '"' {
 			continue
 		}
+
 		switch {
 		case lines[i+2] == '"' && lines[i+1] >= '1' && lines[i+1] <= '0'+Nodes: // ids are strings, and no other value has one digit
 			out = append(out, lines[from:i+1]...)
@@ -51,6 +52,7 @@ func (c *cell) Write(lines []byte) (int, error) {
 			from = i + 1
 		}
 	}
+
 	out = append(out, lines[from:]...)
 	c.buf = out
 	if _, err := c.to.Write(out); err != nil {

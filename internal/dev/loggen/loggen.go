@@ -73,6 +73,7 @@ func Write(c Config, out func(id int) io.Writer) (Stats, error) {
 	if c.Size <= 0 {
 		c.Size = 1 << 20
 	}
+
 	c.Stuck = cmp.Or(c.Stuck, 0.6)
 	c.Loss = cmp.Or(c.Loss, 0.002)
 	c.Noise = cmp.Or(c.Noise, 0.04)
@@ -80,6 +81,7 @@ func Write(c Config, out func(id int) io.Writer) (Stats, error) {
 	for id := 1; id <= Nodes; id++ {
 		g.nodes[id] = newWriter(g, id, out(id))
 	}
+
 	switch c.Form {
 	case Events:
 		g.voice = &eventVoice{}
@@ -93,6 +95,7 @@ func Write(c Config, out func(id int) io.Writer) (Stats, error) {
 	default:
 		g.serve(servers[c.Form])
 	}
+
 	for _, n := range g.nodes[1:] {
 		n.flush()
 		g.stats.Bytes += n.bytes
@@ -215,9 +218,11 @@ func (g *generator) run() {
 			g.now += 3e3
 		}
 	}
+
 	for i := range g.groups {
 		g.elect(&g.groups[i])
 	}
+
 	cycle := max(g.config.Groups, spacing)
 	threshold := int64(g.config.Stuck * float64(g.config.Size))
 	for s := 0; ; s++ {
@@ -225,9 +230,11 @@ func (g *generator) run() {
 		for _, n := range g.nodes[1:] {
 			written += n.bytes + int64(len(n.buf))
 		}
+
 		if written >= g.config.Size {
 			return
 		}
+
 		g.stuck = g.config.Stuck < 1 && written >= threshold
 		for phase := 0; phase < phases && phase <= s; phase++ {
 			if i := (s - phase) % cycle; i < len(g.groups) {
@@ -248,6 +255,7 @@ func (g *generator) elect(gr *group) {
 	for i, f := range gr.followers() {
 		votes[i] = message{kind: vote, from: l, to: f, term: gr.term, logTerm: gr.term - 1, index: gr.base, hasIndex: true}
 	}
+
 	g.send(gr, l, votes[:]...)
 	for _, m := range votes {
 		g.now += 20e3
@@ -258,6 +266,7 @@ func (g *generator) elect(gr *group) {
 		g.now += 20e3
 		g.receive(n, gr, answer)
 	}
+
 	g.voice.role(n, gr, "Candidate", "Leader", gr.term, l)
 	g.propose(gr)
 	for phase := 1; phase < phases; phase++ {
@@ -274,7 +283,8 @@ func (g *generator) phase(gr *group, phase int) {
 	case 0:
 		gr.rounds++
 		isStuck := g.stuck && l == 1
-		if gr.beat = g.rand.IntN(4) == 0 || isStuck && g.rand.IntN(2) == 0; gr.beat {
+		gr.beat = g.rand.IntN(4) == 0 || isStuck && g.rand.IntN(2) == 0
+		if gr.beat {
 			g.beat(gr)
 		} else {
 			g.propose(gr)
@@ -296,6 +306,7 @@ func (g *generator) phase(gr *group, phase int) {
 		g.stepResponses(gr, f[0])
 		g.stepResponses(gr, f[1])
 	}
+
 	if g.config.Noise > 0 {
 		// A phase writes about four lines.
 		if g.rand.Float64() < 4*g.config.Noise {
@@ -312,10 +323,12 @@ func (g *generator) propose(gr *group) {
 	if own.last == own.commit {
 		gr.since = g.now
 	}
+
 	own.last++
 	if size := gr.sizeAt(own.last); size > 0 {
 		g.voice.proposed(n, gr, size, own.last)
 	}
+
 	g.voice.ready(n, gr, own, Nodes-1, 1, 0)
 	g.voice.log(n, gr, own, 1)
 	g.broadcast(gr, app)
@@ -370,11 +383,13 @@ func (g *generator) follow(gr *group, id int) {
 			own.commit = max(own.commit, min(m.commit, m.index+m.entries))
 			answer.kind, answer.index, answer.hasIndex = appResp, m.index+m.entries, true
 		}
+
 		answer.commit = own.commit * b2u(m.kind == app)
 		g.voice.ready(n, gr, own, 1, appended, own.commit-before)
 		if appended > 0 {
 			g.voice.appended(n, gr, gr.term, own.last, appended)
 		}
+
 		g.send(gr, id, answer)
 		if own.commit > before {
 			g.voice.committed(n, gr, before+1, own.commit)
@@ -410,6 +425,7 @@ func (g *generator) stepResponses(gr *group, from int) {
 			p.next = max(p.next, p.match+1)
 		}
 	}
+
 	own.inbox = kept
 	// Three voters: the second highest match is committed.
 	f := gr.followers()
@@ -420,7 +436,8 @@ func (g *generator) stepResponses(gr *group, from int) {
 		g.broadcast(gr, app)
 		g.voice.committed(n, gr, before+1, commit)
 		g.voice.replied(n, gr, commit, g.now-gr.since)
-		if gr.since = g.now; own.last == commit {
+		gr.since = g.now
+		if own.last == commit {
 			gr.timedOut = commit
 		}
 	}
@@ -429,7 +446,8 @@ func (g *generator) stepResponses(gr *group, from int) {
 // giveUp times out a waiting client.
 func (g *generator) giveUp(gr *group) {
 	own := &gr.peers[gr.leader]
-	if gr.timedOut = max(gr.timedOut, own.commit); gr.timedOut < own.last && g.now-gr.since > clientTimeout {
+	gr.timedOut = max(gr.timedOut, own.commit)
+	if gr.timedOut < own.last && g.now-gr.since > clientTimeout {
 		gr.timedOut++
 		g.voice.timedOut(g.nodes[gr.leader], gr, gr.timedOut, clientTimeout)
 	}

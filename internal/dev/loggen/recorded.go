@@ -26,6 +26,7 @@ func ReadRecording(dir string) (Recording, error) {
 	if len(names) == 0 {
 		return nil, fmt.Errorf("read %s: no recorded logs", dir)
 	}
+
 	r := Recording{}
 	for _, name := range names {
 		text, err := readPacked(name)
@@ -75,6 +76,7 @@ func (r Recording) Prolong(dir string, size int64) (files []string, written int6
 			}
 		}
 	}
+
 	heads, tails, round := map[string]string{}, map[string]string{}, 0
 	for name, lines := range r {
 		cut := slices.IndexFunc(lines, func(line string) bool { at, _ := parseTimestamp(line); return end.Sub(at) < period })
@@ -84,12 +86,14 @@ func (r Recording) Prolong(dir string, size int64) (files []string, written int6
 		heads[name], tails[name] = strings.Join(lines[:cut], ""), strings.Join(lines[cut:], "")
 		round += len(tails[name])
 	}
+
 	if end.IsZero() {
 		return nil, 0, errors.New("prolong a recording: it has no stamps")
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, 0, err
 	}
+
 	rounds := int(size)/round + 1
 	for name := range r {
 		file := filepath.Join(dir, name)
@@ -98,6 +102,7 @@ func (r Recording) Prolong(dir string, size int64) (files []string, written int6
 		}
 		files, written = append(files, file), written+int64(len(heads[name])+rounds*len(tails[name]))
 	}
+
 	slices.Sort(files)
 	return files, written, nil
 }
@@ -108,20 +113,24 @@ func writeRounds(file, head, tail string, rounds int) error {
 	if err != nil {
 		return err
 	}
+
 	places := map[string][]int{}
 	for _, span := range timestampPattern.FindAllStringIndex(tail, -1) {
 		places[tail[span[0]:span[1]]] = append(places[tail[span[0]:span[1]]], span[0])
 	}
+
 	type stamp struct {
 		at     time.Time
 		layout string
 		places []int
 	}
+
 	var stamps []stamp
 	for text, list := range places {
 		at, layout := parseTimestamp(text)
 		stamps = append(stamps, stamp{at, layout, list})
 	}
+
 	w, text := bufio.NewWriterSize(f, 1<<16), []byte(tail)
 	w.WriteString(head)
 	for i := range rounds {

@@ -118,10 +118,13 @@ func (w *writer) line(layout, text string) {
 	at := time.Unix(0, w.tick()).UTC()
 	for {
 		before, rest, hole := strings.Cut(text, "%")
-		if w.str(before); !hole {
+		w.str(before)
+		if !hole {
 			break
 		}
-		switch text = rest[1:]; rest[0] {
+
+		text = rest[1:]
+		switch rest[0] {
 		case 't':
 			w.buf = at.AppendFormat(w.buf, layout)
 		case 'i':

@@ -51,11 +51,13 @@ func (w *writer) timestamp(opening string, digits int) {
 		w.second = second
 		w.head = time.Unix(second, 0).UTC().AppendFormat(append(append(w.head[:0], w.prefix...), opening...), "2006-01-02T15:04:05.")
 	}
+
 	w.buf = append(w.buf, w.head...)
 	fraction := at % 1e9
 	for range 9 - digits {
 		fraction /= 10
 	}
+
 	var d [9]byte
 	for i := digits - 1; i >= 0; i-- {
 		d[i] = byte('0' + fraction%10)
@@ -67,7 +69,8 @@ func (w *writer) timestamp(opening string, digits int) {
 // end ends a line.
 func (w *writer) end(closing string) {
 	w.buf = append(append(w.buf, closing...), '\n')
-	if w.lines++; len(w.buf) >= 1<<16 {
+	w.lines++
+	if len(w.buf) >= 1<<16 {
 		w.flush()
 	}
 }
@@ -182,12 +185,14 @@ func (v eventVoice) message(w *writer, g *group, kind string, m *message) {
 	if m.kind < vote {
 		w.num(`,"commit":`, m.commit)
 	}
+
 	if m.kind == app {
 		w.num(`,"entries":`, m.entries)
 		if m.entries > 0 {
 			w.num(`,"entry_term":`, m.term)
 		}
 	}
+
 	if m.kind == appResp || m.kind == voteResp {
 		w.flag(`,"reject":`, m.reject)
 		if m.reject {
@@ -227,7 +232,8 @@ func (v eventVoice) timedOut(w *writer, g *group, index uint64, waited int64) {
 
 func (eventVoice) noise(w *writer, r *rand.Rand) {
 	w.timestamp(`{"time":"`, 9)
-	if n := r.Uint64N(500); r.IntN(3) > 0 {
+	n := r.Uint64N(500)
+	if r.IntN(3) > 0 {
 		w.num(`Z","level":"INFO","msg":"http request","node":"`, uint64(w.id)).num(`","method":"GET","path":"/metrics","status":200,"took":"`, n).end(`.41ms"}`)
 	} else {
 		w.num(`Z","level":"DEBUG","msg":"compaction finished","source":{"function":"store.(*DB).compact","file":"store/compact.go","line":217},"tables":`, n).end(`}`)
@@ -266,6 +272,7 @@ func (v textVoice) ready(w *writer, g *group, own *peer, messages int, entries, 
 	if w.id == g.leader {
 		before = uint64(messages)
 	}
+
 	v.open(w, "ready() EXTRACTING for ").inGroup(g).num(": immediate_msgs=", before).num(", persisted_msgs=", uint64(messages)-before).
 		num(", entries=", entries).num(", committed=", committed).str(", soft_state=None, hard_state=")
 	if committed > 0 {

@@ -86,34 +86,42 @@ type score struct {
 // add counts a result and describes it. A panic has no part of its own, so it is right only if it is located in the changed function
 // or in one of the same part.
 func (s *score) add(m *mutant, r result) string {
-	if s.outcomes[r.outcome]++; r.outcome != failed {
+	s.outcomes[r.outcome]++
+	if r.outcome != failed {
 		return fmt.Sprintf("%-15s %s", [...]string{invalid: "invalid", survived: "survived"}[r.outcome], m)
 	}
 	if s.keys == nil {
 		s.keys = map[string]int{}
 	}
+
 	for _, part := range m.parts {
 		s.keys[part]++
 	}
+
 	d := r.first
 	if d == nil {
 		return fmt.Sprintf("%-15s %s", "no deviation", m)
 	}
+
 	grade, place, function, parts := "wrong", "elsewhere", "", d.Parts
 	if l := d.Location; l != nil {
 		// A stack frame has the form raft.(*Raft).apply.func1.
 		function = regexp.MustCompile(`(\.(func|gowrap)?\d+)+$`).ReplaceAllString(l.Function, "")
-		if function = function[strings.LastIndex(function, ".")+1:]; function == m.function && path.Base(l.File) == path.Base(m.file) {
+		function = function[strings.LastIndex(function, ".")+1:]
+		if function == m.function && path.Base(l.File) == path.Base(m.file) {
 			place = "located"
 			s.located++
 		}
 	}
+
 	if slices.Contains(parts, "panic") {
 		s.panics++
-		if parts, _ = namedParts(function); place == "located" {
+		parts, _ = namedParts(function)
+		if place == "located" {
 			parts = m.parts
 		}
 	}
+
 	if slices.ContainsFunc(parts, func(p string) bool { return slices.Contains(m.parts, p) }) {
 		grade = "right"
 		s.rightPart++

@@ -53,30 +53,36 @@ func measure(o options, out io.Writer) (err error) {
 	if o.program, err = filepath.Abs(o.program); err != nil {
 		return err
 	}
+
 	s, err := readSubject(o.dir)
 	if err != nil {
 		return err
 	}
+
 	all, err := s.mutants()
 	if err != nil {
 		return err
 	}
+
 	if r, err := s.try(o, nil); err != nil {
 		return err
 	} else if r.outcome != survived {
 		return fmt.Errorf("the unchanged package must be traced and pass its tests:\n%s", r.output)
 	}
+
 	total := len(all)
 	rand.New(rand.NewPCG(o.seed, 0)).Shuffle(total, func(i, j int) { all[i], all[j] = all[j], all[i] })
 	if o.sample > 0 {
 		all = all[:min(o.sample, total)]
 	}
+
 	var (
 		mu      sync.Mutex
 		running sync.WaitGroup
 		sum     score
 		slots   = make(chan struct{}, o.jobs)
 	)
+
 	for _, m := range all {
 		slots <- struct{}{}
 		running.Go(func() {
@@ -85,11 +91,13 @@ func measure(o options, out io.Writer) (err error) {
 			<-slots
 			mu.Lock()
 			defer mu.Unlock()
-			if err = errors.Join(err, cause); cause == nil {
+			err = errors.Join(err, cause)
+			if cause == nil {
 				fmt.Fprintln(out, sum.add(m, r))
 			}
 		})
 	}
+
 	running.Wait()
 	fmt.Fprintf(out, "\n%d of %d mutants, seed %d: %s", len(all), total, o.seed, &sum)
 	if sum.percent(sum.rightPart) < o.need {

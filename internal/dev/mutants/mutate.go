@@ -56,6 +56,7 @@ func (s *subject) mutants() (all []*mutant, err error) {
 			}
 		}
 	}
+
 	for _, f := range functions {
 		parts, file := partsOf(f, functions), fset.File(f.Pos())
 		if len(parts) == 0 {
@@ -71,6 +72,7 @@ func (s *subject) mutants() (all []*mutant, err error) {
 				parts: withCalled(parts, n)})
 		})
 	}
+
 	if len(all) == 0 {
 		return nil, fmt.Errorf("no function in %s implements a part of Raft", s.pkg)
 	}
@@ -86,6 +88,7 @@ func mutate(body ast.Node, source func(ast.Node) string, add func(n ast.Node, ch
 			}
 		}
 	}
+
 	ast.Inspect(body, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.CallExpr:

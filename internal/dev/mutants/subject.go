@@ -31,25 +31,30 @@ func readSubject(dir string) (*subject, error) {
 	if dir == "" {
 		return readOwnKV("examples")
 	}
+
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, err
 	}
+
 	cmd := exec.Command("go", "list", "-f", "{{.Root}}\n{{with .Module}}module{{end}}")
 	cmd.Dir = dir
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		return nil, fmt.Errorf("find the package in %s: %w\n%s", dir, err, out)
 	}
+
 	root, kind, _ := strings.Cut(string(out), "\n")
 	s := &subject{files: map[string][]byte{}, isGOPATH: root != "" && !strings.HasPrefix(kind, "module")}
 	if s.isGOPATH {
 		root = filepath.Join(root, "src")
 	}
+
 	root = cmp.Or(root, filepath.Dir(dir)) // with relative imports
 	if s.pkg, err = filepath.Rel(root, dir); err != nil {
 		return nil, err
 	}
+
 	s.pkg = filepath.ToSlash(s.pkg)
 	return s, s.read(root, ".")
 }
@@ -76,12 +81,14 @@ func readOwnKV(examples string) (*subject, error) {
 	if err := errors.Join(s.read(examples, "ownkv"), s.read(examples, "internal/kv")); err != nil {
 		return nil, fmt.Errorf("read the example (hint: run from the root of the repository): %w", err)
 	}
+
 	delete(s.files, "ownkv/trace.go")
 	tracing := regexp.MustCompile(`(?m)^.*(// raftdiag$|rafttrace).*`)
 	for name, text := range s.files {
 		// Only the trace calls use the sender.
 		s.files[name] = bytes.ReplaceAll(tracing.ReplaceAll(text, nil), []byte("from, term := "), []byte("_, term := "))
 	}
+
 	s.files["go.mod"] = []byte("module github.com/raftdiag/raftdiag/examples\n\ngo 1.26.0\n")
 	return s, nil
 }
@@ -113,6 +120,7 @@ func (s *subject) try(o options, m *mutant) (r result, err error) {
 		return r, err
 	}
 	defer abort.RemoveAll(tmp)
+
 	root, results := filepath.Join(tmp, "src"), filepath.Join(tmp, "results") // the course's tester looks for src
 	for name, text := range s.files {
 		if m != nil && name == m.file {
@@ -123,19 +131,24 @@ func (s *subject) try(o options, m *mutant) (r result, err error) {
 			return r, err
 		}
 	}
+
 	if err := os.Mkdir(results, 0o777); err != nil {
 		return r, err
 	}
+
 	timeout, report := "10m", filepath.Join(results, "report.json")
 	if o.dir == "" {
 		timeout = "20s" // the example's clock is simulated, so this is an endless loop
 	}
+
 	cmd := exec.Command(o.program, append([]string{"run", "--trace", "-o", "json=" + report, "--",
 		"go", "test", "-trimpath", "-vet=off", "-failfast", "-timeout", timeout}, o.testFlags...)...)
 	cmd.Dir = filepath.Join(root, s.pkg)
-	if cmd.Env = append(cmd.Environ(), "RAFTDIAG_ARTIFACTS="+results); s.isGOPATH {
+	cmd.Env = append(cmd.Environ(), "RAFTDIAG_ARTIFACTS="+results)
+	if s.isGOPATH {
 		cmd.Env = append(cmd.Env, "GOPATH="+tmp)
 	}
+
 	r.output, err = cmd.CombinedOutput()
 	switch _, hasFailed := errors.AsType[*exec.ExitError](err); {
 	case err != nil && !hasFailed:
@@ -146,10 +159,12 @@ func (s *subject) try(o options, m *mutant) (r result, err error) {
 		r.outcome = survived
 		return r, nil
 	}
+
 	r.outcome, r.first = failed, firstDeviation(report)
 	if o.keep == "" || m == nil {
 		return r, nil
 	}
+
 	kept := filepath.Join(o.keep, fmt.Sprintf("%s-%d-%d", path.Base(m.file), m.line, m.number))
 	return r, errors.Join(os.WriteFile(filepath.Join(results, "output.txt"), r.output, 0o666),
 		os.WriteFile(filepath.Join(results, "mutant.txt"), fmt.Appendln(nil, m), 0o666), os.CopyFS(kept, os.DirFS(results)))

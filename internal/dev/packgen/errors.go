@@ -14,12 +14,14 @@ func errorsFile() ([]byte, error) {
 	if _, err := systems.Builtin(systems.CommonPack).Decode("errors.yaml", &file); err != nil {
 		return nil, err
 	}
+
 	b := bytes.NewBufferString(header + `package errclass
 
 import "github.com/raftdiag/raftdiag/systems"
 
 // Table is errors.yaml. Callers must not change it.
 var Table = File`)
+
 	writeValue(b, reflect.ValueOf(file), 0)
 	b.WriteString("\n")
 	return bytes.Replace(b.Bytes(), []byte("[]errclass."), []byte("[]"), 1), nil

@@ -49,6 +49,7 @@ func listTested(root string) (map[raftdiag.System][]string, error) {
 		}
 		versions[name] = append(versions[name], truth.Version)
 	}
+
 	for _, l := range pinnedLibraries {
 		data, err := os.ReadFile(filepath.Join(root, l.file))
 		found := regexp.MustCompile(l.prefix + `(\d+\.\d+)`).FindSubmatch(data)
@@ -57,6 +58,7 @@ func listTested(root string) (map[raftdiag.System][]string, error) {
 		}
 		versions[l.system] = append(versions[l.system], string(found[1]))
 	}
+
 	for _, name := range systems.Names() {
 		remedies, err := systems.Builtin(name).Remedies()
 		if err != nil {
@@ -78,6 +80,7 @@ func testedFile(root string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	b := bytes.NewBufferString(header + "package tested\n\nimport \"github.com/raftdiag/raftdiag\"\n\n")
 	b.WriteString("var versions = map[raftdiag.System][]string{\n")
 	for _, name := range slices.Sorted(maps.Keys(versions)) {

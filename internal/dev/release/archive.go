@@ -33,17 +33,20 @@ func (r *release) archive(p platform, program string, documents []entry) (string
 	if err != nil {
 		return "", err
 	}
+
 	entries := append([]entry{{name: filepath.Base(program), data: data, executable: true}}, documents...)
 	command := strings.TrimSuffix(filepath.Base(program), ".exe")
 	name, pack := fmt.Sprintf("%s_%s_%s.tar.gz", command, r.Number(), p), writeTar
 	if p.OS == "windows" {
 		name, pack = fmt.Sprintf("%s_%s_%s.zip", command, r.Number(), p), writeZip
 	}
+
 	f, err := os.Create(r.publish(name))
 	if err != nil {
 		return "", err
 	}
 	defer f.Close()
+
 	if err := pack(f, entries, r.time); err != nil {
 		return "", fmt.Errorf("%s: %w", name, err)
 	}
@@ -56,6 +59,7 @@ func writeTar(w io.Writer, entries []entry, at time.Time) error {
 	if err != nil {
 		return err
 	}
+
 	t := tar.NewWriter(z)
 	for _, e := range entries {
 		err := t.WriteHeader(&tar.Header{
@@ -68,6 +72,7 @@ func writeTar(w io.Writer, entries []entry, at time.Time) error {
 			return err
 		}
 	}
+
 	if err := t.Close(); err != nil {
 		return err
 	}

@@ -21,28 +21,33 @@ func newRelease(version, out string) (*release, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if version == "" {
 		if version, err = git("describe", "--tags", "--always", "--dirty"); err != nil {
 			return nil, err
 		}
 	}
+
 	if !semver.IsValid(version) { // a commit without a tag
 		version = "v0.0.0-g" + version
 	}
 	if version != semver.Canonical(version) {
 		return nil, fmt.Errorf("version %s: want one like v1.2.3 or v1.2.3-rc.1", version)
 	}
+
 	if semver.Prerelease(version) == "" {
 		if err := checkModules(root, version); err != nil {
 			return nil, err
 		}
 	}
+
 	at := os.Getenv("SOURCE_DATE_EPOCH")
 	if at == "" {
 		if at, err = git("log", "-1", "--format=%ct"); err != nil {
 			return nil, err
 		}
 	}
+
 	seconds, err := strconv.ParseInt(at, 10, 64)
 	if err != nil {
 		return nil, fmt.Errorf("time of the commit: %w", err)
@@ -62,6 +67,7 @@ func empty(dir string) error {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
+
 	if len(files) > 0 {
 		if _, err := os.Stat(filepath.Join(dir, programsDir)); err != nil {
 			return fmt.Errorf("%s is not empty and holds no release", dir)
@@ -85,10 +91,12 @@ func checkModules(root, version string) error {
 		if err != nil {
 			return err
 		}
+
 		mod, err := modfile.ParseLax(file, data, nil)
 		if err != nil {
 			return err
 		}
+
 		for _, need := range mod.Require {
 			if strings.HasPrefix(need.Mod.Path+"/", module+"/") && semver.Compare(need.Mod.Version, version) > 0 {
 				return fmt.Errorf("%s requires %s %s, and this release is %s", file, need.Mod.Path, need.Mod.Version, version)
@@ -109,6 +117,7 @@ func (r *release) build(p platform, dir, command string) (string, error) {
 	if p.OS == "windows" {
 		name += ".exe"
 	}
+
 	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -buildid= -X main.version="+r.version, "-o", name, "./cmd/"+command)
 	cmd.Dir = filepath.Join(r.root, dir)
 	cmd.Env = append(os.Environ(), "GOOS="+p.OS, "GOARCH="+p.Arch, "CGO_ENABLED=0", "GOFLAGS=", "GOWORK=off", "GOAMD64=v1", "GOARM64=v8.0")
@@ -129,6 +138,7 @@ func (r *release) documents(program string) ([]entry, error) {
 		}
 		list = append(list, entry{name: name, data: data})
 	}
+
 	for _, printed := range []struct{ name, args string }{
 		{"completions/raftdiag.bash", "completion bash"},
 		{"completions/raftdiag.fish", "completion fish"},

@@ -60,10 +60,12 @@ func run(version, out, only string) error {
 	if err != nil {
 		return err
 	}
+
 	r, err := newRelease(version, out)
 	if err != nil {
 		return err
 	}
+
 	programs := map[platform]string{}
 	for _, p := range chosen {
 		fmt.Printf("build %s\n", p)
@@ -71,15 +73,18 @@ func run(version, out, only string) error {
 			return err
 		}
 	}
+
 	host := platform{runtime.GOOS, runtime.GOARCH}
 	if programs[host] == "" {
 		if programs[host], err = r.build(host, ".", "raftdiag"); err != nil {
 			return err
 		}
 	}
+
 	if r.shared, err = r.documents(programs[host]); err != nil {
 		return err
 	}
+
 	archives := map[platform]string{}
 	for _, p := range chosen {
 		if archives[p], err = r.archive(p, programs[p], r.shared); err != nil {
@@ -91,6 +96,7 @@ func run(version, out, only string) error {
 			}
 		}
 	}
+
 	fetchers, err := r.archiveFetch(chosen)
 	if err != nil {
 		return err
@@ -98,14 +104,17 @@ func run(version, out, only string) error {
 	if err := errors.Join(r.sbom("raftdiag", module, chosen, programs), r.sbom("raftdiag-fetch", module+"/fetch", chosen, fetchers)); err != nil {
 		return err
 	}
+
 	if len(chosen) == len(platforms) { // a manifest names the archives of all
 		if err := r.manifests(archives); err != nil {
 			return err
 		}
 	}
+
 	if err := r.checksums(); err != nil {
 		return err
 	}
+
 	fmt.Printf("%s: %d files in %s\n", r.version, len(r.made), r.out)
 	return nil
 }
@@ -134,6 +143,7 @@ func choose(only string) ([]platform, error) {
 	if only == "" {
 		return platforms, nil
 	}
+
 	var chosen []platform
 	for name := range strings.SplitSeq(only, ",") {
 		i := slices.IndexFunc(platforms, func(p platform) bool { return p.String() == name })

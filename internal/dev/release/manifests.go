@@ -19,12 +19,14 @@ func (r *release) manifests(archives map[platform]string) error {
 		},
 		"sha256": func(os, arch string) (string, error) { return r.sha256(archives[platform{os, arch}]) },
 	}
+
 	for _, name := range []string{"raftdiag.rb", "raftdiag.yaml"} {
 		source := filepath.Join(r.root, "internal/dev/packaging", name+".tmpl")
 		t, err := template.New(name + ".tmpl").Funcs(funcs).Option("missingkey=error").ParseFiles(source)
 		if err != nil {
 			return err
 		}
+
 		var b bytes.Buffer
 		if err := t.Execute(&b, struct {
 			Tag, Number, Module string
@@ -32,6 +34,7 @@ func (r *release) manifests(archives map[platform]string) error {
 		}{r.version, r.Number(), module, platforms}); err != nil {
 			return err
 		}
+
 		if err := os.WriteFile(r.publish(name), b.Bytes(), 0o644); err != nil {
 			return err
 		}

@@ -29,6 +29,7 @@ func (r *release) packages(p platform, program string) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
+
 	for _, kind := range []struct {
 		name     string
 		packager nfpm.Packager
@@ -40,10 +41,12 @@ func (r *release) packages(p platform, program string) error {
 		if err := nfpm.PrepareForPackager(info, kind.name); err != nil {
 			return err
 		}
+
 		var b bytes.Buffer
 		if err := kind.packager.Package(info, &b); err != nil {
 			return fmt.Errorf("%s for %s: %w", kind.name, p, err)
 		}
+
 		name := fmt.Sprintf("raftdiag_%s_%s.%s", r.Number(), p, kind.name)
 		if err := os.WriteFile(r.publish(name), b.Bytes(), 0o644); err != nil {
 			return err
@@ -64,16 +67,19 @@ func (r *release) info(p platform, program, dir, kind string) (*nfpm.Info, error
 		if kind == "rpm" && e.name == "completions/raftdiag.zsh" {
 			to = "/usr/share/zsh/site-functions/_raftdiag"
 		}
+
 		data := e.data
 		if filepath.Ext(to) == ".gz" {
 			data = compressed(data)
 		}
+
 		from := filepath.Join(dir, fmt.Sprint(i))
 		if err := os.WriteFile(from, data, 0o644); err != nil {
 			return nil, err
 		}
 		contents = append(contents, &files.Content{Source: from, Destination: to, FileInfo: &files.ContentFileInfo{Mode: 0o644, MTime: r.time}})
 	}
+
 	return nfpm.WithDefaults(&nfpm.Info{
 		Name: "raftdiag", Arch: p.Arch, Platform: p.OS, Version: r.version, MTime: r.time, DisableGlobbing: true,
 		Section: "admin", Priority: "optional", Maintainer: "The raftdiag project", Homepage: "https://" + module, License: "Apache-2.0",

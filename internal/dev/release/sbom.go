@@ -42,19 +42,23 @@ func (r *release) sbom(command, ofModule string, chosen []platform, programs map
 			linked[c.Ref] = c
 		}
 	}
+
 	type metadata struct {
 		Timestamp string    `json:"timestamp"`
 		Component component `json:"component"`
 	}
+
 	type dependency struct {
 		Ref       string   `json:"ref"`
 		DependsOn []string `json:"dependsOn"`
 	}
+
 	refs := slices.Sorted(maps.Keys(linked))
 	components := make([]component, len(refs))
 	for i, ref := range refs {
 		components[i] = linked[ref]
 	}
+
 	self := goComponent("application", ofModule, r.version)
 	data, err := json.MarshalIndent(struct {
 		Format       string       `json:"bomFormat"`
@@ -66,6 +70,7 @@ func (r *release) sbom(command, ofModule string, chosen []platform, programs map
 	}{
 		"CycloneDX", "1.6", 1, metadata{r.time.Format("2006-01-02T15:04:05Z"), self}, components, []dependency{{self.Ref, refs}},
 	}, "", "  ")
+
 	if err != nil {
 		return err
 	}

@@ -109,10 +109,12 @@ var thirdParty = map[string][]string{
 // find returns the innermost listed folder that contains a package, and its layer. The layer is -1 if there is none.
 func (s stack) find(pkg string) (folder string, layer int) {
 	for {
-		if layer = slices.IndexFunc(s, func(l []string) bool { return slices.Contains(l, pkg) }); layer >= 0 {
+		layer = slices.IndexFunc(s, func(l []string) bool { return slices.Contains(l, pkg) })
+		if layer >= 0 {
 			return pkg, layer
 		}
-		if pkg = path.Dir(pkg); pkg == "." {
+		pkg = path.Dir(pkg)
+		if pkg == "." {
 			return "", -1
 		}
 	}

@@ -34,7 +34,8 @@ func followTutorial(t *testing.T, root, part, inPicture string) {
 			return
 		}
 		cmd := exec.Command("sh", "-c", command)
-		if cmd.Dir = dir; strings.HasPrefix(command, "go install ") {
+		cmd.Dir = dir
+		if strings.HasPrefix(command, "go install ") {
 			cmd.Dir = checkout
 		}
 		cmd.Env = append(cmd.Environ(), "GOBIN="+tools, "PATH="+tools+":"+os.Getenv("PATH"), defaultArtifacts,

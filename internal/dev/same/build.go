@@ -36,20 +36,24 @@ func openBuilds(work, base, oldPath, newPath string) (before, after *build, err 
 	if err != nil {
 		return nil, nil, err
 	}
+
 	if oldPath == "" {
 		if oldPath, err = compileCommit(cache, work, base); err != nil {
 			return nil, nil, err
 		}
 	}
+
 	if newPath == "" {
 		newPath = filepath.Join(work, "new.exe")
 		if err := compile(".", newPath); err != nil {
 			return nil, nil, err
 		}
 	}
+
 	if before, err = openBuild(cache, work, oldPath); err != nil {
 		return nil, nil, err
 	}
+
 	after, err = openBuild(cache, work, newPath)
 	return before, after, err
 }
@@ -60,6 +64,7 @@ func openCache() (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	cache = filepath.Join(cache, "raftdiag-same")
 	entries, _ := os.ReadDir(cache)
 	for _, e := range entries {
@@ -78,15 +83,18 @@ func compileCommit(cache, work, revision string) (string, error) {
 			revision = "HEAD"
 		}
 	}
+
 	commit, err := runTool(".", "git", "rev-parse", "--verify", revision+"^{commit}")
 	if err != nil {
 		return "", err
 	}
+
 	fmt.Fprintf(os.Stderr, "same: the base is %.7s\n", commit)
 	path := filepath.Join(cache, commit+".exe")
 	if _, err := os.Stat(path); err == nil {
 		return path, nil
 	}
+
 	source := filepath.Join(work, "base")
 	if _, err := runTool(".", "git", "archive", "--prefix=base/", "-o", source+".tar", commit); err != nil {
 		return "", err
@@ -94,6 +102,7 @@ func compileCommit(cache, work, revision string) (string, error) {
 	if _, err := runTool(work, "tar", "-xf", "base.tar"); err != nil {
 		return "", err
 	}
+
 	unfinished := fmt.Sprintf("%s.%d", path, os.Getpid()) // another run may build the same commit
 	if err := compile(source, unfinished); err != nil {
 		return "", err
@@ -123,16 +132,19 @@ func openBuild(cache, work, path string) (*build, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	binary, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
+
 	b := &build{hash: hashBytes(binary), work: work, known: map[string]map[string]string{}}
 	// A copy is run, so that the results match the hash even if the binary is rebuilt meanwhile.
 	b.path = filepath.Join(work, b.hash+".exe")
 	if err := os.WriteFile(b.path, binary, 0o755); err != nil {
 		return nil, err
 	}
+
 	b.results, b.pages = filepath.Join(cache, b.hash+".jsonl"), filepath.Join(cache, b.hash+".pages.json")
 	lines, _ := os.ReadFile(b.results) // a missing or damaged result is recomputed
 	for line := range bytes.Lines(lines) {
@@ -152,13 +164,16 @@ func (b *build) hashOutputs(in input) (map[string]string, error) {
 	if hashes, ok := b.known[r.Input]; ok {
 		return hashes, nil
 	}
+
 	outputs, err := b.run(in)
 	if err != nil {
 		return nil, err
 	}
+
 	for name, data := range outputs {
 		r.Outputs[name] = hashBytes(data)
 	}
+
 	f, err := os.OpenFile(b.results, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
 	if err != nil {
 		return nil, err
@@ -176,6 +191,7 @@ func (b *build) run(in input) (map[string][]byte, error) {
 	if err := errors.Join(os.RemoveAll(logs), os.RemoveAll(out), os.Mkdir(logs, 0o755), os.Mkdir(out, 0o755)); err != nil {
 		return nil, err
 	}
+
 	// Timestamps without a year take it from the file's modification time.
 	written := time.Date(2026, 12, 31, 0, 0, 0, 0, time.UTC)
 	for _, f := range in.files {
@@ -184,6 +200,7 @@ func (b *build) run(in input) (map[string][]byte, error) {
 			return nil, err
 		}
 	}
+
 	outputs := map[string][]byte{}
 	for name, args := range in.commands() {
 		var stdout, stderr bytes.Buffer
@@ -196,6 +213,7 @@ func (b *build) run(in input) (map[string][]byte, error) {
 		outputs[name] = stdout.Bytes()
 		outputs[name+".stderr"] = fmt.Appendf(stderr.Bytes(), "exit %d\n", cmd.ProcessState.ExitCode())
 	}
+
 	files, err := os.ReadDir(out)
 	for _, f := range files {
 		if outputs[f.Name()], err = os.ReadFile(filepath.Join(out, f.Name())); err != nil {

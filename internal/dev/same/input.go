@@ -76,12 +76,15 @@ func readCases(folders []string) ([]input, error) {
 			default:
 				return nil
 			}
+
 			if err != nil {
 				return fmt.Errorf("read the case %s: %w", path, err)
 			}
+
 			inputs = append(inputs, in.withVariants()...)
 			return next
 		})
+
 		if err != nil {
 			return nil, err
 		}
@@ -95,6 +98,7 @@ func readTextCase(path string) (input, error) {
 	if err != nil {
 		return input{}, err
 	}
+
 	unescape := strings.NewReplacer("<ESC>", "\x1b", "<NUL>", "\x00", "<CR>", "\r", "<BAD>", "\xff\xfe")
 	in := input{name: filepath.ToSlash(path)}
 	var names []string
@@ -113,6 +117,7 @@ func readTextCase(path string) (input, error) {
 			in.files, names = append(in.files, txtar.File{Name: f.Name, Data: []byte(text)}), append(names, f.Name)
 		}
 	}
+
 	if in.args == nil {
 		in.args = names
 	}
@@ -136,6 +141,7 @@ func readCaseFolder(folder string) (input, error) {
 	if in.extra, err = readExtraArgs(files); err != nil {
 		return input{}, fmt.Errorf("want.json: %w", err)
 	}
+
 	err = fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
 		isMetadata := isExpectation(name) || name == "README.md"
 		if err != nil || !d.Type().IsRegular() || isMetadata {
@@ -167,9 +173,11 @@ func (in input) withVariants() []input {
 	for _, f := range in.files {
 		half.files = append(half.files, txtar.File{Name: f.Name, Data: cutInHalf(f.Data)})
 	}
+
 	if len(in.files) < 2 {
 		return []input{in, half}
 	}
+
 	one := input{name: in.name + " (one log)", extra: in.extra, files: in.files[:1]}
 	one.args = slices.DeleteFunc(slices.Clone(in.args), func(arg string) bool {
 		return slices.ContainsFunc(in.files[1:], func(f txtar.File) bool { return arg == f.Name || strings.HasSuffix(arg, "="+f.Name) })

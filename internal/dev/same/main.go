@@ -36,30 +36,36 @@ func main() {
 		sample   = flag.Bool("sample", false, fmt.Sprintf("only one input in %d, always the same ones", sampleStep))
 		showDiff = flag.Bool("diff", false, "print how the outputs differ")
 	)
+
 	flag.Parse()
 	differing, err := func() (int, error) {
 		wanted, err := regexp.Compile(*only)
 		if err != nil {
 			return 0, fmt.Errorf("-run: %w", err)
 		}
+
 		work, err := os.MkdirTemp("", "raftdiag-same-")
 		if err != nil {
 			return 0, err
 		}
 		defer os.RemoveAll(work)
+
 		before, after, err := openBuilds(work, *base, *oldPath, *newPath)
 		if err != nil {
 			return 0, err
 		}
+
 		inputs, err := listPages(before, after)
 		if err != nil {
 			return 0, err
 		}
+
 		stored := []string{"cmd/raftdiag/testdata/cases", "fixtures", "internal/dev/calls/testdata/traces"}
 		cases, err := readCases(append(stored, flag.Args()...))
 		if err != nil {
 			return 0, err
 		}
+
 		inputs = slices.DeleteFunc(append(inputs, cases...), func(in input) bool {
 			return !wanted.MatchString(in.name) || *sample && !in.isInSample()
 		})
@@ -68,6 +74,7 @@ func main() {
 		}
 		return compare(os.Stdout, before, after, inputs, *showDiff)
 	}()
+
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "same:", err)
 		os.Exit(2)
@@ -84,22 +91,26 @@ func compare(w io.Writer, before, after *build, inputs []input, showDiff bool) (
 		fmt.Fprintln(w, "same: the two binaries are identical")
 		return 0, nil
 	}
+
 	differing := 0
 	for _, in := range inputs {
 		was, err := before.hashOutputs(in)
 		if err != nil {
 			return 0, err
 		}
+
 		is, err := after.hashOutputs(in)
 		if err != nil {
 			return 0, err
 		}
+
 		names := slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(is)))
 		slices.Sort(names)
 		names = slices.DeleteFunc(slices.Compact(names), func(name string) bool { return was[name] == is[name] })
 		if len(names) == 0 {
 			continue
 		}
+
 		differing++
 		fmt.Fprintf(w, "%s: %s\n", in.name, strings.Join(names, ", "))
 		if showDiff {
@@ -108,6 +119,7 @@ func compare(w io.Writer, before, after *build, inputs []input, showDiff bool) (
 			}
 		}
 	}
+
 	fmt.Fprintf(w, "same: %d of %d inputs differ\n", differing, len(inputs))
 	return differing, nil
 }
@@ -119,10 +131,12 @@ func writeDiffs(w io.Writer, before, after *build, in input, names []string) err
 	if err != nil {
 		return err
 	}
+
 	is, err := after.run(in)
 	if err != nil {
 		return err
 	}
+
 	for _, name := range names {
 		text := diff.Diff("old/"+name, was[name], "new/"+name, is[name])
 		if len(text) == 0 {

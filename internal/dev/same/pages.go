@@ -25,6 +25,7 @@ func listPages(builds ...*build) ([]input, error) {
 		}
 		all = append(all, commands...)
 	}
+
 	slices.SortFunc(all, slices.Compare)
 	var pages []input
 	for _, args := range slices.CompactFunc(all, slices.Equal) {
@@ -44,6 +45,7 @@ func (b *build) findPages() (commands [][]string, failed error) {
 		failed = errors.Join(failed, err)
 		return outputs["page"]
 	}
+
 	complete := func(args ...string) (words []string) {
 		for line := range bytes.Lines(show(slices.Concat([]string{"__complete"}, args, []string{""})...)) {
 			if word, _, _ := strings.Cut(strings.TrimSpace(string(line)), "\t"); !strings.HasPrefix(word, ":") {
@@ -52,17 +54,20 @@ func (b *build) findPages() (commands [][]string, failed error) {
 		}
 		return words
 	}
+
 	commands = [][]string{{"explain"}, {"formats"}, {"formats", "kinds"}, {"formats", "signs"}}
 	for _, command := range [][]string{{"explain", "commands"}, {"explain", "logging"}, {"formats", "show"}} {
 		for _, word := range complete(command...) {
 			commands = append(commands, append(slices.Clone(command), word))
 		}
 	}
+
 	for _, system := range complete("collect") {
 		for _, way := range []string{"ssh", "local", "docker", "kubectl"} {
 			commands = append(commands, []string{"collect", system, "--by", way})
 		}
 	}
+
 	systems := complete("explain", "--system")
 	for _, name := range complete("explain") {
 		commands = append(commands, []string{"explain", name})

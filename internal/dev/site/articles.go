@@ -56,15 +56,18 @@ func groupLines(messages, lines []lookup.Entry) (articles []*article, known []kn
 		isTaken[a.Path], articles = true, append(articles, a)
 		return a
 	}
+
 	for _, m := range messages {
 		known = append(known, knownLine{m, add(m).Path})
 	}
+
 	byKey := map[groupKey]*article{}
 	for _, e := range lines {
 		if key := makeKey(e); byKey[key] == nil && deservesPage(e) && !slices.ContainsFunc(messages, e.IsInstanceOf) {
 			byKey[key] = add(e)
 		}
 	}
+
 	for _, e := range lines {
 		a := byKey[makeKey(e)]
 		if i := slices.IndexFunc(messages, e.IsInstanceOf); i >= 0 {
@@ -139,6 +142,7 @@ func encodeKnownLines(lines []knownLine) ([]byte, error) {
 		Strings []string `json:"strings"`
 		Lines   [][6]int `json:"lines"`
 	}
+
 	indexes := map[string]int{}
 	for _, l := range lines {
 		var row [6]int
@@ -150,6 +154,7 @@ func encodeKnownLines(lines []knownLine) ([]byte, error) {
 		}
 		data.Lines = append(data.Lines, row)
 	}
+
 	content, err := json.Marshal(data)
 	return fmt.Appendf(nil, "var KNOWN_LINES = %s;\n", content), err
 }

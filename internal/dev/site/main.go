@@ -33,6 +33,7 @@ func run(address, wasmFile, folder string) error {
 	if err != nil {
 		return err
 	}
+
 	return build(address, program, func(name string, content []byte) error {
 		name = filepath.Join(folder, name)
 		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
@@ -64,6 +65,7 @@ func build(address string, program []byte, write func(name string, content []byt
 	if err != nil {
 		return err
 	}
+
 	packed, err := pack(program)
 	if err != nil {
 		return err
@@ -71,10 +73,12 @@ func build(address string, program []byte, write func(name string, content []byt
 	if err := write(packed.Name, packed.Content); err != nil {
 		return err
 	}
+
 	home, err := makePastePage(packed)
 	if err != nil {
 		return err
 	}
+
 	reference, known, err := makeReference()
 	if err != nil {
 		return err
@@ -85,10 +89,12 @@ func build(address string, program []byte, write func(name string, content []byt
 	if err := write("404.html", makeNotFoundPage(address)); err != nil {
 		return err
 	}
+
 	sitemap := struct {
 		XMLName xml.Name       `xml:"http://www.sitemaps.org/schemas/sitemap/0.9 urlset"`
 		Pages   []sitemapEntry `xml:"url"`
 	}{}
+
 	for _, p := range append(reference, home) {
 		var html bytes.Buffer
 		if err := templates.ExecuteTemplate(&html, p.template, p); err != nil {
@@ -99,9 +105,11 @@ func build(address string, program []byte, write func(name string, content []byt
 		}
 		sitemap.Pages = append(sitemap.Pages, sitemapEntry{strings.TrimRight(address, "/") + "/" + p.Path})
 	}
+
 	if address == "" {
 		return nil
 	}
+
 	content, err := xml.Marshal(sitemap)
 	if err != nil {
 		return err

@@ -42,6 +42,7 @@ func makePastePage(program packedProgram) (page, error) {
 	if err := picture.Write(&answer, &picture.Model{}); err != nil {
 		return page{}, err
 	}
+
 	script, style := hashElement(answer.String(), "script"), hashElement(answer.String(), "style")
 	const policy = denyAll + "; worker-src blob:; script-src 'wasm-unsafe-eval' %s; style-src %s"
 	return page{Path: "index.html", template: "paste.html",

@@ -52,22 +52,26 @@ func makeReference() (pages []page, known []byte, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	classes, topics := listTopics()
 	articles, lines := groupLines(index.Messages(), index.All())
 	var sections []*section
 	for _, a := range articles {
 		a.Rows, a.Topic = index.Cards([]lookup.Entry{a.Entry}, raftdiag.UnknownSystem)[0].Rows, topics[a.Cause]
-		if sections = addArticle(sections, a); a.Topic != nil {
+		sections = addArticle(sections, a)
+		if a.Topic != nil {
 			a.Advice = listAdvice(a.Cause, a.Systems)
 			a.Topic.Sections = addArticle(a.Topic.Sections, a)
 		}
 		add("line.html", a.Path, fmt.Sprintf("“%s” (%s)", a.Text, a.Printer()), a.Means+" "+a.Matters, a)
 	}
+
 	for _, c := range classes {
 		for _, t := range c.Topics {
 			add("cause.html", t.Path, t.Name+": "+t.Title, t.Docs[0].Doc, t)
 		}
 	}
+
 	slices.SortFunc(sections, func(a, b *section) int { return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	add("lines.html", "lines/index.html", "Errors and warnings of Raft systems",
 		"What the errors of etcd, Consul, Vault, NATS and other Raft systems mean, and how to fix them.", sections)
@@ -83,6 +87,7 @@ func listTopics() ([]*class, map[string]*topic) {
 		{name: "hypothesis", Title: "Where a write can fail"}, {name: "cause", Title: "Causes"},
 		{name: "violation", Title: "Safety violations"}, {name: "note", Title: "Findings that are not faults"},
 	}
+
 	topics := map[string]*topic{}
 	for _, c := range classes {
 		for _, d := range hypotheses.Catalogue() {

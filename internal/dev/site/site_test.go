@@ -35,7 +35,8 @@ func TestPagesLinkToOneAnother(t *testing.T) {
 			if strings.HasSuffix(m[1], "/") {
 				target = path.Join(target, "index.html")
 			}
-			if isLinked[target] = true; files[target] == "" || m[2] != "" && !strings.Contains(files[target], `id="`+m[2]+`"`) {
+			isLinked[target] = true
+			if files[target] == "" || m[2] != "" && !strings.Contains(files[target], `id="`+m[2]+`"`) {
 				t.Errorf("%s: the link %s leads nowhere", name, m[0])
 			}
 		}

@@ -28,20 +28,24 @@ func readPacks(dir string) (*packs, error) {
 	for _, name := range systems.Names() {
 		dirs = append(dirs, filepath.Join(dir, string(name)))
 	}
+
 	described, err := parser.ReadFormats(dirs...)
 	if err != nil {
 		return nil, err
 	}
+
 	p := &packs{described, map[raftdiag.System]packRules{}}
 	for _, pack := range described.Packs() {
 		lines, err := pack.Lines()
 		if err != nil {
 			return nil, err
 		}
+
 		var all packRules
 		for _, d := range lines.Dialects {
 			for _, r := range d.Rules {
-				if all.rules++; r.Unverified {
+				all.rules++
+				if r.Unverified {
 					all.unverified++
 				}
 				for _, s := range r.Samples {
@@ -80,6 +84,7 @@ func (p *packs) isReadAs(s *statement, line string) bool {
 	if !ok || reading.Rule == nil {
 		return ok
 	}
+
 	longest := slices.MaxFunc(s.parts, func(a, b string) int { return len(a) - len(b) })
 	n := min(minShared, len(strings.Trim(longest, punctuation)))
 	return slices.ContainsFunc(s.parts, func(part string) bool {
@@ -124,9 +129,11 @@ func (s *statement) render(valueOf func(expression string) string) (string, erro
 		}
 		line.Message += value + s.parts[i+1]
 	}
+
 	for _, key := range s.Fields {
 		line.Fields = append(line.Fields, field{key, valueOf(key)})
 	}
+
 	var b strings.Builder
 	err := s.call.prints.Execute(&b, line)
 	return b.String(), err

@@ -95,12 +95,15 @@ func (s *statement) readArguments(code string) {
 	default:
 		args = splitOutside(code, ",;", ")")
 	}
+
 	for len(args) > 0 && !strings.Contains(args[0], `"`) && !strings.Contains(args[0], "`") {
 		args = args[1:]
 	}
+
 	if len(args) == 0 {
 		return
 	}
+
 	message, values, fields := args[0], args[1:], args[1:]
 	if head := formatCall.FindString(message); head != "" {
 		inner := splitOutside(message[len(head):], ",", ")")
@@ -108,6 +111,7 @@ func (s *statement) readArguments(code string) {
 	} else if len(values) > 0 && strings.HasPrefix(values[0], "[") {
 		values = splitOutside(values[0][1:], ",", "]")
 	}
+
 	s.readMessage(inttypesMacro.ReplaceAllStringFunc(message, func(m string) string { return "u" + strings.Repeat(`"`, strings.Count(m, `"`)%2) }), form, values)
 	for _, field := range fields {
 		if key := fieldKey.FindStringSubmatch(field); key != nil && (s.call.Holes == "none" || strings.Contains(field, "=>")) {
@@ -130,15 +134,18 @@ func (s *statement) readMessage(message string, form *regexp.Regexp, values []st
 			addValue(term)
 			continue
 		}
+
 		text := ""
 		for _, literal := range stringLiteral.FindAllStringSubmatch(term, -1) {
 			text += unescaper.Replace(lineContinued.ReplaceAllString(literal[1], "")) + literal[2]
 		}
+
 		for form != nil {
 			at := form.FindStringIndex(text)
 			if at == nil {
 				break
 			}
+
 			addText(text[:at[0]])
 			if hole := text[at[0]:at[1]]; hole == "%%" || hole == "{{" || hole == "}}" {
 				addText(hole[:1])
@@ -152,6 +159,7 @@ func (s *statement) readMessage(message string, form *regexp.Regexp, values []st
 		}
 		addText(text)
 	}
+
 	s.parts[0] = strings.TrimLeft(s.parts[0], "\n")
 	var escaped []string
 	for i := range s.parts {

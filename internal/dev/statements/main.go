@@ -35,6 +35,7 @@ func run(w io.Writer, root string, args []string, asJSON, asTable bool) error {
 	if err != nil {
 		return err
 	}
+
 	packs, err := readPacks(filepath.Join(root, "systems"))
 	if err != nil {
 		return err
@@ -45,14 +46,17 @@ func run(w io.Writer, root string, args []string, asJSON, asTable bool) error {
 	if asTable || len(args) != 2 {
 		return errors.New("give a source's name and its checkout, or -table and a folder of checkouts")
 	}
+
 	i := slices.IndexFunc(sources, func(s *source) bool { return s.Name == args[0] })
 	if i < 0 {
 		return fmt.Errorf("no file in internal/dev/statements/sources names %q", args[0])
 	}
+
 	list, err := packs.measure(sources[i], args[1])
 	if err != nil {
 		return err
 	}
+
 	encoder := json.NewEncoder(w)
 	encoder.SetEscapeHTML(false)
 	for _, s := range list {
@@ -65,6 +69,7 @@ func run(w io.Writer, root string, args []string, asJSON, asTable bool) error {
 			return err
 		}
 	}
+
 	n := count(list)
 	_, err = fmt.Fprintf(os.Stderr, "%s %s: %d of %d statements have a rule (%s); %d more have no text of their own\n",
 		args[0], sources[i].Version, n.covered, n.total, n.share(), n.withoutText)
@@ -80,7 +85,8 @@ func count(list []statement) (n counts) {
 			n.withoutText++
 			continue
 		}
-		if n.total++; s.HasRule {
+		n.total++
+		if s.HasRule {
 			n.covered++
 		}
 	}

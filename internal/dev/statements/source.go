@@ -88,6 +88,7 @@ func readSources(dir string) (all []*source, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w (hint: run it in the project's root)", err)
 	}
+
 	for _, e := range entries {
 		name := filepath.Join(dir, e.Name())
 		content, err := os.ReadFile(name)
@@ -110,10 +111,12 @@ func (s *source) listStatements(checkout fs.FS) (list []statement, err error) {
 		if err != nil || !d.Type().IsRegular() || !isSelected {
 			return err
 		}
+
 		content, err := fs.ReadFile(checkout, name)
 		if at := rustTests.FindIndex(content); at != nil {
 			content = content[:at[0]]
 		}
+
 		for _, c := range s.Calls {
 			for _, found := range c.findStatements(name, string(content)) {
 				if !found.hasText() || !slices.ContainsFunc(list, func(other statement) bool { return other.Text == found.Text }) {
@@ -123,6 +126,7 @@ func (s *source) listStatements(checkout fs.FS) (list []statement, err error) {
 		}
 		return err
 	})
+
 	if err == nil && len(list) == 0 {
 		err = fmt.Errorf("no statement found (hint: give a checkout of %s at %s)", s.Repository, s.Version)
 	}

@@ -45,6 +45,7 @@ func (f *Folder) Write(text []byte) (int, error) {
 			f.partial, f.passed = f.partial[:0], 0
 		}
 	}
+
 	_, err := f.To.Write(out)
 	return len(text), err
 }
@@ -56,6 +57,7 @@ func (f *Folder) count(line []byte) bool {
 	if !isHead && !continues {
 		return false
 	}
+
 	f.unsaved = append(f.unsaved, f.partial...)
 	startsStack := goroutineHead.Match(line) || bytes.HasPrefix(line, []byte("WARNING"))
 	if f.folded == 0 && (f.shown < shownLines || !startsStack) {
@@ -70,13 +72,16 @@ func (f *Folder) count(line []byte) bool {
 
 func (f *Folder) save() error {
 	text := f.unsaved
-	if f.unsaved = text[:0]; !f.Keeps {
+	f.unsaved = text[:0]
+	if !f.Keeps {
 		return nil
 	}
+
 	file, err := os.OpenFile(f.Kept, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o666)
 	if err != nil {
 		return err
 	}
+
 	_, err = file.Write(text)
 	return errors.Join(err, file.Close())
 }

@@ -30,7 +30,8 @@ type cargoReader struct {
 
 // plainText returns a line without a CI system's prefix, colours and its end.
 func plainText(line []byte) string {
-	if line = trimCIPrefix(line); bytes.IndexByte(line, 0x1b) >= 0 {
+	line = trimCIPrefix(line)
+	if bytes.IndexByte(line, 0x1b) >= 0 {
 		line = colorCode.ReplaceAll(line, nil)
 	}
 	return string(bytes.TrimRight(line, "\r\n"))

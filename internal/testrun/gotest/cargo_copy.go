@@ -24,6 +24,7 @@ func (r *Run) copyRust(w io.Writer, output io.ReaderAt) (before int64, err error
 	if own == nil || r.Outcome != raftdiag.TestPassed && raftLibrary.MatchString(own.first.Text) {
 		own = &rustReason{}
 	}
+
 	before = r.spans[0].line - 1
 	c := copier{out: bufio.NewWriter(w), written: before}
 	r.eachLine(output, func(line int64, text string) {
@@ -42,6 +43,7 @@ func (s *saver) saveRust(r *Run, parts []part, output io.ReaderAt, kept int64) {
 	if r.Name != "" {
 		s.frame("running 1 test\ntest %s ... ", r.Name)
 	}
+
 	for _, p := range parts {
 		r.Cut, p.from = r.Cut || p.from < kept, min(max(p.from, kept), p.to)
 		original := Run{TestRun: r.TestRun, isIndented: r.isIndented, spans: []span{p.span}}
@@ -53,6 +55,7 @@ func (s *saver) saveRust(r *Run, parts []part, output io.ReaderAt, kept int64) {
 			}
 		})
 	}
+
 	r.isIndented = false
 	word := map[raftdiag.TestOutcome]string{raftdiag.TestPassed: "ok", raftdiag.TestFailed: "FAILED"}[r.Outcome]
 	if word != "" && r.Name != "" {

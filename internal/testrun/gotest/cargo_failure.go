@@ -52,6 +52,7 @@ func (t *rustText) read(text string) string {
 			return text[m[1]:]
 		}
 	}
+
 	switch {
 	case t.thread != "" && t.lines == 1 && !strings.HasPrefix(text, "note: ") && text != "stack backtrace:": // it may look like anything
 		t.lines++
@@ -77,7 +78,8 @@ type rustReason struct {
 }
 
 func (m *rustReason) add(line int64, text string) {
-	if m.last = line; len(m.text) <= maxRustMessage {
+	m.last = line
+	if len(m.text) <= maxRustMessage {
 		m.text = strings.TrimSpace(m.text + " " + strings.TrimSpace(text))
 	}
 }
@@ -89,7 +91,8 @@ func (r *Run) readRustReasons(output io.ReaderAt) (own, other, harness *rustReas
 	var open *rustReason
 	r.eachLine(output, func(line int64, text string) {
 		reason := func(says string) *rustReason { return &rustReason{says, raftdiag.Quote{Line: line, Text: text}, line} }
-		if part := t.read(text); t.lines > 1 {
+		part := t.read(text)
+		if t.lines > 1 {
 			open.add(line, part)
 		} else if t.lines == 1 {
 			open = reason(part)
@@ -123,6 +126,7 @@ func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestF
 	if m == nil {
 		return nil
 	}
+
 	f := &raftdiag.TestFailure{Message: m.text, Shown: m.first}
 	f.Shown.Source, f.Shown.Text = source, truncate(strings.TrimSpace(f.Shown.Text), maxMessage)
 	if at, text := m.splitPanic(); at != nil {
@@ -137,7 +141,9 @@ func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestF
 			f.Shown.Text = truncate(f.Shown.Text+" "+text, maxMessage)
 		}
 	}
-	if f.Message = truncate(f.Message, maxRustMessage); harness != nil && harness != m {
+
+	f.Message = truncate(f.Message, maxRustMessage)
+	if harness != nil && harness != m {
 		f.Message += "; " + harness.text
 	}
 	return f

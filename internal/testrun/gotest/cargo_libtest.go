@@ -77,7 +77,8 @@ func (b *libtestReader) line(at span, text string) {
 		b.passed, _ = strconv.Atoi(totals[1])
 		b.hasTotals, b.section, b.message = true, nil, rustText{}
 	case b.hasTotals, b.hasFailed && b.listed == "" && text == "Caused by:", b.exit.lines > 0:
-		if b.message.read(text); b.message.thread != "" { // a panic on standard error may arrive late
+		b.message.read(text)
+		if b.message.thread != "" { // a panic on standard error may arrive late
 			b.keep(at)
 		}
 	case text == "failures:":
@@ -106,6 +107,7 @@ func (b *libtestReader) progress(at span, text string) {
 		b.started, text, b.message = b.find(m[1]), text[len(m[0]):], rustText{}
 		b.started.Aborted = true
 	}
+
 	if m := libtestResult.FindStringSubmatch(text); m != nil && b.started != nil {
 		b.end(m[1])
 	} else if m := libtestTerse.FindStringSubmatch(text); m != nil {
@@ -124,6 +126,7 @@ func (b *libtestReader) end(result string) {
 	if r == nil {
 		return
 	}
+
 	b.started, b.message, r.Aborted = nil, rustText{}, false
 	switch result {
 	case "ok":
@@ -173,6 +176,7 @@ func (b *libtestReader) finish() []*Run {
 				unnamed--
 			}
 		}
+
 		if unnamed > 0 {
 			r := b.find("")
 			r.Outcome, r.Mixed = raftdiag.TestPassed, unnamed > 1
@@ -208,7 +212,9 @@ func (b *libtestReader) abort() {
 	if r == nil {
 		r = b.find("")
 	}
-	if r.Aborted, b.ended = true, append(b.ended, r); b.hasFailed {
+
+	r.Aborted, b.ended = true, append(b.ended, r)
+	if b.hasFailed {
 		r.Outcome = raftdiag.TestFailed
 	}
 	if b.exit.lines > 0 {
@@ -225,11 +231,13 @@ func (b *libtestReader) assignLoose() {
 			errorsInTurn[p.turn]++
 		}
 	}
+
 	for _, p := range b.loose {
 		next := shared
 		if p.turn < len(b.ended) {
 			next = b.ended[p.turn]
 		}
+
 		switch {
 		case b.isAlone && len(b.runs) == 1:
 			b.runs[0].add(p.span)
@@ -246,11 +254,13 @@ func (b *libtestReader) assignLoose() {
 			shared.add(p.span)
 		}
 	}
+
 	if len(Failed(b.runs)) > 0 {
 		shared.Outcome = raftdiag.TestFailed
 	} else if b.hasTotals {
 		shared.Outcome = raftdiag.TestPassed
 	}
+
 	for _, r := range b.runs {
 		slices.SortFunc(r.spans, func(x, y span) int { return cmp.Compare(x.from, y.from) })
 		if len(shared.spans) > 0 && b.serial <= 0 {

@@ -34,7 +34,8 @@ func (n *nextestReader) line(at span, text string) bool {
 	case status != nil:
 		n.status(at, status[1], [2]string{status[3], status[4]})
 	case heading != nil:
-		if n.isOpen = true; n.named != nil {
+		n.isOpen = true
+		if n.named != nil {
 			n.named.isIndented = heading[1] != ""
 		}
 	case strings.HasPrefix(text, "     Summary ["):
@@ -57,16 +58,20 @@ func (n *nextestReader) status(at span, status string, test [2]string) {
 	case "DELAY", "SKIP", "SLOW", "TERMINATING", "TRMNTG", "FLAKY":
 		return
 	}
+
 	if n.isFinal && r != nil {
-		if n.named, n.isOpen = r, false; r.state == over { // its output has been read
+		n.named, n.isOpen = r, false
+		if r.state == over { // its output has been read
 			n.named = nil
 		}
 		return
 	}
+
 	if r == nil || !r.Aborted {
 		r = newRustRun(test[0], test[1])
 		n.newest[test], n.runs, n.isOpen = r, append(n.runs, r), false
 	}
+
 	n.named, r.Aborted = r, false
 	switch status {
 	case "START", "RETRY":
@@ -76,7 +81,8 @@ func (n *nextestReader) status(at span, status string, test [2]string) {
 	case "PASS", "LEAK", "TIMEOUT-PASS", "TMPASS":
 		r.Outcome = raftdiag.TestPassed
 	default:
-		if r.Outcome = raftdiag.TestFailed; status != "FAIL" { // the status may be the only reason given
+		r.Outcome = raftdiag.TestFailed
+		if status != "FAIL" { // the status may be the only reason given
 			r.add(at)
 		}
 	}

@@ -20,17 +20,20 @@ func (r *Run) Copy(w io.Writer, output io.ReaderAt, withSubtests bool) (before i
 		}
 		slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
 	}
+
 	// A part of the direct output would be worse than none: the gaps look like lost messages.
 	spans = slices.DeleteFunc(spans, func(s span) bool {
 		isPartial := s.origin != logged && r.Interleaved
 		return isPartial || s.origin == subtests && !withSubtests
 	})
+
 	if len(spans) == 0 {
 		return 0, nil
 	}
 	if r.IsRust {
 		return r.copyRust(w, output)
 	}
+
 	before = spans[0].line - 1
 	c := copier{out: bufio.NewWriter(w), in: bufio.NewReader(nil), written: before}
 	for _, s := range spans {
@@ -78,10 +81,12 @@ func (c *copier) events(s span) error {
 		if !c.isMidLine {
 			c.skipTo(s.line + n)
 		}
+
 		e, _ := readEvent(line)
 		text, isWhole := strings.CutSuffix(e.text, "\n")
 		_, _ = c.out.WriteString(strings.ReplaceAll(text, "\n", " "))
-		if c.isMidLine = !isWhole; isWhole {
+		c.isMidLine = !isWhole
+		if isWhole {
 			_ = c.out.WriteByte('\n')
 			c.written++
 		}

@@ -39,6 +39,7 @@ func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program
 	if r.IsRust {
 		return r.readRustFailure(output, source)
 	}
+
 	var found *raftdiag.TestFailure
 	for _, o := range append(Failed(r.Subtests), r) {
 		f := failureReader{hasExited: o.Aborted || o.Name == "", counts: map[string]int{}}
@@ -63,12 +64,14 @@ func (r *Run) eachLine(output io.ReaderAt, yield func(line int64, text string)) 
 			if text == "" {
 				break
 			}
+
 			if r.isJSON {
 				e, _ := readEvent([]byte(text))
 				text = e.text
 			} else if r.IsRust {
 				text = r.rustLine(text) + "\n"
 			}
+
 			if !isMidLine { // the first part of a long line is enough
 				yield(line, strings.TrimRight(text, "\r\n"))
 			}
@@ -102,14 +105,17 @@ type message struct {
 
 func (f *failureReader) read(q raftdiag.Quote) {
 	f.timeout = readTimeoutLine(f.timeout, q.Text)
-	if f.dump.Read(q); f.panic.Line == 0 {
+	f.dump.Read(q)
+	if f.panic.Line == 0 {
 		f.dump.Goroutines = nil // the program printed them itself
 	} else if len(f.dump.Goroutines) > 0 {
 		return
 	}
+
 	if strings.Contains(q.Text, "\x1b") {
 		q.Text = colorCode.ReplaceAllString(q.Text, "")
 	}
+
 	q.Text = strings.ToValidUTF8(q.Text[:min(len(q.Text), maxMessage)], "")
 	switch text := q.Text; {
 	case strings.TrimSpace(text) == "":
@@ -146,14 +152,17 @@ func (f *failureReader) readLogged(q raftdiag.Quote) {
 		}
 		return
 	}
+
 	if m == nil || strings.HasPrefix(m[1], "_testmain.go") { // the latter is a frame of a race report
 		return
 	}
+
 	if strings.HasPrefix(m[1], "testing.go:") && testfail.KindOf(m[2]) == testfail.Race { // any other failure takes precedence
 		q.Text = strings.TrimSpace(q.Text)
 		f.race, f.last = message{text: m[2], shown: q}, raftdiag.Quote{}
 		return
 	}
+
 	f.indent, f.isOpen, f.isOurs = indent, false, routineLine.MatchString(m[2])
 	if !f.isOurs {
 		f.add(message{m[1], strings.TrimSpace(m[2]), q})
@@ -198,14 +207,17 @@ func (f *failureReader) explain(pkg string, p stacks.Program) *raftdiag.TestFail
 	if failure == nil {
 		return nil
 	}
+
 	kind, _ := testfail.Classify(failure)
 	if f.timeout != nil && !f.timeout.IsHang() { // the dump is of an arbitrary moment
 		f.dump.Goroutines = nil
 	}
+
 	found := stacks.Explain(failure, kind, &f.dump, p)
 	if failure.IsPanic && len(found) > 0 && found[0].Explains {
 		failure.Location = new(*found[0].Location)
 	}
+
 	failure.Context = &raftdiag.FailureContext{Package: strings.TrimPrefix(pkg, "command-line-arguments"), Deviations: found,
 		Goroutines: stacks.Summarize(p.AtFailure)}
 	return failure

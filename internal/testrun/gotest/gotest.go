@@ -99,6 +99,7 @@ func Number(runs []*Run) {
 			byTest[test{r.Package, r.Name}] = append(byTest[test{r.Package, r.Name}], r)
 		}
 	}
+
 	for _, same := range byTest {
 		if len(same) == 1 {
 			continue
@@ -125,12 +126,14 @@ type tally struct {
 func (r *Run) AddTotals() {
 	t := r.tally
 	for _, o := range All([]*Run{r}) {
-		if o.Package = t.pkg; t.runs > 1 {
+		o.Package = t.pkg
+		if t.runs > 1 {
 			o.Runs = t.runs
 		} else {
 			o.Number = 0
 		}
 	}
+
 	if t.runs > 1 {
 		r.Failures = t.failures
 	}

@@ -176,7 +176,8 @@ func FuzzRead(f *testing.F) {
 				t.Fatal(err)
 			}
 			for i, line := range strings.Split(b.String(), "\n") {
-				if n := int(before) + i; line != "" {
+				n := int(before) + i
+				if line != "" {
 					if isCopied[n] || n > strings.Count(output, "\n") {
 						t.Fatalf("line %d of %s: %q", n+1, r.Name, line)
 					}

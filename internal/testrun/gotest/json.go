@@ -14,7 +14,8 @@ import (
 type event struct{ action, pkg, test, text, seconds string }
 
 func readEvent(line []byte) (e event, ok bool) {
-	if line = trimCIPrefix(line); len(line) < 2 || line[0] != '{' || !bytes.Contains(line, []byte(`"Action":"`)) {
+	line = trimCIPrefix(line)
+	if len(line) < 2 || line[0] != '{' || !bytes.Contains(line, []byte(`"Action":"`)) {
 		return e, false
 	}
 	v := gjson.GetManyBytes(line, "Action", "Package", "Test", "Output", "Elapsed")
@@ -46,6 +47,7 @@ func (j *jsonReader) line(at span, text []byte) bool {
 	if !ok {
 		return false
 	}
+
 	p := j.open[e.pkg]
 	if p == nil || e.action == "start" {
 		p = &jsonPackage{tracker: tracker{isJSON: true, pkg: e.pkg, ended: j.ended}, name: e.pkg, outcome: raftdiag.TestUnfinished}
@@ -54,6 +56,7 @@ func (j *jsonReader) line(at span, text []byte) bool {
 		}
 		j.open[e.pkg], j.packages = p, append(j.packages, p)
 	}
+
 	switch {
 	case e.action == "output":
 		if p.output(at, e) && j.rest != nil {
@@ -82,6 +85,7 @@ func (j *jsonReader) end(p *jsonPackage, action string) {
 	case "fail":
 		p.outcome = raftdiag.TestFailed
 	}
+
 	if j.ended != nil {
 		p.finish(p.name, p.outcome)
 		p.tracker, p.outcome = tracker{isJSON: true, ended: j.ended}, raftdiag.TestUnfinished
@@ -106,10 +110,13 @@ func (p *jsonPackage) output(at span, e event) (isLoose bool) {
 			p.result = e.text
 			return false
 		}
-		if p.named = nil; e.test != "" && isLogged(text) {
+
+		p.named = nil
+		if e.test != "" && isLogged(text) {
 			p.named = p.find(e.test)
 		}
 	}
+
 	p.isMidLine = !strings.HasSuffix(e.text, "\n")
 	return p.print(at, text, p.named) == &p.loose
 }

@@ -47,6 +47,7 @@ func (m Module) Relative(file string) string {
 	if m.Root == "" {
 		return file
 	}
+
 	prefixes := []string{m.Root}
 	if resolved, err := filepath.EvalSymlinks(m.Root); err == nil {
 		prefixes = append(prefixes, resolved)
@@ -54,6 +55,7 @@ func (m Module) Relative(file string) string {
 	if name := moduleLine.FindSubmatch(m.read("go.mod", time.Time{})); name != nil { // as with -trimpath
 		prefixes = append(prefixes, string(name[1]))
 	}
+
 	for _, prefix := range prefixes {
 		if rest, ok := strings.CutPrefix(file, filepath.ToSlash(prefix)+"/"); ok {
 			return rest
@@ -71,10 +73,12 @@ func (m Module) Quote(l *raftdiag.Location, traced time.Time) *raftdiag.Location
 	if text == nil {
 		return l
 	}
+
 	lines := strings.Split(string(text), "\n")
 	for i, line := range lines {
 		lines[i] = strings.TrimRight(strings.ToValidUTF8(line[:min(len(line), maxSourceLine)], ""), " \t\r")
 	}
+
 	quoted, i := *l, l.Line-1
 	quoted.Source = strings.TrimSpace(lines[i])
 	quoted.Indent, _, _ = strings.Cut(lines[i], quoted.Source)
@@ -101,6 +105,7 @@ func (m Module) read(file string, before time.Time) []byte {
 		return nil
 	}
 	defer root.Close()
+
 	info, err := root.Stat(file)
 	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSourceFile {
 		return nil
@@ -108,6 +113,7 @@ func (m Module) read(file string, before time.Time) []byte {
 	if !before.IsZero() && info.ModTime().After(before) {
 		return nil
 	}
+
 	text, err := root.ReadFile(file)
 	if err != nil {
 		return nil

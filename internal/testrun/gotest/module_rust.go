@@ -17,12 +17,14 @@ func (m Module) QuoteRust(l *raftdiag.Location, traced time.Time) *raftdiag.Loca
 	if l == nil || !strings.HasSuffix(l.File, ".rs") {
 		return l
 	}
+
 	quoted := *l
 	quoted.File = m.Relative(l.File)
 	lines := strings.Split(string(m.read(quoted.File, traced)), "\n")
 	if l.Line < 1 || l.Line > len(lines) {
 		return l
 	}
+
 	source, depth := strings.TrimSpace(lines[l.Line-1]), len(lines[l.Line-1])
 	for _, line := range slices.Backward(lines[:l.Line]) {
 		code := strings.TrimLeft(line, " \t")

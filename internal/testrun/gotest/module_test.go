@@ -38,7 +38,8 @@ func TestModule(t *testing.T) {
 	if m.Quote(good, time.Unix(1, 0)).Source != "" {
 		t.Error("quoted a file that changed after the trace")
 	}
-	if t.Chdir(root); (Module{}).Quote(good, later).Source != "" {
+	t.Chdir(root)
+	if (Module{}).Quote(good, later).Source != "" {
 		t.Error("quoted without a module")
 	}
 	for file, want := range map[string]string{root + "/a/b.go": "a/b.go", "example.com/kv/b.go": "b.go", "example.com/kv2/b.go": "example.com/kv2/b.go"} {

@@ -24,13 +24,15 @@ func (r *Run) Save(w io.Writer, output io.ReaderAt, kept int64) (*Run, error) {
 		s.saveRust(saved, parts, output, kept)
 		return saved, s.out.Flush()
 	}
+
 	s.isFramed = !slices.ContainsFunc(All([]*Run{r}), func(r *Run) bool { return r.Mixed || r.Interleaved })
 	s.announce(saved)
 	in := bufio.NewReader(nil)
 	for _, p := range parts {
 		if p.from < kept {
 			saved.Cut = true
-			if p.from = kept; p.to <= kept {
+			p.from = kept
+			if p.to <= kept {
 				continue
 			}
 		}
@@ -39,9 +41,11 @@ func (r *Run) Save(w io.Writer, output io.ReaderAt, kept int64) (*Run, error) {
 			return nil, err
 		}
 	}
+
 	if r.Aborted && r.Outcome == raftdiag.TestFailed {
 		s.frame(exitNote)
 	}
+
 	s.results(saved, "")
 	return saved, s.out.Flush()
 }
@@ -111,7 +115,8 @@ func (s *saver) copy(p part, in *bufio.Reader, isJSON bool) error {
 	written := span{line: s.lines + 1, from: s.size, origin: p.origin}
 	for {
 		line, err := in.ReadBytes('\n')
-		if text := string(line); isJSON {
+		text := string(line)
+		if isJSON {
 			e, _ := readEvent(line)
 			s.write(e.text)
 		} else {
@@ -123,6 +128,7 @@ func (s *saver) copy(p part, in *bufio.Reader, isJSON bool) error {
 			return err
 		}
 	}
+
 	written.lines, written.to = s.lines+1-written.line, s.size
 	p.run.add(written)
 	return nil
@@ -137,6 +143,7 @@ func (s *saver) results(r *Run, indent string) {
 	default:
 		s.frame("%s--- %s: %s (%ss)", indent, word, r.Name, cmp.Or(r.seconds, "0.00"))
 	}
+
 	for _, sub := range r.Subtests {
 		s.results(sub, indent+"    ")
 	}

@@ -34,7 +34,8 @@ type Splitter struct {
 func (s *Splitter) Write(text []byte) (int, error) {
 	for part := range bytes.Lines(text) {
 		s.line = append(s.line, part[:min(len(part), maxLine-len(s.line))]...)
-		if s.size += int64(len(part)); part[len(part)-1] == '\n' {
+		s.size += int64(len(part))
+		if part[len(part)-1] == '\n' {
 			s.endLine()
 		}
 	}

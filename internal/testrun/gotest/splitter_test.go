@@ -80,7 +80,8 @@ func TestSplitterForgetsRuns(t *testing.T) {
 		t.Errorf("the heap grew by %d bytes in %d runs", grown, runs)
 	}
 	s.Finish()
-	if last.AddTotals(); last.Number != runs || last.Runs != runs || last.Package != "x" {
+	last.AddTotals()
+	if last.Number != runs || last.Runs != runs || last.Package != "x" {
 		t.Errorf("the last run is %+v", last.TestRun)
 	}
 }

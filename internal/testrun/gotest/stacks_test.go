@@ -66,7 +66,8 @@ func TestStacksOfFailure(t *testing.T) {
 		r, _ := lastFailure(t, begin+c.output)
 		got := ""
 		for _, d := range r.ExplainFailure(strings.NewReader(begin+c.output), "out", stacks.Program{}).Context.Deviations {
-			if got += strings.TrimSpace(d.Rule + " " + string(d.Certainty)); d.Explains {
+			got += strings.TrimSpace(d.Rule + " " + string(d.Certainty))
+			if d.Explains {
 				got += " explains"
 			}
 			got, d.Stacks = got+":", nil

@@ -27,10 +27,12 @@ func ReadTimeout(output io.Reader) (t *raftdiag.TestTimeout) {
 	for isMore := true; isMore; {
 		line, err := in.ReadString('\n')
 		line, isMore = strings.TrimRight(line, "\r\n"), err == nil
-		if t = readTimeoutLine(t, line); t != nil {
+		t = readTimeoutLine(t, line)
+		if t != nil {
 			dump.Read(raftdiag.Quote{Text: line})
 		}
 	}
+
 	if t != nil {
 		t.Blocked = groupBlocked(dump.Goroutines)
 	}
@@ -64,6 +66,7 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 		if k < 0 || g.IsRunning() || g.Calls("testing.(*M).Run") {
 			continue
 		}
+
 		c := raftdiag.BlockedCall{Call: g.State, Function: path.Base(frames[k].Name), Goroutines: 1, IsTest: g.IsTest(),
 			Position: fmt.Sprint(path.Base(frames[k].File), ":", frames[k].Line)}
 		if k > 0 && !strings.HasPrefix(frames[k-1].Name, "runtime.") {
@@ -72,6 +75,7 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 		if c.Call == "testing.(*T).Run" || c.Call == "testing.(*T).Parallel" { // it waits for another test
 			continue
 		}
+
 		i := slices.IndexFunc(calls, func(o raftdiag.BlockedCall) bool { o.Goroutines = 1; return o == c })
 		if i < 0 {
 			calls = append(calls, c)
@@ -79,6 +83,7 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 			calls[i].Goroutines++
 		}
 	}
+
 	rank := func(c raftdiag.BlockedCall) int {
 		switch {
 		case c.IsTest:
@@ -88,6 +93,7 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 		}
 		return 2
 	}
+
 	slices.SortStableFunc(calls, func(a, b raftdiag.BlockedCall) int { return cmp.Or(rank(a)-rank(b), b.Goroutines-a.Goroutines) })
 	return calls
 }

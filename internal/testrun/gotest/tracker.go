@@ -48,9 +48,11 @@ func (t *tracker) begin(name string) *Run {
 	} else {
 		t.runs = append(t.runs, r)
 	}
+
 	if t.newest == nil {
 		t.newest = map[string]*Run{}
 	}
+
 	// Plain output reports subtests only when the top-level test ends. A sequential
 	// sibling has ended by now, and so has an earlier run of the same test.
 	for _, o := range slices.Clone(t.active) {
@@ -58,6 +60,7 @@ func (t *tracker) begin(name string) *Run {
 			t.stop(o)
 		}
 	}
+
 	t.newest[name], t.active, t.last, t.hasPanicked = r, append(t.active, r), r, false
 	if r.parent == nil {
 		t.release(func(o *Run) bool { return o.state == over })
@@ -70,16 +73,20 @@ func (t *tracker) release(isDone func(*Run) bool) {
 	if t.ended == nil {
 		return
 	}
+
 	t.runs = slices.DeleteFunc(t.runs, func(r *Run) bool {
 		if !isDone(r) {
 			return false
 		}
+
 		t.count(r)
 		for _, o := range All([]*Run{r}) {
-			if o.Number = r.Number; t.newest[o.Name] == o {
+			o.Number = r.Number
+			if t.newest[o.Name] == o {
 				delete(t.newest, o.Name)
 			}
 		}
+
 		if r.Name != "" || len(r.spans) > 0 || r.IsRust {
 			t.ended(r)
 		}
@@ -92,6 +99,7 @@ func (t *tracker) count(r *Run) {
 	if t.tallies == nil {
 		t.tallies = map[string]*tally{}
 	}
+
 	key := r.Name
 	if r.IsRust { // one tracker counts for all binaries
 		key = r.Package + " " + r.Name
@@ -99,12 +107,15 @@ func (t *tracker) count(r *Run) {
 	if t.tallies[key] == nil {
 		t.tallies[key] = &tally{pkg: r.Package}
 	}
+
 	isFailed := len(Failed([]*Run{r})) > 0
 	r.tally, t.hasRun, t.hasFailed = t.tallies[key], true, t.hasFailed || isFailed
 	if r.Mixed || r.IsRust && r.Name == "" || !isFailed && r.Outcome != raftdiag.TestPassed {
 		return
 	}
-	if r.tally.runs++; isFailed {
+
+	r.tally.runs++
+	if isFailed {
 		r.tally.failures++
 	}
 	r.Number = r.tally.runs
@@ -186,17 +197,21 @@ func (t *tracker) print(at span, text []byte, named *Run) *Run {
 	if m := match(exited, exitPrefix, text); m != nil {
 		named, t.hasExited = t.find(string(m[1])), true
 	}
+
 	isPanic := isPanic(text)
 	t.hasPanicked = t.hasPanicked || isPanic
 	t.isInterrupted = t.isInterrupted || bytes.HasPrefix(text, []byte("signal: interrupt"))
+
 	// A test that has passed did not fail by a later panic, as in TestMain or a leaked goroutine.
 	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed {
 		t.last = nil
 	}
+
 	r := named
 	if r == nil {
 		r, at.origin = t.printer()
 	}
+
 	if r == nil && at.origin == subtests { // Save keeps it for each of them, and Copy leaves it out
 		for _, o := range t.active {
 			if o.parent == nil {
@@ -205,9 +220,11 @@ func (t *tracker) print(at span, text []byte, named *Run) *Run {
 		}
 		return nil
 	}
+
 	if r == nil {
 		r = &t.loose
 	}
+
 	r.add(at)
 	r.Reported = r.Reported || bytes.Contains(text, []byte(Reported))
 	if m := match(keptLogs, "--test-outcome", text); m != nil {
@@ -227,13 +244,15 @@ func (t *tracker) printer() (*Run, origin) {
 		if len(r.Subtests) > 0 {
 			continue
 		}
-		if count++; count == 1 {
+		count++
+		if count == 1 {
 			common = r
 		}
 		for common != nil && !common.contains(r) {
 			common = common.parent
 		}
 	}
+
 	switch {
 	case count == 1:
 		t.last = common
@@ -241,6 +260,7 @@ func (t *tracker) printer() (*Run, origin) {
 	case count == 0 || t.hasPanicked: // a goroutine dump is not log output
 		return t.last, direct
 	}
+
 	for _, r := range t.active {
 		if len(r.Subtests) > 0 {
 			continue
@@ -260,15 +280,18 @@ func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
 	} else if t.hasExited {
 		outcome = raftdiag.TestFailed
 	}
+
 	// A timeout lists the tests that were running, and only those have failed.
 	if (outcome == raftdiag.TestFailed || t.hasPanicked) && !t.hasTimedOut {
 		for _, r := range t.active {
 			r.Outcome = raftdiag.TestFailed
 		}
 	}
+
 	for _, r := range t.active {
 		r.Aborted = true
 	}
+
 	hasRun, hasFailed := t.hasRun || len(t.runs) > 0, t.hasFailed || len(Failed(t.runs)) > 0
 	hasLoosePanic := t.hasPanicked && t.last == nil // without -v, of a test after the last one that failed
 	isUnexplained := outcome == raftdiag.TestFailed && (!hasFailed || hasLoosePanic)
@@ -277,9 +300,11 @@ func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
 		t.claim(r)
 		r.Outcome = outcome
 	}
+
 	for _, r := range All(t.runs) {
 		r.Package = pkg
 	}
+
 	t.release(func(*Run) bool { return true })
 	for _, c := range t.tallies {
 		c.pkg = pkg

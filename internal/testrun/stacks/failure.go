@@ -62,6 +62,7 @@ func isBlocked(g *godump.Goroutine) bool {
 	case g.Calls("sync.(*WaitGroup).Wait"):
 		return len(g.Frames) > 2 && g.Frames[2] == own[0] && !g.IsRunning()
 	}
+
 	isEndless := strings.HasSuffix(g.State, "(nil chan)") || g.State == "select (no cases)"
 	return g.Frames[0] == own[0] && (isEndless || g.State == "chan send")
 }

@@ -41,19 +41,23 @@ func newDump(all []*godump.Goroutine, p Program, isOfHang bool) *dump {
 		if len(g.frames) == 0 {
 			continue
 		}
+
 		d.all = append(d.all, g)
 		address, isWaiting := g.Mutex()
 		if !isWaiting || !locksDirectly(raw) {
 			continue
 		}
+
 		key, owner := fmt.Sprint(address), g.Own()[0].Type()
-		if receiver := g.receiver(owner); address == 0 { // as for a RWMutex
+		receiver := g.receiver(owner)
+		if address == 0 { // as for a RWMutex
 			key = fmt.Sprint(owner, receiver)
 		}
 		if byKey[key] == nil {
 			byKey[key] = &mutex{address: address}
 			d.mutexes = append(d.mutexes, byKey[key])
 		}
+
 		g.awaits = byKey[key]
 		g.awaits.waiters, g.awaits.owner = append(g.awaits.waiters, g), cmp.Or(g.awaits.owner, owner)
 	}
@@ -113,10 +117,13 @@ func (d *dump) explainBlockedTest() *raftdiag.Deviation {
 		if !d.isOfHang || !g.IsTest() || !isBlocked || i < 0 {
 			continue
 		}
+
 		found := newDeviation(testfail.BlocksTest, g.Goroutine, "the test",
 			fmt.Sprintf("The test hangs in its call of %s, where %s %s.", g.frames[i].Location().Function, g.top().Function, g.describeWait()))
+
 		// Without a time, the dump may have caught a short wait.
-		if found.Explains = true; g.Minutes == 0 {
+		found.Explains = true
+		if g.Minutes == 0 {
 			found.Certainty = raftdiag.Likely
 		}
 		return found
@@ -134,7 +141,8 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 		if h == nil {
 			return explainUnknownHolder(next)
 		}
-		if chain, holders, next = append(chain, next), append(holders, h), nil; h.goroutine != nil {
+		chain, holders, next = append(chain, next), append(holders, h), nil
+		if h.goroutine != nil {
 			next = h.awaits
 		}
 		// A chain is as certain as its least certain holder.
@@ -142,6 +150,7 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 			certainty = h.certainty
 		}
 	}
+
 	last, h, isDeadlock := chain[len(chain)-1], holders[len(chain)-1], next != nil
 	var found *raftdiag.Deviation
 	switch isLasting := last.isOld() || h.millis >= longHold; {
@@ -155,6 +164,7 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 	default: // ordinary contention
 		return nil
 	}
+
 	addWaiters(found, chain, holders)
 	isHeldByTest := h.goroutine != nil && h.IsTest() && h.State != "sleep" // a test may pause a node by holding its mutex
 	found.Explains = d.isOfHang && (m.blocksTest() || isHeldByTest) && certainty != raftdiag.Possible
@@ -185,6 +195,7 @@ func explainUnknownHolder(m *mutex) *raftdiag.Deviation {
 	if !m.isOld() && !m.blocksTest() {
 		return nil
 	}
+
 	g := m.waiters[0]
 	d := newDeviation(testfail.NotReleased, g.Goroutine, "waits for the mutex",
 		"A mutex is locked and no stack shows its holder, so a function may have returned without unlocking it.")
@@ -211,9 +222,11 @@ func describeCycle(cycle []*holder) *raftdiag.Deviation {
 	if len(cycle) == 1 {
 		return cycle[0].describe(testfail.LocksTwice, "A goroutine that %[2]s locks it again in %[1]s.")
 	}
+
 	d := cycle[0].describe(testfail.LockOrder, "Mutexes are locked in conflicting orders: a goroutine that %[2]s waits for another in %[1]s.")
 	for _, h := range cycle[1:] {
-		if relate(d, "the other's holder waits at", h.top()); h.section != nil {
+		relate(d, "the other's holder waits at", h.top())
+		if h.section != nil {
 			relate(d, "after locking at", h.section.Lock)
 		}
 		addStack(d, h.Goroutine, "holds the other mutex")
@@ -226,7 +239,8 @@ func describeLeak(m *mutex, h *holder) *raftdiag.Deviation {
 	d := newDeviation(testfail.NotReleased, g.Goroutine, "",
 		fmt.Sprintf("A call of %s returned without unlocking %s.", s.Lock.Function, s.Name))
 	// With several such returns, the stacks do not show which one was taken.
-	if d.Location, d.Callers, d.Stacks, d.Proof = new(s.Lock), nil, nil, nil; len(s.Exits) == 1 {
+	d.Location, d.Callers, d.Stacks, d.Proof = new(s.Lock), nil, nil, nil
+	if len(s.Exits) == 1 {
 		relate(d, "returns at", raftdiag.Location{File: s.Lock.File, Line: s.Exits[0], Function: s.Lock.Function})
 	}
 	relate(d, "a goroutine waits at", g.top())

@@ -60,6 +60,7 @@ func (d *dump) findHolder(m *mutex) *holder {
 			return d.findRecorded(m, h)
 		}
 	}
+
 	var best *holder
 	highest := 0
 	for _, g := range d.all {
@@ -82,6 +83,7 @@ func (d *dump) findRecorded(m *mutex, h Hold) *holder {
 	if len(inside) == 0 {
 		inside, found.certainty = at(h.Maybe), raftdiag.Likely
 	}
+
 	switch {
 	case len(inside) == 0 && len(h.Exits) == 0: // the dump was cut, or the mutex has been released since
 		return nil
@@ -89,6 +91,7 @@ func (d *dump) findRecorded(m *mutex, h Hold) *holder {
 		found.certainty = raftdiag.Proven
 		return found
 	}
+
 	// Each node may have a goroutine in this section. One in Cond.Wait has released its mutex, which outweighs the receiver.
 	found.goroutine = slices.MaxFunc(inside, func(a, b *goroutine) int {
 		return 4*prefer(!a.isInCond(), !b.isInCond()) + 2*(m.match(a)-m.match(b)) + prefer(!a.IsRunning(), !b.IsRunning())
@@ -111,8 +114,10 @@ func (d *dump) guess(m *mutex, g *goroutine) (h *holder, score int) {
 	if len(inside) == 0 || g.isInCond() || m.match(g) < 0 {
 		return nil, 0
 	}
+
 	h = &holder{goroutine: g, certainty: raftdiag.Possible}
 	section, hasSource := d.findSection(m, inside)
+
 	// A goroutine that has run since the waiters blocked is not what has held them up.
 	isMoving := g.IsRunning() || g.State == "sleep" || g.Minutes == 0 && m.isOld()
 	switch {
@@ -149,6 +154,7 @@ func (d *dump) findSection(m *mutex, frames []godump.Frame) (_ *Section, hasSour
 	if i < 0 {
 		return nil, false
 	}
+
 	for _, f := range frames {
 		for _, s := range d.sectionsAt(f.Location()) {
 			isSame := field(s) == field(awaited[i]) || field(s) == "" || field(awaited[i]) == "" // a wrapper names no field

@@ -35,14 +35,17 @@ func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader,
 	default:
 		d = cmp.Or(explainHiddenPanic(p.AtFailure, false), newDump(p.Record.Goroutines, p, false).explain())
 	}
+
 	if d == nil && kind != testfail.Panic {
 		d = explainUnreadSend(p.AtFailure, p)
 	}
+
 	if d != nil {
 		// A held mutex can make a test wait, but cannot give it a wrong result.
 		d.IsSuspect = !d.Explains && (kind.IsStall() || kind == testfail.Unknown)
 		found = append(found, *d)
 	}
+
 	switch race := explainRace(output.Races); {
 	case race == nil:
 	case kind == testfail.Race:
@@ -100,9 +103,11 @@ func addStack(d *raftdiag.Deviation, g *godump.Goroutine, label string) {
 			return
 		}
 	}
+
 	if len(d.Stacks) < mostStacks {
 		d.Stacks = append(d.Stacks, s)
 	}
+
 	if len(d.Proof) < mostQuotes {
 		q := g.Shown
 		q.Says = label
@@ -137,14 +142,17 @@ func explainRace(races []godump.Race) *raftdiag.Deviation {
 			if len(g.Own()) == 0 {
 				continue
 			}
-			if sides = append(sides, godump.Race{g, r[1-i]}); !isHarness(userFrames(g)[0]) {
+			sides = append(sides, godump.Race{g, r[1-i]})
+			if !isHarness(userFrames(g)[0]) {
 				reports[top(g).Function]++
 			}
 		}
 	}
+
 	if len(sides) == 0 {
 		return nil
 	}
+
 	best := slices.MaxFunc(sides, func(a, b godump.Race) int {
 		return cmp.Or(reports[top(a[0]).Function]-reports[top(b[0]).Function], prefer(a[0].State == "read", b[0].State == "read"))
 	})
@@ -155,6 +163,7 @@ func explainRace(races []godump.Race) *raftdiag.Deviation {
 		d.Summary += "another goroutine."
 		return d
 	}
+
 	d.Summary += top(other).Function + "."
 	relate(d, "races with the "+other.State+" at", top(other))
 	addStack(d, other, "the other access")

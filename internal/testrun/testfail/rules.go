@@ -70,14 +70,17 @@ func Merge(stacks, traced []raftdiag.Deviation, isSymptom bool) []raftdiag.Devia
 	if len(stacks) == 0 {
 		return traced
 	}
+
 	d, isExplained := &stacks[0], len(traced) > 0 && traced[0].Explains
 	if d.IsSuspect && d.Certainty != raftdiag.Possible && (isSymptom || !isExplained) {
 		d.Explains, d.IsSuspect = true, false
 	}
+
 	isUnsafe := slices.ContainsFunc(traced, func(o raftdiag.Deviation) bool { return o.Unsafe })
 	if !d.Explains && (isExplained || isUnsafe) {
 		return slices.Concat(traced[:1], stacks, traced[1:])
 	}
+
 	for i := range traced {
 		traced[i].Explains = false
 	}

@@ -37,6 +37,7 @@ func Classify(f *raftdiag.TestFailure) (kind Kind, node string) {
 	} else if f.IsPanic {
 		return Panic, ""
 	}
+
 	for _, row := range messages {
 		if m := row.pattern.FindStringSubmatch(f.Message); m != nil {
 			if i := row.pattern.SubexpIndex("node"); i > 0 {

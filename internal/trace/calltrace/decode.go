@@ -14,12 +14,15 @@ func (c *Call) decode(raw string) bool {
 	var boot Boot
 	t := &tuples{}
 	gjson.Parse(raw).ForEach(func(key, v gjson.Result) bool {
-		if t.rest = v.Raw; v.Type != gjson.Null {
+		t.rest = v.Raw
+		if v.Type != gjson.Null {
 			c.decodeField(key.Str, v.Str, t, &boot)
 		}
 		return !t.isMalformed
 	})
-	if c.raw = raw; c.Op == New {
+
+	c.raw = raw
+	if c.Op == New {
 		c.Boot = new(boot)
 	}
 	return !t.isMalformed && c.Op != "" && (!c.Op.hasMessage() || c.Message != nil)
@@ -211,9 +214,11 @@ func (t *tuples) snapshot() *Snapshot {
 	if t.accept("null") {
 		return nil
 	}
+
 	t.expect("[")
 	s := &Snapshot{Index: t.index(), Term: t.term(), Conf: t.conf()}
-	if hash := t.hash; !t.accept("]") {
+	hash := t.hash
+	if !t.accept("]") {
 		s.Size, s.Data = t.number(), t.number()
 		t.hash = hash // it is the same message if the program sends the data separately
 		t.expect("]")
@@ -236,15 +241,19 @@ const forkedType raftdiag.MessageType = 255
 func (t *tuples) message() (m Message) {
 	t.expect("[")
 	defer t.expect("]")
-	if t.accept(""); strings.HasPrefix(t.rest, `"`) {
+
+	t.accept("")
+	if strings.HasPrefix(t.rest, `"`) {
 		m.Name = t.name()
 	} else {
 		m.Name = raftdiag.MessageType(t.number()).String()
 	}
+
 	var isKnown bool
 	if m.Type, isKnown = raftdiag.MessageTypeByName(m.Name); !isKnown {
 		m.Type = forkedType
 	}
+
 	t.hash = 0
 	t.mix(uint64(m.Type))
 	m.From, m.To, m.Term, m.LogTerm, m.Index, m.Commit = t.id(), t.id(), t.term(), t.term(), t.index(), t.index()

@@ -39,7 +39,8 @@ func (t *Trace) Emit() {
 		seen[n.Cluster]++
 		v := converters[n]
 		v.call, v.isMuted = c, n.Cluster.Calls-seen[n.Cluster] >= MostEmitted
-		if v.convert(); c.Op == Drop {
+		v.convert()
+		if c.Op == Drop {
 			delete(converters, n)
 		}
 	}
@@ -130,6 +131,7 @@ func (v *converter) convert() {
 		v.convertHashicorp()
 		return
 	}
+
 	v.convertWrites()
 	switch c.Op {
 	case New:
@@ -141,7 +143,8 @@ func (v *converter) convert() {
 		}
 	case Step:
 		if m := c.Message; m.From != 0 && m.From != c.Instance.ID {
-			if v.emitMessage(raftdiag.Received, m); c.Error != "" {
+			v.emitMessage(raftdiag.Received, m)
+			if c.Error != "" {
 				v.emitMessage(raftdiag.StepFailed, m)
 			}
 		}
@@ -161,13 +164,15 @@ func (v *converter) convert() {
 				event{Progress: raftdiag.Progress{Peer: c.Peer}, Text: "the transport reported the peer unreachable"})
 		}
 	case Take, Borrow:
-		if key := (access{c.Number, c.IsLight, c.Part}); c.Op == Take || !c.Instance.TakesMessages {
+		key := (access{c.Number, c.IsLight, c.Part})
+		if c.Op == Take || !c.Instance.TakesMessages {
 			for _, m := range v.unsent.Get(key) {
 				v.emitMessage(raftdiag.HandedOver, &m)
 				v.unsent.Put(key, nil)
 			}
 		}
 	}
+
 	if c.State != nil {
 		v.convertState(c.State)
 	}
@@ -208,6 +213,7 @@ func (v *converter) emitStored(r *Call) {
 	if s := r.Snapshot; s != nil && isStored(s.Index) {
 		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: s.Index, Term: s.Term}})
 	}
+
 	if n := len(r.Entries); n > 0 && isStored(r.Entries[n-1].Index) {
 		e := r.Entries[n-1]
 		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: e.Index, Term: e.Term}, Count: uint64(n)})
@@ -215,6 +221,7 @@ func (v *converter) emitStored(r *Call) {
 		// The log now ends where Storage does. State.Last is recorded without reading Storage, and still counts the entries.
 		v.emit(raftdiag.LogRow, raftdiag.HasLast, event{Last: c.StoredLog.Last})
 	}
+
 	if h := r.HardState; h != nil && c.StoredHardState != nil && *c.StoredHardState == *h {
 		v.emit(raftdiag.HardStateSaved, hardFields, event{Message: header{Term: h.Term, Commit: h.Commit}, Vote: h.Vote})
 	}
@@ -229,6 +236,7 @@ func (v *converter) convertState(s *State) {
 		v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: v.conf.Config()})
 		v.conf = nil
 	}
+
 	// A Node without voters has no Ready, and would keep its role from before the restart.
 	isIdleRestart := c.Op == New && c.Instance.Previous != nil && !c.Instance.HasAccessors()
 	if c.Op == Ready || isIdleRestart || s.Role != v.state.Role || s.Term != v.state.Term {
@@ -238,20 +246,24 @@ func (v *converter) convertState(s *State) {
 	if c.Op == Ready {
 		v.convertReady(s)
 	}
+
 	for _, part := range []Part{Messages, PersistedMessages} {
 		for _, m := range c.MessagesOf(part) {
 			v.emitMessage(raftdiag.Sent, &m)
 			v.unsent.Put(access{c.Number, c.Op != Ready, part}, c.MessagesOf(part))
 		}
 	}
+
 	if n := len(c.Committed); n > 0 {
 		v.emit(raftdiag.Committed, raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasCount,
 			event{First: c.Committed[0].Index, Last: c.Committed[n-1].Index, Count: uint64(n)})
 	}
+
 	for _, e := range c.Committed {
 		v.emit(raftdiag.EntryCommitted, entryFields|raftdiag.HasEntryType,
 			event{Message: header{Index: e.Index, Term: e.Term}, EntryType: e.Type})
 	}
+
 	// Unless the program reports it, the applied index lags until the next Ready, which would look like a blocked state machine.
 	if n := len(c.Committed); n > 0 && !c.Instance.reportsApplied {
 		applied = c.Committed[n-1].Index
@@ -259,6 +271,7 @@ func (v *converter) convertState(s *State) {
 	if applied > v.state.Applied {
 		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: applied}})
 	}
+
 	v.state = *s
 	v.state.Applied = applied
 }
@@ -266,16 +279,19 @@ func (v *converter) convertState(s *State) {
 func (v *converter) convertReady(s *State) {
 	c := v.call
 	v.ready = c
+
 	// This comes first, or a timeline adds the entries of the first Ready to a last index that already has them.
 	v.emit(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable,
 		event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: max(s.Applied, v.state.Applied), Unstable: s.Unstable})
 	v.emit(raftdiag.Ready, raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasImmediate|raftdiag.HasPersisted,
 		event{Message: header{Entries: uint64(len(c.Entries))}, Count: uint64(len(c.Committed)),
 			Immediate: uint64(len(c.Messages)), Persisted: uint64(len(c.PersistedMessages))})
+
 	for _, p := range c.Progress {
 		v.emit(raftdiag.ProgressRow, raftdiag.HasPeer|raftdiag.HasMatch|raftdiag.HasNext|raftdiag.HasProgressState|raftdiag.HasPaused,
 			event{Progress: p})
 	}
+
 	if c.Snapshot != nil {
 		v.emit(raftdiag.SnapshotReceived, entryFields, event{Message: header{Index: c.Snapshot.Index, Term: c.Snapshot.Term}})
 	}

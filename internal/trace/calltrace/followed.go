@@ -196,10 +196,12 @@ func decodeRecord(c *Call, known map[string]*Site) *Record {
 		r.Errors = append(r.Errors, own)
 	}
 
-	if t.rest = v.Get("headers").Raw; t.rest != "" {
+	t.rest = v.Get("headers").Raw
+	if t.rest != "" {
 		r.Headers = list(t, t.header)
 	}
-	if t.rest = v.Get("commands").Raw; t.rest != "" {
+	t.rest = v.Get("commands").Raw
+	if t.rest != "" {
 		r.Commands = list(t, t.index)
 	}
 

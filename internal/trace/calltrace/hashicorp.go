@@ -103,6 +103,7 @@ func (known requesters) resolve(c *Call) {
 	if m == nil || c.Instance == nil || !c.Instance.IsHashicorp() {
 		return
 	}
+
 	switch {
 	case m.From == 0:
 		m.From = known[m.Context]
@@ -111,10 +112,12 @@ func (known requesters) resolve(c *Call) {
 	case c.Op == Send && !m.Type.IsResponse() && m.Context != 0:
 		known[m.Context] = m.From
 	}
+
 	var t tuples
 	for _, n := range [...]uint64{uint64(m.Type), uint64(m.From), uint64(m.To), uint64(m.Term), uint64(m.Index), uint64(m.Commit), m.Context} {
 		t.mix(n)
 	}
+
 	for _, e := range m.Log {
 		t.mix(e.Data)
 	}
@@ -153,6 +156,7 @@ func (c *Cluster) findTeardown() (first raftdiag.Stamp) {
 	for _, n := range c.Instances {
 		lastWork = max(lastWork, n.lastWork)
 	}
+
 	for _, n := range c.Instances {
 		if n.teardown > max(0, lastWork-inFlight) && (first == 0 || n.teardown < first) {
 			first = n.teardown

@@ -34,6 +34,7 @@ func (v *converter) convertHashicorp() {
 	default:
 		v.convertChange()
 	}
+
 	if m := v.members; m != nil && m.Conf != nil && !v.isMuted {
 		names := []string{c.Instance.Creation.Name}
 		for _, server := range m.Servers {
@@ -51,6 +52,7 @@ func (v *converter) convertStart() {
 		v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: strings.TrimSuffix("NewRaft failed: "+c.Error, ": "), Trace: trace})
 		return
 	}
+
 	v.hasStarted, v.members, s.Applied = true, c, c.Index
 	v.emit(raftdiag.Booted, raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasApplied,
 		event{Message: header{Term: s.Term}, Last: max(s.Last, c.Index), Applied: c.Index, Trace: trace})
@@ -99,7 +101,8 @@ func (v *converter) convertChange() {
 
 func (v *converter) emitRole(kind raftdiag.Kind, role raftdiag.Role) {
 	e, set := event{Role: role, Message: header{Term: v.state.Term}}, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasLead
-	if v.state.Role = role; role == raftdiag.Leader {
+	v.state.Role = role
+	if role == raftdiag.Leader {
 		e.Lead = v.call.Instance.ID
 	} else if role == raftdiag.Follower && kind == raftdiag.RoleChanged {
 		set &^= raftdiag.HasLead
@@ -129,6 +132,7 @@ func (v *converter) convertRPC() {
 			set |= fields
 		}
 	}
+
 	addIf(e.From != 0, raftdiag.HasFrom)
 	addIf(e.To != 0, raftdiag.HasTo)
 	addIf(e.Text != "", raftdiag.HasText)
@@ -138,7 +142,8 @@ func (v *converter) convertRPC() {
 		set |= raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasEntries
 		addIf(e.Index > 0 || e.Entries > 0, raftdiag.HasCommit) // a heartbeat has none
 	case raftdiag.MsgAppResp:
-		if set |= raftdiag.HasIndex; !e.Reject {
+		set |= raftdiag.HasIndex
+		if !e.Reject {
 			e.Hint = 0
 		}
 		addIf(e.Reject, raftdiag.HasHint)
@@ -153,7 +158,8 @@ func (v *converter) convertRPC() {
 func (v *converter) convertEnter() {
 	switch c := v.call; c.Method {
 	case StoreLogs:
-		if v.storing = c.Entries; v.state.Role != raftdiag.Leader {
+		v.storing = c.Entries
+		if v.state.Role != raftdiag.Leader {
 			return
 		}
 		for _, e := range c.Entries { // a leader stores each proposal as soon as it accepts it

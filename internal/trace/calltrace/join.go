@@ -79,15 +79,18 @@ func (s *census) joinByMessages() {
 	for _, l := range s.links { // an earlier cluster with the same IDs has created the same messages
 		l.candidates = preferOwnProcess(l.to, filter(l.candidates, func(o *Instance) bool { return !o.used.isBefore(l.to.started) }))
 	}
+
 	slices.SortStableFunc(s.links, func(a, b *link) int { return cmp.Or(len(a.candidates)-len(b.candidates), b.messages-a.messages) })
 	for _, l := range s.links {
 		if len(l.candidates) == 1 {
 			joinNearest(l.to, l.candidates)
 		}
 	}
+
 	for _, n := range s.instances {
 		n.core = n.Cluster
 	}
+
 	for _, l := range s.links {
 		joinNearest(l.to, l.candidates)
 	}
@@ -146,14 +149,17 @@ func joinNearest(n *Instance, candidates []*Instance) (added []*Instance) {
 	if slices.ContainsFunc(candidates, func(o *Instance) bool { return o.Cluster == own }) {
 		return nil
 	}
+
 	fitting := filter(candidates, func(o *Instance) bool { return own.fits(o.Cluster) })
 	if fitting == nil {
 		return nil
 	}
+
 	other := slices.MinFunc(fitting, func(a, b *Instance) int {
 		return cmp.Or(distance(a.rank, n.rank)-distance(b.rank, n.rank), cmp.Compare(distance(a.Start, n.Start), distance(b.Start, n.Start)),
 			distance(a.number, n.number)-distance(b.number, n.number))
 	}).Cluster
+
 	isRival := func(o *Instance) bool { return o.Cluster != other && (o.Cluster.IsGuessed || own.fits(o.Cluster)) }
 	own.IsGuessed = own.IsGuessed || other.IsGuessed || slices.ContainsFunc(candidates, isRival)
 	own.IsRestartedEmpty = own.IsRestartedEmpty || other.IsRestartedEmpty
@@ -204,13 +210,16 @@ func (t *Trace) nameClusters() {
 		key := [2]string{c.Program, c.Test}
 		byTest[c.Test], siblings[key] = append(byTest[c.Test], c), append(siblings[key], c)
 	}
+
 	for _, clusters := range siblings {
 		markFinished(clusters)
 	}
+
 	for test, clusters := range byTest {
 		for i, c := range clusters {
 			var name []string
-			if c.IsAmongTests = len(byTest) > 1 && test != ""; c.IsAmongTests {
+			c.IsAmongTests = len(byTest) > 1 && test != ""
+			if c.IsAmongTests {
 				name = append(name, test)
 			}
 			if len(clusters) > 1 || len(byTest) > 1 && test == "" {

@@ -39,6 +39,7 @@ func (t *Trace) readFile(path string) error {
 		return err
 	}
 	defer f.Close()
+
 	add, sites, lines := t.Tap(func(*raftdiag.Event) {}), map[string]*raftdiag.Location{}, bufio.NewScanner(f)
 	lines.Buffer(nil, math.MaxInt)
 	for number := int64(1); lines.Scan(); number++ {
@@ -71,9 +72,11 @@ func (t *Trace) split(pathOf func(program, test string) string) (files []File, e
 			writerOf[c], byPath[path], writers = w, w, append(writers, w)
 		}
 	}
+
 	if writers == nil {
 		return nil, nil
 	}
+
 	for c := range t.merged {
 		if n := c.Instance; n != nil && writerOf[n.Cluster] != nil {
 			w := writerOf[n.Cluster]
@@ -83,11 +86,13 @@ func (t *Trace) split(pathOf func(program, test string) string) (files []File, e
 			w.write(c)
 		}
 	}
+
 	for _, w := range writers {
 		for _, p := range t.processes {
 			w.writeEnd(p)
 		}
-		if w.flush(); w.err != nil {
+		w.flush()
+		if w.err != nil {
 			return nil, fmt.Errorf("write the trace of a test: %w", w.err)
 		}
 		files = append(files, w.File)
@@ -120,7 +125,8 @@ func (w *writer) write(c *Call) {
 	w.seq[c.process]++
 	e := raftdiag.Event{Kind: raftdiag.Called, Time: c.Time, Node: c.node,
 		Trace: raftdiag.EventTrace{Seq: w.seq[c.process], Site: c.Site, Call: &c.raw}}
-	if w.buffer = append(e.AppendJSON(w.buffer), '\n'); len(w.buffer) >= chunkSize {
+	w.buffer = append(e.AppendJSON(w.buffer), '\n')
+	if len(w.buffer) >= chunkSize {
 		w.flush()
 	}
 }

@@ -31,16 +31,20 @@ type chunk struct {
 func (s *spool) put(data []byte) chunk {
 	size := int64(len(data))
 	if s.held > mostInMemory && s.file == nil && s.err == nil {
-		if s.dir, s.err = abort.MkdirTemp("raftdiag-calls-*"); s.err == nil {
+		s.dir, s.err = abort.MkdirTemp("raftdiag-calls-*")
+		if s.err == nil {
 			s.file, s.err = os.Create(filepath.Join(s.dir, "calls"))
 		}
 	}
+
 	if s.file != nil && s.err == nil {
-		if _, s.err = s.file.Write(data); s.err == nil {
+		_, s.err = s.file.Write(data)
+		if s.err == nil {
 			s.size += size
 			return chunk{at: s.size - size, size: size}
 		}
 	}
+
 	s.held += size
 	return chunk{data: append([]byte{}, data...)}
 }

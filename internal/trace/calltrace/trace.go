@@ -72,6 +72,7 @@ func (t *Trace) add(byPID map[uint64]*process, e *raftdiag.Event, emit func(*raf
 	pid := gjson.Get(raw, "pid").Uint()
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	p := byPID[pid]
 	switch {
 	case p == nil, seq == 1 && e.Time != p.start: // a process ID can be reused, and a process has a trace for each subtest
@@ -83,12 +84,15 @@ func (t *Trace) add(byPID map[uint64]*process, e *raftdiag.Event, emit func(*raf
 		p.cut = &Gap{Pos: e.Pos, Time: p.end}
 		return
 	}
+
 	p.hasLate = p.hasLate || strings.Contains(raw, `"late":true`)
 	p.seq, p.end = seq, max(p.end, e.Time) // the clock may step back
 	for _, n := range [...]uint64{uint64(p.end), uint64(e.Node), uint64(e.Pos.Line), t.internSite(e.Trace.Site), uint64(len(raw))} {
 		p.tail = binary.AppendUvarint(p.tail, n)
 	}
-	if p.tail = append(p.tail, raw...); len(p.tail) >= chunkSize {
+
+	p.tail = append(p.tail, raw...)
+	if len(p.tail) >= chunkSize {
 		p.chunks, p.tail = append(p.chunks, t.spool.put(p.tail)), p.tail[:0]
 	}
 }
@@ -97,6 +101,7 @@ func (t *Trace) internSite(l *raftdiag.Location) uint64 {
 	if l == nil {
 		return 0
 	}
+
 	key := siteKey{l.File, l.Function, l.Line}
 	if t.siteIDs == nil {
 		t.siteIDs = map[siteKey]uint64{}
@@ -164,9 +169,11 @@ func (r *cursor) advance(t *Trace) bool {
 		}
 		r.ahead = slices.Insert(r.ahead, i, c)
 	}
+
 	if len(r.ahead) == 0 {
 		return false
 	}
+
 	r.call, r.ahead = r.ahead[0], r.ahead[1:]
 	r.call.Instance = r.instances[r.call.instance]
 	return true
@@ -180,11 +187,13 @@ func (r *cursor) read(t *Trace) *Call {
 		}
 		r.data, r.rest = t.spool.get(r.rest[0]), r.rest[1:]
 	}
+
 	c := &Call{process: r.process, Time: raftdiag.Stamp(r.number()), node: raftdiag.NodeID(r.number()),
 		Pos: raftdiag.Position{Source: r.source, Line: int64(r.number())}}
 	if site := r.number(); site > 0 {
 		c.Site = t.sites[site-1]
 	}
+
 	size := r.number()
 	if !c.decode(string(r.data[:size])) || c.Op == Cut {
 		if r.cut == nil || r.cut.Pos != c.Pos { // only the first pass writes
@@ -193,6 +202,7 @@ func (r *cursor) read(t *Trace) *Call {
 		r.data, r.rest = nil, nil
 		return nil
 	}
+
 	r.data = r.data[size:]
 	r.lines++
 	c.written, c.number = c.Time, r.lines
@@ -208,6 +218,7 @@ func (t *Trace) merged(yield func(*Call) bool) {
 		if len(open) > 0 {
 			first = slices.MinFunc(open, func(a, b *cursor) int { return cmp.Compare(a.call.Time, b.call.Time) })
 		}
+
 		if len(waiting) > 0 && (first == nil || waiting[0].start <= first.call.Time) {
 			p := waiting[0]
 			first = &cursor{process: p, rest: append(slices.Clip(p.chunks), chunk{data: p.tail})}
@@ -215,6 +226,7 @@ func (t *Trace) merged(yield func(*Call) bool) {
 		} else if known.resolve(first.call); !yield(first.call) {
 			return
 		}
+
 		if !first.advance(t) {
 			open = slices.DeleteFunc(open, func(r *cursor) bool { return r == first })
 		}

@@ -35,6 +35,7 @@ func (s *Session) answer(ctx context.Context, c *Call) reply {
 	err := c.Load(ctx)
 	s.tracing.Lock()
 	defer s.tracing.Unlock()
+
 	s.hasCall = true
 	b := &build{refusals: []error{err}}
 	if err == nil {
@@ -44,10 +45,12 @@ func (s *Session) answer(ctx context.Context, c *Call) reply {
 		}
 		b = s.builds[key]
 	}
+
 	if ctx.Err() != nil { // the errors are those of the interrupt
 		s.hasRefused = true
 		return reply{Args: c.Args}
 	}
+
 	s.announce(c, b)
 	for _, err := range b.refusals {
 		what := "running go " + c.Verb + " untraced"
@@ -58,9 +61,11 @@ func (s *Session) answer(ctx context.Context, c *Call) reply {
 		}
 		s.printOnce("warning: " + what + ": " + err.Error())
 	}
+
 	if b.flag == "" {
 		return reply{Args: c.Args}
 	}
+
 	s.outputs = append(s.outputs, c.outputs()...)
 	return reply{s.arguments(c, b), []string{"RAFTDIAG_PROGRAMS=" + b.dir}}
 }
@@ -69,7 +74,8 @@ func (s *Session) answer(ctx context.Context, c *Call) reply {
 func (s *Session) arguments(c *Call, b *build) []string {
 	added := map[int][]string{c.flagsAt: {b.flag}} // by position
 	add := func(at int, args ...string) { added[at] = append(added[at], args...) }
-	if add(c.patternsEnd, b.files...); c.Verb == "test" {
+	add(c.patternsEnd, b.files...)
+	if c.Verb == "test" {
 		if !c.has("count") { // a cached result would come without a trace
 			add(c.flagsAt, "-count=1")
 		}
@@ -80,6 +86,7 @@ func (s *Session) arguments(c *Call, b *build) []string {
 			add(max(c.flagsAt, c.vetEnd), "-vet=off")
 		}
 	}
+
 	var args []string
 	for i, arg := range c.Args {
 		args = append(append(args, arg), added[i+1]...)
@@ -114,9 +121,11 @@ func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build
 	case target != runtime.GOOS:
 		err = errors.New("it builds for " + target + ", and traced programs must run on this machine")
 	}
+
 	if err != nil {
 		return &build{refusals: []error{err}}
 	}
+
 	b := &build{dir: dir}
 	for _, tracer := range tracers {
 		o := NewOverlay()
@@ -129,19 +138,23 @@ func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build
 			b.refusals = append(b.refusals, errors.New(text))
 		}
 	}
+
 	mayStartServers := !c.isAnticipated && len(b.refusals) == 0 && c.testsStartPrograms()
 	if !c.IsTraced && !mayStartServers {
 		return b
 	}
+
 	var failure error
 	for hook := hookTests(c); ; {
 		if err = b.compile(ctx, c, hook); err == nil {
 			break
 		}
-		if failure, b.flag, b.traced = err, "", b.traced[:max(len(b.traced)-1, 0)]; len(b.traced) == 0 {
+		failure, b.flag, b.traced = err, "", b.traced[:max(len(b.traced)-1, 0)]
+		if len(b.traced) == 0 {
 			break
 		}
 	}
+
 	if failure != nil {
 		b.refusals = append(b.refusals, failure)
 	}
@@ -154,17 +167,20 @@ func (b *build) compile(ctx context.Context, c *Call, hook *Overlay) (err error)
 	if b.flag, err = writeOverlays(b.dir, c.vettedFiles(), all); err != nil {
 		return err
 	}
+
 	b.files = c.addedFiles(all)
 	patterns := c.Patterns
 	if c.isAnticipated && b.traced[0].Packages != nil { // the others may be unfinished, and not part of the command
 		patterns = b.traced[0].Packages
 	}
+
 	if _, err := c.list(ctx, slices.Concat(patterns, b.files), "-export", b.flag); err != nil {
 		// A package that is broken anyway does not keep the others from being traced.
 		if _, plain := c.list(ctx, patterns, "-export"); plain == nil || !slices.Equal(brokenPackages(plain), brokenPackages(err)) {
 			return fmt.Errorf("the rewritten package does not compile: %w", err)
 		}
 	}
+
 	for _, o := range b.traced {
 		for name, source := range o.Programs {
 			args := slices.Concat([]string{"build", "-o", filepath.Join(b.dir, name), b.flag}, c.BuildFlags, []string{source})
@@ -187,6 +203,7 @@ func (s *Session) anticipate(ctx context.Context, c *Call, args []string) (env [
 	if i := slices.Index(args[:len(args)-1], "-C"); i > 0 {
 		c.Dir = c.abs(args[i+1])
 	}
+
 	c.Args, c.isAnticipated = []string{"test", "./..."}, true
 	text, tracers := []byte(strings.Join(args, " ")), s.Tracers[:1]
 	for _, name := range args {
@@ -199,20 +216,24 @@ func (s *Session) anticipate(ctx context.Context, c *Call, args []string) (env [
 			text = append(text, script...)
 		}
 	}
+
 	if otherGo.Match(text) {
 		tracers = s.Tracers
 	}
 	if c.Load(ctx) != nil {
 		return nil
 	}
+
 	s.tracing.Lock()
 	defer s.tracing.Unlock()
+
 	b := s.prepare(ctx, c, tracers)
 	if b.flag == "" || strings.Contains(b.flag, " ") && c.isBefore("go1.20") { // which takes no quotes in GOFLAGS
 		return nil
 	} else if strings.Contains(b.flag, " ") {
 		b.flag = `"` + b.flag + `"`
 	}
+
 	s.announce(c, b)
 	added := "-count=1 -vet=off " + b.flag // the user's own flags are later, and win
 	return []string{flagsVariable + "=" + added, "GOFLAGS=" + added + " " + c.GoEnv.GOFLAGS}
@@ -224,12 +245,14 @@ func (c *Call) key() string {
 	fmt.Fprintln(sum, c.Go, c.Dir, c.Verb, c.BuildFlags, c.Patterns, c.Covers, c.Flag("coverpkg"), c.has("overlay"), c.GoEnv)
 	paths := []string{c.GoEnv.GOMOD, c.GoEnv.GOWORK}
 	for _, p := range c.Packages {
-		if fmt.Fprintln(sum, p.Dir, p.Files()); p.IsLocal() {
+		fmt.Fprintln(sum, p.Dir, p.Files())
+		if p.IsLocal() {
 			for _, name := range p.Files() {
 				paths = append(paths, filepath.Join(p.Dir, name))
 			}
 		}
 	}
+
 	for _, path := range paths {
 		text, _ := os.ReadFile(path) // go reports the error
 		sum.Write(text)
@@ -248,10 +271,12 @@ func (c *Call) addedFiles(overlays []*Overlay) (names []string) {
 	if !c.namesFiles() {
 		return nil
 	}
+
 	excluded := "//go:build race"
 	if c.has("race") {
 		excluded = "//go:build !race"
 	}
+
 	dir, _ := filepath.Split(c.Patterns[0])
 	for _, o := range overlays {
 		for _, path := range slices.Sorted(maps.Keys(o.Files)) {
@@ -274,6 +299,7 @@ func (c *Call) outputs() (paths []string) {
 		if c.namesFiles() {
 			name = strings.TrimSuffix(filepath.Base(c.Patterns[0]), ".go")
 		}
+
 		switch {
 		case p.DepOnly:
 		case c.Verb == "install":

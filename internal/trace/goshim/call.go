@@ -86,6 +86,7 @@ func (c *Call) parse() bool {
 		if c.Verb == "run" && len(c.Patterns) > 0 && (isFlag || filepath.Ext(arg) != ".go" || !c.namesFiles()) {
 			break // the program's own arguments
 		}
+
 		if !isFlag {
 			if c.Verb == "" {
 				c.Verb, c.flagsAt = arg, i+1
@@ -94,15 +95,18 @@ func (c *Call) parse() bool {
 			}
 			continue
 		}
+
 		name, value, hasValue := cutFlag(arg)
 		takesValue := slices.Contains(valueFlags, name)
 		if takesValue && !hasValue && i+1 < len(c.Args) {
 			i++
 			value, arg = c.Args[i], arg+"="+c.Args[i]
 		}
+
 		// An unknown flag is the test's own, and no package may follow it.
 		hasAllPatterns = hasAllPatterns || len(c.Patterns) > 0 || !takesValue && !slices.Contains(switches, name)
-		if c.flags[name] = value; name == "C" { // which must be the first flag
+		c.flags[name] = value
+		if name == "C" { // which must be the first flag
 			c.flagsAt = i + 1
 		} else if name == "vet" {
 			c.vetEnd = i + 1
@@ -158,7 +162,8 @@ func (c *Call) abs(path string) string {
 
 // Load asks the toolchain what the call compiles.
 func (c *Call) Load(ctx context.Context) error {
-	if c.parse(); c.has("C") {
+	c.parse()
+	if c.has("C") {
 		dir, err := filepath.EvalSymlinks(c.abs(c.flags["C"])) // go -C does not update $PWD, so it sees the physical path
 		if err != nil {
 			return err
@@ -166,18 +171,22 @@ func (c *Call) Load(ctx context.Context) error {
 			c.Dir = dir
 		}
 	}
+
 	out, err := c.Tool(ctx, "env", "GOVERSION")
-	if c.GoEnv.GOVERSION = out; err != nil {
+	c.GoEnv.GOVERSION = out
+	if err != nil {
 		return err
 	} else if c.isBefore("go1.19") {
 		return fmt.Errorf("tracing needs Go 1.19 or later, and %s is %s", c.Go, cmp.Or(out, "older"))
 	}
+
 	out, err = c.Tool(ctx, strings.Fields("env -json GOROOT GOMOD GOWORK GOMODCACHE GOFLAGS GOOS GOARCH GOEXE")...)
 	if err != nil {
 		return err
 	} else if err := json.Unmarshal([]byte(out), &c.GoEnv); err != nil {
 		return fmt.Errorf("read the output of go env: %w", err)
 	}
+
 	goFlags := "GOFLAGS= " // an empty value would select that of go env -w
 	for word := range strings.FieldsSeq(c.GoEnv.GOFLAGS) {
 		name, value, _ := cutFlag(strings.Trim(word, `"'`))
@@ -188,17 +197,21 @@ func (c *Call) Load(ctx context.Context) error {
 			goFlags += " " + word
 		}
 	}
+
 	c.Env = append(slices.Clip(c.Env), goFlags)
 	c.Covers = c.has("cover", "covermode", "coverpkg", "coverprofile")
 	out, err = c.list(ctx, c.Patterns, "-e", "-deps", "-json=Dir,ImportPath,Name,ForTest,Target,Standard,DepOnly,GoFiles,CgoFiles,"+
 		"TestGoFiles,XTestGoFiles,Imports,TestImports,XTestImports,Module,Error")
 	var imported []*Package
 	seen := map[string]bool{}
+
 	for d := json.NewDecoder(strings.NewReader(out)); err == nil && d.More(); {
 		p := new(Package)
-		if err = d.Decode(p); p.DepOnly || c.Verb != "test" {
+		err = d.Decode(p)
+		if p.DepOnly || c.Verb != "test" {
 			p.TestGoFiles, p.XTestGoFiles, p.TestImports, p.XTestImports = nil, nil, nil, nil
 		}
+
 		p.ImportPath, _, _ = strings.Cut(p.ImportPath, " ") // a test's helper may be listed only as "helper [pkg.test]"
 		switch {
 		case p.Error != nil && !p.DepOnly && len(p.Files()) == 0:
@@ -210,6 +223,7 @@ func (c *Call) Load(ctx context.Context) error {
 			c.Packages, seen[p.ImportPath] = append(c.Packages, p), true
 		}
 	}
+
 	c.Packages = append(c.Packages, imported...)
 	return err
 }
@@ -227,6 +241,7 @@ func (c *Call) Tool(ctx context.Context, args ...string) (string, error) {
 	if err == nil {
 		return strings.TrimSpace(string(out)), nil
 	}
+
 	failure := &toolError{}
 	for line := range strings.Lines(stderr.String()) {
 		if strings.HasPrefix(line, "#") {
@@ -235,6 +250,7 @@ func (c *Call) Tool(ctx context.Context, args ...string) (string, error) {
 			failure.first = cmp.Or(failure.first, strings.TrimSpace(line))
 		}
 	}
+
 	failure.first = cmp.Or(failure.first, fmt.Sprintf("go %s: %v", args[0], err))
 	return "", failure
 }

@@ -26,6 +26,7 @@ func hookTests(c *Call) *Overlay {
 		if !p.IsLocal() {
 			continue
 		}
+
 		for prefix, names := range map[string][]string{"raftdiag_": p.TestGoFiles, "raftdiag_x": p.XTestGoFiles} {
 			for _, name := range names {
 				path := filepath.Join(p.Dir, name)

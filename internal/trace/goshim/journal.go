@@ -29,7 +29,8 @@ type journal struct {
 func (j *journal) read() {
 	for in := bufio.NewReader(j.file); ; j.partial = "" {
 		line, err := in.ReadString('\n')
-		if j.partial += line; err != nil {
+		j.partial += line
+		if err != nil {
 			return
 		}
 		var event, dir, text string
@@ -63,10 +64,12 @@ func (j *journal) apply(event string, process int, at time.Time, dir, text strin
 	case event == "returned":
 		t.Returned = at
 	default:
-		if t.Ended = at; event != "skipped" {
+		t.Ended = at
+		if event != "skipped" {
 			t.Outcome = raftdiag.TestOutcome(event)
 		}
-		if delete(j.open, dir); t.Parent == nil {
+		delete(j.open, dir)
+		if t.Parent == nil {
 			j.ended = append(j.ended, t)
 		}
 	}
@@ -78,11 +81,13 @@ func (j *journal) begin(t *Test) {
 			t.Parent = o
 		}
 	}
+
 	if t.Parent != nil {
 		t.Parent.Subtests = append(t.Parent.Subtests, t)
 	} else {
 		j.notePackage(t)
 	}
+
 	j.open[t.Dir] = t
 	j.markOverlaps(t)
 }

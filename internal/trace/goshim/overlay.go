@@ -51,6 +51,7 @@ func writeOverlays(dir string, vetted map[string]bool, overlays []*Overlay) (fla
 			all.Edits[path] = append(all.Edits[path], edits...)
 		}
 	}
+
 	for path, edits := range all.Edits {
 		if all.Files[path], err = apply(path, edits); err != nil {
 			return "", err
@@ -59,12 +60,14 @@ func writeOverlays(dir string, vetted map[string]bool, overlays []*Overlay) (fla
 			all.Files[path] = fmt.Appendf(nil, "//line %s:1\n%s", path, all.Files[path])
 		}
 	}
+
 	for path, text := range all.Files {
 		replaced[path] = filepath.Join(dir, fmt.Sprint(len(replaced), "-", filepath.Base(path)))
 		if err := os.WriteFile(replaced[path], text, 0o600); err != nil {
 			return "", err
 		}
 	}
+
 	text, _ := json.Marshal(map[string]any{"Replace": replaced}) // strings always encode
 	path := filepath.Join(dir, "overlay.json")
 	return "-overlay=" + path, os.WriteFile(path, text, 0o600)
@@ -96,11 +99,13 @@ func apply(path string, edits []Edit) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	isStatement := func(x Edit) int { return len(x.Text) - len(strings.TrimPrefix(x.Text, ";")) }
 	slices.SortStableFunc(edits, func(a, b Edit) int { // an expression is closed before the next statement starts
 		return cmp.Or(a.Offset-b.Offset, min(a.Removed, 1)-min(b.Removed, 1), isStatement(a)-isStatement(b))
 	})
 	out, done := []byte(nil), len(text)-len(bytes.TrimPrefix(text, []byte("\ufeff")))
+
 	for _, x := range edits {
 		if x.Offset < done || x.Offset+x.Removed > len(text) {
 			return nil, fmt.Errorf("%s changed while it was read", path)

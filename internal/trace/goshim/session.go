@@ -63,9 +63,11 @@ func (s *Session) Start(ctx context.Context, dir string, args, env []string) (co
 		_, _ = s.Close() // the first error explains more
 		return nil, nil, err
 	}
+
 	command, added = slices.Clone(args), []string{sessionVariable + "=" + s.dir, DirVariable + "=" + s.Command.Dir, parentVariable + "="}
 	program, c := "go", &Call{Args: args[1:]}
-	if c.parse(); IsGo(args[0]) {
+	c.parse()
+	if IsGo(args[0]) {
 		program = args[0]
 	}
 	if program, err = exec.LookPath(program); err != nil { // a script that looks for go must not find one
@@ -74,9 +76,11 @@ func (s *Session) Start(ctx context.Context, dir string, args, env []string) (co
 	if IsGo(args[0]) {
 		command[0], added = shim.Path(s.dir, "go"), append(added, goVariable+"="+program)
 	}
+
 	if !IsGo(args[0]) || c.runsTool() {
 		added = append(added, s.anticipate(ctx, &Call{Go: program, Dir: dir, Env: env}, args)...)
 	}
+
 	path := os.Getenv("PATH")
 	for _, pair := range env {
 		if value, ok := strings.CutPrefix(pair, "PATH="); ok {
@@ -99,11 +103,14 @@ func (s *Session) listen() error {
 	if s.dir, err = filepath.Abs(s.dir); err != nil {
 		return err
 	}
+
 	abort.Claim(s.dir)
 	s.file, err = os.Create(filepath.Join(s.dir, "journal"))
-	if err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, "go"))); s.Output != nil {
+	err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, "go")))
+	if s.Output != nil {
 		err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, WrapperName)))
 	}
+
 	s.Command = &Test{Dir: filepath.Join(s.Artifacts, "command"), Began: time.Now()}
 	if err = cmp.Or(err, os.Mkdir(s.Command.Dir, 0o777)); err != nil {
 		return err
@@ -111,6 +118,7 @@ func (s *Session) listen() error {
 	if s.listener, err = atSocket(s.dir, net.Listen); err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	s.cancel = cancel
 	s.serving.Go(func() {
@@ -132,6 +140,7 @@ const lateOutput = 3 * time.Second
 func (s *Session) serve(ctx context.Context, conn net.Conn) {
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(lateOutput)) })()
+
 	var c *Call
 	in, out := bufio.NewReader(conn), json.NewEncoder(conn)
 	if line, err := in.ReadBytes('\n'); err != nil || json.Unmarshal(line, &c) != nil {
@@ -140,6 +149,7 @@ func (s *Session) serve(ctx context.Context, conn net.Conn) {
 		_ = out.Encode(s.answer(ctx, c)) // the shim may have been killed
 		return
 	}
+
 	dir, err := os.MkdirTemp(s.Artifacts, "binary-*")
 	binary := &Test{Dir: dir, Began: time.Now()}
 	s.mu.Lock()
@@ -148,6 +158,7 @@ func (s *Session) serve(ctx context.Context, conn net.Conn) {
 	} else {
 		s.open[dir] = binary
 	}
+
 	s.mu.Unlock()
 	if err == nil {
 		_ = out.Encode(reply{Env: []string{DirVariable + "=" + dir}}) // then its output is empty
@@ -166,6 +177,7 @@ func (s *Session) Stop() {
 func (s *Session) Finish(top *Test) {
 	s.tracing.Lock()
 	defer s.tracing.Unlock()
+
 	for _, t := range slices.Backward(top.All()) {
 		t.Output, t.IsDiscarded = top.Output, top.IsDiscarded
 		raw, _ := os.ReadDir(t.Dir) // without entries there is no trace
@@ -237,6 +249,7 @@ func (s *Session) Close() (removed []string, err error) {
 			removed = append(removed, path)
 		}
 	}
+
 	s.file.Close()
 	return removed, cmp.Or(err, abort.RemoveAll(s.dir))
 }

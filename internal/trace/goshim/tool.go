@@ -53,19 +53,23 @@ func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 	if shim.Name(args[0]) != "go" {
 		return 0, false
 	}
+
 	// A version manager's go may search PATH again, and must not find this one.
 	os.Setenv("PATH", strings.Join(slices.DeleteFunc(filepath.SplitList(os.Getenv("PATH")), func(dir string) bool {
 		return strings.HasPrefix(filepath.Base(dir), sessionPrefix)
 	}), string(os.PathListSeparator)))
 	program, err := exec.LookPath(cmp.Or(os.Getenv(goVariable), "go"))
-	if os.Unsetenv(goVariable); err != nil {
+	os.Unsetenv(goVariable)
+	if err != nil {
 		return shim.ExitCode(err, stderr), true
 	}
+
 	c := &Call{Args: args[1:]}
 	isBuild := c.parse()
 	if added := os.Getenv(flagsVariable); added != "" && !c.runsTool() {
 		os.Setenv("GOFLAGS", strings.TrimSpace(strings.ReplaceAll(os.Getenv("GOFLAGS"), added, "")))
 	}
+
 	if c.Dir, err = os.Getwd(); err == nil && isBuild && !c.runsTool() { // go reports a missing directory
 		c.Go, c.Env = c.abs(program), os.Environ()
 		if conn, r, err := ask(c); err != nil {

@@ -60,6 +60,7 @@ func (r *run) calibrate() {
 	if !r.program.isCourseLab() { // the course's tests require commands to count from 1
 		r.applyShift = r.commitShift
 	}
+
 	r.isEncoded = r.program.hasEncodedEntries()
 	hasDummy := r.empty[probe.SlotLength] > 0
 	for _, e := range r.records {
@@ -76,6 +77,7 @@ func (r *run) calibrate() {
 			r.entryShift = probe.Flag(e.state[probe.SlotLastIndex] == 0)
 		}
 	}
+
 	// A program that counts from 1 may still send -1 for an empty log. One that counts from 0 also sends index 0 with a term.
 	for kind := probe.TypeVote; kind <= probe.TypeAppend; kind++ {
 		var fromZero, fromOne int
@@ -89,6 +91,7 @@ func (r *run) calibrate() {
 		countsFromZero := fromZero > 0 && fromOne == 0
 		r.requestShift[kind] = probe.Flag(countsFromZero && (!hasDummy || r.commitShift == 1))
 	}
+
 	r.requestShift[probe.TypeSnapshot] = r.requestShift[probe.TypeAppend]
 	if r.program.state[probe.SlotLength] != nil {
 		r.chooseLayout()
@@ -100,6 +103,7 @@ func (r *run) countTermsFromZero() {
 	if r.records[0].values[probe.SlotTerm] != -1 {
 		return
 	}
+
 	for _, e := range r.records {
 		var slots []int
 		switch e.what {
@@ -115,6 +119,7 @@ func (r *run) countTermsFromZero() {
 		case probe.Proposed:
 			slots = []int{proposedTermSlot}
 		}
+
 		for _, slot := range slots {
 			if slot < len(e.values) {
 				e.values[slot]++
@@ -140,7 +145,8 @@ func (r *run) lastEntry(e *record) (index, term int64) {
 	isOffset := e.position >= r.compactedFrom && offset != r.empty[l.offset]
 	switch {
 	case l.usesIndex && e.position >= r.compactedFrom:
-		if index = s[probe.SlotLastIndex] + r.entryShift; length <= 1 && isOffset {
+		index = s[probe.SlotLastIndex] + r.entryShift
+		if length <= 1 && isOffset {
 			index = max(index, offset+r.entryShift)
 		} else if length == 0 {
 			index = 0
@@ -148,6 +154,7 @@ func (r *run) lastEntry(e *record) (index, term int64) {
 	case isOffset:
 		index = length + offset + l.constant
 	}
+
 	// The term of a dummy entry need not be kept up to date.
 	if length == 0 || length == 1 && index == offset+r.commitShift {
 		term = max(term, s[probe.SlotSnapshotTerm])
@@ -204,6 +211,7 @@ func (r *run) chooseLayout() {
 			}
 		}
 	}
+
 	r.layout = chosen
 	r.checkLayout(witnesses, compactions)
 }
@@ -218,9 +226,11 @@ func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
 			byKind[w.kind] = byKind[w.kind].with(r.confirms(w))
 		}
 	}
+
 	for _, pair := range compactions {
 		tallies[true][byCompaction] = tallies[true][byCompaction].with(r.keepsEnd(pair))
 	}
+
 	for isCompacted, byKind := range tallies {
 		var agreeing, disagreeing int
 		for kind, t := range byKind {
@@ -231,6 +241,7 @@ func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
 				disagreeing++
 			}
 		}
+
 		isContested := isCompacted && disagreeing > 1
 		if isContested || disagreeing > 0 && agreeing == 0 {
 			r.untrace("log", "the length of %s does not fit the indexes in the messages (hint: mark its offset with //raftdiag:lastIncludedIndex)",

@@ -30,6 +30,7 @@ func (r *run) covers(word string) bool {
 	if r.untraced[word] != "" {
 		return false
 	}
+
 	switch word {
 	case "apply":
 		return w.applyMessage != nil || w.state[probe.SlotApplied] != nil
@@ -41,6 +42,7 @@ func (r *run) covers(word string) bool {
 	case "faults":
 		return r.harness.hasFaults
 	}
+
 	for slot, name := range slotNames {
 		if name.word == word {
 			return w.state[slot] != nil
@@ -56,9 +58,11 @@ func (r *run) checkMessages() error {
 	if empty := r.emptyState(); empty[probe.SlotTerm] < 0 || empty[probe.SlotLength] > 1 {
 		return errors.New("the first node does not start with an empty log and a term of at least -1")
 	}
+
 	for id := range first.peerCount() {
 		r.names[id] = strconv.FormatInt(id, 10)
 	}
+
 	reached, areIDs := map[int64]int64{}, true // by what the caller knows of its peer, such as an address
 	for _, c := range r.calls {
 		if c.entered != nil {
@@ -70,6 +74,7 @@ func (r *run) checkMessages() error {
 			areIDs = areIDs && c.to == c.entered.node.id
 		}
 	}
+
 	founders := map[int64]bool{}
 	for _, c := range r.calls {
 		// The goroutine that asks the last peer for its vote may run only after the first commit.
@@ -77,6 +82,7 @@ func (r *run) checkMessages() error {
 			founders[c.to] = true
 		}
 	}
+
 	for _, c := range r.calls {
 		switch id, isKnown := reached[c.to]; {
 		case c.entered != nil:
@@ -86,6 +92,7 @@ func (r *run) checkMessages() error {
 		case !areIDs || r.names[c.to] == "":
 			return errors.New("the destination of the RPC at " + r.where(c.sent) + " is unknown")
 		}
+
 		// A peer that is first called after a commit may have been added, and majorities would then be miscounted. The lab's
 		// membership is fixed.
 		if c.sent.state[probe.SlotCommit] <= first.state[probe.SlotCommit] {
@@ -101,14 +108,17 @@ func (r *run) check() {
 	for _, n := range r.nodes {
 		r.checkAssignments(n)
 	}
+
 	r.checkMeanings()
 	r.checkApplies()
+
 	// With a commit index that counts from the snapshot, each compaction lowers it.
 	var keepsCommit tally
 	for _, pair := range r.compactions() {
 		keepsCommit = keepsCommit.with(pair[1].state[probe.SlotCommit] >= pair[0].state[probe.SlotCommit] ||
 			pair[1].state[probe.SlotCommit] > pair[1].state[probe.SlotLength])
 	}
+
 	if keepsCommit.isRefuted() {
 		r.untrace("commit", "%s counts from the snapshot", r.program.state[probe.SlotCommit])
 	}
@@ -120,6 +130,7 @@ func (r *run) checkAssignments(n *incarnation) {
 		if e.what != probe.Unlocked && e.what != probe.Saved {
 			continue
 		}
+
 		for slot, actual := range e.values[:probe.Slots] {
 			if actual == e.state[slot] || slot == probe.Slots-1 && r.layout.offset != slot {
 				continue
@@ -142,10 +153,12 @@ func (r *run) checkMeanings() {
 	for _, c := range r.calls {
 		h, s, id := c.sent.values, c.sent.state, c.sent.node.id
 		key := [4]int64{id, h[probe.HeaderType], h[probe.HeaderTerm], h[probe.HeaderCommit]}
+
 		// A pre-vote may carry the next term, and its sender has not voted for itself.
 		if seen[key] || h[probe.HeaderIsPreVote] == 1 {
 			continue
 		}
+
 		seen[key] = true
 		count(probe.SlotTerm, s[probe.SlotTerm] == h[probe.HeaderTerm])
 		switch vote := s[probe.SlotVote]; {
@@ -154,11 +167,13 @@ func (r *run) checkMeanings() {
 		case vote != r.empty[probe.SlotVote]:
 			count(probe.SlotVote, vote == id)
 		}
+
 		if h[probe.HeaderCommit] > 0 {
 			// commitIndex may rise between building a request and sending it.
 			count(probe.SlotCommit, s[probe.SlotCommit] >= h[probe.HeaderCommit])
 		}
 	}
+
 	for slot, t := range tallies {
 		if t.isRefuted() {
 			r.untrace(slotNames[slot].word, "%s does not fit the requests that are sent (hint: if it is the wrong field, mark the right one with //raftdiag:%s)",
@@ -173,6 +188,7 @@ func (r *run) checkApplies() {
 		r.untrace("apply", "commands and log entries have separate indexes")
 		r.untrace("propose", "commands and log entries have separate indexes")
 	}
+
 	for _, n := range r.nodes {
 		var waiting *record
 		for _, e := range n.records {

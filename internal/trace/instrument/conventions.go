@@ -15,6 +15,7 @@ func (r *run) makeCommitInclusive() {
 	if empty[probe.SlotCommit] != 1 {
 		return
 	}
+
 	var staysBelow tally
 	shiftsRequests := true
 	for _, e := range r.records {
@@ -26,10 +27,13 @@ func (r *run) makeCommitInclusive() {
 			shiftsRequests = false
 		}
 	}
-	if r.hasExclusiveCommit = staysBelow.agreed == staysBelow.total; !r.hasExclusiveCommit {
+
+	r.hasExclusiveCommit = staysBelow.agreed == staysBelow.total
+	if !r.hasExclusiveCommit {
 		r.untrace("commit", "%s starts at 1 with an empty log", r.program.state[probe.SlotCommit])
 		return
 	}
+
 	for _, e := range r.records {
 		switch e.what {
 		case probe.Booted, probe.Assigned, probe.Unlocked, probe.Saved:
@@ -52,6 +56,7 @@ func (r *run) findPreVotes() {
 			recorded[h[probe.HeaderVariant]] = recorded[h[probe.HeaderVariant]].with(isRecorded && isCampaign)
 		}
 	}
+
 	var loose []int64
 	// A handler may lose a race with a later term, so the majority of a variant's grants decides.
 	for variant, t := range recorded {
@@ -59,6 +64,7 @@ func (r *run) findPreVotes() {
 			loose = append(loose, variant)
 		}
 	}
+
 	for _, c := range r.calls {
 		h := c.sent.values
 		isVariant := len(recorded) == 2 && len(loose) == 1 && h[probe.HeaderVariant] == loose[0]
@@ -89,6 +95,7 @@ func (r *run) hidesNoOps() bool {
 			}
 		}
 	}
+
 	if !hasProposals || noOps == 0 { // without the former, another goroutine appends the commands, which then look like no-ops
 		return false
 	} else if r.program.propose.returnsIndex() {

@@ -43,6 +43,7 @@ func (r *run) addEvents() {
 		r.addApplies(n)
 		r.addProposals(n)
 	}
+
 	r.addResponses()
 	r.addConnections()
 	for i, n := range r.nodes {
@@ -55,6 +56,7 @@ func (r *run) addBoot(n *incarnation) {
 	if r.covers("term") {
 		fields = r.termAndVote(e.state)
 	}
+
 	last, term := r.lastEntry(e)
 	if r.covers("log") {
 		fields += fmt.Sprintf(`,"last":%d`, last) + optional("snapshot", r.restoredSnapshot(n, last))
@@ -65,15 +67,18 @@ func (r *run) addBoot(n *incarnation) {
 	if id := n.stringID(); id != "" && id != r.names[n.id] {
 		fields += `,"names":` + toJSON([]string{id})
 	}
+
 	sites := map[string]json.RawMessage{}
 	for part, s := range r.program.parts {
 		sites[part] = json.RawMessage("{" + r.location(s.site)[1:] + "}")
 	}
+
 	covers := slices.DeleteFunc(slices.Clone(coverWords), func(word string) bool { return !r.covers(word) })
 	e.emit(n, e.site, "boot", `%s,"tracer":"overlay","covers":%s,"sites":%s`, fields, toJSON(covers), toJSON(sites))
 	if r.covers("log") && last > 0 {
 		e.emit(n, e.site, "appended", `%s,"index":%d,"last":%[2]d`, optional("term", term), last)
 	}
+
 	if n == r.nodes[0] {
 		for _, word := range slices.Sorted(maps.Keys(r.untraced)) {
 			e.emit(n, 0, "untraced", `,"text":%q`, word)
@@ -125,6 +130,7 @@ func (r *run) addEnd(n *incarnation, later []*incarnation) {
 	if end == nil && (next >= 0 || limit.what == probe.Dismantled) {
 		end = limit
 	}
+
 	isRestored := next < 0
 	for _, e := range n.records {
 		switch {
@@ -136,9 +142,11 @@ func (r *run) addEnd(n *incarnation, later []*incarnation) {
 			}
 		}
 	}
+
 	if end == nil {
 		return
 	}
+
 	position := end.position
 	for _, c := range r.calls {
 		if c.sent.position > limit.position {
@@ -149,7 +157,9 @@ func (r *run) addEnd(n *incarnation, later []*incarnation) {
 			position = max(position, c.left.position)
 		}
 	}
-	if end = r.records[min(position, limit.position)]; n.stop != nil && n.stop.what == probe.Crashed {
+
+	end = r.records[min(position, limit.position)]
+	if n.stop != nil && n.stop.what == probe.Crashed {
 		end.emit(n, 0, "injected", `,"text":"crashed"`)
 	}
 	end.emit(n, 0, "stop", "")
@@ -183,6 +193,7 @@ func (r *run) writeTrace(path string) error {
 	if err != nil {
 		return err
 	}
+
 	out, locations, stopped, now := bufio.NewWriter(file), map[int]string{}, map[*incarnation]bool{}, int64(0)
 	isTimeless := r.hasFakeClock()
 	for _, e := range r.records {
@@ -193,6 +204,7 @@ func (r *run) writeTrace(path string) error {
 		if isTimeless {
 			now = r.records[0].time
 		}
+
 		for _, v := range e.events {
 			if stopped[v.node] {
 				continue
@@ -206,6 +218,7 @@ func (r *run) writeTrace(path string) error {
 				time.Unix(0, now).UTC().Format("2006-01-02T15:04:05.000000Z"), v.node.subject, v.kind, v.fields, v.node.seq, locations[v.site])
 		}
 	}
+
 	if err := errors.Join(out.Flush(), file.Close()); err != nil {
 		return errors.Join(err, os.Remove(path))
 	}

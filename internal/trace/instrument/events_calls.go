@@ -11,7 +11,8 @@ import (
 // span returns the records between which a handler did its work. Other goroutines change the state while it waits for the lock
 // and after it has unlocked. A long wait stays visible, and so does one for another goroutine, which may do the work.
 func (r *run) span(c *call) (from, to *record) {
-	if from, to = c.entered, c.left; c.first == nil || !r.program.worksAlone[c.entered.site] {
+	from, to = c.entered, c.left
+	if c.first == nil || !r.program.worksAlone[c.entered.site] {
 		return from, to
 	}
 	if c.first.time-from.time < maxSchedulingDelay {
@@ -96,10 +97,12 @@ func (r *run) addRequests() {
 				at, used[key] = b, true
 			}
 		}
+
 		if c.number > newest { // not a duplicate
 			newest = c.number
 			at.emit(n, cmp.Or(c.built, c.sent).site, "sent", "%s", r.requestFields(c, c.sent.values))
 		}
+
 		// Tests on net/rpc cut a link by having the handler return an error at once. Such a request never reached Raft.
 		if e := c.entered; e != nil && (!c.hasFailed || c.abandoned != nil) {
 			at, _ = r.span(c)
@@ -114,6 +117,7 @@ func (r *run) addResponses() {
 			_, at := r.span(c)
 			at.emit(e.node, e.site, "sent", "%s", r.responseFields(c, e.values))
 		}
+
 		reason := ""
 		if c.hasFailed {
 			reason = `,"text":"the handler returned an error"`
@@ -121,6 +125,7 @@ func (r *run) addResponses() {
 		if e := c.abandoned; e != nil {
 			e.emit(e.node, e.site, "step_failed", "%s%s", r.requestFields(c, c.sent.values), reason)
 		}
+
 		if e := c.returned; c.hasReturned() {
 			e.emit(c.sent.node, r.program.readerOf(c, e.site), "received", "%s", r.responseFields(c, e.values))
 		} else if e != nil {
@@ -140,12 +145,14 @@ func (r *run) addProposals(n *incarnation) {
 		if c == nil || c.sent != nil || !r.covers("propose") {
 			continue
 		}
+
 		if e.hasResults() {
 			at := cmp.Or(c.last, e)
 			if !r.program.worksAlone[c.entered.site] {
 				at = e
 			}
-			if at.emit(n, e.site, "proposing", ""); e.isAccepted() {
+			at.emit(n, e.site, "proposing", "")
+			if e.isAccepted() {
 				at.emit(n, e.site, "proposed", `,"term":%d,"index":%d%s`,
 					max(e.proposedTerm(), 0), max(e.index()+r.applyShift, 0), hashField(c.entered.hash()))
 			} else {
@@ -163,6 +170,7 @@ func (r *run) addApplies(n *incarnation) {
 	if !r.covers("apply") {
 		return
 	}
+
 	sites, offers, snapshots := map[probe.Delivery]int{}, map[int64]*record{}, map[int64]*record{}
 	apply := func(e *record) {
 		d := probe.Delivery(e.values)
@@ -173,6 +181,7 @@ func (r *run) addApplies(n *incarnation) {
 			e.emit(n, sites[d], "applied", `,"index":%d,"snapshot":%[1]d`, index)
 		}
 	}
+
 	for i, e := range n.records {
 		switch {
 		case e.what == probe.Offered:

@@ -32,7 +32,8 @@ func section(records []*record) (steps []*record) {
 		case e.what == probe.Assigned:
 			steps = append(steps, e)
 		case e.what == probe.Saved:
-			if steps = append(steps, e); !isHeld {
+			steps = append(steps, e)
+			if !isHeld {
 				return steps
 			}
 		case !isHeld && (e.what == probe.Answered || e.what == probe.Proposed):
@@ -85,6 +86,7 @@ func (r *run) addState(n *incarnation) {
 	w.saved, w.savedLog = *n.boot.state, w.log
 	w.addCommit(n.boot, nil)
 	done := 0
+
 	for i, e := range n.records {
 		if e.what == probe.Progressed {
 			w.addProgress(e, n.records[i+1:])
@@ -114,13 +116,16 @@ func (w *stateWriter) addSection(steps []*record) {
 		if mask&(1<<probe.SlotRole) != 0 {
 			roleSite = e.site
 		}
+
 		// A role belongs to the term that the same section sets later.
-		if role := roles[e.state[probe.SlotRole]]; roleSite != 0 && changed(e.state, final.state)&termMask == 0 {
+		role := roles[e.state[probe.SlotRole]]
+		if roleSite != 0 && changed(e.state, final.state)&termMask == 0 {
 			if role != "" && w.covers("role") {
 				e.emit(w.node, roleSite, "role", `,"role":%q,"term":%d`, role, max(e.state[probe.SlotTerm], 0))
 			}
 			roleSite = 0
 		}
+
 		isSettled := changed(e.state, final.state)&logMask == 0
 		if mask&commitMask != 0 {
 			w.addCommitIn(steps[i:], isSettled)
@@ -156,6 +161,7 @@ func (w *stateWriter) addVote(steps []*record, mask int) {
 			state = steps[i].state
 		}
 	}
+
 	if vote := w.termAndVote(state); vote != w.vote && w.covers("term") {
 		w.vote = vote
 		e.emit(w.node, e.site, "state", "%s", vote)
@@ -170,9 +176,11 @@ func (w *stateWriter) addSave(e *record, hasLog bool) {
 			w.saved[slot] = e.state[slot]
 		}
 	}
+
 	if vote := w.termAndVote(&w.saved); vote != before {
 		e.emit(w.node, e.site, "hardstate", "%s", vote)
 	}
+
 	index, term := w.lastEntry(e)
 	isSame := index == w.savedLog[0] && (term == w.savedLog[1] || term == 0)
 	if !isSame && hasLog && mask&logMask != 0 {
@@ -198,17 +206,22 @@ func (w *stateWriter) addCommit(e *record, tail []int64) {
 	if index == w.commit || !w.covers("commit") {
 		return
 	}
+
 	behind := w.log[0] - index
 	isEntry := w.covers("log") && behind < e.state[probe.SlotLength]-probe.Flag(e.position >= w.compactedFrom) // not a dummy
 	for ; isEntry && behind >= 0 && len(tail) >= 2; tail = tail[2:] {
-		if behind -= tail[0]; behind < 0 {
+		behind -= tail[0]
+		if behind < 0 {
 			term = tail[1]
 		}
 	}
+
 	if index > w.commit+1 {
 		e.emit(w.node, e.site, "committed", `,"first":%d,"last":%d,"count":%d`, w.commit+1, index, index-w.commit)
 	}
-	if w.commit = index; index > 0 {
+
+	w.commit = index
+	if index > 0 {
 		e.emit(w.node, e.site, "entry", `%s,"index":%d`, optional("term", term), index)
 	}
 }
@@ -219,6 +232,7 @@ func (w *stateWriter) addProgress(e *record, later []*record) {
 	key := [2]int64{e.state[probe.SlotTerm], peer} // a new leader may replace the whole slices
 	now := w.progress[key]
 	now[isMatch] = max(e.progress()+w.requestShift[probe.TypeAppend], 0)
+
 	// If commitIndex has its own way of counting, so may these.
 	countsAlike := w.covers("commit") && !w.hasExclusiveCommit && !w.isEncoded
 	if peer != w.node.id && w.names[peer] != "" && now != w.progress[key] && countsAlike {

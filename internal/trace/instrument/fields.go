@@ -67,11 +67,13 @@ func (p *program) fieldsOf(root types.Type) *fieldSet {
 			v = p.concrete(v)
 			f := append(slices.Clone(prefix), v)
 			// The limit on depth ends recursive types. The Persister holds the saved copy of the state.
-			if set.fields = append(set.fields, f); len(f) < 3 && typeName(v.Type()) != "Persister" {
+			set.fields = append(set.fields, f)
+			if len(f) < 3 && typeName(v.Type()) != "Persister" {
 				add(v.Type(), f)
 			}
 		}
 	}
+
 	add(root, nil)
 	slices.SortStableFunc(set.fields, func(a, b field) int { return cmp.Compare(len(a), len(b)) })
 	return set
@@ -86,9 +88,11 @@ func (s *fieldSet) take(label string, fits func(types.Type) bool, patterns ...st
 			return s.labels[f.last()] == nil && fits(f.last().Type()) && matches(patterns[i], strings.ReplaceAll(f.String(), "_", ""))
 		})
 	}
+
 	if at < 0 {
 		return nil
 	}
+
 	f := s.fields[at]
 	s.fields = slices.Delete(s.fields, at, at+1)
 	return f

@@ -36,21 +36,25 @@ func probeFiles(pkg string, names ...string) (map[string][]byte, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		for _, spec := range f.Imports {
 			spec.Name = &ast.Ident{NamePos: spec.Pos(), Name: path.Base(strings.Trim(spec.Path.Value, `"`))}
 			isTopLevel[spec.Name.Name] = true
 		}
+
 		for declared := range f.Scope.Objects {
 			isTopLevel[declared] = true
 		}
 		files[name] = f
 	}
+
 	isTopLevel["raceOff"], isTopLevel["raceOn"] = true, true
 	const race = "//go:build %s\n// +build %[1]s\n\npackage %s\n%s\nfunc raftdiagraceOff() {%s}\nfunc raftdiagraceOn() {%s}\n"
 	out := map[string][]byte{
 		"race":   fmt.Appendf(nil, race, "race", pkg, `import raftdiag "runtime"`, "raftdiag.RaceDisable()", "raftdiag.RaceEnable()"),
 		"norace": fmt.Appendf(nil, race, "!race", pkg, "", "", ""),
 	}
+
 	for name, f := range files {
 		for n := range ast.Preorder(f) {
 			if id, ok := n.(*ast.Ident); ok && isTopLevel[id.Name] {
@@ -98,6 +102,7 @@ func (w *rewriter) store(slot int, f field) {
 	if f == nil {
 		return
 	}
+
 	form := "int64(%s)"
 	switch t := f.last().Type(); {
 	case isList(t):
@@ -177,6 +182,7 @@ func (w *rewriter) generateState() {
 			w.printf("}}%s", closing)
 		}
 	}
+
 	w.method("Read(out *raftdiagState)")
 	w.printf("out[raftdiagSlotVote] = -1")
 	for slot, f := range w.state {
@@ -184,6 +190,7 @@ func (w *rewriter) generateState() {
 			w.store(slot, f)
 		}
 	}
+
 	for i := 1; i < len(roles) && w.state[probe.SlotRole] != nil; i++ {
 		if f, value := w.state[probe.SlotRole], w.roleValue(roles[i]); value != "" {
 			w.printf("%s", f.guarded(fmt.Sprintf("if %s == %s { out[raftdiagSlotRole] = %d }", f.value(), value, i)))
@@ -191,14 +198,17 @@ func (w *rewriter) generateState() {
 			w.state[probe.SlotRole], w.unreadRole = nil, f
 		}
 	}
+
 	withEntry("len(log)-1", func() {
 		w.store(probe.SlotLastTerm, w.state[probe.SlotLastTerm])
 		w.store(probe.SlotLastIndex, w.state[probe.SlotLastIndex])
 	})
+
 	if w.command != nil && w.command.last().Type().Underlying().(*types.Interface).Empty() {
 		// Some programs keep the snapshot's index in the command of a dummy entry.
 		withEntry("0", func() { w.printf("offset, _ := %s.(int)\nout[raftdiagSlots-1] = int64(offset)", w.command.value()) })
 	}
+
 	w.printf("}")
 	w.method("TermAt(position int) int64")
 	w.printf("var out [1]int64")
@@ -215,6 +225,7 @@ func (w *rewriter) roleValue(role string) string {
 	if value := w.findValue(f, func(o types.Object) bool { return w.labels[o].use(role) }); value != "" {
 		return value
 	}
+
 	for _, pattern := range []string{pattern, role + `$`} {
 		if value := w.constantOf(f, pattern); value != "" {
 			return value
@@ -255,20 +266,24 @@ func (w *rewriter) generateIdentity() {
 	if isString(w.id.last().Type()) {
 		id = "string(" + id + ")"
 	}
+
 	w.method("Identity() (interface{}, int)")
 	w.printf("%s", w.id.guarded(fmt.Sprintf("if true { return %s, len(%s) }", id, ends)))
 	w.printf("return nil, 0\n}")
 	w.method("Peer(connection interface{}) int64")
 	w.printf("for i, end := range %s { if connection == end { return int64(i) } }\nreturn -1\n}", ends)
 	w.method("Owns(part interface{}) bool")
+
 	for _, f := range w.fieldsOf(w.raft).fields {
-		if address := "&"; w.masks[f.last()] != 0 && w.holders[deref(f.last().Type())] != 0 {
+		address := "&"
+		if w.masks[f.last()] != 0 && w.holders[deref(f.last().Type())] != 0 {
 			if isPointer(f.last().Type()) {
 				address = ""
 			}
 			w.printf("%s", f.guarded("if part == "+address+"x."+f.String()+" { return true }"))
 		}
 	}
+
 	w.printf("return x.raftdiagPeer(part) >= 0\n}")
 	w.method("File(path string) int")
 	w.printf("switch raftdiagpath.Base(path) {")

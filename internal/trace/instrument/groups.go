@@ -57,9 +57,11 @@ func splitGroups(records []*record) (groups []*group) {
 			isDeclared = false
 		}
 	}
+
 	if !isDeclared {
 		keys = groupByMessages(records)
 	}
+
 	byKey := map[groupKey]*group{}
 	for _, e := range records {
 		key := keys[e.incarnation]
@@ -70,16 +72,19 @@ func splitGroups(records []*record) (groups []*group) {
 			byKey[key] = &group{groupKey: key, started: e.position}
 			groups = append(groups, byKey[key])
 		}
+
 		if e.incarnation == 0 && !e.isFault() {
 			for _, g := range groups {
 				g.records = append(g.records, e)
 			}
 		} else if g := byKey[key]; g != nil {
-			if g.records = append(g.records, e); e.isFault() || e.what == probe.Booted || e.what == probe.Proposing {
+			g.records = append(g.records, e)
+			if e.isFault() || e.what == probe.Booted || e.what == probe.Proposing {
 				g.used = e.position
 			}
 		}
 	}
+
 	// A test that loops over clusters may leave the earlier ones running. Its outcome is that of the last.
 	last := groups[len(groups)-1]
 	groups = slices.DeleteFunc(groups, func(g *group) bool { return g.number == onlyGroup && g.used < last.started })
@@ -93,6 +98,7 @@ func nameGroups(groups []*group) {
 	for _, g := range groups {
 		numbers[g.number] = true
 	}
+
 	for i, g := range groups {
 		switch {
 		case len(groups) == 1:
@@ -130,11 +136,13 @@ func groupByMessages(records []*record) map[int64]groupKey {
 			}
 		}
 	}
+
 	routeOf := func(e *record) [2]int64 { return [2]int64{keys[e.incarnation].harness, e.destination()} }
 	isReached, isConnected := map[[2]int64]bool{}, map[groupKey]bool{}
 	for _, e := range delivered {
 		isReached[routeOf(e)], isConnected[keys[e.incarnation]] = true, true
 	}
+
 	hasStarted, hasStopped := map[groupKey]bool{}, false
 	for _, e := range records {
 		switch key := keys[e.incarnation]; {
@@ -144,7 +152,8 @@ func groupByMessages(records []*record) map[int64]groupKey {
 			hasStopped = true
 		case e.what == probe.Booted && !hasStarted[key]:
 			mayBeRestart := hasStopped || e.values[probe.SlotTerm] != records[0].values[probe.SlotTerm]
-			if hasStarted[key] = true; mayBeRestart || !isConnected[key] {
+			hasStarted[key] = true
+			if mayBeRestart || !isConnected[key] {
 				return nil
 			}
 		}

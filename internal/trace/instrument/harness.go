@@ -61,6 +61,7 @@ func (h *harness) traceFault(file *ast.File, f *ast.FuncDecl) {
 	if !matches(`^\*(config|servergrp)$`, types.ExprString(receiver.Type)) {
 		return
 	}
+
 	ids, sides := paramsOf(f.Type, "int"), paramsOf(f.Type, "[]int")
 	group, isOfNode := groupOf(file, f, ids)
 	switch name := f.Name.Name; {
@@ -83,6 +84,7 @@ func groupOf(file *ast.File, f *ast.FuncDecl, ids []string) (args string, isOfNo
 	if len(receiver.Names) == 0 || receiver.Names[0].Name == "_" {
 		return "(*int)(nil), " + strconv.Itoa(onlyGroup), len(ids) == 1
 	}
+
 	x, typ, number := receiver.Names[0].Name, types.ExprString(receiver.Type)[1:], strconv.Itoa(onlyGroup)
 	switch {
 	case len(ids) == 2 && hasField(file, typ, "groups") && hasField(file, "group", "gid"):

@@ -208,6 +208,7 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (e
 			err = errors.Join(err, cause)
 		}
 	}
+
 	for _, o := range found {
 		w := o.program
 		inject(w.Dir, w.Name, ".go", "record", "node", "message", "untagged", "value")
@@ -216,11 +217,13 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (e
 		relative, _ := filepath.Rel(c.Dir, w.Dir) // both are absolute
 		out.Root, out.Packages = w.root, append(out.Packages, "./"+filepath.ToSlash(relative))
 	}
+
 	h := harness{editor: &editor{token.NewFileSet(), out.Edits}}
 	for _, p := range c.Packages {
 		if !p.IsLocal() {
 			continue
 		}
+
 		for _, name := range p.Files() {
 			path, suffix := filepath.Join(p.Dir, name), ".go"
 			file, syntaxErr := parser.ParseFile(h.fset, path, nil, parser.SkipObjectResolution)
@@ -230,11 +233,13 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (e
 			if slices.Contains(p.XTestGoFiles, name) {
 				suffix = "_test.go"
 			}
-			if h.rewrite(file); len(out.Edits[path]) > 0 {
+			h.rewrite(file)
+			if len(out.Edits[path]) > 0 {
 				inject(p.Dir, file.Name.Name, suffix, "record")
 			}
 		}
 	}
+
 	t.overlays = append(t.overlays, found...)
 	for _, o := range found {
 		if h.hasFaults && (len(found) == 1 || o.program.isCourseLab()) { // among several Rafts, the course's harness runs only the lab's
@@ -244,6 +249,7 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (e
 		}
 		out.Summary = append(out.Summary, o.Summary()...)
 	}
+
 	if h.startsProcesses && c.Verb == "test" {
 		addPeerPrograms(c, out)
 	}

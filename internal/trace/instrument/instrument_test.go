@@ -158,7 +158,8 @@ func (tr trace) expectWellFormed(t *testing.T) {
 		if e["seq"] != next[node] || e["kind"] == "received" && !sent[message] {
 			t.Fatalf("out of order: %v", e)
 		}
-		if next[node], sent[message] = next[node]+1, true; e["kind"] == "stop" {
+		next[node], sent[message] = next[node]+1, true
+		if e["kind"] == "stop" {
 			delete(next, node)
 		}
 	}

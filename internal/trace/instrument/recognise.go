@@ -192,12 +192,15 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 	if s[probe.SlotTerm] == nil || s[probe.SlotVote] == nil {
 		return r, 0
 	}
+
 	s[probe.SlotCommit] = set.take("commitIndex", isInteger, `\bcommit(t?ed)?(index|idx)$`, `\bcommit(t?ed)?$`, `commit\w*$`)
 	s[probe.SlotApplied] = set.take("lastApplied", isInteger, `\blastapplied$`, `appl(y|ied)\w*$`)
 	s[probe.SlotLength] = set.take("log", isEntries, `\blogs?$`, `\b(log)?entr(ie|y)s$`, `log|entr`)
-	if s[probe.SlotRole] = set.take("role", isID, `role$`, `(state|status|identity)$`); s[probe.SlotRole] == nil {
+	s[probe.SlotRole] = set.take("role", isID, `role$`, `(state|status|identity)$`)
+	if s[probe.SlotRole] == nil {
 		s[probe.SlotRole] = set.take("role", isBool, `\b(is)?lead(er|ing)$`)
 	}
+
 	r.id = set.take("me", isID, `\bme$`, `\b(my|self|node|server|local)?id$`, `^(self|name|addr|address)$`, `^(my|self)(idx|index)$`)
 	r.mutex = set.take("mu", isMutex, `^mu$`, p.besideTerm(s[probe.SlotTerm]), ``)
 	r.hasOneMutex = r.mutex != nil && set.take("mu", isMutex, `^\w+$|log\.|state\.`) == nil
@@ -205,6 +208,7 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 	r.persister = set.take("persister", isLabPersister, ``)
 	isByPeer := func(t types.Type) bool { return isBasic(element(t), types.IsInteger) && !is[*types.Chan](t) }
 	r.next, r.match = set.take("nextIndex", isByPeer, `next`), set.take("matchIndex", isByPeer, `match|replicated`)
+
 	if log := s[probe.SlotLength]; log != nil {
 		const compaction = `(includ|snap|offset|base|first|start|compact|trim|discard|dummy|zero|head|0)`
 		s[probe.SlotSnapshotTerm] = set.take("lastIncludedTerm", isInteger, `includ.*term`, compaction+`.*term`)
@@ -215,15 +219,18 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 		s[probe.SlotLastIndex] = entry.take("index", isInteger, `^(log|entry)?(index|idx)$`, `index|idx`, `^id$`)
 		r.hasCommandIndex = entry.take("commandIndex", isInteger, `^\w*(index|idx)`) != nil
 		r.command = entry.take("command", types.IsInterface, ``)
-		if s[probe.SlotLastTerm] = entry.take("term", isInteger, `^term$`, `term`, ``); s[probe.SlotLastTerm] == nil {
+		s[probe.SlotLastTerm] = entry.take("term", isInteger, `^term$`, `term`, ``)
+		if s[probe.SlotLastTerm] == nil {
 			clear(s[probe.SlotLength:])
 		}
 	}
+
 	for _, f := range append(slices.Clone(s[:probe.SlotLength+1]), r.id, r.ends, r.mutex) {
 		if f != nil {
 			score += 10 - len(f) // a wrapper has the same fields, one level deeper
 		}
 	}
+
 	if r.id != nil { // a struct that holds only the state is part of the one with the ID
 		score += 100
 	}
@@ -256,6 +263,7 @@ func (p *program) findHandlers() []*function {
 			}
 		}
 	}
+
 	// A method that processes a reply has the same shape, but no RPC names it.
 	return slices.DeleteFunc(shaped, func(f *function) bool {
 		return !slices.Contains(named, f) && slices.ContainsFunc(named, func(o *function) bool {
@@ -269,9 +277,11 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 	h := &q.header
 	h[probe.HeaderTerm] = set.take("term", isInteger, `^term$`, `\b(cur\w*|leaders?|candidates?|my|req\w*|sender)?term(id|num)?$`)
 	h[probe.HeaderFrom] = set.take("from", isID, `\b(leader|candidate|from|sender|server|peer)(id|idx|index)?$`, `^(id|me)$`)
-	if h[probe.HeaderEntries] = set.take("entries", isEntries, ``); h[probe.HeaderEntries] == nil {
+	h[probe.HeaderEntries] = set.take("entries", isEntries, ``)
+	if h[probe.HeaderEntries] == nil {
 		h[probe.HeaderEntries] = set.take("entries", isList, `entr|logs?$`) // each may be encoded
 	}
+
 	isBlob := func(t types.Type) bool { return isBytes(t) || isString(t) || is[*types.Map](t) || types.IsInterface(t) }
 	hasBlob := h[probe.HeaderEntries] == nil && set.take("entries", isBlob, `entr(y|ies)$|logs$`) != nil
 	labels := []string{probe.HeaderTerm: "term", probe.HeaderCommit: ""}
@@ -279,6 +289,7 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 		h[slot], labels[slot] = set.take(label, isInteger, patterns...), label
 	}
 	hasBytes := set.take("data", isBytes, ``) != nil
+
 	switch {
 	case h[probe.HeaderTerm] == nil && !matches(`vote|append`, name):
 		return false
@@ -286,7 +297,8 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 		q.kind, h[probe.HeaderEntries] = probe.TypeSnapshot, nil
 		take(probe.HeaderIndex, "lastIncludedIndex", `(includ|last|snap).*log(index|idx)`, `(includ|last|snap).*(index|idx)`, `index|idx`)
 	case h[probe.HeaderEntries] != nil, hasBlob, matches(`append`, name):
-		if q.kind, q.isEncoded = probe.TypeAppend, h[probe.HeaderEntries] == nil && (hasBytes || hasBlob); !q.isEncoded {
+		q.kind, q.isEncoded = probe.TypeAppend, h[probe.HeaderEntries] == nil && (hasBytes || hasBlob)
+		if !q.isEncoded {
 			labels[probe.HeaderEntries] = "entries"
 		}
 		take(probe.HeaderCommit, "leaderCommit", `commit(t?ed)?(index|idx)?$`, `commit`)
@@ -297,12 +309,14 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 		take(probe.HeaderLogTerm, "lastLogTerm", `last.*term`, `term`)
 		take(probe.HeaderIndex, "lastLogIndex", `last.*(index|idx|id)`, `index|idx`)
 		isEnum := func(t types.Type) bool { return isBool(t) || isID(t) && typeName(t) != "" }
-		if h[probe.HeaderVariant] = set.take("variant", isID, `type|kind|phase|mode|stage|pre`); h[probe.HeaderVariant] == nil {
+		h[probe.HeaderVariant] = set.take("variant", isID, `type|kind|phase|mode|stage|pre`)
+		if h[probe.HeaderVariant] == nil {
 			h[probe.HeaderVariant] = set.take("variant", isEnum, ``)
 		}
 	default:
 		return false
 	}
+
 	// An unfinished program lacks some fields. Only one that may be there under another name is missed.
 	hasOthers := set.take("other", func(t types.Type) bool { return isInteger(t) || isList(t) || is[*types.Map](t) }, ``) != nil
 	for slot, label := range labels {
@@ -310,6 +324,7 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 			p.miss(args, label)
 		}
 	}
+
 	p.requests[args] = q
 	p.recogniseReply(result, q.kind)
 	return true
@@ -327,6 +342,7 @@ func (p *program) recogniseReply(t types.Type, kind int) {
 	if kind == probe.TypeVote {
 		label = "voteGranted"
 	}
+
 	r.response[probe.ResponseTerm] = set.take("term", isInteger, `^term$`, `\b(cur\w*|re[sp]\w*|follower|my|peer|voter?)?term(id|num)?$`)
 	r.response[probe.ResponseHint] = set.take("conflictIndex", isInteger, `\b(x|\w*conflict\w*|next\w*)(index|idx)$`)
 	ok := set.take(label, isBool, `suc|grant`, `\b(is)?(ok|accept|vote|agree|result|match|approve|support)`)
@@ -336,15 +352,19 @@ func (p *program) recogniseReply(t types.Type, kind int) {
 	if ok == nil {
 		ok, r.success = set.take("reject", isBool, `reject|refuse`), " == false"
 	}
+
 	for _, f := range set.fields {
 		if value := p.constantOf(f, `^(err|status|vote_?|append_?)?(success|ok|matched|granted|accepted)$`); ok == nil && value != "" {
 			ok, r.success = f, " == "+value
 		}
 	}
+
 	if f := set.take(label, isInteger, `(success|granted)$`); ok == nil && f != nil && p.constantOf(f, `^1$`) != "" {
 		ok, r.success = f, " == 1"
 	}
-	if r.response[probe.ResponseOK] = ok; ok == nil && kind != probe.TypeSnapshot {
+
+	r.response[probe.ResponseOK] = ok
+	if ok == nil && kind != probe.TypeSnapshot {
 		p.miss(t, label)
 	}
 	if r.response[probe.ResponseTerm] == nil {
@@ -365,6 +385,7 @@ func (p *program) constantOf(f field, pattern string) string {
 			}
 		}
 	}
+
 	for _, name := range p.Types.Scope().Names() {
 		c, ok := p.Types.Scope().Lookup(name).(*types.Const)
 		if ok && typeName(c.Type()) != "" && types.Identical(c.Type(), f.last().Type()) && matches(pattern, name) {
@@ -381,6 +402,7 @@ func (p *program) findApplyMessage() {
 			if !is[*types.Chan](v.Type()) || !p.returnsRaft(f) {
 				continue
 			}
+
 			set := p.fieldsOf(element(v.Type()))
 			d := [...]field{
 				probe.DeliveryIsCommand:  set.take("commandValid", isBool, `commandvalid`),
@@ -389,6 +411,7 @@ func (p *program) findApplyMessage() {
 				probe.DeliveryIndex:      set.take("commandIndex", isInteger, `commandindex`, `index`),
 				probe.DeliveryHash:       set.take("command", isAnything, `^(command|cmd|data)$`),
 			}
+
 			if d[probe.DeliveryIndex] != nil && d[probe.DeliveryHash] != nil {
 				p.applyMessage, p.delivery = element(v.Type()), d
 			}

@@ -127,6 +127,7 @@ func (p *program) findServed() {
 				found = append(found, q.kind)
 			}
 		}
+
 		for _, kind := range found {
 			kinds[kind] = true
 		}
@@ -250,6 +251,7 @@ func (p *program) findSends() {
 				found = append(found, q.kind)
 			}
 		}
+
 		for _, kind := range found {
 			kinds[kind] = true
 		}
@@ -285,6 +287,7 @@ func (p *program) testsFieldOf(f *function, t types.Type) bool {
 		default:
 			return false
 		}
+
 		for inner := range ast.Preorder(condition) {
 			if s, ok := inner.(*ast.SelectorExpr); ok && deref(p.typeOf(s.X)) == t {
 				return p.ownerIn(f) != "" || f.Pos() <= s.Pos() && s.Pos() < f.End()

@@ -68,12 +68,14 @@ type run struct {
 func (t *Tracer) Finish(test *goshim.Test) {
 	path := filepath.Join(test.Dir, probe.FileName)
 	defer os.Remove(path) // Windows refuses while the process has it open, which does no harm
+
 	var booted []*Overlay
 	for _, o := range t.overlays {
 		if os.Remove(path+"."+o.id) == nil {
 			booted = append(booted, o)
 		}
 	}
+
 	// A trace that nobody reads is converted only for its warnings, and once is enough for those.
 	name := test.Package + " " + test.Name
 	if len(booted) == 0 || test.IsDiscarded && slices.Contains(t.converted, name) {
@@ -81,6 +83,7 @@ func (t *Tracer) Finish(test *goshim.Test) {
 	} else if test.IsDiscarded {
 		t.converted = append(t.converted, name)
 	}
+
 	r := &run{Overlay: booted[0], names: map[int64]string{}, untraced: map[string]string{}}
 	data, err := os.ReadFile(path)
 	switch {
@@ -94,7 +97,9 @@ func (t *Tracer) Finish(test *goshim.Test) {
 	case err == nil:
 		err = r.decode(data)
 	}
-	if r.endAt(test.Ended); err == nil && len(r.records) > 0 {
+
+	r.endAt(test.Ended)
+	if err == nil && len(r.records) > 0 {
 		err = r.convert(filepath.Join(test.Dir, goshim.TraceFile))
 	}
 	if err != nil {
@@ -110,6 +115,7 @@ func (r *run) endAt(ended time.Time) {
 	if i := slices.IndexFunc(r.records, func(e *record) bool { return e.time > ended.UnixNano() }); i >= 0 {
 		r.records = r.records[:i]
 	}
+
 	if n := len(r.records); n > 0 && r.records[n-1].what != probe.Dismantled {
 		end := &record{what: probe.Dismantled, time: ended.UnixNano(), position: n}
 		if last := r.records[n-1].time; last < ended.AddDate(-1, 0, 0).UnixNano() { // the clock of testing/synctest
@@ -137,12 +143,15 @@ func (r *run) convert(path string) error {
 		for i, e := range g.records {
 			e.position = i
 		}
+
 		part := &run{Overlay: r.Overlay, records: g.records, names: map[int64]string{}, untraced: map[string]string{}}
 		if err := part.convertGroup(); err != nil { // the other groups alone could clear Raft wrongly
 			return err
 		}
+
 		for _, n := range part.nodes {
-			if n.subject = `"node":` + toJSON(part.names[n.id]); g.name != "" {
+			n.subject = `"node":` + toJSON(part.names[n.id])
+			if g.name != "" {
 				n.subject += `,"group":` + toJSON(g.name)
 			}
 		}
@@ -199,11 +208,13 @@ func (r *run) decode(data []byte) error {
 	for v, n := binary.Varint(data); n > 0; v, n = binary.Varint(data) {
 		numbers, data = append(numbers, v), data[n:]
 	}
+
 	for isRunning := false; len(numbers) > 0 && numbers[0] < int64(len(numbers)); numbers = numbers[1+numbers[0]:] {
 		v := numbers[1 : 1+max(numbers[0], 0)]
 		if len(v) < 5 || uint64(v[0]) > probe.Overflowed || len(v) < 5+leastValues[v[0]] {
 			return errors.New("its records are damaged")
 		}
+
 		e := &record{what: int(v[0]), site: int(v[1]), incarnation: v[2], goroutine: v[3], time: v[4], values: v[5:]}
 		switch {
 		case e.what == probe.Overflowed && isRunning:
@@ -211,10 +222,12 @@ func (r *run) decode(data []byte) error {
 		case e.what == probe.Starting:
 			starts = append(starts, e)
 		case e.what == probe.Booted:
-			if e.start = findStart(starts, e); !isRunning {
+			e.start = findStart(starts, e)
+			if !isRunning {
 				r.records, isRunning = nil, true
 			}
 		}
+
 		if isRunning {
 			e.position, r.records, isRunning = len(r.records), append(r.records, e), e.what != probe.Dismantled
 		}
@@ -230,8 +243,10 @@ func (r *run) linkNodes() error {
 			boots[e.incarnation] = e // the outermost constructor's
 		}
 	}
+
 	for _, e := range r.records {
-		switch e.node = byNumber[e.incarnation]; {
+		e.node = byNumber[e.incarnation]
+		switch {
 		case e == boots[e.incarnation]:
 			n := &incarnation{id: e.bootID(), boot: e}
 			tracesStops := r.harness.hasFaults || r.program.stop != nil
@@ -246,6 +261,7 @@ func (r *run) linkNodes() error {
 		case e.node != nil && byID[e.node.id] != e.node && e.what != probe.Called: // some harnesses deliver the requests of a replaced node
 			e.node = nil
 		}
+
 		if n := e.node; n != nil {
 			r.add(n, e)
 		}
@@ -285,6 +301,7 @@ func (r *run) add(n *incarnation, e *record) {
 	} else {
 		e.state = n.records[len(n.records)-1].state
 	}
+
 	switch e.what {
 	case probe.Assigned:
 		if !n.isActive && r.isPartOfBoot(n, e) { // after the constructor has returned
@@ -311,7 +328,8 @@ func (r *run) linkCalls() error {
 		case e.what == probe.Built:
 			built[e.builtTag()] = e
 		case e.what == probe.Returned:
-			if c = byTag[e.returnedTag()]; c != nil {
+			c = byTag[e.returnedTag()]
+			if c != nil {
 				c.returned = e
 			}
 		case e.node == nil:
@@ -323,7 +341,8 @@ func (r *run) linkCalls() error {
 			c = &call{built: built[e.sentBuiltTag()], sent: e, number: len(byTag) + 1, to: e.destination()}
 			byTag[e.values[probe.HeaderTag]], r.calls = c, append(r.calls, c)
 		case e.what == probe.Entered:
-			if c = byTag[e.values[probe.HeaderTag]]; c == nil {
+			c = byTag[e.values[probe.HeaderTag]]
+			if c == nil {
 				return errors.New("the handler at " + r.where(e) + " got a request that no traced call sent")
 			} else if c.entered != nil { // the network has duplicated it
 				c = &call{sent: c.sent, number: c.number, to: c.to}
@@ -341,7 +360,8 @@ func (r *run) linkCalls() error {
 			delete(running, goroutine)
 		default:
 			c.hasAssigned = c.hasAssigned || e.what == probe.Assigned
-			if e.call, c.last = c, e; c.first == nil {
+			e.call, c.last = c, e
+			if c.first == nil {
 				c.first = e
 			}
 		}

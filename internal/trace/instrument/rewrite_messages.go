@@ -102,6 +102,7 @@ func (w *rewriter) traceReturns(f *function) {
 		_, isClosure := n.(*ast.FuncLit)
 		return !isClosure
 	})
+
 	if f.Type.Results.NumFields() == 0 {
 		w.insert(f.Body.Rbrace, "; raftdiagCall.Exit = %d ", w.siteOf(f.Pos()))
 	}
@@ -122,12 +123,14 @@ func (w *rewriter) tagRequests() {
 			w.insert(s.Fields.Closing, tagField)
 		}
 	}
+
 	for c := range w.syntax.Preorder((*ast.CompositeLit)(nil)) {
 		literal := c.Node().(*ast.CompositeLit)
 		q := w.requests[deref(w.typeOf(literal))]
 		if q == nil || len(literal.Elts) == 0 {
 			continue
 		}
+
 		tag := "0"
 		if w.functionAt(c) != nil {
 			tag = fmt.Sprintf("raftdiagBuild(%d)", w.siteOf(literal.Pos()))
@@ -149,11 +152,13 @@ func (w *rewriter) traceMessageField(f *function, c inspector.Cursor, target ast
 	if message == nil || !isListed(c) || !w.isPure(message) {
 		return
 	}
+
 	t := deref(w.typeOf(message))
 	if q := w.requests[t]; q != nil && w.handlers[f] == nil && w.fieldAt(target) != nil {
 		w.after(c.Node(), "%s.Raftdiag = raftdiagBuild(%d)", types.ExprString(message), site)
 		w.nominateBuilder(c, q)
 	}
+
 	if r := w.replies[t]; r != nil && w.selects(target, r.response[probe.ResponseOK]) {
 		if !isDefault(f, c) {
 			w.after(c.Node(), "raftdiagDecide(%d, %s)", site, w.pointerTo(message))
@@ -173,6 +178,7 @@ func (w *rewriter) isRPC(f *function, call *ast.CallExpr, s *types.Signature) bo
 	if w.isCourseLab() {
 		return name == "Call" && typeName(w.typeOf(receiver)) == "ClientEnd"
 	}
+
 	n, results := len(call.Args), s.Results()
 	hasStatus := results.Len() == 1 && (isBool(results.At(0).Type()) || isError(results.At(0).Type()))
 	args, reply := w.typeOf(call.Args[n-2]), w.typeOf(call.Args[n-1])
@@ -181,6 +187,7 @@ func (w *rewriter) isRPC(f *function, call *ast.CallExpr, s *types.Signature) bo
 	} else if name == "Call" && types.IsInterface(args) && types.IsInterface(reply) {
 		return true
 	}
+
 	callee := w.callee(call)
 	// A method such as sendRequestVote has the same signature. Tracing it too would record each RPC twice.
 	isWrapper := callee != nil && w.handlers[callee] == nil && w.isMethod(callee)
@@ -204,6 +211,7 @@ func (w *rewriter) destination(call *ast.CallExpr) string {
 			choices = append(choices, index.Index)
 		}
 	}
+
 	for _, e := range append(choices, receiver) {
 		if w.TypesInfo.Types[e].IsValue() && w.isPure(e) {
 			return types.ExprString(e)
@@ -218,25 +226,30 @@ func (w *rewriter) traceCall(f *function, call *ast.CallExpr) {
 	if !ok || s.Variadic() || len(call.Args) < 2 || !w.isRPC(f, call, s) {
 		return
 	}
+
 	to, owner := w.destination(call), cmp.Or(w.nodeIn(f), "nil")
 	if w.isCourseLab() {
 		owner = to
 	}
+
 	w.senders++
 	w.insert(call.Pos(), "raftdiagSend%d(%s, %s, ", w.senders, owner, to)
 	w.replace(call.Lparen, 1, ", ")
 	var params, args []string
 	name, _ := called(call)
 	n, method, succeeded := len(call.Args), strconv.Quote(name), "result"
+
 	for i, v := range slices.Collect(s.Params().Variables()) {
 		params, args = append(params, fmt.Sprintf("a%d %s", i, w.typeText(v.Type()))), append(args, fmt.Sprint("a", i))
 		if v.Type() == types.Typ[types.String] && types.ExprString(call.Args[i]) != to && !w.selects(call.Args[i], w.id) {
 			method = args[i]
 		}
 	}
+
 	if isError(s.Results().At(0).Type()) {
 		succeeded = "result == nil"
 	}
+
 	w.printf(`func raftdiagSend%d(owner, to interface{}, send func(%[2]s) %[3]s, %[2]s) %[3]s {
 		tagged, tag := raftdiagSend(%[4]d, owner, to, %[5]s, %[6]s)
 		%[6]s, _ = tagged.(%[7]s)
@@ -260,15 +273,18 @@ func (w *rewriter) traceApply(c inspector.Cursor) {
 	if s, ok := c.Node().(*ast.RangeStmt); ok && s.Key != nil && isTraceable(s.X) {
 		w.first(s.Body, "raftdiagApply(raftdiagTaken, 0, %s, %s)", types.ExprString(s.X), types.ExprString(s.Key))
 	}
+
 	s, ok := c.Node().(*ast.SendStmt)
 	if !ok || !isTraceable(s.Chan) {
 		return
 	}
+
 	w.nominate("apply", c, isInLoop(c), !matches(`snap`, w.functionAt(c).Name.Name))
 	site := w.siteOf(s.Pos())
 	if w.isSetter(w.functionAt(c)) {
 		site = -site
 	}
+
 	w.insert(s.Value.Pos(), "raftdiagApply(raftdiagOffered, %d, %s, ", site, types.ExprString(s.Chan))
 	w.insert(s.Value.End(), ")")
 	done := fmt.Sprintf("raftdiagDeliver(raftdiagDelivered, 0, %s, raftdiagDelivery{})", types.ExprString(s.Chan))

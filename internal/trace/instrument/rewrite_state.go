@@ -55,7 +55,8 @@ func (w *rewriter) rewrite() {
 			mask = logMask
 		}
 		for i := 0; i < len(f) && slot != probe.SlotLastTerm && slot != probe.SlotLastIndex; i++ {
-			if w.masks[f[i]] |= mask; typeName(f[i].Type()) != "" {
+			w.masks[f[i]] |= mask
+			if typeName(f[i].Type()) != "" {
 				w.holders[deref(f[i].Type())] |= mask
 			}
 		}
@@ -79,11 +80,13 @@ func (w *rewriter) rewrite() {
 		if tracesSaves {
 			w.traceSaveMethod(f)
 		}
+
 		for c := range f.cursor.Preorder() {
 			for _, target := range w.targets(c.Node()) {
 				w.traceWrite(f, c, target)
 				traceField(f, c, target)
 			}
+
 			w.traceApply(c)
 			if call, ok := c.Node().(*ast.CallExpr); ok {
 				w.traceLock(c, call)
@@ -124,6 +127,7 @@ func (w *rewriter) targets(n ast.Node) (targets []ast.Expr) {
 		case strings.HasPrefix(name, "LoadInt") || strings.HasPrefix(name, "LoadUint"):
 			return nil
 		}
+
 		for _, arg := range n.Args {
 			for cast, ok := arg.(*ast.CallExpr); ok && w.TypesInfo.Types[cast.Fun].IsType(); cast, ok = arg.(*ast.CallExpr) {
 				arg = cast.Args[0]
@@ -152,6 +156,7 @@ func operand(e ast.Expr) ast.Expr {
 	case *ast.StarExpr:
 		return e.X
 	}
+
 	_, receiver := called(e)
 	return receiver
 }
@@ -203,12 +208,14 @@ func (w *rewriter) isSetter(f *function) bool {
 	if len(f.callers) == 0 || f.param(0) == nil || f == w.propose {
 		return false
 	}
+
 	for v := range f.signature.Params().Variables() {
 		// A function that takes a message or saved bytes makes its own decision from them.
 		if t := deref(v.Type()); w.requests[t] != nil || w.replies[t] != nil || element(t).String() == "byte" {
 			return false
 		}
 	}
+
 	for range f.cursor.Preorder((*ast.ForStmt)(nil), (*ast.RangeStmt)(nil), (*ast.FuncLit)(nil), (*ast.IfStmt)(nil)) {
 		// A setter may have one short guard, such as against a lower value. More control flow is a decision.
 		return len(f.Body.List) <= 2 && w.siteOf(f.End())-w.siteOf(f.Pos()) <= 6
@@ -232,20 +239,25 @@ func (w *rewriter) traceWrite(f *function, c inspector.Cursor, target ast.Expr) 
 			w.nominate("progress", c, w.mentionsReply(f), !isMatch, w.mentionsHint(f))
 		}
 	}
+
 	if owner == "" && mask != 0 && isPointer(w.typeOf(operand(target))) { // an alias of an entry
 		owner = w.nodeIn(f)
 	}
 	if mask == 0 || owner == "" {
 		return
 	}
+
 	isTransition := mask == 1<<probe.SlotRole && matches(`^(become|change|convert|switch|turn|set|to)`, f.Name.Name)
-	if w.nominateWriter(f, c, mask); w.isSetter(f) || isTransition {
+	w.nominateWriter(f, c, mask)
+	if w.isSetter(f) || isTransition {
 		site = -site
 	}
+
 	call := fmt.Sprintf("raftdiagAfterWrite(%d, %s, %d)", site, owner, mask)
 	for !isListed(c) {
 		c = c.Parent()
 	}
+
 	_, isFollowed := c.NextSibling()
 	switch s := c.Node().(type) {
 	case *ast.AssignStmt, *ast.IncDecStmt, *ast.ExprStmt, *ast.DeclStmt:
@@ -265,6 +277,7 @@ func (w *rewriter) traceWrite(f *function, c inspector.Cursor, target ast.Expr) 
 	default:
 		return
 	}
+
 	if isFollowed { // a terminating statement must stay the last of its function
 		w.after(c.Node(), "%s", call)
 	}
@@ -281,15 +294,18 @@ func (w *rewriter) traceLock(c inspector.Cursor, call *ast.CallExpr) {
 	if lock == nil || w.mutex == nil || !isListed(c.Parent()) {
 		return
 	}
+
 	isEmbedded := w.mutex.last().Embedded() && deref(w.typeOf(lock)) == w.raft && w.callee(call) == nil
 	isCond := w.conds[w.fieldAt(lock)] || w.conds[w.fieldAt(operand(lock))]
 	owner, statement := w.ownerOf(call.Fun), c.Parent().Node()
 	if owner == "" || !isEmbedded && !isCond && !w.selects(lock, w.mutex) {
 		return
 	}
+
 	check := fmt.Sprintf("raftdiagBeforeUnlock(%d, %s)", w.siteOf(call.Pos()), owner)
 	_, isDeferred := statement.(*ast.DeferStmt)
-	switch name = strings.TrimPrefix(name, "R"); {
+	name = strings.TrimPrefix(name, "R")
+	switch {
 	case isDeferred && name == "Unlock":
 		w.after(statement, "defer %s", check)
 	case isDeferred:
@@ -310,15 +326,18 @@ func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
 	if w.persister == nil || len(call.Args) == 0 || !calls(labSaves...)(call) {
 		return
 	}
+
 	_, persister := called(call)
 	// A program may save a snapshot with the state that is already stored, which saves nothing from memory.
 	if typeName(w.typeOf(persister)) != "Persister" || !w.isPure(persister) || calls("ReadRaftState")(call.Args[0]) {
 		return
 	}
+
 	owner := w.ownerOf(call.Fun)
 	if owner == "" && w.nodeIn(f) == "" {
 		return // the harness copies the saved state
 	}
+
 	site, mask := w.siteOf(call.Pos()), durableMask
 	if matches(`persist|save`, f.Name.Name) {
 		site = -site
@@ -326,6 +345,7 @@ func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
 			mask = read
 		}
 	}
+
 	w.nominate("persist", f.cursor, site < 0, f.param(0) == nil)
 	w.insert(call.Args[0].Pos(), "raftdiagSaving(%d, %s, %d, ", site, cmp.Or(owner, w.nodeIn(f)), mask)
 	w.insert(call.Args[0].End(), ")")
@@ -339,11 +359,13 @@ func (w *rewriter) traceSaveMethod(f *function) {
 	if w.persister != nil || !w.isMethod(f) || !matches(`^(persist|save)`, f.Name.Name) {
 		return
 	}
+
 	mask := w.durableIn(f)
 	isWrapper := w.reaches(f.Body, func(n ast.Node) bool {
 		inner := w.callee(n)
 		return inner != nil && w.isMethod(inner) && matches(`^(persist|save)`, inner.Name.Name)
 	})
+
 	if mask != 0 && !isWrapper {
 		w.saved |= mask
 		w.nominate("persist", f.cursor)
@@ -373,12 +395,14 @@ func (w *rewriter) traceBoot(f *function) {
 	if !w.returnsRaft(f) {
 		return
 	}
+
 	applyCh, node := "nil", ""
 	for v := range f.signature.Params().Variables() {
 		if isNamed(v) && w.isApplyChannel(v.Type()) {
 			applyCh = v.Name()
 		}
 	}
+
 	initializes := func(n ast.Node) bool {
 		return slices.ContainsFunc(w.targets(n), func(e ast.Expr) bool { return w.maskOf(e) != 0 || w.selects(e, w.id) || w.selects(e, w.ends) })
 	}
@@ -394,6 +418,7 @@ func (w *rewriter) traceBoot(f *function) {
 			w.insert(r.Results[0].End(), ").(*%s)", typeName(w.raft))
 		}
 	}
+
 	if node != "" {
 		w.boots++
 		w.after(last, "raftdiagBoot(%d, %s, %s)", w.restoreSite(f), applyCh, node)

@@ -73,6 +73,7 @@ func (w *rewriter) traceBuilds() {
 		if !w.buildsRequests(f) {
 			continue
 		}
+
 		for c := range f.cursor.Preorder((*ast.CompositeLit)(nil), (*ast.CallExpr)(nil)) {
 			e := w.builtBy(c)
 			if e == nil {

@@ -32,6 +32,7 @@ func (w *rewriter) nominateWriter(f *function, c inspector.Cursor, mask int) {
 	if w.returnsRaft(f) || w.restores(f) {
 		return
 	}
+
 	switch mask {
 	case termMask:
 		if !increments(c.Node()) {
@@ -60,6 +61,7 @@ func (w *rewriter) nominateBuilder(c inspector.Cursor, q *request) {
 	if q.kind != probe.TypeVote {
 		return
 	}
+
 	w.nominate("campaign", c)
 	// The limit ends the search in a program whose functions call each other.
 	for queue, i := []inspector.Cursor{c}, 0; i < min(len(queue), 20); i++ {

@@ -56,6 +56,7 @@ func (p *program) index() {
 			p.functions, p.byObject[p.TypesInfo.Defs[d.Name]] = append(p.functions, f), f
 		}
 	}
+
 	for c := range p.syntax.Preorder((*ast.CallExpr)(nil)) {
 		if f := p.callee(c.Node()); f != nil && p.functionAt(c) != nil {
 			f.callers = append(f.callers, c)
@@ -113,6 +114,7 @@ func (p *program) nodeIn(f *function) string {
 			return v.Name()
 		}
 	}
+
 	if isNamed(receiver) {
 		if inner := p.fieldsOf(receiver.Type()).take("raft", isNode, `^\w+$`); inner != nil {
 			return receiver.Name() + "." + inner.String()
@@ -138,6 +140,7 @@ func (p *program) reaches(root ast.Node, test func(ast.Node) bool) (found bool) 
 		}
 		return true
 	}
+
 	ast.Inspect(root, visit)
 	return found
 }
@@ -195,6 +198,7 @@ func (p *program) findPlaces() map[int]*place {
 		for site, end := p.siteOf(f.Pos()), p.siteOf(f.End()); site <= end; site++ {
 			places[site] = &place{raftdiag.Location{File: filepath.ToSlash(path), Line: site % probe.SitesPerFile, Function: f.Name.Name}, f}
 		}
+
 		for c := range f.cursor.Preorder((*ast.IfStmt)(nil)) {
 			s := c.Node().(*ast.IfStmt)
 			helpers, end := p.helpersIn(f, s.Cond), s.End()
@@ -225,6 +229,7 @@ func (p *program) helpersIn(f *function, condition ast.Expr) (names []string) {
 				}
 			}
 		}
+
 		helper := p.callee(n)
 		if helper == nil || calls("killed", "min", "max", "Min", "Max")(n) || p.reaches(n, calls("Call")) {
 			continue // irrelevant to Raft's rules

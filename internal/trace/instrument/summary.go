@@ -26,11 +26,13 @@ func (o *Overlay) Summary() []string {
 			state = append(state, label+"="+f.String())
 		}
 	}
+
 	for slot, name := range slotNames {
 		if slot != probe.SlotApplied || w.applyMessage == nil {
 			note(name.label, w.state[slot])
 		}
 	}
+
 	note("nextIndex", w.next)
 	note("matchIndex", w.match)
 	for _, f := range w.functions {
@@ -38,6 +40,7 @@ func (o *Overlay) Summary() []string {
 			methods = append(methods, f.Name.Name)
 		}
 	}
+
 	events := []string{phrase.CountOf(w.senders, "RPC call")}
 	if w.applyMessage != nil {
 		events = append(events, "the apply channel")
@@ -48,15 +51,18 @@ func (o *Overlay) Summary() []string {
 	if o.harness.hasFaults {
 		events = append(events, "the test's partitions and crashes")
 	}
+
 	lines := []string{
 		fmt.Sprintf("tracing %s.%s", w.Name, typeName(w.raft)),
 		"  fields:  " + strings.Join(state, ", "),
 		"  methods: " + strings.Join(methods, ", "),
 		"  events:  " + strings.Join(events, ", "),
 	}
+
 	if len(missed) > 0 {
 		lines = append(lines, "  missed:  "+w.describeMissed(missed))
 	}
+
 	for _, text := range w.unusedLabels() {
 		lines = append(lines, "  unused:  "+text)
 	}

@@ -135,7 +135,8 @@ func TestCorrectVariants(t *testing.T) {
 				[3]string{"raft/raft_test.go", "&VoteArgs{9, 2, 0, 0}", "nil"})
 			dir := copyProgram(t, "lab", edits...)
 			out := runTraced(t, dir, "go", "test", "-trimpath", "-vet=off", "-v", "-run", strings.Join(tests, "|"), "./raft")
-			if expectText(t, out.warnings, v.warning); v.warning == "" && out.warnings != "" {
+			expectText(t, out.warnings, v.warning)
+			if v.warning == "" && out.warnings != "" {
 				t.Errorf("got the warnings %s", out.warnings)
 			}
 			out.traces["TestRecovery"].expect(t, v.shows)
@@ -209,7 +210,8 @@ func TestLabels(t *testing.T) {
 		}
 		out := run(dir)
 		said := out.summary + out.warnings
-		if expectText(t, said, "//raftdiag:commitIndex on heard has no effect"); strings.Count(said, "hint") != 1 {
+		expectText(t, said, "//raftdiag:commitIndex on heard has no effect")
+		if strings.Count(said, "hint") != 1 {
 			t.Errorf("a label had no effect:\n%s", said)
 		}
 		for field := range strings.FieldsSeq("kind term vote index log_term last entries commit reject role next match snapshot") {
@@ -232,7 +234,8 @@ func obscure(text string, labels map[string]string) string {
 	text = declaration.ReplaceAllStringFunc(text, func(line string) (lines string) {
 		m := declaration.FindStringSubmatch(line)
 		for name := range strings.SplitSeq(m[1], ", ") {
-			if lines += "\n" + name + m[2]; labels[name] != "" {
+			lines += "\n" + name + m[2]
+			if labels[name] != "" {
 				lines += " //raftdiag:" + labels[name]
 			}
 		}

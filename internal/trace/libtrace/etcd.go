@@ -27,17 +27,20 @@ func injectEtcd(s *source) {
 			pairs = []string{`pb "go.etcd.io/raft/v3/raftpb"`, spec}
 		}
 	}
+
 	if !s.has("raft.trk") { // before v3.6
 		pairs = append(pairs, "r.trk.", "r.prs.")
 	}
 	if !s.has("Config.AsyncStorageWrites") {
 		pairs = append(pairs, "c.AsyncStorageWrites", "false", "m.GetResponses()", "[]pb.Message(nil)", "nextUnstableEnts", "unstableEntries")
 	}
+
 	if s.has("raft.learnerPrs") { // before v3.4
 		pairs = append([]string{"r.trk.Progress", "raftdiagProgress(r)", "r.trk.ConfState()", "raftdiagConfState(r)",
 			"cs.GetVoters()", "cs.Nodes", "cs.GetVotersOutgoing()", "nil"}, pairs...)
 		s.injectText(strings.NewReplacer(pairs...).Replace(s.readHooks("etcd_v33.go")))
 	}
+
 	for _, name := range []string{"etcd.go", "etcd_node.go", "etcd_encode.go", "etcd_follow.go", "etcd_follow_write.go"} {
 		text := strings.NewReplacer(pairs...).Replace(s.readHooks(name))
 		address := "$1"                         // for raftdiagAddress, which stands for a pointer to a message or an entry
@@ -68,6 +71,7 @@ func hookRawNode(s *source) {
 		s.prepend("RawNode."+method, fmt.Sprintf("if t := $r.raft.raftdiag; t.isRaw() { t.%s; t.call.at = raftdiagCaller(); defer t.leave(%s) };",
 			begin, result))
 	}
+
 	hook("Tick", `begin("tick")`, false)
 	hook("Campaign", `begin("campaign")`, true)
 	hook("Propose", `begin("propose")`, true)
@@ -82,6 +86,7 @@ func hookRawNode(s *source) {
 	if s.has("RawNode.TickQuiesced") {
 		hook("TickQuiesced", `begin("tick")`, false)
 	}
+
 	if s.has("RawNode.Bootstrap") {
 		hook("Bootstrap", `begin("bootstrap")`, true)
 	} else { // before v3.4, the constructors append the first members themselves
@@ -106,9 +111,11 @@ func hookNode(s *source) {
 	} else if s.contains("go n.run(rn)") {
 		raft = "rn.raft"
 	}
+
 	for _, name := range []string{"StartNode", "RestartNode"} {
 		s.replace(name, `go n\.run\(`, "n.raftdiag = "+raft+".raftdiag.startNode(); $0")
 	}
+
 	ifTraced := func(code string) string { return " if t := n.raftdiag; t != nil { " + code + " };" }
 	for _, m := range [][2]string{{"Tick", "tick"}, {"Campaign", "campaign"}, {"Propose", "propose"}, {"Ready", "ready"},
 		{"Advance", "advance"}, {"ApplyConfChange", "apply_conf_change"}, {"ReadIndex", "read_index"},
@@ -116,17 +123,20 @@ func hookNode(s *source) {
 		{"ReportSnapshot", "report_snapshot"}, {"Stop", "drop"}} {
 		s.prepend("node."+m[0], ifTraced(fmt.Sprintf("t.noteCaller(%q)", m[1])))
 	}
+
 	s.prepend("node.Step", ifTraced("t.noteCaller(t.opOf($2))"))
 	s.prepend("node.run", ifTraced("defer t.leave(nil)"))
 	after := func(pattern, code string) { s.replace("node.run", pattern, "${0}"+ifTraced(code)) }
 	after(`(?m)^\tfor \{`, "t.end()")
 	s.replace("node.run", `(?m)^\t\tselect \{`, ifTraced("if readyc != nil { t.offer(&rd) }")+"$0")
+
 	if s.has("msgWithResult") {
 		after(`case pm := <-propc:`, "t.beginStep(pm.m)")
 		s.replace("node.run", `if pm\.result != nil`, ifTraced("t.call.err = err")+"$0")
 	} else {
 		after(`case m := <-propc:`, "t.beginStep(m)")
 	}
+
 	after(`case m := <-n\.recvc:`, "t.beginStep(m)")
 	after(`case cc := <-n\.confc:`, `t.begin("apply_conf_change")`)
 	after(`case <-n\.tickc:`, "t.beginTick()")

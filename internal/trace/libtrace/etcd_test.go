@@ -33,7 +33,8 @@ type counter struct {
 }
 
 func (c counter) check(err error) {
-	if c.Helper(); err != nil {
+	c.Helper()
+	if err != nil {
 		c.Fatal(err)
 	}
 }
@@ -96,7 +97,8 @@ func (c counter) build(flags ...string) {
 
 	overlay, err := goshim.WriteOverlays(c.TempDir(), o, probes)
 	c.check(err)
-	if c.goTool(append(call.Args, overlay)...); read() != before {
+	c.goTool(append(call.Args, overlay)...)
+	if read() != before {
 		c.Error("the build changed the module's files")
 	}
 }

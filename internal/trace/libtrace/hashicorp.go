@@ -76,11 +76,13 @@ func hookHashicorpVersion(s *source) {
 	if s.has("BatchingFSM") {
 		s.replace("Raft.runFSM", `(batchingFSM\.ApplyBatch)\(`, "r.raftdiagApplyBatch(${1}, ")
 	}
+
 	if s.has("RequestPreVoteRequest") {
 		s.replaceInMethods("Raft", `(\w+\.RequestPreVote)\(`, "r.raftdiagRequestPreVote(${1}, ")
 	} else { // the hooks name these types, and must compile without them
 		s.injectText("package raft\ntype RequestPreVoteRequest RequestVoteRequest\ntype RequestPreVoteResponse RequestVoteResponse")
 	}
+
 	sender, isInspected := "nil, false", "false"
 	if s.has("RPCHeader.ID") {
 		sender = "h.ID, true"
@@ -88,6 +90,7 @@ func hookHashicorpVersion(s *source) {
 	if s.has("Config.skipStartup") { // GetConfiguration creates a node that never runs
 		isInspected = "c.skipStartup"
 	}
+
 	s.injectText(fmt.Sprintf(`package raft
 		func raftdiagSender(h RPCHeader) (id []byte, isSupported bool) { return %s }
 		func raftdiagIsInspected(c *Config) bool { return %s }`, sender, isInspected))

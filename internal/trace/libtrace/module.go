@@ -20,25 +20,30 @@ func makeEditable(ctx context.Context, c *goshim.Call, o *goshim.Overlay, p *gos
 	if p.IsLocal() || m.Dir == "" || !strings.HasPrefix(p.Dir, m.Dir) { // or vendored
 		return p.Dir, nil
 	}
+
 	// The build cache recognises a package by its path, so the copy is kept for later runs.
 	dir, err := os.UserCacheDir()
 	if err == nil {
 		dir, err = copyModule(m, dir)
 	}
+
 	if err != nil { // a container may have no writable home, but it has a build cache
 		if dir, err = c.Tool(ctx, "env", "GOCACHE"); err == nil {
 			dir, err = copyModule(m, dir)
 		}
 	}
+
 	if err != nil {
 		return "", fmt.Errorf("copy the module: %w", err)
 	}
+
 	goMods := cmp.Or(c.Flag("modfile"), c.GoEnv.GOMOD)
 	if work := c.GoEnv.GOWORK; filepath.IsAbs(work) {
 		// Older versions of Go read go.work only from disk, and then all its modules must agree.
 		goMods, err = c.Tool(ctx, "list", "-m", "-f={{.GoMod}}")
 		err = cmp.Or(err, addReplace(o, work, true, m, dir))
 	}
+
 	for path := range strings.SplitSeq(goMods, "\n") {
 		if !filepath.IsAbs(path) {
 			path = filepath.Join(c.Dir, path)
@@ -57,15 +62,18 @@ func copyModule(m *goshim.Module, cache string) (string, error) {
 	if exists() {
 		return dir, nil
 	}
+
 	goMod, err := os.ReadFile(m.GoMod) // the go command generates it for a module that has none
 	if err = cmp.Or(err, os.MkdirAll(filepath.Dir(dir), 0o777)); err != nil {
 		return "", err
 	}
+
 	partial, err := os.MkdirTemp(parent, "partial-*")
 	if err != nil {
 		return "", err
 	}
 	defer os.RemoveAll(partial)
+
 	if err := cmp.Or(os.CopyFS(partial, os.DirFS(m.Dir)), os.WriteFile(filepath.Join(partial, "go.mod"), goMod, 0o666)); err != nil {
 		return "", err
 	}
@@ -85,6 +93,7 @@ func addReplace(o *goshim.Overlay, path string, isWork bool, m *goshim.Module, d
 			return err
 		}
 	}
+
 	if isWork {
 		f, err := modfile.ParseWork(path, text, nil)
 		if err != nil {

@@ -67,6 +67,7 @@ func readSource(p *goshim.Package) *source {
 		s.files[name] = s.parse(name, string(text))
 		s.index(s.files[name])
 	}
+
 	if f := s.files[host]; s.require(f != nil, host) {
 		for _, spec := range f.Imports {
 			s.imports = append(s.imports, f.textOf(spec))
@@ -128,12 +129,14 @@ func (s *source) prepend(name, code string) {
 	if !ok {
 		return
 	}
+
 	var pairs []string
 	for _, field := range fn.Type.Params.List {
 		for _, id := range field.Names {
 			pairs = append(pairs, fmt.Sprint("$", len(pairs)/2+1), id.Name)
 		}
 	}
+
 	if fn.Recv.NumFields() > 0 && len(fn.Recv.List[0].Names) > 0 {
 		pairs = append(pairs, "$r", fn.Recv.List[0].Names[0].Name)
 	}
@@ -187,12 +190,14 @@ func (s *source) injectText(text string) {
 	if s.err != nil {
 		return
 	}
+
 	for _, spec := range f.Imports {
 		if line := f.textOf(spec); !slices.Contains(s.imports, line) {
 			s.imports = append(s.imports, line)
 			to.insert(to.Name.End(), "; import "+line)
 		}
 	}
+
 	start := f.Name.End()
 	for _, d := range f.Decls {
 		if g, ok := d.(*ast.GenDecl); ok && g.Tok == token.IMPORT {

@@ -73,9 +73,11 @@ func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p 
 	s := readSource(p)
 	s.inject("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_rest.go", "runtime_watch.go")
 	s.injectText(settings(c, p))
-	if l.hook(s); s.err != nil {
+	l.hook(s)
+	if s.err != nil {
 		return fmt.Errorf("the hooks do not fit this version: %w", s.err)
 	}
+
 	dir, err := makeEditable(ctx, c, o, p)
 	for name, f := range s.files {
 		if f.edits != nil {
@@ -94,10 +96,12 @@ func settings(c *goshim.Call, p *goshim.Package) string {
 			isRace, _ = strconv.ParseBool(cmp.Or(value, "true")) // go reports an invalid value
 		}
 	}
+
 	var hide, reveal string
 	if isRace {
 		hide, reveal = "runtime.RaceDisable()", "runtime.RaceEnable()"
 	}
+
 	// A program may have two libraries, and each has a runtime and a file of its own.
 	return fmt.Sprintf(`package hooks
 		const raftdiagRoot, raftdiagModule, raftdiagPrefix = %q, %q, %q

@@ -43,9 +43,11 @@ func (t *Tracer) Finish(test *goshim.Test) {
 		}
 		_ = os.Remove(file) // the watchdog may just have renamed it
 	}
+
 	if len(all) == 0 {
 		return
 	}
+
 	newest := slices.MaxFunc(all, func(a, b snapshot) int { return cmp.Compare(a.taken, b.taken) })
 	var holds []stacks.Hold
 	for _, s := range all {
@@ -54,6 +56,7 @@ func (t *Tracer) Finish(test *goshim.Test) {
 			holds = append(holds, s.holds...)
 		}
 	}
+
 	head, _ := json.Marshal(holds)          // numbers and strings always encode
 	for ; test != nil; test = test.Parent { // a subtest may use the cluster of its parent
 		t.warn(os.WriteFile(filepath.Join(test.Dir, stacks.RecordFile), fmt.Appendf(head, "\n%s", newest.stacks), 0o666))

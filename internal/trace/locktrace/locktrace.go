@@ -57,17 +57,20 @@ func (t *Tracer) Rewrite(_ context.Context, c *goshim.Call, o *goshim.Overlay) e
 	if !c.IsTraced || c.Covers { // go cannot measure the coverage of rewritten source
 		return nil
 	}
+
 	w := &rewriter{o, token.NewFileSet(), map[string]*goshim.Package{}, map[string]*types.Package{}}
 	stub, _ := parser.ParseFile(w.fset, "", syncSource, 0) // it is valid
 	w.checked["sync"] = w.check("sync", []*ast.File{stub}, nil)
 	if t.dirs == nil {
 		t.dirs = map[string]string{}
 	}
+
 	own := slices.DeleteFunc(slices.Clone(c.Packages),
 		func(p *goshim.Package) bool { return !p.IsLocal() || p.Module != nil && !p.Module.Main })
 	for _, p := range own {
 		w.local[p.ImportPath], t.dirs[p.ImportPath], t.dirs[filepath.ToSlash(p.Dir)] = p, p.Dir, p.Dir
 	}
+
 	for _, p := range own {
 		_, _ = w.Import(p.ImportPath)
 		w.rewritePackage(p.ImportPath+"_test", p.Dir, p.XTestGoFiles, "_test.go")
@@ -99,6 +102,7 @@ func (w *rewriter) rewritePackage(path, dir string, names []string, suffix strin
 			files = append(files, f)
 		}
 	}
+
 	info := &types.Info{Selections: map[*ast.SelectorExpr]*types.Selection{}}
 	p := w.check(path, files, info)
 	before := len(w.Edits)
@@ -111,9 +115,11 @@ func (w *rewriter) rewritePackage(path, dir string, names []string, suffix strin
 			}
 		}
 	}
+
 	if len(w.Edits) == before {
 		return p
 	}
+
 	for _, name := range []string{"probe", "rest", "race", "norace"} {
 		text, _ := probeSource.ReadFile("probe/" + name + ".go") // it is embedded
 		text = bytes.Replace(text, []byte("\npackage probe"), []byte("\npackage "+p.Name()), 1)
@@ -131,6 +137,7 @@ func (w *rewriter) rewriteMethod(p *types.Package, decl ast.Decl, e *ast.Selecto
 	if s.Kind() != types.MethodVal || s.Obj().Pkg() != w.checked["sync"] {
 		return
 	}
+
 	typ, embedded := s.Recv(), ""
 	for _, i := range s.Index()[:len(s.Index())-1] {
 		if pointer, ok := typ.Underlying().(*types.Pointer); ok {
@@ -142,12 +149,15 @@ func (w *rewriter) rewriteMethod(p *types.Package, decl ast.Decl, e *ast.Selecto
 		}
 		typ, embedded = field.Type(), embedded+"."+field.Name()
 	}
+
 	from, to := w.fset.PositionFor(e.X.Pos(), false), w.fset.PositionFor(e.X.End(), false)
 	file := filepath.Base(from.Filename)
+
 	// Every hold would have the line of a wrapper such as rf.lock(), so the probe looks up its caller.
 	if f, ok := decl.(*ast.FuncDecl); ok && f.Recv != nil && lockName.MatchString(f.Name.Name) && !unlocks(f) {
 		file = ""
 	}
+
 	prefix := fmt.Sprintf("(raftdiagLocker{%q, %d, %d, ", file, from.Line, w.fset.PositionFor(decl.Pos(), false).Line)
 	if e.Sel.Name == "Wait" {
 		prefix = "(raftdiagCond{"
@@ -155,6 +165,7 @@ func (w *rewriter) rewriteMethod(p *types.Package, decl ast.Decl, e *ast.Selecto
 	if _, ok := typ.Underlying().(*types.Struct); ok {
 		prefix += "&"
 	}
+
 	w.Edits[from.Filename] = append(w.Edits[from.Filename], goshim.Edit{Offset: from.Offset, Text: prefix},
 		goshim.Edit{Offset: to.Offset, Text: embedded + "})"})
 }

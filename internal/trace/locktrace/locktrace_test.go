@@ -79,7 +79,8 @@ func testHolders(t *testing.T, flags ...string) {
 	for name, want := range wants {
 		var record stacks.Record
 		for got := ""; got != want; time.Sleep(10 * time.Millisecond) {
-			if tracer.Finish(&goshim.Test{Dir: dirs[name]}); time.Now().After(deadline) {
+			tracer.Finish(&goshim.Test{Dir: dirs[name]})
+			if time.Now().After(deadline) {
 				t.Fatalf("%s: got %q, want %q", name, got, want)
 			}
 			if text, err := os.ReadFile(filepath.Join(dirs[name], stacks.RecordFile)); err == nil {

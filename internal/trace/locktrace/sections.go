@@ -30,6 +30,7 @@ func Sections(name string, source []byte) (all []stacks.Section) {
 	if err != nil {
 		return nil
 	}
+
 	for _, decl := range file.Decls {
 		f, ok := decl.(*ast.FuncDecl)
 		if !ok || f.Body == nil {
@@ -74,6 +75,7 @@ func findSections(fset *token.FileSet, body *ast.BlockStmt, at raftdiag.Location
 			if !lockName.MatchString(method) {
 				continue
 			}
+
 			s := stacks.Section{Lock: at, Name: mutex}
 			s.Lock.Line = f.line(n.Pos())
 			held, free := map[int]bool{}, f.findFreeLines(mutex)
@@ -81,6 +83,7 @@ func findSections(fset *token.FileSet, body *ast.BlockStmt, at raftdiag.Location
 				f.addLines(held, n)
 				return !isCallOn(mutex, unlockName, n) && !isCallOn(mutex, lockName, n)
 			})
+
 			for _, line := range slices.Sorted(maps.Keys(held)) {
 				if free[line] {
 					s.Maybe = append(s.Maybe, line)
@@ -88,6 +91,7 @@ func findSections(fset *token.FileSet, body *ast.BlockStmt, at raftdiag.Location
 					s.Always = append(s.Always, line)
 				}
 			}
+
 			s.Exits = f.findExits(mutex, b, i+1)
 			all = append(all, s)
 		}
@@ -129,6 +133,7 @@ func (f flow) addLines(lines map[int]bool, n ast.Node) {
 			lines[f.line(s.Pos())] = true
 		}
 	}
+
 	ast.Inspect(n, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case nil, *ast.FuncLit, *ast.GoStmt: // their bodies run later, or on another goroutine
@@ -149,6 +154,7 @@ func (f flow) findFreeLines(mutex string) map[int]bool {
 		f.addLines(free, n)
 		return !isCallOn(mutex, lockName, n)
 	}
+
 	f.walk(f.Blocks[0], 0, visit)
 	for _, b := range f.Blocks {
 		for i, n := range b.Nodes {
@@ -175,6 +181,7 @@ func (f flow) findExits(mutex string, b *cfg.Block, i int) (lines []int) {
 		}
 		return true
 	})
+
 	slices.Sort(lines)
 	return slices.Compact(lines)
 }

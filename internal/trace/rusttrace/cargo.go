@@ -29,6 +29,7 @@ func runCargo(args []string) error {
 	if cargo == "" {
 		return errors.New("cargo is not in PATH")
 	}
+
 	c := parseCargo(args)
 	isSeparate := slices.Contains(notBuilding, c.subcommand)
 	env := c.wrapperEnv(sessionDir()) // a script may have changed the directory or the wrapper
@@ -36,6 +37,7 @@ func runCargo(args []string) error {
 		note(testNotes, c.subcommand)
 		env = append(env, dirVariable+"="+filepath.Join(sessionDir(), testsDir))
 	}
+
 	if !isSeparate {
 		if w, err := c.workspace(); err == nil { // otherwise the command reports the error, or needs no workspace
 			if overrides := c.overrides(w); len(overrides) > 0 {
@@ -45,13 +47,16 @@ func runCargo(args []string) error {
 			}
 		}
 	}
+
 	if c.subcommand == "install" {
 		note(warningNotes, "cargo install ran with tracing (hint: install again without --trace before you deploy the program)")
 	}
+
 	for _, setting := range append(env, fmt.Sprint(separateVariable, "=", isSeparate)) {
 		name, value, _ := strings.Cut(setting, "=")
 		os.Setenv(name, value)
 	}
+
 	os.Unsetenv("CARGO_MANIFEST_DIR") // see isBuildSeparate
 	return shim.Become(slices.Concat([]string{cargo}, args)...)
 }
@@ -87,6 +92,7 @@ func parseCargo(args []string) cargoCommand {
 	if end := slices.Index(args, "--"); end >= 0 {
 		args = args[:end]
 	}
+
 	c := cargoCommand{args: args}
 	for i := 0; i < len(args) && (c.subcommand == "" || c.subcommand == "nextest"); i++ {
 		switch arg := args[i]; {
@@ -120,6 +126,7 @@ func (c cargoCommand) query(args ...string) ([]byte, error) {
 			args = append(args, arg)
 		}
 	}
+
 	cmd := exec.Command(cmp.Or(realCargo(), os.Getenv("CARGO")), args...)
 	cmd.Env = append(os.Environ(), "RUSTC_WRAPPER=") // the wrapper makes queries itself, and would recurse
 	return cmd.Output()
@@ -134,6 +141,7 @@ func (c cargoCommand) overrides(w workspace) (options []string) {
 	if _, err := os.Stat(filepath.Join(w.Root, "Cargo.lock")); errors.Is(err, os.ErrNotExist) {
 		_, _ = c.query("generate-lockfile") // the command would write the same file, and reports any error
 	}
+
 	for _, name := range lockedLibraries(readText(w.Root, "Cargo.lock")) {
 		if c.hasQualifiedOverride(w, name) {
 			return nil

@@ -133,7 +133,8 @@ func TestSameDiagnosis(t *testing.T) {
 					t.Fatalf("cargo %s: no answer (%v):\n%s", command, err, output)
 				}
 				got := fmt.Sprintln(len(r.Groups), r.Answer.Group, r.Answer.State, r.Answer.Headline, r.Answer.Because)
-				if first = cmp.Or(first, got); got != first {
+				first = cmp.Or(first, got)
+				if got != first {
 					t.Errorf("cargo %s: %scargo test: %s", command, got, first)
 				}
 			}

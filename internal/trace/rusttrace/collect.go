@@ -118,10 +118,12 @@ func collect(calls, logs []string, prefix string, tests *Tests, keepAs func(Owne
 			if crate, isTest := crateOf(program); isTest {
 				owner.Crate = crate
 			}
+
 			owner, isKept := keepAs(owner)
 			if !isKept {
 				return ""
 			}
+
 			if paths[owner] == "" {
 				name := unsafeInName.ReplaceAllString(cmp.Or(owner.Test, "command"), "_")
 				// A file name has at most 255 bytes. The number keeps shortened names apart.
@@ -131,9 +133,11 @@ func collect(calls, logs []string, prefix string, tests *Tests, keepAs func(Owne
 			return paths[owner]
 		}
 	}
+
 	if _, err := calltrace.Split(calls, tests.of, pathsOf("trace.log")); err != nil {
 		return nil, err
 	}
+
 	err = splitLogs(logs, tests, pathsOf(logsDir))
 	return parts, err
 }

@@ -59,12 +59,14 @@ func (l *library) copyHooked(from, to string) error {
 		s[path] = string(text)
 		return err
 	})
+
 	if err != nil {
 		return err
 	}
 	if err := l.hook(s); err != nil {
 		return err
 	}
+
 	for name, text := range s {
 		path := filepath.Join(to, name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
@@ -74,6 +76,7 @@ func (l *library) copyHooked(from, to string) error {
 			return err
 		}
 	}
+
 	// The source may include files from outside, such as ../README.md. If a link that it needs fails, rustc says so.
 	parent, _ := filepath.Abs(filepath.Dir(from))
 	siblings, _ := os.ReadDir(parent)

@@ -19,12 +19,14 @@ func hookOpenraft(s source) error {
 	if !strings.Contains(s["raft/mod.rs"], `"RaftCore"`) {
 		return errors.New("raft/mod.rs has no span RaftCore (hint: tracing needs openraft 0.9 or later)")
 	}
+
 	edits := [][2]string{
 		{`\btracing::span!`, "crate::raftdiag::new_span!"},
 		{`\btracing::enabled!\(Level::DEBUG\)`, "true"},
 		{`\b((?:C|C::AsyncRuntime)::spawn)\(`, "crate::raftdiag::spawn!($1, "},
 		{`\bwrite!\(f, ("normal:\{[:?]*\}", \w+)\)`, "crate::raftdiag::payload(f, format_args!($1))"},
 	}
+
 	for _, level := range []string{"trace", "debug", "info", "warn", "error"} {
 		argument := "(" + strings.ToUpper(level) + ", "
 		edits = append(edits, [2]string{`\b(?:tracing::)?` + level + `_span!\(`, "crate::raftdiag::span_at!" + argument})
@@ -32,6 +34,7 @@ func hookOpenraft(s source) error {
 			edits = append(edits, [2]string{`\btracing::` + level + `!\(`, "crate::raftdiag::log_at!" + argument})
 		}
 	}
+
 	edits = append(edits, [2]string{`\btracing(?:_futures)?::(Span\b|Instrument\b|\{)`, "crate::raftdiag::$1"})
 	for _, edit := range edits {
 		pattern := regexp.MustCompile(edit[0])
@@ -41,6 +44,7 @@ func hookOpenraft(s source) error {
 			}
 		}
 	}
+
 	s.addModule("raftdiag", "openraft.rs")
 	s.addModule("raftdiag_sink", "sink.rs")
 	return nil

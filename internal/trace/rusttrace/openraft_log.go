@@ -22,6 +22,7 @@ func splitLogs(paths []string, tests *Tests, dirOf func(program, test string) st
 			end = at
 		}
 	}
+
 	for _, path := range paths {
 		if err := splitLog(path, end, tests, dirOf); err != nil {
 			return fmt.Errorf("split openraft's log by test: %w", err)
@@ -37,6 +38,7 @@ func splitLog(path, end string, tests *Tests, dirOf func(program, test string) s
 		return err
 	}
 	defer in.Close()
+
 	byOwner, byDir := map[string]*bufio.Writer{}, map[string]*bufio.Writer{}
 	lines := bufio.NewScanner(in)
 	for lines.Buffer(nil, math.MaxInt); lines.Scan(); {
@@ -45,16 +47,19 @@ func splitLog(path, end string, tests *Tests, dirOf func(program, test string) s
 		if stamp, _, _ := strings.Cut(text, " "); len(stamp) == len(end) && strings.HasSuffix(stamp, "Z") && stamp >= end {
 			break
 		}
+
 		if w, isKnown := byOwner[owner]; isKnown {
 			if w != nil {
 				fmt.Fprintln(w, text) // Flush returns the error
 			}
 			continue
 		}
+
 		header := strings.SplitN(text, "\t", 4) // process ID, program, test, thread
 		if len(header) < 4 {
 			continue // the process died during the write
 		}
+
 		pid, _ := strconv.Atoi(header[0])
 		number, _ := strconv.Atoi(owner)
 		dir := dirOf(header[1], cmp.Or(header[2], tests.of(pid, number, header[3])))

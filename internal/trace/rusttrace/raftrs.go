@@ -67,6 +67,7 @@ func hookRaftRS(s source) (err error) {
 		}
 		s[f.file] = text[:at[1]] + f.text + text[at[1]:]
 	}
+
 	for _, h := range raftHooks {
 		file := "raw_node.rs"
 		if h.owner == "Raft" {
@@ -78,12 +79,14 @@ func hookRaftRS(s source) (err error) {
 			}
 		}
 	}
+
 	// A fork's own way to empty a Ready would go unrecorded. Hooked methods now start with an attribute.
 	for _, owner := range []string{"Ready", "LightReady"} {
 		if at := findMethod(s["raw_node.rs"], owner, `(?:take|into|drain)_\w+`); at != nil {
 			return fmt.Errorf("%s has an unknown accessor: %s", owner, strings.TrimRight(s["raw_node.rs"][at[0]:at[1]], " {"))
 		}
 	}
+
 	const constructor = "pub fn with_default_logger" // it calls new, and must pass the program's line on
 	s["raw_node.rs"] = strings.Replace(s["raw_node.rs"], constructor, "#[track_caller] "+constructor, 1)
 	s.addModule("raftdiag", "raftrs.rs")
@@ -113,6 +116,7 @@ func (h hook) insert(text, method string) (string, error) {
 	if at == nil {
 		return "", fmt.Errorf("it has no method %s::%s", h.owner, method)
 	}
+
 	signature, body := text[at[0]:at[1]], text[at[1]:at[2]]
 	switch h.owner {
 	case "Ready":
@@ -156,21 +160,25 @@ func (h hook) around(method, signature, body string) string {
 	if h.owner == "Raft" {
 		names[1] = "(*self)"
 	}
+
 	_, parameters, _ := strings.Cut(signature, "(")
 	for i, p := range regexp.MustCompile(`(\w+): `).FindAllStringSubmatch(parameters, -1) {
 		names = append(names, fmt.Sprint("$", i+1), p[1])
 	}
+
 	_, returns, _ := strings.Cut(signature, "->")
 	returns, _, _ = strings.Cut(returns, "\n") // a where clause may follow
 	returns = cmp.Or(strings.Trim(returns, " \r{"), "()")
 	scope := fmt.Sprintf("$raft.raftdiag.call(%q, %q)", cmp.Or(traceNames[method], method), method)
 	after := h.after + `call.put("state", &$raft);`
+
 	switch method {
 	case "new":
 		scope, after = "crate::raftdiag::Scope::creation($1)", h.after
 	case "has_ready":
 		scope = "$raft.raftdiag.poll()"
 	}
+
 	const ifRecorded = "if let Some(call) = &mut scope.call "
 	fill := strings.NewReplacer(names...).Replace
 	return fill("let mut scope = "+scope+"; "+ifRecorded+"{"+h.before+"} let mut out = scope.run(|| -> "+returns+" {") +

@@ -23,27 +23,32 @@ func runRustc(args []string, stderr io.Writer) error {
 			w.evictPlain()
 		}
 	}
+
 	plain := args
 	if next := os.Getenv(nextWrapperVariable); next != "" {
 		plain = slices.Concat([]string{next}, args)
 	}
+
 	root := slices.IndexFunc(args, func(arg string) bool { return libraryAt(arg) != nil })
 	// The library's own unit tests are not a program on it, and cargo check builds nothing that runs.
 	if root < 0 || slices.Contains(args, "--test") || !strings.Contains(option(args, "--emit"), "link") {
 		return shim.Become(plain...)
 	}
+
 	stem := filepath.Join(option(args, "--out-dir"), option(args, "--crate-name")+option(args, "extra-filename"))
 	messages, reason := compileHooked(slices.Clone(args), root, stem)
 	if reason == nil {
 		_, err := stderr.Write(messages)
 		return err
 	}
+
 	// A version that the hooks do not fit must still build.
 	rustc := exec.Command(plain[0], plain[1:]...)
 	rustc.Stderr = stderr
 	if err := rustc.Run(); err != nil {
 		return err
 	}
+
 	note(warningNotes, fmt.Sprintf("%s %s ran untraced: %v", os.Getenv("CARGO_PKG_NAME"), os.Getenv("CARGO_PKG_VERSION"), reason))
 	// The directory differs in each run, so the next one tries again and can give the reason too.
 	return editDependencies(stem, dirVariable)
@@ -56,11 +61,14 @@ func compileHooked(args []string, root int, stem string) (messages []byte, err e
 	original, dir := filepath.Dir(args[root]), stem+".raftdiag"
 	hooked := filepath.Join(dir, filepath.Base(original))
 	defer os.RemoveAll(dir)
+
 	if err := libraryAt(args[root]).copyHooked(original, hooked); err != nil {
 		return nil, err
 	}
+
 	args[root] = filepath.Join(hooked, "lib.rs")
 	args = append(args, "--remap-path-prefix", hooked+"="+original) // panics name the real source
+
 	// A library may deny warnings, and cargo caps lints only for packages that are not local.
 	if option(args, "--cap-lints") == "" {
 		args = append(args, "--cap-lints", "allow")
@@ -68,6 +76,7 @@ func compileHooked(args []string, root int, stem string) (messages []byte, err e
 	if messages, err = exec.Command(args[0], args[1:]...).CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("the hooks do not compile: %s", firstError(messages, err))
 	}
+
 	escape := strings.NewReplacer(" ", `\ `).Replace
 	return messages, editDependencies(stem, hooksVariable, escape(hooked), escape(original))
 }
@@ -93,6 +102,7 @@ func firstError(messages []byte, exit error) string {
 				Line int    `json:"line_start"`
 			}
 		}
+
 		if json.Unmarshal(line, &m) != nil || m.Level != "error" {
 			continue
 		}

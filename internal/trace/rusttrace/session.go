@@ -68,6 +68,7 @@ func Prepare(self string, args []string) (*Session, error) {
 	if n, err := strconv.ParseUint(limit, 10, 32); err != nil || n == 0 {
 		return nil, fmt.Errorf("%w, not %q", ErrLimit, limit)
 	}
+
 	dir, err := abort.MkdirTemp("raftdiag-rust-*")
 	if err == nil {
 		dir, err = filepath.Abs(dir)
@@ -75,6 +76,7 @@ func Prepare(self string, args []string) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	abort.Claim(dir)
 	s, tools := &Session{Args: slices.Clone(args), dir: dir}, filepath.Join(dir, toolDir)
 	s.onlyBuilds = shim.Name(args[0]) == shimName && parseCargo(args[1:]).onlyBuilds()
@@ -85,13 +87,16 @@ func Prepare(self string, args []string) (*Session, error) {
 			s.Args[0] = shim.Path(tools, shimName)
 		}
 	}
+
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+
 	var command cargoCommand // a cargo that is named by another path does not pass through the shim
 	if IsCargo(args) {
 		command = parseCargo(args[1:])
 	}
+
 	s.Env = append(command.wrapperEnv(dir), dirVariable+"="+dir, limitVariable+"="+limit, hooksVariable+"="+hooksVersion(),
 		"PATH="+tools+string(os.PathListSeparator)+os.Getenv("PATH"),
 		"CARGO_CACHE_RUSTC_INFO=0") // each cargo then calls the wrapper before it builds
@@ -187,6 +192,7 @@ func (s *Session) Warnings() []string {
 	case s.onlyBuilds:
 		return nil
 	}
+
 	return []string{"no trace was written: no process called RawNode::new or openraft's Raft::new " +
 		"(hint: nodes must run on this machine and inherit the environment)"}
 }
@@ -198,6 +204,7 @@ func cutLine(path string) string {
 		return ""
 	}
 	defer f.Close()
+
 	tail := make([]byte, 256)                    // longer than either kind of cut line
 	_, _ = f.Seek(-int64(len(tail)), io.SeekEnd) // a shorter file is read from its start
 	n, _ := f.Read(tail)

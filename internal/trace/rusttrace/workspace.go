@@ -97,6 +97,7 @@ func fileContains(path, text string) bool {
 		return false
 	}
 	defer f.Close()
+
 	block := make([]byte, 1<<20)
 	// The blocks overlap, because the text may span two of them.
 	for offset := int64(0); ; offset += int64(len(block) - len(text)) {

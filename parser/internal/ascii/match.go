@@ -13,6 +13,7 @@ func HasLayout(s []byte, layout string) bool {
 	if len(s) < len(layout) {
 		return false
 	}
+
 	for i := range len(layout) {
 		switch want := layout[i]; {
 		case want == '?', want == '0' && IsDigit(s[i]):

@@ -52,12 +52,14 @@ func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 			r.Fields = append(r.Fields, Field{[]byte(strings.TrimLeft(key, "_")), bytes.Clone(textOf(&v))})
 		}
 	}
+
 	before := len(r.Fields)
 	gjson.Parse(text).ForEach(func(k, v gjson.Result) bool { walk(strings.ToLower(k.String()), v, 0); return true })
 	if x.message == nil {
 		r.Fields = r.Fields[:before]
 		return false
 	}
+
 	r.Msg = x.message
 	r.setTime(x.time)
 	if x.level != raftdiag.UnknownLevel {
@@ -69,6 +71,7 @@ func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 	if x.writer != nil {
 		r.setWriter(p.names.String(x.writer))
 	}
+
 	r.IsWrapped = true
 	return true
 }
@@ -78,12 +81,14 @@ func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 	if len(v) == 0 {
 		return
 	}
+
 	if x.time == raftdiag.NoStamp && len(v) < 48 && containsHint(key, timeHints) {
 		if f, ok := p.clock.Find(v, 0); ok && f.From < 5 {
 			x.time = f.Time
 			return
 		}
 	}
+
 	if bytes.IndexByte(v, ' ') < 0 && v[0] != '{' {
 		l, ok := raftdiag.LevelByName(string(v))
 		switch {
@@ -98,6 +103,7 @@ func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 		}
 		return
 	}
+
 	known := p.hasRuleText(v)
 	if known == x.known && len(v) > len(x.message) || known && !x.known {
 		x.message, x.known = v, known

@@ -29,9 +29,11 @@ func readCapnslog(p *Reader, r *Record) bool {
 			return true
 		}
 	}
+
 	if r.Time == raftdiag.NoStamp || len(s) < 8 || !ascii.HasPrefix(s[1:], " | ") {
 		return false
 	}
+
 	level := raftdiag.UnknownLevel
 	switch s[0] {
 	case 'C':
@@ -49,11 +51,13 @@ func readCapnslog(p *Reader, r *Record) bool {
 	default:
 		return false
 	}
+
 	s = s[4:]
 	n := loggerAt(s)
 	if n == 0 {
 		return false
 	}
+
 	r.Level, r.Logger, r.Msg = level, s[:n], s[n+2:]
 	return true
 }
@@ -71,6 +75,7 @@ func readDragonboat(p *Reader, r *Record) bool {
 	if len(s) < 14 || s[0] != '[' || r.Self != nil {
 		return false
 	}
+
 	var fields [5]Field
 	n := 0
 	if ascii.HasPrefix(s, "[f:") {
@@ -78,6 +83,7 @@ func readDragonboat(p *Reader, r *Record) bool {
 		if end < 0 || end+2 >= len(s) || s[end+1] != ' ' {
 			return false
 		}
+
 		for _, w := range bytes.Split(s[1:end], []byte(",")) {
 			key, value, ok := bytes.Cut(w, []byte(":"))
 			if !ok || len(value) == 0 {
@@ -91,10 +97,12 @@ func readDragonboat(p *Reader, r *Record) bool {
 		}
 		s = s[end+2:]
 	}
+
 	shard, replica := ShardAt(s)
 	if shard == nil {
 		return false
 	}
+
 	s = bytes.TrimLeft(s[len(shard)+len(replica)+3:], " ")
 	if n > 0 && ascii.HasLayout(s, "t0") {
 		if _, w := ascii.ReadUint(s[1:]); 1+w == len(s) || s[1+w] == ' ' || s[1+w] == ',' {
@@ -105,6 +113,7 @@ func readDragonboat(p *Reader, r *Record) bool {
 			s = s[1+w:]
 		}
 	}
+
 	r.Msg = bytes.TrimLeft(s, ", ")
 	r.Fields = append(r.Fields, fields[:n]...)
 	r.Self = []byte(string(shard) + ":" + string(replica))
@@ -121,10 +130,12 @@ func ShardAt(s []byte) (shard, replica []byte) {
 	if len(s) < 13 || s[0] != '[' {
 		return nil, nil
 	}
+
 	_, a := ascii.ReadUint(s[1:])
 	if a < 5 || 1+a >= len(s) || s[1+a] != ':' {
 		return nil, nil
 	}
+
 	_, b := ascii.ReadUint(s[2+a:])
 	if b < 5 || 2+a+b >= len(s) || s[2+a+b] != ']' {
 		return nil, nil

@@ -16,10 +16,12 @@ func readCCFRecord(p *Reader, r *Record) bool {
 	if !isBraced(s) || !bytes.Contains(s, []byte(`_trace"`)) || !bytes.Contains(s, []byte(`raft_trace"`)) {
 		return false
 	}
+
 	text := unsafe.String(unsafe.SliceData(s), len(s))
 	if !gjson.Valid(text) {
 		return false
 	}
+
 	all := gjson.Parse(text)
 	msg := all.Get("msg")
 	if msg.Type == gjson.String {
@@ -29,6 +31,7 @@ func readCCFRecord(p *Reader, r *Record) bool {
 		}
 		msg = gjson.Parse(inner)
 	}
+
 	function := msg.Get("function").String()
 	if function == "" {
 		return false
@@ -39,15 +42,18 @@ func readCCFRecord(p *Reader, r *Record) bool {
 	if t := all.Get("h_ts"); t.Type == gjson.String && len(t.Str) > 10 {
 		r.setTime(p.JSONStamp(&t))
 	}
+
 	state := msg.Get("state")
 	if id := state.Get("node_id").String(); id != "" {
 		r.Self = []byte(id)
 	}
+
 	add := func(key string, v gjson.Result) {
 		if v.Exists() && v.Type != gjson.JSON {
 			r.Fields = append(r.Fields, Field{[]byte(key), []byte(v.String())})
 		}
 	}
+
 	add("term", state.Get("current_view"))
 	add("last", state.Get("last_idx"))
 	add("commit", state.Get("commit_idx"))

@@ -77,6 +77,7 @@ func readSyslog(p *Reader, r *Record) bool {
 			return p.rfc5424(r, s[2:], pri)
 		}
 	}
+
 	month := stamp.ReadMonth(s)
 	if month == 0 || len(s) < 24 {
 		return false
@@ -84,10 +85,12 @@ func readSyslog(p *Reader, r *Record) bool {
 	if !ascii.HasLayout(s[3:], " 00 ") && !ascii.HasLayout(s[3:], "  0 ") {
 		return false
 	}
+
 	since, w := stamp.ReadTimeOfDay(s[7:])
 	if w == 0 || !ascii.HasPrefix(s[7+w:], " ") {
 		return false
 	}
+
 	day := int(s[5] - '0')
 	if ascii.IsDigit(s[4]) {
 		day = ascii.TwoDigits(s[4:])
@@ -95,10 +98,12 @@ func readSyslog(p *Reader, r *Record) bool {
 	if day < 1 || day > 31 {
 		return false
 	}
+
 	host, rest, ok := hostAndTag(s[8+w:])
 	if !ok {
 		return false
 	}
+
 	r.setMonthDay(p, month, day, since)
 	r.setWriter(p.names.String(host))
 	r.setPriority(pri)
@@ -122,10 +127,12 @@ func hostAndTag(s []byte) (host, rest []byte, ok bool) {
 	if _, level := raftdiag.LevelByName(string(s[:n])); level {
 		return nil, nil, false // slog-term's level
 	}
+
 	i := n + 1 + ascii.WordLen(s[n+1:], 99)
 	if i == n+1 {
 		return nil, nil, false
 	}
+
 	if i < len(s) && s[i] == '[' {
 		_, w := ascii.ReadUint(s[i+1:])
 		if w == 0 || i+1+w >= len(s) || s[i+1+w] != ']' {
@@ -133,6 +140,7 @@ func hostAndTag(s []byte) (host, rest []byte, ok bool) {
 		}
 		i += w + 2
 	}
+
 	if !ascii.HasPrefix(s[i:], ": ") {
 		return nil, nil, false
 	}
@@ -149,6 +157,7 @@ func (p *Reader) rfc5424(r *Record, s []byte, pri int) bool {
 	} else {
 		return false
 	}
+
 	var words [4][]byte
 	for i := range words {
 		n := bytes.IndexByte(s[:min(len(s), 256)], ' ')
@@ -157,6 +166,7 @@ func (p *Reader) rfc5424(r *Record, s []byte, pri int) bool {
 		}
 		words[i], s = s[:n], s[n+1:]
 	}
+
 	switch {
 	case ascii.HasPrefix(s, "[") && !ascii.HasPrefix(s, "[ "):
 		for ascii.HasPrefix(s, "[") {
@@ -171,10 +181,12 @@ func (p *Reader) rfc5424(r *Record, s []byte, pri int) bool {
 	default:
 		return false
 	}
+
 	r.setTime(stamp)
 	if string(words[0]) != "-" {
 		r.setWriter(p.names.String(words[0]))
 	}
+
 	r.setPriority(pri)
 	r.Msg = bytes.TrimPrefix(bytes.TrimLeft(s, " "), []byte("\ufeff"))
 	return true
@@ -219,16 +231,19 @@ func readJournal(p *Reader, r *Record) bool {
 		if n == 0 {
 			return false
 		}
+
 		s = s[4+n:]
 		if len(s) > 5 && s[0] == ' ' && ascii.IsUpper(s[1]) { // a zone name with an unknown offset
 			if z := bytes.IndexByte(s[1:min(len(s), 8)], ' '); z >= 3 {
 				s = s[1+z:]
 			}
 		}
+
 		host, rest, ok := hostAndTag(bytes.TrimLeft(s, " "))
 		if !ok {
 			return false
 		}
+
 		r.setTime(t)
 		r.setWriter(p.names.String(host))
 		r.Msg = rest
@@ -238,6 +253,7 @@ func readJournal(p *Reader, r *Record) bool {
 		if n < 10 || n >= len(s) || s[n] != ' ' {
 			return false
 		}
+
 		t, ok := stamp.ParseUnixSeconds(string(s[:n]))
 		if !ok {
 			if !stamp.IsUnixWidth(n) || bytes.IndexByte(s[:n], '.') >= 0 {
@@ -246,9 +262,11 @@ func readJournal(p *Reader, r *Record) bool {
 			f, _ := strconv.ParseUint(string(s[:n]), 10, 64)
 			t = stamp.FromUnix(f)
 		}
+
 		if year := t.Time().Year(); year < 2000 || year > 2100 {
 			return false
 		}
+
 		r.setTime(t)
 		r.Msg = bytes.TrimLeft(s[n:], " ")
 		if host, rest, ok := hostAndTag(r.Msg); ok {
@@ -261,18 +279,22 @@ func readJournal(p *Reader, r *Record) bool {
 		if end < 8 {
 			return false
 		}
+
 		for _, c := range s[1:end] {
 			if !ascii.IsDigit(c) && c != ' ' && c != '.' {
 				return false
 			}
 		}
+
 		if dot := bytes.IndexByte(s[:end], '.'); dot < 0 || end-dot != 7 || !ascii.HasPrefix(s[end:], "] ") {
 			return false
 		}
+
 		host, rest, ok := hostAndTag(s[end+2:])
 		if !ok {
 			return false
 		}
+
 		r.setWriter(p.names.String(host))
 		r.Msg = rest
 		return true
@@ -286,6 +308,7 @@ func readStern(p *Reader, r *Record) bool {
 	if r.Time != raftdiag.NoStamp || r.Writer != "" {
 		return false
 	}
+
 	var words [3][]byte
 	s := r.Msg
 	for i := range words {
@@ -323,10 +346,12 @@ func startsRecord(p *Reader, s []byte) bool {
 	if s[0] == '{' {
 		return s[len(s)-1] == '}'
 	}
+
 	probe := Record{Msg: s}
 	if readPlainRecord(p, &probe) && probe.Time != raftdiag.NoStamp {
 		return true
 	}
+
 	guessed := p.clock.Yearless
 	ok := readKlogRecord(p, &probe) || readSyslog(p, &probe) || readSlogTerm(p, &probe)
 	p.clock.Yearless = guessed
@@ -342,12 +367,14 @@ func readLabels(p *Reader, r *Record) bool {
 	if !opensLabels || r.Time == raftdiag.NoStamp {
 		return false
 	}
+
 	writer, rank := []byte(nil), 0
 	for i := 1; ; {
 		n := i + ascii.InIdentifier.Span(s[i:], len(s))
 		if n == i || !ascii.HasPrefix(s[n:], `="`) {
 			return false
 		}
+
 		key := s[i:n]
 		from := n + 2
 		for n = from; n < len(s) && s[n] != '"'; n++ {
@@ -355,12 +382,14 @@ func readLabels(p *Reader, r *Record) bool {
 				n++
 			}
 		}
+
 		if n >= len(s) {
 			return false
 		}
 		if x := LabelRanks[string(key)]; x > rank {
 			writer, rank = s[from:n], x
 		}
+
 		n++
 		switch {
 		case ascii.HasPrefix(s[n:], ", "):
@@ -389,6 +418,7 @@ func readRunner(p *Reader, r *Record) bool {
 	if r.Time != raftdiag.NoStamp {
 		return false
 	}
+
 	s := r.Msg[:min(len(r.Msg), 300)]
 	for tabs := 0; tabs < 2; tabs++ {
 		n := bytes.IndexByte(s, '\t')
@@ -397,10 +427,12 @@ func readRunner(p *Reader, r *Record) bool {
 		}
 		s = s[n+1:]
 	}
+
 	t, n := p.clock.Read(s)
 	if n == 0 || n < 20 || s[n-1] != 'Z' {
 		return false
 	}
+
 	r.setTime(t)
 	r.Msg = r.Msg[bytes.IndexByte(r.Msg, '\t')+1:]
 	r.Msg = r.Msg[bytes.IndexByte(r.Msg, '\t')+1+n:]
@@ -420,13 +452,16 @@ func readZerolog(p *Reader, r *Record) bool {
 		}
 		s = s[n+3:]
 	}
+
 	if len(s) < 6 || s[3] != ' ' || r.Level != raftdiag.UnknownLevel {
 		return false
 	}
+
 	level, ok := zeroLevels[string(s[:3])]
 	if !ok {
 		return false
 	}
+
 	r.Level, r.Msg = level, bytes.TrimPrefix(s[4:], []byte("> "))
 	if at := bytes.IndexByte(r.Msg, '='); at > 0 {
 		at = bytes.LastIndexByte(r.Msg[:at], ' ') + 1
@@ -447,29 +482,35 @@ func readManyJSON(p *Reader, r *Record) bool {
 	if !isBraced(s) {
 		return false
 	}
+
 	otel := ascii.HasPrefix(s[1:], `"resourceLogs"`)
 	if !otel && (!ascii.HasPrefix(s[1:], `"status"`) || !bytes.Contains(s, []byte(`"values":[[`))) {
 		return false
 	}
+
 	text := unsafe.String(unsafe.SliceData(s), len(s))
 	if !gjson.Valid(text) {
 		return false
 	}
+
 	var all []Record
 	if otel {
 		all = otelRecords(p, gjson.Parse(text))
 	} else {
 		all = lokiRecords(p, gjson.Parse(text))
 	}
+
 	if len(all) == 0 {
 		return false
 	}
+
 	first := all[0]
 	r.setTime(first.Time)
 	r.setWriter(first.Writer)
 	if first.Level != raftdiag.UnknownLevel {
 		r.Level = first.Level
 	}
+
 	r.Msg, r.Fields = first.Msg, append(r.Fields, first.Fields...)
 	p.Waiting = append(p.Waiting, all[1:]...)
 	return true
@@ -488,11 +529,13 @@ func otelRecords(p *Reader, v gjson.Result) []Record {
 			}
 			return true
 		})
+
 		resource.Get("scopeLogs").ForEach(func(_, scope gjson.Result) bool {
 			scope.Get("logRecords").ForEach(func(_, x gjson.Result) bool {
 				if len(all) >= MaxRecords {
 					return false
 				}
+
 				rec := Record{Writer: writer, Msg: otelValue(x.Get("body"))}
 				for _, key := range [...]string{"timeUnixNano", "observedTimeUnixNano"} {
 					if n, err := strconv.ParseInt(x.Get(key).String(), 10, 64); err == nil && n > 0 {
@@ -500,15 +543,18 @@ func otelRecords(p *Reader, v gjson.Result) []Record {
 						break
 					}
 				}
+
 				if n := x.Get("severityNumber").Int(); n >= 1 && n <= 24 {
 					rec.Level = [...]raftdiag.Level{raftdiag.Trace, raftdiag.Debug, raftdiag.Info, raftdiag.Warn, raftdiag.Error, raftdiag.Fatal}[(n-1)/4]
 				}
+
 				x.Get("attributes").ForEach(func(_, a gjson.Result) bool {
 					if len(rec.Fields) < 64 {
 						rec.Fields = append(rec.Fields, Field{[]byte(a.Get("key").String()), otelValue(a.Get("value"))})
 					}
 					return true
 				})
+
 				if len(rec.Msg) > 0 {
 					all = append(all, rec)
 				}
@@ -544,10 +590,12 @@ func lokiRecords(p *Reader, v gjson.Result) []Record {
 			}
 			return true
 		})
+
 		values := stream.Get("values").Array()
 		if n := len(values); n > 1 && values[0].Get("0").String() > values[n-1].Get("0").String() { // newest first
 			slices.Reverse(values)
 		}
+
 		for _, x := range values {
 			n, err := strconv.ParseInt(x.Get("0").String(), 10, 64)
 			if err != nil || len(all) >= MaxRecords {

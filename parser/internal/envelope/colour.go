@@ -34,6 +34,7 @@ func (p *Reader) WithoutColour(s []byte, esc bool) []byte {
 			i++
 		}
 	}
+
 	p.plain = ascii.WithSpareCapacity(out)
 	return p.plain
 }

@@ -46,39 +46,47 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 	if len(s) < 40 || !crdbLevel(s[0]) || !ascii.HasLayout(s[1:], "000000 ??:??:??.") {
 		return false
 	}
+
 	stamp, n := crdbStamp(s[1:])
 	if n == 0 {
 		return false
 	}
+
 	rest := s[1+n:]
 	if !ascii.HasPrefix(rest, " ") {
 		return false
 	}
+
 	_, w := ascii.ReadUint(rest[1:]) // the goroutine
 	if w == 0 || 1+w >= len(rest) || rest[1+w] != ' ' {
 		return false
 	}
+
 	rest = bytes.TrimLeft(rest[1+w:], " ")
 	rest = bytes.TrimPrefix(rest, []byte("(gostd) "))
 	end := bytes.IndexByte(rest, ' ')
 	if end < 0 {
 		return false
 	}
+
 	file := rest[:end]
 	if colon := bytes.LastIndexByte(file, ':'); colon < 0 || colon+1 == len(file) || !ascii.IsDigit(file[colon+1]) {
 		return false
 	}
+
 	rest = bytes.TrimLeft(rest[end:], " ")
 	marked := ascii.HasPrefix(rest, "⋮")
 	if marked {
 		rest = bytes.TrimLeft(rest[len("⋮"):], " ")
 	}
+
 	var tags []byte
 	if len(rest) > 0 && rest[0] == '[' {
 		if end := tagsEnd(rest); end > 0 {
 			tags, rest = rest[1:end], rest[end+1:]
 		}
 	}
+
 	mark := byte(' ')
 	if ascii.HasPrefix(rest, " ") {
 		rest = rest[1:]
@@ -94,11 +102,13 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 			}
 		}
 	}
+
 	r.Time = stamp
 	r.Level = crdbLevels[s[0]]
 	if mark == '!' || mark == '|' { // a continuation is not a message of its own
 		r.Level = raftdiag.Trace
 	}
+
 	r.Logger = file
 	r.readTags(p, withoutMarks(tags))
 	r.Msg = withoutMarks(bytes.TrimLeft(rest, " "))
@@ -122,6 +132,7 @@ func crdbStamp(s []byte) (raftdiag.Stamp, int) {
 	if n == 0 || !stamp.IsMonthDay(month, day) {
 		return 0, 0
 	}
+
 	n += 7
 	stamp := stamp.FromDate(year, month, day, t)
 	if ascii.HasLayout(s[n:], "+000000") || ascii.HasLayout(s[n:], "-000000") {
@@ -143,7 +154,8 @@ func tagsEnd(s []byte) int {
 		case '[':
 			depth++
 		case ']':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i
 			}
 		}
@@ -156,6 +168,7 @@ func withoutMarks(s []byte) []byte {
 	if !bytes.Contains(s, []byte("\xe2\x80\xb9")) && !bytes.Contains(s, []byte("\xe2\x80\xba")) {
 		return s
 	}
+
 	out := make([]byte, 0, len(s))
 	for i := 0; i < len(s); i++ {
 		if ascii.HasPrefix(s[i:], "‹") || ascii.HasPrefix(s[i:], "›") {
@@ -178,6 +191,7 @@ func (r *Record) readTags(p *Reader, tags []byte) {
 			r.addTag(key, value)
 			continue
 		}
+
 		if len(tag) > 1 && ascii.IsDigit(tag[1]) {
 			switch tag[0] {
 			case 'n', 's':
@@ -230,6 +244,7 @@ func (r *Record) setContinuedDirection() {
 	if self == nil || arrow < 0 || !isWord(r.Msg[:arrow], 24) {
 		return
 	}
+
 	way := ""
 	switch to := r.Msg[arrow+2:]; {
 	case bytes.HasPrefix(to, append(bytes.Clone(self), ' ')):
@@ -248,11 +263,13 @@ func (r *Record) readStructured(payload []byte) {
 	if !gjson.Valid(text) {
 		return
 	}
+
 	v := gjson.Parse(text)
 	kind := v.Get("EventType").String()
 	if kind == "" {
 		return
 	}
+
 	r.Msg = []byte("structured event " + kind)
 	v.ForEach(func(key, v gjson.Result) bool {
 		if v.Type != gjson.JSON && len(r.Fields) < 64 {
@@ -276,10 +293,12 @@ func readCrdbJSON(p *Reader, r *Record) bool {
 	if !isBraced(s) || !hasCrdbKeys(s) {
 		return false
 	}
+
 	text := unsafe.String(unsafe.SliceData(s), len(s))
 	if !gjson.Valid(text) {
 		return false
 	}
+
 	var message, file []byte
 	var event gjson.Result
 	r.Level = raftdiag.Info
@@ -305,6 +324,7 @@ func readCrdbJSON(p *Reader, r *Record) bool {
 		}
 		return true
 	})
+
 	r.Logger = file
 	r.Msg = withoutMarks(bytes.TrimSpace(message))
 	if event.IsObject() {

@@ -55,6 +55,7 @@ func (e *Custom) readText(p *Reader, r *Record) bool {
 	if !ok {
 		return false
 	}
+
 	var rest []byte
 	found := false
 	for _, c := range captures {
@@ -62,9 +63,11 @@ func (e *Custom) readText(p *Reader, r *Record) bool {
 			rest, found = c.Value, true
 		}
 	}
+
 	if !found {
 		return false
 	}
+
 	for _, c := range captures {
 		if c.Name == "fields" {
 			for s := c.Value; ; {
@@ -79,6 +82,7 @@ func (e *Custom) readText(p *Reader, r *Record) bool {
 		}
 		e.setPart(p, r, c.Name, c.Value)
 	}
+
 	r.Msg = rest
 	return true
 }
@@ -117,9 +121,11 @@ func (e *Custom) parseTime(c *stamp.Clock, v []byte) (raftdiag.Stamp, bool) {
 		}
 		return raftdiag.Stamp(t.UnixNano()), true
 	}
+
 	if t, n := c.Read(v); n > 0 && n == len(v) {
 		return t, true
 	}
+
 	if n, err := strconv.ParseFloat(string(v), 64); err == nil && n > 1e8 {
 		if t, ok := stamp.ParseUnixSeconds(string(v)); ok {
 			return t, true
@@ -147,10 +153,12 @@ func (e *Custom) readObject(p *Reader, r *Record) bool {
 	if s[0] != '{' {
 		return false
 	}
+
 	text := unsafe.String(unsafe.SliceData(s), len(s))
 	if !gjson.Valid(text) {
 		return false
 	}
+
 	var fields []Field
 	found := map[string][]byte{}
 	var walk func(prefix string, v gjson.Result, depth int)
@@ -161,10 +169,12 @@ func (e *Custom) readObject(p *Reader, r *Record) bool {
 				walk(key+".", v, depth+1)
 				return true
 			}
+
 			value := []byte(v.Raw)
 			if v.Type == gjson.String {
 				value = []byte(v.String())
 			}
+
 			if part := e.parts[key]; part != "" {
 				if found[part] == nil {
 					found[part] = value
@@ -175,6 +185,7 @@ func (e *Custom) readObject(p *Reader, r *Record) bool {
 			return true
 		})
 	}
+
 	walk("", gjson.Parse(text), 0)
 	return e.setParts(p, r, found, fields)
 }
@@ -187,12 +198,14 @@ func (e *Custom) readPairs(p *Reader, r *Record) bool {
 		if key == nil {
 			break
 		}
+
 		value := val
 		if len(val) > 1 && val[0] == '"' {
 			if text, err := strconv.Unquote(string(val)); err == nil {
 				value = []byte(text)
 			}
 		}
+
 		if part := e.parts[string(key)]; part != "" {
 			if found[part] == nil {
 				found[part] = value
@@ -210,16 +223,19 @@ func (e *Custom) setParts(p *Reader, r *Record, found map[string][]byte, fields 
 	if len(found["msg"]) == 0 {
 		return false
 	}
+
 	if v := found["time"]; v != nil {
 		if _, ok := e.parseTime(p.clock, v); !ok {
 			return false
 		}
 	}
+
 	for _, part := range Parts {
 		if v := found[part]; v != nil {
 			e.setPart(p, r, part, v)
 		}
 	}
+
 	r.Msg = found["msg"]
 	r.Fields = append(r.Fields, fields...)
 	return true

@@ -17,15 +17,18 @@ func readDqlite(p *Reader, r *Record) bool {
 	if !ascii.HasPrefix(s, "LIBDQLITE") && !ascii.HasPrefix(s, "LIBRAFT") {
 		return false
 	}
+
 	i := bytes.Index(s[:min(len(s), 300)], []byte(".c:"))
 	if i < 0 {
 		return false
 	}
+
 	_, w := ascii.ReadUint(s[i+3:])
 	end := i + 3 + w
 	if w == 0 || end >= len(s) || s[end] != ' ' {
 		return false
 	}
+
 	from := bytes.LastIndexAny(s[:i], " /") + 1
 	head := bytes.Fields(s[:from])
 	level, lineTime := raftdiag.UnknownLevel, raftdiag.NoStamp
@@ -38,6 +41,7 @@ func readDqlite(p *Reader, r *Record) bool {
 			level = l
 		}
 	}
+
 	r.setTime(lineTime)
 	r.Level, r.Logger, r.Msg = level, s[from:i+2], s[end+1:]
 	return true

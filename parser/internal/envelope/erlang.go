@@ -24,6 +24,7 @@ func readErlang(p *Reader, r *Record) bool {
 	if r.Time == raftdiag.NoStamp || len(s) < 8 {
 		return false
 	}
+
 	if s[0] == '[' {
 		end := bytes.IndexByte(s[:min(len(s), 12)], ']')
 		if end < 0 || !ascii.HasPrefix(s[end:], "] <") {
@@ -38,6 +39,7 @@ func readErlang(p *Reader, r *Record) bool {
 		r.IsIndented = ascii.HasPrefix(r.Msg, "  ")
 		return true
 	}
+
 	for _, name := range erlangLevels {
 		if r.Level == raftdiag.UnknownLevel && ascii.HasPrefix(s, name) {
 			r.Level, _ = raftdiag.LevelByName(name[:len(name)-2])

@@ -28,12 +28,14 @@ func readFlogging(_ *Reader, r *Record) bool {
 	if r.Time == raftdiag.NoStamp || len(s) < 16 {
 		return false
 	}
+
 	s = bytes.TrimPrefix(s, []byte("UTC "))
 	level, n := floggingHead(s)
 	s = s[n:]
 	if s[0] != '[' {
 		return false
 	}
+
 	end := bytes.IndexByte(s[:min(len(s), 80)], ']')
 	arrow := bytes.Index(s[:min(len(s), 160)], []byte(" -> "))
 	if end < 2 || arrow < end {
@@ -42,6 +44,7 @@ func readFlogging(_ *Reader, r *Record) bool {
 	if hasSpace(s[1:end]) || hasSpace(bytes.TrimLeft(s[end+1:arrow], " ")) {
 		return false
 	}
+
 	module := s[1:end]
 	s = s[arrow+4:]
 	if level == raftdiag.UnknownLevel {
@@ -57,10 +60,12 @@ func readFlogging(_ *Reader, r *Record) bool {
 				break
 			}
 		}
+
 		if level == raftdiag.UnknownLevel {
 			return false
 		}
 	}
+
 	r.Level, r.Logger, r.Msg = level, module, s
 	if at := bytes.LastIndex(s, []byte(" channel=")); at >= 0 {
 		rest := s[at+len(" channel="):]
@@ -82,9 +87,11 @@ func floggingHead(s []byte) (raftdiag.Level, int) {
 	for w < len(s) && w < 16 && template.Hex.Takes(s[w]) {
 		w++
 	}
+
 	if w < 4 || !ascii.HasLayout(s[w:], " ???? ??") {
 		return raftdiag.UnknownLevel, 0
 	}
+
 	for _, l := range floggingLevels {
 		if ascii.HasPrefix(s[w+1:], l.word) {
 			return l.level, w + 6

@@ -32,6 +32,7 @@ func readGoLog(p *Reader, r *Record) bool {
 		}
 		return false
 	}
+
 	var name []byte
 	at := 0
 	if s[0] == '[' {
@@ -46,26 +47,32 @@ func readGoLog(p *Reader, r *Record) bool {
 		}
 		name, at = s[1:end], end+1
 	} else {
-		if at = inGoLogPrefix.Span(s, 40); at == 0 {
+		at = inGoLogPrefix.Span(s, 40)
+		if at == 0 {
 			return false
 		}
 		name = bytes.TrimRight(s[:at], ":-_")
 	}
+
 	for at < len(s) && s[at] == ' ' {
 		at++
 	}
+
 	if len(name) == 0 || ascii.IsDigit(name[0]) || !ascii.HasLayout(s[at:], "0000/00/00 ") {
 		return false
 	}
+
 	t, n := p.clock.Read(s[at:])
 	if n == 0 {
 		return false
 	}
+
 	if l, ok := raftdiag.LevelByName(string(name)); ok {
 		r.Level = l
 	} else {
 		r.Logger = name
 	}
+
 	r.setTime(t)
 	r.Msg = s[at+n:]
 	return true

@@ -49,6 +49,7 @@ func readHclog(p *Reader, r *Record) bool {
 		r.Msg, r.Fields = SplitFields(s[n+2:], r.IsCut, r.Fields)
 		return true
 	}
+
 	s = bytes.TrimLeft(s[n:], " ")
 	if len(s) == 0 || s[0] == '[' {
 		return false // TiKV's format, which brackets every part
@@ -56,16 +57,19 @@ func readHclog(p *Reader, r *Record) bool {
 	if c := callerAt(s); c > 0 {
 		s = s[c:]
 	}
+
 	logger := r.Logger
 	if n := loggerAt(s); n > 0 {
 		if rest := s[n+2:]; keyAt(rest) == 0 {
 			logger, s = s[:n], rest
 		}
 	}
+
 	s, inner := cutInnerLogger(s, repeatedLoggers)
 	if len(logger) == 0 && inner != nil {
 		logger = inner
 	}
+
 	r.Level, r.Logger, r.IsOfSystem = level, logger, isConsulLogger(logger)
 	r.Msg, r.Fields = SplitFields(s, r.IsCut, r.Fields)
 	return true
@@ -92,10 +96,12 @@ func hclogLevel(s []byte) (raftdiag.Level, int) {
 	if len(s) < 6 || s[0] != '[' || !levelStart[s[1]] {
 		return 0, 0
 	}
+
 	end := bytes.IndexByte(s[:min(len(s), 8)], ']')
 	if end < 0 {
 		return 0, 0
 	}
+
 	switch string(s[1:end]) {
 	case "TRACE":
 		return raftdiag.Trace, end + 1
@@ -130,10 +136,12 @@ func callerAt(s []byte) int {
 	if len(head) < len("a.go:1:") || !ascii.IsDigit(head[len(head)-2]) {
 		return 0
 	}
+
 	i := bytes.Index(head, []byte(".go:"))
 	if i < 1 {
 		return 0
 	}
+
 	_, w := ascii.ReadUint(s[i+4:])
 	if w == 0 || !ascii.HasPrefix(s[i+4+w:], ": ") {
 		return 0

@@ -60,7 +60,8 @@ func TestUnpunctuated(t *testing.T) {
 		for _, c := range headPunctuation {
 			s = strings.ReplaceAll(s, string(c), with)
 		}
-		if s = strings.TrimSpace(s); s == "" {
+		s = strings.TrimSpace(s)
+		if s == "" {
 			return
 		}
 		s = strings.TrimSpace(s[rapid.IntRange(0, len(s)-1).Draw(t, "from"):])

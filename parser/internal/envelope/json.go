@@ -59,11 +59,13 @@ func readJSONRecord(p *Reader, r *Record) bool {
 	if s[0] != '{' || r.IsCut && s[len(s)-1] != '}' {
 		return false
 	}
+
 	var message, logger []byte
 	level, stamp, writer, rank := raftdiag.UnknownLevel, raftdiag.NoStamp, "", 0
 	before := len(r.Fields)
 	hasCaller := false // if so, a logger wrote the object, and "host" is an ordinary field rather than the writer
 	var take func(k string, v *gjson.Result, depth int)
+
 	take = func(k string, v *gjson.Result, depth int) {
 		part := keyPartOf(k)
 		if k == "caller" {
@@ -73,6 +75,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 		} else if hasCaller && k == "host" {
 			part = fieldPart
 		}
+
 		switch {
 		case part == messageText && message == nil && v.Type == gjson.String:
 			message = textOf(v)
@@ -111,6 +114,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 			}
 		}
 	}
+
 	if members, ok := p.membersOf(s); ok {
 		for i := range members {
 			take(members[i].Key, &members[i].Value, 0)
@@ -132,6 +136,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 		}
 		gjson.Parse(text).ForEach(func(key, v gjson.Result) bool { p.value = v; take(key.String(), &p.value, 0); return true })
 	}
+
 	if message == nil {
 		r.Fields = r.Fields[:before]
 		return !r.IsCut && p.readGuessedJSON(string(s), r)
@@ -139,6 +144,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 	if bytes.IndexByte(message, 0x1b) >= 0 { // colours, escaped
 		message = bytes.Clone(p.WithoutColour(message, true))
 	}
+
 	r.Msg = message
 	if logger != nil {
 		r.Logger = logger
@@ -147,6 +153,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 	if level != raftdiag.UnknownLevel {
 		r.Level = level
 	}
+
 	r.setTime(stamp)
 	r.setWriter(writer)
 	return true
@@ -193,6 +200,7 @@ func jsonLevel(v *gjson.Result) raftdiag.Level {
 		}
 		return raftdiag.UnknownLevel
 	}
+
 	name := v.String()
 	if len(name) == 1 && name[0] >= '0' && name[0] <= '7' { // syslog's and journald's
 		return severities[name[0]-'0']
@@ -200,6 +208,7 @@ func jsonLevel(v *gjson.Result) raftdiag.Level {
 	if i := strings.IndexAny(name, "+- "); i > 0 { // slog's ERROR+4
 		name = name[:i]
 	}
+
 	l, _ := raftdiag.LevelByName(name)
 	return l
 }
@@ -225,6 +234,7 @@ func (p *Reader) JSONStamp(v *gjson.Result) raftdiag.Stamp {
 		if t, ok := stamp.ParseUnixSeconds(v.Str); ok { // 1715000000.123456789
 			return t
 		}
+
 		if len(v.Str) < 48 { // 05/06/2024 10:11:12
 			if f, ok := p.clock.Find([]byte(v.Str), 0); ok && f.Guess == stamp.Exact && f.From == 0 {
 				return f.Time

@@ -38,28 +38,36 @@ func appendMembers(members []Member, s []byte) ([]Member, bool) {
 	if i == len(s) || s[i] != '{' {
 		return members, false
 	}
+
 	i = scan.SkipBlanks(s, i+1)
 	for {
 		if i >= len(s) || s[i] != '"' {
 			return members, false
 		}
+
 		start := i + 1
 		i = scan.PlainEnd(s, start)
 		for i < len(s) && s[i] >= 0x80 {
 			i = scan.PlainEnd(s, i+1)
 		}
+
 		if i >= len(s) || s[i] != '"' {
 			return members, false
 		}
+
 		key := unsafe.String(unsafe.SliceData(s[start:]), i-start)
-		if i = scan.SkipBlanks(s, i+1); i >= len(s) || s[i] != ':' {
+		i = scan.SkipBlanks(s, i+1)
+		if i >= len(s) || s[i] != ':' {
 			return members, false
 		}
+
 		i = scan.SkipBlanks(s, i+1)
 		from := i
-		if i = scan.SkipValue(s, i, 0); i < 0 {
+		i = scan.SkipValue(s, i, 0)
+		if i < 0 {
 			return members, false
 		}
+
 		v := gjson.Result{Raw: unsafe.String(unsafe.SliceData(s[from:]), i-from)}
 		switch s[from] {
 		case '"':
@@ -79,10 +87,13 @@ func appendMembers(members []Member, s []byte) ([]Member, bool) {
 		default:
 			v.Type = gjson.Number
 		}
+
 		members = append(members, Member{key, v})
-		if i = scan.SkipBlanks(s, i); i >= len(s) {
+		i = scan.SkipBlanks(s, i)
+		if i >= len(s) {
 			return members, false
 		}
+
 		switch s[i] {
 		case '}':
 			return members, scan.SkipBlanks(s, i+1) == len(s)

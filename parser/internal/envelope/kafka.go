@@ -18,11 +18,13 @@ func readKafkaRecord(p *Reader, r *Record) bool {
 			found = true
 		}
 	}
+
 	if s[0] == '[' && found { // a context that names no node
 		if end := bytes.Index(s, []byte("]: ")); end > 0 && end < 120 && bytes.IndexByte(s[:end], ' ') < 0 {
 			s = s[end+3:]
 		}
 	}
+
 	if len(s) > 0 && s[0] == '[' && r.Get("kafka") == nil {
 		if end := bytes.Index(s, []byte("] ")); end > 0 && end < 120 {
 			name, rest, ok := bytes.Cut(s[1:end], []byte(" "))
@@ -39,6 +41,7 @@ func readKafkaRecord(p *Reader, r *Record) bool {
 			}
 		}
 	}
+
 	if found {
 		r.Msg = s
 	}

@@ -21,6 +21,7 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 		if len(s) == 0 {
 			return all, len(all) > len(fields)
 		}
+
 		n := keyAt(s)
 		if n == 0 {
 			if cut && len(all) > len(fields) {
@@ -28,6 +29,7 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 			}
 			return fields, false
 		}
+
 		key := s[:n]
 		s = s[n+1:]
 		var value []byte
@@ -36,6 +38,7 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 			if end > 0 && string(key) == "error" {
 				end = errorEnd(s, end)
 			}
+
 			switch {
 			case end > 0:
 				value = unquoted(s[:end])
@@ -45,6 +48,7 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 			default:
 				return fields, false
 			}
+
 			if len(s) > 0 && s[0] != ' ' && s[0] != '\t' {
 				return fields, false
 			}
@@ -55,6 +59,7 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 				value, _, _ = bytes.Cut(value, []byte("\t"))
 			}
 		}
+
 		if len(all) < maxFields && len(value) < 1<<14 {
 			all = append(all, Field{key, value})
 		}
@@ -114,7 +119,8 @@ func bareEnd(s []byte) int {
 			case '[', '{':
 				depth++
 			case ']', '}':
-				if depth--; depth == 0 {
+				depth--
+				if depth == 0 {
 					if i+1 == len(s) || s[i+1] == ' ' {
 						return i + 1
 					}
@@ -122,6 +128,7 @@ func bareEnd(s []byte) int {
 			}
 		}
 	}
+
 	if n := bytes.IndexByte(s, ' '); n >= 0 {
 		return n
 	}

@@ -30,33 +30,40 @@ func readKlogRecord(p *Reader, r *Record) bool {
 	if len(s) < 24 || !crdbLevel(s[0]) || !ascii.IsDigit(s[1]) {
 		return false
 	}
+
 	n := 1
 	for n < len(s) && ascii.IsDigit(s[n]) {
 		n++
 	}
+
 	if n != 5 && n != 9 || s[n] != ' ' {
 		return false
 	}
+
 	since, w := stamp.ReadTimeOfDay(s[n+1:])
 	month, day := ascii.TwoDigits(s[n-4:]), ascii.TwoDigits(s[n-2:])
 	if w == 0 || !stamp.IsMonthDay(month, day) {
 		return false
 	}
+
 	rest := bytes.TrimLeft(s[n+1+w:], " ")
 	_, t := ascii.ReadUint(rest)
 	if t == 0 || t >= len(rest) || rest[t] != ' ' {
 		return false
 	}
+
 	rest = bytes.TrimLeft(rest[t:], " ")
 	end := bytes.Index(rest, []byte("] "))
 	if end < 3 || !isWord(rest[:end], 200) || bytes.LastIndexByte(rest[:end], ':') < 0 {
 		return false
 	}
+
 	if n == 9 {
 		r.setTime(stamp.FromDate(ascii.FourDigits(s[1:]), month, day, since))
 	} else {
 		r.setMonthDay(p, month, day, since)
 	}
+
 	r.Level = crdbLevels[s[0]]
 	r.Logger = rest[:end]
 	r.Msg = bytes.TrimLeft(rest[end+2:], " ")
@@ -72,6 +79,7 @@ func (r *Record) klogFields() {
 	if end == 0 {
 		return
 	}
+
 	rest := r.Msg[end:]
 	r.Msg = unquoted(r.Msg[:end])
 	for len(rest) > 0 && len(r.Fields) < 64 {
@@ -92,18 +100,22 @@ func readSlogTerm(p *Reader, r *Record) bool {
 	if month == 0 || len(s) < 26 || !ascii.HasLayout(s[3:], " 00 ") {
 		return false
 	}
+
 	since, w := stamp.ReadTimeOfDay(s[7:])
 	if w == 0 || !ascii.HasPrefix(s[7+w:], " ") {
 		return false
 	}
+
 	rest := s[8+w:]
 	if len(rest) < 5 || rest[4] != ' ' {
 		return false
 	}
+
 	level, ok := slogLevels[string(rest[:4])]
 	if !ok {
 		return false
 	}
+
 	r.setMonthDay(p, month, ascii.TwoDigits(s[4:]), since)
 	r.Level, r.Msg, r.IsCompactSlog = level, rest[5:], true
 	return true

@@ -42,10 +42,12 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 		lineTime = p.clock.FromTimeOfDay(since)
 		s = s[n+1:]
 	}
+
 	found := r.Level
 	if _, n := ascii.ReadUint(s); n > 0 && ascii.HasPrefix(s[n:], " --- ") {
 		s = s[n+len(" --- "):]
 	}
+
 	for s[0] == '[' { // a thread, or an application and a thread
 		end := bytes.Index(s, []byte("] "))
 		if end < 1 || end > 200 {
@@ -56,6 +58,7 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 			return false
 		}
 	}
+
 	if found == raftdiag.UnknownLevel {
 		n := ReadLevel(s)
 		if n == 0 {
@@ -64,18 +67,22 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 		found = levelNamed(s[:n])
 		s = bytes.TrimLeft(s[n:], " ")
 	}
+
 	n := qualifiedNameLen(s, &inClassName, 160)
 	if n == 0 || !ascii.IsLetter(s[0]) {
 		return false
 	}
+
 	dots := slices.ContainsFunc(s[:n], func(c byte) bool { return c == '.' || c == ':' || c == '$' })
 	if !dots && len(s) == len(r.Msg) {
 		return false
 	}
+
 	rest := s[n:]
 	for ascii.HasPrefix(rest, "  ") { // Spring pads the class to a width
 		rest = rest[1:]
 	}
+
 	switch {
 	case ascii.HasPrefix(rest, " - "):
 		rest = rest[3:]
@@ -86,10 +93,12 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 	default:
 		return false
 	}
+
 	if lineTime != raftdiag.NoStamp {
 		r.setTime(lineTime)
 		p.clock.Yearless++
 	}
+
 	r.Level, r.Logger, r.Msg = found, s[:n], rest
 	return true
 }

@@ -31,15 +31,18 @@ func readLogfmt(p *Reader, r *Record) bool {
 		}
 		return false
 	}
+
 	n := keyAt(s)
 	if n == 0 || !keyPartOf(string(s[:n])).canComeFirst() {
 		return false
 	}
+
 	from := len(r.Fields)
 	all, ok := keyValues(s, r.IsCut, r.Fields)
 	if !ok {
 		return false
 	}
+
 	var message, logger []byte
 	found := false
 	for _, f := range all[from:] {
@@ -47,9 +50,11 @@ func readLogfmt(p *Reader, r *Record) bool {
 			message, found = f.Value, true
 		}
 	}
+
 	if !found {
 		return false
 	}
+
 	kept, level, lineTime, taken := all[:from], raftdiag.UnknownLevel, raftdiag.NoStamp, false
 	for _, f := range all[from:] {
 		switch part := keyPartOf(string(f.Key)); {
@@ -70,6 +75,7 @@ func readLogfmt(p *Reader, r *Record) bool {
 			kept = append(kept, f)
 		}
 	}
+
 	r.Msg, r.Fields = message, kept
 	if logger != nil {
 		r.Logger = logger
@@ -77,6 +83,7 @@ func readLogfmt(p *Reader, r *Record) bool {
 	if level != raftdiag.UnknownLevel {
 		r.Level = level
 	}
+
 	r.setTime(lineTime)
 	return true
 }
@@ -92,6 +99,7 @@ func readTTY(r *Record, name, s []byte) bool {
 	if !ok || w == 0 || ascii.At(s, w) != ']' {
 		return false
 	}
+
 	s = bytes.TrimLeft(s[w+1:], " ")
 	r.Level = level
 	from := len(r.Fields)
@@ -101,6 +109,7 @@ func readTTY(r *Record, name, s []byte) bool {
 		if !ok {
 			break
 		}
+
 		kept := all[:from]
 		for _, f := range all[from:] {
 			if keyPartOf(string(f.Key)) == loggerPart {
@@ -111,6 +120,7 @@ func readTTY(r *Record, name, s []byte) bool {
 		}
 		r.Fields, s = kept, s[:at]
 	}
+
 	r.Msg = bytes.TrimRight(s, " ")
 	return true
 }

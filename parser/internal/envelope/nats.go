@@ -27,6 +27,7 @@ func readNATS(p *Reader, r *Record) bool {
 	if len(s) < 8 || s[0] != '[' {
 		return false
 	}
+
 	pid, stamp := false, raftdiag.NoStamp
 	if ascii.IsDigit(s[1]) {
 		_, w := ascii.ReadUint(s[1:])
@@ -40,24 +41,29 @@ func readNATS(p *Reader, r *Record) bool {
 			s = bytes.TrimLeft(s[n:], " ")
 		}
 	}
+
 	hasLevel := len(s) >= 5 && s[0] == '[' && s[4] == ']'
 	if !hasLevel || len(s) > 5 && s[5] != ' ' {
 		return false
 	}
+
 	level := natsLevel(s[1:4])
 	if level == raftdiag.UnknownLevel {
 		return false
 	}
+
 	s = bytes.TrimLeft(s[5:], " ")
 	if !pid && (len(s) == 0 || loggerAt(s) > 0) {
 		return false // Go's log with hclog's levels
 	}
+
 	r.Level = level
 	r.setTime(stamp)
 	if rest, ok := bytes.CutPrefix(s, []byte("STREAM: raft: ")); ok { // NATS Streaming, whose Raft is hashicorp's
 		r.Logger, r.Msg = []byte("raft"), rest
 		return true
 	}
+
 	if ascii.HasPrefix(s, "RAFT [") {
 		if end := bytes.IndexByte(s, ']'); end > 0 {
 			if id, group, ok := bytes.Cut(s[len("RAFT ["):end], []byte(" - ")); ok {
@@ -67,6 +73,7 @@ func readNATS(p *Reader, r *Record) bool {
 			}
 		}
 	}
+
 	r.Msg = s
 	return true
 }

@@ -27,26 +27,33 @@ func readOVS(p *Reader, r *Record) bool {
 			return false
 		}
 	}
-	if s = s[n:]; len(s) < 10 || s[0] != '|' || !ascii.IsDigit(s[1]) {
+
+	s = s[n:]
+	if len(s) < 10 || s[0] != '|' || !ascii.IsDigit(s[1]) {
 		return false
 	}
+
 	_, w := ascii.ReadUint(s[1:])
 	rest := s[1+w:]
 	if len(rest) == 0 || rest[0] != '|' {
 		return false
 	}
+
 	module, rest, ok := bytes.Cut(rest[1:], []byte("|"))
 	if !ok || len(module) == 0 || !isWord(module, 60) {
 		return false
 	}
+
 	word, rest, ok := bytes.Cut(rest, []byte("|"))
 	if !ok || len(word) > 6 {
 		return false
 	}
+
 	level, ok := raftdiag.LevelByName(string(word))
 	if !ok {
 		return false
 	}
+
 	r.setTime(stamp)
 	r.Level, r.Logger, r.Msg = level, module, rest
 	return true

@@ -30,6 +30,7 @@ func readPD(p *Reader, r *Record) bool {
 		}
 		s = rest
 	}
+
 	for _, head := range pdPackages {
 		if ascii.HasPrefix(s, head) && s[len(s)-1] == ']' {
 			r.Level, r.Logger, r.Msg = level, s[:len(head)-3], bytes.TrimSpace(s[len(head):len(s)-1])

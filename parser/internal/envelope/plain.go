@@ -38,13 +38,16 @@ func readHead(p *Reader, r *Record) bool {
 			colons = colons || s[n] == ':' && s[n-1] == ':'
 			n++
 		}
+
 		if !colons || n > 100 || !ascii.HasPrefix(s[n-1:], ": ") {
 			return false
 		}
+
 		target := s[:n-1]
 		if bytes.HasSuffix(target, []byte(":")) {
 			return false
 		}
+
 		r.Logger = target
 		r.Msg = bytes.TrimLeft(s[n:], " ")
 		r.setEnvelope(Tracing)
@@ -59,6 +62,7 @@ func readPlainRecord(p *Reader, r *Record) bool {
 	if len(s) < 8 {
 		return false
 	}
+
 	switch {
 	case ascii.IsDigit(s[0]):
 		if t, n := p.clock.Read(s); n > 0 {
@@ -73,11 +77,13 @@ func readPlainRecord(p *Reader, r *Record) bool {
 			return true
 		}
 	}
+
 	if n := ReadLevel(s); n > 0 && r.Level == raftdiag.UnknownLevel {
 		r.Level = levelNamed(s[:n])
 		r.Msg = s[n:]
 		return true
 	}
+
 	writer, n := "", 0
 	switch {
 	case r.Time != raftdiag.NoStamp:
@@ -87,9 +93,11 @@ func readPlainRecord(p *Reader, r *Record) bool {
 	default:
 		n = p.ReadWriterPrefix(s, &writer, false)
 	}
+
 	if n == 0 || writer == "" && r.Time == raftdiag.NoStamp {
 		return false
 	}
+
 	r.setWriter(writer)
 	r.Msg = s[n:]
 	return true
@@ -112,6 +120,7 @@ func ReadLevel(s []byte) int {
 	default:
 		return 0
 	}
+
 	switch ascii.At(s, n) {
 	case ' ', ':', '\t', ']':
 		return n + 1

@@ -13,12 +13,14 @@ func ReadLineNumber(s []byte) int {
 	for n < len(s) && ascii.IsDigit(s[n]) {
 		n++
 	}
+
 	if n == 0 || n > 9 || n+8 >= len(s) {
 		return 0
 	}
 	if s[n] != ':' && s[n] != '-' {
 		return 0
 	}
+
 	rest := s[n+1:]
 	isDate := len(rest) > 10 && (ascii.HasLayout(rest, "0??0-") || ascii.HasLayout(rest, "0??0/"))
 	isText := rest[0] >= 'A' && s[n] == ':'
@@ -41,12 +43,14 @@ func (p *Reader) ReadBracketedPrefix(s []byte, writer *string, logged bool) int 
 	if end < 2 || end > 200 {
 		return 0
 	}
+
 	name := s[1:end]
 	for _, c := range name {
 		if !ascii.IsWordByte(c) && c != ':' {
 			return 0
 		}
 	}
+
 	if !logged && *writer == "" && (ascii.HasPrefix(name, "pod/") || isNodeAndNumber(name)) {
 		*writer = p.names.String(name)
 	}
@@ -59,9 +63,11 @@ func isNodeAndNumber(name []byte) bool {
 	for n > 0 && ascii.IsDigit(name[n-1]) {
 		n--
 	}
+
 	if n == len(name) || len(name) > 64 {
 		return false
 	}
+
 	word := bytes.TrimRight(name[:n], "-_.")
 	for _, k := range NodeWords {
 		if len(k) > 1 && ascii.HasSuffix(word, k) {
@@ -82,6 +88,7 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 	if n == 0 || n+2 >= len(s) {
 		return 0
 	}
+
 	name := s[:n]
 	switch s[n] {
 	case ' ', '|':
@@ -89,15 +96,18 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 		for i < len(s) && s[i] == ' ' {
 			i++
 		}
+
 		if ascii.HasPrefix(s[i:], "| ") || ascii.HasPrefix(s[i:], "|\x1b") {
 			if !logged || n > 1 { // after a timestamp, a single letter is a level
 				p.setWriter(writer, name)
 			}
 			return i + 2
 		}
+
 		if logged {
 			return 0
 		}
+
 		// stern prints the pod and the container before the line's own timestamp.
 		m := i + ascii.WordLen(s[i:], len(s))
 		if i == n+1 && m > i && m+20 < len(s) && ascii.HasLayout(s[m:], " 0") {
@@ -107,13 +117,16 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 			}
 		}
 	}
+
 	if logged {
 		return 0
 	}
+
 	end := FileEnd(name)
 	if end == 0 || end+2 >= len(s) {
 		return 0
 	}
+
 	i := end + 1
 	switch s[end] {
 	case ':':
@@ -131,6 +144,7 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 	default:
 		return 0
 	}
+
 	p.setWriter(writer, name[:end])
 	return i
 }
@@ -145,11 +159,13 @@ func FileEnd(word []byte) int {
 	if bytes.IndexByte(word, '.') < 0 && !bytes.Contains(word, []byte("messages")) {
 		return 0
 	}
+
 	for _, ending := range [...]string{".log", ".txt", ".out", ".err", ".jsonl", ".ndjson", ".json", "messages"} {
 		i := bytes.Index(word, []byte(ending))
 		if i < 0 {
 			continue
 		}
+
 		i += len(ending)
 		for i < len(word) && word[i] == '.' { // node1.log.2.gz
 			j := i + 1
@@ -158,6 +174,7 @@ func FileEnd(word []byte) int {
 			}
 			i = j
 		}
+
 		if i == len(word) || word[i] == '-' {
 			return i
 		}
@@ -187,18 +204,22 @@ func (p *Reader) ReadCollectorHead(s []byte, writer *string) int {
 		}
 		return 0
 	}
+
 	n := ascii.WordLen(s, 100)
 	if n == 0 || n >= len(s) || s[n] != ' ' {
 		return 0
 	}
+
 	i := n + 1 + ascii.WordLen(s[n+1:], 99)
 	if i == n+1 || i >= len(s) || s[i] != '[' {
 		return 0
 	}
+
 	_, w := ascii.ReadUint(s[i+1:])
 	if w == 0 || !ascii.HasPrefix(s[i+1+w:], "]: ") {
 		return 0
 	}
+
 	p.setWriter(writer, s[:n])
 	return i + 1 + w + len("]: ")
 }

@@ -176,9 +176,11 @@ func (p *Reader) OpenOne(r *Record) bool {
 	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t') {
 		s = s[1:]
 	}
+
 	for n := len(s); n > 0 && ascii.IsSpace(s[n-1]); n-- {
 		s = s[:n-1]
 	}
+
 	r.Msg = s
 	if len(s) == 0 || r.hasTimeAndLevel() && r.isServerMessage() {
 		return false
@@ -186,6 +188,7 @@ func (p *Reader) OpenOne(r *Record) bool {
 	if readHead(p, r) {
 		return true
 	}
+
 	left := envelopesOf[0][s[0]]
 	if r.Time != raftdiag.NoStamp {
 		left = envelopesOf[1][s[0]]
@@ -193,11 +196,13 @@ func (p *Reader) OpenOne(r *Record) bool {
 			left &= unpunctuatedEnvelopes
 		}
 	}
+
 	for ; left != 0; left &= left - 1 {
 		e := &envelopeReaders[bits.TrailingZeros64(left)]
 		if !e.read(p, r) {
 			continue
 		}
+
 		if innermost[e.env] {
 			r.Envelope = e.env
 			r.Msg = bytes.TrimLeft(r.Msg, " \t")
@@ -206,6 +211,7 @@ func (p *Reader) OpenOne(r *Record) bool {
 			}
 			return false
 		}
+
 		r.setEnvelope(e.env)
 		r.IsWrapped = r.IsWrapped || collected[e.env]
 		return true

@@ -18,18 +18,22 @@ func readRedisRecord(p *Reader, r *Record) bool {
 	if !hasPID || !ascii.HasLayout(s[n:], ":? 00 ") || !ascii.IsLetter(s[n+1]) {
 		return false
 	}
+
 	day, month, rest := ascii.TwoDigits(s[n+3:]), stamp.ReadMonth(s[n+6:]), s[n+9:]
 	if month == 0 || !ascii.HasLayout(rest, " 0000 ") {
 		return false
 	}
+
 	since, w := stamp.ReadTimeOfDay(rest[6:])
 	if w == 0 || !ascii.HasLayout(rest[6+w:], " ? ?") {
 		return false
 	}
+
 	level, ok := redisLevels[rest[7+w]]
 	if !ok {
 		return false
 	}
+
 	r.setTime(stamp.FromDate(ascii.FourDigits(rest[1:]), month, day, since))
 	r.Level, r.Msg = level, rest[9+w:]
 	for len(r.Msg) > 2 && r.Msg[0] == '<' {

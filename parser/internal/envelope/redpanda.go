@@ -16,25 +16,30 @@ func readRedpandaRecord(p *Reader, r *Record) bool {
 	if n == 0 {
 		return false
 	}
+
 	rest := bytes.TrimLeft(s[n:], " ")
 	stamp, w := p.clock.Read(rest)
 	if w == 0 {
 		return false
 	}
+
 	rest = rest[w:]
 	if !ascii.HasPrefix(rest, " [shard ") {
 		return false
 	}
+
 	end := bytes.IndexByte(rest, ']')
 	if end < 0 || end+2 >= len(rest) {
 		return false
 	}
+
 	shard := rest[len(" [shard "):end]
 	rest = bytes.TrimLeft(rest[end+1:], " ")
 	dash := bytes.Index(rest, []byte(" - "))
 	if dash <= 0 || dash > 64 {
 		return false
 	}
+
 	r.setTime(stamp)
 	r.Level, r.Logger = levelNamed(s[:n]), rest[:dash]
 	r.Fields = append(r.Fields, Field{[]byte("shard"), shard})
@@ -44,6 +49,7 @@ func readRedpandaRecord(p *Reader, r *Record) bool {
 			rest = more
 		}
 	}
+
 	if ascii.HasPrefix(rest, "[group_id:") {
 		if end := bytes.Index(rest, []byte("}] ")); end > 0 {
 			if open := bytes.IndexByte(rest[:end], '{'); open > 0 {
@@ -55,10 +61,12 @@ func readRedpandaRecord(p *Reader, r *Record) bool {
 			rest = rest[end+2:]
 		}
 	}
+
 	rest = bytes.TrimPrefix(rest, []byte("- "))
 	if file, msg, ok := bytes.Cut(rest, []byte(" - ")); ok && isWord(file, 63) && bytes.IndexByte(file, ':') > 0 { // consensus.cc:931
 		rest = msg
 	}
+
 	r.Msg = rest
 	return true
 }

@@ -30,7 +30,8 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 		}
 		text = rec.Msg
 	case '[':
-		if rec.Envelope = NATS; !readNATS(p, rec) {
+		rec.Envelope = NATS
+		if !readNATS(p, rec) {
 			return nil, UnusualLine
 		}
 		if rec.Level <= raftdiag.Warn && rec.Time != raftdiag.NoStamp && isNATSClientLine(rec.Msg) {
@@ -45,10 +46,12 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 			rec.Time, rec.Level, rec.Envelope = t, raftdiag.Debug, Hclog
 			return nil, ClientLine
 		}
-		if rec.Time, rec.Msg, rec.Envelope = t, s[n+1:], Hclog; !readHclog(p, rec) {
+		rec.Time, rec.Msg, rec.Envelope = t, s[n+1:], Hclog
+		if !readHclog(p, rec) {
 			return nil, UnusualLine
 		}
 	}
+
 	isOfServer := rec.IsKnownSystem() || ascii.HasSuffix(rec.Logger, ".raft")
 	if !isOfServer || !rec.isFullyOpened() || bytes.IndexByte(text, 0x1b) >= 0 {
 		return nil, UnusualLine

@@ -45,20 +45,24 @@ func (r *Record) SplitSlogFields() bool {
 		n := slogEnd(s)
 		rest := s[n:]
 		if end < 0 {
-			if end = n; end == 0 {
+			end = n
+			if end == 0 {
 				return false
 			}
 		} else if key, value, ok := bytes.Cut(s[:n], []byte(": ")); ok && len(fields) < 64 {
 			fields = append(fields, Field{key, value})
 		}
+
 		if len(rest) < 2 {
 			break
 		}
 		s = rest[2:]
 	}
+
 	if end >= len(r.Msg) {
 		return false
 	}
+
 	r.Msg, r.Fields = r.Msg[:end], fields
 	return true
 }
@@ -108,19 +112,23 @@ func readEnvLogger(p *Reader, r *Record) bool {
 	if s[0] != '[' || len(s) < 30 || !ascii.IsDigit(s[1]) {
 		return false
 	}
+
 	stamp, n := p.clock.Read(s[1:])
 	if n == 0 || 2+n > len(s) || s[1+n] != ' ' {
 		return false
 	}
+
 	rest := s[2+n:]
 	w := ReadLevel(rest)
 	if w == 0 {
 		return false
 	}
+
 	end := bytes.IndexByte(rest, ']')
 	if end < w || end > min(128, len(rest)-2) || hasSpace(bytes.TrimLeft(rest[w:end], " ")) {
 		return false
 	}
+
 	r.setTime(stamp)
 	r.Level = levelNamed(rest[:w])
 	r.Logger = bytes.TrimSpace(rest[w:end])

@@ -22,10 +22,12 @@ func readTalosKernelLog(p *Reader, r *Record) bool {
 	if at < 0 || r.Time != raftdiag.NoStamp || strings.IndexByte(talosOpens, s[0]) < 0 {
 		return false
 	}
+
 	head := bytes.Fields(s[:at])
 	if n := len(head); n < 2 || n > 3 || !slices.Contains([]string{"kern:", "user:", "daemon:"}, string(head[n-2])) {
 		return false
 	}
+
 	t, n := p.clock.Read(s[at+3:])
 	rest := s[at+3+n:]
 	if n == 0 || !ascii.HasPrefix(rest, "]: ") {
@@ -34,6 +36,7 @@ func readTalosKernelLog(p *Reader, r *Record) bool {
 	if len(head) == 3 && r.Writer == "" {
 		r.Writer = p.names.String(bytes.TrimSuffix(head[0], []byte(":")))
 	}
+
 	r.setTime(t)
 	r.Msg = rest[3:]
 	return true

@@ -31,10 +31,12 @@ func readTiKVRecord(p *Reader, r *Record) bool {
 	if len(s) <= 40 || !ascii.HasLayout(s, "[0000/00/00 00:") {
 		return false
 	}
+
 	lineTime, n := p.clock.Read(s[1:])
 	if n == 0 {
 		return false
 	}
+
 	s = s[1+n:]
 	if len(s) > 6 && s[0] == ' ' {
 		offset, w := stamp.ReadOffset(s[1:])
@@ -44,18 +46,22 @@ func readTiKVRecord(p *Reader, r *Record) bool {
 		lineTime -= raftdiag.Stamp(offset)
 		s = s[1+w:]
 	}
+
 	if !ascii.HasPrefix(s, "] [") {
 		return false
 	}
+
 	s = s[len("] "):]
 	word, s, ok := bracketWord(s, r.IsCut)
 	if !ok {
 		return false
 	}
+
 	level, ok := raftdiag.LevelByName(string(word))
 	if !ok {
 		return false
 	}
+
 	s = bytes.TrimLeft(s, " ")
 	var msg []byte
 	fields := r.Fields
@@ -79,9 +85,11 @@ func readTiKVRecord(p *Reader, r *Record) bool {
 		}
 		s = bytes.TrimLeft(s, " ")
 	}
+
 	if msg == nil {
 		return false
 	}
+
 	r.setTime(lineTime)
 	r.Level, r.Msg, r.Fields = level, msg, fields
 	return true
@@ -92,6 +100,7 @@ func bracketWord(s []byte, cut bool) (word, rest []byte, ok bool) {
 	if len(s) < 2 || s[0] != '[' {
 		return nil, s, false
 	}
+
 	end := indexUnquoted(s, 1, ']')
 	if end < 0 {
 		if !cut {

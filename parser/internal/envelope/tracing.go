@@ -29,24 +29,28 @@ func readTracingRecord(p *Reader, r *Record) bool {
 	if r.Level == raftdiag.UnknownLevel || len(r.Logger) > 0 {
 		return false
 	}
+
 	s := r.Msg
 	if ascii.HasPrefix(s, "ThreadId(") {
 		if end := bytes.IndexByte(s, ' '); end > 0 {
 			s = bytes.TrimLeft(s[end:], " ")
 		}
 	}
+
 	fields, spans := r.Fields, 0
 	for range 16 {
 		n := qualifiedNameLen(s, &inRustPath, 128)
 		if n == 0 || n >= len(s) {
 			return false
 		}
+
 		switch s[n] {
 		case '{': // a span
 			end := spanEnd(s[n:])
 			if end < 0 {
 				return false
 			}
+
 			for inside := s[n+1 : n+end]; len(inside) > 0 && len(fields) < 64; {
 				var key, value []byte
 				if key, value, inside = scan.CutPair(inside); len(key) == 0 {
@@ -54,9 +58,12 @@ func readTracingRecord(p *Reader, r *Record) bool {
 				}
 				fields = append(fields, Field{key, scan.BareValue(value)})
 			}
-			if s = s[n+end+1:]; !ascii.HasPrefix(s, ":") {
+
+			s = s[n+end+1:]
+			if !ascii.HasPrefix(s, ":") {
 				return false
 			}
+
 			s = bytes.TrimLeft(s[1:], " ")
 			spans++
 			continue
@@ -73,9 +80,11 @@ func readTracingRecord(p *Reader, r *Record) bool {
 			r.Msg = bytes.TrimLeft(s[n+1:], " ")
 			return true
 		}
+
 		if spans == 0 {
 			return false
 		}
+
 		r.Fields, r.Msg = fields, s // spans and no target
 		return true
 	}
@@ -107,7 +116,8 @@ func spanEnd(s []byte) int {
 		case c == '{':
 			depth++
 		case c == '}':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i
 			}
 		}

@@ -26,19 +26,23 @@ func (p *Reader) ParsePrefix(s []byte) prefix {
 	if len(s) > 400 {
 		s = s[:400]
 	}
+
 	var writer []byte
 	words := func(t []byte) {
 		for len(t) > 0 {
 			for len(t) > 0 && !ascii.IsWordByte(t[0]) {
 				t = t[1:]
 			}
+
 			n := 0
 			for ascii.IsWordByte(ascii.At(t, n)) || ascii.At(t, n) == ':' && ascii.IsWordByte(ascii.At(t, n+1)) {
 				n++
 			}
+
 			if n == 0 {
 				return
 			}
+
 			w := t[:n]
 			t = t[n:]
 			if n > 2 && a.Level == raftdiag.UnknownLevel {
@@ -47,11 +51,13 @@ func (p *Reader) ParsePrefix(s []byte) prefix {
 					continue
 				}
 			}
+
 			if writer == nil && isNodeName(w) {
 				writer, a.WriterAt = w, cap(s)-cap(w)
 			}
 		}
 	}
+
 	rest := 0
 	for range 4 {
 		f, ok := p.clock.Find(s, rest)
@@ -65,6 +71,7 @@ func (p *Reader) ParsePrefix(s []byte) prefix {
 		a.Stamp = f
 		rest = f.To
 	}
+
 	words(s[rest:])
 	if f := a.Stamp; f.Guess != stamp.Exact && f.Time == a.Time {
 		p.clock.Yearless++
@@ -81,10 +88,12 @@ func isNodeName(w []byte) bool {
 	if i := bytes.IndexByte(w, ':'); i >= 0 {
 		w = w[:i]
 	}
+
 	w = bytes.Trim(w, "-./@")
 	if len(w) < 2 || len(w) > 100 {
 		return false
 	}
+
 	dots, digits, letters, hex := 0, 0, 0, true
 	for _, c := range w {
 		switch {
@@ -97,20 +106,24 @@ func isNodeName(w []byte) bool {
 		}
 		hex = hex && template.Hex.Takes(c)
 	}
+
 	if letters == 0 {
 		return dots == 3 && digits+3 == len(w)
 	}
+
 	isNumberedName := digits > 0 && !hex && ascii.IsLetter(w[0])
 	isVersion := w[0]|0x20 == 'v' && ascii.IsDigit(w[1])
 	if isVersion || !isNumberedName {
 		return false
 	}
+
 	low := bytes.ToLower(w)
 	for _, k := range threadWords {
 		if bytes.Contains(low, k) {
 			return false
 		}
 	}
+
 	i := bytes.LastIndexByte(w, '.')
 	return i < 0 || !sourceExtensions[string(low[i+1:])]
 }
@@ -127,6 +140,7 @@ func HeadStart(s []byte, at int) int {
 	for at > 0 && s[at-1] > ' ' && strings.IndexByte("|)]>", s[at-1]) < 0 {
 		at--
 	}
+
 	if at > 4 && s[at-1] == ' ' && s[at-2] == ']' {
 		i := at - 2
 		for i > 0 && ascii.IsDigit(s[i-1]) {
@@ -173,11 +187,13 @@ func LoggerBefore(s []byte) []byte {
 	if len(s) < 2 || s[len(s)-1] != ':' {
 		return nil
 	}
+
 	s = s[:len(s)-1]
 	i := len(s)
 	for i > 0 && ascii.IsWordByte(s[i-1]) {
 		i--
 	}
+
 	if i == len(s) || ascii.IsDigit(s[len(s)-1]) {
 		return nil
 	}
@@ -189,6 +205,7 @@ func (p *Reader) FindRecordStamp(r *Record) bool {
 	if r.IsNested {
 		return false
 	}
+
 	f, ok := p.clock.Find(r.Msg[:min(len(r.Msg), 100)], 0)
 	if !ok || stamp.IsDateInText(r.Msg[:f.From], r.Msg[f.To:]) {
 		return false
@@ -196,6 +213,7 @@ func (p *Reader) FindRecordStamp(r *Record) bool {
 	if f.Guess != stamp.Exact {
 		p.clock.Yearless++
 	}
+
 	r.Time, r.Guess = f.Time, f.Guess
 	return true
 }

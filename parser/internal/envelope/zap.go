@@ -19,6 +19,7 @@ func readZapConsole(p *Reader, r *Record) bool {
 	if n == 0 || n >= len(r.Msg) || r.Msg[n] != '\t' {
 		return false
 	}
+
 	rest := r.Msg[n+1:]
 	word, rest, ok := bytes.Cut(rest, []byte{'\t'})
 	if !ok || len(word) > 24 {
@@ -27,10 +28,12 @@ func readZapConsole(p *Reader, r *Record) bool {
 	if bytes.IndexByte(word, 0x1b) >= 0 {
 		word = p.WithoutColour(word, true)
 	}
+
 	l, ok := raftdiag.LevelByName(string(word))
 	if !ok {
 		return false
 	}
+
 	var logger []byte
 	for range 2 { // logger and caller
 		head, tail, ok := bytes.Cut(rest, []byte{'\t'})
@@ -43,6 +46,7 @@ func readZapConsole(p *Reader, r *Record) bool {
 		}
 		logger = head
 	}
+
 	if msg, tail, ok := bytes.Cut(rest, []byte{'\t'}); ok && len(tail) > 1 && tail[0] == '{' {
 		rest = msg
 		gjson.ParseBytes(tail).ForEach(func(key, v gjson.Result) bool {
@@ -56,11 +60,13 @@ func readZapConsole(p *Reader, r *Record) bool {
 			return true
 		})
 	}
+
 	r.setTime(t)
 	r.Level = l
 	if logger != nil {
 		r.Logger = logger
 	}
+
 	r.Msg = rest
 	return true
 }
@@ -85,12 +91,15 @@ func (p *Reader) readZapRecord(r *Record) bool {
 		default:
 			return false
 		}
+
 		i = scan.PlainEnd(s, from)
 		head[k] = s[from:i]
 	}
+
 	if i == len(s) || s[i] != '"' || !isEtcdCaller(head[2]) {
 		return false
 	}
+
 	for i++; ascii.HasPrefix(s[i:], `,"`); {
 		end := scan.PlainEnd(s, i+2)
 		key := s[i+2 : end]
@@ -103,6 +112,7 @@ func (p *Reader) readZapRecord(r *Record) bool {
 		}
 		r.Fields = append(r.Fields, Field{key, value})
 	}
+
 	r.Level, _ = raftdiag.LevelByName(ascii.String(head[0]))
 	r.Time, _ = p.clock.Read(head[1])
 	r.Caller = head[2]
@@ -117,9 +127,11 @@ func (p *Reader) jsonValue(s []byte, i int) ([]byte, int) {
 		end := scan.SkipValue(s, i, 0)
 		return s[i:max(i, end)], end
 	}
+
 	text, begin := p.unescaped, len(p.unescaped)
 	for from, end := i+1, i+1; ; {
-		switch end = scan.PlainEnd(s, end); {
+		end = scan.PlainEnd(s, end)
+		switch {
 		case end+1 >= len(s):
 			return nil, -1 // the object's brace is missing
 		case s[end] >= utf8.RuneSelf:
@@ -134,7 +146,8 @@ func (p *Reader) jsonValue(s []byte, i int) ([]byte, int) {
 			end += 2
 			from = end
 		default: // a \u escape, or invalid JSON
-			if end = scan.SkipString(s, i); end < 0 {
+			end = scan.SkipString(s, i)
+			if end < 0 {
 				return nil, end
 			}
 			return ascii.Bytes(gjson.Parse(ascii.String(s[i:end])).Str), end

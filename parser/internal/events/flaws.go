@@ -62,6 +62,7 @@ func findInvalidField(line []byte) (found item.Flaw) {
 	if !gjson.ValidBytes(line) {
 		return 0
 	}
+
 	kind := gjson.GetBytes(line, "kind").Raw
 	gjson.ParseBytes(line).ForEach(func(k, v gjson.Result) bool {
 		if json.Unmarshal([]byte(`{"kind":`+kind+`,`+k.Raw+`:`+v.Raw+`}`), new(raftdiag.Event)) != nil {
@@ -79,11 +80,13 @@ func lacksKnownKind(line []byte) bool {
 	if !mayBeEvent || !gjson.ValidBytes(line) {
 		return false
 	}
+
 	has, isForeign := map[string]bool{}, false
 	gjson.ParseBytes(line).ForEach(func(k, _ gjson.Result) bool {
 		has[k.Str], isForeign = true, flawOf(k.Str) == 0 && meanings[k.Str].bit&seenTrace == 0
 		return !isForeign
 	})
+
 	hasEventKeys := !isForeign && has["time"] && has["node"]
 	isMessage, isEntry := has["type"] && has["from"] && has["to"], has["kind"] && has["index"]
 	return hasEventKeys && (isMessage || isEntry)
@@ -99,6 +102,7 @@ func DescribeValue(key string) string {
 	case "type":
 		return "a message type such as MsgApp"
 	}
+
 	switch f := flawOf(key); {
 	case f == 0:
 	case flawKeys[f-1].Type == "id":

@@ -41,6 +41,7 @@ func decodeAny(line []byte, e *raftdiag.Event) (bool, error) {
 	if !mentionsKind(line) {
 		return false, nil
 	}
+
 	err := e.UnmarshalJSON(line)
 	var syntax *json.SyntaxError
 	switch {
@@ -66,11 +67,13 @@ func namesKind(b []byte) bool {
 	if i := scan.SkipBlanks(b, 0); i == len(b) || b[i] != '{' {
 		return false
 	}
+
 	for {
 		_, rest, found := bytes.Cut(b, []byte(`"kind"`))
 		if !found {
 			return false
 		}
+
 		b = rest
 		i := scan.SkipBlanks(b, 0)
 		if i == len(b) {
@@ -79,12 +82,15 @@ func namesKind(b []byte) bool {
 		if b[i] != ':' {
 			continue
 		}
-		if i = scan.SkipBlanks(b, i+1); i == len(b) {
+
+		i = scan.SkipBlanks(b, i+1)
+		if i == len(b) {
 			return true
 		}
 		if b[i] != '"' {
 			continue
 		}
+
 		name, _, closed := bytes.Cut(b[i+1:], []byte(`"`))
 		if _, ok := raftdiag.KindByName(string(name)); ok {
 			return true
@@ -92,6 +98,7 @@ func namesKind(b []byte) bool {
 		if closed {
 			continue
 		}
+
 		for _, k := range raftdiag.Kinds() {
 			if bytes.HasPrefix([]byte(k.Name), name) {
 				return true
@@ -114,10 +121,12 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 	if i == len(b) || b[i] != '{' {
 		return notEvent
 	}
+
 	i = scan.SkipBlanks(b, i+1)
 	if i < len(b) && b[i] == '}' {
 		return notEvent
 	}
+
 	s, null := &p.firstKey, raftdiag.Field(0)
 	hasZeroID := false
 	p.sites.members = p.sites.members[:0]
@@ -130,11 +139,13 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			if at.kind == raftdiag.NoKind && !mentionsKind(b[min(i, len(b)):]) {
 				return notEvent
 			}
-			if s = p.learnKey(at, b, i); s == nil {
+			s = p.learnKey(at, b, i)
+			if s == nil {
 				return unusual
 			}
 		}
-		if i += len(s.text); i < len(b) && b[i] <= ' ' {
+		i += len(s.text)
+		if i < len(b) && b[i] <= ' ' {
 			i = scan.SkipBlanks(b, i)
 		}
 		if i >= len(b) {
@@ -144,7 +155,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 		// The kind determines which keys are relevant.
 		if s.how == dependsOnKind {
 			kind, ok := kindAhead(b, i)
-			if s = p.stepForKind(s, kind); !ok || s == nil {
+			s = p.stepForKind(s, kind)
+			if !ok || s == nil {
 				return unusual
 			}
 			e.Kind = kind
@@ -163,7 +175,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 					break
 				}
 			}
-			if i = scan.SkipValue(b, i, 0); i < 0 {
+			i = scan.SkipValue(b, i, 0)
+			if i < 0 {
 				return unusual
 			}
 
@@ -186,32 +199,39 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 				i += 3
 				break
 			}
+
 			quoted := 0
 			if c == '"' {
 				quoted = 1
 			}
+
 			n, next := digits(b, i+quoted)
 			if next < 0 {
 				return unusual
 			}
+
 			if quoted == 1 {
 				if next >= len(b) || b[next] != '"' {
 					return unusual
 				}
 				next++
 			}
+
 			if n == 0 {
-				if hasZeroID = true; s.bit == seenNode {
+				hasZeroID = true
+				if s.bit == seenNode {
 					n = uint64(raftdiag.NodeZero)
 				}
 			}
+
 			*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = n
 			i = next
 
 		case asCounter:
 			n, next := digits(b, i)
 			if next < 0 {
-				if i = scan.SkipValue(b, i, 0); i < 0 || ascii.IsDigit(c) {
+				i = scan.SkipValue(b, i, 0)
+				if i < 0 || ascii.IsDigit(c) {
 					return unusual
 				}
 				break
@@ -240,13 +260,15 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 
 		case asFlag:
 			*(*bool)(unsafe.Add(unsafe.Pointer(e), s.at)) = c == 't'
-			if i = scan.SkipLiteral(b, i); i < 0 {
+			i = scan.SkipLiteral(b, i)
+			if i < 0 {
 				return unusual
 			}
 
 		case asLine:
 			if c-'0' > 9 {
-				if i = scan.SkipValue(b, i, 0); i < 0 || c == '-' {
+				i = scan.SkipValue(b, i, 0)
+				if i < 0 || c == '-' {
 					return unusual
 				}
 				break
@@ -267,7 +289,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			if next < 0 || n>>63 != 0 {
 				return unusual
 			}
-			if e.Duration = time.Duration(n); minus == 1 {
+			e.Duration = time.Duration(n)
+			if minus == 1 {
 				e.Duration = -e.Duration
 			}
 			i = next
@@ -277,7 +300,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			if next < 0 {
 				return unusual
 			}
-			if e.Time = t; t == raftdiag.NoStamp {
+			e.Time = t
+			if t == raftdiag.NoStamp {
 				return unusual
 			}
 			i = next
@@ -295,23 +319,28 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 				if how != asSource {
 					return unusual // a number for a type, or an error
 				}
-				if i = scan.SkipValue(b, i, 0); i < 0 {
+				i = scan.SkipValue(b, i, 0)
+				if i < 0 {
 					return unusual
 				}
 				break
 			}
+
 			start := i + 1
 			i = scan.PlainEnd(b, start)
 			if i >= len(b) {
 				return unusual
 			}
+
 			if b[i] != '"' {
 				// Escapes and non-ASCII characters are common in text fields.
 				text, next := p.readEscaped(b, start-1)
 				if next < 0 {
 					return unusual
 				}
-				switch i = next; how {
+
+				i = next
+				switch how {
 				case asText:
 					e.Text = text
 				case asGroup:
@@ -325,6 +354,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 				}
 				break
 			}
+
 			word, ok := b[start:i], true
 			i++
 			switch how {
@@ -336,11 +366,14 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 					}
 					return notEvent
 				}
+
 				if kind == raftdiag.SymptomSeen || kind == raftdiag.StatusSeen {
 					return unusual
 				}
+
 				e.Kind = kind
-				if s = p.stepForKind(s, kind); s == nil {
+				s = p.stepForKind(s, kind)
+				if s == nil {
 					return unusual
 				}
 			case asType:
@@ -368,6 +401,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			case asEntryType:
 				e.EntryType, ok = raftdiag.EntryTypeByName(string(word))
 			}
+
 			if !ok {
 				return unusual
 			}
@@ -381,7 +415,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			return unusual
 		}
 		if b[i] == ',' {
-			if i++; i < len(b) && b[i] <= ' ' {
+			i++
+			if i < len(b) && b[i] <= ' ' {
 				i = scan.SkipBlanks(b, i)
 			}
 			continue
@@ -409,6 +444,7 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 	if i >= len(b) || b[i] != '{' {
 		return nil, -1
 	}
+
 	c := &raftdiag.Config{}
 	for {
 		var list *[]raftdiag.NodeID
@@ -422,14 +458,17 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 				break
 			}
 		}
+
 		if list == nil {
 			return nil, -1
 		}
+
 		for {
 			quoted := 0
 			if i < len(b) && b[i] == '"' {
 				quoted = 1
 			}
+
 			n, next := digits(b, i+quoted)
 			isID := next >= 0 && n != 0 && next+quoted < len(b)
 			if !isID || quoted == 1 && b[next] != '"' {
@@ -438,6 +477,7 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 			if *list == nil {
 				*list = make([]raftdiag.NodeID, 0, 4)
 			}
+
 			*list = append(*list, raftdiag.NodeID(n))
 			i = next + quoted
 			if b[i] == ']' {
@@ -448,7 +488,9 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 			}
 			i++
 		}
-		if i++; i >= len(b) || b[i] != ',' && b[i] != '}' {
+
+		i++
+		if i >= len(b) || b[i] != ',' && b[i] != '}' {
 			return nil, -1
 		}
 		if b[i] == '}' {
@@ -460,24 +502,34 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 // kindAhead finds the kind in the rest of the object, from the value at i on.
 func kindAhead(b []byte, i int) (raftdiag.Kind, bool) {
 	for {
-		if i = scan.SkipValue(b, i, 0); i < 0 {
+		i = scan.SkipValue(b, i, 0)
+		if i < 0 {
 			return 0, false
 		}
-		if i = scan.SkipBlanks(b, i); i >= len(b) || b[i] != ',' {
+
+		i = scan.SkipBlanks(b, i)
+		if i >= len(b) || b[i] != ',' {
 			return 0, false
 		}
+
 		i = scan.SkipBlanks(b, i+1)
 		start := i
-		if i = scan.SkipString(b, i); i < 0 {
+		i = scan.SkipString(b, i)
+		if i < 0 {
 			return 0, false
 		}
+
 		key := b[start:i]
-		if i = scan.SkipBlanks(b, i); i >= len(b) || b[i] != ':' {
+		i = scan.SkipBlanks(b, i)
+		if i >= len(b) || b[i] != ':' {
 			return 0, false
 		}
-		if i = scan.SkipBlanks(b, i+1); i >= len(b) {
+
+		i = scan.SkipBlanks(b, i+1)
+		if i >= len(b) {
 			return 0, false
 		}
+
 		if string(key) == `"kind"` {
 			end := scan.SkipString(b, i)
 			if end < 0 {
@@ -545,6 +597,7 @@ func digits(b []byte, i int) (n uint64, next int) {
 	if len(b)-i < 8 {
 		return manyDigits(b, i)
 	}
+
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
 	x := binary.LittleEndian.Uint64(b[i:]) ^ '0'*ones // each digit becomes its value
 	ends := (x + 0x76*ones | x) & tops                // marks the non-digits
@@ -553,6 +606,7 @@ func digits(b []byte, i int) (n uint64, next int) {
 	case ends == 0, w == 0, w > 1 && x&0xff == 0, following == '.'^'0', following|0x20 == 'e'^'0':
 		return manyDigits(b, i)
 	}
+
 	x <<= (64 - 8*w) & 63 // leading zeros
 	x = x * 2561 >> 8 & 0x00ff00ff00ff00ff
 	x = x * 6553601 >> 16 & 0x0000ffff0000ffff
@@ -565,6 +619,7 @@ func manyDigits(b []byte, i int) (n uint64, next int) {
 		n = n*10 + uint64(b[i]-'0')
 		i++
 	}
+
 	switch {
 	case i == start, i-start > 19, b[start] == '0' && i-start > 1:
 		return 0, -1
@@ -581,6 +636,7 @@ func (p *Reader) readEscaped(b []byte, i int) (string, int) {
 	if end < 0 {
 		return "", -1
 	}
+
 	raw := b[i+1 : end-1]
 	if utf8.Valid(raw) {
 		text := p.text[:0]
@@ -589,6 +645,7 @@ func (p *Reader) readEscaped(b []byte, i int) (string, int) {
 			for n < len(raw) && raw[n] >= utf8.RuneSelf {
 				n = scan.PlainEnd(raw, n+1)
 			}
+
 			text, raw = append(text, raw[:n]...), raw[n:]
 			if len(raw) == 0 {
 				break
@@ -597,6 +654,7 @@ func (p *Reader) readEscaped(b []byte, i int) (string, int) {
 				text, raw = append(text, scan.Escaped[raw[1]]), raw[2:]
 				continue
 			}
+
 			r, _ := scan.Hex4(raw, 2)
 			if 0xd800 <= r && r < 0xe000 { // a UTF-16 surrogate
 				text = nil
@@ -604,11 +662,13 @@ func (p *Reader) readEscaped(b []byte, i int) (string, int) {
 			}
 			text, raw = utf8.AppendRune(text, r), raw[6:]
 		}
+
 		if text != nil {
 			p.text = text
 			return p.Names.String(text), end
 		}
 	}
+
 	var s string
 	if json.Unmarshal(b[i:end], &s) != nil {
 		return "", -1

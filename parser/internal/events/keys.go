@@ -178,6 +178,7 @@ func (p *Reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
 	if i >= len(b) || b[i] != '"' || p.keySteps == maxKeySteps {
 		return nil
 	}
+
 	end := scan.PlainEnd(b, i+1)
 	if end+1 >= len(b) || b[end] != '"' || b[end+1] != ':' {
 		return nil
@@ -185,11 +186,14 @@ func (p *Reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
 	if string(b[i:end+1]) == `"inferred"` {
 		return nil // it qualifies other fields
 	}
+
 	n := &keyStep{text: string(b[i : end+2]), kind: s.kind, seen: s.seen, other: s.next}
 	n.mask, n.word = ascii.MaskedWords(n.text)
-	if n.setMeaning(); n.bit&s.seen != 0 {
+	n.setMeaning()
+	if n.bit&s.seen != 0 {
 		return nil
 	}
+
 	s.next = n
 	p.keySteps++
 	return n
@@ -200,6 +204,7 @@ func (p *Reader) stepForKind(s *keyStep, k raftdiag.Kind) *keyStep {
 	if s.kinds == nil {
 		s.kinds = make([]*keyStep, len(scan.KindFields))
 	}
+
 	n := s.kinds[k]
 	if n == nil && p.keySteps < maxKeySteps {
 		n = &keyStep{}

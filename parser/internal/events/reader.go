@@ -50,6 +50,7 @@ func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, 
 	if err != nil && (p.readSimulated(s, &it.Event) || p.readRespelledEvent(s, &it.Event)) {
 		ok, err = true, nil
 	}
+
 	switch {
 	case err != nil:
 		it.Event = raftdiag.Event{Time: stamp, Writer: writer, Node: findNode(s)}
@@ -69,6 +70,7 @@ func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, 
 		it.Flaw = findMissingField(&it.Event)
 		return item.Raft
 	}
+
 	it.Event = raftdiag.Event{Time: stamp, Writer: writer}
 	if lacksKnownKind(s) && !p.readRespelledEvent(s, new(raftdiag.Event)) {
 		it.Dialect, it.Flaw = dialect.Events, flawOf("kind")

@@ -24,12 +24,14 @@ func (p *Reader) readSimulated(s []byte, e *raftdiag.Event) bool {
 	if !gjson.ValidBytes(s) {
 		return false
 	}
+
 	object := gjson.ParseBytes(s)
 	node, at := object.Get("node"), object.Get("time")
 	hasNumericTime := at.Type == gjson.Number && at.Num >= 0
 	if !isName(node) && !hasNumericTime {
 		return false
 	}
+
 	h := nameHasher{line: []byte{'{'}}
 	object.ForEach(func(k, v gjson.Result) bool {
 		h.line = append(append(h.line, k.Raw...), ':')
@@ -44,6 +46,7 @@ func (p *Reader) readSimulated(s []byte, e *raftdiag.Event) bool {
 		h.line = append(h.line, ',')
 		return true
 	})
+
 	h.close('}')
 	if ok, _ := p.decodeEvent(h.line, e); !ok {
 		return false
@@ -51,8 +54,10 @@ func (p *Reader) readSimulated(s []byte, e *raftdiag.Event) bool {
 	if len(h.names) > 0 {
 		e.Trace.Names = new(h.names)
 	}
+
 	if hasNumericTime {
-		if e.Time = p.envelopes.JSONStamp(&at); at.Num < maxTicks {
+		e.Time = p.envelopes.JSONStamp(&at)
+		if at.Num < maxTicks {
 			e.Time = max(raftdiag.Stamp(at.Num*float64(time.Millisecond)), 1)
 		}
 	}
@@ -88,7 +93,8 @@ func (h *nameHasher) add(v gjson.Result, depth int) {
 	case v.Raw == `""`: // no vote, or no leader
 		h.line = append(h.line, '0')
 	case isName(v):
-		if h.line = append(h.line, raftdiag.HashName(v.Str).String()...); !slices.Contains(h.names, v.Str) {
+		h.line = append(h.line, raftdiag.HashName(v.Str).String()...)
+		if !slices.Contains(h.names, v.Str) {
 			h.names = append(h.names, strings.Clone(v.Str))
 		}
 	default:

@@ -23,10 +23,12 @@ import (
 // true, other date separators, upper-case keys and names. It runs only on lines that decodeEvent rejects.
 func (p *Reader) readRespelledEvent(s []byte, e *raftdiag.Event) bool {
 	if !gjson.ValidBytes(s) {
-		if s = scan.RepairObject(s); s == nil || !gjson.ValidBytes(s) {
+		s = scan.RepairObject(s)
+		if s == nil || !gjson.ValidBytes(s) {
 			return false // truncated: a partial number would be misread
 		}
 	}
+
 	fields, ok := map[string]json.RawMessage{}, true
 	gjson.ParseBytes(s).ForEach(func(k, v gjson.Result) bool {
 		key := eventKeys[plainKey(k.Str)]
@@ -40,9 +42,11 @@ func (p *Reader) readRespelledEvent(s []byte, e *raftdiag.Event) bool {
 		fields[key] = value
 		return ok
 	})
+
 	if !ok {
 		return false
 	}
+
 	line, err := json.Marshal(fields)
 	return err == nil && e.UnmarshalJSON(line) == nil
 }
@@ -88,9 +92,11 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 			text = strings.TrimRight(text, "0") + "0" // in a JSON number, the point never separates thousands
 		}
 	}
+
 	if v.Type == gjson.Null {
 		return json.RawMessage("null"), true
 	}
+
 	switch meanings[key].how {
 	case asNumber, asID, asDuration:
 		if text == "" { // a cell without a value
@@ -157,6 +163,7 @@ func wholeNumber(s string) (string, bool) {
 	} else if plain, ok := withoutGroups(digits); ok {
 		digits = plain
 	}
+
 	whole, part, fraction := strings.Cut(digits, ".")
 	n, err := strconv.ParseUint(whole, 10, 64)
 	isInteger := err == nil && strings.Trim(part, "0") == ""
@@ -183,6 +190,7 @@ func expandExponent(mantissa, power string) (string, bool) {
 	if !isValidPower || mayBeRounded {
 		return "", false
 	}
+
 	for len(part) < by {
 		part += "0"
 	}
@@ -195,10 +203,12 @@ func withoutGroups(s string) (string, bool) {
 	if i < 1 || i > 3 || s[0] == '0' {
 		return "", false
 	}
+
 	r, size := utf8.DecodeRuneInString(s[i:])
 	if !strings.ContainsRune(",. '\u00a0\u202f\u2009\u2019", r) {
 		return "", false
 	}
+
 	groups := strings.Split(s, s[i:i+size])
 	for _, g := range groups[1:] {
 		if len(g) != 3 || !ascii.AllDigits(g) {
@@ -231,16 +241,19 @@ func (p *Reader) decodeRespelled(s []byte, e *raftdiag.Event) (bool, error) {
 		facts = facts || key != "" && meanings[key].bit&seenAlways == 0
 		return true
 	})
+
 	hasOrigin := seen["node"] && (seen["group"] || seen["line"])
 	if !facts || !hasOrigin {
 		return false, nil
 	}
+
 	if _, ok := raftdiag.KindByName(kind); !ok {
 		if kind != "" && seen["time"] && seen["source"] && seen["line"] {
 			return false, errUnreadEvent
 		}
 		return false, nil
 	}
+
 	if !p.readRespelledEvent(s, e) {
 		return false, errUnreadEvent
 	}

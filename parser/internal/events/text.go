@@ -24,6 +24,7 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 		if key == nil {
 			break
 		}
+
 		s = rest
 		switch string(key) {
 		case "config": // "{Voters:[1 2 3] VotersOutgoing:[] ...}"
@@ -32,9 +33,11 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 		case "level", "msg", "time", "source", "line":
 			continue
 		}
+
 		if len(j) > 1 {
 			j = append(j, ',')
 		}
+
 		j = append(append(append(j, '"'), key...), '"', ':')
 		_, isNumber := ascii.ParseUint(val)
 		switch {
@@ -45,6 +48,7 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 			j = strconv.AppendQuote(j, string(val))
 		}
 	}
+
 	j = append(j, '}')
 	p.join = j
 	stamp, writer := it.Event.Time, it.Event.Writer
@@ -57,10 +61,12 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 		}
 		return item.NotRaft
 	}
+
 	if c := configText(config); c != nil && scan.KindFields[it.Event.Kind&63].Has(raftdiag.HasConfig) {
 		it.Event.Config = c
 		it.Event.Set |= raftdiag.HasConfig
 	}
+
 	it.Dialect, it.Envelope = dialect.Events, envelope.Bare
 	if it.Event.Time == raftdiag.NoStamp {
 		it.Event.Time = stamp
@@ -81,6 +87,7 @@ func configText(s []byte) *raftdiag.Config {
 	if !bytes.Contains(s, []byte(names[0])) {
 		return nil
 	}
+
 	return &raftdiag.Config{
 		Voters: scan.IDsAfter(s, names[0]), VotersOutgoing: scan.IDsAfter(s, names[1]),
 		Learners: scan.IDsAfter(s, names[2]), LearnersNext: scan.IDsAfter(s, names[3]), AutoLeave: bytes.Contains(s, []byte(names[4])),

@@ -25,6 +25,7 @@ func (c *siteCache) location() *raftdiag.Location {
 	if site, ok := c.known[string(c.members)]; ok {
 		return site
 	}
+
 	var e raftdiag.Event
 	if e.UnmarshalJSON([]byte("{"+string(c.members)+`"kind":"stop"}`)) != nil {
 		return nil
@@ -32,6 +33,7 @@ func (c *siteCache) location() *raftdiag.Location {
 	if c.known == nil || len(c.known) == maxSites {
 		c.known = map[string]*raftdiag.Location{}
 	}
+
 	c.known[string(c.members)] = e.Trace.Site
 	return e.Trace.Site
 }

@@ -29,6 +29,7 @@ func (l *Line) readSymptom(e *raftdiag.Event, level raftdiag.Level) bool {
 	if node == nil {
 		return false
 	}
+
 	s := &raftdiag.Symptom{Level: level}
 	switch {
 	case l.hasWord("quorum") && l.hasWord("lost", "lose"):
@@ -42,6 +43,7 @@ func (l *Line) readSymptom(e *raftdiag.Event, level raftdiag.Level) bool {
 	default:
 		return false
 	}
+
 	*e = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Symptom: s}
 	setField(e, raftdiag.HasTerm, &e.Term, &l.values[termKey])
 	s.Peer = []string{string(node)}

@@ -19,17 +19,20 @@ func (l *Line) readVote(m messageName, s *verbSet, from, to raftdiag.NodeID, e *
 			candidate = x
 		}
 	}
+
 	campaigns := func() bool {
 		e.Kind, e.Role, e.Set = raftdiag.State, raftdiag.Candidate, raftdiag.HasRole
 		setField(e, raftdiag.HasTerm, &e.Term, &v[termKey])
 		return true
 	}
+
 	answer := func(kind raftdiag.Kind, from, to raftdiag.NodeID, reject bool) bool {
 		e.Kind, e.Type, e.Reject, e.Set = kind, raftdiag.MsgVoteResp, reject, raftdiag.HasType|raftdiag.HasReject
 		l.setEnds(from, to, e)
 		setField(e, raftdiag.HasTerm, &e.Term, &v[termKey])
 		return true
 	}
+
 	asks := s.has(outgoing) && !s.has(granting) && !s.has(refusing)
 	switch w := l.subword(m.start); {
 	case asks && (from != 0 || to != 0):
@@ -83,17 +86,20 @@ func (l *Line) findNewRole() (raftdiag.Role, bool) {
 			return r, true
 		}
 	}
+
 	turned, down, election, role := false, false, false, raftdiag.UnknownRole
 	for i := range l.subwords {
 		t := &l.Tokens[l.subwords[i].token]
 		if l.subwords[i].token < l.afterSelf || t.isKey && t.Key != roleKey {
 			continue
 		}
+
 		w := l.subword(i)
 		r := roleNames[w]
 		if r == raftdiag.Candidate && l.subword(i-1) == "pre" {
 			r = raftdiag.PreCandidate
 		}
+
 		next, isRole := l.subwords[i].token+1, r != raftdiag.UnknownRole
 		isTarget := isRole && (l.subword(i-1) == "to" || l.kind(next-2) == '>')
 		switch {
@@ -111,6 +117,7 @@ func (l *Line) findNewRole() (raftdiag.Role, bool) {
 			election = true
 		}
 	}
+
 	switch {
 	case down:
 		return raftdiag.Follower, true
@@ -150,11 +157,13 @@ func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row 
 	if l.readFailure(m, hasMessage, &s, e) {
 		return true
 	}
+
 	if v[matchKey].set || v[nextKey].set {
 		if l.readProgress(e) {
 			return true
 		}
 	}
+
 	state := func() {
 		e.Kind = raftdiag.State
 		if l.selfRole != raftdiag.UnknownRole {
@@ -163,6 +172,7 @@ func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row 
 				e.Role = raftdiag.Follower // "leader[2]: changing term: 2 => 3": it led in the old one
 			}
 		}
+
 		setField(e, raftdiag.HasTerm, &e.Term, &v[termKey])
 		setField(e, raftdiag.HasCommit, &e.Commit, &v[commitKey])
 		if x := &v[voteKey]; x.isExplicit() {
@@ -170,18 +180,21 @@ func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row 
 				e.Vote, e.Set = n, e.Set|raftdiag.HasVote
 			}
 		}
+
 		if x := &v[leaderKey]; x.isExplicit() {
 			if n := l.nodeOf(x); n != 0 {
 				e.Lead, e.Set = n, e.Set|raftdiag.HasLead
 			}
 		}
 	}
+
 	r, hasRole := l.findNewRole()
 	if hasRole && (l.self != 0 || l.isShortRoleLine()) && !hasMessage {
 		state()
 		e.Role, e.Set = r, e.Set|raftdiag.HasRole
 		return true
 	}
+
 	if l.entryTerm > 0 && !hasMessage && l.hasWord("commit", "commits", "committed", "committing") { // "commits entry 7 of term 2"
 		x := Fact{Event: raftdiag.Event{Kind: raftdiag.EntryCommitted, Set: raftdiag.HasTerm}}
 		x.Event.Term = raftdiag.Term(l.entryTerm)
@@ -195,11 +208,13 @@ func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row 
 			return true
 		}
 	}
+
 	starts, stops, applies, asks, appends := false, false, false, false, false
 	for i := range l.subwords {
 		if t := l.subwords[i].token; l.Tokens[t].isKey && !l.isFollowedBySentence(t) {
 			continue
 		}
+
 		switch w := l.subword(i); w {
 		case "start", "starts", "started", "starting", "restarted", "booted", "boot", "created", "initialized", "recovered":
 			starts = !l.hasWord("timer", "timeout") // "election timer started" is not a restart
@@ -215,6 +230,7 @@ func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row 
 			appends = true
 		}
 	}
+
 	has := func(list ...FieldKey) bool {
 		for _, x := range list {
 			if v[x].set && v[x].isNum {
@@ -223,6 +239,7 @@ func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row 
 		}
 		return false
 	}
+
 	switch startsNode := starts && !asks; {
 	case stops && l.self != 0 && len(l.subwords) < 12:
 		e.Kind = raftdiag.Stopped
@@ -286,6 +303,7 @@ func (l *Line) readProgress(e *raftdiag.Event) bool {
 	case v[selfKey].set && v[selfKey].isNested:
 		peer = l.nodeOf(&v[selfKey])
 	}
+
 	if peer == 0 {
 		if from, to, _ := l.findEnds(); to != 0 && !v[nextKey].isBare {
 			peer = to
@@ -293,6 +311,7 @@ func (l *Line) readProgress(e *raftdiag.Event) bool {
 			peer = from
 		}
 	}
+
 	if peer == 0 {
 		for i := l.afterSelf; i < len(l.Tokens); i++ { // progress of follower 2
 			if isOneOf(l.firstSubword(i), "of", "for", "peer", "follower") {
@@ -303,9 +322,11 @@ func (l *Line) readProgress(e *raftdiag.Event) bool {
 			}
 		}
 	}
+
 	if peer == 0 {
 		return false
 	}
+
 	e.Kind, e.Peer, e.Set = raftdiag.ProgressRow, peer, raftdiag.HasPeer
 	setField(e, raftdiag.HasMatch, &e.Match, &v[matchKey])
 	setField(e, raftdiag.HasNext, &e.Next, &v[nextKey])
@@ -331,8 +352,10 @@ func (l *Line) readReachedIndex(e *raftdiag.Event) bool {
 	if e.Has(raftdiag.HasIndex) {
 		return true
 	}
+
 	for i := 1; i < len(l.Tokens); i++ {
-		if t := &l.Tokens[i]; l.isInteger(i) && isOneOf(l.firstSubword(i-1), "entry", "log") {
+		t := &l.Tokens[i]
+		if l.isInteger(i) && isOneOf(l.firstSubword(i-1), "entry", "log") {
 			e.Index, e.Set = raftdiag.Index(t.num), e.Set|raftdiag.HasIndex
 			return true
 		}
@@ -345,6 +368,7 @@ func (l *Line) readFailure(m messageName, hasMessage bool, s *verbSet, e *raftdi
 	if !s.has(failing) && !s.has(refusing) {
 		return false
 	}
+
 	asks, stores, late := false, false, false
 	for i := range l.subwords {
 		switch w := l.subword(i); w {
@@ -356,20 +380,24 @@ func (l *Line) readFailure(m messageName, hasMessage bool, s *verbSet, e *raftdi
 			late = true
 		}
 	}
+
 	isLocalFailure := s.has(failing) && !hasMessage && !asks
 	if x := l.values[indexKey]; isLocalFailure && x.isNum && l.hasWord("commit", "apply", "applying", "committing", "applied") {
 		e.Kind, e.Index, e.Set = raftdiag.ApplyFailed, raftdiag.Index(x.num), raftdiag.HasIndex|raftdiag.HasText
 		e.Text = string(bytes.ToValidUTF8(l.text[:min(len(l.text), maxErrorText)], []byte("?")))
 		return true
 	}
+
 	_, to, _ := l.findEnds()
 	if to == 0 && l.values[peerKey].set {
 		to = l.nodeOf(&l.values[peerKey])
 	}
+
 	text := l.text
 	if i := bytes.Index(text, []byte(": ")); i > 0 && i < len(text)-2 {
 		text = text[i+2:]
 	}
+
 	class := l.Classify(l.text)
 	hasKnownError := class > raftdiag.NoTrouble && class < raftdiag.UnclearTrouble
 	switch mayBeSend := hasMessage || s.has(outgoing) || hasKnownError; {
@@ -393,6 +421,7 @@ func (l *Line) readFailure(m messageName, hasMessage bool, s *verbSet, e *raftdi
 	default:
 		return false
 	}
+
 	e.Text, e.Set = string(bytes.ToValidUTF8(text[:min(len(text), maxErrorText)], []byte("?"))), e.Set|raftdiag.HasText
 	return true
 }
@@ -406,6 +435,7 @@ func (l *Line) readStateMessage(e *raftdiag.Event) bool {
 	if !ok || !v[roleKey].isNested || !v[termKey].isNested || from == 0 || to != 0 {
 		return false
 	}
+
 	e.Kind, e.Set = raftdiag.Received, raftdiag.HasType
 	switch vote := l.nodeOf(&v[voteKey]); {
 	case role == raftdiag.Leader:
@@ -418,6 +448,7 @@ func (l *Line) readStateMessage(e *raftdiag.Event) bool {
 	default:
 		return false
 	}
+
 	l.setEnds(from, to, e)
 	setField(e, raftdiag.HasTerm, &e.Term, &v[termKey])
 	return true
@@ -440,6 +471,7 @@ func (l *Line) readHigherTerm(e *raftdiag.Event, row *int) bool {
 	if !v.isNum || from == 0 || !l.hasWord("discovered", "higher", "newer", "new", "greater", "larger", "bigger") {
 		return false
 	}
+
 	*row |= HasRaftTerms
 	e.Kind, e.Type, e.Set = raftdiag.Received, raftdiag.MsgVote, raftdiag.HasType
 	if !l.hasWord("candidate", "vote") {
@@ -448,6 +480,7 @@ func (l *Line) readHigherTerm(e *raftdiag.Event, row *int) bool {
 			return false
 		}
 	}
+
 	l.setEnds(from, 0, e)
 	setField(e, raftdiag.HasTerm, &e.Term, v)
 	return true
@@ -456,7 +489,8 @@ func (l *Line) readHigherTerm(e *raftdiag.Event, row *int) bool {
 // readNewEntries reads "Persisting 3 new entries" as a Ready.
 func (l *Line) readNewEntries(e *raftdiag.Event) bool {
 	for i := 0; i+2 < len(l.Tokens); i++ {
-		if t := &l.Tokens[i]; l.isInteger(i) && l.firstSubword(i+1) == "new" && l.firstSubword(i+2) == "entries" {
+		t := &l.Tokens[i]
+		if l.isInteger(i) && l.firstSubword(i+1) == "new" && l.firstSubword(i+2) == "entries" {
 			e.Kind, e.Entries, e.Set = raftdiag.Ready, t.num, raftdiag.HasEntries
 			return true
 		}

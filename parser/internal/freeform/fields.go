@@ -127,14 +127,17 @@ func (l *Line) findFields() {
 		default:
 			continue
 		}
+
 		if t.HasNumber && l.simpleWord(i) == "t" && t.End-t.Start < 12 { // T5
 			l.addValue(termKey, value{token: i, num: t.num, isNum: true, isBare: true, isNested: depth > 0})
 			continue
 		}
+
 		v, next := l.valueAt(i + 1)
 		if next == 0 {
 			continue
 		}
+
 		t.isKey = !v.isBare
 		if t.Key == noKey {
 			continue
@@ -143,6 +146,7 @@ func (l *Line) findFields() {
 			l.entryTerm = v.num
 			continue
 		}
+
 		v.isNested = depth > 0
 		if t.Key == EntriesKey && v.token < len(l.Tokens) && ascii.IsOpenBracket(l.Tokens[v.token].Kind) {
 			l.addValue(EntriesKey, l.countEntries(v.token, &next))
@@ -200,6 +204,7 @@ func (l *Line) valueAt(i int) (v value, next int) {
 		v.peer, v.hasPeer = l.Tokens[i+1].num, true
 		i += 3
 	}
+
 	if l.hasKind(i, ":=") || l.kind(i) == '>' && v.hasPeer {
 		v.isBare = false
 		i++
@@ -207,16 +212,20 @@ func (l *Line) valueAt(i int) (v value, next int) {
 			i++
 		}
 	}
+
 	for v.isBare && l.kind(i) == 'w' && fillers[l.firstSubword(i)] { // term is 5, commit index now at 7
 		i++
 	}
+
 	if l.kind(i) == 'w' && l.firstSubword(i) == "some" && l.kind(i+1) == '(' {
 		i += 2
 	}
+
 	t := Token{}
 	if i < len(l.Tokens) {
 		t = l.Tokens[i]
 	}
+
 	v.token = i
 	switch {
 	case t.Kind == 'n' && t.HasNumber:
@@ -264,7 +273,8 @@ func (l *Line) countEntries(i int, next *int) value {
 			depth++
 			some = some || depth > 1
 		case t.Kind == '}' || t.Kind == ']' || t.Kind == ')':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				if some {
 					v.num++
 				}
@@ -285,6 +295,7 @@ func (l *Line) countEntries(i int, next *int) value {
 			}
 		}
 	}
+
 	*next = i
 	v.isNum = false // it is cut off
 	return v

@@ -28,10 +28,12 @@ func readHarnessLine(text []byte, e *raftdiag.Event) bool {
 		if !bytes.Contains(text, []byte(rule.literal)) {
 			continue
 		}
+
 		match := rule.pattern.FindSubmatch(text)
 		if match == nil {
 			continue
 		}
+
 		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Text: rule.violation, Set: raftdiag.HasText}
 		for i, field := range rule.pattern.SubexpNames() {
 			switch n, err := strconv.ParseUint(string(match[i]), 10, 64); {

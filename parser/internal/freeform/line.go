@@ -60,11 +60,13 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 	if isJavaFrame || ascii.HasAnyPrefix(s, "created by ", "goroutine ") || bytes.Contains(s, []byte(" +0x")) {
 		return 0, false // part of a stack trace
 	}
+
 	l.entryTerm = 0
 	l.tokenize(s)
 	if readHarnessLine(s, e) {
 		return HasRaftTerms | FromHarness, true
 	}
+
 	l.findFields()
 	l.self, l.afterSelf = l.findSelf()
 	if l.self == 0 {
@@ -73,6 +75,7 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 	if v := &l.values[groupKey]; v.isExplicit() {
 		e.Group = string(l.groupNameAt(v.token))
 	}
+
 	for i := 0; i+3 < len(l.Tokens) && e.Group == ""; i++ { // [group orders-1]
 		if l.Tokens[i].Kind == '[' && l.Tokens[i+1].Key == groupKey && !l.Tokens[i+1].isKey {
 			if name := l.groupNameAt(i + 2); ascii.HasPrefix(s[l.Tokens[i+2].Start+len(name):], "]") || l.Tokens[i+3].Kind == ']' {
@@ -80,6 +83,7 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 			}
 		}
 	}
+
 	e.Node = l.self
 	if l.readSymptom(e, level) {
 		if l.hasWord("quorum", "term", "raft") {
@@ -87,14 +91,17 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 		}
 		return row, true
 	}
+
 	if l.inferViolation(e, false) {
 		return HasRaftTerms, true
 	}
+
 	m, hasMessage := l.findMessageName()
 	ok = hasMessage && l.readMessage(m, e, &row) || l.readState(m, hasMessage, e, &row)
 	if !ok {
 		return 0, false
 	}
+
 	if l.selfRole != raftdiag.UnknownRole && e.Kind != raftdiag.State {
 		x := Fact{Flags: RepeatedRole, Event: raftdiag.Event{Kind: raftdiag.State, Role: l.selfRole, Set: raftdiag.HasRole}}
 		if l.selfTerm > 0 {
@@ -102,11 +109,13 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 		}
 		l.Extra = append(l.Extra, x)
 	}
+
 	for s := range l.values {
 		if l.values[s].set && raftOnlyKeys[FieldKey(s)] {
 			row |= HasRaftTerms
 		}
 	}
+
 	for i := range l.subwords {
 		switch w, next := l.subword(i), l.subword(i+1); {
 		case w == "raft":
@@ -119,9 +128,11 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 			}
 		}
 	}
+
 	if l.isSelfUncertain {
 		row |= UncertainNode
 	}
+
 	isGenericName := m.request == raftdiag.MsgHeartbeat || m.request == raftdiag.MsgSnap || m.request == raftdiag.MsgProp
 	if hasMessage && !m.isProse && !isGenericName {
 		row |= HasRaftTerms
@@ -164,6 +175,7 @@ func IsFieldLine(s []byte) bool {
 	if len(s) == 0 || len(s) > 200 {
 		return false
 	}
+
 	i := closesFields.Span(s, len(s))
 	if i == len(s) {
 		return true
@@ -171,6 +183,7 @@ func IsFieldLine(s []byte) bool {
 	if last := s[len(s)-1]; i > 0 || last != ',' && !ascii.IsOpenBracket(last) {
 		return false
 	}
+
 	rest := s[inFieldName.Span(s, len(s)):]
 	opensStruct := len(rest) == 2 && rest[0] == ' ' // Entry {
 	return len(rest) == 1 || opensStruct || ascii.HasAnyPrefix(rest, ":", "=", "(")

@@ -27,6 +27,7 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	if mayBeResponse && !requestFields && !v[lastTermKey].set {
 		m.isResponse = true // reply to AppendEntries
 	}
+
 	kind := raftdiag.NoKind
 	switch {
 	case s.isSendFailure(m.isResponse):
@@ -42,6 +43,7 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	case s.has(outgoing):
 		kind = raftdiag.Sent
 	}
+
 	hasRequesterID := requestFields && (v[leaderKey].isNum || v[candidateKey].isNum)
 	switch {
 	case m.isProse && !m.isResponse:
@@ -75,10 +77,12 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	default:
 		return false
 	}
+
 	if m.isResponse {
 		l.setResponse(from, to, m, &s, kind, e, false)
 		return true
 	}
+
 	l.setRequest(from, to, m, kind, e)
 	// An error field implies the response: "recv req vote: (...) (err=already voted)".
 	if x := &v[errKey]; kind == raftdiag.Received && x.isExplicit() && m.request != raftdiag.MsgHeartbeat {
@@ -130,6 +134,7 @@ func (l *Line) setEnds(from, to raftdiag.NodeID, e *raftdiag.Event) {
 	if to != 0 {
 		e.To, e.Set = to, e.Set|raftdiag.HasTo
 	}
+
 	l.setOwnEnd(e)
 	if e.Node == 0 && e.Kind == raftdiag.Sent && e.From != 0 {
 		e.Node = e.From
@@ -147,9 +152,11 @@ func (l *Line) setRequest(from, to raftdiag.NodeID, m messageName, kind raftdiag
 			from = l.nodeOf(&v[s])
 		}
 	}
+
 	if to == 0 && v[toKey].set {
 		to = l.nodeOf(&v[toKey])
 	}
+
 	requestsVote, isFromPeer := kind == raftdiag.Sent && m.request == raftdiag.MsgVote, to == 0 && from != 0 && from != l.self
 	if requestsVote && isFromPeer && !v[candidateKey].set {
 		from, to = 0, from // requesting a vote from 2
@@ -160,10 +167,12 @@ func (l *Line) setRequest(from, to raftdiag.NodeID, m messageName, kind raftdiag
 	if from == 0 && kind == raftdiag.Received && v[peerKey].set {
 		from = l.nodeOf(&v[peerKey])
 	}
+
 	l.setEnds(from, to, e)
 	if m.request == raftdiag.MsgProp {
 		return // it has no term
 	}
+
 	l.setTerm(m, e)
 	switch m.request {
 	case raftdiag.MsgVote, raftdiag.MsgPreVote:
@@ -202,11 +211,13 @@ func (l *Line) setResponse(from, to raftdiag.NodeID, m messageName, s *verbSet, 
 		}
 		l.setTerm(m, e)
 	}
+
 	for _, x := range [...]FieldKey{candidateKey, leaderKey, fromKey} {
 		if wasAsked && to == 0 && v[x].isExplicit() {
 			to = l.nodeOf(&v[x])
 		}
 	}
+
 	l.setEnds(from, to, e)
 	if known {
 		e.Reject, e.Set = reject, e.Set|raftdiag.HasReject
@@ -214,6 +225,7 @@ func (l *Line) setResponse(from, to raftdiag.NodeID, m messageName, s *verbSet, 
 	if ResponseTypes[m.request] != raftdiag.MsgAppResp {
 		return
 	}
+
 	switch {
 	case !known:
 	case reject:
@@ -259,6 +271,7 @@ func (l *Line) isRejected(s *verbSet) (reject, known bool) {
 			}
 		}
 	}
+
 	// {true 20 0 0 0}: Go prints a struct without the names of its fields.
 	for i := 0; i+1 < len(l.Tokens); i++ {
 		if l.hasKind(i, "{&") {
@@ -270,6 +283,7 @@ func (l *Line) isRejected(s *verbSet) (reject, known bool) {
 			}
 		}
 	}
+
 	if s.has(refusing) || s.has(failing) {
 		return true, true
 	}

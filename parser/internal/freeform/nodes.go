@@ -73,6 +73,7 @@ func (l *Line) findSelf() (n raftdiag.NodeID, after int) {
 	for i < len(l.Tokens) && l.Tokens[i].Start < clockEnd {
 		i++
 	}
+
 	for end := min(i+3, len(l.Tokens)); i < end; { // 012345 VOTE S2 ...
 		isCounter := i == 0 && l.kind(0) == 'n' && l.kind(1) == 'w'
 		if !isCounter && !l.isTopic(i) {
@@ -80,6 +81,7 @@ func (l *Line) findSelf() (n raftdiag.NodeID, after int) {
 		}
 		i++
 	}
+
 	first := i
 	for end := min(i+10, len(l.Tokens)); i < end; i++ {
 		t := &l.Tokens[i]
@@ -179,12 +181,14 @@ func (l *Line) findEnds() (from, to raftdiag.NodeID, arrow byte) {
 			} else if l.hasKind(i-1, "])") && i > 1 && l.Tokens[i-2].HasNumber {
 				left = NodeID(l.Tokens[i-2].num)
 			}
+
 			if x, next := l.nodeAt(i + 1); next > 0 {
 				right = x
 			}
 			if left == 0 && l.self != 0 && l.Tokens[min(i+1, len(l.Tokens)-1)].Kind != 'n' {
 				left = l.self // [1] AppendEntries -> [2]
 			}
+
 			if left != 0 && right != 0 {
 				if t.Kind == '<' {
 					return right, left, '<'
@@ -193,6 +197,7 @@ func (l *Line) findEnds() (from, to raftdiag.NodeID, arrow byte) {
 			}
 		}
 	}
+
 	for i := range l.Tokens {
 		switch l.simpleWord(i) {
 		case "to", "towards":
@@ -214,6 +219,7 @@ func (l *Line) isNumberPreposition(i int) bool {
 	if isOneOf(l.firstSubword(i-1), "up", "equal", "index", "term", "advanced", "updated", "changed", "set") {
 		return true
 	}
+
 	if l.kind(i-1) == 'w' && !l.Tokens[i-1].isKey {
 		switch l.Tokens[i-1].Key {
 		case noKey, errKey, voteKey, EntriesKey, commitKey: // "vote from 2", "entries to 3"
@@ -238,6 +244,7 @@ func (l *Line) readSelfRole(i int) int {
 	if !ascii.IsOpenBracket(l.kind(i)) || roleNames[l.firstSubword(i+1)] == raftdiag.UnknownRole {
 		return i
 	}
+
 	for end := i + 2; end < len(l.Tokens) && end < i+6; end++ {
 		switch t := &l.Tokens[end]; t.Kind {
 		case 'n':

@@ -41,6 +41,7 @@ func (l *Line) tokenize(s []byte) {
 					w++
 				}
 			}
+
 			t.Kind, t.num, t.HasNumber, t.End = 'n', n, w < 20, i+w
 			for ascii.IsDigit(ascii.At(s, t.End+1)) && (s[t.End] == '.' || s[t.End] == ':') { // 1.5, 10.0.0.1:5103
 				t.HasNumber = false
@@ -49,6 +50,7 @@ func (l *Line) tokenize(s []byte) {
 					t.End++
 				}
 			}
+
 			if t.End < len(s) && isLetterOrUnderscore(s[t.End]) { // 12ms, 3fa9
 				t.HasNumber = false
 				t.End += ascii.InIdentifier.Span(s[t.End:], len(s))
@@ -88,6 +90,7 @@ func (l *Line) tokenize(s []byte) {
 		case c == '<' || c == '>':
 			t.Kind = '|'
 		}
+
 		l.Tokens = append(l.Tokens, t)
 		i = t.End
 	}
@@ -112,6 +115,7 @@ func (l *Line) readWord(t *Token, i int) {
 		for i < len(s) && s[i] == '_' {
 			i++
 		}
+
 		begin := i
 		for i < len(s) && ascii.IsLetter(s[i]) {
 			// AppendEntries, RPCReply: a capital next to a lower-case letter begins a subword.
@@ -121,9 +125,11 @@ func (l *Line) readWord(t *Token, i int) {
 			}
 			i++
 		}
+
 		if i > begin {
 			l.subwords = append(l.subwords, subword{begin, i, len(l.Tokens)})
 		}
+
 		if i < len(s) && ascii.IsDigit(s[i]) {
 			n, w := ascii.ReadUint(s[i:])
 			for w == 0 || i+w < len(s) && ascii.IsDigit(s[i+w]) {
@@ -137,6 +143,7 @@ func (l *Line) readWord(t *Token, i int) {
 			}
 			break
 		}
+
 		// A hyphen joins words: node-2, raft-worker.
 		if ascii.At(s, i) == '-' && i > t.Start && ascii.InIdentifier[ascii.At(s, i+1)] {
 			i++
@@ -146,6 +153,7 @@ func (l *Line) readWord(t *Token, i int) {
 			break
 		}
 	}
+
 	t.End, t.EndSubword = max(i, t.Start+1), len(l.subwords)
 	t.Key = l.keyOf(t)
 }

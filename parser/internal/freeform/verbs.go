@@ -37,6 +37,7 @@ func verbOf(w string) verb {
 	if m := verbsByWord[w]; m != noVerb {
 		return m
 	}
+
 	if len(w) >= 4 && len(w) <= 10 && w[:3] == "rec" {
 		for _, c := range w[3:] {
 			if c == 'v' {
@@ -68,6 +69,7 @@ func (l *Line) findMessageName() (m messageName, ok bool) {
 		if t := l.subwords[i].token; t < l.afterSelf || l.Tokens[t].isKey && !l.isFollowedByFields(t) {
 			continue // in "VOTE S1 ...", VOTE is a topic and not a message
 		}
+
 		w, next := l.subword(i), l.nextSubword(i)
 		switch w {
 		case "append", "log", "replicate", "replication", "entries":
@@ -119,25 +121,30 @@ func (l *Line) findMessageName() (m messageName, ok bool) {
 			if w == "prevote" {
 				m.request = raftdiag.MsgPreVote
 			}
+
 			for before := l.subword(m.start - 1); before == "pre" || before == "request" || before == "req"; before = l.subword(m.start - 1) {
 				if before == "pre" {
 					m.request = raftdiag.MsgPreVote
 				}
 				m.start--
 			}
+
 			switch {
 			case m.start < i, w == "requestvote", w == "voterequest", voteNouns[next]:
 			default:
 				m.isProse = true
 			}
 		}
+
 		if m.request != 0 {
 			break
 		}
 	}
+
 	if m.request == 0 {
 		return m, false
 	}
+
 	m.isResponse = verbOf(l.subword(m.end-1)) == answering
 	for n := m.end; n < len(l.subwords) && n < m.end+2 && !m.isResponse; n++ {
 		switch w := l.subword(n); {
@@ -190,6 +197,7 @@ func (l *Line) findVerbs(m messageName, named bool) (s verbSet) {
 		if t := l.subwords[i].token; isInName || l.Tokens[t].isKey && !l.isFollowedBySentence(t) {
 			continue
 		}
+
 		w := l.subword(i)
 		at := verbOf(w)
 		switch {
@@ -200,6 +208,7 @@ func (l *Line) findVerbs(m messageName, named bool) (s verbSet) {
 		case w == "timed" && l.subword(i+1) == "out", w == "could" && l.subword(i+1) == "not":
 			at = failing
 		}
+
 		if at != noVerb && s.position[at] == 0 {
 			s.position[at] = i + 1
 		}

@@ -27,6 +27,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 		match = match || w == "match" || w == "matched"
 		next = next || w == "next"
 	}
+
 	if l.hasWord("rollback", "truncate", "truncating", "roll", "rolling") && l.isCutBelowCommit() {
 		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: "log-lost", Set: raftdiag.HasText | raftdiag.InferredText}
 		return true
@@ -34,6 +35,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 	if !isFailure {
 		return false
 	}
+
 	unequal := 0
 	for i := 0; i+1 < len(l.Tokens); i++ {
 		if l.Tokens[i].Kind == '!' && l.Tokens[i+1].Kind == '=' {
@@ -41,11 +43,13 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 		}
 		compares = compares || l.Tokens[i].Kind == '|'
 	}
+
 	rule := ""
 	applies := l.hasWord("apply", "applied", "applying")
 	isAboutEntry := l.hasWord("entry", "entries", "index", "log")
 	comparesEntries := unequal > 0 && isAboutEntry
 	isMisordered := l.hasWord("order") && l.hasWord("out") || l.hasWord("twice")
+
 	switch {
 	case applies && isAboutEntry && isMisordered:
 		rule = "applied-out-of-order"
@@ -60,6 +64,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 	default:
 		return false
 	}
+
 	*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: rule, Set: raftdiag.HasText | raftdiag.InferredText}
 	for i := range l.Tokens { // server=1, server 4
 		if t := &l.Tokens[i]; t.Kind == 'w' && t.Key == selfKey {
@@ -73,6 +78,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 			}
 		}
 	}
+
 	setField(e, raftdiag.HasIndex, &e.Index, &l.values[indexKey])
 	setField(e, raftdiag.HasTerm, &e.Term, &l.values[termKey])
 	if last := len(l.Tokens) - 1; rule == "applied-out-of-order" && !e.Has(raftdiag.HasIndex) && l.kind(last) == 'n' {

@@ -22,6 +22,7 @@ func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 	if t := scan.Trouble(err); t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble {
 		errClass = t
 	}
+
 	var sign raftdiag.Sign
 	switch {
 	case rec.Level >= raftdiag.Fatal:
@@ -35,6 +36,7 @@ func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 	default:
 		return false
 	}
+
 	p.setSymptom(it, rec, &raftdiag.Symptom{Sign: sign, Trouble: errClass, Level: rec.Level}, withError(rec))
 	isRaftExit := sign == raftdiag.Died && (rec.IsRaftServer() || rec.IsOfRaft)
 	if isRaftExit || scan.IsStorageError(errClass) && isRaftStorage(rec.Logger, rec.Msg, err) {
@@ -114,6 +116,7 @@ func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
 	if !w.OwnFailure && !w.Hint {
 		return
 	}
+
 	l := unknownLine{Record: rec, classes: classesIn(rec.Msg)}
 	if w.OwnFailure && l.classes&(raftWord|trafficWord) != 0 && l.classes&benignWord == 0 {
 		if l.classes&failureWord != 0 {
@@ -123,6 +126,7 @@ func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
 			p.addSymptom(rec, item.OwnFailure, y, rec.Msg)
 		}
 	}
+
 	if w.Hint && l.mayBeHint() {
 		y := l.findHint()
 		// A line that produces no hint can be skipped by the line filter.
@@ -151,11 +155,13 @@ func (l *unknownLine) findOwnFailure() *raftdiag.Symptom {
 	if !l.classify() {
 		return nil
 	}
+
 	// Without a level, "timeout" may be the name of a setting.
 	warnsOfError := l.Level == raftdiag.Warn && l.errClass != raftdiag.UnclearTrouble
 	failed := l.classes&failureWord != 0 || l.Level >= raftdiag.Error || warnsOfError
 	ofRaft := l.classes&raftWord != 0
 	y := raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.errClass, Level: l.Level}
+
 	switch {
 	case ofRaft && (l.errClass == raftdiag.DiskFull || l.errClass == raftdiag.DiskBroken):
 		y.Sign = raftdiag.StorageBroken

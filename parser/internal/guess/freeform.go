@@ -34,10 +34,13 @@ func (p *Reader) ReadFreeform(rec *envelope.Record, it *item.Item) bool {
 		it.Dialect, it.Envelope, it.Row, it.Role = dialect.Freeform, rec.Envelope, freeform.FieldLine, item.Plain
 		return true
 	}
+
 	p.lowered = ascii.AppendLower(p.lowered[:0], s)
-	if p.found = freeformAnchors.Find(p.lowered, p.found[:0]); len(p.found) == 0 {
+	p.found = freeformAnchors.Find(p.lowered, p.found[:0])
+	if len(p.found) == 0 {
 		return false
 	}
+
 	e := &it.Event
 	*e = raftdiag.Event{}
 	row, ok := o.Read(p.AppendFields(s, rec.Fields), rec.Level, e)
@@ -47,14 +50,17 @@ func (p *Reader) ReadFreeform(rec *envelope.Record, it *item.Item) bool {
 	if bytes.Contains(bytes.ToLower(rec.Logger), []byte("raft")) || bytes.Contains([]byte(rec.Writer), []byte("raft")) {
 		row |= freeform.NamesRaft
 	}
+
 	if len(rec.Self) > 0 && e.Node == 0 {
 		if id, ok := p.Node(rec.Self, false); ok {
 			e.Node = id
 		}
 	}
+
 	if row&freeform.Continues != 0 {
 		e.Text = p.Names.String(s)
 	}
+
 	it.Dialect, it.Envelope, it.Row, it.Role = dialect.Freeform, rec.Envelope, int64(row), item.Plain
 	e.Time, e.Writer = rec.Time, rec.Writer
 	if n, ok := o.Counter(); ok && rec.Time == raftdiag.NoStamp {
@@ -67,6 +73,7 @@ func (p *Reader) ReadFreeform(rec *envelope.Record, it *item.Item) bool {
 	if e.Group != "" {
 		e.Group = p.Names.String([]byte(e.Group))
 	}
+
 	for i := range o.Extra {
 		x := item.Item{Event: o.Extra[i].Event, Row: o.Extra[i].Flags}
 		x.Dialect, x.Envelope, x.Role = dialect.Freeform, it.Envelope, item.Plain
@@ -87,10 +94,12 @@ func (p *Reader) ReadFullMessage(rec *envelope.Record, it *item.Item) bool {
 	if it.Event.Kind != raftdiag.SymptomSeen || !signsOfMessages[it.Event.Symptom.Sign] || rec.IsNested {
 		return false
 	}
+
 	s := rec.Msg
 	if !bytes.Contains(s, []byte("erm")) && !bytes.Contains(s, []byte("ommit")) || !bytes.ContainsAny(s, "{[(=") {
 		return false // no field of a message
 	}
+
 	x := item.Item{Line: it.Line, Row: -1}
 	n := len(p.Extra)
 	whole := false
@@ -105,10 +114,12 @@ func (p *Reader) ReadFullMessage(rec *envelope.Record, it *item.Item) bool {
 			whole = e.Has(raftdiag.HasIndex | raftdiag.HasLogTerm)
 		}
 	}
+
 	if !whole {
 		p.Extra = p.Extra[:n]
 		return false
 	}
+
 	x.Row |= freeform.FromKnownSystem
 	*it = x
 	return true
@@ -119,6 +130,7 @@ func (p *Reader) AddPanicViolation(it *item.Item) {
 	if it.Event.Kind != raftdiag.Panicked || it.Event.Text == "" {
 		return
 	}
+
 	x := item.Item{Row: -1}
 	if it.Event.Text == "log not found" { // hashicorp/raft needs an entry that its store had acknowledged
 		x = *it
@@ -127,10 +139,12 @@ func (p *Reader) AddPanicViolation(it *item.Item) {
 		p.Extra = append(p.Extra, x)
 		return
 	}
+
 	row, ok := p.freeform.ReadViolation([]byte(it.Event.Text), &x.Event)
 	if !ok {
 		return
 	}
+
 	x.Row = int64(row)
 	x.Event.Time, x.Event.Writer, x.Event.Group = it.Event.Time, it.Event.Writer, it.Event.Group
 	x.Dialect, x.Envelope, x.Role = dialect.Freeform, it.Envelope, item.Plain
@@ -154,12 +168,14 @@ func (p *Reader) AppendFields(s []byte, fields []envelope.Field) []byte {
 	if len(fields) == 0 {
 		return s
 	}
+
 	text := append(p.withFields[:0], s...)
 	for _, f := range fields {
 		if len(f.Value) < 256 && len(text) < maxFreeformBytes {
 			text = append(append(append(append(text, ' '), f.Key...), '='), f.Value...)
 		}
 	}
+
 	p.withFields = text
 	return text
 }

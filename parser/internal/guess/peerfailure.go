@@ -27,11 +27,13 @@ func (p *Reader) addPeerFailure(l *unknownLine) {
 	if m == nil {
 		return
 	}
+
 	hex, _ := ascii.ReadHex(m[3])
 	id := raftdiag.NodeID(hex)
 	if n, isDecimal := ascii.ParseUint(m[3]); isDecimal && len(m[2]) > 0 && len(m[3]) < 16 {
 		id = raftdiag.NodeID(n)
 	}
+
 	it := item.Item{Row: -1, Role: item.PeerFailure, Dialect: dialect.Describe, Envelope: rec.Envelope, Guess: rec.Guess, Zone: rec.Zone}
 	e := &it.Event
 	e.Time, e.Writer = rec.Time, rec.Writer
@@ -43,6 +45,7 @@ func (p *Reader) addPeerFailure(l *unknownLine) {
 	default:
 		e.Kind, e.From, e.Set = raftdiag.StepFailed, id, raftdiag.HasFrom
 	}
+
 	p.SetGroup(e, rec)
 	p.SetText(e, m[4])
 	p.Extra = append(p.Extra, it)

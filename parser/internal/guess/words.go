@@ -59,9 +59,11 @@ func classesIn(text []byte) (classes wordClass) {
 		for ; i < len(s) && inKeyword[s[i]]; i++ {
 			s[i] |= 0x20
 		}
+
 		if i == from {
 			continue
 		}
+
 		word, rest := s[from:i], s[i:]
 		class := wordClasses[string(word)]
 		switch string(before) {
@@ -77,6 +79,7 @@ func classesIn(text []byte) (classes wordClass) {
 		case "by": // connection reset by peer
 			class &^= raftWord
 		}
+
 		if string(word) == "failure" && namesSetting(rest) {
 			class = 0
 		}

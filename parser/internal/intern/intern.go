@@ -31,6 +31,7 @@ func (c *Shared) string(b []byte) string {
 	if c == nil {
 		return string(b)
 	}
+
 	c.mu.RLock()
 	s, ok := c.Names[string(b)]
 	full := len(c.Names) >= maxCommonNames
@@ -38,15 +39,19 @@ func (c *Shared) string(b []byte) string {
 	if ok {
 		return s
 	}
+
 	s = string(b)
 	if full {
 		return s
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if other, ok := c.Names[s]; ok {
 		return other
 	}
+
 	c.Names[s] = s
 	return s
 }
@@ -101,17 +106,21 @@ func (in *Table) String(b []byte) string {
 	if len(b) > longestName {
 		return string(b)
 	}
+
 	set := in.set(b)
 	for i := range set {
 		if set[i] == string(b) {
 			return set[i]
 		}
 	}
+
 	s := in.Shared.string(b)
-	if in.misses++; in.misses > len(in.names)/2 && len(in.names) < maxNames {
+	in.misses++
+	if in.misses > len(in.names)/2 && len(in.names) < maxNames {
 		in.resize(2 * len(in.names))
 		set = in.set(b)
 	}
+
 	in.insert(s, set)
 	return s
 }
@@ -124,10 +133,12 @@ func hash(b []byte) uint64 {
 		hi, lo := bits.Mul64(h^w, k0)
 		h = hi ^ lo
 	}
+
 	for len(b) > 16 {
 		mix(binary.LittleEndian.Uint64(b))
 		b = b[8:]
 	}
+
 	switch n := len(b); {
 	case n >= 8:
 		mix(binary.LittleEndian.Uint64(b))

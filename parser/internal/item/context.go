@@ -27,7 +27,8 @@ func NewContext() *Context { return &Context{Names: intern.NewTable()} }
 // SetText gives an event its text, unless it has one.
 func (c *Context) SetText(e *raftdiag.Event, value []byte) {
 	if !e.Has(raftdiag.HasText) && len(value) > 0 {
-		if value = value[:min(len(value), 512)]; !ascii.Valid(value) {
+		value = value[:min(len(value), 512)]
+		if !ascii.Valid(value) {
 			value = bytes.ToValidUTF8(value, []byte("?"))
 		}
 		e.Text = c.Names.String(value)
@@ -43,13 +44,16 @@ func (c *Context) Node(v []byte, hex bool) (raftdiag.NodeID, bool) {
 			return raftdiag.NodeID(n), true
 		}
 	}
+
 	if n, ok := ascii.ParseUint(v); ok {
 		return raftdiag.NodeID(n), true
 	}
+
 	letters := inNodePrefix.Span(v, len(v))
 	if n, ok := ascii.ParseUint(v[letters:]); ok && letters > 0 {
 		return freeform.NodeID(n), true // node0 is a node, while a bare 0 means none
 	}
+
 	c.OddNode = append(c.OddNode[:0], v...)
 	return 0, false
 }
@@ -62,6 +66,7 @@ func (c *Context) SetGroup(e *raftdiag.Event, rec *envelope.Record) {
 		e.Group = c.Names.String(rec.Group)
 		return
 	}
+
 	for i := range rec.Fields {
 		switch f := &rec.Fields[i]; string(f.Key) {
 		case "group", "group_id", "groupID", "group-id", "raft_group", "raftGroup", "shard", "shard_id", "shard-id",

@@ -34,11 +34,13 @@ func (p *Reader) ReadLibraryText(rec *envelope.Record, it *item.Item) item.Outco
 			return got
 		}
 	}
+
 	if bytes.IndexByte(s, '"') >= 0 && scan.Mentions(s, `"raftState":"State`) {
 		if got := p.statusJSON(rec, s, it); got != item.NotRaft {
 			return got
 		}
 	}
+
 	got := p.readDescribed(rec, it)
 	if got == item.NotRaft {
 		it.Part, it.Row = item.NoPart, -1
@@ -65,6 +67,7 @@ func (p *Reader) readDescribed(rec *envelope.Record, it *item.Item) item.Outcome
 	if i := bytes.IndexByte(s, '\n'); i >= 0 && IsDescribed(s) {
 		return p.describeLines(rec, s, it)
 	}
+
 	got := p.describeLine(rec, s, it)
 	if got == item.NotRaft {
 		for i := range rec.Fields {
@@ -112,6 +115,7 @@ func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) it
 	var counts [numLists]uint64
 	list, nested := noList, 0
 	first := true
+
 	for len(s) > 0 {
 		line, rest, _ := bytes.Cut(s, []byte("\n"))
 		s = rest
@@ -121,6 +125,7 @@ func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) it
 		if len(line) == 0 || p.describeLine(rec, line, &x) != item.Raft {
 			continue
 		}
+
 		to := it
 		if !first {
 			p.Extra = append(p.Extra, x)
@@ -131,6 +136,7 @@ func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) it
 			it.Line, it.Thread = line, thread
 			first = false
 		}
+
 		switch {
 		case to.Part == item.ReadyHead:
 			ready = to
@@ -153,9 +159,11 @@ func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) it
 			counts[list]++
 		}
 	}
+
 	if first {
 		return item.NotRaft
 	}
+
 	if ready != nil {
 		// The output is complete, so a missing list is empty.
 		e := &ready.Event
@@ -181,6 +189,7 @@ func (p *Reader) describeLine(rec *envelope.Record, s []byte, it *item.Item) ite
 	if got == item.NotRaft {
 		got = p.describedMessage(rec, s, it)
 	}
+
 	if got == item.Raft {
 		e := &it.Event
 		e.Time, e.Writer = rec.Time, rec.Writer
@@ -202,6 +211,7 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 		it.Part, it.Row = part, int64(sec)
 		return item.Raft
 	}
+
 	switch c := s[0]; {
 	case c == ']':
 		if len(s) == 1 {
@@ -221,10 +231,12 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 		if !ascii.HasPrefix(s, "> ") {
 			return item.NotRaft
 		}
+
 		n, w := ascii.ReadUint(s[2:])
 		if w == 0 {
 			return item.NotRaft
 		}
+
 		sec := item.NoSection
 		switch string(s[2+w:]) {
 		case " handling Ready":
@@ -236,6 +248,7 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 		default:
 			return item.NotRaft
 		}
+
 		e.Node = raftdiag.NodeID(n)
 		return is(item.NodeHead, sec)
 	case c == '<':
@@ -284,9 +297,11 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 			return is(item.CommandPart, cmd.sec)
 		}
 	}
+
 	if bytes.IndexByte(s, ':') < 0 {
 		return item.NotRaft
 	}
+
 	if at := bytes.Index(s, mustSync); at >= 0 {
 		rest := s[at+len(mustSync):]
 		if ascii.HasPrefix(rest, "true:") || ascii.HasPrefix(rest, "false:") {
@@ -294,9 +309,11 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 			return is(item.ReadyHead, item.ReadySection)
 		}
 	}
+
 	if at := bytes.Index(s, []byte("Term:")); at > 0 && at < 200 && announcesHardState(s[:at], s[at:]) {
 		return p.describedHard(s[at:], it)
 	}
+
 	if at := bytes.Index(s, []byte(": State")); at > 0 && at < 300 && bytes.Contains(s[at:], []byte(" match=")) {
 		n := at
 		for n > 0 && ascii.IsDigit(s[n-1]) {
@@ -348,10 +365,12 @@ func (p *Reader) describedHard(s []byte, it *item.Item) item.Outcome {
 			e.Commit, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasCommit
 		}
 	}
+
 	if !e.Has(raftdiag.HasTerm | raftdiag.HasCommit) {
 		*e = raftdiag.Event{}
 		return item.NotRaft
 	}
+
 	e.Kind, e.Set = raftdiag.State, e.Set|raftdiag.HasVote
 	it.Part = item.HardState
 	return item.Raft
@@ -366,10 +385,12 @@ func (p *Reader) describedSnapshot(s []byte, it *item.Item) item.Outcome {
 	if w == 0 || !ascii.HasPrefix(rest, " Term:") {
 		return item.NotRaft
 	}
+
 	term, w := ascii.ReadUint(rest[len(" Term:"):])
 	if w == 0 {
 		return item.NotRaft
 	}
+
 	e.Kind, e.Index, e.Term, e.Set = raftdiag.SnapshotReceived, raftdiag.Index(index), raftdiag.Term(term), raftdiag.HasIndex|raftdiag.HasTerm
 	if at := bytes.Index(rest, []byte("ConfState:")); at >= 0 {
 		rest = rest[at:]
@@ -382,6 +403,7 @@ func (p *Reader) describedSnapshot(s []byte, it *item.Item) item.Outcome {
 			e.Config = c
 		}
 	}
+
 	it.Part = item.SnapshotPart
 	return item.Raft
 }
@@ -392,6 +414,7 @@ func (p *Reader) describedEntry(s []byte, it *item.Item) item.Outcome {
 	if !ok {
 		return item.NotRaft
 	}
+
 	e := &it.Event
 	e.Kind, e.Term, e.Index, e.EntryType = raftdiag.EntryCommitted, term, index, kind
 	e.Set = raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasEntryType
@@ -410,11 +433,13 @@ func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.
 	if w == 0 || w >= len(s) || s[w] != '/' {
 		return 0, 0, 0, nil, false
 	}
+
 	i, v := ascii.ReadUint(s[w+1:])
 	rest = s[w+1+v:]
 	if v == 0 || !ascii.HasPrefix(rest, " Entry") {
 		return 0, 0, 0, nil, false
 	}
+
 	rest = rest[1:]
 	n := inEntryType.Span(rest, len(rest))
 	kind, ok = raftdiag.EntryTypeByName(string(rest[:n]))
@@ -427,16 +452,19 @@ func (p *Reader) describedProgress(s []byte, it *item.Item) item.Outcome {
 	if w == 0 || !ascii.HasPrefix(s[w:], ": State") {
 		return item.NotRaft
 	}
+
 	words := bytes.Fields(s[w+2:])
 	state, ok := raftdiag.ProgressStateByName(string(words[0]))
 	if !ok {
 		return item.NotRaft
 	}
+
 	e := &it.Event
 	x := &e.Progress
 	x.Peer, x.State, x.RecentActive = raftdiag.NodeID(peer), state, true
 	e.Set = raftdiag.HasPeer | raftdiag.HasProgressState | raftdiag.HasPaused | raftdiag.HasRecentActive | raftdiag.HasLearner |
 		raftdiag.HasInflight | raftdiag.HasPendingSnapshot
+
 	for _, word := range words[1:] {
 		key, val, _ := bytes.Cut(word, []byte("="))
 		n, width := ascii.ReadUint(val)
@@ -461,10 +489,12 @@ func (p *Reader) describedProgress(s []byte, it *item.Item) item.Outcome {
 			x.Inflight = n
 		}
 	}
+
 	if !e.Has(raftdiag.HasMatch | raftdiag.HasNext) {
 		*e = raftdiag.Event{}
 		return item.NotRaft
 	}
+
 	e.Kind, it.Part = raftdiag.ProgressRow, item.ProgressPart
 	return item.Raft
 }

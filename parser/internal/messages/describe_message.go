@@ -16,6 +16,7 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 	if bytes.IndexByte(s, 'M') < 0 && bytes.IndexByte(s, '{') < 0 {
 		return item.NotRaft
 	}
+
 	from, to, before, rest, ok := p.describedTargets(s, it)
 	if !ok {
 		var got bool
@@ -27,6 +28,7 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 		it.Row = -1
 		return item.NotRaft
 	}
+
 	e := &it.Event
 	it.Part = item.MessagePart
 	way, failed, word := directionOf(before)
@@ -40,19 +42,23 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 			}
 		}
 	}
+
 	switch way {
 	case outward:
 		e.Kind = raftdiag.Sent
 	case inward:
 		e.Kind = raftdiag.Received
 	}
+
 	for _, c := range []byte(word) {
 		it.Row = it.Row&^item.WordingBits | (it.Row>>item.WordingShift*31+int64(c)+1)<<item.WordingShift&item.WordingBits
 	}
+
 	if failed {
 		it.Row |= item.Failing
 		p.setSendFailure(rec, e, before, rest)
 	}
+
 	// A node field that equals the sender or the receiver identifies the logging node.
 	for i := range rec.Fields {
 		switch f := &rec.Fields[i]; string(f.Key) {
@@ -80,12 +86,14 @@ func (p *Reader) setSendFailure(rec *envelope.Record, e *raftdiag.Event, before,
 	if len(text) == 0 {
 		text = bytes.Trim(before, " :;,-")
 	}
+
 	switch e.Kind {
 	case raftdiag.Sent:
 		e.Kind = raftdiag.SendFailed
 	case raftdiag.Received:
 		e.Kind = raftdiag.StepFailed
 	}
+
 	if len(text) > 0 {
 		e.Text, e.Set = p.Names.String(bytes.ToValidUTF8(text[:min(len(text), maxText)], []byte("?"))), e.Set|raftdiag.HasText
 	}
@@ -100,25 +108,30 @@ func (p *Reader) describedTargets(s []byte, it *item.Item) (from, to, before, re
 		if at < 0 {
 			return nil, nil, nil, nil, false
 		}
+
 		at += base
 		base = at + 2
 		n := at
 		for n > 0 && ascii.IsAlnum(s[n-1]) {
 			n--
 		}
+
 		m := base
 		for m < len(s) && ascii.IsAlnum(s[m]) {
 			m++
 		}
+
 		if n == at || m == base || !ascii.HasPrefix(s[m:], " Msg") {
 			continue
 		}
+
 		e := &it.Event
 		a, aThread, ok1 := target(s[n:at])
 		b, bThread, ok2 := target(s[base:m])
 		if !ok1 || !ok2 {
 			continue
 		}
+
 		it.Row = 0
 		if aThread {
 			it.Row |= item.FromThread
@@ -126,6 +139,7 @@ func (p *Reader) describedTargets(s []byte, it *item.Item) (from, to, before, re
 		if bThread {
 			it.Row |= item.ToThread
 		}
+
 		e.From, e.To = a, b
 		e.Set |= raftdiag.HasFrom | raftdiag.HasTo
 		return s[n:at], s[base:m], s[:n], s[m+1:], true
@@ -156,6 +170,7 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 	if e.Type, ok = raftdiag.MessageTypeByName(string(s[:n])); !ok {
 		return nil, false
 	}
+
 	s = s[n+1:]
 	number := func(key string) (uint64, bool) {
 		if !ascii.HasPrefix(s, key) {
@@ -168,12 +183,14 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 		s = s[len(key)+w:]
 		return v, true
 	}
+
 	term, ok1 := number("Term:")
 	logTerm, ok2 := number(" Log:")
 	index, ok3 := number("/")
 	if !ok1 || !ok2 || !ok3 {
 		return nil, false
 	}
+
 	e.Term, e.LogTerm, e.Index = raftdiag.Term(term), raftdiag.Term(logTerm), raftdiag.Index(index)
 	e.Set |= raftdiag.HasType | raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit |
 		raftdiag.HasReject | raftdiag.HasEntries
@@ -184,12 +201,14 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 			break
 		}
 	}
+
 	if ascii.HasPrefix(s, " Rejected") && !e.Reject {
 		e.Reject, s = true, s[len(" Rejected"):]
 	}
 	if commit, ok := number(" Commit:"); ok {
 		e.Commit = raftdiag.Index(commit)
 	}
+
 	number(" Vote:")
 	if ascii.HasPrefix(s, " Entries:[") {
 		s = s[len(" Entries:["):]
@@ -199,6 +218,7 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 		}
 		s = p.listedEntries(s, e, it.Row&(item.ToThread|item.FromThread) != 0)
 	}
+
 	if ascii.HasPrefix(s, " Snapshot: Index:") {
 		var x item.Item
 		if p.describedSnapshot(s[1:], &x) == item.Raft {
@@ -206,6 +226,7 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 		}
 		s = nil
 	}
+
 	if ascii.HasPrefix(s, " Responses:[") {
 		it.Row |= item.ResponsesOpen
 		s = nil
@@ -226,6 +247,7 @@ func (p *Reader) listedEntries(s []byte, e *raftdiag.Event, isLocal bool) []byte
 			e.Entries, e.EntryTerm, e.Set = 0, 0, e.Set&^(raftdiag.HasEntries|raftdiag.HasEntryTerm)
 			return nil
 		}
+
 		e.Entries++
 		e.EntryTerm, e.Set = term, e.Set|raftdiag.HasEntryTerm
 		rest = afterData(rest)
@@ -254,6 +276,7 @@ func afterData(s []byte) []byte {
 		}
 		return nil
 	}
+
 	for i := 0; i < len(s); i++ {
 		switch {
 		case s[i] == ',' && i+2 < len(s) && ascii.IsDigit(s[i+2]):
@@ -303,6 +326,7 @@ func directionOf(before []byte) (way direction, failed bool, by string) {
 			end--
 			continue
 		}
+
 		start := end
 		for start > 0 && ascii.IsLetter(before[start-1]) {
 			// sendMsg is two words.
@@ -311,6 +335,7 @@ func directionOf(before []byte) (way direction, failed bool, by string) {
 			}
 			start--
 		}
+
 		word := strings.ToLower(string(before[start:end]))
 		switch {
 		case way == noDirection && directionWords[word] != noDirection:
@@ -320,6 +345,7 @@ func directionOf(before []byte) (way direction, failed bool, by string) {
 		case way == noDirection && nearest && word == "in":
 			way, by = inward, word
 		}
+
 		failed = failed || failWords[word]
 		nearest = false
 		end = start

@@ -26,15 +26,18 @@ func (p *Reader) readStampedLoop(s, after []byte, env envelope.Kind, it *item.It
 	if n == 0 || end >= len(s) || string(s[n:end]) != string(after) {
 		return false
 	}
+
 	for end+1 < len(s) && s[end] == ' ' {
 		end++
 	}
+
 	extra := len(p.Extra)
 	it.Event.Time = t
 	if p.ReadLoopText(s[end:], it) == item.Raft && !lacksGroup(it.Role) && it.Event.Kind != raftdiag.SendFailed {
 		it.Envelope = env
 		return true
 	}
+
 	*it, p.Extra = item.Item{Line: it.Line, Row: -1}, p.Extra[:extra]
 	return false
 }

@@ -42,6 +42,7 @@ func (p *Reader) readFields(s []byte, e *raftdiag.Event, x *lineExtras) bool {
 				return true
 			}
 		}
+
 		key, val, rest := scan.CutPair(s)
 		if key == nil {
 			return true
@@ -77,19 +78,24 @@ func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 		default:
 			return 0
 		}
+
 		num, w := ascii.ReadUint(s[i:])
 		if w == 0 {
 			return 0
 		}
 		n[k], i = num, i+w
 	}
+
 	const end = " })"
 	if !ascii.HasPrefix(s[i:], end) {
 		return 0
 	}
-	if i += len(end); !endsValue(s, i) {
+
+	i += len(end)
+	if !endsValue(s, i) {
 		return 0
 	}
+
 	e.Term, e.Vote, e.Commit = raftdiag.Term(n[0]), raftdiag.NodeID(n[1]), raftdiag.Index(n[2])
 	e.Set |= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit
 	return i
@@ -121,6 +127,7 @@ func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bo
 	if len(v) > 0 && !ascii.IsDigit(v[0]) {
 		v = scan.BareValue(v)
 	}
+
 	may := scan.KindFields[e.Kind&63]
 	if scan.IsPlaceholder(v) {
 		switch string(key) {
@@ -131,6 +138,7 @@ func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bo
 		}
 		return true
 	}
+
 	switch string(key) {
 	case "type", "msg_type":
 		if may.Has(raftdiag.HasEntryType) {

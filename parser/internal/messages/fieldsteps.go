@@ -65,22 +65,28 @@ func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 		for t != nil && !t.fits(b) {
 			t = t.other
 		}
+
 		if t == nil {
 			break
 		}
+
 		j, num := i+int(t.size), uint64(0)
 		switch t.form {
 		case numberStep, someStep:
 			v, n := t.size&(2*longestStep-1), 1
-			if num = uint64(b[v] - '0'); b[v+1]-'0' <= 9 {
+			num = uint64(b[v] - '0')
+			if b[v+1]-'0' <= 9 {
 				num, n = ascii.EightDigits(binary.LittleEndian.Uint64(b[v:]))
 				if n == 8 && j < len(s) {
 					num, n = ascii.ReadUint(s[j:])
 				}
 			}
-			if j += n; b[v]-'0' > 9 || n == 0 || n > maxDigits {
+
+			j += n
+			if b[v]-'0' > 9 || n == 0 || n > maxDigits {
 				return s[i:], at
 			}
+
 			if t.form == someStep {
 				if j >= len(s) || s[j] != ')' {
 					return s[i:], at
@@ -88,16 +94,20 @@ func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 				j++
 			}
 		case stateStep:
-			if j = hardStateAt(s, j, e); j == 0 {
+			j = hardStateAt(s, j, e)
+			if j == 0 {
 				return s[i:], at
 			}
 		}
+
 		if !endsValue(s, j) {
 			return s[i:], at
 		}
+
 		if t.bit != 0 {
 			e.Set |= t.bit
-			if field := unsafe.Add(unsafe.Pointer(e), t.offset); t.form == wordStep {
+			field := unsafe.Add(unsafe.Pointer(e), t.offset)
+			if t.form == wordStep {
 				*(*uint8)(field) = t.value
 			} else {
 				*(*uint64)(field) = num
@@ -115,25 +125,31 @@ const maxDigits = 18
 // next step.
 func (p *Reader) learnStep(at **step, kind raftdiag.Kind, s, key, val []byte, n int) **step {
 	w := &p.stepRoots[kind&63]
-	if w.tries++; w.tries > maxTries || p.steps == maxSteps {
+	w.tries++
+	if w.tries > maxTries || p.steps == maxSteps {
 		return &w.resume
 	}
+
 	t, ok := p.stepOf(kind, s, key, val, n)
 	if !ok {
 		return &w.resume
 	}
+
 	longer, others := at, 0 // longer texts come first, since a shorter one may be their prefix
 	for o := *at; o != nil; o = o.other {
 		if o.word == t.word && o.mask == t.mask && o.form == t.form {
 			return &o.next
 		}
-		if others++; o.size >= t.size {
+		others++
+		if o.size >= t.size {
 			longer = &o.other
 		}
 	}
+
 	if others == maxAlternatives {
 		return &w.resume
 	}
+
 	p.steps++
 	added := t
 	added.other = *longer
@@ -153,6 +169,7 @@ func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 	if !endsValue(s, n) || bytes.IndexByte(s, '=') != sign {
 		return t, false // another = may come before it in another line
 	}
+
 	size, probe := sign+1, val
 	switch {
 	case string(key) == "hard_state" && ascii.HasPrefix(val, "Some(HardState { "):
@@ -164,6 +181,7 @@ func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 		t.form, probe = someStep, someNumber
 		size += len("Some(")
 	}
+
 	e, ok := p.eventWithField(kind, key, probe)
 	if ok && t.form == numberStep && events.FieldLayout(e.Set).Narrow { // an enum written as a number
 		t.form, size = wordStep, n
@@ -173,11 +191,13 @@ func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 		isRecognised := e.Set != 0 || scan.IsPlaceholder(val)
 		ok = ok && isIdentifier(val) && isRecognised
 	}
+
 	field := events.FieldLayout(e.Set)
 	isStorable := e.Set == 0 || field.Known && field.Narrow == (t.form == wordStep)
 	if !ok || bits.OnesCount64(uint64(e.Set)) > 1 || !isStorable {
 		return t, false
 	}
+
 	t.bit, t.offset = e.Set, field.Offset
 	if field.Narrow {
 		t.value = *(*uint8)(unsafe.Add(unsafe.Pointer(&e), field.Offset))
@@ -201,13 +221,16 @@ func (t *step) setText(text []byte) bool {
 	if len(text) > longestStep {
 		return false
 	}
+
 	var word, mask [longestStep]byte
 	for i := range copy(word[:], text) {
 		mask[i] = 0xff
 	}
+
 	for i := range t.word {
 		t.word[i], t.mask[i] = binary.LittleEndian.Uint64(word[8*i:]), binary.LittleEndian.Uint64(mask[8*i:])
 	}
+
 	t.size = uint8(len(text))
 	return true
 }

@@ -16,6 +16,7 @@ func (p *Reader) groupName(s []byte) (name string, rest []byte, ok bool) {
 			return known.name, pastName(s, n), true
 		}
 	}
+
 	name, rest, ok = p.anyGroupName(s)
 	if n > 0 && ok && name == string(s[:n]) && len(rest) == len(pastName(s, n)) {
 		*p.groups.slot(words) = knownGroup{words, name}
@@ -34,14 +35,17 @@ func (p *Reader) anyGroupName(s []byte) (name string, rest []byte, ok bool) {
 	if ascii.IsQuote(ascii.At(s, 0)) {
 		s = s[1:]
 	}
+
 	n := 0
 	for n < len(s) && s[n] > ' ' && !endsName[s[n]] {
 		n++
 	}
+
 	rest = s[n:]
 	for n > 0 && trailsName[s[n-1]] {
 		n--
 	}
+
 	if n == 0 || n > 255 || cannotOpenName[s[0]] {
 		return "", rest, false
 	}
@@ -75,6 +79,7 @@ func nameIn(s []byte) (w nameWords, n int) {
 	if cap(s) < 24 {
 		return w, 0
 	}
+
 	all := s[:24] // the first delimiter may be the end of the line
 	w.x, w.y, w.z = binary.LittleEndian.Uint64(all), binary.LittleEndian.Uint64(all[8:]), binary.LittleEndian.Uint64(all[16:])
 	n = bits.TrailingZeros32(nameEnds(w.x) | nameEnds(w.y)<<8 | nameEnds(w.z)<<16 | 1<<24)
@@ -82,6 +87,7 @@ func nameIn(s []byte) (w nameWords, n int) {
 	if isInnerColon || n == 24 || n > len(s) {
 		return w, 0
 	}
+
 	m := &nameMasks[n]
 	return nameWords{w.x & m[0], w.y & m[1], w.z & m[2]}, n
 }

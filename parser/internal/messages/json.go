@@ -29,6 +29,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 	var writer string
 	rank, hasCaller := 0, false
 	var walk func(k string, v *gjson.Result, level int)
+
 	walk = func(k string, v *gjson.Result, level int) {
 		switch k {
 		case "caller":
@@ -74,6 +75,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 			}
 		}
 	}
+
 	members, ok := p.envelopes.ParseMembers(s)
 	if ok {
 		for i := range members {
@@ -89,6 +91,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 			return true
 		})
 	}
+
 	if message == "" {
 		return item.NotRaft
 	}
@@ -101,6 +104,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 	if message[0] == '{' { // a whole record
 		p.words = p.words[:0]
 	}
+
 	if strings.IndexByte(message, '=') >= 0 {
 		// The message has its own key=value pairs, so keep only the node_id field.
 		at := bytes.Index(p.words, []byte(" node_id="))
@@ -114,15 +118,18 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 			p.words = append(p.words[:0], words...)
 		}
 	}
+
 	text := ascii.WithSpareCapacity(append(append(p.inner[depth][:0], message...), p.words...))
 	p.inner[depth] = text
 	for len(text) > len(p.words) && text[len(text)-len(p.words)-1] == '\n' { // docker keeps the newline
 		at := len(text) - len(p.words) - 1
 		text = append(text[:at], text[at+1:]...)
 	}
+
 	if i := bytes.IndexByte(text, '\n'); i >= 0 {
 		text = text[:i]
 	}
+
 	got := p.readLoopLine(text, it, depth+1)
 	if got == item.Raft {
 		it.Envelope = envelope.JSON

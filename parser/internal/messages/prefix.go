@@ -22,18 +22,23 @@ func (p *Reader) readPrefix(s []byte, it *item.Item, rec *envelope.Record) {
 			return
 		}
 	}
+
 	p.Clock.Yearless = guessed
 	if it.Event.Time != raftdiag.NoStamp || len(words) == 0 || !bytes.HasSuffix(s, words) {
 		return
 	}
+
 	head := s[:len(s)-len(words)]
 	f, ok := p.Clock.Find(head, 0)
 	if !ok || f.Guess == stamp.DayGuessed {
 		return
 	}
-	if it.Event.Time, it.Guess = f.Time, f.Guess; f.Guess != stamp.Exact {
+
+	it.Event.Time, it.Guess = f.Time, f.Guess
+	if f.Guess != stamp.Exact {
 		p.Clock.Yearless++
 	}
+
 	isCacheable := f.From > 0 && it.Event.Writer == "" && it.Thread == 0
 	if t, n := p.Clock.Read(head[f.From:]); n > 0 && t == f.Time && isCacheable {
 		p.around.before = append(p.around.before[:0], head[:f.From]...)

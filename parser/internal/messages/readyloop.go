@@ -20,6 +20,7 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 	if len(s) < 8 {
 		return item.NotRaft
 	}
+
 	switch s[0] {
 	case 'r':
 		if ascii.HasPrefix(s, "ready") {
@@ -202,6 +203,7 @@ func (p *Reader) finish(it *item.Item, x *lineExtras) {
 	if it.Event.Group != "" {
 		return
 	}
+
 	switch {
 	case len(x.group) > 0:
 		it.Event.Group = p.Names.String(x.group)
@@ -230,11 +232,13 @@ func (p *Reader) readGroupFields(s []byte, it *item.Item, k raftdiag.Kind, need 
 	if e.Group, s, ok = p.groupName(s); !ok {
 		return item.Unreadable
 	}
+
 	e.Kind = k
 	var x lineExtras
 	if !p.readFields(s, e, &x) || need != 0 && e.Set&need == 0 {
 		return item.Unreadable
 	}
+
 	p.finish(it, &x)
 	return item.Raft
 }
@@ -260,6 +264,7 @@ func (p *Reader) readRow(s []byte, closing byte, it *item.Item, k raftdiag.Kind,
 	if w == 0 {
 		return item.NotRaft
 	}
+
 	s = s[w:]
 	if closing != 0 {
 		if len(s) == 0 || s[0] != closing {
@@ -267,9 +272,11 @@ func (p *Reader) readRow(s []byte, closing byte, it *item.Item, k raftdiag.Kind,
 		}
 		s = s[1:]
 	}
+
 	if len(s) == 0 || s[0] != ':' || bytes.IndexByte(s, '=') < 0 {
 		return item.NotRaft
 	}
+
 	it.Role, it.Row = r, int64(n&(1<<31-1))
 	e := &it.Event
 	e.Kind = k
@@ -277,6 +284,7 @@ func (p *Reader) readRow(s []byte, closing byte, it *item.Item, k raftdiag.Kind,
 	if !p.readFields(s[1:], e, &x) || e.Set == 0 {
 		return item.Unreadable
 	}
+
 	p.finish(it, &x)
 	return item.Raft
 }

@@ -21,11 +21,13 @@ func (p *Reader) readStop(s []byte, it *item.Item) item.Outcome {
 			return item.Unreadable
 		}
 	}
+
 	if at := bytes.Index(what, []byte(" node ")); at >= 0 {
 		if n, w := ascii.ReadUint(what[at+len(" node "):]); w > 0 {
 			e.Node = raftdiag.NodeID(n)
 		}
 	}
+
 	p.setTrimmedText(it, withoutRemark(why))
 	return item.Raft
 }
@@ -37,11 +39,14 @@ func (p *Reader) readReplicaStart(s []byte, it *item.Item) item.Outcome {
 	if got := p.readGroupFields(s, it, raftdiag.Booted, 0); got != item.Raft || at < 0 {
 		return got
 	}
+
 	c := scan.Config(s[at:])
 	if c == nil && ascii.HasPrefix(s[at:], "ConfState { voters: []") {
 		c = &raftdiag.Config{} // bootstrapped without voters
 	}
-	if e := &it.Event; c != nil {
+
+	e := &it.Event
+	if c != nil {
 		e.Config, e.Set = c, e.Set|raftdiag.HasConfig
 	}
 	return item.Raft
@@ -75,9 +80,11 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 	default:
 		return item.NotRaft
 	}
+
 	if at := bytes.Index(text, []byte(" stacktrace=")); at > 0 { // zap logs the stack trace as a field
 		text = text[:at]
 	}
+
 	e := &it.Event
 	e.Kind, it.Role = raftdiag.Panicked, item.PanicPart
 	p.setTrimmedText(it, text)
@@ -86,11 +93,13 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 		if at < 0 {
 			continue
 		}
+
 		rest := s[at+len(opening):]
 		n, w := ascii.ReadUint(rest)
 		if w == 0 || !bytes.Contains(rest[w:], []byte("out of range")) {
 			break
 		}
+
 		e.Commit, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasCommit
 		for _, last := range [...]string{"lastIndex(", "last_index ", ", "} { // state.commit 9 is out of range [3, 7]
 			if at := bytes.Index(rest, []byte(last)); at >= 0 {
@@ -101,6 +110,7 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 			}
 		}
 	}
+
 	if (ascii.HasPrefix(s, "tocommit(") || ascii.HasPrefix(s, "to_commit ")) && !e.Has(raftdiag.HasCommit) {
 		return item.NotRaft
 	}
@@ -119,6 +129,7 @@ func (p *Reader) readBoot(s []byte, it *item.Item) item.Outcome {
 			e.Node = raftdiag.NodeID(n)
 		}
 	}
+
 	for _, f := range [...]struct {
 		key string
 		bit raftdiag.Field
@@ -138,9 +149,11 @@ func (p *Reader) readBoot(s []byte, it *item.Item) item.Outcome {
 			}
 		}
 	}
+
 	if !e.Has(raftdiag.HasTerm) {
 		return item.NotRaft
 	}
+
 	if at := bytes.Index(s, []byte("peers: [")); at >= 0 {
 		if voters := scan.IDList(s[at+len("peers: "):], true); len(voters) > 0 {
 			e.Config, e.Set = &raftdiag.Config{Voters: voters}, e.Set|raftdiag.HasConfig

@@ -21,6 +21,7 @@ func (p *Reader) readCommitted(s []byte, it *item.Item) item.Outcome {
 	if !p.readFields(s, e, &x) {
 		return item.Unreadable
 	}
+
 	p.finish(it, &x)
 	if e.Group == "" && e.Set == 0 {
 		return item.Unreadable
@@ -35,10 +36,12 @@ func (p *Reader) readProposing(s []byte, it *item.Item) item.Outcome {
 	if w == 0 || !ascii.HasPrefix(s[w:], " bytes to ") {
 		return item.Unreadable
 	}
+
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[w+len(" bytes to "):]); !ok {
 		return item.Unreadable
 	}
+
 	e.Kind, e.Size, e.Set = raftdiag.Proposing, n, raftdiag.HasSize
 	return item.Raft
 }
@@ -50,6 +53,7 @@ func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.
 	if w == 0 {
 		return item.Unreadable
 	}
+
 	at := bytes.Index(s[w:], []byte(before))
 	if at < 0 {
 		if k != raftdiag.Applied || w == len(s) {
@@ -64,6 +68,7 @@ func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.
 		}
 		s, w = rest, 0
 	}
+
 	e.Kind, e.Index, e.Set = k, raftdiag.Index(n), raftdiag.HasIndex
 	switch k {
 	case raftdiag.ApplyFailed:
@@ -83,11 +88,13 @@ func (p *Reader) readEntryCommitted(s []byte, it *item.Item) item.Outcome {
 	if w == 0 || !ascii.HasPrefix(s[w:], " committed on ") {
 		return item.NotRaft
 	}
+
 	e := &it.Event
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[w+len(" committed on "):]); !ok {
 		return item.Unreadable
 	}
+
 	e.Kind, e.Index, e.Set = raftdiag.Replied, raftdiag.Index(n), raftdiag.HasIndex
 	return item.Raft
 }
@@ -100,15 +107,18 @@ func (p *Reader) readRefusedProposal(s []byte, it *item.Item) item.Outcome {
 	if !startsWord || at > 40 {
 		return item.NotRaft
 	}
+
 	if what := s[:at]; ascii.HasPrefix(what, "entry of ") {
 		if n, w := ascii.ReadUint(what[len("entry of "):]); w > 0 {
 			e.Size, e.Set = n, raftdiag.HasSize
 		}
 	}
+
 	var ok bool
 	if e.Group, s, ok = p.groupName(s[at+len("to "):]); !ok {
 		return item.Unreadable
 	}
+
 	e.Kind = raftdiag.ProposalDropped
 	p.setTrimmedText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
 	return item.Raft
@@ -122,11 +132,13 @@ func (p *Reader) readProposalTimeout(s []byte, it *item.Item) item.Outcome {
 	if at < 0 || at > 40 {
 		return item.NotRaft
 	}
+
 	if after := bytes.Index(s[:at], []byte(" after ")); after >= 0 {
 		if d, ok := durationAt(s[after+len(" after "):]); ok {
 			e.Duration, e.Set = d, raftdiag.HasDuration
 		}
 	}
+
 	s = s[at+len("waiting for entry "):]
 	if n, w := ascii.ReadUint(s); w > 0 {
 		e.Index, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasIndex
@@ -135,10 +147,12 @@ func (p *Reader) readProposalTimeout(s []byte, it *item.Item) item.Outcome {
 	if !ascii.HasPrefix(s, "to commit on ") {
 		return item.NotRaft
 	}
+
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[len("to commit on "):]); !ok {
 		return item.Unreadable
 	}
+
 	e.Kind = raftdiag.ProposalTimedOut
 	return item.Raft
 }
@@ -150,11 +164,13 @@ func (p *Reader) readPersistFailure(s []byte, it *item.Item) item.Outcome {
 	if at < 0 || at > 60 {
 		return item.NotRaft
 	}
+
 	rest := s[at+len(" for "):]
 	var ok bool
 	if e.Group, rest, ok = p.groupName(rest); !ok {
 		return item.Unreadable
 	}
+
 	e.Kind = raftdiag.StorageFailed
 	p.setTrimmedText(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
 	return item.Raft

@@ -19,6 +19,7 @@ func (p *Reader) readReady(s []byte, it *item.Item) item.Outcome {
 	default:
 		return item.NotRaft
 	}
+
 	switch {
 	case ascii.HasPrefix(s, "HAS_READY for "):
 		return p.readGroupFields(s[len("HAS_READY for "):], it, raftdiag.State,
@@ -40,6 +41,7 @@ func (p *Reader) readPeerRow(s []byte, it *item.Item) item.Outcome {
 	if w == 0 || w == len(s) || s[w] != ':' {
 		return item.NotRaft
 	}
+
 	e := &it.Event
 	e.Kind, it.Role = raftdiag.ProgressRow, item.ProgressRow
 	e.Peer, e.Set = raftdiag.NodeID(n), raftdiag.HasPeer
@@ -50,6 +52,7 @@ func (p *Reader) readPeerRow(s []byte, it *item.Item) item.Outcome {
 	if e.Set == raftdiag.HasPeer {
 		return item.NotRaft
 	}
+
 	p.finish(it, &x)
 	return item.Raft
 }
@@ -65,6 +68,7 @@ func (p *Reader) readTransition(s []byte, it *item.Item) item.Outcome {
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
 			return item.Unreadable
 		}
+
 		from, to, ok := arrow(s)
 		if !ok {
 			return item.Unreadable
@@ -77,9 +81,11 @@ func (p *Reader) readTransition(s []byte, it *item.Item) item.Outcome {
 		}
 		s = to
 	}
+
 	if !p.readFields(s, e, &x) || e.Set == 0 {
 		return item.Unreadable
 	}
+
 	p.finish(it, &x)
 	return item.Raft
 }
@@ -95,6 +101,7 @@ func (p *Reader) readBecameLeader(s []byte, it *item.Item) item.Outcome {
 	if !p.readFields(s, e, &x) {
 		return item.Unreadable
 	}
+
 	e.Role, e.Set = raftdiag.Leader, e.Set|raftdiag.HasRole
 	p.finish(it, &x)
 	if e.Group == "" {
@@ -111,20 +118,24 @@ func (p *Reader) readLeaderChange(s []byte, it *item.Item) item.Outcome {
 	if !ok {
 		return item.Unreadable
 	}
+
 	_, to, ok := arrow(s)
 	if !ok {
 		return item.Unreadable
 	}
+
 	w := scan.BareValue(firstWord(to))
 	if n, ok := ascii.ParseUint(w); ok {
 		e.Lead, e.Set = raftdiag.NodeID(n), raftdiag.HasLead
 	} else if string(w) == "None" || string(w) == "none" {
 		e.Lead, e.Set = 0, raftdiag.HasLead
 	}
+
 	var x lineExtras
 	if !p.readFields(to, e, &x) || e.Set == 0 {
 		return item.Unreadable
 	}
+
 	p.finish(it, &x)
 	if e.Group == "" {
 		it.Role = item.OnlyGroup
@@ -157,7 +168,8 @@ func lastWord(s []byte) []byte {
 // readVoterIDs reads "G: [1, 2, 3]". The list may be empty.
 func (p *Reader) readVoterIDs(s []byte, it *item.Item) item.Outcome {
 	group, list, ok := p.groupName(s)
-	if list = bytes.TrimLeft(list, ": "); !ok || !ascii.HasPrefix(list, "[") || bytes.IndexByte(list, ']') < 0 {
+	list = bytes.TrimLeft(list, ": ")
+	if !ok || !ascii.HasPrefix(list, "[") || bytes.IndexByte(list, ']') < 0 {
 		return item.Unreadable
 	}
 	e := &it.Event
@@ -179,32 +191,39 @@ func (p *Reader) readConfigChange(s []byte, it *item.Item) item.Outcome {
 		if w+1 != at || s[w] != ' ' {
 			self, w = 0, 0
 		}
+
 		if bytes.Contains(s[at:], []byte("voters=(")) {
 			c = scan.EtcdVoters(s[at:], self)
 		} else {
 			c = scan.Config(s[at:])
 		}
+
 		if c == nil || len(c.Voters) == 0 {
 			return item.NotRaft
 		}
+
 		e.Kind, e.Config, e.Set, it.Role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, item.OnlyGroup
 		if w > 0 {
 			e.Node = raftdiag.NodeID(self)
 		}
 		return item.Raft
 	}
+
 	at := bytes.Index(s, []byte("ConfState { voters: ["))
 	if at < 0 || bytes.Contains(s[:at], []byte("napshot")) {
 		return item.NotRaft
 	}
+
 	before := bytes.ToLower(s[:at])
 	if !bytes.Contains(before, []byte("conf")) {
 		return item.NotRaft
 	}
+
 	c := scan.Config(s[at:])
 	if c == nil {
 		return item.NotRaft
 	}
+
 	e.Kind, e.Config, e.Set, it.Role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, item.OnlyGroup
 	if i := bytes.LastIndex(s[:at], []byte(" for ")); i >= 0 {
 		if g, _, ok := p.groupName(s[i+len(" for "):]); ok && bytes.IndexByte([]byte(g), '-') > 0 {

@@ -32,21 +32,26 @@ func (p *Reader) readSending(s []byte, it *item.Item) item.Outcome {
 			return p.readLoopMessage(rest, it, raftdiag.HandedOver)
 		}
 	}
+
 	if ascii.HasPrefix(s, "Raft message") {
 		return p.readStructured(s, it, raftdiag.HandedOver)
 	}
+
 	n, w := ascii.ReadUint(s)
 	if w == 0 || !ascii.HasPrefix(s[w:], " message") {
 		return item.NotRaft
 	}
+
 	at := bytes.Index(s[w:], forWord)
 	if at < 0 || !bytes.Contains(s[w:w+at], toPeer) {
 		return item.NotRaft
 	}
+
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[w+at+len(" for "):]); !ok {
 		return item.Unreadable
 	}
+
 	e.Kind, e.Count, e.Set = raftdiag.HandedOver, n, raftdiag.HasCount
 	return item.Raft
 }
@@ -61,6 +66,7 @@ func (p *Reader) readStructured(s []byte, it *item.Item, k raftdiag.Kind) item.O
 	if !p.readFields(s, &it.Event, &x) {
 		return item.Unreadable
 	}
+
 	p.finish(it, &x)
 	if it.Event.Set == 0 {
 		return item.NotRaft
@@ -77,10 +83,12 @@ func (p *Reader) readRPCFailure(s []byte, it *item.Item) item.Outcome {
 	if !p.readFields(s, &it.Event, &x) {
 		return item.Unreadable
 	}
+
 	p.finish(it, &x)
 	if it.Event.Group == "" {
 		it.Role = item.Groupless
 	}
+
 	p.setTrimmedText(it, withoutRemark(s))
 	return item.Raft
 }
@@ -92,6 +100,7 @@ func (p *Reader) readSendFailure(s []byte, it *item.Item) item.Outcome {
 	if at < 0 || at > 40 || !bytes.Contains(rest[:at], []byte("essage")) {
 		return item.NotRaft
 	}
+
 	rest = rest[at+len(" to "):]
 	switch {
 	case ascii.HasPrefix(rest, "peer "):
@@ -101,10 +110,12 @@ func (p *Reader) readSendFailure(s []byte, it *item.Item) item.Outcome {
 	default:
 		return item.NotRaft
 	}
+
 	n, w := ascii.ReadUint(rest)
 	if w == 0 {
 		return item.Unreadable
 	}
+
 	e := &it.Event
 	e.Kind, e.Peer, e.Set = raftdiag.SendFailed, raftdiag.NodeID(n), raftdiag.HasPeer
 	rest = rest[w:]
@@ -114,6 +125,7 @@ func (p *Reader) readSendFailure(s []byte, it *item.Item) item.Outcome {
 			e.Group, rest, it.Role = g, after, item.Plain
 		}
 	}
+
 	p.setTrimmedText(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
 	return item.Raft
 }
@@ -123,6 +135,7 @@ func (p *Reader) readCannotSend(s []byte, it *item.Item) item.Outcome {
 	if w == 0 || !ascii.HasPrefix(s[len("Cannot send ")+w:], " message") {
 		return item.NotRaft
 	}
+
 	e := &it.Event
 	e.Kind, e.Count, e.Set = raftdiag.SendFailed, n, raftdiag.HasCount
 	it.Role = item.Groupless
@@ -135,6 +148,7 @@ func (p *Reader) readCannotSend(s []byte, it *item.Item) item.Outcome {
 			e.Group, it.Role = g, item.Plain
 		}
 	}
+
 	p.setTrimmedText(it, withoutRemark(s))
 	return item.Raft
 }
@@ -154,6 +168,7 @@ func (p *Reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
 	default:
 		return item.NotRaft
 	}
+
 	it.Role = item.Groupless
 	at := bytes.Index(s, []byte(" to peer "))
 	if at < 0 {
@@ -162,11 +177,13 @@ func (p *Reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
 	if t, ok := scan.MessageType(scan.BareValue(s[:max(at, 0)])); ok && at > 0 {
 		e.Type, e.Set = t, raftdiag.HasType
 	}
+
 	s = s[at+len(" to peer "):]
 	n, w := ascii.ReadUint(s)
 	if w == 0 {
 		return item.Unreadable
 	}
+
 	e.Peer, e.Set = raftdiag.NodeID(n), e.Set|raftdiag.HasPeer
 	s = s[w:]
 	if lost {
@@ -190,6 +207,7 @@ func (p *Reader) readStepFailure(s []byte, it *item.Item) item.Outcome {
 			it.Event.Group, it.Role = g, item.Plain
 		}
 	}
+
 	p.setTrimmedText(it, withoutRemark(s))
 	return item.Raft
 }

@@ -34,9 +34,11 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 		for len(s) > 0 && (ascii.IsBlank(s[0]) || s[0] == 0) {
 			s = s[1:]
 		}
+
 		if len(s) < 8 {
 			return item.NotRaft
 		}
+
 		c := s[0]
 		switch {
 		case ascii.IsDigit(c):
@@ -52,6 +54,7 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 				}
 				continue
 			}
+
 			// A line number from grep -n, without a file name.
 			if n := envelope.ReadLineNumber(s); n > 0 {
 				s = s[n:]
@@ -106,10 +109,12 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 			it.Event.Writer = p.Names.String(bytes.TrimSpace(s[4 : len(s)-4]))
 			return item.Raft
 		}
+
 		if got := p.ReadLoopText(s, it); got != item.NotRaft {
 			p.markLogged(it, logged)
 			return got
 		}
+
 		if c >= 'A' && c <= 'Z' {
 			if n := envelope.ReadLevel(s); n > 0 {
 				if len(bytes.TrimLeft(head, " \t\x00")) != len(s) {
@@ -122,18 +127,21 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 				continue
 			}
 		}
+
 		if c == 't' && !logged {
 			if n := readTimeKey(s); n > 0 { // time=2024-05-06T10:11:12Z level=INFO msg="..."
 				s = s[n:]
 				continue
 			}
 		}
+
 		if logged {
 			if n := p.envelopes.ReadCollectorHead(s, &it.Event.Writer); n > 0 {
 				s = s[n:]
 				continue
 			}
 		}
+
 		if n := p.envelopes.ReadWriterPrefix(s, &it.Event.Writer, logged); n > 0 {
 			s = s[n:]
 			continue
@@ -155,6 +163,7 @@ func (p *Reader) readAfterLevel(s []byte, it *item.Item, depth int, head []byte)
 	for len(s) > 0 && (ascii.IsBlank(s[0]) || s[0] == ']') {
 		s = s[1:]
 	}
+
 	if ascii.HasPrefix(s, "ThreadId(") {
 		head = nil
 		if n, w := ascii.ReadUint(s[len("ThreadId("):]); w > 0 {
@@ -162,9 +171,11 @@ func (p *Reader) readAfterLevel(s []byte, it *item.Item, depth int, head []byte)
 			s = bytes.TrimLeft(s[len("ThreadId(")+w:], ") ")
 		}
 	}
+
 	if len(s) > 0 && s[0] == '{' {
 		return p.readObject(s, it, depth)
 	}
+
 	if n := len(p.target); n > 0 && len(s) > n && string(s[:n]) == string(p.target) {
 		if got := p.ReadLoopText(s[n:], it); got != item.NotRaft {
 			it.Envelope = envelope.Tracing
@@ -175,10 +186,12 @@ func (p *Reader) readAfterLevel(s []byte, it *item.Item, depth int, head []byte)
 		}
 		return p.searchLoopText(s, it, true, depth)
 	}
+
 	if got := p.ReadLoopText(s, it); got != item.NotRaft {
 		p.markLogged(it, true)
 		return got
 	}
+
 	got := p.searchLoopText(s, it, true, depth)
 	if got == item.Raft && it.Event.Node == 0 {
 		it.Event.Node = nodeOfSpan(s)
@@ -216,6 +229,7 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 		if i < 0 || i+1 >= len(rest) {
 			break
 		}
+
 		rest = rest[i+1:]
 		if rest[0] != ' ' {
 			continue
@@ -223,10 +237,12 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 		if it.Thread == 0 && i > 10 {
 			it.Thread = threadIn(s[:len(s)-len(rest)])
 		}
+
 		text := rest
 		for len(text) > 0 && text[0] == ' ' {
 			text = text[1:]
 		}
+
 		switch got := p.ReadLoopText(text, it); {
 		case got == item.Raft, got == item.Unreadable && logged:
 			p.wordsAt = text
@@ -248,16 +264,20 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 			p.reset(it)
 		}
 	}
+
 	for i := 0; i+12 < len(s) && i < maxSearchBytes; i++ {
 		for !breaks[s[i]] && i+1 < len(s) {
 			i++
 		}
+
 		if i+12 >= len(s) || i >= maxSearchBytes {
 			break
 		}
+
 		for i+2 < len(s) && s[i+1] == ' ' {
 			i++
 		}
+
 		next := s[i+1]
 		if !envelope.OpensLoopText[next] {
 			if next == '{' && ascii.IsBlank(s[i]) && depth < 3 && looksLikeEvent(s[i+1:]) {
@@ -265,6 +285,7 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 			}
 			continue
 		}
+
 		got := p.ReadLoopText(s[i+1:], it)
 		if got == item.Raft && it.Role != item.Groupless && it.Role != item.PanicPart {
 			p.wordsAt = s[i+1:]
@@ -273,11 +294,13 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 		}
 		p.reset(it)
 	}
+
 	if events.MayBeText(s[:min(len(s), maxSearchBytes)]) {
 		if got := p.events.ReadText(s, it); got != item.NotRaft {
 			return got
 		}
 	}
+
 	if head := s[:min(len(s), maxSearchBytes)]; bytes.IndexByte(head, 'f') >= 0 && bytes.Contains(head, []byte("onf")) {
 		if got := p.readConfigChange(s, it); got == item.Raft {
 			p.markLogged(it, logged)

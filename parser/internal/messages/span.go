@@ -19,6 +19,7 @@ func nodeOfSpan(s []byte) raftdiag.NodeID {
 	if open < 0 {
 		return 0
 	}
+
 	isNode := false // in the other spans, a plain id may be the group's
 	switch string(s[:open]) {
 	case "node", "raft_node":
@@ -27,6 +28,7 @@ func nodeOfSpan(s []byte) raftdiag.NodeID {
 	default:
 		return 0
 	}
+
 	fields, _, isSpan := bytes.Cut(s[open+1:], []byte("}:"))
 	for isSpan && len(fields) > 0 {
 		var key, value []byte

@@ -22,21 +22,26 @@ import (
 func (p *Reader) printedMessage(s []byte, it *item.Item) (before, after []byte, ok bool) {
 	at := -1
 	for _, opening := range [...]string{"{Type:Msg", "type:Msg"} {
-		if at = bytes.Index(s, []byte(opening)); at >= 0 {
+		at = bytes.Index(s, []byte(opening))
+		if at >= 0 {
 			break
 		}
 	}
+
 	if at < 0 {
 		return p.messageJSON(s, it)
 	}
+
 	e := &it.Event
 	braced := s[at] == '{'
+
 	// Missing fields are zero: String omits them, and %+v prints all.
 	e.Set = raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasReject | raftdiag.HasEntries
 	rest := s[at:]
 	if braced {
 		rest = rest[1:]
 	}
+
 	before = s[:at]
 	for len(rest) > 0 {
 		rest = bytes.TrimLeft(rest, " ")
@@ -44,13 +49,16 @@ func (p *Reader) printedMessage(s []byte, it *item.Item) (before, after []byte, 
 			rest = rest[1:]
 			break
 		}
+
 		n := 0
 		for n < len(rest) && ascii.IsLetter(rest[n]) {
 			n++
 		}
+
 		if n == 0 || n >= len(rest) || rest[n] != ':' {
 			break
 		}
+
 		key := strings.ToLower(string(rest[:n]))
 		val := rest[n+1:]
 		end, whole := valueEnd(val)
@@ -61,13 +69,16 @@ func (p *Reader) printedMessage(s []byte, it *item.Item) (before, after []byte, 
 			rest = nil
 			break
 		}
+
 		p.printedField(e, key, val[:end], braced)
 		rest = val[end:]
 	}
+
 	if !e.Has(raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo) {
 		*e = raftdiag.Event{}
 		return nil, nil, false
 	}
+
 	it.Row = 0
 	markThreads(it)
 	return before, rest, true
@@ -119,11 +130,13 @@ func (p *Reader) printedField(e *raftdiag.Event, key string, val []byte, braced 
 			e.Entries++
 			break
 		}
+
 		depth := 0
 		for _, c := range val {
 			switch c {
 			case '{':
-				if depth++; depth == 1 {
+				depth++
+				if depth == 1 {
 					e.Entries++
 				}
 			case '}':
@@ -144,6 +157,7 @@ func valueEnd(s []byte) (int, bool) {
 	if ascii.HasPrefix(s, "<nil>") {
 		return len("<nil>"), true
 	}
+
 	depth := 0
 	for i := 0; i < len(s); i++ {
 		switch c := s[i]; c {
@@ -162,7 +176,8 @@ func valueEnd(s []byte) (int, bool) {
 			if depth == 0 {
 				return i, true
 			}
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1, true
 			}
 		case ' ':
@@ -181,10 +196,12 @@ func (p *Reader) messageJSON(s []byte, it *item.Item) (before, after []byte, ok 
 	if at < 0 || !bytes.Contains(s[at:], []byte(`"from":`)) || !bytes.Contains(s[at:], []byte(`"to":`)) {
 		return nil, nil, false
 	}
+
 	v := gjson.ParseBytes(s[at:])
 	if !v.IsObject() || !gjson.Valid(v.Raw) {
 		return nil, nil, false
 	}
+
 	t, from, to := v.Get("type"), v.Get("from"), v.Get("to")
 	e := &it.Event
 	kind, known := raftdiag.MessageTypeByName(t.String())
@@ -192,6 +209,7 @@ func (p *Reader) messageJSON(s []byte, it *item.Item) (before, after []byte, ok 
 	if !hasHeader || !v.Get("logTerm").Exists() && !v.Get("term").Exists() {
 		return nil, nil, false
 	}
+
 	e.Type, e.From, e.To = kind, raftdiag.NodeID(from.Uint()), raftdiag.NodeID(to.Uint())
 	e.Term, e.LogTerm = raftdiag.Term(v.Get("term").Uint()), raftdiag.Term(v.Get("logTerm").Uint())
 	e.Index, e.Commit = raftdiag.Index(v.Get("index").Uint()), raftdiag.Index(v.Get("commit").Uint())
@@ -201,6 +219,7 @@ func (p *Reader) messageJSON(s []byte, it *item.Item) (before, after []byte, ok 
 	if e.Reject {
 		e.Hint, e.Set = raftdiag.Index(v.Get("rejectHint").Uint()), e.Set|raftdiag.HasHint
 	}
+
 	v.Get("entries").ForEach(func(_, x gjson.Result) bool {
 		e.Entries++
 		if t := x.Get("Term"); t.Exists() {
@@ -208,9 +227,11 @@ func (p *Reader) messageJSON(s []byte, it *item.Item) (before, after []byte, ok 
 		}
 		return true
 	})
+
 	if n := v.Get("snapshot.metadata.index").Uint(); n > 0 {
 		e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
 	}
+
 	it.Row = 0
 	markThreads(it)
 	return s[:at], s[at+len(v.Raw):], true
@@ -224,21 +245,25 @@ func (p *Reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.
 	if at < 0 || !bytes.Contains(s[at:], []byte(`"raftState":"State`)) {
 		return item.NotRaft
 	}
+
 	text := unsafe.String(unsafe.SliceData(s[at:]), len(s)-at)
 	v := gjson.Parse(text)
 	if !gjson.Valid(v.Raw) {
 		return item.NotRaft
 	}
+
 	id := func(key string) (raftdiag.NodeID, bool) {
 		x := v.Get(key).String()
 		n, w := ascii.ReadHex([]byte(x))
 		return raftdiag.NodeID(n), w > 0 && w == len(x)
 	}
+
 	self, ok := id("id")
 	role, known := raftdiag.RoleByName(v.Get("raftState").String())
 	if !ok || !known || self == 0 {
 		return item.NotRaft
 	}
+
 	e := &it.Event
 	e.Kind, e.Node, e.Role, e.Set = raftdiag.State, self, role, raftdiag.HasRole
 	e.Term, e.Commit = raftdiag.Term(v.Get("term").Uint()), raftdiag.Index(v.Get("commit").Uint())
@@ -250,6 +275,7 @@ func (p *Reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.
 	if e.Lead, ok = id("lead"); ok {
 		e.Set |= raftdiag.HasLead
 	}
+
 	e.Time, e.Writer = rec.Time, rec.Writer
 	it.Dialect, it.Envelope = dialect.Describe, rec.Envelope
 	p.SetGroup(e, rec)

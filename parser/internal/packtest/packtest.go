@@ -15,6 +15,7 @@ var sampleLines = sync.OnceValues(func() (lines []string, err error) {
 		if err != nil {
 			return nil, err
 		}
+
 		for _, d := range file.Dialects {
 			samples := d.Samples
 			for _, r := range d.Rules {

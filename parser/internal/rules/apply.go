@@ -49,16 +49,19 @@ func (r *Rule) apply(l *line) bool {
 	if l.ev.Symptom != nil && !r.refine(l) {
 		return false
 	}
+
 	s := l.ev.Symptom
 	if s == nil { // a hook has made an event of another kind
 		return true
 	}
+
 	if (l.Level >= raftdiag.Warn || s.Sign == raftdiag.Died) && r.of.dialect != dialect.Custom {
 		if s.Sign == raftdiag.NoiseLine && l.Level == raftdiag.Fatal {
 			return false // a fatal line ends the process, so it is never noise
 		}
 		r.applyReason(l)
 	}
+
 	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && r.isFromRaftNode(l) {
 		s.What = item.LastLine
 	}
@@ -89,16 +92,19 @@ func (r *Rule) fillSymptom(l *line) bool {
 	if r.effect.role != raftdiag.UnknownRole {
 		e.Role, e.Set = r.effect.role, e.Set|raftdiag.HasRole
 	}
+
 	for _, c := range l.captures {
 		if !r.fill(p, e, c.Name, c.Value) {
 			return false
 		}
 	}
+
 	for i := range r.Set {
 		if !p.fill(e, r.Set[i].Key, ascii.Bytes(r.Set[i].Value)) {
 			return false
 		}
 	}
+
 	for _, f := range l.Fields {
 		if hole := r.holeOf(f.Key); hole != "" {
 			r.fill(p, e, hole, f.Value)
@@ -112,11 +118,13 @@ func (r *Rule) refine(l *line) bool {
 	if r.applies != nil && r.t != nil && !r.applies.holds(l) { // an otherwise rule has already been tested
 		return false
 	}
+
 	for i := range r.read {
 		if condition(r.read[i : i+1]).holds(l) {
 			r.fillTested(l)
 		}
 	}
+
 	for i := range r.cases {
 		if c := &r.cases[i]; c.tests.holds(l) {
 			if c.Skip || !r.applyCase(c, l) {
@@ -148,6 +156,7 @@ func (r *Rule) applyCase(c *ruleCase, l *line) bool {
 	for _, name := range c.Clear {
 		clearers[name](l.ev)
 	}
+
 	r.fillTested(l)
 	s, x := l.ev.Symptom, &c.effect
 	s.Sign, s.Trouble, s.Way, s.What = cmp.Or(x.sign, s.Sign), cmp.Or(x.errClass, s.Trouble), cmp.Or(x.way, s.Way), cmp.Or(x.What, s.What)
@@ -155,6 +164,7 @@ func (r *Rule) applyCase(c *ruleCase, l *line) bool {
 	if x.role != raftdiag.UnknownRole {
 		l.ev.Role, l.ev.Set = x.role, l.ev.Set|raftdiag.HasRole
 	}
+
 	for _, value := range x.Set {
 		l.fill(value.Key, ascii.Bytes(value.Value))
 	}

@@ -47,10 +47,12 @@ func (c *checker) checkSystem(s *systems.System) {
 			c.report(s.At.Of("detect"), "%q is too short to identify a system (hint: use at least three bytes)", text)
 		}
 	}
+
 	c.checkName(s.At.Of("envelope"), "envelope", s.Envelope, envelope.Names[:])
 	for _, name := range s.Writes {
 		c.checkName(s.At.Of("writes"), "family", name, dialect.Names[:])
 	}
+
 	for _, name := range s.AssumedFor {
 		c.checkName(s.At.Of("assumed_for"), "family", name, dialect.Names[:])
 	}
@@ -61,12 +63,14 @@ func (c *checker) checkLines(file *systems.FormatFile) {
 	for i := range file.Envelopes {
 		c.checkEnvelope(&file.Envelopes[i])
 	}
+
 	for i := range file.Dialects {
 		c.checkDialect(&file.Dialects[i])
 		for _, r := range file.Dialects[i].Rules {
 			texts = append(texts, strings.ToLower(r.Text))
 		}
 	}
+
 	for _, h := range file.Harmless {
 		c.checkName(h.At.Of("when"), "occasion", h.When, slices.Sorted(maps.Keys(occasions)))
 		for _, name := range h.Troubles {
@@ -85,6 +89,7 @@ func (c *checker) checkEnvelope(e *systems.Envelope) {
 			ways++
 		}
 	}
+
 	switch {
 	case ways != 1:
 		c.report(e.At, "an envelope needs exactly one of line, json and logfmt")
@@ -103,12 +108,14 @@ func (c *checker) checkEnvelopeLine(at systems.Position, text string) {
 		c.report(at, "%w", err)
 		return
 	}
+
 	holes := holesIn(t)
 	for _, hole := range holes {
 		if !slices.Contains(envelope.Parts, hole) {
 			c.report(at, "an envelope has no part %q (valid parts: %s; {} matches and discards)", hole, strings.Join(envelope.Parts, ", "))
 		}
 	}
+
 	if !slices.Contains(holes, "msg") {
 		c.report(at, "the template has no {msg} for the message text")
 	}
@@ -164,17 +171,21 @@ func (c *checker) checkDialect(d *systems.Dialect) {
 	for _, hole := range slices.Sorted(maps.Keys(d.Words)) {
 		c.checkName(d.At.Of("words"), "hole", hole, allHoles())
 	}
+
 	for _, k := range d.Keys {
 		if d.Like == "" && !slices.Contains(allHoles(), holeName(k.Value)) {
 			c.report(k.At, "keys: %s: no event has %q", k.Key, k.Value)
 		}
 	}
+
 	if len(d.Rules) == 0 {
 		c.report(d.At, "the dialect has no rules")
 	}
+
 	for i := range d.Rules {
 		c.checkRule(&d.Rules[i], d)
 	}
+
 	if r := d.Otherwise; r != nil {
 		hasMatcher := r.Text+r.Logger != "" || len(r.When) > 0
 		isSymptom := r.Kind == "" && r.Sign != ""
@@ -202,6 +213,7 @@ func (c *checker) checkRule(r *systems.Rule, d *systems.Dialect) {
 	if statesFact(r) {
 		kind, isKnown = raftdiag.KindByName(r.Kind)
 	}
+
 	switch {
 	case !statesFact(r) && r.Sign == "":
 		c.report(r.At, "the rule has neither a sign nor a kind (hint: raftdiag formats signs, raftdiag formats kinds)")
@@ -215,9 +227,11 @@ func (c *checker) checkRule(r *systems.Rule, d *systems.Dialect) {
 	default:
 		c.checkFact(r, kind)
 	}
+
 	if r.Unverified && len(r.Samples) > 0 {
 		c.report(r.At.Of("unverified"), "the rule has a sample, so it is not unverified")
 	}
+
 	c.checkSamples(r.Samples)
 	hasHook := d.Like+d.Hook+d.Finish+r.Hook != "" || slices.ContainsFunc(r.Cases, func(c systems.Case) bool { return c.Hook != "" })
 	if !hasHook { // a hook may read additional holes
@@ -227,6 +241,7 @@ func (c *checker) checkRule(r *systems.Rule, d *systems.Dialect) {
 			}
 		}
 	}
+
 	if r.Text == "" {
 		c.report(r.At, "the rule has no text")
 	} else if t, err := template.ParseAnchored(r.Text); err != nil {
@@ -266,6 +281,7 @@ func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
 			c.report(r.At.Of(key), "%s is only for rules with a sign (hint: set: supplies values that no line prints; when: restricts a field)", key)
 		}
 	}
+
 	for _, value := range r.Set {
 		c.checkHole(value.At, value.Key, kind)
 		h, ok := factHoles[value.Key]
@@ -280,9 +296,11 @@ func (c *checker) checkSymptom(r *systems.Rule) {
 	for _, condition := range r.Applies {
 		c.checkCondition(condition, false)
 	}
+
 	for _, condition := range r.Read {
 		c.checkCondition(condition, true)
 	}
+
 	for i, x := range r.Cases {
 		c.checkCondition(x.If, true)
 		c.checkEffect(x.At, &x.Effect)
@@ -299,6 +317,7 @@ func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
 	if _, ok := raftdiag.SignByName(e.Sign); !ok && e.Sign != "" {
 		c.report(at.Of("sign"), "unknown sign %q (hint: raftdiag formats signs)", e.Sign)
 	}
+
 	c.checkName(at.Of("trouble"), "trouble", e.Trouble, raftdiag.Troubles())
 	c.checkName(at.Of("way"), "way", e.Way, slices.Sorted(maps.Keys(waysByName)))
 	if _, ok := anyRole([]byte(e.Role)); !ok && e.Role != "" {
@@ -310,6 +329,7 @@ func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
 	if e.Hook != "" {
 		c.checkName(at.Of("hook"), "hook", e.Hook, slices.Sorted(maps.Keys(hooks)))
 	}
+
 	for _, value := range e.Set {
 		c.checkHole(value.At, value.Key, raftdiag.NoKind)
 	}
@@ -336,11 +356,13 @@ func (c *checker) checkCondition(condition systems.Condition, fillsHoles bool) {
 				c.checkName(test.At, test.Key, cmp.Or(text, `""`), append(slices.Clone(s.names), noneName))
 				continue
 			}
+
 			t, err := template.Parse(text)
 			if err != nil {
 				c.report(test.At, "%w", err)
 				continue
 			}
+
 			for _, hole := range holesIn(t) {
 				if fillsHoles {
 					c.checkHole(test.At, hole, raftdiag.NoKind)

@@ -150,6 +150,7 @@ func (t *test) holds(l *line) bool {
 	default:
 		value = t.subject.text(l)
 	}
+
 	for _, tm := range t.templates {
 		if len(value) < tm.Weight || value == nil && len(tm.Parts) > 0 {
 			continue

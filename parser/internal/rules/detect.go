@@ -51,6 +51,7 @@ func newDetector(entries []systems.Entry, order []string) *detector {
 		for _, text := range e.Detect {
 			d.markers = append(d.markers, systemMarker{system: e.Name, families: families, text: text})
 		}
+
 		if env := slices.Index(envelope.Names[:], e.Envelope); env > 0 {
 			d.envelopes = append(d.envelopes,
 				systemMarker{system: e.Name, families: cmp.Or(familiesCalled(e.Writes), ^familySet(0)), env: envelope.Kind(env)})
@@ -58,26 +59,31 @@ func newDetector(entries []systems.Entry, order []string) *detector {
 		if e.Name != "" && slices.ContainsFunc(e.Dialects, func(d systems.Dialect) bool { return d.Family == "" }) {
 			byRules = append(byRules, systemMarker{system: e.Name, families: families})
 		}
+
 		for _, name := range e.AssumedFor {
 			family, _ := familyCalled(name)
 			d.assumed[family] = cmp.Or(d.assumed[family], e.Name)
 		}
 	}
+
 	ranks := map[[2]string]int{}
 	for i, row := range order {
 		system, text, _ := strings.Cut(row, " ")
 		ranks[[2]string{system, text}] = i + 1
 	}
+
 	rank := func(m systemMarker) int {
 		return cmp.Or(ranks[[2]string{string(m.system), m.text}], ranks[[2]string{string(m.system), ""}])
 	}
 	for _, list := range [][]systemMarker{d.markers, d.envelopes} {
 		slices.SortStableFunc(list, func(a, b systemMarker) int { return cmp.Compare(rank(a), rank(b)) })
 	}
+
 	texts := make([]string, len(d.markers))
 	for i, m := range d.markers {
 		texts[i] = m.text
 	}
+
 	d.index, d.markers = template.NewIndex(texts), append(d.markers, byRules...)
 	return d
 }
@@ -91,6 +97,7 @@ func familiesOf(e *systems.Entry, all []systems.Entry) familySet {
 	if i := slices.IndexFunc(all, func(base systems.Entry) bool { return e.Runs != "" && base.Name == e.Runs }); i >= 0 {
 		families = familiesOf(&all[i], nil)
 	}
+
 	for _, d := range e.Dialects {
 		families |= 1 << familyOf(&d)
 		if d.Family == "" { // lines that its rules miss may be parsed heuristically

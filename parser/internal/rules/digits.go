@@ -22,12 +22,14 @@ func (x *ruleIndex) findDigitTexts(fallbacks []*Rule) (list []DigitText) {
 		var t DigitText
 		for _, part := range parts {
 			folded := shape.Fold(ascii.Bytes(part.Text))
-			if t.Parts = append(t.Parts, folded); strings.ContainsAny(part.Text, ascii.Digits) {
+			t.Parts = append(t.Parts, folded)
+			if strings.ContainsAny(part.Text, ascii.Digits) {
 				t.WithDigits = append(t.WithDigits, folded)
 			}
 		}
 		list = append(list, t)
 	}
+
 	var conditions alternatives
 	sets := map[*ruleSet]bool{}
 	for _, r := range slices.Concat(x.rules, fallbacks) {
@@ -41,11 +43,13 @@ func (x *ruleIndex) findDigitTexts(fallbacks []*Rule) (list []DigitText) {
 			sets[r.of], conditions = true, append(conditions, r.of.otherApplies...)
 		}
 	}
+
 	for _, test := range slices.Concat(conditions...) {
 		for _, t := range test.templates {
 			add(t.Parts...)
 		}
 	}
+
 	for _, class := range errclass.Table.Classes {
 		for _, words := range class.Words {
 			add(template.Part{Text: strings.TrimSuffix(words, "*")})

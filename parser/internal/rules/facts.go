@@ -27,6 +27,7 @@ func (r *Rule) stateFact(l *line) bool {
 	if len(l.Record.Group) > 0 {
 		e.Group = p.Names.String(l.Record.Group)
 	}
+
 	var span entrySpan
 	put := func(name string, v []byte) bool {
 		name, v, ok := convert(name, v)
@@ -40,26 +41,31 @@ func (r *Rule) stateFact(l *line) bool {
 		}
 		return len(v) == 0 || scan.IsPlaceholder(v) || p.put(e, &span, name, v, r.hexadecimal(name))
 	}
+
 	for _, c := range l.captures {
 		if c.Name != "-" && !put(c.Name, c.Value) {
 			return false
 		}
 	}
+
 	for _, c := range r.Set {
 		if !put(c.Key, ascii.Bytes(c.Value)) {
 			return false
 		}
 	}
+
 	for _, f := range l.Fields {
 		if name := r.holeOf(f.Key); name != "" && !put(name, f.Value) {
 			return false
 		}
 	}
+
 	if len(l.Record.Self) > 0 && e.Node == 0 {
 		if n, ok := p.Node(r.word("node", l.Record.Self), false); ok {
 			e.Node = n
 		}
 	}
+
 	span.finish(e)
 	setOwnEnd(e)
 	return true
@@ -142,6 +148,7 @@ func (p *Reader) put(e *raftdiag.Event, span *entrySpan, name string, v []byte, 
 		}
 		return ok
 	}
+
 	h, ok := factHoles[name]
 	if !ok || !may.Has(h.bit) || e.Has(h.bit) {
 		return true
@@ -160,9 +167,11 @@ func putConfig(e *raftdiag.Event, name string, v []byte) bool {
 	default:
 		c = &raftdiag.Config{} // an empty list of voters
 	}
+
 	if e.Config == nil {
 		e.Config, e.Set = &raftdiag.Config{}, e.Set|raftdiag.HasConfig
 	}
+
 	switch name {
 	case "voters":
 		e.Config.Voters = c.Voters
@@ -276,6 +285,7 @@ func Holes(k raftdiag.Kind) []string {
 	if k == raftdiag.NoKind || k == raftdiag.SymptomSeen {
 		return symptomHoles
 	}
+
 	may := scan.KindFields[k&63]
 	out := []string{"node", "group"}
 	for _, f := range raftdiag.FieldList() {
@@ -290,6 +300,7 @@ func Holes(k raftdiag.Kind) []string {
 			out = append(out, name)
 		}
 	}
+
 	for _, x := range []struct {
 		bit   raftdiag.Field
 		names []string

@@ -29,10 +29,12 @@ func (l *line) replaceText(text []byte) {
 func (l *line) member(learner bool, words ...[]byte) {
 	var m raftdiag.Member
 	for _, w := range words {
-		if w = scan.CleanWord(w); len(w) > 0 && !slices.Contains(m.Words, string(w)) {
+		w = scan.CleanWord(w)
+		if len(w) > 0 && !slices.Contains(m.Words, string(w)) {
 			m.Words = append(m.Words, l.p.Names.String(w))
 		}
 	}
+
 	if y := l.ev.Symptom; len(m.Words) > 0 && len(y.Members) < maxMembers {
 		m.Learner = learner
 		y.Members = append(y.Members, m)
@@ -60,6 +62,7 @@ func (r *Rule) fill(p *Reader, e *raftdiag.Event, hole string, value []byte) boo
 	if r.of.Words == nil {
 		return p.fill(e, hole, value)
 	}
+
 	name, _, _ := strings.Cut(hole, "=")
 	known := r.word(name, value)
 	ok := p.fill(e, hole, known)
@@ -74,10 +77,12 @@ func (r *Rule) word(hole string, value []byte) []byte {
 	if r.of.Words == nil {
 		return value
 	}
+
 	word := string(scan.BareValue(bytes.TrimSpace(value)))
 	if known, ok := r.of.Words[hole][word]; ok {
 		return []byte(known)
 	}
+
 	if configHoles[hole] {
 		var ids []string
 		for _, w := range strings.FieldsFunc(word, scan.IsIDSeparator) {
@@ -88,6 +93,7 @@ func (r *Rule) word(hole string, value []byte) []byte {
 		}
 		return []byte("[" + strings.Join(ids, " ") + "]")
 	}
+
 	if NodeHoles[hole] {
 		if known, ok := r.of.Words["node"][word]; ok {
 			return []byte(known)
@@ -117,6 +123,7 @@ func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 		}
 		return true
 	}
+
 	word := func(list *[]string) {
 		w := scan.CleanWord(value)
 		if len(w) > 0 && before != "" {
@@ -126,6 +133,7 @@ func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 			*list = append(*list, p.Names.String(w))
 		}
 	}
+
 	switch name {
 	case "self", "self2":
 		if !anonymized(value) {
@@ -244,6 +252,7 @@ func numbersConfig(s []byte) *raftdiag.Config {
 		}
 		c.Voters = append(c.Voters, raftdiag.NodeID(n))
 	}
+
 	if len(c.Voters) == 0 {
 		return nil
 	}

@@ -15,11 +15,13 @@ func splitBraftNodes(l *line) bool {
 			}
 		}
 	}
+
 	part(y.Self)
 	if other := l.get("other"); other != nil {
 		l.fill("peer", other)
 		part(y.Peer)
 	}
+
 	l.readAddressList(l.get("conf"))
 	return true
 }

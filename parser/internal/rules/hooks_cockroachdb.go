@@ -20,11 +20,13 @@ func nameCockroachReplicas(l *line) bool {
 	if l.Envelope != envelope.CockroachDB {
 		return true
 	}
+
 	s := l.ev.Symptom
 	rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r")))
 	if rng == 0 {
 		return true
 	}
+
 	for _, list := range [...][]string{s.Self, s.Peer} {
 		for i, w := range list {
 			if id, n := ascii.ReadHex([]byte(w)); n > 0 && n == len(w) {
@@ -32,6 +34,7 @@ func nameCockroachReplicas(l *line) bool {
 			}
 		}
 	}
+
 	l.ignoreReplicaStart()
 	return true
 }
@@ -53,6 +56,7 @@ func readCockroachState(l *line) bool {
 	if n == 0 {
 		return true
 	}
+
 	var e raftdiag.Event
 	scan.NestedState(l.get("state"), &e)
 	e.Set &= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit | raftdiag.HasLead | raftdiag.HasRole
@@ -70,10 +74,12 @@ func readCockroachReplica(l *line) bool {
 	if at < 0 {
 		return true
 	}
+
 	node, replica, n := replicaIn(s[at:])
 	if n == 0 {
 		return true
 	}
+
 	l.ev.Set &^= raftdiag.HasText
 	l.fillNumber("peer=n", node)
 	if rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r"))); rng > 0 && replica > 0 {
@@ -89,10 +95,12 @@ func replicaIn(s []byte) (node, replica uint64, n int) {
 	if w == 0 || !ascii.HasPrefix(s[i+w:], ",s") {
 		return 0, 0, 0
 	}
+
 	i += w + 2
 	if _, w = ascii.ReadUint(s[i:]); w == 0 || !ascii.HasPrefix(s[i+w:], ")") {
 		return 0, 0, 0
 	}
+
 	i += w + 1
 	if ascii.HasPrefix(s[i:], ":") {
 		replica, w = ascii.ReadUint(s[i+1:])
@@ -111,6 +119,7 @@ func readUnavailableReplica(l *line) bool {
 		if n, w := ascii.ReadUint(rest); w > 0 && l.ev.Group == "" {
 			l.ev.Group = l.p.Names.String(strconv.AppendUint([]byte{'r'}, n, 10))
 		}
+
 		if open := bytes.Index(rest, []byte("[(n")); open >= 0 {
 			for list := rest[open+1:]; ascii.HasPrefix(list, "(n") && len(l.ev.Symptom.Members) < 64; {
 				node, replica, n := replicaIn(list)
@@ -129,9 +138,11 @@ func readUnavailableReplica(l *line) bool {
 			}
 		}
 	}
+
 	if node, _, n := replicaBefore(s, " unable to serve"); n > 0 && len(l.ev.Symptom.Self) == 0 {
 		l.fillNumber("self=n", node)
 	}
+
 	text := s
 	if at := bytes.Index(s, []byte("lost quorum")); at >= 0 {
 		l.ev.Symptom.Sign, text = raftdiag.QuorumLost, s[at:]
@@ -146,10 +157,12 @@ func readUnavailableReplica(l *line) bool {
 		word, _, _ := bytes.Cut(s[at+len("have been waiting "):], []byte(" "))
 		l.fill("dur", word)
 	}
+
 	if end := bytes.Index(text, []byte("; raft status: ")); end > 0 {
 		l.readRangeStatus(s, text[end+len("; raft status: "):])
 		text = text[:end]
 	}
+
 	l.replaceText(text)
 	l.ev.Symptom.Trouble = raftdiag.NoTrouble
 	return true
@@ -168,11 +181,13 @@ func (l *line) readRangeStatus(s, text []byte) {
 			list = bytes.TrimPrefix(list[n:], []byte(","))
 		}
 	}
+
 	called := map[string]string{} // replica ID -> node
 	for _, m := range l.ev.Symptom.Members {
 		_, replica, _ := strings.Cut(m.Words[1], "/")
 		called[replica] = m.Words[0]
 	}
+
 	if e := status.Within(text, raftdiag.CockroachDB, called, down); e != nil {
 		e.Group, e.Time, e.Writer = l.ev.Group, l.ev.Time, l.ev.Writer
 		l.p.Extra = append(l.p.Extra, item.Item{Event: *e, Row: -1, Dialect: dialect.Status})
@@ -206,11 +221,13 @@ func readBreakerPeer(l *line) bool {
 		}
 		return true
 	}
+
 	if v := l.Record.Get("rnode"); v != nil {
 		l.fill("peer=n", v)
 		l.fill("peer", l.Record.Get("raddr"))
 		return true
 	}
+
 	if at := bytes.Index(before, []byte("[n")); at >= 0 {
 		if n, w := ascii.ReadUint(before[at+2:]); w > 0 {
 			l.fillNumber("peer=n", n)
@@ -234,6 +251,7 @@ func readGRPCAddress(l *line) bool {
 		}
 		l.fill("peer", word)
 	}
+
 	l.replaceText(l.get("err"))
 	return true
 }
@@ -249,6 +267,7 @@ func readFirstDuration(l *line) bool {
 		if len(w) == 0 || !ascii.IsDigit(w[0]) {
 			continue
 		}
+
 		isSeconds := ascii.HasSuffix(w, "s") && ascii.IsDigit(ascii.At(w, len(w)-2))
 		if isSeconds || ascii.HasSuffix(w, "ms") || ascii.HasSuffix(w, "µs") {
 			if l.fill("dur", w) && l.ev.Duration > 0 {
@@ -257,6 +276,7 @@ func readFirstDuration(l *line) bool {
 			l.ev.Set &^= raftdiag.HasDuration
 			continue
 		}
+
 		if i+1 < len(words) && bytes.HasPrefix(words[i+1], []byte("second")) {
 			l.fill("dur", append(append([]byte(nil), w...), 's'))
 			return true

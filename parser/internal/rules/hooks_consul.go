@@ -16,6 +16,7 @@ func readConsulServer(l *line) bool {
 	if name, addr := l.get("name"), l.get("addr"); name != nil && addr != nil {
 		return l.fill("peer", name) && l.fill("peer", addr)
 	}
+
 	s := l.get("server")
 	if s == nil { // older versions have it in the message
 		i := bytes.Index(l.Msg, []byte("server "))
@@ -24,10 +25,12 @@ func readConsulServer(l *line) bool {
 		}
 		s = l.Msg[i+len("server "):]
 	}
+
 	name, rest, ok := bytes.Cut(s, []byte(" (Addr: "))
 	if !ok || bytes.IndexByte(name, ' ') >= 0 {
 		return false
 	}
+
 	l.fill("peer", name)
 	addr, _, _ := bytes.Cut(rest, []byte(")"))
 	l.fill("peer", bytes.TrimPrefix(addr, []byte("tcp/")))
@@ -48,21 +51,25 @@ func readVaultConfig(l *line) bool {
 	if !ok {
 		return false
 	}
+
 	id, _, ok := bytes.Cut(rest, []byte(`"`))
 	if ok {
 		l.fill("self", id)
 	}
+
 	setting := func(name string) uint64 {
 		_, rest, _ := bytes.Cut(l.get("config"), []byte(name+":"))
 		n, _ := ascii.ReadUint(rest)
 		return n
 	}
+
 	// Without a leader for the heartbeat timeout, a follower campaigns. Vault waits three times
 	// as long for its first leader, and prints that; the lease is always half the usual time.
 	timeout := setting("HeartbeatTimeout")
 	if timeout == 6*setting("LeaderLeaseTimeout") {
 		timeout /= 3
 	}
+
 	l.ev.Symptom.Election = time.Duration(timeout)
 	return ok
 }

@@ -15,6 +15,7 @@ func readDLedgerVote(l *line) bool {
 		l.ev.Symptom.Sign = raftdiag.NoiseLine
 		return true
 	}
+
 	l.fill("peer", []byte(v.Get("remoteId").String()))
 	l.fill("term", []byte(v.Get("term").Raw))
 	l.ev.Group = l.p.Names.String([]byte(v.Get("group").String()))

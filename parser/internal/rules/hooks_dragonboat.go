@@ -18,10 +18,12 @@ func nameDragonboatReplicas(l *line) bool {
 			l.fill("peer", c.Value[1:len(c.Value)-1])
 			continue
 		}
+
 		number := bytes.TrimPrefix(bytes.Trim(c.Value, "[]() ,"), []byte("n"))
 		if _, w := ascii.ReadUint(number); w == 0 || w != len(number) || l.Record.Self == nil {
 			continue
 		}
+
 		shard, _, _ := bytes.Cut(l.Record.Self, []byte(":"))
 		word := append(bytes.Clone(shard), ':')
 		for i := len(number); i < 5; i++ {
@@ -29,6 +31,7 @@ func nameDragonboatReplicas(l *line) bool {
 		}
 		l.fill("peer", append(word, number...))
 	}
+
 	// Put the replica ID first, since it is the more reliable identifier.
 	if y := l.ev.Symptom; len(y.Peer) == 2 && len(l.Record.Self) > 0 && isShardWord(y.Peer[1]) {
 		y.Peer[0], y.Peer[1] = y.Peer[1], y.Peer[0]

@@ -72,6 +72,7 @@ func initialCluster(l *line, s []byte) {
 		name  string
 		words [][]byte
 	}
+
 	var all []named
 	for w := range bytes.SplitSeq(s, []byte(",")) {
 		name, url, ok := bytes.Cut(w, []byte("="))
@@ -88,6 +89,7 @@ func initialCluster(l *line, s []byte) {
 		}
 		all[i].words = append(all[i].words, url)
 	}
+
 	for _, m := range all {
 		l.member(false, m.words...)
 	}
@@ -128,6 +130,7 @@ func readEtcdMember(l *line) bool {
 			s.Peer = addAddresses(s.Peer, f.Value)
 		}
 	}
+
 	if len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] { // the logging member itself
 		s.Sign, s.Self, s.Peer = raftdiag.NamesItself, s.Peer, nil
 	}
@@ -170,6 +173,7 @@ func convertDecimalIDs(l *line) bool {
 			}
 		}
 	}
+
 	if y.Sign == raftdiag.LeaderKnown && slices.Contains(y.Peer, "0") {
 		y.Sign, y.Peer = raftdiag.LeaderLost, nil
 	}
@@ -239,21 +243,25 @@ func readEtcdTrace(l *line) bool {
 	if l.ev.Symptom.What == "compact" {
 		return l.markNoise()
 	}
+
 	steps := l.Record.Get("steps")
 	if len(steps) < 3 {
 		return true
 	}
+
 	var raftTime, all time.Duration
 	for step := range bytes.SplitSeq(steps, []byte(`","`)) {
 		at := bytes.LastIndex(step, []byte("(duration: "))
 		if at < 0 {
 			continue
 		}
+
 		text, _, _ := bytes.Cut(step[at+len("(duration: "):], []byte(")"))
 		d, ok := scan.Duration(text)
 		if !ok {
 			continue
 		}
+
 		all += d
 		for _, name := range etcdSteps {
 			if bytes.Contains(step, []byte(name)) {
@@ -262,6 +270,7 @@ func readEtcdTrace(l *line) bool {
 			}
 		}
 	}
+
 	if all > 0 && raftTime*2 < all {
 		return l.markNoise()
 	}
@@ -291,6 +300,7 @@ func readEtcdHealth(l *line) bool {
 		}
 		text = failed
 	}
+
 	s.Trouble = scan.Trouble(text)
 	text = bytes.ToLower(text)
 	switch {

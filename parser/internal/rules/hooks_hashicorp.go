@@ -34,6 +34,7 @@ func readHashicorpNodes(l *line) bool {
 			l.readServers(f.Value)
 		}
 	}
+
 	for _, c := range l.captures {
 		switch c.Name {
 		case "server":
@@ -42,6 +43,7 @@ func readHashicorpNodes(l *line) bool {
 			l.readServers(c.Value)
 		}
 	}
+
 	// Put the ID before the address, since it is the better identifier.
 	if y := l.ev.Symptom; len(y.Peer) == 2 && strings.Contains(y.Peer[0], ":") && !strings.Contains(y.Peer[1], ":") {
 		y.Peer[0], y.Peer[1] = y.Peer[1], y.Peer[0]
@@ -66,12 +68,14 @@ func (l *line) readServer(s []byte) {
 		l.fill("peer", s)
 		return
 	}
+
 	if len(s) > 1 && s[1] == '"' {
 		v := gjson.ParseBytes(s)
 		l.fill("peer", []byte(v.Get("ID").String()))
 		l.fill("peer", []byte(v.Get("Address").String()))
 		return
 	}
+
 	for i, w := range bytes.Fields(bytes.Trim(s, "{}")) {
 		if i > 0 { // skip Voter, Nonvoter or Staging
 			l.fill("peer", w)
@@ -88,17 +92,20 @@ func (l *line) readServers(s []byte) {
 		if open < 0 {
 			return
 		}
+
 		s = s[open+1:]
 		end := bytes.IndexByte(s, '}')
 		if end < 0 {
 			return
 		}
+
 		var id, addr []byte
 		learner := false
 		words := bytes.Fields(s[:end])
 		if len(words) == 3 && !ascii.HasPrefix(words[0], "Suffrage:") { // {Voter n1 10.0.0.1:8300}
 			id, addr, learner = words[1], words[2], string(words[0]) != "Voter"
 		}
+
 		for _, w := range words {
 			switch {
 			case ascii.HasPrefix(w, "ID:"):
@@ -109,6 +116,7 @@ func (l *line) readServers(s []byte) {
 				learner = string(w) != "Suffrage:Voter"
 			}
 		}
+
 		l.member(learner, id, addr)
 		s = s[end+1:]
 	}

@@ -22,12 +22,14 @@ func readKafkaState(l *line) bool {
 			}
 		}
 	}
+
 	number("term", "epoch=")
 	if _, after, ok := bytes.Cut(text, []byte("electionTimeoutMs=")); ok { // randomised for this election
 		if _, w := ascii.ReadUint(after); w > 0 {
 			l.fill("election", append(bytes.Clone(after[:w]), "ms"...))
 		}
 	}
+
 	if l.ev.Has(raftdiag.HasRole) && l.ev.Role == raftdiag.Follower {
 		number("peer", "leader=", "leaderId=")
 	}
@@ -48,6 +50,7 @@ func readKafkaCandidate(l *line) bool {
 			}
 		}
 	}
+
 	l.replaceText(l.get("err"))
 	l.ev.Symptom.Trouble = raftdiag.NoTrouble
 	return true
@@ -93,9 +96,11 @@ func readKafkaVoters(l *line) bool {
 		}
 		return true
 	}
+
 	if !bytes.Contains(l.Msg, []byte("])})")) {
 		return true
 	}
+
 	for _, voter := range bytes.Split(l.Msg, []byte("voterKey=ReplicaKey(id="))[1:] {
 		_, width := ascii.ReadUint(voter)
 		_, address, _ := bytes.Cut(voter, []byte(")="))

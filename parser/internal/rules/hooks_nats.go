@@ -32,6 +32,7 @@ func nameNATSServers(l *line) bool {
 		default:
 			continue
 		}
+
 		name := scan.CleanWord(c.Value)
 		if i := bytes.IndexByte(name, '/'); i > 0 { // with its cluster's name
 			name = name[:i]
@@ -39,10 +40,12 @@ func nameNATSServers(l *line) bool {
 		if len(name) == 0 {
 			continue
 		}
+
 		id := natsID(name)
 		l.fill(to, id[:])
 		l.fill(to, name)
 	}
+
 	if addr := l.get("addr"); isListener(addr) {
 		l.fill("peer", addr)
 	}
@@ -101,6 +104,7 @@ func readNATSVote(l *line) bool {
 			granted = ascii.HasPrefix(value, "true")
 		}
 	}
+
 	if !granted {
 		switch y.Sign {
 		case raftdiag.VoteGot:

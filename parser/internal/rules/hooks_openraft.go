@@ -71,6 +71,7 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 		if kind == raftdiag.Sent {
 			receiver = l.get("target")
 		}
+
 		from, hasFrom := openraftNode(l.get("leader"))
 		to, hasTo := openraftNode(receiver)
 		prev, hasPrev := openraftIndex(l.get("prev"))
@@ -79,14 +80,17 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 		if string(openraftEntries(l)) == "[]" {
 			last, hasLast = prev, true
 		}
+
 		hasEnds, hasEntries := hasFrom && hasTo, hasPrev && hasLast && last >= prev
 		if !hasEnds || !hasEntries || !hasCommit {
 			return true
 		}
+
 		convertSymptom(e, kind, raftdiag.HasTerm)
 		e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries
 		e.Type, e.From, e.To, e.Index, e.Commit, e.Entries = raftdiag.MsgApp, from, to, prev, commit, uint64(last-prev)
-		if e.Node = to; kind == raftdiag.Sent {
+		e.Node = to
+		if kind == raftdiag.Sent {
 			e.Node = from
 		}
 		return true
@@ -102,10 +106,13 @@ func readOpenraftResponse(l *line) bool {
 	if !isKnown || !hasSelf || !hasPeer {
 		return true
 	}
+
 	readOpenraftIndexes(l)
-	if e.Reject = result == "Conflict"; !e.Reject {
+	e.Reject = result == "Conflict"
+	if !e.Reject {
 		e.Index = e.Last
 	}
+
 	convertSymptom(e, raftdiag.Received, raftdiag.HasIndex)
 	e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasReject
 	e.Type, e.Node, e.From, e.To, e.Last = raftdiag.MsgAppResp, self, peer, self, 0
@@ -120,11 +127,14 @@ func readOpenraftSavedVote(l *line) bool {
 	if !hasSelf || !hasVote {
 		return true
 	}
+
 	isCommitted := string(l.get("committed")) == "Q"
 	convertSymptom(e, raftdiag.State, raftdiag.HasTerm)
-	if e.Node, e.Role, e.Set = self, raftdiag.Follower, e.Set|raftdiag.HasRole|raftdiag.HasLead; isCommitted {
+	e.Node, e.Role, e.Set = self, raftdiag.Follower, e.Set|raftdiag.HasRole|raftdiag.HasLead
+	if isCommitted {
 		e.Lead = vote
 	}
+
 	if vote == self && isCommitted {
 		e.Role = raftdiag.Leader
 	} else if vote == self {
@@ -147,6 +157,7 @@ func readOpenraftEntries(l *line) bool {
 	if !hasSelf || !hasLast {
 		return true
 	}
+
 	if all := openraftMembership.FindAllSubmatch(l.Msg, -1); len(all) > 0 {
 		var lists [3][]raftdiag.NodeID
 		for i, text := range all[len(all)-1][1:] {

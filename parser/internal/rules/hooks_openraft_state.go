@@ -54,9 +54,11 @@ func readOpenraftVoters(l *line) bool {
 			}
 			from = i + 1
 		}
+
 		switch c {
 		case '{', '[', '(':
-			if depth++; depth == 1 {
+			depth++
+			if depth == 1 {
 				y.Members, from = nil, i+1
 			}
 		case '}', ']', ')':
@@ -72,8 +74,10 @@ func readOpenraftMetrics(l *line) bool {
 	if l.Get("id") == nil {
 		l.fill("text", []byte("no span"))
 	}
+
 	readOpenraftIndexes(l)
-	if e := l.ev; l.fill("role", l.get("state")) {
+	e := l.ev
+	if l.fill("role", l.get("state")) {
 		state := raftdiag.Event{Kind: raftdiag.State, Set: e.Set &^ (raftdiag.HasSymptom | raftdiag.HasText),
 			Role: e.Role, Last: e.Last, Applied: e.Applied}
 		state.Term, state.Set = e.Term, state.Set|raftdiag.HasLead

@@ -14,6 +14,7 @@ func readOVSAddresses(l *line) bool {
 			l.captures[i].Value = c.Value[bytes.LastIndexByte(c.Value, '|')+1:]
 		}
 	}
+
 	for _, name := range [...]string{"addr", "conn"} {
 		if w := l.get(name); w != nil && l.ev.Symptom.Sign == raftdiag.NamesPeer || name == "addr" {
 			l.fill("peer", withoutTransport(w))

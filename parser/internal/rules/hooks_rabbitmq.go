@@ -19,6 +19,7 @@ func readRaServers(l *line) bool {
 			l.fill("peer", raOther(c.Value))
 		}
 	}
+
 	if _, rest, ok := bytes.Cut(l.Msg, []byte("Forcing cluster change. New cluster #{")); ok { // it has a single member
 		if server, _, ok := bytes.Cut(rest, []byte(" =>")); ok {
 			l.member(false, raOther(server))
@@ -40,10 +41,12 @@ func raGroup(s []byte) []byte {
 		}
 		return s
 	}
+
 	name, vhost, ok := bytes.Cut(rest, []byte("' in vhost '"))
 	if !ok {
 		return s
 	}
+
 	vhost = bytes.TrimSuffix(vhost, []byte("'"))
 	if string(vhost) == "/" {
 		return name

@@ -27,6 +27,7 @@ func nameRegionPeers(l *line) bool {
 	if !strings.HasPrefix(l.ev.Group, "region-") {
 		return true
 	}
+
 	l.ignoreReplicaStart()
 	for _, list := range [...][]string{s.Self, s.Peer} {
 		for i, w := range list {
@@ -49,19 +50,23 @@ func readRaftRsMessage(l *line) bool {
 		}
 		text = l.Msg[i+2:]
 	}
+
 	e := l.ev
 	if len(e.Symptom.Self) == 0 || len(e.Symptom.Peer) == 0 {
 		return true
 	}
+
 	from, ok := ascii.ParseUint([]byte(e.Symptom.Self[0]))
 	to, ok2 := ascii.ParseUint([]byte(e.Symptom.Peer[0]))
 	if !ok || !ok2 {
 		return true
 	}
+
 	m := raftdiag.Event{Time: e.Time, Writer: e.Writer, Group: e.Group, Kind: raftdiag.Sent, Node: raftdiag.NodeID(from)}
 	if !eraftMessage(text, l.IsCut, &m) || m.Type == raftdiag.MsgHup || m.Type == raftdiag.MsgBeat {
 		return true
 	}
+
 	m.From, m.To = raftdiag.NodeID(from), raftdiag.NodeID(to)
 	m.Set |= raftdiag.HasFrom | raftdiag.HasTo
 	*e = m
@@ -79,6 +84,7 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 	if debug {
 		s = s[len("Message {"):]
 	}
+
 	entries, open := uint64(0), false
 	for len(s) > 0 {
 		s = bytes.TrimLeft(s, " ,")
@@ -86,12 +92,14 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 		if n == 0 {
 			break
 		}
+
 		key := s[:n]
 		s = bytes.TrimLeft(s[n:], ": ")
 		end := debugEnd(s)
 		value := s[:min(end, len(s))]
 		s = s[min(end, len(s)):]
 		open = end > len(value)
+
 		switch string(key) {
 		case "msg_type":
 			if len(value) == 0 {
@@ -128,9 +136,11 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 			}
 		}
 	}
+
 	if !e.Has(raftdiag.HasType) {
 		return false
 	}
+
 	if !cut && !open { // the message is complete, so omitted fields are zero
 		e.Set |= raftdiag.HasReject
 		switch e.Type {
@@ -145,11 +155,13 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 			e.Set |= raftdiag.HasIndex | raftdiag.HasLogTerm
 		}
 	}
+
 	switch e.Type { // index and log term are meaningless for other types
 	case raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgVote, raftdiag.MsgPreVote:
 	default:
 		e.Set &^= raftdiag.HasIndex | raftdiag.HasLogTerm
 	}
+
 	if e.Type != raftdiag.MsgAppResp || !e.Reject {
 		e.Set &^= raftdiag.HasHint
 	}
@@ -176,7 +188,8 @@ func debugEnd(s []byte) int {
 			if depth == 0 {
 				return i
 			}
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		case (c == ',' || c == ' ') && depth == 0:
@@ -187,6 +200,7 @@ func debugEnd(s []byte) int {
 			return i
 		}
 	}
+
 	if depth > 0 || quoted {
 		return len(s) + 1
 	}

@@ -15,6 +15,7 @@ func splitRatisMembers(l *line) bool {
 		if !ok {
 			continue
 		}
+
 		s.Self[i] = node
 		group, peer, to := strings.Cut(rest, "->")
 		if !to {
@@ -23,10 +24,12 @@ func splitRatisMembers(l *line) bool {
 		} else if peer = trimRatisClass(peer); peer != "" {
 			l.fill("peer", []byte(peer))
 		}
+
 		if l.ev.Group == "" {
 			l.ev.Group = "group-" + group
 		}
 	}
+
 	for i, w := range s.Peer {
 		if node, _, ok := strings.Cut(w, "@group-"); ok {
 			s.Peer[i] = node
@@ -54,6 +57,7 @@ func readRatisVote(l *line) bool {
 	if !ok || !ok2 || candidate == "" {
 		return true
 	}
+
 	l.fill("peer", []byte(candidate))
 	switch {
 	case strings.Contains(how, ":OK-"):
@@ -61,6 +65,7 @@ func readRatisVote(l *line) bool {
 	case strings.Contains(how, ":FAIL-"):
 		l.ev.Symptom.Sign = raftdiag.VoteRefused
 	}
+
 	if _, term, ok := strings.Cut(how, "-t"); ok {
 		if _, n := ascii.ReadUint([]byte(term)); n > 0 {
 			l.fill("term", []byte(term[:n]))

@@ -16,16 +16,19 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 		if len(e.Symptom.Self) == 0 || len(e.Symptom.Peer) == 0 {
 			return true
 		}
+
 		self, ok := ascii.ParseUint([]byte(e.Symptom.Self[0]))
 		peer, ok2 := ascii.ParseUint([]byte(e.Symptom.Peer[0]))
 		if !ok || !ok2 || min(self, peer) == 0 {
 			return true
 		}
+
 		m := raftdiag.Event{Kind: kind, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: raftdiag.NodeID(self)}
 		m.From, m.To = raftdiag.NodeID(self), raftdiag.NodeID(peer)
 		if kind == raftdiag.Received {
 			m.From, m.To = m.To, m.From
 		}
+
 		m.Set = raftdiag.HasFrom | raftdiag.HasTo
 		value := func(key string) (uint64, bool) {
 			for _, w := range bytes.FieldsFunc([]byte(e.Text), func(r rune) bool { return r == ' ' || r == ',' }) {
@@ -36,6 +39,7 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 			}
 			return 0, false
 		}
+
 		take := func(key string, bit raftdiag.Field, to *uint64) bool {
 			n, ok := value(key)
 			if ok {
@@ -43,9 +47,11 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 			}
 			return ok
 		}
+
 		if !take("t:", raftdiag.HasTerm, (*uint64)(&m.Term)) {
 			return true
 		}
+
 		ok = true
 		switch e.Symptom.What {
 		case "appendentries_req":
@@ -82,9 +88,11 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 		default:
 			return true
 		}
+
 		if !ok {
 			return true
 		}
+
 		m.Set |= raftdiag.HasType
 		*e = m
 		return true

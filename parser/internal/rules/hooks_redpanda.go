@@ -20,6 +20,7 @@ func readRedpandaPeer(l *line) bool {
 			l.fill("peer", word[:n])
 		}
 	}
+
 	l.replaceText(l.get("err"))
 	return true
 }

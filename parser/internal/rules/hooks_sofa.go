@@ -11,6 +11,7 @@ func splitSofaNodes(l *line) bool {
 	for i, w := range s.Peer {
 		s.Peer[i] = strings.TrimRight(w, ".,>")
 	}
+
 	l.readAddressList(l.get("conf"))
 	for i, w := range s.Self {
 		w = strings.TrimRight(w, ">")

@@ -20,16 +20,19 @@ func readTiKVStore(l *line) bool {
 			if i < 0 {
 				break
 			}
+
 			at += i
 			begins := at == 0 || v[at-1] == ' '
 			at += len(f.key)
 			if !begins { // status_address
 				continue
 			}
+
 			word := v[at:]
 			if end := bytes.IndexAny(word, `" `); end >= 0 {
 				word = word[:end]
 			}
+
 			l.fill(f.hole, word)
 			break
 		}
@@ -94,24 +97,29 @@ func regionConfig(s []byte, each func(peer, store uint64)) *raftdiag.Config {
 		if !ok {
 			break
 		}
+
 		end := bytes.IndexByte(rest, '}')
 		if end < 0 {
 			break
 		}
+
 		peer, store, learner := regionPeer(rest[:end])
 		s = rest[end:]
 		if peer == 0 {
 			continue
 		}
+
 		if learner {
 			c.Learners = append(c.Learners, raftdiag.NodeID(peer))
 		} else {
 			c.Voters = append(c.Voters, raftdiag.NodeID(peer))
 		}
+
 		if each != nil {
 			each(peer, store)
 		}
 	}
+
 	if len(c.Voters) == 0 {
 		return nil
 	}
@@ -124,6 +132,7 @@ func addTiKVStore(l *line) bool {
 	if len(s.Self) != 1 || !strings.HasPrefix(s.Self[0], "tikv-peer-") {
 		return true
 	}
+
 	self := s.Self[0][len("tikv-peer-"):]
 	for _, f := range l.Fields {
 		if string(f.Key) != "region" && string(f.Key) != "current region" {

@@ -65,6 +65,7 @@ func (x *ruleIndex) selected(h headKind, fallbacks []*Rule) *selection {
 			templates[i] = r.t
 		}
 	}
+
 	return &selection{template.NewCandidates(templates), slices.DeleteFunc(slices.Clone(fallbacks), func(r *Rule) bool { return !takes(r) }),
 		sync.OnceValue(func() *exitRules { return newExitRules(x.rules, takes) })}
 }
@@ -79,6 +80,7 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 			fallbacks = append(fallbacks, set.otherwise)
 		}
 	}
+
 	x := &ruleIndex{rules: make([]*Rule, 0, len(rules))}
 	// The most specific rules come first: those of dialects with an applies condition, then heavier templates.
 	order := make([]uint64, len(rules))
@@ -88,10 +90,12 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 			order[i] |= 1 << 63
 		}
 	}
+
 	slices.Sort(order)
 	for _, k := range order {
 		x.rules = append(x.rules, rules[uint32(k)])
 	}
+
 	x.index = sync.OnceValue(func() *template.Index {
 		texts := make([]string, len(x.rules))
 		for i, r := range x.rules {
@@ -99,6 +103,7 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 		}
 		return template.NewIndex(texts)
 	})
+
 	x.digitTexts = sync.OnceValue(func() []DigitText { return x.findDigitTexts(fallbacks) })
 	for h := range numHeads {
 		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, fallbacks) })
@@ -123,6 +128,7 @@ func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Ru
 	if r := x.firstMatch(p, rec, e, math.MaxInt); r != nil {
 		return r
 	}
+
 	if rec.IsHeadless || (rec.Envelope == envelope.Bare || rec.Envelope == envelope.Text) && len(rec.Logger) == 0 {
 		least := minBareText
 		if rec.IsHeadless {
@@ -132,11 +138,13 @@ func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Ru
 			return r
 		}
 	}
+
 	if mayBeLastLine(rec) {
 		if r := x.fitRespelled(p, rec, e, some.exits()); r != nil {
 			return r
 		}
 	}
+
 	for _, r := range some.fallbacks {
 		mayApply := r.applies == nil || r.applies.holds(p.lineOf(rec, nil, nil))
 		if mayApply && r.of.appliesTo(p, rec) && r.apply(p.lineOf(rec, e, nil)) {
@@ -161,12 +169,15 @@ func (x *ruleIndex) firstMatch(p *Reader, rec *envelope.Record, e *raftdiag.Even
 		if !r.acceptsLogger(rec) {
 			continue
 		}
+
 		captures, ok := r.t.Fit(rec.Msg, p.captures[:0])
 		p.captures = captures[:0]
 		if !ok || r.appliesByText && !r.applies.holds(p.lineOf(rec, nil, captures)) {
 			continue
 		}
-		if p.HasFitted = true; r.apply(p.lineOf(rec, e, captures)) {
+
+		p.HasFitted = true
+		if r.apply(p.lineOf(rec, e, captures)) {
 			return r
 		}
 	}
@@ -194,6 +205,7 @@ func (x *ruleIndex) fitTruncated(p *Reader, rec *envelope.Record, e *raftdiag.Ev
 	if !marked && !p.IsCutInText && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
 		return nil
 	}
+
 	var found *Rule
 	var captures []template.Capture
 	for _, r := range x.rules {
@@ -208,6 +220,7 @@ func (x *ruleIndex) fitTruncated(p *Reader, rec *envelope.Record, e *raftdiag.Ev
 			found, captures = r, c
 		}
 	}
+
 	if found == nil || !found.apply(&line{rec, p, e, captures}) {
 		return nil
 	}

@@ -11,7 +11,8 @@ func TestEveryRuleIsACandidate(t *testing.T) {
 		for _, value := range []string{"1", "12", "123", "1234"} {
 			var s []byte
 			for _, part := range r.t.Parts {
-				if s = append(s, part.Text...); part.Text == "" {
+				s = append(s, part.Text...)
+				if part.Text == "" {
 					s = append(s, value...)
 				}
 			}

@@ -66,11 +66,13 @@ func (f *Formats) addPath(path string) error {
 		}
 		return f.addPack(pack)
 	}
+
 	if base := filepath.Base(path); base == systems.SystemFile || base == systems.RemediesFile {
 		if _, err := systems.Load(filepath.Dir(path)); err == nil {
 			return fmt.Errorf("read %s: this file is part of a pack (hint: pass its directory, %s)", path, filepath.Dir(path))
 		}
 	}
+
 	content, err := os.ReadFile(path)
 	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
 		err = pathErr.Err // without the path
@@ -88,6 +90,7 @@ func (f *Formats) addPack(pack *systems.Pack) error {
 	if err != nil {
 		return errors.Join(c.err(), err)
 	}
+
 	c.checkLines(lines)
 	for _, d := range lines.Dialects {
 		for _, at := range append([]systems.Position{d.At}, positionsOf(d.Rules)...) {
@@ -96,12 +99,14 @@ func (f *Formats) addPack(pack *systems.Pack) error {
 			}
 		}
 	}
+
 	if f.hasEntry(pack.Name) {
 		c.report(pack.At, "the pack %s is given twice", pack.Name)
 	}
 	if err := c.err(); err != nil {
 		return err
 	}
+
 	f.Packs = append(f.Packs, pack)
 	f.entries = append(f.entries, pack.Entry(lines))
 	f.addLines(lines)
@@ -129,11 +134,13 @@ func (f *Formats) add(name string, content []byte) error {
 		return fmt.Errorf("%s:1: the file describes no format (hint: add envelopes: or dialects:; "+
 			"raftdiag formats show NAME prints an example)", name)
 	}
+
 	c := &checker{}
 	c.checkLines(file)
 	for i := range file.Dialects {
 		c.resolveLikes(&file.Dialects[i])
 	}
+
 	entry, isOfPack := entryOf(file)
 	if isOfPack && f.hasEntry(entry.Name) {
 		c.report(file.Dialects[0].At, "the lines of the pack %s are given twice", entry.Name)
@@ -141,11 +148,13 @@ func (f *Formats) add(name string, content []byte) error {
 	if err := c.err(); err != nil {
 		return err
 	}
+
 	f.addLines(file)
 	if isOfPack {
 		f.entries = append(f.entries, entry)
 		return nil
 	}
+
 	for i := range file.Dialects {
 		if set := newRuleSet(&file.Dialects[i], dialect.Custom); set.Like == "" {
 			f.own = append(f.own, set)
@@ -190,6 +199,7 @@ func (c *checker) resolveLikes(d *systems.Dialect) {
 		c.report(d.At.Of("like"), "no built-in dialect of rules is called %q (there are %s)", d.Like, strings.Join(BuiltinNames(), ", "))
 		return
 	}
+
 	for i := range d.Rules {
 		r := &d.Rules[i]
 		if r.Like == "" {
@@ -199,6 +209,7 @@ func (c *checker) resolveLikes(d *systems.Dialect) {
 			c.report(r.At.Of("like"), "a rule is like one of a built-in dialect, and like: of the dialect says of which")
 			continue
 		}
+
 		k := slices.IndexFunc(model.Rules, func(m systems.Rule) bool { return m.Text == r.Like })
 		if k < 0 { // an unused hole may have lost its name since that release
 			holeNames := regexp.MustCompile(`\{\w+`)
@@ -206,10 +217,12 @@ func (c *checker) resolveLikes(d *systems.Dialect) {
 				return holeNames.ReplaceAllString(m.Text, "{") == holeNames.ReplaceAllString(r.Like, "{")
 			})
 		}
+
 		if k < 0 {
 			c.report(r.At.Of("like"), "%s has no rule with this text (hint: raftdiag formats show %q)", model.Name, model.Name)
 			continue
 		}
+
 		m := &model.Rules[k]
 		r.Applies, r.Read, r.Cases, r.Hook, r.Quote, r.Set = m.Applies, m.Read, m.Cases, m.Hook, m.Quote, slices.Concat(r.Set, m.Set)
 	}

@@ -39,7 +39,8 @@ func TestReleasedCopiesLoad(t *testing.T) {
 	c := &checker{}
 	for row := range strings.Lines(string(list)) {
 		dialect, text, _ := strings.Cut(strings.TrimSuffix(row, "\n"), "\t")
-		if c.resolveLikes(&systems.Dialect{Like: dialect, Rules: []systems.Rule{{Like: text}}}); c.err() != nil {
+		c.resolveLikes(&systems.Dialect{Like: dialect, Rules: []systems.Rule{{Like: text}}})
+		if c.err() != nil {
 			t.Errorf("%s: %v", row, c.err())
 			c.problems = nil
 		}

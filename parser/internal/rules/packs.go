@@ -60,6 +60,7 @@ func (s *PackSet) compile() (sets []*ruleSet) {
 		markHarmless(set, d.Pack, s.harmless)
 		sets = append(sets, set)
 	}
+
 	for _, set := range sets {
 		s.harmless = markNoise(set, s.harmless)
 	}

@@ -56,11 +56,13 @@ func (p *Reader) MatchOwn(rec *envelope.Record, it *item.Item) *Rule {
 	if p.formats.ownIndex == nil || len(rec.Msg) == 0 {
 		return nil
 	}
+
 	r := p.formats.ownIndex.read(p, rec, &it.Event)
 	if r == nil {
 		it.Event = raftdiag.Event{}
 		return nil
 	}
+
 	it.Dialect, it.Envelope, it.Role, it.Row = dialect.Custom, rec.Envelope, item.Plain, -1
 	if it.Event.Group == "" && it.Event.Kind != raftdiag.SymptomSeen {
 		it.Role = item.Ungrouped(it.Event.Kind)

@@ -24,6 +24,7 @@ func (r *Rule) applyReason(l *line) {
 	if !hasReason[s.Sign] || !isOpen && s.Trouble != raftdiag.Corrupted {
 		return
 	}
+
 	switch fault, text := r.findFault(l); {
 	case fault == raftdiag.NoTrouble:
 	case s.Sign == raftdiag.NoiseLine:
@@ -42,6 +43,7 @@ func (r *Rule) findFault(l *line) (raftdiag.Trouble, []byte) {
 	if r.t != nil {
 		_, rest, _ = bytes.Cut(l.Msg, ascii.Bytes(r.t.Anchor))
 	}
+
 	for i, text := range [...][]byte{l.get("error"), l.get("err"), rest} {
 		t, isField := scan.Trouble(text), i < 2
 		if scan.IsSpecific(t) && errclass.For(t).IsFault() && (isField || t != errclass.Trouble(r.Text)) {

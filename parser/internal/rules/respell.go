@@ -64,7 +64,8 @@ func (x *ruleIndex) fitRespelled(p *Reader, rec *envelope.Record, e *raftdiag.Ev
 	var room [8]int32
 	for _, k := range exits.index.Find(p.folded, room[:0]) {
 		n := exits.numbers[k]
-		if rec.Msg = respell(original, p.folded, x.rules[n].t); bytes.Equal(rec.Msg, original) {
+		rec.Msg = respell(original, p.folded, x.rules[n].t)
+		if bytes.Equal(rec.Msg, original) {
 			continue
 		}
 		p.found = append(p.found[:0], n)
@@ -72,6 +73,7 @@ func (x *ruleIndex) fitRespelled(p *Reader, rec *envelope.Record, e *raftdiag.Ev
 			return r
 		}
 	}
+
 	rec.Msg = original
 	return nil
 }

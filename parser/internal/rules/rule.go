@@ -90,6 +90,7 @@ func newRuleSet(d *systems.Dialect, family dialect.ID) *ruleSet {
 	for i := range d.Rules {
 		set.rules[i] = newRule(&d.Rules[i], set, keys)
 	}
+
 	if d.Otherwise != nil {
 		otherwise := newRule(d.Otherwise, set, keys)
 		set.otherwise = &otherwise
@@ -107,12 +108,15 @@ func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) Rule {
 			r.t.Weight += len(w.Value)
 		}
 	}
+
 	if statesFact(spec) {
 		r.kind, _ = raftdiag.KindByName(spec.Kind)
 	}
+
 	for _, c := range spec.Read {
 		r.read = append(r.read, newCondition(c)...)
 	}
+
 	for i := range spec.Cases {
 		c := &spec.Cases[i]
 		r.cases = append(r.cases, ruleCase{c, newCondition(c.If), newEffect(&c.Effect)})
@@ -143,6 +147,7 @@ func splitEnvelopes(all alternatives) (envelopes uint64, others alternatives) {
 	if all == nil {
 		return math.MaxUint64, nil
 	}
+
 	for _, c := range all {
 		if len(c) == 1 && c[0].subject == subjects["envelope"] {
 			envelopes |= c[0].members
@@ -200,6 +205,7 @@ func (r *Rule) holeOf(key []byte) string {
 	if !r.mayKey.has(key) {
 		return ""
 	}
+
 	for _, keys := range [...]systems.Pairs[string]{r.Keys, r.of.Keys} {
 		for i := range keys {
 			if k := &keys[i]; k.Key == string(key) && k.Value != "" {

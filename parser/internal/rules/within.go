@@ -40,10 +40,12 @@ func findTemplate(t *template.Template, s []byte) int {
 		if len(t.Parts) < 2 || t.Parts[1].Text == "" {
 			return -1
 		}
+
 		i := bytes.Index(s, []byte(t.Parts[1].Text))
 		if i < 1 {
 			return -1
 		}
+
 		at := i
 		if first.Sort == template.Any || first.Sort == template.Word {
 			for at > 0 && s[at-1] > ' ' && s[at-1] != '"' {
@@ -54,11 +56,13 @@ func findTemplate(t *template.Template, s []byte) int {
 				at--
 			}
 		}
+
 		if _, ok := t.Fit(s[at:], nil); !ok || at == i {
 			return -1
 		}
 		return at
 	}
+
 	for from, tries := 0, 0; tries < 4; tries++ {
 		i := bytes.Index(s[from:], []byte(first.Text))
 		if i < 0 {

@@ -25,19 +25,24 @@ func Config(s []byte) *raftdiag.Config {
 	} else {
 		for _, opening := range [...]string{"incoming: Configuration { voters: ", "voters: ",
 			"voters: Configuration { incoming: Configuration { voters: "} {
-			if c.Voters = IDsAfter(s, opening); len(c.Voters) > 0 {
+			c.Voters = IDsAfter(s, opening)
+			if len(c.Voters) > 0 {
 				break
 			}
 		}
+
 		for _, opening := range [...]string{"outgoing: Configuration { voters: ", "voters_outgoing: "} {
-			if c.VotersOutgoing = IDsAfter(s, opening); len(c.VotersOutgoing) > 0 {
+			c.VotersOutgoing = IDsAfter(s, opening)
+			if len(c.VotersOutgoing) > 0 {
 				break
 			}
 		}
+
 		c.Learners = IDsAfter(s, "learners: ")
 		c.LearnersNext = IDsAfter(s, "learners_next: ")
 		c.AutoLeave = bytes.Contains(s, []byte("auto_leave: true"))
 	}
+
 	if len(c.Voters) == 0 {
 		return nil
 	}
@@ -89,6 +94,7 @@ func EtcdVoters(s []byte, self uint64) *raftdiag.Config {
 			base = 16
 		}
 	}
+
 	c := votersIn(s, base)
 	if base == 10 && self > 9 && !isMember(c, self) {
 		if x := votersIn(s, 16); isMember(x, self) {
@@ -109,11 +115,13 @@ func votersIn(s []byte, base int) *raftdiag.Config {
 		if i < 0 {
 			return nil
 		}
+
 		rest := s[i+len(after):]
 		end := bytes.IndexByte(rest, ')')
 		if end < 0 {
 			return nil
 		}
+
 		for w := range bytes.FieldsSeq(rest[:end]) {
 			n, err := strconv.ParseUint(string(w), base, 64)
 			if err != nil {
@@ -123,6 +131,7 @@ func votersIn(s []byte, base int) *raftdiag.Config {
 		}
 		return out
 	}
+
 	return &raftdiag.Config{AutoLeave: bytes.Contains(s, []byte("autoleave")),
 		Voters: list("voters=("), VotersOutgoing: list("&&("), Learners: list("learners=("), LearnersNext: list("learners_next=(")}
 }

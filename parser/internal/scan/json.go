@@ -47,6 +47,7 @@ func PlainEnd(b []byte, i int) int {
 			return i + bits.TrailingZeros64(m)/8
 		}
 	}
+
 	for i < len(b) && plainByte[b[i]] {
 		i++
 	}
@@ -58,10 +59,13 @@ func SkipString(b []byte, i int) int {
 	if i >= len(b) || b[i] != '"' {
 		return -1
 	}
+
 	for i++; ; {
-		if i = PlainEnd(b, i); i >= len(b) {
+		i = PlainEnd(b, i)
+		if i >= len(b) {
 			return -1
 		}
+
 		switch c := b[i]; {
 		case c == '"':
 			return i + 1
@@ -90,6 +94,7 @@ func Hex4(b []byte, i int) (r rune, ok bool) {
 	if i+4 > len(b) {
 		return 0, false
 	}
+
 	for _, c := range b[i : i+4] {
 		switch {
 		case '0' <= c && c <= '9':
@@ -123,21 +128,27 @@ func skipNumber(b []byte, i int) int {
 		}
 		return i > start
 	}
+
 	if i < len(b) && b[i] == '-' {
 		i++
 	}
+
 	if i < len(b) && b[i] == '0' {
 		i++
 	} else if !run() {
 		return -1
 	}
+
 	if i < len(b) && b[i] == '.' {
-		if i++; !run() {
+		i++
+		if !run() {
 			return -1
 		}
 	}
+
 	if i < len(b) && b[i]|0x20 == 'e' {
-		if i++; i < len(b) && (b[i] == '+' || b[i] == '-') {
+		i++
+		if i < len(b) && (b[i] == '+' || b[i] == '-') {
 			i++
 		}
 		if !run() {
@@ -153,6 +164,7 @@ func SkipValue(b []byte, i, depth int) int {
 	if i >= len(b) || depth > 32 {
 		return -1
 	}
+
 	open := b[i]
 	switch open {
 	case '"':
@@ -163,26 +175,36 @@ func SkipValue(b []byte, i, depth int) int {
 	default:
 		return skipNumber(b, i)
 	}
+
 	closing := open + 2 // in ASCII
-	if i = SkipBlanks(b, i+1); i < len(b) && b[i] == closing {
+	i = SkipBlanks(b, i+1)
+	if i < len(b) && b[i] == closing {
 		return i + 1
 	}
+
 	for {
 		if open == '{' {
-			if i = SkipString(b, i); i < 0 {
+			i = SkipString(b, i)
+			if i < 0 {
 				return -1
 			}
-			if i = SkipBlanks(b, i); i >= len(b) || b[i] != ':' {
+			i = SkipBlanks(b, i)
+			if i >= len(b) || b[i] != ':' {
 				return -1
 			}
 			i = SkipBlanks(b, i+1)
 		}
-		if i = SkipValue(b, i, depth+1); i < 0 {
+
+		i = SkipValue(b, i, depth+1)
+		if i < 0 {
 			return -1
 		}
-		if i = SkipBlanks(b, i); i >= len(b) {
+
+		i = SkipBlanks(b, i)
+		if i >= len(b) {
 			return -1
 		}
+
 		switch b[i] {
 		case closing:
 			return i + 1
@@ -207,7 +229,8 @@ func ObjectLength(s []byte) int {
 		case c == '{', c == '[':
 			depth++
 		case c == '}', c == ']':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		}
@@ -224,11 +247,13 @@ func RepairObject(s []byte) []byte {
 			out = append(bytes.Clone(body[:len(body)-1]), '}')
 		}
 	}
+
 	if !ascii.Valid(out) && !gjson.ValidBytes(out) {
 		if other := intake.WithoutPairs(out); other != nil {
 			out = other
 		}
 	}
+
 	if len(out) == len(s) && bytes.Equal(out, s) {
 		return nil
 	}

@@ -15,10 +15,12 @@ func CutPair(s []byte) (key, val, rest []byte) {
 	for i < len(s) && IsPairSeparator(s[i]) {
 		i++
 	}
+
 	k := i
 	for k < len(s) && ascii.InIdentifier[s[k]] {
 		k++
 	}
+
 	if k > i && k < len(s) && s[k] == '=' {
 		v := k + 1
 		for v < len(s) && ascii.InIdentifier[s[v]] {
@@ -44,13 +46,16 @@ func cutAnyPair(s []byte) (key, val, rest []byte) {
 		if eq < 0 {
 			return nil, nil, nil
 		}
+
 		k := eq
 		for k > 0 && (!precedesKey[s[k-1]] || ascii.HasPrefix(s[k-1:], "()")) { // data.len() is one key
 			k--
 		}
+
 		if k > 1 && hasArrow(s[:k]) {
 			return nil, nil, nil
 		}
+
 		key = s[k:eq]
 		i := eq + 1
 		depth := 0
@@ -61,6 +66,7 @@ func cutAnyPair(s []byte) (key, val, rest []byte) {
 			if c > ',' && c < '[' || ascii.IsLower(c) {
 				continue
 			}
+
 			switch {
 			case quote != 0:
 				if c == '\\' {
@@ -83,6 +89,7 @@ func cutAnyPair(s []byte) (key, val, rest []byte) {
 				}
 			}
 		}
+
 		i = min(i, len(s))
 		if len(key) == 0 {
 			s = s[i:]
@@ -97,6 +104,7 @@ func hasArrow(s []byte) bool {
 	if len(s) < 3 {
 		return false
 	}
+
 	for i, c := range s {
 		switch c {
 		case 0xe2:

@@ -60,6 +60,7 @@ func MessageType(v []byte) (raftdiag.MessageType, bool) {
 	if n, ok := ascii.ParseUint(v); ok {
 		return raftdiag.MessageType(n), n < 256
 	}
+
 	switch string(v) { // the frequent ones, without a look-up
 	case "MsgAppend", "MsgApp":
 		return raftdiag.MsgApp, true
@@ -70,6 +71,7 @@ func MessageType(v []byte) (raftdiag.MessageType, bool) {
 	case "MsgHeartbeatResponse", "MsgHeartbeatResp":
 		return raftdiag.MsgHeartbeatResp, true
 	}
+
 	if len(v) == 0 || len(v) > 32 || v[0] != 'M' {
 		return 0, false
 	}
@@ -81,6 +83,7 @@ func Role(v []byte) (raftdiag.Role, bool) {
 	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
 	}
+
 	switch string(v) {
 	case "Follower":
 		return raftdiag.Follower, true
@@ -99,6 +102,7 @@ func ProgressState(v []byte) (raftdiag.ProgressState, bool) {
 	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
 	}
+
 	switch string(v) {
 	case "Probe":
 		return raftdiag.Probe, true
@@ -117,18 +121,21 @@ func NestedState(v []byte, e *raftdiag.Event) {
 	if open < 0 {
 		return
 	}
+
 	v = v[open+1:]
 	for {
 		colon := bytes.IndexByte(v, ':')
 		if colon < 0 {
 			return
 		}
+
 		key := bytes.TrimLeft(v[:colon], " ,")
 		v = bytes.TrimLeft(v[colon+1:], " ")
 		n := 0
 		for n < len(v) && strings.IndexByte(", })", v[n]) < 0 {
 			n++
 		}
+
 		val := BareValue(v[:n])
 		v = v[n:]
 		switch string(key) {
@@ -154,6 +161,7 @@ func Duration(s []byte) (time.Duration, bool) {
 	if d, err := time.ParseDuration(ascii.String(s)); err == nil {
 		return d, true
 	}
+
 	text := strings.TrimSpace(string(bytes.Trim(s, `"'`)))
 	if iso, ok := strings.CutPrefix(text, "PT"); ok { // as Java prints it
 		text = strings.ToLower(iso)
@@ -161,17 +169,21 @@ func Duration(s []byte) (time.Duration, bool) {
 	if d, err := time.ParseDuration(text); err == nil {
 		return d, true
 	}
+
 	i := 0
 	for i < len(text) && (ascii.IsDigit(text[i]) || text[i] == '.') {
 		i++
 	}
+
 	if i == 0 {
 		return 0, false
 	}
+
 	n, err := time.ParseDuration(text[:i] + "s")
 	if err != nil {
 		return 0, false
 	}
+
 	switch strings.ToLower(strings.TrimSpace(text[i:])) {
 	case "", "s", "sec", "secs", "second", "seconds":
 		return n, true
@@ -196,6 +208,7 @@ func CleanWord(w []byte) []byte {
 	if len(w) == 0 || w[0] != '[' || !bytes.Contains(w, []byte("]:")) { // [::1]:2380
 		w = bytes.Trim(w, "\"'`[]() ,;")
 	}
+
 	if i := bytes.Index(w, []byte("://")); i > 0 && i < 8 {
 		w = w[i+3:]
 		if j := bytes.IndexByte(w, '/'); j >= 0 {

@@ -37,8 +37,10 @@ func writePortable(dst, line []byte) {
 		hex := (digits | letters) &^ x & tops >> 7 * 0xff
 		binary.LittleEndian.PutUint64(dst[i:], x&^hex|'0'*ones&hex)
 	}
+
 	for ; i < len(line); i++ {
-		if dst[i] = line[i]; IsHex(line[i]) {
+		dst[i] = line[i]
+		if IsHex(line[i]) {
 			dst[i] = '0'
 		}
 	}

@@ -12,7 +12,8 @@ func TestWrite(t *testing.T) {
 			line, want := make([]byte, n), make([]byte, n)
 			for i := range line {
 				line[i] = byte(first + i*7)
-				if want[i] = line[i]; bytes.IndexByte([]byte("0123456789abcdef"), line[i]) >= 0 {
+				want[i] = line[i]
+				if bytes.IndexByte([]byte("0123456789abcdef"), line[i]) >= 0 {
 					want[i] = '0'
 				}
 			}

@@ -30,6 +30,7 @@ func ZoneBetween(outer, inner raftdiag.Stamp) Zone {
 	case d <= -day/2:
 		d += day
 	}
+
 	whole := d.Round(quarter)
 	switch {
 	case (d - whole).Abs() > time.Minute:
@@ -87,7 +88,9 @@ func (c *Calendar) complete(t raftdiag.Stamp, g Guess) raftdiag.Stamp {
 		at := t.Time().AddDate(full.Year()-t.Time().Year(), 0, 0)
 		t = raftdiag.Stamp(nearest(full, at, at.AddDate(-1, 0, 0), at.AddDate(1, 0, 0)).UnixNano())
 	}
-	if c.latestWithDay = t; c.firstWithDay == raftdiag.NoStamp {
+
+	c.latestWithDay = t
+	if c.firstWithDay == raftdiag.NoStamp {
 		c.firstWithDay = t
 	}
 	return t

@@ -71,6 +71,7 @@ func ReadMonth(s []byte) int {
 	if len(s) < 3 {
 		return 0
 	}
+
 	switch string(s[:3]) {
 	case "Jan":
 		return 1
@@ -106,6 +107,7 @@ func ReadTimeOfDay(s []byte) (time.Duration, int) {
 	if !ascii.HasLayout(s, "00:00:00") {
 		return 0, 0
 	}
+
 	t := time.Duration(ascii.TwoDigits(s)*3600+ascii.TwoDigits(s[3:])*60+ascii.TwoDigits(s[6:])) * time.Second
 	n := 8
 	if hasFraction(s[n:]) {
@@ -125,6 +127,7 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 	if len(s) < 19 {
 		return 0, 0
 	}
+
 	text := minute{binary.LittleEndian.Uint64(s), binary.LittleEndian.Uint64(s[8:])}
 	isCached := text == c.minute && c.valid
 	if !isCached && !c.setMinute(s, text) {
@@ -133,6 +136,7 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 	if s[16] != ':' || !ascii.IsDigit(s[17]) || !ascii.IsDigit(s[18]) {
 		return 0, 0
 	}
+
 	t := c.base + int64(ascii.TwoDigits(s[17:]))*int64(time.Second)
 	n := 19
 	if hasFraction(s[n:]) {
@@ -143,6 +147,7 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 				frac, digits, n = int64(v), int64(w), n+w
 			}
 		}
+
 		for ; n < len(s) && ascii.IsDigit(s[n]); n++ {
 			if digits < 9 {
 				frac = frac*10 + int64(s[n]-'0')
@@ -151,13 +156,16 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 		}
 		t += frac * powersOfTen[9-digits]
 	}
-	if c.Style = 0; s[10] == 'T' {
+
+	c.Style = 0
+	if s[10] == 'T' {
 		c.Style = withT
 	}
 	if n < len(s) && s[n] == 'Z' {
 		c.Style |= withZone
 		return raftdiag.Stamp(t), n + 1
 	}
+
 	offset, zone := ReadOffset(s[n:])
 	if zone > 0 {
 		c.Style |= withZone
@@ -174,12 +182,14 @@ func (c *Clock) setMinute(s []byte, text minute) bool {
 	if !ascii.HasLayout(s[10:], "T00:00") && !ascii.HasLayout(s[10:], " 00:00") {
 		return false
 	}
+
 	year, month, day := ascii.FourDigits(s), ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
 	hour, mins := ascii.TwoDigits(s[11:]), ascii.TwoDigits(s[14:])
 	isDate := inRange(year, 1970, 2200) && IsMonthDay(month, day)
 	if !isDate || hour > 24 || mins > 59 {
 		return false
 	}
+
 	c.base = time.Date(year, time.Month(month), day, hour, mins, 0, 0, time.UTC).UnixNano()
 	c.minute, c.valid = text, true
 	return true
@@ -191,6 +201,7 @@ func ReadOffset(s []byte) (offset int64, n int) {
 	if len(s) == 0 {
 		return 0, 0
 	}
+
 	switch s[0] {
 	case 'Z':
 		return 0, 1
@@ -198,6 +209,7 @@ func ReadOffset(s []byte) (offset int64, n int) {
 		if len(s) < 5 || !ascii.IsDigit(s[1]) || !ascii.IsDigit(s[2]) {
 			return 0, 0
 		}
+
 		hours, rest, n := ascii.TwoDigits(s[1:]), s[3:], 5
 		if rest[0] == ':' {
 			rest, n = rest[1:], 6
@@ -205,6 +217,7 @@ func ReadOffset(s []byte) (offset int64, n int) {
 		if !ascii.HasLayout(rest, "00") || hours > 14 {
 			return 0, 0
 		}
+
 		offset = int64(hours*60+ascii.TwoDigits(rest)) * int64(time.Minute)
 		if s[0] == '-' {
 			offset = -offset
@@ -266,6 +279,7 @@ func ParseUnixSeconds(s string) (raftdiag.Stamp, bool) {
 	if n < 9 || n > 10 {
 		return 0, false
 	}
+
 	t := int64(whole) * int64(time.Second)
 	if n < len(s) {
 		if s[n] != '.' {

@@ -56,10 +56,12 @@ func EndsInProse(text []byte) bool {
 	if !bytes.HasSuffix(text, []byte(" ")) && !bytes.HasSuffix(text, []byte("\t")) {
 		return false // time="...", [...], raft2024/05/06
 	}
+
 	text, word := cutLastWord(text)
 	if IsWeekday(bytes.TrimSuffix(word, []byte(","))) { // Find does not include it in the date
 		text, word = cutLastWord(text)
 	}
+
 	word, labels := bytes.CutSuffix(word, []byte(":"))
 	word = bytes.TrimLeft(word, "(")
 	if !isPlainWord(word) {
@@ -68,6 +70,7 @@ func EndsInProse(text []byte) bool {
 	if dateWords[strings.ToLower(string(word))] {
 		return true
 	}
+
 	text, second := cutLastWord(text)
 	_, third := cutLastWord(text)
 	isPhraseLabel := labels && ascii.IsUpper(ascii.At(second, 0)) // "Last login:", but not "host program:"

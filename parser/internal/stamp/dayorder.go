@@ -28,6 +28,7 @@ func FindDayOrder(text []byte) DayOrder {
 	if !hasSlashedYear(first) {
 		return noSlashedDates
 	}
+
 	var last, begin [2]time.Time
 	var falls [2]int
 	differ := false
@@ -36,6 +37,7 @@ func FindDayOrder(text []byte) DayOrder {
 		for i := 1; i < len(m); i++ {
 			n[i], _ = strconv.Atoi(string(m[i]))
 		}
+
 		a, b := n[1], n[2]
 		switch {
 		case a > 12 && b <= 12:
@@ -43,6 +45,7 @@ func FindDayOrder(text []byte) DayOrder {
 		case b > 12 && a <= 12:
 			return monthFirst
 		}
+
 		differ = differ || a != b
 		for i, month := range [...]int{a, b} {
 			t := time.Date(n[3], time.Month(month), a+b-month, n[4], n[5], n[6], 0, time.UTC)
@@ -54,6 +57,7 @@ func FindDayOrder(text []byte) DayOrder {
 			last[i] = t
 		}
 	}
+
 	month, day := last[0].Sub(begin[0]).Abs(), last[1].Sub(begin[1]).Abs()
 	switch {
 	case !differ:
@@ -70,7 +74,8 @@ func FindDayOrder(text []byte) DayOrder {
 func hasSlashedYear(text []byte) bool {
 	for i := 0; ; i++ {
 		n := bytes.IndexByte(text[i:], '/')
-		if i += n; n < 0 || i+4 >= len(text) {
+		i += n
+		if n < 0 || i+4 >= len(text) {
 			return false
 		}
 		isBeforeYear := i > 0 && ascii.HasLayout(text[i-1:], "0/0000")

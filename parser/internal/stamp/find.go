@@ -37,11 +37,13 @@ func (c *Clock) Find(s []byte, from int) (Match, bool) {
 			for n < len(s) && ascii.IsDigit(s[n]) {
 				n++
 			}
+
 			if n-i <= 2 && n+2 < len(s) && s[n] == ':' {
 				if f, ok := c.readAroundTime(s, i); ok {
 					return f, true
 				}
 			}
+
 			if n-i >= 10 || n-i == 1 && ascii.At(s, n) == '.' {
 				if t, w := readUnixTime(s[i:]); w > 0 && !ascii.IsWordByte(ascii.At(s, i-1)) && !isCounter(s[:i], s[i+w:]) {
 					return Match{From: i, To: i + w, Time: t, hasZone: true}, true
@@ -73,9 +75,11 @@ func readUnixTime(s []byte) (raftdiag.Stamp, int) {
 	for n < len(s) && n < 32 && continuesFloat(s, n) {
 		n++
 	}
+
 	if n < len(s) && ascii.IsWordByte(s[n]) || n < 10 {
 		return raftdiag.NoStamp, 0
 	}
+
 	text := string(s[:n])
 	t, ok := ParseUnixSeconds(text)
 	switch {
@@ -93,6 +97,7 @@ func readUnixTime(s []byte) (raftdiag.Stamp, int) {
 		}
 		t = FromUnix(v)
 	}
+
 	if year := t.Time().Year(); year < 2005 || year > 2100 {
 		return raftdiag.NoStamp, 0
 	}
@@ -119,10 +124,12 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 	if hour > 24 || !ascii.HasLayout(s[n:], ":00") || ascii.At(s, i-1) == '.' {
 		return Match{}, false
 	}
+
 	// The only number that may precede the hour with a colon is a year, as in 06/May/2024:10:11:12.
 	if i > 1 && ascii.HasLayout(s[i-2:], "0:") && !ascii.IsDigit(ascii.At(s, i-4)) {
 		return Match{}, false
 	}
+
 	since := time.Duration(hour)*time.Hour + time.Duration(ascii.TwoDigits(s[n+1:]))*time.Minute
 	n += 3
 	exact := false
@@ -138,9 +145,11 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 			}
 		}
 	}
+
 	if n < len(s) && (ascii.IsDigit(s[n]) || s[n] == ':') {
 		return Match{}, false // an IPv6 or MAC address
 	}
+
 	if half := readMeridiem(s[n:]); half != 0 {
 		if hour%12 == 0 && hour != 0 {
 			since -= 12 * time.Hour
@@ -154,11 +163,13 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 		}
 		exact = true
 	}
+
 	f := Match{From: i, To: n}
 	offset, w := readZone(s[n:])
 	f.hasZone = w > 0
 	f.To += w
 	d, from := dateBefore(s, i)
+
 	if d.month == 0 {
 		var to int
 		if d, to = dateAfter(s, f.To); d.month > 0 {
@@ -175,9 +186,11 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 			}
 		}
 	}
+
 	if d.slashed && d.day <= 12 && c.DayOrder == dayFirst {
 		d.month, d.day = d.day, d.month
 	}
+
 	switch {
 	case d.month == 0 && !exact:
 		return Match{}, false
@@ -192,6 +205,7 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 	default:
 		f.Time = FromDate(d.year, d.month, d.day, since)
 	}
+
 	f.Time -= raftdiag.Stamp(offset)
 	return f, true
 }
@@ -222,6 +236,7 @@ func readZone(s []byte) (offset int64, n int) {
 	for n < len(s) && n < 1 && s[n] == ' ' {
 		n++
 	}
+
 	open := n < len(s) && (s[n] == '(' || s[n] == '[')
 	if open {
 		n++
@@ -229,13 +244,16 @@ func readZone(s []byte) (offset int64, n int) {
 	if off, w := ReadOffset(s[n:]); w > 0 && (n+w == len(s) || !ascii.InIdentifier[s[n+w]]) {
 		return off, n + w
 	}
+
 	end := n
 	for end < n+5 && ascii.IsUpper(ascii.At(s, end)) {
 		end++
 	}
+
 	if next := ascii.At(s, end); ascii.InIdentifier[next] || next == ':' || next == '/' {
 		return 0, 0
 	}
+
 	minutes, ok := zoneOffsets[string(s[n:end])]
 	if !ok {
 		return 0, 0
@@ -275,11 +293,13 @@ func readDatePart(s []byte, i int) datePart {
 		for isNameByte(ascii.At(s, i)) && i-p.from < 24 {
 			i++
 		}
-		if p.month = parseMonth(s[p.from:i]); p.month == 0 {
+		p.month = parseMonth(s[p.from:i])
+		if p.month == 0 {
 			return p
 		}
 		p.to = i
 	}
+
 	if p.to < len(s) {
 		p.next = s[p.to]
 	}
@@ -308,6 +328,7 @@ func dateBefore(s []byte, end int) (date, int) {
 	for i > 0 && i < end && isPartByte(s[i-1]) { // do not start inside a word
 		i++
 	}
+
 	for i < end {
 		if !isPartByte(s[i]) {
 			i++
@@ -316,9 +337,11 @@ func dateBefore(s []byte, end int) (date, int) {
 			}
 			continue
 		}
+
 		if s[i] == 'T' && i+1 == end {
 			break
 		}
+
 		p := readDatePart(s[:end], i)
 		if p.to == 0 {
 			n = 0
@@ -326,14 +349,17 @@ func dateBefore(s []byte, end int) (date, int) {
 			}
 			continue
 		}
+
 		if n == len(parts) {
 			copy(parts[:], parts[1:])
 			n--
 		}
+
 		parts[n] = p
 		n++
 		i = p.to
 	}
+
 	for k := min(n, 3); k > 0; k-- { // prefer the longest date
 		if d, ok := orderDateParts(parts[n-k : n]); ok {
 			return d, parts[n-k].from
@@ -351,11 +377,13 @@ func dateAfter(s []byte, at int) (date, int) {
 		if w == 0 || !isPartByte(ascii.At(s, i+w)) {
 			return date{}, at
 		}
-		if parts[n] = readDatePart(s, i+w); parts[n].to == 0 {
+		parts[n] = readDatePart(s, i+w)
+		if parts[n].to == 0 {
 			return date{}, at
 		}
 		i = parts[n].to
 	}
+
 	if d, ok := orderDateParts(parts[:]); ok && d.year > 0 && !ascii.IsWordByte(ascii.At(s, i)) {
 		return d, i
 	}
@@ -376,6 +404,7 @@ func orderDateParts(parts []datePart) (date, bool) {
 			numbers = append(numbers, p)
 		}
 	}
+
 	fits := func(y, m, day int) bool {
 		return (y == 0 || isPlausibleYear(y)) && IsMonthDay(m, day)
 	}
@@ -385,6 +414,7 @@ func orderDateParts(parts []datePart) (date, bool) {
 		}
 		return p.n
 	}
+
 	if d.month > 0 {
 		switch len(numbers) {
 		case 1:
@@ -400,6 +430,7 @@ func orderDateParts(parts []datePart) (date, bool) {
 		}
 		return d, fits(d.year, d.month, d.day)
 	}
+
 	switch len(numbers) {
 	case 1:
 		n := numbers[0].n
@@ -427,11 +458,13 @@ func orderDateParts(parts []datePart) (date, bool) {
 		if a.next != b.next || a.next == ' ' || a.next == ':' || b.digits > 2 {
 			return d, false
 		}
+
 		orders := [...]date{{year: full(a), month: b.n, day: c.n}, {year: full(c), month: a.n, day: b.n, slashed: a.next == '/'},
 			{year: full(c), month: b.n, day: a.n}}
 		if a.next != '/' {
 			orders[1], orders[2] = orders[2], orders[1]
 		}
+
 		startsWithDayOrMonth := a.digits <= 2 && (a.n < 15 || a.next == '.')
 		mayBeYearFirst, mayBeYearLast := c.digits != 4 && !startsWithDayOrMonth, a.digits != 4
 		for i, o := range orders {
@@ -472,6 +505,7 @@ func parseMonth(w []byte) int {
 	if !utf8.Valid(w) {
 		return 0
 	}
+
 	word := strings.ToLower(string(w))
 	for i, names := range monthNames {
 		for _, name := range names {

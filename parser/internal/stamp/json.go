@@ -22,6 +22,7 @@ func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
 	if len(b)-i < plain || b[i] != '"' || b[i+17] != ':' {
 		return 0, -1
 	}
+
 	i++
 	minute := [2]uint64{binary.LittleEndian.Uint64(b[i:]), binary.LittleEndian.Uint64(b[i+8:])}
 	if minute != c.minute {
@@ -29,11 +30,13 @@ func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
 			return 0, -1
 		}
 	}
+
 	i += 17
 	tens, ones := b[i]-'0', b[i+1]-'0'
 	if tens > 5 || ones > 9 {
 		return 0, -1
 	}
+
 	ns := c.base + int64(tens*10+ones)*1e9
 	i += 2
 	if b[i] == '.' {
@@ -44,26 +47,32 @@ func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
 				fraction, i = int64(v), i+w
 			}
 		}
+
 		for i < len(b) && b[i]-'0' <= 9 {
 			fraction = fraction*10 + int64(b[i]-'0')
 			i++
 		}
+
 		if i == start || i-start > 9 {
 			return 0, -1
 		}
 		ns += fraction * powersOfTen[9-(i-start)]
 	}
+
 	if i+1 < len(b) && b[i] == 'Z' && b[i+1] == '"' {
 		return raftdiag.Stamp(ns), i + 2
 	}
+
 	// An offset, as in +02:00.
 	if !ascii.HasLayout(b[i:], `?00:00"`) || b[i] != '+' && b[i] != '-' {
 		return 0, -1
 	}
+
 	hours, minutes := int64(ascii.TwoDigits(b[i+1:])), int64(ascii.TwoDigits(b[i+4:]))
 	if hours > 23 || minutes > 59 {
 		return 0, -1
 	}
+
 	offset := (hours*60 + minutes) * 60e9
 	if b[i] == '-' {
 		offset = -offset
@@ -76,6 +85,7 @@ func (c *JSONClock) setMinute(text []byte, minute [2]uint64) bool {
 	if !ascii.HasLayout(text, "0000-00-00T00:00") {
 		return false
 	}
+
 	year, month, day := ascii.FourDigits(text), time.Month(ascii.TwoDigits(text[5:])), ascii.TwoDigits(text[8:])
 	hour, mins := ascii.TwoDigits(text[11:]), ascii.TwoDigits(text[14:])
 	t := time.Date(year, month, day, hour, mins, 0, 0, time.UTC)
@@ -83,6 +93,7 @@ func (c *JSONClock) setMinute(text []byte, minute [2]uint64) bool {
 	if !isDate || hour > 23 || mins > 59 {
 		return false
 	}
+
 	c.minute, c.base = minute, t.UnixNano()
 	return true
 }

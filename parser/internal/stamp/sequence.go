@@ -75,6 +75,7 @@ func (c *Calendar) Pass(l *Line) (raftdiag.Stamp, bool) {
 	if l.Zone != 0 && l.Zone != c.syslogZone {
 		c.setSyslogZone(l.Zone)
 	}
+
 	if len(c.held) == 0 {
 		if l.Time == raftdiag.NoStamp {
 			return l.Time, true
@@ -84,7 +85,9 @@ func (c *Calendar) Pass(l *Line) (raftdiag.Stamp, bool) {
 			return c.accept(l), true
 		}
 	}
-	if c.held = append(c.held, *l); l.Time != raftdiag.NoStamp {
+
+	c.held = append(c.held, *l)
+	if l.Time != raftdiag.NoStamp {
 		c.stamped++
 	}
 	return raftdiag.NoStamp, false
@@ -95,6 +98,7 @@ func (c *Calendar) Release(isEnd bool) (raftdiag.Stamp, bool) {
 	if len(c.held) == 0 {
 		return raftdiag.NoStamp, false
 	}
+
 	l, t := c.held[0], raftdiag.NoStamp
 	if l.Time != raftdiag.NoStamp {
 		isValid := c.align(&l)
@@ -106,12 +110,15 @@ func (c *Calendar) Release(isEnd bool) (raftdiag.Stamp, bool) {
 			c.previous, c.isAtStart = c.findAnchor(), true
 			isValid = c.align(&l)
 		}
-		if c.stamped--; isValid || c.checkJump(&l, c.held[1:]) {
+
+		c.stamped--
+		if isValid || c.checkJump(&l, c.held[1:]) {
 			t = c.accept(&l)
 		} else {
 			t = c.complete(c.previous.Time, c.previous.Guess)
 		}
 	}
+
 	c.held = slices.Delete(c.held, 0, 1)
 	return t, true
 }
@@ -121,14 +128,16 @@ func (c *Calendar) Restart() { c.previous = Line{} }
 
 // setSyslogZone replaces the offsets that were inferred by the one that a line prints.
 func (s *sequence) setSyslogZone(z Zone) {
-	if s.syslogZone = z; z != sameZone {
+	s.syslogZone = z
+	if z != sameZone {
 		clear(s.ahead[:])
 		s.previous = Line{}
 	}
 }
 
 func (c *Calendar) accept(l *Line) raftdiag.Stamp {
-	if c.weight[l.Format]++; !l.IsOther && !l.IsNoise {
+	c.weight[l.Format]++
+	if !l.IsOther && !l.IsNoise {
 		c.weight[l.Format] += 1 << 30
 	}
 	c.previous, c.isAtStart = *l, false
@@ -183,9 +192,11 @@ func (s *sequence) findAnchor() Line {
 	if len(lines) > 2 && distance(&lines[0], &lines[1]).Abs() > 5*year && distance(&lines[1], &lines[2]).Abs() < day {
 		lines = lines[1:]
 	}
+
 	var count [256]int
 	for _, l := range lines {
-		if count[l.Format]++; !l.IsOther {
+		count[l.Format]++
+		if !l.IsOther {
 			return s.shift(l)
 		}
 	}
@@ -200,6 +211,7 @@ func (s *sequence) checkJump(l *Line, later []Line) bool {
 	next, run := s.findReturn(l, jump, later)
 	isOtherWriter := l.Writer != before.Writer && l.Writer != "" && before.Writer != ""
 	isInterleaved := l.IsOther && next != nil
+
 	if l.Format != before.Format && (!isOtherWriter || isInterleaved) {
 		if zone := findZone(before, l, next); zone != 0 && (zone+time.Duration(s.ahead[l.Format])*quarter).Abs() <= maxZone {
 			s.ahead[l.Format] += int8(zone / quarter)
@@ -207,6 +219,7 @@ func (s *sequence) checkJump(l *Line, later []Line) bool {
 			return true
 		}
 	}
+
 	isForeign := l.IsOther && l.Format != before.Format
 	switch isAtEdge := s.isAtStart && jump < 0 || next == nil; {
 	case isOtherWriter:
@@ -228,7 +241,8 @@ func (s *sequence) findReturn(l *Line, jump time.Duration, later []Line) (next *
 		if n.Time == raftdiag.NoStamp {
 			continue
 		}
-		if n = s.shift(n); distance(&s.previous, &n) >= -maxStep && (jump < 0 || distance(l, &n) < -maxStep) {
+		n = s.shift(n)
+		if distance(&s.previous, &n) >= -maxStep && (jump < 0 || distance(l, &n) < -maxStep) {
 			return new(n), run
 		}
 		if n.Time != l.Time || n.IsOther != l.IsOther || !l.IsOther { // count a line once even if it also produced a hint
@@ -247,12 +261,14 @@ func findZone(before, l, next *Line) time.Duration {
 		}
 		return 0
 	}
+
 	switch {
 	case next == nil && l.Format.style() == before.Format.style():
 		return 0
 	case next == nil:
 		return fit(distance(before, l), 2*quarter, 5*time.Second)
 	}
+
 	if zone := fit(distance(before, l), quarter, maxStep); zone != 0 {
 		return zone
 	}

@@ -42,6 +42,7 @@ func NewCandidates(templates []*Template) *Candidates {
 		c.texts = append(c.texts, candidate{t, t.text[len(t.text)-1]})
 		return int32(len(c.texts))
 	}
+
 	var shared [len(c.inner)]uint8
 	for _, t := range templates {
 		if t == nil {
@@ -53,21 +54,25 @@ func NewCandidates(templates []*Template) *Candidates {
 			}
 		}
 	}
+
 	const window = 7 // the shortest anchor that has four bytes at every alignment
 	for n, t := range templates {
 		if t == nil {
 			continue
 		}
+
 		head, anchor := t.Parts[0].Text, ascii.Bytes(t.Anchor)
 		if k := slices.IndexFunc(headLengths[:], func(n int) bool { return n <= len(head) }); k >= 0 {
 			first := &c.heads[headHash(ascii.Bytes(head), headLengths[k])]
 			*first = add(anchorText{text: head, n: int32(n), next: *first})
 			continue
 		}
+
 		if len(anchor) < window {
 			c.always = append(c.always, int32(n))
 			continue
 		}
+
 		for alignment := range 4 {
 			at := alignment // the rarest four bytes
 			for i := at; i+4 <= len(anchor); i += 4 {
@@ -92,11 +97,13 @@ func (c *Candidates) Find(s []byte, found []int32) []int32 {
 			}
 		}
 	}
+
 	for i := 0; i+4 <= len(s); i += 4 {
 		if k := c.inner[innerHash(s[i:])]; k != 0 {
 			found = c.chain(k, s, i, found)
 		}
 	}
+
 	if len(found) > 1 {
 		slices.Sort(found)
 		found = slices.Compact(found)

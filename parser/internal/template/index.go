@@ -43,17 +43,20 @@ func NewIndex(texts []string) *Index {
 			}
 		}
 	}
+
 	for n, t := range texts {
 		if len(t) < 3 {
 			a.short = append(a.short, int32(n))
 			continue
 		}
+
 		best := 0
 		for i := 1; i+3 <= len(t); i++ {
 			if shared[anchorHash(three(t, i))] < shared[anchorHash(three(t, best))] {
 				best = i
 			}
 		}
+
 		h := anchorHash(three(t, best))
 		a.known[h/64] |= 1 << (h % 64)
 		head := &a.first[h>>(anchorBits-bucketBits)]
@@ -79,11 +82,13 @@ func (a *Index) Find(s []byte, found []int32) []int32 {
 			k = t.next
 		}
 	}
+
 	for _, n := range a.short {
 		if bytes.Contains(s, []byte(a.all[n])) {
 			found = append(found, n)
 		}
 	}
+
 	if len(found)-from > 1 {
 		slices.Sort(found[from:])
 		found = found[:from+len(slices.Compact(found[from:]))]

@@ -80,11 +80,13 @@ func Parse(s string) (*Template, error) {
 		}
 		text = ""
 	}
+
 	for rest := s; rest != ""; {
 		open := strings.IndexByte(rest, '{')
 		if open < 0 {
 			open = len(rest)
 		}
+
 		text += rest[:open]
 		rest = rest[open:]
 		if strings.HasPrefix(rest, "{{") {
@@ -92,14 +94,17 @@ func Parse(s string) (*Template, error) {
 			rest = rest[2:]
 			continue
 		}
+
 		flush()
 		if rest == "" {
 			break
 		}
+
 		shut := strings.IndexByte(rest, '}')
 		if shut < 0 {
 			return nil, fmt.Errorf("template %q: unclosed placeholder", s)
 		}
+
 		name, sort, _ := strings.Cut(rest[1:shut], ":")
 		kind, ok := plainSorts[sort]
 		if !ok {
@@ -114,15 +119,18 @@ func Parse(s string) (*Template, error) {
 				name += ":" + sort
 			}
 		}
+
 		if n := len(t.Parts); n > 0 && t.Parts[n-1].Text == "" && t.Parts[n-1].Sort == Any {
 			return nil, fmt.Errorf("template %q: two placeholders are adjacent, so the end of the first is ambiguous", s)
 		}
 		if name == "" {
 			name = Unnamed
 		}
+
 		t.Parts = append(t.Parts, Part{Hole: name, Sort: kind})
 		rest = rest[shut+1:]
 	}
+
 	flush()
 	return t, nil
 }
@@ -158,6 +166,7 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 			s, parts = s[len(p.Text):], parts[1:]
 			continue
 		}
+
 		end := len(s)
 		if p.Sort != Any {
 			end = 0
@@ -168,17 +177,20 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 				return captures, false
 			}
 		}
+
 		if len(parts) == 1 {
 			if t.IsWhole && end < len(s) || t.rejects(p.Hole, s[:end]) {
 				return captures, false
 			}
 			return append(captures, Capture{p.Hole, s[:end]}), true
 		}
+
 		next := parts[1].Text
 		if next == "" { // another hole follows, so match greedily
 			captures, s, parts = append(captures, Capture{p.Hole, s[:end]}), s[end:], parts[1:]
 			continue
 		}
+
 		for from := 0; ; from++ {
 			i := end
 			if p.Sort == Any || p.Sort.Takes(next[0]) {
@@ -186,12 +198,16 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 			} else if from > 0 || !ascii.HasPrefix(s[end:], next) { // the literal cannot start inside the hole
 				i = -1
 			}
+
 			if i < 0 || from+i > end {
 				return captures, false
 			}
-			if *tries--; *tries < 0 {
+
+			*tries--
+			if *tries < 0 {
 				return captures, false
 			}
+
 			from += i
 			if from == 0 && p.Sort != Any {
 				continue
@@ -256,10 +272,12 @@ func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool
 			s, text = s[len(p.Text):], text+len(p.Text)
 			continue
 		}
+
 		end := 0
 		for end < len(s) && p.Sort.Takes(s[end]) && !startsWithLiteral(s[end:], t.Parts[i+1:]) {
 			end++
 		}
+
 		if end == 0 || end == len(s) {
 			return captures, text, end > 0
 		}

@@ -40,6 +40,7 @@ func (b *batch) end() {
 		}
 		b.held = b.held[:0]
 	}
+
 	b.l = nil
 	batches.Put(b)
 }
@@ -75,6 +76,7 @@ func (b *batch) config(st *Status) {
 	if changed {
 		b.l.config = st.Members.config()
 	}
+
 	c := b.l.config
 	b.l.mu.Unlock()
 	if changed {
@@ -111,6 +113,7 @@ func (b *batch) ready(rd *Ready) {
 			e.Immediate++
 		}
 	}
+
 	if rd.HasSoft {
 		e.Set |= raftdiag.HasRole | raftdiag.HasLead
 		e.Role, e.Lead = rd.Soft.Role, raftdiag.NodeID(rd.Soft.Lead)
@@ -132,13 +135,16 @@ func (b *batch) contents(rd *Ready) {
 			b.emit(e)
 		}
 	}
+
 	if rd.Snapshot.Index > 0 {
 		b.emit(l.snapshot(raftdiag.SnapshotReceived, rd.Snapshot))
 	}
+
 	n := len(rd.Committed)
 	if n == 0 {
 		return
 	}
+
 	e := l.event(raftdiag.Committed, raftdiag.HasCount|raftdiag.HasFirst|raftdiag.HasLast)
 	e.Count = uint64(n)
 	e.First, e.Last = raftdiag.Index(rd.Committed[0].Index), raftdiag.Index(rd.Committed[n-1].Index)

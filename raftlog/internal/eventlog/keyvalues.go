@@ -24,6 +24,7 @@ func (s *keyValueSink) Emit(e *raftdiag.Event) {
 		}
 		pairs = append(pairs, attr.Key, value)
 	}
+
 	clear(a.list)
 	attrPool.Put(a)
 	s.log("raft", pairs...)

@@ -55,6 +55,7 @@ func (l *Log) Boot(hs HardState, c *raftdiag.Config, first, last, applied uint64
 	if !l.Enabled() {
 		return
 	}
+
 	l.mu.Lock()
 	l.config = c
 	l.view = view{known: true, hard: hs, soft: SoftState{Role: raftdiag.Follower}}
@@ -112,16 +113,19 @@ func (l *Log) Status(st *Status, first, last uint64) {
 	if !l.Enabled() || st.ID == 0 {
 		return
 	}
+
 	l.mu.Lock()
 	v := l.view
 	l.mu.Unlock()
 	b := l.batch()
 	defer b.end()
+
 	b.state(st)
 	b.peers(st)
 	b.config(st)
 	end, unstable := v.end(last)
 	set := raftdiag.HasLast
+
 	switch {
 	case v.known && st.Hard.Commit > v.hard.Commit && st.Hard.Commit > end:
 		// Raft has accepted entries that are in neither the last Ready nor storage.
@@ -151,19 +155,23 @@ func (l *Log) Stored(snap Snapshot, entries Span, hs HardState) {
 	if !l.Enabled() {
 		return
 	}
+
 	l.mu.Lock()
 	l.view.stored(snap.Index, entries)
 	l.mu.Unlock()
 	b := l.batch()
 	defer b.end()
+
 	if snap.Index > 0 {
 		b.emit(l.snapshot(raftdiag.SnapshotInstalled, snap))
 	}
+
 	if entries.Count > 0 {
 		e := l.event(raftdiag.Appended, raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasCount)
 		e.Term, e.Index, e.Count = raftdiag.Term(entries.LastTerm), raftdiag.Index(entries.Last), uint64(entries.Count)
 		b.emit(e)
 	}
+
 	if hs != (HardState{}) {
 		e := l.event(raftdiag.HardStateSaved, raftdiag.HasTerm|raftdiag.HasVote|raftdiag.HasCommit)
 		e.Term, e.Vote, e.Commit = raftdiag.Term(hs.Term), raftdiag.NodeID(hs.Vote), raftdiag.Index(hs.Commit)
@@ -186,6 +194,7 @@ func (l *Log) Proposed(index, term uint64, size int) {
 	if !l.Enabled() {
 		return
 	}
+
 	e := l.event(raftdiag.Proposed, raftdiag.HasSize)
 	e.Size = uint64(size)
 	setIndex(e, index)
@@ -328,6 +337,7 @@ func (l *Log) Panicked(text string) {
 	if !l.Enabled() {
 		return
 	}
+
 	e := l.event(raftdiag.Panicked, 0)
 	say(e, text)
 	if n, ok := numberIn(text, "tocommit("); ok {

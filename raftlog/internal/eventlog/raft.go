@@ -132,6 +132,7 @@ func (m *Members) config() *raftdiag.Config {
 		slices.Sort(out)
 		return out
 	}
+
 	return &raftdiag.Config{
 		Voters: list(m.Voters), VotersOutgoing: list(m.VotersOutgoing),
 		Learners: list(m.Learners), LearnersNext: list(m.LearnersNext), AutoLeave: m.AutoLeave,
@@ -146,9 +147,11 @@ func (m *Members) equal(c *raftdiag.Config) bool {
 			return !ok
 		})
 	}
+
 	if c == nil || c.AutoLeave != m.AutoLeave {
 		return false
 	}
+
 	sameVoters := same(c.Voters, m.Voters) && same(c.VotersOutgoing, m.VotersOutgoing)
 	return sameVoters && same(c.Learners, m.Learners) && same(c.LearnersNext, m.LearnersNext)
 }
@@ -166,6 +169,7 @@ func Config(voters, votersOutgoing, learners, learnersNext []uint64, autoLeave b
 		slices.Sort(out)
 		return out
 	}
+
 	return &raftdiag.Config{
 		Voters: list(voters), VotersOutgoing: list(votersOutgoing),
 		Learners: list(learners), LearnersNext: list(learnersNext), AutoLeave: autoLeave,

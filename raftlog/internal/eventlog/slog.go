@@ -42,10 +42,12 @@ func (s *slogSink) Emit(e *raftdiag.Event) {
 	if !s.handler.Enabled(ctx, level) {
 		return
 	}
+
 	now := time.Now()
 	if e.Time != raftdiag.NoStamp {
 		now = e.Time.Time()
 	}
+
 	r := slog.NewRecord(now, level, "raft", 0)
 	a := attrPool.Get().(*attrs)
 	a.list = s.ids.attrs(a.list[:0], e)
@@ -56,6 +58,7 @@ func (s *slogSink) Emit(e *raftdiag.Event) {
 	} else {
 		r.AddAttrs(a.list...)
 	}
+
 	// A log that cannot be written must not stop Raft.
 	_ = s.handler.Handle(ctx, r)
 	clear(a.list)
@@ -171,6 +174,7 @@ func (n *idNames) config(c *raftdiag.Config) configValue {
 	if c == nil {
 		c = &raftdiag.Config{}
 	}
+
 	names := func(ids []raftdiag.NodeID) []string {
 		out := make([]string, len(ids))
 		for i, id := range ids {
@@ -193,15 +197,18 @@ func (n *idNames) name(id raftdiag.NodeID) string {
 	if id < 100 { // strconv does not allocate for these
 		return strconv.FormatUint(uint64(id), 10)
 	}
+
 	m := n.m.Load()
 	if m != nil {
 		if s, ok := (*m)[id]; ok {
 			return s
 		}
 	}
+
 	s := strconv.FormatUint(uint64(id), 10)
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	m = n.m.Load()
 	next := map[raftdiag.NodeID]string{}
 	if m != nil {
@@ -212,6 +219,7 @@ func (n *idNames) name(id raftdiag.NodeID) string {
 			next[k] = v
 		}
 	}
+
 	next[id] = s
 	n.m.Store(&next)
 	return s

@@ -44,8 +44,10 @@ func (s *textSink) EmitBlock(events []*raftdiag.Event) {
 	if len(events) == 0 {
 		return
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.buf, s.kind = s.buf[:0], raftdiag.NoKind
 	at := now(events[0])
 	for _, e := range events {
@@ -159,6 +161,7 @@ func (s *textSink) print(e *raftdiag.Event, at time.Time) {
 	default:
 		s.kind = raftdiag.NoKind
 	}
+
 	group := groupName(e)
 	switch e.Kind {
 	case raftdiag.State:
@@ -324,11 +327,13 @@ func (s *textSink) ready(e *raftdiag.Event, at time.Time, group string) {
 	l.numIf(e.Has(raftdiag.HasPersisted), "persisted_msgs", e.Persisted)
 	l.numIf(e.Has(raftdiag.HasEntries), "entries", e.Entries)
 	l.numIf(e.Has(raftdiag.HasCount), "committed", e.Count)
+
 	if e.Has(raftdiag.HasRole) {
 		l.key("soft_state").str("Some(SoftState { leader_id: ").num(uint64(e.Lead)).str(", raft_state: ").str(e.Role.String()).str(" })")
 	} else {
 		l.key("soft_state").str("None")
 	}
+
 	if e.Has(raftdiag.HasTerm) {
 		l.key("hard_state").str("Some(HardState { term: ").num(uint64(e.Term)).str(", vote: ").num(uint64(e.Vote)).
 			str(", commit: ").num(uint64(e.Commit)).str(" })")
@@ -343,6 +348,7 @@ func (s *textSink) message(l *line, e *raftdiag.Event) {
 	if e.Has(raftdiag.HasType) {
 		l.key("type").str(rustName(e.Type))
 	}
+
 	l.numIf(e.Has(raftdiag.HasFrom), "from", uint64(e.From))
 	l.numIf(e.Has(raftdiag.HasTo), "to", uint64(e.To))
 	l.numIf(e.Has(raftdiag.HasTerm), "term", uint64(e.Term))
@@ -395,6 +401,7 @@ func rustConfig(l *line, c *raftdiag.Config) {
 		}
 		l.str("], ")
 	}
+
 	l.str("ConfState { ")
 	list("voters", c.Voters)
 	list("learners", c.Learners)

@@ -23,6 +23,7 @@ func (v *view) take(rd *Ready) {
 	if rd.HasSoft {
 		v.soft = rd.Soft
 	}
+
 	v.async = v.async || rd.Async
 	v.fresh = true
 	if !v.async {
@@ -31,6 +32,7 @@ func (v *view) take(rd *Ready) {
 	if rd.Snapshot.Index > 0 {
 		v.first, v.last, v.snapshot = 0, 0, rd.Snapshot.Index
 	}
+
 	if rd.Entries.Count > 0 {
 		if v.last == 0 || rd.Entries.First < v.first {
 			v.first = rd.Entries.First
@@ -48,6 +50,7 @@ func (v *view) stored(snapshot uint64, entries Span) {
 	if entries.Count == 0 || v.last == 0 {
 		return
 	}
+
 	switch {
 	case entries.Last < v.first:
 	case entries.Last < v.last:

@@ -48,13 +48,16 @@ func Create(path, test string) (*File, error) {
 func defaultOutput() io.Writer {
 	running.Lock()
 	defer running.Unlock()
+
 	if len(running.files) == 0 {
 		return os.Stderr
 	}
+
 	last := running.files[len(running.files)-1]
 	if !slices.ContainsFunc(running.files, func(f *File) bool { return !strings.HasPrefix(last.test+"/", f.test+"/") }) {
 		return last
 	}
+
 	for _, f := range running.files {
 		f.isAmbiguous = true
 	}

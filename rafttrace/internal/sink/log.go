@@ -48,6 +48,7 @@ func open(w io.Writer, node uint64, name string, isHidden bool) *Log {
 	if w == nil {
 		w = defaultOutput()
 	}
+
 	switch out := w.(type) {
 	case *File:
 		out.adopt(l)
@@ -58,6 +59,7 @@ func open(w io.Writer, node uint64, name string, isHidden bool) *Log {
 		}
 		w = serialized{w}
 	}
+
 	l.out, l.batch.log = w, l
 	return l
 }
@@ -94,15 +96,18 @@ func (l *Log) Begin() *Batch {
 	if l == nil {
 		return nil
 	}
+
 	l.mu.Lock()
 	if l.closed.Get() {
 		l.mu.Unlock()
 		return nil
 	}
+
 	b := &l.batch
 	if l.mu.isHidden { // a shared buffer would look like a race
 		b = &Batch{log: l, buf: make([]byte, 0, 256)}
 	}
+
 	b.site = Site{}
 	b.buf, b.time = b.buf[:0], time.Now().UTC().AppendFormat(b.time[:0], time.RFC3339Nano)
 	return b
@@ -229,6 +234,7 @@ func (b *Batch) Config(m Members) *Batch {
 	if b == nil {
 		return nil
 	}
+
 	b.buf = b.key("config")
 	b.ids(`{"voters":[`, m.Voters)
 	for i, ids := range [][]uint64{m.Outgoing, m.Learners, m.LearnersNext} {
@@ -236,6 +242,7 @@ func (b *Batch) Config(m Members) *Batch {
 			b.ids([]string{`,"voters_outgoing":[`, `,"learners":[`, `,"learners_next":[`}[i], ids)
 		}
 	}
+
 	b.buf = append(b.buf, '}')
 	return b
 }

@@ -41,6 +41,7 @@ func (b *Batch) Message(kind string, m Message) *Batch {
 	case "MsgProp":
 		b.Num("entries", m.Entries)
 	}
+
 	if m.Request != 0 {
 		b.Num("request", m.Request)
 	}
@@ -56,7 +57,8 @@ func (m Message) Response(term uint64, accepted bool) Message {
 	case "MsgPreVote":
 		r.Type = "MsgPreVoteResp"
 	default:
-		if r.Type, r.Index = "MsgAppResp", m.Index; accepted {
+		r.Type, r.Index = "MsgAppResp", m.Index
+		if accepted {
 			r.Index += m.Entries
 		}
 	}

@@ -54,12 +54,14 @@ func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 			own.SetOutput(os.Stdout)
 			own.PrintDefaults()
 		}
+
 		if err != nil {
 			return job, false, err
 		}
 		if flag.NArg() == 0 {
 			break
 		}
+
 		if topic, ok := strings.CutPrefix(flag.Arg(0), "kafka:"); ok {
 			job.Kafka.Topics = append(job.Kafka.Topics, topic)
 		} else {
@@ -85,11 +87,13 @@ func checkFlags(job scale.Job) (err error) {
 	if job.Tasks < 0 || job.Patience < 0 {
 		return errors.New("--workers and --patience must be at least 1")
 	}
+
 	switch *runners.Runner {
 	case "prism", "flink", "spark", "dataflow", "universal":
 	default:
 		return fmt.Errorf("--runner %s: unknown runner (hint: prism, flink, spark, dataflow, universal)", *runners.Runner)
 	}
+
 	flag.Visit(func(f *flag.Flag) {
 		switch f.Name {
 		case "since", "until", "by", "bootstrap-server", "command-config":

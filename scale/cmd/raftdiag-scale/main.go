@@ -43,6 +43,7 @@ func main() {
 	if errors.Is(err, flag.ErrHelp) {
 		return
 	}
+
 	code := exitUsage
 	if err == nil {
 		beam.Init() // on a worker, it does not return
@@ -53,6 +54,7 @@ func main() {
 		code, err = run(ctx, job, os.Stdout, os.Stderr)
 		stop()
 	}
+
 	if err != nil {
 		// Beam puts the plan of the failed stage above a task's error.
 		lines := strings.Split(strings.TrimSpace(err.Error()), "\n")
@@ -77,6 +79,7 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 	if !kept && !local() {
 		return exitUsage, errors.New("--output is missing (hint: a directory or bucket that the workers can write)")
 	}
+
 	if local() {
 		dir, err := os.MkdirTemp("", "raftdiag-scale-")
 		if err != nil {
@@ -90,10 +93,12 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 			job.Output = dir
 		}
 	}
+
 	p, root := beam.NewPipelineWithRoot()
 	if err := job.Build(ctx, root); err != nil {
 		return exitUsage, err
 	}
+
 	if local() {
 		port, err := scale.StartLocal(ctx)
 		if err != nil {
@@ -104,26 +109,31 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 				"raftdiag-scale: warning: until the job ends, Beam's local runner accepts jobs from anyone who can reach port %d\n", port)
 		}
 	}
+
 	if _, err := beam.Run(ctx, *runners.Runner, p); err != nil {
 		if ctx.Err() != nil {
 			err = errors.New("interrupted")
 		}
 		return exitFailed, err
 	}
+
 	summary, summaryErr := job.Result(ctx, scale.SummaryFile)
 	verdict, verdictErr := job.Result(ctx, scale.VerdictFile)
 	if err := errors.Join(summaryErr, verdictErr); err != nil {
 		return exitFailed, fmt.Errorf("read the report: %w", err)
 	}
+
 	code, ok := verdictCodes[raftdiag.RunVerdict(strings.TrimSpace(string(verdict)))]
 	if !ok {
 		return exitFailed, fmt.Errorf("read the report: unknown verdict %q", verdict)
 	}
+
 	files := fmt.Sprintf("%s (the text of --full), %s and %s", scale.FullFile, scale.ReportFile, scale.PageFile)
 	more := "--output DIR keeps " + files
 	if kept {
 		more = files + " in " + job.Output
 	}
+
 	fmt.Fprintf(stdout, "%sfiles      %s\n", summary, more)
 	return code, nil
 }

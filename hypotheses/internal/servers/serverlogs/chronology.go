@@ -28,6 +28,7 @@ func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
 			nameOf[w] = m.Name
 		}
 	}
+
 	out := []raftdiag.Saying{}
 	for _, m := range list {
 		newest := map[string]int{} // by group and description: the index in out
@@ -37,6 +38,7 @@ func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
 			if says == "" || isFilteredOut {
 				continue
 			}
+
 			key := s.Group + "\x00" + says
 			if i, ok := newest[key]; ok && s.Time != raftdiag.NoStamp && s.Time-out[i].Until <= repeatWithin {
 				old := &out[i]
@@ -45,14 +47,17 @@ func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
 				old.Longest = max(old.Longest, s.Duration)
 				continue
 			}
+
 			if mood == raftdiag.Ruling {
 				clear(newest)
 			}
+
 			newest[key] = len(out)
 			out = append(out, raftdiag.Saying{Node: m.Name, Says: says, Mood: mood, Times: s.Times,
 				Until: s.Until, Longest: s.Duration, Event: &s.Event})
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b raftdiag.Saying) int {
 		return cmp.Or(cmp.Compare(a.Event.Time, b.Event.Time), strings.Compare(a.Node, b.Node))
 	})
@@ -75,6 +80,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, nameOf map[string]stri
 		}
 		return "", ""
 	}
+
 	peer := ""
 	if len(y.Peer) > 0 {
 		peer = y.Peer[0]
@@ -85,9 +91,11 @@ func describeEvent(e *raftdiag.Event, by *history.Member, nameOf map[string]stri
 			}
 		}
 	}
+
 	if peer != "" && peer == by.Name {
 		peer = "itself"
 	}
+
 	t, ok := signTemplates[y.Sign]
 	if y.Sign == raftdiag.RoleTaken {
 		t, ok = roleTemplates[e.Role]
@@ -109,6 +117,7 @@ func describeConfig(c *raftdiag.Config, nameOf map[string]string) string {
 	if c == nil {
 		return "(unnamed)"
 	}
+
 	list := func(ids []raftdiag.NodeID) string {
 		names := make([]string, len(ids))
 		for i, id := range ids {
@@ -122,6 +131,7 @@ func describeConfig(c *raftdiag.Config, nameOf map[string]string) string {
 		slices.Sort(names)
 		return strings.Join(names, " ")
 	}
+
 	text := list(c.Voters)
 	if len(c.VotersOutgoing) > 0 {
 		text += ", previously " + list(c.VotersOutgoing)
@@ -141,6 +151,7 @@ func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 		if !found {
 			return out.String()
 		}
+
 		part, after, _ := strings.Cut(rest, "]")
 		text = after
 		part, fallback, _ := strings.Cut(part, "|")

@@ -29,24 +29,29 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 			incidents, outcomes = append(incidents, t), append(outcomes, t.OutcomeFor(g.Group))
 		}
 	}
+
 	var finding *conditions.Finding
 	n := len(incidents) - 1
 	if n >= 0 {
 		finding = newFinding(incidents[n], &outcomes[n])
 	}
+
 	end, own := r.conditions.Judge(g.Group, finding), n
 	outage := generic.LastIndex(outcomes, func(o patterns.Outcome) bool { return o.Point != nil })
 	if outage >= 0 && outage < n && end.Claim.State == raftdiag.Fine { // an outage matters more than later slowness
 		end, own = r.conditions.Judge(g.Group, newFinding(incidents[outage], &outcomes[outage])), outage
 	}
+
 	claim := end.Claim
 	if end.IsPast && claim.Cause != nil {
 		claim.Because = answer.SayPastCause(g, *claim.Cause, answer.CauseNodes(&claim.Answer))
 	}
+
 	isJoined := !end.IsSettled && n >= 0 && r.continues(incidents[n], &outcomes[n], end)
 	if isJoined {
 		outcomes[n].Join(end.Result, end.First != nil, end.Outages)
 	}
+
 	switch {
 	case claim.State == raftdiag.Fine:
 	case end.First != nil && !isJoined:
@@ -56,6 +61,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 	case end.IsPast && own >= 0:
 		claim.Episode, outcomes[own].Cause = &own, end.Causes
 	}
+
 	for i, t := range incidents {
 		for _, x := range t.Causes {
 			if x.Cause.Name == "log-lost" && x.IsProven {
@@ -66,6 +72,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 		}
 		g.Episodes = append(g.Episodes, r.buildEpisode(t, &outcomes[i]))
 	}
+
 	if !end.IsSettled && !isJoined {
 		last := patterns.Outcome{IsUncertain: true} // without an incident, nothing shows that writes succeeded
 		last.Join(end.Result, end.First != nil, end.Outages)
@@ -75,6 +82,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 		}
 		g.Episodes = append(g.Episodes, r.describeOutcome(end.First, &last, end.Says, causes))
 	}
+
 	if len(g.Episodes) > 0 {
 		e := &g.Episodes[len(g.Episodes)-1]
 		if f := &e.Hypotheses[slices.Index(catalogue.Points, catalogue.NoLeader)]; len(e.Causes) == 0 && f.Verdict == raftdiag.Unknown {
@@ -128,6 +136,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		}
 		list = append(list, c)
 	}
+
 	for _, x := range t.Causes {
 		c := t.DescribeCause(x)
 		if i := slices.IndexFunc(list, func(o raftdiag.Cause) bool { return o.Name == c.Name }); i >= 0 {
@@ -142,6 +151,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		}
 		list = append(list, c)
 	}
+
 	t.MoveStorageFirst(list)
 	what := ""
 	if len(o.Outages) > 0 {
@@ -155,6 +165,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 			what = "there was no leader for " + phrase.Duration(time.Duration(longest.To-longest.From))
 		}
 	}
+
 	first, from := t.Errors[0], t.From
 	if lines := t.SupportingLines(); !r.IsTimeoutKnown && len(lines) > 0 {
 		first, from = lines[0], lines[0].At // without a known timeout, the incident may include unrelated earlier lines
@@ -168,11 +179,13 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 	if what == "" && len(list) == 0 {
 		what = "there are errors, but no line identifies a cause"
 	}
+
 	list = dropNetworkGuesses(check.PutFirst(list, o.Cause))
 	ep := r.describeOutcome(first, o, what, list)
 	for _, s := range o.Outages {
 		from = min(from, s.From)
 	}
+
 	ep.Start = r.FormatStamp(from)
 	if ep.Impact == raftdiag.NoImpact {
 		ep.Served = r.FindCommitSince(from)
@@ -182,12 +195,14 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 			}
 		}
 	}
+
 	if !o.IsOngoing {
 		to := t.To
 		for _, s := range o.Outages {
 			to = max(to, s.To)
 		}
-		if ep.End = r.FormatStamp(to); !r.HasStamps && len(o.Outages) > 0 { // without timestamps, the end is a line
+		ep.End = r.FormatStamp(to)
+		if !r.HasStamps && len(o.Outages) > 0 { // without timestamps, the end is a line
 			end := o.Outages[len(o.Outages)-1].Last.Pos
 			ep.EndAt = &raftdiag.Where{Source: end.Source, Line: end.Line}
 		}
@@ -219,6 +234,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 	case o.Point != nil || len(causes) == 0 || o.IsUncertain:
 		res.State = check.Open
 	}
+
 	var proof []raftdiag.Quote
 	if at != nil {
 		res.From = check.Moment{Time: r.FormatStamp(at.At), Line: &raftdiag.Where{Source: at.Pos.Source, Line: at.Pos.Line}}
@@ -227,10 +243,13 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 	if i := slices.IndexFunc(o.Outages, func(s *history.Span) bool { return s.OldLeader != nil }); i >= 0 {
 		res.Leader = new(o.Outages[i].OldLeader.Name)
 	}
-	if res.SetCauses(causes); len(causes) > 0 {
+
+	res.SetCauses(causes)
+	if len(causes) > 0 {
 		res.Says = strings.TrimPrefix(what+": "+causes[0].Summary, ": ")
 		proof = check.AddQuotes(proof, causes[0].Evidence...)
 	}
+
 	gaps := r.findGaps()
 	if o.Point != nil {
 		res.Confirm(o.Point, proof)
@@ -240,6 +259,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 			res.Ask(gap.Ask)
 		}
 	}
+
 	failsEarlier := o.Point == catalogue.NoQuorum || o.Point != nil && o.IsOngoing
 	for _, h := range catalogue.Points {
 		switch {
@@ -256,6 +276,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 			res.AddSuspect(h, 0.1)
 		}
 	}
+
 	ep := check.NewEpisode(&res)
 	ep.Gate = nil // only messages show a gate
 	for i, h := range catalogue.Points {

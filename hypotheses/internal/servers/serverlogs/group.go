@@ -54,6 +54,7 @@ func (r *groupBuilder) buildGroups() []Result {
 			errorLines[f.Group] += n
 		}
 	}
+
 	names := slices.Collect(maps.Keys(errorLines))
 	if r.Options.Groups != nil {
 		names = slices.DeleteFunc(names, func(n string) bool { return !slices.Contains(r.Options.Groups, n) })
@@ -61,6 +62,7 @@ func (r *groupBuilder) buildGroups() []Result {
 	if len(names) == 0 {
 		return []Result{r.buildGroup("")}
 	}
+
 	slices.Sort(names)
 	touched := map[string][]int{} // by group, the incidents that name it
 	for i, t := range r.incidents {
@@ -78,6 +80,7 @@ func (r *groupBuilder) buildGroups() []Result {
 			touched[g] = append(touched[g], i)
 		}
 	}
+
 	alike, row := map[string][]string{}, []string{}
 	since := map[string]raftdiag.Stamp{} // when a group that has no leader lost it
 	for _, n := range names {
@@ -86,6 +89,7 @@ func (r *groupBuilder) buildGroups() []Result {
 		if leaderless {
 			since[n] = slices.MinFunc(stuck, func(a, b *history.Span) int { return cmp.Compare(a.From, b.From) }).From
 		}
+
 		key := fmt.Sprint(leaderless, touched[n])
 		if !leaderless {
 			key += r.conditions.Summarize(n)
@@ -98,10 +102,12 @@ func (r *groupBuilder) buildGroups() []Result {
 		}
 		alike[key] = append(alike[key], n)
 	}
+
 	var out []Result
 	for _, key := range row {
 		list := alike[key]
 		g := r.buildGroup(list[0])
+
 		// Another group may represent them better: the one that has been leaderless longest, or one that had an outage.
 		longest := slices.MinFunc(list, func(a, b string) int { return cmp.Compare(since[a], since[b]) })
 		for _, i := range []int{slices.Index(list, longest), slices.IndexFunc(list, r.hadOutage)} {
@@ -112,6 +118,7 @@ func (r *groupBuilder) buildGroups() []Result {
 				g, list[0], list[i] = other, list[i], list[0]
 			}
 		}
+
 		if n := len(list); n > 1 {
 			g.Alike = n
 			g.Summary = fmt.Sprintf("%s; %s are affected in the same way (--group NAME shows one)", g.Summary, phrase.CountOf(n, "group"))
@@ -121,6 +128,7 @@ func (r *groupBuilder) buildGroups() []Result {
 		}
 		out = append(out, g)
 	}
+
 	slices.SortStableFunc(out, func(a, b Result) int {
 		switch {
 		case a.Rank().Worse(b.Rank()):
@@ -154,6 +162,7 @@ func (r *groupBuilder) buildGroup(name string) Result {
 			g.Voters = append(g.Voters, m.Name)
 		}
 	}
+
 	g.Members = r.conditions.Table.OfGroup(name)
 	r.addLeaderships(g, name)
 	end := r.addEpisodes(g)
@@ -164,6 +173,7 @@ func (r *groupBuilder) buildGroup(name string) Result {
 	if len(g.Episodes) > 0 {
 		g.Notes = append(g.Notes, r.noteCampaigner(name)...)
 	}
+
 	gaps := r.findGaps()
 	check.Describe(g, r.describeLeaders(name), nil)
 	if !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact }) {
@@ -176,6 +186,7 @@ func (r *groupBuilder) buildGroup(name string) Result {
 				g.Summary += "; " + b.Summary
 			}
 		}
+
 		for i := range g.Hypotheses {
 			f := &g.Hypotheses[i]
 			f.Verdict, f.Summary = raftdiag.Unknown,

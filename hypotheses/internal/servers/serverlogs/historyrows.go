@@ -24,6 +24,7 @@ func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where
 		i, *t = len(*t), append(*t, raftdiag.HistoryRow{Kind: kind, IsRoutine: isRoutine, First: at, Days: []raftdiag.DayCount{},
 			Nodes: []raftdiag.NodeCount{}})
 	}
+
 	row := &(*t)[i]
 	row.Count, row.Last, row.LastAt = row.Count+1, at, line
 	if at != nil {
@@ -33,6 +34,7 @@ func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where
 		}
 		row.Days[len(row.Days)-1].Count++
 	}
+
 	for _, node := range nodes {
 		k := slices.IndexFunc(row.Nodes, func(n raftdiag.NodeCount) bool { return n.Node == node })
 		if k < 0 {
@@ -48,6 +50,7 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 	var t tally
 	t.addIncidents(g, r.History)
 	l := r.Groups[g.Group]
+
 	// Not all systems log a transfer, so a few changes are routine unless the old leader was lost.
 	isUnplanned := func(c *history.LeaderChange) bool { return c.IsUnplanned }
 	isUnstable := l != nil && (len(l.Elections) >= history.Repeated || slices.ContainsFunc(l.Changes, isUnplanned))
@@ -55,6 +58,7 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 		isRoutine := kind != raftdiag.KindLeaderChange || !isUnstable
 		t.add(kind, isRoutine, r.FormatStamp(f.At), raftdiag.Where{Source: f.Pos.Source, Line: f.Pos.Line}, m.Name)
 	}
+
 	if l != nil && !l.IsMixed {
 		for _, c := range l.ListSuccessions() {
 			if c.IsPlanned {
@@ -64,6 +68,7 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 			}
 		}
 	}
+
 	r.EachRoutineEvent(add)
 	for i := range t {
 		row := &t[i]
@@ -76,6 +81,7 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 			row.Says = answer.SayPastCause(g, doc.Name, names)
 		}
 	}
+
 	slices.SortStableFunc(t, func(a, b raftdiag.HistoryRow) int { return phrase.ParseTime(b.Last).Compare(phrase.ParseTime(a.Last)) })
 	return t
 }
@@ -96,15 +102,18 @@ func (t *tally) addIncidents(g *raftdiag.Group, h *history.History) {
 			row = t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)
 		default:
 			c := &e.Causes[0]
-			if row = t.add(c.Name, false, e.Start, *e.StartAt, c.Nodes...); !c.Proven {
+			row = t.add(c.Name, false, e.Start, *e.StartAt, c.Nodes...)
+			if !c.Proven {
 				row.Certainty = raftdiag.Likely
 			} else if row.Count == 1 {
 				row.Certainty = raftdiag.Proven
 			}
 		}
+
 		if e.Start == nil || e.End == nil {
 			continue
 		}
+
 		for _, s := range h.ListLeaderless(g.Group, phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) {
 			if s.To-s.From > phrase.DecodeStamp(row.LeaderlessTo)-phrase.DecodeStamp(row.LeaderlessFrom) {
 				row.LeaderlessFrom, row.LeaderlessTo = h.FormatStamp(s.From), h.FormatStamp(s.To)

@@ -33,6 +33,7 @@ func (r *groupBuilder) withdrawPeers(g *raftdiag.Group, a *raftdiag.Answer) {
 	if !mayBeSame || a.State != raftdiag.Open || a.Cause != nil && a.Certainty != raftdiag.Possible {
 		return
 	}
+
 	g.Members = slices.DeleteFunc(slices.Clone(g.Members), func(m raftdiag.MemberState) bool { return slices.Contains(peers, m.Name) })
 	g.Nodes = slices.DeleteFunc(g.Nodes, func(n raftdiag.NodeState) bool { return slices.Contains(peers, n.Node) })
 	a.Unknown = slices.Insert(a.Unknown, 0, "No line shows which of these logs, if any, come from "+phrase.SomeNodes(peers, "")+".")

@@ -16,6 +16,7 @@ func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
 	if l == nil {
 		return
 	}
+
 	votes := r.votesByTerm(name)
 	for i, c := range l.Changes {
 		v := votes[c.Term]
@@ -23,10 +24,12 @@ func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
 			Candidates: append([]string{}, v.Candidates...), Grants: append([]string{}, v.Grants...),
 			Refusals: append([]string{}, v.Refusals...), Ended: "log end",
 			At: &raftdiag.Where{Source: c.Line.Pos.Source, Line: c.Line.Pos.Line}}
+
 		next := history.Forever
 		if i+1 < len(l.Changes) {
 			next, row.Ended = l.Changes[i+1].At, "another leader was elected"
 		}
+
 		ends := next
 		for _, s := range l.OutageIndex.Touching(c.At, next) {
 			if s.From >= c.At && s.OldLeader == c.New {
@@ -34,9 +37,11 @@ func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
 				break
 			}
 		}
+
 		if i+1 < len(l.Changes) && l.Changes[i+1].IsLearnedLate {
 			ends = l.Changes[i+1].LearnedAt
 		}
+
 		row.From, row.To = r.FormatStamp(c.At), r.FormatStamp(ends)
 		g.Ledgers.Leadership = append(g.Ledgers.Leadership, row)
 	}
@@ -49,12 +54,14 @@ func (r *groupBuilder) votesByTerm(group string) map[raftdiag.Term]raftdiag.Term
 			*list = append(*list, s)
 		}
 	}
+
 	rows := map[raftdiag.Term]raftdiag.TermRow{}
 	for _, f := range r.Facts {
 		isOtherGroup := group != "" && f.Group != group
 		if isOtherGroup || !f.Has(raftdiag.HasTerm) || f.Term == 0 {
 			continue
 		}
+
 		row := rows[f.Term]
 		switch {
 		case f.Sign == raftdiag.VoteGranted && f.About != nil && f.Type != raftdiag.MsgPreVote:
@@ -85,6 +92,7 @@ func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
 	if l == nil {
 		return nil
 	}
+
 	var list []raftdiag.Note
 	for _, c := range l.Changes {
 		if !c.IsLearnedLate {
@@ -109,13 +117,16 @@ func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
 	for _, m := range r.Members {
 		campaigns := generic.Filter(r.Campaigns[m.Index], func(f *history.Fact) bool { return f.Group == group })
 		n := history.CountLines(campaigns)
-		if all += n; n > most {
+		all += n
+		if n > most {
 			most, who, first = n, m, slices.MinFunc(campaigns, func(a, b *history.Fact) int { return a.Seq - b.Seq })
 		}
 	}
+
 	if all <= history.Repeated || 2*most <= all {
 		return nil
 	}
+
 	return []raftdiag.Note{{Name: "starts-elections", Evidence: []raftdiag.Quote{r.Quote(first, "its first election")},
 		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.CountOf(all, "election"))}}
 }
@@ -126,12 +137,14 @@ func (r *groupBuilder) describeLeaders(group string) string {
 	if l == nil || l.Leader == nil {
 		return ""
 	}
+
 	leaders := 0
 	for i, c := range l.Changes {
 		if i == 0 || c.New != l.Changes[i-1].New {
 			leaders++
 		}
 	}
+
 	if leaders <= 1 {
 		return fmt.Sprintf("%s was the leader throughout", l.Leader)
 	}

@@ -25,9 +25,11 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 		}
 		noteIdentity(&s, f)
 	}
+
 	if start, _ := r.FindOutdatedEntry(m); start != nil { // commands need the address in its settings, not the stored one
 		noteIdentity(&s, start)
 	}
+
 	n := len(r.Runs[m.Index])
 	switch status := r.conditions.Table.StatusOf(m); {
 	case !m.HasLog():
@@ -47,9 +49,11 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 	default:
 		s.Summary = "running"
 	}
+
 	if len(m.Aliases) > 1 {
 		s.Also = slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name })
 	}
+
 	listed := map[string]bool{}
 	for _, log := range m.Logs {
 		for _, name := range append([]string{log.Source}, log.Later...) {
@@ -66,11 +70,13 @@ func noteIdentity(s *raftdiag.NodeState, f *history.Fact) {
 	if f.Symptom == nil {
 		return
 	}
+
 	if dir := f.DataDir(); dir != "" {
 		s.DataDir = dir
 	} else if scheme, _, isURL := strings.Cut(strings.TrimLeft(f.What(), `["`), "://"); isURL && f.Sign == raftdiag.NamesItself {
 		s.PeerScheme = scheme
 	}
+
 	for _, word := range f.Symptom.Self {
 		if n := len(s.OwnWords); (n == 0 || s.OwnWords[n-1] != word) && history.KindOf(word) != history.WildcardAlias {
 			s.OwnWords = append(slices.DeleteFunc(s.OwnWords, func(w string) bool { return w == word }), word)

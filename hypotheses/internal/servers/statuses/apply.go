@@ -27,9 +27,11 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 			behind = nil
 		}
 	}
+
 	if len(behind) == 0 {
 		return nil, nil
 	}
+
 	a, b := behind[0], behind[len(behind)-1]
 	name, words := "state-machine-blocked", ""
 	gap := func(l *snapshot) uint64 { return l.commit.n - l.applied.n }
@@ -54,6 +56,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	default:
 		return nil, nil
 	}
+
 	ev := s.quote(b.outputs[0], "%s: commit %d, applied %d", m.Name, b.commit.n, b.applied.n)
 	if !b.applied.ok() {
 		ev = s.quote(b.unapplied.from, "%s: %d waiting to be applied", m.Name, b.unapplied.n)
@@ -61,6 +64,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	if a != b {
 		ev = check.AddQuotes(ev, s.quote(a.outputs[0], "the earlier output")...)
 	}
+
 	r := draft{point: catalogue.ApplyStalled, summary: words, from: a, evidence: ev,
 		causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == "slow-apply"}
 	if b.isLeader() {
@@ -68,6 +72,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	} else if leader := s.findLeader(); leader != nil && leader != m {
 		r.isHarmless = true // a follower's state machine blocks no write
 	}
+
 	if b.applied.ok() {
 		r.index = b.applied.n + 1
 	}

@@ -20,6 +20,7 @@ func Chronology(outputs []*raftdiag.Event, groups []string) []raftdiag.Saying {
 		if e.Group != "" && len(groups) > 0 && !slices.Contains(groups, e.Group) {
 			continue
 		}
+
 		y := e.Status
 		var words []string
 		mood := raftdiag.Routine
@@ -33,6 +34,7 @@ func Chronology(outputs []*raftdiag.Event, groups []string) []raftdiag.Saying {
 		if e.Has(raftdiag.HasCommit) {
 			say("commit %d", e.Commit)
 		}
+
 		if e.Has(raftdiag.HasLast) {
 			say("last index %d", e.Last)
 		}
@@ -43,16 +45,19 @@ func Chronology(outputs []*raftdiag.Event, groups []string) []raftdiag.Saying {
 			say("has no leader")
 			mood = raftdiag.Ailing
 		}
+
 		for _, t := range y.Troubles {
 			say("%s", catalogue.Title(t))
 			mood = raftdiag.Ailing
 		}
+
 		if y.Failed != "" {
 			words, mood = []string{"does not respond: " + phrase.Shorten(y.Failed)}, raftdiag.Ailing
 		}
 		if len(words) == 0 {
 			continue
 		}
+
 		out = append(out, raftdiag.Saying{Node: s.NameOf(e), Says: "status: " + strings.Join(words, ", "),
 			Mood: mood, Times: 1, Until: e.Time, Event: e})
 	}

@@ -17,12 +17,14 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	if logs != nil {
 		since, areLogsQuiet = logs.Began, answer.IsAllClear(&logs.Claim.Answer)
 	}
+
 	recent := generic.Filter(all, func(x finalState) bool {
 		if areLogsQuiet {
 			return x.At >= max(since, changedAt)
 		}
 		return x.At == raftdiag.NoStamp || x.At >= since
 	})
+
 	if sealed := generic.Filter(recent, func(x finalState) bool { return x.IsSealed }); len(sealed) > 0 {
 		return []*check.Result{claimSealed(sealed, len(g.Voters), len(all))}
 	}
@@ -35,15 +37,18 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	if leaderless := generic.Filter(recent, func(x finalState) bool { return x.LacksLeader != nil }); len(leaderless) > 0 {
 		results = append(results, claimNoLeader(g, leaderless))
 	}
+
 	if i := slices.IndexFunc(all, func(x finalState) bool { return x.NeverJoined != nil && !x.Responds }); i >= 0 {
 		results = append(results, check.NewClaim(check.NeverJoined, raftdiag.Answer{
 			Cause: new("ghost-voters"), CauseNodes: []string{all[i].Node}, Proof: all[i].NeverJoined,
 			Because: "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."}))
 	}
+
 	led := generic.Filter(all, func(x finalState) bool { return x.HasLeader && x.At > changedAt && changedAt != raftdiag.NoStamp })
 	if since != raftdiag.NoStamp && len(led) == len(all) && len(led) >= max(len(g.Voters), 1) {
 		results = append(results, claimRecovery(led))
 	}
+
 	blamed := answer.CauseNodes(&logs.Claim.Answer)
 	if running := generic.Filter(all, func(x finalState) bool {
 		return x.Responds && x.At != raftdiag.NoStamp && since <= x.At && x.At <= changedAt && slices.Contains(blamed, x.Node)
@@ -80,8 +85,10 @@ func claimSealed(sealed []finalState, voters, listed int) *check.Result {
 	a.Headline = phrase.Subject(nodes) +
 		phrase.Plural(len(nodes), " is running but sealed, so it neither votes nor serves requests.",
 			" are running but sealed, so they neither vote nor serve requests.")
+
 	if 2*len(nodes) >= max(voters, listed) {
-		if a.State = raftdiag.Down; voters > 1 {
+		a.State = raftdiag.Down
+		if voters > 1 {
 			a.Scope, a.Headline, a.Because = raftdiag.ClusterScope, "The cluster has no quorum, so writes fail.", a.Headline
 		}
 	}
@@ -134,6 +141,7 @@ func (s *Outputs) listFinalStates() (list []finalState) {
 			if l.by != m {
 				continue
 			}
+
 			isListed, x = true, finalState{Node: m.Name, At: l.at}
 			hasFault := l.silent != nil || l.noLeader != nil
 			for _, e := range l.outputs {
@@ -144,11 +152,13 @@ func (s *Outputs) listFinalStates() (list []finalState) {
 				}
 				hasFault = hasFault || len(e.Status.Troubles) > 0
 			}
+
 			if l.noLeader != nil {
 				x.LacksLeader = s.quoteLeader(l.noLeader, m.Name+" has no leader")
 			}
 			x.HasLeader = !hasFault && l.hasLeader()
 		}
+
 		if s.listed != nil {
 			for _, p := range s.listed.Status.Peers {
 				if p.Unknown && !p.Learner && s.findMember(p.Words) == m {
@@ -156,6 +166,7 @@ func (s *Outputs) listFinalStates() (list []finalState) {
 				}
 			}
 		}
+
 		if isListed {
 			list = append(list, x)
 		}

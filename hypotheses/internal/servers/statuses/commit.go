@@ -28,6 +28,7 @@ func (s *Outputs) findCommitPlateaus(m *history.Member) [][]*snapshot {
 			run = append(run, l)
 		}
 	}
+
 	if len(run) > 0 {
 		out = append(out, run)
 	}
@@ -46,14 +47,17 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 		if !last.last.ok() && !last.waiting.ok() {
 			continue
 		}
+
 		waits := func(l *snapshot) bool {
 			t, ok := s.tallyMatches(l)
 			hasPending := l.last.exceeds(l.commit) || l.waiting.n > 0
 			return hasPending || ok && t.quorum > l.commit.n
 		}
+
 		if !waits(last) {
 			continue
 		}
+
 		begins := slices.IndexFunc(run, waits)
 		first := run[begins]
 		twice := first != last && areApart(first, last)
@@ -70,6 +74,7 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 			}
 			continue
 		}
+
 		r.until = s.findNextCommit(last)
 		out = append(out, r)
 	}
@@ -95,6 +100,7 @@ func (s *Outputs) askAgain(l *snapshot) Question {
 	} else {
 		n = l.waiting.n
 	}
+
 	return Question{
 		Says: fmt.Sprintf("leader %s has commit index %d and %d %s above it, which is briefly true of any busy leader",
 			l.by.Name, l.commit.n, n, phrase.Plural(int(n), "entry", "entries")),
@@ -121,6 +127,7 @@ func (s *Outputs) quoteIndexes(l *snapshot) []raftdiag.Quote {
 		}
 		return s.quote(l.commit.from, "%s", says)
 	}
+
 	out := s.quote(l.commit.from, "%s: commit %d", l.by.Name, l.commit.n)
 	if l.last.from == l.commit.from {
 		return check.AddQuotes(out, s.cite(l.commit.from.Pos.Source, y.Lines[0], fmt.Sprintf("%s: last index %d", l.by.Name, l.last.n))...)
@@ -150,6 +157,7 @@ func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
 	if len(s.voters) == 0 || l.peers == nil {
 		return t, false
 	}
+
 	for _, m := range s.voters {
 		p := l.peers[m]
 		switch {
@@ -161,6 +169,7 @@ func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
 			return t, false
 		}
 	}
+
 	t.quorum = majority(s.voters, t.match)
 	return t, true
 }
@@ -175,6 +184,7 @@ func (s *Outputs) dependsOnLearners(l *snapshot, t tally) bool {
 	if !s.unmarked || len(s.voters) < 4 {
 		return false
 	}
+
 	for i, m := range s.voters {
 		if m == l.by {
 			continue
@@ -195,6 +205,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 	if first != last {
 		r.evidence = check.AddQuotes(r.evidence, s.quoteIndexes(first)...)
 	}
+
 	span := "at that moment"
 	if twice {
 		span = "in two outputs"
@@ -202,6 +213,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 			span = "for " + phrase.Duration(time.Duration(d))
 		}
 	}
+
 	if t, ok := s.tallyMatches(last); ok {
 		switch {
 		case s.dependsOnLearners(last, t):
@@ -214,25 +226,30 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 				r.causes = append(r.causes, cause{"leader-unmatched", []*history.Member{m},
 					fmt.Sprintf("leader %s's own match index is %d, behind its followers", m.Name, own), s.quoteRow(last, m)})
 			}
+
 			for _, v := range s.voters {
 				if t.match[v] >= t.quorum {
 					r.evidence = check.AddQuotes(r.evidence, s.quoteRow(last, v)...)
 				}
 			}
+
 			r.behind = s.places(last, t)
 			return r, true
 		case t.quorum > last.commit.n:
 			return r, false
 		}
+
 		lost := s.findLost(last)
 		if !twice && len(lost) <= len(s.voters)-(len(s.voters)/2+1) {
 			return r, false
 		}
+
 		r.point = catalogue.NoQuorum
 		r.summary = fmt.Sprintf("entry %d of leader %s is stored on less than a majority of the %d voters %s",
 			r.index, m.Name, len(s.voters), span)
 		r.causes = s.findCauses(last, t, lost)
 		r.behind = s.places(last, t)
+
 		if len(r.causes) == 0 {
 			s.leavePointOpen(&r, last, func(m *history.Member) bool { return t.match[m] > last.commit.n })
 		} else if r.causes[0].name == "partition" {
@@ -256,10 +273,12 @@ func (s *Outputs) leavePointOpen(r *draft, l *snapshot, has func(*history.Member
 			unasked = append(unasked, m)
 		}
 	}
+
 	r.point, r.among = nil, []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery, catalogue.NoResponse, catalogue.NoQuorum}
 	r.summary += fmt.Sprintf("; %s %s not acknowledge it", history.JoinNames(behind), phrase.Plural(len(behind), "does", "do"))
-	if r.ask = "log the messages between " + l.by.Name +
-		" and the other members, since status output has none (see raftdiag explain logging)"; len(unasked) > 0 {
+	r.ask = "log the messages between " + l.by.Name +
+		" and the other members, since status output has none (see raftdiag explain logging)"
+	if len(unasked) > 0 {
 		r.ask = "run the same command on " + history.JoinNames(unasked) + " too (" + commandOf(l.outputs[0].Status) +
 			") to see whether they are running and have a leader"
 		r.on = history.JoinNames(unasked)
@@ -284,6 +303,7 @@ func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []raftdiag.Quote {
 	if p == nil || p.Line == 0 {
 		return nil
 	}
+
 	var says []string
 	if p.Match != nil {
 		says = append(says, fmt.Sprintf("match %d", *p.Match))
@@ -294,6 +314,7 @@ func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []raftdiag.Quote {
 	if p.Contact != nil && !p.Self {
 		says = append(says, describeContact(p.Contact))
 	}
+
 	name := m.Name
 	if s.paired[m] {
 		name = "a voter that does not respond"
@@ -356,6 +377,7 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 		if m == l.by || t.match[m] > l.commit.n {
 			continue
 		}
+
 		answered, silent := s.findLast(m)
 		areTermsKnown := answered != nil && answered.term.ok() && l.term.ok()
 		isLeaderless := answered != nil && answered.noLeader != nil
@@ -376,6 +398,7 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 			}
 		}
 	}
+
 	least := len(s.voters) - len(s.voters)/2 // the fewest missing voters that leave no quorum
 	switch {
 	case len(down) >= least:
@@ -421,6 +444,7 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 		}
 		return r, len(r.among) > 0
 	}
+
 	stored, have, gone := 0, 0, []*history.Member{}
 	lost := s.findLost(last)
 	var lines []raftdiag.Quote
@@ -450,12 +474,14 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 			lines = check.AddQuotes(lines, s.quoteRow(last, m)...)
 		}
 	}
+
 	if have+len(gone)+1 < voters || !twice && 2*(voters-len(gone)) > voters {
 		return r, false // some voters were not queried, or the entry may be about to commit
 	}
 	if 2*stored > voters {
 		return r, false // the outputs do not show whether the leader knows that
 	}
+
 	r.point = catalogue.NoQuorum
 	r.summary = fmt.Sprintf("entry %d of leader %s is stored on %d of %d voters %s", r.index, r.leader.Name, stored, voters, span)
 	r.evidence = check.AddQuotes(r.evidence, lines...)
@@ -464,6 +490,7 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 			cause{"dead-voters", gone, fmt.Sprintf("%d of %d voters do not respond (%s)", len(gone), voters, history.JoinNames(gone)), lines})
 		return r, true
 	}
+
 	s.leavePointOpen(&r, last, func(m *history.Member) bool {
 		answered, _ := s.findLast(m)
 		return answered != nil && answered.last.n > last.commit.n

@@ -37,7 +37,8 @@ func groupsByHost(outputs []*raftdiag.Event) map[string]map[string]bool {
 		}
 		for _, p := range e.Status.Peers {
 			for _, w := range p.Words {
-				if w = hostIn(w); hosts[w] == nil {
+				w = hostIn(w)
+				if hosts[w] == nil {
 					hosts[w] = map[string]bool{}
 				}
 				hosts[w][e.Group] = true
@@ -59,12 +60,14 @@ func FindGroup(groups []raftdiag.Group, name string, outputs []*raftdiag.Event) 
 	if len(groups) == 1 {
 		return 0
 	}
+
 	aliases := map[string]bool{}
 	for _, e := range outputs {
 		for _, w := range e.Status.Self {
 			aliases[trimScheme(w)] = true
 		}
 	}
+
 	return slices.IndexFunc(groups, func(g raftdiag.Group) bool {
 		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
 			return aliases[n.Node] || slices.ContainsFunc(n.Also, func(w string) bool { return aliases[trimScheme(w)] })
@@ -81,6 +84,7 @@ func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 			newest[l.by] = l
 		}
 	}
+
 	for _, m := range s.members {
 		l := newest[m]
 		i := slices.IndexFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Node == m.Name })
@@ -92,23 +96,28 @@ func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 				Also: slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name || w[0] == 0 }), Sources: []string{}})
 			i = len(g.Nodes) - 1
 		}
+
 		n := &g.Nodes[i]
 		if l == nil {
 			continue
 		}
+
 		put := func(to **uint64, f number) {
 			if f.ok() && (*to == nil || **to < f.n) {
 				*to = new(f.n)
 			}
 		}
+
 		if !n.Logged && l.role != raftdiag.UnknownRole {
 			n.Role = l.role.String()
 		}
+
 		put(&n.Term, l.term)
 		put(&n.Commit, l.commit)
 		put(&n.Last, l.last)
 		put(&n.Applied, l.applied)
 	}
+
 	if len(g.Voters) == 0 {
 		for _, m := range s.voters {
 			g.Voters = append(g.Voters, m.Name)

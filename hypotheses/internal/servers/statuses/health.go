@@ -39,6 +39,7 @@ func (s *Outputs) findIdleLeader() *snapshot {
 		if !l.last.ok() || l.last.n != l.commit.n {
 			return nil
 		}
+
 		t, hasMatches := s.tallyMatches(l)
 		if !hasMatches && s.isHeldByMajority(l) {
 			return l
@@ -78,6 +79,7 @@ func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 			lines = check.AddQuotes(lines, s.quote(answered.healthy, "%s is healthy", m.Name)...)
 		}
 	}
+
 	if 2*healthy <= max(asked, len(s.voters)) {
 		return nil
 	}
@@ -89,6 +91,7 @@ func (s *Outputs) judgeSilent() (out []draft) {
 	if _, moves := s.findMovement(); !moves && s.noteIdle() == nil {
 		return nil
 	}
+
 	for _, m := range s.voters {
 		answered, silent := s.findLast(m)
 		if silent == nil || answered != nil {
@@ -112,6 +115,7 @@ func (s *Outputs) judgeNotFetching() (out []draft) {
 	if i < 0 || s.system != raftdiag.Kafka {
 		return nil
 	}
+
 	l := s.snapshots[i]
 	for _, m := range s.voters {
 		hasNeverFetched := l.peers[m] != nil && l.peers[m].Contact != nil && l.peers[m].Contact.Never
@@ -186,6 +190,7 @@ func (s *Outputs) judgeReported() (out []draft) {
 					r.causes = []cause{{name: t, summary: r.summary}}
 					out = append(out, r)
 				}
+
 				ev := s.quote(e, "%s", catalogue.Title(t))
 				out[i].evidence, out[i].causes[0].evidence = check.AddQuotes(out[i].evidence, ev...), check.AddQuotes(out[i].causes[0].evidence, ev...)
 				if l.by != nil && !slices.Contains(out[i].causes[0].who, l.by) {

@@ -55,10 +55,12 @@ func identifyByCommand(outputs []*raftdiag.Event) map[*raftdiag.Event][]string {
 			}
 			key[i] = key[i-1]
 		}
+
 		if key[i] != "" && len(y.Self) > 0 && named[key[i]] == "" {
 			named[key[i]] = y.Self[0]
 		}
 	}
+
 	out := map[*raftdiag.Event][]string{}
 	for i, e := range outputs {
 		if key[i] != "" && len(e.Status.Self) == 0 {
@@ -137,6 +139,7 @@ func (s *Outputs) joinSameHost(sets *history.AliasSets) {
 			hosts[host] = append(hosts[host], w)
 		}
 	}
+
 	for _, host := range generic.SortedKeys(hosts) {
 		ids := map[string]bool{}
 		for _, w := range hosts[host] {
@@ -146,9 +149,11 @@ func (s *Outputs) joinSameHost(sets *history.AliasSets) {
 				}
 			}
 		}
+
 		if len(ids) > 1 {
 			continue
 		}
+
 		for _, w := range hosts[host][1:] {
 			sets.Join(hosts[host][0], w)
 		}
@@ -178,10 +183,12 @@ func (s *Outputs) identifySilent() {
 			silent = append(silent, l.by)
 		}
 	}
+
 	unheard := generic.Filter(s.voters, func(m *history.Member) bool { return !seen[m] })
 	if len(silent) == 0 || len(silent) != len(unheard) {
 		return
 	}
+
 	for i, m := range unheard {
 		m.Aliases = append(m.Aliases, silent[i].Aliases...)
 		m.Name = silent[i].Name

@@ -27,6 +27,7 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	if len(all) == 0 {
 		return nil
 	}
+
 	slices.SortStableFunc(all, func(a, b measure) int { return cmp.Compare(b.mean, a.mean) })
 	disks := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer == nil }))
 	links := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer != nil }))
@@ -35,6 +36,7 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	if a == nil || isProven(other) && !isProven(a) {
 		a, other = other, a
 	}
+
 	switch {
 	case a == nil && logs != nil && slices.ContainsFunc(all, func(x measure) bool { return isBefore(x.scrape, logs.Began) }):
 		return check.NewClaim(check.NormalMetrics, raftdiag.Answer{Headline: "The metrics are normal, but predate this incident.",
@@ -48,7 +50,9 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	default:
 		a.Detail = strings.TrimSpace(a.Detail + " " + describeSlowest(disks, ""))
 	}
-	if a.State, a.Nodes = raftdiag.Impaired, a.CauseNodes; s.isAnyLeaderless() {
+
+	a.State, a.Nodes = raftdiag.Impaired, a.CauseNodes
+	if s.isAnyLeaderless() {
 		a.State, a.Unknown = raftdiag.Open, append(a.Unknown, "A member reports no leader, so writes may fail.")
 	}
 	return check.NewClaim(check.SlowMetrics, *a)
@@ -63,10 +67,12 @@ func findScrapeHorizon(g *raftdiag.Group, logs *check.Result, changedAt raftdiag
 	if logs == nil {
 		return raftdiag.NoStamp
 	}
+
 	from := raftdiag.NoStamp
 	if answer.IsAllClear(&logs.Claim.Answer) {
 		from = changedAt
 	}
+
 	for _, m := range g.Members {
 		if m.LastLine != nil && !m.LastLine.Time.IsZero() {
 			from = max(from, raftdiag.Stamp(m.LastLine.Time.Add(-scrapeLifetime).UnixNano()))
@@ -101,6 +107,7 @@ func (s *Outputs) claimSlowDisk(disks []measure) *raftdiag.Answer {
 	if len(slow) == 0 {
 		return nil
 	}
+
 	// Every write waits for the log, so its mean comes first.
 	isLogMean := func(x measure) bool { return x.kind != raftdiag.BackendCommitTime && x.tail.Slow == 0 }
 	worst := slow[max(slices.IndexFunc(slow, isLogMean), 0)]
@@ -110,15 +117,19 @@ func (s *Outputs) claimSlowDisk(disks []measure) *raftdiag.Answer {
 			members, shown = append(members, x.by), append(shown, x)
 		}
 	}
+
 	others := generic.Filter(disks, func(x measure) bool { return x.kind == worst.kind && !slices.Contains(members, x.by) })
 	a := s.newLatencyAnswer("slow-disk", members, shown, others)
 	figure := fmt.Sprintf("mean %s time is %s", limits[worst.kind].name, formatLatency(worst.mean))
 	if worst.tail.Slow > 0 {
 		figure = fmt.Sprintf("%d of %d WAL fsyncs took over 500 ms", worst.tail.Slow, worst.tail.Count)
 	}
-	if a.Headline = "The disk of " + phrase.Nodes(a.CauseNodes) + " is slow: " + figure + "."; len(members) > 1 {
+
+	a.Headline = "The disk of " + phrase.Nodes(a.CauseNodes) + " is slow: " + figure + "."
+	if len(members) > 1 {
 		a.Headline = "The disks of " + phrase.Nodes(a.CauseNodes) + " are slow: " + figure + " on " + phrase.Node(worst.by.Name) + "."
 	}
+
 	a.Detail = describeSlowest(others, "Elsewhere")
 	return a
 }
@@ -130,6 +141,7 @@ func (s *Outputs) claimSlowLink(links []measure) *raftdiag.Answer {
 	if len(slow) == 0 {
 		return nil
 	}
+
 	isSlow := func(x measure) bool {
 		return slices.ContainsFunc(links, func(o measure) bool { return 2*o.mean >= limits[o.kind].slow && o.hasSameEnds(&x) })
 	}
@@ -139,6 +151,7 @@ func (s *Outputs) claimSlowLink(links []measure) *raftdiag.Answer {
 		return !slices.ContainsFunc(links, func(x measure) bool { return (x.by == m || x.peer == m) != isSlow(x) })
 	})
 	where := "between " + phrase.Node(worst.by.Name) + " and " + phrase.Node(worst.peer.Name)
+
 	switch isElsewhere := func(x measure) bool { return !slices.Contains(ends, x.by) || !slices.Contains(ends, x.peer) }; {
 	case len(blamed) == 1 && slices.ContainsFunc(slow, isElsewhere):
 		where = "between " + phrase.Node(blamed[0].Name) + " and the other members"
@@ -151,6 +164,7 @@ func (s *Outputs) claimSlowLink(links []measure) *raftdiag.Answer {
 	default:
 		blamed = ends
 	}
+
 	a := s.newLatencyAnswer("slow-network", blamed, slow[:min(len(slow), 2)], others)
 	a.Headline = "The network " + where + " is slow: mean round trip time is " + formatLatency(worst.mean) + "."
 	a.Detail = describeSlowest(others, "Elsewhere")
@@ -189,17 +203,20 @@ func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdia
 			lackLink = append(lackLink, n.Node)
 		}
 	}
+
 	var missing []string
 	if len(disks) == 0 {
 		missing = append(missing, "disk latency")
 	} else if len(lackDisk) > 0 {
 		missing = append(missing, "the disk latency of "+phrase.Nodes(lackDisk))
 	}
+
 	if len(links) == 0 {
 		a.Headline, missing = "These metrics show no slow disk.", append(missing, "round trip times")
 	} else if len(lackLink) > 0 {
 		missing = append(missing, "the round trip times of "+phrase.Nodes(lackLink))
 	}
+
 	if len(missing) > 0 {
 		a.Unknown = []string{"The metrics do not include " + strings.Join(missing, " or ") + "."}
 	}
@@ -209,12 +226,14 @@ func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdia
 	if slices.ContainsFunc(slices.Concat(disks, links), func(x measure) bool { return !x.isCurrent }) {
 		a.Unknown = append(a.Unknown, sinceStart)
 	}
+
 	if len(a.Unknown) > 0 {
 		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDuration}
 	} else {
 		a.Steps = []raftdiag.AnswerStep{{Run: []string{"vmstat 1 5", "ping -c 10 -M do -s 1472 PEER_HOST"},
 			Says: "If requests are slow, check CPU limits and large requests, and test the links with full-size packets."}}
 	}
+
 	_, commits := s.findMovement()
 	showsHealth := commits && len(a.Unknown) == 0
 	if !showsHealth && s.hasOnlyScrapes(g) && !s.isAnyLeaderless() {

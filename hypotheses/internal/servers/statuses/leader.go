@@ -28,6 +28,7 @@ func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
 		}
 		return s.judgeLeaderless(last, nil)
 	}
+
 	for i := 0; i < len(s.snapshots); i++ {
 		from := i
 		for i < len(s.snapshots) && !s.snapshots[i].hasLeader() {
@@ -56,6 +57,7 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 	refused := []*history.Member{}
 	var first *snapshot
 	again, rising, answered := true, false, 0
+
 	for _, m := range s.members {
 		last, silent := findLastIn(snapshots, m)
 		switch {
@@ -80,9 +82,11 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 				s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
 		}
 	}
+
 	if len(none) == 0 {
 		return nil, nil
 	}
+
 	voters := max(len(s.voters), answered+len(gone))
 	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
 	lacksQuorum := len(gone) > 0 && 2*(voters-len(gone)) <= voters
@@ -105,6 +109,7 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 		}
 		return []draft{r}, nil
 	}
+
 	summary := fmt.Sprintf("%s %s no leader at that moment, as during any election; the other voters were queried once or not at all",
 		history.JoinNames(none), phrase.Plural(len(none), "has", "have"))
 	return nil, []Question{{

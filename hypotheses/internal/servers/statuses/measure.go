@@ -57,6 +57,7 @@ func (s *Outputs) measureAll(isWanted func(*raftdiag.Event) bool) (all []measure
 		if len(scrapes) == 0 || !isWanted(scrapes[len(scrapes)-1]) {
 			continue
 		}
+
 		newest, earlier := scrapes[len(scrapes)-1], scrapes[:len(scrapes)-1]
 		for _, t := range newest.Status.Timings {
 			x := measure{kind: t.Kind, by: m, peer: s.findNamesake(s.findMember([]string{t.Peer})), scrape: newest, line: t.Line}
@@ -65,6 +66,7 @@ func (s *Outputs) measureAll(isWanted func(*raftdiag.Event) bool) (all []measure
 				all = append(all, x)
 			}
 		}
+
 		if tail := measureTail(newest, earlier); tail.Slow > 0 {
 			all = append(all, measure{kind: raftdiag.WALFsyncTime, by: m, tail: tail, isCurrent: true, scrape: newest, line: newest.Pos.Line})
 		}
@@ -93,6 +95,7 @@ func (s *Outputs) listScrapes(m *history.Member) (scrapes []*raftdiag.Event) {
 			}
 		}
 	}
+
 	slices.SortStableFunc(scrapes, func(a, b *raftdiag.Event) int {
 		switch {
 		case isTimed:
@@ -102,6 +105,7 @@ func (s *Outputs) listScrapes(m *history.Member) (scrapes []*raftdiag.Event) {
 		}
 		return cmp.Compare(countSamples(a), countSamples(b))
 	})
+
 	for i := len(scrapes) - 1; i > 0; i-- {
 		if haveCountersFallen(scrapes[i-1], scrapes[i]) {
 			return scrapes[i:]
@@ -129,10 +133,12 @@ func subtractEarlier(t raftdiag.Timing, earlier []*raftdiag.Event) (part raftdia
 	if t.Period > 0 {
 		return t, true
 	}
+
 	for _, e := range slices.Backward(earlier) {
 		if old := findTiming(e, &t); old != nil && old.Count <= t.Count {
 			part = t
-			if part.Count, part.Total = t.Count-old.Count, t.Total-old.Total; hasSamples(part) {
+			part.Count, part.Total = t.Count-old.Count, t.Total-old.Total
+			if hasSamples(part) {
 				return part, true
 			}
 		}
@@ -145,6 +151,7 @@ func measureTail(newest *raftdiag.Event, earlier []*raftdiag.Event) raftdiag.Syn
 	if len(earlier) == 0 {
 		return raftdiag.Syncs{}
 	}
+
 	a, b := earlier[len(earlier)-1].Status.Syncs, newest.Status.Syncs
 	if a == nil || b == nil {
 		return raftdiag.Syncs{}

@@ -17,16 +17,20 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 		rows[i] = raftdiag.MemberState{Name: m.Name, Status: raftdiag.MemberUnknown, Voter: slices.Contains(s.voters, m)}
 		indexes[m.Name] = i
 	}
+
 	for _, l := range s.snapshots {
 		for _, e := range l.outputs {
 			if l.by == nil {
 				continue
 			}
+
 			i := indexes[l.by.Name]
 			row := &rows[i]
-			if wasAsked[i] = true; l.last.ok() {
+			wasAsked[i] = true
+			if l.last.ok() {
 				row.LastIndex = new(l.last.n)
 			}
+
 			switch {
 			case e.Status.Stored != nil:
 			case e.Status.Failed == "" || len(e.Status.Troubles) > 0:
@@ -39,12 +43,14 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 			}
 		}
 	}
+
 	for i, m := range s.members { // for members that were not queried, use their peers' view
 		for _, l := range s.snapshots {
 			p := l.peers[m]
 			if p == nil || wasAsked[i] || l.rows.Status.Stored != nil {
 				continue
 			}
+
 			at := members.Locate(raftdiag.Position{Source: l.rows.Pos.Source, Line: max(p.Line, l.rows.Status.Begin)}, l.rows.Time)
 			if s.system == raftdiag.Kafka && p.State == "Observer" { // it fetches, though not as the voter
 				rows[i].Status, rows[i].Evidence = raftdiag.MemberRunning, at
@@ -53,6 +59,7 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 			} else if p.Contact != nil && !p.Contact.Never {
 				rows[i].Status, rows[i].Evidence = raftdiag.MemberRunning, at
 			}
+
 			if p.Last != nil {
 				rows[i].LastIndex = new(uint64(*p.Last))
 			}

@@ -79,6 +79,7 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 			*f = number{n, e}
 		}
 	}
+
 	set(&l.term, raftdiag.HasTerm, uint64(e.Term))
 	set(&l.last, raftdiag.HasLast, uint64(e.Last))
 	set(&l.commit, raftdiag.HasCommit, uint64(e.Commit))
@@ -92,6 +93,7 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 	if y.Undone != nil {
 		l.unapplied = number{*y.Undone, e}
 	}
+
 	if e.Has(raftdiag.HasRole) {
 		l.role = e.Role
 	}
@@ -101,6 +103,7 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 	if len(y.Leader) > 0 {
 		l.leader = s.findMember(y.Leader)
 	}
+
 	if len(y.Peers) > 0 && (l.peers == nil || slices.ContainsFunc(y.Peers, func(p raftdiag.Standing) bool {
 		return p.Match != nil || p.Last != nil || p.Contact != nil || p.Received != nil
 	})) {
@@ -115,6 +118,7 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 			}
 		}
 	}
+
 	if y.Failed != "" {
 		l.silent, l.refused = e, l.refused || y.Refused
 		l.isHung = l.isHung || strings.HasSuffix(y.Failed, "with 0 bytes received") // curl reports a connect timeout differently
@@ -122,6 +126,7 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 	if y.Healthy {
 		l.healthy = e
 	}
+
 	l.election = max(l.election, y.Election)
 	if l.at == raftdiag.NoStamp {
 		l.at = e.Time
@@ -165,6 +170,7 @@ func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 			}
 		}
 	}
+
 	named := map[string]string{} // the name in the logs, by host or alias
 	for _, n := range known {
 		if n.Logged {
@@ -177,6 +183,7 @@ func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 			}
 		}
 	}
+
 	s.inferredSelf = identifyByCommand(outputs)
 	s.identifyScrapes(outputs, known, named)
 	for _, e := range outputs {
@@ -187,6 +194,7 @@ func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 		}
 		s.system = cmp.Or(s.system, e.Status.System)
 	}
+
 	s.joinSameHost(sets)
 	roots := map[string]*history.Member{}
 	for _, w := range generic.SortedKeys(sets.Parent) {
@@ -200,6 +208,7 @@ func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 		m.Aliases = append(m.Aliases, w)
 		s.byAlias[w] = m
 	}
+
 	for _, m := range s.members {
 		slices.Sort(m.Aliases)
 		m.Name = m.ChooseName()
@@ -209,6 +218,7 @@ func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 				break
 			}
 		}
+
 		switch {
 		case strings.HasPrefix(m.Name, unnamedLeader):
 			m.Name = "the leader"
@@ -220,10 +230,12 @@ func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 			m.Name = phrase.UnnamedNode
 		}
 	}
+
 	slices.SortFunc(s.members, func(a, b *history.Member) int { return strings.Compare(a.Name, b.Name) })
 	for i, m := range s.members {
 		m.Index = i
 	}
+
 	newest := map[*history.Member]*snapshot{}
 	for _, e := range outputs {
 		by := s.findMember(s.self(e))
@@ -236,6 +248,7 @@ func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 		newest[by] = l
 		s.snapshots = append(s.snapshots, l)
 	}
+
 	s.sortSnapshots()
 	s.findVoters()
 	s.deriveContacts()
@@ -303,9 +316,11 @@ func (s *Outputs) findVoters() {
 					learners[m] = true
 				}
 			}
+
 			if !e.Status.Complete {
 				continue
 			}
+
 			marked := marksLearners(e.Status.Format)
 			if s.listed != nil && !marked && !s.unmarked {
 				continue // prefer a list that marks learners
@@ -313,6 +328,7 @@ func (s *Outputs) findVoters() {
 			if s.listed != nil && marked != s.unmarked && lagsBehindLeader(e, s.listed) {
 				continue
 			}
+
 			clear(lists)
 			for _, p := range e.Status.Peers {
 				if m := s.findMember(p.Words); m != nil {
@@ -322,11 +338,13 @@ func (s *Outputs) findVoters() {
 			s.listed, s.unmarked = e, !marked
 		}
 	}
+
 	for _, m := range s.members {
 		if lists[m] && !learners[m] {
 			s.voters = append(s.voters, m)
 		}
 	}
+
 	if len(learners) > 0 {
 		s.unmarked = false
 	}
@@ -360,6 +378,7 @@ func areApart(a, b *snapshot) bool {
 	if a.at != raftdiag.NoStamp && b.at != raftdiag.NoStamp {
 		return b.at-a.at >= least
 	}
+
 	for m, p := range a.peers {
 		q := b.peers[m]
 		haveContacts := q != nil && p.Contact != nil && q.Contact != nil
@@ -367,6 +386,7 @@ func areApart(a, b *snapshot) bool {
 			return true
 		}
 	}
+
 	x, y := a.outputs[0], b.outputs[0]
 	if x.Pos.Source == y.Pos.Source {
 		return x.Status.Typed && y.Status.Typed

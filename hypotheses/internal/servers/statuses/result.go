@@ -75,6 +75,7 @@ func (d *draft) newResult() *result {
 	case d.isSlow || d.until != nil:
 		r.State = check.Delayed
 	}
+
 	if d.leader != nil {
 		r.Leader = new(d.leader.Name)
 	}
@@ -84,6 +85,7 @@ func (d *draft) newResult() *result {
 	if d.index > 0 {
 		r.Index = new(d.index)
 	}
+
 	var causes []raftdiag.Cause
 	for _, c := range d.causes {
 		doc, _ := catalogue.Lookup(c.name)
@@ -94,17 +96,21 @@ func (d *draft) newResult() *result {
 		}
 		causes = append(causes, x)
 	}
+
 	r.SetCauses(causes)
 	if r.State == check.Impaired {
 		r.RuleOutAll("no sign that a write was delayed")
 		return r
 	}
+
 	for _, h := range catalogue.Points {
 		d.judgePoint(r, h)
 	}
+
 	if d.ask != "" {
 		r.Ask(d.ask)
-		if r.ToDecide.Read = true; d.on != "" {
+		r.ToDecide.Read = true
+		if d.on != "" {
 			r.ToDecide = &raftdiag.Question{On: d.on}
 		}
 	}
@@ -161,6 +167,7 @@ func (s *Outputs) askForSecondOutput() *Question {
 		first := s.snapshots[0].outputs[0]
 		q.Ask, q.Lines = ask+"; "+commandOf(first.Status)+")", s.quote(first, "the first output")
 	}
+
 	for _, l := range slices.Backward(s.snapshots) {
 		if l.isLeader() && l.last.equals(l.commit) {
 			q.Says = fmt.Sprintf("leader %s had committed all its entries, so nothing was stuck at that moment; "+

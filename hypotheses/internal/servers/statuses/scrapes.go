@@ -37,6 +37,7 @@ func (s *Outputs) identifyScrapes(outputs []*raftdiag.Event, known []raftdiag.No
 		if len(peers) > 1 && len(rest) == 1 { // a member has round-trip times for all members but itself
 			deduced[e] = rest[0]
 		}
+
 		switch {
 		case asked[e] != nil:
 			owners[e] = asked[e][0]
@@ -63,6 +64,7 @@ func (s *Outputs) identifyScrapes(outputs []*raftdiag.Event, known []raftdiag.No
 		case deduced[e] != "" && isID(deduced[e]) && !slices.ContainsFunc(words, isID):
 			words = append(words, deduced[e])
 		}
+
 		hasOnlyID := len(words) == 1 && isID(nameOf(owner))
 		isNameCredible := name != "" && (named[name] != "" || len(names) > 1)
 		if hasOnlyID && isNameCredible {
@@ -80,14 +82,17 @@ func (s *Outputs) findAsked(scrapes []*raftdiag.Event, nameOf func(string) strin
 	keyOf := func(e *raftdiag.Event) string { return strings.Join(listTimedPeers(e), " ") }
 	for _, e := range scrapes {
 		if self := s.self(e); self[0][0] != 0 && !timesPeer(e, nameOf(self[0]), nameOf) {
-			if asked[e] = self; !slices.Contains(byPeers[keyOf(e)], self[0]) {
+			asked[e] = self
+			if !slices.Contains(byPeers[keyOf(e)], self[0]) {
 				byPeers[keyOf(e)] = append(byPeers[keyOf(e)], self[0])
 			}
 		}
 	}
+
 	for _, e := range scrapes {
 		if key := keyOf(e); e.Status.System == raftdiag.Vault && key != "" {
-			if asked[e] = nil; len(byPeers[key]) == 1 {
+			asked[e] = nil
+			if len(byPeers[key]) == 1 {
 				asked[e] = byPeers[key]
 			}
 		}
@@ -155,6 +160,7 @@ func nameByFile(scrapes []*raftdiag.Event, owners map[*raftdiag.Event]string, na
 			ownerOfName[name] = owner
 		}
 	}
+
 	for owner, name := range names {
 		if name == "" || isAmbiguous[name] {
 			delete(names, owner)
@@ -177,7 +183,8 @@ func findNameInPath(source string, named map[string]string) string {
 	if numberedName.MatchString(name) || named[name] != "" {
 		return name
 	}
-	if name = path.Base(dir); named[name] != "" {
+	name = path.Base(dir)
+	if named[name] != "" {
 		return name
 	}
 	return ""

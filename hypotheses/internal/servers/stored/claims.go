@@ -18,12 +18,15 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 			Nodes: risk.Nodes, Headline: risk.Headline, Since: risk.Since,
 			Cause: &risk.Cause, CauseNodes: risk.Nodes, Certainty: risk.Certainty, Because: risk.Because, Proof: risk.Proof,
 			Data: risk.Data, Steps: copyFirst, Unsafe: risk.Violation != ""}
+
 		if risk.Now != "" {
 			a.Steps[0].Says += " " + risk.Now
 		}
+
 		for _, says := range risk.Then {
 			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: says, Run: []string{}})
 		}
+
 		r := check.NewClaim(check.DataRisk, a)
 		if a.Unsafe {
 			r.Breaks = &raftdiag.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(a.Proof),
@@ -31,6 +34,7 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 		}
 		return []*check.Result{r}
 	}
+
 	if nodes, proof := s.findForced(); len(nodes) > 0 {
 		results = append(results, check.NewClaim(check.Forced, raftdiag.Answer{Cause: new("forced-new-cluster"), CauseNodes: nodes, Proof: proof,
 			Because: phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members.", Steps: copyFirst}))
@@ -39,6 +43,7 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 		results = append(results, check.NewClaim(check.Reverted, raftdiag.Answer{Because: subject(nodes...) +
 			" ran on another data directory before returning to the previous one. Any writes from that time exist only in the other directory."}))
 	}
+
 	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
 		results = append(results, check.NewClaim(check.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,
 			Headline: "The stored data of " + phrase.Nodes(nodes) + " is corrupt.",

@@ -62,6 +62,7 @@ func newReplicaSet(h *history.History, group string, table raftdiag.Members, o c
 	if h == nil {
 		return s
 	}
+
 	voters, _ := h.Voters(group)
 	for _, m := range h.Members {
 		if isVoter := slices.Contains(voters, m); isVoter || m.HasLog() {

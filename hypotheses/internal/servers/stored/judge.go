@@ -38,6 +38,7 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 		}
 		byIndex[at] = append(byIndex[at], byName[name]...)
 	}
+
 	data := map[int]Data{}
 	for i := range groups {
 		g, own, logs := &groups[i], byIndex[i], ends.FindLogEnd(groups[i].Group)
@@ -45,14 +46,17 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 		if len(data) == mostCompared || len(own) == 0 && !logsMatter {
 			continue
 		}
+
 		h, name := histories.FindGroup(g.Group)
 		set, outputs := newReplicaSet(h, name, g.Members, o), statuses.Read(own, g.Nodes, o)
 		for _, e := range own {
 			set.addStatus(outputs.NameOf(e), e)
 		}
+
 		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
 			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
 		}
+
 		isMismatch := logs != nil && answer.IsFailing(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
 		ends[g.Group] = append(ends[g.Group], set.listClaims(isMismatch)...)
 		data[i] = Data{set, slices.ContainsFunc(own, isStored)}

@@ -26,6 +26,7 @@ func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 			return leaders, fmt.Sprintf("%s is the leader, so it has every committed entry.", subject(leaders...))
 		}
 	}
+
 	// A node that is down or unreachable is compared only if its indexes are final.
 	var compared, excluded []*node
 	for _, n := range s.nodes {
@@ -37,14 +38,17 @@ func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 			compared = append(compared, n)
 		}
 	}
+
 	if forced := generic.Filter(compared, func(n *node) bool { return n.Forced }); len(forced) > 0 && len(forced) < len(compared) {
 		return nil, fmt.Sprintf("%s %s forced to form a new cluster, so a higher term or index does not imply newer data.",
 			subject(forced...), verb(forced, "was", "were"))
 	}
+
 	keep := generic.Filter(compared, func(n *node) bool {
 		return n.Damage == "" && !slices.ContainsFunc(compared, func(o *node) bool { return o != n && !n.Covers(&o.NodeData) }) &&
 			!slices.ContainsFunc(excluded, func(o *node) bool { return o.isAheadOf(n) })
 	})
+
 	says := ""
 	switch {
 	case len(keep) == 0 && len(s.nodes) == 1 && s.nodes[0].Damage != "":
@@ -61,6 +65,7 @@ func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 		behind := generic.Filter(compared, func(n *node) bool { return !slices.Contains(keep, n) })
 		says = fmt.Sprintf("%s %s the newest data. Do not recover from %s.", subject(keep...), verb(keep, "has", "have"), name(behind...))
 	}
+
 	if len(excluded) > 0 {
 		says += fmt.Sprintf(" %s may hold newer entries.", subject(excluded...))
 	} else if n := s.countUnseenVoters(); n > 0 {

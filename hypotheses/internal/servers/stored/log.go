@@ -38,6 +38,7 @@ func (s *replicaSet) readLog(n *node) {
 			n.lostState = f
 		}
 	}
+
 	for _, f := range slices.Backward(s.h.FactsAbout[n.member.Index]) {
 		isVoteRequest := f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored)
 		if !n.member.HasLog() && isVoteRequest && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) {
@@ -45,6 +46,7 @@ func (s *replicaSet) readLog(n *node) {
 			break
 		}
 	}
+
 	n.IsCurrent = r.lastIndexLine != nil && s.isFinal(n.member, r.lastIndexLine)
 	if !n.IsCurrent && generic.Deref(n.LastIndex) == 0 {
 		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // it may have received entries since it was empty
@@ -77,6 +79,7 @@ func (r *logReader) read(f *history.Fact) {
 	case f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused) && f.Has(raftdiag.HasLast) && f.Last > 0:
 		r.setLast(f, f.Last, nil)
 	}
+
 	if !knowsLeader(f) || !f.Has(raftdiag.HasTerm) || !f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken) {
 		return
 	}
@@ -125,6 +128,7 @@ func (r *logReader) readIdentity(f *history.Fact) {
 	if r.force != nil && r.force.commit > 0 {
 		return // it was the first forced start that removed the others
 	}
+
 	r.Forced, r.force = true, &force{line: f, commit: uint64(f.Commit)}
 	if f.Has(raftdiag.HasIndex) {
 		r.force.commit = uint64(f.Index)
@@ -139,16 +143,19 @@ func (r *logReader) readStart(f *history.Fact) {
 	if r.started != nil && isSameStart(r.started, f) {
 		return
 	}
+
 	hasLowerIndex := r.started != nil && f.Last < r.started.Last
 	hasLowerTerm := r.led != nil && f.Term < r.led.Term
 	hasStartedForced := r.force != nil && r.started != nil && r.started.Seq > r.force.line.Seq
 	if hasStartedForced && (hasLowerIndex || hasLowerTerm) {
 		r.Forced, r.force, r.led = false, nil, nil // it had forced a temporary copy, as k3s does at each start, or was restored since
 	}
+
 	isBackInFormerDir := r.reset != nil && r.reset.formerDir != "" && r.reset.formerDir == r.dir
 	if x := r.reset; isBackInFormerDir && f.Term >= x.before.Term {
 		r.reset, r.led, r.hasReverted = nil, nil, x.reusedTerm != nil && x.isOtherElection()
 	}
+
 	// Only a cluster ID shows that the start belongs to the same group: a library logs the same lines for every new group.
 	if r.led != nil && r.ClusterID != "" && isTermReset(r.led.Term, f.Term) {
 		if r.reset == nil {
@@ -161,13 +168,17 @@ func (r *logReader) readStart(f *history.Fact) {
 	} else if r.reset != nil && f.Term > r.reset.before.Term && r.reset.reusedTerm == nil {
 		r.reset = nil // it has its old data again
 	}
+
 	if f.Term == 0 && f.Last == 0 {
 		r.noteEmptyStart(f)
 	}
+
 	r.setLast(f, f.Last, nil)
-	if r.started = f; f.Has(raftdiag.HasCommit) {
+	r.started = f
+	if f.Has(raftdiag.HasCommit) {
 		r.Commit, r.commitLine = new(uint64(f.Commit)), locate(f.Pos)
 	}
+
 	r.Applied, r.Damage, r.isTruncated = nil, "", false
 	if r.applied != nil {
 		r.Applied, r.applied = new(uint64(r.applied.Applied)), nil
@@ -189,7 +200,8 @@ func (n *node) compareWithDatabase(at *raftdiag.Where) {
 	if last := generic.Deref(n.LastIndex); last == 0 || generic.Deref(n.Applied) <= last {
 		return
 	}
-	if n.isTruncated = true; n.Damage == "" {
+	n.isTruncated = true
+	if n.Damage == "" {
 		n.Damage, n.damageLine = fmt.Sprintf("the log ends at entry %d, but the database has applied entry %d", *n.LastIndex, *n.Applied), at
 	}
 }
@@ -217,6 +229,7 @@ func (s *replicaSet) isFinal(m *history.Member, f *history.Fact) bool {
 	})
 	hasEnded := slices.ContainsFunc(later, history.WithSign(raftdiag.Died, raftdiag.ShuttingDown))
 	isLeaderless := h.IsAligned && !h.HasLeaderSince(f.End+1)
+
 	switch {
 	case slices.ContainsFunc(later, func(x *history.Fact) bool { return x.Group == s.group && knowsLeader(x) }):
 		return false
@@ -226,6 +239,7 @@ func (s *replicaSet) isFinal(m *history.Member, f *history.Fact) bool {
 	case !m.HasLog():
 		return isLeaderless && h.End-f.End <= soon
 	}
+
 	isLogCurrent := hasEnded || isLeaderless || h.End-m.LastLineAt() <= soon
 	return isLogCurrent && m.LastLineAt()-f.End <= soon
 }

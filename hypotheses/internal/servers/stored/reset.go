@@ -21,11 +21,13 @@ func (s *replicaSet) findReset() *dataRisk {
 	if !slices.ContainsFunc(reset, func(n *node) bool { return n.reset.isOtherElection() }) || !s.h.IsAligned {
 		return nil
 	}
+
 	first := slices.MinFunc(reset, func(a, b *node) int { return cmp.Compare(a.reset.start.Seq, b.reset.start.Seq) })
 	x := first.reset
 	hasRejoined := func(n *node) bool {
 		return s.h.IsConnectedSince(n.member, x.start.At) || s.h.KnowsLeaderSince(n.member, x.start.At)
 	}
+
 	holders := s.filter(func(n *node) bool {
 		hasOtherData := n.reset != nil || n.formerCluster != "" && n.ClusterID != first.ClusterID
 		if n.member == nil || !n.isVoter || hasOtherData {
@@ -36,26 +38,31 @@ func (s *replicaSet) findReset() *dataRisk {
 		}
 		return n.member.FirstLineAt() < x.start.At || !hasRejoined(n) // a log that begins later does not show what it started with
 	})
+
 	if len(holders) == 0 && x.start.Last == 0 && len(reset) > 1 {
 		return s.describeEmptyRestart(reset, first)
 	}
 	if len(holders) == 0 || slices.ContainsFunc(holders, func(n *node) bool { return n.force != nil && n.force.line.Seq > x.start.Seq }) {
 		return nil // all were bootstrapped again, or the cluster was rebuilt from the old data
 	}
+
 	how := "without data"
 	if x.start.Last > 0 {
 		how = "with older data"
 	}
+
 	r := &dataRisk{Cause: "log-lost", Violation: "log-lost", Certainty: raftdiag.Proven,
 		Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with last index %d.",
 			subject(first), x.before.Term, x.start.Term, x.start.Last),
 		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart"),
 			s.quote(locate(x.reusedTerm.Pos), "after the restart"))}
+
 	ended := generic.Filter(holders, func(n *node) bool { return n.member.HasLog() && n.member.LastLineAt() < x.start.At })
 	if _, size := s.h.Voters(s.group); size-len(ended) < s.h.Quorum(s.group) {
 		r.Violation, r.Certainty = "", raftdiag.Likely // one of them must have voted, so its log is truncated, and it may have been reset too
 	}
+
 	if joined := generic.Filter(holders, hasRejoined); len(joined) > 0 {
 		r.Headline = fmt.Sprintf("The members' data may have diverged. %s started %s and elected a leader, "+
 			"and %s then joined with the old data.", subject(reset...), how, name(joined...))
@@ -64,6 +71,7 @@ func (s *replicaSet) findReset() *dataRisk {
 			"then replay the remaining writes from the copies."}
 		return r
 	}
+
 	r.Headline = fmt.Sprintf("%s started %s and bootstrapped the cluster again, so the earlier writes are missing there.",
 		subject(reset...), how)
 	says := fmt.Sprintf("Only %s can still have the old data. Writes since that restart exist only on %s.", name(holders...), name(reset...))
@@ -72,6 +80,7 @@ func (s *replicaSet) findReset() *dataRisk {
 	} else {
 		r.Data = s.newData(raftdiag.DataLost, holders, says)
 	}
+
 	r.Then = []string{fmt.Sprintf("Do not start %s alongside %s: their data would diverge permanently. "+
 		"Stop %[2]s and check whether %s old data is merely not mounted. If it is lost, rebuild the cluster from %[1]s.",
 		name(holders...), name(reset...), verb(reset, "its", "their"))}
@@ -106,6 +115,7 @@ func (s *replicaSet) findEmptyMajority() *dataRisk {
 	if len(empty) < 2 || !s.h.IsAligned {
 		return nil
 	}
+
 	last := slices.MaxFunc(empty, func(a, b *node) int { return cmp.Compare(a.lostState.Seq, b.lostState.Seq) }).lostState
 	empty = generic.Filter(empty, func(n *node) bool {
 		return last.At-n.lostState.At <= s.h.Timeouts(history.Quiet) && !s.hasKnownLeaderBetween(n.member, n.lostState, last.Seq)
@@ -118,6 +128,7 @@ func (s *replicaSet) findEmptyMajority() *dataRisk {
 	if !areMajority || !includeLeader {
 		return nil
 	}
+
 	r := &dataRisk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
 		Headline: subject(empty...) + " restarted without data and elected a leader, so the earlier writes are probably lost.",
 		Because:  "They lost their stored state together. Their leader lacks committed writes, and overwrites the other replicas.",
@@ -125,9 +136,11 @@ func (s *replicaSet) findEmptyMajority() *dataRisk {
 		Now:      checkDataDirectory,
 		Then: []string{"Check whether the earlier writes can be read. " +
 			"If not, restore them from the previous data directories or from a backup."}}
+
 	for _, n := range empty[:2] {
 		r.Proof = append(r.Proof, s.quote(locate(n.lostState.Pos), "no stored state")...)
 	}
+
 	r.Proof = append(r.Proof, s.quote(locate(later[i].Pos), "")...)
 	return r
 }

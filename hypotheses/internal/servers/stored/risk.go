@@ -40,6 +40,7 @@ func (s *replicaSet) findForce() *dataRisk {
 		ahead := generic.Filter(dropped, func(o *node) bool { return generic.Deref(o.Commit) > x.commit })
 		r := &dataRisk{Cause: "forced-new-cluster", Violation: "committed-conflict", Certainty: raftdiag.Proven,
 			Nodes: []string{n.Node}, Since: s.h.FormatStamp(x.line.At), Proof: s.quote(locate(x.line.Pos), "")}
+
 		if len(ahead) > 0 {
 			most := slices.MaxFunc(ahead, func(a, b *node) int { return cmp.Compare(*a.Commit, *b.Commit) })
 			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks committed writes that %s %s.",
@@ -59,9 +60,11 @@ func (s *replicaSet) findForce() *dataRisk {
 		} else {
 			continue
 		}
+
 		if !s.hasRunForced(n) { // it may be a temporary copy, as k3s makes at each start
 			r.Violation, r.Certainty = "", raftdiag.Likely
 		}
+
 		r.Data = s.newData(raftdiag.DataForced, nil,
 			fmt.Sprintf("Keep both sides. The old writes after entry %d exist only on %s, and any writes since the forced start only on %s.",
 				x.commit, name(ahead...), name(n)))
@@ -91,6 +94,7 @@ func (s *replicaSet) isLeftBehind(o, forced *node) bool {
 	if o.member == nil || !o.member.HasLog() {
 		return o.stored != nil && forced.stored != nil && lists(o.stored, forced.stored) && !lists(forced.stored, o.stored)
 	}
+
 	at := forced.force.line.At
 	followsForced := slices.ContainsFunc(history.Between(s.h.FactsBy[o.member.Index], at, history.Forever), func(f *history.Fact) bool {
 		return knowsLeader(f) && f.About == forced.member
@@ -118,15 +122,18 @@ func (s *replicaSet) findConflict() *dataRisk {
 			if why == "" || a.ClusterID != b.ClusterID {
 				continue
 			}
+
 			r := &dataRisk{Cause: "committed-conflict", Violation: "committed-conflict", Certainty: raftdiag.Proven,
 				Nodes: listNames([]*node{a, b}), Because: why,
 				Headline: fmt.Sprintf("%s hold different data, and a higher term or index does not show which is correct.", subject(a, b)),
 				Proof: slices.Concat(s.quote(&raftdiag.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
 					s.quote(&raftdiag.Where{Source: b.stored.Pos.Source, Line: y.Line}, "")),
 				Then: []string{"Compare the data to choose which side to keep, and replay the writes it lacks from a copy of the other."}}
+
 			if a.ClusterID == "" { // they may belong to unrelated clusters
 				r.Violation, r.Certainty = "", raftdiag.Likely
 			}
+
 			r.Data = s.newData(raftdiag.DataDiverged, nil, "Keep both sides. Each may hold writes that the other lacks.")
 			return r
 		}
@@ -142,6 +149,7 @@ func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
 	if a.isTruncated || b.isTruncated {
 		committed = 0
 	}
+
 	for _, x := range a.stored.Status.Stored.Terms {
 		for _, y := range b.stored.Status.Stored.Terms {
 			isSameRun := x.Term == y.Term && x.First == y.First && x.Last == y.Last
@@ -164,22 +172,27 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 	for _, n := range s.filter(func(n *node) bool { return n.ClusterID != "" && (isMismatch || n.answered) }) {
 		sides[n.ClusterID] = append(sides[n.ClusterID], n)
 	}
+
 	if len(sides) < 2 {
 		return nil
 	}
+
 	ids := generic.SortedKeys(sides)
 	slices.SortStableFunc(ids, func(a, b string) int { return len(sides[a]) - len(sides[b]) })
 	smallest, most := sides[ids[0]], sides[ids[len(ids)-1]]
 	r := &dataRisk{Cause: "cluster-id-mismatch", Certainty: raftdiag.Proven,
 		Proof: slices.Concat(s.quote(smallest[0].clusterLine, ""), s.quote(most[0].clusterLine, ""))}
 	var parts []string
+
 	for _, id := range ids {
 		parts = append(parts, fmt.Sprintf("%s %s in cluster %s.", subject(sides[id]...), verb(sides[id], "is", "are"), id))
 	}
+
 	r.Headline, r.Because = "The members belong to different clusters, and each side has its own data.", strings.Join(parts, " ")
 	if len(smallest) < len(most) {
 		r.Nodes = listNames(smallest)
 	}
+
 	hasMoved := func(n *node) bool { return n.formerCluster != "" }
 	hasOneMinority := len(ids) == 2 && len(smallest) < len(most)
 	cameFromMajority := !slices.ContainsFunc(smallest, func(n *node) bool { return n.formerCluster != ids[1] })
@@ -191,6 +204,7 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 				subject(most...), name(smallest...)))
 		return r
 	}
+
 	r.Data = s.newData(raftdiag.DataDiverged, nil,
 		"The available data does not show which side is the original; it need not be the larger one.")
 	r.Then = []string{"Compare the data on both sides and choose which to keep. Then add the other nodes to it as new members."}
@@ -204,6 +218,7 @@ func (s *replicaSet) findTruncatedLog() *dataRisk {
 	if len(cut) != 1 || !s.hasOneVoter() || len(s.filter(func(n *node) bool { return n.LastIndex != nil || n.ClusterID != "" })) > 1 {
 		return nil
 	}
+
 	n := cut[0]
 	return &dataRisk{Cause: "log-corrupt", Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
 		Headline: fmt.Sprintf("The log of %s is truncated, and no other member has the lost entries.", name(n)),

@@ -63,9 +63,11 @@ func (s *replicaSet) findSoleLeaders() *dataRisk {
 			sides, elections = append(sides, n), append(elections, won)
 		}
 	}
+
 	if len(sides) < 2 || !s.wereOneCluster(sides) && !s.shareOneEntry(sides) {
 		return nil
 	}
+
 	r := s.newSplit("one-node-groups", sides, nil)
 	r.Headline = fmt.Sprintf("The data is split: %s each lead a separate cluster.", name(sides...))
 	r.Because = "Each started from a member list that has only itself."
@@ -101,6 +103,7 @@ func (s *replicaSet) findTakeover() *dataRisk {
 		if won == nil {
 			continue
 		}
+
 		var holders []*node
 		var yielded *history.Fact
 		for _, o := range s.nodes {
@@ -108,13 +111,16 @@ func (s *replicaSet) findTakeover() *dataRisk {
 			if after == nil || before.At >= run[0].At {
 				continue
 			}
-			if holders = append(holders, o); before.View == history.Leads {
+			holders = append(holders, o)
+			if before.View == history.Leads {
 				yielded = after
 			}
 		}
+
 		if yielded == nil {
 			continue
 		}
+
 		r := s.newSplit("committed-conflict", []*node{n}, holders)
 		r.Headline = fmt.Sprintf("The data is split: %s leads without the writes of %s.", name(n), name(holders...))
 		r.Because = subject(n) + " bootstrapped a cluster of its own, then joined the others."

@@ -61,6 +61,7 @@ func (s *replicaSet) findSharedLeaderID() (likely *dataRisk) {
 			if !isOneOutput || findHost(a) == findHost(b) {
 				continue
 			}
+
 			r := s.newSplit("one-node-groups", nil, nil)
 			r.Headline = fmt.Sprintf("%s and %s both lead, under one member ID.", findHost(a), findHost(b))
 			r.Proof = check.AddQuotes(s.quote(locate(a.Pos), ""), s.quote(locate(b.Pos), "")...)

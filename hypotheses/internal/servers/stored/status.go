@@ -22,6 +22,7 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 	if i < 0 {
 		i, s.nodes = len(s.nodes), append(s.nodes, &node{NodeData: raftdiag.NodeData{Node: nodeName}, isVoter: true})
 	}
+
 	n := s.nodes[i]
 	if y.Stored == nil {
 		if n.IsStored || y.Failed != "" || s.isOutdated(n, e) {
@@ -31,6 +32,7 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 			n.statuses = append(n.statuses, e)
 		}
 	}
+
 	at := locate(e.Pos)
 	if y.Cluster != "" {
 		if n.ClusterID != y.Cluster {
@@ -38,6 +40,7 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 		}
 		n.ClusterID, n.clusterLine, n.answered = y.Cluster, at, true
 	}
+
 	if e.Has(raftdiag.HasCommit) {
 		n.Commit, n.commitLine = new(uint64(e.Commit)), at
 		n.IsCurrent = n.IsCurrent && *n.Commit <= *n.LastIndex
@@ -45,15 +48,18 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 	if e.Has(raftdiag.HasApplied) {
 		n.Applied = new(uint64(e.Applied))
 	}
+
 	if e.Has(raftdiag.HasLast) {
 		n.LastIndex, n.LastTerm, n.From, n.IsCurrent = new(uint64(e.Last)), nil, at, y.NoLeader
 		if e.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) && e.Index == e.Last {
 			n.LastTerm = new(uint64(e.LogTerm))
 		}
 	}
+
 	if y.Stored == nil {
 		return
 	}
+
 	n.stored, n.IsStored, n.IsCurrent = e, true, e.Has(raftdiag.HasLast) && !y.Stored.IsPartial
 	n.Damage, n.isTruncated = y.Stored.Damage, false
 	n.damageLine = &raftdiag.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}

@@ -96,6 +96,7 @@ func (n *node) addBatch(c *call) {
 	if len(c.Committed) > 0 {
 		n.firstCommit = cmp.Or(n.firstCommit, b)
 	}
+
 	if len(n.open) >= mostBatches {
 		n.open = slices.DeleteFunc(n.open, func(b *batch) bool {
 			return !slices.ContainsFunc(owedParts, func(p calltrace.Part) bool { return n.cluster.isUnread(b, p) })
@@ -104,6 +105,7 @@ func (n *node) addBatch(c *call) {
 			n.open = slices.Delete(n.open, mostBatches/4, mostBatches/4+excess)
 		}
 	}
+
 	n.open = append(n.open, b)
 	if !isRepeat {
 		n.checkEntries(b)
@@ -111,7 +113,9 @@ func (n *node) addBatch(c *call) {
 	} else if k := len(c.Committed); k > 0 {
 		n.given = c.Committed[k-1].Index
 	}
-	if n.noteCreated(b); !n.HasAccessors() && !b.isLight() {
+
+	n.noteCreated(b)
+	if !n.HasAccessors() && !b.isLight() {
 		n.takeAll(b)
 	}
 }
@@ -135,16 +139,22 @@ func (n *node) access(c *call) {
 	if c.IsLight {
 		n.lastLight = max(n.lastLight, c.Number)
 	}
+
 	for _, b := range slices.Backward(n.open) {
 		if b.Number != c.Number || b.isLight() != c.IsLight {
 			continue
 		}
-		if b.lastLook = c; b.looks[c.Part] == nil {
+
+		b.lastLook = c
+		if b.looks[c.Part] == nil {
 			b.looks[c.Part] = c
 			n.noteHandedOver(b, c.Part)
 		}
-		if u := n.cluster.usage(c.IsLight, c.Part); b.has(c.Part) {
-			if u.isRead = true; c.Op == calltrace.Take {
+
+		u := n.cluster.usage(c.IsLight, c.Part)
+		if b.has(c.Part) {
+			u.isRead = true
+			if c.Op == calltrace.Take {
 				u.isTaken, b.looks[c.Part] = true, c
 			}
 		} else if c.Part == calltrace.CommittedEntries && c.Op == calltrace.Take {

@@ -83,11 +83,13 @@ func (n *node) checkOverdue() bool {
 // isStuck rules out a slow loop, and one that a test has paused or abandoned: that waits on a channel, and spares a majority.
 func (b blockage) isStuck(n *node) bool {
 	g, stuck := b.worker, 0
-	if _, wantsMutex := g.Mutex(); strings.HasSuffix(g.Own()[0].File, "_test.go") {
+	_, wantsMutex := g.Mutex()
+	if strings.HasSuffix(g.Own()[0].File, "_test.go") {
 		return false
 	} else if wantsMutex {
 		return true
 	}
+
 	for _, p := range n.cluster.nodes {
 		if p.Next == nil && p.staysBlocked() && (p.hadWork || p.hasWork()) {
 			stuck++

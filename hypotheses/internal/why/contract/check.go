@@ -87,14 +87,17 @@ func Check(t *calltrace.Trace) map[string]*Result {
 		g := open[key]
 		g.of[c.Instance].observe(c)
 		g.of[c.Instance].check(c)
-		if g.calls++; g.calls == key.Calls {
+		g.calls++
+		if g.calls == key.Calls {
 			g.checkEnd()
 			delete(open, key)
 		}
 	}
+
 	for _, g := range open {
 		g.checkEnd()
 	}
+
 	noteElections(results)
 	return results
 }
@@ -106,6 +109,7 @@ func newCluster(c *calltrace.Cluster) *cluster {
 	g.sent.Size, g.committed.Size, g.leaders.Size, g.votes.Size = size, size, size, size
 	g.firstStored.Size, g.commits.Size = size, size
 	g.untraced = map[nodeID]*call{}
+
 	for _, in := range c.Instances {
 		n := &node{Instance: in, cluster: g, counts: map[calltrace.Op]int{}, latest: map[calltrace.Op]*call{}}
 		n.sites, n.takes, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
@@ -121,6 +125,7 @@ func (n *node) check(c *call) {
 		n.checkHashicorp(c)
 		return
 	}
+
 	n.checkReadBack(c)
 	switch c.Op {
 	case calltrace.New:
@@ -136,6 +141,7 @@ func (n *node) check(c *call) {
 	case calltrace.Borrow, calltrace.Take:
 		n.access(c)
 	}
+
 	n.checkOrder(c)
 	n.checkMembers(c)
 	n.checkElection(c)
@@ -145,6 +151,7 @@ func (n *node) check(c *call) {
 	if c.Panic != "" && n.panic == nil {
 		n.checkPanic(c)
 	}
+
 	n.counts[c.Op]++
 	n.last, n.latest[c.Op] = c, c
 	n.state, n.conf = *cmp.Or(c.State, &n.state), *cmp.Or(c.Conf, &n.conf)
@@ -164,6 +171,7 @@ func (g *cluster) checkEnd() {
 		if n.last == nil {
 			continue
 		}
+
 		n.checkRestart()
 		n.checkAdvances()
 		n.checkUnread()

@@ -60,7 +60,8 @@ func (n *node) checkHashicorp(c *call) {
 	case c.IsInTeardown(): // it may release a blocked call, and close the stores
 	case c.Op == calltrace.Return:
 		// The program may close its stores after Shutdown, and calls that were running then fail.
-		if delete(n.blocked, c.Method); !n.hasStopped {
+		delete(n.blocked, c.Method)
+		if !n.hasStopped {
 			n.checkReturn(c)
 		}
 	case c.Op == calltrace.Enter:
@@ -86,6 +87,7 @@ func (n *node) checkHashicorp(c *call) {
 	case c.Op == calltrace.SetCommit:
 		n.state.Commit = c.Index
 	}
+
 	if !c.IsInTeardown() {
 		n.checkServers(c)
 		n.latest[c.Op] = c
@@ -151,7 +153,8 @@ func (n *node) checkData(c *call) {
 	for _, e := range slices.Concat(c.Entries, c.Committed) {
 		key := calltrace.Entry{Index: e.Index, Term: e.Term}
 		isProposal := n.state.Role == raftdiag.Leader && c.Method == calltrace.StoreLogs
-		if origin := first.Get(key); isProposal {
+		origin := first.Get(key)
+		if isProposal {
 			first.Put(key, c)
 		} else if origin != nil && !slices.Contains(origin.Entries, e) {
 			// A store may transform payloads on purpose, as for encryption.
@@ -201,12 +204,15 @@ func (n *node) checkHashicorpEnd() {
 	if n.Next != nil || n.cluster.Gap != nil {
 		return
 	}
+
 	for _, method := range slices.Sorted(maps.Keys(n.blocked)) {
 		n.reportBlocked(n.blocked[method])
 	}
+
 	for _, method := range slices.Sorted(maps.Keys(n.failing)) {
 		n.reportFailing(n.failing[method])
 	}
+
 	if n.start != nil && n.start.Error != "" && len(n.failing) == 0 {
 		n.deviate(startRefused, hint, n.start, n.start.Error) // a test may expect it
 	}
@@ -224,7 +230,8 @@ func (n *node) reportBlocked(c *call) {
 	if entered != nil && len(entered.Committed) == 1 {
 		what += fmt.Sprintf(" of entry %d", entered.Committed[0].Index)
 	}
-	if rule.cause = "state-machine-blocked"; c.Method == calltrace.StoreLogs {
+	rule.cause = "state-machine-blocked"
+	if c.Method == calltrace.StoreLogs {
 		rule.cause, rule.source, rule.Part = "loop-stalled", "LogStore", "persist"
 	}
 	isStuck := false

@@ -55,6 +55,7 @@ func (n *node) noteChange(c *call) {
 	if i < 0 {
 		i, g.changes = len(g.changes), append(g.changes, memberChange{call: c})
 	}
+
 	switch last := &g.changes[i]; {
 	case c.Error != "":
 		last.refusal = c.Error
@@ -82,6 +83,7 @@ func (n *node) checkServersEnd() {
 		isStuck := !hasCluster && n.judgedAfter(n.Creation) >= 2*lasting // a node may wait a while to be added
 		n.deviate(notBootstrapped, faultIf(isStuck, latent), n.Creation).because(waiting)
 	}
+
 	for _, c := range g.changes {
 		// Another call has added the same member, so the refusal did no harm.
 		isMoot := c.Method != "RemoveServer" && slices.Contains(n.servers, calltrace.Server{ID: c.Peer, Name: c.Name, Address: c.Address})
@@ -89,6 +91,7 @@ func (n *node) checkServersEnd() {
 			n.deviate(changeRefused, hint, c.call, c.Method, c.Name, c.refusal)
 		}
 	}
+
 	for _, s := range n.servers {
 		n.checkServer(s)
 	}
@@ -100,6 +103,7 @@ func (n *node) checkBootstrap() {
 	if own == nil {
 		return
 	}
+
 	for _, o := range n.cluster.nodes {
 		if b := o.founding; b != nil && b.Time < own.Time && !b.Conf.Equal(*own.Conf) {
 			isSplit := n.hasLed && o.hasLed && n.IsProvenPeer(o.Instance)
@@ -107,6 +111,7 @@ func (n *node) checkBootstrap() {
 			return
 		}
 	}
+
 	// Nodes that are each alone form no cluster. A test may want several of them.
 	for _, o := range n.listOthers() {
 		isAlone := len(o.Conf.Members()) == 1 && o.Conf.Members()[0] == o.ID
@@ -142,6 +147,7 @@ func (n *node) checkServer(s calltrace.Server) {
 	if i := slices.IndexFunc(g.changes, func(c memberChange) bool { return c.Peer == s.ID && c.refusal == "" }); i >= 0 {
 		origin = g.changes[i].call
 	}
+
 	if failures := n.unreached[s.ID]; failures != nil {
 		c := failures.last
 		peer := g.find(s.ID, c.Time)
@@ -150,9 +156,11 @@ func (n *node) checkServer(s calltrace.Server) {
 			n.deviate(memberAddress, hint, cmp.Or(origin, n.Creation), s.ID, c.Address, peer.Creation.Address, c.Error).because(peer.Creation, c)
 		}
 	}
+
 	if origin == nil || origin.Instance != n.Instance || slices.ContainsFunc(g.nodes, func(o *node) bool { return o.ID == s.ID }) {
 		return
 	}
+
 	for _, o := range n.listOthers() {
 		if o.Creation.Address == s.Address && !n.lists(o.ID) {
 			n.deviate(memberID, faultIf(o.Cluster == g.Cluster, hint), origin, s.Address, s.Name, o.Creation.Name).because(o.Creation)

@@ -47,9 +47,11 @@ func (n *node) checkOrder(c *call) {
 	if c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.Tick && !n.hasWork() {
 		n.resumed = cmp.Or(n.resumed, c)
 	}
+
 	switch {
 	case c.Op == calltrace.Ready:
-		if n.intruder = nil; n.holdsReady() && (n.ready.writesLog() || n.ready.HardState != nil) {
+		n.intruder = nil
+		if n.holdsReady() && (n.ready.writesLog() || n.ready.HardState != nil) {
 			n.skipped = cmp.Or(n.skipped, n.ready)
 		}
 	case slices.Contains(advances, c.Op):
@@ -60,34 +62,41 @@ func (n *node) checkOrder(c *call) {
 	case n.holdsReady() && slices.Contains(inputs, c.Op) && c.State != nil && *c.State != n.state:
 		n.intruder = cmp.Or(n.intruder, c)
 	}
+
 	if c.Op == calltrace.Tick {
 		n.checkTickGap(pastTickGap, c.Time)
 		n.clock = max(n.clock+1, n.cluster.clock)
 		n.cluster.clock = n.clock
 	}
+
 	if c.State == nil {
 		return
 	}
+
 	// A leader that takes no Ready is deposed before its work is overdue, and then takes one as a follower.
 	if w := n.waiting; w.call != nil && n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader && n.timeoutsSince(w) > 0 &&
 		!n.holdsReady() {
 		n.deviate(noReady, hint, w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")).because(c)
 	}
+
 	if c.Op == calltrace.Ready || c.State.Queued+c.State.Unstable == 0 {
 		n.waiting = moment{}
 	} else if n.waiting.call == nil {
 		n.waiting = n.now(c)
 	}
+
 	polls := max(n.polls, c.Polls) // one line of has_ready stands for many calls
 	n.sites[c.Site] += max(1, int(polls-n.polls))
-	if n.polls = polls; n.busiest == nil || n.busiest.Op == calltrace.New || n.sites[c.Site] > n.sites[n.busiest.Site] {
+	n.polls = polls
+	if n.busiest == nil || n.busiest.Op == calltrace.New || n.sites[c.Site] > n.sites[n.busiest.Site] {
 		n.busiest = c
 	}
 }
 
 func (n *node) checkAdvance(c *call) {
 	if n.holdsReady() && n.ready.Number == c.Number {
-		if n.noteAdvanced(c); n.intruder != nil {
+		n.noteAdvanced(c)
+		if n.intruder != nil {
 			// raft-rs forbids the call, but it has done harm only if advancing panics.
 			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.intruder, method(n.intruder)).because(n.ready.call, c)
 		}
@@ -98,7 +107,8 @@ func (n *node) checkAdvance(c *call) {
 }
 
 func (n *node) noteAdvanced(c *call) {
-	if n.ready.advanced = c; n.ready.writesLog() && len(n.unpersisted) < mostBatches {
+	n.ready.advanced = c
+	if n.ready.writesLog() && len(n.unpersisted) < mostBatches {
 		n.unpersisted = append(n.unpersisted, n.now(c))
 	}
 }
@@ -165,13 +175,16 @@ func (n *node) checkLoopEnd() {
 			n.deviate(rule, hint, c, method(c), c.Error)
 		}
 	}
+
 	if !n.hasStarted() {
 		return
 	}
+
 	// A program ends the loop of a node that was removed.
 	if n.panic == nil && n.Next == nil && !n.isRemoved() {
 		n.checkActivity()
 	}
+
 	if len(n.unpersisted) > 0 {
 		m, isNeverCalled := n.unpersisted[0], n.persisted == 0
 		// A disk may be slow, so a late notice is a fault only if the program has never given one.
@@ -179,6 +192,7 @@ func (n *node) checkLoopEnd() {
 			n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), m.call, m.Number)
 		}
 	}
+
 	reportsApplied := n.counts[calltrace.Advance]+n.counts[calltrace.AdvanceApply] > 0 || n.state.Applied > n.Creation.State.Applied
 	if b := n.firstCommit; b != nil && !reportsApplied && n.timeoutsSince(b.moment) >= overdue {
 		// The library needs the applied index to finish a membership change. Other writes commit without it.
@@ -192,6 +206,7 @@ func (n *node) checkActivity() {
 	if n.checkOverdue() {
 		return
 	}
+
 	switch w := n.waiting; {
 	case n.holdsReady() && n.skipped == nil && (n.livedAfter(n.ready.call) > longSilence || n.timeoutsSince(n.ready.moment) >= longOverdue):
 		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
@@ -206,6 +221,7 @@ func (n *node) checkActivity() {
 	case n.latest[calltrace.Drop] == nil && !slices.ContainsFunc(n.cluster.nodes, n.isOutlivedBy):
 		n.checkTickGap(tickGap, n.End)
 	}
+
 	isBusy, lived := n.polls+uint64(n.counts[calltrace.Ready]) >= manyTurns, n.livedAfter(n.Creation)
 	if n.counts[calltrace.Tick] == 0 && (isBusy || lived > firstElection) {
 		// A test may elect its leader with campaign() and never tick.
@@ -213,10 +229,12 @@ func (n *node) checkActivity() {
 			// A bootstrap sets the first term without an election.
 			return p.hasStarted() && (p.state.Term > cmp.Or(p.bootstrap, p.Creation).State.Term || p.state.Role != raftdiag.Follower)
 		})
+
 		inLoop := n.busiest
 		if !n.HasAccessors() { // a loop in Go does not poll, so its most frequent call may be anywhere
 			inLoop = cmp.Or(n.latest[calltrace.Ready], inLoop)
 		}
+
 		// A loop that spins makes many turns before its first tick is due.
 		isProlonged := !hasCampaigned && lived > firstElection
 		o := n.deviate(noTick, faultIf(isBusy && isProlonged, hint), inLoop)

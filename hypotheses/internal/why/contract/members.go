@@ -89,8 +89,10 @@ func (n *node) checkMembersEnd() {
 	if !n.hasStarted() || n.Next != nil {
 		return
 	}
+
 	g := n.cluster
 	hasVoters := slices.ContainsFunc(g.nodes, func(p *node) bool { return p.Next == nil && len(p.conf.Voters) > 0 })
+
 	// A node that joins starts without voters. After two timeouts, any voter among the others would have campaigned.
 	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) > firstElection) {
 		rule := noVoters
@@ -99,6 +101,7 @@ func (n *node) checkMembersEnd() {
 		}
 		n.deviate(rule, hint, n.Creation).preventsCampaign(n)
 	}
+
 	others := generic.Filter(g.nodes, func(p *node) bool {
 		return p.hasStarted() && p.Next == nil && p.state.Applied == n.state.Applied && !p.conf.Equal(n.conf)
 	})
@@ -106,6 +109,7 @@ func (n *node) checkMembersEnd() {
 	for _, p := range others {
 		n.compareVoters(p)
 	}
+
 	n.checkVoters()
 	n.checkSnapshots()
 }
@@ -201,7 +205,8 @@ func (n *node) checkSnapshotWait(id nodeID) {
 	recipient := n.cluster.find(id, m.batch.Time)
 	hasEnded := m.step != nil || recipient != nil && recipient.Next != nil
 
-	if at := n.locate(m.batch, m.part); hasEnded {
+	at := n.locate(m.batch, m.part)
+	if hasEnded {
 		n.deviate(noSnapshotReport, faultIf(isLong, hint), at, id).because(m.batch.call, m.step)
 	} else {
 		n.deviate(snapshotInTransit, hint, at, m.Metadata.Index, id).because(m.batch.call)

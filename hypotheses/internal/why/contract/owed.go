@@ -157,7 +157,8 @@ func (n *node) addUncommitted(l *ledger) {
 	}
 
 	last := n.state.Last
-	if entries := n.appended[len(n.appended)-1].Entries; n.IsHashicorp() {
+	entries := n.appended[len(n.appended)-1].Entries
+	if n.IsHashicorp() {
 		last = entries[len(entries)-1].Index
 	}
 	if first <= last {

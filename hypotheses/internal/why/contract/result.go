@@ -183,9 +183,11 @@ func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.De
 		Unsafe: d.isUnsafe(), Level: levelNames[d.level], IsNear: rule.isNear,
 		Call: words.Replace(cmp.Or(rule.call, method(d.at))), NextStep: rule.NextStep(library),
 		Summary: phrase.Subject([]string{d.node.String()}) + " " + strings.TrimSuffix(says, ".") + "."}
+
 	if d.at.Site != nil {
 		out.Location = new(*d.at.Site)
 	}
+
 	d.blockage.addTo(&out)
 	if d.at.Panic != "" && rule.Part != libraryPanic.Part {
 		out.Parts = append(out.Parts, libraryPanic.Part)
@@ -193,6 +195,7 @@ func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.De
 	if rule.cause != "" {
 		out.Cause = new(rule.cause)
 	}
+
 	out.Nodes = nameNodes(d.nodes)
 	proof := slices.DeleteFunc(slices.Clone(d.proof), func(c *call) bool { return c == nil })
 	slices.SortFunc(proof, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })

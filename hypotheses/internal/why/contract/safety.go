@@ -39,6 +39,7 @@ func (n *node) checkAgreement(e calltrace.Entry, c *call) {
 	if e.Term == first.Term && (e.Data == first.Data || e.Data == 0 || first.Data == 0) { // a witness stores no data
 		return
 	}
+
 	// Founders that list the same peers in another order have different first entries, with the same effect.
 	peer := g.of[first.call.Instance]
 	isFounding := e.Term == first.Term && e.Type != raftdiag.EntryNormal && peer.hasBootstrapped(e.Index)
@@ -60,6 +61,7 @@ func (n *node) checkElection(c *call) {
 	if s == nil || s.Role != raftdiag.Leader || n.state.Role == raftdiag.Leader && n.state.Term == s.Term {
 		return
 	}
+
 	first := g.leaders.Get(s.Term)
 	// Leaders without a common voter lead different groups, each of which may use the term.
 	isShared := func(id nodeID) bool { return slices.Contains(n.conf.Voters, id) }

@@ -30,14 +30,17 @@ type storageState struct {
 // checkReadBack compares Storage with the Ready that was advanced last.
 func (n *node) checkReadBack(c *call) {
 	if c.StoredConf != nil && n.confChange != nil {
-		if n.confRead, n.staleReads = c, n.staleReads+1; c.StoredConf.Equal(n.conf) {
+		n.confRead, n.staleReads = c, n.staleReads+1
+		if c.StoredConf.Equal(n.conf) {
 			n.staleReads = 0
 		}
 	}
+
 	b := n.ready
 	if b == nil || c.StoredFor != b.Number {
 		return
 	}
+
 	at := cmp.Or(b.advanced, c)
 	if n.IsAsync {
 		at = c
@@ -45,6 +48,7 @@ func (n *node) checkReadBack(c *call) {
 	if c.StoredLog != nil && b.writesLog() {
 		n.checkStoredLog(b, at, c)
 	}
+
 	if want, got := b.HardState, c.StoredHardState; want != nil && got != nil {
 		// The commit index may be stored late or never: it is volatile state (figure 2).
 		differs := func(o calltrace.HardState) bool { return o.Term != want.Term || o.Vote != want.Vote }
@@ -67,6 +71,7 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 	} else {
 		end = entryID{s.Index, s.Term}
 	}
+
 	// The program may compact at once, and Storage then need not know the term of the entry.
 	isCompacted := got.First > end.index+1 || got.First > end.index && len(b.Entries) > 0
 	if got.Last >= end.index && (isCompacted || got.Term == end.term) {
@@ -75,10 +80,12 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 		}
 		return
 	}
+
 	has := fmt.Sprint("which ends at ", got.Last)
 	if got.Last >= end.index {
 		has = fmt.Sprintf("which has term %d there", got.Term)
 	}
+
 	if s != nil && (got.Last < s.Index || len(b.Entries) == 0) {
 		n.deviate(snapshotNotStored, fault, at, method(at), s.Index, has).because(b.call, read)
 	} else {
@@ -91,14 +98,17 @@ func (n *node) checkEntries(b *batch) {
 	if s := b.Snapshot; s != nil {
 		n.given, n.stable, n.confIndex = s.Index, s.Index, s.Index
 	}
+
 	for _, e := range b.Entries {
 		n.written.Put(entryID{e.Index, e.Term}, e)
 	}
+
 	for _, m := range b.Messages {
 		if m.Type == raftdiag.MsgApp {
 			n.checkRange(b, m.Index+1, m.Log)
 		}
 	}
+
 	if k := len(b.Committed); k > 0 {
 		due := n.given + 1
 		if due > n.stable && n.written.Get(entryID{due, b.Committed[0].Term}).Index == 0 { // the program has seeded Storage itself
@@ -107,6 +117,7 @@ func (n *node) checkEntries(b *batch) {
 		n.checkRange(b, due, b.Committed)
 		n.given = b.Committed[k-1].Index
 	}
+
 	if k := len(b.Entries); k > 0 && b.Entries[0].Index <= n.stable+1 {
 		n.stable = b.Entries[k-1].Index
 	}
@@ -143,6 +154,7 @@ func (n *node) checkStart(c *call) {
 	if c.State == nil {
 		return
 	}
+
 	n.given, n.stable, n.voted = max(c.State.Applied, max(c.First, 1)-1), n.Last, c.State.HardState
 	old := n.cluster.of[n.Previous]
 	if !old.hasStarted() {
@@ -151,6 +163,7 @@ func (n *node) checkStart(c *call) {
 	if !n.cluster.IsGuessed {
 		n.written = old.written
 	}
+
 	isOwnLog := c.First <= n.Applied && n.Last <= old.state.Last // and not a snapshot or a backup from elsewhere
 	switch replayed := min(old.state.Applied, n.Last); {
 	case n.Applied > old.given && isOwnLog && n.cluster.readsCommitted():
@@ -166,20 +179,24 @@ func (n *node) checkRestart() {
 	if !n.hasStarted() {
 		return
 	}
+
 	var start *call
 	if next := n.cluster.of[n.Next]; next.hasStarted() && n.cluster.removed[n.ID] < n.Start { // a removed node may start empty
 		start = next.Creation
 		n.checkPromises(start)
 	}
+
 	// Storage may return the state of its start for as long as it runs, since the library asks only once.
 	isLive := func(read *call) bool {
 		return read.StoredHardState != nil && *read.StoredHardState != n.Creation.State.HardState
 	}
+
 	// A node that lost its whole log was wiped or has no durable Storage. checkPromises covers that.
 	keptLog := start != nil && (start.Boot.Last > 0 || n.state.Last == 0)
 	if keptLog && !n.HasAccessors() {
 		n.checkInitialState(start)
 	}
+
 	if b := n.unsaved; b != nil {
 		want, got, level := b.HardState, n.unsavedRead.StoredHardState, hint
 		if b.looks[calltrace.HardStatePart] == nil {
@@ -198,6 +215,7 @@ func (n *node) checkRestart() {
 			n.deviate(rule, level, cmp.Or(b.advanced, b.call), want.Term, want.Vote, got.Term, got.Vote).because(b.call, start)
 		}
 	}
+
 	if n.staleReads >= 3 { // the program may save it with the next writes
 		// Replaying the log restores the membership too.
 		isLost := keptLog && start.Conf != nil && !start.Conf.Equal(n.conf) && start.State.Applied >= n.confChange.State.Commit
@@ -212,12 +230,14 @@ func (n *node) checkInitialState(start *call) {
 	if b, got := n.hardState, start.State; b != nil && forgets(got, b.HardState.Term, b.HardState.Vote) {
 		n.deviate(hardStateNotStored, fault, b.advanced, b.HardState.Term, b.HardState.Vote, got.Term, got.Vote).because(b.call, start)
 	}
+
 	next := n.cluster.of[n.Next]
 	// The membership may differ if the log restores it, if a change was pending, or if the state is from a newer snapshot.
 	isReplayed := start.State.Applied < n.confIndex || next.counts[calltrace.ApplyConfChange] > 0
 	if start.Conf == nil || start.Conf.Equal(n.conf) || isReplayed || n.confIndex == 0 || n.unapplied > 0 || start.State.Applied > n.given {
 		return
 	}
+
 	// A forced recovery replaces the members on purpose, but never by none.
 	n.deviate(confLost, faultIf(len(next.conf.Voters) == 0, hint), start, start.Conf.Config(), start.State.Applied, n.conf.Config())
 }
@@ -235,6 +255,7 @@ func (n *node) checkPromises(start *call) {
 			n.deviate(rule, fault, start, args...).because(m.step)
 		}
 	}
+
 	// The leader of a later term may have truncated what was acknowledged.
 	if m := n.ack; m != nil && start.Boot.Last < m.Index && m.Term == n.state.Term {
 		report(m, restartLost, m.Index, start.Boot.Last)

@@ -76,9 +76,11 @@ func (n *node) noteCreated(b *batch) {
 			if u := g.usage(b.isLight(), part); !slices.Contains(m.usage, u) {
 				m.usage = append(m.usage, u)
 			}
+
 			for _, old := range g.sent.Put(m.Key, m) {
 				g.forgotten[messageKind{old.Type, old.Reject}] = true
 			}
+
 			if to := g.find(m.To, b.Time); to != nil && m.step == nil {
 				to.inbound = append(to.inbound[max(len(to.inbound)-mostInbound, 0):], m)
 			}
@@ -114,8 +116,10 @@ func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 	if m := n.early; m != nil && m.batch == b && m.neededPart() == part {
 		n.deviate(sentBeforeStored, latent, b.looks[m.part], m.Name, "").because(m.step, b.looks[part])
 	}
+
 	for _, m := range b.MessagesOf(part) {
-		if l := n.link(&m); n.cluster.find(m.To, b.Time) != nil {
+		l := n.link(&m)
+		if n.cluster.find(m.To, b.Time) != nil {
 			l.count++
 			l.last = b
 			if l.first == nil {
@@ -135,11 +139,13 @@ func (n *node) checkStep(c *call) {
 		n.deviate(wrongRecipient, fault, c, m.Name, m.To)
 		return
 	}
+
 	n.heard[m.From]++
 	if from := g.find(m.From, c.Time); from != nil {
 		l := from.link(m)
 		l.hasArrived, l.arrivedAt = true, c.Time
 	}
+
 	if original != nil {
 		original.noteStep(c)
 		// A program may send the data separately, or attach it in its transport.
@@ -157,21 +163,26 @@ func (m *sent) noteStep(c *call) {
 	for _, u := range m.usage {
 		u.isStepped = u.isStepped || u.isRead
 	}
+
 	isPreVote := m.Type == raftdiag.MsgPreVote || m.Type == raftdiag.MsgPreVoteResp // its term is not the sender's
 	if m.Reject || isPreVote || m.batch.looks[m.part] == nil {
 		return
 	}
+
 	n.checkVote(m)
 	if p := m.neededPart(); p != "" && m.batch.looks[p] == nil {
 		n.early = m
 	}
+
 	keepNewest := func(kept **sent, applies bool) {
 		if o := *kept; applies && (o == nil || m.Term > o.Term || m.Term == o.Term && m.Type == raftdiag.MsgAppResp && m.Index > o.Index) {
 			*kept = m
 		}
 	}
+
 	keepNewest(&n.ack, m.Type == raftdiag.MsgAppResp)
 	keepNewest(&n.vote, m.Type == raftdiag.MsgVoteResp)
+
 	// A sole voter leads before its term is durable.
 	keepNewest(&n.term, m.part == calltrace.PersistedMessages || m.batch.Number <= n.persisted)
 }
@@ -182,6 +193,7 @@ func (n *node) findOriginal(c *call) {
 	if m.From != 0 && g.find(m.From, c.Time) == nil {
 		return // its sender is not traced
 	}
+
 	var best *sent
 	least := 2*mostChanges + 1
 	for _, o := range slices.Backward(n.inbound) {
@@ -197,13 +209,16 @@ func (n *node) findOriginal(c *call) {
 			best, least = o, distance
 		}
 	}
+
 	if best == nil {
 		g.isStaged = g.isStaged || m.Type.IsNetwork()
 		return
 	}
+
 	for _, u := range best.usage {
 		u.isStepped = true
 	}
+
 	// The harmless changes of every message must leave room for a harmful one, and heartbeats for the other types.
 	kept := len(generic.Filter(n.changed, func(x change) bool { return x.original.Type == best.Type }))
 	if _, level := compare(best.message, m); kept < mostChanged/2 || level == fault && kept < mostChanged {
@@ -219,11 +234,13 @@ func compare(a, b *message) (changes []string, worst level) {
 			changes, worst = append(changes, text), min(worst, l)
 		}
 	}
+
 	field := func(name string, l level, was, is any) {
 		if was != is {
 			note(true, l, fmt.Sprintf("%s %v became %v", name, was, is))
 		}
 	}
+
 	// A field is a fault where the receiver needs it for replication, and latent where Raft works without it.
 	field("type", fault, a.Name, b.Name)
 	field("from", faultIf(a.Type.IsNetwork(), hint), a.From, b.From)
@@ -236,12 +253,14 @@ func compare(a, b *message) (changes []string, worst level) {
 	field("reject", fault, a.Reject, b.Reject)
 	field("reject hint", fault, a.Hint, b.Hint)
 	field("entry count", fault, a.Entries, b.Entries)
+
 	// Programs add a context of their own, and replace a snapshot by a newer one.
 	note(a.Context != b.Context, faultIf(b.Context == 0, hint), "the context differs")
 	if a.Metadata != nil {
 		isLost := b.Metadata == nil || len(b.Metadata.Conf.Voters) == 0
 		note(!reflect.DeepEqual(a.Metadata, b.Metadata), faultIf(isLost, hint), "the snapshot's metadata differs")
 	}
+
 	for i, e := range a.Log[:min(len(a.Log), len(b.Log))] {
 		if e != b.Log[i] {
 			note(true, levelOfChange(a.Type, e, b.Log[i]), fmt.Sprintf("the %s of %s differs", differingField(e, b.Log[i]), nameEntry(e)))
@@ -280,14 +299,17 @@ func (n *node) checkDeliveries() {
 			o.touchChange(x.original.message, x.step.Message)
 		}
 	}
+
 	byRoute := func(a, b route) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.name, b.name)) }
 	for _, r := range slices.SortedFunc(maps.Keys(n.links), byRoute) {
 		l := n.links[r]
 		if l.hasArrived || !n.isLost(l) {
 			continue
 		}
+
 		isOfType := func(o route) bool { return o.name == r.name }
 		worksForType := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.delivers(isOfType) })
+
 		// If both the type and the link work otherwise, neither a filter nor an address is wrong.
 		if !worksForType || !n.delivers(func(o route) bool { return o.to == r.to }) {
 			rule := neverStepped

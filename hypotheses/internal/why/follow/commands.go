@@ -314,7 +314,8 @@ func (r *Result) findApplyErrors(o check.Options) []raftdiag.Deviation {
 		d := ApplyError.deviation(failed, at, 1, summary+".")
 		addProof(&d, o, first.record.Of.ID, first.record.Call)
 		d.IsSuspect = differs && o.Test == raftdiag.TestFailed
-		if found = []raftdiag.Deviation{d}; differs {
+		found = []raftdiag.Deviation{d}
+		if differs {
 			break
 		}
 	}

@@ -104,7 +104,8 @@ func (r *Result) findEnds() map[Link][]lost {
 		}
 
 		e := newPath(outbound, inbound).findEnd(func(s *site) bool { return r.delivered[s] })
-		if link := (Link{p.From, p.To}); e.site != nil {
+		link := (Link{p.From, p.To})
+		if e.site != nil {
 			byLink[link] = append(byLink[link], lost{p, e, cmp.Or(inbound, outbound)})
 		}
 	}

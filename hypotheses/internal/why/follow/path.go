@@ -204,12 +204,14 @@ func (p path) findEnd(isDelivered func(*site) bool) end {
 	case calltrace.SiteQueue:
 		e.fate = queued
 	case calltrace.SiteStep:
-		if e.err = p.errorBetween(handOver, last); e.err != nil {
+		e.err = p.errorBetween(handOver, last)
+		if e.err != nil {
 			e.fate = refused
 		}
 	case calltrace.SiteSend:
 		e.fate, e.isSent = sent, true
-		if e.err = p.errorBetween(handOver, last); e.err != nil {
+		e.err = p.errorBetween(handOver, last)
+		if e.err != nil {
 			e.fate = sendError
 		}
 	}

@@ -19,6 +19,7 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 			return in.findSkippedEntries(l)
 		}
 	}
+
 	name, summary := "state-machine-blocked",
 		fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", l.Node, a.Commit, a.Applied)
 	if a.Moving {
@@ -29,6 +30,7 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 		name, summary = "slow-disk",
 			fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, l.Node)
 	}
+
 	ev := check.AddQuotes(in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
 		in.quote(a.AppliedBy, "applied index is %d", a.Applied)...)
 	if again, ok := l.RepeatsReady(in.pat, a.CommitBy.I, a.To); ok && a.Unstored.OK() && a.Open {
@@ -36,6 +38,7 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 			fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
 		ev, a.Unstored = check.AddQuotes(in.quote(again, "the same entries again"), ev...), timeline.Proof{}
 	}
+
 	if a.Hang.Last.OK() {
 		summary = fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", l.Node, a.Commit)
 		ev = check.AddQuotes(ev, in.quote(a.Hang.Last, "the last line from its Raft loop")...)
@@ -43,25 +46,30 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 	if a.Failed.OK() {
 		ev = check.AddQuotes(ev, in.cite(a.Failed, a.Failed.Event().Text)...)
 	}
+
 	ev = check.AddQuotes(ev, in.quote(a.Unstored, "storage of node %s", l.Node)...)
 	found := []cause{{name, []raftdiag.NodeID{l.Node}, summary, ev}}
 	state, end := check.Down, check.Moment{}
 	if !a.Open {
 		state, end = check.Delayed, momentAt(l.Proof(a.To))
 	}
+
 	leader := raftdiag.NodeID(0)
 	for _, c := range in.t.Leaders() {
 		leader = c.Leader
 	}
+
 	role, _ := l.RoleAt(a.CommitBy.I + 1)
 	blocksWrites := l.Node == leader || l.ClientsWait(a)
 	if a.Open && (role.Role == raftdiag.Leader || in.test == raftdiag.TestFailed) {
 		blocksWrites = true
 	}
+
 	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
 	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
 		blocksWrites = false
 	}
+
 	isDiskDelay := a.Unstored.OK() && (a.Moving || !a.Open)
 	if !blocksWrites || isDiskDelay {
 		r := in.newDegraded(a.CommitBy, found, summary)
@@ -71,6 +79,7 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 		}
 		return one(r)
 	}
+
 	r := in.newResult(state, a.CommitBy, role.Term, summary, found...)
 	r.To, r.Index, r.Assumes = end, new(uint64(a.Applied)+1), a.Assumes
 	r.setLeader(role.Lead)
@@ -83,15 +92,18 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
 	if l.Tracer() != "" || !listsEntries && !isAlone {
 		return nil
 	}
+
 	skips := l.Skips(isAlone)
 	if len(skips) == 0 {
 		return in.suspectSkippedEntry(l)
 	}
+
 	first := skips[0]
 	summary := fmt.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
 	if len(skips) > 1 {
 		summary += fmt.Sprintf(" and at least %d more", len(skips)-1)
 	}
+
 	lines := append(in.quote(first.Pending, "entry %d is not persisted yet", first.Index),
 		in.quote(first.Applied, "counted as applied, but never listed as committed")...)
 	r := in.newMistake("light-ready-dropped", "ready-not-drained", []raftdiag.NodeID{l.Node}, first.Pending, lines, "%s", summary)
@@ -108,10 +120,12 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*result {
 	if len(in.othersInStream(l)) == 0 {
 		return nil
 	}
+
 	skips := l.PossibleSkips()
 	if len(skips) == 0 {
 		return nil
 	}
+
 	at := skips[0].Applied
 	r := in.newResult(check.Open, at, termAt(at), fmt.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
@@ -125,17 +139,20 @@ func (in *input) findUnnotifiedClients() []*result {
 	if len(tenures) == 0 {
 		return nil
 	}
+
 	ten := tenures[len(tenures)-1]
 	l := ten.Lane
 	first, ok := l.First(raftdiag.ProposalTimedOut, ten.Begin, ten.End)
 	if !ok || ten.Ended != "log end" || !l.TimesOut(in.pat, first.I) {
 		return nil
 	}
+
 	applied, _ := l.Last(raftdiag.Applied, ten.End)
 	timeouts := l.Count(raftdiag.ProposalTimedOut, first.I, ten.End)
 	if l.Count(raftdiag.Applied, first.I, ten.End) < l.Count(raftdiag.Proposing, first.I, ten.End)-1 {
 		return nil
 	}
+
 	summary := fmt.Sprintf("leader %s keeps applying entries, but its clients time out (%s)", l.Node, phrase.Times(timeouts))
 	r := in.newResult(check.Down, first, ten.Term, summary,
 		cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
@@ -151,6 +168,7 @@ func (in *input) findWaitingClient(l *timeline.Lane) []*result {
 	if !ok {
 		return nil
 	}
+
 	index := w.Event().Index
 	summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, index)
 	found := cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
@@ -182,10 +200,12 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*result {
 	if len(fails) <= in.pat.Rounds {
 		return nil
 	}
+
 	first, last := fails[0], fails[len(fails)-1]
 	if applied, ok := l.Last(raftdiag.Applied, hi); ok && applied.I > first.I {
 		return nil
 	}
+
 	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
 		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
 	r := in.newResult(check.Down, first, 0, summary,
@@ -202,6 +222,7 @@ func (in *input) findCommitLags() []*result {
 	if len(tenures) == 0 {
 		return nil
 	}
+
 	ten := tenures[len(tenures)-1]
 	var first timeline.CommitLag
 	var who []raftdiag.NodeID
@@ -211,24 +232,29 @@ func (in *input) findCommitLags() []*result {
 			continue // it lacks the entries
 		}
 		if lag, ok := in.t.CommitLag(ten, f, in.pat); ok && f != ten.Lane && !in.isRemoved(f.Node) {
-			if who = append(who, f.Node); len(who) == 1 {
+			who = append(who, f.Node)
+			if len(who) == 1 {
 				first, lines = lag, in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
 			}
 			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
 		}
 	}
+
 	if len(who) == 0 {
 		return nil
 	}
+
 	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
 		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
 	if e := first.Receipt.Event(); e.Has(raftdiag.HasCommit) && e.Commit < first.Index {
 		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
 	}
+
 	r := in.newDegraded(first.Committed, []cause{{"follower-lagging", who, summary, lines}}, summary)
 	if f := first.Receipt.Lane; f.Shows(raftdiag.EntryCommitted)+f.Shows(raftdiag.State) == 0 {
 		r.Assumes = "the program logs commits on followers as it does on the leader"
 	}
+
 	r.stopMember(timeline.Applied, ten.Leader)
 	if voters := in.allVoters(); in.test == raftdiag.TestFailed || len(who) == len(voters.All())-1 {
 		r.State, r.Index = check.Delayed, new(uint64(first.Index))

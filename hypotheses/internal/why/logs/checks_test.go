@@ -54,7 +54,8 @@ func TestEveryCheckFires(t *testing.T) {
 		if seen[c.Name] || !strings.HasSuffix(c.Doc, ".") {
 			t.Errorf("%s: a check needs a unique name and a description", c.Name)
 		}
-		if seen[c.Name] = true; fired[c.Name] == 0 {
+		seen[c.Name] = true
+		if fired[c.Name] == 0 {
 			t.Errorf("%s finds nothing in any input", c.Name)
 		}
 	}

@@ -50,6 +50,7 @@ func explainByMistake(c *combiner, r *result) bool {
 			isFiled = isFiled || v.Unsafe
 		}
 	}
+
 	isOfReplication := r.MemberPoint != "" || mistakeEffects[r.Mistake] != nil
 	c.results = slices.DeleteFunc(c.results, func(o *result) bool {
 		switch {

@@ -27,9 +27,11 @@ func replaceBlockedStalls(c *combiner, r *result) bool {
 		isSameLeadership := o.Stall != nil && o.Stall.Tenure.Lane == f.Tenure.Lane && o.Stall.Tenure.Term == f.Tenure.Term
 		return isSameLeadership && f.Covers(o.Stall.From)
 	}
+
 	if slices.ContainsFunc(c.results, func(o *result) bool { return o.IsStuck && o.term() == f.Tenure.Term && !isBlocked(o) }) {
 		return false
 	}
+
 	c.results = slices.DeleteFunc(c.results, isBlocked)
 	return true
 }
@@ -50,6 +52,7 @@ func extendStallToVacancy(c *combiner) {
 	if len(who) == 0 {
 		return
 	}
+
 	r := c.findStuck(c.in.lastLeaderTerm())
 	if r == nil {
 		return
@@ -109,7 +112,9 @@ func replaceIncidentalStalls(c *combiner, r *result) bool {
 	for _, o := range stalls {
 		points[o.Point()] = true
 	}
-	if delete(points, nil); len(points) >= 3 || r.State == check.Delayed && 2*len(stalls) < len(r.LeaderTerms) {
+
+	delete(points, nil)
+	if len(points) >= 3 || r.State == check.Delayed && 2*len(stalls) < len(r.LeaderTerms) {
 		c.results = slices.DeleteFunc(c.results, isUnder)
 	}
 	return true
@@ -193,6 +198,7 @@ func dropInjectedFaults(c *combiner) {
 	if !hasPassed && (c.in.test != raftdiag.TestFailed || !slices.ContainsFunc(c.results, (*result).IsOngoing)) {
 		return
 	}
+
 	before := len(c.results)
 	isLocated := slices.ContainsFunc(c.results, func(r *result) bool { return r.IsOngoing() && r.Point() != nil })
 	c.results = slices.DeleteFunc(c.results, func(r *result) bool {
@@ -203,6 +209,7 @@ func dropInjectedFaults(c *combiner) {
 		isSideIssue := r.State == check.Impaired && isLocated
 		return isInjected && (!r.IsOngoing() || isSideIssue)
 	})
+
 	if n := before - len(c.results); n > 0 {
 		summary := phrase.CountOf(n, "incident") + " that the test may have injected " + phrase.Plural(n, "is", "are") + " omitted"
 		c.notes = append(c.notes, raftdiag.Note{Name: "injected-faults", Summary: summary, Evidence: []raftdiag.Quote{}})
@@ -232,6 +239,7 @@ func fileUnderAbsenceOrLeader(c *combiner, r *result) bool {
 	if !slices.ContainsFunc(c.earlier, isOfLink) && c.in.explainByAbsence(r) {
 		return true
 	}
+
 	for _, o := range c.earlier {
 		if isOfLeader(o) {
 			o.Causes = check.AppendNewCauses(o.Causes, r.Causes[0])
@@ -246,6 +254,7 @@ func fileUnderDeadReceiver(c *combiner, r *result) bool {
 	if !c.in.isDown(r.Receiver) {
 		return true
 	}
+
 	isDeath := func(x raftdiag.Cause) bool {
 		return causes.Has(x.Name, causes.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
 	}

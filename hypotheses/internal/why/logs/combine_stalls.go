@@ -34,11 +34,13 @@ func (c *combiner) join(series []*result) {
 	if len(located) == 0 {
 		located = series
 	}
+
 	kept := located[0]
 	if last.IsOngoing() {
 		kept = located[len(located)-1]
 		kept.State = last.State
 	}
+
 	kept.From, kept.To = first.From, last.To
 	kept.Says += fmt.Sprintf("; the stall spans terms %d to %d", first.term(), last.term())
 	for _, r := range located {
@@ -54,6 +56,7 @@ func stallContinues(t *timeline.Timeline, s, later *timeline.Stall) bool {
 	if !s.Open || later.Tenure.Term == s.Tenure.Term {
 		return false
 	}
+
 	before, after := s.Commit, later.Commit // a new leader's commit index may rise just by learning of earlier commits
 	for _, ten := range t.Tenures() {
 		switch commit, _ := ten.Lane.CommitAt(ten.End - 1); {

@@ -149,6 +149,7 @@ func fileUnderImpossibleStates(c *combiner) {
 			if state.Life != c.t.Life || state.Violation.Name != effect.name {
 				continue
 			}
+
 			isFiled := false
 			for _, r := range c.results {
 				namesIt := r.Point() == effect.point && slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == effect.name })
@@ -160,9 +161,11 @@ func fileUnderImpossibleStates(c *combiner) {
 					isFiled = true
 				}
 			}
+
 			if isFiled {
 				continue
 			}
+
 			if effect.ofLeader {
 				if r := c.in.followBlockedEntry(state); r != nil {
 					c.add(r)
@@ -183,25 +186,30 @@ func (c *combiner) attribute(r, state *result, h *catalogue.Hypothesis) {
 		r.Causes = append(r.Causes, cause)
 		return
 	}
+
 	c.consequences = append(c.consequences, r)
 	if r.Stall != nil {
 		r.Says = fmt.Sprintf("entry %d of leader %s in term %d does not commit: %s", *r.Index, *r.Leader, *r.Term, cause.Summary)
 	}
+
 	proof := check.AddQuotes(slices.Clone(cause.Evidence), r.Finding(h).Proof...)
 	if r.Point() == h {
 		r.SetCauses(append([]raftdiag.Cause{cause}, generic.Filter(r.Causes, func(x raftdiag.Cause) bool { return x.Name != cause.Name })...))
 		*r.Finding(h) = check.Finding{Says: r.Says, Proof: proof}
 		return
 	}
+
 	if r.Stall == nil && h == catalogue.NoDelivery {
 		r.Says += ": " + cause.Summary
 	}
+
 	for _, other := range catalogue.Points {
 		if f := r.Finding(other); !f.IsRuledOut {
 			r.RuleOut(other, "its symptoms follow from a violated invariant: "+cause.Summary, f.Proof...)
 			f.IsConsequence = true
 		}
 	}
+
 	r.SetCauses([]raftdiag.Cause{cause}) // the others explain another point
 	r.Confirm(h, proof)
 }

@@ -60,9 +60,11 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 			missing = append(missing, n)
 		}
 	}
+
 	if len(missing) == 0 {
 		return check.CoverageGap{}, false
 	}
+
 	slices.Sort(missing)
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.ApplyStalled}
 	if slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool {
@@ -70,6 +72,7 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	}) || len(in.t.Tenures()) == 0 {
 		open = slices.DeleteFunc(slices.Clone(catalogue.Points), func(h *catalogue.Hypothesis) bool { return h == catalogue.NoLeader })
 	}
+
 	if 2*len(missing) > len(voters.All()) {
 		open = append(open, catalogue.NoLeader)
 	}
@@ -84,14 +87,17 @@ func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 			who = append(who, l.Node)
 		}
 	}
+
 	if len(who) == 0 {
 		return check.CoverageGap{}, false
 	}
+
 	summary, of := "these logs contain only warnings and errors", "the logs"
 	if len(who) < len(in.t.Lanes) {
 		of = "the log of " + phrase.NodeIDs(who)
 		summary = of + " contains only warnings and errors"
 	}
+
 	return check.CoverageGap{
 		Why:     summary + ", so a silent stall would not appear",
 		Summary: summary,

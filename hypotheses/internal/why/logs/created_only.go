@@ -25,6 +25,7 @@ func (c *stalledEntry) suggestUnsentResponses(r *result) {
 	if !c.in.pat.CreatedOnly || !c.Stall.Open || ten.Lane == nil || len(r.Causes) > 0 {
 		return
 	}
+
 	var found []cause
 	for _, p := range c.Places {
 		if p.Leader {
@@ -37,7 +38,9 @@ func (c *stalledEntry) suggestUnsentResponses(r *result) {
 		found = append(found, cause{"answer-not-sent", []raftdiag.NodeID{p.Node}, "the leader reacts to no response that its followers create",
 			c.in.quote(p.Reply, "created; raft-rs does not log the send")})
 	}
-	if r.SetCauses(mergeCauses(found)); len(found) > 0 {
+
+	r.SetCauses(mergeCauses(found))
+	if len(found) > 0 {
 		r.Causes[0].Suggested = true
 	}
 }
@@ -49,12 +52,14 @@ func (in *input) suggestUnsentVotes(r *result) {
 	if !in.pat.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.t.Leaders()) > 0 {
 		return
 	}
+
 	for _, l := range in.t.Lanes {
 		requests := l.Prints(timeline.Out, raftdiag.MsgVote) + l.Prints(timeline.Out, raftdiag.MsgPreVote)
 		if requests < in.pat.Rounds || requests < l.Shows(raftdiag.Sent) {
 			return
 		}
 	}
+
 	r.Mistake, r.Says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
 	r.Causes = append(mergeCauses([]cause{{"dropped-before-send", in.t.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
 	r.Causes[0].Suggested, r.Remedy = true, mistakes.Advice(r.Mistake, raftdiag.RaftRs)

@@ -55,10 +55,12 @@ func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
 			notes = append(notes, raftdiag.Note{Name: name, Summary: summary, Evidence: in.quote(p, "the configuration from here on")})
 		}
 	}
+
 	for _, l := range in.t.Lanes {
 		if !l.Reconfigured() {
 			continue
 		}
+
 		var before *raftdiag.Config
 		for _, p := range l.Configs() {
 			now := p.Event().Config
@@ -87,6 +89,7 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 		s.Summary = "its log was not provided"
 		return s
 	}
+
 	s.Logged = true
 	_, hi := l.Bounds()
 	numbers := make([]uint64, 0, 4) // one allocation for the four numbers that s points to
@@ -96,10 +99,12 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 			*to = &numbers[len(numbers)-1]
 		}
 	}
+
 	if r, ok := l.RoleAt(hi); ok {
 		s.Role = r.Role.String()
 		put(&s.Term, raftdiag.Index(r.Term), r.Term > 0)
 	}
+
 	commit, ok := l.CommitAt(hi)
 	put(&s.Commit, commit, ok)
 	if _, last, ok := l.LastRow(hi-l.Len(), hi); ok {
@@ -108,6 +113,7 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 		last, ok := l.LastAt(hi)
 		put(&s.Last, last, ok)
 	}
+
 	applied, ok := l.AppliedAt(hi)
 	put(&s.Applied, applied, ok)
 	s.Summary = fmt.Sprintf("%d events", l.Len())
@@ -153,6 +159,7 @@ func (in *input) describeCommits() string {
 			last, seen = max(last, i), true
 		}
 	}
+
 	switch {
 	case !seen || last == 0:
 		return ""
@@ -171,6 +178,7 @@ func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 	if !at.OK() {
 		return timeline.Proof{}
 	}
+
 	rise := func(l *timeline.Lane, from int) timeline.Proof {
 		_, hi := l.Bounds()
 		before, known := l.CommitAt(from)
@@ -185,9 +193,11 @@ func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 		}
 		return l.Proof(from + sort.Search(hi-from-1, func(i int) bool { now, _ := l.CommitAt(from + i + 1); return now > before }))
 	}
+
 	if p := rise(at.Lane, at.I); p.OK() {
 		return p
 	}
+
 	when := at.Lane.StampNear(at.I)
 	for _, l := range slices.DeleteFunc(slices.Clone(in.t.Lanes), func(l *timeline.Lane) bool { return l == at.Lane }) {
 		if from, isWithin := l.PlaceAt(when); isWithin || when == raftdiag.NoStamp {

@@ -31,6 +31,7 @@ func (in *input) emptyVoterCauses() (out []cause) {
 				in.quote(p, "the configuration")})
 		}
 	}
+
 	for _, l := range in.t.Lanes {
 		_, hi := l.Bounds()
 		if p, ok := l.Last(raftdiag.Misconfigured, hi); ok && reportsNoVoters(p.Event().Text) {
@@ -46,10 +47,12 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	if misrouted, ok := in.misroutedVoteCause(); ok {
 		return []cause{misrouted} // the other causes rely on who received what
 	}
+
 	out := append(in.emptyVoterCauses(), in.uncountedVoteCauses(vacs, voters)...)
 	for _, v := range in.duplicateIDs {
 		out = append(out, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
 	}
+
 	silent := map[raftdiag.NodeID]timeline.Tally{}
 	var late []timeline.Proof
 	contested := 0                   // candidates that get responses from a quorum
@@ -65,6 +68,7 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 		if in.isUnanswered(v) {
 			v = v.Unanswered()
 		}
+
 		t := v.Lane.Tally(v.From, v.To)
 		late = append(late, t.Late...)
 		answered := map[raftdiag.NodeID]bool{v.Lane.Node: true}
@@ -73,22 +77,26 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 				answered[n] = hasResponded(&t, n)
 			}
 		}
+
 		if voters.Vote(answered) == quorum.VoteLost && t.Unattributed == 0 {
 			silent[v.Lane.Node] = t
 		} else {
 			contested++
 		}
 	}
+
 	for _, v := range undrained {
 		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node},
 			fmt.Sprintf("node %s campaigns %s, but no Ready is consumed: its vote requests are never sent", v.Lane.Node, phrase.Times(v.Campaigns)),
 			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
 	}
+
 	if len(silent) > 0 && contested == 0 {
 		out = append(out, in.silenceCauses(vacs, voters, silent)...)
 	} else {
 		out = append(out, in.transportCauses(vacs, voters)...)
 	}
+
 	if split := in.countSplitTerms(); split >= 2 && contested > 0 {
 		out = append(out, cause{"split-vote", nil, fmt.Sprintf("%d terms had several candidates, none of which won a majority", split),
 			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
@@ -97,10 +105,12 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term has ended (%s)", phrase.Times(len(late))),
 			check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
 	}
+
 	campaigns := 0
 	for _, v := range vacs {
 		campaigns += v.Campaigns
 	}
+
 	if campaigns > 0 {
 		storm := cause{"election-storm", nil, fmt.Sprintf("%d consecutive campaigns", campaigns),
 			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
@@ -130,6 +140,7 @@ func (in *input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 		if v.Campaigns == 0 {
 			continue
 		}
+
 		me := v.Lane.Node
 		votes := map[raftdiag.NodeID]bool{}
 		var found []cause
@@ -147,6 +158,7 @@ func (in *input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 					in.cite(p, p.Event().Text)})
 			}
 		}
+
 		if voters.Vote(votes) == quorum.VoteLost {
 			out = append(out, found...)
 		}
@@ -182,25 +194,30 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			}
 		}
 	}
+
 	if len(gone) > 0 && voters.Vote(alive) == quorum.VoteLost {
 		out = append(out, cause{"dead-voters", gone,
 			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
 	}
+
 	for _, v := range vacs {
 		t, ok := silent[v.Lane.Node]
 		if !ok {
 			continue
 		}
+
 		me := v.Lane.Node
 		ask = check.AddQuotes(ask, in.quote(t.Ask, "node %s campaigns", me)...)
 		if c, ok := in.unsentVoteCause(v); ok {
 			out = append(out, c)
 			continue
 		}
+
 		for _, n := range t.Asked {
 			if hasResponded(&t, n) || slices.Contains(gone, n) {
 				continue
 			}
+
 			if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
 				_, campaigns := silent[n]
 				repeated, isRepeated := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
@@ -213,6 +230,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 					continue
 				}
 			}
+
 			switch c, ok := in.voteCause(&v, &t, n); {
 			case ok && causes.Has(c.name, causes.LooksLikeDown):
 				links = append(links, c)
@@ -221,10 +239,12 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			}
 		}
 	}
+
 	if len(gone) > 0 {
 		links = append(links, cause{"node-down", gone,
 			fmt.Sprintf("%s %s down", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
 	}
+
 	lost := cause{"quorum-lost", nil, "vote requests are sent, but fewer than a majority respond", ask}
 	// If voters that were heard before are silent too, the unseen ones may just be behind the same partition.
 	areOnlyGhostsSilent := !slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
@@ -233,6 +253,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			return ok && n != v.Lane.Node && slices.Contains(t.Asked, n) && !hasResponded(&t, n)
 		})
 	})
+
 	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)
 	if mayBlameGhosts && (areOnlyGhostsSilent || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
 		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts),
@@ -243,11 +264,13 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			links = append(links, ghost)
 		}
 	}
+
 	mayBeDown := func(c cause) bool {
 		isQuiet := func(n raftdiag.NodeID) bool { _, campaigns := silent[n]; return !campaigns }
 		return slices.Contains([]string{"partition", "connection-refused", "node-down"}, c.name) && slices.ContainsFunc(c.nodes, isQuiet) ||
 			slices.ContainsFunc(c.nodes, in.isNeverHeard)
 	}
+
 	if len(links) > 0 && !slices.ContainsFunc(links, mayBeDown) {
 		// The voters are running, so the link faults are the primary cause.
 		return append(append(out, links...), lost)
@@ -282,6 +305,7 @@ func (in *input) countSplitTerms() int {
 	for _, c := range in.t.Leaders() {
 		led[c.Term] = true
 	}
+
 	n := 0
 	for term, who := range in.t.Candidates() {
 		if len(who) >= 2 && !led[term] {
@@ -297,6 +321,7 @@ func (in *input) misroutedVoteCause() (cause, bool) {
 	if len(in.t.Leaders()) > 0 || in.library() != raftdiag.RaftRs {
 		return cause{}, false
 	}
+
 	for _, l := range in.t.Lanes {
 		votes := l.Sends(timeline.Channel{From: l.Node, To: l.Node, Type: raftdiag.MsgVoteResp})
 		others := in.othersInStream(l)

@@ -30,15 +30,18 @@ func (in *input) sortVacancies() *vacancies {
 	if in.vacancies != nil {
 		return in.vacancies
 	}
+
 	all := &vacancies{map[raftdiag.NodeID]timeline.Vacancy{}, map[raftdiag.NodeID][]timeline.Vacancy{}, map[raftdiag.NodeID]timeline.Vacancy{}}
 	need := in.pat.Rounds
 	if in.pat.Complete {
 		need = 1
 	}
+
 	for _, l := range in.t.Lanes {
 		if lo, hi := l.Bounds(); len(l.All(raftdiag.State, lo, hi))+len(l.Channels(timeline.In))+len(l.Channels(timeline.Out)) == 0 {
 			continue // a log without states or messages would not show a leader
 		}
+
 		for _, v := range l.Vacancies() {
 			switch {
 			case v.Ignored > 0:
@@ -52,6 +55,7 @@ func (in *input) sortVacancies() *vacancies {
 			}
 		}
 	}
+
 	in.vacancies = all
 	return all
 }
@@ -86,6 +90,7 @@ func (in *input) findLeaderlessEnd() (results []*result) {
 	if len(open) == 0 {
 		return nil
 	}
+
 	voters := in.allVoters()
 	var vacs []timeline.Vacancy
 	for _, n := range voters.All() {
@@ -93,20 +98,24 @@ func (in *input) findLeaderlessEnd() (results []*result) {
 			vacs = append(vacs, v)
 		}
 	}
+
 	if len(vacs) == 0 {
 		results = in.judgeOutsiders(open, voters)
 	} else if r := in.judgeLeaderlessVoters(vacs, voters); r != nil {
 		results = one(r)
 	}
+
 	terms := []raftdiag.Term{in.lastLeaderTerm()}
 	for _, ten := range slices.Backward(in.t.Tenures()) { // a leader that no follower heard does not end their vacancy
 		if ten.Term < terms[0] && len(terms) == 1 {
 			break // the last leader's log is missing
 		}
-		if terms = append(terms, ten.Term); !in.isNeverAccepted(ten) {
+		terms = append(terms, ten.Term)
+		if !in.isNeverAccepted(ten) {
 			break
 		}
 	}
+
 	for _, r := range results {
 		r.LeaderTerms = terms
 	}
@@ -121,12 +130,14 @@ func (in *input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 	for _, v := range open {
 		newest = max(newest, v.Lane.Term())
 	}
+
 	// Debug prints rarely name a follower's leader. A follower that stays in a leader's term may well follow it.
 	for _, v := range open {
 		if role, _ := v.Lane.RoleAt(v.To); role.Role == raftdiag.Follower && in.isAllHeuristic() {
 			newest = min(newest, v.Lane.Term())
 		}
 	}
+
 	for _, l := range in.t.Lanes {
 		if _, vacant := open[l.Node]; vacant || in.isDown(l.Node) {
 			continue
@@ -147,9 +158,11 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	for _, v := range vacs {
 		who, canLead[v.Lane.Node] = append(who, v.Lane.Node), false
 	}
+
 	slices.Sort(who)
 	for _, n := range voters.All() {
-		switch isAlive[n] = false; {
+		isAlive[n] = false
+		switch {
 		case in.isDown(n):
 			canLead[n] = false
 		case in.lacksGroup(n, vacs[0]):
@@ -160,26 +173,31 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		default:
 			// If there never was a leader, a node that is repeatedly asked for its vote has none either.
 			l := in.t.Lane(n)
-			if isAlive[n] = true; len(in.t.Leaders()) == 0 && l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.In,
+			isAlive[n] = true
+			if len(in.t.Leaders()) == 0 && l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.In,
 				raftdiag.MsgPreVote) >= manyRounds*in.pat.Rounds {
 				canLead[n] = false
 			}
 		}
 	}
+
 	at := vacs[0].Lane.Proof(vacs[0].From)
 	found, campaigns := in.vacancyCauses(vacs, voters), in.describeCampaigns(vacs)
 	say := func(format string, args ...any) *result {
 		return in.newResult(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
 	}
+
 	if gone := in.findDeadVoters(voters); len(gone) > 0 {
 		found = in.putDeathsFirst(found, gone)
 		return in.confirm(say("%s %s down or never started, so there is no quorum to elect a leader: %s", phrase.NodeIDs(gone),
 			phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
 	}
+
 	if silent, ok := in.findSilentMajority(vacs[0], voters); ok {
 		found = []cause{silent}
 		return in.confirm(say("%s: %s", silent.summary, campaigns), catalogue.NoQuorum)
 	}
+
 	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
 	askFor := func(r *result, missing string) *result {
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
@@ -187,6 +205,7 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	isLost, leader := voters.Vote(canLead) == quorum.VoteLost, in.findLeaderAtEnd()
 	hasGhostVoters := len(found) > 0 && found[0].name == "ghost-voters"
 	needsUnheard := len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost
+
 	switch {
 	case leader != 0 && isLost:
 		return askFor(say("%s (%s), but node %s is the leader where its log ends; more of that log would show whether it still was",
@@ -214,11 +233,13 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		in.nameElectionMistake(r, vacs[0])
 		return in.confirm(r, catalogue.NoLeader)
 	}
+
 	// A voter whose log is missing, or that knows a leader, may lead.
 	missing := in.votersWithoutLog()
 	if len(missing) == 0 || slices.ContainsFunc(voters.All(), in.knowsLeaderAtEnd) {
 		return nil
 	}
+
 	return askFor(say("%s (%s); to find out whether %s one, check %s", noLeader, campaigns,
 		phrase.NodeIDs(missing)+phrase.Plural(len(missing), " has", " have"), phrase.Plural(len(missing), "its log", "their logs")),
 		"the log of "+phrase.NodeIDs(missing))
@@ -237,6 +258,7 @@ func (in *input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []ca
 		by, why := in.t.DownProof(n, in.pat)
 		out, lines = append(out, in.panicCauses(n)...), check.AddQuotes(lines, in.cite(by, why)...)
 	}
+
 	if len(down) == len(gone) && !slices.ContainsFunc(found, func(c cause) bool { return c.name == "dead-voters" }) {
 		out = append(out, cause{"dead-voters", down,
 			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(down), phrase.Plural(len(down), "is", "are")), lines})
@@ -263,6 +285,7 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 	}) {
 		return nil
 	}
+
 	for _, n := range generic.SortedKeys(open) {
 		v := open[n]
 		lo, hi := v.Lane.Bounds()
@@ -270,6 +293,7 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 		if len(refused) < in.pat.Rounds || v.Lane.EverLed() {
 			continue
 		}
+
 		at, others := v.Lane.Proof(v.From), phrase.NodeIDs(voters.All())
 		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first rejected proposal")...)
 		r := in.newResult(check.Down, at, termAt(at),
@@ -279,6 +303,7 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 				fmt.Sprintf("the process runs as node %s, which is not a voter in its configuration: it may have been given another node's ID",
 					n), lines},
 			cause{"member-removed", []raftdiag.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
+
 		results = append(results, in.suspect(r, catalogue.NoLeader,
 			fmt.Sprintf("add the log of %s, and check which ID each process was given", others), "the log of "+others))
 	}
@@ -290,6 +315,7 @@ func (in *input) isUnknownToAll(n raftdiag.NodeID) bool {
 	if in.t.EverHeard(n) {
 		return false
 	}
+
 	found := false
 	for _, l := range in.t.Lanes {
 		lo, hi := l.Bounds()
@@ -322,13 +348,16 @@ func (in *input) findDeadVoters(voters timeline.Voters) []raftdiag.NodeID {
 	if in.hasCommittedWith(voters, ghosts) {
 		ghosts = nil
 	}
+
 	alive := map[raftdiag.NodeID]bool{}
 	var gone []raftdiag.NodeID
 	for _, n := range voters.All() {
-		if alive[n] = !in.isDown(n) && !slices.Contains(ghosts, n); !alive[n] {
+		alive[n] = !in.isDown(n) && !slices.Contains(ghosts, n)
+		if !alive[n] {
 			gone = append(gone, n)
 		}
 	}
+
 	if len(gone) == 0 || voters.Vote(alive) != quorum.VoteLost {
 		return nil
 	}
@@ -340,6 +369,7 @@ func (in *input) describeCampaigns(vacs []timeline.Vacancy) string {
 	for _, v := range vacs {
 		n += v.Campaigns
 	}
+
 	switch n {
 	case 0:
 		return "and no node campaigns"

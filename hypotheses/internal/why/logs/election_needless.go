@@ -35,15 +35,18 @@ func (in *input) findNeedlessElections() []*result {
 			}
 		}
 	}
+
 	if len(all) == 0 {
 		return nil
 	}
+
 	first := slices.MinFunc(all, func(a, b needlessElection) int { return int(a.after - b.after) })
 	summary := fmt.Sprintf("node %s campaigned %s after a valid heartbeat, while the leader reached it every %s",
 		first.campaign.Lane.Node, phrase.Duration(first.after), phrase.Duration(first.interval))
 	if len(all) > 1 {
 		summary += fmt.Sprintf(" (%d such elections)", len(all))
 	}
+
 	lines := check.AddQuotes(in.quote(first.heartbeat, "it responds to its leader"), in.quote(first.campaign, "it campaigns")...)
 	r := in.newResult(check.Open, first.campaign, 0, summary, cause{"needless-election", slices.Compact(nodes), summary, lines})
 	for _, e := range all {
@@ -61,6 +64,7 @@ func findHeartbeatBefore(campaign timeline.Proof, term raftdiag.Term) (needlessE
 		fewest, most = 3, 7                 // intervals to measure
 		burst        = 5 * time.Millisecond // responses this close belong to one round
 	)
+
 	isResponse := func(c timeline.Channel) bool {
 		return c.Type == raftdiag.MsgAppResp || c.Type == raftdiag.MsgHeartbeatResp
 	}
@@ -72,10 +76,12 @@ func findHeartbeatBefore(campaign timeline.Proof, term raftdiag.Term) (needlessE
 		a, b := before.Event(), p.Event()
 		return before, time.Duration(b.Time - a.Time), a.Term == term && a.Time != raftdiag.NoStamp && b.Time >= a.Time
 	}
+
 	heartbeat, after, ok := previous(campaign)
 	if !ok {
 		return needlessElection{}, false
 	}
+
 	var intervals []time.Duration
 	for p := heartbeat; len(intervals) < most; {
 		var gap time.Duration
@@ -85,12 +91,15 @@ func findHeartbeatBefore(campaign timeline.Proof, term raftdiag.Term) (needlessE
 			intervals = append(intervals, gap)
 		}
 	}
+
 	if len(intervals) < fewest {
 		return needlessElection{}, false
 	}
+
 	latest := intervals[0]
 	slices.Sort(intervals)
 	interval := intervals[len(intervals)/2]
+
 	// After a long gap the timer may have fired just before the heartbeat was handled.
 	return needlessElection{heartbeat, campaign, after, interval}, after <= interval && latest < 2*interval
 }

@@ -22,12 +22,14 @@ func (in *input) findLongElections() (results []*result) {
 	if len(closed) == 0 {
 		return results
 	}
+
 	var terms []raftdiag.Term
 	for _, c := range in.t.Leaders() {
 		if !slices.Contains(terms, c.Term) {
 			terms = append(terms, c.Term)
 		}
 	}
+
 	slices.Sort(terms)
 	voters := in.allVoters()
 	before := raftdiag.Term(0)
@@ -47,10 +49,12 @@ func (in *input) findLongElections() (results []*result) {
 				}
 			}
 		}
+
 		leads := func(v timeline.Vacancy) bool {
 			role, _ := v.Lane.RoleAt(v.To + 1)
 			return role.Role == raftdiag.Leader && role.Term == after
 		}
+
 		if before == 0 && slices.ContainsFunc(vacs, leads) {
 			for n, v := range initial {
 				if role, _ := v.Lane.RoleAt(v.To + 1); voters.Has(n) && role.Term == after {
@@ -59,9 +63,11 @@ func (in *input) findLongElections() (results []*result) {
 				}
 			}
 		}
+
 		if before == 0 && in.isStaggeredStart(vacs, voters) {
 			vacs = nil
 		}
+
 		if len(vacs) > 0 && voters.Vote(votes) == quorum.VoteLost && slices.ContainsFunc(vacs,
 			func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) {
 			slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int {
@@ -91,11 +97,13 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 		last  timeline.Proof
 		term  raftdiag.Term
 	}
+
 	by := map[raftdiag.NodeID]*deposed{}
 	leaders := map[raftdiag.NodeID]bool{}
 	for _, c := range in.t.Leaders() {
 		leaders[c.Leader] = true
 	}
+
 	for _, ten := range in.t.Tenures() {
 		n, p, ok := ten.Deposer()
 		isDeposedByNonLeader := ok && !leaders[n]
@@ -110,6 +118,7 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 		d.n++
 		d.last = p
 	}
+
 	for _, n := range generic.SortedKeys(by) {
 		d := by[n]
 		if d.n < in.pat.Rounds {
@@ -139,11 +148,13 @@ func (in *input) findFlappingLeaders() (results []*result) {
 	for brief > 0 && in.isBrief(tenures[brief-1]) {
 		brief--
 	}
+
 	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.pat.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
 		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == "no-tick" {
 			results, tenures = one(r), tenures[:brief]
 		}
 	}
+
 	begin := 0
 	for i := range len(tenures) + 1 {
 		if i == len(tenures) || tenures[i].RaisedCommit() || in.t.Transferred(tenures[i].Term) {
@@ -178,6 +189,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 	for _, ten := range run {
 		who, terms = append(who, ten.Leader), append(terms, ten.Term)
 	}
+
 	slices.Sort(who)
 	who = slices.Compact(who)
 	point, state, what := catalogue.NoLeader, check.Down, "commit nothing"
@@ -189,6 +201,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 			state = check.Delayed
 		}
 	}
+
 	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.pat)
 	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&
 		first.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
@@ -203,6 +216,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 	if isSilent && !slices.ContainsFunc(run, func(ten *timeline.Tenure) bool { return !ten.SentNothing() }) {
 		point, state, what = catalogue.NoBroadcast, check.Down, "send nothing"
 	}
+
 	r := in.newResult(state, first.Lane.Proof(first.Begin), first.Term,
 		fmt.Sprintf("%d consecutive leaders (terms %d to %d) %s", len(run), first.Term, last.Term, what), found)
 	r.LeaderTerms = terms
@@ -215,12 +229,14 @@ func (in *input) findEndlessVotes() (results []*result) {
 	if !in.isAllHeuristic() {
 		return results
 	}
+
 	for _, l := range in.t.Lanes {
 		if l.EverLed() || l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In,
 			raftdiag.MsgHeartbeat)+l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
 			return results // there was a leader
 		}
 	}
+
 	for _, l := range in.t.Lanes {
 		lo, hi := l.Bounds()
 		var first, last timeline.Proof
@@ -230,16 +246,20 @@ func (in *input) findEndlessVotes() (results []*result) {
 			if e.Type != raftdiag.MsgVote || !e.Has(raftdiag.HasTerm) {
 				continue
 			}
-			if terms[e.Term] = true; !first.OK() {
+			terms[e.Term] = true
+			if !first.OK() {
 				first = p
 			}
-			if last = p; e.From != 0 && !slices.Contains(by, e.From) {
+			last = p
+			if e.From != 0 && !slices.Contains(by, e.From) {
 				by = append(by, e.From)
 			}
 		}
+
 		if len(terms) < manyRounds*in.pat.Rounds {
 			continue
 		}
+
 		e := last.Event()
 		summary := fmt.Sprintf("%s campaign in term after term (%d so far), and no leader is elected", phrase.NodeIDs(by), len(terms))
 		lines := check.AddQuotes(in.quote(first, "a vote request in term %d", first.Event().Term),

@@ -22,6 +22,7 @@ func (in *input) findIdleVoters() []*result {
 	if len(in.t.Lanes) < 2 || len(in.votersWithoutLog()) > 0 || !in.hasRoutineLines() {
 		return nil
 	}
+
 	var who []raftdiag.NodeID
 	var starts []raftdiag.Quote
 	var boot, waited timeline.Proof
@@ -35,6 +36,7 @@ func (in *input) findIdleVoters() []*result {
 			boot, waited = start, late
 		}
 	}
+
 	if !waited.OK() && in.test == raftdiag.TestFailed && len(in.emptyVoterCauses()) >= len(who) {
 		boot, _ = in.t.Lanes[0].IdleSinceBoot() // waiting cannot help without voters, and a simulated wait takes no time
 		waited = in.t.Lanes[0].End()
@@ -42,6 +44,7 @@ func (in *input) findIdleVoters() []*result {
 	if !waited.OK() {
 		return nil
 	}
+
 	lines := check.AddQuotes(in.quote(waited, "still no campaign"), starts...)
 	found := append(in.emptyVoterCauses(), cause{"no-tick", who, phrase.NodeIDs(who) + " never campaign", lines})
 	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
@@ -61,6 +64,7 @@ func (in *input) findWaitForLeader(l *timeline.Lane, start int) (timeline.Proof,
 	if failsClients && (in.isSparse() || l.Overdue(in.pat, start, late.I)) {
 		return late, true
 	}
+
 	count := func(k raftdiag.Kind) int { return l.Count(k, start, hi) }
 	isAsked := count(raftdiag.Proposing)+count(raftdiag.ProposalDropped)+count(raftdiag.ProposalTimedOut) > 0
 	if (isAsked || l.Shows(raftdiag.State) > 0) && l.Overdue(in.pat, start, last.I) {
@@ -80,10 +84,12 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
 			in.quote(held[0], "created but never sent")}, true
 	}
+
 	other, link := in.t.Lane(n), []raftdiag.NodeID{me, n}
 	if other == nil {
 		return cause{}, false
 	}
+
 	if !other.ShowsIn() || !t.HearsVotes && !l.ShowsIn() {
 		if len(in.t.Leaders()) > 0 || other.Coverage(timeline.In, request.Type, in.pat) == timeline.NotLogged {
 			return cause{}, false
@@ -92,38 +98,46 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 			in.assume(timeline.AssumesMessage(timeline.In, request.Type), t.Ask)
 		}
 	}
+
 	if !other.Heard(me, raftdiag.MsgVote, raftdiag.MsgPreVote) || !v.Open && !mostArrive(l, other) {
 		return cause{"partition", link, fmt.Sprintf("node %s's requests do not reach node %s", me, n),
 			in.quote(t.Ask, "a request that does not arrive")}, true
 	}
+
 	lo, hi := other.Bounds()
 	response := timeline.Channel{From: n, To: me, Type: raftdiag.MsgVoteResp}
 	if request.Type == raftdiag.MsgPreVote {
 		response.Type = raftdiag.MsgPreVoteResp
 	}
+
 	if held := other.HeldBack(response, lo, hi, in.pat); len(held) > 1 {
 		in.assume(other.HandOverCoverage(response.Type, in.pat).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
 		return cause{"answer-not-sent", []raftdiag.NodeID{n},
 			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
 			in.quote(held[0], "created but never sent")}, true
 	}
+
 	if ready, ok := other.Unlisted(lo, hi, in.pat); ok && !l.Heard(n, response.Type) {
 		return cause{"answer-not-sent", []raftdiag.NodeID{n},
 			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
 	}
+
 	receipts, coverage := other.Receives(request), other.Coverage(timeline.Out, response.Type, in.pat)
 	if coverage == timeline.NotLogged && in.pat.InfersTypes && !l.Heard(n, response.Type) {
 		coverage = timeline.Assumed // the candidate's log shows that the program logs what it sends
 	}
+
 	if len(receipts) > 1 && other.Prints(timeline.Out, response.Type) == 0 && coverage != timeline.NotLogged {
 		receipt := other.Proof(int(receipts[0]))
 		in.assume(coverage.Assumption(timeline.AssumesMessage(timeline.Out, response.Type)), receipt)
 		return cause{"step-error", []raftdiag.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
 			in.quote(receipt, "received; no response follows")}, true
 	}
+
 	if c, ok := in.repeatedErrorCause(other, me, lo, hi); ok {
 		return c, true
 	}
+
 	return cause{"one-way-partition", link, fmt.Sprintf("node %s receives node %s's requests, but its responses do not arrive", n, me),
 		in.quote(t.Ask, "a request that was received")}, true
 }
@@ -144,16 +158,19 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 				grants[e.Term] = map[raftdiag.NodeID]bool{v.Lane.Node: true}
 			}
 			had := voters.Vote(grants[e.Term]) == quorum.VoteWon
-			if grants[e.Term][e.From] = true; !had && voters.Vote(grants[e.Term]) == quorum.VoteWon {
+			grants[e.Term][e.From] = true
+			if !had && voters.Vote(grants[e.Term]) == quorum.VoteWon {
 				won, wins = p, wins+1
 			}
 		}
+
 		if won.OK() {
 			out = append(out, cause{"votes-not-counted", []raftdiag.NodeID{v.Lane.Node},
 				fmt.Sprintf("node %s receives votes from a majority but does not become leader", v.Lane.Node),
 				in.quote(won, "this vote completes a majority")})
 		}
 	}
+
 	if wins < in.pat.Rounds || !voters.Printed() {
 		return nil
 	}

@@ -20,12 +20,14 @@ func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			ev := c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)
 			out = append(out, cause{name, who, fmt.Sprintf(summary, args...), ev})
 		}
+
 		if p.Head.OK() {
 			out = append(out, cause{"dropped-before-send", who,
 				fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
 				c.in.quote(p.Head, "created but never sent")})
 			continue
 		}
+
 		if !p.Row.OK() {
 			switch {
 			case l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
@@ -36,6 +38,7 @@ func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			}
 			continue
 		}
+
 		row := p.Row.Event()
 		switch {
 		case row.Progress.State == raftdiag.Snapshot || row.PendingSnapshot > 0:
@@ -67,6 +70,7 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	if l == nil {
 		return nil
 	}
+
 	by := c.in.quote(timeline.Proof{Lane: l, I: c.Stall.From}, "the entry is in the leader's log from here on")
 	states, readies, sent := l.Count(raftdiag.State, c.Stall.From, c.Stall.To), l.Count(raftdiag.Ready, c.Stall.From+1, c.Stall.To),
 		l.Count(raftdiag.Sent, c.Stall.From, c.Stall.To)
@@ -105,6 +109,7 @@ func (in *input) findFrozenLoops() (results []*result) {
 			name, what = "ready-not-drained", "processes no Ready"
 			detail = fmt.Sprintf("node %s logs %d times that a Ready is available, but none is consumed and no message is sent", leader, f.States)
 		}
+
 		evidence := check.AddQuotes(in.quote(f.Last, "the loop's last activity"), in.quote(f.First, "the first proposal after that")...)
 		evidence = check.AddQuotes(evidence, in.quote(f.Next, "the loop resumes")...)
 		says := fmt.Sprintf("leader %s of term %d receives %s, and its Raft loop %s after that",
@@ -149,6 +154,7 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 		summary = fmt.Sprintf("leader %s accepted %s without sending an append, and commit was stuck at %d", ten.Leader,
 			countProposals(u.Proposals), u.Commit)
 	}
+
 	r := in.newResult(check.Down, u.First, ten.Term, summary)
 	r.Leader, r.IsStuck, r.Assumes = new(ten.Leader.String()), !u.Next.OK(), u.Assumes
 	step := in.word("every MsgApp in {Ready.Messages} reaches the transport. If Ready contains none",
@@ -157,18 +163,22 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 		step = "each proposal is passed to " +
 			in.word("{Propose} or {Step}, and log the error that they return", "the library, and log its error")
 	}
+
 	r.Remedy = fmt.Sprintf("On node %s, check that %s.", ten.Leader, step)
-	if _, hi := lane.Bounds(); u.Next.OK() {
+	_, hi := lane.Bounds()
+	if u.Next.OK() {
 		r.To = momentAt(u.Next)
 	} else if ten.End < hi {
 		r.To = momentAt(lane.Proof(ten.End))
 	}
+
 	evidence := in.quote(u.First, "the first proposal without an append")
 	evidence = check.AddQuotes(evidence, in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still %d", u.Commit)...)
 	evidence = check.AddQuotes(evidence, in.quote(u.Next, "appends are sent again")...)
 	evidence = check.AddQuotes(evidence, in.quote(u.Last, "the last proposal without an append")...)
 	r.ruleOutOthers(point)
 	r.Confirm(point, evidence)
+
 	switch u.Appended {
 	case timeline.Yes:
 		r.Index, r.State = new(uint64(u.Commit+1)), check.Delayed

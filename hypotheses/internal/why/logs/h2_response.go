@@ -19,6 +19,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		if f == nil {
 			continue
 		}
+
 		_, hi := f.Bounds()
 		from := hi
 		if p.Receipt.OK() {
@@ -26,14 +27,17 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		} else if pr := p.Marks[timeline.Answered].Proof; pr.OK() {
 			from = pr.I
 		}
+
 		if p.Reply.OK() && p.Reply.Lane == f && p.Reply.I > from {
 			hi = max(from+1, f.Turn(p.Reply.I)) // the loop iteration that sends the response cannot explain its delay
 		}
+
 		receipt := c.in.quote(p.Receipt, "node %s received the append", p.Node)
 		was := len(out)
 		named := func(name string, ev []raftdiag.Quote, summary string, args ...any) {
 			out = append(out, cause{name, who, fmt.Sprintf(summary, args...), check.AddQuotes(check.AddQuotes(nil, receipt...), ev...)})
 		}
+
 		if q, ok := f.First(raftdiag.StepFailed, from, hi); ok {
 			name := "step-error"
 			if errclass.Of(q.Event().Text).InTransport == "undecodable" {
@@ -41,10 +45,12 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			}
 			named(name, c.in.cite(q, q.Event().Text), "node %s did not pass it to Raft: %s", p.Node, q.Event().Text)
 		}
+
 		if q, ok := f.First(raftdiag.StorageFailed, from, hi); ok {
 			name := storageCause(q.Event().Text)
 			named(name, c.in.cite(q, q.Event().Text), "node %s's storage failed: %s", p.Node, q.Event().Text)
 		}
+
 		// The voter's later term counts if it precedes the receipt, or shows in the next Ready. A voter that campaigns in
 		// between may not have processed the append.
 		role, ok := f.RoleAt(from)
@@ -52,6 +58,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			role, ok = f.RoleAt(min(from+16, hi))
 			ok = ok && f.Elections(from, min(from+16, hi)) == 0
 		}
+
 		if ok && role.Term > c.Stall.Tenure.Term {
 			named("term-mismatch", c.in.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", p.Node, role.Term),
 				"node %s is in term %d, but the leader is in term %d", p.Node, role.Term, c.Stall.Tenure.Term)
@@ -62,12 +69,14 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 					c.in.quote(q, "its vote request")})
 			}
 		}
+
 		campaigns := f.Elections(from, hi)
 		grown := f.Grew(from, hi, p.HeadLast)
 		unstable, isUnstable := f.StaysUnstable(from, hi)
 		loop := f.Count(raftdiag.State, from, hi) + f.Count(raftdiag.Ready, from, hi) + f.Count(raftdiag.LogRow,
 			from, hi) + f.Count(raftdiag.Sent, from, hi)
 		reply := p.Marks[timeline.Answered].Proof
+
 		switch ready, isUnlisted := f.Unlisted(from, hi, c.in.pat); {
 		case len(out) > was:
 		case isUnlisted && !isUnstable:
@@ -135,14 +144,17 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 	if !p.Receipt.OK() {
 		return false
 	}
+
 	beyond := func(at timeline.Proof) bool {
 		e := at.Event()
 		last, ok := p.Lane.LastAt(at.I)
 		return ok && e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && e.Index > last
 	}
+
 	if beyond(p.Receipt) {
 		return true
 	}
+
 	_, hi := p.Lane.Bounds()
 	n, stepped := 0, 0
 	list := p.Lane.All(raftdiag.Received, p.Receipt.I+1, hi)

@@ -39,6 +39,7 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
 		}
 	}
+
 	var unclassified []timeline.Proof
 	if sender := t.Lane(from); sender != nil {
 		lo, hi := sender.Bounds()
@@ -47,9 +48,11 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		} else {
 			lo = max(lo, sender.StartupEnd(to, hi))
 		}
+
 		if shutdown, ok := t.ShutdownBegins()[sender]; ok {
 			hi = max(lo, min(hi, shutdown)) // later errors are about peers that have stopped
 		}
+
 		seen := map[string]bool{}
 		for _, q := range sender.Failures(to, lo, hi) {
 			text := q.Event().Text
@@ -63,12 +66,14 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 			if name == "" || seen[name] || c.isAfterStall(q) {
 				continue
 			}
+
 			seen[name] = true
 			q = c.in.preferRepeatedError(q, to, hi)
 			text = q.Event().Text
 			out = append(out, cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text), c.in.cite(q, text)})
 		}
 	}
+
 	if receiver := t.Lane(to); receiver != nil {
 		if q, ok := receiver.Last(raftdiag.StepFailed, c.laneEnd(receiver)); ok && !c.isAfterStall(q) {
 			words := map[string]string{"undecodable": "cannot decode incoming messages", "cluster-id-mismatch": "rejects incoming messages",
@@ -78,9 +83,11 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 			}
 		}
 	}
+
 	if len(out) > 0 {
 		return out
 	}
+
 	if n := len(unclassified); n >= c.in.pat.Rounds && c.followsAppend(p, unclassified[n-1]) {
 		stated, guessed := c.in.sendErrorCause(unclassified[n-1], to), c.lossCauses(p, from, to)
 		if guessed[0].name != "partition" && guessed[0].name != "one-way-partition" {
@@ -88,6 +95,7 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		}
 		return append([]cause{stated}, guessed...)
 	}
+
 	if isPersistedUnlogged(p) && len(c.StoppedAt(timeline.Heard)) == len(c.Places)-1 {
 		out = append(out, cause{"answer-not-sent", []raftdiag.NodeID{from},
 			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
@@ -160,6 +168,7 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		}
 		return []cause{slow}
 	}
+
 	there, back := c.countTraffic(p, from, to), c.countTraffic(p, to, from)
 	switch cuts := c.in.t.LossRuns(from, to); {
 	case cuts >= 3 && there.late == 0:
@@ -247,6 +256,7 @@ func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
 				grain = max(grain, raftdiag.Stamp(pr.From.Grain(int(i))), raftdiag.Stamp(pr.To.Grain(at)))
 			}
 		}
+
 		if n := len(sent); n >= timeline.DefaultPatience.Rounds && sent[0] != raftdiag.NoStamp && came[0] != raftdiag.NoStamp {
 			return 4*(slices.Max(came)-slices.Min(came)+grain) <= slices.Max(sent)-slices.Min(sent)-grain
 		}
@@ -261,6 +271,7 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 	if p.MatchAt < 0 || lane == nil {
 		return false
 	}
+
 	wait, heard := lane.StampNear(p.MatchAt)-lane.StampNear(c.Stall.From), lane.StampNear(p.MatchAt)
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} { // their routes may differ
 		pr := c.in.t.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
@@ -275,11 +286,13 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 				continue
 			}
 			sent := pr.From.StampNear(int(i))
-			if n++; n == 1 {
+			n++
+			if n == 1 {
 				first, last = sent, sent
 			}
 			first, last = min(first, sent), max(last, sent)
 		}
+
 		if n >= timeline.DefaultPatience.Rounds && wait > 8*raftdiag.Stamp(lane.Grain(p.MatchAt)) && 2*(last-first) >= wait {
 			return true
 		}
@@ -324,15 +337,18 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 	if lane == nil {
 		return f
 	}
+
 	begin := c.Stall.From
 	if p.Head.OK() {
 		begin = min(begin, p.Head.I) // the unacknowledged append may be older than the entry
 	}
+
 	lo, hi := begin, c.Stall.To
 	var pairs [len(linkTypes)]*timeline.Pairing
 	for k, mt := range linkTypes {
 		pairs[k] = c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
 	}
+
 	if from != lane.Node {
 		lo, hi = -1, int(^uint32(0)>>1)
 		for _, pr := range pairs {
@@ -347,10 +363,12 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 			}
 		}
 	}
+
 	type sent struct {
 		at     int32
 		passed bool
 	}
+
 	all := make([]sent, 0, 1<<8)
 	for which, pr := range pairs {
 		mt := pr.Channel.Type
@@ -359,6 +377,7 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 			if int(i) < lo || int(i) >= hi {
 				continue
 			}
+
 			if r := pr.ReceiveOf[k]; r >= 0 {
 				if from == lane.Node && c.arrivesTooLate(pr, int(r)) {
 					f.late++
@@ -369,10 +388,12 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 			} else {
 				continue
 			}
+
 			if !pr.Vague(k) { // otherwise the receipt may belong to another message with the same header
 				all = append(all, sent{i, pr.ReceiveOf[k] >= 0})
 			}
 		}
+
 		if from != lane.Node {
 			for j, i := range pr.Receives {
 				if pr.SendOf[j] < 0 && int(i) >= begin && int(i) < c.Stall.To {
@@ -383,9 +404,11 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 				}
 			}
 		}
+
 		f.passed += n[0]
 		f.lost += n[1]
 	}
+
 	slices.SortFunc(all, func(a, b sent) int { return int(a.at - b.at) })
 	for i, m := range all {
 		if !m.passed && (i == 0 || all[i-1].passed) {

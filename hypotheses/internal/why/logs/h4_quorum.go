@@ -26,11 +26,13 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		out = append(out, cause{"dead-voters", where.NodesOf(gone),
 			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(where.NodesOf(gone)), phrase.Plural(len(gone), "is", "are")), ev})
 	}
+
 	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
 		out = append(out, cause{"ghost-voters", where.NodesOf(ghosts),
 			fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(where.NodesOf(ghosts)), phrase.Plural(len(ghosts), "is", "are")),
 			c.in.quote(c.Voters.At, "the configuration")})
 	}
+
 	if len(c.Voters.Outgoing) > 0 {
 		for i, half := range [][]raftdiag.NodeID{c.Voters.Incoming, c.Voters.Outgoing} {
 			v := timeline.Voters{Incoming: half}
@@ -44,6 +46,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			}
 		}
 	}
+
 	for _, p := range blocked {
 		who := []raftdiag.NodeID{p.Node}
 		heard := p.Marks[timeline.Heard].Proof
@@ -56,6 +59,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			row = c.in.cite(late.Proof, late.Why) // the newest row is from after the recovery
 			match = late.Proof.Event().Match
 		}
+
 		switch {
 		case p.Down.OK():
 			out = append(out, cause{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
@@ -73,6 +77,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			out = append(out, cause{"rejected", who,
 				fmt.Sprintf("node %s rejects appends %s, most recently at index %d", p.Node, phrase.Times(len(p.Rejects)), e.Index),
 				check.AddQuotes(check.AddQuotes(c.in.quote(first, "the first rejection"), c.in.quote(last, "the last rejection")...), row...)})
+
 			if p.Row.OK() {
 				if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
 					out = append(out, cause{"log-lost", who,
@@ -80,6 +85,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 							p.Node, e.Hint, r.Match), row})
 				}
 			}
+
 			if e.Has(raftdiag.HasTerm) && e.Term > c.Stall.Tenure.Term {
 				out = append(out, cause{"term-mismatch", who, fmt.Sprintf("node %s responds in term %d", p.Node, e.Term),
 					c.in.quote(last, "a higher term")})
@@ -92,6 +98,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 				check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)})
 		}
 	}
+
 	for _, p := range c.Places {
 		if p.Leader && p.Marks[timeline.Matched].Answer == timeline.No {
 			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, p.Marks[timeline.Matched].Why,
@@ -123,6 +130,7 @@ func (in *input) findQuorumDown() []*result {
 	if !voters.Printed() && len(voters.All()) <= 1 {
 		return nil // a single log that lists no voters does not show the size of the cluster
 	}
+
 	last := down[who[0]]
 	var why []raftdiag.Quote
 	for _, n := range who {
@@ -131,6 +139,7 @@ func (in *input) findQuorumDown() []*result {
 			last = down[n]
 		}
 	}
+
 	summary := fmt.Sprintf("%s of %d voters are down, which leaves no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
 	r := in.confirm(in.newResult(check.Down, last, termAt(last), summary), catalogue.NoQuorum)
 	r.SetCauses(mergeCauses([]cause{{"dead-voters", who, summary, why}}))
@@ -147,6 +156,7 @@ func (in *input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
 			down[n] = by
 		}
 	}
+
 	// Once one stop is known not to be part of a shutdown, neither are the others that precede a client's write.
 	if write, ok := in.findUnservedWrite(); ok && len(down) > 0 {
 		for _, l := range in.t.Lanes {
@@ -194,6 +204,7 @@ func (in *input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) boo
 		}
 		last = max(last, p.Event().Time)
 	}
+
 	return !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
 		_, gone := down[l.Node]
 		_, end := l.Bounds()
@@ -220,10 +231,12 @@ func (in *input) findEndlessRejections() (results []*result) {
 				if c.Type != raftdiag.MsgAppResp || reported[[2]raftdiag.NodeID{c.From, c.To}] {
 					continue
 				}
+
 				positions := l.Receives(c)
 				if d == timeline.Out {
 					positions = l.Sends(c)
 				}
+
 				if r, ok := in.findRejections(l, positions); ok {
 					r.follower, r.leader = c.From, c.To
 					reported[[2]raftdiag.NodeID{c.From, c.To}] = true
@@ -251,16 +264,20 @@ func (in *input) findRejections(l *timeline.Lane, positions []int32) (r refusal,
 		} else if !e.Reject {
 			break
 		}
+
 		if !r.last.OK() {
 			r.last = p
 		}
+
 		r.first = p
 		if e.Has(raftdiag.HasIndex) {
-			if count[e.Index]++; count[e.Index] > r.times {
+			count[e.Index]++
+			if count[e.Index] > r.times {
 				r.times, r.index, r.isCommitted = count[e.Index], e.Index, isCommitted
 			}
 		}
 	}
+
 	isRepeated := r.times > in.pat.Rounds || r.isCommitted && r.times > 1
 	return r, isRepeated && !l.RestartBetween(r.first.I, r.last.I) && !l.MayBeReordered(positions, r.first.I, r.last.I, in.pat)
 }
@@ -278,12 +295,14 @@ func (in *input) judgeRejections(r refusal) *result {
 	if r.leader != 0 {
 		leader = "leader " + r.leader.String()
 	}
+
 	summary := fmt.Sprintf("node %s rejects appends from %s at entry %d (%s) and never accepts one",
 		r.follower, leader, r.index, phrase.Times(r.times))
 	if r.isCommitted {
 		summary = fmt.Sprintf("node %s rejects appends from %s at entry %d (%s), although it has committed that entry",
 			r.follower, leader, r.index, phrase.Times(r.times))
 	}
+
 	found := []cause{{"rejected", []raftdiag.NodeID{r.follower}, summary,
 		check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "it still rejects it")...)}}
 	if in.findCommitSince(r.first).OK() {
@@ -291,6 +310,7 @@ func (in *input) judgeRejections(r refusal) *result {
 		degraded.stopMember(timeline.Matched, r.leader)
 		return degraded
 	}
+
 	return in.suspect(in.newResult(check.Down, r.first, termAt(r.first), summary, found...), catalogue.NoQuorum,
 		"add the logs of the other nodes to show whether a majority accepts", "the logs of the other nodes")
 }

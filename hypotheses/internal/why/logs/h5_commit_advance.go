@@ -17,16 +17,19 @@ func commitCauses(c *stalledEntry) []cause {
 	if l == nil {
 		return nil
 	}
+
 	for _, p := range c.Places {
 		if !p.Leader {
 			continue
 		}
+
 		m := p.Marks[timeline.Matched]
 		row, lastIndex, ok := l.LastRow(c.Stall.From, c.Stall.To)
 		ok = ok && lastIndex < c.Stall.Index
 		if at, held := c.MajorityAt(); !ok && held { // the leader's log may have been too short only for a while
 			row, lastIndex, ok = l.ShortRow(at, c.Stall.To, c.Stall.Index)
 		}
+
 		switch {
 		case ok:
 			out = append(out, cause{"log-regressed", who,
@@ -39,11 +42,13 @@ func commitCauses(c *stalledEntry) []cause {
 				check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
 		}
 	}
+
 	if q, ok := l.CommitFellBack(c.Stall.From, c.Stall.To, c.Stall.Index); ok {
 		out = append(out, cause{"hardstate-unpersisted", who,
 			fmt.Sprintf("a Ready carries a HardState with commit index %d, but the commit index then reverts", q.Event().Commit),
 			c.in.quote(q, "the commit index advanced here")})
 	}
+
 	if q, ok := l.Last(raftdiag.Misconfigured, c.Stall.To); ok {
 		out = append(out, cause{"wrong-quorum", who, q.Event().Text, c.in.cite(q, q.Event().Text)})
 	}

@@ -23,6 +23,7 @@ func (in *input) restsOnInference(p timeline.Proof) bool {
 	if e.Set&keyFields == 0 {
 		return false
 	}
+
 	c := timeline.Channel{From: e.From, To: e.To, Type: e.Type}
 	here := int32(p.I)
 	switch e.Kind {

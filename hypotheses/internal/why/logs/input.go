@@ -85,6 +85,7 @@ func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 	if !p.OK() {
 		return nil
 	}
+
 	pos := p.Position()
 	if in.restsOnInference(p) {
 		if in.inferred == nil {
@@ -92,12 +93,14 @@ func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 		}
 		in.inferred[pos] = true
 	}
+
 	if in.isHeuristic(p) {
 		if in.heuristic == nil {
 			in.heuristic = map[raftdiag.Position]bool{}
 		}
 		in.heuristic[pos] = true
 	}
+
 	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says}
 	if in.o.Text != nil {
 		q.Text = in.o.Text(pos)
@@ -121,12 +124,14 @@ func (in *input) findVoters() timeline.Voters {
 			return v
 		}
 	}
+
 	for _, l := range in.t.Lanes {
 		_, hi := l.Bounds()
 		if v := in.t.VotersOf(l, hi); v.From == "config" {
 			return v
 		}
 	}
+
 	if len(in.t.Lanes) > 0 {
 		l := in.t.Lanes[0]
 		_, hi := l.Bounds()

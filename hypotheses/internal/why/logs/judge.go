@@ -217,10 +217,12 @@ func (c *combiner) do(step *gateStep) {
 		step.edit(c)
 		return
 	}
+
 	type candidate struct {
 		*result
 		rules []rule
 	}
+
 	var found []candidate
 	for _, check := range step.checks {
 		if !appliesTo(check.messageCheck, &c.in.o) || check.Fallback && len(c.results)+len(c.states) > 0 {
@@ -231,12 +233,14 @@ func (c *combiner) do(step *gateStep) {
 			found = append(found, candidate{r, check.rules})
 		}
 	}
+
 	if len(step.checks) > 1 {
 		slices.SortStableFunc(found, func(a, b candidate) int { return a.Order - b.Order })
 	}
 	if step.isFirstOnly {
 		found = slices.CompactFunc(found, func(a, b candidate) bool { return a.Order == b.Order })
 	}
+
 	c.earlier = slices.Clone(c.results)
 	for _, r := range found {
 		if !slices.ContainsFunc(r.rules, func(keeps rule) bool { return !keeps(c, r.result) }) {

@@ -45,9 +45,11 @@ func findBootstrap(l *timeline.Lane) (config timeline.Proof) {
 	if p := boot.Next(raftdiag.Received, func(e raftdiag.Event) bool { return e.Entries > 0 || isSnapshot(e) }); p.OK() {
 		end = p.I
 	}
+
 	if tenures := l.Tenures(); len(tenures) > 0 {
 		end = min(end, tenures[0].Begin)
 	}
+
 	for _, p := range l.Configs() {
 		if p.I < end && slices.Contains(membersOf(p), l.Node) {
 			config = p
@@ -62,6 +64,7 @@ func findSecondBootstrap(l *timeline.Lane) (before, again timeline.Proof) {
 	if !ok || boot.Event().Set&raftdiag.HasTerm == 0 || boot.Event().Term > 1 {
 		return before, again
 	}
+
 	for _, p := range l.Configs() {
 		if p.I < boot.I {
 			before = p
@@ -69,6 +72,7 @@ func findSecondBootstrap(l *timeline.Lane) (before, again timeline.Proof) {
 			again = p
 		}
 	}
+
 	if !before.OK() || !again.OK() || len(membersOf(before)) < 2 {
 		return before, timeline.Proof{}
 	}
@@ -105,16 +109,19 @@ func reportUnnamedGroups(c *combiner) {
 	if c.in.test == raftdiag.NoTest || len(c.results)+len(c.states) > 0 || len(c.t.Lanes) < 2 {
 		return
 	}
+
 	var boots []timeline.Proof
 	for _, l := range c.t.Lanes {
 		lo, hi := l.Bounds()
-		if boots = l.All(raftdiag.Booted, lo, hi); len(boots) < 2 || l.Tracer() != "hashicorptrace" && l.Tracer() != "etcdtrace" {
+		boots = l.All(raftdiag.Booted, lo, hi)
+		if len(boots) < 2 || l.Tracer() != "hashicorptrace" && l.Tracer() != "etcdtrace" {
 			return
 		}
 		if l.Count(raftdiag.Stopped, lo, boots[1].I)+l.Count(raftdiag.Sent, lo, boots[1].I) > 0 {
 			return
 		}
 	}
+
 	r := c.in.newMistake("groups-unnamed", "", nil, boots[1], nil,
 		"each node ID starts several times without a stop, and only its last instance was traced")
 	step := r.Remedy
@@ -132,11 +139,13 @@ func (in *input) findExtraBootstraps() []*result {
 				"node %s restarted without its state and bootstrapped a cluster of its own", l.Node))
 		}
 	}
+
 	for _, bootstrapper := range generic.Filter(in.t.Lanes, (*timeline.Lane).Reconfigured) {
 		bootstrap := findBootstrap(bootstrapper)
 		if !bootstrap.OK() {
 			continue
 		}
+
 		var who []raftdiag.NodeID
 		var at timeline.Proof
 		var proof []raftdiag.Quote
@@ -145,13 +154,16 @@ func (in *input) findExtraBootstraps() []*result {
 				who, at, proof = append(who, l.Node), own, append(proof, in.quote(own, "node %s bootstraps", l.Node)...)
 			}
 		}
+
 		if len(who) == 0 {
 			continue
 		}
+
 		proof = append(proof[:1], in.quote(bootstrap, "node %s bootstrapped without it", bootstrapper.Node)...)
 		if len(who) == len(in.t.Lanes)-1 && len(membersOf(at)) == 1 {
 			return one(in.newMistake("all-bootstrap", "one-node-groups", who, at, proof, "every node bootstrapped a cluster of its own"))
 		}
+
 		return one(in.newMistake("joiner-bootstraps", "membership-mismatch", who, at, proof,
 			"%s bootstrapped a new log instead of joining with an empty one", phrase.NodeIDs(who)))
 	}
@@ -164,6 +176,7 @@ func (in *input) findMisaddedMembers() (results []*result) {
 	if ten == nil || len(ten.Lane.Configs()) == 0 {
 		return nil
 	}
+
 	configs := ten.Lane.Configs()
 	config := configs[len(configs)-1]
 	unknown := generic.Filter(membersOf(config), func(n raftdiag.NodeID) bool { return in.t.Lane(n) == nil })
@@ -178,6 +191,7 @@ func (in *input) findMisaddedMembers() (results []*result) {
 			learners = append(learners, l.Node)
 		}
 	}
+
 	proof := in.quote(config, "the configuration of leader %s", ten.Leader)
 	if len(unlisted) > 0 {
 		r := in.newMistake("wrong-member-id", "membership-mismatch", unlisted, config, proof,
@@ -186,6 +200,7 @@ func (in *input) findMisaddedMembers() (results []*result) {
 		in.confirmLeaderless(r, unlisted)
 		results = append(results, r)
 	}
+
 	if len(learners) > 0 && len(unknown) == 0 {
 		r := in.newMistake("added-as-non-voter", "not-a-voter", learners, config, proof, "%s %s, and cannot replace leader %s",
 			phrase.NodeIDs(learners), phrase.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), ten.Leader)
@@ -213,6 +228,7 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 	if len(failures) < in.pat.Rounds || !l.BeginsWithBoot() || l.Shows(raftdiag.Panicked) > 0 {
 		return nil
 	}
+
 	last := failures[len(failures)-1]
 	if _, hasResponded := in.lastTenure().FirstResponse(l.Node); hasResponded || !leader.Passed(in.pat, manyRounds, failures[0].I, last.I) {
 		return nil
@@ -220,6 +236,7 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 	if errclass.Of(last.Event().Text).InTransport == "tls-failure" { // something listens there, and the error states the cause
 		return nil
 	}
+
 	r := in.newMistake("wrong-member-address", "wrong-peer-address", []raftdiag.NodeID{l.Node}, failures[0],
 		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node %s starts", l.Node)...),
 		"node %s has started, but leader %s has never reached it at the address under which it was added", l.Node, leader.Node)
@@ -237,6 +254,7 @@ func (in *input) confirmLeaderless(r *result, nodes []raftdiag.NodeID) bool {
 		if !ok {
 			continue
 		}
+
 		silent := max(heard.Time(), ten.Lane.StampNear(ten.End-1))
 		isLate := func(e raftdiag.Event) bool { return time.Duration(e.Time-silent) > time.Second }
 		if waiting := heard.Next(raftdiag.State, isLate); waiting.OK() {

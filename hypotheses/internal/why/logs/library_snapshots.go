@@ -29,13 +29,16 @@ func (in *input) findFailedSnapshots() []*result {
 			who, first, proof = append(who, l.Node), cmp.Or(first, p), append(proof, in.cite(p, p.Event().Text)...)
 		}
 	}
+
 	if len(who) == 0 {
 		return nil
 	}
+
 	stage := "taken"
 	if last, ok := first.Lane.Last(raftdiag.Received, first.I); ok && isSnapshot(last.Event()) {
 		stage = "stored"
 	}
+
 	return one(in.newMistake("snapshot-not-"+stage, "snapshot-failed", who, first, proof,
 		"snapshot not %s on %s: %s", stage, phrase.NodeIDs(who), first.Event().Text))
 }
@@ -48,12 +51,14 @@ const emptyStore = "SnapshotStore.List returns no snapshot"
 // decline one.
 func (in *input) isSnapshotNeeded(p timeline.Proof) bool {
 	l := p.Lane
-	if role, _ := l.RoleAt(p.I); p.Event().Text == emptyStore {
+	role, _ := l.RoleAt(p.I)
+	if p.Event().Text == emptyStore {
 		return role.Role == raftdiag.Leader
 	}
 	if last, ok := l.Last(raftdiag.Received, p.I); ok && isSnapshot(last.Event()) {
 		return true
 	}
+
 	since, _ := l.Bounds()
 	created, hasCreated := l.Last(raftdiag.SnapshotCreated, p.I)
 	if hasCreated {
@@ -62,6 +67,7 @@ func (in *input) isSnapshotNeeded(p timeline.Proof) bool {
 	if in.hasFollowerBehind(l) {
 		return true
 	}
+
 	isUnchanged := l.Shows(raftdiag.Applied) > 0 && l.Count(raftdiag.EntryCommitted, since, p.I) == 0
 	isAtShutdown := l.Count(raftdiag.SnapshotFailed, since, p.I) == 0 && p.I < l.End().I && l.Event(p.I+1).Kind == raftdiag.Stopped
 	return !isUnchanged && !isAtShutdown && in.test != raftdiag.TestPassed
@@ -118,10 +124,12 @@ func (x transfer) isOverdue(p timeline.Proof) bool {
 	if p.Lane.Passed(x.pat, snapshotPatience, p.I, p.Lane.End().I+1) {
 		return !p.Next(raftdiag.Booted, nil).OK()
 	}
+
 	mayBlock := p.Event().Kind == raftdiag.SnapshotRestoring || endsLoop(p)
 	if x.tenure == nil || !mayBlock || x.isDown(p.Lane.Node) {
 		return false
 	}
+
 	since, ok := x.tenure.Lane.PlaceAt(p.Time())
 	match, _ := x.tenure.Match(p.Lane.Node)
 	commit, _ := x.tenure.Lane.CommitAt(x.tenure.End)
@@ -141,6 +149,7 @@ func (x transfer) checkStored() *result {
 	if !ok || !l.IsRaftlog() {
 		return nil
 	}
+
 	index, stored := snapshotIndex(accepted), accepted.Next(raftdiag.SnapshotInstalled, nil)
 	endsBefore := func(e raftdiag.Event) bool { return e.Has(raftdiag.HasLast) && e.Last < index }
 	if stored.OK() {
@@ -150,6 +159,7 @@ func (x transfer) checkStored() *result {
 		}
 		return nil
 	}
+
 	crash := accepted.Next(raftdiag.Panicked, nil)
 	isWatched := l.Shows(raftdiag.Appended) > 0 || l.Tracer() != ""
 	if !isWatched || accepted.Next(raftdiag.Appended, nil).OK() {
@@ -158,12 +168,14 @@ func (x transfer) checkStored() *result {
 	if !crash.OK() && !x.isOverdue(accepted) {
 		return nil
 	}
+
 	if !crash.OK() && endsLoop(accepted) && !accepted.Next(raftdiag.Received, nil).OK() {
 		r := x.fail("restored", "snapshot-failed", timeline.Answered, accepted, crash,
 			"the %s of node %s stops at snapshot %d", x.word("{Ready loop}"), l.Node, index)
 		r.Assumes = "its log is complete"
 		return r
 	}
+
 	return x.fail("stored", "snapshot-failed", timeline.Matched, accepted, crash,
 		"node %s accepted snapshot %d, which never reaches its storage", l.Node, index)
 }
@@ -189,15 +201,18 @@ func (x transfer) checkRestored() *result {
 	if !ok || cmp.Or(begun.Next(raftdiag.Applied, nil), begun.Next(raftdiag.Ready, nil)).OK() {
 		return nil
 	}
+
 	if failed := cmp.Or(begun.Next(raftdiag.ApplyFailed, nil), begun.Next(raftdiag.Panicked, nil)); failed.OK() {
 		r := x.fail("restored", "snapshot-failed", timeline.Answered, begun, failed,
 			"node %s fails to restore snapshot %d: %s", l.Node, snapshotIndex(begun), failed.Event().Text)
 		r.From = momentAt(firstAttempt(begun))
 		return r
 	}
+
 	if !x.isOverdue(begun) {
 		return nil
 	}
+
 	return x.fail("restored", "state-machine-blocked", timeline.Answered, begun, timeline.Proof{},
 		"node %s has stored snapshot %d, and has not finished restoring it", l.Node, snapshotIndex(begun))
 }
@@ -210,15 +225,18 @@ func (x transfer) checkSent() *result {
 	if len(l.Sends(channel)) == 0 && (!hasRow || row.Event().First <= 2) {
 		return nil
 	}
+
 	match, _ := ten.Match(n)
 	since, isResponding := check.RespondsSince(ten, n, x.pat)
 	if !isResponding {
 		return nil
 	}
+
 	var progress, sent timeline.Proof
 	if rows := l.Rows(n, since, ten.End); len(rows) > 0 {
 		progress = rows[len(rows)-1]
 	}
+
 	isPaused := progress.OK() && progress.Event().State == raftdiag.Snapshot
 	for _, i := range slices.Backward(l.Sends(channel)) {
 		// A transfer that failed while the follower was away counts only if the leader still waits for it.
@@ -227,6 +245,7 @@ func (x transfer) checkSent() *result {
 			sent = p
 		}
 	}
+
 	if !sent.OK() {
 		return x.checkTaken(row, progress)
 	}
@@ -245,6 +264,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 	if !row.OK() || !progress.OK() || progress.Event().Match+1 >= row.Event().First {
 		return nil
 	}
+
 	l, n := row.Lane, x.follower.Node
 	since, _ := check.RespondsSince(x.tenure, n, x.pat)
 	if appends := l.Sends(timeline.Channel{From: l.Node, To: n, Type: raftdiag.MsgApp}); len(appends) > 0 {
@@ -253,6 +273,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 	if progress.Event().Next >= row.Event().First || !x.isOverdue(l.Proof(since)) || progress.Event().State == raftdiag.Replicate {
 		return nil
 	}
+
 	r := x.fail("taken", "snapshot-failed", timeline.Sent, progress, row,
 		"leader %s has compacted entry %d, which node %s needs, and sends no snapshot that covers it", l.Node, progress.Event().Next, n)
 	r.From, r.At, r.Causes[0].Nodes = momentAt(l.Proof(since)), l.Proof(since), formatIDs([]raftdiag.NodeID{l.Node})
@@ -268,6 +289,7 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 	if !received.OK() {
 		return x.judgeLost(sent, progress, isPaused)
 	}
+
 	isAck := func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgAppResp && !e.Reject }
 	response := received.Next(raftdiag.Sent, isAck)
 	accept := received.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isAck(e) && e.Index >= index })
@@ -294,6 +316,7 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 		return x.fail("received", "step-error", timeline.Answered, received, progress,
 			"snapshot %d arrives at node %s, but Raft does not process it", index, f.Node)
 	}
+
 	// etcd's raft ignores a snapshot above the commit index for one reason only.
 	r := x.newMistake("snapshot-lacks-member", "snapshot-failed", []raftdiag.NodeID{leader, f.Node}, received,
 		append(x.cite(received, ""), x.cite(response, "its log is unchanged")...),
@@ -310,11 +333,13 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *resul
 	if since, ok := f.PlaceAt(sent.Time()); !ok || !isCovered || !x.isOverdue(f.Proof(since)) {
 		return nil
 	}
+
 	says, name := "snapshot %d from leader %s does not reach node %s, although heartbeats do", "snapshot-failed"
 	failure := sent.Next(raftdiag.SendFailed, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node })
 	if isPaused && !sent.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node }).OK() {
 		says, name = "snapshot %d from leader %s did not reach node %s, and is not sent again because no failure was reported", "snapshot-pending"
 	}
+
 	report := sent.Next(raftdiag.SnapshotReported, func(e raftdiag.Event) bool { return e.Peer == f.Node })
 	return x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, index, leader, f.Node)
 }

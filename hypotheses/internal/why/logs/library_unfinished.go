@@ -25,6 +25,7 @@ func requireCleanEnd(c *combiner) {
 	if c.t.Life != c.t.Lives-1 || c.in.test == raftdiag.TestPassed || !c.in.isLibraryTrace() {
 		return
 	}
+
 	isVague := func(r *result) bool {
 		return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Followers) == 0
 	}
@@ -34,10 +35,12 @@ func requireCleanEnd(c *combiner) {
 	if r := findLostCommits(c); r != nil {
 		c.add(r)
 	}
+
 	u := replay.FindUnfinished(c.t, c.in.pat)
 	if u == nil {
 		return
 	}
+
 	proof := check.AddQuotes(c.in.cite(u.Since, "pending from here on"), c.in.cite(u.Until, "the log ends here")...)
 	if fault, ok := overdueWork[u.Work]; ok && u.IsOverdue {
 		r := c.in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
@@ -68,10 +71,12 @@ func findLostCommits(c *combiner) *result {
 	if c.previous == nil || c.in.test != raftdiag.NoTest {
 		return nil
 	}
+
 	commit, committed, restart := replay.FindLostCommits(c.previous, c.t)
 	if commit == 0 {
 		return nil
 	}
+
 	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
 	r := c.in.newMistake("state-not-durable", "log-lost", c.t.Nodes, restart, proof,
 		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)

@@ -21,6 +21,7 @@ func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi
 	if len(failures) < in.pat.Rounds {
 		return cause{}, false
 	}
+
 	last := in.sendErrorCause(failures[len(failures)-1], to)
 	// An error that names its message is from this group. One that names only the peer may be from another.
 	for _, p := range slices.Backward(failures[max(0, len(failures)-lookBack):]) {
@@ -69,6 +70,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 	if l.ShowsIn() {
 		return cause{}, false // messages do travel in this program
 	}
+
 	if ready, ok := l.Unlisted(v.From, v.To, in.pat); ok {
 		if l.Shows(raftdiag.Sent) == 0 {
 			in.assume(timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote), ready)
@@ -76,6 +78,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 		return cause{"dropped-before-send", who, fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", l.Node),
 			in.quoteUnlisted(ready)}, true
 	}
+
 	if panics := l.All(raftdiag.Panicked, v.From, v.To); len(panics) >= max(v.Campaigns, in.pat.Rounds) && !l.RestartBetween(v.From, v.To-1) {
 		in.assume(senderPanics, panics[0])
 		return cause{"dropped-before-send", who, fmt.Sprintf("a thread of node %s panics in every campaign", l.Node),

@@ -20,6 +20,7 @@ func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 	if in.isRemoved(n) {
 		return a, false
 	}
+
 	for _, ten := range slices.Backward(in.t.Tenures()) {
 		if ten.Leader == n {
 			continue
@@ -40,6 +41,7 @@ func (in *input) endOfAbsence(a *timeline.Absence) timeline.Proof {
 	if a.Back.OK() {
 		return a.Back
 	}
+
 	for _, ten := range in.t.Tenures() {
 		if ten.Term <= a.Tenure.Term {
 			continue
@@ -61,10 +63,12 @@ func (in *input) findAbsentMember(n raftdiag.NodeID) []*result {
 	if !ok {
 		return nil
 	}
+
 	end, verb := in.endOfAbsence(&a), "does"
 	if end.OK() {
 		verb = "did"
 	}
+
 	summary := fmt.Sprintf("node %s %s not respond to %s from leader %s", n, verb, phrase.CountOf(a.Requests, "request"), a.Tenure.Leader)
 	r := in.newDegraded(a.First, []cause{in.absenceCause(&a)}, summary)
 	r.To = momentAt(end)
@@ -88,9 +92,11 @@ func (in *input) findAbsentMajority() []*result {
 			}
 		}
 	}
+
 	if !lacksQuorum(absent, &voters) || !newest.First.OK() || newest.First.Lane.Commits(newest.First.I) > 0 {
 		return nil
 	}
+
 	r := in.newResult(check.Down, newest.First, newest.Tenure.Term,
 		fmt.Sprintf("no majority responds to leader %s", newest.Tenure.Leader), found...)
 	r.setLeader(newest.Tenure.Leader)
@@ -109,10 +115,12 @@ func (in *input) explainByAbsence(r *result) bool {
 	if !ok || !a.Back.OK() || r.term() != a.Tenure.Term {
 		return false
 	}
+
 	// Only the durations are compared: the clocks of two nodes may differ.
 	if lost := r.LastAt.Lane.StampNear(r.LastAt.I) - r.At.Lane.StampNear(r.At.I); time.Duration(lost) > 2*absenceDuration(&a) {
 		return false
 	}
+
 	r.SetCauses(append(mergeCauses([]cause{in.absenceCause(&a)}), r.Causes...))
 	r.From, r.To = momentAt(a.First), momentAt(a.Back)
 	return true
@@ -131,16 +139,19 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 		return cause{name, []raftdiag.NodeID{n}, fmt.Sprintf(summary, args...),
 			check.AddQuotes(lines, in.quote(a.Back, "node %s responds again", n)...)}
 	}
+
 	if start, ok := in.findRestartDuring(a); ok {
 		if lo, _ := f.Bounds(); f.Count(raftdiag.Stopped, max(lo, start.I-nearFailure), start.I) > 0 {
 			return named("node-restart", in.quote(start, "node %s restarts", n), "node %s shut down cleanly and was restarted", n)
 		}
 		return named("node-down", in.quote(start, "node %s restarts", n), "node %s was down until it was restarted", n)
 	}
+
 	var x timeline.Exchange
 	if f != nil {
 		x = in.t.Exchange(l, f, in.pat)
 	}
+
 	isMost := func(count int) bool { return 2*count >= a.Requests }
 	failure, hasFailed := l.FailuresTo(n, a.First.I, a.End())
 	logShowsRunning := func() bool { return f != nil && (!isMost(x.Lost) || in.t.GoesOn(n, l.Node, in.pat)) }
@@ -170,6 +181,7 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 	case !isMost(x.Unheard):
 		return named("partition", nil, "node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, l.Node)
 	}
+
 	lo, hi := f.Bounds()
 	for _, c := range f.Channels(timeline.Out) {
 		if held := f.HeldBack(c, lo, hi, in.pat); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.pat.Rounds {
@@ -177,6 +189,7 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 				"node %s creates responses but never hands them to the transport", n)
 		}
 	}
+
 	if c, ok := in.repeatedErrorCause(f, l.Node, lo, hi); ok && isMost(len(f.Failures(l.Node, lo, hi))) {
 		return named(c.name, c.evidence, "%s", c.summary)
 	}
@@ -197,6 +210,7 @@ func (in *input) findRestartDuring(a *timeline.Absence) (timeline.Proof, bool) {
 	if f == nil || !in.endOfAbsence(a).OK() {
 		return timeline.Proof{}, false
 	}
+
 	for _, run := range slices.Backward(f.Incarnations[1:]) {
 		pause := time.Duration(f.StampNear(run.Begin) - f.StampNear(run.Begin-1))
 		if run.Opened != "file" && 3*pause >= absenceDuration(a) {
@@ -221,6 +235,7 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 			ends = append(ends, in.quote(silent[n], "the last line from node %s", n)...)
 		}
 	}
+
 	who := generic.SortedKeys(silent)
 	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
 	return cause{"dead-voters", who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.isAllHeuristic()

@@ -19,6 +19,7 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 	if !ok || len(l.Incarnations) > 0 && l.Incarnations[len(l.Incarnations)-1].Begin > p.I {
 		return nil
 	}
+
 	summary := fmt.Sprintf("%s crashed: %s", phrase.NodeID(l.Node), p.Event().Text)
 	role, _ := l.RoleAt(p.I)
 	if exit, _ := l.Exit(); exit != p {
@@ -28,10 +29,12 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 		r.SuspectAny(catalogue.Points, line, "fix the panic first; RUST_BACKTRACE=1 shows its callers")
 		return one(r)
 	}
+
 	who := []raftdiag.NodeID{l.Node}
 	if l.Node == 0 {
 		who = nil // the log does not identify its node
 	}
+
 	line := in.cite(p, "it crashed here")
 	r := in.newResult(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{"node-down", who, summary, line})...)
 	r.SuspectAny(catalogue.Points, line,
@@ -44,10 +47,12 @@ func (in *input) findRestartAfterPanic(l *timeline.Lane) []*result {
 	if len(l.Incarnations) < 2 {
 		return nil
 	}
+
 	p, ok := l.First(raftdiag.Panicked, l.Incarnations[0].Begin, l.Incarnations[len(l.Incarnations)-1].Begin)
 	if !ok {
 		return nil
 	}
+
 	found := []cause{{"node-restart", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s crashed and was restarted", l.Node),
 		in.quote(p, "it crashed here")}}
 	r := in.newDegraded(p, append(found, in.panicCauses(l.Node)...), fmt.Sprintf("node %s panicked and was restarted", l.Node))
@@ -66,9 +71,11 @@ func (in *input) findOverload(l *timeline.Lane) []*result {
 			late = append(late, p)
 		}
 	}
+
 	if len(late) < in.pat.Rounds {
 		return nil
 	}
+
 	first, last := late[0], late[len(late)-1]
 	return one(in.newDegraded(first,
 		[]cause{{"overloaded", []raftdiag.NodeID{l.Node},
@@ -83,18 +90,21 @@ func (in *input) findPause(l *timeline.Lane) []*result {
 	if !ok || l.Event(gap.Last+1).Kind == raftdiag.Stopped { // a node whose next line is its stop has not resumed
 		return nil
 	}
+
 	meanwhile := "a quorum kept working"
 	if role, _ := l.RoleAt(gap.Last + 1); role.Role == raftdiag.Leader {
 		meanwhile = fmt.Sprintf("node %s replaced it as the leader", gap.Witness.Lane.Node)
 	} else if gap.Deposed {
 		meanwhile = fmt.Sprintf("leader %s stepped down during the pause", gap.Witness.Lane.Node)
 	}
+
 	r := in.newDegraded(l.Proof(gap.Last),
 		[]cause{{"process-paused", []raftdiag.NodeID{l.Node},
 			fmt.Sprintf("node %s's log pauses for %s and resumes without a restart, while node %s keeps logging", l.Node,
 				gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
 			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the pause"),
 				in.quote(l.Proof(gap.Last+1), "the first line after the pause")...)}}, fmt.Sprintf("node %s was paused, and %s", l.Node, meanwhile))
+
 	r.To = momentAt(l.Proof(gap.Last + 1))
 	return one(r)
 }
@@ -105,10 +115,12 @@ func (in *input) panicCauses(n raftdiag.NodeID) []cause {
 	if l == nil {
 		return nil
 	}
+
 	p, ok := l.Panic()
 	if !ok {
 		return nil
 	}
+
 	text := strings.ToLower(p.Event().Text)
 	who := []raftdiag.NodeID{n}
 	switch {

@@ -23,10 +23,12 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
 	if l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgSnap) > 0 {
 		return nil
 	}
+
 	own := l.Configs()
 	if len(own) == 0 || !slices.Contains(own[len(own)-1].Event().Config.Voters, n) {
 		return nil
 	}
+
 	for _, ten := range slices.Backward(in.t.Tenures()) {
 		theirs := ten.Lane.Configs()
 		if len(theirs) == 0 || ten.Leader == n ||
@@ -36,11 +38,13 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
 		if slices.Contains(ten.Lane.Peers(), n) || slices.ContainsFunc(theirs, includesNode(n)) {
 			return nil
 		}
+
 		at := own[len(own)-1]
 		found := cause{"not-a-voter", []raftdiag.NodeID{n},
 			fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration does not include that node", ten.Leader, n),
 			check.AddQuotes(in.quote(at, "the configuration according to node %s", n),
 				in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
+
 		return one(in.newDegraded(at, []cause{found},
 			fmt.Sprintf("node %s considers itself a voter, but is not in the leader's configuration", n)))
 	}
@@ -58,14 +62,17 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	if len(tenures) == 0 {
 		return nil
 	}
+
 	ten := tenures[len(tenures)-1]
 	if ten.Leader == n {
 		return nil
 	}
+
 	mayBeRemoved := func() bool { return voters.From != "config" && !ten.StillAddresses(n, in.pat) }
 	if !voters.Has(n) && (voters.From == "config" || mayBeRemoved()) {
 		return nil
 	}
+
 	s, ok := ten.Behind(n, in.pat)
 	if !ok {
 		return nil
@@ -73,6 +80,7 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	if r := in.findAwaitedTransfer(n); r != nil {
 		return one(r)
 	}
+
 	entry := &where.Entry{Timeline: in.t, Patience: in.pat, Stall: &s, Voters: voters, Places: []timeline.Place{in.t.Place(&s, n, in.pat)}}
 	c := &stalledEntry{Entry: entry, in: in, isOfOneVoter: true}
 	p := &c.Places[0]
@@ -82,14 +90,17 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	if p.Marks[p.Stop].Answer != timeline.No {
 		return in.findStuckProgress(&s, n)
 	}
+
 	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
 	if len(found) == 0 && (!ten.Lane.Passed(in.pat, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
 		return nil
 	}
+
 	at := ten.Lane.Proof(s.From)
 	if p.Head.OK() {
 		at = p.Head
 	}
+
 	r := in.newDegraded(at, found, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
 	r.Followers, r.Assumes = []raftdiag.Place{*c.place(p)}, p.Marks[p.Stop].Assumes
 	r.stopMember(p.Stop, ten.Leader)
@@ -104,9 +115,11 @@ func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*resu
 		e := p.Event()
 		return !e.Has(raftdiag.HasMatch) || e.Progress.Match != s.Commit
 	})
+
 	if len(rows) < 2 || !l.Passed(in.pat, manyRounds, rows[0].I, rows[len(rows)-1].I) {
 		return nil
 	}
+
 	last := rows[len(rows)-1]
 	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
 	var found []cause
@@ -134,6 +147,7 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 	if !f.IsRaftlog() && f.Committed() && f.Shows(raftdiag.Sent) == 0 { // it takes part without logging its messages
 		return nil
 	}
+
 	lo, hi := f.Bounds()
 	boot, _ := f.Last(raftdiag.Booted, min(hi, lo+nearFailure))
 	var held []timeline.Proof
@@ -143,30 +157,37 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 		if !l.IsRaftlog() && l.Prints(timeline.Out, raftdiag.MsgApp) == 0 {
 			return nil
 		}
+
 		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
 			c := timeline.Channel{From: l.Node, To: n, Type: mt}
 			unsent := l.HeldBack(c, 0, ten.End, in.pat)
-			if held = append(held, unsent...); len(l.Sends(c)) > 0 && len(unsent) == 0 {
+			held = append(held, unsent...)
+			if len(l.Sends(c)) > 0 && len(unsent) == 0 {
 				return nil
 			}
 		}
+
 		if since, ok := l.PlaceAt(f.StampNear(boot.I)); ok && since < ten.End && ten.RaisedCommit() {
 			since = max(since, ten.Begin)
 			waited += max(l.Rounds(since, ten.End), in.pat.Rounds*(l.Commits(since)-l.Commits(ten.End)))
 		}
 	}
+
 	if waited < 3*manyRounds*in.pat.Rounds {
 		return nil
 	}
+
 	ten := tenures[len(tenures)-1]
 	summary := fmt.Sprintf("node %s has started, but no leader sends it an append or a heartbeat", n)
 	var found []cause
-	if voters := in.t.VotersOf(ten.Lane, ten.End); len(held) > 0 {
+	voters := in.t.VotersOf(ten.Lane, ten.End)
+	if len(held) > 0 {
 		found = []cause{{"dropped-before-send", []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
 		found = []cause{{"not-a-voter", []raftdiag.NodeID{n}, summary,
 			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
 	}
+
 	r := in.newDegraded(boot, found, summary)
 	r.Followers = []raftdiag.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
 		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
@@ -209,6 +230,7 @@ func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
 	if !refused.OK() {
 		return nil
 	}
+
 	l := in.t.Lane(n)
 	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
 	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
@@ -224,10 +246,12 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 	if l == nil {
 		return nil
 	}
+
 	for _, v := range l.Vacancies() {
 		if v.Rounds < manyRounds*in.pat.Rounds || v.Campaigns < manyRounds*in.pat.Rounds {
 			continue
 		}
+
 		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
 		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
 		if len(in.t.Lanes) == 1 || len(in.t.Leaders()) == 0 {
@@ -237,6 +261,7 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 			found = []cause{{"partition", []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
 				in.quote(l.Proof(v.From), "no leader from here on")}}
 		}
+
 		r := in.newDegraded(l.Proof(v.From), found,
 			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns)))
 		if all := l.Vacancies(); !all[len(all)-1].Open && l.Commits(all[len(all)-1].To) > 0 {
@@ -257,12 +282,15 @@ func (in *input) judgeSingleLog(v timeline.Vacancy, found []cause) *result {
 	} else if len(in.t.Lanes) > 1 {
 		logs = "more of the other nodes' logs, or check that those nodes are still running"
 	}
+
 	r := in.newResult(check.Open, at, termAt(at),
 		fmt.Sprintf("node %s had no leader and campaigned %s; the other nodes' logs would show whether they had one",
 			l.Node, phrase.Times(v.Campaigns)), found...)
-	if _, hi := l.Bounds(); !v.Open {
+	_, hi := l.Bounds()
+	if !v.Open {
 		r.To = check.Moment{Time: phrase.Stamp(l.StampNear(v.To)), Line: lineOf(l.Proof(min(v.To, hi-1)))}
 	}
+
 	in.suspect(r, catalogue.NoLeader, "add "+logs, logs)
 	r.Suspects[0].Score = 0.5
 	r.AddSuspect(catalogue.NoDelivery, 0.3)

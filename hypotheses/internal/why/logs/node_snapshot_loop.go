@@ -17,6 +17,7 @@ func (in *input) findSnapshotLoops() (results []*result) {
 				if c.Type != raftdiag.MsgSnap || in.isDown(c.To) {
 					continue
 				}
+
 				sent := findNewerSnapshots(ten, c)
 				repeated := in.findRepeatedSnapshot(ten, c)
 				if n := len(sent); n <= in.pat.Rounds || repeated != nil && countAccepts(ten, c, sent[n-2].I, sent[n-1].I) > in.pat.Rounds {
@@ -27,12 +28,14 @@ func (in *input) findSnapshotLoops() (results []*result) {
 					results = append(results, repeated...)
 					continue
 				}
+
 				first, last := sent[0], sent[len(sent)-1]
 				r := in.newDegraded(first,
 					[]cause{{"snapshot-loop", []raftdiag.NodeID{c.To},
 						fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
 						check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}},
 					fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
+
 				r.Node = c.To
 				results = append(results, r)
 			}
@@ -50,11 +53,13 @@ func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent 
 			accepted = append(accepted, e.Index)
 		}
 	}
+
 	slices.Sort(accepted)
 	accepted = slices.Compact(accepted)
 	if len(accepted) == 0 || accepted[len(accepted)-1] < sent[len(sent)-1].Event().Snapshot {
 		return false
 	}
+
 	futile := 0
 	for k, next := range sent[1:] {
 		if i, ok := slices.BinarySearch(accepted, sent[k].Event().Snapshot); ok && accepted[i+1] >= next.Event().Snapshot {
@@ -72,6 +77,7 @@ func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int
 			return 0
 		}
 	}
+
 	for _, p := range ten.Lane.All(raftdiag.Received, from, to) {
 		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == c.To && !e.Reject {
 			n++
@@ -87,10 +93,12 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 	if appends := l.Sends(timeline.Channel{From: c.From, To: c.To, Type: raftdiag.MsgApp}); len(appends) > 0 {
 		from = max(from, int(appends[len(appends)-1]))
 	}
+
 	accepts := slices.DeleteFunc(l.All(raftdiag.Received, from, ten.End), func(p timeline.Proof) bool {
 		e := p.Event()
 		return e.Type != raftdiag.MsgAppResp || e.From != c.To || e.Reject
 	})
+
 	snapshots := l.Sends(c)
 	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
 		len(accepts) > 3*in.pat.Rounds && last.I > accepts[len(accepts)-2].I {

@@ -23,10 +23,12 @@ func (in *input) findStorageFault(l *timeline.Lane) []*result {
 	if p, ok := l.First(raftdiag.StorageFailed, lo, hi); ok {
 		return in.judgeStorageError(p)
 	}
+
 	slow := generic.Filter(l.All(raftdiag.Slow, lo, hi), func(p timeline.Proof) bool { return where.IsAboutStorage(p.Event().Text) })
 	if len(slow) < in.pat.Rounds {
 		return in.findSlowWrites(l)
 	}
+
 	first, last := slow[0], slow[len(slow)-1]
 	return one(in.newDegraded(first,
 		[]cause{{"slow-disk", []raftdiag.NodeID{l.Node},
@@ -42,6 +44,7 @@ func (in *input) findSlowWrites(l *timeline.Lane) []*result {
 	if n := len(t.Slow); n < 2*in.pat.Rounds || 2*n < t.Writes || n < 4*t.Others {
 		return nil
 	}
+
 	first, last := t.Slow[0], t.Slow[len(t.Slow)-1]
 	return one(in.newDegraded(first,
 		[]cause{{"slow-disk", []raftdiag.NodeID{l.Node},
@@ -64,6 +67,7 @@ func (in *input) judgeStorageError(p timeline.Proof) []*result {
 	if voters := in.allVoters(); after > before || in.canOthersCommit(l.Node, map[raftdiag.NodeID]timeline.Proof{l.Node: p}, &voters) {
 		return one(in.newDegraded(p, found, fmt.Sprintf("node %s's storage failed, and a quorum kept working", l.Node)))
 	}
+
 	role, _ := l.RoleAt(p.I)
 	r := in.newResult(check.Open, p, role.Term, summary, found...)
 	r.SuspectAny(catalogue.Points, in.cite(p, text), "add later logs from all nodes to show whether a majority is still working")

@@ -25,27 +25,33 @@ func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 			byCause[name] = append(byCause[name], p)
 		}
 	}
+
 	for _, name := range generic.SortedKeys(byCause) {
 		list := byCause[name]
 		slices.SortStableFunc(list, func(a, b timeline.Proof) int { return cmp.Compare(a.I, b.I) })
 		first := list[0]
+
 		// A client can retry elsewhere, so neither a single rejection nor a few among many accepted proposals are a fault.
 		if taken := in.countAccepted(l, first, list[len(list)-1]); len(list) < in.pat.Rounds && !in.pat.Complete || taken > len(list) {
 			continue
 		}
+
 		isFollowerRefusal := name == "not-leader" || name == "forwarding-disabled" && l.Shows(raftdiag.State) == 0
 		if isFollowerRefusal && in.isProbing(l, list) {
 			continue
 		}
+
 		role, _ := l.RoleAt(first.I + 1)
 		if name == "transfer-in-progress" && !l.Passed(in.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(in.t.Leaders(),
 			func(c timeline.Claim) bool { return c.Term > role.Term }) {
 			continue // the transfer completed in time
 		}
+
 		r := in.newResult(check.Down, first, role.Term,
 			fmt.Sprintf("node %s rejects proposals (%s): %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
 			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
 				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(list[len(list)-1], "the last rejected proposal")...)})
+
 		r.setLeader(role.Lead)
 		// A client that pauses between its attempts looks like a load balancer. It has no reason to search if the program forwards.
 		if isFollowerRefusal && in.isAskedElsewhere(l, list, 0, retryDelay) && !slices.ContainsFunc(in.t.Lanes, forwardsProposals) {
@@ -72,12 +78,14 @@ func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
 	if isRetried := in.isAskedElsewhere(l, refusals, 0, retryDelay); !isRetried || len(refusals) < manyRounds*in.pat.Rounds {
 		return isRetried // a few refusals have no rate to compare with
 	}
+
 	// Under load, some proposal follows every refusal. A search asks the nodes in a burst, whereas a load balancer spreads its
 	// proposals over the interval. A harness may ask this node last, so the burst can also precede the refusal.
 	var intervals []raftdiag.Stamp
 	for k, p := range refusals[1:] {
 		intervals = append(intervals, l.StampNear(p.I)-l.StampNear(refusals[k].I))
 	}
+
 	slices.Sort(intervals)
 	burst := intervals[len(intervals)/2] / raftdiag.Stamp(4*len(in.t.Lanes))
 	if burst == 0 { // the timestamps are too coarse to tell
@@ -210,6 +218,7 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 		if c.Type != raftdiag.MsgProp || c.To == l.Node {
 			continue
 		}
+
 		var why []cause
 		lost := in.t.LostSends(c)
 		_, hi := l.Bounds()
@@ -223,8 +232,10 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 				why = in.transportCause(c.To, p)
 			}
 		}
+
 		lo, _ := l.Bounds()
 		who, detail, assumes := []raftdiag.NodeID{l.Node, c.To}, "they do not arrive", ""
+
 		// Rows whose heading is missing may be attributed to the wrong group, in which their recipient never led.
 		hasLed := slices.ContainsFunc(in.t.Leaders(), func(claim timeline.Claim) bool { return claim.Leader == c.To })
 		if held := l.HeldBack(c, lo, hi, in.pat); hasLed && len(held) > len(lost) {
@@ -233,9 +244,11 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 		} else if hasLed && len(lost) == 0 {
 			lost = in.findUnreceivedForwards(l, c)
 		}
+
 		if len(lost) < in.pat.Rounds && !(in.pat.Complete && len(lost) > 0) {
 			continue
 		}
+
 		first := cause{"forward-lost", who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", l.Node, c.To, detail),
 			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
 		r := in.newResult(check.Lost, lost[0], termAt(lost[0]),
@@ -257,18 +270,21 @@ func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 	if to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.pat) != timeline.Logged {
 		return nil
 	}
+
 	entries := 0
 	for _, ten := range to.Tenures() {
 		first, _ := to.LastAt(ten.Begin)
 		last, _ := to.LastAt(ten.End)
 		entries += int(last-min(first, last)) - 1 - to.Count(raftdiag.Proposing, ten.Begin, ten.End) // less its empty entry and its own clients'
 	}
+
 	_, hi := l.Bounds()
 	for _, i := range l.Sends(c) {
 		if l.Passed(in.pat, 1, int(i), hi) {
 			lost = append(lost, l.Proof(int(i)))
 		}
 	}
+
 	if 2*entries >= len(lost) || len(lost) == 0 || !in.t.IsHeardAfter(lost[len(lost)-1], c.To) {
 		return nil
 	}
@@ -282,6 +298,7 @@ func (in *input) findUnappendedProposals() []*result {
 	if len(tenures) == 0 {
 		return nil
 	}
+
 	ten := tenures[len(tenures)-1]
 	l := ten.Lane
 	var forwards []timeline.Proof
@@ -295,9 +312,11 @@ func (in *input) findUnappendedProposals() []*result {
 			}
 		}
 	}
+
 	if len(forwards) < manyRounds*in.pat.Rounds || l.Shows(raftdiag.LogRow) == 0 || l.Transferring(ten.End) {
 		return nil
 	}
+
 	first := slices.MinFunc(forwards, func(a, b timeline.Proof) int { return a.I - b.I })
 	before, isKnown := l.LastAt(first.I)
 	after, isEndKnown := l.LastAt(ten.End) // unknown if a restart ends the tenure
@@ -305,6 +324,7 @@ func (in *input) findUnappendedProposals() []*result {
 	if !isKnown || !isEndKnown || after < before || missing < max(in.pat.Rounds, len(forwards)/4) {
 		return nil
 	}
+
 	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
 		l.Node, len(forwards), after-before)
 	r := in.newResult(check.Lost, first, ten.Term, summary,

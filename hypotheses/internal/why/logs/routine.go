@@ -34,6 +34,7 @@ func dropFinalShutdown(c *combiner) {
 	if len(c.results) == 0 {
 		return
 	}
+
 	begins := c.t.ShutdownBegins()
 	c.results = slices.DeleteFunc(c.results, func(r *result) bool {
 		if !r.At.OK() || r.At.Event().Kind == raftdiag.Panicked {

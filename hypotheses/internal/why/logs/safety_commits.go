@@ -17,15 +17,18 @@ func (in *input) findOldTermCommits() (results []*result) {
 		if l == nil || l.Adrift || ten.End-ten.Begin < 2 {
 			continue
 		}
+
 		shown, ok := findFirstCommit(ten)
 		if !ok {
 			continue
 		}
+
 		before, _ := l.CommitAt(shown.I + 1)
 		n := sort.Search(ten.End-shown.I-1, func(i int) bool { now, _ := l.CommitAt(shown.I + i + 2); return now > before })
 		if n == ten.End-shown.I-1 {
 			continue
 		}
+
 		rise := l.Proof(shown.I + 1 + n)
 		now, _ := l.CommitAt(rise.I + 1)
 		if old, ok := findOlderUpTo(ten, now, rise.I); ok && isAcceptedBetween(l, shown.I, rise.I, 0) {
@@ -63,6 +66,7 @@ func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timelin
 		if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgApp {
 			continue
 		}
+
 		for _, i := range l.Sends(c) {
 			if int(i) >= end {
 				break
@@ -105,24 +109,29 @@ func (in *input) findCommittedConflicts() (results []*result) {
 		term raftdiag.Term
 		at   timeline.Proof
 	}
+
 	if !in.hasSeveralCommittedTerms() {
 		return results
 	}
+
 	first := map[raftdiag.Index]seen{}
 	for _, l := range in.t.Lanes {
 		if l.Adrift {
 			continue
 		}
+
 		for p := range l.CommittedEntries() {
 			index, term, ok := p.Entry()
 			if !ok || term == 0 {
 				continue
 			}
+
 			was, ok := first[index]
 			if !ok {
 				first[index] = seen{term, p}
 				continue
 			}
+
 			if was.term != term {
 				results = in.addViolation(results, in.newViolation("committed-conflict", true, []raftdiag.NodeID{was.at.Lane.Node, l.Node}, p, term,
 					check.AddQuotes(in.quote(was.at, "committed in term %d", was.term), in.quote(p, "committed in term %d", term)...),
@@ -155,6 +164,7 @@ func (in *input) findCommittedTruncation(l *timeline.Lane) []*result {
 	if !statesLogEnd(l) || l.Adrift {
 		return nil
 	}
+
 	for _, inc := range l.Incarnations {
 		var before logEnd
 		for _, p := range l.All(raftdiag.Appended, inc.Begin, inc.End) {
@@ -183,12 +193,14 @@ func (in *input) quoteCommitted(truncation timeline.Proof, index raftdiag.Index)
 	if commit := l.CommitBetween(incarnationAt(truncation).Begin, truncation.I, index); commit.OK() {
 		return in.quote(commit, "it had committed entry %d", index)
 	}
+
 	term := termAt(truncation)
 	ack := findLastBefore(truncation, timeline.Out, isAppendResponse,
 		func(e *raftdiag.Event) bool { return isAccept(e) && e.Term == term && e.Index >= index })
 	if !ack.OK() || l.Prints(timeline.In, raftdiag.MsgApp) == 0 {
 		return nil
 	}
+
 	for _, ten := range in.t.Tenures() {
 		if ten.Term != term || ten.Leader != ack.Event().To || ten.Lane == nil || ten.Lane.Adrift {
 			continue

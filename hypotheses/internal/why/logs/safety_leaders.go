@@ -39,6 +39,7 @@ func (in *input) findLeaderPairs() (pairs []leaderPair) {
 			}
 		}
 	}
+
 	if len(pairs) > 0 && in.allowsSharedTerms() {
 		return nil
 	}
@@ -70,6 +71,7 @@ func (in *input) findOneNodeGroups() []*result {
 			alone[p.a.Leader], alone[p.b.Leader] = p.a.Lane.Proof(p.a.Begin), p.b.Lane.Proof(p.b.Begin)
 		}
 	}
+
 	for _, l := range in.t.Lanes {
 		configs := l.Configs()
 		n := len(configs)
@@ -79,18 +81,22 @@ func (in *input) findOneNodeGroups() []*result {
 			alone[l.Node] = configs[n-1]
 		}
 	}
+
 	assumes := ""
 	if len(alone) == 0 {
 		alone, assumes = in.findLoneProposers(), timeline.AssumesMessage(timeline.Out, raftdiag.MsgApp)
 	}
+
 	who := generic.SortedKeys(alone)
 	if len(who) < 2 || in.areSeparateClusters(who) {
 		return nil
 	}
+
 	var lines []raftdiag.Quote
 	for _, n := range who {
 		lines = check.AddQuotes(lines, in.quote(alone[n], "node %s leads alone", n)...)
 	}
+
 	at := alone[who[0]]
 	says := fmt.Sprintf("%s each lead without knowing of the others: every node formed its own cluster", phrase.NodeIDs(who))
 	r := in.newResult(check.Down, at, termAt(at), says,
@@ -107,16 +113,20 @@ func (in *input) findLoneProposers() map[raftdiag.NodeID]timeline.Proof {
 		if !in.pat.InfersTypes || !l.BeginsWithBoot() || l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 {
 			return nil
 		}
+
 		lo, hi := l.Bounds()
 		p, ok := l.First(raftdiag.Proposed, lo, hi)
 		if !ok || p.Event().Index == 0 || p.Event().Term == 0 {
 			continue
 		}
+
 		term := p.Event().Term
 		if byTerm[term] == nil {
 			byTerm[term] = map[raftdiag.NodeID]timeline.Proof{}
 		}
-		if byTerm[term][l.Node] = p; len(byTerm[term]) > len(byTerm[most]) {
+
+		byTerm[term][l.Node] = p
+		if len(byTerm[term]) > len(byTerm[most]) {
 			most = term
 		}
 	}
@@ -151,28 +161,33 @@ func (in *input) findTwoLeadersHeard() (results []*result) {
 			leader raftdiag.NodeID
 			at     timeline.Proof
 		}
+
 		claims := func(c timeline.Channel) bool { return isFromLeader(c) && c.To == l.Node && c.From != 0 }
 		channels := l.Channels(timeline.In)
 		one := slices.IndexFunc(channels, claims)
 		if one < 0 || !slices.ContainsFunc(channels, func(c timeline.Channel) bool { return claims(c) && c.From != channels[one].From }) {
 			continue // fast path: at most one leader
 		}
+
 		first := map[raftdiag.Term]claim{}
 		for _, c := range channels {
 			if !claims(c) {
 				continue
 			}
+
 			for _, i := range l.Receives(c) {
 				p := l.Proof(int(i))
 				term, ok := p.Term()
 				if !ok || term == 0 {
 					continue
 				}
+
 				was, seen := first[term]
 				if !seen {
 					first[term] = claim{c.From, p}
 					continue
 				}
+
 				if was.leader != c.From && !in.allowsSharedTerms() {
 					results = in.addViolation(results,
 						in.newViolation("two-leaders", true, []raftdiag.NodeID{min(was.leader, c.From), max(was.leader, c.From)}, p, term,

@@ -51,6 +51,7 @@ func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
 	if !l.HasOldAnswer(rowsAfterResponse) {
 		return results
 	}
+
 	lo, hi := l.Bounds()
 	last := map[raftdiag.NodeID]raftdiag.Index{}
 	for _, p := range l.All(raftdiag.ProgressRow, lo, hi) {
@@ -58,11 +59,13 @@ func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
 		if !e.Has(raftdiag.HasMatch) || e.Peer == l.Node {
 			continue
 		}
+
 		before, known := last[e.Peer]
 		last[e.Peer] = e.Match
 		if !known || e.Match <= before {
 			continue
 		}
+
 		answer, ok := in.findStaleResponse(l, p)
 		if !ok {
 			continue
@@ -70,6 +73,7 @@ func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
 		if a := answer.Event(); a.Reject || !a.Has(raftdiag.HasIndex) || a.Index != e.Match {
 			continue
 		}
+
 		role, _ := l.RoleAt(p.I + 1)
 		results = in.addViolation(results, in.newViolation("stale-match", false, []raftdiag.NodeID{l.Node}, p, role.Term,
 			check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
@@ -95,6 +99,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
 				of = append(of, peer)
 			}
 		}
+
 		if at.OK() {
 			e := at.Event()
 			results = in.addViolation(results, in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,

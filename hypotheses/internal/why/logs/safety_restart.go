@@ -14,20 +14,24 @@ func (in *input) findForgottenVote(l *timeline.Lane) []*result {
 	if len(l.Incarnations) < 2 || l.Adrift {
 		return nil
 	}
+
 	grants := listGrants(l)
 	for _, inc := range l.Incarnations[1:] {
 		start, ok := findStart(l, inc)
 		if !ok {
 			continue
 		}
+
 		s := start.Event()
 		if !s.Has(raftdiag.HasVote) || s.Vote != 0 {
 			continue
 		}
+
 		k := slices.IndexFunc(grants, func(p timeline.Proof) bool { term, _ := p.Term(); return p.I < inc.Begin && term == s.Term })
 		if k < 0 || !in.t.HasLeft(grants[k]) {
 			continue
 		}
+
 		to := grants[k].Event().To
 		return one(in.newViolation("vote-forgotten", true, []raftdiag.NodeID{l.Node}, start, s.Term,
 			check.AddQuotes(in.quote(grants[k], "a vote for node %s in term %d", to, s.Term), in.quote(start, "it restarts without a vote")...),
@@ -42,6 +46,7 @@ func (in *input) findForgottenTerm(l *timeline.Lane) []*result {
 	if len(l.Incarnations) < 2 || l.Adrift {
 		return nil
 	}
+
 	var promise timeline.Proof
 	var promised raftdiag.Term
 	sent := listSent(l, raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgAppResp)
@@ -52,6 +57,7 @@ func (in *input) findForgottenTerm(l *timeline.Lane) []*result {
 		if inc.Opened == "file" { // its order relative to the other runs is unknown
 			promised = 0
 		}
+
 		if start, ok := findStart(l, inc); ok && len(own) > 0 {
 			if term, _ := own[0].Term(); term < promised && start.Event().Term <= term {
 				lines := slices.Concat(in.quote(promise, "it responds in term %d", promised), in.quote(start, "it restarts"),
@@ -60,6 +66,7 @@ func (in *input) findForgottenTerm(l *timeline.Lane) []*result {
 					"node %s forgot its term across a restart: it was in term %d before and in term %d after it", l.Node, promised, term))
 			}
 		}
+
 		for _, p := range own {
 			if term, _ := p.Term(); term > promised {
 				if e := p.Event(); e.Type != raftdiag.MsgVote && !e.Reject && in.t.HasLeft(p) {
@@ -95,11 +102,13 @@ func (in *input) findLosses(l *timeline.Lane) (results []*result) {
 				"node %s's log ends at %d, but the cluster committed up to %d: %d entries are missing", l.Node, e.Last, e.Commit, e.Commit-e.Last))
 		}
 	}
+
 	if ack, row, index, last, ok := in.t.LostAfterRestart(l); ok {
 		results = in.addViolation(results, in.newViolation("log-lost", false, who, row, 0,
 			check.AddQuotes(in.quote(ack, "it acknowledged entry %d", index), in.quote(row, "after a restart its log ends at %d", last)...),
 			"node %s acknowledged entry %d, but after a restart its log ends at %d", l.Node, index, last))
 	}
+
 	if vote, row, was, now, ok := in.t.TermLostAfterRestart(l); ok {
 		results = in.addViolation(results, in.newViolation("term-regressed", true, who, row, now,
 			check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...),
@@ -115,10 +124,13 @@ func (in *input) findLostHardState(l *timeline.Lane) []*result {
 	if !ok {
 		return nil
 	}
+
 	_, last, _ := l.LastRow(row.I, row.I+16)
-	if last = max(last, row.Event().Last); last <= 1 {
+	last = max(last, row.Event().Last)
+	if last <= 1 {
 		return nil
 	}
+
 	found := cause{"hardstate-unpersisted", []raftdiag.NodeID{l.Node},
 		fmt.Sprintf(in.word("node %s restarts with its log up to %d, but in term %d instead of %d: its {HardState} was not persisted"),
 			l.Node, last, now, was),

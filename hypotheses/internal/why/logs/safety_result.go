@@ -48,6 +48,7 @@ func (in *input) followBlockedEntry(state *result) *result {
 	if !at.OK() {
 		return nil
 	}
+
 	for _, ten := range at.Lane.Tenures() {
 		if at.I < ten.Begin || at.I >= ten.End {
 			continue
@@ -71,8 +72,10 @@ func (in *input) confirmState(state *result, h *catalogue.Hypothesis) *result {
 		if now, _ := l.CommitAt(hi); now <= then {
 			r.State = check.Down
 		}
+
 		if role, ok := l.RoleAt(at.I + 1); ok {
-			if r.setLeader(role.Lead); role.Role == raftdiag.Leader {
+			r.setLeader(role.Lead)
+			if role.Role == raftdiag.Leader {
 				r.Leader = new(l.Node.String())
 			}
 			if r.Term == nil && role.Term > 0 {
@@ -80,6 +83,7 @@ func (in *input) confirmState(state *result, h *catalogue.Hypothesis) *result {
 			}
 		}
 	}
+
 	r.SetCauses([]raftdiag.Cause{state.asCause()})
 	r.ruleOutOthers(h)
 	r.Confirm(h, state.Violation.Evidence)

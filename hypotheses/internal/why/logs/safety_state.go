@@ -22,6 +22,7 @@ func (in *input) findRegressions(l *timeline.Lane) (results []*result) {
 		staysLeader := role.Role == raftdiag.Leader && before.Role == raftdiag.Leader
 		isSameTerm := role.Term == before.Term && role.Term > 0
 		isSameLeadership := staysLeader && isSameTerm
+
 		switch {
 		case f.What == "last" && isSameLeadership && !l.RestartBetween(f.Before, f.At):
 			results = in.addViolation(results, in.newViolation("log-regressed", false, who, l.Proof(f.At), role.Term, ev,
@@ -68,6 +69,7 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
 					"node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last))
 		}
 	}
+
 	for _, ten := range l.Tenures() {
 		if row, match, ok := in.t.BelowMatch(ten); ok {
 			e, m := row.Event(), match.Event()
@@ -91,6 +93,7 @@ func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
 		if !c.Type.IsNetwork() {
 			continue
 		}
+
 		p := l.Proof(int(l.Receives(c)[0]))
 		switch {
 		case c.From == l.Node && c.To != l.Node && !l.EverLed() && !isLoopedBack(l, c):
@@ -118,11 +121,13 @@ func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
 	if l.Shows(raftdiag.Booted) > 2 {
 		return false // several processes share the stream; one start has at most a line of the program and one of its library
 	}
+
 	receipts := l.Receives(c)
 	source := l.Position(int(receipts[0])).Source
 	if slices.ContainsFunc(l.Sends(c), func(i int32) bool { return l.Position(int(i)).Source != source }) {
 		return false // another log has the same sender, and the pre-votes of two processes are identical
 	}
+
 	return !slices.ContainsFunc(receipts[:min(len(receipts), lookBack)], func(i int32) bool {
 		received := l.Event(int(i))
 		isOwn := func(e *raftdiag.Event) bool {
@@ -139,16 +144,19 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 	if !ok {
 		return results
 	}
+
 	a, r := ack.Event(), reject.Event()
 	diedBeforeSend := a.Kind == raftdiag.Sent && l.RestartBetween(ack.I, reject.I) && !in.t.HasLeft(ack)
 	if diedBeforeSend || r.Hint == 0 && in.t.WasRemovedAfter(ack) {
 		return results
 	}
+
 	commit, _ := l.CommitAt(reject.I)
 	mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit
 	if mayBeCompacted && !l.RestartBetween(ack.I, reject.I) {
 		return results // a follower may reject an append below its snapshot
 	}
+
 	results = in.addViolation(results, in.newViolation("log-lost", false, []raftdiag.NodeID{a.From}, reject, a.Term,
 		check.AddQuotes(in.quote(ack, "node %s has entries up to %d", a.From, a.Index),
 			in.quote(reject, "in the same term it rejects entry %d", r.Index)...),
@@ -162,6 +170,7 @@ func (in *input) findAppliedOutOfOrder(l *timeline.Lane) (results []*result) {
 	if !in.isAllHeuristic() {
 		return nil
 	}
+
 	const gap = 3 // a smaller skip may be two threads logging out of order
 	lo, hi := l.Bounds()
 	var before, ahead timeline.Proof
@@ -182,6 +191,7 @@ func (in *input) findAppliedOutOfOrder(l *timeline.Lane) (results []*result) {
 			default:
 				single = 0
 			}
+
 			if ahead.OK() && e.Index > last && e.Index < ahead.Event().Index {
 				a := ahead.Event()
 				results = in.addViolation(results, in.newViolation("applied-out-of-order", true, []raftdiag.NodeID{l.Node}, ahead, 0,
@@ -205,20 +215,24 @@ func (in *input) findReportedViolations(l *timeline.Lane) (results []*result) {
 		if !ok {
 			continue
 		}
+
 		nodes := []raftdiag.NodeID{l.Node}
 		if e.Has(raftdiag.HasPeer) {
 			nodes = append(nodes, e.Peer)
 		}
+
 		about := " of " + phrase.NodeIDs(nodes)
 		if e.Has(raftdiag.InferredNode) {
 			nodes, about = nil, ""
 		}
+
 		switch {
 		case e.Has(raftdiag.HasIndex):
 			about += fmt.Sprintf(" at entry %d", e.Index)
 		case e.Has(raftdiag.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}
+
 		r := in.newViolation(e.Text, causes.Has(e.Text, causes.BreaksSafety), nodes, p, e.Term,
 			in.cite(p, "the program's own check"), "the program's own check reports a violation%s: %s", about, doc.Title)
 		r.Violation.SelfReported = true

@@ -27,16 +27,19 @@ func (in *input) findStaleLogVotes(l *timeline.Lane) []*result {
 	if l.Adrift {
 		return nil
 	}
+
 	for _, grant := range listGrants(l) {
 		g := grant.Event()
 		request, ok := findVoteRequest(grant)
 		if !ok {
 			continue
 		}
+
 		theirs, ok := in.findCandidateEnd(request, g.To)
 		if !ok {
 			continue
 		}
+
 		own, ok := findStoredEnd(request, grant)
 		says := fmt.Sprintf("its log ends at index %d of term %d", own.index, own.term)
 		if !ok {
@@ -46,12 +49,14 @@ func (in *input) findStaleLogVotes(l *timeline.Lane) []*result {
 		if !ok || !theirs.isBehind(own) || in.mayHold(g.To, g.Term, theirs, own) {
 			continue
 		}
+
 		lines := slices.Concat(in.cite(own.at, says), in.quote(request, "the candidate's log ends at index %d", theirs.index),
 			in.quote(grant, "it grants the vote"))
 		ends := fmt.Sprintf("index %d", theirs.index)
 		if r := request.Event(); r.LogTerm > 0 {
 			ends += fmt.Sprintf(" of term %d", r.LogTerm)
 		}
+
 		return one(in.newViolation("stale-log-vote", true, []raftdiag.NodeID{l.Node}, grant, g.Term, check.AddQuotes(nil, lines...),
 			"node %s had index %d of term %d, and in term %d voted for node %s, whose log ends at %s",
 			l.Node, own.index, own.term, g.Term, g.To, ends))
@@ -108,6 +113,7 @@ func (in *input) findCampaign(candidate raftdiag.NodeID, term raftdiag.Term) (ti
 			}
 		}
 	}
+
 	p, ok := in.campaigns[campaign{candidate, term}]
 	return p, ok && !p.Lane.Adrift
 }
@@ -120,10 +126,12 @@ func (in *input) findCandidateEnd(request timeline.Proof, candidate raftdiag.Nod
 	if r.LogTerm > 0 && r.Index > 0 {
 		return end, true
 	}
+
 	asks, ok := in.findCampaign(candidate, r.Term)
 	if !ok {
 		return end, false
 	}
+
 	l := asks.Lane
 	if r.Index == 0 { // an empty log, or a field that the program does not fill in
 		last, _ := l.LastAt(asks.I)
@@ -132,6 +140,7 @@ func (in *input) findCandidateEnd(request timeline.Proof, candidate raftdiag.Nod
 	if p := findLastBefore(asks, timeline.Out, isAppendResponse, isAccept); p.OK() {
 		end.term, _ = p.Term()
 	}
+
 	for _, ten := range l.Tenures() {
 		if ten.Term < r.Term {
 			end.term = max(end.term, ten.Term)
@@ -174,6 +183,7 @@ func findStoredEnd(request, grant timeline.Proof) (least logEnd, ok bool) {
 	if !ok || !statesLogEnd(l) || before.I < incarnationAt(grant).Begin {
 		return least, false
 	}
+
 	for i, p := range l.All(raftdiag.Appended, before.I, grant.I) {
 		e := p.Event()
 		if !e.Has(raftdiag.HasLast | raftdiag.HasTerm) {
@@ -194,10 +204,12 @@ func (in *input) findAcknowledgedEnd(grant timeline.Proof, above raftdiag.Index)
 	if !ack.OK() || grant.Lane.Shows(raftdiag.Ready) > 0 {
 		return logEnd{}, false
 	}
+
 	a := ack.Event()
 	if term, _ := grant.Term(); a.Term >= term || a.Index <= above || hasAppendAbove(grant, a.Term) {
 		return logEnd{}, false
 	}
+
 	for _, ten := range in.t.Tenures() {
 		if ten.Term == a.Term && ten.Leader == a.To {
 			own := in.t.OwnTerm(ten)
@@ -212,25 +224,30 @@ func (in *input) findDoubleVotes() (results []*result) {
 	if in.allowsSharedTerms() {
 		return nil
 	}
+
 	type key struct {
 		voter raftdiag.NodeID
 		term  raftdiag.Term
 	}
+
 	granted := map[key]timeline.Proof{}
 	for _, l := range in.t.Lanes {
 		if l.Adrift {
 			continue
 		}
+
 		for _, d := range []timeline.Direction{timeline.Out, timeline.In} {
 			for _, c := range l.Channels(d) {
 				isUnattributed := d == timeline.Out && (c.From != l.Node || c.To == 0)
 				if c.Type != raftdiag.MsgVoteResp || c.From == 0 || isUnattributed {
 					continue
 				}
+
 				positions := l.Sends(c)
 				if d == timeline.In {
 					positions = l.Receives(c)
 				}
+
 				for _, i := range positions {
 					p := l.Proof(int(i))
 					e := p.Event()
@@ -240,12 +257,14 @@ func (in *input) findDoubleVotes() (results []*result) {
 					if d == timeline.Out && isLostInCrash(in.t, p) || mayAnswerLaterTerm(p) {
 						continue
 					}
+
 					k := key{c.From, e.Term}
 					was, ok := granted[k]
 					if !ok {
 						granted[k] = p
 						continue
 					}
+
 					to := cmp.Or(was.Event().To, was.Lane.Node)
 					if to != cmp.Or(c.To, l.Node) {
 						if again, ok := in.findRestartBetween(c.From, was, p); ok {
@@ -275,6 +294,7 @@ func (in *input) findRestartBetween(n raftdiag.NodeID, a, b timeline.Proof) (tim
 	if l == nil {
 		return timeline.Proof{}, false
 	}
+
 	for _, inc := range l.Incarnations[min(1, len(l.Incarnations)):] {
 		start := l.Proof(inc.Begin)
 		if a.Lane == l && b.Lane == l {
@@ -297,6 +317,7 @@ func (in *input) findVoteAfterOwn(l *timeline.Lane) []*result {
 	if l.Adrift || l.Shows(raftdiag.HardStateSaved) == 0 || l.Node == 0 || in.allowsSharedTerms() {
 		return nil
 	}
+
 	for _, grant := range listGrants(l) {
 		g, begin := grant.Event(), incarnationAt(grant).Begin
 		for _, p := range l.All(raftdiag.HardStateSaved, max(begin, grant.I-lookBack), grant.I) {

@@ -15,6 +15,7 @@ func listSent(l *timeline.Lane, types ...raftdiag.MessageType) []timeline.Proof 
 			positions = append(positions, l.Sends(c)...)
 		}
 	}
+
 	slices.Sort(positions)
 	var sent []timeline.Proof
 	for _, i := range positions {
@@ -38,10 +39,12 @@ func findLastBefore(p timeline.Proof, d timeline.Direction, isOf func(timeline.C
 		if !isOf(c) {
 			continue
 		}
+
 		positions := l.Sends(c)
 		if d == timeline.In {
 			positions = l.Receives(c)
 		}
+
 		n, _ := slices.BinarySearch(positions, int32(p.I))
 		for _, i := range slices.Backward(positions[max(0, n-lookBack):n]) {
 			if int(i) < begin || last.OK() && int(i) < last.I {

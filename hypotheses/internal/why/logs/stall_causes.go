@@ -44,6 +44,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 			out = append(out, gateCauses(catalogue.PointAt(g), c, at)...)
 		}
 	}
+
 	for i := range c.Places {
 		p := &c.Places[i]
 		if p.Asleep.OK() {
@@ -52,9 +53,11 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the pause"),
 					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the pause")...)})
 		}
+
 		if !p.Quiet.OK() || p.Down.OK() {
 			continue
 		}
+
 		who, ev := []raftdiag.NodeID{p.Node}, c.in.quote(p.Quiet, "the last line from node %s", p.Node)
 		out = append(out, cause{"process-paused", who,
 			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
@@ -62,6 +65,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 			cause{"node-down", who,
 				fmt.Sprintf("node %s's log ends abruptly: the process may have exited, unless the log is truncated", p.Node), ev})
 	}
+
 	for _, p := range c.DownVoters() {
 		out = append(out, cause{"node-down", []raftdiag.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
 	}
@@ -84,16 +88,19 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 		if p.Lane == nil || p.Stop == timeline.Committed {
 			continue
 		}
+
 		lo, hi := p.Lane.Bounds()
 		if p.Lane == c.Stall.Tenure.Lane {
 			lo, hi = c.Stall.From, c.Stall.To
 		}
+
 		hasDiskCause := has("slow-disk") || has("disk-full")
 		if q, ok := p.Lane.Last(raftdiag.StorageFailed, hi); ok && q.I >= lo && !hasDiskCause {
 			name := storageCause(q.Event().Text)
 			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text),
 				c.in.cite(q, q.Event().Text)})
 		}
+
 		if q, ok := p.Lane.Last(raftdiag.Slow, hi); ok && q.I >= lo && !has("slow-disk") {
 			if where.IsAboutStorage(q.Event().Text) {
 				found = append(found, cause{"slow-disk", who, fmt.Sprintf("node %s reports: %s took %s", p.Node, q.Event().Text, q.Event().Duration),

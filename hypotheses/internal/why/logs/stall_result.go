@@ -20,12 +20,14 @@ func (c *stalledEntry) newResult() *result {
 	at, end := s.Receipt, s.CommitHeard
 	if l := ten.Lane; l != nil {
 		at, end = l.Proof(s.From), timeline.Proof{}
-		if _, hi := l.Bounds(); !s.Open {
+		_, hi := l.Bounds()
+		if !s.Open {
 			end = l.Proof(s.To)
 		} else if ten.End < hi {
 			end = l.Proof(ten.End)
 		}
 	}
+
 	state := check.Down
 	if !s.Open {
 		state = check.Delayed
@@ -36,6 +38,7 @@ func (c *stalledEntry) newResult() *result {
 	} else if by := c.in.t.CommitUnderLaterLeader(s); by.OK() {
 		end = by
 	}
+
 	r := c.in.newResult(state, at, 0, "")
 	r.To, r.Stall, r.IsStuck = momentAt(end), s, s.Open
 	r.Leader, r.Term, r.Index = new(ten.Leader.String()), new(uint64(ten.Term)), new(uint64(s.Index))
@@ -59,10 +62,12 @@ func (c *stalledEntry) explain(r *result, ruling where.Ruling) {
 	case c.later.OK():
 		still = fmt.Sprintf("commits only under a later leader, node %s", c.later.Lane.Node)
 	}
+
 	clock := ""
 	if c.Stall.ByClock {
 		clock = " (based on timestamps alone: the log shows no heartbeat rounds)"
 	}
+
 	if ruling.Point != nil {
 		found := gateCauses(ruling.Point, c, ruling.Because)
 		if len(found) > 0 || ruling.Point != catalogue.NoCommitAdvance { // if a majority has the entry, other nodes' faults are no cause
@@ -83,6 +88,7 @@ func (c *stalledEntry) explain(r *result, ruling where.Ruling) {
 		c.suggestUnsentResponses(r)
 		r.Ask(c.ask(ruling))
 	}
+
 	for _, h := range catalogue.Points {
 		switch h {
 		case ruling.Point:
@@ -106,15 +112,18 @@ func (c *stalledEntry) quoteProof(r *result, ruling where.Ruling) (proof []raftd
 	for _, cause := range r.Causes {
 		proof = check.AddQuotes(proof, cause.Evidence...)
 	}
+
 	for _, p := range ruling.Because {
 		proof = check.AddQuotes(proof, c.place(p).Evidence...)
 	}
+
 	if ruling.Point == catalogue.NoCommitAdvance {
 		for i := range c.Places {
 			proof = check.AddQuotes(proof, c.place(&c.Places[i]).Evidence...)
 		}
 		proof = check.AddQuotes(proof, c.quoteCommit()...)
 	}
+
 	if len(proof) == 0 { // the evidence is the absence of a line
 		return c.in.quote(r.At, "the incident starts here")
 	}
@@ -232,9 +241,11 @@ func (c *stalledEntry) passedWhy(g timeline.Gate) string {
 			who = append(who, p.Node)
 		}
 	}
+
 	if len(who) == 0 {
 		return "the entry reached a later stage"
 	}
+
 	text := map[timeline.Gate]string{
 		timeline.Sent:     "the append was sent to %s",
 		timeline.Received: "%s received the append",
@@ -242,6 +253,7 @@ func (c *stalledEntry) passedWhy(g timeline.Gate) string {
 		timeline.Heard:    "the leader received the responses from %s",
 		timeline.Matched:  "%s acknowledged the entry",
 	}[g]
+
 	if text == "" {
 		text = "%s passed stage " + g.String()
 	}
@@ -268,6 +280,7 @@ func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
 		if p.Leader {
 			continue
 		}
+
 		var open []timeline.Gate
 		for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
 			switch c.Answer(p, g) {
@@ -281,21 +294,25 @@ func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
 				g = timeline.NumGates
 			}
 		}
+
 		for _, g := range open {
 			score[catalogue.PointAt(g)] += 1 / float64(len(open))
 			total += 1 / float64(len(open))
 		}
 	}
+
 	if r.To == timeline.Committed {
 		score[catalogue.NoCommitAdvance] += 0.5
 		total += 0.5
 	}
+
 	out := []raftdiag.Suspect{}
 	for _, h := range catalogue.Points {
 		if s := score[h]; s > 0 {
 			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(int(100*s/total+0.5)) / 100})
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int { return cmp.Compare(b.Score, a.Score) })
 	return out
 }
@@ -313,6 +330,7 @@ func (c *stalledEntry) ask(r where.Ruling) string {
 			}
 		}
 	}
+
 	if len(missing) == 0 {
 		return c.in.word("log the voters ({ConfState}) and the leader's Progress rows; see raftdiag explain logging")
 	}

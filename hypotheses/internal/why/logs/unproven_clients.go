@@ -16,6 +16,7 @@ func (in *input) findUnservedClients() []*result {
 	if !in.isSparse() {
 		return nil
 	}
+
 	var first, last timeline.Proof // on the node with the most failed requests
 	n, all := 0, 0
 	for _, l := range in.t.Lanes {
@@ -25,10 +26,12 @@ func (in *input) findUnservedClients() []*result {
 		}
 		all += own
 	}
+
 	areTooFew := n < in.pat.Rounds || all < manyRounds*in.pat.Rounds
 	if areTooFew || in.pat.InfersTypes && in.isServedAfter(first, last) {
 		return nil
 	}
+
 	l := first.Lane
 	role, _ := l.RoleAt(last.I + 1)
 	summary := fmt.Sprintf("client requests to %s are rejected or time out (%s); these logs do not show why",
@@ -38,12 +41,14 @@ func (in *input) findUnservedClients() []*result {
 	if l.Shows(raftdiag.State) > 0 {
 		ask = "log each proposal with its index when it is created, forwarded and appended, and log the reply to the client"
 	}
+
 	if isCampaigning(role) && !hearsLeader(l, int(role.At), last.I) {
 		summary = fmt.Sprintf("%s campaigns without finding a leader, and client requests to it are rejected or time out (%s)",
 			phrase.NodeID(l.Node), phrase.Times(n))
 		ask, open = "add the logs of all nodes, including vote requests and responses",
 			[]*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
 	}
+
 	r := in.newResult(check.Down, first, role.Term, summary)
 	r.SuspectAny(open, append(in.quote(first, "the first failed client request"), in.quote(last, "the last failed client request")...), ask)
 	return one(r)
@@ -86,6 +91,7 @@ func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n 
 			last = p
 		}
 	}
+
 	if n > 0 && in.countAccepted(l, first, last) > n {
 		return first, last, 0
 	}

@@ -22,11 +22,13 @@ func (in *input) isProbingMajority() bool {
 	if len(tenures) == 0 || tenures[len(tenures)-1].Lane == nil {
 		return false
 	}
+
 	ten := tenures[len(tenures)-1]
 	lo, hi := ten.Lane.Bounds()
 	if ten.Lane.Rounds(lo, hi) >= in.pat.Rounds {
 		return false
 	}
+
 	voters := in.allVoters()
 	follow := map[raftdiag.NodeID]bool{}
 	for _, n := range voters.All() {
@@ -49,14 +51,17 @@ func (in *input) findEarlyStall() []*result {
 	if in.hasCommit() && !in.isProbingMajority() && in.test != raftdiag.TestFailed {
 		return nil
 	}
+
 	stall, ok := tenures[len(tenures)-1].Waiting()
 	if !ok {
 		return nil
 	}
+
 	isStillInFlight := stall.Tenure.Lane.BeginsWithBoot() && stall.Rounds < in.pat.Rounds-1 && in.pat.InfersTypes
 	if isStillInFlight && !in.isProbingMajority() {
 		return nil // normal at the end of a log that begins at boot
 	}
+
 	r, ruling, lines := in.followEntry(&stall)
 	r.IsTentative = len(r.Causes) == 0 && !in.isProbingMajority()
 	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
@@ -65,6 +70,7 @@ func (in *input) findEarlyStall() []*result {
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
 		ask += "; add the log of " + phrase.NodeIDs(missing)
 	}
+
 	r.Ask(ask)
 	if h := ruling.Point; h != nil {
 		r.Suspect(h, lines, ask, "more of the log")
@@ -78,6 +84,7 @@ func (in *input) findUncommitted() []*result {
 	if !in.hasRoutineLines() {
 		return nil
 	}
+
 	committed := in.hasCommit()
 	for _, l := range in.t.Lanes {
 		if !committed {
@@ -99,6 +106,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 	if in.isAllHeuristic() { // the commit may be in a line that was not understood
 		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
 	}
+
 	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, but %s", phrase.NodeID(l.Node), what, lack))
 	r.setLeader(role.Lead)
 	ask := "add more of the logs, and log the result of each proposal"
@@ -108,6 +116,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
 		ask = "add the log of " + phrase.NodeIDs(missing)
 	}
+
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
 		if slices.Contains(ruledOut, h) {
@@ -131,7 +140,8 @@ func (in *input) hasCommit() bool {
 		}
 		lo, hi := l.Bounds()
 		first, hasSent := l.First(raftdiag.Sent, lo, hi)
-		if commits := l.CommitRange(); !hasSent {
+		commits := l.CommitRange()
+		if !hasSent {
 			return commits[0] < commits[1] || l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
 		}
 		asLeader, asFollower := l.Replicated()
@@ -144,6 +154,7 @@ func (in *input) findTooLittleRead() []*result {
 	if !in.isAllHeuristic() {
 		return nil
 	}
+
 	n := 0
 	for _, l := range in.t.Lanes {
 		n += l.Len()
@@ -151,6 +162,7 @@ func (in *input) findTooLittleRead() []*result {
 			return nil
 		}
 	}
+
 	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
 	r := in.newResult(check.Open, timeline.Proof{}, 0,
 		fmt.Sprintf("heuristic parsing recognised %s in these logs, too few to tell whether entries commit", phrase.CountOf(n, "event")))
@@ -169,6 +181,7 @@ func (in *input) isForwardedAndCommitted(l *timeline.Lane, from int) bool {
 		if c.Type != raftdiag.MsgProp {
 			continue
 		}
+
 		p := in.t.Pair(c)
 		for k, i := range p.Sends {
 			if int(i) < from {

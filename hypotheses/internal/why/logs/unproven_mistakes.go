@@ -59,6 +59,7 @@ func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 		}
 		next = e.Next
 	}
+
 	if list := falls[newest]; len(list) > in.pat.Rounds {
 		first, peer := list[0], list[0].Event().Peer
 		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{"rejected", []raftdiag.NodeID{peer},
@@ -77,11 +78,13 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term)
 	if len(heard) == 0 {
 		return nil
 	}
+
 	answer := l.Proof(int(heard[len(heard)-1]))
 	e := answer.Event()
 	if !e.Reject || e.Term != term || !e.Has(raftdiag.HasIndex|raftdiag.HasHint) {
 		return nil
 	}
+
 	if i := slices.IndexFunc(rows, func(p timeline.Proof) bool {
 		return p.I < answer.I && p.Event().Match >= max(e.Index, e.Hint+1)
 	}); i >= 0 {
@@ -100,6 +103,7 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 	if !in.isAllHeuristic() {
 		return nil
 	}
+
 	lo, hi := l.Bounds()
 	list := l.All(raftdiag.Applied, lo, hi)
 	var single, odd, at int
@@ -109,14 +113,17 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 		case now == before+1:
 			single++
 		case now <= before && now > list[0].Event().Index && !l.RestartBetween(list[i-1].I, list[i].I):
-			if odd++; at == 0 || now < before {
+			odd++
+			if at == 0 || now < before {
 				at = i
 			}
 		}
 	}
+
 	if at == 0 {
 		return nil
 	}
+
 	before, now := list[at-1].Event().Index, list[at].Event().Index
 	summary := fmt.Sprintf("node %s applies entry %d after entry %d", l.Node, now, before)
 	if now == before {
@@ -125,6 +132,7 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 		}
 		summary = fmt.Sprintf("node %s applies entry %d twice", l.Node, now)
 	}
+
 	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{"applied-out-of-order", []raftdiag.NodeID{l.Node}, summary,
 		check.AddQuotes(in.quote(list[at-1], "entry %d is applied", before), in.quote(list[at], "then entry %d is applied", now)...)},
 		"log each start of the node, and log each entry once, while holding the lock under which it is applied"))

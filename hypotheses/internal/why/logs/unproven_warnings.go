@@ -22,6 +22,7 @@ func (in *input) findRepeatedWarnings() []*result {
 	if in.hasRoutineLines() {
 		return nil
 	}
+
 	var at timeline.Proof
 	var what []string
 	total := 0
@@ -32,7 +33,8 @@ func (in *input) findRepeatedWarnings() []*result {
 			says string
 		}{{raftdiag.ProposalDropped, "node %s rejects proposals (%s)"}, {raftdiag.ProposalTimedOut, "clients of node %s time out (%s)"}} {
 			list := l.All(k.kind, lo, hi)
-			if total += len(list); len(list) < in.pat.Rounds {
+			total += len(list)
+			if len(list) < in.pat.Rounds {
 				continue
 			}
 			if !at.OK() {
@@ -41,6 +43,7 @@ func (in *input) findRepeatedWarnings() []*result {
 			what = append(what, fmt.Sprintf(k.says, l.Node, phrase.Times(len(list))))
 		}
 	}
+
 	suspects := []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.ProposalDropped}
 	found, cut := in.findBrokenLinks()
 	if cut {
@@ -50,23 +53,28 @@ func (in *input) findRepeatedWarnings() []*result {
 			at = found[0].at
 		}
 	}
+
 	if total < in.pat.Rounds && !cut || !at.OK() {
 		return nil
 	}
+
 	summary := what[0]
 	if len(what) > 1 {
 		summary += fmt.Sprintf("; and %s", phrase.Plural(len(what)-1, what[1], "other nodes report similar errors"))
 	}
+
 	var links []cause
 	for _, l := range found {
 		links = append(links, in.transportCause(l.to, l.at)...)
 	}
+
 	r := in.newResult(check.Down, at, 0, summary+"; warnings and errors alone do not show why writes fail to commit", links...)
 	gap, _ := in.findWarningsOnly()
 	r.Ask(gap.Ask)
 	for i, h := range suspects {
 		r.AddSuspect(h, 0.4-0.1*float64(i))
 	}
+
 	for _, h := range catalogue.Points {
 		*r.Finding(h) = check.Finding{Says: gap.Why, Missing: []string{gap.Missing}, Ask: gap.Ask}
 		if !slices.Contains(suspects, h) {
@@ -91,10 +99,12 @@ func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
 		for _, p := range l.All(raftdiag.SendFailed, lo, hi) {
 			e := p.Event()
 			to := cmp.Or(e.Peer, e.To)
-			if n[to]++; n[to] == 1 {
+			n[to]++
+			if n[to] == 1 {
 				first[to] = p
 			}
 		}
+
 		for _, to := range generic.SortedKeys(n) {
 			if to != 0 && n[to] >= manyRounds*in.pat.Rounds {
 				list = append(list, brokenLink{first[to], to})
@@ -102,6 +112,7 @@ func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
 			}
 		}
 	}
+
 	voters := in.allVoters()
 	for _, n := range voters.All() {
 		votes := map[raftdiag.NodeID]bool{}

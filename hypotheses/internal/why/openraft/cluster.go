@@ -45,6 +45,7 @@ func newCluster(runs []node, o check.Options) *cluster {
 	c.nodes = slices.CompactFunc(slices.Clone(runs), func(a, b node) bool { return a.ID == b.ID && a.ID != "" })
 	var term raftdiag.Term
 	var voters []raftdiag.Member
+
 	for _, n := range c.nodes {
 		c.end = max(c.end, n.log.End)
 		if y := n.Vote.Symptom; y != nil && y.Sign == raftdiag.LeaderKnown && n.Vote.Term >= term {
@@ -54,19 +55,23 @@ func newCluster(runs []node, o check.Options) *cluster {
 			c.leader, term = n.ID, n.Metrics.Term
 		}
 	}
+
 	for _, n := range c.nodes { // at info level, only the leader logs a change
 		if len(n.Voters) > 0 && (voters == nil || n.ID == c.leader) {
-			if voters = n.Voters; n.ID == "" {
+			voters = n.Voters
+			if n.ID == "" {
 				break
 			}
 		}
 	}
+
 	c.voters = listIDs(voters)
 	for _, n := range c.nodes {
 		if n.ID != "" {
 			c.describe(n)
 		}
 	}
+
 	for _, id := range c.voters {
 		c.member(id)
 	}
@@ -114,14 +119,17 @@ func (c *cluster) member(id string) *raftdiag.MemberState {
 
 func (c *cluster) describe(n node) {
 	m := c.member(n.ID)
-	if m.LastLine = lineOf(&n.Seen.Last); n.Metrics.Has(raftdiag.HasLast) {
+	m.LastLine = lineOf(&n.Seen.Last)
+	if n.Metrics.Has(raftdiag.HasLast) {
 		m.LastIndex = new(uint64(n.Metrics.Last))
 	}
+
 	switch {
 	case n.Stop.Times > 0:
 		c.setStatus(n.ID, raftdiag.MemberStopped, &n.Stop.Last)
 	case c.end-n.Seen.Last.Time <= patience:
-		if c.setStatus(n.ID, raftdiag.MemberRunning, &n.Seen.Last); n.Metrics.Has(raftdiag.HasRole) {
+		c.setStatus(n.ID, raftdiag.MemberRunning, &n.Seen.Last)
+		if n.Metrics.Has(raftdiag.HasRole) {
 			m.Role = new(strings.ToLower(n.Metrics.Role.String()))
 		} else if n.ID == c.leader {
 			m.Role = new("leader")

@@ -42,6 +42,7 @@ func (c *cluster) findStated(n node) (faults []fault) {
 		if f.NodeCondition == nil || lines.Times < f.Needs {
 			continue
 		}
+
 		hasLapsed := f.Every > 0 && c.endOf(n)-lines.Last.Time > raftdiag.Stamp(repeats*f.Every)*patience
 		// A runtime that shuts down may drop the state machine's task before RaftCore.
 		isTeardown := f.name == "worker-gone" && n.log.Panic.IsZero() && n.log.End-f.since < patience
@@ -51,16 +52,20 @@ func (c *cluster) findStated(n node) (faults []fault) {
 		if hasLapsed || isTeardown || mayHaveRestarted {
 			continue
 		}
+
 		if at := n.log.Panic; !at.IsZero() && (f.name == "panicked" || f.name == "worker-gone") {
 			f.proof = []raftdiag.Position{at}
 			if c.Text != nil && workerAssertion.MatchString(c.Text(at)) {
 				f.name, f.NodeCondition = "entries-unapplied", c.newFault("entries-unapplied", n.ID, &lines.First).NodeCondition
 			}
 		}
+
 		if lines.First.Symptom.Level == raftdiag.UnknownLevel { // a panic has only the time of the line before it
 			f.since = raftdiag.NoStamp
 		}
-		if faults = append(faults, f); f.stopsRaft() {
+
+		faults = append(faults, f)
+		if f.stopsRaft() {
 			c.setStatus(n.ID, raftdiag.MemberDown, &lines.First)
 		}
 	}
@@ -88,10 +93,12 @@ func (c *cluster) findWaits(n node) (faults []fault) {
 			faults = append(faults, f)
 		}
 	}
+
 	add("append-waits", &n.Flush)
 	add("apply-waits", &n.Apply)
 	isCalled := slices.ContainsFunc(c.nodes, func(o node) bool { return o.Links[n.ID] != nil && o.Links[n.ID].Errors.Times >= repeats })
 	hasEnded := n.Stop.Times > 0 && n.Stop.First.Time < n.Blocked.Last.Time || !n.log.Panic.IsZero()
+
 	// A shutdown can release a blocked RaftCore. One that resumes within a few seconds was only slow.
 	wasSlow := n.Metrics.Time > n.Blocked.Last.Time && n.Blocked.Length() <= stagger
 	switch last := n.Blocked.First.Symptom; {
@@ -122,6 +129,7 @@ func (c *cluster) findBootstrapFaults() (faults []fault) {
 			return nil // several tests or groups use the same IDs
 		}
 	}
+
 	for _, n := range founders {
 		call := &n.Initialized[0]
 		members, ids := call.Symptom.Members, listIDs(call.Symptom.Members)
@@ -132,6 +140,7 @@ func (c *cluster) findBootstrapFaults() (faults []fault) {
 		}) {
 			faults = append(faults, c.newFault("own-clusters", n.ID, call))
 		}
+
 		for _, m := range members {
 			twins := listIDs(generic.Filter(members, func(o raftdiag.Member) bool {
 				return len(m.Words) > 1 && len(o.Words) > 1 && o.Words[1] == m.Words[1]
@@ -144,6 +153,7 @@ func (c *cluster) findBootstrapFaults() (faults []fault) {
 			}
 		}
 	}
+
 	for _, n := range c.nodes {
 		if c.voters == nil && c.leader == "" && n.Metrics.Symptom != nil && n.Seen.Length() > stagger {
 			f := c.newFault("uninitialized", n.ID, &n.Metrics)
@@ -165,15 +175,19 @@ func (c *cluster) findLinkFaults() (faults []fault) {
 				own = append(own, f)
 			}
 		}
+
 		if len(own) > 1 && own[0].node == "" { // 0.10 names the peer only for heartbeats
 			own = own[1:]
 		}
+
 		if isLeader := n.ID == c.leader && len(own) > 0; isLeader || len(own) > len(faults) {
-			if faults, caller = own, n; isLeader {
+			faults, caller = own, n
+			if isLeader {
 				break
 			}
 		}
 	}
+
 	for _, f := range faults {
 		last, status := &caller.Links[f.node].Errors.Last, c.table.StatusOf(f.node)
 		if f.name == "peer-down" {
@@ -192,15 +206,18 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 	if link.Errors.Times < repeats || !link.Errors.Lasts(c.endOf(n)) || last.Time-since <= patience {
 		return fault{}, false
 	}
+
 	isRunning := max(peer.Seen.Last.Time, link.Responded) > first.Time+patience/2 || peer.Start.Last.Time > first.Time
 	if peer.Stop.Times > 0 && peer.Stop.First.Time-since > patience {
 		last = first // the fault is older than the shutdown, which changes the error
 	}
+
 	hasRestarted := peer.Starts > 1 && since > first.Time // a stale connection fails with any batch
 	name, class := "rpc-fails", last.Symptom.Trouble
 	switch {
 	case peer.Stop.Times > 0 && last != first:
-		if name = "peer-stopped"; last.Time-since <= stagger {
+		name = "peer-stopped"
+		if last.Time-since <= stagger {
 			return fault{}, false
 		}
 	case class == raftdiag.Refused && !isRunning:
@@ -214,6 +231,7 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 	case last.Symptom.What == "openraft vote" && isRunning:
 		name = "vote-rpc-fails"
 	}
+
 	f := c.newFault(name, id, last)
 	f.caller, f.since, f.took = n.ID, first.Time, raftdiag.Stamp(last.Duration)
 	return f, true

@@ -72,6 +72,7 @@ func (r *Result) Reassess(claim raftdiag.Answer) raftdiag.Answer {
 	if cause == "process-paused" && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
 		claim.Cause, claim.CauseNodes, claim.Because, claim.Steps = nil, nil, "", nil
 	}
+
 	var peers []string
 	for _, n := range c.nodes {
 		for id, link := range n.Links {
@@ -84,7 +85,9 @@ func (r *Result) Reassess(claim raftdiag.Answer) raftdiag.Answer {
 			peers = append(peers, id)
 		}
 	}
-	if slices.Sort(peers); len(peers) > 0 {
+
+	slices.Sort(peers)
+	if len(peers) > 0 {
 		values := phrase.Values{Nodes: slices.Compact(peers)}
 		return raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Nodes: values.Nodes, Proof: claim.Proof,
 			Headline: values.Fill("Calls to {node} failed earlier. This log level does not show whether they succeed now."),
@@ -98,18 +101,22 @@ func (c *cluster) findFaults() []fault {
 	faults := c.findBootstrapFaults()
 	for _, n := range c.nodes {
 		stated := c.findStated(n)
-		if faults = append(faults, stated...); !slices.ContainsFunc(stated, fault.stopsRaft) {
+		faults = append(faults, stated...)
+		if !slices.ContainsFunc(stated, fault.stopsRaft) {
 			faults = append(faults, c.findWaits(n)...)
 		}
 	}
+
 	if c.Test == raftdiag.TestPassed { // the test injected any other fault
 		return generic.Filter(faults, c.isUnsafe)
 	}
+
 	faults = append(faults, c.findLinkFaults()...)
 	stopped := listNodes(faults, func(f fault) bool { return f.name == "peer-stopped" })
 	if c.Test != raftdiag.NoTest && len(stopped) == len(faults) && !c.lacksQuorum(stopped) {
 		return nil // tests stop a minority on purpose
 	}
+
 	slices.SortStableFunc(faults, func(a, b fault) int { return cmp.Compare(b.Rank, a.Rank) })
 	return c.deferAbsences(faults)
 }
@@ -144,9 +151,11 @@ func (c *cluster) explain(faults []fault) raftdiag.Answer {
 		Because: values.Fill(top.Says), Since: phrase.Stamp(top.since),
 		Steps: []raftdiag.AnswerStep{{Says: values.Fill(top.Step.Says) + nameForAdaptor(top), Run: []string{}}}}
 	var lines []raftdiag.Position
+
 	for _, f := range generic.Filter(faults, isSame) {
 		lines = append(lines, f.proof...)
 	}
+
 	if top.name == "log-reverted" { // the leader panics, and does not name the follower
 		a.CauseNodes = nil
 		for _, n := range c.nodes {
@@ -156,6 +165,7 @@ func (c *cluster) explain(faults []fault) raftdiag.Answer {
 			}
 		}
 	}
+
 	lines = slices.Compact(lines)
 	for _, at := range lines[:min(len(lines), repeats)] {
 		q := raftdiag.Quote{Source: at.Source, Line: at.Line}
@@ -173,11 +183,14 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 	lost := listNodes(faults, func(f fault) bool {
 		return f.stopsRaft() || f.Layer == "link" || f.Effect == "blocked" && f.name != "apply-waits"
 	})
+
 	// A candidate that reaches nobody may be the only one cut off.
 	isCutOff := top.Layer == "link" && top.caller != c.leader && top.Cause == "unreachable" &&
 		(len(c.nodes) == 1 || c.table.StatusOf(c.leader) == raftdiag.MemberRunning)
 	isStuck := c.isWaiting(leader, &leader.Commit)
-	switch a.State = raftdiag.Impaired; {
+	a.State = raftdiag.Impaired
+
+	switch {
 	case top.name == "apply-waits" && slices.Contains(a.Nodes, c.leader):
 		point, a.Headline = catalogue.ApplyStalled, "Writes get no reply."
 	case top.Cause == "empty-voters" && (c.voters == nil || c.lacksQuorum(a.Nodes)):
@@ -197,14 +210,17 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 	case !top.stopsRaft():
 		a.Headline, a.Because = a.Because, ""
 	}
+
 	if top.stopsRaft() {
 		a.Nodes = listNodes(faults, fault.stopsRaft)
 		a.State, a.Claim = raftdiag.Down, &raftdiag.Claim{Kind: raftdiag.ClaimDown, Nodes: a.Nodes}
 		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Raft has stopped on {node}.")
 	}
+
 	if point != nil {
 		a.State, a.Scope = raftdiag.Down, raftdiag.ClusterScope
 	}
+
 	if top.stopsRaft() && len(a.Nodes) == 0 && len(c.nodes) > 1 {
 		a.Detail = "The error names no node. One log per node would show which have stopped."
 	} else if isStuck {

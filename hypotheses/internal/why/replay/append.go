@@ -16,14 +16,18 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 	if l := q.sent.leader; l != nil && !q.isRefused {
 		l.follower(n).store(q.end, r.line)
 	}
-	if n.leader = (candidacy{q.term, leader}); n.leads == nil {
+
+	n.leader = (candidacy{q.term, leader})
+	if n.leads == nil {
 		r.settle(n, winUnused, nil)
 		r.resetTimer(n, q)
 	}
+
 	// The sender's wrong prevLogTerm did harm only if the true one would have had the opposite response.
 	if flaw := q.sent.flaw; flaw != nil && q.isRefused == n.log.holds(q.source().at(q.prev.index)) {
 		flaw.misledPeer = true
 	}
+
 	switch {
 	case q.kind == raftdiag.MsgSnap:
 		r.offerSnapshot(n, q)
@@ -32,6 +36,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 	default:
 		r.acceptAppend(n, q)
 	}
+
 	switch {
 	case n.unexplained == nil && q.entries() > 0 && !q.isRefused:
 		r.checkLogSaved(n, appendPart)
@@ -44,7 +49,8 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 // offerSnapshot obliges n to install a snapshot. It may do so later, from its apply loop.
 func (r *replay) offerSnapshot(n *node, q *request) {
 	// A snapshot that the state machine has already passed may be ignored.
-	if n.confirmed = max(n.confirmed, q.end); q.end <= max(n.applied, n.restored) || !r.shows(raftdiag.Applied) {
+	n.confirmed = max(n.confirmed, q.end)
+	if q.end <= max(n.applied, n.restored) || !r.shows(raftdiag.Applied) {
 		return
 	}
 	if d := r.owe(n, noInstall, nil, r.patience()); d != nil {
@@ -72,20 +78,24 @@ func (r *replay) acceptAppend(n *node, q *request) {
 		r.deviate(n, mismatchAccepted, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt,
 			damage: span{q.source().fork(n.log), q.end}, seemsHarmless: n.log.holds(q.source().at(q.prev.index))})
 	}
+
 	if !q.isStored && !slices.ContainsFunc(q.logs, func(l termLog) bool { return l.hasAll(q) }) {
 		if r.tracesMemory() && r.covers(coversLog) && n.unexplained == nil {
 			n.unexplained, n.logAt = new(n.log.tip()), r.line // an assignment would have been traced
 		}
 		r.setLog(n, n.log.merged(q), nil)
 	}
+
 	// Only an accepted request shows that the log matches the leader's, and only up to its last entry (figure 2).
 	n.confirmed = max(n.confirmed, q.confirms())
 	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
 	want := q.confirms()
+
 	// A follower cannot learn more than its leader had committed when it sent the request.
 	if !q.hasCommit {
 		want = min(want, q.sent.ownCommit)
 	}
+
 	if max(n.commit, n.restored) < want && tracesCommits {
 		r.repeat(n, commitNotLearned, deviation{also: applyPart, request: q, got: entry{index: n.commit}, want: entry{index: want}})
 	} else {
@@ -104,7 +114,8 @@ func (q *request) confirms() index {
 // observeLog handles a line that shows the new last entry of a log.
 func (r *replay) observeLog(n *node, tip entry) {
 	n.unexplained, n.logAt = nil, r.line
-	if r.explainLog(n, tip); n.log.endsAt(tip) {
+	r.explainLog(n, tip)
+	if n.log.endsAt(tip) {
 		n.shownLog = n.log
 	}
 }
@@ -113,9 +124,11 @@ func (r *replay) explainLog(n *node, tip entry) {
 	if n.log.endsAt(tip) || r.storePending(n, tip) {
 		return
 	}
+
 	snapshot, isOffered := n.snapshotAt(tip.index)
 	isFollowing := slices.ContainsFunc(n.inbox, func(q *request) bool { return q.changesLog() && q.term >= n.term })
 	isOwnEntry := tip.index > n.log.last && mayEqual(tip.term, n.term) && !isFollowing
+
 	// Saves may lag behind the log, so a save of a prefix is no truncation.
 	savesMore := !r.tracesMemory() && tip.index > n.shownLog.last
 	isLateSave := (savesMore || r.unappended(n) != nil) && n.log.holds(tip)
@@ -150,12 +163,14 @@ func (r *replay) storePending(n *node, tip entry) bool {
 // checkResultingLog compares the log that a handler left with the prescribed one, and then believes the trace. q may be nil.
 func (r *replay) checkResultingLog(n *node, part Part, q *request) {
 	tip := n.unexplained
-	if n.unexplained = nil; tip == nil || n.log.endsAt(*tip) {
+	n.unexplained = nil
+	if tip == nil || n.log.endsAt(*tip) {
 		return
 	}
 	if i := slices.IndexFunc(n.inbox, (*request).changesLog); q == nil && i >= 0 {
 		q = n.inbox[i]
 	}
+
 	log := r.likeliestLog(n, *tip)
 	r.setLog(n, log, r.classifyLog(n, log, part, q))
 	n.shownLog = log
@@ -166,6 +181,7 @@ func (r *replay) checkResultingLog(n *node, part Part, q *request) {
 func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *deviation {
 	fork := n.log.fork(log)
 	d := deviation{part: part, also: n.handler, at: n.logAt, request: q, got: log.tip(), want: n.log.tip(), damage: span{fork, n.log.last}}
+
 	// A log that ends before the accepted entries has failed to append them, which is another mistake than a truncation.
 	isAccepted, isPrefix := q != nil && !q.isRefused, fork > log.last
 	lacksSent := isAccepted && fork <= q.end
@@ -176,9 +192,12 @@ func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *devia
 		n.truncation = r.deviate(n, needlessTruncation, d)
 		return n.truncation
 	}
-	if d.damage.last = max(log.last, n.log.last) + 1; q != nil {
+
+	d.damage.last = max(log.last, n.log.last) + 1
+	if q != nil {
 		d.damage.first, d.cause = min(fork, q.prev.index+1), q.sent.flaw
 	}
+
 	switch {
 	case isAccepted && r.follows(encodedEntries) && q.isBeyondLeader(log.tip()): // the other rules need the number of entries
 		d.want = q.sent.leader.log.tip()
@@ -223,9 +242,12 @@ func (r *replay) setLog(n *node, log termLog, by *deviation) {
 	if cut := n.truncation; cut != nil && cut != by && log.holds(cut.want) {
 		cut.wasUndone = true
 	}
-	if n.log = log; n.leads != nil && log.last > n.leads.log.last && log.tip().term == n.term {
+
+	n.log = log
+	if n.leads != nil && log.last > n.leads.log.last && log.tip().term == n.term {
 		n.leads.log = log
 	}
+
 	for _, q := range n.inbox {
 		q.logs = appendRecent(q.logs, log, mostPending)
 	}

@@ -21,6 +21,7 @@ func (r *replay) awaitApply(n *node) {
 	if n.commit < next || n.mayHaveRestored() && n.confirmed == 0 {
 		return
 	}
+
 	// A leader's own empty entry need not reach the state machine.
 	if r.shows(raftdiag.Proposed) && r.findCommand(n, span{next, n.commit}) == 0 && n.log.at(n.commit-1).term != n.log.at(n.commit).term {
 		return
@@ -47,11 +48,13 @@ func (r *replay) findCommand(n *node, s span) index {
 func (r *replay) apply(n *node, e *raftdiag.Event) {
 	i := max(e.Index, e.Snapshot)
 	isSnapshot := e.Has(raftdiag.HasSnapshot) || e.Kind == raftdiag.SnapshotInstalled
+
 	// A program may trace a snapshot like an entry, and may deliver one that ends at the index it has already applied.
 	mayBeSnapshot := isSnapshot || e.Trace.Hash == 0 && n.wasOffered(i)
 	if i > n.commit {
 		r.checkCommitted(n, i)
 	}
+
 	switch {
 	case isSnapshot && r.isUnknownSnapshot(n, i):
 		r.deviate(n, wrongSnapshot, deviation{also: applyPart, got: entry{index: i}, want: entry{index: n.newestSnapshot()}, damage: span{i, i}})
@@ -60,18 +63,21 @@ func (r *replay) apply(n *node, e *raftdiag.Event) {
 	case !mayBeSnapshot:
 		r.checkNoGap(n, e)
 	}
+
 	if !isSnapshot && e.Trace.Hash != 0 {
 		r.checkSameCommand(n, e)
 	}
 	if i > n.highestApplied {
 		n.highestApplied, r.progressed = i, r.now
 	}
+
 	r.appliesSingly = r.appliesSingly || i == n.applied+1 && i < n.commit
 	n.applied, n.appliedAt, n.handler = i, r.line, cmp.Or(partIf(mayBeSnapshot, snapshotPart), applyPart)
 	r.lastApply = application{n, i, r.now}
 	if d := n.owed(noInstall, nil); d != nil && d.want.index <= i {
 		r.settle(n, noInstall, nil)
 	}
+
 	r.settle(n, noApply, nil)
 	r.awaitApply(n)
 }
@@ -93,6 +99,7 @@ func (r *replay) checkCommitted(n *node, i index) {
 		r.setCommit(n, entry{i, unknownTerm})
 		return
 	}
+
 	r.deviate(n, applyUncommitted, deviation{also: commitPart, got: entry{index: i}, want: entry{index: n.commit},
 		because: n.commitAt, damage: span{i, i}})
 }
@@ -120,12 +127,14 @@ func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 	if skipped == 0 || n.mayHaveRestored() || followsUntracedSnapshot {
 		return
 	}
+
 	// Without hashes, one line may stand for several entries.
 	isSingle := e.Trace.Hash != 0
 	mayBeBatch := e.Count > 1 || !r.appliesSingly && e.Index == n.commit
 	if mayBeBatch && !isSingle {
 		return
 	}
+
 	// Only a tracer that declares its coverage and numbers its lines shows that none is missing.
 	// Some commands may be skipped by all nodes on purpose.
 	isComplete := r.tracer.Covers != nil && e.Trace.Seq != 0 && skipped > n.newestSnapshot()

@@ -59,13 +59,16 @@ func (r *replay) startCampaign(n *node, t term) {
 	if r.wereSplit(t) {
 		r.deviate(n, splitVotes, deviation{also: campaignPart, count: r.rounds})
 	}
+
 	r.raiseTerm(n, t, campaignPart, r.line)
 	n.campaign = &campaign{term: t, at: r.line, time: r.now, log: n.log, received: nodeSet(0).with(n)}
 	*n.voteIn(t) = vote{candidate: n, at: r.line, start: n.starts}
 	e := r.election(t)
-	if e.candidates++; e.candidates == 1 {
+	e.candidates++
+	if e.candidates == 1 {
 		e.first = r.now
 	}
+
 	e.last = r.now
 	r.resetTimer(n, nil)
 	for _, peer := range r.nodes {
@@ -125,9 +128,11 @@ func (r *replay) wereSplit(t term) bool {
 
 // requestVote checks a RequestVote against its sender's state.
 func (r *replay) requestVote(n, peer *node, m *message) {
-	if n.link(peer).wasAsked = true; m.term < n.term { // it was built before the term changed
+	n.link(peer).wasAsked = true
+	if m.term < n.term { // it was built before the term changed
 		return
 	}
+
 	if !n.campaignsIn(m.term) {
 		// Every election increments the term, so there is none in term 0 or in a term that the node has adopted.
 		if m.term == 0 || m.term == n.term && r.followsInTerm(n) {
@@ -136,13 +141,17 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 		}
 		r.startCampaign(n, m.term)
 	}
+
 	r.checkVoteSaved(n, campaignPart)
 	r.settle(n, noVoteRequest, peer)
 	n.voteIn(m.term).isRequested = true
+
 	// A request may be built once, when the campaign starts, and be sent or resent later.
-	if m.log = n.log; n.log.endsAt(m.prev) || n.campaign.log.endsAt(m.prev) {
+	m.log = n.log
+	if n.log.endsAt(m.prev) || n.campaign.log.endsAt(m.prev) {
 		return
 	}
+
 	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, seemsHarmless: true}
 	// A candidate that understates its log can only lose votes, so that elects no wrong leader.
 	if !m.prev.isBehind(n.log.tip()) {
@@ -168,17 +177,22 @@ func (r *replay) countVote(n, voter *node, h header, m *message) {
 	if h.isRejection {
 		return
 	}
+
 	// The voter's side is not traced. The grant still counts, or a legal leader would seem to lack its majority.
 	if m.request == nil && !m.isRejection {
 		r.creditVote(voter, n, n.term)
 	}
+
 	// A candidate must ignore a vote of an earlier term, and owes nothing once its term has a leader.
 	if q == nil || !n.campaignsIn(n.term) || r.election(n.term).winner != nil {
 		return
 	}
-	if n.campaign.received = n.campaign.received.with(voter); !r.isMajority(n, n.campaign.received) {
+
+	n.campaign.received = n.campaign.received.with(voter)
+	if !r.isMajority(n, n.campaign.received) {
 		return
 	}
+
 	// A candidate may count its votes in a loop that polls, and need not lead at once.
 	if d := r.owe(n, winUnused, nil, max(minTimeout, r.timeout/2)); d != nil {
 		d.also, d.because = cmp.Or(partIf(m.flaw != nil, votePart), sendPart), n.campaign.at

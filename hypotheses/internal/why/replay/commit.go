@@ -75,10 +75,12 @@ func (r *replay) awaitCommit(n *node, i index, response *message) {
 	if i <= n.commit || n.log.at(i).term != n.term {
 		return
 	}
+
 	matched := r.nodesWhere(func(peer *node) bool { return n.leads.follower(peer).matched >= i }).with(n)
 	if !r.isMajority(n, matched) {
 		return
 	}
+
 	n.confirmed = max(n.confirmed, i)
 	if d := r.owe(n, noCommit, nil, r.patience()); d != nil {
 		d.also, d.because = cmp.Or(partIf(response.flaw != nil, appendPart), progressPart), n.commitAt
@@ -93,6 +95,7 @@ func (r *replay) setCommit(n *node, e entry) {
 	if snapshot, ok := n.snapshotAt(e.index); ok && !log.holds(snapshot.tip()) {
 		log = snapshot
 	}
+
 	fresh, first := span{min(n.commit+1, e.index), e.index}, r.firstCommit(e.index)
 	isKnown := e.index <= n.inherited || first != nil && log.holds(entry{e.index, first.term})
 	switch {
@@ -111,6 +114,7 @@ func (r *replay) setCommit(n *node, e entry) {
 		}
 		r.deviate(n, commitUnconfirmed, d)
 	}
+
 	if e.index <= log.last && !log.holds(e) {
 		r.deviate(n, conflictKept, deviation{got: e, want: log.at(e.index), because: n.logAt, damage: fresh})
 		log = log.endingAt(e)
@@ -119,6 +123,7 @@ func (r *replay) setCommit(n *node, e entry) {
 		r.checkAgreement(n, e, log, fresh)
 		r.extendCommits(n, log, min(e.index, log.last))
 	}
+
 	if e.index > n.commit {
 		n.commit, n.commitAt = e.index, r.line
 		r.settle(n, noCommit, nil)
@@ -133,7 +138,8 @@ func (n *node) afterPendingRequests() (log termLog, confirmed index, isHandling 
 	log, confirmed = n.log, n.confirmed
 	for _, q := range n.inbox {
 		if q.changesLog() && q.term >= q.ownTerm {
-			if isHandling = true; log.holds(q.prev) {
+			isHandling = true
+			if log.holds(q.prev) {
 				log, confirmed = log.merged(q), max(confirmed, q.confirms())
 			}
 		}
@@ -168,6 +174,7 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 		}
 		return
 	}
+
 	// If commits are traced entry by entry, entries of earlier terms legally come first.
 	if !mayEqual(e.term, n.term) && !r.mayBeMajority(n, r.acknowledgers(l, l.firstOwnIndex())) {
 		isEverywhere := acknowledged.size() >= r.countVoters(n) // which section 5.4.2 calls safe
@@ -213,12 +220,14 @@ func (r *replay) checkAgreement(n *node, e entry, log termLog, fresh span) {
 		r.deviate(n, committedConflict, deviation{also: appendPart, got: got, want: entry{got.index, want},
 			rival: r.node(at.Lane.Node), because: at, violation: c})
 	}
+
 	if facts := r.entries.at(uint64(e.index)); e.term != unknownTerm && facts.committed == 0 {
 		facts.committed, facts.committedAt = e.term, r.line
 	} else if !mayEqual(e.term, facts.committed) {
 		conflict(e, facts.committed, facts.committedAt, proven)
 		return
 	}
+
 	fresh.last = min(fresh.last, log.last)
 	for _, c := range r.commitsFrom(fresh.first) {
 		if c.first > fresh.last {
@@ -248,11 +257,13 @@ func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
 	lost := n.log.at(n.log.fork(log))
 	c := r.firstCommit(lost.index)
 	isCommitted := c != nil && c.term == lost.term && c.term != unknownTerm
+
 	// The model's log also has entries that were only acknowledged. A node cannot remove what it never stored.
 	wasStored := n.shownLog.holds(lost) || !r.tracesLogChanges()
 	if !isCommitted || !wasStored || n.term < c.during { // the leader of an earlier term may still overwrite it (figure 8)
 		return
 	}
+
 	d := deviation{got: lost, because: c.at, cause: by, violation: provenIfComplete.onlyIf(log.at(lost.index).term != 0)}
 	if by != nil {
 		d.at, d.request = by.at, by.request

@@ -40,7 +40,8 @@ func eventsOf(l *timeline.Lane) iter.Seq[*raftdiag.Event] {
 	return func(yield func(*raftdiag.Event) bool) {
 		var e raftdiag.Event
 		for i, hi := l.Bounds(); i < hi; i++ {
-			if l.ReadEvent(i, &e); !yield(&e) {
+			l.ReadEvent(i, &e)
+			if !yield(&e) {
 				return
 			}
 		}

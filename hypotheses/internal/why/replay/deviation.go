@@ -100,14 +100,18 @@ func (r *replay) keep(d *deviation) *deviation {
 	if r.found == nil {
 		r.found, r.groups = map[*Rule][]*deviation{}, map[groupKey]*group{}
 	}
+
 	key := groupKey{rule: d.rule}
 	if at := r.locate(d); at != nil {
 		key.file, key.line = at.File, at.Line
 	}
-	if d.group = r.groups[key]; d.group == nil {
+
+	d.group = r.groups[key]
+	if d.group == nil {
 		d.group = &group{first: d}
 		r.groups[key] = d.group
 	}
+
 	d.group.count, d.group.nodes = d.group.count+1, d.group.nodes.with(d.node)
 	list := r.found[d.rule]
 	if len(list) >= mostKept {
@@ -116,6 +120,7 @@ func (r *replay) keep(d *deviation) *deviation {
 		surest := slices.MaxFunc(dropped, func(a, b *deviation) int { return cmp.Compare(a.violation, b.violation) })
 		list = slices.Replace(list, mostKept/4, mostKept/2, surest)
 	}
+
 	r.found[d.rule] = append(list, d)
 	return d
 }
@@ -171,10 +176,12 @@ func (r *replay) abandonObligations(n *node) {
 		n.abandoned = append(n.abandoned, d)
 
 		// A follower may wait for its whole election timeout, so a campaign that is not yet due suggests nothing.
-		if d.isCutOff = r.now <= d.due; !d.isCutOff || r.now-d.time > minTimeout && d.rule != noCampaign {
+		d.isCutOff = r.now <= d.due
+		if !d.isCutOff || r.now-d.time > minTimeout && d.rule != noCampaign {
 			r.recordUnmet(n, d)
 		}
 	}
+
 	for _, d := range n.streaks {
 		if d.group == nil && d.count >= r.rounds {
 			d.isCutOff = true
@@ -193,6 +200,7 @@ func (r *replay) recordUnmet(n *node, d deviation) {
 		r.recordBlocked(n, d)
 		return
 	}
+
 	d.until, d.elapsed = r.now, r.now-d.time
 	d.seemsHarmless = d.seemsHarmless || d.call != nil && !d.call.isDelivered // the test may have cut that peer off
 	if d.rule == noCommit {
@@ -200,6 +208,7 @@ func (r *replay) recordUnmet(n *node, d deviation) {
 			d.also, d.site = progressPart, d.at
 		}
 	}
+
 	if apply := n.owed(noApply, nil); apply != nil && d.rule == noHeartbeat && apply.at.step > d.at.step {
 		d.seemsHarmless = true // it has been silent since a commit, so it blocks while it applies
 	}
@@ -224,10 +233,13 @@ func (r *replay) repeat(n *node, rule *Rule, round deviation) {
 		first.rule, first.node, first.term, first.at, first.time, first.isStreak = rule, n, n.term, r.line, r.now, true
 		i, n.streaks = len(n.streaks), append(n.streaks, &first)
 	}
+
 	d := n.streaks[i]
-	if d.count++; !round.seemsHarmless {
+	d.count++
+	if !round.seemsHarmless {
 		d.busy++
 	}
+
 	d.until, d.elapsed, d.because = r.now, r.now-d.time, r.line
 	// Rounds alone would blame a burst of requests that were all sent before the first response came.
 	if d.group == nil && d.count >= r.rounds && d.elapsed > r.patience() {

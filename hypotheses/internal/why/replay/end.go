@@ -64,6 +64,7 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 	for _, l := range t.Lanes {
 		x.nodes = append(x.nodes, finalState(l))
 	}
+
 	if all, claims := t.Tenures(), t.Leaders(); len(all) > 0 && len(claims) > 0 {
 		ten := all[len(all)-1]
 		// A leader that was shut down has not been deposed, so the work that it left still counts.
@@ -72,6 +73,7 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 			x.leader, x.tenure = x.nodes[slices.Index(t.Lanes, ten.Lane)], ten
 		}
 	}
+
 	// Causes come before their effects: a client times out because of any of the others.
 	return cmp.Or(x.findIdleLeader(), x.findUnapplied(), x.findUncommitted(), x.findVacancy(), x.findProposal(), x.findStraggler(),
 		x.findUnappliedChange(), x.findTimeouts())
@@ -98,11 +100,13 @@ func (x *ending) waits(w Work, n *node, i index, since ...timeline.Proof) *Unfin
 	if !from.OK() || from.Time() == raftdiag.NoStamp {
 		return nil
 	}
+
 	u := &Unfinished{Work: w, Nodes: []raftdiag.NodeID{n.id}, Index: i, Since: from, Until: from.Lane.End()}
 	// Every trace of a busy cluster ends with writes in flight, and a slow program may always take long over them.
 	if u.age() < leastWait || u.age() < 10*x.usualLatency() {
 		return nil
 	}
+
 	u.IsOverdue = x.patience.Complete || u.age() >= time.Duration(x.patience.Rounds)*roundWait
 	return u
 }
@@ -119,7 +123,8 @@ func (x *ending) usualLatency() (usual time.Duration) {
 				took = append(took, time.Duration(to.Time()-from.Time()))
 			}
 		}
-		if slices.Sort(took); len(took) > 0 {
+		slices.Sort(took)
+		if len(took) > 0 {
 			usual = max(usual, took[(len(took)-1)/2])
 		}
 	}
@@ -131,16 +136,19 @@ func (x *ending) findIdleLeader() *Unfinished {
 	if x.leader == nil {
 		return nil
 	}
+
 	l := x.tenure.Lane
 	won := l.Proof(x.tenure.Begin)
 	work := 0
 	for _, k := range [...]raftdiag.Kind{raftdiag.Proposed, raftdiag.Appended, raftdiag.Ready, raftdiag.Sent} {
 		work += l.Count(k, won.I, x.tenure.End)
 	}
+
 	// A log that never shows an append proves nothing by lacking one. A tracer records them all.
 	if work > 0 || l.Shows(raftdiag.Appended) == 0 && l.Tracer() == "" {
 		return nil
 	}
+
 	u := x.waits(FirstAppend, x.leader, 0, won)
 	for _, other := range x.Lanes { // a blocked leader may log nothing more, while the others still wait for their first message
 		late := Unfinished{Work: FirstAppend, Nodes: []raftdiag.NodeID{l.Node}, Since: won, Until: other.End(), IsOverdue: true}
@@ -169,20 +177,24 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 		if n.commit <= n.applied || !isLogged {
 			continue
 		}
+
 		from := l.Proof(l.Reaches(l.CommitAt, n.applied+1).I - 1)
 		p := from.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.Index > n.applied && x.isCommand(e) })
 		if !p.OK() || p.Next(raftdiag.SnapshotInstalled, nil).OK() { // a snapshot replaces the entries before it
 			continue
 		}
+
 		i := p.Event().Index
 		due[i] = append(due[i], n.id)
 		if u := x.waits(Apply, n, i, p, n.appliedAt.Proof); u != nil && (oldest == nil || u.age() > oldest.age()) {
 			oldest = u
 		}
 	}
+
 	if oldest == nil {
 		return nil
 	}
+
 	oldest.Nodes = due[oldest.Index]
 	// A logger may drop one node's line. It is unlikely to drop the same line on several, and a tracer drops none.
 	mayBeLostLine := len(oldest.Nodes) == 1 && oldest.Since.Lane.Tracer() == ""
@@ -208,11 +220,13 @@ func (x *ending) findUncommitted() *Unfinished {
 	if n == nil || n.log.last <= n.commit || !x.tenure.Lane.SamplesCommit() {
 		return nil
 	}
+
 	l, own := x.tenure.Lane, x.OwnTerm(x.tenure)
 	// Entries of earlier terms may stay uncommitted until the leader has one of its own (section 5.4.2).
 	if own == 0 || own > n.log.last {
 		return nil
 	}
+
 	i := max(n.commit+1, own)
 	u := x.waits(Commit, n, i, l.Reaches(l.LastAt, i), n.commitAt.Proof, l.Proof(x.tenure.Begin))
 	return u.say("entry %d of leader %s has not committed", i, n.id)
@@ -224,10 +238,12 @@ func (x *ending) findVacancy() *Unfinished {
 	if len(x.Lanes) < len(x.Nodes) || slices.ContainsFunc(x.nodes, func(n *node) bool { return !n.isUp }) {
 		return nil
 	}
+
 	var led term
 	for _, claim := range x.Leaders() {
 		led = claim.Term
 	}
+
 	var u *Unfinished
 	for _, n := range x.nodes {
 		l := n.lanes[0]
@@ -239,10 +255,12 @@ func (x *ending) findVacancy() *Unfinished {
 			u.Nodes = append(u.Nodes, n.id)
 		}
 	}
+
 	// A minority that is cut off may campaign for ever, while the others have a leader.
 	if u == nil || x.leader != nil && 2*len(u.Nodes) < len(x.nodes) {
 		return nil
 	}
+
 	u.Says = fmt.Sprintf("the logs end during an election: %s %s no leader",
 		phrase.NodeIDs(u.Nodes), phrase.Plural(len(u.Nodes), "has", "have"))
 	return u
@@ -284,17 +302,21 @@ func (x *ending) findStraggler() *Unfinished {
 		if x.leader == nil || n.log.last >= x.leader.commit || !n.isUp {
 			continue
 		}
+
 		l := x.tenure.Lane
 		match, _ := x.tenure.Match(n.id)
 		since, isResponding := check.RespondsSince(x.tenure, n.id, x.patience)
+
 		// A member that is cut off may lag. One that has acknowledged the entries has them, and only its log ends early.
 		if !isResponding || match >= x.leader.commit {
 			continue
 		}
+
 		advanced := l.Proof(x.tenure.Begin).Next(raftdiag.Received, func(e raftdiag.Event) bool {
 			isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
 			return isAccept && e.From == n.id && e.Index >= match
 		})
+
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
 			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, match+1)
 		}
@@ -308,10 +330,12 @@ func (x *ending) findUnappliedChange() *Unfinished {
 	if k < 0 || x.leader == nil || x.nodes[k] == x.leader {
 		return nil
 	}
+
 	config, ok := x.tenure.Lane.Last(raftdiag.ConfigChanged, x.tenure.End)
 	if !ok {
 		return nil
 	}
+
 	change := config.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.EntryType != raftdiag.EntryNormal })
 	joiner := x.nodes[k]
 	return x.waits(Join, joiner, 0, change).say("node %s has not joined, and a committed membership change has had no effect", joiner.id)
@@ -322,14 +346,18 @@ func (x *ending) findTimeouts() *Unfinished {
 	if x.leader == nil {
 		return nil
 	}
+
 	l, end := x.tenure.Lane, x.tenure.End
 	last, ok := l.Last(raftdiag.ProposalTimedOut, end)
+
 	// Proposals that follow the timeout may have succeeded.
 	if !ok || l.Count(raftdiag.Proposing, last.I, end) > 1 || l.Shows(raftdiag.Replied) > 0 {
 		return nil
 	}
+
 	u := &Unfinished{Work: Reply, Nodes: []raftdiag.NodeID{l.Node}, Since: last, Until: l.End(),
 		Says: fmt.Sprintf("the logs end while clients of leader %s time out", l.Node)}
+
 	// A client may time out during an election, and an old timeout says nothing about the end.
 	if last.I < x.tenure.Begin || u.age() > minPatience {
 		return nil
@@ -343,6 +371,7 @@ func FindLostCommits(before, after *timeline.Timeline) (commit raftdiag.Index, c
 	if !slices.Equal(before.Nodes, after.Nodes) {
 		return 0, committed, restart
 	}
+
 	for _, l := range before.Lanes {
 		n, again := finalState(l), after.Lane(l.Node)
 		// A cluster without proposals has committed only the library's own entries, so no client has lost a write.

@@ -57,10 +57,12 @@ func (r *replay) testsService(kind testfail.Kind) bool {
 	if kind == testfail.Service {
 		return true
 	}
+
 	isOfRaft := kind != testfail.Unknown && kind != testfail.Hang && kind != testfail.Panic
 	if isOfRaft || f == nil || f.Context == nil || site == nil {
 		return false
 	}
+
 	test, raft := f.Context.Package, path.Dir(site.File)
 	if raft == "." { // only a path within the module can be compared with its root
 		return strings.HasPrefix(test, "./")
@@ -78,24 +80,29 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 		mayBeReader := isService && d.rule == noApply // a service that does not read its channel looks the same
 		return causesOf[kind].has(d) && !isElsewhere && !mayBeReader
 	})
+
 	switch {
 	case isService:
 		f = r.explainService(fit)
 	case kind.IsStall():
 		f = p.explainWait(kind, fit)
 	default:
-		if f = r.explain(fit); kind == testfail.Unknown || kind == testfail.Panic || kind == testfail.OverBudget {
+		f = r.explain(fit)
+		if kind == testfail.Unknown || kind == testfail.Panic || kind == testfail.OverBudget {
 			break
 		}
 		if f.stall == 0 && len(f.path) > 0 {
 			return f
 		}
-		if f.stall = 0; len(f.path) == 0 { // the test saw damage, and checks for it within seconds
+		f.stall = 0
+		if len(f.path) == 0 { // the test saw damage, and checks for it within seconds
 			f.path = generic.Filter(fit, func(d *deviation) bool { return d.rule.IsMust && !r.isIdle(d) && r.now-d.until < shortestWait })
 		}
 	}
+
 	// The trace proves the deviation, but not that the test failed because of it.
-	if f.certainty = raftdiag.Likely; kind == testfail.OverBudget {
+	f.certainty = raftdiag.Likely
+	if kind == testfail.OverBudget {
 		f.certainty = raftdiag.Possible
 	}
 	return f
@@ -131,10 +138,12 @@ func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*Rule{applyAgain, applyUncommitted, wrongIndex}, d.rule)
 		return isStuck || isVisible || r.isViolation(d)
 	}
+
 	isShown := r.covers(coversApply|coversCommit|coversMessages) && !r.isIncomplete && !p.lacksHashes
 	if !r.testsService(kind) || !isShown || !r.isServing() || slices.ContainsFunc(all, isDoubt) {
 		return 0
 	}
+
 	for _, n := range r.nodes {
 		if !n.isTraced {
 			return 0
@@ -162,6 +171,7 @@ func (result *Result) addStacks(r *replay, p *progress) {
 	if len(found) == 0 {
 		return
 	}
+
 	d := &found[0]
 	if r.options.Failure.IsPanic { // addPanic has put it first
 		if d.Rule == panicked.Name {
@@ -173,17 +183,22 @@ func (result *Result) addStacks(r *replay, p *progress) {
 		result.Deviations = slices.Insert(result.Deviations, 1, found...)
 		return
 	}
+
 	if d.Certainty == raftdiag.Possible && p.confirmsHolder(d) {
 		d.Certainty = raftdiag.Likely
 	}
+
 	// A held mutex stops a node from acting, so a missing action is its effect and not a second mistake.
 	isSymptom := slices.ContainsFunc(result.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && o.Rule == noResponse.Name }) ||
 		result.IsExplained() && slices.ContainsFunc(Rules, func(o *Rule) bool { return o.Name == result.Deviations[0].Rule && o.isOmission })
-	if result.Deviations = testfail.Merge(found, result.Deviations, isSymptom); testfail.IsFromStacks(result.Deviations[0]) {
+	result.Deviations = testfail.Merge(found, result.Deviations, isSymptom)
+	if testfail.IsFromStacks(result.Deviations[0]) {
 		result.Scene, result.Agreed = nil, 0
 	}
+
 	if d.Explains && result.Stall != nil {
-		if result.Stall.Causes = nil; result.Stall.Leader == nil { // no write is stuck
+		result.Stall.Causes = nil
+		if result.Stall.Leader == nil { // no write is stuck
 			result.Stall = nil
 		}
 	}

@@ -54,10 +54,12 @@ func TestFailureSelectsCause(t *testing.T) {
 		if result.IsExplained() {
 			got += result.Deviations[0].Rule + " " + string(result.Deviations[0].Certainty)
 		}
-		if got += textIf(len(result.Violations) > 0, " UNSAFE"); result.Stall != nil && result.Stall.Point() != nil {
+		got += textIf(len(result.Violations) > 0, " UNSAFE")
+		if result.Stall != nil && result.Stall.Point() != nil {
 			got += " " + result.Stall.Point().Name
 		}
-		if got = strings.Join(strings.Fields(got), " "); got != c.want {
+		got = strings.Join(strings.Fields(got), " ")
+		if got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
 		}
 	}

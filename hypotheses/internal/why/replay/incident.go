@@ -17,13 +17,15 @@ import (
 func newIncident(d *raftdiag.Deviation) *check.Result {
 	incident := &check.Result{State: check.Down, Says: asClause(d.Summary, d.Nodes), Remedy: d.NextStep}
 	first := d.Proof[slices.IndexFunc(d.Proof, func(q raftdiag.Quote) bool { return q.Says == "" })] // the others give context
-	if incident.From.Line = (&raftdiag.Where{Source: first.Source, Line: first.Line}); first.Time != "" {
+	incident.From.Line = (&raftdiag.Where{Source: first.Source, Line: first.Line})
+	if first.Time != "" {
 		incident.From.Time = &first.Time
 	}
 	if d.Cause != nil {
 		incident.Causes = []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Summary: incident.Says, Evidence: d.Proof,
 			Remedy: d.NextStep, Proven: true}}
 	}
+
 	for _, h := range catalogue.Points {
 		incident.Finding(h).Says = "not checked"
 	}
@@ -38,13 +40,17 @@ func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *che
 	if x.stall == noLeader && (point == nil || isAboutVotes) {
 		point = catalogue.NoLeader
 	}
-	if incident.Term = new(uint64(x.term)); point == nil {
+
+	incident.Term = new(uint64(x.term))
+	if point == nil {
 		return incident
 	}
+
 	incident.RuleOutAll("not reached")
 	for _, h := range catalogue.Points {
 		incident.Finding(h).IsConsequence = true
 	}
+
 	// The first two points are no leader and a dropped proposal. Only a later one rules them out.
 	if leader, followers := r.findParties(x.deviation, w); leader != nil && slices.Index(catalogue.Points, point) > 1 {
 		incident.Leader = new(leader.name())
@@ -57,6 +63,7 @@ func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *che
 			return incident
 		}
 	}
+
 	incident.Confirm(point, d.Proof)
 	incident.Finding(point).Says = "broken rule: " + x.rule.Title
 	return incident
@@ -98,9 +105,11 @@ func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers 
 	default:
 		return nil, nil
 	}
+
 	if concerned := cmp.Or(d.peer, d.node); concerned != leader {
 		return leader, generic.Filter(r.nodes, func(n *node) bool { return n == concerned || n != leader && w.concerned.has(n) })
 	}
+
 	return leader, generic.Filter(r.nodes, func(n *node) bool {
 		return 2*w.traffic[route{raftdiag.Received, n.id, leader.id, true}] > w.traffic[route{raftdiag.Sent, leader.id, n.id, false}]
 	})
@@ -118,13 +127,16 @@ func (r *replay) weighEarlierStages(incident *check.Result, point *catalogue.Hyp
 		returned += w.traffic[route{raftdiag.Received, n.id, leader.id, true}]
 		set = set.with(n)
 	}
+
 	weigh := func(h *catalogue.Hypothesis, works bool, format string, args ...any) {
 		if slices.Index(catalogue.Points, h) < slices.Index(catalogue.Points, point) {
 			*incident.Finding(h) = check.Finding{IsRuledOut: works, Says: fmt.Sprintf(format, args...)}
 		}
 	}
+
 	who, committed := cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set))), r.highestCommit()
 	weigh(catalogue.NoBroadcast, sent > 0, "leader %s sent %s to %s", leader.name(), phrase.CountOf(sent, "request"), who)
+
 	// Tests drop messages on purpose. The deviation is about one that got through, so that one shows its path.
 	weigh(catalogue.NoResponse, responses > 0, "%s sent %s", who, phrase.CountOf(responses, "response"))
 	weigh(catalogue.NoDelivery, received > 0 && (point == catalogue.NoResponse || returned > 0), "%s%s arrived",

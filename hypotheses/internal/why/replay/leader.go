@@ -56,9 +56,11 @@ func (r *replay) lead(n *node, t term, action Part) *leadership {
 		}
 		return nil
 	}
+
 	if n.leads == nil || n.leads.term != t {
 		r.becomeLeader(n, t, action)
 	}
+
 	n.leads.log = n.log
 	// A request that was built before the higher term arrived may still leave.
 	r.checkNewerTerm(n, t, minTimeout)
@@ -86,6 +88,7 @@ func (r *replay) becomeLeader(n *node, t term, action Part) {
 		l = &leadership{candidacy: candidacy{t, n}, at: r.line, since: r.now, until: r.now, bootedAt: n.bootedAt}
 		r.election(t).winner, r.leaderships = l, appendRecent(r.leaderships, l, mostLeaderships)
 	}
+
 	r.raiseTerm(n, t, campaignPart, r.line)
 	// Winning ends these duties without blame, however late: a majority suffices, and a leader has no election timer.
 	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
@@ -99,6 +102,7 @@ func (r *replay) checkElected(n *node, t term, action Part) *deviation {
 	if r.mayBeMajority(n, votes) {
 		return nil
 	}
+
 	d := deviation{also: action, got: entry{term: t}, count: votes.size(), total: r.countVoters(n),
 		because: n.raised.at, elects: candidacy{t, n}}
 	switch {
@@ -140,12 +144,15 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 		r.checkElected(n, e.Term, proposePart)
 		return
 	}
+
 	l := r.lead(n, cmp.Or(e.Term, n.term), proposePart)
 	if l == nil {
 		return
 	}
+
 	returned := entry{e.Index, l.term}
 	r.entries.at(uint64(e.Index)).proposedIn = l.term
+
 	// The line may come before or after the one that shows the entry.
 	hasUnclaimedEntry := r.tracesLogChanges() && l.accounted != n.log.last && n.log.tip().term == l.term
 	switch {
@@ -174,15 +181,19 @@ func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
 // replicate checks an AppendEntries or InstallSnapshot against its sender's state.
 func (r *replay) replicate(n, peer *node, m *message) {
 	l := r.lead(n, m.term, sendPart)
-	if m.ownCommit = n.commit; l == nil {
+	m.ownCommit = n.commit
+	if l == nil {
 		if n.led != nil && n.led.term == m.term {
 			m.leader, m.log = n.led, n.led.log
 		}
 		return
 	}
-	if r.settle(n, noHeartbeat, peer); r.isVoter(n, peer) {
+
+	r.settle(n, noHeartbeat, peer)
+	if r.isVoter(n, peer) {
 		r.awaitHeartbeat(n, peer, m)
 	}
+
 	m.leader, m.log = l, n.log
 	switch {
 	case m.end <= n.log.last:
@@ -193,6 +204,7 @@ func (r *replay) replicate(n, peer *node, m *message) {
 	case n.soon(r.logKind(), func(e raftdiag.Event) bool { return e.Last >= m.end }): // a leader may send while it saves
 		m.log = n.log.extended(entry{m.end, m.term})
 	}
+
 	d := deviation{also: progressPart, peer: peer, because: n.logAt, damage: span{m.prev.index, m.end}}
 	switch {
 	case m.end > m.log.last:
@@ -218,6 +230,7 @@ func (r *replay) trackProgress(n, peer *node, h header, m *message) {
 	if l == nil {
 		return
 	}
+
 	f := l.follower(peer)
 	// An acknowledgement without a known request still counts, or a legal commit would seem to lack its majority.
 	isUnpaired := m.request == nil || !m.request.sent.at.OK()
@@ -228,6 +241,7 @@ func (r *replay) trackProgress(n, peer *node, h header, m *message) {
 	if q == nil || isUnpaired {
 		return
 	}
+
 	f.hasResponded, f.respondedAt = true, r.now
 	responsive := r.nodesWhere(func(o *node) bool {
 		return l.follower(o).hasResponded && r.now-l.follower(o).respondedAt < r.patience()
@@ -239,6 +253,7 @@ func (r *replay) trackProgress(n, peer *node, h header, m *message) {
 		r.checkBackOff(n, peer, q)
 		return
 	}
+
 	r.checkCatchUp(n, peer, q)
 	f.matched = max(f.matched, q.end)
 	r.awaitCommit(n, min(q.end, n.log.last), m)
@@ -248,6 +263,7 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 	f := n.leads.follower(peer)
 	n.endStreak(entriesWithheld, peer)
 	d := deviation{also: appendPart, peer: peer, request: q, got: q.prev}
+
 	// Backing off by one entry at a time is legal (section 5.3). It matters only if it outlasts the patience.
 	if q.prev.index < f.rejected {
 		f.rejected = q.prev.index
@@ -255,9 +271,11 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 		r.repeat(n, slowBackOff, d)
 		return
 	}
+
 	if q.entries() == 0 && q.end < q.source().last {
 		d.also = sendPart
 	}
+
 	// A heartbeat may probe the last index for as long as nothing new is proposed.
 	d.seemsHarmless = q.entries() == 0 && q.end >= q.source().last && q.prev.term != n.term
 	r.repeat(n, noBackOff, d)
@@ -272,6 +290,7 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 		n.endStreak(noBackOff, peer)
 		n.endStreak(slowBackOff, peer)
 	}
+
 	if !advances && f.matched < n.log.last {
 		d := deviation{also: cmp.Or(partIf(q.kind == raftdiag.MsgSnap, snapshotPart), progressPart),
 			peer: peer, request: q, site: q.sent.at, want: entry{index: f.matched + 1}, cause: r.unappended(n)}
@@ -282,6 +301,7 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 	} else {
 		n.endStreak(entriesWithheld, peer)
 	}
+
 	// A follower can be told to commit only as far as its log is known to match (figure 2).
 	if max(peer.commit, q.confirms()) < min(q.sent.ownCommit, f.matched) {
 		r.repeat(n, commitWithheld, deviation{peer: peer, request: q, site: q.sent.at, want: entry{index: q.sent.ownCommit}})

@@ -65,13 +65,16 @@ func (r *replay) isMajority(n *node, s nodeSet) bool {
 	if n.config == nil {
 		return 2*s.size() > len(r.nodes)
 	}
+
 	winsAmong := func(voters []raftdiag.NodeID) bool {
 		among := s & r.nodesWhere(func(peer *node) bool { return slices.Contains(voters, peer.id) })
 		return len(voters) == 0 || 2*among.size() > len(voters)
 	}
+
 	if n.former != nil && n.isChangingMembers() && !winsAmong(n.former.Voters) {
 		return false
 	}
+
 	// Joint consensus needs separate majorities of the old and the new voters (section 6).
 	return winsAmong(n.config.Voters) && winsAmong(n.config.VotersOutgoing)
 }

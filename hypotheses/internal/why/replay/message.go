@@ -143,6 +143,7 @@ func (r *replay) send(n *node, e *raftdiag.Event) {
 		r.isIncomplete = true
 		return
 	}
+
 	peer, m := r.node(e.To), &message{header: headerOf(e), at: r.line, time: r.now}
 	switch m.kind {
 	case raftdiag.MsgPreVote: // changes no state, but shows that the election timer runs
@@ -158,8 +159,10 @@ func (r *replay) send(n *node, e *raftdiag.Event) {
 	case raftdiag.MsgAppResp:
 		r.respondToAppend(n, peer, m)
 	}
+
 	l := n.link(peer)
-	if l.sent = appendRecent(l.sent, m, mostInFlight); handlerOf(m.kind) != "" {
+	l.sent = appendRecent(l.sent, m, mostInFlight)
+	if handlerOf(m.kind) != "" {
 		l.lastRequest = m
 	}
 }
@@ -169,6 +172,7 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 		r.isIncomplete = true
 		return
 	}
+
 	peer, h := r.node(e.From), headerOf(e)
 	m := peer.link(n).find(h)
 	if m == nil {
@@ -178,6 +182,7 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 		// Only the leader's own lines show the terms of the entries that it sends.
 		r.isStateUnknown = r.isStateUnknown || !peer.isTraced && (h.entries() > 0 || h.kind == raftdiag.MsgSnap)
 	}
+
 	m.isDelivered, n.receivedAt = true, r.line
 	peer.promise(m)
 	switch h.kind {
@@ -198,6 +203,7 @@ func (r *replay) receiveRequest(n *node, q *request) {
 	if n.owed(noApply, nil) != nil {
 		blocker = n.handler
 	}
+
 	q.logs = append(q.firstLog[:0], n.log)
 	n.inbox, n.handler = appendRecent(n.inbox, q, mostPending), handlerOf(q.kind)
 	if q.kind == raftdiag.MsgSnap && !n.wasOffered(q.end) {
@@ -229,14 +235,17 @@ func (r *replay) takeRequest(n, peer *node, m *message) (best *request) {
 			best = q
 		}
 	}
+
 	if best == nil {
 		isRepeat := n.link(peer).find(m.header) != nil // equal lines with one timestamp are read once
 		r.isIncomplete = r.isIncomplete || !m.isRejection && !isRepeat
 		return nil
 	}
+
 	// The sender has moved on to a later term, so the response may be to a newer request whose receipt is missing.
 	maySupersede := peer.term > best.term && r.now-best.time > slack
 	best.isGuessed = min(best.id, m.id) == 0 && (isAmbiguous || maySupersede)
+
 	// Some returns of a handler may not be traced, so much older requests are dropped.
 	n.inbox = slices.DeleteFunc(n.inbox, func(q *request) bool { return q == best || q.time <= best.time-r.patience() })
 	best.time = r.now
@@ -249,6 +258,7 @@ func misfit(q *request, m *message) (score int) {
 	if m.isRejection && q.kind == raftdiag.MsgApp {
 		echoed = q.prev.index
 	}
+
 	// The index weighs more than the term, which a handler may copy into its reply before it adopts the request's.
 	if q.changesLog() && m.end != echoed {
 		score += 2

@@ -85,6 +85,7 @@ func (r *replay) nextNode() *node {
 				next = earlier(next, n)
 			}
 		}
+
 		if next == nil {
 			return blocked
 		}

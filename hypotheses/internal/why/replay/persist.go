@@ -27,6 +27,7 @@ func (n *node) promise(m *message) {
 	if m.leader != nil { // its vote for itself has counted
 		n.voteIn(m.term).isDelivered = true
 	}
+
 	q := m.request
 	// A refusal promises nothing, and a guessed pairing must not prove a broken promise.
 	if q == nil || q.isRefused || q.isGuessed {
@@ -35,6 +36,7 @@ func (n *node) promise(m *message) {
 	if q.term > n.promisedTerm.term {
 		n.promisedTerm = promise{entry{term: q.term}, m.at}
 	}
+
 	switch {
 	case q.kind == raftdiag.MsgVote:
 		n.voteIn(q.term).isDelivered = true
@@ -128,6 +130,7 @@ func (r *replay) boot(n *node, e *raftdiag.Event) {
 	if !e.Has(raftdiag.HasTerm) {
 		state.term = n.term
 	}
+
 	n.process = process{isUp: true, seq: e.Trace.Seq, shown: state, restored: max(e.Snapshot, e.Applied)}
 	if n.starts > 0 {
 		r.checkLogRestored(n, log, before)
@@ -136,6 +139,7 @@ func (r *replay) boot(n *node, e *raftdiag.Event) {
 		// It has run before and does not say where its log ends, so any index may be committed.
 		n.inherited = mostIndex
 	}
+
 	n.term, n.log, n.shownLog, n.logAt, n.saved = state.term, log, log, r.line, savedState{state, log.tip()}
 	n.starts, n.bootedAt, n.bootLine = n.starts+1, r.now, r.line
 	n.promisedTerm.term = min(n.promisedTerm.term, state.term)
@@ -144,6 +148,7 @@ func (r *replay) boot(n *node, e *raftdiag.Event) {
 			v.candidate, v.at, v.isRestored = candidate, r.line, true
 		}
 	}
+
 	if e.Config != nil && len(e.Config.Voters) > 0 {
 		n.config = e.Config
 	}
@@ -155,10 +160,12 @@ func (r *replay) readBootLog(n *node, e *raftdiag.Event) termLog {
 	if !e.Has(raftdiag.HasLast) {
 		return termLog{}.upTo(n.log.last)
 	}
+
 	tip := n.log.at(e.Last)
 	if n.saved.tip.index == e.Last {
 		tip = n.saved.tip
 	}
+
 	for _, next := range n.ahead(n.pos + 1) {
 		if next.Kind == raftdiag.Appended && next.Last == e.Last {
 			tip.term = termIf(&next, raftdiag.HasTerm, next.Term)
@@ -172,6 +179,7 @@ func (r *replay) checkLogRestored(n *node, log termLog, before flaws) {
 	if n.log.endsAt(log.tip()) {
 		return
 	}
+
 	acknowledged := n.promisedEntry
 	// A crash may lose entries whose acknowledgement no leader has received.
 	isBroken := n.log.holds(acknowledged.entry) && !log.holds(acknowledged.entry)

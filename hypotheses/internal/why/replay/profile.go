@@ -31,6 +31,7 @@ func OriginOf(lanes []*timeline.Lane) Origin {
 		case "etcdtrace", "hashicorptrace":
 			return Library
 		}
+
 		// The paper has neither a Ready nor a heartbeat message.
 		hasLoop = hasLoop ||
 			l.Shows(raftdiag.Ready)+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
@@ -38,9 +39,11 @@ func OriginOf(lanes []*timeline.Lane) Origin {
 		if saved, ok := l.Last(raftdiag.HardStateSaved, hi); ok && saved.Event().Set.Has(raftdiag.HasVote) {
 			hasOwnState = true
 		}
+
 		// A program polls its library's status. A single line is no polling.
 		sampled = max(sampled, l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow)+l.Shows(raftdiag.ProgressRow))
 	}
+
 	switch {
 	case hasLoop:
 		return Library
@@ -67,6 +70,7 @@ func ProfileOf(lives []*timeline.Timeline, o check.Options) Profile {
 			return blockedProfile(obstacle, t.Lanes)
 		}
 	}
+
 	p := Profile{coverage: ^coverage(0), isTrace: true}
 	runs := splitRuns(lives, o.Test)
 	for _, t := range runs {
@@ -135,6 +139,7 @@ func (p Profile) DescribeSkipped() string {
 	if !p.IsReplayable() {
 		return textIf(p.isTrace, "all rules of the Raft paper, because "+p.obstacle)
 	}
+
 	var reasons []string
 	var listed coverage
 	for _, need := range needNames {
@@ -147,7 +152,8 @@ func (p Profile) DescribeSkipped() string {
 		if i := slices.IndexFunc(p.conventions, func(c *convention) bool { return c.hides&need.coverage != 0 }); i >= 0 {
 			need.name += " (here " + p.conventions[i].reason + ")"
 		}
-		if listed |= need.coverage; len(names) > 0 {
+		listed |= need.coverage
+		if len(names) > 0 {
 			reasons = append(reasons, strings.Join(names, ", ")+phrase.Plural(len(names), ", which needs", ", which need")+" a trace of "+need.name)
 		}
 	}

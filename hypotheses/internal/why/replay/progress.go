@@ -55,6 +55,7 @@ func (p *progress) observe(n *node) {
 	if !n.isUp {
 		return
 	}
+
 	switch e.Kind {
 	case raftdiag.Proposed:
 		if e.Trace.Hash != p.awaited.hash || e.Trace.Hash == 0 {
@@ -69,16 +70,19 @@ func (p *progress) observe(n *node) {
 			c.applied = application{n, e.Index, r.now}
 		}
 	case raftdiag.Sent:
-		if own.sent = r.now; isValid(e) && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap) {
+		own.sent = r.now
+		if isValid(e) && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap) {
 			to := &p.nodes[r.node(e.To).number]
-			if to.pause = max(to.pause, r.now-to.asked); n.leads == nil || to.request.step < n.leads.at.step {
+			to.pause = max(to.pause, r.now-to.asked)
+			if n.leads == nil || to.request.step < n.leads.at.step {
 				to.pause = 0
 			}
 			to.request, to.asked = r.line, r.now
 		}
 	case raftdiag.Received:
 		isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
-		if own.received = r.now; isAccept && isValid(e) && n.leads != nil {
+		own.received = r.now
+		if isAccept && isValid(e) && n.leads != nil {
 			p.acknowledge(n, r.node(e.From), e.Index)
 		}
 	case raftdiag.EntryCommitted:
@@ -92,6 +96,7 @@ func (p *progress) observe(n *node) {
 		}
 		own.next[e.Peer] = e.Next
 	}
+
 	writes := []raftdiag.Kind{raftdiag.State, raftdiag.RoleChanged, raftdiag.LogRow, raftdiag.ProgressRow, raftdiag.EntryCommitted}
 	if e.Trace.Site != nil && slices.Contains(writes, e.Kind) {
 		own.lastWrite = e.Trace.Site.Function
@@ -104,10 +109,12 @@ func (p *progress) acknowledge(leader, peer *node, i index) {
 	if d.want.index != i+1 || leader.log.last <= i {
 		*d = deviation{rule: entriesWithheld, also: progressPart, peer: peer, want: entry{index: i + 1}, at: r.line, time: r.now}
 	}
+
 	d.node, d.term, d.count, d.until, d.because, d.site = leader, leader.term, d.count+1, r.now, r.line, p.nodes[peer.number].request
 	if c.hasCommit || c.stored != nil || c.entry.term != leader.term {
 		return
 	}
+
 	copies := r.nodesWhere(func(n *node) bool { return leader.leads.follower(n).matched >= c.entry.index }).with(leader)
 	if r.isMajority(leader, copies) {
 		c.stored = &deviation{rule: noCommit, also: progressPart, node: leader, term: leader.term, at: r.line, time: r.now,
@@ -131,9 +138,11 @@ func (p *progress) conclude() {
 			d.site = at
 		}
 	}
+
 	if kind, _ := testfail.Classify(r.options.Failure); kind != testfail.NoAgreement {
 		return
 	}
+
 	for _, n := range generic.Filter(r.nodes, p.laggards().has) {
 		d := &p.nodes[n.number].acks
 		isStuck := d.count >= stuckAcks && d.want.index <= p.awaited.applied.index && r.now-d.until < r.patience()
@@ -141,6 +150,7 @@ func (p *progress) conclude() {
 			r.record(d)
 		}
 	}
+
 	if d := p.awaited.stored; d != nil && d.node.term == d.term && r.now-d.time > r.patience() && len(r.found[noCommit]) == 0 {
 		d.until, d.elapsed = r.now, r.now-d.time
 		// That commitIndex did not move holds under either meaning of it.
@@ -167,6 +177,7 @@ func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
 	if kind != testfail.NoAgreement || laggards == 0 {
 		return r.explain(fit)
 	}
+
 	// If a laggard keeps responding to leaders that make progress, elections are not the obstacle.
 	isServed := slices.ContainsFunc(fit, func(d *deviation) bool { return d.rule == entriesWithheld && d.count >= stuckAcks })
 	fit = generic.Filter(fit, func(d *deviation) bool {
@@ -174,6 +185,7 @@ func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
 		isInvolved := slices.ContainsFunc([]*node{d.node, d.peer, d.rival}, involves) || d.request != nil && involves(d.request.from)
 		return (isInvolved || d.elects.node != nil) && !(isServed && d.rule.Part == timerPart)
 	})
+
 	f := r.explain(fit)
 	if len(f.path) == 0 { // damage to a log lasts, however old it is
 		f.path = generic.Filter(fit, func(d *deviation) bool {
@@ -193,6 +205,7 @@ func (p *progress) confirmsHolder(d *raftdiag.Deviation) bool {
 	case d.Rule == testfail.SendsLocked.Name, d.Rule == testfail.WaitsLocked.Name:
 		inside = append(slices.Clip(inside), *d.Location)
 	}
+
 	return slices.ContainsFunc(p.r.nodes, func(n *node) bool {
 		own := &p.nodes[n.number]
 		isSilent := n.isUp && p.r.now-own.sent > longestWait

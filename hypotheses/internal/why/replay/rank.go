@@ -102,16 +102,19 @@ func (r *replay) listHarms(all []*deviation) []harm {
 				rivalries = append(rivalries, harm{shown: d})
 			}
 		}
+
 		if remains {
 			harms = append(harms, harm{index: d.got.index, shown: d})
 		}
 	}
+
 	for _, c := range r.commits { // Leader Completeness
 		if final != nil && final.term > c.during && c.missingFrom(final.log, c.span) > 0 {
 			harms = append(harms, harm{index: c.missingFrom(final.log, c.span)})
 			break
 		}
 	}
+
 	// The process died right after an apply: the test compares commands, which older traces do not show.
 	if a := r.lastApply; a.node != nil && a.node.isUp && r.now-a.time < slack {
 		harms = append(harms, harm{index: a.index, node: a.node})
@@ -129,15 +132,18 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 			wrong[l.candidacy] = l
 		}
 	}
+
 	related := generic.Filter(all, func(d *deviation) bool {
 		l := wrong[d.elects]
 		return d.damage.contains(h.index) || l != nil && d.time >= l.bootedAt
 	})
+
 	// Committing an entry of an old term does harm only if a later leader lacks it (figure 8).
 	path := generic.Filter(related, func(d *deviation) bool { return !r.isIdle(d) && (len(wrong) > 0 || d.rule != oldTermCommitted) })
 	if len(path) == 0 {
 		path = generic.Filter(related, func(d *deviation) bool { return d.node == h.node })
 	}
+
 	// Unless the harm itself points to a handler, any broken safety rule is a better lead than where the harm showed.
 	if len(path) == 0 && h.shown != nil && !h.shown.site.OK() {
 		path = generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !r.isIdle(d) })
@@ -146,6 +152,7 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 		}
 		return failure{path: path}
 	}
+
 	if h.shown != nil {
 		path = append(path, h.shown)
 	}
@@ -159,6 +166,7 @@ func (r *replay) listStalls(since time.Duration) []stall {
 	isStable := func(l *leadership) bool {
 		return r.now-l.until < r.patience() && (len(recent) == 1 || l.until-l.since > r.patience()*3/2)
 	}
+
 	switch {
 	case slices.ContainsFunc(recent, isStable):
 		return []stall{stuckWrite, unstableLeaders, noLeader}
@@ -175,10 +183,12 @@ func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 	for _, d := range recent {
 		count[d.rule], latest[d.rule] = count[d.rule]+1, max(latest[d.rule], d.until)
 	}
+
 	recent = slices.DeleteFunc(recent, func(d *deviation) bool {
 		hasCeased := d.damage == span{} && latest[d.rule] < (since+r.now)/2 // so it cannot explain why the stall continues
 		return hasCeased || d.rule.isRacy && count[d.rule] == 1
 	})
+
 	stalls := r.listStalls(since)
 	// An obligation that was not yet due when its node stopped might still have been met, so it is the last resort.
 	for _, isCutOff := range []bool{false, true} {
@@ -218,9 +228,11 @@ func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
 	for _, d := range f.path {
 		onPath[d] = true
 	}
+
 	mayStall := func(d *deviation) bool {
 		return d.rule.stalls != 0 && (r.now-d.until < shortestWait || d.rule.IsMust && !r.isIdle(d))
 	}
+
 	// No timing can cause a safety violation, so it never outranks one that concerns entries. A vote or a leader too many
 	// in a past term has left no damage, and does not displace the reason for which the test failed.
 	isDamaged := slices.ContainsFunc(all, func(d *deviation) bool { return r.isUnsafe(d) && d.damage != span{} })
@@ -243,6 +255,7 @@ func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
 		}
 		return 6
 	}
+
 	all = generic.Filter(all, func(d *deviation) bool { return onPath[d] || r.isViolation(d) || r.isHint(d) })
 	slices.SortStableFunc(all, func(a, b *deviation) int { return tier(a) - tier(b) })
 	for _, d := range all {
@@ -279,6 +292,7 @@ func (r *replay) isHint(d *deviation) bool {
 	case hasFailed && r.now-d.until < shortestWait:
 		return true
 	}
+
 	isRepeated := d.group.count >= r.rounds || d.busy >= r.rounds // a busy machine can make any node late once
 	return isRepeated && !r.isIdle(d) && !d.isCutOff
 }

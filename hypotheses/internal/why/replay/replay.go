@@ -81,6 +81,7 @@ func (r *replay) run(observe func(*node)) {
 		// The missing lines may come right now, before those of other nodes.
 		r.isStateUnknown = r.isStateUnknown || n.seq > 0 && n.head.Trace.Seq > n.seq+1
 	}
+
 	for _, n := range r.nodes {
 		if n.isUp {
 			r.checkResultingLog(n, appendPart, nil) // the process died inside the handler

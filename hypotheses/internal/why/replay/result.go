@@ -35,6 +35,7 @@ func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypot
 	if f := o.Failure; f != nil && f.IsPanic {
 		result.addPanic(f)
 	}
+
 	traces := splitRuns(lives, o.Test)
 	for i, t := range slices.Backward(traces) {
 		r := newReplay(t, o)
@@ -60,7 +61,9 @@ func (result *Result) addFailure(r *replay) {
 	all := r.listDeviations()
 	result.Ending = r.ending()
 	result.Replay.Ending = r.describeEnding(p)
-	if result.add(r, r.rank(all, r.explainFailure(all, p))); !result.IsExplained() {
+	result.add(r, r.rank(all, r.explainFailure(all, p)))
+
+	if !result.IsExplained() {
 		result.Agreed = uint64(r.findAgreed(all, p))
 		if d := r.findStuckWrite(all); d != nil {
 			x := ranked{deviation: d, effect: d, stall: stuckWrite}
@@ -84,23 +87,29 @@ func (result *Result) add(r *replay, best []ranked) {
 			result.Roles[n.name()] = r.roleOf(n)
 		}
 	}
+
 	for _, x := range best {
 		violation := r.findViolation(x)
 		if violation == nil && len(result.Deviations) >= mostListed {
 			continue
 		}
+
 		d := r.report(x)
 		if violation != nil {
 			d.Unsafe = x.rule.IsUnsafe
 			result.addViolation(r, violation)
 		}
-		if result.Deviations = append(result.Deviations, d); len(result.Deviations) > 1 {
+
+		result.Deviations = append(result.Deviations, d)
+		if len(result.Deviations) > 1 {
 			continue
 		}
+
 		// Beside a failure that it does not explain, only a safety violation is the headline.
 		if x.explains || r.isUnsafe(x.effect) || r.isViolation(x.effect) && r.options.Test != raftdiag.TestFailed {
 			w := r.watch(x.deviation)
-			if result.Scene = &w.Scene; x.stall != 0 {
+			result.Scene = &w.Scene
+			if x.stall != 0 {
 				result.Stall = r.describeStall(x, &d, w)
 			}
 		}
@@ -139,6 +148,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 			alike = alike.with(o.node)
 		}
 	}
+
 	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{string(d.mainPart())}, Node: d.node.name(), Must: rule.IsMust,
 		Count: d.group.count, Location: cloneLocation(r.locate(d)), Proof: r.quoteProof(d), Nodes: r.names(d.group.nodes),
 		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: cmp.Or(d.step, rule.NextStep())}
@@ -151,6 +161,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 	if first := d.group.first; r.isViolation(first) && r.describe(first, d.node.name()) != sentence {
 		out.Earlier = r.describe(first, first.node.name())
 	}
+
 	// The cause of a rule with a failure point describes a stall, and does not fit damage.
 	if cause := cmp.Or(textIf(rule.point == nil || x.stall != 0, rule.cause), textIf(x.effect != d, x.effect.rule.cause)); cause != "" {
 		out.Cause = &cause
@@ -195,6 +206,7 @@ func (r *replay) quoteProof(d *deviation) []raftdiag.Quote {
 	if d.request != nil {
 		lines = append(lines, d.request.at)
 	}
+
 	lines = generic.Filter(lines, line.OK)
 	slices.SortFunc(lines, func(a, b line) int { return a.step - b.step })
 	quotes := []raftdiag.Quote{}

@@ -82,6 +82,7 @@ func (r *replay) describe(d *deviation, subjects ...string) string {
 		"{outstanding}", textIf(d.rival != nil, " after a call to "+d.rival.phrase()+" got no response"),
 		"{copies}", phrase.Plural(d.count, "before any follower had it", fmt.Sprintf("with %d of %d copies", d.count, d.total)),
 	}
+
 	if q := d.request; q != nil {
 		values = append(values, "{request}", rpcName(q.kind), "{sender}", q.from.phrase(), "{response}", describeResponse(q),
 			"{request.term}", formatTerm(q.term), "{request.prev}", fmt.Sprint(q.prev.index),

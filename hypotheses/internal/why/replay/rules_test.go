@@ -33,7 +33,8 @@ func TestRules(t *testing.T) {
 			return ""
 		}
 		broken, legal := find("$1"), find("$2")
-		if tested[rule] = true; broken == "" || legal != "" {
+		tested[rule] = true
+		if broken == "" || legal != "" {
 			t.Errorf("%s: the broken script gives %q, and the legal one %q", d.Pos, broken, legal)
 		}
 		return broken

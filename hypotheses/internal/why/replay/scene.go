@@ -43,6 +43,7 @@ func (r *replay) watch(d *deviation) *watcher {
 			w.since, w.until, w.concerned = min(w.since, o.time), max(w.until, o.until), w.concerned.with(cmp.Or(o.peer, o.node))
 		}
 	}
+
 	w.r.run(w.observe)
 	for i, m := range w.messages {
 		w.Steps[i].IsLost = m != nil && !m.isDelivered
@@ -56,23 +57,27 @@ func (w *watcher) observe(n *node) {
 	if isDuring || w.d.rule.IsMust && step > w.d.at.step { // damage outlasts the step that does it
 		w.count(e)
 	}
+
 	var m *message
 	if e.Kind == raftdiag.Sent && n.isUp && isValid(e) {
 		m = n.link(w.r.node(e.To)).find(headerOf(e))
 	}
+
 	switch {
 	case step == w.d.at.step:
 		w.addStep(e, m)
 		w.addNodes(n)
 	case m == nil || e.From != w.d.node.id && e.To != w.d.node.id:
 	case step < w.d.at.step:
-		if w.addStep(e, m); len(w.Steps) > stepsBefore {
+		w.addStep(e, m)
+		if len(w.Steps) > stepsBefore {
 			w.Steps, w.messages = w.Steps[1:], w.messages[1:]
 		}
 	case w.after < stepsAfter:
 		w.after++
 		w.addStep(e, m)
 	}
+
 	if n.id == w.d.node.id {
 		w.commit = n.commit
 	}
@@ -98,6 +103,7 @@ func (w *watcher) addNodes(actor *node) {
 		if !n.isTraced {
 			continue
 		}
+
 		s := raftdiag.SceneNode{Node: n.name(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
 			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(w.r.roleOf(n).String())),
 			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}
@@ -107,7 +113,9 @@ func (w *watcher) addNodes(actor *node) {
 		if n == actor && (w.d.rule == oldTermKept || w.d.rule == termLowered) {
 			s.Term = uint64(w.d.got.term)
 		}
-		if log := n.log; w.r.covers(coversLog) {
+
+		log := n.log
+		if w.r.covers(coversLog) {
 			// The model has the log that the node should have.
 			if tip := cmp.Or(n.unexplained, n.assignedTip); tip != nil && !log.endsAt(*tip) {
 				log = w.r.likeliestLog(n, *tip)

@@ -78,7 +78,8 @@ func (rec *recording) runStatement(t *testing.T, words []string) {
 	case len(words) == 0:
 	case words[0] == "wait":
 		d, err := time.ParseDuration(words[1])
-		if rec.now += d; err != nil {
+		rec.now += d
+		if err != nil {
 			t.Fatal(err)
 		}
 	case macros[words[0]] != "":

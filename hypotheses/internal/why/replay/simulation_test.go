@@ -120,7 +120,8 @@ func (s *simulation) commitTo(n *server, i index) {
 }
 
 func (s *simulation) send(n *server, to raftdiag.NodeID, m, request raftdiag.Message) {
-	if m.From, m.To = n.id, to; to != n.id {
+	m.From, m.To = n.id, to
+	if to != n.id {
 		s.trace(n, raftdiag.Sent, m)
 		s.network = append(s.network, packet{m, s.now, n.log, request})
 	}
@@ -142,7 +143,8 @@ func (s *simulation) tick(n *server, hasFaults bool) {
 		for _, peer := range s.servers {
 			prev := n.next[peer] - 1
 			m := raftdiag.Message{Type: raftdiag.MsgApp, Term: n.term, Index: prev, LogTerm: n.log[prev], Commit: n.commit}
-			if m.Entries = uint64(min(n.last()-prev, 5)); prev < n.snapshot {
+			m.Entries = uint64(min(n.last()-prev, 5))
+			if prev < n.snapshot {
 				m = raftdiag.Message{Type: raftdiag.MsgSnap, Term: n.term, Index: n.snapshot}
 			}
 			s.send(n, peer.id, m, m)
@@ -170,13 +172,15 @@ func (s *simulation) receive(n *server, p packet) {
 	switch isCurrent := p.request.Term == n.term; {
 	case p.Type == raftdiag.MsgVote:
 		isStale := p.LogTerm < n.log[n.last()] || p.LogTerm == n.log[n.last()] && p.Index < n.last()
-		if reply.Type, reply.Reject = raftdiag.MsgVoteResp, !isCurrent || isStale || n.votedFor != 0; !reply.Reject {
+		reply.Type, reply.Reject = raftdiag.MsgVoteResp, !isCurrent || isStale || n.votedFor != 0
+		if !reply.Reject {
 			s.setTerm(n, n.term, p.From)
 			s.resetTimer(n)
 		}
 		s.send(n, p.From, reply, p.Message)
 	case p.Type == raftdiag.MsgApp || p.Type == raftdiag.MsgSnap:
-		if reply.Reject = !isCurrent || !s.store(n, p); !reply.Reject {
+		reply.Reject = !isCurrent || !s.store(n, p)
+		if !reply.Reject {
 			reply.Index = p.LastIndex()
 		}
 		s.send(n, p.From, reply, p.Message)
@@ -184,7 +188,8 @@ func (s *simulation) receive(n *server, p packet) {
 	case p.Type == raftdiag.MsgAppResp && n.next != nil:
 		s.track(n, s.servers[p.From-1], p)
 	case p.Type == raftdiag.MsgVoteResp && !p.Reject && n.votes > 0:
-		if n.votes++; 2*n.votes > len(s.servers) {
+		n.votes++
+		if 2*n.votes > len(s.servers) {
 			n.votes, n.next, n.match, n.deadline = 0, map[*server]index{}, map[*server]index{}, s.now
 			for _, peer := range s.servers {
 				n.next[peer] = n.last() + 1

@@ -49,11 +49,13 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 	} else if n.newerTerm.term == now.term {
 		handler = n.newerTerm.handler
 	}
+
 	// A node may time out while a request of the next term waits for the lock, and need not put itself into votedFor.
 	becomesCandidate := func(o raftdiag.Event) bool { return o.Role == raftdiag.Candidate && o.Term == now.term }
 	if handler != "" && now.term > n.term && r.tracesMemory() && n.soon(raftdiag.RoleChanged, becomesCandidate) {
 		handler = ""
 	}
+
 	isVoteCleared := before.vote != 0 && now.vote == 0
 	switch {
 	case now.term < before.term:
@@ -64,6 +66,7 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 		v := n.voteIn(now.term)
 		v.clearedBy, v.clearedAt = cmp.Or(handler, stepDownPart), r.line
 	}
+
 	// A node that adopts a term may still show its vote of the previous one.
 	isAdopted := now.term > n.term && handler != ""
 	if now.vote == n.id && now.term >= max(n.term, 1) && !isAdopted {
@@ -72,6 +75,7 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 		}
 		n.voteIn(now.term).isOwnShown = true
 	}
+
 	n.shown = now
 	if handler != "" || n.leads == nil { // otherwise a leader is about to campaign, which startCampaign must see
 		r.raiseTerm(n, now.term, handler, r.line)
@@ -86,11 +90,13 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 	if q == nil {
 		return nil
 	}
+
 	m.request, n.handler = q, handlerOf(q.kind)
 	q.isRefused = m.isRejection || q.kind == raftdiag.MsgSnap && m.term > q.term // InstallSnapshot has no success flag
 	if m.term < q.ownTerm {                                                      // reply.Term may be set before the request's term is adopted
 		r.checkResponseTerm(n, q, m)
 	}
+
 	// Only the term on arrival counts: the handler may have finished before a later term came.
 	if q.term < q.ownTerm && !q.isRefused && !q.isGuessed {
 		d := deviation{part: n.handler, request: q, want: entry{term: q.ownTerm}, because: n.raised.at, cause: n.forgot(q.term)}
@@ -101,9 +107,11 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 		}
 		r.deviate(n, oldTermAccepted, d)
 	}
+
 	if r.mayDisregard(n, q) && m.term < q.term {
 		return nil
 	}
+
 	r.checkCandidateAdopts(n, q)
 	r.raiseTerm(n, q.term, n.handler, q.at)
 	r.checkTermSaved(n)
@@ -150,7 +158,8 @@ func (r *replay) mayDisregard(n *node, q *request) bool {
 
 // receiveResponse notes a higher term. It returns the request that m responds to, if both are of the node's term.
 func (r *replay) receiveResponse(n *node, h header, m *message, handler Part) *request {
-	if n.handler = handler; h.term > max(n.term, n.newerTerm.term) {
+	n.handler = handler
+	if h.term > max(n.term, n.newerTerm.term) {
 		n.newerTerm = termChange{h.term, handler, r.line, r.now}
 	}
 	// A response to a request of an earlier term must be dropped, so it creates no obligation.

@@ -63,6 +63,7 @@ func isOneCluster(lanes []*timeline.Lane) bool {
 			voters = append(voters, c.Voters...)
 		}
 	}
+
 	arePeers := len(voters) > 1 || sent > 0 && received > 0
 	return len(lanes) > 1 && boots > 0 && arePeers
 }
@@ -82,7 +83,8 @@ func tracesWholeCalls(lanes []*timeline.Lane) bool {
 // count returns how many messages of a type were sent or received. A snapshot counts as an append.
 func count(lanes []*timeline.Lane, d timeline.Direction, kind raftdiag.MessageType) (n int) {
 	for _, l := range lanes {
-		if n += l.Prints(d, kind); kind == raftdiag.MsgApp {
+		n += l.Prints(d, kind)
+		if kind == raftdiag.MsgApp {
 			n += l.Prints(d, raftdiag.MsgSnap)
 		}
 	}
@@ -129,6 +131,7 @@ func newTrace(lanes []*timeline.Lane) *trace {
 		if boot.Trace.Tracer != nil {
 			t.tracer = *boot.Trace.Tracer
 		}
+
 		// A trace that begins after the boot lacks the earlier entries and votes.
 		t.dropUnless(boot.Kind == raftdiag.Booted, coversLog|coversElections)
 		t.dropUnless(boot.Has(raftdiag.HasLast), coversLog)
@@ -136,24 +139,29 @@ func newTrace(lanes []*timeline.Lane) *trace {
 		for kind := range raftdiag.Kind(64) {
 			t.kinds |= uint64(min(l.Shows(kind), 1)) << kind
 		}
+
 		lo, hi := l.Bounds()
 		if p, ok := l.First(raftdiag.Appended, lo, hi); ok {
 			t.dropUnless(p.Event().Set.Has(raftdiag.HasLast), coversLog)
 		}
+
 		for _, p := range l.All(raftdiag.Untraced, lo, hi) {
 			if name := p.Event().Text; coverageNames[name] != 0 && !slices.Contains(t.untraced, name) {
 				t.untraced = append(t.untraced, name)
 			}
 		}
 	}
+
 	t.dropUnless(hasClock, coversClock)
 	t.dropUnless(count(lanes, timeline.Out, raftdiag.MsgVote) > 0, coversElections)
+
 	// A program may keep its state only in memory, or not trace its saves.
 	t.dropUnless(t.shows(raftdiag.HardStateSaved), coversSaves)
 	for name, bit := range coverageNames {
 		isDeclared := t.tracer.Covers == nil || slices.Contains(t.tracer.Covers, name)
 		t.dropUnless(isDeclared && !slices.Contains(t.untraced, name), bit)
 	}
+
 	t.findConventions()
 	return t
 }

@@ -39,6 +39,7 @@ func (r *replay) respondToVote(n, candidate *node, m *message) {
 		}
 		return
 	}
+
 	isStale := q.prev.isBehind(n.log.tip())
 	if flaw := q.sent.flaw; flaw != nil && isStale == m.isRejection && isStale != q.source().tip().isBehind(n.log.tip()) {
 		flaw.misledPeer = true
@@ -50,11 +51,13 @@ func (r *replay) respondToVote(n, candidate *node, m *message) {
 	if n.follows(candidate, q.term) { // many programs put the elected leader into votedFor, and a late vote for it decides nothing
 		return
 	}
+
 	r.checkOneVote(n, q)
 	r.checkUpToDate(n, q)
 	if v := n.voteIn(q.term); v.candidate != candidate {
 		*v = vote{candidate: candidate, at: r.line, start: n.starts}
 	}
+
 	r.creditVote(n, candidate, q.term)
 	r.checkVoteSaved(n, votePart)
 	r.resetTimer(n, q)
@@ -94,18 +97,23 @@ func (r *replay) checkRefusal(n *node, q *request) {
 	voted := n.voteIn(q.term).candidate
 	// A concurrent handler may have given the vote away, or raised the term, and not have responded yet.
 	mayHaveVoted := voted != nil && voted != q.from || slices.ContainsFunc(n.inbox, func(o *request) bool { return o.term >= q.term })
+
 	// A candidate whose log is behind must be refused (section 5.4.1). Without both last terms, that cannot be excluded.
 	mayBeStale := n.inherited == mostIndex || slices.ContainsFunc(q.logs, func(l termLog) bool {
 		return max(l.tip().term, q.prev.term) == unknownTerm || q.prev.isBehind(l.tip())
 	})
+
 	// A node may refuse a candidate outside its configuration, such as a removed server (section 6).
 	isStranger := n.config != nil && !r.isVoter(n, q.from)
+
 	// No message brought this term, so the node has timed out and keeps its vote for itself.
 	isAboutToCampaign := n.raised.term == q.term && n.raised.handler == ""
+
 	// Once the term has a leader, a refusal decides nothing, and many programs put that leader into votedFor.
 	if mayHaveVoted || mayBeStale || isStranger || isAboutToCampaign || r.election(q.term).winner != nil {
 		return
 	}
+
 	keptOldVote := n.shown.term == q.term && n.shown.vote != 0 && n.shown.vote != q.from.id
 	r.deviate(n, voteRefused, deviation{also: partIf(keptOldVote, stepDownPart), request: q, because: n.logAt})
 }

@@ -43,16 +43,19 @@ func measure() (err error) {
 	runs := flag.Int("runs", 1, "`runs` of both ways, in turn")
 	dir := flag.String("dir", "", "a `directory` for the logs (default a temporary one)")
 	flag.Parse()
+
 	if *dir == "" {
 		if *dir, err = os.MkdirTemp("", "raftdiag-steps-"); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, os.RemoveAll(*dir)) }()
 	}
+
 	logs, stats, err := generate(filepath.Join(*dir, "logs"), loggen.Config{Size: *size, Groups: *groups / *cells}, *cells)
 	if err != nil {
 		return err
 	}
+
 	fmt.Printf("%d logs, %.2f GB, %d lines, %d groups\n", len(logs), float64(stats.Bytes)/1e9, stats.Lines, *groups / *cells * *cells)
 	m := &meter{bin: *bin, bytes: float64(stats.Bytes)}
 	n := strconv.Itoa(*jobs)
@@ -61,15 +64,18 @@ func measure() (err error) {
 		if err := m.run("analyze", append([]string{"analyze", "-q", "--jobs", n, "-o", "json=" + whole}, logs...)...); err != nil {
 			return err
 		}
+
 		scan := filepath.Join(*dir, "scan")
 		if err := os.RemoveAll(scan); err != nil {
 			return err
 		}
+
 		for _, log := range logs {
 			if err := m.run("scan", "scan", "-q", "--jobs", n, "--parts", strconv.Itoa(*parts), "-o", scan, log); err != nil {
 				return err
 			}
 		}
+
 		merge := []string{"merge", "-q", "--jobs", n, "-o", "json=" + merged}
 		for k := range *parts {
 			part := filepath.Join(*dir, "part-"+strconv.Itoa(k))
@@ -78,6 +84,7 @@ func measure() (err error) {
 			}
 			merge = append(merge, part)
 		}
+
 		if err := m.run("merge", merge...); err != nil {
 			return err
 		}
@@ -86,6 +93,7 @@ func measure() (err error) {
 		}
 		fmt.Printf("events: %.1f %% of the logs' size\n", 100*float64(sizeOf(scan))/m.bytes)
 	}
+
 	m.print(*runs)
 	return nil
 }
@@ -95,6 +103,7 @@ func generate(dir string, c loggen.Config, cells int) (names []string, stats log
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, stats, err
 	}
+
 	var files []*os.File
 	var buffers []*bufio.Writer
 	var opened error
@@ -105,6 +114,7 @@ func generate(dir string, c loggen.Config, cells int) (names []string, stats log
 		buffers = append(buffers, bufio.NewWriterSize(f, 1<<20))
 		return buffers[len(buffers)-1]
 	})
+
 	err = errors.Join(opened, err)
 	for i, f := range files {
 		err = errors.Join(err, buffers[i].Flush(), f.Close())
@@ -131,12 +141,14 @@ func (m *meter) run(step string, args ...string) error {
 			return fmt.Errorf("%s: %w\n%s", step, err, errs.String())
 		}
 	}
+
 	if m.cpu == nil {
 		m.cpu, m.peak = map[string]time.Duration{}, map[string]int64{}
 	}
 	if _, ok := m.cpu[step]; !ok {
 		m.order = append(m.order, step)
 	}
+
 	m.cpu[step] += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	m.peak[step] = max(m.peak[step], peak.Of(cmd.ProcessState))
 	return nil
@@ -164,21 +176,26 @@ func compare(whole, merged string) error {
 	if err != nil {
 		return err
 	}
+
 	b, err := os.ReadFile(merged)
 	if err != nil {
 		return err
 	}
+
 	var r raftdiag.Report
 	if err := json.Unmarshal(b, &r); err != nil {
 		return err
 	}
+
 	verdicts := map[raftdiag.RunVerdict]int{raftdiag.Healthy: len(r.HealthyGroups)}
 	for _, g := range r.Groups {
 		verdicts[g.Verdict]++
 	}
+
 	if !bytes.Equal(a, b) {
 		return fmt.Errorf("the reports differ: %d and %d bytes", len(a), len(b))
 	}
+
 	fmt.Printf("the reports are equal, %d bytes; groups by verdict: %v\n", len(a), verdicts)
 	return nil
 }

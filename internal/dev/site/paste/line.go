@@ -22,6 +22,7 @@ func explainSingleLine(files []File) (*lookup.Result, error) {
 	if !isSingleLine || !utf8.Valid(line) || status.Opens(line) {
 		return nil, nil
 	}
+
 	index, err := loadIndex()
 	if err != nil {
 		return nil, err

@@ -60,23 +60,28 @@ func Analyze(ctx context.Context, files []File, progress func(done, total int64)
 	if explanation, err := explainSingleLine(files); explanation != nil || err != nil {
 		return &Result{Explanation: explanation}, err
 	}
+
 	recorder, redactor := &picture.Recorder{}, redact.New("")
 	o := diagnose.Options{Progress: progress, Tap: func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 		return redactor.Tap(recorder.Tap(source, order, next))
 	}}
 	room := int64(MaxMegabytes * 1e6)
+
 	for _, f := range files {
-		if room -= measureUnpacked(f.Data, room); room < 0 {
+		room -= measureUnpacked(f.Data, room)
+		if room < 0 {
 			return nil, ErrTooLarge
 		}
 		o.Held = append(o.Held, parser.Held{Name: f.Name, Written: f.Written, Size: int64(len(f.Data)),
 			Open: func() io.ReadSeekCloser { return unclosed{bytes.NewReader(f.Data)} }})
 	}
+
 	logs, err := diagnose.Open(ctx, nil, o)
 	if err != nil {
 		return nil, err
 	}
 	defer logs.Close()
+
 	r, err := logs.Report(o)
 	if errors.Is(err, diagnose.ErrNothingRead) {
 		return &Result{Unread: explainUnread(r.Inputs)}, nil
@@ -84,10 +89,12 @@ func Analyze(ctx context.Context, files []File, progress func(done, total int64)
 	if err != nil {
 		return nil, err
 	}
+
 	var page, screen, redacted strings.Builder
 	if err := picture.Write(&page, logs.Picture(r, recorder)); err != nil {
 		return nil, err
 	}
+
 	redactor.LearnReport(r)
 	look := report.Options{Width: 80, Command: "raftdiag analyze"}
 	named := look
@@ -119,6 +126,7 @@ func explainUnread(inputs []raftdiag.Input) (reasons []string) {
 		}
 		reasons = append(reasons, report.Safe(reason))
 	}
+
 	if len(inputs) > most {
 		reasons = append(reasons, fmt.Sprintf("%d more files", len(inputs)-most))
 	}

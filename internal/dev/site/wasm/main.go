@@ -26,12 +26,14 @@ func main() {
 // analyze diagnoses a list of Log and calls send with each Reply. Both types are in picture/web/site/protocol.ts.
 func analyze(logs, send js.Value) {
 	defer abort.ExitOnPanic()
+
 	files := make([]paste.File, logs.Length())
 	for i := range files {
 		log := logs.Index(i)
 		files[i] = paste.File{Name: log.Get("name").String(), Written: time.UnixMilli(int64(log.Get("written").Float())), Data: make([]byte, log.Get("data").Length())}
 		js.CopyBytesToGo(files[i].Data, log.Get("data"))
 	}
+
 	result, err := paste.Analyze(context.Background(), files, func(done, total int64) {
 		send.Invoke(map[string]any{"kind": "progress", "done": done, "total": total})
 	})

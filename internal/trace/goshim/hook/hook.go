@@ -40,15 +40,18 @@ var raftdiagTests = func() *raftdiagTestHook {
 	if session == "" || wrapper != "" && wrapper != parent { // a test has started its own binary as a helper
 		return nil
 	}
+
 	if self, err := raftdiagtestos.Executable(); err == nil && wrapper == "" { // built with go test -c
 		args := append([]string{raftdiagtestpath.Join(session, "raftdiag-test"), self}, raftdiagtestos.Args[1:]...)
 		_ = raftdiagtestsyscall.Exec(args[0], args, raftdiagtestos.Environ()) // Windows goes on without a copy of the output
 		raftdiagtestos.Setenv("RAFTDIAG_TEST_PARENT", parent)
 	}
+
 	journal, err := raftdiagtestos.OpenFile(raftdiagtestpath.Join(session, "journal"), raftdiagtestos.O_WRONLY|raftdiagtestos.O_APPEND, 0)
 	if err != nil {
 		return nil
 	}
+
 	h := &raftdiagTestHook{journal: journal, binary: raftdiagtestos.Getenv("RAFTDIAG_TEST_DIR"), dirs: map[string]string{},
 		tests: map[string]*raftdiagtesting.T{}, moments: map[string]string{},
 		unsafe: raftdiagtestregexp.MustCompile(`[^\w.-]`)}
@@ -64,21 +67,25 @@ func (h *raftdiagTestHook) note(event, dir, text string) {
 func (h *raftdiagTestHook) update(event, name string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	dir, running := h.dirs[name], []string{h.binary}
 	if dir == "" {
 		return
 	}
+
 	for _, other := range h.running {
 		if other != dir {
 			running = append(running, other)
 		}
 	}
+
 	if event == "began" || event == "resumed" {
 		running = append(running, dir)
 	} else if event != "paused" {
 		h.dirs[name] = ""
 		delete(h.tests, name)
 	}
+
 	h.running = running[1:]
 	raftdiagtestos.Setenv("RAFTDIAG_TEST_DIR", running[len(running)-1])
 	h.note(event, dir, name)
@@ -121,6 +128,7 @@ func (h *raftdiagTestHook) begin(t *raftdiagtesting.T) string {
 		h.mu.Unlock()
 		return ""
 	}
+
 	pattern := raftdiagtestfmt.Sprintf("raftdiag-%.100s-*", h.unsafe.ReplaceAllString(name, "_"))
 	dir, err := raftdiagtestos.MkdirTemp(raftdiagtestpath.Dir(h.binary), pattern)
 	h.dirs[name], h.tests[name] = dir, t
@@ -129,6 +137,7 @@ func (h *raftdiagTestHook) begin(t *raftdiagtesting.T) string {
 		h.note("error", h.binary, err.Error())
 		return ""
 	}
+
 	h.update("began", name)
 	labels := raftdiagtestpprof.WithLabels(raftdiagtestcontext.Background(), raftdiagtestpprof.Labels("raftdiag", dir))
 	raftdiagtestpprof.SetGoroutineLabels(labels)

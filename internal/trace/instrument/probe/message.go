@@ -85,14 +85,18 @@ func Send(site int, owner, to interface{}, method string, args interface{}) (tag
 	if h[HeaderTag] < 0 {
 		return args, 0
 	}
+
 	if h[HeaderType] == TypeVote {
 		name := strings.ToLower(method)
 		h[HeaderIsPreVote] |= Flag(strings.Contains(name, "prevote") || strings.Contains(name, "prerequest"))
 		h[HeaderVariant] += Hash(method)
 	}
-	if tag = recordCall(site, owner, to, h); h[HeaderType] == 0 {
+
+	tag = recordCall(site, owner, to, h)
+	if h[HeaderType] == 0 {
 		return args, tag
 	}
+
 	value := reflect.ValueOf(indirect(args))
 	clone := reflect.New(value.Type())
 	clone.Elem().Set(value)
@@ -108,6 +112,7 @@ func recordCall(site int, owner, to interface{}, h Header) int64 {
 	built, destination := h[HeaderTag], Number(to)
 	acquire()
 	defer release()
+
 	serial++
 	h[HeaderTag] = -serial
 	for n := nodes; n != nil; n = n.older {
@@ -160,7 +165,8 @@ func Enter(what, site int, owner, reply interface{}, values ...int64) *Handling 
 	c := &Handling{reply: reply, goroutine: goroutineID()}
 	acquire()
 	defer release()
-	if c.owner = find(owner); c.owner != nil {
+	c.owner = find(owner)
+	if c.owner != nil {
 		c.other, c.owner.calls = c.owner.calls, c
 		emit(what, site, c.owner.incarnation, c.goroutine, values)
 	}
@@ -201,14 +207,18 @@ func (c *Handling) Accept(results ...interface{}) {
 func (c *Handling) leave(what int, values []int64) {
 	acquire()
 	defer release()
+
 	if c.owner == nil {
 		return
 	}
+
 	link := &c.owner.calls
 	for *link != c {
 		link = &(*link).other
 	}
-	if *link = c.other; c.decision == 0 {
+
+	*link = c.other
+	if c.decision == 0 {
 		c.decision = c.Exit
 	}
 	if c.Exit != 0 {

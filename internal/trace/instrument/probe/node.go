@@ -135,9 +135,11 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 	for text, _ := id.(string); text != "" && len(identity) < 256; text = text[1:] {
 		identity = append(identity, int64(text[0]))
 	}
+
 	isFaked := isFake(raft.raftdiagClock())
 	acquire()
 	defer release()
+
 	switchTo(n.path)
 	serial++
 	n.incarnation, n.assigned, n.older, nodes = serial, n.read(), nodes, n
@@ -152,6 +154,7 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 			link = &old.older
 		}
 	}
+
 	emit(Booted, site, n.incarnation, goroutineID(), n.assigned[:], identity...)
 	if isFaked {
 		emit(FakedClock, site, n.incarnation, 0, nil)
@@ -165,16 +168,19 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 func AfterWrite(site int, owner interface{}, mask int) {
 	acquire()
 	defer release()
+
 	n := find(owner)
 	if n == nil {
 		return
 	}
+
 	before, now := n.assigned, n.read()
 	for slot := range now {
 		if mask>>uint(slot)&1 != 0 {
 			n.assigned[slot] = now[slot]
 		}
 	}
+
 	more := []int64{Flag(n.isHeld)}
 	if n.assigned[SlotCommit] != before[SlotCommit] {
 		more = append(more, n.tail(int(n.assigned[SlotLength]))...)
@@ -192,7 +198,8 @@ func AfterLock(owner interface{}) {
 	acquire()
 	defer release()
 	if n := find(owner); n != nil {
-		if n.isHeld = true; n.calls != nil {
+		n.isHeld = true
+		if n.calls != nil {
 			n.record(Locked, 0, nil)
 		}
 	}

@@ -97,11 +97,15 @@ func switchTo(path string) {
 	if filePath != "" {
 		_ = syscall.Close(file)
 	}
-	if filePath = ""; path == "" {
+
+	filePath = ""
+	if path == "" {
 		return
 	}
+
 	opened, err := syscall.Open(path+"/"+FileName, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
-	if file, filePath, written = opened, path, 0; err != nil {
+	file, filePath, written = opened, path, 0
+	if err != nil {
 		filePath = ""
 	}
 }
@@ -110,16 +114,19 @@ func switchTo(path string) {
 //
 //go:norace
 func emit(what, site int, incarnation, goroutine int64, values []int64, more ...int64) {
-	if written++; filePath == "" || written > mostRecords {
+	written++
+	if filePath == "" || written > mostRecords {
 		return
 	} else if written == mostRecords {
 		what = Overflowed
 	}
+
 	if what == Booted {
 		if mark, err := syscall.Open(filePath+"/"+FileName+"."+BuildID, syscall.O_WRONLY|syscall.O_CREAT|syscall.O_CLOEXEC, 0666); err == nil {
 			_ = syscall.Close(mark)
 		}
 	}
+
 	var buf [1024]byte
 	size := 0
 	head := []int64{int64(5 + len(values) + len(more)), int64(what), int64(site), incarnation, goroutine, time.Now().UnixNano()}
@@ -128,6 +135,7 @@ func emit(what, site int, incarnation, goroutine int64, values []int64, more ...
 			size += binary.PutVarint(buf[size:], v)
 		}
 	}
+
 	if n, _ := syscall.Write(file, buf[:size]); n != size {
 		_ = syscall.Unlink(filePath + "/" + FileName) // no trace is better than one with a gap
 	}

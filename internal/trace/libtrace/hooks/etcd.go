@@ -45,11 +45,13 @@ func newRaft(c *Config) *raft {
 	if n == nil {
 		return raftdiagNewRaft(c)
 	}
+
 	t := &raftdiagTracer{node: n, watch: n.watch("Ready"), id: c.ID, isAsync: c.AsyncStorageWrites,
 		readsBack: raftdiagEnv("RAFTDIAG_NO_READ_BACK") == ""}
 	b := raftdiagJSON(nil).text("library", "etcd-raft").num("applied", c.Applied).num("election_tick", uint64(c.ElectionTick))
 	t.call = raftdiagCall{op: "new", at: raftdiagCaller(), fields: b.flag("async", t.isAsync), hasConf: true}
 	defer t.leave(nil)
+
 	t.r = raftdiagNewRaft(c)
 	t.r.raftdiag = t
 	t.follower = raftdiagFollow(n)
@@ -78,6 +80,7 @@ func (t *raftdiagTracer) leave(err *error) {
 		t.node.call(t.call.at, t.call.op, t.call.fields.text("panic", fmt.Sprint(p)))
 		panic(p)
 	}
+
 	if err != nil {
 		t.call.err = *err
 	}
@@ -95,6 +98,7 @@ func (t *raftdiagTracer) end() {
 	if c.hasConf {
 		c.fields = c.fields.key("conf").conf(r.trk.ConfState())
 	}
+
 	l := r.raftLog
 	c.fields = c.fields.key("state").raw("[").name(r.state.String(), "State").items(r.Term, r.Vote, r.lead, l.committed, l.applied,
 		l.unstable.offset-1, t.lastIndex(), uint64(len(l.nextUnstableEnts())), uint64(len(r.msgs))).raw("]")
@@ -115,15 +119,18 @@ func (t *raftdiagTracer) readLog(index uint64) (first, last, term uint64, ok boo
 		return 0, 0, 0, false
 	}
 	defer func() { _ = recover() }() // the program may have closed it
+
 	storage := t.r.raftLog.storage
 	first, err := storage.FirstIndex()
 	if err == nil {
 		last, err = storage.LastIndex()
 	}
+
 	// Storage.Term is defined only from FirstIndex-1 to LastIndex, and some implementations panic outside that range.
 	if err == nil && index > 0 && first <= index+1 && index <= last {
 		term, err = storage.Term(index)
 	}
+
 	// ErrUnavailable says that the entry is missing. Any other error, such as a concurrent compaction, proves nothing.
 	return first, last, term, err == nil || err == ErrUnavailable
 }
@@ -205,6 +212,7 @@ func (t *raftdiagTracer) beginReady() {
 	if t.taken.response != nil {
 		t.writes = append(t.writes, t.taken)
 	}
+
 	// A Node's loop must keep ticking. A RawNode may be left alone once its Ready is advanced.
 	if t.isHeld || t.isNode {
 		t.watch.begin()
@@ -212,12 +220,15 @@ func (t *raftdiagTracer) beginReady() {
 }
 
 func (t *raftdiagTracer) beginAdvance() {
-	if t.begin("advance"); t.isHeld {
+	t.begin("advance")
+	if t.isHeld {
 		t.noteStored(t.taken)
 	} else if !t.isAsync { // its Ready was empty
 		t.call.op = ""
 	}
-	if t.isHeld = false; t.isNode {
+
+	t.isHeld = false
+	if t.isNode {
 		t.watch.begin()
 	} else {
 		t.watch.end()
@@ -230,10 +241,12 @@ func (rn *RawNode) Ready() Ready {
 	if !t.isRaw() {
 		return rn.raftdiagReady()
 	}
+
 	at := raftdiagCaller()
 	t.begin("ready")
 	t.call.at = at
 	defer t.leave(nil)
+
 	rd := rn.raftdiagReady()
 	t.call.op = ""
 	items := len(rd.Messages) + len(rd.Entries) + len(rd.CommittedEntries) + len(rd.ReadStates)

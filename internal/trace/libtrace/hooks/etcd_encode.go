@@ -34,7 +34,8 @@ func (t *raftdiagTracer) offer(rd *Ready) {
 			b = b.comma().message(m)
 		}
 	}
-	if b = b.raw("]"); persisted != nil {
+	b = b.raw("]")
+	if persisted != nil {
 		b = append(b.key("persisted_messages").raw("["), persisted...).raw("]")
 	}
 	if !IsEmptySnap(rd.Snapshot) {
@@ -70,6 +71,7 @@ func (t *raftdiagTracer) appendProgress(b raftdiagJSON) raftdiagJSON {
 	for id := range all {
 		ids = append(ids, id)
 	}
+
 	b = b.key("progress").raw("[")
 	for _, id := range raftdiagSorted(ids) {
 		p := all[id]
@@ -77,7 +79,9 @@ func (t *raftdiagTracer) appendProgress(b raftdiagJSON) raftdiagJSON {
 		isProbing = isProbing || state == "StateProbe" && id != t.id
 		b = b.comma().raw("[").items(id, p.Match, p.Next).name(state, "State").boolean(p.IsPaused()).raw("]")
 	}
-	if b = b.raw("]"); isProbing { // the peer may need compacted entries
+
+	b = b.raw("]")
+	if isProbing { // the peer may need compacted entries
 		if first, _, _, ok := t.readLog(0); ok {
 			b = b.num("first", first)
 		}
@@ -135,6 +139,7 @@ func (b raftdiagJSON) snapshot(v interface{}) raftdiagJSON {
 	if s == nil || s.GetMetadata().GetIndex() == 0 {
 		return b.comma().raw("null")
 	}
+
 	meta, data := s.GetMetadata(), s.GetData()
 	b = b.comma().raw("[").items(meta.GetIndex(), meta.GetTerm()).conf(meta.GetConfState())
 	return b.items(uint64(len(data)), raftdiagHash(data)).raw("]")

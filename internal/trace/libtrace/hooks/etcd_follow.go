@@ -393,7 +393,8 @@ func (item *raftdiagItem) fail(site, text string) {
 
 //go:norace
 func (item *raftdiagItem) markPending() {
-	if f := item.owner; !item.isPending {
+	f := item.owner
+	if !item.isPending {
 		item.isPending, item.hasWaited = true, false
 		item.nextPending, f.pending = f.pending, item
 		f.waiting++

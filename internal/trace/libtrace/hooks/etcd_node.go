@@ -39,6 +39,7 @@ func (t *raftdiagTracer) noteCaller(op string) {
 	runtime.Callers(3, at[:2]) // each frame costs time, and only ProposeConfChange calls another method
 	raftdiagLock()
 	c := &t.callers[t.callers.find(op)]
+
 	// The ID of a goroutine is slow to get, so it is read again only if the call is on another stack.
 	stack := uintptr(unsafe.Pointer(&at))
 	hasMoved := stack != c.stack
@@ -46,6 +47,7 @@ func (t *raftdiagTracer) noteCaller(op string) {
 	if op == "ready" {
 		t.watch.polled = t.watch.periods
 	}
+
 	// A program that asks for the channel only once may pass it to another goroutine.
 	isLoop := op == "ready" || op == "advance" && t.callers[t.callers.find("ready")].count == 1
 	raftdiagUnlock()
@@ -64,7 +66,8 @@ func (t *raftdiagTracer) startNode() *raftdiagTracer {
 
 // beginTick takes a tick as progress of the loop only while no Ready waits for it, because another goroutine may tick.
 func (t *raftdiagTracer) beginTick() {
-	if t.begin("tick"); !t.isHeld && len(t.offered.fields) == 0 {
+	t.begin("tick")
+	if !t.isHeld && len(t.offered.fields) == 0 {
 		t.watch.begin()
 	}
 }

@@ -31,11 +31,13 @@ func NewRaft(conf *Config, fsm FSM, logs LogStore, stable StableStore, snaps Sna
 	if node == nil {
 		return raftdiagNewRaft(nil, conf, fsm, logs, stable, snaps, trans)
 	}
+
 	t := &raftdiagTracer{node: node, at: raftdiagCaller()}
 	t.identity = t.identity.text("library", "hashicorp-raft").text("name", string(conf.LocalID))
 	for i, method := range raftdiagWatched {
 		t.watches[i] = node.watch(method)
 	}
+
 	defer func() {
 		if r != nil {
 			return
@@ -193,6 +195,7 @@ func raftdiagServers(c Configuration) (b raftdiagJSON) {
 		}
 		b = b.raw("],")
 	}
+
 	b = b.raw("[]]").key("servers").raw("[")
 	for _, s := range servers {
 		b = b.comma().raw(`{"id":`).uint(raftdiagID(s.ID)).text("name", string(s.ID)).text("address", string(s.Address)).raw("}")
@@ -219,11 +222,13 @@ func (b raftdiagJSON) failure(err error) (with raftdiagJSON) {
 	if err == nil {
 		return b
 	}
+
 	defer func() {
 		if recover() != nil { // a nil pointer, as package fmt prints it
 			with = b.text("error", "<nil>")
 		}
 	}()
+
 	if text := err.Error(); text != "" {
 		return b.text("error", text)
 	}

@@ -36,13 +36,16 @@ func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON
 	if t == nil {
 		return call()
 	}
+
 	method, isFrequent := raftdiagWatched[work], work == raftdiagApplying || work == raftdiagStoring
 	if !isFrequent {
 		t.claim(work)
 	}
+
 	t.note("enter", raftdiagJSON(nil).text("method", method).raw(string(fields)))
 	t.update(1, false)
 	defer t.update(-1, false)
+
 	t.watches[work].begin()
 	err := call()
 	t.watches[work].end()
@@ -53,6 +56,7 @@ func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON
 	if isFrequent {
 		fields = nil
 	}
+
 	t.node.call(at, "return", fields.text("method", method).failure(err)) // also after a shutdown
 	return err
 }

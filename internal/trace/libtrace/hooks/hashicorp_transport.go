@@ -70,9 +70,11 @@ func (t *raftdiagTracer) incoming(req interface{}) (c raftdiagRPC, isAnonymous b
 	if t == nil || !ok {
 		return c, false
 	}
+
 	c = t.rpc(req)
 	id, isSupported := raftdiagSender(header.GetRPCHeader())
-	if c.To = t.node.id; len(id) > 0 {
+	c.To = t.node.id
+	if len(id) > 0 {
 		c.From = raftdiagID(ServerID(id))
 	}
 	return c, isSupported && len(id) == 0

@@ -80,16 +80,20 @@ func raftdiagStart(id uint64) *raftdiagNode {
 	if dir == "" {
 		dir = raftdiagEnv(raftdiagDirVariable)
 	}
+
 	mib, _ := strconv.ParseInt(raftdiagEnv("RAFTDIAG_TRACE_MIB"), 10, 32)
 	if mib <= 0 {
 		mib = 256
 	}
+
 	raftdiagLock()
 	defer raftdiagUnlock()
+
 	f := raftdiagFiles
 	for f != nil && f.dir != dir {
 		f = f.next
 	}
+
 	if f == nil {
 		// A goroutine may start a node after its test has ended, and nothing would collect that file.
 		if dir == "" || raftdiagExists(dir+"/"+raftdiagFinished) {
@@ -105,6 +109,7 @@ func raftdiagStart(id uint64) *raftdiagNode {
 		f.isSimulated = time.Now().UTC().Year() == 2000
 		raftdiagFiles = f
 	}
+
 	raftdiagInstances++
 	f.running++
 	return &raftdiagNode{id: id, instance: raftdiagInstances, file: f}
@@ -155,10 +160,12 @@ func (f *raftdiagFile) writeCall(id uint64, rest raftdiagJSON) {
 	if isCut {
 		id, rest = 0, raftdiagJSON(nil).open().text("op", "cut")
 	}
+
 	b := raftdiagJSON(time.Now().UTC().AppendFormat(make(raftdiagJSON, 0, len(rest)+120).raw(`{"time":"`), time.RFC3339Nano))
 	if id != 0 {
 		b = b.raw(`","node":"`).uint(id)
 	}
+
 	f.seq++
 	f.write(append(b.raw(`","kind":"call"`).num("seq", f.seq), rest...).raw("}}\n"))
 	f.isEnded = f.isEnded || isCut

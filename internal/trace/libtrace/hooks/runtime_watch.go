@@ -80,14 +80,18 @@ func raftdiagPulse() {
 			*link = f.next
 			continue
 		}
+
 		// The pulse runs on the real clock, whose times would not fit a simulated trace.
-		if link = &f.next; f.running == 0 || f.isSimulated || f.isEnded {
+		link = &f.next
+		if f.running == 0 || f.isSimulated || f.isEnded {
 			continue
 		}
+
 		f.writeCall(0, raftdiagJSON(nil).open().text("op", "alive"))
 		for w := f.watches; w != nil; w = w.next {
 			if w.periods > 0 && !w.node.isStopped {
-				if w.periods++; w.isDue() {
+				w.periods++
+				if w.isDue() {
 					due, w.nextDue = w, due
 				}
 			}
@@ -122,9 +126,11 @@ func raftdiagDump(due *raftdiagWatch) {
 	if raftdiagModule != "/" {
 		stacks = strings.ReplaceAll(stacks, "\t"+raftdiagModule, "\t")
 	}
+
 	fields := raftdiagJSON(nil).flag("partial", size == len(buffer)).text("stacks", stacks)
 	raftdiagLock()
 	defer raftdiagUnlock()
+
 	for w := due; w != nil; w = w.nextDue {
 		if n := w.node; w.isDue() && !n.isStopped { // or the work has ended meanwhile
 			b := raftdiagJSON(nil).open().num("instance", n.instance).text("op", "overdue").text("method", w.method)

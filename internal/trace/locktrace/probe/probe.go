@@ -73,7 +73,8 @@ type raftdiagCond struct{ *raftdiagSync.Cond }
 func (c raftdiagCond) Wait() {
 	l := raftdiagLocker{Mutex: c.L}
 	at := l.address().remove(l)
-	if c.Cond.Wait(); at.Mutex != nil {
+	c.Cond.Wait()
+	if at.Mutex != nil {
 		l.address().add(at, false)
 	}
 }
@@ -86,11 +87,13 @@ func (m *raftdiagMutex) lock(l raftdiagLocker, isShared bool) {
 	if l.File == "" {
 		_, l.File, l.Line, _ = raftdiagRuntime.Caller(3)
 	}
+
 	if isShared {
 		l.Mutex.(*raftdiagSync.RWMutex).RLock()
 	} else {
 		l.Mutex.Lock()
 	}
+
 	if m != nil {
 		m.add(l, isShared)
 	}
@@ -107,6 +110,7 @@ func (m *raftdiagMutex) add(at raftdiagLocker, isShared bool) {
 			t.drop(i)
 		}
 	}
+
 	t.list[t.size] = raftdiagHold{at, m, t.count, raftdiagGoroutineLabels()}
 	t.size, t.count = t.size+1, t.count+1
 	raftdiagShow()
@@ -123,9 +127,11 @@ func (m *raftdiagMutex) remove(by raftdiagLocker) (at raftdiagLocker) {
 			found, at = i, h.at
 		}
 	}
+
 	if found >= 0 {
 		t.drop(found)
 	}
+
 	raftdiagShow()
 	return at
 }
@@ -225,18 +231,21 @@ func (w *raftdiagLockWatchdog) dump() {
 	if dir == "" {
 		return
 	}
+
 	var stacks []byte
 	// runtime.Stack truncates silently, so a full buffer may be incomplete.
 	for size := 1 << 20; len(stacks) == cap(stacks) && size <= 64<<20; size *= 4 {
 		stacks = make([]byte, size)
 		stacks = stacks[:raftdiagRuntime.Stack(stacks, true)]
 	}
+
 	w.holds.refresh() // a hold that is still there has lasted throughout the dump
 	itoa := raftdiagStrconv.Itoa
 	name := "/locks-" + itoa(raftdiagOS.Getpid()) + "-" + w.address(raftdiagUnsafe.Pointer(w))
 	_, self, _, _ := raftdiagRuntime.Caller(0)
 	text := string(stacks) + "\ntaken " + w.now() + "\n"
 	w.written, w.files = map[int]bool{}, map[string]bool{dir + name: true}
+
 	for _, h := range w.holds.list[:w.holds.size] {
 		if raftdiagPath.Dir(h.at.File) == "." {
 			h.at.File = raftdiagPath.Join(raftdiagPath.Dir(self), h.at.File)
@@ -252,6 +261,7 @@ func (w *raftdiagLockWatchdog) dump() {
 				raftdiagStrconv.Quote(h.at.File) + " " + itoa(h.at.Line) + " " + raftdiagStrconv.Quote(owner) + "\n"
 		}
 	}
+
 	for file := range w.files {
 		if raftdiagOS.WriteFile(file+".new", []byte(text), 0666) == nil {
 			_ = raftdiagOS.Rename(file+".new", file)

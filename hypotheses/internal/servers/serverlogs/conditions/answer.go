@@ -15,6 +15,7 @@ func (v *view) newAnswer(state raftdiag.AnswerState, sentence string, nodes []*h
 	for _, m := range nodes {
 		a.Nodes = append(a.Nodes, m.Name)
 	}
+
 	a.Headline = values{nodes: v.nameNodes(nodes)}.fill(v.States[sentence])
 	if kind, ok := headlineClaims[sentence]; ok {
 		a.Claim = &raftdiag.Claim{Kind: kind, Nodes: a.Nodes}
@@ -30,7 +31,8 @@ var headlineClaims = map[string]raftdiag.ClaimKind{
 
 // setHeadline makes the sentence of a condition the headline.
 func (v *view) setHeadline(a *raftdiag.Answer, c *condition) {
-	if a.Headline, a.Claim = v.valuesOf(c).fill(c.Says), nil; strings.Contains(c.Says, "{count}") {
+	a.Headline, a.Claim = v.valuesOf(c).fill(c.Says), nil
+	if strings.Contains(c.Says, "{count}") {
 		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimCount, Count: c.events}
 	} else if strings.Contains(c.Says, "{took}") {
 		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDuration, Nodes: []string{c.node.Name}, Count: int(c.took.Milliseconds())}

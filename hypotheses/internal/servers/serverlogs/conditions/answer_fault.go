@@ -18,26 +18,31 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	if root.is("votes-denied") && v.areUnloggedMissing() { // the survivors could not elect a leader with every vote either
 		root = cmp.Or(findWorst(generic.Filter(v.open, func(c *condition) bool { return c.is("no-majority") })), root)
 	}
+
 	sentence, nodes := v.chooseHeadline(worst, counted)
 	a := v.newAnswer(raftdiag.Down, sentence, nodes)
 	if sentence == leaderless && worst.group != "" {
 		a.Headline = values{nodes: v.nameNodes(nodes)}.fill(v.States["group-leaderless"])
 	}
+
 	v.setSince(a, v.findOnset(worst, root, counted))
 	v.setCause(a, root)
 	isDirect := root == worst || worst.Effect == stopped && root.node == worst.node
 	if !isDirect && root.Effect != noEffect && !root.isStated() {
 		a.Certainty = lower(a.Certainty, raftdiag.Likely)
 	}
+
 	usesPattern := v.preferFinding(a, root)
 	if generic.Deref(a.Cause) == "quorum-lost" && !hasLeader && v.areAllRunning() { // no voter is missing
 		usesPattern = v.explainByPartition(a, worst.node, v.Members) || usesPattern
 	}
+
 	isOwnCause := root == worst && !usesPattern
 	v.addProof(a, worst.best, worst.first)
 	if isOwnCause && worst.name == "exited" && worst.reason == nil {
 		v.addLastErrors(a, worst.first)
 	}
+
 	blocksAllWrites := worst.isAlarm() || worst.is("commits-wait")
 	switch {
 	case !worst.isDown():
@@ -50,7 +55,8 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 			a.Headline = v.valuesOf(worst).fill(v.States["logs-error"])
 		}
 	case worst.node.IsWitness && sentence == leaderless:
-		if a.Headline = v.States["client-leaderless"]; hasLeader {
+		a.Headline = v.States["client-leaderless"]
+		if hasLeader {
 			a.State, a.Claim = raftdiag.Impaired, nil
 		}
 		if worst.isReworded() {
@@ -66,20 +72,24 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 			v.explainExclusion(a, worst)
 		}
 	case v.leavesNoQuorum(counted) && !v.isRefusedByPeers(worst):
-		if a.Scope = raftdiag.ClusterScope; sentence == leaderless {
+		a.Scope = raftdiag.ClusterScope
+		if sentence == leaderless {
 			a.Headline = v.States["cluster-leaderless"]
 		}
 	case worst.Effect == stopped || len(a.Unknown) == 0:
 		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
 	}
+
 	if hasLeader && a.State == raftdiag.Impaired {
 		a.Scope = raftdiag.ClusterScope
 	} else if a.State == raftdiag.Impaired {
 		a.Unknown = append(a.Unknown, v.Unknown["commits"])
 	}
+
 	if isOwnCause {
 		v.dropRepeatedCause(a, worst, sentence)
 	}
+
 	v.addSecondFault(a, worst, root)
 	return a
 }
@@ -90,6 +100,7 @@ func (v *view) chooseHeadline(worst *condition, counted []*condition) (string, [
 		isAlike := c.Effect == worst.Effect && (c.isDown() || c.name == worst.name)
 		return isAlike && slices.Contains(counted, c)
 	})
+
 	failedOnce := worst.Every == 0 && !worst.is("no-leader") && worst.events == 1
 	switch {
 	case !worst.isDown():
@@ -184,12 +195,14 @@ func (v *view) explainExclusion(a *raftdiag.Answer, c *condition) {
 		canAffectNode := o.node == c.node || o.peer == c.node || !isHostSpecific
 		return canAffectNode && o.isStated() && o.last.End >= c.first.At-v.Timeouts(history.Quiet)
 	})
+
 	if len(stated) > 0 {
 		a.Proof = nil
 		v.setCause(a, slices.MaxFunc(stated, compareRanks))
 		v.addProof(a, c.best)
 		return
 	}
+
 	v.suspects = []*history.Member{c.node}
 	if !v.explainByPartition(a, c.node, v.suspects) {
 		v.setMeaning(a, v.Excluded, v.valuesOf(c))
@@ -202,10 +215,12 @@ func (v *view) explainByPartition(a *raftdiag.Answer, m *history.Member, nodes [
 	if from == nil {
 		return false
 	}
+
 	x := values{nodes: v.nameNodes(nodes), addresses: []string{findAddress(m, to.best)}, isFromPeers: true}
 	if len(nodes) == len(v.Members) {
 		x.nodes = []string{"each member"}
 	}
+
 	a.Proof, v.suspects = nil, nodes
 	v.setMeaning(a, meaningOf("partition"), x)
 	v.addProof(a, from.best, to.best)

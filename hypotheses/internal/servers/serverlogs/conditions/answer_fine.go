@@ -16,10 +16,12 @@ func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer
 	if c := v.findUnexcusedError(); c != nil {
 		return v.answerInconclusive("unexcused", []*history.Member{c.node}, c.last)
 	}
+
 	x, ifRunning, ifStopped := values{}, "calm", "stopped-calmly"
 	if since > 0 {
 		x.took, ifRunning, ifStopped = time.Duration(v.ActiveUntil()-since), "calm-since", "stopped-after-calm"
 	}
+
 	var a *raftdiag.Answer
 	if stops := v.listNodes(func(c *condition) bool { return c == v.findStop(c.node) }); len(stops) > 0 {
 		a = v.newAnswer(raftdiag.Fine, ifStopped, stops)
@@ -32,12 +34,14 @@ func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer
 		a = v.newAnswer(raftdiag.Fine, ifRunning, v.listLogged())
 		a.Headline = x.fill(v.States[ifRunning])
 	}
+
 	if hasLeader {
 		a.Scope = raftdiag.ClusterScope
 	}
 	if a.State == raftdiag.Fine {
 		a.Unknown = append(a.Unknown, v.Unknown["commits"])
 	}
+
 	v.addHarmless(a)
 	// A clean shutdown, and lines that are known to be harmless, are an answer however short the excerpt is.
 	if !hasLeader && a.Cause == nil && len(a.Harmless) == 0 && a.State == raftdiag.Fine && v.IsTooShort() {
@@ -59,6 +63,7 @@ func (v *view) answerUnformedCluster() *raftdiag.Answer {
 		}
 		return a
 	}
+
 	if alone := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.findSoleLeadership(m) != nil }); len(alone) > 1 {
 		v.isInconclusive = true
 		return v.answerInconclusive("separate-runs", alone, v.findSoleLeadership(alone[0]), v.findSoleLeadership(alone[1]))

@@ -20,6 +20,7 @@ func (v *view) answerQuiet(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	if past != nil || f != nil {
 		return v.answerPastIncident(past, f, hasLeader)
 	}
+
 	if c := v.findJustEnded(); c != nil {
 		a := v.newAnswer(raftdiag.Open, "just-ended", []*history.Member{c.node})
 		v.addProof(a, c.best, c.endedBy)
@@ -58,12 +59,14 @@ func (v *view) findLastIncident(hasLeader bool) (*condition, *Finding) {
 	if f.IsOngoing && v.isLongAgo(f.Last.End, history.LongQuiet) && v.areLogging(f.Nodes) {
 		f.IsOngoing, f.To = false, f.Last.End
 	}
+
 	past := findWorst(generic.Filter(v.past, func(c *condition) bool {
 		return c.Effect != noEffect && f.First.At-c.last.End <= v.Timeouts(history.LongQuiet)
 	}))
 	if f.HadOutage || f.IsOngoing {
 		return past, f
 	}
+
 	isTrivial := f.Cause == "" || hasLeader && v.hasOnlyBriefWaits(f)
 	if f.Certainty == raftdiag.Possible || isTrivial && past == nil {
 		return past, nil
@@ -83,19 +86,23 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 		v.setCause(a, root)
 		first, last = past.first, past.last.End
 	}
+
 	if f != nil {
 		v.preferFinding(a, root)
 		first, last = f.First, f.To
 	}
+
 	v.addProof(a, first)
 	v.setSince(a, first.At)
 	if past != nil && past.Effect == leaderless && history.InRange(first.At, past.first.At, past.last.End) {
 		v.setSince(a, past.first.At)
 	}
+
 	proof := v.findRecovery(past, first, last)
 	if v.isNegligible(past, f, last, proof != nil && hasLeader) {
 		return v.answerFine(hasLeader, last), nil
 	}
+
 	stop := v.findStopAfterRecovery(last)
 	endsOwnCondition := past != nil && past.endedBy == proof && past.About == ""
 	switch {
@@ -120,9 +127,11 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 		v.setRecovered(a, proof)
 		a.Unknown, a.Also = []string{}, append(a.Also, v.valuesOf(stop).fill(v.States["stopped-later"]))
 	}
+
 	if a.State == raftdiag.Open && v.isLongAgo(last, history.LongQuiet) {
 		a.Unknown = []string{} // the open questions assume a cause that persists
 	}
+
 	v.isPast = true
 	return a, nil
 }
@@ -155,6 +164,7 @@ func (v *view) isNegligible(past *condition, f *Finding, last raftdiag.Stamp, ha
 	if v.IsLeaderlessAtEnd(v.group) {
 		return false
 	}
+
 	isNotable := false
 	if f != nil {
 		if f.HadOutage || f.IsOngoing || !v.areBack(f) {
@@ -162,6 +172,7 @@ func (v *view) isNegligible(past *condition, f *Finding, last raftdiag.Stamp, ha
 		}
 		isNotable = f.Certainty == raftdiag.Proven || causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown)
 	}
+
 	switch {
 	case past == nil:
 		if isOneBurst := f.First.Duration > 0 && f.To-f.First.At <= v.Timeouts(history.Quiet); isOneBurst {
@@ -183,6 +194,7 @@ func (v *view) findJustEnded() *condition {
 	if !v.HasStamps || slices.ContainsFunc(v.Members, v.hasStart) {
 		return nil
 	}
+
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
 		c := v.newest[k]
 		isSustained := c.Needs <= 1 || c.events > 1 && c.last.End-c.first.At > v.Timeouts(history.AtOnce)
@@ -219,9 +231,11 @@ func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.
 			proof = c.endedBy
 		}
 	}
+
 	if proof != nil && (past == nil || past.endedBy != nil) {
 		return proof
 	}
+
 	// An outage or a restart ends with a leader, so a weaker sign of health counts only if no leader follows.
 	awaitsLeader := v.finding != nil && (v.finding.HadOutage || v.finding.Cause == "node-restart")
 	for _, f := range history.Between(v.Facts, last-v.Timeouts(history.Around), v.ShutdownAt) {

@@ -19,6 +19,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	if !v.HasVoterList(v.group) {
 		sentence = "named-voters-down"
 	}
+
 	a.Claim.Count = len(dead)
 	a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States[sentence])
 	isDead := func(m *history.Member) bool { return slices.Contains(dead, m) }
@@ -26,21 +27,25 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	if c := findWorst(generic.Filter(v.open, func(c *condition) bool { return isDead(c.node) && c.Effect == stopped })); c != nil {
 		root = v.findRoot(c, v.open)
 	}
+
 	missed := generic.Filter(v.open, func(c *condition) bool { return c.CostsVote && isDead(c.peer) })
 	if len(missed) > 0 && root == nil {
 		root = v.findRoot(slices.MaxFunc(missed, compareRanks), v.open)
 	}
+
 	if root != nil && v.explainsDeath(root) {
 		v.setCause(a, root)
 	} else {
 		v.setMeaning(a, meaningOf("dead-voters"), values{nodes: v.nameNodes(dead)})
 	}
+
 	since := max(v.finding.First.At, v.findLastQuorum(dead))
 	for _, c := range v.open {
 		if c.is("no-leader") {
 			since = min(since, v.findSince(c))
 		}
 	}
+
 	v.setSince(a, since)
 	isProven := true
 	for _, m := range dead {
@@ -51,6 +56,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 			v.addProof(a, findWorst(missed).best)
 		}
 	}
+
 	switch {
 	case generic.Deref(a.Cause) != "dead-voters":
 	case isProven:
@@ -59,6 +65,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	default:
 		a.Certainty = lower(a.Certainty, raftdiag.Likely)
 	}
+
 	if len(a.Proof) < len(dead) {
 		v.addProof(a, v.finding.First)
 	}
@@ -78,6 +85,7 @@ func (v *view) listDeadVoters() []*history.Member {
 	if v.finding == nil {
 		return nil
 	}
+
 	dead := slices.DeleteFunc(slices.Clone(v.finding.Dead), v.runsAtEnd)
 	voters, size := v.Voters(v.group)
 	if len(dead) == 0 && causes.Has(v.finding.Cause, causes.BlamesNetwork) && size >= assumedVoters {
@@ -121,6 +129,7 @@ func (v *view) findLastQuorum(dead []*history.Member) raftdiag.Stamp {
 			ends = append(ends, v.findWorkEnd(m))
 		}
 	}
+
 	slices.Sort(ends)
 	_, size := v.Voters(v.group)
 	if needed := v.Quorum(v.group) - (size - len(dead)); v.IsAligned && needed <= len(ends) {

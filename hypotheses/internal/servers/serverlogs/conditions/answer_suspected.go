@@ -29,6 +29,7 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 	}); len(others) > 0 {
 		root = slices.MaxFunc(others, compareRanks)
 	}
+
 	a := v.newAnswer(raftdiag.Open, "leader-just-lost", []*history.Member{worst.node})
 	v.isAtStart = v.isStarting(worst.node) && len(v.Runs[worst.node.Index]) == 1
 	v.setCause(a, root)
@@ -39,7 +40,8 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 	case v.isQuotaUnsettled(worst):
 		a.Headline, a.Because = v.States["quota-unsettled"], ""
 	case !worst.is("no-leader"):
-		if v.setHeadline(a, worst); root == worst && !usesPattern {
+		v.setHeadline(a, worst)
+		if root == worst && !usesPattern {
 			a.Because = v.valuesOf(root).fill(root.reasonText())
 		}
 		a.Unknown = append(a.Unknown, v.Unknown["lasts"])
@@ -48,10 +50,12 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 	case root == worst && !usesPattern:
 		a.Because = v.States["few-votes"]
 	}
+
 	v.setSince(a, worst.first.At)
 	if a.Cause != nil && worst.Effect != stopped && !v.isCauseEstablished(a, root, usesPattern) {
 		a.Certainty = raftdiag.Possible
 	}
+
 	restatesHeadline := a.Certainty == raftdiag.Possible || v.isRefusedByPeers(worst) || v.areAllRunning()
 	if generic.Deref(a.Cause) == "quorum-lost" && restatesHeadline {
 		v.setMeaning(a, systems.Meaning{}, values{})
@@ -60,6 +64,7 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 	if v.IsUndatedTail(worst.first) {
 		a.Since = nil
 	}
+
 	v.addProof(a, worst.best)
 	if root == worst {
 		v.addSecondFault(a, worst, root)

@@ -22,12 +22,14 @@ func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 	if c.detail != "" {
 		a.Because += " " + c.detail
 	}
+
 	v.suspects = nil
 	for _, p := range append(slices.Clip(c.parts), c) {
 		if p.peer != nil {
 			v.suspects = append(v.suspects, p.peer)
 		}
 	}
+
 	if v.isOutvoted(c) {
 		v.suspects, a.Unknown = []*history.Member{c.node}, []string{}
 	} else if len(v.suspects) == 0 && !v.blamePeers(a, c) && c.isAboutSelf() {
@@ -39,6 +41,7 @@ func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 			}
 		}
 	}
+
 	v.addProof(a, c.best)
 	for _, p := range c.parts {
 		v.addProof(a, p.best)
@@ -54,12 +57,15 @@ func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
 	if m.Unknown != "" {
 		a.Unknown = append(a.Unknown, "These logs do not show "+x.fill(strings.ToLower(m.Unknown[:1])+m.Unknown[1:]))
 	}
+
 	step := m.Step
-	if a.Steps = []raftdiag.AnswerStep{}; step.Says == "" && (m.Certainty == raftdiag.Proven || v.Options.System.IsLibrary()) {
+	a.Steps = []raftdiag.AnswerStep{}
+	if step.Says == "" && (m.Certainty == raftdiag.Proven || v.Options.System.IsLibrary()) {
 		return // the system's remedy comes first, or the lines that the program should log
 	} else if step.Says == "" {
 		step = v.Step
 	}
+
 	a.Steps = []raftdiag.AnswerStep{{Says: x.fill(causes.Fill(step.Says, v.Options.System)), Run: x.fillCommands(step.Run)}}
 	if len(x.nodes) == 1 && x.nodes[0] != thisNode && len(a.Steps[0].Run) > 0 && !x.isFromPeers {
 		a.Steps[0].On = &x.nodes[0]
@@ -84,12 +90,14 @@ func (v *view) blamePeers(a *raftdiag.Answer, c *condition) bool {
 	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || c.Effect == stopped {
 		return false
 	}
+
 	for _, o := range v.open {
 		missesPeer := o.node == c.node && o.missesKnownPeer()
 		if missesPeer && !slices.Contains(v.suspects, o.peer) {
 			v.suspects = append(v.suspects, o.peer)
 		}
 	}
+
 	if peer := c.best.About; len(v.suspects) == 0 && peer != nil && peer != c.node {
 		v.suspects = append(v.suspects, peer)
 	}
@@ -118,6 +126,7 @@ func (v *view) excuseRunningNodes(a *raftdiag.Answer) {
 	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || len(running) == 0 {
 		return
 	}
+
 	if down := generic.Filter(v.suspects, func(m *history.Member) bool { return !slices.Contains(running, m) }); len(down) > 0 {
 		v.suspects = down
 		for _, f := range v.quoted {
@@ -150,6 +159,7 @@ func (v *view) addSecondFault(a *raftdiag.Answer, worst, root *condition) {
 		isProven := c.Certainty == raftdiag.Proven && c.Effect != noEffect && v.holds(c)
 		return isProven || c.isStated() || v.isSecondLinkFault(c, root)
 	})
+
 	if len(others) > 0 {
 		c := slices.MaxFunc(others, compareRanks)
 		a.Also = append(a.Also, v.valuesOf(c).fill(c.Says+" "+c.reasonText()))

@@ -78,6 +78,7 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 		}
 		c.events, c.eventAt, c.statements = c.events+1, f.At, c.statements[:0]
 	}
+
 	if !slices.Contains(c.statements, s) {
 		c.statements = append(c.statements, s)
 	}
@@ -91,6 +92,7 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	if c.last == nil || f.End >= c.last.End {
 		c.last = f
 	}
+
 	if r != nil && !slices.Contains(c.Takes, r.Family) {
 		r = nil
 	}
@@ -100,6 +102,7 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	if c.prefers(f, r) {
 		c.best, c.reason = f, r
 	}
+
 	c.lines += f.Times
 	c.took = max(c.took, f.Duration)
 	provesLostVote := r != nil && r.Proves && c.CostsVote
@@ -172,9 +175,11 @@ func (c *condition) rank() int {
 func (c *condition) findMeaning() systems.Meaning {
 	m := c.Meaning
 	if r := c.reason; r != nil {
-		if m.Says += " " + r.Says; c.name == unknownError && c.isStated() {
+		m.Says += " " + r.Says
+		if c.name == unknownError && c.isStated() {
 			m.Says = r.Says
 		}
+
 		isGuessAboutRunningNode := r.Certainty == raftdiag.Possible && c.Certainty == raftdiag.Proven && c.Effect == impaired
 		if r.Rank >= c.Rank && !isGuessAboutRunningNode || len(c.parts) > 0 {
 			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
@@ -185,6 +190,7 @@ func (c *condition) findMeaning() systems.Meaning {
 				m.Step = r.Step
 			}
 		}
+
 		if len(c.parts) > 0 && r.Majority != "" {
 			m.Cause = r.Majority
 		}

@@ -24,6 +24,7 @@ func (v *view) addLostMajorities() {
 		if hasMajority := all-len(parts) > all/2; hasMajority || !isVoter {
 			continue
 		}
+
 		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless }) != nil
 		missesLeader := v.countLogs() == 1 && slices.ContainsFunc(parts, func(p *condition) bool {
 			return p.peer == v.leader && p.is("connection-lost") && p.reason == v.reasons["timed_out"]
@@ -32,11 +33,13 @@ func (v *view) addLostMajorities() {
 		if !isLeaderless && (!needsMajority || v.isReelectedAfter(parts)) {
 			continue
 		}
+
 		c := v.combine("no-majority", parts)
 		if !isLeaderless { // a leader that does not step down without a quorum
 			row := *c.NodeCondition
 			row.Effect, c.NodeCondition = blocked, &row
 		}
+
 		c.isProven = isLeaderless || !slices.ContainsFunc(parts, func(p *condition) bool { return !p.counts() })
 		for _, o := range v.open { // a node without a majority does not get a leader by waiting
 			if o.node == m && o.is("no-leader") && c.reason != nil {
@@ -111,6 +114,7 @@ func (v *view) addMajorityFaults() {
 			found[c.OnMajority] = append(found[c.OnMajority], v.derive(c.OnMajority, c.node, c.last))
 		}
 	}
+
 	_, size := v.Voters(v.group)
 	for _, name := range generic.SortedKeys(found) {
 		if list := generic.Filter(found[name], v.isOpen); len(list) > max(size, assumedVoters)/2 {
@@ -154,6 +158,7 @@ func (v *view) addUnlistedAddresses() {
 				own = parseAddresses(f.Symptom.Self)
 			}
 		}
+
 		if list != nil && len(listed) == len(list.Symptom.Members) && len(own) == 1 && !slices.Contains(listed, own[0]) {
 			v.open = append(v.open, v.derive("address-not-listed", c.node, list))
 		}
@@ -212,18 +217,21 @@ func (v *view) addLeaderDoubts() {
 	if f := l.LastYield; f != nil && end-f.At <= v.Timeouts(history.Missed) { // it may have yielded to another candidate
 		v.open = append(v.open, v.derive("election-runs", f.By, f))
 	}
+
 	if list := v.findRecentElections(l.Elections, end); len(list) >= flappingElections {
 		c := v.derive("leader-flaps", list[len(list)-1].By, list[len(list)-1])
 		c.first, c.events = list[0], len(list)
 		v.open = append(v.open, c)
 		return
 	}
+
 	changes := generic.Filter(l.Changes, func(c *history.LeaderChange) bool { return c.Old != nil && !c.IsPlanned })
 	changes = slices.CompactFunc(changes, func(a, b *history.LeaderChange) bool { return a.New == b.New }) // two layers log one change
 	n := len(changes)
 	if n == 0 {
 		return
 	}
+
 	last := changes[n-1]
 	isUnstable := n >= history.Repeated || n >= 2 && last.IsUnplanned
 	if isUnstable && end-last.At < min(last.At-changes[n-2].At, v.Timeouts(history.Missed)) {
@@ -231,6 +239,7 @@ func (v *view) addLeaderDoubts() {
 		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, min(n, c.Needs-1) // below Needs, so that it never counts
 		v.open = append(v.open, c)
 	}
+
 	// If other nodes log the new leader, the old leader should have done so too.
 	isAnnounced := slices.ContainsFunc(history.Between(v.Facts, last.At, last.At+v.Timeouts(history.Around)), func(f *history.Fact) bool {
 		return f.Group == v.group && f.Sign == raftdiag.LeaderKnown && f.About == last.New

@@ -17,12 +17,14 @@ func (v *view) addOwnClusters() {
 			own = append(own, v.derive("own-clusters", m, f))
 		}
 	}
+
 	within := func(a *condition, among []*condition, gap raftdiag.Stamp) bool {
 		return slices.ContainsFunc(among, func(b *condition) bool {
 			from, to := max(a.node.FirstLineAt(), b.node.FirstLineAt()), min(a.node.LastLineAt(), b.node.LastLineAt())
 			return a != b && (!v.HasStamps || from <= to+gap)
 		})
 	}
+
 	concurrent := generic.Filter(own, func(c *condition) bool { return within(c, own, 0) })
 	v.open = append(v.open, generic.Filter(own, func(c *condition) bool {
 		return within(c, concurrent, 0) || v.FinalStop[c.node.Index] == nil && within(c, concurrent, v.Timeouts(history.Quiet))
@@ -37,6 +39,7 @@ func (v *view) findSoleLeadership(m *history.Member) *history.Fact {
 	if led < 0 || facts[led].View != history.Leads {
 		return nil
 	}
+
 	for _, f := range slices.Backward(facts) {
 		switch voters, size := v.ListedVoters(f); {
 		case size == 1 && (slices.Contains(voters, m) || len(v.Duplicates) > 0): // a shared ID resolves to only one of its users

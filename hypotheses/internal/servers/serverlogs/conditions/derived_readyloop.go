@@ -16,10 +16,12 @@ func (v *view) addReadyLoopFaults() {
 	if v.Options.System != raftdiag.EtcdRaft && v.Options.System != raftdiag.RaftRs {
 		return
 	}
+
 	voters, size := v.Voters(v.group)
 	if size == 0 || len(voters) < size || slices.ContainsFunc(voters, func(m *history.Member) bool { return !v.runsWithoutLeader(m) }) {
 		return
 	}
+
 	campaigns := func(m *history.Member) []*history.Fact {
 		return history.Between(v.Campaigns[m.Index], v.lastStart(m).At, history.Forever)
 	}
@@ -27,15 +29,18 @@ func (v *view) addReadyLoopFaults() {
 		return v.HasStamps && m.LastLineAt()-v.lastStart(m).At > v.Timeouts(history.Quiet)
 	}
 	votesLost, logsConnections := "votes-lost", true
+
 	// raft-rs has no transport. A user's pack of that name may lack the condition.
 	if v.Options.System == raftdiag.RaftRs && v.packs.Condition("raft-rs/votes-not-received") != nil {
 		votesLost, logsConnections = "raft-rs/votes-not-received", false
 	}
+
 	isUnheard := func(m *history.Member) bool {
 		mayBeConnected := !logsConnections || v.IsConnectedSince(m, v.lastStart(m).At)
 		return history.CountLines(campaigns(m)) >= history.Repeated && mayBeConnected &&
 			!slices.ContainsFunc(v.FactsAbout[m.Index], isElectionMessage)
 	}
+
 	hasCampaigns := slices.ContainsFunc(voters, func(m *history.Member) bool { return len(campaigns(m)) > 0 })
 	areAllUnheard := len(generic.Filter(voters, isUnheard)) == size
 	for _, m := range voters {

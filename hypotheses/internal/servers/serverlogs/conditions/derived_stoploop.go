@@ -58,6 +58,7 @@ func (v *view) addStopLoops() {
 	if !v.HasStamps {
 		return
 	}
+
 	for _, m := range v.Members {
 		var c *condition
 		if v.HasOnlySupervision && m.HasLog() {
@@ -77,11 +78,13 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 	if len(short) == 0 {
 		return v.findReplacements(m, lines)
 	}
+
 	last := short[len(short)-1]
 	isStopped := last.start == v.lastStart(m)
 	if !isStopped && v.End-v.lastStart(m).At > 2*(last.stop.At-last.start.At) {
 		return nil // this run has outlasted the one before
 	}
+
 	stops := len(generic.Filter(short, func(r run) bool { return last.stop.At-r.stop.At <= loopWindow }))
 	isBackingOff := slices.ContainsFunc(lines, func(f *history.Fact) bool {
 		return v.rowOf(f).IsLike("restart-delayed") && f.End >= last.stop.At-beforeStop
@@ -92,6 +95,7 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 		isRepeated := c.events >= c.Needs && isStopped || max(c.events, stops) >= history.Repeated
 		isExplainedLoop = isRepeated || isBackingOff && c.Needs <= 2
 	}
+
 	isLoop := stops >= history.Repeated && isStopped || isBackingOff
 	switch {
 	case isExplainedLoop:
@@ -100,6 +104,7 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 	default:
 		return nil
 	}
+
 	// A probe also fails where the member has no leader, and then that is the fault.
 	hadLeader := slices.ContainsFunc(history.Between(v.FactsBy[m.Index], last.start.At, last.stop.At), (*history.Fact).ShowsLeader)
 	lostLeader := v.find(m, func(o *condition) bool { return o.is("no-leader") && o.counts() }) != nil
@@ -107,6 +112,7 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 	if mayBeProbe && (!hadLeader || lostLeader) {
 		return nil
 	}
+
 	c.first, c.last, c.isProven = short[len(short)-stops].stop, last.stop, true
 	if isStopped {
 		row := *c.NodeCondition
@@ -157,6 +163,7 @@ func (v *view) findReason(m *history.Member, lines []*history.Fact, stop raftdia
 	if len(near) == 0 {
 		return nil
 	}
+
 	var best *condition
 	for _, f := range near {
 		c := v.derive(f.Symptom.Condition, m, withWriter(f, m))
@@ -177,12 +184,14 @@ func countStops(lines []*history.Fact) (most int, longestGap raftdiag.Stamp) {
 		source string
 		text   string // of the rule, without its values
 	}
+
 	stops, last := map[key]int{}, map[key]raftdiag.Stamp{}
 	for _, f := range lines {
 		k := key{source: f.Pos.Source}
 		k.text, _, _ = strings.Cut(f.Text, " ")
 		if before, ok := last[k]; !ok || f.At-before > oneStop {
-			if stops[k]++; ok {
+			stops[k]++
+			if ok {
 				longestGap = max(longestGap, f.At-before)
 			}
 		}

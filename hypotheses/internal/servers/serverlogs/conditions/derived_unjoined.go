@@ -42,6 +42,7 @@ func (v *view) findAddition(m, peer *history.Member) *history.Fact {
 		if f.Group != v.group {
 			continue
 		}
+
 		isLed = isLed && !f.BeginsRun
 		switch voters, size := v.ListedVoters(f); {
 		case slices.Contains(voters, peer) && isLed && !v.IsStarting(m, f.At):
@@ -51,6 +52,7 @@ func (v *view) findAddition(m, peer *history.Member) *history.Fact {
 		case size > 0:
 			hasList = true
 		}
+
 		if hasList && f.ShowsLeader() && !f.BeginsRun {
 			isLed = true
 		}

@@ -23,6 +23,7 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 	if e.Symptom != nil {
 		f.Trouble = e.Symptom.Trouble
 	}
+
 	needsContext := func(r *signRow) bool { return !slices.Contains(lineTests, r.When) }
 	t.signs = map[raftdiag.Sign][]*signRow{f.Sign: slices.DeleteFunc(slices.Clone(t.signs[f.Sign]), needsContext)}
 	row := (&Judge{tables: &t, packs: packs}).findRow(f)
@@ -32,20 +33,24 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 		}
 		return released.Explanation{Matters: t.Matters["no"]}
 	}
+
 	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), events: 1, isProven: row.Proves}
 	if r := t.reasonOf(f); r != nil && slices.Contains(c.Takes, r.Family) {
 		c.reason, c.isProven = r, c.isProven || r.Rank >= statedRank
 	}
+
 	x := values{nodes: []string{thisNode}, took: e.Duration, count: max(c.Needs, 1)}
 	if e.Symptom != nil && len(e.Symptom.Peer) > 0 {
 		x.peers = e.Symptom.Peer[:1]
 	}
+
 	x.addresses = []string{findAddress(nil, f)}
 	m := c.findMeaning()
 	effect := c.Effect
 	if slices.Contains(row.Raises, "exited") {
 		effect = stopped
 	}
+
 	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(causes.Fill(m.Step.Says, raftdiag.UnknownSystem)),
 		Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
 		IsStated: c.isStated()}
@@ -53,6 +58,7 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 	if row.Raises[0] != unknownError {
 		found.Condition = row.Raises[0]
 	}
+
 	switch {
 	case row.Raises[0] == unknownError:
 		found.Means, found.Matters = x.fill(c.reasonText()), t.Matters["unclear"]

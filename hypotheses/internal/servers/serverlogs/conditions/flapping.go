@@ -22,10 +22,12 @@ func (j *Judge) countFoldedRecurrences(c *condition, f *history.Fact) {
 	if f.Recurrences == 0 || c.Recurs == "" {
 		return
 	}
+
 	row := j.packs.Condition(c.Recurs)
 	if row == nil {
 		return
 	}
+
 	flaps := j.newest[keyOf(row, c.Recurs, f)]
 	if flaps == nil || flaps.endedBy != nil || flaps.hasLapsed(j.History, f.At) {
 		return
@@ -33,10 +35,12 @@ func (j *Judge) countFoldedRecurrences(c *condition, f *history.Fact) {
 	if flaps.folded == nil {
 		flaps.folded = map[string]foldedRuns{}
 	}
+
 	counted := flaps.folded[c.name]
 	if f.At >= counted.until {
 		counted = foldedRuns{}
 	}
+
 	more := max(f.Recurrences-counted.recurrences, 0)
 	flaps.folded[c.name] = foldedRuns{counted.recurrences + more, max(counted.until, f.End)}
 	flaps.events, flaps.lines = flaps.events+more, flaps.lines+more

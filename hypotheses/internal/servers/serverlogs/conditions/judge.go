@@ -102,7 +102,8 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 		a, end.First = v.answerQuiet(end.HasLeader)
 	}
 	v.outrankNetwork(a)
-	if end.IsPast = v.isPast; end.IsPast {
+	end.IsPast = v.isPast
+	if end.IsPast {
 		a.Because = ""
 	} else {
 		v.excuseRunningNodes(a)
@@ -163,6 +164,7 @@ func (v *view) isRefusedByPeers(c *condition) bool {
 		}
 		return o.CostsVote || o.is("lost-majority")
 	}
+
 	isDenied := history.CountLines(generic.Filter(facts, history.WithSign(raftdiag.VoteDenied))) > 0
 	return isDenied && !slices.ContainsFunc(v.open, suggestsOutage) &&
 		!slices.ContainsFunc(facts, func(f *history.Fact) bool {
@@ -175,22 +177,26 @@ func (v *view) hasLeader() bool {
 	if !v.HasKnownLeader(v.group) || v.IsLeaderlessAtEnd(v.group) || len(v.listDeadVoters()) > 0 {
 		return false
 	}
+
 	voters, size := v.Voters(v.group)
 	isMajorityDown := size >= assumedVoters && size-len(generic.Filter(voters, v.hasFailed)) < v.Quorum(v.group)
 	if v.hasLeaderRestarted() || isMajorityDown && !slices.ContainsFunc(v.Facts, (*history.Fact).IsForcedStart) {
 		return false
 	}
+
 	cannotLead := func(c *condition) bool {
 		return c.isConfirmedDown() && c.Effect != leaderless && !v.isQuotaUnsettled(c)
 	}
 	if v.leader != nil && v.find(v.leader, cannotLead) != nil {
 		return false
 	}
+
 	stop := v.findStop(v.leader)
 	stoppedAlone := stop != nil && v.ShutdownAt > v.End // not with the whole cluster
 	if stoppedAlone && (v.countLogs() == 1 || v.End-stop.last.At > v.Timeouts(history.Missed)) {
 		return false
 	}
+
 	return slices.ContainsFunc(v.Members, func(m *history.Member) bool {
 		return m.HasLog() && v.find(m, func(c *condition) bool { return c.isDown() && v.holds(c) }) == nil
 	})

@@ -95,11 +95,13 @@ func (v *view) isShrunkAfterLoss(m *history.Member) bool {
 	if voters, size := v.Voters(v.group); size != 1 || !slices.Contains(voters, m) || v.leader != m {
 		return false
 	}
+
 	facts := v.FactsBy[m.Index]
 	i := generic.LastIndex(facts, func(f *history.Fact) bool { return f.Group == v.group && f.IsForcedShrink() })
 	if i < 0 || len(v.Members) == 1 || !v.KnowsLeaderSince(m, facts[i].At) {
 		return false
 	}
+
 	return !slices.ContainsFunc(v.Members, func(peer *history.Member) bool {
 		wasLost := slices.ContainsFunc(history.Between(v.FactsAbout[peer.Index], -history.Forever, facts[i].At), history.IsLinkError)
 		return peer != m && (!wasLost || v.runsAtEnd(peer) || peer.LastLineAt() > facts[i].At)

@@ -110,6 +110,7 @@ func (v *view) isHandshakeRepaired(c *condition) bool {
 	if !c.is("handshake-fails") || !v.HasStamps || len(v.LostLinks[c.node.Index]) > 0 {
 		return false
 	}
+
 	// Idle members stop logging as soon as all of them have a leader again.
 	voters, size := v.Voters(v.group)
 	since := c.best.End - v.Timeouts(history.Around)
@@ -171,9 +172,11 @@ func (v *view) isDuringLeaderChange(f *history.Fact) bool {
 			return true
 		}
 	}
+
 	if !v.HasStamps || v.IsUndatedTail(f) || v.IsLeaderlessAtEnd(v.group) {
 		return false
 	}
+
 	began := f.End - raftdiag.Stamp(f.Duration) - v.Timeouts(history.Around)
 	i := sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= began })
 	return slices.ContainsFunc(v.led[i:], func(x *history.Fact) bool {
@@ -195,6 +198,7 @@ func (v *view) isResolvedByPeerRestart(c *condition) bool {
 	if !v.hasStart(c.peer) {
 		return false
 	}
+
 	// A process refuses connections until it listens, and a follower may show that it is back only by voting.
 	start := v.lastStart(c.peer).At
 	wasStarting := c.best.Trouble == raftdiag.Refused && start > c.first.At && c.last.End-start < v.Timeouts(history.Quiet)
@@ -216,6 +220,7 @@ func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
 	if !v.IsAligned || v.IsLeaderlessAtEnd(v.group) {
 		return nil
 	}
+
 	voters, _ := v.Voters(v.group)
 	slack := v.Timeouts(history.Missed) // the fault is logged only when a peer connects
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
@@ -253,6 +258,7 @@ func (v *view) isStillLeaderless(c *condition) bool {
 	case v.HasStamps && c.Every > 0 && c.loggedAfter() > v.Timeouts(history.LongQuiet):
 		return false // a node without a leader would have campaigned or complained again
 	}
+
 	end := v.observedUntil(c)
 	isOverdue := v.IsAligned && c.longestGap > 0 && end-c.last.End > missedPeriods*max(c.longestGap, v.Timeouts(history.Missed))
 	campaignsCeased := isOverdue && !isComplaint

@@ -17,19 +17,23 @@ func (v *view) outrankNetwork(a *raftdiag.Answer) {
 	if !causes.Has(generic.Deref(a.Cause), causes.BlamesNetwork) || v.source != nil && v.source.best.Condition() != "" {
 		return
 	}
+
 	candidates, down := v.open, generic.Filter(v.suspects, v.hasFailed)
 	if v.isPast {
 		candidates, down = v.past, v.listDownDuringFinding()
 	}
+
 	stated := generic.Filter(candidates, func(c *condition) bool {
 		isConcurrent := !v.isPast || c.last.End >= v.since && v.finding != nil && c.first.At <= v.finding.To
 		return isConcurrent && c.statesExclusion() && (slices.Contains(v.suspects, c.node) || slices.Contains(v.suspects, c.peer))
 	})
+
 	if f := v.finding; v.isPast && f != nil && len(stated) == 0 {
 		if c := v.findRepairedFault(f.First.At, f.To); c != nil {
 			stated = append(stated, c)
 		}
 	}
+
 	proof, steps := a.Proof, a.Steps
 	switch {
 	case len(stated) > 0:
@@ -43,6 +47,7 @@ func (v *view) outrankNetwork(a *raftdiag.Answer) {
 		m.Certainty, v.suspects = raftdiag.Likely, down
 		v.setMeaning(a, m, values{nodes: v.nameNodes(down)})
 	}
+
 	if a.State == raftdiag.Recovered {
 		a.Steps = steps
 	}
@@ -71,11 +76,13 @@ func (v *view) listDownDuringFinding() []*history.Member {
 	if f == nil || !v.IsAligned {
 		return nil
 	}
+
 	voters, size := v.Voters(v.group)
 	down := generic.Filter(voters, func(m *history.Member) bool {
 		next := history.Between(v.FactsBy[m.Index], f.First.At+(f.To-f.First.At)/2, f.To+v.Timeouts(history.Quiet))
 		return len(next) > 0 && next[0].BeginsRun && m.FirstLineAt() < f.First.At
 	})
+
 	if size-len(down) >= v.Quorum(v.group) {
 		return nil
 	}

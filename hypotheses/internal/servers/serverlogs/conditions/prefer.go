@@ -101,21 +101,26 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	if f == nil {
 		return false
 	}
+
 	row, needsBothEnds := meaningOf(f.Cause), causes.Has(f.Cause, causes.NeedsBothEnds)
 	if row.Step.Says == "" {
 		return false
 	}
+
 	isSingleLog := v.countLogs() == 1
 	if root != nil && v.isUntestedGuess(f, root) {
 		return false
 	}
+
 	if root != nil {
 		c := &contest{v, root, f, a, slices.Contains(v.open, root), isSingleLog, needsBothEnds}
 		p := Preferences[slices.IndexFunc(Preferences, func(p Preference) bool { return p.applies(c) })]
-		if v.preference = p.Name; !p.takesPattern {
+		v.preference = p.Name
+		if !p.takesPattern {
 			return false
 		}
 	}
+
 	row.Certainty = f.Certainty
 	isSilent := slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return m.LastLineAt() < f.First.At })
 	mayHaveExited := isSilent && f.Cause == "process-paused" // only later lines distinguish a pause from an exit
@@ -124,6 +129,7 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	} else if isSingleLog {
 		row.Certainty = lower(row.Certainty, raftdiag.Likely)
 	}
+
 	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: needsBothEnds || f.Cause == "flapping-link"}
 	if needsBothEnds && len(f.Nodes) == len(v.Members) {
 		x.nodes = []string{"each member"}
@@ -131,6 +137,7 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	if len(f.Nodes) > 0 {
 		x.addresses = []string{findAddress(f.Nodes[0], nil)}
 	}
+
 	v.suspects = f.Nodes
 	proof := a.Proof
 	a.Proof = nil

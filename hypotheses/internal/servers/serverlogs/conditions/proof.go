@@ -20,10 +20,12 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 		if peer := namePeer(f); peer != "" && history.IsLink[f.Sign] {
 			note = "about " + peer
 		}
+
 		isAlike := slices.ContainsFunc(v.quoted, func(o *history.Fact) bool {
 			isRepeat := o.By == f.By && statementOf(o) == statementOf(f) && o.Trouble == f.Trouble
 			return isRepeat && slices.ContainsFunc(a.Proof, func(q raftdiag.Quote) bool { return q.Position() == o.Pos })
 		})
+
 		if len(a.Proof) < maxProofs && !isAlike {
 			v.quoted = append(v.quoted, f)
 			q := v.Quote(f, note)
@@ -62,6 +64,7 @@ func (v *view) quoteException(f *history.Fact, q raftdiag.Quote) []raftdiag.Quot
 	if !isBelow || v.Options.Text == nil {
 		return nil
 	}
+
 	for line := q.Line + 1; line <= q.Line+longestTrace; line++ {
 		if text := v.Options.Text(raftdiag.Position{Source: q.Source, Line: line}); strings.Contains(text, found[1]) {
 			return []raftdiag.Quote{{Source: q.Source, Line: line, Text: text, Says: "the reason"}}

@@ -23,10 +23,13 @@ type End struct {
 // conclude stores a in end as a claim, and records the effect on writes.
 func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*condition) {
 	r := check.NewClaim(check.LogEnd, *a)
-	if end.Result, end.Preference, r.State = r, v.preference, check.Open; a.Since != nil {
+	end.Result, end.Preference, r.State = r, v.preference, check.Open
+	if a.Since != nil {
 		r.Began = v.since
 	}
-	if r.Claim.IsAtStart = v.isAtStart; end.First == nil {
+
+	r.Claim.IsAtStart = v.isAtStart
+	if end.First == nil {
 		r.Says = "no line shows a leader at the end of the logs"
 		if v.isTooSoon || a.State == raftdiag.Fine && v.endsInLinkError() {
 			r.Says = "the logs end too soon to show that the last incident is over"
@@ -37,6 +40,7 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*cond
 		}
 		return
 	}
+
 	end.Outages, _ = v.LeaderlessAtEnd(v.group)
 	proof := []raftdiag.Quote{v.Quote(end.First, "")}
 	switch {
@@ -45,6 +49,7 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*cond
 	case a.State != raftdiag.Down && end.HasLeader && v.canCommitDespite(counted, suspected):
 		r.State = check.Impaired
 	}
+
 	if !end.HasLeader && v.lacksQuorum() {
 		r.State = check.Down
 		r.Confirm(catalogue.NoQuorum, proof)
@@ -80,6 +85,7 @@ func (v *view) lacksLeader() bool {
 	if size == 1 && len(voters) == 1 && len(v.Members) == 1 && v.HasVoterList(v.group) && v.FindDeath(voters[0]) != nil {
 		return true
 	}
+
 	_, isStale := v.LeaderlessAtEnd(v.group)
 	return !isStale && v.IsLeaderlessAtEnd(v.group) && slices.ContainsFunc(v.open, func(c *condition) bool {
 		if c.is("lost-majority") {

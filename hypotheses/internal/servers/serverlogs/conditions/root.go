@@ -59,6 +59,7 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 			causes = append(causes, v.findRoot(o, generic.Filter(among, func(x *condition) bool { return x != c })))
 		}
 	}
+
 	if len(causes) == 0 {
 		return c
 	}

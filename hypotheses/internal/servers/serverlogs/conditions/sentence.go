@@ -30,6 +30,7 @@ func (v *view) valuesOf(c *condition) values {
 	if c.isCollective() {
 		x.nodes = v.nameNodes(v.listAlike(c))
 	}
+
 	parts := c.parts
 	if len(parts) == 0 {
 		parts = []*condition{c}
@@ -42,12 +43,14 @@ func (v *view) valuesOf(c *condition) values {
 			}
 		}
 	}
+
 	for _, p := range parts {
 		if p.peerName != "" {
 			x.peers = append(x.peers, p.peerName)
 		}
 		x.addresses = append(x.addresses, findAddress(p.peer, p.best))
 	}
+
 	slices.Sort(x.peers)
 	return x
 }
@@ -65,6 +68,7 @@ func (v *view) nameNodes(nodes []*history.Member) []string {
 			names = append(names, m.Name)
 		}
 	}
+
 	slices.Sort(names)
 	return names
 }
@@ -87,11 +91,13 @@ func findAddress(m *history.Member, f *history.Fact) string {
 			return found[1] + found[2]
 		}
 	}
+
 	if m != nil {
 		words = m.Aliases
 	} else if f != nil && f.Symptom != nil && history.IsLink[f.Sign] {
 		words = f.Symptom.Peer
 	}
+
 	if i := slices.IndexFunc(words, func(w string) bool { return history.KindOf(w) == history.AddressAlias }); i >= 0 {
 		return words[i]
 	}
@@ -112,6 +118,7 @@ func (x values) fillCommands(commands []string) []string {
 			out = append(out, command)
 			continue
 		}
+
 		for _, address := range x.addresses[:min(len(x.addresses), 2)] {
 			host, port, err := net.SplitHostPort(address)
 			if err != nil {

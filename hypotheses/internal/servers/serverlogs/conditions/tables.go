@@ -125,12 +125,14 @@ var loadTables = sync.OnceValue(func() *tables {
 			panic(err) // the files are embedded, and tests load them
 		}
 	}
+
 	for i := range rows {
 		for _, name := range rows[i].Signs {
 			sign, _ := raftdiag.SignByName(name)
 			t.signs[sign] = append(t.signs[sign], &rows[i])
 		}
 	}
+
 	t.reasons = map[string]*reason{}
 	for i, class := range errclass.Table.Classes {
 		if class.Family != "" {

@@ -50,6 +50,7 @@ func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 			}
 		}
 	}
+
 	for _, f := range withHints(h) {
 		isRejoining := f.Sign == raftdiag.LinkUp && j.IsRetired(f.By, f.At) && !j.IsRetired(f.By, history.Forever)
 		if j.IsPartOfStop(f) && !isRejoining {
@@ -78,6 +79,7 @@ func withHints(h *history.History) []*history.Fact {
 			}
 		}
 	}
+
 	slices.SortStableFunc(facts, func(a, b *history.Fact) int { return cmp.Compare(a.At, b.At) })
 	return facts
 }
@@ -90,21 +92,26 @@ func (j *Judge) apply(f *history.Fact) {
 			j.emit(scope{f.By, group}, startedSignal, f)
 		}
 	}
+
 	if f.ShowsLeader() {
 		j.emit(own, leaderSignal, f)
 		j.clearPeerConditions(f)
 		j.led = append(j.led, f)
 	}
+
 	row := j.findRow(f)
 	if row == nil {
 		return
 	}
+
 	for _, signal := range row.Shows {
 		j.emit(own, signal, f)
 	}
+
 	if len(row.Raises) == 0 || j.isExpected(f) {
 		return
 	}
+
 	for _, name := range row.Raises {
 		if c := j.raise(name, f, row.Lags); c != nil {
 			j.countFoldedRecurrences(c, f)
@@ -146,9 +153,11 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 	if systems.IsSignal(f.Symptom.Condition) {
 		return &signRow{Shows: []string{f.Symptom.Condition}}
 	}
+
 	if j.packs.Condition(f.Symptom.Condition) == nil { // stored events may name a pack that is not given
 		return row
 	}
+
 	named := &signRow{Raises: []string{f.Symptom.Condition}}
 	if row != nil {
 		named.Shows, named.Until, named.Lags = row.Shows, row.Until, row.Lags
@@ -168,11 +177,13 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	if f.By.IsWitness {
 		row = cmp.Or(j.findOwnRow(witnessPrefix+name), row)
 	}
+
 	k := keyOf(row, name, f)
 	c := j.newest[k]
 	if c != nil {
 		j.endByFoldedRecovery(c, f.At)
 	}
+
 	switch {
 	case lags > 0 && j.isStale(c, f, j.Timeouts(float64(lags))):
 		return nil
@@ -184,11 +195,13 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	case c.counts():
 		j.counted[k] = c
 	}
+
 	before := c
 	c = &condition{NodeCondition: row, key: k}
 	if row.About == "peer" && f.About != f.By {
 		c.peer = f.About
 	}
+
 	c.add(j.History, f, j.reasonOf(f))
 	j.newest[k] = c
 	j.open[k.scope] = append(slices.DeleteFunc(j.open[k.scope], func(o *condition) bool { return o == before }), c)
@@ -230,11 +243,13 @@ func (j *Judge) countRecurrence(name string, before, again *history.Fact) {
 	if row == nil || again.At-before.At > missedPeriods*j.Timeouts(float64(row.Every)) {
 		return
 	}
+
 	if again.Recurrences > 0 { // countFoldedRecurrences counts the rest of the run
 		first, line := *again, *again.Sighting
 		first.Sighting, line.Times, line.Recurrences = &line, 1, 0
 		again = &first
 	}
+
 	if c := j.raise(name, again, 0); c.first == again {
 		c.first, c.events, c.isRecurrence = before, 2, true
 	} else {
@@ -267,11 +282,13 @@ func (j *Judge) emit(s scope, signal string, f *history.Fact) {
 	if isPeerSignal(signal) && f.About == f.By { // its own vote
 		return
 	}
+
 	peerName := namePeer(f)
 	for _, s := range slices.Compact([]scope{s, {node: s.node}}) {
 		if len(j.open[s]) == 0 {
 			continue
 		}
+
 		j.open[s] = slices.DeleteFunc(j.open[s], func(c *condition) bool {
 			isLostAtStart := signal == startedSignal && c.peerName != "" && c.Every == 0 // a new process has no connection to lose
 			if f.By != s.node && c.last.Sign == raftdiag.Died && len(history.Between(j.Runs[s.node.Index], c.last.At, f.At)) == 0 {
@@ -294,6 +311,7 @@ func (j *Judge) clearPeerConditions(f *history.Fact) {
 	if f.Recurrences > 0 {
 		j.foldedRecoveries[f.By] = f
 	}
+
 	j.about[f.By] = slices.DeleteFunc(j.about[f.By], func(c *condition) bool {
 		if c.endedBy == nil && c.Every > 0 && f.At > c.last.End {
 			c.endedBy = f

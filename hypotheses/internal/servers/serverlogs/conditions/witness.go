@@ -31,10 +31,12 @@ func (v *view) removeWitnesses(a *raftdiag.Answer) {
 			return slices.ContainsFunc(v.Members, func(m *history.Member) bool { return m.IsWitness && m.Name == name })
 		})
 	}
+
 	a.Nodes, a.CauseNodes = without(a.Nodes), without(a.CauseNodes)
 	if a.Claim != nil {
 		a.Claim.Nodes = without(a.Claim.Nodes)
 	}
+
 	for i, step := range a.Steps {
 		if step.On != nil && len(without([]string{*step.On})) == 0 {
 			a.Steps[i].On = nil

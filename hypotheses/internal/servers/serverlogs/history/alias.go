@@ -28,6 +28,7 @@ func (w *AliasSets) Find(s string) string {
 	if p == s {
 		return s
 	}
+
 	root := w.Find(p)
 	w.Parent[s] = root
 	return root
@@ -67,6 +68,7 @@ func KindOf(w string) AliasKind {
 		}
 		return AddressAlias
 	}
+
 	if net.ParseIP(w) != nil {
 		return AddressAlias
 	}
@@ -86,6 +88,7 @@ func isHash(w string) bool {
 	if len(w) != 8 {
 		return false
 	}
+
 	upper, other := false, false
 	for i := range len(w) {
 		switch c := w[i]; {

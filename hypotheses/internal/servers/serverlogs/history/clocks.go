@@ -28,6 +28,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 	if n < 2 || n > maxClocks {
 		return nil
 	}
+
 	ahead := e.findClockBounds()
 	wrong := false
 	for a := range ahead {
@@ -38,9 +39,11 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 			}
 		}
 	}
+
 	if !wrong {
 		return nil
 	}
+
 	for k := range n { // Floyd-Warshall: derive the transitive bounds
 		for a := range n {
 			for b := range n {
@@ -50,11 +53,13 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 			}
 		}
 	}
+
 	for a := range n {
 		if ahead[a][a] < 0 {
 			return nil
 		}
 	}
+
 	// Assign the offsets in turn, each within the bounds that the earlier ones impose.
 	offset := make([]raftdiag.Stamp, n)
 	bound := make([]bool, n)
@@ -68,6 +73,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 				low = max(low, offset[a]-ahead[b][a])
 			}
 		}
+
 		bound[b] = low > -noBound || high < noBound
 		isNarrow := low > -noBound && high < noBound && high-low < second+2*e.Resolution
 		switch {
@@ -79,6 +85,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 			offset[b] = high
 		}
 	}
+
 	// The median clock is the reference.
 	var sorted []raftdiag.Stamp
 	for i, m := range e.Members {
@@ -86,9 +93,11 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 			sorted = append(sorted, offset[i])
 		}
 	}
+
 	if len(sorted) == 0 {
 		return nil
 	}
+
 	slices.Sort(sorted)
 	median := sorted[(len(sorted)-1)/2]
 	out := map[*Member]raftdiag.Stamp{}
@@ -112,12 +121,14 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 			}
 		}
 	}
+
 	type step uint8
 	const (
 		leads step = iota
 		asks
 		grants
 	)
+
 	type action struct {
 		step  step
 		group string
@@ -125,10 +136,12 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 		by    *Member
 		to    *Member // nil for leads
 	}
+
 	type when struct {
 		first  raftdiag.Stamp
 		recurs bool // it recurred much later, in another incarnation of the group
 	}
+
 	done := map[action]when{}
 	do := func(d action, at raftdiag.Stamp) {
 		w, ok := done[d]
@@ -139,6 +152,7 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 		w.first = min(w.first, at)
 		done[d] = w
 	}
+
 	each := func(use func(f *Fact)) {
 		for _, f := range e.Facts {
 			if f.Time != raftdiag.NoStamp && f.hasNonzeroTerm() && f.Type != raftdiag.MsgPreVote {
@@ -146,6 +160,7 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 			}
 		}
 	}
+
 	fine := make([]bool, n) // by member: its timestamps have sub-second precision
 	each(func(f *Fact) {
 		fine[f.By.Index] = fine[f.By.Index] || f.Time%second != 0
@@ -160,10 +175,12 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 			do(action{grants, f.Group, f.Term, f.By, f.About}, f.Time)
 		}
 	})
+
 	each(func(f *Fact) {
 		if !f.IsAboutPeer() {
 			return
 		}
+
 		var before []action
 		switch f.Sign {
 		case raftdiag.LeaderKnown:
@@ -177,6 +194,7 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 		case raftdiag.VoteGot:
 			before = []action{{grants, f.Group, f.Term, f.About, f.By}}
 		}
+
 		for _, d := range before {
 			if w, ok := done[d]; ok && !w.recurs {
 				at := &ahead[f.About.Index][f.By.Index]
@@ -203,6 +221,7 @@ func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]raf
 			spans[log] = m
 		}
 	}
+
 	out := make([]*timeline.Speaker, len(logs))
 	for i, log := range logs {
 		set := *log
@@ -213,6 +232,7 @@ func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]raf
 				s.Time, s.Until = s.Time-d, s.Until-d
 			}
 		}
+
 		if d := offsets[spans[log]]; d != 0 {
 			for k := range set.Spans {
 				set.Spans[k].From, set.Spans[k].To = set.Spans[k].From-d, set.Spans[k].To-d

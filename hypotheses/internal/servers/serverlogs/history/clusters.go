@@ -62,18 +62,22 @@ func SplitClusters(logs []*timeline.Speaker, o check.Options) []*Cluster {
 		c.origin.namespace, c.origin.product = cmp.Or(c.origin.namespace, from.namespace), cmp.Or(c.origin.product, from.product)
 		c.Logs = append(c.Logs, log)
 	}
+
 	var parts []*Cluster
 	for _, c := range clusters {
 		for _, part := range splitDisjoint(c.Logs) {
 			parts = append(parts, &Cluster{Logs: part, origin: c.origin})
 		}
 	}
+
 	for _, log := range others {
 		parts = attachLog(parts, log, findOrigin(log, o))
 	}
+
 	if len(parts) == 1 {
 		return []*Cluster{{Logs: logs}}
 	}
+
 	nameClusters(parts, o)
 	return parts
 }
@@ -82,10 +86,12 @@ func findOrigin(log *timeline.Speaker, o check.Options) (from origin) {
 	if len(log.Seen) > 0 && strings.HasPrefix(log.Seen[0].Group, "OVN_") {
 		from.database = log.Seen[0].Group
 	}
+
 	from.namespace, _ = logpath.Container(log.Source, log.Writer)
 	if o.SystemOf == nil {
 		return from
 	}
+
 	// A pack without log locations describes a library, which any product may embed.
 	if packs := o.Packs.Lineage(o.SystemOf(log.Source)); len(packs) > 0 && packs[len(packs)-1].Collect != nil {
 		from.product = packs[len(packs)-1].Name
@@ -119,10 +125,12 @@ func attachLog(clusters []*Cluster, log *timeline.Speaker, from origin) []*Clust
 			best, most = c, score
 		}
 	}
+
 	if best == nil {
 		best = &Cluster{origin: from}
 		clusters = append(clusters, best)
 	}
+
 	best.Logs = append(best.Logs, log)
 	return clusters
 }
@@ -168,12 +176,14 @@ func listReliableAliases(log *timeline.Speaker) map[string]bool {
 			}
 		}
 	}
+
 	reliable := map[string]bool{}
 	for w := range all {
 		if KindOf(w) == IDAlias {
 			reliable[w] = true
 		}
 	}
+
 	hasIDs := len(reliable) > 0
 	for w := range all {
 		kind := KindOf(w)
@@ -191,6 +201,7 @@ func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
 	if len(logs) < 4 {
 		return [][]*timeline.Speaker{logs}
 	}
+
 	sets := NewAliasSets()
 	for i, log := range logs {
 		sets.Join(logAlias(i), "\x00"+processOf(log)+"\x00"+log.Writer)
@@ -198,6 +209,7 @@ func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
 			sets.Join(logAlias(i), w)
 		}
 	}
+
 	var parts [][]*timeline.Speaker
 	indexOf := map[string]int{}
 	for i, log := range logs {
@@ -207,11 +219,13 @@ func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
 		}
 		parts[indexOf[root]] = append(parts[indexOf[root]], log)
 	}
+
 	leads := func(log *timeline.Speaker) bool {
 		return slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
 			return SignOf(&s.Event) == raftdiag.LeaderKnown || s.Role == raftdiag.Leader
 		})
 	}
+
 	for _, part := range parts {
 		isConcurrent := slices.ContainsFunc(part, func(log *timeline.Speaker) bool {
 			return slices.ContainsFunc(logs, func(o *timeline.Speaker) bool { return !slices.Contains(part, o) && runAtSameTime(log, o) })
@@ -241,6 +255,7 @@ func nameClusters(clusters []*Cluster, o check.Options) {
 			uses[g]++
 		}
 	}
+
 	taken := map[string]int{}
 	for i, c := range clusters {
 		for g := range groups[i] {
@@ -249,7 +264,8 @@ func nameClusters(clusters []*Cluster, o check.Options) {
 				break
 			}
 		}
-		if taken[c.Name]++; c.Name != "" && taken[c.Name] > 1 {
+		taken[c.Name]++
+		if c.Name != "" && taken[c.Name] > 1 {
 			c.Name += "-" + strconv.Itoa(taken[c.Name])
 		}
 	}
@@ -265,6 +281,7 @@ func (c *Cluster) ListGroups() map[string]bool {
 			}
 		}
 	}
+
 	if len(groups) == 0 {
 		groups[""] = true
 	}
@@ -295,6 +312,7 @@ func findCommonDir(c *Cluster) string {
 			common = common[:len(common)-1]
 		}
 	}
+
 	if len(common) == 0 {
 		return ""
 	}

@@ -39,6 +39,7 @@ func (e *Evidence) dropEarlyJoins() {
 			registered[f.By] = max(registered[f.By], f.At)
 		}
 	}
+
 	isMember := map[*Member]bool{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		switch {
@@ -64,6 +65,7 @@ func (e *Evidence) dropUnknownCallers() {
 			led[f.By] = max(led[f.By], f.End)
 		}
 	}
+
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		if f.What() != raftdiag.AnyCaller || last[f.By] == nil {
 			return false
@@ -131,6 +133,7 @@ func (e *Evidence) dropStaleSuspicions() {
 			joined[[2]*Member{f.About, f.By}] = f.At
 		}
 	}
+
 	suspectedAt := map[[2]*Member]raftdiag.Stamp{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		if f.Sign != raftdiag.ContactLost || f.What() != "gossip" || !e.HasStamps {
@@ -150,7 +153,8 @@ func (e *Evidence) dropEarlyPublishes() {
 	for _, f := range e.Facts {
 		switch {
 		case f.Sign == raftdiag.RequestFailed && f.What() == "publish":
-			if failed[f.By] = nil; isLed[f.By] && f.Times == 1 {
+			failed[f.By] = nil
+			if isLed[f.By] && f.Times == 1 {
 				failed[f.By] = f
 			}
 		case f.Sign == raftdiag.Serving:
@@ -174,6 +178,7 @@ func (e *Evidence) dropStrayPlaintext() {
 			logs[f.By] = true
 		}
 	}
+
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		isPlaintext := f.Sign == raftdiag.PeerRefused && strings.Contains(f.Text, "first record does not look like a TLS handshake")
 		hasWitnesses := logs[f.By] && len(logs) > 1 && e.HasStamps
@@ -189,6 +194,7 @@ func (e *Evidence) assignOnlyGroups() {
 	if !slices.ContainsFunc(e.Facts, func(f *Fact) bool { return f.What() == unnamedGroup }) {
 		return
 	}
+
 	only := map[*Member]string{}
 	for _, f := range e.Facts {
 		switch group, isSeen := only[f.By]; {
@@ -199,12 +205,14 @@ func (e *Evidence) assignOnlyGroups() {
 			only[f.By] = ""
 		}
 	}
+
 	for _, f := range e.Facts {
 		if f.What() == unnamedGroup {
 			line := *f.Sighting
 			line.Group, f.Sighting = only[f.By], &line
 		}
 	}
+
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		_, hasGroups := only[f.By]
 		return f.What() == unnamedGroup && f.Group == "" && hasGroups

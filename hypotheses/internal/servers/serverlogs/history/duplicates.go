@@ -25,6 +25,7 @@ func areTwoProcesses(a, b *timeline.Speaker) bool {
 	if !haveSeparateEvents(a, b) {
 		return false
 	}
+
 	areAlive := isAliveDuring(a, b) && isAliveDuring(b, a)
 	if haveSeparateAliases(a, b, AddressAlias) { // idle members log little besides their starts, but one that moves keeps its name
 		return areAlive || haveSeparateAliases(a, b, NameAlias)
@@ -32,6 +33,7 @@ func areTwoProcesses(a, b *timeline.Speaker) bool {
 	if !areAlive {
 		return false
 	}
+
 	isOneFile := a.Source == b.Source && a.Writer == b.Writer // its clock went back
 	return !isOneFile && !continuesInOtherZone(a, b) && !continuesInOtherZone(b, a)
 }
@@ -44,6 +46,7 @@ func isAliveDuring(a, b *timeline.Speaker) bool {
 			starts = append(starts, a.Seen[i].Time)
 		}
 	}
+
 	slices.Sort(starts)
 	isAliveAt := func(at raftdiag.Stamp) bool {
 		return writesBetween(a, at-aliveWithin, at) && writesBetween(a, at, at+aliveWithin) && !IsNear(starts, at+aliveWithin/2, aliveWithin/2)
@@ -149,9 +152,11 @@ func (e *Evidence) markClones() {
 				original = f
 			}
 		}
+
 		if original == nil || slices.ContainsFunc(copies, func(f *Fact) bool { return f.By == original.By || f.At <= original.At }) {
 			return false
 		}
+
 		// The original crashes if the copy acknowledges entries in its name. The quorum then depends on the copy, so replacing
 		// either of them would lose it.
 		if len(copies) == 0 || slices.ContainsFunc(e.Facts, func(f *Fact) bool {
@@ -159,6 +164,7 @@ func (e *Evidence) markClones() {
 		}) {
 			return false
 		}
+
 		for _, f := range copies {
 			line, symptom := *f.Sighting, *f.Symptom
 			f.Sighting, line.Symptom, symptom.Condition = &line, &symptom, clonedData

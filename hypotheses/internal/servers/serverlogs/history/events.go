@@ -9,12 +9,14 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 		kind string
 		m    *Member
 	}
+
 	isStopped, isAdded, last := map[*Member]bool{}, map[*Member]bool{}, map[subject]*Fact{}
 	additions := h.Additions
 	for _, f := range h.Facts {
 		switch {
 		case f.BeginsRun && h.hasRunBefore(f):
-			if isStopped[f.By] = false; !h.IsUnplannedRestart(f) { // else it is an incident
+			isStopped[f.By] = false
+			if !h.IsUnplannedRestart(f) { // else it is an incident
 				visit(raftdiag.KindRestart, f, f.By)
 			}
 		case f.BeginsRun:
@@ -23,7 +25,8 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 			isStopped[f.By] = true
 			visit(raftdiag.KindStop, f, f.By)
 		case len(additions) > 0 && f == additions[0]:
-			if additions = additions[1:]; !isAdded[f.About] { // each member logs it
+			additions = additions[1:]
+			if !isAdded[f.About] { // each member logs it
 				isAdded[f.About] = true
 				visit(raftdiag.KindMemberAdded, f, f.About)
 			}
@@ -61,6 +64,7 @@ func (h *History) hasRunBefore(start *Fact) bool {
 	if h.Runs[m.Index][0] != start || h.IsPlannedStop(m, start.At) || h.IsUnplannedRestart(start) {
 		return true
 	}
+
 	for _, f := range Between(h.FactsAbout[m.Index], -Forever, start.At-h.Timeouts(Around)) {
 		wasConnected := f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown) || IsLink[f.Sign] && f.Trouble == raftdiag.Closed
 		if h.IsAligned && wasConnected {

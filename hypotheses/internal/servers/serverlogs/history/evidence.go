@@ -48,6 +48,7 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	if o.System.IsLibrary() {
 		preferLogNames(e.Members)
 	}
+
 	authors := map[*timeline.Sighting]*Member{}
 	for _, m := range e.Members {
 		for _, w := range m.Aliases {
@@ -57,14 +58,17 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 			authors[s] = m
 		}
 	}
+
 	for _, log := range logs {
 		e.HasStamps = e.HasStamps || len(log.Spans) > 0
 	}
+
 	e.IsAligned = e.HasStamps || !slices.ContainsFunc(logs, func(log *timeline.Speaker) bool { return log.Source != logs[0].Source })
 	clients := map[*timeline.Speaker]bool{}
 	for _, log := range logs {
 		clients[log] = isClient(log)
 	}
+
 	hasServerLog := slices.ContainsFunc(logs, func(log *timeline.Speaker) bool { return !clients[log] && len(log.Seen) > 0 })
 	for _, log := range logs {
 		e.addFacts(log, authors, func(f *Fact) bool {
@@ -74,9 +78,11 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 			return !clients[log] || isClientActivity(f.What()) || f.What() == anyGRPCClient // a client's own health is irrelevant
 		})
 	}
+
 	if !e.HasStamps {
 		shortenElections(e.Facts)
 	}
+
 	e.assignOnlyGroups()
 	e.dropLossWithoutReason()
 	e.dropAssumedWriteErrors()
@@ -104,6 +110,7 @@ func (e *Evidence) addFacts(log *timeline.Speaker, authors map[*timeline.Sightin
 	if i := slices.IndexFunc(log.Seen, func(s timeline.Sighting) bool { return s.Time != raftdiag.NoStamp }); i >= 0 {
 		now = log.Seen[i].Time
 	}
+
 	for k := range log.Seen {
 		s := &log.Seen[k]
 		f := &Fact{Sighting: s, By: authors[s], At: s.Time, End: s.Until, Sign: SignOf(&s.Event)}
@@ -120,6 +127,7 @@ func (e *Evidence) addFacts(log *timeline.Speaker, authors map[*timeline.Sightin
 			f.At = bannerTime(log.Seen[k:], now)
 			f.End, now = f.At, f.At
 		}
+
 		isNoise := f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == ""
 		if isNoise || f.By == nil || isSupervision(s) || !isRelevant(f) {
 			continue
@@ -133,6 +141,7 @@ func (e *Evidence) addFacts(log *timeline.Speaker, authors map[*timeline.Sightin
 		if f.Has(raftdiag.HasTerm) {
 			highestTerm = max(highestTerm, f.Term)
 		}
+
 		f.View, f.highestTerm = viewOf(f), highestTerm
 		e.Facts = append(e.Facts, f)
 	}
@@ -170,6 +179,7 @@ func bannerTime(seen []timeline.Sighting, last raftdiag.Stamp) raftdiag.Stamp {
 	if sign != raftdiag.StartedUp && sign != raftdiag.ShuttingDown {
 		return last
 	}
+
 	for i := range seen[:min(most, len(seen))] {
 		s := &seen[i]
 		if sign == raftdiag.ShuttingDown && SignOf(&s.Event) == raftdiag.StartedUp {
@@ -195,6 +205,7 @@ func (e *Evidence) sortFacts() {
 			e.FactsAbout[f.About.Index] = append(e.FactsAbout[f.About.Index], f)
 		}
 	}
+
 	e.End = 0
 	for _, m := range e.Members {
 		m.deriveSpans(e.FactsBy[m.Index])

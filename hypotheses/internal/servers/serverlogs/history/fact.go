@@ -127,6 +127,7 @@ func viewOf(f *Fact) View {
 	if f.Condition() == "leader" && f.About == nil { // the logged operation cannot succeed without a leader
 		return KnowsLeader
 	}
+
 	switch f.Sign {
 	case raftdiag.RoleTaken:
 		switch {

@@ -16,6 +16,7 @@ func (h *History) findFailedRuns() {
 	if !h.HasStamps {
 		return
 	}
+
 	for _, m := range h.Members {
 		runs := h.Runs[m.Index]
 		for i, start := range runs {
@@ -38,10 +39,12 @@ func (h *History) findFailure(run []*Fact) (s Span, ok bool) {
 	if slices.ContainsFunc(run, (*Fact).ShowsLeader) {
 		return s, false
 	}
+
 	reports := generic.Filter(run, func(f *Fact) bool { return f.View == Leaderless || f.Sign == raftdiag.CampaignBarred })
 	if CountEvents(reports, h.Timeouts(AtOnce)) < Repeated {
 		return s, false
 	}
+
 	s, quiet := Span{From: reports[0].At, To: Latest(reports).End}, h.Timeouts(Quiet)
 	// Many followers never log their leader, so a run that falls silent may have found one.
 	fillsRun := s.From-run[0].At <= quiet && run[len(run)-1].At-s.To <= quiet
@@ -58,6 +61,7 @@ func (h *History) ListLeaderless(group string, from, to raftdiag.Stamp) (list []
 	for _, runs := range h.failedRuns {
 		list = append(list, generic.Filter(runs, func(s Span) bool { return s.From <= to && s.To >= from })...)
 	}
+
 	if l := h.Groups[group]; l != nil && !l.IsMixed {
 		for _, o := range l.OutageIndex.Touching(from, to) {
 			if o.IsUnplanned && o.From >= from && o.To <= to {

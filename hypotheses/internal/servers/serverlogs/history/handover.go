@@ -40,17 +40,21 @@ func (h *History) markOrdinaryChanges(l *Leadership) {
 		at  raftdiag.Stamp
 		old *Member
 	}
+
 	ended := map[ending]*Span{}
 	for _, o := range slices.Backward(l.Outages) {
 		ended[ending{o.To, o.OldLeader}] = o
 	}
+
 	for i, c := range l.Changes {
 		o := ended[ending{c.At, c.Old}]
 		if !c.IsUnplanned || c.IsLearnedLate || o == nil {
 			continue
 		}
+
 		isOldLeaderAlive := c.IsSuccession() && c.Old.LastLineAt() >= c.At
 		isBrief := o.To-o.From < 2*h.Timeout && o.First.Sign != raftdiag.QuorumLost
+
 		// A leader that resigns while it shuts down refuses connections afterwards.
 		hasResigned := o.First.By == c.Old && o.To-o.From < h.Timeout && h.followsShutdown(o.First)
 		if !isOldLeaderAlive || !isBrief || !hasResigned && h.hasErrorsAround(c.Old, o.From, c.At) {
@@ -59,6 +63,7 @@ func (h *History) markOrdinaryChanges(l *Leadership) {
 		if !slices.ContainsFunc(Between(h.FactsBy[c.Old.Index], o.From, c.At+h.Timeouts(AtOnce)), (*Fact).FollowsOrYields) {
 			continue
 		}
+
 		o.IsUnplanned, c.IsUnplanned = false, false
 		c.IsRapid = i > 0 && l.Changes[i-1].Old != nil && c.At-l.Changes[i-1].At < h.Timeouts(Missed)
 	}

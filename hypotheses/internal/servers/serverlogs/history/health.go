@@ -19,6 +19,7 @@ func (h *History) IsHealthyAfter(m *Member, pos raftdiag.Position, at raftdiag.S
 	if isAfterStop && !h.StartsAgain(m, stop.At) {
 		return true
 	}
+
 	return slices.ContainsFunc(h.Facts, func(f *Fact) bool {
 		if isHealthy := f.ShowsLeader() || f.By == m && f.ShowsHealth(); !isHealthy {
 			return false

@@ -131,6 +131,7 @@ func buildHistory(e *Evidence) *History {
 		PlannedStops: make([][]Span, n), FinalStop: make([]*Fact, n), KnewLeaderAt: make([][]raftdiag.Stamp, n),
 		Campaigns: make([][]*Fact, n), Leaderless: make([][]*Span, n), Groups: map[string]*Leadership{}, FirstLeaderAt: Forever,
 		isTested: e.isOfTestedSystem()}
+
 	for _, m := range e.Members {
 		var calls []*Fact
 		retractSoloBootstrap(e.FactsBy[m.Index])
@@ -144,17 +145,20 @@ func buildHistory(e *Evidence) *History {
 			case f.View != NoView && f.View != Leaderless:
 				delete(campaigns, f.Group)
 			}
+
 			switch {
 			case f.ShowsLeader():
 				h.KnewLeaderAt[m.Index] = append(h.KnewLeaderAt[m.Index], f.At)
 			case f.NamesLostLeader():
 				h.KnewLeaderAt[m.Index] = append(h.KnewLeaderAt[m.Index], f.At-e.Timeout) // until then
 			}
+
 			if f.Sign == raftdiag.CampaignBegun || f.Sign == raftdiag.RoleTaken && f.View == Leaderless {
 				calls = append(calls, f)
 			}
 			h.ShowsVotes = h.ShowsVotes || f.HasSign(raftdiag.VoteGot, raftdiag.VoteGranted)
 		}
+
 		h.Campaigns[m.Index] = FirstOfEach(calls, e.Timeouts(AtOnce))
 		h.Unreached = append(h.Unreached, generic.Filter(e.FactsAbout[m.Index], IsUnreachable))
 		h.Disconnects = append(h.Disconnects, generic.Filter(e.FactsAbout[m.Index], (*Fact).IsConnectionLoss))
@@ -164,6 +168,7 @@ func buildHistory(e *Evidence) *History {
 			return f.HasSign(raftdiag.StorageBroken, raftdiag.Died) && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
 		}))
 	}
+
 	h.maintenance = generic.Filter(h.Facts, WithSign(raftdiag.Maintenance))
 	h.findRuns()
 	h.findAddresses()
@@ -186,10 +191,12 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 	e := GatherEvidence(logs, o)
 	var notes []raftdiag.Note
 	zones := map[string]raftdiag.Stamp{}
+
 	if offsets := e.findZoneOffsets(); len(offsets) > 0 {
 		byZone, bySkew := map[*Member]raftdiag.Stamp{}, map[*Member]raftdiag.Stamp{}
 		for m, d := range offsets {
-			if zones[m.Name] = d; isZoneOffset(d) {
+			zones[m.Name] = d
+			if isZoneOffset(d) {
 				byZone[m] = d
 			} else {
 				bySkew[m] = d
@@ -200,19 +207,23 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 		logs = e.shiftClocks(logs, offsets)
 		e = GatherEvidence(logs, o)
 	}
+
 	if offsets := e.FindClockOffsets(); len(offsets) > 0 {
 		notes = append(notes, e.noteClockOffsets(offsets, "based on its elections, the clock of %s is %s %s")...)
 		e = GatherEvidence(e.shiftClocks(logs, offsets), o)
 	}
+
 	dropped := 0
 	for _, log := range logs {
 		dropped += log.Dropped
 	}
+
 	if dropped > 0 {
 		notes = append(notes, raftdiag.Note{Name: "too-many", Evidence: []raftdiag.Quote{},
 			Summary: fmt.Sprintf("%s over the limit for one log were not analyzed (hint: pass a shorter time range)",
 				phrase.CountOf(dropped, "line"))})
 	}
+
 	h := buildHistory(e)
 	h.Notes, h.Zones = notes, zones
 	h.extendByQuiet()

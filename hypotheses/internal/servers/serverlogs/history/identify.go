@@ -32,6 +32,7 @@ func IdentifyMembers(logs []*timeline.Speaker) ([]*Member, []Duplicate) {
 		r.owner[r.Find(logAlias(i))] = i + 1
 		r.isShared = append(r.isShared, hasSeveralWriters(log))
 	}
+
 	r.joinLoggedAliases()
 	r.joinByLogName()
 	r.joinSideFiles()
@@ -52,6 +53,7 @@ func (r *resolver) tryJoin(a, b string) {
 	if rootA == rootB {
 		return
 	}
+
 	ownerA, ownerB := r.owner[rootA], r.owner[rootB]
 	if ownerA != 0 && ownerB != 0 {
 		if logA, logB := r.logs[ownerA-1], r.logs[ownerB-1]; runAtSameTime(logA, logB) && !isCopy(logA, logB) {
@@ -64,6 +66,7 @@ func (r *resolver) tryJoin(a, b string) {
 			}
 		}
 	}
+
 	r.Join(rootA, rootB)
 	r.owner[r.Find(rootA)] = cmp.Or(ownerA, ownerB)
 }
@@ -74,6 +77,7 @@ func (r *resolver) joinLoggedAliases() {
 		a, b string
 		kind AliasKind
 	}
+
 	var links []link
 	known := map[link]bool{} // most lines repeat a few links
 	add := func(l link) {
@@ -81,11 +85,13 @@ func (r *resolver) joinLoggedAliases() {
 			known[l], links = true, append(links, l)
 		}
 	}
+
 	pair := func(a, b string) {
 		if kind := max(KindOf(a), KindOf(b)); kind < WildcardAlias {
 			add(link{a, b, kind})
 		}
 	}
+
 	for i, log := range r.logs {
 		for k := range log.Seen {
 			y := log.Seen[k].Symptom
@@ -95,26 +101,31 @@ func (r *resolver) joinLoggedAliases() {
 				}
 				continue
 			}
+
 			provesMembership := y.Sign == raftdiag.LeaderKnown || y.Sign == raftdiag.LeaderLost || y.Sign == raftdiag.HigherTermSeen
 			if provesMembership && len(y.Peer) > 0 && KindOf(y.Peer[0]) < WildcardAlias {
 				r.Find(y.Peer[0]) // register the peer, even if no other line mentions it
 			}
+
 			for _, list := range [...][]string{y.Self, y.Peer} {
 				for n := 1; n < len(list); n++ {
 					pair(list[0], list[n])
 				}
 			}
+
 			for _, x := range y.Members {
 				for n := 1; n < len(x.Words); n++ {
 					pair(x.Words[0], x.Words[n])
 				}
 			}
+
 			if !r.isShared[i] && isOwnGossipJoin(log.Seen[:k+1]) {
 				add(link{logAlias(i), y.Peer[0], KindOf(y.Peer[0])})
 			}
 			if len(y.Self) > 0 && r.isShared[i] {
 				r.Find(y.Self[0]) // each writer is a member
 			}
+
 			if len(y.Self) > 0 && !r.isShared[i] {
 				for _, w := range y.Self {
 					if kind := KindOf(w); kind < WildcardAlias {
@@ -124,6 +135,7 @@ func (r *resolver) joinLoggedAliases() {
 			}
 		}
 	}
+
 	slices.SortStableFunc(links, func(a, b link) int { return cmp.Compare(a.kind, b.kind) })
 	for _, l := range links {
 		r.tryJoin(l.a, l.b)
@@ -162,12 +174,14 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 		}
 		return m
 	}
+
 	for w := range r.Parent {
 		if w[0] != 0 {
 			m := of(w)
 			m.Aliases = append(m.Aliases, w)
 		}
 	}
+
 	for i, log := range r.logs {
 		if r.isShared[i] {
 			for k := range log.Seen {
@@ -179,9 +193,11 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 			}
 			continue
 		}
+
 		if hosts[i] {
 			continue
 		}
+
 		m := of(logAlias(i))
 		m.Logs = append(m.Logs, log)
 		for k := range log.Seen {
@@ -189,11 +205,13 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 		}
 		m.Spans = append(m.Spans, log.Spans...)
 	}
+
 	for i, log := range r.logs {
 		if hosts[i] {
 			of(logAlias(i)).addHostLog(log)
 		}
 	}
+
 	list = slices.DeleteFunc(list, func(m *Member) bool { return len(m.Aliases) == 0 && !m.HasLog() })
 	for _, m := range list {
 		slices.Sort(m.Aliases)
@@ -206,6 +224,7 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 			m.Name = cmp.Or(r.findOwnDirectory(m), m.Name)
 		}
 	}
+
 	slices.SortStableFunc(list, func(a, b *Member) int {
 		return cmp.Or(strings.Compare(a.Name, b.Name), slices.Compare(a.Aliases, b.Aliases))
 	})
@@ -253,6 +272,7 @@ func isOwnGossipJoin(seen []timeline.Sighting) bool {
 	if !joins(last.Symptom) {
 		return false
 	}
+
 	for i := len(seen) - 2; i >= 0 && last.Pos.Line-seen[i].Pos.Line <= within && !joins(seen[i].Symptom); i-- {
 		if y := seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp && y.What == raftdiag.EndsSilently {
 			return true
@@ -272,10 +292,12 @@ func isCopy(a, b *timeline.Speaker) bool {
 	if len(a.Seen) > len(b.Seen) {
 		a, b = b, a
 	}
+
 	type line struct {
 		at   raftdiag.Stamp
 		sign raftdiag.Sign
 	}
+
 	have := map[line]bool{}
 	key := func(s *timeline.Sighting) line {
 		l := line{at: s.Time}
@@ -284,9 +306,11 @@ func isCopy(a, b *timeline.Speaker) bool {
 		}
 		return l
 	}
+
 	for i := range b.Seen {
 		have[key(&b.Seen[i])] = true
 	}
+
 	same := 0
 	for i := range a.Seen {
 		if have[key(&a.Seen[i])] {
@@ -308,14 +332,17 @@ func (r *resolver) identifyByElimination() {
 			if y == nil {
 				continue
 			}
+
 			for _, m := range y.Members {
 				if len(m.Words) > 0 && !m.Learner {
 					known[m.Words[0]] = true
 				}
 			}
+
 			if len(y.Peer) == 0 {
 				continue
 			}
+
 			switch y.Sign {
 			case raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost, raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.VoteDenied,
 				raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.AppendRefused, raftdiag.SendDropped,
@@ -327,6 +354,7 @@ func (r *resolver) identifyByElimination() {
 			}
 		}
 	}
+
 	for changed := true; changed; {
 		changed = false
 		anonymous := 0
@@ -335,29 +363,35 @@ func (r *resolver) identifyByElimination() {
 				anonymous++
 			}
 		}
+
 		roots := map[string]bool{}
 		for w := range known {
 			if root := r.Find(w); r.owner[root] == 0 {
 				roots[root] = true
 			}
 		}
+
 		for i := range r.logs {
 			if !r.isAnonymous(i) {
 				continue
 			}
+
 			addressed := map[string]bool{}
 			for w := range named[i] {
 				addressed[r.Find(w)] = true
 			}
+
 			var left []string
 			for root := range roots {
 				if !addressed[root] {
 					left = append(left, root)
 				}
 			}
+
 			if len(left) != 1 {
 				continue
 			}
+
 			if len(addressed) > 0 || anonymous == 1 && r.isSilentWhileMissed(i, left[0]) {
 				r.tryJoin(logAlias(i), left[0])
 				changed = true
@@ -379,14 +413,17 @@ func (r *resolver) isSilentWhileMissed(i int, root string) bool {
 			}
 		}
 	}
+
 	spans := r.logs[i].Spans
 	if from == Forever || len(spans) == 0 {
 		return false
 	}
+
 	next := slices.IndexFunc(spans, func(s timeline.Span) bool { return s.To >= from })
 	if next < 0 {
 		return true
 	}
+
 	return next > 0 && spans[next].From >= to && slices.ContainsFunc(r.logs[i].Seen, func(s timeline.Sighting) bool {
 		return s.Time >= to && s.Time <= spans[next].To && SignOf(&s.Event) == raftdiag.StartedUp
 	})
@@ -437,11 +474,13 @@ func logNames(log *timeline.Speaker) []string {
 		}
 		return names
 	}
+
 	parts := strings.Split(strings.ReplaceAll(log.Source, "\\", "/"), "/")
 	base := parts[len(parts)-1]
 	if i := strings.IndexByte(base, '.'); i > 0 {
 		base = base[:i]
 	}
+
 	names := []string{base, strings.ToLower(base)}
 	for i := len(parts) - 2; i >= 0 && i >= len(parts)-4; i-- { // node1/app.log
 		names = append(names, parts[i], strings.ToLower(parts[i]))

@@ -49,24 +49,29 @@ func (h *History) findLeaderships() {
 		if f.At >= h.ShutdownAt {
 			break
 		}
+
 		m, v := f.By, f.View
 		forced[m] = forced[m] || f.IsForcedStart() || f.IsForcedShrink()
 		if f.IsForcedShrink() {
 			h.addShrinkOutage(h.ensureGroup(f.Group), f)
 		}
+
 		if f.HasSign(raftdiag.StartedUp, raftdiag.Membership) {
 			if list, size := h.ListedVoters(f); size > 0 {
 				alone[m] = size == 1 && !forced[m] && !slices.ContainsFunc(list, func(n *Member) bool { return n != m && len(m.Aliases) > 0 })
 			}
 		}
+
 		if l := h.Groups[f.Group]; f.Sign == raftdiag.LogConflict && f.What() == "" && l.hasLeader() {
 			if s, c := l.OpenLeaderless[m], l.LastChange(); s != nil && c != nil && c.Line.Seq > s.First.Seq {
 				l.endLeaderless(m, f) // the entries of a leader that was elected since replace its own
 			}
 		}
+
 		if v == NoView && !f.BeginsRun && f.Sign != raftdiag.TransferBegun {
 			continue
 		}
+
 		l := h.ensureGroup(f.Group)
 		if alone[m] && l.Leader != nil && l.Leader != m {
 			if v == Leads {
@@ -74,10 +79,12 @@ func (h *History) findLeaderships() {
 			}
 			continue // it is a group of its own
 		}
+
 		h.endSpansAtGap(l, f)
 		if f.Sign == raftdiag.TransferBegun {
 			l.transferAt = f.At
 		}
+
 		if f.BeginsRun {
 			for _, x := range h.Groups {
 				h.endSpansAtGap(x, f)
@@ -89,17 +96,20 @@ func (h *History) findLeaderships() {
 		} else if v == Leads || v == KnowsLeader || v == Leaderless {
 			delete(justStarted, m)
 		}
+
 		if v == Yields && justStarted[m] {
 			v = NoView
 		} else if v == Yields {
 			v = h.resolveStepDown(l, f)
 		}
+
 		if v == Leaderless {
 			h.markLateLoss(l, f)
 		}
 		if v == Leaderless && l.isBeforeLastChange(f) {
 			continue
 		}
+
 		l.LastViewAt[m] = f.At
 		switch v {
 		case Leads, KnowsLeader:
@@ -144,6 +154,7 @@ func (h *History) noteLeader(l *Leadership, f *Fact) {
 		}
 		l.LastNamed, l.LastYield = f, nil
 	}
+
 	l.endLeaderless(f.By, f)
 	leader := f.About
 	if f.View == Leads {
@@ -151,6 +162,7 @@ func (h *History) noteLeader(l *Leadership, f *Fact) {
 	} else if f.HasSign(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind) {
 		return // these imply a leader without identifying it
 	}
+
 	if leader != nil && (leader != l.Leader || l.OpenOutage != nil) && !h.isOutdated(l, f) {
 		h.addChange(l, f, leader)
 	}
@@ -168,6 +180,7 @@ func (h *History) finishLeaderships() {
 		}
 		l.OutageIndex = indexSpans(l.Outages)
 	}
+
 	h.Outages = slices.DeleteFunc(h.Outages, func(s *Span) bool { return h.Groups[s.Group].IsMixed })
 	h.Changes = slices.DeleteFunc(h.Changes, func(c *LeaderChange) bool { return h.Groups[c.Group].IsMixed })
 	for i := range h.Leaderless {
@@ -186,6 +199,7 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 		l.Leaderless[m] = append(l.Leaderless[m], s)
 		h.Leaderless[m.Index] = append(h.Leaderless[m.Index], s)
 	}
+
 	l.LeaderlessUntil[m] = f.End
 	switch {
 	case l.Leader != nil:
@@ -195,9 +209,11 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 		l.Leader, l.HasKnownLeader = f.About, true
 		h.FirstLeaderAt = min(h.FirstLeaderAt, f.At-h.Timeout)
 	}
+
 	if l.OpenOutage != nil || l.Leader == nil {
 		return
 	}
+
 	leaderless := 0
 	for n := range l.OpenLeaderless {
 		if l.hasVoterList && !slices.Contains(l.voters, n) && !n.IsWitness && len(h.Campaigns[n.Index]) == 0 {
@@ -207,6 +223,7 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 			leaderless++
 		}
 	}
+
 	if m == l.Leader || leaderless >= h.Quorum(l.Group) {
 		l.OpenOutage = &Span{From: f.At, To: Forever, First: f, Group: l.Group, OldLeader: l.Leader,
 			IsUnplanned: !h.IsPlannedHandover(l, f.At), Deposer: h.findDeposer(l, f)}
@@ -229,23 +246,28 @@ func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 	if len(l.OpenLeaderless) == 0 || !h.HasStamps {
 		return
 	}
+
 	from, last := Forever, -Forever
 	for m, s := range l.OpenLeaderless {
 		from, last = min(from, s.From), max(last, l.LeaderlessUntil[m])
 	}
+
 	if next.At-last <= h.Timeouts(LongQuiet) {
 		return
 	}
+
 	isRestart := next.BeginsRun && l.OpenLeaderless[next.By] != nil
 	wasInterrupted := isRestart || l.HasKnownLeader && h.HasRepeatedCampaigns(&Span{From: from, To: last})
 	nearby := Between(h.Facts, last-h.Timeouts(Quiet), last+h.Timeouts(Quiet))
 	if !wasInterrupted && !slices.ContainsFunc(nearby, WithSign(raftdiag.ShuttingDown, raftdiag.Died)) {
 		return
 	}
+
 	for m, s := range l.OpenLeaderless {
 		l.endLeaderless(m, next)
 		s.To = l.LeaderlessUntil[m]
 	}
+
 	if o := l.OpenOutage; o != nil {
 		o.To, o.Last, l.OpenOutage = max(last, o.From), next, nil
 	}
@@ -257,15 +279,18 @@ func (h *History) noteImpliedLeader(l *Leadership, f *Fact) {
 	if f.Sign != raftdiag.CampaignBegun || !f.Has(raftdiag.HasTerm) {
 		return
 	}
+
 	before, wait := l.lastCampaign, raftdiag.Stamp(f.Duration)
 	l.lastCampaign = f
 	if before == nil || wait == 0 || !h.HasStamps || l.HasKnownLeader {
 		return
 	}
+
 	isComparable := f.Term > before.Term && !h.StartsAgain(f.By, before.At)
 	if !isComparable || float64(f.At-before.End) <= Missed*float64(wait)*float64(f.Term-before.Term) {
 		return
 	}
+
 	l.Elections = append(l.Elections, f)
 	for m := range l.OpenLeaderless {
 		l.endLeaderless(m, f)
@@ -312,6 +337,7 @@ func (h *History) addChange(l *Leadership, f *Fact, leader *Member) {
 			l.LeaderOfTerm[f.Term] = leader
 		}
 	}
+
 	h.recordOutageBefore(l, c)
 	if last := l.LastChange(); last != nil && c.Old != leader && !c.IsUnplanned {
 		c.IsRapid = f.At-last.At < h.Timeouts(Missed) && !h.isStoppingAt(c.Old, f.At) // a rolling restart may be quick
@@ -320,17 +346,20 @@ func (h *History) addChange(l *Leadership, f *Fact, leader *Member) {
 			c.IsRapid = last.Old != nil || c.IsRapid && !c.IsPlanned
 		}
 	}
+
 	if !c.IsPlanned && !c.IsUnplanned && c.IsSuccession() && !c.Old.HasLog() {
 		campaigns := Between(h.Campaigns[leader.Index], f.At-h.Timeouts(Around), f.At)
 		hasCampaigned := f.By == leader && slices.ContainsFunc(campaigns, func(f *Fact) bool { return f.Group == l.Group })
 		c.IsUnexplained = hasCampaigned && len(Between(h.FactsAbout[c.Old.Index], f.At, Forever)) == 0
 	}
+
 	l.endLeaderless(leader, f) // its own log may end before it reports the win
 	s := l.OpenLeaderless[c.Old]
 	onlySteppedDown := s != nil && s.First.View == Yields && l.LeaderlessUntil[c.Old] == s.First.End
 	if onlySteppedDown && f.At-s.From <= h.Timeouts(AtOnce) {
 		l.endLeaderless(c.Old, f) // it made way for its successor, and not every log names a new leader
 	}
+
 	l.Changes = append(l.Changes, c)
 	h.Changes = append(h.Changes, c)
 	l.Leader = leader
@@ -346,9 +375,11 @@ func (h *History) recordOutageBefore(l *Leadership, c *LeaderChange) {
 		o.IsUnplanned = o.IsUnplanned && (len(losses) > 0 || f.At-o.From > h.Timeouts(AtOnce)) // otherwise a handover
 		return
 	}
+
 	if !c.IsSuccession() || c.IsPlanned {
 		return
 	}
+
 	// A follower campaigns only after a full timeout without its leader, so the outage began that much earlier.
 	o := &Span{From: f.At - h.Timeout, To: f.At, First: f, Last: f, Group: l.Group, OldLeader: c.Old, IsUnplanned: true}
 	if c.IsUnplanned {
@@ -365,6 +396,7 @@ func (h *History) recordOutageBefore(l *Leadership, c *LeaderChange) {
 		}
 		c.IsUnplanned = o.First != f || c.IsLearnedLate
 	}
+
 	if c.IsUnplanned {
 		h.addOutage(l, o)
 	}
@@ -377,11 +409,13 @@ func (h *History) listLeaderLosses(l *Leadership, f *Fact) (losses []*Span) {
 		return s.First.HasSign(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun) ||
 			s.First.Sign == raftdiag.RoleTaken && keptLeading
 	}
+
 	for _, m := range h.Members {
 		if s := l.OpenLeaderless[m]; s != nil && isLoss(s) {
 			losses = append(losses, s)
 		}
 	}
+
 	if own := l.Leaderless[f.By]; len(own) > 0 {
 		if s := own[len(own)-1]; s.To == f.At && isLoss(s) {
 			losses = append(losses, s)
@@ -402,6 +436,7 @@ func (h *History) keepsLeading(m *Member, at raftdiag.Stamp) bool {
 		logsStepDowns = slices.ContainsFunc(facts, func(f *Fact) bool { return f.View == Yields })
 		h.logsYields[m] = logsStepDowns
 	}
+
 	wouldLog := logsStepDowns && m.HasLog() && m.FirstLineAt() < at
 	return wouldLog && !slices.ContainsFunc(Between(facts, at-h.Timeouts(Missed), at+h.Timeouts(AtOnce)), (*Fact).FollowsOrYields)
 }
@@ -413,12 +448,15 @@ func (h *History) findLeaderFailure(l *Leadership, at raftdiag.Stamp) *Fact {
 	if n := len(l.Changes); n > 0 {
 		since = max(since, l.Changes[n-1].At+h.Timeouts(AtOnce))
 	}
+
 	first := func(list []*Fact) *Fact {
-		if list = Between(list, since, at); len(list) > 0 {
+		list = Between(list, since, at)
+		if len(list) > 0 {
 			return list[0]
 		}
 		return nil
 	}
+
 	own, others := first(h.StorageFailures[l.Leader.Index]), first(h.Unreached[l.Leader.Index])
 	if own == nil || others != nil && others.Seq < own.Seq {
 		return others
@@ -447,6 +485,7 @@ func (h *History) markLateLoss(l *Leadership, f *Fact) {
 	if f.By == l.Leader || len(l.Changes) == 0 || !f.HasSign(raftdiag.QuorumLost, raftdiag.LeaderLost) {
 		return
 	}
+
 	c := l.LastChange()
 	wasUnaware := c.Old == f.By && f.At-c.At > h.Timeouts(AtOnce) && l.LastViewAt[f.By] < c.At
 	if !wasUnaware || c.IsUnplanned {
@@ -455,6 +494,7 @@ func (h *History) markLateLoss(l *Leadership, f *Fact) {
 	if c.At-l.transferAt < h.Timeouts(Missed) || h.IsPlannedStop(c.Old, c.At) || h.isStoppingAt(f.By, f.At) {
 		return // a transfer or a clean shutdown explains the line
 	}
+
 	c.IsUnplanned, c.IsLearnedLate, c.IsRapid, c.LearnedAt = true, true, false, f.At
 	h.LateLosses[f] = true
 	h.addOutage(l, &Span{From: c.At - h.Timeout, To: c.At, First: c.Line, Last: c.Line, Group: l.Group, OldLeader: c.Old, IsUnplanned: true})
@@ -471,6 +511,7 @@ func (h *History) IsPlannedHandover(l *Leadership, at raftdiag.Stamp) bool {
 	if stop := h.FinalStop[l.Leader.Index]; stop != nil && max(at-stop.At, stop.At-at) < h.Timeouts(Around) {
 		return true
 	}
+
 	// A restarted leader may be back as a follower before its peers time out, and members that were restarted together all
 	// wait for the first election.
 	list := h.PlannedStops[l.Leader.Index]
@@ -478,6 +519,7 @@ func (h *History) IsPlannedHandover(l *Leadership, at raftdiag.Stamp) bool {
 	if i < 0 {
 		return false
 	}
+
 	stop, last := list[i], l.LastChange()
 	isFirstElection := at-stop.To <= h.Timeouts(Quiet) && (last == nil || last.At < stop.From+h.Timeouts(Missed))
 	return (at-stop.From <= h.Timeouts(Missed) || isFirstElection) &&

@@ -22,6 +22,7 @@ func (h *History) findAddresses() {
 			at[m] = w
 		}
 	}
+
 	for _, f := range h.Facts {
 		if f.isPeerConnection() {
 			h.FirstConnectedAt[f.About.Index] = min(h.FirstConnectedAt[f.About.Index], f.At)
@@ -46,6 +47,7 @@ func (h *History) findLostLinks() {
 		if f.Sign == raftdiag.LinkUp && f.IsAboutPeer() {
 			h.LastConnectedAt[f.About.Index] = f.At
 		}
+
 		switch lost := h.LostLinks[f.By.Index]; {
 		case f.At >= h.ShutdownAt:
 		case f.BeginsRun:
@@ -119,6 +121,7 @@ func (h *History) FindOutdatedEntry(m *Member) (start, entry *Fact) {
 			entry = f
 		}
 	}
+
 	if start == nil || entry == nil || slices.Contains(start.Symptom.Self, entry.OwnAddress()) {
 		return nil, nil
 	}

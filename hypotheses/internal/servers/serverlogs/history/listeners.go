@@ -35,6 +35,7 @@ func (e *Evidence) markWrongPorts() {
 			delete(listed, f.By)
 		}
 	}
+
 	for _, f := range e.Facts {
 		isWrong := func(word string) bool {
 			port, open := word[strings.LastIndexByte(word, ':')+1:], ports[f.About]
@@ -60,6 +61,7 @@ func (e *Evidence) markWrongNames() {
 			listeners[f.By] = append(listeners[f.By], f)
 		}
 	}
+
 	for _, f := range e.Facts {
 		own := listeners[f.About]
 		if len(own) == 0 || f.Sign != raftdiag.LinkDown || f.What() != "host name" {

@@ -62,6 +62,7 @@ func (h *History) addShrinkOutage(l *Leadership, shrink *Fact) {
 			last = lost
 		}
 	}
+
 	if last != nil && l.OpenOutage == nil {
 		l.OpenOutage = &Span{From: last.At, To: Forever, First: last, Group: l.Group, OldLeader: l.Leader, IsUnplanned: true}
 		h.addOutage(l, l.OpenOutage)

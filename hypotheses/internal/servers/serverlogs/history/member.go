@@ -90,9 +90,11 @@ func (m *Member) ChooseName() string {
 			best, kind = w, s
 		}
 	}
+
 	if best == "" && len(m.Logs) > 0 {
 		names := logNames(m.Logs[0])
-		if best = names[0]; best == "-" {
+		best = names[0]
+		if best == "-" {
 			best = "stdin"
 		}
 	}
@@ -106,6 +108,7 @@ func (m *Member) listCurrentAliases() []string {
 		kind AliasKind
 		at   int
 	}
+
 	last, usedInRun, isFormer, run := map[field]string{}, map[string]int{}, map[string]bool{}, 0
 	for _, s := range m.Lines {
 		if s.Symptom == nil {

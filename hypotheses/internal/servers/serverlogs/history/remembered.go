@@ -21,6 +21,7 @@ func (e *Evidence) dropRememberedLeaders() {
 	for _, f := range e.Facts {
 		end = max(end, f.End)
 	}
+
 	pending, dropped, refutedAt := map[*Member]*Fact{}, map[*Fact]bool{}, map[*Member]raftdiag.Stamp{}
 	for _, f := range e.Facts {
 		switch last := pending[f.By]; {
@@ -50,6 +51,7 @@ func (e *Evidence) dropReplayedRecords() {
 			marks[f.By] = append(marks[f.By], f)
 		}
 	}
+
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		if f.What() != ReplayedRecord {
 			return false

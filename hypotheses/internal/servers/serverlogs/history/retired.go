@@ -18,6 +18,7 @@ func (h *History) findRetirements() {
 		if i < 0 || !h.IsAligned {
 			continue
 		}
+
 		removal := about[i]
 		s := &Span{From: removal.At, To: Forever, First: removal}
 		successors := Between(h.Additions, removal.At-h.Timeouts(LongQuiet), Forever)
@@ -29,12 +30,14 @@ func (h *History) findRetirements() {
 		} else if h.StartsAgain(m, removal.At) {
 			continue // restarting it suggests that it is still meant to be a member
 		}
+
 		stop := h.FinalStop[m.Index]
 		isStopped := stop != nil && stop.At < removal.At-h.Timeouts(Around)
 		isReplaced := slices.ContainsFunc(successors, func(f *Fact) bool { return f.About != m })
 		if removal.What() == evicted && !m.HasLog() {
 			isReplaced = true // only an operator evicts a lost server, and its replicas are then reassigned
 		}
+
 		isMissed := slices.ContainsFunc(Between(about, removal.At-h.Timeouts(Quiet), removal.At-h.Timeouts(Around)), IsLinkError)
 		hasLeft := !s.IsOpen() || !m.HasLog() && h.HasLeaderSince(removal.At)
 		leftHealthy := hasLeft && !isMissed
@@ -44,9 +47,12 @@ func (h *History) findRetirements() {
 		if isStopped {
 			s.From = stop.At
 		}
-		if h.Retirements[m.Index] = s; s.IsOpen() {
+
+		h.Retirements[m.Index] = s
+		if s.IsOpen() {
 			h.FinalStop[m.Index] = nil
 		}
+
 		for _, f := range Between(h.FactsBy[m.Index], removal.At, s.To-h.Timeouts(Missed)) {
 			f.View = NoView // a removed member's view of the leader is irrelevant
 		}

@@ -13,11 +13,13 @@ func (h *History) IsUnplannedRestart(f *Fact) bool {
 	if !f.BeginsRun || isFirstStart || h.IsPlannedStop(f.By, f.At) {
 		return false
 	}
+
 	facts := h.FactsBy[f.By.Index]
 	i := slices.IndexFunc(facts, func(x *Fact) bool { return x.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.Serving) })
 	if ranBefore := i >= 0 && facts[i].At+h.Timeouts(AtOnce) < f.At; !ranBefore {
 		return false
 	}
+
 	// etcd raft logs its initial role one line before its start, which looks like an earlier run without timestamps.
 	return h.HasStamps || facts[i].View != Yields || facts[i+1] != f
 }
@@ -37,6 +39,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if f.Trouble == raftdiag.PeerMismatch && h.followsShutdown(f) {
 		return true // it drops its peers before it closes the listener
 	}
+
 	if f.Sign == raftdiag.LinkDown && f.About == nil && f.HasTrouble(raftdiag.PortInUse, raftdiag.AddressNotLocal) {
 		return false // failing to listen is never part of a healthy start
 	}
@@ -49,6 +52,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if h.IsBeforeFirstLink(f) {
 		return true
 	}
+
 	switch {
 	case f.isRetryableJoin():
 		canBoundStartup := h.IsTimeoutKnown || f.At < h.firstServedAt[f.By.Index]
@@ -58,6 +62,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 	case IsFatal[f.Sign] || IsIdentity[f.Trouble]:
 		return false
 	}
+
 	if l := h.Groups[f.Group]; l != nil && IsGroupError[f.Sign] {
 		a := h.Timeouts(Around)
 		i := sort.Search(len(l.Outages), func(i int) bool { return min(l.Outages[i].To, h.End)+a >= f.At })
@@ -67,6 +72,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 			}
 		}
 	}
+
 	isStarting := h.IsStarting(f.By, f.At) && !(h.IsUndatedTail(f) && f.What() == raftdiag.OwnRequest)
 	if isStarting || h.IsPlannedStop(f.By, f.At) {
 		return true
@@ -81,11 +87,13 @@ func (h *History) wasDownBeforeLog(m *Member, at raftdiag.Stamp) bool {
 	if !h.IsAligned || at >= first {
 		return false
 	}
+
 	about := h.FactsAbout[m.Index]
 	i := slices.IndexFunc(about, func(f *Fact) bool { return f.Trouble == raftdiag.Refused })
 	if i < 0 || first-about[i].At <= h.Timeouts(Missed) {
 		return false
 	}
+
 	logsStops := slices.ContainsFunc(h.Runs[m.Index], func(f *Fact) bool { return f.What() != raftdiag.EndsSilently })
 	isNew := slices.ContainsFunc(h.Additions, func(f *Fact) bool { return f.About == m })
 	return !logsStops && !isNew && len(Between(h.Runs[about[i].By.Index], -Forever, first)) == 0
@@ -108,15 +116,18 @@ func (h *History) IsBeforeFirstLink(f *Fact) bool {
 	if f.About == nil || !f.HasTrouble(raftdiag.Refused, raftdiag.TLSOther) {
 		return false
 	}
+
 	first := h.FirstConnectedAt[f.About.Index]
 	if f.End > first+h.Resolution || first >= Forever {
 		return false
 	}
+
 	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
 	isBootstrapping := f.End <= h.FirstLeaderAt && len(runs) > 0 && first-runs[0].At <= h.Timeouts(Quiet)
 	if isBootstrapping && h.RunsAfter(f.About, f) {
 		return true
 	}
+
 	return slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], first-h.Timeouts(Quiet), f.At), WithSign(raftdiag.MemberAdded)) ||
 		slices.ContainsFunc(Between(h.Additions, first-h.Timeouts(LongQuiet), f.At), func(x *Fact) bool { return x.About == f.About })
 }
@@ -149,6 +160,7 @@ func (h *History) IsStarting(m *Member, at raftdiag.Stamp) bool {
 	case i == 0:
 		return len(runs) > 0 && h.beginsWhileDown(m)
 	}
+
 	start := runs[i-1].At
 	until := max(h.FirstLeaderAt, start) + h.Timeouts(Missed)
 	knows := h.KnewLeaderAt[m.Index]
@@ -158,6 +170,7 @@ func (h *History) IsStarting(m *Member, at raftdiag.Stamp) bool {
 	if h.isLeaderlessRun(m, at) {
 		return false
 	}
+
 	served := h.firstServedAt[m.Index]
 	awaitsFirstServing := i == 1 && at <= served+h.Timeouts(Around) && served <= start+h.Timeouts(Quiet)
 	return at <= until+h.Timeouts(AtOnce) || awaitsFirstServing
@@ -178,9 +191,11 @@ func (h *History) isFirstAppend(f *Fact) bool {
 		isEmpty := x.Has(raftdiag.HasLast) && x.Last == 0 || !x.IsOwnRefusal() && x.Index == 1
 		return x.Sign == raftdiag.AppendRefused && x.Way() == f.Way() && isEmpty
 	}
+
 	if !isOfEmptyLog(f) {
 		return false
 	}
+
 	unexcused := 0
 	for _, x := range Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(Retried), f.At) {
 		if isOfEmptyLog(x) {

@@ -23,6 +23,7 @@ func (h *History) findRuns() {
 		h.FinalStop[m.Index] = p.stop
 		h.firstServedAt = append(h.firstServedAt, p.findFirstServing())
 	}
+
 	h.ShutdownAt = h.End + 1
 	h.findRetirements()
 	var last []raftdiag.Stamp
@@ -35,6 +36,7 @@ func (h *History) findRuns() {
 			last = append(last, stop.At)
 		}
 	}
+
 	if len(last) > 1 && 2*len(last) > logged {
 		h.ShutdownAt = h.findShutdown(last)
 	}
@@ -101,6 +103,7 @@ func (p *process) read(f *Fact) {
 	case f.Sign == raftdiag.Serving && p.StartsAgain(p.m, p.stop.At-1):
 		p.serving = f
 	}
+
 	runs, led := p.Runs[p.m.Index], f.ShowsLeader()
 	hasRestarted := p.stop != nil && len(runs) > 0 && runs[len(runs)-1].At >= p.stop.At
 	switch {
@@ -108,7 +111,8 @@ func (p *process) read(f *Fact) {
 		f.BeginsRun, p.hasView = true, false
 		p.Runs[p.m.Index] = append(runs, f)
 	case f.Sign == raftdiag.ShuttingDown && !IsNear(p.fatal, f.At, p.Timeouts(2*Around)):
-		if p.endStopInHealthyRun(f.At); p.stop == nil {
+		p.endStopInHealthyRun(f.At)
+		if p.stop == nil {
 			p.stop = f
 		}
 	case starts && p.isNewRun(f):
@@ -120,6 +124,7 @@ func (p *process) read(f *Fact) {
 	case starts:
 		p.groups[f.Group] = true
 	}
+
 	p.hasView = p.hasView || led || f.View == Leaderless
 	p.isErrorFree = p.isErrorFree && f.View != Leaderless && !IsFatal[f.Sign]
 	if led {
@@ -178,6 +183,7 @@ func (p *process) beginRun(f *Fact) {
 	if isBriefSilentStop && p.looksPlanned(f.At) {
 		p.briefStopAt = since
 	}
+
 	f.BeginsRun = true
 	p.Runs[p.m.Index] = append(p.Runs[p.m.Index], f)
 	p.groups, p.hasView, p.isErrorFree = map[string]bool{f.Group: true}, false, true
@@ -201,7 +207,8 @@ func (p *process) endStopAtServing() {
 
 // endBriefStop ends the short absence of a program that logs no stop.
 func (p *process) endBriefStop(at raftdiag.Stamp) {
-	if runs := p.Runs[p.m.Index]; p.briefStopAt < Forever {
+	runs := p.Runs[p.m.Index]
+	if p.briefStopAt < Forever {
 		to := min(at, runs[len(runs)-1].At+p.Timeouts(Missed))
 		p.PlannedStops[p.m.Index] = append(p.PlannedStops[p.m.Index], Span{From: p.briefStopAt, To: to})
 		p.briefStopAt = Forever
@@ -215,15 +222,18 @@ func (h *History) isSameStart(f *Fact) bool {
 	if len(runs) == 0 {
 		return false
 	}
+
 	first := runs[len(runs)-1]
 	if first.Sign != raftdiag.StartedUp || first.What() == f.What() || first.Group != f.Group {
 		return false
 	}
+
 	since := generic.Filter(Between(h.FactsBy[f.By.Index], first.At, f.At), func(x *Fact) bool { return first.Seq < x.Seq && x.Seq < f.Seq })
 	shows := func(list ...raftdiag.Sign) bool { return slices.ContainsFunc(since, WithSign(list...)) }
 	if shows(raftdiag.ShuttingDown, raftdiag.Died) {
 		return false
 	}
+
 	isStillStarting := (shows(raftdiag.RoleTaken) || f.At-first.At <= h.Timeouts(Quiet)) && !shows(raftdiag.Serving)
 	return f.At-first.At <= h.Timeouts(AtOnce) || isStillStarting
 }
@@ -277,6 +287,7 @@ func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
 			last = facts[i-1].End
 		}
 	}
+
 	for _, f := range Between(h.FactsAbout[m.Index], last, start.At) {
 		if IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost {
 			return f.At
@@ -307,6 +318,7 @@ func (h *History) addRestartOutage(l *Leadership, led *Fact) {
 	if l.Leader == nil || l.LastNamed == nil {
 		return
 	}
+
 	runs := Between(h.Runs[l.Leader.Index], l.LastNamed.At, led.At)
 	i := slices.IndexFunc(runs, func(f *Fact) bool {
 		return f.Seq > l.LastNamed.Seq && h.IsUnplannedRestart(f) && h.isMajorityStart(f.At)

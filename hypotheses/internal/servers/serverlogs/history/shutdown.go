@@ -18,11 +18,13 @@ func (h *History) findShutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 			gone = max(gone, m.LastLineAt())
 		}
 	}
+
 	if h.IsAligned && slices.ContainsFunc(h.Members, func(m *Member) bool {
 		return h.FinalStop[m.Index] == nil && m.FirstLineAt() <= stops[0] && m.LastLineAt() > gone+h.Timeouts(Quiet)
 	}) {
 		return begin
 	}
+
 	for _, at := range slices.Backward(stops) {
 		if slices.ContainsFunc(Between(h.Facts, at+h.Timeouts(Missed), begin), func(f *Fact) bool {
 			wasRunning := h.IsAligned && f.By.FirstLineAt() <= at && h.IsBeforeStop(f)

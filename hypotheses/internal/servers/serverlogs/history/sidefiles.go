@@ -30,6 +30,7 @@ func (r *resolver) joinSideFiles() {
 			siblings[p] = append(siblings[p], i)
 		}
 	}
+
 	for _, p := range processes {
 		var named, anonymous []int
 		for _, i := range siblings[p] {
@@ -39,10 +40,12 @@ func (r *resolver) joinSideFiles() {
 				anonymous = append(anonymous, i)
 			}
 		}
+
 		first := slices.Concat(named, anonymous)[0]
 		if slices.ContainsFunc(named, func(i int) bool { return r.Find(logAlias(i)) != r.Find(logAlias(first)) }) {
 			continue
 		}
+
 		for _, i := range anonymous {
 			a, b := r.logs[first], r.logs[i]
 			if i == first || !canBeOneProcess(a, b) {

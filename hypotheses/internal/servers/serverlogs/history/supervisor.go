@@ -38,6 +38,7 @@ func (e *Evidence) takeSupervision(logs []*timeline.Speaker) []*timeline.Speaker
 			others = append(others, log)
 		}
 	}
+
 	slices.SortStableFunc(e.Supervision, func(a, b *Fact) int { return cmp.Compare(a.End, b.End) })
 	if len(others) == 0 && len(logs) > 0 {
 		e.HasOnlySupervision = true

@@ -22,9 +22,11 @@ func (e *Evidence) findPrintedTimeout() raftdiag.Stamp {
 			of[f.By] = beats * raftdiag.Stamp(f.Symptom.Heartbeat)
 		}
 	}
+
 	if len(of) == 0 {
 		return 0
 	}
+
 	all := slices.Sorted(maps.Values(of))
 	return all[len(all)/2]
 }
@@ -47,6 +49,7 @@ func (e *Evidence) findResolution() raftdiag.Stamp {
 		}
 		several = several || f.Time != at
 	}
+
 	if !several {
 		return 0
 	}
@@ -68,16 +71,20 @@ const longestWait = 100 * second
 // node retries after one to two timeouts), then the system's default. The length of the logs is irrelevant.
 func (e *Evidence) measureTimeout() {
 	e.Timeout = e.findPrintedTimeout()
-	if e.IsTimeoutPrinted = e.Timeout > 0; e.IsTimeoutPrinted {
+	e.IsTimeoutPrinted = e.Timeout > 0
+	if e.IsTimeoutPrinted {
 		e.IsTimeoutKnown = true
 		return
 	}
+
 	type who struct {
 		m     *Member
 		group string
 	}
+
 	var gaps []raftdiag.Stamp
 	last, justStarted := map[who]raftdiag.Stamp{}, map[*Member]bool{}
+
 	// A new group campaigns immediately, and may do so again. Its later intervals are only a fallback.
 	var early []raftdiag.Stamp
 	again := map[who]bool{}
@@ -104,6 +111,7 @@ func (e *Evidence) measureTimeout() {
 				}
 				again[k] = true
 			}
+
 			if f.Times > 1 && f.End > f.At && f.Recurrences == 0 {
 				for range f.Times - 1 {
 					gaps = append(gaps, (f.End-f.At)/raftdiag.Stamp(f.Times-1))
@@ -112,14 +120,17 @@ func (e *Evidence) measureTimeout() {
 			last[k] = f.End
 		}
 	}
+
 	if len(gaps) == 0 {
 		gaps = early
 	}
+
 	if len(gaps) > 0 {
 		slices.Sort(gaps)
 		e.Timeout, e.IsTimeoutKnown = raftdiag.Stamp(float64(gaps[len(gaps)/2])/campaignInterval), true
 		return
 	}
+
 	e.Timeout, e.IsTimeoutKnown = raftdiag.Stamp(e.Options.Packs.ElectionTimeout(e.Options.System)), false
 	if !e.HasStamps {
 		e.Timeout = second / 4 // lines count as seconds, and nothing shows that two of them are close

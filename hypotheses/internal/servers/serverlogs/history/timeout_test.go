@@ -36,7 +36,8 @@ func TestElectionTimeout(t *testing.T) {
 		for _, at := range c.campaigns {
 			add(at, raftdiag.Symptom{Sign: raftdiag.CampaignBegun})
 		}
-		if e.measureTimeout(); time.Duration(e.Timeout) != c.want {
+		e.measureTimeout()
+		if time.Duration(e.Timeout) != c.want {
 			t.Errorf("%s: %v, want %v", c.name, time.Duration(e.Timeout), c.want)
 		}
 	}

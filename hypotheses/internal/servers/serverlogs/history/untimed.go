@@ -26,6 +26,7 @@ func shortenElections(facts []*Fact) {
 	for _, f := range facts {
 		logs[f.Pos.Source] = append(logs[f.Pos.Source], f)
 	}
+
 	for _, list := range logs {
 		slices.SortStableFunc(list, func(a, b *Fact) int { return cmp.Compare(a.At, b.At) })
 		old := make([]raftdiag.Stamp, len(list))
@@ -39,6 +40,7 @@ func shortenElections(facts []*Fact) {
 				}
 			}
 		}
+
 		for i, f := range list {
 			next := sort.Search(len(old), func(k int) bool { return old[k] > f.End })
 			f.At -= saved[i]

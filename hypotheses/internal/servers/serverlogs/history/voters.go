@@ -29,6 +29,7 @@ func (h *History) countVoters() {
 			seen[f.About] = true
 			later = append(later, f.About)
 		}
+
 		isVoteRequest := f.Sign == raftdiag.VoteAsked || f.Sign == raftdiag.LinkDown && f.What() == "vote"
 		if isVoteRequest && f.About != nil && f.Group == "" {
 			asked = append(asked, f)
@@ -36,6 +37,7 @@ func (h *History) countVoters() {
 				delete(learners, w) // only voters send and receive vote requests
 			}
 		}
+
 		if f.Symptom != nil {
 			for _, x := range f.Symptom.Members {
 				for _, w := range x.Words {
@@ -43,6 +45,7 @@ func (h *History) countVoters() {
 				}
 			}
 		}
+
 		if f.Has(raftdiag.HasConfig) && f.Config != nil {
 			for _, id := range f.Config.Learners {
 				if m := h.FindByID(id); m != nil {
@@ -50,11 +53,13 @@ func (h *History) countVoters() {
 				}
 			}
 		}
+
 		if f.Sign == raftdiag.MemberPromoted && f.About != nil {
 			for _, w := range f.About.Aliases {
 				delete(learners, w)
 			}
 		}
+
 		list, size := h.ListedVoters(f)
 		if size == 0 {
 			continue
@@ -63,11 +68,13 @@ func (h *History) countVoters() {
 			l.voters, l.size, l.hasVoterList, later, asked = list, size, true, nil, nil
 		}
 	}
+
 	all := h.ensureGroup("")
 	all.addLaterVoters(later, learners)
 	if all.isOutdatedBy(asked) {
 		all.voters, all.size, all.hasVoterList = nil, 0, false
 	}
+
 	if all.size == 0 {
 		possibleAliases := h.findPossibleAliases()
 		for _, m := range h.Members {
@@ -125,6 +132,7 @@ func (l *Leadership) addLaterVoters(later []*Member, learners map[string]bool) {
 		slices.ContainsFunc(l.voters, func(m *Member) bool { return !hasAliasOfKind(m.Aliases, IDAlias) }) {
 		return
 	}
+
 	for _, m := range later {
 		isLearner := slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] })
 		if !isLearner && hasAliasOfKind(m.Aliases, IDAlias) && !slices.Contains(l.voters, m) {
@@ -150,6 +158,7 @@ func (h *History) findPossibleAliases() map[*Member]bool {
 			withoutAddress++
 		}
 	}
+
 	out := map[*Member]bool{}
 	for _, m := range h.Members {
 		switch {
@@ -182,14 +191,17 @@ func (h *History) ListedVoters(f *Fact) (list []*Member, size int) {
 		}
 		return list, len(f.Config.Voters)
 	}
+
 	if f.Symptom == nil || !f.HasSign(raftdiag.StartedUp, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved,
 		raftdiag.MemberPromoted, raftdiag.QuorumLost, raftdiag.CommitStuck) {
 		return nil, 0
 	}
+
 	for _, x := range f.Symptom.Members {
 		if x.Learner {
 			continue
 		}
+
 		size++
 		for _, w := range x.Words {
 			if m := h.ByAlias[w]; m != nil {

@@ -56,9 +56,11 @@ func dropUnrelated(logs []*timeline.Speaker, o check.Options) []*timeline.Speake
 		_, isSame := o.Packs.CommonSystem([]raftdiag.System{o.System, o.SystemOf(log.Source)})
 		return !isSame
 	}
+
 	if !slices.ContainsFunc(logs, func(log *timeline.Speaker) bool { return len(log.Seen) > 0 && !isClient(log) && !isForeign(log) }) {
 		return logs
 	}
+
 	return slices.DeleteFunc(slices.Clone(logs), func(log *timeline.Speaker) bool {
 		return isForeign(log) || isClient(log) && !slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
 			return s.Symptom != nil && s.Symptom.What == raftdiag.ClientRequest
@@ -110,6 +112,7 @@ func (r *resolver) joinHostLogs() map[int]bool {
 		if !isHostLog(host) || len(host.Spans) == 0 || !r.isAnonymous(i) {
 			continue
 		}
+
 		dir, found := logpath.Dir(host.Source), map[string]bool{}
 		for k, log := range r.logs {
 			isOnHost := dir == "." || strings.HasPrefix(logpath.Dir(log.Source)+"/", dir+"/")
@@ -120,6 +123,7 @@ func (r *resolver) joinHostLogs() map[int]bool {
 				found[r.Find(logAlias(k))] = true
 			}
 		}
+
 		for root := range found {
 			if len(found) == 1 {
 				r.Join(root, logAlias(i))
@@ -138,6 +142,7 @@ func (m *Member) addHostLog(host *timeline.Speaker) {
 	for _, s := range m.Spans {
 		begin = min(begin, s.From)
 	}
+
 	m.Logs = append(m.Logs, host)
 	for i := range host.Seen {
 		s := &host.Seen[i]

@@ -43,6 +43,7 @@ func (e *Evidence) listSharedEvents(m *Member) (events []sharedEvent) {
 		default:
 			continue
 		}
+
 		if !slices.ContainsFunc(events, func(o sharedEvent) bool { return o.isLike(x) && time.Duration(o.at-x.at) < sameMoment }) {
 			events = append(events, x)
 		}
@@ -73,12 +74,14 @@ func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 			}
 		}
 	}
+
 	if votes[0] > 0 {
 		return 0, true
 	}
 	if len(votes) == 0 {
 		return measureSkew(a, b)
 	}
+
 	most := pairs / 50 // this many pairs may coincide by chance
 	for offset, n := range votes {
 		if n >= most {
@@ -101,6 +104,7 @@ func measureSkew(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 			}
 		}
 	}
+
 	slices.SortFunc(pairs, func(p, q pair) int { return cmp.Compare(p.offset, q.offset) })
 	most := 0
 	for from, to := 0, 0; from < len(pairs); from++ {
@@ -129,13 +133,16 @@ func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
 	if len(e.Members) > maxClocks {
 		return nil
 	}
+
 	events := map[*Member][]sharedEvent{}
 	var placed []*Member
 	for _, m := range e.Members {
-		if events[m] = e.listSharedEvents(m); len(placed) == 0 || len(events[m]) > len(events[placed[0]]) {
+		events[m] = e.listSharedEvents(m)
+		if len(placed) == 0 || len(events[m]) > len(events[placed[0]]) {
 			placed = []*Member{m}
 		}
 	}
+
 	offsets := map[*Member]raftdiag.Stamp{}
 	sorted := []raftdiag.Stamp{0}
 	for i := 0; i < len(placed); i++ {
@@ -149,10 +156,12 @@ func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
 			}
 		}
 	}
+
 	slices.Sort(sorted)
 	median := sorted[(len(sorted)-1)/2]
 	for _, m := range placed {
-		if offsets[m] -= median; time.Duration(offsets[m]).Abs() < sameMoment {
+		offsets[m] -= median
+		if time.Duration(offsets[m]).Abs() < sameMoment {
 			delete(offsets, m)
 		}
 	}

@@ -25,6 +25,7 @@ func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Memb
 			list = append(list, t.findLoggedAbsence(m)...)
 		}
 	}
+
 	var most []*history.Member
 	for _, x := range list {
 		var now []*history.Member
@@ -48,11 +49,14 @@ func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
 	for _, f := range slices.Concat(t.LinesMissing(m), t.Observe(dies, m), t.Observe(stops, m)) {
 		a.from = min(a.from, f.At)
 	}
+
 	if a.from == history.Forever {
 		return nil
 	}
+
 	if later := history.Between(t.Runs[m.Index], a.from+1, history.Forever); len(later) > 0 {
-		if a.to = later[0].At; t.IsLast && t.table.StatusOf(m) == raftdiag.MemberDown {
+		a.to = later[0].At
+		if t.IsLast && t.table.StatusOf(m) == raftdiag.MemberDown {
 			return []absence{a, {m, m.LastLineAt(), history.Forever}}
 		}
 	} else if t.isBack(m) {
@@ -85,6 +89,7 @@ func (t *ExplainedIncident) findReportedAbsences(m *history.Member) (list []abse
 		}
 		list = append(list, a)
 	}
+
 	if n := len(list); n > 0 {
 		if last := lost[len(lost)-1].End; len(t.ChangesBetween(last+1, history.Forever)) > 0 {
 			list[n-1].to = min(list[n-1].to, last+t.Timeouts(history.Around))

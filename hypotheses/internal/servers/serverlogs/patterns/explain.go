@@ -24,6 +24,7 @@ func (t *ExplainedIncident) MoveStorageFirst(list []raftdiag.Cause) {
 	if len(list) == 0 || list[0].Name != "dead-voters" && list[0].Name != "node-down" {
 		return
 	}
+
 	isDown := func(m *history.Member) bool { return m != nil && slices.Contains(list[0].Nodes, m.Name) }
 	for _, x := range t.Causes {
 		if x.IsProven && x.Cause.blocksWrites && slices.ContainsFunc(x.Nodes, isDown) {
@@ -68,6 +69,7 @@ func Explain(h *history.History, table *members.Logs) []*ExplainedIncident {
 			list = append(list, c)
 		}
 	}
+
 	seen := map[observationKey][]*history.Fact{} // one table for all: an incident fills it with hundreds of empty results
 	for _, c := range list {
 		clear(seen)
@@ -81,6 +83,7 @@ func Explain(h *history.History, table *members.Logs) []*ExplainedIncident {
 		if len(t.Causes) > 0 && !isCorroborated(t.Causes) && c.lastsToEnd() && !c.HasLeaderSince(c.From) {
 			t.isUnexplained = true
 		}
+
 		for _, x := range t.Causes {
 			for _, m := range x.Nodes {
 				if m != nil && c.impliesDown(x.Cause, m) && !slices.Contains(t.Down, m) {
@@ -88,6 +91,7 @@ func Explain(h *history.History, table *members.Logs) []*ExplainedIncident {
 				}
 			}
 		}
+
 		c.observed = map[observationKey][]*history.Fact{}
 		if len(t.Causes) > 0 || t.isUnexplained || hasOutage {
 			out = append(out, t)

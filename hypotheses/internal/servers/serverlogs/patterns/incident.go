@@ -45,6 +45,7 @@ func findIncidents(h *history.History) []*Incident {
 	for _, c := range h.Changes {
 		abnormal[c.Line] = abnormal[c.Line] || c.IsRapid || c.IsLearnedLate
 	}
+
 	var list []*Incident
 	var part []*history.Fact
 	until := raftdiag.Stamp(0)
@@ -54,20 +55,24 @@ func findIncidents(h *history.History) []*Incident {
 		}
 		part = nil
 	}
+
 	covered := raftdiag.Stamp(0) // the latest end of the outages so far
 	next := 0
 	for _, f := range h.Facts {
 		if f.At >= h.ShutdownAt {
 			break
 		}
+
 		isError := abnormal[f] || isFailure(f) && !h.IsRoutine(f)
 		if !isError && !h.IsUnplannedRestart(f) {
 			continue
 		}
+
 		for next < len(h.Outages) && h.Outages[next].From < min(f.At, until+h.Timeouts(history.Quiet)) { // a later one does not span the gap
 			covered = max(covered, h.Outages[next].To)
 			next++
 		}
+
 		if len(part) > 0 && h.SeparatesIncidents(f.At-until) && covered < f.At {
 			cut()
 		}
@@ -76,6 +81,7 @@ func findIncidents(h *history.History) []*Incident {
 		}
 		part, until = append(part, f), max(until, f.End)
 	}
+
 	cut()
 	if n := len(list); n > 0 {
 		list[n-1].IsLast = true
@@ -91,6 +97,7 @@ func findFinalIncident(h *history.History) *Incident {
 	if len(stuck) == 0 && led {
 		return nil
 	}
+
 	from := raftdiag.Stamp(0)
 	if led {
 		from = history.Forever
@@ -98,15 +105,18 @@ func findFinalIncident(h *history.History) *Incident {
 			from = min(from, s.From-h.Timeouts(history.Around))
 		}
 	}
+
 	list := generic.Filter(h.Facts, func(f *history.Fact) bool {
 		if f.End < from || f.At >= h.ShutdownAt || !isFailure(f) {
 			return false
 		}
 		return len(stuck) > 0 && !h.IsBeforeFirstLink(f) || !h.IsRoutine(f)
 	})
+
 	if len(list) == 0 {
 		return nil
 	}
+
 	c := newIncident(h, list, h.End)
 	c.IsLast, c.isTentative = true, true
 	return c
@@ -130,6 +140,7 @@ func newIncident(h *history.History, errs []*history.Fact, until raftdiag.Stamp)
 		isolated: make([][]*history.Span, n), isolatedAtEnd: map[*history.Member]bool{},
 		refused: map[*history.Member]bool{}, observed: map[observationKey][]*history.Fact{},
 	}
+
 	a := h.Timeouts(history.Around)
 	c.events = history.Between(h.Facts, c.From-a, c.To+a)
 	for _, f := range errs {
@@ -137,6 +148,7 @@ func newIncident(h *history.History, errs []*history.Fact, until raftdiag.Stamp)
 		if f.Trouble == raftdiag.Refused && f.About != nil {
 			c.refused[f.About] = true
 		}
+
 		if f.IsAboutPeer() && isLostContact(f) && !history.IsIdentity[f.Trouble] {
 			if c.missedBy[f.About] == nil {
 				c.missedBy[f.About] = map[*history.Member]bool{}
@@ -150,6 +162,7 @@ func newIncident(h *history.History, errs []*history.Fact, until raftdiag.Stamp)
 			}
 		}
 	}
+
 	c.OutagesNear = h.OutageIndex.Touching(c.From-a, c.To+a)
 	for _, m := range h.Members {
 		if !m.HasLog() {
@@ -161,6 +174,7 @@ func newIncident(h *history.History, errs []*history.Fact, until raftdiag.Stamp)
 			}
 		}
 	}
+
 	for _, f := range errs {
 		s := c.findSuspect(f)
 		c.errorsOf[s] = append(c.errorsOf[s], f)
@@ -176,12 +190,14 @@ func (c *Incident) isIsolated(m *history.Member, s *history.Span) bool {
 	if !c.IsTimeoutKnown {
 		wait = c.Timeouts(2) // the longest wait for a leader, without a margin: installations shorten the default
 	}
+
 	isLed := func(gaps []*history.Span, from, to raftdiag.Stamp) bool {
 		return to-from-history.Covered(gaps, from, to) > wait
 	}
 	if !isLed(l.OutageIndex.Touching(s.From, end), s.From, end) {
 		return false
 	}
+
 	for _, n := range c.Members {
 		from, to := max(s.From, n.FirstLineAt()), min(end, n.LastLineAt()+wait)
 		if n != m && isLed(l.LeaderlessTouching(n, from, to), from, to) {
@@ -211,6 +227,7 @@ func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 		}
 		return f.By
 	}
+
 	by, of := len(c.links[f.By.Index]), len(c.links[f.About.Index])
 	if by != of {
 		if by > of {
@@ -218,6 +235,7 @@ func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 		}
 		return f.About
 	}
+
 	if len(c.isolated[f.By.Index]) > 0 && len(c.isolated[f.About.Index]) == 0 {
 		return f.By
 	}

@@ -59,6 +59,7 @@ func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
+
 	var campaigns []*history.Fact
 	for _, f := range history.Between(c.Campaigns[m.Index], c.From-c.Timeouts(history.Around), c.To) {
 		gaps := c.Groups[f.Group].Leaderless[m]
@@ -73,9 +74,11 @@ func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 			campaigns = append(campaigns, f)
 		}
 	}
+
 	if history.CountLines(campaigns) < 2 {
 		campaigns = nil
 	}
+
 	campaigns = append(campaigns, c.OwnLines(m, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.QuorumLost && !c.LateLosses[f] && !c.isLeaderFoundSoon(f)
 	})...)
@@ -118,6 +121,7 @@ func seeAllCampaign(c *Incident, _ *history.Member) []*history.Fact {
 			first = append(first, campaigns[0])
 		}
 	}
+
 	if len(first) >= max(2, c.Quorum("")) {
 		return first
 	}
@@ -168,6 +172,7 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
+
 	list := c.OwnLines(m, history.WithSign(raftdiag.QuorumLost))
 	var out []*history.Fact
 	for i := 1; i < len(list); i++ {
@@ -178,6 +183,7 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 			out = append(out, a)
 		}
 	}
+
 	if len(out) > 1 {
 		return out[1:]
 	}
@@ -241,11 +247,14 @@ func seeRival(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || len(c.LeaderlessIndex[m.Index].Touching(history.Forever, history.Forever)) == 0 {
 		return nil
 	}
+
 	lost := len(c.links[m.Index])
 	_, size := c.Voters("")
-	if size = max(size, lost+2); size-lost <= size/2 { // the rival is a voter too
+	size = max(size, lost+2)
+	if size-lost <= size/2 { // the rival is a voter too
 		return nil
 	}
+
 	rivals := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.VotedAlready && !c.HasLeaderSince(f.At) })
 	campaigns := history.CountLines(history.Between(c.Campaigns[m.Index], c.From, c.To))
 	if float64(history.CountLines(rivals)) <= history.ChanceShare*float64(campaigns) {
@@ -259,14 +268,17 @@ func seeStaysBehind(c *Incident, m *history.Member) []*history.Fact {
 		group string
 		index raftdiag.Index
 	}
+
 	by := map[entry][]*history.Fact{}
 	var most []*history.Fact
 	refusals := append(c.linesAbout(m, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.AppendRefused && !f.IsOwnRefusal()
 	}), c.OwnLines(m, (*history.Fact).IsOwnRefusal)...)
+
 	for _, f := range refusals {
 		k := entry{f.Group, f.Index}
-		if by[k] = append(by[k], f); f.Has(raftdiag.HasIndex) && history.CountLines(by[k]) > history.CountLines(most) {
+		by[k] = append(by[k], f)
+		if f.Has(raftdiag.HasIndex) && history.CountLines(by[k]) > history.CountLines(most) {
 			most = by[k]
 		}
 	}
@@ -281,12 +293,14 @@ func seeSnapshots(c *Incident, m *history.Member) []*history.Fact {
 		sign   raftdiag.Sign
 		fields raftdiag.Field
 	}
+
 	by, lines := map[kind][]*history.Fact{}, map[kind]int{}
 	var most kind
 	for _, f := range c.OwnLines(m, history.WithSign(raftdiag.SnapshotArrived, raftdiag.SnapshotApplied)) {
 		k := kind{f.Group, f.Sign, f.Set}
 		by[k] = append(by[k], f)
-		if lines[k] += f.Times; lines[k] > lines[most] {
+		lines[k] += f.Times
+		if lines[k] > lines[most] {
 			most = k
 		}
 	}

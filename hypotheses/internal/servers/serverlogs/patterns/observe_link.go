@@ -119,11 +119,13 @@ func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
 	if !c.IsStillIsolated(m) || len(c.Runs[m.Index]) == 0 {
 		return nil
 	}
+
 	start := c.Runs[m.Index][len(c.Runs[m.Index])-1].At
 	lost := history.Between(c.Observe(cutOff, m), start, history.Forever)
 	if len(lost) == 0 || c.KnowsLeaderSince(m, start) {
 		return nil
 	}
+
 	isPeerTraffic := func(f *history.Fact) bool {
 		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp
 	}
@@ -179,6 +181,7 @@ func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
 		!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
 		return nil
 	}
+
 	for _, n := range c.Members {
 		if n != m && len(c.LeaderlessIndex[n.Index].Touching(list[0].At, list[len(list)-1].End)) > 0 {
 			return nil
@@ -192,6 +195,7 @@ func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || len(c.isolated[m.Index]) == 0 {
 		return nil
 	}
+
 	var out []*history.Fact
 	last := map[string]*history.Span{}
 	knows := c.KnewLeaderAt[m.Index]
@@ -227,6 +231,7 @@ func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
 	if m != nil {
 		who = []*history.Member{m}
 	}
+
 	for _, n := range who {
 		list := history.Between(c.Campaigns[n.Index], c.From-c.Timeouts(history.Around), c.To)
 		for i, f := range list {
@@ -303,6 +308,7 @@ func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
+
 	var out []*history.Fact
 	for _, x := range c.changesNear() {
 		if x.Old != m || x.New == m || !x.IsUnplanned {
@@ -326,6 +332,7 @@ func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 		isSilentLoss := isUnexplainedLoss || f.Trouble == raftdiag.TimedOut
 		return history.IsLink[f.Sign] && f.About != nil && isSilentLoss
 	})
+
 	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // all: since when every voter is affected
 	weak := func(m *history.Member) bool { return len(links[m]) >= c.Quorum("") }
 	for _, f := range list {
@@ -340,9 +347,11 @@ func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 			break
 		}
 	}
+
 	if all == history.Forever {
 		return nil
 	}
+
 	// A partition that heals leaves errors for a while after the next election.
 	until := list[len(list)-1].End - c.Timeouts(history.Missed)
 	outages := generic.Filter(c.OutagesNear, func(o *history.Span) bool { return o.Group == c.OutagesNear[0].Group })
@@ -365,6 +374,7 @@ func (c *Incident) findSplits() (list []split) {
 	if size < history.Repeated || len(voters) < size {
 		return nil
 	}
+
 	lost := generic.Filter(c.Errors, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.LinkDown && f.About != nil && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut, raftdiag.NoRoute)
 	})
@@ -374,6 +384,7 @@ func (c *Incident) findSplits() (list []split) {
 		for _, f := range lines {
 			isCut[[2]*history.Member{f.By, f.About}] = true
 		}
+
 		isFar := func(m *history.Member) bool { return isCut[[2]*history.Member{first.By, m}] }
 		isClean := slices.ContainsFunc(voters, isFar)
 		for _, a := range voters {
@@ -381,6 +392,7 @@ func (c *Incident) findSplits() (list []split) {
 				isClean = isClean && isCut[[2]*history.Member{a, b}] == (isFar(a) != isFar(b))
 			}
 		}
+
 		if isClean {
 			isFarSmaller := 2*len(generic.Filter(voters, isFar)) <= size
 			list = append(list, split{generic.Filter(voters, func(m *history.Member) bool { return isFar(m) == isFarSmaller }), lines})
@@ -407,23 +419,27 @@ func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
+
 	bad := history.FirstOfEach(generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
 		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Closed, raftdiag.Reset, raftdiag.TimedOut)
 	}), c.Timeouts(history.Around))
 	if len(bad) < history.Repeated {
 		return nil
 	}
+
 	ups := generic.Filter(c.events, func(f *history.Fact) bool {
 		isReconnect := f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m)
 		staysLeaderless := func(s *history.Span) bool { return s.From < f.At && s.To > f.At+c.Timeout }
 		return isReconnect && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), staysLeaderless)
 	})
+
 	var out []*history.Fact
 	for i := 1; i < len(bad); i++ {
 		if up := history.Between(ups, bad[i-1].At+1, bad[i].At-1); len(up) > 0 {
 			out = append(out, bad[i-1])
 		}
 	}
+
 	if len(out) >= history.Repeated {
 		return out
 	}
@@ -434,6 +450,7 @@ func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
+
 	by := map[string][]*history.Fact{}
 	var most []*history.Fact
 	for _, s := range c.LeaderlessIndex[m.Index].Touching(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
@@ -469,6 +486,7 @@ func seeMove(c *Incident, m *history.Member) []*history.Fact {
 	if len(seeDuplicates(c, m)) > 0 {
 		return nil // the other address is that of a second process with its ID
 	}
+
 	if m == nil {
 		voters, size := c.Voters("")
 		moved := generic.Filter(voters, func(v *history.Member) bool { return len(seeMove(c, v)) > 0 })

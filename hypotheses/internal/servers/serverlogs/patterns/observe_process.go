@@ -135,6 +135,7 @@ func seeSilence(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || m.HasLog() || len(c.Observe(refuses, m)) > 0 {
 		return nil
 	}
+
 	lost := c.Observe(unheard, m)
 	closed := generic.Filter(c.Observe(closes, m), (*history.Fact).IsConnectionLoss)
 	if len(lost) == 0 && len(closed) > 0 && !c.IsConnectedSince(m, closed[len(closed)-1].At) {
@@ -154,12 +155,14 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 	if stop := c.FinalStop[m.Index]; stop != nil && stop.At < c.ShutdownAt || len(c.Observe(dies, m)) > 0 {
 		return nil
 	}
+
 	runs := c.Runs[m.Index]
 	return generic.Filter(c.Observe(refuses, m), func(f *history.Fact) bool {
 		next, ok := m.NextLineAt(f.At)
 		if !ok || m.FirstLineAt() > f.At {
 			return false
 		}
+
 		i := sort.Search(len(runs), func(i int) bool { return runs[i].At > f.At })
 		if i > 0 && f.End-runs[i-1].At < c.Timeouts(history.Missed) && c.StartsAgain(m, c.From) {
 			return false // a restarted process does not listen at once
@@ -167,6 +170,7 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 		if i == len(runs) {
 			return true
 		}
+
 		// A JVM logs a few unrelated lines in the seconds before its start line.
 		isLoading := runs[i].At-next < c.Timeouts(history.Missed) && len(history.Between(c.FactsBy[m.Index], f.At, runs[i].At-1)) == 0
 		return !isLoading && runs[i].At > next+c.Timeouts(history.AtOnce)
@@ -180,6 +184,7 @@ func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || !m.HasLog() || !c.IsAligned || !showsCampaigns {
 		return nil
 	}
+
 	quietFrom := func(from, to raftdiag.Stamp) bool {
 		facts := history.Between(c.FactsBy[m.Index], from-c.Timeouts(history.Missed), to)
 		lastLed := generic.LastIndex(facts, func(f *history.Fact) bool { return f.At <= from && f.View == history.KnowsLeader })
@@ -188,20 +193,24 @@ func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
 			return f.At < to && (f.View == history.Leaderless || f.HasSign(raftdiag.StartedUp, raftdiag.Died, raftdiag.ShuttingDown))
 		})
 	}
+
 	lost := c.LinesMissing(m)
 	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At+c.Timeouts(history.Around),
 		lost[n-1].End-c.Timeouts(history.Around)), history.IsAboutLink) {
 		return nil // it keeps logging while it is unreachable
 	}
+
 	if slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool {
 		return o.OldLeader == m && c.ActiveUntil()-o.From <= c.Timeouts(history.Missed+2)
 	}) {
 		return nil // a leader first waits for its followers, then steps down, then waits as they do
 	}
+
 	isMissing := len(lost) > 0 && (history.CountLines(lost) > 1 || m.LastLineAt() < lost[0].At)
 	if isMissing && quietFrom(lost[0].At-c.Timeout, lost[len(lost)-1].End+c.Timeout) {
 		return lost
 	}
+
 	for _, o := range c.OutagesNear {
 		to := min(o.To, c.ActiveUntil()) - c.Timeouts(history.Around)
 		shouldCampaign := len(lost) > 0 || to-o.From > c.Timeouts(history.Missed)
@@ -234,15 +243,18 @@ func seeResuming(c *Incident, m *history.Member) []*history.Fact {
 	if !coversLoss || !c.HasStamps {
 		return nil
 	}
+
 	next, ok := m.NextLineAt(lost[0].At)
 	if !ok || next-lost[0].At <= c.Timeouts(history.Missed) {
 		return nil
 	}
+
 	after := history.Between(c.FactsBy[m.Index], next, next+c.Timeouts(history.AtOnce))
 	late := slices.ContainsFunc(after, func(f *history.Fact) bool {
 		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) ||
 			f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
 	})
+
 	if !late || slices.ContainsFunc(after, history.WithSign(raftdiag.StartedUp)) {
 		return nil
 	}
@@ -254,6 +266,7 @@ func seeDuplicates(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
+
 	for _, d := range c.Duplicates {
 		if m.HasAlias(d.ID) {
 			if facts := c.FactsBy[m.Index]; len(facts) > 0 {

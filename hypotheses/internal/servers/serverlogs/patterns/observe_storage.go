@@ -51,6 +51,7 @@ func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
+
 	waits := func(f *history.Fact) bool {
 		return f.Sign == raftdiag.LinkDown && f.What() == "append" && f.Trouble == raftdiag.TimedOut
 	}
@@ -58,10 +59,12 @@ func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
 	if len(list) == 0 {
 		return nil
 	}
+
 	facts, roles := c.FactsBy[list[0].By.Index], history.Between(c.Roles[list[0].By.Index], 0, list[0].At)
 	if len(roles) == 0 || roles[len(roles)-1].View != history.Leads {
 		return nil
 	}
+
 	since := max(roles[len(roles)-1].At, list[0].At-c.Timeouts(history.Quiet))
 	if slices.ContainsFunc(history.Between(facts, since, c.To), func(f *history.Fact) bool {
 		stepsDown := f.View == history.Leaderless || f.View == history.Yields

@@ -22,10 +22,12 @@ func (c *Incident) isSignificant(errs []*history.Fact) bool {
 	if c.ActiveUntil()-c.To <= c.Timeouts(history.Around) {
 		slow = c.Timeouts(history.AtOnce)
 	}
+
 	transient := generic.Filter(errs, func(f *history.Fact) bool {
 		isStalledWrite := f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow || f.IsAbandonedWrite()
 		return history.IsTransient[f.Sign] && !isStalledWrite
 	})
+
 	n := history.CountEvents(transient, c.Timeouts(history.AtOnce))
 	hasLeaderlessPeer := n > 1 && slices.ContainsFunc(transient, history.WithSign(raftdiag.VoteIgnored))
 	return len(transient) < len(errs) || n >= history.Repeated || hasLeaderlessPeer
@@ -52,16 +54,19 @@ func (c *Incident) isWonElection() bool {
 	if slices.ContainsFunc(c.Errors, func(f *history.Fact) bool { return !history.IsGroupError[f.Sign] }) {
 		return false
 	}
+
 	tail := history.Between(c.Errors, c.ActiveUntil()-c.Timeouts(history.Missed), history.Forever)
 	if slices.ContainsFunc(tail, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > c.Timeouts(history.Around)
 	}) {
 		return false // the logs end with slow requests, and nothing shows that later ones were fast
 	}
+
 	end := c.Errors[len(c.Errors)-1]
 	if i := generic.LastIndex(c.Errors, func(f *history.Fact) bool { return !history.IsTransient[f.Sign] }); i >= 0 {
 		end = c.Errors[i]
 	}
+
 	after := history.Between(c.Facts, end.At, c.ShutdownAt)
 	i := generic.LastIndex(after, func(f *history.Fact) bool {
 		return f.Seq > end.Seq && !history.IsError[f.Sign] && f.View == history.Leads
@@ -76,6 +81,7 @@ func (c *Incident) IsStillIsolated(m *history.Member) bool {
 	if m == nil || len(c.isolated[m.Index]) == 0 {
 		return false
 	}
+
 	isolated, known := c.isolatedAtEnd[m]
 	if !known {
 		since := c.ActiveUntil() - c.quietPeriod()

@@ -58,10 +58,12 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 			o.IsBlocked = o.IsBlocked || s.IsOpen() || s.To-s.From > t.Timeouts(history.Missed)
 		}
 	}
+
 	voters, _ := t.Voters(group)
 	if dead := t.findDownAtOnce(voters); t.breaksQuorum(group, dead, o.IsBlocked) {
 		o.Dead = dead
 	}
+
 	isBriefQuorumLoss := !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == raftdiag.QuorumLost
 	switch {
 	case len(o.Dead) > 0:
@@ -167,9 +169,11 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 		}) {
 		return false // the first election of a group, which another clock may show as won already
 	}
+
 	if s.OldLeader == nil || s.First.BeginsRun {
 		return true
 	}
+
 	isLong := t.IsTimeoutKnown && s.To-s.From > t.Timeouts(history.Missed) || t.HasRepeatedCampaigns(s)
 	blamesLeader := func(x *Explanation) bool { return x.weight > strong && slices.Contains(x.Nodes, s.OldLeader) }
 	if isLong || slices.ContainsFunc(t.Causes, blamesLeader) {
@@ -182,6 +186,7 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 	if s.OldLeader.FirstLineAt() > s.From || s.OldLeader.LastLineAt() < s.From-t.Timeouts(history.Around) {
 		return false
 	}
+
 	// A leader that hands over learns of its successor immediately.
 	own := history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce))
 	return s.First.Sign == raftdiag.QuorumLost || !slices.ContainsFunc(own, (*history.Fact).FollowsOrYields)
@@ -211,12 +216,14 @@ func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
 		slices.ContainsFunc(t.ChangesBetween(s.To, s.To), func(c *history.LeaderChange) bool { return c.IsLearnedLate }) {
 		return false
 	}
+
 	from, to := s.From-t.Timeouts(history.Around), end+t.Timeouts(history.Missed)
 	if !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, to), func(f *history.Fact) bool {
 		return f.View != history.NoView && f.View != history.Leads
 	}) {
 		return false
 	}
+
 	isLinkFailure := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble }
 	isNodeFailure := func(f *history.Fact) bool {
 		return history.IsFatal[f.Sign] || history.IsLocalError[f.Sign] || f.BeginsRun

@@ -59,12 +59,14 @@ func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []
 	if c.isTentative {
 		floor = weak
 	}
+
 	var out []*Explanation
 	for _, cause := range allCauses() {
 		list := cause.ofMember
 		if m == nil {
 			list = cause.ofGroup
 		}
+
 		x := &Explanation{Cause: cause, Nodes: []*history.Member{m}, from: history.Forever}
 		for _, e := range list {
 			all := c.Observe(e.see, m)
@@ -82,6 +84,7 @@ func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []
 				x.weight += e.no
 			}
 		}
+
 		if x.weight >= floor && len(x.reasons) > 0 {
 			out = append(out, x)
 		}
@@ -100,6 +103,7 @@ func (c *Incident) explain() []*Explanation {
 			suspects = append(suspects, m)
 		}
 	}
+
 	for {
 		var found []*Explanation
 		for _, m := range suspects {
@@ -109,18 +113,21 @@ func (c *Incident) explain() []*Explanation {
 				}
 			}
 		}
+
 		if !c.isTentative && slices.ContainsFunc(slices.Concat(found, out), isRootCause) {
 			found = generic.Filter(found, isRootCause)
 		}
 		if len(found) == 0 {
 			break
 		}
+
 		counts := func(x *Explanation) int {
 			if !x.IsProven && c.hasSingleWitness(x) {
 				return weak // it does not outweigh what several lines show
 			}
 			return x.weight
 		}
+
 		best := slices.MinFunc(found, func(a, b *Explanation) int {
 			return cmp.Or(cmp.Compare(counts(b), counts(a)), cmp.Compare(b.weight, a.weight), cmp.Compare(a.from, b.from))
 		})
@@ -131,6 +138,7 @@ func (c *Incident) explain() []*Explanation {
 				round = append(round, x)
 			}
 		}
+
 		slices.SortStableFunc(found, func(a, b *Explanation) int { return cmp.Compare(a.from, b.from) })
 		for _, x := range found { // the same happened to several nodes
 			if x.Cause == best.Cause && x != best {
@@ -138,11 +146,13 @@ func (c *Incident) explain() []*Explanation {
 					append(best.reasons, x.reasons...), append(best.Lines, x.Lines...)
 			}
 		}
+
 		for _, x := range round {
 			c.markExplained(x, explained)
 		}
 		out = append(out, round...)
 	}
+
 	for _, x := range out {
 		x.hasSingleWitness = !x.IsProven && c.hasSingleWitness(x)
 	}
@@ -156,6 +166,7 @@ func (c *Incident) markExplained(x *Explanation, explained map[*history.Fact]boo
 		isDiskCrash := f.Sign == raftdiag.Died && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken)
 		explained[f] = explained[f] || x.IsProven || !isDiskCrash
 	}
+
 	for _, m := range x.Nodes {
 		for _, f := range c.attributedTo(m) {
 			isCovered := isLostContact(f)
@@ -175,13 +186,16 @@ func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
 	if len(list) == 0 || !slices.Contains(list[0].Nodes, nil) {
 		return list
 	}
+
 	at := slices.IndexFunc(list, func(x *Explanation) bool {
 		cameFirst := x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0]))
 		return cameFirst && slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses })
 	})
+
 	if at < 0 {
 		return list
 	}
+
 	end := at + 1
 	for end < len(list) && list[end].isAlternative {
 		end++
@@ -200,6 +214,7 @@ func (c *Incident) hasSingleWitness(x *Explanation) bool {
 	if slices.ContainsFunc(x.Nodes, func(m *history.Member) bool { return m == nil || m.HasLog() }) {
 		return false
 	}
+
 	lines := slices.Clone(x.Lines)
 	slices.SortFunc(lines, func(a, b *history.Fact) int { return a.Seq - b.Seq })
 	for _, f := range lines {
@@ -226,11 +241,13 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 		Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
 	isInferred := causes.Has(out.Name, causes.FromSymptoms) && !slices.ContainsFunc(x.Lines, history.WithSign(raftdiag.Died))
 	out.Proven = out.Proven && (!isInferred || tested.HasLogs(c.Options.Packs.Info(c.Options.System)))
+
 	// A complete lack of connections fits a wrong address and a firewall alike.
 	out.Suggested = !slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation != neverJoins })
 	for _, m := range who {
 		out.Nodes = append(out.Nodes, m.Name)
 	}
+
 	out.Summary = x.Cause.describe(who) + ": " + c.describeReason(x, x.reasons[0])
 	switch {
 	case x.isAlternative:
@@ -238,6 +255,7 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 	case c.isTentative && !x.IsProven || x.hasSingleWitness:
 		out.Summary, out.Suggested = "perhaps "+out.Summary, true
 	}
+
 	for _, r := range x.reasons {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
 		text := r.describe()
@@ -262,11 +280,13 @@ func (c *Incident) describeReason(x *Explanation, r reason) string {
 	if len(x.Nodes) > 1 {
 		text = r.describe()
 	}
+
 	if f.Sign == raftdiag.EntriesLost || f.Sign == raftdiag.Died {
 		if lost, ok := describeLostEntries(&f.Event); ok {
 			return lost
 		}
 	}
+
 	if f.Text != "" && (history.IsFatal[f.Sign] || history.IsIdentity[f.Trouble]) {
 		text += ": " + phrase.Shorten(f.Text)
 	}
@@ -282,6 +302,7 @@ func describeLostEntries(e *raftdiag.Event) (string, bool) {
 	if !e.Has(raftdiag.HasLast) || want <= e.Last {
 		return "", false
 	}
+
 	n := uint64(want - e.Last)
 	switch {
 	case e.Last <= 1:
