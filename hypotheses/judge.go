@@ -12,8 +12,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
@@ -81,13 +79,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	groups := make([]raftdiag.Group, len(names))
 	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
-	var calls map[string]*contract.Result
-	var probes map[string]*follow.Result
-	if o.Calls != nil {
-		calls = contract.Check(o.Calls)
-		probes = follow.Check(o.Calls)
-	}
-
+	calls, probes := checkCalls(o.Calls)
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
 			groups[i] = check.NewGroup(names[i])

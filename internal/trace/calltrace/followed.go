@@ -3,6 +3,7 @@ package calltrace
 import (
 	"fmt"
 	"iter"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -146,6 +147,7 @@ type Record struct {
 func (t *Trace) CallsAndRecords() iter.Seq2[*Call, *Record] {
 	return func(yield func(*Call, *Record) bool) {
 		sites := map[string]*Site{}
+		ticks := map[*Instance]int{}
 		for c := range t.merged {
 			n := c.Instance
 
@@ -155,6 +157,13 @@ func (t *Trace) CallsAndRecords() iter.Seq2[*Call, *Record] {
 			}
 			if r != nil {
 				c, n = nil, r.Of
+			}
+
+			if c != nil && n != nil && c.Op == Tick {
+				ticks[n]++
+			}
+			if c != nil && n != nil && c.Op == Drop {
+				c.IsOutlived = slices.ContainsFunc(n.Cluster.Instances, func(p *Instance) bool { return p.ticks-ticks[p] >= p.ElectionTick })
 			}
 
 			switch {

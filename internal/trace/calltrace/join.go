@@ -29,6 +29,9 @@ type Cluster struct {
 	IsFinished bool
 
 	Teardown raftdiag.Stamp // when its test, having ended, began to shut it down; 0 if unknown
+
+	family *family
+	place  int // in Siblings
 }
 
 // Join finds the clusters, by the strongest evidence first.
@@ -213,6 +216,7 @@ func (t *Trace) nameClusters() {
 
 	for _, clusters := range siblings {
 		markFinished(clusters)
+		relate(clusters)
 	}
 
 	for test, clusters := range byTest {
@@ -225,7 +229,7 @@ func (t *Trace) nameClusters() {
 			if len(clusters) > 1 || len(byTest) > 1 && test == "" {
 				name = append(name, fmt.Sprint("cluster-", i+1))
 			}
-			c.Name, c.Siblings = strings.Join(name, "/"), siblings[[2]string{c.Program, c.Test}]
+			c.Name = strings.Join(name, "/")
 		}
 	}
 }

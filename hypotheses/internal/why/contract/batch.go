@@ -14,7 +14,7 @@ const mostBatches = 256
 // A batch is a Ready, or the work that advancing one returns.
 type batch struct {
 	moment
-	looks    map[calltrace.Part]*call // the take of each part, or else its first borrow
+	looks    [len(allParts)]*call // see look
 	lastLook *call
 	advanced *call // of a Ready
 }
@@ -36,6 +36,9 @@ func (ch channel) String() string {
 // A usage is what the nodes of a cluster have done with the contents of a channel.
 type usage struct{ isRead, isTaken, isStepped bool }
 
+// channelUsages has the usage of each part, in the order of allParts. It is on the path of every Ready, where a map is too slow.
+type channelUsages struct{ ready, light [len(allParts)]usage }
+
 type batchState struct {
 	ready       *batch            // the last
 	open        []*batch          // with a part that is not taken
@@ -47,7 +50,25 @@ type batchState struct {
 var (
 	messageParts = []calltrace.Part{calltrace.Messages, calltrace.PersistedMessages}
 	owedParts    = append(slices.Clip(messageParts), calltrace.CommittedEntries, calltrace.ReadStates)
+
+	allParts = [...]calltrace.Part{calltrace.Messages, calltrace.PersistedMessages, calltrace.CommittedEntries, calltrace.ReadStates,
+		calltrace.Entries, calltrace.HardStatePart}
 )
+
+// look returns the take of a part, or else its first borrow, or nil.
+func (b *batch) look(p calltrace.Part) *call {
+	if i := slices.Index(allParts[:], p); i >= 0 {
+		return b.looks[i]
+	}
+	return nil
+}
+
+// setLook ignores the parts that no rule is about.
+func (b *batch) setLook(p calltrace.Part, c *call) {
+	if i := slices.Index(allParts[:], p); i >= 0 {
+		b.looks[i] = c
+	}
+}
 
 func (b *batch) isLight() bool   { return b.Op != calltrace.Ready }
 func (b *batch) writesLog() bool { return len(b.Entries) > 0 || b.Snapshot != nil }
@@ -63,11 +84,14 @@ func (b *batch) has(p calltrace.Part) bool {
 }
 
 func (g *cluster) usage(isLight bool, p calltrace.Part) *usage {
-	ch := channel{isLight, p}
-	if g.channels[ch] == nil {
-		g.channels[ch] = &usage{}
+	i := slices.Index(allParts[:], p)
+	switch {
+	case i < 0: // no rule is about that part
+		return &usage{}
+	case isLight:
+		return &g.usages.light[i]
 	}
-	return g.channels[ch]
+	return &g.usages.ready[i]
 }
 
 // readsCommitted is false for a program that reads committed entries from its own log.
@@ -77,9 +101,13 @@ func (g *cluster) readsCommitted() bool {
 
 // isUnread reports whether a part was not handled. Programs borrow messages to log them, so that counts only if some arrive.
 func (g *cluster) isUnread(b *batch, p calltrace.Part) bool {
-	if !b.has(p) || b.looks[p] == nil {
-		return b.has(p)
+	if !b.has(p) {
+		return false
 	}
+	if b.look(p) == nil {
+		return true
+	}
+
 	u := g.usage(b.isLight(), p)
 	if p == calltrace.CommittedEntries { // a loop applies both kinds in the same way
 		return !u.isTaken && g.usage(!b.isLight(), p).isTaken
@@ -88,7 +116,7 @@ func (g *cluster) isUnread(b *batch, p calltrace.Part) bool {
 }
 
 func (n *node) addBatch(c *call) {
-	b := &batch{moment: n.now(c), looks: map[calltrace.Part]*call{}}
+	b := &batch{moment: n.now(c)}
 	isRepeat := !n.HasAccessors() && n.holdsReady() // etcd's raft returns committed entries until they are advanced
 	if !b.isLight() {
 		n.ready = b
@@ -122,9 +150,12 @@ func (n *node) addBatch(c *call) {
 
 // takeAll assumes that the program reads all fields of a Ready. One that it ignores shows only by its effects.
 func (n *node) takeAll(b *batch) {
-	for _, p := range append(slices.Clip(owedParts), calltrace.Entries, calltrace.HardStatePart) {
+	for _, p := range allParts {
 		u := n.cluster.usage(false, p)
-		b.looks[p], u.isRead, u.isTaken = b.call, true, true
+		u.isRead = true
+		u.isTaken = true
+
+		b.setLook(p, b.call)
 		n.noteHandedOver(b, p)
 	}
 	if n.IsAsync {
@@ -146,8 +177,8 @@ func (n *node) access(c *call) {
 		}
 
 		b.lastLook = c
-		if b.looks[c.Part] == nil {
-			b.looks[c.Part] = c
+		if b.look(c.Part) == nil {
+			b.setLook(c.Part, c)
 			n.noteHandedOver(b, c.Part)
 		}
 
@@ -155,7 +186,8 @@ func (n *node) access(c *call) {
 		if b.has(c.Part) {
 			u.isRead = true
 			if c.Op == calltrace.Take {
-				u.isTaken, b.looks[c.Part] = true, c
+				u.isTaken = true
+				b.setLook(c.Part, c)
 			}
 		} else if c.Part == calltrace.CommittedEntries && c.Op == calltrace.Take {
 			u.isTaken = true // even an empty part shows how the loop applies entries
@@ -167,7 +199,7 @@ func (n *node) access(c *call) {
 // locate returns the line that handles part p of a batch, or should. A take is best. A borrow is often in a log statement,
 // and the call that returned the batch is often a case of a select or in a wrapper, so both come after the advance.
 func (n *node) locate(b *batch, p calltrace.Part) *call {
-	candidates := []*call{b.looks[p], n.takes[channel{b.isLight(), p}]}
+	candidates := []*call{b.look(p), n.takes[channel{b.isLight(), p}]}
 	if b.lastLook != nil && b.lastLook.Op == calltrace.Take {
 		candidates = append(candidates, b.lastLook)
 	}
@@ -196,7 +228,7 @@ func (n *node) checkUnread() {
 			isGone = hasMovedOn && (n.cluster.Gap == nil || n.lastLight > b.Number)
 		}
 		for _, p := range owedParts {
-			mayBeInFlight := b.looks[p] != nil && (!hasMovedOn || n.cluster.Gap != nil)
+			mayBeInFlight := b.look(p) != nil && (!hasMovedOn || n.cluster.Gap != nil)
 			if isGone && !mayBeInFlight && n.cluster.isUnread(b, p) {
 				n.reportUnread(b, p)
 			}
@@ -209,7 +241,7 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 	u, rule, level, what := g.usage(ch.isLight, p), notTaken.variant(ch.String(), notTaken.says), fault, "read states"
 	switch messages := b.MessagesOf(p); {
 	case len(messages) > 0:
-		if b.looks[p] != nil && !n.TakesMessages {
+		if b.look(p) != nil && !n.TakesMessages {
 			return // it may send copies, which the transport loses
 		}
 		// Messages for a peer that is not running are lost in any case.
@@ -224,7 +256,7 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 		if mayBeQueued || !g.readsCommitted() {
 			level = hint
 		}
-		if b.looks[p] != nil { // it may apply them in place
+		if b.look(p) != nil { // it may apply them in place
 			if i < 0 {
 				return
 			}

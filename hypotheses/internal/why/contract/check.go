@@ -3,6 +3,7 @@ package contract
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -26,12 +27,13 @@ type cluster struct {
 	*Result
 	nodes []*node
 	of    map[*calltrace.Instance]*node
+	byID  map[nodeID][]*node // in the order of creation
 	calls int
 	clock int // ticks of the fastest node
 
 	sent      calltrace.Recent[uint64, *sent]
 	forgotten map[messageKind]bool // some were evicted from sent
-	channels  map[channel]*usage
+	usages    channelUsages
 	committed calltrace.Recent[index, commitment]
 	leaders   calltrace.Recent[raftdiag.Term, election]
 	votes     calltrace.Recent[ballot, *sent]
@@ -75,36 +77,51 @@ type moment struct {
 	ticks, readys int
 }
 
-// Check returns the result for each cluster, by its name.
-func Check(t *calltrace.Trace) map[string]*Result {
-	results, open := map[string]*Result{}, map[*calltrace.Cluster]*cluster{}
-	for c := range t.Calls() {
-		key := c.Instance.Cluster
-		if open[key] == nil {
-			open[key] = newCluster(key)
-			results[key.Name] = open[key].Result
-		}
-		g := open[key]
-		g.of[c.Instance].observe(c)
-		g.of[c.Instance].check(c)
-		g.calls++
-		if g.calls == key.Calls {
-			g.checkEnd()
-			delete(open, key)
-		}
+// A Checker follows the calls of all clusters of a trace. The zero value is ready to use.
+type Checker struct {
+	open    map[*calltrace.Cluster]*cluster // that have further calls
+	results map[string]*Result
+}
+
+// Add takes the next call.
+func (k *Checker) Add(c *calltrace.Call) {
+	if k.open == nil {
+		k.open = map[*calltrace.Cluster]*cluster{}
+		k.results = map[string]*Result{}
 	}
 
-	for _, g := range open {
+	key := c.Instance.Cluster
+	g := k.open[key]
+	if g == nil {
+		g = newCluster(key)
+		k.open[key] = g
+		k.results[key.Name] = g.Result
+	}
+
+	n := g.of[c.Instance]
+	n.observe(c)
+	n.check(c)
+
+	g.calls++
+	if g.calls == key.Calls {
+		g.checkEnd()
+		delete(k.open, key)
+	}
+}
+
+// Finish returns the result for each cluster, by its name.
+func (k *Checker) Finish() map[string]*Result {
+	for _, g := range k.open {
 		g.checkEnd()
 	}
 
-	noteElections(results)
-	return results
+	noteElections(k.results)
+	return k.results
 }
 
 func newCluster(c *calltrace.Cluster) *cluster {
 	g := &cluster{Result: &Result{Cluster: c, byPlace: map[place]*deviation{}}, of: map[*calltrace.Instance]*node{},
-		forgotten: map[messageKind]bool{}, channels: map[channel]*usage{}, removed: map[nodeID]raftdiag.Stamp{}}
+		forgotten: map[messageKind]bool{}, byID: map[nodeID][]*node{}, removed: map[nodeID]raftdiag.Stamp{}}
 	size := max(fewRemembered, mostRemembered/len(c.Siblings))
 	g.sent.Size, g.committed.Size, g.leaders.Size, g.votes.Size = size, size, size, size
 	g.firstStored.Size, g.commits.Size = size, size
@@ -115,6 +132,7 @@ func newCluster(c *calltrace.Cluster) *cluster {
 		n.sites, n.takes, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
 		n.heard, n.snapshots, n.written.Size = map[nodeID]int{}, map[nodeID]*sent{}, size
 		g.nodes, g.of[in] = append(g.nodes, n), n
+		g.byID[n.ID] = append(g.byID[n.ID], n)
 		g.end = max(g.end, in.End)
 	}
 	return g
@@ -200,12 +218,13 @@ func (n *node) hasStarted() bool {
 
 // find returns the instance that had an ID at some time, or nil.
 func (g *cluster) find(id nodeID, at raftdiag.Stamp) *node {
-	for _, n := range g.nodes {
-		if n.ID == id && n.Start <= at && at <= n.End {
-			return n
-		}
+	// Each has ended by the start of the next.
+	all := g.byID[id]
+	i := sort.Search(len(all), func(i int) bool { return at <= all[i].End })
+	if i == len(all) || at < all[i].Start {
+		return nil
 	}
-	return nil
+	return all[i]
 }
 
 // method returns the library's name for a call.

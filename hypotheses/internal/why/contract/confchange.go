@@ -105,7 +105,7 @@ func (n *node) hasWaitingJoiner() bool {
 		isEmpty := len(o.Conf.Voters) == 0 || len(o.Cluster.Instances) == 1 && slices.Contains(o.Conf.Members(), n.ID)
 		return isEmpty && o.End >= n.lastChange.Time && o.Overlaps(n.Instance) && !slices.Contains(n.conf.Members(), o.ID)
 	}
-	return slices.ContainsFunc(n.Cluster.Siblings, func(c *calltrace.Cluster) bool { return slices.ContainsFunc(c.Instances, isWaiting) })
+	return slices.ContainsFunc(n.Cluster.Nearby(), func(c *calltrace.Cluster) bool { return slices.ContainsFunc(c.Instances, isWaiting) })
 }
 
 // checkReplayedChanges finds a node that needs the changes in its log to restore its members, and skips them.

@@ -131,7 +131,7 @@ func (n *node) checkBootstrap() {
 
 // listOthers returns the latest instances of all clusters of the test that ran together with n, itself included.
 func (n *node) listOthers() (all []*calltrace.Instance) {
-	for _, c := range n.cluster.Siblings {
+	for _, c := range n.Cluster.Nearby() {
 		for _, o := range c.Instances {
 			if o.IsHashicorp() && o.Next == nil && o.Overlaps(n.Instance) {
 				all = append(all, o)
@@ -157,7 +157,7 @@ func (n *node) checkServer(s calltrace.Server) {
 		}
 	}
 
-	if origin == nil || origin.Instance != n.Instance || slices.ContainsFunc(g.nodes, func(o *node) bool { return o.ID == s.ID }) {
+	if origin == nil || origin.Instance != n.Instance || g.byID[s.ID] != nil {
 		return
 	}
 

@@ -116,7 +116,7 @@ func (n *node) checkMembersEnd() {
 
 // mayJoinAnother reports whether another cluster of the test has voters, so that n may be waiting to be added to it.
 func (n *node) mayJoinAnother() bool {
-	return slices.ContainsFunc(n.cluster.Siblings, func(o *calltrace.Cluster) bool {
+	return slices.ContainsFunc(n.Cluster.Nearby(), func(o *calltrace.Cluster) bool {
 		return o != n.Cluster && len(o.Instances[0].Conf.Voters) > 0
 	})
 }
@@ -141,17 +141,14 @@ func (n *node) checkVoters() {
 	isAlone := func(o *calltrace.Instance) bool {
 		return slices.Equal(o.Conf.Members(), []nodeID{o.ID}) && len(o.Cluster.Instances) == 1
 	}
-	missing := slices.DeleteFunc(slices.Clone(n.conf.Voters), func(id nodeID) bool {
-		return slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.ID == id })
-	})
+	missing := slices.DeleteFunc(slices.Clone(n.conf.Voters), func(id nodeID) bool { return n.cluster.byID[id] != nil })
 	if len(missing) == 0 && !isAlone(n.Instance) {
 		return
 	}
 
 	twins := ""
-	for _, c := range n.cluster.Siblings {
+	for _, c := range n.Cluster.Nearby() {
 		for _, o := range c.Instances {
-			missing = slices.DeleteFunc(missing, func(id nodeID) bool { return id == o.ID })
 			switch {
 			case c == n.Cluster || !o.Overlaps(n.Instance):
 			case n.cluster.find(o.ID, max(o.Start, n.Start)) != nil:
@@ -162,7 +159,7 @@ func (n *node) checkVoters() {
 			}
 		}
 	}
-	for _, id := range missing {
+	for _, id := range slices.DeleteFunc(missing, n.Cluster.IsAmongSiblings) {
 		// A voter whose messages arrive exists, in a process that is not traced.
 		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.heard[id] > 0 }) {
 			n.deviate(voterMissing, hint, cmp.Or(n.confChange, n.Creation), id, twins)

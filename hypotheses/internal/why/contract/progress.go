@@ -31,7 +31,8 @@ type progressState struct {
 	newest     openEntry                     // the last of them
 	lastCommit raftdiag.Stamp
 	lastWrite  raftdiag.Stamp
-	led        mark // the last call of a leader, or else the first call
+	forwarders []*node // that have forwarded proposals open
+	led        mark    // the last call of a leader, or else the first call
 
 	untraced       map[nodeID]*call // the last step of a message from each node that is not in the trace
 	untracedLeader *call            // the last of those that only a leader sends
@@ -86,7 +87,7 @@ func (n *node) observe(c *call) {
 // noteUntraced takes a step, which may show that a node runs in a process that is not traced.
 func (g *cluster) noteUntraced(c *call) {
 	m := c.Message
-	if m.From == 0 || slices.ContainsFunc(g.nodes, func(n *node) bool { return n.ID == m.From }) {
+	if m.From == 0 || g.byID[m.From] != nil {
 		return
 	}
 
@@ -210,6 +211,9 @@ func (n *node) noteForwarded(now mark) {
 			}
 			// A program may have its leader refuse a membership change, which then becomes an empty entry.
 			if m.Log[0].Type == raftdiag.EntryNormal && len(n.forwarded) < mostOpen {
+				if len(n.forwarded) == 0 {
+					n.cluster.forwarders = append(n.cluster.forwarders, n)
+				}
 				n.forwarded = append(n.forwarded, openEntry{now, m.Log[0]})
 			}
 		}
@@ -218,11 +222,10 @@ func (n *node) noteForwarded(now mark) {
 
 // settleProposal closes the forwarded proposals with the data of e.
 func (g *cluster) settleProposal(e calltrace.Entry) {
-	for _, n := range g.nodes {
-		if len(n.forwarded) > 0 {
-			n.forwarded = slices.DeleteFunc(n.forwarded, func(p openEntry) bool { return p.Data == e.Data })
-		}
+	for _, n := range g.forwarders {
+		n.forwarded = slices.DeleteFunc(n.forwarded, func(p openEntry) bool { return p.Data == e.Data })
 	}
+	g.forwarders = slices.DeleteFunc(g.forwarders, func(n *node) bool { return len(n.forwarded) == 0 })
 }
 
 // isRemoved reports whether a change has removed n, and no later one has added it again.
@@ -280,7 +283,7 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 
 	// A follower hears only from its leader, which would step down or be replaced without the other voters.
 	for _, id := range conf.Voters {
-		isTraced := slices.ContainsFunc(g.nodes, func(n *node) bool { return n.ID == id })
+		isTraced := g.byID[id] != nil
 		if c := g.untraced[id]; c != nil && time.Duration(at-c.Time) < longSilence {
 			g.progress.LastCall[id] = c.Time
 		} else if !isTraced && leader == nil && g.progress.Leader != 0 {

@@ -53,7 +53,7 @@ func (n *node) checkReadBack(c *call) {
 		// The commit index may be stored late or never: it is volatile state (figure 2).
 		differs := func(o calltrace.HardState) bool { return o.Term != want.Term || o.Vote != want.Vote }
 		// After an asynchronous advance, another thread may still be writing the HardState that the loop has read.
-		mayBeWriting := at.Op == calltrace.AdvanceAsync && b.looks[calltrace.HardStatePart] != nil
+		mayBeWriting := at.Op == calltrace.AdvanceAsync && b.look(calltrace.HardStatePart) != nil
 		if !differs(*got) {
 			n.unsaved = nil
 		} else if differs(n.voted) && !mayBeWriting {
@@ -199,7 +199,7 @@ func (n *node) checkRestart() {
 
 	if b := n.unsaved; b != nil {
 		want, got, level := b.HardState, n.unsavedRead.StoredHardState, hint
-		if b.looks[calltrace.HardStatePart] == nil {
+		if b.look(calltrace.HardStatePart) == nil {
 			level = latent
 		}
 		if keptLog && b.Number <= n.persisted && forgets(start.State, want.Term, want.Vote) {

@@ -114,7 +114,7 @@ func (m *sent) neededPart() calltrace.Part {
 // noteHandedOver is called for the first access to a part.
 func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 	if m := n.early; m != nil && m.batch == b && m.neededPart() == part {
-		n.deviate(sentBeforeStored, latent, b.looks[m.part], m.Name, "").because(m.step, b.looks[part])
+		n.deviate(sentBeforeStored, latent, b.look(m.part), m.Name, "").because(m.step, b.look(part))
 	}
 
 	for _, m := range b.MessagesOf(part) {
@@ -165,12 +165,12 @@ func (m *sent) noteStep(c *call) {
 	}
 
 	isPreVote := m.Type == raftdiag.MsgPreVote || m.Type == raftdiag.MsgPreVoteResp // its term is not the sender's
-	if m.Reject || isPreVote || m.batch.looks[m.part] == nil {
+	if m.Reject || isPreVote || m.batch.look(m.part) == nil {
 		return
 	}
 
 	n.checkVote(m)
-	if p := m.neededPart(); p != "" && m.batch.looks[p] == nil {
+	if p := m.neededPart(); p != "" && m.batch.look(p) == nil {
 		n.early = m
 	}
 

@@ -60,28 +60,43 @@ type moment struct {
 	clock int
 }
 
-// Check returns the result for each cluster of a Go library, by its name.
-func Check(t *calltrace.Trace) map[string]*Result {
-	byName, byCluster := map[string]*Result{}, map[*calltrace.Cluster]*Result{}
-	for _, c := range t.Clusters {
+// A Checker follows the calls and records of the clusters of a Go library.
+type Checker struct {
+	results map[*calltrace.Cluster]*Result
+}
+
+// NewChecker returns a Checker for the clusters of a trace.
+func NewChecker(clusters []*calltrace.Cluster) *Checker {
+	k := &Checker{results: map[*calltrace.Cluster]*Result{}}
+	for _, c := range clusters {
 		// After a gap, the Step of any message may be among the missing lines.
 		isWhole := c.Gap == nil && !c.IsHeadless
 		if isWhole && (c.Library == string(raftdiag.EtcdRaft) || c.Library == string(raftdiag.HashicorpRaft)) {
-			byCluster[c] = newResult(c)
-			byName[c.Name] = byCluster[c]
+			k.results[c] = newResult(c)
 		}
 	}
-	if len(byCluster) == 0 {
-		return nil
-	}
+	return k
+}
 
-	for c, rec := range t.CallsAndRecords() {
-		if rec != nil && byCluster[rec.Of.Cluster] != nil {
-			byCluster[rec.Of.Cluster].addRecord(rec)
-		}
-		if c != nil && byCluster[c.Instance.Cluster] != nil {
-			byCluster[c.Instance.Cluster].addCall(c)
-		}
+// Add takes the next call.
+func (k *Checker) Add(c *calltrace.Call) {
+	if r := k.results[c.Instance.Cluster]; r != nil {
+		r.addCall(c)
+	}
+}
+
+// AddRecord takes the next record.
+func (k *Checker) AddRecord(rec *calltrace.Record) {
+	if r := k.results[rec.Of.Cluster]; r != nil {
+		r.addRecord(rec)
+	}
+}
+
+// Finish returns the result for each cluster, by its name.
+func (k *Checker) Finish() map[string]*Result {
+	byName := map[string]*Result{}
+	for c, r := range k.results {
+		byName[c.Name] = r
 	}
 	return byName
 }

@@ -105,7 +105,16 @@ func (s *script) find(t *testing.T, test raftdiag.TestOutcome) follow.Findings {
 	if len(s.trace.Clusters) != 1 || s.trace.Clusters[0].Gap != nil {
 		t.Fatalf("the script makes %d clusters, or has a gap", len(s.trace.Clusters))
 	}
-	return follow.Check(&s.trace)[""].Find(check.Options{Test: test})
+
+	checker := follow.NewChecker(s.trace.Clusters)
+	for c, rec := range s.trace.CallsAndRecords() {
+		if rec != nil {
+			checker.AddRecord(rec)
+		} else {
+			checker.Add(c)
+		}
+	}
+	return checker.Finish()[""].Find(check.Options{Test: test})
 }
 
 func describe(losses []follow.Loss) string {
