@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/interrupt"
 )
 
 // stuckMain creates a temporary folder and blocks forever. It prints a line whenever it waits for an interrupt. STUCK=panic
@@ -28,7 +29,7 @@ func stuckMain() {
 			panic("in a goroutine")
 		}
 		if os.Getenv("STUCK") == "judging" {
-			killOnInterrupt(ctx)
+			interrupt.KillOnInterrupt(ctx)
 			time.Sleep(300 * time.Millisecond)
 			fmt.Println("only")
 			return

@@ -113,7 +113,7 @@ func TestAction(t *testing.T) {
 	env["PATH"] = strings.TrimSpace(read("GITHUB_PATH")) + string(filepath.ListSeparator) + os.Getenv("PATH")
 
 	out, err := a.step(t, "Diagnose the cluster", map[string]string{"logs": "testdata/logs/stuck/node1.log\n\ntestdata/logs/stuck/node[23].log\n", "args": "--complete"}, env)
-	if exit, ok := err.(*exec.ExitError); !ok || exit.ExitCode() != exitFault {
+	if exited, ok := err.(*exec.ExitError); !ok || exited.ExitCode() != exit.Fault {
 		t.Errorf("%v\n%s", err, out)
 	}
 	if !strings.Contains(out, "\n::error ") || !strings.Contains(out, "DOWN") || strings.Count(out, "\n::") != 1 {

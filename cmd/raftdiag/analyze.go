@@ -18,8 +18,12 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/export"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/stream"
+	"github.com/raftdiag/raftdiag/internal/testrun"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -28,7 +32,7 @@ import (
 func newAnalyze() *cobra.Command {
 	analyzeFormats := slices.Concat(formatNames(), exportNames())
 	var (
-		q           query
+		q           analysis.Query
 		w           window
 		specs       []string
 		formats     []string
@@ -104,20 +108,20 @@ interrupt during the analysis terminates it.`,
 			if err != nil {
 				return err
 			}
-			if q.inputs, err = inputsOr(cmd, args); err != nil {
+			if q.Inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
-			if err := refuseOverwritingInputs(outs, q.inputs); err != nil {
+			if err := refuseOverwritingInputs(outs, q.Inputs); err != nil {
 				return err
 			}
-			if q.patience < 0 || q.jobs < 0 {
-				return usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
+			if q.Patience < 0 || q.Jobs < 0 {
+				return exit.Usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
 			}
 
-			if o := string(q.givenOutcome); o != "" && !slices.Contains(testOutcomes, o) {
-				return usagef("--test-outcome %s: unknown outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
+			if o := string(q.GivenOutcome); o != "" && !slices.Contains(testOutcomes, o) {
+				return exit.Usagef("--test-outcome %s: unknown outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
 			}
-			if q.formats, err = formatFiles(formats); err != nil {
+			if q.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
 			if err := w.check(); err != nil {
@@ -130,13 +134,13 @@ interrupt during the analysis terminates it.`,
 				}
 			}
 
-			if q.redactor, err = newRedactor(redacts, cmd.Flags().Changed("redact-key"), key); err != nil {
+			if q.Redactor, err = newRedactor(redacts, cmd.Flags().Changed("redact-key"), key); err != nil {
 				return err
 			}
 
-			q.stdin, q.formatFiles, q.module = cmd.InOrStdin(), formats, gotest.FindModule(".")
-			q.test.Outcome = q.givenOutcome
-			if err := q.takeTestOutput(); err != nil {
+			q.Stdin, q.FormatFiles, q.Module = cmd.InOrStdin(), formats, gotest.FindModule(".")
+			q.Test.Outcome = q.GivenOutcome
+			if err := testrun.TakeTestOutput(&q); err != nil {
 				return err
 			}
 			return runAnalyze(cmd.Context(), q, w, outs, evidenceOut, threshold, cmd.OutOrStdout(), cmd.ErrOrStderr(), quiet, color)
@@ -146,15 +150,15 @@ interrupt during the analysis terminates it.`,
 	outputFlag(cmd, &specs, analyzeFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.StringArrayVar(&q.groups, "group", nil, "analyze only this `GROUP` (repeatable)")
-	flags.IntVar(&q.patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
-	flags.BoolVar(&q.complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
-	flags.StringVar((*string)(&q.givenOutcome), "test-outcome", "",
+	flags.StringArrayVar(&q.Groups, "group", nil, "analyze only this `GROUP` (repeatable)")
+	flags.IntVar(&q.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
+	flags.BoolVar(&q.Complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
+	flags.StringVar((*string)(&q.GivenOutcome), "test-outcome", "",
 		"the logs are from one Go test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
 	complete(cmd, "test-outcome", testOutcomes)
 	flags.StringVar(&w.since, "since", "", "ignore incidents that ended before `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
 	flags.StringVar(&w.until, "until", "", "ignore incidents that began after `TIME`")
-	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
+	flags.IntVar(&q.Jobs, "jobs", 0, "use `N` CPUs (default all)")
 	flags.StringVar(&evidenceOut, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
 	flags.BoolVar(&redacts, "redact", false, "replace addresses, names, IDs, keys and values with pseudonyms")
 	flags.StringVar(&key, "redact-key", "",
@@ -174,7 +178,7 @@ const redactKeyVariable = "RAFTDIAG_REDACT_KEY"
 func newRedactor(redacts, keyed bool, key string) (*redact.Redactor, error) {
 	switch {
 	case keyed && key == "":
-		return nil, usagef("--redact-key: the secret is empty (hint: is a variable unset? --redact alone uses a random secret)")
+		return nil, exit.Usagef("--redact-key: the secret is empty (hint: is a variable unset? --redact alone uses a random secret)")
 	case keyed:
 		return redact.New(key), nil
 	case redacts:
@@ -186,48 +190,48 @@ func newRedactor(redacts, keyed bool, key string) (*redact.Redactor, error) {
 // testOutcomes are the values of --test-outcome.
 var testOutcomes = []string{string(raftdiag.TestFailed), string(raftdiag.TestPassed), string(raftdiag.TestUnfinished)}
 
-func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceOut string, threshold failLevel,
+func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, evidenceOut string, threshold failLevel,
 	stdout, stderr io.Writer, quiet bool, color string) error {
-	m := newMeter(stderr, quiet).announce(q.inputs, analysisCost)
-	q.progress = m.progress()
+	m := newMeter(stderr, quiet).announce(q.Inputs, analysisCost)
+	q.Progress = m.progress()
 	var minimal *evidence.Slice
 	var drawn *picture.Model
 	var traffic iter.Seq[export.Traffic]
 	draws := slices.ContainsFunc(outs, func(o output) bool { return o.format == "html" || slices.Contains(exportNames(), o.format) })
 	lanes := slices.ContainsFunc(outs, func(o output) bool { return o.format == "json" })
 	if draws || lanes {
-		q.recorder = &picture.Recorder{}
+		q.Recorder = &picture.Recorder{}
 	}
 	pods := loadPods(q, stderr)
 	var minimalErr error
 	var r *raftdiag.Report
-	tests, release, err := diagnoseTests(ctx, &q, evidenceOut)
+	tests, release, err := testrun.DiagnoseOutputs(ctx, &q, evidenceOut)
 	defer release()
 
-	var logs *openedLogs
+	var logs *analysis.Logs
 	judged := q
 	if err == nil && tests == nil {
-		logs, tests, err = readRuns(ctx, &judged, evidenceOut)
+		logs, tests, err = testrun.ReadRecorded(ctx, &judged, evidenceOut)
 	}
 	switch {
 	case err != nil:
 	case tests != nil:
-		r, drawn = tests.report, picture.Build(picture.Input{Report: tests.report})
+		r, drawn = tests.Report, picture.Build(picture.Input{Report: tests.Report})
 		if !quiet {
-			fmt.Fprint(stderr, tests.evidenceNotes)
+			fmt.Fprint(stderr, tests.EvidenceNotes)
 		}
 	default:
 		defer logs.Close()
 
-		r, err = logs.diagnoseThen(ctx, judged, func(r *openedLogs, rep *raftdiag.Report) error {
-			if q.unreadFailure != "" {
-				rep.Notes = slices.Insert(rep.Notes, 0, q.unreadFailure)
+		r, err = logs.DiagnoseThen(ctx, judged, func(r *analysis.Logs, rep *raftdiag.Report) error {
+			if q.UnreadFailure != "" {
+				rep.Notes = slices.Insert(rep.Notes, 0, q.UnreadFailure)
 			}
 			if evidenceOut != "" && rep.Verdict != nil {
-				minimal, minimalErr = r.evidence(ctx, judged, rep, evidenceOut, evidence.Usual)
+				minimal, minimalErr = r.WriteEvidence(ctx, judged, rep, evidenceOut, evidence.Usual)
 			}
 			if lanes {
-				r.Lanes(rep, judged.recorder)
+				r.Lanes(rep, judged.Recorder)
 				r.Messages(rep)
 			}
 
@@ -238,8 +242,8 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 				}
 				library.Between(rep, since, until) // the page must show the same answer as the report
 				pods.Rewrite(rep)
-				drawn = r.Picture(rep, judged.recorder)
-				traffic = r.traffic(q.groups, since, until)
+				drawn = r.Picture(rep, judged.Recorder)
+				traffic = listTraffic(r, q.Groups, since, until)
 			}
 			return nil
 		})
@@ -255,17 +259,17 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 	library.Between(r, since, until)
 	pods.Rewrite(r)
 	whole := r
-	if q.redactor != nil {
-		q.redactor.LearnReport(r)
-		r, drawn = redact.Copy(q.redactor, r), redact.Copy(q.redactor, drawn)
+	if q.Redactor != nil {
+		q.Redactor.LearnReport(r)
+		r, drawn = redact.Copy(q.Redactor, r), redact.Copy(q.Redactor, drawn)
 	}
 	switch {
 	case minimalErr != nil:
 		fmt.Fprintf(stderr, "raftdiag: warning: --evidence-out: %s\n", report.Safe(minimalErr.Error()))
 	case minimal != nil && !quiet:
-		fmt.Fprintf(stderr, "raftdiag: %s\n", report.Safe(reproduce(minimal, judged, evidenceOut)))
+		fmt.Fprintf(stderr, "raftdiag: %s\n", report.Safe(analysis.DescribeEvidence(minimal, judged, evidenceOut)))
 	}
-	absent := r.Verdict == nil && allAbsent(q.inputs)
+	absent := r.Verdict == nil && allAbsent(q.Inputs)
 	switch {
 	case absent: // the error on stderr is enough
 		outs = slices.DeleteFunc(outs, func(o output) bool { return o == output{format: "summary"} })
@@ -278,17 +282,17 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 		warn(stderr, r.Inputs, notes)
 	}
 	o := renderOptions(stdout, color)
-	o.Command, o.Arguments = programName()+" analyze", q.arguments(w)
-	o.SourceRoot = q.module.Root
-	if q.redactor != nil {
+	o.Command, o.Arguments = programName()+" analyze", repeatArguments(q, w)
+	o.SourceRoot = q.Module.Root
+	if q.Redactor != nil {
 		o.Links, o.Files, o.SourceRoot = nil, nil, "" // these would reveal the paths of the logs
 	}
 	err = writeAll(outs, stdout, o, func(format string, w io.Writer, o report.Options) error {
 		if format == "html" {
 			return picture.Write(w, drawn)
 		}
-		if format == "csv" && q.redactor != nil { // its messages are not in the report
-			return q.redactor.Table(w, func(w io.Writer) error {
+		if format == "csv" && q.Redactor != nil { // its messages are not in the report
+			return q.Redactor.Table(w, func(w io.Writer) error {
 				return export.CSV(w, &export.Run{Report: whole, Traffic: traffic})
 			})
 		}
@@ -301,11 +305,11 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 	case err != nil:
 		return err
 	case absent:
-		return exitError{exitNoEvent, fmt.Errorf("no such file: %s", report.Safe(strings.Join(q.inputs, ", ")))}
+		return exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("no such file: %s", report.Safe(strings.Join(q.Inputs, ", ")))}
 	case r.Verdict == nil:
-		return noEvent()
+		return analysis.NoEventError()
 	}
-	return exit(threshold.exitCode(r))
+	return exit.With(threshold.exitCode(r))
 }
 
 // allAbsent reports whether every input names a file that does not exist.
@@ -318,13 +322,6 @@ func allAbsent(inputs []string) bool {
 		matches, _ := filepath.Glob(strings.TrimRight(in, "/"))
 		return in == "-" || len(matches) > 0 || !errors.Is(err, fs.ErrNotExist)
 	})
-}
-
-// noEvent returns the error for inputs without any Raft event.
-func noEvent() error {
-	return exitError{exitNoEvent,
-		fmt.Errorf("no Raft events found in the input (hint: raftdiag formats lists the supported formats; " +
-			"raftdiag explain logging shows what to log)")}
 }
 
 // warn prints the first few input errors, a count of the rest, and the notes.
@@ -372,7 +369,7 @@ func complete(cmd *cobra.Command, flag string, words []string) {
 func inputsOr(cmd *cobra.Command, args []string) ([]string, error) {
 	for _, arg := range args {
 		if label, file, ok := strings.Cut(arg, "="); arg == "" || ok && file == "" {
-			return nil, usagef("the input %q has no file name (hint: is a variable unset? %s=FILE means that %[2]s wrote FILE)",
+			return nil, exit.Usagef("the input %q has no file name (hint: is a variable unset? %s=FILE means that %[2]s wrote FILE)",
 				arg, cmp.Or(label, "LABEL"))
 		}
 	}
@@ -380,8 +377,46 @@ func inputsOr(cmd *cobra.Command, args []string) ([]string, error) {
 	if len(args) > 0 {
 		return args, nil
 	}
-	if isTerminal(cmd.InOrStdin()) {
-		return nil, usagef("no input (hint: %s node1.log node2.log, or pipe logs in)", cmd.CommandPath())
+	if stream.IsTerminal(cmd.InOrStdin()) {
+		return nil, exit.Usagef("no input (hint: %s node1.log node2.log, or pipe logs in)", cmd.CommandPath())
 	}
 	return []string{"-"}, nil
+}
+
+// checkEvidenceDir rejects a directory that is not empty.
+func checkEvidenceDir(dir string) error {
+	list, err := os.ReadDir(dir)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err != nil:
+		return exit.Usagef("--evidence-out: %w", err)
+	case len(list) > 0:
+		return exit.Usagef("--evidence-out %s: the directory is not empty (hint: choose a new directory)", dir)
+	}
+	return nil
+}
+
+// checkGroups returns a usage error if a wanted group is not in the logs. Logs without any group are left for the report to
+// explain.
+func checkGroups(wanted, groups []string) error {
+	if len(groups) == 0 {
+		return nil
+	}
+	if len(wanted) > 0 && wanted[0] != "" && slices.Equal(groups, []string{""}) {
+		return exit.Usagef("group %q not found: these logs name no groups (hint: omit --group)", wanted[0])
+	}
+
+	known := make(map[string]bool, len(groups))
+	for _, g := range groups {
+		known[g] = true
+	}
+
+	for _, g := range wanted {
+		if !known[g] {
+			hint := cmp.Or(didYouMean(g, groups), " (hint: choose from "+quoteFirstFew(groups)+")")
+			return exit.Usagef("group %q not found in the logs%s", g, hint)
+		}
+	}
+	return nil
 }

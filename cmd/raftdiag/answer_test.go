@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -18,7 +19,7 @@ func TestAnswersOfFixtures(t *testing.T) {
 		if err != nil || len(logs) == 0 {
 			t.Fatalf("%s has no logs: %v", f.name, err)
 		}
-		r, err := diagnose(t.Context(), query{inputs: logs})
+		r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: logs})
 		if err != nil {
 			t.Fatal(err)
 		}

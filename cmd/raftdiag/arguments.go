@@ -5,18 +5,19 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
-// arguments returns the shell-quoted arguments with which raftdiag analyze repeats the query. It returns "" if an input
+// repeatArguments returns the shell-quoted arguments with which raftdiag analyze repeats the query. It returns "" if an input
 // cannot be read twice, or if names are redacted.
-func (q query) arguments(w window) string {
+func repeatArguments(q analysis.Query, w window) string {
 	isStream := func(name string) bool {
 		isStdin := name == "-" || strings.HasSuffix(name, "=-")
 		return isStdin || strings.Contains(name, "/dev/") || strings.Contains(name, "/proc/self/")
 	}
 
-	if len(q.inputs) == 0 || q.redactor != nil || slices.ContainsFunc(q.inputs, isStream) {
+	if len(q.Inputs) == 0 || q.Redactor != nil || slices.ContainsFunc(q.Inputs, isStream) {
 		return ""
 	}
 
@@ -29,21 +30,21 @@ func (q query) arguments(w window) string {
 		}
 	}
 
-	add("--format-file", q.formatFiles...)
-	add("--group", q.groups...)
+	add("--format-file", q.FormatFiles...)
+	add("--group", q.Groups...)
 	add("--since", w.since)
 	add("--until", w.until)
-	add("--test-outcome", string(q.givenOutcome))
-	if q.patience > 0 {
-		add("--patience", strconv.Itoa(q.patience))
+	add("--test-outcome", string(q.GivenOutcome))
+	if q.Patience > 0 {
+		add("--patience", strconv.Itoa(q.Patience))
 	}
-	if q.complete {
+	if q.Complete {
 		words = append(words, "--complete")
 	}
 
-	words = append(words, shell.Files(q.inputs...))
-	if q.testOutput != "" {
-		words = append(words, shell.Files(q.testOutput))
+	words = append(words, shell.Files(q.Inputs...))
+	if q.TestOutput != "" {
+		words = append(words, shell.Files(q.TestOutput))
 	}
 	return strings.Join(words, " ")
 }

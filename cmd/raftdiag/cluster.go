@@ -17,6 +17,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/stream"
 )
 
 func newCluster() *cobra.Command {
@@ -64,7 +66,7 @@ receives truth.json, which records what happened to every message and proposal.`
 				return lab.run(cmd, &c, faults, out)
 			}
 			if cmd.Flags().Changed("seed") || cmd.Flags().Changed("damage") {
-				return usagef("--seed and --damage require --virtual")
+				return exit.Usagef("--seed and --damage require --virtual")
 			}
 			if c.Voice, err = parseVoice(voice); err != nil {
 				return err
@@ -74,13 +76,13 @@ receives truth.json, which records what happened to every message and proposal.`
 			}
 
 			if !hasPositiveSettings(&c) {
-				return usagef("--nodes, --groups, --rate and --timeout must be greater than 0")
+				return exit.Usagef("--nodes, --groups, --rate and --timeout must be greater than 0")
 			}
 			if c.Duration <= 0 {
 				c.Duration = -1 // until interrupted
 			}
 			if err := c.Check(); err != nil {
-				return usagef("%w", err)
+				return exit.Usagef("%w", err)
 			}
 			return runCluster(cmd.Context(), c, out, stdout)
 		},
@@ -124,7 +126,7 @@ func voiceNames() []string {
 func parseVoice(name string) (cluster.Voice, error) {
 	v, err := cluster.ParseVoice(name)
 	if err != nil {
-		return v, usagef("--voice: %w", err)
+		return v, exit.Usagef("--voice: %w", err)
 	}
 	return v, nil
 }
@@ -158,11 +160,11 @@ func parseFault(text string) (cluster.Fault, error) {
 	name, _, _ := strings.Cut(text, ":")
 	names := faultNames()
 	if slices.Contains(names, name) {
-		return f, usagef("fault %s: %w (hint: raftdiag cluster --list-faults)", text, err)
+		return f, exit.Usagef("fault %s: %w (hint: raftdiag cluster --list-faults)", text, err)
 	}
 
 	hint := cmp.Or(didYouMean(name, names), " (hint: raftdiag cluster --list-faults)")
-	return f, usagef("unknown fault %q%s", name, hint)
+	return f, exit.Usagef("unknown fault %q%s", name, hint)
 }
 
 // warnLateFaults warns about faults with at=0s that cannot start at boot.
@@ -205,7 +207,7 @@ type clusterLogs struct {
 func openLogs(dir string, stdout io.Writer) (*clusterLogs, error) {
 	if dir != "" {
 		if err := os.MkdirAll(dir, 0o777); err != nil {
-			return nil, usagef("--out: %w", err)
+			return nil, exit.Usagef("--out: %w", err)
 		}
 	}
 	return &clusterLogs{dir: dir, out: stdout}, nil
@@ -233,7 +235,7 @@ func (l *clusterLogs) node(n uint64) io.Writer {
 }
 
 func (l *clusterLogs) fail(err error) {
-	if len(l.errs) == 0 && !isClosed(err) {
+	if len(l.errs) == 0 && !stream.IsClosed(err) {
 		l.errs = append(l.errs, err)
 	}
 	if l.broken != nil {

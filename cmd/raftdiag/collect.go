@@ -11,6 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/internal/collect"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/stream"
 )
 
 func newCollect() *cobra.Command {
@@ -44,7 +46,7 @@ archive's missed.md.
   raftdiag collect rabbitmq --group orders mq1 mq2 mq3`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("missing system (hint: raftdiag collect etcd; raftdiag explain systems lists them)")
+				return exit.Usagef("missing system (hint: raftdiag collect etcd; raftdiag explain systems lists them)")
 			}
 			return nil
 		},
@@ -60,13 +62,13 @@ archive's missed.md.
 				return err
 			}
 			if method != "" && !slices.Contains(collect.Ways(), method) {
-				return usagef("--by must be one of %s, not %q%s", strings.Join(collect.Ways(), ", "), method, didYouMean(method, collect.Ways()))
+				return exit.Usagef("--by must be one of %s, not %q%s", strings.Join(collect.Ways(), ", "), method, didYouMean(method, collect.Ways()))
 			}
 
 			o.Packs, o.Way, o.Nodes = packs, collect.Way(method), args[1:]
 			for _, n := range o.Nodes {
 				if strings.HasPrefix(n, "-") || strings.ContainsAny(n, " \t\n") {
-					return usagef("invalid node name %q", n)
+					return exit.Usagef("invalid node name %q", n)
 				}
 			}
 
@@ -76,14 +78,14 @@ archive's missed.md.
 
 			script, err := collect.Script(system, o)
 			if errors.Is(err, collect.ErrNoScript) {
-				return usagef("there is no collection script for %s (hint: raftdiag explain commands %s; "+
+				return exit.Usagef("there is no collection script for %s (hint: raftdiag explain commands %s; "+
 					"docs/LOGS.md describes how to collect logs)", packs.Info(system).Title, system)
 			}
 			if err != nil {
 				return err
 			}
 			if cmd.Flags().Changed("minutes") && o.Minutes <= 0 {
-				return usagef("--minutes must be at least 1")
+				return exit.Usagef("--minutes must be at least 1")
 			}
 
 			for _, flag := range collect.ListUnusedFlags(system, o) {
@@ -97,7 +99,7 @@ archive's missed.md.
 			if origin := collect.Origin(system, packs); origin != "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "raftdiag: "+origin)
 			}
-			if _, err := io.WriteString(cmd.OutOrStdout(), script); err != nil && !isClosed(err) {
+			if _, err := io.WriteString(cmd.OutOrStdout(), script); err != nil && !stream.IsClosed(err) {
 				return err
 			}
 			return nil
@@ -134,7 +136,7 @@ func withoutUser(address string) (string, error) {
 	}
 	u, err := url.Parse(address)
 	if err != nil || u.Host == "" || !slices.Contains([]string{"http", "https"}, u.Scheme) {
-		return "", usagef("--url must be a URL such as http://127.0.0.1:2379")
+		return "", exit.Usagef("--url must be a URL such as http://127.0.0.1:2379")
 	}
 	u.User = nil
 	return strings.TrimSuffix(u.String(), "/"), nil

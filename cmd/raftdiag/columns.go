@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -24,7 +25,7 @@ func newGrid(topics []string) (*grid, error) {
 		t, ok := report.TopicByName(name)
 		if !ok {
 			hint := cmp.Or(didYouMean(name, report.TopicNames()), " (hint: choose from "+quoteFirstFew(report.TopicNames())+")")
-			return nil, usagef("unknown topic %q%s", name, hint)
+			return nil, exit.Usagef("unknown topic %q%s", name, hint)
 		}
 		g.topics |= t
 	}

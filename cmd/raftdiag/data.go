@@ -1,17 +1,15 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"os"
-	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/internal/datadir"
-	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -29,25 +27,25 @@ host. Stop the server first for a consistent result.`,
   raftdiag analyze m1-data.txt m2-data.txt logs/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("missing directory (hint: raftdiag data /var/lib/etcd)")
+				return exit.Usagef("missing directory (hint: raftdiag data /var/lib/etcd)")
 			}
 
 			for _, arg := range args {
 				dirs, _ := datadir.Find(arg)
 				if len(dirs) == 0 {
 					if _, err := os.Stat(arg); err != nil {
-						return exitError{exitNoEvent, err}
+						return exit.Error{Code: exit.NoEvent, Err: err}
 					}
-					return exitError{exitNoEvent, errNoDirectory(arg)}
+					return exit.Error{Code: exit.NoEvent, Err: errNoDirectory(arg)}
 				}
 
 				for _, dir := range dirs {
 					d, err := datadir.Read(cmd.Context(), dir)
 					if err != nil {
-						return exitError{exitNoEvent, err}
+						return exit.Error{Code: exit.NoEvent, Err: err}
 					}
 					d.Host, _ = os.Hostname()
-					if _, err := io.WriteString(cmd.OutOrStdout(), d.String()+"\n"); err != nil && !isClosed(err) {
+					if _, err := io.WriteString(cmd.OutOrStdout(), d.String()+"\n"); err != nil && !stream.IsClosed(err) {
 						return err
 					}
 				}
@@ -60,53 +58,3 @@ host. Stop the server first for a consistent result.`,
 func errNoDirectory(path string) error {
 	return fmt.Errorf("%s contains neither etcd's member/ nor a raft.db (hint: check its permissions)", report.Safe(path))
 }
-
-// readDirectories converts the data directories among the inputs to the text that raftdiag data prints. It also returns the
-// remaining inputs, and a note for each unreadable directory.
-func readDirectories(ctx context.Context, inputs []string) (logs []string, held []parser.Held, notes []string) {
-	var seen []string
-	for _, in := range inputs {
-		prefix, path := "", in
-		if label, file, ok := strings.Cut(in, "="); ok && !strings.ContainsAny(label, `/\`) {
-			if _, err := os.Stat(in); err != nil {
-				prefix, path = label+"=", file
-			}
-		}
-
-		dirs, others := datadir.Find(path)
-		if len(dirs) == 0 || in == "-" {
-			logs = append(logs, in)
-			continue
-		}
-
-		for _, other := range others {
-			logs = append(logs, prefix+other)
-		}
-
-		for _, dir := range dirs {
-			if slices.Contains(seen, dir) {
-				continue
-			}
-
-			seen = append(seen, dir)
-			d, err := datadir.Read(ctx, dir)
-			if err != nil {
-				notes = append(notes, err.Error())
-				continue
-			}
-			if prefix != "" && len(dirs) == 1 {
-				d.Label = strings.TrimSuffix(prefix, "=")
-			}
-
-			text := d.String()
-			held = append(held, parser.Held{Name: dir, Size: int64(len(text)), Open: func() io.ReadSeekCloser {
-				return heldText{strings.NewReader(text)}
-			}})
-		}
-	}
-	return logs, held, notes
-}
-
-type heldText struct{ *strings.Reader }
-
-func (heldText) Close() error { return nil }

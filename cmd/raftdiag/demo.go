@@ -19,7 +19,10 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -63,14 +66,14 @@ With --voice transport, only the verdict and the failure point are compared.`,
 				return err
 			}
 			if reason := d.config.Voice.Hides(d.info.Name); reason != "" {
-				return usagef("--voice %s cannot show %s: %s (hint: --voice readyloop)", voice, d.info.Name, reason)
+				return exit.Usagef("--voice %s cannot show %s: %s (hint: --voice readyloop)", voice, d.info.Name, reason)
 			}
 
 			if d.config.Voice == cluster.Transport {
 				d.info.Causes = nil // messages show where an entry stopped, not why a process held it back
 			}
 			if d.config.Duration <= 0 {
-				return usagef("--for must be greater than 0 (hint: omit it to use the default)")
+				return exit.Usagef("--for must be greater than 0 (hint: omit it to use the default)")
 			}
 
 			fault, err := parseFault(d.text)
@@ -80,7 +83,7 @@ With --voice transport, only the verdict and the failure point are compared.`,
 
 			d.config.Faults = []cluster.Fault{fault}
 			if err := d.config.Check(); err != nil {
-				return usagef("%w", err)
+				return exit.Usagef("%w", err)
 			}
 			return d.run(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
@@ -164,11 +167,11 @@ func demoFault(arg string) (cluster.FaultInfo, string, error) {
 		if f, ok := faultFor(d.Name); ok {
 			return f, f.Name, nil
 		}
-		return cluster.FaultInfo{}, "", usagef("the reference cluster has no fault that causes %s (hint: raftdiag cluster --list-faults)", d.Name)
+		return cluster.FaultInfo{}, "", exit.Usagef("the reference cluster has no fault that causes %s (hint: raftdiag cluster --list-faults)", d.Name)
 	}
 
 	hint := cmp.Or(didYouMean(arg, demoNames()), " (hint: raftdiag cluster --list-faults)")
-	return cluster.FaultInfo{}, "", usagef("unknown fault or hypothesis %q%s", arg, hint)
+	return cluster.FaultInfo{}, "", exit.Usagef("unknown fault or hypothesis %q%s", arg, hint)
 }
 
 func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
@@ -206,11 +209,11 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 		return err
 	})
 
-	if err != nil && !isClosed(err) {
+	if err != nil && !stream.IsClosed(err) {
 		return err
 	}
 	if len(differs) > 0 {
-		return exit(exitFault)
+		return exit.With(exit.Fault)
 	}
 	return nil
 }
@@ -234,7 +237,7 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, er
 	if err != nil {
 		return nil, err
 	}
-	return diagnose(ctx, query{inputs: logs})
+	return analysis.Diagnose(ctx, analysis.Query{Inputs: logs})
 }
 
 // demoRows is the height of the screen and the verdict together.
@@ -264,7 +267,7 @@ func invocation() string {
 
 // tick shows a countdown while the cluster runs, if w is a terminal.
 func (d *demo) tick(w io.Writer) (done func()) {
-	if !isTerminal(w) {
+	if !stream.IsTerminal(w) {
 		return func() {}
 	}
 

@@ -13,6 +13,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -27,7 +29,7 @@ const slowerBy = 50 * time.Millisecond
 
 func newDiff() *cobra.Command {
 	var (
-		q           query
+		q           analysis.Query
 		specs       []string
 		formats     []string
 		quiet       bool
@@ -60,29 +62,29 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 				return err
 			}
 			if len(args) != 2 {
-				return usagef("diff needs two runs, got %d (hint: raftdiag diff GOOD/ BAD/, each with the logs of all nodes)", len(args))
+				return exit.Usagef("diff needs two runs, got %d (hint: raftdiag diff GOOD/ BAD/, each with the logs of all nodes)", len(args))
 			}
 			if _, err := inputsOr(cmd, args); err != nil {
 				return err
 			}
 			if args[0] == "-" && args[1] == "-" {
-				return usagef("only one of the two runs can be read from standard input")
+				return exit.Usagef("only one of the two runs can be read from standard input")
 			}
 
 			if err := refuseOverwritingInputs(outs, args); err != nil {
 				return err
 			}
 			if minSlowdown < 0 {
-				return usagef("--slower must not be negative")
+				return exit.Usagef("--slower must not be negative")
 			}
-			if q.jobs < 0 {
-				return usagef("--jobs must be at least 1 (hint: omit it to use the default)")
+			if q.Jobs < 0 {
+				return exit.Usagef("--jobs must be at least 1 (hint: omit it to use the default)")
 			}
-			if q.formats, err = formatFiles(formats); err != nil {
+			if q.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
 
-			q.stdin, q.formatFiles = cmd.InOrStdin(), formats
+			q.Stdin, q.FormatFiles = cmd.InOrStdin(), formats
 			r, err := compare(cmd.Context(), q, args[0], args[1], minSlowdown, cmd.ErrOrStderr(), quiet)
 			if err != nil {
 				return err
@@ -98,15 +100,15 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 			if err != nil || r.Same {
 				return err
 			}
-			return exit(exitDiffers)
+			return exit.With(exitDiffers)
 		},
 	}
 
 	outputFlag(cmd, &specs, diffFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.StringArrayVar(&q.groups, "group", nil, "compare only this `GROUP` (repeatable)")
-	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
+	flags.StringArrayVar(&q.Groups, "group", nil, "compare only this `GROUP` (repeatable)")
+	flags.IntVar(&q.Jobs, "jobs", 0, "use `N` CPUs (default all)")
 	flags.DurationVar(&minSlowdown, "slower", slowerBy, "minimum extra `TIME` for a stage to count as slower")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	return cmd
@@ -114,14 +116,14 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 
 // compare reads both runs, one after the other, so that the logs of only one are
 // in memory.
-func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Duration,
+func compare(ctx context.Context, q analysis.Query, good, bad string, minSlowdown time.Duration,
 	stderr io.Writer, quiet bool) (*diff.Result, error) {
 	var runs [2]*diff.Run
 	for i, input := range []string{good, bad} {
 		m := newMeter(stderr, quiet)
-		q.inputs, q.progress = []string{input}, m.progress()
-		r, err := diagnoseThen(ctx, q, func(l *openedLogs, r *raftdiag.Report) error {
-			runs[i] = diff.Survey(r, l.proposals)
+		q.Inputs, q.Progress = []string{input}, m.progress()
+		r, err := analysis.DiagnoseThen(ctx, q, func(l *analysis.Logs, r *raftdiag.Report) error {
+			runs[i] = diff.Survey(r, func(group string) iter.Seq[raftdiag.ProposalPath] { return listProposals(l, group) })
 			return nil
 		})
 
@@ -133,17 +135,17 @@ func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Du
 			warn(stderr, r.Inputs, r.Notes)
 		}
 		if r.Verdict == nil {
-			return nil, exitError{exitNoEvent, fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)",
+			return nil, exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)",
 				report.Safe(input))}
 		}
 	}
 	return diff.Compare(runs[0], runs[1], minSlowdown), nil
 }
 
-// proposals yields the entries of a group across all its incarnations.
-func (r *openedLogs) proposals(group string) iter.Seq[raftdiag.ProposalPath] {
+// listProposals yields the entries of a group across all its incarnations.
+func listProposals(r *analysis.Logs, group string) iter.Seq[raftdiag.ProposalPath] {
 	return func(yield func(raftdiag.ProposalPath) bool) {
-		for _, life := range r.timelines.Build(group) {
+		for _, life := range r.Timelines.Build(group) {
 			for p := range life.Proposals(timeline.Filter{}) {
 				if !yield(p) {
 					return

@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -29,7 +30,7 @@ func staged(t *testing.T, name string, seed uint64) string {
 
 func differ(t *testing.T, good, bad string) *diff.Result {
 	t.Helper()
-	r, err := compare(t.Context(), query{}, good, bad, slowerBy, io.Discard, true)
+	r, err := compare(t.Context(), analysis.Query{}, good, bad, slowerBy, io.Discard, true)
 	if err != nil {
 		t.Fatal(err)
 	}

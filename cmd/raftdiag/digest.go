@@ -9,6 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/digest"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -48,14 +50,14 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 			m.clear()
 			switch {
 			case errors.As(err, &digest.OptionError{}):
-				return exitError{exitUsage, err}
+				return exit.Error{Code: exit.Usage, Err: err}
 			case errors.Is(err, digest.ErrNoLines):
-				return exitError{exitNoEvent, errors.New(report.Safe(err.Error()))}
+				return exit.Error{Code: exit.NoEvent, Err: errors.New(report.Safe(err.Error()))}
 			case err != nil:
 				return err
 			}
 
-			if _, err := io.WriteString(cmd.OutOrStdout(), page); err != nil && !isClosed(err) {
+			if _, err := io.WriteString(cmd.OutOrStdout(), page); err != nil && !stream.IsClosed(err) {
 				return fmt.Errorf("write the digest: %w", err)
 			}
 			return nil

@@ -15,6 +15,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/spool"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -66,7 +69,7 @@ log. Output starts once all input has been read.`,
 func events(ctx context.Context, inputs []string, o parser.Options, m *meter, stdout, stderr io.Writer) (err error) {
 	var (
 		mu     sync.Mutex
-		spools []*spool
+		spools []*eventSpool
 	)
 
 	defer func() {
@@ -78,7 +81,7 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 	o.Open = func(source string, order int) func(*raftdiag.Event) {
 		mu.Lock()
 		defer mu.Unlock()
-		s := &spool{source: source, order: order, writers: map[writerKey]uint64{}}
+		s := &eventSpool{source: source, order: order, writers: map[writerKey]uint64{}}
 		spools = append(spools, s)
 		return s.add
 	}
@@ -91,7 +94,7 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 	defer r.Close()
 
 	warn(stderr, r.Inputs, r.Notes)
-	slices.SortStableFunc(spools, func(a, b *spool) int { return a.order - b.order })
+	slices.SortStableFunc(spools, func(a, b *eventSpool) int { return a.order - b.order })
 	var count int64
 	err = buffered(stdout, func(w io.Writer) error {
 		for _, s := range spools {
@@ -104,12 +107,12 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 	})
 
 	switch {
-	case isClosed(err):
+	case stream.IsClosed(err):
 		return nil
 	case err != nil:
 		return fmt.Errorf("write events: %w", err)
 	case count == 0:
-		return noEvent()
+		return analysis.NoEventError()
 	}
 	return nil
 }
@@ -117,10 +120,10 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 // A writerKey identifies the origin, within a source, of a line that has no node ID.
 type writerKey struct{ writer, group string }
 
-// A spool buffers the events of one source as JSON, because lines without a node ID can be attributed only after all input
+// An eventSpool buffers the events of one source as JSON, because lines without a node ID can be attributed only after all input
 // has been read. Each record is a writer number (0 if the line has a node ID), the length of the JSON, and the JSON. Large
 // spools spill to a temporary file.
-type spool struct {
+type eventSpool struct {
 	source  string
 	order   int
 	count   int64
@@ -134,7 +137,7 @@ type spool struct {
 
 const spoolInMemory = 4 << 20
 
-func (s *spool) add(e *raftdiag.Event) {
+func (s *eventSpool) add(e *raftdiag.Event) {
 	if s.err != nil || e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
 	}
@@ -162,9 +165,9 @@ func (s *spool) add(e *raftdiag.Event) {
 	}
 }
 
-func (s *spool) spill() (err error) {
+func (s *eventSpool) spill() (err error) {
 	if s.file == nil {
-		if s.file, err = createUnlinked(""); err != nil {
+		if s.file, err = spool.CreateUnlinked(""); err != nil {
 			return err
 		}
 	}
@@ -173,7 +176,7 @@ func (s *spool) spill() (err error) {
 }
 
 // writeTo writes one event per line, calling node to fill in missing node IDs.
-func (s *spool) writeTo(w io.Writer, node func(source, writer, group string) raftdiag.NodeID) error {
+func (s *eventSpool) writeTo(w io.Writer, node func(source, writer, group string) raftdiag.NodeID) error {
 	if s.err != nil {
 		return s.err
 	}
@@ -226,7 +229,7 @@ func insertNode(line []byte, n raftdiag.NodeID) []byte {
 	return slices.Insert(line, at, fmt.Appendf(nil, `"node":"%v",`, n)...)
 }
 
-func (s *spool) close() error {
+func (s *eventSpool) close() error {
 	if s.file == nil {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -73,11 +74,11 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 		}
 	}
 	few := filepath.Join(dir, "few")
-	q := query{inputs: []string{logs}}
+	q := analysis.Query{Inputs: []string{logs}}
 	var cut *evidence.Slice
-	whole, err := diagnoseThen(context.Background(), q, func(r *openedLogs, rep *raftdiag.Report) (err error) {
+	whole, err := analysis.DiagnoseThen(context.Background(), q, func(r *analysis.Logs, rep *raftdiag.Report) (err error) {
 		if rep.Verdict != nil {
-			cut, err = r.evidence(context.Background(), q, rep, few, evidence.Usual)
+			cut, err = r.WriteEvidence(context.Background(), q, rep, few, evidence.Usual)
 		}
 		return err
 	})
@@ -87,7 +88,7 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 	if cut == nil {
 		return 0
 	}
-	alone, err := diagnose(context.Background(), query{inputs: cut.Files(few)})
+	alone, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: cut.Files(few)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/lookup"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/raftlog"
 	"github.com/raftdiag/raftdiag/remedies"
@@ -199,7 +201,7 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 	case p.explainText(index, text):
 		return nil
 	case strings.Contains(text, " "):
-		return usagef("no known name or log line matches %q (hint: leave out its values, or run raftdiag analyze on the whole log)", text)
+		return exit.Usagef("no known name or log line matches %q (hint: leave out its values, or run raftdiag analyze on the whole log)", text)
 	}
 
 	var names []string
@@ -208,7 +210,7 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 			names = append(names, t.name)
 		}
 	}
-	return usagef("unknown name %q%s", text, cmp.Or(didYouMean(text, names), " (hint: raftdiag explain lists the names)"))
+	return exit.Usagef("unknown name %q%s", text, cmp.Or(didYouMean(text, names), " (hint: raftdiag explain lists the names)"))
 }
 
 // explainName writes every topic with the given name, and reports whether there is one. A name can be both a safety
@@ -258,7 +260,7 @@ func pageWidth(w io.Writer) int {
 
 // print writes the page. A closed pipe is not an error.
 func (p *page) print(w io.Writer) error {
-	if _, err := io.WriteString(w, p.String()); err != nil && !isClosed(err) {
+	if _, err := io.WriteString(w, p.String()); err != nil && !stream.IsClosed(err) {
 		return err
 	}
 	return nil

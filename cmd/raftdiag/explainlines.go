@@ -10,8 +10,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/lookup"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/stream"
 )
 
 // maxPipedKinds limits the distinct messages that are explained from a pipe.
@@ -70,11 +72,11 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 
 	switch {
 	case len(lines) == 0:
-		return usagef("standard input is empty (hint: grep -i error node1.log | raftdiag explain -)")
+		return exit.Usagef("standard input is empty (hint: grep -i error node1.log | raftdiag explain -)")
 	case len(lines) == 1 && p.explainText(x, lines[0]):
 		return nil
 	case len(entries) == 0:
-		return usagef("none of these lines was recognised (hint: run raftdiag analyze on the whole log)")
+		return exit.Usagef("none of these lines was recognised (hint: run raftdiag analyze on the whole log)")
 	}
 
 	p.cards(x.Cards(entries, p.system))
@@ -126,7 +128,7 @@ const pipeWait = 2 * time.Second
 
 // findPiped returns the piped input, or nil if in is a terminal, is empty or yields nothing within pipeWait.
 func findPiped(in io.Reader) io.Reader {
-	if isTerminal(in) {
+	if stream.IsTerminal(in) {
 		return nil
 	}
 

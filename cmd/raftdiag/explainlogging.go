@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/exit"
 )
 
 //go:embed logging/trace.md
@@ -124,7 +125,7 @@ func (p *page) loggingIn(language string) error {
 	}
 
 	hint := cmp.Or(didYouMean(language, helperLanguages()), " (hint: choose one of "+strings.Join(helperLanguages(), ", ")+")")
-	return usagef("no helper for the language %q%s", language, hint)
+	return exit.Usagef("no helper for the language %q%s", language, hint)
 }
 
 func (p *page) eventFormat() {

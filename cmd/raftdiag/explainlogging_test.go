@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -126,7 +127,7 @@ func TestLoggingHelpers(t *testing.T) {
 					t.Errorf("line %d is read as\n%v, not\n%v", i+1, got, want)
 				}
 			}
-			rep, err := diagnose(t.Context(), query{inputs: []string{log}})
+			rep, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{log}})
 			if err != nil || rep.Inputs[0].Events != int64(len(want)) {
 				t.Errorf("analyze: %v, %+v", err, rep)
 			}

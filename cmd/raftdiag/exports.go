@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/export"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -40,15 +41,15 @@ func writeExport(name string, w io.Writer, r *export.Run) (ok bool, err error) {
 	return false, nil
 }
 
-// traffic yields the messages of the wanted groups, or of all, between two times.
-func (r *openedLogs) traffic(wanted []string, since, until raftdiag.Stamp) iter.Seq[export.Traffic] {
+// listTraffic yields the messages of the wanted groups, or of all, between two times.
+func listTraffic(r *analysis.Logs, wanted []string, since, until raftdiag.Stamp) iter.Seq[export.Traffic] {
 	f := timeline.Filter{Since: since, Until: until}
 	return func(yield func(export.Traffic) bool) {
-		for _, g := range r.timelines.Groups() {
+		for _, g := range r.Timelines.Groups() {
 			if len(wanted) > 0 && !slices.Contains(wanted, g) {
 				continue
 			}
-			for _, life := range r.timelines.Build(g) {
+			for _, life := range r.Timelines.Build(g) {
 				if !yield(export.Traffic{Group: g, Messages: life.Passages(f), Proposals: life.Proposals(f)}) {
 					return
 				}

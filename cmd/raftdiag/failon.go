@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/exit"
 )
 
 // A failLevel is a value of --fail-on: the least severe verdict that fails, or the least severe state.
@@ -32,7 +33,7 @@ func failOnFlag(cmd *cobra.Command, name *string) {
 func parseFailLevel(name string) (failLevel, error) {
 	level := strings.ToLower(name)
 	if !slices.Contains(failLevels, level) {
-		return "", usagef("--fail-on %s: unknown level (hint: %s)", name, strings.Join(failLevels, ", "))
+		return "", exit.Usagef("--fail-on %s: unknown level (hint: %s)", name, strings.Join(failLevels, ", "))
 	}
 	return failLevel(level), nil
 }
@@ -42,18 +43,18 @@ func (l failLevel) exitCode(r *raftdiag.Report) int {
 	verdict, state := *r.Verdict, raftdiag.AnswerState(l)
 	switch {
 	case l == failNever:
-		return exitHealthy
+		return exit.Healthy
 	case verdict == raftdiag.Unsafe:
-		return exitUnsafe
+		return exit.Unsafe
 	case state == raftdiag.Down || state == raftdiag.Impaired:
 		if r.Answer != nil && (r.Answer.State == state || r.Answer.State == raftdiag.Down) {
-			return exitFault
+			return exit.Fault
 		}
-		return exitHealthy
+		return exit.Healthy
 	case raftdiag.RunVerdict(l).Worse(verdict):
-		return exitHealthy
+		return exit.Healthy
 	case verdict == raftdiag.Degraded:
-		return exitFault
+		return exit.Fault
 	}
 	return verdictCode(&verdict)
 }

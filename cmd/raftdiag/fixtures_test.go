@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 )
 
 // A logFile is one log, unpacked.
@@ -121,7 +122,7 @@ func TestFixtures(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := diagnose(context.Background(), query{inputs: inputs})
+			r, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -348,7 +349,7 @@ func TestCauses(t *testing.T) {
 			if err != nil || len(inputs) == 0 {
 				t.Fatalf("no logs: %v", err)
 			}
-			r, err := diagnose(t.Context(), query{inputs: inputs})
+			r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: inputs})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -12,6 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
@@ -79,7 +81,7 @@ func formatFiles(files []string) (*parser.Described, error) {
 	}
 	f, err := readFormats(files)
 	if err != nil {
-		return nil, usagef("--format-file: %s", safeLines(err))
+		return nil, exit.Usagef("--format-file: %s", safeLines(err))
 	}
 	return f, nil
 }
@@ -104,18 +106,18 @@ has its expected meaning, and with 1 if one does not or a file is invalid.`,
   raftdiag formats test ferry/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("missing file (hint: raftdiag formats test my.yaml)")
+				return exit.Usagef("missing file (hint: raftdiag formats test my.yaml)")
 			}
 
 			for _, name := range args {
 				if _, err := os.Stat(name); err != nil {
-					return usagef("%w", err)
+					return exit.Usagef("%w", err)
 				}
 			}
 
 			f, err := readFormats(args)
 			if err != nil {
-				return exitError{exitFault, errors.New(safeLines(err))}
+				return exit.Error{Code: exit.Fault, Err: errors.New(safeLines(err))}
 			}
 
 			out := cmd.OutOrStdout()
@@ -125,7 +127,7 @@ has its expected meaning, and with 1 if one does not or a file is invalid.`,
 				return err
 			}
 			if bad {
-				return exit(exitFault)
+				return exit.With(exit.Fault)
 			}
 			return nil
 		},
@@ -191,7 +193,7 @@ Unrecognised lines about Raft are included as comments.`,
 			}
 			text, err := parser.Learn(cmd.Context(), name, args, parser.Options{Stdin: cmd.InOrStdin()})
 			if err != nil {
-				return exitError{exitNoEvent, errors.New(safeLines(err))}
+				return exit.Error{Code: exit.NoEvent, Err: errors.New(safeLines(err))}
 			}
 			_, err = io.WriteString(cmd.OutOrStdout(), text)
 			return err
@@ -219,21 +221,21 @@ rules. PACK/FILE prints another file of the pack.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("missing name (hint: raftdiag formats lists them)")
+				return exit.Usagef("missing name (hint: raftdiag formats lists them)")
 			}
 
 			name := strings.Join(args, " ")
 			text, ok, err := parser.ShowFormat(name)
 			switch {
 			case err != nil:
-				return usagef("%w", err)
+				return exit.Usagef("%w", err)
 			case ok:
 				_, err := io.WriteString(cmd.OutOrStdout(), text)
 				return err
 			case slices.ContainsFunc(parser.Formats(), func(f parser.Format) bool { return strings.EqualFold(f.Name, name) }):
-				return usagef("%s is parsed by code, not by rules (hint: raftdiag explain %s shows its lines)", name, name)
+				return exit.Usagef("%s is parsed by code, not by rules (hint: raftdiag explain %s shows its lines)", name, name)
 			}
-			return usagef("unknown format %q%s", name, didYouMean(name, parser.Shown()))
+			return exit.Usagef("unknown format %q%s", name, didYouMean(name, parser.Shown()))
 		},
 	}
 }
@@ -317,7 +319,7 @@ func coverage(ctx context.Context, inputs []string, o parser.Options, stdout, st
 		return err
 	}
 	if !known {
-		return noEvent()
+		return analysis.NoEventError()
 	}
 	return nil
 }

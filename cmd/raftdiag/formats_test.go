@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -196,11 +197,11 @@ func TestHomeGrown(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				want, err := diagnose(context.Background(), query{inputs: []string{original}})
+				want, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: []string{original}})
 				if err != nil {
 					t.Fatal(err)
 				}
-				got, err := diagnose(context.Background(), query{inputs: []string{rendered}, formats: described})
+				got, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: []string{rendered}, Formats: described})
 				if err != nil {
 					t.Fatal(err)
 				}

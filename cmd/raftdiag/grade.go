@@ -20,8 +20,11 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -81,7 +84,7 @@ Damages: ` + damageNames() + `.`,
 			if e.fromBoot {
 				p.cases = slices.DeleteFunc(p.cases, func(c cluster.FaultInfo) bool { return !c.CanBeginAtBoot() })
 				if len(p.cases) == 0 {
-					return usagef("--from-boot: none of these faults can start at boot")
+					return exit.Usagef("--from-boot: none of these faults can start at boot")
 				}
 			}
 
@@ -91,7 +94,7 @@ Damages: ` + damageNames() + `.`,
 				e.matrices = fullMatrices()
 			}
 			if e.parallel < 1 {
-				return usagef("--parallel must be at least 1")
+				return exit.Usagef("--parallel must be at least 1")
 			}
 
 			e.reportProgress(cmd.ErrOrStderr(), verbose, quiet)
@@ -158,7 +161,7 @@ func parseSeeds(s string) (first, last uint64, err error) {
 	if n, err := fmt.Sscanf(s, "%d", &first); err == nil && n == 1 && !strings.Contains(s, "-") {
 		return first, first, nil
 	}
-	return 0, 0, usagef("--seeds %s: invalid range (hint: 1-50)", s)
+	return 0, 0, exit.Usagef("--seeds %s: invalid range (hint: 1-50)", s)
 }
 
 func parseCases(names []string) ([]cluster.FaultInfo, error) {
@@ -178,7 +181,7 @@ func parseCases(names []string) ([]cluster.FaultInfo, error) {
 	for _, name := range names {
 		i := slices.IndexFunc(all, func(c cluster.FaultInfo) bool { return c.Name == name })
 		if i < 0 {
-			return nil, usagef("unknown fault %q%s", name, didYouMean(name, faultNames()))
+			return nil, exit.Usagef("unknown fault %q%s", name, didYouMean(name, faultNames()))
 		}
 		list = append(list, all[i])
 	}
@@ -194,7 +197,7 @@ func parseDamages(names []string) ([]lab.Damage, error) {
 			continue
 		}
 		if !ok {
-			return nil, usagef("unknown damage %q (hint: %s, or all)", name, damageNames())
+			return nil, exit.Usagef("unknown damage %q (hint: %s, or all)", name, damageNames())
 		}
 		list = append(list, d)
 	}
@@ -243,7 +246,7 @@ const fullDamaged = 3
 // reportProgress prints progress to w: continuously on a terminal, otherwise every 10 %.
 func (e *grader) reportProgress(w io.Writer, verbose, quiet bool) {
 	start, tenth := time.Now(), 0
-	terminal := isTerminal(w)
+	terminal := stream.IsTerminal(w)
 	e.onProgress = func(done, all int, marks []*lab.Mark) {
 		if verbose {
 			for _, m := range marks {
@@ -420,20 +423,20 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 		return got, err
 	}
 
-	q := query{inputs: inputs, jobs: 1}
-	r, err := read(ctx, q)
+	q := analysis.Query{Inputs: inputs, Jobs: 1}
+	r, err := analysis.Read(ctx, q)
 	if err != nil {
 		return got, err
 	}
 	defer r.Close()
 
-	got.Report, got.Alike = r.judge(q), hypotheses.LookAlike
+	got.Report, got.Alike = r.JudgeFor(q), hypotheses.LookAlike
 	got.Paired = pairs
 	if pairs {
-		got.Pairs = pairsOf(r.timelines, dir)
+		got.Pairs = pairsOf(r.Timelines, dir)
 	}
 	if minimize && got.Report.Verdict != nil && *got.Report.Verdict != raftdiag.Healthy {
-		got.Evidence, err = r.minimize(ctx, q, got.Report)
+		got.Evidence, err = minimizeEvidence(r, ctx, q, got.Report)
 	}
 	return got, err
 }
@@ -441,8 +444,8 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 // labEffort bounds the minimisation by the number of analyses instead of time, so grades are the same on any machine.
 var labEffort = evidence.Effort{Analyses: 300, Time: 24 * time.Hour}
 
-// minimize measures the smallest set of lines found to reproduce the report's verdict.
-func (r *openedLogs) minimize(ctx context.Context, q query, rep *raftdiag.Report) (*lab.Evidence, error) {
+// minimizeEvidence measures the smallest set of lines found to reproduce the report's verdict.
+func minimizeEvidence(r *analysis.Logs, ctx context.Context, q analysis.Query, rep *raftdiag.Report) (*lab.Evidence, error) {
 	dir, err := abort.MkdirTemp("raftdiag-few-*")
 	if err != nil {
 		return nil, err
@@ -454,7 +457,7 @@ func (r *openedLogs) minimize(ctx context.Context, q query, rep *raftdiag.Report
 		f.Of += int(in.Lines)
 	}
 
-	cut, err := r.evidence(ctx, q, rep, dir, labEffort)
+	cut, err := r.WriteEvidence(ctx, q, rep, dir, labEffort)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}

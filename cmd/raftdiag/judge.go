@@ -5,6 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/interrupt"
 	"github.com/raftdiag/raftdiag/steps"
 )
 
@@ -31,15 +33,15 @@ reach those paths, run scan with --keep-lines.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case len(args) == 0:
-				return usagef("judge: missing scan directory (hint: raftdiag judge DIR --part K -o PARTIAL, where DIR is the output of scan)")
+				return exit.Usagef("judge: missing scan directory (hint: raftdiag judge DIR --part K -o PARTIAL, where DIR is the output of scan)")
 			case !cmd.Flags().Changed("part"):
-				return usagef("judge: missing --part (hint: start with --part 0, then run the other parts)")
+				return exit.Usagef("judge: missing --part (hint: start with --part 0, then run the other parts)")
 			case out == "":
-				return usagef("judge: missing output file (hint: -o part-%d)", part)
+				return exit.Usagef("judge: missing output file (hint: -o part-%d)", part)
 			case part < 0:
-				return usagef("--part %d: parts are numbered from 0", part)
+				return exit.Usagef("--part %d: parts are numbered from 0", part)
 			case o.Patience < 0 || o.Workers < 0:
-				return usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
+				return exit.Usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
 			}
 
 			scans, paths, err := scanDirs(args)
@@ -51,7 +53,7 @@ reach those paths, run scan with --keep-lines.`,
 			}
 
 			o.Scans = paths
-			defer killOnInterrupt(cmd.Context())()
+			defer interrupt.KillOnInterrupt(cmd.Context())()
 
 			write := func(w io.Writer) error { return steps.Judge(cmd.Context(), scans, part, w, o) }
 			if out == "-" {

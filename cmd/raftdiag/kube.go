@@ -19,7 +19,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/collect"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/inpod"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/shell"
@@ -96,9 +98,9 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 			clusters, err := k.findClusters(cmd.Context())
 			switch {
 			case errors.Is(err, errAPIDown), errors.Is(err, errEtcdDown):
-				return exitError{exitNoEvent, fmt.Errorf("%w.\n%s", err, fmt.Sprintf(adviceWithoutAPI, k.program))}
+				return exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("%w.\n%s", err, fmt.Sprintf(adviceWithoutAPI, k.program))}
 			case err != nil:
-				return exitError{exitNoEvent, err}
+				return exit.Error{Code: exit.NoEvent, Err: err}
 			case k.isDryRun:
 				return k.printPlans(cmd.Context(), clusters)
 			}
@@ -135,7 +137,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 			return err
 		}
 		if !slices.Contains(collect.Systems(), string(k.system)) {
-			return usagef("there is no collection script for %s (hint: kubectl logs -l LABELS --prefix --tail=-1 | %s analyze)", k.system, k.program)
+			return exit.Usagef("there is no collection script for %s (hint: kubectl logs -l LABELS --prefix --tail=-1 | %s analyze)", k.system, k.program)
 		}
 	}
 
@@ -143,20 +145,20 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 		switch {
 		case !cmd.Flags().Changed(flag):
 		case k.system == "":
-			return usagef("--%s requires a system (hint: %s etcd --%[1]s ...)", flag, k.formatName())
+			return exit.Usagef("--%s requires a system (hint: %s etcd --%[1]s ...)", flag, k.formatName())
 		case slices.Contains(collect.ListUnusedFlags(k.system, k.options), flag):
-			return usagef("--%s has no effect on the queries for %s (hint: omit it)", flag, k.system)
+			return exit.Usagef("--%s has no effect on the queries for %s (hint: omit it)", flag, k.system)
 		}
 	}
 
 	if k.options.Minutes <= 0 {
-		return usagef("--minutes must be at least 1")
+		return exit.Usagef("--minutes must be at least 1")
 	}
 	if k.options.URL, err = withoutUser(k.options.URL); err != nil {
 		return err
 	}
 	if k.kubectl.timeout <= 0 {
-		return usagef("--request-timeout must be positive (hint: --request-timeout 30s)")
+		return exit.Usagef("--request-timeout must be positive (hint: --request-timeout 30s)")
 	}
 	if k.isAll {
 		k.options.Namespace = ""
@@ -177,7 +179,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 	k.kubectl.flags, k.kubectl.in, k.kubectl.errOut = k.options.KubectlFlags, cmd.InOrStdin(), k.errOut
 	for _, program := range []string{"kubectl", "sh"} {
 		if _, err := exec.LookPath(program); err != nil {
-			return usagef("%s needs %s in the PATH", k.formatName(), program)
+			return exit.Usagef("%s needs %s in the PATH", k.formatName(), program)
 		}
 	}
 
@@ -185,7 +187,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 		k.dir = "raftdiag-" + time.Now().UTC().Format("20060102T150405Z")
 	}
 	if _, err := os.Lstat(k.dir); err == nil {
-		return usagef("%s already exists (hint: choose a new directory with --dir)", k.dir)
+		return exit.Usagef("%s already exists (hint: choose a new directory with --dir)", k.dir)
 	}
 	return nil
 }
@@ -272,10 +274,10 @@ func (k *kubeRun) printPlans(ctx context.Context, clusters []collect.Cluster) er
 // does not stop the others.
 func (k *kubeRun) answerAll(ctx context.Context, clusters []collect.Cluster) error {
 	if err := os.MkdirAll(k.dir, 0o700); err != nil {
-		return usagef("%w (hint: choose another directory with --dir)", err)
+		return exit.Usagef("%w (hint: choose another directory with --dir)", err)
 	}
 
-	mildestFirst := []int{exitHealthy, exitNoEvent, exitUsage, exitInternal, exitUndecided, exitFault, exitUnsafe}
+	mildestFirst := []int{exit.Healthy, exit.NoEvent, exit.Usage, exit.Internal, exit.Undecided, exit.Fault, exit.Unsafe}
 	worst := 0
 	named := map[string]int{}
 	for i, c := range clusters {
@@ -293,10 +295,10 @@ func (k *kubeRun) answerAll(ctx context.Context, clusters []collect.Cluster) err
 		fmt.Fprintf(k.out, "== %s\n", describeCluster(c))
 		worst = max(worst, slices.Index(mildestFirst, exitCode(k.answer(ctx, c), k.errOut)))
 		if ctx.Err() != nil {
-			return exitError{mildestFirst[max(worst, 1)], errors.New("interrupted")}
+			return exit.Error{Code: mildestFirst[max(worst, 1)], Err: errors.New("interrupted")}
 		}
 	}
-	return exit(mildestFirst[worst])
+	return exit.With(mildestFirst[worst])
 }
 
 // answer runs a cluster's script and analyzes its folder.
@@ -309,7 +311,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	cmd := exec.CommandContext(ctx, "sh", "-c", script)
 	cmd.Stderr, cmd.WaitDelay = k.errOut, time.Second
 	if err := cmd.Run(); err != nil { // logs that end early would look like dead nodes
-		return exitError{exitNoEvent, fmt.Errorf("collect into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
+		return exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("collect into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
 	}
 	if err := c.Target().Save(c.Folder); err != nil {
 		return err
@@ -324,7 +326,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	}
 
 	const quiet = true // the script has already listed the failed requests
-	return runAnalyze(ctx, query{inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
+	return runAnalyze(ctx, analysis.Query{Inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
 		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color)
 }
 
@@ -348,7 +350,7 @@ func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
 
 	if logs, _ := fs.Glob(os.DirFS(c.Folder), "*/*.log"); len(logs) == 0 {
 		if _, err := library.Files(ctx, c.Folder); errors.Is(err, library.ErrNothingRead) {
-			return exitError{exitNoEvent, errors.New("no log or status was collected: " + why)}
+			return exit.Error{Code: exit.NoEvent, Err: errors.New("no log or status was collected: " + why)}
 		}
 	}
 
@@ -359,11 +361,11 @@ func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
 }
 
 // loadPods returns the pods behind a single input that kube collected, or nil. A redacted report must not name them.
-func loadPods(q query, stderr io.Writer) *inpod.Target {
-	if len(q.inputs) != 1 || q.redactor != nil {
+func loadPods(q analysis.Query, stderr io.Writer) *inpod.Target {
+	if len(q.Inputs) != 1 || q.Redactor != nil {
 		return nil
 	}
-	pods, err := inpod.Load(q.inputs[0])
+	pods, err := inpod.Load(q.Inputs[0])
 	if err != nil {
 		fmt.Fprintf(stderr, "raftdiag: warning: %s; the offered commands do not use kubectl\n", report.Safe(err.Error()))
 	}

@@ -64,7 +64,7 @@ func TestScripts(t *testing.T) {
 		},
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
 			"code":      code,
-			"interrupt": interrupt,
+			"interrupt": interruptProgram,
 			"gzip":      gzipFile,
 			"zstd":      zstdFile,
 			"zip":       zipFiles,
@@ -100,11 +100,11 @@ func code(ts *testscript.TestScript, neg bool, args []string) {
 	finish(ts, cmd, cmd.Run(), want)
 }
 
-// interrupt runs the program on a stdin that never ends and, when it has read
+// interruptProgram runs the program on a stdin that never ends and, when it has read
 // the file, sends it a SIGTERM: interrupt 1 <node1.log raftdiag analyze. For a
 // program that reads nothing, it waits until it has written the file:
 // interrupt 0 >node1.log raftdiag cluster.
-func interrupt(ts *testscript.TestScript, neg bool, args []string) {
+func interruptProgram(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 3 || !strings.ContainsAny(args[1][:1], "<>") {
 		ts.Fatalf("usage: interrupt N <STDIN PROGRAM [ARG...], or >OUTPUT in its place")
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 	"github.com/spf13/cobra"
 
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/mcpserver"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/remedies"
@@ -32,7 +33,7 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
   raftdiag mcp --redact incident/ bundles/`,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) == 0 {
-				return usagef("missing folder (hint: raftdiag mcp logs/ lets an assistant read the files under logs/)")
+				return exit.Usagef("missing folder (hint: raftdiag mcp logs/ lets an assistant read the files under logs/)")
 			}
 
 			o := mcpserver.Options{Folders: args, Version: versionString()}
@@ -46,7 +47,7 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 			o.Explain = func(text, system string) (string, error) { return explainToString(text, system, o.Formats) }
 			server, err := mcpserver.New(o)
 			if err != nil {
-				return exitError{exitUsage, err}
+				return exit.Error{Code: exit.Usage, Err: err}
 			}
 			defer server.Close()
 

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"github.com/raftdiag/raftdiag/internal/exit"
 )
 
 // The command speaks the protocol on its standard streams, and ends when its input does.
@@ -36,7 +38,7 @@ func TestMCP(t *testing.T) {
 		t.Errorf("exit code %d", code)
 	}
 	for _, args := range [][]string{{"mcp"}, {"mcp", "absent"}, {"mcp", "mcp.go"}} {
-		if code := run(t.Context(), args, strings.NewReader(""), io.Discard, io.Discard); code != exitUsage {
+		if code := run(t.Context(), args, strings.NewReader(""), io.Discard, io.Discard); code != exit.Usage {
 			t.Errorf("%v: exit code %d", args, code)
 		}
 	}

@@ -11,6 +11,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/interrupt"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/steps"
@@ -44,7 +47,7 @@ they have moved.`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("merge: missing partial reports (hint: raftdiag merge PARTIAL..., with every file that judge wrote)")
+				return exit.Usagef("merge: missing partial reports (hint: raftdiag merge PARTIAL..., with every file that judge wrote)")
 			}
 
 			outs, err := parseOutputs(specs, formatNames())
@@ -70,7 +73,7 @@ they have moved.`,
 				return err
 			}
 			if o.Workers < 0 {
-				return usagef("--jobs must be at least 1 (hint: omit it to use the default)")
+				return exit.Usagef("--jobs must be at least 1 (hint: omit it to use the default)")
 			}
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
@@ -116,9 +119,9 @@ they have moved.`,
 			case err != nil:
 				return err
 			case r.Verdict == nil:
-				return noEvent()
+				return analysis.NoEventError()
 			}
-			return exit(threshold.exitCode(r))
+			return exit.With(threshold.exitCode(r))
 		},
 	}
 
@@ -141,7 +144,7 @@ func readPartials(names []string) ([]*steps.Partial, error) {
 	for _, name := range names {
 		f, err := os.Open(name)
 		if err != nil {
-			return nil, usagef("%w", err)
+			return nil, exit.Usagef("%w", err)
 		}
 		p, err := steps.ReadPartial(f, name)
 		if err := errors.Join(err, f.Close()); err != nil {
@@ -159,7 +162,7 @@ func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o
 	if err != nil {
 		return nil, nil, err
 	}
-	defer killOnInterrupt(ctx)()
+	defer interrupt.KillOnInterrupt(ctx)()
 
 	m, err := steps.Merge(ctx, scans, partials, o)
 	if err != nil && !errors.Is(err, library.ErrNothingRead) { // the report covers an empty input

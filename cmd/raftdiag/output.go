@@ -19,7 +19,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/logtext"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -79,10 +81,10 @@ func parseOutputs(specs, names []string) ([]output, error) {
 		name, path, hasPath := strings.Cut(spec, "=")
 		if !slices.Contains(names, name) {
 			hint := cmp.Or(didYouMean(name, names), " (hint: choose from "+strings.Join(names, ", ")+")")
-			return nil, usagef("-o %s: unknown format%s", spec, hint)
+			return nil, exit.Usagef("-o %s: unknown format%s", spec, hint)
 		}
 		if hasPath && path == "" {
-			return nil, usagef("-o %s: the path is missing (hint: -o %s=FILE, or -o %s for stdout)", spec, name, name)
+			return nil, exit.Usagef("-o %s: the path is missing (hint: -o %s=FILE, or -o %s for stdout)", spec, name, name)
 		}
 		if path == "-" {
 			path = ""
@@ -98,7 +100,7 @@ func parseOutputs(specs, names []string) ([]output, error) {
 			if key != "" {
 				where = path
 			}
-			return nil, usagef("-o %s and -o %s both write to %s (hint: send one to a file, as in -o %s=FILE)", other, spec, where, name)
+			return nil, exit.Usagef("-o %s and -o %s both write to %s (hint: send one to a file, as in -o %s=FILE)", other, spec, where, name)
 		}
 
 		taken[key] = spec
@@ -116,15 +118,15 @@ func writable(spec, path string) error {
 		return nil
 	}
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		return usagef("-o %s: %s is a directory (hint: add a file name)", spec, path)
+		return exit.Usagef("-o %s: %s is a directory (hint: add a file name)", spec, path)
 	}
 
 	info, err := os.Stat(filepath.Dir(path))
 	if err != nil {
-		return usagef("-o %s: %w", spec, err)
+		return exit.Usagef("-o %s: %w", spec, err)
 	}
 	if !info.IsDir() {
-		return usagef("-o %s: %s is not a directory", spec, filepath.Dir(path))
+		return exit.Usagef("-o %s: %s is not a directory", spec, filepath.Dir(path))
 	}
 	return nil
 }
@@ -140,11 +142,11 @@ func refuseOverwritingInputs(outs []output, inputs []string) error {
 		for _, in := range inputs {
 			if _, file, ok := strings.Cut(in, "="); ok {
 				if info, err := os.Stat(file); err == nil && os.SameFile(info, target) {
-					return usagef("-o %s=%s would overwrite the input %s", o.format, o.path, in)
+					return exit.Usagef("-o %s=%s would overwrite the input %s", o.format, o.path, in)
 				}
 			}
 			if info, err := os.Stat(in); err == nil && os.SameFile(info, target) {
-				return usagef("-o %s=%s would overwrite the input %s", o.format, o.path, in)
+				return exit.Usagef("-o %s=%s would overwrite the input %s", o.format, o.path, in)
 			}
 		}
 	}
@@ -167,14 +169,14 @@ func writeAll(outs []output, stdout io.Writer, styled report.Options,
 		var err error
 		if o.path == "" {
 			err = buffered(stdout, func(w io.Writer) error { return write(o.format, w, styled) })
-			if isClosed(err) {
+			if stream.IsClosed(err) {
 				err = nil
 			}
 		} else {
 			err = writeFile(o.path, func(w io.Writer) error { return write(o.format, w, plain) })
 		}
 		if err != nil && first == nil {
-			first = exitError{exitInternal, fmt.Errorf("write %s: %w", o.format, err)}
+			first = exit.Error{Code: exit.Internal, Err: fmt.Errorf("write %s: %w", o.format, err)}
 		}
 	}
 	return first
@@ -374,11 +376,6 @@ func pagerWidth() int {
 		return min(n, 100)
 	}
 	return 0
-}
-
-func isTerminal(stream any) bool {
-	f, ok := stream.(*os.File)
-	return ok && term.IsTerminal(int(f.Fd()))
 }
 
 // quoteFirstFew lists the first five names and counts the rest.

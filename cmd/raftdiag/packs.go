@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/status"
 	"github.com/raftdiag/raftdiag/systems"
@@ -62,6 +63,6 @@ func systemNamed(name string, packs systems.Set) (raftdiag.System, error) {
 			return raftdiag.System(known), nil
 		}
 	}
-	return raftdiag.UnknownSystem, usagef("unknown system %q%s",
+	return raftdiag.UnknownSystem, exit.Usagef("unknown system %q%s",
 		name, cmp.Or(didYouMean(name, names), " (hint: raftdiag explain systems lists them)"))
 }

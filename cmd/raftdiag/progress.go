@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -37,7 +38,7 @@ func newMeter(w io.Writer, quiet bool) *meter {
 	if quiet {
 		return nil
 	}
-	return &meter{w: w, draws: isTerminal(w), start: time.Now()}
+	return &meter{w: w, draws: stream.IsTerminal(w), start: time.Now()}
 }
 
 // announce prints the cost of the inputs if their uncompressed size reaches hugeInput. It returns m.

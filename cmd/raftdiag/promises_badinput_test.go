@@ -20,6 +20,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -256,7 +258,7 @@ var annotation = regexp.MustCompile(`(?m)^::(error|warning|notice) (file=[^:,]+,
 // checkSafeOutputs fails if any output for the inputs contains active content.
 func checkSafeOutputs(t tester, inputs []string, dir string, width int) {
 	t.Helper()
-	r, err := diagnose(context.Background(), query{inputs: inputs})
+	r, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -291,7 +293,7 @@ func checkSafeOutputs(t tester, inputs []string, dir string, width int) {
 	for _, command := range [][]string{{"analyze"}, {"timeline"}, {"events"}} {
 		var out, errOut bytes.Buffer
 		code := run(context.Background(), slices.Concat(command, []string{"--"}, inputs), nil, &out, &errOut)
-		if code == exitInternal || code == exitUsage {
+		if code == exit.Internal || code == exit.Usage {
 			t.Fatalf("raftdiag %s: exit code %d: %s", command, code, errOut.String())
 		}
 		if command[0] == "events" { // data for programs: it must not act on a terminal
@@ -448,7 +450,7 @@ func unread(t tester, inputs []string, piped []byte, reportSchema *jsonschema.Sc
 		if piped != nil {
 			args, in = args[:3], bytes.NewReader(piped)
 		}
-		if code := run(context.Background(), args, in, &out, &errOut); code != exitNoEvent {
+		if code := run(context.Background(), args, in, &out, &errOut); code != exit.NoEvent {
 			t.Fatalf("-o %s: exit code %d\n%s%s", format, code, out.String(), errOut.String())
 		}
 		if !strings.Contains(errOut.String(), "no Raft events found in the input") {
@@ -463,7 +465,7 @@ func unread(t tester, inputs []string, piped []byte, reportSchema *jsonschema.Sc
 		}
 	}
 	for _, command := range []string{"events", "timeline"} {
-		if code := run(context.Background(), append([]string{command, "-q"}, inputs...), nil, io.Discard, io.Discard); code != exitNoEvent {
+		if code := run(context.Background(), append([]string{command, "-q"}, inputs...), nil, io.Discard, io.Discard); code != exit.NoEvent {
 			t.Fatalf("raftdiag %s: exit code %d", command, code)
 		}
 	}

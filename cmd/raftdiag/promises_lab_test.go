@@ -26,6 +26,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
@@ -778,7 +779,7 @@ func checkRoundTrip(t tester, _ *trial, r *lab.Run) {
 		}
 	}
 	withFiles(t, files, func(inputs []string) {
-		whole, err := diagnose(context.Background(), query{inputs: inputs})
+		whole, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs})
 		if err != nil {
 			t.Fatal(err)
 		}

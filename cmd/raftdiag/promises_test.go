@@ -26,6 +26,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -119,7 +120,7 @@ func diagnosed(t tester, files []logFile) (r *raftdiag.Report) {
 	t.Helper()
 	withFiles(t, files, func(inputs []string) {
 		var err error
-		if r, err = diagnose(context.Background(), query{inputs: inputs, jobs: 1}); err != nil {
+		if r, err = analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs, Jobs: 1}); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -144,7 +145,7 @@ func (f fixture) whole(t tester) *raftdiag.Report {
 	if once == nil {
 		once = sync.OnceValues(func() (r *raftdiag.Report, err error) {
 			withFiles(t, f.files, func(inputs []string) {
-				r, err = diagnose(context.Background(), query{inputs: inputs, jobs: 1})
+				r, err = analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs, Jobs: 1})
 			})
 			return r, err
 		})
@@ -303,7 +304,7 @@ func TestPromiseOrder(t *testing.T) {
 
 // whole returns the report on inputs as JSON, normalising the parts that follow the input order.
 func whole(t tester, inputs []string) string {
-	r, err := diagnose(context.Background(), query{inputs: inputs})
+	r, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -899,7 +900,7 @@ func TestPromiseRoundTrip(t *testing.T) {
 						}
 					}
 				}
-				r, err := diagnose(context.Background(), query{inputs: inputs})
+				r, err := analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs})
 				if err != nil {
 					t.Fatal(err)
 				}

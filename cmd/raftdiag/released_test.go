@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/spool"
 	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
 )
 
@@ -37,7 +39,7 @@ func TestReleasedTraces(t *testing.T) {
 				state, outcome = raftdiag.Fine, raftdiag.TestPassed
 			}
 			for _, outcome := range []raftdiag.TestOutcome{raftdiag.NoTest, outcome} {
-				r, err := diagnose(t.Context(), query{inputs: []string{logs}, test: raftdiag.TestRun{Outcome: outcome}})
+				r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{logs}, Test: raftdiag.TestRun{Outcome: outcome}})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -77,7 +79,7 @@ const releasedCalls = "testdata/released/bc2cb757"
 // TestReleasedCallTraces checks that each trace, which is named after its broken rule, is read whole and keeps its answer.
 func TestReleasedCallTraces(t *testing.T) {
 	for _, rule := range []string{"no-advance", "store-failed", "lock-not-released"} {
-		r, err := diagnose(t.Context(), query{inputs: []string{filepath.Join(releasedCalls, rule+".log.gz")}})
+		r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{filepath.Join(releasedCalls, rule+".log.gz")}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -93,7 +95,7 @@ func TestReleasedCallTraces(t *testing.T) {
 }
 
 func TestReleasedLockTrace(t *testing.T) {
-	file, release, err := openUnpacked(filepath.Join(releasedCalls, "locks.trace.gz"))
+	file, release, err := spool.OpenUnpacked(filepath.Join(releasedCalls, "locks.trace.gz"))
 	if err != nil {
 		t.Fatal(err)
 	}

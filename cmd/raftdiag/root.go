@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/raftdiag/raftdiag/internal/exit"
 )
 
 // newRoot wires the commands. groupCommands assigns them to the sections of the help.
@@ -47,7 +49,7 @@ it as a path, such as ./data.`,
 	root.SetHelpFunc(printHelp)
 	root.SetVersionTemplate("raftdiag {{.Version}}\n")
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		return usagef("%w (hint: %s --help)", err, cmd.CommandPath())
+		return exit.Usagef("%w (hint: %s --help)", err, cmd.CommandPath())
 	})
 
 	root.AddCommand(
@@ -81,7 +83,7 @@ func run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer
 	defer func() {
 		if p := recover(); p != nil {
 			fmt.Fprintf(errOut, "raftdiag: internal error: %v\n%s", p, debug.Stack())
-			code = exitInternal
+			code = exit.Internal
 		}
 	}()
 
@@ -141,7 +143,7 @@ func isInput(word string) bool {
 func unknownCommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		writeShortHelp(cmd.ErrOrStderr(), cmd)
-		return usagef("no command or input (hint: raftdiag logs/, or raftdiag - to read standard input)")
+		return exit.Usagef("no command or input (hint: raftdiag logs/, or raftdiag - to read standard input)")
 	}
 
 	var names []string
@@ -150,10 +152,10 @@ func unknownCommand(cmd *cobra.Command, args []string) error {
 	}
 
 	if slices.Contains(names, args[0]) {
-		return usagef("flags must follow the command (hint: raftdiag %s --help)", args[0])
+		return exit.Usagef("flags must follow the command (hint: raftdiag %s --help)", args[0])
 	}
 	if args[0] == "fetch" {
-		return usagef("fetch is a separate program, raftdiag-fetch (hint: in a checkout, go -C fetch install ./cmd/raftdiag-fetch)")
+		return exit.Usagef("fetch is a separate program, raftdiag-fetch (hint: in a checkout, go -C fetch install ./cmd/raftdiag-fetch)")
 	}
-	return usagef("unknown command or file %q%s", args[0], cmp.Or(didYouMean(args[0], names), " (hint: raftdiag --help)"))
+	return exit.Usagef("unknown command or file %q%s", args[0], cmp.Or(didYouMean(args[0], names), " (hint: raftdiag --help)"))
 }

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/raftdiag/raftdiag/internal/testrun"
 )
 
 // isolateGo clears the flags that an old go does not know, and puts the copies of libraries in a new directory.
@@ -27,7 +29,7 @@ func isolateGo(t testing.TB) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GOFLAGS", "-buildvcs=false")
 	t.Setenv("GOROOT", "")
-	t.Setenv(artifactsVariable, "")
+	t.Setenv(testrun.ArtifactsVariable, "")
 }
 
 // TestGoTrace runs programs under the go in $RAFTDIAG_TEST_GO, a directory, or else under ours. .ci/gotrace sets that variable.
@@ -100,7 +102,7 @@ var outcomeLine = regexp.MustCompile(`--- (PASS|FAIL|SKIP): \S+|\w+_test\.go:\d+
 // TestGoTraceKeepsOutcome runs correct and faulty programs with and without tracing, under the same go as TestGoTrace.
 func TestGoTraceKeepsOutcome(t *testing.T) {
 	isolateGo(t)
-	t.Setenv(artifactsVariable, t.TempDir())
+	t.Setenv(testrun.ArtifactsVariable, t.TempDir())
 	if dir := os.Getenv("RAFTDIAG_TEST_GO"); dir != "" {
 		t.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 	}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/testrun"
 )
 
 // TestREADME has the screen of a failed run, and package instrument tests the traces.
@@ -27,7 +29,7 @@ func TestRunTrace(t *testing.T) {
 		cmd := exec.Command("raftdiag", strings.Fields("run "+c.args)...)
 		cmd.Dir = "../../internal/trace/instrument/testdata/lab/raft"
 		tmp := t.TempDir()
-		cmd.Env = append(cmd.Environ(), "TMPDIR="+tmp, artifactsVariable+"=")
+		cmd.Env = append(cmd.Environ(), "TMPDIR="+tmp, testrun.ArtifactsVariable+"=")
 		out, _ := cmd.CombinedOutput()
 		for _, want := range c.wanted {
 			if code := cmd.ProcessState.ExitCode(); code != c.code || !strings.Contains(string(out), want) {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/steps"
 )
@@ -55,19 +56,19 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 
 			if list {
 				if out != "" {
-					return usagef("--list writes no scan (hint: omit -o)")
+					return exit.Usagef("--list writes no scan (hint: omit -o)")
 				}
 				return listLogs(cmd.OutOrStdout(), inputs)
 			}
 
 			if out == "" {
-				return usagef("scan: missing output directory (hint: raftdiag scan LOG... -o DIR)")
+				return exit.Usagef("scan: missing output directory (hint: raftdiag scan LOG... -o DIR)")
 			}
 			if o.Parts < 1 || o.Parts > steps.MostParts {
-				return usagef("--parts %d: must be between 1 and %d", o.Parts, steps.MostParts)
+				return exit.Usagef("--parts %d: must be between 1 and %d", o.Parts, steps.MostParts)
 			}
 			if o.Workers < 0 {
-				return usagef("--jobs must be at least 1 (hint: omit it to use the default)")
+				return exit.Usagef("--jobs must be at least 1 (hint: omit it to use the default)")
 			}
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
@@ -100,10 +101,10 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 func listLogs(w io.Writer, inputs []string) error {
 	for _, u := range parser.Units(inputs) {
 		if u.Err != nil {
-			return usagef("%v", u.Err)
+			return exit.Usagef("%v", u.Err)
 		}
 		if u.Pipe {
-			return usagef("--list: %s is a pipe, which another scan cannot read (hint: save it as a file)", u.Inputs[0])
+			return exit.Usagef("--list: %s is a pipe, which another scan cannot read (hint: save it as a file)", u.Inputs[0])
 		}
 
 		// The report names a file's copies, so its scan has to see them, under the same label.
@@ -131,11 +132,11 @@ func scanDirs(dirs []string) (scans []fs.FS, paths []string, err error) {
 		info, err := os.Stat(dir)
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
-			return nil, nil, usagef("%s: no such directory (hint: raftdiag scan LOG... -o %[1]s writes it)", dir)
+			return nil, nil, exit.Usagef("%s: no such directory (hint: raftdiag scan LOG... -o %[1]s writes it)", dir)
 		case err != nil:
 			return nil, nil, err
 		case !info.IsDir():
-			return nil, nil, usagef("%s is not a scan directory", dir)
+			return nil, nil, exit.Usagef("%s is not a scan directory", dir)
 		}
 
 		path, err := filepath.Abs(dir)

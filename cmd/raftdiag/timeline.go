@@ -16,6 +16,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/interrupt"
 	"github.com/raftdiag/raftdiag/internal/moment"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -26,7 +29,7 @@ const timelineSchema = "raftdiag/timeline/v1"
 
 func newTimeline() *cobra.Command {
 	var (
-		q            query
+		q            analysis.Query
 		specs        []string
 		formats      []string
 		index        uint64
@@ -66,40 +69,40 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				return err
 			}
 			if full && index == 0 {
-				return usagef("--full needs --index: without it every message is listed")
+				return exit.Usagef("--full needs --index: without it every message is listed")
 			}
 
 			var grid *grid
 			if columns || len(topics) > 0 {
 				if !columns {
-					return usagef("--topic requires --columns")
+					return exit.Usagef("--topic requires --columns")
 				}
 
 				for _, name := range []string{"index", "from", "to"} {
 					if cmd.Flags().Changed(name) {
-						return usagef("--columns cannot be combined with --%s (hint: filter with --topic, --since and --until)", name)
+						return exit.Usagef("--columns cannot be combined with --%s (hint: filter with --topic, --since and --until)", name)
 					}
 				}
 
 				if slices.ContainsFunc(outs, func(o output) bool { return o.format != "text" }) {
-					return usagef("--columns supports only text output")
+					return exit.Usagef("--columns supports only text output")
 				}
 				if grid, err = newGrid(topics); err != nil {
 					return err
 				}
 			}
 
-			if q.inputs, err = inputsOr(cmd, args); err != nil {
+			if q.Inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
-			if err := refuseOverwritingInputs(outs, q.inputs); err != nil {
+			if err := refuseOverwritingInputs(outs, q.Inputs); err != nil {
 				return err
 			}
-			if q.formats, err = formatFiles(formats); err != nil {
+			if q.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
 
-			q.stdin = cmd.InOrStdin()
+			q.Stdin = cmd.InOrStdin()
 			window := window{since: since, until: until}
 			if err := window.check(); err != nil {
 				return err
@@ -146,7 +149,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	outputFlag(cmd, &specs, timelineFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.StringArrayVar(&q.groups, "group", nil, "show this `GROUP` (repeatable; default the worst affected)")
+	flags.StringArrayVar(&q.Groups, "group", nil, "show this `GROUP` (repeatable; default the worst affected)")
 	flags.Uint64Var(&index, "index", 0, "follow the entry at this `INDEX`")
 	flags.BoolVar(&full, "full", false, "with --index, list every message instead of grouping resends")
 	flags.StringVar(&from, "from", "", "only messages from this `NODE`")
@@ -156,7 +159,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags.BoolVar(&columns, "columns", false, "show all events in one column per node")
 	flags.StringArrayVar(&topics, "topic", nil, "with --columns, only this `TOPIC` (repeatable): "+strings.Join(report.TopicNames(), ", "))
 	_ = cmd.RegisterFlagCompletionFunc("topic", cobra.FixedCompletions(report.TopicNames(), cobra.ShellCompDirectiveNoFileComp))
-	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
+	flags.IntVar(&q.Jobs, "jobs", 0, "use `N` CPUs (default all)")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
@@ -175,7 +178,7 @@ func checkNodeNames(list []raftdiag.Transcript, nodes ...string) error {
 	for _, node := range nodes {
 		id := parseNode(node)
 		if id == raftdiag.HashName(node) && (len(list) == 0 || list[0].Names[id.String()] == "") {
-			return usagef("unknown node %q (hint: --from and --to take a node's ID as it appears in the logs)", node)
+			return exit.Usagef("unknown node %q (hint: --from and --to take a node's ID as it appears in the logs)", node)
 		}
 	}
 	return nil
@@ -186,32 +189,32 @@ var timelineFormats = []string{"text", "json"}
 // transcripts reads the inputs and returns a filtered transcript for each incarnation of each selected group. Unless f
 // selects particular messages, it also returns the chronology of other events. If grid is not nil, it receives the events of
 // the same groups.
-func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *meter, stderr io.Writer,
+func transcripts(ctx context.Context, q analysis.Query, f timeline.Filter, w window, m *meter, stderr io.Writer,
 	grid *grid) ([]raftdiag.Transcript, []raftdiag.Saying, error) {
-	q.progress = m.progress()
-	r, err := read(ctx, q)
+	q.Progress = m.progress()
+	r, err := analysis.Read(ctx, q)
 	m.clear()
 	if err != nil {
 		return nil, nil, err
 	}
 	defer r.Close()
-	defer killOnInterrupt(ctx)()
+	defer interrupt.KillOnInterrupt(ctx)()
 	warn(stderr, r.Inputs, r.Notes)
-	groups, processes, statuses := r.timelines.Groups(), r.timelines.Speakers(), r.timelines.Answers()
+	groups, processes, statuses := r.Timelines.Groups(), r.Timelines.Speakers(), r.Timelines.Answers()
 	if len(groups) == 0 && len(processes) == 0 && len(statuses) == 0 {
-		return nil, nil, noEvent()
+		return nil, nil, analysis.NoEventError()
 	}
-	if err := checkGroups(q.groups, slices.Concat(groups, r.timelines.SymptomGroups(), hypotheses.StatusGroups(statuses))); err != nil {
+	if err := checkGroups(q.Groups, slices.Concat(groups, r.Timelines.SymptomGroups(), hypotheses.StatusGroups(statuses))); err != nil {
 		return nil, nil, err
 	}
 	if f.Since, f.Until, err = w.resolve(end(r.Inputs)); err != nil {
 		return nil, nil, err
 	}
-	chosen := q.groups
+	chosen := q.Groups
 	if len(chosen) == 0 {
 		chosen = groups
 		if len(groups) > 1 {
-			worst := r.worst(q)
+			worst := worstGroup(r, q)
 			chosen = []string{worst.Group}
 			others := slices.DeleteFunc(slices.Clone(groups), func(g string) bool { return g == worst.Group })
 			fmt.Fprintf(stderr, "raftdiag: group %s (%s); other groups: %s (hint: --group)\n",
@@ -223,14 +226,14 @@ func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *m
 		if !slices.Contains(chosen, g) {
 			continue
 		}
-		for _, t := range r.timelines.Build(g) {
+		for _, t := range r.Timelines.Build(g) {
 			list = append(list, t.Transcript(f))
 			if grid != nil {
 				grid.add(t, &list[len(list)-1], f)
 			}
 		}
 	}
-	r.addLosses(q, list)
+	addLosses(r, q, list)
 
 	silent := func(t raftdiag.Transcript) bool { return len(t.Passages) == 0 && len(t.Proposals) == 0 }
 	if len(processes) == 0 && len(statuses) == 0 {
@@ -243,7 +246,7 @@ func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *m
 		}
 		return list, nil, nil
 	}
-	of := q.groups
+	of := q.Groups
 	if len(groups) > 1 {
 		of = chosen // the same groups as for the messages
 	}
@@ -260,9 +263,9 @@ func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *m
 	return list, sayings, nil
 }
 
-// worst returns the first group with the worst verdict.
-func (r *openedLogs) worst(q query) raftdiag.Group {
-	groups := r.judge(q).Groups
+// worstGroup returns the first group with the worst verdict.
+func worstGroup(r *analysis.Logs, q analysis.Query) raftdiag.Group {
+	groups := r.JudgeFor(q).Groups
 	worst := groups[0]
 	for _, g := range groups {
 		if g.Verdict.Worse(worst.Verdict) {
@@ -324,7 +327,7 @@ func (w window) resolve(end time.Time) (since, until raftdiag.Stamp, err error) 
 		until, err = moment.Parse("--until", w.until, end)
 	}
 	if err != nil {
-		return 0, 0, exitError{exitUsage, err}
+		return 0, 0, exit.Error{Code: exit.Usage, Err: err}
 	}
 	return since, until, nil
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/moment"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -60,8 +61,8 @@ func TestParseOutputs(t *testing.T) {
 	} {
 		got, err := parseOutputs(c.specs, formatNames())
 		if c.err != "" {
-			var code exitError
-			if err == nil || !strings.Contains(err.Error(), c.err) || !errors.As(err, &code) || code.code != exitUsage {
+			var code exit.Error
+			if err == nil || !strings.Contains(err.Error(), c.err) || !errors.As(err, &code) || code.Code != exit.Usage {
 				t.Errorf("%q: error %v, want a usage error with %q", c.specs, err, c.err)
 			}
 			continue
@@ -277,7 +278,7 @@ func TestPrefixedBrokenPipe(t *testing.T) {
 	}
 }
 
-// A spool returns its events with the node IDs filled in, whether or not it spilled to disk.
+// An eventSpool returns its events with the node IDs filled in, whether or not it spilled to disk.
 func TestSpool(t *testing.T) {
 	events := []raftdiag.Event{
 		{Kind: raftdiag.Stopped, Time: 1e18, Group: "a,b", Pos: raftdiag.Position{Source: "x.log", Line: 1}},
@@ -297,7 +298,7 @@ func TestSpool(t *testing.T) {
 		return 0
 	}
 	for _, spill := range []bool{false, true} {
-		s := &spool{source: "x.log", writers: map[writerKey]uint64{}}
+		s := &eventSpool{source: "x.log", writers: map[writerKey]uint64{}}
 		var want strings.Builder
 		for _, e := range events {
 			s.add(&e)
@@ -375,7 +376,7 @@ func TestVerdictCode(t *testing.T) {
 			t.Errorf("%s: %d, want %d", v, got, want)
 		}
 	}
-	if got := verdictCode(nil); got != exitNoEvent {
+	if got := verdictCode(nil); got != exit.NoEvent {
 		t.Errorf("no verdict: %d", got)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -20,15 +21,15 @@ type virtualRun struct {
 func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string, out string) error {
 	for _, f := range []string{"voice", "dir"} {
 		if cmd.Flags().Changed(f) {
-			return usagef("--%s cannot be combined with --virtual: the seed determines it", f)
+			return exit.Usagef("--%s cannot be combined with --virtual: the seed determines it", f)
 		}
 	}
 
 	switch {
 	case out == "":
-		return usagef("--virtual requires --out DIR for the logs and truth.json")
+		return exit.Usagef("--virtual requires --out DIR for the logs and truth.json")
 	case len(faults) > 1:
-		return usagef("--virtual accepts only one fault")
+		return exit.Usagef("--virtual accepts only one fault")
 	case len(faults) == 0:
 		faults = []string{"healthy"}
 	}
@@ -40,7 +41,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 
 	d, ok := lab.DamageByName(v.damage)
 	if !ok {
-		return usagef("unknown damage %q (hint: %s)", v.damage, damageNames())
+		return exit.Usagef("unknown damage %q (hint: %s)", v.damage, damageNames())
 	}
 
 	info, _ := cluster.Lookup(fault.Name)
@@ -60,19 +61,19 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 	given("rate", func(to *cluster.Config) { to.Rate = c.Rate })
 	given("timeout", func(to *cluster.Config) { to.Timeout = c.Timeout })
 	if !hasPositiveSettings(c) || c.Nodes > 15 || c.Duration < 0 {
-		return usagef("--nodes (at most 15), --groups, --rate, --timeout and --for must be greater than 0")
+		return exit.Usagef("--nodes (at most 15), --groups, --rate, --timeout and --for must be greater than 0")
 	}
 
 	plan, err := lab.Draw(info, v.seed, set...)
 	if err != nil {
-		return usagef("%w", err)
+		return exit.Usagef("%w", err)
 	}
 
 	if strings.Contains(faults[0], ":") {
 		// Explicit parameters override those drawn from the seed.
 		plan.Config.Faults = []cluster.Fault{fault}
 		if err := plan.Config.Check(); err != nil {
-			return usagef("%w", err)
+			return exit.Usagef("%w", err)
 		}
 	}
 

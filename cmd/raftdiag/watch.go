@@ -14,6 +14,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/watch"
 )
@@ -81,28 +83,28 @@ exit-codes").`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
 			if until != "" && !slices.Contains(untilNames, until) {
-				return usagef("--until %s: unknown verdict (hint: %s)", until, strings.Join(untilNames, ", "))
+				return exit.Usagef("--until %s: unknown verdict (hint: %s)", until, strings.Join(untilNames, ", "))
 			}
 			if !slices.Contains(watchFormats, format) {
-				return usagef("-o %s: unknown format for watch (hint: %s)", format, strings.Join(watchFormats, ", "))
+				return exit.Usagef("-o %s: unknown format for watch (hint: %s)", format, strings.Join(watchFormats, ", "))
 			}
 
 			hasProgram := cmd.Flags().Changed("exec")
 			if len(programArgs) > 0 && !hasProgram {
-				return usagef("--exec-arg requires --exec")
+				return exit.Usagef("--exec-arg requires --exec")
 			}
 			if o.Inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
 			if keep < 1 || o.Patience < 0 {
-				return usagef("--keep and --patience must be at least 1 (hint: omit them to use the defaults)")
+				return exit.Usagef("--keep and --patience must be at least 1 (hint: omit them to use the defaults)")
 			}
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
 
 			if allAbsent(o.Inputs) {
-				return exitError{exitNoEvent, fmt.Errorf("no such file: %s", report.Safe(strings.Join(o.Inputs, ", ")))}
+				return exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("no such file: %s", report.Safe(strings.Join(o.Inputs, ", ")))}
 			}
 
 			o.Stdin, o.Hold = cmd.InOrStdin(), int64(keep)<<20
@@ -125,7 +127,7 @@ exit-codes").`,
 			var notes []string
 			if cmd.Flags().Changed("serve") {
 				if s.server, err = watch.Serve(ctx, serve); err != nil {
-					return usagef("--serve: %w", err)
+					return exit.Usagef("--serve: %w", err)
 				}
 				o.Picture, notes = true, []string{s.server.Exposes()}
 			}
@@ -336,17 +338,17 @@ func (s *watchReporter) result(u watch.Update) error {
 	case u.Look != nil && errors.As(u.Err, &unknown):
 		return checkGroups(s.groups, unknown.Groups)
 	case u.Look == nil || u.Report == nil || u.Report.Verdict == nil:
-		return noEvent()
+		return analysis.NoEventError()
 	case s.until == "":
-		return exit(verdictCode(u.Report.Verdict))
+		return exit.With(verdictCode(u.Report.Verdict))
 	case s.until == string(raftdiag.Healthy) && s.reached:
 		return nil
 	case s.until == string(raftdiag.Healthy):
-		return exit(max(verdictCode(u.Report.Verdict), exitFault))
+		return exit.With(max(verdictCode(u.Report.Verdict), exit.Fault))
 	case s.worst == "":
 		return nil
 	case s.worst == raftdiag.Degraded && s.reached:
-		return exit(exitFault)
+		return exit.With(exit.Fault)
 	}
-	return exit(verdictCode(&s.worst))
+	return exit.With(verdictCode(&s.worst))
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/exit"
 )
 
 // A notifier runs the program of watch --exec for each alert, one at a time and in order. A slow program does not block
@@ -30,7 +31,7 @@ const (
 // startNotifier returns an error if there is no such program.
 func startNotifier(program string, args []string, limit time.Duration, errOut io.Writer) (*notifier, error) {
 	if _, err := exec.LookPath(program); err != nil {
-		return nil, usagef("--exec: %w (hint: it is not run by a shell; pass only the program, and each argument with --exec-arg)", err)
+		return nil, exit.Usagef("--exec: %w (hint: it is not run by a shell; pass only the program, and each argument with --exec-arg)", err)
 	}
 
 	n := &notifier{program: program, args: args, limit: limit, errOut: errOut,

@@ -17,11 +17,11 @@ type stack [][]string
 var stacks = map[string]stack{
 	"": {
 		// Shared types and utilities.
-		{".", "intake", "fetch", "rafttrace"}, // these import nothing of ours
+		{".", "intake", "fetch", "rafttrace", "internal/exit", "internal/stream"}, // these import nothing of ours
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
 			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testrun/testfail",
 			"systems", "status", "diff", "raftlog", "examples"},
-		{"internal/tested", "internal/testrun/testrecord"},
+		{"internal/interrupt", "internal/spool", "internal/tested", "internal/testrun/testrecord"},
 		{"internal/trace/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/testrun/stacks", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
@@ -37,7 +37,8 @@ var stacks = map[string]stack{
 		// The whole pipeline, and its users.
 		{"diagnose", "export"},
 		{"digest", "steps", "watch", "raftdiagtest", "internal/evidence"},
-		{"internal/mcpserver", "scale"},
+		{"internal/mcpserver", "internal/analysis", "scale"},
+		{"internal/testrun"},
 		{"cmd"},
 		// Nothing that ships may import this.
 		{"internal/dev"},
@@ -94,6 +95,9 @@ var thirdParty = map[string][]string{
 	"rafttrace/hashicorptrace": {"github.com/hashicorp/raft"},
 
 	"internal/trace/calltrace":    {"github.com/tidwall/gjson"},
+	"internal/analysis":           {"github.com/charmbracelet/x/ansi"},
+	"internal/stream":             {"golang.org/x/term"},
+	"internal/testrun":            {"golang.org/x/sys/unix"},
 	"internal/datadir":            {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
 	"internal/testrun/gotest":     {"github.com/tidwall/gjson"},
 	"internal/trace/instrument":   {"golang.org/x/tools/"},

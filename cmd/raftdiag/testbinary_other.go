@@ -1,8 +1,0 @@
-//go:build !linux
-
-package main
-
-import "syscall"
-
-// dieWithParent is not supported here. The child of a killed wrapper ends at its next write or its -timeout.
-func dieWithParent() *syscall.SysProcAttr { return nil }

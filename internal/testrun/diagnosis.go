@@ -1,0 +1,310 @@
+package testrun
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// A Diagnosis diagnoses the output of a command, treating each run of a test separately.
+type Diagnosis struct {
+	q           analysis.Query
+	evidenceOut string // directory for evidence; empty for none
+	stderr      io.Writer
+
+	Report        *raftdiag.Report // nil if no line is about Raft
+	reported      int              // failed tests that printed a report of their own
+	EvidenceNotes string           // messages about --evidence-out, for stderr
+
+	runs         []judgedRun
+	failed       []*gotest.Run   // see gotest.Failed
+	names        map[string]bool // of the runs so far
+	evidenceRuns int             // runs whose evidence was written
+	firstFailure string          // the first failed run and its message, for an output without Raft lines
+	isAlone      bool            // only one run is relevant
+
+	readsTraces bool               // follow the paths that test helpers print; a saved output may name any file
+	results     []report.FailedRun // see failures
+
+	silent        []silentRun
+	sharedReports map[*gotest.Run]*raftdiag.Report // by gotest.Run.Shared
+}
+
+// A judgedRun is the report on one run of a test.
+type judgedRun struct {
+	raftdiag.TestRun
+	name   string // unique among the runs
+	report *raftdiag.Report
+	note   string // a caveat on the attribution of lines to the run
+
+	isMixed bool     // see gotest.Run.Mixed
+	trace   string   // the path of its logs, if these are not in the output
+	groups  []string // only these are judged; nil means all
+}
+
+func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
+
+// hasOwnViolation reports whether a violation cannot be an artefact of mixing in another test's lines: either the program
+// reported it, or a node restarted with its log but without its term, which no node of a new cluster does.
+func (r judgedRun) hasOwnViolation() bool {
+	keptLog := func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.Causes[0].Name == "hardstate-unpersisted" }
+	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
+		return slices.ContainsFunc(g.Episodes, keptLog) ||
+			slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe && v.SelfReported })
+	})
+}
+
+const (
+	noOwnLines = "no Raft log line is known to belong to this run"
+
+	mixedNote = "this go test output does not show which test printed each line, " +
+		"so lines from other tests may be included (hint: go test -v or -json)"
+	lastClusterNote = "this go test output does not show which test printed each line, " +
+		"so only the last cluster that started was analyzed (hint: go test -v or -json)"
+	interleavedNote = "tests ran in parallel, so only lines printed through t.Log were read " +
+		"(hint: log to t.Output(), or use go test -json -parallel 1)"
+)
+
+// tests diagnoses the runs in outputs of go test, and reports whether there are any.
+func (d *Diagnosis) tests(ctx context.Context, outputs []analysis.Output) (bool, error) {
+	var all []*gotest.Run
+	runs, seen := make([][]*gotest.Run, len(outputs)), map[string]bool{}
+	for i, o := range outputs {
+		sum := sha256.New()
+		read, err := gotest.Read(io.TeeReader(io.NewSectionReader(o.Text, 0, o.Text.Size()), sum))
+		if err != nil {
+			return false, fmt.Errorf("read %s: %w", o.Name, err)
+		}
+		if key := string(sum.Sum(nil)); !seen[key] { // a copy of an output holds no further runs
+			runs[i], seen[key] = read, true
+		}
+		all = append(all, runs[i]...)
+	}
+
+	gotest.Number(all)
+	d.failed, d.names = gotest.Failed(all), map[string]bool{}
+	d.isAlone = len(d.failed) == 1 || len(gotest.All(all)) == 1
+	for i, o := range outputs {
+		for _, r := range runs[i] {
+			if err := d.test(ctx, o, r); err != nil {
+				return false, err
+			}
+		}
+	}
+
+	if err := d.silentTests(ctx, nil); err != nil {
+		return false, err
+	}
+	return len(all) > 0, d.conclude(ctx, outputs, all)
+}
+
+// conclude makes the report on all runs, once each is judged.
+func (d *Diagnosis) conclude(ctx context.Context, outputs []analysis.Output, all []*gotest.Run) error {
+	if i := slices.IndexFunc(gotest.All(all), func(r *gotest.Run) bool { return r.Interleaved }); i >= 0 && len(d.runs) == 0 {
+		if err := d.interleaved(ctx, outputs, gotest.All(all)[i]); err != nil {
+			return err
+		}
+	}
+	d.Report = d.merge()
+	if d.Report != nil && ctx.Err() != nil {
+		d.Report.Notes = slices.Insert(d.Report.Notes, 0, "interrupted: later test runs were not read")
+	}
+	return nil
+}
+
+// test judges a run. Its subtests are judged one by one, unless the run has Raft lines of
+// its own: then they share its cluster.
+func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) error {
+	if ctx.Err() != nil {
+		return nil
+	}
+
+	if d.readsTraces {
+		if slices.ContainsFunc(r.Logs, isPresent) { // its subtests may have clusters of their own as well
+			for _, sub := range gotest.All(r.Subtests) {
+				if _, err := d.trace(ctx, o, sub); err != nil {
+					return err
+				}
+			}
+		}
+		if found, err := d.trace(ctx, o, r); found || err != nil {
+			return err
+		}
+	}
+
+	if r.IsRust {
+		return d.rustTest(ctx, o, r)
+	}
+	if r.Reported {
+		d.reported++
+		return nil
+	}
+
+	p, err := copyRun(o, r, false)
+	if err != nil {
+		return err
+	}
+	defer func() { p.close() }()
+
+	if len(r.Subtests) > 0 {
+		if isShared, err := hasRaftLines(ctx, p.held(), d.q.Formats); err != nil {
+			return err
+		} else if !isShared {
+			for _, sub := range r.Subtests {
+				if err := d.test(ctx, o, sub); err != nil {
+					return err
+				}
+			}
+			return nil
+		}
+
+		p.close()
+		if p, err = copyRun(o, r, true); err != nil {
+			return err
+		}
+	}
+
+	run := judgedRun{TestRun: r.TestRun, isMixed: r.Mixed}
+	if failed := gotest.Failed([]*gotest.Run{r}); len(failed) == 1 {
+		run.TestRun = failed[0].TestRun
+	}
+
+	if run.Outcome == raftdiag.TestFailed {
+		if f := d.readFailure(o, r, run.Name); analysis.DependsOnOutput(f) { // any other line may be part of the Raft logs
+			run.Failure = f
+		}
+	}
+
+	if r.Interleaved {
+		run.note = interleavedNote
+	}
+
+	if r.Mixed {
+		run.note = mixedNote
+		line, err := newestCluster(ctx, p.held(), d.q.Formats)
+		if err != nil {
+			return err
+		}
+		if err := p.skipTo(line); err != nil {
+			return err
+		}
+		if r.Outcome == raftdiag.TestPassed {
+			run.note = lastClusterNote
+		}
+	}
+
+	if p.Text.Size() == 0 {
+		return nil
+	}
+	return d.judge(ctx, run, nil, []parser.Held{p.held()})
+}
+
+// readFailure returns why a run failed, or nil, and notes the first such reason.
+func (d *Diagnosis) readFailure(o analysis.Output, r *gotest.Run, name string) *raftdiag.TestFailure {
+	f := explainFailure(&d.q, o, r, "")
+	if f != nil && d.firstFailure == "" {
+		d.firstFailure = cmp.Or(name, "the test") + " failed after: " + f.Message
+	}
+	return f
+}
+
+// judge adds the report on a run, if its logs have lines about Raft.
+func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, held []parser.Held) (err error) {
+	run.name = d.name(run.TestRun)
+	evidenceOut := d.evidenceOut
+	switch {
+	case d.evidenceRuns == maxEvidenceRuns, len(d.failed) > 0 && run.Outcome != raftdiag.TestFailed:
+		evidenceOut = ""
+	case evidenceOut != "" && !d.isAlone:
+		evidenceOut = filepath.Join(evidenceOut, fileName(run.name))
+	}
+
+	q := d.q
+	q.Inputs, q.Held, q.Test, q.Groups = inputs, held, run.TestRun, run.groups
+	run.report, err = d.diagnose(ctx, q, evidenceOut)
+	if err == nil && run.report.Verdict == nil && len(testfail.Deviations(run.Failure)) > 0 {
+		inputs := run.report.Inputs
+		run.report, run.note = openReport(run.TestRun, noOwnLines, "trace the test with raftdiag run --trace"), ""
+		run.report.Inputs = inputs
+		q.QuoteSource(run.report)
+	}
+
+	if err != nil || run.report.Verdict == nil {
+		delete(d.names, run.name)
+		return err
+	}
+	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe
+		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
+			"run the test again with go test -v or -json")
+	}
+
+	d.runs = append(d.runs, run)
+	return nil
+}
+
+// interleaved covers outputs whose Raft lines were all printed by parallel tests, such as r.
+func (d *Diagnosis) interleaved(ctx context.Context, outputs []analysis.Output, r *gotest.Run) error {
+	if len(d.failed) > 0 {
+		r = d.failed[0]
+	}
+
+	for _, o := range outputs {
+		if has, err := hasRaftLines(ctx, (&excerpt{Output: o}).held(), d.q.Formats); err != nil {
+			return err
+		} else if has {
+			d.runs = append(d.runs, d.unjudged(r))
+			d.runs[0].note = interleavedNote
+			break
+		}
+	}
+	return nil
+}
+
+// diagnose runs q, and writes the evidence to the directory evidenceOut if that is set.
+func (d *Diagnosis) diagnose(ctx context.Context, q analysis.Query, evidenceOut string) (*raftdiag.Report, error) {
+	return analysis.DiagnoseThen(ctx, q, func(r *analysis.Logs, rep *raftdiag.Report) error {
+		if evidenceOut == "" || rep.Verdict == nil || *rep.Verdict == raftdiag.Healthy {
+			return nil
+		}
+		if err := os.MkdirAll(filepath.Dir(evidenceOut), 0o777); err != nil {
+			return err
+		}
+
+		d.evidenceRuns++
+		minimal, err := r.WriteEvidence(ctx, q, rep, evidenceOut, evidence.Usual)
+		if err != nil {
+			d.EvidenceNotes += fmt.Sprintf("raftdiag: warning: --evidence-out: %s\n", report.Safe(err.Error()))
+			return nil
+		}
+
+		d.EvidenceNotes += fmt.Sprintf("raftdiag: %s\n", report.Safe(analysis.DescribeEvidence(minimal, q, evidenceOut)))
+		if d.evidenceRuns == maxEvidenceRuns {
+			d.EvidenceNotes += fmt.Sprintf("raftdiag: --evidence-out stops after %d test runs\n", maxEvidenceRuns)
+		}
+		return nil
+	})
+}
+
+// fileName converts a test name to a portable file name.
+func fileName(test string) string {
+	return strings.Trim(strings.Map(func(c rune) rune {
+		if strings.ContainsRune(`/\:*?"<>|=# `, c) || c < ' ' {
+			return '_'
+		}
+		return c
+	}, test), ".")
+}

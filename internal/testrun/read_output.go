@@ -1,0 +1,221 @@
+package testrun
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"os"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/spool"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/parser"
+)
+
+// DiagnoseOutputs diagnoses each test run separately if all inputs are outputs of tests. It returns nil for other inputs, or
+// if no run has Raft lines; it may then have replaced q.stdin with a reader of the same text. The caller must call release
+// once it has finished reading.
+func DiagnoseOutputs(ctx context.Context, q *analysis.Query, evidenceOut string) (d *Diagnosis, release func(), err error) {
+	var outputs []analysis.Output
+	var closers []func()
+	release = func() {
+		for _, f := range closers {
+			f()
+		}
+	}
+
+	isCut := false
+	if slices.Equal(q.Inputs, []string{"-"}) {
+		copied, err := copyPipedTests(q, ctx)
+		if copied == nil || err != nil {
+			return nil, release, err
+		}
+		outputs, closers, isCut = []analysis.Output{{Name: "-", Text: copied.Reader()}}, []func(){copied.Close}, copied.IsCut
+		q.Stdin = copied.Reader()
+		ctx = context.WithoutCancel(ctx) // an interrupt only stops the reading, which is done
+	} else {
+		for _, name := range testOutputs(q.Inputs) {
+			text, closeText, err := spool.OpenUnpacked(name)
+			if err != nil {
+				return nil, release, nil // the normal read reports the error
+			}
+			outputs, closers = append(outputs, analysis.Output{Name: name, Text: text}), append(closers, closeText)
+		}
+	}
+
+	d = &Diagnosis{q: *q, evidenceOut: evidenceOut}
+	d.q.Groups, d.q.Recorder, d.q.Progress = nil, nil, nil
+	if _, err := d.tests(ctx, outputs); err != nil || d.Report == nil {
+		q.UnreadFailure = d.firstFailure
+		return nil, release, err
+	}
+	if isCut {
+		d.Report.Notes = slices.Insert(d.Report.Notes, 0, cutNote)
+	}
+	return d, release, filterGroups(d.Report, q.Groups)
+}
+
+// filterGroups restricts a report to the wanted groups. An empty list keeps all.
+func filterGroups(r *raftdiag.Report, wanted []string) error {
+	if len(wanted) == 0 {
+		return nil
+	}
+
+	var names []string
+	for _, g := range r.Groups {
+		names = append(names, g.Group)
+	}
+
+	for _, group := range wanted {
+		if len(names) > 0 && !slices.Contains(names, group) {
+			return &library.GroupError{Group: group, Groups: names}
+		}
+	}
+
+	r.Groups = slices.DeleteFunc(r.Groups, func(g raftdiag.Group) bool { return !slices.Contains(wanted, g.Group) })
+	*r.Verdict = raftdiag.Healthy
+	for _, g := range r.Groups {
+		if g.Verdict.Worse(*r.Verdict) {
+			*r.Verdict, r.Summary = g.Verdict, g.Summary
+		}
+	}
+
+	hypotheses.Decide(r)
+	return nil
+}
+
+// testOutputs returns the files that inputs name, if each is an output of go test.
+func testOutputs(inputs []string) []string {
+	var names []string
+	files := parser.Find(inputs)
+	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
+	for _, f := range files {
+		if !isUnlabelledFile(f) {
+			return nil
+		}
+		if head, tail := sniff(f.Name); !isTestOutput(head, tail) && !gotest.IsCargoBuild(head) {
+			return nil
+		}
+		names = append(names, f.Name)
+	}
+	return names
+}
+
+// sniffSize is how many bytes at each end of an input are searched for the lines of go test.
+const sniffSize = 16 << 10
+
+// maxUnpacked is how much of a compressed file is unpacked in search of its end.
+const maxUnpacked = 1 << 20
+
+// maxPreamble is how much of a pipe may precede the first test. Compiler warnings can be long.
+const maxPreamble = 1 << 20
+
+func isTestOutput(head, tail []byte) bool { return gotest.Begins(head) || gotest.Ends(tail) }
+
+// sniff returns the beginning of a file and, unless it is large and compressed, its end.
+// It returns nothing for an archive or an unreadable file.
+func sniff(name string) (head, tail []byte) {
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, nil
+	}
+	defer f.Close()
+
+	part := make([]byte, sniffSize)
+	n, _ := f.ReadAt(part, 0)
+	head = part[:n]
+	if packing := intake.PackingOf(head); packing != intake.Unpacked {
+		text, err := intake.Unpack(f, packing)
+		if err != nil {
+			return nil, nil
+		}
+		defer text.Close()
+		data, _ := io.ReadAll(io.LimitReader(text, maxUnpacked))
+		head = data[:min(len(data), sniffSize)]
+		if len(data) < maxUnpacked {
+			tail = data[max(len(data)-sniffSize, 0):]
+		}
+	} else {
+		size, _ := f.Seek(0, io.SeekEnd)
+		tail = make([]byte, min(size, sniffSize))
+		_, _ = f.ReadAt(tail, size-int64(len(tail))) // an error shows when the file is read in full
+	}
+
+	if intake.IsArchive(head) {
+		return nil, nil
+	}
+	return head, tail
+}
+
+// copyPipedTests copies standard input until EOF or cancellation, if it starts like the output of go test. Otherwise it returns
+// nil, and q.stdin still yields the whole input.
+func copyPipedTests(q *analysis.Query, ctx context.Context) (*spool.Tail, error) {
+	in := q.Stdin
+	if in == nil {
+		return nil, nil
+	}
+
+	// A read may block forever, so the goroutine is abandoned if ctx is cancelled.
+	read := make(chan []byte)
+	go func() {
+		defer abort.ExitOnPanic()
+		defer close(read)
+		head := make([]byte, maxPreamble)
+		n, err := io.ReadAtLeast(in, head[:sniffSize], len("=== RUN "))
+		for err == nil && n < len(head) && gotest.IsPreamble(head[:n]) {
+			var more int
+			more, err = in.Read(head[n:])
+			n += more
+		}
+		select {
+		case read <- head[:n]:
+		case <-ctx.Done():
+		}
+	}()
+
+	var head []byte
+	select {
+	case head = <-read:
+	case <-ctx.Done():
+	}
+
+	if !gotest.Begins(head) {
+		q.Stdin = io.MultiReader(bytes.NewReader(head), in)
+		return nil, nil
+	}
+
+	s, err := spool.NewTail("", maxKeptOutput)
+	if err != nil {
+		return nil, err
+	}
+
+	done := make(chan struct{})
+	go func() {
+		defer abort.ExitOnPanic()
+		defer close(done)
+		w := spool.LineWriter{To: s}
+		w.Add(head)
+		defer w.End()
+		buf := make([]byte, 64<<10)
+		for {
+			n, err := in.Read(buf)
+			w.Add(buf[:n])
+			if err != nil {
+				return
+			}
+		}
+	}()
+
+	select {
+	case <-done:
+	case <-ctx.Done():
+		s.End()
+	}
+	return s, nil
+}

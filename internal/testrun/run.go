@@ -1,0 +1,273 @@
+package testrun
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/interrupt"
+	"github.com/raftdiag/raftdiag/internal/spool"
+	"github.com/raftdiag/raftdiag/internal/stream"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+const (
+	maxKeptOutput   = 1 << 30 // bytes on disk
+	maxEvidenceRuns = 20      // test runs whose evidence is written
+
+	ArtifactsVariable = "RAFTDIAG_ARTIFACTS" // where logs of failed tests are kept
+	programVariable   = "RAFTDIAG"           // the program that package rafttrace calls
+)
+
+const cutNote = "the output exceeded the size limit, so its beginning was not analyzed"
+
+// Settings are the options of raftdiag run, apart from those of the analysis.
+type Settings struct {
+	Logs         []string // read in place of the command's output
+	IsTraced     bool
+	ChecksSafety bool // passing runs are diagnosed too
+	Full         bool // print every finding, not just the first screen
+
+	ScreenOptions report.Options // for standard error
+
+	// WriteReports writes the reports that the user has asked for, beside the screen.
+	WriteReports func(*raftdiag.Report, report.Options) error
+}
+
+// Run runs a command and diagnoses it if it fails. It returns the command's exit code, or that of a safety violation, as an
+// [exit.Error]. If evidenceOut is not empty, the evidence is written to that directory.
+func Run(c *Command, q analysis.Query, evidenceOut string, s Settings) error {
+	q.Module, q.Started = gotest.FindModule(workingDir(c.Args)), time.Now()
+	if stream.IsTerminal(c.Stderr) && s.ScreenOptions.Color {
+		c.Args = rusttrace.WithColor(c.Args)
+	}
+
+	r := runner{Diagnosis: Diagnosis{q: q, evidenceOut: evidenceOut, stderr: c.Stderr}, Settings: s}
+	if s.IsTraced {
+		return r.runTraced(c)
+	}
+	defer r.suggestTrace(c.Args)
+	return r.run(c)
+}
+
+// A runner runs one command and diagnoses it.
+type runner struct {
+	Diagnosis
+	Settings
+
+	watcher *watcher // nil with --logs
+
+	// These are set by --trace.
+	tracesGo bool
+	goTrace  *goTrace   // nil for cargo, or if it could not start
+	rust     *rustTrace // nil for go
+}
+
+// run returns the command's exit code, or that of a safety violation, as an error.
+func (r *runner) run(c *Command) error {
+	if self, err := os.Executable(); err == nil && os.Getenv(programVariable) == "" {
+		c.env = append(c.env, programVariable+"="+self)
+	}
+	if r.ChecksSafety {
+		c.env = append(c.env, gotest.FailOnVariable+"="+string(raftdiag.Unsafe))
+	}
+
+	if len(r.Logs) == 0 {
+		release, err := r.watch(c)
+		if err != nil && r.ChecksSafety {
+			return fmt.Errorf("run: keep a copy of the output: %w", err)
+		} else if err != nil {
+			return r.runPlain(c, err)
+		}
+		defer release()
+	}
+
+	if r.tracesGo {
+		if err := r.startGo(c); err != nil {
+			return err
+		}
+	}
+
+	code, err := c.run()
+	if r.watcher != nil {
+		r.watcher.finish()
+	}
+
+	if r.goTrace != nil {
+		r.goTrace.IsInterrupted = c.isInterrupted.Load()
+		r.closeGo()
+		defer r.goTrace.release()
+	}
+
+	if r.rust != nil {
+		r.rust.IsInterrupted = c.isInterrupted.Load()
+		r.warnOfRust()
+	}
+	if err != nil {
+		code = cmp.Or(code, exit.Internal)
+		return exit.Error{Code: code, Err: fmt.Errorf("run: %w", err)}
+	}
+
+	// A loop exits with the code of its last run.
+	hasFailed := code != 0 || r.goTrace != nil && r.goTrace.hasFailure
+	if !hasFailed && !r.ChecksSafety || code == exit.Signal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
+		r.writePassed(code)
+		r.keepRustTraces()
+		if code == 0 {
+			r.judgeUnowned()
+		}
+		return exit.With(code)
+	}
+
+	// The signal that ended the command must not end the diagnosis.
+	ctx, stop := interrupt.Context()
+	defer stop()
+
+	err = r.analyze(ctx, hasFailed)
+	isUnsafe := r.Report != nil && *r.Report.Verdict == raftdiag.Unsafe
+	switch {
+	case code == 0 && r.ChecksSafety && !isUnsafe && err != nil:
+		return fmt.Errorf("run: the command succeeded, but its safety was not checked: %w", err)
+	case !hasFailed && !isUnsafe:
+		r.writePassed(code)
+		r.judgeUnowned()
+		return nil
+	}
+
+	for _, err := range []error{err, r.write(code)} {
+		if err != nil {
+			fmt.Fprintf(r.stderr, "raftdiag: warning: could not diagnose the failure: %s\n", report.Safe(err.Error()))
+		}
+	}
+
+	if code == 0 && r.ChecksSafety && isUnsafe {
+		code = exit.Unsafe
+	}
+	return exit.With(code)
+}
+
+// runPlain runs a command that cannot be diagnosed, because its output cannot be kept.
+func (r *runner) runPlain(c *Command, cause error) error {
+	r.warn("running the command untraced and without a diagnosis: " + cause.Error() + " (hint: set TMPDIR and " + ArtifactsVariable +
+		" to writable directories)")
+	c.copy = nil
+	code, err := c.run()
+	if err != nil {
+		return exit.Error{Code: cmp.Or(code, exit.Internal), Err: fmt.Errorf("run: %w", err)}
+	}
+	return exit.With(code)
+}
+
+// watch prepares to follow the test runs in the command's output. release removes what is not kept.
+func (r *runner) watch(c *Command) (release func(), err error) {
+	base := os.Getenv(ArtifactsVariable)
+	if base == "" || os.MkdirAll(base, 0o777) != nil {
+		base = os.TempDir()
+	}
+	if base, err = filepath.Abs(base); err != nil { // tests run in the directories of their packages
+		return nil, err
+	}
+	if c.copy, err = spool.NewTail("", maxKeptOutput); err != nil {
+		return nil, err
+	}
+	dir, err := os.MkdirTemp(base, "raftdiag-run-*")
+	if err != nil {
+		c.copy.Close()
+		return nil, err
+	}
+
+	// What a killed run leaves is removed, unless the user has asked for it.
+	abort.RemoveAbandoned()
+	if os.Getenv(ArtifactsVariable) == "" && os.Getenv(keepVariable) == "" {
+		abort.Claim(dir)
+	}
+
+	var echo io.Writer
+	c.Args, c.isCaptured = withJSON(c.Args, r.ChecksSafety || r.tracesGo)
+	if c.isCaptured {
+		echo = c.Stdout
+	}
+	progress := newTestProgress(r.stderr, c.isCaptured && stream.IsTerminal(r.stderr))
+	r.watcher = newWatcher(c.copy, dir, progress, echo)
+	if r.rust != nil {
+		r.rust.follow(r.watcher)
+	}
+	if r.ChecksSafety {
+		r.watcher.checker = newSafetyChecker(r.q)
+	}
+	c.dumps = filepath.Join(dir, "stacks.txt")
+	c.env, c.betweenLines = append(c.env, ArtifactsVariable+"="+dir), progress.show
+	return func() {
+		c.copy.Close()
+		if !r.hasSummary() {
+			for _, kept := range r.watcher.kept {
+				_ = os.Remove(kept.path) // nothing refers to it
+			}
+		}
+		if run := r.watcher.interrupted; run != nil && (r.Report == nil || len(r.watcher.kept) > 0) {
+			_ = os.Remove(run.path)
+		}
+		_ = os.Remove(dir) // fails if it still contains logs
+		abort.Release(dir)
+	}, nil
+}
+
+// analyze diagnoses the files that the command wrote, its test runs, or else its whole output.
+func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
+	if g := r.goTrace; g != nil && hasFailed && len(r.watcher.kept) == 0 && r.watcher.interrupted == nil && g.Command.Trace() != "" {
+		g.isCommandReported = true
+		return r.commandTraces(ctx, []rusttrace.Part{{Path: g.Command.Trace()}})
+	}
+
+	if r.rust != nil && r.rust.HasTrace() {
+		if traces, err := r.attachRustTraces(ctx, hasFailed); err != nil {
+			return err
+		} else if len(traces) > 0 {
+			return r.commandTraces(ctx, traces)
+		}
+	}
+
+	w := r.watcher
+	switch {
+	case w == nil:
+		return r.files(ctx, r.Logs)
+	case w.total+w.unattributable+len(w.kept) > 0 || w.interrupted != nil:
+		if err := r.failures(ctx, w); err != nil {
+			return err
+		}
+		return w.err
+	case w.splitter.HasBuildFailed: // do not parse compiler errors as logs
+		return w.err
+	}
+
+	r.q.Held = []parser.Held{(&excerpt{Output: analysis.Output{Name: "output", Text: w.output.Reader()}}).held()}
+	if err := r.files(ctx, nil); err != nil {
+		return err
+	}
+	if r.Report != nil && w.output.IsCut {
+		r.Report.Notes = slices.Insert(r.Report.Notes, 0, cutNote)
+	}
+	return w.err
+}
+
+func (d *Diagnosis) files(ctx context.Context, logs []string) error {
+	d.q.Inputs = logs
+	r, err := d.diagnose(ctx, d.q, d.evidenceOut)
+	if err == nil && r.Verdict != nil {
+		d.Report = r
+	}
+	return err
+}

@@ -1,0 +1,118 @@
+package testrun
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// hasSummary reports whether the failed test runs are worth a summary: they have Raft logs or a message, timed out, or were repeated.
+func (r *runner) hasSummary() bool {
+	return slices.ContainsFunc(r.results, func(f report.FailedRun) bool {
+		return f.Report != nil || f.Timeout != nil || f.Runs > 1 || f.Failure != nil
+	})
+}
+
+// redact replaces the results with redacted copies, and returns one of the report. The paths of the kept logs stay usable.
+func (r *runner) redact() *raftdiag.Report {
+	with := r.q.Redactor
+	if r.Report != nil {
+		with.LearnReport(r.Report)
+	}
+
+	for _, f := range r.results {
+		with.LearnReport(cmp.Or(f.Report, &raftdiag.Report{Groups: []raftdiag.Group{{TestRun: f.TestRun}}}))
+	}
+
+	for i := range r.results {
+		f := &r.results[i]
+		f.Package, f.Failure, f.Report, f.Timeout = "", redact.Copy(with, f.Failure), redact.Copy(with, f.Report), redact.Copy(with, f.Timeout)
+		if f.Arguments != "" {
+			f.Arguments = "--redact " + f.Arguments
+		}
+	}
+	return redact.Copy(with, r.Report)
+}
+
+// rendering returns the report as it may be shown, the options for that, and the function that writes its text.
+func (r *runner) rendering() (*raftdiag.Report, report.Options, func(io.Writer, *raftdiag.Report, report.Options) error) {
+	rep, o := r.Report, r.ScreenOptions
+	o.Command, o.SourceRoot = "raftdiag run", r.q.Module.Root
+	if r.q.Redactor != nil {
+		rep, o.Links, o.Files, o.SourceRoot = r.redact(), nil, nil, ""
+	}
+
+	if r.Full {
+		return rep, o, report.Text
+	}
+	return rep, o, report.Brief
+}
+
+// write writes the diagnosis of a command that exited with code, and the reports that were asked for.
+func (r *runner) write(code int) error {
+	fmt.Fprint(r.stderr, r.EvidenceNotes)
+	rep, o, write := r.rendering()
+	var err error
+	w := r.watcher
+	allRunsPassed := w != nil && w.total > 0 && len(w.kept) == 0
+
+	switch {
+	case r.hasSummary():
+		total := w.total
+		if w.unattributable > 0 {
+			total = 0
+		}
+		err = report.TestRuns(r.stderr, total, r.results, write, o)
+		if len(w.kept) > 1 {
+			fmt.Fprintf(r.stderr, "The logs of all %s are in %s\n", phrase.CountOf(len(w.kept), "run"), report.Safe(w.dir))
+		}
+	case rep == nil && w != nil && w.splitter.HasBuildFailed:
+		fmt.Fprint(r.stderr, "\nraftdiag: the tests did not build; see the errors above\n")
+	case rep == nil && r.reported > 0:
+		fmt.Fprintf(r.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
+	case rep == nil && w != nil && w.err != nil: // the caller reports it
+	case rep == nil && allRunsPassed:
+		fmt.Fprintf(r.stderr, "\nraftdiag: the command failed after %s passed; no test failed\n", phrase.CountOf(w.total, "run"))
+	case rep == nil && r.goTrace != nil && !r.isRustCommand():
+		fmt.Fprint(r.stderr, "\nraftdiag: the command failed, and there is no trace to diagnose\n")
+	case rep == nil:
+		fmt.Fprint(r.stderr,
+			"\nraftdiag: the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)\n")
+	case code == 0:
+		fmt.Fprint(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show a safety violation:\n")
+		err = write(r.stderr, rep, o)
+	case w != nil && w.interrupted != nil && len(r.runs) > 0:
+		fmt.Fprintf(r.stderr, "\nraftdiag: %s did not finish; diagnosis of %s:\n", report.Safe(cmp.Or(w.interrupted.Name, "a test")),
+			report.Safe(cmp.Or(r.runs[0].trace, w.interrupted.path)))
+		o.Rows = 20 // leaves the path on the screen
+		err = write(r.stderr, rep, o)
+	default:
+		fmt.Fprint(r.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")
+		err = write(r.stderr, rep, o)
+	}
+
+	if err != nil {
+		return err
+	}
+	if w != nil && len(r.results) < len(w.kept) {
+		fmt.Fprintf(r.stderr, "raftdiag: warning: %s not analyzed\n", phrase.CountOf(len(w.kept)-len(r.results), "more failed run"))
+	}
+	return r.writeOutputs(rep, o)
+}
+
+// writeOutputs writes the files of -o. rep is nil if nothing was read.
+func (r *runner) writeOutputs(rep *raftdiag.Report, o report.Options) error {
+	if rep == nil {
+		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
+		hypotheses.Decide(rep)
+	}
+	return r.WriteReports(rep, o)
+}
