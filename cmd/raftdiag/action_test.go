@@ -16,6 +16,8 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v4"
+
+	"github.com/raftdiag/raftdiag/internal/exit"
 )
 
 // An action holds the fields of action.yml that the test uses.
