@@ -206,6 +206,9 @@ type MemberState struct {
 	LastIndex *uint64      `json:"last_index"`
 	LastLine  *LineTime    `json:"last_line"` // of its own log; nil without one
 	Evidence  *LineTime    `json:"evidence"`  // the newest line that shows the status; nil if there is none
+
+	// LastRole is set if the group has IsStatusInferred, and the member's log states a role or a start.
+	LastRole *LoggedRole `json:"last_role,omitempty"`
 }
 
 // A LineTime is the position of a line, with its time.

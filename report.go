@@ -117,6 +117,9 @@ type Input struct {
 
 	// WithoutRaft is set if no event was read and the log comes from a known program that does not use Raft.
 	WithoutRaft *WithoutRaft `json:"without_raft,omitempty"`
+
+	// LastError is set if no event was read, and one of the last lines reports an error.
+	LastError *LastError `json:"last_error,omitempty"`
 }
 
 // WithoutRaft describes a program that elects a leader in another way, such as ZooKeeper.
@@ -148,6 +151,13 @@ type Group struct {
 	// Members is the status of each member at the end of the logs. It is nil in reports of older
 	// releases, and for the healthy ones of more than [MostTables] groups.
 	Members Members `json:"members,omitzero"`
+
+	// IsStatusInferred is set if Members comes from the logs of an untested or unidentified server. No recording confirms
+	// such statuses, so screens show each member's LastRole in their place.
+	IsStatusInferred bool `json:"status_inferred,omitempty"`
+
+	// LastErrors has the last fatal or storage error of each node that logs one. It is nil where Members is.
+	LastErrors []LastError `json:"last_errors,omitzero"`
 
 	// IsInstrumented is set if the program's author made it log Raft messages or proposals. The advice is then about its
 	// code.

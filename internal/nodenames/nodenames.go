@@ -19,7 +19,10 @@ func (n Restorer) Report(r *raftdiag.Report) {
 	n.answer(r.Answer)
 	each(r.Groups, n.Group)
 	each(r.Harmless, n.harmless)
-	each(r.Inputs, func(in *raftdiag.Input) { n.texts(in.Node) })
+	each(r.Inputs, func(in *raftdiag.Input) {
+		n.texts(in.Node)
+		n.lastError(in.LastError)
+	})
 	each(r.HealthyGroups, func(g *raftdiag.HealthyGroup) { n.texts(&g.Summary) })
 }
 
@@ -35,6 +38,7 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	each(g.LastWrite, n.row)
 	each(g.Episodes, n.episode)
 	each(g.Members, n.member)
+	each(g.LastErrors, n.lastError)
 
 	each(g.Lanes, func(l *raftdiag.Lane) {
 		n.texts(&l.Node)
@@ -180,6 +184,12 @@ func (n Restorer) finding(f *raftdiag.Finding) {
 func (n Restorer) question(q *raftdiag.Question) {
 	if q != nil {
 		n.texts(&q.Logs, &q.Run, &q.Shows, &q.On, &q.Takes, &q.Heed, &q.Collect)
+	}
+}
+
+func (n Restorer) lastError(e *raftdiag.LastError) {
+	if e != nil {
+		n.quote(&e.Line)
 	}
 }
 

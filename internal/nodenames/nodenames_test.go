@@ -12,7 +12,7 @@ import (
 // unchanged matches the fields that hold constants, times, or text that is not raftdiag's own.
 var unchanged = regexp.MustCompile(`\b(` + strings.Join(strings.Fields(`
 	Sources? Group Rule Cause FailurePoint OpenPoints Mistake Gate Role Kind Type Versions Action
-	(Location|RelatedLocation|Stack|WithoutRaft|KnownBug|Harmless|ErrorLine|Life|RoleTime|Span|DayCount|Suspect)\.\w+
+	(Location|RelatedLocation|Stack|WithoutRaft|KnownBug|Harmless|ErrorLine|LastError|Life|RoleTime|Span|DayCount|Suspect)\.\w+
 	Group\.TestRun\b.* Group.Test Report.Schema Answer.(Since|Until|Means|Untested) Quote.(Text|Time) Heading.Origin
 	Input.(Format|First|Last|LastLine|Error) Deviation.(Parts|Call) NodeData.(ClusterID|Damage) MemberState.Joint
 	NodeState.(DataDir|PeerScheme|UnreadLog) Finding.ID (Finding|Violation|Cause|Note).Name Episode.(Start|End|MemberPoint)

@@ -1,0 +1,23 @@
+package raftdiag
+
+// A LastError is the error that someone would find at the end of a log: the last fatal or storage error of a node, or the
+// last error of an input in which nothing was recognised.
+type LastError struct {
+	Line    Quote  `json:"line"`
+	Message string `json:"message,omitempty"` // the whole message with its reason, which may be on a later line
+
+	// These say in whole sentences what raftdiag explain knows about the error. They are set for an input only.
+	Means string   `json:"means,omitempty"`
+	Step  string   `json:"step,omitempty"`
+	Run   []string `json:"run,omitzero"` // the read-only commands of Step
+}
+
+// A LoggedRole is the last line in which a member states its role.
+type LoggedRole struct {
+	// Role is leader, follower, candidate or pre-candidate. It is leaderless if the member has lost its leader and logged no
+	// role, and started if it has logged none since its last start.
+	Role       string   `json:"role"`
+	Term       uint64   `json:"term,omitempty"`     // 0 if no line prints it
+	IsReplaced bool     `json:"replaced,omitempty"` // it is a leader, and another member was elected in a later term
+	Since      LineTime `json:"since"`              // the first line that shows it
+}
