@@ -18,6 +18,13 @@ type Answer struct {
 	FailurePoint *string     `json:"failure_point"` // the hypothesis that is confirmed, for the group or for the members named
 	Unsafe       bool        `json:"unsafe"`        // the cause is a broken safety property
 
+	// CauseKind says how the cause is known, also if it is a deviation without a name in the catalogue. It is empty without
+	// a cause, and in reports of older releases.
+	CauseKind CauseKind `json:"cause_kind,omitempty"`
+	// PossibleCauses are at most three clauses, each of which would explain what was observed. If there are any, Because is
+	// that observation and no cause, and the first step is the check that separates them.
+	PossibleCauses []string `json:"possible_causes,omitzero"`
+
 	// OpenPoints are the hypotheses between which the lines do not decide, if a write is stuck. FailurePoint is then nil.
 	OpenPoints []string `json:"open_points,omitzero"`
 
@@ -96,6 +103,16 @@ const (
 	Possible Certainty = "possible" // it is one of several that fit
 )
 
+// A CauseKind says how a cause is known. Whether that cause explains the incident is a matter of its [Certainty].
+type CauseKind string
+
+// The kinds of causes.
+const (
+	StatedCause   CauseKind = "stated"   // a line says it: an error, a panic or a field of a status output
+	ProvenCause   CauseKind = "proven"   // messages, calls, stacks, metrics or stored data show it
+	InferredCause CauseKind = "inferred" // it would explain the symptoms, which are mostly silence
+)
+
 // An AnswerStep is one recommended action or check.
 type AnswerStep struct {
 	Says     string   `json:"says"`     // a whole sentence
@@ -167,6 +184,9 @@ const (
 	ClaimCrashLoop    ClaimKind = "crash-loop" // the nodes exit again after a restart
 	ClaimRepair       ClaimKind = "repair"     // the nodes are those to repair
 	ClaimProven       ClaimKind = "proven"
+	ClaimStated       ClaimKind = "stated"   // a quoted line says the cause, and is more than an assertion
+	ClaimInferred     ClaimKind = "inferred" // an inferred cause is offered no more firmly than its evidence allows
+	ClaimExact        ClaimKind = "exact"    // the cause does not rest on heuristically parsed lines alone
 	ClaimUnsafe       ClaimKind = "unsafe"
 	ClaimDestructive  ClaimKind = "destructive" // a step that destroys data is justified
 )

@@ -223,6 +223,9 @@ type Quote struct {
 	Says   string `json:"says,omitempty"` // what it proves, in a few words
 	Time   string `json:"time,omitempty"` // RFC 3339; empty if the line prints none
 	Node   string `json:"node,omitempty"` // who wrote it; empty if unknown
+
+	// IsHeuristic is set if the line is from a log of Raft messages that was parsed heuristically, and so may be misread.
+	IsHeuristic bool `json:"heuristic,omitempty"`
 }
 
 // Position returns the source and line of the quote.
@@ -273,6 +276,8 @@ type Cause struct {
 	// Suggested is set if a line fits several causes, including this one, and nothing favours any of them.
 	Suggested bool   `json:"suggested,omitempty"`
 	Rule      string `json:"rule,omitempty"` // the rule of the Raft paper that this breaks, if any
+
+	Kind CauseKind `json:"kind,omitempty"` // empty in reports of older releases
 }
 
 // A Suspect is a hypothesis that was not ruled out. Scores range from 0 to 1 and are comparable within an episode. They are

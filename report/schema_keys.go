@@ -24,6 +24,8 @@ var enums = map[string][]string{
 	"Answer.state":          {string(raftdiag.Down), string(raftdiag.Impaired), string(raftdiag.Open), string(raftdiag.Recovered), string(raftdiag.Fine)},
 	"Answer.scope":          {string(raftdiag.NodeScope), string(raftdiag.ClusterScope)},
 	"Answer.certainty":      {string(raftdiag.Proven), string(raftdiag.Likely), string(raftdiag.Possible)},
+	"Answer.cause_kind":     causeKinds,
+	"Cause.kind":            causeKinds,
 	"Answer.failure_point":  hypothesisNames,
 	"MemberState.status": {string(raftdiag.MemberRunning), string(raftdiag.MemberDown), string(raftdiag.MemberStopped),
 		string(raftdiag.MemberUnreachable), string(raftdiag.MemberUnknown)},
@@ -79,14 +81,18 @@ var docs = map[string]string{
 	"Group.test":    "the Go test that failed, where these are its logs; else absent",
 	"Group.answer":  "the answer for this group; absent in reports of older releases",
 
-	"Answer":               "whether the cluster is down at the end of the logs, why, and what to do",
-	"Answer.state":         "down: writes fail, or the node is down; impaired: writes succeed, but a problem persists; open (UNKNOWN): the logs are inconclusive; recovered: a line shows that the incident ended; fine (OK): no line shows a fault",
-	"Answer.scope":         "whether the lines prove the state of the answer's nodes only, or of the cluster",
-	"Answer.group":         "the Raft group; empty where the system names none",
-	"Answer.nodes":         "the nodes that the state is about",
-	"Answer.cause":         "a cause that raftdiag explain knows, or null; later releases may add names",
-	"Answer.cause_nodes":   "the nodes that the cause concerns; if empty, those of nodes",
-	"Answer.certainty":     "how well the logs support the cause; without a cause, the state",
+	"Answer":             "whether the cluster is down at the end of the logs, why, and what to do",
+	"Answer.state":       "down: writes fail, or the node is down; impaired: writes succeed, but a problem persists; open (UNKNOWN): the logs are inconclusive; recovered: a line shows that the incident ended; fine (OK): no line shows a fault",
+	"Answer.scope":       "whether the lines prove the state of the answer's nodes only, or of the cluster",
+	"Answer.group":       "the Raft group; empty where the system names none",
+	"Answer.nodes":       "the nodes that the state is about",
+	"Answer.cause":       "a cause that raftdiag explain knows, or null; later releases may add names",
+	"Answer.cause_nodes": "the nodes that the cause concerns; if empty, those of nodes",
+	"Answer.certainty":   "how well the logs support the cause; without a cause, the state",
+
+	"Answer.cause_kind":      "how the cause is known: a line states it, the messages or data prove it, or it is inferred from symptoms; absent without a cause",
+	"Answer.possible_causes": "at most three causes that fit what was observed; because is then that observation, and the first step separates them",
+
 	"Answer.failure_point": "the hypothesis that is confirmed, else null",
 	"Answer.unsafe":        "whether the cause is a broken safety property; true only with the verdict unsafe",
 	"Answer.episode":       "the index, among the episodes of its group, of the one that the answer is about; its first cause is that of the answer",
@@ -275,13 +281,14 @@ var docs = map[string]string{
 	"NodeState.peer_scheme":  "the scheme of its peer URL",
 	"NodeState.zone_seconds": "how far its timestamps are ahead of the others', because of a time zone, a guessed year or clock skew; the report's times are corrected for it",
 
-	"Quote":        "a line of an input",
-	"Quote.source": "the input",
-	"Quote.line":   "the line, from 1",
-	"Quote.text":   "the line's text, made safe and capped in length; for a Rust panic, a space and the next line (its message) follow",
-	"Quote.says":   "what it proves",
-	"Quote.time":   "when it was logged, RFC 3339; absent if the line prints no time",
-	"Quote.node":   "the node that logged it; absent if unknown",
+	"Quote":           "a line of an input",
+	"Quote.source":    "the input",
+	"Quote.line":      "the line, from 1",
+	"Quote.text":      "the line's text, made safe and capped in length; for a Rust panic, a space and the next line (its message) follow",
+	"Quote.says":      "what it proves",
+	"Quote.time":      "when it was logged, RFC 3339; absent if the line prints no time",
+	"Quote.heuristic": "the line is from a log of Raft messages that was parsed heuristically; absent otherwise",
+	"Quote.node":      "the node that logged it; absent if unknown",
 
 	"Finding":             "the verdict on one hypothesis",
 	"Finding.id":          "H1 to H5, or null",
@@ -314,6 +321,7 @@ var docs = map[string]string{
 	"Cause.rule":      "the rule of the Raft paper that code with this finding breaks; absent for other findings",
 	"Cause.title":     "what the name means",
 	"Cause.suggested": "the evidence fits it and other causes equally; absent otherwise",
+	"Cause.kind":      "how it is known: a line states it, the messages or data prove it, or it is inferred from symptoms",
 	"Cause.proven":    "a line proves it, also where the failure point stays open",
 
 	"Suspect":       "a hypothesis that was not ruled out",
@@ -651,3 +659,5 @@ var docs = map[string]string{
 	"ClockRow.pairs":     "paired messages that it rests on",
 	"ClockRow.steps":     "clock jumps found",
 }
+
+var causeKinds = []string{string(raftdiag.StatedCause), string(raftdiag.ProvenCause), string(raftdiag.InferredCause)}

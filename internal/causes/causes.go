@@ -24,6 +24,8 @@ type Row struct {
 	Code         string `yaml:"code"`            // where a program's author should look, if Remedy is for operators
 	Rule         string `yaml:"rule"`            // the rule of the Raft paper that is at stake
 
+	Observed Observation `yaml:"observed"` // for a cause that the lines suggest and do not show
+
 	At          map[string]Wording `yaml:"at"`           // by failure point, where the wording differs
 	AsViolation *Violation         `yaml:"as_violation"` // for a cause that is also an impossible state
 
@@ -39,6 +41,24 @@ type Variant struct {
 	Code   string            `yaml:"code"`
 	Rule   string            `yaml:"rule"`
 	CodeAt map[string]string `yaml:"code_at"` // by failure point
+
+	Observed Observation `yaml:"observed"` // its Possible and its Check
+}
+
+// An Observation is what an answer says in place of a cause. All its texts are templates for phrase.Values.
+type Observation struct {
+	Says     string            `yaml:"says"`     // what the lines show
+	SaysAt   map[string]string `yaml:"says_at"`  // by failure point; an empty text if the headline says it all
+	Possible []string          `yaml:"possible"` // two or three causes that fit
+	Check    string            `yaml:"check"`    // separates them; empty if the row's step does. {what} is the sending nodes
+}
+
+// Under returns the observation's sentence under a failure point, which may be empty.
+func (o *Observation) Under(point string) string {
+	if says, ok := o.SaysAt[point]; ok {
+		return says
+	}
+	return o.Says
 }
 
 // A Step is what to check first. It destroys nothing.

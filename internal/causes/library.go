@@ -123,5 +123,15 @@ func (r Row) wordFor(library raftdiag.System) Row {
 	for point, w := range r.At {
 		r.At[point] = Wording{Says: pick(w.Says), Code: pick(own.CodeAt[point], rust.CodeAt[point], w.Code)}
 	}
+
+	possible := r.Observed.Possible
+	if own.Observed.Possible != nil {
+		possible = own.Observed.Possible
+	}
+	r.Observed.Possible = nil
+	for _, text := range possible {
+		r.Observed.Possible = append(r.Observed.Possible, pick(text))
+	}
+	r.Observed.Check = pick(own.Observed.Check, r.Observed.Check)
 	return r
 }

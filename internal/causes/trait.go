@@ -26,6 +26,9 @@ const (
 	IsGeneric                         // it fits almost any outage, so it is no answer where the state is unknown
 	MayBeLatency                      // a slow disk or network produces its symptoms, so metrics outrank it
 	BlamesNetwork                     // it is inferred from timeouts, so a stated cause or a node that is down outranks it
+	RestsOnSilence                    // unless a line states it, messages show it only by what is missing
+	IsObservation                     // it says what happens to messages, and not why
+	NeedsSecondLine                   // an assertion alone does not support it
 )
 
 // FromSymptoms are the traits of the causes that can be inferred without a line that states them.
@@ -52,6 +55,9 @@ var traitsByName = map[string]Trait{
 	"may-be-latency":    MayBeLatency,
 	"blames-network":    BlamesNetwork,
 	"is-generic":        IsGeneric,
+	"rests-on-silence":  RestsOnSilence,
+	"is-observation":    IsObservation,
+	"needs-second-line": NeedsSecondLine,
 }
 
 // Has reports whether name has any of the traits in t.

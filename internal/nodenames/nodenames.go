@@ -79,7 +79,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	}
 
 	n.texts(&a.Headline, &a.Because, &a.Detail)
-	n.lists(&a.Nodes, &a.CauseNodes, &a.Also, &a.Unknown)
+	n.lists(&a.Nodes, &a.CauseNodes, &a.Also, &a.Unknown, &a.PossibleCauses)
 	n.claim(a.Claim)
 	each(a.Hypotheses, n.row)
 	each(a.Withdrawn, n.claim)

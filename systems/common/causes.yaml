@@ -160,6 +160,13 @@
   code: &election-storm-code >-
     Check that the election timeout is randomised for each election and well above a round trip. In your own Raft, check that
     votedFor is cleared in a new term.
+  observed:
+    says: Elections [repeat|repeated], and no candidate [wins|won].
+    possible: &election-storm-possible
+      [the election timeout is too short, it is not randomised, voters refuse votes that they should grant]
+    check: &election-storm-check >-
+      Log each election timeout and the reason for each refused vote. Timeouts must differ and be well above a round trip, and a
+      new term must clear the vote.
   rust:
     code: Check that the election timeout is randomised for each election and well above a round trip.
 
@@ -173,6 +180,10 @@
     says: Check that all voters are running, and that their election timeouts are randomised.
   remedy: Randomise the election timeout over a range well above the round trip; use an odd number of voters.
   code: *election-storm-code
+  observed:
+    says: Candidates split the votes, so none [gets|got] a majority.
+    possible: *election-storm-possible
+    check: *election-storm-check
   rust:
     code: Check that the election timeout is randomised for each election and well above a round trip.
 
@@ -189,6 +200,11 @@
   code: &disruptive-node-code >-
     Check that the election timeout is at least ten times a round trip plus a log write, and that every heartbeat resets the
     election timer.
+  observed:
+    says: "{Node} [{deposes|depose}|deposed] the leader with a higher term."
+    possible: [heartbeats do not arrive, they do not reset the election timer, the election timeout is too short]
+    check: >-
+      Log each heartbeat and each reset of the election timer on {node}. If both appear, raise the election timeout.
 
 - name: quorum-lost
   under: [no-leader]
@@ -199,6 +215,12 @@
   remedy: Restore the missing voters; the other causes identify them. Do not change membership without a quorum.
   code: &quorum-lost-code >-
     Compare the voters that the program bootstraps or adds with the nodes that it starts and registers with the transport.
+  observed:
+    says: Too few voters [respond|responded] to elect a leader.
+    possible: [the other voters are not running, messages to or from them are lost, they do not handle the requests]
+    check: >-
+      Check that the other voters run, and log each vote request and response on them. A request without a response means the
+      third cause.
 
 - name: not-leader
   under: [proposal-dropped]
@@ -251,7 +273,7 @@
   doc: >-
     Two processes log under the same ID at the same time, a node receives network messages from its own ID, or a node campaigns and
     no other node exists.
-  traits: [prevents-start, is-of-identity, remedy-moves-data]
+  traits: [prevents-start, is-of-identity, remedy-moves-data, needs-second-line]
   says: Two processes [use|used] the ID of {node}.
   step:
     says: Find out which of the two is the copy before you stop either.
@@ -298,12 +320,20 @@
   remedy: >-
     Check that Tick is called at a fixed interval for as long as the node runs. In your own Raft, check that the election and
     heartbeat timers are started and rearmed.
+  observed:
+    says: No line shows that the election or heartbeat timer of {node} [fires|fired].
+    possible: [nothing starts or ticks the timer, the Raft loop is blocked, the configuration has no voters]
+    check: >-
+      Log the voters and each {Tick} or timeout on {node}. No tick means the first cause, and ticks that stop the second.
   at:
     no-leader:
       code: >-
         Check that Tick is called at a fixed interval, and Advance after every Ready. In your own Raft, check that the election
         timer is started, and that a leader keeps sending heartbeats.
   own_loop:
+    observed:
+      possible: ["no node calls {bootstrap}", "{log} loses the configuration", the Raft loop is blocked]
+      check: Log the configuration of {node} after each start. If it has voters, take a stack dump.
     remedy: *empty-voters-own-loop
     code_at:
       no-leader: *empty-voters-own-loop
@@ -435,9 +465,12 @@
   under: [no-broadcast, no-commit-advance]
   title: the leader's Raft loop is stuck
   doc: The leader accepts proposals, but logs no Ready after them.
-  traits: [may-be-latency]
+  traits: [may-be-latency, rests-on-silence]
   says: The leader's Raft loop [is|was] stuck.
   remedy: Take a stack dump of the leader; look for a blocked append, a lock, or an apply in the Ready loop.
+  observed:
+    says: The leader's Raft loop stopped logging.
+    possible: &loop-stalled-possible [it is blocked in storage or the state machine, it waits for a lock or a channel, it has exited]
   own_loop:
     remedy: *ready-not-drained-own-loop
 
@@ -498,6 +531,11 @@
     run: ["nc -vz {host} {port}"]
   remedy: Restore connectivity between the nodes. Check routes, security groups and network policies.
   code: *connection-refused-code
+  observed: &partition-observed
+    says: Messages to or from {node} [do|did] not arrive[| in time].
+    says_at: {no-delivery: ""}
+    possible: [the program drops them before or in its transport, an address is wrong, the network drops them]
+    check: Log the result of each send on {what}. No line means the first cause, and an error shows which of the others.
 
 - name: one-way-partition
   under: [no-delivery]
@@ -509,12 +547,13 @@
   step: *partition-step
   remedy: "Look for an asymmetry: a firewall rule, a half-open connection, or a stream that only one side considers open."
   code: *connection-refused-code
+  observed: *partition-observed
 
 - name: packet-loss
   under: [no-delivery]
   title: some messages are lost
   doc: Some messages of a channel arrive and others, or those of one type, do not.
-  traits: [looks-like-down, is-injectable, needs-both-ends, is-generic, blames-network]
+  traits: [looks-like-down, is-injectable, needs-both-ends, is-generic, blames-network, is-observation]
   says: Some messages to or from {node} [are|were] lost while others [arrive|arrived].
   says_of_member: Some messages between {node} and the other members are lost.
   step: &packet-loss-step
@@ -524,6 +563,12 @@
     run: ["ping -c 100 -i 0.2 {host}"]
   remedy: Check whether the loss depends on message type or size (limits, filters, MTU) or is random (the link).
   code: Check the transport between the sender's loop and the receiver's {Step} for a filter by type, a size limit or an ignored error.
+  observed:
+    says: Some messages to or from {node} [are|were] lost while others [arrive|arrived].
+    says_at:
+      no-delivery: Other messages on the same links [arrive|arrived].
+    possible: [a filter by type, a size limit, a lossy network]
+    check: Log the type, size and result of each send on {what}. A missing type means a filter, and an error a limit.
   own_loop:
     code: *no-delivery-own-loop
 
@@ -537,6 +582,10 @@
   step: *packet-loss-step
   remedy: Measure the round trip; set heartbeat and election timeouts above it.
   code: *disruptive-node-code
+  observed: &slow-network-observed
+    says: Messages to or from {node} [arrive|arrived] late.
+    possible: [the sender queues them, the network is slow, the receiver reads them late]
+    check: Log when each message is queued, written and read. The longest gap shows the cause.
 
 - name: flapping-link
   under: [no-delivery]
@@ -547,6 +596,10 @@
   step: *packet-loss-step
   remedy: Check the link, proxy or load balancer between the nodes.
   code: *connection-refused-code
+  observed:
+    says: Delivery to or from {node} [stops and resumes|stopped and resumed] repeatedly.
+    possible: [the transport reconnects, a queue overflows, the network is unstable]
+    check: Log each connect, each dropped message and the result of each send on {what}.
 
 - name: tls-failure
   under: [no-delivery]
@@ -593,6 +646,7 @@
   traits: [is-inferred, is-injectable]
   says: The sender's transport [is|was] stuck.
   remedy: Check the sender's transport {goroutine} or task for a held lock, a full channel or a dead stream.
+  observed: *slow-network-observed
 
 # H2: the follower does not respond.
 
@@ -610,7 +664,15 @@
   traits: [is-inferred]
   says: "{Node} [{lacks|lack}|lacked] the entry before the append, and [{sends|send}|sent] no rejection."
   remedy: "Reject an append that does not match: check the error path of {Step}."
+  observed:
+    says: "{Node} [{lacks|lack}|lacked] the entry before the append, and [{sends|send}|sent] no rejection."
+    possible: &step-error-possible [the messages are not passed to Raft, Raft returns an error or blocks, its output is not sent]
+    check: &step-error-check >-
+      On {node}, log each call of {Step} or the handler, with its result. No call means the first cause, and success the third.
   own_loop:
+    observed: &step-error-own-loop
+      check: >-
+        On {node}, log when {transport} passes each request to the library, and the response. If there is none, take a stack dump.
     remedy: &log-mismatch-own-loop >-
       Check that {transport} passes every request to the library and returns its response. Then take a stack dump of that node,
       and look for a blocked call of {log} or {restore}.
@@ -652,8 +714,16 @@
   under: [no-response]
   title: the message is not passed to Raft, or Raft rejects it
   doc: The follower logs the received message but its Raft state does not change, or Step returns an error.
+  traits: [rests-on-silence]
   says: On {node}, received messages [do|did] not reach Raft, or {Step} [fails|failed].
   remedy: Log and handle the error of {Step}; look for filters between the transport and {Step}.
+  observed:
+    says: "{Node} [{receives|receive}|received] messages and [{shows|show}|showed] no reaction."
+    says_at:
+      no-response: ""
+      no-leader: "{Node} [{receives|receive}|received] vote requests and [{does|do}|did] not respond."
+    possible: *step-error-possible
+    check: *step-error-check
   at:
     no-leader:
       says: "{Node} [{receives|receive}|received] vote requests and [{does|do}|did] not respond."
@@ -661,6 +731,7 @@
         Check that the transport passes every received message to Step. In your own Raft, check that the RequestVote handler
         returns, and holds no lock across a call.
   own_loop:
+    observed: *step-error-own-loop
     remedy: *log-mismatch-own-loop
     says: On {node}, received messages [do|did] not reach Raft, or it [is|was] blocked.
     code_at:
@@ -676,6 +747,9 @@
   traits: [is-inferred]
   says: The Raft loop of {node} [is|was] stuck.
   remedy: Take a stack dump of that node; look for a blocked append, a lock, or an apply in the Ready loop.
+  observed:
+    says: The Raft loop of {node} stopped logging.
+    possible: *loop-stalled-possible
   own_loop:
     remedy: *ready-not-drained-own-loop
 
@@ -715,7 +789,14 @@
   traits: [is-inferred, is-of-leader]
   says: The leader [does|did] not process the responses of {node}.
   remedy: Check that MsgAppResp reaches {Step} with the correct `from`, and that the node is in the configuration.
+  observed:
+    says: The responses of {node} [arrive|arrived], but the leader's match index [does|did] not advance.
+    possible: [they are not passed to Raft, their sender or term is wrong, the leader's configuration lacks the node]
+    check: >-
+      On the leader, log each call of {Step} or the handler, with the sender, the term and the result. No call means the first cause.
   own_loop:
+    observed:
+      check: On the leader, log each response that {transport} returns, with its term, and the configuration.
     remedy: *progress-paused-own-loop
 
 - name: dead-voters
@@ -731,6 +812,10 @@
   remedy: Start at least one of them with its data. Only if they are permanently lost, follow your system's documented quorum recovery.
   code: &dead-voters-code >-
     Unless the stop was intended, read the node's last lines for a panic or an exit. If it is still down, start it with its data.
+  observed: &dead-voters-observed
+    says: "{Node} [{does|do}|did] not respond."
+    possible: [an exit, a pause, lost messages]
+    check: Check whether {node} {is|are} running, and read {its|their} last log lines.
 
 - name: ghost-voters
   under: [no-quorum, no-leader]
@@ -740,6 +825,9 @@
   says: The configuration [counts|counted] {node}, which never {appears|appear} in the logs.
   remedy: Start the voters that never ran, or remove their IDs. A configuration change needs a quorum of the current voters, including those.
   code: *quorum-lost-code
+  observed:
+    says: The configuration [counts|counted] {node}, which never {appears|appear} in the logs.
+    possible: [a wrong ID in the configuration, a node that was not started, a wrong address]
 
 - name: joint-half
   under: [no-quorum, no-leader]
@@ -757,6 +845,11 @@
   traits: [is-inferred]
   says: A majority [has|had] the entry, and the leader [counts|counted] other voters.
   remedy: Compare the voters that the leader counts with those that exist, and check any code that changes the quorum or the commit index.
+  observed:
+    says: A majority [has|had] acknowledged the entry.
+    possible: [the leader does not count its own copy, it counts other voters, the new commit index is not stored or logged]
+    check: >-
+      After each response, log the voters, each match index and the commit index on {node}. The figure that is wrong shows the cause.
 
 - name: leader-unmatched
   under: [no-commit-advance, no-quorum]
@@ -850,6 +943,7 @@
   step: *dead-voters-step
   remedy: Restart the node with its data; read the last lines of its log first.
   code: *dead-voters-code
+  observed: *dead-voters-observed
 
 - name: node-restart
   title: a process was restarted
@@ -871,6 +965,12 @@
     run: [vmstat 1 5, dmesg -T]
   remedy: Look for a stopped VM, SIGSTOP, a long garbage collection, or swapping.
   code: *slow-apply-code
+  observed:
+    says: "{Node} logged nothing while other nodes kept logging."
+    possible: [the process was paused or killed, its Raft loop was blocked, lines are missing]
+    check: >-
+      Log a counter from a separate {goroutine} on {node}. It stops with the process, goes on beside a blocked loop, and skips
+      where lines are missing.
 
 - name: overloaded
   title: the machine is overloaded
@@ -933,12 +1033,16 @@
 - name: log-corrupt
   title: a node's log cannot be read
   doc: The node reports corrupt or foreign entries.
-  traits: [prevents-start, stops-node, remedy-moves-data]
+  traits: [prevents-start, stops-node, remedy-moves-data, needs-second-line]
   says: The stored data of {node} [is|was] corrupt.
   remedy: >-
     Back up its data directory first. If the other voters have a leader, follow the system's procedure for replacing a member. A single
     voter, or a majority, must be restored from a backup.
   code: *log-lost-code
+  observed:
+    says: "{Node} exited on a failed assertion about {its|their} Raft log."
+    possible: [the program misuses the storage, the library has a bug, the stored data is inconsistent]
+    check: Back up the data directory of {node}, and start {it|them} once. The same assertion at startup means the third cause.
 
 - name: member-removed
   title: a node was removed from the group

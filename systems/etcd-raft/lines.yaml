@@ -779,7 +779,7 @@ dialects:
         source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 slice[7,7) out of bound [7,7]'
-            means: 'symptom Index:6 Last:7 Text:"slice[7,7) out of bound [7,7]" Symptom:died corrupted What:log'
+            means: 'symptom Index:6 Last:7 Text:"slice[7,7) out of bound [7,7]" Symptom:died What:log'
       - text: 'unstable.slice[{:int},{index:int}) out of bound [{:int},{last:int}]'
         sign: died
         what: log
@@ -795,23 +795,23 @@ dialects:
         source: storage.go v3.6.0
         samples:
           - line: "raft2024/05/06 10:11:12 entries' hi(7) is out of bound lastindex(7)"
-            means: 'symptom Index:6 Last:7 Text:"entries'' hi(7) is out of bound lastindex(7)" Symptom:died corrupted What:log'
-      - text: 'compact {index:int} is out of bound lastindex({last:int})'
+            means: 'symptom Index:6 Last:7 Text:"entries'' hi(7) is out of bound lastindex(7)" Symptom:died What:log'
+      - text: 'compact {:int} is out of bound lastindex({:int})'
         sign: died
         what: log
-        hook: classifyLostEntries
+        quote: true
         source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 compact 7 is out of bound lastindex(7)'
-            means: 'symptom Index:7 Last:7 Text:"compact 7 is out of bound lastindex(7)" Symptom:died corrupted What:log'
-      - text: 'snapshot {index:int} is out of bound lastindex({last:int})'
+            means: 'symptom Text:"compact 7 is out of bound lastindex(7)" Symptom:died What:log'
+      - text: 'snapshot {:int} is out of bound lastindex({:int})'
         sign: died
         what: log
-        hook: classifyLostEntries
+        quote: true
         source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 snapshot 7 is out of bound lastindex(7)'
-            means: 'symptom Index:7 Last:7 Text:"snapshot 7 is out of bound lastindex(7)" Symptom:died corrupted What:log'
+            means: 'symptom Text:"snapshot 7 is out of bound lastindex(7)" Symptom:died What:log'
       - text: 'entries[{:int}:{:int}) is unavailable from storage'
         sign: died
         trouble: corrupted
@@ -834,7 +834,7 @@ dialects:
         source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 missing log entry [last: 7, append at: 7]'
-            means: 'symptom Index:6 Last:7 Text:"missing log entry [last: 7, append at: 7]" Symptom:died corrupted What:log'
+            means: 'symptom Index:6 Last:7 Text:"missing log entry [last: 7, append at: 7]" Symptom:died What:log'
       - text: unexpected error when getting the last term
         sign: died
         trouble: corrupted
@@ -985,7 +985,7 @@ dialects:
         source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 index, 7, is out of range [7]'
-            means: 'symptom Index:7 Last:7 Text:"index, 7, is out of range [7]" Symptom:died corrupted What:log'
+            means: 'symptom Index:7 Last:7 Text:"index, 7, is out of range [7]" Symptom:died What:log'
       - text: 'invalid transition ['
         sign: died
         what: role

@@ -29,16 +29,14 @@ func ignoreOwnAnswer(l *line) bool {
 	return true
 }
 
-// classifyLostEntries distinguishes a log that is too short from a corrupt one, which does reach the requested index.
+// classifyLostEntries reads an assertion that an index lies within the log. An index beyond its end speaks for itself. One
+// before its start was compacted, as happens to intact data too, unless it is the commit index that was stored with that log.
 func classifyLostEntries(l *line) bool {
 	e := l.ev
-	want := e.Commit
-	if !e.Has(raftdiag.HasCommit) {
-		want = e.Index
-	}
-	if want <= e.Last {
+	if e.Has(raftdiag.HasCommit) && e.Commit <= e.Last {
 		e.Symptom.Trouble = raftdiag.Corrupted
 	}
+
 	l.quote()
 	return true
 }
