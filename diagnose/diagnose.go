@@ -137,7 +137,12 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		return nil, err
 	}
 
-	result.Notes = append(result.Notes, calls.Finish()...)
+	notes, err := calls.Finish()
+	if err != nil {
+		return nil, errors.Join(err, result.Close(), calls.Close())
+	}
+	result.Notes = append(result.Notes, notes...)
+
 	store.Discard(result.IsLeftOut)
 	store.DiscardSpeakers(result.IsBystander)
 	return &Logs{result, store.Finish(result.Node), calls}, nil

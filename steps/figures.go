@@ -74,7 +74,10 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 	}
 
 	isDerived = true
-	calls.Finish()
+	if _, err := calls.Finish(); err != nil {
+		return nil, nil, err
+	}
+
 	for _, s := range l.logs {
 		for _, part := range files {
 			if !s.has(part) {

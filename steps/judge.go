@@ -92,7 +92,11 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		return err
 	}
 
-	notes := calls.Finish()
+	notes, err := calls.Finish()
+	if err != nil {
+		return err
+	}
+
 	store.Discard(l.result.IsLeftOut)
 	store.DiscardSpeakers(l.result.IsBystander)
 	logs := &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node), Calls: calls}

@@ -98,13 +98,15 @@ type Call struct {
 	IsPartial bool
 	IsPolling bool // the goroutine still asks for work
 
-	written       raftdiag.Stamp // after Time if it is late
-	number        uint64         // of its line within its process
-	isLate        bool           // the program got its result before the line was written
+	process       *process
 	pid, instance uint64
 	node          raftdiag.NodeID
-	process       *process
-	raw           string
+	lineInProcess uint64
+	writtenAt     raftdiag.Stamp // after Time if it is late
+	isLate        bool           // the program got its result before the line was written
+	state         State          // to which State points, which saves an allocation
+	record        *Record        // nil unless the line is a well-formed one
+	raw           string         // its JSON, if the trace keeps that
 }
 
 // MessagesOf returns the messages in one part of the work that c returned.

@@ -44,11 +44,11 @@ func compareCreation(a, b *Instance) int { return a.number - b.number }
 
 // noteCreated records that n has created a message.
 func (s *census) noteCreated(n *Instance, m *Message) {
-	isNew := !n.created.Get(m.Key)
+	isNewInCrowd := s.isCrowded(n.ID) && !n.createdKeys.Get(m.Key)
 	n.peers[m.To] = true
-	n.created.Put(m.Key, true)
+	n.createdKeys.Put(m.Key, true)
 
-	if isNew && s.isCrowded(n.ID) {
+	if isNewInCrowd {
 		creators := s.creators.Get(m.Key)
 		s.creators.Put(m.Key, append(creators[max(len(creators)-mostCandidates, 0):], n))
 	}

@@ -1,7 +1,6 @@
 package calltrace
 
 import (
-	"strings"
 	"time"
 
 	"github.com/tidwall/gjson"
@@ -9,256 +8,333 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// decode reads the JSON object of a call, and reports whether it is well-formed. It ignores unknown keys.
-func (c *Call) decode(raw string) bool {
-	var boot Boot
-	t := &tuples{}
-	gjson.Parse(raw).ForEach(func(key, v gjson.Result) bool {
-		t.rest = v.Raw
-		if v.Type != gjson.Null {
-			c.decodeField(key.Str, v.Str, t, &boot)
+// A decoder reads the JSON objects of calls. Those of a running cluster cost it no allocation.
+type decoder struct {
+	scanner
+	findSite func(text string) *Site // see Trace.findSite
+
+	// These hold the parts of the last call.
+	call       Call
+	boot       Boot
+	hardState  HardState
+	message    Message
+	messages   []Message
+	entries    []Entry
+	progress   []raftdiag.Progress
+	recordText recordText
+}
+
+// decode returns the call in a JSON object, or nil if it is malformed. It ignores unknown keys.
+// The call and its parts are valid until the next decode.
+func (d *decoder) decode(text string) *Call {
+	d.scanner = scanner{text: text}
+	d.call = Call{}
+	d.boot = Boot{}
+	d.recordText = recordText{}
+	d.messages = d.messages[:0]
+	d.entries = d.entries[:0]
+	d.progress = d.progress[:0]
+
+	d.expect('{')
+	for !d.isMalformed && !d.accept('}') {
+		key := d.name()
+		d.expect(':')
+		if !d.acceptWord("null") {
+			d.decodeField(key)
 		}
-		return !t.isMalformed
-	})
-
-	c.raw = raw
-	if c.Op == New {
-		c.Boot = new(boot)
+		d.skipValue()
 	}
-	return !t.isMalformed && c.Op != "" && (!c.Op.hasMessage() || c.Message != nil)
-}
 
-func (c *Call) decodeField(key, text string, t *tuples, boot *Boot) {
-	switch key {
-	case "pid":
-		c.pid = t.number()
-	case "instance":
-		c.instance = t.number()
-	case "op":
-		c.Op = Op(text)
-	case "method":
-		c.Method = text
-	case "error":
-		c.Error = text
-	case "panic":
-		c.Panic = text
-	case "state":
-		c.State = t.state()
-	case "conf":
-		c.Conf = new(t.conf())
-	case "library":
-		boot.Library = text
-	case "program":
-		boot.Program = text
-	case "thread":
-		boot.Thread = text
-	case "test":
-		boot.Test = text
-	case "applied":
-		boot.Applied = t.index()
-	case "last":
-		boot.Last = t.index()
-	case "last_term":
-		boot.LastTerm = t.term()
-	case "election_tick":
-		boot.ElectionTick = int(min(t.number(), 1<<24)) // so that multiples of it fit an int
-	case "message":
-		c.Message = new(t.message())
-	case "async":
-		boot.IsAsync = t.flag()
-	case "late":
-		c.isLate = t.flag()
-	case "waited_ms":
-		c.Waited = time.Duration(t.number()) * time.Millisecond
-	case "goroutine":
-		c.Goroutine = int(t.number())
-	case "stacks":
-		c.Stacks = text
-	case "polling":
-		c.IsPolling = t.flag()
-	case "partial":
-		c.IsPartial = t.flag()
-	case "polls":
-		c.Polls = t.number()
-	case "peer":
-		c.Peer = t.id()
-	case "failed":
-		c.HasFailed = t.flag()
-	case "panicking":
-		c.IsPanicking = t.flag()
-	case "number":
-		c.Number = t.number()
-	case "light":
-		c.IsLight = t.flag()
-	case "part":
-		c.Part = Part(text)
-	case "messages":
-		c.Messages = list(t, t.message)
-	case "persisted_messages":
-		c.PersistedMessages = list(t, t.message)
-	case "entries":
-		c.Entries = list(t, t.entry)
-	case "committed_entries":
-		c.Committed = list(t, t.entry)
-	case "read_states":
-		c.ReadStates = list(t, t.index)
-	case "hard_state":
-		c.HardState = t.hardState()
-	case "snapshot":
-		c.Snapshot = t.snapshot()
-	case "first":
-		c.First = t.index()
-	case "progress":
-		c.Progress = list(t, t.progress)
-	case "stored_for":
-		c.StoredFor = t.number()
-	case "stored_log":
-		t.expect("[")
-		c.StoredLog = &StoredLog{t.index(), t.index(), t.term()}
-	case "stored_hard_state":
-		c.StoredHardState = t.hardState()
-	case "stored_conf":
-		c.StoredConf = new(t.conf())
-	default:
-		c.Details.decodeField(key, text, t)
-	}
-}
-
-// tuples reads nested JSON arrays of numbers, booleans and plain names, which make up most of a trace.
-type tuples struct {
-	rest        string
-	hash        uint64 // of the values so far
-	isMalformed bool
-}
-
-// accept consumes a token if it is next.
-func (t *tuples) accept(token string) (ok bool) {
-	for t.rest != "" && (t.rest[0] == ',' || t.rest[0] <= ' ') {
-		t.rest = t.rest[1:]
-	}
-	t.rest, ok = strings.CutPrefix(t.rest, token)
-	return ok
-}
-
-func (t *tuples) require(ok bool)     { t.isMalformed = t.isMalformed || !ok }
-func (t *tuples) expect(token string) { t.require(t.accept(token)) }
-func (t *tuples) mix(n uint64)        { t.hash = (t.hash ^ t.hash>>29 + n + 1) * 0x9e3779b97f4a7c15 }
-
-func (t *tuples) number() (n uint64) {
-	t.accept("")
-	i := 0
-	for ; i < len(t.rest) && t.rest[i]-'0' <= 9; i++ {
-		n = 10*n + uint64(t.rest[i]-'0')
-	}
-	t.rest = t.rest[i:]
-	t.require(i > 0)
-	t.mix(n)
-	return n
-}
-
-func (t *tuples) id() raftdiag.NodeID   { return raftdiag.NodeID(t.number()) }
-func (t *tuples) index() raftdiag.Index { return raftdiag.Index(t.number()) }
-func (t *tuples) term() raftdiag.Term   { return raftdiag.Term(t.number()) }
-
-func (t *tuples) flag() bool {
-	if t.accept("true") {
-		t.mix(1)
-		return true
-	}
-	t.expect("false")
-	t.mix(0)
-	return false
-}
-
-func (t *tuples) name() (name string) {
-	t.expect(`"`)
-	name, t.rest, _ = strings.Cut(t.rest, `"`)
-	return name
-}
-
-func list[T any](t *tuples, item func() T) (items []T) {
-	for t.expect("["); !t.isMalformed && !t.accept("]"); {
-		items = append(items, item())
-	}
-	t.mix(uint64(len(items)))
-	return items
-}
-
-func (t *tuples) hardState() *HardState {
-	t.expect("[")
-	return &HardState{t.term(), t.id(), t.index()}
-}
-
-func (t *tuples) state() *State {
-	t.expect("[")
-	s := &State{}
-	s.Role, _ = raftdiag.RoleByName(t.name()) // a fork may have other roles
-	s.Term, s.Vote, s.Lead, s.Commit, s.Applied = t.term(), t.id(), t.id(), t.index(), t.index()
-	s.Persisted, s.Last, s.Unstable, s.Queued = t.index(), t.index(), t.number(), t.number()
-	return s
-}
-
-func (t *tuples) entry() Entry {
-	t.expect("[")
-	defer t.expect("]")
-	return Entry{t.index(), t.term(), raftdiag.EntryType(t.number()), t.number(), t.number()}
-}
-
-func (t *tuples) conf() Conf {
-	t.expect("[")
-	defer t.expect("]")
-	return Conf{list(t, t.id), list(t, t.id), list(t, t.id)}
-}
-
-func (t *tuples) snapshot() *Snapshot {
-	if t.accept("null") {
+	c := &d.call
+	if d.isMalformed || c.Op == "" || c.Op.hasMessage() && c.Message == nil {
 		return nil
 	}
 
-	t.expect("[")
-	s := &Snapshot{Index: t.index(), Term: t.term(), Conf: t.conf()}
-	hash := t.hash
-	if !t.accept("]") {
-		s.Size, s.Data = t.number(), t.number()
-		t.hash = hash // it is the same message if the program sends the data separately
-		t.expect("]")
+	if c.Op == New {
+		c.Boot = &d.boot
+	}
+	if c.Op.isRecord() {
+		c.record = d.decodeRecord(c.Op)
+	}
+	return c
+}
+
+// decodeField reads the value of a key, as far as it is known.
+func (d *decoder) decodeField(key string) {
+	c := &d.call
+	switch key {
+	case "pid":
+		c.pid = d.number()
+	case "instance":
+		c.instance = d.number()
+	case "op":
+		c.Op = Op(d.optionalName())
+	case "method":
+		c.Method = d.optionalName()
+	case "error":
+		c.Error = d.optionalName()
+	case "panic":
+		c.Panic = d.optionalName()
+	case "late":
+		c.isLate = d.flag()
+	case "state":
+		c.State = d.state()
+	case "conf":
+		c.Conf = new(d.conf())
+
+	// The arguments.
+	case "message":
+		d.readMessage(&d.message)
+		c.Message = &d.message
+	case "polls":
+		c.Polls = d.number()
+	case "peer":
+		c.Peer = d.id()
+	case "failed":
+		c.HasFailed = d.flag()
+	case "panicking":
+		c.IsPanicking = d.flag()
+
+	// A Ready.
+	case "number":
+		c.Number = d.number()
+	case "light":
+		c.IsLight = d.flag()
+	case "part":
+		c.Part = Part(d.optionalName())
+	case "messages":
+		c.Messages = d.messageList()
+	case "persisted_messages":
+		c.PersistedMessages = d.messageList()
+	case "entries":
+		c.Entries = d.entryList()
+	case "committed_entries":
+		c.Committed = d.entryList()
+	case "read_states":
+		c.ReadStates = readNumbers[raftdiag.Index](&d.scanner)
+	case "hard_state":
+		d.hardState = d.readHardState()
+		c.HardState = &d.hardState
+	case "snapshot":
+		c.Snapshot = d.snapshot()
+	case "first":
+		c.First = d.index()
+	case "progress":
+		c.Progress = d.progressList()
+
+	// What Storage holds.
+	case "stored_for":
+		c.StoredFor = d.number()
+	case "stored_log":
+		d.expect('[')
+		c.StoredLog = &StoredLog{First: d.index(), Last: d.index(), Term: d.term()}
+		d.skipItems()
+	case "stored_hard_state":
+		c.StoredHardState = new(d.readHardState())
+	case "stored_conf":
+		c.StoredConf = new(d.conf())
+
+	// Overdue.
+	case "waited_ms":
+		c.Waited = time.Duration(d.number()) * time.Millisecond
+	case "goroutine":
+		c.Goroutine = int(d.number())
+	case "stacks":
+		c.Stacks = d.optionalName()
+	case "polling":
+		c.IsPolling = d.flag()
+	case "partial":
+		c.IsPartial = d.flag()
+
+	default: // at most one of these knows the key
+		d.decodeBootField(key)
+		d.decodeDetail(key)
+		d.noteRecordField(key)
+	}
+}
+
+func (d *decoder) decodeBootField(key string) {
+	b := &d.boot
+	switch key {
+	case "library":
+		b.Library = d.optionalName()
+	case "program":
+		b.Program = d.optionalName()
+	case "thread":
+		b.Thread = d.optionalName()
+	case "test":
+		b.Test = d.optionalName()
+	case "applied":
+		b.Applied = d.index()
+	case "last":
+		b.Last = d.index()
+	case "last_term":
+		b.LastTerm = d.term()
+	case "election_tick":
+		b.ElectionTick = int(min(d.number(), 1<<24)) // so that multiples of it fit an int
+	case "async":
+		b.IsAsync = d.flag()
+	}
+}
+
+func (d *decoder) decodeDetail(key string) {
+	c := &d.call
+	switch key {
+	case "name":
+		c.Name = d.optionalName()
+	case "address":
+		c.Address = d.optionalName()
+	case "servers":
+		for _, s := range gjson.Parse(d.skipValue()).Array() {
+			id := raftdiag.NodeID(s.Get("id").Uint())
+			c.Servers = append(c.Servers, Server{ID: id, Name: s.Get("name").Str, Address: s.Get("address").Str})
+		}
+	case "index":
+		c.Index = d.index()
+	case "command":
+		c.Command = d.index()
+	case "term":
+		c.Term = d.term()
+	case "role":
+		c.Role, _ = raftdiag.RoleByName(d.optionalName()) // a fork may have other roles
+	case "size":
+		c.Size = d.number()
+	case "anonymous":
+		c.IsAnonymous = d.flag()
+	case "teardown":
+		c.isTeardown = d.flag()
+	}
+}
+
+func (s *scanner) id() raftdiag.NodeID   { return raftdiag.NodeID(s.number()) }
+func (s *scanner) index() raftdiag.Index { return raftdiag.Index(s.number()) }
+func (s *scanner) term() raftdiag.Term   { return raftdiag.Term(s.number()) }
+
+func readNumbers[T ~uint64](s *scanner) (list []T) {
+	s.expect('[')
+	for s.hasItem() {
+		list = append(list, T(s.number()))
+	}
+	return list
+}
+
+func (d *decoder) state() *State {
+	s := &d.call.state
+	d.expect('[')
+	s.Role, _ = raftdiag.RoleByName(d.name()) // a fork may have other roles
+	s.Term = d.term()
+	s.Vote = d.id()
+	s.Lead = d.id()
+	s.Commit = d.index()
+	s.Applied = d.index()
+	s.Persisted = d.index()
+	s.Last = d.index()
+	s.Unstable = d.number()
+	s.Queued = d.number()
+	d.skipItems()
+	return s
+}
+
+func (d *decoder) readHardState() HardState {
+	d.expect('[')
+	h := HardState{Term: d.term(), Vote: d.id(), Commit: d.index()}
+	d.skipItems()
+	return h
+}
+
+func (d *decoder) conf() (c Conf) {
+	d.expect('[')
+	c.Voters = readNumbers[raftdiag.NodeID](&d.scanner)
+	c.Learners = readNumbers[raftdiag.NodeID](&d.scanner)
+	c.Outgoing = readNumbers[raftdiag.NodeID](&d.scanner)
+	d.expect(']')
+	return c
+}
+
+func (d *decoder) snapshot() *Snapshot {
+	if d.acceptWord("null") {
+		return nil
+	}
+
+	d.expect('[')
+	s := &Snapshot{Index: d.index(), Term: d.term(), Conf: d.conf()}
+	if d.hasItem() { // older tracers leave out the data
+		s.Size = d.number()
+		s.Data = d.number()
+		d.expect(']')
 	}
 	return s
 }
 
-func (t *tuples) progress() raftdiag.Progress {
-	t.expect("[")
-	defer t.expect("]")
-	p := raftdiag.Progress{Peer: t.id(), Match: t.index(), Next: t.index()}
-	p.State, _ = raftdiag.ProgressStateByName(t.name())
-	p.Paused = t.flag()
-	return p
+func (d *decoder) entryList() []Entry {
+	start := len(d.entries)
+	d.expect('[')
+	for d.hasItem() {
+		d.expect('[')
+		e := Entry{Index: d.index(), Term: d.term(), Type: raftdiag.EntryType(d.number()), Data: d.number(), Context: d.number()}
+		d.expect(']')
+		d.entries = append(d.entries, e)
+	}
+	return d.entries[start:]
+}
+
+func (d *decoder) progressList() []raftdiag.Progress {
+	start := len(d.progress)
+	d.expect('[')
+	for d.hasItem() {
+		d.expect('[')
+		p := raftdiag.Progress{Peer: d.id(), Match: d.index(), Next: d.index()}
+		p.State, _ = raftdiag.ProgressStateByName(d.name()) // a fork may have other states
+		p.Paused = d.flag()
+		d.expect(']')
+		d.progress = append(d.progress, p)
+	}
+	return d.progress[start:]
+}
+
+func (d *decoder) messageList() []Message {
+	start := len(d.messages)
+	d.expect('[')
+	for d.hasItem() {
+		d.messages = append(d.messages, Message{})
+		d.readMessage(&d.messages[len(d.messages)-1])
+	}
+	return d.messages[start:]
+}
+
+// readMessage sets all the fields of m that a trace has.
+func (d *decoder) readMessage(m *Message) {
+	d.expect('[')
+	if d.peek() == '"' {
+		m.Name = d.name()
+	} else {
+		m.Name = raftdiag.MessageType(d.number()).String()
+	}
+	m.Type = messageType(m.Name)
+	m.From = d.id()
+	m.To = d.id()
+	m.Term = d.term()
+	m.LogTerm = d.term()
+	m.Index = d.index()
+	m.Commit = d.index()
+	m.CommitTerm = d.term()
+	m.Reject = d.flag()
+	m.Hint = d.index()
+	m.Context = d.number()
+	m.Log = d.entryList()
+	m.Metadata = d.snapshot()
+	d.expect(']')
+
+	m.Entries = uint64(len(m.Log))
+	m.Key = m.hashFields()
 }
 
 // forkedType stands for the types of messages that a fork of the library has added.
 const forkedType raftdiag.MessageType = 255
 
-func (t *tuples) message() (m Message) {
-	t.expect("[")
-	defer t.expect("]")
-
-	t.accept("")
-	if strings.HasPrefix(t.rest, `"`) {
-		m.Name = t.name()
-	} else {
-		m.Name = raftdiag.MessageType(t.number()).String()
+func messageType(name string) raftdiag.MessageType {
+	if t, isKnown := raftdiag.MessageTypeByName(name); isKnown {
+		return t
 	}
-
-	var isKnown bool
-	if m.Type, isKnown = raftdiag.MessageTypeByName(m.Name); !isKnown {
-		m.Type = forkedType
-	}
-
-	t.hash = 0
-	t.mix(uint64(m.Type))
-	m.From, m.To, m.Term, m.LogTerm, m.Index, m.Commit = t.id(), t.id(), t.term(), t.term(), t.index(), t.index()
-	m.CommitTerm, m.Reject, m.Hint, m.Context = t.term(), t.flag(), t.index(), t.number()
-	m.Log, m.Metadata = list(t, t.entry), t.snapshot()
-	m.Entries, m.Key = uint64(len(m.Log)), t.hash
-	return m
+	return forkedType
 }

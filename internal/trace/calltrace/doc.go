@@ -2,14 +2,17 @@
 // It records facts and judges nothing.
 //
 // A call names its process and its instance of the library, but not its cluster, which only the whole trace shows.
-// A [Trace] therefore collects the calls, joins the instances, and then replays the calls as often as needed.
+// A [Trace] therefore decodes each call once and stores it in a compact form. It then goes through the stored calls three times:
+// to join the instances, to derive ordinary events, and for the judges.
 // Its memory grows with the number of instances, and not with the number of calls.
 //
-//	call.go, decode.go   one call
-//	trace.go, spool.go   the calls of all processes, in the order of time
-//	instance.go, join.go instances, and the clusters that they form
-//	order.go, restart.go which instance follows which
-//	crowd.go             the candidates for a join among thousands of instances
-//	events.go            the ordinary events that the calls imply
-//	split.go             one trace file for each test
+//	call.go, hashicorp.go, followed.go   one line: a call, or a record of the probes
+//	scanner.go, decode*.go, key.go       from its JSON to a Call
+//	trace.go, pack.go, spool.go          the stored calls of each process
+//	unpack.go, merge.go, replay.go       all of them again, in the order of time
+//	instance.go, census.go, order.go     the instances, and which follows which
+//	join.go, servers.go, cluster.go      the clusters that they form
+//	crowd.go, siblings.go, limit.go      what keeps thousands of them from taking quadratic time
+//	events.go, *_events.go               the ordinary events that the calls imply
+//	split.go, gap.go                     the files that run --trace leaves
 package calltrace

@@ -2,12 +2,8 @@ package calltrace
 
 import (
 	"fmt"
-	"iter"
-	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -18,6 +14,8 @@ const (
 	Followed   Op = "followed"    // the path of some messages or commands through the user's code
 	ApplyError Op = "apply_error" // FSM.Apply has returned an error as its result
 )
+
+func (op Op) isRecord() bool { return op == Probed || op == Followed || op == ApplyError }
 
 // EntryData is among the unread fields if no probed statement reads the data of a command.
 const EntryData = "Entry.Data"
@@ -60,6 +58,7 @@ type Site struct {
 	Guard int // the line of the innermost condition within that scope; 0 if none
 
 	asSend *Site
+	number uint64 // in the dictionary of its trace
 }
 
 // AsSend returns the twin of a SiteForward that has the kind SiteSend. Equal sites have the same one.
@@ -141,94 +140,9 @@ type Record struct {
 	Stepped   string // the type of delivered messages that have reached the sites, which then are in no order
 	IsInbound bool   // the messages come from another process
 	IsShared  bool   // the commands may have been those of another node of the process
-}
 
-// CallsAndRecords yields what [Trace.Calls] does, and in between the well-formed records, without a call.
-func (t *Trace) CallsAndRecords() iter.Seq2[*Call, *Record] {
-	return func(yield func(*Call, *Record) bool) {
-		sites := map[string]*Site{}
-		ticks := map[*Instance]int{}
-		for c := range t.merged {
-			n := c.Instance
-
-			var r *Record
-			if n == nil && (c.Op == Probed || c.Op == Followed || c.Op == ApplyError) {
-				r = decodeRecord(c, sites)
-			}
-			if r != nil {
-				c, n = nil, r.Of
-			}
-
-			if c != nil && n != nil && c.Op == Tick {
-				ticks[n]++
-			}
-			if c != nil && n != nil && c.Op == Drop {
-				c.IsOutlived = slices.ContainsFunc(n.Cluster.Instances, func(p *Instance) bool { return p.ticks-ticks[p] >= p.ElectionTick })
-			}
-
-			switch {
-			case n == nil:
-			case c != nil && n.Cluster.Gap != nil && c.Time > n.Cluster.Gap.Time:
-			case !yield(c, r):
-				return
-			}
-		}
-	}
+	instance uint64 // Of, as its process numbers it
 }
 
 // IsInProcessOf reports whether both instances are of one process.
 func (n *Instance) IsInProcessOf(o *Instance) bool { return n.process == o.process }
-
-// decodeRecord returns nil for a malformed line. Equal sites share one value in known.
-func decodeRecord(c *Call, known map[string]*Site) *Record {
-	v := gjson.Parse(c.raw)
-	r := &Record{Call: c, Of: c.process.instances[v.Get("of").Uint()], Unread: strings.Fields(v.Get("unread").Str),
-		Stepped: v.Get("stepped").Str, IsInbound: v.Get("inbound").Bool(), IsShared: v.Get("shared").Bool()}
-
-	t := &tuples{}
-	site := func(text string) *Site {
-		if known[text] == nil {
-			known[text] = parseSite(text)
-		}
-		t.require(known[text] != nil)
-		return known[text]
-	}
-
-	for _, text := range v.Get("sites").Array() {
-		r.Sites = append(r.Sites, site(text.Str))
-	}
-	for _, e := range v.Get("errors").Array() {
-		own := OwnError{Text: e.Get("content").Str}
-		if c.Op == Followed {
-			own.Site = site(e.Get("site").Str)
-		}
-		r.Errors = append(r.Errors, own)
-	}
-
-	t.rest = v.Get("headers").Raw
-	if t.rest != "" {
-		r.Headers = list(t, t.header)
-	}
-	t.rest = v.Get("commands").Raw
-	if t.rest != "" {
-		r.Commands = list(t, t.index)
-	}
-
-	if t.isMalformed || r.Of == nil {
-		return nil
-	}
-	return r
-}
-
-func (t *tuples) header() (h Header) {
-	t.expect("[")
-	defer t.expect("]")
-
-	var isKnown bool
-	if h.Type, isKnown = raftdiag.MessageTypeByName(t.name()); !isKnown {
-		h.Type = forkedType
-	}
-	h.From, h.To, h.Term, h.LogTerm, h.Index, h.Commit = t.id(), t.id(), t.term(), t.term(), t.index(), t.index()
-	h.Reject, h.Hint, h.Entries, h.Data = t.flag(), t.index(), t.number(), t.number()
-	return h
-}

@@ -1,10 +1,6 @@
 package calltrace
 
 import (
-	"slices"
-
-	"github.com/tidwall/gjson"
-
 	"github.com/raftdiag/raftdiag"
 )
 
@@ -59,33 +55,6 @@ type Details struct {
 	isTeardown     bool   // of Drop: the test has failed or returned
 }
 
-func (d *Details) decodeField(key, text string, t *tuples) {
-	switch key {
-	case "name":
-		d.Name = text
-	case "address":
-		d.Address = text
-	case "servers":
-		for _, s := range gjson.Parse(t.rest).Array() {
-			d.Servers = append(d.Servers, Server{raftdiag.NodeID(s.Get("id").Uint()), s.Get("name").Str, s.Get("address").Str})
-		}
-	case "index":
-		d.Index = t.index()
-	case "command":
-		d.Command = t.index()
-	case "term":
-		d.Term = t.term()
-	case "role":
-		d.Role, _ = raftdiag.RoleByName(text)
-	case "size":
-		d.Size = t.number()
-	case "anonymous":
-		d.IsAnonymous = t.flag()
-	case "teardown":
-		d.isTeardown = t.flag()
-	}
-}
-
 // hasMessage reports whether a call is malformed without one.
 func (op Op) hasMessage() bool {
 	return op == Step || op == Send || op == SendFailed || op == StepFailed
@@ -113,38 +82,16 @@ func (known requesters) resolve(c *Call) {
 		known[m.Context] = m.From
 	}
 
-	var t tuples
-	for _, n := range [...]uint64{uint64(m.Type), uint64(m.From), uint64(m.To), uint64(m.Term), uint64(m.Index), uint64(m.Commit), m.Context} {
-		t.mix(n)
-	}
-
-	for _, e := range m.Log {
-		t.mix(e.Data)
-	}
-	m.Key = t.hash
+	m.Key = m.hashRPC()
 }
 
 // noteHashicorp adds to the census the last work of an instance of hashicorp/raft, and the end of its test.
 func (n *Instance) noteHashicorp(c *Call) {
 	switch {
 	case c.isTeardown:
-		n.teardown = c.Time
+		n.teardownAt = c.Time
 	case c.Op == Start, len(c.Entries) > 0 && c.Entries[len(c.Entries)-1].Data != 0:
-		n.lastWork = c.Time
-	}
-}
-
-// joinLoneServers joins concurrent processes of one program that each run a node without any peer. They were probably meant to
-// form a cluster, and each would look healthy alone.
-func (s *census) joinLoneServers() {
-	lone := filter(s.instances, func(n *Instance) bool {
-		isPeer := func(o *Instance) bool { return o.ID != n.ID || len(o.peers) > 1 }
-		return n.IsHashicorp() && !n.process.hasManyIDs && !slices.ContainsFunc(n.Cluster.Instances, isPeer)
-	})
-	for i, n := range lone {
-		if k := slices.IndexFunc(lone[:i], func(o *Instance) bool { return o.ID != n.ID && o.Program == n.Program && o.Overlaps(n) }); k >= 0 {
-			joinNearest(n, lone[k:k+1])
-		}
+		n.lastWorkAt = c.Time
 	}
 }
 
@@ -154,12 +101,12 @@ func (c *Cluster) findTeardown() (first raftdiag.Stamp) {
 	const inFlight = 100e6 // nanoseconds for which the other nodes may still store commands that were under way
 	var lastWork raftdiag.Stamp
 	for _, n := range c.Instances {
-		lastWork = max(lastWork, n.lastWork)
+		lastWork = max(lastWork, n.lastWorkAt)
 	}
 
 	for _, n := range c.Instances {
-		if n.teardown > max(0, lastWork-inFlight) && (first == 0 || n.teardown < first) {
-			first = n.teardown
+		if n.teardownAt > max(0, lastWork-inFlight) && (first == 0 || n.teardownAt < first) {
+			first = n.teardownAt
 		}
 	}
 	return first

@@ -8,12 +8,17 @@ import (
 
 // hashicorpState is what a converter keeps to derive the events that package hashicorptrace would write.
 type hashicorpState struct {
-	hasStarted bool
-	members    *Call // not yet emitted
-	storing    []Entry
-	declined   int // errors of FSM.Snapshot since the last snapshot
-	applying   raftdiag.Index
-	dispatch   Details // the last
+	hasStarted        bool
+	unemittedMembers  members
+	storing           []Entry
+	applying          raftdiag.Index
+	lastDispatch      Details
+	declinedSnapshots int // errors of FSM.Snapshot since the last snapshot
+}
+
+type members struct {
+	conf    *Conf // may be nil
+	servers []Server
 }
 
 func (v *converter) convertHashicorp() {
@@ -35,14 +40,22 @@ func (v *converter) convertHashicorp() {
 		v.convertChange()
 	}
 
-	if m := v.members; m != nil && m.Conf != nil && !v.isMuted {
-		names := []string{c.Instance.Creation.Name}
-		for _, server := range m.Servers {
-			names = append(names, server.Name)
-		}
-		v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: m.Conf.Config(), Trace: raftdiag.EventTrace{Names: &names}})
-		v.members = nil
+	v.emitMembers()
+}
+
+// emitMembers holds back the members of a muted call, without which the timeline would not know the voters.
+func (v *converter) emitMembers() {
+	m := v.unemittedMembers
+	if m.conf == nil || v.isMuted {
+		return
 	}
+
+	names := []string{v.call.Instance.Creation.Name}
+	for _, server := range m.servers {
+		names = append(names, server.Name)
+	}
+	v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: m.conf.Config(), Trace: raftdiag.EventTrace{Names: &names}})
+	v.unemittedMembers = members{}
 }
 
 func (v *converter) convertStart() {
@@ -53,7 +66,10 @@ func (v *converter) convertStart() {
 		return
 	}
 
-	v.hasStarted, v.members, s.Applied = true, c, c.Index
+	v.hasStarted = true
+	v.unemittedMembers = members{c.Conf, c.Servers}
+	s.Applied = c.Index
+
 	v.emit(raftdiag.Booted, raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasApplied,
 		event{Message: header{Term: s.Term}, Last: max(s.Last, c.Index), Applied: c.Index, Trace: trace})
 	if s.Role == raftdiag.Leader { // Config.StartAsLeader
@@ -67,7 +83,7 @@ func (v *converter) convertChange() {
 	case Drop:
 		v.emit(raftdiag.Stopped, 0, event{})
 	case Configure:
-		v.members = c
+		v.unemittedMembers = members{c.Conf, c.Servers}
 	case Bootstrapped:
 		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: 1, Term: 1}, Count: 1})
 	case SetRole:
@@ -92,7 +108,7 @@ func (v *converter) convertChange() {
 			v.emit(raftdiag.Committed, raftdiag.HasCommit, event{Message: header{Commit: c.Index}})
 		}
 	case Dispatch:
-		v.dispatch = c.Details
+		v.lastDispatch = c.Details
 		v.emitApplied(s.Applied)
 	case Installed:
 		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: c.Index, Term: c.Term}})
@@ -100,8 +116,10 @@ func (v *converter) convertChange() {
 }
 
 func (v *converter) emitRole(kind raftdiag.Kind, role raftdiag.Role) {
-	e, set := event{Role: role, Message: header{Term: v.state.Term}}, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasLead
 	v.state.Role = role
+
+	e := event{Role: role, Message: header{Term: v.state.Term}}
+	set := raftdiag.HasRole | raftdiag.HasTerm | raftdiag.HasLead
 	if role == raftdiag.Leader {
 		e.Lead = v.call.Instance.ID
 	} else if role == raftdiag.Follower && kind == raftdiag.RoleChanged {
@@ -111,8 +129,8 @@ func (v *converter) emitRole(kind raftdiag.Kind, role raftdiag.Role) {
 }
 
 func (v *converter) emitApplied(index raftdiag.Index) {
-	if index >= v.dispatch.Command {
-		index = max(index, v.dispatch.Index)
+	if index >= v.lastDispatch.Command {
+		index = max(index, v.lastDispatch.Index)
 	}
 	if index > v.state.Applied {
 		v.state.Applied = index
@@ -125,8 +143,13 @@ var rpcKinds = map[Op]raftdiag.Kind{
 }
 
 func (v *converter) convertRPC() {
+	if v.skip(1) {
+		return
+	}
+
 	c := v.call
-	e, set := event{Message: c.Message.Message, Text: c.Error}, raftdiag.HasType|raftdiag.HasTerm
+	e := event{Message: c.Message.Message, Text: c.Error}
+	set := raftdiag.HasType | raftdiag.HasTerm
 	addIf := func(has bool, fields raftdiag.Field) {
 		if has {
 			set |= fields
@@ -150,7 +173,11 @@ func (v *converter) convertRPC() {
 	case raftdiag.MsgVote, raftdiag.MsgPreVote:
 		set |= raftdiag.HasLogTerm | raftdiag.HasIndex
 	case raftdiag.MsgSnap:
-		e.Snapshot, e.Index, e.LogTerm, set = e.Index, 0, 0, set|raftdiag.HasSnapshot
+		// The trace has the last entry of the snapshot where an append has its previous one.
+		e.Snapshot = e.Index
+		e.Index = 0
+		e.LogTerm = 0
+		set |= raftdiag.HasSnapshot
 	}
 	v.emit(rpcKinds[c.Op], set, e)
 }
@@ -180,15 +207,17 @@ func (v *converter) convertEnter() {
 
 func (v *converter) convertReturn() {
 	c := v.call
-	switch e := (event{Text: c.Error}); {
+	e := event{Text: c.Error}
+
+	switch {
 	case c.Method == GetLog:
 	case c.Error != "" && c.Method == FSMRestore:
 		e.Index = c.Index
 		v.emit(raftdiag.ApplyFailed, raftdiag.HasIndex|raftdiag.HasText, e)
 	case c.Error != "" && c.Method == FSMSnapshot:
 		// An FSM may decline a snapshot with an error, so only a repeated one is a failure.
-		v.declined++
-		if v.declined > 1 {
+		v.declinedSnapshots++
+		if v.declinedSnapshots > 1 {
 			v.emit(raftdiag.SnapshotFailed, raftdiag.HasText, e)
 		}
 	case c.Error != "" && strings.Contains(c.Method, "Snapshot"):
@@ -197,15 +226,21 @@ func (v *converter) convertReturn() {
 		v.emit(raftdiag.StorageFailed, raftdiag.HasText, e)
 	case c.Method == StoreLogs && len(v.storing) > 0:
 		last := v.storing[len(v.storing)-1]
-		e.Index, e.Term, e.Count = last.Index, last.Term, uint64(len(v.storing))
+		e.Index = last.Index
+		e.Term = last.Term
+		e.Count = uint64(len(v.storing))
 		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, e)
 	case c.Method == FSMApply:
 		v.emitApplied(v.applying)
 	case c.Method == FSMRestore:
-		e.Index, e.Snapshot, v.state.Applied, v.dispatch = c.Index, c.Index, c.Index, Details{}
+		v.state.Applied = c.Index
+		v.lastDispatch = Details{}
+
+		e.Index = c.Index
+		e.Snapshot = c.Index
 		v.emit(raftdiag.Applied, raftdiag.HasIndex|raftdiag.HasSnapshot, e)
 	case c.Method == Persist:
-		v.declined = 0
+		v.declinedSnapshots = 0
 		e.Index = c.Index
 		v.emit(raftdiag.SnapshotCreated, raftdiag.HasIndex, e)
 	}

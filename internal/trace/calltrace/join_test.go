@@ -66,7 +66,9 @@ func (r *recorder) run(a, b replica, data int) {
 // join returns the clusters, which must have the given numbers of instances.
 func (r *recorder) join(t *testing.T, sizes ...int) []*Cluster {
 	t.Helper()
-	r.trace.Join(TestOfThread)
+	if err := r.trace.Join(TestOfThread); err != nil {
+		t.Fatal(err)
+	}
 
 	var got []int
 	for _, c := range r.trace.Clusters {

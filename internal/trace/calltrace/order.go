@@ -9,7 +9,7 @@ import (
 // A moment is the place of a call in a trace.
 type moment struct {
 	process *process
-	number  uint64 // of the line within its process
+	line    uint64 // within its process
 	time    raftdiag.Stamp
 }
 
@@ -17,13 +17,13 @@ type moment struct {
 // Only the calls of different processes are ordered by time.
 func (m moment) isBefore(o moment) bool {
 	if m.process == o.process {
-		return m.number < o.number
+		return m.line < o.line
 	}
 	return m.time < o.time
 }
 
 // moment returns when the line of c was written.
-func (c *Call) moment() moment { return moment{c.process, c.number, c.written} }
+func (c *Call) moment() moment { return moment{c.process, c.lineInProcess, c.writtenAt} }
 
 // exit returns a moment after all calls of p.
 func (p *process) exit() moment { return moment{p, math.MaxUint64, p.end} }
@@ -41,6 +41,7 @@ func (n *Instance) precedes(o *Instance) bool {
 // endAt ends n at m, unless it has ended before.
 func (n *Instance) endAt(m moment) {
 	if n.ended.process == nil || m.isBefore(n.ended) {
-		n.ended, n.End = m, m.time
+		n.ended = m
+		n.End = m.time
 	}
 }

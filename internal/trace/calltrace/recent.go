@@ -17,8 +17,11 @@ func (r *Recent[K, V]) Get(key K) V {
 // Put sets the value of a key, and returns what it evicts.
 func (r *Recent[K, V]) Put(key K, v V) (evicted map[K]V) {
 	if r.newer == nil || len(r.newer) >= r.Size {
-		evicted, r.old, r.newer = r.old, r.newer, map[K]V{}
+		evicted = r.old
+		r.old = r.newer
+		r.newer = make(map[K]V, len(r.old)) // it is likely to fill up again
 	}
+
 	r.newer[key] = v
 	return evicted
 }

@@ -12,15 +12,30 @@ type family struct {
 	withVoters *Cluster // the one that had voters until last; may be nil
 }
 
-// relate makes a family of the clusters of one program and test.
-func relate(siblings []*Cluster) {
+// relateSiblings groups clusters by their program and test.
+func relateSiblings(all []*Cluster) {
+	type origin struct{ program, test string }
+
+	byOrigin := map[origin][]*Cluster{}
+	for _, c := range all {
+		key := origin{c.Program, c.Test}
+		byOrigin[key] = append(byOrigin[key], c)
+	}
+
+	for _, siblings := range byOrigin {
+		makeFamily(siblings)
+		markFinished(siblings)
+	}
+}
+
+func makeFamily(siblings []*Cluster) {
 	f := &family{ids: map[raftdiag.NodeID]bool{}}
 
 	var last *Instance
 	for i, c := range siblings {
 		c.Siblings = siblings
 		c.family = f
-		c.place = i
+		c.siblingNumber = i
 
 		for _, n := range c.Instances {
 			f.ids[n.ID] = true
@@ -32,17 +47,36 @@ func relate(siblings []*Cluster) {
 	}
 }
 
+// markFinished marks the siblings that were last used before another was created.
+func markFinished(siblings []*Cluster) {
+	// A single node may be one that failed to join.
+	var newest *Instance
+	for _, c := range slices.Backward(siblings) {
+		if len(c.Instances) > 1 {
+			newest = c.Instances[0]
+			break
+		}
+	}
+	if newest == nil {
+		return
+	}
+
+	for _, c := range siblings {
+		c.IsFinished = !slices.ContainsFunc(c.Instances, func(n *Instance) bool { return !n.precedes(newest) })
+	}
+}
+
 // IsAmongSiblings reports whether a cluster of the same program and test has a node with an ID.
 func (c *Cluster) IsAmongSiblings(id raftdiag.NodeID) bool { return c.family.ids[id] }
 
 // Nearby returns the siblings with which c is compared, itself included. In a crowd, these are the ones that started shortly before
 // and after it, and one with voters, which a node may be waiting to join.
 func (c *Cluster) Nearby() []*Cluster {
-	first := max(c.place-mostCandidates, 0)
-	end := min(c.place+mostCandidates+1, len(c.Siblings))
+	first := max(c.siblingNumber-mostCandidates, 0)
+	end := min(c.siblingNumber+mostCandidates+1, len(c.Siblings))
 	near := c.Siblings[first:end]
 
-	if o := c.family.withVoters; o != nil && (o.place < first || o.place >= end) {
+	if o := c.family.withVoters; o != nil && (o.siblingNumber < first || o.siblingNumber >= end) {
 		return append(slices.Clip(near), o)
 	}
 	return near

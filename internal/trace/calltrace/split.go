@@ -5,9 +5,11 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/tidwall/gjson"
 
@@ -22,14 +24,17 @@ type File struct {
 // Split reads the files that a tracer wrote, and writes one self-contained trace for each program and test to the path
 // that pathOf returns. An empty path skips the test, and tests with the same path share the File of the first.
 func Split(paths []string, testOf TestOf, pathOf func(program, test string) string) ([]File, error) {
-	t := &Trace{}
+	t := &Trace{keepsRaw: true}
 	defer t.Close()
+
 	for _, path := range paths {
 		if err := t.readFile(path); err != nil {
 			return nil, fmt.Errorf("read a trace: %w", err)
 		}
 	}
-	t.Join(testOf)
+	if err := t.Join(testOf); err != nil {
+		return nil, err
+	}
 	return t.split(pathOf)
 }
 
@@ -40,64 +45,85 @@ func (t *Trace) readFile(path string) error {
 	}
 	defer f.Close()
 
-	add, sites, lines := t.Tap(func(*raftdiag.Event) {}), map[string]*raftdiag.Location{}, bufio.NewScanner(f)
+	add := t.Tap(func(*raftdiag.Event) {})
+	sites := map[string]*raftdiag.Location{}
+	lines := bufio.NewScanner(f)
 	lines.Buffer(nil, math.MaxInt)
+
 	for number := int64(1); lines.Scan(); number++ {
 		line := lines.Text()
 		if !gjson.Valid(line) {
 			continue // the next line shows the gap
 		}
 		v := gjson.GetMany(line, "time", "node", "seq", "at", "call")
-		site, ok := sites[v[3].Str]
-		if e := new(raftdiag.Event); !ok && e.UnmarshalJSON(lines.Bytes()) == nil { // too slow for every line
-			site, sites[v[3].Str] = e.Trace.Site, e.Trace.Site
+		time, node, seq, at, call := v[0], v[1], v[2], v[3].Str, v[4]
+
+		// Decoding the whole event is too slow for every line.
+		if _, isKnown := sites[at]; !isKnown {
+			var e raftdiag.Event
+			if e.UnmarshalJSON(lines.Bytes()) == nil {
+				sites[at] = e.Trace.Site
+			}
 		}
-		add(&raftdiag.Event{Kind: raftdiag.Called, Time: raftdiag.Stamp(v[0].Time().UnixNano()), Node: raftdiag.NodeID(v[1].Uint()),
-			Pos: raftdiag.Position{Source: path, Line: number}, Trace: raftdiag.EventTrace{Seq: v[2].Uint(), Site: site, Call: &v[4].Raw}})
+
+		add(&raftdiag.Event{
+			Kind:  raftdiag.Called,
+			Time:  raftdiag.Stamp(time.Time().UnixNano()),
+			Node:  raftdiag.NodeID(node.Uint()),
+			Pos:   raftdiag.Position{Source: path, Line: number},
+			Trace: raftdiag.EventTrace{Seq: seq.Uint(), Site: sites[at], Call: &call.Raw},
+		})
 	}
 	return lines.Err()
 }
 
 func (t *Trace) split(pathOf func(program, test string) string) (files []File, err error) {
-	var writers []*writer
-	writerOf, byPath := map[*Cluster]*writer{}, map[string]*writer{}
-	for _, c := range t.Clusters {
-		if c != c.Siblings[0] {
-			writerOf[c] = writerOf[c.Siblings[0]]
-		} else if path := pathOf(c.Program, c.Test); path == "" || byPath[path] != nil {
-			writerOf[c] = byPath[path]
-		} else {
-			w := &writer{File: File{Test: c.Test, Path: path}, seq: map[*process]uint64{}}
-			w.err = cmp.Or(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, nil, 0o666))
-			writerOf[c], byPath[path], writers = w, w, append(writers, w)
-		}
-	}
-
+	writers, writerOf := t.createWriters(pathOf)
 	if writers == nil {
 		return nil, nil
 	}
 
-	for c := range t.merged {
-		if n := c.Instance; n != nil && writerOf[n.Cluster] != nil {
-			w := writerOf[n.Cluster]
-			if c.Op == New {
-				c.raw = withTest(c.raw, n.Cluster.Test)
-			}
-			w.write(c)
+	for c := range t.merge(borrowed) {
+		n := c.Instance
+		if n == nil || writerOf[n.Cluster] == nil {
+			continue
 		}
+		if c.Op == New {
+			c.raw = withTest(c.raw, n.Cluster.Test)
+		}
+		writerOf[n.Cluster].write(c)
 	}
 
 	for _, w := range writers {
-		for _, p := range t.processes {
-			w.writeEnd(p)
-		}
-		w.flush()
-		if w.err != nil {
-			return nil, fmt.Errorf("write the trace of a test: %w", w.err)
+		if err := w.finish(); err != nil {
+			return nil, fmt.Errorf("write the trace of a test: %w", err)
 		}
 		files = append(files, w.File)
 	}
 	return files, nil
+}
+
+// createWriters creates an empty file for each path. A cluster that is skipped has no writer.
+func (t *Trace) createWriters(pathOf func(program, test string) string) (writers []*writer, writerOf map[*Cluster]*writer) {
+	writerOf = map[*Cluster]*writer{}
+	byPath := map[string]*writer{}
+
+	for _, c := range t.Clusters {
+		if first := c.Siblings[0]; c != first {
+			writerOf[c] = writerOf[first]
+			continue
+		}
+
+		path := pathOf(c.Program, c.Test)
+		if path != "" && byPath[path] == nil {
+			w := &writer{File: File{Test: c.Test, Path: path}, lastSeq: map[*process]uint64{}}
+			w.err = cmp.Or(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, nil, 0o666))
+			byPath[path] = w
+			writers = append(writers, w)
+		}
+		writerOf[c] = byPath[path]
+	}
+	return writers, writerOf
 }
 
 // withTest replaces the thread of a creation by its test, so that a reader need not guess.
@@ -116,32 +142,44 @@ func withTest(raw, test string) string {
 // A writer opens its file for each flush, because a run can have more tests than a process may have open files.
 type writer struct {
 	File
-	seq    map[*process]uint64
-	buffer []byte
-	err    error
+	lastSeq map[*process]uint64
+	buffer  []byte
+	err     error
 }
 
 func (w *writer) write(c *Call) {
-	w.seq[c.process]++
+	w.lastSeq[c.process]++
 	e := raftdiag.Event{Kind: raftdiag.Called, Time: c.Time, Node: c.node,
-		Trace: raftdiag.EventTrace{Seq: w.seq[c.process], Site: c.Site, Call: &c.raw}}
+		Trace: raftdiag.EventTrace{Seq: w.lastSeq[c.process], Site: c.Site, Call: &c.raw}}
+
 	w.buffer = append(e.AppendJSON(w.buffer), '\n')
 	if len(w.buffer) >= chunkSize {
 		w.flush()
 	}
 }
 
+// finish ends the calls of each process, and returns the first error of w.
+func (w *writer) finish() error {
+	byStart := func(a, b *process) int { return a.number - b.number }
+	for _, p := range slices.SortedFunc(maps.Keys(w.lastSeq), byStart) {
+		w.writeEnd(p)
+	}
+
+	w.flush()
+	return w.err
+}
+
 // writeEnd records how long a process lived, and whether its trace is cut.
 func (w *writer) writeEnd(p *process) {
 	op := Op("alive")
 	switch {
-	case w.seq[p] == 0:
-		return
-	case p.cut != nil && p.cut.IsAtLimit:
+	case p.gap == nil:
+	case p.gap.IsAtLimit:
 		op = Cut
-	case p.cut != nil:
-		w.seq[p]++ // keep the gap
+	default:
+		w.lastSeq[p]++ // keep the gap
 	}
+
 	w.write(&Call{process: p, Time: p.end, raw: fmt.Sprintf(`{"pid":%d,"op":%q}`, p.pid, op)})
 }
 
@@ -151,5 +189,7 @@ func (w *writer) flush() {
 		_, err = f.Write(w.buffer)
 		err = cmp.Or(err, f.Close())
 	}
-	w.buffer, w.err = w.buffer[:0], cmp.Or(w.err, err)
+
+	w.buffer = w.buffer[:0]
+	w.err = cmp.Or(w.err, err)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
@@ -15,10 +16,10 @@ const (
 
 // A spool keeps chunks of calls: the first in memory, the others in a temporary file.
 type spool struct {
-	dir        string
-	file       *os.File
-	held, size int64 // bytes in memory and in the file
-	err        error
+	dir              string
+	file             *os.File
+	inMemory, inFile int64 // bytes
+	err              error
 }
 
 // A chunk is either data, or a range of the file.
@@ -30,7 +31,7 @@ type chunk struct {
 // put stores a copy of data. Without a writable temporary directory, as in a browser, all chunks stay in memory.
 func (s *spool) put(data []byte) chunk {
 	size := int64(len(data))
-	if s.held > mostInMemory && s.file == nil && s.err == nil {
+	if s.inMemory > mostInMemory && s.file == nil && s.err == nil {
 		s.dir, s.err = abort.MkdirTemp("raftdiag-calls-*")
 		if s.err == nil {
 			s.file, s.err = os.Create(filepath.Join(s.dir, "calls"))
@@ -40,21 +41,24 @@ func (s *spool) put(data []byte) chunk {
 	if s.file != nil && s.err == nil {
 		_, s.err = s.file.Write(data)
 		if s.err == nil {
-			s.size += size
-			return chunk{at: s.size - size, size: size}
+			s.inFile += size
+			return chunk{at: s.inFile - size, size: size}
 		}
 	}
 
-	s.held += size
-	return chunk{data: append([]byte{}, data...)}
+	s.inMemory += size
+	return chunk{data: slices.Clone(data)}
 }
 
-// get panics if the file cannot be read: a verdict on some of the calls could be wrong.
-func (s *spool) get(c chunk) []byte {
+// get returns the data of c, for which it may grow and overwrite the buffer.
+// It panics if the file cannot be read: a verdict on some of the calls could be wrong.
+func (s *spool) get(c chunk, buffer *[]byte) []byte {
 	if c.data != nil {
 		return c.data
 	}
-	data := make([]byte, c.size)
+
+	data := slices.Grow((*buffer)[:0], int(c.size))[:c.size]
+	*buffer = data
 	if _, err := s.file.ReadAt(data, c.at); err != nil {
 		panic(fmt.Errorf("read calls from the temporary file: %w", err))
 	}

@@ -2,10 +2,7 @@ package calltrace
 
 import (
 	"cmp"
-	"encoding/binary"
-	"iter"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/tidwall/gjson"
@@ -17,33 +14,34 @@ import (
 type Trace struct {
 	Clusters []*Cluster // in the order of their start
 
-	mu        sync.Mutex
-	spool     spool
-	processes []*process
-	sites     []*raftdiag.Location
-	siteIDs   map[siteKey]uint64 // from 1
-}
+	instances []*Instance // in the order of their creation
+	keepsRaw  bool        // each call keeps its JSON, for Split
 
-type siteKey struct {
-	file, function string
-	line           int
+	mu         sync.Mutex // guards the following while sources are read
+	processes  []*process
+	spool      spool
+	dictionary dictionary
 }
 
 // A process is the calls of one process in one source.
 type process struct {
-	source     string
-	emit       func(*raftdiag.Event) // takes the ordinary events of the source
-	number     int                   // from 1, in the order of the starts
-	pid, seq   uint64
+	source string
+	emit   func(*raftdiag.Event) // takes the ordinary events of the source
+	pid    uint64
+	number int // from 1, in the order of the starts
+
 	start, end raftdiag.Stamp
+	lastSeq    uint64
 	isHeadless bool
 	hasLate    bool
-	hasManyIDs bool            // it runs nodes with different IDs, as a test does
-	firstID    raftdiag.NodeID // of its first instance
-	cut        *Gap
-	chunks     []chunk
-	tail       []byte // not yet in a chunk
+	gap        *Gap // nil if its calls are complete
+
+	chunks []chunk
+	tail   []byte // packed calls that are not yet in a chunk
+
 	instances  map[uint64]*Instance
+	firstID    raftdiag.NodeID // of its first instance
+	hasManyIDs bool            // it runs nodes with different IDs, as a test does
 }
 
 // A Gap is the point from which calls are missing.
@@ -53,64 +51,112 @@ type Gap struct {
 	IsAtLimit bool // the tracer stopped at its size limit; otherwise a line is missing or damaged
 }
 
+// A tap takes the calls of one source.
+type tap struct {
+	trace   *Trace
+	next    func(*raftdiag.Event)
+	decoder decoder
+	byPID   map[uint64]*process
+}
+
 // Tap returns a function that keeps the calls of a source, and passes its other events to next.
 // Different sources may be read concurrently.
 func (t *Trace) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
-	byPID := map[uint64]*process{}
+	var calls *tap // nil until the first, since most sources have none
 	return func(e *raftdiag.Event) {
 		switch {
 		case e.Kind == raftdiag.Called && e.Trace.Call != nil:
-			t.add(byPID, e, next)
-		case e.Kind != raftdiag.Garbled || len(byPID) == 0: // a damaged call shows as a gap, unless a kill cut off the last one
+			if calls == nil {
+				calls = &tap{trace: t, next: next, decoder: decoder{findSite: t.findSite}, byPID: map[uint64]*process{}}
+			}
+			calls.add(e)
+		case e.Kind == raftdiag.Garbled && calls != nil:
+			// A damaged call shows as a gap, unless a kill cut off the last one.
+		default:
 			next(e)
 		}
 	}
 }
 
-func (t *Trace) add(byPID map[uint64]*process, e *raftdiag.Event, emit func(*raftdiag.Event)) {
-	raw, seq := *e.Trace.Call, e.Trace.Seq
-	pid := gjson.Get(raw, "pid").Uint()
+// add decodes a call, which is the only time that its JSON is read.
+func (t *tap) add(e *raftdiag.Event) {
+	raw := *e.Trace.Call
+	c := t.decoder.decode(raw)
+
+	var p *process
+	if c != nil {
+		p = t.findProcess(c.pid, e)
+	} else {
+		p = t.findProcess(gjson.Get(raw, "pid").Uint(), e)
+	}
+	if p == nil {
+		return
+	}
+
+	previous := p.end
+	p.lastSeq = e.Trace.Seq
+	p.end = max(p.end, e.Time) // the clock may step back
+
+	if c == nil || c.Op == Cut {
+		p.gap = &Gap{Pos: e.Pos, Time: p.end, IsAtLimit: c != nil}
+		return
+	}
+
+	c.Time = p.end
+	c.Pos = e.Pos
+	c.Site = e.Trace.Site
+	c.node = e.Node
+	if t.trace.keepsRaw {
+		c.raw = raw
+	}
+
+	p.hasLate = p.hasLate || c.isLate
+	t.trace.store(p, c, previous)
+}
+
+// findProcess returns the process whose next line e is. It returns nil if e repeats a line, or follows a gap.
+func (t *tap) findProcess(pid uint64, e *raftdiag.Event) *process {
+	p, seq := t.byPID[pid], e.Trace.Seq
+	switch {
+	case p == nil, seq == 1 && e.Time != p.start: // a process ID can be reused, and a process has a trace for each subtest
+		p = &process{source: e.Pos.Source, emit: t.next, pid: pid, start: e.Time, isHeadless: seq != 1, instances: map[uint64]*Instance{}}
+		t.byPID[pid] = p
+		t.trace.addProcess(p)
+	case p.gap != nil, seq != 0 && seq <= p.lastSeq:
+		return nil
+	case seq != p.lastSeq+1:
+		p.gap = &Gap{Pos: e.Pos, Time: p.end}
+		return nil
+	}
+	return p
+}
+
+func (t *Trace) addProcess(p *process) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.processes = append(t.processes, p)
+}
+
+// findSite returns the one site that has a text, or nil if the text is malformed.
+func (t *Trace) findSite(text string) *Site {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.dictionary.findSite(text)
+}
+
+// store appends c to the calls of p, of which the last was at previous.
+func (t *Trace) store(p *process, c *Call, previous raftdiag.Stamp) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 
-	p := byPID[pid]
-	switch {
-	case p == nil, seq == 1 && e.Time != p.start: // a process ID can be reused, and a process has a trace for each subtest
-		p = &process{source: e.Pos.Source, emit: emit, pid: pid, start: e.Time, isHeadless: seq != 1, instances: map[uint64]*Instance{}}
-		byPID[pid], t.processes = p, append(t.processes, p)
-	case p.cut != nil, seq != 0 && seq <= p.seq: // a repeated line
-		return
-	case seq != p.seq+1:
-		p.cut = &Gap{Pos: e.Pos, Time: p.end}
-		return
-	}
+	out := packer{dictionary: &t.dictionary, data: p.tail}
+	out.call(c, previous)
+	p.tail = out.data
 
-	p.hasLate = p.hasLate || strings.Contains(raw, `"late":true`)
-	p.seq, p.end = seq, max(p.end, e.Time) // the clock may step back
-	for _, n := range [...]uint64{uint64(p.end), uint64(e.Node), uint64(e.Pos.Line), t.internSite(e.Trace.Site), uint64(len(raw))} {
-		p.tail = binary.AppendUvarint(p.tail, n)
-	}
-
-	p.tail = append(p.tail, raw...)
 	if len(p.tail) >= chunkSize {
-		p.chunks, p.tail = append(p.chunks, t.spool.put(p.tail)), p.tail[:0]
+		p.chunks = append(p.chunks, t.spool.put(p.tail))
+		p.tail = p.tail[:0]
 	}
-}
-
-func (t *Trace) internSite(l *raftdiag.Location) uint64 {
-	if l == nil {
-		return 0
-	}
-
-	key := siteKey{l.File, l.Function, l.Line}
-	if t.siteIDs == nil {
-		t.siteIDs = map[siteKey]uint64{}
-	}
-	if t.siteIDs[key] == 0 {
-		t.sites = append(t.sites, l)
-		t.siteIDs[key] = uint64(len(t.sites))
-	}
-	return t.siteIDs[key]
 }
 
 // Close removes the temporary file. t may be nil.
@@ -124,133 +170,12 @@ func (t *Trace) Close() error {
 // sortProcesses makes the result independent of the order of the sources, and keeps the longest of several copies.
 func (t *Trace) sortProcesses() {
 	slices.SortFunc(t.processes, func(a, b *process) int {
-		return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.pid, b.pid), cmp.Compare(b.seq, a.seq), cmp.Compare(a.source, b.source))
+		return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.pid, b.pid),
+			cmp.Compare(b.lastSeq, a.lastSeq), cmp.Compare(a.source, b.source))
 	})
 	t.processes = slices.CompactFunc(t.processes, func(a, b *process) bool { return a.start == b.start && a.pid == b.pid })
+
 	for i, p := range t.processes {
 		p.number = i + 1
-	}
-}
-
-// A cursor reads the calls of one process.
-type cursor struct {
-	*process
-	rest  []chunk
-	data  []byte
-	call  *Call
-	ahead []*Call // read, and after call
-	lines uint64  // read so far
-}
-
-func (r *cursor) number() uint64 {
-	n, size := binary.Uvarint(r.data)
-	r.data = r.data[size:]
-	return n
-}
-
-// mostAhead is by how many lines a late one may follow the effects of its call.
-const mostAhead = 4096
-
-// advance moves to the next call, and reports whether there is one.
-//
-// A Node of etcd's raft learns that its Ready was taken only afterwards, when a peer may already have stepped its messages.
-// Such a line moves to when the Ready was offered, which is right after the node's previous line.
-func (r *cursor) advance(t *Trace) bool {
-	for len(r.ahead) == 0 || r.hasLate && len(r.ahead) < mostAhead {
-		c, i := r.read(t), len(r.ahead)
-		if c == nil {
-			break
-		}
-		for c.isLate && i > 0 && r.ahead[i-1].instance != c.instance {
-			i--
-		}
-		if c.isLate && len(r.ahead) > 0 {
-			c.Time = r.ahead[max(i-1, 0)].Time
-		}
-		r.ahead = slices.Insert(r.ahead, i, c)
-	}
-
-	if len(r.ahead) == 0 {
-		return false
-	}
-
-	r.call, r.ahead = r.ahead[0], r.ahead[1:]
-	r.call.Instance = r.instances[r.call.instance]
-	return true
-}
-
-// read returns the call of the next line, or nil. A malformed call is a gap.
-func (r *cursor) read(t *Trace) *Call {
-	for len(r.data) == 0 {
-		if len(r.rest) == 0 {
-			return nil
-		}
-		r.data, r.rest = t.spool.get(r.rest[0]), r.rest[1:]
-	}
-
-	c := &Call{process: r.process, Time: raftdiag.Stamp(r.number()), node: raftdiag.NodeID(r.number()),
-		Pos: raftdiag.Position{Source: r.source, Line: int64(r.number())}}
-	if site := r.number(); site > 0 {
-		c.Site = t.sites[site-1]
-	}
-
-	size := r.number()
-	if !c.decode(string(r.data[:size])) || c.Op == Cut {
-		if r.cut == nil || r.cut.Pos != c.Pos { // only the first pass writes
-			r.cut, r.end = &Gap{c.Pos, c.Time, c.Op == Cut}, c.Time
-		}
-		r.data, r.rest = nil, nil
-		return nil
-	}
-
-	r.data = r.data[size:]
-	r.lines++
-	c.written, c.number = c.Time, r.lines
-	return c
-}
-
-// merged yields the lines of all processes in the order of time.
-func (t *Trace) merged(yield func(*Call) bool) {
-	var open []*cursor
-	known := requesters{}
-	for waiting := t.processes; len(waiting)+len(open) > 0; {
-		var first *cursor
-		if len(open) > 0 {
-			first = slices.MinFunc(open, func(a, b *cursor) int { return cmp.Compare(a.call.Time, b.call.Time) })
-		}
-
-		if len(waiting) > 0 && (first == nil || waiting[0].start <= first.call.Time) {
-			p := waiting[0]
-			first = &cursor{process: p, rest: append(slices.Clip(p.chunks), chunk{data: p.tail})}
-			open, waiting = append(open, first), waiting[1:]
-		} else if known.resolve(first.call); !yield(first.call) {
-			return
-		}
-
-		if !first.advance(t) {
-			open = slices.DeleteFunc(open, func(r *cursor) bool { return r == first })
-		}
-	}
-}
-
-// Calls yields the calls of all clusters in the order of time, each cluster's up to its gap. The caller may keep them.
-func (t *Trace) Calls() iter.Seq[*Call] {
-	return func(yield func(*Call) bool) {
-		ticks := map[*Instance]int{}
-		for c := range t.merged {
-			n := c.Instance
-			if n == nil || n.Cluster.Gap != nil && c.Time > n.Cluster.Gap.Time {
-				continue
-			}
-			switch c.Op {
-			case Tick:
-				ticks[n]++
-			case Drop:
-				c.IsOutlived = slices.ContainsFunc(n.Cluster.Instances, func(p *Instance) bool { return p.ticks-ticks[p] >= p.ElectionTick })
-			}
-			if !yield(c) {
-				return
-			}
-		}
 	}
 }

@@ -20,7 +20,7 @@ func (s *census) joinRestartedServers() {
 		}
 		isSeen[n.Cluster] = true
 
-		key, ok := n.Cluster.describeServers()
+		key, ok := n.Cluster.describeServers(n.Program)
 		if !ok {
 			continue
 		}
@@ -34,7 +34,7 @@ func (s *census) joinRestartedServers() {
 
 // describeServers returns a key that is equal for clusters of the same program, test and IDs. It reports false unless there
 // are several nodes, each with a process of its own.
-func (c *Cluster) describeServers() (key string, ok bool) {
+func (c *Cluster) describeServers(program string) (key string, ok bool) {
 	ids := map[raftdiag.NodeID]bool{}
 	for _, n := range c.Instances {
 		if n.process.hasManyIDs || n.Creation == nil {
@@ -43,8 +43,7 @@ func (c *Cluster) describeServers() (key string, ok bool) {
 		ids[n.ID] = true
 	}
 
-	first := c.Instances[0]
-	return fmt.Sprintf("%q %q %v", first.Program, first.Test, slices.Sorted(maps.Keys(ids))), len(ids) > 1
+	return fmt.Sprintf("%q %q %v", program, c.Test, slices.Sorted(maps.Keys(ids))), len(ids) > 1
 }
 
 // startsEmptyAfter reports whether each node of c starts after its namesake in old has ended, in a new process, and with less
@@ -52,41 +51,41 @@ func (c *Cluster) describeServers() (key string, ok bool) {
 func (c *Cluster) startsEmptyAfter(old *Cluster) bool {
 	hasLostEntries := false
 	for _, n := range c.Instances {
-		for _, o := range old.Instances {
-			if o.ID != n.ID {
-				continue
-			}
+		// Servers that restart again and again add up in old. The earlier ones have been compared with the later.
+		namesakes := old.namesakes(n.ID)
+		for _, o := range namesakes[max(len(namesakes)-mostCandidates, 0):] {
 			if o.process == n.process || !o.precedes(n) {
 				return false
 			}
-			hasLostEntries = hasLostEntries || n.Last < o.lastWritten()
+			hasLostEntries = hasLostEntries || n.Last < o.lastWritten
 		}
 	}
 	return hasLostEntries
 }
 
-func (n *Instance) lastWritten() (last raftdiag.Index) {
-	for _, entries := range n.written {
-		last = max(last, entries[1])
-	}
-	return last
-}
-
-// markFinished marks the clusters of one program and test that were last used before another was created.
-func markFinished(siblings []*Cluster) {
-	// A single node may be one that failed to join.
-	var newest *Instance
-	for _, c := range slices.Backward(siblings) {
-		if len(c.Instances) > 1 {
-			newest = c.Instances[0]
-			break
+// joinLoneServers joins concurrent processes of one program that each run a node of hashicorp/raft without any peer.
+// They were probably meant to form a cluster, and each would look healthy alone.
+func (s *census) joinLoneServers() {
+	hasPeers := map[*Cluster]bool{}
+	for _, n := range s.instances {
+		if len(n.peers) > 1 || n.ID != n.Cluster.Instances[0].ID {
+			hasPeers[n.Cluster] = true
 		}
 	}
-	if newest == nil {
-		return
-	}
+	lone := filter(s.instances, func(n *Instance) bool { return n.IsHashicorp() && !n.process.hasManyIDs && !hasPeers[n.Cluster] })
 
-	for _, c := range siblings {
-		c.IsFinished = !slices.ContainsFunc(c.Instances, func(n *Instance) bool { return !n.precedes(newest) })
+	running := map[string][]*Instance{} // by program
+	for _, n := range lone {
+		others := slices.DeleteFunc(running[n.Program], func(o *Instance) bool { return o.ended.isBefore(n.started) })
+
+		i := slices.IndexFunc(others, func(o *Instance) bool { return o.ID != n.ID && o.Overlaps(n) })
+		if i >= 0 {
+			joinNearest(n, others[i:i+1])
+		}
+
+		if len(others) < mostCandidates {
+			others = append(others, n)
+		}
+		running[n.Program] = others
 	}
 }

@@ -1,0 +1,174 @@
+package calltrace
+
+import (
+	"container/heap"
+	"iter"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A lifetime says for how long the calls of a pass stay valid.
+type lifetime int
+
+const (
+	// A borrowed call and its State are overwritten when the loop goes on, unless it is a creation. Its other parts stay valid.
+	borrowed lifetime = iota
+	owned
+)
+
+// merge yields the lines of all processes in the order of time.
+func (t *Trace) merge(life lifetime) iter.Seq[*Call] {
+	return func(yield func(*Call) bool) {
+		var open cursorHeap
+		waiting := t.processes
+		senders := requesters{}
+
+		for len(waiting)+len(open) > 0 {
+			// A process gets its cursor only when it starts, so the memory grows with those that run at a time.
+			if len(waiting) > 0 && (len(open) == 0 || waiting[0].start <= open[0].call.Time) {
+				r := t.newCursor(waiting[0])
+				waiting = waiting[1:]
+				if r.advance() {
+					heap.Push(&open, r)
+				}
+				continue
+			}
+
+			r := open[0]
+			senders.resolve(r.call)
+			if !yield(r.call) {
+				return
+			}
+
+			if life == borrowed && r.call.Op != New {
+				r.spare = r.call
+			}
+			if !r.advance() {
+				heap.Pop(&open)
+			} else if len(open) > 1 {
+				heap.Fix(&open, 0)
+			}
+		}
+	}
+}
+
+// A cursorHeap has the cursor with the earliest call first. On a tie, that of the older process is.
+type cursorHeap []*cursor
+
+func (h cursorHeap) Len() int      { return len(h) }
+func (h cursorHeap) Swap(i, j int) { h[i], h[j] = h[j], h[i] }
+func (h *cursorHeap) Push(r any)   { *h = append(*h, r.(*cursor)) }
+
+func (h cursorHeap) Less(i, j int) bool {
+	a, b := h[i], h[j]
+	return a.call.Time < b.call.Time || a.call.Time == b.call.Time && a.process.number < b.process.number
+}
+
+func (h *cursorHeap) Pop() any {
+	last := len(*h) - 1
+	r := (*h)[last]
+	*h = slices.Delete(*h, last, last+1)
+	return r
+}
+
+// A cursor reads the calls of one process.
+type cursor struct {
+	process *process
+	call    *Call   // the current one
+	ahead   []*Call // read, and after call
+	spare   *Call   // to be overwritten; may be nil
+
+	spool    *spool
+	unread   []chunk
+	buffer   []byte // for the chunks in the file
+	unpacker unpacker
+	lastLine uint64
+	lastTime raftdiag.Stamp
+}
+
+func (t *Trace) newCursor(p *process) *cursor {
+	r := &cursor{process: p, spool: &t.spool, unread: p.chunks, unpacker: unpacker{dictionary: &t.dictionary}}
+	if len(p.tail) > 0 {
+		r.unread = append(slices.Clip(p.chunks), chunk{data: p.tail})
+	}
+	return r
+}
+
+// advance moves to the next call, and reports whether there is one.
+func (r *cursor) advance() bool {
+	if r.process.hasLate {
+		r.call = r.readReordered()
+	} else {
+		r.call = r.read()
+	}
+	if r.call == nil {
+		return false
+	}
+
+	r.call.Instance = r.process.instances[r.call.instance]
+	return true
+}
+
+// mostAhead is by how many lines a late one may follow the effects of its call.
+const mostAhead = 4096
+
+// readReordered is read for a process with late lines.
+//
+// A Node of etcd's raft learns that its Ready was taken only afterwards, when a peer may already have stepped its messages.
+// Such a line moves to when the Ready was offered, which is right after the node's previous line.
+func (r *cursor) readReordered() *Call {
+	for len(r.ahead) < mostAhead {
+		c := r.read()
+		if c == nil {
+			break
+		}
+
+		i := len(r.ahead)
+		if c.isLate && i > 0 {
+			for i > 0 && r.ahead[i-1].instance != c.instance {
+				i--
+			}
+			c.Time = r.ahead[max(i-1, 0)].Time
+		}
+		r.ahead = slices.Insert(r.ahead, i, c)
+	}
+	if len(r.ahead) == 0 {
+		return nil
+	}
+
+	c := r.ahead[0]
+	r.ahead = r.ahead[1:]
+	return c
+}
+
+// read returns the call of the next line, or nil.
+func (r *cursor) read() *Call {
+	if r.unpacker.isAtEnd() {
+		if len(r.unread) == 0 {
+			return nil
+		}
+		r.unpacker.data = r.spool.get(r.unread[0], &r.buffer)
+		r.unpacker.at = 0
+		r.unread = r.unread[1:]
+	}
+
+	c := r.spare
+	if c == nil {
+		c = &Call{}
+	} else {
+		*c = Call{}
+		r.spare = nil
+	}
+
+	r.unpacker.call(c, r.lastTime)
+	r.lastTime = c.Time
+	r.lastLine++
+
+	c.process = r.process
+	c.pid = r.process.pid
+	c.Pos.Source = r.process.source
+	c.writtenAt = c.Time
+	c.lineInProcess = r.lastLine
+	return c
+}

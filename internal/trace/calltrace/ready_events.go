@@ -1,0 +1,306 @@
+package calltrace
+
+import (
+	"github.com/raftdiag/raftdiag"
+)
+
+// mostUnsent is how many lists of messages of one instance may wait to be taken, and how many Readys to be stored.
+const mostUnsent = 64
+
+// readyState is what a converter keeps for a library with a Ready loop.
+type readyState struct {
+	unemittedConf *Conf
+	lastWrite     write
+	asyncWrites   []write // not yet stored
+	unsent        Recent[access, []Message]
+}
+
+// A write is what a Ready asks the program to store.
+type write struct {
+	number    uint64
+	entries   []Entry
+	snapshot  *Snapshot
+	hardState *HardState
+}
+
+// An access names a list of messages that the program may take.
+type access struct {
+	number  uint64
+	isLight bool
+	part    Part
+}
+
+// convert emits the events of a call into a library with a Ready loop.
+func (v *converter) convert() {
+	c := v.call
+	v.convertWrites()
+
+	switch c.Op {
+	case New:
+		v.convertCreation()
+	case Drop:
+		v.convertDrop()
+	case Step:
+		v.convertStep()
+	case Propose, ProposeConfChange:
+		v.convertProposal()
+	case ReportSnapshot:
+		v.emit(raftdiag.SnapshotReported, raftdiag.HasPeer|raftdiag.HasReject,
+			event{Progress: raftdiag.Progress{Peer: c.Peer}, Message: header{Reject: c.HasFailed}})
+	case ReportUnreachable:
+		if !c.Instance.HasAccessors() { // nothing else shows what the transport does
+			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText,
+				event{Progress: raftdiag.Progress{Peer: c.Peer}, Text: "the transport reported the peer unreachable"})
+		}
+	case Take, Borrow:
+		v.convertAccess()
+	}
+
+	if c.State != nil {
+		v.convertState(c.State)
+	}
+	if c.Panic != "" {
+		v.emit(raftdiag.Panicked, raftdiag.HasText, event{Text: c.Panic})
+	}
+}
+
+func (v *converter) convertCreation() {
+	c, s := v.call, v.call.State
+	if s == nil || c.Conf == nil {
+		if c.Error != "" {
+			v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: c.Error})
+		}
+		return
+	}
+
+	v.state = *s
+	v.emit(raftdiag.Booted, hardFields|raftdiag.HasApplied|raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasConfig, event{
+		Message: header{Term: s.Term, Commit: s.Commit},
+		Vote:    s.Vote,
+		Applied: s.Applied,
+		First:   c.First,
+		Last:    c.Boot.Last,
+		Config:  c.Conf.Config(),
+	})
+}
+
+func (v *converter) convertDrop() {
+	// Nodes that are dropped together are a shutdown of the test, and the drop of a replaced one follows its successor's boot.
+	c := v.call
+	isReplaced := c.Instance.ended.isBefore(c.moment())
+	if c.IsOutlived && !isReplaced && !c.IsPanicking {
+		v.emit(raftdiag.Stopped, 0, event{})
+	}
+}
+
+func (v *converter) convertStep() {
+	c, m := v.call, v.call.Message
+	if m.From == 0 || m.From == c.Instance.ID { // a local message
+		return
+	}
+
+	v.emitMessage(raftdiag.Received, m)
+	if c.Error != "" {
+		v.emitMessage(raftdiag.StepFailed, m)
+	}
+}
+
+func (v *converter) convertProposal() {
+	// Only a leader appends a proposal. A follower forwards it, so its index is unknown.
+	c, s := v.call, v.call.State
+	if c.Error == "" && s != nil && s.Role == raftdiag.Leader {
+		v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: s.Last, Term: s.Term}})
+		return
+	}
+
+	v.emit(raftdiag.Proposing, 0, event{})
+	if c.Error != "" {
+		v.emit(raftdiag.ProposalDropped, raftdiag.HasText, event{Text: c.Error})
+	}
+}
+
+// convertAccess hands messages over when they are taken, or first borrowed by a program that never takes any.
+func (v *converter) convertAccess() {
+	c := v.call
+	if c.Op == Borrow && c.Instance.TakesMessages {
+		return
+	}
+
+	key := access{c.Number, c.IsLight, c.Part}
+	messages := v.unsent.Get(key)
+	for i := range messages {
+		v.emitMessage(raftdiag.HandedOver, &messages[i])
+	}
+	if messages != nil {
+		v.unsent.Put(key, nil)
+	}
+}
+
+func (v *converter) emitMessage(kind raftdiag.Kind, m *Message) {
+	if v.skip(1) {
+		return
+	}
+
+	e := event{Message: m.Message}
+	set := raftdiag.Sent.Info().Fields &^ (raftdiag.HasEntryTerm | raftdiag.HasSnapshot)
+	if len(m.Log) > 0 {
+		e.EntryTerm = m.Log[len(m.Log)-1].Term
+		set |= raftdiag.HasEntryTerm
+	}
+	if m.Metadata != nil {
+		e.Snapshot = m.Metadata.Index
+		set |= raftdiag.HasSnapshot
+	}
+	if kind == raftdiag.StepFailed {
+		e.Text = v.call.Error
+		set |= raftdiag.HasText
+	}
+	v.emit(kind, set, e)
+}
+
+// convertWrites emits what a Ready has stored, once the program advances it or reports it as persisted.
+func (v *converter) convertWrites() {
+	switch c := v.call; c.Op {
+	case Advance, AdvanceAppend, AdvanceAsync:
+		if c.Number == v.lastWrite.number {
+			v.emitStored(v.lastWrite)
+		}
+	case Persisted:
+		for len(v.asyncWrites) > 0 && v.asyncWrites[0].number <= c.Number {
+			v.emitStored(v.asyncWrites[0])
+			v.asyncWrites = v.asyncWrites[1:]
+		}
+	case Ready:
+		if c.Instance.IsAsync && (len(c.Entries) > 0 || c.Snapshot != nil) {
+			newest := v.asyncWrites[max(len(v.asyncWrites)-mostUnsent, 0):]
+			v.asyncWrites = append(newest, writeOf(c))
+		}
+	}
+}
+
+func writeOf(ready *Call) write {
+	return write{number: ready.Number, entries: ready.Entries, snapshot: ready.Snapshot, hardState: ready.HardState}
+}
+
+// emitStored leaves out the parts of w that Storage's own answer contradicts.
+func (v *converter) emitStored(w write) {
+	c := v.call
+	isStored := func(i raftdiag.Index) bool { return c.StoredLog == nil || c.StoredLog.Last >= i }
+
+	if s := w.snapshot; s != nil && isStored(s.Index) {
+		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: s.Index, Term: s.Term}})
+	}
+
+	switch n := len(w.entries); {
+	case n == 0:
+	case isStored(w.entries[n-1].Index):
+		last := w.entries[n-1]
+		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: last.Index, Term: last.Term}, Count: uint64(n)})
+	case c.Op != Persisted && c.State != nil && c.State.Unstable == 0:
+		// The log now ends where Storage does. State.Last is recorded without reading Storage, and still counts the entries.
+		v.emit(raftdiag.LogRow, raftdiag.HasLast, event{Last: c.StoredLog.Last})
+	}
+
+	if h := w.hardState; h != nil && c.StoredHardState != nil && *c.StoredHardState == *h {
+		v.emit(raftdiag.HardStateSaved, hardFields, event{Message: header{Term: h.Term, Commit: h.Commit}, Vote: h.Vote})
+	}
+}
+
+// convertState emits what has changed up to s, and the work that the call has returned.
+func (v *converter) convertState(s *State) {
+	c := v.call
+	applied := max(s.Applied, v.state.Applied)
+	v.convertConf()
+
+	// A Node without voters has no Ready, and would keep its role from before the restart.
+	isIdleRestart := c.Op == New && c.Instance.Previous != nil && !c.Instance.HasAccessors()
+	hasChanged := s.Role != v.state.Role || s.Term != v.state.Term
+	if (c.Op == Ready || isIdleRestart || hasChanged) && !v.skip(1) {
+		v.emit(raftdiag.State, hardFields|raftdiag.HasRole|raftdiag.HasLead|raftdiag.HasApplied|raftdiag.HasLast,
+			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Role: s.Role, Lead: s.Lead, Applied: applied, Last: s.Last})
+	}
+
+	if c.Op == Ready {
+		v.convertReady(s, applied)
+	}
+	v.convertMessages(Messages)
+	v.convertMessages(PersistedMessages)
+	v.convertCommitted()
+
+	// Unless the program reports it, the applied index lags until the next Ready, which would look like a blocked state machine.
+	if n := len(c.Committed); n > 0 && !c.Instance.reportsApplied {
+		applied = c.Committed[n-1].Index
+	}
+	if applied > v.state.Applied {
+		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: applied}})
+	}
+
+	v.state = *s
+	v.state.Applied = applied
+}
+
+// convertConf holds back the membership of a muted call, without which the timeline would not know the voters.
+func (v *converter) convertConf() {
+	c := v.call
+	isInBoot := c.Op == New && !v.isMuted
+	if c.Conf != nil && !isInBoot {
+		v.unemittedConf = c.Conf
+	}
+
+	if v.unemittedConf != nil && !v.isMuted {
+		v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: v.unemittedConf.Config()})
+		v.unemittedConf = nil
+	}
+}
+
+func (v *converter) convertReady(s *State, applied raftdiag.Index) {
+	c := v.call
+	v.lastWrite = writeOf(c)
+
+	if !v.skip(2 + len(c.Progress)) {
+		// This comes first, or a timeline adds the entries of the first Ready to a last index that already has them.
+		v.emit(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable,
+			event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: applied, Unstable: s.Unstable})
+		v.emit(raftdiag.Ready, raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasImmediate|raftdiag.HasPersisted, event{
+			Message:   header{Entries: uint64(len(c.Entries))},
+			Count:     uint64(len(c.Committed)),
+			Immediate: uint64(len(c.Messages)),
+			Persisted: uint64(len(c.PersistedMessages)),
+		})
+
+		const progressFields = raftdiag.HasPeer | raftdiag.HasMatch | raftdiag.HasNext | raftdiag.HasProgressState | raftdiag.HasPaused
+		for _, p := range c.Progress {
+			v.emit(raftdiag.ProgressRow, progressFields, event{Progress: p})
+		}
+	}
+
+	if c.Snapshot != nil {
+		v.emit(raftdiag.SnapshotReceived, entryFields, event{Message: header{Index: c.Snapshot.Index, Term: c.Snapshot.Term}})
+	}
+}
+
+func (v *converter) convertMessages(part Part) {
+	c := v.call
+	messages := c.MessagesOf(part)
+	for i := range messages {
+		v.emitMessage(raftdiag.Sent, &messages[i])
+	}
+
+	if len(messages) > 0 && c.Instance.HasAccessors() {
+		v.unsent.Put(access{number: c.Number, isLight: c.Op != Ready, part: part}, messages)
+	}
+}
+
+func (v *converter) convertCommitted() {
+	entries := v.call.Committed
+	if len(entries) == 0 || v.skip(1+len(entries)) {
+		return
+	}
+
+	v.emit(raftdiag.Committed, raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasCount,
+		event{First: entries[0].Index, Last: entries[len(entries)-1].Index, Count: uint64(len(entries))})
+	for _, e := range entries {
+		v.emit(raftdiag.EntryCommitted, entryFields|raftdiag.HasEntryType,
+			event{Message: header{Index: e.Index, Term: e.Term}, EntryType: e.Type})
+	}
+}

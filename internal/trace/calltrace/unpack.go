@@ -1,0 +1,286 @@
+package calltrace
+
+import (
+	"encoding/binary"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An unpacker reads what a packer has written. Its results do not refer to data.
+type unpacker struct {
+	*dictionary
+	data []byte
+	at   int
+}
+
+func (u *unpacker) isAtEnd() bool { return u.at == len(u.data) }
+
+// number is binary.Uvarint without its checks, which lets the compiler inline it.
+func (u *unpacker) number() (n uint64) {
+	for shift := 0; ; shift += 7 {
+		b := u.data[u.at]
+		u.at++
+		n |= uint64(b&0x7f) << (shift & 63)
+		if b < 0x80 {
+			return n
+		}
+	}
+}
+
+func (u *unpacker) id() raftdiag.NodeID   { return raftdiag.NodeID(u.number()) }
+func (u *unpacker) index() raftdiag.Index { return raftdiag.Index(u.number()) }
+func (u *unpacker) term() raftdiag.Term   { return raftdiag.Term(u.number()) }
+func (u *unpacker) flag() bool            { return u.number() != 0 }
+
+func (u *unpacker) take(size int) []byte {
+	u.at += size
+	return u.data[u.at-size : u.at]
+}
+
+func (u *unpacker) text() string { return string(u.take(int(u.number()))) }
+
+func (u *unpacker) word() string {
+	if n := u.number(); n != 0 {
+		return u.words[n-1]
+	}
+	return u.text()
+}
+
+func (u *unpacker) site() *Site { return u.sites[u.number()-1] }
+
+// makeList reads the length of a list, and returns one of that length. An empty list is nil.
+func makeList[T any](u *unpacker) []T {
+	if n := u.number(); n != 0 {
+		return make([]T, n)
+	}
+	return nil
+}
+
+func unpackNumbers[T ~uint64](u *unpacker) []T {
+	list := makeList[T](u)
+	for i := range list {
+		list[i] = T(u.number())
+	}
+	return list
+}
+
+// call fills in c, which must be zero. previous is the time of the call before it.
+func (u *unpacker) call(c *Call, previous raftdiag.Stamp) {
+	shape := u.number()
+	c.isLate = shape&isLateBit != 0
+	c.IsLight = shape&isLightBit != 0
+	c.HasFailed = shape&hasFailedBit != 0
+	c.IsPanicking = shape&isPanickingBit != 0
+	c.IsPartial = shape&isPartialBit != 0
+	c.IsPolling = shape&isPollingBit != 0
+	c.IsAnonymous = shape&isAnonymousBit != 0
+	c.isTeardown = shape&isTeardownBit != 0
+
+	c.Time = previous + raftdiag.Stamp(u.number())
+	c.node = u.id()
+	c.Pos.Line = int64(u.number())
+	if n := u.number(); n != 0 {
+		c.Site = u.locations[n-1]
+	}
+	c.instance = u.number()
+	c.Number = u.number()
+	c.Op = Op(u.word())
+
+	if shape&hasState != 0 {
+		c.State = &c.state
+		u.state(c.State)
+	}
+	if shape&hasMessage != 0 {
+		c.Message = &Message{}
+		u.message(c.Message)
+	}
+	if shape&hasWork != 0 {
+		u.work(c)
+	}
+	if shape&hasArguments != 0 {
+		c.Method = u.word()
+		c.Part = Part(u.word())
+		c.Polls = u.number()
+		c.Peer = u.id()
+	}
+	if shape&hasDetails != 0 {
+		u.details(&c.Details)
+	}
+	if shape&hasStored != 0 {
+		u.stored(c)
+	}
+	if shape&hasConf != 0 {
+		c.Conf = new(u.conf())
+	}
+	if shape&hasBoot != 0 {
+		c.Boot = u.boot()
+	}
+	if shape&hasTexts != 0 {
+		c.Error = u.text()
+		c.Panic = u.text()
+		c.Stacks = u.text()
+		c.raw = u.text()
+		c.Waited = time.Duration(u.number())
+		c.Goroutine = int(u.number())
+	}
+	if shape&hasRecord != 0 {
+		c.record = u.record()
+	}
+}
+
+func (u *unpacker) state(s *State) {
+	s.Role = raftdiag.Role(u.number())
+	s.Term = u.term()
+	s.Vote = u.id()
+	s.Lead = u.id()
+	s.Commit = u.index()
+	s.Applied = u.index()
+	s.Persisted = u.index()
+	s.Last = u.index()
+	s.Unstable = u.number()
+	s.Queued = u.number()
+}
+
+func (u *unpacker) work(c *Call) {
+	c.Messages = u.messages()
+	c.PersistedMessages = u.messages()
+	c.Entries = u.entries()
+	c.Committed = u.entries()
+	c.ReadStates = unpackNumbers[raftdiag.Index](u)
+	c.HardState = u.hardState()
+	c.Snapshot = u.snapshot()
+
+	c.First = u.index()
+	c.Progress = makeList[raftdiag.Progress](u)
+	for i := range c.Progress {
+		c.Progress[i] = raftdiag.Progress{Peer: u.id(), Match: u.index(), Next: u.index(),
+			State: raftdiag.ProgressState(u.number()), Paused: u.flag()}
+	}
+}
+
+func (u *unpacker) messages() []Message {
+	list := makeList[Message](u)
+	for i := range list {
+		u.message(&list[i])
+	}
+	return list
+}
+
+func (u *unpacker) message(m *Message) {
+	m.Name = u.word()
+	m.Type = raftdiag.MessageType(u.number())
+	m.From = u.id()
+	m.To = u.id()
+	m.Term = u.term()
+	m.LogTerm = u.term()
+	m.Index = u.index()
+	m.Commit = u.index()
+	m.CommitTerm = u.term()
+	m.Reject = u.flag()
+	m.Hint = u.index()
+	m.Context = u.number()
+	m.Log = u.entries()
+	m.Entries = uint64(len(m.Log))
+	m.Metadata = u.snapshot()
+	m.Key = binary.LittleEndian.Uint64(u.take(8))
+}
+
+func (u *unpacker) entries() []Entry {
+	list := makeList[Entry](u)
+	for i := range list {
+		list[i] = Entry{Index: u.index(), Term: u.term(), Type: raftdiag.EntryType(u.number()), Data: u.number(), Context: u.number()}
+	}
+	return list
+}
+
+func (u *unpacker) hardState() *HardState {
+	if !u.flag() {
+		return nil
+	}
+	return &HardState{Term: u.term(), Vote: u.id(), Commit: u.index()}
+}
+
+func (u *unpacker) snapshot() *Snapshot {
+	if !u.flag() {
+		return nil
+	}
+	return &Snapshot{Index: u.index(), Term: u.term(), Size: u.number(), Data: u.number(), Conf: u.conf()}
+}
+
+func (u *unpacker) conf() (c Conf) {
+	c.Voters = unpackNumbers[raftdiag.NodeID](u)
+	c.Learners = unpackNumbers[raftdiag.NodeID](u)
+	c.Outgoing = unpackNumbers[raftdiag.NodeID](u)
+	return c
+}
+
+func (u *unpacker) stored(c *Call) {
+	c.StoredFor = u.number()
+	if u.flag() {
+		c.StoredLog = &StoredLog{First: u.index(), Last: u.index(), Term: u.term()}
+	}
+	c.StoredHardState = u.hardState()
+	if u.flag() {
+		c.StoredConf = new(u.conf())
+	}
+}
+
+func (u *unpacker) boot() *Boot {
+	return &Boot{
+		Library:      u.word(),
+		Program:      u.word(),
+		Thread:       u.text(),
+		Test:         u.text(),
+		Applied:      u.index(),
+		Last:         u.index(),
+		LastTerm:     u.term(),
+		ElectionTick: int(u.number()),
+		IsAsync:      u.flag(),
+	}
+}
+
+func (u *unpacker) details(d *Details) {
+	d.Name = u.word()
+	d.Address = u.word()
+	d.Index = u.index()
+	d.Command = u.index()
+	d.Term = u.term()
+	d.Role = raftdiag.Role(u.number())
+	d.Size = u.number()
+
+	d.Servers = makeList[Server](u)
+	for i := range d.Servers {
+		d.Servers[i] = Server{ID: u.id(), Name: u.word(), Address: u.word()}
+	}
+}
+
+func (u *unpacker) record() *Record {
+	r := &Record{instance: u.number(), IsInbound: u.flag(), IsShared: u.flag(), Stepped: u.word()}
+	r.Commands = unpackNumbers[raftdiag.Index](u)
+
+	r.Unread = makeList[string](u)
+	for i := range r.Unread {
+		r.Unread[i] = u.word()
+	}
+
+	r.Sites = makeList[*Site](u)
+	for i := range r.Sites {
+		r.Sites[i] = u.site()
+	}
+
+	r.Errors = makeList[OwnError](u)
+	for i := range r.Errors {
+		r.Errors[i].Text = u.text()
+		if u.flag() {
+			r.Errors[i].Site = u.site()
+		}
+	}
+
+	r.Headers = makeList[Header](u)
+	for i := range r.Headers {
+		r.Headers[i] = Header{Type: raftdiag.MessageType(u.number()), From: u.id(), To: u.id(), Term: u.term(), LogTerm: u.term(),
+			Index: u.index(), Commit: u.index(), Reject: u.flag(), Hint: u.index(), Entries: u.number(), Data: u.number()}
+	}
+	return r
+}
