@@ -15,7 +15,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lookup"
 	"github.com/raftdiag/raftdiag/internal/stream"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/raftlog"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -36,7 +35,8 @@ Add --system to print the recovery procedures for a cause.
 Other topics:
 
   logging            how to trace a program, or get more detail into its logs
-  logging LANGUAGE   the same for one language, with code to copy
+  logging LIBRARY    the same for one Raft library, with code to copy
+  logging LANGUAGE   the same for a Raft of your own
   commands [SYSTEM]  read-only status commands that complement the logs
   limits             what logs without Raft messages can and cannot show
   restore            how to recover when every member's data is damaged
@@ -52,7 +52,7 @@ Other topics:
 		Args: cobra.ArbitraryArgs,
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) == 1 && args[0] == "logging" {
-				return helperLanguages(), cobra.ShellCompDirectiveNoFileComp
+				return loggingTopics(), cobra.ShellCompDirectiveNoFileComp
 			}
 			if len(args) == 1 && args[0] == "commands" {
 				return systemsWithCommands(), cobra.ShellCompDirectiveNoFileComp
@@ -522,33 +522,5 @@ func (p *page) formatFiles() {
 		{"raftdiag analyze --format-file mine.yaml LOGS", "diagnose the logs"},
 	} {
 		p.hanging(fmt.Sprintf("  %-46s ", c.command), strings.Repeat(" ", 49), c.doc)
-	}
-}
-
-func (p *page) logging() {
-	p.WriteString(traceGuide + "\n" + goGuide + "\n")
-	p.WriteString(strings.TrimSpace(raftlog.GoGuide))
-	p.WriteString("\n\n")
-	p.WriteString(strings.TrimSpace(raftlog.RustGuide))
-	p.WriteString("\n\n# Your own Raft implementation\n\n")
-	p.text("", "raftdiag explain logging LANGUAGE prints the log format and a helper that writes it. Supported languages: "+
-		strings.Join(helperLanguages(), ", ")+".")
-	p.WriteString("\n# An existing product\n\n")
-	p.text("", "With an existing product, you can only change the log level. Pass the logs of all nodes, since peers often report what "+
-		"a node does not. Unless noted below, the default level includes elections, "+
-		"lost connections and slow disks. Few products log Raft messages.")
-	p.line("")
-	var texts []string
-	titles := map[string][]string{} // of the systems that share a text
-
-	for _, pack := range p.advice.Packs.All() {
-		if pack.Logging != "" && titles[pack.Logging] == nil {
-			texts = append(texts, pack.Logging)
-		}
-		titles[pack.Logging] = append(titles[pack.Logging], pack.Title)
-	}
-
-	for _, text := range texts {
-		p.hanging(fmt.Sprintf("  %-22s ", strings.Join(titles[text], ", ")), strings.Repeat(" ", 25), text)
 	}
 }

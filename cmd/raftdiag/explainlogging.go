@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/raftlog"
 )
 
 //go:embed logging/trace.md
@@ -41,6 +42,81 @@ func helperLanguages() []string {
 		names = append(names, strings.ToLower(h.language))
 	}
 	return names
+}
+
+// A libraryGuide says how a program on one Raft library logs what raftdiag needs.
+type libraryGuide struct {
+	name, title string
+	text        func() string
+}
+
+var libraryGuides = []libraryGuide{
+	{"etcd-raft", "etcd's raft", func() string { return goGuideFor("go.etcd.io/raft") + "\n" + raftlog.GoGuide }},
+	{"hashicorp-raft", "hashicorp/raft", func() string { return goGuideFor("github.com/hashicorp/raft") }},
+	{"raft-rs", "raft-rs", func() string { return raftlog.RustGuide }},
+	{"openraft", "openraft", func() string { return "# Logging from an application on openraft\n\n" + openraftGuide }},
+}
+
+const openraftGuide = "Run it with RUST_LOG=openraft=debug, and pass the logs of all nodes to analyze."
+
+// goGuideFor returns the introduction of goGuide, and the section whose heading begins with a module's path.
+func goGuideFor(module string) string {
+	sections := strings.Split(goGuide, "\n## ")
+
+	text := sections[0]
+	for _, s := range sections[1:] {
+		if strings.HasPrefix(s, module) {
+			text += "\n## " + s
+		}
+	}
+	return text
+}
+
+// loggingTopics returns the arguments of explain logging.
+func loggingTopics() (names []string) {
+	for _, g := range libraryGuides {
+		names = append(names, g.name)
+	}
+	return append(names, helperLanguages()...)
+}
+
+// logging prints the index of the guides, and the log levels of products.
+func (p *page) logging() {
+	p.line(traceGuide)
+
+	p.line("# Your own program\n")
+	row := func(title, topic string) { p.line(fmt.Sprintf("  %-22s raftdiag explain logging %s", title, topic)) }
+	for _, g := range libraryGuides {
+		row(g.title, g.name)
+	}
+	row("a Raft of your own", "LANGUAGE")
+	row("the log format alone", "json")
+	p.line("")
+	p.text("", "Supported languages: "+strings.Join(helperLanguages(), ", ")+".")
+
+	p.line("\n# An existing product\n")
+	p.logLevels()
+}
+
+func (p *page) logLevels() {
+	p.text("", "With an existing product, you can only change the log level. Pass the logs of all nodes, since peers often report what "+
+		"a node does not. Unless noted below, the default level includes elections, "+
+		"lost connections and slow disks. Few products log Raft messages.")
+	p.line("")
+
+	var texts []string
+	titles := map[string][]string{} // of the systems that share a text
+
+	for _, pack := range p.advice.Packs.All() {
+		if pack.Logging != "" && titles[pack.Logging] == nil {
+			texts = append(texts, pack.Logging)
+		}
+		titles[pack.Logging] = append(titles[pack.Logging], pack.Title)
+	}
+
+	for _, text := range texts {
+		p.hanging(fmt.Sprintf("  %-22s ", strings.Join(titles[text], ", ")), strings.Repeat(" ", 25), text)
+	}
 }
 
 // lineFields are the fields of a line other than its time.
@@ -84,11 +160,20 @@ var lineKinds = []struct {
 	{raftdiag.Stopped, "the node shuts down"},
 }
 
-// loggingIn prints the event format and the helper that writes it in language. Go has a module instead, and json is the format alone.
+// loggingIn prints the guide for a library, or the event format and the helper that writes it in a language. Go has a module
+// instead, and json is the format alone.
 func (p *page) loggingIn(language string) error {
 	language = strings.ToLower(language)
 	if other, ok := map[string]string{"golang": "go", "cpp": "c++", "py": "python", "ts": "typescript", "rs": "rust"}[language]; ok {
 		language = other
+	}
+
+	for _, g := range libraryGuides {
+		if g.name == language {
+			p.line(traceGuide)
+			p.line(strings.TrimSpace(g.text()))
+			return nil
+		}
 	}
 
 	switch language {
@@ -97,7 +182,7 @@ func (p *page) loggingIn(language string) error {
 		return nil
 	case "rust":
 		p.line(traceGuide)
-		p.text("", `For raft-rs, "raftdiag explain logging" has a file to copy. For openraft, set RUST_LOG=openraft=debug. `+
+		p.text("", `For raft-rs, "raftdiag explain logging raft-rs" has a file to copy. For openraft, set RUST_LOG=openraft=debug. `+
 			"What follows is for a Raft of your own.")
 		p.line("")
 	case "json":
@@ -124,8 +209,8 @@ func (p *page) loggingIn(language string) error {
 		return nil
 	}
 
-	hint := cmp.Or(didYouMean(language, helperLanguages()), " (hint: choose one of "+strings.Join(helperLanguages(), ", ")+")")
-	return exit.Usagef("no helper for the language %q%s", language, hint)
+	hint := cmp.Or(didYouMean(language, loggingTopics()), " (hint: choose one of "+strings.Join(loggingTopics(), ", ")+")")
+	return exit.Usagef("no guide for the library or language %q%s", language, hint)
 }
 
 func (p *page) eventFormat() {
