@@ -1,10 +1,14 @@
 package hypotheses
 
 import (
+	"slices"
+
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
@@ -19,48 +23,29 @@ type Rule struct {
 }
 
 // ContractRules lists the rules of the Ready contract, in the words of raft-rs.
-func ContractRules() (rules []Rule) {
-	for _, r := range contract.Rules {
-		rules = append(rules, Rule{r.Name, r.Part, r.Title, r.NextStep(raftdiag.RaftRs), r.IsMust, r.IsUnsafe})
-	}
-	return rules
-}
+func ContractRules() []Rule { return describeRules(contract.Rules(raftdiag.RaftRs), raftdiag.RaftRs) }
 
 // EtcdRules lists the rules of the Ready contract that apply to etcd's raft, in its words.
-func EtcdRules() (rules []Rule) {
-	for _, r := range contract.Rules {
-		if r.AppliesToEtcd() {
-			rules = append(rules, Rule{r.Name, r.Part, r.Title, r.NextStep(raftdiag.EtcdRaft), r.IsMust, r.IsUnsafe})
-		}
-	}
-	return rules
+func EtcdRules() []Rule { return describeRules(contract.Rules(raftdiag.EtcdRaft), raftdiag.EtcdRaft) }
+
+// HashicorpRules lists the rules for a program on hashicorp/raft.
+func HashicorpRules() []Rule {
+	return describeRules(contract.Rules(raftdiag.HashicorpRaft), raftdiag.HashicorpRaft)
 }
 
 // ProbeRules lists the rules that the probes of run --trace check in a Go program's own code.
-func ProbeRules() (rules []Rule) {
-	for _, r := range follow.Rules {
-		rules = append(rules, Rule{Name: r.Name, Part: r.Part, Title: r.Title, NextStep: r.NextStep})
-	}
-	return rules
-}
-
-// HashicorpRules lists the rules for a program on hashicorp/raft.
-func HashicorpRules() (rules []Rule) {
-	for _, r := range contract.HashicorpRules {
-		rules = append(rules, Rule{r.Name, r.Part, r.Title, r.NextStep(raftdiag.HashicorpRaft), r.IsMust, r.IsUnsafe})
-	}
-	return rules
-}
+func ProbeRules() []Rule { return describeRules(follow.Rules, raftdiag.UnknownSystem) }
 
 // Rules lists the rules for a hand-written Raft, by part.
-func Rules() (rules []Rule) {
-	for _, r := range replay.Rules {
-		rules = append(rules, Rule{r.Name, string(r.Part), r.Title, r.NextStep(), r.IsMust, r.IsUnsafe})
-		if r.Part == testfail.Part {
-			for _, s := range testfail.Rules {
-				rules = append(rules, Rule{Name: s.Name, Part: testfail.Part, Title: s.Title, NextStep: s.NextStep})
-			}
-		}
+func Rules() []Rule {
+	rules := replay.Rules()
+	lastOfLocks := generic.LastIndex(rules, func(r *rule.Rule) bool { return r.Part == testfail.Part })
+	return describeRules(slices.Insert(rules, lastOfLocks+1, testfail.Rules...), raftdiag.UnknownSystem)
+}
+
+func describeRules(rules []*rule.Rule, library raftdiag.System) (described []Rule) {
+	for _, r := range rules {
+		described = append(described, Rule{r.Name, string(r.Part), r.Title, r.NextStep(library), r.IsMust, r.IsUnsafe})
 	}
-	return rules
+	return described
 }

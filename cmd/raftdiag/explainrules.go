@@ -3,11 +3,13 @@ package main
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -59,23 +61,42 @@ func (p *page) rule(r hypotheses.Rule, subject string) {
 	}
 	p.text("", r.Name+": "+r.Title)
 	p.block("Rule", "Traces of "+subject+" are checked against this rule (category: "+r.Part+"). "+effect)
+	p.alias(r.Name)
+}
+
+// alias names the other rule or mistake under which the same bug is reported, if there is one.
+func (p *page) alias(name string) {
+	for _, m := range mistakes.Rules {
+		switch {
+		case m.Alias == name:
+			p.block("Other name", "From logs, the same bug is reported as "+m.Name+".")
+		case m.Alias != "" && m.Name == name:
+			p.block("Other name", "From a trace of calls, the same bug is reported as "+m.Alias+".")
+		}
+	}
 }
 
 func mistakeSection() section {
-	s, titles := section{title: "Mistakes of a program on a Raft library"}, mistakes.Titles()
-	for _, name := range slices.Sorted(maps.Keys(titles)) {
-		s.topics = append(s.topics, topic{name, titles[name], func(p *page) {
-			p.hanging(name+" (mistake): ", "  ", titles[name])
-			step := mistakes.Advice(name, p.system)
-			p.block("Next step", step)
-			for _, library := range []raftdiag.System{raftdiag.EtcdRaft, raftdiag.HashicorpRaft} {
-				if own := mistakes.Advice(name, library); own != step && p.system == raftdiag.UnknownSystem {
-					p.block("With "+string(library), own)
-				}
-			}
-		}})
+	s := section{title: "Mistakes of a program on a Raft library"}
+	byName := func(a, b *rule.Rule) int { return strings.Compare(a.Name, b.Name) }
+	for _, m := range slices.SortedFunc(slices.Values(mistakes.Rules), byName) {
+		s.topics = append(s.topics, topic{m.Name, m.Title, func(p *page) { p.mistake(m) }})
 	}
 	return s
+}
+
+// mistake adds the steps for single libraries, unless --system selects one.
+func (p *page) mistake(m *rule.Rule) {
+	p.hanging(m.Name+" (mistake): ", "  ", m.Title)
+	p.alias(m.Name)
+
+	step := m.NextStep(p.system)
+	p.block("Next step", step)
+	for _, library := range []raftdiag.System{raftdiag.EtcdRaft, raftdiag.HashicorpRaft} {
+		if own := m.NextStep(library); own != step && p.system == raftdiag.UnknownSystem {
+			p.block("With "+string(library), own)
+		}
+	}
 }
 
 // openraftSection lists the conditions of openraft's pack, which a report names in the field mistake.

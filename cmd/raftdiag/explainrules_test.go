@@ -26,7 +26,7 @@ func TestExplainKnowsEveryName(t *testing.T) {
 		{"internal/testrun/testfail/*.go", rule},
 		{"hypotheses/internal/why/*/*.go", mistake},
 		{"hypotheses/internal/decision/*.go", mistake},
-		{"internal/mistakes/mistakes.go", `(?m)^\t"NAME":`},
+		{"internal/mistakes/mistakes.go", `\bName: +"NAME"`},
 		{"systems/openraft/conditions.yaml", `(?m)^NAME:`},
 		{"systems/common/causes.yaml", `(?m)^- name: NAME`},
 	} {
@@ -49,6 +49,17 @@ func TestExplainKnowsEveryName(t *testing.T) {
 		}
 		if names == 0 {
 			t.Errorf("nothing in %s matches %s", source.files, pattern)
+		}
+	}
+}
+
+func TestExplainLinksBothNamesOfABug(t *testing.T) {
+	for _, pair := range [][2]string{{"no-advance", "ready-not-advanced"}, {"member-id", "wrong-member-id"}} {
+		for i, name := range pair {
+			p := page{width: 100}
+			if !p.explainName(name) || !strings.Contains(p.String(), "reported as "+pair[1-i]+".") {
+				t.Errorf("explain %s does not name %s:\n%s", name, pair[1-i], p.String())
+			}
 		}
 	}
 }

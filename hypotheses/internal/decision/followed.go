@@ -159,7 +159,7 @@ func mergeFollowed(calls, followed []raftdiag.Deviation) []raftdiag.Deviation {
 
 	all := slices.Concat(calls, followed, effects)
 	weight := func(d raftdiag.Deviation) int {
-		isExact := d.IsSuspect && slices.ContainsFunc(follow.Rules, func(r *follow.Rule) bool { return r.Name == d.Rule }) && !d.IsNear
+		isExact := d.IsSuspect && follow.HasRule(d.Rule) && !d.IsNear
 		return slices.Index([]bool{d.Explains || d.Unsafe, isExact, d.IsSuspect, true}, true)
 	}
 	slices.SortStableFunc(all, func(a, b raftdiag.Deviation) int { return weight(a) - weight(b) })

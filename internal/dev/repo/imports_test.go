@@ -19,8 +19,10 @@ var stacks = map[string]stack{
 		// Shared types and utilities.
 		{".", "intake", "fetch", "rafttrace", "internal/exit", "internal/stream"}, // these import nothing of ours
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
-			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testrun/testfail",
+			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/shim",
 			"systems", "status", "diff", "raftlog", "examples"},
+		{"internal/rule"},
+		{"internal/testrun/testfail"},
 		{"internal/interrupt", "internal/spool", "internal/tested", "internal/testrun/testrecord"},
 		{"internal/trace/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/testrun/stacks", "cluster"},

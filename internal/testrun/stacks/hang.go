@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/testrun/godump"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
@@ -206,24 +207,29 @@ func explainUnknownHolder(m *mutex) *raftdiag.Deviation {
 	return d
 }
 
-// describe returns the deviation of a blocked holder. The format takes its function and the mutex.
-func (h *holder) describe(rule testfail.Rule, format string) *raftdiag.Deviation {
+// describe returns the deviation of a blocked holder.
+func (h *holder) describe(broken *rule.Rule) *raftdiag.Deviation {
+	sentence := func(holds string) string {
+		return broken.Describe(rule.Facts{Values: rule.Values{"holds": holds, "waits": h.describeWait(), "function": h.top().Function}})
+	}
+
 	if h.section == nil {
-		d := newDeviation(rule, h.Goroutine, "seems to hold the mutex", fmt.Sprintf(format, h.top().Function, "seems to hold a mutex"))
+		d := newDeviation(broken, h.Goroutine, "seems to hold the mutex", sentence("seems to hold a mutex"))
 		d.NextStep += " raftdiag run --trace records the line that locked."
 		return d
 	}
-	d := newDeviation(rule, h.Goroutine, "holds the mutex", fmt.Sprintf(format, h.top().Function, "holds "+h.section.Name))
+
+	d := newDeviation(broken, h.Goroutine, "holds the mutex", sentence("holds "+h.section.Name))
 	relate(d, "locked at", h.section.Lock)
 	return d
 }
 
 func describeCycle(cycle []*holder) *raftdiag.Deviation {
 	if len(cycle) == 1 {
-		return cycle[0].describe(testfail.LocksTwice, "A goroutine that %[2]s locks it again in %[1]s.")
+		return cycle[0].describe(testfail.LocksTwice)
 	}
 
-	d := cycle[0].describe(testfail.LockOrder, "Mutexes are locked in conflicting orders: a goroutine that %[2]s waits for another in %[1]s.")
+	d := cycle[0].describe(testfail.LockOrder)
 	for _, h := range cycle[1:] {
 		relate(d, "the other's holder waits at", h.top())
 		if h.section != nil {
@@ -248,11 +254,10 @@ func describeLeak(m *mutex, h *holder) *raftdiag.Deviation {
 }
 
 func describeBlocked(m *mutex, h *holder) *raftdiag.Deviation {
-	format := "A goroutine that %[2]s " + h.describeWait() + " in %[1]s."
 	if !h.isSending() {
-		return h.describe(testfail.WaitsLocked, format)
+		return h.describe(testfail.WaitsLocked)
 	}
-	found := h.describe(testfail.SendsLocked, format)
+	found := h.describe(testfail.SendsLocked)
 	if g := m.findReader(); g != nil {
 		relate(found, "its likely reader waits at", g.top())
 	}

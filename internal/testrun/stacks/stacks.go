@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/testrun/godump"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
@@ -85,10 +86,10 @@ func userFrames(g *godump.Goroutine) []godump.Frame {
 func top(g *godump.Goroutine) raftdiag.Location { return userFrames(g)[0].Location() }
 
 // newDeviation returns a deviation at the top of g, whose part in it is label.
-func newDeviation(rule testfail.Rule, g *godump.Goroutine, label, summary string) *raftdiag.Deviation {
+func newDeviation(broken *rule.Rule, g *godump.Goroutine, label, summary string) *raftdiag.Deviation {
 	at := godump.Locations(userFrames(g))
-	d := &raftdiag.Deviation{Rule: rule.Name, Parts: []string{testfail.Part}, Count: 1, Nodes: []string{}, Location: &at[0],
-		Callers: at[1:], Summary: summary, NextStep: rule.NextStep}
+	d := &raftdiag.Deviation{Rule: broken.Name, Parts: []string{testfail.Part}, Count: 1, Nodes: []string{}, Location: &at[0],
+		Callers: at[1:], Summary: summary, NextStep: broken.NextStep(raftdiag.UnknownSystem)}
 	addStack(d, g, label)
 	return d
 }
@@ -126,8 +127,8 @@ func explainPanic(f *raftdiag.TestFailure, all []*godump.Goroutine) *raftdiag.De
 	if len(all) == 0 || len(all[0].Own()) == 0 {
 		return nil
 	}
-	rule := testfail.Rule{Name: "panic", NextStep: "Read the code at the top frame of the panic, and check what its callers pass to it."}
-	d := newDeviation(rule, all[0], "panicked",
+	panicked := &rule.Rule{Name: "panic", Step: "Read the code at the top frame of the panic, and check what its callers pass to it"}
+	d := newDeviation(panicked, all[0], "panicked",
 		"The process panicked: "+strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")+".")
 	d.Parts, d.Must, d.Explains, d.Proof = []string{"panic"}, true, true, []raftdiag.Quote{f.Shown}
 	return d

@@ -4,39 +4,84 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/rule"
 )
-
-// A Rule is a requirement on concurrent code that stacks can show to be broken.
-type Rule struct{ Name, Title, NextStep string }
 
 // Part is the part of a Raft that these rules belong to.
 const Part = "lock"
 
-// The rules.
+// The requirements on concurrent code that stacks can show to be broken.
 var (
-	LocksTwice = Rule{"locks-twice", "do not lock a mutex that is already held",
-		"Unlock first, or remove the second lock: Go's mutexes are not reentrant."}
-	NotReleased = Rule{"lock-not-released", "unlock on every path",
-		"Unlock before every return, or defer the unlock."}
-	LockOrder = Rule{"lock-order", "lock mutexes in one order",
-		"Lock these mutexes in the same order everywhere, or unlock one before locking the next."}
-	SendsLocked = Rule{"sends-while-locked", "do not send on a channel while locked",
-		"Unlock before the send. To keep messages in order, send them from one goroutine."}
-	WaitsLocked = Rule{"waits-while-locked", "do not wait while locked",
-		"Unlock before an RPC, a sleep, a receive or a long loop, and check the state again after locking."}
-	BlocksTest = Rule{"blocks-the-test", "return to the caller without blocking",
-		"Move the blocking operation to a goroutine, or check that its other end is running."}
-	BlocksTimer = Rule{"blocks-the-timer", "do not block the goroutine of the election timer",
-		"Check what should end this wait, and that it is running. Move the wait to another goroutine if it can be long."}
-	BlocksPanic = Rule{"blocks-in-panic", "do not block in a deferred call during a panic",
-		"Fix the panic at this line. To see its message, remove the deferred call or let it return."}
-	OutlivesBubble = Rule{"outlives-the-bubble", "stop all goroutines before a synctest bubble ends",
-		"Stop every node, and let each of its goroutines return, before the function of synctest.Test returns."}
-	DataRace = Rule{"data-race", "synchronize access to shared memory",
-		"Hold the same mutex at both accesses, or copy the data while it is held."}
+	LocksTwice = &rule.Rule{
+		Name: "locks-twice", Part: Part,
+		Title: "do not lock a mutex that is already held",
+		Says:  "A goroutine that {holds} locks it again in {function}",
+		Step:  "Unlock first, or remove the second lock: Go's mutexes are not reentrant",
+	}
 
-	Rules = []Rule{LocksTwice, NotReleased, LockOrder, SendsLocked, WaitsLocked, BlocksTest, BlocksTimer, BlocksPanic, OutlivesBubble, DataRace}
+	NotReleased = &rule.Rule{
+		Name: "lock-not-released", Part: Part,
+		Title: "unlock on every path",
+		Step:  "Unlock before every return, or defer the unlock",
+	}
+
+	LockOrder = &rule.Rule{
+		Name: "lock-order", Part: Part,
+		Title: "lock mutexes in one order",
+		Says:  "Mutexes are locked in conflicting orders: a goroutine that {holds} waits for another in {function}",
+		Step:  "Lock these mutexes in the same order everywhere, or unlock one before locking the next",
+	}
+
+	SendsLocked = &rule.Rule{
+		Name: "sends-while-locked", Part: Part,
+		Title: "do not send on a channel while locked",
+		Says:  "A goroutine that {holds} {waits} in {function}",
+		Step:  "Unlock before the send. To keep messages in order, send them from one goroutine",
+	}
+
+	WaitsLocked = &rule.Rule{
+		Name: "waits-while-locked", Part: Part,
+		Title: "do not wait while locked",
+		Says:  "A goroutine that {holds} {waits} in {function}",
+		Step:  "Unlock before an RPC, a sleep, a receive or a long loop, and check the state again after locking",
+	}
+
+	BlocksTest = &rule.Rule{
+		Name: "blocks-the-test", Part: Part,
+		Title: "return to the caller without blocking",
+		Step:  "Move the blocking operation to a goroutine, or check that its other end is running",
+	}
+
+	BlocksTimer = &rule.Rule{
+		Name: "blocks-the-timer", Part: Part,
+		Title: "do not block the goroutine of the election timer",
+		Step:  "Check what should end this wait, and that it is running. Move the wait to another goroutine if it can be long",
+	}
+
+	BlocksPanic = &rule.Rule{
+		Name: "blocks-in-panic", Part: Part,
+		Title: "do not block in a deferred call during a panic",
+		Step:  "Fix the panic at this line. To see its message, remove the deferred call or let it return",
+	}
+
+	OutlivesBubble = &rule.Rule{
+		Name: "outlives-the-bubble", Part: Part,
+		Title: "stop all goroutines before a synctest bubble ends",
+		Step:  "Stop every node, and let each of its goroutines return, before the function of synctest.Test returns",
+	}
+
+	DataRace = &rule.Rule{
+		Name: "data-race", Part: Part,
+		Title: "synchronize access to shared memory",
+		Step:  "Hold the same mutex at both accesses, or copy the data while it is held",
+	}
 )
+
+// Rules lists them.
+var Rules = []*rule.Rule{
+	LocksTwice, NotReleased, LockOrder, SendsLocked, WaitsLocked,
+	BlocksTest, BlocksTimer, BlocksPanic, OutlivesBubble, DataRace,
+}
 
 // IsFromStacks reports whether d is a hang, a data race or a panic that the stacks in a test's output show.
 func IsFromStacks(d raftdiag.Deviation) bool {

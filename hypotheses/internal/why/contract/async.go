@@ -21,7 +21,7 @@ var asyncTexts = map[string]asyncText{
 	},
 	hardStateNotStored.Name: {
 		call: "MsgStorageAppend",
-		says: "reported term %d and vote %v as stored, but Storage kept term %d and vote %v",
+		says: "{Node} reported term {term} and vote {vote} as stored, but Storage kept term {storedTerm} and vote {storedVote}",
 		step: "Save the Term, Vote and Commit of each MsgStorageAppend that has them, and return them from Storage.InitialState",
 	},
 	doubleVote.Name: {
@@ -32,7 +32,7 @@ var asyncTexts = map[string]asyncText{
 }
 
 // worded returns the rule in the words that fit the loop of n.
-func (n *node) worded(rule *Rule) *Rule {
+func (n *node) worded(rule *libraryRule) *libraryRule {
 	text, ok := asyncTexts[rule.Name]
 	if !ok || !n.IsAsync {
 		return rule
@@ -40,9 +40,9 @@ func (n *node) worded(rule *Rule) *Rule {
 
 	r := rule.advising(text.step)
 	r.call = text.call
-	r.source = "Config.AsyncStorageWrites"
+	r.Docs = "Config.AsyncStorageWrites"
 	if text.says != "" {
-		r.says = text.says
+		r.Says = text.says
 	}
 	return r
 }

@@ -25,12 +25,12 @@ type channel struct {
 	part    calltrace.Part
 }
 
-// String returns the accessor, with placeholders.
+// String returns the accessor, as a template.
 func (ch channel) String() string {
 	if ch.isLight {
-		return "{Light.}{" + string(ch.part) + "}"
+		return "{LightReady." + string(ch.part) + "}"
 	}
-	return "{Ready.}{" + string(ch.part) + "}"
+	return "{Ready." + string(ch.part) + "}"
 }
 
 // A usage is what the nodes of a cluster have done with the contents of a channel.
@@ -238,7 +238,7 @@ func (n *node) checkUnread() {
 
 func (n *node) reportUnread(b *batch, p calltrace.Part) {
 	g, ch := n.cluster, channel{b.isLight(), p}
-	u, rule, level, what := g.usage(ch.isLight, p), notTaken.variant(ch.String(), notTaken.says), fault, "read states"
+	u, rule, level, what := g.usage(ch.isLight, p), notTaken.naming(ch.String()), fault, "read states"
 	switch messages := b.MessagesOf(p); {
 	case len(messages) > 0:
 		if b.look(p) != nil && !n.TakesMessages {
@@ -260,11 +260,11 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 			if i < 0 {
 				return
 			}
-			level, rule.says = hint, "only borrowed %s, and never called %s()"
+			level, rule = hint, onlyBorrowed.naming(ch.String())
 		}
 	}
 
-	o := n.deviate(rule, level, n.locate(b, p), what, ch)
+	o := n.deviate(rule, level, n.locate(b, p), values{"what": what, "call": asCall(ch.String())})
 	o.only(b.call, b.advanced)
 	o.touchPart(b, p)
 }

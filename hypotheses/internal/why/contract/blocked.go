@@ -64,16 +64,16 @@ func (n *node) checkOverdue() bool {
 	b, ready := readBlockage(c), cmp.Or(n.latest[calltrace.Ready], n.Creation)
 	switch g := b.worker; {
 	case g == nil && !c.IsPartial && n.resumed == nil: // a partial dump may just lack the goroutine
-		n.deviate(loopReturned, hint, ready).because(c)
+		n.deviate(loopReturned, hint, ready, nil).because(c)
 	case g == nil, len(g.Own()) == 0, g.IsTest() && !n.holdsReady(): // a test may drive the node only now and then
 		return false
 	case !c.IsPolling && !b.isIdle(ready.Site, n.hadWork || n.hasWork()):
 		level := faultIf(n.staysBlocked() && c.Waited >= longSilence && b.isStuck(n), hint)
 		b.loop = ready.Site
-		n.deviate(loopBlocked, level, c, phrase.Duration(c.Waited), b.describe()).blockage = b
+		n.deviate(loopBlocked, level, c, values{"took": phrase.Duration(c.Waited), "activity": b.describe()}).blockage = b
 	case n.holdsReady() && n.resumed == nil:
 		isNeverCalled := n.counts[calltrace.Advance] == 0 && c.Waited >= longSilence // otherwise another goroutine may be slow with it
-		n.deviate(notAdvanced, faultIf(isNeverCalled, hint), ready, n.ready.Number).because(c)
+		n.deviate(notAdvanced, faultIf(isNeverCalled, hint), ready, values{"number": n.ready.Number}).because(c)
 	default:
 		return false
 	}

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
@@ -227,7 +229,7 @@ func (g *cluster) find(id nodeID, at raftdiag.Stamp) *node {
 	return all[i]
 }
 
-// method returns the library's name for a call.
+// method returns the library's name for a call, as a template.
 func method(c *call) string {
 	switch {
 	case c.Op == calltrace.New:
@@ -238,4 +240,12 @@ func method(c *call) string {
 		return channel{c.IsLight, c.Part}.String()
 	}
 	return cmp.Or(c.Method, string(c.Op))
+}
+
+// asCall adds parentheses to the name of a method. Those of a placeholder go inside, since a library may word the call differently.
+func asCall(name string) rule.Template {
+	if opened, isPlaceholder := strings.CutSuffix(name, "}"); isPlaceholder {
+		return rule.Template(opened + "()}")
+	}
+	return rule.Template(name + "()")
 }

@@ -70,7 +70,7 @@ func (n *node) checkChangesApplied(others []*node) {
 	}
 	if l, isWrong := skipper.weighSkippedChange(others); isWrong {
 		o := skipper.deviate(confNotApplied, l, skipper.locate(b, calltrace.CommittedEntries),
-			phrase.CountOf(skipper.unapplied, "committed change"), skipper.changeIndex)
+			values{"changes": phrase.CountOf(skipper.unapplied, "committed change"), "index": skipper.changeIndex})
 		o.because(b.call)
 		o.touchEntry(skipper.changeIndex)
 	}
@@ -121,10 +121,7 @@ func (n *node) checkReplayedChanges() {
 
 	// A forced recovery replaces the members on purpose, but never by none.
 	o := n.deviate(confNotReplayed, faultIf(len(n.conf.Voters) == 0, hint), n.locate(b, calltrace.CommittedEntries),
-		n.conf.Config(), n.replayedIndex)
+		values{"conf": n.conf.Config(), "index": n.replayedIndex})
 	o.because(n.Creation, b.call)
 	o.touchEntry(n.replayedIndex)
 }
-
-var confNotReplayed = confNotApplied.variant(confNotApplied.call,
-	"restarted with %v, and did not call {apply_conf_change}() for the committed changes up to index %d")

@@ -4,7 +4,6 @@
 // silent, and what a correct program can also do is only a hint.
 //
 //	rule.go, rules.go   every rule, with its sentence, its next step and its source
-//	library.go          the names that each library has for the calls
 //	async.go            the words for AsyncStorageWrites
 //	check.go            the loop, and the model of a node
 //	loop.go, batch.go   the order of calls, and the parts of a Ready that nobody reads

@@ -113,14 +113,14 @@ func (n *node) checkReturn(c *call) {
 	case c.Method == calltrace.Persist:
 		n.taken = c
 	case c.HasFailed && n.taken != nil && c.Method == calltrace.ListSnapshots:
-		n.deviate(snapshotNotKept, fault, c, n.taken.Index).because(n.taken)
+		n.deviate(snapshotNotKept, fault, c, values{"index": n.taken.Index}).because(n.taken)
 	case c.HasFailed && n.taken != nil:
-		n.deviate(snapshotNotKept, fault, n.taken, n.taken.Index).because(c)
+		n.deviate(snapshotNotKept, fault, n.taken, values{"index": n.taken.Index}).because(c)
 	case c.Method == calltrace.FSMRestore && c.Size == 0:
 		// An FSM may keep its state elsewhere, so an empty snapshot is a hint.
 		if i := slices.IndexFunc(n.cluster.nodes, func(o *node) bool { return o.taken != nil && o.taken.Index == c.Index }); i >= 0 {
 			writer := n.cluster.nodes[i]
-			writer.deviate(snapshotEmpty, hint, writer.taken, c.Index, n.ID).because(c)
+			writer.deviate(snapshotEmpty, hint, writer.taken, values{"index": c.Index, "peer": n.ID}).because(c)
 		}
 	}
 }
@@ -158,7 +158,8 @@ func (n *node) checkData(c *call) {
 			first.Put(key, c)
 		} else if origin != nil && !slices.Contains(origin.Entries, e) {
 			// A store may transform payloads on purpose, as for encryption.
-			n.deviate(dataChanged, hint, n.atCreation(c), e.Index, e.Term, origin.Instance.ID).because(origin)
+			n.deviate(dataChanged, hint, n.atCreation(c),
+				values{"index": e.Index, "term": e.Term, "peer": origin.Instance.ID}).because(origin)
 		}
 	}
 }
@@ -168,8 +169,7 @@ func (n *node) checkSent(c *call) {
 	for _, e := range c.Message.Log {
 		origin := n.cluster.firstStored.Get(calltrace.Entry{Index: e.Index, Term: e.Term})
 		if origin != nil && origin.Instance == n.Instance && !slices.Contains(origin.Entries, e) {
-			rule := dataChanged.variant(calltrace.GetLog, "read other data from LogStore.GetLog than it had stored in entry %d")
-			n.deviate(rule, fault, cmp.Or(n.latest[calltrace.Declare], n.Creation), e.Index).only(origin, c)
+			n.deviate(dataMisread, fault, cmp.Or(n.latest[calltrace.Declare], n.Creation), values{"index": e.Index}).only(origin, c)
 		}
 	}
 }
@@ -182,7 +182,9 @@ func (n *node) checkKept(c *call) {
 	}
 	if last := max(n.state.Last, c.Index); last < old.state.Commit || n.state.Term < old.state.Term {
 		// A test or an operator may wipe a node on purpose, so this is a hint.
-		n.deviate(stateNotKept, hint, n.Creation, last, n.state.Term, old.state.Commit, old.state.Term).because(old.latest[calltrace.SetCommit])
+		o := n.deviate(stateNotKept, hint, n.Creation,
+			values{"last": last, "term": n.state.Term, "oldCommit": old.state.Commit, "oldTerm": old.state.Term})
+		o.because(old.latest[calltrace.SetCommit])
 	}
 }
 
@@ -214,7 +216,7 @@ func (n *node) checkHashicorpEnd() {
 	}
 
 	if n.start != nil && n.start.Error != "" && len(n.failing) == 0 {
-		n.deviate(startRefused, hint, n.start, n.start.Error) // a test may expect it
+		n.deviate(startRefused, hint, n.start, values{"error": n.start.Error}) // a test may expect it
 	}
 	n.checkServersEnd()
 }
@@ -222,17 +224,17 @@ func (n *node) checkHashicorpEnd() {
 func (n *node) reportBlocked(c *call) {
 	waited := phrase.Duration(c.Waited)
 	if c.Method == calltrace.NotifyCh {
-		n.deviate(notifyUnread, faultIf(c.Waited >= lasting, hint), n.atCreation(c), waited)
+		n.deviate(notifyUnread, faultIf(c.Waited >= lasting, hint), n.atCreation(c), values{"took": waited})
 		return
 	}
-	b, rule, what, how := readBlockage(c), callbackBlocked.variant(c.Method, callbackBlocked.says), c.Method, ""
+	b, rule, what, how := readBlockage(c), callbackBlocked.naming(c.Method), c.Method, ""
 	entered := n.entered[c.Method]
 	if entered != nil && len(entered.Committed) == 1 {
 		what += fmt.Sprintf(" of entry %d", entered.Committed[0].Index)
 	}
-	rule.cause = "state-machine-blocked"
+	rule.Cause = "state-machine-blocked"
 	if c.Method == calltrace.StoreLogs {
-		rule.cause, rule.source, rule.Part = "loop-stalled", "LogStore", "persist"
+		rule.Cause, rule.Docs, rule.Part = "loop-stalled", "LogStore", "persist"
 	}
 	isStuck := false
 	if w := b.worker; w != nil {
@@ -244,11 +246,11 @@ func (n *node) reportBlocked(c *call) {
 	// Persist runs beside the FSM, so it delays only the next snapshot. If it holds a lock that Apply needs, Apply is reported.
 	if c.Method == calltrace.Persist {
 		rule = rule.advising("Unless the snapshot is only slow, find what this line waits for: Raft takes no other until then")
-		rule.cause, rule.source, rule.Part = "snapshot-failed", "FSMSnapshot", "snapshot"
+		rule.Cause, rule.Docs, rule.Part = "snapshot-failed", "FSMSnapshot", "snapshot"
 		isStuck = false
 	}
 
-	o := n.deviate(rule, faultIf(isStuck, hint), n.atCreation(c), what, waited, how)
+	o := n.deviate(rule, faultIf(isStuck, hint), n.atCreation(c), values{"method": what, "took": waited, "activity": how})
 	o.blockage = b
 	o.because(entered)
 }
@@ -260,17 +262,18 @@ func (n *node) reportFailing(s *streak) {
 	case c.Method == calltrace.GetLog: // its successes are not traced
 		// The library backs off between retries, so a silence that is shorter than the failures so far is no recovery.
 		if n.judgedAfter(c) < lasting || s.count >= repeated && n.judgedAfter(c) < time.Duration(c.Time-s.first.Time) {
-			n.deviate(entryUnreadable, faultIf(n.mustHave(c.Index), l), c, c.Index, cmp.Or(c.Error, "it returned an entry with another index"))
+			n.deviate(entryUnreadable, faultIf(n.mustHave(c.Index), l), c,
+				values{"index": c.Index, "error": cmp.Or(c.Error, "it returned an entry with another index")})
 		}
 	case c.Method == calltrace.FSMRestore:
-		n.deviate(restoreFailed, fault, c, c.Index, c.Size, c.Error)
+		n.deviate(restoreFailed, fault, c, values{"index": c.Index, "size": c.Size, "error": c.Error})
 	case c.Method == calltrace.FSMSnapshot:
 		// An FSM also declines a snapshot with an error. The log is then kept, so no follower needs that snapshot.
-		n.deviate(snapshotDeclined, hint, c, c.Method, c.Error)
+		n.deviate(snapshotDeclined, hint, c, values{"method": c.Method, "error": c.Error})
 	case strings.Contains(c.Method, "Snapshot"):
-		n.deviate(snapshotNotWritten, l, c, c.Method, c.Error)
+		n.deviate(snapshotNotWritten, l, c, values{"method": c.Method, "error": c.Error})
 	default:
-		o := n.deviate(storeFailed, l, c, c.Method, c.Error)
+		o := n.deviate(storeFailed, l, c, values{"method": c.Method, "error": c.Error})
 		o.because(s.first)
 		o.reach.From = min(o.reach.From, s.first.Time)
 		o.reach.Errors += s.count

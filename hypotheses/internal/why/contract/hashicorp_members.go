@@ -3,6 +3,7 @@ package contract
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
@@ -44,7 +45,7 @@ func (n *node) checkServers(c *call) {
 		if m := c.Message; m.Type.IsResponse() {
 			delete(n.unreached, m.From)
 		} else if c.IsAnonymous && g.find(m.From, c.Time) != nil {
-			n.deviate(headerLost, hint, n.atCreation(c), m.From)
+			n.deviate(headerLost, hint, n.atCreation(c), values{"peer": m.From})
 		}
 	}
 }
@@ -77,18 +78,18 @@ func (n *node) checkServersEnd() {
 	switch tried, waiting := n.latest[calltrace.Bootstrap], n.latest[calltrace.Leaderless]; {
 	case len(n.servers) > 0 || isListed || n.latest[calltrace.Step] != nil: // it has joined, or a leader is adding it
 	case tried != nil:
-		n.deviate(bootstrapRefused, hint, tried).because(n.Creation)
+		n.deviate(bootstrapRefused, hint, tried, nil).because(n.Creation)
 	case waiting != nil:
 		hasCluster := slices.ContainsFunc(n.listOthers(), func(o *calltrace.Instance) bool { return len(o.Conf.Voters) > 0 })
 		isStuck := !hasCluster && n.judgedAfter(n.Creation) >= 2*lasting // a node may wait a while to be added
-		n.deviate(notBootstrapped, faultIf(isStuck, latent), n.Creation).because(waiting)
+		n.deviate(notBootstrapped, faultIf(isStuck, latent), n.Creation, nil).because(waiting)
 	}
 
 	for _, c := range g.changes {
 		// Another call has added the same member, so the refusal did no harm.
 		isMoot := c.Method != "RemoveServer" && slices.Contains(n.servers, calltrace.Server{ID: c.Peer, Name: c.Name, Address: c.Address})
 		if c.Instance == n.Instance && c.refusal != "" && !isMoot {
-			n.deviate(changeRefused, hint, c.call, c.Method, c.Name, c.refusal)
+			n.deviate(changeRefused, hint, c.call, values{"method": c.Method, "name": strconv.Quote(c.Name), "error": c.refusal})
 		}
 	}
 
@@ -107,7 +108,8 @@ func (n *node) checkBootstrap() {
 	for _, o := range n.cluster.nodes {
 		if b := o.founding; b != nil && b.Time < own.Time && !b.Conf.Equal(*own.Conf) {
 			isSplit := n.hasLed && o.hasLed && n.IsProvenPeer(o.Instance)
-			n.deviate(bootstrapConflict, faultIf(isSplit, hint), own, own.Conf.Voters, o.ID, b.Conf.Voters).because(b)
+			n.deviate(bootstrapConflict, faultIf(isSplit, hint), own,
+				values{"voters": own.Conf.Voters, "peer": o.ID, "peerVoters": b.Conf.Voters}).because(b)
 			return
 		}
 	}
@@ -116,14 +118,14 @@ func (n *node) checkBootstrap() {
 	for _, o := range n.listOthers() {
 		isAlone := len(o.Conf.Members()) == 1 && o.Conf.Members()[0] == o.ID
 		if len(n.servers) == 1 && isAlone && o.ID != n.ID && (o.Start < n.Start || n.SharesProcess(o)) {
-			rule := bootstrapConflict.variant(bootstrapConflict.call, "bootstrapped a cluster of its own, beside that of %q")
+			rule := bootstrappedAlone
 
 			// A sharded server has one node for each of its groups, and those are not meant to join.
 			// Each gets the hint, since the first screen shows only one group.
 			if n.SharesProcess(o) {
 				rule = rule.inPast()
 			}
-			n.deviate(rule, hint, own, o.Creation.Name)
+			n.deviate(rule, hint, own, values{"peer": strconv.Quote(o.Creation.Name)})
 			return
 		}
 	}
@@ -153,7 +155,9 @@ func (n *node) checkServer(s calltrace.Server) {
 		peer := g.find(s.ID, c.Time)
 		// A transport may listen on all interfaces, or behind a proxy that the test has cut, so this stays a hint.
 		if peer != nil && peer.IsHashicorp() && failures.count >= repeated && peer.Creation.Address != c.Address {
-			n.deviate(memberAddress, hint, cmp.Or(origin, n.Creation), s.ID, c.Address, peer.Creation.Address, c.Error).because(peer.Creation, c)
+			o := n.deviate(memberAddress, hint, cmp.Or(origin, n.Creation),
+				values{"peer": s.ID, "address": c.Address, "peerAddress": peer.Creation.Address, "error": c.Error})
+			o.because(peer.Creation, c)
 		}
 	}
 
@@ -163,7 +167,9 @@ func (n *node) checkServer(s calltrace.Server) {
 
 	for _, o := range n.listOthers() {
 		if o.Creation.Address == s.Address && !n.lists(o.ID) {
-			n.deviate(memberID, faultIf(o.Cluster == g.Cluster, hint), origin, s.Address, s.Name, o.Creation.Name).because(o.Creation)
+			found := n.deviate(memberID, faultIf(o.Cluster == g.Cluster, hint), origin,
+				values{"address": s.Address, "name": strconv.Quote(s.Name), "localID": strconv.Quote(o.Creation.Name)})
+			found.because(o.Creation)
 		}
 	}
 }

@@ -76,7 +76,7 @@ func (n *node) checkOrder(c *call) {
 	// A leader that takes no Ready is deposed before its work is overdue, and then takes one as a follower.
 	if w := n.waiting; w.call != nil && n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader && n.timeoutsSince(w) > 0 &&
 		!n.holdsReady() {
-		n.deviate(noReady, hint, w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")).because(c)
+		n.deviate(noReady, hint, w.call, values{"took": phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")}).because(c)
 	}
 
 	if c.Op == calltrace.Ready || c.State.Queued+c.State.Unstable == 0 {
@@ -98,7 +98,8 @@ func (n *node) checkAdvance(c *call) {
 		n.noteAdvanced(c)
 		if n.intruder != nil {
 			// raft-rs forbids the call, but it has done harm only if advancing panics.
-			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.intruder, method(n.intruder)).because(n.ready.call, c)
+			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.intruder,
+				values{"call": asCall(method(n.intruder))}).because(n.ready.call, c)
 		}
 	}
 	if c.Op != calltrace.AdvanceAsync {
@@ -122,11 +123,11 @@ func (n *node) notePersisted(number uint64) {
 }
 
 // checkTickGap also requires real time to pass, because a simulation ticks one node many times in a row.
-func (n *node) checkTickGap(rule *Rule, until raftdiag.Stamp) {
+func (n *node) checkTickGap(rule *libraryRule, until raftdiag.Stamp) {
 	tick, missed := n.latest[calltrace.Tick], n.cluster.clock-n.clock
 	// Timers drift. A gap counts once it spans the longest randomised election timeout, which is twice ElectionTick.
 	if tick != nil && missed >= 2*n.ElectionTick && time.Duration(until-tick.Time) > time.Second/2 {
-		n.deviate(rule, hint, tick, phrase.Duration(time.Duration(until-tick.Time)), missed)
+		n.deviate(rule, hint, tick, values{"took": phrase.Duration(time.Duration(until - tick.Time)), "ticks": missed})
 	}
 }
 
@@ -137,7 +138,7 @@ func (n *node) checkDrop(c *call) {
 	}
 	// A failed assertion also drops nodes while it unwinds, but all of them, and between two Readys.
 	if c.IsPanicking && (c.IsOutlived || n.holdsReady()) {
-		n.deviate(loopPanicked, hint, n.last).because(c)
+		n.deviate(loopPanicked, hint, n.last, nil).because(c)
 	}
 	n.checkTickGap(tickGap, c.Time)
 }
@@ -147,13 +148,13 @@ func (n *node) checkPanic(c *call) {
 	text, _, _ := strings.Cut(c.Panic, ", raft_id") // the logger's context
 	switch {
 	case c.Op == calltrace.New && strings.HasPrefix(text, "applied("):
-		n.deviate(appliedRefused, fault, c, n.Applied, text)
+		n.deviate(appliedRefused, fault, c, values{"applied": n.Applied, "error": text})
 	case c.Op == calltrace.AdvanceApply && strings.HasPrefix(text, "applied("):
-		n.deviate(applyOutOfRange, fault, c, text)
+		n.deviate(applyOutOfRange, fault, c, values{"error": text})
 	case strings.Contains(text, "need non-empty snapshot"):
-		n.deviate(badSnapshot, fault, c)
+		n.deviate(badSnapshot, fault, c, nil)
 	default:
-		n.deviate(libraryPanic, fault, c, method(c), text)
+		n.deviate(libraryPanic, fault, c, values{"call": asCall(method(c)), "error": text})
 	}
 }
 
@@ -161,7 +162,7 @@ func (n *node) checkAdvances() {
 	if b := n.skipped; b != nil {
 		hasAdvanced := slices.ContainsFunc(advances, func(op calltrace.Op) bool { return n.counts[op] > 0 })
 		// A program that advances its other Readys may go on working after it skips one.
-		n.deviate(noAdvance, faultIf(n.panic != nil || !hasAdvanced, latent), n.locate(b, ""), b.Number).because(b.call)
+		n.deviate(noAdvance, faultIf(n.panic != nil || !hasAdvanced, latent), n.locate(b, ""), values{"number": b.Number}).because(b.call)
 	}
 }
 
@@ -172,7 +173,7 @@ func (n *node) checkLoopEnd() {
 			if slices.Contains(inputs, op) { // routine without a leader, and after a removal
 				rule = rule.inPast()
 			}
-			n.deviate(rule, hint, c, method(c), c.Error)
+			n.deviate(rule, hint, c, values{"call": asCall(method(c)), "error": c.Error})
 		}
 	}
 
@@ -189,7 +190,7 @@ func (n *node) checkLoopEnd() {
 		m, isNeverCalled := n.unpersisted[0], n.persisted == 0
 		// A disk may be slow, so a late notice is a fault only if the program has never given one.
 		if isOverdue := n.timeoutsSince(m) >= overdue; isOverdue || isNeverCalled && n.panic != nil {
-			n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), m.call, m.Number)
+			n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), m.call, values{"number": m.Number})
 		}
 	}
 
@@ -197,7 +198,7 @@ func (n *node) checkLoopEnd() {
 	if b := n.firstCommit; b != nil && !reportsApplied && n.timeoutsSince(b.moment) >= overdue {
 		// The library needs the applied index to finish a membership change. Other writes commit without it.
 		isNeeded := n.hasChanges || n.counts[calltrace.ProposeConfChange] > 0
-		n.deviate(noAdvanceApply, faultIf(isNeeded, latent), cmp.Or(b.advanced, b.call), n.state.Applied)
+		n.deviate(noAdvanceApply, faultIf(isNeeded, latent), cmp.Or(b.advanced, b.call), values{"applied": n.state.Applied})
 	}
 }
 
@@ -209,15 +210,18 @@ func (n *node) checkActivity() {
 
 	switch w := n.waiting; {
 	case n.holdsReady() && n.skipped == nil && (n.livedAfter(n.ready.call) > longSilence || n.timeoutsSince(n.ready.moment) >= longOverdue):
-		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
+		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call),
+			values{"number": n.ready.Number, "took": phrase.Duration(n.livedAfter(n.ready.call))})
 	case n.holdsReady() && n.skipped == nil && n.cluster.clock-n.readyTaken.clock >= overdueTicks:
 		// Tests fail faster than a loop becomes overdue.
-		n.deviate(readyHeld.brief(), hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
+		n.deviate(readyHeld.brief(), hint, cmp.Or(n.ready.lastLook, n.ready.call),
+			values{"number": n.ready.Number, "took": phrase.Duration(n.livedAfter(n.ready.call))})
 	case !n.HasAccessors() && n.counts[calltrace.Tick] == 0 && !n.hasWork(): // a loop in Go does not poll, so without ticks it is silent
 	case n.livedAfter(n.last) > longSilence:
-		n.deviate(loopStopped, hint, n.last, phrase.Duration(n.livedAfter(n.last)))
+		n.deviate(loopStopped, hint, n.last, values{"took": phrase.Duration(n.livedAfter(n.last))})
 	case w.call != nil && !n.holdsReady() && (n.timeoutsSince(w) >= overdue || n.livedAfter(w.call) > longSilence):
-		n.deviate(noReady, faultIf(n.timeoutsSince(w) >= longOverdue, hint), w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick"))
+		n.deviate(noReady, faultIf(n.timeoutsSince(w) >= longOverdue, hint), w.call,
+			values{"took": phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")})
 	case n.latest[calltrace.Drop] == nil && !slices.ContainsFunc(n.cluster.nodes, n.isOutlivedBy):
 		n.checkTickGap(tickGap, n.End)
 	}
@@ -237,7 +241,7 @@ func (n *node) checkActivity() {
 
 		// A loop that spins makes many turns before its first tick is due.
 		isProlonged := !hasCampaigned && lived > firstElection
-		o := n.deviate(noTick, faultIf(isBusy && isProlonged, hint), inLoop)
+		o := n.deviate(noTick, faultIf(isBusy && isProlonged, hint), inLoop, nil)
 		if isProlonged {
 			o.preventsCampaign(n)
 		}

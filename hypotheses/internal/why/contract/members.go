@@ -52,7 +52,7 @@ func (n *node) checkMembers(c *call) {
 		// A sole voter would win any election, and a test of a single node has no rival.
 		if len(n.conf.Voters) > 1 && len(n.cluster.nodes) > 1 {
 			n.cluster.isStaged = true
-			n.deviate(forcedLeader, hint, c, len(n.conf.Voters))
+			n.deviate(forcedLeader, hint, c, values{"voters": len(n.conf.Voters)})
 		}
 	case calltrace.ReportSnapshot:
 		delete(n.waits, c.Peer)
@@ -99,7 +99,7 @@ func (n *node) checkMembersEnd() {
 		if n.mayJoinAnother() {
 			rule = rule.inPast()
 		}
-		n.deviate(rule, hint, n.Creation).preventsCampaign(n)
+		n.deviate(rule, hint, n.Creation, nil).preventsCampaign(n)
 	}
 
 	others := generic.Filter(g.nodes, func(p *node) bool {
@@ -132,7 +132,8 @@ func (n *node) compareVoters(p *node) {
 		if n.state.Applied == 0 {
 			level = hint
 		}
-		n.deviate(confDiffers, level, n.Creation, n.conf.Config(), n.state.Applied, p.ID, p.conf.Config())
+		n.deviate(confDiffers, level, n.Creation,
+			values{"conf": n.conf.Config(), "applied": n.state.Applied, "peer": p.ID, "peerConf": p.conf.Config()})
 	}
 }
 
@@ -154,7 +155,7 @@ func (n *node) checkVoters() {
 			case n.cluster.find(o.ID, max(o.Start, n.Start)) != nil:
 				twins = fmt.Sprintf(", and several with ID %v", o.ID)
 			case isAlone(o) && isAlone(n.Instance):
-				n.deviate(separateGroups, hint, n.Creation, o.ID).because(o.Creation)
+				n.deviate(separateGroups, hint, n.Creation, values{"peer": o.ID}).because(o.Creation)
 				return
 			}
 		}
@@ -162,7 +163,7 @@ func (n *node) checkVoters() {
 	for _, id := range slices.DeleteFunc(missing, n.Cluster.IsAmongSiblings) {
 		// A voter whose messages arrive exists, in a process that is not traced.
 		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.heard[id] > 0 }) {
-			n.deviate(voterMissing, hint, cmp.Or(n.confChange, n.Creation), id, twins)
+			n.deviate(voterMissing, hint, cmp.Or(n.confChange, n.Creation), values{"peer": id, "duplicates": twins})
 		}
 	}
 }
@@ -173,7 +174,8 @@ func (n *node) checkSnapshots() {
 		hasCaughtUp := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.ID == id && p.state.Commit >= m.Metadata.Index })
 		if m.step != nil && !hasCaughtUp && !slices.Contains(m.Metadata.Conf.Members(), id) {
 			// A newer snapshot may follow at once.
-			n.deviate(foreignSnapshot, faultIf(n.timeoutsSince(m.batch.moment) > 0, hint), m.batch.call, m.Metadata.Index, id).because(m.step)
+			n.deviate(foreignSnapshot, faultIf(n.timeoutsSince(m.batch.moment) > 0, hint), m.batch.call,
+				values{"index": m.Metadata.Index, "peer": id}).because(m.step)
 		}
 	}
 
@@ -190,7 +192,7 @@ func (n *node) checkSnapshotWait(id nodeID) {
 
 	if !w.isSent {
 		if isLong {
-			n.deviate(snapshotPending, hint, w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick"), id)
+			n.deviate(snapshotPending, hint, w.call, values{"took": phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick"), "peer": id})
 		}
 		return
 	}
@@ -204,8 +206,8 @@ func (n *node) checkSnapshotWait(id nodeID) {
 
 	at := n.locate(m.batch, m.part)
 	if hasEnded {
-		n.deviate(noSnapshotReport, faultIf(isLong, hint), at, id).because(m.batch.call, m.step)
+		n.deviate(noSnapshotReport, faultIf(isLong, hint), at, values{"peer": id}).because(m.batch.call, m.step)
 	} else {
-		n.deviate(snapshotInTransit, hint, at, m.Metadata.Index, id).because(m.batch.call)
+		n.deviate(snapshotInTransit, hint, at, values{"index": m.Metadata.Index, "peer": id}).because(m.batch.call)
 	}
 }

@@ -2,7 +2,7 @@ package contract
 
 import (
 	"cmp"
-	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -24,7 +24,8 @@ type obligation struct {
 	mark
 	kind      raftdiag.ObligationKind
 	nodes     []nodeID
-	says      string // a template for phrase.Values, with the library's placeholders
+	says      string // a template, whose {took} is the age
+	values    values // for its other placeholders
 	age       time.Duration
 	ticks     int
 	isOverdue bool
@@ -46,17 +47,18 @@ type ledger struct {
 }
 
 // add records an obligation of n. Nodes that owe the same share one, with the age of the youngest.
-func (l *ledger) add(n *node, kind raftdiag.ObligationKind, since mark, format string, args ...any) {
-	o := obligation{mark: since, kind: kind, nodes: []nodeID{n.ID}, says: fmt.Sprintf(format, args...)}
+func (l *ledger) add(n *node, kind raftdiag.ObligationKind, since mark, says string, v values) {
+	o := obligation{mark: since, kind: kind, nodes: []nodeID{n.ID}, says: says, values: v}
 	o.age = max(time.Duration(l.at-since.Time), 0)
 	o.ticks = l.clock - since.clock
 	o.isOverdue = o.age >= overdueTime || o.ticks >= overdueTicks
 
-	i := slices.IndexFunc(l.open, func(other obligation) bool { return other.says == o.says })
+	i := slices.IndexFunc(l.open, func(other obligation) bool { return other.says == says && maps.Equal(other.values, v) })
 	if i < 0 {
 		l.open = append(l.open, o)
 		return
 	}
+
 	o.nodes = append(l.open[i].nodes, n.ID)
 	if o.age < l.open[i].age {
 		l.open[i] = o
@@ -73,7 +75,7 @@ func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, a
 			continue
 		}
 		if g.progress.Leader == 0 {
-			l.add(n, raftdiag.PendingElection, g.led, "{Node} {has|have} had no leader for {took}.")
+			l.add(n, raftdiag.PendingElection, g.led, "{Node} {has|have} had no leader for {took}.", nil)
 		}
 		n.addRequests(l)
 		n.addLoopWork(l)
@@ -92,10 +94,11 @@ func (n *node) addRequests(l *ledger) {
 	if len(n.forwarded) > 0 {
 		// The client has probably retried those that were forwarded before the last write.
 		i := slices.IndexFunc(n.forwarded, func(p openEntry) bool { return p.Time > n.cluster.lastWrite })
-		l.add(n, raftdiag.PendingProposal, n.forwarded[max(i, 0)].mark, "{Node} forwarded a proposal that no leader has appended for {took}.")
+		l.add(n, raftdiag.PendingProposal, n.forwarded[max(i, 0)].mark,
+			"{Node} forwarded a proposal that no leader has appended for {took}.", nil)
 	}
 	if n.read.call != nil {
-		l.add(n, raftdiag.PendingResponse, n.read, "{Node} {has|have} had no read state for {took} after {read_index}().")
+		l.add(n, raftdiag.PendingResponse, n.read, "{Node} {has|have} had no read state for {took} after {read_index()}.", nil)
 	}
 }
 
@@ -105,13 +108,15 @@ func (n *node) addLoopWork(l *ledger) {
 
 	switch {
 	case n.holdsReady():
-		l.add(n, raftdiag.PendingReady, n.readyTaken, "{Node} {has|have} held Ready %d for {took} without calling {advance}().", n.ready.Number)
+		l.add(n, raftdiag.PendingReady, n.readyTaken,
+			"{Node} {has|have} held Ready {number} for {took} without calling {advance()}.", values{"number": n.ready.Number})
 	case n.waiting.call != nil:
-		l.add(n, raftdiag.PendingReady, since(n.waiting), "{Node} {has|have} had work for {took} without calling {ready}().")
+		l.add(n, raftdiag.PendingReady, since(n.waiting), "{Node} {has|have} had work for {took} without calling {ready()}.", nil)
 	}
 	if len(n.unpersisted) > 0 {
 		m := n.unpersisted[0]
-		l.add(n, raftdiag.PendingReady, since(m), "{Node} {has|have} not reported Ready %d as persisted for {took}.", m.Number)
+		l.add(n, raftdiag.PendingReady, since(m),
+			"{Node} {has|have} not reported Ready {number} as persisted for {took}.", values{"number": m.Number})
 	}
 
 	for _, method := range generic.SortedKeys(n.inside) {
@@ -123,7 +128,7 @@ func (n *node) addLoopWork(l *ledger) {
 		if method == calltrace.StoreLogs {
 			kind = raftdiag.PendingCommit
 		}
-		l.add(n, kind, n.inside[method], "{Node} {has|have} not returned from %s for {took}.", method)
+		l.add(n, kind, n.inside[method], "{Node} {has|have} not returned from {method} for {took}.", values{"method": method})
 	}
 }
 
@@ -142,7 +147,8 @@ func (n *node) addUndelivered(l *ledger) {
 	if missing.Time < n.Start {
 		missing.mark = mark{n.Creation, l.clock - n.counts[calltrace.Tick]}
 	}
-	l.add(n, raftdiag.PendingApply, missing.mark, "{Node} {has|have} been waiting for committed entry %d for {took}.", missing.Index)
+	l.add(n, raftdiag.PendingApply, missing.mark,
+		"{Node} {has|have} been waiting for committed entry {index} for {took}.", values{"index": missing.Index})
 }
 
 // addUncommitted adds the first entry of the leader n that is not committed.
@@ -162,6 +168,7 @@ func (n *node) addUncommitted(l *ledger) {
 		last = entries[len(entries)-1].Index
 	}
 	if first <= last {
-		l.add(n, raftdiag.PendingCommit, n.appended[i].mark, "{Node}, the leader, has not committed entry %d for {took}.", first)
+		l.add(n, raftdiag.PendingCommit, n.appended[i].mark,
+			"{Node}, the leader, has not committed entry {index} for {took}.", values{"index": first})
 	}
 }

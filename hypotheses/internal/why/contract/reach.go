@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
@@ -130,16 +129,4 @@ func (n *node) isMidWork() bool {
 	}
 	isOfReady := n.last.Op == calltrace.Take || n.last.Op == calltrace.Borrow || n.last.Op == calltrace.AdvanceApply
 	return isOfReady || n.last == n.ready.advanced
-}
-
-// brief returns r for a deviation that is younger than a slow disk could make it.
-func (r Rule) brief() *Rule {
-	r.isBrief = true
-	return &r
-}
-
-// about returns r for the messages of one type, which are weighed apart from the others.
-func (r Rule) about(t raftdiag.MessageType) *Rule {
-	r.subject = t
-	return &r
 }

@@ -2,14 +2,15 @@ package contract
 
 import (
 	"cmp"
-	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
@@ -45,9 +46,9 @@ type Result struct {
 }
 
 type place struct {
-	rule, call string
-	site       *raftdiag.Location
-	subject    raftdiag.MessageType
+	rule, call  string
+	site        *raftdiag.Location
+	messageType raftdiag.MessageType
 }
 
 // A deviation is one rule that was broken at one place. It describes the first of the gravest occurrences.
@@ -59,38 +60,33 @@ type deviation struct {
 }
 
 type occurrence struct {
-	rule  *Rule
-	level level
-	node  nodeID
-	at    *call
-	args  []any
-	proof []*call      // may contain nil
-	reach *check.Reach // of its deviation
+	rule   *libraryRule
+	level  level
+	node   nodeID
+	at     *call
+	values values
+	proof  []*call      // may contain nil
+	reach  *check.Reach // of its deviation
 	blockage
 }
 
-// deviate records that n broke a rule. at gives the location, and args fill in the rule's sentence.
-func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
-	g, o := n.cluster, occurrence{rule: n.worded(rule), level: l, node: n.ID, at: at, args: args, proof: []*call{at}}
+// deviate records that n broke a rule. at gives the location, and v fills in the rule's sentence.
+func (n *node) deviate(r *libraryRule, l level, at *call, v values) *occurrence {
+	g := n.cluster
+	o := occurrence{rule: n.worded(r), level: l, node: n.ID, at: at, values: v, proof: []*call{at}}
+
 	// Without the start of the trace, the call that seems to be missing may have come before it.
-	if g.IsHeadless && !rule.isDirect {
+	if g.IsHeadless && !r.isDirect {
 		o.reach = &check.Reach{}
 		return &o
 	}
+
 	// The instances may be of different clusters, which need not agree.
-	if g.IsGuessed && rule.isOfPeers && at.Panic == "" {
+	if g.IsGuessed && r.isOfPeers && at.Panic == "" {
 		o.level = hint
 	}
-	key := place{rule.Name, rule.call, at.Site, rule.subject}
-	if rule.Name == notTaken.Name { // its location is whichever accessor was called last
-		key.site = nil
-	}
-	d := g.byPlace[key]
-	if d == nil {
-		d = &deviation{}
-		g.byPlace[key], g.found = d, append(g.found, d)
-	}
 
+	d := g.deviationAt(r, at.Site)
 	d.count++
 	if !slices.Contains(d.nodes, n.ID) {
 		d.nodes = append(d.nodes, n.ID)
@@ -98,11 +94,28 @@ func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
 	o.reach = &d.touches
 	d.extendReach(n, &o)
 
+	// Only the first of the gravest occurrences is reported. The caller may still add to the reach of any other.
 	if d.count > 1 && o.rank() >= d.rank() {
 		return &o
 	}
 	d.occurrence = o
 	return &d.occurrence
+}
+
+// deviationAt returns the deviation from a rule at a site, which it creates on first use.
+func (r *Result) deviationAt(broken *libraryRule, site *raftdiag.Location) *deviation {
+	key := place{rule: broken.Name, call: broken.call, site: site, messageType: broken.messageType}
+	if broken.Name == notTaken.Name { // its location is whichever accessor was called last
+		key.site = nil
+	}
+
+	d := r.byPlace[key]
+	if d == nil {
+		d = &deviation{}
+		r.byPlace[key] = d
+		r.found = append(r.found, d)
+	}
+	return d
 }
 
 // because adds calls to the proof.
@@ -111,7 +124,7 @@ func (o *occurrence) because(calls ...*call) { o.proof = append(o.proof, calls..
 // only replaces the proof, where the call that gives the location proves nothing.
 func (o *occurrence) only(calls ...*call) { o.proof = calls }
 
-var rankedRules = slices.Concat(HashicorpRules, Rules)
+var rankedRules = slices.Concat(hashicorpRules, readyRules)
 
 // rank orders faults first, then what can stop writes, then the rest; each by level, and causes before effects.
 func (o *occurrence) rank() int {
@@ -119,13 +132,13 @@ func (o *occurrence) rank() int {
 	if o.level != fault && !o.rule.mayStall {
 		class += len(levelNames)
 	}
-	return class*len(rankedRules) + slices.IndexFunc(rankedRules, func(r *Rule) bool { return r.Name == o.rule.Name })
+	return class*len(rankedRules) + slices.IndexFunc(rankedRules, func(r *libraryRule) bool { return r.Name == o.rule.Name })
 }
 
 // Describe returns the deviations and the progress of the cluster, or nil if the library's contract is not known.
 func (r *Result) Describe(o check.Options) *check.Calls {
 	library := cmp.Or(raftdiag.System(r.Library), raftdiag.RaftRs) // only the creation of a node names it
-	if libraries[library] == nil {
+	if Rules(library) == nil {
 		return nil
 	}
 
@@ -155,12 +168,19 @@ func hasPanickedWith(c *call, f *raftdiag.TestFailure) bool {
 }
 
 func (r *Result) describeProgress(library raftdiag.System, o check.Options) check.Progress {
-	p, words := r.progress, libraries[library]
+	p := r.progress
 	for _, x := range r.owed {
-		values := phrase.Values{Nodes: nameNodes(x.nodes)}
+		facts := rule.Facts{Library: library, Nodes: nameNodes(x.nodes), Values: values{"took": x.describeAge()}}
+		maps.Copy(facts.Values, x.values)
+
 		owed := check.Owed{Touched: x.nodes, Since: x.Time, IsOverdue: x.isOverdue}
-		owed.Obligation = raftdiag.Obligation{Kind: x.kind, Nodes: values.Nodes, Age: x.age.Seconds(),
-			Summary: values.Fill(words.Replace(strings.Replace(x.says, "{took}", x.describeAge(), 1))), Proof: []raftdiag.Quote{quote(x.call, o)}}
+		owed.Obligation = raftdiag.Obligation{
+			Kind:    x.kind,
+			Nodes:   facts.Nodes,
+			Age:     x.age.Seconds(),
+			Summary: facts.Fill(x.says),
+			Proof:   []raftdiag.Quote{quote(x.call, o)},
+		}
 		p.Owed = append(p.Owed, owed)
 	}
 	return p
@@ -170,39 +190,54 @@ func (r *Result) describeProgress(library raftdiag.System, o check.Options) chec
 func (r *Result) HasSilentStall() bool {
 	return r.Library == string(raftdiag.EtcdRaft) && slices.ContainsFunc(r.found, func(d *deviation) bool {
 		isSilent := slices.Contains([]string{noVoters.Name, confNotApplied.Name, separateGroups.Name}, d.rule.Name)
-		return d.rule.mayStall && (isSilent || d.rule.Name == neverStepped.Name && d.rule.subject == raftdiag.MsgProp)
+		return d.rule.mayStall && (isSilent || d.rule.Name == neverStepped.Name && d.rule.messageType == raftdiag.MsgProp)
 	})
 }
 
 func (d *deviation) isUnsafe() bool { return d.rule.IsUnsafe && d.level == fault }
 
 func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.Deviation {
-	rule, words := d.rule, libraries[library]
-	says := strings.Join(strings.Fields(words.Replace(fmt.Sprintf(rule.says, d.args...))), " ") // a panic may have several lines
-	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{rule.Part}, Node: d.node.String(), Must: rule.IsMust, Count: d.count,
-		Unsafe: d.isUnsafe(), Level: levelNames[d.level], IsNear: rule.isNear,
-		Call: words.Replace(cmp.Or(rule.call, method(d.at))), NextStep: rule.NextStep(library),
-		Summary: phrase.Subject([]string{d.node.String()}) + " " + strings.TrimSuffix(says, ".") + "."}
+	r := d.rule
+	facts := rule.Facts{Library: library, Nodes: []string{d.node.String()}, Values: d.values}
+	out := raftdiag.Deviation{
+		Rule:     r.Name,
+		Parts:    []string{string(r.Part)},
+		Node:     d.node.String(),
+		Nodes:    nameNodes(d.nodes),
+		Count:    d.count,
+		Must:     r.IsMust,
+		Unsafe:   d.isUnsafe(),
+		Level:    levelNames[d.level],
+		IsNear:   r.isNear,
+		Call:     facts.Fill(cmp.Or(r.call, method(d.at))),
+		Summary:  r.Describe(facts),
+		NextStep: r.NextStep(library),
+		Proof:    d.quoteProof(o),
+	}
 
 	if d.at.Site != nil {
 		out.Location = new(*d.at.Site)
 	}
-
 	d.blockage.addTo(&out)
-	if d.at.Panic != "" && rule.Part != libraryPanic.Part {
-		out.Parts = append(out.Parts, libraryPanic.Part)
-	}
-	if rule.cause != "" {
-		out.Cause = new(rule.cause)
-	}
 
-	out.Nodes = nameNodes(d.nodes)
-	proof := slices.DeleteFunc(slices.Clone(d.proof), func(c *call) bool { return c == nil })
-	slices.SortFunc(proof, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })
-	for _, c := range slices.Compact(proof) {
-		out.Proof = append(out.Proof, quote(c, o))
+	if d.at.Panic != "" && r.Part != libraryPanic.Part {
+		out.Parts = append(out.Parts, string(libraryPanic.Part))
+	}
+	if r.Cause != "" {
+		out.Cause = new(r.Cause)
 	}
 	return out
+}
+
+// quoteProof returns the calls that prove d, in the order of the trace.
+func (d *deviation) quoteProof(o check.Options) (quotes []raftdiag.Quote) {
+	proof := generic.Filter(d.proof, func(c *call) bool { return c != nil })
+	slices.SortFunc(proof, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })
+
+	for _, c := range slices.Compact(proof) {
+		quotes = append(quotes, quote(c, o))
+	}
+	return quotes
 }
 
 func quote(c *call, o check.Options) raftdiag.Quote {

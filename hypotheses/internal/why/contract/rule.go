@@ -1,27 +1,17 @@
 package contract
 
 import (
-	"fmt"
-
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
-// A Rule is one requirement of a Raft library. Its texts have placeholders for the library's names.
-type Rule struct {
-	Name     string
-	Part     string // of the program: loop, timer, persist, send, apply, membership, snapshot or panic
-	Title    string // the requirement, as an imperative
-	IsMust   bool   // it protects safety; any other rule is needed for progress
-	IsUnsafe bool   // a proven deviation makes the run unsafe
+// A libraryRule is a rule of a Raft library, with what the checks must know to locate and rank a deviation.
+type libraryRule struct {
+	rule.Rule
 
-	call   string // that is missing or misused; empty for the call at which the deviation shows
-	says   string // a format for the sentence, after its subject
-	step   string // how to meet it, without a full stop
-	source string // the item or section of the library's documentation
-	cause  string // the matching cause in the catalogue; may be empty
-
-	hasOwnStep bool                 // its step holds for every library
-	subject    raftdiag.MessageType // of a deviation that is about one type
+	call        string               // that is missing or misused, as a template; empty for the call at which the deviation shows
+	messageType raftdiag.MessageType // of a deviation that is about one type
 
 	isNear    bool // the mistake may be in code that is not traced
 	mayStall  bool // a hint or a latent deviation can be why writes stop
@@ -30,44 +20,85 @@ type Rule struct {
 	isOfPeers bool // it compares instances, so it rests on their being one cluster
 }
 
-// NextStep returns the step as a sentence that cites the documentation of a known library.
-func (r *Rule) NextStep(library raftdiag.System) string {
-	step, source := r.step, r.source
-	if own, ok := etcdSteps[r.Name]; ok && library == raftdiag.EtcdRaft && !r.hasOwnStep {
-		step, source = own[0], own[1]
-	} else if r.IsUnsafe && library == raftdiag.HashicorpRaft {
-		step, source = "Check that only one configuration is bootstrapped, and that a restarted node keeps its stores", "BootstrapCluster"
+// values fill in the sentence of a rule. TestSentencesHaveTheirValues compares each literal with that sentence.
+type values = rule.Values
+
+// Rules returns the rules for a program on a library, causes before their effects. It returns nil if the contract is not known.
+func Rules(library raftdiag.System) (all []*rule.Rule) {
+	var list []*libraryRule
+	switch library {
+	case raftdiag.RaftRs:
+		list = readyRules
+	case raftdiag.EtcdRaft:
+		// These rules are about calls that only raft-rs has or forbids.
+		list = generic.Filter(readyRules, func(r *libraryRule) bool { return r != callInsideReady && r != notTaken && r != forcedLeader })
+	case raftdiag.HashicorpRaft:
+		list = hashicorpRules
 	}
-	return libraries[library].Replace(fmt.Sprintf("%s (%s docs: %s).", step, library, source))
+
+	for _, r := range list {
+		all = append(all, &r.Rule)
+	}
+	return all
 }
 
-// advising returns r with another step.
-func (r Rule) advising(step string) *Rule {
-	r.step = step
-	r.hasOwnStep = true
+// onEtcd returns the advice of a rule that has a step of its own for etcd's raft.
+func onEtcd(docs, step string) map[raftdiag.System]rule.Advice {
+	return map[raftdiag.System]rule.Advice{raftdiag.EtcdRaft: {Step: step, Docs: docs}}
+}
+
+// unsafeOnHashicorp is the advice for any safety violation in a program on hashicorp/raft, which has no Ready loop to check.
+var unsafeOnHashicorp = map[raftdiag.System]rule.Advice{raftdiag.HashicorpRaft: {
+	Step: "Check that only one configuration is bootstrapped, and that a restarted node keeps its stores",
+	Docs: "BootstrapCluster",
+}}
+
+// advising returns r with another step, which holds for every library.
+func (r libraryRule) advising(step string) *libraryRule {
+	r.Step = step
+	r.ByLibrary = nil
 	return &r
 }
 
 // variant returns another way to break r.
-func (r Rule) variant(call, says string) *Rule {
-	r.call, r.says = call, says
+func (r libraryRule) variant(call, says string) *libraryRule {
+	r.call = call
+	r.Says = says
+	return &r
+}
+
+// naming returns r for a deviation that is about another call.
+func (r libraryRule) naming(call string) *libraryRule {
+	r.call = call
+	return &r
+}
+
+// brief returns r for a deviation that is younger than a slow disk could make it.
+func (r libraryRule) brief() *libraryRule {
+	r.isBrief = true
+	return &r
+}
+
+// about returns r for the messages of one type, which are weighed apart from the others.
+func (r libraryRule) about(t raftdiag.MessageType) *libraryRule {
+	r.messageType = t
 	return &r
 }
 
 // stalling returns r for a deviation that can be why writes stop.
-func (r Rule) stalling() *Rule {
+func (r libraryRule) stalling() *libraryRule {
 	r.mayStall = true
 	return &r
 }
 
 // causing returns r with a cause of the catalogue.
-func (r Rule) causing(cause string) *Rule {
-	r.cause = cause
+func (r libraryRule) causing(cause string) *libraryRule {
+	r.Cause = cause
 	return &r
 }
 
 // inPast returns r for a deviation that has ended, and so cannot be why writes stop.
-func (r Rule) inPast() *Rule {
+func (r libraryRule) inPast() *libraryRule {
 	r.mayStall = false
 	return &r
 }

@@ -40,6 +40,9 @@ func TestRules(t *testing.T) {
 		}
 		for _, x := range run("$1", raftdiag.TestFailed) {
 			if x.Rule == d.Cmd {
+				if strings.Contains(x.Call+x.Summary+x.NextStep, "{") {
+					t.Errorf("%s: a placeholder is left: %+v", d.Pos, x)
+				}
 				tested[x.Rule] = true
 				return fmt.Sprintf("%s, %s, line %d: %s", x.Level, x.Call, x.Location.Line, x.Summary)
 			}
@@ -48,15 +51,17 @@ func TestRules(t *testing.T) {
 	}
 	datadriven.RunTest(t, "testdata/rules", check)
 	datadriven.RunTest(t, "testdata/hashicorp", check)
-	for _, r := range contract.HashicorpRules {
+	for _, r := range contract.Rules(raftdiag.HashicorpRaft) {
 		if !tested[r.Name] {
 			t.Errorf("%s has no script", r.Name)
 		}
 	}
-	for _, r := range contract.Rules {
-		if step := r.NextStep(raftdiag.EtcdRaft); strings.ContainsAny(step, "{_") && r.AppliesToEtcd() {
+	for _, r := range contract.Rules(raftdiag.EtcdRaft) {
+		if step := r.NextStep(raftdiag.EtcdRaft); strings.ContainsAny(step, "{_") {
 			t.Errorf("%s: next step for etcd's raft: %s", r.Name, step)
 		}
+	}
+	for _, r := range contract.Rules(raftdiag.RaftRs) {
 		if step := r.NextStep(raftdiag.RaftRs); !tested[r.Name] || strings.Contains(step, "{") {
 			t.Errorf("%s: has a script: %v; next step: %s", r.Name, tested[r.Name], step)
 		}

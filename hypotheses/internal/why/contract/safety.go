@@ -45,13 +45,13 @@ func (n *node) checkAgreement(e calltrace.Entry, c *call) {
 	isFounding := e.Term == first.Term && e.Type != raftdiag.EntryNormal && peer.hasBootstrapped(e.Index)
 	switch level := n.levelOfConflict(first.call); {
 	case isFounding && n.hasBootstrapped(e.Index) && !n.conf.Equal(peer.conf):
-		n.deviate(bootstrapDiffers, hint, n.bootstrap, e.Index, peer.ID).because(c, first.call)
+		n.deviate(bootstrapDiffers, hint, n.bootstrap, values{"index": e.Index, "peer": peer.ID}).because(c, first.call)
 	case isFounding:
 	case n.hasBootstrapped(e.Index):
-		n.deviate(bootstrapDiffers, level, n.bootstrap, e.Index, peer.ID).because(c, first.call)
+		n.deviate(bootstrapDiffers, level, n.bootstrap, values{"index": e.Index, "peer": peer.ID}).because(c, first.call)
 		fallthrough
 	default:
-		n.deviate(committedConflict, level, c, e.Index, peer.ID).because(first.call)
+		n.deviate(committedConflict, level, c, values{"index": e.Index, "peer": peer.ID}).because(first.call)
 	}
 }
 
@@ -68,7 +68,7 @@ func (n *node) checkElection(c *call) {
 	if first.call == nil {
 		g.leaders.Put(s.Term, election{c, n.conf.Voters})
 	} else if peer := first.call.Instance; peer.ID != n.ID && slices.ContainsFunc(first.voters, isShared) {
-		n.deviate(twoLeaders, n.levelOfConflict(first.call), c, s.Term, peer.ID).because(first.call)
+		n.deviate(twoLeaders, n.levelOfConflict(first.call), c, values{"term": s.Term, "peer": peer.ID}).because(first.call)
 	}
 }
 
@@ -82,6 +82,7 @@ func (n *node) checkVote(m *sent) {
 	if first := g.votes.Get(key); first == nil || g.removed[n.ID] > first.batch.Time {
 		g.votes.Put(key, m)
 	} else if first.To != m.To {
-		n.deviate(doubleVote, n.levelOfConflict(first.batch.call), m.batch.call, first.To, m.To, m.Term).because(first.step, m.step)
+		n.deviate(doubleVote, n.levelOfConflict(first.batch.call), m.batch.call,
+			values{"first": first.To, "second": m.To, "term": m.Term}).because(first.step, m.step)
 	}
 }

@@ -76,7 +76,7 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 	isCompacted := got.First > end.index+1 || got.First > end.index && len(b.Entries) > 0
 	if got.Last >= end.index && (isCompacted || got.Term == end.term) {
 		if got.Last > end.index {
-			n.deviate(staleSuffix, fault, at, end.index, got.Last).because(b.call, read)
+			n.deviate(staleSuffix, fault, at, values{"index": end.index, "last": got.Last}).because(b.call, read)
 		}
 		return
 	}
@@ -87,9 +87,10 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 	}
 
 	if s != nil && (got.Last < s.Index || len(b.Entries) == 0) {
-		n.deviate(snapshotNotStored, fault, at, method(at), s.Index, has).because(b.call, read)
+		n.deviate(snapshotNotStored, fault, at, values{"call": asCall(method(at)), "index": s.Index, "stored": has}).because(b.call, read)
 	} else {
-		n.deviate(entriesNotStored, fault, at, method(at), end.index, end.term, has).because(b.call, read)
+		n.deviate(entriesNotStored, fault, at,
+			values{"call": asCall(method(at)), "index": end.index, "term": end.term, "stored": has}).because(b.call, read)
 	}
 }
 
@@ -127,12 +128,12 @@ func (n *node) checkRange(b *batch, first index, entries []calltrace.Entry) {
 	for i, e := range entries {
 		switch due, was := first+index(i), n.written.Get(entryID{e.Index, e.Term}); {
 		case e.Index != due:
-			n.deviate(storageRead, fault, b.call, e.Index, due)
+			n.deviate(storageRead, fault, b.call, values{"index": e.Index, "expected": due})
 			return
 		case was.Index != 0 && was != e:
 			field := differingField(was, e)
 			// The context is for the program's own use, so a Storage may drop it without harm to Raft.
-			n.deviate(entryChanged, faultIf(field != "context", latent), b.call, e.Index, field)
+			n.deviate(entryChanged, faultIf(field != "context", latent), b.call, values{"index": e.Index, "field": field})
 		}
 	}
 }
@@ -167,10 +168,10 @@ func (n *node) checkStart(c *call) {
 	isOwnLog := c.First <= n.Applied && n.Last <= old.state.Last // and not a snapshot or a backup from elsewhere
 	switch replayed := min(old.state.Applied, n.Last); {
 	case n.Applied > old.given && isOwnLog && n.cluster.readsCommitted():
-		n.deviate(appliedAtRestart, fault, c, n.Applied, old.given)
+		n.deviate(appliedAtRestart, fault, c, values{"applied": n.Applied, "index": old.given})
 	case n.Applied == 0 && c.State.Applied < replayed:
 		// A state machine in memory needs all entries again, so this is a hint.
-		n.deviate(appliedAgain, hint, c, replayed)
+		n.deviate(appliedAgain, hint, c, values{"index": replayed})
 	}
 }
 
@@ -212,7 +213,9 @@ func (n *node) checkRestart() {
 			rule = hardStateNotShown
 		}
 		if rule == hardStateNotStored || start == nil {
-			n.deviate(rule, level, cmp.Or(b.advanced, b.call), want.Term, want.Vote, got.Term, got.Vote).because(b.call, start)
+			o := n.deviate(rule, level, cmp.Or(b.advanced, b.call),
+				values{"term": want.Term, "vote": want.Vote, "storedTerm": got.Term, "storedVote": got.Vote})
+			o.because(b.call, start)
 		}
 	}
 
@@ -220,7 +223,8 @@ func (n *node) checkRestart() {
 		// Replaying the log restores the membership too.
 		isLost := keptLog && start.Conf != nil && !start.Conf.Equal(n.conf) && start.State.Applied >= n.confChange.State.Commit
 		if isLost || isLive(n.confRead) {
-			n.deviate(confNotStored, faultIf(isLost, hint), n.confChange, n.conf.Config(), n.confRead.StoredConf.Config()).because(n.confRead, start)
+			n.deviate(confNotStored, faultIf(isLost, hint), n.confChange,
+				values{"conf": n.conf.Config(), "storedConf": n.confRead.StoredConf.Config()}).because(n.confRead, start)
 		}
 	}
 }
@@ -228,7 +232,9 @@ func (n *node) checkRestart() {
 // checkInitialState stands in for reading it back, which is not safe while etcd's raft runs.
 func (n *node) checkInitialState(start *call) {
 	if b, got := n.hardState, start.State; b != nil && forgets(got, b.HardState.Term, b.HardState.Vote) {
-		n.deviate(hardStateNotStored, fault, b.advanced, b.HardState.Term, b.HardState.Vote, got.Term, got.Vote).because(b.call, start)
+		o := n.deviate(hardStateNotStored, fault, b.advanced,
+			values{"term": b.HardState.Term, "vote": b.HardState.Vote, "storedTerm": got.Term, "storedVote": got.Vote})
+		o.because(b.call, start)
 	}
 
 	next := n.cluster.of[n.Next]
@@ -239,7 +245,8 @@ func (n *node) checkInitialState(start *call) {
 	}
 
 	// A forced recovery replaces the members on purpose, but never by none.
-	n.deviate(confLost, faultIf(len(next.conf.Voters) == 0, hint), start, start.Conf.Config(), start.State.Applied, n.conf.Config())
+	n.deviate(confLost, faultIf(len(next.conf.Voters) == 0, hint), start,
+		values{"conf": start.Conf.Config(), "applied": start.State.Applied, "oldConf": n.conf.Config()})
 }
 
 func forgets(s *calltrace.State, term raftdiag.Term, vote nodeID) bool {
@@ -248,20 +255,31 @@ func forgets(s *calltrace.State, term raftdiag.Term, vote nodeID) bool {
 
 // checkPromises reports a message of n that a peer has stepped, and that the start of its successor contradicts.
 func (n *node) checkPromises(start *call) {
-	report := func(m *sent, rule *Rule, args ...any) {
-		if m.batch.Number > n.persisted && start.Boot.Last >= min(n.state.Persisted, n.state.Commit) {
-			n.deviate(sentBeforeStored, fault, n.locate(m.batch, m.part), m.Name, ", and lost that Ready in a restart").because(m.step, start)
-		} else {
-			n.deviate(rule, fault, start, args...).because(m.step)
+	restored := start.State
+
+	switch ack, vote, term := n.ack, n.vote, n.term; {
+	case ack != nil && start.Boot.Last < ack.Index && ack.Term == n.state.Term: // the leader of a later term may have truncated the log
+		if !n.checkSentEarly(ack, start) {
+			n.deviate(restartLost, fault, start, values{"index": ack.Index, "last": start.Boot.Last}).because(ack.step)
+		}
+	case vote != nil && restored.Term == vote.Term && restored.Vote != vote.To:
+		if !n.checkSentEarly(vote, start) {
+			n.deviate(voteLost, fault, start, values{"peer": vote.To, "term": vote.Term, "vote": restored.Vote}).because(vote.step)
+		}
+	case term != nil && restored.Term < term.Term:
+		if !n.checkSentEarly(term, start) {
+			n.deviate(termLost, fault, start,
+				values{"type": term.Name, "term": term.Term, "storedTerm": restored.Term}).because(term.step)
 		}
 	}
+}
 
-	// The leader of a later term may have truncated what was acknowledged.
-	if m := n.ack; m != nil && start.Boot.Last < m.Index && m.Term == n.state.Term {
-		report(m, restartLost, m.Index, start.Boot.Last)
-	} else if m := n.vote; m != nil && start.State.Term == m.Term && start.State.Vote != m.To {
-		report(m, voteLost, m.To, m.Term, start.State.Vote)
-	} else if m := n.term; m != nil && start.State.Term < m.Term {
-		report(m, termLost, m.Name, m.Term, start.State.Term)
+// checkSentEarly records a deviation, and returns true, if the promise m was broken because it left before its Ready was durable.
+// Storage is then not at fault: it has kept what was reported as persisted.
+func (n *node) checkSentEarly(m *sent, start *call) bool {
+	isEarly := m.batch.Number > n.persisted && start.Boot.Last >= min(n.state.Persisted, n.state.Commit)
+	if isEarly {
+		n.deviate(sentAndLost, fault, n.locate(m.batch, m.part), values{"type": m.Name}).because(m.step, start)
 	}
+	return isEarly
 }

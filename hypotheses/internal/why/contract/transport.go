@@ -114,7 +114,7 @@ func (m *sent) neededPart() calltrace.Part {
 // noteHandedOver is called for the first access to a part.
 func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 	if m := n.early; m != nil && m.batch == b && m.neededPart() == part {
-		n.deviate(sentBeforeStored, latent, b.look(m.part), m.Name, "").because(m.step, b.look(part))
+		n.deviate(sentBeforeStored, latent, b.look(m.part), values{"type": m.Name}).because(m.step, b.look(part))
 	}
 
 	for _, m := range b.MessagesOf(part) {
@@ -136,7 +136,7 @@ func (n *node) checkStep(c *call) {
 		return
 	}
 	if m.To != 0 && m.To != n.ID {
-		n.deviate(wrongRecipient, fault, c, m.Name, m.To)
+		n.deviate(wrongRecipient, fault, c, values{"type": m.Name, "peer": m.To})
 		return
 	}
 
@@ -150,7 +150,8 @@ func (n *node) checkStep(c *call) {
 		original.noteStep(c)
 		// A program may send the data separately, or attach it in its transport.
 		if a, b := original.Metadata, m.Metadata; a != nil && b != nil && a.Data != b.Data && min(a.Size, b.Size) > 0 {
-			n.deviate(snapshotChanged, hint, c, a.Index, m.From, b.Size, a.Size).because(original.batch.call)
+			n.deviate(snapshotChanged, hint, c,
+				values{"index": a.Index, "peer": m.From, "size": b.Size, "sentSize": a.Size}).because(original.batch.call)
 		}
 	} else if !g.forgotten[messageKind{m.Type, m.Reject}] { // or the original may just have been evicted
 		n.findOriginal(c)
@@ -294,7 +295,8 @@ func (n *node) checkDeliveries() {
 	for _, x := range n.changed {
 		// If the original arrived too, the other message was not a changed copy of it.
 		if changes, level := compare(x.original.message, x.step.Message); x.original.step == nil && changes != nil {
-			o := n.deviate(messageChanged.about(x.original.Type), level, x.step, x.original.Name, strings.Join(changes, ", "))
+			o := n.deviate(messageChanged.about(x.original.Type), level, x.step,
+				values{"type": x.original.Name, "changes": strings.Join(changes, ", ")})
 			o.because(x.original.batch.call)
 			o.touchChange(x.original.message, x.step.Message)
 		}
@@ -316,7 +318,8 @@ func (n *node) checkDeliveries() {
 			if r.name == "MsgProp" && !worksForType {
 				rule = proposalsLost
 			}
-			o := n.deviate(rule.about(l.message.Type), hint, n.locate(l.first, l.part), l.count, r.name, r.to)
+			o := n.deviate(rule.about(l.message.Type), hint, n.locate(l.first, l.part),
+				values{"count": l.count, "type": r.name, "peer": r.to})
 			o.only(l.first.call)
 			o.touchLink(n, l)
 		}

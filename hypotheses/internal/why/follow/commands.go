@@ -231,7 +231,7 @@ func (r *Result) findSkips(o check.Options) (found []raftdiag.Deviation) {
 			what = fmt.Sprintf("committed commands from index %d on", first.index)
 		}
 
-		d := CommandSkipped.deviation(nodes, &s.Location, len(bySite[s]), fmt.Sprintf("%s skipped %s at this line.", subject, what))
+		d := newDeviation(CommandSkipped, nodes, &s.Location, len(bySite[s]), fmt.Sprintf("%s skipped %s at this line.", subject, what))
 		addCondition(&d, s)
 		addProof(&d, o, first.node.ID, first.given.call, first.record.Call)
 
@@ -311,7 +311,7 @@ func (r *Result) findApplyErrors(o check.Options) []raftdiag.Deviation {
 			summary += "; " + phrase.Nodes(names(others)) + " had none"
 		}
 
-		d := ApplyError.deviation(failed, at, 1, summary+".")
+		d := newDeviation(ApplyError, failed, at, 1, summary+".")
 		addProof(&d, o, first.record.Of.ID, first.record.Call)
 		d.IsSuspect = differs && o.Test == raftdiag.TestFailed
 		found = []raftdiag.Deviation{d}

@@ -39,7 +39,7 @@ func (r *Result) findUnread(o check.Options) (found []raftdiag.Deviation) {
 
 		id := c.Instance.ID
 		summary := fmt.Sprintf("%s got a Ready with %s, and no line of the program reads that field.", phrase.Subject([]string{id.String()}), field)
-		d := FieldNotRead.deviation([]nodeID{id}, c.Site, 1, summary)
+		d := newDeviation(FieldNotRead, []nodeID{id}, c.Site, 1, summary)
 		d.Call, d.IsNear = "Ready."+field, true
 		addProof(&d, o, id, c)
 

@@ -239,7 +239,7 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 	if slices.Equal(names(senders), names(recipients)) {
 		subject = fmt.Sprintf("%s between %s", m.Type, phrase.Nodes(names(senders)))
 	}
-	d := MessageLost.deviation(nodes, &m.site.Location, total, subject+" "+describe(m, side)+".")
+	d := newDeviation(MessageLost, nodes, &m.site.Location, total, subject+" "+describe(m, side)+".")
 	d.IsNear = m.fate == lastSeen
 	if point := pointOf(m.Type, side); point != nil {
 		d.Loss = &raftdiag.MessageLoss{Point: point.Name, Type: m.Type.String()}
@@ -360,7 +360,7 @@ func (r *Result) findLastErrors(o check.Options) (found []raftdiag.Deviation) {
 	for _, link := range slices.SortedFunc(maps.Keys(byLink), compareLinks) {
 		m := byLink[link]
 		summary := fmt.Sprintf("%s left its last Ready unfinished %s.", phrase.Subject([]string{m.From.String()}), withError(m.err.Text))
-		d := MessageLost.deviation([]nodeID{m.From}, &m.site.Location, 1, summary)
+		d := newDeviation(MessageLost, []nodeID{m.From}, &m.site.Location, 1, summary)
 		d.NextStep, d.IsSuspect = "Fix the cause of this error. A Ready that is not finished stops its node.", true
 		addCondition(&d, m.site)
 		addProof(&d, o, m.From, m.last, m.record.Call)

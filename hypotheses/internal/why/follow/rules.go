@@ -7,36 +7,58 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
-// A Rule is one requirement that the probes check.
-type Rule struct {
-	Name     string
-	Part     string // of the program
-	Title    string // the requirement, as an imperative
-	NextStep string
-}
-
-// The rules.
+// The rules that the probes check. Their sentences depend on the path that a message or a command takes.
 var (
-	MessageLost = &Rule{Name: answer.MessageLost, Part: "send", Title: "pass each message from its Ready to the recipient's Step",
-		NextStep: "Check why these messages take this path. Each message of a Ready must be sent, and passed to Step() by its recipient."}
-	CommandSkipped = &Rule{Name: "command-skipped", Part: "apply", Title: "apply each committed command",
-		NextStep: "Check this condition. Skip only entries without data, and those that were applied before a restart."}
-	FieldNotRead = &Rule{Name: "field-not-read", Part: "loop", Title: "handle every field of a Ready",
-		NextStep: "Handle this field in the Ready loop, before Advance()."}
-	ApplyError = &Rule{Name: "apply-error", Part: "apply", Title: "check the error of applying a command",
-		NextStep: "Check whether this error is a normal result. Every node must get the same one, and the client should see it."}
+	MessageLost = &rule.Rule{
+		Name: answer.MessageLost, Part: "send",
+		Title: "pass each message from its Ready to the recipient's Step",
+		Step:  "Check why these messages take this path. Each message of a Ready must be sent, and passed to Step() by its recipient",
+	}
+
+	CommandSkipped = &rule.Rule{
+		Name: "command-skipped", Part: "apply",
+		Title: "apply each committed command",
+		Step:  "Check this condition. Skip only entries without data, and those that were applied before a restart",
+	}
+
+	FieldNotRead = &rule.Rule{
+		Name: "field-not-read", Part: "loop",
+		Title: "handle every field of a Ready",
+		Step:  "Handle this field in the Ready loop, before Advance()",
+	}
+
+	ApplyError = &rule.Rule{
+		Name: "apply-error", Part: "apply",
+		Title: "check the error of applying a command",
+		Step:  "Check whether this error is a normal result. Every node must get the same one, and the client should see it",
+	}
 )
 
 // Rules lists the rules. Only ApplyError also applies to hashicorp/raft.
-var Rules = []*Rule{MessageLost, CommandSkipped, FieldNotRead, ApplyError}
+var Rules = []*rule.Rule{MessageLost, CommandSkipped, FieldNotRead, ApplyError}
 
-// deviation returns a hint. at may be nil.
-func (r *Rule) deviation(nodes []nodeID, at *raftdiag.Location, count int, summary string) raftdiag.Deviation {
-	d := raftdiag.Deviation{Rule: r.Name, Parts: []string{r.Part}, Count: count, Level: raftdiag.HintLevel, Summary: summary,
-		NextStep: r.NextStep, Nodes: names(nodes), Proof: []raftdiag.Quote{}}
+// HasRule reports whether one of Rules has that name.
+func HasRule(name string) bool {
+	return slices.ContainsFunc(Rules, func(r *rule.Rule) bool { return r.Name == name })
+}
+
+// newDeviation returns a hint. at may be nil.
+func newDeviation(r *rule.Rule, nodes []nodeID, at *raftdiag.Location, count int, summary string) raftdiag.Deviation {
+	d := raftdiag.Deviation{
+		Rule:     r.Name,
+		Parts:    []string{string(r.Part)},
+		Nodes:    names(nodes),
+		Count:    count,
+		Level:    raftdiag.HintLevel,
+		Summary:  summary,
+		NextStep: r.NextStep(raftdiag.UnknownSystem),
+		Proof:    []raftdiag.Quote{},
+	}
+
 	if len(nodes) > 0 {
 		d.Node = d.Nodes[0]
 	}

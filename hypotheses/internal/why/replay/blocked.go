@@ -41,9 +41,9 @@ func (result *Result) blameBlockedTimer(r *replay, found []raftdiag.Deviation) [
 
 	s, rule := slices.MaxFunc(blocked, func(a, b raftdiag.Stack) int { return a.Count - b.Count }), testfail.BlocksTimer
 	return slices.Insert(found, 0, raftdiag.Deviation{
-		Rule: rule.Name, Parts: []string{testfail.Part}, Node: symptom.Node, Nodes: symptom.Nodes, Count: 1,
+		Rule: rule.Name, Parts: []string{string(rule.Part)}, Node: symptom.Node, Nodes: symptom.Nodes, Count: 1,
 		Location: new(s.Frames[0]), Callers: slices.Clone(s.Frames[1:]), Stacks: blocked, Proof: symptom.Proof,
-		Explains: true, Certainty: raftdiag.Likely, NextStep: rule.NextStep,
+		Explains: true, Certainty: raftdiag.Likely, NextStep: rule.NextStep(raftdiag.UnknownSystem),
 		Summary: fmt.Sprintf("The goroutine of the election timer is blocked %s in %s.", describeWait(s.State), s.Frames[0].Function),
 	})
 }

@@ -16,7 +16,7 @@ func TestExcuses(t *testing.T) {
 		stored  = elected + "1 log last=1 log_term=1; append 1 2 1 0/0 1 0; 2 log last=1 log_term=1; accept 2 1 1 1; "
 	)
 	for name, c := range map[string]struct {
-		rule   *Rule
+		rule   *paperRule
 		script string
 	}{
 		"exclusive commit": {commitWithoutMajority, start + "1 entry index=1; " + stored + "1 entry index=2; apply 1 {2|1}"},

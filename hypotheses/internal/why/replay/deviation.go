@@ -27,7 +27,7 @@ func (c certainty) onlyIf(holds bool) certainty {
 
 // A deviation is one occurrence of a broken rule. An open obligation is a deviation that has not been recorded yet.
 type deviation struct {
-	rule       *Rule
+	rule       *paperRule
 	part, also Part // part overrides that of the rule
 	node       *node
 	term       term   // the node's
@@ -72,18 +72,18 @@ type group struct {
 }
 
 type groupKey struct {
-	rule *Rule
+	rule *paperRule
 	file string
 	line int
 }
 
 type findings struct {
-	found  map[*Rule][]*deviation
+	found  map[*paperRule][]*deviation
 	groups map[groupKey]*group
 }
 
 // deviate records that n breaks a rule with the current event. It returns nil if the trace cannot decide the rule.
-func (r *replay) deviate(n *node, rule *Rule, d deviation) *deviation {
+func (r *replay) deviate(n *node, rule *paperRule, d deviation) *deviation {
 	d.rule, d.node, d.term, d.at, d.time, d.until = rule, n, n.term, cmp.Or(d.at, r.line), r.now, r.now
 	return r.record(&d)
 }
@@ -98,7 +98,7 @@ func (r *replay) record(d *deviation) *deviation {
 // keep records a deviation that the trace is known to decide.
 func (r *replay) keep(d *deviation) *deviation {
 	if r.found == nil {
-		r.found, r.groups = map[*Rule][]*deviation{}, map[groupKey]*group{}
+		r.found, r.groups = map[*paperRule][]*deviation{}, map[groupKey]*group{}
 	}
 
 	key := groupKey{rule: d.rule}
@@ -126,7 +126,7 @@ func (r *replay) keep(d *deviation) *deviation {
 }
 
 // owed returns an open obligation, or nil. peer is nil unless the rule is owed to each peer.
-func (n *node) owed(rule *Rule, peer *node) *deviation {
+func (n *node) owed(rule *paperRule, peer *node) *deviation {
 	for i := range n.obligations {
 		if d := &n.obligations[i]; d.rule == rule && d.peer == peer {
 			return d
@@ -136,7 +136,7 @@ func (n *node) owed(rule *Rule, peer *node) *deviation {
 }
 
 // owe opens an obligation and returns it for the caller to complete. It returns nil if it is already open.
-func (r *replay) owe(n *node, rule *Rule, peer *node, patience time.Duration) *deviation {
+func (r *replay) owe(n *node, rule *paperRule, peer *node, patience time.Duration) *deviation {
 	if n.owed(rule, peer) != nil {
 		return nil
 	}
@@ -147,7 +147,7 @@ func (r *replay) owe(n *node, rule *Rule, peer *node, patience time.Duration) *d
 }
 
 // settle closes an obligation, whether it was met or has lapsed. It is a deviation if it was open for too long.
-func (r *replay) settle(n *node, rule *Rule, peer *node) {
+func (r *replay) settle(n *node, rule *paperRule, peer *node) {
 	d := n.owed(rule, peer)
 	if d == nil {
 		return
@@ -159,7 +159,7 @@ func (r *replay) settle(n *node, rule *Rule, peer *node) {
 	*d, n.obligations = n.obligations[last], n.obligations[:last]
 }
 
-func (r *replay) settleAll(n *node, rules ...*Rule) {
+func (r *replay) settleAll(n *node, rules ...*paperRule) {
 	for i := len(n.obligations) - 1; i >= 0; i-- {
 		if d := &n.obligations[i]; slices.Contains(rules, d.rule) {
 			r.settle(n, d.rule, d.peer)
@@ -226,7 +226,7 @@ func (r *replay) recordBlocked(n *node, d deviation) *deviation {
 }
 
 // repeat counts an exchange with a peer that makes no progress. Time alone would blame a node for the test's partitions.
-func (r *replay) repeat(n *node, rule *Rule, round deviation) {
+func (r *replay) repeat(n *node, rule *paperRule, round deviation) {
 	i := slices.IndexFunc(n.streaks, func(d *deviation) bool { return d.rule == rule && d.peer == round.peer })
 	if i < 0 {
 		first := round
@@ -247,7 +247,7 @@ func (r *replay) repeat(n *node, rule *Rule, round deviation) {
 	}
 }
 
-func (n *node) endStreak(rule *Rule, peer *node) {
+func (n *node) endStreak(rule *paperRule, peer *node) {
 	if len(n.streaks) > 0 {
 		n.streaks = slices.DeleteFunc(n.streaks, func(d *deviation) bool { return d.rule == rule && d.peer == peer })
 	}

@@ -13,31 +13,31 @@ import (
 // A causeSet is the deviations that can cause one kind of failure.
 type causeSet struct {
 	parts      []Part
-	rules      []*Rule
+	rules      []*paperRule
 	hasAll     bool
 	hasAllMust bool
 }
 
 var (
 	// quietRules are often broken without harm, so they count only where a causeSet names them.
-	quietRules = []*Rule{applyAgain, wrongReplyTerm, commitLowered}
+	quietRules = []*paperRule{applyAgain, wrongReplyTerm, commitLowered}
 	// deliveryRules are those that a service can observe.
-	deliveryRules = []*Rule{commandsDiffer, committedConflict, applyGap, applyOutOfOrder, snapshotBackwards, wrongSnapshot}
+	deliveryRules = []*paperRule{commandsDiffer, committedConflict, applyGap, applyOutOfOrder, snapshotBackwards, wrongSnapshot}
 
 	electionParts = []Part{votePart, campaignPart, timerPart, stepDownPart, lockPart}
-	wrongLeaders  = []*Rule{doubleVote, minorityLeader, twoLeaders, noNewTerm, oldTermAccepted}
+	wrongLeaders  = []*paperRule{doubleVote, minorityLeader, twoLeaders, noNewTerm, oldTermAccepted}
 
 	causesOf = map[testfail.Kind]causeSet{
-		testfail.NoLeader:      {parts: electionParts, rules: []*Rule{noHeartbeat, silentLeader}},
-		testfail.UnstableTerms: {parts: electionParts, rules: []*Rule{noHeartbeat, silentLeader, commandRefused, wrongReplyTerm}},
+		testfail.NoLeader:      {parts: electionParts, rules: []*paperRule{noHeartbeat, silentLeader}},
+		testfail.UnstableTerms: {parts: electionParts, rules: []*paperRule{noHeartbeat, silentLeader, commandRefused, wrongReplyTerm}},
 		testfail.ExtraLeader:   {parts: []Part{stepDownPart, persistPart}, rules: wrongLeaders},
 		testfail.NoAgreement:   {hasAll: true},
 		testfail.Hang:          {hasAll: true},
 		testfail.ApplyMismatch: {hasAllMust: true},
-		testfail.ApplyOrder:    {hasAllMust: true, rules: []*Rule{applyAgain, commitLowered}},
+		testfail.ApplyOrder:    {hasAllMust: true, rules: []*paperRule{applyAgain, commitLowered}},
 		testfail.EarlyCommit: {parts: []Part{stepDownPart, persistPart}, rules: slices.Concat(wrongLeaders,
-			[]*Rule{commitWithoutMajority, commitUnacknowledged, commitUnconfirmed, wrongLeaderCommit, applyUncommitted})},
-		testfail.WrongIndex: {parts: []Part{proposePart}, rules: []*Rule{wrongLog, entriesDuplicated, logLost}},
+			[]*paperRule{commitWithoutMajority, commitUnacknowledged, commitUnconfirmed, wrongLeaderCommit, applyUncommitted})},
+		testfail.WrongIndex: {parts: []Part{proposePart}, rules: []*paperRule{wrongLog, entriesDuplicated, logLost}},
 		testfail.OverBudget: {parts: []Part{timerPart, progressPart, snapshotPart}},
 		testfail.Service:    {hasAllMust: true},
 		testfail.Race:       {},
@@ -135,7 +135,7 @@ func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 	isDoubt := func(d *deviation) bool {
 		// A service that has failed its own check may stop reading, so a missing apply then raises no doubt about Raft.
 		isStuck := (d.rule == noResponse || d.rule == noApply && kind != testfail.Service) && !d.isCutOff && r.now-d.until < minTimeout
-		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*Rule{applyAgain, applyUncommitted, wrongIndex}, d.rule)
+		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*paperRule{applyAgain, applyUncommitted, wrongIndex}, d.rule)
 		return isStuck || isVisible || r.isViolation(d)
 	}
 
@@ -176,7 +176,7 @@ func (result *Result) addStacks(r *replay, p *progress) {
 	if r.options.Failure.IsPanic { // addPanic has put it first
 		if d.Rule == panicked.Name {
 			if !r.testsService(testfail.Panic) {
-				d.NextStep = panicked.NextStep()
+				d.NextStep = panicked.nextStep()
 			}
 			result.Deviations[0], found = *d, found[1:]
 		}
@@ -190,7 +190,9 @@ func (result *Result) addStacks(r *replay, p *progress) {
 
 	// A held mutex stops a node from acting, so a missing action is its effect and not a second mistake.
 	isSymptom := slices.ContainsFunc(result.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && o.Rule == noResponse.Name }) ||
-		result.IsExplained() && slices.ContainsFunc(Rules, func(o *Rule) bool { return o.Name == result.Deviations[0].Rule && o.isOmission })
+		result.IsExplained() && slices.ContainsFunc(paperRules, func(o *paperRule) bool {
+			return o.Name == result.Deviations[0].Rule && o.isOmission
+		})
 	result.Deviations = testfail.Merge(found, result.Deviations, isSymptom)
 	if testfail.IsFromStacks(result.Deviations[0]) {
 		result.Scene, result.Agreed = nil, 0

@@ -10,7 +10,7 @@ import (
 )
 
 // pendingKinds has the obligations that a test can be waiting for. A timer's are always open.
-var pendingKinds = map[*Rule]raftdiag.ObligationKind{
+var pendingKinds = map[*paperRule]raftdiag.ObligationKind{
 	noVoteRequest: raftdiag.PendingElection,
 	winUnused:     raftdiag.PendingElection,
 	noResponse:    raftdiag.PendingResponse,

@@ -144,7 +144,7 @@ func (p Profile) DescribeSkipped() string {
 	var listed coverage
 	for _, need := range needNames {
 		var names []string
-		for _, rule := range Rules {
+		for _, rule := range paperRules {
 			if lacks := (rule.needs | coversMessages) &^ p.coverage; lacks&need.coverage != 0 && lacks&listed == 0 && rule != panicked {
 				names = append(names, rule.Name)
 			}

@@ -41,7 +41,7 @@ type harm struct {
 
 // listDeviations returns all deviations in the order of the trace.
 func (r *replay) listDeviations() (all []*deviation) {
-	for _, rule := range Rules {
+	for _, rule := range paperRules {
 		all = append(all, r.found[rule]...)
 	}
 	all = slices.DeleteFunc(all, func(d *deviation) bool { return d.isCutOff && r.now-d.until > minTimeout }) // a stopped node owes nothing
@@ -179,7 +179,7 @@ func (r *replay) listStalls(since time.Duration) []stall {
 // explainStall returns the stall at the end of the trace, with the deviations of that period that can cause it.
 func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 	recent := generic.Filter(all, func(d *deviation) bool { return d.until >= since && !r.isIdle(d) })
-	count, latest := map[*Rule]int{}, map[*Rule]time.Duration{}
+	count, latest := map[*paperRule]int{}, map[*paperRule]time.Duration{}
 	for _, d := range recent {
 		count[d.rule], latest[d.rule] = count[d.rule]+1, max(latest[d.rule], d.until)
 	}

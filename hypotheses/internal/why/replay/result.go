@@ -75,7 +75,7 @@ func (result *Result) addFailure(r *replay) {
 
 func (result *Result) addPanic(f *raftdiag.TestFailure) {
 	d := raftdiag.Deviation{Rule: panicked.Name, Parts: []string{string(panicPart)}, Must: true, Count: 1, Nodes: []string{},
-		Location: cloneLocation(f.Location), Proof: []raftdiag.Quote{f.Shown}, Explains: true, NextStep: panicked.NextStep(),
+		Location: cloneLocation(f.Location), Proof: []raftdiag.Quote{f.Shown}, Explains: true, NextStep: panicked.nextStep(),
 		Summary: "The process panicked: " + strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".") + "."}
 	result.Deviations = append(result.Deviations, d)
 }
@@ -133,7 +133,7 @@ func (result *Result) addViolation(r *replay, d *deviation) {
 		nodes = nodes.with(d.rival)
 	}
 	result.Violations = append(result.Violations, raftdiag.Violation{Name: d.rule.violation, Nodes: r.names(nodes), Evidence: r.quoteProof(d),
-		Summary: asClause(r.describe(d, d.node.name()), r.names(nodes)), Unsafe: d.rule.IsUnsafe, Remedy: cmp.Or(d.step, d.rule.NextStep())})
+		Summary: asClause(r.describe(d, d.node.name()), r.names(nodes)), Unsafe: d.rule.IsUnsafe, Remedy: cmp.Or(d.step, d.rule.nextStep())})
 }
 
 func asClause(sentence string, names []string) string {
@@ -151,7 +151,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 
 	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{string(d.mainPart())}, Node: d.node.name(), Must: rule.IsMust,
 		Count: d.group.count, Location: cloneLocation(r.locate(d)), Proof: r.quoteProof(d), Nodes: r.names(d.group.nodes),
-		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: cmp.Or(d.step, rule.NextStep())}
+		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: cmp.Or(d.step, rule.nextStep())}
 	if x.explains {
 		out.Certainty = x.certainty
 	}
@@ -163,7 +163,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 	}
 
 	// The cause of a rule with a failure point describes a stall, and does not fit damage.
-	if cause := cmp.Or(textIf(rule.point == nil || x.stall != 0, rule.cause), textIf(x.effect != d, x.effect.rule.cause)); cause != "" {
+	if cause := cmp.Or(textIf(rule.point == nil || x.stall != 0, rule.Cause), textIf(x.effect != d, x.effect.rule.Cause)); cause != "" {
 		out.Cause = &cause
 	}
 	return out

@@ -1,17 +1,16 @@
 package replay
 
 import (
-	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
 // A Part is a handler or a loop that every Raft has.
-type Part string
+type Part = rule.Part
 
 const (
 	votePart     Part = "vote"
@@ -37,58 +36,77 @@ func partIf(applies bool, p Part) Part {
 	return ""
 }
 
-// A Rule is one requirement of the Raft paper.
-type Rule struct {
-	Name     string
-	Part     Part
-	Title    string // the requirement, as an imperative
-	Paper    string // the section or figure of the paper
-	Step     string // how to meet it, without a full stop
-	IsMust   bool   // it protects safety; any other rule is needed for progress
-	IsUnsafe bool   // a proven deviation makes the run unsafe
+// A paperRule is a rule of the Raft paper, with what the replay must know to check and rank it.
+type paperRule struct {
+	rule.Rule
 
-	says       string // the sentence for a deviation; see describe
-	proof      string // what the line deviation.because shows
-	needs      coverage
+	proof     string   // what the line deviation.because shows
+	needs     coverage // without which the rule is silent
+	violation string   // the name under which a proven deviation is listed as a violation
+
 	stalls     stall                 // that breaking it can cause
 	point      *catalogue.Hypothesis // where a write then stops; may be nil
-	cause      string                // the matching cause in the catalogue; may be empty
-	violation  string                // the name under which a proven deviation is listed as a violation
 	isRacy     bool                  // a correct program may break it once, when a timer fires as a message arrives
 	isOmission bool                  // no code acted, so the location is the loop or handler that should have
 }
 
-// NextStep returns the step as a sentence that cites the paper.
-func (rule *Rule) NextStep() string {
-	if rule.Paper == "" {
-		return rule.Step + "."
+// Rules returns the rules of the paper, by part.
+func Rules() (all []*rule.Rule) {
+	for _, r := range paperRules {
+		all = append(all, &r.Rule)
 	}
-	return fmt.Sprintf("%s (Raft %s).", rule.Step, rule.Paper)
+	return all
 }
 
-// describe fills in the sentence of a deviation. subjects are the nodes of which it is true.
+// nextStep needs no library, since the program has none.
+func (r *paperRule) nextStep() string { return r.NextStep(raftdiag.UnknownSystem) }
+
+// describe returns the sentence of a deviation. subjects are the nodes of which it is true.
 func (r *replay) describe(d *deviation, subjects ...string) string {
-	plural := func(one, more string) string { return phrase.Plural(len(subjects), one, more) }
-	values := []string{
-		"{Node}", phrase.Subject(subjects), "{Leader}", plural("Leader ", "Leaders ") + phrase.List(subjects),
-		"{it}", plural("it", "they"), "{its}", plural("its", "their"), "{peer}", d.peer.phrase(),
-		"after {rival}", "after " + cmp.Or(textIf(d.rival == d.node, plural("it", "they")), d.rival.phrase()),
-		"{rival}", cmp.Or(textIf(d.rival == d.node, plural("itself", "themselves")), d.rival.phrase()),
-		"{term}", formatTerm(d.term), "{count}", phrase.Count(d.count), "{total}", phrase.Count(d.total),
-		"{got.index}", fmt.Sprint(d.got.index), "{got.term}", formatTerm(d.got.term), "{got.ends}", describeEnd(d.got),
-		"{want.index}", fmt.Sprint(d.want.index), "{want.term}", formatTerm(d.want.term), "{want.ends}", describeEnd(d.want),
-		"{delay}", fmt.Sprintf("%d ms", d.elapsed.Milliseconds()),
-		"{elapsed}", textIf(r.covers(coversClock), " for "+phrase.Duration(d.elapsed)),
-		"{outstanding}", textIf(d.rival != nil, " after a call to "+d.rival.phrase()+" got no response"),
-		"{copies}", phrase.Plural(d.count, "before any follower had it", fmt.Sprintf("with %d of %d copies", d.count, d.total)),
+	return d.rule.Describe(rule.Facts{Nodes: subjects, Values: r.listValues(d, subjects)})
+}
+
+// listValues returns everything that the sentence of a rule can mention.
+func (r *replay) listValues(d *deviation, subjects []string) rule.Values {
+	values := rule.Values{
+		"Node":   phrase.Subject(subjects), // all of them, however many
+		"Leader": phrase.Plural(len(subjects), "Leader ", "Leaders ") + phrase.List(subjects),
+		"peer":   d.peer.phrase(),
+
+		"rival":         d.rival.phrase(),
+		"rival.subject": d.rival.phrase(),
+		"outstanding":   textIf(d.rival != nil, " after a call to "+d.rival.phrase()+" got no response"),
+
+		"term":       formatTerm(d.term),
+		"got.index":  d.got.index,
+		"got.term":   formatTerm(d.got.term),
+		"got.ends":   describeEnd(d.got),
+		"want.index": d.want.index,
+		"want.term":  formatTerm(d.want.term),
+		"want.ends":  describeEnd(d.want),
+
+		"count":  phrase.Count(d.count),
+		"total":  phrase.Count(d.total),
+		"copies": phrase.Plural(d.count, "before any follower had it", fmt.Sprintf("with %d of %d copies", d.count, d.total)),
+
+		"delay":   fmt.Sprintf("%d ms", d.elapsed.Milliseconds()),
+		"elapsed": textIf(r.covers(coversClock), " for "+phrase.Duration(d.elapsed)),
+	}
+
+	if d.rival == d.node {
+		values["rival"] = phrase.Plural(len(subjects), "itself", "themselves")
+		values["rival.subject"] = phrase.Plural(len(subjects), "it", "they")
 	}
 
 	if q := d.request; q != nil {
-		values = append(values, "{request}", rpcName(q.kind), "{sender}", q.from.phrase(), "{response}", describeResponse(q),
-			"{request.term}", formatTerm(q.term), "{request.prev}", fmt.Sprint(q.prev.index),
-			"{entries}", fmt.Sprint(q.entries(), phrase.Plural(q.entries(), " entry", " entries")))
+		values["request"] = rpcName(q.kind)
+		values["request.term"] = formatTerm(q.term)
+		values["request.prev"] = q.prev.index
+		values["entries"] = fmt.Sprint(q.entries(), phrase.Plural(q.entries(), " entry", " entries"))
+		values["sender"] = q.from.phrase()
+		values["response"] = describeResponse(q)
 	}
-	return strings.NewReplacer(values...).Replace(d.rule.says)
+	return values
 }
 
 func textIf(applies bool, text string) string {

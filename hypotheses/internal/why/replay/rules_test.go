@@ -8,19 +8,19 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
-
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
 var alternatives = regexp.MustCompile(`\{([^|]*)\|([^}]*)\}`)
 
 // TestRules runs each script twice. With the left side of each {broken|legal} it must break its rule, and with the right side it must not.
 func TestRules(t *testing.T) {
-	tested := map[*Rule]bool{panicked: true} // see TestPanic
+	tested := map[*paperRule]bool{panicked: true} // see TestPanic
 	datadriven.RunTest(t, "testdata/rules", func(t *testing.T, d *datadriven.TestData) string {
-		rule := Rules[slices.IndexFunc(Rules, func(r *Rule) bool { return r.Name == d.Cmd })]
+		rule := paperRules[slices.IndexFunc(paperRules, func(r *paperRule) bool { return r.Name == d.Cmd })]
 		find := func(side string) string {
 			lives := buildScript(t, alternatives.ReplaceAllString(d.Input, side))
 			r := newReplay(splitRuns(lives, raftdiag.TestFailed)[0], check.Options{})
@@ -39,13 +39,24 @@ func TestRules(t *testing.T) {
 		}
 		return broken
 	})
-	for _, rule := range Rules {
+	for _, rule := range paperRules {
 		if !tested[rule] {
 			t.Errorf("%s has no script", rule.Name)
 		}
-		for _, name := range []string{rule.cause, rule.violation} {
+		for _, name := range []string{rule.Cause, rule.violation} {
 			if _, ok := catalogue.Lookup(name); name != "" && !ok {
 				t.Errorf("%s: the catalogue has no %s", rule.Name, name)
+			}
+		}
+	}
+}
+
+func TestSentencesHaveTheirValues(t *testing.T) {
+	values := (&replay{trace: &trace{}}).listValues(&deviation{request: &request{}}, nil)
+	for _, r := range Rules() {
+		for _, name := range rule.ValueNames(r.Says) {
+			if values[name] == nil {
+				t.Errorf("%s: listValues has no %s", r.Name, name)
 			}
 		}
 	}
@@ -76,7 +87,7 @@ func TestRanking(t *testing.T) {
 
 func TestPanic(t *testing.T) {
 	lives := buildScript(t, "running; propose 1 2/1; commit 1 2/1")
-	for isPanic, want := range map[bool]*Rule{true: panicked, false: commitWithoutMajority} {
+	for isPanic, want := range map[bool]*paperRule{true: panicked, false: commitWithoutMajority} {
 		failure := &raftdiag.TestFailure{Message: "panic: nil map", IsPanic: isPanic, Location: &raftdiag.Location{File: "raft.go", Line: 7}}
 		result := Judge(lives, check.Options{Test: raftdiag.TestFailed, Failure: failure}, nil)
 		if first := result.Deviations[0]; first.Rule != want.Name || (first.Location != nil) != isPanic || len(result.Violations) != 1 {
