@@ -9,9 +9,9 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/interrupt"
-	"github.com/raftdiag/raftdiag/internal/shim"
 	"github.com/raftdiag/raftdiag/internal/spool"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // WrapTestBinary runs a test binary and copies its output to run --trace, if the process was started for that. args is os.Args.

@@ -19,7 +19,7 @@ var stacks = map[string]stack{
 		// Shared types and utilities.
 		{".", "intake", "fetch", "rafttrace", "internal/exit", "internal/stream"}, // these import nothing of ours
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
-			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/shim",
+			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/trace/shim",
 			"systems", "status", "diff", "raftlog", "examples"},
 		{"internal/rule"},
 		{"internal/testrun/testfail"},
@@ -27,6 +27,7 @@ var stacks = map[string]stack{
 		{"internal/trace/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/testrun/stacks", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
+		{"internal/trace", "internal/trace/inject"},
 		{"internal/trace/goshim"},
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/testrun/gotest", "internal/trace/instrument",
 			"internal/lab", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace"},

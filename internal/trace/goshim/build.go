@@ -5,34 +5,32 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"debug/buildinfo"
 	"errors"
 	"fmt"
 	"maps"
 	"os"
-	"path"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
-	"time"
 
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // A build is the overlay for all calls that compile the same source in the same way.
 type build struct {
-	dir      string
-	flag     string     // -overlay; empty if the call runs unchanged
-	traced   []*Overlay // of the tracers that are part of it
-	files    []string   // see Call.addedFiles
-	refusals []error
+	dir         string
+	overlayFlag string     // empty if the call runs unchanged
+	traced      []*Overlay // of the tracers that are part of it
+	addedFiles  []string   // see Call.addedFiles
+	refusals    []error
 }
 
 // answer decides how a call runs.
 func (s *Session) answer(ctx context.Context, c *Call) reply {
 	err := c.Load(ctx)
+
 	s.tracing.Lock()
 	defer s.tracing.Unlock()
 
@@ -52,29 +50,38 @@ func (s *Session) answer(ctx context.Context, c *Call) reply {
 	}
 
 	s.announce(c, b)
-	for _, err := range b.refusals {
-		what := "running go " + c.Verb + " untraced"
-		if len(b.traced) > 0 {
-			what = "tracing is incomplete"
-		} else if s.hasRefused = true; c.Verb == "test" {
-			what = "running the tests untraced"
-		}
-		s.printOnce("warning: " + what + ": " + err.Error())
-	}
-
-	if b.flag == "" {
+	s.warnOfRefusals(c, b)
+	if b.overlayFlag == "" {
 		return reply{Args: c.Args}
 	}
 
 	s.outputs = append(s.outputs, c.outputs()...)
-	return reply{s.arguments(c, b), []string{"RAFTDIAG_PROGRAMS=" + b.dir}}
+	return reply{Args: s.arguments(c, b), Env: []string{host.ProgramsVariable + "=" + b.dir}}
+}
+
+func (s *Session) warnOfRefusals(c *Call, b *build) {
+	if len(b.refusals) > 0 && len(b.traced) == 0 {
+		s.hasRefused = true
+	}
+
+	result := "running go " + c.Verb + " untraced"
+	if len(b.traced) > 0 {
+		result = "tracing is incomplete"
+	} else if c.Verb == "test" {
+		result = "running the tests untraced"
+	}
+
+	for _, err := range b.refusals {
+		s.printOnce("warning: " + result + ": " + err.Error())
+	}
 }
 
 // arguments returns those of a call with its overlay.
 func (s *Session) arguments(c *Call, b *build) []string {
-	added := map[int][]string{c.flagsAt: {b.flag}} // by position
+	added := map[int][]string{c.flagsAt: {b.overlayFlag}} // by position
 	add := func(at int, args ...string) { added[at] = append(added[at], args...) }
-	add(c.patternsEnd, b.files...)
+
+	add(c.patternsEnd, b.addedFiles...)
 	if c.Verb == "test" {
 		if !c.has("count") { // a cached result would come without a trace
 			add(c.flagsAt, "-count=1")
@@ -121,7 +128,6 @@ func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build
 	case target != runtime.GOOS:
 		err = errors.New("it builds for " + target + ", and traced programs must run on this machine")
 	}
-
 	if err != nil {
 		return &build{refusals: []error{err}}
 	}
@@ -132,61 +138,82 @@ func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build
 		if err := tracer.Rewrite(ctx, c, o); err != nil {
 			b.refusals = append(b.refusals, err)
 		} else if len(o.Files)+len(o.Edits) > 0 {
-			b.traced, c.IsTraced = append(b.traced, o), true
+			b.traced = append(b.traced, o)
+			c.IsTraced = true
 		}
 		for _, text := range o.Warnings {
 			b.refusals = append(b.refusals, errors.New(text))
 		}
 	}
 
+	// Tests without Raft are hooked too, if they may build and start a server that has it.
 	mayStartServers := !c.isAnticipated && len(b.refusals) == 0 && c.testsStartPrograms()
 	if !c.IsTraced && !mayStartServers {
 		return b
 	}
 
-	var failure error
-	for hook := hookTests(c); ; {
-		if err = b.compile(ctx, c, hook); err == nil {
-			break
-		}
-		failure, b.flag, b.traced = err, "", b.traced[:max(len(b.traced)-1, 0)]
-		if len(b.traced) == 0 {
-			break
-		}
-	}
-
-	if failure != nil {
-		b.refusals = append(b.refusals, failure)
+	if err := b.compileMost(ctx, c); err != nil {
+		b.refusals = append(b.refusals, err)
 	}
 	return b
+}
+
+// compileMost leaves out the last tracer until the rest compiles, because a tracer may build on earlier ones.
+// It returns the last error, also if some tracers remain.
+func (b *build) compileMost(ctx context.Context, c *Call) (failure error) {
+	hook, err := hookTests(c)
+	if err != nil {
+		b.traced = nil
+		return err
+	}
+
+	for {
+		err := b.compile(ctx, c, hook)
+		if err == nil {
+			return failure
+		}
+
+		failure = err
+		b.overlayFlag = ""
+		if len(b.traced) <= 1 {
+			b.traced = nil
+			return failure
+		}
+		b.traced = b.traced[:len(b.traced)-1]
+	}
 }
 
 // compile writes and checks the overlay, which also fills the build cache for the call.
 func (b *build) compile(ctx context.Context, c *Call, hook *Overlay) (err error) {
 	all := append([]*Overlay{hook}, b.traced...)
-	if b.flag, err = writeOverlays(b.dir, c.vettedFiles(), all); err != nil {
+	if b.overlayFlag, err = writeOverlays(b.dir, c.vettedFiles(), all); err != nil {
 		return err
 	}
+	b.addedFiles = c.addedFiles(all)
 
-	b.files = c.addedFiles(all)
 	patterns := c.Patterns
 	if c.isAnticipated && b.traced[0].Packages != nil { // the others may be unfinished, and not part of the command
 		patterns = b.traced[0].Packages
 	}
 
-	if _, err := c.list(ctx, slices.Concat(patterns, b.files), "-export", b.flag); err != nil {
+	if _, err := c.list(ctx, slices.Concat(patterns, b.addedFiles), "-export", b.overlayFlag); err != nil {
 		// A package that is broken anyway does not keep the others from being traced.
 		if _, plain := c.list(ctx, patterns, "-export"); plain == nil || !slices.Equal(brokenPackages(plain), brokenPackages(err)) {
 			return fmt.Errorf("the rewritten package does not compile: %w", err)
 		}
 	}
 
+	if c.isAnticipated {
+		return nil
+	}
+	return b.compilePrograms(ctx, c)
+}
+
+func (b *build) compilePrograms(ctx context.Context, c *Call) error {
 	for _, o := range b.traced {
 		for name, source := range o.Programs {
-			args := slices.Concat([]string{"build", "-o", filepath.Join(b.dir, name), b.flag}, c.BuildFlags, []string{source})
-			if c.isAnticipated {
-				break
-			} else if _, err := c.Tool(ctx, args...); err != nil {
+			args := slices.Concat([]string{"build", "-o", filepath.Join(b.dir, name), b.overlayFlag}, c.BuildFlags, []string{source})
+			if _, err := c.Tool(ctx, args...); err != nil {
 				return fmt.Errorf("build %s: %w", source, err)
 			}
 		}
@@ -194,55 +221,11 @@ func (b *build) compile(ctx context.Context, c *Call, hook *Overlay) (err error)
 	return nil
 }
 
-// otherGo matches a command or script that may reach a go command without the shim.
-var otherGo = regexp.MustCompile(`bin/go\b|go[\w.-]*/bin|GOROOT|\bgo1\.\d|\bgo (tool|run \S+@)`)
-
-// anticipate returns a GOFLAGS that traces go test ./..., for a command that calls go by its full path. The shim takes it out
-// again. Compiling a library is slow, so only the first tracer is used unless the command shows signs of such a call.
-func (s *Session) anticipate(ctx context.Context, c *Call, args []string) (env []string) {
-	if i := slices.Index(args[:len(args)-1], "-C"); i > 0 {
-		c.Dir = c.abs(args[i+1])
-	}
-
-	c.Args, c.isAnticipated = []string{"test", "./..."}, true
-	text, tracers := []byte(strings.Join(args, " ")), s.Tracers[:1]
-	for _, name := range args {
-		if name == "make" {
-			name = "Makefile"
-		}
-		const longestScript = 1 << 18
-		if info, err := os.Stat(c.abs(name)); err == nil && info.Mode().IsRegular() && info.Size() < longestScript {
-			script, _ := os.ReadFile(c.abs(name)) // the command reports the error
-			text = append(text, script...)
-		}
-	}
-
-	if otherGo.Match(text) {
-		tracers = s.Tracers
-	}
-	if c.Load(ctx) != nil {
-		return nil
-	}
-
-	s.tracing.Lock()
-	defer s.tracing.Unlock()
-
-	b := s.prepare(ctx, c, tracers)
-	if b.flag == "" || strings.Contains(b.flag, " ") && c.isBefore("go1.20") { // which takes no quotes in GOFLAGS
-		return nil
-	} else if strings.Contains(b.flag, " ") {
-		b.flag = `"` + b.flag + `"`
-	}
-
-	s.announce(c, b)
-	added := "-count=1 -vet=off " + b.flag // the user's own flags are later, and win
-	return []string{flagsVariable + "=" + added, "GOFLAGS=" + added + " " + c.GoEnv.GOFLAGS}
-}
-
 // key is equal for calls that can share a build. A script may edit the source between two calls.
 func (c *Call) key() string {
 	sum := sha256.New()
 	fmt.Fprintln(sum, c.Go, c.Dir, c.Verb, c.BuildFlags, c.Patterns, c.Covers, c.Flag("coverpkg"), c.has("overlay"), c.GoEnv)
+
 	paths := []string{c.GoEnv.GOMOD, c.GoEnv.GOWORK}
 	for _, p := range c.Packages {
 		fmt.Fprintln(sum, p.Dir, p.Files())
@@ -273,7 +256,7 @@ func (c *Call) addedFiles(overlays []*Overlay) (names []string) {
 	}
 
 	excluded := "//go:build race"
-	if c.has("race") {
+	if c.hasRaceDetector() {
 		excluded = "//go:build !race"
 	}
 
@@ -281,47 +264,11 @@ func (c *Call) addedFiles(overlays []*Overlay) (names []string) {
 	for _, o := range overlays {
 		for _, path := range slices.Sorted(maps.Keys(o.Files)) {
 			_, err := os.Stat(path)
-			if err != nil && filepath.Dir(path) == filepath.Clean(c.abs(dir)) && !bytes.HasPrefix(o.Files[path], []byte(excluded)) {
+			isNew := err != nil
+			if isNew && filepath.Dir(path) == filepath.Clean(c.abs(dir)) && !bytes.HasPrefix(o.Files[path], []byte(excluded)) {
 				names = append(names, dir+filepath.Base(path))
 			}
 		}
 	}
 	return names
-}
-
-var majorVersion = regexp.MustCompile(`/v([2-9]|\d\d+)$`)
-
-// outputs returns the paths at which a call may leave programs.
-func (c *Call) outputs() (paths []string) {
-	out := c.abs(c.flags["o"]) // a file or a directory
-	for _, p := range c.Packages {
-		name := path.Base(majorVersion.ReplaceAllString(p.ImportPath, ""))
-		if c.namesFiles() {
-			name = strings.TrimSuffix(filepath.Base(c.Patterns[0]), ".go")
-		}
-
-		switch {
-		case p.DepOnly:
-		case c.Verb == "install":
-			paths = append(paths, p.Target)
-		case c.Verb == "build":
-			paths = append(paths, out, filepath.Join(out, name+c.GoEnv.GOEXE))
-		case c.Verb == "test" && c.has("c", "o"):
-			if c.namesFiles() {
-				name = p.Name
-			}
-			paths = append(paths, out, filepath.Join(out, name+".test"+c.GoEnv.GOEXE))
-		}
-	}
-	return paths
-}
-
-// isTracedProgram checks an output before it is removed: its build may have failed, or a plain one may have replaced it.
-func isTracedProgram(path string, since time.Time) bool {
-	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() || info.ModTime().Before(since.Truncate(time.Second)) {
-		return false
-	}
-	content, _ := os.ReadFile(path) // then it stays
-	_, err := buildinfo.Read(bytes.NewReader(content))
-	return err == nil && bytes.Contains(content, []byte(DirVariable))
 }

@@ -1,17 +1,12 @@
 package goshim
 
 import (
-	"bytes"
 	"cmp"
-	"context"
-	"encoding/json"
-	"errors"
-	"fmt"
 	"go/version"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -31,11 +26,11 @@ type Call struct {
 	Packages   []*Package // those that it names, then all their dependencies outside of the standard library
 	IsTraced   bool       // an earlier tracer has found Raft
 
-	flags   map[string]string // by name, with those of GOFLAGS
-	flagsAt int               // where flags can be added to Args
+	flags         map[string]string // by name, with those of GOFLAGS
+	isAnticipated bool              // see Session.anticipate
 
-	patternsEnd, vetEnd int  // in Args
-	isAnticipated       bool // see Session.anticipate
+	// Positions in Args, at which more can be inserted.
+	flagsAt, patternsEnd, vetEnd int
 }
 
 // A Package is as go list prints it.
@@ -78,7 +73,11 @@ var (
 
 // parse reads Args as the go command does, and reports whether the call builds a program.
 func (c *Call) parse() bool {
-	c.Verb, c.Patterns, c.BuildFlags, c.flags = "", nil, nil, map[string]string{}
+	c.Verb = ""
+	c.Patterns = nil
+	c.BuildFlags = nil
+	c.flags = map[string]string{}
+
 	hasAllPatterns := false
 	for i := 0; i < len(c.Args) && !slices.Contains([]string{"--", "-args", "--args"}, c.Args[i]); i++ {
 		arg := c.Args[i]
@@ -89,9 +88,11 @@ func (c *Call) parse() bool {
 
 		if !isFlag {
 			if c.Verb == "" {
-				c.Verb, c.flagsAt = arg, i+1
+				c.Verb = arg
+				c.flagsAt = i + 1
 			} else if !hasAllPatterns {
-				c.Patterns, c.patternsEnd = append(c.Patterns, arg), i+1
+				c.Patterns = append(c.Patterns, arg)
+				c.patternsEnd = i + 1
 			}
 			continue
 		}
@@ -100,20 +101,25 @@ func (c *Call) parse() bool {
 		takesValue := slices.Contains(valueFlags, name)
 		if takesValue && !hasValue && i+1 < len(c.Args) {
 			i++
-			value, arg = c.Args[i], arg+"="+c.Args[i]
+			value = c.Args[i]
+			arg += "=" + value
 		}
 
 		// An unknown flag is the test's own, and no package may follow it.
-		hasAllPatterns = hasAllPatterns || len(c.Patterns) > 0 || !takesValue && !slices.Contains(switches, name)
+		isUnknown := !takesValue && !slices.Contains(switches, name)
+		hasAllPatterns = hasAllPatterns || len(c.Patterns) > 0 || isUnknown
+
 		c.flags[name] = value
-		if name == "C" { // which must be the first flag
+		switch {
+		case name == "C": // which must be the first flag
 			c.flagsAt = i + 1
-		} else if name == "vet" {
+		case name == "vet":
 			c.vetEnd = i + 1
-		} else if slices.Contains(buildFlags, name) {
+		case slices.Contains(buildFlags, name):
 			c.BuildFlags = append(c.BuildFlags, arg)
 		}
 	}
+
 	return slices.Contains([]string{"test", "build", "run", "install"}, c.Verb) && !c.has("h", "help", "n", "list")
 }
 
@@ -153,116 +159,16 @@ func (c *Call) has(names ...string) bool {
 	})
 }
 
+// hasRaceDetector reads -race as go does, which also takes a value such as 0 or F.
+func (c *Call) hasRaceDetector() bool {
+	value, ok := c.flags["race"]
+	isOn, _ := strconv.ParseBool(cmp.Or(value, "true")) // go reports an invalid value
+	return ok && isOn
+}
+
 func (c *Call) abs(path string) string {
 	if filepath.IsAbs(path) {
 		return path
 	}
 	return filepath.Join(c.Dir, path)
-}
-
-// Load asks the toolchain what the call compiles.
-func (c *Call) Load(ctx context.Context) error {
-	c.parse()
-	if c.has("C") {
-		dir, err := filepath.EvalSymlinks(c.abs(c.flags["C"])) // go -C does not update $PWD, so it sees the physical path
-		if err != nil {
-			return err
-		} else if here, _ := filepath.EvalSymlinks(c.Dir); here != dir {
-			c.Dir = dir
-		}
-	}
-
-	out, err := c.Tool(ctx, "env", "GOVERSION")
-	c.GoEnv.GOVERSION = out
-	if err != nil {
-		return err
-	} else if c.isBefore("go1.19") {
-		return fmt.Errorf("tracing needs Go 1.19 or later, and %s is %s", c.Go, cmp.Or(out, "older"))
-	}
-
-	out, err = c.Tool(ctx, strings.Fields("env -json GOROOT GOMOD GOWORK GOMODCACHE GOFLAGS GOOS GOARCH GOEXE")...)
-	if err != nil {
-		return err
-	} else if err := json.Unmarshal([]byte(out), &c.GoEnv); err != nil {
-		return fmt.Errorf("read the output of go env: %w", err)
-	}
-
-	goFlags := "GOFLAGS= " // an empty value would select that of go env -w
-	for word := range strings.FieldsSeq(c.GoEnv.GOFLAGS) {
-		name, value, _ := cutFlag(strings.Trim(word, `"'`))
-		if _, ok := c.flags[name]; !ok {
-			c.flags[name] = value
-		}
-		if !strings.HasPrefix(name, "cover") { // these break go list -export -test
-			goFlags += " " + word
-		}
-	}
-
-	c.Env = append(slices.Clip(c.Env), goFlags)
-	c.Covers = c.has("cover", "covermode", "coverpkg", "coverprofile")
-	out, err = c.list(ctx, c.Patterns, "-e", "-deps", "-json=Dir,ImportPath,Name,ForTest,Target,Standard,DepOnly,GoFiles,CgoFiles,"+
-		"TestGoFiles,XTestGoFiles,Imports,TestImports,XTestImports,Module,Error")
-	var imported []*Package
-	seen := map[string]bool{}
-
-	for d := json.NewDecoder(strings.NewReader(out)); err == nil && d.More(); {
-		p := new(Package)
-		err = d.Decode(p)
-		if p.DepOnly || c.Verb != "test" {
-			p.TestGoFiles, p.XTestGoFiles, p.TestImports, p.XTestImports = nil, nil, nil, nil
-		}
-
-		p.ImportPath, _, _ = strings.Cut(p.ImportPath, " ") // a test's helper may be listed only as "helper [pkg.test]"
-		switch {
-		case p.Error != nil && !p.DepOnly && len(p.Files()) == 0:
-			err = errors.New(p.Error.Err)
-		case p.Standard || seen[p.ImportPath] || p.ForTest != "" && !p.DepOnly || strings.HasSuffix(p.ImportPath, ".test"):
-		case p.DepOnly:
-			imported, seen[p.ImportPath] = append(imported, p), true
-		default:
-			c.Packages, seen[p.ImportPath] = append(c.Packages, p), true
-		}
-	}
-
-	c.Packages = append(c.Packages, imported...)
-	return err
-}
-
-func (c *Call) list(ctx context.Context, patterns []string, flags ...string) (string, error) {
-	return c.Tool(ctx, slices.Concat([]string{"list", fmt.Sprint("-test=", c.Verb == "test")}, flags, c.BuildFlags, patterns)...)
-}
-
-// Tool runs the call's toolchain in its directory and environment. The error has the first diagnostic.
-func (c *Call) Tool(ctx context.Context, args ...string) (string, error) {
-	var stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, c.Go, args...)
-	cmd.Dir, cmd.Env, cmd.Stderr = c.Dir, append(slices.Clip(c.Env), "PWD="+c.Dir), &stderr
-	out, err := cmd.Output()
-	if err == nil {
-		return strings.TrimSpace(string(out)), nil
-	}
-
-	failure := &toolError{}
-	for line := range strings.Lines(stderr.String()) {
-		if strings.HasPrefix(line, "#") {
-			failure.packages = append(failure.packages, line)
-		} else if !strings.HasPrefix(line, "go: downloading") {
-			failure.first = cmp.Or(failure.first, strings.TrimSpace(line))
-		}
-	}
-
-	failure.first = cmp.Or(failure.first, fmt.Sprintf("go %s: %v", args[0], err))
-	return "", failure
-}
-
-type toolError struct {
-	first    string
-	packages []string
-}
-
-func (e *toolError) Error() string { return e.first }
-
-// brokenPackages returns the packages that an error of Tool is about.
-func brokenPackages(err error) []string {
-	return slices.Sorted(slices.Values(err.(*toolError).packages))
 }

@@ -19,7 +19,7 @@ func TestArguments(t *testing.T) {
 		call := &Call{Args: strings.Fields(c.args)}
 		call.GoEnv.GOVERSION = c.version
 		isBuild := call.parse()
-		got := strings.Join(new(Session).arguments(call, &build{flag: "-overlay"}), " ")
+		got := strings.Join(new(Session).arguments(call, &build{overlayFlag: "-overlay"}), " ")
 		if selected := fmt.Sprint(call.Patterns, call.BuildFlags); !isBuild || selected != c.selected || got != c.want {
 			t.Errorf("go %s selects %s and becomes %q, want %s and %q", c.args, selected, got, c.selected, c.want)
 		}
@@ -27,6 +27,19 @@ func TestArguments(t *testing.T) {
 	for _, args := range []string{"", "vet ./...", "mod tidy", "help test", "test -list .", "build -n"} {
 		if (&Call{Args: strings.Fields(args)}).parse() {
 			t.Errorf("go %s would be traced", args)
+		}
+	}
+}
+
+// runtime.RaceDisable exists only in a build with the race detector.
+func TestRaceFlag(t *testing.T) {
+	for flags, want := range map[string]bool{
+		"": false, "-race": true, "--race=1": true, "-race=false": false, "-race=0": false, "-race -race=F": false,
+	} {
+		c := &Call{Args: strings.Fields("run " + flags + " main.go")}
+		c.parse()
+		if got := c.hasRaceDetector(); got != want {
+			t.Errorf("%q: the build has the race detector: %t, want %t", flags, got, want)
 		}
 	}
 }

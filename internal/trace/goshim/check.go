@@ -58,11 +58,13 @@ type compiledPackage struct {
 
 // compileImports compiles a package and returns it with all its dependencies, by ImportPath.
 func (c *Call) compileImports(ctx context.Context, p *Package) (map[string]*compiledPackage, error) {
-	in, patterns := *c, []string{p.ImportPath}
+	in := *c
+	patterns := []string{p.ImportPath}
 	if c.namesFiles() && !p.DepOnly {
 		patterns = c.Patterns
 	} else if p.Module == nil { // outside of GOPATH it has no import path
-		in.Dir, patterns = p.Dir, nil
+		in.Dir = p.Dir
+		patterns = nil
 	}
 	if len(p.TestGoFiles) == 0 {
 		in.Verb = "build"

@@ -31,7 +31,8 @@ func (c *Call) CheckSources(ctx context.Context, chosen []*Package) (checked []*
 	}
 
 	// A package is listed again for each test that changes its imports, and the copy for its own tests has the most files.
-	listed, fullest := map[string]*compiledPackage{}, map[string]*compiledPackage{}
+	listed := map[string]*compiledPackage{}
+	fullest := map[string]*compiledPackage{}
 	for d := json.NewDecoder(strings.NewReader(text)); d.More(); {
 		l := new(compiledPackage)
 		if err := d.Decode(l); err != nil {

@@ -1,7 +1,7 @@
 package goshim
 
 import (
-	_ "embed"
+	"embed"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -10,45 +10,57 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject"
 )
 
-var (
-	//go:embed hook/hook.go
-	hookSource string
-	//go:embed hook/failure.go
-	failureSource string
-)
+//go:embed hook/hook.go hook/failure.go
+var hookSource embed.FS
+
+var hookRuntime = inject.Runtime{Name: "tests", Source: hookSource, Dir: "hook"}
 
 // hookTests returns the overlay that makes the tests of a call write the journal, and their stacks when they fail.
-func hookTests(c *Call) *Overlay {
+func hookTests(c *Call) (*Overlay, error) {
 	o := NewOverlay()
 	for _, p := range c.Packages {
 		if !p.IsLocal() {
 			continue
 		}
 
-		for prefix, names := range map[string][]string{"raftdiag_": p.TestGoFiles, "raftdiag_x": p.XTestGoFiles} {
-			for _, name := range names {
-				path := filepath.Join(p.Dir, name)
-				file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
-				if file == nil || err != nil && !c.isNewerThanUs() { // go test reports it, unless the syntax is only new
-					continue
-				}
-
-				edits := hookFile(file)
-				if len(edits) == 0 {
-					continue
-				}
-				o.Edits[path] = edits
-
-				fill := strings.NewReplacer("\npackage hook", "\npackage "+file.Name.Name, "//go:build ignore\n", "",
-					`"IMPORT PATH"`, strconv.Quote(p.ImportPath))
-				o.Files[filepath.Join(p.Dir, prefix+"hook_test.go")] = []byte(fill.Replace(hookSource))
-				o.Files[filepath.Join(p.Dir, prefix+"failure_test.go")] = []byte(fill.Replace(failureSource))
+		config := inject.Config{Constants: map[string]any{
+			"importPath":     p.ImportPath,
+			"journalName":    journalName,
+			"wrapperName":    WrapperName,
+			"parentVariable": parentVariable,
+		}}
+		for part, names := range map[inject.Part][]string{inject.Tests: p.TestGoFiles, inject.ExternalTests: p.XTestGoFiles} {
+			hooked := c.hookFiles(o, p.Dir, names)
+			if hooked == "" {
+				continue
+			}
+			if err := hookRuntime.AddTo(o.Files, inject.Package{Dir: p.Dir, Name: hooked, Part: part}, config); err != nil {
+				return nil, err
 			}
 		}
 	}
-	return o
+	return o, nil
+}
+
+// hookFiles edits files of tests. It returns the name of their package, or "" if none has an edit.
+func (c *Call) hookFiles(o *Overlay, dir string, names []string) (pkg string) {
+	for _, name := range names {
+		path := filepath.Join(dir, name)
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+		if file == nil || err != nil && !c.isNewerThanUs() { // go test reports it, unless the syntax is only new
+			continue
+		}
+
+		if edits := hookFile(file); len(edits) > 0 {
+			o.Edits[path] = edits
+			pkg = file.Name.Name
+		}
+	}
+	return pkg
 }
 
 // scope is the variable by which a hooked function refers to its test, since the user's own name may be shadowed.

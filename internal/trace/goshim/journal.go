@@ -16,54 +16,61 @@ import (
 type journal struct {
 	file *os.File
 
-	mu       sync.Mutex
-	partial  string              // a line that is still being written
-	binaries map[int]*Test       // the newest of each process ID
-	open     map[string]*Test    // by directory
-	ended    []*Test             // top-level tests that Session.Ended has not returned yet
-	packages map[string][]string // by the name of a top-level test; a binary has the name ""
-	failure  string              // why a test has no directory
+	mu          sync.Mutex
+	partialLine string              // is still being written
+	binaries    map[int]*Test       // the newest of each process ID
+	open        map[string]*Test    // by directory
+	ended       []*Test             // top-level tests that Session.Ended has not returned yet
+	packages    map[string][]string // by the name of a top-level test; a binary has the name ""
+	mkdirError  string              // why a test has no directory
 }
 
 // read applies the new lines. The caller holds mu.
 func (j *journal) read() {
-	for in := bufio.NewReader(j.file); ; j.partial = "" {
+	for in := bufio.NewReader(j.file); ; j.partialLine = "" {
 		line, err := in.ReadString('\n')
-		j.partial += line
+		j.partialLine += line
 		if err != nil {
 			return
 		}
+
 		var event, dir, text string
 		var process int
 		var nanoseconds int64
-		if _, err := fmt.Sscanf(j.partial, "%s %d %d %q %q", &event, &process, &nanoseconds, &dir, &text); err == nil {
+		if _, err := fmt.Sscanf(j.partialLine, "%s %d %d %q %q", &event, &process, &nanoseconds, &dir, &text); err == nil {
 			j.apply(event, process, time.Unix(0, nanoseconds), dir, text)
 		}
 	}
 }
 
 func (j *journal) apply(event string, process int, at time.Time, dir, text string) {
-	switch t, binary := j.open[dir], j.binaries[process]; {
+	t := j.open[dir]
+	binary := j.binaries[process]
+
+	switch {
 	case event == "error":
-		j.failure = text
+		j.mkdirError = text
 	case event == "binary":
 		if t == nil { // its output is not copied, so it has no directory of its own
 			t = &Test{}
 		}
-		t.Package, t.Process, j.binaries[process] = text, process, t
+		t.Package = text
+		t.Process = process
+		j.binaries[process] = t
 		j.notePackage(t)
 	case event == "began" && binary != nil:
 		j.begin(&Test{Name: text, Package: binary.Package, Process: process, Outcome: raftdiag.TestUnfinished,
 			Began: at, Dir: dir, Binary: binary})
 	case t == nil:
 	case event == "paused":
-		t.IsPaused, t.Overlaps = true, false
+		t.IsPaused = true
+		t.Overlaps = false
 	case event == "resumed":
 		t.IsPaused = false
 		j.markOverlaps(t)
 	case event == "returned":
 		t.Returned = at
-	default:
+	default: // passed, failed or skipped
 		t.Ended = at
 		if event != "skipped" {
 			t.Outcome = raftdiag.TestOutcome(event)
@@ -76,6 +83,7 @@ func (j *journal) apply(event string, process int, at time.Time, dir, text strin
 }
 
 func (j *journal) begin(t *Test) {
+	// Its parent is the innermost open test whose name it extends.
 	for _, o := range j.open {
 		if o.contains(t) && (t.Parent == nil || t.Parent.contains(o)) {
 			t.Parent = o
@@ -114,6 +122,7 @@ func (t *Test) contains(sub *Test) bool {
 func (j *journal) Ended() (tests []*Test) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+
 	j.read()
 	tests, j.ended = j.ended, nil
 	return tests
@@ -123,11 +132,13 @@ func (j *journal) Ended() (tests []*Test) {
 func (j *journal) Unfinished() (tests []*Test) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+
 	for _, t := range j.open {
 		if t.Name != "" && t.Parent == nil {
 			tests = append(tests, t)
 		}
 	}
+
 	slices.SortFunc(tests, func(a, b *Test) int { return a.Began.Compare(b.Began) })
 	return tests
 }

@@ -44,7 +44,7 @@ func WriteOverlays(dir string, overlays ...*Overlay) (flag string, err error) {
 // writeOverlays also adds a line directive to the edited files in vetted. The compiler reports the original path anyway,
 // but vet would report that of the copy.
 func writeOverlays(dir string, vetted map[string]bool, overlays []*Overlay) (flag string, err error) {
-	all, replaced := NewOverlay(), map[string]string{}
+	all := NewOverlay()
 	for _, o := range overlays {
 		maps.Copy(all.Files, o.Files)
 		for path, edits := range o.Edits {
@@ -61,6 +61,7 @@ func writeOverlays(dir string, vetted map[string]bool, overlays []*Overlay) (fla
 		}
 	}
 
+	replaced := map[string]string{}
 	for path, text := range all.Files {
 		replaced[path] = filepath.Join(dir, fmt.Sprint(len(replaced), "-", filepath.Base(path)))
 		if err := os.WriteFile(replaced[path], text, 0o600); err != nil {
@@ -100,17 +101,30 @@ func apply(path string, edits []Edit) ([]byte, error) {
 		return nil, err
 	}
 
-	isStatement := func(x Edit) int { return len(x.Text) - len(strings.TrimPrefix(x.Text, ";")) }
-	slices.SortStableFunc(edits, func(a, b Edit) int { // an expression is closed before the next statement starts
-		return cmp.Or(a.Offset-b.Offset, min(a.Removed, 1)-min(b.Removed, 1), isStatement(a)-isStatement(b))
-	})
-	out, done := []byte(nil), len(text)-len(bytes.TrimPrefix(text, []byte("\ufeff")))
+	// At one offset, insertions come before a replacement, and an expression is closed before the next statement starts.
+	rank := func(x Edit) (n int) {
+		if x.Removed > 0 {
+			n += 2
+		}
+		if strings.HasPrefix(x.Text, ";") {
+			n++
+		}
+		return n
+	}
+	slices.SortStableFunc(edits, func(a, b Edit) int { return cmp.Or(a.Offset-b.Offset, rank(a)-rank(b)) })
 
+	// A byte order mark is dropped, since it would be illegal after a line directive.
+	done := len(text) - len(bytes.TrimPrefix(text, []byte("\ufeff")))
+
+	var out []byte
 	for _, x := range edits {
 		if x.Offset < done || x.Offset+x.Removed > len(text) {
 			return nil, fmt.Errorf("%s changed while it was read", path)
 		}
-		out, done = append(append(out, text[done:x.Offset]...), x.Text...), x.Offset+x.Removed
+
+		out = append(out, text[done:x.Offset]...)
+		out = append(out, x.Text...)
+		done = x.Offset + x.Removed
 	}
 	return append(out, text[done:]...), nil
 }

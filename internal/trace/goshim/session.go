@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // A Session traces the go calls of one command.
@@ -59,24 +59,30 @@ func IsGo(program string) bool { return goName.MatchString(shim.Name(program)) }
 // Start prepares for a command that runs in the absolute directory dir with the environment env. It returns the command to run,
 // and additions to env. The running program must call [RunTool]. ctx limits only Start.
 func (s *Session) Start(ctx context.Context, dir string, args, env []string) (command, added []string, err error) {
-	if err := s.listen(); err != nil {
+	if err := s.setUp(); err != nil {
 		_, _ = s.Close() // the first error explains more
 		return nil, nil, err
 	}
 
-	command, added = slices.Clone(args), []string{sessionVariable + "=" + s.dir, DirVariable + "=" + s.Command.Dir, parentVariable + "="}
-	program, c := "go", &Call{Args: args[1:]}
-	c.parse()
+	command = slices.Clone(args)
+	added = []string{sessionVariable + "=" + s.dir, DirVariable + "=" + s.Command.Dir, parentVariable + "="}
+
+	program := "go"
 	if IsGo(args[0]) {
 		program = args[0]
 	}
 	if program, err = exec.LookPath(program); err != nil { // a script that looks for go must not find one
 		return command, added, nil
 	}
+
+	// The command itself is not looked up in the new PATH, and may be a go of another name.
 	if IsGo(args[0]) {
-		command[0], added = shim.Path(s.dir, "go"), append(added, goVariable+"="+program)
+		command[0] = shim.Path(s.dir, "go")
+		added = append(added, goVariable+"="+program)
 	}
 
+	c := &Call{Args: args[1:]}
+	c.parse()
 	if !IsGo(args[0]) || c.runsTool() {
 		added = append(added, s.anticipate(ctx, &Call{Go: program, Dir: dir, Env: env}, args)...)
 	}
@@ -90,29 +96,14 @@ func (s *Session) Start(ctx context.Context, dir string, args, env []string) (co
 	return command, append(added, "PATH="+s.dir+string(os.PathListSeparator)+path), nil
 }
 
-func (s *Session) listen() error {
-	s.builds, s.printed = map[string]*build{}, map[string]bool{}
-	s.binaries, s.open, s.packages = map[int]*Test{}, map[string]*Test{}, map[string][]string{}
-	self, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	if s.dir, err = abort.MkdirTemp(sessionPrefix + "*"); err != nil {
-		return err
-	}
-	if s.dir, err = filepath.Abs(s.dir); err != nil {
-		return err
-	}
+func (s *Session) setUp() (err error) {
+	s.builds = map[string]*build{}
+	s.printed = map[string]bool{}
+	s.binaries = map[int]*Test{}
+	s.open = map[string]*Test{}
+	s.packages = map[string][]string{}
 
-	abort.Claim(s.dir)
-	s.file, err = os.Create(filepath.Join(s.dir, "journal"))
-	err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, "go")))
-	if s.Output != nil {
-		err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, WrapperName)))
-	}
-
-	s.Command = &Test{Dir: filepath.Join(s.Artifacts, "command"), Began: time.Now()}
-	if err = cmp.Or(err, os.Mkdir(s.Command.Dir, 0o777)); err != nil {
+	if err := s.makeDirs(); err != nil {
 		return err
 	}
 	if s.listener, err = atSocket(s.dir, net.Listen); err != nil {
@@ -123,14 +114,49 @@ func (s *Session) listen() error {
 	s.cancel = cancel
 	s.serving.Go(func() {
 		defer abort.ExitOnPanic()
-		for conn, err := s.listener.Accept(); err == nil; conn, err = s.listener.Accept() {
-			s.serving.Go(func() {
-				defer abort.ExitOnPanic()
-				s.serve(ctx, conn)
-			})
-		}
+		s.accept(ctx)
 	})
 	return nil
+}
+
+// makeDirs makes the session's directory, with the journal and the links to this program, and that of the command.
+func (s *Session) makeDirs() error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+
+	if s.dir, err = abort.MkdirTemp(sessionPrefix + "*"); err != nil {
+		return err
+	}
+	if s.dir, err = filepath.Abs(s.dir); err != nil {
+		return err
+	}
+	abort.Claim(s.dir)
+
+	s.file, err = os.Create(filepath.Join(s.dir, journalName))
+	err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, "go")))
+	if s.Output != nil {
+		err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, WrapperName)))
+	}
+
+	s.Command = &Test{Dir: filepath.Join(s.Artifacts, "command"), Began: time.Now()}
+	return cmp.Or(err, os.Mkdir(s.Command.Dir, 0o777))
+}
+
+// accept returns when Stop closes the listener.
+func (s *Session) accept(ctx context.Context) {
+	for {
+		conn, err := s.listener.Accept()
+		if err != nil {
+			return
+		}
+
+		s.serving.Go(func() {
+			defer abort.ExitOnPanic()
+			s.serve(ctx, conn)
+		})
+	}
 }
 
 // lateOutput is how long Stop waits for a test binary that outlives the command.
@@ -145,25 +171,33 @@ func (s *Session) serve(ctx context.Context, conn net.Conn) {
 	in, out := bufio.NewReader(conn), json.NewEncoder(conn)
 	if line, err := in.ReadBytes('\n'); err != nil || json.Unmarshal(line, &c) != nil {
 		return
-	} else if c != nil {
+	}
+
+	if c != nil {
 		_ = out.Encode(s.answer(ctx, c)) // the shim may have been killed
 		return
 	}
 
-	dir, err := os.MkdirTemp(s.Artifacts, "binary-*")
-	binary := &Test{Dir: dir, Began: time.Now()}
-	s.mu.Lock()
-	if err != nil {
-		s.failure = err.Error()
-	} else {
-		s.open[dir] = binary
-	}
-
-	s.mu.Unlock()
-	if err == nil {
-		_ = out.Encode(reply{Env: []string{DirVariable + "=" + dir}}) // then its output is empty
+	// Without a call, it is the wrapper of a test binary, whose output follows.
+	if binary := s.openBinary(); binary != nil {
+		_ = out.Encode(reply{Env: []string{DirVariable + "=" + binary.Dir}}) // then its output is empty
 		s.Output(binary, in)
 	}
+}
+
+// openBinary makes the directory of a test binary, or returns nil.
+func (s *Session) openBinary() *Test {
+	dir, err := os.MkdirTemp(s.Artifacts, "binary-*")
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	if err != nil {
+		s.mkdirError = err.Error()
+		return nil
+	}
+	s.open[dir] = &Test{Dir: dir, Began: time.Now()}
+	return s.open[dir]
 }
 
 // Stop is called when the command has ended. It waits for the calls of Output.
@@ -179,12 +213,15 @@ func (s *Session) Finish(top *Test) {
 	defer s.tracing.Unlock()
 
 	for _, t := range slices.Backward(top.All()) {
-		t.Output, t.IsDiscarded = top.Output, top.IsDiscarded
+		t.Output = top.Output
+		t.IsDiscarded = top.IsDiscarded
+
 		raw, _ := os.ReadDir(t.Dir) // without entries there is no trace
 		_ = t.finishStacks()        // Warnings reports a directory that cannot be written
 		for _, tracer := range s.Tracers {
 			tracer.Finish(t)
 		}
+
 		s.hasFailedWrite = s.hasFailedWrite || t.HasFailedWrite
 		s.hasTrace = s.hasTrace || t.Trace() != "" || t.IsDiscarded && len(raw) > 0
 	}
@@ -198,7 +235,7 @@ func (s *Session) RanGo() bool { return s.hasCall || s.hasTrace || len(s.binarie
 
 // WriteError returns an error if a trace could not be written in full. Call it after the last Finish.
 func (s *Session) WriteError() error {
-	reason := s.failure
+	reason := s.mkdirError
 	if s.hasFailedWrite {
 		reason = "a write failed"
 	}
@@ -243,7 +280,9 @@ func (s *Session) Close() (removed []string, err error) {
 	for _, path := range s.outputs {
 		if !isTracedProgram(path, s.Command.Began) {
 			continue
-		} else if cause := os.Remove(path); cause != nil {
+		}
+
+		if cause := os.Remove(path); cause != nil {
 			err = cause
 		} else {
 			removed = append(removed, path)

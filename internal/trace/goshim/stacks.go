@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/testrun/godump"
 	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // moments are the files that hook/failure.go writes. Each has the stacks of the process, and then its goroutine profile.
@@ -60,7 +61,7 @@ func (t *Test) RelatedDirs() (dirs []string) {
 //	# labels: {"raftdiag":"/tmp/raftdiag-TestA-1"}
 //	#	0x5a1b2c	kv.(*Node).tick+0x2c	/src/kv/node.go:12
 var (
-	profileHead  = regexp.MustCompile(`(?m)^(\d+) @.*\n# labels: .*"` + DirLabel + `":("(?:[^"\\]|\\.)*")`)
+	profileHead  = regexp.MustCompile(`(?m)^(\d+) @.*\n# labels: .*"` + host.DirLabel + `":("(?:[^"\\]|\\.)*")`)
 	profileFrame = regexp.MustCompile(`(?m)^#\t0x\w+\t+([^\t]+)\+0x\w+\t+(.+):(\d+)$`)
 )
 

@@ -14,20 +14,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // WrapperName is the name under which the raftdiag binary is started with a test binary and its arguments. See [OpenOutput].
 const WrapperName = "raftdiag-test"
 
 const (
-	sessionVariable = "RAFTDIAG_GO_SESSION"  // the session's directory
+	sessionVariable = host.SessionVariable
 	goVariable      = "RAFTDIAG_GO"          // the real go command, if the user's command names it
 	flagsVariable   = "RAFTDIAG_GOFLAGS"     // what the session has added to GOFLAGS
 	parentVariable  = "RAFTDIAG_TEST_PARENT" // the process ID of a test binary's wrapper
 
 	sessionPrefix = "raftdiag-go-"
 	socketName    = "socket"
+	journalName   = "journal"
 )
 
 // A reply tells the shim or the wrapper how to run its program.
@@ -39,9 +41,11 @@ func ask(c *Call) (conn net.Conn, r reply, err error) {
 	if dir == "" {
 		return nil, r, errors.New("the command has removed " + sessionVariable + " from the environment")
 	}
+
 	if conn, err = atSocket(dir, net.Dial); err != nil {
 		return nil, r, err
 	}
+
 	if err = errors.Join(json.NewEncoder(conn).Encode(c), json.NewDecoder(conn).Decode(&r)); err != nil {
 		conn.Close()
 	}
@@ -55,9 +59,10 @@ func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 	}
 
 	// A version manager's go may search PATH again, and must not find this one.
-	os.Setenv("PATH", strings.Join(slices.DeleteFunc(filepath.SplitList(os.Getenv("PATH")), func(dir string) bool {
-		return strings.HasPrefix(filepath.Base(dir), sessionPrefix)
-	}), string(os.PathListSeparator)))
+	isOurs := func(dir string) bool { return strings.HasPrefix(filepath.Base(dir), sessionPrefix) }
+	path := slices.DeleteFunc(filepath.SplitList(os.Getenv("PATH")), isOurs)
+	os.Setenv("PATH", strings.Join(path, string(os.PathListSeparator)))
+
 	program, err := exec.LookPath(cmp.Or(os.Getenv(goVariable), "go"))
 	os.Unsetenv(goVariable)
 	if err != nil {
@@ -70,20 +75,32 @@ func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 		os.Setenv("GOFLAGS", strings.TrimSpace(strings.ReplaceAll(os.Getenv("GOFLAGS"), added, "")))
 	}
 
-	if c.Dir, err = os.Getwd(); err == nil && isBuild && !c.runsTool() { // go reports a missing directory
-		c.Go, c.Env = c.abs(program), os.Environ()
-		if conn, r, err := ask(c); err != nil {
+	c.Dir, err = os.Getwd()
+	if err == nil && isBuild && !c.runsTool() { // go reports a missing directory
+		c.Go = c.abs(program)
+		c.Env = os.Environ()
+		if err := c.addTracing(); err != nil {
 			fmt.Fprintf(stderr, "raftdiag: warning: running go %s untraced: %v\n", c.Verb, err)
-		} else {
-			conn.Close()
-			c.Args = r.Args
-			for _, pair := range r.Env {
-				name, value, _ := strings.Cut(pair, "=")
-				os.Setenv(name, value)
-			}
 		}
 	}
+
 	return shim.ExitCode(shim.Become(append([]string{program}, c.Args...)...), stderr), true
+}
+
+// addTracing changes the call's arguments and the environment of this process as the session says.
+func (c *Call) addTracing() error {
+	conn, r, err := ask(c)
+	if err != nil {
+		return err
+	}
+	conn.Close()
+
+	c.Args = r.Args
+	for _, pair := range r.Env {
+		name, value, _ := strings.Cut(pair, "=")
+		os.Setenv(name, value)
+	}
+	return nil
 }
 
 // OpenOutput announces a test binary to the session. The wrapper adds env to the binary's environment, also after an error,
@@ -93,6 +110,7 @@ func OpenOutput() (w io.WriteCloser, env []string, err error) {
 	if err != nil {
 		return nil, []string{sessionVariable + "="}, err
 	}
+
 	// go test has put GOROOT/bin first, but a server that a test builds must be traced too.
 	path := "PATH=" + os.Getenv(sessionVariable) + string(os.PathListSeparator) + os.Getenv("PATH")
 	return conn, append(r.Env, path, fmt.Sprint(parentVariable, "=", os.Getpid())), nil
@@ -101,6 +119,8 @@ func OpenOutput() (w io.WriteCloser, env []string, err error) {
 // atSocket listens on the socket of a session, or dials it.
 func atSocket[T any](dir string, open func(network, address string) (T, error)) (T, error) {
 	const longest = 100 // about the size of a socket's address
+
+	// A longer path is reached through a link.
 	if len(dir)+len(socketName) > longest {
 		if link := filepath.Join("/tmp", sessionPrefix+rand.Text()); os.Symlink(dir, link) == nil {
 			defer os.Remove(link)

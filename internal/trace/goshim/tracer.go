@@ -10,29 +10,20 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"strconv"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
-// Traced code finds the directory of its test run in the pprof label, or else in the environment variable, which also reaches
-// child processes. Outside of tests the variable names a directory for the test binary or for the whole command.
+// DirVariable names the directory of the running test, and LimitVariable the size of its trace: see package host.
 const (
-	DirLabel    = "raftdiag"
-	DirVariable = "RAFTDIAG_TEST_DIR"
+	DirVariable   = host.DirVariable
+	LimitVariable = host.LimitVariable
 )
-
-// LimitVariable sets how many MiB of trace each process may write for one test.
-const LimitVariable = "RAFTDIAG_TRACE_MIB"
 
 // LimitMiB returns the limit that traced code applies.
-func LimitMiB() int {
-	if mib, _ := strconv.Atoi(os.Getenv(LimitVariable)); mib > 0 {
-		return mib
-	}
-	return 256
-}
+func LimitMiB() int { return int(host.LimitMiB()) }
 
 // TraceFile is the name of the trace in a test's directory.
 const TraceFile = "trace.log"

@@ -1,75 +1,19 @@
 package instrument
 
 import (
-	"bytes"
 	"crypto/sha256"
-	"embed"
 	"fmt"
 	"go/ast"
-	"go/format"
-	"go/parser"
-	"go/token"
 	"go/types"
-	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
 )
 
-//go:embed probe/record.go probe/node.go probe/message.go probe/untagged.go probe/value.go
-var probeSource embed.FS
-
 // roles are the values of probe.SlotRole.
 var roles = []string{"", "Follower", "Candidate", "Leader"}
-
-// probeFiles returns files of package probe as part of another package, by name. Their top-level names and imports get a
-// prefix, so that they cannot clash with the user's.
-func probeFiles(pkg string, names ...string) (map[string][]byte, error) {
-	fset, files, isTopLevel := token.NewFileSet(), map[string]*ast.File{}, map[string]bool{}
-	for _, name := range names {
-		text, _ := probeSource.ReadFile("probe/" + name + ".go") // the parser reports a missing file
-		text = regexp.MustCompile(`(?m)^func raceO.*`).ReplaceAll(text, nil)
-		f, err := parser.ParseFile(fset, name, text, parser.ParseComments)
-		if err != nil {
-			return nil, err
-		}
-
-		for _, spec := range f.Imports {
-			spec.Name = &ast.Ident{NamePos: spec.Pos(), Name: path.Base(strings.Trim(spec.Path.Value, `"`))}
-			isTopLevel[spec.Name.Name] = true
-		}
-
-		for declared := range f.Scope.Objects {
-			isTopLevel[declared] = true
-		}
-		files[name] = f
-	}
-
-	isTopLevel["raceOff"], isTopLevel["raceOn"] = true, true
-	const race = "//go:build %s\n// +build %[1]s\n\npackage %s\n%s\nfunc raftdiagraceOff() {%s}\nfunc raftdiagraceOn() {%s}\n"
-	out := map[string][]byte{
-		"race":   fmt.Appendf(nil, race, "race", pkg, `import raftdiag "runtime"`, "raftdiag.RaceDisable()", "raftdiag.RaceEnable()"),
-		"norace": fmt.Appendf(nil, race, "!race", pkg, "", "", ""),
-	}
-
-	for name, f := range files {
-		for n := range ast.Preorder(f) {
-			if id, ok := n.(*ast.Ident); ok && isTopLevel[id.Name] {
-				id.Name = "raftdiag" + id.Name
-			}
-		}
-		var text bytes.Buffer
-		f.Name.Name = pkg
-		if err := format.Node(&text, fset, f); err != nil {
-			return nil, err
-		}
-		out[name] = text.Bytes()
-	}
-	return out, nil
-}
 
 func (w *rewriter) printf(format string, args ...any) {
 	fmt.Fprintf(&w.generated, format+"\n", args...)
@@ -120,6 +64,7 @@ func (w *rewriter) generate() []byte {
 	w.generateState()
 	w.generateIdentity()
 	w.generateClock()
+
 	if w.isUntagged {
 		w.generateReaders()
 		w.generateHintReaders()
@@ -128,14 +73,20 @@ func (w *rewriter) generate() []byte {
 	}
 
 	if w.applyMessage != nil {
-		w.printf("func raftdiagApply(what, site int, ch interface{}, x %s) %[1]s {", w.typeText(w.applyMessage))
-		w.printf("out := raftdiagDelivery{raftdiagDeliveryIsCommand: 1}")
-		for slot, f := range w.delivery {
-			w.store(slot, f)
-		}
-		w.printf("raftdiagDeliver(what, site, ch, out)\nreturn x\n}")
+		w.generateApply()
 	}
+
 	return fmt.Appendf(nil, "package %s\nimport (raftdiagpath \"path\"; %s)\n%s", w.Name, strings.Join(w.imports, ";"), &w.generated)
+}
+
+// generateApply adds the function through which each message of the apply channel passes.
+func (w *rewriter) generateApply() {
+	w.printf("func raftdiagApply(what, site int, ch interface{}, x %s) %[1]s {", w.typeText(w.applyMessage))
+	w.printf("out := raftdiagDelivery{raftdiagDeliveryIsCommand: 1}")
+	for slot, f := range w.delivery {
+		w.store(slot, f)
+	}
+	w.printf("raftdiagDeliver(what, site, ch, out)\nreturn x\n}")
 }
 
 // generateDescribers gives the messages of a tagged program the method by which the probes read them.
@@ -164,25 +115,30 @@ func (w *rewriter) storeResponse(r *reply) {
 	}
 }
 
+// method starts a method of probe.Raft.
 func (w *rewriter) method(signature string) {
 	w.printf("//go:norace\nfunc (x *%s) raftdiag%s {", typeName(w.raft), signature)
 }
 
-func (w *rewriter) generateState() {
+// withEntry generates body where x is the entry of the log at a position, if there is one.
+func (w *rewriter) withEntry(position string, body func()) {
 	log := w.state[probe.SlotLength]
-	withEntry := func(position string, body func()) {
-		if log != nil {
-			condition := "true"
-			if isPointer(element(log.last().Type())) {
-				condition = "x != nil"
-			}
-			opening, closing, _ := strings.Cut(log.guarded("\x00"), "\x00")
-			w.printf("%sif log := %s; len(log) > 0 { if x := log[%s]; %s {", opening, log.value(), position, condition)
-			body()
-			w.printf("}}%s", closing)
-		}
+	if log == nil {
+		return
 	}
 
+	condition := "true"
+	if isPointer(element(log.last().Type())) {
+		condition = "x != nil"
+	}
+
+	opening, closing, _ := strings.Cut(log.guarded("\x00"), "\x00")
+	w.printf("%sif log := %s; len(log) > 0 { if x := log[%s]; %s {", opening, log.value(), position, condition)
+	body()
+	w.printf("}}%s", closing)
+}
+
+func (w *rewriter) generateState() {
 	w.method("Read(out *raftdiagState)")
 	w.printf("out[raftdiagSlotVote] = -1")
 	for slot, f := range w.state {
@@ -190,35 +146,46 @@ func (w *rewriter) generateState() {
 			w.store(slot, f)
 		}
 	}
+	w.storeRole()
 
-	for i := 1; i < len(roles) && w.state[probe.SlotRole] != nil; i++ {
-		if f, value := w.state[probe.SlotRole], w.roleValue(roles[i]); value != "" {
-			w.printf("%s", f.guarded(fmt.Sprintf("if %s == %s { out[raftdiagSlotRole] = %d }", f.value(), value, i)))
-		} else if roles[i] != "Candidate" {
-			w.state[probe.SlotRole], w.unreadRole = nil, f
-		}
-	}
-
-	withEntry("len(log)-1", func() {
+	w.withEntry("len(log)-1", func() {
 		w.store(probe.SlotLastTerm, w.state[probe.SlotLastTerm])
 		w.store(probe.SlotLastIndex, w.state[probe.SlotLastIndex])
 	})
 
+	// Some programs keep the snapshot's index in the command of a dummy entry.
 	if w.command != nil && w.command.last().Type().Underlying().(*types.Interface).Empty() {
-		// Some programs keep the snapshot's index in the command of a dummy entry.
-		withEntry("0", func() { w.printf("offset, _ := %s.(int)\nout[raftdiagSlots-1] = int64(offset)", w.command.value()) })
+		w.withEntry("0", func() { w.printf("offset, _ := %s.(int)\nout[raftdiagSlots-1] = int64(offset)", w.command.value()) })
 	}
-
 	w.printf("}")
+
 	w.method("TermAt(position int) int64")
 	w.printf("var out [1]int64")
-	withEntry("position", func() { w.store(0, w.state[probe.SlotLastTerm]) })
+	w.withEntry("position", func() { w.store(0, w.state[probe.SlotLastTerm]) })
 	w.printf("return out[0]\n}")
+}
+
+// storeRole gives up on the role field unless it finds the values of a follower and a leader.
+func (w *rewriter) storeRole() {
+	f := w.state[probe.SlotRole]
+	if f == nil {
+		return
+	}
+
+	for i := 1; i < len(roles); i++ {
+		if value := w.roleValue(roles[i]); value != "" {
+			w.printf("%s", f.guarded(fmt.Sprintf("if %s == %s { out[raftdiagSlotRole] = %d }", f.value(), value, i)))
+		} else if roles[i] != "Candidate" {
+			w.state[probe.SlotRole] = nil
+			w.unreadRole = f
+			return
+		}
+	}
 }
 
 // roleValue returns the value that the role field has in a role, or "".
 func (w *rewriter) roleValue(role string) string {
-	f, pattern := w.state[probe.SlotRole], `^(raft|server|node|peer)?_?(state|role|status)?_?`+role+`_?(state|role|status)?$`
+	f := w.state[probe.SlotRole]
 	if isBool(f.last().Type()) {
 		return map[string]string{"Follower": "false", "Leader": "true"}[role]
 	}
@@ -226,10 +193,13 @@ func (w *rewriter) roleValue(role string) string {
 		return value
 	}
 
-	for _, pattern := range []string{pattern, role + `$`} {
+	// A conventional name is preferred to any other that ends in the role.
+	conventional := `^(raft|server|node|peer)?_?(state|role|status)?_?` + role + `_?(state|role|status)?$`
+	for _, pattern := range []string{conventional, role + `$`} {
 		if value := w.constantOf(f, pattern); value != "" {
 			return value
 		}
+
 		const other = `^err|(no|not|wrong|current|last)_?leader` // such as ErrWrongLeader
 		isNamed := func(o types.Object) bool { return matches(pattern, o.Name()) && !matches(other, o.Name()) }
 		if value := w.findValue(f, isNamed); value != "" {
@@ -259,10 +229,12 @@ func (w *rewriter) findValue(f field, isWanted func(types.Object) bool) string {
 }
 
 func (w *rewriter) generateIdentity() {
-	ends, id := "([]*int{})", w.id.value()
+	ends := "([]*int{})"
 	if w.isCourseLab() {
 		ends = w.ends.value()
 	}
+
+	id := w.id.value()
 	if isString(w.id.last().Type()) {
 		id = "string(" + id + ")"
 	}
@@ -270,21 +242,24 @@ func (w *rewriter) generateIdentity() {
 	w.method("Identity() (interface{}, int)")
 	w.printf("%s", w.id.guarded(fmt.Sprintf("if true { return %s, len(%s) }", id, ends)))
 	w.printf("return nil, 0\n}")
+
 	w.method("Peer(connection interface{}) int64")
 	w.printf("for i, end := range %s { if connection == end { return int64(i) } }\nreturn -1\n}", ends)
+
 	w.method("Owns(part interface{}) bool")
-
 	for _, f := range w.fieldsOf(w.raft).fields {
-		address := "&"
-		if w.masks[f.last()] != 0 && w.holders[deref(f.last().Type())] != 0 {
-			if isPointer(f.last().Type()) {
-				address = ""
-			}
-			w.printf("%s", f.guarded("if part == "+address+"x."+f.String()+" { return true }"))
+		if w.masks[f.last()] == 0 || w.holders[deref(f.last().Type())] == 0 {
+			continue
 		}
-	}
 
+		address := "&"
+		if isPointer(f.last().Type()) {
+			address = ""
+		}
+		w.printf("%s", f.guarded("if part == "+address+"x."+f.String()+" { return true }"))
+	}
 	w.printf("return x.raftdiagPeer(part) >= 0\n}")
+
 	w.method("File(path string) int")
 	w.printf("switch raftdiagpath.Base(path) {")
 	for i, f := range w.Syntax {

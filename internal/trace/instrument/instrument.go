@@ -1,7 +1,7 @@
 // Package instrument traces a hand-written Raft without changing its source.
 //
 // A [Tracer] finds Raft's state and messages by their types (recognise.go), adds calls of package probe to copies of the source
-// (rewrite_*.go, harness.go, generate.go), and passes the copies to the go command as an overlay. The probes write raw records.
+// (rewrite_*.go, harness.go, generate.go), and passes the copies to the go command (overlay.go). The probes write raw records.
 // After each test, [Tracer.Finish] works out the program's conventions from its records (calibrate.go), checks them (check.go),
 // and writes the trace (events*.go).
 //
@@ -17,11 +17,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"go/parser"
-	"go/token"
 	"go/types"
-	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -40,7 +36,7 @@ type Tracer struct {
 	root      string
 	overlays  []*Overlay
 	warnings  []warning
-	converted []string // passing tests
+	converted []string // the names of the passing tests that have a trace
 }
 
 // An Overlay is the rewritten source of one Raft package.
@@ -54,36 +50,13 @@ type Overlay struct {
 
 // Rewrite adds probes to each package that implements Raft, and to the course's harness.
 func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overlay) error {
-	var found []*Overlay
-	var refusals []refusal
-	hasLibrary := slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return t.IsLibrary(p.ImportPath) })
-	for _, p := range c.Packages {
-		if !p.IsLocal() || t.IsLibrary(p.ImportPath) {
-			continue
-		}
-		source := sourceOf(p)
-		has := func(text string) bool { return strings.Contains(source, text) }
-		isLikely := has("votedfor") || has("//raftdiag:") // the users of a Raft also mention votes and terms
-		if !has("vote") || !has("term") || hasLibrary && !isLikely {
-			continue
-		}
-		o, err := t.load(ctx, c, p, source)
-		if err == nil {
-			found = append(found, o)
-			continue
-		}
-
-		err = fmt.Errorf("package %s: %w", filepath.Base(p.Dir), err)
-		refusals = append(refusals, refusal{err, isLikely, errors.As(err, new(noNodeError)) && !has("//raftdiag:")})
-	}
+	found, refusals := t.findRafts(ctx, c)
 
 	// The packages around a Raft, such as its storage, are worth a warning only if the node is in none.
 	if len(found) > 0 || slices.ContainsFunc(refusals, func(r refusal) bool { return r.isLikely && !r.lacksNode }) {
 		refusals = slices.DeleteFunc(refusals, func(r refusal) bool { return r.lacksNode })
 	}
-	var first error
 	for _, r := range refusals {
-		first = cmp.Or(first, r.err)
 		if r.isLikely {
 			out.Warnings = append(out.Warnings, r.err.Error())
 		}
@@ -94,16 +67,48 @@ func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overla
 		return errors.New("go cannot measure the coverage of rewritten source (hint: omit -cover, -coverprofile and -coverpkg)")
 	case len(found) > 0:
 		return t.write(c, found, out)
-	case len(out.Warnings) > 0:
-		return nil
+	case len(out.Warnings) == 0 && len(refusals) > 0:
+		return refusals[0].err
 	}
-	return first
+	return nil
+}
+
+// findRafts rewrites the user's packages that mention votes and terms.
+func (t *Tracer) findRafts(ctx context.Context, c *goshim.Call) (found []*Overlay, refusals []refusal) {
+	hasLibrary := slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return t.IsLibrary(p.ImportPath) })
+
+	for _, p := range c.Packages {
+		if !p.IsLocal() || t.IsLibrary(p.ImportPath) {
+			continue
+		}
+
+		source := sourceOf(p)
+		has := func(text string) bool { return strings.Contains(source, text) }
+		isLikely := has("votedfor") || has("//raftdiag:") // the users of a Raft also mention votes and terms
+		if !has("vote") || !has("term") || hasLibrary && !isLikely {
+			continue
+		}
+
+		o, err := t.load(ctx, c, p, source)
+		if err == nil {
+			found = append(found, o)
+			continue
+		}
+
+		refusals = append(refusals, refusal{
+			err:       fmt.Errorf("package %s: %w", filepath.Base(p.Dir), err),
+			isLikely:  isLikely,
+			lacksNode: errors.As(err, new(noNodeError)) && !has("//raftdiag:"),
+		})
+	}
+	return found, refusals
 }
 
 // A refusal is the reason why a package that mentions votes and terms is not traced.
 type refusal struct {
-	err                 error
-	isLikely, lacksNode bool
+	err       error
+	isLikely  bool // the package seems to be a Raft, and not only a user of one
+	lacksNode bool
 }
 
 // A noNodeError is the refusal of a package that does not hold the logic of a Raft.
@@ -123,6 +128,7 @@ func (t *Tracer) load(ctx context.Context, c *goshim.Call, l *goshim.Package, so
 	if strings.Contains(source, "rafttrace.start(") {
 		return nil, errors.New("it writes its own trace with rafttrace")
 	}
+
 	checked, err := c.Check(ctx, l)
 	if err != nil {
 		return nil, err
@@ -153,7 +159,8 @@ func rewritePackage(checked *packages.Package, root string) (*rewriter, error) {
 
 	p := &program{Package: checked, root: root}
 	tagged, err := rewriteProgram(p)
-	if imports("labrpc") || err == nil && (tagged.state[probe.SlotLength] != nil || imports("rpc")) {
+	isTaggedComplete := err == nil && (tagged.state[probe.SlotLength] != nil || imports("rpc"))
+	if imports("labrpc") || isTaggedComplete {
 		return tagged, explainRefusal(p, err)
 	}
 
@@ -176,8 +183,9 @@ func rewriteProgram(p *program) (*rewriter, error) {
 		return nil, err
 	}
 
-	w := &rewriter{program: p, editor: &editor{p.Fset, map[string][]goshim.Edit{}}}
+	w := &rewriter{program: p, editor: &editor{fset: p.Fset, edits: map[string][]goshim.Edit{}}}
 	w.rewrite()
+
 	switch {
 	case w.boots == 0:
 		return nil, fmt.Errorf("no function creates and returns a *%s", typeName(p.raft))
@@ -195,74 +203,4 @@ func explainRefusal(p *program, err error) error {
 		return withRafttraceHint(err)
 	}
 	return noNodeError{withRafttraceHint(err)}
-}
-
-// write adds the rewritten packages, the probes of the harness and the files of package probe to the overlay.
-func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (err error) {
-	inject := func(dir, pkg, suffix string, names ...string) {
-		if out.Files[filepath.Join(dir, "raftdiag_record"+suffix)] == nil {
-			files, cause := probeFiles(pkg, names...)
-			for name, text := range files {
-				out.Files[filepath.Join(dir, "raftdiag_"+name+suffix)] = text
-			}
-			err = errors.Join(err, cause)
-		}
-	}
-
-	for _, o := range found {
-		w := o.program
-		inject(w.Dir, w.Name, ".go", "record", "node", "message", "untagged", "value")
-		out.Files[filepath.Join(w.Dir, "raftdiag_types.go")] = fmt.Appendf(w.generate(), "\nfunc init() { raftdiagBuildID = %q }\n", o.id)
-		maps.Copy(out.Edits, w.edits)
-		relative, _ := filepath.Rel(c.Dir, w.Dir) // both are absolute
-		out.Root, out.Packages = w.root, append(out.Packages, "./"+filepath.ToSlash(relative))
-	}
-
-	h := harness{editor: &editor{token.NewFileSet(), out.Edits}}
-	for _, p := range c.Packages {
-		if !p.IsLocal() {
-			continue
-		}
-
-		for _, name := range p.Files() {
-			path, suffix := filepath.Join(p.Dir, name), ".go"
-			file, syntaxErr := parser.ParseFile(h.fset, path, nil, parser.SkipObjectResolution)
-			if syntaxErr != nil {
-				continue // go test reports it
-			}
-			if slices.Contains(p.XTestGoFiles, name) {
-				suffix = "_test.go"
-			}
-			h.rewrite(file)
-			if len(out.Edits[path]) > 0 {
-				inject(p.Dir, file.Name.Name, suffix, "record")
-			}
-		}
-	}
-
-	t.overlays = append(t.overlays, found...)
-	for _, o := range found {
-		if h.hasFaults && (len(found) == 1 || o.program.isCourseLab()) { // among several Rafts, the course's harness runs only the lab's
-			for _, same := range t.overlays { // an earlier call may have built its server, without the harness
-				same.harness.hasFaults = same.harness.hasFaults || same.program.Dir == o.program.Dir
-			}
-		}
-		out.Summary = append(out.Summary, o.Summary()...)
-	}
-
-	if h.startsProcesses && c.Verb == "test" {
-		addPeerPrograms(c, out)
-	}
-	return err
-}
-
-// addPeerPrograms covers a harness that runs peers as prebuilt programs, which go test does not build.
-func addPeerPrograms(c *goshim.Call, out *goshim.Overlay) {
-	sources, _ := fs.Glob(os.DirFS(out.Root), "main/*d.go") // the pattern is valid
-	for _, source := range sources {
-		name := strings.TrimSuffix(filepath.Base(source), ".go")
-		if slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return !p.DepOnly && strings.Contains(sourceOf(p), `"`+name+`"`) }) {
-			out.Programs[name] = filepath.Join(out.Root, source)
-		}
-	}
 }

@@ -10,6 +10,6 @@
 //	follow/      the probes that follow messages through the program's own packages
 //	hooks/       the code that runs in the traced program; runtime*.go serves all libraries
 //
-// The files in hooks/ become part of the library's package. They are limited to the language of Go 1.12, which a library's
-// go.mod may ask for, and to the standard library of Go 1.19.
+// The files in hooks/ become part of the library's package, and use its private names. Their own start with raftdiag, which tells
+// the two apart. Package inject has the other rules for a runtime.
 package libtrace

@@ -2,7 +2,9 @@ package libtrace
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -11,7 +13,7 @@ var etcd = &library{
 		"go.etcd.io/etcd/raft", "github.com/coreos/etcd/raft"},
 	adapter: "github.com/raftdiag/raftdiag/rafttrace/etcdtrace",
 	hook: func(s *source) {
-		injectEtcd(s)
+		chooseEtcdHooks(s)
 		s.addField("raft", "raftdiag *raftdiagTracer")
 		s.rename("newRaft", "raftdiagNewRaft")
 		hookRawNode(s)
@@ -19,38 +21,54 @@ var etcd = &library{
 	},
 }
 
-// injectEtcd adapts the hooks, which are written for v3.7, to the version of s.
-func injectEtcd(s *source) {
-	var pairs []string
-	for _, spec := range s.imports { // go.etcd.io/etcd v3.3 imports it from github.com/coreos
-		if strings.HasPrefix(spec, "pb ") {
-			pairs = []string{`pb "go.etcd.io/raft/v3/raftpb"`, spec}
-		}
-	}
+// chooseEtcdHooks adapts the hooks, which are written for v3.7, to the version of s.
+func chooseEtcdHooks(s *source) {
+	s.include("etcd.go", "etcd_node.go", "etcd_encode.go", "etcd_follow.go", "etcd_follow_write.go")
 
+	// The first pair that matches wins, so the oldest versions come first.
+	var oldNew []string
+	if s.has("raft.learnerPrs") { // before v3.4
+		s.include("etcd_v33.go")
+		oldNew = append(oldNew,
+			"r.trk.Progress", "raftdiagProgress(r)",
+			"r.trk.ConfState()", "raftdiagConfState(r)",
+			"cs.GetVoters()", "cs.Nodes",
+			"cs.GetVotersOutgoing()", "nil")
+	}
 	if !s.has("raft.trk") { // before v3.6
-		pairs = append(pairs, "r.trk.", "r.prs.")
+		oldNew = append(oldNew, "r.trk.", "r.prs.")
 	}
 	if !s.has("Config.AsyncStorageWrites") {
-		pairs = append(pairs, "c.AsyncStorageWrites", "false", "m.GetResponses()", "[]pb.Message(nil)", "nextUnstableEnts", "unstableEntries")
+		oldNew = append(oldNew,
+			"c.AsyncStorageWrites", "false",
+			"m.GetResponses()", "[]pb.Message(nil)",
+			"nextUnstableEnts", "unstableEntries")
+	}
+	if path := s.importPath("raft.go", "pb"); path != "" { // go.etcd.io/etcd v3.3 imports it from github.com/coreos
+		oldNew = append(oldNew, `"go.etcd.io/raft/v3/raftpb"`, path)
 	}
 
-	if s.has("raft.learnerPrs") { // before v3.4
-		pairs = append([]string{"r.trk.Progress", "raftdiagProgress(r)", "r.trk.ConfState()", "raftdiagConfState(r)",
-			"cs.GetVoters()", "cs.Nodes", "cs.GetVotersOutgoing()", "nil"}, pairs...)
-		s.injectText(strings.NewReplacer(pairs...).Replace(s.readHooks("etcd_v33.go")))
+	hasPointers := s.contains("Step(m *pb.Message)")
+	s.hooks.Adapt = func(text string) string {
+		return adaptMessages(strings.NewReplacer(oldNew...).Replace(text), hasPointers)
+	}
+}
+
+var (
+	getter         = regexp.MustCompile(`\.Get([A-Z]\w*)\(\)`)
+	messagePointer = regexp.MustCompile(`\*(pb\.(Message|Entry|ConfState))\b`)
+	addressOf      = regexp.MustCompile(`raftdiagAddress\((\w+)\)`) // stands for a pointer to a message or an entry
+)
+
+// adaptMessages covers the versions before v3.7, whose messages are values without getters.
+func adaptMessages(text string, hasPointers bool) string {
+	if hasPointers {
+		return addressOf.ReplaceAllString(text, "$1")
 	}
 
-	for _, name := range []string{"etcd.go", "etcd_node.go", "etcd_encode.go", "etcd_follow.go", "etcd_follow_write.go"} {
-		text := strings.NewReplacer(pairs...).Replace(s.readHooks(name))
-		address := "$1"                         // for raftdiagAddress, which stands for a pointer to a message or an entry
-		if !s.contains("Step(m *pb.Message)") { // before v3.7, messages are values without getters
-			text = regexp.MustCompile(`\.Get([A-Z]\w*)\(\)`).ReplaceAllString(text, ".$1")
-			text = regexp.MustCompile(`\*(pb\.(Message|Entry|ConfState))\b`).ReplaceAllString(text, "$1")
-			address = "&$1"
-		}
-		s.injectText(regexp.MustCompile(`raftdiagAddress\((\w+)\)`).ReplaceAllString(text, address))
-	}
+	text = getter.ReplaceAllString(text, ".$1")
+	text = messagePointer.ReplaceAllString(text, "$1")
+	return addressOf.ReplaceAllString(text, "&$1")
 }
 
 // hookRawNode traces each method on its caller's goroutine. The error gets a name, so that the deferred call can read it:
@@ -68,8 +86,9 @@ func hookRawNode(s *source) {
 			s.replace("RawNode."+method, `\A(.*\)) error`, "$1 (raftdiagError error)")
 			result = "&raftdiagError"
 		}
-		s.prepend("RawNode."+method, fmt.Sprintf("if t := $r.raft.raftdiag; t.isRaw() { t.%s; t.call.at = raftdiagCaller(); defer t.leave(%s) };",
-			begin, result))
+
+		const code = "if t := $r.raft.raftdiag; t.isRaw() { t.%s; t.call.at = raftdiagCaller(); defer t.leave(%s) };"
+		s.prepend("RawNode."+method, fmt.Sprintf(code, begin, result))
 	}
 
 	hook("Tick", `begin("tick")`, false)
@@ -93,6 +112,7 @@ func hookRawNode(s *source) {
 		s.replace("NewRawNode", `return rn, nil`, "r.raftdiag.bootstrapped(); $0")
 		s.replace("StartNode", `n := newNode`, "r.raftdiag.bootstrapped(); $0")
 	}
+
 	s.rename("RawNode.Ready", "raftdiagReady")
 }
 
@@ -105,6 +125,8 @@ func hookRawNode(s *source) {
 //	case <-n.tickc:          =>  case <-n.tickc: t.beginTick();
 func hookNode(s *source) {
 	s.addField("node", "raftdiag *raftdiagTracer")
+
+	// The constructors reach the raft in a different way in each version.
 	raft := "r"
 	if s.has("node.rn") {
 		raft = "n.rn.raft"
@@ -116,17 +138,36 @@ func hookNode(s *source) {
 		s.replace(name, `go n\.run\(`, "n.raftdiag = "+raft+".raftdiag.startNode(); $0")
 	}
 
-	ifTraced := func(code string) string { return " if t := n.raftdiag; t != nil { " + code + " };" }
-	for _, m := range [][2]string{{"Tick", "tick"}, {"Campaign", "campaign"}, {"Propose", "propose"}, {"Ready", "ready"},
-		{"Advance", "advance"}, {"ApplyConfChange", "apply_conf_change"}, {"ReadIndex", "read_index"},
-		{"TransferLeadership", "transfer_leader"}, {"ReportUnreachable", "report_unreachable"},
-		{"ReportSnapshot", "report_snapshot"}, {"Stop", "drop"}} {
-		s.prepend("node."+m[0], ifTraced(fmt.Sprintf("t.noteCaller(%q)", m[1])))
+	for _, method := range slices.Sorted(maps.Keys(nodeOps)) {
+		s.prepend("node."+method, ifTraced(fmt.Sprintf("t.noteCaller(%q)", nodeOps[method])))
 	}
-
 	s.prepend("node.Step", ifTraced("t.noteCaller(t.opOf($2))"))
-	s.prepend("node.run", ifTraced("defer t.leave(nil)"))
+
+	hookNodeLoop(s)
+}
+
+// nodeOps has the operation in a trace for each method of a Node, apart from Step.
+var nodeOps = map[string]string{
+	"Tick":               "tick",
+	"Campaign":           "campaign",
+	"Propose":            "propose",
+	"Ready":              "ready",
+	"Advance":            "advance",
+	"ApplyConfChange":    "apply_conf_change",
+	"ReadIndex":          "read_index",
+	"TransferLeadership": "transfer_leader",
+	"ReportUnreachable":  "report_unreachable",
+	"ReportSnapshot":     "report_snapshot",
+	"Stop":               "drop",
+}
+
+func ifTraced(code string) string { return " if t := n.raftdiag; t != nil { " + code + " };" }
+
+// hookNodeLoop begins a call in each case of the loop's select, and ends it at the top of the loop.
+func hookNodeLoop(s *source) {
 	after := func(pattern, code string) { s.replace("node.run", pattern, "${0}"+ifTraced(code)) }
+
+	s.prepend("node.run", ifTraced("defer t.leave(nil)"))
 	after(`(?m)^\tfor \{`, "t.end()")
 	s.replace("node.run", `(?m)^\t\tselect \{`, ifTraced("if readyc != nil { t.offer(&rd) }")+"$0")
 

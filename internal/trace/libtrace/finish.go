@@ -33,6 +33,7 @@ func (tr *Tracer) Finish(t *goshim.Test) {
 	if t.IsDiscarded {
 		return
 	}
+
 	owner := t
 	for outer := t.Parent; outer != nil && outer.Name != ""; outer = outer.Parent {
 		if len(listRaw(outer)) > 0 {
@@ -52,6 +53,7 @@ func (tr *Tracer) Finish(t *goshim.Test) {
 		if isCut {
 			tr.warn(fmt.Sprintf("a trace was cut at %d MiB, so later calls are missing (hint: raise %s)", goshim.LimitMiB(), goshim.LimitVariable))
 		}
+
 		if err = cmp.Or(err, copyErr); err != nil {
 			owner.HasFailedWrite = true
 			tr.unusable = append(tr.unusable, owner)
@@ -72,6 +74,7 @@ func appendRaw(t *goshim.Test, path string) (isCut bool, err error) {
 	if err != nil {
 		return false, err
 	}
+
 	defer os.Remove(path)
 	defer from.Close()
 
@@ -85,7 +88,8 @@ func appendRaw(t *goshim.Test, path string) (isCut bool, err error) {
 		end = t.Ended
 	}
 
-	r, w := bufio.NewReader(from), bufio.NewWriter(to)
+	r := bufio.NewReader(from)
+	w := bufio.NewWriter(to)
 	var last []byte
 	for {
 		var line []byte
@@ -93,12 +97,15 @@ func appendRaw(t *goshim.Test, path string) (isCut bool, err error) {
 		if err != nil || !end.IsZero() && timeOf(line).After(end) {
 			break
 		}
+
 		_, _ = w.Write(line) // Flush returns the error
 		last = line
 	}
+
 	if errors.Is(err, io.EOF) {
 		err = nil // a killed process may leave half a line
 	}
+
 	return bytes.Contains(last, []byte(`"op":"cut"`)), cmp.Or(err, w.Flush(), to.Close())
 }
 

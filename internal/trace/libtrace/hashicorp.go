@@ -1,10 +1,6 @@
 package libtrace
 
-import (
-	"fmt"
-	"regexp"
-	"strings"
-)
+import "strings"
 
 var hashicorp = &library{
 	paths:   []string{"github.com/hashicorp/raft"},
@@ -21,7 +17,18 @@ var hashicorp = &library{
 //	rpc.Respond(resp, err)     =>  r.raftdiag.respond(rpc, resp, err)
 //	r.setCommitIndex(i)        =>  r.raftdiag.number("commit", "index", i); r.setCommitIndex(i)
 func hookHashicorp(s *source) {
+	s.include("hashicorp.go", "hashicorp_callbacks.go", "hashicorp_transport.go", "hashicorp_gen.go")
 	s.addField("Raft", "raftdiag *raftdiagTracer")
+
+	hookHashicorpMembers(s)
+	hookHashicorpState(s)
+	hookHashicorpTransport(s)
+	hookHashicorpStorage(s)
+	hookHashicorpVersion(s)
+}
+
+// hookHashicorpMembers covers the start of a node, the bootstrap and the changes of members.
+func hookHashicorpMembers(s *source) {
 	s.replace("NewRaft", `^func NewRaft\(`, "func raftdiagNewRaft(tracer *raftdiagTracer, ")
 	s.replace("NewRaft", `r\.setLastLog\(.*\)`, "${0}; r.raftdiagCreated(tracer)")
 	s.replace("NewRaft", `trans\.SetHeartbeatHandler\(`, "r.raftdiagStarted(); ${0}")
@@ -33,32 +40,43 @@ func hookHashicorp(s *source) {
 	s.prepend("Raft.requestConfigChange", "$r.raftdiag.changeMember(raftdiagCaller(), $1);")
 	s.replace("Raft.appendConfigurationEntry", `future\.respond\(err\)`, "r.raftdiag.refuseChange(future.req, err); ${0}")
 	s.replaceInMethods("Raft", `r\.configurations\.latestIndex = [\w.]+`, "${0}; r.raftdiagConfigured()")
+}
 
+func hookHashicorpState(s *source) {
 	s.prepend("Raft.setState", "$r.raftdiag.role($1);")
 	s.replace("Raft.setCurrentTerm", `r\.raftState\.setCurrentTerm\((\w+)\)`, `r.raftdiag.number("term", "term", ${1}); ${0}`)
 	s.replaceInMethods("Raft", `r\.setCommitIndex\((\w+)\)`, `r.raftdiag.number("commit", "index", ${1}); ${0}`)
 	s.replace("Raft.runFollower", `r\.setLeader\(""`, `r.raftdiag.note("leaderless", nil); ${0}`)
 	s.replace("Raft.runLeader", `notify != nil \{`, "${0} r.raftdiag.notifying();")
 	s.replace("Raft.runLeader", `case notify <- \w+:`, "${0} r.raftdiag.notified();")
+}
 
+func hookHashicorpTransport(s *source) {
 	s.prepend("Raft.processRPC", "$r.raftdiag.received($1.Command);")
 	s.prepend("Raft.processHeartbeat", "$r.raftdiag.received($1.Command);")
 	s.replaceInMethods("Raft", `rpc\.Respond\(`, "r.raftdiag.respond(rpc, ")
 	s.replaceInMethods("Raft", `r\.trans\.(AppendEntries|RequestVote|InstallSnapshot|TimeoutNow)\(`, "r.raftdiag${1}(")
 	s.replace("Raft.pipelineReplicate", `r\.trans\.AppendEntriesPipeline\(`, "r.raftdiagPipeline(")
 	s.replace("Raft.pipelineDecode", `ready\.Request\(\), ready\.Response\(\)`, "${0}; raftdiagPiped(p, ready)")
+}
 
+// hookHashicorpStorage covers the stores and the FSM.
+func hookHashicorpStorage(s *source) {
 	s.prepend("Raft.run", "$r.raftdiag.claim(raftdiagStoring);")
 	s.prepend("Raft.runFSM", "$r.raftdiag.claim(raftdiagApplying);")
 	s.prepend("Raft.processLogs", "defer $r.raftdiag.dispatched($1);")
 	s.replaceInMethods("Raft", `&commitTuple\{l,`, "&commitTuple{r.raftdiag.queue(l),")
+
 	s.replaceInMethods("Raft", `r\.logs\.(StoreLogs|GetLog|DeleteRange)\(`, "r.raftdiag${1}(")
 	s.replaceInMethods("Raft", `r\.stable\.(Set|SetUint64)\(`, "r.raftdiag${1}(")
+
 	s.replaceInMethods("Raft", `r\.snapshots\.(Create|Open)\(`, "r.raftdiag${1}(")
 	s.replace("Raft.sendLatestSnapshot", `r\.snapshots\.List\(`, "r.raftdiagList(")
 	s.replaceInMethods("Raft", `sink\.Close\(\)`, "r.raftdiagClose(sink)")
 	s.replace("Raft.takeSnapshot", `snapReq\.snapshot\.Persist\(`, "r.raftdiagPersist(snapReq, ")
+
 	s.replace("Raft.runFSM", `r\.fsm\.(Apply|Snapshot)\(`, "r.raftdiag${1}(")
+
 	// Later versions pass the FSM to a function that restores it.
 	const restore = `r\.fsm(\.Restore\(|, source)`
 	s.replace("Raft.runFSM", restore, "r.raftdiagRestorer(meta)${1}")
@@ -67,8 +85,6 @@ func hookHashicorp(s *source) {
 	} else {
 		s.replace("Raft.restoreSnapshot", restore, "r.raftdiagRestorer(snapshot)${1}")
 	}
-	s.inject("hashicorp.go", "hashicorp_callbacks.go", "hashicorp_transport.go", "hashicorp_gen.go")
-	hookHashicorpVersion(s)
 }
 
 // hookHashicorpVersion covers what was added after v1.1.0.
@@ -79,31 +95,16 @@ func hookHashicorpVersion(s *source) {
 
 	if s.has("RequestPreVoteRequest") {
 		s.replaceInMethods("Raft", `(\w+\.RequestPreVote)\(`, "r.raftdiagRequestPreVote(${1}, ")
-	} else { // the hooks name these types, and must compile without them
-		s.injectText("package raft\ntype RequestPreVoteRequest RequestVoteRequest\ntype RequestPreVoteResponse RequestVoteResponse")
+	} else {
+		s.include("hashicorp_v16.go")
 	}
 
-	sender, isInspected := "nil, false", "false"
-	if s.has("RPCHeader.ID") {
-		sender = "h.ID, true"
+	var oldNew []string
+	if !s.has("RPCHeader.ID") {
+		oldNew = append(oldNew, "return h.ID, true", "return nil, false")
 	}
-	if s.has("Config.skipStartup") { // GetConfiguration creates a node that never runs
-		isInspected = "c.skipStartup"
+	if !s.has("Config.skipStartup") {
+		oldNew = append(oldNew, "c.skipStartup", "false")
 	}
-
-	s.injectText(fmt.Sprintf(`package raft
-		func raftdiagSender(h RPCHeader) (id []byte, isSupported bool) { return %s }
-		func raftdiagIsInspected(c *Config) bool { return %s }`, sender, isInspected))
-}
-
-// replaceInMethods is replace for all methods of a type. One of them must have a match.
-func (s *source) replaceInMethods(receiver, pattern, template string) {
-	re, isFound := regexp.MustCompile(pattern), false
-	for name, d := range s.decls {
-		if strings.HasPrefix(name, receiver+".") && re.MatchString(d.file.textOf(d)) {
-			s.replace(name, pattern, template)
-			isFound = true
-		}
-	}
-	s.require(isFound, fmt.Sprintf("%#q in a method of %s", pattern, receiver))
+	s.hooks.Adapt = strings.NewReplacer(oldNew...).Replace
 }

@@ -21,18 +21,7 @@ func makeEditable(ctx context.Context, c *goshim.Call, o *goshim.Overlay, p *gos
 		return p.Dir, nil
 	}
 
-	// The build cache recognises a package by its path, so the copy is kept for later runs.
-	dir, err := os.UserCacheDir()
-	if err == nil {
-		dir, err = copyModule(m, dir)
-	}
-
-	if err != nil { // a container may have no writable home, but it has a build cache
-		if dir, err = c.Tool(ctx, "env", "GOCACHE"); err == nil {
-			dir, err = copyModule(m, dir)
-		}
-	}
-
+	dir, err := cacheModule(ctx, c, m)
 	if err != nil {
 		return "", fmt.Errorf("copy the module: %w", err)
 	}
@@ -53,12 +42,32 @@ func makeEditable(ctx context.Context, c *goshim.Call, o *goshim.Overlay, p *gos
 	return dir + p.Dir[len(m.Dir):], err
 }
 
+// cacheModule returns a copy of m that is kept for later runs, because the build cache recognises a package by its path.
+func cacheModule(ctx context.Context, c *goshim.Call, m *goshim.Module) (string, error) {
+	if cache, err := os.UserCacheDir(); err == nil {
+		if dir, err := copyModule(m, cache); err == nil {
+			return dir, nil
+		}
+	}
+
+	// A container may have no writable home, but it has a build cache.
+	cache, err := c.Tool(ctx, "env", "GOCACHE")
+	if err != nil {
+		return "", err
+	}
+	return copyModule(m, cache)
+}
+
 // copyModule returns a copy of m in a cache directory. Concurrent builds see it whole or not at all.
 func copyModule(m *goshim.Module, cache string) (string, error) {
 	parent := filepath.Join(cache, "raftdiag", "modules")
+
 	// The path ends as in the module cache, by which stack traces show that it is not the user's code.
 	dir := filepath.Join(parent, fmt.Sprintf("%.4x", sha256.Sum256([]byte(m.Dir))), "pkg", "mod", m.Path+"@"+m.Version)
-	exists := func() bool { _, err := os.Stat(filepath.Join(dir, "go.mod")); return err == nil }
+	exists := func() bool {
+		_, err := os.Stat(filepath.Join(dir, "go.mod"))
+		return err == nil
+	}
 	if exists() {
 		return dir, nil
 	}

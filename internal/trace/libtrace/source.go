@@ -2,7 +2,6 @@ package libtrace
 
 import (
 	"cmp"
-	"embed"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -11,26 +10,20 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/inject"
 )
-
-//go:embed hooks/*.go
-var hooks embed.FS
-
-// host is the file of a library to which the hooks are appended.
-const host = "raft.go"
 
 // A source is the package of a library, with its pending edits. No edit has a newline, so that stack traces keep their lines.
 //
 // Declarations are named as "NewRaft", "Raft", "Raft.Apply" or "Raft.field".
 type source struct {
-	files   map[string]*file
-	decls   map[string]decl
-	imports []string // of the host
-	err     error    // the first
+	files map[string]*file
+	decls map[string]decl
+	hooks inject.Config // the part of the runtime that fits this version
+	err   error         // the first
 }
 
 type file struct {
@@ -53,25 +46,17 @@ func (f *file) insert(at token.Pos, text string) {
 	f.edits = append(f.edits, goshim.Edit{Offset: offset(at), Text: text})
 }
 
-func (s *source) parse(name, text string) *file {
-	syntax, err := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
-	s.err = cmp.Or(s.err, err)
-	return &file{File: syntax, text: text}
-}
-
 func readSource(p *goshim.Package) *source {
 	s := &source{files: map[string]*file{}, decls: map[string]decl{}}
 	for _, name := range p.GoFiles {
 		text, err := os.ReadFile(filepath.Join(p.Dir, name))
 		s.err = cmp.Or(s.err, err)
-		s.files[name] = s.parse(name, string(text))
-		s.index(s.files[name])
-	}
 
-	if f := s.files[host]; s.require(f != nil, host) {
-		for _, spec := range f.Imports {
-			s.imports = append(s.imports, f.textOf(spec))
-		}
+		syntax, err := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
+		s.err = cmp.Or(s.err, err)
+
+		s.files[name] = &file{File: syntax, text: string(text)}
+		s.index(s.files[name])
 	}
 	return s
 }
@@ -118,6 +103,18 @@ func (s *source) contains(text string) bool {
 	return false
 }
 
+// importPath returns the quoted path that a file imports under a name, or "".
+func (s *source) importPath(file, name string) string {
+	if f := s.files[file]; f != nil {
+		for _, spec := range f.Imports {
+			if spec.Name != nil && spec.Name.Name == name {
+				return spec.Path.Value
+			}
+		}
+	}
+	return ""
+}
+
 func (s *source) function(name string) (*ast.FuncDecl, *file, bool) {
 	fn, ok := s.decls[name].Node.(*ast.FuncDecl)
 	return fn, s.decls[name].file, s.require(ok && fn.Body != nil, "function "+name)
@@ -149,12 +146,30 @@ func (s *source) replace(name, pattern, template string) {
 	if !ok {
 		return
 	}
-	re, text, start := regexp.MustCompile(pattern), f.textOf(fn), offset(fn.Pos())
+
+	re := regexp.MustCompile(pattern)
+	text := f.textOf(fn)
 	matches := re.FindAllStringSubmatchIndex(text, -1)
 	s.require(matches != nil, fmt.Sprintf("%#q in %s", pattern, name))
+
 	for _, m := range matches {
-		f.edits = append(f.edits, goshim.Edit{Offset: start + m[0], Removed: m[1] - m[0], Text: string(re.ExpandString(nil, template, text, m))})
+		expanded := re.ExpandString(nil, template, text, m)
+		f.edits = append(f.edits, goshim.Edit{Offset: offset(fn.Pos()) + m[0], Removed: m[1] - m[0], Text: string(expanded)})
 	}
+}
+
+// replaceInMethods is replace for all methods of a type. One of them must have a match.
+func (s *source) replaceInMethods(receiver, pattern, template string) {
+	re := regexp.MustCompile(pattern)
+
+	isFound := false
+	for name, d := range s.decls {
+		if strings.HasPrefix(name, receiver+".") && re.MatchString(d.file.textOf(d)) {
+			s.replace(name, pattern, template)
+			isFound = true
+		}
+	}
+	s.require(isFound, fmt.Sprintf("%#q in a method of %s", pattern, receiver))
 }
 
 // rename changes the name in a function's declaration, so that a hook can take its place.
@@ -171,38 +186,5 @@ func (s *source) addField(name, field string) {
 	}
 }
 
-func (s *source) readHooks(name string) string {
-	text, err := hooks.ReadFile("hooks/" + name)
-	s.err = cmp.Or(s.err, err)
-	return string(text)
-}
-
-// inject adds files of hooks/ to the package.
-func (s *source) inject(names ...string) {
-	for _, name := range names {
-		s.injectText(s.readHooks(name))
-	}
-}
-
-// injectText adds the imports and the declarations of a Go file to the package.
-func (s *source) injectText(text string) {
-	f, to := s.parse("hooks", text), s.files[host]
-	if s.err != nil {
-		return
-	}
-
-	for _, spec := range f.Imports {
-		if line := f.textOf(spec); !slices.Contains(s.imports, line) {
-			s.imports = append(s.imports, line)
-			to.insert(to.Name.End(), "; import "+line)
-		}
-	}
-
-	start := f.Name.End()
-	for _, d := range f.Decls {
-		if g, ok := d.(*ast.GenDecl); ok && g.Tok == token.IMPORT {
-			start = g.End()
-		}
-	}
-	to.insert(to.FileEnd, "\n"+text[offset(start):])
-}
+// include chooses files of hooks/ for the package.
+func (s *source) include(names ...string) { s.hooks.Files = append(s.hooks.Files, names...) }

@@ -1,16 +1,21 @@
 package libtrace
 
 import (
-	"cmp"
 	"context"
+	"embed"
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/inject"
 )
+
+//go:embed hooks/*.go
+var hookSource embed.FS
+
+var hookRuntime = inject.Runtime{Name: "hooks", Source: hookSource, Dir: "hooks"}
 
 // A Tracer is the [goshim.Tracer] for Raft libraries. The zero value is ready to use.
 type Tracer struct {
@@ -21,18 +26,20 @@ type Tracer struct {
 // Rewrite hooks the libraries that a build imports.
 func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) error {
 	for _, p := range c.Packages {
-		l, name := findLibrary(p.ImportPath), p.ImportPath
-		if m := p.Module; m != nil && m.Version != "" {
-			name += " " + m.Version
-		}
+		l := findLibrary(p.ImportPath)
 		if l == nil || len(p.GoFiles) == 0 {
 			continue
 		}
 
+		name := p.ImportPath
+		if m := p.Module; m != nil && m.Version != "" {
+			name += " " + m.Version
+		}
 		if reason := l.refusal(c, p); reason != "" {
 			o.Warnings = append(o.Warnings, name+" "+reason)
 			continue
 		}
+
 		if err := hook(ctx, c, o, l, p); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
@@ -71,43 +78,30 @@ func HookedEtcd(c *goshim.Call) (found *goshim.Package) {
 
 func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p *goshim.Package) error {
 	s := readSource(p)
-	s.inject("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_rest.go", "runtime_watch.go")
-	s.injectText(settings(c, p))
+	s.include("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_rest.go", "runtime_watch.go")
 	l.hook(s)
 	if s.err != nil {
 		return fmt.Errorf("the hooks do not fit this version: %w", s.err)
 	}
 
 	dir, err := makeEditable(ctx, c, o, p)
+	if err != nil {
+		return err
+	}
 	for name, f := range s.files {
 		if f.edits != nil {
 			o.Edits[filepath.Join(dir, name)] = f.edits
 		}
 	}
-	return err
-}
 
-// settings returns the part of the runtime that depends on the build.
-func settings(c *goshim.Call, p *goshim.Package) string {
 	root, modulePath := c.Root()
-	isRace := false
-	for _, flag := range slices.Concat(strings.Fields(c.GoEnv.GOFLAGS), c.BuildFlags) {
-		if name, value, _ := strings.Cut(strings.TrimLeft(flag, "-"), "="); name == "race" {
-			isRace, _ = strconv.ParseBool(cmp.Or(value, "true")) // go reports an invalid value
-		}
-	}
+	s.hooks.Constants = map[string]any{
+		"raftdiagRoot":     filepath.ToSlash(root) + "/",
+		"raftdiagModule":   modulePath + "/",
+		"raftdiagFinished": goshim.TraceFile,
 
-	var hide, reveal string
-	if isRace {
-		hide, reveal = "runtime.RaceDisable()", "runtime.RaceEnable()"
+		// A program may have two libraries, and each has a runtime and a file of its own.
+		"raftdiagPrefix": rawPrefix + strings.ReplaceAll(p.ImportPath, "/", "_") + "-",
 	}
-
-	// A program may have two libraries, and each has a runtime and a file of its own.
-	return fmt.Sprintf(`package hooks
-		const raftdiagRoot, raftdiagModule, raftdiagPrefix = %q, %q, %q
-		const raftdiagDirLabel, raftdiagDirVariable, raftdiagFinished = %q, %q, %q
-		const raftdiagIsRace = %t
-		func raftdiagHide() {%s}
-		func raftdiagReveal() {%s}`, filepath.ToSlash(root)+"/", modulePath+"/", rawPrefix+strings.ReplaceAll(p.ImportPath, "/", "_")+"-",
-		goshim.DirLabel, goshim.DirVariable, goshim.TraceFile, isRace, hide, reveal)
+	return hookRuntime.AddTo(o.Files, inject.Package{Dir: dir, Name: p.Name}, s.hooks)
 }

@@ -29,6 +29,7 @@ func Channel(path string, line int) *stacks.Channel {
 	for _, file := range files {
 		ast.PreorderStack(file, nil, uses.visit)
 	}
+
 	if uses.escapes || slices.ContainsFunc(uses.receivers, func(name string) bool { return !uses.started[name] }) {
 		return nil
 	}
@@ -61,6 +62,7 @@ func findSend(fset *token.FileSet, file *ast.File, line int) *ast.SelectorExpr {
 	if file == nil {
 		return nil
 	}
+
 	for n := range ast.Preorder(file) {
 		if send, ok := n.(*ast.SendStmt); ok && fset.PositionFor(send.Arrow, false).Line == line {
 			field, _ := send.Chan.(*ast.SelectorExpr)
@@ -94,7 +96,7 @@ func (u *channelUses) visit(n ast.Node, parents []ast.Node) bool {
 }
 
 func (u *channelUses) classify(use *ast.SelectorExpr, parents []ast.Node) {
-	isReceive, isHarmless := false, false
+	var isReceive, isHarmless bool
 	switch parent := parents[len(parents)-1].(type) {
 	case *ast.UnaryExpr:
 		isReceive = parent.Op == token.ARROW

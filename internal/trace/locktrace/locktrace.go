@@ -5,7 +5,7 @@
 package locktrace
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"embed"
 	"fmt"
@@ -18,10 +18,13 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/inject"
 )
 
-//go:embed probe/probe.go probe/rest.go probe/race.go probe/norace.go
+//go:embed probe/probe.go probe/watchdog.go probe/rest.go
 var probeSource embed.FS
+
+var probeRuntime = inject.Runtime{Name: "locks", Source: probeSource, Dir: "probe"}
 
 // A Tracer is a [goshim.Tracer] for the mutexes of programs that another tracer has found Raft in. The zero value is ready to use.
 type Tracer struct {
@@ -47,9 +50,10 @@ func (*RWMutex) RUnlock()`
 
 type rewriter struct {
 	*goshim.Overlay
-	fset    *token.FileSet
-	local   map[string]*goshim.Package
-	checked map[string]*types.Package
+	fset      *token.FileSet
+	unvisited map[string]*goshim.Package // the user's packages, by import path
+	checked   map[string]*types.Package
+	err       error // the first
 }
 
 // Rewrite adds the probes to all of the user's packages.
@@ -58,31 +62,33 @@ func (t *Tracer) Rewrite(_ context.Context, c *goshim.Call, o *goshim.Overlay) e
 		return nil
 	}
 
-	w := &rewriter{o, token.NewFileSet(), map[string]*goshim.Package{}, map[string]*types.Package{}}
+	w := &rewriter{Overlay: o, fset: token.NewFileSet(), unvisited: map[string]*goshim.Package{}, checked: map[string]*types.Package{}}
 	stub, _ := parser.ParseFile(w.fset, "", syncSource, 0) // it is valid
 	w.checked["sync"] = w.check("sync", []*ast.File{stub}, nil)
-	if t.dirs == nil {
-		t.dirs = map[string]string{}
-	}
 
 	own := slices.DeleteFunc(slices.Clone(c.Packages),
 		func(p *goshim.Package) bool { return !p.IsLocal() || p.Module != nil && !p.Module.Main })
+	if t.dirs == nil {
+		t.dirs = map[string]string{}
+	}
 	for _, p := range own {
-		w.local[p.ImportPath], t.dirs[p.ImportPath], t.dirs[filepath.ToSlash(p.Dir)] = p, p.Dir, p.Dir
+		w.unvisited[p.ImportPath] = p
+		t.dirs[p.ImportPath] = p.Dir // after -trimpath
+		t.dirs[filepath.ToSlash(p.Dir)] = p.Dir
 	}
 
 	for _, p := range own {
 		_, _ = w.Import(p.ImportPath)
-		w.rewritePackage(p.ImportPath+"_test", p.Dir, p.XTestGoFiles, "_test.go")
+		w.rewritePackage(p.ImportPath+"_test", p.Dir, p.XTestGoFiles, inject.ExternalTests)
 	}
-	return nil
+	return w.err
 }
 
 // Import rewrites one of the user's packages when its types are first needed.
 func (w *rewriter) Import(path string) (*types.Package, error) {
-	if p := w.local[path]; p != nil {
-		delete(w.local, path) // in case of an import cycle
-		w.checked[path] = w.rewritePackage(path, p.Dir, slices.Concat(p.GoFiles, p.TestGoFiles), ".go")
+	if p := w.unvisited[path]; p != nil {
+		delete(w.unvisited, path) // in case of an import cycle
+		w.checked[path] = w.rewritePackage(path, p.Dir, slices.Concat(p.GoFiles, p.TestGoFiles), inject.Code)
 	}
 	if w.checked[path] == nil {
 		return nil, fmt.Errorf("package %s is not the user's", path)
@@ -95,7 +101,7 @@ func (w *rewriter) check(path string, files []*ast.File, info *types.Info) *type
 	return p
 }
 
-func (w *rewriter) rewritePackage(path, dir string, names []string, suffix string) *types.Package {
+func (w *rewriter) rewritePackage(path, dir string, names []string, part inject.Part) *types.Package {
 	var files []*ast.File
 	for _, name := range names {
 		if f, err := parser.ParseFile(w.fset, filepath.Join(dir, name), nil, parser.SkipObjectResolution); err == nil { // or go reports it
@@ -105,7 +111,8 @@ func (w *rewriter) rewritePackage(path, dir string, names []string, suffix strin
 
 	info := &types.Info{Selections: map[*ast.SelectorExpr]*types.Selection{}}
 	p := w.check(path, files, info)
-	before := len(w.Edits)
+
+	editedBefore := len(w.Edits)
 	for _, f := range files {
 		for _, decl := range f.Decls {
 			for n := range ast.Preorder(decl) {
@@ -116,14 +123,9 @@ func (w *rewriter) rewritePackage(path, dir string, names []string, suffix strin
 		}
 	}
 
-	if len(w.Edits) == before {
-		return p
-	}
-
-	for _, name := range []string{"probe", "rest", "race", "norace"} {
-		text, _ := probeSource.ReadFile("probe/" + name + ".go") // it is embedded
-		text = bytes.Replace(text, []byte("\npackage probe"), []byte("\npackage "+p.Name()), 1)
-		w.Files[filepath.Join(dir, "raftdiag_locks_"+name+suffix)] = text
+	if len(w.Edits) > editedBefore {
+		err := probeRuntime.AddTo(w.Files, inject.Package{Dir: dir, Name: p.Name(), Part: part}, inject.Config{})
+		w.err = cmp.Or(w.err, err)
 	}
 	return p
 }
@@ -138,7 +140,9 @@ func (w *rewriter) rewriteMethod(p *types.Package, decl ast.Decl, e *ast.Selecto
 		return
 	}
 
-	typ, embedded := s.Recv(), ""
+	// The mutex may be embedded, also in several steps.
+	typ := s.Recv()
+	embedded := ""
 	for _, i := range s.Index()[:len(s.Index())-1] {
 		if pointer, ok := typ.Underlying().(*types.Pointer); ok {
 			typ = pointer.Elem()
@@ -147,7 +151,9 @@ func (w *rewriter) rewriteMethod(p *types.Package, decl ast.Decl, e *ast.Selecto
 		if !field.Exported() && field.Pkg() != p { // this package cannot name the embedded mutex
 			return
 		}
-		typ, embedded = field.Type(), embedded+"."+field.Name()
+
+		typ = field.Type()
+		embedded += "." + field.Name()
 	}
 
 	from, to := w.fset.PositionFor(e.X.Pos(), false), w.fset.PositionFor(e.X.End(), false)

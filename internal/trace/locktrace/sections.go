@@ -36,6 +36,7 @@ func Sections(name string, source []byte) (all []stacks.Section) {
 		if !ok || f.Body == nil {
 			continue
 		}
+
 		at := raftdiag.Location{File: name, Function: f.Name.Name}
 		all = append(all, findSections(fset, f.Body, at)...)
 		for n := range ast.Preorder(f.Body) {
@@ -71,32 +72,33 @@ func findSections(fset *token.FileSet, body *ast.BlockStmt, at raftdiag.Location
 	f := flow{fset, cfg.New(body, func(call *ast.CallExpr) bool { return types.ExprString(call.Fun) != "panic" })}
 	for _, b := range f.Blocks {
 		for i, n := range b.Nodes {
-			mutex, method := methodCall(n)
-			if !lockName.MatchString(method) {
-				continue
+			if mutex, method := methodCall(n); lockName.MatchString(method) {
+				at.Line = f.line(n.Pos())
+				all = append(all, f.section(mutex, at, b, i+1))
 			}
-
-			s := stacks.Section{Lock: at, Name: mutex}
-			s.Lock.Line = f.line(n.Pos())
-			held, free := map[int]bool{}, f.findFreeLines(mutex)
-			f.walk(b, i+1, func(n ast.Node) bool {
-				f.addLines(held, n)
-				return !isCallOn(mutex, unlockName, n) && !isCallOn(mutex, lockName, n)
-			})
-
-			for _, line := range slices.Sorted(maps.Keys(held)) {
-				if free[line] {
-					s.Maybe = append(s.Maybe, line)
-				} else {
-					s.Always = append(s.Always, line)
-				}
-			}
-
-			s.Exits = f.findExits(mutex, b, i+1)
-			all = append(all, s)
 		}
 	}
 	return all
+}
+
+// section returns the critical section that starts at node i of b.
+func (f flow) section(mutex string, lock raftdiag.Location, b *cfg.Block, i int) stacks.Section {
+	held := map[int]bool{}
+	f.walk(b, i, func(n ast.Node) bool {
+		f.addLines(held, n)
+		return !isCallOn(mutex, unlockName, n) && !isCallOn(mutex, lockName, n)
+	})
+
+	s := stacks.Section{Lock: lock, Name: mutex, Exits: f.findExits(mutex, b, i)}
+	free := f.findFreeLines(mutex)
+	for _, line := range slices.Sorted(maps.Keys(held)) {
+		if free[line] {
+			s.Maybe = append(s.Maybe, line)
+		} else {
+			s.Always = append(s.Always, line)
+		}
+	}
+	return s
 }
 
 // A flow is the control flow of one function.
@@ -176,6 +178,7 @@ func (f flow) findExits(mutex string, b *cfg.Block, i int) (lines []int) {
 				return false
 			}
 		}
+
 		if _, ok := n.(*ast.ReturnStmt); ok {
 			lines = append(lines, f.line(n.Pos()))
 		}

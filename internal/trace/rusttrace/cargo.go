@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 var (
@@ -31,21 +31,17 @@ func runCargo(args []string) error {
 	}
 
 	c := parseCargo(args)
-	isSeparate := slices.Contains(notBuilding, c.subcommand)
 	env := c.wrapperEnv(sessionDir()) // a script may have changed the directory or the wrapper
 	if slices.Contains(runningTests, c.subcommand) && sessionDir() != "" {
 		note(testNotes, c.subcommand)
 		env = append(env, dirVariable+"="+filepath.Join(sessionDir(), testsDir))
 	}
 
+	isSeparate := slices.Contains(notBuilding, c.subcommand)
 	if !isSeparate {
-		if w, err := c.workspace(); err == nil { // otherwise the command reports the error, or needs no workspace
-			if overrides := c.overrides(w); len(overrides) > 0 {
-				args, isSeparate = slices.Insert(args, c.configAt, overrides...), true
-			} else {
-				w.evictPlain()
-			}
-		}
+		overrides := c.separateBuild()
+		args = slices.Insert(args, c.configAt, overrides...)
+		isSeparate = len(overrides) > 0
 	}
 
 	if c.subcommand == "install" {
@@ -59,6 +55,20 @@ func runCargo(args []string) error {
 
 	os.Unsetenv("CARGO_MANIFEST_DIR") // see isBuildSeparate
 	return shim.Become(slices.Concat([]string{cargo}, args)...)
+}
+
+// separateBuild returns the options that keep the traced build apart. If there are none, it deletes the plain build instead.
+func (c cargoCommand) separateBuild() (options []string) {
+	w, err := c.workspace()
+	if err != nil { // the command reports the error, or needs no workspace
+		return nil
+	}
+
+	options = c.overrides(w)
+	if len(options) == 0 {
+		w.evictPlain()
+	}
+	return options
 }
 
 // isBuildSeparate reports whether the shim has kept the cargo that calls the wrapper from the plain build. A program under
@@ -99,7 +109,9 @@ func parseCargo(args []string) cargoCommand {
 		case slices.Contains([]string{"--config", "--color", "--manifest-path", "-Z", "-C"}, arg): // their values are no subcommands
 			i++
 		case !strings.HasPrefix(arg, "-") && !strings.HasPrefix(arg, "+"):
-			c.subcommand, c.configAt = strings.TrimSpace(c.subcommand+" "+arg), i+1
+			c.subcommand = strings.TrimSpace(c.subcommand + " " + arg)
+			c.configAt = i + 1
+
 			// A --config after cargo's own subcommand would replace the user's before it.
 			if c.subcommand == arg && option(args[:i], "--config") != "" && option(args[i:], "--config") == "" {
 				c.configAt = i
@@ -138,6 +150,7 @@ func (c cargoCommand) overrides(w workspace) (options []string) {
 	if !slices.Contains(building, c.subcommand) {
 		return nil
 	}
+
 	if _, err := os.Stat(filepath.Join(w.Root, "Cargo.lock")); errors.Is(err, os.ErrNotExist) {
 		_, _ = c.query("generate-lockfile") // the command would write the same file, and reports any error
 	}
@@ -161,9 +174,11 @@ func lockedLibraries(lock string) (names []string) {
 		block, _, _ = strings.Cut(block, "[[") // unused patches follow the last package
 		_, rest, _ := strings.Cut(block, `name = "`)
 		name, rest, _ := strings.Cut(rest, `"`)
+
 		needs := func(crate string) bool {
 			return strings.Contains(rest, `"`+crate+`"`) || strings.Contains(rest, `"`+crate+" ")
 		}
+
 		// raft-rs depends on getset and slog, and openraft on anyerror and validit.
 		isFork := needs("getset") && (needs("slog") || strings.Contains(name, "raft")) || needs("anyerror") && needs("validit")
 		if name == "raft" || name == "openraft" || isFork {

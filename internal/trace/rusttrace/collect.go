@@ -24,14 +24,14 @@ const logsDir = "logs"
 
 // Tests says which test each node belongs to. The zero value knows no tests.
 type Tests struct {
-	byKey map[string]string // by the name of a thread, or by "PID-INSTANCE"
-
-	spawned map[string]bool // the threads that a test is known to have started, by "PID-NAME"
+	byKey   map[string]string // by the name of a thread, or by "PID-INSTANCE"
+	spawned map[string]bool   // the threads that a test is known to have started, by "PID-NAME"
 }
 
 func (t *Tests) set(key, name string) {
 	if t.byKey == nil {
-		t.byKey, t.spawned = map[string]string{}, map[string]bool{}
+		t.byKey = map[string]string{}
+		t.spawned = map[string]bool{}
 	}
 	t.byKey[key] = name
 }
@@ -109,37 +109,46 @@ func (s *Session) CollectUnowned(dir string, tests *Tests) ([]Part, error) {
 }
 
 // collect writes the parts to directories whose paths start with prefix. If tests is nil, no thread is taken for a test.
-func collect(calls, logs []string, prefix string, tests *Tests, keepAs func(Owner) (Owner, bool)) (parts []Part, err error) {
-	unsafeInName := regexp.MustCompile(`[^\w.-]`)
-	pathsOf := func(base string) func(program, test string) string {
-		paths := map[Owner]string{}
-		return func(program, test string) string {
-			owner := Owner{Test: test}
-			if crate, isTest := crateOf(program); isTest {
-				owner.Crate = crate
-			}
-
-			owner, isKept := keepAs(owner)
-			if !isKept {
-				return ""
-			}
-
-			if paths[owner] == "" {
-				name := unsafeInName.ReplaceAllString(cmp.Or(owner.Test, "command"), "_")
-				// A file name has at most 255 bytes. The number keeps shortened names apart.
-				paths[owner] = filepath.Join(fmt.Sprintf("%s%.100s-%d", prefix, name, len(parts)+1), base)
-				parts = append(parts, Part{owner, paths[owner]})
-			}
-			return paths[owner]
-		}
-	}
-
-	if _, err := calltrace.Split(calls, tests.of, pathsOf("trace.log")); err != nil {
+func collect(calls, logs []string, prefix string, tests *Tests, keepAs func(Owner) (Owner, bool)) ([]Part, error) {
+	c := &collector{prefix: prefix, keepAs: keepAs}
+	if _, err := calltrace.Split(calls, tests.of, c.pathsOf("trace.log")); err != nil {
 		return nil, err
 	}
 
-	err = splitLogs(logs, tests, pathsOf(logsDir))
-	return parts, err
+	err := splitLogs(logs, tests, c.pathsOf(logsDir))
+	return c.parts, err
+}
+
+type collector struct {
+	prefix string
+	keepAs func(Owner) (Owner, bool)
+	parts  []Part
+}
+
+var unsafeInName = regexp.MustCompile(`[^\w.-]`)
+
+// pathsOf returns the function that gives the path of a test's part with this base name, or "" if that is not kept.
+func (c *collector) pathsOf(base string) func(program, test string) string {
+	paths := map[Owner]string{}
+	return func(program, test string) string {
+		owner := Owner{Test: test}
+		if crate, isTest := crateOf(program); isTest {
+			owner.Crate = crate
+		}
+
+		owner, isKept := c.keepAs(owner)
+		if !isKept {
+			return ""
+		}
+
+		if paths[owner] == "" {
+			// A file name has at most 255 bytes. The number keeps shortened names apart.
+			name := unsafeInName.ReplaceAllString(cmp.Or(owner.Test, "command"), "_")
+			paths[owner] = filepath.Join(fmt.Sprintf("%s%.100s-%d", c.prefix, name, len(c.parts)+1), base)
+			c.parts = append(c.parts, Part{owner, paths[owner]})
+		}
+		return paths[owner]
+	}
 }
 
 // LastFile returns the part's trace, or the last of its logs.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // A config is TOML that configures cargo. Stable cargo cannot print its settings, so they are searched for in the text.

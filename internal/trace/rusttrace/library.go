@@ -5,15 +5,21 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject"
 )
 
 // embedded holds the hooks, and the code that inserts them, because hooksVersion depends on both.
 //
 //go:embed hooks/sink.rs hooks/raftrs*.rs hooks/openraft.rs raftrs.go openraft.go
 var embedded embed.FS
+
+var hookRuntime = inject.Runtime{Name: "rust", Source: embedded, Dir: "hooks"}
 
 // A library is a Raft implementation that can be traced. It is recognised by its source, because forks change its name.
 type library struct {
@@ -31,6 +37,7 @@ func libraryAt(path string) *library {
 	if filepath.Base(path) != "lib.rs" {
 		return nil
 	}
+
 	for _, l := range libraries {
 		if strings.Contains(readText(filepath.Dir(path), l.file), l.declaration) {
 			return &l
@@ -42,24 +49,38 @@ func libraryAt(path string) *library {
 // A source is the content of a crate's source directory, by slash-separated path.
 type source map[string]string
 
-// addModule appends a file of hooks to the crate root. As a file of its own, cargo would look for it in the original.
-func (s source) addModule(name, file string) {
-	text, _ := embedded.ReadFile("hooks/" + file) // an empty module would not compile
-	s["lib.rs"] += fmt.Sprintf("\nmod %s {\n%s}\n", name, text)
+// addHooks appends files of the runtime to the crate root, by the names of their modules. All of them write through sink.rs.
+func (s source) addHooks(files map[string]string) error {
+	files["raftdiag_sink"] = "sink.rs"
+
+	for _, module := range slices.Sorted(maps.Keys(files)) {
+		text, err := hookRuntime.RustModule(module, files[module])
+		if err != nil {
+			return err
+		}
+		s["lib.rs"] += text
+	}
+	return nil
 }
 
-// copyHooked copies the source directory from to the directory to, and adds the hooks. Line numbers do not change.
-func (l *library) copyHooked(from, to string) error {
-	s, files := source{}, os.DirFS(from)
+func readSource(dir string) (source, error) {
+	s := source{}
+	files := os.DirFS(dir)
 	err := fs.WalkDir(files, ".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
 		}
+
 		text, err := fs.ReadFile(files, path)
 		s[path] = string(text)
 		return err
 	})
+	return s, err
+}
 
+// copyHooked copies the source directory from to the directory to, and adds the hooks. Line numbers do not change.
+func (l *library) copyHooked(from, to string) error {
+	s, err := readSource(from)
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,8 @@ func hookOpenraft(s source) error {
 		return errors.New("raft/mod.rs has no span RaftCore (hint: tracing needs openraft 0.9 or later)")
 	}
 
-	edits := [][2]string{
+	type edit struct{ pattern, template string }
+	edits := []edit{
 		{`\btracing::span!`, "crate::raftdiag::new_span!"},
 		{`\btracing::enabled!\(Level::DEBUG\)`, "true"},
 		{`\b((?:C|C::AsyncRuntime)::spawn)\(`, "crate::raftdiag::spawn!($1, "},
@@ -29,23 +30,21 @@ func hookOpenraft(s source) error {
 
 	for _, level := range []string{"trace", "debug", "info", "warn", "error"} {
 		argument := "(" + strings.ToUpper(level) + ", "
-		edits = append(edits, [2]string{`\b(?:tracing::)?` + level + `_span!\(`, "crate::raftdiag::span_at!" + argument})
+		edits = append(edits, edit{`\b(?:tracing::)?` + level + `_span!\(`, "crate::raftdiag::span_at!" + argument})
 		if level != "trace" {
-			edits = append(edits, [2]string{`\btracing::` + level + `!\(`, "crate::raftdiag::log_at!" + argument})
+			edits = append(edits, edit{`\btracing::` + level + `!\(`, "crate::raftdiag::log_at!" + argument})
 		}
 	}
+	edits = append(edits, edit{`\btracing(?:_futures)?::(Span\b|Instrument\b|\{)`, "crate::raftdiag::$1"})
 
-	edits = append(edits, [2]string{`\btracing(?:_futures)?::(Span\b|Instrument\b|\{)`, "crate::raftdiag::$1"})
-	for _, edit := range edits {
-		pattern := regexp.MustCompile(edit[0])
+	for _, e := range edits {
+		pattern := regexp.MustCompile(e.pattern)
 		for name, text := range s {
 			if strings.HasSuffix(name, ".rs") {
-				s[name] = pattern.ReplaceAllString(text, edit[1])
+				s[name] = pattern.ReplaceAllString(text, e.template)
 			}
 		}
 	}
 
-	s.addModule("raftdiag", "openraft.rs")
-	s.addModule("raftdiag_sink", "sink.rs")
-	return nil
+	return s.addHooks(map[string]string{"raftdiag": "openraft.rs"})
 }

@@ -39,10 +39,14 @@ func splitLog(path, end string, tests *Tests, dirOf func(program, test string) s
 	}
 	defer in.Close()
 
-	byOwner, byDir := map[string]*bufio.Writer{}, map[string]*bufio.Writer{}
+	byOwner := map[string]*bufio.Writer{} // nil for an owner that is not wanted
+	byDir := map[string]*bufio.Writer{}
+
 	lines := bufio.NewScanner(in)
-	for lines.Buffer(nil, math.MaxInt); lines.Scan(); {
+	lines.Buffer(nil, math.MaxInt)
+	for lines.Scan() {
 		owner, text, _ := strings.Cut(lines.Text(), " ")
+
 		// Timestamps have a fixed width, so they compare as text. Headers and continued lines have none.
 		if stamp, _, _ := strings.Cut(text, " "); len(stamp) == len(end) && strings.HasSuffix(stamp, "Z") && stamp >= end {
 			break
@@ -55,14 +59,17 @@ func splitLog(path, end string, tests *Tests, dirOf func(program, test string) s
 			continue
 		}
 
-		header := strings.SplitN(text, "\t", 4) // process ID, program, test, thread
+		// The first line of an owner is its header.
+		header := strings.SplitN(text, "\t", 4)
 		if len(header) < 4 {
 			continue // the process died during the write
 		}
-
 		pid, _ := strconv.Atoi(header[0])
+		program, test, thread := header[1], header[2], header[3]
 		number, _ := strconv.Atoi(owner)
-		dir := dirOf(header[1], cmp.Or(header[2], tests.of(pid, number, header[3])))
+
+		dir := dirOf(program, cmp.Or(test, tests.of(pid, number, thread)))
+
 		if dir != "" && byDir[dir] == nil {
 			_ = os.MkdirAll(dir, 0o777) // Create returns the error
 			out, cause := os.Create(filepath.Join(dir, fmt.Sprintf("pid%d.log", pid)))

@@ -73,6 +73,7 @@ func hookRaftRS(s source) (err error) {
 		if h.owner == "Raft" {
 			file = "raft.rs"
 		}
+
 		for method := range strings.FieldsSeq(h.methods) {
 			if s[file], err = h.insert(s[file], method); err != nil {
 				return err
@@ -82,42 +83,50 @@ func hookRaftRS(s source) (err error) {
 
 	// A fork's own way to empty a Ready would go unrecorded. Hooked methods now start with an attribute.
 	for _, owner := range []string{"Ready", "LightReady"} {
-		if at := findMethod(s["raw_node.rs"], owner, `(?:take|into|drain)_\w+`); at != nil {
-			return fmt.Errorf("%s has an unknown accessor: %s", owner, strings.TrimRight(s["raw_node.rs"][at[0]:at[1]], " {"))
+		if m, ok := findMethod(s["raw_node.rs"], owner, `(?:take|into|drain)_\w+`); ok {
+			return fmt.Errorf("%s has an unknown accessor: %s", owner, strings.TrimRight(s["raw_node.rs"][m.start:m.body], " {"))
 		}
 	}
 
 	const constructor = "pub fn with_default_logger" // it calls new, and must pass the program's line on
 	s["raw_node.rs"] = strings.Replace(s["raw_node.rs"], constructor, "#[track_caller] "+constructor, 1)
-	s.addModule("raftdiag", "raftrs.rs")
-	s.addModule("raftdiag_json", "raftrs_json.rs")
-	s.addModule("raftdiag_sink", "sink.rs")
-	return nil
+
+	return s.addHooks(map[string]string{"raftdiag": "raftrs.rs", "raftdiag_json": "raftrs_json.rs"})
 }
 
-// findMethod returns the offsets of a public method's signature, its body and its closing brace, or nil.
-// It relies on rustfmt's layout: a block ends at the first brace that has the indentation of its first line.
-func findMethod(text, owner, namePattern string) []int {
+// A span has the offsets of a method's signature, its body and its closing brace.
+type span struct{ start, body, end int }
+
+// findMethod finds a public method. It relies on rustfmt's layout: a block ends at the first brace that has the indentation of its
+// first line.
+func findMethod(text, owner, namePattern string) (_ span, ok bool) {
+	impls := regexp.MustCompile(`(?s)\nimpl(?:<[^\n]*>)? ` + owner + `[< ].*?\n\}`)
 	signature := regexp.MustCompile(`(\n[ \t]+)pub fn ` + namePattern + `[(<][^{]*\{`)
-	for _, impl := range regexp.MustCompile(`(?s)\nimpl(?:<[^\n]*>)? `+owner+`[< ].*?\n\}`).FindAllStringIndex(text, -1) {
-		block := text[impl[0]:impl[1]]
-		if m := signature.FindStringSubmatchIndex(block); m != nil {
-			indent := block[m[2]:m[3]]
-			if length := strings.Index(block[m[1]:], indent+"}"); length >= 0 {
-				return []int{impl[0] + m[3], impl[0] + m[1], impl[0] + m[1] + length + len(indent)}
-			}
+
+	for _, impl := range impls.FindAllStringIndex(text, -1) {
+		offset := impl[0]
+		block := text[offset:impl[1]]
+		m := signature.FindStringSubmatchIndex(block)
+		if m == nil {
+			continue
+		}
+
+		indent := block[m[2]:m[3]]
+		start, body := m[3], m[1]
+		if length := strings.Index(block[body:], indent+"}"); length >= 0 {
+			return span{start: offset + start, body: offset + body, end: offset + body + length + len(indent)}, true
 		}
 	}
-	return nil
+	return span{}, false
 }
 
 func (h hook) insert(text, method string) (string, error) {
-	at := findMethod(text, h.owner, method)
-	if at == nil {
+	m, ok := findMethod(text, h.owner, method)
+	if !ok {
 		return "", fmt.Errorf("it has no method %s::%s", h.owner, method)
 	}
 
-	signature, body := text[at[0]:at[1]], text[at[1]:at[2]]
+	signature, body := text[m.start:m.body], text[m.body:m.end]
 	switch h.owner {
 	case "Ready":
 		body = access("self.light", method) + body
@@ -126,7 +135,7 @@ func (h hook) insert(text, method string) (string, error) {
 	default:
 		body = h.around(method, signature, body)
 	}
-	return text[:at[0]] + "#[track_caller] " + signature + body + text[at[2]:], nil
+	return text[:m.start] + "#[track_caller] " + signature + body + text[m.end:], nil
 }
 
 // access returns the statement that records the use of an accessor:
@@ -169,12 +178,13 @@ func (h hook) around(method, signature, body string) string {
 	_, returns, _ := strings.Cut(signature, "->")
 	returns, _, _ = strings.Cut(returns, "\n") // a where clause may follow
 	returns = cmp.Or(strings.Trim(returns, " \r{"), "()")
+
 	scope := fmt.Sprintf("$raft.raftdiag.call(%q, %q)", cmp.Or(traceNames[method], method), method)
 	after := h.after + `call.put("state", &$raft);`
-
 	switch method {
 	case "new":
-		scope, after = "crate::raftdiag::Scope::creation($1)", h.after
+		scope = "crate::raftdiag::Scope::creation($1)"
+		after = h.after
 	case "has_ready":
 		scope = "$raft.raftdiag.poll()"
 	}

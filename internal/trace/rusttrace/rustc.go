@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // runRustc handles one call of the compiler, which is args[0].
@@ -29,8 +29,8 @@ func runRustc(args []string, stderr io.Writer) error {
 		plain = slices.Concat([]string{next}, args)
 	}
 
-	root := slices.IndexFunc(args, func(arg string) bool { return libraryAt(arg) != nil })
 	// The library's own unit tests are not a program on it, and cargo check builds nothing that runs.
+	root := slices.IndexFunc(args, func(arg string) bool { return libraryAt(arg) != nil })
 	if root < 0 || slices.Contains(args, "--test") || !strings.Contains(option(args, "--emit"), "link") {
 		return shim.Become(plain...)
 	}
@@ -50,6 +50,7 @@ func runRustc(args []string, stderr io.Writer) error {
 	}
 
 	note(warningNotes, fmt.Sprintf("%s %s ran untraced: %v", os.Getenv("CARGO_PKG_NAME"), os.Getenv("CARGO_PKG_VERSION"), reason))
+
 	// The directory differs in each run, so the next one tries again and can give the reason too.
 	return editDependencies(stem, dirVariable)
 }
@@ -58,7 +59,8 @@ func runRustc(args []string, stderr io.Writer) error {
 // Cargo acts on the compiler's messages at once, so they are returned only on success. The previous wrapper is skipped,
 // because a cache such as sccache must not keep the result.
 func compileHooked(args []string, root int, stem string) (messages []byte, err error) {
-	original, dir := filepath.Dir(args[root]), stem+".raftdiag"
+	original := filepath.Dir(args[root])
+	dir := stem + ".raftdiag"
 	hooked := filepath.Join(dir, filepath.Base(original))
 	defer os.RemoveAll(dir)
 
@@ -73,6 +75,7 @@ func compileHooked(args []string, root int, stem string) (messages []byte, err e
 	if option(args, "--cap-lints") == "" {
 		args = append(args, "--cap-lints", "allow")
 	}
+
 	if messages, err = exec.Command(args[0], args[1:]...).CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("the hooks do not compile: %s", firstError(messages, err))
 	}
@@ -88,7 +91,9 @@ func editDependencies(stem, variable string, oldNew ...string) error {
 	if err != nil {
 		return err
 	}
-	edited, value := strings.NewReplacer(oldNew...).Replace(string(text)), strings.ReplaceAll(os.Getenv(variable), `\`, `\\`)
+
+	edited := strings.NewReplacer(oldNew...).Replace(string(text))
+	value := strings.ReplaceAll(os.Getenv(variable), `\`, `\\`)
 	return os.WriteFile(stem+".d", fmt.Appendf(nil, "%s\n# env-dep:%s=%s\n", edited, variable, value), 0o666)
 }
 

@@ -18,18 +18,17 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 const (
 	dirVariable         = "RAFTDIAG_TRACE_DIR"    // where the hooks write: the session's directory, or testsDir in it
-	limitVariable       = "RAFTDIAG_TRACE_MIB"    // the size cap for each process; the user may set it
+	limitVariable       = host.LimitVariable      // the size cap for each process; the user may set it
 	hooksVariable       = "RAFTDIAG_HOOKS"        // see hooksVersion
 	nextWrapperVariable = "RAFTDIAG_NEXT_WRAPPER" // the rustc wrapper that cargo would have used
 	ownWrapperVariable  = "RAFTDIAG_OWN_WRAPPER"  // the user's RUSTC_WRAPPER, if that is set
 	separateVariable    = "RAFTDIAG_SEPARATE"     // see isBuildSeparate
-
-	defaultLimit = "256"
 )
 
 // The content of a session's directory, besides the traces. The tools report through files, because cargo would replay their
@@ -59,12 +58,15 @@ type Session struct {
 // ErrLimit is the error of Prepare for an invalid size cap.
 var ErrLimit = errors.New(limitVariable + " must be a positive number of MiB")
 
+// limitText returns the size cap as the user has given it, or the default.
+func limitText() string { return cmp.Or(os.Getenv(limitVariable), strconv.Itoa(host.DefaultLimitMiB)) }
+
 // IsCargo reports whether a command is cargo or one of its plugins.
 func IsCargo(args []string) bool { return strings.HasPrefix(shim.Name(args[0])+"-", "cargo-") }
 
 // Prepare sets up tracing for a command. self is a program that calls RunTool.
 func Prepare(self string, args []string) (*Session, error) {
-	limit := cmp.Or(os.Getenv(limitVariable), defaultLimit)
+	limit := limitText()
 	if n, err := strconv.ParseUint(limit, 10, 32); err != nil || n == 0 {
 		return nil, fmt.Errorf("%w, not %q", ErrLimit, limit)
 	}
@@ -76,19 +78,11 @@ func Prepare(self string, args []string) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
-
 	abort.Claim(dir)
-	s, tools := &Session{Args: slices.Clone(args), dir: dir}, filepath.Join(dir, toolDir)
-	s.onlyBuilds = shim.Name(args[0]) == shimName && parseCargo(args[1:]).onlyBuilds()
-	err = errors.Join(os.Mkdir(tools, 0o777), os.Mkdir(filepath.Join(dir, testsDir), 0o777), shim.Link(self, shim.Path(tools, wrapperName)))
-	if cargo := realCargo(); cargo != "" {
-		err = errors.Join(err, shim.Link(self, shim.Path(tools, shimName)))
-		if args[0] == shimName || args[0] == cargo { // the command itself is looked up in our PATH
-			s.Args[0] = shim.Path(tools, shimName)
-		}
-	}
 
-	if err != nil {
+	s := &Session{Args: slices.Clone(args), dir: dir}
+	s.onlyBuilds = shim.Name(args[0]) == shimName && parseCargo(args[1:]).onlyBuilds()
+	if err := s.linkTools(self); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 
@@ -97,10 +91,32 @@ func Prepare(self string, args []string) (*Session, error) {
 		command = parseCargo(args[1:])
 	}
 
-	s.Env = append(command.wrapperEnv(dir), dirVariable+"="+dir, limitVariable+"="+limit, hooksVariable+"="+hooksVersion(),
-		"PATH="+tools+string(os.PathListSeparator)+os.Getenv("PATH"),
+	s.Env = append(command.wrapperEnv(dir),
+		dirVariable+"="+dir,
+		limitVariable+"="+limit,
+		hooksVariable+"="+hooksVersion(),
+		"PATH="+filepath.Join(dir, toolDir)+string(os.PathListSeparator)+os.Getenv("PATH"),
 		"CARGO_CACHE_RUSTC_INFO=0") // each cargo then calls the wrapper before it builds
 	return s, nil
+}
+
+// linkTools fills the session's directory, and points the command at the shim if it is cargo.
+func (s *Session) linkTools(self string) error {
+	tools := filepath.Join(s.dir, toolDir)
+	err := errors.Join(
+		os.Mkdir(tools, 0o777),
+		os.Mkdir(filepath.Join(s.dir, testsDir), 0o777),
+		shim.Link(self, shim.Path(tools, wrapperName)))
+
+	cargo := realCargo()
+	if cargo == "" {
+		return err
+	}
+
+	if s.Args[0] == shimName || s.Args[0] == cargo { // the command itself is looked up in our PATH
+		s.Args[0] = shim.Path(tools, shimName)
+	}
+	return errors.Join(err, shim.Link(self, shim.Path(tools, shimName)))
 }
 
 // Close removes the tools and the traces that were not collected.
@@ -181,7 +197,7 @@ func (s *Session) Warnings() []string {
 		return warnings
 	case slices.ContainsFunc(s.files(callsExtension, logExtension), func(path string) bool { return cutLine(path) != "" }):
 		return append(warnings, fmt.Sprintf("a trace was cut at %s MiB, so later events are missing (hint: run fewer tests, or raise %s)",
-			cmp.Or(os.Getenv(limitVariable), defaultLimit), limitVariable))
+			limitText(), limitVariable))
 	case s.HasTrace(), s.IsInterrupted, len(warnings) > 0:
 		return warnings
 	case !s.RanRust():
@@ -208,8 +224,10 @@ func cutLine(path string) string {
 	tail := make([]byte, 256)                    // longer than either kind of cut line
 	_, _ = f.Seek(-int64(len(tail)), io.SeekEnd) // a shorter file is read from its start
 	n, _ := f.Read(tail)
+
 	text := strings.TrimSpace(string(tail[:n]))
-	if line := text[strings.LastIndexByte(text, '\n')+1:]; strings.HasPrefix(line, "cut ") || strings.Contains(line, `"op":"cut"`) {
+	line := text[strings.LastIndexByte(text, '\n')+1:]
+	if strings.HasPrefix(line, "cut ") || strings.Contains(line, `"op":"cut"`) {
 		return line
 	}
 	return ""

@@ -4,7 +4,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // The names under which a Session links the raftdiag binary.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // A workspace is where a cargo command builds.
@@ -29,6 +29,7 @@ func (c cargoCommand) workspace() (w workspace, err error) {
 	if err != nil {
 		return w, err
 	}
+
 	if w.Build == w.Target {
 		w.Build = ""
 	}
@@ -56,6 +57,7 @@ func (w workspace) evictPlain() {
 		if !isDependencies {
 			return
 		}
+
 		text := filepath.ToSlash(readText(path))
 		isLibrary := slices.ContainsFunc(libraries, func(l library) bool { return strings.Contains(text, "/"+l.file) })
 		if isLibrary && !strings.Contains(text, "env-dep:RAFTDIAG_") {
@@ -69,7 +71,8 @@ func (w workspace) evictPlain() {
 func tracedPrograms(target string, known []string) (paths []string) {
 	walkFiles(target, []string{"deps", "build", "tmp"}, func(path string) {
 		isProgram := slices.Contains([]string{"", ".exe", ".so", ".dylib", ".dll", ".a"}, filepath.Ext(path))
-		if _, isHashed := crateOf(shim.Name(path)); isProgram && !isHashed && !slices.Contains(known, path) && fileContains(path, dirVariable) {
+		_, isHashed := crateOf(shim.Name(path))
+		if isProgram && !isHashed && !slices.Contains(known, path) && fileContains(path, dirVariable) {
 			paths = append(paths, path)
 		}
 	})
@@ -98,8 +101,8 @@ func fileContains(path, text string) bool {
 	}
 	defer f.Close()
 
-	block := make([]byte, 1<<20)
 	// The blocks overlap, because the text may span two of them.
+	block := make([]byte, 1<<20)
 	for offset := int64(0); ; offset += int64(len(block) - len(text)) {
 		n, err := f.ReadAt(block, offset)
 		if isFound := bytes.Contains(block[:n], []byte(text)); isFound || err != nil {

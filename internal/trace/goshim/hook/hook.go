@@ -1,100 +1,122 @@
 //go:build ignore
 
-// This file is added to each package of tests, with its name and import path filled in. It must compile as Go 1.12 with the
-// library of Go 1.19. Its names have a prefix, so that they cannot clash with the user's.
-
+// Package hook is the runtime that package goshim adds to each package of tests. It writes the journal of the test runs.
 package hook
 
 import (
-	raftdiagtestcontext "context"
-	raftdiagtestfmt "fmt"
-	raftdiagtestos "os"
-	raftdiagtestpath "path/filepath"
-	raftdiagtestreflect "reflect"
-	raftdiagtestregexp "regexp"
-	raftdiagtestruntime "runtime"
-	raftdiagtestpprof "runtime/pprof"
-	raftdiagtestsync "sync"
-	raftdiagtestsyscall "syscall"
-	raftdiagtesting "testing"
-	raftdiagtesttime "time"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"runtime"
+	"runtime/pprof"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
-type raftdiagTestHook struct {
-	journal *raftdiagtestos.File
-	binary  string // the directory for what runs outside of tests
-	unsafe  *raftdiagtestregexp.Regexp
+// Package goshim sets these.
+const (
+	importPath     = "" // of the tests
+	journalName    = "" // in the session's directory
+	wrapperName    = "" // likewise
+	parentVariable = "" // has the process ID of the wrapper
+)
+
+// A recorder follows the tests of one process.
+type recorder struct {
+	journal   *os.File
+	binaryDir string         // for what runs outside of tests
+	notInPath *regexp.Regexp // the characters of a test's name that its directory lacks
 
 	// Package testing already orders the starts and ends of tests, so this lock hides no race.
-	mu      raftdiagtestsync.Mutex
-	dirs    map[string]string             // by test
-	running []string                      // directories, oldest first
-	tests   map[string]*raftdiagtesting.T // the latest run, by test
-	moments map[string]string             // the latest at which the stacks were taken, by directory
+	mu          sync.Mutex
+	dirs        map[string]string     // by test
+	latestRuns  map[string]*testing.T // by test
+	runningDirs []string              // oldest first
+	lastMoments map[string]string     // at which the stacks were taken, by directory
 }
 
-// raftdiagTests is nil if the tests of this process are not recorded.
-var raftdiagTests = func() *raftdiagTestHook {
-	session, parent := raftdiagtestos.Getenv("RAFTDIAG_GO_SESSION"), raftdiagtestfmt.Sprint(raftdiagtestos.Getppid())
-	wrapper := raftdiagtestos.Getenv("RAFTDIAG_TEST_PARENT")
-	if session == "" || wrapper != "" && wrapper != parent { // a test has started its own binary as a helper
+// Tests is nil if the tests of this process are not recorded.
+var Tests = newRecorder()
+
+func newRecorder() *recorder {
+	session := os.Getenv(host.SessionVariable)
+	parent := fmt.Sprint(os.Getppid())
+	wrapper := os.Getenv(parentVariable)
+	isHelper := wrapper != "" && wrapper != parent // a test has started its own binary
+	if session == "" || isHelper {
 		return nil
 	}
 
-	if self, err := raftdiagtestos.Executable(); err == nil && wrapper == "" { // built with go test -c
-		args := append([]string{raftdiagtestpath.Join(session, "raftdiag-test"), self}, raftdiagtestos.Args[1:]...)
-		_ = raftdiagtestsyscall.Exec(args[0], args, raftdiagtestos.Environ()) // Windows goes on without a copy of the output
-		raftdiagtestos.Setenv("RAFTDIAG_TEST_PARENT", parent)
+	// A binary from go test -c starts again below the wrapper, which copies its output. Windows goes on without that copy.
+	if self, err := os.Executable(); err == nil && wrapper == "" {
+		args := append([]string{filepath.Join(session, wrapperName), self}, os.Args[1:]...)
+		_ = syscall.Exec(args[0], args, os.Environ())
+		os.Setenv(parentVariable, parent)
 	}
 
-	journal, err := raftdiagtestos.OpenFile(raftdiagtestpath.Join(session, "journal"), raftdiagtestos.O_WRONLY|raftdiagtestos.O_APPEND, 0)
+	journal, err := os.OpenFile(filepath.Join(session, journalName), os.O_WRONLY|os.O_APPEND, 0)
 	if err != nil {
 		return nil
 	}
 
-	h := &raftdiagTestHook{journal: journal, binary: raftdiagtestos.Getenv("RAFTDIAG_TEST_DIR"), dirs: map[string]string{},
-		tests: map[string]*raftdiagtesting.T{}, moments: map[string]string{},
-		unsafe: raftdiagtestregexp.MustCompile(`[^\w.-]`)}
-	h.note("binary", h.binary, "IMPORT PATH")
-	return h
-}()
+	r := &recorder{
+		journal:     journal,
+		binaryDir:   os.Getenv(host.DirVariable),
+		notInPath:   regexp.MustCompile(`[^\w.-]`),
+		dirs:        map[string]string{},
+		latestRuns:  map[string]*testing.T{},
+		lastMoments: map[string]string{},
+	}
+	r.note("binary", r.binaryDir, importPath)
+	return r
+}
 
-func (h *raftdiagTestHook) note(event, dir, text string) {
-	raftdiagtestfmt.Fprintf(h.journal, "%s %d %d %q %q\n", event, raftdiagtestos.Getpid(), raftdiagtesttime.Now().UnixNano(), dir, text)
+func (r *recorder) note(event, dir, text string) {
+	fmt.Fprintf(r.journal, "%s %d %d %q %q\n", event, os.Getpid(), time.Now().UnixNano(), dir, text)
 }
 
 // update records an event of a test, and points the environment at the newest test that is running.
-func (h *raftdiagTestHook) update(event, name string) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
+func (r *recorder) update(event, name string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 
-	dir, running := h.dirs[name], []string{h.binary}
+	dir := r.dirs[name]
 	if dir == "" {
 		return
 	}
 
-	for _, other := range h.running {
+	running := []string{r.binaryDir}
+	for _, other := range r.runningDirs {
 		if other != dir {
 			running = append(running, other)
 		}
 	}
 
-	if event == "began" || event == "resumed" {
+	switch event {
+	case "began", "resumed":
 		running = append(running, dir)
-	} else if event != "paused" {
-		h.dirs[name] = ""
-		delete(h.tests, name)
+	case "paused":
+	default:
+		r.dirs[name] = ""
+		delete(r.latestRuns, name)
 	}
+	r.runningDirs = running[1:]
 
-	h.running = running[1:]
-	raftdiagtestos.Setenv("RAFTDIAG_TEST_DIR", running[len(running)-1])
-	h.note(event, dir, name)
+	os.Setenv(host.DirVariable, running[len(running)-1])
+	r.note(event, dir, name)
 }
 
-// calledBy reports whether a function is among the nearest callers of its caller.
-func (*raftdiagTestHook) calledBy(function string, depth int) bool {
+// isCalledBy reports whether a function is among the nearest callers of its caller.
+func isCalledBy(function string, depth int) bool {
 	callers := make([]uintptr, depth)
-	frames := raftdiagtestruntime.CallersFrames(callers[:raftdiagtestruntime.Callers(3, callers)])
+	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
 	for {
 		if frame, hasMore := frames.Next(); frame.Function == function || !hasMore {
 			return frame.Function == function
@@ -103,73 +125,88 @@ func (*raftdiagTestHook) calledBy(function string, depth int) bool {
 }
 
 // enter starts each function that may be a test. The function defers leave.
-func (h *raftdiagTestHook) enter(t *raftdiagtesting.T) raftdiagTestScope {
-	if h == nil || !h.calledBy("testing.tRunner", 2) {
-		return h.watch(t)
+func (r *recorder) enter(t *testing.T) scope {
+	if r == nil || !isCalledBy("testing.tRunner", 2) {
+		return r.watch(t)
 	}
-	return raftdiagTestScope{t: t, isTest: true, dir: h.begin(t)}
+	return scope{t: t, isTest: true, dir: r.begin(t)}
 }
 
 // enterSuite starts the methods that testify calls in a subtest.
-func (h *raftdiagTestHook) enterSuite(suite interface{}, isTest bool) raftdiagTestScope {
-	s, ok := suite.(interface{ T() *raftdiagtesting.T })
-	if !ok || h == nil || s.T() == nil {
-		return raftdiagTestScope{}
+func (r *recorder) enterSuite(suite interface{}, isTest bool) scope {
+	s, ok := suite.(interface{ T() *testing.T })
+	if !ok || r == nil || s.T() == nil {
+		return scope{}
 	}
-	h.begin(s.T())
-	return raftdiagTestScope{t: s.T(), isTest: isTest}
+
+	r.begin(s.T())
+	return scope{t: s.T(), isTest: isTest}
 }
 
 // begin returns the new directory of a test, or "" if it has one.
-func (h *raftdiagTestHook) begin(t *raftdiagtesting.T) string {
+func (r *recorder) begin(t *testing.T) string {
 	name := t.Name()
-	h.mu.Lock()
-	if h.dirs[name] != "" {
-		h.mu.Unlock()
-		return ""
-	}
-
-	pattern := raftdiagtestfmt.Sprintf("raftdiag-%.100s-*", h.unsafe.ReplaceAllString(name, "_"))
-	dir, err := raftdiagtestos.MkdirTemp(raftdiagtestpath.Dir(h.binary), pattern)
-	h.dirs[name], h.tests[name] = dir, t
-	h.mu.Unlock()
+	dir, err := r.makeDir(t)
 	if err != nil {
-		h.note("error", h.binary, err.Error())
+		r.note("error", r.binaryDir, err.Error())
+	}
+	if dir == "" {
 		return ""
 	}
+	r.update("began", name)
 
-	h.update("began", name)
-	labels := raftdiagtestpprof.WithLabels(raftdiagtestcontext.Background(), raftdiagtestpprof.Labels("raftdiag", dir))
-	raftdiagtestpprof.SetGoroutineLabels(labels)
-	_ = raftdiagtestos.WriteFile(h.ownerFile(labels), []byte(dir), 0666) // without it, its mutexes have no known owner
+	// The goroutines that the test starts inherit the label.
+	labels := pprof.WithLabels(context.Background(), pprof.Labels(host.DirLabel, dir))
+	pprof.SetGoroutineLabels(labels)
+	_ = os.WriteFile(r.ownerFile(labels), []byte(dir), 0666) // without it, its mutexes have no known owner
+
 	t.Cleanup(func() {
-		_ = raftdiagtestos.Remove(h.ownerFile(labels))
+		_ = os.Remove(r.ownerFile(labels))
+
 		switch {
-		case t.Failed() || h.calledBy("runtime.gopanic", 32): // a panic fails the test only after its cleanups
-			h.update("failed", name)
+		case t.Failed() || isCalledBy("runtime.gopanic", 32): // a panic fails the test only after its cleanups
+			r.update("failed", name)
 		case t.Skipped():
-			h.update("skipped", name)
+			r.update("skipped", name)
 		default:
-			h.update("passed", name)
+			r.update("passed", name)
 		}
 	})
 	return dir
 }
 
+// makeDir returns "" for a test that has a directory already.
+func (r *recorder) makeDir(t *testing.T) (string, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	name := t.Name()
+	if r.dirs[name] != "" {
+		return "", nil
+	}
+
+	pattern := fmt.Sprintf("raftdiag-%.100s-*", r.notInPath.ReplaceAllString(name, "_"))
+	dir, err := os.MkdirTemp(filepath.Dir(r.binaryDir), pattern)
+	r.dirs[name] = dir
+	r.latestRuns[name] = t
+	return dir, err
+}
+
 // ownerFile returns the path at which the watchdog of package locktrace looks up the test that has these labels. It knows only their
 // address, because reading them would be a data race.
-func (h *raftdiagTestHook) ownerFile(labels raftdiagtestcontext.Context) (path string) {
+func (r *recorder) ownerFile(labels context.Context) (path string) {
 	defer func() { _ = recover() }() // an unknown layout means no file
-	address := raftdiagtestreflect.ValueOf(labels).Elem().FieldByName("val").Elem().Pointer()
-	name := raftdiagtestfmt.Sprint("owner-", raftdiagtestos.Getpid(), "-", address)
-	return raftdiagtestpath.Join(raftdiagtestpath.Dir(h.journal.Name()), name)
+
+	address := reflect.ValueOf(labels).Elem().FieldByName("val").Elem().Pointer()
+	name := fmt.Sprint("owner-", os.Getpid(), "-", address)
+	return filepath.Join(filepath.Dir(r.journal.Name()), name)
 }
 
 // parallel replaces t.Parallel, during which other tests run.
-func (h *raftdiagTestHook) parallel(t *raftdiagtesting.T) {
-	if h != nil {
-		h.update("paused", t.Name())
-		defer h.update("resumed", t.Name())
+func (r *recorder) parallel(t *testing.T) {
+	if r != nil {
+		r.update("paused", t.Name())
+		defer r.update("resumed", t.Name())
 	}
 	t.Parallel()
 }

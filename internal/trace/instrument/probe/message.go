@@ -3,6 +3,8 @@ package probe
 import (
 	"reflect"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // The types of requests.
@@ -73,6 +75,7 @@ func responseOf(reply interface{}) (out Response) {
 func Build(site int) int64 {
 	acquire()
 	defer release()
+
 	serial++
 	emit(Built, site, 0, 0, nil, serial)
 	return serial
@@ -109,12 +112,15 @@ func Send(site int, owner, to interface{}, method string, args interface{}) (tag
 
 //go:norace
 func recordCall(site int, owner, to interface{}, h Header) int64 {
-	built, destination := h[HeaderTag], Number(to)
+	built := h[HeaderTag]
+	destination := Number(to)
+
 	acquire()
 	defer release()
 
 	serial++
 	h[HeaderTag] = -serial
+
 	for n := nodes; n != nil; n = n.older {
 		isSender := n.has(owner) || owner == nil && n.id == h[HeaderFrom]
 		if !isSender {
@@ -135,8 +141,10 @@ func AfterSend(site int, tag int64, reply interface{}, ok bool) {
 	if ok {
 		r = responseOf(reply)
 	}
+
 	acquire()
 	defer release()
+
 	emit(Returned, site, 0, 0, r[:], tag, Flag(ok))
 }
 
@@ -146,8 +154,8 @@ type Handling struct {
 	owner     *node
 	reply     interface{}
 	goroutine int64
-	decision  int // the site that last set the reply's success
-	other     *Handling
+	decision  int       // the site that last set the reply's success
+	older     *Handling // in the list of its node
 	isHandler bool      // of an untagged request
 	outer     *Handling // the handler that has called this one, and records for both
 }
@@ -162,12 +170,15 @@ func Handle(site int, owner, args, reply interface{}) *Handling {
 //
 //go:norace
 func Enter(what, site int, owner, reply interface{}, values ...int64) *Handling {
-	c := &Handling{reply: reply, goroutine: goroutineID()}
+	c := &Handling{reply: reply, goroutine: host.GoroutineID()}
+
 	acquire()
 	defer release()
+
 	c.owner = find(owner)
 	if c.owner != nil {
-		c.other, c.owner.calls = c.owner.calls, c
+		c.older = c.owner.handlings
+		c.owner.handlings = c
 		emit(what, site, c.owner.incarnation, c.goroutine, values)
 	}
 	return c
@@ -179,8 +190,9 @@ func Enter(what, site int, owner, reply interface{}, values ...int64) *Handling 
 func Decide(site int, reply interface{}) {
 	acquire()
 	defer release()
+
 	for n := nodes; n != nil; n = n.older {
-		for c := n.calls; c != nil; c = c.other {
+		for c := n.handlings; c != nil; c = c.older {
 			if c.reply == reply {
 				c.decision = site
 			}
@@ -212,12 +224,12 @@ func (c *Handling) leave(what int, values []int64) {
 		return
 	}
 
-	link := &c.owner.calls
+	link := &c.owner.handlings
 	for *link != c {
-		link = &(*link).other
+		link = &(*link).older
 	}
+	*link = c.older
 
-	*link = c.other
 	if c.decision == 0 {
 		c.decision = c.Exit
 	}

@@ -4,6 +4,8 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // The slots of a [State]. Those from SlotLength on describe the log.
@@ -40,20 +42,24 @@ type Raft interface {
 
 // A node is an incarnation. It is recorded until its test ends, because a later one with its ID may be of another group.
 type node struct {
-	raft              Raft
-	path              string
-	id, incarnation   int64
-	applyCh           int64
-	assigned, checked State
-	isHeld, isDirty   bool
-	hasReceiver       bool
-	calls             *Handling
-	older             *node
+	raft            Raft
+	dir             string // of its test
+	id, incarnation int64
+	applyCh         int64
+	hasReceiver     bool // a probe has seen a receive from applyCh
+
+	assigned     State // as the recorded assignments have left it
+	atLastUnlock State
+	isLocked     bool
+	isDirty      bool // a field was assigned since the last unlock
+
+	handlings *Handling // the running ones, newest first
+	older     *node
 }
 
 var (
-	nodes  *node
-	serial = int64(os.Getpid()) << 32
+	nodes  *node                      // newest first
+	serial = int64(os.Getpid()) << 32 // the last incarnation or tag
 )
 
 // find returns the node that has part, or nil.
@@ -61,7 +67,7 @@ var (
 //go:norace
 func find(part interface{}) *node {
 	for n := nodes; n != nil; n = n.older {
-		if n.path == filePath && n.has(part) {
+		if n.dir == fileDir && n.has(part) {
 			return n
 		}
 	}
@@ -92,6 +98,7 @@ func (n *node) read() (s State) {
 //go:norace
 func (n *node) tail(length int) (runs []int64) {
 	defer survive(debug.SetPanicOnFault(true))
+
 	for i := length - 1; i >= 0 && i > length-4096 && len(runs) < 16; i-- {
 		if term := n.raft.raftdiagTermAt(i); len(runs) == 0 || runs[len(runs)-1] != term {
 			runs = append(runs, 0, term)
@@ -119,8 +126,8 @@ func (n *node) resolve(site int) int {
 //go:norace
 func (n *node) record(what, site int, values []int64, more ...int64) {
 	var goroutine int64
-	if n.calls != nil {
-		goroutine = goroutineID()
+	if n.handlings != nil {
+		goroutine = host.GoroutineID()
 	}
 	emit(what, n.resolve(site), n.incarnation, goroutine, values, more...)
 }
@@ -130,36 +137,50 @@ func (n *node) record(what, site int, values []int64, more ...int64) {
 //go:norace
 func Boot(site int, applyCh interface{}, raft Raft) Raft {
 	id, peers := raft.raftdiagIdentity()
-	n := &node{raft: raft, path: os.Getenv(pathVariable), id: Number(id), applyCh: Number(applyCh)}
+	n := &node{raft: raft, dir: os.Getenv(host.DirVariable), id: Number(id), applyCh: Number(applyCh)}
+
 	identity := []int64{n.id, int64(peers)}
 	for text, _ := id.(string); text != "" && len(identity) < 256; text = text[1:] {
 		identity = append(identity, int64(text[0]))
 	}
 
 	isFaked := isFake(raft.raftdiagClock())
+
 	acquire()
 	defer release()
 
-	switchTo(n.path)
+	switchTo(n.dir)
 	serial++
-	n.incarnation, n.assigned, n.older, nodes = serial, n.read(), nodes, n
+	n.incarnation = serial
+	n.assigned = n.read()
+	n.register()
+
+	emit(Booted, site, n.incarnation, host.GoroutineID(), n.assigned[:], identity...)
+	if isFaked {
+		emit(FakedClock, site, n.incarnation, 0, nil)
+	}
+	return raft
+}
+
+// register adds a node to the list. It drops the nodes of earlier tests, and an earlier record of the same struct.
+//
+//go:norace
+func (n *node) register() {
+	n.older = nodes
+	nodes = n
+
 	for link := &n.older; *link != nil; {
 		old := *link
-		if old.raft == raft { // one constructor has called another
+		if old.raft == n.raft { // one constructor has called another
 			n.incarnation = old.incarnation
 		}
-		if old.raft == raft || old.path != n.path {
+
+		if old.raft == n.raft || old.dir != n.dir {
 			*link = old.older
 		} else {
 			link = &old.older
 		}
 	}
-
-	emit(Booted, site, n.incarnation, goroutineID(), n.assigned[:], identity...)
-	if isFaked {
-		emit(FakedClock, site, n.incarnation, 0, nil)
-	}
-	return raft
 }
 
 // AfterWrite records the slots in mask, if they have changed.
@@ -181,7 +202,7 @@ func AfterWrite(site int, owner interface{}, mask int) {
 		}
 	}
 
-	more := []int64{Flag(n.isHeld)}
+	more := []int64{Flag(n.isLocked)}
 	if n.assigned[SlotCommit] != before[SlotCommit] {
 		more = append(more, n.tail(int(n.assigned[SlotLength]))...)
 	}
@@ -197,9 +218,10 @@ func AfterWrite(site int, owner interface{}, mask int) {
 func AfterLock(owner interface{}) {
 	acquire()
 	defer release()
+
 	if n := find(owner); n != nil {
-		n.isHeld = true
-		if n.calls != nil {
+		n.isLocked = true
+		if n.handlings != nil {
 			n.record(Locked, 0, nil)
 		}
 	}
@@ -211,12 +233,14 @@ func AfterLock(owner interface{}) {
 func BeforeUnlock(site int, owner interface{}) {
 	acquire()
 	defer release()
+
 	if n := find(owner); n != nil {
-		if now := n.read(); n.isDirty || now != n.checked {
-			n.checked = now
+		if now := n.read(); n.isDirty || now != n.atLastUnlock {
+			n.atLastUnlock = now
 			emit(Unlocked, site, n.incarnation, 0, now[:])
 		}
-		n.isHeld, n.isDirty = false, false
+		n.isLocked = false
+		n.isDirty = false
 	}
 }
 
@@ -226,6 +250,7 @@ func BeforeUnlock(site int, owner interface{}) {
 func Saving(site int, owner interface{}, mask int, data []byte) []byte {
 	acquire()
 	defer release()
+
 	if n := find(owner); n != nil {
 		now := n.read()
 		n.record(Saved, site, now[:], int64(mask))
@@ -239,6 +264,7 @@ func Saving(site int, owner interface{}, mask int, data []byte) []byte {
 func Note(what, site int, owner interface{}, values ...int64) {
 	acquire()
 	defer release()
+
 	if n := find(owner); n != nil {
 		emit(what, site, n.incarnation, 0, values)
 	}
@@ -269,12 +295,14 @@ type Delivery [DeliveryHash + 1]int64
 func Deliver(what, site int, applyCh interface{}, d Delivery) {
 	acquire()
 	defer release()
+
+	// Once a receive has been seen, that is the delivery, and the end of a send need not be recorded.
 	switch n := find(Number(applyCh)); {
 	case n == nil:
 	case what == Taken, what == Offered && n.hasReceiver:
 		n.hasReceiver = true
 		emit(what, n.resolve(site), n.incarnation, 0, d[:])
 	case !n.hasReceiver:
-		emit(what, n.resolve(site), n.incarnation, goroutineID(), d[:])
+		emit(what, n.resolve(site), n.incarnation, host.GoroutineID(), d[:])
 	}
 }

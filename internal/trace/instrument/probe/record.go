@@ -1,11 +1,7 @@
-// Package probe is the code that runs inside a traced program. It appends raw records to a file and interprets nothing.
+// Package probe is the runtime that package instrument adds to a hand-written Raft. It appends raw records to a file and interprets
+// nothing. The rewritten source calls its exported names, with the prefix raftdiag.
 //
-// Package instrument copies these files into the user's packages, with the prefix raftdiag on every top-level name.
-// They must therefore compile as Go 1.15 and import only the standard library.
-//
-// The race detector must see neither the probes' synchronization, which would hide the program's races, nor their memory
-// accesses. Shared state is used only between acquire and release, in go:norace functions, and never through a map,
-// append or copy, which the runtime checks regardless.
+// Shared state is used only between acquire and release, by the rules of package host.
 package probe
 
 import (
@@ -13,11 +9,11 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"runtime"
-	"strconv"
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // The kinds of records, with their values. A record is a count, followed by that many varints: the kind, the site,
@@ -52,61 +48,53 @@ const (
 	Overflowed          //
 )
 
-const (
-	// FileName is the file of records in the directory of a test run. An empty file with the suffix .BuildID says how to read it.
-	FileName     = "records"
-	pathVariable = "RAFTDIAG_TEST_DIR" // see goshim.DirVariable
-)
+// FileName is the file of records in the directory of a test run. An empty file whose name adds a dot and buildID says how to read it.
+const FileName = "records"
+
+// buildID identifies the rewritten source. Package instrument sets it in a Raft package.
+const buildID = ""
 
 // mostRecords is the limit for each process and test. A record becomes a line of about 128 bytes.
-var mostRecords = sizeLimit() << 20 / 128
-
-// sizeLimit returns the limit of a trace in MiB.
-func sizeLimit() int64 {
-	text, _ := syscall.Getenv("RAFTDIAG_TRACE_MIB")
-	if mib, err := strconv.ParseInt(text, 10, 32); err == nil && mib > 0 {
-		return mib
-	}
-	return 256
-}
+var mostRecords = host.LimitMiB() << 20 / 128
 
 var (
-	guard    sync.Mutex
-	file     = syscall.Stdin // for its type, which depends on the system
-	filePath string
-	written  int64
-
-	// BuildID identifies the rewritten source. Only a Raft package has one.
-	BuildID string
+	guard   sync.Mutex
+	file    = syscall.Stdin // for its type, which depends on the system
+	fileDir string          // empty if no file is open
+	written int64           // records
 )
 
-// Replaced in builds with -race.
-func raceOff() {}
-func raceOn()  {}
+func acquire() {
+	host.RaceOff()
+	guard.Lock()
+}
 
-func acquire() { raceOff(); guard.Lock() }
-func release() { guard.Unlock(); raceOn() }
+func release() {
+	guard.Unlock()
+	host.RaceOn()
+}
 
-// switchTo directs the records to the directory path.
+// switchTo directs the records to a directory.
 //
 //go:norace
-func switchTo(path string) {
-	if path == filePath {
+func switchTo(dir string) {
+	if dir == fileDir {
 		return
 	}
-	if filePath != "" {
+
+	if fileDir != "" {
 		_ = syscall.Close(file)
+		fileDir = ""
 	}
-
-	filePath = ""
-	if path == "" {
+	if dir == "" {
 		return
 	}
 
-	opened, err := syscall.Open(path+"/"+FileName, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
-	file, filePath, written = opened, path, 0
-	if err != nil {
-		filePath = ""
+	opened, err := syscall.Open(dir+"/"+FileName, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
+	if err == nil {
+		file = opened
+		fileDir = dir
+		written = 0
 	}
 }
 
@@ -115,21 +103,25 @@ func switchTo(path string) {
 //go:norace
 func emit(what, site int, incarnation, goroutine int64, values []int64, more ...int64) {
 	written++
-	if filePath == "" || written > mostRecords {
+	if fileDir == "" || written > mostRecords {
 		return
-	} else if written == mostRecords {
+	}
+	if written == mostRecords {
 		what = Overflowed
 	}
 
 	if what == Booted {
-		if mark, err := syscall.Open(filePath+"/"+FileName+"."+BuildID, syscall.O_WRONLY|syscall.O_CREAT|syscall.O_CLOEXEC, 0666); err == nil {
+		path := fileDir + "/" + FileName + "." + buildID
+		if mark, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_CREAT|syscall.O_CLOEXEC, 0666); err == nil {
 			_ = syscall.Close(mark)
 		}
 	}
 
+	const headLength = 5 // after the count
+	head := []int64{int64(headLength + len(values) + len(more)), int64(what), int64(site), incarnation, goroutine, time.Now().UnixNano()}
+
 	var buf [1024]byte
 	size := 0
-	head := []int64{int64(5 + len(values) + len(more)), int64(what), int64(site), incarnation, goroutine, time.Now().UnixNano()}
 	for _, part := range [][]int64{head, values, more} {
 		for _, v := range part {
 			size += binary.PutVarint(buf[size:], v)
@@ -137,26 +129,20 @@ func emit(what, site int, incarnation, goroutine int64, values []int64, more ...
 	}
 
 	if n, _ := syscall.Write(file, buf[:size]); n != size {
-		_ = syscall.Unlink(filePath + "/" + FileName) // no trace is better than one with a gap
+		_ = syscall.Unlink(fileDir + "/" + FileName) // no trace is better than one with a gap
 	}
-}
-
-func goroutineID() (id int64) {
-	var buf [32]byte
-	runtime.Stack(buf[:], false)
-	for i := len("goroutine "); buf[i] != ' '; i++ {
-		id = id*10 + int64(buf[i]-'0')
-	}
-	return id
 }
 
 // Inject records what a harness, which is a pointer, does to a node of one of its groups.
 func Inject(what, id int, harness interface{}, group int) {
-	path, address := os.Getenv(pathVariable), int64(reflect.ValueOf(harness).Pointer())
+	dir := os.Getenv(host.DirVariable)
+	address := int64(reflect.ValueOf(harness).Pointer())
+
 	acquire()
 	defer release()
-	switchTo(path)
-	emit(what, 0, 0, goroutineID(), nil, int64(id), address, int64(group), int64(os.Getpid()))
+
+	switchTo(dir)
+	emit(what, 0, 0, host.GoroutineID(), nil, int64(id), address, int64(group), int64(os.Getpid()))
 }
 
 // Isolate records the smaller side of a partition as disconnected.
@@ -171,7 +157,7 @@ func Isolate(a, b []int, harness interface{}, group int) {
 
 // Program returns the traced build of a program that the harness starts, if there is one.
 func Program(path string) string {
-	traced := filepath.Join(os.Getenv("RAFTDIAG_PROGRAMS"), filepath.Base(path))
+	traced := filepath.Join(os.Getenv(host.ProgramsVariable), filepath.Base(path))
 	if _, err := os.Stat(traced); err == nil && filepath.IsAbs(traced) {
 		return traced
 	}

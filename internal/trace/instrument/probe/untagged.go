@@ -4,6 +4,8 @@ import (
 	"reflect"
 	"runtime"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // The probes in this file are for requests that get no tag. They record the fields at both ends, by which the ends are paired later.
@@ -65,11 +67,12 @@ func SendHeader(site int, owner interface{}, h Header, method string, mayNest bo
 
 	var goroutine int64
 	if mayNest {
-		goroutine = goroutineID()
+		goroutine = host.GoroutineID()
 	}
 
 	acquire()
 	defer release()
+
 	serial++
 	h[HeaderTag] = -serial
 	if n := find(owner); n != nil {
@@ -95,23 +98,26 @@ func AfterReply(site int, tag int64, read ReplyReader, reply interface{}, ok boo
 //go:norace
 func Serve(site int, owner interface{}, h Header, isPreVote int64) *Handling {
 	h[HeaderIsPreVote] |= isPreVote
-	c := &Handling{goroutine: goroutineID(), isHandler: true}
+	c := &Handling{goroutine: host.GoroutineID(), isHandler: true}
 
 	acquire()
 	defer release()
+
 	n := find(owner)
 	if n == nil {
 		return c
 	}
 
-	for running := n.calls; running != nil; running = running.other {
+	for running := n.handlings; running != nil; running = running.older {
 		if running.goroutine == c.goroutine && running.isHandler {
 			c.outer = running
 			return c
 		}
 	}
 
-	c.owner, c.other, n.calls = n, n.calls, c
+	c.owner = n
+	c.older = n.handlings
+	n.handlings = c
 	emit(Entered, site, n.incarnation, c.goroutine, h[:])
 	return c
 }
@@ -128,9 +134,10 @@ func AfterLockIn(c *Handling, owner interface{}) {
 
 	acquire()
 	defer release()
+
 	if n := find(owner); n != nil {
-		n.isHeld = true
-		if n.calls != nil {
+		n.isLocked = true
+		if n.handlings != nil {
 			emit(Locked, 0, n.incarnation, goroutine, nil)
 		}
 	}
@@ -142,6 +149,7 @@ func AfterLockIn(c *Handling, owner interface{}) {
 func (c *Handling) DecideAt(site int) {
 	acquire()
 	defer release()
+
 	if c.outer != nil {
 		c = c.outer
 	}
@@ -165,5 +173,6 @@ func (c *Handling) Reply(read ReplyReader, reply interface{}, err *error) {
 	}
 
 	r, exists := read(reply)
-	c.leave(Answered, []int64{r[ResponseTerm], r[ResponseOK], r[ResponseHint], Flag(!exists || err != nil && *err != nil)})
+	hasFailed := !exists || err != nil && *err != nil
+	c.leave(Answered, []int64{r[ResponseTerm], r[ResponseOK], r[ResponseHint], Flag(hasFailed)})
 }

@@ -6,6 +6,8 @@ import (
 	"fmt"
 
 	pb "go.etcd.io/raft/v3/raftpb"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // A raftdiagTracer traces one RawNode or Node. Only the goroutine that may use the raft changes it, apart from callers.
@@ -17,11 +19,11 @@ type raftdiagTracer struct {
 	id                         uint64
 	isNode, isAsync, readsBack bool
 
-	call           raftdiagCall // in progress
-	offered, taken raftdiagWork
-	isHeld         bool           // taken is not advanced
-	writes         []raftdiagWork // asynchronous ones without a response
-	callers        raftdiagCallers
+	call             raftdiagCall // in progress
+	offered, taken   raftdiagWork
+	awaitsAdvance    bool           // for taken
+	unansweredWrites []raftdiagWork // asynchronous ones
+	callers          raftdiagCallers
 }
 
 type raftdiagCall struct {
@@ -34,20 +36,30 @@ type raftdiagCall struct {
 
 // A raftdiagWork is what the tracer keeps of a Ready.
 type raftdiagWork struct {
-	number   uint64
-	last     uint64     // the last index that it stores; 0 if none
-	response *[3]uint64 // term, index and log term of its MsgStorageAppendResp
-	fields   raftdiagJSON
+	number    uint64
+	lastIndex uint64     // that it stores; 0 if none
+	response  *[3]uint64 // term, index and log term of its MsgStorageAppendResp
+	fields    raftdiagJSON
 }
 
+// newRaft takes the place of the library's function.
+//
+//inject:keep
 func newRaft(c *Config) *raft {
 	n := raftdiagStart(c.ID)
 	if n == nil {
 		return raftdiagNewRaft(c)
 	}
 
-	t := &raftdiagTracer{node: n, watch: n.watch("Ready"), id: c.ID, isAsync: c.AsyncStorageWrites,
-		readsBack: raftdiagEnv("RAFTDIAG_NO_READ_BACK") == ""}
+	t := &raftdiagTracer{
+		node:      n,
+		watch:     n.watch("Ready"),
+		id:        c.ID,
+		isAsync:   c.AsyncStorageWrites,
+		readsBack: host.Getenv("RAFTDIAG_NO_READ_BACK") == "",
+	}
+
+	// The call begins first, because the library panics on an invalid configuration.
 	b := raftdiagJSON(nil).text("library", "etcd-raft").num("applied", c.Applied).num("election_tick", uint64(c.ElectionTick))
 	t.call = raftdiagCall{op: "new", at: raftdiagCaller(), fields: b.flag("async", t.isAsync), hasConf: true}
 	defer t.leave(nil)
@@ -55,6 +67,7 @@ func newRaft(c *Config) *raft {
 	t.r = raftdiagNewRaft(c)
 	t.r.raftdiag = t
 	t.follower = raftdiagFollow(n)
+
 	t.call.fields = t.call.fields.num("last", t.lastIndex())
 	if first, _, term, ok := t.readLog(t.lastIndex()); ok {
 		t.call.fields = t.call.fields.num("first", first).num("last_term", term)
@@ -87,23 +100,37 @@ func (t *raftdiagTracer) leave(err *error) {
 	t.end()
 }
 
+// end writes the call in progress, with the state that it has left.
 func (t *raftdiagTracer) end() {
 	c, r := &t.call, t.r
 	if c.op == "" || r == nil {
 		return
 	}
+
 	if c.err != nil {
 		c.fields = c.fields.text("error", c.err.Error())
 	}
 	if c.hasConf {
 		c.fields = c.fields.key("conf").conf(r.trk.ConfState())
 	}
+	c.fields = t.appendState(c.fields)
 
-	l := r.raftLog
-	c.fields = c.fields.key("state").raw("[").name(r.state.String(), "State").items(r.Term, r.Vote, r.lead, l.committed, l.applied,
-		l.unstable.offset-1, t.lastIndex(), uint64(len(l.nextUnstableEnts())), uint64(len(r.msgs))).raw("]")
 	t.node.call(c.at, c.op, c.fields)
 	c.op = ""
+}
+
+// appendState writes a calltrace.State.
+func (t *raftdiagTracer) appendState(b raftdiagJSON) raftdiagJSON {
+	r := t.r
+	l := r.raftLog
+	persisted := l.unstable.offset - 1
+	unstableEntries := uint64(len(l.nextUnstableEnts()))
+	queuedMessages := uint64(len(r.msgs))
+
+	b = b.key("state").raw("[").name(r.state.String(), "State")
+	b = b.items(r.Term, r.Vote, r.lead)
+	b = b.items(l.committed, l.applied, persisted, t.lastIndex())
+	return b.items(unstableEntries, queuedMessages).raw("]")
 }
 
 // lastIndex does not ask Storage, which the program may have locked.
@@ -138,10 +165,11 @@ func (t *raftdiagTracer) readLog(index uint64) (first, last, term uint64, ok boo
 // noteStored adds the Ready that the program claims to have stored. Storage is comparable only if no other Ready has followed.
 func (t *raftdiagTracer) noteStored(w raftdiagWork) {
 	t.call.fields = t.call.fields.num("number", w.number)
-	if w.last == 0 || w.number != t.taken.number {
+	if w.lastIndex == 0 || w.number != t.taken.number {
 		return
 	}
-	if first, last, term, ok := t.readLog(w.last); ok {
+
+	if first, last, term, ok := t.readLog(w.lastIndex); ok {
 		t.call.fields = t.call.fields.num("stored_for", w.number).key("stored_log").tuple(first, last, term)
 	}
 }
@@ -154,7 +182,9 @@ func (t *raftdiagTracer) beginReport(op string, peer uint64, hasFailed bool) {
 // opOf returns the operation that a message stands for. A Node passes most calls to its goroutine as messages.
 func (t *raftdiagTracer) opOf(m *pb.Message) string {
 	// A proposal or a read that a follower has forwarded has a recipient, and is a step like any other.
-	isOwn, entries := m.GetTo() == None, m.GetEntries()
+	isOwn := m.GetTo() == None
+	entries := m.GetEntries()
+
 	switch name := raftdiagTypeOf(m); {
 	case name == "MsgStorageAppendResp":
 		return "persisted"
@@ -187,13 +217,14 @@ func (t *raftdiagTracer) beginStep(m *pb.Message) {
 	case "step":
 		t.follower.step(raftdiagAddress(m))
 		t.begin(op)
-		t.call.fields, t.call.hasConf = t.call.fields.key("message").message(m), m.GetType() == pb.MsgSnap
+		t.call.fields = t.call.fields.key("message").message(m)
+		t.call.hasConf = m.GetType() == pb.MsgSnap
 	case "persisted":
 		t.begin(op)
-		for i, w := range t.writes {
+		for i, w := range t.unansweredWrites {
 			if *w.response == [3]uint64{m.GetTerm(), m.GetIndex(), m.GetLogTerm()} {
 				t.noteStored(w)
-				t.writes = t.writes[i+1:] // the program must store writes in order, so earlier ones are done
+				t.unansweredWrites = t.unansweredWrites[i+1:] // the program must store writes in order, so earlier ones are done
 				break
 			}
 		}
@@ -206,28 +237,31 @@ func (t *raftdiagTracer) beginStep(m *pb.Message) {
 func (t *raftdiagTracer) beginReady() {
 	t.follower.take()
 	t.begin("ready")
-	t.taken = raftdiagWork{number: t.taken.number + 1, last: t.offered.last, response: t.offered.response}
+
+	t.taken = raftdiagWork{number: t.taken.number + 1, lastIndex: t.offered.lastIndex, response: t.offered.response}
 	t.call.fields = append(t.call.fields.flag("late", t.isNode).num("number", t.taken.number), t.offered.fields...)
-	t.offered.fields, t.isHeld = t.offered.fields[:0], !t.isAsync
+	t.offered.fields = t.offered.fields[:0]
+
+	t.awaitsAdvance = !t.isAsync
 	if t.taken.response != nil {
-		t.writes = append(t.writes, t.taken)
+		t.unansweredWrites = append(t.unansweredWrites, t.taken)
 	}
 
 	// A Node's loop must keep ticking. A RawNode may be left alone once its Ready is advanced.
-	if t.isHeld || t.isNode {
+	if t.awaitsAdvance || t.isNode {
 		t.watch.begin()
 	}
 }
 
 func (t *raftdiagTracer) beginAdvance() {
 	t.begin("advance")
-	if t.isHeld {
+	if t.awaitsAdvance {
 		t.noteStored(t.taken)
 	} else if !t.isAsync { // its Ready was empty
 		t.call.op = ""
 	}
 
-	t.isHeld = false
+	t.awaitsAdvance = false
 	if t.isNode {
 		t.watch.begin()
 	} else {
@@ -249,6 +283,7 @@ func (rn *RawNode) Ready() Ready {
 
 	rd := rn.raftdiagReady()
 	t.call.op = ""
+
 	items := len(rd.Messages) + len(rd.Entries) + len(rd.CommittedEntries) + len(rd.ReadStates)
 	if items > 0 || !IsEmptyHardState(rd.HardState) || !IsEmptySnap(rd.Snapshot) {
 		t.offer(&rd)

@@ -3,9 +3,9 @@
 package hooks
 
 import (
-	"time"
-
 	pb "go.etcd.io/raft/v3/raftpb"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 const (
@@ -56,7 +56,7 @@ func RaftdiagFlush() { raftdiagFlush(true) }
 
 //go:norace
 func raftdiagFlush(isFinal bool) {
-	isSimulated := time.Now().UTC().Year() == 2000
+	isSimulated := host.IsClockSimulated()
 	raftdiagLock()
 	defer raftdiagUnlock()
 

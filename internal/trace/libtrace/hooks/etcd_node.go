@@ -37,20 +37,26 @@ func (c *raftdiagCallers) get(op string) raftdiagSite {
 func (t *raftdiagTracer) noteCaller(op string) {
 	var at raftdiagSite
 	runtime.Callers(3, at[:2]) // each frame costs time, and only ProposeConfChange calls another method
+
 	raftdiagLock()
 	c := &t.callers[t.callers.find(op)]
 
 	// The ID of a goroutine is slow to get, so it is read again only if the call is on another stack.
 	stack := uintptr(unsafe.Pointer(&at))
 	hasMoved := stack != c.stack
-	c.op, c.at, c.count, c.stack = op, at, c.count+1, stack
+
+	c.op = op
+	c.at = at
+	c.stack = stack
+	c.count++
 	if op == "ready" {
-		t.watch.polled = t.watch.periods
+		t.watch.periodsAtPoll = t.watch.periods
 	}
 
 	// A program that asks for the channel only once may pass it to another goroutine.
 	isLoop := op == "ready" || op == "advance" && t.callers[t.callers.find("ready")].count == 1
 	raftdiagUnlock()
+
 	if isLoop && hasMoved {
 		t.watch.claim()
 	}
@@ -67,7 +73,7 @@ func (t *raftdiagTracer) startNode() *raftdiagTracer {
 // beginTick takes a tick as progress of the loop only while no Ready waits for it, because another goroutine may tick.
 func (t *raftdiagTracer) beginTick() {
 	t.begin("tick")
-	if !t.isHeld && len(t.offered.fields) == 0 {
+	if !t.awaitsAdvance && len(t.offered.fields) == 0 {
 		t.watch.begin()
 	}
 }

@@ -10,19 +10,21 @@ import (
 
 // A raftdiagTracer traces one Raft. The methods of a nil tracer write nothing.
 type raftdiagTracer struct {
-	node      *raftdiagNode
-	at        raftdiagSite // of NewRaft
-	identity  raftdiagJSON
-	watches   [len(raftdiagWatched)]*raftdiagWatch
-	isCreated bool
-	command   uint64 // the last one queued for the FSM; only the main loop uses it
+	node        *raftdiagNode
+	at          raftdiagSite // of NewRaft
+	identity    raftdiagJSON
+	watches     [len(raftdiagWatched)]*raftdiagWatch
+	isCreated   bool
+	lastCommand uint64 // the index of the last one queued for the FSM; only the main loop uses it
 
 	// Guarded by raftdiagLock.
 	isShutDown bool
-	busy       int // watched calls
+	openCalls  int // watched ones
 }
 
 // NewRaft takes the place of the library's function.
+//
+//inject:keep
 func NewRaft(conf *Config, fsm FSM, logs LogStore, stable StableStore, snaps SnapshotStore, trans Transport) (r *Raft, err error) {
 	var node *raftdiagNode
 	if conf != nil && !raftdiagIsInspected(conf) {
@@ -38,10 +40,12 @@ func NewRaft(conf *Config, fsm FSM, logs LogStore, stable StableStore, snaps Sna
 		t.watches[i] = node.watch(method)
 	}
 
+	// A start that fails or panics is traced as a node that ends at once.
 	defer func() {
 		if r != nil {
 			return
 		}
+
 		if !t.isCreated {
 			t.call(t.at, "new", t.identity)
 		}
@@ -50,6 +54,9 @@ func NewRaft(conf *Config, fsm FSM, logs LogStore, stable StableStore, snaps Sna
 	}()
 	return raftdiagNewRaft(t, conf, fsm, logs, stable, snaps, trans)
 }
+
+// raftdiagIsInspected reports whether GetConfiguration creates the node, which then never runs.
+func raftdiagIsInspected(c *Config) bool { return c.skipStartup }
 
 // raftdiagID returns the node ID for a server ID. In a trace, 0 means none, so node 0 is raftdiag.NodeZero.
 func raftdiagID(id ServerID) uint64 {
@@ -60,29 +67,41 @@ func raftdiagID(id ServerID) uint64 {
 }
 
 func (r *Raft) raftdiagCreated(t *raftdiagTracer) {
-	if t != nil {
-		r.raftdiag, t.isCreated = t, true
-		last, term := r.getLastLog()
-		b := t.identity.text("address", string(r.localAddr)).num("last", last).num("last_term", term)
-		b = b.key("state").raw(`["` + r.getState().String() + `",`).uint(r.getCurrentTerm()).raw(",0,0,0,0,0,").uint(last).raw(",0,0]")
-		t.call(t.at, "new", b)
+	if t == nil {
+		return
 	}
+	r.raftdiag = t
+	t.isCreated = true
+
+	last, lastTerm := r.getLastLog()
+	b := t.identity.text("address", string(r.localAddr)).num("last", last).num("last_term", lastTerm)
+
+	// This is a calltrace.State, of which a new node has only the role, the term and the last index.
+	const voteToPersisted, unstableAndQueued = ",0,0,0,0,0,", ",0,0"
+	b = b.key("state").raw(`["` + r.getState().String() + `",`).uint(r.getCurrentTerm())
+	b = b.raw(voteToPersisted).uint(last).raw(unstableAndQueued).raw("]")
+	t.call(t.at, "new", b)
 }
 
 // raftdiagStarted follows the restore of the snapshot and the configuration.
 func (r *Raft) raftdiagStarted() {
-	if t := r.raftdiag; t != nil {
-		index, _ := r.getLastSnapshot()
-		t.call(t.at, "start", raftdiagServers(r.configurations.latest).num("index", index))
-		t.call(t.locate(r.logs, "GetLog"), "declare", raftdiagJSON(nil).text("method", "LogStore.GetLog"))
-		// The function BootstrapCluster runs before NewRaft, and leaves exactly entry 1 of term 1.
-		if at, ok := raftdiagFindBootstrap(r.logs); r.getCurrentTerm() == 1 && r.getLastIndex() == 1 {
-			if !ok {
-				at = t.at
-			}
-			t.call(at, "bootstrap", raftdiagServers(r.configurations.latest))
-			t.note("bootstrapped", nil)
+	t := r.raftdiag
+	if t == nil {
+		return
+	}
+
+	index, _ := r.getLastSnapshot()
+	t.call(t.at, "start", raftdiagServers(r.configurations.latest).num("index", index))
+	t.call(t.locate(r.logs, "GetLog"), "declare", raftdiagJSON(nil).text("method", "LogStore.GetLog"))
+
+	// The function BootstrapCluster runs before NewRaft, and leaves exactly entry 1 of term 1.
+	if r.getCurrentTerm() == 1 && r.getLastIndex() == 1 {
+		at, ok := raftdiagFindBootstrap(r.logs)
+		if !ok {
+			at = t.at
 		}
+		t.call(at, "bootstrap", raftdiagServers(r.configurations.latest))
+		t.note("bootstrapped", nil)
 	}
 }
 
@@ -103,14 +122,17 @@ func raftdiagAddress(store LogStore) (address uintptr, slot int) {
 //go:norace
 func raftdiagNoteBootstrap(store LogStore, at raftdiagSite) {
 	address, i := raftdiagAddress(store)
+
 	raftdiagLock()
 	defer raftdiagUnlock()
-	raftdiagBootstraps[i].store, raftdiagBootstraps[i].at = address, at
+	raftdiagBootstraps[i].store = address
+	raftdiagBootstraps[i].at = at
 }
 
 //go:norace
 func raftdiagFindBootstrap(store LogStore) (raftdiagSite, bool) {
 	address, i := raftdiagAddress(store)
+
 	raftdiagLock()
 	defer raftdiagUnlock()
 	return raftdiagBootstraps[i].at, address != 0 && raftdiagBootstraps[i].store == address
@@ -119,12 +141,14 @@ func raftdiagFindBootstrap(store LogStore) (raftdiagSite, bool) {
 // update counts watched calls and notes a shutdown. The watches outlast it while a call is open, since Shutdown waits for that call.
 //
 //go:norace
-func (t *raftdiagTracer) update(busy int, shutsDown bool) (wasShutDown bool) {
+func (t *raftdiagTracer) update(opened int, shutsDown bool) (wasShutDown bool) {
 	raftdiagLock()
 	wasShutDown = t.isShutDown
-	t.busy, t.isShutDown = t.busy+busy, wasShutDown || shutsDown
-	isOver := t.isShutDown && t.busy == 0
+	t.isShutDown = wasShutDown || shutsDown
+	t.openCalls += opened
+	isOver := t.isShutDown && t.openCalls == 0
 	raftdiagUnlock()
+
 	if isOver {
 		t.node.stop()
 	}
@@ -152,13 +176,16 @@ func (t *raftdiagTracer) role(state RaftState) {
 // raftdiagIsUnwinding reports whether the caller was deferred until t.Fatal, or is a cleanup of a test.
 func raftdiagIsUnwinding() bool {
 	stack := make([]uintptr, 64)
-	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack)]), true; more; {
-		var f runtime.Frame
-		if f, more = frames.Next(); f.Function == "runtime.Goexit" || f.Function == "testing.(*common).runCleanup" {
+	frames := runtime.CallersFrames(stack[:runtime.Callers(2, stack)])
+	for {
+		f, hasMore := frames.Next()
+		if f.Function == "runtime.Goexit" || f.Function == "testing.(*common).runCleanup" {
 			return true
 		}
+		if !hasMore {
+			return false
+		}
 	}
-	return false
 }
 
 func (r *Raft) raftdiagConfigured() {
@@ -170,6 +197,7 @@ func raftdiagChange(c configurationChangeRequest) raftdiagJSON {
 	if method == "AddStaging" { // older versions' name for what AddVoter requests
 		method = "AddVoter"
 	}
+
 	b := raftdiagJSON(nil).text("method", method).num("peer", raftdiagID(c.serverID))
 	return b.text("name", string(c.serverID)).text("address", string(c.serverAddress))
 }
@@ -185,6 +213,8 @@ func (t *raftdiagTracer) refuseChange(c configurationChangeRequest, err error) {
 func raftdiagServers(c Configuration) (b raftdiagJSON) {
 	servers := c.Clone().Servers
 	sort.Slice(servers, func(i, j int) bool { return raftdiagID(servers[i].ID) < raftdiagID(servers[j].ID) })
+
+	// The lists are the voters, the learners, and the outgoing voters, which this library does not have.
 	b = b.key("conf").raw("[")
 	for _, isVoter := range []bool{true, false} {
 		b = b.raw("[")
@@ -207,10 +237,12 @@ func raftdiagServers(c Configuration) (b raftdiagJSON) {
 func (b raftdiagJSON) logs(entries []*Log) raftdiagJSON {
 	b = b.raw("[")
 	for _, e := range entries {
-		kind := ",0,"
 		if e == nil { // from a faulty transport
 			continue
-		} else if e.Type == LogConfiguration {
+		}
+
+		kind := ",0,"
+		if e.Type == LogConfiguration {
 			kind = ",1,"
 		}
 		b = b.comma().raw("[").uint(e.Index).raw(",").uint(e.Term).raw(kind).uint(raftdiagHash(e.Data)).raw(",0]")

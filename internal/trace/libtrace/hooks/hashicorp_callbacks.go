@@ -37,7 +37,8 @@ func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON
 		return call()
 	}
 
-	method, isFrequent := raftdiagWatched[work], work == raftdiagApplying || work == raftdiagStoring
+	method := raftdiagWatched[work]
+	isFrequent := work == raftdiagApplying || work == raftdiagStoring
 	if !isFrequent {
 		t.claim(work)
 	}
@@ -49,6 +50,7 @@ func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON
 	t.watches[work].begin()
 	err := call()
 	t.watches[work].end()
+
 	var at raftdiagSite
 	if err != nil || !isFrequent { // locate uses reflection, which is too slow for every entry
 		at = t.locate(receiver, method)
@@ -81,6 +83,7 @@ func (t *raftdiagTracer) locate(receiver interface{}, method string) raftdiagSit
 				return at
 			}
 		}
+
 		if typ.Kind() != reflect.Ptr {
 			break
 		}
@@ -103,7 +106,7 @@ func (t *raftdiagTracer) notified() {
 
 func (t *raftdiagTracer) queue(e *Log) *Log {
 	if t != nil && e.Type == LogCommand {
-		t.command = e.Index
+		t.lastCommand = e.Index
 	}
 	return e
 }
@@ -111,7 +114,7 @@ func (t *raftdiagTracer) queue(e *Log) *Log {
 // dispatched records that all entries up to index are applied once the last command is. The others bypass the FSM.
 func (t *raftdiagTracer) dispatched(index uint64) {
 	if t != nil {
-		t.note("dispatch", raftdiagIndex(index).num("command", t.command))
+		t.note("dispatch", raftdiagIndex(index).num("command", t.lastCommand))
 	}
 }
 
@@ -178,7 +181,9 @@ func (r *Raft) raftdiagCreate(v SnapshotVersion, index, term uint64, c Configura
 
 // raftdiagClose also notes a snapshot that is missing from the library's store, whose Close succeeds after Cancel.
 func (r *Raft) raftdiagClose(sink SnapshotSink) error {
-	err, isMissing := sink.Close(), false
+	err := sink.Close()
+
+	isMissing := false
 	if own, ok := sink.(*FileSnapshotSink); ok && err == nil {
 		_, statErr := os.Stat(filepath.Join(own.store.path, own.ID()))
 		_, storeErr := os.Stat(own.store.path) // a test's cleanup may have removed the whole store
@@ -210,6 +215,7 @@ func (r *Raft) raftdiagGetLog(index uint64, e *Log) error {
 	if err == nil && e.Index == index {
 		return nil
 	}
+
 	if snapshot, _ := r.getLastSnapshot(); index > r.getLastIndex() || index <= snapshot && err == ErrLogNotFound {
 		return err
 	}

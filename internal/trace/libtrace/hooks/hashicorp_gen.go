@@ -33,7 +33,8 @@ func (m raftdiagMessage) Response(term uint64, accepted bool) raftdiagMessage {
 	case "MsgPreVote":
 		r.Type = "MsgPreVoteResp"
 	default:
-		if r.Type, r.Index = "MsgAppResp", m.Index; accepted {
+		r.Type, r.Index = "MsgAppResp", m.Index
+		if accepted {
 			r.Index += m.Entries
 		}
 	}

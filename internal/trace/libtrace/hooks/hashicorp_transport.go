@@ -20,22 +20,28 @@ func (t *raftdiagTracer) rpc(req interface{}) raftdiagRPC {
 	c := raftdiagRPC{raftdiagMessage: raftdiagRequest(req), t: t}
 	switch r := req.(type) {
 	case *AppendEntriesRequest:
-		c.origin, c.entries = raftdiagHash(r.Leader), r.Entries
+		c.origin = raftdiagHash(r.Leader)
+		c.entries = r.Entries
 	case *InstallSnapshotRequest:
-		c.origin, c.LogTerm = raftdiagHash(r.Leader), r.LastLogTerm
+		c.origin = raftdiagHash(r.Leader)
+		c.LogTerm = r.LastLogTerm
 	case *RequestVoteRequest:
 		c.origin = raftdiagHash(r.Candidate)
 	}
 	return c
 }
 
-// encode returns the field for the request, or for its response.
+// encode returns the field for the request, or for its response. It is a calltrace.Message, with the origin as its context.
 func (c raftdiagRPC) encode(m raftdiagMessage, entries []*Log) raftdiagJSON {
+	const commitTerm = 0 // only raft-rs has one
+
 	b := make(raftdiagJSON, 0, 160).key("message").raw(`["`).raw(m.Type).raw(`",`)
-	for _, n := range [...]uint64{m.From, m.To, m.Term, m.LogTerm, m.Index, m.Commit, 0} {
+	for _, n := range [...]uint64{m.From, m.To, m.Term, m.LogTerm, m.Index, m.Commit, commitTerm} {
 		b = b.uint(n).raw(",")
 	}
-	return b.raw(strconv.FormatBool(m.Reject)).raw(",").uint(m.Hint).raw(",").uint(c.origin).raw(",").logs(entries).raw(",null]")
+
+	b = b.raw(strconv.FormatBool(m.Reject)).raw(",").uint(m.Hint).raw(",")
+	return b.uint(c.origin).raw(",").logs(entries).raw(",null]")
 }
 
 func (c raftdiagRPC) request() raftdiagJSON { return c.encode(c.raftdiagMessage, c.entries) }
@@ -43,7 +49,9 @@ func (c raftdiagRPC) request() raftdiagJSON { return c.encode(c.raftdiagMessage,
 func (t *raftdiagTracer) outgoing(to ServerID, address ServerAddress, req interface{}) (c raftdiagRPC) {
 	if t != nil {
 		c = t.rpc(req)
-		c.From, c.To, c.address = t.node.id, raftdiagID(to), address
+		c.From = t.node.id
+		c.To = raftdiagID(to)
+		c.address = address
 	}
 	return c
 }
@@ -64,6 +72,8 @@ func (c raftdiagRPC) returned(resp interface{}, err error) error {
 	return err
 }
 
+func raftdiagSender(h RPCHeader) (id []byte, isSupported bool) { return h.ID, true }
+
 // incoming also reports whether the request lacks an ID that this version of the library sends.
 func (t *raftdiagTracer) incoming(req interface{}) (c raftdiagRPC, isAnonymous bool) {
 	header, ok := req.(WithRPCHeader)
@@ -72,8 +82,9 @@ func (t *raftdiagTracer) incoming(req interface{}) (c raftdiagRPC, isAnonymous b
 	}
 
 	c = t.rpc(req)
-	id, isSupported := raftdiagSender(header.GetRPCHeader())
 	c.To = t.node.id
+
+	id, isSupported := raftdiagSender(header.GetRPCHeader())
 	if len(id) > 0 {
 		c.From = raftdiagID(ServerID(id))
 	}
@@ -98,6 +109,7 @@ func (t *raftdiagTracer) respond(rpc RPC, resp interface{}, err error) {
 		}
 		t.note("send", c.encode(m, nil))
 	}
+
 	rpc.Respond(resp, err)
 }
 

@@ -14,10 +14,19 @@ import (
 	"syscall"
 	"time"
 	"unsafe"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
-// The race detector must not see this lock, which would order the program's goroutines and hide their races.
-// What it guards is therefore used only in go:norace functions, and never through a map, append or copy, which are checked regardless.
+// Package libtrace sets these.
+const (
+	raftdiagRoot     = "" // the directory that locations are relative to, with a final slash
+	raftdiagModule   = "" // what stands for it after -trimpath, likewise
+	raftdiagPrefix   = "" // starts the name of the file that a process writes
+	raftdiagFinished = "" // the file whose existence shows that a test is over
+)
+
+// The runtime's lock, and what it guards by the rules of package host.
 var (
 	raftdiagGuard     sync.Mutex
 	raftdiagFiles     *raftdiagFile // the open ones
@@ -25,21 +34,28 @@ var (
 	raftdiagPID       = os.Getpid()
 )
 
-func raftdiagLock()   { raftdiagHide(); raftdiagGuard.Lock() }
-func raftdiagUnlock() { raftdiagGuard.Unlock(); raftdiagReveal() }
+func raftdiagLock() {
+	host.RaceOff()
+	raftdiagGuard.Lock()
+}
+
+func raftdiagUnlock() {
+	raftdiagGuard.Unlock()
+	host.RaceOn()
+}
 
 // A raftdiagFile is the trace of this process for one test.
 type raftdiagFile struct {
-	next        *raftdiagFile
-	dir, path   string
-	fd          uintptr
-	seq         uint64
-	room        int64 // bytes
-	dumped      int   // bytes of stacks
-	running     int   // nodes
-	watches     *raftdiagWatch
-	isEnded     bool
-	isSimulated bool // its clock is that of testing/synctest
+	next         *raftdiagFile
+	dir, path    string
+	fd           uintptr
+	seq          uint64
+	bytesLeft    int64
+	stackBytes   int // of all dumps so far
+	runningNodes int
+	watches      *raftdiagWatch
+	isEnded      bool
+	isSimulated  bool // its clock is that of testing/synctest
 }
 
 // A raftdiagNode is one instance of the library's node.
@@ -49,18 +65,13 @@ type raftdiagNode struct {
 	isStopped    bool
 }
 
-// raftdiagEnv bypasses os.Getenv, which takes a lock of package testing.
-func raftdiagEnv(name string) string {
-	value, _ := syscall.Getenv(name)
-	return value
-}
-
 //go:linkname raftdiagLabels runtime/pprof.runtime_getProfLabel
 func raftdiagLabels() unsafe.Pointer
 
 // raftdiagLabel returns a profiler label of the goroutine. The type of the labels varies with Go's version, so it comes from a sample.
 func raftdiagLabel(key string) (value string) {
 	defer func() { _ = recover() }() // an unknown layout means no label
+
 	if labels := raftdiagLabels(); labels != nil {
 		sample := reflect.ValueOf(pprof.WithLabels(context.Background(), pprof.Labels())).Elem().FieldByName("val").Elem()
 		text := reflect.NewAt(sample.Type().Elem(), labels).Interface().(interface{ String() string }).String()
@@ -76,43 +87,55 @@ func raftdiagLabel(key string) (value string) {
 //go:norace
 func raftdiagStart(id uint64) *raftdiagNode {
 	// Parallel tests share the environment, so the label comes first. A child process has only the variable.
-	dir := raftdiagLabel(raftdiagDirLabel)
+	dir := raftdiagLabel(host.DirLabel)
 	if dir == "" {
-		dir = raftdiagEnv(raftdiagDirVariable)
+		dir = host.Getenv(host.DirVariable)
 	}
-
-	mib, _ := strconv.ParseInt(raftdiagEnv("RAFTDIAG_TRACE_MIB"), 10, 32)
-	if mib <= 0 {
-		mib = 256
-	}
+	limit := host.LimitMiB() << 20
 
 	raftdiagLock()
 	defer raftdiagUnlock()
 
-	f := raftdiagFiles
-	for f != nil && f.dir != dir {
-		f = f.next
-	}
-
+	f := raftdiagFileIn(dir, limit)
 	if f == nil {
-		// A goroutine may start a node after its test has ended, and nothing would collect that file.
-		if dir == "" || raftdiagExists(dir+"/"+raftdiagFinished) {
-			return nil
-		}
-		path := dir + "/" + raftdiagPrefix + strconv.Itoa(raftdiagPID)
-		fd, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
-		if err != nil {
-			return nil
-		}
-		f = &raftdiagFile{next: raftdiagFiles, dir: dir, path: path, fd: uintptr(fd), room: mib << 20}
-		// The clock of testing/synctest starts in 2000.
-		f.isSimulated = time.Now().UTC().Year() == 2000
-		raftdiagFiles = f
+		return nil
 	}
 
 	raftdiagInstances++
-	f.running++
+	f.runningNodes++
 	return &raftdiagNode{id: id, instance: raftdiagInstances, file: f}
+}
+
+// raftdiagFileIn returns the file for the directory of a test, or nil. The lock must be held.
+//
+//go:norace
+func raftdiagFileIn(dir string, limit int64) *raftdiagFile {
+	for f := raftdiagFiles; f != nil; f = f.next {
+		if f.dir == dir {
+			return f
+		}
+	}
+
+	// A goroutine may start a node after its test has ended, and nothing would collect that file.
+	if dir == "" || raftdiagExists(dir+"/"+raftdiagFinished) {
+		return nil
+	}
+
+	path := dir + "/" + raftdiagPrefix + strconv.Itoa(raftdiagPID)
+	fd, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
+	if err != nil {
+		return nil
+	}
+
+	raftdiagFiles = &raftdiagFile{
+		next:        raftdiagFiles,
+		dir:         dir,
+		path:        path,
+		fd:          uintptr(fd),
+		bytesLeft:   limit,
+		isSimulated: host.IsClockSimulated(),
+	}
+	return raftdiagFiles
 }
 
 // raftdiagExists copies path by concatenation, which the race detector does not check, because another goroutine may have made it.
@@ -130,24 +153,30 @@ func raftdiagExists(path string) bool {
 func (n *raftdiagNode) stop() {
 	raftdiagLock()
 	defer raftdiagUnlock()
+
 	if !n.isStopped {
 		n.isStopped = true
-		n.file.running--
+		n.file.runningNodes--
 	}
 }
+
+// raftdiagLineSize is the size of a buffer on the stack. Most lines fit, which spares two allocations for each call.
+const raftdiagLineSize = 512
 
 // call writes the line of one call.
 //
 //go:norace
 func (n *raftdiagNode) call(at raftdiagSite, op string, fields raftdiagJSON) {
-	b := at.appendTo(make(raftdiagJSON, 0, len(fields)+200)).open().num("instance", n.instance).text("op", op)
+	b := at.appendTo(make(raftdiagJSON, 0, raftdiagLineSize)).open().num("instance", n.instance).text("op", op)
 	if op == "new" {
 		program, _ := os.Executable()
 		b = b.text("program", filepath.Base(program))
 	}
 	b = append(b, fields...)
+
 	raftdiagLock()
 	defer raftdiagUnlock()
+
 	n.file.wakePulse()
 	n.file.writeCall(n.id, b)
 }
@@ -156,18 +185,21 @@ func (n *raftdiagNode) call(at raftdiagSite, op string, fields raftdiagJSON) {
 //
 //go:norace
 func (f *raftdiagFile) writeCall(id uint64, rest raftdiagJSON) {
-	isCut := f.room < 0
+	isCut := f.bytesLeft < 0
 	if isCut {
-		id, rest = 0, raftdiagJSON(nil).open().text("op", "cut")
-	}
-
-	b := raftdiagJSON(time.Now().UTC().AppendFormat(make(raftdiagJSON, 0, len(rest)+120).raw(`{"time":"`), time.RFC3339Nano))
-	if id != 0 {
-		b = b.raw(`","node":"`).uint(id)
+		id = 0
+		rest = raftdiagJSON(nil).open().text("op", "cut")
 	}
 
 	f.seq++
-	f.write(append(b.raw(`","kind":"call"`).num("seq", f.seq), rest...).raw("}}\n"))
+	b := make(raftdiagJSON, 0, raftdiagLineSize).raw(`{"time":"`)
+	b = time.Now().UTC().AppendFormat(b, time.RFC3339Nano)
+	if id != 0 {
+		b = b.raw(`","node":"`).uint(id)
+	}
+	b = b.raw(`","kind":"call"`).num("seq", f.seq)
+
+	f.write(append(b, rest...).raw("}}\n"))
 	f.isEnded = f.isEnded || isCut
 }
 
@@ -175,14 +207,14 @@ func (f *raftdiagFile) writeCall(id uint64, rest raftdiagJSON) {
 //
 //go:norace
 func (f *raftdiagFile) write(p []byte) {
-	fd := syscall.Stdin // for its type, which depends on the system
-	*(*uintptr)(unsafe.Pointer(&fd)) = f.fd
 	if f.isEnded {
 		return
 	}
 
+	fd := syscall.Stdin // for its type, which depends on the system
+	*(*uintptr)(unsafe.Pointer(&fd)) = f.fd
 	n, _ := syscall.Write(fd, p)
-	f.room -= int64(n)
+	f.bytesLeft -= int64(n)
 	if n == len(p) {
 		return
 	}

@@ -5,6 +5,8 @@ package hooks
 import (
 	"errors"
 	"reflect"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // raftdiagLongestError is in bytes. The text may have a payload.
@@ -34,7 +36,7 @@ func raftdiagErrorText(err error) (text string) {
 
 	// An Error method that uses fmt or a lock orders goroutines, which would hide the program's races.
 	prefix := ""
-	for raftdiagIsRace && !raftdiagIsPlain(err) {
+	for host.HasRaceDetector && !raftdiagIsPlain(err) {
 		if err = errors.Unwrap(err); err == nil {
 			return text
 		}

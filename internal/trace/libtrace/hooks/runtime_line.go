@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // A raftdiagJSON is a part of a line. Each field starts with a comma.
@@ -109,18 +111,22 @@ func (at raftdiagSite) appendTo(b raftdiagJSON) raftdiagJSON {
 	}
 
 	// Another goroutine may have made the text, and the race detector checks append but not concatenation.
-	if raftdiagIsRace {
+	if host.HasRaceDetector {
 		text = (text + " ")[:len(text)]
 	}
 	return b.raw(text)
 }
 
 func (at raftdiagSite) describe(b raftdiagJSON) raftdiagJSON {
-	for frames, more := runtime.CallersFrames(at[:]), at[0] != 0; more; {
+	frames := runtime.CallersFrames(at[:])
+	for hasMore := at[0] != 0; hasMore; {
 		var f runtime.Frame
-		if f, more = frames.Next(); f.File == "" || strings.HasPrefix(f.Function, "runtime.") {
+		f, hasMore = frames.Next()
+		if f.File == "" || strings.HasPrefix(f.Function, "runtime.") {
 			break
-		} else if !strings.HasPrefix(f.Function, raftdiagPackage) {
+		}
+
+		if !strings.HasPrefix(f.Function, raftdiagPackage) {
 			return b.text("at", raftdiagRelative(f.File)+":"+strconv.Itoa(f.Line)).text("func", raftdiagDeclared(f.Function))
 		}
 	}
@@ -131,9 +137,11 @@ func (at raftdiagSite) describe(b raftdiagJSON) raftdiagJSON {
 func raftdiagRelative(file string) string {
 	if strings.HasPrefix(file, raftdiagRoot) {
 		return file[len(raftdiagRoot):]
-	} else if _, cached, ok := strings.Cut(file, "/pkg/mod/"); ok {
+	}
+	if _, cached, ok := strings.Cut(file, "/pkg/mod/"); ok {
 		return cached
-	} else if raftdiagModule == "/" {
+	}
+	if raftdiagModule == "/" {
 		return file
 	}
 	return strings.TrimPrefix(file, raftdiagModule)
@@ -145,7 +153,10 @@ func raftdiagDeclared(function string) string {
 		function = strings.TrimSuffix(function, "[...]")
 		dot := strings.LastIndexByte(function, '.')
 		name, _, _ := strings.Cut(function[dot+1:], "-")
-		if stem := strings.TrimRight(name, "0123456789"); dot < 0 || stem != "" && stem != "func" && stem != "gowrap" && stem != "deferwrap" {
+
+		stem := strings.TrimRight(name, "0123456789")
+		isClosure := stem == "" || stem == "func" || stem == "gowrap" || stem == "deferwrap"
+		if dot < 0 || !isClosure {
 			return name
 		}
 		function = function[:dot]

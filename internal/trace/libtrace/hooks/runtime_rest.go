@@ -3,14 +3,15 @@
 package hooks
 
 import (
-	"os"
 	"runtime"
 	"strings"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
-// The runtime reports "all goroutines are asleep" only if no timer is pending. So the pulse rests once the program has made no
-// call for some seconds, which is long enough to record what is overdue, and the next call starts it again.
+// The pulse rests once the program has made no call for some seconds, which is long enough to record what is overdue. The next call
+// starts it again. See host.MayReportDeadlock.
 const raftdiagPeriodsBeforeRest = 20
 
 // The runtime's lock guards these.
@@ -27,10 +28,12 @@ func raftdiagRests() bool {
 	raftdiagQuietPeriods++
 	isQuiet := raftdiagQuietPeriods%raftdiagPeriodsBeforeRest == 0
 	raftdiagUnlock()
+
 	if !isQuiet || !raftdiagMayBeDeadlocked() {
 		return false
 	}
 
+	// A call may have come during the check.
 	raftdiagLock()
 	defer raftdiagUnlock()
 	raftdiagIsResting = raftdiagQuietPeriods > 0
@@ -40,13 +43,8 @@ func raftdiagRests() bool {
 // raftdiagMayBeDeadlocked reports whether the pulse may be all that keeps the runtime from ending the process.
 // A server that waits for the network keeps its pulse, or its peers would seem to outlive it.
 func raftdiagMayBeDeadlocked() bool {
-	if raftdiagIsRace { // the race detector turns that report off
+	if !host.MayReportDeadlock() {
 		return false
-	}
-	for _, arg := range os.Args {
-		if strings.HasPrefix(arg, "-test.timeout=") && arg != "-test.timeout=0s" { // package testing has a timer too
-			return false
-		}
 	}
 
 	buffer := make([]byte, raftdiagMostStacks)

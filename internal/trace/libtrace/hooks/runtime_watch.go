@@ -6,6 +6,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 const (
@@ -22,7 +24,7 @@ type raftdiagWatch struct {
 	method        string
 	goroutine     uint64
 	periods       int // that have begun since the work did; 0 without work
-	polled        int // the value of periods when the goroutine last asked for work
+	periodsAtPoll int // when the goroutine last asked for work
 }
 
 // raftdiagOnPulse is further work for each pulse, or nil. The runtime's lock guards it.
@@ -30,7 +32,7 @@ var raftdiagOnPulse func()
 
 // The pulse is a timer, because tests look for leaked goroutines. It starts here to be outside any synctest bubble.
 func init() {
-	if raftdiagEnv(raftdiagDirVariable) != "" {
+	if host.Getenv(host.DirVariable) != "" {
 		time.AfterFunc(raftdiagPeriod, raftdiagPulse)
 	}
 }
@@ -39,6 +41,7 @@ func init() {
 func (n *raftdiagNode) watch(method string) *raftdiagWatch {
 	raftdiagLock()
 	defer raftdiagUnlock()
+
 	n.file.watches = &raftdiagWatch{next: n.file.watches, node: n, method: method}
 	return n.file.watches
 }
@@ -49,7 +52,8 @@ func (w *raftdiagWatch) end()   { w.set(0) }
 //go:norace
 func (w *raftdiagWatch) set(periods int) {
 	raftdiagLock()
-	w.periods, w.polled = periods, 0
+	w.periods = periods
+	w.periodsAtPoll = 0
 	raftdiagUnlock()
 }
 
@@ -57,13 +61,10 @@ func (w *raftdiagWatch) set(periods int) {
 //
 //go:norace
 func (w *raftdiagWatch) claim() {
-	var header [32]byte
-	runtime.Stack(header[:], false)
+	id := uint64(host.GoroutineID())
+
 	raftdiagLock()
-	w.goroutine = 0
-	for i := len("goroutine "); header[i] != ' '; i++ {
-		w.goroutine = w.goroutine*10 + uint64(header[i]-'0')
-	}
+	w.goroutine = id
 	raftdiagUnlock()
 }
 
@@ -71,32 +72,18 @@ func (w *raftdiagWatch) claim() {
 //
 //go:norace
 func raftdiagPulse() {
-	var due *raftdiagWatch
 	raftdiagLock()
-	for link := &raftdiagFiles; *link != nil; {
-		f := *link
-		if !raftdiagExists(f.path) || raftdiagExists(f.dir+"/"+raftdiagFinished) { // its test is over
-			f.close()
-			*link = f.next
-			continue
-		}
+	raftdiagCloseFinished()
 
+	var due *raftdiagWatch
+	for f := raftdiagFiles; f != nil; f = f.next {
 		// The pulse runs on the real clock, whose times would not fit a simulated trace.
-		link = &f.next
-		if f.running == 0 || f.isSimulated || f.isEnded {
-			continue
-		}
-
-		f.writeCall(0, raftdiagJSON(nil).open().text("op", "alive"))
-		for w := f.watches; w != nil; w = w.next {
-			if w.periods > 0 && !w.node.isStopped {
-				w.periods++
-				if w.isDue() {
-					due, w.nextDue = w, due
-				}
-			}
+		if f.runningNodes > 0 && !f.isSimulated && !f.isEnded {
+			f.writeCall(0, raftdiagJSON(nil).open().text("op", "alive"))
+			due = f.ageWatches(due)
 		}
 	}
+
 	onPulse := raftdiagOnPulse
 	raftdiagUnlock()
 
@@ -112,10 +99,44 @@ func raftdiagPulse() {
 	}
 }
 
+// raftdiagCloseFinished closes the files whose tests are over. The lock must be held.
+//
+//go:norace
+func raftdiagCloseFinished() {
+	for link := &raftdiagFiles; *link != nil; {
+		f := *link
+		if raftdiagExists(f.path) && !raftdiagExists(f.dir+"/"+raftdiagFinished) {
+			link = &f.next
+			continue
+		}
+
+		f.close()
+		*link = f.next
+	}
+}
+
+// ageWatches counts a period for the work in progress, and adds the overdue watches to a list. The lock must be held.
+//
+//go:norace
+func (f *raftdiagFile) ageWatches(due *raftdiagWatch) *raftdiagWatch {
+	for w := f.watches; w != nil; w = w.next {
+		if w.periods == 0 || w.node.isStopped {
+			continue
+		}
+
+		w.periods++
+		if w.isDue() {
+			w.nextDue = due
+			due = w
+		}
+	}
+	return due
+}
+
 //go:norace
 func (w *raftdiagWatch) isDue() bool {
 	whole := w.periods - 2 // the first and the last period are incomplete
-	return whole >= raftdiagPatience && whole&(whole-1) == 0 && w.node.file.dumped < raftdiagMostDumped
+	return whole >= raftdiagPatience && whole&(whole-1) == 0 && w.node.file.stackBytes < raftdiagMostDumped
 }
 
 //go:norace
@@ -126,19 +147,24 @@ func raftdiagDump(due *raftdiagWatch) {
 	if raftdiagModule != "/" {
 		stacks = strings.ReplaceAll(stacks, "\t"+raftdiagModule, "\t")
 	}
-
 	fields := raftdiagJSON(nil).flag("partial", size == len(buffer)).text("stacks", stacks)
+
 	raftdiagLock()
 	defer raftdiagUnlock()
 
 	for w := due; w != nil; w = w.nextDue {
-		if n := w.node; w.isDue() && !n.isStopped { // or the work has ended meanwhile
-			b := raftdiagJSON(nil).open().num("instance", n.instance).text("op", "overdue").text("method", w.method)
-			b = b.num("waited_ms", uint64(w.periods-2)*uint64(raftdiagPeriod/time.Millisecond)).num("goroutine", w.goroutine)
-			// A loop that has just asked for the Ready channel is turning, wherever the dump happens to find it.
-			b = b.flag("polling", w.periods-w.polled <= raftdiagPatience/2)
-			n.file.dumped += size
-			n.file.writeCall(n.id, append(b, fields...))
+		n := w.node
+		if !w.isDue() || n.isStopped { // the work has ended meanwhile
+			continue
 		}
+
+		b := raftdiagJSON(nil).open().num("instance", n.instance).text("op", "overdue").text("method", w.method)
+		b = b.num("waited_ms", uint64(w.periods-2)*uint64(raftdiagPeriod/time.Millisecond)).num("goroutine", w.goroutine)
+
+		// A loop that has just asked for the Ready channel is turning, wherever the dump happens to find it.
+		b = b.flag("polling", w.periods-w.periodsAtPoll <= raftdiagPatience/2)
+
+		n.file.stackBytes += size
+		n.file.writeCall(n.id, append(b, fields...))
 	}
 }

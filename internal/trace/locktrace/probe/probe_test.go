@@ -8,7 +8,7 @@ import (
 
 func wantLines(t *testing.T, want ...int) {
 	t.Helper()
-	var table raftdiagHoldTable
+	var table holdTable
 	var got []int
 	table.refresh()
 	for _, h := range table.list[:table.size] {
@@ -21,12 +21,12 @@ func wantLines(t *testing.T, want ...int) {
 
 func TestReaders(t *testing.T) {
 	var mu sync.RWMutex
-	raftdiagLocker{"a.go", 11, 10, &mu}.RLock()
-	raftdiagLocker{"a.go", 21, 20, &mu}.RLock()
-	raftdiagLocker{"a.go", 12, 10, &mu}.RUnlock()
+	Locker{"a.go", 11, 10, &mu}.RLock()
+	Locker{"a.go", 21, 20, &mu}.RLock()
+	Locker{"a.go", 12, 10, &mu}.RUnlock()
 	wantLines(t, 21)
 	mu.RUnlock() // without a probe
-	l := raftdiagLocker{"a.go", 31, 30, &mu}
+	l := Locker{"a.go", 31, 30, &mu}
 	l.Lock()
 	wantLines(t, 31)
 	l.Unlock()
@@ -35,7 +35,7 @@ func TestReaders(t *testing.T) {
 
 func TestCondReleasesAndRestores(t *testing.T) {
 	c := sync.NewCond(new(sync.Mutex))
-	l := raftdiagLocker{"a.go", 11, 10, c.L}
+	l := Locker{"a.go", 11, 10, c.L}
 	l.Lock()
 	defer l.Unlock()
 	go func() {
@@ -44,12 +44,12 @@ func TestCondReleasesAndRestores(t *testing.T) {
 		wantLines(t)
 		c.Signal()
 	}()
-	raftdiagCond{c}.Wait()
+	Cond{c}.Wait()
 	wantLines(t, 11)
 }
 
 func BenchmarkLockAndUnlock(b *testing.B) {
-	l, count := raftdiagLocker{"a.go", 1, 1, new(sync.Mutex)}, 0
+	l, count := Locker{"a.go", 1, 1, new(sync.Mutex)}, 0
 	for b.Loop() {
 		l.Lock()
 		count++

@@ -1,70 +1,52 @@
-// This file lets a deadlocked program end as it does without the probes.
+// This file lets a deadlocked program end as it does without the probes: see host.MayReportDeadlock.
 
 package probe
 
-import (
-	raftdiagOS "os"
-	raftdiagStrings "strings"
-	raftdiagTime "time"
-)
+import "github.com/raftdiag/raftdiag/internal/trace/inject/host"
 
-// The runtime reports "all goroutines are asleep" only if no timer is pending. So the watchdog rests once no mutex has been
-// locked for some seconds, which is long enough for its dumps, and the next lock wakes it.
-const raftdiagTicksBeforeRest = 20
+// The watchdog rests once no mutex has been locked for some seconds, which is long enough for its dumps. The next lock wakes it.
+const ticksBeforeRest = 20
 
-var raftdiagRestingWatchdog *raftdiagLockWatchdog
+var restingWatchdog *watchdog
 
 // rests reports whether this tick is the last one before the next lock.
-func (w *raftdiagLockWatchdog) rests() bool {
-	count := raftdiagLockCount()
+func (w *watchdog) rests() bool {
 	w.quietTicks++
-	if count != w.lastCount {
-		w.lastCount, w.quietTicks = count, 0
+	if count := lockCount(); count != w.lastLockCount {
+		w.lastLockCount = count
+		w.quietTicks = 0
 	}
-	if w.quietTicks < raftdiagTicksBeforeRest || !raftdiagMayReportDeadlock() {
+	if w.quietTicks < ticksBeforeRest || !host.MayReportDeadlock() {
 		return false
 	}
 
 	w.quietTicks = 0
-	raftdiagHide()
-	raftdiagRestingWatchdog = w
-	raftdiagShow()
+	acquire()
+	restingWatchdog = w
+	release()
 	return true
 }
 
 //go:norace
-func raftdiagLockCount() int {
-	raftdiagHide()
-	defer raftdiagShow()
-	return raftdiagHolds.count
-}
-
-// raftdiagMayReportDeadlock is false with the race detector, which turns that report off, and with the timer of go test -timeout.
-func raftdiagMayReportDeadlock() bool {
-	if raftdiagHasRaceDetector {
-		return false
-	}
-	for _, arg := range raftdiagOS.Args {
-		if raftdiagStrings.HasPrefix(arg, "-test.timeout=") && arg != "-test.timeout=0s" {
-			return false
-		}
-	}
-	return true
+func lockCount() int {
+	acquire()
+	defer release()
+	return holds.lockCount
 }
 
 //go:norace
-func raftdiagWakeWatchdog() {
+func wakeWatchdog() {
 	// A stale read only delays this to the next lock. A timer that starts in a synctest bubble would belong to it.
-	if raftdiagRestingWatchdog == nil || raftdiagTime.Now().UTC().Year() == 2000 {
+	if restingWatchdog == nil || host.IsClockSimulated() {
 		return
 	}
 
-	raftdiagHide()
-	w := raftdiagRestingWatchdog
-	raftdiagRestingWatchdog = nil
-	raftdiagShow()
+	acquire()
+	w := restingWatchdog
+	restingWatchdog = nil
+	release()
 
 	if w != nil {
-		raftdiagTime.AfterFunc(raftdiagTickMillis*raftdiagTime.Millisecond, w.tick)
+		w.scheduleTick()
 	}
 }

@@ -1,8 +1,0 @@
-//go:build !race
-
-package probe
-
-const raftdiagHasRaceDetector = false
-
-func raftdiagRaceDisable() {}
-func raftdiagRaceEnable()  {}
