@@ -98,8 +98,11 @@ func (s *shape) addWords(text []byte) {
 		if isSlot {
 			s.addSlot(label, text[:n])
 			label = nil
-		} else if s.text = append(s.text, text[:n]...); len(s.key) < maxKeyBytes && (text[0] != ' ' || s.key[len(s.key)-1] != ' ') {
-			s.key = append(s.key, text[:n]...)
+		} else {
+			s.text = append(s.text, text[:n]...)
+			if len(s.key) < maxKeyBytes && (text[0] != ' ' || s.key[len(s.key)-1] != ' ') {
+				s.key = append(s.key, text[:n]...)
+			}
 		}
 		isSeparatorLabel := text[0] == '>' || label == nil && text[0] == '/'
 		if !isSlot && (isAlphanumeric(text[0]) || isSeparatorLabel) {

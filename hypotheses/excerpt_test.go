@@ -1,7 +1,6 @@
 package hypotheses_test
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -79,8 +78,8 @@ func TestExcerpts(t *testing.T) {
 					continue
 				}
 				judged++
-				if name := fmt.Sprintf("%s, %s, the last %d lines", r.name, l.node, strings.Count(text, "\n")); is(rep, raftdiag.Healthy) {
-					t.Errorf("%s: healthy\n%s", name, text)
+				if is(rep, raftdiag.Healthy) {
+					t.Errorf("%s, %s, the last %d lines: healthy\n%s", r.name, l.node, strings.Count(text, "\n"), text)
 				}
 			}
 		}

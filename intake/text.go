@@ -3,6 +3,7 @@ package intake
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -231,9 +232,7 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	if !log.Counted {
 		log.last = file.lines()
 	}
-	if e := log.text.finish(); err == nil {
-		err = e
-	}
+	err = cmp.Or(err, log.text.finish())
 
 	if log.lines == 0 {
 		if err == nil {

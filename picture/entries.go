@@ -32,7 +32,11 @@ func (b *builder) entries() {
 			if len(since) < maxEntries {
 				since = append(since, p)
 			}
-		} else if before = append(before, p); len(before) >= 2*maxEntries {
+			continue
+		}
+
+		before = append(before, p)
+		if len(before) >= 2*maxEntries {
 			before = append(before[:0], before[maxEntries:]...)
 		}
 	}

@@ -23,7 +23,8 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 	head.Groups, head.HealthyGroups = nil, slices.Clip(r.HealthyGroups)
 	short := func(i int) bool { return len(r.Groups) > raftdiag.MostWhole && r.Groups[i].Short() }
 	for i := range r.Groups {
-		if g := &r.Groups[i]; short(i) {
+		if short(i) {
+			g := &r.Groups[i]
 			head.HealthyGroups = append(head.HealthyGroups, raftdiag.HealthyGroup{Group: g.Group, Summary: g.Summary})
 		}
 	}

@@ -129,7 +129,8 @@ func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 	if text, _ := get("fsm_pending"); indexOf(text) != nil {
 		a.Undone = new(uint64(*indexOf(text)))
 	}
-	if text, _ := get("last_contact"); state != "Leader" {
+	if state != "Leader" {
+		text, _ := get("last_contact")
 		a.Contact = parseContact(text)
 	}
 

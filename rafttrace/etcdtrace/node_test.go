@@ -149,7 +149,11 @@ func TestAppendedFollowsStorage(t *testing.T) {
 		if stores {
 			_ = storage.Append(rd.Entries)
 			out.await(t, "kind:appended,term:2,index:2")
-		} else if n.Advance(); strings.Contains(out.String(), "appended") {
+			continue
+		}
+
+		n.Advance()
+		if strings.Contains(out.String(), "appended") {
 			t.Errorf("nothing was stored:\n%s", &out)
 		}
 	}

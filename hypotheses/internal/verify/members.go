@@ -79,7 +79,8 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 		involvesNodes := slices.Contains(c.Nodes, l.By) || slices.Contains(c.Nodes, l.About)
 		return isOfIncident && l.About != "" && involvesNodes
 	}, func(l *Line) {
-		if link := [2]string{l.By, l.About}; l.isFailedContact() {
+		link := [2]string{l.By, l.About}
+		if l.isFailedContact() {
 			failedAt[link] = max(failedAt[link], l.To)
 		} else if l.Sign == raftdiag.LinkUp {
 			workedAt[link] = max(workedAt[link], l.To)

@@ -207,7 +207,8 @@ func (b *build) run(in input) (map[string][]byte, error) {
 		cmd := exec.Command(b.path, args...)
 		cmd.Dir, cmd.Env = logs, environment()
 		cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(in.stdin), &stdout, &stderr
-		if err := cmd.Run(); cmd.ProcessState == nil || !cmd.ProcessState.Exited() {
+		err := cmd.Run()
+		if cmd.ProcessState == nil || !cmd.ProcessState.Exited() {
 			return nil, fmt.Errorf("run %s on %s: %w", args[0], in.name, err)
 		}
 		outputs[name] = stdout.Bytes()

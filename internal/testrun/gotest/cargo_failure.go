@@ -134,8 +134,11 @@ func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestF
 		if library := raftLibrary.FindStringIndex(at.File); library != nil {
 			at.File = at.File[strings.LastIndexAny(at.File[:library[0]], `/\`)+1:] // without cargo's cache
 			f.Message, f.IsPanic = at.String()+": "+text, true
-		} else if f.IsPanic = harness != nil && strings.Contains(harness.text, "ABRT"); f.IsPanic {
-			f.Location = at
+		} else {
+			f.IsPanic = harness != nil && strings.Contains(harness.text, "ABRT")
+			if f.IsPanic {
+				f.Location = at
+			}
 		}
 		if strings.HasSuffix(f.Shown.Text, ":") {
 			f.Shown.Text = truncate(f.Shown.Text+" "+text, maxMessage)

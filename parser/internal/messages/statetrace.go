@@ -102,7 +102,9 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 	if msg.Reject {
 		msg.Hint, msg.Set = raftdiag.Index(m.Get("rejectHint").Uint()), msg.Set|raftdiag.HasHint
 	}
-	if n := m.Get("entries").Uint(); kind == raftdiag.MsgSnap {
+
+	n := m.Get("entries").Uint()
+	if kind == raftdiag.MsgSnap {
 		msg.Snapshot, msg.Set = raftdiag.Index(n), msg.Set|raftdiag.HasSnapshot // not a count, but the snapshot's index
 	} else {
 		msg.Entries, msg.Set = n, msg.Set|raftdiag.HasEntries

@@ -230,8 +230,10 @@ func (s *textSink) print(e *raftdiag.Event, at time.Time) {
 		l := s.begin(at, levelInfo)
 		if e.Group != "" {
 			l.str("Stopping Raft replica for ").str(group)
-		} else if l.str("Shutting down Raft node"); e.Node != 0 {
-			l.str(" ").num(uint64(e.Node))
+		} else if e.Node != 0 {
+			l.str("Shutting down Raft node ").num(uint64(e.Node))
+		} else {
+			l.str("Shutting down Raft node")
 		}
 		s.because(l, e)
 	case raftdiag.ConfigChanged:

@@ -23,7 +23,8 @@ func (r *resolver) joinSideFiles() {
 	siblings := map[string][]int{}
 	var processes []string
 	for i, log := range r.logs {
-		if p := processOf(log); !r.isShared[i] {
+		if !r.isShared[i] {
+			p := processOf(log)
 			if siblings[p] == nil {
 				processes = append(processes, p)
 			}
