@@ -31,60 +31,111 @@ type failureKind struct {
 	runs   []*FailedRun
 }
 
-// TestRuns groups failed test runs by their diagnosis, or by the rule that they broke and its location.
-// It writes the report on the first run of each kind with
-// write, which is Brief or Text, and then the summary. total counts all finished runs, and is 0 if that is unknown.
-// With a single run the summary comes first, so that the report stays on the screen.
+// TestRuns groups failed test runs by their diagnosis, or by the rule that they broke and its location. It writes the report on
+// the first run of each kind with write, which is Brief or Text, and then the summary. total counts all finished runs, and is 0 if
+// that is unknown. With a single run the report comes last, so that it stays on the screen.
+//
+// A test's message and the path of its logs appear once: in its report, or else in the summary.
 func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *raftdiag.Report, Options) error, o Options) error {
 	kinds := sortIntoKinds(runs)
 	p := newPage(o)
+
 	if len(runs) == 1 {
-		p.writeRunSummary(total, runs, kinds)
+		p.writeSingleRun(total, kinds[0])
+		if err := p.writeKind(kinds[0], write, o, true); err != nil {
+			return err
+		}
+		_, err := io.WriteString(w, p.b.String())
+		return err
 	}
 
 	for _, k := range kinds {
-		first := k.runs[0]
-		if first.Report == nil && first.Timeout == nil {
-			continue
+		p.blank()
+		p.wrap([]span{styled(faint, "=== ")}, styled(strong, phrase.CountOf(len(k.runs), "run")+":"), styled(normal, nameRuns(k.runs)))
+		p.writeUnreported(k)
+		if err := p.writeKind(k, write, o, false); err != nil {
+			return err
+		}
+	}
+
+	p.blank()
+	p.wrap(nil, styled(badStrong, summarizeRuns(total, runs, kinds)))
+	_, err := io.WriteString(w, p.b.String())
+	return err
+}
+
+// writeSingleRun writes what precedes the report on the only failed run.
+func (p *page) writeSingleRun(total int, k *failureKind) {
+	run := k.runs[0]
+	switch {
+	case run.Report == nil:
+		p.blank()
+		p.wrap(nil, styled(badStrong, summarizeRuns(total, []FailedRun{*run}, []*failureKind{k})))
+		p.wrap([]span{styled(normal, "  ")}, styled(normal, nameRuns(k.runs)))
+	case total > 1 || run.Outcome == raftdiag.TestPassed:
+		p.blank()
+		p.wrap(nil, styled(badStrong, countFailed(total, 1)+"."+describePassed([]FailedRun{*run})))
+	}
+	p.writeUnreported(k)
+}
+
+// writeUnreported writes the messages and the path that the report on a kind does not show.
+func (p *page) writeUnreported(k *failureKind) {
+	indent := []span{styled(normal, "    ")}
+	for _, text := range k.unreportedMessages() {
+		p.wrap(indent, styled(normal, text))
+	}
+	if first := k.runs[0]; first.Report == nil || first.Arguments == "" {
+		p.line(indent[0], span{text: first.Logs, tone: place, whole: true})
+	}
+}
+
+// writeKind writes the report on the first run of a kind, and the commands that say more. If isLast is set, all of that fits on
+// one screen.
+func (p *page) writeKind(k *failureKind, write func(io.Writer, *raftdiag.Report, Options) error, o Options, isLast bool) error {
+	first, below := k.runs[0], newPage(o)
+	if d := first.deviation(); first.Timeout != nil && (d == nil || len(d.Stacks) == 0) {
+		below.writeTestTimeout(first.Timeout)
+	}
+
+	if first.Report != nil {
+		// The screen would drop a long path, or print it twice, so its last rows are written here.
+		below.writeMore(first)
+		o.Command, o.Arguments = "", ""
+		if isLast { // the command has scrolled off, so only the prompt needs a row
+			o.Rows = min(screenRows, screenRows+1-below.terminalRows())
 		}
 
 		p.blank()
-		if len(runs) > 1 {
-			p.wrap([]span{styled(faint, "=== ")}, styled(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
+		if err := write(&p.b, first.Report, o); err != nil {
+			return err
 		}
-
-		own, below := o, newPage(o)
-		if d := first.deviation(); first.Timeout != nil && (d == nil || len(d.Stacks) == 0) {
-			below.writeTestTimeout(first.Timeout)
-		}
-
-		more := "raftdiag analyze --full " + first.Arguments
-		isLong := first.deviation() != nil || first.Report != nil && len("More: "+more) > p.width // the screen would drop the path
-		own.Arguments = first.Arguments
-		if isLong && first.Arguments != "" {
-			own.Arguments, own.Command = "", ""
-			below.blank()
-			below.line(styled(strong, "More: "), span{text: more, whole: true})
-		}
-
-		if len(runs) == 1 { // the command has scrolled off, so only the prompt needs a row
-			own.Rows = min(screenRows, screenRows+1-below.terminalRows())
-		}
-
-		if first.Report != nil {
-			if err := write(&p.b, first.Report, own); err != nil {
-				return err
-			}
-		}
-		p.b.WriteString(below.b.String())
 	}
 
-	if len(runs) != 1 {
-		p.writeRunSummary(total, runs, kinds)
+	p.b.WriteString(below.b.String())
+	return nil
+}
+
+// writeMore offers the explanation of a run's rule or cause, and its full report.
+func (p *page) writeMore(r *FailedRun) {
+	var commands []string
+	if d := r.deviation(); d != nil {
+		commands = append(commands, "raftdiag explain "+d.Rule)
+	} else if cause := r.answer().Cause; cause != nil && r.isDiagnosed() {
+		commands = append(commands, "raftdiag explain "+*cause)
+	}
+	if r.Arguments != "" {
+		commands = append(commands, "raftdiag analyze --full "+r.Arguments)
 	}
 
-	_, err := io.WriteString(w, p.b.String())
-	return err
+	label := "More: "
+	for i, command := range commands {
+		if i == 0 {
+			p.blank()
+		}
+		p.line(styled(strong, label), span{text: command, whole: true})
+		label = strings.Repeat(" ", len(label))
+	}
 }
 
 // terminalRows counts the rows of the page once the terminal has wrapped its long lines.
@@ -95,29 +146,15 @@ func (p *page) terminalRows() (rows int) {
 	return rows
 }
 
-func (p *page) writeRunSummary(total int, runs []FailedRun, kinds []*failureKind) {
-	p.blank()
-	p.wrap(nil, styled(badStrong, summarizeRuns(total, runs, kinds)))
-	for _, k := range kinds {
-		p.wrap([]span{styled(normal, "  ")}, styled(strong, k.label()+":"), styled(normal, nameRuns(k.runs)))
-		for _, text := range k.messages() {
-			p.wrap([]span{styled(normal, "    ")}, styled(normal, text))
-		}
-		p.line(styled(normal, "    "), span{text: k.runs[0].Logs, tone: place, whole: true})
-	}
-
-	if i := slices.IndexFunc(kinds, func(k *failureKind) bool { return k.runs[0].Report != nil && k.runs[0].Arguments != "" }); i >= 0 {
-		p.line(styled(faint, "Picture: "), span{text: "raftdiag analyze -o html=raft.html " + kinds[i].runs[0].Arguments, whole: true})
-	}
-}
-
-// messages returns the message of each test's first run, with its name if the kind has several tests.
-func (k *failureKind) messages() (texts []string) {
+// unreportedMessages returns the message of each test's first run, with its name if the kind has several tests. It omits the run
+// whose report is shown.
+func (k *failureKind) unreportedMessages() (texts []string) {
 	hasSeveral := slices.ContainsFunc(k.runs, func(r *FailedRun) bool { return r.Name != k.runs[0].Name })
 	seen := map[string]bool{}
-	for _, r := range k.runs {
+	for i, r := range k.runs {
+		isReported := i == 0 && r.Report != nil
 		switch {
-		case r.Failure == nil || seen[r.Package+" "+r.Name]:
+		case r.Failure == nil || isReported || seen[r.Package+" "+r.Name]:
 		case hasSeveral:
 			texts = append(texts, describeFailure(r.TestRun))
 		default:
@@ -262,18 +299,24 @@ func (k *failureKind) label() string {
 	return k.reason + " on " + phrase.Node(nodes[0])
 }
 
+// summarizeRuns counts the runs of each kind: "3 of 500 runs failed: 2 with H2 no response, 1 timed out."
 func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
-	text := phrase.CountOf(len(runs), "run") + " failed"
-	if total > 1 {
-		text = fmt.Sprintf("%s of %s runs failed", phrase.Count(len(runs)), phrase.Count(total))
-	}
-
 	var parts []string
 	for _, k := range kinds {
 		parts = append(parts, phrase.Count(len(k.runs))+" "+k.label())
 	}
+	return countFailed(total, len(runs)) + ": " + strings.Join(parts, ", ") + "." + describePassed(runs)
+}
 
-	text += ": " + strings.Join(parts, ", ") + "."
+func countFailed(total, failed int) string {
+	if total > 1 {
+		return fmt.Sprintf("%s of %s runs failed", phrase.Count(failed), phrase.Count(total))
+	}
+	return phrase.CountOf(failed, "run") + " failed"
+}
+
+// describePassed returns a further sentence if some runs failed only by a safety violation.
+func describePassed(runs []FailedRun) string {
 	passed := 0
 	for _, r := range runs {
 		if r.Outcome == raftdiag.TestPassed {
@@ -281,14 +324,18 @@ func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
 		}
 	}
 
-	if passed > 0 {
-		tool := "go test"
-		if runs[0].IsRust {
-			tool = "cargo test"
-		}
-		text += " " + tool + " passed " + phrase.Count(passed) + " of them."
+	tool := "go test"
+	if len(runs) > 0 && runs[0].IsRust {
+		tool = "cargo test"
 	}
-	return text
+
+	switch {
+	case passed == 0:
+		return ""
+	case len(runs) == 1:
+		return " " + tool + " passed it."
+	}
+	return " " + tool + " passed " + phrase.Count(passed) + " of them."
 }
 
 // nameRuns lists the first few runs: "TestA#4, #8, TestB#2 and 7 more".
@@ -332,7 +379,7 @@ func (p *page) writeTestTimeout(t *raftdiag.TestTimeout) {
 		if c.IsTest {
 			who = "the test"
 		}
-		p.wrap([]span{styled(normal, "  "+pad(who, 15))}, keepTogether(bad, c.Call), keepTogether(normal, "in "+c.Function),
+		p.wrap([]span{styled(normal, "  "+pad(who+" ", 15))}, keepTogether(bad, c.Call), keepTogether(normal, "in "+c.Function),
 			keepTogether(place, c.Position))
 	}
 

@@ -70,9 +70,12 @@ func describeCall(line string) string {
 	for _, key := range []string{"entries", "committed_entries"} {
 		add(" "+key+"=%v..%v", at(at(c[key], 0), 0), at(at(c[key], len(list(c[key]))-1), 0))
 	}
-	for _, key := range []string{"messages", "persisted_messages"} {
-		add(" "+key+"=%[2]d (%[1]v)", at(at(c[key], 0), 0), len(list(c[key])))
+
+	// The line does not name its library, and only raft-rs has a name for the messages that must wait for the storage.
+	for _, m := range []struct{ key, when string }{{"messages", ""}, {"persisted_messages", ", once stored"}} {
+		add(" messages=%[2]d (%[1]v%[3]s)", at(at(c[m.key], 0), 0), len(list(c[m.key])), m.when)
 	}
+
 	add(" term=%v vote=%v", at(c["hard_state"], 0), at(c["hard_state"], 1))
 	for _, key := range []string{"role", "index", "size", "name", "address"} {
 		add(" "+key+"=%v", c[key])

@@ -3,6 +3,7 @@ package screen
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -24,6 +25,8 @@ type Code struct {
 	Others []Code           `json:"others,omitzero"` // its nearest callers, and the related lines
 	Stacks []raftdiag.Stack `json:"stacks,omitzero"`
 }
+
+var comparison = regexp.MustCompile(` (==|!=|<=?|>=?) `)
 
 // mostCallers is enough to get from a log accessor to the handler that used it.
 const mostCallers = 2
@@ -70,7 +73,9 @@ func newCode(label string, at raftdiag.Location) Code {
 	if at.Function != "" {
 		c.Place += ", in " + at.Function
 	}
-	if len(at.Guards) > 0 {
+
+	// A line without a comparison decides nothing itself, so the bug may be in a condition that leads to it.
+	if len(at.Guards) > 0 && !comparison.MatchString(at.Source) {
 		c.Place += ", guarded by " + phrase.List(at.Guards)
 	}
 	return c
