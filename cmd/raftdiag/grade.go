@@ -436,7 +436,7 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 		got.Pairs = pairsOf(r.Timelines, dir)
 	}
 	if minimize && got.Report.Verdict != nil && *got.Report.Verdict != raftdiag.Healthy {
-		got.Evidence, err = minimizeEvidence(r, ctx, q, got.Report)
+		got.Evidence, err = minimizeEvidence(ctx, r, q, got.Report)
 	}
 	return got, err
 }
@@ -445,7 +445,7 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 var labEffort = evidence.Effort{Analyses: 300, Time: 24 * time.Hour}
 
 // minimizeEvidence measures the smallest set of lines found to reproduce the report's verdict.
-func minimizeEvidence(r *analysis.Logs, ctx context.Context, q analysis.Query, rep *raftdiag.Report) (*lab.Evidence, error) {
+func minimizeEvidence(ctx context.Context, r *analysis.Logs, q analysis.Query, rep *raftdiag.Report) (*lab.Evidence, error) {
 	dir, err := abort.MkdirTemp("raftdiag-few-*")
 	if err != nil {
 		return nil, err

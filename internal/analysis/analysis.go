@@ -33,14 +33,14 @@ type Query struct {
 	Jobs     int // 0 means one for each processor
 	Formats  *parser.Described
 
-	FormatFiles []string // the paths from which formats was loaded
+	FormatFiles []string // the paths from which Formats was loaded
 	Progress    func(done, total int64)
 	Recorder    *picture.Recorder // observes all events; may be nil
 	Redactor    *redact.Redactor  // learns the names in all events; may be nil
 
 	GivenOutcome raftdiag.TestOutcome // by --test-outcome
 
-	TestOutput string        // the file that test was read from; may be empty
+	TestOutput string        // the file that Test was read from; may be empty
 	Output     Output        // of the traced program; may be zero
 	Module     gotest.Module // under test; the only source that is quoted
 	Started    time.Time     // when run started its command; otherwise zero
@@ -113,6 +113,7 @@ func Read(ctx context.Context, q Query) (*Logs, error) {
 	return &Logs{Logs: l, Timelines: l.Timelines}, nil
 }
 
+// JudgeFor is [library.Logs.Judge] with the options of q.
 func (r *Logs) JudgeFor(q Query) *raftdiag.Report { return r.Judge(r.WithRecordedTest(q).options()) }
 
 // Diagnose reads the inputs and returns the report.
@@ -120,7 +121,7 @@ func Diagnose(ctx context.Context, q Query) (*raftdiag.Report, error) {
 	return DiagnoseThen(ctx, q, func(*Logs, *raftdiag.Report) error { return nil })
 }
 
-// DiagnoseThen is like diagnose, but calls then while the inputs are still open.
+// DiagnoseThen is like Diagnose, but calls then while the inputs are still open.
 func DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raftdiag.Report) error) (*raftdiag.Report, error) {
 	r, err := Read(ctx, q)
 	if err != nil {
@@ -130,6 +131,7 @@ func DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raftdiag.Repor
 	return r.DiagnoseThen(ctx, q, then)
 }
 
+// DiagnoseThen returns the report on the logs, after it has passed both to then.
 func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raftdiag.Report) error) (*raftdiag.Report, error) {
 	defer interrupt.KillOnInterrupt(ctx)()
 
@@ -151,7 +153,7 @@ func NoEventError() error {
 			"raftdiag explain logging shows what to log)")}
 }
 
-// A Output is the output of a command, with the source name that reports use for it.
+// An Output is the output of a command, with the source name that reports use for it.
 type Output struct {
 	Name string
 	Text *io.SectionReader

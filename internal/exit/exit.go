@@ -1,9 +1,7 @@
 // Package exit has the exit codes of raftdiag, and the error that carries one to main.
 package exit
 
-import (
-	"fmt"
-)
+import "fmt"
 
 // The exit codes. The format of a report never changes them.
 const (
@@ -23,7 +21,7 @@ const (
 	Signal   = 128 // plus the signal's number
 )
 
-// An Error carries an exit code. If err is nil, the program exits without printing anything.
+// An Error carries an exit code. If Err is nil, the program exits without printing anything.
 type Error struct {
 	Code int
 	Err  error

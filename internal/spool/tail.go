@@ -26,6 +26,7 @@ type Tail struct {
 	Err     error // a write error, after which nothing more is stored
 }
 
+// NewTail returns a tail that stores at most size bytes in dir, or in the temporary directory if that is empty.
 func NewTail(dir string, size int64) (*Tail, error) {
 	f, err := CreateUnlinked(dir)
 	if err != nil {
@@ -88,6 +89,7 @@ func (s *Tail) ReadAt(b []byte, at int64) (n int, err error) {
 	return n + more, err
 }
 
+// Close removes the files.
 func (s *Tail) Close() {
 	for _, f := range []*os.File{s.old, s.current} {
 		if f != nil {
@@ -97,7 +99,7 @@ func (s *Tail) Close() {
 }
 
 // CreateUnlinked creates a temporary file and unlinks it, so that it disappears even if the process is killed. On systems
-// that cannot unlink an open file, remove deletes it.
+// that cannot unlink an open file, Remove deletes it.
 func CreateUnlinked(dir string) (*os.File, error) {
 	f, err := os.CreateTemp(dir, "raftdiag-output-*")
 	if err == nil {
@@ -106,6 +108,7 @@ func CreateUnlinked(dir string) (*os.File, error) {
 	return f, err
 }
 
+// Remove closes and deletes a file from CreateUnlinked.
 func Remove(f *os.File) {
 	f.Close()
 	_ = os.Remove(f.Name())
@@ -119,6 +122,7 @@ type LineWriter struct {
 
 const maxPartialLine = 256 << 10
 
+// Add passes on the lines that text completes.
 func (w *LineWriter) Add(text []byte) {
 	end := bytes.LastIndexByte(text, '\n') + 1
 	if end > 0 {
@@ -137,6 +141,7 @@ func (w *LineWriter) Add(text []byte) {
 	}
 }
 
+// End passes on an unterminated last line.
 func (w *LineWriter) End() {
 	if len(w.rest) > 0 {
 		w.To.Add(w.rest)

@@ -12,6 +12,7 @@ import (
 // IsClosed reports whether err is a broken pipe.
 func IsClosed(err error) bool { return errors.Is(err, syscall.EPIPE) }
 
+// IsTerminal reports whether a reader or a writer is a terminal.
 func IsTerminal(stream any) bool {
 	f, ok := stream.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))

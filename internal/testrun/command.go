@@ -28,65 +28,37 @@ type Command struct {
 	Args           []string
 	Stdin          io.Reader
 	Stdout, Stderr io.Writer
-	env            []string             // added to ours
-	copy           *spool.Tail          // receives a copy of the output; may be nil
-	isCaptured     bool                 // its standard output goes only to copy, and its standard error only to stderr
-	attributes     *syscall.SysProcAttr // may be nil
-	dumps          string               // the file for the goroutine dumps that are folded on a terminal; may be empty
-	betweenLines   func()               // called when the forwarded output is at a line boundary; may be nil
-	filter         func([]byte) []byte  // edits each piece of the forwarded output, but not the copy; may be nil
 
+	env          []string             // added to ours
+	copy         *spool.Tail          // receives a copy of the output; may be nil
+	isCaptured   bool                 // its standard output goes only to copy, and its standard error only to stderr
+	attributes   *syscall.SysProcAttr // may be nil
+	dumpFile     string               // for the goroutine dumps that are folded on a terminal; may be empty
+	betweenLines func()               // called when the forwarded output is at a line boundary; may be nil
+	filter       func([]byte) []byte  // edits each piece of the forwarded output, but not the copy; may be nil
+
+	forwarders    []*forwarder
 	isInterrupted atomic.Bool // we got a signal to end while it ran
 }
 
 // run runs the command and returns the exit code that a shell would.
 func (c *Command) run() (code int, err error) {
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
-	cmd.Env, cmd.SysProcAttr = append(os.Environ(), c.env...), c.attributes
+	cmd.Env = append(os.Environ(), c.env...)
+	cmd.SysProcAttr = c.attributes
 	cmd.Stdin = c.Stdin
 	if c.Stdin == nil {
 		cmd.Stdin = os.Stdin
 	}
 
-	var streams []*forwarder
 	defer func() {
-		for _, s := range streams {
-			s.in.Close()
+		for _, f := range c.forwarders {
+			f.in.Close()
+			f.out.Close()
 		}
 	}()
-
-	open := func(to io.Writer) (*os.File, error) {
-		if c.dumps != "" && stream.IsTerminal(to) {
-			to = &godump.Folder{To: to, Kept: c.dumps, Keeps: true}
-		}
-		in, out, err := os.Pipe()
-		if err == nil {
-			streams = append(streams, &forwarder{in: in, out: out, to: to, lines: spool.LineWriter{To: c.copy}, betweenLines: c.betweenLines,
-				filter: c.filter, done: make(chan struct{})})
-		}
-		return out, err
-	}
-
-	switch {
-	case c.copy == nil:
-		cmd.Stdout, cmd.Stderr = c.Stdout, c.Stderr
-	case c.isCaptured:
-		if cmd.Stdout, err = open(io.Discard); err != nil {
-			return 0, err
-		}
-		cmd.Stderr = c.Stderr
-	default:
-		out, err := open(c.Stdout)
-		if err != nil {
-			return 0, err
-		}
-		cmd.Stdout, cmd.Stderr = out, out
-		if !sameFile(c.Stdout, c.Stderr) { // otherwise a shared pipe preserves the order
-			if cmd.Stderr, err = open(c.Stderr); err != nil {
-				out.Close()
-				return 0, err
-			}
-		}
+	if err := c.connectOutput(cmd); err != nil {
+		return 0, err
 	}
 
 	// A child would inherit our ignored SIGPIPE. Installing a handler gives it the default action instead.
@@ -95,13 +67,9 @@ func (c *Command) run() (code int, err error) {
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	defer signal.Ignore(syscall.SIGPIPE)
 	defer signal.Stop(signals)
-
 	interrupt.TakeSignals()
-	err = cmd.Start()
-	for _, s := range streams {
-		s.out.Close()
-	}
 
+	err = cmd.Start()
 	switch {
 	case errors.Is(err, exec.ErrNotFound) || errors.Is(err, fs.ErrNotExist):
 		return exit.NotFound, err
@@ -111,47 +79,96 @@ func (c *Command) run() (code int, err error) {
 
 	ended := make(chan struct{})
 	defer close(ended)
+	go c.forwardSignals(cmd.Process, signals, ended)
 
-	go func() {
-		defer abort.ExitOnPanic()
-
-		for {
-			select {
-			case s := <-signals:
-				if s == os.Interrupt || s == syscall.SIGTERM {
-					c.isInterrupted.Store(true)
-				}
-				if !fromTerminal(s) { // the terminal signals the child itself
-					_ = cmd.Process.Signal(s)
-				}
-			case <-ended:
-				return
-			}
-		}
-	}()
-
-	for _, s := range streams {
-		go s.pass()
+	for _, f := range c.forwarders {
+		f.out.Close() // the child has its own copy
+		go f.pass()
 	}
 
 	err = cmd.Wait()
-	for _, s := range streams {
-		s.over.Store(true)
-		_ = s.in.SetReadDeadline(time.Now().Add(lateOutput)) // without deadline support, wait for EOF
-	}
-
-	for _, s := range streams {
-		<-s.done
-	}
+	c.drainOutput()
 
 	var exited *exec.ExitError
 	if err != nil && !errors.As(err, &exited) {
 		return 0, err
 	}
-	if w, ok := cmd.ProcessState.Sys().(syscall.WaitStatus); ok && w.Signaled() {
-		return exit.Signal + int(w.Signal()), nil
+	if status, ok := cmd.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+		return exit.Signal + int(status.Signal()), nil
 	}
 	return cmd.ProcessState.ExitCode(), nil
+}
+
+// connectOutput sets the standard output and standard error of cmd.
+func (c *Command) connectOutput(cmd *exec.Cmd) (err error) {
+	cmd.Stdout, cmd.Stderr = c.Stdout, c.Stderr
+
+	switch {
+	case c.copy == nil:
+	case c.isCaptured:
+		cmd.Stdout, err = c.addForwarder(io.Discard)
+	case sameFile(c.Stdout, c.Stderr): // one pipe preserves the order of the lines
+		cmd.Stdout, err = c.addForwarder(c.Stdout)
+		cmd.Stderr = cmd.Stdout
+	default:
+		if cmd.Stdout, err = c.addForwarder(c.Stdout); err != nil {
+			return err
+		}
+		cmd.Stderr, err = c.addForwarder(c.Stderr)
+	}
+	return err
+}
+
+// addForwarder returns the write end of a pipe whose text goes to c.copy and to the given writer.
+func (c *Command) addForwarder(to io.Writer) (*os.File, error) {
+	in, out, err := os.Pipe()
+	if err != nil {
+		return nil, err
+	}
+
+	if c.dumpFile != "" && stream.IsTerminal(to) {
+		to = &godump.Folder{To: to, Kept: c.dumpFile, Keeps: true}
+	}
+	c.forwarders = append(c.forwarders, &forwarder{
+		in:           in,
+		out:          out,
+		to:           to,
+		lines:        spool.LineWriter{To: c.copy},
+		betweenLines: c.betweenLines,
+		filter:       c.filter,
+		done:         make(chan struct{}),
+	})
+	return out, nil
+}
+
+// forwardSignals passes our signals to the child until ended is closed.
+func (c *Command) forwardSignals(child *os.Process, signals <-chan os.Signal, ended <-chan struct{}) {
+	defer abort.ExitOnPanic()
+
+	for {
+		select {
+		case s := <-signals:
+			if s == os.Interrupt || s == syscall.SIGTERM {
+				c.isInterrupted.Store(true)
+			}
+			if !fromTerminal(s) { // the terminal signals the child itself
+				_ = child.Signal(s)
+			}
+		case <-ended:
+			return
+		}
+	}
+}
+
+// drainOutput waits for the rest of the output of a child that has exited.
+func (c *Command) drainOutput() {
+	for _, f := range c.forwarders {
+		f.hasExited.Store(true)
+		_ = f.in.SetReadDeadline(time.Now().Add(lateOutput)) // without deadline support, wait for EOF
+	}
+	for _, f := range c.forwarders {
+		<-f.done
+	}
 }
 
 // A forwarder forwards a child's stdout or stderr.
@@ -161,44 +178,44 @@ type forwarder struct {
 	lines        spool.LineWriter
 	betweenLines func()
 	filter       func([]byte) []byte
-	over         atomic.Bool // the child has exited
+	hasExited    atomic.Bool
 	done         chan struct{}
 }
 
 // pass copies until EOF. If our own output is closed, it closes the pipe, so the child's next write fails just as it would
 // unwrapped.
-func (s *forwarder) pass() {
+func (f *forwarder) pass() {
 	defer abort.ExitOnPanic()
-	defer close(s.done)
-	defer s.lines.End()
-	defer s.in.Close()
+	defer close(f.done)
+	defer f.lines.End()
+	defer f.in.Close()
 
-	if folder, ok := s.to.(*godump.Folder); ok {
+	if folder, ok := f.to.(*godump.Folder); ok {
 		defer folder.Close()
 	}
 
 	buf := make([]byte, 64<<10)
 	for {
-		n, err := s.in.Read(buf)
+		n, err := f.in.Read(buf)
 		if n > 0 {
 			shown := buf[:n]
-			if s.filter != nil {
-				shown = s.filter(shown)
+			if f.filter != nil {
+				shown = f.filter(shown)
 			}
-			if _, err := s.to.Write(shown); err != nil {
+			if _, err := f.to.Write(shown); err != nil {
 				return
 			}
-			s.lines.Add(buf[:n])
-			if s.betweenLines != nil && (buf[n-1] == '\n' || s.to == io.Discard) {
-				s.betweenLines()
+			f.lines.Add(buf[:n])
+			if f.betweenLines != nil && (buf[n-1] == '\n' || f.to == io.Discard) {
+				f.betweenLines()
 			}
 		}
 
 		if err != nil {
 			return
 		}
-		if s.over.Load() { // the write may have used up the deadline
-			_ = s.in.SetReadDeadline(time.Now().Add(lateOutput))
+		if f.hasExited.Load() { // the write may have used up the deadline
+			_ = f.in.SetReadDeadline(time.Now().Add(lateOutput))
 		}
 	}
 }

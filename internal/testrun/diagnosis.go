@@ -27,7 +27,7 @@ type Diagnosis struct {
 	stderr      io.Writer
 
 	Report        *raftdiag.Report // nil if no line is about Raft
-	reported      int              // failed tests that printed a report of their own
+	selfReported  int              // failed tests that printed a report of their own
 	EvidenceNotes string           // messages about --evidence-out, for stderr
 
 	runs         []judgedRun
@@ -96,7 +96,8 @@ func (d *Diagnosis) tests(ctx context.Context, outputs []analysis.Output) (bool,
 	}
 
 	gotest.Number(all)
-	d.failed, d.names = gotest.Failed(all), map[string]bool{}
+	d.failed = gotest.Failed(all)
+	d.names = map[string]bool{}
 	d.isAlone = len(d.failed) == 1 || len(gotest.All(all)) == 1
 	for i, o := range outputs {
 		for _, r := range runs[i] {
@@ -150,7 +151,7 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 		return d.rustTest(ctx, o, r)
 	}
 	if r.Reported {
-		d.reported++
+		d.selfReported++
 		return nil
 	}
 

@@ -128,7 +128,6 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 			lastLine[e.Group] = max(lastLine[e.Group], e.Pos.Line)
 		}
 	})
-
 	if err != nil {
 		return false, err
 	}
@@ -160,12 +159,17 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 
 	before := len(d.runs)
 	err = d.judge(ctx, run, nil, []parser.Held{p.held()})
-	if len(d.runs) > before {
-		rep := d.runs[before].report
-		for i := 0; len(failed) > 1 && i < len(rep.Groups); i++ { // any of them may own the group
+	if len(d.runs) == before {
+		return true, err
+	}
+
+	rep := d.runs[before].report
+	if len(failed) > 1 { // any of them may own a group
+		for i := range rep.Groups {
 			rep.Groups[i].Test = phrase.List(failed)
 		}
-		rep.Notes, d.sharedReports[r.Shared] = append(rep.Notes, run.note), rep
 	}
+	rep.Notes = append(rep.Notes, run.note)
+	d.sharedReports[r.Shared] = rep
 	return true, err
 }

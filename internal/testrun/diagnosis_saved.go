@@ -26,7 +26,9 @@ func (d *Diagnosis) failures(ctx context.Context, w *watcher) error {
 	d.readsTraces = true
 	whole := &analysis.Output{Name: "output", Text: io.NewSectionReader(w.output.Whole(), 0, math.MaxInt64)}
 	if len(all) == 0 && w.interrupted != nil { // the user may have stopped a test that hangs
-		d.names, d.isAlone, w.interrupted.Number = map[string]bool{}, true, 0
+		d.names = map[string]bool{}
+		d.isAlone = true
+		w.interrupted.Number = 0
 		adoptTraces(w.dir, []*gotest.Run{w.interrupted.Run})
 		if err := d.saved(ctx, *w.interrupted); err != nil {
 			return err
@@ -37,7 +39,8 @@ func (d *Diagnosis) failures(ctx context.Context, w *watcher) error {
 		return d.conclude(ctx, nil, nil)
 	}
 
-	d.failed, d.names = gotest.Failed(all), map[string]bool{}
+	d.failed = gotest.Failed(all)
+	d.names = map[string]bool{}
 	d.isAlone = len(w.kept) == 1 && len(d.failed) <= 1
 	adoptTraces(w.dir, all)
 	for _, r := range w.kept {
@@ -128,7 +131,9 @@ func (d *Diagnosis) trace(ctx context.Context, o analysis.Output, r *gotest.Run)
 		if !isPresent(path) {
 			continue
 		}
-		found, d.q.Output = true, o
+
+		found = true
+		d.q.Output = o
 		run := judgedRun{TestRun: r.TestRun, trace: path}
 		if r.Outcome == raftdiag.TestFailed {
 			run.Failure = explainFailure(&d.q, o, r, path)

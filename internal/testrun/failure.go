@@ -22,6 +22,7 @@ func explainFailure(q *analysis.Query, o analysis.Output, r *gotest.Run, trace s
 		at.File = q.Module.Relative(at.File)
 		return filepath.Join(q.Module.Root, at.File), q.Module.Source(&at, q.TracedAt(raftdiag.Quote{Source: o.Name}))
 	}
+
 	p := stacks.Program{
 		Sections: func(at raftdiag.Location) []stacks.Section {
 			_, text := source(at)
@@ -43,6 +44,8 @@ func explainFailure(q *analysis.Query, o analysis.Output, r *gotest.Run, trace s
 	if f == nil || f.Context == nil {
 		return f
 	}
+
+	// The report shows the paths of the module under test relative to its root.
 	c := f.Context
 	if dir := q.Module.Relative(c.Package + "/"); dir != c.Package+"/" {
 		c.Package = strings.TrimSuffix("./"+dir, "/")

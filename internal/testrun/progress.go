@@ -19,17 +19,17 @@ type testProgress struct {
 	w      io.Writer
 	redraw bool // overwrite one line of a terminal; else print a line every few seconds and after a failure
 
-	mu               sync.Mutex
-	start, last      time.Time
-	total, failed    int
-	shown, shownFail int
-	isRepeated       bool
-	isOnScreen       bool
+	mu                      sync.Mutex
+	start, shownAt          time.Time
+	total, failed           int
+	shownTotal, shownFailed int
+	isRepeated              bool
+	isOnScreen              bool
 }
 
 func newTestProgress(w io.Writer, redraw bool) *testProgress {
 	now := time.Now()
-	return &testProgress{w: w, redraw: redraw, start: now, last: now}
+	return &testProgress{w: w, redraw: redraw, start: now, shownAt: now}
 }
 
 // update sets the counts. Nothing is shown until a test is repeated.
@@ -49,12 +49,15 @@ func (p *testProgress) show() {
 		every = redrawEvery
 	}
 
-	isDue := p.failed != p.shownFail || now.Sub(p.last) >= every
-	if !p.isRepeated || p.total == p.shown || !isDue {
+	isDue := p.failed != p.shownFailed || now.Sub(p.shownAt) >= every
+	if !p.isRepeated || p.total == p.shownTotal || !isDue {
 		return
 	}
 
-	p.last, p.shown, p.shownFail, p.isOnScreen = now, p.total, p.failed, p.redraw
+	p.shownAt = now
+	p.shownTotal, p.shownFailed = p.total, p.failed
+	p.isOnScreen = p.redraw
+
 	text := fmt.Sprintf("raftdiag: %s finished, %s failed (%s)", phrase.CountOf(p.total, "run"), phrase.Count(p.failed),
 		now.Sub(p.start).Round(time.Second))
 	if p.redraw {

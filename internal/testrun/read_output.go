@@ -19,7 +19,7 @@ import (
 )
 
 // DiagnoseOutputs diagnoses each test run separately if all inputs are outputs of tests. It returns nil for other inputs, or
-// if no run has Raft lines; it may then have replaced q.stdin with a reader of the same text. The caller must call release
+// if no run has Raft lines; it may then have replaced q.Stdin with a reader of the same text. The caller must call release
 // once it has finished reading.
 func DiagnoseOutputs(ctx context.Context, q *analysis.Query, evidenceOut string) (d *Diagnosis, release func(), err error) {
 	var outputs []analysis.Output
@@ -32,11 +32,14 @@ func DiagnoseOutputs(ctx context.Context, q *analysis.Query, evidenceOut string)
 
 	isCut := false
 	if slices.Equal(q.Inputs, []string{"-"}) {
-		copied, err := copyPipedTests(q, ctx)
+		copied, err := copyPipedTests(ctx, q)
 		if copied == nil || err != nil {
 			return nil, release, err
 		}
-		outputs, closers, isCut = []analysis.Output{{Name: "-", Text: copied.Reader()}}, []func(){copied.Close}, copied.IsCut
+
+		outputs = []analysis.Output{{Name: "-", Text: copied.Reader()}}
+		closers = []func(){copied.Close}
+		isCut = copied.IsCut
 		q.Stdin = copied.Reader()
 		ctx = context.WithoutCancel(ctx) // an interrupt only stops the reading, which is done
 	} else {
@@ -154,43 +157,20 @@ func sniff(name string) (head, tail []byte) {
 }
 
 // copyPipedTests copies standard input until EOF or cancellation, if it starts like the output of go test. Otherwise it returns
-// nil, and q.stdin still yields the whole input.
-func copyPipedTests(q *analysis.Query, ctx context.Context) (*spool.Tail, error) {
+// nil, and q.Stdin still yields the whole input.
+func copyPipedTests(ctx context.Context, q *analysis.Query) (*spool.Tail, error) {
 	in := q.Stdin
 	if in == nil {
 		return nil, nil
 	}
 
-	// A read may block forever, so the goroutine is abandoned if ctx is cancelled.
-	read := make(chan []byte)
-	go func() {
-		defer abort.ExitOnPanic()
-		defer close(read)
-		head := make([]byte, maxPreamble)
-		n, err := io.ReadAtLeast(in, head[:sniffSize], len("=== RUN "))
-		for err == nil && n < len(head) && gotest.IsPreamble(head[:n]) {
-			var more int
-			more, err = in.Read(head[n:])
-			n += more
-		}
-		select {
-		case read <- head[:n]:
-		case <-ctx.Done():
-		}
-	}()
-
-	var head []byte
-	select {
-	case head = <-read:
-	case <-ctx.Done():
-	}
-
+	head := readPreamble(ctx, in)
 	if !gotest.Begins(head) {
 		q.Stdin = io.MultiReader(bytes.NewReader(head), in)
 		return nil, nil
 	}
 
-	s, err := spool.NewTail("", maxKeptOutput)
+	copied, err := spool.NewTail("", maxKeptOutput)
 	if err != nil {
 		return nil, err
 	}
@@ -199,9 +179,11 @@ func copyPipedTests(q *analysis.Query, ctx context.Context) (*spool.Tail, error)
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(done)
-		w := spool.LineWriter{To: s}
-		w.Add(head)
+
+		w := spool.LineWriter{To: copied}
 		defer w.End()
+		w.Add(head)
+
 		buf := make([]byte, 64<<10)
 		for {
 			n, err := in.Read(buf)
@@ -215,7 +197,32 @@ func copyPipedTests(q *analysis.Query, ctx context.Context) (*spool.Tail, error)
 	select {
 	case <-done:
 	case <-ctx.Done():
-		s.End()
+		copied.End()
 	}
-	return s, nil
+	return copied, nil
+}
+
+// readPreamble reads enough of a pipe to tell whether it is the output of a test. It returns nil if ctx is cancelled first.
+func readPreamble(ctx context.Context, in io.Reader) []byte {
+	// A read may block forever, so the goroutine is abandoned if ctx is cancelled.
+	read := make(chan []byte, 1)
+	go func() {
+		defer abort.ExitOnPanic()
+
+		head := make([]byte, maxPreamble)
+		n, err := io.ReadAtLeast(in, head[:sniffSize], len("=== RUN "))
+		for err == nil && n < len(head) && gotest.IsPreamble(head[:n]) {
+			var more int
+			more, err = in.Read(head[n:])
+			n += more
+		}
+		read <- head[:n]
+	}()
+
+	select {
+	case head := <-read:
+		return head
+	case <-ctx.Done():
+		return nil
+	}
 }

@@ -88,7 +88,9 @@ func splitRecordedRuns(r *analysis.Logs) (*recordedRuns, error) {
 	if err != nil {
 		return nil, fmt.Errorf("separate the traces of the input: %w", err)
 	}
-	all, copies := &recordedRuns{close: func() { spool.Remove(file) }}, &lineCopier{logs: r, file: file}
+
+	all := &recordedRuns{close: func() { spool.Remove(file) }}
+	copies := &lineCopier{logs: r, file: file}
 	for i, t := range tests {
 		before := int64(0)
 		if i > 0 && tests[i-1].At.Source == t.At.Source { // concatenated traces

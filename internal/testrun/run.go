@@ -86,13 +86,13 @@ func (r *runner) run(c *Command) error {
 	}
 
 	if len(r.Logs) == 0 {
-		release, err := r.watch(c)
+		err := r.watch(c)
 		if err != nil && r.ChecksSafety {
 			return fmt.Errorf("run: keep a copy of the output: %w", err)
 		} else if err != nil {
 			return r.runPlain(c, err)
 		}
-		defer release()
+		defer r.removeUnreported()
 	}
 
 	if r.tracesGo {
@@ -102,28 +102,36 @@ func (r *runner) run(c *Command) error {
 	}
 
 	code, err := c.run()
+
 	if r.watcher != nil {
 		r.watcher.finish()
 	}
-
 	if r.goTrace != nil {
 		r.goTrace.IsInterrupted = c.isInterrupted.Load()
 		r.closeGo()
 		defer r.goTrace.release()
 	}
-
 	if r.rust != nil {
 		r.rust.IsInterrupted = c.isInterrupted.Load()
 		r.warnOfRust()
 	}
-	if err != nil {
-		code = cmp.Or(code, exit.Internal)
-		return exit.Error{Code: code, Err: fmt.Errorf("run: %w", err)}
-	}
 
-	// A loop exits with the code of its last run.
+	if err != nil {
+		return notRunError(code, err)
+	}
+	return r.reportOutcome(code)
+}
+
+func notRunError(code int, err error) error {
+	return exit.Error{Code: cmp.Or(code, exit.Internal), Err: fmt.Errorf("run: %w", err)}
+}
+
+// reportOutcome diagnoses a command that has exited with code, if it failed or its safety is checked. It returns our own exit code.
+func (r *runner) reportOutcome(code int) error {
+	// A loop exits with the code of its last run, so a test may have failed although the command succeeded.
 	hasFailed := code != 0 || r.goTrace != nil && r.goTrace.hasFailure
-	if !hasFailed && !r.ChecksSafety || code == exit.Signal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
+	hasLostReader := code == exit.Signal+int(syscall.SIGPIPE)
+	if !hasFailed && !r.ChecksSafety || hasLostReader {
 		r.writePassed(code)
 		r.keepRustTraces()
 		if code == 0 {
@@ -136,10 +144,12 @@ func (r *runner) run(c *Command) error {
 	ctx, stop := interrupt.Context()
 	defer stop()
 
-	err = r.analyze(ctx, hasFailed)
+	err := r.analyze(ctx, hasFailed)
 	isUnsafe := r.Report != nil && *r.Report.Verdict == raftdiag.Unsafe
+	isGate := code == 0 && r.ChecksSafety // our check decides the exit code
+
 	switch {
-	case code == 0 && r.ChecksSafety && !isUnsafe && err != nil:
+	case isGate && !isUnsafe && err != nil:
 		return fmt.Errorf("run: the command succeeded, but its safety was not checked: %w", err)
 	case !hasFailed && !isUnsafe:
 		r.writePassed(code)
@@ -147,14 +157,16 @@ func (r *runner) run(c *Command) error {
 		return nil
 	}
 
-	for _, err := range []error{err, r.write(code)} {
+	// After an error, what was diagnosed before it is still written.
+	writeErr := r.write(code)
+	for _, err := range []error{err, writeErr} {
 		if err != nil {
-			fmt.Fprintf(r.stderr, "raftdiag: warning: could not diagnose the failure: %s\n", report.Safe(err.Error()))
+			r.warn("could not diagnose the failure: " + err.Error())
 		}
 	}
 
-	if code == 0 && r.ChecksSafety && isUnsafe {
-		code = exit.Unsafe
+	if isGate && isUnsafe {
+		return exit.With(exit.Unsafe)
 	}
 	return exit.With(code)
 }
@@ -163,30 +175,65 @@ func (r *runner) run(c *Command) error {
 func (r *runner) runPlain(c *Command, cause error) error {
 	r.warn("running the command untraced and without a diagnosis: " + cause.Error() + " (hint: set TMPDIR and " + ArtifactsVariable +
 		" to writable directories)")
+
 	c.copy = nil
 	code, err := c.run()
 	if err != nil {
-		return exit.Error{Code: cmp.Or(code, exit.Internal), Err: fmt.Errorf("run: %w", err)}
+		return notRunError(code, err)
 	}
 	return exit.With(code)
 }
 
-// watch prepares to follow the test runs in the command's output. release removes what is not kept.
-func (r *runner) watch(c *Command) (release func(), err error) {
+// watch prepares to follow the test runs in the command's output. If it succeeds, the caller must call removeUnreported.
+func (r *runner) watch(c *Command) error {
+	output, err := spool.NewTail("", maxKeptOutput)
+	if err != nil {
+		return err
+	}
+	dir, err := makeArtifactsDir()
+	if err != nil {
+		output.Close()
+		return err
+	}
+
+	// With -json added, the watcher prints the failed runs in place of the command's own output.
+	var echo io.Writer
+	c.Args, c.isCaptured = withJSON(c.Args, r.ChecksSafety || r.tracesGo)
+	if c.isCaptured {
+		echo = c.Stdout
+	}
+
+	progress := newTestProgress(r.stderr, c.isCaptured && stream.IsTerminal(r.stderr))
+	r.watcher = newWatcher(output, dir, progress, echo)
+	if r.rust != nil {
+		r.rust.follow(r.watcher)
+	}
+	if r.ChecksSafety {
+		r.watcher.checker = newSafetyChecker(r.q)
+	}
+
+	c.copy = output
+	c.dumpFile = filepath.Join(dir, "stacks.txt")
+	c.env = append(c.env, ArtifactsVariable+"="+dir)
+	c.betweenLines = progress.show
+	return nil
+}
+
+// makeArtifactsDir creates the directory for the logs of failed runs. Its path is absolute, because tests run in the directories
+// of their packages.
+func makeArtifactsDir() (string, error) {
 	base := os.Getenv(ArtifactsVariable)
 	if base == "" || os.MkdirAll(base, 0o777) != nil {
 		base = os.TempDir()
 	}
-	if base, err = filepath.Abs(base); err != nil { // tests run in the directories of their packages
-		return nil, err
+	base, err := filepath.Abs(base)
+	if err != nil {
+		return "", err
 	}
-	if c.copy, err = spool.NewTail("", maxKeptOutput); err != nil {
-		return nil, err
-	}
+
 	dir, err := os.MkdirTemp(base, "raftdiag-run-*")
 	if err != nil {
-		c.copy.Close()
-		return nil, err
+		return "", err
 	}
 
 	// What a killed run leaves is removed, unless the user has asked for it.
@@ -194,35 +241,25 @@ func (r *runner) watch(c *Command) (release func(), err error) {
 	if os.Getenv(ArtifactsVariable) == "" && os.Getenv(keepVariable) == "" {
 		abort.Claim(dir)
 	}
+	return dir, nil
+}
 
-	var echo io.Writer
-	c.Args, c.isCaptured = withJSON(c.Args, r.ChecksSafety || r.tracesGo)
-	if c.isCaptured {
-		echo = c.Stdout
-	}
-	progress := newTestProgress(r.stderr, c.isCaptured && stream.IsTerminal(r.stderr))
-	r.watcher = newWatcher(c.copy, dir, progress, echo)
-	if r.rust != nil {
-		r.rust.follow(r.watcher)
-	}
-	if r.ChecksSafety {
-		r.watcher.checker = newSafetyChecker(r.q)
-	}
-	c.dumps = filepath.Join(dir, "stacks.txt")
-	c.env, c.betweenLines = append(c.env, ArtifactsVariable+"="+dir), progress.show
-	return func() {
-		c.copy.Close()
-		if !r.hasSummary() {
-			for _, kept := range r.watcher.kept {
-				_ = os.Remove(kept.path) // nothing refers to it
-			}
+// removeUnreported removes the saved outputs to which no report refers. A file that cannot be removed does no harm.
+func (r *runner) removeUnreported() {
+	w := r.watcher
+	w.output.Close()
+
+	if !r.hasSummary() {
+		for _, kept := range w.kept {
+			_ = os.Remove(kept.path)
 		}
-		if run := r.watcher.interrupted; run != nil && (r.Report == nil || len(r.watcher.kept) > 0) {
-			_ = os.Remove(run.path)
-		}
-		_ = os.Remove(dir) // fails if it still contains logs
-		abort.Release(dir)
-	}, nil
+	}
+	if w.interrupted != nil && (r.Report == nil || len(w.kept) > 0) {
+		_ = os.Remove(w.interrupted.path)
+	}
+
+	_ = os.Remove(w.dir) // fails if it still contains logs
+	abort.Release(w.dir)
 }
 
 // analyze diagnoses the files that the command wrote, its test runs, or else its whole output.

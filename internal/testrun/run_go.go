@@ -46,7 +46,8 @@ type runTally struct{ runs, failures int }
 func newGoTrace(w *watcher, q analysis.Query) *goTrace {
 	g := &goTrace{watcher: w, q: q, outputs: map[*goshim.Test]*watcher{}, stop: make(chan struct{}),
 		numbers: map[*goshim.Test]int{}, tallies: map[[2]string]*runTally{}}
-	g.Artifacts, g.Output = w.dir, g.readOutput
+	g.Artifacts = w.dir
+	g.Output = g.readOutput
 	return g
 }
 
@@ -86,7 +87,8 @@ func (g *goTrace) follow() {
 			for _, t := range g.Ended() {
 				number := g.count(t)
 				if t.Outcome == raftdiag.TestFailed {
-					g.failed, g.numbers[t] = append(g.failed, t), number
+					g.failed = append(g.failed, t)
+					g.numbers[t] = number
 				} else {
 					g.dismiss(t, number)
 				}
@@ -203,73 +205,93 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 	}
 }
 
-// finish is called when the command has ended.
+// finish is called when the command has ended. It gives the watcher the tests that failed or did not end.
 func (g *goTrace) finish() {
 	g.Stop()
 	close(g.stop)
 	g.following.Wait()
+
 	w := g.watcher
 	g.q.Module.Root = cmp.Or(g.Root, g.q.Module.Root)
-	tests := append(g.failed, g.Unfinished()...)
+	tests := g.listFailed()
 
-	for binary, o := range g.outputs { // a failure outside of tests, as in TestMain
+	// The watcher may have seen the same tests in the command's output.
+	w.kept = slices.DeleteFunc(w.kept, func(r savedRun) bool { return g.replace(r, tests) })
+	if w.interrupted != nil && g.replace(*w.interrupted, tests) {
+		w.interrupted = nil
+	}
+	untraced := len(w.kept)
+
+	for _, t := range g.outside() {
+		g.Finish(t)
+	}
+	for _, t := range tests {
+		g.keep(t)
+	}
+	for _, r := range w.kept[untraced:] {
+		g.addTotals(r.Run)
+	}
+	g.checkOutside()
+
+	// The tests' own count is exact, even if the command hid their output.
+	if g.total > 0 && untraced == 0 {
+		w.total, w.unattributable = g.total, 0
+		w.progress.update(g.total, len(w.kept), g.total > len(g.tallies))
+	}
+	w.total = max(w.total, g.total+untraced)
+	w.err = cmp.Or(w.err, g.err)
+}
+
+// listFailed returns the tests that failed or did not end. A binary that crashed outside of tests, as in TestMain, counts as one.
+func (g *goTrace) listFailed() []*goshim.Test {
+	tests := append(g.failed, g.Unfinished()...)
+	for binary, o := range g.outputs {
 		hasCrashed := slices.ContainsFunc(o.kept, func(r savedRun) bool { return r.Name == "" })
 		isInTest := slices.ContainsFunc(tests, func(t *goshim.Test) bool { return t.Binary == binary && t.Ended.IsZero() })
 		if hasCrashed && !isInTest && binary.Package != "" {
 			tests = append(tests, &goshim.Test{Package: binary.Package, Binary: binary, Dir: filepath.Join(binary.Dir, "main")})
 		}
 	}
+	return tests
+}
 
-	runsOf := func(r savedRun) []*goshim.Test {
-		return slices.DeleteFunc(slices.Clone(tests), func(t *goshim.Test) bool {
-			isSameTest := r.Name == t.Name || r.Name == "" && t.Ended.IsZero()
-			return !isSameTest || cmp.Or(r.Package, t.Package) != t.Package
-		})
+// replace reports whether a run in the command's output is one of tests, and then disposes of its file.
+func (g *goTrace) replace(r savedRun, tests []*goshim.Test) bool {
+	same := slices.DeleteFunc(slices.Clone(tests), func(t *goshim.Test) bool {
+		isSameTest := r.Name == t.Name || r.Name == "" && t.Ended.IsZero()
+		return !isSameTest || cmp.Or(r.Package, t.Package) != t.Package
+	})
+	if len(same) == 0 {
+		return false
 	}
 
-	isReplaced := func(r savedRun) bool {
-		same := runsOf(r)
-		if len(same) == 1 && same[0].Binary.Dir == "" { // the binary had no wrapper, so this is the only copy of its output
-			o := cmp.Or(g.outputs[same[0].Binary], &watcher{})
-			g.outputs[same[0].Binary], o.kept = o, append(o.kept, r)
-		} else if len(same) > 0 {
-			_ = os.Remove(r.path) // a leftover file does no harm
-		}
-		return len(same) > 0
+	binary := same[0].Binary
+	if len(same) > 1 || binary.Dir != "" {
+		_ = os.Remove(r.path) // a leftover file does no harm
+		return true
 	}
 
-	w.kept = slices.DeleteFunc(w.kept, isReplaced)
-	if w.interrupted != nil && isReplaced(*w.interrupted) {
-		w.interrupted = nil
+	// The binary had no wrapper, so this is the only copy of its output.
+	if g.outputs[binary] == nil {
+		g.outputs[binary] = &watcher{}
 	}
+	g.outputs[binary].kept = append(g.outputs[binary].kept, r)
+	return true
+}
 
-	others := len(w.kept)
+// checkOutside has the safety of the nodes outside of tests checked, if that is asked for and no report covers them.
+func (g *goTrace) checkOutside() {
 	for _, t := range g.outside() {
-		g.Finish(t)
-	}
-
-	for _, t := range tests {
-		g.keep(t)
-	}
-
-	for _, r := range w.kept[others:] {
-		g.addTotals(r.Run)
-	}
-
-	for _, t := range g.outside() {
-		if w.checker != nil && t.Trace() != "" && !g.isReported(t) {
-			t.Outcome = raftdiag.TestPassed
-			run := g.silentRun(t, 0)
-			run.Logs, run.test = []string{t.Trace()}, &goshim.Test{} // release removes it, since the command may have failed
-			w.checker.queue <- run
+		if g.watcher.checker == nil || t.Trace() == "" || g.isReported(t) {
+			continue
 		}
-	}
 
-	if g.total > 0 && others == 0 {
-		w.total, w.unattributable = g.total, 0
-		w.progress.update(g.total, len(w.kept), g.total > len(g.tallies))
+		t.Outcome = raftdiag.TestPassed
+		run := g.silentRun(t, 0)
+		run.Logs = []string{t.Trace()}
+		run.test = &goshim.Test{} // the checker must keep the trace, since the command may have failed; release removes it
+		g.watcher.checker.queue <- run
 	}
-	w.total, w.err = max(w.total, g.total+others), cmp.Or(w.err, g.err)
 }
 
 // outside returns the directories of the nodes that belong to no test.
@@ -309,10 +331,13 @@ func (g *goTrace) keep(t *goshim.Test) {
 		run = g.silentRun(t, g.numbers[t])
 	}
 
-	t.Output, run.order = run.path, w.saved+len(w.kept)
+	t.Output = run.path
+	run.order = w.saved + len(w.kept)
 	g.Finish(t)
 	g.attach(t, run)
-	for _, shared := range []*goshim.Test{t.Binary, g.Command} { // TestMain or a script has started its cluster
+
+	// A test without nodes of its own uses the cluster that TestMain or a script has started.
+	for _, shared := range []*goshim.Test{t.Binary, g.Command} {
 		hasTrace := slices.ContainsFunc(gotest.All([]*gotest.Run{run.Run}), func(r *gotest.Run) bool { return len(r.Logs) > 0 })
 		if !hasTrace && shared.Trace() != "" {
 			run.Logs = []string{shared.Trace()}
@@ -320,7 +345,8 @@ func (g *goTrace) keep(t *goshim.Test) {
 	}
 
 	if isFailed {
-		w.kept, g.hasFailure = append(w.kept, run), true
+		w.kept = append(w.kept, run)
+		g.hasFailure = true
 	} else {
 		w.interrupted = &run
 	}
@@ -356,6 +382,7 @@ func (g *goTrace) release() {
 
 // isReported reports whether a diagnosis is based on a trace from outside of tests.
 func (g *goTrace) isReported(t *goshim.Test) bool {
-	w, uses := g.watcher, func(r savedRun) bool { return slices.Contains(r.Logs, t.Trace()) }
+	w := g.watcher
+	uses := func(r savedRun) bool { return slices.Contains(r.Logs, t.Trace()) }
 	return slices.ContainsFunc(w.kept, uses) || w.interrupted != nil && uses(*w.interrupted) || t == g.Command && g.isCommandReported
 }

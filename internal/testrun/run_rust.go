@@ -39,7 +39,10 @@ func (r *runner) runRust(c *Command) error {
 		r.warn("running the command untraced: " + err.Error())
 		return r.run(c)
 	}
-	c.Args, c.env, r.rust = session.Args, append(c.env, session.Env...), &rustTrace{Session: session}
+
+	r.rust = &rustTrace{Session: session}
+	c.Args = session.Args
+	c.env = append(c.env, session.Env...)
 	c.filter = rusttrace.HideAnnouncements
 
 	result := r.run(c)

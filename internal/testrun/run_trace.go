@@ -45,7 +45,8 @@ func (r *runner) runTraced(c *Command) error {
 // startGo puts the go shim in the command's PATH, or warns that it cannot. It returns an error only after an interrupt.
 func (r *runner) startGo(c *Command) error {
 	g := newGoTrace(r.watcher, r.q)
-	g.Tracers, g.Print = goTracers(), func(lines []string) {
+	g.Tracers = goTracers()
+	g.Print = func(lines []string) {
 		for i, line := range lines {
 			line = report.Safe(line)
 			if i == 0 || !strings.HasPrefix(line, " ") {
@@ -70,7 +71,10 @@ func (r *runner) startGo(c *Command) error {
 		return exit.With(exit.Signal + int(syscall.SIGINT))
 	}
 
-	c.Args, c.env, r.goTrace, r.watcher.traces = args, append(c.env, env...), g, g
+	c.Args = args
+	c.env = append(c.env, env...)
+	r.goTrace = g
+	r.watcher.traces = g
 	g.follow()
 	return nil
 }
@@ -114,7 +118,7 @@ func (r *runner) warn(text string) {
 
 // suggestTrace offers --trace after tests that failed without any Raft logs.
 func (r *runner) suggestTrace(args []string) {
-	hasLogs := r.Report != nil || r.reported > 0 || slices.ContainsFunc(r.results, func(f report.FailedRun) bool { return f.Report != nil })
+	hasLogs := r.Report != nil || r.selfReported > 0 || slices.ContainsFunc(r.results, func(f report.FailedRun) bool { return f.Report != nil })
 	switch {
 	case r.watcher == nil || len(r.watcher.kept) == 0 || hasLogs:
 	case rusttrace.IsCargo(args):

@@ -34,7 +34,10 @@ func (r *runner) redact() *raftdiag.Report {
 
 	for i := range r.results {
 		f := &r.results[i]
-		f.Package, f.Failure, f.Report, f.Timeout = "", redact.Copy(with, f.Failure), redact.Copy(with, f.Report), redact.Copy(with, f.Timeout)
+		f.Package = ""
+		f.Failure = redact.Copy(with, f.Failure)
+		f.Report = redact.Copy(with, f.Report)
+		f.Timeout = redact.Copy(with, f.Timeout)
 		if f.Arguments != "" {
 			f.Arguments = "--redact " + f.Arguments
 		}
@@ -42,8 +45,11 @@ func (r *runner) redact() *raftdiag.Report {
 	return redact.Copy(with, r.Report)
 }
 
+// A reportWriter is [report.Brief] or [report.Text].
+type reportWriter = func(io.Writer, *raftdiag.Report, report.Options) error
+
 // rendering returns the report as it may be shown, the options for that, and the function that writes its text.
-func (r *runner) rendering() (*raftdiag.Report, report.Options, func(io.Writer, *raftdiag.Report, report.Options) error) {
+func (r *runner) rendering() (*raftdiag.Report, report.Options, reportWriter) {
 	rep, o := r.Report, r.ScreenOptions
 	o.Command, o.SourceRoot = "raftdiag run", r.q.Module.Root
 	if r.q.Redactor != nil {
@@ -60,32 +66,16 @@ func (r *runner) rendering() (*raftdiag.Report, report.Options, func(io.Writer, 
 func (r *runner) write(code int) error {
 	fmt.Fprint(r.stderr, r.EvidenceNotes)
 	rep, o, write := r.rendering()
-	var err error
 	w := r.watcher
-	allRunsPassed := w != nil && w.total > 0 && len(w.kept) == 0
 
+	var err error
 	switch {
 	case r.hasSummary():
-		total := w.total
-		if w.unattributable > 0 {
-			total = 0
-		}
-		err = report.TestRuns(r.stderr, total, r.results, write, o)
-		if len(w.kept) > 1 {
-			fmt.Fprintf(r.stderr, "The logs of all %s are in %s\n", phrase.CountOf(len(w.kept), "run"), report.Safe(w.dir))
-		}
-	case rep == nil && w != nil && w.splitter.HasBuildFailed:
-		fmt.Fprint(r.stderr, "\nraftdiag: the tests did not build; see the errors above\n")
-	case rep == nil && r.reported > 0:
-		fmt.Fprintf(r.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
-	case rep == nil && w != nil && w.err != nil: // the caller reports it
-	case rep == nil && allRunsPassed:
-		fmt.Fprintf(r.stderr, "\nraftdiag: the command failed after %s passed; no test failed\n", phrase.CountOf(w.total, "run"))
-	case rep == nil && r.goTrace != nil && !r.isRustCommand():
-		fmt.Fprint(r.stderr, "\nraftdiag: the command failed, and there is no trace to diagnose\n")
+		err = r.writeFailedRuns(write, o)
 	case rep == nil:
-		fmt.Fprint(r.stderr,
-			"\nraftdiag: the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)\n")
+		if text := r.explainNoReport(); text != "" {
+			fmt.Fprintf(r.stderr, "\nraftdiag: %s\n", text)
+		}
 	case code == 0:
 		fmt.Fprint(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show a safety violation:\n")
 		err = write(r.stderr, rep, o)
@@ -98,14 +88,47 @@ func (r *runner) write(code int) error {
 		fmt.Fprint(r.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")
 		err = write(r.stderr, rep, o)
 	}
-
 	if err != nil {
 		return err
 	}
+
 	if w != nil && len(r.results) < len(w.kept) {
-		fmt.Fprintf(r.stderr, "raftdiag: warning: %s not analyzed\n", phrase.CountOf(len(w.kept)-len(r.results), "more failed run"))
+		r.warn(phrase.CountOf(len(w.kept)-len(r.results), "more failed run") + " not analyzed")
 	}
 	return r.writeOutputs(rep, o)
+}
+
+// writeFailedRuns writes one report for each kind of failure, and their summary.
+func (r *runner) writeFailedRuns(write reportWriter, o report.Options) error {
+	w := r.watcher
+	total := w.total
+	if w.unattributable > 0 { // the output does not show every passing run
+		total = 0
+	}
+
+	err := report.TestRuns(r.stderr, total, r.results, write, o)
+	if len(w.kept) > 1 {
+		fmt.Fprintf(r.stderr, "The logs of all %s are in %s\n", phrase.CountOf(len(w.kept), "run"), report.Safe(w.dir))
+	}
+	return err
+}
+
+// explainNoReport says why a failed command has no diagnosis. It returns "" after an error, which the caller reports.
+func (r *runner) explainNoReport() string {
+	w := r.watcher
+	switch {
+	case w != nil && w.splitter.HasBuildFailed:
+		return "the tests did not build; see the errors above"
+	case r.selfReported > 0:
+		return fmt.Sprintf("the diagnosis is in the output above, after %q", gotest.Reported)
+	case w != nil && w.err != nil:
+		return ""
+	case w != nil && w.total > 0 && len(w.kept) == 0:
+		return fmt.Sprintf("the command failed after %s passed; no test failed", phrase.CountOf(w.total, "run"))
+	case r.goTrace != nil && !r.isRustCommand():
+		return "the command failed, and there is no trace to diagnose"
+	}
+	return "the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)"
 }
 
 // writeOutputs writes the files of -o. rep is nil if nothing was read.

@@ -183,7 +183,8 @@ func (w *watcher) finish() {
 				w.traces.addTotals(r.Run)
 			}
 		}
-		w.kept, w.err = append(w.kept, c.unsafe...), cmp.Or(w.err, c.err)
+		w.kept = append(w.kept, c.unsafe...)
+		w.err = cmp.Or(w.err, c.err)
 	}
 
 	w.progress.clear()
