@@ -73,7 +73,7 @@ func checkOutReleased(t *testing.T, release, dir string) string {
 	return copied
 }
 
-// Release bc2cb757 stored no call or lock trace, so these files are what its binary recorded. Never record them again.
+// Release 0.6 stored no call or lock trace, so these files are what its binary recorded. Never record them again.
 const releasedCalls = "testdata/released/bc2cb757"
 
 // TestReleasedCallTraces checks that each trace, which is named after its broken rule, is read whole and keeps its answer.

@@ -11,7 +11,7 @@ import (
 
 const (
 	maxPages     = 16
-	maxPageBytes = 133_000 // of all pages together, without their generated tables
+	maxPageBytes = 130_000 // of all pages together, without their generated tables
 )
 
 var (

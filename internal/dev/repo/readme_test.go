@@ -109,7 +109,7 @@ func traceScreen(t *testing.T, bin, flags string) string {
 	var stderr bytes.Buffer
 	cmd := exec.Command(bin, strings.Fields(command)[1:]...)
 	cmd.Dir, cmd.Stderr = dir, &stderr
-	cmd.Env = append(cmd.Environ(), "COLUMNS=100", "LC_ALL=C.UTF-8", defaultArtifacts)
+	cmd.Env = append(cmd.Environ(), "COLUMNS=80", "LC_ALL=C.UTF-8", defaultArtifacts)
 	err := cmd.Run()
 	removeArtifacts(t, stderr.String())
 

@@ -3,7 +3,7 @@
 //
 //	go run ./internal/dev/statements etcd DIR        the statements without a rule; DIR is a checkout
 //	go run ./internal/dev/statements -json etcd DIR  all statements, with a sample line for each
-//	go run ./internal/dev/statements -table DIR      the table of docs/ACCURACY.md; DIR/NAME are checkouts
+//	go run ./internal/dev/statements -table DIR      a table of all systems; DIR/NAME are checkouts
 //
 // The files in sources/ say which version and which files are searched, and how the system
 // prints a line.
