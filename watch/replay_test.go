@@ -2,6 +2,7 @@ package watch
 
 import (
 	"bytes"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -95,7 +96,12 @@ func TestHealthyIsQuiet(t *testing.T) {
 	if testing.Short() {
 		dirs = dirs[:3]
 	}
-	for _, dir := range dirs {
+
+	for i, dir := range dirs {
+		// Each second of a recording is a new diagnosis, so all of them take a minute. .ci/nightly sets the variable.
+		if i%5 != 0 && os.Getenv("RAFTDIAG_ALL") == "" {
+			continue
+		}
 		for _, n := range changesOf(t, dir) {
 			if n.Verdict != raftdiag.Degraded {
 				t.Errorf("%s: %s", filepath.Base(dir), n)
