@@ -68,7 +68,7 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 func (p *page) writeSingleRun(total int, k *failureKind) {
 	run := k.runs[0]
 	switch {
-	case run.Report == nil:
+	case run.Report == nil || run.isCutOff():
 		p.blank()
 		p.wrap(nil, styled(badStrong, summarizeRuns(total, []FailedRun{*run}, []*failureKind{k})))
 		p.wrap([]span{styled(normal, "  ")}, styled(normal, nameRuns(k.runs)))
@@ -210,10 +210,12 @@ func (r *FailedRun) answer() *raftdiag.Answer {
 	return r.Report.Answer
 }
 
+// isCutOff reports whether the run merely reached the -timeout of its package, which earlier runs had used up.
+func (r *FailedRun) isCutOff() bool { return r.Timeout != nil && !r.Timeout.IsHang() }
+
 // deviation returns the broken rule that the run's answer is about, or nil.
 func (r *FailedRun) deviation() *raftdiag.Deviation {
-	isCutOff := r.Timeout != nil && !r.Timeout.IsHang()
-	if len(r.answer().Deviations) == 0 || isCutOff && !r.answer().Unsafe {
+	if len(r.answer().Deviations) == 0 || r.isCutOff() && !r.answer().Unsafe {
 		return nil
 	}
 	for i := range r.Report.Groups {
@@ -250,7 +252,7 @@ func (r *FailedRun) reason() string {
 		return "with " + deviationKey(d)
 	case a.Unsafe:
 		return "with the safety violation " + deref(a.Cause)
-	case r.Timeout != nil && !r.Timeout.IsHang():
+	case r.isCutOff():
 		return "cut off by -timeout"
 	case !r.isDiagnosed() && r.Timeout != nil:
 		return "timed out"
@@ -278,8 +280,7 @@ func (r *FailedRun) reason() string {
 func (r *FailedRun) isDiagnosed() bool {
 	a := r.answer()
 	namesFault := answer.IsFailing(a) && (a.FailurePoint != nil || len(a.OpenPoints) > 0 || a.Cause != nil)
-	wasCutShort := r.Timeout != nil && !r.Timeout.IsHang()
-	return a.Unsafe || namesFault && !wasCutShort
+	return a.Unsafe || namesFault && !r.isCutOff()
 }
 
 // label is the reason, with the node at fault if that is the same one in all runs.
