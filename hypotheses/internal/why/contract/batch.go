@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
@@ -14,9 +15,9 @@ const mostBatches = 256
 // A batch is a Ready, or the work that advancing one returns.
 type batch struct {
 	moment
-	looks    [len(allParts)]*call // see look
-	lastLook *call
-	advanced *call // of a Ready
+	accesses   [len(allParts)]*call // in the order of allParts
+	lastAccess *call
+	advancedBy *call // of a Ready
 }
 
 // A channel is one part of all Readys, or of all that advancing them returns.
@@ -40,11 +41,11 @@ type usage struct{ isRead, isTaken, isStepped bool }
 type channelUsages struct{ ready, light [len(allParts)]usage }
 
 type batchState struct {
-	ready       *batch            // the last
-	open        []*batch          // with a part that is not taken
-	takes       map[channel]*call // the last
-	lastLight   uint64            // the number of the last light batch that was accessed
-	firstCommit *batch
+	lastReady        *batch
+	openBatches      []*batch // with a part that is not taken
+	lastTakeOf       map[channel]*call
+	lastLightNumber  uint64
+	firstCommitBatch *batch
 }
 
 var (
@@ -55,18 +56,18 @@ var (
 		calltrace.Entries, calltrace.HardStatePart}
 )
 
-// look returns the take of a part, or else its first borrow, or nil.
-func (b *batch) look(p calltrace.Part) *call {
+// accessOf returns the take of a part, or else its first borrow, or nil.
+func (b *batch) accessOf(p calltrace.Part) *call {
 	if i := slices.Index(allParts[:], p); i >= 0 {
-		return b.looks[i]
+		return b.accesses[i]
 	}
 	return nil
 }
 
-// setLook ignores the parts that no rule is about.
-func (b *batch) setLook(p calltrace.Part, c *call) {
+// setAccess ignores the parts that no rule is about.
+func (b *batch) setAccess(p calltrace.Part, c *call) {
 	if i := slices.Index(allParts[:], p); i >= 0 {
-		b.looks[i] = c
+		b.accesses[i] = c
 	}
 }
 
@@ -104,7 +105,7 @@ func (g *cluster) isUnread(b *batch, p calltrace.Part) bool {
 	if !b.has(p) {
 		return false
 	}
-	if b.look(p) == nil {
+	if b.accessOf(p) == nil {
 		return true
 	}
 
@@ -118,33 +119,41 @@ func (g *cluster) isUnread(b *batch, p calltrace.Part) bool {
 func (n *node) addBatch(c *call) {
 	b := &batch{moment: n.now(c)}
 	isRepeat := !n.HasAccessors() && n.holdsReady() // etcd's raft returns committed entries until they are advanced
+
 	if !b.isLight() {
-		n.ready = b
+		n.lastReady = b
 	}
 	if len(c.Committed) > 0 {
-		n.firstCommit = cmp.Or(n.firstCommit, b)
+		n.firstCommitBatch = cmp.Or(n.firstCommitBatch, b)
 	}
 
-	if len(n.open) >= mostBatches {
-		n.open = slices.DeleteFunc(n.open, func(b *batch) bool {
-			return !slices.ContainsFunc(owedParts, func(p calltrace.Part) bool { return n.cluster.isUnread(b, p) })
-		})
-		if excess := len(n.open) - mostBatches/2; excess > 0 { // the oldest are the evidence, and the newest may still be read
-			n.open = slices.Delete(n.open, mostBatches/4, mostBatches/4+excess)
-		}
+	if len(n.openBatches) >= mostBatches {
+		n.pruneBatches()
 	}
+	n.openBatches = append(n.openBatches, b)
 
-	n.open = append(n.open, b)
 	if !isRepeat {
 		n.checkEntries(b)
 		n.checkCommitted(b)
 	} else if k := len(c.Committed); k > 0 {
-		n.given = c.Committed[k-1].Index
+		n.lastCommitted = c.Committed[k-1].Index
 	}
 
 	n.noteCreated(b)
 	if !n.HasAccessors() && !b.isLight() {
 		n.takeAll(b)
+	}
+}
+
+// pruneBatches forgets the batches that were read, and as many others as it takes to halve the list.
+func (n *node) pruneBatches() {
+	n.openBatches = slices.DeleteFunc(n.openBatches, func(b *batch) bool {
+		return !slices.ContainsFunc(owedParts, func(p calltrace.Part) bool { return n.cluster.isUnread(b, p) })
+	})
+
+	// The oldest are the evidence, and the newest may still be read.
+	if excess := len(n.openBatches) - mostBatches/2; excess > 0 {
+		n.openBatches = slices.Delete(n.openBatches, mostBatches/4, mostBatches/4+excess)
 	}
 }
 
@@ -155,7 +164,7 @@ func (n *node) takeAll(b *batch) {
 		u.isRead = true
 		u.isTaken = true
 
-		b.setLook(p, b.call)
+		b.setAccess(p, b.call)
 		n.noteHandedOver(b, p)
 	}
 	if n.IsAsync {
@@ -163,48 +172,50 @@ func (n *node) takeAll(b *batch) {
 	}
 }
 
+// access takes a call that borrows or takes a part of a batch.
 func (n *node) access(c *call) {
-	if c.Op == calltrace.Take {
-		n.takes[channel{c.IsLight, c.Part}] = c
+	isTake := c.Op == calltrace.Take
+	if isTake {
+		n.lastTakeOf[channel{c.IsLight, c.Part}] = c
 	}
 	if c.IsLight {
-		n.lastLight = max(n.lastLight, c.Number)
+		n.lastLightNumber = max(n.lastLightNumber, c.Number)
 	}
 
-	for _, b := range slices.Backward(n.open) {
-		if b.Number != c.Number || b.isLight() != c.IsLight {
-			continue
-		}
-
-		b.lastLook = c
-		if b.look(c.Part) == nil {
-			b.setLook(c.Part, c)
-			n.noteHandedOver(b, c.Part)
-		}
-
-		u := n.cluster.usage(c.IsLight, c.Part)
-		if b.has(c.Part) {
-			u.isRead = true
-			if c.Op == calltrace.Take {
-				u.isTaken = true
-				b.setLook(c.Part, c)
-			}
-		} else if c.Part == calltrace.CommittedEntries && c.Op == calltrace.Take {
-			u.isTaken = true // even an empty part shows how the loop applies entries
-		}
+	i := generic.LastIndex(n.openBatches, func(b *batch) bool { return b.Number == c.Number && b.isLight() == c.IsLight })
+	if i < 0 {
 		return
+	}
+
+	b := n.openBatches[i]
+	b.lastAccess = c
+	if b.accessOf(c.Part) == nil {
+		b.setAccess(c.Part, c)
+		n.noteHandedOver(b, c.Part)
+	}
+
+	u := n.cluster.usage(c.IsLight, c.Part)
+	switch {
+	case b.has(c.Part):
+		u.isRead = true
+		if isTake {
+			u.isTaken = true
+			b.setAccess(c.Part, c)
+		}
+	case c.Part == calltrace.CommittedEntries && isTake:
+		u.isTaken = true // even an empty part shows how the loop applies entries
 	}
 }
 
 // locate returns the line that handles part p of a batch, or should. A take is best. A borrow is often in a log statement,
 // and the call that returned the batch is often a case of a select or in a wrapper, so both come after the advance.
 func (n *node) locate(b *batch, p calltrace.Part) *call {
-	candidates := []*call{b.look(p), n.takes[channel{b.isLight(), p}]}
-	if b.lastLook != nil && b.lastLook.Op == calltrace.Take {
-		candidates = append(candidates, b.lastLook)
+	candidates := []*call{b.accessOf(p), n.lastTakeOf[channel{b.isLight(), p}]}
+	if b.lastAccess != nil && b.lastAccess.Op == calltrace.Take {
+		candidates = append(candidates, b.lastAccess)
 	}
 	for _, other := range owedParts {
-		candidates = append(candidates, n.takes[channel{b.isLight(), other}])
+		candidates = append(candidates, n.lastTakeOf[channel{b.isLight(), other}])
 	}
 	for _, c := range candidates {
 		if c != nil && c.Op == calltrace.Take {
@@ -213,22 +224,22 @@ func (n *node) locate(b *batch, p calltrace.Part) *call {
 	}
 
 	// A Ready of AsyncStorageWrites counts as its own advance, and a light batch is returned by one.
-	if b.advanced != nil || b.isLight() {
-		return cmp.Or(b.advanced, b.call)
+	if b.advancedBy != nil || b.isLight() {
+		return cmp.Or(b.advancedBy, b.call)
 	}
-	return cmp.Or(b.lastLook, b.call)
+	return cmp.Or(b.lastAccess, b.call)
 }
 
 func (n *node) checkUnread() {
-	for _, b := range n.open {
+	for _, b := range n.openBatches {
 		// The last batches may be cut off by a shutdown, or still be queued for another thread.
-		hasMovedOn := n.counts[calltrace.Ready] > b.readys+1 || n.timeoutsSince(b.moment) > 0
-		isGone := b.advanced != nil && b.advanced.Panic == ""
+		hasMovedOn := n.callCounts[calltrace.Ready] > b.readys+1 || n.timeoutsSince(b.moment) > 0
+		isGone := b.advancedBy != nil && b.advancedBy.Panic == ""
 		if b.isLight() { // it is never advanced, so only later calls show that the loop is done with it
-			isGone = hasMovedOn && (n.cluster.Gap == nil || n.lastLight > b.Number)
+			isGone = hasMovedOn && (n.cluster.Gap == nil || n.lastLightNumber > b.Number)
 		}
 		for _, p := range owedParts {
-			mayBeInFlight := b.look(p) != nil && (!hasMovedOn || n.cluster.Gap != nil)
+			mayBeInFlight := b.accessOf(p) != nil && (!hasMovedOn || n.cluster.Gap != nil)
 			if isGone && !mayBeInFlight && n.cluster.isUnread(b, p) {
 				n.reportUnread(b, p)
 			}
@@ -237,34 +248,48 @@ func (n *node) checkUnread() {
 }
 
 func (n *node) reportUnread(b *batch, p calltrace.Part) {
-	g, ch := n.cluster, channel{b.isLight(), p}
-	u, rule, level, what := g.usage(ch.isLight, p), notTaken.naming(ch.String()), fault, "read states"
+	g := n.cluster
+	ch := channel{b.isLight(), p}
+	u := g.usage(ch.isLight, p)
+	isBorrowed := b.accessOf(p) != nil
+
+	rule := notTaken
+	level := fault
+	what := "read states"
+
 	switch messages := b.MessagesOf(p); {
 	case len(messages) > 0:
-		if b.look(p) != nil && !n.TakesMessages {
+		if isBorrowed && !n.TakesMessages {
 			return // it may send copies, which the transport loses
 		}
-		// Messages for a peer that is not running are lost in any case.
+		what = messages[0].Name
+
+		// Messages for a peer that is not running are lost in any case, and skipping some is how a test cuts a link.
 		hasPeer := slices.ContainsFunc(messages, func(m message) bool { return g.find(m.To, b.Time) != nil })
-		// Skipping some messages is how a test cuts a link.
-		level, what = faultIf(hasPeer && !u.isTaken && !u.isStepped, hint), messages[0].Name
+		level = faultIf(hasPeer && !u.isTaken && !u.isStepped, hint)
+
 	case p == calltrace.CommittedEntries:
 		// A new leader's empty entry changes no state machine, so dropping it does no harm yet.
 		i := slices.IndexFunc(b.Committed, func(e calltrace.Entry) bool { return e.Data != 0 || e.Type != 0 })
-		level, what = faultIf(i >= 0, latent), fmt.Sprint("committed entry ", b.Committed[max(i, 0)].Index)
-		mayBeQueued := ch.isLight && u.isRead && n.lastLight < b.Number // for a thread that has not reached it
-		if mayBeQueued || !g.readsCommitted() {
-			level = hint
+		hasContents := i >= 0
+		if isBorrowed && !hasContents {
+			return
 		}
-		if b.look(p) != nil { // it may apply them in place
-			if i < 0 {
-				return
-			}
-			level, rule = hint, onlyBorrowed.naming(ch.String())
+		what = fmt.Sprint("committed entry ", b.Committed[max(i, 0)].Index)
+
+		mayBeQueued := ch.isLight && u.isRead && n.lastLightNumber < b.Number // for a thread that has not reached it
+		switch {
+		case isBorrowed: // it may apply them in place
+			rule = onlyBorrowed
+			level = hint
+		case mayBeQueued || !g.readsCommitted():
+			level = hint
+		case !hasContents:
+			level = latent
 		}
 	}
 
-	o := n.deviate(rule, level, n.locate(b, p), values{"what": what, "call": asCall(ch.String())})
-	o.only(b.call, b.advanced)
+	o := n.deviate(rule.naming(ch.String()), level, n.locate(b, p), values{"what": what, "call": asCall(ch.String())})
+	o.only(b.call, b.advancedBy)
 	o.touchPart(b, p)
 }

@@ -37,43 +37,55 @@ const teardown = time.Second / 4
 
 // staysBlocked reports whether the loop of n was overdue, and made no progress until the shutdown released it.
 func (n *node) staysBlocked() bool {
-	if n.overdue == nil || n.resumed == nil {
-		return n.overdue != nil
+	if n.lastOverdue == nil || n.resumedBy == nil {
+		return n.lastOverdue != nil
 	}
-	if n.livedAfter(n.resumed) > teardown {
+	if n.livedAfter(n.resumedBy) > teardown {
 		return false
 	}
 
 	// The run may also end soon after a slow loop has resumed, but that loop takes further Readys first.
-	g, ready := n.cluster, n.latest[calltrace.Ready]
-	isAfterShutdown := g.isShutDown && n.resumed.Time >= g.progress.End
-	return isAfterShutdown || n.isDropped && (ready == nil || ready.Time < n.resumed.Time)
+	g := n.cluster
+	ready := n.lastCallOf[calltrace.Ready]
+	isAfterShutdown := g.isShutDown && n.resumedBy.Time >= g.progress.End
+	return isAfterShutdown || n.isDropped && (ready == nil || ready.Time < n.resumedBy.Time)
 }
 
 // checkOverdue reports whether the stacks show why the loop has stopped.
 func (n *node) checkOverdue() bool {
-	c := n.overdue
-	// A loop that has resumed and kept running was only slow.
-	if c == nil || c.Goroutine == 0 || n.resumed != nil && n.livedAfter(n.resumed) > teardown {
-		return false
-	}
-	if n.resumed != nil && !n.staysBlocked() && n.cluster.lastCommit >= n.resumed.Time {
+	c := n.lastOverdue
+	if c == nil || c.Goroutine == 0 {
 		return false
 	}
 
-	b, ready := readBlockage(c), cmp.Or(n.latest[calltrace.Ready], n.Creation)
+	// A loop that has resumed and kept running was only slow.
+	hasResumed := n.resumedBy != nil
+	if hasResumed && n.livedAfter(n.resumedBy) > teardown {
+		return false
+	}
+	if hasResumed && !n.staysBlocked() && n.cluster.lastCommit >= n.resumedBy.Time {
+		return false
+	}
+
+	b := readBlockage(c)
+	ready := cmp.Or(n.lastCallOf[calltrace.Ready], n.Creation)
 	switch g := b.worker; {
-	case g == nil && !c.IsPartial && n.resumed == nil: // a partial dump may just lack the goroutine
+	case g == nil && !c.IsPartial && !hasResumed: // a partial dump may just lack the goroutine
 		n.deviate(loopReturned, hint, ready, nil).because(c)
+
 	case g == nil, len(g.Own()) == 0, g.IsTest() && !n.holdsReady(): // a test may drive the node only now and then
 		return false
+
 	case !c.IsPolling && !b.isIdle(ready.Site, n.hadWork || n.hasWork()):
 		level := faultIf(n.staysBlocked() && c.Waited >= longSilence && b.isStuck(n), hint)
 		b.loop = ready.Site
-		n.deviate(loopBlocked, level, c, values{"took": phrase.Duration(c.Waited), "activity": b.describe()}).blockage = b
-	case n.holdsReady() && n.resumed == nil:
-		isNeverCalled := n.counts[calltrace.Advance] == 0 && c.Waited >= longSilence // otherwise another goroutine may be slow with it
-		n.deviate(notAdvanced, faultIf(isNeverCalled, hint), ready, values{"number": n.ready.Number}).because(c)
+		o := n.deviate(loopBlocked, level, c, values{"took": phrase.Duration(c.Waited), "activity": b.describe()})
+		o.blockage = b
+
+	case n.holdsReady() && !hasResumed:
+		isNeverCalled := n.callCounts[calltrace.Advance] == 0 && c.Waited >= longSilence // otherwise another goroutine may be slow with it
+		n.deviate(notAdvanced, faultIf(isNeverCalled, hint), ready, values{"number": n.lastReady.Number}).because(c)
+
 	default:
 		return false
 	}
@@ -82,20 +94,23 @@ func (n *node) checkOverdue() bool {
 
 // isStuck rules out a slow loop, and one that a test has paused or abandoned: that waits on a channel, and spares a majority.
 func (b blockage) isStuck(n *node) bool {
-	g, stuck := b.worker, 0
-	_, wantsMutex := g.Mutex()
+	g := b.worker
 	if strings.HasSuffix(g.Own()[0].File, "_test.go") {
 		return false
-	} else if wantsMutex {
+	}
+	if _, wantsMutex := g.Mutex(); wantsMutex {
 		return true
 	}
 
+	stuck := 0
 	for _, p := range n.cluster.nodes {
 		if p.Next == nil && p.staysBlocked() && (p.hadWork || p.hasWork()) {
 			stuck++
 		}
 	}
-	return (g.State == "select" || strings.HasPrefix(g.State, "chan ")) && 2*stuck >= len(n.conf.Voters)
+
+	waitsOnChannel := g.State == "select" || strings.HasPrefix(g.State, "chan ")
+	return waitsOnChannel && 2*stuck >= len(n.conf.Voters)
 }
 
 // isIdle reports whether the worker waits for input at the top of its loop. The line of a select precedes those of its cases.
@@ -139,7 +154,9 @@ func (b blockage) addTo(d *raftdiag.Deviation) {
 	}
 	own := b.worker.Own()
 	frames := godump.Locations(own)
-	d.Location, d.Callers, d.IsNear = &frames[0], frames[1:], false
+	d.Location = &frames[0]
+	d.Callers = frames[1:]
+	d.IsNear = false
 	if i := b.findCulprit(frames); i > shownCallers {
 		d.Related = append(d.Related, raftdiag.RelatedLocation{Label: "reached from", Location: frames[i]})
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
@@ -27,11 +28,11 @@ const (
 // A cluster is the model of one Raft group.
 type cluster struct {
 	*Result
-	nodes []*node
-	of    map[*calltrace.Instance]*node
-	byID  map[nodeID][]*node // in the order of creation
-	calls int
-	clock int // ticks of the fastest node
+	nodes  []*node
+	nodeOf map[*calltrace.Instance]*node
+	byID   map[nodeID][]*node // in the order of creation
+	calls  int
+	clock  int // ticks of the fastest node
 
 	sent      calltrace.Recent[uint64, *sent]
 	forgotten map[messageKind]bool // some were evicted from sent
@@ -39,7 +40,7 @@ type cluster struct {
 	committed calltrace.Recent[index, commitment]
 	leaders   calltrace.Recent[raftdiag.Term, election]
 	votes     calltrace.Recent[ballot, *sent]
-	removed   map[nodeID]raftdiag.Stamp
+	removedAt map[nodeID]raftdiag.Stamp
 	hadLeader bool
 	isStaged  bool // the program forged a message or a leader, as tests of a library do
 
@@ -53,15 +54,15 @@ type cluster struct {
 // A node is the model of one instance.
 type node struct {
 	*calltrace.Instance
-	cluster *cluster
-	state   calltrace.State // during a check, before the call
-	conf    calltrace.Conf  // likewise
-	counts  map[calltrace.Op]int
-	latest  map[calltrace.Op]*call
-	last    *call // apart from its drop
-	panic   *call
-	overdue *call // the last
-	resumed *call // the first progress of its loop since then
+	cluster     *cluster
+	state       calltrace.State // during a check, before the call
+	conf        calltrace.Conf  // likewise
+	callCounts  map[calltrace.Op]int
+	lastCallOf  map[calltrace.Op]*call
+	lastCall    *call // apart from its drop
+	panic       *call
+	lastOverdue *call
+	resumedBy   *call // the first progress of its loop since then
 
 	loopState
 	batchState
@@ -100,7 +101,7 @@ func (k *Checker) Add(c *calltrace.Call) {
 		k.results[key.Name] = g.Result
 	}
 
-	n := g.of[c.Instance]
+	n := g.nodeOf[c.Instance]
 	n.observe(c)
 	n.check(c)
 
@@ -122,22 +123,41 @@ func (k *Checker) Finish() map[string]*Result {
 }
 
 func newCluster(c *calltrace.Cluster) *cluster {
-	g := &cluster{Result: &Result{Cluster: c, byPlace: map[place]*deviation{}}, of: map[*calltrace.Instance]*node{},
-		forgotten: map[messageKind]bool{}, byID: map[nodeID][]*node{}, removed: map[nodeID]raftdiag.Stamp{}}
+	g := &cluster{
+		Result:    &Result{Cluster: c, byPlace: map[place]*deviation{}},
+		nodeOf:    map[*calltrace.Instance]*node{},
+		byID:      map[nodeID][]*node{},
+		forgotten: map[messageKind]bool{},
+		removedAt: map[nodeID]raftdiag.Stamp{},
+	}
+	g.untraced = map[nodeID]*call{}
+
 	size := max(fewRemembered, mostRemembered/len(c.Siblings))
 	g.sent.Size, g.committed.Size, g.leaders.Size, g.votes.Size = size, size, size, size
 	g.firstStored.Size, g.commits.Size = size, size
-	g.untraced = map[nodeID]*call{}
 
 	for _, in := range c.Instances {
-		n := &node{Instance: in, cluster: g, counts: map[calltrace.Op]int{}, latest: map[calltrace.Op]*call{}}
-		n.sites, n.takes, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
-		n.heard, n.snapshots, n.written.Size = map[nodeID]int{}, map[nodeID]*sent{}, size
-		g.nodes, g.of[in] = append(g.nodes, n), n
+		n := newNode(g, in)
+		n.writtenEntries.Size = size
+
+		g.nodes = append(g.nodes, n)
+		g.nodeOf[in] = n
 		g.byID[n.ID] = append(g.byID[n.ID], n)
 		g.end = max(g.end, in.End)
 	}
 	return g
+}
+
+func newNode(g *cluster, in *calltrace.Instance) *node {
+	n := &node{Instance: in, cluster: g}
+	n.callCounts = map[calltrace.Op]int{}
+	n.callsBySite = map[*raftdiag.Location]int{}
+	n.lastCallOf = map[calltrace.Op]*call{}
+	n.lastTakeOf = map[channel]*call{}
+	n.lastSnapshotTo = map[nodeID]*sent{}
+	n.links = map[route]*link{}
+	n.stepsBySender = map[nodeID]int{}
+	return n
 }
 
 func (n *node) check(c *call) {
@@ -154,7 +174,7 @@ func (n *node) check(c *call) {
 		n.checkDrop(c)
 		return
 	case calltrace.Overdue:
-		n.overdue, n.resumed = c, nil
+		n.lastOverdue, n.resumedBy = c, nil
 		return
 	case calltrace.Step:
 		n.checkStep(c)
@@ -172,9 +192,10 @@ func (n *node) check(c *call) {
 		n.checkPanic(c)
 	}
 
-	n.counts[c.Op]++
-	n.last, n.latest[c.Op] = c, c
-	n.state, n.conf = *cmp.Or(c.State, &n.state), *cmp.Or(c.Conf, &n.conf)
+	n.callCounts[c.Op]++
+	n.lastCall, n.lastCallOf[c.Op] = c, c
+	n.state = *cmp.Or(c.State, &n.state)
+	n.conf = *cmp.Or(c.Conf, &n.conf)
 }
 
 // checkEnd applies the rules that need the whole run. After a gap, a call that is owed may be among the missing ones.
@@ -188,7 +209,7 @@ func (g *cluster) checkEnd() {
 		if n.IsHashicorp() {
 			n.checkHashicorpEnd()
 		}
-		if n.last == nil {
+		if n.lastCall == nil {
 			continue
 		}
 
@@ -204,18 +225,23 @@ func (g *cluster) checkEnd() {
 }
 
 func (n *node) now(c *call) moment {
-	return moment{c, n.counts[calltrace.Tick], n.counts[calltrace.Ready]}
+	return moment{c, n.callCounts[calltrace.Tick], n.callCounts[calltrace.Ready]}
 }
 
 // timeoutsSince returns the whole election timeouts since m, by the node's own ticks.
-func (n *node) timeoutsSince(m moment) int {
-	return (n.counts[calltrace.Tick] - m.ticks) / n.ElectionTick
-}
+func (n *node) timeoutsSince(m moment) int { return n.ticksSince(m) / n.ElectionTick }
+
+func (n *node) ticksSince(m moment) int { return n.callCounts[calltrace.Tick] - m.ticks }
+
+func (n *node) describeTicksSince(m moment) string { return phrase.CountOf(n.ticksSince(m), "tick") }
+
+// isTraced reports whether any instance has had an ID.
+func (g *cluster) isTraced(id nodeID) bool { return g.byID[id] != nil }
 
 func (n *node) livedAfter(c *call) time.Duration { return time.Duration(n.End - c.Time) }
 
 func (n *node) hasStarted() bool {
-	return n != nil && n.last != nil && n.Creation != nil && n.Creation.State != nil
+	return n != nil && n.lastCall != nil && n.Creation != nil && n.Creation.State != nil
 }
 
 // find returns the instance that had an ID at some time, or nil.

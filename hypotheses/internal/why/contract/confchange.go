@@ -10,23 +10,23 @@ import (
 
 // changeState follows the committed membership changes of a node.
 type changeState struct {
-	hasChanges  bool
-	unapplied   int    // changes that were committed in this run, and not passed to ApplyConfChange
-	lastChange  *batch // that committed one
-	changeIndex index
-	changeType  raftdiag.EntryType
+	hasChanges       bool
+	unappliedChanges int    // changes that were committed in this run, and not passed to ApplyConfChange
+	lastChange       *batch // that committed one
+	changeIndex      index
+	changeType       raftdiag.EntryType
 
 	replayed      *batch // the last with a change from before the restart
 	replayedIndex index
 	hasFounders   bool // it was given the changes of its own bootstrap
 
-	givenType    raftdiag.EntryType // of the last change of any of those kinds
+	latestType   raftdiag.EntryType // of the last change of any of those kinds
 	appliedTypes []raftdiag.EntryType
 }
 
 // noteChangeEntry takes a committed entry that changes the membership.
 func (n *node) noteChangeEntry(b *batch, e calltrace.Entry) {
-	n.confIndex, n.givenType = e.Index, e.Type
+	n.confIndex, n.latestType = e.Index, e.Type
 
 	// A program may skip the changes that it had applied before a restart, and those that the library applied itself.
 	switch {
@@ -37,16 +37,18 @@ func (n *node) noteChangeEntry(b *batch, e calltrace.Entry) {
 		n.replayed, n.replayedIndex = b, e.Index
 	default:
 		n.hasChanges = true
-		n.unapplied++
-		n.lastChange, n.changeIndex, n.changeType = b, e.Index, e.Type
+		n.unappliedChanges++
+		n.lastChange = b
+		n.changeIndex = e.Index
+		n.changeType = e.Type
 	}
 }
 
 // noteChangeApplied takes a call of ApplyConfChange.
 func (n *node) noteChangeApplied() {
-	n.unapplied = max(n.unapplied-1, 0)
-	if !slices.Contains(n.appliedTypes, n.givenType) {
-		n.appliedTypes = append(n.appliedTypes, n.givenType)
+	n.unappliedChanges = max(n.unappliedChanges-1, 0)
+	if !slices.Contains(n.appliedTypes, n.latestType) {
+		n.appliedTypes = append(n.appliedTypes, n.latestType)
 	}
 }
 
@@ -56,9 +58,9 @@ func (n *node) checkChangesApplied(others []*node) {
 
 	// A restart does not make up for a skipped change, unless it changes the membership.
 	skipper := n
-	for skipper.unapplied == 0 {
-		old := n.cluster.of[skipper.Previous]
-		if !old.hasStarted() || !old.conf.Equal(n.conf) || skipper.counts[calltrace.ApplyConfChange] > 0 {
+	for skipper.unappliedChanges == 0 {
+		old := n.cluster.nodeOf[skipper.Previous]
+		if !old.hasStarted() || !old.conf.Equal(n.conf) || skipper.callCounts[calltrace.ApplyConfChange] > 0 {
 			return
 		}
 		skipper = old
@@ -70,7 +72,7 @@ func (n *node) checkChangesApplied(others []*node) {
 	}
 	if l, isWrong := skipper.weighSkippedChange(others); isWrong {
 		o := skipper.deviate(confNotApplied, l, skipper.locate(b, calltrace.CommittedEntries),
-			values{"changes": phrase.CountOf(skipper.unapplied, "committed change"), "index": skipper.changeIndex})
+			values{"changes": phrase.CountOf(skipper.unappliedChanges, "committed change"), "index": skipper.changeIndex})
 		o.because(b.call)
 		o.touchEntry(skipper.changeIndex)
 	}
@@ -78,7 +80,7 @@ func (n *node) checkChangesApplied(others []*node) {
 
 // hasMovedPast reports whether the program is done with entry i of b. Another thread may apply it a little later.
 func (n *node) hasMovedPast(b *batch, i index) bool {
-	return n.state.Applied >= i && (n.counts[calltrace.Ready] > b.readys+2 || n.livedAfter(b.call) > longSilence)
+	return n.state.Applied >= i && (n.callCounts[calltrace.Ready] > b.readys+2 || n.livedAfter(b.call) > longSilence)
 }
 
 // weighSkippedChange tells a change that n forgot from one that it rejected, which is legal if every node does so.
@@ -86,7 +88,7 @@ func (n *node) weighSkippedChange(others []*node) (l level, isWrong bool) {
 	g := n.cluster
 	isSettled := n.timeoutsSince(n.lastChange.moment) > 0 || n.livedAfter(n.lastChange.call) > longSilence
 
-	if slices.ContainsFunc(others, func(p *node) bool { return p.hasChanges && p.unapplied == 0 }) {
+	if slices.ContainsFunc(others, func(p *node) bool { return p.hasChanges && p.unappliedChanges == 0 }) {
 		return faultIf(isSettled, hint), true
 	}
 
@@ -110,18 +112,22 @@ func (n *node) hasWaitingJoiner() bool {
 
 // checkReplayedChanges finds a node that needs the changes in its log to restore its members, and skips them.
 func (n *node) checkReplayedChanges() {
-	b, old := n.replayed, n.cluster.of[n.Previous]
-	if b == nil || !old.hasStarted() || n.counts[calltrace.ApplyConfChange] > 0 || n.conf.Equal(old.conf) {
+	b := n.replayed
+	old := n.cluster.nodeOf[n.Previous]
+	if b == nil || !old.hasStarted() || n.callCounts[calltrace.ApplyConfChange] > 0 || n.conf.Equal(old.conf) {
 		return
 	}
+
 	// If it has not replayed them all, or the old instance had not applied them all, the members may rightly differ.
-	if n.replayedIndex < old.confIndex || old.unapplied > 0 && len(n.conf.Voters) > 0 || !n.hasMovedPast(b, n.replayedIndex) {
+	hasReplayedAll := n.replayedIndex >= old.confIndex && n.hasMovedPast(b, n.replayedIndex)
+	wasOldBehind := old.unappliedChanges > 0 && len(n.conf.Voters) > 0
+	if !hasReplayedAll || wasOldBehind {
 		return
 	}
 
 	// A forced recovery replaces the members on purpose, but never by none.
-	o := n.deviate(confNotReplayed, faultIf(len(n.conf.Voters) == 0, hint), n.locate(b, calltrace.CommittedEntries),
-		values{"conf": n.conf.Config(), "index": n.replayedIndex})
+	level := faultIf(len(n.conf.Voters) == 0, hint)
+	o := n.deviate(confNotReplayed, level, n.locate(b, calltrace.CommittedEntries), values{"conf": n.conf.Config(), "index": n.replayedIndex})
 	o.because(n.Creation, b.call)
 	o.touchEntry(n.replayedIndex)
 }

@@ -24,10 +24,11 @@ const (
 type callbackState struct {
 	entered, blocked map[string]*call // by method
 	failing          map[string]*streak
-	start, taken     *call // taken is the last Persist that succeeded
+	start            *call
+	lastPersist      *call // that succeeded
 	hasStopped       bool
-	stored           *call // the last StoreLogs that succeeded
-	compactable      index // the newest snapshot, up to which the library may delete entries
+	lastStoreLogs    *call // that succeeded
+	snapshotIndex    index // the newest snapshot, up to which the library may delete entries
 	rejectsCommands  bool  // the last StoreLogs that failed had one
 }
 
@@ -37,9 +38,15 @@ type streak struct {
 	count       int
 }
 
+// extend adds a failure to the streak of a key.
 func extend[K comparable](streaks map[K]*streak, key K, c *call) {
-	s := cmp.Or(streaks[key], &streak{first: c})
-	streaks[key], s.last, s.count = s, c, s.count+1
+	if streaks[key] == nil {
+		streaks[key] = &streak{first: c}
+	}
+
+	s := streaks[key]
+	s.last = c
+	s.count++
 }
 
 func (s *streak) isLasting() bool {
@@ -50,8 +57,11 @@ func (s *streak) isLasting() bool {
 func (n *node) checkHashicorp(c *call) {
 	switch {
 	case c.Op == calltrace.New:
-		n.entered, n.blocked, n.failing = map[string]*call{}, map[string]*call{}, map[string]*streak{}
-		n.unreached, n.state = map[nodeID]*streak{}, *cmp.Or(c.State, &n.state)
+		n.entered = map[string]*call{}
+		n.blocked = map[string]*call{}
+		n.failing = map[string]*streak{}
+		n.sendFailures = map[nodeID]*streak{}
+		n.state = *cmp.Or(c.State, &n.state)
 	case c.Op == calltrace.Overdue:
 		// A cleanup may block a call, so only one that was blocked before it counts.
 		if !c.IsInTeardown() || n.blocked[c.Method] != nil {
@@ -90,7 +100,7 @@ func (n *node) checkHashicorp(c *call) {
 
 	if !c.IsInTeardown() {
 		n.checkServers(c)
-		n.latest[c.Op] = c
+		n.lastCallOf[c.Op] = c
 	}
 }
 
@@ -111,16 +121,16 @@ func (n *node) checkReturn(c *call) {
 
 	switch {
 	case c.Method == calltrace.Persist:
-		n.taken = c
-	case c.HasFailed && n.taken != nil && c.Method == calltrace.ListSnapshots:
-		n.deviate(snapshotNotKept, fault, c, values{"index": n.taken.Index}).because(n.taken)
-	case c.HasFailed && n.taken != nil:
-		n.deviate(snapshotNotKept, fault, n.taken, values{"index": n.taken.Index}).because(c)
+		n.lastPersist = c
+	case c.HasFailed && n.lastPersist != nil && c.Method == calltrace.ListSnapshots:
+		n.deviate(snapshotNotKept, fault, c, values{"index": n.lastPersist.Index}).because(n.lastPersist)
+	case c.HasFailed && n.lastPersist != nil:
+		n.deviate(snapshotNotKept, fault, n.lastPersist, values{"index": n.lastPersist.Index}).because(c)
 	case c.Method == calltrace.FSMRestore && c.Size == 0:
 		// An FSM may keep its state elsewhere, so an empty snapshot is a hint.
-		if i := slices.IndexFunc(n.cluster.nodes, func(o *node) bool { return o.taken != nil && o.taken.Index == c.Index }); i >= 0 {
+		if i := slices.IndexFunc(n.cluster.nodes, func(o *node) bool { return o.lastPersist != nil && o.lastPersist.Index == c.Index }); i >= 0 {
 			writer := n.cluster.nodes[i]
-			writer.deviate(snapshotEmpty, hint, writer.taken, values{"index": c.Index, "peer": n.ID}).because(c)
+			writer.deviate(snapshotEmpty, hint, writer.lastPersist, values{"index": c.Index, "peer": n.ID}).because(c)
 		}
 	}
 }
@@ -129,17 +139,17 @@ func (n *node) checkReturn(c *call) {
 func (n *node) noteStored(c *call) {
 	switch c.Method {
 	case calltrace.StoreLogs:
-		n.stored = n.entered[c.Method]
+		n.lastStoreLogs = n.entered[c.Method]
 	case calltrace.Persist, calltrace.FSMRestore:
-		n.compactable = max(n.compactable, c.Index)
+		n.snapshotIndex = max(n.snapshotIndex, c.Index)
 	}
 }
 
 // mustHave reports whether the store has just taken entry i, and the library can have neither truncated nor compacted it.
 func (n *node) mustHave(i index) bool {
-	isStored := n.stored != nil && slices.ContainsFunc(n.stored.Entries, func(e calltrace.Entry) bool { return e.Index == i })
-	isInstalled := n.latest[calltrace.Installed] != nil && i <= n.latest[calltrace.Installed].Index
-	return isStored && i <= n.state.Commit && i > n.compactable && !isInstalled
+	isStored := n.lastStoreLogs != nil && slices.ContainsFunc(n.lastStoreLogs.Entries, func(e calltrace.Entry) bool { return e.Index == i })
+	isInstalled := n.lastCallOf[calltrace.Installed] != nil && i <= n.lastCallOf[calltrace.Installed].Index
+	return isStored && i <= n.state.Commit && i > n.snapshotIndex && !isInstalled
 }
 
 // hasCommand reports whether a call of StoreLogs, which may be nil, has an entry that the program proposed.
@@ -169,14 +179,14 @@ func (n *node) checkSent(c *call) {
 	for _, e := range c.Message.Log {
 		origin := n.cluster.firstStored.Get(calltrace.Entry{Index: e.Index, Term: e.Term})
 		if origin != nil && origin.Instance == n.Instance && !slices.Contains(origin.Entries, e) {
-			n.deviate(dataMisread, fault, cmp.Or(n.latest[calltrace.Declare], n.Creation), values{"index": e.Index}).only(origin, c)
+			n.deviate(dataMisread, fault, cmp.Or(n.lastCallOf[calltrace.Declare], n.Creation), values{"index": e.Index}).only(origin, c)
 		}
 	}
 }
 
 // checkKept compares the state at a restart with that before it.
 func (n *node) checkKept(c *call) {
-	old := n.cluster.of[n.Previous]
+	old := n.cluster.nodeOf[n.Previous]
 	if old == nil || c.HasFailed {
 		return
 	}
@@ -184,7 +194,7 @@ func (n *node) checkKept(c *call) {
 		// A test or an operator may wipe a node on purpose, so this is a hint.
 		o := n.deviate(stateNotKept, hint, n.Creation,
 			values{"last": last, "term": n.state.Term, "oldCommit": old.state.Commit, "oldTerm": old.state.Term})
-		o.because(old.latest[calltrace.SetCommit])
+		o.because(old.lastCallOf[calltrace.SetCommit])
 	}
 }
 
@@ -227,53 +237,73 @@ func (n *node) reportBlocked(c *call) {
 		n.deviate(notifyUnread, faultIf(c.Waited >= lasting, hint), n.atCreation(c), values{"took": waited})
 		return
 	}
-	b, rule, what, how := readBlockage(c), callbackBlocked.naming(c.Method), c.Method, ""
+
+	what := c.Method
 	entered := n.entered[c.Method]
 	if entered != nil && len(entered.Committed) == 1 {
 		what += fmt.Sprintf(" of entry %d", entered.Committed[0].Index)
 	}
-	rule.Cause = "state-machine-blocked"
-	if c.Method == calltrace.StoreLogs {
-		rule.Cause, rule.Docs, rule.Part = "loop-stalled", "LogStore", "persist"
-	}
+
+	b := readBlockage(c)
+	activity := ""
 	isStuck := false
 	if w := b.worker; w != nil {
+		activity = ": it is " + b.describe()
+
 		// Large snapshots and slow disks take their time.
 		isWorking := w.IsRunning() || slices.Contains([]string{"syscall", "IO wait", "sleep"}, w.State)
-		how, isStuck = ": it is "+b.describe(), !isWorking && c.Waited >= lasting
+		isStuck = !isWorking && c.Waited >= lasting
 	}
 
-	// Persist runs beside the FSM, so it delays only the next snapshot. If it holds a lock that Apply needs, Apply is reported.
-	if c.Method == calltrace.Persist {
+	rule := callbackBlocked.naming(c.Method)
+	switch c.Method {
+	case calltrace.StoreLogs:
+		rule.Part = "persist"
+		rule.Cause = "loop-stalled"
+		rule.Docs = "LogStore"
+	case calltrace.Persist:
+		// Persist runs beside the FSM, so it delays only the next snapshot. If it holds a lock that Apply needs, Apply is reported.
 		rule = rule.advising("Unless the snapshot is only slow, find what this line waits for: Raft takes no other until then")
-		rule.Cause, rule.Docs, rule.Part = "snapshot-failed", "FSMSnapshot", "snapshot"
+		rule.Part = "snapshot"
+		rule.Cause = "snapshot-failed"
+		rule.Docs = "FSMSnapshot"
 		isStuck = false
+	default:
+		rule.Cause = "state-machine-blocked"
 	}
 
-	o := n.deviate(rule, faultIf(isStuck, hint), n.atCreation(c), values{"method": what, "took": waited, "activity": how})
+	o := n.deviate(rule, faultIf(isStuck, hint), n.atCreation(c), values{"method": what, "took": waited, "activity": activity})
 	o.blockage = b
 	o.because(entered)
 }
 
 func (n *node) reportFailing(s *streak) {
-	c, preventsStart := s.last, n.start == nil || n.start.HasFailed
-	l := faultIf(preventsStart || s.isLasting(), hint)
+	c := s.last
+	preventsStart := n.start == nil || n.start.HasFailed
+	level := faultIf(preventsStart || s.isLasting(), hint)
+
 	switch {
 	case c.Method == calltrace.GetLog: // its successes are not traced
 		// The library backs off between retries, so a silence that is shorter than the failures so far is no recovery.
-		if n.judgedAfter(c) < lasting || s.count >= repeated && n.judgedAfter(c) < time.Duration(c.Time-s.first.Time) {
-			n.deviate(entryUnreadable, faultIf(n.mustHave(c.Index), l), c,
-				values{"index": c.Index, "error": cmp.Or(c.Error, "it returned an entry with another index")})
+		silence := n.judgedAfter(c)
+		mayBackOff := s.count >= repeated && silence < time.Duration(c.Time-s.first.Time)
+		if silence < lasting || mayBackOff {
+			reason := cmp.Or(c.Error, "it returned an entry with another index")
+			n.deviate(entryUnreadable, faultIf(n.mustHave(c.Index), level), c, values{"index": c.Index, "error": reason})
 		}
+
 	case c.Method == calltrace.FSMRestore:
 		n.deviate(restoreFailed, fault, c, values{"index": c.Index, "size": c.Size, "error": c.Error})
+
 	case c.Method == calltrace.FSMSnapshot:
 		// An FSM also declines a snapshot with an error. The log is then kept, so no follower needs that snapshot.
 		n.deviate(snapshotDeclined, hint, c, values{"method": c.Method, "error": c.Error})
+
 	case strings.Contains(c.Method, "Snapshot"):
-		n.deviate(snapshotNotWritten, l, c, values{"method": c.Method, "error": c.Error})
+		n.deviate(snapshotNotWritten, level, c, values{"method": c.Method, "error": c.Error})
+
 	default:
-		o := n.deviate(storeFailed, l, c, values{"method": c.Method, "error": c.Error})
+		o := n.deviate(storeFailed, level, c, values{"method": c.Method, "error": c.Error})
 		o.because(s.first)
 		o.reach.From = min(o.reach.From, s.first.Time)
 		o.reach.Errors += s.count

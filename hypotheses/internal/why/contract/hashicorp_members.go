@@ -11,10 +11,10 @@ import (
 
 // serverState follows the configuration of a node of hashicorp/raft.
 type serverState struct {
-	servers   []calltrace.Server
-	founding  *call // the bootstrap that took effect
-	unreached map[nodeID]*streak
-	hasLed    bool // with the configuration of its bootstrap
+	servers           []calltrace.Server
+	acceptedBootstrap *call
+	sendFailures      map[nodeID]*streak
+	hasLed            bool // with the configuration of its bootstrap
 }
 
 // A memberChange is the last request to add or remove a member.
@@ -30,20 +30,21 @@ func (n *node) lists(id nodeID) bool {
 func (n *node) checkServers(c *call) {
 	switch g := n.cluster; c.Op {
 	case calltrace.Start, calltrace.Configure:
-		n.servers, n.conf = c.Servers, *cmp.Or(c.Conf, &n.conf)
+		n.servers = c.Servers
+		n.conf = *cmp.Or(c.Conf, &n.conf)
 	case calltrace.Bootstrapped:
-		if b := n.latest[calltrace.Bootstrap]; b != nil && b.Conf != nil {
-			n.founding = b
+		if b := n.lastCallOf[calltrace.Bootstrap]; b != nil && b.Conf != nil {
+			n.acceptedBootstrap = b
 		}
 	case calltrace.SetRole:
-		n.hasLed = n.hasLed || c.Role == raftdiag.Leader && n.founding != nil && slices.Equal(n.servers, n.founding.Servers)
+		n.hasLed = n.hasLed || c.Role == raftdiag.Leader && n.acceptedBootstrap != nil && slices.Equal(n.servers, n.acceptedBootstrap.Servers)
 	case calltrace.ChangeMember:
 		n.noteChange(c)
 	case calltrace.SendFailed:
-		extend(n.unreached, c.Message.To, c)
+		extend(n.sendFailures, c.Message.To, c)
 	case calltrace.Step:
 		if m := c.Message; m.Type.IsResponse() {
-			delete(n.unreached, m.From)
+			delete(n.sendFailures, m.From)
 		} else if c.IsAnonymous && g.find(m.From, c.Time) != nil {
 			n.deviate(headerLost, hint, n.atCreation(c), values{"peer": m.From})
 		}
@@ -54,7 +55,8 @@ func (n *node) noteChange(c *call) {
 	g := n.cluster
 	i := slices.IndexFunc(g.changes, func(o memberChange) bool { return o.Peer == c.Peer })
 	if i < 0 {
-		i, g.changes = len(g.changes), append(g.changes, memberChange{call: c})
+		i = len(g.changes)
+		g.changes = append(g.changes, memberChange{call: c})
 	}
 
 	switch last := &g.changes[i]; {
@@ -75,8 +77,8 @@ func (n *node) checkServersEnd() {
 	g := n.cluster
 	n.checkBootstrap()
 	isListed := slices.ContainsFunc(g.nodes, func(o *node) bool { return o.lists(n.ID) })
-	switch tried, waiting := n.latest[calltrace.Bootstrap], n.latest[calltrace.Leaderless]; {
-	case len(n.servers) > 0 || isListed || n.latest[calltrace.Step] != nil: // it has joined, or a leader is adding it
+	switch tried, waiting := n.lastCallOf[calltrace.Bootstrap], n.lastCallOf[calltrace.Leaderless]; {
+	case len(n.servers) > 0 || isListed || n.lastCallOf[calltrace.Step] != nil: // it has joined, or a leader is adding it
 	case tried != nil:
 		n.deviate(bootstrapRefused, hint, tried, nil).because(n.Creation)
 	case waiting != nil:
@@ -100,13 +102,13 @@ func (n *node) checkServersEnd() {
 
 // checkBootstrap compares the node's bootstrap with earlier ones. That is harmless if a leader reaches it before it leads itself.
 func (n *node) checkBootstrap() {
-	own := n.founding
+	own := n.acceptedBootstrap
 	if own == nil {
 		return
 	}
 
 	for _, o := range n.cluster.nodes {
-		if b := o.founding; b != nil && b.Time < own.Time && !b.Conf.Equal(*own.Conf) {
+		if b := o.acceptedBootstrap; b != nil && b.Time < own.Time && !b.Conf.Equal(*own.Conf) {
 			isSplit := n.hasLed && o.hasLed && n.IsProvenPeer(o.Instance)
 			n.deviate(bootstrapConflict, faultIf(isSplit, hint), own,
 				values{"voters": own.Conf.Voters, "peer": o.ID, "peerVoters": b.Conf.Voters}).because(b)
@@ -145,31 +147,43 @@ func (n *node) listOthers() (all []*calltrace.Instance) {
 
 // checkServer compares a member of the node's last configuration with the node that has its ID, or else its address.
 func (n *node) checkServer(s calltrace.Server) {
-	g, origin := n.cluster, n.founding
+	g := n.cluster
+
+	// The call that listed the member: an accepted change, or else the bootstrap.
+	origin := n.acceptedBootstrap
 	if i := slices.IndexFunc(g.changes, func(c memberChange) bool { return c.Peer == s.ID && c.refusal == "" }); i >= 0 {
 		origin = g.changes[i].call
 	}
+	n.checkAddress(s, cmp.Or(origin, n.Creation))
 
-	if failures := n.unreached[s.ID]; failures != nil {
-		c := failures.last
-		peer := g.find(s.ID, c.Time)
-		// A transport may listen on all interfaces, or behind a proxy that the test has cut, so this stays a hint.
-		if peer != nil && peer.IsHashicorp() && failures.count >= repeated && peer.Creation.Address != c.Address {
-			o := n.deviate(memberAddress, hint, cmp.Or(origin, n.Creation),
-				values{"peer": s.ID, "address": c.Address, "peerAddress": peer.Creation.Address, "error": c.Error})
-			o.because(peer.Creation, c)
+	isListedHere := origin != nil && origin.Instance == n.Instance
+	if !isListedHere || g.isTraced(s.ID) {
+		return
+	}
+	for _, other := range n.listOthers() {
+		if other.Creation.Address == s.Address && !n.lists(other.ID) {
+			o := n.deviate(memberID, faultIf(other.Cluster == g.Cluster, hint), origin,
+				values{"address": s.Address, "name": strconv.Quote(s.Name), "localID": strconv.Quote(other.Creation.Name)})
+			o.because(other.Creation)
 		}
 	}
+}
 
-	if origin == nil || origin.Instance != n.Instance || g.byID[s.ID] != nil {
+// checkAddress reports a member that runs, and that n keeps failing to reach at another address than its own.
+func (n *node) checkAddress(s calltrace.Server, origin *call) {
+	failures := n.sendFailures[s.ID]
+	if failures == nil || failures.count < repeated {
 		return
 	}
 
-	for _, o := range n.listOthers() {
-		if o.Creation.Address == s.Address && !n.lists(o.ID) {
-			found := n.deviate(memberID, faultIf(o.Cluster == g.Cluster, hint), origin,
-				values{"address": s.Address, "name": strconv.Quote(s.Name), "localID": strconv.Quote(o.Creation.Name)})
-			found.because(o.Creation)
-		}
+	c := failures.last
+	peer := n.cluster.find(s.ID, c.Time)
+	if peer == nil || !peer.IsHashicorp() || peer.Creation.Address == c.Address {
+		return
 	}
+
+	// A transport may listen on all interfaces, or behind a proxy that the test has cut, so this stays a hint.
+	o := n.deviate(memberAddress, hint, origin,
+		values{"peer": s.ID, "address": c.Address, "peerAddress": peer.Creation.Address, "error": c.Error})
+	o.because(peer.Creation, c)
 }

@@ -21,15 +21,15 @@ const (
 )
 
 type loopState struct {
-	skipped     *batch   // the first Ready with writes that was not advanced
-	intruder    *call    // the first call that changed the state during the open Ready
-	waiting     moment   // the oldest call whose work no Ready has returned
-	unpersisted []moment // asynchronous advances with writes
-	persisted   uint64   // the number of the last Ready that is known to be durable
-	clock       int      // of the cluster, at the last tick
-	polls       uint64
-	sites       map[*raftdiag.Location]int
-	busiest     *call // at the most frequent site
+	skippedReady    *batch   // the first Ready with writes that was not advanced
+	callInReady     *call    // the first call that changed the state during the open Ready
+	pendingWork     moment   // the oldest call whose work no Ready has returned
+	unpersisted     []moment // asynchronous advances with writes
+	lastPersisted   uint64   // the number of the last Ready that is known to be durable
+	clockAtLastTick int      // the cluster's
+	polls           uint64
+	callsBySite     map[*raftdiag.Location]int
+	busiestCall     *call // at the most frequent site
 }
 
 var (
@@ -38,21 +38,22 @@ var (
 		calltrace.ReadIndex, calltrace.TransferLeader}
 )
 
-func (n *node) holdsReady() bool { return n.ready != nil && n.ready.advanced == nil }
+func (n *node) holdsReady() bool { return n.lastReady != nil && n.lastReady.advancedBy == nil }
 
-func (n *node) hasWork() bool { return n.holdsReady() || n.waiting.call != nil }
+func (n *node) hasWork() bool { return n.holdsReady() || n.pendingWork.call != nil }
 
 func (n *node) checkOrder(c *call) {
 	// Another goroutine may tick while the loop is blocked, so a tick is progress only if no work waits.
-	if c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.Tick && !n.hasWork() {
-		n.resumed = cmp.Or(n.resumed, c)
+	isProgress := c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.Tick && !n.hasWork()
+	if isProgress {
+		n.resumedBy = cmp.Or(n.resumedBy, c)
 	}
 
 	switch {
 	case c.Op == calltrace.Ready:
-		n.intruder = nil
-		if n.holdsReady() && (n.ready.writesLog() || n.ready.HardState != nil) {
-			n.skipped = cmp.Or(n.skipped, n.ready)
+		n.callInReady = nil
+		if n.holdsReady() && (n.lastReady.writesLog() || n.lastReady.HardState != nil) {
+			n.skippedReady = cmp.Or(n.skippedReady, n.lastReady)
 		}
 	case slices.Contains(advances, c.Op):
 		n.checkAdvance(c)
@@ -60,46 +61,54 @@ func (n *node) checkOrder(c *call) {
 		n.notePersisted(c.Number)
 	case !n.HasAccessors(): // etcd's raft allows calls while a Ready is open
 	case n.holdsReady() && slices.Contains(inputs, c.Op) && c.State != nil && *c.State != n.state:
-		n.intruder = cmp.Or(n.intruder, c)
+		n.callInReady = cmp.Or(n.callInReady, c)
 	}
 
 	if c.Op == calltrace.Tick {
 		n.checkTickGap(pastTickGap, c.Time)
-		n.clock = max(n.clock+1, n.cluster.clock)
-		n.cluster.clock = n.clock
+		n.clockAtLastTick = max(n.clockAtLastTick+1, n.cluster.clock)
+		n.cluster.clock = n.clockAtLastTick
 	}
 
-	if c.State == nil {
-		return
+	if c.State != nil {
+		n.checkPendingWork(c)
+		n.countSite(c)
 	}
+}
 
+// checkPendingWork follows the work that no Ready has returned, from a call that shows the state.
+func (n *node) checkPendingWork(c *call) {
 	// A leader that takes no Ready is deposed before its work is overdue, and then takes one as a follower.
-	if w := n.waiting; w.call != nil && n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader && n.timeoutsSince(w) > 0 &&
-		!n.holdsReady() {
-		n.deviate(noReady, hint, w.call, values{"took": phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")}).because(c)
+	isDeposed := n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader
+	if w := n.pendingWork; isDeposed && w.call != nil && n.timeoutsSince(w) > 0 && !n.holdsReady() {
+		n.deviate(noReady, hint, w.call, values{"took": n.describeTicksSince(w)}).because(c)
 	}
 
 	if c.Op == calltrace.Ready || c.State.Queued+c.State.Unstable == 0 {
-		n.waiting = moment{}
-	} else if n.waiting.call == nil {
-		n.waiting = n.now(c)
+		n.pendingWork = moment{}
+	} else if n.pendingWork.call == nil {
+		n.pendingWork = n.now(c)
 	}
+}
 
+// countSite finds the line that makes the most calls, which is presumably in the loop.
+func (n *node) countSite(c *call) {
 	polls := max(n.polls, c.Polls) // one line of has_ready stands for many calls
-	n.sites[c.Site] += max(1, int(polls-n.polls))
+	n.callsBySite[c.Site] += max(1, int(polls-n.polls))
 	n.polls = polls
-	if n.busiest == nil || n.busiest.Op == calltrace.New || n.sites[c.Site] > n.sites[n.busiest.Site] {
-		n.busiest = c
+
+	if n.busiestCall == nil || n.busiestCall.Op == calltrace.New || n.callsBySite[c.Site] > n.callsBySite[n.busiestCall.Site] {
+		n.busiestCall = c
 	}
 }
 
 func (n *node) checkAdvance(c *call) {
-	if n.holdsReady() && n.ready.Number == c.Number {
+	if n.holdsReady() && n.lastReady.Number == c.Number {
 		n.noteAdvanced(c)
-		if n.intruder != nil {
+		if n.callInReady != nil {
 			// raft-rs forbids the call, but it has done harm only if advancing panics.
-			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.intruder,
-				values{"call": asCall(method(n.intruder))}).because(n.ready.call, c)
+			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.callInReady,
+				values{"call": asCall(method(n.callInReady))}).because(n.lastReady.call, c)
 		}
 	}
 	if c.Op != calltrace.AdvanceAsync {
@@ -108,37 +117,44 @@ func (n *node) checkAdvance(c *call) {
 }
 
 func (n *node) noteAdvanced(c *call) {
-	n.ready.advanced = c
-	if n.ready.writesLog() && len(n.unpersisted) < mostBatches {
+	n.lastReady.advancedBy = c
+	if n.lastReady.writesLog() && len(n.unpersisted) < mostBatches {
 		n.unpersisted = append(n.unpersisted, n.now(c))
 	}
 }
 
 func (n *node) notePersisted(number uint64) {
-	if b := n.ready; b != nil && b.Number == number && b.HardState != nil {
-		n.hardState = b
+	if b := n.lastReady; b != nil && b.Number == number && b.HardState != nil {
+		n.savedHardStateReady = b
 	}
-	n.persisted = max(n.persisted, number)
+	n.lastPersisted = max(n.lastPersisted, number)
 	n.unpersisted = slices.DeleteFunc(n.unpersisted, func(m moment) bool { return m.Number <= number })
 }
 
 // checkTickGap also requires real time to pass, because a simulation ticks one node many times in a row.
 func (n *node) checkTickGap(rule *libraryRule, until raftdiag.Stamp) {
-	tick, missed := n.latest[calltrace.Tick], n.cluster.clock-n.clock
+	tick := n.lastCallOf[calltrace.Tick]
+	if tick == nil {
+		return
+	}
+
 	// Timers drift. A gap counts once it spans the longest randomised election timeout, which is twice ElectionTick.
-	if tick != nil && missed >= 2*n.ElectionTick && time.Duration(until-tick.Time) > time.Second/2 {
-		n.deviate(rule, hint, tick, values{"took": phrase.Duration(time.Duration(until - tick.Time)), "ticks": missed})
+	missed := n.cluster.clock - n.clockAtLastTick
+	gap := time.Duration(until - tick.Time)
+	if missed >= 2*n.ElectionTick && gap > time.Second/2 {
+		n.deviate(rule, hint, tick, values{"took": phrase.Duration(gap), "ticks": missed})
 	}
 }
 
 func (n *node) checkDrop(c *call) {
-	n.polls, n.latest[c.Op] = max(n.polls, c.Polls), c
-	if n.last == nil || n.panic != nil || n.Next != nil {
+	n.polls = max(n.polls, c.Polls)
+	n.lastCallOf[c.Op] = c
+	if n.lastCall == nil || n.panic != nil || n.Next != nil {
 		return
 	}
 	// A failed assertion also drops nodes while it unwinds, but all of them, and between two Readys.
 	if c.IsPanicking && (c.IsOutlived || n.holdsReady()) {
-		n.deviate(loopPanicked, hint, n.last, nil).because(c)
+		n.deviate(loopPanicked, hint, n.lastCall, nil).because(c)
 	}
 	n.checkTickGap(tickGap, c.Time)
 }
@@ -159,92 +175,135 @@ func (n *node) checkPanic(c *call) {
 }
 
 func (n *node) checkAdvances() {
-	if b := n.skipped; b != nil {
-		hasAdvanced := slices.ContainsFunc(advances, func(op calltrace.Op) bool { return n.counts[op] > 0 })
+	if b := n.skippedReady; b != nil {
+		hasAdvanced := slices.ContainsFunc(advances, func(op calltrace.Op) bool { return n.callCounts[op] > 0 })
 		// A program that advances its other Readys may go on working after it skips one.
 		n.deviate(noAdvance, faultIf(n.panic != nil || !hasAdvanced, latent), n.locate(b, ""), values{"number": b.Number}).because(b.call)
 	}
 }
 
 func (n *node) checkLoopEnd() {
-	for _, op := range []calltrace.Op{calltrace.New, calltrace.ApplyConfChange, calltrace.Step,
-		calltrace.Propose, calltrace.ProposeConfChange} {
-		if c, rule := n.latest[op], callRefused; c != nil && c.Error != "" {
-			if slices.Contains(inputs, op) { // routine without a leader, and after a removal
-				rule = rule.inPast()
-			}
-			n.deviate(rule, hint, c, values{"call": asCall(method(c)), "error": c.Error})
-		}
-	}
-
+	n.checkErrors()
 	if !n.hasStarted() {
 		return
 	}
 
 	// A program ends the loop of a node that was removed.
-	if n.panic == nil && n.Next == nil && !n.isRemoved() {
+	shouldRun := n.panic == nil && n.Next == nil && !n.isRemoved()
+	if shouldRun && !n.checkOverdue() {
 		n.checkActivity()
+		n.checkNeverTicked()
 	}
 
-	if len(n.unpersisted) > 0 {
-		m, isNeverCalled := n.unpersisted[0], n.persisted == 0
-		// A disk may be slow, so a late notice is a fault only if the program has never given one.
-		if isOverdue := n.timeoutsSince(m) >= overdue; isOverdue || isNeverCalled && n.panic != nil {
-			n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), m.call, values{"number": m.Number})
+	n.checkPersistNotice()
+	n.checkAppliedNotice()
+}
+
+// checkErrors reports each kind of call whose last one failed.
+func (n *node) checkErrors() {
+	fallible := []calltrace.Op{calltrace.New, calltrace.ApplyConfChange, calltrace.Step, calltrace.Propose, calltrace.ProposeConfChange}
+	for _, op := range fallible {
+		c := n.lastCallOf[op]
+		if c == nil || c.Error == "" {
+			continue
 		}
+
+		rule := callRefused
+		if slices.Contains(inputs, op) { // routine without a leader, and after a removal
+			rule = rule.inPast()
+		}
+		n.deviate(rule, hint, c, values{"call": asCall(method(c)), "error": c.Error})
+	}
+}
+
+// checkPersistNotice finds an asynchronous write that is never reported as durable.
+func (n *node) checkPersistNotice() {
+	if len(n.unpersisted) == 0 {
+		return
 	}
 
-	reportsApplied := n.counts[calltrace.Advance]+n.counts[calltrace.AdvanceApply] > 0 || n.state.Applied > n.Creation.State.Applied
-	if b := n.firstCommit; b != nil && !reportsApplied && n.timeoutsSince(b.moment) >= overdue {
-		// The library needs the applied index to finish a membership change. Other writes commit without it.
-		isNeeded := n.hasChanges || n.counts[calltrace.ProposeConfChange] > 0
-		n.deviate(noAdvanceApply, faultIf(isNeeded, latent), cmp.Or(b.advanced, b.call), values{"applied": n.state.Applied})
+	oldest := n.unpersisted[0]
+	isOverdue := n.timeoutsSince(oldest) >= overdue
+	isNeverCalled := n.lastPersisted == 0
+
+	// A disk may be slow, so a late notice is a fault only if the program has never given one.
+	if isOverdue || isNeverCalled && n.panic != nil {
+		n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), oldest.call, values{"number": oldest.Number})
 	}
+}
+
+// checkAppliedNotice finds a program that gets committed entries, and never reports one as applied.
+func (n *node) checkAppliedNotice() {
+	b := n.firstCommitBatch
+	reportsApplied := n.callCounts[calltrace.Advance]+n.callCounts[calltrace.AdvanceApply] > 0 || n.state.Applied > n.Creation.State.Applied
+	if b == nil || reportsApplied || n.timeoutsSince(b.moment) < overdue {
+		return
+	}
+
+	// The library needs the applied index to finish a membership change. Other writes commit without it.
+	isNeeded := n.hasChanges || n.callCounts[calltrace.ProposeConfChange] > 0
+	n.deviate(noAdvanceApply, faultIf(isNeeded, latent), cmp.Or(b.advancedBy, b.call), values{"applied": n.state.Applied})
 }
 
 // checkActivity finds a loop that has stopped, or that runs without one of its calls.
 func (n *node) checkActivity() {
-	if n.checkOverdue() {
+	if n.holdsReady() && n.skippedReady == nil && n.checkHeldReady() {
 		return
 	}
 
-	switch w := n.waiting; {
-	case n.holdsReady() && n.skipped == nil && (n.livedAfter(n.ready.call) > longSilence || n.timeoutsSince(n.ready.moment) >= longOverdue):
-		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call),
-			values{"number": n.ready.Number, "took": phrase.Duration(n.livedAfter(n.ready.call))})
-	case n.holdsReady() && n.skipped == nil && n.cluster.clock-n.readyTaken.clock >= overdueTicks:
-		// Tests fail faster than a loop becomes overdue.
-		n.deviate(readyHeld.brief(), hint, cmp.Or(n.ready.lastLook, n.ready.call),
-			values{"number": n.ready.Number, "took": phrase.Duration(n.livedAfter(n.ready.call))})
-	case !n.HasAccessors() && n.counts[calltrace.Tick] == 0 && !n.hasWork(): // a loop in Go does not poll, so without ticks it is silent
-	case n.livedAfter(n.last) > longSilence:
-		n.deviate(loopStopped, hint, n.last, values{"took": phrase.Duration(n.livedAfter(n.last))})
+	switch w := n.pendingWork; {
+	case !n.HasAccessors() && n.callCounts[calltrace.Tick] == 0 && !n.hasWork():
+		// A loop in Go does not poll, so without ticks it is silent.
+	case n.livedAfter(n.lastCall) > longSilence:
+		n.deviate(loopStopped, hint, n.lastCall, values{"took": phrase.Duration(n.livedAfter(n.lastCall))})
 	case w.call != nil && !n.holdsReady() && (n.timeoutsSince(w) >= overdue || n.livedAfter(w.call) > longSilence):
-		n.deviate(noReady, faultIf(n.timeoutsSince(w) >= longOverdue, hint), w.call,
-			values{"took": phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")})
-	case n.latest[calltrace.Drop] == nil && !slices.ContainsFunc(n.cluster.nodes, n.isOutlivedBy):
+		n.deviate(noReady, faultIf(n.timeoutsSince(w) >= longOverdue, hint), w.call, values{"took": n.describeTicksSince(w)})
+	case n.lastCallOf[calltrace.Drop] == nil && !slices.ContainsFunc(n.cluster.nodes, n.isOutlivedBy):
 		n.checkTickGap(tickGap, n.End)
 	}
+}
 
-	isBusy, lived := n.polls+uint64(n.counts[calltrace.Ready]) >= manyTurns, n.livedAfter(n.Creation)
-	if n.counts[calltrace.Tick] == 0 && (isBusy || lived > firstElection) {
-		// A test may elect its leader with campaign() and never tick.
-		hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
-			// A bootstrap sets the first term without an election.
-			return p.hasStarted() && (p.state.Term > cmp.Or(p.bootstrap, p.Creation).State.Term || p.state.Role != raftdiag.Follower)
-		})
+// checkHeldReady records a deviation, and returns true, if the open Ready should have been advanced by now.
+func (n *node) checkHeldReady() bool {
+	b := n.lastReady
+	held := n.livedAfter(b.call)
 
-		inLoop := n.busiest
-		if !n.HasAccessors() { // a loop in Go does not poll, so its most frequent call may be anywhere
-			inLoop = cmp.Or(n.latest[calltrace.Ready], inLoop)
-		}
+	rule := readyHeld
+	switch {
+	case held > longSilence || n.timeoutsSince(b.moment) >= longOverdue:
+	case n.cluster.clock-n.readyTaken.clock >= overdueTicks:
+		rule = rule.brief() // tests fail faster than a loop becomes overdue
+	default:
+		return false
+	}
 
-		// A loop that spins makes many turns before its first tick is due.
-		isProlonged := !hasCampaigned && lived > firstElection
-		o := n.deviate(noTick, faultIf(isBusy && isProlonged, hint), inLoop, nil)
-		if isProlonged {
-			o.preventsCampaign(n)
-		}
+	n.deviate(rule, hint, cmp.Or(b.lastAccess, b.call), values{"number": b.Number, "took": phrase.Duration(held)})
+	return true
+}
+
+func (n *node) checkNeverTicked() {
+	isBusy := n.polls+uint64(n.callCounts[calltrace.Ready]) >= manyTurns
+	isTickDue := n.livedAfter(n.Creation) > firstElection
+	if n.callCounts[calltrace.Tick] > 0 || !isBusy && !isTickDue {
+		return
+	}
+
+	// A test may elect its leader with campaign() and never tick.
+	hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
+		// A bootstrap sets the first term without an election.
+		return p.hasStarted() && (p.state.Term > cmp.Or(p.bootstrap, p.Creation).State.Term || p.state.Role != raftdiag.Follower)
+	})
+
+	inLoop := n.busiestCall
+	if !n.HasAccessors() { // a loop in Go does not poll, so its most frequent call may be anywhere
+		inLoop = cmp.Or(n.lastCallOf[calltrace.Ready], inLoop)
+	}
+
+	// A loop that spins makes many turns before its first tick is due.
+	isProlonged := !hasCampaigned && isTickDue
+	o := n.deviate(noTick, faultIf(isBusy && isProlonged, hint), inLoop, nil)
+	if isProlonged {
+		o.preventsCampaign(n)
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
@@ -19,31 +18,23 @@ const (
 // A wait is a peer's need for a snapshot, since a Ready of its leader.
 type wait struct {
 	moment
-	isSent bool
-	heard  int
+	isSent       bool
+	stepsAtStart int
 }
 
 type memberState struct {
 	changeState
-	confIndex index // of the last change or snapshot, also a replayed one
-	bootstrap *call
-	waits     map[nodeID]wait
-	snapshots map[nodeID]*sent // the last for each peer
+	confIndex      index // of the last change or snapshot, also a replayed one
+	bootstrap      *call
+	snapshotWaits  map[nodeID]wait
+	lastSnapshotTo map[nodeID]*sent
 }
 
 func (n *node) checkMembers(c *call) {
 	switch c.Op {
 	case calltrace.ApplyConfChange:
 		n.noteChangeApplied()
-		if c.Conf == nil || c.State == nil || c.Conf.Equal(n.conf) {
-			return
-		}
-		n.confChange, n.staleReads = c, 0
-		for _, id := range n.conf.Members() {
-			if !slices.Contains(c.Conf.Members(), id) {
-				n.cluster.removed[id] = c.Time
-			}
-		}
+		n.noteNewMembers(c)
 	case calltrace.Bootstrap:
 		if c.State != nil && c.Error == "" {
 			n.bootstrap = c
@@ -55,21 +46,45 @@ func (n *node) checkMembers(c *call) {
 			n.deviate(forcedLeader, hint, c, values{"voters": len(n.conf.Voters)})
 		}
 	case calltrace.ReportSnapshot:
-		delete(n.waits, c.Peer)
+		delete(n.snapshotWaits, c.Peer)
 	case calltrace.Ready:
-		waits := map[nodeID]wait{}
-		for _, p := range c.Progress {
-			if isSent := p.State == raftdiag.Snapshot; p.Peer != n.ID && (isSent || p.Next < c.First) {
-				w, ok := n.waits[p.Peer]
-				// The wait counts from the peer's first response: a leader asks for no snapshot while the peer is down.
-				if !ok || w.isSent != isSent || w.heard == n.heard[p.Peer] {
-					w = wait{n.now(c), isSent, n.heard[p.Peer]}
-				}
-				waits[p.Peer] = w
-			}
-		}
-		n.waits = waits
+		n.noteSnapshotWaits(c)
 	}
+}
+
+// noteNewMembers takes a call of ApplyConfChange, which may have changed nothing.
+func (n *node) noteNewMembers(c *call) {
+	if c.Conf == nil || c.State == nil || c.Conf.Equal(n.conf) {
+		return
+	}
+
+	n.lastConfChange = c
+	n.staleConfReads = 0
+	for _, id := range n.conf.Members() {
+		if !slices.Contains(c.Conf.Members(), id) {
+			n.cluster.removedAt[id] = c.Time
+		}
+	}
+}
+
+// noteSnapshotWaits finds the peers that need a snapshot, from the progress that a leader has at a Ready.
+func (n *node) noteSnapshotWaits(c *call) {
+	waits := map[nodeID]wait{}
+	for _, p := range c.Progress {
+		isSent := p.State == raftdiag.Snapshot
+		isCompacted := p.Next < c.First
+		if p.Peer == n.ID || !isSent && !isCompacted {
+			continue
+		}
+
+		// The wait counts from the peer's first response: a leader asks for no snapshot while the peer is down.
+		w, ok := n.snapshotWaits[p.Peer]
+		if !ok || w.isSent != isSent || w.stepsAtStart == n.stepsBySender[p.Peer] {
+			w = wait{n.now(c), isSent, n.stepsBySender[p.Peer]}
+		}
+		waits[p.Peer] = w
+	}
+	n.snapshotWaits = waits
 }
 
 func (n *node) checkCommitted(b *batch) {
@@ -89,29 +104,37 @@ func (n *node) checkMembersEnd() {
 	if !n.hasStarted() || n.Next != nil {
 		return
 	}
+	n.checkNoVoters()
 
-	g := n.cluster
-	hasVoters := slices.ContainsFunc(g.nodes, func(p *node) bool { return p.Next == nil && len(p.conf.Voters) > 0 })
-
-	// A node that joins starts without voters. After two timeouts, any voter among the others would have campaigned.
-	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) > firstElection) {
-		rule := noVoters
-		if n.mayJoinAnother() {
-			rule = rule.inPast()
-		}
-		n.deviate(rule, hint, n.Creation, nil).preventsCampaign(n)
-	}
-
-	others := generic.Filter(g.nodes, func(p *node) bool {
+	dissenters := generic.Filter(n.cluster.nodes, func(p *node) bool {
 		return p.hasStarted() && p.Next == nil && p.state.Applied == n.state.Applied && !p.conf.Equal(n.conf)
 	})
-	n.checkChangesApplied(others)
-	for _, p := range others {
+	n.checkChangesApplied(dissenters)
+	for _, p := range dissenters {
 		n.compareVoters(p)
 	}
 
 	n.checkVoters()
 	n.checkSnapshots()
+}
+
+func (n *node) checkNoVoters() {
+	hasVoters := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.Next == nil && len(p.conf.Voters) > 0 })
+	if hasVoters {
+		return
+	}
+
+	// A node that joins starts without voters. After two timeouts, any voter among the others would have campaigned.
+	isElectionDue := n.timeoutsSince(moment{}) >= 2 || n.callCounts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) > firstElection
+	if !isElectionDue {
+		return
+	}
+
+	rule := noVoters
+	if n.mayJoinAnother() {
+		rule = rule.inPast()
+	}
+	n.deviate(rule, hint, n.Creation, nil).preventsCampaign(n)
 }
 
 // mayJoinAnother reports whether another cluster of the test has voters, so that n may be waiting to be added to it.
@@ -124,7 +147,7 @@ func (n *node) mayJoinAnother() bool {
 // compareVoters reports n if it has fewer voters than p, at the same applied index.
 func (n *node) compareVoters(p *node) {
 	// Nodes apply a change at different times, and one that joins learns the voters from its leader.
-	isSettled := func(o *node) bool { return o.state.Commit == o.state.Applied && o.unapplied == 0 }
+	isSettled := func(o *node) bool { return o.state.Commit == o.state.Applied && o.unappliedChanges == 0 }
 	isJoining := len(n.conf.Voters) == 0 && n.state.Applied == 0
 	isSmaller := cmp.Or(len(n.conf.Voters)-len(p.conf.Voters), slices.Compare(n.conf.Voters, p.conf.Voters)) < 0
 	if isSettled(n) && isSettled(p) && isSmaller && !isJoining {
@@ -142,7 +165,7 @@ func (n *node) checkVoters() {
 	isAlone := func(o *calltrace.Instance) bool {
 		return slices.Equal(o.Conf.Members(), []nodeID{o.ID}) && len(o.Cluster.Instances) == 1
 	}
-	missing := slices.DeleteFunc(slices.Clone(n.conf.Voters), func(id nodeID) bool { return n.cluster.byID[id] != nil })
+	missing := slices.DeleteFunc(slices.Clone(n.conf.Voters), n.cluster.isTraced)
 	if len(missing) == 0 && !isAlone(n.Instance) {
 		return
 	}
@@ -162,24 +185,24 @@ func (n *node) checkVoters() {
 	}
 	for _, id := range slices.DeleteFunc(missing, n.Cluster.IsAmongSiblings) {
 		// A voter whose messages arrive exists, in a process that is not traced.
-		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.heard[id] > 0 }) {
-			n.deviate(voterMissing, hint, cmp.Or(n.confChange, n.Creation), values{"peer": id, "duplicates": twins})
+		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.stepsBySender[id] > 0 }) {
+			n.deviate(voterMissing, hint, cmp.Or(n.lastConfChange, n.Creation), values{"peer": id, "duplicates": twins})
 		}
 	}
 }
 
 func (n *node) checkSnapshots() {
-	for _, id := range generic.SortedKeys(n.snapshots) {
-		m := n.snapshots[id]
+	for _, id := range generic.SortedKeys(n.lastSnapshotTo) {
+		m := n.lastSnapshotTo[id]
 		hasCaughtUp := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.ID == id && p.state.Commit >= m.Metadata.Index })
-		if m.step != nil && !hasCaughtUp && !slices.Contains(m.Metadata.Conf.Members(), id) {
+		if m.firstStep != nil && !hasCaughtUp && !slices.Contains(m.Metadata.Conf.Members(), id) {
 			// A newer snapshot may follow at once.
 			n.deviate(foreignSnapshot, faultIf(n.timeoutsSince(m.batch.moment) > 0, hint), m.batch.call,
-				values{"index": m.Metadata.Index, "peer": id}).because(m.step)
+				values{"index": m.Metadata.Index, "peer": id}).because(m.firstStep)
 		}
 	}
 
-	for _, id := range generic.SortedKeys(n.waits) {
+	for _, id := range generic.SortedKeys(n.snapshotWaits) {
 		n.checkSnapshotWait(id)
 	}
 }
@@ -187,26 +210,27 @@ func (n *node) checkSnapshots() {
 // checkSnapshotWait reports a peer that still needs a snapshot. Building and sending one have no deadline, so a long wait
 // is a fault only if the transfer has provably ended.
 func (n *node) checkSnapshotWait(id nodeID) {
-	w, m := n.waits[id], n.snapshots[id]
-	isLong := n.timeoutsSince(w.moment) >= snapshotTimeouts && n.heard[id]-w.heard >= manyResponses
+	w := n.snapshotWaits[id]
+	m := n.lastSnapshotTo[id]
+	isLong := n.timeoutsSince(w.moment) >= snapshotTimeouts && n.stepsBySender[id]-w.stepsAtStart >= manyResponses
 
 	if !w.isSent {
 		if isLong {
-			n.deviate(snapshotPending, hint, w.call, values{"took": phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick"), "peer": id})
+			n.deviate(snapshotPending, hint, w.call, values{"took": n.describeTicksSince(w.moment), "peer": id})
 		}
 		return
 	}
-	if m == nil || !isLong && n.counts[calltrace.ReportSnapshot] > 0 {
+	if m == nil || !isLong && n.callCounts[calltrace.ReportSnapshot] > 0 {
 		return
 	}
 
 	// A transfer does not survive a restart of its recipient.
 	recipient := n.cluster.find(id, m.batch.Time)
-	hasEnded := m.step != nil || recipient != nil && recipient.Next != nil
+	hasEnded := m.firstStep != nil || recipient != nil && recipient.Next != nil
 
 	at := n.locate(m.batch, m.part)
 	if hasEnded {
-		n.deviate(noSnapshotReport, faultIf(isLong, hint), at, values{"peer": id}).because(m.batch.call, m.step)
+		n.deviate(noSnapshotReport, faultIf(isLong, hint), at, values{"peer": id}).because(m.batch.call, m.firstStep)
 	} else {
 		n.deviate(snapshotInTransit, hint, at, values{"index": m.Metadata.Index, "peer": id}).because(m.batch.call)
 	}

@@ -71,11 +71,13 @@ func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, a
 	l := &ledger{at: at, clock: g.clock}
 	for _, n := range running {
 		// A node that was removed, or has not been added, owes the cluster nothing.
-		if len(conf.Voters) > 0 && !slices.Contains(conf.Members(), n.ID) || len(conf.Voters) == 0 && n.mayJoinAnother() {
+		isOutsider := len(conf.Voters) > 0 && !slices.Contains(conf.Members(), n.ID)
+		mayBeJoiner := len(conf.Voters) == 0 && n.mayJoinAnother()
+		if isOutsider || mayBeJoiner {
 			continue
 		}
 		if g.progress.Leader == 0 {
-			l.add(n, raftdiag.PendingElection, g.led, "{Node} {has|have} had no leader for {took}.", nil)
+			l.add(n, raftdiag.PendingElection, g.lastLed, "{Node} {has|have} had no leader for {took}.", nil)
 		}
 		n.addRequests(l)
 		n.addLoopWork(l)
@@ -97,21 +99,21 @@ func (n *node) addRequests(l *ledger) {
 		l.add(n, raftdiag.PendingProposal, n.forwarded[max(i, 0)].mark,
 			"{Node} forwarded a proposal that no leader has appended for {took}.", nil)
 	}
-	if n.read.call != nil {
-		l.add(n, raftdiag.PendingResponse, n.read, "{Node} {has|have} had no read state for {took} after {read_index()}.", nil)
+	if n.openRead.call != nil {
+		l.add(n, raftdiag.PendingResponse, n.openRead, "{Node} {has|have} had no read state for {took} after {read_index()}.", nil)
 	}
 }
 
 // addLoopWork adds the calls that the program owes the library.
 func (n *node) addLoopWork(l *ledger) {
-	since := func(m moment) mark { return mark{m.call, l.clock - (n.counts[calltrace.Tick] - m.ticks)} }
+	since := func(m moment) mark { return mark{m.call, l.clock - n.ticksSince(m)} }
 
 	switch {
 	case n.holdsReady():
 		l.add(n, raftdiag.PendingReady, n.readyTaken,
-			"{Node} {has|have} held Ready {number} for {took} without calling {advance()}.", values{"number": n.ready.Number})
-	case n.waiting.call != nil:
-		l.add(n, raftdiag.PendingReady, since(n.waiting), "{Node} {has|have} had work for {took} without calling {ready()}.", nil)
+			"{Node} {has|have} held Ready {number} for {took} without calling {advance()}.", values{"number": n.lastReady.Number})
+	case n.pendingWork.call != nil:
+		l.add(n, raftdiag.PendingReady, since(n.pendingWork), "{Node} {has|have} had work for {took} without calling {ready()}.", nil)
 	}
 	if len(n.unpersisted) > 0 {
 		m := n.unpersisted[0]
@@ -119,7 +121,7 @@ func (n *node) addLoopWork(l *ledger) {
 			"{Node} {has|have} not reported Ready {number} as persisted for {took}.", values{"number": m.Number})
 	}
 
-	for _, method := range generic.SortedKeys(n.inside) {
+	for _, method := range generic.SortedKeys(n.openCallbacks) {
 		if method == calltrace.Persist { // it runs beside the FSM, so no write or apply waits for it
 			continue
 		}
@@ -128,24 +130,24 @@ func (n *node) addLoopWork(l *ledger) {
 		if method == calltrace.StoreLogs {
 			kind = raftdiag.PendingCommit
 		}
-		l.add(n, kind, n.inside[method], "{Node} {has|have} not returned from {method} for {took}.", values{"method": method})
+		l.add(n, kind, n.openCallbacks[method], "{Node} {has|have} not returned from {method} for {took}.", values{"method": method})
 	}
 }
 
 // addUndelivered adds the first committed entry that has not reached the program on n.
 func (n *node) addUndelivered(l *ledger) {
 	g := n.cluster
-	if n.delivered >= g.newest.Index {
+	if n.lastDelivered >= g.newestCommit.Index {
 		return
 	}
 
-	missing := openEntry{g.commits.Get(n.delivered + 1), calltrace.Entry{Index: n.delivered + 1}}
+	missing := openEntry{g.commits.Get(n.lastDelivered + 1), calltrace.Entry{Index: n.lastDelivered + 1}}
 	if missing.call == nil { // it is forgotten, or was committed together with a later one
-		missing = g.newest
+		missing = g.newestCommit
 	}
 	// A node that has just started cannot have had the entry for longer.
 	if missing.Time < n.Start {
-		missing.mark = mark{n.Creation, l.clock - n.counts[calltrace.Tick]}
+		missing.mark = mark{n.Creation, l.clock - n.callCounts[calltrace.Tick]}
 	}
 	l.add(n, raftdiag.PendingApply, missing.mark,
 		"{Node} {has|have} been waiting for committed entry {index} for {took}.", values{"index": missing.Index})
@@ -156,7 +158,8 @@ func (n *node) addUncommitted(l *ledger) {
 	first := n.state.Commit + 1
 	i := generic.LastIndex(n.appended, func(e openEntry) bool { return e.Index <= first })
 	if i < 0 && len(n.appended) > 0 { // earlier entries are from earlier terms
-		i, first = 0, n.appended[0].Index
+		i = 0
+		first = n.appended[0].Index
 	}
 	if i < 0 || n.appended[i].Term != n.state.Term {
 		return

@@ -27,12 +27,12 @@ type openEntry struct {
 
 // progressState follows the commits of a cluster.
 type progressState struct {
-	commits    calltrace.Recent[index, mark] // when each entry was first committed
-	newest     openEntry                     // the last of them
-	lastCommit raftdiag.Stamp
-	lastWrite  raftdiag.Stamp
-	forwarders []*node // that have forwarded proposals open
-	led        mark    // the last call of a leader, or else the first call
+	commits      calltrace.Recent[index, mark] // when each entry was first committed
+	newestCommit openEntry
+	lastCommit   raftdiag.Stamp
+	lastWrite    raftdiag.Stamp
+	forwarders   []*node // that have forwarded proposals open
+	lastLed      mark    // the last call of a leader, or else the first call
 
 	untraced       map[nodeID]*call // the last step of a message from each node that is not in the trace
 	untracedLeader *call            // the last of those that only a leader sends
@@ -43,15 +43,15 @@ type progressState struct {
 
 // workState follows what one node was asked to do.
 type workState struct {
-	appended   []openEntry // by it as the leader, and not committed
-	forwarded  []openEntry // proposals that no leader has appended
-	read       mark        // the first ReadIndex since the last read state
-	readyTaken mark        // the last
-	inside     map[string]mark
-	delivered  index // the last committed entry that reached the program
-	restored   index // the last snapshot in a Ready
-	hadWork    bool  // when it was last overdue
-	isDropped  bool
+	appended      []openEntry // by it as the leader, and not committed
+	forwarded     []openEntry // proposals that no leader has appended
+	openRead      mark        // the first ReadIndex since the last read state
+	readyTaken    mark        // the last
+	openCallbacks map[string]mark
+	lastDelivered index // the last committed entry that reached the program
+	lastRestored  index // the last snapshot in a Ready
+	hadWork       bool  // when it was last overdue
+	isDropped     bool
 }
 
 // observe follows the progress of the cluster. It comes before the checks of c.
@@ -63,8 +63,8 @@ func (n *node) observe(c *call) {
 		g.recordProgress(c.Time)
 		g.isShutDown = true
 	}
-	if g.led.call == nil || n.state.Role == raftdiag.Leader && c.Op != calltrace.Overdue {
-		g.led = now
+	if g.lastLed.call == nil || n.state.Role == raftdiag.Leader && c.Op != calltrace.Overdue {
+		g.lastLed = now
 	}
 	if c.Role == raftdiag.Leader || c.State != nil && c.State.Lead != 0 {
 		g.hasElected = true
@@ -87,7 +87,7 @@ func (n *node) observe(c *call) {
 // noteUntraced takes a step, which may show that a node runs in a process that is not traced.
 func (g *cluster) noteUntraced(c *call) {
 	m := c.Message
-	if m.From == 0 || g.byID[m.From] != nil {
+	if m.From == 0 || g.isTraced(m.From) {
 		return
 	}
 
@@ -95,7 +95,9 @@ func (g *cluster) noteUntraced(c *call) {
 		g.untraced[m.From] = c
 	}
 	if m.Type == raftdiag.MsgApp || m.Type == raftdiag.MsgHeartbeat || m.Type == raftdiag.MsgSnap {
-		g.untracedLeader, g.led, g.hasElected = c, mark{c, g.clock}, true
+		g.untracedLeader = c
+		g.lastLed = mark{c, g.clock}
+		g.hasElected = true
 	}
 }
 
@@ -111,7 +113,7 @@ func (n *node) beginsShutdown(c *call) bool {
 func (n *node) observeReady(now mark) {
 	c := now.call
 	if c.Op == calltrace.New && c.State != nil {
-		n.delivered = max(c.State.Applied, max(c.First, 1)-1)
+		n.lastDelivered = max(c.State.Applied, max(c.First, 1)-1)
 	}
 	if c.Op == calltrace.Ready {
 		n.readyTaken = now
@@ -121,11 +123,11 @@ func (n *node) observeReady(now mark) {
 	}
 
 	// A program retries a read that was dropped, so any read state closes the earlier requests too.
-	if c.Op == calltrace.ReadIndex && n.read.call == nil {
-		n.read = now
+	if c.Op == calltrace.ReadIndex && n.openRead.call == nil {
+		n.openRead = now
 	}
 	if len(c.ReadStates) > 0 {
-		n.read = mark{}
+		n.openRead = mark{}
 	}
 
 	if s := c.State; s != nil && s.Role == raftdiag.Leader && s.Last > n.state.Last {
@@ -137,10 +139,10 @@ func (n *node) observeReady(now mark) {
 	}
 
 	if c.Snapshot != nil {
-		n.delivered, n.restored = c.Snapshot.Index, c.Snapshot.Index
+		n.lastDelivered, n.lastRestored = c.Snapshot.Index, c.Snapshot.Index
 	}
 	for _, e := range c.Committed {
-		n.delivered = e.Index
+		n.lastDelivered = e.Index
 		// The entries of a bootstrap are committed without any leader.
 		if !n.hasBootstrapped(e.Index) {
 			n.cluster.noteCommit(now, e.Index, e.Data != 0)
@@ -151,21 +153,21 @@ func (n *node) observeReady(now mark) {
 func (n *node) observeHashicorp(now mark) {
 	switch c := now.call; c.Op {
 	case calltrace.Start, calltrace.Installed, calltrace.SetCommit:
-		n.delivered = max(n.delivered, c.Index)
+		n.lastDelivered = max(n.lastDelivered, c.Index)
 	case calltrace.Dispatch:
 		n.cluster.noteCommit(now, c.Command, true)
 		n.cluster.noteCommit(now, c.Index, false)
 	case calltrace.Return:
-		delete(n.inside, c.Method)
+		delete(n.openCallbacks, c.Method)
 		if c.Method == calltrace.StoreLogs && c.Error != "" && n.entered[c.Method] != nil {
 			failed := n.entered[c.Method]
 			n.appended = slices.DeleteFunc(n.appended, func(e openEntry) bool { return e.call == failed })
 		}
 	case calltrace.Enter:
-		if n.inside == nil {
-			n.inside = map[string]mark{}
+		if n.openCallbacks == nil {
+			n.openCallbacks = map[string]mark{}
 		}
-		n.inside[c.Method] = now
+		n.openCallbacks[c.Method] = now
 		if len(c.Entries) > 0 && n.state.Role == raftdiag.Leader {
 			n.noteAppended(now, c.Entries[0])
 		}
@@ -174,11 +176,11 @@ func (n *node) observeHashicorp(now mark) {
 
 // noteCommit takes each entry as often as a node learns that it is committed.
 func (g *cluster) noteCommit(now mark, i index, isProposed bool) {
-	if i <= g.newest.Index {
+	if i <= g.newestCommit.Index {
 		return
 	}
 	g.commits.Put(i, now)
-	g.newest = openEntry{now, calltrace.Entry{Index: i}}
+	g.newestCommit = openEntry{now, calltrace.Entry{Index: i}}
 
 	g.lastCommit = now.Time
 	if isProposed {
@@ -231,11 +233,11 @@ func (g *cluster) settleProposal(e calltrace.Entry) {
 // isRemoved reports whether a change has removed n, and no later one has added it again.
 func (n *node) isRemoved() bool {
 	g := n.cluster
-	if g.removed[n.ID] <= n.Start {
+	if g.removedAt[n.ID] <= n.Start {
 		return false
 	}
 	return !slices.ContainsFunc(g.nodes, func(p *node) bool {
-		return p.confChange != nil && p.confChange.Time > g.removed[n.ID] && slices.Contains(p.conf.Members(), n.ID)
+		return p.lastConfChange != nil && p.lastConfChange.Time > g.removedAt[n.ID] && slices.Contains(p.conf.Members(), n.ID)
 	})
 }
 
@@ -261,8 +263,8 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 	var leader, newest *node
 	for _, n := range running {
 		g.progress.LastCall[n.ID] = n.LastUse
-		g.progress.Restored[n.ID] = n.restored
-		if newest == nil || n.delivered > newest.delivered {
+		g.progress.Restored[n.ID] = n.lastRestored
+		if newest == nil || n.lastDelivered > newest.lastDelivered {
 			newest = n
 		}
 		if n.state.Role == raftdiag.Leader && (leader == nil || n.state.Term > leader.state.Term) {
@@ -283,10 +285,9 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 
 	// A follower hears only from its leader, which would step down or be replaced without the other voters.
 	for _, id := range conf.Voters {
-		isTraced := g.byID[id] != nil
 		if c := g.untraced[id]; c != nil && time.Duration(at-c.Time) < longSilence {
 			g.progress.LastCall[id] = c.Time
-		} else if !isTraced && leader == nil && g.progress.Leader != 0 {
+		} else if !g.isTraced(id) && leader == nil && g.progress.Leader != 0 {
 			g.progress.LastCall[id] = g.untracedLeader.Time
 		}
 	}

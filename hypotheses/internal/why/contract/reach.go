@@ -36,9 +36,11 @@ var effects = map[string]check.Effect{
 
 // extendReach adds an occurrence on n to what d touches.
 func (d *deviation) extendReach(n *node, o *occurrence) {
-	r, isFirst := &d.touches, d.count == 1
+	r := &d.touches
+	isFirst := d.count == 1
 	if isFirst {
-		r.Effect, r.From = effects[o.rule.Name], o.at.Time
+		r.Effect = effects[o.rule.Name]
+		r.From = o.at.Time
 	}
 	r.Touch(n.ID)
 	r.From = min(r.From, o.at.Time)
@@ -124,9 +126,9 @@ func (n *node) isMidWork() bool {
 	if n.holdsReady() {
 		return true
 	}
-	if n.ready == nil || len(n.ready.Committed)+len(n.ready.advanced.Committed) == 0 {
+	if n.lastReady == nil || len(n.lastReady.Committed)+len(n.lastReady.advancedBy.Committed) == 0 {
 		return false
 	}
-	isOfReady := n.last.Op == calltrace.Take || n.last.Op == calltrace.Borrow || n.last.Op == calltrace.AdvanceApply
-	return isOfReady || n.last == n.ready.advanced
+	isOfReady := n.lastCall.Op == calltrace.Take || n.lastCall.Op == calltrace.Borrow || n.lastCall.Op == calltrace.AdvanceApply
+	return isOfReady || n.lastCall == n.lastReady.advancedBy
 }

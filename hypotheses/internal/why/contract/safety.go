@@ -36,38 +36,55 @@ func (n *node) checkAgreement(e calltrace.Entry, c *call) {
 		g.committed.Put(e.Index, commitment{e, c})
 		return
 	}
-	if e.Term == first.Term && (e.Data == first.Data || e.Data == 0 || first.Data == 0) { // a witness stores no data
+
+	mayHaveSameData := e.Data == first.Data || e.Data == 0 || first.Data == 0 // a witness stores no data
+	if e.Term == first.Term && mayHaveSameData {
 		return
 	}
 
+	peer := g.nodeOf[first.call.Instance]
+	isOfOwnBootstrap := n.hasBootstrapped(e.Index)
+
 	// Founders that list the same peers in another order have different first entries, with the same effect.
-	peer := g.of[first.call.Instance]
 	isFounding := e.Term == first.Term && e.Type != raftdiag.EntryNormal && peer.hasBootstrapped(e.Index)
-	switch level := n.levelOfConflict(first.call); {
-	case isFounding && n.hasBootstrapped(e.Index) && !n.conf.Equal(peer.conf):
-		n.deviate(bootstrapDiffers, hint, n.bootstrap, values{"index": e.Index, "peer": peer.ID}).because(c, first.call)
-	case isFounding:
-	case n.hasBootstrapped(e.Index):
-		n.deviate(bootstrapDiffers, level, n.bootstrap, values{"index": e.Index, "peer": peer.ID}).because(c, first.call)
-		fallthrough
-	default:
-		n.deviate(committedConflict, level, c, values{"index": e.Index, "peer": peer.ID}).because(first.call)
+	if isFounding {
+		if isOfOwnBootstrap && !n.conf.Equal(peer.conf) {
+			n.deviate(bootstrapDiffers, hint, n.bootstrap, values{"index": e.Index, "peer": peer.ID}).because(c, first.call)
+		}
+		return
 	}
+
+	level := n.levelOfConflict(first.call)
+	if isOfOwnBootstrap {
+		n.deviate(bootstrapDiffers, level, n.bootstrap, values{"index": e.Index, "peer": peer.ID}).because(c, first.call)
+	}
+	n.deviate(committedConflict, level, c, values{"index": e.Index, "peer": peer.ID}).because(first.call)
 }
 
 func (n *node) checkElection(c *call) {
-	s, g := c.State, n.cluster
-	g.hadLeader = g.hadLeader || s != nil && s.Lead != 0
-	if s == nil || s.Role != raftdiag.Leader || n.state.Role == raftdiag.Leader && n.state.Term == s.Term {
+	g := n.cluster
+	s := c.State
+	if s == nil {
+		return
+	}
+	if s.Lead != 0 {
+		g.hadLeader = true
+	}
+
+	wasLeader := n.state.Role == raftdiag.Leader && n.state.Term == s.Term
+	if s.Role != raftdiag.Leader || wasLeader {
 		return
 	}
 
 	first := g.leaders.Get(s.Term)
-	// Leaders without a common voter lead different groups, each of which may use the term.
-	isShared := func(id nodeID) bool { return slices.Contains(n.conf.Voters, id) }
 	if first.call == nil {
 		g.leaders.Put(s.Term, election{c, n.conf.Voters})
-	} else if peer := first.call.Instance; peer.ID != n.ID && slices.ContainsFunc(first.voters, isShared) {
+		return
+	}
+
+	// Leaders without a common voter lead different groups, each of which may use the term.
+	isShared := func(id nodeID) bool { return slices.Contains(n.conf.Voters, id) }
+	if peer := first.call.Instance; peer.ID != n.ID && slices.ContainsFunc(first.voters, isShared) {
 		n.deviate(twoLeaders, n.levelOfConflict(first.call), c, values{"term": s.Term, "peer": peer.ID}).because(first.call)
 	}
 }
@@ -77,12 +94,13 @@ func (n *node) checkVote(m *sent) {
 	if m.Type != raftdiag.MsgVoteResp {
 		return
 	}
-	g, key := n.cluster, ballot{n.ID, m.Term}
+	g := n.cluster
+	key := ballot{n.ID, m.Term}
 	// A node that was removed and added again starts empty, and is a new voter.
-	if first := g.votes.Get(key); first == nil || g.removed[n.ID] > first.batch.Time {
+	if first := g.votes.Get(key); first == nil || g.removedAt[n.ID] > first.batch.Time {
 		g.votes.Put(key, m)
 	} else if first.To != m.To {
 		n.deviate(doubleVote, n.levelOfConflict(first.batch.call), m.batch.call,
-			values{"first": first.To, "second": m.To, "term": m.Term}).because(first.step, m.step)
+			values{"first": first.To, "second": m.To, "term": m.Term}).because(first.firstStep, m.firstStep)
 	}
 }

@@ -14,57 +14,71 @@ type entryID struct {
 }
 
 type storageState struct {
-	written calltrace.Recent[entryID, calltrace.Entry]
-	given   index               // the last committed entry that the program was given
-	stable  index               // the last entry that it started with or was told to store
-	voted   calltrace.HardState // of the last Ready that was read back
+	writtenEntries calltrace.Recent[entryID, calltrace.Entry]
 
-	hardState   *batch // the last Ready with one that was reported as stored
-	unsaved     *batch // the last Ready whose term or vote Storage did not return
-	unsavedRead *call
-	confChange  *call // the last that changed the membership
-	confRead    *call // the last read of the stored membership, if it was stale
-	staleReads  int
+	lastCommitted index // that a Ready has returned to the program
+	lastStable    index // that it started with, or was told to store
+
+	checkedHardState    calltrace.HardState // of the last Ready that was read back
+	savedHardStateReady *batch
+	unsavedReady        *batch // the last whose term or vote Storage did not return
+	staleHardStateRead  *call
+
+	lastConfChange *call
+	lastConfRead   *call
+	staleConfReads int // in a row
 }
 
 // checkReadBack compares Storage with the Ready that was advanced last.
 func (n *node) checkReadBack(c *call) {
-	if c.StoredConf != nil && n.confChange != nil {
-		n.confRead, n.staleReads = c, n.staleReads+1
+	if c.StoredConf != nil && n.lastConfChange != nil {
+		n.lastConfRead = c
+		n.staleConfReads++
 		if c.StoredConf.Equal(n.conf) {
-			n.staleReads = 0
+			n.staleConfReads = 0
 		}
 	}
 
-	b := n.ready
+	b := n.lastReady
 	if b == nil || c.StoredFor != b.Number {
 		return
 	}
 
-	at := cmp.Or(b.advanced, c)
+	// The call by which the program says that the writes are done.
+	at := cmp.Or(b.advancedBy, c)
 	if n.IsAsync {
 		at = c
 	}
+
 	if c.StoredLog != nil && b.writesLog() {
 		n.checkStoredLog(b, at, c)
 	}
-
-	if want, got := b.HardState, c.StoredHardState; want != nil && got != nil {
-		// The commit index may be stored late or never: it is volatile state (figure 2).
-		differs := func(o calltrace.HardState) bool { return o.Term != want.Term || o.Vote != want.Vote }
-		// After an asynchronous advance, another thread may still be writing the HardState that the loop has read.
-		mayBeWriting := at.Op == calltrace.AdvanceAsync && b.look(calltrace.HardStatePart) != nil
-		if !differs(*got) {
-			n.unsaved = nil
-		} else if differs(n.voted) && !mayBeWriting {
-			n.unsaved, n.unsavedRead = b, c
-		}
-		n.voted = *want
+	if c.StoredHardState != nil && b.HardState != nil {
+		n.checkStoredHardState(b, at, c)
 	}
 }
 
+// checkStoredHardState only notes a term or a vote that Storage lacks. How grave that is depends on the next restart.
+func (n *node) checkStoredHardState(b *batch, at, read *call) {
+	// The commit index may be stored late or never: it is volatile state (figure 2).
+	want := b.HardState
+	differs := func(o calltrace.HardState) bool { return o.Term != want.Term || o.Vote != want.Vote }
+
+	// After an asynchronous advance, another thread may still be writing the HardState that the loop has read.
+	mayBeWriting := at.Op == calltrace.AdvanceAsync && b.accessOf(calltrace.HardStatePart) != nil
+
+	if !differs(*read.StoredHardState) {
+		n.unsavedReady = nil
+	} else if differs(n.checkedHardState) && !mayBeWriting {
+		n.unsavedReady = b
+		n.staleHardStateRead = read
+	}
+	n.checkedHardState = *want
+}
+
 func (n *node) checkStoredLog(b *batch, at, read *call) {
-	got, s := read.StoredLog, b.Snapshot
+	got := read.StoredLog
+	s := b.Snapshot
 	var end entryID
 	if k := len(b.Entries); k > 0 {
 		end = entryID{b.Entries[k-1].Index, b.Entries[k-1].Term}
@@ -97,11 +111,11 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 // checkEntries compares the entries that the library has read from Storage with those that it had stored.
 func (n *node) checkEntries(b *batch) {
 	if s := b.Snapshot; s != nil {
-		n.given, n.stable, n.confIndex = s.Index, s.Index, s.Index
+		n.lastCommitted, n.lastStable, n.confIndex = s.Index, s.Index, s.Index
 	}
 
 	for _, e := range b.Entries {
-		n.written.Put(entryID{e.Index, e.Term}, e)
+		n.writtenEntries.Put(entryID{e.Index, e.Term}, e)
 	}
 
 	for _, m := range b.Messages {
@@ -111,22 +125,23 @@ func (n *node) checkEntries(b *batch) {
 	}
 
 	if k := len(b.Committed); k > 0 {
-		due := n.given + 1
-		if due > n.stable && n.written.Get(entryID{due, b.Committed[0].Term}).Index == 0 { // the program has seeded Storage itself
+		due := n.lastCommitted + 1
+		isSeeded := due > n.lastStable && n.writtenEntries.Get(entryID{due, b.Committed[0].Term}).Index == 0 // by the program, not from a Ready
+		if isSeeded {
 			due = b.Committed[0].Index
 		}
 		n.checkRange(b, due, b.Committed)
-		n.given = b.Committed[k-1].Index
+		n.lastCommitted = b.Committed[k-1].Index
 	}
 
-	if k := len(b.Entries); k > 0 && b.Entries[0].Index <= n.stable+1 {
-		n.stable = b.Entries[k-1].Index
+	if k := len(b.Entries); k > 0 && b.Entries[0].Index <= n.lastStable+1 {
+		n.lastStable = b.Entries[k-1].Index
 	}
 }
 
 func (n *node) checkRange(b *batch, first index, entries []calltrace.Entry) {
 	for i, e := range entries {
-		switch due, was := first+index(i), n.written.Get(entryID{e.Index, e.Term}); {
+		switch due, was := first+index(i), n.writtenEntries.Get(entryID{e.Index, e.Term}); {
 		case e.Index != due:
 			n.deviate(storageRead, fault, b.call, values{"index": e.Index, "expected": due})
 			return
@@ -156,19 +171,22 @@ func (n *node) checkStart(c *call) {
 		return
 	}
 
-	n.given, n.stable, n.voted = max(c.State.Applied, max(c.First, 1)-1), n.Last, c.State.HardState
-	old := n.cluster.of[n.Previous]
+	n.lastCommitted = max(c.State.Applied, max(c.First, 1)-1)
+	n.lastStable = n.Last
+	n.checkedHardState = c.State.HardState
+
+	old := n.cluster.nodeOf[n.Previous]
 	if !old.hasStarted() {
 		return
 	}
 	if !n.cluster.IsGuessed {
-		n.written = old.written
+		n.writtenEntries = old.writtenEntries
 	}
 
 	isOwnLog := c.First <= n.Applied && n.Last <= old.state.Last // and not a snapshot or a backup from elsewhere
 	switch replayed := min(old.state.Applied, n.Last); {
-	case n.Applied > old.given && isOwnLog && n.cluster.readsCommitted():
-		n.deviate(appliedAtRestart, fault, c, values{"applied": n.Applied, "index": old.given})
+	case n.Applied > old.lastCommitted && isOwnLog && n.cluster.readsCommitted():
+		n.deviate(appliedAtRestart, fault, c, values{"applied": n.Applied, "index": old.lastCommitted})
 	case n.Applied == 0 && c.State.Applied < replayed:
 		// A state machine in memory needs all entries again, so this is a hint.
 		n.deviate(appliedAgain, hint, c, values{"index": replayed})
@@ -182,71 +200,100 @@ func (n *node) checkRestart() {
 	}
 
 	var start *call
-	if next := n.cluster.of[n.Next]; next.hasStarted() && n.cluster.removed[n.ID] < n.Start { // a removed node may start empty
+	if next := n.cluster.nodeOf[n.Next]; next.hasStarted() && n.cluster.removedAt[n.ID] < n.Start { // a removed node may start empty
 		start = next.Creation
 		n.checkPromises(start)
 	}
 
-	// Storage may return the state of its start for as long as it runs, since the library asks only once.
-	isLive := func(read *call) bool {
-		return read.StoredHardState != nil && *read.StoredHardState != n.Creation.State.HardState
-	}
-
-	// A node that lost its whole log was wiped or has no durable Storage. checkPromises covers that.
-	keptLog := start != nil && (start.Boot.Last > 0 || n.state.Last == 0)
-	if keptLog && !n.HasAccessors() {
+	if n.keepsLog(start) && !n.HasAccessors() {
 		n.checkInitialState(start)
 	}
+	if n.unsavedReady != nil {
+		n.reportUnsavedHardState(start)
+	}
+	if n.staleConfReads >= 3 { // the program may save it with the next writes
+		n.reportUnsavedConf(start)
+	}
+}
 
-	if b := n.unsaved; b != nil {
-		want, got, level := b.HardState, n.unsavedRead.StoredHardState, hint
-		if b.look(calltrace.HardStatePart) == nil {
-			level = latent
-		}
-		if keptLog && b.Number <= n.persisted && forgets(start.State, want.Term, want.Vote) {
-			level = fault
-		}
+// keepsLog reports whether there is a restart, and it finds a log. A node that lost its whole log was wiped or has no durable
+// Storage, which checkPromises covers.
+func (n *node) keepsLog(start *call) bool {
+	return start != nil && (start.Boot.Last > 0 || n.state.Last == 0)
+}
 
-		// Only a restart tells a Storage that does not save the state from one that does not show it.
-		rule := hardStateNotStored
-		if level == hint && !isLive(n.unsavedRead) {
-			rule = hardStateNotShown
-		}
-		if rule == hardStateNotStored || start == nil {
-			o := n.deviate(rule, level, cmp.Or(b.advanced, b.call),
-				values{"term": want.Term, "vote": want.Vote, "storedTerm": got.Term, "storedVote": got.Vote})
-			o.because(b.call, start)
-		}
+// isCurrent reports whether a read shows that Storage returns its current state. It may return the state of its start for as long
+// as it runs, since the library asks only once.
+func (n *node) isCurrent(read *call) bool {
+	return read.StoredHardState != nil && *read.StoredHardState != n.Creation.State.HardState
+}
+
+// reportUnsavedHardState takes the start of the successor, which may be nil.
+func (n *node) reportUnsavedHardState(start *call) {
+	b := n.unsavedReady
+	want := b.HardState
+	got := n.staleHardStateRead.StoredHardState
+
+	level := hint
+	switch {
+	case n.keepsLog(start) && b.Number <= n.lastPersisted && forgets(start.State, want.Term, want.Vote):
+		level = fault
+	case b.accessOf(calltrace.HardStatePart) == nil:
+		level = latent
 	}
 
-	if n.staleReads >= 3 { // the program may save it with the next writes
-		// Replaying the log restores the membership too.
-		isLost := keptLog && start.Conf != nil && !start.Conf.Equal(n.conf) && start.State.Applied >= n.confChange.State.Commit
-		if isLost || isLive(n.confRead) {
-			n.deviate(confNotStored, faultIf(isLost, hint), n.confChange,
-				values{"conf": n.conf.Config(), "storedConf": n.confRead.StoredConf.Config()}).because(n.confRead, start)
+	// Only a restart tells a Storage that does not save the state from one that does not show it.
+	rule := hardStateNotStored
+	if level == hint && !n.isCurrent(n.staleHardStateRead) {
+		if start != nil {
+			return
 		}
+		rule = hardStateNotShown
 	}
+
+	o := n.deviate(rule, level, cmp.Or(b.advancedBy, b.call),
+		values{"term": want.Term, "vote": want.Vote, "storedTerm": got.Term, "storedVote": got.Vote})
+	o.because(b.call, start)
+}
+
+// reportUnsavedConf takes the start of the successor, which may be nil.
+func (n *node) reportUnsavedConf(start *call) {
+	differsAtRestart := n.keepsLog(start) && start.Conf != nil && !start.Conf.Equal(n.conf)
+	isLost := differsAtRestart && start.State.Applied >= n.lastConfChange.State.Commit // otherwise replaying the log restores it
+	if !isLost && !n.isCurrent(n.lastConfRead) {
+		return
+	}
+
+	o := n.deviate(confNotStored, faultIf(isLost, hint), n.lastConfChange,
+		values{"conf": n.conf.Config(), "storedConf": n.lastConfRead.StoredConf.Config()})
+	o.because(n.lastConfRead, start)
 }
 
 // checkInitialState stands in for reading it back, which is not safe while etcd's raft runs.
 func (n *node) checkInitialState(start *call) {
-	if b, got := n.hardState, start.State; b != nil && forgets(got, b.HardState.Term, b.HardState.Vote) {
-		o := n.deviate(hardStateNotStored, fault, b.advanced,
+	got := start.State
+	if b := n.savedHardStateReady; b != nil && forgets(got, b.HardState.Term, b.HardState.Vote) {
+		o := n.deviate(hardStateNotStored, fault, b.advancedBy,
 			values{"term": b.HardState.Term, "vote": b.HardState.Vote, "storedTerm": got.Term, "storedVote": got.Vote})
 		o.because(b.call, start)
 	}
 
-	next := n.cluster.of[n.Next]
+	if start.Conf == nil || start.Conf.Equal(n.conf) || n.confIndex == 0 {
+		return
+	}
+
 	// The membership may differ if the log restores it, if a change was pending, or if the state is from a newer snapshot.
-	isReplayed := start.State.Applied < n.confIndex || next.counts[calltrace.ApplyConfChange] > 0
-	if start.Conf == nil || start.Conf.Equal(n.conf) || isReplayed || n.confIndex == 0 || n.unapplied > 0 || start.State.Applied > n.given {
+	next := n.cluster.nodeOf[n.Next]
+	isReplayed := got.Applied < n.confIndex || next.callCounts[calltrace.ApplyConfChange] > 0
+	wasPending := n.unappliedChanges > 0
+	isNewer := got.Applied > n.lastCommitted
+	if isReplayed || wasPending || isNewer {
 		return
 	}
 
 	// A forced recovery replaces the members on purpose, but never by none.
-	n.deviate(confLost, faultIf(len(next.conf.Voters) == 0, hint), start,
-		values{"conf": start.Conf.Config(), "applied": start.State.Applied, "oldConf": n.conf.Config()})
+	level := faultIf(len(next.conf.Voters) == 0, hint)
+	n.deviate(confLost, level, start, values{"conf": start.Conf.Config(), "applied": got.Applied, "oldConf": n.conf.Config()})
 }
 
 func forgets(s *calltrace.State, term raftdiag.Term, vote nodeID) bool {
@@ -257,19 +304,19 @@ func forgets(s *calltrace.State, term raftdiag.Term, vote nodeID) bool {
 func (n *node) checkPromises(start *call) {
 	restored := start.State
 
-	switch ack, vote, term := n.ack, n.vote, n.term; {
+	switch ack, vote, term := n.promisedEntry, n.promisedVote, n.promisedTerm; {
 	case ack != nil && start.Boot.Last < ack.Index && ack.Term == n.state.Term: // the leader of a later term may have truncated the log
 		if !n.checkSentEarly(ack, start) {
-			n.deviate(restartLost, fault, start, values{"index": ack.Index, "last": start.Boot.Last}).because(ack.step)
+			n.deviate(restartLost, fault, start, values{"index": ack.Index, "last": start.Boot.Last}).because(ack.firstStep)
 		}
 	case vote != nil && restored.Term == vote.Term && restored.Vote != vote.To:
 		if !n.checkSentEarly(vote, start) {
-			n.deviate(voteLost, fault, start, values{"peer": vote.To, "term": vote.Term, "vote": restored.Vote}).because(vote.step)
+			n.deviate(voteLost, fault, start, values{"peer": vote.To, "term": vote.Term, "vote": restored.Vote}).because(vote.firstStep)
 		}
 	case term != nil && restored.Term < term.Term:
 		if !n.checkSentEarly(term, start) {
 			n.deviate(termLost, fault, start,
-				values{"type": term.Name, "term": term.Term, "storedTerm": restored.Term}).because(term.step)
+				values{"type": term.Name, "term": term.Term, "storedTerm": restored.Term}).because(term.firstStep)
 		}
 	}
 }
@@ -277,9 +324,9 @@ func (n *node) checkPromises(start *call) {
 // checkSentEarly records a deviation, and returns true, if the promise m was broken because it left before its Ready was durable.
 // Storage is then not at fault: it has kept what was reported as persisted.
 func (n *node) checkSentEarly(m *sent, start *call) bool {
-	isEarly := m.batch.Number > n.persisted && start.Boot.Last >= min(n.state.Persisted, n.state.Commit)
+	isEarly := m.batch.Number > n.lastPersisted && start.Boot.Last >= min(n.state.Persisted, n.state.Commit)
 	if isEarly {
-		n.deviate(sentAndLost, fault, n.locate(m.batch, m.part), values{"type": m.Name}).because(m.step, start)
+		n.deviate(sentAndLost, fault, n.locate(m.batch, m.part), values{"type": m.Name}).because(m.firstStep, start)
 	}
 	return isEarly
 }

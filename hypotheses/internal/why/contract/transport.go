@@ -23,11 +23,11 @@ const (
 // A sent is a message that the library has created. Equal messages of one node share it.
 type sent struct {
 	*message
-	by    *node
-	batch *batch // the first that had it
-	part  calltrace.Part
-	usage []*usage // of each channel that had it
-	step  *call    // the first; nil if none
+	sender    *node
+	batch     *batch // the first that had it
+	part      calltrace.Part
+	usage     []*usage // of each channel that had it
+	firstStep *call    // nil if none
 }
 
 type messageKind struct {
@@ -58,10 +58,13 @@ type change struct {
 type transportState struct {
 	links           map[route]*link
 	inbound         []*sent
-	changed         []change
-	heard           map[nodeID]int // steps, by sender
-	ack, vote, term *sent          // the newest promises that a peer has stepped
-	early           *sent          // stepped before the writes of its Ready were read
+	changedMessages []change
+	stepsBySender   map[nodeID]int
+
+	// The newest promises that a peer has stepped.
+	promisedEntry, promisedVote, promisedTerm *sent
+
+	sentEarly *sent // a peer stepped it before the writes of its Ready were read
 }
 
 func (n *node) noteCreated(b *batch) {
@@ -70,8 +73,8 @@ func (n *node) noteCreated(b *batch) {
 		messages := b.MessagesOf(part)
 		for i := range messages {
 			m := g.sent.Get(messages[i].Key)
-			if m == nil || m.by != n {
-				m = &sent{message: &messages[i], by: n, batch: b, part: part}
+			if m == nil || m.sender != n {
+				m = &sent{message: &messages[i], sender: n, batch: b, part: part}
 			}
 			if u := g.usage(b.isLight(), part); !slices.Contains(m.usage, u) {
 				m.usage = append(m.usage, u)
@@ -81,11 +84,11 @@ func (n *node) noteCreated(b *batch) {
 				g.forgotten[messageKind{old.Type, old.Reject}] = true
 			}
 
-			if to := g.find(m.To, b.Time); to != nil && m.step == nil {
+			if to := g.find(m.To, b.Time); to != nil && m.firstStep == nil {
 				to.inbound = append(to.inbound[max(len(to.inbound)-mostInbound, 0):], m)
 			}
 			if m.Metadata != nil {
-				n.snapshots[m.To] = m
+				n.lastSnapshotTo[m.To] = m
 			}
 		}
 	}
@@ -113,8 +116,8 @@ func (m *sent) neededPart() calltrace.Part {
 
 // noteHandedOver is called for the first access to a part.
 func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
-	if m := n.early; m != nil && m.batch == b && m.neededPart() == part {
-		n.deviate(sentBeforeStored, latent, b.look(m.part), values{"type": m.Name}).because(m.step, b.look(part))
+	if m := n.sentEarly; m != nil && m.batch == b && m.neededPart() == part {
+		n.deviate(sentBeforeStored, latent, b.accessOf(m.part), values{"type": m.Name}).because(m.firstStep, b.accessOf(part))
 	}
 
 	for _, m := range b.MessagesOf(part) {
@@ -123,16 +126,22 @@ func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 			l.count++
 			l.last = b
 			if l.first == nil {
-				l.first, l.message, l.part = b, &m, part
+				l.first = b
+				l.message = &m
+				l.part = part
 			}
 		}
 	}
 }
 
 func (n *node) checkStep(c *call) {
-	g, m := n.cluster, c.Message
+	g := n.cluster
+	m := c.Message
 	original := g.sent.Get(m.Key)
-	if original == nil && m.Term == 0 && (m.From == 0 || m.From == n.ID) { // a program may step a local message of its own making
+
+	// A program may step a local message of its own making.
+	isLocal := m.Term == 0 && (m.From == 0 || m.From == n.ID)
+	if original == nil && isLocal {
 		return
 	}
 	if m.To != 0 && m.To != n.ID {
@@ -140,7 +149,7 @@ func (n *node) checkStep(c *call) {
 		return
 	}
 
-	n.heard[m.From]++
+	n.stepsBySender[m.From]++
 	if from := g.find(m.From, c.Time); from != nil {
 		l := from.link(m)
 		l.hasArrived, l.arrivedAt = true, c.Time
@@ -159,38 +168,50 @@ func (n *node) checkStep(c *call) {
 }
 
 func (m *sent) noteStep(c *call) {
-	n := m.by
-	m.step, n.link(m.message).hasArrived = cmp.Or(m.step, c), true
+	n := m.sender
+	m.firstStep = cmp.Or(m.firstStep, c)
+	n.link(m.message).hasArrived = true
 	for _, u := range m.usage {
 		u.isStepped = u.isStepped || u.isRead
 	}
 
+	// The rest is about the promises that a message makes.
 	isPreVote := m.Type == raftdiag.MsgPreVote || m.Type == raftdiag.MsgPreVoteResp // its term is not the sender's
-	if m.Reject || isPreVote || m.batch.look(m.part) == nil {
+	if m.Reject || isPreVote || m.batch.accessOf(m.part) == nil {
 		return
 	}
 
 	n.checkVote(m)
-	if p := m.neededPart(); p != "" && m.batch.look(p) == nil {
-		n.early = m
+	if p := m.neededPart(); p != "" && m.batch.accessOf(p) == nil {
+		n.sentEarly = m
 	}
 
-	keepNewest := func(kept **sent, applies bool) {
-		if o := *kept; applies && (o == nil || m.Term > o.Term || m.Term == o.Term && m.Type == raftdiag.MsgAppResp && m.Index > o.Index) {
-			*kept = m
-		}
+	if m.Type == raftdiag.MsgAppResp && m.supersedes(n.promisedEntry) {
+		n.promisedEntry = m
 	}
-
-	keepNewest(&n.ack, m.Type == raftdiag.MsgAppResp)
-	keepNewest(&n.vote, m.Type == raftdiag.MsgVoteResp)
+	if m.Type == raftdiag.MsgVoteResp && m.supersedes(n.promisedVote) {
+		n.promisedVote = m
+	}
 
 	// A sole voter leads before its term is durable.
-	keepNewest(&n.term, m.part == calltrace.PersistedMessages || m.batch.Number <= n.persisted)
+	promisesTerm := m.part == calltrace.PersistedMessages || m.batch.Number <= n.lastPersisted
+	if promisesTerm && m.supersedes(n.promisedTerm) {
+		n.promisedTerm = m
+	}
+}
+
+// supersedes reports whether m promises more than old, which may be nil.
+func (m *sent) supersedes(old *sent) bool {
+	if old == nil || m.Term > old.Term {
+		return true
+	}
+	return m.Term == old.Term && m.Type == raftdiag.MsgAppResp && m.Index > old.Index
 }
 
 // findOriginal looks for the message of which a step has a changed copy.
 func (n *node) findOriginal(c *call) {
-	g, m := n.cluster, c.Message
+	g := n.cluster
+	m := c.Message
 	if m.From != 0 && g.find(m.From, c.Time) == nil {
 		return // its sender is not traced
 	}
@@ -198,7 +219,7 @@ func (n *node) findOriginal(c *call) {
 	var best *sent
 	least := 2*mostChanges + 1
 	for _, o := range slices.Backward(n.inbound) {
-		if o.step != nil {
+		if o.firstStep != nil {
 			continue
 		}
 		changes, _ := compare(o.message, m)
@@ -221,9 +242,9 @@ func (n *node) findOriginal(c *call) {
 	}
 
 	// The harmless changes of every message must leave room for a harmful one, and heartbeats for the other types.
-	kept := len(generic.Filter(n.changed, func(x change) bool { return x.original.Type == best.Type }))
+	kept := len(generic.Filter(n.changedMessages, func(x change) bool { return x.original.Type == best.Type }))
 	if _, level := compare(best.message, m); kept < mostChanged/2 || level == fault && kept < mostChanged {
-		n.changed = append(n.changed, change{best, c})
+		n.changedMessages = append(n.changedMessages, change{best, c})
 	}
 }
 
@@ -232,7 +253,8 @@ func compare(a, b *message) (changes []string, worst level) {
 	worst = hint
 	note := func(differs bool, l level, text string) {
 		if differs {
-			changes, worst = append(changes, text), min(worst, l)
+			changes = append(changes, text)
+			worst = min(worst, l)
 		}
 	}
 
@@ -292,38 +314,50 @@ func nameEntry(e calltrace.Entry) string {
 }
 
 func (n *node) checkDeliveries() {
-	for _, x := range n.changed {
-		// If the original arrived too, the other message was not a changed copy of it.
-		if changes, level := compare(x.original.message, x.step.Message); x.original.step == nil && changes != nil {
-			o := n.deviate(messageChanged.about(x.original.Type), level, x.step,
-				values{"type": x.original.Name, "changes": strings.Join(changes, ", ")})
-			o.because(x.original.batch.call)
-			o.touchChange(x.original.message, x.step.Message)
-		}
+	for _, x := range n.changedMessages {
+		n.reportChange(x)
 	}
 
 	byRoute := func(a, b route) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.name, b.name)) }
 	for _, r := range slices.SortedFunc(maps.Keys(n.links), byRoute) {
-		l := n.links[r]
-		if l.hasArrived || !n.isLost(l) {
-			continue
-		}
-
-		isOfType := func(o route) bool { return o.name == r.name }
-		worksForType := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.delivers(isOfType) })
-
-		// If both the type and the link work otherwise, neither a filter nor an address is wrong.
-		if !worksForType || !n.delivers(func(o route) bool { return o.to == r.to }) {
-			rule := neverStepped
-			if r.name == "MsgProp" && !worksForType {
-				rule = proposalsLost
-			}
-			o := n.deviate(rule.about(l.message.Type), hint, n.locate(l.first, l.part),
-				values{"count": l.count, "type": r.name, "peer": r.to})
-			o.only(l.first.call)
-			o.touchLink(n, l)
+		if l := n.links[r]; !l.hasArrived && n.isLost(l) {
+			n.reportLoss(r, l)
 		}
 	}
+}
+
+func (n *node) reportChange(x change) {
+	// If the original arrived too, the other message was not a changed copy of it.
+	original := x.original
+	changes, level := compare(original.message, x.step.Message)
+	if original.firstStep != nil || changes == nil {
+		return
+	}
+
+	o := n.deviate(messageChanged.about(original.Type), level, x.step, values{"type": original.Name, "changes": strings.Join(changes, ", ")})
+	o.because(original.batch.call)
+	o.touchChange(original.message, x.step.Message)
+}
+
+// reportLoss takes a route on which no message has arrived.
+func (n *node) reportLoss(r route, l *link) {
+	isOfType := func(o route) bool { return o.name == r.name }
+	worksForType := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.delivers(isOfType) })
+	worksForPeer := n.delivers(func(o route) bool { return o.to == r.to })
+
+	// If both the type and the link work otherwise, neither a filter nor an address is wrong.
+	if worksForType && worksForPeer {
+		return
+	}
+
+	rule := neverStepped
+	if r.name == "MsgProp" && !worksForType {
+		rule = proposalsLost
+	}
+
+	o := n.deviate(rule.about(l.message.Type), hint, n.locate(l.first, l.part), values{"count": l.count, "type": r.name, "peer": r.to})
+	o.only(l.first.call)
+	o.touchLink(n, l)
 }
 
 // isLost reports whether the messages of l, of which none has arrived, are too many or too old to be in flight.
