@@ -17,7 +17,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 		l.follower(n).store(q.end, r.line)
 	}
 
-	n.leader = (candidacy{q.term, leader})
+	n.lastLeader = (candidacy{q.term, leader})
 	if n.leads == nil {
 		r.settle(n, winUnused, nil)
 		r.resetTimer(n, q)
@@ -38,7 +38,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 	}
 
 	switch {
-	case n.unexplained == nil && q.entries() > 0 && !q.isRefused:
+	case n.unexplainedTip == nil && q.entries() > 0 && !q.isRefused:
 		r.checkLogSaved(n, appendPart)
 	case !slices.ContainsFunc(n.inbox, (*request).changesLog):
 		// While another handler runs, the log may be between that handler's steps.
@@ -49,12 +49,14 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 // offerSnapshot obliges n to install a snapshot. It may do so later, from its apply loop.
 func (r *replay) offerSnapshot(n *node, q *request) {
 	// A snapshot that the state machine has already passed may be ignored.
-	n.confirmed = max(n.confirmed, q.end)
-	if q.end <= max(n.applied, n.restored) || !r.shows(raftdiag.Applied) {
+	n.confirmedCommit = max(n.confirmedCommit, q.end)
+	if q.end <= max(n.applied, n.restoredSnapshot) || !r.shows(raftdiag.Applied) {
 		return
 	}
 	if d := r.owe(n, noInstall, nil, r.patience()); d != nil {
-		d.request, d.want, d.seemsHarmless = q, entry{index: q.end}, n.log.holds(q.source().at(q.end))
+		d.request = q
+		d.want = entry{index: q.end}
+		d.seemsHarmless = n.log.holds(q.source().at(q.end))
 	}
 }
 
@@ -62,7 +64,7 @@ func (r *replay) rejectAppend(n *node, q *request) {
 	// A follower may reject an append below its snapshot. It may compact up to its commit index at any time, and after a restart
 	// the trace need not show how far it had.
 	hasUnknownSnapshot := n.starts > 1 && n.commit == 0
-	mayBeCompacted := hasUnknownSnapshot || q.prev.index < max(n.commit, n.newestSnapshot(), n.restored)
+	mayBeCompacted := hasUnknownSnapshot || q.prev.index < max(n.commit, n.newestSnapshot(), n.restoredSnapshot)
 	mayMismatch := q.prev.term == unknownTerm || slices.ContainsFunc(q.logs, func(l termLog) bool { return l.at(q.prev.index) != q.prev })
 	if !mayBeCompacted && !mayMismatch {
 		r.deviate(n, matchRejected, deviation{also: partIf(n.wasOffered(q.prev.index), snapshotPart), request: q, got: q.prev, because: n.logAt})
@@ -79,24 +81,31 @@ func (r *replay) acceptAppend(n *node, q *request) {
 			damage: span{q.source().fork(n.log), q.end}, seemsHarmless: n.log.holds(q.source().at(q.prev.index))})
 	}
 
-	if !q.isStored && !slices.ContainsFunc(q.logs, func(l termLog) bool { return l.hasAll(q) }) {
-		if r.tracesMemory() && r.covers(coversLog) && n.unexplained == nil {
-			n.unexplained, n.logAt = new(n.log.tip()), r.line // an assignment would have been traced
+	hasEntries := q.isStored || slices.ContainsFunc(q.logs, func(l termLog) bool { return l.hasAll(q) })
+	if !hasEntries {
+		// An assignment would have been traced.
+		if r.tracesMemory() && r.covers(coversLog) && n.unexplainedTip == nil {
+			n.unexplainedTip = new(n.log.tip())
+			n.logAt = r.line
 		}
 		r.setLog(n, n.log.merged(q), nil)
 	}
 
 	// Only an accepted request shows that the log matches the leader's, and only up to its last entry (figure 2).
-	n.confirmed = max(n.confirmed, q.confirms())
-	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
-	want := q.confirms()
+	n.confirmedCommit = max(n.confirmedCommit, q.confirms())
+	r.checkCommitLearned(n, q)
+}
 
+// checkCommitLearned counts the accepted requests after which the commit index of n is still behind.
+func (r *replay) checkCommitLearned(n *node, q *request) {
 	// A follower cannot learn more than its leader had committed when it sent the request.
+	want := q.confirms()
 	if !q.hasCommit {
-		want = min(want, q.sent.ownCommit)
+		want = min(want, q.sent.senderCommit)
 	}
 
-	if max(n.commit, n.restored) < want && tracesCommits {
+	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
+	if tracesCommits && max(n.commit, n.restoredSnapshot) < want {
 		r.repeat(n, commitNotLearned, deviation{also: applyPart, request: q, got: entry{index: n.commit}, want: entry{index: want}})
 	} else {
 		n.endStreak(commitNotLearned, nil)
@@ -113,7 +122,7 @@ func (q *request) confirms() index {
 
 // observeLog handles a line that shows the new last entry of a log.
 func (r *replay) observeLog(n *node, tip entry) {
-	n.unexplained, n.logAt = nil, r.line
+	n.unexplainedTip, n.logAt = nil, r.line
 	r.explainLog(n, tip)
 	if n.log.endsAt(tip) {
 		n.shownLog = n.log
@@ -139,22 +148,25 @@ func (r *replay) explainLog(n *node, tip entry) {
 	case isOwnEntry && (n.campaignsIn(n.term) || tip.index == n.log.last+1):
 		r.setLog(n, n.log.extended(entry{tip.index, n.term}), nil)
 	case slices.ContainsFunc(n.inbox, (*request).changesLog):
-		n.unexplained = new(tip) // a handler may change the log in steps, so only its result is judged
+		n.unexplainedTip = new(tip) // a handler may change the log in steps, so only its result is judged
 	case !isLateSave:
-		n.unexplained = new(tip)
-		r.checkResultingLog(n, cmp.Or(partIf(n.soon(raftdiag.Proposed, nil), proposePart), snapshotPart), nil)
+		n.unexplainedTip = new(tip)
+		r.checkResultingLog(n, cmp.Or(partIf(n.logsSoon(raftdiag.Proposed, nil), proposePart), snapshotPart), nil)
 	}
 }
 
 // storePending looks for the pending append that leaves the log at tip. That shows which of several handlers ran first.
 func (r *replay) storePending(n *node, tip entry) bool {
 	for _, q := range n.inbox {
-		if q.entries() > 0 && q.end == tip.index && n.log.holds(q.prev) {
-			if log := n.log.merged(q); log.endsAt(tip) {
-				q.isStored = true
-				r.setLog(n, log.endingAt(entry{tip.index, min(tip.term, log.tip().term)}), nil)
-				return true
-			}
+		if q.entries() <= 0 || q.end != tip.index || !n.log.holds(q.prev) {
+			continue
+		}
+
+		if log := n.log.merged(q); log.endsAt(tip) {
+			q.isStored = true
+			knownTerm := min(tip.term, log.tip().term) // the two are equal, or one is unknownTerm
+			r.setLog(n, log.endingAt(entry{tip.index, knownTerm}), nil)
+			return true
 		}
 	}
 	return false
@@ -162,8 +174,8 @@ func (r *replay) storePending(n *node, tip entry) bool {
 
 // checkResultingLog compares the log that a handler left with the prescribed one, and then believes the trace. q may be nil.
 func (r *replay) checkResultingLog(n *node, part Part, q *request) {
-	tip := n.unexplained
-	n.unexplained = nil
+	tip := n.unexplainedTip
+	n.unexplainedTip = nil
 	if tip == nil || n.log.endsAt(*tip) {
 		return
 	}
@@ -183,7 +195,8 @@ func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *devia
 	d := deviation{part: part, also: n.handler, at: n.logAt, request: q, got: log.tip(), want: n.log.tip(), damage: span{fork, n.log.last}}
 
 	// A log that ends before the accepted entries has failed to append them, which is another mistake than a truncation.
-	isAccepted, isPrefix := q != nil && !q.isRefused, fork > log.last
+	isAccepted := q != nil && !q.isRefused
+	isPrefix := fork > log.last
 	lacksSent := isAccepted && fork <= q.end
 	if isPrefix && !lacksSent {
 		if q != nil && !mayEqual(q.source().at(fork).term, n.log.at(fork).term) {
@@ -195,7 +208,8 @@ func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *devia
 
 	d.damage.last = max(log.last, n.log.last) + 1
 	if q != nil {
-		d.damage.first, d.cause = min(fork, q.prev.index+1), q.sent.flaw
+		d.damage.first = min(fork, q.prev.index+1)
+		d.cause = q.sent.flaw
 	}
 
 	switch {
@@ -237,7 +251,8 @@ func (r *replay) likeliestLog(n *node, tip entry) termLog {
 func (r *replay) setLog(n *node, log termLog, by *deviation) {
 	if !log.holds(n.log.tip()) {
 		r.checkCommittedKept(n, log, by)
-		n.replaced, n.replacedAt = span{n.log.fork(log), n.log.last}, r.line
+		n.replaced = span{n.log.fork(log), n.log.last}
+		n.replacedAt = r.line
 	}
 	if cut := n.truncation; cut != nil && cut != by && log.holds(cut.want) {
 		cut.wasUndone = true

@@ -16,24 +16,31 @@ type application struct {
 
 // awaitApply is the first rule for all servers: if commitIndex > lastApplied, apply the next entry.
 func (r *replay) awaitApply(n *node) {
-	next := max(n.applied, n.restored) + 1
 	// A restarted node may set commitIndex to its snapshot, whose entries it never applies.
-	if n.commit < next || n.mayHaveRestored() && n.confirmed == 0 {
+	next := max(n.applied, n.restoredSnapshot) + 1
+	mayBeSnapshot := n.mayHaveRestored() && n.confirmedCommit == 0
+	if n.commit < next || mayBeSnapshot {
 		return
 	}
 
 	// A leader's own empty entry need not reach the state machine.
-	if r.shows(raftdiag.Proposed) && r.findCommand(n, span{next, n.commit}) == 0 && n.log.at(n.commit-1).term != n.log.at(n.commit).term {
+	hasNoCommand := r.shows(raftdiag.Proposed) && r.findCommand(n, span{next, n.commit}) == 0
+	if hasNoCommand && n.log.at(n.commit-1).term != n.log.at(n.commit).term {
 		return
 	}
+
 	if d := r.owe(n, noApply, nil, r.patience()); d != nil {
-		waker := cmp.Or(partIf(len(n.snapshots) > 0, snapshotPart), partIf(n.leads != nil, commitPart), appendPart)
-		d.also, d.want, d.because = waker, entry{index: next}, n.commitAt
+		// The part that should have woken the apply loop.
+		d.also = cmp.Or(partIf(len(n.snapshots) > 0, snapshotPart), partIf(n.leads != nil, commitPart), appendPart)
+		d.want = entry{index: next}
+		d.because = n.commitAt
 	}
 }
 
 // mayHaveRestored reports whether n has applied nothing yet, and may have started from a snapshot.
-func (n *node) mayHaveRestored() bool { return n.applied == 0 && (n.starts != 1 || n.inherited > 0) }
+func (n *node) mayHaveRestored() bool {
+	return n.applied == 0 && (n.starts != 1 || n.inheritedLast > 0)
+}
 
 // findCommand returns the first index in s that holds a client's command, or 0.
 func (r *replay) findCommand(n *node, s span) index {
@@ -68,11 +75,14 @@ func (r *replay) apply(n *node, e *raftdiag.Event) {
 		r.checkSameCommand(n, e)
 	}
 	if i > n.highestApplied {
-		n.highestApplied, r.progressed = i, r.now
+		n.highestApplied = i
+		r.progressedAt = r.now
 	}
 
 	r.appliesSingly = r.appliesSingly || i == n.applied+1 && i < n.commit
-	n.applied, n.appliedAt, n.handler = i, r.line, cmp.Or(partIf(mayBeSnapshot, snapshotPart), applyPart)
+	n.applied = i
+	n.appliedAt = r.line
+	n.handler = cmp.Or(partIf(mayBeSnapshot, snapshotPart), applyPart)
 	r.lastApply = application{n, i, r.now}
 	if d := n.owed(noInstall, nil); d != nil && d.want.index <= i {
 		r.settle(n, noInstall, nil)
@@ -93,9 +103,9 @@ func (r *replay) checkCommitted(n *node, i index) {
 	// A hand-placed call may trace the commit at the end of a handler, which a process that dies does not reach.
 	diesAsLeader := n.leads != nil && n.pos+1 == hi
 	mayBeUntraced := !r.shows(raftdiag.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
-	isJustified := i <= max(r.highestCommit(), n.confirmed, n.inherited)
+	isJustified := i <= max(r.highestCommit(), n.confirmedCommit, n.inheritedLast)
 	isTracedLate := func(e raftdiag.Event) bool { return e.Index >= i }
-	if isJustified || mayBeUntraced && !r.tracesMemory() || n.soon(raftdiag.EntryCommitted, isTracedLate) {
+	if isJustified || mayBeUntraced && !r.tracesMemory() || n.logsSoon(raftdiag.EntryCommitted, isTracedLate) {
 		r.setCommit(n, entry{i, unknownTerm})
 		return
 	}
@@ -121,7 +131,7 @@ func (r *replay) applyBackwards(n *node, i index, mayBeSnapshot bool) {
 }
 
 func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
-	skipped := r.findCommand(n, span{max(n.applied, n.restored) + 1, e.Index - 1})
+	skipped := r.findCommand(n, span{max(n.applied, n.restoredSnapshot) + 1, e.Index - 1})
 	// Entries without a command need not be applied, and a snapshot stands for all entries up to its index.
 	followsUntracedSnapshot := n.wasOffered(e.Index-1) && !r.tracesMemory()
 	if skipped == 0 || n.mayHaveRestored() || followsUntracedSnapshot {
@@ -138,7 +148,7 @@ func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 	// Only a tracer that declares its coverage and numbers its lines shows that none is missing.
 	// Some commands may be skipped by all nodes on purpose.
 	isComplete := r.tracer.Covers != nil && e.Trace.Seq != 0 && skipped > n.newestSnapshot()
-	isSwapped := !r.tracesMemory() && n.soon(raftdiag.Applied, func(o raftdiag.Event) bool { return o.Index == skipped })
+	isSwapped := !r.tracesMemory() && n.logsSoon(raftdiag.Applied, func(o raftdiag.Event) bool { return o.Index == skipped })
 	isAppliedElsewhere := r.entries.at(uint64(skipped)).hash != 0 && skipped > n.highestApplied
 	n.gap = r.deviate(n, applyGap, deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: entry{index: e.Index},
 		want: entry{index: skipped}, because: n.appliedAt, damage: span{skipped, e.Index},
@@ -155,7 +165,9 @@ func (r *replay) checkSameCommand(n *node, e *raftdiag.Event) {
 		d := deviation{also: appendPart, got: entry{index: e.Index}, rival: r.node(facts.appliedAt.Lane.Node),
 			because: facts.appliedAt, violation: proven}
 		if n.replaced.contains(e.Index) { // lines show only the end of a log, so it may have kept the old entry
-			d.part, d.also, d.site = appendPart, applyPart, n.replacedAt
+			d.part = appendPart
+			d.also = applyPart
+			d.site = n.replacedAt
 		}
 		r.deviate(n, commandsDiffer, d)
 	}

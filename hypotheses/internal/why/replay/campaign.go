@@ -42,7 +42,7 @@ func (n *node) campaignsIn(t term) bool { return n.campaign != nil && n.campaign
 
 // resetTimer restarts a node's election timer. q is the request that restarts it, or nil.
 func (r *replay) resetTimer(n *node, q *request) {
-	n.heard = q
+	n.timerResetBy = q
 	r.settle(n, noCampaign, nil)
 	if n.leads == nil && r.isVoter(n, n) {
 		// r.timeout is one sample of a randomised timeout, so a legal wait may be much longer.
@@ -81,7 +81,7 @@ func (r *replay) startCampaign(n *node, t term) {
 
 // checkTimeout looks for the reason why the election timer of n has fired.
 func (r *replay) checkTimeout(n *node) {
-	switch q := n.heard; {
+	switch q := n.timerResetBy; {
 	case r.isEstablishedLeader(n):
 		r.deviate(n, leaderCampaigns, deviation{also: stepDownPart, because: n.leads.at})
 	case q != nil && r.now-q.time < r.shortestTimeout():
@@ -136,7 +136,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 	if !n.campaignsIn(m.term) {
 		// Every election increments the term, so there is none in term 0 or in a term that the node has adopted.
 		if m.term == 0 || m.term == n.term && r.followsInTerm(n) {
-			r.deviate(n, noNewTerm, deviation{because: n.raised.at, elects: candidacy{m.term, n}, cause: n.forgot(m.term)})
+			r.deviate(n, noNewTerm, deviation{because: n.termRaised.at, elects: candidacy{m.term, n}, cause: n.forgot(m.term)})
 			return
 		}
 		r.startCampaign(n, m.term)
@@ -167,7 +167,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 func (r *replay) followsInTerm(n *node) bool {
 	voted := n.voteIn(n.term).candidate
 	votedForOther := voted != nil && voted != n
-	isAdopted := n.raised.handler != "" && n.shown.vote != n.id
+	isAdopted := n.termRaised.handler != "" && n.shownState.vote != n.id
 	return votedForOther || isAdopted && r.covers(coversVote)
 }
 
@@ -195,7 +195,9 @@ func (r *replay) countVote(n, voter *node, h header, m *message) {
 
 	// A candidate may count its votes in a loop that polls, and need not lead at once.
 	if d := r.owe(n, winUnused, nil, max(minTimeout, r.timeout/2)); d != nil {
-		d.also, d.because = cmp.Or(partIf(m.flaw != nil, votePart), sendPart), n.campaign.at
-		d.count, d.total = n.campaign.received.size(), r.countVoters(n)
+		d.also = cmp.Or(partIf(m.flaw != nil, votePart), sendPart)
+		d.because = n.campaign.at
+		d.count = n.campaign.received.size()
+		d.total = r.countVoters(n)
 	}
 }

@@ -81,10 +81,13 @@ func (r *replay) awaitCommit(n *node, i index, response *message) {
 		return
 	}
 
-	n.confirmed = max(n.confirmed, i)
+	n.confirmedCommit = max(n.confirmedCommit, i)
 	if d := r.owe(n, noCommit, nil, r.patience()); d != nil {
-		d.also, d.because = cmp.Or(partIf(response.flaw != nil, appendPart), progressPart), n.commitAt
-		d.want, d.count, d.total = n.log.at(i), matched.size(), r.countVoters(n)
+		d.also = cmp.Or(partIf(response.flaw != nil, appendPart), progressPart)
+		d.because = n.commitAt
+		d.want = n.log.at(i)
+		d.count = matched.size()
+		d.total = r.countVoters(n)
 	}
 }
 
@@ -96,8 +99,9 @@ func (r *replay) setCommit(n *node, e entry) {
 		log = snapshot
 	}
 
-	fresh, first := span{min(n.commit+1, e.index), e.index}, r.firstCommit(e.index)
-	isKnown := e.index <= n.inherited || first != nil && log.holds(entry{e.index, first.term})
+	fresh := span{min(n.commit+1, e.index), e.index}
+	first := r.firstCommit(e.index)
+	isKnown := e.index <= n.inheritedLast || first != nil && log.holds(entry{e.index, first.term})
 	switch {
 	case e.index < n.commit:
 		part := cmp.Or(partIf(n.wasOffered(e.index), snapshotPart), partIf(n.leads != nil, commitPart))
@@ -110,7 +114,8 @@ func (r *replay) setCommit(n *node, e entry) {
 	case e.index > confirmed:
 		d := deviation{part: commitPart, also: appendPart, got: e, want: entry{index: confirmed}, damage: fresh}
 		if isHandling {
-			d.part, d.request = appendPart, n.inbox[len(n.inbox)-1]
+			d.part = appendPart
+			d.request = n.inbox[len(n.inbox)-1]
 		}
 		r.deviate(n, commitUnconfirmed, d)
 	}
@@ -135,12 +140,13 @@ func (r *replay) setCommit(n *node, e entry) {
 // afterPendingRequests returns the log and the confirmed index once the running handlers are done.
 // A handler may commit before it saves or responds.
 func (n *node) afterPendingRequests() (log termLog, confirmed index, isHandling bool) {
-	log, confirmed = n.log, n.confirmed
+	log, confirmed = n.log, n.confirmedCommit
 	for _, q := range n.inbox {
-		if q.changesLog() && q.term >= q.ownTerm {
+		if q.changesLog() && q.term >= q.receiverTerm {
 			isHandling = true
 			if log.holds(q.prev) {
-				log, confirmed = log.merged(q), max(confirmed, q.confirms())
+				log = log.merged(q)
+				confirmed = max(confirmed, q.confirms())
 			}
 		}
 	}
@@ -149,29 +155,11 @@ func (n *node) afterPendingRequests() (log termLog, confirmed index, isHandling 
 
 // checkLeaderCommit is the last rule for leaders: commit N if a majority has it and its term is currentTerm.
 func (r *replay) checkLeaderCommit(n *node, fresh span) {
-	l, e := n.leads, n.log.at(fresh.last)
+	l := n.leads
+	e := n.log.at(fresh.last)
 	acknowledged := r.acknowledgers(l, e.index)
 	if !r.mayBeMajority(n, acknowledged) {
-		copies := r.holders(e) | acknowledged
-		d := deviation{also: progressPart, got: e, total: r.countVoters(n), because: n.logAt, damage: fresh, leader: l}
-		for _, f := range l.followers {
-			if f.stored >= e.index {
-				d.because = f.storedAt
-			}
-		}
-		// The commit rule may be right, and only count a matchIndex that is wrong.
-		if at := r.findOverstatedMatch(n, e.index); at.OK() {
-			d.part, d.also, d.site, d.step = progressPart, commitPart, at, matchStep
-		}
-
-		// The leader could not know that a majority had the entry, but it may have had it, so this proves no violation.
-		if r.mayBeMajority(n, copies) {
-			d.count = acknowledged.size()
-			r.deviate(n, commitUnacknowledged, d)
-		} else {
-			d.count, d.violation = copies.size(), provenIfComplete
-			r.deviate(n, commitWithoutMajority, d)
-		}
+		r.reportEarlyCommit(n, fresh, acknowledged)
 		return
 	}
 
@@ -181,6 +169,36 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 		r.deviate(n, oldTermCommitted, deviation{got: e, because: l.at, damage: fresh, leader: l,
 			violation: provenIfComplete.onlyIf(!isEverywhere)})
 	}
+}
+
+// reportEarlyCommit takes the entries that the leader n has committed, although only a minority has acknowledged the last one.
+func (r *replay) reportEarlyCommit(n *node, fresh span, acknowledged nodeSet) {
+	e := n.log.at(fresh.last)
+	d := deviation{also: progressPart, got: e, total: r.countVoters(n), because: n.logAt, damage: fresh, leader: n.leads}
+	for _, f := range n.leads.followers {
+		if f.stored >= e.index {
+			d.because = f.storedAt
+		}
+	}
+
+	// The commit rule may be right, and only count a matchIndex that is wrong.
+	if at := r.findOverstatedMatch(n, e.index); at.OK() {
+		d.part, d.also = progressPart, commitPart
+		d.site = at
+		d.step = matchStep
+	}
+
+	// The leader could not know that a majority had the entry, but it may have had it, so this proves no violation.
+	copies := r.holders(e) | acknowledged
+	if r.mayBeMajority(n, copies) {
+		d.count = acknowledged.size()
+		r.deviate(n, commitUnacknowledged, d)
+		return
+	}
+
+	d.count = copies.size()
+	d.violation = provenIfComplete
+	r.deviate(n, commitWithoutMajority, d)
 }
 
 // matchStep is the next step for a commit that rests on a wrong matchIndex.
@@ -246,7 +264,8 @@ func (r *replay) extendCommits(n *node, log termLog, last index) {
 		t, end := log.runAt(i)
 		run := commitRun{span{i, min(end, last)}, t, n.term, r.line}
 		if k := len(r.commits) - 1; k >= 0 && r.commits[k].term == t && r.commits[k].during == n.term {
-			run.first, r.commits = r.commits[k].first, r.commits[:k]
+			run.first = r.commits[k].first
+			r.commits = r.commits[:k]
 		}
 		r.commits = appendRecent(r.commits, run, mostRuns)
 	}
@@ -256,11 +275,14 @@ func (r *replay) extendCommits(n *node, log termLog, last index) {
 func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
 	lost := n.log.at(n.log.fork(log))
 	c := r.firstCommit(lost.index)
-	isCommitted := c != nil && c.term == lost.term && c.term != unknownTerm
+	if c == nil || c.term != lost.term || c.term == unknownTerm {
+		return
+	}
 
 	// The model's log also has entries that were only acknowledged. A node cannot remove what it never stored.
 	wasStored := n.shownLog.holds(lost) || !r.tracesLogChanges()
-	if !isCommitted || !wasStored || n.term < c.during { // the leader of an earlier term may still overwrite it (figure 8)
+	mayOverwrite := n.term < c.during // as the leader of an earlier term may (figure 8)
+	if !wasStored || mayOverwrite {
 		return
 	}
 
@@ -268,8 +290,11 @@ func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
 	if by != nil {
 		d.at, d.request = by.at, by.request
 	}
+
+	// Two lines of the node itself prove it without the model.
 	if by != nil && log.last < n.commit && n.commitAt.Event().Kind == raftdiag.EntryCommitted {
-		d.because, d.violation = n.commitAt, proven
+		d.because = n.commitAt
+		d.violation = proven
 	}
 	r.deviate(n, committedTruncated, d)
 }

@@ -26,7 +26,8 @@ var (
 func (t *trace) findConventions() {
 	for _, c := range []*convention{exclusiveCommit, unmarkedPreVote, encodedEntries} {
 		if t.tracesMemory() && slices.ContainsFunc(t.lanes, c.isShownBy) {
-			t.conventions, t.coverage = append(t.conventions, c), t.coverage&^c.hides
+			t.conventions = append(t.conventions, c)
+			t.coverage = t.coverage &^ c.hides
 			if !slices.Contains(t.untraced, c.subject) {
 				t.untraced = append(t.untraced, c.subject)
 			}

@@ -47,15 +47,15 @@ type deviation struct {
 	elapsed      time.Duration
 
 	// Inputs of the ranking.
-	violation certainty
-	isCutOff  bool        // the node stopped before the patience ran out
-	damage    span        // the entries that it put at risk
-	elects    candidacy   // the election that it helped to win
-	cause     *deviation  // the earlier deviation that led to this one
-	leader    *leadership // of an early commit, which acknowledgements may still justify
-	call      *message    // that the leader may be waiting for
-	busy      int         // the rounds of a streak in which something was waiting
-	group     *group      // nil until it is recorded
+	violation  certainty
+	isCutOff   bool        // the node stopped before the patience ran out
+	damage     span        // the entries that it put at risk
+	elects     candidacy   // the election that it helped to win
+	cause      *deviation  // the earlier deviation that led to this one
+	leader     *leadership // of an early commit, which acknowledgements may still justify
+	call       *message    // that the leader may be waiting for
+	busyRounds int         // the rounds of a streak in which something was waiting
+	group      *group      // nil until it is recorded
 
 	// Inputs of replay.isIdle.
 	seemsHarmless bool // as judged when it happened; fixed once it is recorded
@@ -84,7 +84,11 @@ type findings struct {
 
 // deviate records that n breaks a rule with the current event. It returns nil if the trace cannot decide the rule.
 func (r *replay) deviate(n *node, rule *paperRule, d deviation) *deviation {
-	d.rule, d.node, d.term, d.at, d.time, d.until = rule, n, n.term, cmp.Or(d.at, r.line), r.now, r.now
+	d.rule = rule
+	d.node = n
+	d.term = n.term
+	d.at = cmp.Or(d.at, r.line)
+	d.time, d.until = r.now, r.now
 	return r.record(&d)
 }
 
@@ -98,21 +102,22 @@ func (r *replay) record(d *deviation) *deviation {
 // keep records a deviation that the trace is known to decide.
 func (r *replay) keep(d *deviation) *deviation {
 	if r.found == nil {
-		r.found, r.groups = map[*paperRule][]*deviation{}, map[groupKey]*group{}
+		r.found = map[*paperRule][]*deviation{}
+		r.groups = map[groupKey]*group{}
 	}
 
 	key := groupKey{rule: d.rule}
 	if at := r.locate(d); at != nil {
 		key.file, key.line = at.File, at.Line
 	}
-
-	d.group = r.groups[key]
-	if d.group == nil {
-		d.group = &group{first: d}
-		r.groups[key] = d.group
+	if r.groups[key] == nil {
+		r.groups[key] = &group{first: d}
 	}
 
-	d.group.count, d.group.nodes = d.group.count+1, d.group.nodes.with(d.node)
+	d.group = r.groups[key]
+	d.group.count++
+	d.group.nodes = d.group.nodes.with(d.node)
+
 	list := r.found[d.rule]
 	if len(list) >= mostKept {
 		// The first occurrences show the origin, and the latest the failure. A proven violation between them must survive too.
@@ -120,7 +125,6 @@ func (r *replay) keep(d *deviation) *deviation {
 		surest := slices.MaxFunc(dropped, func(a, b *deviation) int { return cmp.Compare(a.violation, b.violation) })
 		list = slices.Replace(list, mostKept/4, mostKept/2, surest)
 	}
-
 	r.found[d.rule] = append(list, d)
 	return d
 }
@@ -142,7 +146,13 @@ func (r *replay) owe(n *node, rule *paperRule, peer *node, patience time.Duratio
 	}
 	n.obligations = append(n.obligations, deviation{})
 	d := &n.obligations[len(n.obligations)-1]
-	d.rule, d.node, d.peer, d.term, d.at, d.time, d.due = rule, n, peer, n.term, r.line, r.now, r.now+patience
+	d.rule = rule
+	d.node = n
+	d.peer = peer
+	d.term = n.term
+	d.at = r.line
+	d.time = r.now
+	d.due = r.now + patience
 	return d
 }
 
@@ -155,8 +165,11 @@ func (r *replay) settle(n *node, rule *paperRule, peer *node) {
 	if r.now > d.due {
 		r.recordUnmet(n, *d)
 	}
+
+	// The last obligation takes its place.
 	last := len(n.obligations) - 1
-	*d, n.obligations = n.obligations[last], n.obligations[:last]
+	*d = n.obligations[last]
+	n.obligations = n.obligations[:last]
 }
 
 func (r *replay) settleAll(n *node, rules ...*paperRule) {
@@ -177,7 +190,8 @@ func (r *replay) abandonObligations(n *node) {
 
 		// A follower may wait for its whole election timeout, so a campaign that is not yet due suggests nothing.
 		d.isCutOff = r.now <= d.due
-		if !d.isCutOff || r.now-d.time > minTimeout && d.rule != noCampaign {
+		isCandidate := d.elapsed > minTimeout && d.rule != noCampaign
+		if !d.isCutOff || isCandidate {
 			r.recordUnmet(n, d)
 		}
 	}
@@ -188,30 +202,43 @@ func (r *replay) abandonObligations(n *node) {
 			r.record(d)
 		}
 	}
+
 	n.obligations, n.streaks = nil, nil
 }
 
 func (r *replay) recordUnmet(n *node, d deviation) {
-	// A node that responds to nothing can do nothing else either.
-	if blocked := n.owed(noResponse, nil); blocked != nil && d.rule != noResponse && r.now-blocked.time > minTimeout {
-		d.cause = r.recordBlocked(n, *blocked)
-	}
 	if d.rule == noResponse {
 		r.recordBlocked(n, d)
 		return
 	}
 
-	d.until, d.elapsed = r.now, r.now-d.time
-	d.seemsHarmless = d.seemsHarmless || d.call != nil && !d.call.isDelivered // the test may have cut that peer off
-	if d.rule == noCommit {
-		if l := n.link(r.node(d.at.Event().From)); l.next > 0 && l.match < d.want.index { // the acknowledgement was not recorded
-			d.also, d.site = progressPart, d.at
+	// A node that responds to nothing can do nothing else either.
+	if blocked := n.owed(noResponse, nil); blocked != nil && r.now-blocked.time > minTimeout {
+		d.cause = r.recordBlocked(n, *blocked)
+	}
+
+	d.until = r.now
+	d.elapsed = r.now - d.time
+
+	// The test may have cut that peer off.
+	if d.call != nil && !d.call.isDelivered {
+		d.seemsHarmless = true
+	}
+
+	switch d.rule {
+	case noCommit:
+		// A leader that has not recorded the acknowledgement cannot count it.
+		if l := n.link(r.node(d.at.Event().From)); l.next > 0 && l.match < d.want.index {
+			d.also = progressPart
+			d.site = d.at
+		}
+	case noHeartbeat:
+		// A leader that has been silent since a commit blocks while it applies.
+		if apply := n.owed(noApply, nil); apply != nil && apply.at.step > d.at.step {
+			d.seemsHarmless = true
 		}
 	}
 
-	if apply := n.owed(noApply, nil); apply != nil && d.rule == noHeartbeat && apply.at.step > d.at.step {
-		d.seemsHarmless = true // it has been silent since a commit, so it blocks while it applies
-	}
 	r.record(&d)
 }
 
@@ -221,30 +248,47 @@ func (r *replay) recordBlocked(n *node, d deviation) *deviation {
 		n.blocked = &d
 		r.record(&d)
 	}
-	n.blocked.until, n.blocked.elapsed, n.blocked.isCutOff = r.now, r.now-d.time, r.now <= d.due
+	n.blocked.until = r.now
+	n.blocked.elapsed = r.now - d.time
+	n.blocked.isCutOff = r.now <= d.due
 	return n.blocked
 }
 
 // repeat counts an exchange with a peer that makes no progress. Time alone would blame a node for the test's partitions.
 func (r *replay) repeat(n *node, rule *paperRule, round deviation) {
-	i := slices.IndexFunc(n.streaks, func(d *deviation) bool { return d.rule == rule && d.peer == round.peer })
-	if i < 0 {
-		first := round
-		first.rule, first.node, first.term, first.at, first.time, first.isStreak = rule, n, n.term, r.line, r.now, true
-		i, n.streaks = len(n.streaks), append(n.streaks, &first)
-	}
-
-	d := n.streaks[i]
+	d := r.streak(n, rule, round)
 	d.count++
 	if !round.seemsHarmless {
-		d.busy++
+		d.busyRounds++
 	}
 
-	d.until, d.elapsed, d.because = r.now, r.now-d.time, r.line
+	d.until = r.now
+	d.elapsed = r.now - d.time
+	d.because = r.line
+
 	// Rounds alone would blame a burst of requests that were all sent before the first response came.
 	if d.group == nil && d.count >= r.rounds && d.elapsed > r.patience() {
 		r.record(d)
 	}
+}
+
+// streak returns the streak that a round belongs to, which begins with that round if there is none.
+func (r *replay) streak(n *node, rule *paperRule, round deviation) *deviation {
+	for _, d := range n.streaks {
+		if d.rule == rule && d.peer == round.peer {
+			return d
+		}
+	}
+
+	first := round
+	first.rule = rule
+	first.node = n
+	first.term = n.term
+	first.at = r.line
+	first.time = r.now
+	first.isStreak = true
+	n.streaks = append(n.streaks, &first)
+	return &first
 }
 
 func (n *node) endStreak(rule *paperRule, peer *node) {

@@ -4,7 +4,7 @@
 // allows. After a deviation it believes the trace, so that one mistake is reported once. Lost messages need no
 // explanation, and a rule that the trace cannot decide is silent.
 //
-// [ProfileOf] selects the rules, and [Judge] runs them. A program on a Raft library is not replayed: package messages
+// [ProfileOf] selects the rules, and [Judge] runs them. A program on a Raft library is not replayed: package logs
 // calls [FindUnfinished] and [FindLostCommits] on its final state.
 //
 //	rule.go, rules.go        every rule, with its sentence and its next step

@@ -70,7 +70,8 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 		// A leader that was shut down has not been deposed, so the work that it left still counts.
 		isLasting := ten.Ended == "log end" || ten.Ended == "stop"
 		if isLasting && ten.Term == claims[len(claims)-1].Term {
-			x.leader, x.tenure = x.nodes[slices.Index(t.Lanes, ten.Lane)], ten
+			x.leader = x.nodes[slices.Index(t.Lanes, ten.Lane)]
+			x.tenure = ten
 		}
 	}
 
@@ -81,14 +82,18 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 
 // finalState returns the model of a node after its last event.
 func finalState(l *timeline.Lane) *node {
-	n, end := &node{id: l.Node, isTraced: true, term: l.Term()}, l.End().I+1
+	n := &node{id: l.Node, isTraced: true, term: l.Term()}
+	end := l.End().I + 1
 	start := l.Incarnations[len(l.Incarnations)-1].Begin
 	last, _ := l.LastAt(end)
-	n.lanes, n.log, n.bootLine.Proof = []*timeline.Lane{l}, n.log.upTo(last), l.Proof(start)
+	n.lanes = []*timeline.Lane{l}
+	n.log = n.log.upTo(last)
+	n.bootLine.Proof = l.Proof(start)
 	n.isUp = l.Count(raftdiag.Stopped, start, end)+l.Count(raftdiag.Panicked, start, end) == 0
 	n.commit, _ = l.CommitAt(end)
 	n.applied, _ = l.AppliedAt(end)
-	n.commitAt.Proof, n.appliedAt.Proof = l.Reaches(l.CommitAt, n.commit), l.Reaches(l.AppliedAt, n.applied)
+	n.commitAt.Proof = l.Reaches(l.CommitAt, n.commit)
+	n.appliedAt.Proof = l.Reaches(l.AppliedAt, n.applied)
 	return n
 }
 
@@ -114,10 +119,12 @@ func (x *ending) waits(w Work, n *node, i index, since ...timeline.Proof) *Unfin
 // usualLatency returns the median time from appending an entry to committing and applying it, on the slowest node.
 func (x *ending) usualLatency() (usual time.Duration) {
 	for _, n := range x.nodes {
-		l, done := n.lanes[0], cmp.Or(n.applied, n.commit)
+		l := n.lanes[0]
+		done := cmp.Or(n.applied, n.commit)
 		var took []time.Duration
 		for i := done; i > 0 && i+recentWrites > done; i-- {
-			from, to := l.Reaches(l.LastAt, i), cmp.Or(l.Reaches(l.AppliedAt, i), l.Reaches(l.CommitAt, i))
+			from := l.Reaches(l.LastAt, i)
+			to := cmp.Or(l.Reaches(l.AppliedAt, i), l.Reaches(l.CommitAt, i))
 			// An entry that was restored at boot has no time of its append.
 			if from.OK() && to.OK() && from.Event().Kind != raftdiag.Booted {
 				took = append(took, time.Duration(to.Time()-from.Time()))
@@ -221,7 +228,8 @@ func (x *ending) findUncommitted() *Unfinished {
 		return nil
 	}
 
-	l, own := x.tenure.Lane, x.OwnTerm(x.tenure)
+	l := x.tenure.Lane
+	own := x.OwnTerm(x.tenure)
 	// Entries of earlier terms may stay uncommitted until the leader has one of its own (section 5.4.2).
 	if own == 0 || own > n.log.last {
 		return nil
@@ -373,7 +381,8 @@ func FindLostCommits(before, after *timeline.Timeline) (commit raftdiag.Index, c
 	}
 
 	for _, l := range before.Lanes {
-		n, again := finalState(l), after.Lane(l.Node)
+		n := finalState(l)
+		again := after.Lane(l.Node)
 		// A cluster without proposals has committed only the library's own entries, so no client has lost a write.
 		if again == nil || !again.BeginsWithBoot() || l.Shows(raftdiag.Proposing) == 0 {
 			continue
@@ -381,7 +390,9 @@ func FindLostCommits(before, after *timeline.Timeline) (commit raftdiag.Index, c
 		lo, _ := again.Bounds()
 		pause := time.Duration(again.StampNear(lo) - l.End().Time())
 		if n.commit > commit && pause > 0 && pause < time.Minute {
-			commit, committed, restart = n.commit, n.commitAt.Proof, again.Proof(lo)
+			commit = n.commit
+			committed = n.commitAt.Proof
+			restart = again.Proof(lo)
 		}
 	}
 	return commit, committed, restart

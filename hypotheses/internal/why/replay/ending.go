@@ -22,9 +22,12 @@ func (r *replay) isFaulted(n *node) bool {
 
 func (r *replay) ending() Ending {
 	others := r.nodesWhere(func(n *node) bool { return !r.isFaulted(n) })
-	return Ending{r.newestCommit, r.names(r.nodesWhere(r.isFaulted)),
-		slices.ContainsFunc(r.nodes, func(n *node) bool { return others.has(n) && r.isMajority(n, others) }),
-		r.names(r.nodesWhere(r.isReplaceable))}
+	return Ending{
+		committed:   r.newestCommit,
+		faulted:     r.names(r.nodesWhere(r.isFaulted)),
+		hasMajority: slices.ContainsFunc(r.nodes, func(n *node) bool { return others.has(n) && r.isMajority(n, others) }),
+		replaceable: r.names(r.nodesWhere(r.isReplaceable)),
+	}
 }
 
 // isReplaceable reports whether n still leads, while a majority in later terms keeps exchanging requests and responses without it.

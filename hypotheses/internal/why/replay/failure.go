@@ -53,7 +53,8 @@ func (s causeSet) has(d *deviation) bool {
 
 // testsService reports whether the failed test checks a service: by its message, or because it is outside Raft's package.
 func (r *replay) testsService(kind testfail.Kind) bool {
-	f, site := r.options.Failure, r.tracer.Sites[string(appendPart)]
+	f := r.options.Failure
+	site := r.tracer.Sites[string(appendPart)]
 	if kind == testfail.Service {
 		return true
 	}
@@ -63,7 +64,8 @@ func (r *replay) testsService(kind testfail.Kind) bool {
 		return false
 	}
 
-	test, raft := f.Context.Package, path.Dir(site.File)
+	test := f.Context.Package
+	raft := path.Dir(site.File)
 	if raft == "." { // only a path within the module can be compared with its root
 		return strings.HasPrefix(test, "./")
 	}
@@ -86,16 +88,17 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 		f = r.explainService(fit)
 	case kind.IsStall():
 		f = p.explainWait(kind, fit)
-	default:
+	case kind == testfail.Unknown, kind == testfail.Panic, kind == testfail.OverBudget:
 		f = r.explain(fit)
-		if kind == testfail.Unknown || kind == testfail.Panic || kind == testfail.OverBudget {
-			break
-		}
+	default:
+		// The test saw damage. If that remains in the trace, the cause is as certain as the trace makes it.
+		f = r.explain(fit)
 		if f.stall == 0 && len(f.path) > 0 {
 			return f
 		}
+
 		f.stall = 0
-		if len(f.path) == 0 { // the test saw damage, and checks for it within seconds
+		if len(f.path) == 0 { // a test checks for damage within seconds
 			f.path = generic.Filter(fit, func(d *deviation) bool { return d.rule.IsMust && !r.isIdle(d) && r.now-d.until < shortestWait })
 		}
 	}
@@ -124,7 +127,7 @@ func (r *replay) explainService(fit []*deviation) failure {
 // isServing reports whether the trace ends with a leader that has a majority and keeps up with its clients.
 func (r *replay) isServing() bool {
 	l := r.lastLeadership()
-	isApplying := r.progressed > 0 && r.now-r.progressed < r.patience()
+	isApplying := r.progressedAt > 0 && r.now-r.progressedAt < r.patience()
 	isLed := l != nil && r.now-l.until < r.patience()
 	return isLed && (isApplying || r.servesClients())
 }
@@ -159,7 +162,7 @@ func (r *replay) findStuckWrite(all []*deviation) *deviation {
 		isOverdue := !d.isCutOff && !r.isIdle(d) && d.elapsed > r.patience() && r.now-d.until < minTimeout
 		return isOverdue && d.rule.point != nil && d.rule.stalls&stuckWrite != 0
 	})
-	if l := r.lastLeadership(); i < 0 || l == nil || l.proposed <= l.node.applied || r.isServing() {
+	if l := r.lastLeadership(); i < 0 || l == nil || l.lastProposed <= l.node.applied || r.isServing() {
 		return nil
 	}
 	return all[i]
@@ -171,31 +174,20 @@ func (result *Result) addStacks(r *replay, p *progress) {
 	if len(found) == 0 {
 		return
 	}
-
-	d := &found[0]
-	if r.options.Failure.IsPanic { // addPanic has put it first
-		if d.Rule == panicked.Name {
-			if !r.testsService(testfail.Panic) {
-				d.NextStep = panicked.nextStep()
-			}
-			result.Deviations[0], found = *d, found[1:]
-		}
-		result.Deviations = slices.Insert(result.Deviations, 1, found...)
+	if r.options.Failure.IsPanic {
+		result.addPanicStacks(r, found)
 		return
 	}
 
+	d := &found[0]
 	if d.Certainty == raftdiag.Possible && p.confirmsHolder(d) {
 		d.Certainty = raftdiag.Likely
 	}
 
-	// A held mutex stops a node from acting, so a missing action is its effect and not a second mistake.
-	isSymptom := slices.ContainsFunc(result.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && o.Rule == noResponse.Name }) ||
-		result.IsExplained() && slices.ContainsFunc(paperRules, func(o *paperRule) bool {
-			return o.Name == result.Deviations[0].Rule && o.isOmission
-		})
-	result.Deviations = testfail.Merge(found, result.Deviations, isSymptom)
+	result.Deviations = testfail.Merge(found, result.Deviations, result.isExplainedByOmission())
 	if testfail.IsFromStacks(result.Deviations[0]) {
-		result.Scene, result.Agreed = nil, 0
+		result.Scene = nil
+		result.Agreed = 0
 	}
 
 	if d.Explains && result.Stall != nil {
@@ -204,4 +196,27 @@ func (result *Result) addStacks(r *replay, p *progress) {
 			result.Stall = nil
 		}
 	}
+}
+
+// addPanicStacks keeps the panic first, where addPanic has put it. One from the stacks replaces it, since that has the callers.
+func (result *Result) addPanicStacks(r *replay, found []raftdiag.Deviation) {
+	if d := found[0]; d.Rule == panicked.Name {
+		if !r.testsService(testfail.Panic) {
+			d.NextStep = panicked.nextStep()
+		}
+		result.Deviations[0] = d
+		found = found[1:]
+	}
+	result.Deviations = slices.Insert(result.Deviations, 1, found...)
+}
+
+// isExplainedByOmission reports whether the trace blames a missing action. A held mutex stops a node from acting, so that would
+// be its effect and not a second mistake.
+func (result *Result) isExplainedByOmission() bool {
+	if slices.ContainsFunc(result.Deviations, func(d raftdiag.Deviation) bool { return d.Explains && d.Rule == noResponse.Name }) {
+		return true
+	}
+
+	isFirstAndOmission := func(r *paperRule) bool { return r.Name == result.Deviations[0].Rule && r.isOmission }
+	return result.IsExplained() && slices.ContainsFunc(paperRules, isFirstAndOmission)
 }

@@ -34,7 +34,8 @@ func newIncident(d *raftdiag.Deviation) *check.Result {
 
 // describeStall returns the incident that a deviation causes, with a finding for each of the five hypotheses.
 func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *check.Result {
-	incident, point := newIncident(d), x.rule.point
+	incident := newIncident(d)
+	point := x.rule.point
 	incident.Assumes = r.assumption(x.deviation)
 	isAboutVotes := x.request != nil && !x.request.changesLog()
 	if x.stall == noLeader && (point == nil || isAboutVotes) {
@@ -134,7 +135,8 @@ func (r *replay) weighEarlierStages(incident *check.Result, point *catalogue.Hyp
 		}
 	}
 
-	who, committed := cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set))), r.highestCommit()
+	who := cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set)))
+	committed := r.highestCommit()
 	weigh(catalogue.NoBroadcast, sent > 0, "leader %s sent %s to %s", leader.name(), phrase.CountOf(sent, "request"), who)
 
 	// Tests drop messages on purpose. The deviation is about one that got through, so that one shows its path.

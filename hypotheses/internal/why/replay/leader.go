@@ -13,14 +13,14 @@ const mostLeaderships = 2048
 // A leadership is one node acting as the leader of one term.
 type leadership struct {
 	candidacy
-	at        line // its first action
-	since     time.Duration
-	until     time.Duration // when it last had responses from a majority
-	bootedAt  time.Duration
-	log       termLog
-	followers []*follower // by number
-	proposed  index       // the latest index that it returned to a client
-	accounted index       // the end of its log at that time
+	at             line // its first action
+	since          time.Duration
+	until          time.Duration // when it last had responses from a majority
+	bootedAt       time.Duration
+	log            termLog
+	followers      []*follower // by number
+	lastProposed   index       // the latest index that it returned to a client
+	lastAtProposal index       // the end of its log at that time
 }
 
 // A follower is a leader's progress with one peer. A safety rule counts the acknowledgements
@@ -31,12 +31,12 @@ type follower struct {
 	overstatedAt    line // where the leader last set its matchIndex beyond what it had acknowledged
 	hasResponded    bool
 	respondedAt     time.Duration
-	rejected        index // the lowest prevLogIndex that it has rejected since it last made progress
+	lowestRejected  index // the lowest prevLogIndex that it has rejected since it last made progress
 }
 
 func (l *leadership) follower(n *node) *follower {
 	for len(l.followers) <= n.number {
-		l.followers = append(l.followers, &follower{rejected: mostIndex})
+		l.followers = append(l.followers, &follower{lowestRejected: mostIndex})
 	}
 	return l.followers[n.number]
 }
@@ -50,9 +50,9 @@ func (f *follower) store(i index, at line) {
 // lead notes that n acts as the leader of the term t. It returns nil if that term is over for n.
 func (r *replay) lead(n *node, t term, action Part) *leadership {
 	if t < n.term {
-		if n.raised.handler != "" && r.now-n.raised.time > minTimeout { // until then, the request may predate the new term
-			r.deviate(n, oldTermKept, deviation{also: n.raised.handler, got: entry{term: t}, want: entry{term: n.term},
-				because: n.raised.at, site: n.raised.at, seemsHarmless: n.shown.term > t})
+		if n.termRaised.handler != "" && r.now-n.termRaised.time > minTimeout { // until then, the request may predate the new term
+			r.deviate(n, oldTermKept, deviation{also: n.termRaised.handler, got: entry{term: t}, want: entry{term: n.term},
+				because: n.termRaised.at, site: n.termRaised.at, seemsHarmless: n.shownState.term > t})
 		}
 		return nil
 	}
@@ -86,7 +86,8 @@ func (r *replay) becomeLeader(n *node, t term, action Part) {
 			r.deviate(n, twoLeaders, deviation{also: votePart, rival: l.node, got: entry{term: t}, because: l.at, cause: cause, violation: proven})
 		}
 		l = &leadership{candidacy: candidacy{t, n}, at: r.line, since: r.now, until: r.now, bootedAt: n.bootedAt}
-		r.election(t).winner, r.leaderships = l, appendRecent(r.leaderships, l, mostLeaderships)
+		r.election(t).winner = l
+		r.leaderships = appendRecent(r.leaderships, l, mostLeaderships)
 	}
 
 	r.raiseTerm(n, t, campaignPart, r.line)
@@ -94,7 +95,7 @@ func (r *replay) becomeLeader(n *node, t term, action Part) {
 	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
 		return d.rule == noCampaign || d.rule == noVoteRequest || d.rule == winUnused
 	})
-	n.leads, n.led = l, l
+	n.leads, n.lastLeadership = l, l
 }
 
 func (r *replay) checkElected(n *node, t term, action Part) *deviation {
@@ -104,15 +105,15 @@ func (r *replay) checkElected(n *node, t term, action Part) *deviation {
 	}
 
 	d := deviation{also: action, got: entry{term: t}, count: votes.size(), total: r.countVoters(n),
-		because: n.raised.at, elects: candidacy{t, n}}
+		because: n.termRaised.at, elects: candidacy{t, n}}
 	switch {
 	case n.campaignsIn(t):
 		if n.handler == campaignPart {
 			d.site = n.receivedAt
 		}
 		return r.deviate(n, minorityLeader, d)
-	case n.led != nil:
-		d.also = cmp.Or(n.raised.handler, action)
+	case n.lastLeadership != nil:
+		d.also = cmp.Or(n.termRaised.handler, action)
 	default:
 		d.part, d.also = action, campaignPart
 	}
@@ -137,10 +138,13 @@ func (r *replay) isEstablishedLeader(n *node) bool {
 
 // propose is the second rule for leaders: append the client's command to the log.
 func (r *replay) propose(n *node, e *raftdiag.Event) {
-	if !e.Has(raftdiag.HasIndex) || e.Term == 0 && n.leads == nil && !r.tracesMemory() { // a follower may forward commands
+	mayBeForwarded := e.Term == 0 && n.leads == nil && !r.tracesMemory() // by a follower
+	if !e.Has(raftdiag.HasIndex) || mayBeForwarded {
 		return
 	}
-	if n.leads == nil && !n.campaignsIn(e.Term) && r.countVoters(n) > 1 { // a misplaced trace call must not prove two leaders
+
+	// A misplaced trace call must not prove two leaders.
+	if n.leads == nil && !n.campaignsIn(e.Term) && r.countVoters(n) > 1 {
 		r.checkElected(n, e.Term, proposePart)
 		return
 	}
@@ -154,19 +158,21 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 	r.entries.at(uint64(e.Index)).proposedIn = l.term
 
 	// The line may come before or after the one that shows the entry.
-	hasUnclaimedEntry := r.tracesLogChanges() && l.accounted != n.log.last && n.log.tip().term == l.term
+	hasUnclaimedEntry := r.tracesLogChanges() && l.lastAtProposal != n.log.last && n.log.tip().term == l.term
 	switch {
 	case !r.tracesLogChanges() && e.Index > n.log.last:
 		r.setLog(n, n.log.endingAt(returned), nil)
-	case e.Index == n.log.last+1 && (!hasUnclaimedEntry || n.soon(r.logKind(), nil)):
+	case e.Index == n.log.last+1 && (!hasUnclaimedEntry || n.logsSoon(r.logKind(), nil)):
 		r.setLog(n, n.log.extended(returned), nil)
 		r.checkLogSaved(n, proposePart)
-	case !n.log.holds(returned) || e.Index == 0 || e.Index == l.proposed:
+	case !n.log.holds(returned) || e.Index == 0 || e.Index == l.lastProposed:
 		r.deviate(n, wrongIndex, deviation{got: returned, want: n.log.tip(), because: n.logAt, damage: span{e.Index, n.log.last + 1}})
 	case r.tracesMemory():
 		r.checkLogSaved(n, proposePart)
 	}
-	l.proposed, l.accounted = e.Index, n.log.last
+
+	l.lastProposed = e.Index
+	l.lastAtProposal = n.log.last
 }
 
 func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
@@ -181,10 +187,13 @@ func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
 // replicate checks an AppendEntries or InstallSnapshot against its sender's state.
 func (r *replay) replicate(n, peer *node, m *message) {
 	l := r.lead(n, m.term, sendPart)
-	m.ownCommit = n.commit
+	m.senderCommit = n.commit
+
+	// A request of a past term was built from the log of that leadership.
 	if l == nil {
-		if n.led != nil && n.led.term == m.term {
-			m.leader, m.log = n.led, n.led.log
+		if n.lastLeadership != nil && n.lastLeadership.term == m.term {
+			m.leader = n.lastLeadership
+			m.log = n.lastLeadership.log
 		}
 		return
 	}
@@ -194,26 +203,40 @@ func (r *replay) replicate(n, peer *node, m *message) {
 		r.awaitHeartbeat(n, peer, m)
 	}
 
-	m.leader, m.log = l, n.log
+	m.leader = l
+	m.log = r.findSourceLog(n, m)
+	r.checkRequest(n, peer, m)
+}
+
+// findSourceLog returns the log from which the leader n built m. That may be ahead of what the trace has shown.
+func (r *replay) findSourceLog(n *node, m *message) termLog {
 	switch {
 	case m.end <= n.log.last:
 	case !r.tracesLogChanges():
 		// Without lines about the log, the request is the only sign of its new entries.
 		r.setLog(n, n.log.upTo(m.end), nil)
-		m.log = n.log
-	case n.soon(r.logKind(), func(e raftdiag.Event) bool { return e.Last >= m.end }): // a leader may send while it saves
-		m.log = n.log.extended(entry{m.end, m.term})
+	case n.logsSoon(r.logKind(), func(e raftdiag.Event) bool { return e.Last >= m.end }): // a leader may send while it saves
+		return n.log.extended(entry{m.end, m.term})
 	}
+	return n.log
+}
 
+// checkRequest compares the fields of m with the log and the commit index of the leader n.
+func (r *replay) checkRequest(n, peer *node, m *message) {
 	d := deviation{also: progressPart, peer: peer, because: n.logAt, damage: span{m.prev.index, m.end}}
 	switch {
 	case m.end > m.log.last:
-		d.got, d.want = entry{index: m.end}, n.log.tip()
+		d.got = entry{index: m.end}
+		d.want = n.log.tip()
 		m.flaw = r.deviate(n, sentBeyondLog, d)
+
 	case !m.log.holds(m.prev):
-		d.got, d.want, d.seemsHarmless = m.prev, m.log.at(m.prev.index), true
+		d.got = m.prev
+		d.want = m.log.at(m.prev.index)
+		d.seemsHarmless = true
 		m.flaw = r.deviate(n, wrongPrevTerm, d)
-	case m.commit > max(n.commit, r.highestCommit(), n.restored) && !r.mayBeCommitted(n, m.commit):
+
+	case m.commit > max(n.commit, r.highestCommit(), n.restoredSnapshot) && !r.mayBeCommitted(n, m.commit):
 		r.deviate(n, wrongLeaderCommit, deviation{also: commitPart, got: entry{index: m.commit}, want: entry{index: n.commit},
 			because: n.commitAt, damage: span{n.commit + 1, m.commit}})
 	}
@@ -221,12 +244,13 @@ func (r *replay) replicate(n, peer *node, m *message) {
 
 // mayBeCommitted allows a leaderCommit whose commit predates the trace, or is traced late or not at all.
 func (r *replay) mayBeCommitted(n *node, i index) bool {
-	return i <= n.inherited || r.mayBeMajority(n, r.acknowledgers(n.leads, i)) || n.soon(raftdiag.EntryCommitted, nil)
+	return i <= n.inheritedLast || r.mayBeMajority(n, r.acknowledgers(n.leads, i)) || n.logsSoon(raftdiag.EntryCommitted, nil)
 }
 
 // trackProgress is the third rule for leaders: on success update nextIndex and matchIndex, otherwise back off and retry.
 func (r *replay) trackProgress(n, peer *node, h header, m *message) {
-	q, l := r.receiveResponse(n, h, m, progressPart), n.leads
+	q := r.receiveResponse(n, h, m, progressPart)
+	l := n.leads
 	if l == nil {
 		return
 	}
@@ -265,8 +289,8 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 	d := deviation{also: appendPart, peer: peer, request: q, got: q.prev}
 
 	// Backing off by one entry at a time is legal (section 5.3). It matters only if it outlasts the patience.
-	if q.prev.index < f.rejected {
-		f.rejected = q.prev.index
+	if q.prev.index < f.lowestRejected {
+		f.lowestRejected = q.prev.index
 		n.endStreak(noBackOff, peer)
 		r.repeat(n, slowBackOff, d)
 		return
@@ -286,7 +310,7 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 	// A heartbeat to a follower that has the whole log has nothing to carry.
 	advances := q.end > f.matched || q.end >= q.source().last
 	if advances {
-		f.rejected = mostIndex
+		f.lowestRejected = mostIndex
 		n.endStreak(noBackOff, peer)
 		n.endStreak(slowBackOff, peer)
 	}
@@ -303,8 +327,8 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 	}
 
 	// A follower can be told to commit only as far as its log is known to match (figure 2).
-	if max(peer.commit, q.confirms()) < min(q.sent.ownCommit, f.matched) {
-		r.repeat(n, commitWithheld, deviation{peer: peer, request: q, site: q.sent.at, want: entry{index: q.sent.ownCommit}})
+	if max(peer.commit, q.confirms()) < min(q.sent.senderCommit, f.matched) {
+		r.repeat(n, commitWithheld, deviation{peer: peer, request: q, site: q.sent.at, want: entry{index: q.sent.senderCommit}})
 	} else {
 		n.endStreak(commitWithheld, peer)
 	}

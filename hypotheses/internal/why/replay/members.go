@@ -15,7 +15,9 @@ type membership struct {
 
 func (n *node) reconfigure(c *raftdiag.Config) {
 	if c != nil && len(c.Voters) > 0 {
-		n.former, n.config, n.changedAt = n.config, c, n.log.last
+		n.former = n.config
+		n.config = c
+		n.changedAt = n.log.last
 	}
 	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
 		return d.rule == noHeartbeat || d.rule == noCommit || d.rule == noCampaign // they were owed under the old voters
@@ -56,7 +58,7 @@ func (r *replay) mayBeMajority(n *node, s nodeSet) bool {
 	}
 	// The line that shows a change of members may come after n has begun to use it.
 	knowsSmaller := func(peer *node) bool { return peer.changedAt > n.changedAt && suffices(peer.config) }
-	return slices.ContainsFunc(r.nodes, knowsSmaller) || n.soon(raftdiag.ConfigChanged, nil)
+	return slices.ContainsFunc(r.nodes, knowsSmaller) || n.logsSoon(raftdiag.ConfigChanged, nil)
 }
 
 // isMajority reports whether some nodes are certainly a majority for n. Obligations use it.

@@ -62,26 +62,26 @@ type message struct {
 	isDelivered bool
 	flaw        *deviation // explains a wrong field, if there is one
 
-	log       termLog     // of a request: the sender's
-	ownCommit index       // likewise
-	leader    *leadership // likewise
-	request   *request    // of a response; nil if unknown
+	log          termLog     // of a request: the sender's
+	senderCommit index       // likewise
+	leader       *leadership // likewise
+	request      *request    // of a response; nil if unknown
 }
 
 // A request is a received message and its handler. It takes effect at some moment before its response,
 // so any state in between may justify the response.
 type request struct {
 	header
-	from      *node
-	sent      *message
-	at        line
-	time      time.Duration // of its receipt, and later of its response
-	ownTerm   term          // the receiver's, on arrival
-	logs      []termLog     // the receiver's, since then
-	firstLog  [2]termLog    // backs logs
-	isRefused bool
-	isStored  bool // a line has shown its entries in the log
-	isGuessed bool // its response may belong to a request of another term
+	from         *node
+	sent         *message
+	at           line
+	time         time.Duration // of its receipt, and later of its response
+	receiverTerm term          // on arrival
+	logs         []termLog     // the receiver's, since then
+	firstLog     [2]termLog    // backs logs
+	isRefused    bool
+	isStored     bool // a line has shown its entries in the log
+	isGuessed    bool // its response may belong to a request of another term
 }
 
 func (q *request) source() termLog { return q.sent.log }
@@ -144,7 +144,8 @@ func (r *replay) send(n *node, e *raftdiag.Event) {
 		return
 	}
 
-	peer, m := r.node(e.To), &message{header: headerOf(e), at: r.line, time: r.now}
+	peer := r.node(e.To)
+	m := &message{header: headerOf(e), at: r.line, time: r.now}
 	switch m.kind {
 	case raftdiag.MsgPreVote: // changes no state, but shows that the election timer runs
 		r.resetTimer(n, nil)
@@ -173,7 +174,8 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 		return
 	}
 
-	peer, h := r.node(e.From), headerOf(e)
+	peer := r.node(e.From)
+	h := headerOf(e)
 	m := peer.link(n).find(h)
 	if m == nil {
 		m = &message{header: h}
@@ -183,17 +185,18 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 		r.isStateUnknown = r.isStateUnknown || !peer.isTraced && (h.entries() > 0 || h.kind == raftdiag.MsgSnap)
 	}
 
-	m.isDelivered, n.receivedAt = true, r.line
+	m.isDelivered = true
+	n.receivedAt = r.line
 	peer.promise(m)
 	switch h.kind {
 	case raftdiag.MsgVote, raftdiag.MsgApp, raftdiag.MsgSnap:
-		r.receiveRequest(n, &request{header: h, from: peer, sent: m, at: r.line, time: r.now, ownTerm: n.term})
+		r.receiveRequest(n, &request{header: h, from: peer, sent: m, at: r.line, time: r.now, receiverTerm: n.term})
 	case raftdiag.MsgVoteResp:
 		r.countVote(n, peer, h, m)
 	case raftdiag.MsgAppResp:
 		r.trackProgress(n, peer, h, m)
 	case raftdiag.MsgTimeoutNow:
-		n.heard = nil // it is meant to campaign at once
+		n.timerResetBy = nil // it is meant to campaign at once
 	}
 }
 
@@ -205,7 +208,8 @@ func (r *replay) receiveRequest(n *node, q *request) {
 	}
 
 	q.logs = append(q.firstLog[:0], n.log)
-	n.inbox, n.handler = appendRecent(n.inbox, q, mostPending), handlerOf(q.kind)
+	n.inbox = appendRecent(n.inbox, q, mostPending)
+	n.handler = handlerOf(q.kind)
 	if q.kind == raftdiag.MsgSnap && !n.wasOffered(q.end) {
 		n.snapshots = appendRecent(n.snapshots, q.source().upTo(q.end), mostSnapshots)
 	}

@@ -28,9 +28,9 @@ type node struct {
 	promisedEntry promise
 
 	membership
-	leader         candidacy   // whose request it handled last
-	led            *leadership // its latest
-	inherited      index       // the end of its log when the trace begins; these entries may be committed
+	lastLeader     candidacy // whose request it handled last
+	lastLeadership *leadership
+	inheritedLast  index // the end of its log when the trace begins; these entries may be committed
 	starts         int
 	bootLine       line
 	bootedAt       time.Duration
@@ -49,27 +49,27 @@ type process struct {
 	// Volatile state (figure 2).
 	commit, applied     index
 	commitAt, appliedAt line
-	confirmed           index // the highest commit index that a leader or a majority justifies
+	confirmedCommit     index // the highest commit index that a leader or a majority justifies
 	highestApplied      index
-	restored            index       // the snapshot that it started from, if traced
+	restoredSnapshot    index       // the snapshot that it started from, if traced
 	leads               *leadership // nil unless it acts as the leader of its term
 	campaign            *campaign   // its latest
 
 	assignedTip  *entry        // by its latest log line; nil if there is none
 	assignedRole raftdiag.Role // by its latest role line
 
-	shown     termAndVote // by its latest line about them
-	raised    termChange
-	newerTerm termChange // the highest term in a response, if that was above its own
+	shownState termAndVote // by its latest line about them
+	termRaised termChange
+	newerTerm  termChange // the highest term in a response, if that was above its own
 
-	handler     Part       // that ran last
-	receivedAt  line       // where that handler began; it locates role changes, which are often made in a shared helper
-	inbox       []*request // received and not yet responded to
-	heard       *request   // the one that last had to reset its election timer
-	snapshots   []termLog  // offered by leaders
-	replaced    span       // the entries that it last had to replace
-	replacedAt  line
-	unexplained *entry // an end of its log that no pending request accounts for
+	handler        Part       // that ran last
+	receivedAt     line       // where that handler began; it locates role changes, which are often made in a shared helper
+	inbox          []*request // received and not yet responded to
+	timerResetBy   *request   // the one that last had to reset its election timer
+	snapshots      []termLog  // offered by leaders
+	replaced       span       // the entries that it last had to replace
+	replacedAt     line
+	unexplainedTip *entry // an end of its log that no pending request accounts for
 
 	obligations []deviation
 	streaks     []*deviation

@@ -30,7 +30,9 @@ func (c *cursor) open() {
 }
 
 func (c *cursor) advance() {
-	c.pos, c.isChecked, c.awaits = c.pos+1, false, timeline.Proof{}
+	c.pos++
+	c.isChecked = false
+	c.awaits = timeline.Proof{}
 	if _, hi := c.lanes[0].Bounds(); c.pos < hi {
 		c.lanes[0].ReadEvent(c.pos, &c.head)
 		return
@@ -40,7 +42,8 @@ func (c *cursor) advance() {
 }
 
 func (c *cursor) isBefore(o *cursor) bool {
-	a, b := c.head.Time+c.skew, o.head.Time+o.skew
+	a := c.head.Time + c.skew
+	b := o.head.Time + o.skew
 	return a < b || a == b && c.head.Pos.Line < o.head.Pos.Line
 }
 
@@ -57,9 +60,9 @@ func (c *cursor) ahead(from int) iter.Seq2[timeline.Proof, raftdiag.Event] {
 	}
 }
 
-// soon reports whether the node logs a matching event right after the current one.
+// logsSoon reports whether the node logs a matching event right after the current one.
 // A hand-placed trace call may follow the action that it should precede.
-func (c *cursor) soon(kind raftdiag.Kind, matches func(raftdiag.Event) bool) bool {
+func (c *cursor) logsSoon(kind raftdiag.Kind, matches func(raftdiag.Event) bool) bool {
 	for _, e := range c.ahead(c.pos + 1) {
 		if time.Duration(e.Time-c.head.Time) > slack {
 			break
@@ -92,7 +95,8 @@ func (r *replay) nextNode() *node {
 		if next.isChecked || !r.hasSeparateLogs || next.head.Kind != raftdiag.Received {
 			return next
 		}
-		next.isChecked, next.awaits = true, r.findLaterSend(next)
+		next.isChecked = true
+		next.awaits = r.findLaterSend(next)
 	}
 }
 
@@ -113,7 +117,8 @@ func (r *replay) isWaiting(n *node) bool {
 
 // findLaterSend returns the send of the message that n is about to receive, if that has not been replayed yet.
 func (r *replay) findLaterSend(n *node) timeline.Proof {
-	sender, h := r.node(n.head.From), headerOf(&n.head)
+	sender := r.node(n.head.From)
+	h := headerOf(&n.head)
 	if len(sender.lanes) == 0 || sender.link(n).find(h) != nil {
 		return timeline.Proof{}
 	}
@@ -127,7 +132,8 @@ func (r *replay) findLaterSend(n *node) timeline.Proof {
 
 // areSeparate reports whether some lanes come from different logs, or from logs that were concatenated.
 func areSeparate(lanes []*timeline.Lane) bool {
-	first, last := firstEvent(lanes[0]).Pos, lastEvent(lanes[0]).Pos
+	first := firstEvent(lanes[0]).Pos
+	last := lastEvent(lanes[0]).Pos
 	for _, l := range lanes[1:] {
 		if start := firstEvent(l).Pos; start.Source != first.Source || start.Line > last.Line || lastEvent(l).Pos.Line < first.Line {
 			return true

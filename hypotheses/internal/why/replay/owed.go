@@ -26,8 +26,8 @@ func (r *replay) describeEnding(p *progress) *raftdiag.Ending {
 	}
 
 	end := &raftdiag.Ending{Time: (r.start + raftdiag.Stamp(r.now)).String(), Pending: []raftdiag.Obligation{}}
-	if r.progressed > 0 {
-		end.LastWrite = phrase.Stamp(r.start + raftdiag.Stamp(r.progressed))
+	if r.progressedAt > 0 {
+		end.LastWrite = phrase.Stamp(r.start + raftdiag.Stamp(r.progressedAt))
 	}
 	add := func(kind raftdiag.ObligationKind, d *deviation, summary string) {
 		end.Pending = append(end.Pending, raftdiag.Obligation{Kind: kind, Nodes: []string{d.node.name()}, Age: d.elapsed.Seconds(),

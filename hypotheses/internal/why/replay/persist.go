@@ -2,6 +2,7 @@ package replay
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -50,7 +51,9 @@ func (r *replay) saveTermAndVote(n *node, e *raftdiag.Event) {
 	if !r.tracesMemory() {
 		r.setTermAndVote(n, e)
 	}
-	n.saved.termAndVote, n.unsavedTerm, n.unsavedVote = r.readTermAndVote(e), nil, nil
+	n.saved.termAndVote = r.readTermAndVote(e)
+	n.unsavedTerm = nil
+	n.unsavedVote = nil
 }
 
 func (r *replay) saveLog(n *node, e *raftdiag.Event) {
@@ -63,7 +66,8 @@ func (r *replay) saveLog(n *node, e *raftdiag.Event) {
 		n.logAt = r.line
 		r.setLog(n, r.likeliestLog(n, tip), nil)
 	}
-	n.saved.tip, n.unsavedLog = tip, nil
+	n.saved.tip = tip
+	n.unsavedLog = nil
 }
 
 // unappended returns the deviation, if any, by which the model's log may be ahead of the real one.
@@ -82,8 +86,8 @@ func (r *replay) checkTermSaved(n *node) {
 		return
 	}
 	// The line of a save may follow that of the response, as it does when a handler defers the save.
-	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
-		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shown.at),
+	if !n.logsSoon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
+		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shownState.at),
 			seemsHarmless: true})
 	}
 }
@@ -94,8 +98,8 @@ func (r *replay) checkVoteSaved(n *node, handler Part) {
 	if hasVote(n.saved.termAndVote) || n.unsavedVote != nil || !r.covers(coversSaves) {
 		return
 	}
-	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
-		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shown.at),
+	if !n.logsSoon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
+		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shownState.at),
 			seemsHarmless: true})
 	}
 }
@@ -104,7 +108,7 @@ func (r *replay) checkLogSaved(n *node, handler Part) {
 	if n.log.endsAt(n.saved.tip) || n.unsavedLog != nil || !r.covers(coversSaves|coversLog) {
 		return
 	}
-	if !n.soon(raftdiag.Appended, func(e raftdiag.Event) bool { return e.Last >= n.log.last }) {
+	if !n.logsSoon(raftdiag.Appended, func(e raftdiag.Event) bool { return e.Last >= n.log.last }) {
 		n.unsavedLog = r.deviate(n, logNotSaved, deviation{also: handler, got: n.log.tip(), because: n.logAt, site: r.assignment(n.logAt),
 			damage: span{n.applied + 1, n.log.last}, seemsHarmless: true})
 	}
@@ -126,33 +130,55 @@ func (r *replay) stop(n *node) {
 // boot starts a process, which must come back with the state that it had.
 func (r *replay) boot(n *node, e *raftdiag.Event) {
 	r.stop(n)
-	before, state, log := n.flaws, r.readTermAndVote(e), r.readBootLog(n, e)
+
+	before := n.flaws
+	log := r.readBootLog(n, e)
+	state := r.readTermAndVote(e)
 	if !e.Has(raftdiag.HasTerm) {
 		state.term = n.term
 	}
+	n.process = process{isUp: true, seq: e.Trace.Seq, shownState: state, restoredSnapshot: max(e.Snapshot, e.Applied)}
 
-	n.process = process{isUp: true, seq: e.Trace.Seq, shown: state, restored: max(e.Snapshot, e.Applied)}
-	if n.starts > 0 {
+	switch {
+	case n.starts > 0:
 		r.checkLogRestored(n, log, before)
 		r.checkTermRestored(n, e, before)
-	} else if n.inherited = log.last; !e.Has(raftdiag.HasLast) && state.term > 0 {
+	case !e.Has(raftdiag.HasLast) && state.term > 0:
 		// It has run before and does not say where its log ends, so any index may be committed.
-		n.inherited = mostIndex
+		n.inheritedLast = mostIndex
+	default:
+		n.inheritedLast = log.last
 	}
 
-	n.term, n.log, n.shownLog, n.logAt, n.saved = state.term, log, log, r.line, savedState{state, log.tip()}
-	n.starts, n.bootedAt, n.bootLine = n.starts+1, r.now, r.line
+	// From here on, the model believes the trace.
+	n.term = state.term
+	n.log, n.shownLog = log, log
+	n.logAt = r.line
+	n.saved = savedState{state, log.tip()}
 	n.promisedTerm.term = min(n.promisedTerm.term, state.term)
-	for _, candidate := range r.nodes {
-		if v := n.voteIn(state.term); candidate.id == state.vote && v.candidate == nil && state.term > 0 {
-			v.candidate, v.at, v.isRestored = candidate, r.line, true
-		}
-	}
 
+	n.starts++
+	n.bootedAt = r.now
+	n.bootLine = r.line
+
+	r.restoreVote(n, state)
 	if e.Config != nil && len(e.Config.Voters) > 0 {
 		n.config = e.Config
 	}
 	r.resetTimer(n, nil)
+}
+
+// restoreVote takes the vote with which n starts, unless the trace has shown it being cast.
+func (r *replay) restoreVote(n *node, state termAndVote) {
+	v := n.voteIn(state.term)
+	i := slices.IndexFunc(r.nodes, func(candidate *node) bool { return candidate.id == state.vote })
+	if i < 0 || v.candidate != nil || state.term == 0 {
+		return
+	}
+
+	v.candidate = r.nodes[i]
+	v.at = r.line
+	v.isRestored = true
 }
 
 // readBootLog returns the log that a node starts with. The term of its last entry is on a line of its own.
@@ -192,7 +218,8 @@ func (r *replay) checkLogRestored(n *node, log termLog, before flaws) {
 }
 
 func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
-	state, v := n.shown, n.voteIn(n.shown.term)
+	state := n.shownState
+	v := n.voteIn(n.shownState.term)
 	switch {
 	case state.term < n.term:
 		d := deviation{got: entry{term: state.term}, want: entry{term: n.term}, because: n.saved.at,

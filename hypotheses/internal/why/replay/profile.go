@@ -23,7 +23,9 @@ const (
 
 // OriginOf returns what the lanes declare, or else what their events show. Another tracer's name declares nothing.
 func OriginOf(lanes []*timeline.Lane) Origin {
-	hasLoop, hasOwnState, sampled := false, false, 0
+	hasLoop := false
+	hasOwnState := false
+	sampled := 0
 	for _, l := range lanes {
 		switch l.Tracer() {
 		case "rafttrace", "overlay":
@@ -80,7 +82,8 @@ func ProfileOf(lives []*timeline.Timeline, o check.Options) Profile {
 		if obstacle := findRunObstacle(t.lanes, o); obstacle != "" {
 			return blockedProfile(obstacle, t.lanes)
 		}
-		p.coverage, p.conventions = p.coverage&t.coverage, append(p.conventions, t.conventions...)
+		p.coverage = p.coverage & t.coverage
+		p.conventions = append(p.conventions, t.conventions...)
 	}
 	return p
 }
@@ -143,19 +146,28 @@ func (p Profile) DescribeSkipped() string {
 	var reasons []string
 	var listed coverage
 	for _, need := range needNames {
-		var names []string
-		for _, rule := range paperRules {
-			if lacks := (rule.needs | coversMessages) &^ p.coverage; lacks&need.coverage != 0 && lacks&listed == 0 && rule != panicked {
-				names = append(names, rule.Name)
-			}
-		}
-		if i := slices.IndexFunc(p.conventions, func(c *convention) bool { return c.hides&need.coverage != 0 }); i >= 0 {
-			need.name += " (here " + p.conventions[i].reason + ")"
-		}
+		names := p.listSkipped(need.coverage, listed)
 		listed |= need.coverage
-		if len(names) > 0 {
-			reasons = append(reasons, strings.Join(names, ", ")+phrase.Plural(len(names), ", which needs", ", which need")+" a trace of "+need.name)
+		if len(names) == 0 {
+			continue
 		}
+
+		reason := strings.Join(names, ", ") + phrase.Plural(len(names), ", which needs", ", which need") + " a trace of " + need.name
+		if i := slices.IndexFunc(p.conventions, func(c *convention) bool { return c.hides&need.coverage != 0 }); i >= 0 {
+			reason += " (here " + p.conventions[i].reason + ")"
+		}
+		reasons = append(reasons, reason)
 	}
 	return strings.Join(reasons, "; ")
+}
+
+// listSkipped returns the names of the rules that lack one need, and none of those that are already listed.
+func (p Profile) listSkipped(need, listed coverage) (names []string) {
+	for _, rule := range paperRules {
+		lacks := (rule.needs | coversMessages) &^ p.coverage
+		if lacks&need != 0 && lacks&listed == 0 && rule != panicked {
+			names = append(names, rule.Name)
+		}
+	}
+	return names
 }

@@ -37,64 +37,46 @@ type command struct {
 }
 
 type nodeProgress struct {
-	received, sent time.Duration
-	newest         time.Duration // when the newest command that it applied was proposed
-	lastWrite      string        // the function that last changed its state
-	lowered        line          // where it last lowered a nextIndex after a response
-	next           map[raftdiag.NodeID]index
+	receivedAt, sentAt time.Duration
+	newestProposedAt   time.Duration // when the newest command that it applied was proposed
+	lastWrite          string        // the function that last changed its state
+	backedOffAt        line          // where it last lowered a nextIndex after a response
+	next               map[raftdiag.NodeID]index
 
 	// As a follower.
-	request line          // the last one that a leader sent to it
-	asked   time.Duration // when that was
-	pause   time.Duration // the longest between two requests of that leader
-	acks    deviation     // its latest acknowledgements of one index
+	request      line          // the last one that a leader sent to it
+	requestedAt  time.Duration // when that was
+	longestPause time.Duration // the longest between two requests of that leader
+	acks         deviation     // its latest acknowledgements of one index
 }
 
 func (p *progress) observe(n *node) {
-	r, e, own := p.r, &n.head, &p.nodes[n.number]
 	if !n.isUp {
 		return
 	}
 
+	e := &n.head
+	own := &p.nodes[n.number]
 	switch e.Kind {
 	case raftdiag.Proposed:
-		if e.Trace.Hash != p.awaited.hash || e.Trace.Hash == 0 {
-			p.awaited = command{hash: e.Trace.Hash}
-		}
-		p.awaited.entry, *p.proposedAt.at(uint64(e.Index)) = entry{e.Index, n.term}, r.now
-		p.awaited.proposer, p.awaited.proposedAt, p.awaited.time = n, r.line, r.now
+		p.observeProposal(n, e)
 	case raftdiag.Applied:
-		own.newest = max(own.newest, *p.proposedAt.at(uint64(e.Index)))
-		p.lacksHashes = p.lacksHashes || e.Trace.Hash == 0 && !e.Has(raftdiag.HasSnapshot)
-		if c := &p.awaited; c.hash != 0 && c.hash == e.Trace.Hash && c.applied.node == nil {
-			c.applied = application{n, e.Index, r.now}
-		}
+		p.observeApply(n, e)
 	case raftdiag.Sent:
-		own.sent = r.now
+		own.sentAt = p.r.now
 		if isValid(e) && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap) {
-			to := &p.nodes[r.node(e.To).number]
-			to.pause = max(to.pause, r.now-to.asked)
-			if n.leads == nil || to.request.step < n.leads.at.step {
-				to.pause = 0
-			}
-			to.request, to.asked = r.line, r.now
+			p.observeRequest(n, p.r.node(e.To))
 		}
 	case raftdiag.Received:
-		isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
-		own.received = r.now
-		if isAccept && isValid(e) && n.leads != nil {
-			p.acknowledge(n, r.node(e.From), e.Index)
+		own.receivedAt = p.r.now
+		if isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject; isAccept && isValid(e) && n.leads != nil {
+			p.acknowledge(n, p.r.node(e.From), e.Index)
 		}
 	case raftdiag.EntryCommitted:
-		p.awaited.hasCommit, p.awaited.stored = true, nil
+		p.awaited.hasCommit = true
+		p.awaited.stored = nil
 	case raftdiag.ProgressRow:
-		if own.next == nil {
-			own.next = map[raftdiag.NodeID]index{}
-		}
-		if e.Next < own.next[e.Peer] && n.handler == progressPart && e.Trace.Site != nil {
-			own.lowered = r.line
-		}
-		own.next[e.Peer] = e.Next
+		p.observeNext(n, e)
 	}
 
 	writes := []raftdiag.Kind{raftdiag.State, raftdiag.RoleChanged, raftdiag.LogRow, raftdiag.ProgressRow, raftdiag.EntryCommitted}
@@ -103,18 +85,80 @@ func (p *progress) observe(n *node) {
 	}
 }
 
+func (p *progress) observeProposal(n *node, e *raftdiag.Event) {
+	isRetry := e.Trace.Hash != 0 && e.Trace.Hash == p.awaited.hash
+	if !isRetry {
+		p.awaited = command{hash: e.Trace.Hash}
+	}
+
+	c := &p.awaited
+	c.entry = entry{e.Index, n.term}
+	c.proposer = n
+	c.proposedAt = p.r.line
+	c.time = p.r.now
+	*p.proposedAt.at(uint64(e.Index)) = p.r.now
+}
+
+func (p *progress) observeApply(n *node, e *raftdiag.Event) {
+	own := &p.nodes[n.number]
+	own.newestProposedAt = max(own.newestProposedAt, *p.proposedAt.at(uint64(e.Index)))
+
+	if e.Trace.Hash == 0 && !e.Has(raftdiag.HasSnapshot) {
+		p.lacksHashes = true
+	}
+	if c := &p.awaited; c.hash != 0 && c.hash == e.Trace.Hash && c.applied.node == nil {
+		c.applied = application{n, e.Index, p.r.now}
+	}
+}
+
+// observeRequest measures the pauses between the requests of one leadership to a follower.
+func (p *progress) observeRequest(sender, follower *node) {
+	to := &p.nodes[follower.number]
+	if sender.leads != nil && to.request.step >= sender.leads.at.step {
+		to.longestPause = max(to.longestPause, p.r.now-to.requestedAt)
+	} else {
+		to.longestPause = 0
+	}
+
+	to.request = p.r.line
+	to.requestedAt = p.r.now
+}
+
+// observeNext finds the line at which a leader backs off.
+func (p *progress) observeNext(n *node, e *raftdiag.Event) {
+	own := &p.nodes[n.number]
+	if own.next == nil {
+		own.next = map[raftdiag.NodeID]index{}
+	}
+
+	if e.Next < own.next[e.Peer] && n.handler == progressPart && e.Trace.Site != nil {
+		own.backedOffAt = p.r.line
+	}
+	own.next[e.Peer] = e.Next
+}
+
+// acknowledge notes that a leader has received a peer's acknowledgement of the index i.
 func (p *progress) acknowledge(leader, peer *node, i index) {
-	r, c, d := p.r, &p.awaited, &p.nodes[peer.number].acks
-	// A follower that has the leader's whole log rightly acknowledges the same index again.
+	r := p.r
+	follower := &p.nodes[peer.number]
+
+	// Count the acknowledgements of one index. A follower that has the leader's whole log rightly repeats one.
+	d := &follower.acks
 	if d.want.index != i+1 || leader.log.last <= i {
 		*d = deviation{rule: entriesWithheld, also: progressPart, peer: peer, want: entry{index: i + 1}, at: r.line, time: r.now}
 	}
+	d.node = leader
+	d.term = leader.term
+	d.count++
+	d.until = r.now
+	d.because = r.line
+	d.site = follower.request
 
-	d.node, d.term, d.count, d.until, d.because, d.site = leader, leader.term, d.count+1, r.now, r.line, p.nodes[peer.number].request
+	// Note when a majority first has the awaited command.
+	c := &p.awaited
 	if c.hasCommit || c.stored != nil || c.entry.term != leader.term {
 		return
 	}
-
 	copies := r.nodesWhere(func(n *node) bool { return leader.leads.follower(n).matched >= c.entry.index }).with(leader)
 	if r.isMajority(leader, copies) {
 		c.stored = &deviation{rule: noCommit, also: progressPart, node: leader, term: leader.term, at: r.line, time: r.now,
@@ -126,7 +170,7 @@ func (p *progress) acknowledge(leader, peer *node, i index) {
 func (p *progress) laggards() nodeSet {
 	a := p.awaited.applied
 	return p.r.nodesWhere(func(n *node) bool {
-		return a.node != nil && p.nodes[n.number].received > a.time && !n.isDisconnected && n.highestApplied < a.index
+		return a.node != nil && p.nodes[n.number].receivedAt > a.time && !n.isDisconnected && n.highestApplied < a.index
 	})
 }
 
@@ -134,7 +178,7 @@ func (p *progress) laggards() nodeSet {
 func (p *progress) conclude() {
 	r := p.r
 	for _, d := range slices.Concat(r.found[noBackOff], r.found[slowBackOff]) {
-		if at := p.nodes[d.node.number].lowered; at.step > d.at.step {
+		if at := p.nodes[d.node.number].backedOffAt; at.step > d.at.step {
 			d.site = at
 		}
 	}
@@ -152,7 +196,8 @@ func (p *progress) conclude() {
 	}
 
 	if d := p.awaited.stored; d != nil && d.node.term == d.term && r.now-d.time > r.patience() && len(r.found[noCommit]) == 0 {
-		d.until, d.elapsed = r.now, r.now-d.time
+		d.until = r.now
+		d.elapsed = r.now - d.time
 		// That commitIndex did not move holds under either meaning of it.
 		if r.record(d) == nil && r.follows(exclusiveCommit) && !r.isStateUnknown {
 			r.keep(d)
@@ -164,15 +209,16 @@ func (p *progress) conclude() {
 func (p *progress) isOvercome(d *deviation) bool {
 	// A final silence that is no longer than this leader's earlier pauses may be its heartbeat interval.
 	if d.rule == noHeartbeat && d.isCutOff {
-		return d.elapsed <= p.nodes[d.peer.number].pause
+		return d.elapsed <= p.nodes[d.peer.number].longestPause
 	}
 	// Once every node has applied a command that was proposed after d, the test cannot still be waiting because of d.
-	return !slices.ContainsFunc(p.r.nodes, func(n *node) bool { return p.nodes[n.number].newest <= d.until })
+	return !slices.ContainsFunc(p.r.nodes, func(n *node) bool { return p.nodes[n.number].newestProposedAt <= d.until })
 }
 
 // explainWait returns those of the deviations in fit that kept the test waiting.
 func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
-	r, laggards := p.r, p.laggards()
+	r := p.r
+	laggards := p.laggards()
 	fit = slices.DeleteFunc(fit, p.isOvercome)
 	if kind != testfail.NoAgreement || laggards == 0 {
 		return r.explain(fit)
@@ -189,7 +235,7 @@ func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
 	f := r.explain(fit)
 	if len(f.path) == 0 { // damage to a log lasts, however old it is
 		f.path = generic.Filter(fit, func(d *deviation) bool {
-			return d.rule.IsMust && !p.r.isIdle(d) && laggards.has(d.node) && p.nodes[d.node.number].newest <= d.time
+			return d.rule.IsMust && !p.r.isIdle(d) && laggards.has(d.node) && p.nodes[d.node.number].newestProposedAt <= d.time
 		})
 	}
 	return f
@@ -208,7 +254,7 @@ func (p *progress) confirmsHolder(d *raftdiag.Deviation) bool {
 
 	return slices.ContainsFunc(p.r.nodes, func(n *node) bool {
 		own := &p.nodes[n.number]
-		isSilent := n.isUp && p.r.now-own.sent > longestWait
+		isSilent := n.isUp && p.r.now-own.sentAt > longestWait
 		return isSilent && slices.ContainsFunc(inside, func(l raftdiag.Location) bool { return l.Function == own.lastWrite })
 	})
 }

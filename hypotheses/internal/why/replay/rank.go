@@ -57,7 +57,7 @@ func (r *replay) isIdle(d *deviation) bool {
 	case d.rule == voteRefused || d.rule == noVoteRequest: // an election that was won did not need this vote
 		return r.election(d.term).winner != nil
 	case d.isStreak: // heartbeats may repeat for as long as nothing waits
-		return d.busy < r.rounds
+		return d.busyRounds < r.rounds
 	}
 	return d.wasUndone || d.seemsHarmless && !d.misledPeer
 }
@@ -124,7 +124,8 @@ func (r *replay) listHarms(all []*deviation) []harm {
 
 // explainHarm returns the deviations that damaged the index, or that elected a leader who lacked it.
 func (r *replay) explainHarm(h harm, all []*deviation) failure {
-	committed, wrong := r.firstCommit(h.index), map[candidacy]*leadership{}
+	committed := r.firstCommit(h.index)
+	wrong := map[candidacy]*leadership{}
 	for _, l := range r.leaderships {
 		isRival := h.shown != nil && h.shown.rule == twoLeaders && l.term == h.shown.got.term
 		lacksEntry := committed != nil && l.term >= committed.during && !l.log.holds(entry{h.index, committed.term})
@@ -179,9 +180,11 @@ func (r *replay) listStalls(since time.Duration) []stall {
 // explainStall returns the stall at the end of the trace, with the deviations of that period that can cause it.
 func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 	recent := generic.Filter(all, func(d *deviation) bool { return d.until >= since && !r.isIdle(d) })
-	count, latest := map[*paperRule]int{}, map[*paperRule]time.Duration{}
+	count := map[*paperRule]int{}
+	latest := map[*paperRule]time.Duration{}
 	for _, d := range recent {
-		count[d.rule], latest[d.rule] = count[d.rule]+1, max(latest[d.rule], d.until)
+		count[d.rule]++
+		latest[d.rule] = max(latest[d.rule], d.until)
 	}
 
 	recent = slices.DeleteFunc(recent, func(d *deviation) bool {
@@ -209,7 +212,7 @@ func (r *replay) explain(fit []*deviation) failure {
 		}
 	}
 	// The test has waited since the last apply, but for no less and no more than tests usually do.
-	return r.explainStall(fit, max(min(r.progressed, r.now-shortestWait), r.now-longestWait))
+	return r.explainStall(fit, max(min(r.progressedAt, r.now-shortestWait), r.now-longestWait))
 }
 
 // A ranked deviation represents its group in the report.
@@ -293,7 +296,7 @@ func (r *replay) isHint(d *deviation) bool {
 		return true
 	}
 
-	isRepeated := d.group.count >= r.rounds || d.busy >= r.rounds // a busy machine can make any node late once
+	isRepeated := d.group.count >= r.rounds || d.busyRounds >= r.rounds // a busy machine can make any node late once
 	return isRepeated && !r.isIdle(d) && !d.isCutOff
 }
 

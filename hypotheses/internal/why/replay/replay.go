@@ -44,7 +44,7 @@ type replay struct {
 	entries      window[entryFacts]
 	newestCommit entry // see Ending
 	lastApply    application
-	progressed   time.Duration // when a node last applied a new entry
+	progressedAt time.Duration // when a node last applied a new entry
 
 	lastSites      map[Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
 	appliesSingly  bool                        // each applied line covers one entry, not a batch
@@ -58,7 +58,8 @@ func newReplay(t *trace, o check.Options) *replay {
 		hasSeparateLogs: areSeparate(t.lanes), rounds: cmp.Or(o.Patience, timeline.DefaultPatience.Rounds) + 1}
 	for _, l := range t.lanes {
 		n := r.node(l.Node)
-		n.lanes, n.isTraced = append(n.lanes, l), true
+		n.lanes = append(n.lanes, l)
+		n.isTraced = true
 		r.hasConfig = r.hasConfig || len(l.Configs()) > 0
 		n.open()
 	}
@@ -194,11 +195,13 @@ type window[V any] struct {
 func (w *window[V]) at(key uint64) *V {
 	i := int(key % mostRecent)
 	if more := i + 1 - len(w.keys); more > 0 {
-		w.keys, w.values = append(w.keys, make([]uint64, more)...), append(w.values, make([]V, more)...)
+		w.keys = append(w.keys, make([]uint64, more)...)
+		w.values = append(w.values, make([]V, more)...)
 	}
 	if w.keys[i] != key {
 		var zero V
-		w.keys[i], w.values[i] = key, zero
+		w.keys[i] = key
+		w.values[i] = zero
 	}
 	return &w.values[i]
 }

@@ -44,7 +44,8 @@ func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypot
 			continue
 		}
 		r.run(nil)
-		all, f := r.listDeviations(), failure{}
+		all := r.listDeviations()
+		f := failure{}
 		if i == len(traces)-1 && stuckAt != nil {
 			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.point == stuckAt }), r.now-longestWait)
 		}
@@ -58,11 +59,13 @@ func (result *Result) addFailure(r *replay) {
 	p := &progress{r: r}
 	r.run(p.observe)
 	p.conclude()
+
 	all := r.listDeviations()
 	result.Ending = r.ending()
 	result.Replay.Ending = r.describeEnding(p)
 	result.add(r, r.rank(all, r.explainFailure(all, p)))
 
+	// Without a cause, the trace may still clear Raft, or show where a write is stuck.
 	if !result.IsExplained() {
 		result.Agreed = uint64(r.findAgreed(all, p))
 		if d := r.findStuckWrite(all); d != nil {
@@ -70,18 +73,30 @@ func (result *Result) addFailure(r *replay) {
 			result.Stall = r.describeStall(x, new(r.report(x)), r.watch(d))
 		}
 	}
+
 	result.addStacks(r, p)
 }
 
 func (result *Result) addPanic(f *raftdiag.TestFailure) {
-	d := raftdiag.Deviation{Rule: panicked.Name, Parts: []string{string(panicPart)}, Must: true, Count: 1, Nodes: []string{},
-		Location: cloneLocation(f.Location), Proof: []raftdiag.Quote{f.Shown}, Explains: true, NextStep: panicked.nextStep(),
-		Summary: "The process panicked: " + strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".") + "."}
-	result.Deviations = append(result.Deviations, d)
+	message := strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")
+	result.Deviations = append(result.Deviations, raftdiag.Deviation{
+		Rule:     panicked.Name,
+		Parts:    []string{string(panicPart)},
+		Nodes:    []string{},
+		Count:    1,
+		Must:     true,
+		Explains: true,
+		Location: cloneLocation(f.Location),
+		Proof:    []raftdiag.Quote{f.Shown},
+		Summary:  "The process panicked: " + message + ".",
+		NextStep: panicked.nextStep(),
+	})
 }
 
+// add takes the replay of one run, with its ranked deviations. Later runs come first.
 func (result *Result) add(r *replay, best []ranked) {
-	result.Untraced, result.IsIncomplete = r.untraced, result.IsIncomplete || r.isIncomplete
+	result.Untraced = r.untraced
+	result.IsIncomplete = result.IsIncomplete || r.isIncomplete
 	for _, n := range r.nodes {
 		if _, isOfLaterRun := result.Roles[n.name()]; n.isTraced && !isOfLaterRun {
 			result.Roles[n.name()] = r.roleOf(n)
@@ -101,18 +116,25 @@ func (result *Result) add(r *replay, best []ranked) {
 		}
 
 		result.Deviations = append(result.Deviations, d)
-		if len(result.Deviations) > 1 {
-			continue
+		if len(result.Deviations) == 1 {
+			result.addHeadline(r, x, &d)
 		}
+	}
+}
 
-		// Beside a failure that it does not explain, only a safety violation is the headline.
-		if x.explains || r.isUnsafe(x.effect) || r.isViolation(x.effect) && r.options.Test != raftdiag.TestFailed {
-			w := r.watch(x.deviation)
-			result.Scene = &w.Scene
-			if x.stall != 0 {
-				result.Stall = r.describeStall(x, &d, w)
-			}
-		}
+// addHeadline adds the scene and the stall of the first deviation. Beside a failure that it does not explain, only a safety
+// violation is the headline.
+func (result *Result) addHeadline(r *replay, x ranked, d *raftdiag.Deviation) {
+	hasFailed := r.options.Test == raftdiag.TestFailed
+	isHeadline := x.explains || r.isUnsafe(x.effect) || r.isViolation(x.effect) && !hasFailed
+	if !isHeadline {
+		return
+	}
+
+	w := r.watch(x.deviation)
+	result.Scene = &w.Scene
+	if x.stall != 0 {
+		result.Stall = r.describeStall(x, d, w)
 	}
 }
 
@@ -127,13 +149,20 @@ func (r *replay) findViolation(x ranked) *deviation {
 }
 
 func (result *Result) addViolation(r *replay, d *deviation) {
-	nodes := nodeSet(0).with(d.node)
 	// The rival of these two rules is the candidate that got the vote, which did nothing wrong.
+	nodes := nodeSet(0).with(d.node)
 	if d.rival != nil && d.rule != doubleVote && d.rule != voteForgotten {
 		nodes = nodes.with(d.rival)
 	}
-	result.Violations = append(result.Violations, raftdiag.Violation{Name: d.rule.violation, Nodes: r.names(nodes), Evidence: r.quoteProof(d),
-		Summary: asClause(r.describe(d, d.node.name()), r.names(nodes)), Unsafe: d.rule.IsUnsafe, Remedy: cmp.Or(d.step, d.rule.nextStep())})
+
+	result.Violations = append(result.Violations, raftdiag.Violation{
+		Name:     d.rule.violation,
+		Nodes:    r.names(nodes),
+		Unsafe:   d.rule.IsUnsafe,
+		Summary:  asClause(r.describe(d, d.node.name()), r.names(nodes)),
+		Evidence: r.quoteProof(d),
+		Remedy:   cmp.Or(d.step, d.rule.nextStep()),
+	})
 }
 
 func asClause(sentence string, names []string) string {
@@ -142,16 +171,30 @@ func asClause(sentence string, names []string) string {
 
 func (r *replay) report(x ranked) raftdiag.Deviation {
 	d, rule := x.deviation, x.rule
-	sentence, alike := r.describe(d, d.node.name()), nodeSet(0).with(d.node)
+
+	// The summary names all nodes of which the same sentence is true.
+	sentence := r.describe(d, d.node.name())
+	alike := nodeSet(0).with(d.node)
 	for _, o := range r.found[rule] {
 		if o.group == d.group && !alike.has(o.node) && r.describe(o, d.node.name()) == sentence {
 			alike = alike.with(o.node)
 		}
 	}
 
-	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{string(d.mainPart())}, Node: d.node.name(), Must: rule.IsMust,
-		Count: d.group.count, Location: cloneLocation(r.locate(d)), Proof: r.quoteProof(d), Nodes: r.names(d.group.nodes),
-		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: cmp.Or(d.step, rule.nextStep())}
+	out := raftdiag.Deviation{
+		Rule:     rule.Name,
+		Parts:    []string{string(d.mainPart())},
+		Node:     d.node.name(),
+		Nodes:    r.names(d.group.nodes),
+		Count:    d.group.count,
+		Must:     rule.IsMust,
+		Explains: x.explains,
+		Location: cloneLocation(r.locate(d)),
+		Proof:    r.quoteProof(d),
+		Summary:  r.describe(d, r.names(alike)...),
+		NextStep: cmp.Or(d.step, rule.nextStep()),
+	}
+
 	if x.explains {
 		out.Certainty = x.certainty
 	}
@@ -163,7 +206,9 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 	}
 
 	// The cause of a rule with a failure point describes a stall, and does not fit damage.
-	if cause := cmp.Or(textIf(rule.point == nil || x.stall != 0, rule.Cause), textIf(x.effect != d, x.effect.rule.Cause)); cause != "" {
+	ownCause := textIf(rule.point == nil || x.stall != 0, rule.Cause)
+	effectCause := textIf(x.effect != d, x.effect.rule.Cause)
+	if cause := cmp.Or(ownCause, effectCause); cause != "" {
 		out.Cause = &cause
 	}
 	return out

@@ -40,7 +40,9 @@ func (r *replay) watch(d *deviation) *watcher {
 	// The answer says how often the deviation was seen, so the counts cover its repeats under the same leader.
 	for _, o := range r.found[d.rule] {
 		if o.group == d.group && o.term == d.term {
-			w.since, w.until, w.concerned = min(w.since, o.time), max(w.until, o.until), w.concerned.with(cmp.Or(o.peer, o.node))
+			w.since = min(w.since, o.time)
+			w.until = max(w.until, o.until)
+			w.concerned = w.concerned.with(cmp.Or(o.peer, o.node))
 		}
 	}
 
@@ -52,7 +54,8 @@ func (r *replay) watch(d *deviation) *watcher {
 }
 
 func (w *watcher) observe(n *node) {
-	e, step := &n.head, w.r.line.step
+	e := &n.head
+	step := w.r.line.step
 	isDuring := w.r.now >= w.since-slack && w.r.now <= w.until
 	if isDuring || w.d.rule.IsMust && step > w.d.at.step { // damage outlasts the step that does it
 		w.count(e)
@@ -71,7 +74,8 @@ func (w *watcher) observe(n *node) {
 	case step < w.d.at.step:
 		w.addStep(e, m)
 		if len(w.Steps) > stepsBefore {
-			w.Steps, w.messages = w.Steps[1:], w.messages[1:]
+			w.Steps = w.Steps[1:]
+			w.messages = w.messages[1:]
 		}
 	case w.after < stepsAfter:
 		w.after++
@@ -117,7 +121,7 @@ func (w *watcher) addNodes(actor *node) {
 		log := n.log
 		if w.r.covers(coversLog) {
 			// The model has the log that the node should have.
-			if tip := cmp.Or(n.unexplained, n.assignedTip); tip != nil && !log.endsAt(*tip) {
+			if tip := cmp.Or(n.unexplainedTip, n.assignedTip); tip != nil && !log.endsAt(*tip) {
 				log = w.r.likeliestLog(n, *tip)
 			}
 			s.Log = listRuns(log)
@@ -136,11 +140,11 @@ func (r *replay) roleOf(n *node) raftdiag.Role {
 }
 
 func (n *node) role() raftdiag.Role {
-	hasLed := n.led != nil && n.led.term == n.term
+	hasLed := n.lastLeadership != nil && n.lastLeadership.term == n.term
 	switch {
 	case n.leads != nil:
 		return raftdiag.Leader
-	case n.campaignsIn(n.term) && n.heard == nil && !hasLed:
+	case n.campaignsIn(n.term) && n.timerResetBy == nil && !hasLed:
 		return raftdiag.Candidate
 	}
 	return raftdiag.Follower

@@ -36,25 +36,17 @@ func (r *replay) raiseTerm(n *node, t term, handler Part, at line) {
 	if t > n.term {
 		r.settleAll(n, winUnused, noVoteRequest)
 		r.stopLeading(n)
-		n.term, n.raised, n.streaks = t, termChange{t, handler, at, r.now}, nil
+		n.term = t
+		n.termRaised = termChange{t, handler, at, r.now}
+		n.streaks = nil
 	}
 }
 
 // setTermAndVote handles a line that shows currentTerm and votedFor.
 func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
-	before, now := n.shown, r.readTermAndVote(e)
-	var handler Part // that brought this term
-	if i := slices.IndexFunc(n.inbox, func(q *request) bool { return q.term == now.term }); i >= 0 {
-		handler = handlerOf(n.inbox[i].kind)
-	} else if n.newerTerm.term == now.term {
-		handler = n.newerTerm.handler
-	}
-
-	// A node may time out while a request of the next term waits for the lock, and need not put itself into votedFor.
-	becomesCandidate := func(o raftdiag.Event) bool { return o.Role == raftdiag.Candidate && o.Term == now.term }
-	if handler != "" && now.term > n.term && r.tracesMemory() && n.soon(raftdiag.RoleChanged, becomesCandidate) {
-		handler = ""
-	}
+	before := n.shownState
+	now := r.readTermAndVote(e)
+	handler := r.findAdopter(n, now.term)
 
 	isVoteCleared := before.vote != 0 && now.vote == 0
 	switch {
@@ -64,22 +56,41 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 		n.term = now.term
 	case now.term == before.term && isVoteCleared:
 		v := n.voteIn(now.term)
-		v.clearedBy, v.clearedAt = cmp.Or(handler, stepDownPart), r.line
+		v.clearedBy = cmp.Or(handler, stepDownPart)
+		v.clearedAt = r.line
 	}
 
 	// A node that adopts a term may still show its vote of the previous one.
 	isAdopted := now.term > n.term && handler != ""
-	if now.vote == n.id && now.term >= max(n.term, 1) && !isAdopted {
+	votesForItself := now.vote == n.id && now.term >= max(n.term, 1)
+	if votesForItself && !isAdopted {
 		if n.voteIn(now.term).candidate == nil {
 			r.startCampaign(n, now.term)
 		}
 		n.voteIn(now.term).isOwnShown = true
 	}
 
-	n.shown = now
+	n.shownState = now
 	if handler != "" || n.leads == nil { // otherwise a leader is about to campaign, which startCampaign must see
 		r.raiseTerm(n, now.term, handler, r.line)
 	}
+}
+
+// findAdopter returns the handler of the message that brought the term t to n, or nothing if no message did.
+func (r *replay) findAdopter(n *node, t term) Part {
+	var handler Part
+	if i := slices.IndexFunc(n.inbox, func(q *request) bool { return q.term == t }); i >= 0 {
+		handler = handlerOf(n.inbox[i].kind)
+	} else if n.newerTerm.term == t {
+		handler = n.newerTerm.handler
+	}
+
+	// A node may time out while a request of the next term waits for the lock, and need not put itself into votedFor.
+	becomesCandidate := func(o raftdiag.Event) bool { return o.Role == raftdiag.Candidate && o.Term == t }
+	if handler != "" && t > n.term && r.tracesMemory() && n.logsSoon(raftdiag.RoleChanged, becomesCandidate) {
+		return ""
+	}
+	return handler
 }
 
 // respond pairs the response m with its request, and checks the rules on terms that all handlers share.
@@ -91,15 +102,18 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 		return nil
 	}
 
-	m.request, n.handler = q, handlerOf(q.kind)
+	m.request = q
+	n.handler = handlerOf(q.kind)
 	q.isRefused = m.isRejection || q.kind == raftdiag.MsgSnap && m.term > q.term // InstallSnapshot has no success flag
-	if m.term < q.ownTerm {                                                      // reply.Term may be set before the request's term is adopted
+
+	// The handler may set reply.Term before it adopts the request's term, so only a term below that on arrival is wrong.
+	if m.term < q.receiverTerm {
 		r.checkResponseTerm(n, q, m)
 	}
 
-	// Only the term on arrival counts: the handler may have finished before a later term came.
-	if q.term < q.ownTerm && !q.isRefused && !q.isGuessed {
-		d := deviation{part: n.handler, request: q, want: entry{term: q.ownTerm}, because: n.raised.at, cause: n.forgot(q.term)}
+	// Likewise, the handler may have finished before a later term came.
+	if q.term < q.receiverTerm && !q.isRefused && !q.isGuessed {
+		d := deviation{part: n.handler, request: q, want: entry{term: q.receiverTerm}, because: n.termRaised.at, cause: n.forgot(q.term)}
 		if q.changesLog() {
 			d.damage = q.span()
 		} else {
@@ -115,6 +129,7 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 	r.checkCandidateAdopts(n, q)
 	r.raiseTerm(n, q.term, n.handler, q.at)
 	r.checkTermSaved(n)
+
 	if q.isRefused && q.term < max(n.term, m.term) {
 		return nil
 	}
@@ -124,25 +139,26 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 // checkCandidateAdopts reports a candidate that refuses a vote of a higher term and stays in its own. Its next campaign is then
 // for a term that is already taken. Other roles may know of a leader, and so may disregard the request.
 func (r *replay) checkCandidateAdopts(n *node, q *request) {
-	isCandidate := r.tracesMemory() && n.campaignsIn(n.shown.term) && r.election(n.shown.term).winner == nil
-	if !isCandidate || q.changesLog() || !q.isRefused || n.shown.term >= q.term {
+	isCandidate := r.tracesMemory() && n.campaignsIn(n.shownState.term) && r.election(n.shownState.term).winner == nil
+	if !isCandidate || q.changesLog() || !q.isRefused || n.shownState.term >= q.term {
 		return
 	}
-	if !n.soon(raftdiag.State, func(e raftdiag.Event) bool { return e.Term >= q.term }) { // another goroutine may step down
-		r.deviate(n, oldTermKept, deviation{also: votePart, request: q, got: entry{term: n.shown.term}, want: entry{term: q.term},
+	if !n.logsSoon(raftdiag.State, func(e raftdiag.Event) bool { return e.Term >= q.term }) { // another goroutine may step down
+		r.deviate(n, oldTermKept, deviation{also: votePart, request: q, got: entry{term: n.shownState.term}, want: entry{term: q.term},
 			because: q.at, site: q.at})
 	}
 }
 
 func (r *replay) checkResponseTerm(n *node, q *request, m *message) {
-	d := deviation{request: q, got: entry{term: m.term}, want: entry{term: q.ownTerm}, because: n.raised.at}
+	d := deviation{request: q, got: entry{term: m.term}, want: entry{term: q.receiverTerm}, because: n.termRaised.at}
 	// A response with the node's own term is truthful. The mistake is then in the handler that did not adopt the higher one.
-	if m.term > 0 && m.term == n.shown.term {
-		d.also, d.site = n.raised.handler, n.raised.at
+	if m.term > 0 && m.term == n.shownState.term {
+		d.also, d.site = n.termRaised.handler, n.termRaised.at
 		n.oldTerm = r.deviate(n, oldTermKept, d)
 		m.flaw = n.oldTerm
 	} else {
-		d.part, d.seemsHarmless = n.handler, q.term >= n.term
+		d.part = n.handler
+		d.seemsHarmless = q.term >= n.term
 		m.flaw = r.deviate(n, wrongReplyTerm, d)
 	}
 }
@@ -152,7 +168,7 @@ func (r *replay) mayDisregard(n *node, q *request) bool {
 	if q.changesLog() || !q.isRefused || n.term >= q.term {
 		return false
 	}
-	hearsLeader := n.heard != nil && n.heard.changesLog() && r.now-n.heard.time < r.patience()
+	hearsLeader := n.timerResetBy != nil && n.timerResetBy.changesLog() && r.now-n.timerResetBy.time < r.patience()
 	return hearsLeader || n.leads != nil
 }
 
@@ -205,7 +221,7 @@ func (r *replay) checkStepDown(n *node, e *raftdiag.Event) {
 	seesHigherTerm := e.Term > n.term || slices.ContainsFunc(n.inbox, func(q *request) bool { return q.term > n.term })
 	// A leader may step down after an election timeout without a quorum, and when it is being stopped.
 	hasQuorum := r.isEstablishedLeader(n) && r.now-n.leads.until < minTimeout
-	if hasQuorum && !seesHigherTerm && !n.soon(raftdiag.Stopped, nil) {
+	if hasQuorum && !seesHigherTerm && !n.logsSoon(raftdiag.Stopped, nil) {
 		r.deviate(n, needlessStepDown, deviation{also: n.handler, site: n.receivedAt, because: n.leads.at})
 	}
 }

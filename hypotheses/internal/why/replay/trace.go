@@ -55,7 +55,9 @@ func isOneCluster(lanes []*timeline.Lane) bool {
 	var voters []raftdiag.NodeID
 	boots, sent, received := 0, 0, 0
 	for _, l := range lanes {
-		boots, sent, received = boots+l.Shows(raftdiag.Booted), sent+l.Shows(raftdiag.Sent), received+l.Shows(raftdiag.Received)
+		boots = boots + l.Shows(raftdiag.Booted)
+		sent = sent + l.Shows(raftdiag.Sent)
+		received = received + l.Shows(raftdiag.Received)
 		if c := firstEvent(l).Config; c != nil && len(c.Voters) > 0 {
 			if voters != nil && !slices.ContainsFunc(c.Voters, func(id raftdiag.NodeID) bool { return slices.Contains(voters, id) }) {
 				return false
@@ -108,7 +110,8 @@ func splitRuns(lives []*timeline.Timeline, outcome raftdiag.TestOutcome) (traces
 	for i, t := range lives {
 		lanes = append(lanes, t.Lanes...)
 		if i+1 == len(lives) || outcome != raftdiag.TestFailed || !overlap(t, lives[i+1]) {
-			traces, lanes = append(traces, newTrace(lanes)), nil
+			traces = append(traces, newTrace(lanes))
+			lanes = nil
 		}
 	}
 	return traces
@@ -117,7 +120,8 @@ func splitRuns(lives []*timeline.Timeline, outcome raftdiag.TestOutcome) (traces
 func overlap(earlier, later *timeline.Timeline) bool {
 	return slices.ContainsFunc(earlier.Lanes, func(a *timeline.Lane) bool {
 		return slices.ContainsFunc(later.Lanes, func(b *timeline.Lane) bool {
-			end, start := lastEvent(a).Pos, firstEvent(b).Pos
+			end := lastEvent(a).Pos
+			start := firstEvent(b).Pos
 			return end.Source == start.Source && start.Line < end.Line
 		})
 	})
@@ -125,7 +129,8 @@ func overlap(earlier, later *timeline.Timeline) bool {
 
 func newTrace(lanes []*timeline.Lane) *trace {
 	t := &trace{lanes: lanes, coverage: ^coverage(0)}
-	start, hasClock := firstEvent(lanes[0]).Time, false
+	start := firstEvent(lanes[0]).Time
+	hasClock := false
 	for _, l := range lanes {
 		boot := firstEvent(l)
 		if boot.Trace.Tracer != nil {

@@ -65,7 +65,7 @@ func (r *replay) respondToVote(n, candidate *node, m *message) {
 
 // follows reports whether n has already had a request from the leader of the term t.
 func (n *node) follows(leader *node, t term) bool {
-	return n.leader == candidacy{t, leader}
+	return n.lastLeader == candidacy{t, leader}
 }
 
 func (r *replay) checkOneVote(n *node, q *request) {
@@ -89,7 +89,7 @@ func (r *replay) checkUpToDate(n *node, q *request) {
 	}
 	r.deviate(n, staleLogVote, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt, elects: candidacy{q.term, q.from},
 		seemsHarmless: q.sent.flaw != nil && !q.source().tip().isBehind(n.log.tip()),
-		violation:     provenIfComplete.onlyIf(r.unappended(n) == nil && n.unexplained == nil)})
+		violation:     provenIfComplete.onlyIf(r.unappended(n) == nil && n.unexplainedTip == nil)})
 }
 
 // checkRefusal reports a refused vote for which the paper gives no reason.
@@ -99,7 +99,7 @@ func (r *replay) checkRefusal(n *node, q *request) {
 	mayHaveVoted := voted != nil && voted != q.from || slices.ContainsFunc(n.inbox, func(o *request) bool { return o.term >= q.term })
 
 	// A candidate whose log is behind must be refused (section 5.4.1). Without both last terms, that cannot be excluded.
-	mayBeStale := n.inherited == mostIndex || slices.ContainsFunc(q.logs, func(l termLog) bool {
+	mayBeStale := n.inheritedLast == mostIndex || slices.ContainsFunc(q.logs, func(l termLog) bool {
 		return max(l.tip().term, q.prev.term) == unknownTerm || q.prev.isBehind(l.tip())
 	})
 
@@ -107,13 +107,13 @@ func (r *replay) checkRefusal(n *node, q *request) {
 	isStranger := n.config != nil && !r.isVoter(n, q.from)
 
 	// No message brought this term, so the node has timed out and keeps its vote for itself.
-	isAboutToCampaign := n.raised.term == q.term && n.raised.handler == ""
+	isAboutToCampaign := n.termRaised.term == q.term && n.termRaised.handler == ""
 
 	// Once the term has a leader, a refusal decides nothing, and many programs put that leader into votedFor.
 	if mayHaveVoted || mayBeStale || isStranger || isAboutToCampaign || r.election(q.term).winner != nil {
 		return
 	}
 
-	keptOldVote := n.shown.term == q.term && n.shown.vote != 0 && n.shown.vote != q.from.id
+	keptOldVote := n.shownState.term == q.term && n.shownState.vote != 0 && n.shownState.vote != q.from.id
 	r.deviate(n, voteRefused, deviation{also: partIf(keptOldVote, stepDownPart), request: q, because: n.logAt})
 }
