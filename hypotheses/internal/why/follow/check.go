@@ -32,9 +32,9 @@ type Result struct {
 	nodes   map[nodeID]*node // the latest instance of each
 	clock   int              // ticks of the fastest node
 
-	isProbed bool
-	unread   []string         // fields of Ready
-	filled   map[string]*call // the last Ready in which each field had contents
+	isProbed   bool
+	unread     []string         // fields of Ready
+	lastFilled map[string]*call // the last Ready in which each field had contents
 
 	messageState
 	commandState
@@ -43,15 +43,15 @@ type Result struct {
 // A node is the model of one instance.
 type node struct {
 	*calltrace.Instance
-	state calltrace.State
-	ticks int    // on the cluster's clock
-	last  moment // its last call
-	ready *call  // the last
+	state     calltrace.State
+	ticks     int    // on the cluster's clock
+	last      moment // its last call
+	lastReady *call
 
-	isDropped bool
-	applying  []calltrace.Entry // in a call of FSM.Apply
-	used      index             // the first command that it has not skipped; 0 if none
-	advanced  moment
+	isDropped   bool
+	applying    []calltrace.Entry // in a call of FSM.Apply
+	firstUsed   index             // the first command that it has not skipped; 0 if none
+	lastAdvance moment
 }
 
 // A moment is a call with the cluster's clock.
@@ -105,7 +105,7 @@ func (k *Checker) Finish() map[string]*Result {
 const mostRemembered = 4096
 
 func newResult(c *calltrace.Cluster) *Result {
-	r := &Result{cluster: c, nodes: map[nodeID]*node{}, filled: map[string]*call{},
+	r := &Result{cluster: c, nodes: map[nodeID]*node{}, lastFilled: map[string]*call{},
 		messageState: newMessageState(), commandState: newCommandState()}
 
 	size := max(mostRemembered/max(len(c.Siblings), 1), mostRemembered/16)
@@ -156,14 +156,14 @@ func (r *Result) addCall(c *call) {
 
 	switch c.Op {
 	case calltrace.Ready:
-		n.ready = c
+		n.lastReady = c
 		r.noteFilled(c)
 		r.noteCreated(n.last)
 		r.noteCommitted(n)
 	case calltrace.Step:
 		r.noteStepped(n, c)
 	case calltrace.Advance, calltrace.AdvanceApply:
-		n.advanced = n.last
+		n.lastAdvance = n.last
 	}
 }
 

@@ -27,7 +27,7 @@ type command struct {
 
 // An outcome is what one node has done with a command.
 type outcome struct {
-	given  moment // its Ready
+	ready  moment // its Ready
 	record *record
 	exit   *site               // where it was skipped; may be nil
 	err    *calltrace.OwnError // may be nil
@@ -35,24 +35,28 @@ type outcome struct {
 }
 
 type commandState struct {
-	commands   calltrace.Recent[index, *command]
-	notable    []*command
-	data       calltrace.Recent[uint64, bool] // the hashes of committed commands
-	newest     [lastCommands]index
-	lastCommit moment
-	given      map[nodeID]index // the last command that any instance has got
-	usedExits  map[*site]bool   // a command has reached it and was used all the same
+	commands        calltrace.Recent[index, *command]
+	notable         []*command
+	committedHashes calltrace.Recent[uint64, bool] // the hashes of committed commands
+	newest          [lastCommands]index
+	lastCommit      moment
+	lastGivenTo     map[nodeID]index // the last command that any instance has got
+	usedExits       map[*site]bool   // a command has reached it and was used all the same
 
 	usesCommands bool // some node has read the data of one
 }
 
 func newCommandState() commandState {
-	return commandState{given: map[nodeID]index{}, usedExits: map[*site]bool{}, data: calltrace.Recent[uint64, bool]{Size: mostNotable}}
+	return commandState{
+		lastGivenTo:     map[nodeID]index{},
+		usedExits:       map[*site]bool{},
+		committedHashes: calltrace.Recent[uint64, bool]{Size: mostNotable},
+	}
 }
 
 func isCommand(e calltrace.Entry) bool { return e.Type == raftdiag.EntryNormal && e.Data != 0 }
 
-func (r *Result) isCommitted(data uint64) bool { return r.data.Get(data) }
+func (r *Result) isCommitted(data uint64) bool { return r.committedHashes.Get(data) }
 
 // give notes that a node has got a command.
 func (r *Result) give(n *node, i index) *outcome {
@@ -67,18 +71,18 @@ func (r *Result) give(n *node, i index) *outcome {
 	}
 
 	if c.outcomes[n] == nil {
-		c.outcomes[n] = &outcome{given: n.last}
+		c.outcomes[n] = &outcome{ready: n.last}
 	}
 	return c.outcomes[n]
 }
 
 // noteCommitted leaves out what a node may have applied before a restart, since it must skip that.
 func (r *Result) noteCommitted(n *node) {
-	for _, e := range n.ready.Committed {
-		if isCommand(e) && e.Index > max(n.Boot.Last, r.given[n.ID]) {
+	for _, e := range n.lastReady.Committed {
+		if isCommand(e) && e.Index > max(n.Boot.Last, r.lastGivenTo[n.ID]) {
 			r.give(n, e.Index)
-			r.given[n.ID] = e.Index
-			r.data.Put(e.Data, true)
+			r.lastGivenTo[n.ID] = e.Index
+			r.committedHashes.Put(e.Data, true)
 		}
 	}
 }
@@ -99,6 +103,7 @@ func (r *Result) markNotable(c *command) {
 func (r *Result) addCommandPaths(n *node, rec *record) {
 	p := newPath(rec, nil)
 	isUsed := slices.ContainsFunc(p.sites, is(calltrace.SiteUse))
+	isPassedOn := slices.ContainsFunc(p.sites, is(calltrace.SiteQueue, calltrace.SiteForward))
 
 	var exit *site
 	if isUsed {
@@ -117,9 +122,12 @@ func (r *Result) addCommandPaths(n *node, rec *record) {
 		}
 
 		o := c.outcomes[n]
-		o.record, o.exit, o.err, o.isDone = rec, exit, p.findDroppedError(), isUsed
-		if exit == nil && (n.used == 0 || i < n.used) && (isUsed || slices.ContainsFunc(p.sites, is(calltrace.SiteQueue, calltrace.SiteForward))) {
-			n.used = i
+		o.record = rec
+		o.exit = exit
+		o.err = p.findDroppedError()
+		o.isDone = isUsed
+		if exit == nil && (isUsed || isPassedOn) && (n.firstUsed == 0 || i < n.firstUsed) {
+			n.firstUsed = i
 		}
 		if o.exit != nil || o.err != nil {
 			r.markNotable(c)
@@ -174,8 +182,8 @@ func (r *Result) listSkips() (sites []*site, bySite map[*site][]skip) {
 			}
 
 			// A node that is being stopped leaves its work, and a state machine with a disk of its own skips the start of the log.
-			hasGoneOn := n.advanced.call != nil && n.advanced.Time > o.given.Time && n.hasWaited(o.given, repeatTicks)
-			if !hasGoneOn || c.index < n.used {
+			hasGoneOn := n.lastAdvance.call != nil && n.lastAdvance.Time > o.ready.Time && n.hasWaited(o.ready, repeatTicks)
+			if !hasGoneOn || c.index < n.firstUsed {
 				continue
 			}
 
@@ -193,7 +201,8 @@ func (r *Result) sortedNotable() []*command {
 }
 
 func sortedNodes(c *command) []*node {
-	return slices.SortedFunc(maps.Keys(c.outcomes), func(a, b *node) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Start, b.Start)) })
+	byIDAndStart := func(a, b *node) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Start, b.Start)) }
+	return slices.SortedFunc(maps.Keys(c.outcomes), byIDAndStart)
 }
 
 func (r *Result) findSkips(o check.Options) (found []raftdiag.Deviation) {
@@ -213,7 +222,7 @@ func (r *Result) findSkips(o check.Options) (found []raftdiag.Deviation) {
 		isSelective, isShared := false, false
 		for _, one := range bySite[s] {
 			nodes = append(nodes, one.node.ID)
-			isSelective = isSelective || one.node.used != 0
+			isSelective = isSelective || one.node.firstUsed != 0
 			isShared = isShared || one.record.IsShared
 		}
 		isEverywhere := len(names(nodes)) == len(r.nodes)
@@ -233,11 +242,13 @@ func (r *Result) findSkips(o check.Options) (found []raftdiag.Deviation) {
 
 		d := newDeviation(CommandSkipped, nodes, &s.Location, len(bySite[s]), fmt.Sprintf("%s skipped %s at this line.", subject, what))
 		addCondition(&d, s)
-		addProof(&d, o, first.node.ID, first.given.call, first.record.Call)
+		addProof(&d, o, first.node.ID, first.ready.call, first.record.Call)
 
 		// A witness skips all commands, and so may a test that is only about elections or members.
 		if isSelective || isEverywhere && !strings.HasSuffix(s.File, "_test.go") {
-			d.Explains, d.Level, d.Certainty = true, raftdiag.FaultLevel, raftdiag.Likely
+			d.Explains = true
+			d.Level = raftdiag.FaultLevel
+			d.Certainty = raftdiag.Likely
 			d.StopsWrites = isEverywhere && !isSelective
 		} else {
 			d.IsSuspect = true
@@ -251,7 +262,8 @@ func (r *Result) addHashicorpCall(n *node, c *call) {
 	switch {
 	case c.Method != calltrace.FSMApply || c.IsInTeardown():
 	case c.Op == calltrace.Enter:
-		n.last, n.applying = moment{call: c}, c.Committed
+		n.last = moment{call: c}
+		n.applying = c.Committed
 		for _, e := range c.Committed {
 			r.give(n, e.Index)
 		}
@@ -269,7 +281,8 @@ func (r *Result) addApplyError(n *node, rec *record) {
 	}
 
 	o := c.outcomes[n]
-	o.record, o.err = rec, &rec.Errors[0]
+	o.record = rec
+	o.err = &rec.Errors[0]
 	r.markNotable(c)
 }
 
@@ -283,7 +296,8 @@ func (r *Result) findApplyErrors(o check.Options) []raftdiag.Deviation {
 		for _, n := range sortedNodes(c) {
 			switch one := c.outcomes[n]; {
 			case one.err != nil:
-				failed, first = append(failed, n.ID), cmp.Or(first, one)
+				failed = append(failed, n.ID)
+				first = cmp.Or(first, one)
 			case one.isDone:
 				others = append(others, n.ID)
 			}

@@ -1,12 +1,11 @@
 package follow
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
 func (r *Result) noteFilled(c *call) {
@@ -25,27 +24,30 @@ func (r *Result) noteFilled(c *call) {
 		"HardState":        isSync && c.HardState != nil,
 	} {
 		if hasContents {
-			r.filled[field] = c
+			r.lastFilled[field] = c
 		}
 	}
 }
 
 func (r *Result) findUnread(o check.Options) (found []raftdiag.Deviation) {
 	for _, field := range r.unread {
-		c := r.filled[field]
+		c := r.lastFilled[field]
 		if c == nil {
 			continue
 		}
 
 		id := c.Instance.ID
-		summary := fmt.Sprintf("%s got a Ready with %s, and no line of the program reads that field.", phrase.Subject([]string{id.String()}), field)
+		summary := FieldNotRead.Describe(rule.Facts{Nodes: []string{id.String()}, Values: rule.Values{"field": field}})
 		d := newDeviation(FieldNotRead, []nodeID{id}, c.Site, 1, summary)
-		d.Call, d.IsNear = "Ready."+field, true
+		d.Call = "Ready." + field
+		d.IsNear = true
 		addProof(&d, o, id, c)
 
 		switch field {
 		case "Messages", "ReadStates":
-			d.Explains, d.Level, d.Certainty = true, raftdiag.FaultLevel, raftdiag.Likely
+			d.Explains = true
+			d.Level = raftdiag.FaultLevel
+			d.Certainty = raftdiag.Likely
 		case "CommittedEntries": // a test may look only at the commit index
 			d.IsSuspect = true
 		} // the contract's rules read the other fields back from Storage, and know when that does harm

@@ -122,7 +122,8 @@ func (r *Result) findEnds() map[Link][]lost {
 // chooseEnd returns the needed messages of one type on a link that share the most frequent end, or nil if none is overdue.
 func (r *Result) chooseEnd(onLink []lost, kind raftdiag.MessageType) []lost {
 	var best []lost
-	bySite, counts := map[*site][]lost{}, map[*site]int{}
+	bySite := map[*site][]lost{}
+	counts := map[*site]int{}
 	for _, m := range onLink {
 		if m.Type != kind || !r.isNeeded(m.pending) {
 			continue
@@ -138,7 +139,8 @@ func (r *Result) chooseEnd(onLink []lost, kind raftdiag.MessageType) []lost {
 		return nil
 	}
 
-	oldest, to := best[0], r.nodes[best[0].To]
+	oldest := best[0]
+	to := r.nodes[best[0].To]
 	ticks := to.ElectionTick
 	if oldest.fate == dropped && counts[oldest.site] > 1 {
 		ticks = min(ticks, repeatTicks)
@@ -343,28 +345,44 @@ func (r *Result) addUndecoded(d *raftdiag.Deviation, o check.Options, m lost) {
 
 // findLastErrors returns the error with which a Ready loop ended, if that kept the messages of its last Ready from being sent.
 func (r *Result) findLastErrors(o check.Options) (found []raftdiag.Deviation) {
-	byLink := map[Link]lost{}
+	bySender := map[nodeID]lost{}
 	for _, p := range r.pending {
-		n, rec := r.nodes[p.From], usual(p.outbound)
-		if rec == nil || n == nil || p.last != n.ready || n.isDropped && r.isRunning(n) || n.advanced.call != nil && n.advanced.Time > p.last.Time {
+		rec := usual(p.outbound)
+		if rec == nil || !r.isOfUnfinishedReady(p) {
 			continue
 		}
 
 		e := newPath(rec, nil).findEnd(func(s *site) bool { return r.delivered[s] })
-		old, ok := byLink[Link{From: p.From}]
-		if e.fate == dropped && e.err != nil && !e.isSent && (!ok || e.site.Line < old.site.Line) {
-			byLink[Link{From: p.From}] = lost{p, e, rec}
+		if e.fate != dropped || e.err == nil || e.isSent {
+			continue
+		}
+		if old, ok := bySender[p.From]; !ok || e.site.Line < old.site.Line {
+			bySender[p.From] = lost{p, e, rec}
 		}
 	}
 
-	for _, link := range slices.SortedFunc(maps.Keys(byLink), compareLinks) {
-		m := byLink[link]
+	for _, sender := range slices.Sorted(maps.Keys(bySender)) {
+		m := bySender[sender]
 		summary := fmt.Sprintf("%s left its last Ready unfinished %s.", phrase.Subject([]string{m.From.String()}), withError(m.err.Text))
+
 		d := newDeviation(MessageLost, []nodeID{m.From}, &m.site.Location, 1, summary)
-		d.NextStep, d.IsSuspect = "Fix the cause of this error. A Ready that is not finished stops its node.", true
+		d.NextStep = "Fix the cause of this error. A Ready that is not finished stops its node."
+		d.IsSuspect = true
 		addCondition(&d, m.site)
 		addProof(&d, o, m.From, m.last, m.record.Call)
 		found = append(found, d)
 	}
 	return found
+}
+
+// isOfUnfinishedReady reports whether p is of its sender's last Ready, and that was neither advanced nor cut short by the shutdown.
+func (r *Result) isOfUnfinishedReady(p *pending) bool {
+	n := r.nodes[p.From]
+	if n == nil || p.last != n.lastReady {
+		return false
+	}
+
+	isShutDown := n.isDropped && r.isRunning(n)
+	isAdvanced := n.lastAdvance.call != nil && n.lastAdvance.Time > p.last.Time
+	return !isShutDown && !isAdvanced
 }

@@ -54,20 +54,20 @@ type progress struct {
 }
 
 type messageState struct {
-	pending   map[calltrace.Header]*pending
-	pruneAt   int
-	stepped   calltrace.Recent[calltrace.Header, arrival]
-	lastStep  map[route]*call
-	lastOver  map[Link]crossing
-	changed   map[route]*call // the last Step of a message that no Ready had
-	progress  map[nodeID]progress
-	delivered map[*site]bool // a delivered message has reached it
-	undecoded []*record      // the last errors before a message was decoded
+	pending      map[calltrace.Header]*pending
+	pruneAt      int
+	stepped      calltrace.Recent[calltrace.Header, arrival]
+	lastStep     map[route]*call
+	lastCrossing map[Link]crossing
+	changed      map[route]*call // the last Step of a message that no Ready had
+	progress     map[nodeID]progress
+	delivered    map[*site]bool // a delivered message has reached it
+	undecoded    []*record      // the last errors before a message was decoded
 }
 
 func newMessageState() messageState {
 	return messageState{pending: map[calltrace.Header]*pending{}, lastStep: map[route]*call{}, changed: map[route]*call{},
-		lastOver: map[Link]crossing{}, progress: map[nodeID]progress{}, delivered: map[*site]bool{}}
+		lastCrossing: map[Link]crossing{}, progress: map[nodeID]progress{}, delivered: map[*site]bool{}}
 }
 
 // forgetMessagesOf is called when a node starts. Messages for a node that is down are lost as they should be.
@@ -107,7 +107,7 @@ func (r *Result) noteStepped(n *node, c *call) {
 
 	if p := r.pending[h]; p != nil {
 		r.stepped.Put(h, arrival{isKnown: true, isUnique: p.count == 1 && !r.stepped.Get(h).isKnown})
-		r.lastOver[Link{h.From, h.To}] = crossing{p.first, n.last}
+		r.lastCrossing[Link{h.From, h.To}] = crossing{p.first, n.last}
 		delete(r.pending, h)
 	} else if !r.stepped.Get(h).isKnown {
 		r.changed[routeOf(h)] = c
@@ -197,14 +197,14 @@ func (r *Result) isSteppedSince(p *pending) bool {
 
 // isBacklogged reports whether the link of p is only slow: it still delivers messages that are older than p.
 func (r *Result) isBacklogged(p *pending) bool {
-	last, ok := r.lastOver[Link{p.From, p.To}]
+	last, ok := r.lastCrossing[Link{p.From, p.To}]
 	to := r.nodes[p.To]
 	return ok && last.created.Time <= p.first.Time && !to.hasWaited(last.stepped, to.ElectionTick)
 }
 
 // isOvertaken reports whether the link of p has delivered a later message.
 func (r *Result) isOvertaken(p *pending) bool {
-	last, ok := r.lastOver[Link{p.From, p.To}]
+	last, ok := r.lastCrossing[Link{p.From, p.To}]
 	return ok && last.created.Time > p.first.Time
 }
 
@@ -217,7 +217,8 @@ func (r *Result) isNeeded(p *pending) bool {
 
 	switch p.Type {
 	case raftdiag.MsgApp:
-		last, known := p.Index+index(p.Entries), r.progress[p.To]
+		last := p.Index + index(p.Entries)
+		known := r.progress[p.To]
 		mayConflict := p.Entries > 0 && (last > known.acknowledged || p.Term > known.acknowledgedTerm) && !r.isSteppedSince(p)
 		return p.Term >= known.appendTerm && (last > to.state.Last || mayConflict)
 	case raftdiag.MsgSnap:
@@ -232,7 +233,9 @@ func (r *Result) isNeeded(p *pending) bool {
 		return !r.hasLeader() && !r.isSteppedSince(p)
 	case raftdiag.MsgProp:
 		// A client may have tried again at the leader.
-		return !r.isSteppedSince(p) && r.lastCommit.clock <= p.first.clock || r.lastStep[routeOf(p.Header)] == nil && !r.isCommitted(p.Data)
+		hasNothingFollowed := !r.isSteppedSince(p) && r.lastCommit.clock <= p.first.clock
+		hasNoneArrived := r.lastStep[routeOf(p.Header)] == nil
+		return hasNothingFollowed || hasNoneArrived && !r.isCommitted(p.Data)
 	case raftdiag.MsgReadIndex, raftdiag.MsgReadIndexResp:
 		return !r.isSteppedSince(p)
 	}

@@ -177,7 +177,8 @@ func (p path) findEnd(isDelivered func(*site) bool) end {
 		return end{}
 	}
 	p = p.confirmForwards()
-	last, handOver := len(p.sites)-1, lastIndex(p.sites, isHandOver)
+	last := len(p.sites) - 1
+	handOver := lastIndex(p.sites, isHandOver)
 	send := slices.IndexFunc(p.sites, is(calltrace.SiteSend))
 	isSentBefore := func(i int) bool { return send >= 0 && send < i || p.inbound >= 0 }
 
@@ -230,7 +231,9 @@ func (p path) confirmForwards() path {
 
 		last := lastIndex(p.sites[:i], func(s *site) bool { return isHandOver(s) || isExit(s) })
 		isKept := last >= 0 && is(calltrace.SiteKeep, calltrace.SiteReturn)(p.sites[last])
-		if isKept && !slices.ContainsFunc(p.sites, is(calltrace.SiteDiscard)) || before.IsInScopeOf(s) && (last < 0 || !isExit(p.sites[last])) {
+		isStillKept := isKept && !slices.ContainsFunc(p.sites, is(calltrace.SiteDiscard))
+		isDirect := before.IsInScopeOf(s) && (last < 0 || !isExit(p.sites[last]))
+		if isStillKept || isDirect {
 			p.sites[i] = s.AsSend()
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
-// The rules that the probes check. Their sentences depend on the path that a message or a command takes.
+// The rules that the probes check. Most of their sentences depend on the path that a message or a command takes.
 var (
 	MessageLost = &rule.Rule{
 		Name: answer.MessageLost, Part: "send",
@@ -28,6 +28,7 @@ var (
 	FieldNotRead = &rule.Rule{
 		Name: "field-not-read", Part: "loop",
 		Title: "handle every field of a Ready",
+		Says:  "{Node} got a Ready with {field}, and no line of the program reads that field",
 		Step:  "Handle this field in the Ready loop, before Advance()",
 	}
 
