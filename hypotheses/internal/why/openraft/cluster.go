@@ -38,44 +38,59 @@ type cluster struct {
 }
 
 func newCluster(runs []node, o check.Options) *cluster {
-	c := &cluster{Options: o, runs: runs}
+	// Order the runs by ID, numbers in their numeric order, and the newest run of each node first.
 	slices.SortStableFunc(runs, func(a, b node) int {
 		return cmp.Or(cmp.Compare(len(a.ID), len(b.ID)), cmp.Compare(a.ID, b.ID), cmp.Compare(b.Seen.Last.Time, a.Seen.Last.Time))
 	})
-	c.nodes = slices.CompactFunc(slices.Clone(runs), func(a, b node) bool { return a.ID == b.ID && a.ID != "" })
-	var term raftdiag.Term
-	var voters []raftdiag.Member
 
+	c := &cluster{Options: o, runs: runs}
+	c.nodes = slices.CompactFunc(slices.Clone(runs), func(a, b node) bool { return a.ID == b.ID && a.ID != "" })
 	for _, n := range c.nodes {
 		c.end = max(c.end, n.log.End)
-		if y := n.Vote.Symptom; y != nil && y.Sign == raftdiag.LeaderKnown && n.Vote.Term >= term {
-			c.leader, term = cmp.Or(y.Peer...), n.Vote.Term
-		}
-		if n.Metrics.Role == raftdiag.Leader && n.Metrics.Term >= term {
-			c.leader, term = n.ID, n.Metrics.Term
-		}
 	}
+	c.leader = c.findLeader()
+	c.voters = c.findVoters()
 
-	for _, n := range c.nodes { // at info level, only the leader logs a change
-		if len(n.Voters) > 0 && (voters == nil || n.ID == c.leader) {
-			voters = n.Voters
-			if n.ID == "" {
-				break
-			}
-		}
-	}
-
-	c.voters = listIDs(voters)
 	for _, n := range c.nodes {
 		if n.ID != "" {
 			c.describe(n)
 		}
 	}
-
 	for _, id := range c.voters {
 		c.member(id)
 	}
 	return c
+}
+
+// findLeader returns the leader of the highest term, according to the votes and the metrics, or "".
+func (c *cluster) findLeader() (leader string) {
+	var term raftdiag.Term
+	for _, n := range c.nodes {
+		if vote := n.Vote.Symptom; vote != nil && vote.Sign == raftdiag.LeaderKnown && n.Vote.Term >= term {
+			leader = cmp.Or(vote.Peer...)
+			term = n.Vote.Term
+		}
+		if n.Metrics.Role == raftdiag.Leader && n.Metrics.Term >= term {
+			leader, term = n.ID, n.Metrics.Term
+		}
+	}
+	return leader
+}
+
+// findVoters prefers the leader's view, because at info level only the leader logs a change.
+func (c *cluster) findVoters() []string {
+	var voters []raftdiag.Member
+	for _, n := range c.nodes {
+		if len(n.Voters) == 0 || voters != nil && n.ID != c.leader {
+			continue
+		}
+
+		voters = n.Voters
+		if n.ID == "" {
+			break
+		}
+	}
+	return listIDs(voters)
 }
 
 func listIDs(members []raftdiag.Member) (ids []string) {
@@ -140,7 +155,9 @@ func (c *cluster) describe(n node) {
 func (c *cluster) setStatus(id string, status raftdiag.MemberStatus, shown *raftdiag.Event) {
 	if id != "" {
 		m := c.member(id)
-		m.Status, m.Role, m.Evidence = status, nil, lineOf(shown)
+		m.Status = status
+		m.Role = nil
+		m.Evidence = lineOf(shown)
 	}
 }
 

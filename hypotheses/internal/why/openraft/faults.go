@@ -39,37 +39,42 @@ func (c *cluster) findStated(n node) (faults []fault) {
 	for _, name := range generic.SortedKeys(n.Faults) {
 		lines := n.Faults[name]
 		f := c.newFault(strings.TrimPrefix(name, "openraft/"), n.ID, &lines.First)
-		if f.NodeCondition == nil || lines.Times < f.Needs {
+		if f.NodeCondition == nil || lines.Times < f.Needs || c.isOver(n, f, lines.Last.Time) {
 			continue
 		}
 
-		hasLapsed := f.Every > 0 && c.endOf(n)-lines.Last.Time > raftdiag.Stamp(repeats*f.Every)*patience
-		// A runtime that shuts down may drop the state machine's task before RaftCore.
-		isTeardown := f.name == "worker-gone" && n.log.Panic.IsZero() && n.log.End-f.since < patience
-		mayHaveRestarted := n.ID == "" && slices.ContainsFunc(n.log.Nodes, func(o *timeline.OpenraftNode) bool {
-			return o.Starts > 1 && o.Start.Last.Time > lines.Last.Time
-		})
-		if hasLapsed || isTeardown || mayHaveRestarted {
-			continue
-		}
-
+		// The panic says more than the error that follows it.
 		if at := n.log.Panic; !at.IsZero() && (f.name == "panicked" || f.name == "worker-gone") {
 			f.proof = []raftdiag.Position{at}
 			if c.Text != nil && workerAssertion.MatchString(c.Text(at)) {
-				f.name, f.NodeCondition = "entries-unapplied", c.newFault("entries-unapplied", n.ID, &lines.First).NodeCondition
+				f.name = "entries-unapplied"
+				f.NodeCondition = c.newFault(f.name, n.ID, &lines.First).NodeCondition
 			}
 		}
 
 		if lines.First.Symptom.Level == raftdiag.UnknownLevel { // a panic has only the time of the line before it
 			f.since = raftdiag.NoStamp
 		}
-
-		faults = append(faults, f)
 		if f.stopsRaft() {
 			c.setStatus(n.ID, raftdiag.MemberDown, &lines.First)
 		}
+		faults = append(faults, f)
 	}
 	return faults
+}
+
+// isOver reports whether a stated fault, whose last line is at the time last, may say nothing about the end of the logs.
+func (c *cluster) isOver(n node, f fault, last raftdiag.Stamp) bool {
+	hasLapsed := f.Every > 0 && c.endOf(n)-last > raftdiag.Stamp(repeats*f.Every)*patience
+
+	// A runtime that shuts down may drop the state machine's task before RaftCore.
+	isTeardown := f.name == "worker-gone" && n.log.Panic.IsZero() && n.log.End-f.since < patience
+
+	// A line that names no node may be of any that has restarted since.
+	mayHaveRestarted := n.ID == "" && slices.ContainsFunc(n.log.Nodes, func(o *timeline.OpenraftNode) bool {
+		return o.Starts > 1 && o.Start.Last.Time > last
+	})
+	return hasLapsed || isTeardown || mayHaveRestarted
 }
 
 // isUnsafe reports whether f proves a violation of safety. That needs a restart, since a test may fill a new node's storage
@@ -89,7 +94,8 @@ func (c *cluster) findWaits(n node) (faults []fault) {
 	add := func(name string, wait *timeline.Streak) {
 		if c.isWaiting(n, wait) {
 			f := c.newFault(name, n.ID, &wait.First)
-			f.took, f.proof = wait.Length(), append(f.proof, wait.Last.Pos)
+			f.took = wait.Length()
+			f.proof = append(f.proof, wait.Last.Pos)
 			faults = append(faults, f)
 		}
 	}
@@ -131,27 +137,10 @@ func (c *cluster) findBootstrapFaults() (faults []fault) {
 	}
 
 	for _, n := range founders {
-		call := &n.Initialized[0]
-		members, ids := call.Symptom.Members, listIDs(call.Symptom.Members)
-		if slices.ContainsFunc(founders, func(o node) bool {
-			others := listIDs(o.Initialized[0].Symptom.Members)
-			mayBeOneCluster := len(ids) == 1 || len(others) == 1 || slices.Contains(ids, o.ID) || slices.Contains(others, n.ID)
-			return mayBeOneCluster && !slices.Equal(ids, others) && !slices.Equal(listIDs(n.Voters), listIDs(o.Voters))
-		}) {
-			faults = append(faults, c.newFault("own-clusters", n.ID, call))
+		if slices.ContainsFunc(founders, n.foundsOtherClusterThan) {
+			faults = append(faults, c.newFault("own-clusters", n.ID, &n.Initialized[0]))
 		}
-
-		for _, m := range members {
-			twins := listIDs(generic.Filter(members, func(o raftdiag.Member) bool {
-				return len(m.Words) > 1 && len(o.Words) > 1 && o.Words[1] == m.Words[1]
-			}))
-			// A transport that routes by ID needs no addresses, and reaches every member.
-			isPlaceholder := len(twins) == len(members) && len(n.log.Nodes) > 1
-			isUnreached := func(id string) bool { return c.find(id).Vote.Symptom == nil && slices.Contains(c.voters, id) }
-			if len(twins) > 1 && !isPlaceholder && slices.ContainsFunc(twins, isUnreached) {
-				faults = append(faults, c.newFault("same-address", m.Words[0], call))
-			}
-		}
+		faults = append(faults, c.findSharedAddresses(n)...)
 	}
 
 	for _, n := range c.nodes {
@@ -164,44 +153,81 @@ func (c *cluster) findBootstrapFaults() (faults []fault) {
 	return faults
 }
 
+// foundsOtherClusterThan reports whether two founders that may be meant as one cluster began with different members, and still
+// have different voters.
+func (n node) foundsOtherClusterThan(o node) bool {
+	own := listIDs(n.Initialized[0].Symptom.Members)
+	others := listIDs(o.Initialized[0].Symptom.Members)
+	mayBeOneCluster := len(own) == 1 || len(others) == 1 || slices.Contains(own, o.ID) || slices.Contains(others, n.ID)
+	return mayBeOneCluster && !slices.Equal(own, others) && !slices.Equal(listIDs(n.Voters), listIDs(o.Voters))
+}
+
+// findSharedAddresses returns the members to which a founder gave one address, if one of them is never reached.
+func (c *cluster) findSharedAddresses(founder node) (faults []fault) {
+	call := &founder.Initialized[0]
+	members := call.Symptom.Members
+	isUnreached := func(id string) bool { return c.find(id).Vote.Symptom == nil && slices.Contains(c.voters, id) }
+
+	for _, m := range members {
+		// The words of a member are its ID and its address.
+		sharers := listIDs(generic.Filter(members, func(o raftdiag.Member) bool {
+			return len(m.Words) > 1 && len(o.Words) > 1 && o.Words[1] == m.Words[1]
+		}))
+
+		// A transport that routes by ID needs no addresses, and reaches every member.
+		isPlaceholder := len(sharers) == len(members) && len(founder.log.Nodes) > 1
+		if len(sharers) > 1 && !isPlaceholder && slices.ContainsFunc(sharers, isUnreached) {
+			faults = append(faults, c.newFault("same-address", m.Words[0], call))
+		}
+	}
+	return faults
+}
+
 // findLinkFaults returns the peers that the leader cannot reach. If there are none, it returns those of the candidate
 // that misses the most.
 func (c *cluster) findLinkFaults() (faults []fault) {
 	var caller node
 	for _, n := range c.nodes {
-		var own []fault
-		for _, peer := range generic.SortedKeys(n.Links) {
-			if f, ok := c.judgeLink(n, peer); ok {
-				own = append(own, f)
-			}
-		}
-
-		if len(own) > 1 && own[0].node == "" { // 0.10 names the peer only for heartbeats
-			own = own[1:]
-		}
-
-		if isLeader := n.ID == c.leader && len(own) > 0; isLeader || len(own) > len(faults) {
+		own := c.judgeLinks(n)
+		if n.ID == c.leader && len(own) > 0 {
 			faults, caller = own, n
-			if isLeader {
-				break
-			}
+			break
+		}
+		if len(own) > len(faults) {
+			faults, caller = own, n
 		}
 	}
 
 	for _, f := range faults {
-		last, status := &caller.Links[f.node].Errors.Last, c.table.StatusOf(f.node)
+		last := &caller.Links[f.node].Errors.Last
 		if f.name == "peer-down" {
 			c.setStatus(f.node, raftdiag.MemberDown, last)
-		} else if status == raftdiag.MemberUnknown {
+		} else if c.table.StatusOf(f.node) == raftdiag.MemberUnknown {
 			c.setStatus(f.node, raftdiag.MemberUnreachable, last)
 		}
 	}
 	return faults
 }
 
+// judgeLinks returns a fault for each peer that n cannot reach.
+func (c *cluster) judgeLinks(n node) (faults []fault) {
+	for _, peer := range generic.SortedKeys(n.Links) {
+		if f, ok := c.judgeLink(n, peer); ok {
+			faults = append(faults, f)
+		}
+	}
+
+	if len(faults) > 1 && faults[0].node == "" { // 0.10 names the peer only for heartbeats
+		return faults[1:]
+	}
+	return faults
+}
+
 func (c *cluster) judgeLink(n node, id string) (fault, bool) {
-	link, peer := n.Links[id], c.find(id)
-	first, last := &link.Errors.First, &link.Errors.Last
+	link := n.Links[id]
+	peer := c.find(id)
+	first := &link.Errors.First
+	last := &link.Errors.Last
 	since := max(first.Time, peer.Start.Last.Time)
 	if link.Errors.Times < repeats || !link.Errors.Lasts(c.endOf(n)) || last.Time-since <= patience {
 		return fault{}, false
@@ -213,7 +239,8 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 	}
 
 	hasRestarted := peer.Starts > 1 && since > first.Time // a stale connection fails with any batch
-	name, class := "rpc-fails", last.Symptom.Trouble
+	name := "rpc-fails"
+	class := last.Symptom.Trouble
 	switch {
 	case peer.Stop.Times > 0 && last != first:
 		name = "peer-stopped"
@@ -233,6 +260,8 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 	}
 
 	f := c.newFault(name, id, last)
-	f.caller, f.since, f.took = n.ID, first.Time, raftdiag.Stamp(last.Duration)
+	f.caller = n.ID
+	f.since = first.Time
+	f.took = raftdiag.Stamp(last.Duration)
 	return f, true
 }

@@ -70,7 +70,10 @@ func (r *Result) Reassess(claim raftdiag.Answer) raftdiag.Answer {
 		return claim
 	}
 	if cause == "process-paused" && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
-		claim.Cause, claim.CauseNodes, claim.Because, claim.Steps = nil, nil, "", nil
+		claim.Cause = nil
+		claim.CauseNodes = nil
+		claim.Because = ""
+		claim.Steps = nil
 	}
 
 	var peers []string
@@ -179,7 +182,8 @@ func (c *cluster) explain(faults []fault) raftdiag.Answer {
 
 // addImpact sets the state and the headline of a, and returns the failure point if the cluster's writes fail.
 func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogue.Hypothesis) {
-	top, leader := faults[0], c.find(c.leader)
+	top := faults[0]
+	leader := c.find(c.leader)
 	lost := listNodes(faults, func(f fault) bool {
 		return f.stopsRaft() || f.Layer == "link" || f.Effect == "blocked" && f.name != "apply-waits"
 	})
@@ -192,19 +196,24 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 
 	switch {
 	case top.name == "apply-waits" && slices.Contains(a.Nodes, c.leader):
-		point, a.Headline = catalogue.ApplyStalled, "Writes get no reply."
+		point = catalogue.ApplyStalled
+		a.Headline = "Writes get no reply."
 	case top.Cause == "empty-voters" && (c.voters == nil || c.lacksQuorum(a.Nodes)):
-		point, a.Headline = catalogue.NoLeader, "The cluster has no leader."
+		point = catalogue.NoLeader
+		a.Headline = "The cluster has no leader."
 	case c.lacksQuorum(lost) && isCutOff:
-		a.State, a.Headline = raftdiag.Down, phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
+		a.State = raftdiag.Down
+		a.Headline = phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
 	case c.lacksQuorum(lost):
 		voters := generic.Filter(lost, func(id string) bool { return slices.Contains(c.voters, id) })
-		point, a.Headline = catalogue.NoQuorum, fmt.Sprintf("No quorum: %d of %d voters cannot acknowledge writes.", len(voters), len(c.voters))
+		point = catalogue.NoQuorum
+		a.Headline = fmt.Sprintf("No quorum: %d of %d voters cannot acknowledge writes.", len(voters), len(c.voters))
 		if top.name == "peer-down" {
 			a.Cause = new("dead-voters")
 		}
 	case isStuck, slices.Contains(lost, c.leader) && top.Layer != "link":
-		a.State, a.Headline = raftdiag.Down, "Writes to leader "+c.leader+" do not complete."
+		a.State = raftdiag.Down
+		a.Headline = "Writes to leader " + c.leader + " do not complete."
 	case top.Layer == "link":
 		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Replication to {node} fails.")
 	case !top.stopsRaft():
@@ -213,7 +222,8 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 
 	if top.stopsRaft() {
 		a.Nodes = listNodes(faults, fault.stopsRaft)
-		a.State, a.Claim = raftdiag.Down, &raftdiag.Claim{Kind: raftdiag.ClaimDown, Nodes: a.Nodes}
+		a.State = raftdiag.Down
+		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDown, Nodes: a.Nodes}
 		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Raft has stopped on {node}.")
 	}
 
