@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -18,17 +19,8 @@ import (
 // other events of the logs follow.
 func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag.Saying, o Options) error {
 	p := newPage(o)
-	flush := func(min int) error {
-		if p.b.Len() < min {
-			return nil
-		}
-		_, err := io.WriteString(w, p.b.String())
-		p.b.Reset()
-		return err
-	}
-
 	if len(transcripts) == 0 && len(sayings) == 0 {
-		p.line(styled(warn, "These logs contain no Raft messages or proposals."))
+		p.line(styled(warn, noMessages))
 	}
 
 	for i := range transcripts {
@@ -37,65 +29,99 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 			p.blank()
 		}
 		if t.Entry != nil {
-			p.writeEntry(t)
+			p.writePath(NewWritePath(t, nil, WriteSelected))
 			p.blank()
 		}
 
 		p.line(styled(strong, groupTitle(t.Group)))
 		p.writeTotals(t)
 		p.writeLosses(t)
-		day := ""
-		if len(t.Passages) > 0 {
-			p.section("Messages")
-			messages := p.messageWidth(t.Passages)
-			for k := range t.Passages {
-				p.writePassage(&t.Passages[k], messages, &day)
-				if err := flush(1 << 16); err != nil {
-					return err
-				}
-			}
-		}
-
-		if len(t.Proposals) > 0 {
-			p.section("Proposals")
-			for k := range t.Proposals {
-				p.writeProposal(&t.Proposals[k], &day)
-				if err := flush(1 << 16); err != nil {
-					return err
-				}
-			}
-		}
-
-		p.writeClocks(t.Clocks)
-		if len(t.Notes) > 0 {
-			p.section("Notes")
-			for _, n := range t.Notes {
-				p.wrap([]span{styled(faint, "    - ")}, styled(normal, n))
-			}
+		if err := p.writeListing(w, t, nil); err != nil {
+			return err
 		}
 	}
 
-	if len(sayings) > 0 {
-		if len(transcripts) > 0 {
-			p.blank()
-		}
+	if len(sayings) > 0 && len(transcripts) > 0 {
+		p.blank()
+	}
+	if err := p.writeEvents(w, sayings); err != nil {
+		return err
+	}
+	return p.flush(w, 0)
+}
 
-		p.line(styled(strong, "Events"))
-		// Cap the column of node names to leave room for the event text.
-		names, several, day := 0, false, ""
-		for i := range sayings {
-			names = max(names, lipgloss.Width(p.displayText(sayings[i].Node)))
-			several = several || sayings[i].Event.Group != sayings[0].Event.Group
-		}
+const noMessages = "These logs contain no Raft messages or proposals."
 
-		for i := range sayings {
-			p.writeChronologyLine(&sayings[i], min(names, max(p.width/4, 8), 24), several, &day)
-			if err := flush(1 << 16); err != nil {
+// flushSize is how many bytes of a long listing are collected before they are written.
+const flushSize = 1 << 16
+
+// flush moves the text of the page to w if it has at least size bytes.
+func (p *page) flush(w io.Writer, size int) error {
+	if p.b.Len() < size {
+		return nil
+	}
+	_, err := io.WriteString(w, p.b.String())
+	p.b.Reset()
+	return err
+}
+
+// writeListing writes every message and proposal of a transcript, its clock offsets and its notes. g gives the names of the
+// messages, and may be nil.
+func (p *page) writeListing(w io.Writer, t *raftdiag.Transcript, g *raftdiag.Group) error {
+	day := ""
+	if len(t.Passages) > 0 {
+		p.section("Messages")
+		p.wrap([]span{styled(normal, "    ")}, styled(faint, "● delivered, with its latency: a range where two clocks can differ."))
+		messages := p.messageWidth(t.Passages, g)
+		for k := range t.Passages {
+			p.writePassage(&t.Passages[k], g, messages, &day)
+			if err := p.flush(w, flushSize); err != nil {
 				return err
 			}
 		}
 	}
-	return flush(0)
+
+	if len(t.Proposals) > 0 {
+		p.section("Proposals")
+		for k := range t.Proposals {
+			p.writeProposal(&t.Proposals[k], &day)
+			if err := p.flush(w, flushSize); err != nil {
+				return err
+			}
+		}
+	}
+
+	p.writeClocks(t.Clocks)
+	if len(t.Notes) > 0 {
+		p.section("Notes")
+		for _, n := range t.Notes {
+			p.wrap([]span{styled(faint, "    - ")}, styled(normal, n))
+		}
+	}
+	return nil
+}
+
+// writeEvents writes a chronology under its heading, unless it is empty.
+func (p *page) writeEvents(w io.Writer, sayings []raftdiag.Saying) error {
+	if len(sayings) == 0 {
+		return nil
+	}
+	p.line(styled(strong, "Events"))
+
+	names, several, day := 0, false, ""
+	for i := range sayings {
+		names = max(names, lipgloss.Width(p.displayText(sayings[i].Node)))
+		several = several || sayings[i].Event.Group != sayings[0].Event.Group
+	}
+	names = min(names, max(p.width/4, 8), 24) // leaves room for the text
+
+	for i := range sayings {
+		p.writeChronologyLine(&sayings[i], names, several, &day)
+		if err := p.flush(w, flushSize); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // writeChronologyLine writes a line of the chronology. names is the width of the node column.
@@ -127,7 +153,7 @@ func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, d
 	if s.Times > 1 {
 		often := phrase.Count(s.Times) + " times"
 		if s.Until > s.Event.Time {
-			often += " until " + s.Until.Time().Format("15:04:05.000")
+			often += " until " + formatClock(s.Until)
 		}
 		line = append(line, withLeadingSpaces(2, keepTogether(faint, often)))
 	}
@@ -185,18 +211,13 @@ func (p *page) writeTotals(t *raftdiag.Transcript) {
 	p.wrap([]span{styled(normal, "  ")}, parts...)
 }
 
-// messageText returns the text of a message without its event kind.
-func (p *page) messageText(e *raftdiag.Event) string {
-	return p.displayText(strings.TrimPrefix(e.String(), e.Kind.String()+" "))
-}
-
 // messageWidth returns the width of the message column, so that the fates line up if there is room.
-func (p *page) messageWidth(list []raftdiag.Passage) int {
+func (p *page) messageWidth(list []raftdiag.Passage, g *raftdiag.Group) int {
 	most := p.width - 18 - 24
 	n := 0
 	for i := range list {
 		if e := sendOrReceive(&list[i]); e != nil {
-			if w := lipgloss.Width(p.messageText(e)); w <= most {
+			if w := lipgloss.Width(p.displayText(describeHeader(e, g))); w <= most {
 				n = max(n, w)
 			}
 		}
@@ -212,7 +233,7 @@ func sendOrReceive(x *raftdiag.Passage) *raftdiag.Event {
 	return x.Received
 }
 
-func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
+func (p *page) writePassage(x *raftdiag.Passage, g *raftdiag.Group, messages int, day *string) {
 	e := sendOrReceive(x)
 	if e == nil {
 		return
@@ -227,7 +248,7 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 	}
 
 	line := []span{}
-	text := p.messageText(e)
+	text := p.displayText(describeHeader(e, g))
 	fits := lipgloss.Width(text) <= p.width-20
 	if fits {
 		line = append(line, span{text: text, tone: message, keep: true})
@@ -253,7 +274,8 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 		gap = 2
 	}
 	if x.Why != "" {
-		line = append(line, withLeadingSpaces(gap, styled(faint, x.Why)))
+		why := strings.ReplaceAll(x.Why, e.Type.String(), answer.NameMessage(g, e.Type))
+		line = append(line, withLeadingSpaces(gap, styled(faint, why)))
 		gap = 2
 	}
 
@@ -284,7 +306,7 @@ func timeOf(e *raftdiag.Event) string {
 	if e == nil || e.Time == raftdiag.NoStamp {
 		return "            "
 	}
-	return e.Time.Time().Format("15:04:05.000")
+	return formatClock(e.Time)
 }
 
 // formatLatency formats an interval whose bounds may be unknown.
@@ -320,7 +342,7 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 
 	head := []span{styled(strong, fmt.Sprintf("entry %d", x.Index))}
 	if x.Term != nil {
-		head = append(head, withLeadingSpaces(2, keepTogether(normal, "term "+formatNumber(x.Term))))
+		head = append(head, withLeadingSpaces(2, keepTogether(normal, "term="+formatNumber(x.Term))))
 	}
 	if x.Leader != 0 {
 		head = append(head, withLeadingSpaces(2, keepTogether(normal, "leader "+x.Leader.String())))

@@ -39,6 +39,7 @@
 //	voters.go      the voting membership
 //	clock.go       clock offsets ([Timeline.Clock])
 //	ledger.go      summary tables ([Timeline.Ledgers])
+//	links.go       the fates and the latency of each channel ([Timeline.Links])
 //	transcript.go  messages in causal order; proposals.go follows each entry
 //
 // Symptoms from servers' own logs belong to no lane, because they refer to nodes by IDs,

@@ -6,6 +6,22 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
+// Entry follows the entry at index to each node, as in a transcript with that index. It orders only the messages that can
+// concern the entry.
+func (t *Timeline) Entry(index raftdiag.Index) *raftdiag.EntryPath {
+	mayConcern := func(m tracedMessage) bool {
+		switch r := m.rec(); r.mtype {
+		case raftdiag.MsgApp:
+			return r.index() < index && lastIndexCarried(r) >= index
+		case raftdiag.MsgAppResp:
+			return r.isReject() || r.index() >= index
+		default:
+			return r.mtype == raftdiag.MsgSnap
+		}
+	}
+	return t.traceEntry(index, t.sequenceSelected(mayConcern).messages)
+}
+
 // traceEntry follows the entry at index to each node, given all messages of the group.
 func (t *Timeline) traceEntry(index raftdiag.Index, messages []tracedMessage) *raftdiag.EntryPath {
 	f := Filter{Index: index, Limit: defaultLimit}

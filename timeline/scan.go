@@ -130,6 +130,9 @@ type Tenure struct {
 // Tenures returns the node's tenures, in order.
 func (l *Lane) Tenures() []*Tenure { return l.tenures }
 
+// Roles returns the changes of the node's role, term or leader, in order.
+func (l *Lane) Roles() []RoleStep { return l.roles }
+
 // Prints reports how many messages of the type the lane shows in a direction.
 func (l *Lane) Prints(d Direction, t raftdiag.MessageType) int {
 	return int(l.printed[d][t&31])

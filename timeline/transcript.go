@@ -93,9 +93,14 @@ type messageSequence struct {
 
 // sequenceMessages collects and orders the messages in the time range of f.
 func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
+	return t.sequenceSelected(func(m tracedMessage) bool { return m.isInTimeRange(f.Since, f.Until) })
+}
+
+// sequenceSelected collects and orders the messages that keep accepts.
+func (t *Timeline) sequenceSelected(keep func(tracedMessage) bool) *messageSequence {
 	s := &messageSequence{}
 	add := func(m tracedMessage) {
-		if m.isInTimeRange(f.Since, f.Until) {
+		if keep(m) {
 			s.messages = append(s.messages, m)
 		}
 	}

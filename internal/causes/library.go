@@ -57,6 +57,9 @@ var parts = []struct{ placeholder, hashicorp, dragonboat, openraft, other string
 
 // Fill fills in the placeholders for the terms of a library, which may be unknown. It leaves those of phrase.Values.
 func Fill(text string, library raftdiag.System) string {
+	if library == raftdiag.RaftRs {
+		text = InRaftRsNames(text)
+	}
 	if !strings.Contains(text, "{") {
 		return text
 	}

@@ -189,7 +189,8 @@ func markLoss(a *raftdiag.Answer, g *raftdiag.Group) {
 		return
 	}
 	a.FailurePoint = new(d.Loss.Point)
-	messages := phrase.Count(d.Count) + " " + d.Loss.Type
+	lost, _ := raftdiag.MessageTypeByName(d.Loss.Type)
+	messages := phrase.Count(d.Count) + " " + answer.NameMessage(g, lost)
 
 	sending := catalogue.NoBroadcast.Name
 	if d.Loss.Type == raftdiag.MsgAppResp.String() {

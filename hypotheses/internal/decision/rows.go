@@ -24,10 +24,7 @@ func (dc *Decider) withRows(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Ans
 // listRows returns the rows H1 to H5 of an answer, or nil if the logs have nothing to fill them with.
 func (dc *Decider) listRows(a *raftdiag.Answer, g *raftdiag.Group) []raftdiag.HypothesisRow {
 	point := generic.Deref(a.FailurePoint)
-	e := answer.FindIncident(a, g)
-	if e != nil && point != cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint) && point != generic.Deref(e.FailurePoint) {
-		e = nil // the answer does not rest on where that episode stops
-	}
+	e := answer.FindStall(a, g)
 	followsEntry := e != nil && len(e.Followers) > 0
 
 	isProduct := answer.IsProduct(dc.report.System)

@@ -26,11 +26,10 @@ type End struct {
 // Rows returns H1 to H5 for the oldest uncommitted write, or for all writes if none waits.
 func (end End) Rows() []raftdiag.HypothesisRow {
 	weigh := weighWithoutLeader
-	if ten := end.findLeader(); ten != nil {
+	if w := end.findWaiting(); w != nil {
+		weigh = w.weigh
+	} else if ten := end.findLeader(); ten != nil {
 		weigh = func(st step) (raftdiag.Mark, fact) { return end.weighCommitted(ten, st) }
-		if s, ok := ten.Waiting(); ok && !end.HidesCommits && len(end.Group.Voters) > 1 {
-			weigh = end.follow(&s).weigh
-		}
 	}
 
 	var rows []raftdiag.HypothesisRow
@@ -40,6 +39,30 @@ func (end End) Rows() []raftdiag.HypothesisRow {
 		}
 	}
 	return rows
+}
+
+// Waiting returns the write that Rows counts, followed to each voter, or nil if none waits.
+func (end End) Waiting() *raftdiag.Episode {
+	w := end.findWaiting()
+	if w == nil {
+		return nil
+	}
+	w.Episode.Term = new(uint64(w.entry.Stall.Tenure.Term))
+	return w.Episode
+}
+
+// findWaiting returns the oldest uncommitted entry of the last leader, or nil.
+func (end End) findWaiting() *waitingEntry {
+	ten := end.findLeader()
+	if ten == nil || end.HidesCommits || len(end.Group.Voters) <= 1 {
+		return nil
+	}
+
+	s, ok := ten.Waiting()
+	if !ok {
+		return nil
+	}
+	return end.follow(&s)
 }
 
 func weighWithoutLeader(st step) (raftdiag.Mark, fact) {

@@ -163,9 +163,9 @@ func (s *Stop) describeElection() fact {
 		leaders = fmt.Sprintf("%d of %d terms had a leader", won, len(terms))
 	}
 
-	names := map[string]string{"MsgVote": "MsgVote", "MsgPreVote": "MsgPreVote"}
-	if answer.IsHandWritten(s.Group) {
-		names = map[string]string{"MsgVote": "RequestVote", "MsgPreVote": "PreVote"}
+	names := map[string]string{
+		"MsgVote":    answer.NameMessage(s.Group, raftdiag.MsgVote),
+		"MsgPreVote": answer.NameMessage(s.Group, raftdiag.MsgPreVote),
 	}
 
 	isOnlyCreated := s.IsUnsent || HidesTransport(s.Group)

@@ -46,6 +46,9 @@ func newInput(t *timeline.Timeline, o check.Options) *input {
 	return in
 }
 
+// Patience returns the patience with which one life of a group is judged.
+func Patience(t *timeline.Timeline, o check.Options) timeline.Patience { return newInput(t, o).pat }
+
 // logsSelectively reports whether each message type of a lane has its own log statement, so that seeing one type does not
 // imply that another would be logged. That holds for debug prints, and for the servers that packs describe.
 func logsSelectively(l *timeline.Lane, o *check.Options) bool {

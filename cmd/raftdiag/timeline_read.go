@@ -1,0 +1,310 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+
+	"github.com/raftdiag/raftdiag"
+	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/interrupt"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A timelineRequest holds the flags of the timeline command.
+type timelineRequest struct {
+	query    analysis.Query
+	window   window
+	index    raftdiag.Index
+	from, to string
+	grid     *grid // receives the events; nil without --columns
+
+	isFull, hasText, hasJSON bool
+
+	warnings io.Writer
+}
+
+// A timelineResult has what the outputs of a request need.
+type timelineResult struct {
+	view        report.TimelineView
+	transcripts []raftdiag.Transcript // one for each life of each group
+	sayings     []raftdiag.Saying     // of the lines that are no Raft messages or states
+	names       raftdiag.NodeNames
+}
+
+// hasView reports whether the request prints the stuck write.
+func (x *timelineRequest) hasView() bool { return x.hasText && x.grid == nil }
+
+// listsMessages reports whether an output needs each message, which takes far more memory than their counts.
+func (x *timelineRequest) listsMessages() bool {
+	return x.hasJSON || x.grid != nil || x.isFull || x.index != 0
+}
+
+// read reads the inputs and selects what the flags ask for.
+func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, error) {
+	x.query.Progress = m.progress()
+	logs, err := analysis.Read(ctx, x.query)
+	m.clear()
+	if err != nil {
+		return nil, err
+	}
+	defer logs.Close()
+	defer interrupt.KillOnInterrupt(ctx)()
+	warn(x.warnings, logs.Inputs, logs.Notes)
+
+	all := logs.Timelines
+	if len(all.Groups()) == 0 && len(all.Speakers()) == 0 && len(all.Answers()) == 0 {
+		return nil, analysis.NoEventError()
+	}
+	if err := checkGroups(x.query.Groups, slices.Concat(all.Groups(), all.SymptomGroups(), hypotheses.StatusGroups(all.Answers()))); err != nil {
+		return nil, err
+	}
+
+	f := timeline.Filter{Index: x.index, From: parseNode(x.from), To: parseNode(x.to)}
+	if f.Since, f.Until, err = x.window.resolve(end(logs.Inputs)); err != nil {
+		return nil, err
+	}
+
+	rep, err := x.diagnose(ctx, logs)
+	if err != nil {
+		return nil, err
+	}
+
+	var groups [][]*timeline.Timeline
+	chosen := x.chooseGroups(all.Groups(), rep)
+	for _, name := range all.Groups() {
+		if slices.Contains(chosen, name) {
+			groups = append(groups, all.Build(name))
+		}
+	}
+	if err := x.checkNodes(slices.Concat(groups...), all.Names); err != nil {
+		return nil, err
+	}
+
+	found := &timelineResult{transcripts: []raftdiag.Transcript{}, names: all.Names}
+	if x.listsMessages() {
+		found.transcripts = x.listTranscripts(groups, rep, f)
+	}
+	if len(all.Groups()) <= 1 {
+		chosen = x.query.Groups // server logs may name groups that have no messages
+	}
+	found.sayings = listSayings(all, chosen, f)
+
+	if x.hasView() {
+		library.Between(rep, f.Since, f.Until)
+		found.view = x.buildView(logs, rep, groups, found, f)
+	}
+	if x.grid != nil {
+		x.grid.addChronology(found.sayings, timeline.Filter{})
+	}
+
+	x.dropSilent(found, all, f)
+	return found, nil
+}
+
+// diagnose returns the report on the logs, or nil if no output depends on it.
+func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*raftdiag.Report, error) {
+	choosesGroup := len(x.query.Groups) == 0 && len(logs.Timelines.Groups()) > 1
+	mayHaveLosses := logs.Calls != nil && len(logs.Calls.Clusters) > 0
+	if !x.hasView() && !choosesGroup && !mayHaveLosses {
+		return nil, nil
+	}
+
+	x.query.Module = gotest.FindModule(".")
+	return logs.DiagnoseThen(ctx, x.query, func(*analysis.Logs, *raftdiag.Report) error { return nil })
+}
+
+// chooseGroups returns the groups of --group, or else the first with the worst verdict.
+func (x *timelineRequest) chooseGroups(groups []string, rep *raftdiag.Report) []string {
+	if len(x.query.Groups) > 0 {
+		return x.query.Groups
+	}
+	if len(groups) <= 1 {
+		return groups
+	}
+
+	worst := &rep.Groups[0]
+	for i := range rep.Groups {
+		if g := &rep.Groups[i]; g.Verdict.Worse(worst.Verdict) {
+			worst = g
+		}
+	}
+
+	others := slices.DeleteFunc(slices.Clone(groups), func(g string) bool { return g == worst.Group })
+	fmt.Fprintf(x.warnings, "raftdiag: group %s (%s); other groups: %s (hint: --group)\n",
+		report.Safe(strconv.Quote(worst.Group)), worst.Verdict, report.Safe(quoteFirstFew(others)))
+	return []string{worst.Group}
+}
+
+// parseNode returns the ID of a node that is given by number or by name, and 0 for the empty string.
+func parseNode(node string) raftdiag.NodeID {
+	n, err := strconv.ParseUint(node, 0, 64)
+	switch {
+	case node == "":
+		return 0
+	case err != nil:
+		return raftdiag.HashName(node)
+	case n == 0:
+		return raftdiag.NodeZero
+	}
+	return raftdiag.NodeID(n)
+}
+
+// checkNodes returns an error if --from or --to is no node of the timelines.
+func (x *timelineRequest) checkNodes(lives []*timeline.Timeline, names raftdiag.NodeNames) error {
+	var ids []raftdiag.NodeID
+	for _, t := range lives {
+		if slices.ContainsFunc(t.Lanes, hasMessages) {
+			ids = append(ids, t.Nodes...)
+		}
+	}
+
+	var known []string
+	for _, id := range ids {
+		known = append(known, names.Replace(id.String()))
+	}
+	slices.SortFunc(known, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
+	known = slices.Compact(known)
+
+	for _, node := range []string{x.from, x.to} {
+		id := parseNode(node)
+		if node == "" || slices.Contains(ids, id) {
+			continue
+		}
+
+		isNumber := id != raftdiag.HashName(node)
+		if len(known) == 0 && (isNumber || names[id.String()] != "") {
+			continue // dropSilent warns that there is nothing to filter
+		}
+
+		hint := "--from and --to need logs with Raft messages"
+		if len(known) > 0 {
+			hint = "choose from " + phrase.SomeNodes(known, "")
+		}
+		err := exit.Usagef("there is no node %s in these logs (hint: %s)", report.Safe(node), report.Safe(hint))
+
+		// Scripts rely on an empty list for an ID that sent nothing.
+		if !isNumber || !x.hasJSON {
+			return err
+		}
+		fmt.Fprintf(x.warnings, "raftdiag: warning: %s\n", err)
+	}
+	return nil
+}
+
+func hasMessages(l *timeline.Lane) bool {
+	return len(l.Channels(timeline.In))+len(l.Channels(timeline.Out)) > 0
+}
+
+// listTranscripts returns the transcript of each life of each group. The last of a group has the statements at which its
+// messages end. rep may be nil.
+func (x *timelineRequest) listTranscripts(groups [][]*timeline.Timeline, rep *raftdiag.Report, f timeline.Filter) []raftdiag.Transcript {
+	list := []raftdiag.Transcript{}
+	for _, lives := range groups {
+		for _, t := range lives {
+			list = append(list, t.Transcript(f))
+			if x.grid != nil {
+				x.grid.add(t, &list[len(list)-1], f)
+			}
+		}
+		if rep == nil || len(lives) == 0 {
+			continue
+		}
+
+		if k := slices.IndexFunc(rep.Groups, func(g raftdiag.Group) bool { return g.Group == lives[0].Group }); k >= 0 {
+			list[len(list)-1].Losses = answer.ListLosses(&rep.Groups[k])
+		}
+	}
+	return list
+}
+
+func selectsMessages(f timeline.Filter) bool { return f.Index != 0 || f.From != 0 || f.To != 0 }
+
+// listSayings returns the chronology of the servers' own lines and status outputs, unless f selects particular messages.
+func listSayings(all *timeline.Timelines, groups []string, f timeline.Filter) []raftdiag.Saying {
+	if selectsMessages(f) {
+		return nil
+	}
+	return sortInRange(slices.Concat(hypotheses.Chronology(all.Speakers(), groups), hypotheses.StatusSayings(all.Answers(), groups)), f)
+}
+
+// sortInRange sorts sayings by time, and drops those outside the time range of f.
+func sortInRange(list []raftdiag.Saying, f timeline.Filter) []raftdiag.Saying {
+	slices.SortStableFunc(list, func(a, b raftdiag.Saying) int { return cmp.Compare(a.Event.Time, b.Event.Time) })
+	return slices.DeleteFunc(list, func(s raftdiag.Saying) bool {
+		endsBefore := f.Since != raftdiag.NoStamp && s.Until < f.Since
+		startsAfter := f.Until != raftdiag.NoStamp && s.Event.Time > f.Until
+		return endsBefore || startsAfter
+	})
+}
+
+// buildView sums up the groups. It takes their messages from found, if those are listed.
+func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, groups [][]*timeline.Timeline, found *timelineResult,
+	f timeline.Filter) report.TimelineView {
+	view := report.TimelineView{Answer: rep.Answer, Inputs: rep.Inputs}
+
+	var events []raftdiag.Saying
+	transcripts := slices.Clone(found.transcripts)
+	for _, lives := range groups {
+		parts, own := logs.Timeline(x.query, rep, lives, f)
+		if x.listsMessages() {
+			for i := range parts {
+				parts[i].Transcript = &transcripts[parts[i].Life]
+			}
+			transcripts = transcripts[len(lives):]
+		}
+		view.Parts, events = append(view.Parts, parts...), append(events, own...)
+	}
+
+	// A server's own lines say more than the states that are derived from them.
+	hasLinks := slices.ContainsFunc(view.Parts, func(p report.TimelinePart) bool { return len(p.Links) > 0 })
+	if len(found.sayings) > 0 && !hasLinks {
+		events = nil
+	}
+	if slices.ContainsFunc(found.sayings, func(s raftdiag.Saying) bool { return s.Mood == raftdiag.Ruling }) {
+		events = slices.DeleteFunc(events, func(s raftdiag.Saying) bool { return s.Mood != raftdiag.Ailing })
+	}
+	isSaid := map[raftdiag.Position]bool{}
+	for _, s := range found.sayings {
+		isSaid[s.Event.Pos] = true
+	}
+	events = slices.DeleteFunc(events, func(s raftdiag.Saying) bool { return isSaid[s.Event.Pos] })
+
+	// Events without a timestamp keep the order of their lines.
+	slices.SortStableFunc(events, func(a, b raftdiag.Saying) int {
+		return cmp.Or(cmp.Compare(a.Event.Pos.Source, b.Event.Pos.Source), cmp.Compare(a.Event.Pos.Line, b.Event.Pos.Line))
+	})
+	view.Events = sortInRange(slices.Concat(found.sayings, events), f)
+	if len(events) > 0 {
+		for i := range view.Events {
+			view.Events[i].Node = phrase.Node(view.Events[i].Node)
+		}
+	}
+	return view
+}
+
+// dropSilent removes the transcripts without messages where the servers' own lines take their place, and warns if a filter
+// can match nothing in such logs.
+func (x *timelineRequest) dropSilent(found *timelineResult, all *timeline.Timelines, f timeline.Filter) {
+	isSilent := func(t raftdiag.Transcript) bool { return len(t.Passages) == 0 && len(t.Proposals) == 0 }
+	if len(found.sayings) > 0 {
+		found.transcripts = slices.DeleteFunc(found.transcripts, isSilent)
+	}
+
+	isMatched := slices.ContainsFunc(found.transcripts, func(t raftdiag.Transcript) bool { return !isSilent(t) }) ||
+		slices.ContainsFunc(found.view.Parts, func(p report.TimelinePart) bool { return len(p.Links) > 0 })
+	if selectsMessages(f) && !isMatched && len(all.Speakers())+len(all.Answers()) > 0 {
+		fmt.Fprintln(x.warnings,
+			"raftdiag: warning: these logs contain no messages or proposals to filter (hint: omit --index, --from and --to to list their events)")
+	}
+}

@@ -1,0 +1,219 @@
+package diagnose
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// listEvents returns what the lanes show apart from messages and entries, and when each link lost messages. g gives the names of
+// the messages, and may be nil.
+func listEvents(t *timeline.Timeline, links []timeline.Link, g *raftdiag.Group, f timeline.Filter) (all []raftdiag.Saying) {
+	hasLeader := map[raftdiag.Term]bool{}
+	for _, c := range t.Leaders() {
+		hasLeader[c.Term] = true
+	}
+
+	for _, l := range t.Lanes {
+		isSelected := f.From == 0 && f.To == 0 || l.Node == f.From || l.Node == f.To
+		if isSelected {
+			all = slices.Concat(all, listLifeEvents(l), listElections(l, hasLeader), listConfigs(l), listErrors(l))
+		}
+	}
+	all = slices.Concat(all, listLosses(links, g))
+
+	for i := range all {
+		s := &all[i]
+		s.Node, s.Says = t.Names.Replace(s.Node), t.Names.Replace(s.Says)
+		s.Event.Group = t.Group
+	}
+	return all
+}
+
+// say returns the event at a position of a lane, as one occurrence.
+func say(at timeline.Proof, mood raftdiag.Mood, format string, args ...any) raftdiag.Saying {
+	e := at.Lane.Event(at.I)
+	return raftdiag.Saying{Node: at.Lane.Node.String(), Says: fmt.Sprintf(format, args...), Mood: mood, Times: 1, Event: &e, Until: e.Time}
+}
+
+// repeat adds a later occurrence to s.
+func repeat(s *raftdiag.Saying, later raftdiag.Saying) {
+	s.Times += later.Times
+	s.Until = max(s.Until, later.Until)
+	s.Longest = max(s.Longest, later.Longest)
+}
+
+func listAll(l *timeline.Lane, k raftdiag.Kind) []timeline.Proof {
+	lo, hi := l.Bounds()
+	return l.All(k, lo, hi)
+}
+
+// withReason appends the text of an event, if it has one.
+func withReason(says string, e *raftdiag.Event) string {
+	if e.Text == "" {
+		return says
+	}
+	return says + ": " + e.Text
+}
+
+// listLifeEvents returns the starts and exits of a node, what a test did to it, and the snapshots that replaced its state.
+func listLifeEvents(l *timeline.Lane) (list []raftdiag.Saying) {
+	for _, kind := range []raftdiag.Kind{raftdiag.Booted, raftdiag.Stopped, raftdiag.Panicked, raftdiag.Injected, raftdiag.SnapshotInstalled} {
+		for _, at := range listAll(l, kind) {
+			s := say(at, raftdiag.Routine, "")
+			switch e := s.Event; kind {
+			case raftdiag.Booted:
+				s.Says = "starts"
+				if e.Has(raftdiag.HasTerm) && e.Term > 0 {
+					s.Says += fmt.Sprintf(" in term %d", e.Term)
+				}
+			case raftdiag.Stopped:
+				s.Says = "stops"
+			case raftdiag.Panicked:
+				s.Says, s.Mood = withReason("panics", e), raftdiag.Ailing
+			case raftdiag.Injected:
+				s.Says = "is " + e.Text + " by the test"
+			case raftdiag.SnapshotInstalled:
+				s.Says = fmt.Sprintf("installs the snapshot at index %d", e.Index)
+			}
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// listElections returns when a node campaigned, became the leader and stepped down. Campaigns are one event until the node follows
+// a leader.
+func listElections(l *timeline.Lane, hasLeader map[raftdiag.Term]bool) (list []raftdiag.Saying) {
+	var before timeline.RoleStep
+	var first, last raftdiag.Term // of the campaigns that the newest event counts
+	isCampaigning := false
+
+	for _, r := range l.Roles() {
+		at := l.Proof(int(r.At))
+		isCandidate := r.Role == raftdiag.Candidate || r.Role == raftdiag.PreCandidate
+
+		switch {
+		case r.Role == before.Role && r.Term == before.Term: // only the known leader has changed
+		case isCandidate && !isCampaigning:
+			first, last = r.Term, r.Term
+			list = append(list, say(at, raftdiag.Routine, "campaigns in term %d", r.Term))
+			if r.Role == raftdiag.PreCandidate {
+				first++
+				list[len(list)-1].Says = fmt.Sprintf("starts a pre-vote for term %d", first)
+			}
+		case r.Role == raftdiag.Candidate && r.Term == first:
+			last = r.Term
+			list[len(list)-1].Says = fmt.Sprintf("campaigns in term %d", r.Term)
+		case r.Role == raftdiag.Candidate && r.Term > last:
+			last = r.Term
+			repeat(&list[len(list)-1], say(at, raftdiag.Routine, ""))
+			list[len(list)-1].Says = fmt.Sprintf("campaigns in terms %d to %d", first, last)
+		case r.Role == raftdiag.Leader:
+			list = append(list, say(at, raftdiag.Ruling, "is the leader in term %d", r.Term))
+		case before.Role == raftdiag.Leader && r.Role == raftdiag.Follower && !l.RestartBetween(int(before.At), int(r.At)+1):
+			list = append(list, say(at, raftdiag.Routine, "steps down, and is a follower in term %d", r.Term))
+		}
+
+		isCampaigning = isCandidate || isCampaigning && r.Role == raftdiag.Follower && !hasLeader[r.Term]
+		before = r
+	}
+	return list
+}
+
+// listConfigs returns the changes of a node's membership after it first saw a leader. Those before replay the bootstrap.
+func listConfigs(l *timeline.Lane) (list []raftdiag.Saying) {
+	roles := l.Roles()
+	first := slices.IndexFunc(roles, func(r timeline.RoleStep) bool { return r.Lead != 0 || r.Role == raftdiag.Leader })
+
+	before := ""
+	for _, at := range listAll(l, raftdiag.ConfigChanged) {
+		s := say(at, raftdiag.Routine, "")
+		now := s.Event.Config.String()
+		if first >= 0 && at.I > int(roles[first].At) && now != before {
+			s.Says = "has " + now
+			list = append(list, s)
+		}
+		before = now
+	}
+	return list
+}
+
+// errorKinds are the events that report an error, with what they say.
+var errorKinds = []struct {
+	kind raftdiag.Kind
+	says string
+}{
+	{raftdiag.SendFailed, "fails to send"},
+	{raftdiag.StepFailed, "fails to step a message"},
+	{raftdiag.ProposalDropped, "drops a proposal"},
+	{raftdiag.ProposalTimedOut, "times out waiting for a proposal"},
+	{raftdiag.StorageFailed, "fails to persist"},
+	{raftdiag.ApplyFailed, "fails to apply an entry"},
+	{raftdiag.SnapshotFailed, "fails to take or open a snapshot"},
+	{raftdiag.Misconfigured, "is misconfigured"},
+	{raftdiag.RuleBroken, "reports a violation"},
+	{raftdiag.Slow, "is slow"},
+}
+
+// listErrors returns one event for each kind of error of a node and each peer, with the reason of the first.
+func listErrors(l *timeline.Lane) (list []raftdiag.Saying) {
+	for _, k := range errorKinds {
+		byPeer := map[raftdiag.NodeID]int{}
+		for _, at := range listAll(l, k.kind) {
+			s := say(at, raftdiag.Ailing, "%s", k.says)
+			s.Longest = s.Event.Duration
+
+			var peer raftdiag.NodeID
+			if k.kind == raftdiag.SendFailed {
+				peer = cmp.Or(s.Event.To, s.Event.Peer)
+			}
+			if i, isRepeat := byPeer[peer]; isRepeat {
+				repeat(&list[i], s)
+				continue
+			}
+
+			if peer != 0 {
+				s.Says += " to " + phrase.NodeID(peer)
+			}
+			s.Says = withReason(s.Says, s.Event)
+			byPeer[peer] = len(list)
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// listLosses returns one event for each pair of nodes between which messages are lost. The links are sorted by their nodes.
+func listLosses(links []timeline.Link, g *raftdiag.Group) (list []raftdiag.Saying) {
+	var before timeline.Channel
+	for _, l := range links {
+		if !l.FirstLoss.OK() {
+			continue
+		}
+
+		s := say(l.FirstLoss, raftdiag.Ailing, "%s to %s is lost", answer.NameMessage(g, l.Type), phrase.NodeID(l.To))
+		if l.Lost == 0 {
+			s.Says = fmt.Sprintf("%s to %s is not sent", answer.NameMessage(g, l.Type), phrase.NodeID(l.To))
+		}
+		s.Times, s.Until = l.Lost+l.NotSent, l.LastLoss.Lane.StampNear(l.LastLoss.I)
+
+		if len(list) == 0 || before.From != l.From || before.To != l.To {
+			list, before = append(list, s), l.Channel
+			continue
+		}
+
+		last := &list[len(list)-1]
+		if s.Event.Time < last.Event.Time {
+			last.Event = s.Event
+		}
+		last.Says = "a message to " + phrase.NodeID(l.To) + " is lost"
+		repeat(last, s)
+	}
+	return list
+}

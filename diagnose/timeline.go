@@ -1,0 +1,64 @@
+package diagnose
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// Timeline sums up the lives of a group of r, which are as [timeline.Timelines.Build] returns them. The parts come with the life
+// of the stuck write first, and then from the newest. Their transcripts have no messages or proposals yet.
+//
+// It also returns the events of the nodes, in no order. With f.Index, it follows that entry and returns nothing else.
+func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeline.Filter, o Options) ([]report.TimelinePart, []raftdiag.Saying) {
+	if len(lives) == 0 {
+		return nil, nil
+	}
+
+	var g *raftdiag.Group
+	if k := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == lives[0].Group }); k >= 0 {
+		g = &r.Groups[k]
+	}
+	s := l.findSubject(r, g, lives, o)
+
+	var parts []report.TimelinePart
+	var events []raftdiag.Saying
+	for _, t := range lives {
+		part := report.TimelinePart{Judged: g, Transcript: &raftdiag.Transcript{Group: t.Group}, Life: t.Life, Lives: t.Lives}
+		if g != nil && t.Life == t.Lives-1 {
+			part.Transcript.Losses = answer.ListLosses(g)
+		}
+
+		links := t.Links(f)
+		if len(links) > 0 || s.stall != nil || f.Index != 0 {
+			part.Write = s.follow(t, f)
+		}
+		if f.Index == 0 {
+			part.Links = nameLinks(links, t.Names)
+			events = append(events, listEvents(t, links, g, f)...)
+		}
+		parts = append(parts, part)
+	}
+
+	slices.Reverse(parts)
+	first := slices.IndexFunc(parts, func(part report.TimelinePart) bool { return part.Life == s.life.Life })
+	return slices.Concat(parts[first:first+1], parts[:first], parts[first+1:]), events
+}
+
+func nameLinks(links []timeline.Link, names raftdiag.NodeNames) (named []report.Link) {
+	name := func(id raftdiag.NodeID) string {
+		if id == 0 {
+			return "?"
+		}
+		return names.Replace(id.String())
+	}
+
+	for _, l := range links {
+		named = append(named, report.Link{From: name(l.From), To: name(l.To), Type: l.Type, Sent: l.Sent, Delivered: l.Delivered,
+			Lost: l.Lost, NotSent: l.NotSent, InFlight: l.InFlight, Unknown: l.Unknown, Median: l.Median})
+	}
+	return named
+}

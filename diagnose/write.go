@@ -1,0 +1,177 @@
+package diagnose
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/picture"
+	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// StuckWrite returns the write that the answer of r is about, or else the last committed write of its group. It returns nil if
+// the logs show no messages or no write. o are the options of the report.
+func (l *Logs) StuckWrite(r *raftdiag.Report, o Options) *report.WritePath {
+	g := picture.Worst(r)
+	if g == nil || len(g.Ledgers.Pairs) == 0 || l.Timelines.CountNodes(g.Group) > hypotheses.MostNodes {
+		return nil
+	}
+
+	lives := l.Timelines.Build(g.Group)
+	if len(lives) == 0 {
+		return nil
+	}
+	s := l.findSubject(r, g, lives, o)
+	return s.follow(s.life, timeline.Filter{})
+}
+
+// A subject is the write that the answer on a group is about.
+type subject struct {
+	group   *raftdiag.Group    // may be nil
+	life    *timeline.Timeline // that has the stall, or the last one
+	stall   *raftdiag.Episode  // nil if the answer follows no entry
+	outcome report.WriteOutcome
+}
+
+// answerOn returns the answer on a group of r, or nil. g may be nil.
+func answerOn(r *raftdiag.Report, g *raftdiag.Group) *raftdiag.Answer {
+	switch {
+	case g == nil:
+		return nil
+	case r.Answer != nil && r.Answer.Group == g.Group:
+		return r.Answer
+	}
+	return g.Answer
+}
+
+// findSubject chooses the same write as the rows H1 to H5 do. lives must not be empty.
+func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timeline.Timeline, o Options) *subject {
+	s := &subject{group: g, life: lives[len(lives)-1]}
+	a := answerOn(r, g)
+	if a == nil {
+		return s
+	}
+
+	// A trace without a stall of its own shows the write that waits at its end, unless it is healthy.
+	e := answer.FindStall(a, g)
+	hasOwnStall := e != nil && e.Index != nil && (len(e.Followers) > 0 || a.FailurePoint != nil)
+	if !hasOwnStall && (a.State != raftdiag.Fine || !answer.ShowsCommit(g)) {
+		if waiting := hypotheses.WaitingWrite(g, lives, l.judgeOptions(o)); waiting != nil {
+			s.stall, s.outcome = waiting, report.WriteWaiting
+			return s
+		}
+	}
+	if e == nil || e.Index == nil {
+		return s
+	}
+
+	s.stall, s.outcome = e, outcomeOf(e, a)
+	for _, t := range lives {
+		if slices.ContainsFunc(t.Tenures(), func(ten *timeline.Tenure) bool { return isTenureOf(e, ten, t.Names) }) {
+			s.life = t
+		}
+	}
+	return s
+}
+
+func isTenureOf(e *raftdiag.Episode, ten *timeline.Tenure, names raftdiag.NodeNames) bool {
+	return e.Term != nil && *e.Term == uint64(ten.Term) && e.Leader != nil && *e.Leader == names.Replace(ten.Leader.String())
+}
+
+func outcomeOf(e *raftdiag.Episode, a *raftdiag.Answer) report.WriteOutcome {
+	switch {
+	case e.Impact == raftdiag.Lost:
+		return report.WriteReplaced
+	case !e.IsOngoing():
+		return report.WriteDelayed
+	case e.IsTentative, a.State == raftdiag.Open:
+		return report.WriteWaiting
+	}
+	return report.WriteStuck
+}
+
+// follow returns the path of the write at f.Index, or else of the subject, or else of the last write that committed in the time
+// range of f. It returns nil if there is none.
+func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WritePath {
+	var stall *raftdiag.Episode
+	index, outcome := f.Index, report.WriteSelected
+	switch {
+	case t == s.life && s.stall != nil && (index == 0 || index == raftdiag.Index(*s.stall.Index)):
+		index, outcome, stall = raftdiag.Index(*s.stall.Index), s.outcome, s.stall
+	case index == 0:
+		index, outcome = findLastWrite(t, f)
+	}
+	if index == 0 {
+		return nil
+	}
+
+	x := &raftdiag.Transcript{Group: t.Group, Names: t.Names, Entry: t.Entry(index)}
+	if s.group != nil && t.Life == t.Lives-1 {
+		x.Losses = answer.ListLosses(s.group)
+	}
+
+	w := report.NewWritePath(x, stall, outcome)
+	if w.Outcome == report.WriteAbsent && f.Index == 0 {
+		return nil
+	}
+	addClocks(w, t)
+	return w
+}
+
+// findLastWrite returns the highest index that some node commits in the time range of f. If no commit is logged, it returns the
+// last index of the last leader, or 0.
+func findLastWrite(t *timeline.Timeline, f timeline.Filter) (last raftdiag.Index, outcome report.WriteOutcome) {
+	// valueIn returns the value at the end of a range of positions, cut to the time range, if it changed within that.
+	valueIn := func(l *timeline.Lane, lo, hi int, valueAt func(int) (raftdiag.Index, bool)) raftdiag.Index {
+		after := func(at raftdiag.Stamp) int {
+			return lo + sort.Search(hi-lo, func(k int) bool { return l.StampNear(lo+k) > at })
+		}
+
+		end := hi
+		if f.Until != raftdiag.NoStamp {
+			end = after(f.Until)
+		}
+		if end == lo {
+			return 0
+		}
+		value, _ := valueAt(end)
+
+		if begin := after(f.Since); f.Since != raftdiag.NoStamp && begin > lo {
+			if before, _ := valueAt(begin); before >= value {
+				return 0
+			}
+		}
+		return value
+	}
+
+	for _, l := range t.Lanes {
+		lo, hi := l.Bounds()
+		last = max(last, valueIn(l, lo, hi, l.CommitAt))
+	}
+	if last > 0 {
+		return last, report.WriteLast
+	}
+
+	for _, ten := range slices.Backward(t.Tenures()) {
+		if ten.Lane != nil {
+			return valueIn(ten.Lane, ten.Begin, ten.End, ten.Lane.LastAt), report.WriteLastAppended
+		}
+	}
+	return 0, report.WriteAbsent
+}
+
+// addClocks records how the clocks of the nodes relate to the leader's.
+func addClocks(w *report.WritePath, t *timeline.Timeline) {
+	w.HasOneClock = t.HasOneClock()
+	leader := slices.IndexFunc(w.Nodes, func(n report.WriteNode) bool { return n.IsLeader })
+	if leader < 0 {
+		return
+	}
+
+	for k := range w.Nodes { // in the order of t.Nodes
+		w.Nodes[k].Offset, _ = t.Offset(t.Nodes[leader], t.Nodes[k])
+	}
+}

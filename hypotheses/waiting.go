@@ -1,0 +1,24 @@
+package hypotheses
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// WaitingWrite returns the write that g.LastWrite counts: the oldest that is uncommitted at the end of a trace, followed to each
+// voter. It returns nil if no write waits, or g is not from a trace. lives are the timelines of g.
+//
+// The result confirms no hypothesis. Only its leader, term, index, gate and followers are set, and its nodes are IDs.
+func WaitingWrite(g *raftdiag.Group, lives []*timeline.Timeline, o Options) *raftdiag.Episode {
+	if g.LastWrite == nil || len(lives) == 0 {
+		return nil
+	}
+
+	checks, last := o.forChecks(), lives[len(lives)-1]
+	profile := replay.ProfileOf(lives, checks)
+	hidesCommits := profile.IsReplayable() && !profile.CoversCommits()
+	return where.End{Group: g, Timeline: last, Patience: logs.Patience(last, checks), HidesCommits: hidesCommits}.Waiting()
+}

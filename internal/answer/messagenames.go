@@ -1,0 +1,52 @@
+package answer
+
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// paperNames are what the Raft paper calls the message types.
+var paperNames = map[raftdiag.MessageType]string{
+	raftdiag.MsgApp:           "AppendEntries",
+	raftdiag.MsgAppResp:       "AppendEntries reply",
+	raftdiag.MsgVote:          "RequestVote",
+	raftdiag.MsgVoteResp:      "RequestVote reply",
+	raftdiag.MsgPreVote:       "PreVote",
+	raftdiag.MsgPreVoteResp:   "PreVote reply",
+	raftdiag.MsgSnap:          "InstallSnapshot",
+	raftdiag.MsgHeartbeat:     "heartbeat",
+	raftdiag.MsgHeartbeatResp: "heartbeat reply",
+	raftdiag.MsgProp:          "proposal",
+	raftdiag.MsgTimeoutNow:    "TimeoutNow",
+}
+
+// NameMessage returns what the program of a group, which may be nil, calls a message type: the paper's name in a hand-written
+// Raft, raft-rs's in a program on that library, and otherwise that of etcd's raft.
+func NameMessage(g *raftdiag.Group, t raftdiag.MessageType) string {
+	switch {
+	case IsHandWritten(g):
+		return cmp.Or(paperNames[t], t.String())
+	case usesRaftRs(g):
+		return causes.InRaftRsNames(t.String())
+	}
+	return t.String()
+}
+
+func usesRaftRs(g *raftdiag.Group) bool {
+	return g != nil && (g.Library == raftdiag.RaftRs || g.Replay != nil && g.Replay.Contract == string(raftdiag.RaftRs))
+}
+
+// MessageNames are what a program calls the messages that replicate its log.
+type MessageNames struct{ Append, Response, Responses, Snapshot string }
+
+// NameMessages returns the names that [NameMessage] gives those messages.
+func NameMessages(g *raftdiag.Group) MessageNames {
+	response := NameMessage(g, raftdiag.MsgAppResp)
+	names := MessageNames{NameMessage(g, raftdiag.MsgApp), response, response, NameMessage(g, raftdiag.MsgSnap)}
+	if IsHandWritten(g) {
+		names.Responses = "replies"
+	}
+	return names
+}

@@ -1,0 +1,22 @@
+package answer
+
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// FindStall returns the episode that the rows H1 to H5 and the timeline of an answer follow. It returns nil if the answer
+// does not rest on where an episode stops.
+func FindStall(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+	e := FindIncident(a, g)
+	if e == nil {
+		return nil
+	}
+
+	point, confirmed := deref(a.FailurePoint), deref(e.FailurePoint)
+	if point != confirmed && point != cmp.Or(confirmed, e.MemberPoint) {
+		return nil
+	}
+	return e
+}

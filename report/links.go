@@ -1,0 +1,224 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A Link sums up the messages of one type from one node to another.
+type Link struct {
+	From, To string // both are empty for the sum over several links
+	Type     raftdiag.MessageType
+
+	Sent, Delivered, Lost, NotSent, InFlight, Unknown int
+
+	Median *time.Duration // latency; nil if unknown
+}
+
+func (l *Link) hasLoss() bool { return l.Lost+l.NotSent > 0 }
+
+// maxLinkRows is how many links are listed one by one. A test that partitions five nodes loses messages on 80.
+const maxLinkRows = 16
+
+// foldLinks keeps the links that replicate the write of a leader, and those that lose messages if there is room. It sums up the
+// others by type.
+func foldLinks(links []Link, leader string) []Link {
+	if len(links) <= maxLinkRows/2 {
+		return links
+	}
+
+	replicates := func(l Link) bool {
+		isRequest := l.Type == raftdiag.MsgApp || l.Type == raftdiag.MsgSnap
+		return isRequest && l.From == leader || l.Type == raftdiag.MsgAppResp && l.To == leader
+	}
+	isKept := func(l Link) bool { return replicates(l) || l.hasLoss() }
+	if kept := slices.DeleteFunc(slices.Clone(links), func(l Link) bool { return !isKept(l) }); len(kept) > maxLinkRows {
+		isKept = replicates
+	}
+
+	var kept, sums []Link
+	for _, l := range links {
+		if isKept(l) {
+			kept = append(kept, l)
+			continue
+		}
+
+		k := slices.IndexFunc(sums, func(sum Link) bool { return sum.Type == l.Type })
+		if k < 0 {
+			sums = append(sums, l)
+			continue
+		}
+		sum := sums[k]
+		sums[k] = Link{Type: l.Type, Sent: sum.Sent + l.Sent, Delivered: sum.Delivered + l.Delivered, Lost: sum.Lost + l.Lost,
+			NotSent: sum.NotSent + l.NotSent, InFlight: sum.InFlight + l.InFlight, Unknown: sum.Unknown + l.Unknown}
+	}
+	return append(kept, sums...)
+}
+
+// typeOrder is the order of the table: replication, heartbeats and elections, and then all other types.
+var typeOrder = []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat,
+	raftdiag.MsgHeartbeatResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp, raftdiag.MsgVote, raftdiag.MsgVoteResp}
+
+func rankType(t raftdiag.MessageType) int {
+	if k := slices.Index(typeOrder, t); k >= 0 {
+		return k
+	}
+	return len(typeOrder) + int(t)
+}
+
+// A linkColumn is a column of the table of links.
+type linkColumn struct {
+	title      string
+	cell       func(*Link) span
+	isOptional bool // left out if it has no figure other than 0
+	isNumber   bool // aligned to the right
+}
+
+// writeLinks writes the table of links. g and w may be nil.
+func (p *page) writeLinks(links []Link, g *raftdiag.Group, w *WritePath) {
+	links = slices.Clone(links)
+	slices.SortStableFunc(links, func(a, b Link) int {
+		sumsLast := cmp.Compare(min(len(b.From), 1), min(len(a.From), 1))
+		return cmp.Or(cmp.Compare(rankType(a.Type), rankType(b.Type)), sumsLast, compareNames(a.From, b.From), compareNames(a.To, b.To))
+	})
+
+	columns := slices.DeleteFunc(listLinkColumns(links, g, w), func(c linkColumn) bool {
+		return c.isOptional && !slices.ContainsFunc(links, func(l Link) bool { return c.cell(&l).text != "" && c.cell(&l).text != "0" })
+	})
+
+	// On a narrow page the median goes first, and then what can be computed from the other columns.
+	rows := tabulateLinks(links, columns)
+	for _, title := range []string{"MEDIAN", "IN FLIGHT", "UNKNOWN"} {
+		if sumWidths(p.measureColumns(rows)) > p.width {
+			columns = slices.DeleteFunc(columns, func(c linkColumn) bool { return c.title == title })
+			rows = tabulateLinks(links, columns)
+		}
+	}
+
+	widths := p.fitColumns(rows)
+	for i, row := range rows {
+		// Two long names would be cut to the first one, so they get a line of their own.
+		if name := p.displayText(row[0].text); len(name) > widths[0] && i > 0 {
+			p.wrap([]span{styled(normal, "  ")}, row[0])
+			row[0].text = ""
+		}
+		p.writeRow(row, widths)
+	}
+}
+
+func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn {
+	count := func(title string, t tone, isOptional bool, figure func(*Link) int) linkColumn {
+		return linkColumn{title: title, isOptional: isOptional, isNumber: true, cell: func(l *Link) span {
+			if figure(l) == 0 {
+				return styled(normal, "0")
+			}
+			return styled(t, phrase.Count(figure(l)))
+		}}
+	}
+
+	sent := "SENT"
+	if showsCreation(g) || slices.ContainsFunc(links, func(l Link) bool { return l.NotSent > 0 }) {
+		sent = "CREATED"
+	}
+
+	// One column holds the rest, since the fate of a message in flight is unknown too.
+	open := "IN FLIGHT"
+	if slices.ContainsFunc(links, func(l Link) bool { return l.Unknown > 0 }) {
+		open = "UNKNOWN"
+	}
+
+	return []linkColumn{
+		{title: "LINK", cell: func(l *Link) span { return styled(strong, nameLink(l, links)) }},
+		{title: "TYPE", cell: func(l *Link) span { return styled(normal, answer.NameMessage(g, l.Type)) }},
+		count(sent, normal, false, func(l *Link) int { return l.Sent }),
+		count("NOT SENT", badStrong, true, func(l *Link) int { return l.NotSent }),
+		count("DELIVERED", normal, false, func(l *Link) int { return l.Delivered }),
+		count("LOST", badStrong, false, func(l *Link) int { return l.Lost }),
+		count(open, normal, true, func(l *Link) int { return l.InFlight + l.Unknown }),
+		{title: "MEDIAN", isOptional: true, isNumber: true, cell: func(l *Link) span {
+			if l.Median == nil {
+				return span{}
+			}
+			return styled(normal, formatDelay(*l.Median))
+		}},
+		{title: waitColumn, isOptional: true, isNumber: true, cell: func(l *Link) span { return styled(normal, w.countWaiting(l)) }},
+	}
+}
+
+// showsCreation reports whether g, which may be nil, is from the trace of a library that leaves the sending to the program. Such
+// a trace shows a message when Raft creates it.
+func showsCreation(g *raftdiag.Group) bool {
+	return g != nil && g.Replay != nil && slices.Contains([]raftdiag.System{raftdiag.EtcdRaft, raftdiag.RaftRs}, raftdiag.System(g.Replay.Contract))
+}
+
+// waitColumn is the title of the counts that the rows H1 to H3 are based on.
+const waitColumn = "IN STALL"
+
+// countWaiting returns how many of a link's messages arrived while the write waited, as "0 of 23", or "". w may be nil.
+func (w *WritePath) countWaiting(l *Link) string {
+	if w == nil {
+		return ""
+	}
+
+	leader := w.findLeader()
+	for _, n := range w.Nodes {
+		switch x := n.Traffic; {
+		case x == nil:
+		case l.Type == raftdiag.MsgApp && l.From == leader && l.To == n.Name:
+			return formatCounts(x.AppendsReceived, x.AppendsSent)
+		case l.Type == raftdiag.MsgAppResp && l.From == n.Name && l.To == leader:
+			return formatCounts(x.ResponsesReceived, x.ResponsesSent)
+		}
+	}
+	return ""
+}
+
+// formatCounts formats "0 of 23", with a question mark for a figure that is not logged. It returns "" if neither is.
+func formatCounts(received, sent *int) string {
+	format := func(n *int) string {
+		if n == nil {
+			return "?"
+		}
+		return phrase.Count(*n)
+	}
+
+	if received == nil && sent == nil {
+		return ""
+	}
+	return format(received) + " of " + format(sent)
+}
+
+// nameLink returns "1->2", or for a sum "all" or "other".
+func nameLink(l *Link, links []Link) string {
+	switch {
+	case l.From != "":
+		return l.From + "->" + l.To
+	case slices.ContainsFunc(links, func(o Link) bool { return o.Type == l.Type && o.From != "" }):
+		return "other"
+	}
+	return "all"
+}
+
+func tabulateLinks(links []Link, columns []linkColumn) [][]span {
+	rows := make([][]span, len(links)+1)
+	for _, c := range columns {
+		cells, width := []span{styled(faint, c.title)}, len(c.title)
+		for i := range links {
+			cells = append(cells, c.cell(&links[i]))
+			width = max(width, len(cells[i+1].text))
+		}
+
+		for i, cell := range cells {
+			if c.isNumber {
+				cell.text = pad("", width-len(cell.text)) + cell.text
+			}
+			rows[i] = append(rows[i], cell)
+		}
+	}
+	return rows
+}

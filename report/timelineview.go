@@ -1,0 +1,185 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
+)
+
+// A TimelineView is what the timeline command shows: the stuck write, the links and the events.
+type TimelineView struct {
+	Answer *raftdiag.Answer // may be nil
+	Parts  []TimelinePart
+	Events []raftdiag.Saying // by time
+	Inputs []raftdiag.Input  // positions omit the directory that these share
+}
+
+// A TimelinePart is one group, from one bootstrap to the next.
+type TimelinePart struct {
+	Judged     *raftdiag.Group      // may be nil
+	Transcript *raftdiag.Transcript // only the summary does without its messages and proposals
+	Write      *WritePath           // nil if the logs show none
+	Links      []Link
+
+	Life, Lives int // Life counts from 0
+}
+
+const (
+	timelineRows = 40 // the height of a summary, if its tables leave room for the fewest events
+	fewestEvents = 6
+	mostEvents   = 20
+)
+
+// WriteSummary writes the write and the links of each part, and then the events. Logs with messages get those around the
+// write only.
+func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
+	p := v.newPage(o)
+	for i := range v.Parts {
+		p.writePart(&v.Parts[i], foldLinks(v.Parts[i].Links, v.Parts[i].findLeader()))
+	}
+
+	events, footer := v.Events, ""
+	if slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return len(part.Links) > 0 }) {
+		events, footer = v.fitEvents(p, o)
+	}
+
+	if len(events) > 0 {
+		p.separate()
+	}
+	if err := p.writeEvents(w, events); err != nil {
+		return err
+	}
+	if footer != "" {
+		p.blank()
+		p.wrap(nil, styled(faint, footer))
+	}
+	return p.flush(w, 0)
+}
+
+// WriteFull writes the summary with every link and event, and then every message and proposal.
+func (v *TimelineView) WriteFull(w io.Writer, o Options) error {
+	p := v.newPage(o)
+	for i := range v.Parts {
+		p.writePart(&v.Parts[i], v.Parts[i].Links)
+	}
+
+	if len(v.Events) > 0 {
+		p.separate()
+	}
+	if err := p.writeEvents(w, v.Events); err != nil {
+		return err
+	}
+
+	for _, part := range v.Parts {
+		if t := part.Transcript; len(t.Passages)+len(t.Proposals) == 0 {
+			continue
+		}
+
+		p.blank()
+		p.line(styled(strong, groupTitle(part.Transcript.Group)))
+		p.writeTotals(part.Transcript)
+		if err := p.writeListing(w, part.Transcript, part.Judged); err != nil {
+			return err
+		}
+	}
+	return p.flush(w, 0)
+}
+
+// newPage returns a page that is empty, or has the state of the cluster if no stuck write shows it.
+func (v *TimelineView) newPage(o Options) *page {
+	p := newPage(o)
+	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
+
+	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil || len(part.Links) > 0 })
+	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
+		return part.Write != nil && !slices.Contains([]WriteOutcome{WriteLast, WriteLastAppended, WriteWaiting}, part.Write.Outcome)
+	})
+
+	switch a := v.Answer; {
+	case !hasContent:
+		p.line(styled(warn, "No Raft messages or events to show."))
+	case a != nil && !isExplained && (screen.LabelOf(a) != screen.OK || len(v.Parts) == 0):
+		// A write that commits, or is merely under way, would read as an all-clear.
+		label := screen.LabelOf(a)
+		p.wrap([]span{styled(labelTone(label), string(label)), styled(normal, "  ")}, styled(strong, a.Headline))
+	}
+	return p
+}
+
+// separate writes a blank line unless the page is empty.
+func (p *page) separate() {
+	if p.b.Len() > 0 {
+		p.blank()
+	}
+}
+
+func (part *TimelinePart) findLeader() string {
+	if part.Write == nil {
+		return ""
+	}
+	return part.Write.findLeader()
+}
+
+// writePart writes the write of a part, the lines at which its messages end, and the given links.
+func (p *page) writePart(part *TimelinePart, links []Link) {
+	if part.Write == nil && len(links) == 0 {
+		return
+	}
+
+	p.separate()
+	if part.Lives > 1 {
+		p.wrap(nil, styledf(warn, "The cluster was bootstrapped %s. This is cluster %d.", phrase.Times(part.Lives), part.Life+1))
+	}
+	if part.Write != nil {
+		p.writePath(part.Write)
+	} else if group := part.Transcript.Group; group != "" {
+		p.wrap(nil, styledf(strong, "No write of group %s is logged.", group))
+	} else {
+		p.wrap(nil, styled(strong, "No write is logged."))
+	}
+	p.writeLosses(part.Transcript)
+
+	if len(links) == 0 {
+		return
+	}
+	p.blank()
+	p.writeLinks(links, part.Judged, part.Write)
+	if slices.ContainsFunc(links, func(l Link) bool { return part.Write.countWaiting(&l) != "" }) {
+		p.writeNote(fmt.Sprintf("%s: how many arrived while entry %d waited, as rows H1 to H3 count.", waitColumn, part.Write.Index))
+	}
+}
+
+// fitEvents returns as many events as fit below the text of p, and a footer that says what --full adds.
+func (v *TimelineView) fitEvents(p *page, o Options) (events []raftdiag.Saying, footer string) {
+	for n := min(len(v.Events), mostEvents); ; n-- {
+		events = v.chooseEvents(n)
+		footer = "Add --full to list each message."
+		if left := len(v.Events) - n; left > 0 {
+			footer = "Add --full to list each message and " + phrase.CountOf(left, "more event") + "."
+		}
+
+		trial := newPage(o)
+		trial.dir = p.dir
+		_ = trial.writeEvents(io.Discard, events) // too short to be flushed
+
+		const frame = 3 // two blank lines and the footer
+		if n <= fewestEvents || p.height()+trial.height()+frame <= timelineRows {
+			return events, footer
+		}
+	}
+}
+
+// chooseEvents returns n consecutive events: a third from before the write of the first part, or else the newest.
+func (v *TimelineView) chooseEvents(n int) []raftdiag.Saying {
+	first := len(v.Events) - n
+	if w := v.Parts[0].Write; w != nil && w.Appended != nil && w.Appended.Time != raftdiag.NoStamp {
+		if k := slices.IndexFunc(v.Events, func(s raftdiag.Saying) bool { return s.Event.Time >= w.Appended.Time }); k >= 0 {
+			first = min(first, max(k-n/3, 0))
+		}
+	}
+	return v.Events[first : first+n]
+}

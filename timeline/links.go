@@ -1,0 +1,122 @@
+package timeline
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A Link sums up the messages of one channel. Sent, Delivered and the sum of Lost and NotSent are those of [Timeline.Ledgers].
+type Link struct {
+	Channel
+	Sent      int // or only created, if the log does not tell those apart
+	Delivered int // also those whose send is not logged
+	Lost      int
+	NotSent   int // created, and never handed to the transport
+	InFlight  int // at the end of the logs
+	Unknown   int // also responses that a later one supersedes
+
+	// FirstLoss and LastLoss are sends that were lost or not sent. They are zero if there is none.
+	FirstLoss, LastLoss Proof
+
+	// Median is that of the latencies. It is nil if no message has both timestamps, or the two clocks cannot be compared.
+	Median *time.Duration
+}
+
+// Links sums up the messages that match f, by channel. It ignores f.Index and f.Limit.
+func (t *Timeline) Links(f Filter) (links []Link) {
+	for _, w := range t.nodePairs() {
+		if f.From != 0 && w.from != f.From || f.To != 0 && w.to != f.To {
+			continue
+		}
+
+		r := t.pairLink(w.from, w.to)
+		offset, isComparable := t.Offset(w.from, w.to)
+		for _, p := range r.pairings {
+			link, delays := r.sumUp(p, f)
+			if isComparable && len(delays) > 0 {
+				slices.Sort(delays)
+				link.Median = new(max(delays[len(delays)/2]-offset, 0))
+			}
+			if link.Sent+link.Delivered > 0 {
+				links = append(links, link)
+			}
+		}
+	}
+	return links
+}
+
+// sumUp counts the messages of a channel in the time range of f. delays are the differences of their timestamps.
+func (r *directedLink) sumUp(p *Pairing, f Filter) (link Link, delays []time.Duration) {
+	link.Channel = p.Channel
+	sends, receives := r.decideFates(p)
+
+	for k, j := range p.ReceiveOf {
+		m := tracedMessage{p.From, p.To, p.Sends[k], -1, sends[k], p.Channel}
+		if j >= 0 {
+			m.received = p.Receives[j]
+		}
+		if !m.isInTimeRange(f.Since, f.Until) {
+			continue
+		}
+
+		link.count(&m)
+		if j < 0 || m.verdict.ambiguous {
+			continue
+		}
+		if sent, received := p.From.rec(int(m.sent)).time, p.To.rec(int(m.received)).time; sent != 0 && received != 0 {
+			delays = append(delays, time.Duration(received-sent))
+		}
+	}
+
+	for j, v := range receives {
+		m := tracedMessage{p.From, p.To, -1, p.Receives[j], v, p.Channel}
+		if v.fate == unseenSend && m.isInTimeRange(f.Since, f.Until) {
+			link.Delivered++
+		}
+	}
+	return link, delays
+}
+
+// count adds a message whose send is logged.
+func (link *Link) count(m *tracedMessage) {
+	link.Sent++
+	switch m.verdict.fate {
+	case delivered, duplicated, reordered:
+		link.Delivered++
+	case inFlight:
+		link.InFlight++
+	case lost:
+		link.Lost++
+	case notSent:
+		link.NotSent++
+	default:
+		link.Unknown++
+	}
+
+	if m.verdict.fate == lost || m.verdict.fate == notSent {
+		link.LastLoss = Proof{m.sender, int(m.sent)}
+		if !link.FirstLoss.OK() {
+			link.FirstLoss = link.LastLoss
+		}
+	}
+}
+
+// Offset returns what to subtract from the timestamps of node to, so that they can be compared with those of node from. It is 0
+// unless their messages prove that the clocks differ, and then the middle of the bounds. ok is false without both bounds.
+func (t *Timeline) Offset(from, to raftdiag.NodeID) (offset time.Duration, ok bool) {
+	c := t.Clock(from, to)
+	if c.Low == nil || c.High == nil {
+		return 0, false
+	}
+	if *c.Low <= 0 && 0 <= *c.High {
+		return 0, true
+	}
+	return *c.Low + (*c.High-*c.Low)/2, true
+}
+
+// HasOneClock reports whether all lanes were traced with the same clock.
+func (t *Timeline) HasOneClock() bool {
+	return !slices.ContainsFunc(t.Lanes, func(l *Lane) bool { return l != t.Lanes[0] && !l.sharesClock(t.Lanes[0]) })
+}
