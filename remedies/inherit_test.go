@@ -55,3 +55,12 @@ func TestEveryDistributionClearsQuotaAlarm(t *testing.T) {
 		}
 	}
 }
+
+// An inherited remedy counts as tested only in the distribution whose drill ran it.
+func TestInheritedRemedyKeepsOnlyItsOwnDrill(t *testing.T) {
+	for system, want := range map[raftdiag.System]string{raftdiag.Kubeadm: "kubeadm 1.34 with etcd 3.6", "minikube": "", "k3s": ""} {
+		if got := remedies.For("quota-exceeded", remedies.Cluster{System: system})[0].Tried; got != want {
+			t.Errorf("%s: tried on %q, want %q", system, got, want)
+		}
+	}
+}

@@ -129,7 +129,7 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 			matchesCluster := c.hasSize(r.Cluster) && (!r.OfLeader || !c.isOfOtherNode)
 			fits := matchesError && matchesSystem && matchesCluster
 			if fits && isInherited {
-				r.Tried = nil // no drill has run it in this distribution
+				r.Tried = triedIn(r, c.System)
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
 				fits = fits && (!losesData(r) || slices.Contains(lineage[0].Adopts, cause))
 			}
@@ -146,6 +146,12 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 		}
 	}
 	return nil
+}
+
+// triedIn returns the drills of an inherited remedy that ran in this distribution. Those of the system that it runs say
+// nothing about its containers and paths.
+func triedIn(r systems.Remedy, distribution raftdiag.System) []string {
+	return slices.DeleteFunc(slices.Clone(r.Tried), func(server string) bool { return !strings.HasPrefix(server, string(distribution)+" ") })
 }
 
 // movesFiles matches a command that moves or deletes files.

@@ -13,7 +13,7 @@
   cluster: several-voters
   title: "Only if a majority is permanently lost: form a new quorum from the newest surviving node"
   destroys: changes missing from this node
-  not_when: a lost node could reconnect
+  not_when: a lost node could reconnect. In that case, start it with its data, or shut it down permanently first
   keep: a backup of every node's coordination directory
   source: https://clickhouse.com/docs/guides/sre/keeper/clickhouse-keeper
   steps:

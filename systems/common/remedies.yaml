@@ -32,7 +32,7 @@
   cluster: several-voters
   title: "Only if the data of a majority is permanently lost: force a new cluster from the newest surviving copy"
   destroys: writes that only the lost voters had
-  not_when: a majority can still be started with its existing data
+  not_when: a majority can still be started with its existing data. In that case, start that majority instead
   keep: a copy of every surviving data directory, even if it looks stale or corrupt
   steps:
     - does: stop the surviving voters and back up their data directories
@@ -101,12 +101,12 @@
   cluster: can-remove-voter
   title: Copy what is readable, then follow your system's procedure for replacing a disk
   destroys: any data that only this disk holds
-  not_when: the other voters have no leader, since this disk may then hold the newest data
+  not_when: the other voters have no leader, since this disk may then hold the newest data. In that case, keep the disk, and see `raftdiag explain quorum-lost`
   keep: the old disk until the new member has caught up
   steps:
     - run: dmesg -T | tail -n 50
       does: "on NODE: check for disk and controller errors"
-    - does: check that the other voters have a leader
+    - does: check that the other voters have a leader. If not, stop here
     - does: stop NODE, and copy whatever can still be read from the disk
     - does: follow your system's documented procedure for replacing a disk
 
@@ -144,7 +144,7 @@
 - causes: [duplicate-id]
   title: "If the original is running: stop the cloned node and keep the original"
   destroys: any data that only the clone holds
-  not_when: you do not know which of the two is the original, or the original is down and the quorum depends on the clone
+  not_when: you do not know which of the two is the original, or the original is down and the quorum depends on the clone. In that case, back up both, and run only the one with the newer log
   keep: the node whose address is in the member list
   steps:
     - does: "on both hosts: compare the data directory, node name and advertised address to see whether a disk or VM was cloned"
@@ -164,7 +164,7 @@
   cluster: can-remove-voter
   title: "If the other voters have a leader: back up NODE, then follow your system's procedure for replacing a member"
   destroys: any data that only NODE holds
-  not_when: the others have no leader, or the cluster has two voters
+  not_when: the others have no leader, or the cluster has two voters. In that case, back up every voter, and see `raftdiag explain quorum-lost`
   keep: the backup until you have verified the data
   steps:
     - does: check that the other voters have a leader. If not, stop here and back up every data directory first
@@ -177,7 +177,7 @@
   cluster: one-voter
   title: "This is the only voter, with no peer to recover from: copy its data directory, then restore the latest backup or repair the copy"
   destroys: writes since the backup, or those in the corrupt part
-  not_when: you have not copied the data directory yet; another start can damage it further
+  not_when: you have not copied the data directory yet; another start can damage it further. In that case, stop the process and copy it first
   keep: the untouched copy of the data directory
   steps:
     - does: stop the process
@@ -190,7 +190,7 @@
   cluster: all-damaged
   title: "Only if no voter has intact data: restore the latest backup into a new cluster"
   destroys: writes since the backup
-  not_when: any voter can still be started with its data
+  not_when: any voter can still be started with its data. In that case, start it, and see `raftdiag explain quorum-lost`
   keep: an untouched copy of every data directory
   steps:
     - does: stop every voter
@@ -210,7 +210,7 @@
   cluster: several-voters
   title: Back up the mismatched member, then follow your system's procedure for replacing a member
   destroys: writes that only the mismatched member has
-  not_when: the members are split evenly, or you have checked only one of them
+  not_when: the members are split evenly, or you have checked only one of them. In that case, check every member, and keep the side that the clients used
   keep: the backup until you are sure that nothing in it is needed
   steps:
     - run: cp -a DATA_DIR DATA_DIR.copy
@@ -220,7 +220,7 @@
 - causes: [one-node-groups]
   title: Keep the node that clients wrote to, and join the others to it
   destroys: writes that went only to the other nodes
-  not_when: you do not know yet which node the clients used
+  not_when: you do not know yet which node the clients used. In that case, stop the clients, and compare the data of the nodes first
   keep: a backup of every node, taken before any join
   steps:
     - does: compare the number of keys or records on each node
@@ -229,14 +229,14 @@
 
 - causes: [ghost-voters]
   title: Start the missing voters, or remove their IDs while the cluster has a quorum
-  not_when: the ID belongs to a machine that still has its data
+  not_when: the ID belongs to a machine that still has its data. In that case, start that machine with its data instead
   steps:
     - does: list the members and find those with no running process
     - does: start them if they should exist. Otherwise remove their IDs, which needs a quorum of the current configuration
 
 - causes: [member-removed]
   title: "If the removal was intended: shut down NODE permanently"
-  not_when: nobody removed it. In that case another member was forced to form a new cluster and this data may be newer, so back it up first
+  not_when: nobody removed it. In that case, another member was forced to form a new cluster and this data may be newer, so back it up first
   keep: its data directory until you have verified the cluster
   steps:
     - does: list the members on another node, and check whether this one is missing

@@ -29,7 +29,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost: recover the surviving servers with peers.json"
   destroys: the last writes that only the lost servers had. Writes reported as failed may appear afterwards
-  not_when: a lost server can be started with its data, or could come back on its own
+  not_when: a lost server can be started with its data, or could come back on its own. In that case, start it with its data, or shut it down permanently first
   keep: the backups until you have verified the cluster
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   tried: [Consul 1.7]
@@ -55,7 +55,7 @@
 - causes: [ghost-voters]
   cluster: can-remove-voter
   title: Remove the voters whose servers no longer exist
-  not_when: the server is only restarting
+  not_when: the server is only restarting. In that case, wait until it is back
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
     - run: consul operator raft list-peers
@@ -69,7 +69,7 @@
   cluster: can-remove-voter
   title: "If the other servers have a leader: remove NODE, move its data aside, and rejoin it"
   destroys: this server's replica
-  not_when: the others have no leader
+  not_when: the others have no leader. In that case, back up its data, and see `raftdiag explain quorum-lost --system consul`
   keep: the data of the servers that have a leader
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   tried: [Consul 1.7]
@@ -90,10 +90,12 @@
   cluster: one-voter
   title: "This is the only server, with no peer to recover from: copy its data directory, then restore a snapshot into a new server"
   destroys: all changes since the snapshot, or all data if there is no snapshot
-  not_when: you have not copied its data yet
+  not_when: you have not copied its data yet. In that case, stop the service and copy it first
   keep: the copy of the data directory
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
+    - run: consul snapshot inspect backup.snap
+      does: check that the latest snapshot is here and readable. If not, stop here
     - run: systemctl stop consul
       does: stop the service
     - run: mv DATA_DIR/raft DATA_DIR/raft.bad
@@ -116,7 +118,7 @@
   cluster: cannot-remove-voter
   title: "Only if the undamaged servers are no majority: recover INTACT with peers.json, then rejoin NODE"
   destroys: the last writes that only NODE had. Writes reported as failed may appear afterwards
-  not_when: a majority can still be started with its data
+  not_when: a majority can still be started with its data. In that case, start that majority instead
   keep: the backups and the moved directories until you have verified the cluster
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   tried: [Consul 1.7]
@@ -135,7 +137,7 @@
   cluster: all-damaged
   title: "Only if no server has intact data: bootstrap an empty cluster, and restore the latest snapshot into it"
   destroys: all changes since the snapshot
-  not_when: any server can still be started with its data
+  not_when: any server can still be started with its data. In that case, start it, and see `raftdiag explain quorum-lost --system consul`
   keep: the moved directories until you have verified the cluster
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   tried: [Consul 1.7]
@@ -153,7 +155,7 @@
 - causes: [one-node-groups]
   title: Keep the server that clients used, and join the others to it
   destroys: data that was written only to the others
-  not_when: you do not know yet which server the clients used
+  not_when: you do not know yet which server the clients used. In that case, stop the clients, and compare the data of the servers first
   keep: a snapshot of every server
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
@@ -178,7 +180,7 @@
 - causes: [committed-conflict]
   title: "Only if you keep the earlier data: save every side, then rejoin NODE as an empty server"
   destroys: the writes made through NODE, which remain only in its snapshot
-  not_when: the other servers are no majority of the previous cluster
+  not_when: the other servers are no majority of the previous cluster. In that case, keep the snapshots, and see `raftdiag explain quorum-lost --system consul`
   keep: the snapshot of every server
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   tried: [Consul 1.7]
@@ -230,7 +232,7 @@
   cluster: cannot-remove-voter
   title: "Only if the old addresses cannot be restored: list all servers with their new addresses in peers.json"
   destroys: no acknowledged write. Writes reported as failed may appear afterwards
-  not_when: a majority can get its old addresses back
+  not_when: a majority can get its old addresses back. In that case, restore those addresses instead
   keep: the backups until you have verified the cluster
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps: *recover

@@ -21,7 +21,7 @@
   cluster: can-remove-voter
   title: "Only if NODE {is|are} permanently lost: remove the lost member so that you can add a replacement"
   destroys: the vote of NODE, but no data
-  not_when: it can be started again
+  not_when: it can be started again. In that case, start it instead
   keep: the data of the running members
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
@@ -48,7 +48,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost or never started: force a new cluster from NEWEST"
   destroys: the last writes, if NEWEST lacks them or has not marked them committed
-  not_when: a majority can still be started with its existing data
+  not_when: a majority can still be started with its existing data. In that case, start that majority instead
   keep: the backups until you have verified the cluster, and keep the lost members shut down
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.4, etcd 3.5, etcd 3.6]
@@ -95,11 +95,13 @@
   cluster: several-voters
   title: Restore the newest copy into a cluster with a new ID, instead of forcing one, when lost members could come back
   destroys: the last writes before the outage. Leases and watches restart
-  not_when: a majority can still be started with its existing data
+  not_when: a majority can still be started with its existing data. In that case, start that majority instead
   keep: the data directory of every surviving member until you have verified the new cluster
   versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   steps:
+    - run: etcdutl version
+      does: "on every member: check that etcdutl is installed, or on 3.4 etcdctl. If not, stop here"
     - run: systemctl stop etcd
       does: "on every surviving member: stop etcd"
     - run: cp -a DATA_DIR DATA_DIR.copy
@@ -175,7 +177,7 @@
   cluster: cannot-remove-voter
   title: "Only if NODE cannot start with {its|their} data: force a new cluster from NEWEST"
   destroys: the last writes, if NEWEST lacks them or has not marked them committed
-  not_when: a majority can still be started with its existing data
+  not_when: a majority can still be started with its existing data. In that case, start that majority instead
   keep: the backups until you have verified the cluster
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
@@ -206,12 +208,14 @@
   cluster: one-voter
   title: "Only if the database file is intact: restore it with a new WAL"
   destroys: the last writes before the crash, which were only in the WAL
-  not_when: other members of the cluster have the data
+  not_when: other members of the cluster have the data. In that case, run raftdiag with their logs too, and replace this member instead
   keep: the backup until you have verified the key count
   versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   tried: [etcd 3.6]
   steps:
+    - run: etcdutl snapshot status DATA_DIR/member/snap/db
+      does: check that the database file has a hash. If not, stop here
     - run: etcdutl snapshot restore DATA_DIR/member/snap/db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
       does: create a new data directory while etcd is stopped. Before 3.4.27 and 3.5.10, omit the last two flags
     - run: chown -R --reference=DATA_DIR/member DATA_DIR.new && mv DATA_DIR/member DATA_DIR.bad-$(date +%s) && mv DATA_DIR.new/member DATA_DIR/ && systemctl start etcd
@@ -238,12 +242,14 @@
   cluster: one-voter
   title: "Only if neither file is usable: restore the latest backup"
   destroys: all writes since the backup
-  not_when: the database file is intact, or the WAL is intact and goes back to the first write
+  not_when: the database file is intact, or the WAL is intact and goes back to the first write. In that case, recover from the intact file instead
   keep: the damaged data until you have verified the key count
   versions: &bump-versions --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   tried: [etcd 3.6]
   steps:
+    - run: etcdutl version
+      does: check that etcdutl is installed. If not, stop here
     - does: copy the latest backup to ~/restore.db
     - run: etcdutl snapshot restore ~/restore.db --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
       does: create a new data directory while etcd is stopped. If this fails, stop here
@@ -267,7 +273,7 @@
   cluster: all-damaged
   title: "Only if the previous data directories still exist: switch every member back to them"
   destroys: the writes since the restart, which remain only in the new directories
-  not_when: the cluster was reset on purpose
+  not_when: the cluster was reset on purpose. In that case, keep the new directories, and archive the previous ones
   keep: both the previous and the new directories
   tried: [etcd 3.6]
   steps:
@@ -283,14 +289,14 @@
   cluster: all-damaged
   title: "Only if no member can be started with its data: restore all members from one intact database file or backup"
   destroys: the writes that are missing from that file. Leases and watches restart
-  not_when: any member can still be started with its existing data
+  not_when: any member can still be started with its existing data. In that case, start it, and see `raftdiag explain quorum-lost --system etcd`
   keep: the old data directories until you have verified the key count
   versions: *bump-versions
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   tried: [etcd 3.6]
   steps:
-    - *stop
     - does: choose the file with the highest revision in `etcdutl snapshot status`, among the members' intact member/snap/db files and your backups. Copy that one file to ~/restore.db on every member
+    - *stop
     - each: NODE
       run: etcdutl snapshot restore ~/restore.db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster MEMBERS --initial-advertise-peer-urls PEER_URL --initial-cluster-token restored --bump-revision 1000000000 --mark-compacted
       does: "on NODE: create a new data directory; --initial-cluster lists every member as name=URL. For a backup, omit --skip-hash-check. If this fails, stop here"
@@ -304,7 +310,7 @@
 - causes: [ghost-voters, not-a-voter]
   cluster: can-remove-voter
   title: Start the member that was added but never started, or remove it
-  not_when: the ID belongs to a machine that still has its data
+  not_when: the ID belongs to a machine that still has its data. In that case, start that machine with its data instead
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl member list
@@ -321,7 +327,7 @@
 
 - causes: [member-removed]
   title: "If the removal was intended: disable etcd on NODE"
-  not_when: nobody removed it. In that case another member was started with --force-new-cluster and NODE may have newer data, so back it up first
+  not_when: nobody removed it. In that case, another member was started with --force-new-cluster and NODE may have newer data, so back it up first
   keep: the data directory of NODE until you have verified the cluster
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
@@ -334,7 +340,7 @@
   cluster: with-quorum
   title: "If NODE {is|are} meant to rejoin the cluster: add it as a new member"
   destroys: the old replica on NODE, which is moved aside
-  not_when: another member was started with --force-new-cluster, since NODE may then have newer data
+  not_when: another member was started with --force-new-cluster, since NODE may then have newer data. In that case, back up both, and see `raftdiag explain forced-new-cluster --system etcd`
   keep: the moved directory until you have verified the cluster
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
@@ -358,13 +364,13 @@
 - causes: [quota-exceeded]
   title: Compact the history, defragment one member at a time, then disarm the alarm
   destroys: old revisions of keys, not their current values
-  not_when: free disk space is smaller than the database, since defragmentation writes a second copy
+  not_when: free disk space is smaller than the database, since defragmentation writes a second copy. In that case, free disk space first
   keep: a snapshot if you need the old revisions
   source: https://etcd.io/docs/v3.6/op-guide/maintenance/
-  tried: [etcd 3.4, etcd 3.5, etcd 3.6]
+  tried: [etcd 3.4, etcd 3.5, etcd 3.6, kubeadm 1.34 with etcd 3.6]
   steps:
     - run: etcdctl endpoint status --cluster -w table
-      does: check each member's database size. If all are far below the quota, just disarm the alarm
+      does: check each member's database size, and that its disk has that much free space. If all are far below the quota, just disarm the alarm
     - run: etcdctl compact --physical $(etcdctl endpoint status -w fields | awk '/"Revision"/ {print $3}')
       does: compact the history up to the current revision
       destroys: all revisions before the current one
@@ -376,7 +382,7 @@
 - causes: [quota-exceeded]
   title: "Only if live keys fill the quota and the database does not shrink: raise the quota to 8 GiB"
   destroys: no data, but uses up to 8 GiB of memory and disk
-  not_when: the quota is already 8 GiB, or you can delete keys instead
+  not_when: the quota is already 8 GiB, or you can delete keys instead. In that case, delete keys, then compact and defragment again
   keep: the data directory of every member
   source: https://etcd.io/docs/v3.6/dev-guide/limit/
   tried: [etcd 3.6]
@@ -398,7 +404,7 @@
   cluster: can-remove-voter
   title: "Only if NODE {has|have} a different cluster ID than the majority: rejoin it as a new member"
   destroys: writes that only NODE {has|have}
-  not_when: the members are split evenly
+  not_when: the members are split evenly. In that case, back up both sides, and keep the one that the clients used
   keep: the moved directory until you are sure that nothing in it is needed
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
@@ -407,16 +413,18 @@
 - causes: [one-node-groups]
   title: "Only if you have chosen the side to keep: save every side, then restore that one on all members"
   destroys: the writes of the other sides, which remain only in their snapshots
-  not_when: clients are still writing, or you do not know yet which members they used
+  not_when: clients are still writing, or you do not know yet which members they used. In that case, stop the clients, and compare the key counts first
   keep: the snapshot of every member
   versions: *bump-versions
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   tried: [etcd 3.6]
   steps:
+    - run: etcdutl version
+      does: "on every member: check that etcdutl is installed. If not, stop here"
     - run: etcdctl snapshot save ~/side-$(date +%s).db && etcdctl get "" --prefix --count-only --write-out=fields
       does: "on every member: save a snapshot, and print the revision and the key count. If this fails, stop here"
-    - *stop
     - does: copy the snapshot of the side that you keep to ~/restore.db on every member
+    - *stop
     - each: NODE
       run: etcdutl snapshot restore ~/restore.db --data-dir DATA_DIR.new --name NODE --initial-cluster MEMBERS --initial-advertise-peer-urls PEER_URL --initial-cluster-token reunited --bump-revision 1000000000 --mark-compacted
       does: "on NODE: create a new data directory; every member needs one. Without --initial-cluster, each member becomes a cluster of its own. If this fails, stop here"
@@ -462,7 +470,7 @@
   cluster: cannot-remove-voter
   title: "Only if the old addresses cannot be restored: force a new cluster from NEWEST, and add the others with their new addresses"
   destroys: the last writes, if NEWEST has not marked them committed
-  not_when: a majority can get its old addresses back
+  not_when: a majority can get its old addresses back. In that case, restore those addresses instead
   keep: the backups until you have verified the cluster
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
@@ -520,7 +528,7 @@
 
 - causes: [snapshot-loop]
   title: Retain more log entries after each snapshot, so that the member can catch up
-  not_when: memory is tight, since the entries are kept in memory
+  not_when: memory is tight, since the entries are kept in memory. In that case, only reduce the write rate
   source: https://etcd.io/docs/v3.6/op-guide/configuration/
   steps:
     - does: reduce the write rate until the member has caught up. This needs no restart
@@ -569,7 +577,7 @@
   title: Start NODE with an empty data directory and --initial-cluster-state existing
   if: NODE {is|are} meant to rejoin the cluster
   destroys: the data directory that NODE created under its removed ID, which holds no keys
-  not_when: the other members have no leader
+  not_when: the other members have no leader. In that case, see `raftdiag explain quorum-lost --system etcd`
   keep: the data of the other members
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
@@ -694,7 +702,7 @@
 
 - causes: [data-dir-missing]
   title: Restore the data directory of NODE before you start it
-  not_when: the directory is permanently lost. In that case, see raftdiag explain log-lost
+  not_when: the directory is permanently lost. In that case, see `raftdiag explain log-lost --system etcd`
   keep: the data of the other members
   steps:
     - does: "on NODE: remount the volume, or move the directory back. Do not start etcd with an empty directory under its old name"

@@ -12,7 +12,7 @@
   cluster: several-voters
   title: "Only if a majority of the servers is permanently lost: recover the survivors with a new configuration"
   destroys: the last writes that only the lost servers had. Writes reported as failed may appear afterwards
-  not_when: a majority can still be started with its existing data
+  not_when: a majority can still be started with its existing data. In that case, start that majority instead
   keep: a backup of every surviving server's Raft directory
   source: https://pkg.go.dev/github.com/hashicorp/raft#RecoverCluster
   steps:

@@ -31,7 +31,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost or never started: reset the cluster to NEWEST, then rejoin the others"
   destroys: the last changes in Kubernetes that only the lost servers had
-  not_when: a majority of the servers can still be started with its data
+  not_when: a majority of the servers can still be started with its data. In that case, start that majority instead
   keep: the backups of /var/lib/rancher/k3s/server, including the token, which is needed to restore a snapshot
   versions: 1.19.1 and later
   source: https://docs.k3s.io/cli/etcd-snapshot
@@ -59,7 +59,7 @@
   cluster: can-remove-voter
   title: "If the other servers have a leader: move the affected server's data aside and rejoin it"
   destroys: the replica on the affected server
-  not_when: the others do not respond, or the affected server is the one that was just reset
+  not_when: the others do not respond, or the affected server is the one that was just reset. In that case, keep its data, and see `raftdiag explain quorum-lost --system k3s`
   keep: the data of the servers that respond
   source: https://docs.k3s.io/cli/etcd-snapshot
   steps:
@@ -80,17 +80,17 @@
   cluster: one-voter
   title: "This is the only server, with no peer to recover from: copy its data, then restore the latest snapshot"
   destroys: all changes since the snapshot
-  not_when: other servers have the data
+  not_when: other servers have the data. In that case, run raftdiag with their logs too, and rejoin this server instead
   keep: the backup of /var/lib/rancher/k3s/server, including the token
   versions: 1.19.1 and later
   source: https://docs.k3s.io/cli/etcd-snapshot
   steps:
+    - run: ls -l /var/lib/rancher/k3s/server/db/snapshots
+      does: check for snapshots, which are taken every 12 hours by default. If there is none, stop here
     - run: systemctl stop k3s
       does: stop the service. Each further start can damage the data more
     - run: cp -a /var/lib/rancher/k3s/server ~/k3s-server.copy
       does: "on every server: back up the database, the token and the certificates"
-    - run: ls -l /var/lib/rancher/k3s/server/db/snapshots
-      does: check for snapshots, which are taken every 12 hours by default. If there is none, stop here
     - run: k3s server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
       does: restore the snapshot. The command exits when it is done
       destroys: all changes since the snapshot
@@ -101,7 +101,7 @@
   cluster: all-damaged
   title: "Only if no server has intact data: restore the latest snapshot on one server, then rejoin the others"
   destroys: all changes since the snapshot
-  not_when: any server can still be started with its data
+  not_when: any server can still be started with its data. In that case, start it, and see `raftdiag explain quorum-lost --system k3s`
   keep: the backups of /var/lib/rancher/k3s/server, including the token, which is needed to restore a snapshot
   source: https://docs.k3s.io/cli/etcd-snapshot
   steps:
@@ -130,7 +130,7 @@
   cluster: one-voter
   title: "If the old address cannot be restored: reset the membership of this single server"
   destroys: the old membership, but no data
-  not_when: there are other servers
+  not_when: there are other servers. In that case, reset only the server with the newest data, and rejoin the others; see `raftdiag explain quorum-lost --system k3s`
   keep: the backup of /var/lib/rancher/k3s/server
   versions: 1.19.1 and later
   source: https://docs.k3s.io/cli/etcd-snapshot
@@ -146,9 +146,11 @@
 
 - causes: [tls-failure]
   title: Renew the certificates of k3s, one server at a time
-  not_when: the CA itself has expired
+  not_when: the CA itself has expired. In that case, rotate the CA first, as the documentation for your version describes
   source: https://docs.k3s.io/cli/certificate
   steps:
+    - run: openssl x509 -noout -enddate -in /var/lib/rancher/k3s/server/tls/etcd/peer-ca.crt
+      does: "on one server: check that the CA has not expired. If it has, stop here"
     - run: systemctl stop k3s
       does: "on one server: stop the service"
     - run: k3s certificate rotate
@@ -171,7 +173,7 @@
   cluster: cannot-remove-voter
   title: "Only if the old addresses cannot be restored: reset the cluster to NEWEST, then rejoin the others"
   destroys: the last changes in Kubernetes, if NEWEST lacks them
-  not_when: a majority can get its old addresses back
+  not_when: a majority can get its old addresses back. In that case, restore those addresses instead
   keep: the backups of /var/lib/rancher/k3s/server, including the token
   source: https://docs.k3s.io/cli/etcd-snapshot
   steps: *reset

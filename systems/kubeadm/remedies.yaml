@@ -40,7 +40,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost or never started: restore a single-member cluster from NEWEST, then rejoin the others"
   destroys: the last changes in Kubernetes if NEWEST lacks them, including its records of new volumes and load balancers
-  not_when: a second member's disk can be recovered
+  not_when: a second member's disk can be recovered. In that case, start that member with its disk instead
   keep: the /var/lib/etcd.old-* directories until you have verified the cluster
   versions: &bump-revision --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   tried: [kubeadm 1.34 with etcd 3.6]
@@ -97,7 +97,7 @@
   cluster: can-remove-voter
   title: "If the other control-plane nodes have a leader: replace the etcd member on NODE"
   destroys: the etcd replica on NODE
-  not_when: the others have no leader
+  not_when: the others have no leader. In that case, back up its data, and see `raftdiag explain quorum-lost --system kubeadm`
   keep: /var/lib/etcd on the other nodes
   tried: [kubeadm 1.34 with etcd 3.6]
   source: *manual
@@ -132,7 +132,7 @@
   cluster: one-voter
   title: "This is the only etcd member, with no peer to recover from: keep its data, then restore from a backup, or from its own database file if that is intact"
   destroys: changes since the backup, or the last changes before the crash if you restore its own database file
-  not_when: other control-plane nodes have the data
+  not_when: other control-plane nodes have the data. In that case, run raftdiag with their logs too, and replace this member instead
   keep: /var/lib/etcd.old-* until you have verified the cluster
   versions: *bump-revision
   tried: [kubeadm 1.34 with etcd 3.6]
@@ -161,7 +161,7 @@
   cluster: unknown-size
   title: "Only if there is no other control-plane node: restore from a backup, or from the database file if that is intact"
   destroys: changes since the backup, or the last changes before the crash if you restore its own database file
-  not_when: other control-plane nodes have the data
+  not_when: other control-plane nodes have the data. In that case, run raftdiag with their logs too, and replace this member instead
   keep: /var/lib/etcd.old-* until you have verified the cluster
   versions: *bump-revision
   tried: [kubeadm 1.34 with etcd 3.6]
@@ -170,13 +170,13 @@
 
 - causes: [tls-failure]
   title: Renew the certificates of the control-plane nodes
-  not_when: the CA itself has expired
+  not_when: the CA itself has expired. In that case, rotate the CA first, as the documentation for your version describes
   versions: Kubernetes 1.20 and later
   tried: [kubeadm 1.34 with etcd 3.6]
   source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
   steps:
     - run: kubeadm certs check-expiration
-      does: "on every control-plane node: check which certificates have expired. If none has, compare the nodes' clocks and their etcd/ca.crt"
+      does: "on every control-plane node: check which certificates have expired. If a CA has, stop here. If none has, compare the nodes' clocks and their etcd/ca.crt"
     - run: kubeadm certs renew all
       does: "on every control-plane node: renew them from the same CA"
     - run: crictl ps --name '^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' -q | xargs -r crictl stop
@@ -187,7 +187,7 @@
 - causes: [ghost-voters]
   cluster: can-remove-voter
   title: Remove the member of a control-plane node that no longer exists
-  not_when: the ID belongs to a machine that still runs etcd
+  not_when: the ID belongs to a machine that still runs etcd. In that case, restore its connection to the others instead
   source: *manual
   steps:
     - *alias-healthy
@@ -202,16 +202,16 @@
   cluster: all-damaged
   title: "Only if no member can be started with its data: restore all members from one intact database file or backup"
   destroys: the changes that are missing from that file
-  not_when: any member can still be started with its existing data
+  not_when: any member can still be started with its existing data. In that case, start it, and see `raftdiag explain quorum-lost --system kubeadm`
   keep: the /var/lib/etcd.bad-* directories until you have verified the cluster
   versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: etcdutl snapshot status /var/lib/etcd/member/snap/db -w table
       does: "on REMAINING: check the database file. An intact one has a hash, and the highest REVISION is the newest"
+    - does: copy the newest intact database file, or else the latest backup, to ~/restore.db on every control-plane node
     - run: mkdir -p ~/aside && mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/etcd.yaml ~/aside/
       does: "on REMAINING: stop the API server and etcd, and wait until `crictl ps` lists neither"
-    - does: copy the newest intact database file, or else the latest backup, to ~/restore.db on every control-plane node
     - each: NODE
       run: etcdutl snapshot restore ~/restore.db --skip-hash-check --data-dir /var/lib/etcd.new --name NODE --initial-cluster MEMBERS --initial-advertise-peer-urls https://NODE_ADDR --initial-cluster-token restored --bump-revision 1000000000 --mark-compacted
       does: "on NODE: create a new data directory; --initial-cluster lists every member as name=URL. For a backup, omit --skip-hash-check. If this fails, stop here"
@@ -239,7 +239,7 @@
   cluster: cannot-remove-voter
   title: "Only if the old addresses cannot be restored: issue certificates and manifests for the new addresses, then restore from NEWEST"
   destroys: the last changes in Kubernetes, if the database file of NEWEST lacks them
-  not_when: a majority can get its old addresses back
+  not_when: a majority can get its old addresses back. In that case, restore those addresses instead
   keep: the /etc/kubernetes.old-* and /var/lib/etcd.old-* directories until you have verified the cluster
   versions: *bump-revision
   tried: [kubeadm 1.34 with etcd 3.6]

@@ -20,6 +20,8 @@
   keep: a backup of every member's database directory
   source: https://documentation.ubuntu.com/lxd/latest/howto/cluster_recover/
   steps:
+    - run: sudo lxd cluster list-database
+      does: "on a surviving member: check which members hold the database. If two or more of them survive, stop here"
     - run: sudo snap stop lxd
       does: "on the surviving member: stop LXD, then back up /var/snap/lxd/common/lxd/database"
     - run: sudo lxd cluster recover-from-quorum-loss

@@ -32,7 +32,7 @@
 - causes: [wrong-peer-address, not-a-voter, ghost-voters, member-removed]
   title: "Only if the old addresses cannot be restored: recreate the Raft groups from the current server list"
   destroys: persistent instances and service metadata, and also configurations if you use embedded storage
-  not_when: the configurations are in the embedded storage and have not been exported
+  not_when: the configurations are in the embedded storage and have not been exported. In that case, export them first, or restore the old addresses
   keep: a backup of NACOS_HOME/data from every server, and an export of the configurations
   source: https://nacos.io/en/docs/latest/guide/admin/cluster-mode-quick-start/
   steps:

@@ -3,7 +3,7 @@
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start nats-server on MISSING with the existing store_dir and server_name to restore a quorum
   if: MISSING {is|are} not running
-  not_when: its store_dir is empty and the others are down, since it could win the election
+  not_when: its store_dir is empty and the others are down, since it could win the election. In that case, start the servers that have data first
   keep: the store_dir of every server
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   tried: [NATS 2.15]
@@ -18,7 +18,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost: add the same number of new servers, and move the streams to them"
   destroys: the last messages, and the streams whose only replicas were on the lost servers
-  not_when: a lost server can be started with its data
+  not_when: a lost server can be started with its data. In that case, start it instead
   keep: the surviving servers running, and a backup of their store_dir
   tried: [NATS 2.15]
   steps:
@@ -35,7 +35,7 @@
   cluster: can-remove-voter
   title: "Only if NODE is permanently lost: remove it from the cluster, so that its streams are replicated to other servers"
   destroys: streams whose only replica was on that server
-  not_when: the server is only restarting, since its replicas would be reassigned
+  not_when: the server is only restarting, since its replicas would be reassigned. In that case, wait until it is back
   keep: the store_dir of the other servers
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
@@ -49,7 +49,7 @@
   cluster: can-remove-voter
   title: "If the other servers have a meta leader: start NODE with an empty store_dir and its old name, so that it replicates its streams from the others"
   destroys: streams whose only replica is on that server
-  not_when: a second server is down, or the streams have one replica
+  not_when: a second server is down, or the streams have one replica. In that case, start the second server, and copy this store_dir first
   keep: the moved store_dir until all streams are current
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
@@ -65,10 +65,12 @@
   cluster: one-voter
   title: "This is the only server: copy its store_dir, then restore the streams from a backup"
   destroys: messages since the backup
-  not_when: you have not copied its store_dir yet
+  not_when: you have not copied its store_dir yet. In that case, stop the server and copy it first
   keep: the copy of the store_dir
   source: https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery
   steps:
+    - run: ls BACKUP_FOLDER
+      does: "for each stream: check that its backup is here. If not, stop here"
     - run: mv STORE_DIR STORE_DIR.bad
       does: stop the server, then run this to move its data aside
     - does: start the server
@@ -84,7 +86,7 @@
   source: https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery
   steps:
     - run: nats stream report
-      does: check which streams are missing
+      does: check which streams are missing, and that you have a backup of each
     - run: nats stream restore BACKUP_FOLDER
       does: "for each missing stream: restore its latest backup, which lacks any later messages"
 
@@ -102,7 +104,7 @@
 - causes: [quota-exceeded, disk-full]
   title: "Free storage for JetStream: free disk space, delete messages, or raise its limits"
   destroys: any messages that you purge
-  not_when: the consumers have not read the messages yet
+  not_when: the consumers have not read the messages yet. In that case, add disk space or raise the limit instead of deleting
   keep: streams that are still being read
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
@@ -118,7 +120,7 @@
 - causes: [duplicate-id]
   title: Give each server a unique server_name
   destroys: the store_dir of the renamed server, which is moved aside
-  not_when: you do not know which of the two has the data
+  not_when: you do not know which of the two has the data. In that case, compare their store_dir first
   keep: the server that had the name first
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:

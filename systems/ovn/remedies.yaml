@@ -14,12 +14,12 @@
   cluster: can-remove-voter
   title: "If the other servers have a leader: kick the old ID, then join with a new file"
   destroys: this server's replica
-  not_when: the others have no leader, since cluster/kick needs one
+  not_when: the others have no leader, since cluster/kick needs one. In that case, keep this file, and see `raftdiag explain quorum-lost --system ovn`
   keep: the moved file until the server is a member again
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
     - run: ovs-appctl -t CTL cluster/status DB
-      does: "on another server: check the server IDs. Two IDs at one address mean that the file was deleted"
+      does: "on another server: check that there is a leader. If not, stop here. Two IDs at one address mean that the file was deleted"
     - run: ovs-appctl -t CTL cluster/kick DB SERVER_ID
       does: "on another server: remove the old ID"
     - run: mv DB_FILE DB_FILE.old
@@ -31,7 +31,7 @@
   cluster: several-voters
   title: "Only if a majority of the files is permanently lost: create a new cluster from the newest file"
   destroys: transactions missing from this file, and the cluster and server IDs
-  not_when: another server can be started with its file
+  not_when: another server can be started with its file. In that case, start it instead
   keep: a backup of every file
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
@@ -50,7 +50,7 @@
   cluster: one-voter
   title: "This is the only server: copy its file, then try to convert it into a new database"
   destroys: transactions in the corrupt part
-  not_when: you have not copied the file yet
+  not_when: you have not copied the file yet. In that case, stop the server and copy it first
   keep: the copy of the file
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
@@ -84,7 +84,7 @@
 
 - causes: [election-storm, leader-flapping]
   title: Set the election timer above the duration of the longest transaction or compaction
-  not_when: there is no leader, since only the leader can change the timer
+  not_when: there is no leader, since only the leader can change the timer. In that case, stop the clients until a leader is elected
   versions: 2.12 and later
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb-server.1/
   steps:
@@ -96,12 +96,12 @@
 - causes: [wrong-peer-address]
   title: Remove this address's former ID from the server list
   destroys: the membership of the former server, whose file cannot be used again
-  not_when: the cluster has no leader, or the former server could be started with its file
+  not_when: the cluster has no leader, or the former server could be started with its file. In that case, start the missing servers with their files first
   keep: the database file of every server
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
     - run: ovs-appctl -t CTL cluster/status DB
-      does: "on the server at that address: check its own ID, and the other ID with the same address"
+      does: "on the server at that address: check its own ID, and the other ID with the same address. If there is no leader, stop here"
     - run: ovs-appctl -t CTL cluster/kick DB SERVER_ID
       does: remove the other ID
       destroys: the membership of that ID

@@ -13,7 +13,7 @@
   cluster: several-voters
   title: "Only if a majority of the PD members is permanently lost: rebuild PD as its documentation describes"
   destroys: the latest changes to placement rules and settings
-  not_when: a majority can still be started
+  not_when: a majority can still be started. In that case, start that majority instead
   keep: the data directory of every surviving PD member, and PD's logs, which contain the cluster ID and the highest allocated ID
   source: https://docs.pingcap.com/tidb/stable/pd-recover
   steps:

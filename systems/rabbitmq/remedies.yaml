@@ -22,7 +22,7 @@
   source: https://www.rabbitmq.com/docs/quorum-queues
   steps:
     - run: rabbitmq-queues quorum_status QUEUE --vhost VHOST
-      does: check whether the queue has a leader
+      does: check that the queue has a leader. If not, stop here
     - run: rabbitmq-queues delete_member QUEUE rabbit@HOST --vhost VHOST
       does: remove the member from the queue
       destroys: its replica of the queue
@@ -33,7 +33,7 @@
   cluster: can-remove-voter
   title: "Only if NODE is permanently lost: add a new node, let the queues grow onto it, then forget the lost one"
   destroys: queues whose only replica was on that node
-  not_when: the node can be started with its data, or the queues have lost their majority
+  not_when: the node can be started with its data, or the queues have lost their majority. In that case, start it, or see `raftdiag explain quorum-lost --system rabbitmq`
   keep: the data of the running nodes
   source: https://www.rabbitmq.com/docs/quorum-queues
   steps:
@@ -51,7 +51,7 @@
   title: "Only if MISSING {is|are} permanently lost: shrink the metadata store and the quorum queues to the surviving node"
   destroys: only the last messages that had not reached the surviving node, and queues that have no replica on it
   not_when: >-
-    a lost node can be started with its data, or a majority of the nodes still runs. With a majority, shrink only each affected queue, on a node that has a replica:
+    a lost node can be started with its data, or a majority of the nodes still runs. In that case, start the lost node, or with a majority shrink only each affected queue, on a node that has a replica:
     rabbitmqctl eval 'rabbit_quorum_queue:force_shrink_member_to_current_member(<<"VHOST">>, <<"QUEUE">>).'
   keep: the backup until you have verified the queues, and keep the lost nodes shut down
   versions: 3.12 and later

@@ -14,7 +14,7 @@
   cluster: several-voters
   title: "Only if the disks of most replicas are permanently lost: recover the partitions from the surviving replicas"
   destroys: the last records. Partitions with no surviving replica come back empty
-  not_when: a lost broker could return under its ID
+  not_when: a lost broker could return under its ID. In that case, start it with its data, or shut it down permanently first
   keep: the disks of the lost brokers
   versions: 23.3 and later
   source: https://docs.redpanda.com/current/manage/cluster-maintenance/nodewise-partition-recovery/

@@ -32,7 +32,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost or never started: reset the cluster to NEWEST, then rejoin the others"
   destroys: the last changes in Kubernetes that only the lost servers had
-  not_when: a majority of the servers can still be started with its data
+  not_when: a majority of the servers can still be started with its data. In that case, start that majority instead
   keep: the backups of /var/lib/rancher/rke2/server, including the token, which is needed to restore a snapshot
   source: https://docs.rke2.io/datastore/backup_restore
   steps: &reset
@@ -56,7 +56,7 @@
   cluster: can-remove-voter
   title: "If the other servers have a leader: move the affected server's data aside and rejoin it"
   destroys: the replica on the affected server
-  not_when: the others do not respond, or the affected server is the one that was just reset
+  not_when: the others do not respond, or the affected server is the one that was just reset. In that case, keep its data, and see `raftdiag explain quorum-lost --system rke2`
   keep: the data of the servers that respond
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
@@ -75,16 +75,16 @@
   cluster: one-voter
   title: "This is the only server, with no peer to recover from: copy its data, then restore the latest snapshot"
   destroys: all changes since the snapshot
-  not_when: other servers have the data
+  not_when: other servers have the data. In that case, run raftdiag with their logs too, and rejoin this server instead
   keep: the backup of /var/lib/rancher/rke2/server, including the token
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
+    - run: ls -l /var/lib/rancher/rke2/server/db/snapshots
+      does: check for snapshots, which are taken every 12 hours by default. If there is none, stop here
     - run: systemctl stop rke2-server && rke2-killall.sh
       does: stop the service and all pods, since etcd outlives the service. Each further start can damage the data more
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
       does: "on every server: back up the database, the token and the certificates"
-    - run: ls -l /var/lib/rancher/rke2/server/db/snapshots
-      does: check for snapshots, which are taken every 12 hours by default. If there is none, stop here
     - run: rke2 server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
       does: restore the snapshot. The command exits when it is done
       destroys: all changes since the snapshot
@@ -95,7 +95,7 @@
   cluster: all-damaged
   title: "Only if no server has intact data: restore the latest snapshot on one server, then rejoin the others"
   destroys: all changes since the snapshot
-  not_when: any server can still be started with its data
+  not_when: any server can still be started with its data. In that case, start it, and see `raftdiag explain quorum-lost --system rke2`
   keep: the backups of /var/lib/rancher/rke2/server, including the token, which is needed to restore a snapshot
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
@@ -124,7 +124,7 @@
   cluster: one-voter
   title: "If the old address cannot be restored: reset the membership of this single server"
   destroys: the old membership, but no data
-  not_when: there are other servers
+  not_when: there are other servers. In that case, reset only the server with the newest data, and rejoin the others; see `raftdiag explain quorum-lost --system rke2`
   keep: the backup of /var/lib/rancher/rke2/server
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
@@ -139,9 +139,11 @@
 
 - causes: [tls-failure]
   title: Renew the certificates of RKE2, one server at a time
-  not_when: the CA itself has expired
+  not_when: the CA itself has expired. In that case, rotate the CA first, as the documentation for your version describes
   source: https://docs.rke2.io/security/certificates
   steps:
+    - run: openssl x509 -noout -enddate -in /var/lib/rancher/rke2/server/tls/etcd/peer-ca.crt
+      does: "on one server: check that the CA has not expired. If it has, stop here"
     - run: systemctl stop rke2-server
       does: "on one server: stop the service"
     - run: rke2 certificate rotate
@@ -164,7 +166,7 @@
   cluster: cannot-remove-voter
   title: "Only if the old addresses cannot be restored: reset the cluster to NEWEST, then rejoin the others"
   destroys: the last changes in Kubernetes, if NEWEST lacks them
-  not_when: a majority can get its old addresses back
+  not_when: a majority can get its old addresses back. In that case, restore those addresses instead
   keep: the backups of /var/lib/rancher/rke2/server, including the token
   source: https://docs.rke2.io/datastore/backup_restore
   steps: *reset

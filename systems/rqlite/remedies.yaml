@@ -31,7 +31,7 @@
   cluster: cannot-remove-voter
   title: "Only if a majority of the servers is permanently lost: recover the survivors with peers.json"
   destroys: the last writes that only the lost servers had. Writes reported as failed may appear afterwards
-  not_when: a lost server can be started with its data, or could come back on its own
+  not_when: a lost server can be started with its data, or could come back on its own. In that case, start it with its data, or shut it down permanently first
   keep: a backup of DATA_DIR from every server that has data
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
@@ -52,11 +52,11 @@
 - causes: [ghost-voters]
   cluster: can-remove-voter
   title: Remove the voters whose servers no longer exist
-  not_when: the server is only restarting
+  not_when: the server is only restarting. In that case, wait until it is back
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: check that every server in the configuration exists
+      does: check which servers of the configuration exist. If there is no leader, stop here
     - run: 'curl -XDELETE http://localhost:4001/remove -d ''{"id": "NODE_ID"}'''
       does: "on HEALTHY: remove the voter. This needs a leader"
 
@@ -64,7 +64,7 @@
   cluster: can-remove-voter
   title: "If the other servers have a leader: remove NODE, move its data aside, and rejoin it"
   destroys: this server's replica
-  not_when: the others have no leader
+  not_when: the others have no leader. In that case, back up its data, and see `raftdiag explain quorum-lost --system rqlite`
   keep: the data of the servers that have a leader
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
@@ -85,10 +85,12 @@
   cluster: one-voter
   title: "This is the only server, with no peer to recover from: copy its data directory, then restore a snapshot into a new server"
   destroys: all changes since the snapshot, or all data if there is no snapshot
-  not_when: you have not copied its data yet
+  not_when: you have not copied its data yet. In that case, stop the service and copy it first
   keep: the copy of the data directory
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
+    - run: ls -l backup.sqlite3
+      does: check that the latest backup is here. If not, stop here
     - run: systemctl stop rqlite
       does: stop the service
     - run: mkdir DATA_DIR.bad && mv DATA_DIR/* DATA_DIR.bad/
@@ -102,7 +104,7 @@
 - causes: [one-node-groups]
   title: Keep the server that clients used, and join the others to it
   destroys: data that was written only to the others
-  not_when: you do not know yet which server the clients used
+  not_when: you do not know yet which server the clients used. In that case, stop the clients, and compare the data of the servers first
   keep: a snapshot of every server
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:

@@ -1,63 +1,83 @@
-# Swarm keeps services running without a quorum; only changes wait.
+# Swarm keeps services running without a quorum; only changes wait. An election takes 10 to 20 s.
 
-- causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start Docker on MISSING with the existing /var/lib/docker/swarm to restore a quorum
-  keep: /var/lib/docker/swarm of every manager
-  source: https://docs.docker.com/engine/swarm/admin_guide/
+- causes: [node-down]
+  title: Start Docker on NODE with its existing /var/lib/docker/swarm
+  if: NODE {is|are} not running
+  not_when: its log ends with a full disk or a corrupt file; fix that first
+  keep: /var/lib/docker/swarm on NODE
+  source: &guide https://docs.docker.com/engine/swarm/admin_guide/
   steps:
-    - run: docker node ls
-      does: "on a manager: check which managers are reachable. Without a quorum this fails; run `docker info` on each one instead"
     - run: journalctl -u docker -n 50
-      does: "on each unresponsive manager: check the log for the reason"
-    - run: systemctl start docker
-      does: "on those managers: start Docker; 2 of 3 are enough. Services keep running in the meantime"
+      does: "on NODE: check why Docker exited. If no error is logged, it was killed or the machine went down"
+    - run: systemctl start --no-block docker
+      does: "on NODE: start Docker"
+    - &has-leader
+      run: sleep 30; docker node ls
+      does: check that there is a leader, and that every manager is reachable
+
+- causes: [dead-voters, quorum-lost, no-quorum, no-leader]
+  title: Start Docker on MISSING with the existing data to restore a quorum
+  if: MISSING {is|are} not running
+  keep: /var/lib/docker/swarm of every manager
+  source: *guide
+  steps:
+    - run: systemctl start --no-block docker
+      does: "on MISSING: start Docker. If it exits again, read `journalctl -u docker -n 50`"
+    - *has-leader
 
 - causes: [dead-voters, quorum-lost]
-  cluster: several-voters
-  title: "Only if a majority of the managers is permanently lost: create a new swarm from one surviving manager"
+  cluster: cannot-remove-voter
+  title: "Only if MISSING {is|are} permanently lost: force a new cluster from NEWEST"
   destroys: the last changes to services, secrets and configs that only the lost managers had
-  not_when: a lost manager can be started again, or another manager is still running, which would cause a split brain
-  keep: a backup of /var/lib/docker/swarm from every manager, and the unlock key if autolock is on
-  source: https://docs.docker.com/engine/swarm/admin_guide/
+  not_when: a lost manager can be started with its data, or could come back on its own. In that case, start it, or shut it down permanently first
+  keep: the backups of /var/lib/docker/swarm, and the unlock key if autolock is on
+  source: *guide
   steps:
-    - run: cp -a /var/lib/docker/swarm ~/swarm.copy
-      does: "on every surviving manager: back up the state. The backup is consistent only while Docker is stopped, which stops the node's containers"
-    - run: docker swarm init --force-new-cluster --advertise-addr IP:2377
-      does: "on the manager that you keep: force a new cluster. It keeps services, tasks and workers, and forgets the other managers"
-      destroys: the membership of the other managers
-    - run: docker service ls
-      does: check whether all services are present
-    - run: docker node promote NODE_NAME
-      does: promote workers until there are 3 or 5 managers
+    - run: docker info --format '{{.Swarm.ControlAvailable}} {{.Swarm.NodeAddr}}' | grep '^true .'
+      does: "on NEWEST: check that it runs as a manager and has an address. If not, stop here, and start or unlock it"
+    - run: cp -a /var/lib/docker/swarm ~/swarm.copy-$(date +%s)
+      does: "on REMAINING: back up the state, which does not change without a leader. If this fails, stop here"
+    - each: OTHERS
+      run: docker swarm leave --force
+      does: "on NODE: leave the old swarm, so that it cannot become a second one"
+      destroys: its replica of the state, and its running tasks
+    - run: docker swarm init --force-new-cluster --advertise-addr "$(docker info --format '{{.Swarm.NodeAddr}}')"
+      does: "on NEWEST: force a new cluster. It keeps services, tasks and workers, and demotes the other managers"
+      destroys: the changes that this manager lacks
+    - run: sleep 5; docker node ls && docker service ls
+      does: "on NEWEST: check that it leads, and that all services are listed"
+    - does: remove each lost node with `docker node rm`. Then promote workers, or join nodes with `docker swarm join-token manager`, until there are 3 or 5 managers
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: can-remove-voter
   title: "If the other managers have a leader: remove NODE from the swarm and rejoin it"
-  destroys: this manager's replica of the state
-  not_when: the others have no leader
+  destroys: the replica on NODE, and its running tasks
+  not_when: the others have no leader. In that case, back up its data, and see `raftdiag explain quorum-lost --system swarm`
   keep: the other managers. Do not copy their raft directory, which is tied to one node ID
-  source: https://docs.docker.com/engine/swarm/admin_guide/
+  source: *guide
   steps:
     - run: docker node ls
-      does: "on another manager: check the node's ID, and that there is a leader. If the command fails, stop here"
-    - run: docker node demote NODE_NAME
-      does: "on another manager: demote the node"
-    - run: docker swarm leave
-      does: "on NODE: leave the swarm. Its tasks move to other nodes"
-      destroys: its replica of the state
-    - run: docker node rm NODE_NAME
-      does: "on another manager: remove the node once it is down"
+      does: "on HEALTHY: check the ID of NODE, and that there is a leader. If the command fails, stop here"
     - run: docker swarm join-token manager
-      does: "on another manager: print the command that rejoins NODE"
+      does: "on HEALTHY: print the command that joins a manager"
+    - run: systemctl stop docker && mv /var/lib/docker/swarm /var/lib/docker/swarm.bad-$(date +%s)
+      does: "on NODE: stop Docker and move the state aside. This stops the node's containers"
+    - run: docker node demote SWARM_NODE_ID && docker node rm --force SWARM_NODE_ID
+      does: "on HEALTHY: remove the node, by the ID from the first step"
+      destroys: its membership
+    - run: systemctl start docker
+      does: "on NODE: start Docker, then run the join command"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
   title: "This is the only manager: copy /var/lib/docker/swarm first, then restore a backup of it"
   destroys: changes since the backup
-  not_when: "you have not made a copy yet. Never run `docker swarm leave --force` here: it deletes all services, secrets and configs"
+  not_when: "you have no backup. In that case, stop Docker and keep a copy of the directory. Never run `docker swarm leave --force` here: it deletes all services, secrets and configs"
   keep: the copy of /var/lib/docker/swarm
-  source: https://docs.docker.com/engine/swarm/admin_guide/
+  source: *guide
   steps:
+    - run: ls BACKUP/raft BACKUP/certificates
+      does: check that the backup is here, and that you have its unlock key if autolock is on. If not, stop here
     - run: systemctl stop docker
       does: stop Docker. This stops the node's containers
     - run: mv /var/lib/docker/swarm /var/lib/docker/swarm.bad
@@ -73,14 +93,16 @@
 - causes: [tls-failure]
   title: Check the node's certificate and clock, and rejoin the node if the certificate has expired
   destroys: that node's running tasks, which move to other nodes
-  not_when: it is the last manager, since leaving would delete the swarm
+  not_when: it is the last manager, since leaving would delete the swarm. In that case, back up /var/lib/docker/swarm, and see `raftdiag explain quorum-lost --system swarm`
   keep: at least a majority of the managers
-  source: https://docs.docker.com/engine/swarm/admin_guide/
+  source: *guide
   steps:
     - run: openssl x509 -in /var/lib/docker/swarm/certificates/swarm-node.crt -noout -dates
       does: "on the node: check when its certificate expires. It will have expired on a machine that was off for three months"
+    - run: docker swarm join-token manager
+      does: "on another manager: print the join command; for a worker, pass worker. This needs a leader. If it fails, stop here"
     - run: docker swarm leave --force
-      does: "on the node: if the certificate has expired, leave the swarm, then join it again"
+      does: "on the node: if the certificate has expired, leave the swarm, then run the join command"
       destroys: its membership and its running tasks
 
 - causes: [sealed]

@@ -15,7 +15,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost or never started: recover from a snapshot of NEWEST"
   destroys: the last changes in Kubernetes, and the images, logs and local volumes on every control-plane node
-  not_when: you have not downloaded a snapshot yet, or a majority can still be started
+  not_when: you have not downloaded a snapshot yet, or a majority can still be started. In that case, download one first, or start that majority instead
   keep: the snapshot file
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps: &recover
@@ -44,15 +44,15 @@
   cluster: can-remove-voter
   title: "If the other members have a leader: remove NODE and wipe its etcd data; it rejoins automatically"
   destroys: the etcd replica, images, logs and local volumes of NODE
-  not_when: the others have no leader
+  not_when: the others have no leader. In that case, back up its data, and see `raftdiag explain quorum-lost --system talos`
   keep: the data of the other control-plane nodes
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
     - run: talosctl -n HEALTHY_IP etcd members
       does: check the member list, and that the others have a leader. If the command fails, stop here
+    - *volume
     - run: talosctl -n HEALTHY_IP etcd remove-member NODE_ID
       does: remove the member if it is still listed
-    - *volume
     - run: talosctl -n PEER_HOST reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
       does: "on NODE: wipe the EPHEMERAL partition"
       destroys: the etcd replica, images, logs and local volumes of NODE
@@ -61,7 +61,7 @@
   cluster: one-voter
   title: "This is the only control-plane node, with no peer to recover from: copy its database file, then recover from that or from a snapshot"
   destroys: changes since the snapshot, and the node's images, logs and local volumes
-  not_when: you have not downloaded a copy yet
+  not_when: you have not downloaded a copy yet. In that case, download one first
   keep: the copied files
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
@@ -82,7 +82,7 @@
   cluster: all-damaged
   title: "Only if no control-plane node has intact data: recover from one intact database file or snapshot"
   destroys: the changes that are missing from that file, and the images, logs and local volumes on every control-plane node
-  not_when: you have no intact file on your own machine yet
+  not_when: you have no intact file on your own machine yet. In that case, download one first, and wipe nothing until then
   keep: the copied files
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
@@ -140,7 +140,7 @@
   cluster: cannot-remove-voter
   title: "Only if the old addresses cannot be restored: recover from a snapshot of NEWEST"
   destroys: the last changes in Kubernetes, if NEWEST lacks them
-  not_when: a majority can get its old addresses back
+  not_when: a majority can get its old addresses back. In that case, restore those addresses instead
   keep: the snapshot file
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps: *recover

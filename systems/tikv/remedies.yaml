@@ -24,7 +24,7 @@
   cluster: several-voters
   title: "Only if most replicas of a region are permanently lost: let PD rebuild the regions from the surviving replicas"
   destroys: the last writes. Regions with no surviving replica come back empty, and indexes can be inconsistent with their tables
-  not_when: the disk of a lost store can be used in another machine, or PD has no leader
+  not_when: the disk of a lost store can be used in another machine, or PD has no leader. In that case, start the store from that disk, or restore PD's quorum first
   keep: the disks of the lost stores
   versions: "6.1 on"
   source: https://docs.pingcap.com/tidb/stable/online-unsafe-recovery

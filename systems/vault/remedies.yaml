@@ -37,7 +37,7 @@
   cluster: cannot-remove-voter
   title: "Only if MISSING {is|are} permanently lost: recover the surviving servers with peers.json"
   destroys: the last writes that only the lost servers had. Writes reported as failed may appear afterwards
-  not_when: a lost server can be started with its data, or could come back on its own
+  not_when: a lost server can be started with its data, or could come back on its own. In that case, start it with its data, or shut it down permanently first
   keep: the backups until you have verified the cluster
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   tried: [Vault 2.0]
@@ -65,7 +65,7 @@
 - causes: [ghost-voters]
   cluster: can-remove-voter
   title: Remove the voters whose servers no longer exist
-  not_when: the server is only restarting
+  not_when: the server is only restarting. In that case, wait until it is back
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
     - run: vault operator raft list-peers
@@ -77,7 +77,7 @@
   cluster: can-remove-voter
   title: "If the other servers have a leader: remove NODE, move its data aside, and rejoin it"
   destroys: this server's replica
-  not_when: the others have no leader
+  not_when: the others have no leader. In that case, back up its data, and see `raftdiag explain quorum-lost --system vault`
   keep: the data of the servers that have a leader
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   tried: [Vault 2.0]
@@ -100,10 +100,12 @@
   cluster: one-voter
   title: "This is the only server, with no peer to recover from: copy its data directory, then restore a snapshot into a new server"
   destroys: all changes since the snapshot, or all data if there is no snapshot
-  not_when: you have not copied its data yet
+  not_when: you have not copied its data yet. In that case, stop the service and copy it first
   keep: the copy of the data directory
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
+    - run: ls -l backup.snap
+      does: check that the latest snapshot is here, and that you have the unseal keys that belong to it. If not, stop here
     - run: systemctl stop vault
       does: stop the service
     - run: mkdir STORAGE_PATH.bad && mv STORAGE_PATH/* STORAGE_PATH.bad/
@@ -134,7 +136,7 @@
   cluster: cannot-remove-voter
   title: "Only if the undamaged servers are no majority: recover INTACT with peers.json, then rejoin NODE"
   destroys: the last writes that only NODE had. Writes reported as failed may appear afterwards
-  not_when: a majority can still be started with its data
+  not_when: a majority can still be started with its data. In that case, start that majority instead
   keep: the backups and the moved directories until you have verified the cluster
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
@@ -156,10 +158,12 @@
   cluster: all-damaged
   title: "Only if no server has intact data: restore the latest snapshot into one new server, then join the others to it"
   destroys: all changes since the snapshot
-  not_when: any server can still be started with its data, or you lack the snapshot or the unseal keys that belong to it
+  not_when: any server can still be started with its data, or you lack the snapshot or the unseal keys that belong to it. In that case, start that server and see `raftdiag explain quorum-lost --system vault`, or find the snapshot and its keys first
   keep: the moved directories until you have verified the cluster
   source: https://developer.hashicorp.com/vault/docs/sysadmin/snapshots/restore
   steps:
+    - run: ls -l backup.snap
+      does: "on one server: check that the latest snapshot is here, and that you have the unseal keys that belong to it. If not, stop here"
     - run: systemctl stop vault && mkdir STORAGE_PATH.bad && mv STORAGE_PATH/* STORAGE_PATH.bad/
       does: "on REMAINING: stop the service and move the data aside"
     - run: systemctl start vault && sleep 5 && vault operator init
@@ -178,7 +182,7 @@
 - causes: [one-node-groups]
   title: Keep the server that clients used, and join the others to it
   destroys: data that was written only to the others
-  not_when: you do not know yet which server the clients used
+  not_when: you do not know yet which server the clients used. In that case, stop the clients, and compare the data of the servers first
   keep: a snapshot of every server
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
@@ -227,7 +231,7 @@
   cluster: cannot-remove-voter
   title: "Only if the old addresses cannot be restored: list all servers with their new addresses in peers.json"
   destroys: no acknowledged write. Writes reported as failed may appear afterwards
-  not_when: a majority can get its old addresses back
+  not_when: a majority can get its old addresses back. In that case, restore those addresses instead
   keep: the backups until you have verified the cluster
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps: *recover
@@ -308,7 +312,7 @@
 # A server whose disk filled up while it became active can win the next election and still stay a standby.
 - causes: [disk-full]
   title: "If there is space again, but no server becomes active: restart and unseal Vault"
-  not_when: you have neither the unseal keys nor auto-unseal
+  not_when: you have neither the unseal keys nor auto-unseal. In that case, leave Vault running, and get the keys from their holders first
   tried: [Vault 2.0]
   steps:
     - run: systemctl restart vault && sleep 5

@@ -18,7 +18,7 @@
 
 - causes: [election-storm, leader-flapping]
   title: Raise RAFT_TIMEOUTS_MULTIPLIER on all nodes, and look for the load that delays the heartbeats
-  not_when: a node is down or unreachable, since longer timeouts would only delay the next election
+  not_when: a node is down or unreachable, since longer timeouts would only delay the next election. In that case, start that node or restore its connection instead
   source: https://docs.weaviate.io/weaviate/release-notes/known-issues
   steps:
     - run: kubectl -n NAMESPACE top pods -l app=weaviate
