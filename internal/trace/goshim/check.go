@@ -37,8 +37,8 @@ func (c *Call) Check(ctx context.Context, p *Package) (*packages.Package, error)
 	case err == nil:
 		return checked, nil
 	case c.isNewerThanUs():
-		return nil, fmt.Errorf("it may use language features of %s, and raftdiag was built with %s: %w (hint: install raftdiag again with %[1]s)",
-			c.release(), runtime.Version(), err)
+		return nil, fmt.Errorf("it may use language features of %s, and raftdiag was built with %s: %w "+
+			"(hint: install raftdiag again with %[1]s)", c.release(), runtime.Version(), err)
 	}
 	return nil, fmt.Errorf("read its types as %s compiles them: %w", c.GoEnv.GOVERSION, err)
 }

@@ -43,7 +43,8 @@ func TestTypesFromSource(t *testing.T) {
 
 	store := compiled["kv/store"]
 	store.GoFiles = append(store.GoFiles, "new.go")
-	if err := os.WriteFile(filepath.Join(store.Dir, "new.go"), []byte("package store\nfunc (S) Get[T any]() T\ntype E enum { a }"), 0o666); err != nil {
+	const newSyntax = "package store\nfunc (S) Get[T any]() T\ntype E enum { a }"
+	if err := os.WriteFile(filepath.Join(store.Dir, "new.go"), []byte(newSyntax), 0o666); err != nil {
 		t.Fatal(err)
 	}
 

@@ -129,7 +129,8 @@ func (h *hooker) hookFunction(f *ast.FuncDecl, hasScope bool) {
 
 // declareScope returns the value of [scope] and a statement that uses it, or "" if the function has no test of its own.
 func (h *hooker) declareScope(f *ast.FuncDecl) string {
-	params, testType := f.Type.Params, "*"+h.testing+"T"
+	params := f.Type.Params
+	testType := "*" + h.testing + "T"
 	if f.Type.Results == nil && params.NumFields() == 1 && types.ExprString(params.List[0].Type) == testType {
 		return "raftdiagTests.enter(" + h.hookParameter(params.List[0], f.Body) + "); defer " + scope + ".leave()"
 	}

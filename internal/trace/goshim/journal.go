@@ -147,6 +147,7 @@ func (j *journal) Unfinished() (tests []*Test) {
 func (j *journal) Records(pkg, name string) bool {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+
 	j.read()
 	return slices.ContainsFunc(j.packages[name], func(p string) bool { return p == pkg || pkg == "" })
 }

@@ -43,6 +43,7 @@ func isTracedProgram(path string, since time.Time) bool {
 	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() || info.ModTime().Before(since.Truncate(time.Second)) {
 		return false
 	}
+
 	content, _ := os.ReadFile(path) // then it stays
 	_, err := buildinfo.Read(bytes.NewReader(content))
 	return err == nil && bytes.Contains(content, []byte(DirVariable))

@@ -250,7 +250,8 @@ func (s *Session) WriteError() error {
 	if reason == "" {
 		return nil
 	}
-	return fmt.Errorf("traces cannot be written to %s: %s (hint: set RAFTDIAG_ARTIFACTS to a directory with free space)", s.Artifacts, reason)
+	return fmt.Errorf("traces cannot be written to %s: %s (hint: set RAFTDIAG_ARTIFACTS to a directory with free space)",
+		s.Artifacts, reason)
 }
 
 // Warnings explains what was not traced. Call it after the last Finish.

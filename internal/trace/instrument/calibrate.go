@@ -10,9 +10,10 @@ import (
 // records.
 type conventions struct {
 	empty probe.State // of a node that starts for the first time
+
 	// What to add to an index so that the first entry has index 1.
 	commitShift, applyShift, entryShift int64
-	requestShift                        [probe.TypeSnapshot + 1]int64
+	requestShift                        [probe.TypeSnapshot + 1]int64 // by the type of request
 
 	hasExclusiveCommit bool // see makeCommitInclusive
 	isEncoded          bool // the number of entries in a request is unknown
@@ -23,9 +24,9 @@ type conventions struct {
 
 // A layout defines how to compute the last index of a log.
 type layout struct {
-	usesIndex bool  // from the index field of the last entry
-	offset    int   // or from the length and this slot,
-	constant  int64 // plus this, once the slot has changed
+	usesIndex  bool  // from the index field of the last entry
+	offsetSlot int   // or from the length and this slot,
+	constant   int64 // plus this, once the slot has changed
 }
 
 // A witness is a moment at which the program shows where its log ends.
@@ -54,48 +55,71 @@ func (r *run) emptyState() probe.State {
 	return *boot.state
 }
 
+// calibrate derives the conventions from the records.
 func (r *run) calibrate() {
-	r.empty, r.compactedFrom = r.emptyState(), len(r.records)
+	r.empty = r.emptyState()
+	r.isEncoded = r.program.hasEncodedEntries()
+
+	r.calibrateState()
+	r.calibrateRequests()
+	if r.program.state[probe.SlotLength] != nil {
+		r.chooseLayout()
+	}
+}
+
+func (r *run) hasDummyEntry() bool { return r.empty[probe.SlotLength] > 0 }
+
+// calibrateState finds how commits, applies and entries are counted, and when compaction begins.
+func (r *run) calibrateState() {
 	r.commitShift = probe.Flag(r.empty[probe.SlotCommit] == -1)
-	if !r.program.isCourseLab() { // the course's tests require commands to count from 1
+
+	// The course's tests require commands to count from 1.
+	mayApplyFromZero := !r.program.isCourseLab()
+	if mayApplyFromZero {
 		r.applyShift = r.commitShift
 	}
 
-	r.isEncoded = r.program.hasEncodedEntries()
-	hasDummy := r.empty[probe.SlotLength] > 0
+	r.compactedFrom = len(r.records)
 	for _, e := range r.records {
 		if e.node == nil {
 			continue
 		}
-		if !r.program.isCourseLab() && !hasDummy && e.what == probe.Offered && isCommand(e.values) {
+
+		if mayApplyFromZero && !r.hasDummyEntry() && e.what == probe.Offered && isCommand(e.values) {
 			r.applyShift |= probe.Flag(e.values[probe.DeliveryIndex] == 0) // commitIndex may count the committed entries
 		}
 		if e.what == probe.Compacted || r.hasCompacted(e.state) {
 			r.compactedFrom = min(r.compactedFrom, e.position)
 		}
-		if e.position < r.compactedFrom && e.state[probe.SlotLength] == r.empty[probe.SlotLength]+1 && r.commitShift == 1 {
+
+		hasOneEntry := e.position < r.compactedFrom && e.state[probe.SlotLength] == r.empty[probe.SlotLength]+1
+		if hasOneEntry && r.commitShift == 1 {
 			r.entryShift = probe.Flag(e.state[probe.SlotLastIndex] == 0)
 		}
 	}
+}
 
-	// A program that counts from 1 may still send -1 for an empty log. One that counts from 0 also sends index 0 with a term.
+// calibrateRequests finds how each type of request counts. A program that counts from 1 may still send -1 for an empty log.
+// One that counts from 0 also sends index 0 with a term.
+func (r *run) calibrateRequests() {
 	for kind := probe.TypeVote; kind <= probe.TypeAppend; kind++ {
-		var fromZero, fromOne int
+		var sendsMinusOne, countsFromOne bool
 		for _, c := range r.calls {
-			h, length := c.sent.values, c.sent.state[probe.SlotLength]-r.empty[probe.SlotLength]
-			if h[probe.HeaderType] == int64(kind) && c.sent.position < r.compactedFrom {
-				fromZero += int(probe.Flag(h[probe.HeaderIndex] == -1))
-				fromOne += int(probe.Flag(length > 0 && h[probe.HeaderIndex]+h[probe.HeaderEntries] == length))
+			h := c.sent.values
+			if h[probe.HeaderType] != int64(kind) || c.sent.position >= r.compactedFrom {
+				continue
 			}
+
+			length := c.sent.state[probe.SlotLength] - r.empty[probe.SlotLength]
+			sendsMinusOne = sendsMinusOne || h[probe.HeaderIndex] == -1
+			countsFromOne = countsFromOne || length > 0 && h[probe.HeaderIndex]+h[probe.HeaderEntries] == length
 		}
-		countsFromZero := fromZero > 0 && fromOne == 0
-		r.requestShift[kind] = probe.Flag(countsFromZero && (!hasDummy || r.commitShift == 1))
+
+		countsFromZero := sendsMinusOne && !countsFromOne
+		r.requestShift[kind] = probe.Flag(countsFromZero && (!r.hasDummyEntry() || r.commitShift == 1))
 	}
 
 	r.requestShift[probe.TypeSnapshot] = r.requestShift[probe.TypeAppend]
-	if r.program.state[probe.SlotLength] != nil {
-		r.chooseLayout()
-	}
 }
 
 // countTermsFromZero adds 1 to all terms of a program whose nodes start in term -1.
@@ -109,6 +133,8 @@ func (r *run) countTermsFromZero() {
 		switch e.what {
 		case probe.Booted, probe.Assigned, probe.Unlocked, probe.Saved:
 			slots = []int{probe.SlotTerm, probe.SlotLastTerm, probe.SlotSnapshotTerm}
+
+			// The tail of the log has pairs of a count and a term.
 			for i := probe.Slots + 2; e.what == probe.Assigned && i < len(e.values); i += 2 {
 				slots = append(slots, i)
 			}
@@ -129,7 +155,9 @@ func (r *run) countTermsFromZero() {
 }
 
 func (r *run) hasCompacted(s *probe.State) bool {
-	return s[probe.SlotLastIndex] > s[probe.SlotLength] || !slices.Equal(s[probe.SlotOffset:probe.Slots-1], r.empty[probe.SlotOffset:probe.Slots-1])
+	// The last slot is left out, since it holds the command of a dummy entry.
+	const from, to = probe.SlotOffset, probe.Slots - 1
+	return s[probe.SlotLastIndex] > s[probe.SlotLength] || !slices.Equal(s[from:to], r.empty[from:to])
 }
 
 // requestIndex returns the index in a request's header, counted from 1.
@@ -140,9 +168,11 @@ func (r *run) requestIndex(header []int64) int64 {
 // lastEntry returns the end of the log at a record. The term is 0 if the state does not have it.
 func (r *run) lastEntry(e *record) (index, term int64) {
 	s, l := e.state, r.layout
-	length, offset := s[probe.SlotLength], s[l.offset]
-	index, term = length-r.empty[probe.SlotLength], s[probe.SlotLastTerm]
-	isOffset := e.position >= r.compactedFrom && offset != r.empty[l.offset]
+	length := s[probe.SlotLength]
+	offset := s[l.offsetSlot]
+	isOffset := e.position >= r.compactedFrom && offset != r.empty[l.offsetSlot]
+
+	index = length - r.empty[probe.SlotLength]
 	switch {
 	case l.usesIndex && e.position >= r.compactedFrom:
 		index = s[probe.SlotLastIndex] + r.entryShift
@@ -156,9 +186,11 @@ func (r *run) lastEntry(e *record) (index, term int64) {
 	}
 
 	// The term of a dummy entry need not be kept up to date.
+	term = s[probe.SlotLastTerm]
 	if length == 0 || length == 1 && index == offset+r.commitShift {
 		term = max(term, s[probe.SlotSnapshotTerm])
 	}
+
 	if index <= 0 {
 		return 0, 0
 	}
@@ -190,25 +222,24 @@ func (r *run) witnesses() (all []witness) {
 
 // chooseLayout takes the layout that most witnesses confirm.
 func (r *run) chooseLayout() {
-	witnesses, best, chosen := r.witnesses(), -1, layout{}
+	witnesses := r.witnesses()
 	compactions := r.compactions()
-	for offset := probe.SlotOffset; offset < probe.Slots; offset++ {
-		usual := -r.empty[probe.SlotLength] - r.empty[offset]
-		// The offset may name the last compacted entry or the first one kept, and a dummy entry may or may not remain.
-		for _, r.layout = range []layout{{true, offset, 0}, {false, offset, usual}, {false, offset, 0}, {false, offset, -1}, {false, offset, 1}} {
-			if r.layout.usesIndex && r.program.state[probe.SlotLastIndex] == nil {
-				continue
-			}
-			score := 0
-			for _, w := range witnesses {
-				score += 2 * int(probe.Flag(r.confirms(w)))
-			}
-			for _, pair := range compactions {
-				score += int(probe.Flag(r.keepsEnd(pair)))
-			}
-			if score > best {
-				best, chosen = score, r.layout
-			}
+
+	var chosen layout
+	best := -1
+	for _, l := range r.possibleLayouts() {
+		r.layout = l
+
+		score := 0
+		for _, w := range witnesses {
+			score += 2 * int(probe.Flag(r.confirms(w)))
+		}
+		for _, c := range compactions {
+			score += int(probe.Flag(r.keepsEnd(c)))
+		}
+
+		if score > best {
+			best, chosen = score, l
 		}
 	}
 
@@ -216,19 +247,35 @@ func (r *run) chooseLayout() {
 	r.checkLayout(witnesses, compactions)
 }
 
+// possibleLayouts returns the likeliest first.
+func (r *run) possibleLayouts() (all []layout) {
+	for slot := probe.SlotOffset; slot < probe.Slots; slot++ {
+		if r.program.state[probe.SlotLastIndex] != nil {
+			all = append(all, layout{usesIndex: true, offsetSlot: slot})
+		}
+
+		// The offset may name the last compacted entry or the first one kept, and a dummy entry may or may not remain.
+		usual := -r.empty[probe.SlotLength] - r.empty[slot]
+		for _, constant := range []int64{usual, 0, -1, 1} {
+			all = append(all, layout{offsetSlot: slot, constant: constant})
+		}
+	}
+	return all
+}
+
 // checkLayout distinguishes a bug, which falsifies one kind of witness, from a wrong layout, which contradicts several.
 // Before compaction there is little to get wrong, so one kind that agrees is enough.
-func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
-	tallies := map[bool]map[int]tally{false: {}, true: {}}
+func (r *run) checkLayout(witnesses []witness, compactions []compaction) {
+	tallies := map[bool]map[int]tally{false: {}, true: {}} // by whether a log was compacted, and the kind of witness
 	for _, w := range witnesses {
 		// A vote request for a log of at most one entry says little about how entries are counted.
-		if byKind := tallies[w.at.position >= r.compactedFrom]; w.index > 1 || w.kind != byVoteRequest {
+		if w.index > 1 || w.kind != byVoteRequest {
+			byKind := tallies[w.at.position >= r.compactedFrom]
 			byKind[w.kind] = byKind[w.kind].with(r.confirms(w))
 		}
 	}
-
-	for _, pair := range compactions {
-		tallies[true][byCompaction] = tallies[true][byCompaction].with(r.keepsEnd(pair))
+	for _, c := range compactions {
+		tallies[true][byCompaction] = tallies[true][byCompaction].with(r.keepsEnd(c))
 	}
 
 	for isCompacted, byKind := range tallies {
@@ -244,8 +291,8 @@ func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
 
 		isContested := isCompacted && disagreeing > 1
 		if isContested || disagreeing > 0 && agreeing == 0 {
-			r.untrace("log", "the length of %s does not fit the indexes in the messages (hint: mark its offset with //raftdiag:lastIncludedIndex)",
-				r.program.state[probe.SlotLength])
+			const hint = "(hint: mark its offset with //raftdiag:lastIncludedIndex)"
+			r.untrace("log", "the length of %s does not fit the indexes in the messages "+hint, r.program.state[probe.SlotLength])
 		}
 	}
 }
@@ -258,27 +305,35 @@ func (r *run) confirms(w witness) bool {
 	return index == w.index && (w.term <= 0 || term == w.term)
 }
 
-// compactions returns the records before and after each critical section in which the service's snapshot shortened a log.
-func (r *run) compactions() (pairs [][2]*record) {
+// A compaction is the records before and after a critical section in which the service's snapshot shortened a log.
+type compaction struct{ before, after *record }
+
+func (r *run) compactions() (all []compaction) {
 	for _, n := range r.nodes {
-		before, isAsked, isHandler := n.boot, false, false
+		before := n.boot
+		var isAsked, isInHandler bool
 		for _, e := range n.records {
-			isAsked, isHandler = isAsked || e.what == probe.Compacted, isHandler || e.what == probe.Assigned && e.call != nil
+			isAsked = isAsked || e.what == probe.Compacted
+			isInHandler = isInHandler || e.what == probe.Assigned && e.call != nil
 			if e.what != probe.Unlocked {
 				continue
 			}
-			if isAsked && !isHandler && e.state[probe.SlotLength] < before.state[probe.SlotLength] {
-				pairs, isAsked = append(pairs, [2]*record{before, e}), false
+
+			if isAsked && !isInHandler && e.state[probe.SlotLength] < before.state[probe.SlotLength] {
+				all = append(all, compaction{before: before, after: e})
+				isAsked = false
 			}
-			before, isHandler = e, false
+
+			before = e
+			isInHandler = false
 		}
 	}
-	return pairs
+	return all
 }
 
-func (r *run) keepsEnd(compaction [2]*record) bool {
-	before, _ := r.lastEntry(compaction[0])
-	after, _ := r.lastEntry(compaction[1])
+func (r *run) keepsEnd(c compaction) bool {
+	before, _ := r.lastEntry(c.before)
+	after, _ := r.lastEntry(c.after)
 	return before == after
 }
 

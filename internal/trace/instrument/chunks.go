@@ -27,9 +27,9 @@ func (r *run) dropEarlyChunks() error {
 	}
 
 	var kept []*record
-	serving := map[[2]int64]*record{}
+	serving := map[goroutineKey]*record{} // the handlers of early chunks
 	for _, e := range r.records {
-		goroutine := [2]int64{e.incarnation, e.goroutine}
+		goroutine := e.goroutineKey()
 		switch {
 		case isChunk(e, 0):
 			if e.what == probe.Entered {

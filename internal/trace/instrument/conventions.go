@@ -57,18 +57,20 @@ func (r *run) findPreVotes() {
 		}
 	}
 
-	var loose []int64
 	// A handler may lose a race with a later term, so the majority of a variant's grants decides.
+	var loose []int64
 	for variant, t := range recorded {
 		if t.agreed*2 < t.total {
 			loose = append(loose, variant)
 		}
 	}
 
+	if len(recorded) != 2 || len(loose) != 1 {
+		return
+	}
+
 	for _, c := range r.calls {
-		h := c.sent.values
-		isVariant := len(recorded) == 2 && len(loose) == 1 && h[probe.HeaderVariant] == loose[0]
-		if isVariant && h[probe.HeaderType] == probe.TypeVote {
+		if h := c.sent.values; h[probe.HeaderType] == probe.TypeVote && h[probe.HeaderVariant] == loose[0] {
 			h[probe.HeaderIsPreVote] = 1
 		}
 	}
@@ -80,8 +82,10 @@ func (r *run) hidesNoOps() bool {
 	var hasProposals, returnsLess bool
 	for _, n := range r.nodes {
 		for i, e := range n.records[1:] {
-			c, grows := e.call, e.state[probe.SlotLength] > n.records[i].state[probe.SlotLength]
+			c := e.call
+			grows := e.state[probe.SlotLength] > n.records[i].state[probe.SlotLength]
 			committed = max(committed, e.state[probe.SlotCommit]+r.commitShift)
+
 			switch {
 			case grows && c == nil && e.state[probe.SlotVote] == n.id:
 				noOps++
@@ -98,7 +102,8 @@ func (r *run) hidesNoOps() bool {
 
 	if !hasProposals || noOps == 0 { // without the former, another goroutine appends the commands, which then look like no-ops
 		return false
-	} else if r.program.propose.returnsIndex() {
+	}
+	if r.program.propose.returnsIndex() {
 		return returnsLess
 	}
 	return r.program.applyMessage != nil && applied < committed && committed-applied <= noOps

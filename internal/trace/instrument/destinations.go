@@ -65,9 +65,10 @@ func (p *pairing) chooseIDs(calls []*half, receivers map[*half][]int64) (best []
 
 	// A constant, such as the term, may equal the ID of the only peer that answers. The failed calls may have gone elsewhere.
 	anyVaries := slices.ContainsFunc(columns, func(values []int64) bool { return varies(calls, values) })
-	mustVary := anyVaries && hasFailures(calls, receivers) && len(p.ids) > 2
+	mustVary := anyVaries && hasFailures(calls, receivers) && len(p.nodeIDs) > 2
 
-	bestRank, isTied := 0, false
+	bestRank := 0
+	isTied := false
 	for _, to := range columns {
 		if mustVary && !varies(calls, to) {
 			continue
@@ -75,7 +76,8 @@ func (p *pairing) chooseIDs(calls []*half, receivers map[*half][]int64) (best []
 
 		switch rank := p.rankIDs(calls, to, receivers); {
 		case rank > bestRank:
-			best, bestRank, isTied = to, rank, false
+			best, bestRank = to, rank
+			isTied = false
 		case rank == bestRank && !slices.Equal(to, best):
 			isTied = true
 		}
@@ -92,7 +94,7 @@ func (p *pairing) chooseIDs(calls []*half, receivers map[*half][]int64) (best []
 func (p *pairing) rankIDs(calls []*half, to []int64, receivers map[*half][]int64) int {
 	toSelf := 0
 	for i, c := range calls {
-		if !p.ids[to[i]] || receivers[c] != nil && !slices.Contains(receivers[c], to[i]) {
+		if !p.nodeIDs[to[i]] || receivers[c] != nil && !slices.Contains(receivers[c], to[i]) {
 			return 0
 		}
 		if to[i] == c.node {
@@ -110,7 +112,7 @@ func (p *pairing) rankIDs(calls []*half, to []int64, receivers map[*half][]int64
 		}
 		return countDistinct(to)
 	}
-	return len(p.ids) + countDistinct(to)
+	return len(p.nodeIDs) + countDistinct(to)
 }
 
 // varies reports whether two calls of one node have different values.
@@ -173,7 +175,7 @@ func (p *pairing) chooseAddresses(calls []*half, receivers map[*half][]int64, le
 		}
 
 		// If only one peer ever answers, any constant leads to that peer, also in the failed calls to the others.
-		if len(to) == len(calls) && (varies(calls, to) || !hasFailures(calls, receivers) || len(p.ids) == 2) {
+		if len(to) == len(calls) && (varies(calls, to) || !hasFailures(calls, receivers) || len(p.nodeIDs) == 2) {
 			return to
 		}
 	}
@@ -182,7 +184,8 @@ func (p *pairing) chooseAddresses(calls []*half, receivers map[*half][]int64, le
 
 // addressBooks returns, by sender, the node that each value of one hint stands for. It omits those that are not known.
 func (p *pairing) addressBooks(calls []*half, slot int, learned map[address][]int64) map[int64]map[int64]int64 {
-	books, unknown := map[int64]map[int64]int64{}, map[int64][]int64{}
+	books := map[int64]map[int64]int64{}
+	unknown := map[int64][]int64{} // by sender; two show that there are several
 	for _, c := range calls {
 		if books[c.node] == nil {
 			books[c.node] = map[int64]int64{}
@@ -199,8 +202,8 @@ func (p *pairing) addressBooks(calls []*half, slot int, learned map[address][]in
 	// Nobody calls the first leader until it has failed. If a node has one value for each peer, the last is known from the others.
 	for sender, book := range books {
 		known := append(slices.Collect(maps.Values(book)), sender)
-		rest := slices.DeleteFunc(slices.Collect(maps.Keys(p.ids)), func(id int64) bool { return slices.Contains(known, id) })
-		hasOneForEach := len(book) > 0 && len(known) == len(p.ids)-1 && len(unknown[sender]) == 1 && len(rest) == 1
+		rest := slices.DeleteFunc(slices.Collect(maps.Keys(p.nodeIDs)), func(id int64) bool { return slices.Contains(known, id) })
+		hasOneForEach := len(book) > 0 && len(known) == len(p.nodeIDs)-1 && len(unknown[sender]) == 1 && len(rest) == 1
 		if hasOneForEach && !isSmall(unknown[sender][0]) { // a small number may be anything, such as a term
 			book[unknown[sender][0]] = rest[0]
 		}

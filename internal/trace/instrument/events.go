@@ -2,6 +2,7 @@ package instrument
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -52,12 +53,13 @@ func (r *run) addEvents() {
 }
 
 func (r *run) addBoot(n *incarnation) {
-	e, fields := n.boot, ""
+	e := n.boot
+	last, term := r.lastEntry(e)
+
+	fields := ""
 	if r.covers("term") {
 		fields = r.termAndVote(e.state)
 	}
-
-	last, term := r.lastEntry(e)
 	if r.covers("log") {
 		fields += fmt.Sprintf(`,"last":%d`, last) + optional("snapshot", r.restoredSnapshot(n, last))
 	}
@@ -75,6 +77,7 @@ func (r *run) addBoot(n *incarnation) {
 
 	covers := slices.DeleteFunc(slices.Clone(coverWords), func(word string) bool { return !r.covers(word) })
 	e.emit(n, e.site, "boot", `%s,"tracer":"overlay","covers":%s,"sites":%s`, fields, toJSON(covers), toJSON(sites))
+
 	if r.covers("log") && last > 0 {
 		e.emit(n, e.site, "appended", `%s,"index":%d,"last":%[2]d`, optional("term", term), last)
 	}
@@ -122,47 +125,57 @@ func (r *run) addConnections() {
 // addEnd adds the crash and the stop of a node. A killed node keeps running, so its stop is placed after the last
 // of its actions that had an effect: a message that arrived, or the save from which it restarts.
 func (r *run) addEnd(n *incarnation, later []*incarnation) {
-	end, limit := n.stop, r.records[len(r.records)-1]
-	next := slices.IndexFunc(later, func(o *incarnation) bool { return o.id == n.id })
-	if next >= 0 {
-		limit = r.records[later[next].boot.position-1]
-	}
-	if end == nil && (next >= 0 || limit.what == probe.Dismantled) {
+	end := n.stop
+	limit := r.records[len(r.records)-1]
+	if i := slices.IndexFunc(later, func(o *incarnation) bool { return o.id == n.id }); i >= 0 {
+		next := later[i]
+		limit = r.records[next.boot.position-1]
+		end = n.restoredSave(cmp.Or(end, limit), next)
+	} else if end == nil && limit.what == probe.Dismantled {
 		end = limit
 	}
-
-	isRestored := next < 0
-	for _, e := range n.records {
-		switch {
-		case next < 0 || e.what != probe.Saved && e != n.boot:
-		case e.position < end.position || !isRestored:
-			isRestored = changed(e.state, later[next].boot.state)&durableMask == 0
-			if isRestored && e.position > end.position {
-				end = e
-			}
-		}
-	}
-
 	if end == nil {
 		return
 	}
 
-	position := end.position
-	for _, c := range r.calls {
-		if c.sent.position > limit.position {
-			continue
-		} else if c.sent.node == n && c.entered != nil && c.entered.node.isRunningAt(c.entered) {
-			position = max(position, c.sent.position)
-		} else if c.isAccepted() && c.left.node == n && c.sent.node.isRunningAt(c.returned) {
-			position = max(position, c.left.position)
-		}
-	}
-
+	position := max(end.position, r.lastEffect(n, limit))
 	end = r.records[min(position, limit.position)]
+
 	if n.stop != nil && n.stop.what == probe.Crashed {
 		end.emit(n, 0, "injected", `,"text":"crashed"`)
 	}
 	end.emit(n, 0, "stop", "")
+}
+
+// restoredSave returns the save after end whose state the next incarnation starts with. It returns end if an earlier one has it.
+func (n *incarnation) restoredSave(end *record, next *incarnation) *record {
+	isRestored := false
+	for _, e := range n.records {
+		isSave := e.what == probe.Saved || e == n.boot
+		if !isSave || isRestored && e.position >= end.position {
+			continue
+		}
+
+		isRestored = changed(e.state, next.boot.state)&durableMask == 0
+		if isRestored && e.position > end.position {
+			end = e
+		}
+	}
+	return end
+}
+
+// lastEffect returns the position of the last message of n that a running node got, in the calls up to limit, or 0.
+func (r *run) lastEffect(n *incarnation, limit *record) (position int) {
+	for _, c := range r.calls {
+		switch {
+		case c.sent.position > limit.position:
+		case c.sent.node == n && c.entered != nil && c.entered.node.isRunningAt(c.entered):
+			position = max(position, c.sent.position)
+		case c.isAccepted() && c.left.node == n && c.sent.node.isRunningAt(c.returned):
+			position = max(position, c.left.position)
+		}
+	}
+	return position
 }
 
 func (n *incarnation) isRunningAt(e *record) bool {
@@ -181,6 +194,7 @@ func (r *run) location(site int) string {
 	if p == nil {
 		return ""
 	}
+
 	text := fmt.Sprintf(`,"at":%s,"func":%s`, toJSON(fmt.Sprint(p.File, ":", p.Line)), toJSON(p.Function))
 	if len(p.Guards) > 0 {
 		text += `,"guards":` + toJSON(p.Guards)
@@ -194,8 +208,12 @@ func (r *run) writeTrace(path string) error {
 		return err
 	}
 
-	out, locations, stopped, now := bufio.NewWriter(file), map[int]string{}, map[*incarnation]bool{}, int64(0)
+	out := bufio.NewWriter(file)
+	locations := map[int]string{} // by site
+	stopped := map[*incarnation]bool{}
 	isTimeless := r.hasFakeClock()
+
+	var now int64
 	for _, e := range r.records {
 		// The end of a test is recorded outside testing/synctest, on another clock. Processes may write slightly out of order.
 		if e.what != probe.Dismantled || e.time-now < int64(time.Hour) {
@@ -209,13 +227,16 @@ func (r *run) writeTrace(path string) error {
 			if stopped[v.node] {
 				continue
 			}
+
 			if locations[v.site] == "" {
 				locations[v.site] = r.location(v.site)
 			}
+
 			v.node.seq++
 			stopped[v.node] = v.kind == "stop"
+			stamp := time.Unix(0, now).UTC().Format("2006-01-02T15:04:05.000000Z")
 			fmt.Fprintf(out, `{"time":"%s",%s,"kind":"%s"%s,"seq":%d%s}`+"\n",
-				time.Unix(0, now).UTC().Format("2006-01-02T15:04:05.000000Z"), v.node.subject, v.kind, v.fields, v.node.seq, locations[v.site])
+				stamp, v.node.subject, v.kind, v.fields, v.node.seq, locations[v.site])
 		}
 	}
 

@@ -15,6 +15,7 @@ func (r *run) span(c *call) (from, to *record) {
 	if c.first == nil || !r.program.worksAlone[c.entered.site] {
 		return from, to
 	}
+
 	if c.first.time-from.time < maxSchedulingDelay {
 		from = c.first
 	}
@@ -27,6 +28,7 @@ func (r *run) span(c *call) (from, to *record) {
 func (c *call) hasReturned() bool {
 	return c.returned != nil && c.returned.hasSucceeded()
 }
+
 func (c *call) isAccepted() bool {
 	return c.left != nil && c.hasReturned() && c.left.values[probe.ResponseOK] == 1
 }
@@ -37,6 +39,7 @@ func (c *call) isIgnoredAsStale() bool {
 	if c.entered == nil {
 		return false
 	}
+
 	before, after := cmp.Or(c.first, c.entered).state, cmp.Or(c.last, c.entered).state
 	return after[probe.SlotTerm] > c.sent.values[probe.HeaderTerm] && changed(before, after)&logMask == 0
 }
@@ -53,48 +56,62 @@ func (r *run) envelope(c *call, typ string, from, to, term int64) string {
 }
 
 func (r *run) requestFields(c *call, h []int64) string {
-	typ, index := c.voteType(), r.requestIndex(h)
+	typ := c.voteType()
+	index := r.requestIndex(h)
 	fields := fmt.Sprintf(`,"log_term":%d,"index":%d`, max(h[probe.HeaderLogTerm], 0)*probe.Flag(index > 0), index)
+
 	switch h[probe.HeaderType] {
 	case probe.TypeAppend:
+		typ = "MsgApp"
 		if !r.isEncoded {
 			fields += fmt.Sprintf(`,"entries":%d`, h[probe.HeaderEntries])
 		}
-		typ, fields = "MsgApp", fields+fmt.Sprintf(`,"commit":%d`, max(h[probe.HeaderCommit]+r.commitShift, 0))
+		fields += fmt.Sprintf(`,"commit":%d`, max(h[probe.HeaderCommit]+r.commitShift, 0))
 	case probe.TypeSnapshot:
-		typ, fields = "MsgSnap", fmt.Sprintf(`,"snapshot":%d`, index)
+		typ = "MsgSnap"
+		fields = fmt.Sprintf(`,"snapshot":%d`, index)
 	}
 	return r.envelope(c, typ, c.sent.node.id, c.to, h[probe.HeaderTerm]) + fields
 }
 
 func (r *run) responseFields(c *call, response []int64) string {
-	h, typ, fields := c.sent.values, "MsgAppResp", ""
-	isAccepted, index := response[probe.ResponseOK] == 1, r.requestIndex(h)
+	h := c.sent.values
+	index := r.requestIndex(h)
+	isAccepted := response[probe.ResponseOK] == 1
+
+	typ := "MsgAppResp"
+	fields := ""
 	switch h[probe.HeaderType] {
 	case probe.TypeVote:
 		typ = c.voteType() + "Resp"
 	case probe.TypeSnapshot:
-		isAccepted, fields = response[probe.ResponseTerm] <= h[probe.HeaderTerm] && !c.isIgnoredAsStale(), fmt.Sprintf(`,"index":%d`, index)
+		isAccepted = response[probe.ResponseTerm] <= h[probe.HeaderTerm] && !c.isIgnoredAsStale()
+		fields = fmt.Sprintf(`,"index":%d`, index)
 	case probe.TypeAppend:
 		fields = fmt.Sprintf(`,"index":%d`, index+h[probe.HeaderEntries]*probe.Flag(isAccepted))
 		if conflict := response[probe.ResponseHint]; !isAccepted && conflict > 0 {
 			fields += fmt.Sprintf(`,"hint":%d`, conflict+r.requestShift[probe.TypeAppend]-1)
 		}
 	}
+
 	return fmt.Sprintf(`%s%s,"reject":%t`, r.envelope(c, typ, c.to, c.sent.node.id, response[probe.ResponseTerm]), fields, !isAccepted)
 }
 
 // addRequests places an append where it was built, because the leader's state may change before it is sent.
 // A vote request stays where it is sent: the candidate may build it before it saves its vote.
 func (r *run) addRequests() {
-	used, newest := map[[2]int64]bool{}, 0
+	type use struct{ builtTag, to int64 }
+	used := map[use]bool{}
+	newest := 0
+
 	for _, c := range r.calls {
 		at, n := c.sent, c.sent.node
 		if b := c.built; b != nil && c.sent.values[probe.HeaderType] != probe.TypeVote {
-			key := [2]int64{b.builtTag(), c.to}
 			// A request that is reused for a retry, or sent long after it was built, is a send of that later moment.
+			key := use{b.builtTag(), c.to}
 			if !used[key] && at.time-b.time < maxSchedulingDelay && b.position > n.boot.position {
-				at, used[key] = b, true
+				at = b
+				used[key] = true
 			}
 		}
 
@@ -147,22 +164,31 @@ func (r *run) addProposals(n *incarnation) {
 		}
 
 		if e.hasResults() {
-			at := cmp.Or(c.last, e)
-			if !r.program.worksAlone[c.entered.site] {
-				at = e
-			}
-			at.emit(n, e.site, "proposing", "")
-			if e.isAccepted() {
-				at.emit(n, e.site, "proposed", `,"term":%d,"index":%d%s`,
-					max(e.proposedTerm(), 0), max(e.index()+r.applyShift, 0), hashField(c.entered.hash()))
-			} else {
-				at.emit(n, e.site, "proposal_dropped", `,"term":%d,"text":"not leader"`, max(at.state[probe.SlotTerm], 0))
-			}
+			r.addProposalResult(n, e)
 		} else if !r.program.propose.returnsIndex() && e.state[probe.SlotLength] > n.records[max(i-1, 0)].state[probe.SlotLength] {
+			// Without results, only the log shows what the method has accepted.
 			index, term := r.lastEntry(e)
+
 			e.emit(n, e.site, "proposing", "")
 			e.emit(n, e.site, "proposed", `,"term":%d,"index":%d`, term, index)
 		}
+	}
+}
+
+// addProposalResult places a proposal at the end of its work, if no other goroutine can have done that.
+func (r *run) addProposalResult(n *incarnation, e *record) {
+	c := e.call
+	at := e
+	if r.program.worksAlone[c.entered.site] {
+		at = cmp.Or(c.last, e)
+	}
+
+	at.emit(n, e.site, "proposing", "")
+	if e.isAccepted() {
+		at.emit(n, e.site, "proposed", `,"term":%d,"index":%d%s`,
+			max(e.proposedTerm(), 0), max(e.index()+r.applyShift, 0), hashField(c.entered.hash()))
+	} else {
+		at.emit(n, e.site, "proposal_dropped", `,"term":%d,"text":"not leader"`, max(at.state[probe.SlotTerm], 0))
 	}
 }
 
@@ -171,12 +197,15 @@ func (r *run) addApplies(n *incarnation) {
 		return
 	}
 
-	sites, offers, snapshots := map[probe.Delivery]int{}, map[int64]*record{}, map[int64]*record{}
+	sites := map[probe.Delivery]int{} // of the sends
+	offers := map[int64]*record{}     // by goroutine
+	snapshots := map[int64]*record{}  // the applied ones, by index
+
 	apply := func(e *record) {
 		d := probe.Delivery(e.values)
-		if index := d[probe.DeliverySnapshot] + r.applyShift; isCommand(e.values) {
+		if isCommand(e.values) {
 			e.emit(n, sites[d], "applied", `,"index":%d%s`, max(d[probe.DeliveryIndex]+r.applyShift, 0), hashField(d[probe.DeliveryHash]))
-		} else if index > 0 {
+		} else if index := d[probe.DeliverySnapshot] + r.applyShift; index > 0 {
 			snapshots[d[probe.DeliverySnapshot]] = e
 			e.emit(n, sites[d], "applied", `,"index":%d,"snapshot":%[1]d`, index)
 		}
@@ -185,7 +214,8 @@ func (r *run) addApplies(n *incarnation) {
 	for i, e := range n.records {
 		switch {
 		case e.what == probe.Offered:
-			sites[probe.Delivery(e.values)], offers[e.goroutine] = e.site, e
+			sites[probe.Delivery(e.values)] = e.site
+			offers[e.goroutine] = e
 		case e.what == probe.Taken:
 			apply(e)
 		case e.what == probe.Delivered && !n.hasReceiver && offers[e.goroutine] != nil:
@@ -203,11 +233,13 @@ func (r *run) addApplies(n *incarnation) {
 func (r *run) addAppliedField(e *record, before int64) {
 	index := max(e.state[probe.SlotApplied]+r.commitShift, 0)
 	isInstalling := e.call != nil && e.call.sent != nil && e.call.sent.values[probe.HeaderType] == probe.TypeSnapshot
+
 	// A jump by more entries than the log holds can only come from a snapshot.
 	if isInstalling || index-before > e.state[probe.SlotLength] {
 		e.emit(e.node, e.site, "applied", `,"index":%d,"snapshot":%[1]d`, index)
 		return
 	}
+
 	for i := min(before+1, index); i <= index; i++ {
 		e.emit(e.node, e.site, "applied", `,"index":%d`, i)
 	}

@@ -10,11 +10,14 @@ import (
 
 // termAndVote follows the event format, which has "0" for no vote and omits a vote for node 0.
 func (r *run) termAndVote(s *probe.State) string {
-	term, vote := fmt.Sprintf(`,"term":%d`, max(s[probe.SlotTerm], 0)), r.names[s[probe.SlotVote]]
+	term := fmt.Sprintf(`,"term":%d`, max(s[probe.SlotTerm], 0))
+
 	// Nobody votes in term 0, so a votedFor that still has its zero value is no vote for node 0.
+	vote := r.names[s[probe.SlotVote]]
 	if s[probe.SlotTerm] == 0 {
 		vote = ""
 	}
+
 	if vote == "0" || !r.covers("vote") {
 		return term
 	}
@@ -24,19 +27,19 @@ func (r *run) termAndVote(s *probe.State) string {
 // section returns the assignments and saves from records[0] to the end of its critical section. Without the lock, that is
 // those that follow it directly.
 func section(records []*record) (steps []*record) {
-	isHeld := records[0].what == probe.Assigned && records[0].holdsLock()
+	isLocked := records[0].what == probe.Assigned && records[0].holdsLock()
 	for _, e := range records {
 		switch {
-		case e.what == probe.Unlocked, e.what == probe.Locked, e.time-records[0].time > maxSchedulingDelay && !isHeld:
+		case e.what == probe.Unlocked, e.what == probe.Locked, e.time-records[0].time > maxSchedulingDelay && !isLocked:
 			return steps
 		case e.what == probe.Assigned:
 			steps = append(steps, e)
 		case e.what == probe.Saved:
 			steps = append(steps, e)
-			if !isHeld {
+			if !isLocked {
 				return steps
 			}
-		case !isHeld && (e.what == probe.Answered || e.what == probe.Proposed):
+		case !isLocked && (e.what == probe.Answered || e.what == probe.Proposed):
 			return steps
 		}
 	}
@@ -48,11 +51,12 @@ func section(records []*record) (steps []*record) {
 func step(before *probe.State, records []*record) []*record {
 	const once = termMask | 1<<probe.SlotRole
 
-	steps, seen := section(records), 0
+	steps := section(records)
 	if records[0].what == probe.Assigned && records[0].holdsLock() {
 		return steps
 	}
 
+	seen := 0 // the slots that have changed
 	for i, e := range records {
 		if e.position > steps[len(steps)-1].position {
 			break
@@ -63,7 +67,9 @@ func step(before *probe.State, records []*record) []*record {
 		if e.what == probe.Entered || e.what == probe.Proposing || mask&seen != 0 || hasWon && mask != 0 {
 			return section(records[:i])
 		}
-		before, seen = e.state, seen|mask
+
+		before = e.state
+		seen |= mask
 	}
 	return steps
 }
@@ -71,22 +77,50 @@ func step(before *probe.State, records []*record) []*record {
 // A stateWriter adds the events for the changes of one node's state.
 type stateWriter struct {
 	*run
-	node          *incarnation
-	before        *probe.State
-	saved         probe.State
-	vote          string   // with the term, as written
-	log, savedLog [2]int64 // the last index and term
-	commit        int64
-	progress      map[[2]int64][2]int64 // nextIndex and matchIndex by term and peer
+	node   *incarnation
+	before *probe.State // the next record
+
+	// What the trace has said so far.
+	termAndVoteText string
+	log             logEnd
+	commit          int64
+	progress        map[progressKey]progress
+	saved           probe.State
+	savedLog        logEnd
 }
 
-func (r *run) addState(n *incarnation) {
-	w := stateWriter{run: r, node: n, before: n.boot.state, vote: r.termAndVote(n.boot.state), progress: map[[2]int64][2]int64{}}
-	w.log[0], w.log[1] = r.lastEntry(n.boot)
-	w.saved, w.savedLog = *n.boot.state, w.log
-	w.addCommit(n.boot, nil)
-	done := 0
+// A logEnd is the last entry of a log. Its term is 0 if the state does not have it.
+type logEnd struct{ index, term int64 }
 
+func (r *run) logEndAt(e *record) logEnd {
+	index, term := r.lastEntry(e)
+	return logEnd{index, term}
+}
+
+// isStill reports whether the log has not changed since before. A compaction may take the last term with it.
+func (l logEnd) isStill(before logEnd) bool {
+	return l.index == before.index && (l.term == before.term || l.term == 0)
+}
+
+// A progressKey has the term, because a new leader may replace the whole slices.
+type progressKey struct{ term, peer int64 }
+
+type progress struct{ next, match int64 }
+
+func (r *run) addState(n *incarnation) {
+	w := stateWriter{
+		run:             r,
+		node:            n,
+		before:          n.boot.state,
+		termAndVoteText: r.termAndVote(n.boot.state),
+		log:             r.logEndAt(n.boot),
+		progress:        map[progressKey]progress{},
+		saved:           *n.boot.state,
+		savedLog:        r.logEndAt(n.boot),
+	}
+	w.addCommit(n.boot, nil)
+
+	done := 0 // the position at which the last section ended
 	for i, e := range n.records {
 		if e.what == probe.Progressed {
 			w.addProgress(e, n.records[i+1:])
@@ -104,7 +138,9 @@ func (r *run) addState(n *incarnation) {
 // addSection adds the net change of the log, because its states between a truncation and an append, or between a compaction
 // and the new offset, mean nothing.
 func (w *stateWriter) addSection(steps []*record) {
-	final, roleSite := steps[len(steps)-1], 0
+	final := steps[len(steps)-1]
+	roleSite := 0 // of a change of role that is not written yet
+
 	for i, e := range steps {
 		mask := changed(w.before, e.state)
 		if mask&logMask != 0 {
@@ -131,24 +167,24 @@ func (w *stateWriter) addSection(steps []*record) {
 			w.addCommitIn(steps[i:], isSettled)
 		}
 		if e.what == probe.Saved && w.covers("persist") {
-			w.addSave(e, isSettled || !slices.ContainsFunc(steps[i+1:], func(o *record) bool { return o.what == probe.Saved }))
+			isLastSave := !slices.ContainsFunc(steps[i+1:], func(o *record) bool { return o.what == probe.Saved })
+			w.addSave(e, isSettled || isLastSave)
 		}
 		w.before = e.state
 	}
 }
 
 func (w *stateWriter) addLog(e, final *record) {
-	index, term := w.lastEntry(final)
-	isSame := index == w.log[0] && (term == w.log[1] || term == 0) // a compaction may take the last term with it
-	if !isSame && w.covers("log") {
-		w.log = [2]int64{index, term}
-		e.emit(w.node, e.site, "log", `,"last":%d%s`, index, optional("log_term", term))
+	if end := w.logEndAt(final); !end.isStill(w.log) && w.covers("log") {
+		w.log = end
+		e.emit(w.node, e.site, "log", `,"last":%d%s`, end.index, optional("log_term", end.term))
 	}
 }
 
 // addVote joins a new term with the assignment to the vote that goes with it.
 func (w *stateWriter) addVote(steps []*record, mask int) {
 	const both = termMask | voteMask
+
 	e, state := steps[0], steps[0].state
 	if i := slices.IndexFunc(steps, func(o *record) bool { return changed(state, o.state)&both != 0 }); i > 0 {
 		// Programs assign the two in either order. The state in between would show a vote in the wrong term.
@@ -162,8 +198,8 @@ func (w *stateWriter) addVote(steps []*record, mask int) {
 		}
 	}
 
-	if vote := w.termAndVote(state); vote != w.vote && w.covers("term") {
-		w.vote = vote
+	if vote := w.termAndVote(state); vote != w.termAndVoteText && w.covers("term") {
+		w.termAndVoteText = vote
 		e.emit(w.node, e.site, "state", "%s", vote)
 	}
 }
@@ -181,11 +217,9 @@ func (w *stateWriter) addSave(e *record, hasLog bool) {
 		e.emit(w.node, e.site, "hardstate", "%s", vote)
 	}
 
-	index, term := w.lastEntry(e)
-	isSame := index == w.savedLog[0] && (term == w.savedLog[1] || term == 0)
-	if !isSame && hasLog && mask&logMask != 0 {
-		w.savedLog = [2]int64{index, term}
-		e.emit(w.node, e.site, "appended", `%s,"index":%d,"last":%[2]d`, optional("term", term), index)
+	if end := w.logEndAt(e); !end.isStill(w.savedLog) && hasLog && mask&logMask != 0 {
+		w.savedLog = end
+		e.emit(w.node, e.site, "appended", `%s,"index":%d,"last":%[2]d`, optional("term", end.term), end.index)
 	}
 }
 
@@ -202,12 +236,13 @@ func (w *stateWriter) addCommitIn(steps []*record, isLogSettled bool) {
 
 // addCommit takes the entry's term from tail, the run-length encoded terms at the end of the log.
 func (w *stateWriter) addCommit(e *record, tail []int64) {
-	index, term := max(e.state[probe.SlotCommit]+w.commitShift, 0), int64(0)
+	index := max(e.state[probe.SlotCommit]+w.commitShift, 0)
 	if index == w.commit || !w.covers("commit") {
 		return
 	}
 
-	behind := w.log[0] - index
+	var term int64
+	behind := w.log.index - index
 	isEntry := w.covers("log") && behind < e.state[probe.SlotLength]-probe.Flag(e.position >= w.compactedFrom) // not a dummy
 	for ; isEntry && behind >= 0 && len(tail) >= 2; tail = tail[2:] {
 		behind -= tail[0]
@@ -228,20 +263,28 @@ func (w *stateWriter) addCommit(e *record, tail []int64) {
 
 // addProgress omits the moment between the assignments to matchIndex and nextIndex, at which they contradict each other.
 func (w *stateWriter) addProgress(e *record, later []*record) {
-	peer, isMatch := e.peer(), e.matchFlag()
-	key := [2]int64{e.state[probe.SlotTerm], peer} // a new leader may replace the whole slices
+	peer := e.peer()
+	key := progressKey{term: e.state[probe.SlotTerm], peer: peer}
+
 	now := w.progress[key]
-	now[isMatch] = max(e.progress()+w.requestShift[probe.TypeAppend], 0)
+	value := max(e.progress()+w.requestShift[probe.TypeAppend], 0)
+	if e.isMatch() {
+		now.match = value
+	} else {
+		now.next = value
+	}
 
 	// If commitIndex has its own way of counting, so may these.
 	countsAlike := w.covers("commit") && !w.hasExclusiveCommit && !w.isEncoded
-	if peer != w.node.id && w.names[peer] != "" && now != w.progress[key] && countsAlike {
-		w.progress[key] = now
-		isOtherHalf := func(o *record) bool { return o.what == e.what && o.peer() == peer && o.matchFlag() != isMatch }
-		// The two assignments are adjacent in the source, so only a few records of other goroutines can lie between them.
-		if now[0] <= now[1] && slices.ContainsFunc(later[:min(len(later), 20)], isOtherHalf) {
-			return
-		}
-		e.emit(w.node, e.site, "progress", `,"peer":%q%s,"match":%d`, w.names[peer], optional("next", now[0]), now[1])
+	if peer == w.node.id || w.names[peer] == "" || now == w.progress[key] || !countsAlike {
+		return
 	}
+	w.progress[key] = now
+
+	// The two assignments are adjacent in the source, so only a few records of other goroutines can lie between them.
+	isOtherHalf := func(o *record) bool { return o.what == e.what && o.peer() == peer && o.isMatch() != e.isMatch() }
+	if now.next <= now.match && slices.ContainsFunc(later[:min(len(later), 20)], isOtherHalf) {
+		return
+	}
+	e.emit(w.node, e.site, "progress", `,"peer":%q%s,"match":%d`, w.names[peer], optional("next", now.next), now.match)
 }

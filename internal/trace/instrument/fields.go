@@ -60,14 +60,17 @@ func (p *program) fieldsOf(root types.Type) *fieldSet {
 		for i := 0; ok && i < s.NumFields(); i++ {
 			v := s.Field(i)
 			isVisible := v.Exported() || v.Pkg() == p.Types
+
 			// A pointer back to the node, or a stored request, has fields with the same names that are not this state.
 			if !isVisible || deref(v.Type()) == deref(root) || p.requests[deref(v.Type())] != nil {
 				continue
 			}
+
 			v = p.concrete(v)
 			f := append(slices.Clone(prefix), v)
-			// The limit on depth ends recursive types. The Persister holds the saved copy of the state.
 			set.fields = append(set.fields, f)
+
+			// The limit on depth ends recursive types. The Persister holds the saved copy of the state.
 			if len(f) < 3 && typeName(v.Type()) != "Persister" {
 				add(v.Type(), f)
 			}
@@ -88,7 +91,6 @@ func (s *fieldSet) take(label string, fits func(types.Type) bool, patterns ...st
 			return s.labels[f.last()] == nil && fits(f.last().Type()) && matches(patterns[i], strings.ReplaceAll(f.String(), "_", ""))
 		})
 	}
-
 	if at < 0 {
 		return nil
 	}

@@ -231,7 +231,7 @@ func (w *rewriter) findValue(f field, isWanted func(types.Object) bool) string {
 func (w *rewriter) generateIdentity() {
 	ends := "([]*int{})"
 	if w.isCourseLab() {
-		ends = w.ends.value()
+		ends = w.clientEnds.value()
 	}
 
 	id := w.id.value()

@@ -23,10 +23,10 @@ const (
 // A group is the records of one Raft group. Those that name no node are part of every group.
 type group struct {
 	groupKey
-	name    string // empty for the only group
-	records []*record
-	started int // the position of its first boot
-	used    int // the position at which the test last gave it a command, started a node or injected a fault
+	name      string // empty for the only group
+	records   []*record
+	firstBoot int // a position, as is the next
+	lastUse   int // when the test last gave it a command, started a node or injected a fault
 }
 
 func (e *record) isFault() bool {
@@ -39,7 +39,8 @@ func findStart(starts []*record, boot *record) (found *record) {
 	for _, s := range slices.Backward(starts) {
 		if s.targetID() != boot.bootID() {
 			continue
-		} else if s.goroutine == boot.goroutine && s.process() == boot.incarnation>>32 { // an incarnation starts with its process ID
+		}
+		if s.goroutine == boot.goroutine && s.process() == boot.incarnation>>32 { // an incarnation starts with its process ID
 			return s
 		}
 		found = cmp.Or(found, s)
@@ -49,15 +50,7 @@ func findStart(starts []*record, boot *record) (found *record) {
 
 // splitGroups returns the groups of a test run in the order of their start.
 func splitGroups(records []*record) (groups []*group) {
-	keys, isDeclared := map[int64]groupKey{}, true // by incarnation
-	for _, e := range records {
-		if e.start != nil {
-			keys[e.incarnation] = e.start.target()
-		} else if e.what == probe.Booted {
-			isDeclared = false
-		}
-	}
-
+	keys, isDeclared := declaredGroups(records)
 	if !isDeclared {
 		keys = groupByMessages(records)
 	}
@@ -69,7 +62,7 @@ func splitGroups(records []*record) (groups []*group) {
 			key = e.target()
 		}
 		if e.what == probe.Booted && byKey[key] == nil {
-			byKey[key] = &group{groupKey: key, started: e.position}
+			byKey[key] = &group{groupKey: key, firstBoot: e.position}
 			groups = append(groups, byKey[key])
 		}
 
@@ -80,16 +73,30 @@ func splitGroups(records []*record) (groups []*group) {
 		} else if g := byKey[key]; g != nil {
 			g.records = append(g.records, e)
 			if e.isFault() || e.what == probe.Booted || e.what == probe.Proposing {
-				g.used = e.position
+				g.lastUse = e.position
 			}
 		}
 	}
 
 	// A test that loops over clusters may leave the earlier ones running. Its outcome is that of the last.
 	last := groups[len(groups)-1]
-	groups = slices.DeleteFunc(groups, func(g *group) bool { return g.number == onlyGroup && g.used < last.started })
+	groups = slices.DeleteFunc(groups, func(g *group) bool { return g.number == onlyGroup && g.lastUse < last.firstBoot })
 	nameGroups(groups)
 	return groups
+}
+
+// declaredGroups returns the group of each incarnation that a harness has started, and whether it has started all.
+func declaredGroups(records []*record) (keys map[int64]groupKey, hasAll bool) {
+	keys = map[int64]groupKey{}
+	hasAll = true
+	for _, e := range records {
+		if e.start != nil {
+			keys[e.incarnation] = e.start.target()
+		} else if e.what == probe.Booted {
+			hasAll = false
+		}
+	}
+	return keys, hasAll
 }
 
 // nameGroups uses the harness's group IDs if they are unique, and otherwise counts from 1.
@@ -115,7 +122,8 @@ func nameGroups(groups []*group) {
 // groupByMessages groups the incarnations that exchange requests, for a harness that does not declare its groups.
 // It returns nil if the sets may instead be the sides of a partition, or one cluster before and after a restart.
 func groupByMessages(records []*record) map[int64]groupKey {
-	keys, sent := map[int64]groupKey{}, map[int64]*record{}
+	keys := map[int64]groupKey{} // by incarnation
+	sent := map[int64]*record{}  // by tag
 	var delivered []*record
 	for _, e := range records {
 		switch {
@@ -128,6 +136,8 @@ func groupByMessages(records []*record) map[int64]groupKey {
 		case e.what == probe.Entered && sent[e.values[probe.HeaderTag]] != nil:
 			request := sent[e.values[probe.HeaderTag]]
 			delivered = append(delivered, request)
+
+			// The two sets become one.
 			from, to := keys[request.incarnation], keys[e.incarnation]
 			for n, key := range keys {
 				if key == to {
@@ -137,26 +147,39 @@ func groupByMessages(records []*record) map[int64]groupKey {
 		}
 	}
 
-	routeOf := func(e *record) [2]int64 { return [2]int64{keys[e.incarnation].harness, e.destination()} }
-	isReached, isConnected := map[[2]int64]bool{}, map[groupKey]bool{}
+	if !areSeparateGroups(records, delivered, keys) {
+		return nil
+	}
+	return keys
+}
+
+// areSeparateGroups reports whether each set of incarnations has reached all the peers that it called, and has started afresh.
+func areSeparateGroups(records, delivered []*record, keys map[int64]groupKey) bool {
+	type route struct{ set, to int64 }
+	routeOf := func(e *record) route { return route{keys[e.incarnation].harness, e.destination()} }
+
+	isReached := map[route]bool{}
+	isConnected := map[groupKey]bool{}
 	for _, e := range delivered {
-		isReached[routeOf(e)], isConnected[keys[e.incarnation]] = true, true
+		isReached[routeOf(e)] = true
+		isConnected[keys[e.incarnation]] = true
 	}
 
-	hasStarted, hasStopped := map[groupKey]bool{}, false
+	hasStarted := map[groupKey]bool{}
+	hasStopped := false
 	for _, e := range records {
 		switch key := keys[e.incarnation]; {
 		case e.what == probe.Called && e.values[probe.HeaderType] != 0 && !isReached[routeOf(e)]: // that peer may be in another set
-			return nil
+			return false
 		case e.what == probe.Stopped:
 			hasStopped = true
 		case e.what == probe.Booted && !hasStarted[key]:
-			mayBeRestart := hasStopped || e.values[probe.SlotTerm] != records[0].values[probe.SlotTerm]
 			hasStarted[key] = true
+			mayBeRestart := hasStopped || e.values[probe.SlotTerm] != records[0].values[probe.SlotTerm]
 			if mayBeRestart || !isConnected[key] {
-				return nil
+				return false
 			}
 		}
 	}
-	return keys
+	return true
 }

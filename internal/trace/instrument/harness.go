@@ -62,8 +62,10 @@ func (h *harness) traceFault(file *ast.File, f *ast.FuncDecl) {
 		return
 	}
 
-	ids, sides := paramsOf(f.Type, "int"), paramsOf(f.Type, "[]int")
+	ids := paramsOf(f.Type, "int")
+	sides := paramsOf(f.Type, "[]int")
 	group, isOfNode := groupOf(file, f, ids)
+
 	switch name := f.Name.Name; {
 	case harnessMethods[name] != "" && isOfNode:
 		h.hasFaults = true
@@ -85,7 +87,10 @@ func groupOf(file *ast.File, f *ast.FuncDecl, ids []string) (args string, isOfNo
 		return "(*int)(nil), " + strconv.Itoa(onlyGroup), len(ids) == 1
 	}
 
-	x, typ, number := receiver.Names[0].Name, types.ExprString(receiver.Type)[1:], strconv.Itoa(onlyGroup)
+	x := receiver.Names[0].Name
+	typ := strings.TrimPrefix(types.ExprString(receiver.Type), "*")
+
+	number := strconv.Itoa(onlyGroup)
 	switch {
 	case len(ids) == 2 && hasField(file, typ, "groups") && hasField(file, "group", "gid"):
 		return x + ", int(" + x + ".groups[" + ids[0] + "].gid)", true
@@ -101,7 +106,8 @@ func hasField(file *ast.File, typ, name string) bool {
 	for n := range ast.Preorder(file) {
 		if spec, ok := n.(*ast.TypeSpec); ok && spec.Name.Name == typ {
 			s, isStruct := spec.Type.(*ast.StructType)
-			return isStruct && slices.ContainsFunc(s.Fields.List, func(f *ast.Field) bool { return len(f.Names) > 0 && f.Names[0].Name == name })
+			isNamed := func(f *ast.Field) bool { return len(f.Names) > 0 && f.Names[0].Name == name }
+			return isStruct && slices.ContainsFunc(s.Fields.List, isNamed)
 		}
 	}
 	return false

@@ -13,11 +13,13 @@ import (
 // A broadcast gives all peers equal requests, so the probe of an untagged send records hints: each value at the call that may
 // name the peer. findDestinations works out which one does.
 
-const peerName = `peer|addr|id$|server|node|follower|target|member|voter|replica|client|conn|url|host|endpoint|dest|^(p|i|f|c|to|dst|idx|name)$`
+const peerName = `peer|addr|id$|server|node|follower|target|member|voter|replica|client|conn|url|host|endpoint|dest|` +
+	`^(p|i|f|c|to|dst|idx|name)$`
 
 // hintsInScope returns expressions for the hints among the variables at a call, the innermost first.
 func (w *rewriter) hintsInScope(call inspector.Cursor) (hints []string) {
-	f, pos := w.functionAt(call), call.Node().Pos()
+	f := w.functionAt(call)
+	pos := call.Node().Pos()
 	innermost := w.Types.Scope().Innermost(pos)
 
 	for scope := innermost; scope != nil && scope.Pos() >= f.Pos(); scope = scope.Parent() {
@@ -48,6 +50,7 @@ func (w *rewriter) isSafeToRead(v *types.Var, call inspector.Cursor) bool {
 		if w.TypesInfo.Uses[c.Node().(*ast.Ident)] != v {
 			continue
 		}
+
 		isHere := enclosingFunction(c) == own
 		if isWritten(c) && !(isLocal && isHere) {
 			return false
@@ -114,7 +117,8 @@ func (w *rewriter) readField(name string, t types.Type, f field) string {
 		return fmt.Sprintf("raftdiagIdentify(%s.%s)", name, f)
 	}
 
-	w.hintReaders = append(w.hintReaders, fmt.Sprintf("(x %s) int64 { if x == nil { return -1 }; return raftdiagIdentify(x.%s) }", w.typeText(t), f))
+	reader := fmt.Sprintf("(x %s) int64 { if x == nil { return -1 }; return raftdiagIdentify(x.%s) }", w.typeText(t), f)
+	w.hintReaders = append(w.hintReaders, reader)
 	return fmt.Sprintf("raftdiagHint%d(%s)", len(w.hintReaders)-1, name)
 }
 

@@ -1,6 +1,6 @@
 // Package instrument traces a hand-written Raft without changing its source.
 //
-// A [Tracer] finds Raft's state and messages by their types (recognise.go), adds calls of package probe to copies of the source
+// A [Tracer] finds Raft's state and messages by their types (recognise*.go), adds calls of package probe to copies of the source
 // (rewrite_*.go, harness.go, generate.go), and passes the copies to the go command (overlay.go). The probes write raw records.
 // After each test, [Tracer.Finish] works out the program's conventions from its records (calibrate.go), checks them (check.go),
 // and writes the trace (events*.go).
@@ -187,9 +187,9 @@ func rewriteProgram(p *program) (*rewriter, error) {
 	w.rewrite()
 
 	switch {
-	case w.boots == 0:
+	case w.bootCount == 0:
 		return nil, fmt.Errorf("no function creates and returns a *%s", typeName(p.raft))
-	case w.senders == 0:
+	case w.sendCount == 0:
 		return nil, errNoCall
 	}
 	return w, nil

@@ -16,9 +16,8 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/raftdiag/raftdiag/internal/trace/goshim"
-
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
 func must[T any](v T, err error) T {
@@ -203,7 +202,8 @@ func TestLab(t *testing.T) {
 	if strings.Contains(fmt.Sprint(tr), "secret") {
 		t.Error("the trace has a command")
 	}
-	for part, want := range map[string]string{"timer": "ticker", "campaign": "campaign", "commit": "advanceCommitIndex", "send": "replicate",
+	for part, want := range map[string]string{"timer": "ticker", "campaign": "campaign", "commit": "advanceCommitIndex",
+		"send":     "replicate",
 		"progress": "replicate", "apply": "applier", "step-down": "observe", "persist": "persist", "vote": "RequestVote"} {
 		expectText(t, fmt.Sprint(tr[0]["sites"].(map[string]any)[part]), "func:"+want)
 	}
@@ -263,7 +263,8 @@ func TestRefusals(t *testing.T) {
 		{".", "PrevIndex", "After", "an integer field of Batch with //raftdiag:prevLogIndex"},
 		{".", "(b Ba", "(_ int, b Ba", "RequestVote and gets its reply; to trace any other Raft, add calls of package rafttrace"},
 		{".", "n.commit++", "n.comit++", "it does not compile"},
-		{".", "func New(", "var _ = struct{ Candidate string; Term, LastIndex, LastTerm int }(Ballot{})\nfunc New(", "the rewritten package does not compile"},
+		{".", "func New(", "var _ = struct{ Candidate string; Term, LastIndex, LastTerm int }(Ballot{})\nfunc New(",
+			"the rewritten package does not compile"},
 	} {
 		dir := copyProgram(t, "netrpc", [3]string{"node.go", c.from, c.to})
 		out := runTraced(t, dir, strings.Fields("go build -trimpath "+c.args)...)

@@ -56,7 +56,6 @@ func (p *program) readLabels() {
 	for f := range inspector.All[*ast.Field](p.syntax.Inspector()) {
 		read(f.Names, f.Doc, f.Comment)
 	}
-
 	for v := range inspector.All[*ast.ValueSpec](p.syntax.Inspector()) {
 		read(v.Names, v.Doc, v.Comment)
 	}

@@ -37,6 +37,7 @@ func (w *rewriter) traceLimit(f *function) {
 	default:
 		return
 	}
+
 	w.first(f.Body, "raftdiagNote(raftdiagLimited, %d, %s, %d)", w.siteOf(f.Pos()), w.ownerIn(f), l)
 }
 
@@ -57,7 +58,9 @@ func (w *rewriter) servesOtherRPC(f *function) bool {
 
 // checkLimits returns the first limit that the test has reached.
 func (r *run) checkLimits() error {
-	hasMessages, isStopped := false, map[int64]bool{}
+	hasMessages := false
+	isStopped := map[int64]bool{} // by incarnation
+
 	for _, e := range r.records {
 		switch e.what {
 		case probe.Stopped:

@@ -15,7 +15,8 @@ func TestRaces(t *testing.T) {
 		t.Skip("the race detector needs a C compiler")
 	}
 	out := runTraced(t, copyProgram(t, "lab"), "go", "test", "-race", "-v", "-run", "Minority|Recovery|Subtests|Race", "./raft")
-	expectText(t, out.output, "--- PASS: TestMinority", "--- PASS: TestRecovery", "--- PASS: TestSubtests", "--- FAIL: TestRace", "DATA RACE")
+	expectText(t, out.output, "--- PASS: TestMinority", "--- PASS: TestRecovery", "--- PASS: TestSubtests",
+		"--- FAIL: TestRace", "DATA RACE")
 	if strings.Contains(out.output, "raftdiag_") {
 		t.Error("a race was reported in a probe")
 	}
@@ -40,7 +41,8 @@ func TestMisleadingFields(t *testing.T) {
 	dir := copyProgram(t, "lab", [3]string{"raft/raft.go", "Base", "Gone"},
 		[3]string{"raft/raft.go", "\tdead ", "\trelative int //raftdiag:commitIndex\n\tdead "},
 		[3]string{"raft/raft.go", "rf.commitIndex = n", "rf.commitIndex, rf.relative = n, n-rf.log.Gone"},
-		[3]string{"raft/raft.go", "rf.commitIndex = args.LeaderCommit", "rf.commitIndex, rf.relative = args.LeaderCommit, args.LeaderCommit-rf.log.Gone"},
+		[3]string{"raft/raft.go", "rf.commitIndex = args.LeaderCommit",
+			"rf.commitIndex, rf.relative = args.LeaderCommit, args.LeaderCommit-rf.log.Gone"},
 		[3]string{"raft/raft.go", "rf.log.Gone = index", "rf.log.Gone, rf.relative = index, rf.commitIndex-index"})
 	out := runTraced(t, dir, "go", "test", "-trimpath", "-run", "Minority|Recovery", "./raft")
 	out.traces["TestMinority"].expect(t, [3]string{"kind=entry node=0", "index", "1"}, [3]string{"kind=untraced", "text", ""})
@@ -50,7 +52,8 @@ func TestMisleadingFields(t *testing.T) {
 
 func TestOtherConventions(t *testing.T) {
 	dir := copyProgram(t, "netrpc", [3]string{"node.go", "commit: -1", "commit: -1, epoch: -1"},
-		[3]string{"node.go", "OK   bool", "Success int"}, [3]string{"node.go", "a.OK = b.Term > n.epoch; a.OK {", "b.Term > n.epoch { a.Success = 1"},
+		[3]string{"node.go", "OK   bool", "Success int"},
+		[3]string{"node.go", "a.OK = b.Term > n.epoch; a.OK {", "b.Term > n.epoch { a.Success = 1"},
 		[3]string{"node.go", "true}", "1}"}, [3]string{"node.go", "!a.OK", "a.Success != 1"}, [3]string{"node_test.go", "OK: true", ""})
 	runTraced(t, dir, "go", "test", "-trimpath", "-run", "Commit").traces["TestCommit"].expect(t,
 		[3]string{"kind=sent type=MsgVoteResp term=1", "reject", "false false"}, [3]string{"kind=entry node=a", "term", "1 1 1"})

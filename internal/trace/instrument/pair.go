@@ -22,7 +22,7 @@ type half struct {
 	begin, end *record // end is nil if it has not returned
 	node       int64   // the ID of the node that it ran on
 	to         int64   // of a call: the ID of its destination
-	other      *half
+	partner    *half   // nil until it is paired
 }
 
 func (h *half) content() content { return contentOf(h.begin.values) }
@@ -57,14 +57,14 @@ func during(handlers []*half, call *half) []*half {
 // A pairing has the halves of a test run, each in the order of their start.
 type pairing struct {
 	*run
-	ids             map[int64]bool
+	nodeIDs         map[int64]bool
 	calls, handlers []*half
 	byContent       map[content][]*half // the handlers
 }
 
 // hasLostTags reports whether requests were tagged and none arrived with its tag, as when a transport converts them to protobuf.
 func (r *run) hasLostTags() bool {
-	isSent, isHandled := false, false
+	var isSent, isHandled bool
 	for _, e := range r.records {
 		if e.what == probe.Entered && e.values[probe.HeaderTag] != 0 {
 			return false
@@ -89,38 +89,43 @@ func (r *run) pairByContent() error {
 	}
 
 	for _, c := range p.calls {
-		c.begin.values[probe.HeaderSlots+1] = c.to
-		if !c.isAnswered() || c.other != nil {
+		c.begin.setDestination(c.to)
+		if !c.isAnswered() || c.partner != nil {
 			continue
 		}
+
+		// No handler has answered it, so it has failed.
 		if !c.hasEmptyReply() {
 			return errors.New("the RPC at " + r.where(c.begin) + " got a reply that no traced handler gave")
 		}
-		c.end.values[probe.ResponseSlots+1] = 0
+		c.end.setFailed()
 	}
 
 	for _, h := range p.handlers {
-		h.begin.values[probe.HeaderTag] = h.other.begin.values[probe.HeaderTag]
+		h.begin.values[probe.HeaderTag] = h.partner.begin.values[probe.HeaderTag]
 	}
 	return nil
 }
 
 // collectHalves joins the records of each half, and links each call to the latest record that built an equal request.
 func (r *run) collectHalves() *pairing {
-	p := &pairing{run: r, ids: map[int64]bool{}, byContent: map[content][]*half{}}
-	ids, built := map[int64]int64{}, map[content]*record{}
-	byTag, calling, serving := map[int64]*half{}, map[[2]int64]*half{}, map[[2]int64]*half{}
+	p := &pairing{run: r, nodeIDs: map[int64]bool{}, byContent: map[content][]*half{}}
+	ids := map[int64]int64{} // by incarnation
+	built := map[content]*record{}
+	byTag := map[int64]*half{}
+	calling := map[goroutineKey]*half{}
+	serving := map[goroutineKey]*half{}
 
 	for _, e := range p.records {
-		goroutine := [2]int64{e.incarnation, e.goroutine}
+		goroutine := e.goroutineKey()
 		switch e.what {
 		case probe.Booted:
 			ids[e.incarnation] = e.bootID()
-			p.ids[e.bootID()] = true
+			p.nodeIDs[e.bootID()] = true
 
 		case probe.Built:
 			if len(e.values) > probe.HeaderSlots {
-				e.values[0] = int64(e.position + 1)
+				e.setBuiltTag(int64(e.position + 1))
 				built[builtContent(e.values[1:])] = e
 			}
 
@@ -130,7 +135,7 @@ func (r *run) collectHalves() *pairing {
 				outer.begin.values[probe.HeaderType] = 0
 			}
 			if b := built[builtContent(e.values)]; b != nil {
-				e.values[probe.HeaderSlots] = b.builtTag()
+				e.setSentBuiltTag(b.builtTag())
 			}
 
 			if !r.program.isUntagged { // the probe of a tagged call has only one hint
@@ -138,7 +143,8 @@ func (r *run) collectHalves() *pairing {
 			}
 
 			c := &half{begin: e, node: ids[e.incarnation]}
-			byTag[e.values[probe.HeaderTag]], calling[goroutine] = c, c
+			byTag[e.values[probe.HeaderTag]] = c
+			calling[goroutine] = c
 			p.calls = append(p.calls, c)
 
 		case probe.Returned:
@@ -179,12 +185,13 @@ func (p *pairing) pairAnswered() {
 	pass := func(candidates func(c *half) []*half, fits func(c, h *half) bool) {
 		for _, c := range answered {
 			for _, h := range during(candidates(c), c) {
-				if c.other == nil && h.other == nil && h.node == c.to && h.mayHaveAnswered() && fits(c, h) {
-					c.other, h.other = h, c
+				if c.partner == nil && h.partner == nil && h.node == c.to && h.mayHaveAnswered() && fits(c, h) {
+					c.partner, h.partner = h, c
 				}
 			}
 		}
 	}
+
 	equal := func(c *half) []*half { return p.byContent[c.content()] }
 	pass(equal, func(c, h *half) bool { return h.gaveReplyOf(c) })
 
@@ -195,6 +202,7 @@ func (p *pairing) pairAnswered() {
 	for _, c := range p.calls {
 		isSent[c.content()] = true
 	}
+
 	changed := slices.DeleteFunc(slices.Clone(p.handlers), func(h *half) bool { return isSent[h.content()] })
 	sameRequest := func(c, h *half) bool {
 		sent, got := c.content(), h.content()
@@ -213,7 +221,8 @@ func (p *pairing) pairRemaining() error {
 		content
 		to int64
 	}
-	free, latest := map[route][]*half{}, map[route]*half{}
+	free := map[route][]*half{}
+	latest := map[route]*half{}
 
 	calls := p.calls
 	for _, h := range p.handlers {
@@ -221,19 +230,19 @@ func (p *pairing) pairRemaining() error {
 			c := calls[0]
 			key := route{c.content(), c.to}
 			latest[key] = c
-			if c.other == nil && (!c.isAnswered() || c.hasEmptyReply()) {
+			if c.partner == nil && (!c.isAnswered() || c.hasEmptyReply()) {
 				free[key] = append(free[key], c)
 			}
 		}
 
 		key := route{h.content(), h.node}
 		switch last := len(free[key]) - 1; {
-		case h.other != nil:
+		case h.partner != nil:
 		case last >= 0:
-			h.other = free[key][last]
+			h.partner = free[key][last]
 			free[key] = free[key][:last]
 		case latest[key] != nil:
-			h.other = latest[key]
+			h.partner = latest[key]
 		default:
 			return errors.New("the handler at " + p.where(h.begin) + " got a request that no traced call sent")
 		}

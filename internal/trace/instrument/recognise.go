@@ -34,7 +34,7 @@ type program struct {
 
 	applyMessage types.Type // nil without an apply channel
 	delivery     [probe.DeliveryHash + 1]field
-	missed       []string // labels
+	missedLabels []string // of the messages' fields, as hints
 
 	// The requests of an untagged program may be of any package and may be converted on their way, so they cannot carry a tag.
 	isUntagged bool
@@ -44,18 +44,19 @@ type program struct {
 
 // A raftStruct is the struct that holds a node's state.
 type raftStruct struct {
-	raft                       types.Type
-	state                      [probe.Slots]field // the slots of the last entry have fields of the entry
-	id, mutex, ends, persister field
-	command                    field // of an entry
-	next, match                field
-	hasOneMutex                bool
-	hasCommandIndex            bool // commands are numbered separately from entries
+	raft                 types.Type
+	state                [probe.Slots]field // the slots of the last entry have fields of the entry
+	id, mutex, persister field
+	clientEnds           field // the lab's connections to the peers
+	command              field // of an entry
+	next, match          field
+	hasOneMutex          bool
+	hasCommandIndex      bool // commands are numbered separately from entries
 }
 
 // isCourseLab reports whether this is a solution of MIT's Raft lab, whose peers are labrpc.ClientEnds. The lab fixes the
 // transport, the node IDs and the numbering of commands, which other programs choose freely.
-func (r *raftStruct) isCourseLab() bool { return r.ends != nil }
+func (r *raftStruct) isCourseLab() bool { return r.clientEnds != nil }
 
 type request struct {
 	kind      int
@@ -79,6 +80,7 @@ func (p *program) recognise() error {
 	if err := find(); err != nil {
 		return err
 	}
+
 	p.findMethods()
 	p.findApplyMessage()
 	return nil
@@ -101,6 +103,7 @@ func (p *program) findRaft() error {
 			p.handlers[f] = p.requests[deref(f.param(0).Type())]
 		}
 	}
+
 	if len(p.handlers) == 0 {
 		return errNoHandler
 	}
@@ -128,8 +131,8 @@ func (p *program) checkNode() error {
 }
 
 func (p *program) checkMessageFields() error {
-	if len(p.missed) > 0 {
-		return fmt.Errorf("RPC fields were not recognised (hint: mark %s)", strings.Join(p.missed, ", "))
+	if len(p.missedLabels) > 0 {
+		return fmt.Errorf("RPC fields were not recognised (hint: mark %s)", strings.Join(p.missedLabels, ", "))
 	}
 	return nil
 }
@@ -185,8 +188,10 @@ func (p *program) structs() (all []types.Type) {
 
 // asRaft scores a struct by how much of Raft's state it has, and how directly.
 func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
-	set, s := p.fieldsOf(t), &r.state
 	r.raft = t
+	set := p.fieldsOf(t)
+	s := &r.state
+
 	s[probe.SlotTerm] = set.take("currentTerm", isInteger, `\bcur\w*term$`, `^(\w*state\w*\.)?term(id|num)?$`, `\b(my|now)?term$`)
 	s[probe.SlotVote] = set.take("votedFor", isID, `\bvoted?(for|to)$`, `vot(ed?|ing)(for|to)`, `\bvoted?(id|peer|candidate\w*)?$`)
 	if s[probe.SlotTerm] == nil || s[probe.SlotVote] == nil {
@@ -204,28 +209,44 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 	r.id = set.take("me", isID, `\bme$`, `\b(my|self|node|server|local)?id$`, `^(self|name|addr|address)$`, `^(my|self)(idx|index)$`)
 	r.mutex = set.take("mu", isMutex, `^mu$`, p.besideTerm(s[probe.SlotTerm]), ``)
 	r.hasOneMutex = r.mutex != nil && set.take("mu", isMutex, `^\w+$|log\.|state\.`) == nil
-	r.ends = set.take("peers", func(t types.Type) bool { return isEntries(t) && typeName(element(t)) == "ClientEnd" }, ``)
+	r.clientEnds = set.take("peers", func(t types.Type) bool { return isEntries(t) && typeName(element(t)) == "ClientEnd" }, ``)
 	r.persister = set.take("persister", isLabPersister, ``)
-	isByPeer := func(t types.Type) bool { return isBasic(element(t), types.IsInteger) && !is[*types.Chan](t) }
-	r.next, r.match = set.take("nextIndex", isByPeer, `next`), set.take("matchIndex", isByPeer, `match|replicated`)
 
-	if log := s[probe.SlotLength]; log != nil {
-		const compaction = `(includ|snap|offset|base|first|start|compact|trim|discard|dummy|zero|head|0)`
-		s[probe.SlotSnapshotTerm] = set.take("lastIncludedTerm", isInteger, `includ.*term`, compaction+`.*term`)
-		for slot := probe.SlotOffset; slot < probe.Slots-1; slot++ {
-			s[slot] = set.take("lastIncludedIndex", isInteger, `includ.*(index|idx)`, compaction+`.*(index|idx|id|len)$`, compaction+`\w{0,6}$`, `^x$`)
-		}
-		entry := p.fieldsOf(element(log.last().Type()))
-		s[probe.SlotLastIndex] = entry.take("index", isInteger, `^(log|entry)?(index|idx)$`, `index|idx`, `^id$`)
-		r.hasCommandIndex = entry.take("commandIndex", isInteger, `^\w*(index|idx)`) != nil
-		r.command = entry.take("command", types.IsInterface, ``)
-		s[probe.SlotLastTerm] = entry.take("term", isInteger, `^term$`, `term`, ``)
-		if s[probe.SlotLastTerm] == nil {
-			clear(s[probe.SlotLength:])
-		}
+	isByPeer := func(t types.Type) bool { return isBasic(element(t), types.IsInteger) && !is[*types.Chan](t) }
+	r.next = set.take("nextIndex", isByPeer, `next`)
+	r.match = set.take("matchIndex", isByPeer, `match|replicated`)
+
+	if s[probe.SlotLength] != nil {
+		p.recogniseLog(&r, set)
+	}
+	return r, r.score()
+}
+
+// recogniseLog finds the fields of an entry, and those in the node's set that describe a snapshot.
+func (p *program) recogniseLog(r *raftStruct, set *fieldSet) {
+	const compacted = `(includ|snap|offset|base|first|start|compact|trim|discard|dummy|zero|head|0)`
+
+	s := &r.state
+	s[probe.SlotSnapshotTerm] = set.take("lastIncludedTerm", isInteger, `includ.*term`, compacted+`.*term`)
+	for slot := probe.SlotOffset; slot < probe.Slots-1; slot++ {
+		s[slot] = set.take("lastIncludedIndex", isInteger,
+			`includ.*(index|idx)`, compacted+`.*(index|idx|id|len)$`, compacted+`\w{0,6}$`, `^x$`)
 	}
 
-	for _, f := range append(slices.Clone(s[:probe.SlotLength+1]), r.id, r.ends, r.mutex) {
+	entry := p.fieldsOf(element(s[probe.SlotLength].last().Type()))
+	s[probe.SlotLastIndex] = entry.take("index", isInteger, `^(log|entry)?(index|idx)$`, `index|idx`, `^id$`)
+	r.hasCommandIndex = entry.take("commandIndex", isInteger, `^\w*(index|idx)`) != nil
+	r.command = entry.take("command", types.IsInterface, ``)
+	s[probe.SlotLastTerm] = entry.take("term", isInteger, `^term$`, `term`, ``)
+
+	// A list whose elements have no term is not the log.
+	if s[probe.SlotLastTerm] == nil {
+		clear(s[probe.SlotLength:])
+	}
+}
+
+func (r *raftStruct) score() (score int) {
+	for _, f := range append(slices.Clone(r.state[:probe.SlotLength+1]), r.id, r.clientEnds, r.mutex) {
 		if f != nil {
 			score += 10 - len(f) // a wrapper has the same fields, one level deeper
 		}
@@ -234,7 +255,7 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 	if r.id != nil { // a struct that holds only the state is part of the one with the ID
 		score += 100
 	}
-	return r, score
+	return score
 }
 
 // besideTerm returns a pattern for the fields of the struct that has the term, where its mutex is.
@@ -252,10 +273,12 @@ func (p *program) findHandlers() []*function {
 		if !f.hasHandlerShape() || !slices.Contains(p.structs(), deref(f.param(0).Type())) {
 			continue
 		}
+
 		args, result := deref(f.param(0).Type()), deref(f.param(1).Type())
 		if p.requests[args] == nil && !p.recogniseRPC(f.Name.Name, args, result) {
 			continue
 		}
+
 		shaped = append(shaped, f)
 		for lit := range inspector.All[*ast.BasicLit](p.syntax.Inspector()) {
 			if strings.HasSuffix(lit.Value, "."+f.Name.Name+`"`) {
@@ -270,109 +293,6 @@ func (p *program) findHandlers() []*function {
 			return deref(o.param(0).Type()) == deref(f.param(0).Type())
 		})
 	})
-}
-
-func (p *program) recogniseRPC(method string, args, result types.Type) bool {
-	q, set, name := &request{}, p.fieldsOf(args), method+typeName(args)
-	h := &q.header
-	h[probe.HeaderTerm] = set.take("term", isInteger, `^term$`, `\b(cur\w*|leaders?|candidates?|my|req\w*|sender)?term(id|num)?$`)
-	h[probe.HeaderFrom] = set.take("from", isID, `\b(leader|candidate|from|sender|server|peer)(id|idx|index)?$`, `^(id|me)$`)
-	h[probe.HeaderEntries] = set.take("entries", isEntries, ``)
-	if h[probe.HeaderEntries] == nil {
-		h[probe.HeaderEntries] = set.take("entries", isList, `entr|logs?$`) // each may be encoded
-	}
-
-	isBlob := func(t types.Type) bool { return isBytes(t) || isString(t) || is[*types.Map](t) || types.IsInterface(t) }
-	hasBlob := h[probe.HeaderEntries] == nil && set.take("entries", isBlob, `entr(y|ies)$|logs$`) != nil
-	labels := []string{probe.HeaderTerm: "term", probe.HeaderCommit: ""}
-	take := func(slot int, label string, patterns ...string) {
-		h[slot], labels[slot] = set.take(label, isInteger, patterns...), label
-	}
-	hasBytes := set.take("data", isBytes, ``) != nil
-
-	switch {
-	case h[probe.HeaderTerm] == nil && !matches(`vote|append`, name):
-		return false
-	case matches(`snap`, name), hasBytes && h[probe.HeaderEntries] == nil && !matches(`append`, name):
-		q.kind, h[probe.HeaderEntries] = probe.TypeSnapshot, nil
-		take(probe.HeaderIndex, "lastIncludedIndex", `(includ|last|snap).*log(index|idx)`, `(includ|last|snap).*(index|idx)`, `index|idx`)
-	case h[probe.HeaderEntries] != nil, hasBlob, matches(`append`, name):
-		q.kind, q.isEncoded = probe.TypeAppend, h[probe.HeaderEntries] == nil && (hasBytes || hasBlob)
-		if !q.isEncoded {
-			labels[probe.HeaderEntries] = "entries"
-		}
-		take(probe.HeaderCommit, "leaderCommit", `commit(t?ed)?(index|idx)?$`, `commit`)
-		take(probe.HeaderLogTerm, "prevLogTerm", `pre.*term`, `term`)
-		take(probe.HeaderIndex, "prevLogIndex", `pre.*(index|idx|id)`, `(last|before).*(index|idx)|indexbefore`)
-	case matches(`vote`, name), p.fieldsOf(result).take("voteGranted", isBool, `vote|grant`) != nil:
-		q.kind, h[probe.HeaderIsPreVote] = probe.TypeVote, set.take("preVote", isBool, `pre`)
-		take(probe.HeaderLogTerm, "lastLogTerm", `last.*term`, `term`)
-		take(probe.HeaderIndex, "lastLogIndex", `last.*(index|idx|id)`, `index|idx`)
-		isEnum := func(t types.Type) bool { return isBool(t) || isID(t) && typeName(t) != "" }
-		h[probe.HeaderVariant] = set.take("variant", isID, `type|kind|phase|mode|stage|pre`)
-		if h[probe.HeaderVariant] == nil {
-			h[probe.HeaderVariant] = set.take("variant", isEnum, ``)
-		}
-	default:
-		return false
-	}
-
-	// An unfinished program lacks some fields. Only one that may be there under another name is missed.
-	hasOthers := set.take("other", func(t types.Type) bool { return isInteger(t) || isList(t) || is[*types.Map](t) }, ``) != nil
-	for slot, label := range labels {
-		if label != "" && h[slot] == nil && hasOthers {
-			p.miss(args, label)
-		}
-	}
-
-	p.requests[args] = q
-	p.recogniseReply(result, q.kind)
-	return true
-}
-
-func (p *program) miss(t types.Type, label string) {
-	hint := fmt.Sprintf("%s of %s with //raftdiag:%s", labelTargets[label], typeName(t), label)
-	if !slices.Contains(p.missed, hint) { // RPCs may share a reply
-		p.missed = append(p.missed, hint)
-	}
-}
-
-func (p *program) recogniseReply(t types.Type, kind int) {
-	r, set, label := &reply{}, p.fieldsOf(t), "success"
-	if kind == probe.TypeVote {
-		label = "voteGranted"
-	}
-
-	r.response[probe.ResponseTerm] = set.take("term", isInteger, `^term$`, `\b(cur\w*|re[sp]\w*|follower|my|peer|voter?)?term(id|num)?$`)
-	r.response[probe.ResponseHint] = set.take("conflictIndex", isInteger, `\b(x|\w*conflict\w*|next\w*)(index|idx)$`)
-	ok := set.take(label, isBool, `suc|grant`, `\b(is)?(ok|accept|vote|agree|result|match|approve|support)`)
-	if ok == nil { // a reply that RPCs share has only one of the labels
-		ok = set.take(map[string]string{"success": "voteGranted", "voteGranted": "success"}[label], isBool)
-	}
-	if ok == nil {
-		ok, r.success = set.take("reject", isBool, `reject|refuse`), " == false"
-	}
-
-	for _, f := range set.fields {
-		if value := p.constantOf(f, `^(err|status|vote_?|append_?)?(success|ok|matched|granted|accepted)$`); ok == nil && value != "" {
-			ok, r.success = f, " == "+value
-		}
-	}
-
-	if f := set.take(label, isInteger, `(success|granted)$`); ok == nil && f != nil && p.constantOf(f, `^1$`) != "" {
-		ok, r.success = f, " == 1"
-	}
-
-	r.response[probe.ResponseOK] = ok
-	if ok == nil && kind != probe.TypeSnapshot {
-		p.miss(t, label)
-	}
-	if r.response[probe.ResponseTerm] == nil {
-		p.miss(t, "term")
-	}
-	if p.replies[t] == nil || kind != probe.TypeSnapshot {
-		p.replies[t] = r
-	}
 }
 
 // constantOf returns the value of a constant that is assigned to f or has its named type, and whose name or text matches pattern.
@@ -413,7 +333,8 @@ func (p *program) findApplyMessage() {
 			}
 
 			if d[probe.DeliveryIndex] != nil && d[probe.DeliveryHash] != nil {
-				p.applyMessage, p.delivery = element(v.Type()), d
+				p.applyMessage = element(v.Type())
+				p.delivery = d
 			}
 		}
 	}

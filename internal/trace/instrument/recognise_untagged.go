@@ -47,6 +47,7 @@ func (p *program) findEdge() error {
 	if len(p.handlers) == 0 {
 		return errNoTypedHandler
 	}
+
 	p.findSends()
 	if err := p.checkMessageFields(); err != nil {
 		return err
@@ -94,10 +95,12 @@ func (p *program) ownerIn(f *function) string {
 
 // isStateMethod reports whether f is a method of a struct inside the node that has the term.
 func (p *program) isStateMethod(f *function) bool {
-	receiver, term := f.signature.Recv(), p.state[probe.SlotTerm]
+	receiver := f.signature.Recv()
 	if !isNamed(receiver) || !isPointer(receiver.Type()) {
 		return false
 	}
+
+	term := p.state[probe.SlotTerm]
 	return slices.ContainsFunc(term[:len(term)-1], func(v *types.Var) bool { return deref(v.Type()) == deref(receiver.Type()) })
 }
 
@@ -109,7 +112,7 @@ func (p *program) isAdapter(f *function) bool {
 // findServed finds the handlers. One may call another; the probes then record only the outer.
 func (p *program) findServed() {
 	p.served = map[*function]shape{}
-	kinds := map[int]bool{}
+	kinds := map[int]bool{} // that an earlier round has found
 
 	// An adapter's method converts messages or injects faults, so it counts only if the node has no handler of that kind.
 	for _, wantsAdapters := range []bool{false, true} {
@@ -123,7 +126,8 @@ func (p *program) findServed() {
 				continue
 			}
 			if q := p.register(f.Name.Name, s); q != nil && !kinds[q.kind] {
-				p.served[f], p.handlers[f] = s, q
+				p.served[f] = s
+				p.handlers[f] = q
 				found = append(found, q.kind)
 			}
 		}
@@ -133,13 +137,19 @@ func (p *program) findServed() {
 		}
 	}
 
-	// The line to show for a reply is the one that decides it, which is neither in a forwarder nor in a helper that only builds it.
+	p.dropIdleHandlers()
+}
+
+// dropIdleHandlers keeps the handlers that decide a reply, whose lines are the ones to show. A forwarder does not, nor does a
+// helper that only builds it.
+func (p *program) dropIdleHandlers() {
 	var idle []*function
 	for f := range p.served {
 		if p.onlyForwards(f) || p.onlyBuildsReply(f) {
 			idle = append(idle, f)
 		}
 	}
+
 	for _, f := range idle {
 		delete(p.served, f)
 		delete(p.handlers, f)
@@ -227,6 +237,7 @@ func (p *program) findSends() {
 		if p.ownerIn(f) == "" || p.handlers[f] != nil {
 			continue
 		}
+
 		for c := range f.cursor.Preorder((*ast.CallExpr)(nil)) {
 			call := c.Node().(*ast.CallExpr)
 			if s, ok := p.shapeOfCall(call); ok && p.maySend(f, call, s) {
@@ -236,6 +247,7 @@ func (p *program) findSends() {
 		}
 	}
 
+	// Doubtful sends count only for the kinds of request that have no other.
 	p.sends = map[*ast.CallExpr]*send{}
 	kinds := map[int]bool{}
 	for _, wantsDoubtful := range []bool{false, true} {
@@ -245,6 +257,7 @@ func (p *program) findSends() {
 			if p.isDoubtful(s) != wantsDoubtful || p.wrapsSend(call, all) || kinds[kindByName(s.requestType)] {
 				continue
 			}
+
 			name, _ := called(call)
 			if q := p.register(name, s.shape); q != nil && !kinds[q.kind] {
 				p.sends[call] = s
@@ -264,6 +277,7 @@ func (p *program) maySend(f *function, call *ast.CallExpr, s shape) bool {
 	if callee == nil {
 		return true
 	}
+
 	if s.reply != returned && p.handlers[callee] == nil && p.testsFieldOf(callee, s.replyType) {
 		return false
 	}

@@ -18,9 +18,9 @@ func (e *record) savedMask() int64 { return e.values[probe.Slots] }
 
 // Progressed.
 
-func (e *record) peer() int64      { return e.values[0] }
-func (e *record) matchFlag() int64 { return e.values[1] & 1 }
-func (e *record) progress() int64  { return e.values[2] }
+func (e *record) peer() int64     { return e.values[0] }
+func (e *record) isMatch() bool   { return e.values[1]&1 == 1 }
+func (e *record) progress() int64 { return e.values[2] }
 
 // Built, Called, Returned and Answered.
 
@@ -31,6 +31,13 @@ func (e *record) hints() []int64      { return e.values[probe.HeaderSlots+2:] }
 func (e *record) returnedTag() int64  { return e.values[probe.ResponseSlots] }
 func (e *record) hasSucceeded() bool  { return e.values[probe.ResponseSlots+1] == 1 }
 func (e *record) returnsError() bool  { return e.values[probe.ResponseSlots] == 1 }
+
+// These give an untagged call what a tag would have carried.
+
+func (e *record) setBuiltTag(tag int64)     { e.values[0] = tag }
+func (e *record) setSentBuiltTag(tag int64) { e.values[probe.HeaderSlots] = tag }
+func (e *record) setDestination(id int64)   { e.values[probe.HeaderSlots+1] = id }
+func (e *record) setFailed()                { e.values[probe.ResponseSlots+1] = 0 }
 
 // Starting and the faults.
 

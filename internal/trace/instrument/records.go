@@ -30,6 +30,11 @@ type record struct {
 	events   []event      // that the trace has at this position
 }
 
+// A goroutineKey identifies a goroutine while it works for one node.
+type goroutineKey struct{ incarnation, goroutine int64 }
+
+func (e *record) goroutineKey() goroutineKey { return goroutineKey{e.incarnation, e.goroutine} }
+
 // An incarnation is a node from one start until it stops.
 type incarnation struct {
 	id          int64
@@ -64,6 +69,10 @@ type run struct {
 	untraced map[string]string // the reason, by word of covers
 }
 
+func newRun(o *Overlay, records []*record) *run {
+	return &run{Overlay: o, records: records, names: map[int64]string{}, untraced: map[string]string{}}
+}
+
 // Finish replaces the records of a test run with its trace. It writes none if no node started, or if the messages fail their checks.
 func (t *Tracer) Finish(test *goshim.Test) {
 	path := filepath.Join(test.Dir, probe.FileName)
@@ -80,11 +89,12 @@ func (t *Tracer) Finish(test *goshim.Test) {
 	name := test.Package + " " + test.Name
 	if len(booted) == 0 || test.IsDiscarded && slices.Contains(t.converted, name) {
 		return
-	} else if test.IsDiscarded {
+	}
+	if test.IsDiscarded {
 		t.converted = append(t.converted, name)
 	}
 
-	r := &run{Overlay: booted[0], names: map[int64]string{}, untraced: map[string]string{}}
+	r := newRun(booted[0], nil)
 	data, err := os.ReadFile(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -112,6 +122,7 @@ func (r *run) endAt(ended time.Time) {
 	if ended.IsZero() {
 		return
 	}
+
 	if i := slices.IndexFunc(r.records, func(e *record) bool { return e.time > ended.UnixNano() }); i >= 0 {
 		r.records = r.records[:i]
 	}
@@ -125,6 +136,7 @@ func (r *run) endAt(ended time.Time) {
 	}
 }
 
+// convert writes the trace of the records to path.
 func (r *run) convert(path string) error {
 	if err := r.checkLimits(); err != nil {
 		return err
@@ -144,7 +156,7 @@ func (r *run) convert(path string) error {
 			e.position = i
 		}
 
-		part := &run{Overlay: r.Overlay, records: g.records, names: map[int64]string{}, untraced: map[string]string{}}
+		part := newRun(r.Overlay, g.records)
 		if err := part.convertGroup(); err != nil { // the other groups alone could clear Raft wrongly
 			return err
 		}
@@ -157,18 +169,24 @@ func (r *run) convert(path string) error {
 		}
 		maps.Copy(r.untraced, part.untraced)
 	}
+
+	r.warnOfUnchecked()
+	return r.writeTrace(path)
+}
+
+func (r *run) warnOfUnchecked() {
 	for _, word := range coverWords {
 		if reason := r.untraced[word]; reason != "" {
 			r.warn("the "+word+" rules were not checked", reason)
 		}
 	}
+
 	if r.hasFakeClock() {
 		r.warn("the timeouts were not checked", "the nodes have a fake clock, so the trace has a constant time")
 	}
 	if r.program.hasEncodedEntries() {
 		r.warn("most rules on logs were not checked", "AppendEntries carries encoded entries, which cannot be counted")
 	}
-	return r.writeTrace(path)
 }
 
 // convertGroup adds the events of one group to its records.
@@ -178,6 +196,7 @@ func (r *run) convertGroup() error {
 			return err
 		}
 	}
+
 	r.makeCommitInclusive()
 	r.findPreVotes()
 	r.calibrate()
@@ -194,42 +213,75 @@ func (r *run) convertGroup() error {
 
 // leastValues is the number of values that each kind of record must have.
 var leastValues = [probe.Overflowed + 1]int{
-	probe.Booted: probe.Slots + 2, probe.Assigned: probe.Slots + 1, probe.Unlocked: probe.Slots, probe.Saved: probe.Slots + 1,
-	probe.Called: probe.HeaderSlots + 2, probe.Entered: probe.HeaderSlots, probe.Returned: probe.ResponseSlots + 2,
-	probe.Answered: probe.ResponseSlots + 1, probe.Offered: len(probe.Delivery{}), probe.Taken: len(probe.Delivery{}), probe.Progressed: 3,
-	probe.Built: 1, probe.Proposing: 1, probe.Declined: 1, probe.Compacted: 1, probe.Limited: 1,
-	probe.Starting: 4, probe.Connected: 4, probe.Disconnected: 4, probe.Crashed: 4,
+	probe.Booted:       probe.Slots + 2,
+	probe.Assigned:     probe.Slots + 1,
+	probe.Unlocked:     probe.Slots,
+	probe.Saved:        probe.Slots + 1,
+	probe.Progressed:   3,
+	probe.Built:        1,
+	probe.Called:       probe.HeaderSlots + 2,
+	probe.Returned:     probe.ResponseSlots + 2,
+	probe.Entered:      probe.HeaderSlots,
+	probe.Answered:     probe.ResponseSlots + 1,
+	probe.Proposing:    1,
+	probe.Offered:      len(probe.Delivery{}),
+	probe.Taken:        len(probe.Delivery{}),
+	probe.Declined:     1,
+	probe.Compacted:    1,
+	probe.Limited:      1,
+	probe.Starting:     4,
+	probe.Connected:    4,
+	probe.Disconnected: 4,
+	probe.Crashed:      4,
+}
+
+// parseRecord takes the numbers of a record after its count. It returns nil if they are too few.
+func parseRecord(v []int64) *record {
+	const headLength = 5
+	if len(v) < headLength || uint64(v[0]) > probe.Overflowed || len(v) < headLength+leastValues[v[0]] {
+		return nil
+	}
+	return &record{what: int(v[0]), site: int(v[1]), incarnation: v[2], goroutine: v[3], time: v[4], values: v[headLength:]}
 }
 
 // decode keeps the records of the last cluster that the test started.
 func (r *run) decode(data []byte) error {
 	var numbers []int64
-	var starts []*record
 	for v, n := binary.Varint(data); n > 0; v, n = binary.Varint(data) {
-		numbers, data = append(numbers, v), data[n:]
+		numbers = append(numbers, v)
+		data = data[n:]
 	}
 
-	for isRunning := false; len(numbers) > 0 && numbers[0] < int64(len(numbers)); numbers = numbers[1+numbers[0]:] {
-		v := numbers[1 : 1+max(numbers[0], 0)]
-		if len(v) < 5 || uint64(v[0]) > probe.Overflowed || len(v) < 5+leastValues[v[0]] {
+	var starts []*record
+	isRunning := false
+
+	// A process that was killed may leave a part of its last record.
+	for len(numbers) > 0 && numbers[0] < int64(len(numbers)) {
+		end := 1 + max(numbers[0], 0)
+		e := parseRecord(numbers[1:end])
+		if e == nil {
 			return errors.New("its records are damaged")
 		}
+		numbers = numbers[end:]
 
-		e := &record{what: int(v[0]), site: int(v[1]), incarnation: v[2], goroutine: v[3], time: v[4], values: v[5:]}
 		switch {
 		case e.what == probe.Overflowed && isRunning:
-			return errors.New("a process reached the size limit (hint: look for a loop that sends RPCs without waiting, or raise RAFTDIAG_TRACE_MIB)")
+			return errors.New("a process reached the size limit " +
+				"(hint: look for a loop that sends RPCs without waiting, or raise " + goshim.LimitVariable + ")")
 		case e.what == probe.Starting:
 			starts = append(starts, e)
 		case e.what == probe.Booted:
 			e.start = findStart(starts, e)
 			if !isRunning {
-				r.records, isRunning = nil, true
+				r.records = nil
+				isRunning = true
 			}
 		}
 
 		if isRunning {
-			e.position, r.records, isRunning = len(r.records), append(r.records, e), e.what != probe.Dismantled
+			e.position = len(r.records)
+			r.records = append(r.records, e)
+			isRunning = e.what != probe.Dismantled
 		}
 	}
 	return nil
@@ -237,25 +289,29 @@ func (r *run) decode(data []byte) error {
 
 // linkNodes gives each record its node and that node's state.
 func (r *run) linkNodes() error {
-	boots, byNumber, byID := map[int64]*record{}, map[int64]*incarnation{}, map[int64]*incarnation{}
+	boots := map[int64]*record{}
 	for _, e := range r.records {
 		if e.what == probe.Booted {
 			boots[e.incarnation] = e // the outermost constructor's
 		}
 	}
 
+	byNumber := map[int64]*incarnation{}
+	byID := map[int64]*incarnation{} // the latest
 	for _, e := range r.records {
 		e.node = byNumber[e.incarnation]
 		switch {
 		case e == boots[e.incarnation]:
 			n := &incarnation{id: e.bootID(), boot: e}
-			tracesStops := r.harness.hasFaults || r.program.stop != nil
-			if old := byID[n.id]; old != nil && old.stop == nil && tracesStops {
-				return errors.New("two running nodes have the same ID (hint: name each Raft group with rafttrace.Group)")
-			} else if old != nil && r.startsNewCluster(e) {
-				return errors.New("all nodes restart without state, which may be a new cluster (hint: start each cluster in its own t.Run)")
+			if err := r.checkRestart(byID[n.id], e); err != nil {
+				return err
 			}
-			e.node, byNumber[e.incarnation], byID[n.id], r.nodes, r.names[n.id] = n, n, n, append(r.nodes, n), r.nameOf(n)
+
+			e.node = n
+			byNumber[e.incarnation] = n
+			byID[n.id] = n
+			r.nodes = append(r.nodes, n)
+			r.names[n.id] = r.nameOf(n)
 		case e.isFault():
 			e.node = byID[e.targetID()]
 		case e.node != nil && byID[e.node.id] != e.node && e.what != probe.Called: // some harnesses deliver the requests of a replaced node
@@ -269,6 +325,19 @@ func (r *run) linkNodes() error {
 	return nil
 }
 
+// checkRestart returns an error if a boot may not be a restart of old, which is the last node with its ID or nil.
+func (r *run) checkRestart(old *incarnation, boot *record) error {
+	tracesStops := r.harness.hasFaults || r.program.stop != nil
+	switch {
+	case old == nil:
+	case old.stop == nil && tracesStops:
+		return errors.New("two running nodes have the same ID (hint: name each Raft group with rafttrace.Group)")
+	case r.startsNewCluster(boot):
+		return errors.New("all nodes restart without state, which may be a new cluster (hint: start each cluster in its own t.Run)")
+	}
+	return nil
+}
+
 func (r *run) startsNewCluster(boot *record) bool {
 	isEmpty := boot.values[probe.SlotTerm] == r.nodes[0].boot.values[probe.SlotTerm]
 	hasPeers := r.program.stop != nil && slices.ContainsFunc(r.nodes, func(n *incarnation) bool { return n.stop == nil })
@@ -277,13 +346,14 @@ func (r *run) startsNewCluster(boot *record) bool {
 
 // nameOf returns a node's ID in the trace. That must be a number, so any other string is hashed, and the boot event has its text.
 func (r *run) nameOf(n *incarnation) string {
-	// Up to 18 digits always fit in 64 bits. A leading zero would not survive as a number.
-	if id := n.stringID(); matches(`^(0|[1-9]\d{0,17})$`, id) {
+	switch id := n.stringID(); {
+	case id == "":
+		return strconv.FormatUint(uint64(n.id), 10)
+	case matches(`^(0|[1-9]\d{0,17})$`, id): // up to 18 digits always fit in 64 bits; a leading zero would not survive
 		return id
-	} else if id != "" {
+	default:
 		return raftdiag.HashName(id).String()
 	}
-	return strconv.FormatUint(uint64(n.id), 10)
 }
 
 // stringID returns the node's own ID, if that is a string.
@@ -305,7 +375,8 @@ func (r *run) add(n *incarnation, e *record) {
 	switch e.what {
 	case probe.Assigned:
 		if !n.isActive && r.isPartOfBoot(n, e) { // after the constructor has returned
-			n.boot.state, n.records = e.state, n.records[:1]
+			n.boot.state = e.state
+			n.records = n.records[:1]
 		}
 	case probe.Called, probe.Entered:
 		n.isActive = true
@@ -321,52 +392,71 @@ func (r *run) add(n *incarnation, e *record) {
 
 // linkCalls joins the records of each call by its tag, and those of a handler by its goroutine.
 func (r *run) linkCalls() error {
-	built, byTag, running := map[int64]*record{}, map[int64]*call{}, map[[2]int64]*call{}
+	built := map[int64]*record{} // by tag
+	byTag := map[int64]*call{}
+	running := map[goroutineKey]*call{}
+
 	for _, e := range r.records {
-		goroutine := [2]int64{e.incarnation, e.goroutine}
+		goroutine := e.goroutineKey()
 		switch c := running[goroutine]; {
 		case e.what == probe.Built:
 			built[e.builtTag()] = e
+
 		case e.what == probe.Returned:
 			c = byTag[e.returnedTag()]
 			if c != nil {
 				c.returned = e
 			}
+
 		case e.node == nil:
 		case e.what == probe.Called && e.values[probe.HeaderType] == 0:
 			if r.program.isCourseLab() { // another transport may also carry the requests of clients
 				return errors.New("the RPC at " + r.where(e) + " is not RequestVote, AppendEntries or InstallSnapshot")
 			}
+
 		case e.what == probe.Called:
 			c = &call{built: built[e.sentBuiltTag()], sent: e, number: len(byTag) + 1, to: e.destination()}
-			byTag[e.values[probe.HeaderTag]], r.calls = c, append(r.calls, c)
+			byTag[e.values[probe.HeaderTag]] = c
+			r.calls = append(r.calls, c)
+
 		case e.what == probe.Entered:
 			c = byTag[e.values[probe.HeaderTag]]
 			if c == nil {
 				return errors.New("the handler at " + r.where(e) + " got a request that no traced call sent")
-			} else if c.entered != nil { // the network has duplicated it
+			}
+			if c.entered != nil { // the network has duplicated it
 				c = &call{sent: c.sent, number: c.number, to: c.to}
 				r.calls = append(r.calls, c)
 			}
-			c.entered, running[goroutine] = e, c
+			c.entered = e
+			running[goroutine] = c
+
 		case e.what == probe.Proposing:
 			running[goroutine] = &call{entered: e}
+
 		case c == nil:
 		case e.what == probe.Answered || e.what == probe.Proposed:
-			c.left, e.call = e, c
+			e.call = c
+			c.left = e
 			if e.what == probe.Answered && e.returnsError() {
 				c.fail()
 			}
 			delete(running, goroutine)
+
 		default:
-			c.hasAssigned = c.hasAssigned || e.what == probe.Assigned
-			e.call, c.last = c, e
-			if c.first == nil {
-				c.first = e
-			}
+			e.call = c
+			c.addWork(e)
 		}
 	}
 	return nil
+}
+
+func (c *call) addWork(e *record) {
+	if c.first == nil {
+		c.first = e
+	}
+	c.last = e
+	c.hasAssigned = c.hasAssigned || e.what == probe.Assigned
 }
 
 // fail handles a handler that returns an error, so that no reply is sent.
@@ -377,7 +467,9 @@ func (c *call) fail() {
 	case c.hasAssigned:
 		c.abandoned = c.left
 	}
-	c.left, c.hasFailed = nil, true
+
+	c.left = nil
+	c.hasFailed = true
 }
 
 func (r *run) where(e *record) string {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"go/ast"
 	"go/types"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -23,30 +22,39 @@ import (
 //
 //	raftdiagCall := raftdiagHandle(site, rf, args, reply); defer raftdiagCall.Respond(nil);
 func (w *rewriter) traceEntry(f *function) {
-	site, node := w.siteOf(f.Pos()), w.nodeIn(f)
+	site := w.siteOf(f.Pos())
+	node := w.nodeIn(f)
+
 	switch name := f.Name.Name; {
 	case w.handlers[f] != nil && w.isUntagged:
 		w.traceServed(f)
+
 	case node == "":
+
 	case w.handlers[f] != nil:
 		params := w.names(f.Type.Params)
 		w.first(f.Body, "raftdiagCall := raftdiagHandle(%d, %s, %s, %s); defer raftdiagCall.Respond(%s)",
 			site, node, params[0], params[1], cmp.Or(w.resultPointers(f), "nil"))
 		w.traceReturns(f)
 		w.nominate(handlerParts[w.handlers[f].kind], f.cursor, !matches(`pre`, name))
+
 	case f == w.propose:
 		command, results := "nil", ""
 		if f.returnsIndex() {
-			command, results = w.names(f.Type.Params)[0], w.resultPointers(f)
+			command = w.names(f.Type.Params)[0]
+			results = w.resultPointers(f)
 		}
 		w.first(f.Body, "raftdiagCall := raftdiagEnter(raftdiagProposing, %d, %s, nil, raftdiagHash(%s)); defer raftdiagCall.Accept(%s)",
 			site, node, command, results)
 		w.traceReturns(f)
 		w.nominate("propose", f.cursor)
+
 	case f == w.stop:
 		w.first(f.Body, "raftdiagNote(raftdiagStopped, %d, %s)", site, node)
+
 	case name == "Snapshot" && f.param(0) != nil && isInteger(f.param(0).Type()):
 		w.first(f.Body, "raftdiagNote(raftdiagCompacted, %d, %s, int64(%s))", site, node, w.names(f.Type.Params)[0])
+
 	case name == "CondInstallSnapshot" && f.param(2) != nil && f.signature.Results().Len() == 1:
 		w.first(f.Body, "defer raftdiagDecline(%s, int(%s), %s)", node, w.names(f.Type.Params)[1], w.resultPointers(f))
 	}
@@ -81,6 +89,7 @@ func (w *rewriter) resultPointers(f *function) string {
 	if results.NumFields() == 0 {
 		return ""
 	}
+
 	if !results.Opening.IsValid() {
 		w.insert(results.Pos(), "(")
 		w.insert(results.End(), ")")
@@ -92,9 +101,11 @@ func (w *rewriter) resultPointers(f *function) string {
 //
 //	return  =>  raftdiagCall.Exit = site; return
 func (w *rewriter) traceReturns(f *function) {
-	w.worksAlone[w.siteOf(f.Pos())] = w.hasOneMutex && !w.reaches(f.Body, func(n ast.Node) bool {
+	waitsForOthers := w.reaches(f.Body, func(n ast.Node) bool {
 		return isReceive(n) && typeName(w.typeOf(n.(ast.Expr))) != "Time" || calls("Wait")(n)
 	})
+	w.worksAlone[w.siteOf(f.Pos())] = w.hasOneMutex && !waitsForOthers
+
 	ast.Inspect(f.Body, func(n ast.Node) bool {
 		if _, ok := n.(*ast.ReturnStmt); ok {
 			w.insert(n.Pos(), "raftdiagCall.Exit = %d; ", w.siteOf(n.Pos()))
@@ -117,9 +128,14 @@ const tagField = "Raftdiag int64 `json:\",omitempty\" xml:\",omitempty\" yaml:\"
 //	Args{Term: t}                 =>  Args{Term: t, Raftdiag: raftdiagBuild(site)}
 func (w *rewriter) tagRequests() {
 	for spec := range inspector.All[*ast.TypeSpec](w.syntax.Inspector()) {
-		if s, ok := spec.Type.(*ast.StructType); ok && w.requests[w.typeOf(spec.Name)] != nil && len(s.Fields.List) > 0 {
-			w.after(s.Fields.List[len(s.Fields.List)-1], tagField)
-		} else if ok && w.requests[w.typeOf(spec.Name)] != nil {
+		s, ok := spec.Type.(*ast.StructType)
+		if !ok || w.requests[w.typeOf(spec.Name)] == nil {
+			continue
+		}
+
+		if fields := s.Fields.List; len(fields) > 0 {
+			w.after(fields[len(fields)-1], tagField)
+		} else {
 			w.insert(s.Fields.Closing, tagField)
 		}
 	}
@@ -148,21 +164,20 @@ func (w *rewriter) tagRequests() {
 //	args.Term = t         =>  args.Term = t; args.Raftdiag = raftdiagBuild(site)
 //	reply.Success = true  =>  reply.Success = true; raftdiagDecide(site, reply)
 func (w *rewriter) traceMessageField(f *function, c inspector.Cursor, target ast.Expr) {
-	message, site := operand(target), w.siteOf(target.Pos())
+	message := operand(target)
 	if message == nil || !isListed(c) || !w.isPure(message) {
 		return
 	}
 
+	site := w.siteOf(target.Pos())
 	t := deref(w.typeOf(message))
 	if q := w.requests[t]; q != nil && w.handlers[f] == nil && w.fieldAt(target) != nil {
 		w.after(c.Node(), "%s.Raftdiag = raftdiagBuild(%d)", types.ExprString(message), site)
 		w.nominateBuilder(c, q)
 	}
 
-	if r := w.replies[t]; r != nil && w.selects(target, r.response[probe.ResponseOK]) {
-		if !isDefault(f, c) {
-			w.after(c.Node(), "raftdiagDecide(%d, %s)", site, w.pointerTo(message))
-		}
+	if r := w.replies[t]; r != nil && w.selects(target, r.response[probe.ResponseOK]) && !isDefault(f, c) {
+		w.after(c.Node(), "raftdiagDecide(%d, %s)", site, w.pointerTo(message))
 	}
 }
 
@@ -179,19 +194,24 @@ func (w *rewriter) isRPC(f *function, call *ast.CallExpr, s *types.Signature) bo
 		return name == "Call" && typeName(w.typeOf(receiver)) == "ClientEnd"
 	}
 
-	n, results := len(call.Args), s.Results()
+	results := s.Results()
 	hasStatus := results.Len() == 1 && (isBool(results.At(0).Type()) || isError(results.At(0).Type()))
-	args, reply := w.typeOf(call.Args[n-2]), w.typeOf(call.Args[n-1])
 	if !hasStatus || w.handlers[f] != nil {
 		return false
-	} else if name == "Call" && types.IsInterface(args) && types.IsInterface(reply) {
+	}
+
+	n := len(call.Args)
+	args, reply := w.typeOf(call.Args[n-2]), w.typeOf(call.Args[n-1])
+	if name == "Call" && types.IsInterface(args) && types.IsInterface(reply) {
 		return true
 	}
 
-	callee := w.callee(call)
 	// A method such as sendRequestVote has the same signature. Tracing it too would record each RPC twice.
+	callee := w.callee(call)
 	isWrapper := callee != nil && w.handlers[callee] == nil && w.isMethod(callee)
-	hasRequest, hasReply := w.requests[deref(args)] != nil || types.IsInterface(args), w.replies[deref(reply)] != nil && isPointer(reply)
+
+	hasRequest := w.requests[deref(args)] != nil || types.IsInterface(args)
+	hasReply := w.replies[deref(reply)] != nil && isPointer(reply)
 	return hasRequest && hasReply && !isWrapper
 }
 
@@ -227,37 +247,51 @@ func (w *rewriter) traceCall(f *function, call *ast.CallExpr) {
 		return
 	}
 
-	to, owner := w.destination(call), cmp.Or(w.nodeIn(f), "nil")
+	to := w.destination(call)
+	owner := cmp.Or(w.nodeIn(f), "nil")
 	if w.isCourseLab() {
 		owner = to
 	}
 
-	w.senders++
-	w.insert(call.Pos(), "raftdiagSend%d(%s, %s, ", w.senders, owner, to)
+	w.sendCount++
+	w.insert(call.Pos(), "raftdiagSend%d(%s, %s, ", w.sendCount, owner, to)
 	w.replace(call.Lparen, 1, ", ")
-	var params, args []string
-	name, _ := called(call)
-	n, method, succeeded := len(call.Args), strconv.Quote(name), "result"
+	w.generateCall(call, s, to)
+}
 
-	for i, v := range slices.Collect(s.Params().Variables()) {
-		params, args = append(params, fmt.Sprintf("a%d %s", i, w.typeText(v.Type()))), append(args, fmt.Sprint("a", i))
-		if v.Type() == types.Typ[types.String] && types.ExprString(call.Args[i]) != to && !w.selects(call.Args[i], w.id) {
+// generateCall writes the function that stands in for an RPC. It has the signature of the callee, after three more parameters.
+func (w *rewriter) generateCall(call *ast.CallExpr, s *types.Signature, to string) {
+	name, _ := called(call)
+	method := strconv.Quote(name)
+
+	var params, args []string
+	for i, t := range paramTypes(s) {
+		args = append(args, fmt.Sprint("a", i))
+		params = append(params, args[i]+" "+w.typeText(t))
+
+		// A string that names neither end is the name of the RPC.
+		if t == types.Typ[types.String] && types.ExprString(call.Args[i]) != to && !w.selects(call.Args[i], w.id) {
 			method = args[i]
 		}
 	}
 
-	if isError(s.Results().At(0).Type()) {
+	result := s.Results().At(0).Type()
+	succeeded := "result"
+	if isError(result) {
 		succeeded = "result == nil"
 	}
 
-	w.printf(`func raftdiagSend%d(owner, to interface{}, send func(%[2]s) %[3]s, %[2]s) %[3]s {
-		tagged, tag := raftdiagSend(%[4]d, owner, to, %[5]s, %[6]s)
-		%[6]s, _ = tagged.(%[7]s)
-		result := send(%[8]s)
-		raftdiagAfterSend(%[4]d, tag, %[9]s, %[10]s)
-		return result
-	}`, w.senders, strings.Join(params, ", "), w.typeText(s.Results().At(0).Type()), w.siteOf(call.Pos()), method,
-		args[n-2], w.typeText(s.Params().At(n-2).Type()), strings.Join(args, ", "), args[n-1], succeeded)
+	n := len(call.Args)
+	request, reply := args[n-2], args[n-1]
+	site := w.siteOf(call.Pos())
+
+	w.printf("func raftdiagSend%d(owner, to interface{}, send func(%[2]s) %[3]s, %[2]s) %[3]s {",
+		w.sendCount, strings.Join(params, ", "), w.typeText(result))
+	w.printf("tagged, tag := raftdiagSend(%d, owner, to, %s, %s)", site, method, request)
+	w.printf("%s, _ = tagged.(%s)", request, w.typeText(s.Params().At(n-2).Type()))
+	w.printf("result := send(%s)", strings.Join(args, ", "))
+	w.printf("raftdiagAfterSend(%d, tag, %s, %s)", site, reply, succeeded)
+	w.printf("return result\n}")
 }
 
 func (w *rewriter) isApplyChannel(t types.Type) bool {
@@ -280,6 +314,8 @@ func (w *rewriter) traceApply(c inspector.Cursor) {
 	}
 
 	w.nominate("apply", c, isInLoop(c), !matches(`snap`, w.functionAt(c).Name.Name))
+
+	// A negative site asks for the line of the caller.
 	site := w.siteOf(s.Pos())
 	if w.isSetter(w.functionAt(c)) {
 		site = -site
@@ -287,6 +323,7 @@ func (w *rewriter) traceApply(c inspector.Cursor) {
 
 	w.insert(s.Value.Pos(), "raftdiagApply(raftdiagOffered, %d, %s, ", site, types.ExprString(s.Chan))
 	w.insert(s.Value.End(), ")")
+
 	done := fmt.Sprintf("raftdiagDeliver(raftdiagDelivered, 0, %s, raftdiagDelivery{})", types.ExprString(s.Chan))
 	if clause, ok := c.Parent().Node().(*ast.CommClause); ok && clause.Comm == s {
 		w.insert(clause.Colon+1, "%s; ", done)

@@ -27,52 +27,33 @@ const (
 type rewriter struct {
 	*program
 	*editor
-	masks   map[*types.Var]int // the slots that an assignment to a field may change
-	holders map[types.Type]int // the same for the types of those fields, such as a wrapper of the log
-	conds   map[*types.Var]bool
+	masks     map[*types.Var]int  // the slots that an assignment to a field may change
+	holders   map[types.Type]int  // the same for the types of those fields, such as a wrapper of the log
+	usesMutex map[*types.Var]bool // by the field of a sync.Cond: its lock is the node's
 
 	generated   strings.Builder
 	imports     []string
-	unreadRole  field // the role field, if its values were not recognised
-	senders     int
 	hintReaders []string // see readField
-	boots       int
-	saved       int // mask
-	parts       map[string]rankedSite
-	readers     [probe.TypeSnapshot + 1]int
-	worksAlone  map[int]bool // by the site of a handler: it does all its work itself, under the one lock
+
+	sendCount  int
+	bootCount  int
+	savedMask  int
+	unreadRole field // the role field, if its values were not recognised
+	parts      map[string]rankedSite
+	replySites [probe.TypeSnapshot + 1]int // where a caller first reads the reply, by the type of request
+	worksAlone map[int]bool                // by the site of a handler: it does all its work itself, under the one lock
 }
 
 func (w *rewriter) rewrite() {
-	w.masks, w.holders, w.conds, w.parts = map[*types.Var]int{}, map[types.Type]int{}, map[*types.Var]bool{}, map[string]rankedSite{}
+	w.parts = map[string]rankedSite{}
 	w.worksAlone = map[int]bool{}
 	if w.applyMessage != nil {
 		w.state[probe.SlotApplied] = nil // the channel shows what is really applied
 	}
-	for slot, f := range w.state {
-		mask := 1 << slot
-		if mask&logMask != 0 {
-			mask = logMask
-		}
-		for i := 0; i < len(f) && slot != probe.SlotLastTerm && slot != probe.SlotLastIndex; i++ {
-			w.masks[f[i]] |= mask
-			if typeName(f[i].Type()) != "" {
-				w.holders[deref(f[i].Type())] |= mask
-			}
-		}
-	}
-	for a := range inspector.All[*ast.AssignStmt](w.syntax.Inspector()) {
-		if v := w.fieldAt(a.Lhs[0]); v != nil && typeName(v.Type()) == "Cond" {
-			w.conds[v] = w.reaches(a.Rhs[0], func(n ast.Node) bool { return w.selects(n, w.mutex) })
-		}
-	}
+	w.findMasks()
+	w.findConds()
 
-	traceField := w.traceMessageField
-	if w.isUntagged {
-		traceField = w.traceUntaggedField
-	}
 	tracesSaves := !w.isUntagged || w.savesInOnePlace()
-
 	for _, f := range w.functions {
 		w.traceEntry(f)
 		w.traceLimit(f)
@@ -82,21 +63,7 @@ func (w *rewriter) rewrite() {
 		}
 
 		for c := range f.cursor.Preorder() {
-			for _, target := range w.targets(c.Node()) {
-				w.traceWrite(f, c, target)
-				traceField(f, c, target)
-			}
-
-			w.traceApply(c)
-			if call, ok := c.Node().(*ast.CallExpr); ok {
-				w.traceLock(c, call)
-				w.traceSave(f, call)
-				if w.isUntagged {
-					w.traceSend(c, call)
-				} else {
-					w.traceCall(f, call)
-				}
-			}
+			w.traceNode(f, c)
 		}
 	}
 
@@ -106,6 +73,64 @@ func (w *rewriter) rewrite() {
 		w.tagRequests()
 	}
 	w.findReaders()
+}
+
+// findMasks fills masks and holders from the paths to the fields of the state.
+func (w *rewriter) findMasks() {
+	w.masks = map[*types.Var]int{}
+	w.holders = map[types.Type]int{}
+
+	for slot, f := range w.state {
+		// These two are fields of an entry.
+		if slot == probe.SlotLastTerm || slot == probe.SlotLastIndex {
+			continue
+		}
+
+		mask := 1 << slot
+		if mask&logMask != 0 {
+			mask = logMask
+		}
+
+		for _, v := range f {
+			w.masks[v] |= mask
+			if typeName(v.Type()) != "" {
+				w.holders[deref(v.Type())] |= mask
+			}
+		}
+	}
+}
+
+func (w *rewriter) findConds() {
+	w.usesMutex = map[*types.Var]bool{}
+	for a := range inspector.All[*ast.AssignStmt](w.syntax.Inspector()) {
+		if v := w.fieldAt(a.Lhs[0]); v != nil && typeName(v.Type()) == "Cond" {
+			w.usesMutex[v] = w.reaches(a.Rhs[0], func(n ast.Node) bool { return w.selects(n, w.mutex) })
+		}
+	}
+}
+
+// traceNode adds the probes for one node of the syntax of f.
+func (w *rewriter) traceNode(f *function, c inspector.Cursor) {
+	for _, target := range w.targets(c.Node()) {
+		w.traceWrite(f, c, target)
+		if w.isUntagged {
+			w.traceUntaggedField(f, c, target)
+		} else {
+			w.traceMessageField(f, c, target)
+		}
+	}
+
+	w.traceApply(c)
+
+	if call, ok := c.Node().(*ast.CallExpr); ok {
+		w.traceLock(c, call)
+		w.traceSave(f, call)
+		if w.isUntagged {
+			w.traceSend(c, call)
+		} else {
+			w.traceCall(f, call)
+		}
+	}
 }
 
 // targets returns what n may assign to.
@@ -128,6 +153,7 @@ func (w *rewriter) targets(n ast.Node) (targets []ast.Expr) {
 			return nil
 		}
 
+		// A callee may write through any address that it gets, also after a conversion.
 		for _, arg := range n.Args {
 			for cast, ok := arg.(*ast.CallExpr); ok && w.TypesInfo.Types[cast.Fun].IsType(); cast, ok = arg.(*ast.CallExpr) {
 				arg = cast.Args[0]
@@ -166,9 +192,11 @@ func (w *rewriter) maskOf(target ast.Expr) int {
 	for e := target; e != nil; e = operand(e) {
 		if w.selects(e, w.state[probe.SlotLastTerm]) || w.selects(e, w.state[probe.SlotLastIndex]) || w.selects(e, w.command) {
 			return logMask
-		} else if v := w.fieldAt(e); v != nil {
+		}
+		if v := w.fieldAt(e); v != nil {
 			return w.masks[v]
-		} else if star, ok := ast.Unparen(e).(*ast.StarExpr); ok && w.holders[w.typeOf(star)] != 0 {
+		}
+		if star, ok := ast.Unparen(e).(*ast.StarExpr); ok && w.holders[w.typeOf(star)] != 0 {
 			return w.holders[w.typeOf(star)]
 		}
 	}
@@ -231,13 +259,12 @@ func (w *rewriter) isSetter(f *function) bool {
 //
 // A negative site asks for the line of the caller.
 func (w *rewriter) traceWrite(f *function, c inspector.Cursor, target ast.Expr) {
-	site, mask, owner := w.siteOf(target.Pos()), w.maskOf(target), w.ownerOf(target)
+	site := w.siteOf(target.Pos())
+	mask := w.maskOf(target)
+	owner := w.ownerOf(target)
+
 	if index, ok := target.(*ast.IndexExpr); ok && owner != "" && isListed(c) {
-		if isMatch := w.selects(index.X, w.match); (isMatch || w.selects(index.X, w.next)) && w.isPure(index) {
-			w.after(c.Node(), "raftdiagNote(raftdiagProgressed, %d, %s, raftdiagNumber(%s), %d, int64(%s))",
-				site, owner, types.ExprString(index.Index), probe.Flag(isMatch), types.ExprString(index))
-			w.nominate("progress", c, w.mentionsReply(f), !isMatch, w.mentionsHint(f))
-		}
+		w.traceProgress(f, c, index, owner)
 	}
 
 	if owner == "" && mask != 0 && isPointer(w.typeOf(operand(target))) { // an alias of an entry
@@ -247,13 +274,28 @@ func (w *rewriter) traceWrite(f *function, c inspector.Cursor, target ast.Expr) 
 		return
 	}
 
-	isTransition := mask == 1<<probe.SlotRole && matches(`^(become|change|convert|switch|turn|set|to)`, f.Name.Name)
 	w.nominateWriter(f, c, mask)
+	isTransition := mask == 1<<probe.SlotRole && matches(`^(become|change|convert|switch|turn|set|to)`, f.Name.Name)
 	if w.isSetter(f) || isTransition {
 		site = -site
 	}
+	w.afterEffect(c, fmt.Sprintf("raftdiagAfterWrite(%d, %s, %d)", site, owner, mask))
+}
 
-	call := fmt.Sprintf("raftdiagAfterWrite(%d, %s, %d)", site, owner, mask)
+// traceProgress traces an assignment to an element of nextIndex or matchIndex.
+func (w *rewriter) traceProgress(f *function, c inspector.Cursor, target *ast.IndexExpr, owner string) {
+	isMatch := w.selects(target.X, w.match)
+	if !isMatch && !w.selects(target.X, w.next) || !w.isPure(target) {
+		return
+	}
+
+	w.after(c.Node(), "raftdiagNote(raftdiagProgressed, %d, %s, raftdiagNumber(%s), %d, int64(%s))",
+		w.siteOf(target.Pos()), owner, types.ExprString(target.Index), probe.Flag(isMatch), types.ExprString(target))
+	w.nominate("progress", c, w.mentionsReply(f), !isMatch, w.mentionsHint(f))
+}
+
+// afterEffect adds a call on each path that follows c, which may be a part of a statement or of its header.
+func (w *rewriter) afterEffect(c inspector.Cursor, call string) {
 	for !isListed(c) {
 		c = c.Parent()
 	}
@@ -296,14 +338,16 @@ func (w *rewriter) traceLock(c inspector.Cursor, call *ast.CallExpr) {
 	}
 
 	isEmbedded := w.mutex.last().Embedded() && deref(w.typeOf(lock)) == w.raft && w.callee(call) == nil
-	isCond := w.conds[w.fieldAt(lock)] || w.conds[w.fieldAt(operand(lock))]
-	owner, statement := w.ownerOf(call.Fun), c.Parent().Node()
+	isCond := w.usesMutex[w.fieldAt(lock)] || w.usesMutex[w.fieldAt(operand(lock))]
+	owner := w.ownerOf(call.Fun)
 	if owner == "" || !isEmbedded && !isCond && !w.selects(lock, w.mutex) {
 		return
 	}
 
-	check := fmt.Sprintf("raftdiagBeforeUnlock(%d, %s)", w.siteOf(call.Pos()), owner)
+	statement := c.Parent().Node()
 	_, isDeferred := statement.(*ast.DeferStmt)
+	check := fmt.Sprintf("raftdiagBeforeUnlock(%d, %s)", w.siteOf(call.Pos()), owner)
+
 	name = strings.TrimPrefix(name, "R")
 	switch {
 	case isDeferred && name == "Unlock":
@@ -327,8 +371,8 @@ func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
 		return
 	}
 
-	_, persister := called(call)
 	// A program may save a snapshot with the state that is already stored, which saves nothing from memory.
+	_, persister := called(call)
 	if typeName(w.typeOf(persister)) != "Persister" || !w.isPure(persister) || calls("ReadRaftState")(call.Args[0]) {
 		return
 	}
@@ -338,7 +382,8 @@ func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
 		return // the harness copies the saved state
 	}
 
-	site, mask := w.siteOf(call.Pos()), durableMask
+	site := w.siteOf(call.Pos())
+	mask := durableMask
 	if matches(`persist|save`, f.Name.Name) {
 		site = -site
 		if read := w.durableIn(f); read == termMask|logMask || read == termMask|voteMask { // it encodes the fields, but not all
@@ -349,7 +394,7 @@ func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
 	w.nominate("persist", f.cursor, site < 0, f.param(0) == nil)
 	w.insert(call.Args[0].Pos(), "raftdiagSaving(%d, %s, %d, ", site, cmp.Or(owner, w.nodeIn(f)), mask)
 	w.insert(call.Args[0].End(), ")")
-	w.saved = durableMask
+	w.savedMask = durableMask
 }
 
 // traceSaveMethod traces a method that saves to the program's own storage. It is taken to save the fields that it reads.
@@ -367,7 +412,7 @@ func (w *rewriter) traceSaveMethod(f *function) {
 	})
 
 	if mask != 0 && !isWrapper {
-		w.saved |= mask
+		w.savedMask |= mask
 		w.nominate("persist", f.cursor)
 		w.first(f.Body, "defer raftdiagSaving(%d, %s, %d, nil)", -w.siteOf(f.Pos()), w.nodeIn(f), mask)
 	}
@@ -375,7 +420,10 @@ func (w *rewriter) traceSaveMethod(f *function) {
 
 // durableIn returns the mask of the persistent fields that f uses.
 func (w *rewriter) durableIn(f *function) (mask int) {
-	w.reaches(f.Body, func(n ast.Node) bool { mask |= w.masks[w.fieldAt(n)] & durableMask; return false })
+	w.reaches(f.Body, func(n ast.Node) bool {
+		mask |= w.masks[w.fieldAt(n)] & durableMask
+		return false
+	})
 	return mask
 }
 
@@ -396,31 +444,37 @@ func (w *rewriter) traceBoot(f *function) {
 		return
 	}
 
-	applyCh, node := "nil", ""
+	applyCh := "nil"
 	for v := range f.signature.Params().Variables() {
 		if isNamed(v) && w.isApplyChannel(v.Type()) {
 			applyCh = v.Name()
 		}
 	}
 
-	initializes := func(n ast.Node) bool {
-		return slices.ContainsFunc(w.targets(n), func(e ast.Expr) bool { return w.maskOf(e) != 0 || w.selects(e, w.id) || w.selects(e, w.ends) })
-	}
+	isState := func(e ast.Expr) bool { return w.maskOf(e) != 0 || w.selects(e, w.id) || w.selects(e, w.clientEnds) }
+	initializes := func(n ast.Node) bool { return slices.ContainsFunc(w.targets(n), isState) }
+
+	node := ""
 	var last ast.Stmt
 	for _, s := range f.Body.List {
-		if a, ok := s.(*ast.AssignStmt); ok && w.creates(a.Rhs[0]) {
-			node, last = w.pointerTo(a.Lhs[0]), s
-		} else if r, ok := s.(*ast.ReturnStmt); !ok && w.reaches(s, initializes) {
+		a, isAssignment := s.(*ast.AssignStmt)
+		r, isReturn := s.(*ast.ReturnStmt)
+
+		switch {
+		case isAssignment && w.creates(a.Rhs[0]):
+			node = w.pointerTo(a.Lhs[0])
 			last = s
-		} else if ok && len(r.Results) > 0 && w.creates(r.Results[0]) {
-			w.boots++
+		case !isReturn && w.reaches(s, initializes):
+			last = s
+		case isReturn && len(r.Results) > 0 && w.creates(r.Results[0]):
+			w.bootCount++
 			w.insert(r.Results[0].Pos(), "raftdiagBoot(%d, %s, ", w.siteOf(s.Pos()), applyCh)
 			w.insert(r.Results[0].End(), ").(*%s)", typeName(w.raft))
 		}
 	}
 
 	if node != "" {
-		w.boots++
+		w.bootCount++
 		w.after(last, "raftdiagBoot(%d, %s, %s)", w.restoreSite(f), applyCh, node)
 	}
 }

@@ -25,20 +25,25 @@ const preVoteName = `pre_?(vote|request)`
 //
 //	raftdiagCall := raftdiagServe(site, n, raftdiagReadRequest(req), 0); defer raftdiagCall.Reply(raftdiagReadReply, &r0, &r1);
 func (w *rewriter) traceServed(f *function) {
-	s, params := w.served[f], w.names(f.Type.Params)
+	s := w.served[f]
+	params := w.names(f.Type.Params)
 	results := strings.Split(w.resultPointers(f), ", ")
 
-	reply, failure := results[0], "nil"
+	reply := results[0]
 	if s.reply != returned {
 		reply = params[s.reply]
 	}
+
+	failure := "nil"
 	if last := f.signature.Results().Len() - 1; last >= 0 && isPlainError(f.signature.Results().At(last).Type()) {
 		failure = results[last]
 	}
 
 	isPreVote := w.handlers[f].kind == probe.TypeVote && matches(preVoteName, f.Name.Name+typeName(s.requestType))
-	w.first(f.Body, "raftdiagCall := raftdiagServe(%d, %s, raftdiagReadRequest(%s), %d); defer raftdiagCall.Reply(raftdiagReadReply, %s, %s)",
-		w.siteOf(f.Pos()), w.ownerIn(f), params[s.request], probe.Flag(isPreVote), reply, failure)
+	w.first(f.Body, "raftdiagCall := raftdiagServe(%d, %s, raftdiagReadRequest(%s), %d)",
+		w.siteOf(f.Pos()), w.ownerIn(f), params[s.request], probe.Flag(isPreVote))
+	w.first(f.Body, "defer raftdiagCall.Reply(raftdiagReadReply, %s, %s)", reply, failure)
+
 	w.traceReturns(f)
 	w.nominate(handlerParts[w.handlers[f].kind], f.cursor, !isPreVote, hasBranches(f))
 }
@@ -122,12 +127,13 @@ func (w *rewriter) builtBy(c inspector.Cursor) ast.Expr {
 //	args.Term = t         =>  args.Term = t; raftdiagBuildHeader(site, raftdiagReadRequest(&args))
 //	reply.Success = true  =>  reply.Success = true; raftdiagCall.DecideAt(site)
 func (w *rewriter) traceUntaggedField(f *function, c inspector.Cursor, target ast.Expr) {
-	message, site := operand(target), w.siteOf(target.Pos())
+	message := operand(target)
 	_, isAssignment := c.Node().(*ast.AssignStmt)
 	if !isAssignment || w.fieldAt(target) == nil || !isListed(c) || !w.isPure(message) {
 		return
 	}
 
+	site := w.siteOf(target.Pos())
 	t := deref(w.typeOf(message))
 	if q := w.requests[t]; q != nil && w.buildsRequests(f) {
 		w.after(c.Node(), "raftdiagBuildHeader(%d, raftdiagReadRequest(%s))", site, w.pointerTo(message))
@@ -145,8 +151,8 @@ func (w *rewriter) traceSend(c inspector.Cursor, call *ast.CallExpr) {
 		return
 	}
 
-	w.senders++
-	w.insert(call.Pos(), "raftdiagSend%d(%s, []int64{%s}, ", w.senders, w.ownerIn(s.in), strings.Join(w.hintsInScope(c), ", "))
+	w.sendCount++
+	w.insert(call.Pos(), "raftdiagSend%d(%s, []int64{%s}, ", w.sendCount, w.ownerIn(s.in), strings.Join(w.hintsInScope(c), ", "))
 	w.replace(call.Lparen, 1, ", ")
 	w.generateSend(call, s)
 }
@@ -157,14 +163,14 @@ func (w *rewriter) generateSend(call *ast.CallExpr, s *send) {
 
 	var params, args, hints []string
 	for i, t := range paramTypes(signature) {
-		name, text := fmt.Sprint("a", i), w.typeText(t)
+		name := fmt.Sprint("a", i)
 		if signature.Variadic() && i == signature.Params().Len()-1 {
 			params = append(params, name+" ..."+w.typeText(element(t)))
 			args = append(args, name+"...")
 			continue
 		}
 
-		params = append(params, name+" "+text)
+		params = append(params, name+" "+w.typeText(t))
 		args = append(args, name)
 		if i != s.request && i != s.reply && w.TypesInfo.Types[call.Args[i]].Value == nil {
 			hints = append(hints, w.hintsOf(name, t)...)
@@ -177,10 +183,13 @@ func (w *rewriter) generateSend(call *ast.CallExpr, s *send) {
 		results = append(results, names[len(names)-1]+" "+w.typeText(v.Type()))
 	}
 
-	reply, assignment, succeeded := "r0", "", "true"
+	reply := "r0"
 	if s.reply != returned {
 		reply = args[s.reply]
 	}
+
+	assignment := ""
+	succeeded := "true"
 	if last := len(names) - 1; last >= 0 {
 		assignment = strings.Join(names, ", ") + " = "
 		succeeded = successOf(names[last], signature.Results().At(last).Type())
@@ -188,7 +197,7 @@ func (w *rewriter) generateSend(call *ast.CallExpr, s *send) {
 
 	site := w.siteOf(call.Pos())
 	w.printf("func raftdiagSend%d(owner interface{}, hints []int64, send func(%[2]s) (%[3]s), %[2]s) (%[3]s) {",
-		w.senders, strings.Join(params, ", "), strings.Join(results, ", "))
+		w.sendCount, strings.Join(params, ", "), strings.Join(results, ", "))
 	w.printf("tag := raftdiagSendHeader(%d, owner, raftdiagReadRequest(%s), %q, %t, append([]int64{%s}, hints...))",
 		site, args[s.request], w.rpcName(call, s), w.sendsMayNest(s), strings.Join(hints, ", "))
 	w.printf("%ssend(%s)", assignment, strings.Join(args, ", "))
@@ -197,7 +206,8 @@ func (w *rewriter) generateSend(call *ast.CallExpr, s *send) {
 
 // sendsMayNest reports whether the RPC of s has several sends, of which one calls a closure or other code of the package.
 func (w *rewriter) sendsMayNest(s *send) bool {
-	count, callsOwnCode := 0, false
+	count := 0
+	callsOwnCode := false
 	for call, other := range w.sends {
 		if w.requests[other.requestType].kind == w.requests[s.requestType].kind {
 			_, isDeclared := typeutil.Callee(w.TypesInfo, call).(*types.Func)

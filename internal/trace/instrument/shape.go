@@ -39,6 +39,7 @@ func (p *program) shapeOfCall(call *ast.CallExpr) (shape, bool) {
 	for _, arg := range call.Args[:fixed] {
 		args = append(args, p.typeOf(arg))
 	}
+
 	if found, ok := p.shapeOf(args, s.Results()); ok || s.Results().Len() == 0 || !types.IsInterface(s.Results().At(0).Type()) {
 		return found, ok
 	}
@@ -57,6 +58,7 @@ func (p *program) assertedReply(call *ast.CallExpr) types.Type {
 	if !ok || len(assignment.Rhs) != 1 {
 		return nil
 	}
+
 	result, ok := assignment.Lhs[0].(*ast.Ident)
 	if !ok {
 		return nil

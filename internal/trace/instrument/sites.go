@@ -22,6 +22,7 @@ func (w *rewriter) nominate(part string, c inspector.Cursor, merits ...bool) {
 	for i, has := range merits {
 		rank += int(probe.Flag(has)) << (8 - i)
 	}
+
 	if rank > w.parts[part].rank {
 		w.parts[part] = rankedSite{w.siteOf(c.Node().Pos()), rank}
 	}
@@ -63,12 +64,16 @@ func (w *rewriter) nominateBuilder(c inspector.Cursor, q *request) {
 	}
 
 	w.nominate("campaign", c)
-	// The limit ends the search in a program whose functions call each other.
-	for queue, i := []inspector.Cursor{c}, 0; i < min(len(queue), 20); i++ {
+
+	// The callers are searched breadth first. The limit ends that in a program whose functions call each other.
+	queue := []inspector.Cursor{c}
+	for i := 0; i < min(len(queue), 20); i++ {
 		f = w.functionAt(queue[i])
 		w.nominate("campaign", queue[i], i < 2 && w.mentionsReply(f))
+
 		waits := w.reaches(f.Body, func(n ast.Node) bool { return isReceive(n) || calls("Sleep", "Tick")(n) })
 		w.nominate("timer", queue[i], isInLoop(queue[i]) && waits, !w.mentionsReply(f))
+
 		queue = append(queue, f.callers...)
 	}
 }
@@ -95,6 +100,7 @@ func (w *rewriter) mentions(f *function, what field) bool {
 func (w *rewriter) mentionsReply(f *function) bool {
 	return w.usesResponse(f, probe.ResponseOK) || w.mentionsHint(f)
 }
+
 func (w *rewriter) mentionsHint(f *function) bool { return w.usesResponse(f, probe.ResponseHint) }
 
 func (w *rewriter) usesResponse(f *function, slot int) bool {
@@ -123,7 +129,7 @@ func isInLoop(c inspector.Cursor) bool {
 
 // readerOf returns the site of the code that processes the reply to a call, or else the site of the call.
 func (w *rewriter) readerOf(c *call, site int) int {
-	return cmp.Or(w.readers[c.sent.values[probe.HeaderType]], site)
+	return cmp.Or(w.replySites[c.sent.values[probe.HeaderType]], site)
 }
 
 // replyTo returns the reply that the callers of a handler get. In an untagged program it may have another type than the handler's.
@@ -147,18 +153,31 @@ func (w *rewriter) replyTo(handler *function) *reply {
 // findReaders finds, for each type of request, where the caller first reads the reply. The call itself is usually in a wrapper.
 func (w *rewriter) findReaders() {
 	for handler, q := range w.handlers {
-		response := w.replyTo(handler).response
+		r := w.replyTo(handler)
 		for _, f := range w.functions {
-			if f == handler || w.isUntagged && (w.handlers[f] != nil || w.ownerIn(f) == "") || w.reaches(handler.Body, func(n ast.Node) bool { return n == f.Body }) {
-				continue
-			}
-			for c := range f.cursor.Preorder((*ast.IfStmt)(nil)) {
-				for n := range ast.Preorder(c.Node().(*ast.IfStmt).Cond) {
-					if w.selects(n, response[probe.ResponseTerm]) || w.selects(n, response[probe.ResponseOK]) {
-						w.readers[q.kind] = cmp.Or(w.readers[q.kind], w.siteOf(n.Pos()))
-					}
-				}
+			if w.replySites[q.kind] == 0 && w.mayReadReply(f, handler) {
+				w.replySites[q.kind] = w.firstTest(f, r)
 			}
 		}
 	}
+}
+
+// mayReadReply reports whether f can be on the caller's side of a handler.
+func (w *rewriter) mayReadReply(f, handler *function) bool {
+	if f == handler || w.isUntagged && (w.handlers[f] != nil || w.ownerIn(f) == "") {
+		return false
+	}
+	return !w.reaches(handler.Body, func(n ast.Node) bool { return n == f.Body })
+}
+
+// firstTest returns the site of the first condition in f that has the term or the success of a reply, or 0.
+func (w *rewriter) firstTest(f *function, r *reply) int {
+	for c := range f.cursor.Preorder((*ast.IfStmt)(nil)) {
+		for n := range ast.Preorder(c.Node().(*ast.IfStmt).Cond) {
+			if w.selects(n, r.response[probe.ResponseTerm]) || w.selects(n, r.response[probe.ResponseOK]) {
+				return w.siteOf(n.Pos())
+			}
+		}
+	}
+	return 0
 }

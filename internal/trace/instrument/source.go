@@ -47,13 +47,18 @@ func (f *function) returnsIndex() bool {
 
 // index collects the functions, their callers and the labelled fields.
 func (p *program) index() {
-	p.syntax, p.byObject = inspector.New(p.Syntax).Root(), map[types.Object]*function{}
-	p.requests, p.replies, p.handlers = map[types.Type]*request{}, map[types.Type]*reply{}, map[*function]*request{}
+	p.syntax = inspector.New(p.Syntax).Root()
+	p.byObject = map[types.Object]*function{}
+	p.requests = map[types.Type]*request{}
+	p.replies = map[types.Type]*reply{}
+	p.handlers = map[*function]*request{}
 	p.asserted = map[*types.Var]*types.Var{}
+
 	for c := range p.syntax.Preorder((*ast.FuncDecl)(nil)) {
 		if d := c.Node().(*ast.FuncDecl); d.Body != nil && !strings.HasSuffix(p.Fset.File(d.Pos()).Name(), "_test.go") {
 			f := &function{FuncDecl: d, cursor: c, signature: p.TypesInfo.Defs[d.Name].Type().(*types.Signature)}
-			p.functions, p.byObject[p.TypesInfo.Defs[d.Name]] = append(p.functions, f), f
+			p.functions = append(p.functions, f)
+			p.byObject[p.TypesInfo.Defs[d.Name]] = f
 		}
 	}
 
@@ -62,6 +67,7 @@ func (p *program) index() {
 			f.callers = append(f.callers, c)
 		}
 	}
+
 	p.readLabels()
 }
 
@@ -133,6 +139,7 @@ func (p *program) reaches(root ast.Node, test func(ast.Node) bool) (found bool) 
 		if _, isGo := n.(*ast.GoStmt); isGo || found || n == nil {
 			return false
 		}
+
 		found = test(n)
 		if f := p.callee(n); !seen[f] {
 			seen[f] = true
@@ -196,38 +203,43 @@ func (p *program) findPlaces() map[int]*place {
 	for _, f := range p.functions {
 		path, _ := filepath.Rel(p.root, p.Fset.File(f.Pos()).Name()) // both are absolute
 		for site, end := p.siteOf(f.Pos()), p.siteOf(f.End()); site <= end; site++ {
-			places[site] = &place{raftdiag.Location{File: filepath.ToSlash(path), Line: site % probe.SitesPerFile, Function: f.Name.Name}, f}
+			at := raftdiag.Location{File: filepath.ToSlash(path), Line: site % probe.SitesPerFile, Function: f.Name.Name}
+			places[site] = &place{Location: at, in: f}
 		}
 
 		for c := range f.cursor.Preorder((*ast.IfStmt)(nil)) {
-			s := c.Node().(*ast.IfStmt)
-			helpers, end := p.helpersIn(f, s.Cond), s.End()
-			if n := len(s.Body.List); n > 0 {
-				switch s.Body.List[n-1].(type) {
-				case *ast.ReturnStmt, *ast.BranchStmt: // an early exit guards the rest of the block
-					end = c.Parent().Node().End()
-				}
-			}
-			for site, last := p.siteOf(s.Pos()), p.siteOf(end); site <= last; site++ {
-				outer := slices.DeleteFunc(places[site].Guards, func(name string) bool { return slices.Contains(helpers, name) })
-				all := slices.Concat(helpers, outer)
-				places[site].Guards = all[:min(len(all), 3)]
-			}
+			p.addGuards(places, f, c)
 		}
 	}
 	return places
 }
 
+// addGuards notes the functions that the condition of an if statement calls, on each line that it guards. Inner ones come first.
+func (p *program) addGuards(places map[int]*place, f *function, c inspector.Cursor) {
+	const mostGuards = 3
+
+	s := c.Node().(*ast.IfStmt)
+	end := s.End()
+	if n := len(s.Body.List); n > 0 {
+		switch s.Body.List[n-1].(type) {
+		case *ast.ReturnStmt, *ast.BranchStmt: // an early exit guards the rest of the block
+			end = c.Parent().Node().End()
+		}
+	}
+
+	helpers := p.helpersIn(f, s.Cond)
+	for site, last := p.siteOf(s.Pos()), p.siteOf(end); site <= last; site++ {
+		outer := slices.DeleteFunc(places[site].Guards, func(name string) bool { return slices.Contains(helpers, name) })
+		all := slices.Concat(helpers, outer)
+		places[site].Guards = all[:min(len(all), mostGuards)]
+	}
+}
+
 // helpersIn returns the functions that a condition calls, directly or to define one of its flags.
 func (p *program) helpersIn(f *function, condition ast.Expr) (names []string) {
 	for n := range ast.Preorder(condition) {
-		if id, ok := n.(*ast.Ident); ok && p.TypesInfo.Uses[id] != nil && isBool(p.typeOf(id)) {
-			pos := p.TypesInfo.Uses[id].Pos()
-			if definition, ok := f.cursor.FindByPos(pos, pos+1); ok {
-				if a, ok := definition.Parent().Node().(*ast.AssignStmt); ok && len(a.Rhs) == 1 {
-					n = a.Rhs[0]
-				}
-			}
+		if value := p.definitionOfFlag(f, n); value != nil {
+			n = value
 		}
 
 		helper := p.callee(n)
@@ -239,4 +251,20 @@ func (p *program) helpersIn(f *function, condition ast.Expr) (names []string) {
 		}
 	}
 	return names
+}
+
+// definitionOfFlag returns the value that declares n, if that is a boolean variable of f, or nil.
+func (p *program) definitionOfFlag(f *function, n ast.Node) ast.Expr {
+	id, ok := n.(*ast.Ident)
+	if !ok || p.TypesInfo.Uses[id] == nil || !isBool(p.typeOf(id)) {
+		return nil
+	}
+
+	pos := p.TypesInfo.Uses[id].Pos()
+	if definition, ok := f.cursor.FindByPos(pos, pos+1); ok {
+		if a, ok := definition.Parent().Node().(*ast.AssignStmt); ok && len(a.Rhs) == 1 {
+			return a.Rhs[0]
+		}
+	}
+	return nil
 }

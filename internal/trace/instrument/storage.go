@@ -15,6 +15,7 @@ func isLabPersister(t types.Type) bool {
 	if typeName(t) != "Persister" || !isPointer(t) {
 		return false
 	}
+
 	for method := range types.NewMethodSet(t).Methods() {
 		params := paramTypes(method.Type().(*types.Signature))
 		if slices.Contains(labSaves, method.Obj().Name()) && len(params) > 0 && isBytes(params[0]) {
@@ -33,11 +34,12 @@ func (w *rewriter) savesInOnePlace() bool {
 		return f != nil && w.isMethod(f) && matches(`^(persist|save)`, f.Name.Name) && !matches(`snap`, f.Name.Name) &&
 			w.durableIn(f) == durableMask && w.copiesLog(f)
 	}
+	callsSave := func(n ast.Node) bool { return isSave(w.callee(n)) }
 
 	for handler := range w.handlers {
 		for _, c := range handler.callers {
 			caller := w.functionAt(c)
-			savesLater := slices.ContainsFunc(slices.Collect(ast.Preorder(caller.Body)), func(n ast.Node) bool { return isSave(w.callee(n)) })
+			savesLater := slices.ContainsFunc(slices.Collect(ast.Preorder(caller.Body)), callsSave)
 			if savesLater && w.handlers[caller] == nil {
 				return false
 			}

@@ -15,7 +15,25 @@ import (
 // Summary lists what was recognised, and explains how to label the rest.
 func (o *Overlay) Summary() []string {
 	w := o.program
-	var state, methods, missed []string
+	fields, missed := w.describeFields()
+
+	lines := []string{
+		fmt.Sprintf("tracing %s.%s", w.Name, typeName(w.raft)),
+		"  fields:  " + strings.Join(fields, ", "),
+		"  methods: " + strings.Join(w.tracedMethods(), ", "),
+		"  events:  " + strings.Join(o.tracedEvents(), ", "),
+	}
+	if len(missed) > 0 {
+		lines = append(lines, "  missed:  "+w.describeMissed(missed))
+	}
+	for _, text := range w.unusedLabels() {
+		lines = append(lines, "  unused:  "+text)
+	}
+	return lines
+}
+
+// describeFields returns the fields that were recognised, and the labels of the others.
+func (p *program) describeFields() (state, missed []string) {
 	note := func(label string, f field) {
 		switch {
 		case f == nil:
@@ -28,45 +46,37 @@ func (o *Overlay) Summary() []string {
 	}
 
 	for slot, name := range slotNames {
-		if slot != probe.SlotApplied || w.applyMessage == nil {
-			note(name.label, w.state[slot])
+		if slot != probe.SlotApplied || p.applyMessage == nil {
+			note(name.label, p.state[slot])
 		}
 	}
+	note("nextIndex", p.next)
+	note("matchIndex", p.match)
+	return state, missed
+}
 
-	note("nextIndex", w.next)
-	note("matchIndex", w.match)
-	for _, f := range w.functions {
-		if w.handlers[f] != nil && !w.isInnerHandler(f) || f == w.propose || f == w.stop {
-			methods = append(methods, f.Name.Name)
+func (p *program) tracedMethods() (names []string) {
+	for _, f := range p.functions {
+		if p.handlers[f] != nil && !p.isInnerHandler(f) || f == p.propose || f == p.stop {
+			names = append(names, f.Name.Name)
 		}
 	}
+	return names
+}
 
-	events := []string{phrase.CountOf(w.senders, "RPC call")}
+func (o *Overlay) tracedEvents() []string {
+	w := o.program
+	events := []string{phrase.CountOf(w.sendCount, "RPC call")}
 	if w.applyMessage != nil {
 		events = append(events, "the apply channel")
 	}
-	if w.saved == durableMask {
+	if w.savedMask == durableMask {
 		events = append(events, "saves")
 	}
 	if o.harness.hasFaults {
 		events = append(events, "the test's partitions and crashes")
 	}
-
-	lines := []string{
-		fmt.Sprintf("tracing %s.%s", w.Name, typeName(w.raft)),
-		"  fields:  " + strings.Join(state, ", "),
-		"  methods: " + strings.Join(methods, ", "),
-		"  events:  " + strings.Join(events, ", "),
-	}
-
-	if len(missed) > 0 {
-		lines = append(lines, "  missed:  "+w.describeMissed(missed))
-	}
-
-	for _, text := range w.unusedLabels() {
-		lines = append(lines, "  unused:  "+text)
-	}
-	return lines
+	return events
 }
 
 // isInnerHandler reports whether only other handlers call f, to do a part of their work.
@@ -89,7 +99,8 @@ func (t *Tracer) warn(subject, reason string) {
 		return w.subject == subject && fileAndLine.ReplaceAllString(w.reason, "") == fileAndLine.ReplaceAllString(reason, "")
 	})
 	if i < 0 {
-		i, t.warnings = len(t.warnings), append(t.warnings, warning{subject, reason, 0})
+		i = len(t.warnings)
+		t.warnings = append(t.warnings, warning{subject: subject, reason: reason})
 	}
 	t.warnings[i].runs++
 }

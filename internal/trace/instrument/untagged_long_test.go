@@ -36,7 +36,8 @@ type book struct{ Transport }
 func (b book) Append(url string, req wire.AppendRequest) (wire.AppendReply, error) { return b.Transport.Append(url[2:], req) }`,
 		inNode("transport: transport", "transport: book{transport}",
 			"for _, peer := range n.peers {\n\t\tn.mu.Lock()", "for _, k := range n.peers {\n\t\tn.mu.Lock()",
-			"n.nextIndex[peer] - 1\n\t\treq", "n.nextIndex[k] - 1\n\t\treq", "Append(peer, req)", `Append("//"+k, req)`, "process(peer, &", "process(k, &"))},
+			"n.nextIndex[peer] - 1\n\t\treq", "n.nextIndex[k] - 1\n\t\treq",
+			"Append(peer, req)", `Append("//"+k, req)`, "process(peer, &", "process(k, &"))},
 
 	{name: "helper that encodes", edits: withHelper(`import ("encoding/json"; "typed/wire")
 func (n *Node) post(to, path string, in, out interface{}) error {
@@ -49,19 +50,24 @@ func (n *Node) post(to, path string, in, out interface{}) error {
 	return err
 }
 func deliver(t Transport, to string, req interface{}) (interface{}, error) { return t.Append(to, req.(wire.AppendRequest)) }`,
-		inNode("if reply, err := n.transport.Append(peer, req);", `var reply wire.AppendReply; if err := n.post(peer, "/append", req, &reply);`))},
+		inNode("if reply, err := n.transport.Append(peer, req);",
+			`var reply wire.AppendReply; if err := n.post(peer, "/append", req, &reply);`))},
 
 	{name: "wrapper without an error", edits: withHelper(importWire+`
 func exchange(t Transport, to string, req wire.AppendRequest) wire.AppendReply { reply, _ := t.Append(to, req); return reply }`,
 		inNode("reply, err := n.transport.Append(peer, req); err == nil", "reply := exchange(n.transport, peer, req); reply.Term > 0"))},
 
 	{name: "send within a closure", summary: "3 RPC calls", edits: inNode("if reply, err := n.transport.Append(peer, req);",
-		"send := func(r wire.AppendRequest) (wire.AppendReply, error) { return n.transport.Append(peer, r) }; if reply, err := send(req);")},
+		"send := func(r wire.AppendRequest) (wire.AppendReply, error) { return n.transport.Append(peer, r) }; "+
+			"if reply, err := send(req);")},
 
 	{name: "send in a struct for each peer", edits: withHelper(importWire+`
 type link struct { node *Node; id string }
-func (l *link) push(req wire.AppendRequest) { if reply, err := l.node.transport.Append(l.id, req); err == nil { l.node.process(l.id, &req, &reply) } }`,
-		inNode("if reply, err := n.transport.Append(peer, req); err == nil {\n\t\t\tn.process(peer, &req, &reply)\n\t\t}", "(&link{n, peer}).push(req)"))},
+func (l *link) push(req wire.AppendRequest) {
+	if reply, err := l.node.transport.Append(l.id, req); err == nil { l.node.process(l.id, &req, &reply) }
+}`,
+		inNode("if reply, err := n.transport.Append(peer, req); err == nil {\n\t\t\tn.process(peer, &req, &reply)\n\t\t}",
+			"(&link{n, peer}).push(req)"))},
 
 	{name: "reply of any type", edits: withHelper(importWire+`
 func exchange(t Transport, to string, req interface{}) (interface{}, error) { return t.Append(to, req.(wire.AppendRequest)) }`,
@@ -78,7 +84,8 @@ func (n *Node) loop(calls chan rpc) {
 		"calls, reply := make(chan rpc), make(chan wire.AppendReply); go n.loop(calls); calls <- rpc{req, reply}; return <-reply"))},
 
 	{name: "handlers on the state", summary: "currentTerm=core.currentTerm", edits: inNode(
-		"type Node struct {\n\tmu        sync.Mutex\n\tid        string\n", "type Node struct { id string; *core }\ntype core struct {\n\tmu sync.Mutex\n",
+		"type Node struct {\n\tmu        sync.Mutex\n\tid        string\n",
+		"type Node struct { id string; *core }\ntype core struct {\n\tmu sync.Mutex\n",
 		"{id: id, peers", "{id: id, core: &core{peers", "int64{}}\n", "int64{}}}\n",
 		"*Node) last", "*core) last", "*Node) observe", "*core) observe", "*Node) Handle", "*core) Handle",
 		"*Node) appendLocked", "*core) appendLocked", "*Node) reject", "*core) reject")},
@@ -118,7 +125,8 @@ func TestUntaggedRefusals(t *testing.T) {
 			"reply, err := n.transport.Vote(to, req)", "reply, err := &wire.VoteReply{VoteGranted: true}, error(nil); _ = req"),
 		"the RPC at helper.go:4 is not RequestVote": withHelper(`
 type HeartbeatRequest struct{ Term int64 }
-func (n *Node) Heartbeat(req HeartbeatRequest) { n.observe(req.Term) }`, inNode("func (n *Node) Start() {", "func (n *Node) Start() { n.Heartbeat(HeartbeatRequest{})")),
+func (n *Node) Heartbeat(req HeartbeatRequest) { n.observe(req.Term) }`,
+			inNode("func (n *Node) Start() {", "func (n *Node) Start() { n.Heartbeat(HeartbeatRequest{})")),
 	} {
 		out := runTraced(t, copyProgram(t, "typed", edits...), "go", "test", "-trimpath", "-run", "Failover", "./...")
 		expectText(t, out.summary+out.warnings, want)
@@ -163,7 +171,8 @@ func TestStepsWithoutLock(t *testing.T) {
 }
 
 func TestFakeClock(t *testing.T) {
-	edits := withHelper("type fakeClock struct{}", inNode("role      int", "role int; clock interface{}", "{id: id,", "{id: id, clock: fakeClock{},"))
+	edits := withHelper("type fakeClock struct{}",
+		inNode("role      int", "role int; clock interface{}", "{id: id,", "{id: id, clock: fakeClock{},"))
 	out := runTraced(t, copyProgram(t, "typed", edits...), "go", "test", "-trimpath", "-run", "Failover")
 
 	expectText(t, out.warnings, "the timeouts were not checked")
@@ -174,7 +183,8 @@ func TestFakeClock(t *testing.T) {
 
 func TestSizeLimit(t *testing.T) {
 	t.Setenv("RAFTDIAG_TRACE_MIB", "1")
-	dir := copyProgram(t, "typed", [3]string{"node_test.go", "net.deaf, net.twice = ", "for i := 0; i < 1000; i++ { a.Replicate() }; net.deaf, net.twice = "})
+	dir := copyProgram(t, "typed",
+		[3]string{"node_test.go", "net.deaf, net.twice = ", "for i := 0; i < 1000; i++ { a.Replicate() }; net.deaf, net.twice = "})
 
 	out := runTraced(t, dir, "go", "test", "-trimpath", "-run", "Failover|Unreliable")
 	expectText(t, out.warnings, "no trace was written in 1 test run: a process reached the size limit")

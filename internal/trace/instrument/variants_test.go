@@ -64,7 +64,8 @@ var correctVariants = []struct {
 		"rf.commitIndex+1", "rf.commitIndex", "LeaderCommit <= index", "LeaderCommit <= index+1",
 		"Index > rf.commitIndex", "Index >= rf.commitIndex",
 		"rf.commitIndex = args.LastIncludedIndex", "rf.commitIndex = args.LastIncludedIndex+1",
-		"n > rf.commitIndex", "n >= rf.commitIndex", "rf.commitIndex = n", "rf.commitIndex = n+1", "<= rf.commitIndex", "< rf.commitIndex")},
+		"n > rf.commitIndex", "n >= rf.commitIndex", "rf.commitIndex = n", "rf.commitIndex = n+1",
+		"<= rf.commitIndex", "< rf.commitIndex")},
 	{name: "pre-vote method", shows: [3]string{"kind=sent request=1", "type", "MsgPreVote MsgPreVoteResp"},
 		edits: withPoll(`"Raft.Canvass", VoteArgs{rf.currentTerm, rf.me, last, term}`)},
 	{name: "pre-vote enum", shows: [3]string{"kind=sent request=1", "type", "MsgPreVote MsgPreVoteResp"},
@@ -201,7 +202,8 @@ func TestLabels(t *testing.T) {
 	want, tried := run(copyProgram(t, "lab")).traces["TestRecovery"], ""
 	for _, flag := range []string{"Success", "Granted"} { // the RPCs share one reply
 		dir := copyProgram(t, "lab", inRaft("args.Entries", "args.Batch", "Entries  ", "Batch  ", "Success", flag, "rf.log", "rf.store",
-			"\tlog  ", "\tstore  ", "time.Time\n", "time.Time //raftdiag:commitIndex\n", "struct{ Term", "struct{\n\tTerm", " int }", " int\n}")...)
+			"\tlog  ", "\tstore  ", "time.Time\n", "time.Time //raftdiag:commitIndex\n",
+			"struct{ Term", "struct{\n\tTerm", " int }", " int\n}")...)
 		for _, file := range []string{"raft.go", "config.go", "raft_test.go"} {
 			path := filepath.Join(dir, "raft", file)
 			text := obscure(string(must(os.ReadFile(path))), labelled)

@@ -51,7 +51,8 @@ func (tr *Tracer) Finish(t *goshim.Test) {
 
 		isCut, copyErr := appendRaw(owner, path)
 		if isCut {
-			tr.warn(fmt.Sprintf("a trace was cut at %d MiB, so later calls are missing (hint: raise %s)", goshim.LimitMiB(), goshim.LimitVariable))
+			tr.warn(fmt.Sprintf("a trace was cut at %d MiB, so later calls are missing (hint: raise %s)",
+				goshim.LimitMiB(), goshim.LimitVariable))
 		}
 
 		if err = cmp.Or(err, copyErr); err != nil {

@@ -71,9 +71,11 @@ func TestEtcdFollow(t *testing.T) {
 			if a.FailurePoint != nil && want.rule == "message-lost" {
 				point = *a.FailurePoint
 			}
-			isRight := d.Rule == want.rule && point == want.point && strings.Contains(d.Summary, want.says) && len(d.Related) == want.related
+			isRight := d.Rule == want.rule && point == want.point && strings.Contains(d.Summary, want.says) &&
+				len(d.Related) == want.related
 			if !isRight || !slices.Contains(c.bugsAt(d.Location), bug) || !d.Explains && !d.IsSuspect || len(a.Withdrawn) > 0 {
-				t.Errorf("%s (%s)\n%s: %s at %v, %v; withdrawn: %v", a.Headline, point, d.Rule, d.Summary, d.Location, d.Related, a.Withdrawn)
+				t.Errorf("%s (%s)\n%s: %s at %v, %v; withdrawn: %v",
+					a.Headline, point, d.Rule, d.Summary, d.Location, d.Related, a.Withdrawn)
 			}
 		})
 	}
@@ -88,7 +90,9 @@ func TestEtcdFollow(t *testing.T) {
 				}
 			}
 
-			isQuoted := slices.ContainsFunc(r.Answer.Deviations, func(d raftdiag.Deviation) bool { return strings.Contains(d.Summary, "no such key") })
+			isQuoted := slices.ContainsFunc(r.Answer.Deviations, func(d raftdiag.Deviation) bool {
+				return strings.Contains(d.Summary, "no such key")
+			})
 			if isQuoted != (name == "normal-error") {
 				t.Errorf("the error of the last command is quoted: %t", isQuoted)
 			}

@@ -26,7 +26,9 @@ func TestHooksShareTheAdaptersCode(t *testing.T) {
 		for _, decl := range shared.FindAllString(string(source), -1) {
 			decl = strings.NewReplacer("raft.", "", "sink.", "", " any)", " interface{})").Replace(decl)
 			decl = regexp.MustCompile(` *//.*`).ReplaceAllString(decl, "")
-			text += "\n" + names.ReplaceAllStringFunc(decl, func(s string) string { return "raftdiag" + strings.ToUpper(s[:1]) + s[1:] }) + "\n"
+			text += "\n" + names.ReplaceAllStringFunc(decl, func(s string) string {
+				return "raftdiag" + strings.ToUpper(s[:1]) + s[1:]
+			}) + "\n"
 		}
 	}
 	want, err := format.Source([]byte(text))

@@ -94,7 +94,8 @@ func testHolders(t *testing.T, flags ...string) {
 		}
 		// The source alone finds the others.
 		p := stacks.Program{Sections: func(at raftdiag.Location) []stacks.Section { return Sections(at.File, []byte(program)) }}
-		if got := describe(stacks.Explain(new(raftdiag.TestFailure), testfail.Hang, &godump.Reader{Goroutines: record.Goroutines}, p)); got != want {
+		dump := &godump.Reader{Goroutines: record.Goroutines}
+		if got := describe(stacks.Explain(new(raftdiag.TestFailure), testfail.Hang, dump, p)); got != want {
 			t.Errorf("%s, without the record: got %q, want %q", name, got, want)
 		}
 	}

@@ -15,7 +15,8 @@ import (
 
 var (
 	// The subcommands that build programs and accept --config.
-	building = []string{"build", "b", "test", "t", "run", "r", "bench", "rustc", "nextest run", "nextest r", "nextest list", "nextest archive"}
+	building = []string{"build", "b", "test", "t", "run", "r", "bench", "rustc",
+		"nextest run", "nextest r", "nextest list", "nextest archive"}
 	// Those that build programs without running them, and those that run tests.
 	onlyBuilding = []string{"build", "b", "rustc", "install", "nextest list", "nextest archive"}
 	runningTests = []string{"test", "t", "bench", "nextest run", "nextest r"}

@@ -50,7 +50,8 @@ func (prog *program) isNamed(t types.Type, name string) bool {
 // shapeOf knows the types that RaftdiagProbe.Bind takes the address of. t may be nil.
 func (prog *program) shapeOf(t types.Type) (s shape) {
 	if slice, ok := types.Unalias(t).(*types.Slice); ok {
-		t, s.isBatch = slice.Elem(), true
+		s.isBatch = true
+		t = slice.Elem()
 	}
 	s.isMessage = prog.isNamed(pointee(t), "Message")
 	s.isEntry = prog.isNamed(pointee(t), "Entry")
@@ -167,7 +168,8 @@ func (f *file) elementOf(index types.Object, body *ast.BlockStmt, header ...ast.
 			continue
 		}
 
-		s, slice := f.shapeOf(f.Info.TypeOf(e.X)), types.ExprString(e.X)
+		s := f.shapeOf(f.Info.TypeOf(e.X))
+		slice := types.ExprString(e.X)
 		root := f.objectOf(rootOf(e.X))
 		isDeclaredBefore := root != nil && (root.Pos() < body.Pos() || root.Pos() > body.End())
 		if s.isBatch && isDeclaredBefore && slices.ContainsFunc(header, func(n ast.Node) bool { return contains(n, slice) }) {

@@ -103,7 +103,8 @@ func (f *file) isDecoding(call *ast.CallExpr) bool {
 	}
 
 	isMessage := func(t types.Type) bool {
-		return f.shapeOf(t).isMessage || slices.ContainsFunc(f.carrierFields(t), func(v *types.Var) bool { return f.shapeOf(v.Type()).isMessage })
+		isMessageField := func(v *types.Var) bool { return f.shapeOf(v.Type()).isMessage }
+		return f.shapeOf(t).isMessage || slices.ContainsFunc(f.carrierFields(t), isMessageField)
 	}
 	if tuple, ok := f.Info.TypeOf(call).(*types.Tuple); ok && tuple.Len() > 0 && isMessage(tuple.At(0).Type()) {
 		return true
@@ -131,6 +132,7 @@ func (f *file) probeDroppedError(sc scope, s ast.Stmt) {
 			value = s.Rhs[0]
 		}
 	}
+
 	call, ok := value.(*ast.CallExpr)
 	if !ok || !f.returnsError(call) {
 		return

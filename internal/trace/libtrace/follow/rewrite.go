@@ -20,8 +20,8 @@ type file struct {
 	syntax     *ast.File
 	path, name string // name is relative to the root
 
-	edits  []goshim.Edit
-	probes int // the variables that the edits declare
+	edits      []goshim.Edit
+	probeCount int // the variables that the edits declare
 }
 
 // A scope is what surrounds a statement.
@@ -29,9 +29,9 @@ type scope struct {
 	function    string
 	isPredicate bool // the function returns only a bool
 	carriers    []*carrier
-	guard       token.Pos // of the innermost condition in the function; 0 if none
-	opening     token.Pos // of the innermost block, where declarations go: a goto cannot jump over them there
-	undecoded   map[*ast.IfStmt]bool
+	guard       token.Pos            // of the innermost condition in the function; 0 if none
+	opening     token.Pos            // of the innermost block, where declarations go: a goto cannot jump over them there
+	undecoded   map[*ast.IfStmt]bool // see findUndecoded
 }
 
 // active returns the carriers whose way a statement decides. In a loop over a slice, that is only the element.
@@ -52,15 +52,17 @@ func (f *file) insert(at token.Pos, text string) {
 func (f *file) add(at token.Pos, statement string) { f.insert(at, ";"+statement+";") }
 
 func (f *file) declare(sc scope, typeName string) string {
-	f.probes++
-	name := fmt.Sprint("raftdiagProbe", f.probes)
+	f.probeCount++
+	name := fmt.Sprint("raftdiagProbe", f.probeCount)
 	f.add(sc.opening, fmt.Sprintf("var %s %s.%s", name, importName, typeName))
 	return name
 }
 
 func (f *file) line(at token.Pos) int { return f.Fset.PositionFor(at, false).Line }
 
+// site returns the text of a probe's site. c may be nil.
 func (f *file) site(sc scope, c *carrier, k kind, at token.Pos) string {
+	// A site that passes a command on counts as a read of its data.
 	if c != nil && c.isEntry && (k == calltrace.SiteUse || k == calltrace.SiteForward || k == calltrace.SiteQueue && !c.isBatch) {
 		f.read[calltrace.EntryData] = true
 	}
@@ -68,9 +70,9 @@ func (f *file) site(sc scope, c *carrier, k kind, at token.Pos) string {
 	s := calltrace.Site{Kind: k, Location: raftdiag.Location{File: f.name, Line: f.line(at), Function: sc.function}}
 	if c != nil {
 		s.Scope = f.line(c.start)
-	}
-	if c != nil && sc.guard > c.start {
-		s.Guard = f.line(sc.guard)
+		if sc.guard > c.start {
+			s.Guard = f.line(sc.guard)
+		}
 	}
 	return s.Text()
 }
@@ -220,10 +222,7 @@ func isReceive(e ast.Expr) bool {
 func (f *file) rewriteList(sc scope, list []ast.Stmt) {
 	before := sc.opening
 	for i, s := range list {
-		for labeled, ok := s.(*ast.LabeledStmt); ok; labeled, ok = s.(*ast.LabeledStmt) {
-			s = labeled.Stmt
-		}
-
+		s = unlabeled(s)
 		forwards := f.probeBefore(sc, s, before)
 		f.rewriteBlocks(sc, s)
 		f.probeDroppedError(sc, s)
@@ -242,6 +241,14 @@ func (f *file) rewriteList(sc scope, list []ast.Stmt) {
 	}
 }
 
+func unlabeled(s ast.Stmt) ast.Stmt {
+	if labeled, ok := s.(*ast.LabeledStmt); ok {
+		return unlabeled(labeled.Stmt)
+	}
+	return s
+}
+
+// isSimple reports whether s cannot be a terminating statement.
 func isSimple(s ast.Stmt) bool {
 	switch s := s.(type) {
 	case *ast.AssignStmt, *ast.SendStmt:
@@ -386,7 +393,8 @@ func (f *file) rewriteLoop(sc scope, body *ast.BlockStmt, values []*carrier, ele
 	case len(values) == 0:
 		values = []*carrier{element}
 	default:
-		values[0].slice, values[0].index = element.slice, element.index
+		values[0].slice = element.slice
+		values[0].index = element.index
 	}
 
 	sc.opening = body.Lbrace + 1
@@ -422,6 +430,7 @@ func (f *file) rewriteIf(sc scope, s *ast.IfStmt) {
 		for _, probe := range slices.Concat(f.errorProbes(sc, s, node == s.Body), f.skipProbes(sc, s, list, s.Pos(), other)) {
 			f.add(opening, probe)
 		}
+
 		if node == success {
 			f.bindAgain(sc, s, opening)
 		}
@@ -454,13 +463,17 @@ func (f *file) rewriteSwitch(sc scope, s ast.Stmt, body *ast.BlockStmt) {
 		hasDefault = hasDefault || clause.List == nil
 
 		sc := sc
-		sc.guard, sc.opening = clause.Pos(), clause.Colon+1
+		sc.guard = clause.Pos()
+		sc.opening = clause.Colon + 1
 		for _, probe := range f.skipProbes(sc, s, clause.Body, clause.Pos(), body) {
 			f.add(sc.opening, probe)
 		}
-		f.rewriteList(f.enter(sc, f.carriersOf(f.Info.Implicits[clause], nil), clause.Colon, sc.opening, clause.Body), clause.Body)
+
+		inner := f.enter(sc, f.carriersOf(f.Info.Implicits[clause], nil), clause.Colon, sc.opening, clause.Body)
+		f.rewriteList(inner, clause.Body)
 	}
 
+	// A message that no case matches needs a probe too.
 	sc.guard = body.Lbrace
 	if probes := f.skipProbes(sc, s, nil, s.Pos(), body); !hasDefault && len(probes) > 0 {
 		f.insert(body.Rbrace, "; default: "+strings.Join(probes, "; "))
@@ -482,7 +495,8 @@ func (f *file) rewriteSelect(sc scope, s *ast.SelectStmt) {
 	for _, node := range s.Body.List {
 		clause := node.(*ast.CommClause)
 		sc := sc
-		sc.guard, sc.opening = clause.Pos(), clause.Colon+1
+		sc.guard = clause.Pos()
+		sc.opening = clause.Colon + 1
 
 		for _, c := range sc.active() {
 			switch {

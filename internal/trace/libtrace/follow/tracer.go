@@ -60,7 +60,7 @@ func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) e
 	}
 
 	// An import that is only added for a flush would make a package without probes look followed.
-	if !slices.ContainsFunc(files, func(f *file) bool { return f.probes > 0 }) {
+	if !slices.ContainsFunc(files, func(f *file) bool { return f.probeCount > 0 }) {
 		return nil
 	}
 	for _, f := range files {
@@ -104,7 +104,8 @@ func (prog *program) findUsers(c *goshim.Call) map[string]bool {
 		hasGrown = false
 		for _, p := range c.Packages {
 			if !users[p.ImportPath] && slices.ContainsFunc(slices.Concat(p.Imports, p.TestImports, p.XTestImports), isUsed) {
-				users[p.ImportPath], hasGrown = true, true
+				users[p.ImportPath] = true
+				hasGrown = true
 			}
 		}
 	}
@@ -203,7 +204,8 @@ func (prog *program) addImport(f *file) {
 	}
 
 	f.insert(f.syntax.Name.End(), fmt.Sprintf("; import %s %q", importName, path))
-	f.insert(f.syntax.Decls[len(f.syntax.Decls)-1].End(), fmt.Sprintf("; var _ = %s.RaftdiagProbed(%q)", importName, strings.Join(unread, " ")))
+	end := f.syntax.Decls[len(f.syntax.Decls)-1].End()
+	f.insert(end, fmt.Sprintf("; var _ = %s.RaftdiagProbed(%q)", importName, strings.Join(unread, " ")))
 }
 
 // Finish does nothing, because the probes write to the library's trace.

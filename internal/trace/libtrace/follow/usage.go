@@ -31,8 +31,9 @@ var (
 	loggerName  = regexp.MustCompile(`^(?i:log|print|debug|info|warn|error|fatal|panic|trace)(f|ln|w|ing|ingf)?$`)
 	loggerPath  = regexp.MustCompile(`(?i)^(fmt|errors|testing|reflect|runtime)$|log|zap|trace|metric|prometheus|otel|testify|/errors$`)
 	pureName    = regexp.MustCompile(`^(New(Request\w*|Reader|Buffer\w*)|NopCloser|Clone|Size|Marshal\w*|MustMarshal)$`)
-	purePath    = regexp.MustCompile(`^(bytes|strings|slices|maps|sort|strconv|encoding/(base64|hex)|hash.*|crypto/(sha|md5).*)$|snappy|zstd|lz4`)
-	keeperPath  = regexp.MustCompile(`^(sync|sync/atomic|container/.*|context)$`)
+	purePath    = regexp.MustCompile(`^(bytes|strings|slices|maps|sort|strconv|encoding/(base64|hex)|hash.*|crypto/(sha|md5).*)$|` +
+		`snappy|zstd|lz4`)
+	keeperPath = regexp.MustCompile(`^(sync|sync/atomic|container/.*|context)$`)
 )
 
 // callee returns the function, the variable or the builtin that a call names, or nil.
@@ -70,7 +71,8 @@ func (f *file) targetOf(call *ast.CallExpr) (t target) {
 		return t
 	}
 
-	t.isOwn = o == nil || f.own[strings.TrimSuffix(t.path, "_test")] && !f.isGenerated(o) || o.Pkg() == f.Types && !f.isGenerated(o)
+	// A callee without a name, such as a literal, is taken to be the user's.
+	t.isOwn = o == nil || (f.own[strings.TrimSuffix(t.path, "_test")] || o.Pkg() == f.Types) && !f.isGenerated(o)
 	t.isPure = !t.isOwn && (purePath.MatchString(t.path) || pureName.MatchString(t.name))
 
 	// A module's path may have "log" in it, so only the package's own name counts.
@@ -157,7 +159,8 @@ func (f *file) formOfResult(c *carrier, call *ast.CallExpr) form {
 		return absent
 	}
 
-	t, given := f.targetOf(call), f.strongestForm(c, call.Args)
+	t := f.targetOf(call)
+	given := f.strongestForm(c, call.Args)
 	if s, ok := call.Fun.(*ast.SelectorExpr); ok && given == absent {
 		return f.formOfPart(c, s.X, s.Sel.Name, result)
 	}
@@ -411,18 +414,21 @@ func (f *file) isDiscard(c *carrier, to, value ast.Expr) bool {
 	if !ok || c.index == nil || types.ExprString(to) != c.slice {
 		return false
 	}
-	index := c.index.Name()
+
+	slice, i := c.slice, c.index.Name()
 	text := strings.ReplaceAll(types.ExprString(call), " ", "")
-	return text == "append("+c.slice+"[:"+index+"],"+c.slice+"["+index+"+1:]...)" || text == "slices.Delete("+c.slice+","+index+","+index+"+1)"
+	return text == "append("+slice+"[:"+i+"],"+slice+"["+i+"+1:]...)" || text == "slices.Delete("+slice+","+i+","+i+"+1)"
 }
 
 func (f *file) kindOfCall(c *carrier, call *ast.CallExpr) kind {
-	t, args := f.targetOf(call), call.Args
+	t := f.targetOf(call)
 
 	// An envelope is also passed as the receiver of its methods.
+	args := call.Args
 	if s, ok := call.Fun.(*ast.SelectorExpr); ok && f.formOf(c, s.X) == copied && (t.isOwn || strings.HasPrefix(t.name, "Marshal")) {
 		args = append(slices.Clip(args), s.X)
 	}
+
 	given := f.strongestForm(c, args)
 	isFollowed := func(e ast.Expr) bool { return f.formOf(c, e) == copied && f.isFollowedArgument(call, e) }
 

@@ -40,12 +40,12 @@ type raftdiagKey struct {
 
 // A raftdiagItem is a message or a committed command that is being followed.
 type raftdiagItem struct {
-	key     raftdiagKey
-	owner   *raftdiagFollower // its sender, unless it is inbound
-	path    *raftdiagPath
-	errors  [raftdiagMostErrors]raftdiagFailure
-	touched uint64 // raftdiagClock at its last probe
-	alone   raftdiagHeld
+	key       raftdiagKey
+	owner     *raftdiagFollower // its sender, unless it is inbound
+	path      *raftdiagPath
+	errors    [raftdiagMostErrors]raftdiagFailure
+	lastProbe uint64       // by raftdiagClock
+	alone     raftdiagHeld // the list of only this item, which spares a probe an allocation
 
 	isInbound bool // it comes from another process
 	isShared  bool // another node has the same command in the same memory
@@ -73,9 +73,9 @@ type raftdiagFollower struct {
 	node             *raftdiagNode
 	labels           unsafe.Pointer // of the goroutine that created the node; they tell parallel tests apart
 	root             raftdiagPath
-	paths            int
+	pathCount        int
 	offered, pending *raftdiagItem
-	waiting          int // the length of pending
+	pendingCount     int
 	stepped          *raftdiagSteppedSite
 }
 
@@ -351,7 +351,7 @@ func (p *raftdiagPath) has(site string) bool {
 //go:norace
 func (item *raftdiagItem) visit(site string) {
 	raftdiagClock++
-	item.touched = raftdiagClock
+	item.lastProbe = raftdiagClock
 
 	from := item.path
 	next := from.child
@@ -364,13 +364,13 @@ func (item *raftdiagItem) visit(site string) {
 			return
 		}
 		// A path with a missing site would show a wrong end.
-		if from.length == raftdiagMostSites || item.owner.paths == raftdiagMostPaths {
+		if from.length == raftdiagMostSites || item.owner.pathCount == raftdiagMostPaths {
 			item.isVoid = true
 			return
 		}
 		next = &raftdiagPath{site: site, length: from.length + 1, parent: from, sibling: from.child}
 		from.child = next
-		item.owner.paths++
+		item.owner.pathCount++
 	}
 
 	item.path = next
@@ -395,9 +395,11 @@ func (item *raftdiagItem) fail(site, text string) {
 func (item *raftdiagItem) markPending() {
 	f := item.owner
 	if !item.isPending {
-		item.isPending, item.hasWaited = true, false
-		item.nextPending, f.pending = f.pending, item
-		f.waiting++
+		item.isPending = true
+		item.hasWaited = false
+		item.nextPending = f.pending
+		f.pending = item
+		f.pendingCount++
 	}
 }
 
@@ -431,7 +433,8 @@ func (f *raftdiagFollower) offer(rd *Ready) {
 func (f *raftdiagFollower) offerKey(k raftdiagKey) {
 	if k != (raftdiagKey{}) {
 		item := f.add(k)
-		item.nextOffered, f.offered = f.offered, item
+		item.nextOffered = f.offered
+		f.offered = item
 	}
 }
 
@@ -446,7 +449,7 @@ func (f *raftdiagFollower) take() {
 	defer raftdiagUnlock()
 
 	f.offered = nil
-	if f.waiting > raftdiagMostPending {
+	if f.pendingCount > raftdiagMostPending {
 		f.flush(false)
 	}
 }
@@ -465,7 +468,7 @@ func (f *raftdiagFollower) step(m *raftdiagMessage) {
 	var last *raftdiagItem
 	for item := *k.bucket(); item != nil; item = item.nextTwin {
 		isCandidate := item.key == k && !item.isStepped && item.owner.node.file == f.node.file
-		if isCandidate && (last == nil || item.touched > last.touched) {
+		if isCandidate && (last == nil || item.lastProbe > last.lastProbe) {
 			last = item
 		}
 	}

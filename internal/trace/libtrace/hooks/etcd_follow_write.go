@@ -27,7 +27,8 @@ func RaftdiagProbed(unread string) bool {
 	raftdiagHash([]byte{0})
 
 	raftdiagLock()
-	raftdiagIsProbed, raftdiagUnread = true, unread
+	raftdiagIsProbed = true
+	raftdiagUnread = unread
 	raftdiagOnPulse = raftdiagFollowPulse
 	raftdiagUnlock()
 	return true
@@ -97,8 +98,9 @@ func (f *raftdiagFollower) flush(isFinal bool) {
 			continue
 		}
 		*link = item.nextPending
-		item.isPending, item.nextPending = false, nil
-		f.waiting--
+		item.isPending = false
+		item.nextPending = nil
+		f.pendingCount--
 
 		if item.isVoid {
 			continue
