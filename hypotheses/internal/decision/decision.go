@@ -108,6 +108,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 		a.Hypotheses = dc.listRows(&a, g)
 		dc.leaveOpen(&a, g)
 		markLoss(&a, g)
+		limitRowsToCut(&a, g)
 	}
 	withdrawUnshownPath(verify.Input{Answer: &a, Group: g})
 	return &a
