@@ -193,6 +193,7 @@ func (c *cutter) assignPaths(rep *raftdiag.Report) {
 			path = strings.TrimSuffix(path, packed)
 		}
 
+		path = strings.Map(toPortable, path)
 		for taken[path] {
 			path = "more-" + path
 		}
@@ -202,6 +203,14 @@ func (c *cutter) assignPaths(rep *raftdiag.Report) {
 		c.by[in.Source] = len(c.out.sources)
 		c.out.sources = append(c.out.sources, s)
 	}
+}
+
+// toPortable replaces a character that Windows forbids in a file name. GitHub refuses a whole artifact for one of them.
+func toPortable(c rune) rune {
+	if c < ' ' || strings.ContainsRune(`":<>|*?`, c) {
+		return '_'
+	}
+	return c
 }
 
 func exists(name string) bool {
