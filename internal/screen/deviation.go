@@ -143,7 +143,7 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 		return nil
 	}
 
-	t := &Table{Columns: []string{"NODE", "ROLE", "TERM", "LOG (INDEX:TERM)", "COMMIT", ""}}
+	t := &Table{Columns: []string{"NODE", "ROLE", "TERM", "LOG ENTRIES", "COMMIT", ""}}
 	for _, n := range scene.Nodes {
 		cells := []string{n.Node, n.Role, fmt.Sprint(n.Term), describeLog(n.Log), fmt.Sprint(n.Commit), ""}
 		if n.CommitBefore != n.Commit {
@@ -173,9 +173,9 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 	return t
 }
 
-// describeLog lists the last entries of a log with their terms: "1-2:1 3:2", or "… 9-20:3 21:5".
+// describeLog lists the last entries of a log with their terms: "1-2 term=1, 3 term=2", or "… 9-20 term=3, 21 term=5".
 func describeLog(runs []raftdiag.EntryRange) string {
-	const widest = 20
+	const widest = 24 // leaves room for what the test did to the node
 	if runs == nil {
 		return "?"
 	}
@@ -186,14 +186,14 @@ func describeLog(runs []raftdiag.EntryRange) string {
 		if run.Term != nil {
 			term = fmt.Sprint(*run.Term)
 		}
-		word := fmt.Sprintf("%d:%s ", run.Last, term)
+		word := fmt.Sprintf("%d term=%s, ", run.Last, term)
 		if run.First < run.Last {
 			word = fmt.Sprint(run.First, "-", word)
 		}
 		if text != "" && len(word+text) > widest {
-			return "… " + strings.TrimSpace(text)
+			return "… " + strings.TrimSuffix(text, ", ")
 		}
 		text = word + text
 	}
-	return cmp.Or(strings.TrimSpace(text), "empty")
+	return cmp.Or(strings.TrimSuffix(text, ", "), "empty")
 }

@@ -194,10 +194,10 @@ func labelMessage(h header) string {
 	name := fmt.Sprintf("%s term=%d", rpcName(h.kind), h.term)
 	switch h.kind {
 	case raftdiag.MsgVote, raftdiag.MsgPreVote:
-		return fmt.Sprintf("%s last=%d/%s", name, h.prev.index, formatTerm(h.prev.term))
+		return fmt.Sprintf("%s last_index=%d last_term=%s", name, h.prev.index, formatTerm(h.prev.term))
 	case raftdiag.MsgApp:
 		commit := textIf(h.hasCommit, fmt.Sprint(" commit=", h.commit))
-		return fmt.Sprintf("%s prev=%d/%s entries=%d%s", name, h.prev.index, formatTerm(h.prev.term), h.entries(), commit)
+		return fmt.Sprintf("%s prev_index=%d prev_term=%s entries=%d%s", name, h.prev.index, formatTerm(h.prev.term), h.entries(), commit)
 	case raftdiag.MsgSnap:
 		return fmt.Sprintf("%s index=%d", name, h.end)
 	case raftdiag.MsgAppResp:
