@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 // A News is the type of a [Change].
@@ -41,6 +42,11 @@ const settleVague = 30 * time.Second
 // endedRecently reports whether the incident ended moments ago, so that it may still be ongoing.
 func (x *Incident) endedRecently() bool {
 	return !x.seen.IsZero() && x.seen.Add(x.quiet).Sub(x.End) < settleEnd
+}
+
+// isUnproven reports whether the lines do not show yet what an incident means for writes, as in the first seconds of a lost link.
+func (x *Incident) isUnproven() bool {
+	return x.Verdict == raftdiag.Undecided || x.Verdict == raftdiag.Degraded && x.label == screen.Unknown
 }
 
 // isOver reports whether the incident has ended. A violation never does.
@@ -134,7 +140,7 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		switch {
 		case e.lacksEvidence(), e.announced == nil && e.Cause == "stopped" && e.Verdict == raftdiag.Degraded: // most are planned restarts
 			needs = settleVague
-		case e.announced == nil && (e.early || e.Verdict == raftdiag.Undecided):
+		case e.announced == nil && (e.early || e.isUnproven()):
 			needs = settleEarly
 		case e.mayBeRecovering():
 			needs = settleEnd
@@ -190,7 +196,7 @@ func isLessCertain(a, b raftdiag.Certainty) bool {
 	return slices.Index(order, a) < slices.Index(order, b)
 }
 
-// hasNewCause reports whether the cause became known or changed, or a second fault appeared. For an
+// hasNewCause reports whether the cause became known or changed, the state became known or down, or a second fault appeared. For an
 // incident that was already over when announced, only the first counts.
 func (e *trackedIncident) hasNewCause() bool {
 	if !e.announced.Open && !e.State && e.announced.Verdict != raftdiag.Undecided {
@@ -198,7 +204,8 @@ func (e *trackedIncident) hasNewCause() bool {
 	}
 	hasNewVerdict := e.announced.Verdict != e.Verdict && (e.Cause == "" || e.Verdict.Worse(e.announced.Verdict))
 	hasSecondFault := e.announced.also == "" && e.also != ""
-	return e.announced.Cause != e.Cause || hasNewVerdict || hasSecondFault
+	hasNewState := e.Open && e.label != e.announced.label && (e.label == screen.Down || e.announced.label == screen.Unknown)
+	return e.announced.Cause != e.Cause || hasNewState || hasNewVerdict || hasSecondFault
 }
 
 // hasPending reports whether a change is waiting to be announced.

@@ -26,6 +26,9 @@ type Incident struct {
 	Open    bool      // it is ongoing at the end of the logs
 	State   bool      // it is a state that Raft does not allow, and has no duration
 
+	label     screen.Label       // the state while it lasts
+	after     screen.Label       // the state of its group once it is over, if that is an all-clear
+	next      string             // the next step of its answer, if that has no command
 	stated    string             // its cause in the past tense, if that is proven and more specific than a missing node or quorum
 	also      string             // a second, concurrent fault
 	isMain    bool               // the answer of its group is about it
@@ -54,6 +57,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 				}
 				if x.Open && !o.Open {
 					o.Open, o.End, o.What, o.Do, o.isMain = true, time.Time{}, x.What, x.Do, x.isMain
+					o.label, o.next = x.label, x.next
 				}
 				return
 			}
@@ -69,20 +73,33 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			v := &g.Violations[k]
 			x := incidentOfViolation(v, source.OfViolation(g, v))
 			x.isMain = v == mainViolation
+			if x.isMain && g.Answer != nil {
+				x.takeAnswer(screen.Of(source, r, g.Answer, g, screen.Options{}))
+			}
 			add(g.Group, x)
 		}
 
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
 			a := source.OfEpisode(g, e)
-			if isAnswered := e == mainEpisode && g.Answer != nil && g.Answer.State != raftdiag.Fine; isAnswered && e.Ongoing {
+			isAnswered := e == mainEpisode && g.Answer != nil && g.Answer.State != raftdiag.Fine
+			isLast := k == len(g.Episodes)-1
+			if isAnswered && e.Ongoing {
 				a = *g.Answer
-			} else if isLast := k == len(g.Episodes)-1; isAnswered && isLast && explainsRecovery(g.Answer) {
+			} else if isAnswered && isLast && explainsRecovery(g.Answer) {
 				a.Cause, a.CauseNodes, a.Certainty, a.Because = g.Answer.Cause, g.Answer.CauseNodes, g.Answer.Certainty, g.Answer.Because
 			}
 			x := incidentOfEpisode(e, a)
 			x.takeCause(g, &a)
 			x.isMain = e == mainEpisode
+
+			x.label = screen.LabelOf(&raftdiag.Answer{State: answer.OngoingStateOf(g, e)})
+			if isAnswered && e.Ongoing {
+				x.takeAnswer(screen.Of(source, r, g.Answer, g, screen.Options{}))
+			}
+			if g.Answer != nil && answer.IsAllClear(g.Answer) {
+				x.after = screen.LabelOf(g.Answer)
+			}
 			add(g.Group, x)
 		}
 	}
@@ -125,7 +142,7 @@ func incidentOfEpisode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
 }
 
 func incidentOfViolation(v *raftdiag.Violation, a raftdiag.Answer) Incident {
-	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true}
+	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true, label: screen.LabelOf(&a)}
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
 		x.setEvidence(q)
@@ -133,6 +150,14 @@ func incidentOfViolation(v *raftdiag.Violation, a raftdiag.Answer) Incident {
 		x.End = x.Start
 	}
 	return x
+}
+
+// takeAnswer gives an incident the label and the next step of its group's first screen.
+func (x *Incident) takeAnswer(s *screen.Screen) {
+	x.label = s.Label
+	if s.Next != nil && x.Do == "" {
+		x.next = answer.Uncapitalize(s.Next.Title, nil)
+	}
 }
 
 func (x *Incident) setEvidence(q *raftdiag.Quote) {
@@ -166,7 +191,7 @@ func (x *Incident) keepCause(before *Incident) {
 	x.Cause, x.Nodes, x.Proof, x.Quote, x.stated = before.Cause, before.Nodes, before.Proof, before.Quote, before.stated
 	x.certainty, x.What = before.certainty, x.stated
 	if x.Open {
-		x.What, x.Do, x.also = before.What, before.Do, before.also
+		x.What, x.Do, x.next, x.also = before.What, before.Do, before.next, before.also
 	}
 }
 

@@ -1,14 +1,16 @@
 package watch
 
 import (
+	"cmp"
 	"fmt"
-	"strings"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/logtext"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// String formats the change on one line: the time, the verdict, the type of change, the incident, its evidence and the first
+// String formats the change on one line: the time, the state, the type of change, the incident, its evidence and the first
 // command to run.
 func (c Change) String() string {
 	at := c.Start
@@ -29,14 +31,36 @@ func (c Change) String() string {
 		news += " after " + report.Lasting(c.End.Sub(c.Start))
 	}
 
-	text := fmt.Sprintf("%s  %-9s  %s: %s%s", when, strings.ToUpper(string(c.Verdict)), news, c.formatGroups(), c.What)
+	label := c.formatLabel()
+	if c.News == Ended {
+		label = cmp.Or(c.after, label)
+	}
+
+	text := fmt.Sprintf("%s  %-9s  %s: %s%s", when, label, news, c.formatGroups(), c.What)
 	if proof := c.formatEvidence(); proof != "" && (c.News != Ended || c.Proof.Source != "-") {
 		text += "  proof: " + proof
 	}
-	if c.Do != "" && c.News != Ended && c.News != Withdrawn {
+
+	isCurrent := c.News != Ended && c.News != Withdrawn
+	if c.next != "" && isCurrent {
+		text += "  next step: " + c.next
+	}
+	if c.Do != "" && isCurrent {
 		text += "  do: " + c.Do // last, so that no text of a log is copied with it
 	}
 	return report.Safe(text)
+}
+
+// labelSilent is the label of the incident in which all logs have stopped.
+const labelSilent screen.Label = "SILENT"
+
+// formatLabel returns the state during the incident, in the words of the first screen. For an incident that another package
+// has built, that follows from the verdict.
+func (x *Incident) formatLabel() screen.Label {
+	byVerdict := map[raftdiag.RunVerdict]screen.Label{
+		raftdiag.Unsafe: screen.Unsafe, raftdiag.Fault: screen.Down, raftdiag.Degraded: screen.Impaired, raftdiag.Healthy: screen.OK,
+	}
+	return cmp.Or(x.label, byVerdict[x.Verdict], screen.Unknown)
 }
 
 // formatEvidence returns the position of the line that proves the incident, or its message if

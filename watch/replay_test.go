@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 var clock = regexp.MustCompile(`\d\d:\d\d:\d\d(\.\d+)?`)
@@ -82,8 +83,31 @@ func changesOf(t *testing.T, dir string) (news []Change) {
 	t.Helper()
 	for _, u := range replay(t, logsIn(t, dir), 0) {
 		news = append(news, u.News...)
+		checkShowsAnswer(t, u)
 	}
 	return news
+}
+
+// checkShowsAnswer checks that the live view and the lines of an update with news have the label and the headline of its answer.
+func checkShowsAnswer(t *testing.T, u Update) {
+	t.Helper()
+	if len(u.News) == 0 || !u.Look.hasVerdict() {
+		return
+	}
+
+	a := u.Report.Answer
+	label := string(screen.LabelOf(a))
+	view := strings.Join(renderScreen(u, nil, u.Newest, 200, 50, false), "\n")
+	if !strings.Contains(strings.Join(strings.Fields(view), " "), label+" "+strings.TrimSuffix(a.Headline, ".")) {
+		t.Errorf("the view lacks %s %s:\n%s", label, a.Headline, view)
+	}
+
+	for _, n := range u.News {
+		isOfAnswer := n.Open && n.News != Withdrawn && n.What == screen.Summary(a)
+		if isOfAnswer && !strings.Contains(n.String(), "  "+label+"  ") {
+			t.Errorf("the line lacks %s: %s", label, n)
+		}
+	}
 }
 
 // A healthy cluster raises no fault from its first line on, through restarts, transfers and new members.
@@ -136,7 +160,8 @@ func TestIdleCluster(t *testing.T) {
 	var lines, alerts []string
 	for _, u := range replay(t, logsIn(t, filepath.Join("testdata", "idle-etcd")), 20*time.Minute) {
 		for _, n := range u.News {
-			lines = append(lines, string(n.News))
+			_, line, _ := strings.Cut(n.String(), " UTC ")
+			lines = append(lines, strings.Fields(line)[0]+" "+string(n.News))
 			t.Log(n)
 		}
 		if u.Alert != nil {
@@ -144,7 +169,7 @@ func TestIdleCluster(t *testing.T) {
 		}
 	}
 
-	if got := strings.Join(lines, " "); got != "begins ended begins ended begins ended" {
+	if got := strings.Join(lines, ", "); got != "DOWN begins, RECOVERED ended, DOWN begins, RECOVERED ended, IMPAIRED begins, RECOVERED ended" {
 		t.Errorf("the lines are %s", got)
 	}
 	if got := strings.Join(alerts, " "); got != "fine down recovered down recovered impaired recovered" {

@@ -137,7 +137,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 	v.writeStatus(u, end, now)
 	if u.Silent != nil { // the answer is based on logs that have stopped
 		for i, part := range v.wrap(u.Silent.What, 2) {
-			v.addLine(v.styled(warn, "%-*s", fieldIndent, []string{"SILENT", ""}[i]), v.styled(strong, "%s", part))
+			v.addLine(v.styled(warn, "%-*s", fieldIndent, []screen.Label{labelSilent, ""}[i]), v.styled(strong, "%s", part))
 		}
 		v.addLine(v.styled(faint, "Last known state:"))
 	}
@@ -169,7 +169,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 				return
 			}
 			v.addLine(v.styled(normal, "%s", formatTimeOfDay(x.Start, end)), "  ",
-				v.styled(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))),
+				v.styled(toneOf(x.Verdict), "%-9s", x.formatLabel()),
 				v.styled(normal, "  %s%s%s", formatIncidentDuration(&x), x.formatGroups(), x.What))
 		}
 	}
@@ -233,7 +233,7 @@ func (v *view) writeIncident(x *Incident, end time.Time) {
 		since += ", " + report.Lasting(end.Sub(x.Start))
 	}
 
-	v.addLine(v.styled(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))), v.styled(normal, "  since %s", since))
+	v.addLine(v.styled(toneOf(x.Verdict), "%-9s", x.formatLabel()), v.styled(normal, "  since %s", since))
 	v.writeField("finding", x.formatGroups()+x.What)
 	v.writeCommand("next step", x.Do)
 	v.writeField("evidence", x.formatEvidence())
@@ -315,7 +315,7 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 		}
 
 		for i, cell := range []string{n.Node, role, formatNumber(n.Term), formatNumber(n.Commit), lag, formatNumber(n.Applied), silent,
-			trimEventCount(n.Summary)} {
+			screen.DescribeNode(&n)} {
 			columns[i].cells = append(columns[i].cells, report.Safe(cell))
 		}
 	}
@@ -386,14 +386,6 @@ func downNodes(g *raftdiag.Group) []string {
 		}
 	}
 	return out
-}
-
-// trimEventCount returns a node's summary without its number of events.
-func trimEventCount(summary string) string {
-	if first, rest, _ := strings.Cut(summary, "; "); strings.HasSuffix(first, " events") {
-		return rest
-	}
-	return summary
 }
 
 func (c column) width() int {

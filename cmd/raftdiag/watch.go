@@ -40,8 +40,8 @@ func newWatch() *cobra.Command {
 		Short: "Follow live logs and report incidents as they start and end",
 		Long: `watch follows logs as they are written, and prints a line when an incident starts,
 when its cause is identified or changes, and when it ends. Each line has the time, the
-verdict, the problem, the affected nodes, the first command of the remedy and the log
-line that supports it.
+state, the problem, the affected nodes, the log line that supports it, and the next
+step or its first command.
 
 In a terminal, watch shows a live view of the diagnosis and, if the logs show them,
 each node's role, term, commit index and lag. Press q to quit and print the lines. --plain prints lines in
