@@ -1,7 +1,6 @@
 package picture
 
 import (
-	"cmp"
 	"iter"
 	"path"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/screen"
-	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -71,7 +69,7 @@ func Build(in Input) *Model {
 	}
 
 	if b.Group == nil {
-		b.m.Headline, b.m.Summary = cmp.Or(b.m.Headline, "No Raft-related lines were found"), b.capital(in.Report.Summary)
+		b.m.Summary = b.capital(in.Report.Summary)
 		return b.m
 	}
 
@@ -108,10 +106,12 @@ func (b *builder) head() {
 
 	b.Group, b.answer, b.m.Rows = g, a, []Row{}
 	if a == nil {
+		b.nothingRead()
 		return
 	}
 
 	b.m.Screen = screen.New(b.Report, a, g, screen.Options{})
+	b.m.Label = string(b.m.Screen.Label)
 	b.m.State, b.m.Headline, b.m.Rows = string(a.State), b.m.Screen.Headline, listRows(b.m.Screen)
 	if a.Unsafe {
 		b.m.State = "unsafe"
@@ -119,6 +119,16 @@ func (b *builder) head() {
 	if a.Cause != nil {
 		b.m.Cause = *a.Cause
 	}
+}
+
+// nothingRead fills in the screen of inputs without Raft events.
+func (b *builder) nothingRead() {
+	var text strings.Builder
+	_ = report.Plain(&text, b.Report) // writing to a builder does not fail
+
+	first, rest, _ := strings.Cut(text.String(), "\n")
+	b.m.Label, b.m.Headline, _ = strings.Cut(first, "  ")
+	b.m.Unread = strings.Split(strings.Trim(rest, "\n"), "\n")
 }
 
 // listRows returns the sentences and the procedures of a screen as labelled rows.
@@ -304,18 +314,7 @@ func (b *builder) proof() {
 func (b *builder) texts() {
 	m := b.m
 	m.Summary = b.capital(b.Group.Summary)
-	files := []string{}
-	for _, in := range b.Report.Inputs {
-		if in.Events > 0 {
-			files = append(files, path.Base(in.Source))
-		}
-	}
-
-	if len(files) > 6 {
-		files = []string{path.Dir(b.Report.Inputs[0].Source) + "/"}
-	}
-
-	m.Command = "raftdiag timeline " + shell.Files(files...)
+	m.Command = b.timelineCommand()
 	for _, h := range b.Report.Harmless {
 		m.Harmless = append(m.Harmless, Harmless{h.Kind, h.Times, h.Why, path.Base(h.First.Source) + ":" + number(uint64(h.First.Line))})
 	}

@@ -20,6 +20,9 @@ type Model struct {
 	Cause    string `json:"cause"`
 	Command  string `json:"command"` // shows more of the same logs
 
+	Label  string   `json:"label"`           // the first word of the screen
+	Unread []string `json:"unread,omitzero"` // the lines below the headline, if nothing was read
+
 	State string `json:"state"` // of the answer, or unsafe; empty if nothing was read
 	Rows  []Row  `json:"rows"`  // the text below the headline; the page shows Screen instead
 

@@ -94,6 +94,7 @@ type fitter struct {
 	page     *page
 	widest   int // the most columns of any row, or 0 if the terminal wraps long ones
 	parts    []*screenPart
+	centre   *screenPart // the hypotheses and the table
 	upgrades []upgrade
 }
 
@@ -152,6 +153,7 @@ func (f *fitter) addCentre(s *screen.Screen) {
 	}
 
 	centre := f.add(tableSection, nil)
+	f.centre = centre
 	f.offer(rankHeadline, centre, func(p *page) { p.writeMarks(s.Hypotheses) })
 	if s.Members != nil {
 		f.offer(rank, centre, func(p *page) {
@@ -325,8 +327,21 @@ func (f *fitter) draw(section int, draw func(*page)) (form screenPart, isCut boo
 	return form, isCut
 }
 
-// fit applies the upgrades that fit, by rank, and returns the screen.
+// fit returns the fullest screen that has at most so many rows.
 func (f *fitter) fit(rows int) string {
+	return f.fitUnless(func() bool { return f.compose(nil) > rows })
+}
+
+// size is an upper bound on the bytes of the screen.
+func (f *fitter) size() (bytes int) {
+	for _, x := range f.parts {
+		bytes += len(x.text) + len("\n")
+	}
+	return bytes
+}
+
+// fitUnless applies the upgrades by rank, except those that make the screen too large, and returns it.
+func (f *fitter) fitUnless(isTooLarge func() bool) string {
 	slices.SortStableFunc(f.upgrades, func(a, b upgrade) int { return a.rank - b.rank })
 	for _, u := range f.upgrades {
 		before := *u.part
@@ -334,7 +349,7 @@ func (f *fitter) fit(rows int) string {
 			continue
 		}
 		*u.part = u.form
-		if f.compose(nil) > rows {
+		if isTooLarge() {
 			*u.part = before
 		}
 	}

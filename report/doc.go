@@ -1,8 +1,9 @@
 // Package report renders findings: as text for a terminal, as JSON, as Markdown, and for CI platforms as JUnit XML,
 // SARIF and annotations. It also renders the transcript of a group and the chronology of its logs.
 //
-// Every form begins with the layout of package screen. brief.go fits that into 22 rows. full.go and fullgroup.go
-// lay out the full report once, for text.go and markdown.go to draw.
+// Every form begins with the layout of package screen. brief.go fits that into 22 rows, and plain.go into the
+// messages of CI formats. full.go and fullgroup.go lay out the full report once, for text.go and markdown.go to draw;
+// postmortem.go folds it below the first screen.
 //
 // Everything that a report holds may have come from a log, so nothing in it is trusted: all text passes through
 // [Safe] and then through the escaping of its form.

@@ -2,12 +2,12 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
@@ -25,90 +25,183 @@ const (
 // A medium is what the full report is written on: a terminal page or a Markdown document. It sanitises all text.
 type medium interface {
 	head(*screen.Screen)
-	nothingRead(*raftdiag.Report)
-	rule(group string, v raftdiag.RunVerdict)
+	rule(group string, v raftdiag.RunVerdict) // v may be empty
 	title(string)
+	directory(string) // that the positions leave out; may be empty
 	blank()
 	paragraph(...span)
 	list([][]span)
 	notes([]screen.Note)
 	table(head []string, rows [][]span)
 	quotes([]screen.Evidence)
-	procedure(screen.Procedure)
+	procedure(label string, p screen.Procedure)
 	gates(picture)
 }
 
-// A fullReport is the layout of the full report. Each quoted line and each procedure appears once.
+// A fullReport is the layout of the full report. Each quoted line, sentence and procedure appears once.
 type fullReport struct {
 	medium
-	report     *raftdiag.Report
-	answers    hypotheses.Answers
-	source     *answer.Source
-	group      *raftdiag.Group // that is being written
+	main  head
+	group *raftdiag.Group // that is being written
+
+	// These record what was written.
 	quoted     map[raftdiag.Position]bool
-	procedures []screen.Procedure // that were written
+	said       map[sentence]bool
+	procedures []screen.Procedure
 }
 
-func writeFull(m medium, r *raftdiag.Report) {
-	f := &fullReport{medium: m, report: r, answers: hypotheses.AnswersOf(r), source: answer.NewSource(r),
-		quoted: map[raftdiag.Position]bool{}}
-	if a, g := f.answers.OfReport(); a == nil {
-		m.nothingRead(r)
-	} else {
-		f.writeAnswer(a, g)
-		if failures := listFailures(r); len(failures) > 1 { // a single one is in the answer
-			f.title("Failed tests")
-			for _, text := range failures {
-				f.paragraph(styled(normal, text))
-			}
-		}
-		f.writeGroups(g)
-		if g != nil {
-			f.writeHistory(g.History)
-		}
-	}
-	f.writeInputs()
+// A sentence is a text about one group, in lower case and without its full stop.
+type sentence struct {
+	group *raftdiag.Group
+	text  string
 }
 
-// writeAnswer writes the first screen with nothing left out.
-func (f *fullReport) writeAnswer(a *raftdiag.Answer, g *raftdiag.Group) {
-	s := screen.Of(f.source, f.report, a, g, screen.Options{})
-	f.head(s)
-	if len(s.Evidence) > 0 {
-		f.title(s.EvidenceTitle)
-		for i, x := range s.Evidence {
-			s.Evidence[i].File, f.quoted[raftdiag.Position{Source: x.Source, Line: x.Line}] = x.Source, true
+func newFullReport(m medium, r *raftdiag.Report) *fullReport {
+	f := &fullReport{medium: m, main: headOf(r), quoted: map[raftdiag.Position]bool{}, said: map[sentence]bool{}}
+	f.group = f.main.group
+	return f
+}
+
+// screen returns the layout of the report's answer, for the caller to write. It is nil if nothing was read.
+func (f *fullReport) screen() *screen.Screen {
+	if f.main.answer == nil {
+		return nil
+	}
+	return f.screenOf(f.main, screen.Options{})
+}
+
+// screenOf lays out an answer, and records the sentences at its head as written.
+func (f *fullReport) screenOf(h head, o screen.Options) *screen.Screen {
+	s := screen.Of(h.source, h.report, h.answer, h.group, o)
+	f.take(h.answer.Headline)
+	if h.statedCause() != "" {
+		f.take(h.answer.Because)
+	}
+	return s
+}
+
+// take reports whether a text is new for the current group, and records it as written.
+func (f *fullReport) take(text string) bool {
+	text = text[:min(len(text), maxField)] // the rest is never shown
+	key := sentence{f.group, strings.ToLower(strings.TrimSuffix(text, "."))}
+	isNew := text != "" && !f.said[key]
+	f.said[key] = true
+	return isNew
+}
+
+// takeNotes returns the notes that are new, and records them as written.
+func (f *fullReport) takeNotes(list []screen.Note) []screen.Note {
+	return slices.DeleteFunc(slices.Clone(list), func(n screen.Note) bool { return !f.take(n.Text) })
+}
+
+// takeEvidence returns the lines that are new, with their whole paths, and records them as written.
+func (f *fullReport) takeEvidence(list []screen.Evidence) (fresh []screen.Evidence) {
+	for _, x := range list {
+		at := raftdiag.Position{Source: x.Source, Line: x.Line}
+		if !f.quoted[at] {
+			x.File = x.Source
+			fresh = append(fresh, x)
 		}
-		f.quotes(s.Evidence)
+		f.quoted[at] = true
+	}
+	return fresh
+}
+
+// takeProcedure records a procedure as written.
+func (f *fullReport) takeProcedure(p screen.Procedure) { f.procedures = append(f.procedures, p) }
+
+// writeAnswer writes what follows the head of the report's screen, as far as it is not written yet, with nothing left out.
+func (f *fullReport) writeAnswer(s *screen.Screen, evidenceTitle string) {
+	if evidence := f.takeEvidence(s.Evidence); len(evidence) > 0 {
+		f.title(evidenceTitle)
+		f.quotes(evidence)
 	}
 
-	verdict := string(*f.report.Verdict)
-	if worst, _ := Worst(f.report); worst != nil && worst.Verdict != raftdiag.Healthy {
+	verdict := string(*f.main.report.Verdict)
+	if worst, _ := Worst(f.main.report); worst != nil && worst.Verdict != raftdiag.Healthy {
 		verdict += " (" + describeProblem(worst) + ")"
 	}
 
 	notes := slices.DeleteFunc(slices.Concat(s.Notes, s.Details), func(n screen.Note) bool { return n.Kind == screen.InputNote })
 	f.blank()
-	f.notes(append(notes, screen.Note{Kind: "Verdict", Text: verdict}))
-	for _, p := range s.Procedures {
-		f.writeProcedure(p)
-	}
+	f.notes(append(f.takeNotes(notes), screen.Note{Kind: "Verdict", Text: verdict}))
 
-	if g != nil {
-		f.otherProcedures(g)
+	f.writeProcedures(s)
+	if f.main.group != nil {
+		f.otherProcedures(f.main)
 	}
 }
 
-func (f *fullReport) writeProcedure(p screen.Procedure) {
-	f.procedures = append(f.procedures, p)
-	p.Number = len(f.procedures)
+// writeProcedures writes the procedures of the report's screen, under the numbers by which its pointers refer to them.
+func (f *fullReport) writeProcedures(s *screen.Screen) {
+	all, next := slices.Clone(s.Procedures), 0
+	switch {
+	case s.Next != nil:
+		next = 1 + slices.IndexFunc(all, func(p screen.Procedure) bool { return p.Title == s.Next.Title })
+		if next == 0 { // a request for logs, which is none of the answer's steps
+			all, next = append(all, *s.Next), len(all)+1
+		}
+	case len(s.Pointers) > 0:
+		next = s.Pointers[0].Procedure
+	}
+
+	isNextWritten := len(f.procedures) > 0
+	f.procedures = all
+	for i, p := range all {
+		label := fmt.Sprintf("Procedure %d", i+1)
+		switch {
+		case i+1 != next:
+		case isNextWritten:
+			continue
+		case len(all) == 1 && len(p.Run)+len(p.Steps) == 0 && !p.IsDestructive: // no pointer refers to it
+			label, p.Title = "Next step", answer.Uncapitalize(p.Title, nil)
+		default:
+			label += " (next step)"
+		}
+
+		f.blank()
+		f.procedure(label, p)
+	}
+}
+
+// addProcedure writes a further procedure, unless an earlier one gives the same advice.
+func (f *fullReport) addProcedure(p screen.Procedure) {
+	if slices.ContainsFunc(f.procedures, p.IsLike) {
+		return
+	}
+
+	f.takeProcedure(p)
 	f.blank()
-	f.procedure(p)
+	f.procedure(fmt.Sprintf("Procedure %d", len(f.procedures)), p)
+}
+
+// writeDetails writes everything that is not part of the answer.
+func (f *fullReport) writeDetails() {
+	if f.main.answer != nil {
+		if failures := listFailures(f.main.report); len(failures) > 1 { // a single one is in the answer
+			f.title("Failed tests")
+			for _, text := range failures {
+				f.paragraph(styled(normal, text))
+			}
+		}
+		f.writeGroups()
+	}
+
+	f.group = f.main.group
+	if f.group != nil {
+		f.writeHistory(f.group.History)
+	}
+	f.writeInputs()
 }
 
 // otherProcedures writes the remedies of a group's worst episode that no earlier procedure covers, and its probe.
-func (f *fullReport) otherProcedures(g *raftdiag.Group) {
+func (f *fullReport) otherProcedures(h head) {
+	if h.isOfDeviation() {
+		return
+	}
+
 	var list []screen.Procedure
+	g := h.group
 	question := g.ToDecide
 	if e := g.WorstEpisode(); e != nil {
 		question = cmp.Or(e.ToDecide, question)
@@ -126,9 +219,7 @@ func (f *fullReport) otherProcedures(g *raftdiag.Group) {
 	}
 
 	for _, p := range list {
-		if !slices.ContainsFunc(f.procedures, p.IsLike) {
-			f.writeProcedure(p)
-		}
+		f.addProcedure(p)
 	}
 
 	isProbe := func(p screen.Procedure) bool { return slices.Contains(p.Run, question.Run) }
@@ -145,9 +236,9 @@ func listRisks(p screen.Procedure) [][2]string {
 	return slices.DeleteFunc(facts, func(fact [2]string) bool { return fact[1] == "" })
 }
 
-// writeGroups writes one group of each kind of finding. main is that of the answer.
-func (f *fullReport) writeGroups(main *raftdiag.Group) {
-	groups := groupsWorstFirst(f.report)
+// writeGroups writes one group of each kind of finding.
+func (f *fullReport) writeGroups() {
+	groups := groupsWorstFirst(f.main.report)
 	kinds := classifyGroups(groups)
 	if len(groups) > 1 {
 		f.writeOverview(kinds, countGroups(groups))
@@ -161,7 +252,7 @@ func (f *fullReport) writeGroups(main *raftdiag.Group) {
 		for _, g := range k.groups {
 			shown++
 			if shown <= maxKinds {
-				f.writeGroup(g, k, g == main)
+				f.writeGroup(g, k)
 			}
 			if k.verdict != raftdiag.Healthy {
 				break
@@ -212,13 +303,14 @@ func (f *fullReport) writeItems(title string, items [][]span) {
 
 // writeEvidence writes at most limit lines that were not quoted yet.
 func (f *fullReport) writeEvidence(list []raftdiag.Quote, limit int) {
-	var fresh []screen.Evidence
+	var all []screen.Evidence
 	for _, q := range list {
-		if !f.quoted[q.Position()] {
-			fresh, f.quoted[q.Position()] = append(fresh, screen.QuoteIn(f.group, q, "")), true
+		if !f.quoted[q.Position()] { // shortening a line is costly
+			all = append(all, screen.QuoteIn(f.group, q, ""))
 		}
 	}
-	if len(fresh) > 0 {
+
+	if fresh := f.takeEvidence(all); len(fresh) > 0 {
 		f.quotes(fresh[:min(len(fresh), limit)])
 		f.leftOut(len(fresh) - limit)
 	}
@@ -267,7 +359,7 @@ func listLogs(r *raftdiag.Report) []raftdiag.Input {
 
 // writeInputs lists the inputs. If there are very many, those with errors come first.
 func (f *fullReport) writeInputs() {
-	list := listLogs(f.report)
+	list := listLogs(f.main.report)
 	if len(list) > maxInputs {
 		slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(inputSeverity(b), inputSeverity(a)) })
 	}
@@ -279,15 +371,15 @@ func (f *fullReport) writeInputs() {
 
 	if len(items) > 0 {
 		f.title(countOf(len(list), "input"))
-		if dir := commonDir(list); dir != "" {
-			f.paragraph(styled(normal, "in"), span{text: dir, tone: place, literal: true, whole: true})
-		}
+		f.directory(commonDir(list))
 		f.list(items)
 		f.leftOut(len(list) - len(items))
 	}
 
-	for _, n := range f.report.Notes {
-		notes = append(notes, []span{styled(normal, n)})
+	for _, n := range f.main.report.Notes {
+		if f.take(n) {
+			notes = append(notes, []span{styled(normal, n)})
+		}
 	}
 	f.writeItems("Notes on the inputs", notes)
 }

@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -13,37 +12,43 @@ import (
 )
 
 // writeGroup writes the details of one group, which represents its class unless that is healthy.
-func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
+func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 	f.group = g
-	name := groupName(g.Group)
-	if g.Group == "" && len(f.report.Groups) == 1 {
-		name = "Details"
+	h, isOnly := f.main.forGroup(g), len(f.main.report.Groups) == 1
+	if isOnly { // its verdict is the report's
+		f.rule(cmp.Or(g.Group, "Details"), "")
+	} else {
+		f.rule(groupName(g.Group), g.Verdict)
 	}
 
-	f.rule(name, g.Verdict)
 	if others := k.size() - 1; others > 0 && g.Verdict != raftdiag.Healthy {
 		f.paragraph(styledf(faint, "Same finding in %s. Select one with --group NAME.", countOf(others, "more group")))
+	}
+	if g != f.main.group && g.Verdict != raftdiag.Healthy {
+		f.writeOtherAnswer(h)
 	}
 
 	e := g.WorstEpisode()
 	if e == nil && len(g.Violations) == 0 {
-		f.paragraph(styled(normal, g.Summary))
+		f.writeSentence(g.Summary)
 	}
 
 	for _, v := range g.Violations {
 		f.title("Impossible state: " + v.Name + answer.DescribeNodes(v.Nodes))
-		f.writeFinding(v.Summary, v.Evidence, v.Rule, v.Remedy)
+		f.writeSentence(v.Summary)
+		f.writeEvidence(v.Evidence, maxQuotes)
+		f.writeRule(v.Rule)
+		if !h.hasStepFor(v.Name) {
+			f.writeRemedy("Fix:", v.Remedy)
+		}
 	}
 
 	if e != nil {
-		f.writeEpisode(g, e)
-	}
-	if !isMain && g.Verdict != raftdiag.Healthy {
-		f.otherProcedures(g)
+		f.writeEpisode(h, e)
 	}
 
-	if g.Verdict != raftdiag.Healthy || len(f.report.Groups) == 1 {
-		f.writeHypotheses(g, e)
+	if g.Verdict != raftdiag.Healthy || isOnly {
+		f.writeHypotheses(h)
 		f.writeEpisodeList(g)
 		f.writeLeaders(g)
 		f.writeNodes(g)
@@ -60,52 +65,68 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
 	f.leftOut(len(g.Notes) - maxNotes)
 }
 
-// writeFinding writes a cause or a violation.
-func (f *fullReport) writeFinding(summary string, evidence []raftdiag.Quote, rule, remedy string) {
-	if summary != "" {
-		f.paragraph(styled(normal, summary))
+// writeOtherAnswer writes the answer of a group other than that of the report's.
+func (f *fullReport) writeOtherAnswer(h head) {
+	s := f.screenOf(h, screen.Options{IsAlone: true})
+	f.blank()
+	f.head(s)
+
+	if evidence := f.takeEvidence(s.Evidence); len(evidence) > 0 {
+		f.title(s.EvidenceTitle)
+		f.quotes(evidence[:min(len(evidence), maxQuotes)])
+		f.leftOut(len(evidence) - maxQuotes)
 	}
 
-	f.writeEvidence(evidence, maxQuotes)
-	if rule != "" {
-		f.paragraph(styled(strong, "Raft rule:"), styled(normal, rule))
+	// No repair is offered without its warnings about data.
+	if warnings := slices.DeleteFunc(slices.Clone(s.Notes), func(n screen.Note) bool { return !n.IsWarning() }); len(warnings) > 0 {
+		f.blank()
+		f.notes(warnings)
 	}
 
-	isWritten := func(p screen.Procedure) bool {
-		return strings.Contains(strings.ToLower(p.Title), strings.ToLower(strings.TrimSuffix(remedy, "."))) || strings.HasSuffix(remedy, p.Title)
+	for _, p := range s.Procedures {
+		f.addProcedure(p)
 	}
-	if remedy != "" && !slices.ContainsFunc(f.procedures, isWritten) {
-		f.paragraph(styled(strong, "Fix:"), styled(normal, remedy))
+	f.otherProcedures(h)
+}
+
+// writeSentence writes a summary, unless the group has one in the same words.
+func (f *fullReport) writeSentence(text string) {
+	if f.take(text) {
+		f.paragraph(styled(normal, text))
 	}
 }
 
-func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
-	f.title("Incident: " + episodeTitle(e))
-	if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Summary == e.Summary }) {
-		f.paragraph(styled(normal, e.Summary))
+func (f *fullReport) writeRule(rule string) {
+	if f.take(rule) {
+		f.paragraph(styled(strong, "Raft rule:"), styled(normal, rule))
 	}
+}
 
+// writeRemedy writes a generic remedy, unless a procedure has it.
+func (f *fullReport) writeRemedy(label, remedy string) {
+	isWritten := func(p screen.Procedure) bool {
+		return strings.Contains(strings.ToLower(p.Title), strings.ToLower(strings.TrimSuffix(remedy, "."))) || strings.HasSuffix(remedy, p.Title)
+	}
+	if !slices.ContainsFunc(f.procedures, isWritten) && f.take(remedy) {
+		f.paragraph(styled(strong, label), styled(normal, remedy))
+	}
+}
+
+func (f *fullReport) writeEpisode(h head, e *raftdiag.Episode) {
+	f.title("Incident: " + episodeTitle(e))
+	f.writeSentence(e.Summary)
 	f.paragraph(append([]span{styled(strong, "Impact:"), styled(normal, describeImpact(e)+", from")}, describeSpan(e)...)...)
-	if len(e.Causes) == 0 && len(e.Remedies) == 0 {
-		f.writeFinding("", nil, "", e.Remedy)
+
+	hasNextStep := h.isOfDeviation() || e == answer.FindIncident(h.answer, h.group) && len(h.answer.Steps) > 0
+	if len(e.Causes) == 0 && len(e.Remedies) == 0 && !hasNextStep {
+		f.writeRemedy("Fix:", e.Remedy)
 	}
 	if answer.FollowsEntry(e) {
 		f.gates(newPicture(e))
 	}
 
-	for i, c := range e.Causes {
-		if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == c.Name && v.Summary == c.Summary }) {
-			continue
-		}
-		label := "Cause: "
-		if len(e.Causes) > 1 {
-			label = fmt.Sprintf("Cause %d of %d: ", i+1, len(e.Causes))
-		}
-		f.title(label + c.Name + answer.DescribeNodes(c.Nodes))
-		if slices.ContainsFunc(e.Remedies, func(m raftdiag.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 }) {
-			c.Remedy = "" // a procedure has it
-		}
-		f.writeFinding(c.Summary, c.Evidence, c.Rule, c.Remedy)
+	for i := range e.Causes {
+		f.writeCause(h, e, &e.Causes[i])
 	}
 
 	if e.FailurePoint == nil && len(e.Suspects) > 0 {
@@ -116,7 +137,57 @@ func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 		f.title("Suspects, most likely first")
 		f.table([]string{"hypothesis", "score"}, rows)
 	}
+
 	f.writeFollowers(e)
+}
+
+// writeCause writes one cause of an episode. It gives no advice that competes with the answer's next step.
+func (f *fullReport) writeCause(h head, e *raftdiag.Episode, c *raftdiag.Cause) {
+	isViolation := slices.ContainsFunc(h.group.Violations, func(v raftdiag.Violation) bool { return v.Name == c.Name && v.Summary == c.Summary })
+	isNew := f.take(c.Summary)
+	if isViolation || h.isOfDeviation() && !isNew {
+		return
+	}
+
+	label := labelCause(h, e, c)
+	if c.Kind != "" && !h.isOfDeviation() {
+		label += " (" + string(c.Kind) + ")"
+	}
+
+	f.title(label + ": " + c.Name + answer.DescribeNodes(c.Nodes))
+	if isNew {
+		f.paragraph(styled(normal, c.Summary))
+	}
+	f.writeEvidence(c.Evidence, maxQuotes)
+
+	// The catalogue's rule and remedy are for the usual reason behind a symptom, and the trace has shown the real one.
+	if h.isOfDeviation() {
+		return
+	}
+	f.writeRule(c.Rule)
+
+	hasProcedure := slices.ContainsFunc(e.Remedies, func(m raftdiag.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 })
+	if !hasProcedure && !h.hasStepFor(c.Name) {
+		f.writeRemedy("If this is the cause:", c.Remedy)
+	}
+}
+
+// labelCause says how a cause of an episode relates to the answer, and is never more certain than that.
+func labelCause(h head, e *raftdiag.Episode, c *raftdiag.Cause) string {
+	isAnswers := c.Name == deref(h.answer.Cause) && e == answer.FindIncident(h.answer, h.group)
+	switch {
+	case h.isOfDeviation():
+		return "Symptom"
+	case c.Suggested, isAnswers && h.answer.Certainty == raftdiag.Possible:
+		return "Possible cause"
+	case isAnswers && h.answer.Certainty == raftdiag.Likely:
+		return "Likely cause"
+	case isAnswers:
+		return "Cause"
+	case c.Proven, c.Kind == raftdiag.StatedCause, c.Kind == raftdiag.ProvenCause:
+		return "Other cause"
+	}
+	return "Possible cause"
 }
 
 // describeSpan gives the start and the end of an episode.
@@ -159,7 +230,10 @@ func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 		t, status := bad, x.Status
 		switch x.Status {
 		case "passed":
-			t, status = good, "stored it"
+			t, status = good, "acknowledged it"
+			if x.Leader {
+				status = "stored it"
+			}
 		case "blocked":
 			status = "stopped before " + nameStage(x.Gate)
 		case "down":
@@ -170,7 +244,7 @@ func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 			t, status = warn, "unknown from "+x.Gate+" on"
 		}
 
-		line := []span{styled(strong, name+":"), styled(t, status+"."), styled(normal, x.Summary)}
+		line := []span{styled(strong, name+":"), styled(t, status+"."), styled(normal, answer.ToSentence(x.Summary))}
 		if !x.Logged && x.Status != "unknown" { // where it is unknown, the summary says why
 			line = append(line, styled(faint, "(its log is missing)"))
 		}
@@ -181,50 +255,38 @@ func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 	f.leftOut(len(e.Followers) - maxInputs)
 }
 
-// writeHypotheses writes the verdict on each hypothesis, with its reason.
-func (f *fullReport) writeHypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
+// writeHypotheses writes the verdict on each hypothesis that has no row in the answer, with its reason.
+func (f *fullReport) writeHypotheses(h head) {
+	verdicts := map[screen.Mark]string{screen.Failed: "confirmed", screen.Passed: "ruled out"}
+
 	var rows [][]span
-	a, before := f.answers.OfGroup(g), ""
-	for _, h := range g.Hypotheses {
-		mark := markOf(a, g, e, &h)
-		t, _ := markTones(mark)
-		verdict, reason := string(mark), h.Summary
-		switch {
-		case mark == screen.Failed:
-			verdict = "confirmed"
-		case mark == screen.Passed:
-			verdict = "ruled out"
-		case h.Verdict == raftdiag.Unknown:
-			verdict = "unknown"
-		case mark == screen.NotLogged: // its summary argues from another hypothesis
-			reason = "no line bears on it"
+	before := ""
+	for _, x := range markHypotheses(h.answer, h.group) {
+		if x.isRow {
+			continue
 		}
 
+		verdict, reason := cmp.Or(verdicts[x.mark], string(x.mark)), x.reason
+		if x.Verdict == raftdiag.Unknown {
+			verdict = "unknown"
+		}
 		if reason == before && reason != "" {
 			reason = "same reason"
-		} else {
-			before = reason
 		}
-		rows = append(rows, []span{styled(t, verdict), styled(normal, answer.WithID(h.Name)), styled(normal, reason)})
+		before = x.reason
+
+		t, _ := markTones(x.mark)
+		rows = append(rows, []span{styled(t, verdict), styled(normal, answer.WithID(x.Name)), styled(normal, reason)})
 	}
 
+	title := "Hypotheses"
+	if len(rows) < len(h.group.Hypotheses) {
+		title = "Other hypotheses"
+	}
 	if len(rows) > 0 {
-		f.title("Hypotheses")
+		f.title(title)
 		f.table([]string{"verdict", "hypothesis", "reason"}, rows)
 	}
-}
-
-// markOf returns the mark of a hypothesis. One that is ruled out in the answer's own episode has the mark of its row, if that
-// shows the step or follows an entry.
-func markOf(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, h *raftdiag.Finding) screen.Mark {
-	i := slices.IndexFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool { return r.Point == h.Name })
-	if i >= 0 && e != nil && e == answer.FindIncident(a, g) && h.Verdict == raftdiag.RuledOut {
-		mark := a.Hypotheses[i].Mark
-		if mark == raftdiag.MarkShown || len(e.Followers) > 0 && !answer.IsConsequence(e, h) {
-			return screen.MarkOf(mark)
-		}
-	}
-	return screen.MarkOf(answer.MarkOf(g, e, h))
 }
 
 // writeMissingEvidence writes what the logs lack, and how to get it.
@@ -331,7 +393,7 @@ func (f *fullReport) writeLeaders(g *raftdiag.Group) {
 
 	if len(rows) > 0 {
 		f.title("Leaders")
-		f.table([]string{"term", "leader", "tenure"}, rows)
+		f.table([]string{"term", "leader", "led"}, rows)
 	}
 }
 
@@ -339,14 +401,33 @@ func (f *fullReport) writeLeaders(g *raftdiag.Group) {
 func describeTenure(t *raftdiag.TermRow) string {
 	from, to := phrase.ParseTime(t.From), phrase.ParseTime(t.To)
 	switch {
-	case from.IsZero() && t.Ended == raftdiag.LogEnd:
-		return "to the end of the log"
 	case from.IsZero():
-		return t.Ended
+		return describeEnd(t.Ended)
 	case to.IsZero():
 		return "from " + phrase.Moment(from) + " to the end of the log"
 	}
-	return strings.TrimSuffix("from "+phrase.Moment(from)+" for "+phrase.Duration(max(to.Sub(from), 0))+", "+t.Ended, ", ")
+	return strings.TrimSuffix("from "+phrase.Moment(from)+" for "+phrase.Duration(max(to.Sub(from), 0))+", "+describeEnd(t.Ended), ", ")
+}
+
+// describeEnd puts the value of TermRow.Ended into words. The other values are words already.
+func describeEnd(ended string) string {
+	switch ended {
+	case raftdiag.LogEnd, "log ends":
+		return "to the end of the log"
+	case "stop":
+		return "until it shut down"
+	case "restart":
+		return "until it restarted"
+	case "stepped down":
+		return "until it stepped down"
+	case "panic":
+		return "until it panicked"
+	}
+
+	if strings.HasPrefix(ended, "higher term ") || strings.HasPrefix(ended, "transfer to ") {
+		return "until a " + ended
+	}
+	return ended
 }
 
 // writeNodes writes the state of each node at the end of its log, without the columns that no node fills.
@@ -356,7 +437,7 @@ func (f *fullReport) writeNodes(g *raftdiag.Group) {
 	for _, n := range g.Nodes[:min(len(g.Nodes), maxInputs)] {
 		row := []span{styled(normal, n.Node), styled(normal, "no log")}
 		if n.Logged {
-			row[1].text = n.Role
+			row[1].text = strings.Replace(strings.ToLower(n.Role), "precandidate", "pre-candidate", 1)
 		}
 		for _, figure := range []*uint64{n.Term, n.Commit, n.Last, n.Applied} {
 			row = append(row, styled(normal, formatNumber(figure)))
@@ -387,12 +468,14 @@ func (f *fullReport) writeNodes(g *raftdiag.Group) {
 // describeNode returns a node's summary and its other names.
 func describeNode(n *raftdiag.NodeState) string {
 	const most = 4 // a store has a name in each of its regions
+	summary := screen.DescribeNode(n)
 	if len(n.Also) == 0 {
-		return n.Summary
+		return summary
 	}
+
 	also := "also known as " + strings.Join(n.Also[:min(len(n.Also), most)], ", ")
 	if more := len(n.Also) - most; more > 0 {
 		also += " and " + phrase.Count(more) + " more"
 	}
-	return strings.TrimPrefix(n.Summary+"; "+also, "; ")
+	return strings.TrimPrefix(summary+"; "+also, "; ")
 }

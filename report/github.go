@@ -18,18 +18,19 @@ import (
 const (
 	maxAnnotations = 5
 	maxAnnotation  = 3000 // bytes of the text of one
-	annotatedLines = 3
 )
 
 // GitHub writes the answers of the worst groups as workflow commands, which GitHub Actions turns into annotations: an error
 // for a fault, a warning for an undecided group, and a notice for a degraded one. A healthy cluster gets none.
 func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	var b strings.Builder
+	h := headOf(r)
 	if r.Verdict == nil {
-		writeAnnotation(&b, "error", "", 0, "Raft: nothing read", "No input yielded a Raft event, so nothing is known about the cluster.")
+		text := h.plain(maxAnnotation)
+		label, _, _ := splitPlain(text)
+		writeAnnotation(&b, "error", "", 0, "Raft: "+label, text)
 	}
 
-	h := headOf(r)
 	groups := groupsWorstFirst(r)
 	if i := slices.Index(groups, h.group); i > 0 {
 		groups = slices.Insert(slices.Delete(groups, i, i+1), 0, h.group)
@@ -48,7 +49,7 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 			more += max(g.Alike, 1)
 			continue
 		}
-		annotateAnswer(&b, h.forGroup(g), commonDir(listLogs(r)), o)
+		annotateAnswer(&b, h.forGroup(g), o)
 	}
 
 	if more > 0 {
@@ -67,33 +68,22 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	return err
 }
 
-// annotateAnswer writes a group's answer with its next step, at the code at fault or else at its first line of proof. Inputs
-// outside the repository are named without dir.
-func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
+// annotateAnswer writes a group's first screen, at the code at fault or else at its first line of proof.
+func annotateAnswer(b *strings.Builder, h head, o Options) {
 	title := "Raft: " + string(screen.LabelOf(h.answer))
 	if h.group.Group != "" {
 		title += " in " + h.group.Group
 	}
 
-	a := *h.answer
-	a.Proof, a.Harmless, a.UnknownError = slices.Clone(a.Proof[:min(len(a.Proof), annotatedLines)]), nil, nil
 	file, line := "", int64(0)
-	for i := range a.Proof {
-		q := &a.Proof[i]
-		path := o.repositoryPath(q.Source)
-		if i == 0 {
-			file, line = path, q.Line
-		}
-		q.Source = cmp.Or(path, strings.TrimPrefix(capText(q.Source), dir))
-	}
-
 	d := answer.AnnotatedDeviation(h.group)
 	if path := o.codePath(d); path != "" {
 		file, line = path, int64(d.Location.Line)
+	} else if proof := h.answer.Proof; len(proof) > 0 {
+		file, line = o.repositoryPath(proof[0].Source), proof[0].Line
 	}
 
-	h.answer = &a
-	writeAnnotation(b, annotationLevel(h.group.Verdict), file, line, title, h.plainLines()...)
+	writeAnnotation(b, annotationLevel(h.group.Verdict), file, line, title, h.plain(maxAnnotation))
 }
 
 func annotationLevel(v raftdiag.RunVerdict) string {
@@ -120,12 +110,12 @@ func writeAnnotation(b *strings.Builder, level, file string, line int64, title s
 	var lines []string
 	size := 0
 	for _, t := range text {
-		size += len(t) + 1
-		if size > maxAnnotation { // a procedure must not be cut
+		size += len(t)
+		if size > maxAnnotation {
 			break
 		}
 		for line := range strings.SplitSeq(t, "\n") {
-			lines = append(lines, strings.TrimSpace(Safe(line)))
+			lines = append(lines, strings.TrimRight(Safe(line), " "))
 		}
 	}
 

@@ -364,7 +364,7 @@ func TestHostileMarkdown(t *testing.T) {
 var (
 	entity   = regexp.MustCompile(`&(lt|gt|amp|#8203);`)
 	escaped  = regexp.MustCompile("\\\\[!-/:-@\\[-`{-~]")
-	folds    = regexp.MustCompile(`^<details><summary>[\d,]+ more log lines?</summary>$`)
+	folds    = regexp.MustCompile(`^<details><summary>Full report</summary>$`)
 	mentions = regexp.MustCompile(`@[\w"]|#\d|!\d|GH-\d|://|www\.`)
 )
 

@@ -10,30 +10,17 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/logtext"
-	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 // JUnit writes the report as JUnit XML that also fits the schema of Jenkins' xUnit plugin. Each group is a suite, with a
-// case for each hypothesis and each violation. Ruled-out hypotheses pass, confirmed ones and violations fail, and unknown
-// ones and consequences are skipped. The failure that the group's answer is about carries that answer.
+// case for each hypothesis and each violation. One case fails for each faulty group, or else for each failed run of a test,
+// and carries the first screen. Ruled-out hypotheses pass, and all other findings are skipped.
 //
-// The case "decided" has an error if the group is undecided, because skipped cases alone would look green. A report without
-// any Raft event is a single case with an error.
+// The case "decided" has an error if any other group is undecided, because skipped cases alone would look green. A report
+// without any Raft event is a single case with an error.
 func JUnit(w io.Writer, r *raftdiag.Report) error {
-	var suites []suite
-	if r.Verdict == nil {
-		suites = []suite{nothingReadSuite(r)}
-	}
-
-	h := headOf(r)
-	for i := range r.Groups {
-		if r.Verdict != nil {
-			suites = append(suites, groupSuite(h.forGroup(&r.Groups[i])))
-		}
-	}
+	suites := listSuites(headOf(r))
 
 	x := &xmlWriter{}
 	x.b.WriteString(xml.Header)
@@ -87,6 +74,7 @@ type testcase struct {
 	class, name           string
 	result, kind, message string
 	body                  string
+	isFound               bool // the rule is broken, the hypothesis holds or the state occurred
 }
 
 // countAttributes returns the attributes that count the test cases, except those named in without.
@@ -103,149 +91,6 @@ func (s *suite) countAttributes(without ...string) []string {
 		}
 	}
 	return append(out, "time", "0")
-}
-
-func nothingReadSuite(r *raftdiag.Report) suite {
-	var lines []string
-	for i, in := range r.Inputs {
-		if i == maxInputs {
-			lines = append(lines, fmt.Sprintf("and %s more inputs", phrase.Count(len(r.Inputs)-i)))
-			break
-		}
-		line := fmt.Sprintf("%s: %s lines", capText(in.Source), phrase.Count(in.Lines))
-		if in.Error != nil {
-			line += ": " + capText(*in.Error)
-		}
-		lines = append(lines, line)
-	}
-
-	for i, n := range r.Notes {
-		if i < maxNotes {
-			lines = append(lines, capText(n))
-		}
-	}
-
-	return suite{name: "raftdiag", cases: []testcase{{class: "raftdiag", name: "inputs", result: "error", kind: "nothing-read",
-		message: "no input yielded a Raft event", body: strings.Join(lines, "\n")}}}
-}
-
-func groupSuite(h head) suite {
-	g, a := h.group, h.answer
-	name := visibleNameOr(g.Group, "group without a name")
-	class := "raftdiag." + name
-	s := suite{name: name, properties: []string{"verdict", string(g.Verdict), "summary", g.Summary, "state", string(a.State), "answer", screen.Summary(a)}}
-	if text := describeFailure(g.TestRun); text != "" {
-		s.properties = append(s.properties, "test", text)
-	}
-
-	decided := testcase{class: class, name: "decided", kind: string(raftdiag.Undecided)}
-	if g.Verdict == raftdiag.Undecided {
-		decided.result, decided.message, decided.body = "error", screen.Summary(a), strings.Join(h.plainLines(), "\n")
-	}
-	if g.Verdict == raftdiag.Fault && len(a.OpenPoints) > 0 { // the stall is proven, and no hypothesis takes its failure
-		decided.result, decided.kind = "failure", string(raftdiag.Fault)
-		decided.message, decided.body = screen.Summary(a), strings.Join(h.plainLines(), "\n")
-	}
-
-	s.cases = append(s.cases, decided)
-	if d := answer.MainDeviation(g); d != nil && g.Verdict.Worse(raftdiag.Degraded) {
-		s.cases = append(s.cases, testcase{class: class, name: "rule " + d.Rule, kind: d.Rule, result: "failure",
-			message: screen.Summary(a), body: strings.Join(h.plainLines(), "\n")})
-	}
-
-	for _, f := range g.Hypotheses {
-		c := testcase{class: class, name: visibleNameOr(answer.WithID(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
-		switch {
-		case f.Verdict == raftdiag.Confirmed && f.Name == deref(a.FailurePoint) && !a.Unsafe:
-			c.result, c.message, c.body = "failure", screen.Summary(a), strings.Join(h.plainLines(), "\n")
-		case f.Verdict == raftdiag.Confirmed:
-			c.result, c.body = "failure", failureBody(g, f)
-		case answer.IsConsequence(g.WorstEpisode(), &f):
-			c.result, c.message = "skipped", "a consequence of the failure point; "+c.message
-		case f.Verdict == raftdiag.Unknown:
-			c.result = "skipped"
-			if f.Ask != "" {
-				c.message += " (" + f.Ask + ")"
-			}
-		}
-		s.cases = append(s.cases, c)
-	}
-
-	names := slices.Clone(stateNames)
-	for _, v := range g.Violations {
-		if !slices.Contains(names, v.Name) {
-			names = append(names, v.Name)
-		}
-	}
-
-	for _, name := range names {
-		c := testcase{class: class, name: "impossible state " + name, kind: name}
-		var bodies, messages []string
-		for _, v := range g.Violations {
-			if v.Name == name {
-				c.result = "failure"
-				messages = append(messages, capText(v.Summary))
-				bodies = append(bodies, evidenceText(v.Evidence, v.Remedy))
-			}
-		}
-
-		c.message, c.body = strings.Join(messages, "; "), strings.Join(bodies, "\n")
-		if c.result != "" && name == deref(a.Cause) {
-			c.message, c.body = screen.Summary(a), strings.Join(append(h.plainLines(), c.body), "\n")
-		}
-		s.cases = append(s.cases, c)
-	}
-	return s
-}
-
-// visibleNameOr returns name, or other if name has no visible characters.
-func visibleNameOr(name, other string) string {
-	if strings.TrimSpace(junitText(name)) == "" {
-		return other
-	}
-	return name
-}
-
-// failureBody describes the episode that a failure point is reported with, or else the first of its episodes.
-func failureBody(g *raftdiag.Group, f raftdiag.Finding) string {
-	var e *raftdiag.Episode
-	for i := range g.Episodes {
-		o := &g.Episodes[i]
-		isBetter := e == nil || o.Summary == f.Summary && e.Summary != f.Summary
-		if o.FailurePoint != nil && *o.FailurePoint == f.Name && isBetter {
-			e = o
-		}
-	}
-
-	if e == nil || len(e.Causes) == 0 {
-		return evidenceText(f.Evidence, "")
-	}
-
-	var parts []string
-	for _, c := range e.Causes {
-		head := "cause: " + capText(c.Name)
-		if len(c.Nodes) > 0 {
-			head += " (" + capText(phrase.Nodes(c.Nodes)) + ")"
-		}
-		parts = append(parts, head+": "+capText(c.Summary), evidenceText(c.Evidence, c.Remedy))
-	}
-	return strings.Join(parts, "\n")
-}
-
-func evidenceText(list []raftdiag.Quote, remedy string) string {
-	var lines []string
-	for i, q := range list {
-		if i == maxQuotes {
-			lines = append(lines, fmt.Sprintf("and %s more lines", phrase.Count(len(list)-i)))
-			break
-		}
-		lines = append(lines, fmt.Sprintf("%s:%d: %s", capText(q.Source), q.Line, strings.TrimSpace(capText(q.Text))))
-	}
-
-	if remedy != "" {
-		lines = append(lines, "what to do: "+capText(remedy))
-	}
-	return strings.Join(lines, "\n")
 }
 
 // junitTimestamp returns the earliest time of the inputs in the format of the JUnit schema.

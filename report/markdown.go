@@ -2,50 +2,32 @@ package report
 
 import (
 	"fmt"
-	"io"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/logtext"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 const (
 	maxMarkdown = 65536 // characters that a comment may have on GitHub; job summaries take more
 	maxField    = 2000  // bytes of one text in a document
-	openQuotes  = 3     // of a finding; more are folded
+	codeContext = 2     // lines of source on each side of the one at fault
 )
-
-// Markdown writes the report as the draft of a post-mortem. All text that may come from logs is escaped or formatted as
-// code, and long lists of log lines are collapsed. The document has at most 65,536 characters, so that it fits into a GitHub
-// comment, and lists the sections that were truncated.
-func Markdown(w io.Writer, r *raftdiag.Report) error {
-	d := &document{}
-	writeFull(d, r)
-	if r.Verdict != nil && *r.Verdict != raftdiag.Healthy {
-		d.addBlocks("## To complete", "- [ ] impact on users, with start and end\n- [ ] how it was detected, and how long that took\n"+
-			"- [ ] the fix, and what prevents a recurrence")
-	}
-	if d.cut > 0 {
-		d.writeBlock(fmt.Sprintf("This document was cut to fit a comment (%s characters): %s omitted from: %s. The JSON report has everything.",
-			phrase.Count(maxMarkdown), countOf(d.cut, "part"), strings.Join(d.cutFrom, "; ")))
-	}
-
-	_, err := io.WriteString(w, d.b.String())
-	return err
-}
 
 // A document collects blocks of Markdown, up to its size.
 type document struct {
 	b       strings.Builder
+	dir     string // that positions leave out
 	cut     int
 	section string   // the newest heading
 	cutFrom []string // the first few headings of truncated sections
 }
 
-const room = 2 << 10 // reserved for the truncation notice
+const room = 2 << 10 // reserved for the end of the fold and the truncation notice
 
 // addBlocks adds all of the blocks, separated by blank lines, or none of them.
 func (d *document) addBlocks(parts ...string) {
@@ -168,6 +150,22 @@ func codeSpan(text string) string {
 	return ticks + strings.ReplaceAll(text, "|", bar) + ticks
 }
 
+// quotedCode matches a command that a sentence of a procedure puts into backticks. The group is the command.
+var quotedCode = regexp.MustCompile(" `([^`]+)`(?:[ .,;:)]|$)")
+
+// instruction escapes a sentence of a procedure, and formats the commands in it as code.
+func instruction(text string) (markdown string) {
+	text = capText(text)
+	for {
+		at := quotedCode.FindStringSubmatchIndex(text)
+		if at == nil {
+			return markdown + escapeMarkdown(text)
+		}
+		markdown += escapeMarkdown(text[:at[0]]) + " " + codeSpan(text[at[2]:at[3]])
+		text = text[at[3]+1:]
+	}
+}
+
 // bar is a placeholder for | in code until it is known whether the code is in a table, where it needs a backslash. Sanitised
 // text has no NUL.
 const bar = "\x00"
@@ -192,10 +190,18 @@ func codeBlock(lines ...string) string {
 	return edge + "text\n" + text + "\n" + edge
 }
 
-// inlineMarkdown renders spans: positions as code, and strong text in bold.
-func inlineMarkdown(spans []span) string {
+// inline renders spans: positions as code, and strong text in bold.
+func (d *document) inline(spans []span) string {
 	var parts []string
+	source := "" // of the latest position, which the text after it may repeat
 	for _, sp := range spans {
+		if sp.tone == place {
+			source = sp.at.Source
+			sp.text = positionSpan(d.relative(source), sp.at.Line).text
+		} else if source != "" {
+			sp.text = strings.ReplaceAll(sp.text, source, d.relative(source))
+		}
+
 		switch text := escapeMarkdown(strings.TrimSpace(Safe(sp.text))); {
 		case text == "":
 		case sp.tone == place:
@@ -209,20 +215,41 @@ func inlineMarkdown(spans []span) string {
 	return strings.Join(parts, " ")
 }
 
+// relative returns the path of a file from the directory of the inputs. Of another absolute path, such as that of a test's
+// output beside its trace, it returns the last element.
+func (d *document) relative(source string) string {
+	if rest, ok := strings.CutPrefix(source, d.dir); ok && d.dir != "" {
+		return rest
+	}
+	if path.IsAbs(source) {
+		return path.Base(source)
+	}
+	return source
+}
+
 // The methods below make a document a medium of the full report.
 
 func (d *document) head(s *screen.Screen) {
-	d.addBlocks("# " + string(s.Label) + ": " + escapeMarkdown(s.Headline))
+	// Only the report's own answer is a heading. That of another group follows the group's.
+	headline := string(s.Label) + ": " + escapeMarkdown(s.Headline)
+	if d.b.Len() == 0 {
+		d.addBlocks("## " + headline)
+	} else {
+		d.addBlocks("**" + strings.TrimSpace(headline) + "**")
+	}
+
+	var lines []string
 	for _, line := range s.Lines {
-		d.paragraph(styled(normal, line))
+		lines = append(lines, d.inline([]span{styled(normal, line)}))
+	}
+	if len(lines) > 0 {
+		d.addBlocks(strings.Join(lines, "  \n")) // two spaces break the line
 	}
 
 	if c := s.Code; c != nil {
-		for _, c := range append([]screen.Code{*c}, c.Others...) {
-			d.paragraph(styled(strong, c.Place))
-			if c.Source != "" {
-				d.addBlocks(codeBlock(Safe(c.Source)))
-			}
+		d.code(c, codeContext)
+		for i := range c.Others {
+			d.code(&c.Others[i], 0)
 		}
 	}
 
@@ -231,30 +258,96 @@ func (d *document) head(s *screen.Screen) {
 		_, t := markTones(h.Mark)
 		rows = append(rows, []span{styled(t, h.Mark.Glyph()), styled(t, h.ID+" "+h.Name), styled(t, h.Counts)})
 	}
-
 	if len(rows) > 0 {
 		d.table([]string{"", "hypothesis", "counts"}, rows)
 	}
+
 	if t := s.Members; t != nil {
 		d.table(t.Columns, memberRows(t))
 		d.paragraph(styled(normal, t.Folded))
 	}
 }
 
-func (d *document) nothingRead(*raftdiag.Report) {
-	d.addBlocks("# NOTHING READ: "+nothingReadHeadline, "**Next step:** "+nothingReadStep, codeBlock("raftdiag explain logging"))
+// code writes a location with its line of source, and with so many lines on each side if they are known.
+func (d *document) code(c *screen.Code, context int) {
+	title := d.inline([]span{styled(strong, c.Place)})
+	switch {
+	case c.Source == "":
+		d.addBlocks(title)
+	case context == 0 || len(c.Around) == 0:
+		d.addBlocks(title + "\n" + codeBlock(capText(c.Source)))
+	default:
+		d.addBlocks(title + "\n" + codeBlock(excerpt(c, context)...))
+	}
+}
+
+// excerpt returns the numbered lines around that of c, without the indentation that they share.
+func excerpt(c *screen.Code, context int) (lines []string) {
+	marked := c.Line - c.First
+	from := max(marked-context, 0)
+	shown := c.Around[from:min(marked+context+1, len(c.Around))]
+
+	shared := maxField
+	for _, line := range shown {
+		if text := strings.TrimLeft(line, " "); text != "" {
+			shared = min(shared, len(line)-len(text))
+		}
+	}
+
+	digits := len(fmt.Sprint(c.First + from + len(shown) - 1))
+	for i, line := range shown {
+		mark := " "
+		if from+i == marked {
+			mark = ">"
+		}
+		line = fmt.Sprintf("%s %*d | %s", mark, digits, c.First+from+i, capText(line[min(shared, len(line)):]))
+		lines = append(lines, strings.TrimRight(line, " "))
+	}
+	return lines
+}
+
+// stacks writes the goroutines of a hang or a data race.
+func (d *document) stacks(all []raftdiag.Stack) {
+	p := newUnwrappedPage()
+	p.stacks(all)
+	d.drawing("Goroutines", p.b.String())
+}
+
+// drawing writes the text of a page, which may be empty, as a titled block of code.
+func (d *document) drawing(title, text string) {
+	if text = strings.Trim(text, "\n"); text != "" {
+		d.addBlocks("**" + title + "**\n" + codeBlock(text))
+	}
+}
+
+func (d *document) nothingRead(r *raftdiag.Report) {
+	label, headline, rest := splitPlain(headOf(r).plain(maxPlain))
+	d.addBlocks("## " + label + ": " + escapeMarkdown(headline))
+
+	for _, in := range r.Inputs {
+		if path.IsAbs(in.Source) {
+			rest = strings.ReplaceAll(rest, in.Source, Safe(d.relative(in.Source)))
+		}
+	}
+	d.addBlocks(codeBlock(rest))
 }
 
 func (d *document) rule(group string, v raftdiag.RunVerdict) {
-	d.addBlocks("## " + escapeMarkdown(group) + ": " + escapeMarkdown(string(v)))
+	if v != "" {
+		group += ": verdict " + string(v)
+	}
+	d.addBlocks("### " + escapeMarkdown(group))
 }
 
-func (d *document) title(text string) { d.addBlocks("### " + escapeMarkdown(text)) }
+func (d *document) title(text string) { d.addBlocks("#### " + escapeMarkdown(text)) }
+
+// directory writes nothing: a path on the machine that ran the test is of no use to the reader.
+func (d *document) directory(string) {}
 
 func (d *document) blank() {}
 
 func (d *document) paragraph(spans ...span) {
-	if text := inlineMarkdown(spans); text != "" {
+	if text := d.inline(spans); text != "" {
 		d.addBlocks(text)
 	}
 }
@@ -262,7 +355,7 @@ func (d *document) paragraph(spans ...span) {
 func (d *document) list(items [][]span) {
 	var lines []string
 	for _, item := range items {
-		lines = append(lines, "- "+inlineMarkdown(item))
+		lines = append(lines, "- "+d.inline(item))
 	}
 	if len(lines) > 0 {
 		d.addBlocks(strings.Join(lines, "\n"))
@@ -282,46 +375,57 @@ func (d *document) table(head []string, rows [][]span) {
 	for _, title := range head {
 		titles = append(titles, styled(normal, strings.ToLower(title)))
 	}
-	lines := []string{tableRow(titles), "|" + strings.Repeat(" --- |", len(head))}
+	lines := []string{d.tableRow(titles), "|" + strings.Repeat(" --- |", len(head))}
 	for _, row := range rows {
-		lines = append(lines, tableRow(row))
+		lines = append(lines, d.tableRow(row))
 	}
 	d.addBlocks(strings.Join(lines, "\n"))
 }
 
-func tableRow(cells []span) string {
+func (d *document) tableRow(cells []span) string {
 	text := "|"
 	for i := range cells {
-		text += " " + strings.ReplaceAll(inlineMarkdown(cells[i:i+1]), bar, `\|`) + " |"
+		text += " " + strings.ReplaceAll(d.inline(cells[i:i+1]), bar, `\|`) + " |"
 	}
 	return text
 }
 
-// quotes writes the first lines of evidence, and folds the rest.
-func (d *document) quotes(list []screen.Evidence) {
-	var lines []string
+func (d *document) quotes(list []screen.Evidence) { d.addBlocks(d.formatQuotes(list)) }
+
+// formatQuotes returns a block of evidence, with the texts in one column.
+func (d *document) formatQuotes(list []screen.Evidence) string {
+	var positions []string
+	width := 0
 	for _, x := range list {
-		line := fmt.Sprintf("%s:%d  %s", capText(x.File), x.Line, capText(x.Text))
+		position := fmt.Sprintf("%s:%d", capText(d.relative(x.Source)), x.Line)
+		positions, width = append(positions, position), max(width, len(position))
+	}
+
+	var lines []string
+	for i, x := range list {
+		line := pad(positions[i], width) + "  " + capText(x.Text)
 		if x.Note != "" {
-			line += "  <- " + capText(x.Note)
+			line += "  ← " + capText(x.Note)
 		}
 		lines = append(lines, line)
 	}
-
-	d.addBlocks(codeBlock(lines[:min(len(lines), openQuotes)]...))
-	if n := len(lines) - openQuotes; n > 0 {
-		d.addBlocks("<details><summary>"+countOf(n, "more log line")+"</summary>", codeBlock(lines[openQuotes:]...), "</details>")
-	}
+	return codeBlock(lines...)
 }
 
-// procedure writes a procedure whole, or not at all. Each command has a block that holds nothing else: a block is copied whole.
-func (d *document) procedure(p screen.Procedure) {
-	parts := []string{fmt.Sprintf("### Procedure %d", p.Number), escapeMarkdown(p.Title)}
+// procedure writes a procedure whole, or not at all.
+func (d *document) procedure(label string, p screen.Procedure) {
+	d.addBlocks("#### "+label, formatProcedure(instruction(p.Title), p))
+}
+
+// formatProcedure returns a procedure below its title, which is Markdown. Each command has a block that holds nothing else:
+// a block is copied whole.
+func formatProcedure(title string, p screen.Procedure) string {
+	parts := []string{title}
+
 	var risks []string
 	for _, fact := range listRisks(p) {
 		risks = append(risks, "- **"+fact[0]+"** "+escapeMarkdown(fact[1]))
 	}
-
 	if p.Source != "" {
 		risks = append(risks, "- **See:** "+codeSpan(p.Source))
 	}
@@ -334,13 +438,12 @@ func (d *document) procedure(p screen.Procedure) {
 			parts = append(parts, codeBlock(Safe(command)))
 		}
 	}
-
 	addCommands(p.Run)
 	for i, s := range p.Steps {
-		parts = append(parts, fmt.Sprintf("**%d.** %s", i+1, escapeMarkdown(s.Text)))
+		parts = append(parts, fmt.Sprintf("**%d.** %s", i+1, instruction(s.Text)))
 		addCommands(s.Run)
 	}
-	d.addBlocks(parts...)
+	return strings.Join(parts, "\n\n")
 }
 
 func (d *document) gates(pic picture) {

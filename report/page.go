@@ -39,6 +39,8 @@ type Options struct {
 	Files Locator
 	// SourceRoot is the directory that the locations of deviations are relative to; empty is the current one.
 	SourceRoot string
+	// StuckWrite is the write whose timeline PostMortem shows. It may be nil.
+	StuckWrite *WritePath
 }
 
 // A Linker provides the URLs of inputs.

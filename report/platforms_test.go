@@ -161,7 +161,7 @@ func TestJUnitUndecided(t *testing.T) {
 		if err := report.JUnit(&b, run(v, "x", group("g", v, "x"))); err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Contains(b.String(), `<error message="These logs do not show whether writes commit." type="undecided">`); got != (v == raftdiag.Undecided) {
+		if got := strings.Contains(b.String(), `<error message="UNKNOWN  These logs do not show whether writes commit." type="undecided">`); got != (v == raftdiag.Undecided) {
 			t.Errorf("%s:\n%s", v, b.String())
 		}
 	}

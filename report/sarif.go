@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -19,7 +20,7 @@ import (
 const (
 	maxResults  = 200 // platforms list some thousands, people read a few
 	fingerprint = "raftdiagFinding/v1"
-	causesPage  = "https://github.com/raftdiag/raftdiag/blob/main/docs/CAUSES.md"
+	lineHash    = "primaryLocationLineHash" // the only fingerprint that GitHub reads
 )
 
 // The parts of a SARIF 2.1.0 log that are used, by the names of the standard.
@@ -46,6 +47,7 @@ type (
 	sarifRule struct {
 		ID               string    `json:"id"`
 		ShortDescription sarifText `json:"shortDescription"`
+		FullDescription  sarifText `json:"fullDescription"`
 		Help             sarifText `json:"help"`
 		HelpURI          string    `json:"helpUri"`
 	}
@@ -74,6 +76,8 @@ type (
 		ID       int           `json:"id,omitempty"`
 		Physical sarifPhysical `json:"physicalLocation"`
 		Message  *sarifText    `json:"message,omitempty"`
+
+		path string // in the repository
 	}
 	sarifPhysical struct {
 		Artifact struct {
@@ -94,25 +98,25 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 	run := sarifRun{Results: []sarifResult{}, Invocations: []sarifInvocation{{Successful: r.Verdict != nil}}}
 	run.Tool.Driver = sarifDriver{Name: "raftdiag", InformationURI: "https://github.com/raftdiag/raftdiag", Version: Safe(o.Version), Rules: []sarifRule{}}
 	notify := func(level, text string) {
-		run.Invocations[0].Notifications = append(run.Invocations[0].Notifications, sarifNotification{level, sarifMessage(text)})
+		run.Invocations[0].Notifications = append(run.Invocations[0].Notifications, sarifNotification{level, sarifLines(text)})
 	}
 	h := headOf(r)
 
 	if r.Verdict == nil {
-		notify("error", "No input yielded a Raft event, so nothing is known about the cluster.")
+		notify("error", h.plain(maxPlain))
 	} else {
 		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict)), "state": string(h.answer.State),
-			"answer": capText(screen.Summary(h.answer))}
+			"label": string(screen.LabelOf(h.answer)), "answer": capText(screen.Summary(h.answer))}
 	}
 
 	for i, n := range r.Notes {
 		if i < maxNotes {
-			notify("note", n)
+			notify("note", capText(n))
 		}
 	}
 
 	for _, text := range listFailures(r) {
-		notify("note", text)
+		notify("note", capText(text))
 	}
 
 	left, seen := 0, annotated{}
@@ -120,7 +124,7 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 		if r.Verdict == nil {
 			break
 		}
-		for _, n := range listCIFindings(h.forGroup(g)) {
+		for _, n := range listSARIFFindings(h.forGroup(g)) {
 			if seen.repeats(n.deviation, n.verdict) {
 				continue
 			}
@@ -146,39 +150,22 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 }
 
 // add appends a finding and, if it is new, its rule.
-func (run *sarifRun) add(group string, n ciFinding, o Options) {
-	rule, title := n.rule, n.title
-	if strings.TrimSpace(Safe(rule)) == "" {
-		rule, title = "unclear", "writes may be held up, and the logs do not show where"
-	}
-
-	rule = capText(rule)
+func (run *sarifRun) add(group string, n sarifFinding, o Options) {
 	rules := &run.Tool.Driver.Rules
-	index := slices.IndexFunc(*rules, func(r sarifRule) bool { return r.ID == rule })
+	index := slices.IndexFunc(*rules, func(r sarifRule) bool { return r.ID == n.rule.ID })
 	if index < 0 {
 		index = len(*rules)
-		*rules = append(*rules, sarifRule{rule, sarifMessage(title), sarifMessage("raftdiag explain " + rule + " says what it is and what to do."), causesPage})
+		*rules = append(*rules, n.rule)
 	}
 
-	text := string(screen.LabelOf(n.Answer))
-	if group != "" {
-		text += " in " + group
-	}
-
-	text += ": " + screen.Summary(n.Answer)
-	if len(n.Steps) > 0 && n.Steps[0].When == nil {
-		text += " " + strings.Join(append([]string{n.Steps[0].Says}, n.Steps[0].Run...), " ")
-	}
-
-	hash := sha256.Sum256([]byte(strings.Join(append([]string{group, rule}, n.Nodes...), "\x00")))
-	result := sarifResult{RuleID: rule, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifMessage(text),
-		Fingerprints: map[string]string{fingerprint: hex.EncodeToString(hash[:16])}}
+	result := sarifResult{RuleID: n.rule.ID, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifLines(n.text)}
+	identity := append([]string{group, n.rule.ID}, n.Nodes...)
 	if path := o.codePath(n.deviation); path != "" {
 		at := n.deviation.Location
 		result.Locations = []sarifLocation{locate(path, int64(at.Line), at.Source)}
+
 		// The same bug shows on another node in the next run, and edits move its line.
-		hash = sha256.Sum256([]byte(strings.Join([]string{n.deviation.Rule, path, at.Function}, "\x00")))
-		result.Fingerprints[fingerprint] = hex.EncodeToString(hash[:16])
+		identity = []string{n.deviation.Rule, path, at.Function}
 	}
 
 	for i, q := range n.Proof[:min(len(n.Proof), 1+maxQuotes)] {
@@ -202,10 +189,32 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 		l.ID = len(result.Related) + 1
 		result.Related = append(result.Related, l)
 	}
+
+	hash := sha256.Sum256([]byte(strings.Join(identity, "\x00")))
+	result.Fingerprints = map[string]string{fingerprint: hex.EncodeToString(hash[:16])}
+	if len(result.Locations) > 0 {
+		result.Fingerprints[lineHash] = cmp.Or(o.hashLine(result.Locations[0]), hex.EncodeToString(hash[:8])+":1")
+	}
 	run.Results = append(run.Results, result)
 }
 
+// A LineHasher is a [Locator] that can read the repository's files.
+type LineHasher interface {
+	// HashLine returns the primaryLocationLineHash of a line of the file at a path in the repository, or "".
+	HashLine(path string, line int64) string
+}
+
+// hashLine returns the hash of the text at a location, or "" if that cannot be read.
+func (o Options) hashLine(l sarifLocation) string {
+	files, canRead := o.Files.(LineHasher)
+	if !canRead || l.Physical.Region == nil {
+		return ""
+	}
+	return files.HashLine(l.path, l.Physical.Region.StartLine)
+}
+
 func locate(path string, line int64, text string) (l sarifLocation) {
+	l.path = path
 	l.Physical.Artifact.URI, l.Physical.Artifact.Base = (&url.URL{Path: path}).String(), "%SRCROOT%"
 	if line > 0 {
 		l.Physical.Region = &sarifRegion{StartLine: line}
@@ -240,4 +249,15 @@ func sarifMessage(text string) sarifText {
 		text = "(empty)"
 	}
 	return sarifText{text}
+}
+
+// sarifLines is sarifMessage for a text whose line breaks are raftdiag's own.
+func sarifLines(text string) sarifText {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if strings.TrimSpace(line) != "" || len(lines) == 1 {
+			lines[i] = sarifMessage(line).Text
+		}
+	}
+	return sarifText{strings.Join(lines, "\n")}
 }

@@ -19,7 +19,16 @@ import (
 func Text(w io.Writer, r *raftdiag.Report, o Options) error {
 	p := newPage(o)
 	p.dir = commonDir(listLogs(r))
-	writeFull(p, r)
+
+	f := newFullReport(p, r)
+	if s := f.screen(); s == nil {
+		p.nothingRead(r)
+	} else {
+		p.head(s)
+		f.writeAnswer(s, s.EvidenceTitle)
+	}
+	f.writeDetails()
+
 	if o.Version != "" {
 		p.blank()
 		p.line(styled(faint, "raftdiag "+o.Version))
@@ -299,13 +308,13 @@ func (p *page) numberedSteps(list []screen.Step) {
 	}
 }
 
-func (p *page) procedure(x screen.Procedure) {
+func (p *page) procedure(label string, x screen.Procedure) {
 	t := normal
 	if x.IsDestructive {
 		t = warn
 	}
 
-	p.wrap(nil, styledf(strong, "Procedure %d:", x.Number), styled(t, x.Title))
+	p.wrap(nil, styled(strong, label+":"), styled(t, x.Title))
 	for _, fact := range listRisks(x) {
 		p.wrapHanging(slices.Clone(indent), 4, p.measure, 0, []span{styled(strong, fact[0]), styled(normal, fact[1])})
 	}
@@ -329,14 +338,24 @@ func (p *page) section(name string) {
 	p.wrap(indent, styled(strong, name))
 }
 
-// rule opens a group: its name and verdict on a line across the page.
+// rule opens a group: its name and verdict on a line across the page. v may be empty.
 func (p *page) rule(name string, v raftdiag.RunVerdict) {
-	verdict := string(v)
-	name = truncate(p.displayText(name), p.measure-len(verdict)-10, p.ellipsis())
-	fill := max(p.measure-lipgloss.Width(name)-len(verdict)-8, 1)
+	verdict := ""
+	if v != "" {
+		verdict = " verdict " + string(v) + " "
+	}
+	name = truncate(p.displayText(name), p.measure-len(verdict)-8, p.ellipsis())
+	fill := max(p.measure-lipgloss.Width(name)-len(verdict)-6, 1)
+
 	p.blank()
-	p.line(styled(faint, "── "), styled(strong, name), styled(faint, " "+strings.Repeat("─", fill)+" "),
-		styled(verdictTone(v), verdict), styled(faint, " ──"))
+	p.line(styled(faint, "── "), styled(strong, name), styled(faint, " "+strings.Repeat("─", fill)),
+		styled(verdictTone(v), verdict), styled(faint, "──"))
+}
+
+func (p *page) directory(dir string) {
+	if dir != "" {
+		p.paragraph(styled(normal, "in"), span{text: dir, tone: place, literal: true, whole: true})
+	}
 }
 
 func verdictTone(v raftdiag.RunVerdict) tone {

@@ -202,6 +202,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	if draws || lanes {
 		q.Recorder = &picture.Recorder{}
 	}
+	q.StuckWrites = stuckWritesFor(outs)
 	pods := loadPods(q, stderr)
 	var minimalErr error
 	var r *raftdiag.Report
@@ -284,6 +285,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	o := renderOptions(stdout, color)
 	o.Command, o.Arguments = programName()+" analyze", repeatArguments(q, w)
 	o.SourceRoot = q.Module.Root
+	o.StuckWrite = q.StuckWriteOf(whole)
 	if q.Redactor != nil {
 		o.Links, o.Files, o.SourceRoot = nil, nil, "" // these would reveal the paths of the logs
 	}

@@ -36,13 +36,12 @@ var formats = []struct {
 	{"summary", "the first screen only", report.Brief},
 	{"json", "for programs; see docs/report.schema.json",
 		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JSON(w, r) }},
-	{"markdown", "an incident report that fits in a pull request comment",
-		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.Markdown(w, r) }},
+	{"markdown", "a post-mortem of about one page, with the full report folded; fits in a pull request comment", writePostMortem},
 	{"html", "an interactive view of the traffic between the nodes, with the evidence; a single file that works offline",
 		func(w io.Writer, r *raftdiag.Report, _ report.Options) error {
 			return picture.Write(w, picture.Build(picture.Input{Report: r}))
 		}},
-	{"junit", "JUnit XML for CI, with a test case for each hypothesis and violation in each group",
+	{"junit", "JUnit XML for CI, with one failure for each failed run or faulty group",
 		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JUnit(w, r) }},
 	{"github", "GitHub Actions annotations, as workflow commands", report.GitHub},
 	{"sarif", "SARIF 2.1.0, for traced code and logs that are in the repository", report.SARIF},

@@ -250,7 +250,7 @@ func TestPromiseHostile(t *testing.T) {
 }
 
 // foldLine matches the start or end of a collapsed section in a Markdown report.
-var foldLine = regexp.MustCompile(`^(<details><summary>[\d,]+ more log lines?</summary>|</details>)$`)
+var foldLine = regexp.MustCompile(`^(<details><summary>Full report</summary>|</details>)$`)
 
 // annotation is the beginning of a line of -o github.
 var annotation = regexp.MustCompile(`(?m)^::(error|warning|notice) (file=[^:,]+,(line=\d+,)?)?title=[^:,]+::`)

@@ -105,6 +105,7 @@ through a pipe, so the command may turn off colour.`,
 			}
 
 			q.FormatFiles = formats
+			q.StuckWrites = stuckWritesFor(outs)
 			s.ChecksSafety = failOn == string(raftdiag.Unsafe)
 			s.ScreenOptions = renderOptions(cmd.ErrOrStderr(), color)
 			s.WriteReports = func(r *raftdiag.Report, o report.Options) error {

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/agree"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -18,7 +19,7 @@ var destroys = regexp.MustCompile(`(?i)(^|[;&|] *|sudo )(rm|mv) |` +
 	`force.new.cluster|member remove|remove-peer|> *\S*peers\.json|restore |cluster-reset`)
 
 // checkScreen fails if the first screen takes more than 22 rows of 80 columns, shows a destructive command or a part of a
-// procedure, or does not end with the command for the full report. r may be nil.
+// procedure, does not end with the command for the full report, or disagrees with another output. r may be nil.
 func checkScreen(t *testing.T, r *raftdiag.Report) {
 	t.Helper()
 	if r == nil {
@@ -46,6 +47,10 @@ func checkScreen(t *testing.T, r *raftdiag.Report) {
 		return
 	}
 	checkValues(t, r.Answer)
+	if err := agree.CheckOutputs(r); err != nil {
+		t.Error(err)
+	}
+
 	// Only the first procedure may be shown. Its commands may recur in later ones.
 	steps := r.Answer.Steps
 	end := 1

@@ -36,6 +36,7 @@ type Query struct {
 	FormatFiles []string // the paths from which Formats was loaded
 	Progress    func(done, total int64)
 	Recorder    *picture.Recorder // observes all events; may be nil
+	StuckWrites *StuckWrites      // keeps the stuck write of each report; may be nil
 	Redactor    *redact.Redactor  // learns the names in all events; may be nil
 
 	GivenOutcome raftdiag.TestOutcome // by --test-outcome
@@ -143,6 +144,7 @@ func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raft
 
 	q.quoteOwnErrors(rep)
 	q.QuoteSource(rep)
+	r.keepStuckWrite(q, rep)
 	return rep, then(r, rep)
 }
 

@@ -41,13 +41,13 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 		return describeProcedure(layout, in.Procedure)
 	}
 
-	var b strings.Builder
-	if a := shown.Answer; a != nil {
-		b.WriteString(report.Safe(describeFields(a, shown.System)) + "\n\n")
-	}
-	if err := report.Brief(&b, shown, report.Options{Width: 100}); err != nil {
+	text, err := Describe(shown)
+	if err != nil {
 		return "", err
 	}
+
+	var b strings.Builder
+	b.WriteString(text)
 	if shown.Answer == nil {
 		return b.String(), nil
 	}
@@ -62,6 +62,17 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 		b.WriteString(fitRows(incidents, max(diagnoseBudget-b.Len(), least), "narrow since, until or group"))
 	}
 	return b.String(), nil
+}
+
+// Describe returns the beginning of the reply of diagnose: the answer's fields and the first screen.
+func Describe(r *raftdiag.Report) (string, error) {
+	var b strings.Builder
+	if r.Answer != nil {
+		b.WriteString(report.Safe(describeFields(r.Answer, r.System)) + "\n\n")
+	}
+
+	err := report.Brief(&b, r, report.Options{Width: 100})
+	return b.String(), err
 }
 
 // describeProcedure returns one procedure whole. layout may be nil.

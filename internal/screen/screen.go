@@ -92,6 +92,8 @@ type Options struct {
 	HasFlags bool
 	// Program is how the user calls raftdiag, if not by that name.
 	Program string
+	// IsAlone is set if the output names the group itself, and says how many others there are.
+	IsAlone bool
 }
 
 // New lays out the answer a of group g of a report. It returns nil if a is nil, as when no input had a Raft event.
@@ -109,6 +111,9 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	}
 
 	b := &builder{Source: source, Extent: source.Extent(), report: r, answer: a, group: g, episode: answer.FindIncident(a, g)}
+	if o.IsAlone {
+		b.Groups = 1
+	}
 	if len(a.Deviations) > 0 {
 		b.deviation = answer.MainDeviation(g)
 	}

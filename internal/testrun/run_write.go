@@ -137,5 +137,5 @@ func (r *runner) writeOutputs(rep *raftdiag.Report, o report.Options) error {
 		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
 		hypotheses.Decide(rep)
 	}
-	return r.WriteReports(rep, o)
+	return r.WriteReports(rep, r.forFiles(rep, o))
 }

@@ -5,21 +5,25 @@
       <property name="verdict" value="undecided"/>
       <property name="summary" value="etcd1 is late with its own work"/>
       <property name="state" value="open"/>
+      <property name="label" value="UNKNOWN"/>
       <property name="answer" value="These logs show errors, but not whether writes commit."/>
     </properties>
     <testcase classname="raftdiag.group without a name" name="decided" time="0">
-      <error message="These logs show errors, but not whether writes commit." type="undecided">UNKNOWN: These logs show errors, but not whether writes commit.
-etcd1 is late with its own work. Since 12:00:05 UTC, 55 s before the logs end.
-Evidence: node1.log:77: 
-Next step: Add more of the logs: from some minutes before the trouble to the end.</error>
+      <error message="UNKNOWN  These logs show errors, but not whether writes commit." type="undecided">UNKNOWN  These logs show errors, but not whether writes commit.
+         etcd1 is late with its own work. Since 12:00:05 UTC, 55 s before the logs end.
+
+Evidence
+  node1.log:77  ← start of the incident
+
+Next step: add more of the logs: from some minutes before the trouble to the end.</error>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.group without a name" name="no-leader" time="0">
       <skipped message="Raft messages are not recorded at this log level"/>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="H1 no-broadcast" time="0"/>
-    <testcase classname="raftdiag.group without a name" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.group without a name" name="H2 no-response" time="0"/>
+    <testcase classname="raftdiag.group without a name" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.group without a name" name="H4 no-quorum" time="0"/>
     <testcase classname="raftdiag.group without a name" name="H5 no-commit-advance" time="0"/>
     <testcase classname="raftdiag.group without a name" name="apply-stalled" time="0"/>

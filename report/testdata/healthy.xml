@@ -5,14 +5,15 @@
       <property name="verdict" value="healthy"/>
       <property name="summary" value="no sign of a fault: commit rose from 1 to 345, and nothing waited beyond patience"/>
       <property name="state" value="fine"/>
+      <property name="label" value="OK"/>
       <property name="answer" value="Writes commit, and no fault was found in these 3,612 lines."/>
     </properties>
     <testcase classname="raftdiag.__meta-0" name="decided" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="no-leader" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H1 no-broadcast" time="0"/>
-    <testcase classname="raftdiag.__meta-0" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H2 no-response" time="0"/>
+    <testcase classname="raftdiag.__meta-0" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H4 no-quorum" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H5 no-commit-advance" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="apply-stalled" time="0"/>

@@ -5,6 +5,7 @@
       <property name="verdict" value="fault"/>
       <property name="summary" value="the leader was lost and another elected: etcd0 (3271337b9e069612) is gone: its log ends 28s before the others&#39;, and its peers&#39; connections break"/>
       <property name="state" value="recovered"/>
+      <property name="label" value="RECOVERED"/>
       <property name="answer" value="Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down."/>
     </properties>
     <testcase classname="raftdiag.group without a name" name="decided" time="0"/>
@@ -12,18 +13,20 @@
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="no-leader" time="0">
-      <failure message="Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down." type="no-leader">RECOVERED: Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down.
-Evidence: etcd0.log:97: grpc service status changed
-Evidence: etcd1.log:87: lost TCP streaming connection with remote peer: unexpected EOF
-Evidence: etcd2.log:87: lost TCP streaming connection with remote peer: unexpected EOF</failure>
+      <failure message="RECOVERED  Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down." type="no-leader">RECOVERED  Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down.
+
+Evidence
+  etcd0.log:97  grpc service status changed  ← the last line of etcd0
+  etcd1.log:87  lost TCP streaming connection with remote peer: unexpected EOF  ← it cannot reach etcd0
+  etcd2.log:87  lost TCP streaming connection with remote peer: unexpected EOF  ← it cannot reach etcd0</failure>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="H1 no-broadcast" time="0">
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>
     </testcase>
-    <testcase classname="raftdiag.group without a name" name="H3 no-delivery" time="0">
+    <testcase classname="raftdiag.group without a name" name="H2 no-response" time="0">
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>
     </testcase>
-    <testcase classname="raftdiag.group without a name" name="H2 no-response" time="0">
+    <testcase classname="raftdiag.group without a name" name="H3 no-delivery" time="0">
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="H4 no-quorum" time="0">

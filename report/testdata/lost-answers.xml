@@ -5,34 +5,40 @@
       <property name="verdict" value="fault"/>
       <property name="summary" value="entry 3 of leader 2 in term 1 does not commit: the answers of nodes 1 and 3 do not reach the leader"/>
       <property name="state" value="down"/>
+      <property name="label" value="DOWN"/>
       <property name="answer" value="H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Likely cause: a one-way network partition affects nodes 1 and 3."/>
     </properties>
     <testcase classname="raftdiag.__meta-0" name="decided" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="no-leader" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H1 no-broadcast" time="0"/>
-    <testcase classname="raftdiag.__meta-0" name="H3 no-delivery" time="0">
-      <failure message="H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Likely cause: a one-way network partition affects nodes 1 and 3." type="no-delivery">DOWN: H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2.
-Likely cause: a one-way network partition affects nodes 1 and 3.
-Commit has been stuck at 2 for 55 s, with 1 entry waiting.
-✓ H1 broadcast: leader 2 sent entry 3 to nodes 1 and 3
-✓ H2 response: nodes 1 and 3 responded to entry 3
-✗ H3 delivery: leader 2 received no MsgAppResp for entry 3
-- H4 quorum: not reached
-- H5 commit: not reached
-Evidence: node1.log:88: Message 0: type=MsgAppendResponse, from=1, to=2, term=1, log_term=0, index=3, commit=2, entries=0, reject=false
-Evidence: node2.log:160: Peer 1: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
-Evidence: node2.log:141: Message 0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1
-Next step: Unless the partition is intentional, check the transport: that each node listens on the address that its peers use, and that no send error is ignored.
-Also: 1 other incident in these logs has ended.
-Note: node3.log ends 20s before node2.log</failure>
-    </testcase>
     <testcase classname="raftdiag.__meta-0" name="H2 no-response" time="0"/>
+    <testcase classname="raftdiag.__meta-0" name="H3 no-delivery" time="0">
+      <failure message="DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Likely cause: a one-way network partition affects nodes 1 and 3." type="no-delivery">DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2.
+      Likely cause: a one-way network partition affects nodes 1 and 3.
+      Commit has been stuck at 2 for 55 s, with 1 entry waiting.
+
+  ✓ H1 broadcast  leader 2 sent entry 3 to nodes 1 and 3
+  ✓ H2 response   nodes 1 and 3 responded to entry 3
+  ✗ H3 delivery   leader 2 received no MsgAppResp for entry 3
+  - H4 quorum     not reached
+  - H5 commit     not reached
+
+Evidence
+  node1.log:88   Message 0: type=MsgAppendResponse, from=1, to=2, term=1, log_term=0, index=3, commit=2, entries=0, reject=false  ← node 1 answers up to 3
+  node2.log:160  Peer 1: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true  ← what the leader knows of node 1
+  node2.log:141  Message 0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1  ← the leader&#39;s append to node 1
+
+Also: 1 other incident in these logs has ended.
+Note: node3.log ends 20s before node2.log
+
+Next step: unless the partition is intentional, check the transport: that each node listens on the address that its peers use, and that no send error is ignored.</failure>
+    </testcase>
     <testcase classname="raftdiag.__meta-0" name="H4 no-quorum" time="0">
-      <skipped message="a consequence of the failure point; the entry did not come so far: it stopped before heard"/>
+      <skipped message="not reached"/>
     </testcase>
     <testcase classname="raftdiag.__meta-0" name="H5 no-commit-advance" time="0">
-      <skipped message="a consequence of the failure point; the entry did not come so far: it stopped before heard"/>
+      <skipped message="not reached"/>
     </testcase>
     <testcase classname="raftdiag.__meta-0" name="apply-stalled" time="0">
       <skipped message="a consequence of the failure point; the entry is not committed, so nothing waits to be applied"/>

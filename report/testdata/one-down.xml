@@ -5,14 +5,15 @@
       <property name="verdict" value="degraded"/>
       <property name="summary" value="node 3 is down, and a quorum goes on without it"/>
       <property name="state" value="impaired"/>
+      <property name="label" value="IMPAIRED"/>
       <property name="answer" value="Errors are logged, with no sign that they block writes. Likely cause: node 3 is down."/>
     </properties>
     <testcase classname="raftdiag.shop" name="decided" time="0"/>
     <testcase classname="raftdiag.shop" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.shop" name="no-leader" time="0"/>
     <testcase classname="raftdiag.shop" name="H1 no-broadcast" time="0"/>
-    <testcase classname="raftdiag.shop" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.shop" name="H2 no-response" time="0"/>
+    <testcase classname="raftdiag.shop" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.shop" name="H4 no-quorum" time="0"/>
     <testcase classname="raftdiag.shop" name="H5 no-commit-advance" time="0"/>
     <testcase classname="raftdiag.shop" name="apply-stalled" time="0"/>

@@ -30,6 +30,7 @@ var laws = []law{
 	{"sums", checkSums},
 	{"rows", checkRows},
 	{"point", checkPoint},
+	{"outputs", checkOutputs},
 	{"container", checkContainer},
 }
 

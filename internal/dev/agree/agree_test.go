@@ -82,7 +82,8 @@ func TestLawsNoticeBreaches(t *testing.T) {
 		"sums":      func(s *subject) { s.report.Groups[0].Ledgers.Pairs[0].Sent++ },
 		"rows":      func(s *subject) { s.screen = strings.ReplaceAll(s.screen, "H5", "") },
 		"point":     func(s *subject) { lastRow(s).Mark = raftdiag.MarkBroken },
-		"container": nil, // it reads the trace again
+		"outputs":   func(s *subject) { s.report.Answer.State = "stuck" }, // which no output has a label for
+		"container": nil,                                                  // it reads the trace again
 	}
 
 	for _, l := range laws {

@@ -64,9 +64,12 @@ func followTutorial(t *testing.T, root, part, inPicture string) {
 			if !strings.Contains(readPage(t, filepath.Join(dir, "incident.html")), inPicture) {
 				t.Errorf("incident.html does not show %q", inPicture)
 			}
+			if text := tutorialPart(t, part); ciUpload.MatchString(text) { // the other part refers to these steps
+				checkFailedJob(t, dir, text, shownAnswer(text), run)
+			}
 			applyEdit(t, dir, text)
 		case "yaml":
-			run(ciStep.FindStringSubmatch(text)[1], "no safety violation")
+			run(ciCommand(text), "no safety violation")
 		default:
 			t.Fatalf("cannot run a block of %s", language)
 		}

@@ -29,7 +29,7 @@ function sequence(nodes: SceneNode[], steps: SceneStep[], { node, summary }: Dev
     for (const flag of ["offending", "rejection", "lost"] as const) row.classList.toggle(flag, !!step[flag]);
     row.append(line, arrow(step, lanes), label);
   }
-  box.append(element("h2", `Messages of node ${node} around the deviation`), head, rows, element("p", "Dashed: not received. prev and last are index/term.", "legend"));
+  box.append(element("h2", `Messages of node ${node} around the deviation`), head, rows, element("p", "Dashed: not received.", "legend"));
   return box;
 }
 

@@ -2,7 +2,7 @@
 
 export interface Model {
   version: number; start: number; end: number;
-  screen: Screen | null; group: string; headline: string; cause: string; command: string;
+  screen: Screen | null; label: string; unread?: string[]; group: string; headline: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];
   groups: { name: string; verdict: string; says: string; alike: number }[];

@@ -9,13 +9,14 @@ const $ = (id: string) => document.getElementById(id)!;
 
 /** Renders everything but the evidence. */
 export function report(model: Model, names: Names) {
-  const screen = model.screen, label = screen?.label ?? "UNKNOWN";
+  const { screen, label } = model;
   const when = model.end > 0 ? `${names.day(0)} ${names.stamp(0)} to ${names.moment(model.end)} UTC` : "";
   document.title = `${label}: ${model.headline}`;
   $("verdict").textContent = label;
   $("verdict").className = "badge " + label;
-  $("where").textContent = [model.group, model.cause, when].filter(Boolean).join("  ·  ");
+  $("where").textContent = [model.group, when].filter(Boolean).join("  ·  ");
   $("headline").textContent = model.headline;
+  if (model.unread) $("lines").append(element("pre", model.unread.join("\n"), "unread"));
   if (!screen) return;
   $("lines").append(...(screen.lines ?? []).map(line => element("p", line)));
   if (screen.code) $("lines").append(sources(screen.code));
@@ -90,7 +91,7 @@ function numbered(p: Procedure): HTMLElement {
 function procedure(p: Procedure, title: HTMLElement): HTMLElement[] {
   const steps = element("ol");
   for (const step of p.steps) steps.appendChild(element("li")).append(prose("p", step.text), ...step.run.map(command));
-  const risks = notes([{ kind: "Loses", text: p.destroys }, { kind: "Not when", text: p.not_when }, { kind: "Keep", text: p.keep }, { kind: "Versions", text: p.versions }]);
+  const risks = notes([{ kind: "Loses", text: p.destroys }, { kind: "Do not use if", text: p.not_when }, { kind: "Keep", text: p.keep }, { kind: "Versions", text: p.versions }]);
   return [title, ...risks, ...p.run.map(command), steps, element("small", [p.origin, p.source].filter(Boolean).join("  ·  "))];
 }
 

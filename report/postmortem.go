@@ -1,0 +1,114 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
+)
+
+// maxOpenProcedure is how many lines of Markdown the next step may take outside the fold: half a page.
+const maxOpenProcedure = 25
+
+// Markdown is [PostMortem] without options, and so without the stuck write's timeline and the command.
+func Markdown(w io.Writer, r *raftdiag.Report) error { return PostMortem(w, r, Options{}) }
+
+// PostMortem writes about one page of Markdown: the first screen with its source excerpt, the timeline of o.StuckWrite, and
+// the command that o.Arguments complete. The rest of the full report follows in one fold.
+//
+// Paths are relative to the directory that the inputs share. All text that may come from logs is escaped or formatted as
+// code. The document has at most 65,536 characters, so that it fits into a GitHub comment, and lists the sections that were
+// truncated.
+func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
+	d := &document{dir: screen.SharedDir(r.Inputs)}
+	f := newFullReport(d, r)
+
+	s := f.screen()
+	if s == nil {
+		d.nothingRead(r)
+	} else {
+		writeFirstPage(d, f, s)
+	}
+
+	d.timeline(o.StuckWrite)
+	if o.Arguments != "" {
+		d.command("Reproduce:", cmp.Or(o.Command, "raftdiag analyze")+" "+o.Arguments)
+	}
+
+	d.writeBlock("<details><summary>Full report</summary>")
+	if s != nil {
+		if s.Code != nil {
+			d.stacks(s.Code.Stacks)
+		}
+		f.writeAnswer(s, "More evidence")
+	}
+	f.writeDetails()
+	d.writeBlock("</details>")
+
+	if d.cut > 0 {
+		d.writeBlock(fmt.Sprintf("This document was cut to fit a comment (%s characters): %s omitted from: %s. The JSON report has everything.",
+			phrase.Count(maxMarkdown), countOf(d.cut, "part"), strings.Join(d.cutFrom, "; ")))
+	}
+
+	_, err := io.WriteString(w, d.b.String())
+	return err
+}
+
+// writeFirstPage writes the parts of the first screen. f records them, so that the fold does not repeat them.
+func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
+	d.head(s)
+
+	if evidence := f.takeEvidence(s.Evidence[:min(len(s.Evidence), screenEvidence)]); len(evidence) > 0 {
+		d.addBlocks("**" + escapeMarkdown(s.EvidenceTitle) + "**\n" + d.formatQuotes(evidence))
+	}
+
+	// As on the screen, "Also" gives way to a source excerpt.
+	notes := slices.DeleteFunc(slices.Clone(s.Notes), func(n screen.Note) bool { return n.Kind == screen.AlsoNote && s.Code != nil })
+	d.notes(f.takeNotes(notes[:min(len(notes), screenNotes)]))
+
+	pointers, label := s.Pointers, "**Next step:** "
+	if next := s.Next; next != nil {
+		whole := formatProcedure(label+instruction(answer.Uncapitalize(next.Title, nil)), *next)
+		if len(next.Steps) == 0 || strings.Count(whole, "\n") < maxOpenProcedure {
+			d.addBlocks(whole)
+			f.takeProcedure(*next)
+			label = ""
+		} else {
+			pointers = slices.Insert(slices.Clone(pointers), 0, next.Pointer())
+		}
+	}
+
+	for _, p := range pointers {
+		if label != "" {
+			p.Text = answer.Uncapitalize(p.Text, nil)
+		}
+		d.addBlocks(label + escapeMarkdown(p.Text+" "+p.Reference()))
+		label = ""
+	}
+}
+
+// timeline writes the path of a write, which may be nil. Its first line becomes the title.
+func (d *document) timeline(w *WritePath) {
+	p := newUnwrappedPage()
+	p.writePath(w)
+
+	outcome, table, _ := strings.Cut(p.b.String(), "\n")
+	if outcome != "" {
+		d.drawing(escapeMarkdown(outcome), table)
+	}
+}
+
+// command writes a labelled command on one line. A longer one than a text may be gets a block, since it must stay whole.
+func (d *document) command(label, command string) {
+	if len(command) > maxField {
+		d.drawing(label, Safe(command))
+		return
+	}
+	d.addBlocks("**" + label + "** " + codeSpan(command))
+}
