@@ -46,7 +46,9 @@ func (e *Entry) Describe(p *timeline.Place) raftdiag.Place {
 	}
 
 	if p.Stop == timeline.Committed {
-		out.Gate, out.Status, out.Summary = timeline.Matched.String(), "passed", p.Marks[timeline.Matched].Why
+		out.Gate = timeline.Matched.String()
+		out.Status = "passed"
+		out.Summary = p.Marks[timeline.Matched].Why
 		return out
 	}
 
@@ -129,25 +131,21 @@ func (e *Entry) Answer(p *timeline.Place, g timeline.Gate) timeline.Answer {
 
 // StoppedAt returns the followers that are known to have stopped at gate g.
 func (e *Entry) StoppedAt(g timeline.Gate) []*timeline.Place {
-	var out []*timeline.Place
+	return e.placesWhere(func(p *timeline.Place) bool { return p.Stop == g && p.Marks[g].Answer == timeline.No && !p.Leader })
+}
+
+func (e *Entry) placesWhere(matches func(*timeline.Place) bool) (places []*timeline.Place) {
 	for i := range e.Places {
-		p := &e.Places[i]
-		if p.Stop == g && p.Marks[g].Answer == timeline.No && !p.Leader {
-			out = append(out, p)
+		if p := &e.Places[i]; matches(p) {
+			places = append(places, p)
 		}
 	}
-	return out
+	return places
 }
 
 // DownVoters returns the voters that are down, with proof.
 func (e *Entry) DownVoters() []*timeline.Place {
-	var out []*timeline.Place
-	for i := range e.Places {
-		if p := &e.Places[i]; p.Down.OK() && p.Stop != timeline.Committed {
-			out = append(out, p)
-		}
-	}
-	return out
+	return e.placesWhere(func(p *timeline.Place) bool { return p.Down.OK() && p.Stop != timeline.Committed })
 }
 
 // GhostVoters returns the voters that never appear, provided that every voter with a log has the entry.
@@ -182,24 +180,12 @@ func (e *Entry) GhostVoters() []*timeline.Place {
 
 // refusingVoters returns the voters that refuse connections and have no log. They may be down or just unreachable.
 func (e *Entry) refusingVoters() []*timeline.Place {
-	var out []*timeline.Place
-	for i := range e.Places {
-		if p := &e.Places[i]; p.Refused && !p.Down.OK() {
-			out = append(out, p)
-		}
-	}
-	return out
+	return e.placesWhere(func(p *timeline.Place) bool { return p.Refused && !p.Down.OK() })
 }
 
 // stoppedExcept returns the voters that do not pass gate g, other than those in except.
 func (e *Entry) stoppedExcept(g timeline.Gate, except []*timeline.Place) []*timeline.Place {
-	var out []*timeline.Place
-	for i := range e.Places {
-		if p := &e.Places[i]; !slices.Contains(except, p) && e.Answer(p, g) == timeline.No {
-			out = append(out, p)
-		}
-	}
-	return out
+	return e.placesWhere(func(p *timeline.Place) bool { return !slices.Contains(except, p) && e.Answer(p, g) == timeline.No })
 }
 
 // LacksQuorumWithout reports whether no quorum can form without the given voters.
@@ -214,10 +200,10 @@ func (e *Entry) LacksQuorumWithout(without []*timeline.Place) bool {
 	return len(without) > 0 && e.Voters.Vote(votes) == quorum.VoteLost
 }
 
-func NodesOf(places []*timeline.Place) []raftdiag.NodeID {
-	var out []raftdiag.NodeID
+// NodesOf returns the node of each place.
+func NodesOf(places []*timeline.Place) (nodes []raftdiag.NodeID) {
 	for _, p := range places {
-		out = append(out, p.Node)
+		nodes = append(nodes, p.Node)
 	}
-	return out
+	return nodes
 }

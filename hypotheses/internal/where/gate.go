@@ -23,78 +23,111 @@ type Ruling struct {
 
 // FindGate finds the first gate at which the vote is lost.
 func (e *Entry) FindGate() Ruling {
-	if e.Stall.Tenure.Lane == nil && !e.Voters.Printed() {
-		return Ruling{From: timeline.Received, To: timeline.Committed,
-			Why: fmt.Sprintf("node %s's log was not provided, and the voters are not logged", e.Stall.Tenure.Leader)}
-	}
-	if e.Stall.Tenure.Lane == nil && !e.Stall.Open {
-		return Ruling{From: timeline.Received, To: timeline.Committed, Why: fmt.Sprintf("node %s's log was not provided", e.Stall.Tenure.Leader)}
-	}
-	if gone := e.DownVoters(); e.LacksQuorumWithout(gone) {
-		return Ruling{Point: catalogue.NoQuorum, Gate: timeline.Matched, Because: gone,
-			Why: fmt.Sprintf("%s %s down, so no quorum can form", phrase.NodeIDs(NodesOf(gone)), phrase.Plural(len(gone), "is", "are"))}
+	if ten := e.Stall.Tenure; ten.Lane == nil {
+		noLog := fmt.Sprintf("node %s's log was not provided", ten.Leader)
+		if !e.Voters.Printed() {
+			return undecided(timeline.Received, timeline.Committed, noLog+", and the voters are not logged")
+		}
+		if !e.Stall.Open {
+			return undecided(timeline.Received, timeline.Committed, noLog)
+		}
 	}
 
+	// Voters that do not run decide the question, wherever the messages to them stop.
+	if down := e.DownVoters(); e.LacksQuorumWithout(down) {
+		return Ruling{Point: catalogue.NoQuorum, Gate: timeline.Matched, Because: down,
+			Why: fmt.Sprintf("%s %s down, so no quorum can form", phrase.NodeIDs(NodesOf(down)), phrase.Plural(len(down), "is", "are"))}
+	}
 	if ghosts := e.GhostVoters(); e.LacksQuorumWithout(ghosts) {
 		return Ruling{Point: catalogue.NoQuorum, Gate: timeline.Matched, Because: ghosts,
 			Why: fmt.Sprintf("the configuration includes %s, which never %s",
 				phrase.NodeIDs(NodesOf(ghosts)), phrase.Plural(len(ghosts), "appears", "appear"))}
 	}
 
-	pending := timeline.NumGates
+	// A lost vote is the failure point only if a quorum is known to have passed every gate before it.
+	firstPending := timeline.NumGates
 	for g := timeline.Sent; g <= timeline.Matched; g++ {
-		v := e.Vote(g)
-		switch {
-		case v == quorum.VotePending && pending == timeline.NumGates:
-			pending = g
-		case v == quorum.VoteLost && pending < g:
-			return Ruling{From: pending, To: g, Why: e.pendingWhy(pending)}
+		switch v := e.Vote(g); {
+		case v == quorum.VotePending:
+			firstPending = min(firstPending, g)
+		case v == quorum.VoteLost && firstPending < g:
+			return undecided(firstPending, g, e.pendingWhy(firstPending))
 		case v == quorum.VoteLost:
-			if g == timeline.Matched && !e.Voters.Printed() && e.someFollowerMatches() {
-				return Ruling{From: g, To: timeline.Committed, Why: "the voters are not logged, and some Progress rows may belong to learners"}
-			}
-
-			if refused := e.refusingVoters(); len(refused) > 0 && g == timeline.Received && !e.LacksQuorumWithout(e.stoppedExcept(g, refused)) {
-				return Ruling{From: g, To: timeline.Matched,
-					Why: fmt.Sprintf("%s %s connections; to find out whether %s down or unreachable, check %s own log",
-						phrase.NodeIDs(NodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"),
-						phrase.Plural(len(refused), "it is", "they are"), phrase.Plural(len(refused), "its", "their"))}
-			}
-
-			if g == timeline.Matched && !e.hadTimeToStep() && !e.waitsForStorage() {
-				return Ruling{From: g, To: timeline.Committed,
-					Why: "responses that cover the entry arrived, but the log does not show whether the leader had time to process them"}
-			}
-			return Ruling{Point: catalogue.PointAt(g), Gate: g, Because: e.StoppedAt(g)}
+			return e.ruleOnLostVote(g)
 		}
 	}
 
-	if pending < timeline.NumGates {
-		return Ruling{From: pending, To: timeline.Committed, Why: e.pendingWhy(pending)}
+	if firstPending < timeline.NumGates {
+		return undecided(firstPending, timeline.Committed, e.pendingWhy(firstPending))
 	}
+	return e.ruleOnCommit()
+}
 
-	// A majority matches.
+// undecided returns the ruling that the entry stops somewhere between two gates.
+func undecided(from, to timeline.Gate, why string) Ruling {
+	return Ruling{From: from, To: to, Why: why}
+}
+
+const mayBeLearners = "the voters are not logged, and some Progress rows may belong to learners"
+
+// ruleOnLostVote takes the first gate that no quorum passes.
+func (e *Entry) ruleOnLostVote(g timeline.Gate) Ruling {
+	switch g {
+	case timeline.Received:
+		if refusing := e.refusingVoters(); len(refusing) > 0 && !e.LacksQuorumWithout(e.stoppedExcept(g, refusing)) {
+			n := len(refusing)
+			return undecided(g, timeline.Matched, fmt.Sprintf("%s %s connections; to find out whether %s down or unreachable, check %s own log",
+				phrase.NodeIDs(NodesOf(refusing)), phrase.Plural(n, "refuses", "refuse"),
+				phrase.Plural(n, "it is", "they are"), phrase.Plural(n, "its", "their")))
+		}
+
+	case timeline.Matched:
+		if !e.Voters.Printed() && e.someFollowerMatches() {
+			return undecided(g, timeline.Committed, mayBeLearners)
+		}
+		if !e.hadTimeToStep() && !e.waitsForStorage() {
+			return undecided(g, timeline.Committed,
+				"responses that cover the entry arrived, but the log does not show whether the leader had time to process them")
+		}
+	}
+	return Ruling{Point: catalogue.PointAt(g), Gate: g, Because: e.StoppedAt(g)}
+}
+
+// ruleOnCommit decides H5, for an entry that a majority matches.
+func (e *Entry) ruleOnCommit() Ruling {
 	switch {
-	case e.Voters.From == "seen" && !e.Stall.Tenure.Lane.BeginsWithBoot(),
-		e.Voters.From != "config" && !e.everyoneMatches() && !e.areInitialVoters():
-		return Ruling{From: timeline.Matched, To: timeline.Committed,
-			Why: "the voters are not logged, and some Progress rows may belong to learners"}
+	case e.mayCountLearners():
+		return undecided(timeline.Matched, timeline.Committed, mayBeLearners)
+
 	case e.hasUnprintedConfig():
-		return Ruling{From: timeline.Matched, To: timeline.Committed,
-			Why: "a configuration change is committed, but no log shows the new configuration"}
+		return undecided(timeline.Matched, timeline.Committed, "a configuration change is committed, but no log shows the new configuration")
+
 	case e.OwnAt == 0 || e.OwnAt > e.Stall.Last:
-		return Ruling{From: timeline.Committed, To: timeline.Committed,
-			Why: fmt.Sprintf("the logs do not show whether entry %d is from the leader's own term %d, "+
-				"and entries from an earlier term are expected to wait", e.Stall.Index, e.Stall.Tenure.Term)}
+		return undecided(timeline.Committed, timeline.Committed,
+			fmt.Sprintf("the logs do not show whether entry %d is from the leader's own term %d, "+
+				"and entries from an earlier term are expected to wait", e.Stall.Index, e.Stall.Tenure.Term))
+
 	case !e.Stall.Open && e.isCommitLate():
+		// It did commit, but the delay was here.
+
 	case !e.hadTimeToCommit():
-		return Ruling{From: timeline.Committed, To: timeline.Committed,
-			Why: "the leader's log does not show its commit index long enough after a majority acknowledged the entry"}
+		return undecided(timeline.Committed, timeline.Committed,
+			"the leader's log does not show its commit index long enough after a majority acknowledged the entry")
+
 	case !e.Stall.Open:
-		return Ruling{From: timeline.Received, To: timeline.Committed,
-			Why: "the entry eventually committed, and the logs do not show where it was delayed"}
+		return undecided(timeline.Received, timeline.Committed, "the entry eventually committed, and the logs do not show where it was delayed")
 	}
 	return Ruling{Point: catalogue.NoCommitAdvance, Gate: timeline.Committed}
+}
+
+// mayCountLearners reports whether the majority that matches may not be one of the true voters.
+func (e *Entry) mayCountLearners() bool {
+	if e.Voters.From == "config" {
+		return false
+	}
+
+	mayLackVoters := e.Voters.From == "seen" && !e.Stall.Tenure.Lane.BeginsWithBoot()
+	return mayLackVoters || !e.everyoneMatches() && !e.areInitialVoters()
 }
 
 // hasUnprintedConfig reports whether the configuration changed and no log shows the new voters.

@@ -13,14 +13,25 @@ import (
 // hadTimeToCommit reports whether the leader's loop kept running for the length of the patience after a majority matched. A
 // receipt is logged before Raft processes it, so it proves nothing if the loop is blocked.
 func (e *Entry) hadTimeToCommit() bool {
-	l := e.Stall.Tenure.Lane
-	if l == nil || e.Patience.Complete {
-		return l != nil
+	if e.Stall.Tenure.Lane == nil {
+		return false
 	}
+	if e.Patience.Complete {
+		return true
+	}
+
 	at, ok := e.MajorityAt()
-	if !ok || l.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds {
-		return false // incoming messages queue behind slow operations
-	}
+	return ok && !e.isLeaderSlow() && e.keepsRunningAfter(at)
+}
+
+// isLeaderSlow reports whether the leader repeatedly logs slow operations during the stall. Incoming messages queue behind them.
+func (e *Entry) isLeaderSlow() bool {
+	return e.Stall.Tenure.Lane.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds
+}
+
+// keepsRunningAfter reports whether the leader's loop runs for the length of the patience after a position in its lane.
+func (e *Entry) keepsRunningAfter(at int) bool {
+	l := e.Stall.Tenure.Lane
 	row, ok := l.LoopRow(at, e.Stall.To)
 	return ok && l.Passed(e.Patience, 1, at, row.I+1)
 }
@@ -29,36 +40,28 @@ func (e *Entry) hadTimeToCommit() bool {
 // processed yet. An acknowledgement counts as processed once the loop has run for the length of the patience after it.
 // Rejections, and responses that do not cover the entry, need no such wait.
 func (e *Entry) hadTimeToStep() bool {
-	l := e.Stall.Tenure.Lane
-	if l == nil || e.Patience.Complete || !e.Stall.Open {
+	if e.Stall.Tenure.Lane == nil || e.Patience.Complete || !e.Stall.Open {
 		return true
 	}
 
-	var early []*timeline.Place
-	slow := l.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds // incoming messages queue up
+	var unprocessed []*timeline.Place
 	for _, p := range e.StoppedAt(timeline.Matched) {
-		at, ok := e.firstAccept(p)
-		if !ok {
-			continue
-		}
-		if row, ok := l.LoopRow(at, e.Stall.To); slow || !ok || !l.Passed(e.Patience, 1, at, row.I+1) {
-			early = append(early, p)
+		if at, ok := e.firstAccept(p); ok && (e.isLeaderSlow() || !e.keepsRunningAfter(at)) {
+			unprocessed = append(unprocessed, p)
 		}
 	}
-	return len(early) == 0 || e.LacksQuorumWithout(e.stoppedExcept(timeline.Matched, early))
+	return len(unprocessed) == 0 || e.LacksQuorumWithout(e.stoppedExcept(timeline.Matched, unprocessed))
 }
 
 // waitsForStorage reports whether acknowledgements queue behind the leader's writes: it repeatedly reports slow storage
 // during the stall, and its loop runs for the length of the patience after each of them.
 func (e *Entry) waitsForStorage() bool {
-	l := e.Stall.Tenure.Lane
 	if storage, _ := e.CountSlowOperations(); storage < e.Patience.Rounds {
 		return false
 	}
 
 	for _, p := range e.StoppedAt(timeline.Matched) {
-		at, ok := e.firstAccept(p)
-		if row, turned := l.LoopRow(at, e.Stall.To); ok && (!turned || !l.Passed(e.Patience, 1, at, row.I+1)) {
+		if at, ok := e.firstAccept(p); ok && !e.keepsRunningAfter(at) {
 			return false
 		}
 	}
@@ -82,10 +85,11 @@ func (e *Entry) firstAccept(p *timeline.Place) (int, bool) {
 
 // isCommitLate reports whether a majority matched long before the entry finally committed.
 func (e *Entry) isCommitLate() bool {
-	at, ok := e.MajorityAt()
-	if e.Stall.Tenure.Lane.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds {
+	if e.isLeaderSlow() {
 		return false // a slow disk makes commits late
 	}
+
+	at, ok := e.MajorityAt()
 	return ok && e.Stall.Tenure.Lane.Passed(e.Patience, 3, at, e.Stall.To)
 }
 

@@ -172,9 +172,15 @@ func (x *entryRows) describeSuccess(st step, passed followers) fact {
 
 // describeCreated gives the counts of H1 or H2 for followers whose messages are not seen to be sent.
 func (x *entryRows) describeCreated(st step, unseen followers) fact {
-	who, n, messageType, to := unseen.names(), unseen.count(responsesSent), x.Responses, ""
+	who := unseen.names()
+	n := unseen.count(responsesSent)
+	messageType := x.Responses
+	to := ""
 	if st.id == "H1" {
-		who, n, messageType, to = x.leader, unseen.count(appendsSent), x.Append, " for "+unseen.names()
+		who = x.leader
+		n = unseen.count(appendsSent)
+		messageType = x.Append
+		to = " for " + unseen.names()
 	}
 	lack := "not logged"
 	if HidesTransport(x.Group) {
@@ -264,7 +270,8 @@ func (x *entryRows) describeMissingResponses(at followers) fact {
 
 // describeLoss counts the appends that reached the followers in at, or their responses that reached the leader.
 func (x *entryRows) describeLoss(at followers) fact {
-	receiver, messageType := at.names(), x.Append
+	receiver := at.names()
+	messageType := x.Append
 	received, sent := at.count(appendsReceived), at.count(appendsSent)
 	if x.stopGate() == "heard" {
 		receiver, messageType = x.leader, x.Responses

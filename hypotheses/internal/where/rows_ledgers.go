@@ -11,7 +11,8 @@ import (
 
 // weighByLedgers decides a step where no entry is followed. Its counts are those of the whole logs.
 func (s *Stop) weighByLedgers(st step) (raftdiag.Mark, fact) {
-	e, counts := s.Episode, describeLedgers(s.Group, st)
+	e := s.Episode
+	counts := describeLedgers(s.Group, st)
 	isOfMember := e != nil && e.MemberPoint != "" && e.MemberPoint == s.Point
 	switch {
 	case isOfMember && st.point == s.Point:
@@ -69,7 +70,8 @@ func describeLedgers(g *raftdiag.Group, st step) fact {
 	appends, responses := sumPairs(g, "MsgApp"), sumPairs(g, "MsgAppResp")
 	names := answer.NameMessages(g)
 	if snapshots := sumPairs(g, "MsgSnap"); appends.Sent+appends.Delivered == 0 && snapshots.Sent > 0 { // a follower acknowledges those too
-		appends, names.Append = snapshots, names.Snapshot
+		appends = snapshots
+		names.Append = names.Snapshot
 	}
 	received := appends.Delivered + responses.Delivered
 

@@ -17,7 +17,8 @@ import (
 // isSendUnseen reports whether the message that a voter misses comes from a log that lists each Ready, and neither a hand-over
 // to the transport nor an error of it. A log without Readys is taken at its word where it calls a message sent.
 func (e *Entry) isSendUnseen(p *timeline.Place) bool {
-	sender, to := e.Stall.Tenure.Lane, p.Node
+	sender := e.Stall.Tenure.Lane
+	to := p.Node
 	if p.Stop == timeline.Heard {
 		sender, to = p.Lane, e.Stall.Tenure.Leader
 	}
@@ -67,7 +68,8 @@ func MoveToSender(e *raftdiag.Episode) {
 		}
 	}
 
-	point, message := catalogue.NoBroadcast, "append"
+	point := catalogue.NoBroadcast
+	message := "append"
 	if missedAt == "heard" {
 		point, message = catalogue.NoResponse, "response"
 	}
