@@ -15,80 +15,96 @@ import (
 func (in *input) findApplyStall(l *timeline.Lane) []*result {
 	a, ok := l.ApplyStall(in.pat)
 	if !ok {
-		if a, ok = in.t.Unapplied(l, in.pat); !ok {
-			return in.findSkippedEntries(l)
-		}
+		a, ok = in.t.Unapplied(l, in.pat)
+	}
+	if !ok {
+		return in.findSkippedEntries(l)
 	}
 
-	name, summary := "state-machine-blocked",
-		fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", l.Node, a.Commit, a.Applied)
-	if a.Moving {
-		name, summary = "slow-apply",
-			fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", l.Node, a.Commit, a.Applied)
-	}
-	if a.Unstored.OK() {
-		name, summary = "slow-disk",
-			fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, l.Node)
-	}
-
-	ev := check.AddQuotes(in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
-		in.quote(a.AppliedBy, "applied index is %d", a.Applied)...)
-	if again, ok := l.RepeatsReady(in.pat, a.CommitBy.I, a.To); ok && a.Unstored.OK() && a.Open {
-		name, summary = "ready-not-drained",
-			fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
-		ev, a.Unstored = check.AddQuotes(in.quote(again, "the same entries again"), ev...), timeline.Proof{}
-	}
-
-	if a.Hang.Last.OK() {
-		summary = fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", l.Node, a.Commit)
-		ev = check.AddQuotes(ev, in.quote(a.Hang.Last, "the last line from its Raft loop")...)
-	}
-	if a.Failed.OK() {
-		ev = check.AddQuotes(ev, in.cite(a.Failed, a.Failed.Event().Text)...)
-	}
-
-	ev = check.AddQuotes(ev, in.quote(a.Unstored, "storage of node %s", l.Node)...)
-	found := []cause{{name, []raftdiag.NodeID{l.Node}, summary, ev}}
-	state, end := check.Down, check.Moment{}
-	if !a.Open {
-		state, end = check.Delayed, momentAt(l.Proof(a.To))
-	}
-
-	leader := raftdiag.NodeID(0)
-	for _, c := range in.t.Leaders() {
-		leader = c.Leader
-	}
-
+	found := in.applyStallCause(l, &a)
 	role, _ := l.RoleAt(a.CommitBy.I + 1)
-	blocksWrites := l.Node == leader || l.ClientsWait(a)
-	if a.Open && (role.Role == raftdiag.Leader || in.test == raftdiag.TestFailed) {
-		blocksWrites = true
-	}
 
-	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
-	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
-		blocksWrites = false
+	state := check.Down
+	var end check.Moment
+	if !a.Open {
+		state = check.Delayed
+		end = momentAt(l.Proof(a.To))
 	}
 
 	isDiskDelay := a.Unstored.OK() && (a.Moving || !a.Open)
-	if !blocksWrites || isDiskDelay {
-		r := in.newDegraded(a.CommitBy, found, summary)
-		r.To, r.Assumes = end, a.Assumes
+	if !in.blocksWrites(l, a, role.Role) || isDiskDelay {
+		r := in.newDegraded(a.CommitBy, []cause{found}, found.summary)
+		r.To = end
+		r.Assumes = a.Assumes
 		if !a.Unstored.OK() {
 			r.stopMember(timeline.Applied, role.Lead)
 		}
 		return one(r)
 	}
 
-	r := in.newResult(state, a.CommitBy, role.Term, summary, found...)
-	r.To, r.Index, r.Assumes = end, new(uint64(a.Applied)+1), a.Assumes
+	r := in.newResult(state, a.CommitBy, role.Term, found.summary, found)
+	r.To = end
+	r.Index = new(uint64(a.Applied) + 1)
+	r.Assumes = a.Assumes
 	r.setLeader(role.Lead)
 	return one(in.confirm(r, catalogue.ApplyStalled))
 }
 
+// applyStallCause explains an apply stall. It clears a.Unstored if the disk turns out not to be the reason.
+func (in *input) applyStallCause(l *timeline.Lane, a *timeline.ApplyStall) cause {
+	c := cause{nodes: []raftdiag.NodeID{l.Node}}
+	c.evidence = check.AddQuotes(in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
+		in.quote(a.AppliedBy, "applied index is %d", a.Applied)...)
+
+	switch again, isRepeated := l.RepeatsReady(in.pat, a.CommitBy.I, a.To); {
+	case isRepeated && a.Unstored.OK() && a.Open:
+		c.name = "ready-not-drained"
+		c.summary = fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
+		c.evidence = check.AddQuotes(in.quote(again, "the same entries again"), c.evidence...)
+		a.Unstored = timeline.Proof{}
+	case a.Unstored.OK():
+		c.name = "slow-disk"
+		c.summary = fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, l.Node)
+	case a.Moving:
+		c.name = "slow-apply"
+		c.summary = fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", l.Node, a.Commit, a.Applied)
+	default:
+		c.name = "state-machine-blocked"
+		c.summary = fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", l.Node, a.Commit, a.Applied)
+	}
+
+	if a.Hang.Last.OK() {
+		c.summary = fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", l.Node, a.Commit)
+		c.evidence = check.AddQuotes(c.evidence, in.quote(a.Hang.Last, "the last line from its Raft loop")...)
+	}
+	if a.Failed.OK() {
+		c.evidence = check.AddQuotes(c.evidence, in.cite(a.Failed, a.Failed.Event().Text)...)
+	}
+	c.evidence = check.AddQuotes(c.evidence, in.quote(a.Unstored, "storage of node %s", l.Node)...)
+	return c
+}
+
+// blocksWrites reports whether clients wait for an apply stall, which began while its node had the given role.
+func (in *input) blocksWrites(l *timeline.Lane, a timeline.ApplyStall, role raftdiag.Role) bool {
+	// A stall that rests on an assumption about the log needs a failing client to support it.
+	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
+	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
+		return false
+	}
+
+	var lastLeader raftdiag.NodeID
+	for _, c := range in.t.Leaders() {
+		lastLeader = c.Leader
+	}
+
+	isAwaitedAtEnd := a.Open && (role == raftdiag.Leader || in.test == raftdiag.TestFailed)
+	return l.Node == lastLeader || l.ClientsWait(a) || isAwaitedAtEnd
+}
+
 // findSkippedEntries looks for committed entries that never reach the state machine, although the applied index passes them.
 func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
-	isAlone, listsEntries := len(in.t.Nodes) == 1, l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
+	isAlone := len(in.t.Nodes) == 1
+	listsEntries := l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
 	if l.Tracer() != "" || !listsEntries && !isAlone {
 		return nil
 	}
@@ -109,7 +125,8 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
 	r := in.newMistake("light-ready-dropped", "ready-not-drained", []raftdiag.NodeID{l.Node}, first.Pending, lines, "%s", summary)
 	r.Assumes = "the program logs every committed entry that it applies"
 	if !listsEntries { // a sole voter gets all of its entries that way, so nothing shows that it would log one
-		r.State, r.Says = check.Open, fmt.Sprintf("node %s commits entries, but no line shows that it applies them", l.Node)
+		r.State = check.Open
+		r.Says = fmt.Sprintf("node %s commits entries, but no line shows that it applies them", l.Node)
 		r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, lines, "log each committed entry where it is applied")
 	}
 	return one(r)
@@ -234,7 +251,8 @@ func (in *input) findCommitLags() []*result {
 		if lag, ok := in.t.CommitLag(ten, f, in.pat); ok && f != ten.Lane && !in.isRemoved(f.Node) {
 			who = append(who, f.Node)
 			if len(who) == 1 {
-				first, lines = lag, in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
+				first = lag
+				lines = in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
 			}
 			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
 		}
@@ -257,7 +275,8 @@ func (in *input) findCommitLags() []*result {
 
 	r.stopMember(timeline.Applied, ten.Leader)
 	if voters := in.allVoters(); in.test == raftdiag.TestFailed || len(who) == len(voters.All())-1 {
-		r.State, r.Index = check.Delayed, new(uint64(first.Index))
+		r.State = check.Delayed
+		r.Index = new(uint64(first.Index))
 		r.MemberPoint = ""
 		in.confirm(r, catalogue.ApplyStalled)
 	}

@@ -46,7 +46,9 @@ func explainByMistake(c *combiner, r *result) bool {
 			} else {
 				v.Summary = r.Says
 			}
-			v.Mistake, v.Remedy, v.Evidence = r.Mistake, r.Remedy, check.AddQuotes(slices.Clone(r.Causes[0].Evidence), v.Evidence...)
+			v.Mistake = r.Mistake
+			v.Remedy = r.Remedy
+			v.Evidence = check.AddQuotes(slices.Clone(r.Causes[0].Evidence), v.Evidence...)
 			isFiled = isFiled || v.Unsafe
 		}
 	}
@@ -58,7 +60,10 @@ func explainByMistake(c *combiner, r *result) bool {
 		case o.Point() == nil && o.Stall == nil:
 			return isOfReplication || r.Point() != nil
 		case isOfReplication:
-			o.Mistake, o.Says, o.Remedy, isFiled = r.Mistake, r.Says, r.Remedy, true
+			o.Mistake = r.Mistake
+			o.Says = r.Says
+			o.Remedy = r.Remedy
+			isFiled = true
 			o.Causes = check.AppendNewCauses(o.Causes, r.Causes...)
 		}
 		return false

@@ -147,7 +147,8 @@ func joinAlike(c *combiner, r *result) bool {
 		if o.Point() == nil && r.Point() != nil {
 			o, r, c.results[i] = r, o, r
 		}
-		to, from := &o.Causes[0], &r.Causes[0]
+		to := &o.Causes[0]
+		from := &r.Causes[0]
 		to.Nodes = append(to.Nodes, generic.Filter(from.Nodes, func(n string) bool { return !slices.Contains(to.Nodes, n) })...)
 		to.Summary += "; " + from.Summary
 		to.Evidence = check.AddQuotes(to.Evidence, from.Evidence[:min(len(from.Evidence), 1)]...)

@@ -92,7 +92,8 @@ func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 		return check.CoverageGap{}, false
 	}
 
-	summary, of := "these logs contain only warnings and errors", "the logs"
+	summary := "these logs contain only warnings and errors"
+	of := "the logs"
 	if len(who) < len(in.t.Lanes) {
 		of = "the log of " + phrase.NodeIDs(who)
 		summary = of + " contains only warnings and errors"

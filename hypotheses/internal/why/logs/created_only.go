@@ -60,7 +60,9 @@ func (in *input) suggestUnsentVotes(r *result) {
 		}
 	}
 
-	r.Mistake, r.Says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
+	r.Mistake = "votes-not-received"
+	r.Says = "no leader: every voter creates vote requests, and none receives one"
 	r.Causes = append(mergeCauses([]cause{{"dropped-before-send", in.t.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
-	r.Causes[0].Suggested, r.Remedy = true, mistakes.Advice(r.Mistake, raftdiag.RaftRs)
+	r.Causes[0].Suggested = true
+	r.Remedy = mistakes.Advice(r.Mistake, raftdiag.RaftRs)
 }

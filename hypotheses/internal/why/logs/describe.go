@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -64,22 +65,30 @@ func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
 		var before *raftdiag.Config
 		for _, p := range l.Configs() {
 			now := p.Event().Config
-			if before != nil && len(before.Voters) > 0 && len(now.Voters) > 0 {
-				for _, n := range now.Voters {
-					if !slices.Contains(before.Voters, n) {
-						note("member-added", "joins", n, p)
-					}
-				}
-				for _, n := range before.Voters {
-					if !slices.Contains(now.Voters, n) && !slices.Contains(now.VotersOutgoing, n) {
-						note("member-removed", "leaves", n, p)
-					}
-				}
+			added, removed := compareVoters(before, now)
+			for _, n := range added {
+				note("member-added", "joins", n, p)
+			}
+			for _, n := range removed {
+				note("member-removed", "leaves", n, p)
 			}
 			before = now
 		}
 	}
 	return notes
+}
+
+// compareVoters returns the voters that a change adds and removes, if both configurations show theirs. before may be nil.
+func compareVoters(before, now *raftdiag.Config) (added, removed []raftdiag.NodeID) {
+	if before == nil || len(before.Voters) == 0 || len(now.Voters) == 0 {
+		return nil, nil
+	}
+
+	added = generic.Filter(now.Voters, func(n raftdiag.NodeID) bool { return !slices.Contains(before.Voters, n) })
+	removed = generic.Filter(before.Voters, func(n raftdiag.NodeID) bool {
+		return !slices.Contains(now.Voters, n) && !slices.Contains(now.VotersOutgoing, n)
+	})
+	return added, removed
 }
 
 func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
@@ -156,7 +165,8 @@ func (in *input) describeCommits() string {
 			if !seen || i < first {
 				first = i
 			}
-			last, seen = max(last, i), true
+			last = max(last, i)
+			seen = true
 		}
 	}
 

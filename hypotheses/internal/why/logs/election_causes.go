@@ -53,16 +53,63 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 		out = append(out, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
 	}
 
-	silent := map[raftdiag.NodeID]timeline.Tally{}
-	var late []timeline.Proof
-	contested := 0                   // candidates that get responses from a quorum
-	var undrained []timeline.Vacancy // candidates whose Ready is never consumed
+	candidates := in.sortCandidates(vacs, voters)
+	for _, v := range candidates.undrained {
+		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node},
+			fmt.Sprintf("node %s campaigns %s, but no Ready is consumed: its vote requests are never sent", v.Lane.Node, phrase.Times(v.Campaigns)),
+			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
+	}
+
+	if len(candidates.unanswered) > 0 && !candidates.isAnyAnswered {
+		out = append(out, in.silenceCauses(vacs, voters, candidates.unanswered)...)
+	} else {
+		out = append(out, in.transportCauses(vacs, voters)...)
+	}
+
+	if split := in.countSplitTerms(); split >= 2 && candidates.isAnyAnswered {
+		out = append(out, cause{"split-vote", nil, fmt.Sprintf("%d terms had several candidates, none of which won a majority", split),
+			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
+	}
+
+	late := candidates.lateVotes
+	if len(late) >= 2 {
+		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term has ended (%s)", phrase.Times(len(late))),
+			check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
+	}
+
+	if candidates.campaigns == 0 {
+		return out
+	}
+
+	// The campaigns themselves come first if they outrun their votes, or if nothing else is wrong.
+	storm := cause{"election-storm", nil, fmt.Sprintf("%d consecutive campaigns", candidates.campaigns),
+		in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
+	if len(late) >= 2 || candidates.isAnyAnswered && len(out) == 0 {
+		return append([]cause{storm}, out...)
+	}
+	return append(out, storm)
+}
+
+// A candidateSet is the nodes that campaign during some vacancies, by how far their requests get.
+type candidateSet struct {
+	undrained     []timeline.Vacancy                 // their Ready is never consumed
+	unanswered    map[raftdiag.NodeID]timeline.Tally // fewer than a quorum respond to them
+	isAnyAnswered bool
+
+	campaigns int
+	lateVotes []timeline.Proof // that arrive after their term has ended
+}
+
+func (in *input) sortCandidates(vacs []timeline.Vacancy, voters timeline.Voters) candidateSet {
+	set := candidateSet{unanswered: map[raftdiag.NodeID]timeline.Tally{}}
 	for _, v := range vacs {
 		if v.Campaigns == 0 {
 			continue
 		}
+		set.campaigns += v.Campaigns
+
 		if in.isReadyUndrained(v) {
-			undrained = append(undrained, v)
+			set.undrained = append(set.undrained, v)
 			continue
 		}
 		if in.isUnanswered(v) {
@@ -70,57 +117,22 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 		}
 
 		t := v.Lane.Tally(v.From, v.To)
-		late = append(late, t.Late...)
-		answered := map[raftdiag.NodeID]bool{v.Lane.Node: true}
+		set.lateVotes = append(set.lateVotes, t.Late...)
+
+		responded := map[raftdiag.NodeID]bool{v.Lane.Node: true}
 		for _, n := range voters.All() {
 			if n != v.Lane.Node {
-				answered[n] = hasResponded(&t, n)
+				responded[n] = hasResponded(&t, n)
 			}
 		}
 
-		if voters.Vote(answered) == quorum.VoteLost && t.Unattributed == 0 {
-			silent[v.Lane.Node] = t
+		if voters.Vote(responded) == quorum.VoteLost && t.Unattributed == 0 {
+			set.unanswered[v.Lane.Node] = t
 		} else {
-			contested++
+			set.isAnyAnswered = true
 		}
 	}
-
-	for _, v := range undrained {
-		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node},
-			fmt.Sprintf("node %s campaigns %s, but no Ready is consumed: its vote requests are never sent", v.Lane.Node, phrase.Times(v.Campaigns)),
-			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
-	}
-
-	if len(silent) > 0 && contested == 0 {
-		out = append(out, in.silenceCauses(vacs, voters, silent)...)
-	} else {
-		out = append(out, in.transportCauses(vacs, voters)...)
-	}
-
-	if split := in.countSplitTerms(); split >= 2 && contested > 0 {
-		out = append(out, cause{"split-vote", nil, fmt.Sprintf("%d terms had several candidates, none of which won a majority", split),
-			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
-	}
-	if len(late) >= 2 {
-		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term has ended (%s)", phrase.Times(len(late))),
-			check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
-	}
-
-	campaigns := 0
-	for _, v := range vacs {
-		campaigns += v.Campaigns
-	}
-
-	if campaigns > 0 {
-		storm := cause{"election-storm", nil, fmt.Sprintf("%d consecutive campaigns", campaigns),
-			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
-		if len(late) >= 2 || contested > 0 && len(out) == 0 {
-			out = append([]cause{storm}, out...)
-		} else {
-			out = append(out, storm)
-		}
-	}
-	return out
+	return set
 }
 
 // isReadyUndrained reports whether a candidate keeps logging its state while its application, which otherwise logs each
@@ -171,93 +183,61 @@ func reportsNoVoters(text string) bool {
 	return mentions(text, " 0 voters", "no voters", "empty voter", "without voters")
 }
 
-// silenceCauses explains why too few voters respond to the candidates in silent.
-func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, silent map[raftdiag.NodeID]timeline.Tally) []cause {
+// silenceCauses explains why too few voters respond to the candidates in unanswered.
+func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, unanswered map[raftdiag.NodeID]timeline.Tally) []cause {
+	// Causes that are certain go into out. Those in links may also be the effect of a node that is down.
 	var out, links []cause
-	var gone, ghosts []raftdiag.NodeID
-	var goneBy, ghostBy, ask []raftdiag.Quote
-	alive := map[raftdiag.NodeID]bool{}
-	for _, n := range voters.All() {
-		alive[n] = true
-		// DownProof describes the end of the logs, so it does not explain a vacancy that ended earlier.
-		if by, why := in.t.DownProof(n, in.pat); by.OK() && (vacs[0].Open || by.Lane.StampNear(by.I) <= vacs[0].Lane.StampNear(vacs[0].To)) {
-			alive[n] = false
-			gone = append(gone, n)
-			goneBy = check.AddQuotes(goneBy, in.cite(by, why)...)
-		} else if voters.From == "config" && !in.t.EverHeard(n) && in.t.Lane(n) == nil {
-			ghosts = append(ghosts, n)
-			for _, l := range in.t.Lanes {
-				lo, hi := l.Bounds()
-				if p, ok := l.FailuresTo(n, lo, hi); ok && len(ghostBy) < 3 {
-					ghostBy = check.AddQuotes(ghostBy, in.cite(p, p.Event().Text)...)
-				}
-			}
-		}
+
+	absent := in.findAbsentVoters(vacs[0], voters)
+	areDown := fmt.Sprintf("%s %s down", phrase.NodeIDs(absent.down), phrase.Plural(len(absent.down), "is", "are"))
+	if absent.leavesNoQuorum {
+		out = append(out, cause{"dead-voters", absent.down, areDown + ", which leaves no quorum", absent.downProof})
 	}
 
-	if len(gone) > 0 && voters.Vote(alive) == quorum.VoteLost {
-		out = append(out, cause{"dead-voters", gone,
-			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
-	}
-
+	var campaigns []raftdiag.Quote
 	for _, v := range vacs {
-		t, ok := silent[v.Lane.Node]
+		t, ok := unanswered[v.Lane.Node]
 		if !ok {
 			continue
 		}
 
-		me := v.Lane.Node
-		ask = check.AddQuotes(ask, in.quote(t.Ask, "node %s campaigns", me)...)
+		campaigns = check.AddQuotes(campaigns, in.quote(t.Ask, "node %s campaigns", v.Lane.Node)...)
 		if c, ok := in.unsentVoteCause(v); ok {
 			out = append(out, c)
 			continue
 		}
 
 		for _, n := range t.Asked {
-			if hasResponded(&t, n) || slices.Contains(gone, n) {
+			if hasResponded(&t, n) || slices.Contains(absent.down, n) {
 				continue
 			}
 
-			if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
-				_, campaigns := silent[n]
-				repeated, isRepeated := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
-				switch c := in.sendErrorCause(p, n); {
-				case in.lacksGroup(n, v):
-					out = append(out, repeated)
-					continue
-				case c.name != "unreachable" || campaigns || isRepeated: // an error without a class is still the best evidence
-					links = append(links, c)
-					continue
-				}
-			}
-
-			switch c, ok := in.voteCause(&v, &t, n); {
-			case ok && causes.Has(c.name, causes.LooksLikeDown):
-				links = append(links, c)
-			case ok:
-				out = append(out, c) // a mistake in the program explains the silence
+			_, isCandidate := unanswered[n]
+			switch c, isOfLink := in.silentVoterCause(&v, &t, n, isCandidate); {
+			case c == nil:
+			case isOfLink:
+				links = append(links, *c)
+			default:
+				out = append(out, *c)
 			}
 		}
 	}
 
-	if len(gone) > 0 {
-		links = append(links, cause{"node-down", gone,
-			fmt.Sprintf("%s %s down", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
+	if len(absent.down) > 0 {
+		links = append(links, cause{"node-down", absent.down, areDown, absent.downProof})
 	}
 
-	lost := cause{"quorum-lost", nil, "vote requests are sent, but fewer than a majority respond", ask}
 	// If voters that were heard before are silent too, the unseen ones may just be behind the same partition.
-	areOnlyGhostsSilent := !slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
-		return !slices.Contains(ghosts, n) && !slices.Contains(gone, n) && slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool {
-			t, ok := silent[v.Lane.Node]
-			return ok && n != v.Lane.Node && slices.Contains(t.Asked, n) && !hasResponded(&t, n)
-		})
+	ghosts := absent.ghosts
+	isOtherSilent := slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
+		return !slices.Contains(ghosts, n) && !slices.Contains(absent.down, n) && ignoresCandidate(n, unanswered)
 	})
-
 	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)
-	if mayBlameGhosts && (areOnlyGhostsSilent || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
-		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts),
-			phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(in.quote(voters.At, "the configuration"), ghostBy...)}
+	if mayBlameGhosts && (!isOtherSilent || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
+		ghost := cause{"ghost-voters", ghosts,
+			fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts), phrase.Plural(len(ghosts), "is", "are")),
+			check.AddQuotes(in.quote(voters.At, "the configuration"), absent.ghostProof...)}
+
 		if slices.ContainsFunc(ghosts, in.isUnknownToAll) || len(in.t.Lanes) > 1 && in.areAllFromBoot() {
 			out = append(out, ghost)
 		} else {
@@ -266,16 +246,90 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	}
 
 	mayBeDown := func(c cause) bool {
-		isQuiet := func(n raftdiag.NodeID) bool { _, campaigns := silent[n]; return !campaigns }
-		return slices.Contains([]string{"partition", "connection-refused", "node-down"}, c.name) && slices.ContainsFunc(c.nodes, isQuiet) ||
-			slices.ContainsFunc(c.nodes, in.isNeverHeard)
+		isQuiet := func(n raftdiag.NodeID) bool {
+			_, isCandidate := unanswered[n]
+			return !isCandidate
+		}
+		looksLikeDown := slices.Contains([]string{"partition", "connection-refused", "node-down"}, c.name)
+		return looksLikeDown && slices.ContainsFunc(c.nodes, isQuiet) || slices.ContainsFunc(c.nodes, in.isNeverHeard)
 	}
 
+	lost := cause{"quorum-lost", nil, "vote requests are sent, but fewer than a majority respond", campaigns}
 	if len(links) > 0 && !slices.ContainsFunc(links, mayBeDown) {
 		// The voters are running, so the link faults are the primary cause.
-		return append(append(out, links...), lost)
+		return slices.Concat(out, links, []cause{lost})
 	}
-	return append(append(out, lost), links...)
+	return slices.Concat(out, []cause{lost}, links)
+}
+
+// absentVoters are the voters that cannot respond during a vacancy.
+type absentVoters struct {
+	down           []raftdiag.NodeID
+	downProof      []raftdiag.Quote
+	leavesNoQuorum bool // without those that are down
+
+	ghosts     []raftdiag.NodeID // only the configuration has them
+	ghostProof []raftdiag.Quote
+}
+
+func (in *input) findAbsentVoters(v timeline.Vacancy, voters timeline.Voters) (absent absentVoters) {
+	const mostGhostQuotes = 3
+
+	isAlive := map[raftdiag.NodeID]bool{}
+	for _, n := range voters.All() {
+		// DownProof describes the end of the logs, so it does not explain a vacancy that ended earlier.
+		by, why := in.t.DownProof(n, in.pat)
+		isDown := by.OK() && (v.Open || by.Lane.StampNear(by.I) <= v.Lane.StampNear(v.To))
+		isAlive[n] = !isDown
+
+		switch {
+		case isDown:
+			absent.down = append(absent.down, n)
+			absent.downProof = check.AddQuotes(absent.downProof, in.cite(by, why)...)
+
+		case voters.From == "config" && !in.t.EverHeard(n) && in.t.Lane(n) == nil:
+			absent.ghosts = append(absent.ghosts, n)
+			for _, l := range in.t.Lanes {
+				lo, hi := l.Bounds()
+				if p, ok := l.FailuresTo(n, lo, hi); ok && len(absent.ghostProof) < mostGhostQuotes {
+					absent.ghostProof = check.AddQuotes(absent.ghostProof, in.cite(p, p.Event().Text)...)
+				}
+			}
+		}
+	}
+
+	absent.leavesNoQuorum = len(absent.down) > 0 && voters.Vote(isAlive) == quorum.VoteLost
+	return absent
+}
+
+// silentVoterCause explains why the voter n does not respond to the candidate of v, or returns nil. A cause that is not of the
+// link is a mistake in the program.
+func (in *input) silentVoterCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.NodeID, isCandidate bool) (_ *cause, isOfLink bool) {
+	if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
+		repeated, isRepeated := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
+		switch stated := in.sendErrorCause(p, n); {
+		case in.lacksGroup(n, *v):
+			return &repeated, false
+		case stated.name != "unreachable" || isCandidate || isRepeated: // an error without a class is still the best evidence
+			return &stated, true
+		}
+	}
+
+	c, ok := in.voteCause(v, t, n)
+	if !ok {
+		return nil, false
+	}
+	return &c, causes.Has(c.name, causes.LooksLikeDown)
+}
+
+// ignoresCandidate reports whether one of the candidates has asked the voter n in vain.
+func ignoresCandidate(n raftdiag.NodeID, candidates map[raftdiag.NodeID]timeline.Tally) bool {
+	for candidate, t := range candidates {
+		if candidate != n && slices.Contains(t.Asked, n) && !hasResponded(&t, n) {
+			return true
+		}
+	}
+	return false
 }
 
 func hasResponded(t *timeline.Tally, n raftdiag.NodeID) bool {
@@ -294,7 +348,8 @@ func mostArrive(from, to *timeline.Lane) bool {
 	sent, received := 0, 0
 	for _, t := range []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgPreVote} {
 		c := timeline.Channel{From: from.Node, To: to.Node, Type: t}
-		sent, received = sent+len(from.Sends(c)), received+len(to.Receives(c))
+		sent = sent + len(from.Sends(c))
+		received = received + len(to.Receives(c))
 	}
 	return 3*received > 2*sent
 }

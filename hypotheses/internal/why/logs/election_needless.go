@@ -73,7 +73,8 @@ func findHeartbeatBefore(campaign timeline.Proof, term raftdiag.Term) (needlessE
 		if !before.OK() {
 			return before, 0, false
 		}
-		a, b := before.Event(), p.Event()
+		a := before.Event()
+		b := p.Event()
 		return before, time.Duration(b.Time - a.Time), a.Term == term && a.Time != raftdiag.NoStamp && b.Time >= a.Time
 	}
 

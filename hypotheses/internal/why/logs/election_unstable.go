@@ -1,10 +1,9 @@
 package logs
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -12,81 +11,91 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // findLongElections judges leaderless periods that ended: between the same two leaders, enough voters to block a quorum went
 // through many campaigns. For the group's first leader its own campaigns suffice, since the other nodes, whose logs begin at
 // boot, had no leader either.
 func (in *input) findLongElections() (results []*result) {
-	closed, initial := in.sortVacancies().closed, in.sortVacancies().initial
-	if len(closed) == 0 {
-		return results
+	if len(in.sortVacancies().closed) == 0 {
+		return nil
 	}
 
 	var terms []raftdiag.Term
 	for _, c := range in.t.Leaders() {
-		if !slices.Contains(terms, c.Term) {
-			terms = append(terms, c.Term)
-		}
+		terms = append(terms, c.Term)
 	}
-
 	slices.Sort(terms)
+
 	voters := in.allVoters()
-	before := raftdiag.Term(0)
-	for _, after := range terms {
-		var vacs []timeline.Vacancy
-		votes := map[raftdiag.NodeID]bool{}
-		for n, list := range closed {
-			for _, v := range list {
-				_, hi := v.Lane.Bounds()
-				from, _ := v.Lane.RoleAt(v.From)
-				to, _ := v.Lane.RoleAt(min(v.To+1, hi))
-				isBetweenLeaders := from.Term >= before && from.Term < after && to.Term <= after
-				adjoinsLeader := to.Term == after || from.Term == before
-				if isBetweenLeaders && adjoinsLeader && voters.Has(n) {
-					votes[n] = false
-					vacs = append(vacs, v)
-				}
-			}
+	var before raftdiag.Term
+	for _, after := range slices.Compact(terms) {
+		vacs := in.listVacanciesBetween(before, after, voters)
+
+		canLead := map[raftdiag.NodeID]bool{}
+		for _, v := range vacs {
+			canLead[v.Lane.Node] = false
 		}
 
-		leads := func(v timeline.Vacancy) bool {
-			role, _ := v.Lane.RoleAt(v.To + 1)
-			return role.Role == raftdiag.Leader && role.Term == after
-		}
-
-		if before == 0 && slices.ContainsFunc(vacs, leads) {
-			for n, v := range initial {
-				if role, _ := v.Lane.RoleAt(v.To + 1); voters.Has(n) && role.Term == after {
-					votes[n] = false
-					vacs = append(vacs, v)
-				}
-			}
-		}
-
-		if before == 0 && in.isStaggeredStart(vacs, voters) {
-			vacs = nil
-		}
-
-		if len(vacs) > 0 && voters.Vote(votes) == quorum.VoteLost && slices.ContainsFunc(vacs,
-			func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) {
-			slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int {
-				if a.Rounds != b.Rounds {
-					return b.Rounds - a.Rounds
-				}
-				return int(a.Lane.Node) - int(b.Lane.Node)
-			})
-			v := vacs[0]
-			at := v.Lane.Proof(v.From)
-			r := in.newResult(check.Delayed, at, termAt(at),
-				fmt.Sprintf("there was no leader before term %d: %s", after, in.describeCampaigns(vacs)), in.vacancyCauses(vacs, voters)...)
-			r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
-			r.LeaderTerms = []raftdiag.Term{before}
-			results = append(results, in.confirm(r, catalogue.NoLeader))
+		hasCampaigns := slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool { return v.Campaigns > 0 })
+		if hasCampaigns && voters.Vote(canLead) == quorum.VoteLost {
+			results = append(results, in.confirmLongElection(vacs, voters, before, after))
 		}
 		before = after
 	}
 	return results
+}
+
+// listVacanciesBetween returns the vacancies of voters between the terms of two leaders. before is 0 for the first leader.
+func (in *input) listVacanciesBetween(before, after raftdiag.Term, voters timeline.Voters) (vacs []timeline.Vacancy) {
+	for n, list := range in.sortVacancies().closed {
+		for _, v := range list {
+			_, hi := v.Lane.Bounds()
+			from, _ := v.Lane.RoleAt(v.From)
+			to, _ := v.Lane.RoleAt(min(v.To+1, hi))
+
+			isBetweenLeaders := from.Term >= before && from.Term < after && to.Term <= after
+			adjoinsLeader := to.Term == after || from.Term == before
+			if isBetweenLeaders && adjoinsLeader && voters.Has(n) {
+				vacs = append(vacs, v)
+			}
+		}
+	}
+	if before != 0 {
+		return vacs
+	}
+
+	// If the first leader had to campaign for long, the others have been without a leader since their start.
+	leads := func(v timeline.Vacancy) bool {
+		role, _ := v.Lane.RoleAt(v.To + 1)
+		return role.Role == raftdiag.Leader && role.Term == after
+	}
+	if slices.ContainsFunc(vacs, leads) {
+		for n, v := range in.sortVacancies().initial {
+			if role, _ := v.Lane.RoleAt(v.To + 1); voters.Has(n) && role.Term == after {
+				vacs = append(vacs, v)
+			}
+		}
+	}
+
+	if in.isStaggeredStart(vacs, voters) {
+		return nil
+	}
+	return vacs
+}
+
+// confirmLongElection returns the result for the vacancies between two leaders. The longest gives its times.
+func (in *input) confirmLongElection(vacs []timeline.Vacancy, voters timeline.Voters, before, after raftdiag.Term) *result {
+	slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int { return cmp.Or(b.Rounds-a.Rounds, int(a.Lane.Node)-int(b.Lane.Node)) })
+	v := vacs[0]
+	at := v.Lane.Proof(v.From)
+
+	summary := fmt.Sprintf("there was no leader before term %d: %s", after, in.describeCampaigns(vacs))
+	r := in.newResult(check.Delayed, at, termAt(at), summary, in.vacancyCauses(vacs, voters)...)
+	r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
+	r.LeaderTerms = []raftdiag.Term{before}
+	return in.confirm(r, catalogue.NoLeader)
 }
 
 // findDisruptiveNodes looks for a node that repeatedly deposes leaders with a higher term, and never leads.
@@ -151,7 +160,8 @@ func (in *input) findFlappingLeaders() (results []*result) {
 
 	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.pat.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
 		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == "no-tick" {
-			results, tenures = one(r), tenures[:brief]
+			results = one(r)
+			tenures = tenures[:brief]
 		}
 	}
 
@@ -192,10 +202,13 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 
 	slices.Sort(who)
 	who = slices.Compact(who)
-	point, state, what := catalogue.NoLeader, check.Down, "commit nothing"
+	point := catalogue.NoLeader
+	state := check.Down
+	what := "commit nothing"
 	found := cause{"leader-flapping", nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
 	if slices.ContainsFunc(run, (*timeline.Tenure).RaisedCommit) {
-		what, found.summary = "each last less than "+phrase.Duration(in.pat.Clock), "each leader is deposed soon after its election"
+		what = "each last less than " + phrase.Duration(in.pat.Clock)
+		found.summary = "each leader is deposed soon after its election"
 		if _, waits := last.Waiting(); !waits || slices.ContainsFunc(run[len(run)-min(len(run), in.pat.Rounds):],
 			(*timeline.Tenure).RaisedCommit) {
 			state = check.Delayed
@@ -210,11 +223,15 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
 	}
 	if isSilent && in.library() != raftdiag.HashicorpRaft { // it runs its own timers
-		found.name, found.nodes, found.summary = "no-tick", who, "the leaders send no heartbeats, so their followers campaign"
+		found.name = "no-tick"
+		found.nodes = who
+		found.summary = "the leaders send no heartbeats, so their followers campaign"
 		in.assume(coverage.Assumption("the program logs every heartbeat that it sends"), first.Lane.Proof(first.Begin))
 	}
 	if isSilent && !slices.ContainsFunc(run, func(ten *timeline.Tenure) bool { return !ten.SentNothing() }) {
-		point, state, what = catalogue.NoBroadcast, check.Down, "send nothing"
+		point = catalogue.NoBroadcast
+		state = check.Down
+		what = "send nothing"
 	}
 
 	r := in.newResult(state, first.Lane.Proof(first.Begin), first.Term,
@@ -240,7 +257,8 @@ func (in *input) findEndlessVotes() (results []*result) {
 	for _, l := range in.t.Lanes {
 		lo, hi := l.Bounds()
 		var first, last timeline.Proof
-		terms, by := map[raftdiag.Term]bool{}, []raftdiag.NodeID{}
+		terms := map[raftdiag.Term]bool{}
+		by := []raftdiag.NodeID{}
 		for _, p := range l.All(raftdiag.Received, lo, hi) {
 			e := p.Event()
 			if e.Type != raftdiag.MsgVote || !e.Has(raftdiag.HasTerm) {

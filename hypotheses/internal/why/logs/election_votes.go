@@ -31,7 +31,8 @@ func (in *input) findIdleVoters() []*result {
 		if !ok {
 			return nil
 		}
-		who, starts = append(who, l.Node), check.AddQuotes(starts, in.quote(start, "node %s starts", l.Node)...)
+		who = append(who, l.Node)
+		starts = check.AddQuotes(starts, in.quote(start, "node %s starts", l.Node)...)
 		if late, ok := in.findWaitForLeader(l, start.I); ok && !waited.OK() {
 			boot, waited = start, late
 		}
@@ -76,7 +77,8 @@ func (in *input) findWaitForLeader(l *timeline.Lane, start int) (timeline.Proof,
 // voteCause follows the vote requests from a candidate to a voter whose responses do not arrive.
 // It returns false if the logs do not show where they stop.
 func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.NodeID) (cause, bool) {
-	l, me := v.Lane, v.Lane.Node
+	l := v.Lane
+	me := v.Lane.Node
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
 	if held := l.HeldBack(request, v.From, v.To, in.pat); len(held) > 1 {
 		in.assume(l.HandOverCoverage(request.Type, in.pat).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
@@ -85,7 +87,8 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 			in.quote(held[0], "created but never sent")}, true
 	}
 
-	other, link := in.t.Lane(n), []raftdiag.NodeID{me, n}
+	other := in.t.Lane(n)
+	link := []raftdiag.NodeID{me, n}
 	if other == nil {
 		return cause{}, false
 	}
@@ -122,7 +125,8 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
 	}
 
-	receipts, coverage := other.Receives(request), other.Coverage(timeline.Out, response.Type, in.pat)
+	receipts := other.Receives(request)
+	coverage := other.Coverage(timeline.Out, response.Type, in.pat)
 	if coverage == timeline.NotLogged && in.pat.InfersTypes && !l.Heard(n, response.Type) {
 		coverage = timeline.Assumed // the candidate's log shows that the program logs what it sends
 	}
@@ -147,7 +151,8 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Voters) (out []cause) {
 	wins := 0
 	for _, v := range vacs {
-		grants, won := map[raftdiag.Term]map[raftdiag.NodeID]bool{}, timeline.Proof{}
+		grants := map[raftdiag.Term]map[raftdiag.NodeID]bool{}
+		won := timeline.Proof{}
 		for _, p := range v.Lane.All(raftdiag.Received, v.From, v.To) {
 			e := p.Event()
 			role, _ := v.Lane.RoleAt(p.I)
@@ -160,7 +165,8 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 			had := voters.Vote(grants[e.Term]) == quorum.VoteWon
 			grants[e.Term][e.From] = true
 			if !had && voters.Vote(grants[e.Term]) == quorum.VoteWon {
-				won, wins = p, wins+1
+				won = p
+				wins++
 			}
 		}
 

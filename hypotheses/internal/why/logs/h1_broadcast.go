@@ -72,8 +72,9 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	}
 
 	by := c.in.quote(timeline.Proof{Lane: l, I: c.Stall.From}, "the entry is in the leader's log from here on")
-	states, readies, sent := l.Count(raftdiag.State, c.Stall.From, c.Stall.To), l.Count(raftdiag.Ready, c.Stall.From+1, c.Stall.To),
-		l.Count(raftdiag.Sent, c.Stall.From, c.Stall.To)
+	states := l.Count(raftdiag.State, c.Stall.From, c.Stall.To)
+	readies := l.Count(raftdiag.Ready, c.Stall.From+1, c.Stall.To)
+	sent := l.Count(raftdiag.Sent, c.Stall.From, c.Stall.To)
 	switch {
 	case states >= c.in.pat.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
 		return []cause{{"ready-not-drained", who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
@@ -102,7 +103,8 @@ func (c *stalledEntry) configCauses() []cause {
 func (in *input) findFrozenLoops() (results []*result) {
 	for _, f := range in.t.Freezes(in.pat) {
 		leader := f.Tenure.Leader
-		name, what := "leader-stalled", "logs nothing"
+		name := "leader-stalled"
+		what := "logs nothing"
 		detail := fmt.Sprintf("node %s's Raft loop is stalled: its log continues with %d proposals and %d incoming messages, "+
 			"but no %s or outgoing message", leader, f.Waiting, f.Received, in.word("Ready, state", "state"))
 		if f.States > 1 {
@@ -115,9 +117,12 @@ func (in *input) findFrozenLoops() (results []*result) {
 		says := fmt.Sprintf("leader %s of term %d receives %s, and its Raft loop %s after that",
 			leader, f.Tenure.Term, countProposals(f.Waiting), what)
 		r := in.newResult(check.Down, f.First, f.Tenure.Term, says, cause{name, []raftdiag.NodeID{leader}, detail, evidence})
-		r.Leader, r.Freeze, r.IsStuck = new(leader.String()), &f, !f.Next.OK()
+		r.Leader = new(leader.String())
+		r.Freeze = &f
+		r.IsStuck = !f.Next.OK()
 		if f.Next.OK() {
-			r.State, r.To = check.Delayed, momentAt(f.Next)
+			r.State = check.Delayed
+			r.To = momentAt(f.Next)
 		}
 		results = append(results, in.confirm(r, catalogue.NoBroadcast))
 	}
@@ -137,7 +142,8 @@ func (in *input) findUnsent() (results []*result) {
 // judgeUnsent judges one such period. Unless an append shows that the proposals became entries, the leader may also have
 // dropped them, so that remains a suspect beside H1.
 func (in *input) judgeUnsent(u *timeline.Unsent) *result {
-	ten, lane := u.Tenure, u.Tenure.Lane
+	ten := u.Tenure
+	lane := u.Tenure.Lane
 	point := catalogue.NoBroadcast
 	summary := fmt.Sprintf("leader %s accepts %s but sends no append, and commit is stuck at %d", ten.Leader,
 		countProposals(u.Proposals), u.Commit)
@@ -156,7 +162,9 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 	}
 
 	r := in.newResult(check.Down, u.First, ten.Term, summary)
-	r.Leader, r.IsStuck, r.Assumes = new(ten.Leader.String()), !u.Next.OK(), u.Assumes
+	r.Leader = new(ten.Leader.String())
+	r.IsStuck = !u.Next.OK()
+	r.Assumes = u.Assumes
 	step := in.word("every MsgApp in {Ready.Messages} reaches the transport. If Ready contains none",
 		"every MsgApp reaches the transport. If there is none") + ", log the leader's Progress rows to see why Raft withholds them"
 	if point == catalogue.ProposalDropped {
@@ -181,7 +189,8 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 
 	switch u.Appended {
 	case timeline.Yes:
-		r.Index, r.State = new(uint64(u.Commit+1)), check.Delayed
+		r.Index = new(uint64(u.Commit + 1))
+		r.State = check.Delayed
 	case timeline.No:
 		r.State = check.Lost
 	default:

@@ -11,106 +11,169 @@ import (
 )
 
 // responseCauses explains H2: the blocked voters receive the append but do not respond.
-func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
-	var out []cause
+func responseCauses(c *stalledEntry, blocked []*timeline.Place) (out []cause) {
 	for _, p := range blocked {
-		f := p.Lane
-		who := []raftdiag.NodeID{p.Node}
-		if f == nil {
+		if p.Lane == nil {
 			continue
 		}
 
-		_, hi := f.Bounds()
-		from := hi
-		if p.Receipt.OK() {
-			from = p.Receipt.I
-		} else if pr := p.Marks[timeline.Answered].Proof; pr.OK() {
-			from = pr.I
+		v := newSilentVoter(c, p)
+		found := slices.Concat(v.errorCauses(), v.termCauses())
+		if len(found) == 0 {
+			found = v.loopCauses()
 		}
-
-		if p.Reply.OK() && p.Reply.Lane == f && p.Reply.I > from {
-			hi = max(from+1, f.Turn(p.Reply.I)) // the loop iteration that sends the response cannot explain its delay
-		}
-
-		receipt := c.in.quote(p.Receipt, "node %s received the append", p.Node)
-		was := len(out)
-		named := func(name string, ev []raftdiag.Quote, summary string, args ...any) {
-			out = append(out, cause{name, who, fmt.Sprintf(summary, args...), check.AddQuotes(check.AddQuotes(nil, receipt...), ev...)})
-		}
-
-		if q, ok := f.First(raftdiag.StepFailed, from, hi); ok {
-			name := "step-error"
-			if errclass.Of(q.Event().Text).InTransport == "undecodable" {
-				name = "undecodable"
-			}
-			named(name, c.in.cite(q, q.Event().Text), "node %s did not pass it to Raft: %s", p.Node, q.Event().Text)
-		}
-
-		if q, ok := f.First(raftdiag.StorageFailed, from, hi); ok {
-			name := storageCause(q.Event().Text)
-			named(name, c.in.cite(q, q.Event().Text), "node %s's storage failed: %s", p.Node, q.Event().Text)
-		}
-
-		// The voter's later term counts if it precedes the receipt, or shows in the next Ready. A voter that campaigns in
-		// between may not have processed the append.
-		role, ok := f.RoleAt(from)
-		if !ok || role.Term <= c.Stall.Tenure.Term {
-			role, ok = f.RoleAt(min(from+16, hi))
-			ok = ok && f.Elections(from, min(from+16, hi)) == 0
-		}
-
-		if ok && role.Term > c.Stall.Tenure.Term {
-			named("term-mismatch", c.in.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", p.Node, role.Term),
-				"node %s is in term %d, but the leader is in term %d", p.Node, role.Term, c.Stall.Tenure.Term)
-			if n, q := c.findDisruptor(f, role); n != 0 {
-				out = append(out, cause{"disruptive-node", []raftdiag.NodeID{n},
-					fmt.Sprintf("node %s, which never becomes leader, requested node %s's vote in term %d and so moved it past the leader's term",
-						n, p.Node, role.Term),
-					c.in.quote(q, "its vote request")})
-			}
-		}
-
-		campaigns := f.Elections(from, hi)
-		grown := f.Grew(from, hi, p.HeadLast)
-		unstable, isUnstable := f.StaysUnstable(from, hi)
-		loop := f.Count(raftdiag.State, from, hi) + f.Count(raftdiag.Ready, from, hi) + f.Count(raftdiag.LogRow,
-			from, hi) + f.Count(raftdiag.Sent, from, hi)
-		reply := p.Marks[timeline.Answered].Proof
-
-		switch ready, isUnlisted := f.Unlisted(from, hi, c.in.pat); {
-		case len(out) > was:
-		case isUnlisted && !isUnstable:
-			named("answer-not-sent", c.in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", p.Node)
-		case reply.OK() && reply.Event().Kind == raftdiag.Sent && c.countTurnsAfter(reply) == 0:
-			made := c.in.quote(reply, "created but never sent")
-			if f.Shows(raftdiag.HandedOver) == 0 {
-				made = c.in.quote(reply, "created; the Raft loop logs nothing after this")
-			}
-			named("loop-stalled", made,
-				"node %s creates its response, then its Raft loop stops logging: it is blocked before the send, "+
-					"at the point where entries are persisted", p.Node)
-			named("slow-disk", made, "node %s may be blocked writing the entry, which must finish before it responds", p.Node)
-		case reply.OK() && reply.Event().Kind == raftdiag.Sent:
-			named("answer-not-sent", c.in.quote(reply, "created but never sent"),
-				"node %s creates its response but never hands it to the transport", p.Node)
-		case isUnstable:
-			named("slow-disk", c.in.quote(unstable, "entries remain unstable"),
-				"node %s's entries remain unstable: its storage does not persist them", p.Node)
-		case grown.OK():
-			named("answer-not-sent", c.in.quote(grown, "node %s's log has grown", p.Node), "node %s stored the entry but sends no response", p.Node)
-		case campaigns > 0:
-			named("step-error", nil, "node %s receives the leader's messages but still campaigns: they do not reach its Raft module", p.Node)
-			named("wrong-state", nil, "node %s is a candidate while the leader's messages arrive", p.Node)
-		case loop == 0 && f.Shows(raftdiag.State)+f.Shows(raftdiag.Ready)+f.Shows(raftdiag.Sent) > 0:
-			named("loop-stalled", nil, "node %s logs incoming messages but no further Ready: its Raft loop is stalled", p.Node)
-		case c.hasLogGap(p):
-			named("log-mismatch", nil, "node %s's log ends before the append's previous entry, but it sends no rejection", p.Node)
-		default:
-			named("step-error", nil, "node %s's Raft loop is running, but its log does not grow: the append does not reach its Raft module", p.Node)
-			named("loop-stalled", nil, "node %s's Raft loop does not process the append", p.Node)
-		}
+		out = append(out, found...)
 	}
 	return out
+}
+
+// A silentVoter has received the append of a stalled entry, and does not respond.
+type silentVoter struct {
+	*timeline.Place
+	entry    *stalledEntry
+	in       *input
+	from, to int // the part of its log that can explain that
+}
+
+func newSilentVoter(c *stalledEntry, p *timeline.Place) *silentVoter {
+	_, end := p.Lane.Bounds()
+	v := &silentVoter{Place: p, entry: c, in: c.in, from: end, to: end}
+
+	if p.Receipt.OK() {
+		v.from = p.Receipt.I
+	} else if reply := p.Marks[timeline.Answered].Proof; reply.OK() {
+		v.from = reply.I
+	}
+
+	// The loop iteration that sends the response cannot explain its delay.
+	if p.Reply.OK() && p.Reply.Lane == p.Lane && p.Reply.I > v.from {
+		v.to = max(v.from+1, p.Lane.Turn(p.Reply.I))
+	}
+	return v
+}
+
+// blame returns a cause on the voter, whose evidence begins with the receipt of the append.
+func (v *silentVoter) blame(name string, evidence []raftdiag.Quote, format string, args ...any) cause {
+	receipt := v.in.quote(v.Receipt, "node %s received the append", v.Node)
+	return cause{name, []raftdiag.NodeID{v.Node}, fmt.Sprintf(format, args...), check.AddQuotes(nil, slices.Concat(receipt, evidence)...)}
+}
+
+// errorCauses returns the errors that the voter logs.
+func (v *silentVoter) errorCauses() (out []cause) {
+	if q, ok := v.Lane.First(raftdiag.StepFailed, v.from, v.to); ok {
+		text := q.Event().Text
+		name := "step-error"
+		if errclass.Of(text).InTransport == "undecodable" {
+			name = "undecodable"
+		}
+		out = append(out, v.blame(name, v.in.cite(q, text), "node %s did not pass it to Raft: %s", v.Node, text))
+	}
+
+	if q, ok := v.Lane.First(raftdiag.StorageFailed, v.from, v.to); ok {
+		text := q.Event().Text
+		out = append(out, v.blame(storageCause(text), v.in.cite(q, text), "node %s's storage failed: %s", v.Node, text))
+	}
+	return out
+}
+
+// termCauses explains the silence of a voter that is in a later term than the leader.
+func (v *silentVoter) termCauses() []cause {
+	const eventsToNextReady = 16
+	f := v.Lane
+	term := v.entry.Stall.Tenure.Term
+
+	// The voter's later term counts if it precedes the receipt, or shows in the next Ready. A voter that campaigns in
+	// between may not have processed the append.
+	role, ok := f.RoleAt(v.from)
+	if !ok || role.Term <= term {
+		next := min(v.from+eventsToNextReady, v.to)
+		role, ok = f.RoleAt(next)
+		ok = ok && f.Elections(v.from, next) == 0
+	}
+	if !ok || role.Term <= term {
+		return nil
+	}
+
+	shown := v.in.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", v.Node, role.Term)
+	out := []cause{v.blame("term-mismatch", shown, "node %s is in term %d, but the leader is in term %d", v.Node, role.Term, term)}
+
+	if n, q := v.entry.findDisruptor(f, role); n != 0 {
+		out = append(out, cause{"disruptive-node", []raftdiag.NodeID{n},
+			fmt.Sprintf("node %s, which never becomes leader, requested node %s's vote in term %d and so moved it past the leader's term",
+				n, v.Node, role.Term),
+			v.in.quote(q, "its vote request")})
+	}
+	return out
+}
+
+// loopCauses infers where the voter's Raft loop stops, from the last step that its log shows.
+func (v *silentVoter) loopCauses() []cause {
+	f := v.Lane
+	unstable, isUnstable := f.StaysUnstable(v.from, v.to)
+	ready, isUnlisted := f.Unlisted(v.from, v.to, v.in.pat)
+	grown := f.Grew(v.from, v.to, v.HeadLast)
+
+	reply := v.Marks[timeline.Answered].Proof
+	isReplyCreated := reply.OK() && reply.Event().Kind == raftdiag.Sent
+
+	switch {
+	case isUnlisted && !isUnstable:
+		return []cause{v.blame("answer-not-sent", v.in.quoteUnlisted(ready),
+			"each Ready of node %s has persisted messages, and none is sent", v.Node)}
+
+	case isReplyCreated && v.entry.countTurnsAfter(reply) == 0:
+		caption := "created but never sent"
+		if f.Shows(raftdiag.HandedOver) == 0 {
+			caption = "created; the Raft loop logs nothing after this"
+		}
+		created := v.in.cite(reply, caption)
+		return []cause{
+			v.blame("loop-stalled", created, "node %s creates its response, then its Raft loop stops logging: it is blocked before the send, "+
+				"at the point where entries are persisted", v.Node),
+			v.blame("slow-disk", created, "node %s may be blocked writing the entry, which must finish before it responds", v.Node),
+		}
+
+	case isReplyCreated:
+		return []cause{v.blame("answer-not-sent", v.in.quote(reply, "created but never sent"),
+			"node %s creates its response but never hands it to the transport", v.Node)}
+
+	case isUnstable:
+		return []cause{v.blame("slow-disk", v.in.quote(unstable, "entries remain unstable"),
+			"node %s's entries remain unstable: its storage does not persist them", v.Node)}
+
+	case grown.OK():
+		return []cause{v.blame("answer-not-sent", v.in.quote(grown, "node %s's log has grown", v.Node),
+			"node %s stored the entry but sends no response", v.Node)}
+
+	case f.Elections(v.from, v.to) > 0:
+		return []cause{
+			v.blame("step-error", nil, "node %s receives the leader's messages but still campaigns: they do not reach its Raft module", v.Node),
+			v.blame("wrong-state", nil, "node %s is a candidate while the leader's messages arrive", v.Node),
+		}
+
+	case v.isLoopSilent():
+		return []cause{v.blame("loop-stalled", nil, "node %s logs incoming messages but no further Ready: its Raft loop is stalled", v.Node)}
+
+	case v.entry.hasLogGap(v.Place):
+		return []cause{v.blame("log-mismatch", nil, "node %s's log ends before the append's previous entry, but it sends no rejection", v.Node)}
+	}
+
+	return []cause{
+		v.blame("step-error", nil,
+			"node %s's Raft loop is running, but its log does not grow: the append does not reach its Raft module", v.Node),
+		v.blame("loop-stalled", nil, "node %s's Raft loop does not process the append", v.Node),
+	}
+}
+
+// isLoopSilent reports whether the voter's Raft loop logs at other times, but not after the append.
+func (v *silentVoter) isLoopSilent() bool {
+	f := v.Lane
+	for _, kind := range []raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.LogRow, raftdiag.Sent} {
+		if f.Count(kind, v.from, v.to) > 0 {
+			return false
+		}
+	}
+	return f.Shows(raftdiag.State)+f.Shows(raftdiag.Ready)+f.Shows(raftdiag.Sent) > 0
 }
 
 // findDisruptor returns the candidate that moved a voter into its term, and the vote request, if that candidate never led.

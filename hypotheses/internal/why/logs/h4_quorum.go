@@ -17,98 +17,131 @@ import (
 
 // quorumCauses explains H4: too few voters acknowledge the entry, or the leader does not count their acknowledgements.
 func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
-	var out []cause
-	if gone := c.DownVoters(); c.LacksQuorumWithout(gone) {
-		var ev []raftdiag.Quote
-		for _, p := range gone {
-			ev = check.AddQuotes(ev, c.in.cite(p.Down, p.DownWhy)...)
-		}
-		out = append(out, cause{"dead-voters", where.NodesOf(gone),
-			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(where.NodesOf(gone)), phrase.Plural(len(gone), "is", "are")), ev})
-	}
-
-	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
-		out = append(out, cause{"ghost-voters", where.NodesOf(ghosts),
-			fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(where.NodesOf(ghosts)), phrase.Plural(len(ghosts), "is", "are")),
-			c.in.quote(c.Voters.At, "the configuration")})
-	}
-
-	if len(c.Voters.Outgoing) > 0 {
-		for i, half := range [][]raftdiag.NodeID{c.Voters.Incoming, c.Voters.Outgoing} {
-			v := timeline.Voters{Incoming: half}
-			votes := map[raftdiag.NodeID]bool{}
-			for _, p := range c.Places {
-				votes[p.Node] = c.Answer(&p, timeline.Matched) == timeline.Yes
-			}
-			if v.Vote(votes) == quorum.VoteLost {
-				out = append(out, cause{"joint-half", half, fmt.Sprintf("the configuration is joint, and its %s half has no majority",
-					[2]string{"incoming", "outgoing"}[i]), c.in.quote(c.Voters.At, "the configuration")})
-			}
-		}
-	}
-
+	out := slices.Concat(c.absentVoterCauses(), c.jointHalfCauses())
 	for _, p := range blocked {
-		who := []raftdiag.NodeID{p.Node}
-		heard := p.Marks[timeline.Heard].Proof
-		row := c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)
-		match := p.Match
-		late := p.Marks[timeline.Matched]
-		answers := heard.OK() && heard.Event().Kind == raftdiag.Received && heard.Event().Type == raftdiag.MsgAppResp
-		accepts := answers && !heard.Event().Reject && heard.Event().Index >= min(p.HeadLast, c.Stall.Index)
-		if late.Late && late.Proof.OK() && late.Proof.Event().Kind == raftdiag.ProgressRow {
-			row = c.in.cite(late.Proof, late.Why) // the newest row is from after the recovery
-			match = late.Proof.Event().Match
-		}
-
-		switch {
-		case p.Down.OK():
-			out = append(out, cause{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
-		case accepts && c.slowLoopCause() != "":
-			q, _ := c.Stall.Tenure.Lane.Last(raftdiag.Slow, c.Stall.To)
-			out = append(out, cause{c.slowLoopCause(), []raftdiag.NodeID{c.Stall.Tenure.Leader},
-				fmt.Sprintf("the Raft loop of leader %s is slow (%s took %s), and incoming acknowledgements queue behind it",
-					c.Stall.Tenure.Leader, q.Event().Text, q.Event().Duration),
-				check.AddQuotes(check.AddQuotes(c.in.quote(q, "a repeated slow operation"), c.in.quote(heard, "a queued acknowledgement")...), row...)})
-		case accepts && late.Late:
-			out = append(out, uncountedAccept(c, p.Node, heard, match, row))
-		case len(p.Rejects) > 0:
-			first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
-			e := last.Event()
-			out = append(out, cause{"rejected", who,
-				fmt.Sprintf("node %s rejects appends %s, most recently at index %d", p.Node, phrase.Times(len(p.Rejects)), e.Index),
-				check.AddQuotes(check.AddQuotes(c.in.quote(first, "the first rejection"), c.in.quote(last, "the last rejection")...), row...)})
-
-			if p.Row.OK() {
-				if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
-					out = append(out, cause{"log-lost", who,
-						fmt.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
-							p.Node, e.Hint, r.Match), row})
-				}
-			}
-
-			if e.Has(raftdiag.HasTerm) && e.Term > c.Stall.Tenure.Term {
-				out = append(out, cause{"term-mismatch", who, fmt.Sprintf("node %s responds in term %d", p.Node, e.Term),
-					c.in.quote(last, "a higher term")})
-			}
-		case accepts:
-			out = append(out, uncountedAccept(c, p.Node, heard, match, row))
-		case answers:
-			out = append(out, cause{"stale-answer", who,
-				fmt.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
-				check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)})
-		}
+		out = append(out, c.unmatchedVoterCauses(p)...)
 	}
 
 	for _, p := range c.Places {
-		if p.Leader && p.Marks[timeline.Matched].Answer == timeline.No {
-			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, p.Marks[timeline.Matched].Why,
-				c.in.cite(p.Marks[timeline.Matched].Proof, p.Marks[timeline.Matched].Why)})
+		if matched := p.Marks[timeline.Matched]; p.Leader && matched.Answer == timeline.No {
+			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, matched.Why, c.in.cite(matched.Proof, matched.Why)})
 		}
+
 		// A voter that is stopped at an earlier gate also contributes to the lost quorum.
 		isLiveFollower := !p.Leader && !p.Down.OK()
 		if g := p.Stop; isLiveFollower && g < timeline.Matched && p.Marks[g].Answer == timeline.No {
 			out = append(out, gateCauses(catalogue.PointAt(g), c, []*timeline.Place{&p})...)
 		}
+	}
+	return out
+}
+
+// absentVoterCauses returns the voters that are down, and those that are never seen, if no quorum can form without them.
+func (c *stalledEntry) absentVoterCauses() (out []cause) {
+	if down := c.DownVoters(); c.LacksQuorumWithout(down) {
+		var evidence []raftdiag.Quote
+		for _, p := range down {
+			evidence = check.AddQuotes(evidence, c.in.cite(p.Down, p.DownWhy)...)
+		}
+
+		nodes := where.NodesOf(down)
+		summary := fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
+		out = append(out, cause{"dead-voters", nodes, summary, evidence})
+	}
+
+	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
+		nodes := where.NodesOf(ghosts)
+		summary := fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
+		out = append(out, cause{"ghost-voters", nodes, summary, c.in.quote(c.Voters.At, "the configuration")})
+	}
+	return out
+}
+
+// jointHalfCauses returns each half of a joint configuration in which no majority has the entry.
+func (c *stalledEntry) jointHalfCauses() (out []cause) {
+	if len(c.Voters.Outgoing) == 0 {
+		return nil
+	}
+
+	hasEntry := map[raftdiag.NodeID]bool{}
+	for _, p := range c.Places {
+		hasEntry[p.Node] = c.Answer(&p, timeline.Matched) == timeline.Yes
+	}
+
+	weigh := func(name string, half []raftdiag.NodeID) {
+		if voters := (timeline.Voters{Incoming: half}); voters.Vote(hasEntry) == quorum.VoteLost {
+			summary := fmt.Sprintf("the configuration is joint, and its %s half has no majority", name)
+			out = append(out, cause{"joint-half", half, summary, c.in.quote(c.Voters.At, "the configuration")})
+		}
+	}
+	weigh("incoming", c.Voters.Incoming)
+	weigh("outgoing", c.Voters.Outgoing)
+	return out
+}
+
+// unmatchedVoterCauses explains why the leader's match index for a voter does not reach the entry.
+func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
+	who := []raftdiag.NodeID{p.Node}
+	heard := p.Marks[timeline.Heard].Proof
+	responds := heard.OK() && heard.Event().Kind == raftdiag.Received && heard.Event().Type == raftdiag.MsgAppResp
+	accepts := responds && !heard.Event().Reject && heard.Event().Index >= min(p.HeadLast, c.Stall.Index)
+
+	match := p.Match
+	row := c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)
+	matched := p.Marks[timeline.Matched]
+	if matched.Late && matched.Proof.OK() && matched.Proof.Event().Kind == raftdiag.ProgressRow {
+		// The newest row is from after the recovery.
+		match = matched.Proof.Event().Match
+		row = c.in.cite(matched.Proof, matched.Why)
+	}
+
+	switch {
+	case p.Down.OK():
+		return []cause{{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)}}
+
+	case accepts && c.slowLoopCause() != "":
+		leader := c.Stall.Tenure.Leader
+		q, _ := c.Stall.Tenure.Lane.Last(raftdiag.Slow, c.Stall.To)
+		return []cause{{c.slowLoopCause(), []raftdiag.NodeID{leader},
+			fmt.Sprintf("the Raft loop of leader %s is slow (%s took %s), and incoming acknowledgements queue behind it",
+				leader, q.Event().Text, q.Event().Duration),
+			check.AddQuotes(c.in.quote(q, "a repeated slow operation"), slices.Concat(c.in.quote(heard, "a queued acknowledgement"), row)...)}}
+
+	case accepts && (matched.Late || len(p.Rejects) == 0):
+		return []cause{uncountedAccept(c, p.Node, heard, match, row)}
+
+	case len(p.Rejects) > 0:
+		return c.rejectionCauses(p, row)
+
+	case responds:
+		return []cause{{"stale-answer", who,
+			fmt.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
+			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
+	}
+	return nil
+}
+
+// rejectionCauses returns a voter's rejections, and what the last one shows about their reason. row quotes the leader's Progress.
+func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []raftdiag.Quote) []cause {
+	who := []raftdiag.NodeID{p.Node}
+	first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
+	e := last.Event()
+
+	out := []cause{{"rejected", who,
+		fmt.Sprintf("node %s rejects appends %s, most recently at index %d", p.Node, phrase.Times(len(p.Rejects)), e.Index),
+		check.AddQuotes(c.in.quote(first, "the first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
+
+	if p.Row.OK() {
+		if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
+			out = append(out, cause{"log-lost", who,
+				fmt.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
+					p.Node, e.Hint, r.Match), row})
+		}
+	}
+
+	if e.Has(raftdiag.HasTerm) && e.Term > c.Stall.Tenure.Term {
+		summary := fmt.Sprintf("node %s responds in term %d", p.Node, e.Term)
+		out = append(out, cause{"term-mismatch", who, summary, c.in.quote(last, "a higher term")})
 	}
 	return out
 }
@@ -122,7 +155,8 @@ func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, m
 
 // findQuorumDown looks for a quorum that is lost because voters are down, whether or not an entry is pending.
 func (in *input) findQuorumDown() []*result {
-	voters, down := in.allVoters(), in.findDownNodes()
+	voters := in.allVoters()
+	down := in.findDownNodes()
 	who := slices.DeleteFunc(generic.SortedKeys(down), func(n raftdiag.NodeID) bool { return !voters.Has(n) })
 	if len(who) == 0 || !lacksQuorum(down, &voters) || in.areStoppedTogether(down) {
 		return nil
@@ -273,7 +307,9 @@ func (in *input) findRejections(l *timeline.Lane, positions []int32) (r refusal,
 		if e.Has(raftdiag.HasIndex) {
 			count[e.Index]++
 			if count[e.Index] > r.times {
-				r.times, r.index, r.isCommitted = count[e.Index], e.Index, isCommitted
+				r.times = count[e.Index]
+				r.index = e.Index
+				r.isCommitted = isCommitted
 			}
 		}
 	}

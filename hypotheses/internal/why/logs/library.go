@@ -50,7 +50,8 @@ func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at 
 		library = raftdiag.EtcdRaft
 	}
 	r := in.newDegraded(at, []cause{{causeName, nodes, says, proof}}, says)
-	r.Mistake, r.Remedy = name, mistakes.Advice(name, library)
+	r.Mistake = name
+	r.Remedy = mistakes.Advice(name, library)
 	r.Causes[0].Remedy = r.Remedy
 	return r
 }

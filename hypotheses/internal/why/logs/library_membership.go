@@ -126,7 +126,9 @@ func reportUnnamedGroups(c *combiner) {
 		"each node ID starts several times without a stop, and only its last instance was traced")
 	step := r.Remedy
 	r.SuspectAny(catalogue.Points, append(c.in.cite(boots[0], ""), c.in.cite(boots[1], "the same ID")...), "name the groups")
-	r.State, r.Causes, r.Remedy = check.Open, nil, step
+	r.State = check.Open
+	r.Causes = nil
+	r.Remedy = step
 	c.add(r)
 }
 
@@ -151,7 +153,9 @@ func (in *input) findExtraBootstraps() []*result {
 		var proof []raftdiag.Quote
 		for _, l := range in.t.Lanes {
 			if own := findBootstrap(l); own.OK() && findConfigWith(bootstrapper, l.Node).I > bootstrap.I {
-				who, at, proof = append(who, l.Node), own, append(proof, in.quote(own, "node %s bootstraps", l.Node)...)
+				who = append(who, l.Node)
+				at = own
+				proof = append(proof, in.quote(own, "node %s bootstraps", l.Node)...)
 			}
 		}
 
@@ -258,7 +262,9 @@ func (in *input) confirmLeaderless(r *result, nodes []raftdiag.NodeID) bool {
 		silent := max(heard.Time(), ten.Lane.StampNear(ten.End-1))
 		isLate := func(e raftdiag.Event) bool { return time.Duration(e.Time-silent) > time.Second }
 		if waiting := heard.Next(raftdiag.State, isLate); waiting.OK() {
-			r.State, r.From, r.Says = check.Down, momentAt(heard), "no leader: "+r.Says
+			r.State = check.Down
+			r.From = momentAt(heard)
+			r.Says = "no leader: " + r.Says
 			r.Causes[0].Evidence = append(r.Causes[0].Evidence, in.quote(waiting, "node %s no longer hears from a leader", n)...)
 			in.silentLeader = members.Silence{Node: in.lastTenure().Leader, Shown: waiting}
 			in.confirm(r, catalogue.NoLeader)

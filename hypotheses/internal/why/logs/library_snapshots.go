@@ -26,7 +26,9 @@ func (in *input) findFailedSnapshots() []*result {
 			continue
 		}
 		if !cmp.Or(p.Next(raftdiag.SnapshotCreated, nil), p.Next(raftdiag.SnapshotRestoring, nil), p.Next(raftdiag.Sent, isSnapshot)).OK() {
-			who, first, proof = append(who, l.Node), cmp.Or(first, p), append(proof, in.cite(p, p.Event().Text)...)
+			who = append(who, l.Node)
+			first = cmp.Or(first, p)
+			proof = append(proof, in.cite(p, p.Event().Text)...)
 		}
 	}
 
@@ -150,7 +152,8 @@ func (x transfer) checkStored() *result {
 		return nil
 	}
 
-	index, stored := snapshotIndex(accepted), accepted.Next(raftdiag.SnapshotInstalled, nil)
+	index := snapshotIndex(accepted)
+	stored := accepted.Next(raftdiag.SnapshotInstalled, nil)
 	endsBefore := func(e raftdiag.Event) bool { return e.Has(raftdiag.HasLast) && e.Last < index }
 	if stored.OK() {
 		if short := cmp.Or(stored.Next(raftdiag.Booted, endsBefore), stored.Next(raftdiag.LogRow, endsBefore)); short.OK() {
@@ -219,7 +222,9 @@ func (x transfer) checkRestored() *result {
 
 // checkSent follows the snapshots that the leader sends to a follower that is behind and responds.
 func (x transfer) checkSent() *result {
-	ten, l, n := x.tenure, x.tenure.Lane, x.follower.Node
+	ten := x.tenure
+	l := x.tenure.Lane
+	n := x.follower.Node
 	channel := timeline.Channel{From: l.Node, To: n, Type: raftdiag.MsgSnap}
 	row, hasRow := l.Last(raftdiag.LogRow, ten.End)
 	if len(l.Sends(channel)) == 0 && (!hasRow || row.Event().First <= 2) {
@@ -265,7 +270,8 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 		return nil
 	}
 
-	l, n := row.Lane, x.follower.Node
+	l := row.Lane
+	n := x.follower.Node
 	since, _ := check.RespondsSince(x.tenure, n, x.pat)
 	if appends := l.Sends(timeline.Channel{From: l.Node, To: n, Type: raftdiag.MsgApp}); len(appends) > 0 {
 		since = max(since, int(appends[len(appends)-1]))
@@ -276,14 +282,18 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 
 	r := x.fail("taken", "snapshot-failed", timeline.Sent, progress, row,
 		"leader %s has compacted entry %d, which node %s needs, and sends no snapshot that covers it", l.Node, progress.Event().Next, n)
-	r.From, r.At, r.Causes[0].Nodes = momentAt(l.Proof(since)), l.Proof(since), formatIDs([]raftdiag.NodeID{l.Node})
+	r.From = momentAt(l.Proof(since))
+	r.At = l.Proof(since)
+	r.Causes[0].Nodes = formatIDs([]raftdiag.NodeID{l.Node})
 	return r
 }
 
 // checkReceived follows a snapshot that was sent but not acknowledged. isPaused is true if the leader is waiting for its
 // result.
 func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *result {
-	f, leader, index := x.follower, x.tenure.Leader, snapshotIndex(sent)
+	f := x.follower
+	leader := x.tenure.Leader
+	index := snapshotIndex(sent)
 	start := f.Proof(f.Incarnations[len(f.Incarnations)-1].Begin)
 	received := start.Next(raftdiag.Received, func(e raftdiag.Event) bool { return isSnapshot(e) && cmp.Or(e.Snapshot, e.Index) >= index })
 	if !received.OK() {
@@ -293,7 +303,8 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 	isAck := func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgAppResp && !e.Reject }
 	response := received.Next(raftdiag.Sent, isAck)
 	accept := received.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isAck(e) && e.Index >= index })
-	applyError, stepError := received.Next(raftdiag.ApplyFailed, nil), received.Next(raftdiag.StepFailed, isSnapshot)
+	applyError := received.Next(raftdiag.ApplyFailed, nil)
+	stepError := received.Next(raftdiag.StepFailed, isSnapshot)
 	switch {
 	case !x.isOverdue(cmp.Or(accept, received)):
 		return nil
@@ -327,17 +338,21 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 
 // judgeLost judges a snapshot that the follower's log does not show, although it shows later messages.
 func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *result {
-	f, leader, index := x.follower, x.tenure.Leader, snapshotIndex(sent)
+	f := x.follower
+	leader := x.tenure.Leader
+	index := snapshotIndex(sent)
 	lo, hi := f.Bounds()
 	isCovered := f.Coverage(timeline.In, raftdiag.MsgSnap, x.pat) != timeline.NotLogged && x.t.Chance(f, lo, hi) == 1
 	if since, ok := f.PlaceAt(sent.Time()); !ok || !isCovered || !x.isOverdue(f.Proof(since)) {
 		return nil
 	}
 
-	says, name := "snapshot %d from leader %s does not reach node %s, although heartbeats do", "snapshot-failed"
+	says := "snapshot %d from leader %s does not reach node %s, although heartbeats do"
+	name := "snapshot-failed"
 	failure := sent.Next(raftdiag.SendFailed, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node })
 	if isPaused && !sent.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node }).OK() {
-		says, name = "snapshot %d from leader %s did not reach node %s, and is not sent again because no failure was reported", "snapshot-pending"
+		says = "snapshot %d from leader %s did not reach node %s, and is not sent again because no failure was reported"
+		name = "snapshot-pending"
 	}
 
 	report := sent.Next(raftdiag.SnapshotReported, func(e raftdiag.Event) bool { return e.Peer == f.Node })

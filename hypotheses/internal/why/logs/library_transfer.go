@@ -14,7 +14,8 @@ import (
 // program to build or deliver a snapshot. That has no deadline, and the trace does not show whether it is under way.
 // Otherwise it returns nil.
 func (in *input) findAwaitedTransfer(n raftdiag.NodeID) *result {
-	ten, follower := in.lastTenure(), in.t.Lane(n)
+	ten := in.lastTenure()
+	follower := in.t.Lane(n)
 	if ten == nil || follower == nil || ten.Lane == follower || ten.Lane.Tracer() != calltrace.TracerName {
 		return nil
 	}
@@ -33,7 +34,9 @@ func (in *input) findAwaitedTransfer(n raftdiag.NodeID) *result {
 		return nil
 	}
 
-	at, point, awaited := leader.Proof(appended), catalogue.NoBroadcast, "Storage to return a snapshot or entries"
+	at := leader.Proof(appended)
+	point := catalogue.NoBroadcast
+	awaited := "Storage to return a snapshot or entries"
 	rows := leader.Rows(n, appended, ten.End)
 	if len(rows) == 0 {
 		return nil
@@ -44,7 +47,9 @@ func (in *input) findAwaitedTransfer(n raftdiag.NodeID) *result {
 		if !sent.OK() || x.hasEnded(sent) {
 			return nil
 		}
-		at, point, awaited = sent, catalogue.NoDelivery, fmt.Sprintf("snapshot %d to arrive", snapshotIndex(sent))
+		at = sent
+		point = catalogue.NoDelivery
+		awaited = fmt.Sprintf("snapshot %d to arrive", snapshotIndex(sent))
 	} else if lastSend(leader, n, raftdiag.MsgSnap).I > appended { // snapshots are built, and their transfers fail
 		return nil
 	}

@@ -48,7 +48,8 @@ func requireCleanEnd(c *combiner) {
 			r.Assumes = "its process is running and its log is complete"
 		}
 		if fault.point != nil {
-			r.State, c.results = check.Down, slices.DeleteFunc(c.results, isVague)
+			r.State = check.Down
+			c.results = slices.DeleteFunc(c.results, isVague)
 			r.RuleOutAll("writes fail at another point: " + fault.point.Title)
 			r.Confirm(fault.point, proof)
 		}
@@ -57,7 +58,10 @@ func requireCleanEnd(c *combiner) {
 		r := c.in.newMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
 		step := r.Remedy
 		r.SuspectAny(catalogue.Points, proof, "add more of the logs")
-		r.State, r.Causes, r.Remedy, r.IsTentative = check.Down, nil, step, !u.IsOverdue
+		r.State = check.Down
+		r.Causes = nil
+		r.Remedy = step
+		r.IsTentative = !u.IsOverdue
 		if u.Work == replay.Commit {
 			r.Index = new(uint64(u.Index))
 		}

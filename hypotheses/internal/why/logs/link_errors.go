@@ -49,7 +49,8 @@ func (in *input) preferRepeatedError(p timeline.Proof, to raftdiag.NodeID, hi in
 
 // sendErrorCause returns the cause for the send error at p. An error without a class only shows that the peer is unreachable.
 func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
-	text, who := p.Event().Text, []raftdiag.NodeID{p.Lane.Node, to}
+	text := p.Event().Text
+	who := []raftdiag.NodeID{p.Lane.Node, to}
 	name := cmp.Or(errclass.Of(text).InTransport, "unreachable")
 	if name == "step-error" || name == "unreachable" { // these describe the receiver
 		who = who[1:]
@@ -66,7 +67,8 @@ func (in *input) lacksGroup(n raftdiag.NodeID, v timeline.Vacancy) bool {
 // unsentVoteCause explains a candidate whose own log shows that its requests never leave: its Ready counts messages that it
 // does not list, or a thread panics in every campaign.
 func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
-	l, who := v.Lane, []raftdiag.NodeID{v.Lane.Node}
+	l := v.Lane
+	who := []raftdiag.NodeID{v.Lane.Node}
 	if l.ShowsIn() {
 		return cause{}, false // messages do travel in this program
 	}
@@ -92,9 +94,11 @@ func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
 	missing := generic.Filter(in.t.Nodes, func(n raftdiag.NodeID) bool { return in.lacksGroup(n, v) })
 	switch {
 	case r.Assumes == senderPanics:
-		r.Mistake, r.Says = "sender-panics", "no leader: a thread panics in every campaign, and no vote request arrives"
+		r.Mistake = "sender-panics"
+		r.Says = "no leader: a thread panics in every campaign, and no vote request arrives"
 	case len(missing) > 0 && len(r.Causes) > 0 && r.Causes[0].Name == "step-error":
-		r.Mistake, r.Says = "group-not-created", "no leader: this Raft group does not exist on "+phrase.NodeIDs(missing)
+		r.Mistake = "group-not-created"
+		r.Says = "no leader: this Raft group does not exist on " + phrase.NodeIDs(missing)
 	default:
 		in.suggestUnsentVotes(r)
 		return

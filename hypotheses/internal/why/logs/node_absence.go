@@ -64,7 +64,8 @@ func (in *input) findAbsentMember(n raftdiag.NodeID) []*result {
 		return nil
 	}
 
-	end, verb := in.endOfAbsence(&a), "does"
+	end := in.endOfAbsence(&a)
+	verb := "does"
 	if end.OK() {
 		verb = "did"
 	}
@@ -86,7 +87,8 @@ func (in *input) findAbsentMajority() []*result {
 	var newest timeline.Absence
 	for _, n := range voters.All() {
 		if a, ok := in.lastAbsence(n); ok && a.Tenure.Term == in.lastLeaderTerm() && !a.Back.OK() {
-			absent[n], found = a.First, append(found, in.absenceCause(&a))
+			absent[n] = a.First
+			found = append(found, in.absenceCause(&a))
 			if a.First.I > newest.First.I {
 				newest = a
 			}
@@ -133,7 +135,9 @@ func absenceDuration(a *timeline.Absence) time.Duration {
 
 // absenceCause identifies where the leader's requests to an absent member, or the member's responses, stopped.
 func (in *input) absenceCause(a *timeline.Absence) cause {
-	l, n, f := a.Tenure.Lane, a.Node, in.t.Lane(a.Node)
+	l := a.Tenure.Lane
+	n := a.Node
+	f := in.t.Lane(a.Node)
 	named := func(name string, proof []raftdiag.Quote, summary string, args ...any) cause {
 		lines := check.AddQuotes(in.quote(a.First, "the first request without a response"), proof...)
 		return cause{name, []raftdiag.NodeID{n}, fmt.Sprintf(summary, args...),
@@ -227,7 +231,8 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 	var errors, ends []raftdiag.Quote
 	for _, n := range voters.All() {
 		if by, why := in.t.DownProof(n, in.pat); by.OK() {
-			silent[n], ends = by, append(ends, in.cite(by, why)...)
+			silent[n] = by
+			ends = append(ends, in.cite(by, why)...)
 		} else if in.t.EndsBefore(n, v, in.pat) && !in.lacksGroup(n, v) {
 			silent[n] = in.t.Lane(n).End()
 			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)

@@ -58,7 +58,8 @@ func (in *input) canOthersCommit(n raftdiag.NodeID, down map[raftdiag.NodeID]tim
 
 // findLaggingVoter looks for a voter whose match index stays behind the newest leader's commit index.
 func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
-	tenures, voters := in.t.Tenures(), in.allVoters()
+	tenures := in.t.Tenures()
+	voters := in.allVoters()
 	if len(tenures) == 0 {
 		return nil
 	}
@@ -102,7 +103,8 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	}
 
 	r := in.newDegraded(at, found, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
-	r.Followers, r.Assumes = []raftdiag.Place{*c.place(p)}, p.Marks[p.Stop].Assumes
+	r.Followers = []raftdiag.Place{*c.place(p)}
+	r.Assumes = p.Marks[p.Stop].Assumes
 	r.stopMember(p.Stop, ten.Leader)
 	return one(r)
 }
@@ -137,7 +139,8 @@ func (in *input) isLagging(n raftdiag.NodeID) bool {
 // findIgnoredNode looks for a node that has started, and to which no leader has ever sent an
 // append or a heartbeat, while the others commit.
 func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
-	f, tenures := in.t.Lane(n), in.t.Tenures()
+	f := in.t.Lane(n)
+	tenures := in.t.Tenures()
 	if f == nil || len(tenures) == 0 {
 		return nil
 	}
@@ -275,7 +278,8 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 // judgeSingleLog judges a leaderless period that only one node's log covers. The result stays open, since the other nodes
 // may have had a leader.
 func (in *input) judgeSingleLog(v timeline.Vacancy, found []cause) *result {
-	l, at := v.Lane, v.Lane.Proof(v.From)
+	l := v.Lane
+	at := v.Lane.Proof(v.From)
 	logs := "the logs of the other nodes"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
 		logs = "the log of " + phrase.NodeIDs(missing)

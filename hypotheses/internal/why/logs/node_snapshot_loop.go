@@ -14,34 +14,36 @@ func (in *input) findSnapshotLoops() (results []*result) {
 	for _, l := range in.t.Lanes {
 		for _, ten := range l.Tenures() {
 			for _, c := range l.Channels(timeline.Out) {
-				if c.Type != raftdiag.MsgSnap || in.isDown(c.To) {
-					continue
+				if c.Type == raftdiag.MsgSnap && !in.isDown(c.To) {
+					results = append(results, in.findSnapshotLoop(ten, c)...)
 				}
-
-				sent := findNewerSnapshots(ten, c)
-				repeated := in.findRepeatedSnapshot(ten, c)
-				if n := len(sent); n <= in.pat.Rounds || repeated != nil && countAccepts(ten, c, sent[n-2].I, sent[n-1].I) > in.pat.Rounds {
-					results = append(results, repeated...)
-					continue
-				}
-				if in.catchesUp(ten, c.To, sent) {
-					results = append(results, repeated...)
-					continue
-				}
-
-				first, last := sent[0], sent[len(sent)-1]
-				r := in.newDegraded(first,
-					[]cause{{"snapshot-loop", []raftdiag.NodeID{c.To},
-						fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
-						check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}},
-					fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
-
-				r.Node = c.To
-				results = append(results, r)
 			}
 		}
 	}
 	return results
+}
+
+// findSnapshotLoop judges the snapshots that one leader sends on c. They may be newer each time, or the same again.
+func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*result {
+	sent := findNewerSnapshots(ten, c)
+	repeated := in.findRepeatedSnapshot(ten, c)
+	if len(sent) <= in.pat.Rounds {
+		return repeated
+	}
+
+	// If the follower kept up between the last two, only the repeats of the last one are a loop.
+	first, last := sent[0], sent[len(sent)-1]
+	hasKeptUp := repeated != nil && countAccepts(ten, c, sent[len(sent)-2].I, last.I) > in.pat.Rounds
+	if hasKeptUp || in.catchesUp(ten, c.To, sent) {
+		return repeated
+	}
+
+	found := cause{"snapshot-loop", []raftdiag.NodeID{c.To},
+		fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
+		check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}
+	r := in.newDegraded(first, []cause{found}, fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
+	r.Node = c.To
+	return one(r)
 }
 
 // catchesUp reports whether a follower acknowledges the last of the snapshots, and few of the others were futile. A snapshot is

@@ -58,7 +58,8 @@ func (in *input) findSlowWrites(l *timeline.Lane) []*result {
 // judgeStorageError judges a storage error. It is known to have blocked no write only if the node commits afterwards, or the
 // other voters form a quorum and commit.
 func (in *input) judgeStorageError(p timeline.Proof) []*result {
-	l, text := p.Lane, p.Event().Text
+	l := p.Lane
+	text := p.Event().Text
 	summary := fmt.Sprintf("node %s's storage failed: %s", l.Node, text)
 	found := []cause{{storageCause(text), []raftdiag.NodeID{l.Node}, summary, in.cite(p, text)}}
 	_, hi := l.Bounds()

@@ -234,12 +234,16 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 		}
 
 		lo, _ := l.Bounds()
-		who, detail, assumes := []raftdiag.NodeID{l.Node, c.To}, "they do not arrive", ""
+		who := []raftdiag.NodeID{l.Node, c.To}
+		detail := "they do not arrive"
+		assumes := ""
 
 		// Rows whose heading is missing may be attributed to the wrong group, in which their recipient never led.
 		hasLed := slices.ContainsFunc(in.t.Leaders(), func(claim timeline.Claim) bool { return claim.Leader == c.To })
 		if held := l.HeldBack(c, lo, hi, in.pat); hasLed && len(held) > len(lost) {
-			lost, who, detail = held, who[:1], "never hands them to the transport"
+			lost = held
+			who = who[:1]
+			detail = "never hands them to the transport"
 			assumes = l.HandOverCoverage(c.Type, in.pat).Assumption(timeline.AssumesHandOver(c.Type))
 		} else if hasLed && len(lost) == 0 {
 			lost = in.findUnreceivedForwards(l, c)
@@ -253,7 +257,10 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
 		r := in.newResult(check.Lost, lost[0], termAt(lost[0]),
 			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
-		r.Leader, r.Receiver, r.LastAt, r.Assumes = new(c.To.String()), c.To, lost[len(lost)-1], assumes
+		r.Leader = new(c.To.String())
+		r.Receiver = c.To
+		r.LastAt = lost[len(lost)-1]
+		r.Assumes = assumes
 		in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
 		results = append(results, r)
 	}

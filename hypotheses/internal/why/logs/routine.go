@@ -40,13 +40,18 @@ func dropFinalShutdown(c *combiner) {
 		if !r.At.OK() || r.At.Event().Kind == raftdiag.Panicked {
 			return false
 		}
+
 		l := r.At.Lane
-		if l.Outlasts(r.At.I, c.in.pat.Clock) {
-			return false // too long for a shutdown, whatever the other nodes' clocks say
+		begin, isShutDown := begins[l]
+		if !isShutDown || l.Outlasts(r.At.I, c.in.pat.Clock) { // that is too long for a shutdown, whatever the other nodes' clocks say
+			return false
 		}
+		if r.At.I >= begin {
+			return true
+		}
+
 		// An entry or a heartbeat that was in flight at the first stop is not stuck either.
-		begin, ok := begins[l]
 		isRequest := r.Stall != nil || r.At.Event().Kind == raftdiag.Sent
-		return ok && (r.At.I >= begin || isRequest && !l.Passed(c.in.pat, 1, r.At.I, begin) && l.Committed())
+		return isRequest && !l.Passed(c.in.pat, 1, r.At.I, begin) && l.Committed()
 	})
 }

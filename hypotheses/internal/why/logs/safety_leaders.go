@@ -84,7 +84,8 @@ func (in *input) findOneNodeGroups() []*result {
 
 	assumes := ""
 	if len(alone) == 0 {
-		alone, assumes = in.findLoneProposers(), timeline.AssumesMessage(timeline.Out, raftdiag.MsgApp)
+		alone = in.findLoneProposers()
+		assumes = timeline.AssumesMessage(timeline.Out, raftdiag.MsgApp)
 	}
 
 	who := generic.SortedKeys(alone)
@@ -108,7 +109,8 @@ func (in *input) findOneNodeGroups() []*result {
 // findLoneProposers returns the first entry of each node that gives its own proposals an index,
 // in the same term as another, where no node has exchanged a message since it started.
 func (in *input) findLoneProposers() map[raftdiag.NodeID]timeline.Proof {
-	byTerm, most := map[raftdiag.Term]map[raftdiag.NodeID]timeline.Proof{}, raftdiag.Term(0)
+	byTerm := map[raftdiag.Term]map[raftdiag.NodeID]timeline.Proof{}
+	most := raftdiag.Term(0)
 	for _, l := range in.t.Lanes {
 		if !in.pat.InfersTypes || !l.BeginsWithBoot() || l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 {
 			return nil

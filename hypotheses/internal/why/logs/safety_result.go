@@ -93,12 +93,14 @@ func (in *input) confirmState(state *result, h *catalogue.Hypothesis) *result {
 // suspectState returns the result for an impossible state that its lines do not prove.
 func (in *input) suspectState(state *result) *result {
 	v := state.Violation
-	condition, ask := ", if the lines were parsed correctly", askFormat
+	condition := ", if the lines were parsed correctly"
+	ask := askFormat
 	if slices.ContainsFunc(v.Evidence, in.isInferred) {
 		condition, ask = ", if the inferred fields are correct", askExact
 	}
 	r := in.newResult(check.Open, state.At, 0, v.Summary+condition, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
-	r.Term, r.Causes[0].Nodes = state.Term, v.Nodes
+	r.Term = state.Term
+	r.Causes[0].Nodes = v.Nodes
 	r.SuspectAny(catalogue.Points, v.Evidence, ask)
 	return r
 }

@@ -72,7 +72,8 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
 
 	for _, ten := range l.Tenures() {
 		if row, match, ok := in.t.BelowMatch(ten); ok {
-			e, m := row.Event(), match.Event()
+			e := row.Event()
+			m := match.Event()
 			peer, value := m.Peer, m.Match
 			if m.Kind == raftdiag.Received {
 				peer, value = m.From, m.Index
@@ -145,7 +146,8 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 		return results
 	}
 
-	a, r := ack.Event(), reject.Event()
+	a := ack.Event()
+	r := reject.Event()
 	diedBeforeSend := a.Kind == raftdiag.Sent && l.RestartBetween(ack.I, reject.I) && !in.t.HasLeft(ack)
 	if diedBeforeSend || r.Hint == 0 && in.t.WasRemovedAfter(ack) {
 		return results
@@ -181,7 +183,8 @@ func (in *input) findAppliedOutOfOrder(l *timeline.Lane) (results []*result) {
 			last := before.Event().Index
 			switch {
 			case l.RestartBetween(before.I, p.I):
-				single, ahead = 0, timeline.Proof{}
+				single = 0
+				ahead = timeline.Proof{}
 			case e.Index == last+1:
 				single++
 			case e.Index > last+gap && single >= gap:

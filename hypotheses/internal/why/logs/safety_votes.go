@@ -72,7 +72,8 @@ func listGrants(l *timeline.Lane) (grants []timeline.Proof) {
 		e := p.Event()
 		isGrant := e.Has(raftdiag.HasReject|raftdiag.HasTo) && !e.Reject && e.To != l.Node
 		if isGrant && !seen[e.Term] && !mayAnswerLaterTerm(p) {
-			grants, seen[e.Term] = append(grants, p), true
+			grants = append(grants, p)
+			seen[e.Term] = true
 		}
 	}
 	return grants
@@ -81,7 +82,8 @@ func listGrants(l *timeline.Lane) (grants []timeline.Proof) {
 // mayAnswerLaterTerm reports whether the candidate of a grant had already asked in a later term than the grant states.
 // A vote belongs to the request's term, and many handlers set the response's term before they adopt that.
 func mayAnswerLaterTerm(grant timeline.Proof) bool {
-	g, direction := grant.Event(), timeline.In
+	g := grant.Event()
+	direction := timeline.In
 	if g.Kind == raftdiag.Received {
 		direction = timeline.Out
 	}
@@ -225,67 +227,84 @@ func (in *input) findDoubleVotes() (results []*result) {
 		return nil
 	}
 
-	type key struct {
+	type ballot struct {
 		voter raftdiag.NodeID
 		term  raftdiag.Term
 	}
 
-	granted := map[key]timeline.Proof{}
+	firstGrant := map[ballot]timeline.Proof{}
 	for _, l := range in.t.Lanes {
 		if l.Adrift {
 			continue
 		}
 
-		for _, d := range []timeline.Direction{timeline.Out, timeline.In} {
-			for _, c := range l.Channels(d) {
-				isUnattributed := d == timeline.Out && (c.From != l.Node || c.To == 0)
-				if c.Type != raftdiag.MsgVoteResp || c.From == 0 || isUnattributed {
-					continue
-				}
+		for _, g := range slices.Concat(in.listGrants(l, timeline.Out), in.listGrants(l, timeline.In)) {
+			b := ballot{g.From, g.at.Event().Term}
+			first, hasVoted := firstGrant[b]
+			if !hasVoted {
+				firstGrant[b] = g.at
+				continue
+			}
 
-				positions := l.Sends(c)
-				if d == timeline.In {
-					positions = l.Receives(c)
-				}
-
-				for _, i := range positions {
-					p := l.Proof(int(i))
-					e := p.Event()
-					if e.Reject || !e.Has(raftdiag.HasTerm) || !e.Has(raftdiag.HasReject) {
-						continue
-					}
-					if d == timeline.Out && isLostInCrash(in.t, p) || mayAnswerLaterTerm(p) {
-						continue
-					}
-
-					k := key{c.From, e.Term}
-					was, ok := granted[k]
-					if !ok {
-						granted[k] = p
-						continue
-					}
-
-					to := cmp.Or(was.Event().To, was.Lane.Node)
-					if to != cmp.Or(c.To, l.Node) {
-						if again, ok := in.findRestartBetween(c.From, was, p); ok {
-							results = in.addViolation(results, in.newViolation("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term,
-								check.AddQuotes(in.quote(was, "a vote for node %s in term %d", to, e.Term),
-									check.AddQuotes(in.quote(again, "it restarts"), in.quote(p, "a vote for node %s in term %d", c.To, e.Term)...)...),
-								"node %s lost its vote in a restart: in term %d it voted for node %s before the restart and for node %s after it",
-								c.From, e.Term, to, c.To))
-							continue
-						}
-						results = in.addViolation(results,
-							in.newViolation("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term,
-								check.AddQuotes(in.quote(was, "a vote for node %s in term %d", to, e.Term),
-									in.quote(p, "a vote for node %s in term %d", c.To, e.Term)...),
-								"node %s voted for node %s and for node %s in term %d", c.From, to, c.To, e.Term))
-					}
-				}
+			// A line that names no recipient is the candidate's own.
+			if rival := cmp.Or(first.Event().To, first.Lane.Node); rival != cmp.Or(g.To, l.Node) {
+				results = in.addViolation(results, in.newDoubleVote(first, rival, g))
 			}
 		}
 	}
 	return results
+}
+
+// A grant is a line with a vote that binds its voter.
+type grant struct {
+	timeline.Channel
+	at timeline.Proof
+}
+
+// listGrants returns the votes that a lane sends, or those that it receives.
+func (in *input) listGrants(l *timeline.Lane, d timeline.Direction) (grants []grant) {
+	for _, c := range l.Channels(d) {
+		isUnattributed := d == timeline.Out && (c.From != l.Node || c.To == 0)
+		if c.Type != raftdiag.MsgVoteResp || c.From == 0 || isUnattributed {
+			continue
+		}
+
+		positions := l.Sends(c)
+		if d == timeline.In {
+			positions = l.Receives(c)
+		}
+
+		for _, i := range positions {
+			p := l.Proof(int(i))
+			if e := p.Event(); e.Reject || !e.Has(raftdiag.HasTerm) || !e.Has(raftdiag.HasReject) {
+				continue
+			}
+
+			isLost := d == timeline.Out && isLostInCrash(in.t, p)
+			if !isLost && !mayAnswerLaterTerm(p) {
+				grants = append(grants, grant{c, p})
+			}
+		}
+	}
+	return grants
+}
+
+// newDoubleVote returns the violation of a voter that grants second in the term in which it has voted for rival, at first.
+func (in *input) newDoubleVote(first timeline.Proof, rival raftdiag.NodeID, second grant) *result {
+	voter := second.From
+	term := second.at.Event().Term
+	firstQuote := in.quote(first, "a vote for node %s in term %d", rival, term)
+	secondQuote := in.quote(second.at, "a vote for node %s in term %d", second.To, term)
+
+	if restart, ok := in.findRestartBetween(voter, first, second.at); ok {
+		return in.newViolation("double-vote", true, []raftdiag.NodeID{voter}, second.at, term,
+			check.AddQuotes(firstQuote, slices.Concat(in.quote(restart, "it restarts"), secondQuote)...),
+			"node %s lost its vote in a restart: in term %d it voted for node %s before the restart and for node %s after it",
+			voter, term, rival, second.To)
+	}
+
+	return in.newViolation("double-vote", true, []raftdiag.NodeID{voter}, second.at, term, check.AddQuotes(firstQuote, secondQuote...),
+		"node %s voted for node %s and for node %s in term %d", voter, rival, second.To, term)
 }
 
 // findRestartBetween returns the line with which n restarts between a and b. Lines of other logs are compared by timestamp.
@@ -319,7 +338,8 @@ func (in *input) findVoteAfterOwn(l *timeline.Lane) []*result {
 	}
 
 	for _, grant := range listGrants(l) {
-		g, begin := grant.Event(), incarnationAt(grant).Begin
+		g := grant.Event()
+		begin := incarnationAt(grant).Begin
 		for _, p := range l.All(raftdiag.HardStateSaved, max(begin, grant.I-lookBack), grant.I) {
 			if e := p.Event(); e.Term == g.Term && e.Has(raftdiag.HasVote) && e.Vote == l.Node {
 				lines := check.AddQuotes(in.quote(p, "a vote for itself in term %d", g.Term), in.quote(grant, "a vote for node %s", g.To)...)

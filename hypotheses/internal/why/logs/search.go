@@ -33,7 +33,8 @@ const lookBack = 64
 // whose event satisfies keep.
 func findLastBefore(p timeline.Proof, d timeline.Direction, isOf func(timeline.Channel) bool,
 	keep func(*raftdiag.Event) bool) timeline.Proof {
-	l, last := p.Lane, timeline.Proof{}
+	l := p.Lane
+	last := timeline.Proof{}
 	begin := incarnationAt(p).Begin
 	for _, c := range l.Channels(d) {
 		if !isOf(c) {

@@ -42,7 +42,8 @@ func (in *input) findStalls() (results []*result) {
 
 // isProvenStall reports whether the entry of a stall should have committed, and is known not to have.
 func (in *input) isProvenStall(r *result) bool {
-	s, l := r.Stall, r.Stall.Tenure.Lane
+	s := r.Stall
+	l := r.Stall.Tenure.Lane
 	if r.isHeldByMajority && (in.awaitsOwnEntry(r) || in.isEmptyFirstEntry(r)) {
 		return false
 	}
@@ -63,7 +64,8 @@ func (in *input) awaitsOwnEntry(r *result) bool {
 
 // isEmptyFirstEntry reports whether a stall ends at a new leader's empty entry, whose commit the program may not log.
 func (in *input) isEmptyFirstEntry(r *result) bool {
-	s, l := r.Stall, r.Stall.Tenure.Lane
+	s := r.Stall
+	l := r.Stall.Tenure.Lane
 	if s.Last != in.t.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
 		return false
 	}

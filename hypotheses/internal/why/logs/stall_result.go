@@ -16,10 +16,12 @@ import (
 
 // newResult returns a result with the stall's start, end and state, and the progress of each voter.
 func (c *stalledEntry) newResult() *result {
-	s, ten := c.Stall, c.Stall.Tenure
+	s := c.Stall
+	ten := c.Stall.Tenure
 	at, end := s.Receipt, s.CommitHeard
 	if l := ten.Lane; l != nil {
-		at, end = l.Proof(s.From), timeline.Proof{}
+		at = l.Proof(s.From)
+		end = timeline.Proof{}
 		_, hi := l.Bounds()
 		if !s.Open {
 			end = l.Proof(s.To)
@@ -34,14 +36,20 @@ func (c *stalledEntry) newResult() *result {
 	} else if c.in.t.Replaced(s) {
 		state = check.Lost
 	} else if by, ok := c.in.t.CommittedLater(s); ok {
-		state, c.later, end = check.Delayed, by, by
+		state = check.Delayed
+		c.later = by
+		end = by
 	} else if by := c.in.t.CommitUnderLaterLeader(s); by.OK() {
 		end = by
 	}
 
 	r := c.in.newResult(state, at, 0, "")
-	r.To, r.Stall, r.IsStuck = momentAt(end), s, s.Open
-	r.Leader, r.Term, r.Index = new(ten.Leader.String()), new(uint64(ten.Term)), new(uint64(s.Index))
+	r.To = momentAt(end)
+	r.Stall = s
+	r.IsStuck = s.Open
+	r.Leader = new(ten.Leader.String())
+	r.Term = new(uint64(ten.Term))
+	r.Index = new(uint64(s.Index))
 	r.Followers = make([]raftdiag.Place, len(c.Places))
 	for i := range c.Places {
 		r.Followers[i] = *c.place(&c.Places[i])

@@ -22,7 +22,9 @@ func (in *input) findUnservedClients() []*result {
 	for _, l := range in.t.Lanes {
 		from, to, own := in.countUnserved(l)
 		if own > n {
-			first, last, n = from, to, own
+			first = from
+			last = to
+			n = own
 		}
 		all += own
 	}
@@ -36,8 +38,8 @@ func (in *input) findUnservedClients() []*result {
 	role, _ := l.RoleAt(last.I + 1)
 	summary := fmt.Sprintf("client requests to %s are rejected or time out (%s); these logs do not show why",
 		phrase.NodeID(l.Node), phrase.Times(n))
-	ask, open := "log each node's role, term and leader whenever they change (fields role, term and lead), and the commit index",
-		[]*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
+	ask := "log each node's role, term and leader whenever they change (fields role, term and lead), and the commit index"
+	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
 	if l.Shows(raftdiag.State) > 0 {
 		ask = "log each proposal with its index when it is created, forwarded and appended, and log the reply to the client"
 	}
@@ -45,8 +47,8 @@ func (in *input) findUnservedClients() []*result {
 	if isCampaigning(role) && !hearsLeader(l, int(role.At), last.I) {
 		summary = fmt.Sprintf("%s campaigns without finding a leader, and client requests to it are rejected or time out (%s)",
 			phrase.NodeID(l.Node), phrase.Times(n))
-		ask, open = "add the logs of all nodes, including vote requests and responses",
-			[]*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
+		ask = "add the logs of all nodes, including vote requests and responses"
+		open = []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
 	}
 
 	r := in.newResult(check.Down, first, role.Term, summary)

@@ -102,7 +102,8 @@ func (in *input) findUncommitted() []*result {
 // except ruledOut stay open.
 func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *result {
 	role, _ := l.RoleAt(at.I + 1)
-	lack, note := "nothing in these logs shows a commit", "no commit follows"
+	lack := "nothing in these logs shows a commit"
+	note := "no commit follows"
 	if in.isAllHeuristic() { // the commit may be in a line that was not understood
 		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
 	}

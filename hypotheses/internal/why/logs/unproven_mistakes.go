@@ -55,13 +55,15 @@ func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 			continue
 		}
 		if e.Next < next {
-			newest, falls[e.Next] = e.Next, append(falls[e.Next], p)
+			newest = e.Next
+			falls[e.Next] = append(falls[e.Next], p)
 		}
 		next = e.Next
 	}
 
 	if list := falls[newest]; len(list) > in.pat.Rounds {
-		first, peer := list[0], list[0].Event().Peer
+		first := list[0]
+		peer := list[0].Event().Peer
 		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{"rejected", []raftdiag.NodeID{peer},
 			fmt.Sprintf("the next index of node %s oscillates: it rises and falls back to %d (%s), and its match index does not advance",
 				peer, newest, phrase.Times(len(list))),
@@ -73,7 +75,8 @@ func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 
 // findRejectBelowMatch looks for a follower whose last response rejects an entry at or below its match index.
 func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term) []*result {
-	l, peer := rows[0].Lane, rows[0].Event().Peer
+	l := rows[0].Lane
+	peer := rows[0].Event().Peer
 	heard := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp})
 	if len(heard) == 0 {
 		return nil
@@ -108,7 +111,8 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 	list := l.All(raftdiag.Applied, lo, hi)
 	var single, odd, at int
 	for i := 1; i < len(list); i++ {
-		before, now := list[i-1].Event().Index, list[i].Event().Index
+		before := list[i-1].Event().Index
+		now := list[i].Event().Index
 		switch {
 		case now == before+1:
 			single++
@@ -124,7 +128,8 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 		return nil
 	}
 
-	before, now := list[at-1].Event().Index, list[at].Event().Index
+	before := list[at-1].Event().Index
+	now := list[at].Event().Index
 	summary := fmt.Sprintf("node %s applies entry %d after entry %d", l.Node, now, before)
 	if now == before {
 		if single < 3*odd {

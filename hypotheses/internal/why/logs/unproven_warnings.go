@@ -95,7 +95,8 @@ func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
 	broken := map[[2]raftdiag.NodeID]bool{}
 	for _, l := range in.t.Lanes {
 		lo, hi := l.Bounds()
-		n, first := map[raftdiag.NodeID]int{}, map[raftdiag.NodeID]timeline.Proof{}
+		n := map[raftdiag.NodeID]int{}
+		first := map[raftdiag.NodeID]timeline.Proof{}
 		for _, p := range l.All(raftdiag.SendFailed, lo, hi) {
 			e := p.Event()
 			to := cmp.Or(e.Peer, e.To)
