@@ -1,8 +1,10 @@
 // Package interrupt handles the signals that end a command: the first stops the reading, and the second the process.
+// SIGTERM needs no second one, because its sender is usually a program that sends only one.
 package interrupt
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/signal"
 	"sync/atomic"
@@ -17,9 +19,16 @@ import (
 // forwards interrupts to its command, and starts counting them again afterwards.
 var signalOwner atomic.Int64
 
+// isForwarding is set while the signals go to a command, which may take its time to end.
+var isForwarding atomic.Bool
+
+// gracePeriod is how long the work may go on after SIGTERM. It leaves time to remove temporary files before the SIGKILL that
+// docker stop sends after ten seconds.
+const gracePeriod = 5 * time.Second
+
 // Context returns a context that the first interrupt cancels, so that reading stops and the partial input is analyzed.
-// A second interrupt removes the temporary files and kills the process. SIGHUP counts as an interrupt unless it is ignored,
-// as under nohup.
+// A second interrupt removes the temporary files and kills the process, and so does the end of SIGTERM's grace period.
+// SIGHUP counts as an interrupt unless it is ignored, as under nohup.
 func Context() (ctx context.Context, stop func()) {
 	owner := signalOwner.Add(1)
 	signals := make(chan os.Signal, 2)
@@ -31,12 +40,8 @@ func Context() (ctx context.Context, stop func()) {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	go func() {
 		defer abort.ExitOnPanic()
-		cancel(interruption{<-signals, time.Now()})
-		for s := range signals {
-			if signalOwner.Load() == owner {
-				abort.RemoveTemporary()
-				ExitBySignal(s)
-			}
+		if s := awaitFatal(signals, owner, cancel); s != nil {
+			kill(s)
 		}
 	}()
 
@@ -44,6 +49,35 @@ func Context() (ctx context.Context, stop func()) {
 		signal.Stop(signals)
 		close(signals)
 	}
+}
+
+// awaitFatal calls cancel at the first signal, and returns the one that must kill the process. It returns nil if signals is closed.
+func awaitFatal(signals <-chan os.Signal, owner int64, cancel context.CancelCauseFunc) os.Signal {
+	var deadline <-chan time.Time
+	for isFirst := true; ; isFirst = false {
+		select {
+		case s, isOpen := <-signals:
+			cancel(interruption{s, time.Now()})
+			if !isOpen || !isFirst && signalOwner.Load() == owner {
+				return s
+			}
+			if s == syscall.SIGTERM && deadline == nil && !isForwarding.Load() {
+				deadline = time.After(gracePeriod)
+			}
+
+		case <-deadline:
+			deadline = nil
+			if !isForwarding.Load() { // the command would be left running
+				fmt.Fprintf(os.Stderr, "raftdiag: terminated: the work was not finished %v after SIGTERM\n", gracePeriod)
+				return syscall.SIGTERM
+			}
+		}
+	}
+}
+
+func kill(s os.Signal) {
+	abort.RemoveTemporary()
+	ExitBySignal(s)
 }
 
 // An interruption is the cause of a context that a signal cancelled.
@@ -63,8 +97,7 @@ func KillOnInterrupt(ctx context.Context) (stop func() bool) {
 	notBefore := time.Now().Add(250 * time.Millisecond)
 	return context.AfterFunc(ctx, func() {
 		if i, ok := context.Cause(ctx).(interruption); ok && i.signal != nil && i.at.After(notBefore) {
-			abort.RemoveTemporary()
-			ExitBySignal(i.signal)
+			kill(i.signal)
 		}
 	})
 }
@@ -81,4 +114,9 @@ func ExitBySignal(s os.Signal) {
 }
 
 // TakeSignals keeps the present handlers from killing the process, for a caller that forwards signals to a command.
-func TakeSignals() { signalOwner.Add(1) }
+// After release, SIGTERM ends the process again.
+func TakeSignals() (release func()) {
+	signalOwner.Add(1)
+	isForwarding.Store(true)
+	return func() { isForwarding.Store(false) }
+}

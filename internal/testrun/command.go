@@ -67,7 +67,7 @@ func (c *Command) run() (code int, err error) {
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	defer signal.Ignore(syscall.SIGPIPE)
 	defer signal.Stop(signals)
-	interrupt.TakeSignals()
+	defer interrupt.TakeSignals()()
 
 	err = cmd.Start()
 	switch {
