@@ -34,6 +34,9 @@ func explainFailure(q *analysis.Query, o analysis.Output, r *gotest.Run, trace s
 			}
 			return nil
 		},
+		Refuse: func(err error) {
+			q.Notes = append(q.Notes, "the stacks in the test's output were ignored: "+err.Error())
+		},
 	}
 	readStacks(q, &p, r, trace)
 
@@ -78,10 +81,12 @@ func readStacks(q *analysis.Query, p *stacks.Program, r *gotest.Run, trace strin
 	}
 
 	path, text, err = readFirst(dirs, stacks.FailureFile)
+	if text != "" {
+		p.AtFailure, err = stacks.ParseFailure(path, text)
+	}
 	if err != nil {
 		q.Notes = append(q.Notes, "the stacks of the failed test were ignored: "+err.Error())
 	}
-	p.AtFailure = stacks.ParseFailure(path, text)
 }
 
 // readFirst returns a file from the first directory that has it. Its absence is no error.

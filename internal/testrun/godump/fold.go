@@ -39,10 +39,12 @@ func (f *Folder) Write(text []byte) (int, error) {
 			out = append(out, f.endDump()...)
 		}
 		if f.folded == 0 && (isWhole || f.shown == 0) {
-			out, f.passed = append(out, f.partial[f.passed:]...), len(f.partial)
+			out = append(out, f.partial[f.passed:]...)
+			f.passed = len(f.partial)
 		}
 		if isWhole {
-			f.partial, f.passed = f.partial[:0], 0
+			f.partial = f.partial[:0]
+			f.passed = 0
 		}
 	}
 
@@ -90,13 +92,17 @@ func (f *Folder) endDump() (note string) {
 	if f.folded > 0 {
 		note = fmt.Sprintf("raftdiag: %d more lines of stacks are in %s\n", f.folded, f.Kept)
 	}
-	f.shown, f.folded, f.unsaved = 0, 0, nil
+
+	f.shown = 0
+	f.folded = 0
+	f.unsaved = nil
 	return note
 }
 
 // Close writes what is left. It does not close To.
 func (f *Folder) Close() error {
 	_, err := io.WriteString(f.To, f.endDump()+string(f.partial[f.passed:]))
-	f.partial, f.passed = nil, 0
+	f.partial = nil
+	f.passed = 0
 	return err
 }

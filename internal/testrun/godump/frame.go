@@ -14,6 +14,32 @@ type Frame struct {
 	File     string
 	Line     int
 	Receiver uint64 // of a method with a pointer receiver; 0 if unknown
+
+	function function // zero unless a Reader has made the frame
+}
+
+// A function is what the name and the file of a frame imply. That takes five regular expressions, and a large dump has few
+// distinct frames, so a Reader works it out once for each.
+type function struct {
+	isClassified      bool
+	isStandard, isOwn bool
+	hasReceiver       bool // its first argument is a pointer to its object
+	shortName         string
+}
+
+func (f Frame) classify() function {
+	if f.function.isClassified {
+		return f.function
+	}
+
+	isStandard := f.matchesStandard()
+	return function{
+		isClassified: true,
+		isStandard:   isStandard,
+		isOwn:        !isStandard && !foreignFile.MatchString(f.File) && !foreignCall.MatchString(f.Name),
+		hasReceiver:  strings.Contains(f.Name, "(*") && !closure.MatchString(f.Name),
+		shortName:    ShortName(f.Name),
+	}
 }
 
 var (
@@ -31,7 +57,9 @@ var (
 )
 
 // IsStandard reports whether the frame is in the standard library.
-func (f Frame) IsStandard() bool {
+func (f Frame) IsStandard() bool { return f.classify().isStandard }
+
+func (f Frame) matchesStandard() bool {
 	if standardCall.MatchString(f.Name) {
 		return true
 	}
@@ -51,16 +79,14 @@ func (f Frame) IsStandard() bool {
 func (f Frame) IsClosure() bool { return literal.MatchString(f.Name) }
 
 // IsOwn reports whether the frame is in the user's module, which includes its tests.
-func (f Frame) IsOwn() bool {
-	return !f.IsStandard() && !foreignFile.MatchString(f.File) && !foreignCall.MatchString(f.Name)
-}
+func (f Frame) IsOwn() bool { return f.classify().isOwn }
 
 // Type returns the package and the type of a method with a pointer receiver, as in raft.(*Raft), or the empty string.
 func (f Frame) Type() string { return f.Name[:strings.LastIndexByte(f.Name, ')')+1] }
 
 // Location returns the frame's line, in the declared function that contains it.
 func (f Frame) Location() raftdiag.Location {
-	return raftdiag.Location{File: f.File, Line: f.Line, Function: ShortName(f.Name)}
+	return raftdiag.Location{File: f.File, Line: f.Line, Function: f.classify().shortName}
 }
 
 // Locations returns the location of each frame.

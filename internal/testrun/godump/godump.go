@@ -6,6 +6,7 @@ package godump
 
 import (
 	"cmp"
+	"errors"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,10 +17,13 @@ import (
 
 // These bound the memory for any input. The runtime prints at most 100 frames of a goroutine.
 const (
-	mostGoroutines = 100_000
+	MostGoroutines = 200_000
 	mostFrames     = 100
 	mostRaces      = 200
 )
+
+// ErrTooLarge refuses a dump with more than MostGoroutines.
+var ErrTooLarge = errors.New("the dump has more than 200,000 goroutines (hint: look for a goroutine leak)")
 
 // A Goroutine is one stack of a dump, or one access of a data race.
 type Goroutine struct {
@@ -42,9 +46,14 @@ type Reader struct {
 	Goroutines []*Goroutine
 	Races      []Race
 
+	// Err is nil or ErrTooLarge. Goroutines then has only the first, which is the one that panicked, if any did.
+	// A larger part would look as if the others had ended.
+	Err error
+
 	current *Goroutine
 	access  *Goroutine // the first of a race
 	call    string     // the previous line
+	frames  frameCache
 }
 
 var (
@@ -53,13 +62,24 @@ var (
 	framePosition = regexp.MustCompile(`^\s+(\S.*):(\d+)(?: \+0x\w+)?(?: fp=.*)?$`)
 )
 
-// Parse returns the goroutines in the result of runtime.Stack.
+// Parse returns the goroutines in the result of runtime.Stack, or none if there are too many.
 func Parse(dump string) []*Goroutine {
+	all, _ := ParseAll(dump) // the error says only that
+	return all
+}
+
+// ParseAll is Parse with the error of a [Reader].
+func ParseAll(dump string) ([]*Goroutine, error) {
 	var r Reader
-	for i, line := range strings.Split(dump, "\n") {
-		r.Read(raftdiag.Quote{Line: int64(i + 1), Text: strings.TrimSuffix(line, "\r")})
+	var number int64
+	for line := range strings.SplitSeq(dump, "\n") {
+		number++
+		r.Read(raftdiag.Quote{Line: number, Text: strings.TrimSuffix(line, "\r")})
+		if r.Err != nil {
+			return nil, r.Err
+		}
 	}
-	return r.Goroutines
+	return r.Goroutines, nil
 }
 
 // Read takes the next line, without its newline.
@@ -72,26 +92,54 @@ func (r *Reader) Read(q raftdiag.Quote) {
 	case strings.HasSuffix(q.Text, ":"):
 		r.readHead(q)
 	case r.current != nil:
-		if m := framePosition.FindStringSubmatch(q.Text); m != nil {
-			r.current.add(call, Frame{File: m[1], Line: number(m[2])})
+		if f, ok := r.frames.position(q.Text); ok {
+			r.addFrame(call, f)
 		}
 	}
 }
 
+// readHead takes a line that may begin a stack.
 func (r *Reader) readHead(q raftdiag.Quote) {
+	if m := accessHead.FindStringSubmatch(q.Text); m != nil {
+		r.addAccess(&Goroutine{ID: number(m[3]), State: strings.ToLower(m[2]), Shown: q}, m[1] != "")
+		return
+	}
+	if r.Err != nil {
+		return
+	}
+
 	if m := goroutineHead.FindStringSubmatch(q.Text); m != nil {
-		r.current = &Goroutine{ID: number(m[1]), State: strings.TrimSuffix(m[2], " (durable)"), Minutes: number(m[3]), Shown: q}
-		r.current.IsInBubble = strings.Contains(q.Text, ", synctest ")
-		if len(r.Goroutines) < mostGoroutines {
-			r.Goroutines = append(r.Goroutines, r.current)
-		}
-	} else if m := accessHead.FindStringSubmatch(q.Text); m != nil {
-		r.current = &Goroutine{ID: number(m[3]), State: strings.ToLower(m[2]), Shown: q}
-		if m[1] == "" {
-			r.access = r.current
-		} else if r.access != nil && len(r.Races) < mostRaces {
-			r.Races, r.access = append(r.Races, Race{r.access, r.current}), nil
-		}
+		r.addGoroutine(&Goroutine{
+			ID:         number(m[1]),
+			State:      strings.TrimSuffix(m[2], " (durable)"),
+			Minutes:    number(m[3]),
+			Shown:      q,
+			IsInBubble: strings.Contains(q.Text, ", synctest "),
+		})
+	}
+}
+
+func (r *Reader) addGoroutine(g *Goroutine) {
+	if len(r.Goroutines) == MostGoroutines {
+		r.Err = ErrTooLarge
+		r.Goroutines = []*Goroutine{r.Goroutines[0]}
+		r.current = nil
+		return
+	}
+
+	r.Goroutines = append(r.Goroutines, g)
+	r.current = g
+}
+
+// addAccess takes one side of a race. The previous access is printed second.
+func (r *Reader) addAccess(g *Goroutine, isPrevious bool) {
+	r.current = g
+	switch {
+	case !isPrevious:
+		r.access = g
+	case r.access != nil && len(r.Races) < mostRaces:
+		r.Races = append(r.Races, Race{r.access, g})
+		r.access = nil
 	}
 }
 
@@ -100,7 +148,9 @@ func number(digits string) int {
 	return n
 }
 
-func (g *Goroutine) add(call string, f Frame) {
+// addFrame adds a call, whose position is in f, to the current stack.
+func (r *Reader) addFrame(call string, f Frame) {
+	g := r.current
 	creator, isCreator := strings.CutPrefix(call, "created by ")
 	switch open := strings.LastIndexByte(call, '('); {
 	case isCreator:
@@ -108,11 +158,14 @@ func (g *Goroutine) add(call string, f Frame) {
 		g.Creator = &f
 	case open <= 0 || !strings.HasSuffix(call, ")") || g.Creator != nil:
 	case call[:open] == "panic": // the frames above it are deferred calls, which pass the panic on unless they block
-		g.Deferred, g.Frames = append(g.Deferred, g.Own()...), nil
+		g.Deferred = append(g.Deferred, g.Own()...)
+		g.Frames = nil
 	case len(g.Frames) < mostFrames:
 		f.Name = call[:open]
+		f.function = r.frames.classify(f)
+
 		first, _, _ := strings.Cut(call[open+1:len(call)-1], ",")
-		if pointer, err := strconv.ParseUint(first, 0, 64); err == nil && strings.Contains(f.Name, "(*") && !closure.MatchString(f.Name) {
+		if pointer, err := strconv.ParseUint(first, 0, 64); err == nil && f.function.hasReceiver {
 			f.Receiver = pointer // a value with a question mark may be stale, and does not parse
 		}
 		g.Frames = append(g.Frames, f)
@@ -149,8 +202,9 @@ func (g *Goroutine) Mutex() (address uint64, isWaiting bool) {
 		if g.IsRunning() || !f.IsStandard() {
 			break
 		}
-		if lockCall.MatchString(f.Name) {
-			address, isWaiting = max(address, f.Receiver), true
+		if strings.Contains(f.Name, "Mutex).") && lockCall.MatchString(f.Name) {
+			address = max(address, f.Receiver)
+			isWaiting = true
 		}
 	}
 	return address, isWaiting

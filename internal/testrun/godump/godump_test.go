@@ -1,12 +1,15 @@
 package godump
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag"
 )
 
 const waiter = `goroutine 7 gp=0xc01 m=nil [sync.Mutex.Lock, 2 minutes, locked to thread]:
@@ -44,6 +47,24 @@ func TestParse(t *testing.T) {
 		if got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
+	}
+}
+
+func TestTooManyGoroutines(t *testing.T) {
+	var r Reader
+	for range MostGoroutines {
+		r.addGoroutine(&Goroutine{})
+	}
+	if r.Err != nil {
+		t.Fatalf("at the limit: %v", r.Err)
+	}
+
+	first := r.Goroutines[0]
+	for line := range strings.SplitSeq(waiter+waiter, "\n") {
+		r.Read(raftdiag.Quote{Text: line})
+	}
+	if !errors.Is(r.Err, ErrTooLarge) || len(r.Goroutines) != 1 || r.Goroutines[0] != first || len(first.Frames) > 0 {
+		t.Errorf("beyond the limit, %d goroutines are kept, and the error is %v", len(r.Goroutines), r.Err)
 	}
 }
 

@@ -33,7 +33,7 @@ func ReadTimeout(output io.Reader) (t *raftdiag.TestTimeout) {
 		}
 	}
 
-	if t != nil {
+	if t != nil && dump.Err == nil {
 		t.Blocked = groupBlocked(dump.Goroutines)
 	}
 	return t
@@ -58,6 +58,7 @@ func readTimeoutLine(t *raftdiag.TestTimeout, line string) *raftdiag.TestTimeout
 // groupBlocked counts the goroutines by the call in the program's own code at which they wait. The test's own
 // come first, then those that wait for a lock or to send: in a healthy program these waits are short.
 func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
+	places := map[raftdiag.BlockedCall]int{} // in calls
 	for _, g := range all {
 		// After a panic, it is the deferred call that waits.
 		frames := slices.DeleteFunc(slices.Concat(g.Deferred, g.Frames),
@@ -76,11 +77,11 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 			continue
 		}
 
-		i := slices.IndexFunc(calls, func(o raftdiag.BlockedCall) bool { o.Goroutines = 1; return o == c })
-		if i < 0 {
-			calls = append(calls, c)
-		} else {
+		if i, ok := places[c]; ok {
 			calls[i].Goroutines++
+		} else {
+			places[c] = len(calls)
+			calls = append(calls, c)
 		}
 	}
 

@@ -24,18 +24,24 @@ const (
 //
 // That is the first failure if a goroutine was blocked then, since the test may have stopped its nodes afterwards.
 // A goroutine that is elsewhere before the cleanup was not blocked.
-func ParseFailure(source, text string) []*godump.Goroutine {
+func ParseFailure(source, text string) ([]*godump.Goroutine, error) {
+	all, err := godump.ParseAll(text)
+	if err != nil {
+		return nil, fmt.Errorf("read %s: %w", source, err)
+	}
+
 	before, _, hasCleanup := strings.Cut(text, AtCleanup)
 	cleanupLine := int64(strings.Count(before, "\n"))
 
 	var first, last []*godump.Goroutine
 	later := map[int]*godump.Goroutine{}
-	for _, g := range godump.Parse(text) {
+	for _, g := range all {
 		g.Shown.Source = source
 		if g.Shown.Line <= cleanupLine {
 			first = append(first, g)
 		} else {
-			last, later[g.ID] = append(last, g), g
+			last = append(last, g)
+			later[g.ID] = g
 		}
 	}
 
@@ -45,9 +51,9 @@ func ParseFailure(source, text string) []*godump.Goroutine {
 		}
 	}
 	if !hasCleanup || slices.ContainsFunc(first, isBlocked) {
-		return first
+		return first, nil
 	}
-	return last
+	return last, nil
 }
 
 // isBlocked reports whether the user's code is in a wait that a healthy program rarely shows at any one instant. A receive,

@@ -3,7 +3,6 @@ package stacks
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,85 +14,9 @@ import (
 
 const (
 	longHold    = 1000 // ms; a busy machine or a slow disk can cause a shorter one
-	mostMutexes = 16   // that are examined
+	mostMutexes = 16   // at which an explanation may start
+	mostHolders = 64   // that are sought in one dump, each among all its goroutines
 )
-
-// A dump is the goroutines that were in the user's module at one moment.
-type dump struct {
-	Program
-	all      []*goroutine
-	mutexes  []*mutex // the one that the test waits for, and then by their number of waiters
-	isOfHang bool     // the test never ended
-	sections map[string][]Section
-}
-
-type goroutine struct {
-	*godump.Goroutine
-	frames []godump.Frame // see userFrames; never empty
-	awaits *mutex         // may be nil
-}
-
-func (g *goroutine) top() raftdiag.Location { return g.frames[0].Location() }
-
-func newDump(all []*godump.Goroutine, p Program, isOfHang bool) *dump {
-	d, byKey := &dump{Program: p, isOfHang: isOfHang, sections: map[string][]Section{}}, map[string]*mutex{}
-	for _, raw := range all {
-		g := &goroutine{Goroutine: raw, frames: userFrames(raw)}
-		if len(g.frames) == 0 {
-			continue
-		}
-
-		d.all = append(d.all, g)
-		address, isWaiting := g.Mutex()
-		if !isWaiting || !locksDirectly(raw) {
-			continue
-		}
-
-		key, owner := fmt.Sprint(address), g.Own()[0].Type()
-		receiver := g.receiver(owner)
-		if address == 0 { // as for a RWMutex
-			key = fmt.Sprint(owner, receiver)
-		}
-		if byKey[key] == nil {
-			byKey[key] = &mutex{address: address}
-			d.mutexes = append(d.mutexes, byKey[key])
-		}
-
-		g.awaits = byKey[key]
-		g.awaits.waiters, g.awaits.owner = append(g.awaits.waiters, g), cmp.Or(g.awaits.owner, owner)
-	}
-
-	if holds := p.Record.Holds; len(holds) > 0 && holds[0].IsParallel {
-		d.mutexes = slices.DeleteFunc(d.mutexes, func(m *mutex) bool {
-			return !slices.ContainsFunc(holds, func(h Hold) bool { return h.Mutex == m.address })
-		})
-	}
-	slices.SortStableFunc(d.mutexes, func(b, a *mutex) int {
-		return cmp.Or(prefer(a.blocksTest(), b.blocksTest()), len(a.waiters)-len(b.waiters))
-	})
-	return d
-}
-
-// locksDirectly reports whether the user's code called package sync. The mutex of a logger or a library is not the user's to hold.
-func locksDirectly(g *godump.Goroutine) bool {
-	callee := g.Frames[max(slices.IndexFunc(g.Frames, godump.Frame.IsOwn)-1, 0)].Name
-	return strings.HasPrefix(callee, "sync.") || strings.Contains(callee, ".raftdiagLocker.")
-}
-
-func (m *mutex) blocksTest() bool { return slices.ContainsFunc(m.waiters, (*goroutine).IsTest) }
-
-// isOld reports whether a goroutine has waited for at least a minute. A dump shows no shorter time.
-func (m *mutex) isOld() bool {
-	return slices.ContainsFunc(m.waiters, func(g *goroutine) bool { return g.Minutes > 0 })
-}
-
-// blocksCallers reports whether the test, a server or a library waits for m. A node that the test has stopped
-// often leaves its mutex locked, but then only its own loops wait.
-func (m *mutex) blocksCallers() bool {
-	return slices.ContainsFunc(m.waiters, func(g *goroutine) bool {
-		return slices.ContainsFunc(g.Frames, isTest) || g.Creator != nil && !g.Creator.IsOwn() && g.Creator.Name != "time.goFunc"
-	})
-}
 
 // explain starts at the test's goroutine, and otherwise at the mutex with most waiters. It returns nil if nothing is stuck.
 func (d *dump) explain() (guess *raftdiag.Deviation) {
@@ -111,11 +34,19 @@ func (d *dump) explain() (guess *raftdiag.Deviation) {
 
 // explainBlockedTest finds a call that must not block. Other calls, such as those of a service's client, may wait for Raft.
 func (d *dump) explainBlockedTest() *raftdiag.Deviation {
-	for _, g := range d.all {
-		i := slices.IndexFunc(g.frames, func(f godump.Frame) bool { return testfail.NonBlocking.MatchString(f.Name) })
+	if !d.isOfHang {
+		return nil
+	}
+
+	for _, g := range d.goroutines {
 		// A sleep or a system call ends by itself, so it counts only after a minute.
 		isBlocked := g.awaits == nil && !g.IsRunning() && (g.Minutes > 0 || g.State != "sleep" && g.State != "syscall")
-		if !d.isOfHang || !g.IsTest() || !isBlocked || i < 0 {
+		if !isBlocked || !g.IsTest() {
+			continue
+		}
+
+		i := slices.IndexFunc(g.frames, func(f godump.Frame) bool { return testfail.NonBlocking.MatchString(f.Name) })
+		if i < 0 {
 			continue
 		}
 
@@ -132,75 +63,113 @@ func (d *dump) explainBlockedTest() *raftdiag.Deviation {
 	return nil
 }
 
+// A chain leads from a mutex to its holder, from there to the mutex that the holder waits for, and so on.
+type chain struct {
+	mutexes   []*mutex
+	holders   []*holder          // of each
+	certainty raftdiag.Certainty // of its least certain holder
+}
+
+func (c *chain) add(m *mutex, h *holder) {
+	c.mutexes = append(c.mutexes, m)
+	c.holders = append(c.holders, h)
+	if c.certainty == raftdiag.Proven || h.certainty == raftdiag.Possible {
+		c.certainty = h.certainty
+	}
+}
+
 // explainMutex follows the holders from m to the one that waits for no further mutex, or around a cycle.
 func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
-	var chain []*mutex
-	var holders []*holder
-	next, certainty := m, raftdiag.Proven
-	for next != nil && !slices.Contains(chain, next) {
-		h := d.findHolder(next)
+	c := chain{certainty: raftdiag.Proven}
+	next := m
+	for next != nil && !slices.Contains(c.mutexes, next) {
+		h, isSought := d.holderOf(next)
+		if !isSought { // the fault is at the end of the chain
+			return nil
+		}
 		if h == nil {
 			return explainUnknownHolder(next)
 		}
-		chain, holders, next = append(chain, next), append(holders, h), nil
+		c.add(next, h)
+
+		next = nil
 		if h.goroutine != nil {
 			next = h.awaits
 		}
-		// A chain is as certain as its least certain holder.
-		if certainty == raftdiag.Proven || h.certainty == raftdiag.Possible {
-			certainty = h.certainty
-		}
 	}
 
-	last, h, isDeadlock := chain[len(chain)-1], holders[len(chain)-1], next != nil
+	isDeadlock := next != nil
+	last, h := c.mutexes[len(c.mutexes)-1], c.holders[len(c.holders)-1]
+
 	var found *raftdiag.Deviation
-	switch isLasting := last.isOld() || h.millis >= longHold; {
+	switch {
 	case isDeadlock:
-		found = describeCycle(holders[slices.Index(chain, next):])
+		found = describeCycle(c.holders[slices.Index(c.mutexes, next):])
 	case h.goroutine == nil:
 		found = describeLeak(last, h)
-	case isLasting || h.millis == 0 && !h.IsRunning() && (h.isSending() || len(last.waiters) > 1):
-		// If the hold was not timed, a blocked send or a queue of waiters is the only sign that it lasts.
+	case h.isLasting(last):
 		found = describeBlocked(last, h)
 	default: // ordinary contention
 		return nil
 	}
+	addWaiters(found, c.mutexes, c.holders)
 
-	addWaiters(found, chain, holders)
-	isHeldByTest := h.goroutine != nil && h.IsTest() && h.State != "sleep" // a test may pause a node by holding its mutex
-	found.Explains = d.isOfHang && (m.blocksTest() || isHeldByTest) && certainty != raftdiag.Possible
+	// A test may pause a node by holding its mutex while it sleeps.
+	isHeldByTest := h.goroutine != nil && h.IsTest() && h.State != "sleep"
+	found.Explains = d.isOfHang && (m.blocksTest || isHeldByTest) && c.certainty != raftdiag.Possible
+
 	switch {
-	case certainty == raftdiag.Possible, !isDeadlock && !found.Explains && !m.blocksCallers():
+	case c.certainty == raftdiag.Possible, !isDeadlock && !found.Explains && !m.blocksCallers():
 		found.Certainty = raftdiag.Possible
-	case certainty == raftdiag.Likely, !found.Explains:
+	case c.certainty == raftdiag.Likely, !found.Explains:
 		found.Certainty = raftdiag.Likely
 	}
 	return found
 }
 
+// isLasting reports whether h has held m for longer than ordinary contention explains.
+func (h *holder) isLasting(m *mutex) bool {
+	if m.isOld || h.millis >= longHold {
+		return true
+	}
+
+	// If the hold was not timed, a blocked send or a queue of waiters is the only sign that it lasts.
+	return h.millis == 0 && !h.IsRunning() && (h.isSending() || len(m.waiters) > 1)
+}
+
+// addWaiters adds the stacks of the waiters that are not holders, the test's first.
 func addWaiters(d *raftdiag.Deviation, mutexes []*mutex, holders []*holder) {
-	for _, label := range []string{"the test", "waits for the mutex"} {
-		for _, m := range mutexes {
-			for _, g := range m.waiters {
-				if g.IsTest() == (label == "the test") && !slices.ContainsFunc(holders, func(h *holder) bool { return h.goroutine == g }) {
-					addStack(d, g.Goroutine, label)
-				}
+	var others []*goroutine
+	for _, m := range mutexes {
+		for _, g := range m.waiters {
+			switch {
+			case slices.ContainsFunc(holders, func(h *holder) bool { return h.goroutine == g }):
+			case g.IsTest():
+				addStack(d, g.Goroutine, "the test")
+			default:
+				others = append(others, g)
 			}
 		}
+	}
+
+	for _, g := range others {
+		addStack(d, g.Goroutine, "waits for the mutex")
 	}
 }
 
 // explainUnknownHolder has no location, because a waiter is not at fault.
 func explainUnknownHolder(m *mutex) *raftdiag.Deviation {
 	// Any dump may catch a goroutine that is about to get its mutex.
-	if !m.isOld() && !m.blocksTest() {
+	if !m.isOld && !m.blocksTest {
 		return nil
 	}
 
 	g := m.waiters[0]
 	d := newDeviation(testfail.NotReleased, g.Goroutine, "waits for the mutex",
 		"A mutex is locked and no stack shows its holder, so a function may have returned without unlocking it.")
-	d.Location, d.Callers, d.Certainty = nil, nil, raftdiag.Possible
+	d.Location = nil
+	d.Callers = nil
+	d.Certainty = raftdiag.Possible
 	d.NextStep += " raftdiag run --trace records the line that locked it."
 	relate(d, "a goroutine waits at", g.top())
 	addWaiters(d, []*mutex{m}, []*holder{{goroutine: g}})
@@ -241,11 +210,16 @@ func describeCycle(cycle []*holder) *raftdiag.Deviation {
 }
 
 func describeLeak(m *mutex, h *holder) *raftdiag.Deviation {
-	s, g := h.section, m.waiters[0]
+	s := h.section
+	g := m.waiters[0]
 	d := newDeviation(testfail.NotReleased, g.Goroutine, "",
 		fmt.Sprintf("A call of %s returned without unlocking %s.", s.Lock.Function, s.Name))
 	// With several such returns, the stacks do not show which one was taken.
-	d.Location, d.Callers, d.Stacks, d.Proof = new(s.Lock), nil, nil, nil
+	d.Location = new(s.Lock)
+	d.Callers = nil
+	d.Stacks = nil
+	d.Proof = nil
+
 	if len(s.Exits) == 1 {
 		relate(d, "returns at", raftdiag.Location{File: s.Lock.File, Line: s.Exits[0], Function: s.Lock.Function})
 	}
@@ -258,24 +232,10 @@ func describeBlocked(m *mutex, h *holder) *raftdiag.Deviation {
 		return h.describe(testfail.WaitsLocked)
 	}
 	found := h.describe(testfail.SendsLocked)
-	if g := m.findReader(); g != nil {
-		relate(found, "its likely reader waits at", g.top())
+	if m.reader != nil {
+		relate(found, "its likely reader waits at", m.reader.top())
 	}
 	return found
-}
-
-var readerName = regexp.MustCompile(`(?i)appl[yi]|reader|consum|\)\.(CondInstall)?Snapshot$`)
-
-// findReader returns a waiter that is probably the reader of the apply channel, or nil. A dump does not identify channels.
-func (m *mutex) findReader() *goroutine {
-	for _, g := range m.waiters {
-		own := g.Own()
-		// The reader belongs to the service or the test, so its outermost function is not a method of the node.
-		if own[len(own)-1].Type() != m.owner && slices.ContainsFunc(own, func(f godump.Frame) bool { return readerName.MatchString(f.Name) }) {
-			return g
-		}
-	}
-	return nil
 }
 
 func (g *goroutine) describeWait() string {

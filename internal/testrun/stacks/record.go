@@ -43,7 +43,12 @@ func ParseRecord(source, text string) (r Record, err error) {
 	if err := json.Unmarshal([]byte(head), &r.Holds); err != nil {
 		return Record{}, fmt.Errorf("read %s: %w", source, err)
 	}
-	r.Goroutines = godump.Parse(text)
+
+	r.Goroutines, err = godump.ParseAll(text)
+	if err != nil {
+		return Record{}, fmt.Errorf("read %s: %w", source, err)
+	}
+
 	for _, g := range r.Goroutines {
 		g.Shown.Source = source
 	}

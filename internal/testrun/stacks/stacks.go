@@ -20,43 +20,59 @@ type Program struct {
 	AtFailure []*godump.Goroutine               // see ParseFailure
 	Channel   func(raftdiag.Location) *Channel  // that of the send at the location, or nil if it is unknown; may be nil
 	Sections  func(raftdiag.Location) []Section // those of the location's file, if its source is available; may be nil
+	Refuse    func(error)                       // is told why the dump in the output is ignored; may be nil
 }
 
 // Explain returns what the stacks in a test's output show about a failure of some kind, best first.
 func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader, p Program) (found []raftdiag.Deviation) {
-	var d *raftdiag.Deviation
-	switch {
-	case kind == testfail.Panic:
-		d = explainPanic(f, output.Goroutines)
-	case kind == testfail.Hang && len(output.Goroutines) > 0:
-		d = cmp.Or(explainHiddenPanic(output.Goroutines, true),
-			preferCertain(newDump(output.Goroutines, p, true).explain(), explainDeadlock(f.Message, output.Goroutines)))
-	case len(output.Goroutines) > 0 && len(p.Record.Holds) == 0: // the cleanup hung after an assertion failed
-		d = cmp.Or(explainHiddenPanic(output.Goroutines, false), newDump(output.Goroutines, p, false).explain())
-	default:
-		d = cmp.Or(explainHiddenPanic(p.AtFailure, false), newDump(p.Record.Goroutines, p, false).explain())
-	}
-
-	if d == nil && kind != testfail.Panic {
-		d = explainUnreadSend(p.AtFailure, p)
-	}
-
-	if d != nil {
+	if d := explainGoroutines(f, kind, output, p); d != nil {
 		// A held mutex can make a test wait, but cannot give it a wrong result.
 		d.IsSuspect = !d.Explains && (kind.IsStall() || kind == testfail.Unknown)
 		found = append(found, *d)
 	}
 
-	switch race := explainRace(output.Races); {
+	race := explainRace(output.Races)
+	switch {
 	case race == nil:
 	case kind == testfail.Race:
 		race.Explains = true
 		found = slices.Insert(found, 0, *race)
 	default: // a race can cause any failure, and many cause none
-		race.IsSuspect, race.Certainty = true, raftdiag.Possible
+		race.IsSuspect = true
+		race.Certainty = raftdiag.Possible
 		found = append(found, *race)
 	}
 	return found
+}
+
+// explainGoroutines chooses between the dump in the output and the stacks that run --trace has recorded. It may return nil.
+func explainGoroutines(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader, p Program) (d *raftdiag.Deviation) {
+	printed := output.Goroutines
+	if kind == testfail.Panic {
+		return explainPanic(f, printed)
+	}
+
+	if output.Err != nil {
+		printed = nil
+		if p.Refuse != nil {
+			p.Refuse(output.Err)
+		}
+	}
+
+	switch {
+	case len(printed) > 0 && kind == testfail.Hang:
+		held := newDump(printed, p, true).explain()
+		d = cmp.Or(explainHiddenPanic(printed, true), preferCertain(held, explainDeadlock(f.Message, printed)))
+	case len(printed) > 0 && len(p.Record.Holds) == 0: // the cleanup hung after an assertion failed
+		d = cmp.Or(explainHiddenPanic(printed, false), newDump(printed, p, false).explain())
+	default:
+		d = cmp.Or(explainHiddenPanic(p.AtFailure, false), newDump(p.Record.Goroutines, p, false).explain())
+	}
+
+	if d == nil {
+		return explainUnreadSend(p.AtFailure, p)
+	}
+	return d
 }
 
 // preferCertain returns a, unless that is nil or a guess and there is b.
@@ -96,7 +112,11 @@ func newDeviation(broken *rule.Rule, g *godump.Goroutine, label, summary string)
 
 // addStack adds a goroutine to a deviation, where equal stacks are counted. The first two are also its proof.
 func addStack(d *raftdiag.Deviation, g *godump.Goroutine, label string) {
-	const mostStacks, mostQuotes = 8, 2
+	const (
+		mostStacks = 8
+		mostQuotes = 2
+	)
+
 	s := g.Stack(label)
 	for i, o := range d.Stacks {
 		if o.Label == label && slices.EqualFunc(o.Frames, s.Frames, isSameLine) {
@@ -130,7 +150,10 @@ func explainPanic(f *raftdiag.TestFailure, all []*godump.Goroutine) *raftdiag.De
 	panicked := &rule.Rule{Name: "panic", Step: "Read the code at the top frame of the panic, and check what its callers pass to it"}
 	d := newDeviation(panicked, all[0], "panicked",
 		"The process panicked: "+strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")+".")
-	d.Parts, d.Must, d.Explains, d.Proof = []string{"panic"}, true, true, []raftdiag.Quote{f.Shown}
+	d.Parts = []string{"panic"}
+	d.Must = true
+	d.Explains = true
+	d.Proof = []raftdiag.Quote{f.Shown}
 	return d
 }
 
