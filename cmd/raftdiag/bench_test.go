@@ -42,6 +42,22 @@ func BenchmarkAnalyze(b *testing.B) {
 			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/float64(stats.Lines), "ns/line")
 		})
 	}
+
+	b.Run("calls", func(b *testing.B) {
+		trace := filepath.Join(b.TempDir(), "trace.log")
+		stats, err := loggen.WriteCallFile(loggen.Config{Seed: 1, Groups: 3, Size: 64 << 20}, trace)
+		if err != nil {
+			b.Fatal(err)
+		}
+
+		b.SetBytes(stats.Bytes)
+		b.ReportAllocs()
+		for b.Loop() {
+			if code := run(b.Context(), []string{"analyze", "--quiet", trace}, strings.NewReader(""), io.Discard, os.Stderr); code != 0 {
+				b.Fatalf("exit code %d", code)
+			}
+		}
+	})
 }
 
 // BenchmarkAnalyzeRecorded is the same for logs whose lines repeat.

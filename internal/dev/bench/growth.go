@@ -45,7 +45,7 @@ func (l load) String() string {
 	return s
 }
 
-// loads grow in lines, elections, incidents, groups and files: at 2 GB to 100,000 groups and 10,000 files.
+// loads grow in lines, elections, incidents, groups, calls and files: at 2 GB to 100,000 groups and 10,000 files.
 func loads(size int64) []load {
 	return []load{
 		{name: "etcd, a dead peer", logs: recorded("etcd-follower-killed", nil), size: size},
@@ -53,6 +53,7 @@ func loads(size int64) []load {
 		{name: "etcd, a link that comes and goes", logs: recorded("etcd-flapping-link", nil), size: size / 10},
 		{name: "events", logs: generated(loggen.Events), size: size},
 		{name: "events", logs: generated(loggen.Events), size: size, groups: int(max(1, size/20e3))},
+		{name: "calls of one cluster", logs: generatedCalls(1), size: size / 2},
 		{name: "etcd at info", logs: generated(loggen.EtcdInfo), size: size / 10, filesOfNode: int(size/600e3) + 1},
 	}
 }

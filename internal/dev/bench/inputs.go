@@ -31,6 +31,8 @@ var inputs = []input{
 	{"generated etcd at debug", generated(loggen.EtcdDebug), countByKey("msg")},
 	{"generated Ready-loop text", generated(loggen.ReadyLoop), countByText(29)},
 	{"generated events", generated(loggen.Events), countByKey("kind")},
+	{"generated calls, one cluster", generatedCalls(1), countCalls},
+	{"generated calls, 64 clusters", generatedCalls(64), countCalls},
 }
 
 // recorded prolongs a recording of a real cluster, after an edit if there is one.
@@ -54,6 +56,15 @@ func generated(form loggen.Form) writer {
 	}
 }
 
+// generatedCalls writes one call trace. Only the last calls of each cluster become events, so more clusters cost more.
+func generatedCalls(clusters int) writer {
+	return func(o options, dir string) ([]string, int64, error) {
+		path := filepath.Join(dir, "trace.log")
+		stats, err := loggen.WriteCallFile(loggen.Config{Seed: 1, Groups: clusters, Size: o.size}, path)
+		return []string{path}, stats.Bytes, err
+	}
+}
+
 // A query returns SQL for a list of files.
 type query func(files string) string
 
@@ -62,6 +73,11 @@ func countByKey(key string) query {
 	return func(files string) string {
 		return fmt.Sprintf(`select %q, count(*) from read_json(%s, format='newline_delimited', columns={%[1]q: 'VARCHAR'}, ignore_errors=true) group by 1`, key, files)
 	}
+}
+
+// countCalls counts calls by their operation.
+func countCalls(files string) string {
+	return fmt.Sprintf(`select call.op, count(*) from read_json(%s, format='newline_delimited', columns={call: 'STRUCT(op VARCHAR)'}, ignore_errors=true) group by 1`, files)
 }
 
 // countByText groups text lines by the 24 characters after their timestamp.

@@ -8,7 +8,7 @@
 // and whether the targets are met. The exit code is 0 unless something could not be run.
 //
 // It then measures realistic logs: recordings of real clusters extended to days, a node's
-// journal and a Kafka server's log. It prints the CPU time relative to DuckDB, ripgrep
+// journal, a Kafka server's log and call traces. It prints the CPU time relative to DuckDB, ripgrep
 // and wc -l, where they are installed, and to further builds given with -bin.
 //
 // To compare machines, use MB per CPU-second (user and system time of all threads)
