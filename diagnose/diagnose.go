@@ -152,6 +152,9 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 // Formats.
 func (l *Logs) Report(o Options) (r *raftdiag.Report, err error) {
 	defer recovered(&err)
+	if err := l.checkSize(); err != nil {
+		return nil, err
+	}
 	if err := l.checkGroups(o.Groups); err != nil {
 		return nil, err
 	}

@@ -3,12 +3,14 @@ package diagnose_test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/limit"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -80,5 +82,17 @@ func TestVeryManyGroups(t *testing.T) {
 		if err := report.JSON(&again, &back); err != nil || !bytes.Equal(again.Bytes(), b.Bytes()) {
 			t.Errorf("the report changed on its way through JSON, %v", err)
 		}
+	}
+}
+
+func TestTooManyServers(t *testing.T) {
+	var logs strings.Builder
+	for i := range 5001 {
+		fmt.Fprintf(&logs, "consul%d | 2026-01-05T09:00:05.000Z [WARN]  agent.server.raft: Election timeout reached, restarting election\n", i)
+	}
+
+	r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(logs.String())})
+	if refusal, ok := errors.AsType[*limit.Error](err); !ok || refusal.What != "servers" || r != nil {
+		t.Errorf("got the error %v", err)
 	}
 }

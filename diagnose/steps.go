@@ -15,6 +15,10 @@ func (l *Logs) Alone(o Options, atLeast int) (groups []raftdiag.Group, err error
 // Conclude is Report for the groups that Alone returned, sorted by name. It does not need the lanes of l.Timelines.
 func (l *Logs) Conclude(groups []raftdiag.Group, o Options) (r *raftdiag.Report, err error) {
 	defer recovered(&err)
+	if err := l.checkSize(); err != nil {
+		return nil, err
+	}
+
 	r = l.addInputs(hypotheses.Conclude(l.Timelines, groups, l.judgeOptions(o)))
 	l.finish(r, o.Formats)
 	if r.Verdict == nil {

@@ -30,34 +30,61 @@ func (t *Timelines) splitClusters() {
 		return
 	}
 
-	var clusters [][]raftdiag.NodeID
-	for n := range nodes {
-		joined := append([]raftdiag.NodeID{n}, t.store.feeds[k].members[n]...)
-		clusters = slices.DeleteFunc(clusters, func(c []raftdiag.NodeID) bool {
-			overlaps := slices.ContainsFunc(c, func(m raftdiag.NodeID) bool { return slices.Contains(joined, m) })
-			if overlaps {
-				joined = append(joined, c...)
-			}
-			return overlaps
-		})
-		slices.Sort(joined)
-		clusters = append(clusters, slices.Compact(joined))
+	clusters := findClusters(nodes, t.store.feeds[k].members)
+	if len(clusters) < 2 {
+		return
 	}
 
 	groups := map[string]map[raftdiag.NodeID]*nodeRows{}
-	for _, c := range clusters {
-		rows, name := map[raftdiag.NodeID]*nodeRows{}, []string{"nodes"}
-		for _, n := range c {
-			if nodes[n] != nil {
-				rows[n], name = nodes[n], append(name, t.Names.Replace(n.String()))
-			}
-		}
-		if len(rows) < 2 || len(clusters) < 2 {
+	for _, ids := range clusters {
+		if len(ids) < 2 {
 			return
+		}
+
+		rows := map[raftdiag.NodeID]*nodeRows{}
+		name := []string{"nodes"}
+		for _, n := range ids {
+			rows[n] = nodes[n]
+			name = append(name, t.Names.Replace(n.String()))
 		}
 		groups[strings.Join(name, "-")] = rows
 	}
 
 	delete(t.groups, "")
 	maps.Copy(t.groups, groups)
+}
+
+// findClusters groups the nodes that are connected through their members. Each list is sorted.
+func findClusters(nodes map[raftdiag.NodeID]*nodeRows, members map[raftdiag.NodeID][]raftdiag.NodeID) (clusters [][]raftdiag.NodeID) {
+	neighbours := map[raftdiag.NodeID][]raftdiag.NodeID{}
+	for n := range nodes {
+		for _, m := range members[n] {
+			neighbours[n] = append(neighbours[n], m)
+			neighbours[m] = append(neighbours[m], n)
+		}
+	}
+
+	isSeen := map[raftdiag.NodeID]bool{}
+	for first := range nodes {
+		if isSeen[first] {
+			continue
+		}
+
+		isSeen[first] = true
+		reached := []raftdiag.NodeID{first}
+		for i := 0; i < len(reached); i++ {
+			for _, m := range neighbours[reached[i]] {
+				if !isSeen[m] {
+					isSeen[m] = true
+					reached = append(reached, m)
+				}
+			}
+		}
+
+		// A member without lines connects others, but has no lane.
+		reached = slices.DeleteFunc(reached, func(n raftdiag.NodeID) bool { return nodes[n] == nil })
+		slices.Sort(reached)
+		clusters = append(clusters, reached)
+	}
+	return clusters
 }

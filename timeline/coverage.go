@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"math/bits"
+	"sync"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -139,6 +140,18 @@ func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
 // Replicated reports whether the commit index rose after the lane's first message, while the
 // node led and while it did not. Entries that commit before, as those of a bootstrap, need no peer.
 func (l *Lane) Replicated() (asLeader, asFollower bool) {
+	r := &l.replication
+	r.once.Do(func() { r.asLeader, r.asFollower = l.findReplication() })
+	return r.asLeader, r.asFollower
+}
+
+// A replication is the result of [Lane.Replicated]. It takes a pass over all tenures, and is needed for each of them.
+type replication struct {
+	once                 sync.Once
+	asLeader, asFollower bool
+}
+
+func (l *Lane) findReplication() (asLeader, asFollower bool) {
 	first := l.hi
 	for _, k := range [...]raftdiag.Kind{raftdiag.Sent, raftdiag.Received} {
 		if positions := l.byKind[k]; len(positions) > 0 {

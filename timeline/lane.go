@@ -29,10 +29,11 @@ type Lane struct {
 	// Falls lists the decreases of values that should be monotonic.
 	Falls []Fall
 
-	ticks   atomic.Int64  // cached timeResolution plus one; 0 if not computed
-	losses  *missingLines // cached by lossesOf
-	vacated sync.Once     // initializes vacant
-	vacant  []Vacancy
+	ticks       atomic.Int64  // cached timeResolution plus one; 0 if not computed
+	losses      *missingLines // cached by lossesOf
+	vacated     sync.Once     // initializes vacant
+	vacant      []Vacancy
+	replication replication // cached by Replicated
 
 	scan
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/limit"
 )
 
 // exitCodes documents the codes for explain and the manual page.
@@ -39,6 +40,9 @@ func exitCode(err error, errOut io.Writer) int {
 	}
 
 	c := exit.Error{Code: exit.Internal, Err: err}
+	if _, isTooLarge := errors.AsType[*limit.Error](err); isTooLarge {
+		c.Code = exit.Usage
+	}
 	errors.As(err, &c)
 	if c.Err != nil {
 		fmt.Fprintf(errOut, "raftdiag: %v\n", err)

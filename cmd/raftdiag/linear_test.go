@@ -1,7 +1,6 @@
 package main_test
 
 import (
-	"fmt"
 	"maps"
 	"os"
 	"os/exec"
@@ -18,8 +17,8 @@ import (
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 )
 
-// Four times as many outages take about four times the work, measured by coverage counters. A block that scans the whole
-// history for each outage would run sixteen times as often.
+// Four times as many outages, clusters or goroutines take about four times the work, measured by coverage counters. A block that
+// scans all of them for each one would run sixteen times as often.
 func TestWorkIsLinear(t *testing.T) {
 	program.OnlyLong(t)
 	binary := filepath.Join(t.TempDir(), "raftdiag.exe")
@@ -33,28 +32,32 @@ func TestWorkIsLinear(t *testing.T) {
 			logs, fault := readRecording(t, name)
 			few := countBlocks(t, binary, repeatHourly(logs, fault, 20))
 			many := countBlocks(t, binary, repeatHourly(logs, fault, 80))
-			checkLinear(t, few, many, "serverlogs/history", "serverlogs/patterns", "serverlogs/conditions")
+			checkLinear(t, few, many, 3000, "serverlogs/history", "serverlogs/patterns", "serverlogs/conditions")
 		})
 	}
 
-	t.Run("clusters of a call trace", func(t *testing.T) {
-		// Both are beyond the sizes up to which calltrace compares all instances, and a report keeps all groups whole.
-		few := countBlocks(t, binary, traceClusters(1100))
-		many := countBlocks(t, binary, traceClusters(4400))
-		checkLinear(t, few, many, "internal/trace/calltrace", "why/contract", "timeline")
-	})
+	for _, g := range growingInputs {
+		t.Run(g.name, func(t *testing.T) {
+			// Both are beyond the sizes up to which calltrace compares all instances, and a report keeps all groups whole.
+			few := countBlocks(t, binary, g.write(1100))
+			many := countBlocks(t, binary, g.write(4400))
+
+			// A block may only begin to run beyond some size, as when a cache is full. A quadratic one runs millions of times.
+			checkLinear(t, few, many, 100*4400, g.packages...)
+		})
+	}
 }
 
 // measuredPackages are those that run after the parser.
-const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/answer,../../internal/trace/calltrace," +
-	"../../picture,../../remedies,../../report,../../timeline"
+const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/answer,../../internal/nodenames,../../internal/testrun/...," +
+	"../../internal/trace/calltrace,../../picture,../../remedies,../../report,../../timeline"
 
-// checkLinear compares the block counts of an input with those of one that is four times as large. Each of the packages must
-// have done more work for the larger input, or else the counts do not measure it.
-func checkLinear(t *testing.T, few, many map[string]int, packages ...string) {
+// checkLinear compares the block counts of an input with those of one that is four times as large, unless they are negligible.
+// Each of the packages must have done more work for the larger input, or else the counts do not measure it.
+func checkLinear(t *testing.T, few, many map[string]int, negligible int, packages ...string) {
 	t.Helper()
 	const (
-		negligible = 3000 // runs of a block
+		leastWork  = 3000 // runs of the blocks of a package
 		mostGrowth = 9    // between linear and quadratic
 	)
 
@@ -65,7 +68,7 @@ func checkLinear(t *testing.T, few, many map[string]int, packages ...string) {
 	}
 
 	for _, name := range packages {
-		if small, large := sumPackage(few, name), sumPackage(many, name); large < negligible || large < 2*small {
+		if small, large := sumPackage(few, name), sumPackage(many, name); large < leastWork || large < 2*small {
 			t.Errorf("%s is not measured: its blocks run %d times, and %d times for four times the input", name, small, large)
 		}
 	}
@@ -79,33 +82,6 @@ func sumPackage(counts map[string]int, name string) (sum int) {
 		}
 	}
 	return sum
-}
-
-// traceClusters returns the call trace of a simulation that runs n clusters in turn, each up to its first vote request.
-func traceClusters(n int) []txtar.File {
-	var trace []byte
-	seq := 0
-	add := func(cluster, node int, fields string) {
-		seq++
-		trace = fmt.Appendf(trace, `{"time":"2000-01-01T00:00:00Z","node":"%d","kind":"call","seq":%d,"call":{"pid":1,"instance":%d,%s}}`+"\n",
-			node, seq, 3*cluster+node, fields)
-	}
-
-	const (
-		follower  = `"state":["Follower",0,0,0,0,0,0,0,0,0]`
-		candidate = `"state":["Candidate",1,1,0,0,0,0,0,0,0]`
-		request   = `["MsgVote",1,2,1,0,0,0,0,false,0,0,[],null]`
-	)
-	for cluster := range n {
-		for node := 1; node <= 3; node++ {
-			add(cluster, node, `"op":"new","library":"etcd-raft","election_tick":10,"conf":[[1,2,3],[],[]],`+follower)
-		}
-		add(cluster, 1, `"op":"campaign",`+candidate)
-		add(cluster, 1, `"op":"ready","number":1,"messages":[`+request+`],`+candidate)
-		add(cluster, 1, `"op":"advance","number":1,`+candidate)
-		add(cluster, 2, `"op":"step","message":`+request+`,"state":["Follower",1,1,0,0,0,0,0,0,0]`)
-	}
-	return []txtar.File{{Name: "trace.log", Data: trace}}
 }
 
 // repeatHourly returns logs in which a recording happens n times, once an hour.

@@ -18,11 +18,12 @@ type Source struct {
 	from, to          time.Time // what they span; zero without times
 	isDateGuessed     bool
 	lastLine          map[string]time.Time // by node, where an input is of one node
+	isHeuristic       map[string]bool      // by source
 }
 
 // NewSource returns the Source of r.
 func NewSource(r *raftdiag.Report) *Source {
-	s := &Source{report: r, lastLine: map[string]time.Time{}, groups: len(r.HealthyGroups)}
+	s := &Source{report: r, lastLine: map[string]time.Time{}, isHeuristic: map[string]bool{}, groups: len(r.HealthyGroups)}
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if g.Group == "" && len(r.Groups) > 1 { // lines of the process, beside those of its groups
@@ -35,6 +36,9 @@ func NewSource(r *raftdiag.Report) *Source {
 	}
 
 	for _, in := range r.Inputs {
+		if in.IsHeuristic {
+			s.isHeuristic[in.Source] = true
+		}
 		if in.Events == 0 {
 			continue
 		}
@@ -84,9 +88,7 @@ func (s *Source) Clock(t time.Time) string {
 }
 
 // IsHeuristic reports whether an input was parsed heuristically.
-func (s *Source) IsHeuristic(source string) bool {
-	return slices.ContainsFunc(s.report.Inputs, func(in raftdiag.Input) bool { return in.Source == source && in.IsHeuristic })
-}
+func (s *Source) IsHeuristic(source string) bool { return s.isHeuristic[source] }
 
 // IsAllHeuristic reports whether there are logs, and all were parsed heuristically.
 func (s *Source) IsAllHeuristic() bool {

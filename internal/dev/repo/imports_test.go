@@ -21,7 +21,7 @@ var stacks = map[string]stack{
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
 			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/trace/shim",
 			"systems", "status", "diff", "raftlog", "examples"},
-		{"internal/rule"},
+		{"internal/limit", "internal/rule"},
 		{"internal/testrun/testfail"},
 		{"internal/interrupt", "internal/spool", "internal/tested", "internal/testrun/testrecord"},
 		{"internal/trace/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",

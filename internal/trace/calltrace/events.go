@@ -14,7 +14,7 @@ const TracerName = "calltrace"
 const MostEmitted = 40_000
 
 // Finish joins the clusters, passes on the events that the calls imply, and returns notes for the report.
-// Its only error is a [*LimitError].
+// Its errors are those of [Trace.Join].
 func (t *Trace) Finish() (notes []string, err error) {
 	if err := t.Join(TestOfThread); err != nil {
 		return nil, err
@@ -105,7 +105,8 @@ func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, fields event) {
 		return
 	}
 
-	c, e := v.call, v.out
+	c := v.call
+	e := v.out
 	*e = fields
 	e.Kind = kind
 	e.Set = set

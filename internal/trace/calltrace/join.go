@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Join finds the clusters, by the strongest evidence first. Its only error is a [*LimitError].
+// Join finds the clusters, by the strongest evidence first. It refuses a trace beyond MostInstances or MostIDs.
 func (t *Trace) Join(testOf TestOf) error {
 	s, err := t.takeCensus(testOf)
 	if err != nil {
@@ -25,12 +25,19 @@ func (t *Trace) Join(testOf TestOf) error {
 
 	t.instances = s.instances
 	for _, n := range t.instances {
-		if c := n.Cluster; c.Calls == 0 { // n is its first instance
-			c.complete()
-			c.number = len(t.Clusters)
-			t.Clusters = append(t.Clusters, c)
+		c := n.Cluster
+		if c.Calls > 0 { // an earlier instance has completed it
+			continue
 		}
+
+		c.complete()
+		if err := c.checkSize(); err != nil {
+			return err
+		}
+		c.number = len(t.Clusters)
+		t.Clusters = append(t.Clusters, c)
 	}
+
 	nameClusters(t.Clusters)
 	relateSiblings(t.Clusters)
 
@@ -48,7 +55,7 @@ func (t *Trace) takeCensus(testOf TestOf) (*census, error) {
 	for c := range t.merge(borrowed) {
 		s.add(c)
 		if len(s.instances) > MostInstances {
-			return nil, &LimitError{Source: c.Pos.Source, Limit: MostInstances, What: "starts of nodes"}
+			return nil, refuse(c.Pos.Source, MostInstances, "starts of nodes")
 		}
 	}
 

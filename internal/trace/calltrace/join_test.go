@@ -1,11 +1,14 @@
 package calltrace
 
 import (
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/limit"
 )
 
 // A recorder writes calls into a trace. Its clock stands still unless a test advances it.
@@ -134,6 +137,61 @@ func TestCrowdOfGroups(t *testing.T) {
 		a, b := c.Instances[0].Creation.instance, c.Instances[1].Creation.instance
 		if b != a+groups || c.IsGuessed || c.IsFinished {
 			t.Fatalf("got the instances %d and %d (guessed: %v, finished: %v)", a, b, c.IsGuessed, c.IsFinished)
+		}
+	}
+}
+
+func TestLimits(t *testing.T) {
+	starts := func(r *recorder, n int) {
+		for i := range n {
+			r.call(replica{1, 1 + i, 1 + i}, `"op":"tick"`)
+		}
+	}
+	ids := func(r *recorder, n int) {
+		for id := 1; id <= n; id++ {
+			r.call(replica{1, id, id}, `"op":"new","conf":[[1,%d],[],[]]`, id)
+		}
+	}
+
+	for most, write := range map[int]func(*recorder, int){MostInstances: starts, MostIDs: ids} {
+		for _, n := range []int{most, most + 1} {
+			r := newRecorder(t)
+			write(r, n)
+
+			err := r.trace.Join(TestOfThread)
+			refusal, isRefused := errors.AsType[*limit.Error](err)
+			if isRefused != (n > most) || isRefused && refusal.Most != most {
+				t.Errorf("%d nodes with a limit of %d: %v", n, most, err)
+			}
+		}
+	}
+}
+
+// The calls of a long trace come back from the temporary file, and those of concurrent processes in the order of time.
+func TestLongTrace(t *testing.T) {
+	const (
+		processes = 5
+		calls     = 3000
+	)
+	text := strings.Repeat("x", 2*mostInMemory/calls)
+
+	r := newRecorder(t)
+	for i := range calls {
+		r.now++
+		r.call(replica{1 + i%processes, 1, 1}, `"op":"propose","number":%d,"error":%q`, i, text)
+	}
+	r.join(t, slices.Repeat([]int{1}, processes)...)
+
+	var all []*Call
+	for c := range r.trace.CallsAndRecords() {
+		all = append(all, c)
+	}
+	if len(all) != calls || r.trace.spool.inFile == 0 {
+		t.Fatalf("got %d calls, and %d bytes in the file", len(all), r.trace.spool.inFile)
+	}
+	for i, c := range all {
+		if c.Number != uint64(i) || c.Error != text || c.Time != all[0].Time+raftdiag.Stamp(i) {
+			t.Fatalf("call %d has the number %d and the time %v", i, c.Number, c.Time)
 		}
 	}
 }

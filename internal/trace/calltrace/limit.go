@@ -3,20 +3,32 @@ package calltrace
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/limit"
 )
 
-// MostInstances is how many starts of nodes a trace may have. Each stays in memory, with the judges' model of it.
-const MostInstances = 100_000
+const (
+	// MostInstances is how many starts of nodes a trace may have. Each takes up to 50 KB until the report is written.
+	MostInstances = 50_000
 
-// A LimitError refuses a trace that is too large to judge.
-type LimitError struct {
-	Source string // in which the limit is passed
-	Limit  int
-	What   string // is counted
+	// MostIDs is how many node IDs a cluster may have in its life. The judges compare each of its nodes with all others.
+	MostIDs = 1000
+)
+
+// checkSize refuses a complete cluster with too many IDs.
+func (c *Cluster) checkSize() error {
+	ids := 0
+	for _, n := range c.Instances {
+		if n.Previous == nil {
+			ids++
+		}
+		if ids > MostIDs {
+			return refuse(n.process.source, MostIDs, "node IDs in one cluster")
+		}
+	}
+	return nil
 }
 
-func (e *LimitError) Error() string {
-	return fmt.Sprintf("read %s: the trace has more than %s %s (hint: trace fewer tests or a shorter run, or pass fewer traces)",
-		e.Source, phrase.Count(int64(e.Limit)), e.What)
+// refuse returns the error for a limit that is passed in a source.
+func refuse(source string, most int, what string) error {
+	return fmt.Errorf("read %s: %w", source, &limit.Error{Most: most, What: what, Hint: "trace fewer tests or a shorter run, or pass fewer traces"})
 }

@@ -114,7 +114,8 @@ func (s *scanner) optionalName() string {
 
 // skipValue moves over what is left of a value, to the comma or the bracket after it, and returns that part.
 func (s *scanner) skipValue() string {
-	start, depth := s.at, 0
+	start := s.at
+	depth := 0
 	for s.at < len(s.text) {
 		switch s.text[s.at] {
 		case '"':

@@ -116,7 +116,9 @@ func (t *tap) add(e *raftdiag.Event) {
 
 // findProcess returns the process whose next line e is. It returns nil if e repeats a line, or follows a gap.
 func (t *tap) findProcess(pid uint64, e *raftdiag.Event) *process {
-	p, seq := t.byPID[pid], e.Trace.Seq
+	p := t.byPID[pid]
+	seq := e.Trace.Seq
+
 	switch {
 	case p == nil, seq == 1 && e.Time != p.start: // a process ID can be reused, and a process has a trace for each subtest
 		p = &process{source: e.Pos.Source, emit: t.next, pid: pid, start: e.Time, isHeadless: seq != 1, instances: map[uint64]*Instance{}}

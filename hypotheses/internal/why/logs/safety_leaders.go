@@ -27,10 +27,13 @@ func (in *input) allowsSharedTerms() bool {
 	})
 }
 
+// mostRivals is with how many later tenures each is compared. Nodes that restart without their state lead one term again and again.
+const mostRivals = 128
+
 func (in *input) findLeaderPairs() (pairs []leaderPair) {
 	tenures := slices.DeleteFunc(slices.Clone(in.t.Tenures()), func(ten *timeline.Tenure) bool { return ten.Lane.Adrift })
 	for i, a := range tenures {
-		for _, b := range tenures[i+1:] {
+		for _, b := range tenures[i+1 : min(i+1+mostRivals, len(tenures))] {
 			if b.Term != a.Term {
 				break
 			}
