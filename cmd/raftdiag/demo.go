@@ -36,8 +36,9 @@ func newDemo() *cobra.Command {
 		Use:   "demo [FAULT]",
 		Short: "Start a real cluster, inject a fault and diagnose it",
 		Long: `demo starts the reference cluster in a temporary directory, injects a fault, and
-diagnoses it from the nodes' logs alone. It exits with 0 if the diagnosis matches
-the injected fault, and with 1 otherwise.
+diagnoses it from the nodes' logs alone. It prints the timeline of the stuck write,
+then the diagnosis. It exits with 0 if that matches the injected fault, and with 1
+otherwise.
 
 FAULT is the name of a fault (see raftdiag cluster --list-faults) with optional
 parameters, or the name or ID of a hypothesis. The default is ` + cluster.Default + `.
@@ -58,7 +59,14 @@ With --voice transport, only the verdict and the failure point are compared.`,
 			name := cluster.Default
 			if len(args) > 0 {
 				name = args[0]
+				d.repeat = shell.Quote(name) + " "
 			}
+			for _, flag := range []string{"voice", "for"} {
+				if f := cmd.Flags().Lookup(flag); f.Changed {
+					d.repeat += "--" + flag + " " + shell.Quote(f.Value.String()) + " "
+				}
+			}
+
 			if d.info, d.text, err = demoFault(name); err != nil {
 				return err
 			}
@@ -103,6 +111,7 @@ type demo struct {
 	config cluster.Config
 	info   cluster.FaultInfo
 	text   string // the fault, as ParseFault reads it
+	repeat string // the arguments that run it again, each with a space after it
 	keep   string
 	color  string
 }
@@ -190,7 +199,7 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 		return err
 	}
 
-	r, err := d.diagnose(context.WithoutCancel(ctx), dir)
+	r, write, err := d.diagnose(context.WithoutCancel(ctx), dir)
 	if err != nil {
 		return err
 	}
@@ -201,6 +210,14 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 		o.Rows = demoRows - strings.Count(footer, "\n")
 		if d.keep != "" {
 			o.Arguments = shell.Files(d.keep)
+		}
+
+		// The screen comes last, so that it stays in view on a short terminal.
+		if write != nil {
+			if err := report.StuckWrite(w, write, o); err != nil {
+				return err
+			}
+			fmt.Fprintln(w)
 		}
 		if err := report.Brief(w, r, o); err != nil {
 			return err
@@ -218,16 +235,16 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 	return nil
 }
 
-// diagnose analyzes the nodes' logs. Without --keep the report uses bare file names, because the directory is deleted before
-// the user sees it.
-func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, err error) {
+// diagnose analyzes the nodes' logs, and follows the stuck write, which may be nil. Without --keep the report uses bare file
+// names, because the directory is deleted before the user sees it.
+func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, write *report.WritePath, err error) {
 	if d.keep == "" {
 		home, err := os.Getwd()
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		if err := os.Chdir(dir); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		defer func() { err = errors.Join(err, os.Chdir(home)) }()
 		dir = ""
@@ -235,13 +252,19 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, er
 
 	logs, err := filepath.Glob(filepath.Join(dir, "node*.log"))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return analysis.Diagnose(ctx, analysis.Query{Inputs: logs})
+
+	q := analysis.Query{Inputs: logs}
+	r, err = analysis.DiagnoseThen(ctx, q, func(l *analysis.Logs, r *raftdiag.Report) error {
+		write = l.StuckWrite(q, r)
+		return nil
+	})
+	return r, write, err
 }
 
-// demoRows is the height of the screen and the verdict together.
-const demoRows = 22
+// demoRows is the height of the screen and the verdict together. It leaves one of 24 rows for the prompt.
+const demoRows = 23
 
 // verdict returns the footer, which compares the diagnosis with the injected fault.
 func (d *demo) verdict(differs []string) string {
@@ -254,7 +277,18 @@ func (d *demo) verdict(differs []string) string {
 		other = "H2"
 	}
 	injected := fmt.Sprintf("Injected: %s (%s). %s", d.config.Faults[0], strings.TrimSuffix(d.info.Doc, "."), result)
-	return fmt.Sprintf("\n%s\nTry next: %s demo %s\n", strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  "), invocation(), other)
+	injected = strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  ")
+	return fmt.Sprintf("\n%s\n%sTry next: %s demo %s\n", injected, d.suggestPicture(), invocation(), other)
+}
+
+// suggestPicture returns the lines that say how to keep the logs, unless they are kept, and how to draw them.
+func (d *demo) suggestPicture() (lines string) {
+	dir := d.keep
+	if dir == "" {
+		dir = "demo-logs"
+		lines = fmt.Sprintf("Keep the logs: %s demo %s--keep %s\n", invocation(), d.repeat, dir)
+	}
+	return lines + fmt.Sprintf("Picture for a browser: %s -o html=demo.html %s\n", invocation(), shell.Files(dir))
 }
 
 // invocation returns the command that starts this program again. Under go run the binary is temporary.
