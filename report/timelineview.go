@@ -16,6 +16,8 @@ type TimelineView struct {
 	Parts  []TimelinePart
 	Events []raftdiag.Saying // by time
 	Inputs []raftdiag.Input  // positions omit the directory that these share
+
+	HasTimeRange bool // the user has chosen one, so the summary lists all its events
 }
 
 // A TimelinePart is one group, from one bootstrap to the next.
@@ -31,20 +33,18 @@ type TimelinePart struct {
 const (
 	timelineRows = 40 // the height of a summary, if its tables leave room for the fewest events
 	fewestEvents = 6
-	mostEvents   = 20
 )
 
-// WriteSummary writes the write and the links of each part, and then the events. Logs with messages get those around the
-// write only.
+// WriteSummary writes the write and the links of each part, and then the events around the start of the incident.
 func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 	p := v.newPage(o)
 	for i := range v.Parts {
 		p.writePart(&v.Parts[i], foldLinks(v.Parts[i].Links, v.Parts[i].findLeader()))
 	}
 
-	events, footer := v.Events, ""
-	if slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return len(part.Links) > 0 }) {
-		events, footer = v.fitEvents(p, o)
+	events := v.Events
+	if !v.HasTimeRange {
+		events = v.fitEvents(p, o)
 	}
 
 	if len(events) > 0 {
@@ -53,7 +53,7 @@ func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 	if err := p.writeEvents(w, events); err != nil {
 		return err
 	}
-	if footer != "" {
+	if footer := v.describeRest(len(v.Events) - len(events)); footer != "" {
 		p.blank()
 		p.wrap(nil, styled(faint, footer))
 	}
@@ -95,6 +95,7 @@ func (v *TimelineView) newPage(o Options) *page {
 	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
 
 	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil || len(part.Links) > 0 })
+	hasWrite := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil })
 	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
 		return part.Write != nil && !slices.Contains([]WriteOutcome{WriteLast, WriteLastAppended, WriteWaiting}, part.Write.Outcome)
 	})
@@ -102,7 +103,7 @@ func (v *TimelineView) newPage(o Options) *page {
 	switch a := v.Answer; {
 	case !hasContent:
 		p.line(styled(warn, "No Raft messages or events to show."))
-	case a != nil && !isExplained && (screen.LabelOf(a) != screen.OK || len(v.Parts) == 0):
+	case a != nil && !isExplained && (screen.LabelOf(a) != screen.OK || !hasWrite):
 		// A write that commits, or is merely under way, would read as an all-clear.
 		label := screen.LabelOf(a)
 		p.wrap([]span{styled(labelTone(label), string(label)), styled(normal, "  ")}, styled(strong, a.Headline))
@@ -153,33 +154,59 @@ func (p *page) writePart(part *TimelinePart, links []Link) {
 	}
 }
 
-// fitEvents returns as many events as fit below the text of p, and a footer that says what --full adds.
-func (v *TimelineView) fitEvents(p *page, o Options) (events []raftdiag.Saying, footer string) {
-	for n := min(len(v.Events), mostEvents); ; n-- {
-		events = v.chooseEvents(n)
-		footer = "Add --full to list each message."
-		if left := len(v.Events) - n; left > 0 {
-			footer = "Add --full to list each message and " + phrase.CountOf(left, "more event") + "."
-		}
+// describeRest says what --full adds to a summary that omits some events, or returns "".
+func (v *TimelineView) describeRest(omitted int) string {
+	hasMessages := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return len(part.Links) > 0 })
+	switch events := phrase.CountOf(omitted, "more event"); {
+	case hasMessages && omitted > 0:
+		return "Add --full to list each message and " + events + "."
+	case hasMessages:
+		return "Add --full to list each message."
+	case omitted > 0:
+		return "Add --full to list " + events + ", or choose some with --since and --until."
+	}
+	return ""
+}
+
+// fitEvents returns as many events as fit below the text of p.
+func (v *TimelineView) fitEvents(p *page, o Options) []raftdiag.Saying {
+	const frame = 3 // two blank lines and the footer
+	for n := min(len(v.Events), timelineRows); ; n-- {
+		events := v.chooseEvents(n)
 
 		trial := newPage(o)
 		trial.dir = p.dir
 		_ = trial.writeEvents(io.Discard, events) // too short to be flushed
 
-		const frame = 3 // two blank lines and the footer
 		if n <= fewestEvents || p.height()+trial.height()+frame <= timelineRows {
-			return events, footer
+			return events
 		}
 	}
 }
 
-// chooseEvents returns n consecutive events: a third from before the write of the first part, or else the newest.
+// chooseEvents returns n consecutive events: a quarter from before the incident, or else the newest.
 func (v *TimelineView) chooseEvents(n int) []raftdiag.Saying {
 	first := len(v.Events) - n
-	if w := v.Parts[0].Write; w != nil && w.Appended != nil && w.Appended.Time != raftdiag.NoStamp {
-		if k := slices.IndexFunc(v.Events, func(s raftdiag.Saying) bool { return s.Event.Time >= w.Appended.Time }); k >= 0 {
-			first = min(first, max(k-n/3, 0))
+	if start := v.findStart(); start != raftdiag.NoStamp {
+		if k := slices.IndexFunc(v.Events, func(s raftdiag.Saying) bool { return s.Event.Time >= start }); k >= 0 {
+			first = min(first, max(k-n/4, 0))
 		}
 	}
 	return v.Events[first : first+n]
+}
+
+// findStart returns when the stuck write was appended, or when the incident began, or the time of the last write. It may be NoStamp.
+func (v *TimelineView) findStart() raftdiag.Stamp {
+	var w *WritePath
+	if len(v.Parts) > 0 && v.Parts[0].Write != nil && v.Parts[0].Write.Appended != nil {
+		w = v.Parts[0].Write
+	}
+
+	if !w.IsStuck() && v.Answer != nil && v.Answer.Since != nil {
+		return phrase.DecodeStamp(v.Answer.Since)
+	}
+	if w == nil {
+		return raftdiag.NoStamp
+	}
+	return w.Appended.Time
 }

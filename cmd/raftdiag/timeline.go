@@ -43,7 +43,9 @@ each node and back. It then counts the messages on each link, and lists the even
 in time order: starts, elections, losses, failed connections and slow operations.
 For logs without Raft messages, it prints only the state and the events.
 
---full lists every message and proposal too. --index follows another entry.
+The events are those around the start of the incident, or all between --since and
+--until. --full lists every event, message and proposal. --index follows another
+entry.
 
 --columns prints all events in one column per node instead, followed by the leader's
 view of each follower's log (match and next). --topic filters the events.

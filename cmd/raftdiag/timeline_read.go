@@ -251,7 +251,7 @@ func sortInRange(list []raftdiag.Saying, f timeline.Filter) []raftdiag.Saying {
 // buildView sums up the groups. It takes their messages from found, if those are listed.
 func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, groups [][]*timeline.Timeline, found *timelineResult,
 	f timeline.Filter) report.TimelineView {
-	view := report.TimelineView{Answer: rep.Answer, Inputs: rep.Inputs}
+	view := report.TimelineView{Answer: rep.Answer, Inputs: rep.Inputs, HasTimeRange: x.window != window{}}
 
 	var events []raftdiag.Saying
 	transcripts := slices.Clone(found.transcripts)
