@@ -9,9 +9,22 @@ import (
 
 type opener = func(source string, order int) func(*raftdiag.Event)
 
-// divertCalls holds back the calls into a library, whose groups are known only when all sources are read.
-func divertCalls(calls *calltrace.Trace, open opener) opener {
-	return func(source string, order int) func(*raftdiag.Event) { return calls.Tap(open(source, order)) }
+// divertCalls holds back the calls into a library, whose groups are known only when all sources are read. It first
+// passes each to tap, which may be nil.
+func divertCalls(calls *calltrace.Trace, open opener, tap func(*raftdiag.Event)) opener {
+	return func(source string, order int) func(*raftdiag.Event) {
+		next := calls.Tap(open(source, order))
+		if tap == nil {
+			return next
+		}
+
+		return func(e *raftdiag.Event) {
+			if e.Kind == raftdiag.Called {
+				tap(e)
+			}
+			next(e)
+		}
+	}
 }
 
 // Close releases the inputs and removes temporary files.

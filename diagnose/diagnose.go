@@ -77,6 +77,9 @@ type Options struct {
 	// Tap, if set, is called for each source and returns a function that is called
 	// with its events, in the order of the lines, and passes them on to next.
 	Tap func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event)
+	// TapCall, if set, is called with each traced call into a library, from several goroutines. Tap gets only the events that
+	// are derived from those.
+	TapCall func(*raftdiag.Event)
 }
 
 // Files reads logs and diagnoses the cluster that wrote them. A path is a file, a directory, a glob, or NODE=FILE to name
@@ -125,8 +128,8 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	calls := &calltrace.Trace{}
 	result, err := parser.Read(ctx, paths, parser.Options{
 		Stdin:    o.Stdin,
-		Open:     divertCalls(calls, open),
-		Continue: divertCalls(calls, resume),
+		Open:     divertCalls(calls, open, o.TapCall),
+		Continue: divertCalls(calls, resume, o.TapCall),
 		Workers:  o.Workers,
 		Formats:  o.Formats,
 		Held:     o.Held,

@@ -78,6 +78,7 @@ fails. --fail-on down and --fail-on impaired test the state at the end of the lo
 instead: they exit with 1 if the screen shows that state or a worse one, with 3
 for UNSAFE, and otherwise with 0, even for UNKNOWN.
 
+While analyze reads a pipe, one line on a terminal shows the current state.
 If you interrupt analyze while it is reading, it reports on what it has read. An
 interrupt during the analysis terminates it.`,
 		Example: `  raftdiag analyze node1.log node2.log node3.log
@@ -192,7 +193,9 @@ var testOutcomes = []string{string(raftdiag.TestFailed), string(raftdiag.TestPas
 
 func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, evidenceOut string, threshold failLevel,
 	stdout, stderr io.Writer, quiet bool, color string) error {
-	m := newMeter(stderr, quiet).announce(q.Inputs, analysisCost)
+	m := newMeter(stderr, quiet)
+	m.showPipeStatus(ctx, &q, w)
+	m.announce(q.Inputs, analysisCost)
 	q.Progress = m.progress()
 	var minimal *evidence.Slice
 	var drawn *picture.Model

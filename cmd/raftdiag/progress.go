@@ -23,6 +23,8 @@ type meter struct {
 	last  time.Time
 	shown bool
 	ended bool
+
+	stopStatus func() // ends the status line of a pipe; may be nil
 }
 
 const (
@@ -110,11 +112,15 @@ func (m *meter) update(done, total int64) {
 	fmt.Fprintf(m.w, "\r\x1b[K%s", bar(done, total, now.Sub(m.start)))
 }
 
-// clear erases the bar and stops further updates.
+// clear erases the bar or the status line, and stops further updates.
 func (m *meter) clear() {
 	if m == nil {
 		return
 	}
+	if m.stopStatus != nil {
+		m.stopStatus()
+	}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.ended = true

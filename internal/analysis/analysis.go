@@ -70,6 +70,7 @@ func (q Query) options() library.Options {
 	record := o.Tap
 	if q.Redactor != nil {
 		o.Test.Package = "" // an import path identifies its owner
+		o.TapCall = q.Redactor.TapCall
 		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 			if record != nil {
 				next = record(source, order, next)

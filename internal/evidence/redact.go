@@ -90,7 +90,7 @@ func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *
 		}
 	}
 
-	o.Stdin, o.Progress, o.Tap = nil, nil, nil
+	o.Stdin, o.Progress, o.Tap, o.TapCall = nil, nil, nil, nil
 	for _, s.labels = range []bool{s.labels, true} {
 		l, err := diagnose.Open(ctx, s.Files(to), o)
 		if err != nil {

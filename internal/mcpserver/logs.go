@@ -52,6 +52,7 @@ func (s *Server) read(ctx context.Context, in Selection) (_ *reading, err error)
 
 	o := diagnose.Options{Held: r.held, Formats: s.options.Formats, Tap: r.recorder.Tap}
 	if redactor := s.options.Redactor; redactor != nil {
+		o.TapCall = redactor.TapCall
 		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 			return redactor.Tap(r.recorder.Tap(source, order, next))
 		}

@@ -15,9 +15,10 @@ import (
 	"github.com/raftdiag/raftdiag/internal/secrets"
 )
 
-// Tap learns the names of nodes, groups and source files from a source's events, and passes each event to next.
+// Tap learns the names of nodes, groups and source files, and traced errors, from a source's events, and passes each event to next.
 func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 	seen := map[string]bool{} // by this source, so that most events need no lock
+	seenErrors := map[string]bool{}
 	hear := func(w string, to map[string]bool) {
 		if w == "" || seen[w] {
 			return
@@ -36,6 +37,20 @@ func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 	}
 
 	return func(e *raftdiag.Event) {
+		r.TapCall(e)
+		if text := errorOf(e); text != "" && !seenErrors[text] {
+			text = strings.Clone(text)
+			seenErrors[text] = true
+			r.mu.Lock()
+			r.learnError(text)
+			r.mu.Unlock()
+		}
+
+		if names := e.Trace.Names; names != nil {
+			for _, w := range *names {
+				hear(w, r.nodes)
+			}
+		}
 		hear(e.Writer, r.nodes)
 		hear(e.Group, r.groups)
 		node(e.Node)
@@ -84,7 +99,7 @@ func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 // Learn looks for names in a text that will be rewritten.
 func (r *Redactor) Learn(s string) {
 	f := &r.finds
-	for _, find := range []*regexp.Regexp{f.context, f.flag, f.member} {
+	for _, find := range []*regexp.Regexp{f.context, f.address, f.flag, f.member} {
 		for _, m := range find.FindAllStringSubmatch(s, -1) {
 			r.LearnNode(m[1])
 		}
@@ -137,14 +152,16 @@ func (r *Redactor) buildIndex() {
 	}
 
 	r.stale, r.index, r.exact = false, map[string][]word{}, map[string]string{}
-	derived := map[string]bool{} // ids that NATS made from names
+	derived := map[string]bool{} // IDs that NATS or a tracer made from names
 	for w := range r.nodes {
-		derived[natsID(w)] = true
+		derived[natsID(w)], derived[raftdiag.HashName(w).String()] = true, true
 	}
 
 	for _, w := range slices.Sorted(maps.Keys(r.nodes)) {
 		if !derived[w] {
-			r.enter("node", w) // with its id
+			for _, name := range splitNode(w) {
+				r.enter("node", name) // with its NATS ID
+			}
 		}
 	}
 
@@ -169,10 +186,33 @@ func (r *Redactor) buildIndex() {
 		}
 	}
 
+	r.sortIndex()
+	r.enterHashes(derived)
+	r.sortIndex()
+}
+
+func (r *Redactor) sortIndex() {
 	for _, list := range r.index {
 		slices.SortFunc(list, func(a, b word) int {
 			return cmp.Or(cmp.Compare(len(b.text), len(a.text)), cmp.Compare(a.text, b.text))
 		})
+	}
+}
+
+// enterHashes replaces the hash of each node's name by that of its pseudonym. A trace identifies the node by both, and they
+// must still belong together.
+func (r *Redactor) enterHashes(derived map[string]bool) {
+	const smallest = 100_000 // a smaller hash is rare, and more likely stands for an index or a count
+
+	for _, w := range slices.Sorted(maps.Keys(r.nodes)) {
+		hash := raftdiag.HashName(w)
+		if derived[w] || hash < smallest {
+			continue
+		}
+
+		if p := r.pass(w, r.byForm()); p != w {
+			r.put(hash.String(), raftdiag.HashName(p).String())
+		}
 	}
 }
 
@@ -201,7 +241,7 @@ func (r *Redactor) enter(kind, w string) {
 	switch {
 	case isOrdinaryPhrase(w) || isTooShort || r.exact[w] != "":
 		return
-	case letters == 0 && digits < 10:
+	case letters == 0 && digits < 10, w == strconv.FormatUint(uint64(raftdiag.NodeZero), 10):
 		return // a Raft id
 	case r.isNumbered(w):
 		return
@@ -252,6 +292,9 @@ func (r *Redactor) rename(kind, w string) string {
 	}
 
 	digits, letters, hex := classes(w)
+	if digits == len(w) {
+		return r.digits(w)
+	}
 	if hex && digits > 0 && letters > 0 && len(w) >= 4 {
 		return r.hex(w)
 	}
@@ -306,5 +349,5 @@ func number(w string) (uint64, bool) {
 	isUnixNano := len(w) == 19 && n >= 12e17 && n < 25e17
 	isUnixMicro := len(w) == 16 && n >= 12e14 && n < 25e14
 	isTime := isUnixNano || isUnixMicro
-	return n, err == nil && n >= 1e15 && !isTime
+	return n, err == nil && n >= 1e15 && !isTime && n != uint64(raftdiag.NodeZero)
 }

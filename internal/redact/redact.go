@@ -19,7 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/secrets"
 )
 
-// A Redactor holds a key and the names that it learned. Only Tap may be used by several
+// A Redactor holds a key and the names that it learned. Only Tap and TapCall may be used by several
 // goroutines at once.
 type Redactor struct {
 	key   []byte
@@ -31,6 +31,9 @@ type Redactor struct {
 	users  map[string]bool
 	groups map[string]bool
 	files  map[string]bool // names of inputs, which texts may mention
+
+	errors     map[string][]string // clauses of traced errors with unusual words, by their first word
+	seenErrors map[string]bool
 
 	commands     map[string]bool // texts of the report's remedies and questions
 	hasCockroach bool            // an input comes from CockroachDB
@@ -45,7 +48,9 @@ type Redactor struct {
 // New returns a Redactor. The same key gives the same pseudonyms. An empty key is replaced by a random one, so that
 // pseudonyms cannot be reversed by guessing.
 func New(key string) *Redactor {
-	r := &Redactor{key: []byte(key), made: map[string]string{}, taken: map[string]bool{}, nodes: map[string]bool{}, users: map[string]bool{}, groups: map[string]bool{}, files: map[string]bool{}, commands: map[string]bool{}, stale: true}
+	r := &Redactor{key: []byte(key), made: map[string]string{}, taken: map[string]bool{}, stale: true,
+		nodes: map[string]bool{}, users: map[string]bool{}, groups: map[string]bool{}, files: map[string]bool{},
+		errors: map[string][]string{}, seenErrors: map[string]bool{}, commands: map[string]bool{}}
 	if key == "" {
 		r.key = make([]byte, 32)
 		_, _ = rand.Read(r.key) // never fails
@@ -53,6 +58,9 @@ func New(key string) *Redactor {
 	r.finds = patterns()
 	return r
 }
+
+// Fork returns a Redactor with the key of r and nothing that r has learned, for use by another goroutine.
+func (r *Redactor) Fork() *Redactor { return New(string(r.key)) }
 
 // Text rewrites a log line, or a sentence about it.
 func (r *Redactor) Text(s string) string {
@@ -70,10 +78,13 @@ func (r *Redactor) command(s string) string {
 		return s
 	}
 	r.buildIndex()
-	return r.pass(s, []step{r.truncated, r.uuids, r.addresses, r.addresses6, r.dashed, r.names, r.ids})
+	return r.pass(s, []step{r.tracedErrors, r.truncated, r.uuids, r.addresses, r.addresses6, r.dashed, r.names, r.ids})
 }
 
-func (r *Redactor) all() []step {
+func (r *Redactor) all() []step { return append([]step{r.tracedErrors}, r.byForm()...) }
+
+// byForm returns the steps that find names, and text by its form or its key.
+func (r *Redactor) byForm() []step {
 	return []step{r.truncated, r.payloads, r.lists, r.urls, r.mails, r.uuids, r.paths,
 		r.addresses, r.addresses6, r.dashed, r.hosts, r.names, r.ids}
 }
@@ -142,7 +153,7 @@ func (r *Redactor) pseudonym(kind, word string, form func(d *draw) string) strin
 // finds holds the patterns that classify words.
 type finds struct {
 	payload, bytes, url, mail, uuid, path, windows, ipv4, ipv6, dashed, host, unit *regexp.Regexp
-	context, flag, member, syslog, home, cut, numbered                             *regexp.Regexp
+	context, address, flag, member, syslog, home, cut, numbered                    *regexp.Regexp
 }
 
 var patterns = sync.OnceValue(func() finds {
@@ -161,6 +172,8 @@ var patterns = sync.OnceValue(func() finds {
 		host:    regexp.MustCompile(`[A-Za-z0-9_][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)+`),
 		unit:    regexp.MustCompile(`[A-Za-z0-9]{8,}`),
 		context: regexp.MustCompile(`(?i)(?:^|[^a-z0-9-])(?:_?host(?:_?name)?|node[_-]?name|pod(?:[_-]?name)?|instance|machine|initial-cluster-token)\\*["']?\s*[:=]\s*\\*["']?([^\s"'\\,;:=()\[\]{}<>|@]+)`),
+		// The value of addr, rpc_addr or address. After a colon it must be quoted, since a sentence may follow: "bad address: no port".
+		address: regexp.MustCompile(`(?i)(?:addr(?:ess)?(?:\\*"?: *(?:Some\()?\\*"|=\\*"?)|\b(?:dial|listen) (?:tcp|udp)[46]? )([A-Za-z][\w.-]*)(?::[0-9]+|\\*"|[\s,;)}\]]|$)`),
 		flag:    regexp.MustCompile(`--(?:name|hostname|initial-cluster-token|node[_-]?(?:name|id)|server-name)(?:[= ]|\\*["'],? *\\*["'])([^\s"'\\,;:=()\[\]{}<>|@-][^\s"'\\,;:=()\[\]{}<>|@]*)`),
 		cut:     regexp.MustCompile(`([^\s"'=:/()\[\]{}<>,;…]*[^\s"'=:/()\[\]{}<>,;….])(?:\.\.\.|…)`),
 		// Names that a system or raftdiag generates from numbers: region-3, and a Ratis group, whose ID is redacted as an

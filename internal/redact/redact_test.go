@@ -27,6 +27,8 @@ var lines = []string{
 	`Host = "⟦ZEUS⟧", hostname=⟦hera⟧ and ⟦hera⟧ again`,
 	`GET https://⟦ops:pw9⟧@⟦pay.acme.io⟧:443/v1/⟦tenants⟧?⟦token=abc⟧`,
 	`clone https://⟦bot:pw9⟧@github.com/x failed, ETCD_ROOT_PASSWORD=⟦hunter2⟧ --token ⟦opensesame⟧`,
+	`members={1: BasicNode { addr: "⟦quagga⟧:9000" }, 2: Node { rpc_addr: "⟦okapi⟧" }} address=⟦tapir⟧ bad address: missing port`,
+	`dial tcp ⟦ibex⟧:2380: connect: connection refused, "node":"18446744073709486080"`,
 	`dial tcp: lookup ⟦billing⟧ on ⟦10.0.0.53⟧:53: no such host; x509: certificate is valid for ⟦payroll⟧, *.⟦acme.zone⟧, localhost, not ⟦ledger.acme⟧`,
 }
 
@@ -158,5 +160,43 @@ func TestAnswerIsRedacted(t *testing.T) {
 	}
 	if *got.Answer.Cause != cause || got.Answer.Steps[0].Run[2] != probe {
 		t.Errorf("raftdiag's own words changed in %s", text)
+	}
+}
+
+// A trace identifies a node by its name and by the hash of that name, and both change together.
+func TestHashFollowsName(t *testing.T) {
+	for _, name := range []string{"quagga", "db-7.acme.internal:8300", "10.1.2.3:8300", "a"} {
+		r := New("a key")
+		r.Tap(func(*raftdiag.Event) {})(&raftdiag.Event{Node: raftdiag.HashName(name), Writer: name})
+		r.LearnNode("4000000001")
+
+		if got, want := r.Text(raftdiag.HashName(name).String()), raftdiag.HashName(r.Text(name)).String(); got != want {
+			t.Errorf("the hash of %s becomes %s, but that of its pseudonym is %s", name, got, want)
+		}
+		if got := r.Text("[4000000001]"); got == "[4000000001]" || !json.Valid([]byte(got)) {
+			t.Errorf("an ID without a name becomes %s", got)
+		}
+	}
+}
+
+// A traced error loses what it quotes, however a report shows it, and keeps the words of its class.
+func TestTracedErrors(t *testing.T) {
+	for _, c := range []struct{ text, kept string }{
+		{"value hunter2 is too large", "is too large"},
+		{`cannot decode "SET hunter2 <12>": unexpected end of JSON input`, "unexpected end of JSON input"},
+		{`apply {"user": "hunter2"}: no space left on device`, "no space left on device"},
+		{"restore: bad bytes [104 117 110] after 1.5s, hunter2", "bad bytes [0] after 1.5s"},
+	} {
+		call, _ := json.Marshal(map[string]string{"op": "return", "error": c.text})
+		r := New("a key")
+		r.TapCall(&raftdiag.Event{Kind: raftdiag.Called, Trace: raftdiag.EventTrace{Call: new(string(call))}})
+
+		cut := c.text[:strings.Index(c.text, "hunter2")+len("hunter")] + "…"
+		for _, text := range []string{"Node 1 got an error: " + c.text + ".", string(call), cut} {
+			got := r.Text(text)
+			if strings.Contains(got, "hunter") || text != cut && !strings.Contains(got, c.kept) || json.Valid([]byte(text)) != json.Valid([]byte(got)) {
+				t.Errorf("%s becomes %s", text, got)
+			}
+		}
 	}
 }

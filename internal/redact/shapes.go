@@ -121,6 +121,18 @@ func (r *Redactor) decimal(n uint64) string {
 	return strconv.FormatUint(p, 10)
 }
 
+// digits is the pseudonym of a numeric ID that is too short to be recognised by its shape. It is a number of the same length, and
+// one of ten digits still fits 32 bits.
+func (r *Redactor) digits(w string) string {
+	return r.pseudonym("digits", w, func(d *draw) string {
+		b := []byte{d.from("123")}
+		for len(b) < len(w) {
+			b = append(b, d.from("0123456789"))
+		}
+		return string(b)
+	})
+}
+
 func (r *Redactor) uuid(w string) string {
 	p := r.hex(strings.ReplaceAll(w, "-", ""))
 	return p[:8] + "-" + p[8:12] + "-" + p[12:16] + "-" + p[16:20] + "-" + p[20:]

@@ -12,6 +12,7 @@ import (
 // Table rewrites the CSV that write writes, cell by cell. The first row has the names of the
 // columns: those that end in source hold names of files.
 func (r *Redactor) Table(w io.Writer, write func(io.Writer) error) error {
+	r.buildIndex()
 	in, out := io.Pipe()
 	go func() {
 		defer abort.ExitOnPanic()
@@ -39,7 +40,7 @@ func (r *Redactor) Table(w io.Writer, write func(io.Writer) error) error {
 			for i, cell := range row {
 				switch column := columns[min(i, len(columns)-1)]; {
 				case column == "start" || column == "end": // a time
-				case len(cell) < 10 && strings.Trim(cell, "0123456789.") == "": // a small number
+				case len(cell) < 10 && strings.Trim(cell, "0123456789.") == "" && r.exact[cell] == "": // a small number
 				case strings.HasSuffix(column, "source"):
 					row[i] = remember(seen, "/"+cell, func() string { return r.Path(cell) })
 				default:

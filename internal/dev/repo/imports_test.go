@@ -24,8 +24,9 @@ var stacks = map[string]stack{
 		{"internal/limit", "internal/rule"},
 		{"internal/testrun/testfail"},
 		{"internal/interrupt", "internal/spool", "internal/tested", "internal/testrun/testrecord"},
-		{"internal/trace/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
+		{"internal/trace/calltrace", "internal/errclass", "internal/pipestatus", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/testrun/stacks", "cluster"},
+		{"internal/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/trace", "internal/trace/inject"},
 		{"internal/trace/goshim"},
@@ -99,7 +100,8 @@ var thirdParty = map[string][]string{
 
 	"internal/trace/calltrace":    {"github.com/tidwall/gjson"},
 	"internal/analysis":           {"github.com/charmbracelet/x/ansi"},
-	"internal/stream":             {"golang.org/x/term"},
+	"internal/redact":             {"github.com/tidwall/gjson"},
+	"internal/stream":             {"golang.org/x/term", "golang.org/x/sys/unix"},
 	"internal/testrun":            {"golang.org/x/sys/unix"},
 	"internal/datadir":            {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
 	"internal/testrun/gotest":     {"github.com/tidwall/gjson"},

@@ -65,6 +65,7 @@ func Analyze(ctx context.Context, files []File, progress func(done, total int64)
 	o := diagnose.Options{Progress: progress, Tap: func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 		return redactor.Tap(recorder.Tap(source, order, next))
 	}}
+	o.TapCall = redactor.TapCall
 	room := int64(MaxMegabytes * 1e6)
 
 	for _, f := range files {

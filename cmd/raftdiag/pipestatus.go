@@ -1,0 +1,173 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"github.com/raftdiag/raftdiag"
+	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/pipestatus"
+	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/stream"
+	"github.com/raftdiag/raftdiag/internal/testrun"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// showPipeStatus keeps the state of the cluster on one line of the terminal while q reads standard input, in place of the
+// meter. It replaces q.Stdin. The line is erased when the input ends, or by clear.
+//
+// It does nothing if there are other inputs, since the state of one log may contradict that of all.
+func (m *meter) showPipeStatus(ctx context.Context, q *analysis.Query, w window) {
+	readsOnlyStdin := len(q.Inputs) == 1 && (q.Inputs[0] == "-" || strings.HasSuffix(q.Inputs[0], "=-"))
+	if m == nil || !m.draws || !readsOnlyStdin || isRegularFile(q.Stdin) || os.Getenv("TERM") == "dumb" {
+		return
+	}
+	m.draws = false
+
+	line := &statusLine{w: m.w}
+	query := *q
+	diagnose := func(ctx context.Context, lines, head []byte) *raftdiag.Answer {
+		return answerSoFar(ctx, query, w, lines, head)
+	}
+	monitor := pipestatus.Start(ctx, q.Stdin, diagnose, line.show, line.hide)
+	q.Stdin, m.stopStatus = monitor, monitor.Stop
+}
+
+// isRegularFile reports whether r is a redirected file, which ends by itself.
+func isRegularFile(r io.Reader) bool {
+	f, ok := r.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode().IsRegular()
+}
+
+// answerSoFar returns what analyze would answer if the pipe ended after lines, or nil. head is as for a pipestatus.Diagnoser.
+func answerSoFar(ctx context.Context, q analysis.Query, w window, lines, head []byte) *raftdiag.Answer {
+	// Without its start, the output of several tests would be read as the log of one cluster.
+	if head != nil && (gotest.Begins(head) || gotest.IsPreamble(head)) {
+		return nil
+	}
+
+	q.Stdin, q.Jobs, q.Progress, q.Recorder = bytes.NewReader(lines), 1, nil, nil
+	q.Complete = false // more lines may follow
+	if q.Redactor != nil {
+		q.Redactor = q.Redactor.Fork()
+	}
+
+	r := diagnosePiped(ctx, q)
+	if r == nil || r.Verdict == nil {
+		return nil
+	}
+	if since, until, err := w.resolve(end(r.Inputs)); err == nil {
+		library.Between(r, since, until)
+	}
+
+	if q.Redactor != nil {
+		q.Redactor.LearnReport(r)
+		return redact.Copy(q.Redactor, r.Answer)
+	}
+	return r.Answer
+}
+
+// diagnosePiped returns the report on q, or nil. The final analysis reports any error that lasts.
+func diagnosePiped(ctx context.Context, q analysis.Query) *raftdiag.Report {
+	tests, release, err := testrun.DiagnoseOutputs(ctx, &q, "")
+	defer release()
+
+	var logs *analysis.Logs
+	if err == nil && tests == nil {
+		logs, tests, err = testrun.ReadRecorded(ctx, &q, "")
+	}
+	if err != nil {
+		return nil
+	}
+	if tests != nil {
+		return tests.Report
+	}
+
+	defer logs.Close()
+	if ctx.Err() != nil {
+		return nil
+	}
+	r, _ := logs.DiagnoseThen(ctx, q, func(*analysis.Logs, *raftdiag.Report) error { return nil })
+	return r
+}
+
+// A statusLine is the last line of a terminal, which is drawn again in place.
+type statusLine struct {
+	w       io.Writer
+	isShown bool
+}
+
+func (l *statusLine) show(s pipestatus.Status) {
+	if f, ok := l.w.(*os.File); ok && stream.IsBackground(f) {
+		return // the line belongs to the shell's prompt
+	}
+
+	// Text that wraps cannot be erased, so leave room for the echo of Ctrl-C too.
+	width := stream.Columns(l.w) - len(" ^C")
+	fmt.Fprintf(l.w, "\r%s\x1b[K", formatStatus(s, width))
+	l.isShown = true
+}
+
+func (l *statusLine) hide() {
+	if l.isShown {
+		fmt.Fprint(l.w, "\r\x1b[K")
+	}
+}
+
+// formatStatus returns the state and the headline in at most width columns. A long headline is cut, and not the
+// remarks on how current it is.
+func formatStatus(s pipestatus.Status, width int) string {
+	const noticeable = 5 * time.Second // a healthy cluster may pause for less
+
+	var remarks []string
+	if s.Quiet >= noticeable {
+		remarks = append(remarks, "no input for "+phrase.Duration(s.Quiet.Truncate(time.Second)))
+	}
+	if s.Age >= noticeable {
+		remarks = append(remarks, phrase.Duration(s.Age.Truncate(time.Second))+" ago")
+	}
+	if s.Answer != nil && s.IsPartial {
+		remarks = append(remarks, "last "+formatBytes(pipestatus.Hold))
+	}
+
+	label, text := "", "reading standard input: "+formatBytes(s.Bytes)
+	if s.Answer != nil {
+		label, text = string(screen.LabelOf(s.Answer))+"  ", report.Safe(s.Answer.Headline)
+	}
+
+	suffix := ""
+	if len(remarks) > 0 {
+		suffix = " (" + strings.Join(remarks, ", ") + ")"
+	}
+	if hint := "  Ctrl-C reports"; ansi.StringWidth(label+text+suffix+hint) <= width {
+		suffix += hint
+	}
+
+	text = ansi.Truncate(text, max(width-len(label+suffix), 0), "...")
+	return ansi.Truncate(label+text+suffix, max(width, 0), "")
+}
+
+func formatBytes(n int64) string {
+	switch {
+	case n < 1<<10:
+		return phrase.CountOf(int(n), "byte")
+	case n < 1<<20:
+		return fmt.Sprintf("%d kB", n>>10)
+	}
+	return phrase.Count(n>>20) + " MB"
+}

@@ -1,0 +1,65 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/pipestatus"
+	"github.com/raftdiag/raftdiag/internal/redact"
+)
+
+func TestFormatStatus(t *testing.T) {
+	down := &raftdiag.Answer{State: raftdiag.Down, Headline: "No quorum: 2 of 3 voters are down."}
+	for _, c := range []struct {
+		status pipestatus.Status
+		width  int
+		want   string
+	}{
+		{pipestatus.Status{}, 77, "reading standard input: 0 bytes  Ctrl-C reports"},
+		{pipestatus.Status{Answer: down}, 77, "DOWN  No quorum: 2 of 3 voters are down.  Ctrl-C reports"},
+		{pipestatus.Status{Answer: down, Quiet: 12 * time.Second}, 40, "DOWN  No quorum: ... (no input for 12 s)"},
+		{pipestatus.Status{Answer: down, Age: 20 * time.Second, IsPartial: true}, 70, "DOWN  No quorum: 2 of 3 voters are down. (20 s ago, last 32 MB)"},
+	} {
+		if got := formatStatus(c.status, c.width); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+
+	// A line that wraps or moves the cursor could not be erased.
+	hostile := pipestatus.Status{Answer: &raftdiag.Answer{Headline: "節點\n\x1b[2J節點\rdown"}, Quiet: time.Hour}
+	for width := -3; width < 70; width++ {
+		if got := formatStatus(hostile, width); ansi.StringWidth(got) > max(width, 0) || strings.ContainsAny(got, "\n\r\x1b") {
+			t.Errorf("at %d columns: %q", width, got)
+		}
+	}
+}
+
+// The status of a pipe is the answer that analyze gives if the pipe ends there.
+func TestAnswerSoFar(t *testing.T) {
+	_, lines := Unpacked(t, "../../internal/dev/calls/testdata/traces/hashicorp/member-id/trace.log.gz")
+	q := analysis.Query{Inputs: []string{"-"}, Stdin: bytes.NewReader(lines)}
+	r, err := analysis.Diagnose(t.Context(), q)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	q.Stdin = os.Stdin // the real pipe must not be read
+	if a := answerSoFar(t.Context(), q, window{}, lines, nil); a == nil || a.State != r.Answer.State || a.Headline != r.Answer.Headline {
+		t.Errorf("got %+v, want %q", a, r.Answer.Headline)
+	}
+	if a := answerSoFar(t.Context(), q, window{}, lines, []byte("=== RUN   TestA\n")); a != nil {
+		t.Errorf("the tail of several tests is judged as one cluster: %q", a.Headline)
+	}
+
+	q.Redactor = redact.New("a key")
+	if a := answerSoFar(t.Context(), q, window{}, lines, nil); !strings.Contains(r.Answer.Headline, "host2") || strings.Contains(a.Headline, "host2") {
+		t.Errorf("%q is redacted as %q", r.Answer.Headline, a.Headline)
+	}
+}

@@ -1,0 +1,46 @@
+package pipestatus
+
+import "bytes"
+
+// A tail holds the newest bytes of a stream in a ring, so that a fast stream costs one copy and no allocation.
+type tail struct {
+	limit int
+	ring  []byte // grows up to limit
+	total int64  // bytes written
+	head  []byte // the first of them, up to headSize
+}
+
+// headSize is enough to tell what kind of text a stream has.
+const headSize = 64 << 10
+
+func (t *tail) write(data []byte) {
+	t.head = append(t.head, data[:min(len(data), headSize-len(t.head))]...)
+
+	for len(data) > 0 {
+		n := min(len(data), t.limit-len(t.ring))
+		if n > 0 {
+			t.ring = append(t.ring, data[:n]...)
+		} else {
+			n = copy(t.ring[t.total%int64(t.limit):], data)
+		}
+		t.total += int64(n)
+		data = data[n:]
+	}
+}
+
+// isPartial reports whether older bytes were dropped.
+func (t *tail) isPartial() bool { return t.total > int64(t.limit) }
+
+// copyLines returns a copy of the whole lines.
+func (t *tail) copyLines() []byte {
+	oldest := 0
+	if t.isPartial() {
+		oldest = int(t.total % int64(t.limit))
+	}
+
+	text := bytes.Join([][]byte{t.ring[oldest:], t.ring[:oldest]}, nil)
+	if t.isPartial() {
+		_, text, _ = bytes.Cut(text, []byte("\n"))
+	}
+	return text[:bytes.LastIndexByte(text, '\n')+1]
+}
