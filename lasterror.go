@@ -14,8 +14,8 @@ type LastError struct {
 
 // A LoggedRole is the last line in which a member states its role.
 type LoggedRole struct {
-	// Role is leader, follower, candidate or pre-candidate. It is leaderless if the member has lost its leader and logged no
-	// role, and started if it has logged none since its last start.
+	// Role is leader, follower, candidate or pre-candidate. If the member has logged none since it lost its leader, started,
+	// shut down or logged a fatal error, it is leaderless, started, stopped or failed.
 	Role       string   `json:"role"`
 	Term       uint64   `json:"term,omitempty"`     // 0 if no line prints it
 	IsReplaced bool     `json:"replaced,omitempty"` // it is a leader, and another member was elected in a later term

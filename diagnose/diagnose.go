@@ -183,23 +183,24 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	}
 
 	return hypotheses.Options{
-		Calls:     l.Calls,
-		Patience:  o.Patience,
-		Complete:  o.Complete,
-		Quiet:     o.Quiet,
-		Test:      l.Test(o.Test),
-		Text:      l.Text,
-		Groups:    o.Groups,
-		Workers:   o.Workers,
-		System:    l.System(),
-		SystemOf:  func(source string) raftdiag.System { return detected[source] },
-		LibraryOf: func(source string) raftdiag.System { return libraries[source] },
-		Packs:     o.Formats.Packs(),
-		Alarms:    l.Alarms(),
-		ByWords:   l.ByWords,
-		Unread:    listUnread(l.Result),
-		Eventless: listEventless(l.Result),
-		Errors:    l.listUnknownErrors(l.Inputs, o.Formats),
+		Calls:           l.Calls,
+		Patience:        o.Patience,
+		Complete:        o.Complete,
+		Quiet:           o.Quiet,
+		Test:            l.Test(o.Test),
+		Text:            l.Text,
+		Groups:          o.Groups,
+		Workers:         o.Workers,
+		System:          l.System(),
+		SystemOf:        func(source string) raftdiag.System { return detected[source] },
+		LibraryOf:       func(source string) raftdiag.System { return libraries[source] },
+		Packs:           o.Formats.Packs(),
+		Alarms:          l.Alarms(),
+		ByWords:         l.ByWords,
+		Unread:          listUnread(l.Result),
+		Eventless:       listEventless(l.Result),
+		HasUnreadMember: hasUnreadMember(l.Inputs),
+		Errors:          l.listUnknownErrors(l.Inputs, o.Formats),
 		IsHeuristic: func(source string) bool {
 			return slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool { return in.Source == source && in.IsHeuristic })
 		},
@@ -372,6 +373,7 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 	annotateQuotes(quotes, r.Inputs, formats)
 	hypotheses.Decide(r)
 	l.addPackAdvice(r, quotes, formats)
+	l.addLastErrors(r, formats)
 }
 
 // annotateQuotes sets the time and the node of each quote, where they are known.

@@ -95,7 +95,7 @@ func CSV(w io.Writer, r *Run) error {
 func (r *Run) explainNoMessages() string {
 	switch {
 	case r.Report.Verdict == nil:
-		return "no Raft log lines found"
+		return "no Raft log lines recognised"
 	case r.Traffic == nil:
 		return "messages of failed tests are not listed (hint: pass the log of a single test)"
 	}

@@ -41,6 +41,9 @@ type Options struct {
 	LibraryOf func(source string) raftdiag.System
 	Eventless []string // inputs in which no line was recognised
 
+	// HasUnreadMember is set if one of those may be the log of a member, so that the members that are seen may not be all.
+	HasUnreadMember bool
+
 	// IsHeuristic reports whether no line of a source matched an exact rule. Such a source cannot prove a safety
 	// violation. It may be nil.
 	IsHeuristic func(source string) bool
@@ -53,7 +56,7 @@ type Options struct {
 func (o Options) forChecks() check.Options {
 	return check.Options{Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
-		Quiet: o.Quiet}
+		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember}
 }
 
 // Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].

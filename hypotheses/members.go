@@ -25,6 +25,7 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 		// Messages identify a node only by ID, so a row under another name could duplicate a member.
 		isUnlisted := func(m raftdiag.MemberState) bool { return g.Members.Find(m.Name) == nil }
 		g.Members = members.Merge(g.Members, slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted))
+		g.LastErrors = logs[h].ListLastErrors(name)
 	}
 
 	byName := statuses.SortByGroup(outputs)
@@ -32,6 +33,7 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 		if at := statuses.FindGroup(groups, name, byName[name]); at >= 0 {
 			g := &groups[at]
 			g.Members = members.Merge(g.Members, statuses.Read(byName[name], g.Nodes, o.forChecks()).ListMembers())
+			g.IsStatusInferred = false // a status output states it
 		}
 	}
 }
@@ -40,7 +42,7 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 func dropHealthyTables(groups []raftdiag.Group) {
 	for i := range groups {
 		if !keepsTable(groups, i) {
-			groups[i].Members = nil
+			groups[i].Members, groups[i].LastErrors = nil, nil
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
@@ -39,17 +40,23 @@ func judgeUnknownErrors(groups []raftdiag.Group, ends check.Endings, histories h
 		for k, e := range errors {
 			isDuring, isAfter := decision.CompareWithMessages(g, &raftdiag.Where{Source: e.Last.Source, Line: e.Last.Line})
 			if isAfter || !isDuring && isOpen[h][k] {
-				ends[g.Group] = append(ends[g.Group], claimUnknownError(e))
+				ends[g.Group] = append(ends[g.Group], claimUnknownError(e, ends[g.Group]))
 				break
 			}
 		}
 	}
 }
 
-func claimUnknownError(e UnknownError) *check.Result {
+// claimUnknownError returns the result for e. It keeps what the other results quote from the lines below e.
+func claimUnknownError(e UnknownError, others []*check.Result) *check.Result {
 	step := raftdiag.AnswerStep{Says: "Read this error and the lines around it.", Run: []string{}}
 	a := raftdiag.Answer{State: raftdiag.Open, Proof: []raftdiag.Quote{e.Last}, UnknownError: &e.ErrorLine, Steps: []raftdiag.AnswerStep{step},
 		Headline: "These logs do not show whether the cluster is healthy: no sign of health follows an unrecognised error.", Detail: e.Reason}
+	for _, r := range others {
+		isBelow := func(q raftdiag.Quote) bool { return q.Source == e.Last.Source && q.Line > e.Last.Line }
+		a.Proof = check.AddQuotes(a.Proof, generic.Filter(r.Claim.Proof, isBelow)...)
+	}
+
 	if e.At != raftdiag.NoStamp && e.Lines == 1 {
 		a.Since = phrase.Stamp(e.At)
 	}

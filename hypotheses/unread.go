@@ -86,7 +86,7 @@ func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 
 // describe returns why the log was not read, and how to fix that.
 func (u Unread) describe() (summary, ask string) {
-	summary = fmt.Sprintf("%s of %s about Raft could not be parsed and may show a fault", phrase.CountOf(int(u.Lines), "line"), u.Source)
+	summary = fmt.Sprintf("%s of %s with Raft terms could not be parsed and may show a fault", phrase.CountOf(int(u.Lines), "line"), u.Source)
 	ask = "save the log exactly as the program wrote it, or describe its format " +
 		"(raftdiag formats LOG lists the lines; raftdiag explain format-files shows how)"
 	if u.Incomplete {

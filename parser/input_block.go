@@ -208,9 +208,12 @@ func (f *blockReader) fill(b *block, src *source) {
 // inspect counts the control bytes at the start of a source, to detect binary files.
 func (f *blockReader) inspect(s []byte, src *source) {
 	for _, c := range s[:min(len(s), int(8192-src.sniffed))] {
-		if c < ' ' && !isOneOf(c, "\n\r\t\x1b") {
+		// A crash, or two writers, can leave zeros after lines of text. A binary header has other control bytes first.
+		isGap := c == 0 && src.hasTextLine
+		if c < ' ' && !isGap && !isOneOf(c, "\n\r\t\x1b") {
 			src.binary++
 		}
+		src.hasTextLine = src.hasTextLine || c == '\n' && src.binary == 0
 	}
 	src.sniffed += int64(len(s))
 }

@@ -135,15 +135,7 @@ func (r *Result) Text(p raftdiag.Position) string {
 	r.texts.Lock()
 	defer r.texts.Unlock()
 
-	c := r.cursors[s.name]
-	if c == nil {
-		c = &cursor{cache: map[int64]string{}}
-		r.cursors[s.name] = c
-		if err := s.checkUnchanged(); err != nil {
-			r.lost = append(r.lost, err)
-		}
-	}
-
+	c := r.openCursor(s)
 	if t, ok := c.cache[p.Line]; ok {
 		return t
 	}
@@ -169,14 +161,30 @@ func (r *Result) Text(p raftdiag.Position) string {
 	return t
 }
 
+// openCursor returns the cursor of a source. The caller holds r.texts.
+func (r *Result) openCursor(s *source) *cursor {
+	c := r.cursors[s.name]
+	if c == nil {
+		c = &cursor{cache: map[int64]string{}}
+		r.cursors[s.name] = c
+		if err := s.checkUnchanged(); err != nil {
+			r.lost = append(r.lost, err)
+		}
+	}
+	return c
+}
+
 // sanitize strips escape sequences and control characters, and truncates the line to maxQuote characters.
-func sanitize(s []byte) string {
-	if line := bytes.TrimRight(s, "\r\n"); len(line) <= maxQuote && isPrintable(line) {
+func sanitize(s []byte) string { return sanitizeUpTo(s, maxQuote) }
+
+// sanitizeUpTo is sanitize with another limit.
+func sanitizeUpTo(s []byte, limit int) string {
+	if line := bytes.TrimRight(s, "\r\n"); len(line) <= limit && isPrintable(line) {
 		return string(bytes.TrimRight(line, " "))
 	}
 
 	var b strings.Builder
-	b.Grow(min(len(s), maxQuote))
+	b.Grow(min(len(s), limit))
 	n := 0
 	for i := 0; i < len(s); {
 		if s[i] == 0x1b {
@@ -207,7 +215,7 @@ func sanitize(s []byte) string {
 		}
 
 		n++
-		if n > maxQuote {
+		if n > limit {
 			b.WriteString("…")
 			break
 		}

@@ -64,6 +64,7 @@ type source struct {
 	dayOrder               stamp.DayOrder
 	binary                 int64 // control bytes near the start
 	sniffed                int64
+	hasTextLine            bool // it begins with a line without control bytes
 	formats                [dialect.Count][envelope.Count]int64
 	alarms                 map[uint16]*alarmCount
 	versions               rules.Versions

@@ -39,7 +39,7 @@ func TestNoLineEnds(t *testing.T) {
 			want, limit := note, uint64(2*size)
 			switch form {
 			case "tar":
-				want = "no Raft log lines in the 1 file"
+				want = "no line of the 1 file"
 			case "pipe":
 				limit += size // each read has a buffer of its own
 			}

@@ -41,7 +41,7 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 		before = s[:object]
 	}
 
-	around := p.envelopes.ParsePrefix(before)
+	around := p.envelopes.ParsePrefix(before, outer.Time != raftdiag.NoStamp)
 	try := func(from int, rec envelope.Record) bool {
 		inner := &p.deeper
 		fields := inner.Fields[:0]

@@ -137,7 +137,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	}
 
 	if err == nil && s.hasBystanders && r.streams[s].hasOnlyBystanders() {
-		err = fmt.Errorf("read %s: none of its containers is a Raft server (hint: pass the servers' logs, "+
+		err = fmt.Errorf("read %s: none of its containers was recognised as a Raft server (hint: pass the servers' logs, "+
 			"such as etcd's; they may run outside the cluster)", s.name)
 	}
 
@@ -162,7 +162,7 @@ func (s *source) explainNoEvents() error {
 	case s.lines == 0:
 		return fmt.Errorf("read %s: the file is empty (hint: check that it is the right file and that it was flushed)", s.name)
 	case s.isBinary():
-		return fmt.Errorf("read %s:1: binary data, not a log (hint: pass a text log, which may be compressed or archived)", s.name)
+		return fmt.Errorf("read %s:1: not recognised as text (hint: pass a text log, which may be compressed or archived)", s.name)
 	case s.damage == CutEnds && s.coverage != nil && s.coverage.Missed > 0:
 		return fmt.Errorf("read %s: its lines are truncated, and what remains is not recognised (hint: %s)", s.name, wholeLinesHint)
 	case s.flawed.Count > 0:
@@ -178,7 +178,7 @@ func (s *source) explainNoEvents() error {
 		}
 	}
 
-	return fmt.Errorf("read %s:%d: no Raft log lines in %s (hint: check that it is the log of a Raft server; "+
+	return fmt.Errorf("read %s:%d: %s not recognised (hint: check that it is the log of a Raft server; "+
 		"raftdiag explain logging shows what to log)", s.name, max(s.firstLine, 1), count(s.lines, "line"))
 }
 
@@ -335,7 +335,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	}
 
 	if s.coverage != nil && s.coverage.countDoubtful(s.system()) > s.events {
-		add("%s: %s about Raft %s not recognised%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
+		add("%s: %s with Raft terms %s not recognised%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
 			verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
 	}
 	if s.stamped == 0 && (s.held == nil || len(s.outputs) == 0) { // a data directory has no time
@@ -429,6 +429,11 @@ func (r *Result) noteDisjointTimes(all []*source) {
 			list = append(list, times{s.name, s.first, s.last})
 		}
 		list[i].first, list[i].last = min(list[i].first, s.first), max(list[i].last, s.last)
+
+		// An idle node logs nothing about Raft, while its other lines go on.
+		if !isZoneOffset(time.Duration(s.lastOther - s.last)) {
+			list[i].last = max(list[i].last, s.lastOther)
+		}
 	}
 
 	// The order of the inputs does not matter.
@@ -458,7 +463,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 			continue
 		}
 
-		note := fmt.Sprintf("%s (%s) and %s (%s) do not overlap in time "+
+		note := fmt.Sprintf("the recognised times of %s (%s) and %s (%s) do not overlap "+
 			"(hint: check that they cover the same incident and that the clocks are correct)",
 			a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last))
 		r.Notes, r.disjoint = append(r.Notes, note), append(r.disjoint, disjointNote{note, [2]string{a.name, near.name}})

@@ -206,7 +206,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 
 		in := raftdiag.Input{Source: h.name, Format: h.found.Form, Lines: lines[h]}
 		if !cancelled {
-			text := fmt.Sprintf("read %s: no Raft log lines in the %s in this archive (hint: check that it contains the nodes' logs)",
+			text := fmt.Sprintf("read %s: no line of the %s in this archive was recognised (hint: check that it contains the nodes' logs)",
 				h.name, count(others, "file"))
 			if h.found.Err != nil {
 				text = fmt.Sprintf("read %s: %v", h.name, h.found.Err)

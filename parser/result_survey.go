@@ -57,9 +57,9 @@ func (s *source) explainUnknownFormat() error {
 	case seen.Program != nil:
 		return fmt.Errorf("read %s:%d: this is a log of %s, which does not use Raft (hint: %s)", s.name, at, seen.Program.Name, seen.Program.Hint)
 	case seen.Missed > 0:
-		return fmt.Errorf("read %s:%d: %d of %s %s about Raft, in an unknown format%s (hint: raftdiag formats %s lists them; "+
+		return fmt.Errorf("read %s:%d: %s not recognised; %d %s Raft terms%s (hint: raftdiag formats %s lists them; "+
 			"raftdiag explain format-files says how to describe a format)",
-			s.name, at, seen.Missed, count(seen.Lines, "line"), verb(seen.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
+			s.name, at, count(s.lines, "line"), seen.Missed, verb(seen.Missed, "has", "have"), s.quoteCommonShape(), shell.Files(s.name))
 	}
 	return nil
 }

@@ -15,10 +15,10 @@ func TestNothingUnderstood(t *testing.T) {
 		missed     int64
 		want       string
 	}{
-		{"unknown", "2024-05-06 10:11:12 INFO zorp: quorum gadget of raft group 7 moves to leader beta", 25, "25 of 25 lines are about Raft, in an unknown format, most often \""},
+		{"unknown", "2024-05-06 10:11:12 INFO zorp: quorum gadget of raft group 7 moves to leader beta", 25, "25 lines not recognised; 25 have Raft terms, most often \""},
 		{"lease", "I0506 10:11:12.123456       1 leaderelection.go:278] failed to renew lease kube-system/alpha: timed out waiting for the condition", 0, "this is a log of a Kubernetes controller"},
 		{"lost", "F0506 10:11:13.000000 1 server.go:1] leaderelection lost", 0, "this is a log of a Kubernetes controller"},
-		{"other", "2024-05-06 10:11:12 INFO shop.Orders - order 12 was paid", 0, "no Raft log lines in 25 lines"},
+		{"other", "2024-05-06 10:11:12 INFO shop.Orders - order 12 was paid", 0, "25 lines not recognised"},
 	} {
 		name := filepath.Join(t.TempDir(), c.name+".log")
 		if err := os.WriteFile(name, []byte(strings.Repeat(c.line+"\n", 25)), 0o600); err != nil {

@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -11,7 +10,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
@@ -68,6 +66,7 @@ const (
 	rankLoss
 	rankNextCommands
 	rankWholeEvidence
+	rankWholeErrors
 	rankNextSteps
 	rankPointer
 	rankFirstNote
@@ -187,7 +186,12 @@ func (f *fitter) addCentre(s *screen.Screen) {
 }
 
 func (f *fitter) addEvidence(s *screen.Screen) {
-	list := s.Evidence[:min(len(s.Evidence), screenEvidence)]
+	shown := min(len(s.Evidence), screenEvidence)
+	for shown < len(s.Evidence) && s.Evidence[shown].IsLastError {
+		shown++
+	}
+
+	list := s.Evidence[:shown]
 	column := f.page.positionColumn(list)
 	for i, x := range list {
 		draw := func(rows int) func(*page) {
@@ -212,6 +216,16 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 			f.offer(rankFirstEvidence, part, draw(2))
 			f.offer(rankWholeEvidence, part, draw(4))
 			f.offer(rankRest, part, draw(0))
+		case x.IsLastError: // the reader would see it whole with tail
+			if i == 0 {
+				f.offer(rankFirstEvidence, part, draw(2))
+				f.offer(rankTable, part, draw(3))
+			} else {
+				f.offer(rankLines, part, draw(2))
+				f.offer(rankWholeEvidence, part, draw(3))
+			}
+			f.offer(rankWholeEvidence, part, draw(4))
+			f.offer(rankWholeErrors, part, draw(0))
 		case i == 0:
 			f.offer(rankFirstEvidence, part, draw(2))
 			f.offer(rankWholeEvidence, part, draw(3))
@@ -382,61 +396,4 @@ func (f *fitter) compose(b *strings.Builder) (rows int) {
 		}
 	}
 	return rows
-}
-
-// nothingRead is the screen where no line about Raft was found.
-func (p *page) nothingRead(r *raftdiag.Report) {
-	i := slices.IndexFunc(r.Inputs, func(in raftdiag.Input) bool { return in.WithoutRaft != nil })
-	if i >= 0 && isOfOneProgram(r.Inputs, r.Inputs[i].WithoutRaft) {
-		p.wrapToWidth([]span{styled(warnStrong, "NO RAFT"), styled(normal, "  ")}, p.measure, 0, styled(strong, r.Inputs[i].WithoutRaft.Says))
-		p.blank()
-		p.writeLabelled("Next step:", r.Inputs[i].WithoutRaft.Hint)
-		return
-	}
-
-	p.wrapToWidth([]span{styled(badStrong, "NOTHING READ"), styled(normal, "  ")}, p.measure, 2, styled(strong, nothingReadHeadline))
-	if len(r.Inputs) > 0 {
-		p.blank()
-	}
-
-	for i, in := range r.Inputs {
-		if i == 4 && len(r.Inputs) > 5 {
-			p.line(styledf(faint, "  and %s more", phrase.Count(len(r.Inputs)-i)))
-			break
-		}
-		why := fmt.Sprintf("%s: %s", in.Source, countOf(in.Lines, "line"))
-		if in.Error != nil {
-			why = *in.Error
-		}
-		p.wrapToWidth([]span{styled(normal, "  ")}, p.measure, 2, styled(normal, why))
-	}
-
-	if len(r.Notes) > 0 {
-		p.blank()
-		p.writeLabelled("Note:", r.Notes[0])
-	}
-
-	p.blank()
-	p.writeLabelled("Next step:", nothingReadStep)
-	p.commands([]string{"raftdiag explain logging"}, 2)
-	p.blank()
-	p.line(styled(strong, "More: "), styled(normal, "raftdiag formats FILE"))
-	p.line(styled(normal, "      raftdiag explain format-files"))
-}
-
-const (
-	nothingReadHeadline = "No Raft log lines were recognised in these inputs."
-	nothingReadStep     = "Pass the logs of the cluster's nodes, at level info or more verbose. " +
-		"For your own program, add tracing."
-)
-
-// isOfOneProgram reports whether the inputs show only that program: none is empty, unreadable, about Raft or from another
-// one.
-func isOfOneProgram(inputs []raftdiag.Input, program *raftdiag.WithoutRaft) bool {
-	return !slices.ContainsFunc(inputs, func(in raftdiag.Input) bool {
-		if in.WithoutRaft != nil {
-			return *in.WithoutRaft != *program
-		}
-		return in.Lines == 0 || in.Missed > 0
-	})
 }

@@ -34,7 +34,7 @@ var enums = map[string][]string{
 		string(raftdiag.MarkNotReached)},
 	"MemberState.joint": {"old", "new"},
 	"MemberState.role":  {"leader", "follower", "candidate", "pre-candidate"},
-	"LoggedRole.role":   {"leader", "follower", "candidate", "pre-candidate", "leaderless", "started"},
+	"LoggedRole.role":   {"leader", "follower", "candidate", "pre-candidate", "leaderless", "started", "stopped", "failed"},
 	"Data.risk":         {string(raftdiag.NoRisk), string(raftdiag.DataLost), string(raftdiag.DataDiverged), string(raftdiag.DataForced)},
 }
 
@@ -566,7 +566,7 @@ var docs = map[string]string{
 	"MemberState.evidence":   "the newest line that shows the status; null if that is unknown",
 	"MemberState.last_role":  "the last role that its log states; only in a group with status_inferred",
 	"LoggedRole":             "the last role that a member's log states",
-	"LoggedRole.role":        "leaderless: it has lost its leader and logged no role; started: it has logged none since its last start",
+	"LoggedRole.role":        "leaderless, started, stopped or failed: it has logged no role since it lost its leader, started, shut down or logged a fatal error",
 	"LoggedRole.term":        "the term of that role; absent if no line prints it",
 	"LoggedRole.replaced":    "it is a leader, and another member was elected in a later term",
 	"LoggedRole.since":       "the first line that shows it",

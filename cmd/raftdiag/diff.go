@@ -135,7 +135,7 @@ func compare(ctx context.Context, q analysis.Query, good, bad string, minSlowdow
 			warn(stderr, r.Inputs, r.Notes)
 		}
 		if r.Verdict == nil {
-			return nil, exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)",
+			return nil, exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("%s: no Raft log lines recognised (hint: raftdiag analyze %[1]s shows why)",
 				report.Safe(input))}
 		}
 	}

@@ -114,7 +114,7 @@ var writerHead = regexp.MustCompile(`^(?:[^\[\]{}"]{0,80} [\w./@-]+\[[0-9]+\]|[A
 //	raft 2026/11/22 19:07:46.470953 DEBUG:
 //	2026-01-02T15:04:01.637271Z  INFO app::raft::replica:
 //	2019-03-01 10:00:00.1 W |
-var linePrefix = regexp.MustCompile(`^(?:raft ?|\[[0-9]+\] )?(?:[\[(]?(?:[IWEFD][0-9]{4,6}|[0-9]+[-/:][-0-9/:.,+TZ]+|[-+][0-9]{2}:[0-9]{2}|(?i:debug|dbg|info|inf|warn|warning|wrn|error|err|fatal|ftl|trace|trc))[\])]?:? +|[IWECND] \| )+` +
+var linePrefix = regexp.MustCompile(`^(?:raft ?|\[(?:[0-9]+|[a-z-]+)\] )?(?:[\[(]?(?:[IWEFD][0-9]{4,6}|[0-9]+[-/:][-0-9/:.,+TZ]+|[-+][0-9]{2}:[0-9]{2}|(?i:debug|dbg|info|inf|warn|warning|wrn|error|err|fatal|ftl|trace|trc))[\])]?:? +|[IWECND] \| )+` +
 	`(?:\w+(?:::\w+)+: |(?:[0-9]+ )?\[?[\w/.-]+\.(?:go|rs|cc):[0-9]+[\]:] )?`)
 
 // ovsPrefix is the time, sequence number, module and level of Open vSwitch.
@@ -123,9 +123,16 @@ var ovsPrefix = regexp.MustCompile(`^[-0-9T:.]+Z\|[0-9]+\|[^|]+\|[A-Z]+\|`)
 // openraftPrefix is the spans and the target of a line of openraft.
 var openraftPrefix = regexp.MustCompile(`^(?:\w+(?:\{[^{}]*\})?:)+ openraft(?:::\w+)+: `)
 
+// logfmtPrefix is the time, the level and the message of logrus and slog. It captures the message.
+var logfmtPrefix = regexp.MustCompile(`^(?:time|ts|t)="?[0-9][^ "]*"? (?:level|lvl)=\w+ msg=(?:"((?:[^"\\]|\\.)*)")?`)
+
 // withoutPrefix strips the prefixes of syslog and of the logger from a line.
 func withoutPrefix(text string) string {
 	rest := text[len(writerHead.FindString(text)):]
+	if head := logfmtPrefix.FindStringSubmatch(rest); head != nil && len(rest) > len(head[0])-len(head[1]) {
+		return strings.ReplaceAll(head[1], `\"`, `"`) + rest[len(head[0]):]
+	}
+
 	rest = rest[len(ovsPrefix.FindString(rest)):]
 	rest = rest[len(linePrefix.FindString(rest)):]
 	if len(rest) < 8 {

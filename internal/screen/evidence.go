@@ -19,11 +19,26 @@ type Evidence struct {
 	Line   int64  `json:"line"`
 	Text   string `json:"text"`           // the message and its error, without the timestamp and the level
 	Note   string `json:"note,omitempty"` // what it shows, if the text does not say so
+
+	// IsLastError marks the last fatal or storage error of a node, which an output shows whole if it has the room.
+	IsLastError bool `json:"-"`
 }
 
-// evidence quotes the answer's proof. Where nothing else is known, that is the last unrecognised error.
+// evidence quotes the answer's proof, and the last error of each node.
 func (b *builder) evidence() (title string, list []Evidence) {
-	a, dir := b.answer, SharedDir(b.report.Inputs)
+	dir := SharedDir(b.report.Inputs)
+	title, list = b.quoteProof(dir)
+
+	all := b.addLastErrors(list, dir)
+	if len(all) > len(list) {
+		title = "Evidence"
+	}
+	return title, all
+}
+
+// quoteProof quotes the answer's proof. Where nothing else is known, that is the last unrecognised error.
+func (b *builder) quoteProof(dir string) (title string, list []Evidence) {
+	a := b.answer
 	title, list = "Evidence", []Evidence{}
 	for _, q := range a.Proof {
 		list = append(list, QuoteIn(b.group, q, dir))

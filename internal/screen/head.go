@@ -176,6 +176,9 @@ func (b *builder) describeTest() string {
 		outcome = "passed"
 	case raftdiag.TestUnfinished:
 		outcome = "did not finish"
+		if !g.IsInstrumented && g.Replay == nil && run.Failure == nil { // the lines may be an excerpt of its output
+			outcome = "has no result in these lines"
+		}
 	}
 
 	text := cmp.Or(g.Test, run.Name, run.Package, "The test") + " " + outcome

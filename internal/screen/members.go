@@ -13,7 +13,7 @@ import (
 
 // A Table is the member table, without the columns of which the logs show nothing.
 type Table struct {
-	Columns []string `json:"columns"` // MEMBER and STATUS come first
+	Columns []string `json:"columns"` // MEMBER comes first, and then its status or its last role
 	Rows    []Member `json:"rows"`
 	Folded  string   `json:"folded,omitempty"` // counts the members that have no row
 }
@@ -30,6 +30,10 @@ const maxMembers = 5
 // members returns the table, or nil for a single node and where no member's status is known.
 func (b *builder) members() *Table {
 	list := slices.Clone(b.group.Members)
+	if b.group.IsStatusInferred {
+		return b.roleTable(list)
+	}
+
 	if len(list) < 2 || !slices.ContainsFunc(list, func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberUnknown }) {
 		return nil
 	}
@@ -38,13 +42,8 @@ func (b *builder) members() *Table {
 	}
 
 	t := &Table{Columns: []string{"MEMBER", "STATUS", "ROLE", "LAST INDEX", "LAST LINE"}}
-	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int {
-		return cmp.Or(cmp.Compare(len(m.Name), len(o.Name)), cmp.Compare(m.Name, o.Name))
-	})
-	if len(list) > maxMembers {
-		slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int { return cmp.Compare(b.interestOf(&o), b.interestOf(&m)) })
-		list, t.Folded = list[:maxMembers-1], countStatuses(list[maxMembers-1:])
-	}
+	list, folded := b.foldMembers(list)
+	t.Folded = countRows(folded, func(m raftdiag.MemberState) string { return string(m.Status) })
 
 	for _, m := range list {
 		index := "?"
@@ -56,6 +55,19 @@ func (b *builder) members() *Table {
 
 	t.dropEmptyColumns()
 	return t
+}
+
+// foldMembers sorts the members by name, and splits off the least interesting ones if there are too many for a table.
+func (b *builder) foldMembers(list raftdiag.Members) (shown, folded raftdiag.Members) {
+	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int {
+		return cmp.Or(cmp.Compare(len(m.Name), len(o.Name)), cmp.Compare(m.Name, o.Name))
+	})
+	if len(list) <= maxMembers {
+		return list, nil
+	}
+
+	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int { return cmp.Compare(b.interestOf(&o), b.interestOf(&m)) })
+	return list[:maxMembers-1], list[maxMembers-1:]
 }
 
 func (t *Table) dropEmptyColumns() {
@@ -94,19 +106,25 @@ func (b *builder) interestOf(m *raftdiag.MemberState) int {
 	return 0
 }
 
-func countStatuses(list raftdiag.Members) string {
-	counts := map[raftdiag.MemberStatus]int{}
-	var order []raftdiag.MemberStatus
+// countRows counts the members that have no row, by the word that describes each. It is empty if there are none.
+func countRows(list raftdiag.Members, describe func(raftdiag.MemberState) string) string {
+	if len(list) == 0 {
+		return ""
+	}
+
+	counts := map[string]int{}
+	var order []string
 	for _, m := range list {
-		counts[m.Status]++
-		if counts[m.Status] == 1 {
-			order = append(order, m.Status)
+		word := describe(m)
+		counts[word]++
+		if counts[word] == 1 {
+			order = append(order, word)
 		}
 	}
 
 	var parts []string
-	for _, status := range order {
-		parts = append(parts, phrase.Count(counts[status])+" "+string(status))
+	for _, word := range order {
+		parts = append(parts, phrase.Count(counts[word])+" "+word)
 	}
 	return "and " + phrase.Count(len(list)) + " more: " + strings.Join(parts, ", ")
 }
@@ -121,11 +139,9 @@ func (b *builder) describeLastLine(m *raftdiag.MemberState) string {
 		return noLog
 	}
 
-	text := "line " + strconv.FormatInt(m.LastLine.Line, 10)
-	if at := m.LastLine.Time; !at.IsZero() {
-		text = strings.TrimSuffix(b.Clock(at), " UTC")
-	}
-	if m.Status == raftdiag.MemberDown && m.Evidence != nil && m.Evidence.Source != m.LastLine.Source {
+	text := b.describeMoment(m.LastLine)
+	isSeenDown := m.Status == raftdiag.MemberDown && m.Evidence != nil && m.Evidence.Source != m.LastLine.Source
+	if isSeenDown && !b.group.IsStatusInferred {
 		text += ", no shutdown message"
 	}
 	return text

@@ -1140,9 +1140,9 @@
 
 - name: data-dir-missing
   title: a node's data directory is missing or not mounted
-  doc: The node cannot find its data directory, or a file in it.
+  doc: The node cannot find its data directory, or a file in it. The directory may never have been formatted.
   traits: [prevents-start, stops-node]
-  says: The data directory of {node} [is|was] missing.
+  says: The data directory of {node} [is|was] missing or not initialised.
   remedy: Mount or restore the directory before you start the node. Starting it empty under its old ID can lose acknowledged writes.
 
 - name: join-incomplete

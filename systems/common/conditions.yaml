@@ -917,7 +917,7 @@ leader-changes:
 leader-flaps:
   like: leader-changes
   rank: 46
-  says: The cluster held {count} elections, and has no stable leader when the logs end. Writes stop during each election.
+  says: "The cluster held {count} elections[[, the last {took} before the logs end]]. Writes stop during each election."
 
 # Requests.
 

@@ -24,6 +24,8 @@ type Options struct {
 	LibraryOf func(source string) raftdiag.System // may be nil
 	Trace     TraceKind                           // of the group that is judged
 
+	HasUnreadMember bool // an input in which nothing was recognised may be the log of a member
+
 	// These are set for a trace that does not record such steps, so that their absence shows nothing.
 	HidesCommits, HidesApplies bool
 }

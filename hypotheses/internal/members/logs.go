@@ -1,6 +1,7 @@
 package members
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,8 +12,9 @@ import (
 
 // Logs holds the status of each process in the logs of one cluster. All its groups share them.
 type Logs struct {
-	h    *history.History
-	rows raftdiag.Members // by Member.Index
+	h      *history.History
+	rows   raftdiag.Members  // by Member.Index
+	errors [][]*history.Fact // likewise: its fatal and storage errors
 }
 
 // ReadLogs finds the status of each process.
@@ -24,7 +26,7 @@ func ReadLogs(h *history.History) *Logs {
 			row.LastLine = l.locate(m.Spans[n-1].ToPos, m.LastLineAt())
 		}
 		row.Status, row.Evidence = l.findStatus(m, row.LastLine)
-		l.rows = append(l.rows, row)
+		l.rows, l.errors = append(l.rows, row), append(l.errors, l.listErrors(m))
 	}
 	return l
 }
@@ -64,8 +66,12 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 		}
 
 		l.addRaftState(&row, m, group, isLeader)
+		if !h.IsTested() {
+			row.LastRole = l.findLastRole(m, group)
+		}
+
 		if same := table.Find(row.Name); same != nil { // two loggers in one file
-			same.Voter = same.Voter || row.Voter
+			same.Voter, same.LastRole = same.Voter || row.Voter, cmp.Or(same.LastRole, row.LastRole)
 			table = Merge(table, raftdiag.Members{row})
 		} else {
 			table = append(table, row)

@@ -2,6 +2,7 @@
 // with the newest line that shows it. It reads events only, and no result of a judge.
 //
 //	logs.go   from logs without Raft messages; status.go has the rules
+//	lastrole.go, lasterrors.go  what each of those logs states last
 //	lanes.go  from logs with Raft messages
 //	table.go  the tables of several kinds of input, merged
 package members

@@ -2631,7 +2631,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 		{Text: "grpc server due to error", When: "always", Why: "a listener was closed, which is normal at shutdown", Unless: "nobody stopped the server"},
 		{Text: "Failed to detect storage schema version", When: "always", Why: "a new member has no storage version before its first snapshot", Unless: "you are about to upgrade"},
 	}},
-	{Name: "etcd-raft", Detection: systems.Detection{Detect: []string{"replaying WAL of member", "loading WAL at term", "raftexample:"}, Writes: []string{"etcd raft", "etcd"}, AssumedFor: []string{"etcd raft", "DescribeMessage", "state trace"}}, Dialects: []systems.Dialect{
+	{Name: "etcd-raft", Detection: systems.Detection{Detect: []string{"replaying WAL of member", "loading WAL at term", "raftexample:", "newRaft "}, Writes: []string{"etcd raft", "etcd"}, AssumedFor: []string{"etcd raft", "DescribeMessage", "state trace"}}, Dialects: []systems.Dialect{
 		{Name: "etcd raft", Doc: "the logger output of go.etcd.io/raft in etcd, CockroachDB, SwarmKit, Fabric and others: campaigns, votes, leader changes, snapshots, conflicts and configurations. It does not include Raft messages.", Family: "etcd raft", Keys: systems.Pairs[string]{{Key: "raft_id", Value: "self"}, {Key: "node.id", Value: "self"}}, Finish: "nameCockroachReplicas", Rules: []systems.Rule{
 			{Text: "newRaft {self:hex} [peers: [{text}], term: {term:int}, commit: {commit:int}, applied: {applied:int}, lastindex: {last:int}, lastterm: {logterm:int}]", Effect: systems.Effect{Sign: "started"}},
 			{Text: "newRaft {self:hex} [peers: [], term: {term:int}, commit: {commit:int}, applied: {applied:int}, lastindex: {last:int}, lastterm: {logterm:int}]", Effect: systems.Effect{Sign: "started"}},

@@ -20,14 +20,16 @@ type prefix struct {
 	WriterAt int
 }
 
-// ParsePrefix extracts the time, level and writer from a prefix of unknown format.
-func (p *Reader) ParsePrefix(s []byte) prefix {
+// ParsePrefix extracts the time, level and writer from a prefix of unknown format. isDated says that a timestamp
+// has been removed before it.
+func (p *Reader) ParsePrefix(s []byte, isDated bool) prefix {
 	var a prefix
 	if len(s) > 400 {
 		s = s[:400]
 	}
 
 	var writer []byte
+	isInThread := false
 	words := func(t []byte) {
 		for len(t) > 0 {
 			for len(t) > 0 && !ascii.IsWordByte(t[0]) {
@@ -52,7 +54,9 @@ func (p *Reader) ParsePrefix(s []byte) prefix {
 				}
 			}
 
-			if writer == nil && isNodeName(w) {
+			// What follows a thread's name may be a part of it, as in ElectionTimer-<group/10.0.0.1:8081>0.
+			isInThread = isInThread || (isDated || a.Stamp.To > 0) && isJavaThread(w)
+			if writer == nil && !isInThread && isNodeName(w) {
 				writer, a.WriterAt = w, cap(s)-cap(w)
 			}
 		}
@@ -126,6 +130,23 @@ func isNodeName(w []byte) bool {
 
 	i := bytes.LastIndexByte(w, '.')
 	return i < 0 || !sourceExtensions[string(low[i+1:])]
+}
+
+// isJavaThread reports whether a word that follows the timestamp is written like the name of a thread or a class, as in
+// JRaft-FSMCaller-Disruptor-0 and nioEventLoopGroup-3-1. Host names have one case, and RaftNode1 numbers a node.
+func isJavaThread(w []byte) bool {
+	name := bytes.ToLower(bytes.TrimRight(w, "0123456789-_"))
+	if ascii.HasSuffix(name, "node") || ascii.HasSuffix(name, "server") || ascii.HasSuffix(name, "peer") {
+		return false
+	}
+
+	isUpper := func(c byte) bool { return 'A' <= c && c <= 'Z' }
+	for i := 1; i+1 < len(w); i++ {
+		if isUpper(w[i]) && ascii.IsLetter(w[i+1]) && !isUpper(w[i+1]) {
+			return true
+		}
+	}
+	return false
 }
 
 // threadWords are in the names of threads, and not of machines.

@@ -122,6 +122,7 @@ func (p *Reader) NoteMarker(r *Rule) {
 // Detect returns the system that wrote a log. formats counts its lines by dialect and envelope, markers
 // are the numbers of its markers in order, and statusSystem is that of the status outputs in it.
 func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers []int32, statusSystem raftdiag.System) raftdiag.System {
+	markers, isEmbedded := s.detector.dropTransportMarker(markers)
 	best, most := dialect.None, int64(0)
 	var in [envelope.Count]int64
 	isOfRaftRs := slices.ContainsFunc(markers, func(n int32) bool { return s.detector.markers[n].system == raftdiag.RaftRs })
@@ -181,5 +182,30 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 			}
 		}
 	}
+	if isEmbedded && best == dialect.EtcdServer {
+		best = dialect.EtcdRaft
+	}
 	return d.assumed[best]
+}
+
+// The texts of two markers: etcd's transport, which other programs import too, and the start of a node of its library.
+const (
+	transportMarker = "rafthttp"
+	raftStartMarker = "newRaft "
+)
+
+// dropTransportMarker returns the markers without that of a node's start, which identifies nothing by itself. If a node
+// starts without any line of etcd's own, another program embeds the library, and the transport's marker is dropped too.
+func (d *detector) dropTransportMarker(markers []int32) (kept []int32, isEmbedded bool) {
+	hasText := func(text string) func(int32) bool { return func(n int32) bool { return d.markers[n].text == text } }
+	if !slices.ContainsFunc(markers, hasText(raftStartMarker)) {
+		return markers, false
+	}
+
+	kept = slices.DeleteFunc(slices.Clone(markers), hasText(raftStartMarker))
+	others := slices.DeleteFunc(slices.Clone(kept), hasText(transportMarker))
+	if slices.ContainsFunc(others, func(n int32) bool { return d.markers[n].families.has(dialect.EtcdServer) }) {
+		return kept, false
+	}
+	return others, true
 }

@@ -147,7 +147,7 @@ describe("site", { skip }, () => {
     await page.click("#clear");
     await paste("<b>hello</b>\nworld\n");
     await page.locator("#unread").waitFor();
-    assert.match(await page.textContent("#unread .reasons"), /^pasted.log.* no Raft log lines/);
+    assert.match(await page.textContent("#unread .reasons"), /^pasted.log.* not recognised/);
     await checkLayout(page, "nothing");
   });
 

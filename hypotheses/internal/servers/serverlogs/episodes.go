@@ -45,6 +45,9 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 	claim := end.Claim
 	if end.IsPast && claim.Cause != nil {
 		claim.Because = answer.SayPastCause(g, *claim.Cause, answer.CauseNodes(&claim.Answer))
+		if *claim.Cause == "node-down" && r.isFirstStartAfter(claim.CauseNodes, end.Began) {
+			claim.Because = phrase.Subject(claim.CauseNodes) + " had not been started yet."
+		}
 	}
 
 	isJoined := !end.IsSettled && n >= 0 && r.continues(incidents[n], &outcomes[n], end)
@@ -93,6 +96,19 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 		}
 	}
 	return end.Result
+}
+
+// isFirstStartAfter reports whether names is a single member whose log begins after at, with an empty Raft log.
+func (r *groupBuilder) isFirstStartAfter(names []string, at raftdiag.Stamp) bool {
+	return len(names) == 1 && slices.ContainsFunc(r.Members, func(m *history.Member) bool {
+		runs := r.Runs[m.Index]
+		return m.Name == names[0] && m.FirstLineAt() > at && len(runs) > 0 && runs[0].IsFirstStart() && !r.wasReachedBefore(m, at)
+	})
+}
+
+// wasReachedBefore reports whether a peer has connected to m or followed it by then. Its data may have been wiped since.
+func (r *groupBuilder) wasReachedBefore(m *history.Member, at raftdiag.Stamp) bool {
+	return len(history.Between(r.Reached[m.Index], -history.Forever, at)) > 0
 }
 
 // continues reports whether the end of the logs belongs to an incident.

@@ -157,13 +157,14 @@ func (r *groupBuilder) buildGroup(name string) Result {
 	g := &group
 	voters, _ := r.Voters(name)
 	for _, m := range r.Members {
-		g.Nodes = append(g.Nodes, r.describeNode(m))
+		g.Nodes = append(g.Nodes, r.describeNode(m, name))
 		if slices.Contains(voters, m) {
 			g.Voters = append(g.Voters, m.Name)
 		}
 	}
 
-	g.Members = r.conditions.Table.OfGroup(name)
+	g.Members, g.IsStatusInferred = r.conditions.Table.OfGroup(name), !r.IsTested()
+	g.LastErrors = r.conditions.Table.ListLastErrors(name)
 	r.addLeaderships(g, name)
 	end := r.addEpisodes(g)
 	r.withdrawMembers(g, &end.Claim.Answer)

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
+func (r *groupBuilder) describeNode(m *history.Member, group string) raftdiag.NodeState {
 	s := raftdiag.NodeState{Node: m.Name, Logged: m.HasLog(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
 	s.ZoneSeconds = int64(r.Zones[m.Name] / 1e9)
 	for _, f := range r.FactsBy[m.Index] {
@@ -24,6 +24,10 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 			s.Commit = new(uint64(f.Commit))
 		}
 		noteIdentity(&s, f)
+	}
+
+	if r.FindSuccessor(r.FindLastLead(m, group)) != nil { // a later term retires a leader
+		s.Role = raftdiag.UnknownRole.String()
 	}
 
 	if start, _ := r.FindOutdatedEntry(m); start != nil { // commands need the address in its settings, not the stored one

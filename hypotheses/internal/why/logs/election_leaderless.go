@@ -187,6 +187,12 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return in.newResult(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
 	}
 
+	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
+	if in.o.HasUnreadMember && !voters.Printed() && in.findLeaderAtEnd() == 0 { // the unread nodes may have a quorum
+		const missing = "a format for the logs that are not recognised (raftdiag explain format-files)"
+		return in.suspect(say("%s: %s", noLeader, campaigns), catalogue.NoLeader, "add "+missing, missing)
+	}
+
 	if gone := in.findDeadVoters(voters); len(gone) > 0 {
 		found = in.putDeathsFirst(found, gone)
 		return in.confirm(say("%s %s down or never started, so there is no quorum to elect a leader: %s", phrase.NodeIDs(gone),
@@ -198,7 +204,6 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return in.confirm(say("%s: %s", silent.summary, campaigns), catalogue.NoQuorum)
 	}
 
-	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
 	askFor := func(r *result, missing string) *result {
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}

@@ -173,7 +173,7 @@ func (v *view) leavesNoQuorum(counted []*condition) bool {
 	down := v.listNodes(func(c *condition) bool {
 		return c.isDown() && slices.Contains(counted, c) && slices.Contains(voters, c.node)
 	})
-	isSizeCredible := size >= assumedVoters || v.HasVoterList(v.group)
+	isSizeCredible := size >= assumedVoters && !v.Options.HasUnreadMember || v.HasVoterList(v.group)
 	return isSizeCredible && size-len(down) < v.Quorum(v.group)
 }
 

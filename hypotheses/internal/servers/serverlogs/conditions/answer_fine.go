@@ -45,9 +45,18 @@ func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer
 	v.addHarmless(a)
 	// A clean shutdown, and lines that are known to be harmless, are an answer however short the excerpt is.
 	if !hasLeader && a.Cause == nil && len(a.Harmless) == 0 && a.State == raftdiag.Fine && v.IsTooShort() {
-		return v.answerInconclusive("too-short", v.listLogged())
+		return v.answerInconclusive("too-short", v.listLogged(), v.listLastLines()...)
 	}
 	return a
+}
+
+// listLastLines returns the last recognised line of each log.
+func (v *view) listLastLines() (lines []*history.Fact) {
+	for _, m := range v.listLogged() {
+		s := m.Lines[len(m.Lines)-1]
+		lines = append(lines, &history.Fact{Sighting: s, By: m, Sign: history.SignOf(&s.Event)})
+	}
+	return lines
 }
 
 // answerUnformedCluster returns an open answer if the logs show a start or an election without a
@@ -65,7 +74,7 @@ func (v *view) answerUnformedCluster() *raftdiag.Answer {
 	}
 
 	if alone := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.findSoleLeadership(m) != nil }); len(alone) > 1 {
-		v.isInconclusive = true
+		v.doubt = "each log shows a single-node cluster of its own"
 		return v.answerInconclusive("separate-runs", alone, v.findSoleLeadership(alone[0]), v.findSoleLeadership(alone[1]))
 	}
 	if f := v.findUnfinishedElection(); f != nil {

@@ -30,9 +30,11 @@ func (v *view) doubtAllClear(a *raftdiag.Answer) *raftdiag.Answer {
 
 	switch {
 	case len(current) > 1:
+		v.doubt, v.isPast, v.suspects = "the logs end with several leaders", false, nil
 		a = v.answerInconclusive("several-leaders", current, leads...)
 		a.Steps = []raftdiag.AnswerStep{{Says: v.States["compare-members"]}}
 	case len(replaced) > 0:
+		v.doubt, v.isPast, v.suspects = "a leader was replaced, and no line shows that it rejoined", false, nil
 		a = v.answerInconclusive("replaced-leader", replaced, elections...)
 		a.Steps = []raftdiag.AnswerStep{{Says: values{nodes: v.nameNodes(replaced)}.fill(v.States["check-replaced"])}}
 	}

@@ -117,6 +117,8 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 		a.State, a.Scope, a.Headline, a.Nodes = out.State, raftdiag.ClusterScope, out.Headline, out.Nodes
 		return a, first
 	case proof == nil:
+	case v.mayFailAgain(root):
+		return v.answerRestarted(root), first
 	case endsOwnCondition && !v.HasKnownLeader(v.group) && !v.IsLeaderlessAtEnd(v.group):
 		v.setRecovered(a, proof) // the node has recovered, but nothing is known about the cluster
 		a.Unknown = []string{v.Unknown["commits"]}

@@ -94,6 +94,12 @@ func (v *view) listDeadVoters() []*history.Member {
 	if size-len(dead) >= v.Quorum(v.group) {
 		return nil
 	}
+
+	// An unread log may add a voter, or show one at work. It cannot refute a list of the voters and their exits.
+	isProven := v.HasVoterList(v.group) && len(generic.Filter(dead, v.hasExited)) == len(dead)
+	if v.Options.HasUnreadMember && !isProven {
+		return nil
+	}
 	return dead
 }
 

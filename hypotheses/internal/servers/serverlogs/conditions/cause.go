@@ -176,6 +176,24 @@ func (v *view) isSecondLinkFault(c, root *condition) bool {
 	return v.holds(c) && !slices.Contains(v.suspects, c.node) && !slices.Contains(v.suspects, c.peer)
 }
 
+// dropLoneQuorumLoss removes a lost quorum as the cause if the only voter is a quorum by itself. It waits for its own
+// election timeout after each start.
+func (v *view) dropLoneQuorumLoss(a *raftdiag.Answer) {
+	if !v.isPast || generic.Deref(a.Cause) != "quorum-lost" {
+		return
+	}
+
+	_, size := v.Voters(v.group)
+	winsAlone := func(f *history.Fact) bool { return f.View == history.Leads && f.Has(raftdiag.HasCount) && f.Count == 1 }
+	hasLeftPeers := slices.ContainsFunc(v.Facts, func(f *history.Fact) bool {
+		return history.IsLinkError(f) || f.IsForcedStart() || f.IsForcedShrink()
+	})
+	isAlone := size == 1 && v.HasVoterList(v.group) || slices.ContainsFunc(v.Facts, winsAlone)
+	if isAlone && !hasLeftPeers {
+		a.Cause, v.suspects = nil, nil
+	}
+}
+
 // lower returns the lesser of two certainties.
 func lower(a, b raftdiag.Certainty) raftdiag.Certainty {
 	order := []raftdiag.Certainty{raftdiag.Proven, raftdiag.Likely, raftdiag.Possible}

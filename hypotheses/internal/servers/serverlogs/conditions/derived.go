@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
@@ -62,10 +63,15 @@ func (v *view) listLostVoters(m *history.Member) (lost []*condition) {
 	voters, _ := v.Voters(v.group)
 	for _, c := range v.open {
 		missesPeer := c.node == m && c.CostsVote && c.peerName != ""
-		isVoter := c.peer == nil && !v.HasVoterList(v.group) || slices.Contains(voters, c.peer)
-		if !missesPeer || !isVoter {
+		if !missesPeer {
 			continue
 		}
+
+		isVoter := c.peer == nil && !v.HasVoterList(v.group) || slices.Contains(voters, c.peer)
+		if !isVoter {
+			continue
+		}
+
 		if i := slices.IndexFunc(lost, func(o *condition) bool { return o.peerName == c.peerName }); i < 0 {
 			lost = append(lost, c)
 		} else if c.rank() > lost[i].rank() {
@@ -220,7 +226,7 @@ func (v *view) addLeaderDoubts() {
 
 	if list := v.findRecentElections(l.Elections, end); len(list) >= flappingElections {
 		c := v.derive("leader-flaps", list[len(list)-1].By, list[len(list)-1])
-		c.first, c.events = list[0], len(list)
+		c.first, c.events, c.took = list[0], len(list), time.Duration(end-c.last.At).Truncate(time.Second)
 		v.open = append(v.open, c)
 		return
 	}

@@ -32,15 +32,15 @@ type view struct {
 	leader     *history.Member // the last known leader
 
 	// The remaining fields describe the answer, and are set while it is built.
-	isPast         bool           // its incident has ended
-	isAtStart      bool           // its incident is within the startup of the node's only run
-	isTooSoon      bool           // its incident ended just before the logs do
-	isInconclusive bool           // a leader is known, but that does not show a healthy cluster
-	since          raftdiag.Stamp // when its incident began
-	preference     string         // the Preference that chose its cause
-	source         *condition     // the condition that gives its cause; nil if a pattern or the member table does
-	quoted         []*history.Fact
-	suspects       []*history.Member // the nodes that have its cause
+	isPast     bool           // its incident has ended
+	isAtStart  bool           // its incident is within the startup of the node's only run
+	isTooSoon  bool           // its incident ended just before the logs do
+	doubt      string         // why a known leader does not show a healthy cluster, as a clause; may be empty
+	since      raftdiag.Stamp // when its incident began
+	preference string         // the Preference that chose its cause
+	source     *condition     // the condition that gives its cause; nil if a pattern or the member table does
+	quoted     []*history.Fact
+	suspects   []*history.Member // the nodes that have its cause
 }
 
 // Summarize returns the name of the worst open condition in a group's own lines, or "". Groups with the same summary end in
@@ -101,7 +101,9 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	default:
 		a, end.First = v.answerQuiet(end.HasLeader)
 	}
+	a = v.doubtAllClear(a)
 	v.outrankNetwork(a)
+	v.dropLoneQuorumLoss(a)
 	end.IsPast = v.isPast
 	if end.IsPast {
 		a.Because = ""
@@ -120,9 +122,10 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	v.removeWitnesses(a)
 	v.conclude(end, a, counted, suspected)
 
-	// These change only the answer. The episode keeps its cause, for the full report.
+	end.Claim.CauseKind = v.findKind(&end.Claim.Answer)
+
+	// This changes only the answer. The episode keeps its cause, for the full report.
 	v.withholdInference(&end.Claim.Answer)
-	end.Claim.Answer = *v.doubtAllClear(&end.Claim.Answer)
 	return end
 }
 
@@ -134,6 +137,12 @@ func (v *view) findBlocking(counted []*condition) *condition {
 	alarms := generic.Filter(counted, func(c *condition) bool { return c.isAlarm() && !slices.Contains(exited, c.node) })
 	if len(alarms) > 0 && len(exited) > 0 && size-len(exited) >= v.Quorum(v.group) {
 		return findWorst(alarms)
+	}
+
+	// A pause is over when it is logged, so a stated fault or a missing voter says more about the end of the logs.
+	lasting := generic.Filter(counted, func(c *condition) bool { return c.name != "paused" })
+	if slices.ContainsFunc(lasting, func(c *condition) bool { return c.isStated() || c.CostsVote }) {
+		return findWorst(lasting)
 	}
 	return findWorst(counted)
 }

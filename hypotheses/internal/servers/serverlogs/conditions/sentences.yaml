@@ -4,6 +4,7 @@ states:
   stopped: "{Node} {is|are} not running."
   stopped-in-trouble: "{Node} {was|were} shut down during an incident, and {has|have} not been restarted."
   restarted: "{Node} failed and restarted, and {has|have} logged no sign of recovery since."
+  may-fail-again: "{Node} failed repeatedly and has just restarted, too recently to show that it stays up."
   restarts: "{Node} {is|are} in a crash loop."
   stop-loop: "{Node} {gets|get} SIGTERM soon after each start."
   stopped-early: The run was short, so the stop may not have been intended.

@@ -39,6 +39,7 @@
 - {sign: disk_slow, raises: [slow-disk]}
 - {sign: [heartbeat_late, apply_slow, request_slow, read_slow], when: is-brief, raises: [brief-waits]}
 - {sign: heartbeat_late, raises: [late-heartbeat]}
+- {sign: loop_slow, what: [JVM pause], when: is-short-pause, raises: []}
 - {sign: loop_slow, what: [JVM pause], raises: [paused]}
 - {sign: loop_slow, raises: [loop-slow]}
 - {sign: append_slow, raises: [loop-slow]}

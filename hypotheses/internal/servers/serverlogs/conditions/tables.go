@@ -43,6 +43,9 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	},
 	"is-brief":         (*history.History).IsBriefWait,
 	"outlasts-timeout": func(h *history.History, f *history.Fact) bool { return raftdiag.Stamp(f.Duration) > h.Timeout },
+	"is-short-pause": func(h *history.History, f *history.Fact) bool { // no election starts within it
+		return f.Duration > 0 && raftdiag.Stamp(f.Duration) < h.Timeout && f.Condition() == ""
+	},
 	"names-storage": func(_ *history.History, f *history.Fact) bool {
 		return (f.Trouble == raftdiag.NoTrouble || f.Trouble == raftdiag.UnclearTrouble) && errclass.IsAboutStorage(f.Text)
 	},

@@ -166,6 +166,29 @@ func (e *Evidence) dropEarlyPublishes() {
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool { return early[f] })
 }
 
+// dropLateReplies drops a request's failure for lack of a leader if its node has only just named one. The request was made
+// before the election. The rules of a tested system tell such lines apart themselves.
+func (e *Evidence) dropLateReplies() {
+	if !e.HasStamps || e.isOfTestedSystem() {
+		return
+	}
+
+	named := map[*Member]*Fact{}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		last := named[f.By]
+		isLate := last != nil && last.Group == f.Group && InRange(f.End, last.At, last.End+second) // the timeout is not measured yet
+		switch {
+		case f.Sign == raftdiag.NoLeaderKnown && isLate:
+			return true
+		case f.ShowsLeader():
+			named[f.By] = f
+		case f.View == Leaderless:
+			delete(named, f.By)
+		}
+		return false
+	})
+}
+
 // dropStrayPlaintext drops plain-text requests to a TLS peer port if there is a leader, and no link fails or election
 // starts from then on. They come from a scanner or a health check: a member that is turned away logs that too.
 func (e *Evidence) dropStrayPlaintext() {

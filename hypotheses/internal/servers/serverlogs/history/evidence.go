@@ -93,6 +93,7 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropStaleProbes()
 	e.dropStaleSuspicions()
 	e.dropEarlyPublishes()
+	e.dropLateReplies()
 	e.dropRememberedLeaders()
 	e.dropReplayedRecords()
 	e.markWrongPorts()

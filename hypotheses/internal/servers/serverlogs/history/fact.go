@@ -111,6 +111,16 @@ func (f *Fact) HasTrouble(classes ...raftdiag.Trouble) bool {
 	return slices.Contains(classes, f.Trouble)
 }
 
+// StatesStorageFault reports whether a line says that the disk of its node is full or broken, or that its data is corrupt.
+func (f *Fact) StatesStorageFault() bool {
+	return f.HasSign(raftdiag.StorageBroken, raftdiag.Died) && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
+}
+
+// IsFirstStart reports whether a line of a start shows an empty Raft log.
+func (f *Fact) IsFirstStart() bool {
+	return f.Has(raftdiag.HasTerm|raftdiag.HasLast) && f.Term == 0 && f.Last == 0
+}
+
 // NamesLostLeader reports whether the line identifies the leader that its node lost, which proves that there was one.
 func (f *Fact) NamesLostLeader() bool {
 	return f.Sign == raftdiag.LeaderLost && f.IsAboutPeer()

@@ -164,9 +164,7 @@ func buildHistory(e *Evidence) *History {
 		h.Disconnects = append(h.Disconnects, generic.Filter(e.FactsAbout[m.Index], (*Fact).IsConnectionLoss))
 		h.Reached = append(h.Reached, generic.Filter(e.FactsAbout[m.Index], WithSign(raftdiag.LinkUp, raftdiag.LeaderKnown)))
 		h.Roles = append(h.Roles, generic.Filter(e.FactsBy[m.Index], WithSign(raftdiag.RoleTaken)))
-		h.StorageFailures = append(h.StorageFailures, generic.Filter(e.FactsBy[m.Index], func(f *Fact) bool {
-			return f.HasSign(raftdiag.StorageBroken, raftdiag.Died) && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
-		}))
+		h.StorageFailures = append(h.StorageFailures, generic.Filter(e.FactsBy[m.Index], (*Fact).StatesStorageFault))
 	}
 
 	h.maintenance = generic.Filter(h.Facts, WithSign(raftdiag.Maintenance))

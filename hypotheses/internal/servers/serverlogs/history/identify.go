@@ -212,7 +212,11 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 		}
 	}
 
-	list = slices.DeleteFunc(list, func(m *Member) bool { return len(m.Aliases) == 0 && !m.HasLog() })
+	list = slices.DeleteFunc(list, func(m *Member) bool {
+		// The writers of a shared log are told apart by their IDs. A name that no line ties to one is one of them again.
+		isUntied := m.HasLog() && len(m.Logs) == 0 && !hasAliasOfKind(m.Aliases, IDAlias)
+		return len(m.Aliases) == 0 && !m.HasLog() || isUntied
+	})
 	for _, m := range list {
 		slices.Sort(m.Aliases)
 		if len(m.Logs) > 1 {
@@ -458,7 +462,31 @@ func hasSeveralWriters(log *timeline.Speaker) bool {
 		}
 		first[w]++
 	}
-	return len(first) > 1 && turns >= 2
+	return len(first) > 1 && (turns >= 2 || writesAboutOtherWriter(log))
+}
+
+// writesAboutOtherWriter reports whether a line's peer is a node that has written to the log too, with no start since. A
+// member that is restored or replaced gets its new ID only with a start, and logs that follow each other go back in time.
+func writesAboutOtherWriter(log *timeline.Speaker) bool {
+	wroteAt := map[string]raftdiag.Stamp{}
+	for k := range log.Seen {
+		s := &log.Seen[k]
+		if SignOf(&s.Event) == raftdiag.StartedUp {
+			clear(wroteAt)
+		}
+
+		y := s.Symptom
+		if y == nil || len(y.Self) == 0 || KindOf(y.Self[0]) != IDAlias || s.Time == raftdiag.NoStamp {
+			continue
+		}
+		if len(y.Peer) > 0 && y.Peer[0] != y.Self[0] {
+			if at, ok := wroteAt[y.Peer[0]]; ok && at <= s.Time {
+				return true
+			}
+		}
+		wroteAt[y.Self[0]] = s.Time
+	}
+	return false
 }
 
 // logNames returns the candidate names of a log, best first: its line prefix, or else its file name without the

@@ -9,8 +9,7 @@ import (
 
 // IsUnplannedRestart reports whether a run begins after one that did not end on purpose.
 func (h *History) IsUnplannedRestart(f *Fact) bool {
-	isFirstStart := f.Has(raftdiag.HasTerm|raftdiag.HasLast) && f.Term == 0 && f.Last == 0 // its Raft log is empty
-	if !f.BeginsRun || isFirstStart || h.IsPlannedStop(f.By, f.At) {
+	if !f.BeginsRun || f.IsFirstStart() || h.IsPlannedStop(f.By, f.At) {
 		return false
 	}
 
@@ -46,7 +45,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if h.isFirstAppend(f) || h.isWaitingForFirstAppend(f) {
 		return true
 	}
-	if h.isInLongOutage(f) || h.IsInFailedRun(f) {
+	if h.isInLongOutage(f) || h.IsInFailedRun(f) || h.awaitsSecondVoter(f) {
 		return false
 	}
 	if h.IsBeforeFirstLink(f) {
@@ -58,7 +57,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 		canBoundStartup := h.IsTimeoutKnown || f.At < h.firstServedAt[f.By.Index]
 		return canBoundStartup && h.IsStarting(f.By, f.At) && h.FindDeath(f.By) == nil
 	case f.Sign == raftdiag.StorageBroken:
-		return h.IsPlannedStop(f.By, f.At) || f.Trouble == raftdiag.UnclearTrouble && h.isDuringStop(f)
+		return h.IsPlannedStop(f.By, f.At) && !f.StatesStorageFault() || f.Trouble == raftdiag.UnclearTrouble && h.isDuringStop(f)
 	case IsFatal[f.Sign] || IsIdentity[f.Trouble]:
 		return false
 	}
@@ -78,6 +77,24 @@ func (h *History) IsRoutine(f *Fact) bool {
 		return true
 	}
 	return f.About != nil && (h.IsPlannedStop(f.About, f.At) || h.IsStarting(f.About, f.At) && !h.wasDownBeforeLog(f.About, f.At))
+}
+
+// awaitsSecondVoter reports whether the leader of a cluster of one cannot reach the voter that it has added, which starts only
+// much later. Two voters need both votes, so nothing commits until then.
+func (h *History) awaitsSecondVoter(f *Fact) bool {
+	if !IsLink[f.Sign] || !f.IsAboutPeer() || !f.About.HasLog() || !h.HasStamps || f.At < h.FirstLeaderAt {
+		return false
+	}
+
+	start, about := f.About.FirstLineAt(), h.FactsAbout[f.About.Index]
+	if f.At >= start || start-about[0].At <= h.Timeouts(Retried) || len(h.Runs[f.About.Index]) == 0 {
+		return false
+	}
+
+	mayHaveRun := func(m *Member) bool { return m != f.By && m != f.About && (!m.HasLog() || m.FirstLineAt() < start) }
+	voters, _ := h.Voters(f.Group)
+	wasLearner := slices.ContainsFunc(about, WithSign(raftdiag.MemberPromoted))
+	return slices.Contains(voters, f.About) && !wasLearner && !slices.ContainsFunc(h.Members, mayHaveRun)
 }
 
 // wasDownBeforeLog reports whether a time falls in an absence of m that precedes its log, as after rotation, and is too long for

@@ -87,8 +87,11 @@ func (h *History) IsPartOfStop(f *Fact) bool {
 		return !f.BeginsRun && !f.ShowsLeader() && f.Sign != raftdiag.IDConflict && h.IsRetired(f.By, f.At)
 	}
 	followsOwnStop := f.At >= stop.At && (f.Seq > stop.Seq || f.What() == raftdiag.Hint)
-	isCrash := f.Sign == raftdiag.Died && f.Trouble != raftdiag.UnclearTrouble
-	if followsOwnStop && !isCrash {
+
+	// The next run may fail before it logs its start. A shutdown causes only vague errors, and is over within seconds.
+	isLate := h.HasStamps && f.At-stop.At > h.Timeouts(Retried)
+	isCrash := f.Sign == raftdiag.Died && (f.Trouble != raftdiag.UnclearTrouble || isLate)
+	if followsOwnStop && !isCrash && !f.StatesStorageFault() {
 		return true
 	}
 	return h.IsAligned && InRange(h.ShutdownAt, f.By.FirstLineAt(), f.At) && !IsFatal[f.Sign]

@@ -1,0 +1,109 @@
+package diagnose
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/lookup"
+	"github.com/raftdiag/raftdiag/parser"
+)
+
+// mostSearched is how many inputs are read again for their last error. A screen has room for fewer.
+const mostSearched = 8
+
+// addLastErrors completes the last errors of the group that the answer is about, and adds those of the inputs in which nothing
+// was recognised.
+func (l *Logs) addLastErrors(r *raftdiag.Report, formats *parser.Described) {
+	isOfAnswer := func(g raftdiag.Group) bool { return r.Answer != nil && g.Group == r.Answer.Group }
+	if i := slices.IndexFunc(r.Groups, isOfAnswer); i >= 0 {
+		g := &r.Groups[i]
+		for k := range g.LastErrors {
+			l.completeError(&g.LastErrors[k])
+		}
+		if r.Answer.State != raftdiag.Fine && g.Replay == nil {
+			g.LastErrors = append(g.LastErrors, l.listPanics(r.Inputs, g)...)
+		}
+	}
+
+	var unread []*raftdiag.LastError
+	searched := 0
+	for i := range r.Inputs {
+		in := &r.Inputs[i]
+		if in.Events > 0 || in.Lines == 0 || in.IsPassedOver || searched == mostSearched {
+			continue
+		}
+
+		searched++
+		in.LastError = l.findLastError(in, raftdiag.Error)
+		if in.LastError != nil {
+			unread = append(unread, in.LastError)
+		}
+	}
+
+	if r.Answer == nil && len(unread) > 0 {
+		explainErrors(unread, formats)
+	}
+}
+
+// listPanics returns the fatal lines near the ends of a program's logs. The judges know only those that they can attribute to
+// a node, which a panic in a process of several nodes is not.
+func (l *Logs) listPanics(inputs []raftdiag.Input, g *raftdiag.Group) (list []raftdiag.LastError) {
+	searched := 0
+	for i := range inputs {
+		in := &inputs[i]
+		isOfProgram := in.Events > 0 && (g.IsInstrumented || l.ByWords(in.Source))
+		isKnown := slices.ContainsFunc(g.LastErrors, func(e raftdiag.LastError) bool { return e.Line.Source == in.Source })
+		if !isOfProgram || isKnown || searched == mostSearched {
+			continue
+		}
+
+		searched++
+		if e := l.findLastError(in, raftdiag.Fatal); e != nil {
+			list = append(list, *e)
+		}
+	}
+	return list
+}
+
+// findLastError returns the last line near the end of an input that has at least the given level, or nil.
+func (l *Logs) findLastError(in *raftdiag.Input, least raftdiag.Level) *raftdiag.LastError {
+	at := raftdiag.Position{Source: in.Source, Line: l.FindLastError(in.Source, least)}
+	if at.Line == 0 {
+		return nil
+	}
+
+	e := &raftdiag.LastError{Line: raftdiag.Quote{Source: at.Source, Line: at.Line, Text: l.Text(at)}}
+	l.completeError(e)
+	return e
+}
+
+// completeError sets the whole message of an error.
+func (l *Logs) completeError(e *raftdiag.LastError) {
+	// The other records of several lines are joined in the quote already.
+	joined := l.completeFatalRecords([]raftdiag.Quote{e.Line})[0]
+	if joined != e.Line {
+		e.Line = joined
+		return
+	}
+	e.Message = l.WholeMessage(e.Line.Position())
+}
+
+// explainErrors adds what raftdiag explain knows about each error: a well-known message in it, or else its class. A rule
+// that merely resembles the line is left out, since nothing shows which system wrote it.
+func explainErrors(list []*raftdiag.LastError, formats *parser.Described) {
+	index, err := lookup.NewIndex(formats)
+	if err != nil {
+		return // the packs were checked when they were loaded
+	}
+
+	for _, e := range list {
+		text := cmp.Or(e.Message, e.Line.Text)
+		known := hypotheses.ExplainError(parser.ClassifyError(text))
+		if entries := index.FindMessages(text, raftdiag.UnknownSystem); len(entries) > 0 {
+			known = entries[0].Explanation
+		}
+		e.Means, e.Step, e.Run = known.Means, known.Step, known.Run
+	}
+}

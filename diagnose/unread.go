@@ -1,0 +1,26 @@
+package diagnose
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// hasUnreadMember reports whether an input without events is named like one that has some, apart from its digits.
+func hasUnreadMember(inputs []raftdiag.Input) bool {
+	pattern := func(in raftdiag.Input) string {
+		return strings.Join(strings.FieldsFunc(in.Source, unicode.IsDigit), "#")
+	}
+
+	isRead := map[string]bool{}
+	for _, in := range inputs {
+		if in.Events > 0 {
+			isRead[pattern(in)] = true
+		}
+	}
+
+	// An empty log is no unread one: its node may never have started.
+	return slices.ContainsFunc(inputs, func(in raftdiag.Input) bool { return in.Events == 0 && in.Lines > 0 && isRead[pattern(in)] })
+}

@@ -1,0 +1,136 @@
+package parser
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/logtext"
+	"github.com/raftdiag/raftdiag/parser/internal/guess"
+)
+
+const (
+	tailLines    = 1000 // how many lines at the end of a source are searched for its last error
+	longestTrace = 400  // lines of a Java stack trace
+	maxMessage   = 1800 // characters; reports cap a text at 2,000 bytes
+)
+
+var (
+	// javaException matches the line that begins a stack trace, or one of its causes.
+	javaException = regexp.MustCompile(`^(?:Caused by: )?(?:[\w$]+\.)+[\w$]*(?:Exception|Error|Throwable)\b`)
+	// panicLine matches the first line of a panic in Go and in Rust.
+	panicLine = regexp.MustCompile(`^(?:panic|fatal error): |^thread '.*' (?:\(\d+\) )?panicked at `)
+	// testSummary matches the last lines of a failed test, which give no reason.
+	testSummary = regexp.MustCompile(`^(?:FAIL\b|--- FAIL|exit status|test result: |error: test failed)`)
+	// stackFrame matches the frames of Java, Go and Python, whose names may contain "error" or "fail".
+	stackFrame = regexp.MustCompile(`^(?:at \S|\.\.\. \d+ |Suppressed: |created by |File "|\S+\.go:\d+|[\w./*()-]+\(.*\)$)`)
+)
+
+// FindLastError returns the number of the last line near the end of a source that has at least the given level, or 0. It needs
+// no rule. Without a level, a panic is fatal, and a line with a word for a failure is an error.
+func (r *Result) FindLastError(source string, least raftdiag.Level) (last int64) {
+	s := r.sources[source]
+	if s == nil || s.isBinary() {
+		return 0
+	}
+
+	p := r.formats.reader()
+	isInTrace := false
+	r.reread(s, max(s.lines-tailLines, 0)+1, func(line int64, raw []byte) bool {
+		rec := p.openRecord(raw)
+		message := bytes.TrimSpace(rec.Msg)
+
+		switch {
+		case testSummary.Match(raw):
+		case panicLine.Match(raw):
+			last, isInTrace = line, true
+		case rec.Level != raftdiag.UnknownLevel:
+			isInTrace = rec.Level >= least
+			if isInTrace {
+				last = line
+			}
+		case stackFrame.Match(message), isInTrace && javaException.Match(message): // it belongs to the error above
+		case least <= raftdiag.Error && (guess.NamesFailure(message) || javaException.Match(message)):
+			last, isInTrace = line, true
+		}
+		return true
+	})
+
+	if last == 0 {
+		return 0
+	}
+	return s.originalLine(last)
+}
+
+// WholeMessage rereads the line at p without its time and level. Unlike [Result.Text], it keeps the end of a long line, and
+// adds the exception and the innermost cause from a Java stack trace below it. It returns "" if the line is not available.
+func (r *Result) WholeMessage(p raftdiag.Position) string {
+	s := r.sources[p.Source]
+	if s == nil || p.Line <= 0 {
+		return ""
+	}
+
+	// The quote of a Rust panic has its message from the next line already.
+	if quote := r.Text(p); strings.Contains(quote, "panicked at ") && !strings.HasSuffix(quote, "…") {
+		return logtext.Essence(quote)
+	}
+
+	first, reader := s.lineAt(p.Line), r.formats.reader()
+	var message string
+	var exceptions []string
+	r.reread(s, first, func(line int64, raw []byte) bool {
+		if line == first {
+			message = logtext.Essence(sanitizeUpTo(raw, len(raw)))
+			return true
+		}
+
+		below := bytes.TrimSpace(reader.openRecord(raw).Msg)
+		if javaException.Match(below) {
+			exceptions = append(exceptions, sanitizeUpTo(below, maxMessage))
+			return true
+		}
+		return stackFrame.Match(below) && line-first < longestTrace
+	})
+
+	// The causes in between only wrap the innermost one.
+	if len(exceptions) > 2 {
+		exceptions = []string{exceptions[0], exceptions[len(exceptions)-1]}
+	}
+	for _, x := range exceptions {
+		if !strings.Contains(message, strings.TrimPrefix(x, "Caused by: ")) {
+			message += " " + x
+		}
+	}
+	return logtext.Shorten(message, maxMessage, "…")
+}
+
+// reread calls each for the lines of s from a given one on, until it returns false. It stops at a line that cannot be read.
+func (r *Result) reread(s *source, from int64, each func(line int64, raw []byte) bool) {
+	isGone := s.restored != nil && s.path == "" // it came from a pipe or an archive
+	if isGone || from <= 0 || s.checkUnchanged() != nil {
+		return
+	}
+
+	r.texts.Lock()
+	defer r.texts.Unlock()
+
+	c := r.openCursor(s)
+	r.makeSeekable(c, s)
+	for line := from; line <= s.lines; line++ {
+		raw, err := c.seek(s, line)
+		if err != nil {
+			c.close()
+			return
+		}
+
+		raw = bytes.TrimRight(raw, "\r\n")
+		if s.log != nil && s.log.Form != "" {
+			raw = intake.Shown(raw)
+		}
+		if !each(line, raw) {
+			return
+		}
+	}
+}

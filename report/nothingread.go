@@ -1,0 +1,118 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
+)
+
+const (
+	nothingReadHeadline = "No line of these inputs was recognised."
+	nothingReadStep     = "Pass the logs of the cluster's nodes, at level info or more verbose. " +
+		"For your own program, add tracing."
+)
+
+// listedInputs is how many inputs the screen lists, with the row that counts the rest.
+const listedInputs = 5
+
+// nothingRead is the screen for inputs in which no line was recognised.
+func (p *page) nothingRead(r *raftdiag.Report) {
+	i := slices.IndexFunc(r.Inputs, func(in raftdiag.Input) bool { return in.WithoutRaft != nil })
+	if i >= 0 && isOfOneProgram(r.Inputs, r.Inputs[i].WithoutRaft) {
+		p.wrapToWidth([]span{styled(warnStrong, "NO RAFT"), styled(normal, "  ")}, p.measure, 0, styled(strong, r.Inputs[i].WithoutRaft.Says))
+		p.blank()
+		p.writeLabelled("Next step:", r.Inputs[i].WithoutRaft.Hint)
+		return
+	}
+
+	f := &fitter{page: p}
+	f.add(headSection, func(p *page) {
+		p.wrapToWidth([]span{styled(badStrong, "NOTHING READ"), styled(normal, "  ")}, p.measure, 2, styled(strong, nothingReadHeadline))
+	})
+
+	inputs := f.add(tableSection, nil)
+	f.offer(rankTable, inputs, func(p *page) { p.listUnread(r.Inputs, 2) })
+	f.offer(rankRest, inputs, func(p *page) { p.listUnread(r.Inputs, listedInputs) })
+
+	step, run := nothingReadStep, []string{"raftdiag explain logging"}
+	if last := chooseLastError(r.Inputs); last != nil {
+		f.addLastError(last, screen.SharedDir(r.Inputs))
+		if last.Step != "" {
+			step, run = last.Step, last.Run
+		}
+	}
+
+	if len(r.Notes) > 0 {
+		f.offer(rankWarning, f.add(noteSection, nil), func(p *page) { p.writeLabelled("Note:", r.Notes[0]) })
+	}
+
+	f.add(nextSection, func(p *page) {
+		p.writeLabelled("Next step:", step)
+		p.commands(run, 2)
+	})
+	f.add(moreSection, func(p *page) {
+		p.line(styled(strong, "More: "), styled(normal, "raftdiag formats FILE"))
+		p.line(styled(normal, "      raftdiag explain format-files"))
+	})
+
+	p.b.WriteString(f.fit(screenRows))
+}
+
+// listUnread says for each input why it has no events, in at most limit entries.
+func (p *page) listUnread(inputs []raftdiag.Input, limit int) {
+	for i, in := range inputs {
+		if i == limit-1 && len(inputs) > limit {
+			p.line(styledf(faint, "  and %s more", phrase.Count(len(inputs)-i)))
+			break
+		}
+
+		why := fmt.Sprintf("%s: %s", in.Source, countOf(in.Lines, "line"))
+		if in.Error != nil {
+			why = *in.Error
+		}
+		p.wrapToWidth([]span{styled(normal, "  ")}, p.measure, 2, styled(normal, why))
+	}
+}
+
+// chooseLastError returns the first of the inputs' last errors that can be explained, or else the first, or nil.
+func chooseLastError(inputs []raftdiag.Input) (first *raftdiag.LastError) {
+	for _, in := range inputs {
+		if e := in.LastError; e != nil && (first == nil || first.Means == "" && e.Means != "") {
+			first = e
+		}
+	}
+	return first
+}
+
+// addLastError adds the error of an input, as much of it as fits, and what it means.
+func (f *fitter) addLastError(e *raftdiag.LastError, dir string) {
+	x := screen.QuoteError(*e, dir)
+	draw := func(rows int) func(*page) {
+		return func(p *page) {
+			p.line(styled(strong, "Last error"))
+			p.evidence(x, p.positionColumn([]screen.Evidence{x}), rows)
+		}
+	}
+
+	part := f.add(evidenceSection, draw(3))
+	f.offer(rankWholeEvidence, part, draw(6))
+	f.offer(rankWholeErrors, part, draw(0))
+
+	if e.Means != "" {
+		f.offer(rankCause, f.add(noteSection, nil), func(p *page) { p.note(screen.Note{Kind: screen.MeaningNote, Text: e.Means}) })
+	}
+}
+
+// isOfOneProgram reports whether the inputs show only that program: none is empty, unreadable, about Raft or from another
+// one.
+func isOfOneProgram(inputs []raftdiag.Input, program *raftdiag.WithoutRaft) bool {
+	return !slices.ContainsFunc(inputs, func(in raftdiag.Input) bool {
+		if in.WithoutRaft != nil {
+			return *in.WithoutRaft != *program
+		}
+		return in.Lines == 0 || in.Missed > 0
+	})
+}
