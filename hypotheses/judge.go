@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
+	"github.com/raftdiag/raftdiag/internal/tested"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
@@ -129,7 +130,8 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	}
 
 	mergeOpenraft(groups, ends, t.Speakers(), o)
-	verifier := &decision.Verifier{Histories: histories, IsHeuristic: o.IsHeuristic}
+	isTested := tested.HasLogs(o.Packs.Info(o.System))
+	verifier := &decision.Verifier{Histories: histories, IsHeuristic: o.IsHeuristic, System: o.System, IsTested: isTested}
 	for i := range groups {
 		g := &groups[i]
 		g.TestRun = o.Test
@@ -151,7 +153,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	remedies.Advisor{Packs: o.Packs, ByWords: o.ByWords}.Advise(r, o.SystemOf)
 
 	for i := range groups {
-		decision.Publish(&groups[i])
+		decision.Publish(&groups[i], o.System, isTested)
 	}
 
 	r.Harmless = remedies.Harmless(r, o.Alarms)

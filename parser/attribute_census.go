@@ -20,7 +20,7 @@ type census struct {
 	exact     int   // lines in a known dialect
 
 	endsInPanic  bool
-	usesLibrary  bool
+	usesLibrary  bool // a pack has recognised the Raft that runs, so the other lines are about something else
 	hasExactLine bool // a line matched a dialect, a process exited, or a test harness reported a violation
 	hasExactRaft bool // a dialect shows a role, a leader, an election or a message
 }
@@ -70,6 +70,7 @@ func (c *census) addItem(it *item.Item, line int64) {
 		c.exact++
 		c.hasExactLine = true
 		c.hasExactRaft = c.hasExactRaft || showsRaft(e.Kind, sign)
+		c.usesLibrary = c.usesLibrary || isOfPack(it.Dialect) && showsRaft(e.Kind, sign)
 	}
 }
 
@@ -89,6 +90,16 @@ func (c *census) end(lines int64) {
 	if !c.endsInPanic {
 		c.total = lines
 	}
+}
+
+// isOfPack reports whether a dialect is that of one library or server. The others have wordings that hand-written Rafts use too.
+func isOfPack(d dialect.ID) bool {
+	switch d {
+	case dialect.EtcdRaft, dialect.EtcdServer, dialect.HashicorpRaft, dialect.NATS, dialect.TiKV, dialect.RaftRs, dialect.CockroachDB,
+		dialect.Dragonboat, dialect.RabbitMQ, dialect.Redpanda, dialect.KRaft, dialect.NuRaft:
+		return true
+	}
+	return false
 }
 
 func showsRaft(kind raftdiag.Kind, sign raftdiag.Sign) bool {

@@ -16,6 +16,9 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	if found.State == raftdiag.Fine || found.State == raftdiag.Recovered {
 		return
 	}
+	if len(found.PossibleCauses) > 0 {
+		return // its step separates them, and a remedy would be for only one
+	}
 	if i := found.Episode; system == "openraft" && i != nil && *i < len(g.Episodes) && g.Episodes[*i].Mistake != "" {
 		return // its step names the method or the setting
 	}

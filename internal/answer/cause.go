@@ -22,6 +22,7 @@ func LimitCause(a *raftdiag.Answer, g *raftdiag.Group) {
 
 	if causes.Has(cause, causes.IsGeneric) && isGuess(a, g) {
 		a.Cause, a.CauseNodes, a.Because, a.Rule, a.Certainty, a.Steps = nil, nil, "", "", raftdiag.Proven, nil
+		a.CauseKind = ""
 	}
 }
 

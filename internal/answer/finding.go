@@ -16,6 +16,11 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		Unsafe:   v.Unsafe,
 		Headline: SayCause(v.Name, v.Title, About(g, v.Nodes)), Proof: selectProof(v.Evidence)}
 	a.Detail = ToSentence(v.Summary)
+	a.CauseKind = raftdiag.ProvenCause
+	if v.SelfReported {
+		a.CauseKind = raftdiag.StatedCause
+	}
+
 	e := MainEpisode(g)
 
 	switch {
@@ -67,6 +72,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 	if len(e.Causes) > 0 {
 		c := &e.Causes[0]
 		a.Cause, a.CauseNodes, a.Certainty = new(c.Name), c.Nodes, certaintyOf(g, e, c)
+		a.CauseKind = KindOf(g, e, c)
 		if because := s.causeOf(g, e); because != a.Headline {
 			a.Because = because
 		}

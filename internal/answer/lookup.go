@@ -242,3 +242,9 @@ func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 	}
 	return nil
 }
+
+// PassesHeartbeats reports whether the leader kept hearing a follower's responses to heartbeats while an entry waited. A single
+// one may have been in flight when the link failed.
+func PassesHeartbeats(f *raftdiag.Place) bool {
+	return f.Traffic != nil && f.Traffic.HeartbeatResponses > 1
+}

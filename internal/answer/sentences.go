@@ -54,7 +54,7 @@ var sentences = map[string]string{
 	"entry-pending":   "Entry {index} is still uncommitted when the logs end, too early to tell whether it is stuck.",
 	"entry-slow":      "Entry {index} committed late, and the logs do not show which stage delayed it.",
 	"minor-trouble":   "Errors [are|were] logged, with no sign that they [block|blocked] writes.",
-	"trouble-open":    "These logs show errors, but not whether writes commit.",
+	"trouble-open":    "These logs do not show whether writes commit after the quoted line.",
 	"fine":            "No fault found in {this|these} {count} {line|lines}.",
 	"fine-commits":    "Writes commit, and no fault was found in {this|these} {count} {line|lines}.",
 	"fine-status":     "No entries were uncommitted when the status was taken.",
@@ -82,6 +82,7 @@ var sentences = map[string]string{
 	"logs-missing":    "The {log|logs} of {who} {is|are} missing.",
 	"unattributed":    "No line could be attributed to {who}.",
 	"assumes":         "This assumes that {what}.",
+	"heuristic":       "The quoted lines are from a log that was parsed heuristically.",
 	"suspects":        "The failure point is one of {who}.",
 
 	// Steps.
@@ -98,5 +99,6 @@ var sentences = map[string]string{
 	"read-logs":        "Add the logs of all nodes, starting a few minutes before the incident.",
 	"read-proof":       "Read the logs of all nodes around the quoted lines.",
 	"test-stops-nodes": "Check whether the test stops these nodes, and whether it waits for a commit before a majority is running again.",
+	"check-parsing":    "Check the quoted lines against the program's source, or describe the log in a format file (raftdiag explain format-files).",
 	"read-test":        "Compare the test's failure message with the logs.",
 }

@@ -34,6 +34,9 @@ const (
 // FromSymptoms are the traits of the causes that can be inferred without a line that states them.
 const FromSymptoms = IsInferred | IsGeneric | NodeIsDown | NeedsBothEnds
 
+// NeedsExactLines are the traits of the causes that one misread node or term would produce.
+const NeedsExactLines = IsOfIdentity | BreaksSafety
+
 // traitsByName has the traits as causes.yaml spells them.
 var traitsByName = map[string]Trait{
 	"node-is-down":      NodeIsDown,

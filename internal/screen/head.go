@@ -25,14 +25,14 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 		when = b.describeExtent()
 	case answer.HasRecoveryHeadline(a, b.group):
 		headline, cause, when = Summary(a), "", b.describeLeader()
-		if a.Certainty == raftdiag.Proven && a.Because != "" {
+		if a.Certainty == raftdiag.Proven && a.Because != "" && len(a.PossibleCauses) == 0 {
 			headline = strings.TrimSuffix(a.Headline, ".") + ": " + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
 		}
 	case s.IsOfRows && detailHasDuration(a, e):
 		when = ""
 	}
 
-	lines = []string{cause, strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeGroup()}
+	lines = []string{cause, b.describePossibleCauses(), strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeGroup()}
 	return headline, slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 }
 
@@ -48,7 +48,7 @@ func (b *builder) describeCause(s *Screen) string {
 	a := b.answer
 	areVotersProvenDead := deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven
 	switch {
-	case a.Because == "" || a.Because == a.Headline, s.Label == Unknown && a.Certainty == raftdiag.Possible:
+	case a.Because == "" || a.Because == a.Headline, isIdleGuess(a):
 		return ""
 	case areVotersProvenDead && (len(b.group.Members) > 1 || s.IsOfRows):
 		return "" // the headline or the table names them
@@ -56,10 +56,23 @@ func (b *builder) describeCause(s *Screen) string {
 	return causeLine(a)
 }
 
+// isIdleGuess reports whether an answer offers a single possible cause for a state that it does not know.
+func isIdleGuess(a *raftdiag.Answer) bool {
+	return LabelOf(a) == Unknown && a.Certainty == raftdiag.Possible && len(a.PossibleCauses) == 0
+}
+
+// describePossibleCauses lists what would explain an observation. A recovery has that in its headline.
+func (b *builder) describePossibleCauses() string {
+	if answer.HasRecoveryHeadline(b.answer, b.group) {
+		return ""
+	}
+	return answer.SayPossibleCauses(b.answer)
+}
+
 func causeLine(a *raftdiag.Answer) string {
 	label := "Likely cause: "
 	switch {
-	case a.Cause == nil: // an observation
+	case a.Cause == nil, len(a.PossibleCauses) > 0: // an observation
 		return a.Because
 	case a.Certainty == raftdiag.Proven:
 		label = "Cause: "
@@ -71,10 +84,11 @@ func causeLine(a *raftdiag.Answer) string {
 
 // Summary is an answer's headline and its cause in one text, for alerts and CI annotations.
 func Summary(a *raftdiag.Answer) string {
-	if a.Because == "" || a.Because == a.Headline {
-		return a.Headline
+	text := a.Headline
+	if a.Because != "" && a.Because != a.Headline && !isIdleGuess(a) {
+		text += " " + causeLine(a)
 	}
-	return a.Headline + " " + causeLine(a)
+	return strings.TrimSpace(text + " " + answer.SayPossibleCauses(a))
 }
 
 // describeTime gives the start and the duration of the incident, if the logs show its start.

@@ -967,7 +967,7 @@
   code: *slow-apply-code
   observed:
     says: "{Node} logged nothing while other nodes kept logging."
-    possible: [the process was paused or killed, its Raft loop was blocked, lines are missing]
+    possible: [the process did not run, its Raft loop was blocked, lines are missing]
     check: >-
       Log a counter from a separate {goroutine} on {node}. It stops with the process, goes on beside a blocked loop, and skips
       where lines are missing.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // A Basis is the evidence on which a claim rests. Claims are weighed in this order.
@@ -34,6 +35,23 @@ const (
 	CutLines                    // the lines of a log are truncated
 )
 
+// kindOf returns how a cause on this basis is known, where its judge does not say.
+func (b Basis) kindOf(cause string, certainty raftdiag.Certainty) raftdiag.CauseKind {
+	isMeasured := b == SlowMetrics || b == DataRisk || b == Damage || b == Responding
+
+	switch {
+	case certainty == raftdiag.Possible:
+		return raftdiag.InferredCause
+	case isMeasured:
+		return raftdiag.ProvenCause
+	case b == LibraryLog && !causes.Has(cause, causes.IsInferred): // the library logs the error of each call
+		return raftdiag.StatedCause
+	case certainty == raftdiag.Likely && causes.Has(cause, causes.FromSymptoms):
+		return raftdiag.InferredCause
+	}
+	return raftdiag.StatedCause
+}
+
 // A Claim is what one judge states about the end of a group's logs. A claim without a state offers only a cause.
 type Claim struct {
 	raftdiag.Answer
@@ -45,6 +63,10 @@ type Claim struct {
 // nodes unless a says otherwise.
 func NewClaim(basis Basis, a raftdiag.Answer) *Result {
 	a.Scope, a.Certainty = cmp.Or(a.Scope, raftdiag.NodeScope), cmp.Or(a.Certainty, raftdiag.Proven)
+	if a.Cause != nil && a.CauseKind == "" {
+		a.CauseKind = basis.kindOf(*a.Cause, a.Certainty)
+	}
+
 	r := &Result{Claim: &Claim{Answer: a, Basis: basis}, Says: strings.TrimSuffix(cmp.Or(a.Headline, a.Because), ".")}
 	if a.State == raftdiag.Impaired {
 		r.State = Impaired
@@ -56,7 +78,8 @@ func NewClaim(basis Basis, a raftdiag.Answer) *Result {
 	if a.Cause != nil {
 		doc, _ := catalogue.Lookup(*a.Cause)
 		r.SetCauses([]raftdiag.Cause{{Name: *a.Cause, Nodes: append([]string{}, a.CauseNodes...), Summary: doc.Title, Remedy: doc.Remedy,
-			Evidence: append([]raftdiag.Quote{}, a.Proof...), Proven: a.Certainty == raftdiag.Proven, Suggested: a.Certainty == raftdiag.Possible}})
+			Evidence: append([]raftdiag.Quote{}, a.Proof...), Proven: a.Certainty == raftdiag.Proven, Suggested: a.Certainty == raftdiag.Possible,
+			Kind: a.CauseKind}})
 	}
 	return r
 }

@@ -188,6 +188,7 @@ func replace(p pair) check.Claim { return p.claim }
 func explain(p pair) check.Claim {
 	a, c := p.best, p.claim
 	a.Basis, a.Cause, a.CauseNodes, a.Certainty, a.Because = c.Basis, c.Cause, c.CauseNodes, c.Certainty, c.Because
+	a.CauseKind = c.CauseKind
 	a.Proof, a.Steps, a.Unknown = slices.Concat(c.Proof, a.Proof[:min(len(a.Proof), 1)]), c.Steps, nil
 	return a
 }
@@ -239,6 +240,7 @@ func recovery(p pair) check.Claim {
 	a.Proof = slices.Concat(past.Proof[:min(len(past.Proof), 1)], a.Proof)
 	if past.Cause != nil && past.Certainty != raftdiag.Possible {
 		a.Cause, a.CauseNodes, a.Certainty = past.Cause, past.CauseNodes, past.Certainty
+		a.CauseKind = past.CauseKind
 		a.Because = answer.SayPastCause(p.group, *a.Cause, answer.CauseNodes(&a.Answer))
 	}
 	return a

@@ -102,6 +102,7 @@ func (dc *Decider) ofStall(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
 
 	a = dc.OfEpisode(g, e)
 	a.Cause, a.CauseNodes, a.Because, a.Rule, a.Unknown, a.Also, a.Steps = nil, nil, "", "", nil, nil, nil
+	a.CauseKind = ""
 
 	// Unanswered heartbeats also count as H2, whose sentence says that an append arrived. A trace of calls would show that.
 	hasArrived := func(p raftdiag.PairRow) bool { return p.Type == raftdiag.MsgApp.String() && p.Delivered > 0 }
@@ -132,6 +133,7 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 	}
 
 	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, cmp.Or(d.Certainty, raftdiag.Proven), d.Proof
+	a.CauseKind = kindOfDeviation(d)
 	a.Steps, a.Unsafe = []raftdiag.AnswerStep{{Says: d.NextStep}}, g.Verdict == raftdiag.Unsafe
 	return a
 }
@@ -166,6 +168,7 @@ func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftd
 	}
 
 	a.Because, a.Proof = "Possible cause: "+answer.Uncapitalize(d.Summary, d.Nodes), d.Proof
+	a.CauseKind = raftdiag.InferredCause
 	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
 	return a
 }

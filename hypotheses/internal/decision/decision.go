@@ -10,6 +10,7 @@
 //   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
 //     deviations.go, contract.go, testrun.go, stacks.go). That needs the report's inputs and remedies, so it comes last.
 //
+// What an answer may say of its cause depends on the kind of that cause (cause_kind.go).
 // Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 come last (rows.go), and
 // with them the hypotheses that stay open (open.go).
 package decision
@@ -28,12 +29,18 @@ type Decider struct {
 	*answer.Source
 	report     *raftdiag.Report
 	isVerified bool
+	isUntested bool // the system of the report
 }
 
 // New returns a Decider for r. isVerified says that the answers which r already has were made by this package.
 // Others are verified before they are kept.
 func New(r *raftdiag.Report, isVerified bool) *Decider {
-	return &Decider{answer.NewSource(r), r, isVerified}
+	// Only a user's pack knows whether the system that it describes runs a tested one, so that gets the benefit of the doubt.
+	_, isBuiltIn := raftdiag.SystemByName(string(r.System))
+	isOfUsersPack := r.System != raftdiag.UnknownSystem && !isBuiltIn
+	isUntested := !isOfUsersPack && !answer.IsTested(r, raftdiag.System.Info)
+
+	return &Decider{Source: answer.NewSource(r), report: r, isVerified: isVerified, isUntested: isUntested}
 }
 
 // Fill sets the answers and the headlines of the report and of its groups. Shortened groups get no answer.
@@ -96,7 +103,13 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	}
 	if !isKept || !dc.isVerified {
 		excuseStoppedNodes(&a, g)
-		withdrawUnsupported(verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic})
+
+		in := verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested}
+		if !isKept {
+			limitByKind(in)
+		}
+		withdrawUnsupported(in)
+
 		reportPanic(&a, g)
 		reportStacks(&a, g)
 	}

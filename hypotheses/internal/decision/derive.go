@@ -48,9 +48,8 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		}
 	}
 
-	// A guessed cause or a heuristically parsed line may be wrong, and must not lead to a step that loses data.
-	isExact := func(q raftdiag.Quote) bool { return !dc.IsHeuristic(q.Source) }
-	if a.Certainty == raftdiag.Possible || len(a.Proof) > 0 && !slices.ContainsFunc(a.Proof, isExact) {
+	// A guessed cause may be wrong, and must not lead to a step that loses data.
+	if a.Certainty == raftdiag.Possible {
 		answer.DropLosses(&a)
 	}
 

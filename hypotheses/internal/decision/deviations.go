@@ -79,6 +79,7 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 	}
 
 	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
+	a.CauseKind = kindOfDeviation(d)
 	isAssumed := a.Episode != nil && g.Episodes[*a.Episode].Assumes != ""
 
 	// A missing line can make a correct program look wrong. On such a trace, only lines that are present make a deviation unsafe.

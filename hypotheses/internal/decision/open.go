@@ -53,8 +53,9 @@ func isTransportError(c raftdiag.Cause) bool {
 }
 
 // Publish gives the episodes of g their final form, once its remedies are chosen: one with open points confirms none of them,
-// and a trace is not asked for lines that it has already.
-func Publish(g *raftdiag.Group) {
+// each cause has its kind, and a trace is not asked for lines that it has already. system wrote the logs.
+func Publish(g *raftdiag.Group, system raftdiag.System, isTested bool) {
+	setKinds(g, system, isTested)
 	askNoMoreOfTrace(g)
 
 	for i := range g.Episodes {
@@ -127,7 +128,11 @@ func (dc *Decider) leaveOpen(a *raftdiag.Answer, g *raftdiag.Group) {
 		dc.nameUndecidedRows(a, g, e)
 	case len(e.OpenPoints) > 0 && *a.FailurePoint == cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint):
 		openPoints(a, e.OpenPoints)
-		a.Headline += " To decide, " + answer.AskToDecide(e) + "."
+
+		// The check that separates the causes of lost messages logs each send, and so decides the hypotheses too.
+		if len(a.PossibleCauses) == 0 || !causes.Has(generic.Deref(a.Cause), causes.BlamesNetwork) {
+			a.Headline += " To decide, " + answer.AskToDecide(e) + "."
+		}
 	}
 }
 

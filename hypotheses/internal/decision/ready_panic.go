@@ -22,7 +22,7 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 		g := &groups[i]
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
-			c := raftdiag.Cause{Name: "ready-not-drained", Summary: says, Proven: true}
+			c := raftdiag.Cause{Name: "ready-not-drained", Summary: says, Proven: true, Kind: raftdiag.StatedCause}
 			for _, other := range e.Causes {
 				if at := slices.IndexFunc(other.Evidence, isReadyPanic); at >= 0 {
 					c.Nodes, c.Evidence = other.Nodes, []raftdiag.Quote{other.Evidence[at]}
@@ -38,6 +38,7 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 			if end := ends.FindLogEnd(g.Group); end != nil {
 				a := end.Claim
 				end.Causes, a.Cause, a.CauseNodes, a.Proof = []raftdiag.Cause{c}, &c.Name, c.Nodes, c.Evidence
+				a.CauseKind = c.Kind
 				a.Because, a.Steps = says+".", []raftdiag.AnswerStep{{Says: c.Remedy, Run: []string{}}}
 			}
 		}

@@ -56,6 +56,7 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 
 	a.Also = slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return text == answer.SayDeviation(d) })
+	a.CauseKind, a.PossibleCauses = kindOfDeviation(d), nil
 	a.Proof, a.Steps = d.Proof, []raftdiag.AnswerStep{{Says: d.NextStep}}
 }
 

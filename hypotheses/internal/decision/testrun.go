@@ -43,7 +43,7 @@ func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 
 	*a = raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group, Headline: headline,
-		Proof: []raftdiag.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
+		CauseKind: raftdiag.StatedCause, Proof: []raftdiag.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
 		Steps: []raftdiag.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}
 	if g.Verdict == raftdiag.Healthy || g.Verdict == raftdiag.Degraded { // writes committed until then
 		a.State = raftdiag.Open

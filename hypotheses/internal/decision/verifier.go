@@ -14,22 +14,26 @@ import (
 type Verifier struct {
 	Histories   history.Histories
 	IsHeuristic func(source string) bool // may be nil
+	System      raftdiag.System
+	IsTested    bool // raftdiag has been run against System; the history of a cluster knows better
 
 	cached *history.History // whose lines are listed; the groups of a cluster are adjacent
 	lines  []verify.Line
 }
 
-// verify weakens the answer of g where the evidence does not support it.
+// verify weakens the new answer of g where the evidence does not support it.
 func (v *Verifier) verify(g *raftdiag.Group) {
-	in := verify.Input{Answer: g.Answer, Group: g, IsHeuristic: v.IsHeuristic}
+	in := verify.Input{Answer: g.Answer, Group: g, IsHeuristic: v.IsHeuristic, System: v.System, IsUntested: !v.IsTested}
 	h, name := v.Histories.FindCluster(g.Group)
 	if h != nil {
 		if v.cached != h {
 			v.cached, v.lines = h, listLines(h.Evidence)
 		}
 		in.Events = &verify.Events{Lines: v.lines, Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
+		in.IsUntested = !h.IsTested()
 	}
 
+	limitByKind(in)
 	withdrawUnsupported(in)
 	if a := g.Answer; h != nil && a.Since != nil {
 		a.IsStartUnknown = !h.ShowsStateBefore(phrase.DecodeStamp(a.Since))

@@ -65,7 +65,10 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 		}
 		withdrawCause(a)
 		a.Cause, a.CauseNodes, a.Certainty = new("unreachable"), f.Nodes, raftdiag.Likely
+		a.CauseKind = raftdiag.ProvenCause // the member table shows it
 		a.Because = answer.SayCause("unreachable", "", answer.About(g, f.Nodes))
+	case raftdiag.ClaimExact:
+		limitHeuristic(a)
 	case raftdiag.ClaimProven:
 		withdrawState(a, answer.Say("one-warning", phrase.Values{}))
 	case raftdiag.ClaimFailurePoint, raftdiag.ClaimMajorityDown, raftdiag.ClaimQuorumLost, raftdiag.ClaimCurrent:
@@ -86,12 +89,14 @@ func withdrawState(a *raftdiag.Answer, headline string) {
 	a.FailurePoint, a.Until, a.Detail, a.Rule, a.Steps, a.Data = nil, nil, "", "", []raftdiag.AnswerStep{}, nil
 	if a.Because == "" {
 		a.Cause, a.CauseNodes, a.Episode, a.Certainty = nil, []string{}, nil, raftdiag.Proven
+		a.CauseKind, a.PossibleCauses = "", nil
 	}
 }
 
 // withdrawCause drops the cause. A headline that states it goes too.
 func withdrawCause(a *raftdiag.Answer) {
-	isInHeadline := a.Because == ""
+	isInHeadline := a.Because == "" && len(a.PossibleCauses) == 0
+	a.CauseKind, a.PossibleCauses = "", nil
 	a.Cause, a.CauseNodes, a.Episode, a.Because, a.Rule, a.Steps = nil, []string{}, nil, "", "", []raftdiag.AnswerStep{}
 	a.Certainty = raftdiag.Likely
 	if isInHeadline {

@@ -69,6 +69,9 @@ func checkMajorityDown(in *Input, c raftdiag.Claim) string {
 // checkPartition requires a link that has not worked since it last failed. Where the lines name no
 // link, the partition is inferred from elections and only its ends are checked.
 func checkPartition(in *Input, c raftdiag.Claim) string {
+	if in.CauseKind != "" && in.passesHeartbeats() {
+		return "heartbeats arrive on the link"
+	}
 	if in.Events == nil {
 		return ""
 	}

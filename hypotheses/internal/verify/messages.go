@@ -47,7 +47,7 @@ func (in *Input) ListUnshownSteps() (unshown []string) {
 	hasAppends := slices.ContainsFunc(in.Group.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
 		return p.Type == raftdiag.MsgApp.String() || p.Type == raftdiag.MsgAppResp.String()
 	})
-	if in.FailurePoint == nil || !hasAppends || *in.FailurePoint == "no-quorum" && answer.LacksRunningQuorum(in.Group, in.findEpisode()) {
+	if in.FailurePoint == nil || !hasAppends || *in.FailurePoint == "no-quorum" && answer.LacksRunningQuorum(in.Group, in.FindEpisode()) {
 		return nil
 	}
 
@@ -62,7 +62,7 @@ func (in *Input) ListUnshownSteps() (unshown []string) {
 // checkStuckEntry requires the entry of an ongoing episode to be overdue and uncommitted, and the voters that have it
 // to be a majority for H5 and none for H4.
 func checkStuckEntry(in *Input, point string) string {
-	e := in.findEpisode()
+	e := in.FindEpisode()
 	isBlocked := e != nil && e.IsOngoing() && e.Impact == raftdiag.Blocked
 	if !isBlocked || e.Index == nil || e.FailurePoint == nil || point == "apply-stalled" {
 		return ""
@@ -106,6 +106,5 @@ func checkUnsafe(in *Input, _ raftdiag.Claim) string {
 	if in.Group.Verdict != raftdiag.Unsafe {
 		return "no check of the messages or the data found a broken safety property"
 	}
-	isExact := func(q raftdiag.Quote) bool { return in.IsHeuristic == nil || !in.IsHeuristic(q.Source) }
-	return unless(len(in.Proof) == 0 || slices.ContainsFunc(in.Proof, isExact), "the lines were parsed heuristically")
+	return unless(!in.RestsOnHeuristics(), "the lines were parsed heuristically")
 }

@@ -19,6 +19,9 @@ type Input struct {
 	Events *Events         // nil where the answer rests on Raft messages or status outputs, or the report was stored
 
 	IsHeuristic func(source string) bool // whether a log was parsed heuristically; may be nil
+
+	System     raftdiag.System // that wrote the logs
+	IsUntested bool            // raftdiag has not been run against that system, or could not identify it
 }
 
 // checks says for each kind of claim why it does not hold, or returns the empty string.
@@ -42,6 +45,9 @@ var checks = map[raftdiag.ClaimKind]func(*Input, raftdiag.Claim) string{
 	raftdiag.ClaimCrashLoop:    checkCrashLoop,
 	raftdiag.ClaimRepair:       checkRepair,
 	raftdiag.ClaimProven:       checkProven,
+	raftdiag.ClaimStated:       checkStated,
+	raftdiag.ClaimInferred:     checkInferred,
+	raftdiag.ClaimExact:        checkExact,
 	raftdiag.ClaimUnsafe:       checkUnsafe,
 	raftdiag.ClaimDestructive:  checkDestructive,
 }
@@ -73,7 +79,8 @@ func (in *Input) FindFailure() *Failure {
 // needRunningNodes are the causes that state that their nodes run.
 var needRunningNodes = []string{"sealed", "node-error-state", "partition", "one-way-partition"}
 
-// listClaims returns the claims that the typed fields of the answer make. A cause that is marked as a guess makes none.
+// listClaims returns the claims that the typed fields of the answer make. A cause that is marked as a guess claims
+// only its kind.
 func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	add := func(isMade bool, kind raftdiag.ClaimKind, nodes ...string) {
 		if isMade {
@@ -92,7 +99,7 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	// The member table must agree with an incident for as long as its episode is open; the lines, until the answer's end.
 	isUnended := isFailing && in.Until == nil
 	lasts := isUnended
-	if e := in.findEpisode(); e != nil {
+	if e := in.FindEpisode(); e != nil {
 		isOpenInLines := isUnended && in.Events != nil
 		lasts = isOpenInLines || isFailing && e.IsOngoing()
 	}
@@ -113,17 +120,25 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	explainsExit := in.Claim != nil && (in.Claim.Kind == raftdiag.ClaimDown || in.Claim.Kind == raftdiag.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), raftdiag.ClaimRunning, suspects...)
 	add(isUnended && cause == "quorum-lost", raftdiag.ClaimQuorumLost)
-	add(isUnended && (cause == "partition" || cause == "one-way-partition"), raftdiag.ClaimPartition, suspects...)
+	add(isUnended && isPartition(cause), raftdiag.ClaimPartition, suspects...)
 	add(cause != "" && len(in.CauseNodes) > 0, raftdiag.ClaimRepair, in.CauseNodes...)
 	add(isUnended && cause != "", raftdiag.ClaimCurrent)
 	add(isProven && isFailing, raftdiag.ClaimProven)
+	if in.Cause != nil && in.CauseKind != "" {
+		add(true, raftdiag.ClaimExact)
+		add(in.CauseKind == raftdiag.StatedCause, raftdiag.ClaimStated)
+		add(in.CauseKind == raftdiag.InferredCause, raftdiag.ClaimInferred)
+		add(isPartition(*in.Cause) && in.passesHeartbeats(), raftdiag.ClaimPartition)
+	}
 	add(in.Since != nil, raftdiag.ClaimSince)
 	add(slices.ContainsFunc(in.Steps, answer.IsUnconditionalLoss), raftdiag.ClaimDestructive, suspects...)
 	return claims
 }
 
-// findEpisode returns the episode that the answer is about, or nil.
-func (in *Input) findEpisode() *raftdiag.Episode {
+func isPartition(cause string) bool { return cause == "partition" || cause == "one-way-partition" }
+
+// FindEpisode returns the episode that the answer is about, or nil.
+func (in *Input) FindEpisode() *raftdiag.Episode {
 	if i := in.Episode; i != nil && *i >= 0 && *i < len(in.Group.Episodes) {
 		return &in.Group.Episodes[*i]
 	}

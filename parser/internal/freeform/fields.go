@@ -157,6 +157,18 @@ func (l *Line) findFields() {
 	}
 }
 
+// isOfCommand reports whether v is a field of the command that a line prints, as in "apply command=Move{shard: 3}".
+func (l *Line) isOfCommand(v *value) bool {
+	for i := 0; i < v.token && v.isNested; i++ {
+		if l.Tokens[i].Kind == 'w' && commandWords[l.simpleWord(i)] {
+			return true
+		}
+	}
+	return false
+}
+
+var commandWords = ascii.WordSet("command cmd op payload")
+
 // isEntryTerm reports whether the term at i is that of an entry, and not the logging node's:
 // "entry 7 of term 2", "entry term=2".
 func (l *Line) isEntryTerm(i int) bool {

@@ -72,7 +72,7 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 	if l.self == 0 {
 		l.self = l.findSelfField()
 	}
-	if v := &l.values[groupKey]; v.isExplicit() {
+	if v := &l.values[groupKey]; v.isExplicit() && !l.isOfCommand(v) {
 		e.Group = string(l.groupNameAt(v.token))
 	}
 

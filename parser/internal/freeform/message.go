@@ -79,6 +79,14 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	}
 
 	if m.isResponse {
+		// "Responded to AppendEntries from 3" names the sender of the request.
+		namesOnlyPeer := from != 0 && from != l.self && to == 0 && arrow == 0
+		if kind == raftdiag.Sent && s.has(answering) && namesOnlyPeer && !v[fromKey].isExplicit() {
+			l.setResponse(0, from, m, &s, kind, e, true)
+			l.setTerm(m, e)
+			return true
+		}
+
 		l.setResponse(from, to, m, &s, kind, e, false)
 		return true
 	}

@@ -27,6 +27,7 @@
 //	combine_*.go               how results replace or explain each other
 //	input.go, search.go        a check's input, and queries on it
 //	result.go, inferred.go     a check's output, and how much a quoted line proves
+//	stated.go                  which causes a line states
 //	describe.go, coverage.go   the group's final state, and the gaps in its logs
 //
 // A life is the history of a group from one bootstrap to the next. The patience ([timeline.Patience]) is how long

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -57,7 +58,7 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		for _, q := range sender.Failures(to, lo, hi) {
 			text := q.Event().Text
 			name := errclass.Of(text).InTransport
-			if name == "partition" && c.in.losesAllAppends() {
+			if name == "partition" && (c.in.losesAllAppends() || answer.PassesHeartbeats(c.place(p))) {
 				name = "packet-loss"
 			}
 			if name == "" && !c.isAfterStall(q) {
@@ -170,6 +171,11 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	}
 
 	there, back := c.countTraffic(p, from, to), c.countTraffic(p, to, from)
+
+	// Heartbeats have equal headers and may not pair, so the losses between them can look like one run.
+	isUp := answer.PassesHeartbeats(c.place(p))
+	isCut := there.isCut() && !isUp
+
 	switch cuts := c.in.t.LossRuns(from, to); {
 	case cuts >= 3 && there.late == 0:
 		return []cause{{"flapping-link", who,
@@ -179,13 +185,13 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 			fmt.Sprintf("messages between nodes %s and %s arrive with high latency; only the most recent ones are still missing", from, to), ev}}
 	case c.in.losesAllAppends():
 		return []cause{{"packet-loss", who, "votes arrive and elect one leader after another, but no append ever arrives", ev}}
-	case there.isCut() && (back.isCut() || back.passed == 0):
+	case isCut && (back.isCut() || back.passed == 0):
 		return []cause{{"partition", who,
 			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
 				"and nothing arrives in the other direction", from, to, there.lost), ev},
 			{"one-way-partition", who,
 				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
-	case there.isCut() && back.passed > 0:
+	case isCut && back.passed > 0:
 		return []cause{{"one-way-partition", who,
 			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
 				"but %d messages arrive in the other direction", from, to, there.lost, back.passed), ev}}
@@ -209,6 +215,9 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		return []cause{{"packet-loss", []raftdiag.NodeID{to, from},
 			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
 				to, from, back.lost, back.passed, back.describe()), ev}}
+	case isUp:
+		return []cause{{"packet-loss", who,
+			fmt.Sprintf("the message from node %s to node %s that the entry waits for is lost, while heartbeats arrive", from, to), ev}}
 	case back.passed > 0:
 		return []cause{{"one-way-partition", who,
 			fmt.Sprintf("no message from node %s reaches node %s while the entry is pending, but %d messages arrive in the other direction",

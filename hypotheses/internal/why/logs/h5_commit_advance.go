@@ -54,7 +54,7 @@ func commitCauses(c *stalledEntry) []cause {
 	}
 	if len(out) == 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.State) > 0 { // messages alone do not show how the leader counts
 		out = append(out, cause{"wrong-quorum", who,
-			"nothing else in the log explains the stall: the leader's quorum calculation does not match its voters", c.quoteMatches()})
+			"a majority has acknowledged the entry, and no line shows why the leader does not commit it", c.quoteMatches()})
 	}
 	return out
 }

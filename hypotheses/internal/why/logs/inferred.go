@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -46,18 +47,22 @@ func (in *input) isHeuristic(p timeline.Proof) bool {
 	if in.o.ByWords == nil {
 		return false
 	}
-	if e := p.Event(); e.Kind == raftdiag.RuleBroken {
+
+	switch e := p.Event(); e.Kind {
+	case raftdiag.RuleBroken:
 		return e.Has(raftdiag.InferredText)
+	case raftdiag.Panicked: // the runtime's wording is the same in any log
+		return false
 	}
 	return in.o.ByWords(p.Position().Source)
 }
 
-// isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove neither a safety violation
-// nor a duplicate ID, since they may be attributed to the wrong node.
+// isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove no fault of safety or
+// identity, since they may be attributed to the wrong node.
 func (in *input) isProven(v *raftdiag.Violation) bool {
-	needsExactLines := v.Unsafe || v.Name == "duplicate-id"
+	needsExactLines := v.Unsafe || causes.Has(v.Name, causes.NeedsExactLines)
 	return !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
-		return in.inferred[q.Position()] || needsExactLines && in.heuristic[q.Position()]
+		return in.inferred[q.Position()] || needsExactLines && q.IsHeuristic
 	})
 }
 

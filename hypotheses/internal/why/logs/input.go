@@ -24,13 +24,13 @@ type input struct {
 	o   check.Options
 	pat timeline.Patience
 
-	voters       *timeline.Voters             // cached by allVoters
-	campaigns    map[campaign]timeline.Proof  // cached by findCampaign
-	vacancies    *vacancies                   // cached by sortVacancies
-	silentLeader members.Silence              // see confirmLeaderless
-	inferred     map[raftdiag.Position]bool   // quoted lines that are weak evidence; see restsOnInference
-	heuristic    map[raftdiag.Position]bool   // quoted lines that were parsed heuristically
-	assumed      map[raftdiag.Position]string // see assume
+	voters       *timeline.Voters                     // cached by allVoters
+	campaigns    map[campaign]timeline.Proof          // cached by findCampaign
+	vacancies    *vacancies                           // cached by sortVacancies
+	silentLeader members.Silence                      // see confirmLeaderless
+	inferred     map[raftdiag.Position]bool           // quoted lines that are weak evidence; see restsOnInference
+	quoted       map[raftdiag.Position]timeline.Proof // see markStatedCauses
+	assumed      map[raftdiag.Position]string         // see assume
 }
 
 // newInput returns the input for one life of a group.
@@ -97,14 +97,12 @@ func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 		in.inferred[pos] = true
 	}
 
-	if in.isHeuristic(p) {
-		if in.heuristic == nil {
-			in.heuristic = map[raftdiag.Position]bool{}
-		}
-		in.heuristic[pos] = true
+	if in.quoted == nil {
+		in.quoted = map[raftdiag.Position]timeline.Proof{}
 	}
+	in.quoted[pos] = p
 
-	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says}
+	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says, IsHeuristic: in.isHeuristic(p)}
 	if in.o.Text != nil {
 		q.Text = in.o.Text(pos)
 	}

@@ -99,6 +99,7 @@ var gateSteps = []gateStep{
 	{edit: requireCleanEnd},
 	{edit: reportUnnamedGroups},
 	{edit: noteLaterCommits},
+	{edit: markStatedCauses},
 }
 
 // A gateStep has either checks or an edit.

@@ -95,15 +95,16 @@ func (in *input) findPause(l *timeline.Lane) []*result {
 	if role, _ := l.RoleAt(gap.Last + 1); role.Role == raftdiag.Leader {
 		meanwhile = fmt.Sprintf("node %s replaced it as the leader", gap.Witness.Lane.Node)
 	} else if gap.Deposed {
-		meanwhile = fmt.Sprintf("leader %s stepped down during the pause", gap.Witness.Lane.Node)
+		meanwhile = fmt.Sprintf("leader %s stepped down meanwhile", gap.Witness.Lane.Node)
 	}
 
 	r := in.newDegraded(l.Proof(gap.Last),
 		[]cause{{"process-paused", []raftdiag.NodeID{l.Node},
 			fmt.Sprintf("node %s's log pauses for %s and resumes without a restart, while node %s keeps logging", l.Node,
 				gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
-			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the pause"),
-				in.quote(l.Proof(gap.Last+1), "the first line after the pause")...)}}, fmt.Sprintf("node %s was paused, and %s", l.Node, meanwhile))
+			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the gap"),
+				in.quote(l.Proof(gap.Last+1), "the first line after the gap")...)}},
+		fmt.Sprintf("node %s logged nothing for %s, and %s", l.Node, phrase.Duration(gap.Silence), meanwhile))
 
 	r.To = momentAt(l.Proof(gap.Last + 1))
 	return one(r)
@@ -126,8 +127,7 @@ func (in *input) panicCauses(n raftdiag.NodeID) []cause {
 	switch {
 	case mentions(text, "tocommit(", "[committed(") && strings.Contains(text, "out of range"):
 		return []cause{{"log-lost", who, fmt.Sprintf("node %s's log is shorter than what it acknowledged", n), in.cite(p, p.Event().Text)}}
-	case errclass.OfPanic(text) == raftdiag.Corrupted, strings.Contains(text, "out of bound"),
-		strings.Contains(text, "can't leave a non-joint config"):
+	case errclass.OfPanic(text) == raftdiag.Corrupted:
 		return []cause{{"log-corrupt", who, fmt.Sprintf("node %s read invalid data from its storage", n), in.cite(p, p.Event().Text)}}
 	case errclass.OfPanic(text) == raftdiag.DiskFull:
 		return []cause{{"disk-full", who, fmt.Sprintf("node %s's disk is full", n), in.cite(p, p.Event().Text)}}

@@ -50,8 +50,8 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 		if p.Asleep.OK() {
 			out = append(out, cause{"process-paused", []raftdiag.NodeID{p.Node},
 				fmt.Sprintf("node %s's log pauses, then resumes without a restart; the append appears after the pause", p.Node),
-				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the pause"),
-					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the pause")...)})
+				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the gap"),
+					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the gap")...)})
 		}
 
 		if !p.Quiet.OK() || p.Down.OK() {

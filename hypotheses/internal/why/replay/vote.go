@@ -109,6 +109,11 @@ func (r *replay) checkRefusal(n *node, q *request) {
 	// No message brought this term, so the node has timed out and keeps its vote for itself.
 	isAboutToCampaign := n.termRaised.term == q.term && n.termRaised.handler == ""
 
+	// The candidate has repeated its request, and the vote that it got for the first one still counts.
+	if r.election(q.term).granted[q.from].has(n) {
+		return
+	}
+
 	// Once the term has a leader, a refusal decides nothing, and many programs put that leader into votedFor.
 	if mayHaveVoted || mayBeStale || isStranger || isAboutToCampaign || r.election(q.term).winner != nil {
 		return

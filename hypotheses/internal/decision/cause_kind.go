@@ -1,0 +1,124 @@
+package decision
+
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
+)
+
+// A judge names the cause that fits best. What an answer may say of it depends on its kind, and on what wrote the lines.
+
+// limitByKind keeps the cause of a new answer within what its kind of evidence supports.
+func limitByKind(in verify.Input) {
+	a := in.Answer
+	if a.Cause == nil && len(a.Deviations) == 0 {
+		a.CauseKind = ""
+	}
+
+	if in.RestsOnHeuristics() {
+		limitHeuristic(a)
+	}
+	if a.Cause == nil {
+		return
+	}
+
+	isAssertion := a.CauseKind == raftdiag.StatedCause && in.RestsOnAssertion()
+	if isAssertion {
+		a.CauseKind = raftdiag.InferredCause
+	}
+
+	switch origin := in.Origin(); {
+	case a.CauseKind != raftdiag.InferredCause:
+		if origin == answer.Program && causes.Has(*a.Cause, causes.IsObservation) {
+			sayObservation(in)
+		}
+	case origin == answer.UntestedServer:
+		withholdInference(in)
+	case origin == answer.Program, isAssertion:
+		a.Certainty = raftdiag.Possible
+		answer.DropLosses(a)
+		sayObservation(in)
+	case a.Certainty == raftdiag.Proven:
+		a.Certainty = raftdiag.Likely
+	}
+}
+
+// limitHeuristic weakens an answer whose lines may all be misread.
+func limitHeuristic(a *raftdiag.Answer) {
+	answer.DropLosses(a)
+
+	switch {
+	case causes.Has(generic.Deref(a.Cause), causes.NeedsExactLines):
+		withdrawCause(a)
+		a.Steps = []raftdiag.AnswerStep{{Says: answer.Say("check-parsing", phrase.Values{}), Run: []string{}}}
+	case a.Certainty != raftdiag.Proven:
+	case a.Cause != nil || answer.IsFailing(a):
+		a.Certainty = raftdiag.Likely
+
+		// The headline is then the cause, and has no label that would show its certainty.
+		if a.Cause != nil && a.Because == "" {
+			a.Unknown = append(a.Unknown, answer.Say("heuristic", phrase.Values{}))
+		}
+	}
+}
+
+// sayObservation replaces the sentence and the step of a cause, unless a deviation or a known mistake has more exact ones.
+func sayObservation(in verify.Input) {
+	e := in.FindEpisode()
+	if answer.MainDeviation(in.Group) != nil || generic.Deref(e).Mistake != "" {
+		return
+	}
+	answer.SayObservation(in.Answer, in.Group, e, answer.LibraryOf(in.Group, in.System))
+}
+
+// withholdInference leaves a cause and its step to the episode, which only the full report prints.
+func withholdInference(in verify.Input) {
+	a := in.Answer
+	a.Cause, a.CauseNodes, a.CauseKind = nil, []string{}, ""
+	a.Certainty, a.Because, a.Rule = raftdiag.Likely, "", ""
+	a.Steps = generic.OrEmpty(answer.AskSteps(cmp.Or(generic.Deref(in.FindEpisode()).ToDecide, in.Group.ToDecide)))
+}
+
+// kindOfDeviation returns how a deviation that is offered as the cause is known.
+func kindOfDeviation(d *raftdiag.Deviation) raftdiag.CauseKind {
+	switch {
+	case d.Rule == "panic", d.Rule == testfail.DataRace.Name: // the runtime reports these itself
+		return raftdiag.StatedCause
+	case d.IsSuspect && !d.Explains:
+		return raftdiag.InferredCause
+	}
+	return raftdiag.ProvenCause
+}
+
+// setKinds gives each cause of the episodes its kind. In a program, an inferred one is only one of several that fit.
+func setKinds(g *raftdiag.Group, system raftdiag.System, isTested bool) {
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		isOfProgram := answer.OriginOf(g, e, cmp.Or(e.System, system), isTested) == answer.Program
+
+		for k := range e.Causes {
+			c := &e.Causes[k]
+			c.Kind = answer.KindOf(g, e, c)
+			if k == 0 && isCauseOfAnswer(g, i) {
+				c.Kind = g.Answer.CauseKind
+			}
+
+			if c.Kind == raftdiag.InferredCause {
+				c.Proven = false
+				c.Suggested = c.Suggested || isOfProgram
+			}
+		}
+	}
+}
+
+// isCauseOfAnswer reports whether g has an answer already, and that has the first cause of the episode at index i.
+func isCauseOfAnswer(g *raftdiag.Group, i int) bool {
+	a := g.Answer
+	return a != nil && a.CauseKind != "" && a.Episode != nil && *a.Episode == i && generic.Deref(a.Cause) == g.Episodes[i].Causes[0].Name
+}

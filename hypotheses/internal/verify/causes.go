@@ -1,0 +1,98 @@
+package verify
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+)
+
+// The claims about how a cause is known. An answer of an older release has no kind of cause, and makes none of them.
+
+// checkStated requires a quoted line, which must be more than an assertion if the cause needs a second line.
+func checkStated(in *Input, _ raftdiag.Claim) string {
+	if len(in.Proof) == 0 {
+		return "no line is quoted"
+	}
+	return unless(!in.RestsOnAssertion(), "an assertion proves only its comparison")
+}
+
+// checkInferred limits an inferred cause by what wrote the lines.
+func checkInferred(in *Input, _ raftdiag.Claim) string {
+	switch origin := in.Origin(); {
+	case origin == answer.UntestedServer:
+		return "no recording of this system confirms the inference"
+	case in.Certainty == raftdiag.Proven:
+		return "an inference is no proof"
+	case origin == answer.Program && in.Certainty != raftdiag.Possible:
+		return "a program's own code can cause the same symptoms"
+	}
+	return unless(len(in.PossibleCauses) <= answer.MostPossibleCauses, "too many causes are offered")
+}
+
+// checkExact keeps lines that may be misread from proving a cause, and from supporting a fault of identity or safety at all.
+func checkExact(in *Input, _ raftdiag.Claim) string {
+	if !in.RestsOnHeuristics() {
+		return ""
+	}
+	return unless(in.Certainty != raftdiag.Proven && !causes.Has(*in.Cause, causes.NeedsExactLines), "the lines were parsed heuristically")
+}
+
+// passesHeartbeats reports whether the leader keeps hearing from every voter at which the answer's entry stops.
+func (in *Input) passesHeartbeats() bool {
+	e := in.FindEpisode()
+	if e == nil || e.Gate == nil {
+		return false
+	}
+
+	found := false
+	for _, f := range e.Followers {
+		if f.Leader || f.Gate != *e.Gate {
+			continue
+		}
+		if !answer.PassesHeartbeats(&f) {
+			return false
+		}
+		found = true
+	}
+	return found
+}
+
+// Origin returns what wrote the lines of the answer.
+func (in *Input) Origin() answer.Origin {
+	return answer.OriginOf(in.Group, in.FindEpisode(), in.System, !in.IsUntested)
+}
+
+// RestsOnHeuristics reports whether the answer quotes lines, and no exact rule has read any of them.
+func (in *Input) RestsOnHeuristics() bool {
+	var guessed []raftdiag.Position
+	if in.Events != nil {
+		for _, l := range in.Events.findQuoted(in.Proof) {
+			if l.symptom().What == raftdiag.Hint {
+				guessed = append(guessed, l.Pos)
+			}
+		}
+	}
+
+	isExact := func(q raftdiag.Quote) bool {
+		isOfHeuristicLog := in.IsHeuristic != nil && in.IsHeuristic(q.Source)
+		return !q.IsHeuristic && !isOfHeuristicLog && !slices.Contains(guessed, q.Position())
+	}
+	return len(in.Proof) > 0 && !slices.ContainsFunc(in.Proof, isExact)
+}
+
+// RestsOnAssertion reports whether the cause needs a second line, and has only a failed comparison of indexes. One that fails
+// again after a restart is about stored data, and counts as that line.
+func (in *Input) RestsOnAssertion() bool {
+	if in.Cause == nil || !causes.Has(*in.Cause, causes.NeedsSecondLine) || len(in.Proof) == 0 {
+		return false
+	}
+	if in.Claim != nil && in.Claim.Kind == raftdiag.ClaimCrashLoop {
+		return false
+	}
+	return errclass.IsAssertion(in.Proof[0].Text) && !slices.ContainsFunc(in.Proof[1:], func(q raftdiag.Quote) bool {
+		return errclass.Trouble(q.Text) == raftdiag.Corrupted
+	})
+}

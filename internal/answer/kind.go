@@ -1,0 +1,72 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/tested"
+)
+
+// KindOf returns how a cause of an episode is known. A judge sets the kind where the lines decide it; otherwise it follows
+// from the catalogue.
+func KindOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raftdiag.CauseKind {
+	isPresumedDown := e.IsOngoing() && causes.Has(c.Name, causes.NodeIsDown) && mayStillRun(g, c.Nodes)
+
+	// A known mistake has a pattern of lines that show it. Without one, the missing lines are all the evidence.
+	isAssumed := e.Assumes != "" && e.Mistake == ""
+
+	switch {
+	case c.Suggested, isAssumed, isPresumedDown:
+		return raftdiag.InferredCause
+	case c.Kind != "":
+		return c.Kind
+	case !c.Proven && causes.Has(c.Name, causes.IsInferred|causes.RestsOnSilence):
+		return raftdiag.InferredCause
+	case HasMessages(g, e):
+		return raftdiag.ProvenCause
+	case !causes.Has(c.Name, causes.FromSymptoms):
+		return raftdiag.StatedCause
+	case c.Proven, causes.Has(c.Name, causes.NodeIsDown):
+		return raftdiag.ProvenCause
+	}
+	return raftdiag.InferredCause
+}
+
+// An Origin is what wrote the lines of a finding. It decides what may be said of an inferred cause.
+type Origin uint8
+
+// The origins.
+const (
+	TestedServer   Origin = iota // or the log of a tested library; recordings confirm the inferences
+	UntestedServer               // or an unidentified one
+	Program                      // its reader can change the code, so any part of that code may be at fault
+)
+
+// OriginOf returns what wrote the lines of an episode, which may be nil. isTested says whether raftdiag has been run against
+// the system.
+func OriginOf(g *raftdiag.Group, e *raftdiag.Episode, system raftdiag.System, isTested bool) Origin {
+	e = cmp.Or(e, &raftdiag.Episode{})
+	isOfOwnCode := len(g.Ledgers.Pairs) > 0 || g.IsInstrumented || !isTested
+
+	switch {
+	case isOfOwnCode && IsForAuthor(g, e, system):
+		return Program
+	case isTested:
+		return TestedServer
+	}
+	return UntestedServer
+}
+
+// IsTested reports whether raftdiag has been run against the systems of a report. infoOf describes a system.
+func IsTested(r *raftdiag.Report, infoOf func(raftdiag.System) raftdiag.SystemInfo) bool {
+	if r.System != raftdiag.UnknownSystem {
+		return tested.HasLogs(infoOf(r.System))
+	}
+
+	// The logs have no system in common, as when one has only the lines of a server's library.
+	isIdentified := func(in raftdiag.Input) bool { return in.System != raftdiag.UnknownSystem && !in.IsPassedOver }
+	isUntested := func(in raftdiag.Input) bool { return isIdentified(in) && !tested.HasLogs(infoOf(in.System)) }
+	return slices.ContainsFunc(r.Inputs, isIdentified) && !slices.ContainsFunc(r.Inputs, isUntested)
+}

@@ -1,0 +1,74 @@
+package answer
+
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// MostPossibleCauses is how many causes an answer offers for one observation.
+const MostPossibleCauses = 3
+
+// SayObservation words the cause of an answer as what was observed, with the causes that fit and the check that separates
+// them. It changes nothing if the catalogue has no such wording. e may be nil.
+func SayObservation(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, library raftdiag.System) {
+	name := deref(a.Cause)
+	observed := causes.For(name, library).Observed
+	if len(observed.Possible) == 0 {
+		return
+	}
+
+	// The nodes to repair may be the leader, while the sentences are about the followers that it affects.
+	nodes := CauseNodes(a)
+	if e != nil && len(e.Causes) > 0 && e.Causes[0].Name == name {
+		nodes = e.Causes[0].Nodes
+	}
+	v := About(g, nodes)
+	v.IsPast = a.Until != nil || e != nil && !e.IsOngoing()
+	v.What = phrase.SomeNodes(listSenders(e), "each node")
+
+	a.PossibleCauses = observed.Possible
+	a.Because = fill(observed.Under(deref(a.FailurePoint)), v)
+
+	// The judge's own summary says what was seen of a node. The causes of a link need the sentence, since they refer to its messages.
+	isInHeadline := e != nil && a.Headline == ToSentence(e.Summary) && !causes.Has(name, causes.LooksLikeDown|causes.BlamesNetwork)
+	if isInHeadline || a.Because == a.Headline {
+		a.Because = ""
+	}
+
+	if observed.Check == "" {
+		return
+	}
+	check := fill(observed.Check, v)
+	if g.IsOfTest() && causes.Has(name, causes.IsInjectable) && causes.Has(name, causes.LooksLikeDown|causes.NodeIsDown|causes.LacksQuorum) {
+		check = "Unless the test causes this, " + Uncapitalize(check, nil)
+	}
+	a.Steps = []raftdiag.AnswerStep{{Says: check, Run: []string{}}}
+}
+
+// listSenders returns the nodes whose messages the entry of e waits for, if e follows one that is in transit. e may be nil.
+func listSenders(e *raftdiag.Episode) []string {
+	switch {
+	case e == nil || e.Leader == nil || len(e.Followers) == 0:
+		return nil
+	case deref(e.Gate) == "heard":
+		return InvolvedNodes(e)
+	case deref(e.Gate) == "received":
+		return []string{*e.Leader}
+	}
+	return nil
+}
+
+// SayPossibleCauses returns the sentence that lists the possible causes of an answer, or the empty string.
+func SayPossibleCauses(a *raftdiag.Answer) string {
+	last := len(a.PossibleCauses) - 1
+	switch {
+	case last < 0:
+		return ""
+	case last == 0:
+		return "Possible cause: " + a.PossibleCauses[0] + "."
+	}
+	return "Possible causes: " + strings.Join(a.PossibleCauses[:last], ", ") + ", or " + a.PossibleCauses[last] + "."
+}

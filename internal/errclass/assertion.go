@@ -1,0 +1,21 @@
+package errclass
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// assertionPhrases are how Raft libraries report that the indexes of a log do not fit together.
+var assertionPhrases = []string{
+	"out of range", "out of bound", "conflict with committed entry", "unavailable from storage", "requested index is unavailable",
+	"requested entry at index is unavailable", "missing log entry", "invalid slice", "invalid unstable.slice",
+}
+
+// IsAssertion reports whether text is a failed comparison of log indexes that does not itself say that data is corrupt.
+func IsAssertion(text string) bool {
+	lower := strings.ToLower(text)
+	isComparison := slices.ContainsFunc(assertionPhrases, func(phrase string) bool { return strings.Contains(lower, phrase) })
+	return isComparison && Trouble(text) != raftdiag.Corrupted
+}
