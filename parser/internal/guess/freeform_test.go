@@ -63,6 +63,7 @@ func TestFreeformLines(t *testing.T) {
 		{"S2 -> S1 AppendEntries reply: rejected at 7, my log ends at 5", "node 2 sent 2->1 MsgAppResp Log:?/7 Rejected (Hint: 5)"},
 		{"LOG1 S2 -> S1 forwarded command, lastLogIndex: 7", "node 2 sent 2->1 MsgProp"},
 		{"[node 2] forwarding proposal to leader 1, commitIndex=7", "node 2 sent 2->1 MsgProp"},
+		{"S2 responded to AppendEntries from 1, term=4", "node 2 sent 2->1 MsgAppResp Term:4"},
 		{"S1 commits entry 7 of term 2", "node 1 entry Term:2 Index:7"},
 		{"S1 commitIndex 5 -> 7 (entry term=2)", "node 1 entry Term:2 Index:7"},
 		{"S3 got AppendEntries from S1: term=4 prevLogIndex=7 prevLogTerm=2 entries=0", "node 3 received 1->3 MsgApp Term:4 Log:2/7"},
@@ -114,5 +115,42 @@ func TestFreeformAmbiguousResponse(t *testing.T) {
 	}, "\n"))
 	if n := len(events); n != 3 || events[2] != "node 2 sent 2->? MsgVoteResp Term:4" {
 		t.Errorf("%q", events)
+	}
+}
+
+// The fields of a command are the program's data, and name no Raft group.
+func TestCommandNamesNoGroup(t *testing.T) {
+	for text, want := range map[string]string{
+		"S1 commits entry 7 of term 2, command=Move{shard: 3}\n": "",
+		"[shard=3] S1 commits entry 7 of term 2\n":               "3",
+	} {
+		path := filepath.Join(t.TempDir(), "all.log")
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		var groups []string
+		open := func(string, int) func(*raftdiag.Event) {
+			return func(e *raftdiag.Event) { groups = append(groups, e.Group) }
+		}
+		if _, err := parser.Read(t.Context(), []string{path}, parser.Options{Workers: 1, Open: open}); err != nil {
+			t.Fatal(err)
+		}
+
+		if len(groups) == 0 || groups[0] != want {
+			t.Errorf("%sgives the groups %q, want %q", text, groups, want)
+		}
+	}
+}
+
+// However many debug prints surround the lines of a known library, they are not read as a second Raft.
+func TestPackOutranksHeuristics(t *testing.T) {
+	prints := strings.Repeat("2026-03-02T08:00:01.000Z  INFO app::store: S1 commits entry 7 of term 2\n", 20)
+	const library = "2026-03-02T08:00:00.000Z  INFO raft::raft: became leader at term 2, raft_id: 1, term: 2\n"
+
+	for text, isHeuristic := range map[string]bool{prints: true, library + prints: false} {
+		if _, res := readFreeform(t, text); res.ByWords(res.Inputs[0].Source) != isHeuristic {
+			t.Errorf("parsed heuristically: %t, want %t", !isHeuristic, isHeuristic)
+		}
 	}
 }

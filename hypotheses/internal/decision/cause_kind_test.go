@@ -1,0 +1,69 @@
+package decision
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// stallWith returns the answer for a stuck entry with one cause. Only a program's stall has messages.
+func stallWith(c raftdiag.Cause, system raftdiag.System) *raftdiag.Answer {
+	c.Nodes, c.Evidence = []string{"2"}, []raftdiag.Quote{{Source: "log", Line: 1}}
+	g := raftdiag.Group{Verdict: raftdiag.Fault, IsInstrumented: !answer.IsProduct(system),
+		Episodes: []raftdiag.Episode{{FailurePoint: new("no-leader"), Impact: raftdiag.Blocked, Start: early, Causes: []raftdiag.Cause{c}}}}
+
+	r := &raftdiag.Report{Verdict: &g.Verdict, System: system, Groups: []raftdiag.Group{g}}
+	New(r, true).Fill()
+	return r.Answer
+}
+
+// Every inference about a program reads as an observation, in the words of any library. Two are only made from errors.
+func TestInferencesBecomeObservations(t *testing.T) {
+	for _, row := range causes.Rows {
+		isFromErrors := row.Name == "connection-refused" || row.Name == "overloaded"
+		isNeverFirst := row.Name == "wrong-state"
+		if !causes.Has(row.Name, causes.IsInferred|causes.RestsOnSilence) || isFromErrors || isNeverFirst {
+			continue
+		}
+
+		for _, library := range []raftdiag.System{raftdiag.UnknownSystem, raftdiag.RaftRs, raftdiag.HashicorpRaft} {
+			a := stallWith(raftdiag.Cause{Name: row.Name}, library)
+			text := a.Because + answer.SayPossibleCauses(a) + a.Steps[0].Says
+
+			isOffered := a.Certainty == raftdiag.Possible && a.CauseKind == raftdiag.InferredCause && len(a.PossibleCauses) > 1
+			if !isOffered || len(a.Withdrawn) > 0 || strings.ContainsAny(text, "{}[]|") {
+				t.Errorf("%s on %q: %+v", row.Name, library, *a)
+			}
+			if a.State != raftdiag.Down || *a.FailurePoint != "no-leader" || *a.Cause != row.Name {
+				t.Errorf("%s on %q changes the finding: %+v", row.Name, library, *a)
+			}
+		}
+	}
+}
+
+func TestCauseByOrigin(t *testing.T) {
+	for _, c := range []struct {
+		system raftdiag.System
+		kind   raftdiag.CauseKind
+		want   []string // the cause and its certainty; nil if it is withheld
+	}{
+		{"etcd", "", []string{"partition", "likely"}},
+		{"tikv", "", nil},
+		{raftdiag.RaftRs, "", []string{"partition", "possible"}},
+		{raftdiag.RaftRs, raftdiag.StatedCause, []string{"partition", "likely"}},
+	} {
+		a := stallWith(raftdiag.Cause{Name: "partition", Kind: c.kind}, c.system)
+
+		var got []string
+		if a.Cause != nil {
+			got = []string{*a.Cause, string(a.Certainty)}
+		}
+		if !slices.Equal(got, c.want) || len(a.Withdrawn) > 0 {
+			t.Errorf("%s, kind %q: %+v", c.system, c.kind, *a)
+		}
+	}
+}
