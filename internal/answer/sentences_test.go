@@ -22,6 +22,9 @@ func TestSentences(t *testing.T) {
 		if r.Says != "" {
 			all["cause/"+r.Name] = r.Says
 		}
+		if r.Observed.Says != "" {
+			all["observed/"+r.Name] = r.Observed.Says
+		}
 		for point, w := range r.At {
 			if w.Says != "" {
 				all["cause/"+point+"/"+r.Name] = w.Says
