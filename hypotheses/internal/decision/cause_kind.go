@@ -56,6 +56,7 @@ func limitHeuristic(a *raftdiag.Answer) {
 	switch {
 	case causes.Has(generic.Deref(a.Cause), causes.NeedsExactLines):
 		withdrawCause(a)
+		a.Detail = "" // it describes that fault
 		a.Steps = []raftdiag.AnswerStep{{Says: answer.Say("check-parsing", phrase.Values{}), Run: []string{}}}
 	case a.Certainty != raftdiag.Proven:
 	case a.Cause != nil || answer.IsFailing(a):
