@@ -6,10 +6,10 @@
       <property name="summary" value="etcd1 is late with its own work"/>
       <property name="state" value="open"/>
       <property name="label" value="UNKNOWN"/>
-      <property name="answer" value="These logs show errors, but not whether writes commit."/>
+      <property name="answer" value="These logs do not show whether writes commit after the quoted line."/>
     </properties>
     <testcase classname="raftdiag.group without a name" name="decided" time="0">
-      <error message="UNKNOWN  These logs show errors, but not whether writes commit." type="undecided">UNKNOWN  These logs show errors, but not whether writes commit.
+      <error message="UNKNOWN  These logs do not show whether writes commit after the quoted line." type="undecided">UNKNOWN  These logs do not show whether writes commit after the quoted line.
          etcd1 is late with its own work. Since 12:00:05 UTC, 55 s before the logs end.
 
 Evidence

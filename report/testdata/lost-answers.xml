@@ -6,7 +6,7 @@
       <property name="summary" value="entry 3 of leader 2 in term 1 does not commit: the answers of nodes 1 and 3 do not reach the leader"/>
       <property name="state" value="down"/>
       <property name="label" value="DOWN"/>
-      <property name="answer" value="H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Likely cause: a one-way network partition affects nodes 1 and 3."/>
+      <property name="answer" value="H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Possible causes: the program drops them before or in its transport, an address is wrong, or the network drops them."/>
     </properties>
     <testcase classname="raftdiag.__meta-0" name="decided" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="proposal-dropped" time="0"/>
@@ -14,8 +14,8 @@
     <testcase classname="raftdiag.__meta-0" name="H1 no-broadcast" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H2 no-response" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H3 no-delivery" time="0">
-      <failure message="DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Likely cause: a one-way network partition affects nodes 1 and 3." type="no-delivery">DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2.
-      Likely cause: a one-way network partition affects nodes 1 and 3.
+      <failure message="DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Possible causes: the program drops them before or in its transport, an address is wrong, or the network drops them." type="no-delivery">DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2.
+      Possible causes: the program drops them before or in its transport, an address is wrong, or the network drops them.
       Commit has been stuck at 2 for 55 s, with 1 entry waiting.
 
   ✓ H1 broadcast  leader 2 sent entry 3 to nodes 1 and 3
@@ -32,7 +32,7 @@ Evidence
 Also: 1 other incident in these logs has ended.
 Note: node3.log ends 20s before node2.log
 
-Next step: unless the partition is intentional, check the transport: that each node listens on the address that its peers use, and that no send error is ignored.</failure>
+Next step: log the result of each send on nodes 1 and 3. No line means the first cause, and an error shows which of the others.</failure>
     </testcase>
     <testcase classname="raftdiag.__meta-0" name="H4 no-quorum" time="0">
       <skipped message="not reached"/>

@@ -2,7 +2,7 @@
 <testsuites name="raftdiag" tests="1" failures="0" errors="1" time="0">
   <testsuite name="raftdiag" tests="1" failures="0" errors="1" skipped="0" time="0">
     <testcase classname="raftdiag" name="inputs" time="0">
-      <error message="NOTHING READ  No Raft log lines were recognised in these inputs." type="nothing-read">NOTHING READ  No Raft log lines were recognised in these inputs.
+      <error message="NOTHING READ  No line of these inputs was recognised." type="nothing-read">NOTHING READ  No line of these inputs was recognised.
 
   the file is empty
   no line is of a known format (hint: raftdiag explain lists the formats)

@@ -101,7 +101,7 @@ func (in *input) suspectState(state *result) *result {
 	r := in.newResult(check.Open, state.At, 0, v.Summary+condition, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
 	r.Term = state.Term
 	r.Causes[0].Nodes = v.Nodes
-	r.Causes[0].Suggested = ask == askFormat // one misread node or term would give the same lines
+	r.Causes[0].Suggested = true // one wrong node or term would give the same lines
 	r.SuspectAny(catalogue.Points, v.Evidence, ask)
 	return r
 }
