@@ -210,8 +210,12 @@ func (b *builder) enterRole(n *Node, role *Role, m mark, closeRole func(int64)) 
 }
 
 // down reports whether the report finds a node down at the end of the logs, or in an episode of its last run after which it
-// logged nothing.
+// logged nothing. Like the screen, the diagram infers no status on an untested server.
 func (b *builder) down(name string, last Run) bool {
+	if b.Group.IsStatusInferred {
+		return false
+	}
+
 	for _, e := range b.Group.Episodes {
 		start, _ := parse(e.Start)
 		end, hasEnd := parse(e.End)
@@ -258,7 +262,7 @@ func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 			from, _ := parse(e.Start)
 			to, hasEnd := parse(e.End)
 			overlaps := s.to >= from && (!hasEnd || s.from < to)
-			return overlaps && findFirstCause(e, name) == "process-paused"
+			return overlaps && !b.Group.IsStatusInferred && findFirstCause(e, name) == "process-paused"
 		})
 	}
 

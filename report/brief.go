@@ -185,13 +185,17 @@ func (f *fitter) addCentre(s *screen.Screen) {
 	f.offer(rank, centre, func(p *page) { p.writeRows(s.Hypotheses) })
 }
 
-func (f *fitter) addEvidence(s *screen.Screen) {
+// firstEvidence returns the lines that a first screen offers: the strongest few, and the last errors that follow them.
+func firstEvidence(s *screen.Screen) []screen.Evidence {
 	shown := min(len(s.Evidence), screenEvidence)
 	for shown < len(s.Evidence) && s.Evidence[shown].IsLastError {
 		shown++
 	}
+	return s.Evidence[:shown]
+}
 
-	list := s.Evidence[:shown]
+func (f *fitter) addEvidence(s *screen.Screen) {
+	list := firstEvidence(s)
 	column := f.page.positionColumn(list)
 	for i, x := range list {
 		draw := func(rows int) func(*page) {

@@ -47,7 +47,13 @@ func listSuites(h head) (suites []suite) {
 // nameRun returns what the groups of one run of a test have in common.
 func nameRun(g *raftdiag.Group) string {
 	run := g.TestRun
-	return fmt.Sprintln(run.Outcome, run.Package, run.Name, run.Number, run.LastLine)
+	name := fmt.Sprintln(run.Outcome, run.Package, run.Name, run.Number, run.LastLine)
+
+	// In a report on several runs, the traces of one test can agree in all of that, since simulated clocks repeat.
+	if run.LastLine != "" && len(g.Nodes) > 0 {
+		name += fmt.Sprint(g.Nodes[0].Sources)
+	}
+	return name
 }
 
 // newSuite returns the cases of a group, of which none fails yet. The first is "decided".

@@ -15,7 +15,11 @@ import (
 const (
 	maxMarkdown = 65536 // characters that a comment may have on GitHub; job summaries take more
 	maxField    = 2000  // bytes of one text in a document
-	codeContext = 2     // lines of source on each side of the one at fault
+
+	// blockWidth is how many columns of a code block GitHub shows in a comment. It scrolls a longer line, whose reason is at its end.
+	blockWidth = 88
+
+	codeContext = 2 // lines of source on each side of the one at fault
 )
 
 // A document collects blocks of Markdown, up to its size.
@@ -231,7 +235,7 @@ func (d *document) relative(source string) string {
 
 func (d *document) head(s *screen.Screen) {
 	// Only the report's own answer is a heading. That of another group follows the group's.
-	headline := string(s.Label) + ": " + escapeMarkdown(s.Headline)
+	headline := string(s.Label) + " · " + escapeMarkdown(s.Headline)
 	if d.b.Len() == 0 {
 		d.addBlocks("## " + headline)
 	} else {
@@ -321,15 +325,23 @@ func (d *document) drawing(title, text string) {
 }
 
 func (d *document) nothingRead(r *raftdiag.Report) {
-	label, headline, rest := splitPlain(headOf(r).plain(maxPlain))
-	d.addBlocks("## " + label + ": " + escapeMarkdown(headline))
+	label, headline, _ := splitPlain(headOf(r).plain(maxPlain))
+	d.addBlocks("## " + label + " · " + escapeMarkdown(headline))
 
-	for _, in := range r.Inputs {
-		if path.IsAbs(in.Source) {
-			rest = strings.ReplaceAll(rest, in.Source, Safe(d.relative(in.Source)))
+	shown := *r
+	shown.Inputs = slices.Clone(r.Inputs)
+	for i := range shown.Inputs {
+		in := &shown.Inputs[i]
+		if in.Error != nil {
+			in.Error = new(strings.ReplaceAll(*in.Error, in.Source, d.relative(in.Source)))
 		}
+		in.Source = d.relative(in.Source)
 	}
-	d.addBlocks(codeBlock(rest))
+
+	p := newPage(Options{Width: blockWidth})
+	p.nothingRead(&shown)
+	_, belowHeadline, _ := strings.Cut(p.b.String(), "\n\n")
+	d.addBlocks(codeBlock(strings.Trim(belowHeadline, "\n")))
 }
 
 func (d *document) rule(group string, v raftdiag.RunVerdict) {
@@ -392,24 +404,16 @@ func (d *document) tableRow(cells []span) string {
 
 func (d *document) quotes(list []screen.Evidence) { d.addBlocks(d.formatQuotes(list)) }
 
-// formatQuotes returns a block of evidence, with the texts in one column.
+// formatQuotes returns a block of evidence.
 func (d *document) formatQuotes(list []screen.Evidence) string {
-	var positions []string
-	width := 0
-	for _, x := range list {
-		position := fmt.Sprintf("%s:%d", capText(d.relative(x.Source)), x.Line)
-		positions, width = append(positions, position), max(width, len(position))
+	list = slices.Clone(list)
+	for i, x := range list {
+		list[i].File = capText(d.relative(x.Source))
 	}
 
-	var lines []string
-	for i, x := range list {
-		line := pad(positions[i], width) + "  " + capText(x.Text)
-		if x.Note != "" {
-			line += "  ← " + capText(x.Note)
-		}
-		lines = append(lines, line)
-	}
-	return codeBlock(lines...)
+	p := newPage(Options{Width: blockWidth})
+	p.quotes(list)
+	return codeBlock(strings.TrimSuffix(p.b.String(), "\n"))
 }
 
 // procedure writes a procedure whole, or not at all.

@@ -65,15 +65,19 @@ func splitPlain(text string) (label, headline, rest string) {
 	return label, headline, strings.Trim(rest, "\n")
 }
 
-// summary is the answer in one line, for a list of failures.
+// summary is the label, the headline and the cause of the first screen in one line, for a list of failures.
 func (h head) summary() string {
 	if h.answer == nil {
 		label, headline, _ := splitPlain(h.plain(maxPlain))
 		return label + "  " + headline
 	}
-	return summarize(h.answer)
-}
 
-func summarize(a *raftdiag.Answer) string {
-	return string(screen.LabelOf(a)) + "  " + screen.Summary(a)
+	s := screen.Of(h.source, h.report, h.answer, h.group, screen.Options{})
+	text, withCause := string(s.Label)+"  "+s.Headline, screen.Summary(h.answer)
+	for _, line := range s.Lines {
+		if strings.Contains(withCause, line) {
+			text += " " + line
+		}
+	}
+	return text
 }

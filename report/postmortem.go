@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 
@@ -64,8 +65,14 @@ func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
 func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
 	d.head(s)
 
-	if evidence := f.takeEvidence(s.Evidence[:min(len(s.Evidence), screenEvidence)]); len(evidence) > 0 {
-		d.addBlocks("**" + escapeMarkdown(s.EvidenceTitle) + "**\n" + d.formatQuotes(evidence))
+	if evidence := f.takeEvidence(firstEvidence(s)); len(evidence) > 0 {
+		// Each run of a test has a temporary directory, and the answer is about one run.
+		near := document{dir: d.dir}
+		isElsewhere := func(x screen.Evidence) bool { return x.Source != evidence[0].Source }
+		if g := f.main.group; g != nil && g.IsOfTest() && !slices.ContainsFunc(evidence, isElsewhere) {
+			near.dir, _ = path.Split(evidence[0].Source)
+		}
+		d.addBlocks("**" + escapeMarkdown(s.EvidenceTitle) + "**\n" + near.formatQuotes(evidence))
 	}
 
 	// As on the screen, "Also" gives way to a source excerpt.
@@ -88,20 +95,23 @@ func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
 		if label != "" {
 			p.Text = answer.Uncapitalize(p.Text, nil)
 		}
-		d.addBlocks(label + escapeMarkdown(p.Text+" "+p.Reference()))
+
+		t := normal
+		if p.IsDestructive { // the terminal warns by colour
+			t = strong
+		}
+		d.addBlocks(label + d.inline([]span{styled(t, p.Text), styled(normal, p.Reference())}))
 		label = ""
 	}
 }
 
-// timeline writes the path of a write, which may be nil. Its first line becomes the title.
+// timeline writes the path of a write, which may be nil. Its outcome becomes the title.
 func (d *document) timeline(w *WritePath) {
-	p := newUnwrappedPage()
+	p := newPage(Options{Width: blockWidth})
 	p.writePath(w)
 
-	outcome, table, _ := strings.Cut(p.b.String(), "\n")
-	if outcome != "" {
-		d.drawing(escapeMarkdown(outcome), table)
-	}
+	outcome, table, _ := strings.Cut(p.b.String(), "\n\n")
+	d.drawing(escapeMarkdown(strings.Join(strings.Fields(outcome), " ")), table)
 }
 
 // command writes a labelled command on one line. A longer one than a text may be gets a block, since it must stay whole.

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 const manual = "https://github.com/raftdiag/raftdiag/blob/main/docs/"
@@ -38,7 +39,7 @@ func listSARIFFindings(h head) []sarifFinding {
 	add := func(a raftdiag.Answer, verdict raftdiag.RunVerdict) {
 		other := h
 		other.answer = &a
-		text := summarize(&a)
+		text := string(screen.LabelOf(&a)) + "  " + screen.Summary(&a)
 		if g.Group != "" {
 			text += " Group " + g.Group + "."
 		}

@@ -234,7 +234,7 @@ func (s *Server) serveReport(w http.ResponseWriter) {
 	s.mu.Lock()
 	if s.version == 0 {
 		s.mu.Unlock()
-		http.Error(w, "no Raft log lines yet", http.StatusNotFound)
+		http.Error(w, "no line recognised yet", http.StatusNotFound)
 		return
 	}
 

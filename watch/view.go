@@ -84,7 +84,7 @@ func renderScreen(u Update, notes []string, now time.Time, width, height int, co
 		if u.Look == nil {
 			v.addLine("Reading the logs")
 		} else {
-			v.addLine("No Raft log lines yet")
+			v.addLine("No line recognised yet")
 		}
 		if u.Look != nil && u.Err != nil && !errors.Is(u.Err, diagnose.ErrNothingRead) {
 			v.addLine(v.styled(normal, "%v", u.Err))
@@ -377,8 +377,12 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 	}
 }
 
-// downNodes returns the nodes that the logs show as not running.
+// downNodes returns the nodes that the logs show as not running. The first screen shows no status for an untested server, so nor does this.
 func downNodes(g *raftdiag.Group) []string {
+	if g.IsStatusInferred {
+		return nil
+	}
+
 	var out []string
 	for _, e := range g.Episodes {
 		if e.Ongoing && len(e.Causes) > 0 && causes.Has(e.Causes[0].Name, causes.NodeIsDown) {

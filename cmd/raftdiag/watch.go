@@ -303,7 +303,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 	case errors.As(u.Err, &unknown):
 		once("group", "warning: %v so far", unknown)
 	case errors.Is(u.Err, library.ErrNothingRead):
-		once("nothing", "no Raft log lines so far")
+		once("nothing", "no line recognised so far")
 	case u.Err != nil:
 		once("error", "warning: %v", u.Err)
 	default:

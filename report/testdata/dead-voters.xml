@@ -19,7 +19,7 @@
       <skipped message="not reached: nodes 9372538179322589801 and 8211f1d0f64f3269 are down"/>
     </testcase>
     <testcase classname="raftdiag.raft/orders" name="H4 no-quorum" time="0">
-      <failure message="DOWN  H4 no quorum: 2 of 3 voters are down. Cause: nodes 8211f1d0f64f3269 and 9372538179322589801 are down." type="no-quorum">DOWN  H4 no quorum: 2 of 3 voters are down.
+      <failure message="DOWN  H4 no quorum: 2 of 3 voters are down." type="no-quorum">DOWN  H4 no quorum: 2 of 3 voters are down.
       Since 07:14:02 UTC, 4 h 46 min before the logs end.
 
   ✓ H1 broadcast  leader 10276657743932975437 sent entry 41 to nodes 9372538179322589801 and 8211f1d0f64f3269

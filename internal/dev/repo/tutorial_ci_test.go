@@ -39,7 +39,7 @@ func checkFailedJob(t *testing.T, dir, workflow, answer string, run func(command
 	if lines := strings.Count(page, "\n"); lines > 50 {
 		t.Errorf("the summary has %d lines outside its fold:\n%s", lines, page)
 	}
-	for _, want := range []string{"## DOWN: ", "> 103 | reply.Success", "H4 quorum", "**Next step:**", "ACK RECEIVED"} {
+	for _, want := range []string{"## DOWN · ", "> 103 | reply.Success", "H4 quorum", "**Next step:**", "ACK RECEIVED"} {
 		if !strings.Contains(page, want) || strings.Contains(fold, want) {
 			t.Errorf("%q must be outside the fold, and only there:\n%s", want, summary)
 		}
@@ -71,11 +71,11 @@ func upload(t *testing.T, folder, archive string) {
 	must(t, file.Close())
 }
 
-// shownAnswer returns the lines of the first screen in a part of the tutorial, without the evidence, for which the room varies.
+// shownAnswer returns the lines of the first screen in a part of the tutorial, without those that depend on the room.
 func shownAnswer(part string) string {
 	_, screen, _ := strings.Cut(part, "\nDOWN ")
 	screen, _, _ = strings.Cut(screen, "```")
-	head, rest, _ := strings.Cut(screen, "\nEvidence\n")
+	head, rest, _ := strings.Cut(screen, "\n  ✓ H1")
 	_, next, _ := strings.Cut(rest, "\nNext step:")
-	return "DOWN " + head + "Next step:" + next
+	return "DOWN " + strings.Replace(head, "failed:", "failed...", 1) + "✗ H4\nNext step:" + next
 }

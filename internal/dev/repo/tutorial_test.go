@@ -39,7 +39,7 @@ func followTutorial(t *testing.T, root, part, inPicture string) {
 			cmd.Dir = checkout
 		}
 		cmd.Env = append(cmd.Environ(), "GOBIN="+tools, "PATH="+tools+":"+os.Getenv("PATH"), defaultArtifacts,
-			"GOFLAGS="+os.Getenv("GOFLAGS")+" -buildvcs=false", "COLUMNS=100", "LC_ALL=C.UTF-8")
+			"GOFLAGS="+os.Getenv("GOFLAGS")+" -buildvcs=false", "COLUMNS=80", "LC_ALL=C.UTF-8")
 		out, err := cmd.CombinedOutput()
 		removeArtifacts(t, string(out))
 
