@@ -72,9 +72,12 @@ func (p *page) writeSingleRun(total int, k *failureKind) {
 		p.blank()
 		p.wrap(nil, styled(badStrong, summarizeRuns(total, []FailedRun{*run}, []*failureKind{k})))
 		p.wrap([]span{styled(normal, "  ")}, styled(normal, nameRuns(k.runs)))
-	case total > 1 || run.Outcome == raftdiag.TestPassed:
+	case run.Outcome == raftdiag.TestPassed:
 		p.blank()
-		p.wrap(nil, styled(badStrong, countFailed(total, 1)+"."+describePassed([]FailedRun{*run})))
+		p.wrap(nil, styled(badStrong, countRuns(total, 1)+" violated the safety of Raft, although its test passed."))
+	case total > 1:
+		p.blank()
+		p.wrap(nil, styled(badStrong, countRuns(total, 1)+" failed."))
 	}
 	p.writeUnreported(k)
 }
@@ -306,14 +309,15 @@ func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
 	for _, k := range kinds {
 		parts = append(parts, phrase.Count(len(k.runs))+" "+k.label())
 	}
-	return countFailed(total, len(runs)) + ": " + strings.Join(parts, ", ") + "." + describePassed(runs)
+	return countRuns(total, len(runs)) + " failed: " + strings.Join(parts, ", ") + "." + describePassed(runs)
 }
 
-func countFailed(total, failed int) string {
+// countRuns returns "3 of 500 runs", or "3 runs" if the total says nothing more.
+func countRuns(total, some int) string {
 	if total > 1 {
-		return fmt.Sprintf("%s of %s runs failed", phrase.Count(failed), phrase.Count(total))
+		return fmt.Sprintf("%s of %s runs", phrase.Count(some), phrase.Count(total))
 	}
-	return phrase.CountOf(failed, "run") + " failed"
+	return phrase.CountOf(some, "run")
 }
 
 // describePassed returns a further sentence if some runs failed only by a safety violation.
@@ -330,11 +334,8 @@ func describePassed(runs []FailedRun) string {
 		tool = "cargo test"
 	}
 
-	switch {
-	case passed == 0:
+	if passed == 0 {
 		return ""
-	case len(runs) == 1:
-		return " " + tool + " passed it."
 	}
 	return " " + tool + " passed " + phrase.Count(passed) + " of them."
 }
