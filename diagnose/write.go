@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -34,6 +35,8 @@ type subject struct {
 	life    *timeline.Timeline // that has the stall, or the last one
 	stall   *raftdiag.Episode  // nil if the answer follows no entry
 	outcome report.WriteOutcome
+
+	isUncounted bool // the rows H1 to H3 count another period than the wait of the write
 }
 
 // answerOn returns the answer on a group of r, or nil. g may be nil.
@@ -60,7 +63,10 @@ func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timel
 	hasOwnStall := e != nil && e.Index != nil && (len(e.Followers) > 0 || a.FailurePoint != nil)
 	if !hasOwnStall && (a.State != raftdiag.Fine || !answer.ShowsCommit(g)) {
 		if waiting := hypotheses.WaitingWrite(g, lives, l.judgeOptions(o)); waiting != nil {
-			s.stall, s.outcome = waiting, report.WriteWaiting
+			s.stall, s.outcome, s.isUncounted = waiting, report.WriteWaiting, a.FailurePoint != nil
+			if a.State == raftdiag.Down && a.FailurePoint != nil && causes.Get(*a.FailurePoint).ID != "" {
+				s.outcome = report.WriteStuck // a broken rule stops writes at one of H1 to H5
+			}
 			return s
 		}
 	}
@@ -117,6 +123,12 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 	if w.Outcome == report.WriteAbsent && f.Index == 0 {
 		return nil
 	}
+	if s.isUncounted {
+		for k := range w.Nodes {
+			w.Nodes[k].Traffic = nil
+		}
+	}
+
 	addClocks(w, t)
 	return w
 }

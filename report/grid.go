@@ -1,6 +1,10 @@
 package report
 
-import "github.com/charmbracelet/lipgloss"
+import (
+	"slices"
+
+	"github.com/charmbracelet/lipgloss"
+)
 
 // gridGap is the number of spaces before each column of a grid.
 const gridGap = 2
@@ -18,15 +22,37 @@ func (p *page) measureColumns(rows [][]span) (widths []int) {
 	return widths
 }
 
-// fitColumns is measureColumns with the first column narrowed, down to a length that still identifies a node, if the grid
-// would be wider than the page.
-func (p *page) fitColumns(rows [][]span) []int {
-	const shortestName = 8
-	widths := p.measureColumns(rows)
-	if excess := sumWidths(widths) - p.width; excess > 0 && widths[0] > shortestName {
-		widths[0] = max(widths[0]-excess, shortestName)
+// shortenNames returns a function that cuts the names of nodes by up to excess columns. It keeps their beginnings or their ends,
+// whichever tells them apart, and leaves them whole if neither does.
+func (p *page) shortenNames(names []string, excess int) func(string) string {
+	const shortest = 8
+	names = slices.Compact(slices.Sorted(slices.Values(names)))
+
+	longest := 0
+	for _, name := range names {
+		longest = max(longest, lipgloss.Width(p.displayText(name)))
 	}
-	return widths
+	width := max(longest-excess, shortest)
+
+	keepStart := func(name string) string { return truncate(p.displayText(name), width, p.ellipsis()) }
+	keepEnd := func(name string) string {
+		shown := []rune(p.displayText(name))
+		if len(shown) <= width {
+			return string(shown)
+		}
+		return p.ellipsis() + string(shown[len(shown)-width+lipgloss.Width(p.ellipsis()):])
+	}
+
+	for _, shorten := range []func(string) string{keepStart, keepEnd} {
+		distinct := map[string]bool{}
+		for _, name := range names {
+			distinct[shorten(name)] = true
+		}
+		if len(distinct) == len(names) {
+			return shorten
+		}
+	}
+	return p.displayText
 }
 
 // sumWidths returns the width of a grid with the given columns.
@@ -51,7 +77,7 @@ func (p *page) writeRow(row []span, widths []int) {
 	for k, cell := range row {
 		text := p.displayText(cell.text)
 		if k < len(row)-1 {
-			text = pad(truncate(text, widths[k], p.ellipsis()), widths[k])
+			text = pad(text, widths[k])
 		}
 		line = append(line, styled(normal, pad("", gridGap)), styled(cell.tone, text))
 	}

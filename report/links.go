@@ -18,6 +18,8 @@ type Link struct {
 	Sent, Delivered, Lost, NotSent, InFlight, Unknown int
 
 	Median *time.Duration // latency; nil if unknown
+
+	shortName string // of both ends, if the page has no room for them
 }
 
 func (l *Link) hasLoss() bool { return l.Lost+l.NotSent > 0 }
@@ -91,24 +93,31 @@ func (p *page) writeLinks(links []Link, g *raftdiag.Group, w *WritePath) {
 		return c.isOptional && !slices.ContainsFunc(links, func(l Link) bool { return c.cell(&l).text != "" && c.cell(&l).text != "0" })
 	})
 
-	// On a narrow page the median goes first, and then what can be computed from the other columns.
-	rows := tabulateLinks(links, columns)
+	measureExcess := func() int { return sumWidths(p.measureColumns(tabulateLinks(links, columns))) - p.width }
+
+	// On a narrow page, long names are cut first. Then the median goes, and then what can be computed from the other columns.
+	var names []string
+	for _, l := range links {
+		names = append(names, l.From, l.To)
+	}
+	shorten := p.shortenNames(names, (measureExcess()+1)/2)
+	for i := range links {
+		l := &links[i]
+		l.shortName = shorten(l.From) + "->" + shorten(l.To)
+	}
+
 	for _, title := range []string{"MEDIAN", "IN FLIGHT", "UNKNOWN"} {
-		if sumWidths(p.measureColumns(rows)) > p.width {
+		if measureExcess() > 0 {
 			columns = slices.DeleteFunc(columns, func(c linkColumn) bool { return c.title == title })
-			rows = tabulateLinks(links, columns)
 		}
 	}
 
-	widths := p.fitColumns(rows)
-	for i, row := range rows {
-		// Two long names would be cut to the first one, so they get a line of their own.
-		if name := p.displayText(row[0].text); len(name) > widths[0] && i > 0 {
-			p.wrap([]span{styled(normal, "  ")}, row[0])
-			row[0].text = ""
-		}
-		p.writeRow(row, widths)
-	}
+	// No figure may be cut off, so the table may be wider than the page.
+	rows := tabulateLinks(links, columns)
+	width := p.width
+	p.width += max(measureExcess(), 0)
+	p.writeGrid(rows)
+	p.width = width
 }
 
 func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn {
@@ -197,7 +206,7 @@ func formatCounts(received, sent *int) string {
 func nameLink(l *Link, links []Link) string {
 	switch {
 	case l.From != "":
-		return l.From + "->" + l.To
+		return cmp.Or(l.shortName, l.From+"->"+l.To)
 	case slices.ContainsFunc(links, func(o Link) bool { return o.Type == l.Type && o.From != "" }):
 		return "other"
 	}

@@ -32,14 +32,17 @@ type TimelinePart struct {
 
 const (
 	timelineRows = 40 // the height of a summary, if its tables leave room for the fewest events
-	fewestEvents = 6
+	fewestEvents = 4
 )
 
-// WriteSummary writes the write and the links of each part, and then the events around the start of the incident.
+// WriteSummary writes the write and the links of the first part of each group, and then the events around the start of the incident.
 func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 	p := v.newPage(o)
 	for i := range v.Parts {
-		p.writePart(&v.Parts[i], foldLinks(v.Parts[i].Links, v.Parts[i].findLeader()))
+		part := &v.Parts[i]
+		if isAnotherLife := i > 0 && v.Parts[i-1].Transcript.Group == part.Transcript.Group; !isAnotherLife {
+			p.writePart(part, foldLinks(part.Links, part.findLeader()))
+		}
 	}
 
 	events := v.Events
@@ -96,14 +99,12 @@ func (v *TimelineView) newPage(o Options) *page {
 
 	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil || len(part.Links) > 0 })
 	hasWrite := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil })
-	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
-		return part.Write != nil && !slices.Contains([]WriteOutcome{WriteLast, WriteLastAppended, WriteWaiting}, part.Write.Outcome)
-	})
+	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil && part.Write.Outcome == WriteStuck })
 
 	switch a := v.Answer; {
 	case !hasContent:
 		p.line(styled(warn, "No Raft messages or events to show."))
-	case a != nil && !isExplained && (screen.LabelOf(a) != screen.OK || !hasWrite):
+	case a != nil && (!isExplained || a.Unsafe) && (screen.LabelOf(a) != screen.OK || !hasWrite):
 		// A write that commits, or is merely under way, would read as an all-clear.
 		label := screen.LabelOf(a)
 		p.wrap([]span{styled(labelTone(label), string(label)), styled(normal, "  ")}, styled(strong, a.Headline))
@@ -133,7 +134,7 @@ func (p *page) writePart(part *TimelinePart, links []Link) {
 
 	p.separate()
 	if part.Lives > 1 {
-		p.wrap(nil, styledf(warn, "The cluster was bootstrapped %s. This is cluster %d.", phrase.Times(part.Lives), part.Life+1))
+		p.wrap(nil, styledf(warn, "The cluster was bootstrapped %s. This is number %d; --full shows all.", phrase.Times(part.Lives), part.Life+1))
 	}
 	if part.Write != nil {
 		p.writePath(part.Write)

@@ -183,7 +183,17 @@ func (p *page) writePathTable(t *pathTable) (notes []string) {
 	for i := range t.nodes {
 		rows = append(rows, t.listCells(&t.nodes[i]))
 	}
-	widths := p.fitColumns(rows)
+
+	var names []string
+	for _, n := range t.nodes {
+		names = append(names, n.Name)
+	}
+	shorten := p.shortenNames(names, sumWidths(p.measureColumns(rows))-p.width)
+	for _, row := range rows[1:] {
+		row[0].text = shorten(row[0].text)
+	}
+
+	widths := p.measureColumns(rows)
 	p.writeRow(head, widths)
 
 	// A stop takes the place of all further cells.

@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/interrupt"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/testrun"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -52,6 +53,13 @@ func (x *timelineRequest) listsMessages() bool {
 
 // read reads the inputs and selects what the flags ask for.
 func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, error) {
+	// As for analyze, the output of a test beside its trace says how the test failed. JSON keeps reading it as a log.
+	if x.hasView() && !x.hasJSON {
+		if err := testrun.TakeTestOutput(&x.query); err != nil {
+			return nil, err
+		}
+	}
+
 	x.query.Progress = m.progress()
 	logs, err := analysis.Read(ctx, x.query)
 	m.clear()
@@ -252,6 +260,9 @@ func sortInRange(list []raftdiag.Saying, f timeline.Filter) []raftdiag.Saying {
 func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, groups [][]*timeline.Timeline, found *timelineResult,
 	f timeline.Filter) report.TimelineView {
 	view := report.TimelineView{Answer: rep.Answer, Inputs: rep.Inputs, HasTimeRange: x.window != window{}}
+	if len(logs.Tests()) > 1 || testrun.AreOutputs(x.query.Inputs) {
+		view.Answer = nil // analyze judges each run by itself, and here they are one log
+	}
 
 	var events []raftdiag.Saying
 	transcripts := slices.Clone(found.transcripts)

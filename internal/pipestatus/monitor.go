@@ -157,7 +157,7 @@ const checkEvery = 500 * time.Millisecond
 func pauseAfter(took time.Duration, arrived int64) time.Duration {
 	const fastPipe = 512 << 10 // 1 MB a second
 	if arrived >= fastPipe {
-		return max(20*time.Second, 50*took)
+		return max(time.Minute, 50*took)
 	}
 	return 4 * took
 }

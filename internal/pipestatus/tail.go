@@ -14,6 +14,9 @@ type tail struct {
 const headSize = 64 << 10
 
 func (t *tail) write(data []byte) {
+	if t.ring == nil {
+		t.ring = make([]byte, 0, t.limit) // pages that are never written cost nothing
+	}
 	t.head = append(t.head, data[:min(len(data), headSize-len(t.head))]...)
 
 	for len(data) > 0 {

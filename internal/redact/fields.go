@@ -124,6 +124,8 @@ var rules = map[string]rule{
 	"raftdiag.MemberRow.From":       fixed,
 	"raftdiag.ClockRow.Grade":       fixed,
 
+	"report.WriteStop.LastSeen": place,
+
 	"screen.Screen.More":        arguments,
 	"screen.Code.Source":        omitted,
 	"screen.Code.Around":        omitted,

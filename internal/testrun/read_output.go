@@ -93,6 +93,9 @@ func filterGroups(r *raftdiag.Report, wanted []string) error {
 	return nil
 }
 
+// AreOutputs reports whether all inputs are files with the output of tests.
+func AreOutputs(inputs []string) bool { return len(testOutputs(inputs)) > 0 }
+
 // testOutputs returns the files that inputs name, if each is an output of go test.
 func testOutputs(inputs []string) []string {
 	var names []string

@@ -1,0 +1,57 @@
+package report_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// stuckView returns the timeline of a write whose one follower responds in vain, and whose clock is an hour ahead.
+func stuckView(leader, follower string) *report.TimelineView {
+	const start = raftdiag.Stamp(1_760_000_000 * time.Second)
+	at := func(d time.Duration) *report.Instant {
+		return &report.Instant{Time: start + raftdiag.Stamp(d), Line: 1}
+	}
+
+	n := report.WriteNode{Name: follower, IsLogged: true, Offset: time.Hour,
+		Stop:    &report.WriteStop{Step: report.StepAcknowledged, LastSeen: "raft.go:506"},
+		Traffic: &raftdiag.Traffic{ResponsesSent: new(23), ResponsesReceived: new(0)}}
+	n.Steps[report.StepSent], n.Steps[report.StepReceived] = at(0), at(time.Hour+2100*time.Microsecond)
+	n.Steps[report.StepAnswered] = at(time.Hour + 2200*time.Microsecond)
+
+	write := &report.WritePath{Index: 5, Outcome: report.WriteStuck, Leader: leader, Term: new(uint64(2)), Appended: at(0),
+		Nodes: []report.WriteNode{{Name: leader, IsLeader: true}, n}}
+	link := report.Link{From: follower, To: leader, Type: raftdiag.MsgAppResp, Sent: 31, Delivered: 8, Lost: 19, InFlight: 4}
+	return &report.TimelineView{Parts: []report.TimelinePart{{Transcript: &raftdiag.Transcript{}, Write: write, Links: []report.Link{link}}}}
+}
+
+func TestTimelineSummary(t *testing.T) {
+	for _, c := range []struct {
+		leader, follower string
+		width            int
+		want             []string
+	}{
+		{"1", "2", 100, []string{
+			`\AEntry 5 is stuck\. Leader 1 appended it in term 2 at 08:53:20\.000\.\n`,
+			`\n  2 +\+0\.0 ms +\+2\.1 ms +\+2\.2 ms +never: 0 of 23 arrived, last seen at raft\.go:506\n`,
+			`node 2 are corrected for an estimated clock offset`,
+			`\n  2->1 +MsgAppResp +31 +8 +19 +4 +0 of 23\n`}},
+		{"1", "2", 50, []string{`ACK RECEIVED never: 0 of 23 arrived\n`, `last seen at raft\.go:506`, `31 +8 +19 +0 of 23\n`}},
+		{"orders-production-europe-west-0", "orders-production-europe-west-1", 80, []string{`\n  …\S*west-1->…\S*west-0 +MsgAppResp +31 `}},
+		{"\x1b[2Ja", "b\nc", 80, []string{`\A[^\x1b]*\z`}},
+	} {
+		var b strings.Builder
+		if err := stuckView(c.leader, c.follower).WriteSummary(&b, report.Options{Width: c.width}); err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range c.want {
+			if !regexp.MustCompile(want).MatchString(b.String()) {
+				t.Errorf("at %d columns, no match for %s in\n%s", c.width, want, b.String())
+			}
+		}
+	}
+}
