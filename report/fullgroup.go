@@ -129,7 +129,9 @@ func (f *fullReport) writeEpisode(h head, e *raftdiag.Episode) {
 		f.writeCause(h, e, &e.Causes[i])
 	}
 
-	if e.FailurePoint == nil && len(e.Suspects) > 0 {
+	// Equal scores rank nothing, and the hypotheses say which are undecided.
+	isRanked := slices.ContainsFunc(e.Suspects, func(x raftdiag.Suspect) bool { return x.Score != e.Suspects[0].Score })
+	if e.FailurePoint == nil && isRanked {
 		var rows [][]span
 		for _, x := range e.Suspects {
 			rows = append(rows, []span{styled(normal, answer.WithID(x.Name)), styledf(normal, "%.2f", x.Score)})
@@ -168,7 +170,7 @@ func (f *fullReport) writeCause(h head, e *raftdiag.Episode, c *raftdiag.Cause) 
 
 	hasProcedure := slices.ContainsFunc(e.Remedies, func(m raftdiag.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 })
 	if !hasProcedure && !h.hasStepFor(c.Name) {
-		f.writeRemedy("If this is the cause:", c.Remedy)
+		f.writeRemedy("For this cause:", c.Remedy)
 	}
 }
 

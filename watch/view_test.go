@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"github.com/raftdiag/raftdiag"
 )
 
 // updateOn returns the update after a diagnosis of recorded logs.
@@ -76,5 +78,15 @@ func TestHostileNames(t *testing.T) {
 		if s := (Change{Opened, x}).String(); strings.ContainsAny(s, "\x1b\n\r\a") {
 			t.Errorf("%q", s)
 		}
+	}
+}
+
+// The screen shows no status for the members of an untested server, so the table of nodes must not either.
+func TestUntestedMemberIsNotListedDown(t *testing.T) {
+	outage := raftdiag.Episode{Ongoing: true, Causes: []raftdiag.Cause{{Name: "node-down", Nodes: []string{"m1"}}}}
+	tested := &raftdiag.Group{Episodes: []raftdiag.Episode{outage}}
+	untested := &raftdiag.Group{Episodes: tested.Episodes, IsStatusInferred: true}
+	if len(downNodes(tested)) != 1 || len(downNodes(untested)) != 0 {
+		t.Errorf("down: %v if tested, %v if not", downNodes(tested), downNodes(untested))
 	}
 }
