@@ -50,6 +50,12 @@ func (v *view) withholdInference(a *raftdiag.Answer) {
 		a.CauseNodes = []string{}
 	}
 
+	// A lost quorum calls for action while it lasts. Afterwards it is what happened, and no line states why.
+	if *a.Cause == "quorum-lost" && v.isPast {
+		a.Cause, a.CauseKind = nil, ""
+		return
+	}
+
 	if a.CauseKind != raftdiag.InferredCause {
 		return
 	}
