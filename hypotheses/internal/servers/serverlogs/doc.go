@@ -12,7 +12,7 @@
 //	group.go        one result for each set of Raft groups that are affected alike
 //	episodes.go     the incidents and the end of the logs as episodes
 //	nodes.go        the final state of each node
-//	interleaved.go  a log that mixes nodes without identifying them
+//	anonymous.go    logs that give no address of their own node
 //	leadership.go   the leadership table
 //	historyrows.go  past incidents and routine events, counted by kind
 //

@@ -80,6 +80,14 @@ func (v *view) wasSeenRunning(m *history.Member) bool {
 	})
 }
 
+// hasFailed reports whether the member table has m as down, or as stopped while the cluster kept running. m may be nil.
+func (v *view) hasFailed(m *history.Member) bool {
+	if m == nil || !v.hasExited(m) || v.IsRetired(m, history.Forever) {
+		return false
+	}
+	return v.Table.StatusOf(m) == raftdiag.MemberDown || v.isLongAgo(m.LastLineAt(), history.Missed)
+}
+
 // listDeadVoters returns the voters that are still down at the end of the logs, if that leaves no quorum.
 func (v *view) listDeadVoters() []*history.Member {
 	if v.finding == nil {
@@ -89,7 +97,7 @@ func (v *view) listDeadVoters() []*history.Member {
 	dead := slices.DeleteFunc(slices.Clone(v.finding.Dead), v.runsAtEnd)
 	voters, size := v.Voters(v.group)
 	if len(dead) == 0 && causes.Has(v.finding.Cause, causes.BlamesNetwork) && size >= assumedVoters {
-		dead = generic.Filter(voters, v.hasFailed) // see order.go
+		dead = generic.Filter(voters, v.hasFailed) // they produce the timeouts that suggest a network fault
 	}
 	if size-len(dead) >= v.Quorum(v.group) {
 		return nil

@@ -14,7 +14,6 @@
 //	answer_*.go  the answer for each way in which logs can end (sentences.yaml)
 //	cause.go     its cause and the nodes to blame; proof.go quotes the evidence
 //	prefer.go    when a cause from package patterns takes precedence
-//	order.go     what outranks a network fault
 //	kind.go      whether the cause is stated, proven or inferred
 //	untested.go  what may be said about a system that has not been run
 //	result.go    the result that carries the answer

@@ -102,7 +102,6 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 		a, end.First = v.answerQuiet(end.HasLeader)
 	}
 	a = v.doubtAllClear(a)
-	v.outrankNetwork(a)
 	v.dropLoneQuorumLoss(a)
 	end.IsPast = v.isPast
 	if end.IsPast {

@@ -10,7 +10,7 @@ var linkCauses = []*Cause{
 			{see: losesPeers, yes: weak}, {see: othersLive, yes: strong - weak}, {see: unanswered, yes: weak}, {see: heard, yes: against},
 			{see: hearsSuccessor, yes: against}, {see: answered, yes: against}, {see: onlyRefused, yes: against},
 			{see: halfAnswered, yes: against}, {see: linkFlaps, yes: against}, {see: refuses, yes: against}, {see: restarts, yes: against},
-			{see: foundAgain, yes: against}, {see: keepsRunning, yes: excludes}, {see: dies, yes: excludes}, {see: resumes, yes: excludes},
+			{see: keepsRunning, yes: excludes}, {see: dies, yes: excludes}, {see: resumes, yes: excludes},
 			{see: othersFrozen, yes: excludes},
 		},
 		ofGroup: []weight{
@@ -26,7 +26,7 @@ var linkCauses = []*Cause{
 			{see: cutOff, yes: strong}, {see: leftBehind, yes: strong}, {see: unheard, yes: strong}, {see: losesPeers, yes: weak},
 			{see: othersLive, yes: strong - weak}, {see: heard, yes: weak}, {see: hearsSuccessor, yes: weak}, {see: answered, yes: strong},
 			{see: onlyRefused, yes: strong}, {see: repeated(ignored), yes: strong}, {see: halfAnswered, yes: against},
-			{see: linkFlaps, yes: against}, {see: refuses, yes: against}, {see: restarts, yes: against}, {see: foundAgain, yes: against},
+			{see: linkFlaps, yes: against}, {see: refuses, yes: against}, {see: restarts, yes: against},
 			{see: keepsRunning, yes: excludes}, {see: dies, yes: excludes}, {see: resumes, yes: excludes},
 			{see: othersFrozen, yes: excludes},
 		},

@@ -13,7 +13,7 @@ var processCauses = []*Cause{
 			{see: dies, yes: strong}, {see: stops, yes: strong}, {see: refuses, yes: strong}, {see: silent, yes: strong},
 			{see: logEnds, yes: strong}, {see: unresolvable, yes: strong}, {see: closes, yes: weak, no: against, canShow: areLinksShown},
 			{see: restarts, yes: weak}, {see: removedLater, yes: weak}, {see: keepsRunning, yes: excludes}, {see: cutOff, yes: against},
-			{see: heard, yes: excludes}, {see: foundAgain, yes: against},
+			{see: heard, yes: excludes},
 		},
 	},
 	{

@@ -36,7 +36,6 @@ var (
 	timesOut     = observeLinkError("connections time out", raftdiag.TimedOut, raftdiag.NoRoute)
 	allLinksWeak = &observation{"every node loses contact with the others at times, but there is still a leader", seeAllLinksWeak}
 	linkFlaps    = &observation{"its connections fail and recover, and it has a leader in between", seeLinkFlapping}
-	foundAgain   = &observation{"a follower that lost contact with it later finds that it is still the leader", seeFoundAgain}
 	findsAgain   = &observation{"it loses and regains the leader, but the others do not", seeFindingAgain}
 	badTLS       = observeIdentity("certificate verification fails", raftdiag.TLSExpired,
 		raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
@@ -465,19 +464,6 @@ func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
 		}
 	}
 	return most
-}
-
-// seeFoundAgain finds a follower that loses the leader m and soon follows it again. That shows that m is running, although
-// its log is missing.
-func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
-	if m == nil || m.HasLog() {
-		return nil
-	}
-	return generic.Filter(c.mentions(m, (*history.Fact).NamesLostLeader), func(f *history.Fact) bool {
-		return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.Missed)), func(x *history.Fact) bool {
-			return x.Seq > f.Seq && x.View == history.KnowsLeader && x.About == m
-		})
-	})
 }
 
 // seeMove finds an address change of m shortly before the incident. For the whole group, the voters that kept their
