@@ -21,6 +21,7 @@ var growingInputs = []struct {
 	{"clusters in turn", traceClustersInTurn, append(callJudges, "why/follow", "internal/decision")},
 	{"tests", traceTests, callJudges},
 	{"concurrent processes and their traces", traceProcesses, callJudges},
+	{"traces of failed tests", traceFailedTests, append(callJudges, "internal/testrun")},
 	{"restarts of a node", traceRestarts, callJudges},
 	{"restarts of all servers without their logs", traceWipes, callJudges},
 	{"nodes that are alone", traceLoneNodes, callJudges},
@@ -110,6 +111,16 @@ func traceProcesses(n int) []txtar.File {
 		t.heartbeat(tracedNode{i, 1, 1}, tracedNode{i, 2, 2}, 1+i)
 	}
 	return t.files
+}
+
+// traceFailedTests has a folder for each test, as run --trace leaves them.
+func traceFailedTests(n int) []txtar.File {
+	files := traceProcesses(n / 4) // each is diagnosed on its own
+	for i := range files {
+		files[i].Name = fmt.Sprintf("Test%d/trace.log", i)
+		files[i].Data = fmt.Appendf(files[i].Data, `{"raftdiag_test":{"outcome":"failed","package":"kv","name":"Test%d"}}`+"\n", i)
+	}
+	return files
 }
 
 func traceRestarts(n int) []txtar.File {

@@ -90,29 +90,22 @@ func splitRecordedRuns(r *analysis.Logs) (*recordedRuns, error) {
 	}
 
 	all := &recordedRuns{close: func() { spool.Remove(file) }}
-	copies := &lineCopier{logs: r, file: file}
+	copies := &lineCopier{logs: r, file: file, whole: map[string]analysis.Output{}}
+	traces := copies.copyTraces(tests)
+	companions, others := assignCompanions(tests, others)
+	outputsByName := indexOutputs(outputs)
+
 	for i, t := range tests {
-		before := int64(0)
-		if i > 0 && tests[i-1].At.Source == t.At.Source { // concatenated traces
-			before = tests[i-1].At.Line
-		}
-		trace := &excerpt{Output: copies.copy(t.At.Source, before, t.At.Line), before: before}
-
-		run := recordedRun{TestRun: t.TestRun, logs: []parser.Held{trace.held()}}
-
-		// The processes of one test write their logs to one folder.
-		if !slices.ContainsFunc(tests, func(o parser.RecordedTest) bool { return o.At != t.At && isSameFolder(o.At.Source, t.At.Source) }) {
-			others = slices.DeleteFunc(others, func(in raftdiag.Input) bool {
-				if isApartFrom(t)(in) {
-					return false
-				}
-				run.logs = append(run.logs, (&excerpt{Output: copies.copy(in.Source, 0, in.Lines)}).held())
-				return true
-			})
+		run := recordedRun{TestRun: t.TestRun, logs: []parser.Held{traces[i].held()}}
+		for _, in := range companions[filepath.Dir(t.At.Source)] {
+			run.logs = append(run.logs, (&excerpt{Output: copies.copyWhole(in)}).held())
 		}
 
-		if output := findOutput(outputs, t.Failure); output != nil {
-			run.output = copies.copy(output.Source, 0, output.Lines)
+		// The output may have been moved since the run.
+		if f := t.Failure; f != nil {
+			if output, ok := outputsByName[baseName(f.Shown.Source)]; ok {
+				run.output = copies.copyWhole(output)
+			}
 		}
 		all.runs = append(all.runs, run)
 	}
@@ -126,6 +119,25 @@ func splitRecordedRuns(r *analysis.Logs) (*recordedRuns, error) {
 			phrase.CountOf(len(others), "log"), others[0].Source)}
 	}
 	return all, nil
+}
+
+// assignCompanions returns, by folder, the logs that lie beside the trace of a single test, whose processes have written them.
+// The rest belong to no test.
+func assignCompanions(tests []parser.RecordedTest, logs []raftdiag.Input) (companions map[string][]raftdiag.Input, rest []raftdiag.Input) {
+	testsIn := map[string]int{}
+	for _, t := range tests {
+		testsIn[filepath.Dir(t.At.Source)]++
+	}
+
+	companions = map[string][]raftdiag.Input{}
+	for _, in := range logs {
+		if folder := filepath.Dir(in.Source); testsIn[folder] == 1 {
+			companions[folder] = append(companions[folder], in)
+		} else {
+			rest = append(rest, in)
+		}
+	}
+	return companions, rest
 }
 
 func isSameFolder(a, b string) bool { return filepath.Dir(a) == filepath.Dir(b) }
@@ -165,16 +177,16 @@ func isOutputSource(r *analysis.Logs, source string) bool {
 	return isTestOutput(head, tail)
 }
 
-// findOutput returns the output that shows a failure, or nil. It may have been moved since the run.
-func findOutput(outputs []raftdiag.Input, f *raftdiag.TestFailure) *raftdiag.Input {
-	base := func(name string) string { return path.Base(filepath.ToSlash(name)) }
-	for i := range outputs {
-		if f != nil && base(outputs[i].Source) == base(f.Shown.Source) {
-			return &outputs[i]
-		}
+// indexOutputs returns the first output with each base name.
+func indexOutputs(outputs []raftdiag.Input) map[string]raftdiag.Input {
+	byName := map[string]raftdiag.Input{}
+	for _, in := range slices.Backward(outputs) {
+		byName[baseName(in.Source)] = in
 	}
-	return nil
+	return byName
 }
+
+func baseName(source string) string { return path.Base(filepath.ToSlash(source)) }
 
 // A lineCopier copies ranges of lines to one file, since the logs may come from a pipe or an archive.
 type lineCopier struct {
@@ -183,22 +195,60 @@ type lineCopier struct {
 		io.Writer
 		io.ReaderAt
 	}
-	size int64
-	err  error
+	size  int64
+	whole map[string]analysis.Output // by source; many tests may share one output
+	err   error
 }
 
-// copy returns the lines of a source that follow the line before, up to last.
-func (c *lineCopier) copy(source string, before, last int64) analysis.Output {
-	start, w := c.size, bufio.NewWriter(c.file)
-	err := c.logs.Raw(source, func(number int64, line []byte) bool {
-		if number > before {
-			n, _ := w.Write(line) // Flush returns the error
-			c.size += int64(n)
+// copyTraces returns the trace of each test. It reads a source only once, however many traces are concatenated in it.
+func (c *lineCopier) copyTraces(tests []parser.RecordedTest) (traces []*excerpt) {
+	for len(tests) > 0 {
+		source := tests[0].At.Source
+		var ends []int64
+		for len(tests) > 0 && tests[0].At.Source == source {
+			ends = append(ends, tests[0].At.Line)
+			tests = tests[1:]
 		}
-		return number < last
+
+		var before int64
+		for i, part := range c.copy(source, ends) {
+			traces = append(traces, &excerpt{Output: part, before: before})
+			before = ends[i]
+		}
+	}
+	return traces
+}
+
+func (c *lineCopier) copyWhole(in raftdiag.Input) analysis.Output {
+	if _, ok := c.whole[in.Source]; !ok {
+		c.whole[in.Source] = c.copy(in.Source, []int64{in.Lines})[0]
+	}
+	return c.whole[in.Source]
+}
+
+// copy returns consecutive parts of a source, one for each of the lines at which they end.
+func (c *lineCopier) copy(source string, ends []int64) (parts []analysis.Output) {
+	start := c.size
+	endPart := func() {
+		parts = append(parts, analysis.Output{Name: source, Text: io.NewSectionReader(c.file, start, c.size-start)})
+		start = c.size
+	}
+
+	w := bufio.NewWriter(c.file)
+	err := c.logs.Raw(source, func(number int64, line []byte) bool {
+		n, _ := w.Write(line) // Flush returns the error
+		c.size += int64(n)
+		if number >= ends[len(parts)] {
+			endPart()
+		}
+		return len(parts) < len(ends)
 	})
 	c.err = cmp.Or(c.err, errors.Join(err, w.Flush()))
-	return analysis.Output{Name: source, Text: io.NewSectionReader(c.file, start, c.size-start)}
+
+	for len(parts) < len(ends) { // the source has shrunk, or cannot be read
+		endPart()
+	}
+	return parts
 }
 
 // judge diagnoses each run on its own, since the clusters of two tests look like one that is unsafe.
