@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"cmp"
+	"encoding/binary"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -13,7 +14,11 @@ func (s *Store) seqOf(r *record) uint64 {
 	case r.isWide():
 		return s.wide.rests[s.wide.rows[r.a].rest].Trace.Seq
 	case r.isExtended():
-		return s.extensionOf(r)[extSeq]
+		// Each row is asked several times, so this decodes no more than it must. The number follows the text.
+		b := s.encodedExtension(r)
+		_, size := binary.Uvarint(b)
+		seq, _ := binary.Uvarint(b[size:])
+		return seq
 	}
 	return 0
 }

@@ -10,6 +10,7 @@
 //	scanner.go, decode*.go, key.go       from its JSON to a Call
 //	trace.go, pack.go, spool.go          the stored calls of each process
 //	unpack.go, merge.go, replay.go       all of them again, in the order of time
+//	late.go                              the lines that were written after their effects
 //	instance.go, census.go, order.go     the instances, and which follows which
 //	join.go, servers.go, cluster.go      the clusters that they form
 //	crowd.go, siblings.go, limit.go      what keeps thousands of them from taking quadratic time

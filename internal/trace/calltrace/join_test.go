@@ -195,3 +195,28 @@ func TestLongTrace(t *testing.T) {
 		}
 	}
 }
+
+func TestLateLinesMove(t *testing.T) {
+	r := newRecorder(t)
+	a, b := replica{1, 1, 1}, replica{1, 2, 2}
+	r.create(a, 0)
+	r.create(b, 0)
+
+	// Each number is the place of its call. The second late line follows the first, and so moves further.
+	r.call(a, `"op":"tick","number":1`)
+	r.call(b, `"op":"tick","number":4`)
+	r.call(a, `"op":"ready","number":2,"late":true`)
+	r.call(b, `"op":"tick","number":5`)
+	r.call(b, `"op":"tick","number":6`)
+	r.call(a, `"op":"ready","number":3,"late":true`)
+	r.call(a, `"op":"tick","number":7`)
+	r.join(t, 2)
+
+	var got []uint64
+	for c := range r.trace.CallsAndRecords() {
+		got = append(got, c.Number)
+	}
+	if !slices.Equal(got, []uint64{0, 0, 1, 2, 3, 4, 5, 6, 7}) {
+		t.Errorf("got the order %v", got)
+	}
+}

@@ -97,7 +97,7 @@ func (t *Trace) newCursor(p *process) *cursor {
 
 // advance moves to the next call, and reports whether there is one.
 func (r *cursor) advance() bool {
-	if r.process.hasLate {
+	if r.process.lateness.mostLines > 0 {
 		r.call = r.readReordered()
 	} else {
 		r.call = r.read()
@@ -108,38 +108,6 @@ func (r *cursor) advance() bool {
 
 	r.call.Instance = r.process.instances[r.call.instance]
 	return true
-}
-
-// mostAhead is by how many lines a late one may follow the effects of its call.
-const mostAhead = 4096
-
-// readReordered is read for a process with late lines.
-//
-// A Node of etcd's raft learns that its Ready was taken only afterwards, when a peer may already have stepped its messages.
-// Such a line moves to when the Ready was offered, which is right after the node's previous line.
-func (r *cursor) readReordered() *Call {
-	for len(r.ahead) < mostAhead {
-		c := r.read()
-		if c == nil {
-			break
-		}
-
-		i := len(r.ahead)
-		if c.isLate && i > 0 {
-			for i > 0 && r.ahead[i-1].instance != c.instance {
-				i--
-			}
-			c.Time = r.ahead[max(i-1, 0)].Time
-		}
-		r.ahead = slices.Insert(r.ahead, i, c)
-	}
-	if len(r.ahead) == 0 {
-		return nil
-	}
-
-	c := r.ahead[0]
-	r.ahead = r.ahead[1:]
-	return c
 }
 
 // read returns the call of the next line, or nil.

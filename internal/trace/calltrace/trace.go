@@ -33,8 +33,9 @@ type process struct {
 	start, end raftdiag.Stamp
 	lastSeq    uint64
 	isHeadless bool
-	hasLate    bool
 	gap        *Gap // nil if its calls are complete
+
+	lateness lateness
 
 	chunks []chunk
 	tail   []byte // packed calls that are not yet in a chunk
@@ -110,7 +111,7 @@ func (t *tap) add(e *raftdiag.Event) {
 		c.raw = raw
 	}
 
-	p.hasLate = p.hasLate || c.isLate
+	p.lateness.add(c)
 	t.trace.store(p, c, previous)
 }
 

@@ -193,6 +193,8 @@ func SkipValue(b []byte, i, depth int) int {
 				return -1
 			}
 			i = SkipBlanks(b, i+1)
+		} else {
+			i = SkipBlanks(b, skipIntegers(b, i))
 		}
 
 		i = SkipValue(b, i, depth+1)
@@ -214,6 +216,21 @@ func SkipValue(b []byte, i, depth int) int {
 			return -1
 		}
 	}
+}
+
+// skipIntegers is the index after the plain integers at i that each end with a comma. They make up most of a call trace.
+func skipIntegers(b []byte, i int) int {
+	for end := i; end < len(b); end++ {
+		if b[end]-'0' <= 9 {
+			continue
+		}
+		isInteger := end == i+1 || end > i && b[i] != '0'
+		if b[end] != ',' || !isInteger {
+			break
+		}
+		i = end + 1
+	}
+	return i
 }
 
 // ObjectLength is the length of the object at the start of s, 0 if it does not end.

@@ -127,10 +127,13 @@ func (n *node) addBatch(c *call) {
 		n.firstCommitBatch = cmp.Or(n.firstCommitBatch, b)
 	}
 
-	if len(n.openBatches) >= mostBatches {
-		n.pruneBatches()
+	// Without accessors, all parts of a Ready count as taken at once, and an advance returns none.
+	if n.HasAccessors() {
+		if len(n.openBatches) >= mostBatches {
+			n.pruneBatches()
+		}
+		n.openBatches = append(n.openBatches, b)
 	}
-	n.openBatches = append(n.openBatches, b)
 
 	if !isRepeat {
 		n.checkEntries(b)

@@ -222,13 +222,15 @@ func (n *node) findOriginal(c *call) {
 		if o.firstStep != nil {
 			continue
 		}
-		changes, _ := compare(o.message, m)
-		distance := len(changes)
+		var d difference
+		d.compare(o.message, m)
+		distance := d.fields
 		if o.Type != m.Type || o.From != m.From && m.From != 0 { // then nothing else may differ
 			distance *= mostChanges + 1
 		}
-		if distance < least && len(changes) <= mostChanges {
-			best, least = o, distance
+		if distance < least && d.fields <= mostChanges {
+			best = o
+			least = distance
 		}
 	}
 
@@ -243,54 +245,73 @@ func (n *node) findOriginal(c *call) {
 
 	// The harmless changes of every message must leave room for a harmful one, and heartbeats for the other types.
 	kept := len(generic.Filter(n.changedMessages, func(x change) bool { return x.original.Type == best.Type }))
-	if _, level := compare(best.message, m); kept < mostChanged/2 || level == fault && kept < mostChanged {
+	var d difference
+	d.compare(best.message, m)
+	if kept < mostChanged/2 || d.level == fault && kept < mostChanged {
 		n.changedMessages = append(n.changedMessages, change{best, c})
 	}
 }
 
-// compare describes how b differs from a, and how grave that is.
-func compare(a, b *message) (changes []string, worst level) {
-	worst = hint
-	note := func(differs bool, l level, text string) {
-		if differs {
-			changes = append(changes, text)
-			worst = min(worst, l)
-		}
-	}
+// A difference is how one message differs from another.
+type difference struct {
+	fields int
+	level  level // of the gravest
 
-	field := func(name string, l level, was, is any) {
-		if was != is {
-			note(true, l, fmt.Sprintf("%s %v became %v", name, was, is))
-		}
+	// Some programs change every message, and each is then compared with dozens of others. Wording is too slow for that.
+	isDescribed bool
+	changes     []string
+}
+
+// count adds a field, and reports whether it is to be described.
+func (d *difference) count(l level) bool {
+	d.fields++
+	d.level = min(d.level, l)
+	return d.isDescribed
+}
+
+func compareField[T comparable](d *difference, name string, l level, was, is T) {
+	if was != is && d.count(l) {
+		d.changes = append(d.changes, fmt.Sprintf("%s %v became %v", name, was, is))
 	}
+}
+
+// compare finds how b differs from a, and how grave that is.
+func (d *difference) compare(a, b *message) {
+	d.level = hint
 
 	// A field is a fault where the receiver needs it for replication, and latent where Raft works without it.
-	field("type", fault, a.Name, b.Name)
-	field("from", faultIf(a.Type.IsNetwork(), hint), a.From, b.From)
-	field("to", latent, a.To, b.To)
-	field("term", fault, a.Term, b.Term)
-	field("log term", fault, a.LogTerm, b.LogTerm)
-	field("index", fault, a.Index, b.Index)
-	field("commit", faultIf(a.Type == raftdiag.MsgApp || a.Type == raftdiag.MsgHeartbeat, latent), a.Commit, b.Commit)
-	field("commit term", latent, a.CommitTerm, b.CommitTerm)
-	field("reject", fault, a.Reject, b.Reject)
-	field("reject hint", fault, a.Hint, b.Hint)
-	field("entry count", fault, a.Entries, b.Entries)
+	compareField(d, "type", fault, a.Name, b.Name)
+	compareField(d, "from", faultIf(a.Type.IsNetwork(), hint), a.From, b.From)
+	compareField(d, "to", latent, a.To, b.To)
+	compareField(d, "term", fault, a.Term, b.Term)
+	compareField(d, "log term", fault, a.LogTerm, b.LogTerm)
+	compareField(d, "index", fault, a.Index, b.Index)
+	compareField(d, "commit", faultIf(a.Type == raftdiag.MsgApp || a.Type == raftdiag.MsgHeartbeat, latent), a.Commit, b.Commit)
+	compareField(d, "commit term", latent, a.CommitTerm, b.CommitTerm)
+	compareField(d, "reject", fault, a.Reject, b.Reject)
+	compareField(d, "reject hint", fault, a.Hint, b.Hint)
+	compareField(d, "entry count", fault, a.Entries, b.Entries)
 
 	// Programs add a context of their own, and replace a snapshot by a newer one.
-	note(a.Context != b.Context, faultIf(b.Context == 0, hint), "the context differs")
-	if a.Metadata != nil {
+	if a.Context != b.Context && d.count(faultIf(b.Context == 0, hint)) {
+		d.changes = append(d.changes, "the context differs")
+	}
+	if a.Metadata != nil && !reflect.DeepEqual(a.Metadata, b.Metadata) {
 		isLost := b.Metadata == nil || len(b.Metadata.Conf.Voters) == 0
-		note(!reflect.DeepEqual(a.Metadata, b.Metadata), faultIf(isLost, hint), "the snapshot's metadata differs")
+		if d.count(faultIf(isLost, hint)) {
+			d.changes = append(d.changes, "the snapshot's metadata differs")
+		}
 	}
 
 	for i, e := range a.Log[:min(len(a.Log), len(b.Log))] {
-		if e != b.Log[i] {
-			note(true, levelOfChange(a.Type, e, b.Log[i]), fmt.Sprintf("the %s of %s differs", differingField(e, b.Log[i]), nameEntry(e)))
-			break
+		if e == b.Log[i] {
+			continue
 		}
+		if d.count(levelOfChange(a.Type, e, b.Log[i])) {
+			d.changes = append(d.changes, fmt.Sprintf("the %s of %s differs", differingField(e, b.Log[i]), nameEntry(e)))
+		}
+		break
 	}
-	return changes, worst
 }
 
 // levelOfChange says how grave it is that an entry of a message was sent as a, and stepped as b.
@@ -329,12 +350,13 @@ func (n *node) checkDeliveries() {
 func (n *node) reportChange(x change) {
 	// If the original arrived too, the other message was not a changed copy of it.
 	original := x.original
-	changes, level := compare(original.message, x.step.Message)
-	if original.firstStep != nil || changes == nil {
+	d := difference{isDescribed: true}
+	d.compare(original.message, x.step.Message)
+	if original.firstStep != nil || d.fields == 0 {
 		return
 	}
 
-	o := n.deviate(messageChanged.about(original.Type), level, x.step, values{"type": original.Name, "changes": strings.Join(changes, ", ")})
+	o := n.deviate(messageChanged.about(original.Type), d.level, x.step, values{"type": original.Name, "changes": strings.Join(d.changes, ", ")})
 	o.because(original.batch.call)
 	o.touchChange(original.message, x.step.Message)
 }
