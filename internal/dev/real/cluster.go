@@ -36,6 +36,7 @@ type Node struct {
 	Dir     string // its data
 	Log     string // the file with its stdout and stderr
 	Client  string // address for clients, as seen from its own namespace
+	Socket  string // replaces Client for a system that serves on a Unix socket
 	Monitor string // likewise, for systems that serve their status on a separate port
 	Listen  string // address for peers
 	Peer    string // address advertised to peers
@@ -218,9 +219,13 @@ func (c *Cluster) leader(ctx context.Context) (int, error) {
 	}
 }
 
-// dial connects to an address as seen by node i.
+// dial connects to an address as seen by node i, or to its socket if it has one.
 func (c *Cluster) dial(ctx context.Context, i int, addr string) (net.Conn, error) {
 	d := net.Dialer{}
+	if socket := c.Nodes[i].Socket; socket != "" {
+		return d.DialContext(ctx, "unix", socket)
+	}
+
 	ns := c.Net.Namespace(i)
 	if ns == "" {
 		return d.DialContext(ctx, "tcp", addr)

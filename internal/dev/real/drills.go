@@ -9,6 +9,7 @@ import (
 func drills() []*Drill {
 	return slices.Concat(
 		onProduct("rabbitmq", majorityLost),
+		swarmDrills(),
 		onProduct("vault", sealed, majorityLost, twoKilled, storeDamaged, wrongOwner, allDisksFull, readOnlyDisks),
 		onProduct("consul", twoPaused, replacedEmpty, recoveryRefused, storeDamaged, twoStoresDamaged, allStoresDamaged,
 			gossipKeyChanged, nodeIDsChanged, emptyServerLeads),

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 )
 
 // A source is where a drill gets one program from.
@@ -41,9 +42,12 @@ type condaFile struct {
 func (f condaFile) path() string { return filepath.Join(f.name, f.file) }
 
 // A debianPackage is unpacked into the cache, so that no service of the machine is started.
-type debianPackage struct{ name, program string }
+type debianPackage struct {
+	name    string
+	program string // below /usr
+}
 
-func (p debianPackage) path() string { return filepath.Join("debian", "usr", "bin", p.program) }
+func (p debianPackage) path() string { return filepath.Join("debian", "usr", p.program) }
 
 func (p debianPackage) install(ctx context.Context, cache string) error {
 	dir, err := os.MkdirTemp("", "raftdiag-deb-")
@@ -54,19 +58,30 @@ func (p debianPackage) install(ctx context.Context, cache string) error {
 	return runIn(ctx, dir, "sh", "-c", `apt-get download -qq "$0" && dpkg-deb -x ./*.deb "$1"`, p.name, filepath.Join(cache, "debian"))
 }
 
-// installProduct installs the programs that the cache lacks.
+// installProduct installs the programs of p that the cache lacks.
 func installProduct(ctx context.Context, p *product) error {
+	return installPrograms(ctx, p.title, p.programs)
+}
+
+// installing keeps concurrent recordings from unpacking the same package.
+var installing sync.Mutex
+
+// installPrograms installs the programs that the cache lacks. title names their product in messages.
+func installPrograms(ctx context.Context, title string, programs map[string]source) error {
+	installing.Lock()
+	defer installing.Unlock()
+
 	cache, err := cacheDir()
 	if err != nil {
 		return err
 	}
-	for name, from := range p.programs {
+	for name, from := range programs {
 		if _, err := os.Stat(filepath.Join(cache, from.path())); err == nil {
 			continue
 		}
-		fmt.Printf("installing %s for %s\n", name, p.title)
+		fmt.Printf("installing %s for %s\n", name, title)
 		if err := from.install(ctx, cache); err != nil {
-			return fmt.Errorf("install %s for %s: %w", name, p.title, err)
+			return fmt.Errorf("install %s for %s: %w", name, title, err)
 		}
 	}
 	return nil

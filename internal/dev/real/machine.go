@@ -116,6 +116,9 @@ func (s *Site) addMachine() (*machine, error) {
 			return nil, err
 		}
 	}
+	if err := os.Symlink("../run", m.path("/var/run")); err != nil {
+		return nil, err
+	}
 	if err := m.mountDisk(i == 0 && s.product.hasFuseDisk); err != nil {
 		return nil, fmt.Errorf("mount the disk of %s: %w", m.name, err)
 	}
@@ -142,13 +145,16 @@ func (s *Site) addMachine() (*machine, error) {
 	}
 	s.machines = append(s.machines, m)
 	s.Nodes = append(s.Nodes, &Node{Name: m.name, Client: fmt.Sprintf("127.0.0.1:%d", s.product.port)})
+	if s.product.socket != "" {
+		s.Nodes[i].Socket = m.path(s.product.socket)
+	}
 	if line, _ := bufio.NewReader(out).ReadString('\n'); line != "ready\n" { // any other line is an error message
 		return nil, fmt.Errorf("boot %s: %s", m.name, line)
 	}
 	if err := os.WriteFile(s.shared("hosts", m.name), []byte(strconv.Itoa(m.holder.Process.Pid)), 0o644); err != nil {
 		return nil, err
 	}
-	_, err = s.run(m, fmt.Sprintf("systemctl daemon-reload && install -d -m 1777 /var/tmp && install -d -m 700 -o %d %s", serviceUser(), s.product.dataDir))
+	_, err = s.run(m, fmt.Sprintf("systemctl daemon-reload && install -d -m 1777 /var/tmp && install -d -m 700 -o %d %s", s.product.user(), s.product.dataDir))
 	return m, err
 }
 
@@ -173,6 +179,14 @@ func serviceUser() int {
 	return 0
 }
 
+// user is the ID of the user that runs the product's service.
+func (p *product) user() int {
+	if p.isRoot {
+		return 0
+	}
+	return serviceUser()
+}
+
 // configure writes a machine's unit, its settings and its operator's profile.
 func (s *Site) configure(m *machine) error {
 	p := s.product
@@ -180,7 +194,7 @@ func (s *Site) configure(m *machine) error {
 	files["/etc/hosts"] = "127.0.0.1 localhost\n" + m.ip + " " + m.name + "\n" + files["/etc/hosts"]
 	files["/etc/profile"] = "export XDG_CONFIG_HOME=$HOME/.config PATH=/mnt/bin:/usr/sbin:/usr/bin:/sbin:/bin\n" +
 		"for f in /mnt/profile /etc/profile.product; do [ ! -f $f ] || . $f; done\n"
-	files["/etc/systemd/system/"+p.unit+".service"] = fmt.Sprintf("[Service]\nUser=%d\nEnvironment=TMPDIR=/var/tmp\nEnvironmentFile=-/etc/default/%s\nExecStart=%s\nX-Ready=%s\n", serviceUser(), p.unit, p.command, p.ready)
+	files["/etc/systemd/system/"+p.unit+".service"] = fmt.Sprintf("[Service]\nUser=%d\nEnvironment=TMPDIR=/var/tmp\nEnvironmentFile=-/etc/default/%s\nExecStart=%s\nX-Ready=%s\n", p.user(), p.unit, p.command, p.ready)
 	for name, text := range files {
 		if err := os.MkdirAll(filepath.Dir(m.path(name)), 0o755); err != nil {
 			return err

@@ -22,6 +22,8 @@ type product struct {
 	command  string
 	ready    string // matches the line that signals readiness
 	port     int    // for clients
+	socket   string // for clients, if they do not use the port
+	isRoot   bool   // the service runs as root
 	dataDir  string
 	notice   time.Duration // how long it takes to log the loss of its leader or a peer
 
@@ -45,10 +47,10 @@ func newProduct(name string) *product {
 	case "etcd-3.5":
 		return newEtcdProduct("etcd 3.5", etcdModules("3.5.35"))
 	case "etcd-debian":
-		return newEtcdProduct("etcd 3.4", map[string]source{"etcd": debianPackage{"etcd-server", "etcd"}, "etcdctl": debianPackage{"etcd-client", "etcdctl"}})
+		return newEtcdProduct("etcd 3.4", map[string]source{"etcd": debianPackage{"etcd-server", "bin/etcd"}, "etcdctl": debianPackage{"etcd-client", "bin/etcdctl"}})
 	case "etcd-mixed":
 		p := newProduct("etcd-3.6")
-		p.programs["etcd-old"] = debianPackage{"etcd-server", "etcd"}
+		p.programs["etcd-old"] = debianPackage{"etcd-server", "bin/etcd"}
 		return p
 	case "rabbitmq":
 		return newRabbitProduct()
@@ -64,6 +66,8 @@ func newProduct(name string) *product {
 		return newNomadProduct()
 	case "nats":
 		return newNATSProduct()
+	case "swarm":
+		return newSwarmProduct()
 	}
 	return nil
 }

@@ -23,7 +23,6 @@ func newRabbitProduct() *product {
 		p.programs[path.Base(file)] = condaFile{from, "lib/" + file}
 	}
 	p.api.header.Store("Authorization", "Basic Z3Vlc3Q6Z3Vlc3Q=") // guest, which a new node accepts from loopback
-	p.api.header.Store("Content-Type", "application/json")
 	p.settings = configureRabbit
 	p.form = formRabbit
 	p.write = func(s *Site, m *machine, key string, size int) error {

@@ -16,7 +16,6 @@ const rabbitQueue = "/api/queues/%2F/orders"
 
 func (s *rabbitmq) Prepare(c *Cluster) error {
 	s.header.Store("Authorization", "Basic Z3Vlc3Q6Z3Vlc3Q=") // guest, which a new node accepts from loopback
-	s.header.Store("Content-Type", "application/json")
 	config := "management.tcp.port = 2379\ncluster_formation.peer_discovery_backend = classic_config\nlog.console.use_colors = off\ndisk_free_limit.absolute = 1MB\n"
 	hosts := "{lookup, [file]}.\n{host, {127,0,0,1}, [\"localhost\"]}.\n"
 	for i, n := range c.Nodes {

@@ -121,6 +121,8 @@ func systemOf(s *Scenario) (System, error) {
 		return &vault{server: server{program: "vault"}}, nil
 	case "ovsdb":
 		return &ovsdb{server{program: "ovsdb-server"}}, nil
+	case "swarm":
+		return &swarm{}, nil
 	case "rabbitmq":
 		return &rabbitmq{server{program: "rabbitmq-server"}}, nil
 	}

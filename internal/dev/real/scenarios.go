@@ -21,7 +21,7 @@ func scenarios() []*Scenario {
 	}
 	list = append(list, someOf(hraftScenarios("1.7.3"), "1.6.0", "healthy-plain", "leader-killed", "leader-partitioned", "one-way-to-leader", "log-lost-wiped")...)
 	list = slices.Concat(list, serverScenarios("consul", "1.7.3", "consul-%d"), serverScenarios("nomad", "1.11.3", "server-%d"), serverScenarios("vault", "2.0.1", "vault-%d"),
-		serverScenarios("ovsdb", "3.1.0", "ovn-central-%d"), serverScenarios("rabbitmq", "4.2.5", "mq%d"), agedScenarios())
+		serverScenarios("ovsdb", "3.1.0", "ovn-central-%d"), serverScenarios("rabbitmq", "4.2.5", "mq%d"), swarmScenarios("20.10.24"), agedScenarios())
 	for _, s := range list {
 		if s.Warm == 0 {
 			s.Warm = 10 * time.Second

@@ -54,6 +54,7 @@ func (s *server) callWithin(ctx context.Context, limit time.Duration, c *Cluster
 	if err != nil {
 		return err
 	}
+	req.Header.Set("Content-Type", "application/json")
 	s.header.Range(func(k, v any) bool {
 		req.Header.Set(k.(string), v.(string))
 		return true
