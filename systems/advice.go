@@ -181,6 +181,7 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 	}
 
 	check(p.At, "adopts", p.Adopts)
+	check(p.At, "infer_only", p.InferOnly)
 	remedies, _ := p.Remedies() // Check reports that error
 	for _, r := range remedies {
 		check(r.At, "causes", r.Causes)

@@ -47,6 +47,7 @@ type System struct {
 	ElectionTimeout time.Duration `yaml:"election_timeout" doc:"The election timeout as the system is shipped, as 1500ms or 5s. It is assumed where no line shows one."`
 	Library         bool          `yaml:"library" doc:"The system is a Raft library, so that reports address the author of a program and not an operator."`
 	SharedTerms     bool          `yaml:"shared_terms" doc:"The system orders the leaders of one term by node ID, so that two of them are no safety violation."`
+	InferOnly       []string      `yaml:"infer_only" doc:"For a tested system whose faults leave similar lines: the only inferred causes that its recordings confirm. It is otherwise judged as an untested one."`
 	ShowCommits     string        `yaml:"show_commits" doc:"The setting that makes the system log its commits. If it is given, logs that show neither a commit nor a fault are UNKNOWN instead of OK, and the next step names it."`
 
 	Detection `yaml:",inline"`

@@ -20,5 +20,6 @@ var versions = map[raftdiag.System][]string{
 	"rabbitmq":       {"4.2.5"},
 	"raft-rs":        {"0.7"},
 	"sofa-jraft":     {"1.4.0"},
+	"swarm":          {"20.10.24"},
 	"vault":          {"2.0.1"},
 }

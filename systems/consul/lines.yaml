@@ -662,7 +662,11 @@ dialects:
         unverified: true
       - text: 'failed to join via node at {}: {err}'
         sign: join_failed
+        # A member asks to join at every start, also while a restarted cluster elects its leader.
+        cases: [{if: {event.text: 'no leader{}'}, sign: no_leader, what: request, clear: trouble}]
         samples:
+          - line: '[cluster-join] 2026/12/29 09:31:56 failed to join via node at 10.0.0.1:4002: no leader (did you forget to set -join-as?)'
+            means: 'symptom Text:"no leader (did you forget to set -join-as?)" Symptom:no_leader What:request'
           - line: '[cluster-join] 2024/05/06 10:11:12 failed to join via node at 10.0.0.1:4002: dial tcp 10.0.0.1:4002: connect: connection refused'
             means: 'symptom Text:"dial tcp 10.0.0.1:4002: connect: connection refused" Symptom:join_failed refused'
       - text: 'failed to join cluster at {}: {err}'
@@ -686,7 +690,10 @@ dialects:
       - text: 'cluster bootstrap failed: {text}'
         sign: join_failed
         what: bootstrap
-        unverified: true
+        cases: *not-a-new-cluster
+        samples:
+          - line: '[store] 2026/12/29 09:31:56 cluster bootstrap failed: bootstrap only works on new clusters'
+            means: 'symptom Text:"bootstrap only works on new clusters" Symptom:noise What:bootstrap'
       - text: rqlite server stopped
         sign: stopping
         unverified: true
@@ -753,7 +760,11 @@ dialects:
             means: 'symptom Text:"write wal: no space left on device" Symptom:died disk_full What:snapshot'
       - text: 'failed to join cluster at {}, after {count:int} attempt(s)'
         sign: join_failed
+        # With -bootstrap-expect, each round is one attempt. The line before it has the reason.
+        cases: [{if: {message: '{}after 1 attempt(s)'}, sign: noise}]
         samples:
+          - line: '[cluster-join] 2026/12/29 09:31:56 failed to join cluster at [10.7.0.5:4002], after 1 attempt(s)'
+            means: 'symptom Count:1 Symptom:noise'
           - line: '[cluster] 2025/02/11 08:14:02 failed to join cluster at [http://10.7.0.5:4001], after 5 attempt(s)'
             means: 'symptom Count:5 Symptom:join_failed'
       - text: 'failed to snapshot due to WAL threshold: {err}'

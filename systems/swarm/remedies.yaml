@@ -1,7 +1,7 @@
 # Swarm keeps services running without a quorum; only changes wait. An election takes 10 to 20 s.
 
 - causes: [node-down]
-  title: Start Docker on NODE with its existing /var/lib/docker/swarm
+  title: Start Docker on NODE with the existing data
   if: NODE {is|are} not running
   not_when: its log ends with a full disk or a corrupt file; fix that first
   keep: /var/lib/docker/swarm on NODE
@@ -20,6 +20,7 @@
   if: MISSING {is|are} not running
   keep: /var/lib/docker/swarm of every manager
   source: *guide
+  tried: [Docker 20.10]
   steps:
     - run: systemctl start --no-block docker
       does: "on MISSING: start Docker. If it exits again, read `journalctl -u docker -n 50`"
@@ -32,6 +33,7 @@
   not_when: a lost manager can be started with its data, or could come back on its own. In that case, start it, or shut it down permanently first
   keep: the backups of /var/lib/docker/swarm, and the unlock key if autolock is on
   source: *guide
+  tried: [Docker 20.10]
   steps:
     - run: docker info --format '{{.Swarm.ControlAvailable}} {{.Swarm.NodeAddr}}' | grep '^true .'
       does: "on NEWEST: check that it runs as a manager and has an address. If not, stop here, and start or unlock it"

@@ -4,6 +4,7 @@ title: Docker Swarm
 detect: [dockerd, 'module=raft node.id=', 'module=node node.id=', swarmkit, docker/swarm]
 writes: [etcd raft]  # its lines are in ../common/lines.yaml
 election_timeout: 10s  # ElectionTick, 10 ticks of 1 s
+infer_only: [quorum-lost]  # a timeout names no peer, so a partition, a pause and a changed address look alike
 probes:
   - run: docker node ls
     shows: which managers are reachable, and which is the leader

@@ -21,6 +21,7 @@
 //	                          status-node1.txt  its status outputs during the fault
 //	                          truth.json        see [Truth]
 //
+// Docker is unpacked from Debian into the cache. Each dockerd has its own namespaces, data root and socket (swarm.go).
 // dqlite needs Debian's go-dqlite, and SOFAJRaft needs Maven and a JDK. They and Dragonboat run on loopback (libraries.go).
 //
 // A [Scenario] specifies a system, its settings and a fault. [record] starts a [Cluster] on a [Network], applies a [Load],

@@ -56,7 +56,7 @@ func (v *view) withholdInference(a *raftdiag.Answer) {
 		return
 	}
 
-	if a.CauseKind != raftdiag.InferredCause {
+	if a.CauseKind != raftdiag.InferredCause || v.MayInfer(*a.Cause) {
 		return
 	}
 

@@ -340,7 +340,9 @@ func (h *History) addChange(l *Leadership, f *Fact, leader *Member) {
 
 	h.recordOutageBefore(l, c)
 	if last := l.LastChange(); last != nil && c.Old != leader && !c.IsUnplanned {
-		c.IsRapid = f.At-last.At < h.Timeouts(Missed) && !h.isStoppingAt(c.Old, f.At) // a rolling restart may be quick
+		// A rolling restart may be quick. A leader that stops without a transfer is replaced a whole election later.
+		isRestart := h.isStoppingAt(c.Old, f.At) || h.IsPlannedStop(c.Old, f.At)
+		c.IsRapid = f.At-last.At < h.Timeouts(Missed) && !isRestart
 		if !h.HasStamps {
 			// The interval is unknown, so repeated changes count, and one requested transfer does not.
 			c.IsRapid = last.Old != nil || c.IsRapid && !c.IsPlanned

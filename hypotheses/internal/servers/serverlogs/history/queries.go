@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/tested"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // IsFutileCampaign reports whether a node campaigns several terms after the last term with a known leader.
@@ -39,15 +40,22 @@ func (h *History) IsLateVoteTimeout(f *Fact) bool {
 	return i >= 0 && spans[i].Concerns(f.Group) && spans[i].To <= f.At && spans[i].Last.ShowsLeader()
 }
 
-// IsTested reports whether raftdiag has been run against the system that wrote the logs.
+// IsTested reports whether raftdiag has been run against the system that wrote the logs, and its recordings confirm
+// what is inferred from them.
 func (h *History) IsTested() bool { return h.isTested }
+
+// MayInfer reports whether the pack lists a cause as confirmed by its recordings, although other inferences are not.
+func (h *History) MayInfer(cause string) bool {
+	pack := h.Options.Packs.Find(h.Options.System)
+	return pack != nil && slices.Contains(pack.InferOnly, cause) && tested.HasLogs(pack.Info())
+}
 
 // isOfTestedSystem decides IsTested. Logs may have no system in common, as when one has only the lines of a server's
 // library. Each system that they do identify must then be tested.
 func (e *Evidence) isOfTestedSystem() bool {
 	o := e.Options
 	if o.System != raftdiag.UnknownSystem || o.SystemOf == nil {
-		return tested.HasLogs(o.Packs.Info(o.System))
+		return confirmsInference(o.Packs, o.System)
 	}
 
 	isIdentified := false
@@ -57,13 +65,19 @@ func (e *Evidence) isOfTestedSystem() bool {
 			if system == raftdiag.UnknownSystem {
 				continue
 			}
-			if !tested.HasLogs(o.Packs.Info(system)) {
+			if !confirmsInference(o.Packs, system) {
 				return false
 			}
 			isIdentified = true
 		}
 	}
 	return isIdentified
+}
+
+// confirmsInference reports whether a system has recordings, and its pack does not restrict what is inferred from its logs.
+func confirmsInference(packs systems.Set, system raftdiag.System) bool {
+	pack := packs.Find(system)
+	return tested.HasLogs(packs.Info(system)) && (pack == nil || len(pack.InferOnly) == 0)
 }
 
 // IsUndatedTail reports whether a line comes after the last timestamp of its log, and so may have been written at any later

@@ -14,8 +14,9 @@ func (h *History) findShutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 	begin := h.End + 1
 	gone := raftdiag.Stamp(0) // when the last stopped process exited
 	for _, m := range h.Members {
-		if h.FinalStop[m.Index] != nil {
-			gone = max(gone, m.LastLineAt())
+		if stop := h.FinalStop[m.Index]; stop != nil {
+			// A process may keep logging after its Raft member has stopped, as dockerd does when it leaves a swarm.
+			gone = max(gone, min(m.LastLineAt(), stop.At+h.Timeouts(Missed)))
 		}
 	}
 
