@@ -47,11 +47,13 @@ func (x *entryRows) weigh(st step) (raftdiag.Mark, fact) {
 		return x.weighQuorum(st, isRuledOut)
 	}
 
-	rank := slices.Index(answer.Gates, st.gate)
 	passed := x.followers.thatPassed(st.gate)
 	unseen := passed.withUnseenSend(st)
-	before := stopped.where(func(f *raftdiag.Place) bool { return f.Status == "down" || slices.Index(answer.Gates, f.Gate) < rank })
 	here := stopped.where(func(f *raftdiag.Place) bool { return f.Gate == st.gate })
+
+	// The step is not reached if followers stop before it, and either none passes it or the stall is theirs.
+	rank := slices.Index(answer.Gates, st.gate)
+	before := stopped.where(func(f *raftdiag.Place) bool { return f.Status == "down" || slices.Index(answer.Gates, f.Gate) < rank })
 	stopsEarlier := x.Point != "no-quorum" && slices.Index(answer.Gates, x.stopGate()) < rank
 	isCutOff := len(before) > 0 && (len(passed) == 0 || stopsEarlier)
 

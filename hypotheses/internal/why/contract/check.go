@@ -185,7 +185,8 @@ func (n *node) check(c *call) {
 	n.checkOrder(c)
 	n.checkMembers(c)
 	n.checkElection(c)
-	if (c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend) && c.Panic == "" {
+	returnsBatch := c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend
+	if returnsBatch && c.Panic == "" {
 		n.addBatch(c)
 	}
 	if c.Panic != "" && n.panic == nil {

@@ -119,7 +119,8 @@ func (n *node) checkBootstrap() {
 	// Nodes that are each alone form no cluster. A test may want several of them.
 	for _, o := range n.listOthers() {
 		isAlone := len(o.Conf.Members()) == 1 && o.Conf.Members()[0] == o.ID
-		if len(n.servers) == 1 && isAlone && o.ID != n.ID && (o.Start < n.Start || n.SharesProcess(o)) {
+		areBothAlone := len(n.servers) == 1 && isAlone && o.ID != n.ID
+		if areBothAlone && (o.Start < n.Start || n.SharesProcess(o)) {
 			rule := bootstrappedAlone
 
 			// A sharded server has one node for each of its groups, and those are not meant to join.

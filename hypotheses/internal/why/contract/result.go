@@ -190,7 +190,8 @@ func (r *Result) describeProgress(library raftdiag.System, o check.Options) chec
 func (r *Result) HasSilentStall() bool {
 	return r.Library == string(raftdiag.EtcdRaft) && slices.ContainsFunc(r.found, func(d *deviation) bool {
 		isSilent := slices.Contains([]string{noVoters.Name, confNotApplied.Name, separateGroups.Name}, d.rule.Name)
-		return d.rule.mayStall && (isSilent || d.rule.Name == neverStepped.Name && d.rule.messageType == raftdiag.MsgProp)
+		losesProposals := d.rule.Name == neverStepped.Name && d.rule.messageType == raftdiag.MsgProp
+		return d.rule.mayStall && (isSilent || losesProposals)
 	})
 }
 

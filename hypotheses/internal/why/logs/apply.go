@@ -13,9 +13,9 @@ import (
 
 // findApplyStall looks for an applied index that stays behind commit.
 func (in *input) findApplyStall(l *timeline.Lane) []*result {
-	a, ok := l.ApplyStall(in.pat)
+	a, ok := l.ApplyStall(in.patience)
 	if !ok {
-		a, ok = in.t.Unapplied(l, in.pat)
+		a, ok = in.timeline.Unapplied(l, in.patience)
 	}
 	if !ok {
 		return in.findSkippedEntries(l)
@@ -56,7 +56,7 @@ func (in *input) applyStallCause(l *timeline.Lane, a *timeline.ApplyStall) cause
 	c.evidence = check.AddQuotes(in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
 		in.quote(a.AppliedBy, "applied index is %d", a.Applied)...)
 
-	switch again, isRepeated := l.RepeatsReady(in.pat, a.CommitBy.I, a.To); {
+	switch again, isRepeated := l.RepeatsReady(in.patience, a.CommitBy.I, a.To); {
 	case isRepeated && a.Unstored.OK() && a.Open:
 		c.name = "ready-not-drained"
 		c.summary = fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
@@ -93,7 +93,7 @@ func (in *input) blocksWrites(l *timeline.Lane, a timeline.ApplyStall, role raft
 	}
 
 	var lastLeader raftdiag.NodeID
-	for _, c := range in.t.Leaders() {
+	for _, c := range in.timeline.Leaders() {
 		lastLeader = c.Leader
 	}
 
@@ -103,7 +103,7 @@ func (in *input) blocksWrites(l *timeline.Lane, a timeline.ApplyStall, role raft
 
 // findSkippedEntries looks for committed entries that never reach the state machine, although the applied index passes them.
 func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
-	isAlone := len(in.t.Nodes) == 1
+	isAlone := len(in.timeline.Nodes) == 1
 	listsEntries := l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
 	if l.Tracer() != "" || !listsEntries && !isAlone {
 		return nil
@@ -152,7 +152,7 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*result {
 
 // findUnnotifiedClients looks for a leader whose clients keep timing out while it commits and applies their entries.
 func (in *input) findUnnotifiedClients() []*result {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 {
 		return nil
 	}
@@ -160,7 +160,7 @@ func (in *input) findUnnotifiedClients() []*result {
 	ten := tenures[len(tenures)-1]
 	l := ten.Lane
 	first, ok := l.First(raftdiag.ProposalTimedOut, ten.Begin, ten.End)
-	if !ok || ten.Ended != "log end" || !l.TimesOut(in.pat, first.I) {
+	if !ok || ten.Ended != "log end" || !l.TimesOut(in.patience, first.I) {
 		return nil
 	}
 
@@ -181,7 +181,7 @@ func (in *input) findUnnotifiedClients() []*result {
 
 // findWaitingClient looks for a client that gets no reply for an entry that is applied.
 func (in *input) findWaitingClient(l *timeline.Lane) []*result {
-	w, applied, ok := l.Untold(in.pat)
+	w, applied, ok := l.Untold(in.patience)
 	if !ok {
 		return nil
 	}
@@ -201,7 +201,7 @@ func (in *input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 	lo, hi := l.Bounds()
 	installed := l.All(raftdiag.SnapshotInstalled, lo, hi)
 	at := slices.IndexFunc(installed, func(p timeline.Proof) bool { return p.Event().Index >= i })
-	if len(installed) <= in.pat.Rounds || at < 0 {
+	if len(installed) <= in.patience.Rounds || at < 0 {
 		return nil
 	}
 	return []cause{{"snapshot-loop", []raftdiag.NodeID{l.Node},
@@ -214,7 +214,7 @@ func (in *input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 func (in *input) findApplyFailures(l *timeline.Lane) []*result {
 	lo, hi := l.Bounds()
 	fails := l.All(raftdiag.ApplyFailed, lo, hi)
-	if len(fails) <= in.pat.Rounds {
+	if len(fails) <= in.patience.Rounds {
 		return nil
 	}
 
@@ -235,7 +235,7 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*result {
 // findCommitLags looks for followers that hold committed entries and never commit them. One
 // result names them all.
 func (in *input) findCommitLags() []*result {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 {
 		return nil
 	}
@@ -244,11 +244,11 @@ func (in *input) findCommitLags() []*result {
 	var first timeline.CommitLag
 	var who []raftdiag.NodeID
 	var lines []raftdiag.Quote
-	for _, f := range in.t.Lanes {
-		if _, isBehind := ten.Behind(f.Node, in.pat); isBehind {
+	for _, f := range in.timeline.Lanes {
+		if _, isBehind := ten.Behind(f.Node, in.patience); isBehind {
 			continue // it lacks the entries
 		}
-		if lag, ok := in.t.CommitLag(ten, f, in.pat); ok && f != ten.Lane && !in.isRemoved(f.Node) {
+		if lag, ok := in.timeline.CommitLag(ten, f, in.patience); ok && f != ten.Lane && !in.isRemoved(f.Node) {
 			who = append(who, f.Node)
 			if len(who) == 1 {
 				first = lag

@@ -40,31 +40,41 @@ func unlessHarmless(c *combiner, r *result) bool {
 func explainByMistake(c *combiner, r *result) bool {
 	isFiled := false
 	for _, s := range c.states {
-		if v := s.Violation; concerns(r, s) && v.Mistake == "" {
-			if v.Unsafe {
-				v.Summary = r.Says + ": " + v.Summary
-			} else {
-				v.Summary = r.Says
-			}
-			v.Mistake = r.Mistake
-			v.Remedy = r.Remedy
-			v.Evidence = check.AddQuotes(slices.Clone(r.Causes[0].Evidence), v.Evidence...)
-			isFiled = isFiled || v.Unsafe
+		v := s.Violation
+		if !concerns(r, s) || v.Mistake != "" {
+			continue
 		}
+
+		// A safety violation keeps its own words, and stands for the mistake in the report.
+		if v.Unsafe {
+			v.Summary = r.Says + ": " + v.Summary
+			isFiled = true
+		} else {
+			v.Summary = r.Says
+		}
+
+		v.Mistake = r.Mistake
+		v.Remedy = r.Remedy
+		v.Evidence = check.AddQuotes(slices.Clone(r.Causes[0].Evidence), v.Evidence...)
 	}
 
 	isOfReplication := r.MemberPoint != "" || mistakeEffects[r.Mistake] != nil
 	c.results = slices.DeleteFunc(c.results, func(o *result) bool {
-		switch {
-		case !concerns(r, o) || o.Mistake != "":
-		case o.Point() == nil && o.Stall == nil:
+		if !concerns(r, o) || o.Mistake != "" {
+			return false
+		}
+
+		// A result without a failure point or a stall says less than the mistake.
+		if o.Point() == nil && o.Stall == nil {
 			return isOfReplication || r.Point() != nil
-		case isOfReplication:
+		}
+
+		if isOfReplication {
 			o.Mistake = r.Mistake
 			o.Says = r.Says
 			o.Remedy = r.Remedy
-			isFiled = true
 			o.Causes = check.AppendNewCauses(o.Causes, r.Causes...)
+			isFiled = true
 		}
 		return false
 	})

@@ -57,7 +57,11 @@ func extendStallToVacancy(c *combiner) {
 	if r == nil {
 		return
 	}
-	if r.State == check.Down && !slices.ContainsFunc(c.t.Lanes, func(l *timeline.Lane) bool { _, leads := l.LeadsAtEnd(); return leads }) {
+	hasLeader := slices.ContainsFunc(c.timeline.Lanes, func(l *timeline.Lane) bool {
+		_, leads := l.LeadsAtEnd()
+		return leads
+	})
+	if r.State == check.Down && !hasLeader {
 		r.To = check.Moment{} // the outage outlasts the leader's term
 	}
 	r.Says += fmt.Sprintf("; then %s %s left without a leader", phrase.NodeIDs(who), phrase.Plural(len(who), "is", "are"))
@@ -84,10 +88,10 @@ func extendStallToLaterTerms(c *combiner) {
 		if !r.IsStuck || r.State != check.Down {
 			continue
 		}
-		if r.Stall != nil && c.t.CommitUnderLaterLeader(r.Stall).OK() {
+		if r.Stall != nil && c.timeline.CommitUnderLaterLeader(r.Stall).OK() {
 			return
 		}
-		later := generic.Filter(c.t.Tenures(), func(ten *timeline.Tenure) bool { return ten.Term > r.term() })
+		later := generic.Filter(c.timeline.Tenures(), func(ten *timeline.Tenure) bool { return ten.Term > r.term() })
 		hasLastLeader := len(later) > 0 && later[len(later)-1].Term == c.in.lastLeaderTerm()
 		if hasLastLeader && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted) && c.in.findCommitAfter(r) == nil {
 			r.To = check.Moment{}

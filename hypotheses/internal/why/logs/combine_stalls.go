@@ -16,7 +16,7 @@ func joinStalls(c *combiner) {
 	slices.SortStableFunc(stalls, func(a, b *result) int { return cmp.Compare(a.term(), b.term()) })
 	for len(stalls) > 0 {
 		n := 1
-		for n < len(stalls) && stallContinues(c.t, stalls[n-1].Stall, stalls[n].Stall) {
+		for n < len(stalls) && stallContinues(c.timeline, stalls[n-1].Stall, stalls[n].Stall) {
 			n++
 		}
 		if n > 1 {

@@ -50,7 +50,7 @@ func passOnDuplicateIDs(c *combiner) { c.in.duplicateIDs = c.findDuplicateIDs() 
 // results.
 func setAsideUnprovenStates(c *combiner) {
 	isUnproven := func(s *result) bool { return !c.in.isProven(s.Violation) }
-	c.unproven = generic.Filter(c.states, func(s *result) bool { return s.Life == c.t.Life && isUnproven(s) })
+	c.unproven = generic.Filter(c.states, func(s *result) bool { return s.Life == c.timeline.Life && isUnproven(s) })
 	c.states = slices.DeleteFunc(c.states, isUnproven)
 }
 
@@ -61,15 +61,18 @@ func addUnprovenStates(c *combiner) {
 	}
 }
 
-// stateEffects lists the impossible states that block writes, causes before their consequences.
-var stateEffects = []struct {
+// A stateEffect says how an impossible state blocks writes.
+type stateEffect struct {
 	name     string
 	point    *catalogue.Hypothesis
 	ofLeader bool                                     // it blocks the entry that is pending under that leader
 	leadsTo  func(c *combiner, state, r *result) bool // whether r follows from it
 
 	keepsPoint func(state, r *result) bool // whether r follows from it, but at another failure point; may be nil
-}{
+}
+
+// stateEffects lists the impossible states that block writes, causes before their consequences.
+var stateEffects = []stateEffect{
 	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
 	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
 	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress, isUnsentByProgress},
@@ -146,36 +149,42 @@ func isDisruptionByAddressee(_ *combiner, state, r *result) bool {
 func fileUnderImpossibleStates(c *combiner) {
 	for _, effect := range stateEffects {
 		for _, state := range c.states {
-			if state.Life != c.t.Life || state.Violation.Name != effect.name {
-				continue
+			hasEffect := state.Life == c.timeline.Life && state.Violation.Name == effect.name
+			if hasEffect && !c.fileConsequences(state, effect) {
+				c.addResultOf(state, effect)
 			}
-
-			isFiled := false
-			for _, r := range c.results {
-				namesIt := r.Point() == effect.point && slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == effect.name })
-				if effect.keepsPoint != nil && effect.keepsPoint(state, r) {
-					c.explain(r, state)
-					isFiled = isFiled || r.Point() != nil
-				} else if r.State != check.Impaired && (namesIt || effect.leadsTo(c, state, r)) {
-					c.attribute(r, state, effect.point)
-					isFiled = true
-				}
-			}
-
-			if isFiled {
-				continue
-			}
-
-			if effect.ofLeader {
-				if r := c.in.followBlockedEntry(state); r != nil {
-					c.add(r)
-					c.attribute(r, state, effect.point)
-					continue
-				}
-			}
-			c.add(c.in.confirmState(state, effect.point))
 		}
 	}
+}
+
+// fileConsequences reports whether some result with a failure point follows from a state.
+func (c *combiner) fileConsequences(state *result, effect stateEffect) (isFiled bool) {
+	for _, r := range c.results {
+		if effect.keepsPoint != nil && effect.keepsPoint(state, r) {
+			c.explain(r, state)
+			isFiled = isFiled || r.Point() != nil
+			continue
+		}
+
+		hasCause := slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == effect.name })
+		if r.State != check.Impaired && (r.Point() == effect.point && hasCause || effect.leadsTo(c, state, r)) {
+			c.attribute(r, state, effect.point)
+			isFiled = true
+		}
+	}
+	return isFiled
+}
+
+// addResultOf follows the entry that a state blocks, if there is one, and otherwise reports the state alone.
+func (c *combiner) addResultOf(state *result, effect stateEffect) {
+	if effect.ofLeader {
+		if r := c.in.followBlockedEntry(state); r != nil {
+			c.add(r)
+			c.attribute(r, state, effect.point)
+			return
+		}
+	}
+	c.add(c.in.confirmState(state, effect.point))
 }
 
 // attribute makes an impossible state the first cause of r, and h its failure point. If a more serious state has already

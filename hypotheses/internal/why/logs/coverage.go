@@ -27,13 +27,13 @@ func (in *input) findGaps() []check.CoverageGap {
 // show.
 func (in *input) findMissingLines() []check.CoverageGap {
 	var out []check.CoverageGap
-	for _, l := range in.t.Lanes {
-		head, tail, within, shown := in.t.Lacking(l)
+	for _, l := range in.timeline.Lanes {
+		head, tail, within, shown := in.timeline.Lacking(l)
 		for _, part := range []struct {
 			n        int
 			what, is string
 		}{{head, "the beginning", "is"}, {tail, "the end", "is"}, {within, "lines in the middle", "are"}} {
-			if part.n < in.pat.Rounds || 100*part.n < shown {
+			if part.n < in.patience.Rounds || 100*part.n < shown {
 				continue
 			}
 			what := fmt.Sprintf("%s of node %s's log", part.what, l.Node)
@@ -55,8 +55,8 @@ func (in *input) findMissingLines() []check.CoverageGap {
 func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	voters := in.allVoters()
 	var missing []raftdiag.NodeID
-	for _, n := range slices.Concat(voters.All(), in.t.Nodes) {
-		if n != 0 && in.t.Lane(n) == nil && !slices.Contains(missing, n) {
+	for _, n := range slices.Concat(voters.All(), in.timeline.Nodes) {
+		if n != 0 && in.timeline.Lane(n) == nil && !slices.Contains(missing, n) {
 			missing = append(missing, n)
 		}
 	}
@@ -66,10 +66,10 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	}
 
 	slices.Sort(missing)
+
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.ApplyStalled}
-	if slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool {
-		return slices.Contains(missing, c.Leader)
-	}) || len(in.t.Tenures()) == 0 {
+	isLeaderMissing := slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return slices.Contains(missing, c.Leader) })
+	if isLeaderMissing || len(in.timeline.Tenures()) == 0 {
 		open = slices.DeleteFunc(slices.Clone(catalogue.Points), func(h *catalogue.Hypothesis) bool { return h == catalogue.NoLeader })
 	}
 
@@ -82,7 +82,7 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 // findWarningsOnly returns the gap for logs that contain only warnings and errors, and so cannot show a silent stall.
 func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 	var who []raftdiag.NodeID
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if !printsRoutineLines(l) {
 			who = append(who, l.Node)
 		}
@@ -94,7 +94,7 @@ func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 
 	summary := "these logs contain only warnings and errors"
 	of := "the logs"
-	if len(who) < len(in.t.Lanes) {
+	if len(who) < len(in.timeline.Lanes) {
 		of = "the log of " + phrase.NodeIDs(who)
 		summary = of + " contains only warnings and errors"
 	}
@@ -105,7 +105,7 @@ func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 		Missing: of + " at info or debug level: role, term, commit index and the messages of every Ready",
 		Ask:     "log at info or debug level and analyze the new logs (raftdiag explain logging lists the lines that matter)",
 		Open:    catalogue.Points,
-		IsTotal: len(who) == len(in.t.Lanes),
+		IsTotal: len(who) == len(in.timeline.Lanes),
 	}, true
 }
 

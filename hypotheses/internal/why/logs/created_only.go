@@ -13,7 +13,7 @@ import (
 
 // logsCreationOnly reports whether all message lines are those of raft-rs itself.
 func (in *input) logsCreationOnly() bool {
-	return !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+	return !slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		return l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.HandedOver) > 0
 	}) && in.library() == raftdiag.RaftRs
 }
@@ -22,7 +22,7 @@ func (in *input) logsCreationOnly() bool {
 // append. Any response that arrived, even to a heartbeat, would make it send the next entries or repeat its probe.
 func (c *stalledEntry) suggestUnsentResponses(r *result) {
 	ten := c.Stall.Tenure
-	if !c.in.pat.CreatedOnly || !c.Stall.Open || ten.Lane == nil || len(r.Causes) > 0 {
+	if !c.in.patience.CreatedOnly || !c.Stall.Open || ten.Lane == nil || len(r.Causes) > 0 {
 		return
 	}
 
@@ -49,20 +49,20 @@ func (c *stalledEntry) suggestUnsentResponses(r *result) {
 // creates anything else. The first request to arrive would get a response.
 func (in *input) suggestUnsentVotes(r *result) {
 	isUnexplained := len(r.Causes) > 0 && r.Causes[0].Name == "quorum-lost"
-	if !in.pat.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.t.Leaders()) > 0 {
+	if !in.patience.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.timeline.Leaders()) > 0 {
 		return
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		requests := l.Prints(timeline.Out, raftdiag.MsgVote) + l.Prints(timeline.Out, raftdiag.MsgPreVote)
-		if requests < in.pat.Rounds || requests < l.Shows(raftdiag.Sent) {
+		if requests < in.patience.Rounds || requests < l.Shows(raftdiag.Sent) {
 			return
 		}
 	}
 
 	r.Mistake = "votes-not-received"
 	r.Says = "no leader: every voter creates vote requests, and none receives one"
-	r.Causes = append(mergeCauses([]cause{{"dropped-before-send", in.t.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
+	r.Causes = append(mergeCauses([]cause{{"dropped-before-send", in.timeline.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
 	r.Causes[0].Suggested = true
 	r.Remedy = mistakes.Advice(r.Mistake, raftdiag.RaftRs)
 }

@@ -26,14 +26,20 @@ type Cluster struct {
 }
 
 func (in *input) describe() Cluster {
-	c := Cluster{Timeline: in.t, Patience: in.pat, Voters: in.allVoters(), Ledgers: in.t.Ledgers(), IsInstrumented: in.isInstrumented()}
-	c.IsCommitStatic = slices.ContainsFunc(in.t.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
+	c := Cluster{
+		Timeline:       in.timeline,
+		Patience:       in.patience,
+		Voters:         in.allVoters(),
+		Ledgers:        in.timeline.Ledgers(),
+		IsInstrumented: in.isInstrumented(),
+	}
+	c.IsCommitStatic = slices.ContainsFunc(in.timeline.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
 	if c.IsInstrumented {
 		c.Library = in.library()
 	}
 
-	c.Nodes = make([]raftdiag.NodeState, len(in.t.Nodes))
-	for i, n := range in.t.Nodes {
+	c.Nodes = make([]raftdiag.NodeState, len(in.timeline.Nodes))
+	for i, n := range in.timeline.Nodes {
 		c.Nodes[i] = in.describeNode(n)
 	}
 
@@ -57,7 +63,7 @@ func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
 		}
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if !l.Reconfigured() {
 			continue
 		}
@@ -93,7 +99,7 @@ func compareVoters(before, now *raftdiag.Config) (added, removed []raftdiag.Node
 
 func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	s := raftdiag.NodeState{Node: n.String(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
-	l := in.t.Lane(n)
+	l := in.timeline.Lane(n)
 	if l == nil {
 		s.Summary = "its log was not provided"
 		return s
@@ -129,7 +135,7 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	if n := len(l.Incarnations); n > 1 {
 		s.Summary += fmt.Sprintf(", %d runs", n)
 	}
-	if by, why := in.t.DownProof(n, in.pat); by.OK() {
+	if by, why := in.timeline.DownProof(n, in.patience); by.OK() {
 		s.Summary += "; down: " + why
 	}
 	return s
@@ -137,9 +143,9 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 
 // advancesCommit reports whether a line shows that an entry commits under a leader.
 func (in *input) advancesCommit() bool {
-	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+	return slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		// A bootstrap commits its own entries without a leader. An excerpt may just lack the lines that name one.
-		if l.BeginsWithBoot() && len(in.t.Leaders()) == 0 {
+		if l.BeginsWithBoot() && len(in.timeline.Leaders()) == 0 {
 			return false
 		}
 
@@ -148,7 +154,7 @@ func (in *input) advancesCommit() bool {
 			return false
 		}
 		// The only commit index of a log counts if a line reports it as news. A trace of calls has the one before it too.
-		isReported := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Committed) > 0 && in.o.Trace != check.CallTrace
+		isReported := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Committed) > 0 && in.options.Trace != check.CallTrace
 		return commits[1] > commits[0] || isReported
 	})
 }
@@ -157,7 +163,7 @@ func (in *input) advancesCommit() bool {
 func (in *input) describeCommits() string {
 	var first, last raftdiag.Index
 	seen := false
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if !printsRoutineLines(l) {
 			continue // the commit index in a boot line is no evidence of progress
 		}
@@ -209,7 +215,7 @@ func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 	}
 
 	when := at.Lane.StampNear(at.I)
-	for _, l := range slices.DeleteFunc(slices.Clone(in.t.Lanes), func(l *timeline.Lane) bool { return l == at.Lane }) {
+	for _, l := range slices.DeleteFunc(slices.Clone(in.timeline.Lanes), func(l *timeline.Lane) bool { return l == at.Lane }) {
 		if from, isWithin := l.PlaceAt(when); isWithin || when == raftdiag.NoStamp {
 			if p := rise(l, from); p.OK() {
 				return p
@@ -220,14 +226,14 @@ func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 }
 
 func (in *input) isInstrumented() bool {
-	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
-		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
+	return slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
+		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.patience.Rounds // all that a node without peers can trace
 		if l.Tracer() != "" || l.IsRaftlog() {
 			return true
 		}
 		tracesActivity := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
 		// A Ready loop that never has a Ready logs only its start and the proposals that it rejects.
 		staysIdle := l.BeginsWithBoot() && l.Shows(raftdiag.RoleChanged) > 0 && l.Shows(raftdiag.ProposalDropped) > 0
-		return !logsSelectively(l, &in.o) && (samplesState || tracesActivity || staysIdle)
+		return !logsSelectively(l, &in.options) && (samplesState || tracesActivity || staysIdle)
 	})
 }

@@ -19,7 +19,7 @@ import (
 
 // emptyVoterCauses names the nodes that have no voters in their configuration.
 func (in *input) emptyVoterCauses() (out []cause) {
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		configs := l.Configs()
 		if len(configs) == 0 {
 			continue
@@ -32,7 +32,7 @@ func (in *input) emptyVoterCauses() (out []cause) {
 		}
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		_, hi := l.Bounds()
 		if p, ok := l.Last(raftdiag.Misconfigured, hi); ok && reportsNoVoters(p.Event().Text) {
 			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s reports: %s", l.Node, p.Event().Text),
@@ -140,7 +140,7 @@ func (in *input) sortCandidates(vacs []timeline.Vacancy, voters timeline.Voters)
 func (in *input) isReadyUndrained(v timeline.Vacancy) bool {
 	l := v.Lane
 	logsReadies := l.Shows(raftdiag.Ready) > 0 && l.Shows(raftdiag.Sent) > 0
-	return logsReadies && l.Count(raftdiag.State, v.From, v.To) >= in.pat.Rounds &&
+	return logsReadies && l.Count(raftdiag.State, v.From, v.To) >= in.patience.Rounds &&
 		l.Count(raftdiag.Ready, v.From, v.To)+l.Count(raftdiag.Sent, v.From, v.To) == 0
 }
 
@@ -238,7 +238,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts), phrase.Plural(len(ghosts), "is", "are")),
 			check.AddQuotes(in.quote(voters.At, "the configuration"), absent.ghostProof...)}
 
-		if slices.ContainsFunc(ghosts, in.isUnknownToAll) || len(in.t.Lanes) > 1 && in.areAllFromBoot() {
+		if slices.ContainsFunc(ghosts, in.isUnknownToAll) || len(in.timeline.Lanes) > 1 && in.areAllFromBoot() {
 			out = append(out, ghost)
 		} else {
 			links = append(links, ghost)
@@ -278,7 +278,7 @@ func (in *input) findAbsentVoters(v timeline.Vacancy, voters timeline.Voters) (a
 	isAlive := map[raftdiag.NodeID]bool{}
 	for _, n := range voters.All() {
 		// DownProof describes the end of the logs, so it does not explain a vacancy that ended earlier.
-		by, why := in.t.DownProof(n, in.pat)
+		by, why := in.timeline.DownProof(n, in.patience)
 		isDown := by.OK() && (v.Open || by.Lane.StampNear(by.I) <= v.Lane.StampNear(v.To))
 		isAlive[n] = !isDown
 
@@ -287,9 +287,9 @@ func (in *input) findAbsentVoters(v timeline.Vacancy, voters timeline.Voters) (a
 			absent.down = append(absent.down, n)
 			absent.downProof = check.AddQuotes(absent.downProof, in.cite(by, why)...)
 
-		case voters.From == "config" && !in.t.EverHeard(n) && in.t.Lane(n) == nil:
+		case voters.From == "config" && !in.timeline.EverHeard(n) && in.timeline.Lane(n) == nil:
 			absent.ghosts = append(absent.ghosts, n)
-			for _, l := range in.t.Lanes {
+			for _, l := range in.timeline.Lanes {
 				lo, hi := l.Bounds()
 				if p, ok := l.FailuresTo(n, lo, hi); ok && len(absent.ghostProof) < mostGhostQuotes {
 					absent.ghostProof = check.AddQuotes(absent.ghostProof, in.cite(p, p.Event().Text)...)
@@ -336,11 +336,11 @@ func hasResponded(t *timeline.Tally, n raftdiag.NodeID) bool {
 	return slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n)
 }
 
-func (in *input) isNeverHeard(n raftdiag.NodeID) bool { return !in.t.EverHeard(n) }
+func (in *input) isNeverHeard(n raftdiag.NodeID) bool { return !in.timeline.EverHeard(n) }
 
 // areAllFromBoot reports whether each log begins with the start of its node.
 func (in *input) areAllFromBoot() bool {
-	return !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool { return !l.BeginsWithBoot() })
+	return !slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool { return !l.BeginsWithBoot() })
 }
 
 // mostArrive reports whether most vote requests of one node show in the log of another.
@@ -357,12 +357,12 @@ func mostArrive(from, to *timeline.Lane) bool {
 // countSplitTerms counts the terms with several candidates and no leader.
 func (in *input) countSplitTerms() int {
 	led := map[raftdiag.Term]bool{}
-	for _, c := range in.t.Leaders() {
+	for _, c := range in.timeline.Leaders() {
 		led[c.Term] = true
 	}
 
 	n := 0
-	for term, who := range in.t.Candidates() {
+	for term, who := range in.timeline.Candidates() {
 		if len(who) >= 2 && !led[term] {
 			n++
 		}
@@ -373,11 +373,11 @@ func (in *input) countSplitTerms() int {
 // misroutedVoteCause looks for a vote that a node addresses to itself, which etcd's raft does but raft-rs never. In one stream
 // that is the only sign of a request that reached the wrong process, because a receipt is attributed to its addressee.
 func (in *input) misroutedVoteCause() (cause, bool) {
-	if len(in.t.Leaders()) > 0 || in.library() != raftdiag.RaftRs {
+	if len(in.timeline.Leaders()) > 0 || in.library() != raftdiag.RaftRs {
 		return cause{}, false
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		votes := l.Sends(timeline.Channel{From: l.Node, To: l.Node, Type: raftdiag.MsgVoteResp})
 		others := in.othersInStream(l)
 		if len(votes) == 0 || len(others) == 0 {
@@ -396,5 +396,5 @@ func (in *input) misroutedVoteCause() (cause, bool) {
 // othersInStream returns the other nodes that write to the same file as l.
 func (in *input) othersInStream(l *timeline.Lane) []*timeline.Lane {
 	source := l.End().Position().Source
-	return generic.Filter(in.t.Lanes, func(o *timeline.Lane) bool { return o != l && o.End().Position().Source == source })
+	return generic.Filter(in.timeline.Lanes, func(o *timeline.Lane) bool { return o != l && o.End().Position().Source == source })
 }

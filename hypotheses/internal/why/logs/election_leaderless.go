@@ -32,12 +32,12 @@ func (in *input) sortVacancies() *vacancies {
 	}
 
 	all := &vacancies{map[raftdiag.NodeID]timeline.Vacancy{}, map[raftdiag.NodeID][]timeline.Vacancy{}, map[raftdiag.NodeID]timeline.Vacancy{}}
-	need := in.pat.Rounds
-	if in.pat.Complete {
+	need := in.patience.Rounds
+	if in.patience.Complete {
 		need = 1
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if lo, hi := l.Bounds(); len(l.All(raftdiag.State, lo, hi))+len(l.Channels(timeline.In))+len(l.Channels(timeline.Out)) == 0 {
 			continue // a log without states or messages would not show a leader
 		}
@@ -48,7 +48,7 @@ func (in *input) sortVacancies() *vacancies {
 				// There is a leader of an earlier term, which this node ignores.
 			case v.Open && (v.Rounds >= need || in.hasSilentMajority(v)):
 				all.open[l.Node] = v
-			case !v.Open && (v.Rounds >= manyRounds*in.pat.Rounds || in.isUnanswered(v)):
+			case !v.Open && (v.Rounds >= manyRounds*in.patience.Rounds || in.isUnanswered(v)):
 				all.closed[l.Node] = append(all.closed[l.Node], v)
 			case !v.Open && l.BeginsWithBoot() && v.From <= l.FirstRole():
 				all.initial[l.Node] = v
@@ -67,7 +67,7 @@ func (in *input) leaderlessNodes() []raftdiag.NodeID {
 
 // lastLeaderTerm returns the highest term that is known to have had a leader.
 func (in *input) lastLeaderTerm() (last raftdiag.Term) {
-	for _, c := range in.t.Leaders() {
+	for _, c := range in.timeline.Leaders() {
 		last = max(last, c.Term)
 	}
 	return last
@@ -77,11 +77,11 @@ func (in *input) lastLeaderTerm() (last raftdiag.Term) {
 // get responses. Vacancies before the first leader do not count, since nodes then wait for others to start.
 func (in *input) isUnanswered(v timeline.Vacancy) bool {
 	role, _ := v.Lane.RoleAt(v.From + 1)
-	if v.Open || !slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool { return c.Term <= role.Term }) {
+	if v.Open || !slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return c.Term <= role.Term }) {
 		return false
 	}
 	n := v.Unanswered().Campaigns
-	return n >= max(2, in.pat.Rounds-1) && 2*n >= v.Campaigns
+	return n >= max(2, in.patience.Rounds-1) && 2*n >= v.Campaigns
 }
 
 // findLeaderlessEnd judges logs that end without a leader.
@@ -106,7 +106,7 @@ func (in *input) findLeaderlessEnd() (results []*result) {
 	}
 
 	terms := []raftdiag.Term{in.lastLeaderTerm()}
-	for _, ten := range slices.Backward(in.t.Tenures()) { // a leader that no follower heard does not end their vacancy
+	for _, ten := range slices.Backward(in.timeline.Tenures()) { // a leader that no follower heard does not end their vacancy
 		if ten.Term < terms[0] && len(terms) == 1 {
 			break // the last leader's log is missing
 		}
@@ -138,7 +138,7 @@ func (in *input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 		}
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if _, vacant := open[l.Node]; vacant || in.isDown(l.Node) {
 			continue
 		}
@@ -153,42 +153,24 @@ func (in *input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 // the others have one.
 func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.Voters) *result {
 	slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int { return b.Rounds - a.Rounds })
-	var who, unheard []raftdiag.NodeID
-	canLead, isAlive := map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
-	for _, v := range vacs {
-		who, canLead[v.Lane.Node] = append(who, v.Lane.Node), false
-	}
 
-	slices.Sort(who)
-	for _, n := range voters.All() {
-		isAlive[n] = false
-		switch {
-		case in.isDown(n):
-			canLead[n] = false
-		case in.lacksGroup(n, vacs[0]):
-			isAlive[n] = true
-			canLead[n] = false
-		case in.t.Lane(n) == nil:
-			unheard = append(unheard, n) // it may be down, and then the point is the quorum
-		default:
-			// If there never was a leader, a node that is repeatedly asked for its vote has none either.
-			l := in.t.Lane(n)
-			isAlive[n] = true
-			if len(in.t.Leaders()) == 0 && l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.In,
-				raftdiag.MsgPreVote) >= manyRounds*in.pat.Rounds {
-				canLead[n] = false
-			}
-		}
+	var who []raftdiag.NodeID
+	for _, v := range vacs {
+		who = append(who, v.Lane.Node)
 	}
+	slices.Sort(who)
+
+	canLead, isAlive, unheard := in.pollVoters(vacs, voters)
 
 	at := vacs[0].Lane.Proof(vacs[0].From)
-	found, campaigns := in.vacancyCauses(vacs, voters), in.describeCampaigns(vacs)
+	found := in.vacancyCauses(vacs, voters)
+	campaigns := in.describeCampaigns(vacs)
 	say := func(format string, args ...any) *result {
 		return in.newResult(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
 	}
 
 	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
-	if in.o.HasUnreadMember && !voters.Printed() && in.findLeaderAtEnd() == 0 { // the unread nodes may have a quorum
+	if in.options.HasUnreadMember && !voters.Printed() && in.findLeaderAtEnd() == 0 { // the unread nodes may have a quorum
 		const missing = "a format for the logs that are not recognised (raftdiag explain format-files)"
 		return in.suspect(say("%s: %s", noLeader, campaigns), catalogue.NoLeader, "add "+missing, missing)
 	}
@@ -207,7 +189,8 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	askFor := func(r *result, missing string) *result {
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}
-	isLost, leader := voters.Vote(canLead) == quorum.VoteLost, in.findLeaderAtEnd()
+	isLost := voters.Vote(canLead) == quorum.VoteLost
+	leader := in.findLeaderAtEnd()
 	hasGhostVoters := len(found) > 0 && found[0].name == "ghost-voters"
 	needsUnheard := len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost
 
@@ -227,12 +210,11 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return r
 	case isLost:
 		r := say("%s, and without %s no leader can be elected: %s", noLeader, phrase.Plural(len(who), "it", "them"), campaigns)
-		if len(found) == 0 && !slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool {
-			return v.Campaigns > 0 || v.Rounds >= bootPatience*in.pat.Rounds
-		}) {
+		isElectionDue := func(v timeline.Vacancy) bool { return v.Campaigns > 0 || v.Rounds >= bootPatience*in.patience.Rounds }
+		if len(found) == 0 && !slices.ContainsFunc(vacs, isElectionDue) {
 			return in.suspect(r, catalogue.NoLeader, "add more of the logs: no node has campaigned yet", "more of the logs")
 		}
-		if in.isAllHeuristic() && len(in.t.Leaders()) > 0 && !slices.ContainsFunc(in.t.Lanes, printsVoteRequests) {
+		if in.isAllHeuristic() && len(in.timeline.Leaders()) > 0 && !slices.ContainsFunc(in.timeline.Lanes, printsVoteRequests) {
 			return askFor(r, "the vote requests and their responses") // the last election may be in lines that were not recognised
 		}
 		in.nameElectionMistake(r, vacs[0])
@@ -260,8 +242,9 @@ func (in *input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []ca
 	var lines []raftdiag.Quote
 	down := slices.DeleteFunc(slices.Clone(gone), func(n raftdiag.NodeID) bool { return !in.isDown(n) })
 	for _, n := range down {
-		by, why := in.t.DownProof(n, in.pat)
-		out, lines = append(out, in.panicCauses(n)...), check.AddQuotes(lines, in.cite(by, why)...)
+		by, why := in.timeline.DownProof(n, in.patience)
+		out = append(out, in.panicCauses(n)...)
+		lines = check.AddQuotes(lines, in.cite(by, why)...)
 	}
 
 	if len(down) == len(gone) && !slices.ContainsFunc(found, func(c cause) bool { return c.name == "dead-voters" }) {
@@ -272,7 +255,7 @@ func (in *input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []ca
 }
 
 func (in *input) knowsLeaderAtEnd(n raftdiag.NodeID) bool {
-	l := in.t.Lane(n)
+	l := in.timeline.Lane(n)
 	if l == nil {
 		return false
 	}
@@ -281,13 +264,46 @@ func (in *input) knowsLeaderAtEnd(n raftdiag.NodeID) bool {
 	return ok && (role.Lead != 0 || role.Role == raftdiag.Leader)
 }
 
+// pollVoters sorts the voters at the end of the logs. canLead is false for those that cannot be the leader, and lacks the others.
+// Those in unheard have no log, so they may be down, and then the failure point is the quorum.
+func (in *input) pollVoters(vacs []timeline.Vacancy, voters timeline.Voters) (
+	canLead, isAlive map[raftdiag.NodeID]bool, unheard []raftdiag.NodeID,
+) {
+	canLead = map[raftdiag.NodeID]bool{}
+	for _, v := range vacs {
+		canLead[v.Lane.Node] = false
+	}
+
+	isAlive = map[raftdiag.NodeID]bool{}
+	for _, n := range voters.All() {
+		isAlive[n] = false
+		switch l := in.timeline.Lane(n); {
+		case in.isDown(n):
+			canLead[n] = false
+		case in.lacksGroup(n, vacs[0]):
+			isAlive[n] = true
+			canLead[n] = false
+		case l == nil:
+			unheard = append(unheard, n)
+		default:
+			isAlive[n] = true
+
+			// If there never was a leader, a node that is repeatedly asked for its vote has none either.
+			requests := l.Prints(timeline.In, raftdiag.MsgVote) + l.Prints(timeline.In, raftdiag.MsgPreVote)
+			if len(in.timeline.Leaders()) == 0 && requests >= manyRounds*in.patience.Rounds {
+				canLead[n] = false
+			}
+		}
+	}
+	return canLead, isAlive, unheard
+}
+
 // judgeOutsiders judges leaderless nodes that are not voters in their own configuration and repeatedly reject proposals,
 // when no voter has a log or is ever heard from. A process that was given another node's ID stays in that state
 // indefinitely.
 func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voters timeline.Voters) (results []*result) {
-	if voters.From != "config" || slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
-		return in.t.Lane(n) != nil || in.t.EverHeard(n)
-	}) {
+	isSeen := func(n raftdiag.NodeID) bool { return in.timeline.Lane(n) != nil || in.timeline.EverHeard(n) }
+	if voters.From != "config" || slices.ContainsFunc(voters.All(), isSeen) {
 		return nil
 	}
 
@@ -295,11 +311,12 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 		v := open[n]
 		lo, hi := v.Lane.Bounds()
 		refused := v.Lane.All(raftdiag.ProposalDropped, lo, hi)
-		if len(refused) < in.pat.Rounds || v.Lane.EverLed() {
+		if len(refused) < in.patience.Rounds || v.Lane.EverLed() {
 			continue
 		}
 
-		at, others := v.Lane.Proof(v.From), phrase.NodeIDs(voters.All())
+		at := v.Lane.Proof(v.From)
+		others := phrase.NodeIDs(voters.All())
 		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first rejected proposal")...)
 		r := in.newResult(check.Down, at, termAt(at),
 			fmt.Sprintf("node %s has no leader and rejects proposals (%s); it is not a voter in its own configuration, "+
@@ -317,12 +334,12 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 
 // isUnknownToAll reports whether no node ever heard from n, and every log reports that it has no address for n.
 func (in *input) isUnknownToAll(n raftdiag.NodeID) bool {
-	if in.t.EverHeard(n) {
+	if in.timeline.EverHeard(n) {
 		return false
 	}
 
 	found := false
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		p, ok := l.FailuresTo(n, lo, hi)
 		if !ok || errclass.Of(p.Event().Text).InTransport != "no-address" {
@@ -344,7 +361,7 @@ func (in *input) hasCommittedWith(voters timeline.Voters, without []raftdiag.Nod
 	if voters.Vote(there) != quorum.VoteLost || !voters.At.OK() {
 		return false
 	}
-	return voters.At.Lane.Commits(voters.At.I) >= in.pat.Rounds
+	return voters.At.Lane.Commits(voters.At.I) >= in.patience.Rounds
 }
 
 // findDeadVoters returns the voters that are down or never started, if the others do not form a quorum.

@@ -22,7 +22,7 @@ type needlessElection struct {
 func (in *input) findNeedlessElections() []*result {
 	var all []needlessElection
 	var nodes []raftdiag.NodeID
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		seen := map[raftdiag.Term]bool{}
 		for _, p := range listSent(l, raftdiag.MsgVote, raftdiag.MsgPreVote) {
 			term, _ := p.Term()
@@ -30,7 +30,7 @@ func (in *input) findNeedlessElections() []*result {
 				continue
 			}
 			seen[term] = true
-			if e, ok := findHeartbeatBefore(p, term-1); ok && !in.t.Transferred(term) {
+			if e, ok := findHeartbeatBefore(p, term-1); ok && !in.timeline.Transferred(term) {
 				all, nodes = append(all, e), append(nodes, l.Node)
 			}
 		}

@@ -23,7 +23,7 @@ func (in *input) findLongElections() (results []*result) {
 	}
 
 	var terms []raftdiag.Term
-	for _, c := range in.t.Leaders() {
+	for _, c := range in.timeline.Leaders() {
 		terms = append(terms, c.Term)
 	}
 	slices.Sort(terms)
@@ -101,7 +101,7 @@ func (in *input) confirmLongElection(vacs []timeline.Vacancy, voters timeline.Vo
 // findDisruptiveNodes looks for a node that repeatedly deposes leaders with a higher term, and never leads.
 func (in *input) findDisruptiveNodes() (results []*result) {
 	type deposed struct {
-		n     int
+		count int
 		first timeline.Proof
 		last  timeline.Proof
 		term  raftdiag.Term
@@ -109,14 +109,14 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 
 	by := map[raftdiag.NodeID]*deposed{}
 	leaders := map[raftdiag.NodeID]bool{}
-	for _, c := range in.t.Leaders() {
+	for _, c := range in.timeline.Leaders() {
 		leaders[c.Leader] = true
 	}
 
-	for _, ten := range in.t.Tenures() {
+	for _, ten := range in.timeline.Tenures() {
 		n, p, ok := ten.Deposer()
 		isDeposedByNonLeader := ok && !leaders[n]
-		if !isDeposedByNonLeader || in.t.Transferred(ten.Term+1) || in.isNeverAccepted(ten) {
+		if !isDeposedByNonLeader || in.timeline.Transferred(ten.Term+1) || in.isNeverAccepted(ten) {
 			continue
 		}
 		d := by[n]
@@ -124,19 +124,19 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 			d = &deposed{first: p, term: ten.Term}
 			by[n] = d
 		}
-		d.n++
+		d.count++
 		d.last = p
 	}
 
 	for _, n := range generic.SortedKeys(by) {
 		d := by[n]
-		if d.n < in.pat.Rounds {
+		if d.count < in.patience.Rounds {
 			continue
 		}
 		r := in.newResult(check.Delayed, d.first, d.term,
-			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(d.n)),
+			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(d.count)),
 			cause{"disruptive-node", []raftdiag.NodeID{n},
-				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(d.n)),
+				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(d.count)),
 				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
 		results = append(results, in.confirm(r, catalogue.NoLeader))
 	}
@@ -145,20 +145,20 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 
 // isNeverAccepted reports whether a leader's log shows that no follower accepted any of its appends.
 func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
-	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, raftdiag.MsgAppResp, in.pat) != timeline.NotLogged
+	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, raftdiag.MsgAppResp, in.patience) != timeline.NotLogged
 }
 
 // findFlappingLeaders looks for consecutive leaders that commit nothing, and for logs that end with a series of brief
 // leaderships.
 func (in *input) findFlappingLeaders() (results []*result) {
 	const leaders = 5
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	brief := len(tenures)
 	for brief > 0 && in.isBrief(tenures[brief-1]) {
 		brief--
 	}
 
-	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.pat.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
+	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.patience.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
 		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == "no-tick" {
 			results = one(r)
 			tenures = tenures[:brief]
@@ -167,7 +167,7 @@ func (in *input) findFlappingLeaders() (results []*result) {
 
 	begin := 0
 	for i := range len(tenures) + 1 {
-		if i == len(tenures) || tenures[i].RaisedCommit() || in.t.Transferred(tenures[i].Term) {
+		if i == len(tenures) || tenures[i].RaisedCommit() || in.timeline.Transferred(tenures[i].Term) {
 			if i-begin >= leaders {
 				results = append(results, in.judgeFlapping(tenures[begin:i]))
 			}
@@ -180,13 +180,13 @@ func (in *input) findFlappingLeaders() (results []*result) {
 // isBrief reports whether a leadership was lost to an election or for lack of a quorum within a
 // few seconds, or has not lasted that long where its log ends.
 func (in *input) isBrief(ten *timeline.Tenure) bool {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	isLost := ten.Ended == "term" || ten.Ended == "stepped down"
 	isCurrent := ten.Ended == "log end" && ten == tenures[len(tenures)-1]
 	if !isLost && !isCurrent {
 		return false
 	}
-	return !in.t.Transferred(ten.Term) && ten.Lane.StampNear(ten.Begin) != raftdiag.NoStamp && ten.Duration() < in.pat.Clock
+	return !in.timeline.Transferred(ten.Term) && ten.Lane.StampNear(ten.Begin) != raftdiag.NoStamp && ten.Duration() < in.patience.Clock
 }
 
 func hasHeartbeats(ten *timeline.Tenure) bool { return ten.Heartbeats() > 0 }
@@ -202,20 +202,24 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 
 	slices.Sort(who)
 	who = slices.Compact(who)
+
 	point := catalogue.NoLeader
 	state := check.Down
 	what := "commit nothing"
 	found := cause{"leader-flapping", nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
 	if slices.ContainsFunc(run, (*timeline.Tenure).RaisedCommit) {
-		what = "each last less than " + phrase.Duration(in.pat.Clock)
+		what = "each last less than " + phrase.Duration(in.patience.Clock)
 		found.summary = "each leader is deposed soon after its election"
-		if _, waits := last.Waiting(); !waits || slices.ContainsFunc(run[len(run)-min(len(run), in.pat.Rounds):],
-			(*timeline.Tenure).RaisedCommit) {
+
+		// Writes are only delayed if none is waiting, or if a recent leader has committed some.
+		recent := run[len(run)-min(len(run), in.patience.Rounds):]
+		if _, waits := last.Waiting(); !waits || slices.ContainsFunc(recent, (*timeline.Tenure).RaisedCommit) {
 			state = check.Delayed
 		}
 	}
 
-	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.pat)
+	// Leaders that send no heartbeats are the reason for the elections.
+	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.patience)
 	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&
 		first.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
 	if own := first.Lane.Receives(timeline.Channel{From: first.Leader, To: first.Leader, Type: raftdiag.MsgApp}); len(own) > 0 {
@@ -247,14 +251,14 @@ func (in *input) findEndlessVotes() (results []*result) {
 		return results
 	}
 
-	for _, l := range in.t.Lanes {
-		if l.EverLed() || l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In,
-			raftdiag.MsgHeartbeat)+l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
+	for _, l := range in.timeline.Lanes {
+		hearsLeader := l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
+		if l.EverLed() || hearsLeader || l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
 			return results // there was a leader
 		}
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		var first, last timeline.Proof
 		terms := map[raftdiag.Term]bool{}
@@ -274,7 +278,7 @@ func (in *input) findEndlessVotes() (results []*result) {
 			}
 		}
 
-		if len(terms) < manyRounds*in.pat.Rounds {
+		if len(terms) < manyRounds*in.patience.Rounds {
 			continue
 		}
 

@@ -14,7 +14,7 @@ import (
 func (in *input) findVoterlessNode(l *timeline.Lane) []*result {
 	_, hi := l.Bounds()
 	report, ok := l.Last(raftdiag.Misconfigured, hi)
-	if !ok || !reportsNoVoters(report.Event().Text) || len(in.t.Leaders()) > 0 {
+	if !ok || !reportsNoVoters(report.Event().Text) || len(in.timeline.Leaders()) > 0 {
 		return nil
 	}
 

@@ -19,14 +19,14 @@ import (
 // findIdleVoters looks for a group in which no node has campaigned, led or committed since it started.
 func (in *input) findIdleVoters() []*result {
 	voters := in.allVoters()
-	if len(in.t.Lanes) < 2 || len(in.votersWithoutLog()) > 0 || !in.hasRoutineLines() {
+	if len(in.timeline.Lanes) < 2 || len(in.votersWithoutLog()) > 0 || !in.hasRoutineLines() {
 		return nil
 	}
 
 	var who []raftdiag.NodeID
 	var starts []raftdiag.Quote
 	var boot, waited timeline.Proof
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		start, ok := l.IdleSinceBoot()
 		if !ok {
 			return nil
@@ -39,8 +39,8 @@ func (in *input) findIdleVoters() []*result {
 	}
 
 	if !waited.OK() && in.test == raftdiag.TestFailed && len(in.emptyVoterCauses()) >= len(who) {
-		boot, _ = in.t.Lanes[0].IdleSinceBoot() // waiting cannot help without voters, and a simulated wait takes no time
-		waited = in.t.Lanes[0].End()
+		boot, _ = in.timeline.Lanes[0].IdleSinceBoot() // waiting cannot help without voters, and a simulated wait takes no time
+		waited = in.timeline.Lanes[0].End()
 	}
 	if !waited.OK() {
 		return nil
@@ -50,7 +50,8 @@ func (in *input) findIdleVoters() []*result {
 	found := append(in.emptyVoterCauses(), cause{"no-tick", who, phrase.NodeIDs(who) + " never campaign", lines})
 	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
 	r := in.confirm(in.newResult(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
-	if !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged) > 0 }) {
+	showsRoles := func(l *timeline.Lane) bool { return l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged) > 0 }
+	if !slices.ContainsFunc(in.timeline.Lanes, showsRoles) {
 		r.Assumes = timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote)
 	}
 	return one(r)
@@ -61,14 +62,14 @@ func (in *input) findWaitForLeader(l *timeline.Lane, start int) (timeline.Proof,
 	_, hi := l.Bounds()
 	last := l.Proof(hi - 1)
 	_, late, n := in.countUnserved(l)
-	failsClients := n >= manyRounds*in.pat.Rounds && late.I > start
-	if failsClients && (in.isSparse() || l.Overdue(in.pat, start, late.I)) {
+	failsClients := n >= manyRounds*in.patience.Rounds && late.I > start
+	if failsClients && (in.isSparse() || l.Overdue(in.patience, start, late.I)) {
 		return late, true
 	}
 
 	count := func(k raftdiag.Kind) int { return l.Count(k, start, hi) }
 	isAsked := count(raftdiag.Proposing)+count(raftdiag.ProposalDropped)+count(raftdiag.ProposalTimedOut) > 0
-	if (isAsked || l.Shows(raftdiag.State) > 0) && l.Overdue(in.pat, start, last.I) {
+	if (isAsked || l.Shows(raftdiag.State) > 0) && l.Overdue(in.patience, start, last.I) {
 		return last, true
 	}
 	return last, in.test == raftdiag.TestFailed && !in.isAllHeuristic() && l.Outlasts(start, testElection)
@@ -80,21 +81,21 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	l := v.Lane
 	me := v.Lane.Node
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
-	if held := l.HeldBack(request, v.From, v.To, in.pat); len(held) > 1 {
-		in.assume(l.HandOverCoverage(request.Type, in.pat).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
+	if held := l.HeldBack(request, v.From, v.To, in.patience); len(held) > 1 {
+		in.assume(l.HandOverCoverage(request.Type, in.patience).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
 		return cause{"dropped-before-send", []raftdiag.NodeID{me},
 			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
 			in.quote(held[0], "created but never sent")}, true
 	}
 
-	other := in.t.Lane(n)
+	other := in.timeline.Lane(n)
 	link := []raftdiag.NodeID{me, n}
 	if other == nil {
 		return cause{}, false
 	}
 
 	if !other.ShowsIn() || !t.HearsVotes && !l.ShowsIn() {
-		if len(in.t.Leaders()) > 0 || other.Coverage(timeline.In, request.Type, in.pat) == timeline.NotLogged {
+		if len(in.timeline.Leaders()) > 0 || other.Coverage(timeline.In, request.Type, in.patience) == timeline.NotLogged {
 			return cause{}, false
 		}
 		if !other.ShowsIn() {
@@ -113,21 +114,21 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 		response.Type = raftdiag.MsgPreVoteResp
 	}
 
-	if held := other.HeldBack(response, lo, hi, in.pat); len(held) > 1 {
-		in.assume(other.HandOverCoverage(response.Type, in.pat).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
+	if held := other.HeldBack(response, lo, hi, in.patience); len(held) > 1 {
+		in.assume(other.HandOverCoverage(response.Type, in.patience).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
 		return cause{"answer-not-sent", []raftdiag.NodeID{n},
 			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
 			in.quote(held[0], "created but never sent")}, true
 	}
 
-	if ready, ok := other.Unlisted(lo, hi, in.pat); ok && !l.Heard(n, response.Type) {
+	if ready, ok := other.Unlisted(lo, hi, in.patience); ok && !l.Heard(n, response.Type) {
 		return cause{"answer-not-sent", []raftdiag.NodeID{n},
 			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
 	}
 
 	receipts := other.Receives(request)
-	coverage := other.Coverage(timeline.Out, response.Type, in.pat)
-	if coverage == timeline.NotLogged && in.pat.InfersTypes && !l.Heard(n, response.Type) {
+	coverage := other.Coverage(timeline.Out, response.Type, in.patience)
+	if coverage == timeline.NotLogged && in.patience.InfersTypes && !l.Heard(n, response.Type) {
 		coverage = timeline.Assumed // the candidate's log shows that the program logs what it sends
 	}
 
@@ -162,9 +163,9 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 			if grants[e.Term] == nil {
 				grants[e.Term] = map[raftdiag.NodeID]bool{v.Lane.Node: true}
 			}
-			had := voters.Vote(grants[e.Term]) == quorum.VoteWon
+			hadMajority := voters.Vote(grants[e.Term]) == quorum.VoteWon
 			grants[e.Term][e.From] = true
-			if !had && voters.Vote(grants[e.Term]) == quorum.VoteWon {
+			if !hadMajority && voters.Vote(grants[e.Term]) == quorum.VoteWon {
 				won = p
 				wins++
 			}
@@ -177,7 +178,7 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 		}
 	}
 
-	if wins < in.pat.Rounds || !voters.Printed() {
+	if wins < in.patience.Rounds || !voters.Printed() {
 		return nil
 	}
 	return out

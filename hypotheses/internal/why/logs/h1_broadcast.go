@@ -13,55 +13,61 @@ import (
 // broadcastCauses explains H1: the leader sends the blocked voters no append for the entry.
 func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
-	l := c.Stall.Tenure.Lane
 	for _, p := range blocked {
-		who := []raftdiag.NodeID{p.Node}
-		named := func(name, summary string, args ...any) {
-			ev := c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)
-			out = append(out, cause{name, who, fmt.Sprintf(summary, args...), ev})
-		}
-
-		if p.Head.OK() {
-			out = append(out, cause{"dropped-before-send", who,
-				fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
-				c.in.quote(p.Head, "created but never sent")})
-			continue
-		}
-
-		if !p.Row.OK() {
-			switch {
-			case l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
-				named("not-a-voter", "the leader has no Progress row for node %s", p.Node)
-				out[len(out)-1].evidence = c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node %s", p.Node)
-			default:
-				out = append(out, c.leaderLoopCauses(who)...)
-			}
-			continue
-		}
-
-		row := p.Row.Event()
-		switch {
-		case row.Progress.State == raftdiag.Snapshot || row.PendingSnapshot > 0:
-			named("snapshot-pending", "node %s is in state Snapshot, with snapshot %d pending", p.Node, row.PendingSnapshot)
-		case row.Paused && row.Progress.State == raftdiag.Replicate:
-			named("inflight-full",
-				"node %s is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response", p.Node)
-		case row.Paused:
-			named("progress-paused", "node %s is in state %s and paused at match index %d with nothing in flight",
-				p.Node, row.Progress.State, row.Match)
-		case row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
-			named("dropped-before-send",
-				"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
-				p.Node, row.Next, c.Stall.Index)
-		default:
-			if loop := c.leaderLoopCauses(who); len(loop) > 0 {
-				out = append(out, loop...)
-			} else {
-				named("dropped-before-send", "node %s is in state %s and not paused, but no append for it is logged", p.Node, row.Progress.State)
-			}
-		}
+		out = append(out, c.unsentAppendCauses(p)...)
 	}
 	return append(c.configCauses(), out...)
+}
+
+// unsentAppendCauses explains H1 for one voter, from the last step that the leader's log shows.
+func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
+	l := c.Stall.Tenure.Lane
+	who := []raftdiag.NodeID{p.Node}
+
+	switch {
+	case p.Head.OK():
+		return []cause{{"dropped-before-send", who,
+			fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
+			c.in.quote(p.Head, "created but never sent")}}
+
+	case p.Row.OK():
+		return c.progressCauses(p)
+
+	case l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
+		return []cause{{"not-a-voter", who, fmt.Sprintf("the leader has no Progress row for node %s", p.Node),
+			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node %s", p.Node)}}
+	}
+	return c.leaderLoopCauses(who)
+}
+
+// progressCauses explains from the leader's Progress for a voter why no append is created.
+func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
+	who := []raftdiag.NodeID{p.Node}
+	named := func(name, format string, args ...any) []cause {
+		return []cause{{name, who, fmt.Sprintf(format, args...), c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)}}
+	}
+
+	row := p.Row.Event()
+	switch {
+	case row.Progress.State == raftdiag.Snapshot || row.PendingSnapshot > 0:
+		return named("snapshot-pending", "node %s is in state Snapshot, with snapshot %d pending", p.Node, row.PendingSnapshot)
+	case row.Paused && row.Progress.State == raftdiag.Replicate:
+		return named("inflight-full",
+			"node %s is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response", p.Node)
+	case row.Paused:
+		return named("progress-paused", "node %s is in state %s and paused at match index %d with nothing in flight",
+			p.Node, row.Progress.State, row.Match)
+	case row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
+		return named("dropped-before-send",
+			"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
+			p.Node, row.Next, c.Stall.Index)
+	}
+
+	// Nothing in the Progress holds the append back.
+	if loop := c.leaderLoopCauses(who); len(loop) > 0 {
+		return loop
+	}
+	return named("dropped-before-send", "node %s is in state %s and not paused, but no append for it is logged", p.Node, row.Progress.State)
 }
 
 // leaderLoopCauses returns the fault in the leader's Raft loop, if any, that explains why it sends nothing.
@@ -76,7 +82,7 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	readies := l.Count(raftdiag.Ready, c.Stall.From+1, c.Stall.To)
 	sent := l.Count(raftdiag.Sent, c.Stall.From, c.Stall.To)
 	switch {
-	case states >= c.in.pat.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
+	case states >= c.in.patience.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
 		return []cause{{"ready-not-drained", who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
 	case readies > 0 && sent == 0 && l.ReadyMessages(c.Stall.From, c.Stall.To) > 0:
 		return []cause{{"ready-not-drained", who, "Ready contains messages, but none is sent", by}}
@@ -101,7 +107,7 @@ func (c *stalledEntry) configCauses() []cause {
 // findFrozenLoops looks for leaders whose loops do nothing while proposals come in, so that no
 // append can leave.
 func (in *input) findFrozenLoops() (results []*result) {
-	for _, f := range in.t.Freezes(in.pat) {
+	for _, f := range in.timeline.Freezes(in.patience) {
 		leader := f.Tenure.Leader
 		name := "leader-stalled"
 		what := "logs nothing"
@@ -131,8 +137,8 @@ func (in *input) findFrozenLoops() (results []*result) {
 
 // findUnsent looks for periods in which a leader accepts proposals but sends no append, in logs that show only messages.
 func (in *input) findUnsent() (results []*result) {
-	for _, ten := range in.t.Tenures() {
-		for _, u := range ten.Unsent(in.pat) {
+	for _, ten := range in.timeline.Tenures() {
+		for _, u := range ten.Unsent(in.patience) {
 			results = append(results, in.judgeUnsent(&u))
 		}
 	}
@@ -143,41 +149,22 @@ func (in *input) findUnsent() (results []*result) {
 // dropped them, so that remains a suspect beside H1.
 func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 	ten := u.Tenure
-	lane := u.Tenure.Lane
 	point := catalogue.NoBroadcast
-	summary := fmt.Sprintf("leader %s accepts %s but sends no append, and commit is stuck at %d", ten.Leader,
-		countProposals(u.Proposals), u.Commit)
-	switch {
-	case u.Appended == timeline.No && !u.Next.OK():
+	if u.Appended == timeline.No {
 		point = catalogue.ProposalDropped
-		summary = fmt.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", ten.Leader,
-			countProposals(u.Proposals), u.Commit)
-	case u.Appended == timeline.No:
-		point = catalogue.ProposalDropped
-		summary = fmt.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries", ten.Leader,
-			countProposals(u.Proposals), u.Commit)
-	case u.Next.OK():
-		summary = fmt.Sprintf("leader %s accepted %s without sending an append, and commit was stuck at %d", ten.Leader,
-			countProposals(u.Proposals), u.Commit)
 	}
 
-	r := in.newResult(check.Down, u.First, ten.Term, summary)
+	r := in.newResult(check.Down, u.First, ten.Term, describeUnsent(u))
 	r.Leader = new(ten.Leader.String())
 	r.IsStuck = !u.Next.OK()
 	r.Assumes = u.Assumes
-	step := in.word("every MsgApp in {Ready.Messages} reaches the transport. If Ready contains none",
-		"every MsgApp reaches the transport. If there is none") + ", log the leader's Progress rows to see why Raft withholds them"
-	if point == catalogue.ProposalDropped {
-		step = "each proposal is passed to " +
-			in.word("{Propose} or {Step}, and log the error that they return", "the library, and log its error")
-	}
+	r.Remedy = in.adviseOnUnsent(ten.Leader, point)
 
-	r.Remedy = fmt.Sprintf("On node %s, check that %s.", ten.Leader, step)
-	_, hi := lane.Bounds()
-	if u.Next.OK() {
+	// It ends with the next append, or else with the leadership.
+	if _, hi := ten.Lane.Bounds(); u.Next.OK() {
 		r.To = momentAt(u.Next)
 	} else if ten.End < hi {
-		r.To = momentAt(lane.Proof(ten.End))
+		r.To = momentAt(ten.Lane.Proof(ten.End))
 	}
 
 	evidence := in.quote(u.First, "the first proposal without an append")
@@ -199,6 +186,33 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 		r.AddSuspect(catalogue.ProposalDropped, 0.5)
 	}
 	return r
+}
+
+func describeUnsent(u *timeline.Unsent) string {
+	leader := u.Tenure.Leader
+	proposals := countProposals(u.Proposals)
+
+	switch isDropped, hasEnded := u.Appended == timeline.No, u.Next.OK(); {
+	case isDropped && hasEnded:
+		return fmt.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries",
+			leader, proposals, u.Commit)
+	case isDropped:
+		return fmt.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", leader, proposals, u.Commit)
+	case hasEnded:
+		return fmt.Sprintf("leader %s accepted %s without sending an append, and commit was stuck at %d", leader, proposals, u.Commit)
+	}
+	return fmt.Sprintf("leader %s accepts %s but sends no append, and commit is stuck at %d", leader, proposals, u.Commit)
+}
+
+func (in *input) adviseOnUnsent(leader raftdiag.NodeID, point *catalogue.Hypothesis) string {
+	if point == catalogue.ProposalDropped {
+		return fmt.Sprintf("On node %s, check that each proposal is passed to %s.", leader,
+			in.word("{Propose} or {Step}, and log the error that they return", "the library, and log its error"))
+	}
+
+	return fmt.Sprintf("On node %s, check that %s, log the leader's Progress rows to see why Raft withholds them.", leader,
+		in.word("every MsgApp in {Ready.Messages} reaches the transport. If Ready contains none",
+			"every MsgApp reaches the transport. If there is none"))
 }
 
 // countProposals formats a number of local proposals. If it is 0, they were all forwarded by other nodes.

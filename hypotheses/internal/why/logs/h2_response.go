@@ -110,7 +110,7 @@ func (v *silentVoter) termCauses() []cause {
 func (v *silentVoter) loopCauses() []cause {
 	f := v.Lane
 	unstable, isUnstable := f.StaysUnstable(v.from, v.to)
-	ready, isUnlisted := f.Unlisted(v.from, v.to, v.in.pat)
+	ready, isUnlisted := f.Unlisted(v.from, v.to, v.in.patience)
 	grown := f.Grew(v.from, v.to, v.HeadLast)
 
 	reply := v.Marks[timeline.Answered].Proof
@@ -180,7 +180,7 @@ func (v *silentVoter) isLoopSilent() bool {
 func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (raftdiag.NodeID, timeline.Proof) {
 	for _, ch := range f.Channels(timeline.In) {
 		if ch.Type != raftdiag.MsgVote || ch.From == f.Node ||
-			slices.ContainsFunc(c.in.t.Leaders(), func(l timeline.Claim) bool { return l.Leader == ch.From }) {
+			slices.ContainsFunc(c.in.timeline.Leaders(), func(l timeline.Claim) bool { return l.Leader == ch.From }) {
 			continue
 		}
 		for _, i := range f.Receives(ch) {
@@ -234,5 +234,5 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 			stepped++
 		}
 	}
-	return stepped >= c.in.pat.Rounds && 4*stepped >= 3*n
+	return stepped >= c.in.patience.Rounds && 4*stepped >= 3*n
 }

@@ -1,7 +1,9 @@
 package logs
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -30,73 +32,23 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 
 // linkCauses explains why messages from one node do not reach another.
 func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
-	t := c.in.t
-	who := []raftdiag.NodeID{from, to}
-	var out []cause
-	for _, l := range t.Lanes {
-		if q, ok := l.Stray(from, to); ok {
-			out = append(out, cause{"wrong-peer-address", []raftdiag.NodeID{from},
-				fmt.Sprintf("node %s receives messages from node %s that are addressed to node %s", l.Node, from, to),
-				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
-		}
+	misrouted := c.misroutingCauses(from, to)
+	ofSender, unclassified := c.senderErrorCauses(p, from, to)
+	if stated := slices.Concat(misrouted, ofSender, c.receiverErrorCauses(from, to)); len(stated) > 0 {
+		return stated
 	}
 
-	var unclassified []timeline.Proof
-	if sender := t.Lane(from); sender != nil {
-		lo, hi := sender.Bounds()
-		if from == c.Stall.Tenure.Leader {
-			lo, hi = max(c.Stall.Tenure.Begin, sender.StartupEnd(to, c.Stall.From)), c.Stall.To
-		} else {
-			lo = max(lo, sender.StartupEnd(to, hi))
-		}
-
-		if shutdown, ok := t.ShutdownBegins()[sender]; ok {
-			hi = max(lo, min(hi, shutdown)) // later errors are about peers that have stopped
-		}
-
-		seen := map[string]bool{}
-		for _, q := range sender.Failures(to, lo, hi) {
-			text := q.Event().Text
-			name := errclass.Of(text).InTransport
-			if name == "partition" && (c.in.losesAllAppends() || answer.PassesHeartbeats(c.place(p))) {
-				name = "packet-loss"
-			}
-			if name == "" && !c.isAfterStall(q) {
-				unclassified = append(unclassified, q)
-			}
-			if name == "" || seen[name] || c.isAfterStall(q) {
-				continue
-			}
-
-			seen[name] = true
-			q = c.in.preferRepeatedError(q, to, hi)
-			text = q.Event().Text
-			out = append(out, cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text), c.in.cite(q, text)})
-		}
-	}
-
-	if receiver := t.Lane(to); receiver != nil {
-		if q, ok := receiver.Last(raftdiag.StepFailed, c.laneEnd(receiver)); ok && !c.isAfterStall(q) {
-			words := map[string]string{"undecodable": "cannot decode incoming messages", "cluster-id-mismatch": "rejects incoming messages",
-				"tls-failure": "rejects incoming connections"}
-			if name := errclass.Of(q.Event().Text).InTransport; words[name] != "" {
-				out = append(out, cause{name, who, fmt.Sprintf("node %s %s: %s", to, words[name], q.Event().Text), c.in.cite(q, q.Event().Text)})
-			}
-		}
-	}
-
-	if len(out) > 0 {
-		return out
-	}
-
-	if n := len(unclassified); n >= c.in.pat.Rounds && c.followsAppend(p, unclassified[n-1]) {
-		stated, guessed := c.in.sendErrorCause(unclassified[n-1], to), c.lossCauses(p, from, to)
+	// A repeated error of no known class is the best evidence, and the traffic says what kind of fault it is.
+	if n := len(unclassified); n >= c.in.patience.Rounds && c.followsAppend(p, unclassified[n-1]) {
+		stated := c.in.sendErrorCause(unclassified[n-1], to)
+		guessed := c.lossCauses(p, from, to)
 		if guessed[0].name != "partition" && guessed[0].name != "one-way-partition" {
 			stated.name, stated.nodes = guessed[0].name, guessed[0].nodes // some messages arrive, so the peer is reachable
 		}
 		return append([]cause{stated}, guessed...)
 	}
 
+	var out []cause
 	if isPersistedUnlogged(p) && len(c.StoppedAt(timeline.Heard)) == len(c.Places)-1 {
 		out = append(out, cause{"answer-not-sent", []raftdiag.NodeID{from},
 			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
@@ -104,6 +56,84 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		c.isFirstCauseGuess = true
 	}
 	return append(out, c.lossCauses(p, from, to)...)
+}
+
+// misroutingCauses returns the nodes that receive the messages of a link in place of its recipient.
+func (c *stalledEntry) misroutingCauses(from, to raftdiag.NodeID) (out []cause) {
+	for _, l := range c.in.timeline.Lanes {
+		if q, ok := l.Stray(from, to); ok {
+			out = append(out, cause{"wrong-peer-address", []raftdiag.NodeID{from},
+				fmt.Sprintf("node %s receives messages from node %s that are addressed to node %s", l.Node, from, to),
+				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
+		}
+	}
+	return out
+}
+
+// senderErrorCauses returns a cause for each class of error that the sender's transport logs, and the errors without a class.
+func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to raftdiag.NodeID) (out []cause, unclassified []timeline.Proof) {
+	sender := c.in.timeline.Lane(from)
+	if sender == nil {
+		return nil, nil
+	}
+
+	// Errors during the startup or the shutdown are about peers that do not run.
+	lo, hi := sender.Bounds()
+	if from == c.Stall.Tenure.Leader {
+		lo = max(c.Stall.Tenure.Begin, sender.StartupEnd(to, c.Stall.From))
+		hi = c.Stall.To
+	} else {
+		lo = max(lo, sender.StartupEnd(to, hi))
+	}
+	if shutdown, ok := c.in.timeline.ShutdownBegins()[sender]; ok {
+		hi = max(lo, min(hi, shutdown))
+	}
+
+	for _, q := range sender.Failures(to, lo, hi) {
+		name := errclass.Of(q.Event().Text).InTransport
+		if name == "partition" && (c.in.losesAllAppends() || answer.PassesHeartbeats(c.place(p))) {
+			name = "packet-loss"
+		}
+
+		switch {
+		case slices.ContainsFunc(out, func(o cause) bool { return o.name == name }) || c.isAfterStall(q):
+		case name == "":
+			unclassified = append(unclassified, q)
+		default:
+			q = c.in.preferRepeatedError(q, to, hi)
+			text := q.Event().Text
+			summary := fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text)
+			out = append(out, cause{name, []raftdiag.NodeID{from, to}, summary, c.in.cite(q, text)})
+		}
+	}
+	return out, unclassified
+}
+
+// receiverErrors says what a node does that logs an error of one of these classes.
+var receiverErrors = map[string]string{
+	"undecodable":         "cannot decode incoming messages",
+	"cluster-id-mismatch": "rejects incoming messages",
+	"tls-failure":         "rejects incoming connections",
+}
+
+// receiverErrorCauses returns the last error with which the recipient refuses a message, if that is of the link.
+func (c *stalledEntry) receiverErrorCauses(from, to raftdiag.NodeID) []cause {
+	receiver := c.in.timeline.Lane(to)
+	if receiver == nil {
+		return nil
+	}
+
+	q, ok := receiver.Last(raftdiag.StepFailed, c.laneEnd(receiver))
+	if !ok || c.isAfterStall(q) {
+		return nil
+	}
+
+	text := q.Event().Text
+	name := errclass.Of(text).InTransport
+	if receiverErrors[name] == "" {
+		return nil
+	}
+	return []cause{{name, []raftdiag.NodeID{from, to}, fmt.Sprintf("node %s %s: %s", to, receiverErrors[name], text), c.in.cite(q, text)}}
 }
 
 // followsAppend reports whether q was logged after the stuck append was sent or received. Earlier errors may be from startup.
@@ -176,7 +206,7 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	isUp := answer.PassesHeartbeats(c.place(p))
 	isCut := there.isCut() && !isUp
 
-	switch cuts := c.in.t.LossRuns(from, to); {
+	switch cuts := c.in.timeline.LossRuns(from, to); {
 	case cuts >= 3 && there.late == 0:
 		return []cause{{"flapping-link", who,
 			fmt.Sprintf("delivery from node %s to node %s is interrupted %d times and resumes in between", from, to, cuts), ev}}
@@ -233,7 +263,7 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 
 // losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.
 func (in *input) losesAllAppends() bool {
-	return len(in.t.Tenures()) >= in.pat.Rounds && !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+	return len(in.timeline.Tenures()) >= in.patience.Rounds && !slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		votes := l.Prints(timeline.In, raftdiag.MsgVote) + l.Prints(timeline.In, raftdiag.MsgVoteResp)
 		return l.Prints(timeline.In, raftdiag.MsgApp) > 0 || votes == 0
 	})
@@ -242,15 +272,15 @@ func (in *input) losesAllAppends() bool {
 // hasSlowRoundTrips reports whether most round trips between the leader and the voter exceeded the patience while the entry
 // was pending, and only the latest messages are missing.
 func (c *stalledEntry) hasSlowRoundTrips(p *timeline.Place) bool {
-	slow, all := c.in.t.Trips(c.Stall, p.Node, c.in.pat)
-	return slow >= c.in.pat.Rounds && 2*slow > all
+	slow, all := c.in.timeline.Trips(c.Stall, p.Node, c.in.patience)
+	return slow >= c.in.patience.Rounds && 2*slow > all
 }
 
 // arrivesInBurstLater reports whether the messages that arrived after the leader's term did so within a quarter of the time
 // over which they were sent, each measured on its own node's clock. Latency alone would preserve their spacing.
 func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgApp, raftdiag.MsgHeartbeatResp, raftdiag.MsgHeartbeat} {
-		pr := c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
+		pr := c.in.timeline.Pair(timeline.Channel{From: from, To: to, Type: mt})
 		var sent, came []raftdiag.Stamp
 		grain := raftdiag.Stamp(0)
 		for k, i := range pr.Sends {
@@ -281,9 +311,10 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 		return false
 	}
 
-	wait, heard := lane.StampNear(p.MatchAt)-lane.StampNear(c.Stall.From), lane.StampNear(p.MatchAt)
+	wait := lane.StampNear(p.MatchAt) - lane.StampNear(c.Stall.From)
+	heard := lane.StampNear(p.MatchAt)
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} { // their routes may differ
-		pr := c.in.t.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
+		pr := c.in.timeline.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
 		var first, last raftdiag.Stamp
 		n := 0
 		for k, i := range pr.Sends {
@@ -299,7 +330,8 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 			if n == 1 {
 				first, last = sent, sent
 			}
-			first, last = min(first, sent), max(last, sent)
+			first = min(first, sent)
+			last = max(last, sent)
 		}
 
 		if n >= timeline.DefaultPatience.Rounds && wait > 8*raftdiag.Stamp(lane.Grain(p.MatchAt)) && 2*(last-first) >= wait {
@@ -312,9 +344,9 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 // A flow counts the delivered and lost messages of a link while the entry was pending.
 type flow struct {
 	passed, lost int
-	late         int                    // arrived after the leader lost leadership
-	runs         int                    // of consecutive losses
-	types        [len(linkTypes)][2]int // delivered and lost, by type
+	late         int // arrived after the leader lost leadership
+	runs         int // of consecutive losses
+	types        [len(linkTypes)]struct{ passed, lost int }
 }
 
 // linkTypes are the messages by which a link is judged.
@@ -328,23 +360,26 @@ func (f flow) isCut() bool { return f.runs == 1 && f.lost >= timeline.DefaultPat
 func (f flow) describe() string {
 	s := ""
 	for k, mt := range linkTypes {
-		if n := f.types[k]; n[0]+n[1] > 0 {
+		if n := f.types[k]; n.passed+n.lost > 0 {
 			if s != "" {
 				s += ", "
 			}
-			s += fmt.Sprintf("%s %d of %d", mt, n[0], n[0]+n[1])
+			s += fmt.Sprintf("%s %d of %d", mt, n.passed, n.passed+n.lost)
 		}
 	}
 	return s + " arrive"
 }
 
-// countTraffic counts the messages of a link during the stall, whose bounds are positions in the leader's lane. A follower's
-// message counts if it was sent after the last one to arrive before the stall, and before the first one to arrive after it.
-func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID) flow {
-	f := flow{}
-	lane := c.Stall.Tenure.Lane
-	if lane == nil {
+// countTraffic counts the messages of a link during the stall, whose bounds are positions in the leader's lane.
+func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID) (f flow) {
+	leader := c.Stall.Tenure.Lane
+	if leader == nil {
 		return f
+	}
+
+	var pairs [len(linkTypes)]*timeline.Pairing
+	for k, mt := range linkTypes {
+		pairs[k] = c.in.timeline.Pair(timeline.Channel{From: from, To: to, Type: mt})
 	}
 
 	begin := c.Stall.From
@@ -352,77 +387,99 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 		begin = min(begin, p.Head.I) // the unacknowledged append may be older than the entry
 	}
 
-	lo, hi := begin, c.Stall.To
-	var pairs [len(linkTypes)]*timeline.Pairing
-	for k, mt := range linkTypes {
-		pairs[k] = c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
+	// lo and hi are positions in the sender's lane.
+	isFromLeader := from == leader.Node
+	lo := begin
+	hi := c.Stall.To
+	if !isFromLeader {
+		lo, hi = findSendBounds(pairs[:], begin, c.Stall.To)
 	}
 
-	if from != lane.Node {
-		lo, hi = -1, int(^uint32(0)>>1)
-		for _, pr := range pairs {
-			for k, i := range pr.Sends {
-				switch r := pr.ReceiveOf[k]; {
-				case r < 0 || pr.Vague(k):
-				case int(pr.Receives[r]) < begin:
-					lo = max(lo, int(i)+1)
-				case int(pr.Receives[r]) >= c.Stall.To:
-					hi = min(hi, int(i))
-				}
-			}
-		}
-	}
-
-	type sent struct {
-		at     int32
-		passed bool
-	}
-
-	all := make([]sent, 0, 1<<8)
+	var sends []pairedSend
 	for which, pr := range pairs {
-		mt := pr.Channel.Type
-		n := &f.types[which]
+		tally := &f.types[which]
 		for k, i := range pr.Sends {
 			if int(i) < lo || int(i) >= hi {
 				continue
 			}
 
-			if r := pr.ReceiveOf[k]; r >= 0 {
-				if from == lane.Node && c.arrivesTooLate(pr, int(r)) {
+			switch r := pr.ReceiveOf[k]; {
+			case r >= 0:
+				tally.passed++
+				if isFromLeader && c.arrivesTooLate(pr, int(r)) {
 					f.late++
 				}
-				n[0]++
-			} else if pr.To != nil && pr.To.Coverage(timeline.In, mt, c.in.pat) != timeline.NotLogged {
-				n[1]++
-			} else {
+			case pr.To != nil && pr.To.Coverage(timeline.In, pr.Channel.Type, c.in.patience) != timeline.NotLogged:
+				tally.lost++
+			default:
 				continue
 			}
 
 			if !pr.Vague(k) { // otherwise the receipt may belong to another message with the same header
-				all = append(all, sent{i, pr.ReceiveOf[k] >= 0})
+				sends = append(sends, pairedSend{i, pr.ReceiveOf[k] >= 0})
 			}
 		}
 
-		if from != lane.Node {
-			for j, i := range pr.Receives {
-				if pr.SendOf[j] < 0 && int(i) >= begin && int(i) < c.Stall.To {
-					n[0]++
-				}
-				if int(i) >= c.Stall.Tenure.End && mt == raftdiag.MsgAppResp && c.isOfTenure(pr.To, int(i)) {
-					f.late++
-				}
-			}
+		if !isFromLeader {
+			unpaired, late := c.countLeaderReceipts(pr, begin)
+			tally.passed += unpaired
+			f.late += late
 		}
 
-		f.passed += n[0]
-		f.lost += n[1]
+		f.passed += tally.passed
+		f.lost += tally.lost
 	}
 
-	slices.SortFunc(all, func(a, b sent) int { return int(a.at - b.at) })
-	for i, m := range all {
-		if !m.passed && (i == 0 || all[i-1].passed) {
-			f.runs++
-		}
-	}
+	f.runs = countLossRuns(sends)
 	return f
+}
+
+// findSendBounds translates a period of the leader's lane into a follower's. A follower's message counts if it was sent after
+// the last one to arrive before the period, and before the first one to arrive after it.
+func findSendBounds(pairs []*timeline.Pairing, begin, end int) (lo, hi int) {
+	lo = -1
+	hi = math.MaxInt32
+	for _, pr := range pairs {
+		for k, i := range pr.Sends {
+			switch r := pr.ReceiveOf[k]; {
+			case r < 0 || pr.Vague(k):
+			case int(pr.Receives[r]) < begin:
+				lo = max(lo, int(i)+1)
+			case int(pr.Receives[r]) >= end:
+				hi = min(hi, int(i))
+			}
+		}
+	}
+	return lo, hi
+}
+
+// countLeaderReceipts counts a follower's messages that arrive during the stall without a logged send, and its responses that
+// arrive after the leadership has ended.
+func (c *stalledEntry) countLeaderReceipts(pr *timeline.Pairing, begin int) (unpaired, late int) {
+	for j, i := range pr.Receives {
+		if pr.SendOf[j] < 0 && int(i) >= begin && int(i) < c.Stall.To {
+			unpaired++
+		}
+		if int(i) >= c.Stall.Tenure.End && pr.Channel.Type == raftdiag.MsgAppResp && c.isOfTenure(pr.To, int(i)) {
+			late++
+		}
+	}
+	return unpaired, late
+}
+
+// A pairedSend is the position of a message whose fate is certain.
+type pairedSend struct {
+	at          int32
+	isDelivered bool
+}
+
+// countLossRuns counts the runs of consecutive losses.
+func countLossRuns(sends []pairedSend) (runs int) {
+	slices.SortFunc(sends, func(a, b pairedSend) int { return cmp.Compare(a.at, b.at) })
+	for i, m := range sends {
+		if !m.isDelivered && (i == 0 || sends[i-1].isDelivered) {
+			runs++
+		}
+	}
+	return runs
 }

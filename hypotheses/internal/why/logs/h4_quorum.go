@@ -182,8 +182,8 @@ func (in *input) findQuorumDown() []*result {
 
 // findDownNodes maps each node that is down to the line that proves it.
 func (in *input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
-	for _, n := range in.t.Nodes {
-		if by, _ := in.t.DownProof(n, in.pat); by.OK() {
+	for _, n := range in.timeline.Nodes {
+		if by, _ := in.timeline.DownProof(n, in.patience); by.OK() {
 			if down == nil {
 				down = map[raftdiag.NodeID]timeline.Proof{}
 			}
@@ -193,7 +193,7 @@ func (in *input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
 
 	// Once one stop is known not to be part of a shutdown, neither are the others that precede a client's write.
 	if write, ok := in.findUnservedWrite(); ok && len(down) > 0 {
-		for _, l := range in.t.Lanes {
+		for _, l := range in.timeline.Lanes {
 			if stop, ok := l.FinalStop(); ok && isEarlierInLog(stop, write) {
 				down[l.Node] = stop
 			}
@@ -239,10 +239,10 @@ func (in *input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) boo
 		last = max(last, p.Event().Time)
 	}
 
-	return !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+	return !slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		_, gone := down[l.Node]
 		_, end := l.Bounds()
-		return !gone && l.Event(end-1).Time.Time().Sub(last.Time()) > in.pat.Clock
+		return !gone && l.Event(end-1).Time.Time().Sub(last.Time()) > in.patience.Clock
 	})
 }
 
@@ -259,7 +259,7 @@ type refusal struct {
 // rejection, or follows the hint, until it reaches an index at which both logs agree (Raft, section 5.3).
 func (in *input) findEndlessRejections() (results []*result) {
 	reported := map[[2]raftdiag.NodeID]bool{}
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		for _, d := range [...]timeline.Direction{timeline.In, timeline.Out} {
 			for _, c := range l.Channels(d) {
 				if c.Type != raftdiag.MsgAppResp || reported[[2]raftdiag.NodeID{c.From, c.To}] {
@@ -314,8 +314,8 @@ func (in *input) findRejections(l *timeline.Lane, positions []int32) (r refusal,
 		}
 	}
 
-	isRepeated := r.times > in.pat.Rounds || r.isCommitted && r.times > 1
-	return r, isRepeated && !l.RestartBetween(r.first.I, r.last.I) && !l.MayBeReordered(positions, r.first.I, r.last.I, in.pat)
+	isRepeated := r.times > in.patience.Rounds || r.isCommitted && r.times > 1
+	return r, isRepeated && !l.RestartBetween(r.first.I, r.last.I) && !l.MayBeReordered(positions, r.first.I, r.last.I, in.patience)
 }
 
 // isBackingOff reports whether the last of some rejections are at falling indexes: the leader

@@ -30,12 +30,12 @@ func (in *input) restsOnInference(p timeline.Proof) bool {
 	switch e.Kind {
 	case raftdiag.Sent:
 		c.From = p.Lane.Node
-		pair := in.t.Pair(c)
+		pair := in.timeline.Pair(c)
 		k := slices.Index(pair.Sends, here)
 		return k < 0 || pair.ReceiveOf[k] < 0
 	case raftdiag.Received:
 		c.To = p.Lane.Node
-		pair := in.t.Pair(c)
+		pair := in.timeline.Pair(c)
 		k := slices.Index(pair.Receives, here)
 		return k < 0 || pair.SendOf[k] < 0
 	}
@@ -44,7 +44,7 @@ func (in *input) restsOnInference(p timeline.Proof) bool {
 
 // isHeuristic reports whether p was parsed heuristically rather than by an exact rule.
 func (in *input) isHeuristic(p timeline.Proof) bool {
-	if in.o.ByWords == nil {
+	if in.options.ByWords == nil {
 		return false
 	}
 
@@ -54,7 +54,7 @@ func (in *input) isHeuristic(p timeline.Proof) bool {
 	case raftdiag.Panicked: // the runtime's wording is the same in any log
 		return false
 	}
-	return in.o.ByWords(p.Position().Source)
+	return in.options.ByWords(p.Position().Source)
 }
 
 // isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove no fault of safety or

@@ -20,9 +20,9 @@ type input struct {
 
 	test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
 
-	t   *timeline.Timeline
-	o   check.Options
-	pat timeline.Patience
+	timeline *timeline.Timeline
+	options  check.Options
+	patience timeline.Patience
 
 	voters       *timeline.Voters                     // cached by allVoters
 	campaigns    map[campaign]timeline.Proof          // cached by findCampaign
@@ -39,15 +39,19 @@ func newInput(t *timeline.Timeline, o check.Options) *input {
 	if o.Patience > 0 {
 		pat.Rounds = o.Patience
 	}
-	pat.Complete, pat.Whole, pat.OneProcess = o.Complete, o.Test.IsFinished(), o.Test.IsFinished()
+	pat.Complete = o.Complete
+	pat.Whole = o.Test.IsFinished()
+	pat.OneProcess = o.Test.IsFinished()
 	pat.InfersTypes = len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return logsSelectively(l, &o) })
-	in := &input{test: o.Test, t: t, o: o, pat: pat}
-	in.pat.CreatedOnly = in.logsCreationOnly()
+	in := &input{test: o.Test, timeline: t, options: o, patience: pat}
+	in.patience.CreatedOnly = in.logsCreationOnly()
 	return in
 }
 
 // Patience returns the patience with which one life of a group is judged.
-func Patience(t *timeline.Timeline, o check.Options) timeline.Patience { return newInput(t, o).pat }
+func Patience(t *timeline.Timeline, o check.Options) timeline.Patience {
+	return newInput(t, o).patience
+}
 
 // logsSelectively reports whether each message type of a lane has its own log statement, so that seeing one type does not
 // imply that another would be logged. That holds for debug prints, and for the servers that packs describe.
@@ -103,8 +107,8 @@ func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 	in.quoted[pos] = p
 
 	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says, IsHeuristic: in.isHeuristic(p)}
-	if in.o.Text != nil {
-		q.Text = in.o.Text(pos)
+	if in.options.Text != nil {
+		q.Text = in.options.Text(pos)
 	}
 	return []raftdiag.Quote{q}
 }
@@ -118,27 +122,27 @@ func (in *input) allVoters() timeline.Voters {
 }
 
 func (in *input) findVoters() timeline.Voters {
-	if tenures := in.t.Tenures(); len(tenures) > 0 { // the newest leader has the newest configuration
+	if tenures := in.timeline.Tenures(); len(tenures) > 0 { // the newest leader has the newest configuration
 		l := tenures[len(tenures)-1].Lane
 		_, hi := l.Bounds()
-		if v := in.t.VotersOf(l, hi); v.From == "config" && v.At.Lane == l {
+		if v := in.timeline.VotersOf(l, hi); v.From == "config" && v.At.Lane == l {
 			return v
 		}
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		_, hi := l.Bounds()
-		if v := in.t.VotersOf(l, hi); v.From == "config" {
+		if v := in.timeline.VotersOf(l, hi); v.From == "config" {
 			return v
 		}
 	}
 
-	if len(in.t.Lanes) > 0 {
-		l := in.t.Lanes[0]
+	if len(in.timeline.Lanes) > 0 {
+		l := in.timeline.Lanes[0]
 		_, hi := l.Bounds()
-		return in.t.VotersOf(l, hi)
+		return in.timeline.VotersOf(l, hi)
 	}
-	return timeline.Voters{Incoming: in.t.Nodes, From: "seen"}
+	return timeline.Voters{Incoming: in.timeline.Nodes, From: "seen"}
 }
 
 // votersWithoutLog returns the voters whose logs are not among the inputs.
@@ -146,7 +150,7 @@ func (in *input) votersWithoutLog() []raftdiag.NodeID {
 	var out []raftdiag.NodeID
 	voters := in.allVoters()
 	for _, n := range voters.All() {
-		if in.t.Lane(n) == nil {
+		if in.timeline.Lane(n) == nil {
 			out = append(out, n)
 		}
 	}
@@ -156,15 +160,15 @@ func (in *input) votersWithoutLog() []raftdiag.NodeID {
 // isAllHeuristic reports whether all of the group's logs were parsed heuristically, so that important lines may have been
 // missed.
 func (in *input) isAllHeuristic() bool {
-	if in.o.ByWords == nil {
+	if in.options.ByWords == nil {
 		return false
 	}
-	for _, l := range in.t.Lanes {
-		if lo, hi := l.Bounds(); hi > lo && !in.o.ByWords(l.Position(lo).Source) {
+	for _, l := range in.timeline.Lanes {
+		if lo, hi := l.Bounds(); hi > lo && !in.options.ByWords(l.Position(lo).Source) {
 			return false
 		}
 	}
-	return len(in.t.Lanes) > 0
+	return len(in.timeline.Lanes) > 0
 }
 
 // manyRounds multiplies the patience where stronger evidence is needed, as for a leaderless period that ended.
@@ -176,6 +180,6 @@ const testElection = 500 * time.Millisecond
 
 // isDown reports whether a line proves that n is down at the end of the logs.
 func (in *input) isDown(n raftdiag.NodeID) bool {
-	by, _ := in.t.DownProof(n, in.pat)
+	by, _ := in.timeline.DownProof(n, in.patience)
 	return by.OK()
 }

@@ -139,10 +139,10 @@ func firstByNode(steps ...gateStep) gateStep {
 
 // A combiner holds the results of one life of a group.
 type combiner struct {
-	t  *timeline.Timeline
-	in *input
+	timeline *timeline.Timeline
+	in       *input
 
-	previous *timeline.Timeline // the life before t, or nil
+	previous *timeline.Timeline // the life before this one, or nil
 
 	results  []*result // all but impossible states
 	earlier  []*result // results as it was before the current step
@@ -179,7 +179,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 	found := &Findings{}
 	var states []*result
 	for _, t := range lives {
-		c := &combiner{t: t, in: newInput(t, o), states: states}
+		c := &combiner{timeline: t, in: newInput(t, o), states: states}
 		if t.Life > 0 {
 			c.previous = lives[t.Life-1]
 		}
@@ -226,7 +226,7 @@ func (c *combiner) do(step *gateStep) {
 
 	var found []candidate
 	for _, check := range step.checks {
-		if !appliesTo(check.messageCheck, &c.in.o) || check.Fallback && len(c.results)+len(c.states) > 0 {
+		if !appliesTo(check.messageCheck, &c.in.options) || check.Fallback && len(c.results)+len(c.states) > 0 {
 			continue
 		}
 		for _, r := range check.Run(c.in) {

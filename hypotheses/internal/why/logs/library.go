@@ -13,14 +13,14 @@ import (
 
 // library returns the Raft library that the tracer or the library's own lines show, or UnknownSystem.
 func (in *input) library() raftdiag.System {
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		switch {
 		case l.Tracer() == "hashicorptrace":
 			return raftdiag.HashicorpRaft
 		case l.Tracer() == "etcdtrace":
 			return raftdiag.EtcdRaft
-		case in.o.LibraryOf != nil && in.o.LibraryOf(l.End().Position().Source) != raftdiag.UnknownSystem:
-			return in.o.LibraryOf(l.End().Position().Source)
+		case in.options.LibraryOf != nil && in.options.LibraryOf(l.End().Position().Source) != raftdiag.UnknownSystem:
+			return in.options.LibraryOf(l.End().Position().Source)
 		}
 	}
 	return raftdiag.UnknownSystem
@@ -37,8 +37,9 @@ func (in *input) word(text string, ownLoop ...string) string {
 
 // isLibraryTrace reports whether all logs are traces of a program that may use a Raft library.
 func (in *input) isLibraryTrace() bool {
-	isPartial := func(l *timeline.Lane) bool { return l.Adrift || logsSelectively(l, &in.o) }
-	return replay.OriginOf(in.t.Lanes) != replay.HandWritten && !slices.ContainsFunc(in.t.Lanes, isPartial) && in.isInstrumented()
+	isPartial := func(l *timeline.Lane) bool { return l.Adrift || logsSelectively(l, &in.options) }
+	lanes := in.timeline.Lanes
+	return replay.OriginOf(lanes) != replay.HandWritten && !slices.ContainsFunc(lanes, isPartial) && in.isInstrumented()
 }
 
 // newMistake returns the result for a mistake that blocks no write. name is a row of mistakes.Advice.
@@ -68,7 +69,7 @@ func ofLibraries(find func(*input) []*result) func(*input) []*result {
 
 // lastTenure returns the newest leader's tenure, or nil if its log is missing.
 func (in *input) lastTenure() *timeline.Tenure {
-	if all := in.t.Tenures(); len(all) > 0 && all[len(all)-1].Term == in.lastLeaderTerm() {
+	if all := in.timeline.Tenures(); len(all) > 0 && all[len(all)-1].Term == in.lastLeaderTerm() {
 		return all[len(all)-1]
 	}
 	return nil

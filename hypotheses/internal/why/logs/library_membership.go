@@ -84,7 +84,7 @@ func findSecondBootstrap(l *timeline.Lane) (before, again timeline.Proof) {
 
 // isWaitingToJoin reports whether a member has added l's node, which has not been reached yet. It has no voters until then.
 func (in *input) isWaitingToJoin(l *timeline.Lane) bool {
-	return l.Shows(raftdiag.Received) == 0 && slices.ContainsFunc(in.t.Lanes, func(o *timeline.Lane) bool {
+	return l.Shows(raftdiag.Received) == 0 && slices.ContainsFunc(in.timeline.Lanes, func(o *timeline.Lane) bool {
 		added := findConfigWith(o, l.Node)
 		return added.OK() && len(o.Failures(l.Node, added.I, o.End().I+1)) > 0
 	})
@@ -94,9 +94,9 @@ func (in *input) isWaitingToJoin(l *timeline.Lane) bool {
 // the next one started.
 func (in *input) areSeparateClusters(nodes []raftdiag.NodeID) bool {
 	precedes := func(a, b raftdiag.NodeID) bool {
-		stop, ok := in.t.Lane(a).FinalStop()
-		lo, _ := in.t.Lane(b).Bounds()
-		return ok && isEarlierInLog(stop, in.t.Lane(b).Proof(lo))
+		stop, ok := in.timeline.Lane(a).FinalStop()
+		lo, _ := in.timeline.Lane(b).Bounds()
+		return ok && isEarlierInLog(stop, in.timeline.Lane(b).Proof(lo))
 	}
 	return in.test == raftdiag.TestPassed || !slices.ContainsFunc(nodes, func(a raftdiag.NodeID) bool {
 		return slices.ContainsFunc(nodes, func(b raftdiag.NodeID) bool { return a != b && !precedes(a, b) && !precedes(b, a) })
@@ -106,12 +106,12 @@ func (in *input) areSeparateClusters(nodes []raftdiag.NodeID) bool {
 // reportUnnamedGroups prevents a healthy verdict for a test in which every node starts again before it has done anything. These
 // are several groups with the same IDs, of which an adapter traces only the last.
 func reportUnnamedGroups(c *combiner) {
-	if c.in.test == raftdiag.NoTest || len(c.results)+len(c.states) > 0 || len(c.t.Lanes) < 2 {
+	if c.in.test == raftdiag.NoTest || len(c.results)+len(c.states) > 0 || len(c.timeline.Lanes) < 2 {
 		return
 	}
 
 	var boots []timeline.Proof
-	for _, l := range c.t.Lanes {
+	for _, l := range c.timeline.Lanes {
 		lo, hi := l.Bounds()
 		boots = l.All(raftdiag.Booted, lo, hi)
 		if len(boots) < 2 || l.Tracer() != "hashicorptrace" && l.Tracer() != "etcdtrace" {
@@ -134,7 +134,7 @@ func reportUnnamedGroups(c *combiner) {
 
 // findExtraBootstraps looks for nodes that bootstrap although another node adds them to its cluster.
 func (in *input) findExtraBootstraps() []*result {
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if before, again := findSecondBootstrap(l); again.OK() {
 			return one(in.newMistake("restart-bootstraps", "one-node-groups", []raftdiag.NodeID{l.Node}, again,
 				append(in.quote(before, "its members before the restart"), in.quote(again, "its members afterwards")...),
@@ -142,7 +142,7 @@ func (in *input) findExtraBootstraps() []*result {
 		}
 	}
 
-	for _, bootstrapper := range generic.Filter(in.t.Lanes, (*timeline.Lane).Reconfigured) {
+	for _, bootstrapper := range generic.Filter(in.timeline.Lanes, (*timeline.Lane).Reconfigured) {
 		bootstrap := findBootstrap(bootstrapper)
 		if !bootstrap.OK() {
 			continue
@@ -151,7 +151,7 @@ func (in *input) findExtraBootstraps() []*result {
 		var who []raftdiag.NodeID
 		var at timeline.Proof
 		var proof []raftdiag.Quote
-		for _, l := range in.t.Lanes {
+		for _, l := range in.timeline.Lanes {
 			if own := findBootstrap(l); own.OK() && findConfigWith(bootstrapper, l.Node).I > bootstrap.I {
 				who = append(who, l.Node)
 				at = own
@@ -164,7 +164,7 @@ func (in *input) findExtraBootstraps() []*result {
 		}
 
 		proof = append(proof[:1], in.quote(bootstrap, "node %s bootstrapped without it", bootstrapper.Node)...)
-		if len(who) == len(in.t.Lanes)-1 && len(membersOf(at)) == 1 {
+		if len(who) == len(in.timeline.Lanes)-1 && len(membersOf(at)) == 1 {
 			return one(in.newMistake("all-bootstrap", "one-node-groups", who, at, proof, "every node bootstrapped a cluster of its own"))
 		}
 
@@ -183,9 +183,9 @@ func (in *input) findMisaddedMembers() (results []*result) {
 
 	configs := ten.Lane.Configs()
 	config := configs[len(configs)-1]
-	unknown := generic.Filter(membersOf(config), func(n raftdiag.NodeID) bool { return in.t.Lane(n) == nil })
+	unknown := generic.Filter(membersOf(config), func(n raftdiag.NodeID) bool { return in.timeline.Lane(n) == nil })
 	var unlisted, learners []raftdiag.NodeID
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		switch added := findConfigWith(ten.Lane, l.Node); {
 		case !added.OK() && len(unknown) > 0 && isReplicatedUnaddressed(ten, l):
 			unlisted = append(unlisted, l.Node)
@@ -229,12 +229,13 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 	leader := added.Lane
 	since, _ := leader.PlaceAt(l.StampNear(lo))
 	failures := leader.Failures(l.Node, max(since, added.I), leader.End().I+1)
-	if len(failures) < in.pat.Rounds || !l.BeginsWithBoot() || l.Shows(raftdiag.Panicked) > 0 {
+	if len(failures) < in.patience.Rounds || !l.BeginsWithBoot() || l.Shows(raftdiag.Panicked) > 0 {
 		return nil
 	}
 
 	last := failures[len(failures)-1]
-	if _, hasResponded := in.lastTenure().FirstResponse(l.Node); hasResponded || !leader.Passed(in.pat, manyRounds, failures[0].I, last.I) {
+	_, hasResponded := in.lastTenure().FirstResponse(l.Node)
+	if hasResponded || !leader.Passed(in.patience, manyRounds, failures[0].I, last.I) {
 		return nil
 	}
 	if errclass.Of(last.Event().Text).InTransport == "tls-failure" { // something listens there, and the error states the cause
@@ -253,7 +254,7 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 func (in *input) confirmLeaderless(r *result, nodes []raftdiag.NodeID) bool {
 	ten := in.lastTenure()
 	for _, n := range nodes {
-		l := in.t.Lane(n)
+		l := in.timeline.Lane(n)
 		heard, ok := l.Last(raftdiag.Received, l.End().I+1)
 		if !ok {
 			continue

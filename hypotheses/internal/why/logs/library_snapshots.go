@@ -20,7 +20,7 @@ func (in *input) findFailedSnapshots() []*result {
 	var who []raftdiag.NodeID
 	var first timeline.Proof
 	var proof []raftdiag.Quote
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		p, ok := l.Last(raftdiag.SnapshotFailed, l.End().I+1)
 		if !ok || !in.isSnapshotNeeded(p) {
 			continue
@@ -78,8 +78,8 @@ func (in *input) isSnapshotNeeded(p timeline.Proof) bool {
 // hasFollowerBehind reports whether l is the last leader, and replication to one of its followers has stopped.
 func (in *input) hasFollowerBehind(l *timeline.Lane) bool {
 	ten := in.lastTenure()
-	return ten != nil && ten.Lane == l && slices.ContainsFunc(in.t.Nodes, func(n raftdiag.NodeID) bool {
-		_, responds := check.RespondsSince(ten, n, in.pat)
+	return ten != nil && ten.Lane == l && slices.ContainsFunc(in.timeline.Nodes, func(n raftdiag.NodeID) bool {
+		_, responds := check.RespondsSince(ten, n, in.patience)
 		return n != l.Node && responds && in.isLagging(n)
 	})
 }
@@ -123,7 +123,7 @@ func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then tim
 // isOverdue reports whether the stage that begins at p has taken too long. A blocked node may stop logging, so the leader's
 // log counts too.
 func (x transfer) isOverdue(p timeline.Proof) bool {
-	if p.Lane.Passed(x.pat, snapshotPatience, p.I, p.Lane.End().I+1) {
+	if p.Lane.Passed(x.patience, snapshotPatience, p.I, p.Lane.End().I+1) {
 		return !p.Next(raftdiag.Booted, nil).OK()
 	}
 
@@ -135,7 +135,7 @@ func (x transfer) isOverdue(p timeline.Proof) bool {
 	since, ok := x.tenure.Lane.PlaceAt(p.Time())
 	match, _ := x.tenure.Match(p.Lane.Node)
 	commit, _ := x.tenure.Lane.CommitAt(x.tenure.End)
-	return ok && match < commit && x.tenure.Lane.Passed(x.pat, snapshotPatience, since, x.tenure.End)
+	return ok && match < commit && x.tenure.Lane.Passed(x.patience, snapshotPatience, since, x.tenure.End)
 }
 
 // endsLoop reports whether p is a snapshot in the last Ready of a node that an adapter traces, and that has not stopped.
@@ -232,7 +232,7 @@ func (x transfer) checkSent() *result {
 	}
 
 	match, _ := ten.Match(n)
-	since, isResponding := check.RespondsSince(ten, n, x.pat)
+	since, isResponding := check.RespondsSince(ten, n, x.patience)
 	if !isResponding {
 		return nil
 	}
@@ -257,7 +257,7 @@ func (x transfer) checkSent() *result {
 	if !x.isOverdue(l.Proof(max(sent.I, since))) {
 		return nil
 	}
-	if held := l.HeldBack(channel, sent.I, ten.End, x.pat); len(held) > 0 {
+	if held := l.HeldBack(channel, sent.I, ten.End, x.patience); len(held) > 0 {
 		return x.fail("sent", "dropped-before-send", timeline.Sent, held[0], progress,
 			"leader %s never hands snapshot %d for node %s to the transport", l.Node, snapshotIndex(sent), n)
 	}
@@ -272,7 +272,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 
 	l := row.Lane
 	n := x.follower.Node
-	since, _ := check.RespondsSince(x.tenure, n, x.pat)
+	since, _ := check.RespondsSince(x.tenure, n, x.patience)
 	if appends := l.Sends(timeline.Channel{From: l.Node, To: n, Type: raftdiag.MsgApp}); len(appends) > 0 {
 		since = max(since, int(appends[len(appends)-1]))
 	}
@@ -342,7 +342,7 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *resul
 	leader := x.tenure.Leader
 	index := snapshotIndex(sent)
 	lo, hi := f.Bounds()
-	isCovered := f.Coverage(timeline.In, raftdiag.MsgSnap, x.pat) != timeline.NotLogged && x.t.Chance(f, lo, hi) == 1
+	isCovered := f.Coverage(timeline.In, raftdiag.MsgSnap, x.patience) != timeline.NotLogged && x.timeline.Chance(f, lo, hi) == 1
 	if since, ok := f.PlaceAt(sent.Time()); !ok || !isCovered || !x.isOverdue(f.Proof(since)) {
 		return nil
 	}

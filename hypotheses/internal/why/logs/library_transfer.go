@@ -15,13 +15,13 @@ import (
 // Otherwise it returns nil.
 func (in *input) findAwaitedTransfer(n raftdiag.NodeID) *result {
 	ten := in.lastTenure()
-	follower := in.t.Lane(n)
+	follower := in.timeline.Lane(n)
 	if ten == nil || follower == nil || ten.Lane == follower || ten.Lane.Tracer() != calltrace.TracerName {
 		return nil
 	}
 
-	_, isBehind := ten.Behind(n, in.pat)
-	since, isResponding := check.RespondsSince(ten, n, in.pat)
+	_, isBehind := ten.Behind(n, in.patience)
+	since, isResponding := check.RespondsSince(ten, n, in.patience)
 	if !isBehind || !isResponding {
 		return nil
 	}
@@ -74,7 +74,7 @@ func (x transfer) hasEnded(sent timeline.Proof) bool {
 	f := x.follower
 	isToFollower := func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node }
 	channel := timeline.Channel{From: sent.Lane.Node, To: f.Node, Type: raftdiag.MsgSnap}
-	if sent.Next(raftdiag.SendFailed, isToFollower).OK() || len(sent.Lane.HeldBack(channel, sent.I, x.tenure.End, x.pat)) > 0 {
+	if sent.Next(raftdiag.SendFailed, isToFollower).OK() || len(sent.Lane.HeldBack(channel, sent.I, x.tenure.End, x.patience)) > 0 {
 		return true
 	}
 

@@ -22,26 +22,25 @@ var overdueWork = map[replay.Work]struct {
 // requireCleanEnd prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
 // passed is exempt, since it stopped on purpose.
 func requireCleanEnd(c *combiner) {
-	if c.t.Life != c.t.Lives-1 || c.in.test == raftdiag.TestPassed || !c.in.isLibraryTrace() {
+	if c.timeline.Life != c.timeline.Lives-1 || c.in.test == raftdiag.TestPassed || !c.in.isLibraryTrace() {
 		return
 	}
 
-	isVague := func(r *result) bool {
-		return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Followers) == 0
-	}
-	if len(c.states) > 0 || slices.ContainsFunc(c.results, func(r *result) bool { return r.IsOngoing() && !isVague(r) }) {
+	isExplained := len(c.states) > 0 || slices.ContainsFunc(c.results, func(r *result) bool { return r.IsOngoing() && !r.isVague() })
+	if isExplained {
 		return
 	}
 	if r := findLostCommits(c); r != nil {
 		c.add(r)
 	}
 
-	u := replay.FindUnfinished(c.t, c.in.pat)
+	u := replay.FindUnfinished(c.timeline, c.in.patience)
 	if u == nil {
 		return
 	}
-
 	proof := check.AddQuotes(c.in.cite(u.Since, "pending from here on"), c.in.cite(u.Until, "the log ends here")...)
+
+	// Some kinds of work show a mistake once they are overdue.
 	if fault, ok := overdueWork[u.Work]; ok && u.IsOverdue {
 		r := c.in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
 		if u.Until.Lane != u.Since.Lane {
@@ -49,24 +48,38 @@ func requireCleanEnd(c *combiner) {
 		}
 		if fault.point != nil {
 			r.State = check.Down
-			c.results = slices.DeleteFunc(c.results, isVague)
 			r.RuleOutAll("writes fail at another point: " + fault.point.Title)
 			r.Confirm(fault.point, proof)
+			c.results = slices.DeleteFunc(c.results, (*result).isVague)
 		}
 		c.add(r)
-	} else if !slices.ContainsFunc(c.results, isVague) {
-		r := c.in.newMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
-		step := r.Remedy
-		r.SuspectAny(catalogue.Points, proof, "add more of the logs")
-		r.State = check.Down
-		r.Causes = nil
-		r.Remedy = step
-		r.IsTentative = !u.IsOverdue
-		if u.Work == replay.Commit {
-			r.Index = new(uint64(u.Index))
-		}
-		c.add(r)
+		return
 	}
+
+	if !slices.ContainsFunc(c.results, (*result).isVague) {
+		c.add(c.in.suspectPendingWork(u, proof))
+	}
+}
+
+// isVague reports whether r says only that something is wrong at the end of the logs.
+func (r *result) isVague() bool {
+	return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Followers) == 0
+}
+
+// suspectPendingWork returns the open result for work that proves no fault.
+func (in *input) suspectPendingWork(u *replay.Unfinished, proof []raftdiag.Quote) *result {
+	r := in.newMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
+	step := r.Remedy
+	r.SuspectAny(catalogue.Points, proof, "add more of the logs")
+
+	r.Remedy = step
+	r.State = check.Down
+	r.Causes = nil
+	r.IsTentative = !u.IsOverdue
+	if u.Work == replay.Commit {
+		r.Index = new(uint64(u.Index))
+	}
+	return r
 }
 
 // findLostCommits looks for a restart of the whole cluster that loses its log. It skips tests, which may start a second
@@ -76,13 +89,13 @@ func findLostCommits(c *combiner) *result {
 		return nil
 	}
 
-	commit, committed, restart := replay.FindLostCommits(c.previous, c.t)
+	commit, committed, restart := replay.FindLostCommits(c.previous, c.timeline)
 	if commit == 0 {
 		return nil
 	}
 
 	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
-	r := c.in.newMistake("state-not-durable", "log-lost", c.t.Nodes, restart, proof,
+	r := c.in.newMistake("state-not-durable", "log-lost", c.timeline.Nodes, restart, proof,
 		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
 	r.Assumes = "the cluster was meant to keep its data"
 	return r

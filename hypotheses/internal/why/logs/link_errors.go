@@ -18,7 +18,7 @@ import (
 // repeatedErrorCause returns the cause that l's send errors to a peer in [lo, hi) state, if there are several.
 func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi int) (cause, bool) {
 	failures := l.Failures(to, lo, hi)
-	if len(failures) < in.pat.Rounds {
+	if len(failures) < in.patience.Rounds {
 		return cause{}, false
 	}
 
@@ -36,7 +36,7 @@ func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi
 // or else p. The first error often only reports the end of the old connection.
 func (in *input) preferRepeatedError(p timeline.Proof, to raftdiag.NodeID, hi int) timeline.Proof {
 	failures := p.Lane.Failures(to, p.I, hi)
-	if len(failures) <= in.pat.Rounds {
+	if len(failures) <= in.patience.Rounds {
 		return p
 	}
 	text := failures[len(failures)-1].Event().Text
@@ -73,7 +73,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 		return cause{}, false // messages do travel in this program
 	}
 
-	if ready, ok := l.Unlisted(v.From, v.To, in.pat); ok {
+	if ready, ok := l.Unlisted(v.From, v.To, in.patience); ok {
 		if l.Shows(raftdiag.Sent) == 0 {
 			in.assume(timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote), ready)
 		}
@@ -81,7 +81,8 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 			in.quoteUnlisted(ready)}, true
 	}
 
-	if panics := l.All(raftdiag.Panicked, v.From, v.To); len(panics) >= max(v.Campaigns, in.pat.Rounds) && !l.RestartBetween(v.From, v.To-1) {
+	panics := l.All(raftdiag.Panicked, v.From, v.To)
+	if len(panics) >= max(v.Campaigns, in.patience.Rounds) && !l.RestartBetween(v.From, v.To-1) {
 		in.assume(senderPanics, panics[0])
 		return cause{"dropped-before-send", who, fmt.Sprintf("a thread of node %s panics in every campaign", l.Node),
 			in.quote(panics[0], "%d panics in %d campaigns", len(panics), v.Campaigns)}, true
@@ -91,7 +92,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 
 // nameElectionMistake gives the leaderless period r a specific summary and step, if the errors in v's log state them.
 func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
-	missing := generic.Filter(in.t.Nodes, func(n raftdiag.NodeID) bool { return in.lacksGroup(n, v) })
+	missing := generic.Filter(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return in.lacksGroup(n, v) })
 	switch {
 	case r.Assumes == senderPanics:
 		r.Mistake = "sender-panics"

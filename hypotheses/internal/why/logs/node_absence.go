@@ -21,13 +21,13 @@ func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 		return a, false
 	}
 
-	for _, ten := range slices.Backward(in.t.Tenures()) {
+	for _, ten := range slices.Backward(in.timeline.Tenures()) {
 		if ten.Leader == n {
 			continue
 		}
-		if list := ten.Absences(n, in.pat); len(list) > 0 {
+		if list := ten.Absences(n, in.patience); len(list) > 0 {
 			a = list[len(list)-1]
-			f := in.t.Lane(n)
+			f := in.timeline.Lane(n)
 			hasRestarted := f != nil && len(f.Incarnations) > 1
 			startedLate := a.IsFirst && a.Back.OK() && !hasRestarted
 			return a, !startedLate
@@ -42,7 +42,7 @@ func (in *input) endOfAbsence(a *timeline.Absence) timeline.Proof {
 		return a.Back
 	}
 
-	for _, ten := range in.t.Tenures() {
+	for _, ten := range in.timeline.Tenures() {
 		if ten.Term <= a.Tenure.Term {
 			continue
 		}
@@ -137,7 +137,7 @@ func absenceDuration(a *timeline.Absence) time.Duration {
 func (in *input) absenceCause(a *timeline.Absence) cause {
 	l := a.Tenure.Lane
 	n := a.Node
-	f := in.t.Lane(a.Node)
+	f := in.timeline.Lane(a.Node)
 	named := func(name string, proof []raftdiag.Quote, summary string, args ...any) cause {
 		lines := check.AddQuotes(in.quote(a.First, "the first request without a response"), proof...)
 		return cause{name, []raftdiag.NodeID{n}, fmt.Sprintf(summary, args...),
@@ -153,12 +153,12 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 
 	var x timeline.Exchange
 	if f != nil {
-		x = in.t.Exchange(l, f, in.pat)
+		x = in.timeline.Exchange(l, f, in.patience)
 	}
 
 	isMost := func(count int) bool { return 2*count >= a.Requests }
 	failure, hasFailed := l.FailuresTo(n, a.First.I, a.End())
-	logShowsRunning := func() bool { return f != nil && (!isMost(x.Lost) || in.t.GoesOn(n, l.Node, in.pat)) }
+	logShowsRunning := func() bool { return f != nil && (!isMost(x.Lost) || in.timeline.GoesOn(n, l.Node, in.patience)) }
 	isRunning := a.Back.OK() || logShowsRunning()
 	switch hang, isHung := in.findHang(f); {
 	case isHung && !a.Back.OK():
@@ -168,7 +168,7 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 		return named("unreachable",
 			in.cite(failure, "transport error"), "node %s does not respond, and no log from it shows whether it is running", n)
 	case isMost(x.Unanswered):
-		if ready, ok := f.Unlisted(f.End().I-min(f.Len()-1, x.Unanswered*in.pat.Rounds), f.End().I, in.pat); ok {
+		if ready, ok := f.Unlisted(f.End().I-min(f.Len()-1, x.Unanswered*in.patience.Rounds), f.End().I, in.patience); ok {
 			return named("answer-not-sent", in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", n)
 		}
 		return named("step-error", nil, "node %s receives the leader's requests but does not respond to %d of them", n, x.Unanswered)
@@ -188,7 +188,7 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 
 	lo, hi := f.Bounds()
 	for _, c := range f.Channels(timeline.Out) {
-		if held := f.HeldBack(c, lo, hi, in.pat); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.pat.Rounds {
+		if held := f.HeldBack(c, lo, hi, in.patience); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.patience.Rounds {
 			return named("answer-not-sent", in.quote(held[0], "created but never sent"),
 				"node %s creates responses but never hands them to the transport", n)
 		}
@@ -204,13 +204,13 @@ func (in *input) findHang(l *timeline.Lane) (timeline.Hang, bool) {
 	if l == nil {
 		return timeline.Hang{}, false
 	}
-	return in.t.Hang(l, in.pat)
+	return in.timeline.Hang(l, in.patience)
 }
 
 // findRestartDuring returns the restart that ended an absence: one before which the member's log pauses for at least a third
 // of the time that the leader waited.
 func (in *input) findRestartDuring(a *timeline.Absence) (timeline.Proof, bool) {
-	f := in.t.Lane(a.Node)
+	f := in.timeline.Lane(a.Node)
 	if f == nil || !in.endOfAbsence(a).OK() {
 		return timeline.Proof{}, false
 	}
@@ -230,11 +230,11 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 	silent := map[raftdiag.NodeID]timeline.Proof{}
 	var errors, ends []raftdiag.Quote
 	for _, n := range voters.All() {
-		if by, why := in.t.DownProof(n, in.pat); by.OK() {
+		if by, why := in.timeline.DownProof(n, in.patience); by.OK() {
 			silent[n] = by
 			ends = append(ends, in.cite(by, why)...)
-		} else if in.t.EndsBefore(n, v, in.pat) && !in.lacksGroup(n, v) {
-			silent[n] = in.t.Lane(n).End()
+		} else if in.timeline.EndsBefore(n, v, in.patience) && !in.lacksGroup(n, v) {
+			silent[n] = in.timeline.Lane(n).End()
 			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
 			errors = append(errors, in.cite(failure, "transport error")...)
 			ends = append(ends, in.quote(silent[n], "the last line from node %s", n)...)
@@ -249,5 +249,5 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 // hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.
 func (in *input) hasSilentMajority(v timeline.Vacancy) bool {
 	_, ok := in.findSilentMajority(v, in.allVoters())
-	return ok && slices.ContainsFunc(in.t.Nodes, func(n raftdiag.NodeID) bool { return in.t.EndsBefore(n, v, in.pat) })
+	return ok && slices.ContainsFunc(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return in.timeline.EndsBefore(n, v, in.patience) })
 }

@@ -72,7 +72,7 @@ func (in *input) findOverload(l *timeline.Lane) []*result {
 		}
 	}
 
-	if len(late) < in.pat.Rounds {
+	if len(late) < in.patience.Rounds {
 		return nil
 	}
 
@@ -86,7 +86,7 @@ func (in *input) findOverload(l *timeline.Lane) []*result {
 
 // findPause looks for a node that paused and resumed without a restart, while others waited for it.
 func (in *input) findPause(l *timeline.Lane) []*result {
-	gap, ok := in.t.Pause(l, in.pat)
+	gap, ok := in.timeline.Pause(l, in.patience)
 	if !ok || l.Event(gap.Last+1).Kind == raftdiag.Stopped { // a node whose next line is its stop has not resumed
 		return nil
 	}
@@ -112,7 +112,7 @@ func (in *input) findPause(l *timeline.Lane) []*result {
 
 // panicCauses returns the log or storage fault that n's panic message identifies, if any.
 func (in *input) panicCauses(n raftdiag.NodeID) []cause {
-	l := in.t.Lane(n)
+	l := in.timeline.Lane(n)
 	if l == nil {
 		return nil
 	}

@@ -16,8 +16,8 @@ import (
 // findUnknownVoter looks for a node that considers itself a voter, campaigns and hears from no leader, and that has never
 // been in the leader's configurations or Progress rows. A removed node would have appeared there earlier.
 func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
-	l := in.t.Lane(n)
-	if l == nil || l.Elections(l.Bounds()) < in.pat.Rounds {
+	l := in.timeline.Lane(n)
+	if l == nil || l.Elections(l.Bounds()) < in.patience.Rounds {
 		return nil
 	}
 	if l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgSnap) > 0 {
@@ -29,10 +29,10 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
 		return nil
 	}
 
-	for _, ten := range slices.Backward(in.t.Tenures()) {
+	for _, ten := range slices.Backward(in.timeline.Tenures()) {
 		theirs := ten.Lane.Configs()
-		if len(theirs) == 0 || ten.Leader == n ||
-			!slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader }) {
+		listsFollowers := slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader })
+		if len(theirs) == 0 || ten.Leader == n || !listsFollowers {
 			continue
 		}
 		if slices.Contains(ten.Lane.Peers(), n) || slices.ContainsFunc(theirs, includesNode(n)) {
@@ -53,12 +53,13 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
 
 // canOthersCommit reports whether the voters that are not down form a quorum, and a node other than n commits.
 func (in *input) canOthersCommit(n raftdiag.NodeID, down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
-	return !lacksQuorum(down, voters) && slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool { return l.Node != n && l.Committed() })
+	isOtherCommitting := func(l *timeline.Lane) bool { return l.Node != n && l.Committed() }
+	return !lacksQuorum(down, voters) && slices.ContainsFunc(in.timeline.Lanes, isOtherCommitting)
 }
 
 // findLaggingVoter looks for a voter whose match index stays behind the newest leader's commit index.
 func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	voters := in.allVoters()
 	if len(tenures) == 0 {
 		return nil
@@ -69,12 +70,12 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 		return nil
 	}
 
-	mayBeRemoved := func() bool { return voters.From != "config" && !ten.StillAddresses(n, in.pat) }
+	mayBeRemoved := func() bool { return voters.From != "config" && !ten.StillAddresses(n, in.patience) }
 	if !voters.Has(n) && (voters.From == "config" || mayBeRemoved()) {
 		return nil
 	}
 
-	s, ok := ten.Behind(n, in.pat)
+	s, ok := ten.Behind(n, in.patience)
 	if !ok {
 		return nil
 	}
@@ -82,18 +83,21 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 		return one(r)
 	}
 
-	entry := &where.Entry{Timeline: in.t, Patience: in.pat, Stall: &s, Voters: voters, Places: []timeline.Place{in.t.Place(&s, n, in.pat)}}
+	entry := &where.Entry{Timeline: in.timeline, Patience: in.patience, Stall: &s, Voters: voters}
+	entry.Places = []timeline.Place{in.timeline.Place(&s, n, in.patience)}
 	c := &stalledEntry{Entry: entry, in: in, isOfOneVoter: true}
 	p := &c.Places[0]
-	if p.Stop == timeline.Committed || p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.pat.Rounds) {
+	isCatchingUp := p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.patience.Rounds)
+	if p.Stop == timeline.Committed || isCatchingUp {
 		return nil
 	}
 	if p.Marks[p.Stop].Answer != timeline.No {
 		return in.findStuckProgress(&s, n)
 	}
 
+	// Without a cause, only a long lag of a node that is surely a member counts.
 	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
-	if len(found) == 0 && (!ten.Lane.Passed(in.pat, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
+	if len(found) == 0 && (!ten.Lane.Passed(in.patience, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
 		return nil
 	}
 
@@ -118,7 +122,7 @@ func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*resu
 		return !e.Has(raftdiag.HasMatch) || e.Progress.Match != s.Commit
 	})
 
-	if len(rows) < 2 || !l.Passed(in.pat, manyRounds, rows[0].I, rows[len(rows)-1].I) {
+	if len(rows) < 2 || !l.Passed(in.patience, manyRounds, rows[0].I, rows[len(rows)-1].I) {
 		return nil
 	}
 
@@ -139,8 +143,8 @@ func (in *input) isLagging(n raftdiag.NodeID) bool {
 // findIgnoredNode looks for a node that has started, and to which no leader has ever sent an
 // append or a heartbeat, while the others commit.
 func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
-	f := in.t.Lane(n)
-	tenures := in.t.Tenures()
+	f := in.timeline.Lane(n)
+	tenures := in.timeline.Tenures()
 	if f == nil || len(tenures) == 0 {
 		return nil
 	}
@@ -163,7 +167,7 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 
 		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
 			c := timeline.Channel{From: l.Node, To: n, Type: mt}
-			unsent := l.HeldBack(c, 0, ten.End, in.pat)
+			unsent := l.HeldBack(c, 0, ten.End, in.patience)
 			held = append(held, unsent...)
 			if len(l.Sends(c)) > 0 && len(unsent) == 0 {
 				return nil
@@ -172,18 +176,18 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 
 		if since, ok := l.PlaceAt(f.StampNear(boot.I)); ok && since < ten.End && ten.RaisedCommit() {
 			since = max(since, ten.Begin)
-			waited += max(l.Rounds(since, ten.End), in.pat.Rounds*(l.Commits(since)-l.Commits(ten.End)))
+			waited += max(l.Rounds(since, ten.End), in.patience.Rounds*(l.Commits(since)-l.Commits(ten.End)))
 		}
 	}
 
-	if waited < 3*manyRounds*in.pat.Rounds {
+	if waited < 3*manyRounds*in.patience.Rounds {
 		return nil
 	}
 
 	ten := tenures[len(tenures)-1]
 	summary := fmt.Sprintf("node %s has started, but no leader sends it an append or a heartbeat", n)
 	var found []cause
-	voters := in.t.VotersOf(ten.Lane, ten.End)
+	voters := in.timeline.VotersOf(ten.Lane, ten.End)
 	if len(held) > 0 {
 		found = []cause{{"dropped-before-send", []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
@@ -201,7 +205,7 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 
 // findDownNode looks for a node that is down while a quorum commits without it.
 func (in *input) findDownNode(n raftdiag.NodeID) []*result {
-	by, why := in.t.DownProof(n, in.pat)
+	by, why := in.timeline.DownProof(n, in.patience)
 	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) {
 		return nil
 	}
@@ -211,7 +215,7 @@ func (in *input) findDownNode(n raftdiag.NodeID) []*result {
 
 // isRemoved reports whether the newest leader's last configuration lacks a node that an earlier one had.
 func (in *input) isRemoved(n raftdiag.NodeID) bool {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 {
 		return false
 	}
@@ -229,12 +233,12 @@ func includesNode(n raftdiag.NodeID) func(config timeline.Proof) bool {
 
 // findReturnedNode looks for a node that refused connections, and then restarted and caught up.
 func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
-	_, refused := in.t.Refusal(n)
+	_, refused := in.timeline.Refusal(n)
 	if !refused.OK() {
 		return nil
 	}
 
-	l := in.t.Lane(n)
+	l := in.timeline.Lane(n)
 	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
 	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
 	r := in.newDegraded(refused, []cause{{"node-restart", []raftdiag.NodeID{n}, summary,
@@ -245,19 +249,19 @@ func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
 
 // findIsolatedNode looks for the first period in which a node repeatedly campaigned alone.
 func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
-	l := in.t.Lane(n)
+	l := in.timeline.Lane(n)
 	if l == nil {
 		return nil
 	}
 
 	for _, v := range l.Vacancies() {
-		if v.Rounds < manyRounds*in.pat.Rounds || v.Campaigns < manyRounds*in.pat.Rounds {
+		if v.Rounds < manyRounds*in.patience.Rounds || v.Campaigns < manyRounds*in.patience.Rounds {
 			continue
 		}
 
 		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
 		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
-		if len(in.t.Lanes) == 1 || len(in.t.Leaders()) == 0 {
+		if len(in.timeline.Lanes) == 1 || len(in.timeline.Leaders()) == 0 {
 			return one(in.judgeSingleLog(v, found))
 		}
 		if len(found) == 0 {
@@ -283,7 +287,7 @@ func (in *input) judgeSingleLog(v timeline.Vacancy, found []cause) *result {
 	logs := "the logs of the other nodes"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
 		logs = "the log of " + phrase.NodeIDs(missing)
-	} else if len(in.t.Lanes) > 1 {
+	} else if len(in.timeline.Lanes) > 1 {
 		logs = "more of the other nodes' logs, or check that those nodes are still running"
 	}
 

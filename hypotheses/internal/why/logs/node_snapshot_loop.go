@@ -11,7 +11,7 @@ import (
 
 // findSnapshotLoops looks for followers that get one snapshot after another.
 func (in *input) findSnapshotLoops() (results []*result) {
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		for _, ten := range l.Tenures() {
 			for _, c := range l.Channels(timeline.Out) {
 				if c.Type == raftdiag.MsgSnap && !in.isDown(c.To) {
@@ -27,13 +27,13 @@ func (in *input) findSnapshotLoops() (results []*result) {
 func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*result {
 	sent := findNewerSnapshots(ten, c)
 	repeated := in.findRepeatedSnapshot(ten, c)
-	if len(sent) <= in.pat.Rounds {
+	if len(sent) <= in.patience.Rounds {
 		return repeated
 	}
 
 	// If the follower kept up between the last two, only the repeats of the last one are a loop.
 	first, last := sent[0], sent[len(sent)-1]
-	hasKeptUp := repeated != nil && countAccepts(ten, c, sent[len(sent)-2].I, last.I) > in.pat.Rounds
+	hasKeptUp := repeated != nil && countAccepts(ten, c, sent[len(sent)-2].I, last.I) > in.patience.Rounds
 	if hasKeptUp || in.catchesUp(ten, c.To, sent) {
 		return repeated
 	}
@@ -68,7 +68,7 @@ func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent 
 			futile++
 		}
 	}
-	return futile < in.pat.Rounds
+	return futile < in.patience.Rounds
 }
 
 // countAccepts counts the follower's accepts between two positions, or returns 0 if the leader sends it an append there.
@@ -103,7 +103,7 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 
 	snapshots := l.Sends(c)
 	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
-		len(accepts) > 3*in.pat.Rounds && last.I > accepts[len(accepts)-2].I {
+		len(accepts) > 3*in.patience.Rounds && last.I > accepts[len(accepts)-2].I {
 		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
 		r := in.newDegraded(accepts[0], []cause{{"progress-uninitialised", []raftdiag.NodeID{c.To}, summary,
 			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)

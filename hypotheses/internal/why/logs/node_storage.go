@@ -25,7 +25,7 @@ func (in *input) findStorageFault(l *timeline.Lane) []*result {
 	}
 
 	slow := generic.Filter(l.All(raftdiag.Slow, lo, hi), func(p timeline.Proof) bool { return where.IsAboutStorage(p.Event().Text) })
-	if len(slow) < in.pat.Rounds {
+	if len(slow) < in.patience.Rounds {
 		return in.findSlowWrites(l)
 	}
 
@@ -41,7 +41,7 @@ func (in *input) findStorageFault(l *timeline.Lane) []*result {
 // iterations that write, but rarely after those that do not.
 func (in *input) findSlowWrites(l *timeline.Lane) []*result {
 	t := l.Turns()
-	if n := len(t.Slow); n < 2*in.pat.Rounds || 2*n < t.Writes || n < 4*t.Others {
+	if n := len(t.Slow); n < 2*in.patience.Rounds || 2*n < t.Writes || n < 4*t.Others {
 		return nil
 	}
 

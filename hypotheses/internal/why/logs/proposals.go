@@ -29,10 +29,11 @@ func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 	for _, name := range generic.SortedKeys(byCause) {
 		list := byCause[name]
 		slices.SortStableFunc(list, func(a, b timeline.Proof) int { return cmp.Compare(a.I, b.I) })
-		first := list[0]
+		first, last := list[0], list[len(list)-1]
 
 		// A client can retry elsewhere, so neither a single rejection nor a few among many accepted proposals are a fault.
-		if taken := in.countAccepted(l, first, list[len(list)-1]); len(list) < in.pat.Rounds && !in.pat.Complete || taken > len(list) {
+		isRepeated := len(list) >= in.patience.Rounds || in.patience.Complete
+		if !isRepeated || in.countAccepted(l, first, last) > len(list) {
 			continue
 		}
 
@@ -42,19 +43,19 @@ func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 		}
 
 		role, _ := l.RoleAt(first.I + 1)
-		if name == "transfer-in-progress" && !l.Passed(in.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(in.t.Leaders(),
-			func(c timeline.Claim) bool { return c.Term > role.Term }) {
+		isBriefTransfer := name == "transfer-in-progress" && !l.Passed(in.patience, 3, first.I, last.I)
+		if isBriefTransfer && slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return c.Term > role.Term }) {
 			continue // the transfer completed in time
 		}
 
 		r := in.newResult(check.Down, first, role.Term,
 			fmt.Sprintf("node %s rejects proposals (%s): %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
 			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
-				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(list[len(list)-1], "the last rejected proposal")...)})
-
+				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
 		r.setLeader(role.Lead)
+
 		// A client that pauses between its attempts looks like a load balancer. It has no reason to search if the program forwards.
-		if isFollowerRefusal && in.isAskedElsewhere(l, list, 0, retryDelay) && !slices.ContainsFunc(in.t.Lanes, forwardsProposals) {
+		if isFollowerRefusal && in.isAskedElsewhere(l, list, 0, retryDelay) && !slices.ContainsFunc(in.timeline.Lanes, forwardsProposals) {
 			r.State = check.Open
 			r.SuspectAny([]*catalogue.Hypothesis{catalogue.ProposalDropped}, in.quote(first, "the first rejected proposal"),
 				"check whether clients retry a rejected proposal on another node")
@@ -72,10 +73,10 @@ const retryDelay = raftdiag.Stamp(50 * time.Millisecond)
 // isProbing reports whether a node's refusals as a follower are part of a client's search for
 // the leader: a test offers its proposals to every node, no node leads, or another node is asked at once.
 func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
-	if in.test != raftdiag.NoTest || len(in.t.Leaders()) == 0 && len(in.t.Lanes) > 1 {
+	if in.test != raftdiag.NoTest || len(in.timeline.Leaders()) == 0 && len(in.timeline.Lanes) > 1 {
 		return true
 	}
-	if isRetried := in.isAskedElsewhere(l, refusals, 0, retryDelay); !isRetried || len(refusals) < manyRounds*in.pat.Rounds {
+	if isRetried := in.isAskedElsewhere(l, refusals, 0, retryDelay); !isRetried || len(refusals) < manyRounds*in.patience.Rounds {
 		return isRetried // a few refusals have no rate to compare with
 	}
 
@@ -87,9 +88,9 @@ func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
 	}
 
 	slices.Sort(intervals)
-	burst := intervals[len(intervals)/2] / raftdiag.Stamp(4*len(in.t.Lanes))
+	burst := intervals[len(intervals)/2] / raftdiag.Stamp(4*len(in.timeline.Lanes))
 	if burst == 0 { // the timestamps are too coarse to tell
-		return !slices.ContainsFunc(in.t.Lanes, forwardsProposals)
+		return !slices.ContainsFunc(in.timeline.Lanes, forwardsProposals)
 	}
 	return in.isAskedElsewhere(l, refusals, burst, burst)
 }
@@ -99,7 +100,7 @@ func (in *input) isAskedElsewhere(l *timeline.Lane, refusals []timeline.Proof, b
 	asked := 0
 	for _, p := range refusals {
 		at := l.StampNear(p.I)
-		if slices.ContainsFunc(in.t.Lanes, func(o *timeline.Lane) bool { return o != l && o.IsProposedTo(at-before, at+after) }) {
+		if slices.ContainsFunc(in.timeline.Lanes, func(o *timeline.Lane) bool { return o != l && o.IsProposedTo(at-before, at+after) }) {
 			asked++
 		}
 	}
@@ -220,11 +221,11 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 		}
 
 		var why []cause
-		lost := in.t.LostSends(c)
+		lost := in.timeline.LostSends(c)
 		_, hi := l.Bounds()
-		if tail := in.t.UnpairedTail(c); len(tail) > 0 {
-			if p, failed := l.FailuresTo(c.To, tail[0].I, hi); failed && in.t.GoesOn(c.To, c.From, in.pat) {
-				if to := in.t.Lane(c.To); to == nil || to.Prints(timeline.In, c.Type) == 0 {
+		if tail := in.timeline.UnpairedTail(c); len(tail) > 0 {
+			if p, failed := l.FailuresTo(c.To, tail[0].I, hi); failed && in.timeline.GoesOn(c.To, c.From, in.patience) {
+				if to := in.timeline.Lane(c.To); to == nil || to.Prints(timeline.In, c.Type) == 0 {
 					// Proposals sent before the transport error may have arrived without being logged.
 					tail = slices.DeleteFunc(tail, func(s timeline.Proof) bool { return s.I < p.I-nearFailure })
 				}
@@ -239,17 +240,17 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 		assumes := ""
 
 		// Rows whose heading is missing may be attributed to the wrong group, in which their recipient never led.
-		hasLed := slices.ContainsFunc(in.t.Leaders(), func(claim timeline.Claim) bool { return claim.Leader == c.To })
-		if held := l.HeldBack(c, lo, hi, in.pat); hasLed && len(held) > len(lost) {
+		hasLed := slices.ContainsFunc(in.timeline.Leaders(), func(claim timeline.Claim) bool { return claim.Leader == c.To })
+		if held := l.HeldBack(c, lo, hi, in.patience); hasLed && len(held) > len(lost) {
 			lost = held
 			who = who[:1]
 			detail = "never hands them to the transport"
-			assumes = l.HandOverCoverage(c.Type, in.pat).Assumption(timeline.AssumesHandOver(c.Type))
+			assumes = l.HandOverCoverage(c.Type, in.patience).Assumption(timeline.AssumesHandOver(c.Type))
 		} else if hasLed && len(lost) == 0 {
 			lost = in.findUnreceivedForwards(l, c)
 		}
 
-		if len(lost) < in.pat.Rounds && !(in.pat.Complete && len(lost) > 0) {
+		if len(lost) < in.patience.Rounds && !(in.patience.Complete && len(lost) > 0) {
 			continue
 		}
 
@@ -270,11 +271,11 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 // findUnreceivedForwards returns the proposals that a node forwards to a leader that logs every
 // message, receives none of them, and has not made entries of them either.
 func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (lost []timeline.Proof) {
-	to := in.t.Lane(c.To)
+	to := in.timeline.Lane(c.To)
 	if to == nil || !to.BeginsWithBoot() {
 		return nil
 	}
-	if to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.pat) != timeline.Logged {
+	if to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.patience) != timeline.Logged {
 		return nil
 	}
 
@@ -287,12 +288,12 @@ func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 
 	_, hi := l.Bounds()
 	for _, i := range l.Sends(c) {
-		if l.Passed(in.pat, 1, int(i), hi) {
+		if l.Passed(in.patience, 1, int(i), hi) {
 			lost = append(lost, l.Proof(int(i)))
 		}
 	}
 
-	if 2*entries >= len(lost) || len(lost) == 0 || !in.t.IsHeardAfter(lost[len(lost)-1], c.To) {
+	if 2*entries >= len(lost) || len(lost) == 0 || !in.timeline.IsHeardAfter(lost[len(lost)-1], c.To) {
 		return nil
 	}
 	return lost
@@ -301,7 +302,7 @@ func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 // findUnappendedProposals looks for a leader that appends far fewer entries than it receives MsgProp messages, each of which
 // carries at least one.
 func (in *input) findUnappendedProposals() []*result {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 {
 		return nil
 	}
@@ -314,13 +315,13 @@ func (in *input) findUnappendedProposals() []*result {
 			if c.Type != raftdiag.MsgProp {
 				break
 			}
-			if int(i) > ten.Begin && int(i) < ten.End && l.Passed(in.pat, 1, int(i), ten.End) {
+			if int(i) > ten.Begin && int(i) < ten.End && l.Passed(in.patience, 1, int(i), ten.End) {
 				forwards = append(forwards, l.Proof(int(i)))
 			}
 		}
 	}
 
-	if len(forwards) < manyRounds*in.pat.Rounds || l.Shows(raftdiag.LogRow) == 0 || l.Transferring(ten.End) {
+	if len(forwards) < manyRounds*in.patience.Rounds || l.Shows(raftdiag.LogRow) == 0 || l.Transferring(ten.End) {
 		return nil
 	}
 
@@ -328,7 +329,7 @@ func (in *input) findUnappendedProposals() []*result {
 	before, isKnown := l.LastAt(first.I)
 	after, isEndKnown := l.LastAt(ten.End) // unknown if a restart ends the tenure
 	missing := len(forwards) - l.Count(raftdiag.StepFailed, first.I, ten.End) - int(after-before)
-	if !isKnown || !isEndKnown || after < before || missing < max(in.pat.Rounds, len(forwards)/4) {
+	if !isKnown || !isEndKnown || after < before || missing < max(in.patience.Rounds, len(forwards)/4) {
 		return nil
 	}
 

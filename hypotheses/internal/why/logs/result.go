@@ -39,7 +39,7 @@ type result struct {
 
 // newResult returns a result that begins at a line and has no failure point yet.
 func (in *input) newResult(state check.State, at timeline.Proof, term raftdiag.Term, says string, found ...cause) *result {
-	r := &result{Result: check.Result{State: state, Says: says, From: momentAt(at)}, Life: in.t.Life, At: at}
+	r := &result{Result: check.Result{State: state, Says: says, From: momentAt(at)}, Life: in.timeline.Life, At: at}
 	if term > 0 {
 		r.Term = new(uint64(term))
 	}
@@ -133,7 +133,7 @@ func one(r *result) []*result { return []*result{r} }
 // eachLane turns a function of a single log into a check of all logs.
 func eachLane(find func(*input, *timeline.Lane) []*result) func(*input) []*result {
 	return func(in *input) (results []*result) {
-		for i, l := range in.t.Lanes {
+		for i, l := range in.timeline.Lanes {
 			for _, r := range find(in, l) {
 				r.Node, r.Order = l.Node, i
 				results = append(results, r)
@@ -146,7 +146,7 @@ func eachLane(find func(*input, *timeline.Lane) []*result) func(*input) []*resul
 // eachNode is eachLane for all known nodes, with or without a log.
 func eachNode(find func(*input, raftdiag.NodeID) []*result) func(*input) []*result {
 	return func(in *input) (results []*result) {
-		for i, n := range in.t.Nodes {
+		for i, n := range in.timeline.Nodes {
 			for _, r := range find(in, n) {
 				r.Node, r.Order = n, i
 				results = append(results, r)

@@ -14,10 +14,10 @@ import (
 func (in *input) isStaggeredStart(vacs []timeline.Vacancy, voters timeline.Voters) bool {
 	for _, v := range vacs {
 		late := map[raftdiag.NodeID]timeline.Proof{}
-		for _, l := range in.t.Lanes {
+		for _, l := range in.timeline.Lanes {
 			if wait, ok := l.WaitForFirstLeader(); ok {
 				since, _ := v.Lane.PlaceAt(v.Lane.StampNear(v.To) - raftdiag.Stamp(wait))
-				if n := v.Lane.Elections(since, v.To); since > v.From && n < manyRounds*in.pat.Rounds && 2*n <= v.Campaigns {
+				if n := v.Lane.Elections(since, v.To); since > v.From && n < manyRounds*in.patience.Rounds && 2*n <= v.Campaigns {
 					late[l.Node] = l.End()
 				}
 			}
@@ -35,7 +35,7 @@ func dropFinalShutdown(c *combiner) {
 		return
 	}
 
-	begins := c.t.ShutdownBegins()
+	begins := c.timeline.ShutdownBegins()
 	c.results = slices.DeleteFunc(c.results, func(r *result) bool {
 		if !r.At.OK() || r.At.Event().Kind == raftdiag.Panicked {
 			return false
@@ -43,7 +43,7 @@ func dropFinalShutdown(c *combiner) {
 
 		l := r.At.Lane
 		begin, isShutDown := begins[l]
-		if !isShutDown || l.Outlasts(r.At.I, c.in.pat.Clock) { // that is too long for a shutdown, whatever the other nodes' clocks say
+		if !isShutDown || l.Outlasts(r.At.I, c.in.patience.Clock) { // that is too long for a shutdown, whatever the other nodes' clocks say
 			return false
 		}
 		if r.At.I >= begin {
@@ -52,6 +52,6 @@ func dropFinalShutdown(c *combiner) {
 
 		// An entry or a heartbeat that was in flight at the first stop is not stuck either.
 		isRequest := r.Stall != nil || r.At.Event().Kind == raftdiag.Sent
-		return isRequest && !l.Passed(c.in.pat, 1, r.At.I, begin) && l.Committed()
+		return isRequest && !l.Passed(c.in.patience, 1, r.At.I, begin) && l.Committed()
 	})
 }

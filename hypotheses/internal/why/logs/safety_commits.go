@@ -12,7 +12,7 @@ import (
 // findOldTermCommits looks for a leader that commits an entry of an earlier term by counting replicas (Raft, figure 8):
 // after acknowledgements, its commit index rises to an entry that its own lines show to predate its term.
 func (in *input) findOldTermCommits() (results []*result) {
-	for _, ten := range in.t.Tenures() {
+	for _, ten := range in.timeline.Tenures() {
 		l := ten.Lane
 		if l == nil || l.Adrift || ten.End-ten.Begin < 2 {
 			continue
@@ -115,7 +115,7 @@ func (in *input) findCommittedConflicts() (results []*result) {
 	}
 
 	first := map[raftdiag.Index]seen{}
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if l.Adrift {
 			continue
 		}
@@ -145,7 +145,7 @@ func (in *input) findCommittedConflicts() (results []*result) {
 // hasSeveralCommittedTerms reports whether the committed entries span more than one term.
 func (in *input) hasSeveralCommittedTerms() bool {
 	var one raftdiag.Term
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		for p := range l.CommittedEntries() {
 			if _, term, ok := p.Entry(); ok && term != 0 && term != one {
 				if one != 0 {
@@ -201,7 +201,7 @@ func (in *input) quoteCommitted(truncation timeline.Proof, index raftdiag.Index)
 		return nil
 	}
 
-	for _, ten := range in.t.Tenures() {
+	for _, ten := range in.timeline.Tenures() {
 		if ten.Term != term || ten.Leader != ack.Event().To || ten.Lane == nil || ten.Lane.Adrift {
 			continue
 		}

@@ -17,12 +17,12 @@ type leaderPair struct{ a, b *timeline.Tenure }
 
 // allowsSharedTerms reports whether the logs come from a system in which a term may have several leaders.
 func (in *input) allowsSharedTerms() bool {
-	return in.o.SystemOf != nil && slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+	return in.options.SystemOf != nil && slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		lo, hi := l.Bounds()
 		if lo == hi {
 			return false
 		}
-		pack := in.o.Packs.Find(in.o.SystemOf(l.Position(lo).Source))
+		pack := in.options.Packs.Find(in.options.SystemOf(l.Position(lo).Source))
 		return pack != nil && pack.SharedTerms
 	})
 }
@@ -31,7 +31,7 @@ func (in *input) allowsSharedTerms() bool {
 const mostRivals = 128
 
 func (in *input) findLeaderPairs() (pairs []leaderPair) {
-	tenures := slices.DeleteFunc(slices.Clone(in.t.Tenures()), func(ten *timeline.Tenure) bool { return ten.Lane.Adrift })
+	tenures := slices.DeleteFunc(slices.Clone(in.timeline.Tenures()), func(ten *timeline.Tenure) bool { return ten.Lane.Adrift })
 	for i, a := range tenures {
 		for _, b := range tenures[i+1 : min(i+1+mostRivals, len(tenures))] {
 			if b.Term != a.Term {
@@ -71,11 +71,12 @@ func (in *input) findOneNodeGroups() []*result {
 	alone := map[raftdiag.NodeID]timeline.Proof{}
 	for _, p := range in.findLeaderPairs() {
 		if !in.shareVoters(p.a, p.b) {
-			alone[p.a.Leader], alone[p.b.Leader] = p.a.Lane.Proof(p.a.Begin), p.b.Lane.Proof(p.b.Begin)
+			alone[p.a.Leader] = p.a.Lane.Proof(p.a.Begin)
+			alone[p.b.Leader] = p.b.Lane.Proof(p.b.Begin)
 		}
 	}
 
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		configs := l.Configs()
 		n := len(configs)
 		isOnlyVoter := n > 0 && slices.Equal(configs[n-1].Event().Config.Voters, []raftdiag.NodeID{l.Node})
@@ -114,8 +115,8 @@ func (in *input) findOneNodeGroups() []*result {
 func (in *input) findLoneProposers() map[raftdiag.NodeID]timeline.Proof {
 	byTerm := map[raftdiag.Term]map[raftdiag.NodeID]timeline.Proof{}
 	most := raftdiag.Term(0)
-	for _, l := range in.t.Lanes {
-		if !in.pat.InfersTypes || !l.BeginsWithBoot() || l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 {
+	for _, l := range in.timeline.Lanes {
+		if !in.patience.InfersTypes || !l.BeginsWithBoot() || l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 {
 			return nil
 		}
 
@@ -142,8 +143,8 @@ func (in *input) findLoneProposers() map[raftdiag.NodeID]timeline.Proof {
 // the other or a Progress row for it counts as overlap.
 func (in *input) shareVoters(a, b *timeline.Tenure) bool {
 	reaches := func(x, y *timeline.Tenure) bool {
-		if v := in.t.VotersOf(x.Lane, x.End); v.From == "config" && v.At.Lane == x.Lane {
-			w := in.t.VotersOf(y.Lane, y.End)
+		if v := in.timeline.VotersOf(x.Lane, x.End); v.From == "config" && v.At.Lane == x.Lane {
+			w := in.timeline.VotersOf(y.Lane, y.End)
 			if w.From == "config" && w.At.Lane == y.Lane {
 				return slices.ContainsFunc(v.All(), w.Has)
 			}
@@ -161,7 +162,7 @@ func (in *input) shareVoters(a, b *timeline.Tenure) bool {
 
 // findTwoLeadersHeard looks for a node that hears from two leaders in one term, which proves that their voter sets overlap.
 func (in *input) findTwoLeadersHeard() (results []*result) {
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		type claim struct {
 			leader raftdiag.NodeID
 			at     timeline.Proof

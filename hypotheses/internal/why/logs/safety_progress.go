@@ -90,7 +90,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
 		var ev []raftdiag.Quote
 		var of []raftdiag.NodeID
 		for _, peer := range l.Peers() {
-			if p, ok := ten.StuckBelowMatch(peer, in.pat); ok {
+			if p, ok := ten.StuckBelowMatch(peer, in.patience); ok {
 				if !at.OK() {
 					at = p
 				}
@@ -112,7 +112,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
 // findOwnMatchBehind looks for a leader whose own match stays behind what it persisted.
 func (in *input) findOwnMatchBehind(l *timeline.Lane) (results []*result) {
 	for _, ten := range l.Tenures() {
-		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.pat)
+		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.patience)
 		if ok {
 			results = in.addViolation(results, in.newViolation("leader-unmatched", false, []raftdiag.NodeID{l.Node}, from, ten.Term,
 				check.AddQuotes(in.quote(from, "its own match index is %d", match), in.quote(to, "it has persisted up to %d", stored)...),

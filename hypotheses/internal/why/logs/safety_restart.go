@@ -28,7 +28,7 @@ func (in *input) findForgottenVote(l *timeline.Lane) []*result {
 		}
 
 		k := slices.IndexFunc(grants, func(p timeline.Proof) bool { term, _ := p.Term(); return p.I < inc.Begin && term == s.Term })
-		if k < 0 || !in.t.HasLeft(grants[k]) {
+		if k < 0 || !in.timeline.HasLeft(grants[k]) {
 			continue
 		}
 
@@ -69,7 +69,7 @@ func (in *input) findForgottenTerm(l *timeline.Lane) []*result {
 
 		for _, p := range own {
 			if term, _ := p.Term(); term > promised {
-				if e := p.Event(); e.Type != raftdiag.MsgVote && !e.Reject && in.t.HasLeft(p) {
+				if e := p.Event(); e.Type != raftdiag.MsgVote && !e.Reject && in.timeline.HasLeft(p) {
 					promise, promised = p, term
 				}
 			}
@@ -103,13 +103,13 @@ func (in *input) findLosses(l *timeline.Lane) (results []*result) {
 		}
 	}
 
-	if ack, row, index, last, ok := in.t.LostAfterRestart(l); ok {
+	if ack, row, index, last, ok := in.timeline.LostAfterRestart(l); ok {
 		results = in.addViolation(results, in.newViolation("log-lost", false, who, row, 0,
 			check.AddQuotes(in.quote(ack, "it acknowledged entry %d", index), in.quote(row, "after a restart its log ends at %d", last)...),
 			"node %s acknowledged entry %d, but after a restart its log ends at %d", l.Node, index, last))
 	}
 
-	if vote, row, was, now, ok := in.t.TermLostAfterRestart(l); ok {
+	if vote, row, was, now, ok := in.timeline.TermLostAfterRestart(l); ok {
 		results = in.addViolation(results, in.newViolation("term-regressed", true, who, row, now,
 			check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...),
 			"node %s voted or responded in term %d, but after a restart its term is %d", l.Node, was, now))
@@ -120,7 +120,7 @@ func (in *input) findLosses(l *timeline.Lane) (results []*result) {
 // findLostHardState looks for a node that comes back with its log and without its term. One
 // that has lost both has lost its disk.
 func (in *input) findLostHardState(l *timeline.Lane) []*result {
-	vote, row, was, now, ok := in.t.TermLostAfterRestart(l)
+	vote, row, was, now, ok := in.timeline.TermLostAfterRestart(l)
 	if !ok {
 		return nil
 	}

@@ -71,7 +71,7 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
 	}
 
 	for _, ten := range l.Tenures() {
-		if row, match, ok := in.t.BelowMatch(ten); ok {
+		if row, match, ok := in.timeline.BelowMatch(ten); ok {
 			e := row.Event()
 			m := match.Event()
 			peer, value := m.Peer, m.Match
@@ -148,8 +148,8 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 
 	a := ack.Event()
 	r := reject.Event()
-	diedBeforeSend := a.Kind == raftdiag.Sent && l.RestartBetween(ack.I, reject.I) && !in.t.HasLeft(ack)
-	if diedBeforeSend || r.Hint == 0 && in.t.WasRemovedAfter(ack) {
+	diedBeforeSend := a.Kind == raftdiag.Sent && l.RestartBetween(ack.I, reject.I) && !in.timeline.HasLeft(ack)
+	if diedBeforeSend || r.Hint == 0 && in.timeline.WasRemovedAfter(ack) {
 		return results
 	}
 

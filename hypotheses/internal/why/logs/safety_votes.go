@@ -108,7 +108,7 @@ type campaign struct {
 func (in *input) findCampaign(candidate raftdiag.NodeID, term raftdiag.Term) (timeline.Proof, bool) {
 	if in.campaigns == nil {
 		in.campaigns = map[campaign]timeline.Proof{}
-		for _, l := range in.t.Lanes {
+		for _, l := range in.timeline.Lanes {
 			for _, p := range slices.Backward(listSent(l, raftdiag.MsgVote)) {
 				t, _ := p.Term()
 				in.campaigns[campaign{l.Node, t}] = p
@@ -212,9 +212,9 @@ func (in *input) findAcknowledgedEnd(grant timeline.Proof, above raftdiag.Index)
 		return logEnd{}, false
 	}
 
-	for _, ten := range in.t.Tenures() {
+	for _, ten := range in.timeline.Tenures() {
 		if ten.Term == a.Term && ten.Leader == a.To {
-			own := in.t.OwnTerm(ten)
+			own := in.timeline.OwnTerm(ten)
 			return logEnd{a.Term, a.Index, ack}, own > 0 && own <= a.Index
 		}
 	}
@@ -233,12 +233,12 @@ func (in *input) findDoubleVotes() (results []*result) {
 	}
 
 	firstGrant := map[ballot]timeline.Proof{}
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if l.Adrift {
 			continue
 		}
 
-		for _, g := range slices.Concat(in.listGrants(l, timeline.Out), in.listGrants(l, timeline.In)) {
+		for _, g := range slices.Concat(in.listBindingVotes(l, timeline.Out), in.listBindingVotes(l, timeline.In)) {
 			b := ballot{g.From, g.at.Event().Term}
 			first, hasVoted := firstGrant[b]
 			if !hasVoted {
@@ -255,14 +255,14 @@ func (in *input) findDoubleVotes() (results []*result) {
 	return results
 }
 
-// A grant is a line with a vote that binds its voter.
-type grant struct {
+// A bindingVote is a line with a granted vote that its voter must keep.
+type bindingVote struct {
 	timeline.Channel
 	at timeline.Proof
 }
 
-// listGrants returns the votes that a lane sends, or those that it receives.
-func (in *input) listGrants(l *timeline.Lane, d timeline.Direction) (grants []grant) {
+// listBindingVotes returns the votes that a lane sends, or those that it receives.
+func (in *input) listBindingVotes(l *timeline.Lane, d timeline.Direction) (grants []bindingVote) {
 	for _, c := range l.Channels(d) {
 		isUnattributed := d == timeline.Out && (c.From != l.Node || c.To == 0)
 		if c.Type != raftdiag.MsgVoteResp || c.From == 0 || isUnattributed {
@@ -280,9 +280,9 @@ func (in *input) listGrants(l *timeline.Lane, d timeline.Direction) (grants []gr
 				continue
 			}
 
-			isLost := d == timeline.Out && isLostInCrash(in.t, p)
+			isLost := d == timeline.Out && isLostInCrash(in.timeline, p)
 			if !isLost && !mayAnswerLaterTerm(p) {
-				grants = append(grants, grant{c, p})
+				grants = append(grants, bindingVote{c, p})
 			}
 		}
 	}
@@ -290,7 +290,7 @@ func (in *input) listGrants(l *timeline.Lane, d timeline.Direction) (grants []gr
 }
 
 // newDoubleVote returns the violation of a voter that grants second in the term in which it has voted for rival, at first.
-func (in *input) newDoubleVote(first timeline.Proof, rival raftdiag.NodeID, second grant) *result {
+func (in *input) newDoubleVote(first timeline.Proof, rival raftdiag.NodeID, second bindingVote) *result {
 	voter := second.From
 	term := second.at.Event().Term
 	firstQuote := in.quote(first, "a vote for node %s in term %d", rival, term)
@@ -309,7 +309,7 @@ func (in *input) newDoubleVote(first timeline.Proof, rival raftdiag.NodeID, seco
 
 // findRestartBetween returns the line with which n restarts between a and b. Lines of other logs are compared by timestamp.
 func (in *input) findRestartBetween(n raftdiag.NodeID, a, b timeline.Proof) (timeline.Proof, bool) {
-	l := in.t.Lane(n)
+	l := in.timeline.Lane(n)
 	if l == nil {
 		return timeline.Proof{}, false
 	}

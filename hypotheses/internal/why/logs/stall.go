@@ -24,11 +24,11 @@ type stalledEntry struct {
 
 // findStalls judges the stuck entries of every tenure.
 func (in *input) findStalls() (results []*result) {
-	for _, ten := range in.t.Tenures() {
-		for _, s := range ten.Stalls(in.pat) {
+	for _, ten := range in.timeline.Tenures() {
+		for _, s := range ten.Stalls(in.patience) {
 			r := in.judgeStall(&s)
 			if s.Unlogged && r.isHeldByMajority { // it may have committed, and a later entry be stuck
-				if later, ok := s.After(r.majorityMatch, in.pat); ok {
+				if later, ok := s.After(r.majorityMatch, in.patience); ok {
 					r = in.judgeStall(&later)
 				}
 			}
@@ -57,7 +57,7 @@ func (in *input) isProvenStall(r *result) bool {
 // awaitsOwnEntry reports whether a stall may consist of entries from earlier terms only. A Raft whose leaders append no
 // empty entry commits those with its next proposal.
 func (in *input) awaitsOwnEntry(r *result) bool {
-	own := in.t.OwnTerm(r.Stall.Tenure)
+	own := in.timeline.OwnTerm(r.Stall.Tenure)
 	hasOwnEntry := own != 0 && own <= r.Stall.Last
 	return r.Point() == nil && !hasOwnEntry && r.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
 }
@@ -66,7 +66,7 @@ func (in *input) awaitsOwnEntry(r *result) bool {
 func (in *input) isEmptyFirstEntry(r *result) bool {
 	s := r.Stall
 	l := r.Stall.Tenure.Lane
-	if s.Last != in.t.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
+	if s.Last != in.timeline.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
 		return false
 	}
 	proposal, _ := l.Last(raftdiag.Proposing, s.To)
@@ -75,7 +75,7 @@ func (in *input) isEmptyFirstEntry(r *result) bool {
 
 // findOrphanStalls judges the stuck entries of leaders whose logs are missing.
 func (in *input) findOrphanStalls() (results []*result) {
-	for _, s := range in.t.Orphans(in.pat) {
+	for _, s := range in.timeline.Orphans(in.patience) {
 		results = append(results, in.judgeStall(&s))
 	}
 	return results
@@ -87,7 +87,7 @@ func (in *input) judgeStall(s *timeline.Stall) *result {
 	if ruling.Point != nil {
 		r.Confirm(ruling.Point, proof)
 		r.Gate = ruling.Gate
-	} else if l := s.Tenure.Lane; l != nil && s.Open && !in.pat.Complete {
+	} else if l := s.Tenure.Lane; l != nil && s.Open && !in.patience.Complete {
 		// Ready blocks follow each other at any speed: only timestamps or heartbeats measure the wait.
 		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
 	}
@@ -98,7 +98,7 @@ func (in *input) judgeStall(s *timeline.Stall) *result {
 // caller has to confirm or suspect that point with the proof; all else is in the result.
 func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling, proof []raftdiag.Quote) {
 	oldest := s.Index
-	c := &stalledEntry{Entry: where.Follow(in.t, s, in.pat), in: in}
+	c := &stalledEntry{Entry: where.Follow(in.timeline, s, in.patience), in: in}
 	r = c.newResult()
 	if oldest != s.Index && c.IsHeldByMajority(oldest) {
 		r.Note = c.noteOldTerm(oldest)
@@ -130,9 +130,9 @@ func (c *stalledEntry) noteOldTerm(oldest raftdiag.Index) *raftdiag.Note {
 // slowLoopCause returns the name of the cause if the leader repeatedly reports slow operations during the stall, or "".
 func (c *stalledEntry) slowLoopCause() string {
 	switch storage, other := c.CountSlowOperations(); {
-	case storage >= c.in.pat.Rounds:
+	case storage >= c.in.patience.Rounds:
 		return "slow-disk"
-	case storage+other >= c.in.pat.Rounds:
+	case storage+other >= c.in.patience.Rounds:
 		return "overloaded"
 	}
 	return ""

@@ -58,7 +58,8 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 			continue
 		}
 
-		who, ev := []raftdiag.NodeID{p.Node}, c.in.quote(p.Quiet, "the last line from node %s", p.Node)
+		who := []raftdiag.NodeID{p.Node}
+		ev := c.in.quote(p.Quiet, "the last line from node %s", p.Node)
 		out = append(out, cause{"process-paused", who,
 			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
 				p.Node), ev},

@@ -33,13 +33,13 @@ func (c *stalledEntry) newResult() *result {
 	state := check.Down
 	if !s.Open {
 		state = check.Delayed
-	} else if c.in.t.Replaced(s) {
+	} else if c.in.timeline.Replaced(s) {
 		state = check.Lost
-	} else if by, ok := c.in.t.CommittedLater(s); ok {
+	} else if by, ok := c.in.timeline.CommittedLater(s); ok {
 		state = check.Delayed
 		c.later = by
 		end = by
-	} else if by := c.in.t.CommitUnderLaterLeader(s); by.OK() {
+	} else if by := c.in.timeline.CommitUnderLaterLeader(s); by.OK() {
 		end = by
 	}
 
@@ -289,26 +289,14 @@ func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
 			continue
 		}
 
-		var open []timeline.Gate
-		for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
-			switch c.Answer(p, g) {
-			case timeline.CannotSay:
-				open = append(open, g)
-			case timeline.No:
-				open = append(open, g)
-				if p.Refused && g == timeline.Received {
-					open = append(open, timeline.Matched)
-				}
-				g = timeline.NumGates
-			}
-		}
-
+		open := c.listOpenGates(p, r)
 		for _, g := range open {
 			score[catalogue.PointAt(g)] += 1 / float64(len(open))
 			total += 1 / float64(len(open))
 		}
 	}
 
+	// H5 is the leader's own gate, and weighs half as much as a follower.
 	if r.To == timeline.Committed {
 		score[catalogue.NoCommitAdvance] += 0.5
 		total += 0.5
@@ -317,12 +305,30 @@ func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
 	out := []raftdiag.Suspect{}
 	for _, h := range catalogue.Points {
 		if s := score[h]; s > 0 {
-			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(int(100*s/total+0.5)) / 100})
+			percent := int(100*s/total + 0.5)
+			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(percent) / 100})
 		}
 	}
 
 	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int { return cmp.Compare(b.Score, a.Score) })
 	return out
+}
+
+// listOpenGates returns the gates within a ruling at which a follower may have stopped.
+func (c *stalledEntry) listOpenGates(p *timeline.Place, r where.Ruling) (open []timeline.Gate) {
+	for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
+		switch c.Answer(p, g) {
+		case timeline.CannotSay:
+			open = append(open, g)
+		case timeline.No:
+			// A voter that refuses connections may be down, which is H4.
+			if p.Refused && g == timeline.Received {
+				return append(open, g, timeline.Matched)
+			}
+			return append(open, g)
+		}
+	}
+	return open
 }
 
 // ask returns a request for the logs or lines that would locate the failure.

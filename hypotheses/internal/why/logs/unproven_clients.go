@@ -19,7 +19,7 @@ func (in *input) findUnservedClients() []*result {
 
 	var first, last timeline.Proof // on the node with the most failed requests
 	n, all := 0, 0
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		from, to, own := in.countUnserved(l)
 		if own > n {
 			first = from
@@ -29,8 +29,8 @@ func (in *input) findUnservedClients() []*result {
 		all += own
 	}
 
-	areTooFew := n < in.pat.Rounds || all < manyRounds*in.pat.Rounds
-	if areTooFew || in.pat.InfersTypes && in.isServedAfter(first, last) {
+	areTooFew := n < in.patience.Rounds || all < manyRounds*in.patience.Rounds
+	if areTooFew || in.patience.InfersTypes && in.isServedAfter(first, last) {
 		return nil
 	}
 
@@ -59,7 +59,7 @@ func (in *input) findUnservedClients() []*result {
 // isServedAfter reports whether a node's clients were only refused, as by a follower or during an
 // election, and an entry committed after the last refusal.
 func (in *input) isServedAfter(first, last timeline.Proof) bool {
-	return first.Lane.Count(raftdiag.ProposalTimedOut, first.I, last.I+1) < in.pat.Rounds && in.findCommitSince(last).OK()
+	return first.Lane.Count(raftdiag.ProposalTimedOut, first.I, last.I+1) < in.patience.Rounds && in.findCommitSince(last).OK()
 }
 
 // isSparse reports whether the logs omit what known systems print: they are parsed heuristically, or no line shows a node's
@@ -68,12 +68,12 @@ func (in *input) isSparse() bool {
 	if in.isAllHeuristic() {
 		return true
 	}
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged)+l.Shows(raftdiag.SymptomSeen) > 0 {
 			return false
 		}
 	}
-	return len(in.t.Lanes) > 0
+	return len(in.timeline.Lanes) > 0
 }
 
 // countUnserved counts a node's rejected and timed-out proposals. The count is 0 if the node accepted more than that in the

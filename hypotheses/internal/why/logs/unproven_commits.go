@@ -18,14 +18,14 @@ import (
 // since they show whether the state persists. A match index of 0 does not count: all followers are probed right after an
 // election.
 func (in *input) isProbingMajority() bool {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 || tenures[len(tenures)-1].Lane == nil {
 		return false
 	}
 
 	ten := tenures[len(tenures)-1]
 	lo, hi := ten.Lane.Bounds()
-	if ten.Lane.Rounds(lo, hi) >= in.pat.Rounds {
+	if ten.Lane.Rounds(lo, hi) >= in.patience.Rounds {
 		return false
 	}
 
@@ -44,7 +44,7 @@ func (in *input) isProbingMajority() bool {
 // findEarlyStall follows an entry of the newest leader that is pending but not yet overdue. How far it has got is useful to
 // know, but confirms nothing.
 func (in *input) findEarlyStall() []*result {
-	tenures := in.t.Tenures()
+	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 || !in.hasRoutineLines() {
 		return nil
 	}
@@ -57,7 +57,7 @@ func (in *input) findEarlyStall() []*result {
 		return nil
 	}
 
-	isStillInFlight := stall.Tenure.Lane.BeginsWithBoot() && stall.Rounds < in.pat.Rounds-1 && in.pat.InfersTypes
+	isStillInFlight := stall.Tenure.Lane.BeginsWithBoot() && stall.Rounds < in.patience.Rounds-1 && in.patience.InfersTypes
 	if isStillInFlight && !in.isProbingMajority() {
 		return nil // normal at the end of a log that begins at boot
 	}
@@ -86,12 +86,12 @@ func (in *input) findUncommitted() []*result {
 	}
 
 	committed := in.hasCommit()
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		if !committed {
 			if at, what, ok := l.FirstEntry(); ok {
 				return one(in.judgeUncommitted(l, at, what, catalogue.NoLeader, catalogue.ProposalDropped, catalogue.ApplyStalled))
 			}
-		} else if at, n, ok := l.Unanswered(in.pat); ok && !in.isForwardedAndCommitted(l, at.I) && !in.isLagging(l.Node) {
+		} else if at, n, ok := l.Unanswered(in.patience); ok && !in.isForwardedAndCommitted(l, at.I) && !in.isLagging(l.Node) {
 			return one(in.judgeUncommitted(l, at, phrase.CountOf(n, "proposal")+" after its last commit", catalogue.ApplyStalled))
 		}
 	}
@@ -131,11 +131,13 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 	return r
 }
 
-func (in *input) hasRoutineLines() bool { return slices.ContainsFunc(in.t.Lanes, printsRoutineLines) }
+func (in *input) hasRoutineLines() bool {
+	return slices.ContainsFunc(in.timeline.Lanes, printsRoutineLines)
+}
 
 // hasCommit reports whether an entry has committed. Those that a node bootstraps with do not count.
 func (in *input) hasCommit() bool {
-	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+	return slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		if !l.Committed() || !l.BeginsWithBoot() {
 			return l.Committed()
 		}
@@ -157,7 +159,7 @@ func (in *input) findTooLittleRead() []*result {
 	}
 
 	n := 0
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		n += l.Len()
 		if r := l.CommitRange(); len(r) > 1 && r[0] < r[len(r)-1] {
 			return nil
@@ -183,7 +185,7 @@ func (in *input) isForwardedAndCommitted(l *timeline.Lane, from int) bool {
 			continue
 		}
 
-		p := in.t.Pair(c)
+		p := in.timeline.Pair(c)
 		for k, i := range p.Sends {
 			if int(i) < from {
 				continue

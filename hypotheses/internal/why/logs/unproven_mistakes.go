@@ -61,7 +61,7 @@ func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 		next = e.Next
 	}
 
-	if list := falls[newest]; len(list) > in.pat.Rounds {
+	if list := falls[newest]; len(list) > in.patience.Rounds {
 		first := list[0]
 		peer := list[0].Event().Peer
 		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{"rejected", []raftdiag.NodeID{peer},
@@ -77,27 +77,28 @@ func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term) []*result {
 	l := rows[0].Lane
 	peer := rows[0].Event().Peer
-	heard := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp})
-	if len(heard) == 0 {
+	responses := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp})
+	if len(responses) == 0 {
 		return nil
 	}
 
-	answer := l.Proof(int(heard[len(heard)-1]))
-	e := answer.Event()
+	last := l.Proof(int(responses[len(responses)-1]))
+	e := last.Event()
 	if !e.Reject || e.Term != term || !e.Has(raftdiag.HasIndex|raftdiag.HasHint) {
 		return nil
 	}
 
-	if i := slices.IndexFunc(rows, func(p timeline.Proof) bool {
-		return p.I < answer.I && p.Event().Match >= max(e.Index, e.Hint+1)
-	}); i >= 0 {
-		match := rows[i].Event().Match
-		return one(in.newSuspicion(catalogue.NoQuorum, answer, cause{"log-lost", []raftdiag.NodeID{peer},
-			fmt.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
-			check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(answer, "entry %d is rejected", e.Index)...)},
-			fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)))
+	i := slices.IndexFunc(rows, func(p timeline.Proof) bool { return p.I < last.I && p.Event().Match >= max(e.Index, e.Hint+1) })
+	if i < 0 {
+		return nil
 	}
-	return nil
+
+	match := rows[i].Event().Match
+	found := cause{"log-lost", []raftdiag.NodeID{peer},
+		fmt.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
+		check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(last, "entry %d is rejected", e.Index)...)}
+	ask := fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)
+	return one(in.newSuspicion(catalogue.NoQuorum, last, found, ask))
 }
 
 // findAppliedAgain finds an applied index that falls, or repeats in a log that prints each

@@ -26,7 +26,7 @@ func (in *input) findRepeatedWarnings() []*result {
 	var at timeline.Proof
 	var what []string
 	total := 0
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		for _, k := range []struct {
 			kind raftdiag.Kind
@@ -34,7 +34,7 @@ func (in *input) findRepeatedWarnings() []*result {
 		}{{raftdiag.ProposalDropped, "node %s rejects proposals (%s)"}, {raftdiag.ProposalTimedOut, "clients of node %s time out (%s)"}} {
 			list := l.All(k.kind, lo, hi)
 			total += len(list)
-			if len(list) < in.pat.Rounds {
+			if len(list) < in.patience.Rounds {
 				continue
 			}
 			if !at.OK() {
@@ -54,7 +54,8 @@ func (in *input) findRepeatedWarnings() []*result {
 		}
 	}
 
-	if total < in.pat.Rounds && !cut || !at.OK() {
+	areWritesFailing := total >= in.patience.Rounds || cut
+	if !areWritesFailing || !at.OK() {
 		return nil
 	}
 
@@ -93,7 +94,7 @@ type brokenLink struct {
 // findBrokenLinks returns the broken links, and whether they leave no node connected to a quorum.
 func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
 	broken := map[[2]raftdiag.NodeID]bool{}
-	for _, l := range in.t.Lanes {
+	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		n := map[raftdiag.NodeID]int{}
 		first := map[raftdiag.NodeID]timeline.Proof{}
@@ -107,7 +108,7 @@ func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
 		}
 
 		for _, to := range generic.SortedKeys(n) {
-			if to != 0 && n[to] >= manyRounds*in.pat.Rounds {
+			if to != 0 && n[to] >= manyRounds*in.patience.Rounds {
 				list = append(list, brokenLink{first[to], to})
 				broken[[2]raftdiag.NodeID{l.Node, to}] = true
 			}

@@ -185,7 +185,8 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 	top := faults[0]
 	leader := c.find(c.leader)
 	lost := listNodes(faults, func(f fault) bool {
-		return f.stopsRaft() || f.Layer == "link" || f.Effect == "blocked" && f.name != "apply-waits"
+		blocksCore := f.Effect == "blocked" && f.name != "apply-waits" // a node that cannot apply still acknowledges entries
+		return f.stopsRaft() || f.Layer == "link" || blocksCore
 	})
 
 	// A candidate that reaches nobody may be the only one cut off.

@@ -208,7 +208,8 @@ const matchStep = "Set matchIndex only after a successful response of the curren
 // setProgress handles a line that shows the nextIndex and the matchIndex of a peer.
 func (r *replay) setProgress(n, peer *node, e *raftdiag.Event) {
 	l := n.link(peer)
-	if n.leads != nil && peer != n && e.Match != l.match && e.Match > n.leads.follower(peer).stored && e.Trace.Site != nil {
+	setsFollowerMatch := n.leads != nil && peer != n && e.Match != l.match
+	if setsFollowerMatch && e.Match > n.leads.follower(peer).stored && e.Trace.Site != nil {
 		n.leads.follower(peer).overstatedAt = r.line
 	}
 	l.next, l.match = e.Next, e.Match

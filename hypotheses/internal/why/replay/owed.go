@@ -43,7 +43,8 @@ func (r *replay) describeEnding(p *progress) *raftdiag.Ending {
 		}
 	}
 
-	if c := p.awaited; c.hash != 0 && c.applied.node == nil && r.covers(coversApply) && !p.lacksHashes {
+	identifiesApplies := r.covers(coversApply) && !p.lacksHashes
+	if c := p.awaited; identifiesApplies && c.hash != 0 && c.applied.node == nil {
 		d := &deviation{rule: noApply, node: c.proposer, at: c.proposedAt, elapsed: r.now - c.time}
 		add(raftdiag.PendingApply, d, fmt.Sprintf("%s accepted the last command as entry %d, and no node applied it for %s.",
 			phrase.Subject([]string{c.proposer.name()}), c.entry.index, phrase.Duration(d.elapsed)))

@@ -69,7 +69,8 @@ func (p *progress) observe(n *node) {
 		}
 	case raftdiag.Received:
 		own.receivedAt = p.r.now
-		if isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject; isAccept && isValid(e) && n.leads != nil {
+		isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
+		if isAccept && isValid(e) && n.leads != nil {
 			p.acknowledge(n, p.r.node(e.From), e.Index)
 		}
 	case raftdiag.EntryCommitted:
@@ -195,7 +196,9 @@ func (p *progress) conclude() {
 		}
 	}
 
-	if d := p.awaited.stored; d != nil && d.node.term == d.term && r.now-d.time > r.patience() && len(r.found[noCommit]) == 0 {
+	d := p.awaited.stored
+	isCommitOverdue := d != nil && d.node.term == d.term && r.now-d.time > r.patience()
+	if isCommitOverdue && len(r.found[noCommit]) == 0 {
 		d.until = r.now
 		d.elapsed = r.now - d.time
 		// That commitIndex did not move holds under either meaning of it.
