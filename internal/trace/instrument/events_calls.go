@@ -168,7 +168,6 @@ func (r *run) addProposals(n *incarnation) {
 		} else if !r.program.propose.returnsIndex() && e.state[probe.SlotLength] > n.records[max(i-1, 0)].state[probe.SlotLength] {
 			// Without results, only the log shows what the method has accepted.
 			index, term := r.lastEntry(e)
-
 			e.emit(n, e.site, "proposing", "")
 			e.emit(n, e.site, "proposed", `,"term":%d,"index":%d`, term, index)
 		}

@@ -75,7 +75,6 @@ func appendRaw(t *goshim.Test, path string) (isCut bool, err error) {
 	if err != nil {
 		return false, err
 	}
-
 	defer os.Remove(path)
 	defer from.Close()
 
