@@ -9,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
 // A judge names the cause that fits best. What an answer may say of it depends on its kind, and on what wrote the lines.
@@ -81,20 +80,9 @@ func sayObservation(in verify.Input) {
 // withholdInference leaves a cause and its step to the episode, which only the full report prints.
 func withholdInference(in verify.Input) {
 	a := in.Answer
-	a.Cause, a.CauseNodes, a.CauseKind = nil, []string{}, ""
-	a.Certainty, a.Because, a.Rule = raftdiag.Likely, "", ""
+	dropCause(a)
+	a.Certainty = raftdiag.Likely
 	a.Steps = generic.OrEmpty(answer.AskSteps(cmp.Or(generic.Deref(in.FindEpisode()).ToDecide, in.Group.ToDecide)))
-}
-
-// kindOfDeviation returns how a deviation that is offered as the cause is known.
-func kindOfDeviation(d *raftdiag.Deviation) raftdiag.CauseKind {
-	switch {
-	case d.Rule == "panic", d.Rule == testfail.DataRace.Name: // the runtime reports these itself
-		return raftdiag.StatedCause
-	case d.IsSuspect && !d.Explains:
-		return raftdiag.InferredCause
-	}
-	return raftdiag.ProvenCause
 }
 
 // setKinds gives each cause of the episodes its kind. In a program, an inferred one is only one of several that fit.

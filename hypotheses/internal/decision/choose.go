@@ -1,14 +1,12 @@
 package decision
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // choose returns the answer of a group, and the indexes of the claims that decide its state or its cause.
@@ -16,15 +14,7 @@ import (
 // It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed against the
 // answer so far by the first row of precedence that fits it, and is ignored if none does.
 func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.Claim, deciding []int) {
-	if i := slices.IndexFunc(claims,
-		func(c check.Claim) bool { return c.Basis <= check.Directories && fitsVerdict(&c.Answer, g.Verdict) }); i < 0 {
-		best.Answer = dc.derive(g)
-	} else if hidesBlockedWrites(&claims[i].Answer, g) {
-		best = mention(pair{g, check.Claim{Answer: dc.derive(g), Basis: check.LogEnd}, claims[i]})
-		best.Steps = nil // the advice comes later
-	} else {
-		best, deciding = claims[i], []int{i}
-	}
+	best, deciding = dc.chooseFirst(g, claims)
 
 	for basis := check.UnknownError; basis <= check.CutLines; basis++ {
 		i := slices.IndexFunc(claims, func(c check.Claim) bool { return c.Basis == basis })
@@ -49,16 +39,38 @@ func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.C
 	return best, deciding
 }
 
+// chooseFirst returns the answer against which the other claims are weighed, and the index of its claim if it has one.
+func (dc *Decider) chooseFirst(g *raftdiag.Group, claims []check.Claim) (check.Claim, []int) {
+	isOfLogEnd := func(c check.Claim) bool { return c.Basis <= check.Directories && fitsVerdict(&c.Answer, g.Verdict) }
+	i := slices.IndexFunc(claims, isOfLogEnd)
+
+	switch {
+	case i < 0:
+		return check.Claim{Answer: dc.derive(g)}, nil
+	case hidesBlockedWrites(&claims[i].Answer, g):
+		blocked := mention(pair{g, check.Claim{Answer: dc.derive(g), Basis: check.LogEnd}, claims[i]})
+		blocked.Steps = nil // the advice comes later
+		return blocked, nil
+	}
+	return claims[i], []int{i}
+}
+
 // hidesBlockedWrites reports whether an answer is about single nodes, while the leader rejects all writes for another reason.
 func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	e := answer.MainEpisode(g)
-	if e != nil && e.IsOngoing() && e.Index != nil && a.State == raftdiag.Impaired && a.Cause == nil {
-		return answer.OngoingStateOf(g, e) == raftdiag.Down // failing requests are the effect of the stall that a status output shows
+	if e == nil || !e.IsOngoing() {
+		return false
 	}
-	isRejecting := e != nil && e.IsOngoing() && generic.Deref(e.FailurePoint) == "proposal-dropped"
-	hasOtherCause := isRejecting && len(e.Causes) > 0 && e.Causes[0].Name != generic.Deref(a.Cause)
+
+	// Failing requests are the effect of the stall that a status output shows.
+	if e.Index != nil && a.State == raftdiag.Impaired && a.Cause == nil {
+		return answer.OngoingStateOf(g, e) == raftdiag.Down
+	}
+
+	isRejecting := generic.Deref(e.FailurePoint) == "proposal-dropped"
+	hasOtherCause := len(e.Causes) > 0 && e.Causes[0].Name != generic.Deref(a.Cause)
 	isClusterDown := a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope
-	return hasOtherCause && answer.IsFailing(a) && !isClusterDown
+	return isRejecting && hasOtherCause && answer.IsFailing(a) && !isClusterDown
 }
 
 // A pair is the answer so far, and a claim that is weighed against it.
@@ -110,148 +122,4 @@ func findRule(p *pair) *rule {
 		return &precedence[i]
 	}
 	return nil
-}
-
-func (p *pair) cause() string { return generic.Deref(p.best.Cause) }
-
-func always(*pair) bool       { return true }
-func isFine(p *pair) bool     { return p.best.State == raftdiag.Fine }
-func isAllClear(p *pair) bool { return answer.IsAllClear(&p.best.Answer) }
-func isFailing(p *pair) bool  { return answer.IsFailing(&p.best.Answer) }
-func isHealthy(p *pair) bool {
-	return p.group.Verdict == raftdiag.Healthy && !isFailing(p) && p.best.Basis != check.UnknownError
-}
-
-func isAtStart(p *pair) bool { return p.best.IsAtStart && p.best.Cause == nil }
-
-func isUnexplained(p *pair) bool {
-	return p.best.Basis == check.LogEnd && p.best.State == raftdiag.Open && p.best.Cause == nil
-}
-
-func isClearOrUndecided(p *pair) bool { return isAllClear(p) || isStatusUndecided(p) }
-
-// isUndecided reports whether the messages and states show neither a fault nor a commit.
-func isUndecided(p *pair) bool {
-	isOpen := p.best.State == raftdiag.Open || isFine(p) && !answer.SeesCommits(p.group)
-	return isOpen && p.best.Basis == check.Episodes && len(p.group.Violations) == 0
-}
-
-func hasCause(name string) func(*pair) bool {
-	return func(p *pair) bool { return isFailing(p) && p.cause() == name }
-}
-
-func hasProven(name string) func(*pair) bool {
-	return func(p *pair) bool {
-		return p.best.Basis == check.LogEnd && hasCause(name)(p) && answer.IsProven(&p.best.Answer)
-	}
-}
-
-func hasProvenFault(p *pair) bool {
-	return p.best.Basis == check.LogEnd && answer.IsProven(&p.best.Answer) && isFailing(p) && !isAboutAbsence(p)
-}
-
-func hasCauseBesideDamage(p *pair) bool {
-	// Damaged data is why a log is corrupt, and can be why a node is down, so these causes do not compete with it.
-	isCompatible := p.cause() == "log-corrupt" || p.cause() == "node-down"
-	isEstablished := p.best.Certainty == raftdiag.Proven || causes.Has(p.cause(), causes.LacksQuorum)
-	return isFailing(p) && !isCompatible && isEstablished
-}
-
-// isAboutAbsence reports whether all that the logs show is that nodes or a leader are missing.
-func isAboutAbsence(p *pair) bool {
-	switch cause := p.cause(); {
-	case p.best.Basis != check.LogEnd || isAllClear(p) || cause == "packet-loss":
-		return false
-	case cause == "" || cause == "quota-exceeded":
-		return !isFailing(p)
-	default:
-		return cause == "sealed" || causes.Has(cause, causes.EndsProcess|causes.LacksQuorum|causes.LooksLikeDown)
-	}
-}
-
-func missesClaimedNodes(p *pair) bool {
-	isBlamed := slices.Contains(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes[0])
-	isMissed := isBlamed || causes.Has(p.cause(), causes.LacksQuorum)
-	return isFailing(p) && isAboutAbsence(p) && isMissed
-}
-
-func blamesOnlyClaimedNodes(p *pair) bool {
-	// A node that its peers cannot reach may still run. A response refutes that guess, but not a logged exit.
-	isPresumedDown := causes.Has(p.cause(), causes.NodeIsDown) && p.best.Certainty != raftdiag.Proven
-	isGuess := isFailing(p) && isAboutAbsence(p) && isPresumedDown
-	return isGuess && slices.Equal(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes)
-}
-
-func replace(p pair) check.Claim { return p.claim }
-
-// explain keeps the state, and takes the claim's cause.
-func explain(p pair) check.Claim {
-	a, c := p.best, p.claim
-	a.Basis, a.Cause, a.CauseNodes, a.Certainty, a.Because = c.Basis, c.Cause, c.CauseNodes, c.Certainty, c.Because
-	a.CauseKind = c.CauseKind
-	a.Proof, a.Steps, a.Unknown = slices.Concat(c.Proof, a.Proof[:min(len(a.Proof), 1)]), c.Steps, nil
-	return a
-}
-
-func blameNodes(p pair) check.Claim {
-	p.best.CauseNodes = p.claim.CauseNodes
-	return p.best
-}
-
-func mention(p pair) check.Claim {
-	p.best.Also = append(slices.Clip(p.best.Also), cmp.Or(p.claim.Because, p.claim.Headline))
-	return p.best
-}
-
-// doubtHealth withdraws an all-clear that rests on truncated lines.
-func doubtHealth(p pair) check.Claim {
-	p.best.State, p.best.Headline = raftdiag.Open, "The lines of these logs are truncated, and the missing text may show a fault."
-	return weaken(p)
-}
-
-// weaken lowers an inferred cause to possible, since truncation may have removed the text that contradicts it.
-func weaken(p pair) check.Claim {
-	p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown)
-	if p.best.Cause != nil && p.best.Certainty == raftdiag.Likely {
-		p.best.Certainty = raftdiag.Possible
-	}
-	return p.best
-}
-
-func seal(p pair) check.Claim {
-	if isFailing(&p) {
-		p.claim.Since, p.claim.FailurePoint = p.best.Since, p.best.FailurePoint
-	}
-	if p.best.State == raftdiag.Down && p.best.Basis == check.LogEnd {
-		p.claim.State = raftdiag.Down
-	}
-	return p.claim
-}
-
-func finishStart(p pair) check.Claim {
-	p.claim.State, p.claim.Until, p.claim.Headline = raftdiag.Fine, nil, "The logs end during startup."
-	return p.claim
-}
-
-// recovery ends the incident of the logs, and keeps its cause unless that is a guess.
-func recovery(p pair) check.Claim {
-	a, past := p.claim, p.best
-	a.Nodes, a.Since, a.FailurePoint, a.Episode = past.Nodes, past.Since, past.FailurePoint, past.Episode
-	a.Proof = slices.Concat(past.Proof[:min(len(past.Proof), 1)], a.Proof)
-	if past.Cause != nil && past.Certainty != raftdiag.Possible {
-		a.Cause, a.CauseNodes, a.Certainty = past.Cause, past.CauseNodes, past.Certainty
-		a.CauseKind = past.CauseKind
-		a.Because = answer.SayPastCause(p.group, *a.Cause, answer.CauseNodes(&a.Answer))
-	}
-	return a
-}
-
-// putRiskFirst takes the claim, and keeps an outage beside it.
-func putRiskFirst(p pair) check.Claim {
-	a, outage := p.claim, p.best
-	a.Since = cmp.Or(a.Since, outage.Since)
-	if outage.State == raftdiag.Down {
-		a.State, a.Scope, a.FailurePoint, a.Also = raftdiag.Down, outage.Scope, outage.FailurePoint, []string{outage.Headline}
-	}
-	return a
 }

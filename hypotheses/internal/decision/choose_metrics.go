@@ -15,7 +15,8 @@ import (
 
 // isSlowdown reports whether the cluster is slow and not down, and the claim says more about why than the logs do.
 func isSlowdown(p *pair) bool {
-	a, c := &p.best.Answer, &p.claim.Answer
+	a := &p.best.Answer
+	c := &p.claim.Answer
 	mayBeSlow := a.State == raftdiag.Impaired || a.State == raftdiag.Open
 	if !mayBeSlow || c.Cause != nil && c.State != raftdiag.Impaired {
 		return false
@@ -90,10 +91,12 @@ func narrowSlowdown(p pair) check.Claim {
 	a, c := p.best, p.claim
 	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
 	if nodes := answer.CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
-		a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
+		dropCause(&a.Answer)
+		a.Certainty = raftdiag.Proven
 	}
 
-	a.Also, a.Unknown = append(slices.Clip(a.Also), strings.TrimSpace(c.Headline+" "+c.Detail)), c.Unknown
+	a.Also = append(slices.Clip(a.Also), strings.TrimSpace(c.Headline+" "+c.Detail))
+	a.Unknown = c.Unknown
 	if len(c.Unknown) == 0 {
 		a.Claim = nil
 		if a.Cause == nil { // more scrapes would add nothing

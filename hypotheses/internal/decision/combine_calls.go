@@ -12,7 +12,8 @@ import (
 // combineCalls is [Combine] for a trace of calls. The five hypotheses say where writes stop, and the contract says why.
 func combineCalls(ev *Evidence) raftdiag.Group {
 	g := ev.newGroup(ev.Logs)
-	calls, test := ev.Calls, ev.Options.Test
+	calls := ev.Calls
+	test := ev.Options.Test
 
 	isOngoing := func(e raftdiag.Episode) bool { return e.IsOngoing() }
 	isStalled := test != raftdiag.TestPassed && calls.Gap == nil && slices.ContainsFunc(g.Episodes, isOngoing)

@@ -39,8 +39,13 @@ func combinePaperTest(ev *Evidence) raftdiag.Group {
 	ending := ev.Paper.Ending
 	isBlocked := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
 	isAnswer := func(e raftdiag.Episode) bool {
-		return isOutsideRaft(e) || isBlocked(e) && isLoss(e) && !ending.IsInjected(&e) && !ending.NeedsElection(&e)
+		if isOutsideRaft(e) {
+			return true
+		}
+		return isBlocked(e) && isLoss(e) && !ending.IsInjected(&e) && !ending.NeedsElection(&e)
 	}
+
+	// A stall that lasts and is not the answer still rules out a healthy verdict.
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return !isOutsideRaft(e) && ending.HasHealed(&e) })
 	if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isAnswer(g.Episodes[i]) {
 		g.Verdict = raftdiag.Undecided

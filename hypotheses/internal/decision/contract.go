@@ -1,7 +1,6 @@
 package decision
 
 import (
-	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -16,38 +15,10 @@ import (
 )
 
 // deriveFromContract makes the answer for a trace of the calls into a library.
-func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
+func (dc *Decider) deriveFromContract(g *raftdiag.Group) raftdiag.Answer {
 	r := g.Replay
-	others := r.Deviations
-	switch {
-	case r.IsExplained():
-		a, others = dc.ofBrokenCall(g, &others[0]), others[1:]
-		if a.Unsafe && !r.Deviations[0].Unsafe {
-			others = addViolation(&a, g, others)
-		}
-	case len(others) > 0 && others[0].IsSuspect:
-		a, others = dc.ofSuspectCall(g, &others[0]), others[1:]
-	case r.Cut != nil && r.IsAtLimit:
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven,
-			Headline: "The trace reached its size limit before the run ended, and shows no fault up to there.",
-			Steps:    []raftdiag.AnswerStep{{Says: "Raise RAFTDIAG_TRACE_MIB (default 256), and run the test again."}}}
-	case r.Cut != nil:
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace is cut, and shows no fault up to there.",
-			Steps: []raftdiag.AnswerStep{{Says: "Trace a shorter run, such as a single test, and pass its files unchanged."}}}
-	case g.TestRun.Outcome == raftdiag.TestFailed && (len(g.Episodes) == 0 || dc.decidesNothing(g)):
-		a = ofUnexplainedFailure(g)
-		a.Headline = "No call into " + r.Contract + " explains the failure."
-		if applied := findCommonApplied(g); applied > 0 { // the state machine is not traced
-			a.Detail = fmt.Sprintf("All nodes were given the committed entries up to index %d.", applied)
-		}
-		a.Detail = strings.TrimSpace(a.Detail + " " + sayLastWrite(g))
-	case g.TestRun.Outcome == raftdiag.TestPassed && (len(g.Members.AbsentVoters()) > 0 || g.Verdict == raftdiag.Undecided):
-		// It stopped its nodes, or never let them run.
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
-	default:
-		a = dc.deriveFromFindings(g)
-		askForLongerTrace(&a, g)
-	}
+	a, others := dc.ofCalls(g)
+
 	if r.Contract == string(raftdiag.EtcdRaft) && !r.IsExplained() {
 		limitToCalls(&a, g)
 	}
@@ -57,19 +28,75 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 	a.Deviations = r.Deviations
 	for _, d := range others[:min(len(others), mostOtherDeviations)] {
 		// Beside a fault, a hint is usually its effect. Beside a panic, it may be the reason.
-		if !r.IsExplained() || d.Level == raftdiag.FaultLevel || d.Must && r.Deviations[0].Parts[0] == "panic" {
+		mayExplainPanic := d.Must && r.Deviations[0].Parts[0] == "panic"
+		if !r.IsExplained() || d.Level == raftdiag.FaultLevel || mayExplainPanic {
 			a.Also = append(a.Also, answer.SayDeviation(&d))
 		}
 	}
-	if r.Cut != nil && r.IsAtLimit {
-		a.Unknown = append(a.Unknown, fmt.Sprintf("The trace reached its size limit (RAFTDIAG_TRACE_MIB) at %s:%d; later calls are missing.",
-			path.Base(r.Cut.Source), r.Cut.Line))
-	} else if r.Cut != nil {
-		a.Unknown = append(a.Unknown, fmt.Sprintf("The trace is cut at %s:%d; later calls were not judged.", path.Base(r.Cut.Source), r.Cut.Line))
-	} else if r.IsIncomplete {
-		a.Unknown = append(a.Unknown, "The start of the trace is missing, so most rules of the Ready contract were not checked.")
+
+	if missing := sayMissingCalls(r); missing != "" {
+		a.Unknown = append(a.Unknown, missing)
 	}
 	return a
+}
+
+// ofCalls returns the main statement about a trace of calls, and the deviations that it does not use.
+func (dc *Decider) ofCalls(g *raftdiag.Group) (a raftdiag.Answer, others []raftdiag.Deviation) {
+	r := g.Replay
+	others = r.Deviations
+
+	switch {
+	case r.IsExplained():
+		a = dc.ofBrokenCall(g, &r.Deviations[0])
+		others = others[1:]
+		if a.Unsafe && !r.Deviations[0].Unsafe {
+			others = addViolation(&a, g, others)
+		}
+
+	case len(others) > 0 && others[0].IsSuspect:
+		a = dc.ofSuspectCall(g, &r.Deviations[0])
+		others = others[1:]
+
+	case r.Cut != nil && r.IsAtLimit:
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven,
+			Headline: "The trace reached its size limit before the run ended, and shows no fault up to there.",
+			Steps:    []raftdiag.AnswerStep{{Says: "Raise RAFTDIAG_TRACE_MIB (default 256), and run the test again."}}}
+
+	case r.Cut != nil:
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace is cut, and shows no fault up to there.",
+			Steps: []raftdiag.AnswerStep{{Says: "Trace a shorter run, such as a single test, and pass its files unchanged."}}}
+
+	case g.TestRun.Outcome == raftdiag.TestFailed && (len(g.Episodes) == 0 || dc.decidesNothing(g)):
+		a = ofUnexplainedFailure(g)
+		a.Headline = "No call into " + r.Contract + " explains the failure."
+		if applied := findCommonApplied(g); applied > 0 { // the state machine is not traced
+			a.Detail = fmt.Sprintf("All nodes were given the committed entries up to index %d.", applied)
+		}
+		a.Detail = strings.TrimSpace(a.Detail + " " + sayLastWrite(g))
+
+	case g.TestRun.Outcome == raftdiag.TestPassed && (len(g.Members.AbsentVoters()) > 0 || g.Verdict == raftdiag.Undecided):
+		// It stopped its nodes, or never let them run.
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
+
+	default:
+		a = dc.deriveFromFindings(g)
+		askForLongerTrace(&a, g)
+	}
+	return a, others
+}
+
+// sayMissingCalls returns the sentence on the part of a trace that was not judged, or "".
+func sayMissingCalls(r *raftdiag.Replay) string {
+	switch {
+	case r.Cut != nil && r.IsAtLimit:
+		return fmt.Sprintf("The trace reached its size limit (RAFTDIAG_TRACE_MIB) at %s:%d; later calls are missing.",
+			path.Base(r.Cut.Source), r.Cut.Line)
+	case r.Cut != nil:
+		return fmt.Sprintf("The trace is cut at %s:%d; later calls were not judged.", path.Base(r.Cut.Source), r.Cut.Line)
+	case r.IsIncomplete:
+		return "The start of the trace is missing, so most rules of the Ready contract were not checked."
+	}
+	return ""
 }
 
 // limitToCalls keeps an answer within what the calls into etcd's raft show, which is nothing between a Ready and a peer's Step.
@@ -101,8 +128,8 @@ func (dc *Decider) ofStall(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
 	}
 
 	a = dc.OfEpisode(g, e)
-	a.Cause, a.CauseNodes, a.Because, a.Rule, a.Unknown, a.Also, a.Steps = nil, nil, "", "", nil, nil, nil
-	a.CauseKind = ""
+	dropCause(&a)
+	a.Unknown, a.Also, a.Steps = nil, nil, nil
 
 	// Unanswered heartbeats also count as H2, whose sentence says that an append arrived. A trace of calls would show that.
 	hasArrived := func(p raftdiag.PairRow) bool { return p.Type == raftdiag.MsgApp.String() && p.Delivered > 0 }
@@ -117,7 +144,9 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 	// A Node still accepts input while its loop stands still, so the stage at which a write waits is chance.
 	isLoopStuck := g.Replay.Contract == string(raftdiag.EtcdRaft) && (d.Rule == "loop-blocked" || d.Rule == "no-advance")
 	if isStalled && !isLoopStuck && !d.Unsafe {
-		a.Because, a.Detail, a.Since = d.Summary, "", nil
+		a.Because = d.Summary
+		a.Detail = ""
+		a.Since = nil
 		if d.Cause == nil { // the screen labels only the causes of the catalogue
 			a.Because = "Cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
 		}
@@ -132,9 +161,8 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 		a.State = raftdiag.Down
 	}
 
-	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, cmp.Or(d.Certainty, raftdiag.Proven), d.Proof
-	a.CauseKind = kindOfDeviation(d)
-	a.Steps, a.Unsafe = []raftdiag.AnswerStep{{Says: d.NextStep}}, g.Verdict == raftdiag.Unsafe
+	blameDeviation(&a, d, d.Certainty)
+	a.Unsafe = g.Verdict == raftdiag.Unsafe
 	return a
 }
 
@@ -164,10 +192,13 @@ func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftd
 			a.Also = []string{dc.HeadlineOf(g, e)}
 		}
 	} else {
-		a.Certainty, a.Detail, a.Since = raftdiag.Possible, "", nil
+		a.Certainty = raftdiag.Possible
+		a.Detail = ""
+		a.Since = nil
 	}
 
-	a.Because, a.Proof = "Possible cause: "+answer.Uncapitalize(d.Summary, d.Nodes), d.Proof
+	a.Because = "Possible cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
+	a.Proof = d.Proof
 	a.CauseKind = raftdiag.InferredCause
 	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
 	return a

@@ -24,7 +24,8 @@ func askNoMoreOfTrace(g *raftdiag.Group) {
 		}
 		for i := range findings {
 			if f := &findings[i]; f.Verdict == raftdiag.Unknown && f.Ask != "" {
-				f.Ask, f.Missing = askOfTrace, []string{}
+				f.Ask = askOfTrace
+				f.Missing = []string{}
 			}
 		}
 	}

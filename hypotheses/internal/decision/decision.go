@@ -85,39 +85,18 @@ func (dc *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
 func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	g = observe(g)
 
-	var a raftdiag.Answer
-	isKept := fitsVerdict(g.Answer, g.Verdict)
-	if isKept {
-		a = *g.Answer
-	} else {
-		chosen, _ := dc.choose(g, nil)
-		a = chosen.Answer
-	}
-	if findLeadingLoss(&a, g) != nil {
-		a.FailurePoint = nil // it rests on no episode, and markLoss sets it again
-	}
-	a.Group = g.Group
-	a.Scope, a.Certainty = cmp.Or(a.Scope, raftdiag.NodeScope), cmp.Or(a.Certainty, raftdiag.Likely)
-	if !slices.Contains(statesWorstFirst, a.State) {
-		a.State = raftdiag.Open
-	}
+	a, isKept := dc.draft(g)
 	if !isKept || !dc.isVerified {
-		excuseStoppedNodes(&a, g)
-
-		in := verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested}
-		if !isKept {
-			limitByKind(in)
-		}
-		withdrawUnsupported(in)
-
-		reportPanic(&a, g)
-		reportStacks(&a, g)
+		dc.review(&a, g, isKept)
 	}
-	answer.GuardUnjustifiedLosses(&a, g) // the remedies may have added steps since Weigh
+
+	// The remedies may have added steps since Weigh.
+	answer.GuardUnjustifiedLosses(&a, g)
 	answer.AddFirstStep(&a, g)
 	dc.NameRecovery(&a, g)
 
-	if a.OpenPoints == nil { // otherwise this is a final answer, whose rows fit those points
+	// An answer with open points is final, and its rows fit them.
+	if a.OpenPoints == nil {
 		a.Hypotheses = dc.listRows(&a, g)
 		dc.leaveOpen(&a, g)
 		markLoss(&a, g)
@@ -125,6 +104,44 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	}
 	withdrawUnshownPath(verify.Input{Answer: &a, Group: g})
 	return &a
+}
+
+// draft returns the answer that g has, if that fits its verdict, and otherwise derives one.
+func (dc *Decider) draft(g *raftdiag.Group) (a raftdiag.Answer, isKept bool) {
+	isKept = fitsVerdict(g.Answer, g.Verdict)
+	if isKept {
+		a = *g.Answer
+	} else {
+		chosen, _ := dc.choose(g, nil)
+		a = chosen.Answer
+	}
+
+	if findLeadingLoss(&a, g) != nil {
+		a.FailurePoint = nil // it rests on no episode, and markLoss sets it again
+	}
+
+	// Another program may have built the answer, and left fields unset.
+	a.Group = g.Group
+	a.Scope = cmp.Or(a.Scope, raftdiag.NodeScope)
+	a.Certainty = cmp.Or(a.Certainty, raftdiag.Likely)
+	if !slices.Contains(statesWorstFirst, a.State) {
+		a.State = raftdiag.Open
+	}
+	return a, isKept
+}
+
+// review keeps an answer within its evidence, and then adds what the output of a failed test shows.
+func (dc *Decider) review(a *raftdiag.Answer, g *raftdiag.Group, isKept bool) {
+	excuseStoppedNodes(a, g)
+
+	in := verify.Input{Answer: a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested}
+	if !isKept {
+		limitByKind(in)
+	}
+	withdrawUnsupported(in)
+
+	reportPanic(a, g)
+	reportStacks(a, g)
 }
 
 // findWorst returns the worst answer of any group, with that group's members and the report's harmless lines.
@@ -138,7 +155,8 @@ func (dc *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*
 			continue
 		}
 		if a := answerOf(g); group == nil || isWorse(a, g, &worst, group) {
-			worst, group = *a, g
+			worst = *a
+			group = g
 			worst.Members = g.Members
 		}
 	}

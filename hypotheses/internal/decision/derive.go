@@ -75,7 +75,8 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	key := "fine"
 	switch {
 	case answer.ShowsCommit(g):
-		a.Scope, key = raftdiag.ClusterScope, "fine-commits"
+		a.Scope = raftdiag.ClusterScope
+		key = "fine-commits"
 	case answer.HasNote(g, "nothing-waits"):
 		key = "fine-status"
 	default:
@@ -91,9 +92,13 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	if g.Test != "" {
 		a.State, a.Headline, a.Detail = raftdiag.Open, answer.Say("test-open", phrase.Values{}), a.Headline
 	} else if key == "fine" && answer.LastLeader(g) == nil && dc.IsAllHeuristic() { // no line is a sign of health
-		a.State, a.Headline, a.Unknown = raftdiag.Open, answer.CommitsUnknown, nil
+		a.State = raftdiag.Open
+		a.Headline = answer.CommitsUnknown
+		a.Unknown = nil
 	} else if key == "fine" && slices.ContainsFunc(dc.report.Inputs, isMostlySkipped) {
-		a.State, a.Headline, a.Unknown = raftdiag.Open, answer.CommitsUnknown, nil
+		a.State = raftdiag.Open
+		a.Headline = answer.CommitsUnknown
+		a.Unknown = nil
 		a.Steps = []raftdiag.AnswerStep{{Says: "Pass one log per node, because most lines could not be attributed to one."}}
 	} else if len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0 {
 		a.Steps = answer.WithCondition(answer.AskSteps(g.ToDecide), "writes fail")

@@ -21,7 +21,8 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	others := g.Replay.Deviations
 	switch d := answer.MainDeviation(g); {
 	case d != nil:
-		a, others = dc.ofDeviation(g, d), others[1:]
+		a = dc.ofDeviation(g, d)
+		others = others[1:]
 		if a.Unsafe && !d.Unsafe {
 			others = addViolation(&a, g, others)
 		}
@@ -66,7 +67,8 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 		a = dc.OfEpisode(g, e)
 		a.Because, a.Rule = d.Summary, ""
 	default:
-		e, a.Episode = &g.Episodes[0], new(0)
+		e = &g.Episodes[0]
+		a.Episode = new(0)
 		if point := cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint); point != "" {
 			a.FailurePoint = &point
 		}
@@ -78,8 +80,8 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 		}
 	}
 
-	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
-	a.CauseKind = kindOfDeviation(d)
+	blameDeviation(&a, d, raftdiag.Proven)
+
 	isAssumed := a.Episode != nil && g.Episodes[*a.Episode].Assumes != ""
 
 	// A missing line can make a correct program look wrong. On such a trace, only lines that are present make a deviation unsafe.
@@ -87,7 +89,6 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 		a.Certainty = raftdiag.Likely
 	}
 
-	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
 	a.Unsafe = g.Verdict == raftdiag.Unsafe
 	if d.Certainty != "" && !d.Unsafe {
 		a.Certainty, a.Detail = d.Certainty, strings.TrimSpace(a.Detail+" "+sayCertainty(d))
@@ -146,7 +147,8 @@ func addViolation(a *raftdiag.Answer, g *raftdiag.Group, others []raftdiag.Devia
 		return others
 	}
 
-	a.Detail, a.Proof = "Safety violation: "+v.Summary+".", slices.Clone(a.Proof)
+	a.Detail = "Safety violation: " + v.Summary + "."
+	a.Proof = slices.Clone(a.Proof)
 	for _, q := range v.Evidence {
 		if !slices.ContainsFunc(a.Proof, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }) {
 			a.Proof = append(a.Proof, q)

@@ -36,7 +36,8 @@ func addFollowed(g *raftdiag.Group, found follow.Findings, test raftdiag.TestOut
 	}
 
 	for _, d := range found.Deviations {
-		if d.Explains || test == raftdiag.TestFailed || isStalled || d.IsSuspect && d.Rule == follow.CommandSkipped.Name {
+		mayHaveLostData := d.IsSuspect && d.Rule == follow.CommandSkipped.Name
+		if d.Explains || test == raftdiag.TestFailed || isStalled || mayHaveLostData {
 			added = append(added, d)
 		}
 	}
@@ -99,17 +100,13 @@ func isBlockedBy(e *raftdiag.Episode, loss follow.Loss) bool {
 
 // concerns reports whether a loss has the message that the entry waits for at a follower.
 func concerns(loss follow.Loss, f raftdiag.Place) bool {
-	isResponse := loss.Type == raftdiag.MsgAppResp
-	if isResponse && (f.Gate == "sent" || f.Gate == "received") || !isResponse && (f.Gate == "answered" || f.Gate == "heard") {
-		return false
+	if loss.Type == raftdiag.MsgAppResp {
+		lacksAppend := f.Gate == "sent" || f.Gate == "received"
+		return !lacksAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return l.From.String() == f.Node })
 	}
 
-	return slices.ContainsFunc(loss.Links, func(l follow.Link) bool {
-		if isResponse {
-			return l.From.String() == f.Node
-		}
-		return l.To.String() == f.Node
-	})
+	hasAppend := f.Gate == "answered" || f.Gate == "heard"
+	return !hasAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return l.To.String() == f.Node })
 }
 
 // locate decides whether the messages that e misses were sent. It stays open unless that is the same for all its followers.

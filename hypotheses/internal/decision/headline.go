@@ -34,7 +34,8 @@ func setHeadlines(r *raftdiag.Report) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if worst == nil || g.Verdict.Worse(worst.Verdict) {
-			worst, r.Headline = g, g.Headline
+			worst = g
+			r.Headline = g.Headline
 		}
 		r.Ongoing = r.Ongoing || g.Ongoing
 	}
@@ -74,62 +75,92 @@ func groupHeadline(g *raftdiag.Group) string {
 	return "commits are not visible in these logs"
 }
 
+// episodeHeadline says where writes stop and why, or as much of that as is known.
 func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
-	cause, likely, joint := "", "not proven, but likely: ", ": "
+	var cause headlineCause
 	if len(e.Causes) > 0 {
-		cause = causeWords(g, &e.Causes[0], e.IsOngoing())
-		if e.Causes[0].Proven {
-			likely = ""
-		}
-		if e.Causes[0].Suggested {
-			likely, joint = "not proven; check first whether ", "; check first whether "
-		}
+		cause = headlineCause{causeWords(g, &e.Causes[0], e.IsOngoing()), e.Causes[0].Proven, e.Causes[0].Suggested}
 	}
 
-	isInferredDelay := e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e)
-	hasUsableCause := cause != "" && (answer.HasBeginning(e) || e.Causes[0].Suggested)
-	point := ""
 	switch {
 	case len(e.OpenPoints) > 0 && e.Impact != raftdiag.NoImpact:
-		point = "writes stop at " + answer.NamePoints(e.OpenPoints, "or")
+		return cause.after("writes stop at " + answer.NamePoints(e.OpenPoints, "or"))
 	case e.FailurePoint != nil:
-		point = answer.PointTitles[*e.FailurePoint]
-		if point == "" {
-			point = *e.FailurePoint
-		}
-	case e.Impact == raftdiag.NoImpact && cause != "" && e.Causes[0].Suggested:
-		return likely + cause
-	case e.Impact == raftdiag.NoImpact && cause != "":
-		return cause
-	case e.Impact == raftdiag.NoImpact && e.Summary != "":
-		return e.Summary
-	case e.Impact == raftdiag.NoImpact && e.Served == nil:
-		return "no blocked write is logged"
+		return cause.after(cmp.Or(answer.PointTitles[*e.FailurePoint], *e.FailurePoint))
 	case e.Impact == raftdiag.NoImpact:
-		return "writes were not affected"
-	case isInferredDelay && hasUsableCause:
-		return likely + cause
-	case isInferredDelay && answer.HasBeginning(e):
-		return "errors without a known cause"
-	case e.Impact == raftdiag.SlowedBy && cause != "":
-		return "writes were delayed; " + likely + cause
-	case e.Impact == raftdiag.SlowedBy && !answer.HasBeginning(e):
-		return e.Summary
+		return harmlessHeadline(e, cause)
 	case e.Impact == raftdiag.SlowedBy:
-		return "writes were delayed; the logs do not show why"
-	case cause != "":
-		return "writes do not commit; " + likely + cause
-	case e.Index != nil && len(votersWithoutEntry(e)) > 0:
-		return fmt.Sprintf("entry %d does not commit: %s %s not acknowledge it", *e.Index, phrase.Nodes(votersWithoutEntry(e)),
-			phrase.Plural(len(votersWithoutEntry(e)), "does", "do"))
-	default:
-		return "writes do not commit; the logs do not show where they stop"
+		return delayHeadline(e, cause)
+	case cause.words != "":
+		return "writes do not commit; " + cause.hedged()
 	}
 
-	if cause == "" {
-		return point
+	if lacking := votersWithoutEntry(e); e.Index != nil && len(lacking) > 0 {
+		return fmt.Sprintf("entry %d does not commit: %s %s not acknowledge it", *e.Index, phrase.Nodes(lacking),
+			phrase.Plural(len(lacking), "does", "do"))
 	}
-	return point + joint + cause
+	return "writes do not commit; the logs do not show where they stop"
+}
+
+// A headlineCause is the first cause of an episode. Its words are empty if there is none.
+type headlineCause struct {
+	words                 string
+	isProven, isSuggested bool
+}
+
+// hedged returns the cause, and says so if it is not proven.
+func (c headlineCause) hedged() string {
+	switch {
+	case c.isSuggested:
+		return "not proven; check first whether " + c.words
+	case c.isProven:
+		return c.words
+	}
+	return "not proven, but likely: " + c.words
+}
+
+// after appends the cause to a failure point.
+func (c headlineCause) after(point string) string {
+	switch {
+	case c.words == "":
+		return point
+	case c.isSuggested:
+		return point + "; check first whether " + c.words
+	}
+	return point + ": " + c.words
+}
+
+// harmlessHeadline is for an episode that blocks no write.
+func harmlessHeadline(e *raftdiag.Episode, cause headlineCause) string {
+	switch {
+	case cause.words != "" && cause.isSuggested:
+		return cause.hedged()
+	case cause.words != "":
+		return cause.words
+	case e.Summary != "":
+		return e.Summary
+	case e.Served == nil:
+		return "no blocked write is logged"
+	}
+	return "writes were not affected"
+}
+
+// delayHeadline is for an episode that slows writes. Unless it follows an entry, the delay is only inferred.
+func delayHeadline(e *raftdiag.Episode, cause headlineCause) string {
+	isInferred := !answer.FollowsEntry(e)
+	hasCause := cause.words != ""
+
+	switch {
+	case isInferred && hasCause && (answer.HasBeginning(e) || cause.isSuggested):
+		return cause.hedged()
+	case isInferred && answer.HasBeginning(e):
+		return "errors without a known cause"
+	case hasCause:
+		return "writes were delayed; " + cause.hedged()
+	case !answer.HasBeginning(e):
+		return e.Summary
+	}
+	return "writes were delayed; the logs do not show why"
 }
 
 // votersWithoutEntry returns the voters that are known to lack the episode's entry.

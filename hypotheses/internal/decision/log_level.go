@@ -11,7 +11,10 @@ func requireCommits(a *raftdiag.Answer, pack *systems.Pack) {
 	if a.State != raftdiag.Fine || pack == nil || pack.ShowCommits == "" {
 		return
 	}
-	a.State, a.Headline = raftdiag.Open, "No line shows a fault, but this log level does not show whether writes commit."
-	a.Cause, a.CauseNodes, a.Unknown = nil, []string{}, []string{}
+	a.State = raftdiag.Open
+	a.Headline = "No line shows a fault, but this log level does not show whether writes commit."
+	a.Cause = nil
+	a.CauseNodes = []string{}
+	a.Unknown = []string{}
 	a.Steps = []raftdiag.AnswerStep{{Says: "Run the program with " + pack.ShowCommits + ", and make a write.", Run: []string{}}}
 }

@@ -15,7 +15,8 @@ import (
 // precedence; otherwise the server logs' claim is added to ends.
 func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serverlogs.Result, o check.Options) []raftdiag.Group {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
-	if len(results) > 0 && !hasMessages && !slices.ContainsFunc(results, func(j serverlogs.Result) bool { return j.Group.Group == "" }) {
+	areAllNamed := !slices.ContainsFunc(results, func(j serverlogs.Result) bool { return j.Group.Group == "" })
+	if len(results) > 0 && !hasMessages && areAllNamed {
 		// The starts that a library logs without a group were judged with the symptoms of the named groups.
 		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
 	}
@@ -28,22 +29,16 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 			continue // the messages say more
 		}
 
+		// A library's own lines name no group, and concern the groups of their nodes.
 		i := slices.IndexFunc(groups, func(o raftdiag.Group) bool { return o.Group == g.Group })
 		if i < 0 && g.Group == "" {
-			// A library's own lines name no group, and concern the groups of their nodes.
-			if first := slices.IndexFunc(groups[:judged], canDecide); first >= 0 {
-				i = first
-				for k := first; k < judged; k++ {
-					if groups[k].Verdict.Worse(groups[i].Verdict) && canDecide(groups[k]) {
-						i = k
-					}
-				}
-			}
+			i = findWorstDecided(groups[:judged])
 		}
 
 		switch {
 		case i < 0 && (o.Groups == nil || slices.Contains(o.Groups, g.Group)):
-			groups, ends[g.Group] = append(groups, g), []*check.Result{j.End}
+			groups = append(groups, g)
+			ends[g.Group] = []*check.Result{j.End}
 		case i < 0:
 		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.End.Claim.Cause) == "one-node-groups":
 			preferSymptoms(&groups[i], &j, ends, hasMessages) // each node's commits are those of another cluster
@@ -57,6 +52,17 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 
 	explainReadyPanics(groups, ends)
 	return groups
+}
+
+// findWorstDecided returns the index of the first group with the worst verdict among those that their messages can decide, or -1.
+func findWorstDecided(groups []raftdiag.Group) int {
+	worst := -1
+	for i, g := range groups {
+		if canDecide(g) && (worst < 0 || g.Verdict.Worse(groups[worst].Verdict)) {
+			worst = i
+		}
+	}
+	return worst
 }
 
 // canDecide reports whether the messages and states of a group show a leader, and a
@@ -74,14 +80,17 @@ func canDecide(g raftdiag.Group) bool {
 // preferSymptoms replaces a group whose messages trace no write by the result of the server logs. If the group has findings
 // of its own, both are kept.
 func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings, keepsNotes bool) {
-	symptoms, claim := &j.Group, j.End.Claim
+	symptoms := &j.Group
+	claim := j.End.Claim
 	if symptoms.Verdict == raftdiag.Healthy && g.Verdict.Worse(raftdiag.Healthy) {
 		return // quiet server logs do not refute a finding
 	}
 
 	hasOwnViolation := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return !hasViolation(symptoms, v) })
 	if len(g.Episodes)+len(g.Violations) == 0 || !hasOwnViolation && len(g.Ledgers.Pairs) == 0 {
-		symptoms.Ledgers.Pairs, symptoms.Ledgers.Clocks, symptoms.Ledgers.Membership = g.Ledgers.Pairs, g.Ledgers.Clocks, g.Ledgers.Membership
+		symptoms.Ledgers.Pairs = g.Ledgers.Pairs
+		symptoms.Ledgers.Clocks = g.Ledgers.Clocks
+		symptoms.Ledgers.Membership = g.Ledgers.Membership
 		symptoms.IsInstrumented = g.IsInstrumented
 		if keepsNotes {
 			symptoms.Notes = append(g.Notes, symptoms.Notes...)

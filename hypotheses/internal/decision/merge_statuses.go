@@ -35,7 +35,8 @@ func MergeStatuses(g *raftdiag.Group, found *statuses.Findings, hasLogs bool) {
 		activity = fmt.Sprintf("the commit index rises from %d to %d between two outputs", found.Commits.From, found.Commits.To)
 	case hasBlockedWrites(g):
 	case found.Idle != nil:
-		g.Notes, activity = append(g.Notes, *found.Idle), found.Idle.Summary
+		g.Notes = append(g.Notes, *found.Idle)
+		activity = found.Idle.Summary
 	case len(found.Questions) > 0:
 		g.Episodes = append(g.Episodes, check.NewEpisode(found.Questions[0].Result()))
 	default:
@@ -58,7 +59,7 @@ func hasBlockedWrites(g *raftdiag.Group) bool {
 
 // isOpenAtEnd reports whether an episode is undecided and has not ended.
 func isOpenAtEnd(e *raftdiag.Episode) bool {
-	return e.Verdict() == raftdiag.Undecided && e.End == nil && e.EndAt == nil
+	return e.Verdict() == raftdiag.Undecided && e.IsOngoing()
 }
 
 // decideOpenEpisode gives the last episode that is open at the end of the logs the point and the
@@ -69,16 +70,25 @@ func decideOpenEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 		return false
 	}
 
-	open, by := &g.Episodes[i], check.NewEpisode(r.Result)
-	open.FailurePoint, open.Gate, open.Summary, open.Suspects, open.Hypotheses = by.FailurePoint,
-		by.Gate, by.Summary, by.Suspects, by.Hypotheses
-	open.Impact, open.End, open.EndAt = by.Impact, by.End, by.EndAt
+	open := &g.Episodes[i]
+	by := check.NewEpisode(r.Result)
+	open.FailurePoint = by.FailurePoint
+	open.Gate = by.Gate
+	open.Summary = by.Summary
+	open.Suspects = by.Suspects
+	open.Hypotheses = by.Hypotheses
+	open.Impact = by.Impact
+	open.End = by.End
+	open.EndAt = by.EndAt
 	if open.StartAt == nil {
 		open.Start, open.StartAt = by.Start, by.StartAt
 	}
 
-	open.Leader, open.Term, open.Index = cmp.Or(by.Leader, open.Leader), cmp.Or(by.Term, open.Term), cmp.Or(by.Index, open.Index)
-	open.Causes, open.Remedy = check.AppendNewCauses(by.Causes, open.Causes...), by.Remedy
+	open.Leader = cmp.Or(by.Leader, open.Leader)
+	open.Term = cmp.Or(by.Term, open.Term)
+	open.Index = cmp.Or(by.Index, open.Index)
+	open.Causes = check.AppendNewCauses(by.Causes, open.Causes...)
+	open.Remedy = by.Remedy
 	if len(by.Followers) > 0 {
 		open.Followers = by.Followers
 	}
@@ -93,7 +103,7 @@ func supportEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 	}
 
 	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		isOngoingFailure := e.FailurePoint != nil && e.End == nil && e.EndAt == nil
+		isOngoingFailure := e.FailurePoint != nil && e.IsOngoing()
 		return isOngoingFailure && (*e.FailurePoint == r.About.Name || followsFrom(*e.FailurePoint, r.About))
 	})
 
@@ -135,7 +145,8 @@ func closeWithCommits(g *raftdiag.Group, commits *statuses.CommitRise) {
 		e := &g.Episodes[i]
 		beganEarlier := since.Time != nil && e.Start != nil && *since.Time > *e.Start
 		if beganEarlier && isOpenAtEnd(e) {
-			e.End, e.EndAt = since.Time, new(*since.Line)
+			e.End = since.Time
+			e.EndAt = new(*since.Line)
 			e.Summary += "; " + note.Summary
 		}
 	}
@@ -145,9 +156,14 @@ func closeWithCommits(g *raftdiag.Group, commits *statuses.CommitRise) {
 	}
 
 	for i := range g.Hypotheses {
-		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && f.Name != catalogue.ApplyStalled.Name &&
-			f.Name != catalogue.ProposalDropped.Name {
-			f.Verdict, f.Summary, f.Evidence, f.Missing, f.Ask = raftdiag.RuledOut, note.Summary, slices.Clone(note.Evidence), []string{}, ""
+		f := &g.Hypotheses[i]
+		isDisproved := f.Name != catalogue.ApplyStalled.Name && f.Name != catalogue.ProposalDropped.Name
+		if f.Verdict == raftdiag.Unknown && isDisproved {
+			f.Verdict = raftdiag.RuledOut
+			f.Summary = note.Summary
+			f.Evidence = slices.Clone(note.Evidence)
+			f.Missing = []string{}
+			f.Ask = ""
 		}
 	}
 }
@@ -163,8 +179,9 @@ func addQuestions(g *raftdiag.Group, questions []*statuses.Question) {
 	for _, q := range questions {
 		g.Notes = append(g.Notes, raftdiag.Note{Name: "status-open", Summary: q.Says + "; to narrow this down, " + q.Ask, Evidence: q.Lines})
 		for i := range g.Hypotheses {
-			if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && slices.ContainsFunc(q.About,
-				func(h *catalogue.Hypothesis) bool { return h.Name == f.Name }) {
+			f := &g.Hypotheses[i]
+			isAsked := slices.ContainsFunc(q.About, func(h *catalogue.Hypothesis) bool { return h.Name == f.Name })
+			if f.Verdict == raftdiag.Unknown && isAsked {
 				f.Ask = q.Ask
 			}
 		}

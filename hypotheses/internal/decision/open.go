@@ -94,7 +94,8 @@ func withdrawPoint(e *raftdiag.Episode) {
 		}
 		f.Verdict, f.IsConsequence, f.Ask = raftdiag.Unknown, false, answer.AskToDecide(e)
 		if f.Name != observed || e.Impact == raftdiag.NoImpact {
-			f.Summary, f.Evidence = "the lines do not decide between "+answer.NamePoints(e.OpenPoints, "and"), []raftdiag.Quote{}
+			f.Summary = "the lines do not decide between " + answer.NamePoints(e.OpenPoints, "and")
+			f.Evidence = []raftdiag.Quote{}
 		}
 	}
 }

@@ -145,11 +145,17 @@ func (t *trial) conclude(l *check.Lead, s standing) raftdiag.Deviation {
 	isSafe := !slices.ContainsFunc(t.Leads, func(o check.Lead) bool { return o.Unsafe })
 	switch {
 	case isSafe && t.outcome == raftdiag.TestPassed:
-		d.Level, d.Explains, d.IsSuspect = raftdiag.HintLevel, false, false
+		d.Level = raftdiag.HintLevel
+		d.Explains = false
+		d.IsSuspect = false
 	case isSafe && t.outcome == raftdiag.NoTest && t.MayBeNew && d.Rule == "restart-lost": // a script may wipe the data between two runs
-		d.Level, d.Explains, d.IsSuspect = raftdiag.HintLevel, false, false
+		d.Level = raftdiag.HintLevel
+		d.Explains = false
+		d.IsSuspect = false
 	case isSafe && t.outcome == raftdiag.NoTest && t.IsAmongTests && d.Explains: // the trace does not say which test failed
-		d.Explains, d.IsSuspect, d.Certainty = false, true, ""
+		d.Explains = false
+		d.IsSuspect = true
+		d.Certainty = ""
 	}
 	return d
 }

@@ -51,16 +51,25 @@ func (t *trial) touchesFailure(l *check.Lead) bool {
 	case l.Effect == check.LosesMessages:
 		return t.needsMessages(l)
 	case l.Effect == check.StopsLoop:
-		// A program may let an idle group sleep, so something must be waiting, or have been cut short.
-		isNeeded := t.LacksQuorumWithout(t.listStopped()) || slices.Contains(l.Touched, t.Leader)
-		isAwaited := l.IsMidWork || t.isOverdueAt(t.Voters) || t.hasWorkingNode()
-		return t.LastCommit == 0 || isNeeded && isAwaited || t.isStalledAt(l.Touched) || t.isOverdueAt(l.Touched)
+		return t.needsLoop(l)
 	case l.Effect == check.RejectsWrites:
 		return t.LastWrite < l.Until || t.isOverdueAt(l.Touched)
 	}
 
 	// The rest is a state at the end of the trace, such as a wrong member, which no commit disproves.
 	return true
+}
+
+// needsLoop reports whether the failure can be for lack of the loops that l stops.
+func (t *trial) needsLoop(l *check.Lead) bool {
+	if t.LastCommit == 0 || t.isStalledAt(l.Touched) || t.isOverdueAt(l.Touched) {
+		return true
+	}
+
+	// A program may let an idle group sleep, so something must be waiting, or have been cut short.
+	isNeeded := t.LacksQuorumWithout(t.listStopped()) || slices.Contains(l.Touched, t.Leader)
+	isAwaited := l.IsMidWork || t.isOverdueAt(t.Voters) || t.hasWorkingNode()
+	return isNeeded && isAwaited
 }
 
 // needsMessages reports whether the failure can be for lack of the messages that l loses.

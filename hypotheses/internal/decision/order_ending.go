@@ -95,9 +95,14 @@ func askForLongerTrace(a *raftdiag.Answer, g *raftdiag.Group) {
 func findLongWait(r *raftdiag.Replay) *raftdiag.Obligation {
 	end := generic.Deref(r.Ending)
 	for i, o := range end.Pending {
-		blocksCluster := o.Kind == raftdiag.PendingElection || o.Kind == raftdiag.PendingCommit
 		isRetried := o.Kind == raftdiag.PendingResponse || o.Kind == raftdiag.PendingProposal // perhaps on another node
-		if o.Age >= longWait.Seconds() && !isRetried && (blocksCluster == end.IsHalted || o.Kind == raftdiag.PendingReady) {
+		if o.Age < longWait.Seconds() || isRetried {
+			continue
+		}
+
+		// An open Ready fits both a halted cluster and one that goes on.
+		blocksCluster := o.Kind == raftdiag.PendingElection || o.Kind == raftdiag.PendingCommit
+		if blocksCluster == end.IsHalted || o.Kind == raftdiag.PendingReady {
 			return &end.Pending[i]
 		}
 	}

@@ -27,7 +27,9 @@ func preferSendError(a *raftdiag.Answer, g *raftdiag.Group) {
 
 	row := causes.For(name, raftdiag.System(g.Replay.Contract))
 	wording := row.Under(generic.Deref(a.FailurePoint))
-	a.Cause, a.CauseNodes, a.Certainty = &name, nil, raftdiag.Likely
+	a.Cause = &name
+	a.CauseNodes = nil
+	a.Certainty = raftdiag.Likely
 	a.CauseKind = raftdiag.StatedCause
 	a.Because = answer.SayCause(name, row.Title, answer.About(g, nil))
 	a.Detail = `The program keeps printing "` + logtext.Essence(quote.Text) + `".`

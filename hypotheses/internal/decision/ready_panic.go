@@ -25,7 +25,8 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 			c := raftdiag.Cause{Name: "ready-not-drained", Summary: says, Proven: true, Kind: raftdiag.StatedCause}
 			for _, other := range e.Causes {
 				if at := slices.IndexFunc(other.Evidence, isReadyPanic); at >= 0 {
-					c.Nodes, c.Evidence = other.Nodes, []raftdiag.Quote{other.Evidence[at]}
+					c.Nodes = other.Nodes
+					c.Evidence = []raftdiag.Quote{other.Evidence[at]}
 				}
 			}
 
@@ -37,9 +38,13 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []raftdiag.Cause{c})
 			if end := ends.FindLogEnd(g.Group); end != nil {
 				a := end.Claim
-				end.Causes, a.Cause, a.CauseNodes, a.Proof = []raftdiag.Cause{c}, &c.Name, c.Nodes, c.Evidence
+				end.Causes = []raftdiag.Cause{c}
+				a.Cause = &c.Name
+				a.CauseNodes = c.Nodes
+				a.Proof = c.Evidence
 				a.CauseKind = c.Kind
-				a.Because, a.Steps = says+".", []raftdiag.AnswerStep{{Says: c.Remedy, Run: []string{}}}
+				a.Because = says + "."
+				a.Steps = []raftdiag.AnswerStep{{Says: c.Remedy, Run: []string{}}}
 			}
 		}
 	}

@@ -71,7 +71,8 @@ func withoutFalseQuorum(rows []raftdiag.HypothesisRow, a *raftdiag.Answer) []raf
 	}
 
 	rows = slices.Clone(rows)
-	rows[i].Mark, rows[i].Counts = raftdiag.MarkUndecided, "undecided: "+rows[i].Counts
+	rows[i].Mark = raftdiag.MarkUndecided
+	rows[i].Counts = "undecided: " + rows[i].Counts
 	return rows
 }
 
@@ -83,7 +84,8 @@ func withoutOtherStalls(rows []raftdiag.HypothesisRow, g *raftdiag.Group) []raft
 		r := &rows[i]
 		stopsHere := func(e raftdiag.Episode) bool { return e.IsOngoing() && answer.StopPoint(&e) == r.Point }
 		if r.Mark == raftdiag.MarkShown && slices.ContainsFunc(g.Episodes, stopsHere) {
-			r.Mark, r.Counts = raftdiag.MarkUndecided, r.Counts+", but a later write stops here"
+			r.Mark = raftdiag.MarkUndecided
+			r.Counts = r.Counts + ", but a later write stops here"
 		}
 	}
 	return rows
@@ -100,7 +102,8 @@ func newStop(g *raftdiag.Group, e *raftdiag.Episode, point string) *where.Stop {
 func listStopRows(s *where.Stop) []raftdiag.HypothesisRow {
 	g, e := s.Group, s.Episode
 	isOfReplay := answer.IsHandWritten(g) && g.Replay.Scene != nil && g.TestRun.Outcome.IsFinished()
-	if isOfReplay && s.Point != "" && e != nil && e == &g.Episodes[0] && e.Leader != nil && !answer.FollowsEntry(e) {
+	isFirstEpisode := e != nil && len(g.Episodes) > 0 && e == &g.Episodes[0]
+	if isOfReplay && s.Point != "" && isFirstEpisode && e.Leader != nil && !answer.FollowsEntry(e) {
 		return s.ReplayedRows()
 	}
 	return s.Rows()

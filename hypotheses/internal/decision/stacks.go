@@ -13,26 +13,11 @@ import (
 // reportStacks adds the panic, hang or data race in a failed test's output to its answer. A stuck write keeps its hypothesis and
 // its state, and a safety violation its label.
 func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
+	// The replay of a hand-written Raft has merged them already.
 	isReplayed := slices.ContainsFunc(a.Deviations, testfail.IsFromStacks)
-	if found := testfail.Deviations(g.TestRun.Failure); !isReplayed && len(found) > 0 {
-		isPanic := g.TestRun.Failure.IsPanic
-		if a.Unsafe || isPanic && (g.Replay.IsExplained() || a.FailurePoint != nil || a.Cause != nil) { // a panic is often the effect
-			found[0].Explains, found[0].IsSuspect = false, false
-		}
-
-		isBlockedCall := len(a.Deviations) > 0 && includesBlocked(&found[0], &a.Deviations[0])
-		if isBlockedCall && found[0].IsSuspect { // the mutex belongs to a running node
-			found[0].Certainty = raftdiag.Likely
-		}
-
-		a.Deviations = testfail.Merge(found, slices.Clone(a.Deviations), isBlockedCall)
-		for _, d := range found {
-			if d.Rule != "panic" { // the test's message has it
-				a.Also = append(slices.Clip(a.Also), answer.SayDeviation(&d))
-			}
-		}
+	if !isReplayed {
+		mergeStacks(a, g)
 	}
-
 	if len(a.Deviations) == 0 || !testfail.IsFromStacks(a.Deviations[0]) {
 		return
 	}
@@ -42,7 +27,8 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 	case d.Rule == "panic" || d.Explains && isReplayed: // reportPanic or ofDeviation has made the answer
 		return
 	case d.Explains && a.FailurePoint != nil && answer.IsFailing(a):
-		a.Because, a.Cause, a.CauseNodes, a.Rule = "Likely cause: "+answer.Uncapitalize(d.Summary, nil), nil, nil, ""
+		dropCause(a)
+		a.Because = "Likely cause: " + answer.Uncapitalize(d.Summary, nil)
 		a.Certainty = raftdiag.Likely
 	case d.Explains:
 		*a = raftdiag.Answer{State: stateOfDeviation(d), Scope: raftdiag.NodeScope, Certainty: cmp.Or(d.Certainty, raftdiag.Proven),
@@ -56,15 +42,45 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 
 	a.Also = slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return text == answer.SayDeviation(d) })
-	a.CauseKind, a.PossibleCauses = kindOfDeviation(d), nil
-	a.Proof, a.Steps = d.Proof, []raftdiag.AnswerStep{{Says: d.NextStep}}
+	a.CauseKind = kindOfDeviation(d)
+	a.PossibleCauses = nil
+	a.Proof = d.Proof
+	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
+}
+
+// mergeStacks ranks the deviations from the stacks among those of an answer.
+func mergeStacks(a *raftdiag.Answer, g *raftdiag.Group) {
+	found := testfail.Deviations(g.TestRun.Failure)
+	if len(found) == 0 {
+		return
+	}
+	first := &found[0]
+
+	// A panic is often the effect of what the trace shows.
+	isEffect := g.TestRun.Failure.IsPanic && (g.Replay.IsExplained() || a.FailurePoint != nil || a.Cause != nil)
+	if a.Unsafe || isEffect {
+		first.Explains, first.IsSuspect = false, false
+	}
+
+	isBlockedCall := len(a.Deviations) > 0 && includesBlocked(first, &a.Deviations[0])
+	if isBlockedCall && first.IsSuspect { // the mutex belongs to a running node
+		first.Certainty = raftdiag.Likely
+	}
+
+	a.Deviations = testfail.Merge(found, slices.Clone(a.Deviations), isBlockedCall)
+	for _, d := range found {
+		if d.Rule != "panic" { // the test's message has it
+			a.Also = append(slices.Clip(a.Also), answer.SayDeviation(&d))
+		}
+	}
 }
 
 // doubtHealthByStacks withdraws a healthy verdict if the stacks of the failed test show a hang or a data race.
 func doubtHealthByStacks(g *raftdiag.Group) {
 	found := testfail.Deviations(g.TestRun.Failure)
 	if len(found) > 0 && (found[0].Explains || found[0].IsSuspect) && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
-		g.Verdict, g.Summary = raftdiag.Undecided, "the stacks of the failed test point to "+found[0].Rule
+		g.Verdict = raftdiag.Undecided
+		g.Summary = "the stacks of the failed test point to " + found[0].Rule
 	}
 }
 

@@ -49,7 +49,9 @@ func rankAgain(g *raftdiag.Group) {
 func LeaveUndecided(g *raftdiag.Group, doubt *check.Result) {
 	e := check.NewEpisode(doubt)
 	g.Episodes = append(g.Episodes, e)
-	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, e.Summary, slices.Clone(e.Hypotheses)
+	g.Verdict = raftdiag.Undecided
+	g.Summary = e.Summary
+	g.Hypotheses = slices.Clone(e.Hypotheses)
 }
 
 // SumUpRest updates a group from which some findings were removed.
@@ -82,7 +84,9 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 
 	for i := range g.Hypotheses {
 		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && first == nil {
-			f.Verdict, f.Summary, f.Evidence = raftdiag.Unknown, "confirmed only outside this time range", []raftdiag.Quote{}
+			f.Verdict = raftdiag.Unknown
+			f.Summary = "confirmed only outside this time range"
+			f.Evidence = []raftdiag.Quote{}
 		}
 	}
 }
@@ -99,9 +103,11 @@ func SetReportVerdict(r *raftdiag.Report, unattributed int64) {
 
 	switch {
 	case worst != nil:
-		r.Verdict, r.Summary = new(worst.Verdict), worst.Summary
+		r.Verdict = new(worst.Verdict)
+		r.Summary = worst.Summary
 	case unattributed > 0:
-		r.Verdict, r.Summary = new(raftdiag.Undecided), fmt.Sprintf("%d events name no node, so no write can be traced", unattributed)
+		r.Verdict = new(raftdiag.Undecided)
+		r.Summary = fmt.Sprintf("%d events name no node, so no write can be traced", unattributed)
 	case r.Verdict == nil:
 		r.Summary = "no Raft events found"
 	}

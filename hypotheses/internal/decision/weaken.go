@@ -59,14 +59,7 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 	case raftdiag.ClaimDestructive:
 		a.Steps = answer.GuardLosses(a.Steps)
 	case raftdiag.ClaimDown:
-		// To its peers, a node behind a partition looks the same as one that is down.
-		if generic.Deref(a.Cause) == "dead-voters" { // the headline counts them as down
-			a.Headline, a.Claim = answer.Say("plain/no-quorum", phrase.Values{}), nil
-		}
-		withdrawCause(a)
-		a.Cause, a.CauseNodes, a.Certainty = new("unreachable"), f.Nodes, raftdiag.Likely
-		a.CauseKind = raftdiag.ProvenCause // the member table shows it
-		a.Because = answer.SayCause("unreachable", "", answer.About(g, f.Nodes))
+		withdrawDown(a, g, f.Nodes)
 	case raftdiag.ClaimExact:
 		limitHeuristic(a)
 	case raftdiag.ClaimProven:
@@ -85,23 +78,50 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 
 // withdrawState leaves the state open. The cause stays as a guess if it has a sentence of its own.
 func withdrawState(a *raftdiag.Answer, headline string) {
-	a.State, a.Scope, a.Certainty, a.Headline, a.Claim = raftdiag.Open, raftdiag.NodeScope, raftdiag.Possible, headline, nil
-	a.FailurePoint, a.Until, a.Detail, a.Rule, a.Steps, a.Data = nil, nil, "", "", []raftdiag.AnswerStep{}, nil
+	a.State = raftdiag.Open
+	a.Scope = raftdiag.NodeScope
+	a.Headline = headline
+	a.Certainty = raftdiag.Possible
+
+	// All of these rest on the state.
+	a.Claim, a.FailurePoint, a.Until, a.Data = nil, nil, nil, nil
+	a.Detail, a.Rule = "", ""
+	a.Steps = []raftdiag.AnswerStep{}
+
 	if a.Because == "" {
-		a.Cause, a.CauseNodes, a.Episode, a.Certainty = nil, []string{}, nil, raftdiag.Proven
-		a.CauseKind, a.PossibleCauses = "", nil
+		dropCause(a)
+		a.Episode = nil
+		a.Certainty = raftdiag.Proven
 	}
 }
 
 // withdrawCause drops the cause. A headline that states it goes too.
 func withdrawCause(a *raftdiag.Answer) {
 	isInHeadline := a.Because == "" && len(a.PossibleCauses) == 0
-	a.CauseKind, a.PossibleCauses = "", nil
-	a.Cause, a.CauseNodes, a.Episode, a.Because, a.Rule, a.Steps = nil, []string{}, nil, "", "", []raftdiag.AnswerStep{}
+
+	dropCause(a)
+	a.Episode = nil
 	a.Certainty = raftdiag.Likely
+	a.Steps = []raftdiag.AnswerStep{}
+
 	if isInHeadline {
 		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 	}
+}
+
+// withdrawDown calls nodes unreachable instead. To its peers, a node behind a partition looks the same as one that is down.
+func withdrawDown(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) {
+	if generic.Deref(a.Cause) == "dead-voters" { // the headline counts them as down
+		a.Headline = answer.Say("plain/no-quorum", phrase.Values{})
+		a.Claim = nil
+	}
+	withdrawCause(a)
+
+	a.Cause = new("unreachable")
+	a.CauseNodes = nodes
+	a.CauseKind = raftdiag.ProvenCause // the member table shows it
+	a.Certainty = raftdiag.Likely
+	a.Because = answer.SayCause("unreachable", "", answer.About(g, nodes))
 }
 
 // withdrawAllClear names the members that are still absent, or else leaves the state open.
@@ -114,7 +134,8 @@ func withdrawAllClear(a *raftdiag.Answer, g *raftdiag.Group) {
 		a.State, a.Until, a.Headline = raftdiag.Open, nil, answer.Say("no-end", phrase.Values{})
 	case len(absent) > 0:
 		withdrawState(a, answer.Say("absent", answer.About(g, absent)))
-		a.Nodes, a.Proof = absent, []raftdiag.Quote{}
+		a.Nodes = absent
+		a.Proof = []raftdiag.Quote{}
 	default:
 		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 	}

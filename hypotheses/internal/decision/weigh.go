@@ -28,16 +28,16 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 		a.Episode = recordEpisode(g, results[i], a)
 	}
 
-	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, generic.OrEmpty(a.Nodes), generic.OrEmpty(a.CauseNodes),
-		generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
-	a.Proof, a.Harmless, a.Steps = generic.OrEmpty(a.Proof), generic.OrEmpty(a.Harmless), generic.OrEmpty(a.Steps)
+	a.Group = g.Group
+	fillEmptyLists(a)
 	if len(deciding) > 0 {
 		rankAgain(g)
 	}
 
 	switch {
 	case chosen.Basis == check.LibraryLog: // it is worded for the program's author, and rests on lines that the histories omit
-		g.Answer, v = a, &Verifier{IsHeuristic: v.IsHeuristic, System: v.System, IsTested: v.IsTested}
+		g.Answer = a
+		v = &Verifier{IsHeuristic: v.IsHeuristic, System: v.System, IsTested: v.IsTested}
 	case g.IsOfTest(), g.IsInstrumented, chosen.Basis == check.Unread: // a claim is worded for operators, and a doubt only as an episode
 	case chosen.Basis != check.Episodes:
 		g.Answer = a
@@ -48,6 +48,17 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 	if g.Answer != nil {
 		v.verify(g)
 	}
+}
+
+// fillEmptyLists replaces the nil lists of an answer, since its JSON form has arrays there.
+func fillEmptyLists(a *raftdiag.Answer) {
+	a.Nodes = generic.OrEmpty(a.Nodes)
+	a.CauseNodes = generic.OrEmpty(a.CauseNodes)
+	a.Also = generic.OrEmpty(a.Also)
+	a.Unknown = generic.OrEmpty(a.Unknown)
+	a.Proof = generic.OrEmpty(a.Proof)
+	a.Harmless = generic.OrEmpty(a.Harmless)
+	a.Steps = generic.OrEmpty(a.Steps)
 }
 
 // recordEpisode enters a result that decides an answer among the episodes, and returns the index of the answer's episode.
@@ -78,7 +89,8 @@ func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int 
 		}
 		return a.Episode
 	case i < 0:
-		i, g.Episodes = len(g.Episodes), append(g.Episodes, check.NewEpisode(r))
+		i = len(g.Episodes)
+		g.Episodes = append(g.Episodes, check.NewEpisode(r))
 	case len(r.Causes) == 0:
 		return nil
 	}
