@@ -238,12 +238,12 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		return []cause{slow, held}
 	case there.passed > 0 && there.lost > 0:
 		return []cause{{"packet-loss", who,
-			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
+			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are missing and %d arrive: %s",
 				from, to, there.lost, there.passed, there.describe()), ev}}
 	case there.passed > 0 && back.passed > 0 && back.lost > 0:
 		// The delay in this direction comes from losses in the other.
 		return []cause{{"packet-loss", []raftdiag.NodeID{to, from},
-			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
+			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are missing and %d arrive: %s",
 				to, from, back.lost, back.passed, back.describe()), ev}}
 	case isUp:
 		return []cause{{"packet-loss", who,
