@@ -26,6 +26,8 @@ var (
 	testSummary = regexp.MustCompile(`^(?:FAIL\b|--- FAIL|exit status|test result: |error: test failed)`)
 	// stackFrame matches the frames of Java, Go and Python, whose names may contain "error" or "fail".
 	stackFrame = regexp.MustCompile(`^(?:at \S|\.\.\. \d+ |Suppressed: |created by |File "|\S+\.go:\d+|[\w./*()-]+\(.*\)$)`)
+	// settingLine matches a line of a configuration file: a list or an object of JSON, or a compound name with a single value.
+	settingLine = regexp.MustCompile(`^"[^"]+": *[\[{]|^"?\w+[-_.][\w.-]+"? *[:=] *[\w."]+,?$`)
 )
 
 // FindLastError returns the number of the last line near the end of a source that has at least the given level, or 0. It needs
@@ -43,7 +45,7 @@ func (r *Result) FindLastError(source string, least raftdiag.Level) (last int64)
 		message := bytes.TrimSpace(rec.Msg)
 
 		switch {
-		case testSummary.Match(raw):
+		case testSummary.Match(raw), settingLine.Match(bytes.TrimSpace(raw)) && !javaException.Match(message):
 		case panicLine.Match(raw):
 			last, isInTrace = line, true
 		case rec.Level != raftdiag.UnknownLevel:
