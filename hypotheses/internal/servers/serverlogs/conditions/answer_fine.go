@@ -74,7 +74,7 @@ func (v *view) answerUnformedCluster() *raftdiag.Answer {
 	}
 
 	if alone := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.findSoleLeadership(m) != nil }); len(alone) > 1 {
-		v.doubt = "each log shows a single-node cluster of its own"
+		v.isInconclusive = true
 		return v.answerInconclusive("separate-runs", alone, v.findSoleLeadership(alone[0]), v.findSoleLeadership(alone[1]))
 	}
 	if f := v.findUnfinishedElection(); f != nil {

@@ -6,11 +6,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
-// doubtAllClear returns an open answer in place of an all-clear if the logs of several members end with them as
-// the leader, or that of a leader ends before it has learnt of its successor.
-func (v *view) doubtAllClear(a *raftdiag.Answer) *raftdiag.Answer {
+// doubtAllClear replaces an all-clear with an open answer if the logs of several members end with them as the leader, or that
+// of a leader ends before it has learnt of its successor. A past incident keeps its cause.
+func (v *view) doubtAllClear(end *End) {
+	a := &end.Claim.Answer
 	if !answer.IsAllClear(a) {
-		return a
+		return
 	}
 
 	var current, replaced []*history.Member
@@ -18,6 +19,9 @@ func (v *view) doubtAllClear(a *raftdiag.Answer) *raftdiag.Answer {
 	for _, m := range v.Members {
 		lead := v.FindLastLead(m, v.group)
 		if lead == nil || m.IsWitness || v.hasExited(m) || v.IsRetired(m, history.Forever) {
+			continue
+		}
+		if a.State == raftdiag.Fine && v.IsHandedOver(lead) {
 			continue
 		}
 
@@ -28,15 +32,20 @@ func (v *view) doubtAllClear(a *raftdiag.Answer) *raftdiag.Answer {
 		}
 	}
 
+	var doubt string
 	switch {
 	case len(current) > 1:
-		v.doubt, v.isPast, v.suspects = "the logs end with several leaders", false, nil
-		a = v.answerInconclusive("several-leaders", current, leads...)
+		doubt = "the logs end with several leaders"
+		*a = *v.answerInconclusive("several-leaders", current, leads...)
 		a.Steps = []raftdiag.AnswerStep{{Says: v.States["compare-members"]}}
 	case len(replaced) > 0:
-		v.doubt, v.isPast, v.suspects = "a leader was replaced, and no line shows that it rejoined", false, nil
-		a = v.answerInconclusive("replaced-leader", replaced, elections...)
+		doubt = "a leader was replaced, and no line shows that it rejoined"
+		*a = *v.answerInconclusive("replaced-leader", replaced, elections...)
 		a.Steps = []raftdiag.AnswerStep{{Says: values{nodes: v.nameNodes(replaced)}.fill(v.States["check-replaced"])}}
 	}
-	return a
+
+	// After an outage the verdict is a fault already, and another episode would report it as a second incident.
+	if doubt != "" && (v.finding == nil || !v.finding.HadOutage) {
+		end.IsSettled, end.Says = false, doubt
+	}
 }

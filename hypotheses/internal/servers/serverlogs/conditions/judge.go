@@ -32,15 +32,15 @@ type view struct {
 	leader     *history.Member // the last known leader
 
 	// The remaining fields describe the answer, and are set while it is built.
-	isPast     bool           // its incident has ended
-	isAtStart  bool           // its incident is within the startup of the node's only run
-	isTooSoon  bool           // its incident ended just before the logs do
-	doubt      string         // why a known leader does not show a healthy cluster, as a clause; may be empty
-	since      raftdiag.Stamp // when its incident began
-	preference string         // the Preference that chose its cause
-	source     *condition     // the condition that gives its cause; nil if a pattern or the member table does
-	quoted     []*history.Fact
-	suspects   []*history.Member // the nodes that have its cause
+	isPast         bool           // its incident has ended
+	isAtStart      bool           // its incident is within the startup of the node's only run
+	isTooSoon      bool           // its incident ended just before the logs do
+	isInconclusive bool           // a leader is known, but that does not show a healthy cluster
+	since          raftdiag.Stamp // when its incident began
+	preference     string         // the Preference that chose its cause
+	source         *condition     // the condition that gives its cause; nil if a pattern or the member table does
+	quoted         []*history.Fact
+	suspects       []*history.Member // the nodes that have its cause
 }
 
 // Summarize returns the name of the worst open condition in a group's own lines, or "". Groups with the same summary end in
@@ -101,7 +101,6 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	default:
 		a, end.First = v.answerQuiet(end.HasLeader)
 	}
-	a = v.doubtAllClear(a)
 	v.dropLoneQuorumLoss(a)
 	end.IsPast = v.isPast
 	if end.IsPast {
@@ -120,6 +119,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	}
 	v.removeWitnesses(a)
 	v.conclude(end, a, counted, suspected)
+	v.doubtAllClear(end)
 
 	end.Claim.CauseKind = v.findKind(&end.Claim.Answer)
 

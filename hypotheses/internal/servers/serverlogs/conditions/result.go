@@ -33,8 +33,8 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*cond
 		r.Says = "no line shows a leader at the end of the logs"
 		if v.isTooSoon || a.State == raftdiag.Fine && v.endsInLinkError() {
 			r.Says = "the logs end too soon to show that the last incident is over"
-		} else if v.doubt != "" {
-			r.Says = v.doubt
+		} else if v.isInconclusive {
+			r.Says = "each log shows a single-node cluster of its own"
 		} else {
 			end.IsSettled = end.HasLeader
 		}

@@ -1,6 +1,10 @@
 package history
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // A LastLead is the leadership with which the log of a member ends.
 type LastLead struct {
@@ -48,4 +52,28 @@ func (h *History) FindSuccessor(lead *LastLead) *LeaderChange {
 		}
 	}
 	return nil
+}
+
+// IsHandedOver reports whether another member of the same cluster has taken over a leadership that has no term. Some systems
+// log no step-down in their data groups.
+func (h *History) IsHandedOver(lead *LastLead) bool {
+	old, group := lead.Line.By, lead.Line.Group
+	return lead.Term == 0 && slices.ContainsFunc(h.Members, func(m *Member) bool {
+		next := h.FindLastLead(m, group)
+		return next != nil && next.Line.At > lead.Line.At && h.sharesLeader(old, m, group)
+	})
+}
+
+// sharesLeader reports whether a and b have had the same leader in a group other than except.
+func (h *History) sharesLeader(a, b *Member, except string) bool {
+	leaders := map[*Member]bool{a: true}
+	for _, f := range h.FactsBy[a.Index] {
+		if f.Group != except && f.View == KnowsLeader && f.About != nil {
+			leaders[f.About] = true
+		}
+	}
+
+	return leaders[b] || slices.ContainsFunc(h.FactsBy[b.Index], func(f *Fact) bool {
+		return f.Group != except && f.View == KnowsLeader && leaders[f.About]
+	})
 }
