@@ -135,9 +135,10 @@ func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn
 		sent = "CREATED"
 	}
 
-	// One column holds the rest, since the fate of a message in flight is unknown too.
+	// One column holds the rest, since the fate of a message in flight is unknown too. One that is only known to be created may never
+	// have left.
 	open := "IN FLIGHT"
-	if slices.ContainsFunc(links, func(l Link) bool { return l.Unknown > 0 }) {
+	if showsCreation(g) || slices.ContainsFunc(links, func(l Link) bool { return l.Unknown > 0 }) {
 		open = "UNKNOWN"
 	}
 

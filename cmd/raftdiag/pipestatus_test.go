@@ -25,7 +25,7 @@ func TestFormatStatus(t *testing.T) {
 		{pipestatus.Status{}, 77, "reading standard input: 0 bytes  Ctrl-C reports"},
 		{pipestatus.Status{Answer: down}, 77, "DOWN  No quorum: 2 of 3 voters are down.  Ctrl-C reports"},
 		{pipestatus.Status{Answer: down, Quiet: 12 * time.Second}, 40, "DOWN  No quorum: ... (no input for 12 s)"},
-		{pipestatus.Status{Answer: down, Age: 20 * time.Second, IsPartial: true}, 70, "DOWN  No quorum: 2 of 3 voters are down. (20 s ago, last 32 MB)"},
+		{pipestatus.Status{Answer: down, Age: 20 * time.Second, IsPartial: true}, 70, "DOWN  No quorum: 2 of 3 voters are down. (20 s ago, last 16 MB)"},
 	} {
 		if got := formatStatus(c.status, c.width); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)

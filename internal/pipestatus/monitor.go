@@ -12,8 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// Hold is how many of the newest bytes are diagnosed.
-const Hold = 32 << 20
+// Hold is how many of the newest bytes are diagnosed. The garbage collector lets the heap grow by a multiple of it.
+const Hold = 16 << 20
 
 // A Status is what is known about a pipe at one moment.
 type Status struct {
