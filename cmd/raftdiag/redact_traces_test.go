@@ -80,17 +80,19 @@ func listNodes(r *raftdiag.Report) (names []string) {
 func TestRedactTraces(t *testing.T) {
 	const root = "../../internal/dev/calls/testdata/traces/"
 	paths := []string{root + "hashicorp/member-address/trace.log.gz", root + "openraft/apply-failed/trace.log.gz"}
-	if program.Long {
+	if program.Long && os.Getenv("RAFTDIAG_ALL") != "" { // make long sets it
 		hashicorp, _ := filepath.Glob(root + "hashicorp/*/trace.log.gz")
 		openraft, _ := filepath.Glob(root + "openraft/*/trace.log.gz")
-		paths = slices.Concat(hashicorp, openraft)
+		neverStarts := func(path string) bool { return strings.Contains(path, "start-refused") } // so it has no address
+		paths = slices.DeleteFunc(slices.Concat(hashicorp, openraft), neverStarts)
 	}
 
 	for _, path := range paths {
 		t.Run(strings.TrimPrefix(filepath.Dir(path), root), func(t *testing.T) {
 			t.Parallel()
 			_, trace := program.Unpacked(t, path)
-			if trace = disguise(trace); !hasSecret.Match(trace) {
+			trace = disguise(trace)
+			if !hasSecret.Match(trace) {
 				t.Fatal("the trace has no host")
 			}
 
