@@ -2,6 +2,7 @@ package answer
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -49,4 +50,28 @@ func NameMessages(g *raftdiag.Group) MessageNames {
 		names.Responses = "replies"
 	}
 	return names
+}
+
+// SpellMessages gives the message types in the sentences of an answer the names of the group's library. The judges of logs use
+// those of etcd's raft.
+func SpellMessages(a *raftdiag.Answer, g *raftdiag.Group) {
+	if !usesRaftRs(g) {
+		return
+	}
+
+	// The lists may be shared with an earlier answer.
+	a.Also, a.Unknown, a.Steps = slices.Clone(a.Also), slices.Clone(a.Unknown), slices.Clone(a.Steps)
+	texts := []*string{&a.Headline, &a.Because, &a.Detail, &a.Rule}
+	for _, list := range [][]string{a.Also, a.Unknown} {
+		for i := range list {
+			texts = append(texts, &list[i])
+		}
+	}
+	for i := range a.Steps {
+		texts = append(texts, &a.Steps[i].Says)
+	}
+
+	for _, text := range texts {
+		*text = causes.InRaftRsNames(*text)
+	}
 }
