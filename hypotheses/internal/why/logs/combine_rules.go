@@ -15,9 +15,6 @@ import (
 
 // The general rules and edits of gateSteps. Those for impossible states are in combine_states.go.
 
-// unlessAnyEarlierResult is Fallback, except that impossible states do not count.
-func unlessAnyEarlierResult(c *combiner, _ *result) bool { return len(c.earlier) == 0 }
-
 // replaceBlockedStalls drops the stalls that the frozen loop r caused. It drops r instead if an entry of the same term got
 // stuck for another reason.
 func replaceBlockedStalls(c *combiner, r *result) bool {
@@ -188,9 +185,6 @@ func unlessApplyStalls(c *combiner, r *result) bool {
 	})
 }
 
-// unlessSnapshotsStop drops a snapshot loop if the gates show where the snapshots stop, which is more specific.
-func unlessSnapshotsStop(c *combiner, r *result) bool { return !c.in.isLagging(r.Node) }
-
 // unlessQuorumIsDown drops a result if lines prove that too many voters are down, which is more specific.
 func unlessQuorumIsDown(c *combiner, _ *result) bool {
 	return len(quorumDown.Run(c.in)) == 0
@@ -254,36 +248,9 @@ func fileUnderAbsenceOrLeader(c *combiner, r *result) bool {
 	return true
 }
 
-// fileUnderDeadReceiver adds forwards to a dead node as a cause to the result that reports the node as down.
-func fileUnderDeadReceiver(c *combiner, r *result) bool {
-	if !c.in.isDown(r.Receiver) {
-		return true
-	}
-
-	isDeath := func(x raftdiag.Cause) bool {
-		return causes.Has(x.Name, causes.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
-	}
-	for _, o := range c.results {
-		if o.State != check.Impaired && slices.ContainsFunc(o.Causes, isDeath) {
-			o.Causes = append(o.Causes, r.Causes[0])
-			return false
-		}
-	}
-	return true
-}
-
 // unlessEntryIsStalled drops a result if a stuck or still waiting entry is already reported.
 func unlessEntryIsStalled(c *combiner, _ *result) bool {
 	return !slices.ContainsFunc(c.results, func(o *result) bool { return o.Stall != nil && (o.IsStuck || o.IsOngoing()) })
-}
-
-// unlessApplyIsExplained drops a result if apply-stalled is confirmed, or suspected of its node.
-func unlessApplyIsExplained(c *combiner, r *result) bool {
-	h := catalogue.ApplyStalled
-	return !slices.ContainsFunc(c.results, func(o *result) bool {
-		isTopSuspect := len(o.Suspects) > 0 && o.Suspects[0].Name == h.Name
-		return o.Point() == h || isTopSuspect && namesNode(o, r.Node)
-	})
 }
 
 // unlessNodeIsNamed drops a result whose node already appears in a cause or an impossible state.
@@ -299,7 +266,7 @@ func namesNode(r *result, n raftdiag.NodeID) bool {
 	return slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return slices.Contains(x.Nodes, n.String()) })
 }
 
-// unlessBlamed drops a result whose node is in c.blamed. Only the three functions below change that list, so unlike
+// unlessBlamed drops a result whose node is in c.blamed. Only the two functions below change that list, so unlike
 // unlessNodeIsNamed it lets later checks report several faults of one node.
 func unlessBlamed(c *combiner, r *result) bool {
 	return !slices.Contains(c.blamed, r.Node.String())
@@ -319,11 +286,6 @@ func blameNodesOfStates(c *combiner) {
 	for _, s := range c.states {
 		c.blamed = append(c.blamed, s.Violation.Nodes...)
 	}
-}
-
-func blameNode(c *combiner, r *result) bool {
-	c.blamed = append(c.blamed, r.Node.String())
-	return true
 }
 
 // noteBlockedWrites records for unlessWritesWereBlocked whether any result so far may have blocked a write.

@@ -19,22 +19,14 @@ func unlessLogIsLost(c *combiner, r *result) bool {
 	return !slices.ContainsFunc(c.states, func(s *result) bool { return s.Violation.Name == "log-lost" && namesNode(s, r.Node) })
 }
 
-// findDuplicateIDs returns the proven states in which several processes use one id.
-func (c *combiner) findDuplicateIDs() (list []raftdiag.Violation) {
-	for _, s := range c.states {
-		if s.Violation.Name == "duplicate-id" && c.in.isProven(s.Violation) {
-			list = append(list, *s.Violation)
-		}
-	}
-	return list
-}
-
 // dropStatesOfSharedIDs drops the impossible states of an ID that several processes use: its lane mixes the terms, logs and
 // votes of different nodes.
 func dropStatesOfSharedIDs(c *combiner) {
 	var shared []string
-	for _, v := range c.findDuplicateIDs() {
-		shared = append(shared, v.Nodes...)
+	for _, s := range c.states {
+		if v := s.Violation; v.Name == "duplicate-id" && c.in.isProven(v) {
+			shared = append(shared, v.Nodes...)
+		}
 	}
 	c.states = slices.DeleteFunc(c.states, func(s *result) bool {
 		v := s.Violation
@@ -42,9 +34,6 @@ func dropStatesOfSharedIDs(c *combiner) {
 			func(n string) bool { return !slices.Contains(shared, n) })
 	})
 }
-
-// passOnDuplicateIDs gives the later checks the ids that several processes use.
-func passOnDuplicateIDs(c *combiner) { c.in.duplicateIDs = c.findDuplicateIDs() }
 
 // setAsideUnprovenStates removes the states that their lines do not prove, so that they are not used to explain other
 // results.

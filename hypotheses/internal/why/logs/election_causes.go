@@ -49,9 +49,6 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	}
 
 	out := append(in.emptyVoterCauses(), in.uncountedVoteCauses(vacs, voters)...)
-	for _, v := range in.duplicateIDs {
-		out = append(out, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
-	}
 
 	candidates := in.sortCandidates(vacs, voters)
 	for _, v := range candidates.undrained {

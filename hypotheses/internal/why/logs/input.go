@@ -14,9 +14,8 @@ import (
 
 // An input is one life of one group, as the checks see it.
 type input struct {
-	// Findings of earlier checks that later checks depend on. Edits in gateSteps set them.
-	duplicateIDs []raftdiag.Violation // proven ones; a cause of any leaderless period
-	stalls       []*timeline.Stall    // they explain the proposals that a leader rejects meanwhile
+	// stalls explain the proposals that a leader rejects meanwhile. passOnStalls sets them from the earlier checks.
+	stalls []*timeline.Stall
 
 	test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
 

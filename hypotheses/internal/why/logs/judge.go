@@ -31,11 +31,10 @@ var gateSteps = []gateStep{
 	),
 	{edit: dropStatesOfSharedIDs},
 	{edit: setAsideUnprovenStates},
-	{edit: passOnDuplicateIDs},
 
 	// Blocked or delayed writes.
 	run(stuckEntry),
-	run(orphanEntry, unlessAnyEarlierResult),
+	run(orphanEntry),
 	run(frozenLoop, replaceBlockedStalls),
 	run(appendNotSent),
 	run(endlessVotes),
@@ -49,14 +48,14 @@ var gateSteps = []gateStep{
 	run(needlessElections, keepAsHint),
 	{edit: passOnStalls},
 	run(refusedProposals, unlessClientsSearchLeader),
-	run(lostForwards, fileUnderAbsenceOrLeader, fileUnderDeadReceiver, joinAlike),
+	run(lostForwards, fileUnderAbsenceOrLeader, joinAlike),
 	firstByNode(run(applyStall, replaceUnloggedCommits, unlessStallExplainsTimeouts, joinAlike), run(waitingClient)),
 	run(unappendedProposals, unlessProposalsAreExplained),
 	run(unnotifiedClients, unlessOngoing),
 	run(commitLag, unlessOngoing, unlessApplyStalls, unlessStateIsImpossible),
 	{edit: blameNodesOfCauses},
 	run(endlessRejections, unlessEntryIsStalled, unlessBlamed),
-	run(applyFailures, unlessApplyIsExplained),
+	run(applyFailures),
 	{edit: dropFinalShutdown},
 	{edit: fileUnderImpossibleStates},
 
@@ -70,7 +69,7 @@ var gateSteps = []gateStep{
 	{edit: blameNodesOfCauses},
 	{edit: blameNodesOfStates},
 	{edit: noteBlockedWrites},
-	run(snapshotLoop, unlessBlamed, unlessSnapshotsStop, blameNode),
+	run(snapshotLoop, unlessBlamed),
 	run(quorumDown, unlessFaultExplainsIt),
 	firstByNode(
 		run(downNode, unlessBlamed), run(returnedNode, unlessBlamed), run(unknownVoter, unlessBlamed),

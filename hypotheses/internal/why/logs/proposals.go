@@ -259,7 +259,6 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 		r := in.newResult(check.Lost, lost[0], termAt(lost[0]),
 			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
 		r.Leader = new(c.To.String())
-		r.Receiver = c.To
 		r.LastAt = lost[len(lost)-1]
 		r.Assumes = assumes
 		in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded

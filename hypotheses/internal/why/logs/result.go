@@ -28,7 +28,6 @@ type result struct {
 
 	Stall       *timeline.Stall  // the pending entry, if the result follows one
 	Freeze      *timeline.Freeze // set for a leader's frozen loop
-	Receiver    raftdiag.NodeID  // of forwarded proposals that are lost
 	IsStuck     bool             // entries or proposals never committed under its leader
 	LeaderTerms []raftdiag.Term  // of the leaders whose stuck entries would explain it
 
