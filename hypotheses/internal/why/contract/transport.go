@@ -356,7 +356,8 @@ func (n *node) reportChange(x change) {
 		return
 	}
 
-	o := n.deviate(messageChanged.about(original.Type), d.level, x.step, values{"type": original.Name, "changes": strings.Join(d.changes, ", ")})
+	o := n.deviate(messageChanged.about(original.Type), d.level, x.step,
+		values{"type": original.Name, "changes": strings.Join(d.changes, ", ")})
 	o.because(original.batch.call)
 	o.touchChange(original.message, x.step.Message)
 }
