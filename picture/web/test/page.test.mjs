@@ -184,7 +184,7 @@ test("a deviation: its source line, the messages around it and the logs", { skip
   assert.equal(await page.locator(".source .marked[data-line='4']").textContent(), "    " + source);
   assert.equal(await page.locator(".source [data-line='3']").textContent(), "func commit() {");
   assert.equal(await page.locator(".step .arrow").count(), 9);
-  assert.match(await page.locator(".step.lost").textContent(), /AppendEntries term=2 prev=40\/1 entries=1/);
+  assert.match(await page.locator(".step.lost").textContent(), /AppendEntries term=2 prev_index=40 prev_term=1 entries=1/);
   assert.match(await page.locator(".step.offending").textContent(), /commitIndex = 41Leader 1 committed entry 41/);
   assert.deepEqual(await page.locator(".logs tr:first-child th").allTextContents(), ["index", "1–39", "40", "41"]);
   assert.deepEqual(await page.locator(".logs td:last-child").allTextContents(), ["", "2", ""]);
