@@ -39,7 +39,7 @@ func checkFailedJob(t *testing.T, dir, workflow, answer string, run func(command
 	if lines := strings.Count(page, "\n"); lines > 50 {
 		t.Errorf("the summary has %d lines outside its fold:\n%s", lines, page)
 	}
-	for _, want := range []string{"## DOWN · ", "> 103 | reply.Success", "H4 quorum", "**Next step:**", "ACK RECEIVED"} {
+	for _, want := range []string{"## DOWN · ", "> 103 | reply.Success", "H4 quorum", "**Next step:**", "Entry 1 is stuck"} {
 		if !strings.Contains(page, want) || strings.Contains(fold, want) {
 			t.Errorf("%q must be outside the fold, and only there:\n%s", want, summary)
 		}
