@@ -103,6 +103,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 		limitRowsToCut(&a, g)
 	}
 	withdrawUnshownPath(verify.Input{Answer: &a, Group: g})
+	answer.SpellMessages(&a, g)
 	return &a
 }
 
