@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/phrase"
@@ -30,7 +31,9 @@ func (v *Verifier) verify(g *raftdiag.Group) {
 			v.cached, v.lines = h, listLines(h.Evidence)
 		}
 		in.Events = &verify.Events{Lines: v.lines, Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
-		in.IsUntested = !h.IsTested()
+
+		// A pack may list the few inferences that its recordings confirm.
+		in.IsUntested = !h.IsTested() && !h.MayInfer(generic.Deref(g.Answer.Cause))
 	}
 
 	limitByKind(in)
