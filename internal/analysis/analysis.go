@@ -46,6 +46,7 @@ type Query struct {
 	Module     gotest.Module // under test; the only source that is quoted
 	Started    time.Time     // when run started its command; otherwise zero
 	Notes      []string      // for the report
+	Refusals   []string      // notes about input beyond a limit; they come first, since the first screen shows only one
 
 	UnreadFailure string // the message of a failed test whose output has no Raft lines
 }
@@ -111,7 +112,7 @@ func Read(ctx context.Context, q Query) (*Logs, error) {
 		return nil, err
 	}
 
-	l.Notes = slices.Concat(l.Notes, notes, q.Notes)
+	l.Notes = slices.Concat(q.Refusals, l.Notes, notes, q.Notes)
 	return &Logs{Logs: l, Timelines: l.Timelines}, nil
 }
 

@@ -35,7 +35,7 @@ func explainFailure(q *analysis.Query, o analysis.Output, r *gotest.Run, trace s
 			return nil
 		},
 		Refuse: func(err error) {
-			q.Notes = append(q.Notes, "the stacks in the test's output were ignored: "+err.Error())
+			q.Refusals = append(q.Refusals, "the stacks in the test's output were ignored: "+err.Error())
 		},
 	}
 	readStacks(q, &p, r, trace)
