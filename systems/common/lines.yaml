@@ -41,6 +41,12 @@ dialects:
         samples:
           - line: '2026/12/29 00:54:24 127.0.0.1:39055: DEBUG: attempt 1: server 127.0.0.1:43973: connect to reported leader 127.0.0.1:42231'
             means: 'symptom Symptom:noise'
+      # That server has responded. The error is about the leader, whose own attempt is logged too.
+      - text: '{}attempt {:int}: server {:word} reported leader unavailable'
+        sign: noise
+        samples:
+          - line: 't=2025-02-11T08:14:02+0000 lvl=warn msg="Dqlite: attempt 1: server 10.7.0.5:8443: reported leader unavailable err=dial: dial tcp 10.7.0.4:8443: connect: connection refused"'
+            means: 'symptom Symptom:noise'
       - text: '{}attempt {count:int}: server {peer:word} {err}'
         sign: link_down
         way: out

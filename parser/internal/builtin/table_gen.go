@@ -545,6 +545,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "{}attempt {count:int}: server {peer:word} reported leader server is not the leader", Effect: systems.Effect{Sign: "no_leader", Hook: "trimPeerPunctuation"}},
 			{Text: "{}attempt {:int}: server {:word} connected", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "{}attempt {:int}: server {:word} connect to reported leader", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "{}attempt {:int}: server {:word} reported leader unavailable", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "{}attempt {count:int}: server {peer:word} {err}", Effect: systems.Effect{Sign: "link_down", Way: "out", What: "dqlite", Hook: "trimPeerPunctuation"}},
 			{Text: "Failed connecting to global database (attempt {count:int}): {text}", Effect: systems.Effect{Sign: "no_leader", What: "database"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "level", Value: []string{"warn", "error"}}}, Effect: systems.Effect{Raises: "lxd/waits-for-leader"}}}},
 			{Text: "no known leader address={peer:word} attempt={count:int}", Effect: systems.Effect{Sign: "no_leader"}},
