@@ -67,6 +67,9 @@ func (e *Evidence) measureTimes() {
 // timeout. Campaigns further apart belong to different elections.
 const longestWait = 100 * second
 
+// Lines closer than shortestWait belong to one campaign: raft-rs logs its start, and then its requests.
+const shortestWait = raftdiag.Stamp(2 * time.Millisecond)
+
 // measureTimeout finds the election timeout. It prefers a logged value, then the interval between campaigns (a leaderless
 // node retries after one to two timeouts), then the system's default. The length of the logs is irrelevant.
 func (e *Evidence) measureTimeout() {
@@ -100,7 +103,7 @@ func (e *Evidence) measureTimeout() {
 			delete(justStarted, f.By) // its first campaign was logged just before this line
 		case f.Sign == raftdiag.CampaignBegun:
 			old, ok := last[k]
-			if ok && (!e.HasStamps || f.At-old <= longestWait) && f.At > old {
+			if ok && (!e.HasStamps || f.At-old >= shortestWait && f.At-old <= longestWait) && f.At > old {
 				switch {
 				case f.Duration > 0 && f.At-old > Missed*raftdiag.Stamp(f.Duration): // it heard a leader in between
 					early = append(early, raftdiag.Stamp(f.Duration))
