@@ -7,7 +7,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 )
 
 // A spool saves the content of a pipe so that its lines can be quoted later. It uses a temporary file, and falls back to

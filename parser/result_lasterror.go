@@ -7,7 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
-	"github.com/raftdiag/raftdiag/internal/logtext"
+	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/parser/internal/guess"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/logpath"
+	"github.com/raftdiag/raftdiag/internal/text/logpath"
 )
 
 // Unread returns the number of unrecognised Raft lines in a source if there are too many to conclude that the cluster is

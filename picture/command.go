@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/screen"
-	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
 )
 
 // maxCommandFiles is how many files a command lists. For more, it names their directory.

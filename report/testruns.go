@@ -12,7 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // A FailedRun is a run of a test that failed, or that passed with a safety violation.

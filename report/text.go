@@ -11,8 +11,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/text/logtext"
 )
 
 // Text writes the full report for a terminal. It begins with the answer, of which Brief shows what fits on a screen.

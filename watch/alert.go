@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // StateSilent is the state of an alert when all logs have stopped. It replaces every state except down, since old lines do

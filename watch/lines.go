@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/report"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/analysis"
-	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
 )
 
 // repeatArguments returns the shell-quoted arguments with which raftdiag analyze repeats the query. It returns "" if an input

@@ -16,8 +16,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
-	"github.com/raftdiag/raftdiag/internal/spool"
-	"github.com/raftdiag/raftdiag/internal/stream"
+	"github.com/raftdiag/raftdiag/internal/process/spool"
+	"github.com/raftdiag/raftdiag/internal/process/stream"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )

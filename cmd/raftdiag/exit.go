@@ -10,8 +10,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/exit"
 	"github.com/raftdiag/raftdiag/internal/limit"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
 )
 
 // exitCodes documents the codes for explain and the manual page.

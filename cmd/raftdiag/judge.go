@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag/internal/exit"
-	"github.com/raftdiag/raftdiag/internal/interrupt"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/process/interrupt"
 	"github.com/raftdiag/raftdiag/steps"
 )
 

@@ -8,9 +8,9 @@ import (
 	"runtime/debug"
 	"syscall"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/exit"
-	"github.com/raftdiag/raftdiag/internal/interrupt"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/testrun"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"

@@ -18,10 +18,10 @@ import (
 	"golang.org/x/term"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/exit"
-	"github.com/raftdiag/raftdiag/internal/logtext"
-	"github.com/raftdiag/raftdiag/internal/stream"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/process/stream"
+	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )

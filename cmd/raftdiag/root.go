@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
 )
 
 // newRoot wires the commands. groupCommands assigns them to the sections of the help.

@@ -9,11 +9,11 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
-	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/evidence"
-	"github.com/raftdiag/raftdiag/internal/redact"
-	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
 )
 
 // WriteEvidence searches for a minimal set of input lines that reproduces the report's verdict, and writes it to dir. The lines

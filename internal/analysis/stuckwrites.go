@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/report"
 )
 

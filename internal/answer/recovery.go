@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // HasRecoveryHeadline reports whether an answer's headline says what ended, when it began and how long it lasted.

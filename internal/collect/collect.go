@@ -13,8 +13,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/secrets"
-	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
 	"github.com/raftdiag/raftdiag/systems"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 )
 
 // write puts the lines of the units into files below dir.

@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
 )
 
 // fileName is hidden, so that it is not read as a log.

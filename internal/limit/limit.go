@@ -1,7 +1,7 @@
 // Package limit has the error for input that is too large to judge. docs/SCALE.md lists the limits.
 package limit
 
-import "github.com/raftdiag/raftdiag/internal/phrase"
+import "github.com/raftdiag/raftdiag/internal/text/phrase"
 
 // An Error refuses input that has too many of something.
 type Error struct {

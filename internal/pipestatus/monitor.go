@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 )
 
 // Hold is how many of the newest bytes are diagnosed. The garbage collector lets the heap grow by a multiple of it.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // Values are the values of a sentence, by the names of their placeholders. They are formatted by [fmt.Sprint], and never read

@@ -9,8 +9,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/logtext"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/logtext"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // Code is a line of the user's program that a deviation points to.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // A screen never says less than the end of each log: unless its state is OK, it quotes every node's last fatal or storage error.

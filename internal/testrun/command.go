@@ -11,11 +11,11 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/exit"
-	"github.com/raftdiag/raftdiag/internal/interrupt"
-	"github.com/raftdiag/raftdiag/internal/spool"
-	"github.com/raftdiag/raftdiag/internal/stream"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/process/interrupt"
+	"github.com/raftdiag/raftdiag/internal/process/spool"
+	"github.com/raftdiag/raftdiag/internal/process/stream"
 	"github.com/raftdiag/raftdiag/internal/testrun/godump"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // A checkTally counts the passing runs in which --fail-on unsafe found Raft events, by what it read.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/raftdiag/raftdiag/internal/exit"
-	"github.com/raftdiag/raftdiag/internal/interrupt"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/instrument"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace"

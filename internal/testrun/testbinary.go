@@ -7,9 +7,9 @@ import (
 	"runtime"
 	"syscall"
 
-	"github.com/raftdiag/raftdiag/internal/exit"
-	"github.com/raftdiag/raftdiag/internal/interrupt"
-	"github.com/raftdiag/raftdiag/internal/spool"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/process/interrupt"
+	"github.com/raftdiag/raftdiag/internal/process/spool"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
-	"github.com/raftdiag/raftdiag/internal/logtext"
+	"github.com/raftdiag/raftdiag/internal/text/logtext"
 )
 
 // preferSendError makes the error that the program's transport keeps printing the cause of lost messages. The trace shows

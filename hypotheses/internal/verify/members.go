@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // The claims about members. They hold by default in a stored report without a member table.

@@ -12,7 +12,7 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // A growth is the cost of a tenfold increase in input.

@@ -19,7 +19,7 @@ import (
 	"runtime"
 	"sync"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 )
 
 type options struct {

@@ -17,16 +17,16 @@ type stack [][]string
 var stacks = map[string]stack{
 	"": {
 		// Shared types and utilities.
-		{".", "intake", "fetch", "rafttrace", "internal/exit", "internal/stream"}, // these import nothing of ours
-		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
-			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/trace/shim",
+		{".", "intake", "fetch", "rafttrace", "internal/process/exit", "internal/process/stream"}, // these import nothing of ours
+		{"internal/process/abort", "internal/causes", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
+			"internal/testrun/godump", "internal/privacy/secrets", "internal/text/shell", "internal/trace/shim",
 			"systems", "status", "diff", "raftlog", "examples"},
 		{"internal/limit", "internal/rule"},
 		{"internal/testrun/testfail"},
-		{"internal/interrupt", "internal/spool", "internal/tested", "internal/testrun/testrecord"},
+		{"internal/process/interrupt", "internal/process/spool", "internal/tested", "internal/testrun/testrecord"},
 		{"internal/trace/calltrace", "internal/errclass", "internal/pipestatus", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/testrun/stacks", "cluster"},
-		{"internal/redact"},
+		{"internal/privacy/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/trace", "internal/trace/inject"},
 		{"internal/trace/goshim"},
@@ -100,8 +100,8 @@ var thirdParty = map[string][]string{
 
 	"internal/trace/calltrace":    {"github.com/tidwall/gjson"},
 	"internal/analysis":           {"github.com/charmbracelet/x/ansi"},
-	"internal/redact":             {"github.com/tidwall/gjson"},
-	"internal/stream":             {"golang.org/x/term", "golang.org/x/sys/unix"},
+	"internal/privacy/redact":     {"github.com/tidwall/gjson"},
+	"internal/process/stream":     {"golang.org/x/term", "golang.org/x/sys/unix"},
 	"internal/testrun":            {"golang.org/x/sys/unix"},
 	"internal/datadir":            {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
 	"internal/testrun/gotest":     {"github.com/tidwall/gjson"},
@@ -187,7 +187,7 @@ func TestImportsRejectsViolations(t *testing.T) {
 		"rafttrace":                    module,
 		"hypotheses/internal/why/logs": module + "/hypotheses/internal/servers/statuses",
 		"parser/internal/rules":        module + "/parser",
-		"internal/phrase":              "github.com/tidwall/gjson",
+		"internal/text/phrase":         "github.com/tidwall/gjson",
 	} {
 		if mayImport(pkg, imported) {
 			t.Errorf("%s may import %s", pkg, imported)

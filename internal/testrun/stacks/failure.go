@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/testrun/godump"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // FailureFile is the name of the file beside a trace that has the goroutines of its failed test, below one or both of the headings.

@@ -17,7 +17,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )

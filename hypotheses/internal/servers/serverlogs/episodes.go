@@ -16,7 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/patterns"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // addEpisodes adds an episode to g for each of its incidents, and returns the result for the end of its logs. Unless the

@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // listClaims returns a claim for the most serious risk, or else claims for any forced start, reverted reset and corruption.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/internal/logpath"
+	"github.com/raftdiag/raftdiag/internal/text/logpath"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 

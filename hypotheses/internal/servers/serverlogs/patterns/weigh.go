@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/tested"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // An Explanation is a cause with the affected nodes and the supporting lines.

@@ -16,7 +16,7 @@ import (
 	"regexp"
 	"sync"
 
-	"github.com/raftdiag/raftdiag/internal/secrets"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 )
 
 // A Redactor holds a key and the names that it learned. Only Tap and TapCall may be used by several

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 )
 
 // Table rewrites the CSV that write writes, cell by cell. The first row has the names of the

@@ -11,8 +11,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/exit"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
 )
 
 // signalOwner is the generation of the newest interrupt handler, the only one that may kill the process. raftdiag run

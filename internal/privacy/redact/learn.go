@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/secrets"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 )
 
 // Tap learns the names of nodes, groups and source files, and traced errors, from a source's events, and passes each event to next.
