@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/logpath"
-	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/text/logpath"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -298,6 +298,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	switch {
 	case in.Unknown > 0 && merged:
 		add("%s of %s could not be attributed to a node; skipped", count(in.Unknown, "event"), s.name)
+	case in.Unknown == 1 && in.Events == 1: // such as the panic in a test's output; a label would add nothing
 	case in.Unknown-s.orphans > 0:
 		add("%s of %s %s no node (hint: label it, as in 2=%s)",
 			count(in.Unknown-s.orphans, "event"), s.name, verb(in.Unknown-s.orphans, "names", "name"), s.name)
