@@ -13,6 +13,7 @@
 //	episodes.go     the incidents and the end of the logs as episodes
 //	nodes.go        the final state of each node
 //	anonymous.go    logs that give no address of their own node
+//	interleaved.go  a log that mixes nodes without identifying them
 //	leadership.go   the leadership table
 //	historyrows.go  past incidents and routine events, counted by kind
 //

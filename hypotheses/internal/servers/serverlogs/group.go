@@ -167,6 +167,7 @@ func (r *groupBuilder) buildGroup(name string) Result {
 	g.LastErrors = r.conditions.Table.ListLastErrors(name)
 	r.addLeaderships(g, name)
 	end := r.addEpisodes(g)
+	r.withdrawMembers(g, &end.Claim.Answer)
 	r.withdrawPeers(g, &end.Claim.Answer)
 	g.History = r.listHistory(g)
 	g.Notes = append(g.Notes, r.noteTwoLeaders(name)...)
