@@ -120,11 +120,13 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 		isUnread := got == item.NotRaft || it.Dialect == dialect.Freeform
 		isGuessed := it.Dialect == dialect.None || item.IsUnrecognised(it) && p.hit == nil
 		mayBeHint := p.rec.Level >= raftdiag.Warn || p.isAtStart
+		known := len(p.Extra)
 		p.guess.AddFailures(&p.rec, guess.Wanted{
 			OwnFailure:   isUnread || it.Event.Symptom == &item.OtherLine,
 			Hint:         (isUnread || isGuessed) && mayBeHint,
 			OnlyRaftHint: p.hasRuleLines,
 		})
+		p.completeFromPrefix(p.Extra[known:])
 	}
 
 	it.Style = p.Clock.Style

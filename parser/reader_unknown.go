@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"cmp"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
@@ -117,4 +118,23 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 		}
 	}
 	return item.NotRaft
+}
+
+// completeFromPrefix gives the failures that were guessed from the current record the writer and the level that its unknown
+// prefix hides. Without them an error would be ignored, and the lines before it could pass for healthy.
+func (p *reader) completeFromPrefix(guessed []item.Item) {
+	if len(guessed) == 0 || p.rec.Writer != "" || p.rec.Envelope != envelope.Bare {
+		return
+	}
+
+	// A name after the timestamp may be part of the message.
+	around := p.envelopes.ParsePrefix(p.rec.Msg, false)
+	if around.Writer == "" || around.Stamp.To == 0 || around.WriterAt >= around.Stamp.From {
+		return
+	}
+	for i := range guessed {
+		e := &guessed[i].Event
+		e.Writer = around.Writer
+		e.Symptom.Level = cmp.Or(e.Symptom.Level, around.Level)
+	}
 }
