@@ -319,7 +319,8 @@ func (d *document) stacks(all []raftdiag.Stack) {
 
 // drawing writes the text of a page, which may be empty, as a titled block of code.
 func (d *document) drawing(title, text string) {
-	if text = strings.Trim(text, "\n"); text != "" {
+	text = strings.Trim(text, "\n")
+	if text != "" {
 		d.addBlocks("**" + title + "**\n" + codeBlock(text))
 	}
 }

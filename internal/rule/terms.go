@@ -92,7 +92,8 @@ func (s spelling) in(library raftdiag.System) string {
 
 // findTerm returns a library's word for the name of a placeholder.
 func findTerm(name string, library raftdiag.System) (term string, ok bool) {
-	if term = apiTerms[name].in(library); term != "" {
+	term = apiTerms[name].in(library)
+	if term != "" {
 		return term, true
 	}
 	if method, isCall := strings.CutSuffix(name, "()"); isCall {

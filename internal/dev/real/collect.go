@@ -118,7 +118,8 @@ func (c collection) run(ctx context.Context, raftdiag string, p *product) error 
 		c.prepare(s)
 	}
 	s.form()
-	if s.write(3, 1); c.change != nil {
+	s.write(3, 1)
+	if c.change != nil {
 		c.change(s)
 	}
 	s.wait(p.notice / 2) // let startup warnings subside

@@ -127,7 +127,8 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 			}
 			return err
 		})
-		if out.IsRepaired = out.Problem == nil; out.IsRepaired {
+		out.IsRepaired = out.Problem == nil
+		if out.IsRepaired {
 			o.outputs = nil              // they predate the repair
 			s.wait(s.product.notice / 2) // let the servers log the recovery
 			d.record(s, dir, truth)

@@ -57,7 +57,8 @@ func runDrills(ctx context.Context, args []string) error {
 				kafka.Lock()
 				defer kafka.Unlock()
 			}
-			if outcomes[i], failures[i] = d.run(ctx, *raftdiag, filepath.Join(*dir, d.path()), *rounds); failures[i] != nil {
+			outcomes[i], failures[i] = d.run(ctx, *raftdiag, filepath.Join(*dir, d.path()), *rounds)
+			if failures[i] != nil {
 				failures[i] = fmt.Errorf("%s: %w", d.path(), failures[i])
 				fmt.Printf("%-36s FAILED\n", d.path())
 			} else {

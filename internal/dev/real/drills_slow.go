@@ -48,7 +48,8 @@ func checkLatency(s *Stage) error {
 		}
 		took = append(took, time.Since(began))
 	}
-	if slices.Sort(took); took[len(took)/2] > 200*time.Millisecond {
+	slices.Sort(took)
+	if took[len(took)/2] > 200*time.Millisecond {
 		return fmt.Errorf("the median write takes %v", took[len(took)/2])
 	}
 	return nil

@@ -39,7 +39,8 @@ func (r *Run) watch(system System, most int) *watch {
 	}
 	looks := 0
 	r.loop(func(stopped <-chan struct{}) {
-		if looks++; looks <= most {
+		looks++
+		if looks <= most {
 			var all sync.WaitGroup
 			for i := range r.Nodes {
 				all.Go(func() {

@@ -151,7 +151,8 @@ func readKafka(s *Site, m *machine) (keys []string, err error) {
 		}
 		for len(ends) > 0 && ctx.Err() == nil {
 			for _, r := range client.PollFetches(ctx).Records() {
-				if keys = append(keys, string(r.Key)); r.Offset == ends[r.Topic] {
+				keys = append(keys, string(r.Key))
+				if r.Offset == ends[r.Topic] {
 					delete(ends, r.Topic)
 				}
 			}

@@ -81,7 +81,8 @@ func compareWithKnownWrong(results []result, list string) (problems []string) {
 		}
 	}
 	for line := range strings.Lines(list) {
-		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+		line = strings.TrimSpace(line)
+		if line == "" || line[0] == '#' {
 			continue
 		}
 		name, reason, _ := strings.Cut(line, ":")

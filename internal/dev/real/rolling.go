@@ -49,7 +49,8 @@ func runRolling(ctx context.Context, args []string) error {
 			s.write(3, n)
 			s.wait(2 * sec)
 		}
-		if s.wait(6 * sec); s.err != nil {
+		s.wait(6 * sec)
+		if s.err != nil {
 			return s.err
 		}
 		a, err := s.ask(*raftdiag, filepath.Join(*dir, fmt.Sprintf("round-%d", round)), nil)
@@ -65,7 +66,8 @@ func runRolling(ctx context.Context, args []string) error {
 	if s.err != nil {
 		return s.err
 	}
-	if fmt.Printf("%d of %d rolling restarts were reported OK.\n", quiet, *rounds); quiet < *rounds {
+	fmt.Printf("%d of %d rolling restarts were reported OK.\n", quiet, *rounds)
+	if quiet < *rounds {
 		return fmt.Errorf("raftdiag did not report every rolling restart as OK (hint: the logs are in %s)", *dir)
 	}
 	return nil

@@ -161,7 +161,8 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 	r.Remedy = in.adviseOnUnsent(ten.Leader, point)
 
 	// It ends with the next append, or else with the leadership.
-	if _, hi := ten.Lane.Bounds(); u.Next.OK() {
+	_, hi := ten.Lane.Bounds()
+	if u.Next.OK() {
 		r.To = momentAt(u.Next)
 	} else if ten.End < hi {
 		r.To = momentAt(ten.Lane.Proof(ten.End))
