@@ -217,6 +217,8 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 		isUntied := m.HasLog() && len(m.Logs) == 0 && !hasAliasOfKind(m.Aliases, IDAlias)
 		return len(m.Aliases) == 0 && !m.HasLog() || isUntied
 	})
+
+	nameUses := countLogNames(r.logs)
 	for _, m := range list {
 		slices.Sort(m.Aliases)
 		if len(m.Logs) > 1 {
@@ -225,7 +227,7 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 		}
 		m.Name = m.ChooseName()
 		if len(m.Aliases) == 0 && len(m.Logs) > 0 {
-			m.Name = cmp.Or(r.findOwnDirectory(m), m.Name)
+			m.Name = cmp.Or(findOwnDirectory(m, nameUses), m.Name)
 		}
 	}
 
@@ -238,18 +240,28 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 	return list
 }
 
-// findOwnDirectory returns the directory that tells the log of m from another node's file of the same name, or "".
-func (r *resolver) findOwnDirectory(m *Member) string {
-	isTaken := func(name string) bool {
-		return slices.ContainsFunc(r.logs, func(o *timeline.Speaker) bool {
-			return !slices.Contains(m.Logs, o) && slices.Contains(logNames(o), name)
-		})
+// findOwnDirectory returns the directory that tells the log of m from another node's file of the same name, or "". uses counts
+// the names of all logs.
+func findOwnDirectory(m *Member, uses map[string]int) string {
+	if m.Logs[0].Writer != "" {
+		return ""
 	}
-	names := logNames(m.Logs[0])
-	if i := slices.IndexFunc(names, func(name string) bool { return !isTaken(name) }); i > 0 && m.Logs[0].Writer == "" {
+
+	names, ownUses := logNames(m.Logs[0]), countLogNames(m.Logs)
+	if i := slices.IndexFunc(names, func(name string) bool { return ownUses[name] == uses[name] }); i > 0 {
 		return names[i]
 	}
 	return ""
+}
+
+func countLogNames(logs []*timeline.Speaker) map[string]int {
+	uses := map[string]int{}
+	for _, log := range logs {
+		for _, name := range logNames(log) {
+			uses[name]++
+		}
+	}
+	return uses
 }
 
 // listOwnVotes returns the names that a log mentions only as the first vote of its campaigns: a candidate votes for itself.
