@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
+	"github.com/raftdiag/raftdiag/internal/mcpserver"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -47,7 +48,7 @@ func checkScreen(t *testing.T, r *raftdiag.Report) {
 		return
 	}
 	checkValues(t, r.Answer)
-	if err := agree.CheckOutputs(r); err != nil {
+	if err := agree.CheckOutputs(r, mcpserver.Describe); err != nil {
 		t.Error(err)
 	}
 

@@ -13,7 +13,6 @@ import (
 	"unicode"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/mcpserver"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -30,7 +29,6 @@ type output struct {
 
 var outputs = []output{
 	{name: "text", read: written(report.Brief), isOneScreen: true},
-	{name: "mcp", read: mcpserver.Describe, isOneScreen: true},
 	{name: "full", read: written(report.Text)},
 	{name: "markdown", read: readFirstPage},
 	{name: "html", read: readHTML},
@@ -40,7 +38,7 @@ var outputs = []output{
 }
 
 func checkOutputs(s *subject) (breaches []string, applies bool) {
-	if err := CheckOutputs(s.report); err != nil {
+	if err := compareOutputs(s.report, outputs); err != nil {
 		breaches = append(breaches, err.Error())
 	}
 	return breaches, true
@@ -48,7 +46,12 @@ func checkOutputs(s *subject) (breaches []string, applies bool) {
 
 // CheckOutputs checks that every format shows the label, the headline, the rows, the cause and the next step of a report's answer,
 // in the same words, and contradicts none of them.
-func CheckOutputs(r *raftdiag.Report) (err error) {
+// The caller supplies the text of the MCP server, so that the module of the examples does not depend on its SDK.
+func CheckOutputs(r *raftdiag.Report, readMCP func(*raftdiag.Report) (string, error)) error {
+	return compareOutputs(r, append(slices.Clip(outputs), output{name: "mcp", read: readMCP, isOneScreen: true}))
+}
+
+func compareOutputs(r *raftdiag.Report, outputs []output) (err error) {
 	if r.Answer == nil {
 		return nil
 	}
