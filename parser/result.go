@@ -298,7 +298,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	switch {
 	case in.Unknown > 0 && merged:
 		add("%s of %s could not be attributed to a node; skipped", count(in.Unknown, "event"), s.name)
-	case in.Unknown == 1 && in.Events == 1: // such as the panic in a test's output; a label would add nothing
+	case s.held != nil && in.Events == 1: // the panic that ends a test's output, which has no file to label
 	case in.Unknown-s.orphans > 0:
 		add("%s of %s %s no node (hint: label it, as in 2=%s)",
 			count(in.Unknown-s.orphans, "event"), s.name, verb(in.Unknown-s.orphans, "names", "name"), s.name)
