@@ -19,6 +19,8 @@ type census struct {
 	messages  int   // lines with a message and its term
 	exact     int   // lines in a known dialect
 
+	packOfRaft, packOfOther dialect.ID // of the last line that showsRaft, and of the last other one
+
 	endsInPanic  bool
 	usesLibrary  bool // a pack has recognised the Raft that runs, so the other lines are about something else
 	hasExactLine bool // a line matched a dialect, a process exited, or a test harness reported a violation
@@ -70,8 +72,23 @@ func (c *census) addItem(it *item.Item, line int64) {
 		c.exact++
 		c.hasExactLine = true
 		c.hasExactRaft = c.hasExactRaft || showsRaft(e.Kind, sign)
-		c.usesLibrary = c.usesLibrary || isOfPack(it.Dialect) && showsRaft(e.Kind, sign)
+		c.addPackLine(it.Dialect, showsRaft(e.Kind, sign))
 	}
+}
+
+// addPackLine notes a line that a rule has matched. A hand-written Raft may word its roles and elections as a library does, as in
+// "became leader", so a library is recognised only by a line of another kind as well.
+func (c *census) addPackLine(d dialect.ID, showsRaft bool) {
+	if !isOfPack(d) {
+		return
+	}
+
+	if showsRaft {
+		c.packOfRaft = d
+	} else {
+		c.packOfOther = d
+	}
+	c.usesLibrary = c.usesLibrary || c.packOfRaft == c.packOfOther
 }
 
 // addTerm counts the elections and messages among heuristically parsed events.
