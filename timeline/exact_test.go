@@ -181,3 +181,29 @@ func TestRequestNumbersPairEqualHeaders(t *testing.T) {
 		t.Errorf("the sends have the receives %v (ambiguous: %v), want %v", p.ReceiveOf, p.Blurred, want)
 	}
 }
+
+func TestOvertakingMessageKeepsItsReceive(t *testing.T) {
+	events := readTrace(t, "calltrace", `
+		1 0 boot
+		2 0 boot
+		2 1 sent 2->1 MsgAppResp term=1 index=7
+		2 1 sent 2->1 MsgAppResp term=1 index=8
+		2 1 sent 2->1 MsgAppResp term=1 index=0
+		1 1 received 2->1 MsgAppResp term=1 index=0
+		1 1 received 2->1 MsgAppResp term=1 index=7
+		1 1 received 2->1 MsgAppResp term=1 index=8
+		2 2 sent 2->1 MsgAppResp term=1 index=0
+		1 2 received 2->1 MsgAppResp term=1 index=0
+		2 3 sent 2->1 MsgAppResp term=1 index=0
+		1 3 received 2->1 MsgAppResp term=1 index=0`)
+
+	passages := build(events).Transcript(Filter{}).Passages
+	if len(passages) != 5 {
+		t.Fatalf("got %d messages, want 5", len(passages))
+	}
+	for _, p := range passages {
+		if p.Sent == nil || p.Received == nil || p.Sent.Time != p.Received.Time {
+			t.Errorf("got the send %v and the receive %v, want both at one time", p.Sent, p.Received)
+		}
+	}
+}

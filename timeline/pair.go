@@ -150,6 +150,7 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	p.countUnpaired(a, b, counts)
 	p.markAmbiguous(a, b, counts)
 	p.pairLeftovers(a, b, counts)
+	p.pairEqualMessagesInOrder(a, b, counts)
 	p.pairDeduplicated(a)
 	p.markReordered()
 	return p
