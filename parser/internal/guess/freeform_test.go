@@ -143,12 +143,14 @@ func TestCommandNamesNoGroup(t *testing.T) {
 	}
 }
 
-// However many debug prints surround the lines of a known library, they are not read as a second Raft.
+// However many debug prints surround the lines of a known library, they are not read as a second Raft. A role alone
+// identifies no library, because hand-written Rafts use the same words.
 func TestPackOutranksHeuristics(t *testing.T) {
 	prints := strings.Repeat("2026-03-02T08:00:01.000Z  INFO app::store: S1 commits entry 7 of term 2\n", 20)
-	const library = "2026-03-02T08:00:00.000Z  INFO raft::raft: became leader at term 2, raft_id: 1, term: 2\n"
+	const boot = "2026-03-02T07:59:59.000Z  INFO raft::raft: newRaft, raft_id: 1, term: 1, commit: 0, applied: 0, last index: 0, last term: 0\n"
+	const role = "2026-03-02T08:00:00.000Z  INFO raft::raft: became leader at term 2, raft_id: 1, term: 2\n"
 
-	for text, isHeuristic := range map[string]bool{prints: true, library + prints: false} {
+	for text, isHeuristic := range map[string]bool{prints: true, role + prints: true, boot + role + prints: false} {
 		if _, res := readFreeform(t, text); res.ByWords(res.Inputs[0].Source) != isHeuristic {
 			t.Errorf("parsed heuristically: %t, want %t", !isHeuristic, isHeuristic)
 		}
