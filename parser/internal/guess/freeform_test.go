@@ -147,10 +147,11 @@ func TestCommandNamesNoGroup(t *testing.T) {
 // identifies no library, because hand-written Rafts use the same words.
 func TestPackOutranksHeuristics(t *testing.T) {
 	prints := strings.Repeat("2026-03-02T08:00:01.000Z  INFO app::store: S1 commits entry 7 of term 2\n", 20)
-	const boot = "2026-03-02T07:59:59.000Z  INFO raft::raft: newRaft, raft_id: 1, term: 1, commit: 0, applied: 0, last index: 0, last term: 0\n"
+	const vote = "2026-03-02T07:59:59.000Z  INFO raft::raft: [logterm: 1, index: 1, vote: 0] cast vote for 2 " +
+		"[logterm: 1, index: 1] at term 1, raft_id: 1\n"
 	const role = "2026-03-02T08:00:00.000Z  INFO raft::raft: became leader at term 2, raft_id: 1, term: 2\n"
 
-	for text, isHeuristic := range map[string]bool{prints: true, role + prints: true, boot + role + prints: false} {
+	for text, isHeuristic := range map[string]bool{prints: true, role + prints: true, vote + role + prints: false} {
 		if _, res := readFreeform(t, text); res.ByWords(res.Inputs[0].Source) != isHeuristic {
 			t.Errorf("parsed heuristically: %t, want %t", !isHeuristic, isHeuristic)
 		}
