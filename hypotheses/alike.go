@@ -1,6 +1,10 @@
 package hypotheses
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
 
 // An Alike is a class of causes that logs cannot distinguish, so a report that names one implies the others. raftdiag
 // explain limits lists the classes, and grading accepts any cause of a class.
@@ -15,13 +19,13 @@ type Alike struct {
 func Alikes() []Alike {
 	return []Alike{
 		{
-			Causes: []string{"packet-loss", "slow-network", "sender-blocked"}, Healed: true,
+			Causes: []string{causes.PacketLoss, causes.SlowNetwork, causes.SenderBlocked}, Healed: true,
 			Why: "Raft resends late messages as it resends lost ones, and messages have no sequence number: after the link recovers, a late message looks like the resend of a lost one. " +
 				"Neither end sees whether messages waited in the network or in the sender's transport.",
 			Tells: "a sequence number or a send time in each message, logged by both ends; the transport's counters of resent and dropped messages",
 		},
 		{
-			Causes: []string{"loop-stalled", "leader-stalled", "slow-disk"},
+			Causes: []string{causes.LoopStalled, causes.LeaderStalled, causes.SlowDisk},
 			Why: "A Raft loop that waits for its disk logs nothing, like one that waits for a lock. " +
 				"Only a write that returns can be measured.",
 			Tells: "a log line before and after each write, with its duration; a stack dump while the loop hangs",

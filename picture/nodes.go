@@ -267,7 +267,7 @@ func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 			from, _ := parse(e.Start)
 			to, hasEnd := parse(e.End)
 			overlaps := s.to >= from && (!hasEnd || s.from < to)
-			return overlaps && !b.Group.IsStatusInferred && findFirstCause(e, name) == "process-paused"
+			return overlaps && !b.Group.IsStatusInferred && findFirstCause(e, name) == causes.ProcessPaused
 		})
 	}
 

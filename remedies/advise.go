@@ -116,7 +116,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 
 		for _, r := range list {
-			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
+			if cause == causes.NodeDown && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
 				return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)
 			}) {
 				if r.When == "" {
@@ -180,7 +180,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 // askCluster returns the status command that shows the running members and the leader, for an episode whose cause is
 // unknown.
 func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
-	probe := a.chooseProbe(system, []string{"quorum-lost", "no-leader"}, nil)
+	probe := a.chooseProbe(system, []string{causes.QuorumLost, causes.NoLeader}, nil)
 	if probe == nil {
 		return nil
 	}

@@ -29,9 +29,9 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 
 	nodes := answer.CauseNodes(found)
-	isNodeOutage := name == "node-down" && found.State == raftdiag.Down
+	isNodeOutage := name == causes.NodeDown && found.State == raftdiag.Down
 	if absent := g.Members.AbsentVoters(); isNodeOutage && len(absent) > 1 && g.Members.LacksQuorum() {
-		name, nodes = "dead-voters", absent // its remedies cover the permanent loss of those voters
+		name, nodes = causes.DeadVoters, absent // its remedies cover the permanent loss of those voters
 	}
 
 	s := a.newScene(g, system, name, addDamaged(g, name, findConcerned(g, name, nodes)))
@@ -58,20 +58,20 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		// Most remedies assume that the majority's data is right. Those tested in drills name the side that they keep.
 		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
 		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
-		readerChooses := d.Risk == raftdiag.DataForced || c.AllDamaged || name == "one-node-groups"
+		readerChooses := d.Risk == raftdiag.DataForced || c.AllDamaged || name == causes.OneNodeGroups
 		lacksSide := len(d.Keep) == 0 && !readerChooses
 		if isKept || len(list) == 0 || lacksSide {
 			return
 		}
 	}
 
-	if c.AllDamaged && name == "log-corrupt" && len(found.Steps) == 1 { // the judge's backup names one member
+	if c.AllDamaged && name == causes.LogCorrupt && len(found.Steps) == 1 { // the judge's backup names one member
 		found.Steps = []raftdiag.AnswerStep{answer.CopyFirst()}
 	}
 
 	q := &raftdiag.Question{Logs: askForLogs(g, system)}
 	if answer.IsUnexplainedDelay(found) { // the metrics come first, where the system has them
-		a.addCommand(q, g, system, []string{"slow-network"}, nil)
+		a.addCommand(q, g, system, []string{causes.SlowNetwork}, nil)
 		if q.Run != "" {
 			found.Steps = slices.Concat(answer.AskSteps(q)[:1], found.Steps)
 		}
@@ -81,7 +81,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		q = &raftdiag.Question{Logs: q.Logs}
 	}
 
-	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{"no-leader", "no-quorum"})
+	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{causes.NoLeader, causes.NoQuorum})
 	answer.AddAdvice(found, g, list, q)
 	fixBeforeStart(g, name, nodes)
 	if s.isGuessed || found.Certainty == raftdiag.Possible {
@@ -100,9 +100,9 @@ func isStuck(g *raftdiag.Group, s *scene) bool {
 	switch {
 	case voters > 1 && causes.Has(s.cause, causes.StopsNode) && 2*len(s.roles[concerned]) >= voters:
 		return true
-	case s.cause == "forced-new-cluster": // the old members are no longer voters
+	case s.cause == causes.ForcedNewCluster: // the old members are no longer voters
 		return len(s.roles[others]) > 0 || len(s.roles[remaining]) > 2
-	case found.State != raftdiag.Down || s.cause == "quota-exceeded": // the leader itself refuses the writes
+	case found.State != raftdiag.Down || s.cause == causes.QuotaExceeded: // the leader itself refuses the writes
 		return false
 	}
 	return found.Scope == raftdiag.ClusterScope || causes.Has(s.cause, causes.LacksQuorum)

@@ -46,7 +46,7 @@ func withoutUnmet(list []raftdiag.Remedy, s *scene) []raftdiag.Remedy {
 	hasOnlyClients := len(g.Members) > 0 && !slices.ContainsFunc(g.Members, func(m raftdiag.MemberState) bool {
 		return m.LastLine != nil || m.Status == raftdiag.MemberRunning
 	})
-	if s.cause == "node-down" && (isLeaderless || hasOnlyClients || len(listCrashed(g, nodes)) > 0) {
+	if s.cause == causes.NodeDown && (isLeaderless || hasOnlyClients || len(listCrashed(g, nodes)) > 0) {
 		return slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" })
 	}
 	return list

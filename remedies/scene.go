@@ -63,7 +63,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 		s.roles[healthy] = []string{node}
 	}
 
-	isDamaged := causes.Has(cause, causes.RemedyMovesData) || cause == "forced-new-cluster"
+	isDamaged := causes.Has(cause, causes.RemedyMovesData) || cause == causes.ForcedNewCluster
 	members := slices.Clone(g.Voters)
 	for _, n := range g.Nodes {
 		// The configuration may be unknown, or that of the wrong cluster.
@@ -73,7 +73,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 		}
 	}
 
-	if causes.Has(cause, causes.LacksQuorum|causes.NamesObservers) || cause == "ghost-voters" {
+	if causes.Has(cause, causes.LacksQuorum|causes.NamesObservers) || cause == causes.GhostVoters {
 		members = slices.DeleteFunc(members, func(node string) bool { return isConcerned(node) || isEmpty(g, node) })
 	}
 	if isDamaged {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
@@ -17,7 +18,7 @@ type markedHypothesis struct {
 }
 
 // stepsBeforeRows are the hypotheses about what precedes H1.
-var stepsBeforeRows = []string{"proposal-dropped", "no-leader"}
+var stepsBeforeRows = []string{causes.ProposalDropped, causes.NoLeader}
 
 // markHypotheses returns the hypotheses of a group, given its answer.
 func markHypotheses(a *raftdiag.Answer, g *raftdiag.Group) (list []markedHypothesis) {
@@ -45,7 +46,7 @@ func markHypotheses(a *raftdiag.Answer, g *raftdiag.Group) (list []markedHypothe
 	find := func(name string) int {
 		return slices.IndexFunc(list, func(h markedHypothesis) bool { return h.Name == name })
 	}
-	if h2, h3 := find("no-response"), find("no-delivery"); h3 >= 0 && h3 < h2 {
+	if h2, h3 := find(causes.NoResponse), find(causes.NoDelivery); h3 >= 0 && h3 < h2 {
 		list[h2], list[h3] = list[h3], list[h2]
 	}
 	return list

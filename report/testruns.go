@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -263,7 +264,7 @@ func (r *FailedRun) reason() string {
 		return "without Raft logs"
 	case !r.isDiagnosed():
 		return "not explained by the Raft logs"
-	case point == "no-leader":
+	case point == causes.NoLeader:
 		reason = "without a leader"
 	case len(a.OpenPoints) > 0:
 		reason = "with " + answer.NamePoints(a.OpenPoints, "or")
@@ -296,7 +297,7 @@ func (k *failureKind) label() string {
 	differs := func(r *FailedRun) bool {
 		return !r.isDiagnosed() || !slices.Equal(answer.CauseNodes(r.answer()), nodes)
 	}
-	isLeaderless := deref(k.runs[0].answer().FailurePoint) == "no-leader" && !k.runs[0].answer().Unsafe
+	isLeaderless := deref(k.runs[0].answer().FailurePoint) == causes.NoLeader && !k.runs[0].answer().Unsafe
 	if len(nodes) != 1 || isLeaderless || slices.ContainsFunc(k.runs, differs) {
 		return k.reason
 	}

@@ -9,15 +9,18 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // The gates and hypotheses by the names that reports use, in order.
 var (
 	gateNames       = answer.Gates
-	hypothesisNames = []string{"proposal-dropped", "no-leader", "no-broadcast", "no-delivery", "no-response", "no-quorum", "no-commit-advance", "apply-stalled"}
-	stateNames      = []string{"two-leaders", "committed-conflict", "double-vote", "term-regressed", "commit-regressed", "log-regressed",
-		"log-lost", "leader-unmatched", "progress-broken", "applied-ahead", "wrong-peer-address", "duplicate-id"}
+	hypothesisNames = []string{causes.ProposalDropped, causes.NoLeader, causes.NoBroadcast, causes.NoDelivery,
+		causes.NoResponse, causes.NoQuorum, causes.NoCommitAdvance, causes.ApplyStalled}
+	stateNames = []string{causes.TwoLeaders, causes.CommittedConflict, causes.DoubleVote,
+		causes.TermRegressed, causes.CommitRegressed, causes.LogRegressed,
+		causes.LogLost, causes.LeaderUnmatched, causes.ProgressBroken, causes.AppliedAhead, causes.WrongPeerAddress, causes.DuplicateID}
 	runVerdicts = []raftdiag.RunVerdict{raftdiag.Unsafe, raftdiag.Fault, raftdiag.Undecided, raftdiag.Degraded, raftdiag.Healthy}
 )
 

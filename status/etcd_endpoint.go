@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // etcdctl endpoint status asks each endpoint for its own view. Its raft index is the commit index, and its raft term is that
@@ -85,10 +86,10 @@ func (a *answer) etcdErrors(text string) {
 		a.setLeader()
 	}
 	if strings.Contains(text, "NOSPACE") {
-		a.Troubles = append(a.Troubles, "quota-exceeded")
+		a.Troubles = append(a.Troubles, causes.QuotaExceeded)
 	}
 	if strings.Contains(text, "CORRUPT") {
-		a.Troubles = append(a.Troubles, "log-corrupt")
+		a.Troubles = append(a.Troubles, causes.LogCorrupt)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // consul info, nomad agent-info and rqlite's /status print the Stats of hashicorp/raft.
@@ -389,7 +390,7 @@ func listSealed(isInitialized bool) []string {
 	if !isInitialized {
 		return nil
 	}
-	return []string{"sealed"}
+	return []string{causes.Sealed}
 }
 
 // vaultJSON is vault status -format=json.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // slowSyncBucket is the bound of the bucket, in seconds, above which a sync counts as slow.
@@ -142,7 +143,7 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 		a.Syncs = &raftdiag.Syncs{Count: syncs, Slow: syncs - min(*fast, syncs)}
 	}
 	if quota > 0 && size >= quota {
-		a.Troubles = append(a.Troubles, "quota-exceeded")
+		a.Troubles = append(a.Troubles, causes.QuotaExceeded)
 	}
 
 	// etcd keeps the series of removed members. Before 3.6, they are indistinguishable from members that are down.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // /raftz has one object for each Raft group, under its account. pindex is the last index
@@ -68,7 +69,7 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 		a.Undone = &n
 	}
 	if g.field("wal_error").exists() {
-		a.Troubles = append(a.Troubles, "disk-failed")
+		a.Troubles = append(a.Troubles, causes.DiskFailed)
 	}
 
 	a.Lines = []int64{int64(at(`"pindex"`))}

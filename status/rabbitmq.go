@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 const quorumStatus = "rabbitmq-queues quorum_status"
@@ -145,9 +146,9 @@ var rabbitAlarms = format{
 			p.next()
 			a := p.newAnswer(p.lines)
 			a.System, a.Self = raftdiag.RabbitMQ, []string{m[2]}
-			a.Troubles = []string{"overloaded"}
+			a.Troubles = []string{causes.Overloaded}
 			if m[1] == "Free disk space" {
-				a.Troubles = []string{"disk-full"}
+				a.Troubles = []string{causes.DiskFull}
 			}
 			out = append(out, a)
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
@@ -138,7 +139,7 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 	l.entries = slices.DeleteFunc(l.entries, func(e *trackedIncident) bool {
 		needs := settle
 		switch {
-		case e.lacksEvidence(), e.announced == nil && e.Cause == "stopped" && e.Verdict == raftdiag.Degraded: // most are planned restarts
+		case e.lacksEvidence(), e.announced == nil && e.Cause == causes.Stopped && e.Verdict == raftdiag.Degraded: // most are planned restarts
 			needs = settleVague
 		case e.announced == nil && (e.early || e.isUnproven()):
 			needs = settleEarly

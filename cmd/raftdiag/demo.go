@@ -17,6 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -133,10 +134,10 @@ func demoNames() []string {
 
 // showcases maps a hypothesis to a fault that causes only that hypothesis.
 var showcases = map[string]string{
-	"no-response":       "answer-not-sent",
-	"no-delivery":       "drop-responses",
-	"no-quorum":         "dead-voters",
-	"no-commit-advance": "log-regressed",
+	causes.NoResponse:      causes.AnswerNotSent,
+	causes.NoDelivery:      "drop-responses",
+	causes.NoQuorum:        causes.DeadVoters,
+	causes.NoCommitAdvance: causes.LogRegressed,
 }
 
 // faultFor returns a fault that causes the hypothesis. It drops the fault's alternative failure points, since the user asked

@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/lookup"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -431,7 +432,7 @@ func (p *page) exitCodes() {
 // gates is the table of the gates that a write passes.
 var gates = []struct{ name, log, passed, before string }{
 	{"forwarded", "the node that received the proposal",
-		"MsgProp reaches the leader (only when it was proposed on a follower)", "proposal-dropped"},
+		"MsgProp reaches the leader (only when it was proposed on a follower)", causes.ProposalDropped},
 	{"proposed", "leader", "the entry has an index", "no-leader, proposal-dropped"},
 	{"sent", "leader", "a MsgApp, or a MsgSnap that includes the entry, is sent to that follower", "H1 no-broadcast"},
 	{"received", "follower", "that message arrives", "H3 no-delivery of the request"},
@@ -440,7 +441,7 @@ var gates = []struct{ name, log, passed, before string }{
 	{"matched", "leader", "the follower's match index reaches the entry", "H4 no-quorum"},
 	{"committed", "leader", "the commit index reaches the entry, in that entry's term",
 		"H4 until a majority has matched, then H5 no-commit-advance"},
-	{"applied", "each node", "the applied index reaches the entry", "apply-stalled"},
+	{"applied", "each node", "the applied index reaches the entry", causes.ApplyStalled},
 }
 
 func (p *page) gates() {

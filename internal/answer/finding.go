@@ -133,9 +133,9 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 func isLeadersFault(a *raftdiag.Answer) bool {
 	point, cause := deref(a.FailurePoint), deref(a.Cause)
 	if cause == "" {
-		return point == "no-broadcast" || point == "no-commit-advance"
+		return point == causes.NoBroadcast || point == causes.NoCommitAdvance
 	}
-	return causes.Has(cause, causes.IsOfLeader) && point != "no-leader"
+	return causes.Has(cause, causes.IsOfLeader) && point != causes.NoLeader
 }
 
 // HasMessages reports whether an episode is based on Raft messages or indexes rather than on servers' error lines.
@@ -160,7 +160,7 @@ func (s *Source) StateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer
 // OngoingStateOf returns the state of a group during an episode that has not ended.
 func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
 	hasProvenCause := len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven
-	isTracedElection := deref(e.FailurePoint) == "no-leader" && len(g.Ledgers.Pairs) > 0
+	isTracedElection := deref(e.FailurePoint) == causes.NoLeader && len(g.Ledgers.Pairs) > 0
 	isOnlyDelayed := e.Impact == raftdiag.SlowedBy && (FollowsEntry(e) || isTracedElection)
 	switch {
 	case e.Impact == raftdiag.NoImpact:
@@ -169,7 +169,7 @@ func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 		return raftdiag.Open
 	case deref(e.Gate) == "forwarded": // the leader still commits what reaches it
 		return raftdiag.Impaired
-	case deref(e.FailurePoint) == "apply-stalled" && len(e.Causes) > 0 && isOfFollowers(g, e.Causes[0].Nodes):
+	case deref(e.FailurePoint) == causes.ApplyStalled && len(e.Causes) > 0 && isOfFollowers(g, e.Causes[0].Nodes):
 		return raftdiag.Impaired
 	case e.FailurePoint != nil && isOnlyDelayed:
 		return raftdiag.Impaired
@@ -252,7 +252,7 @@ func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 func scopeOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Scope {
 	seesAll := len(g.Nodes) > 1 && len(NodesWithoutLog(g)) == 0
 	affectsAll := seesAll && deref(e.Gate) != "forwarded"
-	if FollowsEntry(e) || deref(e.FailurePoint) == "no-quorum" || affectsAll {
+	if FollowsEntry(e) || deref(e.FailurePoint) == causes.NoQuorum || affectsAll {
 		return raftdiag.ClusterScope
 	}
 	return raftdiag.NodeScope
@@ -268,7 +268,7 @@ func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raft
 		return raftdiag.Possible
 	case e.Assumes != "", e.IsOngoing() && causes.Has(c.Name, causes.NodeIsDown) && mayStillRun(g, c.Nodes):
 		return raftdiag.Likely
-	case c.Proven, c.Name == "dead-voters" && deref(e.FailurePoint) == "no-quorum":
+	case c.Proven, c.Name == causes.DeadVoters && deref(e.FailurePoint) == causes.NoQuorum:
 		return raftdiag.Proven
 	case HasMessages(g, e) && isDecided && isObserved:
 		return raftdiag.Proven
@@ -327,7 +327,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	}
 
 	isNumbered := len(g.Ledgers.Pairs) > 0 || s.isForAuthor(g, e)
-	countsDeadVoters := cause == "dead-voters" && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes)
+	countsDeadVoters := cause == causes.DeadVoters && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes)
 	isInTransit := deref(e.Gate) == "received" || deref(e.Gate) == "heard"
 	rejectsOthers := func(f raftdiag.Place) bool { return deref(f.Traffic).Rejections > 0 } // appends that follow the missing one
 	hasBothEnds := e.Leader != nil && len(e.Followers) > 0
@@ -335,34 +335,35 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	case e.FailurePoint == nil:
 		key = "member/" + key
 		// The cause of a link names both of its ends, and the sentence has the leader already.
-		if others := slices.DeleteFunc(slices.Clone(v.Nodes), func(n string) bool { return n == v.Leader }); point == "no-delivery" &&
+		if others := slices.DeleteFunc(slices.Clone(v.Nodes), func(n string) bool { return n == v.Leader }); point == causes.NoDelivery &&
 			len(others) > 0 {
 			v.Nodes, v.Who = others, About(g, others).Who
 		}
-	case key == "no-quorum" && countsDeadVoters:
+	case key == causes.NoQuorum && countsDeadVoters:
 		key, v.Count, v.Voters = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), cmp.Or(g.Members.CountVoters(), len(g.Voters))
 		v.Nodes, v.Who = e.Causes[0].Nodes, About(g, e.Causes[0].Nodes).Who
 		if e.IsOngoing() && mayStillRun(g, e.Causes[0].Nodes) {
 			key = "no-quorum/unreachable"
 		}
-	case key == "no-leader" && cause == "one-node-groups":
+	case key == causes.NoLeader && cause == causes.OneNodeGroups:
 		key = "no-leader/several"
-	case key == "no-leader" && e.IsOngoing() && (e.Impact == raftdiag.SlowedBy || cause == "leader-flapping"):
+	case key == causes.NoLeader && e.IsOngoing() && (e.Impact == raftdiag.SlowedBy || cause == causes.LeaderFlapping):
 		key = "no-leader/unstable"
-	case key == "no-broadcast" && cause == "no-tick":
+	case key == causes.NoBroadcast && cause == causes.NoTick:
 		key = "no-broadcast/silent"
-	case key == "no-leader" && scopeOf(g, e) == raftdiag.NodeScope:
+	case key == causes.NoLeader && scopeOf(g, e) == raftdiag.NodeScope:
 		key = "no-leader/seen"
-	case key == "no-response" && slices.ContainsFunc(e.Followers, rejectsOthers):
+	case key == causes.NoResponse && slices.ContainsFunc(e.Followers, rejectsOthers):
 		key = "no-response/some"
-	case key == "no-broadcast" && slices.ContainsFunc(e.Followers, rejectsOthers), key == "no-broadcast" && slices.ContainsFunc(e.Followers,
-		func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.Nodes, f.Node) }):
+	case key == causes.NoBroadcast && slices.ContainsFunc(e.Followers, rejectsOthers),
+		key == causes.NoBroadcast && slices.ContainsFunc(e.Followers,
+			func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.Nodes, f.Node) }):
 		key = "no-broadcast/some"
-	case key == "no-quorum" && !FollowsEntry(e) && cause == "progress-broken":
+	case key == causes.NoQuorum && !FollowsEntry(e) && cause == causes.ProgressBroken:
 		key = "no-quorum/progress"
-	case key == "no-quorum" && !FollowsEntry(e):
+	case key == causes.NoQuorum && !FollowsEntry(e):
 		key = "no-quorum/leaderless"
-	case key == "no-delivery" && hasBothEnds && isInTransit:
+	case key == causes.NoDelivery && hasBothEnds && isInTransit:
 		key += "/" + *e.Gate
 	}
 
@@ -382,7 +383,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 // detailOf gives the figures of an episode: its entry, or the judge's own summary.
 func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	if len(e.Followers) == 0 || e.Index == nil {
-		isInHeadline := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum"
+		isInHeadline := deref(e.FailurePoint) == causes.NoLeader || deref(e.FailurePoint) == causes.NoQuorum
 		isRepeated := isInHeadline || !HasMessages(g, e) && len(e.Causes) > 0
 		if isRepeated {
 			return ""

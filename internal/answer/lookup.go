@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -13,8 +14,9 @@ import (
 var Gates = []string{"forwarded", "proposed", "sent", "received", "answered", "heard", "matched", "committed", "applied"}
 
 // firstGates are, by hypothesis, the first gate at which it stops a write.
-var firstGates = map[string]string{"proposal-dropped": "forwarded", "no-leader": "proposed", "no-broadcast": "sent", "no-delivery": "received",
-	"no-response": "answered", "no-quorum": "matched", "no-commit-advance": "committed", "apply-stalled": "applied"}
+var firstGates = map[string]string{causes.ProposalDropped: "forwarded", causes.NoLeader: "proposed",
+	causes.NoBroadcast: "sent", causes.NoDelivery: "received",
+	causes.NoResponse: "answered", causes.NoQuorum: "matched", causes.NoCommitAdvance: "committed", causes.ApplyStalled: "applied"}
 
 // IsConsequence reports whether a hypothesis holds only as a result of e's failure point. Its verdict is ruled_out although
 // no line refutes it.
@@ -25,7 +27,7 @@ func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
 	if f.IsConsequence {
 		return true
 	}
-	if f.Name == "no-leader" && StopPoint(e) == "no-quorum" {
+	if f.Name == causes.NoLeader && StopPoint(e) == causes.NoQuorum {
 		return !FollowsEntry(e)
 	}
 
@@ -109,7 +111,7 @@ func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 	most := -1
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
-		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == "not-leader" // any fault of a member says more
+		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == causes.NotLeader // any fault of a member says more
 		isActive := e.IsOngoing() && HasBeginning(e)
 		weight := 0
 		for _, counts := range []bool{

@@ -1,31 +1,33 @@
 package answer
 
+import "github.com/raftdiag/raftdiag/internal/causes"
+
 // CommitsUnknown is true of most logs without messages, so only the full report has it.
 const CommitsUnknown = "These logs do not show whether writes commit."
 
 // sentences holds the templates of derived answers, except those of causes. phrase.Values explains the placeholders.
 var sentences = map[string]string{
 	// Failure points, where Raft messages show them.
-	"proposal-dropped":      "Proposals [are|were] dropped before they [become|became] log entries.",
-	"no-leader":             "No leader: writes [cannot|could not] commit.",
+	causes.ProposalDropped:  "Proposals [are|were] dropped before they [become|became] log entries.",
+	causes.NoLeader:         "No leader: writes [cannot|could not] commit.",
 	"no-leader/seen":        "[No leader at the end of these logs|These logs show a period without a leader].",
 	"no-leader/several":     "The nodes [do|did] not agree on a leader.",
-	"no-broadcast":          "H1 no broadcast: {leader} [accepts|accepted] proposals but [sends|sent] no {append}.",
+	causes.NoBroadcast:      "H1 no broadcast: {leader} [accepts|accepted] proposals but [sends|sent] no {append}.",
 	"no-leader/unstable":    "No stable leader.",
 	"no-broadcast/silent":   "H1 no broadcast: each new leader [sends|sent] nothing until it [is|was] deposed.",
 	"no-broadcast/some":     "H1 no broadcast: {leader} [sends|sent] {who} no {append} with the new entries.",
-	"no-response":           "H2 no response: {who} [{receives|receive}|received] {append} but [{sends|send}|sent] no {response}[| in time].",
+	causes.NoResponse:       "H2 no response: {who} [{receives|receive}|received] {append} but [{sends|send}|sent] no {response}[| in time].",
 	"no-response/some":      "H2 no response: {who} [{receives|receive}|received] the new entries but [{sends|send}|sent] no {response} for them.",
-	"no-delivery":           "H3 no delivery: Raft messages [do|did] not arrive[| in time].",
+	causes.NoDelivery:       "H3 no delivery: Raft messages [do|did] not arrive[| in time].",
 	"no-delivery/received":  "H3 no delivery: {append} from {leader} [does|did] not reach {who}[| in time].",
 	"no-delivery/heard":     "H3 no delivery: {response} from {who} [does|did] not reach {leader}[| in time].",
-	"no-quorum":             "H4 no quorum: {leader} [has|had] no majority for its new entries[| in time].",
+	causes.NoQuorum:         "H4 no quorum: {leader} [has|had] no majority for its new entries[| in time].",
 	"no-quorum/dead":        "H4 no quorum: {count} of {voters} voters [{is|are}|{was|were}] down.",
 	"no-quorum/unreachable": "H4 no quorum: {count} of {voters} voters {does|do} not respond.",
 	"no-quorum/progress":    "H4 no quorum: the leader [tracks|tracked] replication incorrectly.",
 	"no-quorum/leaderless":  "H4 no quorum: no majority of the voters [is|was] connected.",
-	"no-commit-advance":     "H5 no commit advance: the commit index of {leader} [is|was] stuck.",
-	"apply-stalled":         "Apply stalled: entries [commit|committed], but {who} [{does|do}|did] not apply them or reply in time.",
+	causes.NoCommitAdvance:  "H5 no commit advance: the commit index of {leader} [is|was] stuck.",
+	causes.ApplyStalled:     "Apply stalled: entries [commit|committed], but {who} [{does|do}|did] not apply them or reply in time.",
 
 	// The same for single members, while a quorum commits.
 	"member/no-broadcast":  "H1 no broadcast: {leader} [sends|sent] {who} no entries.",

@@ -62,7 +62,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 // except for a full quota: that cluster has a leader, and its remedies touch no data directory.
 func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 	isBestCopyUnknown := a.Data != nil && len(a.Data.Keep) == 0
-	touchesData := DestroysData(a) && deref(a.Cause) != "quota-exceeded"
+	touchesData := DestroysData(a) && deref(a.Cause) != causes.QuotaExceeded
 	if a.State == raftdiag.Down && isBestCopyUnknown && touchesData {
 		addBackup(a)
 	}
@@ -76,7 +76,7 @@ func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 // isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
-func isSettled(a *raftdiag.Answer) bool { return IsProven(a) && *a.Cause != "quorum-lost" }
+func isSettled(a *raftdiag.Answer) bool { return IsProven(a) && *a.Cause != causes.QuorumLost }
 
 // isWorthOffering reports whether the remedy of an unproven cause may follow the check for it. The cause must be likely and
 // ongoing, and the remedy may destroy data only on a node that cannot start anyway.

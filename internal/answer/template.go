@@ -104,7 +104,7 @@ func SayPastCause(g *raftdiag.Group, name string, nodes []string) string {
 	return SayCause(name, causes.Get(name).Title, v)
 }
 
-var hypothesisIDs = []string{"no-broadcast", "no-response", "no-delivery", "no-quorum", "no-commit-advance"}
+var hypothesisIDs = []string{causes.NoBroadcast, causes.NoResponse, causes.NoDelivery, causes.NoQuorum, causes.NoCommitAdvance}
 
 // WithID is a hypothesis with its number, if it has one: H3 no-delivery.
 func WithID(name string) string {
@@ -116,14 +116,14 @@ func WithID(name string) string {
 
 // PointTitles say what a failure point means for the cluster, in a few words.
 var PointTitles = map[string]string{
-	"proposal-dropped":  "proposals are rejected",
-	"no-leader":         "no leader",
-	"no-broadcast":      "the leader does not send appends",
-	"no-delivery":       "Raft messages are lost between nodes",
-	"no-response":       "followers do not respond to appends",
-	"no-quorum":         "no quorum",
-	"no-commit-advance": "the commit index does not advance",
-	"apply-stalled":     "committed entries are not applied",
+	causes.ProposalDropped: "proposals are rejected",
+	causes.NoLeader:        "no leader",
+	causes.NoBroadcast:     "the leader does not send appends",
+	causes.NoDelivery:      "Raft messages are lost between nodes",
+	causes.NoResponse:      "followers do not respond to appends",
+	causes.NoQuorum:        "no quorum",
+	causes.NoCommitAdvance: "the commit index does not advance",
+	causes.ApplyStalled:    "committed entries are not applied",
 }
 
 // MostInHeadline is how many nodes a headline names at most.

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -101,10 +102,10 @@ const allDamaged = "in which every member is damaged"
 
 // ListRestores returns a system's procedures for corrupt data that no peer can replace.
 func ListRestores(a remedies.Advisor, system raftdiag.System) (list []Procedure) {
-	for _, r := range a.For("log-corrupt", remedies.Cluster{System: system, Voters: 1}) {
+	for _, r := range a.For(causes.LogCorrupt, remedies.Cluster{System: system, Voters: 1}) {
 		list = append(list, newProcedure(r, []string{"with one member"}))
 	}
-	for _, r := range a.For("log-corrupt", remedies.Cluster{System: system, AllDamaged: true}) {
+	for _, r := range a.For(causes.LogCorrupt, remedies.Cluster{System: system, AllDamaged: true}) {
 		list = append(list, newProcedure(r, []string{allDamaged}))
 	}
 	return list

@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -46,7 +47,7 @@ func detailHasDuration(a *raftdiag.Answer, e *raftdiag.Episode) bool {
 // guess beside an unknown state.
 func (b *builder) describeCause(s *Screen) string {
 	a := b.answer
-	areVotersProvenDead := deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven
+	areVotersProvenDead := deref(a.Cause) == causes.DeadVoters && a.Certainty == raftdiag.Proven
 	switch {
 	case a.Because == "" || a.Because == a.Headline, isIdleGuess(a):
 		return ""

@@ -13,6 +13,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
@@ -62,7 +63,9 @@ func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe
 // hasOwnViolation reports whether a violation cannot be an artefact of mixing in another test's lines: either the program
 // reported it, or a node restarted with its log but without its term, which no node of a new cluster does.
 func (r judgedRun) hasOwnViolation() bool {
-	keptLog := func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.Causes[0].Name == "hardstate-unpersisted" }
+	keptLog := func(e raftdiag.Episode) bool {
+		return len(e.Causes) > 0 && e.Causes[0].Name == causes.HardstateUnpersisted
+	}
 	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
 		return slices.ContainsFunc(g.Episodes, keptLog) ||
 			slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe && v.SelfReported })

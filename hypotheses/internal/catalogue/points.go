@@ -38,14 +38,15 @@ func PointAt(g timeline.Gate) *Hypothesis {
 
 // The failure points. Their texts are rows of causes.yaml.
 var (
-	ProposalDropped = newPoint("proposal-dropped", kinds{raftdiag.Proposing, raftdiag.ProposalDropped}, timeline.Forwarded, timeline.Proposed)
-	NoLeader        = newPoint("no-leader", kinds{raftdiag.State, raftdiag.Sent}, timeline.Proposed)
-	NoBroadcast     = newPoint("no-broadcast", kinds{raftdiag.Sent}, timeline.Sent)
-	NoDelivery      = newPoint("no-delivery", kinds{raftdiag.Sent, raftdiag.Received}, timeline.Received, timeline.Heard)
-	NoResponse      = newPoint("no-response", kinds{raftdiag.Received, raftdiag.Sent}, timeline.Answered)
-	NoQuorum        = newPoint("no-quorum", kinds{raftdiag.Received, raftdiag.ProgressRow}, timeline.Matched)
-	NoCommitAdvance = newPoint("no-commit-advance", kinds{raftdiag.ProgressRow, raftdiag.LogRow}, timeline.Committed)
-	ApplyStalled    = newPoint("apply-stalled", kinds{raftdiag.LogRow, raftdiag.Applied}, timeline.Applied)
+	ProposalDropped = newPoint(causes.ProposalDropped, kinds{raftdiag.Proposing, raftdiag.ProposalDropped},
+		timeline.Forwarded, timeline.Proposed)
+	NoLeader        = newPoint(causes.NoLeader, kinds{raftdiag.State, raftdiag.Sent}, timeline.Proposed)
+	NoBroadcast     = newPoint(causes.NoBroadcast, kinds{raftdiag.Sent}, timeline.Sent)
+	NoDelivery      = newPoint(causes.NoDelivery, kinds{raftdiag.Sent, raftdiag.Received}, timeline.Received, timeline.Heard)
+	NoResponse      = newPoint(causes.NoResponse, kinds{raftdiag.Received, raftdiag.Sent}, timeline.Answered)
+	NoQuorum        = newPoint(causes.NoQuorum, kinds{raftdiag.Received, raftdiag.ProgressRow}, timeline.Matched)
+	NoCommitAdvance = newPoint(causes.NoCommitAdvance, kinds{raftdiag.ProgressRow, raftdiag.LogRow}, timeline.Committed)
+	ApplyStalled    = newPoint(causes.ApplyStalled, kinds{raftdiag.LogRow, raftdiag.Applied}, timeline.Applied)
 )
 
 type kinds = []raftdiag.Kind

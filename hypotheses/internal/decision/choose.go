@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // choose returns the answer of a group, and the indexes of the claims that decide its state or its cause.
@@ -70,7 +71,7 @@ func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
 		return answer.OngoingStateOf(g, e) == raftdiag.Down
 	}
 
-	isRejecting := generic.Deref(e.FailurePoint) == "proposal-dropped"
+	isRejecting := generic.Deref(e.FailurePoint) == causes.ProposalDropped
 	hasOtherCause := len(e.Causes) > 0 && e.Causes[0].Name != generic.Deref(a.Cause)
 	isClusterDown := a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope
 	return isRejecting && hasOtherCause && answer.IsFailing(a) && !isClusterDown
@@ -95,7 +96,7 @@ var precedence = []rule{
 	{check.UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
 	{check.UnknownError, "an unrecognised error is all that is known", isUnexplained, replace, true},
 	{check.FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
-	{check.Sealed, "a line states why members are sealed", hasProven("sealed"), blameNodes, true},
+	{check.Sealed, "a line states why members are sealed", hasProven(causes.Sealed), blameNodes, true},
 	{check.Sealed, "a line proves another cause", hasProvenFault, mention, false},
 	{check.Sealed, "sealed members explain their absence", always, seal, true},
 	{check.NoLeaderStatus, "a later status output outranks an all-clear, and outputs that decide nothing", isClearOrUndecided, replace, true},
@@ -110,7 +111,7 @@ var precedence = []rule{
 	{check.NormalMetrics, "metrics narrow down a slowdown", isSlowdown, narrowSlowdown, false},
 	{check.NormalMetrics, "partial metrics are no all-clear", isOfMetricsAlone, replace, true},
 	{check.DataRisk, "lost or diverged data comes first", always, putRiskFirst, true},
-	{check.Forced, "a forced start explains removed members", hasCause("member-removed"), explain, true},
+	{check.Forced, "a forced start explains removed members", hasCause(causes.MemberRemoved), explain, true},
 	{check.Reverted, "the writes made after the reset are left behind", always, mention, false},
 	{check.Damage, "the logs prove another cause", hasCauseBesideDamage, mention, false},
 	{check.Damage, "damaged data explains the incident", isFailing, explain, true},

@@ -93,7 +93,7 @@ func explainByLatency(p pair) check.Claim {
 func narrowSlowdown(p pair) check.Claim {
 	a, c := p.best, p.claim
 	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
-	if nodes := answer.CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
+	if nodes := answer.CauseNodes(&a.Answer); p.cause() == causes.SlowDisk && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
 		dropCause(&a.Answer)
 		a.Certainty = raftdiag.Proven
 	}

@@ -53,7 +53,7 @@ func hasProvenFault(p *pair) bool {
 
 func hasCauseBesideDamage(p *pair) bool {
 	// Damaged data is why a log is corrupt, and can be why a node is down, so these causes do not compete with it.
-	isCompatible := p.cause() == "log-corrupt" || p.cause() == "node-down"
+	isCompatible := p.cause() == causes.LogCorrupt || p.cause() == causes.NodeDown
 	isEstablished := p.best.Certainty == raftdiag.Proven || causes.Has(p.cause(), causes.LacksQuorum)
 	return isFailing(p) && !isCompatible && isEstablished
 }
@@ -61,12 +61,12 @@ func hasCauseBesideDamage(p *pair) bool {
 // isAboutAbsence reports whether all that the logs show is that nodes or a leader are missing.
 func isAboutAbsence(p *pair) bool {
 	switch cause := p.cause(); {
-	case p.best.Basis != check.LogEnd || isAllClear(p) || cause == "packet-loss":
+	case p.best.Basis != check.LogEnd || isAllClear(p) || cause == causes.PacketLoss:
 		return false
-	case cause == "" || cause == "quota-exceeded":
+	case cause == "" || cause == causes.QuotaExceeded:
 		return !isFailing(p)
 	default:
-		return cause == "sealed" || causes.Has(cause, causes.EndsProcess|causes.LacksQuorum|causes.LooksLikeDown)
+		return cause == causes.Sealed || causes.Has(cause, causes.EndsProcess|causes.LacksQuorum|causes.LooksLikeDown)
 	}
 }
 

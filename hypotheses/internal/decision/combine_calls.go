@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // combineCalls is [Combine] for a trace of calls. The five hypotheses say where writes stop, and the contract says why.
@@ -35,7 +36,7 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 	g.IsInstrumented = true
 
 	// The calls of one node prove a shrunk log, so that does not rest on a guessed cluster.
-	own := generic.Filter(g.Violations, func(v raftdiag.Violation) bool { return v.Name == "log-regressed" })
+	own := generic.Filter(g.Violations, func(v raftdiag.Violation) bool { return v.Name == causes.LogRegressed })
 	g.Violations = append(listViolations(g.Replay), own...)
 
 	if calls.Library == string(raftdiag.EtcdRaft) {

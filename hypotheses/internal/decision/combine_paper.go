@@ -96,7 +96,8 @@ func (ev *Evidence) addReplay(g *raftdiag.Group) *check.Result {
 
 // trustsReplay reports whether there is a replay, and its model has not taken several processes for one node.
 func (ev *Evidence) trustsReplay() bool {
-	return ev.Paper != nil && !slices.ContainsFunc(ev.Logs.Violations, func(v raftdiag.Violation) bool { return v.Name == "duplicate-id" })
+	return ev.Paper != nil &&
+		!slices.ContainsFunc(ev.Logs.Violations, func(v raftdiag.Violation) bool { return v.Name == causes.DuplicateID })
 }
 
 // isLoss reports whether a leader's write is stuck because messages between running nodes are lost.
@@ -115,6 +116,6 @@ func isOutsideRaft(e raftdiag.Episode) bool {
 		return false
 	}
 	cause := e.Causes[0].Name
-	isOfApplication := causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == "waiter-not-notified"
+	isOfApplication := causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == causes.WaiterNotNotified
 	return isOfApplication || where.OngoingPoint(&e) == catalogue.NoDelivery
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -132,7 +133,7 @@ func (dc *Decider) ofStall(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
 
 	// Unanswered heartbeats also count as H2, whose sentence says that an append arrived. A trace of calls would show that.
 	hasArrived := func(p raftdiag.PairRow) bool { return p.Type == raftdiag.MsgApp.String() && p.Delivered > 0 }
-	if generic.Deref(a.FailurePoint) == "no-response" && !slices.ContainsFunc(g.Ledgers.Pairs, hasArrived) {
+	if generic.Deref(a.FailurePoint) == causes.NoResponse && !slices.ContainsFunc(g.Ledgers.Pairs, hasArrived) {
 		return a, false
 	}
 	return a, a.FailurePoint != nil && (&verify.Input{Answer: &a, Group: g}).FindFailure() == nil

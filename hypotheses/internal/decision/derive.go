@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -44,7 +45,7 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	}
 
 	for _, n := range g.Notes {
-		if n.Name == "needless-election" && n.Name != generic.Deref(a.Cause) {
+		if n.Name == causes.NeedlessElection && n.Name != generic.Deref(a.Cause) {
 			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
 		}
 	}

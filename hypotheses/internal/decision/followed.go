@@ -51,7 +51,7 @@ func addFollowed(g *raftdiag.Group, found follow.Findings, test raftdiag.TestOut
 // write whose messages are in flight at the failure. Open work is still listed with its age.
 func isOnlySlow(e raftdiag.Episode, found follow.Findings) bool {
 	if len(e.Followers) == 0 {
-		return e.Impact == raftdiag.NoImpact && len(e.Causes) == 1 && e.Causes[0].Name == "slow-disk"
+		return e.Impact == raftdiag.NoImpact && len(e.Causes) == 1 && e.Causes[0].Name == causes.SlowDisk
 	}
 
 	waiting := generic.Filter(e.Followers, func(f raftdiag.Place) bool { return !f.Leader && f.Status != "passed" })
@@ -67,7 +67,7 @@ func isUnexplainedWait(e raftdiag.Episode, r *raftdiag.Replay) bool {
 
 	// Such an entry has no failure point, and leaveTransportOpen has put this cause in the place of a guess about the network.
 	isUnlocated := e.FailurePoint == nil && len(e.OpenPoints) == 0 && e.MemberPoint == ""
-	hasOnlyGuess := e.Index != nil && isUnlocated && len(e.Causes) == 1 && e.Causes[0].Name == "unreachable"
+	hasOnlyGuess := e.Index != nil && isUnlocated && len(e.Causes) == 1 && e.Causes[0].Name == causes.Unreachable
 	return (e.IsTentative || hasOnlyGuess) && r.Contract == string(raftdiag.EtcdRaft) && !hasSuspect
 }
 
@@ -102,11 +102,11 @@ func isBlockedBy(e *raftdiag.Episode, loss follow.Loss) bool {
 
 	switch loss.Type {
 	case raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp:
-		return point == "no-leader"
+		return point == causes.NoLeader
 	case raftdiag.MsgProp:
-		return point == "proposal-dropped"
+		return point == causes.ProposalDropped
 	case raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgAppResp:
-		if point == "no-leader" || point == "proposal-dropped" || point == "apply-stalled" {
+		if point == causes.NoLeader || point == causes.ProposalDropped || point == causes.ApplyStalled {
 			return false
 		}
 		if len(e.Followers) == 0 {

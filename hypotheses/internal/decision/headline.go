@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -186,9 +187,9 @@ func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
 	}
 
 	switch {
-	case c.Name == "dead-voters" && n > 0 && len(g.Voters) >= n:
+	case c.Name == causes.DeadVoters && n > 0 && len(g.Voters) >= n:
 		return fmt.Sprintf("%d of %d voters %s down", n, len(g.Voters), is)
-	case c.Name == "node-down" && n > 0:
+	case c.Name == causes.NodeDown && n > 0:
 		return phrase.Nodes(c.Nodes) + " " + is + " down"
 	}
 	return cmp.Or(c.Title, c.Name) + answer.DescribeNodes(c.Nodes)

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -43,7 +44,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 			groups = append(groups, g)
 			ends[g.Group] = []*check.Result{j.End}
 		case i < 0:
-		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.End.Claim.Cause) == "one-node-groups":
+		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.End.Claim.Cause) == causes.OneNodeGroups:
 			preferSymptoms(&groups[i], &j, ends, hasMessages) // each node's commits are those of another cluster
 		case isJudged && canDecide(groups[i]):
 			addSymptoms(&groups[i], &g)
@@ -139,13 +140,13 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 	isVoter := func(n string) bool { return slices.Contains(g.Voters, n) }
 	for _, e := range symptoms.Episodes {
 		if g.IsInstrumented { // the symptoms leave out its message lines, so a gap between them is no pause
-			e.Causes = slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool { return c.Name == "process-paused" })
+			e.Causes = slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool { return c.Name == causes.ProcessPaused })
 		}
 
 		k := slices.IndexFunc(g.Episodes[:own], func(o raftdiag.Episode) bool { return isConcurrent(&o, &e) })
 		isDuring, isAfter := CompareWithMessages(g, e.StartAt)
 		isOfNode := len(e.Causes) > 0 && !e.Causes[0].Suggested && canExplain(e.Causes[0].Name, "")
-		isRemoval := isOfNode && e.Causes[0].Name == "member-removed"
+		isRemoval := isOfNode && e.Causes[0].Name == causes.MemberRemoved
 		addsNoPoint := e.FailurePoint == nil || isDuring && !isOfNode
 
 		switch {
@@ -154,7 +155,7 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 		case isRemoval && g.IsInstrumented && !slices.ContainsFunc(e.Causes[0].Nodes, isVoter):
 		// The leader's configuration shows the removal, so it was intended.
 		case k >= 0 && (g.Episodes[k].FailurePoint != nil || addsNoPoint):
-			if own := &g.Episodes[k]; len(own.Causes) > 0 || !g.IsInstrumented || generic.Deref(own.FailurePoint) != "no-broadcast" {
+			if own := &g.Episodes[k]; len(own.Causes) > 0 || !g.IsInstrumented || generic.Deref(own.FailurePoint) != causes.NoBroadcast {
 				addCauses(own, e.Causes) // as first causes, they would blame followers for appends that the leader never sent
 			}
 		case isAfter, e.FailurePoint != nil && !isDuring && !g.IsInstrumented,
@@ -178,8 +179,8 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 func isFinalStop(g *raftdiag.Group, e *raftdiag.Episode, isDuringMessages bool) bool {
 	stop := e.Causes[0]
 	stopsAll := len(g.Voters) > 0 && !slices.ContainsFunc(g.Voters, func(n string) bool { return !slices.Contains(stop.Nodes, n) })
-	isExplained := isDuringMessages || len(e.Causes) > 1 && e.Causes[1].Name == "connection-refused"
-	return stop.Name == "stopped" && e.FailurePoint == nil && stopsAll && isExplained
+	isExplained := isDuringMessages || len(e.Causes) > 1 && e.Causes[1].Name == causes.ConnectionRefused
+	return stop.Name == causes.Stopped && e.FailurePoint == nil && stopsAll && isExplained
 }
 
 // hasCaughtUp reports whether c repeats a loss that the messages report, on nodes that have since committed as far as any

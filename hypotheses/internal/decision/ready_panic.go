@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/mistakes"
 )
 
@@ -22,7 +23,7 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 		g := &groups[i]
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
-			c := raftdiag.Cause{Name: "ready-not-drained", Summary: says, Proven: true, Kind: raftdiag.StatedCause}
+			c := raftdiag.Cause{Name: causes.ReadyNotDrained, Summary: says, Proven: true, Kind: raftdiag.StatedCause}
 			for _, other := range e.Causes {
 				if at := slices.IndexFunc(other.Evidence, isReadyPanic); at >= 0 {
 					c.Nodes = other.Nodes

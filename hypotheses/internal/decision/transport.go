@@ -26,7 +26,7 @@ func leaveTransportOpen(e *raftdiag.Episode) {
 		e.Causes = []raftdiag.Cause{} // the other causes are less likely still
 
 		if point == "" { // the headline needs a cause
-			e.Causes = append(e.Causes, raftdiag.Cause{Name: "unreachable", Nodes: first.Nodes, Evidence: first.Evidence, Remedy: e.Remedy,
+			e.Causes = append(e.Causes, raftdiag.Cause{Name: causes.Unreachable, Nodes: first.Nodes, Evidence: first.Evidence, Remedy: e.Remedy,
 				Summary: "messages are lost or delayed between Ready and Step"})
 		}
 	}
@@ -35,5 +35,5 @@ func leaveTransportOpen(e *raftdiag.Episode) {
 
 func locatesLoss(c raftdiag.Cause) bool {
 	return causes.Has(c.Name, causes.BlamesNetwork) ||
-		slices.Contains([]string{"answer-not-sent", "dropped-before-send", "sender-blocked"}, c.Name)
+		slices.Contains([]string{causes.AnswerNotSent, causes.DroppedBeforeSend, causes.SenderBlocked}, c.Name)
 }

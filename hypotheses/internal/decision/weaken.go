@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -102,17 +103,17 @@ func withdrawCause(a *raftdiag.Answer) {
 
 // withdrawDown calls nodes unreachable instead. To its peers, a node behind a partition looks the same as one that is down.
 func withdrawDown(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) {
-	if generic.Deref(a.Cause) == "dead-voters" { // the headline counts them as down
+	if generic.Deref(a.Cause) == causes.DeadVoters { // the headline counts them as down
 		a.Headline = answer.Say("plain/no-quorum", phrase.Values{})
 		a.Claim = nil
 	}
 	withdrawCause(a)
 
-	a.Cause = new("unreachable")
+	a.Cause = new(causes.Unreachable)
 	a.CauseNodes = nodes
 	a.CauseKind = raftdiag.ProvenCause // the member table shows it
 	a.Certainty = raftdiag.Likely
-	a.Because = answer.SayCause("unreachable", "", answer.About(g, nodes))
+	a.Because = answer.SayCause(causes.Unreachable, "", answer.About(g, nodes))
 }
 
 // withdrawAllClear names the members that are still absent, or else leaves the state open.

@@ -198,11 +198,11 @@ func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) raftdia
 		return raftdiag.MarkBroken
 	case f.Verdict != raftdiag.RuledOut:
 		return raftdiag.MarkUndecided
-	case answer.IsConsequence(e, f), (point == "no-leader" || point == "no-quorum") && !answer.FollowsEntry(e):
+	case answer.IsConsequence(e, f), (point == causes.NoLeader || point == causes.NoQuorum) && !answer.FollowsEntry(e):
 		return raftdiag.MarkNotReached
 	case causes.Get(f.Name).ID == "", e != nil && len(e.Followers) > 0 && len(f.Evidence) > 0:
 		return raftdiag.MarkShown
-	case point != "" && point != "apply-stalled":
+	case point != "" && point != causes.ApplyStalled:
 		return raftdiag.MarkUndecided
 	case answer.SeesCommits(g) || len(f.Evidence) > 0:
 		return raftdiag.MarkShown

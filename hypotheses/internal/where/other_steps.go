@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -40,7 +41,7 @@ func (p *Path) describeApply(nodes []string) fact {
 }
 
 func (p *Path) describeElection(cause string) fact {
-	if cause == "one-node-groups" {
+	if cause == causes.OneNodeGroups {
 		return say("each node elected itself")
 	}
 
@@ -50,7 +51,7 @@ func (p *Path) describeElection(cause string) fact {
 		leaders = fmt.Sprintf("%d of %d terms had a leader", won, len(terms))
 	}
 
-	isOnlyCreated := cause == "dropped-before-send" || HidesTransport(p.group)
+	isOnlyCreated := cause == causes.DroppedBeforeSend || HidesTransport(p.group)
 	for _, request := range []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgPreVote} {
 		name := answer.NameMessage(p.group, request)
 		switch n := sumPairs(p.group, request); {

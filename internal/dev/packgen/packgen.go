@@ -30,9 +30,14 @@ func Files(root string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	names, err := namesFile(rows)
+	if err != nil {
+		return nil, err
+	}
 	classes, err := errorsFile()
 	return map[string][]byte{
 		"parser/internal/builtin/table_gen.go": rulesFile(table),
+		"internal/causes/names_gen.go":         names,
 		"internal/causes/rows_gen.go":          causesFile(rows),
 		"internal/errclass/table_gen.go":       classes,
 		"internal/tested/versions_gen.go":      tested,

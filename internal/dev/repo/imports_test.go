@@ -18,7 +18,8 @@ var stacks = map[string]stack{
 	"": {
 		// Shared types and utilities.
 		{".", "intake", "fetch", "rafttrace", "internal/process/exit", "internal/process/stream"}, // these import nothing of ours
-		{"internal/process/abort", "internal/causes", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
+		{"internal/causes"},
+		{"internal/process/abort", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
 			"internal/testrun/godump", "internal/privacy/secrets", "internal/text/shell", "internal/trace/shim",
 			"systems", "status", "diff", "raftlog", "examples"},
 		{"internal/limit", "internal/majority", "internal/rule"},

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // harnessRules are the lines in which the test harness of the MIT 6.824 (6.5840) labs states that an
@@ -16,10 +17,12 @@ var harnessRules = [...]struct {
 	pattern   *regexp.Regexp
 	violation string
 }{
-	{"apply error: ", regexp.MustCompile(`apply error: commit index=(?P<index>\d+) server=(?P<node>\d+) .* != server=(?P<peer>\d+) `), "committed-conflict"},
-	{" apply out of order", regexp.MustCompile(`\bserver (?P<node>\d+) apply out of order(?:, expected index \d+, got)? (?P<index>\d+)`), "applied-out-of-order"},
-	{"committed values do not match", regexp.MustCompile(`committed values do not match: index (?P<index>\d+), `), "committed-conflict"},
-	{" (>1) leaders", regexp.MustCompile(`\bterm (?P<term>\d+) has \d+ \(>1\) leaders`), "two-leaders"},
+	{"apply error: ", regexp.MustCompile(`apply error: commit index=(?P<index>\d+) server=(?P<node>\d+) .* != server=(?P<peer>\d+) `),
+		causes.CommittedConflict},
+	{" apply out of order", regexp.MustCompile(`\bserver (?P<node>\d+) apply out of order(?:, expected index \d+, got)? (?P<index>\d+)`),
+		causes.AppliedOutOfOrder},
+	{"committed values do not match", regexp.MustCompile(`committed values do not match: index (?P<index>\d+), `), causes.CommittedConflict},
+	{" (>1) leaders", regexp.MustCompile(`\bterm (?P<term>\d+) has \d+ \(>1\) leaders`), causes.TwoLeaders},
 }
 
 // readHarnessLine sets e to the violation that a test harness states in text, and reports whether there is one.

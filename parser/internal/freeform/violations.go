@@ -2,6 +2,7 @@ package freeform
 
 import (
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -30,7 +31,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 	}
 
 	if l.hasWord("rollback", "truncate", "truncating", "roll", "rolling") && l.isCutBelowCommit() {
-		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: "log-lost", Set: raftdiag.HasText | raftdiag.InferredText}
+		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: causes.LogLost, Set: raftdiag.HasText | raftdiag.InferredText}
 		return true
 	}
 	if !isFailure {
@@ -53,15 +54,15 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 
 	switch {
 	case applies && isAboutEntry && isMisordered:
-		rule = "applied-out-of-order"
+		rule = causes.AppliedOutOfOrder
 	case comparesEntries && (applies || l.hasWord("commit", "committed")):
-		rule = "committed-conflict"
+		rule = causes.CommittedConflict
 	case l.hasWord("conflict", "conflicts", "overwrite", "truncate", "overwriting", "truncating") && l.hasWord("committed"):
-		rule = "committed-conflict"
+		rule = causes.CommittedConflict
 	case match && next && compares:
-		rule = "progress-broken"
+		rule = causes.ProgressBroken
 	case l.hasWord("leaders") && l.hasWord("term") && l.hasWord("two", "multiple", "both", "has"):
-		rule = "two-leaders"
+		rule = causes.TwoLeaders
 	default:
 		return false
 	}
@@ -82,7 +83,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 
 	setField(e, raftdiag.HasIndex, &e.Index, &l.values[vocabulary.Index])
 	setField(e, raftdiag.HasTerm, &e.Term, &l.values[vocabulary.Term])
-	if last := len(l.Tokens) - 1; rule == "applied-out-of-order" && !e.Has(raftdiag.HasIndex) && l.kind(last) == 'n' {
+	if last := len(l.Tokens) - 1; rule == causes.AppliedOutOfOrder && !e.Has(raftdiag.HasIndex) && l.kind(last) == 'n' {
 		e.Index, e.Set = raftdiag.Index(l.Tokens[last].num), e.Set|raftdiag.HasIndex
 	}
 	return true

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
@@ -259,17 +260,17 @@ func (n *node) reportBlocked(c *call) {
 	switch c.Method {
 	case calltrace.StoreLogs:
 		rule.Part = "persist"
-		rule.Cause = "loop-stalled"
+		rule.Cause = causes.LoopStalled
 		rule.Docs = "LogStore"
 	case calltrace.Persist:
 		// Persist runs beside the FSM, so it delays only the next snapshot. If it holds a lock that Apply needs, Apply is reported.
 		rule = rule.advising("Unless the snapshot is only slow, find what this line waits for: Raft takes no other until then")
 		rule.Part = "snapshot"
-		rule.Cause = "snapshot-failed"
+		rule.Cause = causes.SnapshotFailed
 		rule.Docs = "FSMSnapshot"
 		isStuck = false
 	default:
-		rule.Cause = "state-machine-blocked"
+		rule.Cause = causes.StateMachineBlocked
 	}
 
 	o := n.deviate(rule, faultIf(isStuck, hint), n.atCreation(c), values{"method": what, "took": waited, "activity": activity})

@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
@@ -28,7 +29,7 @@ var (
 
 	notifyUnread = &libraryRule{
 		Rule: rule.Rule{
-			Name: "notify-unread", Part: "loop", Cause: "leader-stalled",
+			Name: "notify-unread", Part: "loop", Cause: causes.LeaderStalled,
 			Title: "keep receiving from NotifyCh",
 			Says:  "{Node} has waited {took} for the program to receive from Config.NotifyCh",
 			Step:  "Receive from NotifyCh in a goroutine that never waits for Raft: the main loop stops until then",
@@ -76,7 +77,7 @@ var (
 
 	stateNotKept = &libraryRule{
 		Rule: rule.Rule{
-			Name: "state-not-kept", Part: "persist", Cause: "log-lost", IsMust: true,
+			Name: "state-not-kept", Part: "persist", Cause: causes.LogLost, IsMust: true,
 			Title: "restart with the stored log and term",
 			Says: "{Node} restarted at index {last} in term {term}, although it had stored committed entry {oldCommit} and term " +
 				"{oldTerm}",
@@ -88,7 +89,7 @@ var (
 
 	startRefused = &libraryRule{
 		Rule: rule.Rule{
-			Name: "start-refused", Part: "loop", Cause: "start-failed",
+			Name: "start-refused", Part: "loop", Cause: causes.StartFailed,
 			Title: "create the node without an error",
 			Says:  "{Node} got an error from NewRaft: {error}",
 			Step:  "Fix the setting or the store that the error names",
@@ -102,7 +103,7 @@ var (
 var (
 	restoreFailed = &libraryRule{
 		Rule: rule.Rule{
-			Name: "restore-failed", Part: "snapshot", Cause: "snapshot-failed",
+			Name: "restore-failed", Part: "snapshot", Cause: causes.SnapshotFailed,
 			Title: "restore what Persist wrote",
 			Says:  "{Node} got an error from FSM.Restore for snapshot {index} ({size} bytes): {error}",
 			Step:  "Check that Restore can read everything that Persist writes, and that it replaces the whole state",
@@ -113,7 +114,7 @@ var (
 
 	snapshotNotWritten = &libraryRule{
 		Rule: rule.Rule{
-			Name: "snapshot-error", Part: "snapshot", Cause: "snapshot-failed",
+			Name: "snapshot-error", Part: "snapshot", Cause: causes.SnapshotFailed,
 			Title: "take, store and open snapshots without an error",
 			Says:  "{Node} got an error from {method}: {error}",
 			Step:  "Fix this error: without snapshots the log grows, and a follower that needs one cannot catch up",
@@ -126,7 +127,7 @@ var (
 
 	snapshotNotKept = &libraryRule{
 		Rule: rule.Rule{
-			Name: "snapshot-not-kept", Part: "snapshot", Cause: "snapshot-failed", IsMust: true,
+			Name: "snapshot-not-kept", Part: "snapshot", Cause: causes.SnapshotFailed, IsMust: true,
 			Title: "keep each snapshot that Persist completes",
 			Says:  "{Node} persisted snapshot {index} without an error, but the SnapshotStore does not have it",
 			Step: "Call sink.Cancel only if Persist returns an error, and use a store that keeps snapshots: Raft now deletes their " +
@@ -152,7 +153,7 @@ var (
 var (
 	bootstrapConflict = &libraryRule{
 		Rule: rule.Rule{
-			Name: "bootstrap-conflict", Part: "membership", Cause: "membership-mismatch", IsMust: true,
+			Name: "bootstrap-conflict", Part: "membership", Cause: causes.MembershipMismatch, IsMust: true,
 			Title: "bootstrap a cluster with one configuration",
 			Says:  "{Node} bootstrapped with the voters {voters}, and node {peer} with {peerVoters}",
 			Step: "Bootstrap one node and add the others with AddVoter, or pass all the same servers. " +
@@ -166,7 +167,7 @@ var (
 
 	bootstrapRefused = &libraryRule{
 		Rule: rule.Rule{
-			Name: "bootstrap-refused", Part: "membership", Cause: "empty-voters",
+			Name: "bootstrap-refused", Part: "membership", Cause: causes.EmptyVoters,
 			Title: "bootstrap with empty stores and a valid configuration",
 			Says:  "{Node} called BootstrapCluster without effect, and still has no configuration",
 			Step: "Read the error of its future. The servers must include this node as a voter, " +
@@ -178,7 +179,7 @@ var (
 
 	notBootstrapped = &libraryRule{
 		Rule: rule.Rule{
-			Name: "not-bootstrapped", Part: "membership", Cause: "empty-voters",
+			Name: "not-bootstrapped", Part: "membership", Cause: causes.EmptyVoters,
 			Title: "bootstrap a new node, or add it to a cluster",
 			Says:  "{Node} has no configuration: it was not bootstrapped, and no traced node added it",
 			Step: "Call BootstrapCluster on the first node, and AddVoter on the leader for each other one. " +
@@ -190,7 +191,7 @@ var (
 
 	memberID = &libraryRule{
 		Rule: rule.Rule{
-			Name: "member-id", Part: "membership", Cause: "membership-mismatch",
+			Name: "member-id", Part: "membership", Cause: causes.MembershipMismatch,
 			Title: "name each member by its LocalID",
 			Says:  "{Node} listed {address} under the ID {name}, but the node at that address has the LocalID {localID}",
 			Step:  "Use exactly the member's Config.LocalID as its ID; a node that is not listed under it never campaigns",
@@ -201,7 +202,7 @@ var (
 
 	memberAddress = &libraryRule{
 		Rule: rule.Rule{
-			Name: "member-address", Part: "membership", Cause: "wrong-peer-address",
+			Name: "member-address", Part: "membership", Cause: causes.WrongPeerAddress,
 			Title: "list each member with an address that reaches it",
 			Says:  "{Node} cannot reach node {peer} at {address}, whose transport has the address {peerAddress}: {error}",
 			Step:  "Pass the address of the member's Raft transport, and call AddVoter again when that changes",

@@ -1,6 +1,9 @@
 package contract
 
-import "github.com/raftdiag/raftdiag/internal/rule"
+import (
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+)
 
 // readyRules lists the rules of raft-rs and etcd's raft, causes before their effects.
 var readyRules = []*libraryRule{
@@ -15,7 +18,7 @@ var readyRules = []*libraryRule{
 var (
 	noAdvance = &libraryRule{
 		Rule: rule.Rule{
-			Name: "no-advance", Part: "loop", Cause: "ready-not-drained",
+			Name: "no-advance", Part: "loop", Cause: causes.ReadyNotDrained,
 			Title: "advance each Ready before taking the next",
 			Says:  "{Node} called {ready()} again without passing Ready {number} to {advance()}",
 			Step:  "Pass every Ready to {advance()} once it is stored, also on early returns and errors",
@@ -41,7 +44,7 @@ var (
 
 	loopBlocked = &libraryRule{
 		Rule: rule.Rule{
-			Name: "loop-blocked", Part: "loop", Cause: "loop-stalled",
+			Name: "loop-blocked", Part: "loop", Cause: causes.LoopStalled,
 			Title: "never block the loop",
 			Says:  "{Node} made no progress in its Ready loop for {took}: it is {activity}",
 			Step: "Check whether what this line waits for needs the loop itself, as a proposal does. " +
@@ -53,7 +56,7 @@ var (
 
 	loopStopped = &libraryRule{
 		Rule: rule.Rule{
-			Name: "loop-stopped", Part: "loop", Cause: "loop-stalled",
+			Name: "loop-stopped", Part: "loop", Cause: causes.LoopStalled,
 			Title: "keep the loop running",
 			Says:  "{Node} made no call for the last {took}",
 			Step: "Unless the node was stopped on purpose, check what follows this line for a lock, a full channel, " +
@@ -94,7 +97,7 @@ var (
 
 	noReady = &libraryRule{
 		Rule: rule.Rule{
-			Name: "no-ready", Part: "loop", Cause: "ready-not-drained",
+			Name: "no-ready", Part: "loop", Cause: causes.ReadyNotDrained,
 			Title: "take a Ready when there is work",
 			Says:  "{Node} did not call {ready()} in the {took} after this call left work",
 			Step:  "Check {has_ready()} and handle the Ready after every tick, message and proposal, in every role",
@@ -107,7 +110,7 @@ var (
 
 	noTick = &libraryRule{
 		Rule: rule.Rule{
-			Name: "never-ticked", Part: "timer", Cause: "no-tick",
+			Name: "never-ticked", Part: "timer", Cause: causes.NoTick,
 			Title: "tick every node",
 			Says:  "{Node} never called {tick()}",
 			Step:  "Call {tick()} at a fixed interval in this loop, from a timer that other events do not reset",
@@ -231,7 +234,7 @@ var (
 
 	hardStateNotStored = &libraryRule{
 		Rule: rule.Rule{
-			Name: "hardstate-not-stored", Part: "persist", Cause: "hardstate-unpersisted", IsMust: true,
+			Name: "hardstate-not-stored", Part: "persist", Cause: causes.HardstateUnpersisted, IsMust: true,
 			Title: "store the term and the vote",
 			Says:  "{Node} advanced a Ready with term {term} and vote {vote}, but Storage kept term {storedTerm} and vote {storedVote}",
 			Step:  "Save {Ready.hard_state()} whenever it is set, and return all of it from {Storage.initial_state}",
@@ -306,7 +309,7 @@ var (
 var (
 	noVoters = &libraryRule{
 		Rule: rule.Rule{
-			Name: "no-voters", Part: "membership", Cause: "empty-voters",
+			Name: "no-voters", Part: "membership", Cause: causes.EmptyVoters,
 			Title: "start a new cluster with its voters",
 			Says:  "{Node} started without voters in the ConfState, and no leader supplied any",
 			Step:  "Unless the node joins an existing cluster, store a ConfState with all voters before {new}",
@@ -416,7 +419,7 @@ var (
 
 	noSnapshotReport = &libraryRule{
 		Rule: rule.Rule{
-			Name: "no-snapshot-report", Part: "snapshot", Cause: "snapshot-pending",
+			Name: "no-snapshot-report", Part: "snapshot", Cause: causes.SnapshotPending,
 			Title: "report the outcome of each snapshot",
 			Says:  "{Node} did not call {report_snapshot()} for node {peer}, so replication to it stays paused",
 			Step:  "Call {report_snapshot()} when a snapshot transfer ends or fails, and check why this one was not acknowledged",
@@ -441,7 +444,7 @@ var (
 
 	doubleVote = &libraryRule{
 		Rule: rule.Rule{
-			Name: "double-vote", Part: "persist", Cause: "double-vote", IsMust: true, IsUnsafe: true,
+			Name: causes.DoubleVote, Part: "persist", Cause: causes.DoubleVote, IsMust: true, IsUnsafe: true,
 			Title:     "vote once in each term",
 			Says:      "{Node} voted for both node {first} and node {second} in term {term}",
 			Step:      "Save {Ready.hard_state()} before sending messages, and return it from {Storage.initial_state} after a restart",
@@ -453,7 +456,7 @@ var (
 
 	twoLeaders = &libraryRule{
 		Rule: rule.Rule{
-			Name: "two-leaders", Part: "membership", Cause: "two-leaders", IsMust: true, IsUnsafe: true,
+			Name: causes.TwoLeaders, Part: "membership", Cause: causes.TwoLeaders, IsMust: true, IsUnsafe: true,
 			Title:     "elect one leader in each term",
 			Says:      "{Node} became leader in term {term}, in which node {peer} was also elected",
 			Step:      "Check that all nodes start with the same voters, and that Storage keeps term and vote across restarts",
@@ -465,7 +468,7 @@ var (
 
 	committedConflict = &libraryRule{
 		Rule: rule.Rule{
-			Name: "committed-conflict", Part: "apply", Cause: "committed-conflict", IsMust: true, IsUnsafe: true,
+			Name: causes.CommittedConflict, Part: "apply", Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
 			Title: "commit one entry at each index",
 			Says:  "{Node} committed a different entry at index {index} than node {peer} had",
 			Step: "Check that all nodes start with the same voters and log, and that Storage keeps entries, " +
@@ -515,5 +518,5 @@ var (
 		call: "{step}", mayStall: true, isNear: true,
 	}
 	proposalsLost = neverStepped.variant("{step}",
-		"{Node} forwarded {count} {type} to node {peer}, which passed none to {step()}").causing("forward-lost")
+		"{Node} forwarded {count} {type} to node {peer}, which passed none to {step()}").causing(causes.ForwardLost)
 )

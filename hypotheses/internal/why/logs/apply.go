@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -58,18 +59,18 @@ func (in *input) applyStallCause(l *timeline.Lane, a *timeline.ApplyStall) cause
 
 	switch again, isRepeated := l.RepeatsReady(in.patience, a.CommitBy.I, a.To); {
 	case isRepeated && a.Unstored.OK() && a.Open:
-		c.name = "ready-not-drained"
+		c.name = causes.ReadyNotDrained
 		c.summary = fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
 		c.evidence = check.AddQuotes(in.quote(again, "the same entries again"), c.evidence...)
 		a.Unstored = timeline.Proof{}
 	case a.Unstored.OK():
-		c.name = "slow-disk"
+		c.name = causes.SlowDisk
 		c.summary = fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, l.Node)
 	case a.Moving:
-		c.name = "slow-apply"
+		c.name = causes.SlowApply
 		c.summary = fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", l.Node, a.Commit, a.Applied)
 	default:
-		c.name = "state-machine-blocked"
+		c.name = causes.StateMachineBlocked
 		c.summary = fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", l.Node, a.Commit, a.Applied)
 	}
 
@@ -122,7 +123,7 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
 
 	lines := append(in.quote(first.Pending, "entry %d is not persisted yet", first.Index),
 		in.quote(first.Applied, "counted as applied, but never listed as committed")...)
-	r := in.newMistake("light-ready-dropped", "ready-not-drained", []raftdiag.NodeID{l.Node}, first.Pending, lines, "%s", summary)
+	r := in.newMistake("light-ready-dropped", causes.ReadyNotDrained, []raftdiag.NodeID{l.Node}, first.Pending, lines, "%s", summary)
 	r.Assumes = "the program logs every committed entry that it applies"
 	if !listsEntries { // a sole voter gets all of its entries that way, so nothing shows that it would log one
 		r.State = check.Open
@@ -172,7 +173,7 @@ func (in *input) findUnnotifiedClients() []*result {
 
 	summary := fmt.Sprintf("leader %s keeps applying entries, but its clients time out (%s)", l.Node, phrase.Times(timeouts))
 	r := in.newResult(check.Down, first, ten.Term, summary,
-		cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
+		cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
 			check.AddQuotes(in.quote(first, "the first client timeout"), in.quote(applied, "entries are applied")...)})
 	r.setLeader(l.Node)
 	r.Assumes = "the clients' timeout is long enough for a commit"
@@ -188,7 +189,7 @@ func (in *input) findWaitingClient(l *timeline.Lane) []*result {
 
 	index := w.Event().Index
 	summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, index)
-	found := cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
+	found := cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
 		check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)}
 	r := in.newResult(check.Down, w, termAt(w), summary, append(in.snapshotCauses(l, index), found)...)
 	r.Index = new(uint64(index))
@@ -204,7 +205,7 @@ func (in *input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 	if len(installed) <= in.patience.Rounds || at < 0 {
 		return nil
 	}
-	return []cause{{"snapshot-loop", []raftdiag.NodeID{l.Node},
+	return []cause{{causes.SnapshotLoop, []raftdiag.NodeID{l.Node},
 		fmt.Sprintf("node %s received %d snapshots, one of which contained entry %d: the entry was never applied on its own, "+
 			"so its client was not notified", l.Node, len(installed), i),
 		check.AddQuotes(in.quote(installed[0], "the first snapshot"), in.quote(installed[at], "the snapshot that covers the entry")...)}}
@@ -226,7 +227,7 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*result {
 	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
 		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
 	r := in.newResult(check.Down, first, 0, summary,
-		cause{"state-machine-blocked", []raftdiag.NodeID{l.Node}, summary,
+		cause{causes.StateMachineBlocked, []raftdiag.NodeID{l.Node}, summary,
 			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
 	return one(in.suspect(r, catalogue.ApplyStalled, "add the lines before the first failure, and the state machine's log",
 		"the state machine's log"))
@@ -268,7 +269,7 @@ func (in *input) findCommitLags() []*result {
 		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
 	}
 
-	r := in.newDegraded(first.Committed, []cause{{"follower-lagging", who, summary, lines}}, summary)
+	r := in.newDegraded(first.Committed, []cause{{causes.FollowerLagging, who, summary, lines}}, summary)
 	if f := first.Receipt.Lane; f.Shows(raftdiag.EntryCommitted)+f.Shows(raftdiag.State) == 0 {
 		r.Assumes = "the program logs commits on followers as it does on the leader"
 	}

@@ -1,6 +1,9 @@
 package logs
 
-import "github.com/raftdiag/raftdiag/hypotheses/internal/check"
+import (
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
 
 // A messageCheck examines one life of one group. gateSteps in judge.go has the order of the checks, and the rules by which
 // their results affect each other.
@@ -8,19 +11,19 @@ type messageCheck = check.Check[*input, *result]
 
 // Impossible states. One counts only if no restart can have occurred between the lines that show it.
 var (
-	twoLeaders = &messageCheck{Name: "two-leaders", Run: (*input).findTwoLeaders,
+	twoLeaders = &messageCheck{Name: causes.TwoLeaders, Run: (*input).findTwoLeaders,
 		Doc: "Two nodes with overlapping voter sets lead the same term."}
-	oneNodeGroups = &messageCheck{Name: "one-node-groups", Run: (*input).findOneNodeGroups,
+	oneNodeGroups = &messageCheck{Name: causes.OneNodeGroups, Run: (*input).findOneNodeGroups,
 		Doc: "Two nodes lead the same term, and neither knows of the other."}
 	twoLeadersHeard = &messageCheck{Name: "two-leaders-heard", Run: (*input).findTwoLeadersHeard,
 		Doc: "A node receives messages from two leaders in the same term."}
-	committedConflict = &messageCheck{Name: "committed-conflict", Run: (*input).findCommittedConflicts,
+	committedConflict = &messageCheck{Name: causes.CommittedConflict, Run: (*input).findCommittedConflicts,
 		Doc: "The same index is committed with two different terms."}
-	doubleVote = &messageCheck{Name: "double-vote", Run: (*input).findDoubleVotes,
+	doubleVote = &messageCheck{Name: causes.DoubleVote, Run: (*input).findDoubleVotes,
 		Doc: "A node votes for two candidates in the same term."}
 	voteAfterOwn = &messageCheck{Name: "vote-after-own", Run: eachLane((*input).findVoteAfterOwn),
 		Doc: "A candidate votes for itself and for another in one term."}
-	staleLogVote = &messageCheck{Name: "stale-log-vote", Run: eachLane((*input).findStaleLogVotes),
+	staleLogVote = &messageCheck{Name: causes.StaleLogVote, Run: eachLane((*input).findStaleLogVotes),
 		Doc: "A node votes for a candidate whose log is less up to date than its own."}
 	forgottenVote = &messageCheck{Name: "forgotten-vote", Run: eachLane((*input).findForgottenVote),
 		Doc: "A node restarts in the term in which it voted, without the vote."}
@@ -52,9 +55,9 @@ var (
 		Doc: "The program's own check reports a violated invariant."}
 	nextZero = &messageCheck{Name: "next-zero", Run: eachLane((*input).findNextZero),
 		Doc: "A leader sets a follower's next index to 0."}
-	staleMatch = &messageCheck{Name: "stale-match", Run: eachLane((*input).findStaleMatch),
+	staleMatch = &messageCheck{Name: causes.StaleMatch, Run: eachLane((*input).findStaleMatch),
 		Doc: "A leader updates a match index from a response of an earlier term."}
-	appliedOutOfOrder = &messageCheck{Name: "applied-out-of-order", Run: eachLane((*input).findAppliedOutOfOrder),
+	appliedOutOfOrder = &messageCheck{Name: causes.AppliedOutOfOrder, Run: eachLane((*input).findAppliedOutOfOrder),
 		Doc: "An entry is applied before an earlier one."}
 )
 
@@ -76,11 +79,11 @@ var (
 		Doc: "No node has campaigned since it started."}
 	longElection = &messageCheck{Name: "long-election", Run: (*input).findLongElections,
 		Doc: "A quorum campaigned many times before a leader was elected."}
-	disruptiveNode = &messageCheck{Name: "disruptive-node", Run: (*input).findDisruptiveNodes,
+	disruptiveNode = &messageCheck{Name: causes.DisruptiveNode, Run: (*input).findDisruptiveNodes,
 		Doc: "A node repeatedly deposes leaders but never becomes leader."}
 	flappingLeader = &messageCheck{Name: "flapping-leader", Run: (*input).findFlappingLeaders,
 		Doc: "Several consecutive leaders commit nothing, or are quickly deposed."}
-	needlessElections = &messageCheck{Name: "needless-election", Run: (*input).findNeedlessElections,
+	needlessElections = &messageCheck{Name: causes.NeedlessElection, Run: (*input).findNeedlessElections,
 		Doc: "A follower campaigns just after a valid heartbeat."}
 	refusedProposals = &messageCheck{Name: "refused-proposals", Run: eachLane((*input).findRefusedProposals),
 		Doc: "A node repeatedly rejects proposals."}
@@ -108,7 +111,7 @@ var (
 
 // Faults of a single node, which usually block no write.
 var (
-	snapshotLoop = &messageCheck{Name: "snapshot-loop", Run: (*input).findSnapshotLoops,
+	snapshotLoop = &messageCheck{Name: causes.SnapshotLoop, Run: (*input).findSnapshotLoops,
 		Doc: "A follower repeatedly receives snapshots."}
 	downNode = &messageCheck{Name: "down-node", Run: eachNode((*input).findDownNode),
 		Doc: "A node is down while a quorum commits."}

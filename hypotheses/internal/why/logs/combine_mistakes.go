@@ -5,15 +5,16 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // mistakeEffects lists the impossible states that a mistake leads to.
 var mistakeEffects = map[string][]string{
-	"all-bootstrap":       {"two-leaders", "committed-conflict"},
-	"joiner-bootstraps":   {"two-leaders", "committed-conflict"},
-	"restart-bootstraps":  {"two-leaders", "committed-conflict", "log-lost", "term-regressed"},
-	"snapshot-not-stored": {"log-lost"},
-	"wrong-member-id":     {"wrong-peer-address"},
+	"all-bootstrap":       {causes.TwoLeaders, causes.CommittedConflict},
+	"joiner-bootstraps":   {causes.TwoLeaders, causes.CommittedConflict},
+	"restart-bootstraps":  {causes.TwoLeaders, causes.CommittedConflict, causes.LogLost, causes.TermRegressed},
+	"snapshot-not-stored": {causes.LogLost},
+	"wrong-member-id":     {causes.WrongPeerAddress},
 }
 
 // concerns reports whether o is about one of a mistake's nodes, and is either ongoing or a violation that the mistake leads

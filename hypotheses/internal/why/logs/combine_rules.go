@@ -100,7 +100,7 @@ func extendStallToLaterTerms(c *combiner) {
 // unlessLeaderlessAlready drops a leaderless period if an earlier check has found an ongoing one with the cause no-tick.
 func unlessLeaderlessAlready(c *combiner, _ *result) bool {
 	return !slices.ContainsFunc(c.earlier, func(o *result) bool {
-		return o.Point() == catalogue.NoLeader && o.IsOngoing() && len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == "no-tick"
+		return o.Point() == catalogue.NoLeader && o.IsOngoing() && len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == causes.NoTick
 	})
 }
 
@@ -167,7 +167,7 @@ func unlessOngoing(c *combiner, _ *result) bool {
 // unlessClientsSearchLeader drops a follower's rejections while another fault blocks writes: clients that time out try other
 // nodes.
 func unlessClientsSearchLeader(c *combiner, r *result) bool {
-	return r.Causes[0].Name != "not-leader" || unlessOngoing(c, r)
+	return r.Causes[0].Name != causes.NotLeader || unlessOngoing(c, r)
 }
 
 // unlessProposalsAreExplained drops a result if an earlier one blocks writes in its term, or until the end of the logs.

@@ -16,7 +16,7 @@ func unlessStateIsImpossible(c *combiner, _ *result) bool { return len(c.states)
 
 // unlessLogIsLost drops a result whose node is known to have lost entries.
 func unlessLogIsLost(c *combiner, r *result) bool {
-	return !slices.ContainsFunc(c.states, func(s *result) bool { return s.Violation.Name == "log-lost" && namesNode(s, r.Node) })
+	return !slices.ContainsFunc(c.states, func(s *result) bool { return s.Violation.Name == causes.LogLost && namesNode(s, r.Node) })
 }
 
 // dropStatesOfSharedIDs drops the impossible states of an ID that several processes use: its lane mixes the terms, logs and
@@ -24,7 +24,7 @@ func unlessLogIsLost(c *combiner, r *result) bool {
 func dropStatesOfSharedIDs(c *combiner) {
 	var shared []string
 	for _, s := range c.states {
-		if v := s.Violation; v.Name == "duplicate-id" && c.in.isProven(v) {
+		if v := s.Violation; v.Name == causes.DuplicateID && c.in.isProven(v) {
 			shared = append(shared, v.Nodes...)
 		}
 	}
@@ -62,14 +62,14 @@ type stateEffect struct {
 
 // stateEffects lists the impossible states that block writes, causes before their consequences.
 var stateEffects = []stateEffect{
-	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
-	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
-	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress, isUnsentByProgress},
-	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *result) bool {
+	{causes.LogRegressed, catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
+	{causes.LeaderUnmatched, catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
+	{causes.ProgressBroken, catalogue.NoQuorum, true, isStallOfProgress, isUnsentByProgress},
+	{causes.AppliedAhead, catalogue.ApplyStalled, false, func(_ *combiner, _, r *result) bool {
 		return r.Point() == catalogue.ApplyStalled
 	}, nil},
-	{"wrong-peer-address", catalogue.NoDelivery, false, isDisruptionByAddressee, isMisroutedElection},
-	{"duplicate-id", catalogue.NoLeader, false, func(_ *combiner, _, r *result) bool {
+	{causes.WrongPeerAddress, catalogue.NoDelivery, false, isDisruptionByAddressee, isMisroutedElection},
+	{causes.DuplicateID, catalogue.NoLeader, false, func(_ *combiner, _, r *result) bool {
 		return r.Point() == catalogue.NoLeader || r.Point() == nil && r.Stall == nil
 	}, nil},
 }
@@ -81,15 +81,15 @@ func isStallOfNode(_ *combiner, state, r *result) bool {
 // isApplyOfUnstored reports whether r is an apply stall that a leader's unpersisted entries explain. The followers' copies
 // commit them, but raft-rs hands out only the entries that it counts as persisted.
 func isApplyOfUnstored(state, r *result) bool {
-	isStuck := len(r.Causes) > 0 && slices.Contains([]string{"state-machine-blocked", "slow-apply", "slow-disk"}, r.Causes[0].Name)
-	isExplained := len(r.Causes) > 0 && r.Causes[0].Name == "log-regressed" && r.Point() == catalogue.ApplyStalled
+	isStuck := len(r.Causes) > 0 && slices.Contains([]string{causes.StateMachineBlocked, causes.SlowApply, causes.SlowDisk}, r.Causes[0].Name)
+	isExplained := len(r.Causes) > 0 && r.Causes[0].Name == causes.LogRegressed && r.Point() == catalogue.ApplyStalled
 	return (isStuck || isExplained) && r.Stall == nil && r.IsOngoing() && state.term() <= r.At.Lane.Term()
 }
 
 // isMisroutedElection reports whether r is a leaderless period in which vote requests arrive at the wrong node.
 func isMisroutedElection(state, r *result) bool {
 	t := state.At.Event().Type
-	isUnanswered := slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == "quorum-lost" })
+	isUnanswered := slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == causes.QuorumLost })
 	return r.Point() == catalogue.NoLeader && isUnanswered && (t == raftdiag.MsgVote || t == raftdiag.MsgPreVote)
 }
 
@@ -129,7 +129,7 @@ func isUnsentByProgress(state, r *result) bool {
 // isDisruptionByAddressee reports whether the disruptive node of r is the one whose messages
 // arrive elsewhere: it hears no leader, and campaigns.
 func isDisruptionByAddressee(_ *combiner, state, r *result) bool {
-	isDisruption := r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node"
+	isDisruption := r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == causes.DisruptiveNode
 	return isDisruption && slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -35,7 +36,8 @@ func (c *stalledEntry) suggestUnsentResponses(r *result) {
 		if !p.Reply.OK() || len(appends) > 1 && int(appends[len(appends)-2]) >= ten.Begin {
 			return
 		}
-		found = append(found, cause{"answer-not-sent", []raftdiag.NodeID{p.Node}, "the leader reacts to no response that its followers create",
+		found = append(found, cause{causes.AnswerNotSent, []raftdiag.NodeID{p.Node},
+			"the leader reacts to no response that its followers create",
 			c.in.quote(p.Reply, "created; raft-rs does not log the send")})
 	}
 
@@ -48,7 +50,7 @@ func (c *stalledEntry) suggestUnsentResponses(r *result) {
 // suggestUnsentVotes explains a leaderless period in which all voters keep creating vote requests, and none
 // creates anything else. The first request to arrive would get a response.
 func (in *input) suggestUnsentVotes(r *result) {
-	isUnexplained := len(r.Causes) > 0 && r.Causes[0].Name == "quorum-lost"
+	isUnexplained := len(r.Causes) > 0 && r.Causes[0].Name == causes.QuorumLost
 	if !in.patience.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.timeline.Leaders()) > 0 {
 		return
 	}
@@ -62,7 +64,7 @@ func (in *input) suggestUnsentVotes(r *result) {
 
 	r.Mistake = "votes-not-received"
 	r.Says = "no leader: every voter creates vote requests, and none receives one"
-	r.Causes = append(mergeCauses([]cause{{"dropped-before-send", in.timeline.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
+	r.Causes = append(mergeCauses([]cause{{causes.DroppedBeforeSend, in.timeline.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
 	r.Causes[0].Suggested = true
 	r.Remedy = mistakes.Advice(r.Mistake, raftdiag.RaftRs)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -48,7 +49,7 @@ func (in *input) describe() Cluster {
 		if clock.Steps > 0 {
 			summary := fmt.Sprintf("the clock offset between nodes %s and %s jumps %d times; this does not affect Raft, "+
 				"and durations are only measured within one log", clock.From, clock.To, clock.Steps)
-			c.Remarks = append(c.Remarks, raftdiag.Note{Name: "clock-step", Summary: summary, Evidence: []raftdiag.Quote{}})
+			c.Remarks = append(c.Remarks, raftdiag.Note{Name: causes.ClockStep, Summary: summary, Evidence: []raftdiag.Quote{}})
 		}
 	}
 	return c
@@ -73,10 +74,10 @@ func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
 			now := p.Event().Config
 			added, removed := compareVoters(before, now)
 			for _, n := range added {
-				note("member-added", "joins", n, p)
+				note(causes.MemberAdded, "joins", n, p)
 			}
 			for _, n := range removed {
-				note("member-removed", "leaves", n, p)
+				note(causes.MemberRemoved, "leaves", n, p)
 			}
 			before = now
 		}

@@ -27,7 +27,7 @@ func (in *input) emptyVoterCauses() (out []cause) {
 		p := configs[len(configs)-1]
 		_, hi := l.Bounds()
 		if len(p.Event().Config.Voters) == 0 && l.Elections(p.I, hi) == 0 && !in.isWaitingToJoin(l) {
-			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node),
+			out = append(out, cause{causes.EmptyVoters, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node),
 				in.quote(p, "the configuration")})
 		}
 	}
@@ -35,7 +35,7 @@ func (in *input) emptyVoterCauses() (out []cause) {
 	for _, l := range in.timeline.Lanes {
 		_, hi := l.Bounds()
 		if p, ok := l.Last(raftdiag.Misconfigured, hi); ok && reportsNoVoters(p.Event().Text) {
-			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s reports: %s", l.Node, p.Event().Text),
+			out = append(out, cause{causes.EmptyVoters, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s reports: %s", l.Node, p.Event().Text),
 				in.cite(p, p.Event().Text)})
 		}
 	}
@@ -52,7 +52,7 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 
 	candidates := in.sortCandidates(vacs, voters)
 	for _, v := range candidates.undrained {
-		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node},
+		out = append(out, cause{causes.ReadyNotDrained, []raftdiag.NodeID{v.Lane.Node},
 			fmt.Sprintf("node %s campaigns %s, but no Ready is consumed: its vote requests are never sent", v.Lane.Node, phrase.Times(v.Campaigns)),
 			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
 	}
@@ -64,13 +64,13 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	}
 
 	if split := in.countSplitTerms(); split >= 2 && candidates.isAnyAnswered {
-		out = append(out, cause{"split-vote", nil, fmt.Sprintf("%d terms had several candidates, none of which won a majority", split),
+		out = append(out, cause{causes.SplitVote, nil, fmt.Sprintf("%d terms had several candidates, none of which won a majority", split),
 			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
 	}
 
 	late := candidates.lateVotes
 	if len(late) >= 2 {
-		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term has ended (%s)", phrase.Times(len(late))),
+		out = append(out, cause{causes.SlowNetwork, nil, fmt.Sprintf("votes arrive after their term has ended (%s)", phrase.Times(len(late))),
 			check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
 	}
 
@@ -79,7 +79,7 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	}
 
 	// The campaigns themselves come first if they outrun their votes, or if nothing else is wrong.
-	storm := cause{"election-storm", nil, fmt.Sprintf("%d consecutive campaigns", candidates.campaigns),
+	storm := cause{causes.ElectionStorm, nil, fmt.Sprintf("%d consecutive campaigns", candidates.campaigns),
 		in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
 	if len(late) >= 2 || candidates.isAnyAnswered && len(out) == 0 {
 		return append([]cause{storm}, out...)
@@ -188,7 +188,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	absent := in.findAbsentVoters(vacs[0], voters)
 	areDown := fmt.Sprintf("%s %s down", phrase.NodeIDs(absent.down), phrase.Plural(len(absent.down), "is", "are"))
 	if absent.leavesNoQuorum {
-		out = append(out, cause{"dead-voters", absent.down, areDown + ", which leaves no quorum", absent.downProof})
+		out = append(out, cause{causes.DeadVoters, absent.down, areDown + ", which leaves no quorum", absent.downProof})
 	}
 
 	var campaigns []raftdiag.Quote
@@ -221,7 +221,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	}
 
 	if len(absent.down) > 0 {
-		links = append(links, cause{"node-down", absent.down, areDown, absent.downProof})
+		links = append(links, cause{causes.NodeDown, absent.down, areDown, absent.downProof})
 	}
 
 	// If voters that were heard before are silent too, the unseen ones may just be behind the same partition.
@@ -231,7 +231,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	})
 	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)
 	if mayBlameGhosts && (!isOtherSilent || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
-		ghost := cause{"ghost-voters", ghosts,
+		ghost := cause{causes.GhostVoters, ghosts,
 			fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts), phrase.Plural(len(ghosts), "is", "are")),
 			check.AddQuotes(in.quote(voters.At, "the configuration"), absent.ghostProof...)}
 
@@ -247,14 +247,14 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			_, isCandidate := unanswered[n]
 			return !isCandidate
 		}
-		if c.name == "no-address" {
+		if c.name == causes.NoAddress {
 			return false // no request leaves the sender, whether or not the peer runs
 		}
-		looksLikeDown := slices.Contains([]string{"partition", "connection-refused", "node-down"}, c.name)
+		looksLikeDown := slices.Contains([]string{causes.Partition, causes.ConnectionRefused, causes.NodeDown}, c.name)
 		return looksLikeDown && slices.ContainsFunc(c.nodes, isQuiet) || slices.ContainsFunc(c.nodes, in.isNeverHeard)
 	}
 
-	lost := cause{"quorum-lost", nil, "vote requests are sent, but fewer than a majority respond", campaigns}
+	lost := cause{causes.QuorumLost, nil, "vote requests are sent, but fewer than a majority respond", campaigns}
 	if len(links) > 0 && !slices.ContainsFunc(links, mayBeDown) {
 		// The voters are running, so the link faults are the primary cause.
 		return slices.Concat(out, links, []cause{lost})
@@ -310,7 +310,7 @@ func (in *input) silentVoterCause(v *timeline.Vacancy, t *timeline.Tally, n raft
 		switch stated := in.sendErrorCause(p, n); {
 		case in.lacksGroup(n, *v):
 			return &repeated, false
-		case stated.name != "unreachable" || isCandidate || isRepeated: // an error without a class is still the best evidence
+		case stated.name != causes.Unreachable || isCandidate || isRepeated: // an error without a class is still the best evidence
 			return &stated, true
 		}
 	}
@@ -383,9 +383,9 @@ func (in *input) misroutedVoteCause() (cause, bool) {
 		if len(votes) == 0 || len(others) == 0 {
 			continue
 		}
-		name := "duplicate-id"
+		name := causes.DuplicateID
 		if slices.ContainsFunc(others, func(o *timeline.Lane) bool { return o.Shows(raftdiag.Sent) > 0 }) {
-			name = "wrong-peer-address" // the other processes have IDs of their own
+			name = causes.WrongPeerAddress // the other processes have IDs of their own
 		}
 		return cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("a vote request from node %s to a peer is answered under its own ID", l.Node),
 			in.quote(l.Proof(int(votes[0])), "a vote from node %s to itself", l.Node)}, true

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -192,7 +193,7 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	}
 	isLost := voters.Vote(canLead) == quorum.VoteLost
 	leader := in.findLeaderAtEnd()
-	hasGhostVoters := len(found) > 0 && found[0].name == "ghost-voters"
+	hasGhostVoters := len(found) > 0 && found[0].name == causes.GhostVoters
 	needsUnheard := len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost
 
 	switch {
@@ -248,8 +249,8 @@ func (in *input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []ca
 		lines = check.AddQuotes(lines, in.cite(by, why)...)
 	}
 
-	if len(down) == len(gone) && !slices.ContainsFunc(found, func(c cause) bool { return c.name == "dead-voters" }) {
-		out = append(out, cause{"dead-voters", down,
+	if len(down) == len(gone) && !slices.ContainsFunc(found, func(c cause) bool { return c.name == causes.DeadVoters }) {
+		out = append(out, cause{causes.DeadVoters, down,
 			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(down), phrase.Plural(len(down), "is", "are")), lines})
 	}
 	return append(out, found...)
@@ -322,10 +323,10 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 		r := in.newResult(check.Down, at, termAt(at),
 			fmt.Sprintf("node %s has no leader and rejects proposals (%s); it is not a voter in its own configuration, "+
 				"and there is no sign of the voters (%s)", n, phrase.Times(len(refused)), others),
-			cause{"duplicate-id", []raftdiag.NodeID{n},
+			cause{causes.DuplicateID, []raftdiag.NodeID{n},
 				fmt.Sprintf("the process runs as node %s, which is not a voter in its configuration: it may have been given another node's ID",
 					n), lines},
-			cause{"member-removed", []raftdiag.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
+			cause{causes.MemberRemoved, []raftdiag.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
 
 		results = append(results, in.suspect(r, catalogue.NoLeader,
 			fmt.Sprintf("add the log of %s, and check which ID each process was given", others), "the log of "+others))
@@ -343,7 +344,7 @@ func (in *input) isUnknownToAll(n raftdiag.NodeID) bool {
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		p, ok := l.FailuresTo(n, lo, hi)
-		if !ok || errclass.Of(p.Event().Text).InTransport != "no-address" {
+		if !ok || errclass.Of(p.Event().Text).InTransport != causes.NoAddress {
 			return false
 		}
 		found = true

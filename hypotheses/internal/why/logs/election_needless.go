@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -48,7 +49,7 @@ func (in *input) findNeedlessElections() []*result {
 	}
 
 	lines := check.AddQuotes(in.quote(first.heartbeat, "it responds to its leader"), in.quote(first.campaign, "it campaigns")...)
-	r := in.newResult(check.Open, first.campaign, 0, summary, cause{"needless-election", slices.Compact(nodes), summary, lines})
+	r := in.newResult(check.Open, first.campaign, 0, summary, cause{causes.NeedlessElection, slices.Compact(nodes), summary, lines})
 	for _, e := range all {
 		term, _ := e.heartbeat.Term()
 		r.LeaderTerms = append(r.LeaderTerms, term)

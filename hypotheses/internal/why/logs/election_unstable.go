@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 	"go.etcd.io/raft/v3/quorum"
@@ -135,7 +136,7 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 		}
 		r := in.newResult(check.Delayed, d.first, d.term,
 			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(d.count)),
-			cause{"disruptive-node", []raftdiag.NodeID{n},
+			cause{causes.DisruptiveNode, []raftdiag.NodeID{n},
 				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(d.count)),
 				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
 		results = append(results, in.confirm(r, catalogue.NoLeader))
@@ -159,7 +160,7 @@ func (in *input) findFlappingLeaders() (results []*result) {
 	}
 
 	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.patience.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
-		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == "no-tick" {
+		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == causes.NoTick {
 			results = one(r)
 			tenures = tenures[:brief]
 		}
@@ -206,7 +207,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 	point := catalogue.NoLeader
 	state := check.Down
 	what := "commit nothing"
-	found := cause{"leader-flapping", nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
+	found := cause{causes.LeaderFlapping, nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
 	if slices.ContainsFunc(run, (*timeline.Tenure).RaisedCommit) {
 		what = "each last less than " + phrase.Duration(in.patience.Clock)
 		found.summary = "each leader is deposed soon after its election"
@@ -227,7 +228,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
 	}
 	if isSilent && in.library() != raftdiag.HashicorpRaft { // it runs its own timers
-		found.name = "no-tick"
+		found.name = causes.NoTick
 		found.nodes = who
 		found.summary = "the leaders send no heartbeats, so their followers campaign"
 		in.assume(coverage.Assumption("the program logs every heartbeat that it sends"), first.Lane.Proof(first.Begin))
@@ -286,7 +287,8 @@ func (in *input) findEndlessVotes() (results []*result) {
 		summary := fmt.Sprintf("%s campaign in term after term (%d so far), and no leader is elected", phrase.NodeIDs(by), len(terms))
 		lines := check.AddQuotes(in.quote(first, "a vote request in term %d", first.Event().Term),
 			in.quote(last, "another vote request in term %d", e.Term)...)
-		return one(in.confirm(in.newResult(check.Down, first, e.Term, summary, cause{"election-storm", by, summary, lines}), catalogue.NoLeader))
+		storm := cause{causes.ElectionStorm, by, summary, lines}
+		return one(in.confirm(in.newResult(check.Down, first, e.Term, summary, storm), catalogue.NoLeader))
 	}
 	return results
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -30,7 +31,7 @@ func (in *input) findVoterlessNode(l *timeline.Lane) []*result {
 	}
 
 	summary := fmt.Sprintf("node %s reports that its configuration has no voters", l.Node)
-	found := cause{"empty-voters", []raftdiag.NodeID{l.Node}, summary, in.cite(report, report.Event().Text)}
+	found := cause{causes.EmptyVoters, []raftdiag.NodeID{l.Node}, summary, in.cite(report, report.Event().Text)}
 	r := in.newResult(check.Down, report, termAt(report), summary, found)
 	return one(in.suspect(r, catalogue.NoLeader, "add the logs of all nodes, from their start", "the logs of all nodes"))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -47,7 +48,7 @@ func (in *input) findIdleVoters() []*result {
 	}
 
 	lines := check.AddQuotes(in.quote(waited, "still no campaign"), starts...)
-	found := append(in.emptyVoterCauses(), cause{"no-tick", who, phrase.NodeIDs(who) + " never campaign", lines})
+	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, phrase.NodeIDs(who) + " never campaign", lines})
 	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
 	r := in.confirm(in.newResult(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
 	showsRoles := func(l *timeline.Lane) bool { return l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged) > 0 }
@@ -83,7 +84,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
 	if held := l.HeldBack(request, v.From, v.To, in.patience); len(held) > 1 {
 		in.assume(l.HandOverCoverage(request.Type, in.patience).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
-		return cause{"dropped-before-send", []raftdiag.NodeID{me},
+		return cause{causes.DroppedBeforeSend, []raftdiag.NodeID{me},
 			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
 			in.quote(held[0], "created but never sent")}, true
 	}
@@ -104,7 +105,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	}
 
 	if !other.Heard(me, raftdiag.MsgVote, raftdiag.MsgPreVote) || !v.Open && !mostArrive(l, other) {
-		return cause{"partition", link, fmt.Sprintf("node %s's requests do not reach node %s", me, n),
+		return cause{causes.Partition, link, fmt.Sprintf("node %s's requests do not reach node %s", me, n),
 			in.quote(t.Ask, "a request that does not arrive")}, true
 	}
 
@@ -116,13 +117,13 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 
 	if held := other.HeldBack(response, lo, hi, in.patience); len(held) > 1 {
 		in.assume(other.HandOverCoverage(response.Type, in.patience).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
-		return cause{"answer-not-sent", []raftdiag.NodeID{n},
+		return cause{causes.AnswerNotSent, []raftdiag.NodeID{n},
 			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
 			in.quote(held[0], "created but never sent")}, true
 	}
 
 	if ready, ok := other.Unlisted(lo, hi, in.patience); ok && !l.Heard(n, response.Type) {
-		return cause{"answer-not-sent", []raftdiag.NodeID{n},
+		return cause{causes.AnswerNotSent, []raftdiag.NodeID{n},
 			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
 	}
 
@@ -135,7 +136,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	if len(receipts) > 1 && other.Prints(timeline.Out, response.Type) == 0 && coverage != timeline.NotLogged {
 		receipt := other.Proof(int(receipts[0]))
 		in.assume(coverage.Assumption(timeline.AssumesMessage(timeline.Out, response.Type)), receipt)
-		return cause{"step-error", []raftdiag.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
+		return cause{causes.StepError, []raftdiag.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
 			in.quote(receipt, "received; no response follows")}, true
 	}
 
@@ -143,7 +144,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 		return c, true
 	}
 
-	return cause{"one-way-partition", link, fmt.Sprintf("node %s receives node %s's requests, but its responses do not arrive", n, me),
+	return cause{causes.OneWayPartition, link, fmt.Sprintf("node %s receives node %s's requests, but its responses do not arrive", n, me),
 		in.quote(t.Ask, "a request that was received")}, true
 }
 
@@ -172,7 +173,7 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 		}
 
 		if won.OK() {
-			out = append(out, cause{"votes-not-counted", []raftdiag.NodeID{v.Lane.Node},
+			out = append(out, cause{causes.VotesNotCounted, []raftdiag.NodeID{v.Lane.Node},
 				fmt.Sprintf("node %s receives votes from a majority but does not become leader", v.Lane.Node),
 				in.quote(won, "this vote completes a majority")})
 		}

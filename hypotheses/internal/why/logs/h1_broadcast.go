@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -26,7 +27,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 
 	switch {
 	case p.Head.OK():
-		return []cause{{"dropped-before-send", who,
+		return []cause{{causes.DroppedBeforeSend, who,
 			fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
 			c.in.quote(p.Head, "created but never sent")}}
 
@@ -34,7 +35,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 		return c.progressCauses(p)
 
 	case l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
-		return []cause{{"not-a-voter", who, fmt.Sprintf("the leader has no Progress row for node %s", p.Node),
+		return []cause{{causes.NotAVoter, who, fmt.Sprintf("the leader has no Progress row for node %s", p.Node),
 			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node %s", p.Node)}}
 	}
 	return c.leaderLoopCauses(who)
@@ -50,15 +51,15 @@ func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 	row := p.Row.Event()
 	switch {
 	case row.Progress.State == raftdiag.Snapshot || row.PendingSnapshot > 0:
-		return named("snapshot-pending", "node %s is in state Snapshot, with snapshot %d pending", p.Node, row.PendingSnapshot)
+		return named(causes.SnapshotPending, "node %s is in state Snapshot, with snapshot %d pending", p.Node, row.PendingSnapshot)
 	case row.Paused && row.Progress.State == raftdiag.Replicate:
-		return named("inflight-full",
+		return named(causes.InflightFull,
 			"node %s is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response", p.Node)
 	case row.Paused:
-		return named("progress-paused", "node %s is in state %s and paused at match index %d with nothing in flight",
+		return named(causes.ProgressPaused, "node %s is in state %s and paused at match index %d with nothing in flight",
 			p.Node, row.Progress.State, row.Match)
 	case row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
-		return named("dropped-before-send",
+		return named(causes.DroppedBeforeSend,
 			"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
 			p.Node, row.Next, c.Stall.Index)
 	}
@@ -67,7 +68,8 @@ func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 	if loop := c.leaderLoopCauses(who); len(loop) > 0 {
 		return loop
 	}
-	return named("dropped-before-send", "node %s is in state %s and not paused, but no append for it is logged", p.Node, row.Progress.State)
+	return named(causes.DroppedBeforeSend,
+		"node %s is in state %s and not paused, but no append for it is logged", p.Node, row.Progress.State)
 }
 
 // leaderLoopCauses returns the fault in the leader's Raft loop, if any, that explains why it sends nothing.
@@ -83,11 +85,11 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	sent := l.Count(raftdiag.Sent, c.Stall.From, c.Stall.To)
 	switch {
 	case states >= c.in.patience.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
-		return []cause{{"ready-not-drained", who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
+		return []cause{{causes.ReadyNotDrained, who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
 	case readies > 0 && sent == 0 && l.ReadyMessages(c.Stall.From, c.Stall.To) > 0:
-		return []cause{{"ready-not-drained", who, "Ready contains messages, but none is sent", by}}
+		return []cause{{causes.ReadyNotDrained, who, "Ready contains messages, but none is sent", by}}
 	case states == 0 && readies == 0 && sent == 0:
-		return []cause{{"leader-stalled", who, "the leader's log shows no Ready and no message after the entry", by}}
+		return []cause{{causes.LeaderStalled, who, "the leader's log shows no Ready and no message after the entry", by}}
 	}
 	return nil
 }
@@ -97,7 +99,7 @@ func (c *stalledEntry) configCauses() []cause {
 	var out []cause
 	if l := c.Stall.Tenure.Lane; l != nil {
 		if p, ok := l.Last(raftdiag.Misconfigured, c.Stall.To); ok {
-			out = append(out, cause{"not-a-voter", nil, "the application reports that its configuration has too few voters",
+			out = append(out, cause{causes.NotAVoter, nil, "the application reports that its configuration has too few voters",
 				c.in.cite(p, p.Event().Text)})
 		}
 	}
@@ -109,12 +111,12 @@ func (c *stalledEntry) configCauses() []cause {
 func (in *input) findFrozenLoops() (results []*result) {
 	for _, f := range in.timeline.Freezes(in.patience) {
 		leader := f.Tenure.Leader
-		name := "leader-stalled"
+		name := causes.LeaderStalled
 		what := "logs nothing"
 		detail := fmt.Sprintf("node %s's Raft loop is stalled: its log continues with %d proposals and %d incoming messages, "+
 			"but no %s or outgoing message", leader, f.Waiting, f.Received, in.word("Ready, state", "state"))
 		if f.States > 1 {
-			name, what = "ready-not-drained", "processes no Ready"
+			name, what = causes.ReadyNotDrained, "processes no Ready"
 			detail = fmt.Sprintf("node %s logs %d times that a Ready is available, but none is consumed and no message is sent", leader, f.States)
 		}
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -62,9 +63,9 @@ func (v *silentVoter) blame(name string, evidence []raftdiag.Quote, format strin
 func (v *silentVoter) errorCauses() (out []cause) {
 	if q, ok := v.Lane.First(raftdiag.StepFailed, v.from, v.to); ok {
 		text := q.Event().Text
-		name := "step-error"
-		if errclass.Of(text).InTransport == "undecodable" {
-			name = "undecodable"
+		name := causes.StepError
+		if errclass.Of(text).InTransport == causes.Undecodable {
+			name = causes.Undecodable
 		}
 		out = append(out, v.blame(name, v.in.cite(q, text), "node %s did not pass it to Raft: %s", v.Node, text))
 	}
@@ -95,10 +96,10 @@ func (v *silentVoter) termCauses() []cause {
 	}
 
 	shown := v.in.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", v.Node, role.Term)
-	out := []cause{v.blame("term-mismatch", shown, "node %s is in term %d, but the leader is in term %d", v.Node, role.Term, term)}
+	out := []cause{v.blame(causes.TermMismatch, shown, "node %s is in term %d, but the leader is in term %d", v.Node, role.Term, term)}
 
 	if n, q := v.entry.findDisruptor(f, role); n != 0 {
-		out = append(out, cause{"disruptive-node", []raftdiag.NodeID{n},
+		out = append(out, cause{causes.DisruptiveNode, []raftdiag.NodeID{n},
 			fmt.Sprintf("node %s, which never becomes leader, requested node %s's vote in term %d and so moved it past the leader's term",
 				n, v.Node, role.Term),
 			v.in.quote(q, "its vote request")})
@@ -118,7 +119,7 @@ func (v *silentVoter) loopCauses() []cause {
 
 	switch {
 	case isUnlisted && !isUnstable:
-		return []cause{v.blame("answer-not-sent", v.in.quoteUnlisted(ready),
+		return []cause{v.blame(causes.AnswerNotSent, v.in.quoteUnlisted(ready),
 			"each Ready of node %s has persisted messages, and none is sent", v.Node)}
 
 	case isReplyCreated && v.entry.countTurnsAfter(reply) == 0:
@@ -128,40 +129,41 @@ func (v *silentVoter) loopCauses() []cause {
 		}
 		created := v.in.cite(reply, caption)
 		return []cause{
-			v.blame("loop-stalled", created, "node %s creates its response, then its Raft loop stops logging: it is blocked before the send, "+
+			v.blame(causes.LoopStalled, created, "node %s creates its response, then its Raft loop stops logging: it is blocked before the send, "+
 				"at the point where entries are persisted", v.Node),
-			v.blame("slow-disk", created, "node %s may be blocked writing the entry, which must finish before it responds", v.Node),
+			v.blame(causes.SlowDisk, created, "node %s may be blocked writing the entry, which must finish before it responds", v.Node),
 		}
 
 	case isReplyCreated:
-		return []cause{v.blame("answer-not-sent", v.in.quote(reply, "created but never sent"),
+		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(reply, "created but never sent"),
 			"node %s creates its response but never hands it to the transport", v.Node)}
 
 	case isUnstable:
-		return []cause{v.blame("slow-disk", v.in.quote(unstable, "entries remain unstable"),
+		return []cause{v.blame(causes.SlowDisk, v.in.quote(unstable, "entries remain unstable"),
 			"node %s's entries remain unstable: its storage does not persist them", v.Node)}
 
 	case grown.OK():
-		return []cause{v.blame("answer-not-sent", v.in.quote(grown, "node %s's log has grown", v.Node),
+		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(grown, "node %s's log has grown", v.Node),
 			"node %s stored the entry but sends no response", v.Node)}
 
 	case f.Elections(v.from, v.to) > 0:
 		return []cause{
-			v.blame("step-error", nil, "node %s receives the leader's messages but still campaigns: they do not reach its Raft module", v.Node),
-			v.blame("wrong-state", nil, "node %s is a candidate while the leader's messages arrive", v.Node),
+			v.blame(causes.StepError, nil, "node %s receives the leader's messages but still campaigns: they do not reach its Raft module", v.Node),
+			v.blame(causes.WrongState, nil, "node %s is a candidate while the leader's messages arrive", v.Node),
 		}
 
 	case v.isLoopSilent():
-		return []cause{v.blame("loop-stalled", nil, "node %s logs incoming messages but no further Ready: its Raft loop is stalled", v.Node)}
+		return []cause{v.blame(causes.LoopStalled, nil, "node %s logs incoming messages but no further Ready: its Raft loop is stalled", v.Node)}
 
 	case v.entry.hasLogGap(v.Place):
-		return []cause{v.blame("log-mismatch", nil, "node %s's log ends before the append's previous entry, but it sends no rejection", v.Node)}
+		return []cause{v.blame(causes.LogMismatch, nil,
+			"node %s's log ends before the append's previous entry, but it sends no rejection", v.Node)}
 	}
 
 	return []cause{
-		v.blame("step-error", nil,
+		v.blame(causes.StepError, nil,
 			"node %s's Raft loop is running, but its log does not grow: the append does not reach its Raft module", v.Node),
-		v.blame("loop-stalled", nil, "node %s's Raft loop does not process the append", v.Node),
+		v.blame(causes.LoopStalled, nil, "node %s's Raft loop does not process the append", v.Node),
 	}
 }
 

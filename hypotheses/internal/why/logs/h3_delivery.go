@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -18,7 +19,7 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	for _, p := range blocked {
 		if p.Emptied.OK() {
-			out = append(out, cause{"undecodable", []raftdiag.NodeID{c.Stall.Tenure.Leader, p.Node},
+			out = append(out, cause{causes.Undecodable, []raftdiag.NodeID{c.Stall.Tenure.Leader, p.Node},
 				fmt.Sprintf("node %s receives the appends without their entries", p.Node),
 				check.AddQuotes(c.in.quote(p.Head, "sent with entries"), c.in.quote(p.Emptied, "received without entries")...)})
 		} else if p.Stop == timeline.Heard {
@@ -42,10 +43,10 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	if n := len(unclassified); n >= c.in.patience.Rounds && c.followsAppend(p, unclassified[n-1]) {
 		stated := c.in.sendErrorCause(unclassified[n-1], to)
 		guessed := c.lossCauses(p, from, to)
-		if guessed[0].name != "partition" && guessed[0].name != "one-way-partition" {
+		if guessed[0].name != causes.Partition && guessed[0].name != causes.OneWayPartition {
 			stated.name, stated.nodes = guessed[0].name, guessed[0].nodes // some messages arrive, so the peer is reachable
 		} else if c.in.passesOnlyVotes(unclassified[0], to) {
-			stated.name, stated.nodes = "packet-loss", guessed[0].nodes
+			stated.name, stated.nodes = causes.PacketLoss, guessed[0].nodes
 			c.guessedCause = stated.name // the link may also have come back between the two
 		}
 		return append([]cause{stated}, guessed...)
@@ -53,10 +54,10 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 
 	var out []cause
 	if isPersistedUnlogged(p) && len(c.StoppedAt(timeline.Heard)) == len(c.Places)-1 {
-		out = append(out, cause{"answer-not-sent", []raftdiag.NodeID{from},
+		out = append(out, cause{causes.AnswerNotSent, []raftdiag.NodeID{from},
 			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
 			c.in.quote(p.Reply, "created; no send is logged")})
-		c.guessedCause = "answer-not-sent"
+		c.guessedCause = causes.AnswerNotSent
 	}
 	return append(out, c.lossCauses(p, from, to)...)
 }
@@ -71,7 +72,7 @@ func (in *input) passesOnlyVotes(failure timeline.Proof, to raftdiag.NodeID) boo
 func (c *stalledEntry) misroutingCauses(from, to raftdiag.NodeID) (out []cause) {
 	for _, l := range c.in.timeline.Lanes {
 		if q, ok := l.Stray(from, to); ok {
-			out = append(out, cause{"wrong-peer-address", []raftdiag.NodeID{from},
+			out = append(out, cause{causes.WrongPeerAddress, []raftdiag.NodeID{from},
 				fmt.Sprintf("node %s receives messages from node %s that are addressed to node %s", l.Node, from, to),
 				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
 		}
@@ -100,8 +101,8 @@ func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to raftdiag.No
 
 	for _, q := range sender.Failures(to, lo, hi) {
 		name := errclass.Of(q.Event().Text).InTransport
-		if name == "partition" && (c.in.losesAllAppends() || answer.PassesHeartbeats(c.place(p))) {
-			name = "packet-loss"
+		if name == causes.Partition && (c.in.losesAllAppends() || answer.PassesHeartbeats(c.place(p))) {
+			name = causes.PacketLoss
 		}
 
 		switch {
@@ -120,9 +121,9 @@ func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to raftdiag.No
 
 // receiverErrors says what a node does that logs an error of one of these classes.
 var receiverErrors = map[string]string{
-	"undecodable":         "cannot decode incoming messages",
-	"cluster-id-mismatch": "rejects incoming messages",
-	"tls-failure":         "rejects incoming connections",
+	causes.Undecodable:       "cannot decode incoming messages",
+	causes.ClusterIDMismatch: "rejects incoming messages",
+	causes.TLSFailure:        "rejects incoming connections",
 }
 
 // receiverErrorCauses returns the last error with which the recipient refuses a message, if that is of the link.
@@ -200,10 +201,10 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	who := []raftdiag.NodeID{from, to}
 	ev := c.place(p).Evidence
 	if p.OnWay {
-		slow := cause{"slow-network", who,
+		slow := cause{causes.SlowNetwork, who,
 			fmt.Sprintf("messages between nodes %s and %s arrive with high latency: %s", from, to, p.Marks[p.Stop].Why), ev}
 		if c.arrivesInBurst(p) {
-			return []cause{{"sender-blocked", []raftdiag.NodeID{p.Node, c.Stall.Tenure.Leader},
+			return []cause{{causes.SenderBlocked, []raftdiag.NodeID{p.Node, c.Stall.Tenure.Leader},
 				fmt.Sprintf("messages that node %s sent over a long period arrive in one burst, which suggests a blocked queue", p.Node), ev}, slow}
 		}
 		return []cause{slow}
@@ -217,27 +218,27 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 
 	switch cuts := c.in.timeline.LossRuns(from, to); {
 	case cuts >= 3 && there.late == 0:
-		return []cause{{"flapping-link", who,
+		return []cause{{causes.FlappingLink, who,
 			fmt.Sprintf("delivery from node %s to node %s is interrupted %d times and resumes in between", from, to, cuts), ev}}
 	case c.hasSlowRoundTrips(p):
-		return []cause{{"slow-network", who,
+		return []cause{{causes.SlowNetwork, who,
 			fmt.Sprintf("messages between nodes %s and %s arrive with high latency; only the most recent ones are still missing", from, to), ev}}
 	case c.in.losesAllAppends():
-		return []cause{{"packet-loss", who, "votes arrive and elect one leader after another, but no append ever arrives", ev}}
+		return []cause{{causes.PacketLoss, who, "votes arrive and elect one leader after another, but no append ever arrives", ev}}
 	case isCut && (back.isCut() || back.passed == 0):
-		return []cause{{"partition", who,
+		return []cause{{causes.Partition, who,
 			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
 				"and nothing arrives in the other direction", from, to, there.lost), ev},
-			{"one-way-partition", who,
+			{causes.OneWayPartition, who,
 				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
 	case isCut && back.passed > 0:
-		return []cause{{"one-way-partition", who,
+		return []cause{{causes.OneWayPartition, who,
 			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
 				"but %d messages arrive in the other direction", from, to, there.lost, back.passed), ev}}
 	case there.late > 0:
-		slow := cause{"slow-network", who,
+		slow := cause{causes.SlowNetwork, who,
 			fmt.Sprintf("%d messages from node %s to node %s arrive after the leader has lost leadership", there.late, from, to), ev}
-		held := cause{"sender-blocked", who,
+		held := cause{causes.SenderBlocked, who,
 			fmt.Sprintf("or they were queued in node %s's transport; these two logs cannot distinguish that from network delay", from), ev}
 		if c.arrivesInBurstLater(from, to) {
 			held.summary = fmt.Sprintf("%d messages from node %s to node %s arrive in one burst after the leader has lost leadership, "+
@@ -246,28 +247,29 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		}
 		return []cause{slow, held}
 	case there.passed > 0 && there.lost > 0:
-		return []cause{{"packet-loss", who,
+		return []cause{{causes.PacketLoss, who,
 			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are missing and %d arrive: %s",
 				from, to, there.lost, there.passed, there.describe()), ev}}
 	case there.passed > 0 && back.passed > 0 && back.lost > 0:
 		// The delay in this direction comes from losses in the other.
-		return []cause{{"packet-loss", []raftdiag.NodeID{to, from},
+		return []cause{{causes.PacketLoss, []raftdiag.NodeID{to, from},
 			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are missing and %d arrive: %s",
 				to, from, back.lost, back.passed, back.describe()), ev}}
 	case isUp:
-		return []cause{{"packet-loss", who,
+		return []cause{{causes.PacketLoss, who,
 			fmt.Sprintf("the message from node %s to node %s that the entry waits for is lost, while heartbeats arrive", from, to), ev}}
 	case back.passed > 0:
-		return []cause{{"one-way-partition", who,
+		return []cause{{causes.OneWayPartition, who,
 			fmt.Sprintf("no message from node %s reaches node %s while the entry is pending, but %d messages arrive in the other direction",
 				from, to, back.passed), ev}}
 	case back.lost > 0 || p.Stop == timeline.Received:
-		return []cause{{"partition", who,
+		return []cause{{causes.Partition, who,
 			fmt.Sprintf("no message is delivered between node %s and node %s while the entry is pending", from, to), ev},
-			{"one-way-partition", who,
+			{causes.OneWayPartition, who,
 				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
 	}
-	return []cause{{"one-way-partition", who, fmt.Sprintf("no message from node %s reaches node %s while the entry is pending", from, to), ev}}
+	return []cause{{causes.OneWayPartition, who,
+		fmt.Sprintf("no message from node %s reaches node %s while the entry is pending", from, to), ev}}
 }
 
 // losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.

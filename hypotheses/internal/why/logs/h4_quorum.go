@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -24,7 +25,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 
 	for _, p := range c.Places {
 		if matched := p.Marks[timeline.Matched]; p.Leader && matched.Answer == timeline.No {
-			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, matched.Why, c.in.cite(matched.Proof, matched.Why)})
+			out = append(out, cause{causes.LeaderUnmatched, []raftdiag.NodeID{p.Node}, matched.Why, c.in.cite(matched.Proof, matched.Why)})
 		}
 
 		// A voter that is stopped at an earlier gate also contributes to the lost quorum.
@@ -46,13 +47,13 @@ func (c *stalledEntry) absentVoterCauses() (out []cause) {
 
 		nodes := where.NodesOf(down)
 		summary := fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
-		out = append(out, cause{"dead-voters", nodes, summary, evidence})
+		out = append(out, cause{causes.DeadVoters, nodes, summary, evidence})
 	}
 
 	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
 		nodes := where.NodesOf(ghosts)
 		summary := fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
-		out = append(out, cause{"ghost-voters", nodes, summary, c.in.quote(c.Voters.At, "the configuration")})
+		out = append(out, cause{causes.GhostVoters, nodes, summary, c.in.quote(c.Voters.At, "the configuration")})
 	}
 	return out
 }
@@ -71,7 +72,7 @@ func (c *stalledEntry) jointHalfCauses() (out []cause) {
 	weigh := func(name string, half []raftdiag.NodeID) {
 		if voters := (timeline.Voters{Incoming: half}); voters.Vote(hasEntry) == quorum.VoteLost {
 			summary := fmt.Sprintf("the configuration is joint, and its %s half has no majority", name)
-			out = append(out, cause{"joint-half", half, summary, c.in.quote(c.Voters.At, "the configuration")})
+			out = append(out, cause{causes.JointHalf, half, summary, c.in.quote(c.Voters.At, "the configuration")})
 		}
 	}
 	weigh("incoming", c.Voters.Incoming)
@@ -97,7 +98,7 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 
 	switch {
 	case p.Down.OK():
-		return []cause{{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)}}
+		return []cause{{causes.NodeDown, who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)}}
 
 	case accepts && c.slowLoopCause() != "":
 		leader := c.Stall.Tenure.Leader
@@ -114,7 +115,7 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 		return c.rejectionCauses(p, row)
 
 	case responds:
-		return []cause{{"stale-answer", who,
+		return []cause{{causes.StaleAnswer, who,
 			fmt.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
 			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
 	}
@@ -127,13 +128,13 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []raftdiag.Quote) 
 	first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
 	e := last.Event()
 
-	out := []cause{{"rejected", who,
+	out := []cause{{causes.Rejected, who,
 		fmt.Sprintf("node %s rejects appends %s, most recently at index %d", p.Node, phrase.Times(len(p.Rejects)), e.Index),
 		check.AddQuotes(c.in.quote(first, "the first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
 
 	if p.Row.OK() {
 		if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
-			out = append(out, cause{"log-lost", who,
+			out = append(out, cause{causes.LogLost, who,
 				fmt.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
 					p.Node, e.Hint, r.Match), row})
 		}
@@ -141,14 +142,14 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []raftdiag.Quote) 
 
 	if e.Has(raftdiag.HasTerm) && e.Term > c.Stall.Tenure.Term {
 		summary := fmt.Sprintf("node %s responds in term %d", p.Node, e.Term)
-		out = append(out, cause{"term-mismatch", who, summary, c.in.quote(last, "a higher term")})
+		out = append(out, cause{causes.TermMismatch, who, summary, c.in.quote(last, "a higher term")})
 	}
 	return out
 }
 
 // uncountedAccept returns the cause for an acknowledgement that the leader receives but does not count.
 func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, match raftdiag.Index, row []raftdiag.Quote) cause {
-	return cause{"progress-uninitialised", []raftdiag.NodeID{n},
+	return cause{causes.ProgressUninitialised, []raftdiag.NodeID{n},
 		fmt.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, heard.Event().Index, match),
 		check.AddQuotes(c.in.quote(heard, "the acknowledgement"), row...)}
 }
@@ -176,7 +177,7 @@ func (in *input) findQuorumDown() []*result {
 
 	summary := fmt.Sprintf("%s of %d voters are down, which leaves no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
 	r := in.confirm(in.newResult(check.Down, last, termAt(last), summary), catalogue.NoQuorum)
-	r.SetCauses(mergeCauses([]cause{{"dead-voters", who, summary, why}}))
+	r.SetCauses(mergeCauses([]cause{{causes.DeadVoters, who, summary, why}}))
 	return one(r)
 }
 
@@ -339,7 +340,7 @@ func (in *input) judgeRejections(r refusal) *result {
 			r.follower, leader, r.index, phrase.Times(r.times))
 	}
 
-	found := []cause{{"rejected", []raftdiag.NodeID{r.follower}, summary,
+	found := []cause{{causes.Rejected, []raftdiag.NodeID{r.follower}, summary,
 		check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "it still rejects it")...)}}
 	if in.findCommitSince(r.first).OK() {
 		degraded := in.newDegraded(r.first, found, summary)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -32,28 +33,28 @@ func commitCauses(c *stalledEntry) []cause {
 
 		switch {
 		case ok:
-			out = append(out, cause{"log-regressed", who,
+			out = append(out, cause{causes.LogRegressed, who,
 				fmt.Sprintf("the leader's own log ends at %d, but followers have acknowledged entry %d", lastIndex, c.Stall.Index),
 				check.AddQuotes(c.in.quote(row, "the leader's last index is %d", lastIndex), c.quoteMatches()...)})
 		case m.Answer == timeline.No:
-			out = append(out, cause{"leader-unmatched", who, m.Why, check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
+			out = append(out, cause{causes.LeaderUnmatched, who, m.Why, check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
 		case m.Answer == timeline.CannotSay && m.Proof.OK():
-			out = append(out, cause{"leader-unmatched", who, m.Why + ", and nothing shows that it counts itself",
+			out = append(out, cause{causes.LeaderUnmatched, who, m.Why + ", and nothing shows that it counts itself",
 				check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
 		}
 	}
 
 	if q, ok := l.CommitFellBack(c.Stall.From, c.Stall.To, c.Stall.Index); ok {
-		out = append(out, cause{"hardstate-unpersisted", who,
+		out = append(out, cause{causes.HardstateUnpersisted, who,
 			fmt.Sprintf("a Ready carries a HardState with commit index %d, but the commit index then reverts", q.Event().Commit),
 			c.in.quote(q, "the commit index advanced here")})
 	}
 
 	if q, ok := l.Last(raftdiag.Misconfigured, c.Stall.To); ok {
-		out = append(out, cause{"wrong-quorum", who, q.Event().Text, c.in.cite(q, q.Event().Text)})
+		out = append(out, cause{causes.WrongQuorum, who, q.Event().Text, c.in.cite(q, q.Event().Text)})
 	}
 	if len(out) == 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.State) > 0 { // messages alone do not show how the leader counts
-		out = append(out, cause{"wrong-quorum", who,
+		out = append(out, cause{causes.WrongQuorum, who,
 			"a majority has acknowledged the entry, and no line shows why the leader does not commit it", c.quoteMatches()})
 	}
 	return out

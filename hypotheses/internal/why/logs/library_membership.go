@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -136,7 +137,7 @@ func reportUnnamedGroups(c *combiner) {
 func (in *input) findExtraBootstraps() []*result {
 	for _, l := range in.timeline.Lanes {
 		if before, again := findSecondBootstrap(l); again.OK() {
-			return one(in.newMistake("restart-bootstraps", "one-node-groups", []raftdiag.NodeID{l.Node}, again,
+			return one(in.newMistake("restart-bootstraps", causes.OneNodeGroups, []raftdiag.NodeID{l.Node}, again,
 				append(in.quote(before, "its members before the restart"), in.quote(again, "its members afterwards")...),
 				"node %s restarted without its state and bootstrapped a cluster of its own", l.Node))
 		}
@@ -165,10 +166,10 @@ func (in *input) findExtraBootstraps() []*result {
 
 		proof = append(proof[:1], in.quote(bootstrap, "node %s bootstrapped without it", bootstrapper.Node)...)
 		if len(who) == len(in.timeline.Lanes)-1 && len(membersOf(at)) == 1 {
-			return one(in.newMistake("all-bootstrap", "one-node-groups", who, at, proof, "every node bootstrapped a cluster of its own"))
+			return one(in.newMistake("all-bootstrap", causes.OneNodeGroups, who, at, proof, "every node bootstrapped a cluster of its own"))
 		}
 
-		return one(in.newMistake("joiner-bootstraps", "membership-mismatch", who, at, proof,
+		return one(in.newMistake("joiner-bootstraps", causes.MembershipMismatch, who, at, proof,
 			"%s bootstrapped a new log instead of joining with an empty one", phrase.NodeIDs(who)))
 	}
 	return nil
@@ -198,7 +199,7 @@ func (in *input) findMisaddedMembers() (results []*result) {
 
 	proof := in.quote(config, "the configuration of leader %s", ten.Leader)
 	if len(unlisted) > 0 {
-		r := in.newMistake("wrong-member-id", "membership-mismatch", unlisted, config, proof,
+		r := in.newMistake("wrong-member-id", causes.MembershipMismatch, unlisted, config, proof,
 			"%s %s, and cannot campaign", phrase.NodeIDs(unlisted),
 			phrase.Plural(len(unlisted), "was added under an ID that is not its own", "were added under IDs that are not their own"))
 		in.confirmLeaderless(r, unlisted)
@@ -206,7 +207,7 @@ func (in *input) findMisaddedMembers() (results []*result) {
 	}
 
 	if len(learners) > 0 && len(unknown) == 0 {
-		r := in.newMistake("added-as-non-voter", "not-a-voter", learners, config, proof, "%s %s, and cannot replace leader %s",
+		r := in.newMistake("added-as-non-voter", causes.NotAVoter, learners, config, proof, "%s %s, and cannot replace leader %s",
 			phrase.NodeIDs(learners), phrase.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), ten.Leader)
 		if len(config.Event().Config.Voters) == 1 && in.confirmLeaderless(r, learners) {
 			results = append(results, r)
@@ -238,11 +239,11 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 	if hasResponded || !leader.Passed(in.patience, manyRounds, failures[0].I, last.I) {
 		return nil
 	}
-	if errclass.Of(last.Event().Text).InTransport == "tls-failure" { // something listens there, and the error states the cause
+	if errclass.Of(last.Event().Text).InTransport == causes.TLSFailure { // something listens there, and the error states the cause
 		return nil
 	}
 
-	r := in.newMistake("wrong-member-address", "wrong-peer-address", []raftdiag.NodeID{l.Node}, failures[0],
+	r := in.newMistake("wrong-member-address", causes.WrongPeerAddress, []raftdiag.NodeID{l.Node}, failures[0],
 		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node %s starts", l.Node)...),
 		"node %s has started, but leader %s has never reached it at the address under which it was added", l.Node, leader.Node)
 	r.Assumes = "the node is listening, and that no firewall blocks it"

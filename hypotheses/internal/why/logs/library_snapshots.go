@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -41,7 +42,7 @@ func (in *input) findFailedSnapshots() []*result {
 		stage = "stored"
 	}
 
-	return one(in.newMistake("snapshot-not-"+stage, "snapshot-failed", who, first, proof,
+	return one(in.newMistake("snapshot-not-"+stage, causes.SnapshotFailed, who, first, proof,
 		"snapshot not %s on %s: %s", stage, phrase.NodeIDs(who), first.Event().Text))
 }
 
@@ -157,7 +158,7 @@ func (x transfer) checkStored() *result {
 	endsBefore := func(e raftdiag.Event) bool { return e.Has(raftdiag.HasLast) && e.Last < index }
 	if stored.OK() {
 		if short := cmp.Or(stored.Next(raftdiag.Booted, endsBefore), stored.Next(raftdiag.LogRow, endsBefore)); short.OK() {
-			return x.fail("stored", "log-lost", timeline.Matched, accepted, short,
+			return x.fail("stored", causes.LogLost, timeline.Matched, accepted, short,
 				"node %s accepted snapshot %d, but its log then ends at %d", l.Node, index, short.Event().Last)
 		}
 		return nil
@@ -173,13 +174,13 @@ func (x transfer) checkStored() *result {
 	}
 
 	if !crash.OK() && endsLoop(accepted) && !accepted.Next(raftdiag.Received, nil).OK() {
-		r := x.fail("restored", "snapshot-failed", timeline.Answered, accepted, crash,
+		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, accepted, crash,
 			"the %s of node %s stops at snapshot %d", x.word("{Ready loop}"), l.Node, index)
 		r.Assumes = "its log is complete"
 		return r
 	}
 
-	return x.fail("stored", "snapshot-failed", timeline.Matched, accepted, crash,
+	return x.fail("stored", causes.SnapshotFailed, timeline.Matched, accepted, crash,
 		"node %s accepted snapshot %d, which never reaches its storage", l.Node, index)
 }
 
@@ -206,7 +207,7 @@ func (x transfer) checkRestored() *result {
 	}
 
 	if failed := cmp.Or(begun.Next(raftdiag.ApplyFailed, nil), begun.Next(raftdiag.Panicked, nil)); failed.OK() {
-		r := x.fail("restored", "snapshot-failed", timeline.Answered, begun, failed,
+		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, begun, failed,
 			"node %s fails to restore snapshot %d: %s", l.Node, snapshotIndex(begun), failed.Event().Text)
 		r.From = momentAt(firstAttempt(begun))
 		return r
@@ -216,7 +217,7 @@ func (x transfer) checkRestored() *result {
 		return nil
 	}
 
-	return x.fail("restored", "state-machine-blocked", timeline.Answered, begun, timeline.Proof{},
+	return x.fail("restored", causes.StateMachineBlocked, timeline.Answered, begun, timeline.Proof{},
 		"node %s has stored snapshot %d, and has not finished restoring it", l.Node, snapshotIndex(begun))
 }
 
@@ -258,7 +259,7 @@ func (x transfer) checkSent() *result {
 		return nil
 	}
 	if held := l.HeldBack(channel, sent.I, ten.End, x.patience); len(held) > 0 {
-		return x.fail("sent", "dropped-before-send", timeline.Sent, held[0], progress,
+		return x.fail("sent", causes.DroppedBeforeSend, timeline.Sent, held[0], progress,
 			"leader %s never hands snapshot %d for node %s to the transport", l.Node, snapshotIndex(sent), n)
 	}
 	return x.checkReceived(sent, progress, isPaused)
@@ -280,7 +281,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 		return nil
 	}
 
-	r := x.fail("taken", "snapshot-failed", timeline.Sent, progress, row,
+	r := x.fail("taken", causes.SnapshotFailed, timeline.Sent, progress, row,
 		"leader %s has compacted entry %d, which node %s needs, and sends no snapshot that covers it", l.Node, progress.Event().Next, n)
 	r.From = momentAt(l.Proof(since))
 	r.At = l.Proof(since)
@@ -309,27 +310,27 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 	case !x.isOverdue(cmp.Or(accept, received)):
 		return nil
 	case accept.OK() && isPaused:
-		return x.fail("reported", "snapshot-pending", timeline.Heard, accept, progress,
+		return x.fail("reported", causes.SnapshotPending, timeline.Heard, accept, progress,
 			"node %s has installed snapshot %d, but leader %s gets neither its response nor a report on the transfer", f.Node, index, leader)
 	case accept.OK():
-		return x.fail("acknowledged", "snapshot-failed", timeline.Heard, accept, sent,
+		return x.fail("acknowledged", causes.SnapshotFailed, timeline.Heard, accept, sent,
 			"node %s has installed snapshot %d, but its response does not reach leader %s", f.Node, index, leader)
 	case applyError.OK():
-		return x.fail("restored", "snapshot-failed", timeline.Answered, received, applyError,
+		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, applyError,
 			"node %s fails to restore snapshot %d: %s", f.Node, index, applyError.Event().Text)
 	case stepError.OK():
-		return x.fail("stored", "snapshot-failed", timeline.Answered, received, stepError,
+		return x.fail("stored", causes.SnapshotFailed, timeline.Answered, received, stepError,
 			"node %s refuses snapshot %d: %s", f.Node, index, stepError.Event().Text)
 	case !f.IsRaftlog():
-		return x.fail("restored", "snapshot-failed", timeline.Answered, received, sent,
+		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, sent,
 			"node %s has received snapshot %d, and has not finished storing and restoring it", f.Node, index)
 	case !response.OK():
-		return x.fail("received", "step-error", timeline.Answered, received, progress,
+		return x.fail("received", causes.StepError, timeline.Answered, received, progress,
 			"snapshot %d arrives at node %s, but Raft does not process it", index, f.Node)
 	}
 
 	// etcd's raft ignores a snapshot above the commit index for one reason only.
-	r := x.newMistake("snapshot-lacks-member", "snapshot-failed", []raftdiag.NodeID{leader, f.Node}, received,
+	r := x.newMistake("snapshot-lacks-member", causes.SnapshotFailed, []raftdiag.NodeID{leader, f.Node}, received,
 		append(x.cite(received, ""), x.cite(response, "its log is unchanged")...),
 		"snapshot not stored: node %s ignores snapshot %d from leader %s, whose member list lacks it", f.Node, index, leader)
 	r.stopMember(timeline.Matched, leader)
@@ -348,11 +349,11 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *resul
 	}
 
 	says := "snapshot %d from leader %s does not reach node %s, although heartbeats do"
-	name := "snapshot-failed"
+	name := causes.SnapshotFailed
 	failure := sent.Next(raftdiag.SendFailed, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node })
 	if isPaused && !sent.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node }).OK() {
 		says = "snapshot %d from leader %s did not reach node %s, and is not sent again because no failure was reported"
-		name = "snapshot-pending"
+		name = causes.SnapshotPending
 	}
 
 	report := sent.Next(raftdiag.SnapshotReported, func(e raftdiag.Event) bool { return e.Peer == f.Node })

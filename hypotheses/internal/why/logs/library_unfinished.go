@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // overdueWork maps each kind of unfinished work to the fault that it proves once it is overdue.
@@ -14,9 +15,9 @@ var overdueWork = map[replay.Work]struct {
 	mistake, cause string
 	point          *catalogue.Hypothesis
 }{
-	replay.FirstAppend: {"leader-never-appends", "leader-stalled", catalogue.NoBroadcast},
-	replay.Apply:       {"apply-pending", "state-machine-blocked", catalogue.ApplyStalled},
-	replay.CatchUp:     {"member-behind", "follower-lagging", nil},
+	replay.FirstAppend: {"leader-never-appends", causes.LeaderStalled, catalogue.NoBroadcast},
+	replay.Apply:       {"apply-pending", causes.StateMachineBlocked, catalogue.ApplyStalled},
+	replay.CatchUp:     {"member-behind", causes.FollowerLagging, nil},
 }
 
 // requireCleanEnd prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
@@ -95,7 +96,7 @@ func findLostCommits(c *combiner) *result {
 	}
 
 	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
-	r := c.in.newMistake("state-not-durable", "log-lost", c.timeline.Nodes, restart, proof,
+	r := c.in.newMistake("state-not-durable", causes.LogLost, c.timeline.Nodes, restart, proof,
 		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
 	r.Assumes = "the cluster was meant to keep its data"
 	return r

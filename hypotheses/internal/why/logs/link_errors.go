@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -51,8 +52,8 @@ func (in *input) preferRepeatedError(p timeline.Proof, to raftdiag.NodeID, hi in
 func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
 	text := p.Event().Text
 	who := []raftdiag.NodeID{p.Lane.Node, to}
-	name := cmp.Or(errclass.Of(text).InTransport, "unreachable")
-	if name == "step-error" || name == "unreachable" { // these describe the receiver
+	name := cmp.Or(errclass.Of(text).InTransport, causes.Unreachable)
+	if name == causes.StepError || name == causes.Unreachable { // these describe the receiver
 		who = who[1:]
 	}
 	return cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", p.Lane.Node, to, text), in.cite(p, text)}
@@ -61,7 +62,7 @@ func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
 // lacksGroup reports whether voter n keeps responding to the candidate of v that it does not run this group.
 func (in *input) lacksGroup(n raftdiag.NodeID, v timeline.Vacancy) bool {
 	c, ok := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
-	return ok && c.name == "step-error" && !v.Lane.Heard(n, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp)
+	return ok && c.name == causes.StepError && !v.Lane.Heard(n, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp)
 }
 
 // unsentVoteCause explains a candidate whose own log shows that its requests never leave: its Ready counts messages that it
@@ -77,7 +78,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 		if l.Shows(raftdiag.Sent) == 0 {
 			in.assume(timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote), ready)
 		}
-		return cause{"dropped-before-send", who, fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", l.Node),
+		return cause{causes.DroppedBeforeSend, who, fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", l.Node),
 			in.quoteUnlisted(ready)}, true
 	}
 
@@ -85,7 +86,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 	if len(panics) >= max(v.Campaigns, in.patience.Rounds) && !l.RestartBetween(v.From, v.To-1) {
 		in.assume("the thread that panics is the one that sends", panics[0])
 		in.senderPanics = append(in.senderPanics, panics[0].Position())
-		return cause{"dropped-before-send", who, fmt.Sprintf("a thread of node %s panics in every campaign", l.Node),
+		return cause{causes.DroppedBeforeSend, who, fmt.Sprintf("a thread of node %s panics in every campaign", l.Node),
 			in.quote(panics[0], "%d panics in %d campaigns", len(panics), v.Campaigns)}, true
 	}
 	return cause{}, false
@@ -98,7 +99,7 @@ func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
 	case len(r.Causes) > 0 && slices.ContainsFunc(r.Causes[0].Evidence, in.isSenderPanic):
 		r.Mistake = "sender-panics"
 		r.Says = "no leader: a thread panics in every campaign, and no vote request arrives"
-	case len(missing) > 0 && len(r.Causes) > 0 && r.Causes[0].Name == "step-error":
+	case len(missing) > 0 && len(r.Causes) > 0 && r.Causes[0].Name == causes.StepError:
 		r.Mistake = "group-not-created"
 		r.Says = "no leader: this Raft group does not exist on " + phrase.NodeIDs(missing)
 	default:

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -152,9 +153,9 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 
 	if start, ok := in.findRestartDuring(a); ok {
 		if lo, _ := f.Bounds(); f.Count(raftdiag.Stopped, max(lo, start.I-nearFailure), start.I) > 0 {
-			return named("node-restart", in.quote(start, "node %s restarts", n), "node %s shut down cleanly and was restarted", n)
+			return named(causes.NodeRestart, in.quote(start, "node %s restarts", n), "node %s shut down cleanly and was restarted", n)
 		}
-		return named("node-down", in.quote(start, "node %s restarts", n), "node %s was down until it was restarted", n)
+		return named(causes.NodeDown, in.quote(start, "node %s restarts", n), "node %s was down until it was restarted", n)
 	}
 
 	var x timeline.Exchange
@@ -169,34 +170,35 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 	isRunning := a.Back.OK() || keepsResponding || logShowsRunning()
 	switch hang, isHung := in.findHang(f); {
 	case isHung && !a.Back.OK():
-		return named("loop-stalled", in.quote(hang.Last, "the last line from its Raft loop"),
+		return named(causes.LoopStalled, in.quote(hang.Last, "the last line from its Raft loop"),
 			"the Raft loop of node %s stopped logging while its process kept running", n)
 	case f == nil || !isRunning:
-		return named("unreachable",
+		return named(causes.Unreachable,
 			in.cite(failure, "transport error"), "node %s does not respond, and no log from it shows whether it is running", n)
 	case isMost(x.Unanswered):
 		if ready, ok := f.Unlisted(f.End().I-min(f.Len()-1, x.Unanswered*in.patience.Rounds), f.End().I, in.patience); ok {
-			return named("answer-not-sent", in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", n)
+			return named(causes.AnswerNotSent, in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", n)
 		}
-		return named("step-error", nil, "node %s receives the leader's requests but does not respond to %d of them", n, x.Unanswered)
+		return named(causes.StepError, nil, "node %s receives the leader's requests but does not respond to %d of them", n, x.Unanswered)
 	case !isMost(x.Unheard) && hasFailed && errclass.Of(failure.Event().Text).InTransport != "":
 		text := failure.Event().Text
 		return named(errclass.Of(text).InTransport, in.cite(failure, "transport error"),
 			"the transport from node %s to node %s reports: %s", l.Node, n, text)
 	case isMost(len(l.Failures(n, a.First.I, a.End()))):
-		return named("unreachable", in.cite(failure, "transport error"), "%s", in.sendErrorCause(failure, n).summary)
+		return named(causes.Unreachable, in.cite(failure, "transport error"), "%s", in.sendErrorCause(failure, n).summary)
 	case isMost(x.Lost):
-		return named("partition", nil, "%d requests from leader %s do not reach node %s", x.Lost, l.Node, n)
+		return named(causes.Partition, nil, "%d requests from leader %s do not reach node %s", x.Lost, l.Node, n)
 	case !isMost(x.Unheard) && 2*f.LongestSilence() > absenceDuration(a):
-		return named("process-paused", nil, "node %s logs nothing during that time, then responds to the leader's requests", n)
+		return named(causes.ProcessPaused, nil, "node %s logs nothing during that time, then responds to the leader's requests", n)
 	case !isMost(x.Unheard):
-		return named("partition", nil, "node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, l.Node)
+		return named(causes.Partition, nil,
+			"node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, l.Node)
 	}
 
 	lo, hi := f.Bounds()
 	for _, c := range f.Channels(timeline.Out) {
 		if held := f.HeldBack(c, lo, hi, in.patience); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.patience.Rounds {
-			return named("answer-not-sent", in.quote(held[0], "created but never sent"),
+			return named(causes.AnswerNotSent, in.quote(held[0], "created but never sent"),
 				"node %s creates responses but never hands them to the transport", n)
 		}
 	}
@@ -204,7 +206,7 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 	if c, ok := in.repeatedErrorCause(f, l.Node, lo, hi); ok && isMost(len(f.Failures(l.Node, lo, hi))) {
 		return named(c.name, c.evidence, "%s", c.summary)
 	}
-	return named("one-way-partition", nil, "node %s responds, but %d of its responses do not reach leader %s", n, x.Unheard, l.Node)
+	return named(causes.OneWayPartition, nil, "node %s responds, but %d of its responses do not reach leader %s", n, x.Unheard, l.Node)
 }
 
 func (in *input) findHang(l *timeline.Lane) (timeline.Hang, bool) {
@@ -250,7 +252,7 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 
 	who := generic.SortedKeys(silent)
 	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
-	return cause{"dead-voters", who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.isAllHeuristic()
+	return cause{causes.DeadVoters, who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.isAllHeuristic()
 }
 
 // hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.

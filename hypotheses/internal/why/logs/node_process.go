@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -36,7 +37,7 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 	}
 
 	line := in.cite(p, "it crashed here")
-	r := in.newResult(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{"node-down", who, summary, line})...)
+	r := in.newResult(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{causes.NodeDown, who, summary, line})...)
 	r.SuspectAny(catalogue.Points, line,
 		"fix the reason for the panic first. The logs of the other nodes show whether a majority is still working")
 	return one(r)
@@ -53,7 +54,7 @@ func (in *input) findRestartAfterPanic(l *timeline.Lane) []*result {
 		return nil
 	}
 
-	found := []cause{{"node-restart", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s crashed and was restarted", l.Node),
+	found := []cause{{causes.NodeRestart, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s crashed and was restarted", l.Node),
 		in.quote(p, "it crashed here")}}
 	r := in.newDegraded(p, append(found, in.panicCauses(l.Node)...), fmt.Sprintf("node %s panicked and was restarted", l.Node))
 	if commit := in.findCommitSince(l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)); commit.Lane == l {
@@ -78,7 +79,7 @@ func (in *input) findOverload(l *timeline.Lane) []*result {
 
 	first, last := late[0], late[len(late)-1]
 	return one(in.newDegraded(first,
-		[]cause{{"overloaded", []raftdiag.NodeID{l.Node},
+		[]cause{{causes.Overloaded, []raftdiag.NodeID{l.Node},
 			fmt.Sprintf("node %s is running late (%s): %s", l.Node, phrase.Times(len(late)), first.Event().Text),
 			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
 		fmt.Sprintf("node %s cannot keep up", l.Node)))
@@ -99,7 +100,7 @@ func (in *input) findPause(l *timeline.Lane) []*result {
 	}
 
 	r := in.newDegraded(l.Proof(gap.Last),
-		[]cause{{"process-paused", []raftdiag.NodeID{l.Node},
+		[]cause{{causes.ProcessPaused, []raftdiag.NodeID{l.Node},
 			fmt.Sprintf("node %s's log pauses for %s and resumes without a restart, while node %s keeps logging", l.Node,
 				gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
 			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the gap"),
@@ -126,11 +127,11 @@ func (in *input) panicCauses(n raftdiag.NodeID) []cause {
 	who := []raftdiag.NodeID{n}
 	switch {
 	case mentions(text, "tocommit(", "[committed(") && strings.Contains(text, "out of range"):
-		return []cause{{"log-lost", who, fmt.Sprintf("node %s's log is shorter than what it acknowledged", n), in.cite(p, p.Event().Text)}}
+		return []cause{{causes.LogLost, who, fmt.Sprintf("node %s's log is shorter than what it acknowledged", n), in.cite(p, p.Event().Text)}}
 	case errclass.OfPanic(text) == raftdiag.Corrupted:
-		return []cause{{"log-corrupt", who, fmt.Sprintf("node %s read invalid data from its storage", n), in.cite(p, p.Event().Text)}}
+		return []cause{{causes.LogCorrupt, who, fmt.Sprintf("node %s read invalid data from its storage", n), in.cite(p, p.Event().Text)}}
 	case errclass.OfPanic(text) == raftdiag.DiskFull:
-		return []cause{{"disk-full", who, fmt.Sprintf("node %s's disk is full", n), in.cite(p, p.Event().Text)}}
+		return []cause{{causes.DiskFull, who, fmt.Sprintf("node %s's disk is full", n), in.cite(p, p.Event().Text)}}
 	}
 	return nil
 }

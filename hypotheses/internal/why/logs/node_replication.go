@@ -40,7 +40,7 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
 		}
 
 		at := own[len(own)-1]
-		found := cause{"not-a-voter", []raftdiag.NodeID{n},
+		found := cause{causes.NotAVoter, []raftdiag.NodeID{n},
 			fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration does not include that node", ten.Leader, n),
 			check.AddQuotes(in.quote(at, "the configuration according to node %s", n),
 				in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
@@ -130,7 +130,7 @@ func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*resu
 	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
 	var found []cause
 	if last.Event().Progress.State == raftdiag.Snapshot {
-		found = []cause{{"snapshot-pending", []raftdiag.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
+		found = []cause{{causes.SnapshotPending, []raftdiag.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
 	}
 	return one(in.newDegraded(rows[0], found, summary))
 }
@@ -189,9 +189,9 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 	var found []cause
 	voters := in.timeline.VotersOf(ten.Lane, ten.End)
 	if len(held) > 0 {
-		found = []cause{{"dropped-before-send", []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
+		found = []cause{{causes.DroppedBeforeSend, []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
-		found = []cause{{"not-a-voter", []raftdiag.NodeID{n}, summary,
+		found = []cause{{causes.NotAVoter, []raftdiag.NodeID{n}, summary,
 			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
 	}
 
@@ -209,7 +209,7 @@ func (in *input) findDownNode(n raftdiag.NodeID) []*result {
 	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) {
 		return nil
 	}
-	found := []cause{{"node-down", []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
+	found := []cause{{causes.NodeDown, []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
 	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum continues without it", n)))
 }
 
@@ -241,7 +241,7 @@ func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
 	l := in.timeline.Lane(n)
 	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
 	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
-	r := in.newDegraded(refused, []cause{{"node-restart", []raftdiag.NodeID{n}, summary,
+	r := in.newDegraded(refused, []cause{{causes.NodeRestart, []raftdiag.NodeID{n}, summary,
 		check.AddQuotes(in.quote(refused, "node %s refuses connections", n), in.quote(start, "node %s restarts", n)...)}}, summary)
 	r.To = momentAt(start)
 	return one(r)
@@ -265,7 +265,7 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 			return one(in.judgeSingleLog(v, found))
 		}
 		if len(found) == 0 {
-			found = []cause{{"partition", []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
+			found = []cause{{causes.Partition, []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
 				in.quote(l.Proof(v.From), "no leader from here on")}}
 		}
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -38,7 +39,7 @@ func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*r
 		return repeated
 	}
 
-	found := cause{"snapshot-loop", []raftdiag.NodeID{c.To},
+	found := cause{causes.SnapshotLoop, []raftdiag.NodeID{c.To},
 		fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
 		check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}
 	r := in.newDegraded(first, []cause{found}, fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
@@ -105,7 +106,7 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
 		len(accepts) > 3*in.patience.Rounds && last.I > accepts[len(accepts)-2].I {
 		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
-		r := in.newDegraded(accepts[0], []cause{{"progress-uninitialised", []raftdiag.NodeID{c.To}, summary,
+		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []raftdiag.NodeID{c.To}, summary,
 			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
 		r.Node = c.To
 		r.stopMember(timeline.Matched, ten.Leader)

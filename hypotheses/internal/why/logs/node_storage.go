@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -31,7 +32,7 @@ func (in *input) findStorageFault(l *timeline.Lane) []*result {
 
 	first, last := slow[0], slow[len(slow)-1]
 	return one(in.newDegraded(first,
-		[]cause{{"slow-disk", []raftdiag.NodeID{l.Node},
+		[]cause{{causes.SlowDisk, []raftdiag.NodeID{l.Node},
 			fmt.Sprintf("node %s's storage is slow (%s): %s took %s", l.Node, phrase.Times(len(slow)), first.Event().Text, first.Event().Duration),
 			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
 		fmt.Sprintf("node %s's storage is slow", l.Node)))
@@ -47,7 +48,7 @@ func (in *input) findSlowWrites(l *timeline.Lane) []*result {
 
 	first, last := t.Slow[0], t.Slow[len(t.Slow)-1]
 	return one(in.newDegraded(first,
-		[]cause{{"slow-disk", []raftdiag.NodeID{l.Node},
+		[]cause{{causes.SlowDisk, []raftdiag.NodeID{l.Node},
 			fmt.Sprintf(
 				"incoming messages on node %s wait %s for disk writes (%s), with a heartbeat interval of %s: its disk is too slow for this cluster",
 				l.Node, t.Wait.Round(time.Millisecond), phrase.Times(len(t.Slow)), t.Beat.Round(time.Millisecond)),
@@ -76,7 +77,7 @@ func (in *input) judgeStorageError(p timeline.Proof) []*result {
 }
 
 // storageCause returns the name of the cause for a storage error's text.
-func storageCause(text string) string { return cmp.Or(errclass.Of(text).InStorage, "disk-failed") }
+func storageCause(text string) string { return cmp.Or(errclass.Of(text).InStorage, causes.DiskFailed) }
 
 // mentions reports whether a text has one of the words, which are in lower case.
 func mentions(text string, words ...string) bool {

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -37,13 +38,13 @@ func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 			continue
 		}
 
-		isFollowerRefusal := name == "not-leader" || name == "forwarding-disabled" && l.Shows(raftdiag.State) == 0
+		isFollowerRefusal := name == causes.NotLeader || name == causes.ForwardingDisabled && l.Shows(raftdiag.State) == 0
 		if isFollowerRefusal && in.isProbing(l, list) {
 			continue
 		}
 
 		role, _ := l.RoleAt(first.I + 1)
-		isBriefTransfer := name == "transfer-in-progress" && !l.Passed(in.patience, 3, first.I, last.I)
+		isBriefTransfer := name == causes.TransferInProgress && !l.Passed(in.patience, 3, first.I, last.I)
 		if isBriefTransfer && slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return c.Term > role.Term }) {
 			continue // the transfer completed in time
 		}
@@ -120,15 +121,15 @@ func (in *input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 }
 
 var refusalWords = map[string]string{
-	"not-leader":           "it is not the leader and does not forward them",
-	"forwarding-disabled":  "it has a leader but does not forward to it",
-	"transfer-in-progress": "a leadership transfer is in progress",
-	"uncommitted-limit":    "the uncommitted log has reached its size limit",
-	"quota-exceeded":       "the store has exceeded its quota",
+	causes.NotLeader:          "it is not the leader and does not forward them",
+	causes.ForwardingDisabled: "it has a leader but does not forward to it",
+	causes.TransferInProgress: "a leadership transfer is in progress",
+	causes.UncommittedLimit:   "the uncommitted log has reached its size limit",
+	causes.QuotaExceeded:      "the store has exceeded its quota",
 }
 
 func refusalGate(name string) timeline.Gate {
-	if name == "forwarding-disabled" || name == "not-leader" {
+	if name == causes.ForwardingDisabled || name == causes.NotLeader {
 		return timeline.Forwarded
 	}
 	return timeline.Proposed
@@ -141,15 +142,15 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 	has := func(words ...string) bool { return mentions(p.Event().Text, words...) }
 	switch {
 	case has("quota", "nospace", "space exceeded"):
-		return "quota-exceeded"
+		return causes.QuotaExceeded
 	case has("no leader", "leader unknown", "unknown leader", "leaderless"):
 		return ""
 	case has("transfer"):
-		return "transfer-in-progress"
+		return causes.TransferInProgress
 	case has("uncommitted", "too large", "limit", "quota of proposals"):
-		return "uncommitted-limit"
+		return causes.UncommittedLimit
 	case has("forwarding"):
-		return "forwarding-disabled"
+		return causes.ForwardingDisabled
 	case has("not leader", "not the leader", "notleader", "not a leader"):
 		start, hasBooted := l.Last(raftdiag.Booted, p.I)
 		_, hasCommit := l.CommitAt(p.I)
@@ -157,23 +158,23 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 		if role.Lead == 0 && wouldShowLeader && !hearsLeader(l, max(int(role.At), start.I), p.I) {
 			return "" // there is no leader to name
 		}
-		return "not-leader"
+		return causes.NotLeader
 	case role.Role == raftdiag.Leader:
 		if l.Transferring(p.I) {
-			return "transfer-in-progress"
+			return causes.TransferInProgress
 		}
 		switch {
 		case in.isDuringStall(l, p.I):
 			return "" // the stall's consequence
 		case l.Uncommitted(p.I):
-			return "uncommitted-limit"
+			return causes.UncommittedLimit
 		}
 		// A leader that rejects proposals with nothing uncommitted is transferring leadership.
-		return "transfer-in-progress"
+		return causes.TransferInProgress
 	case known && role.Role != raftdiag.Follower && role.Role != raftdiag.UnknownRole:
 		return ""
 	case role.Lead != 0 && role.Lead != l.Node, role.Lead == 0 && hearsLeader(l, int(role.At), p.I):
-		return "forwarding-disabled"
+		return causes.ForwardingDisabled
 	}
 	return ""
 }
@@ -254,7 +255,7 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 			continue
 		}
 
-		first := cause{"forward-lost", who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", l.Node, c.To, detail),
+		first := cause{causes.ForwardLost, who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", l.Node, c.To, detail),
 			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
 		r := in.newResult(check.Lost, lost[0], termAt(lost[0]),
 			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
@@ -335,7 +336,7 @@ func (in *input) findUnappendedProposals() []*result {
 	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
 		l.Node, len(forwards), after-before)
 	r := in.newResult(check.Lost, first, ten.Term, summary,
-		cause{"step-error", []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
+		cause{causes.StepError, []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
 	r.setLeader(l.Node)
 	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
 	return one(r)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -36,7 +37,7 @@ func (in *input) findOldTermCommits() (results []*result) {
 			if rise.Event().Kind == raftdiag.EntryCommitted && isAcceptedBetween(l, shown.I, rise.I, e.Index+1) {
 				continue // commits are logged entry by entry, and the leader's own entry follows
 			}
-			results = in.addViolation(results, in.newViolation("old-term-committed", false, []raftdiag.NodeID{l.Node}, rise, ten.Term,
+			results = in.addViolation(results, in.newViolation(causes.OldTermCommitted, false, []raftdiag.NodeID{l.Node}, rise, ten.Term,
 				check.AddQuotes(in.quote(old, "entry %d is from a term before %d", e.Index, ten.Term),
 					in.quote(rise, "the commit index is %d", now)...),
 				"leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term", l.Node, ten.Term, now))
@@ -133,7 +134,8 @@ func (in *input) findCommittedConflicts() (results []*result) {
 			}
 
 			if was.term != term {
-				results = in.addViolation(results, in.newViolation("committed-conflict", true, []raftdiag.NodeID{was.at.Lane.Node, l.Node}, p, term,
+				results = in.addViolation(results, in.newViolation(causes.CommittedConflict, true,
+					[]raftdiag.NodeID{was.at.Lane.Node, l.Node}, p, term,
 					check.AddQuotes(in.quote(was.at, "committed in term %d", was.term), in.quote(p, "committed in term %d", term)...),
 					"entry %d is committed with term %d on node %s and with term %d on node %s", index, was.term, was.at.Lane.Node, term, l.Node))
 			}
@@ -176,7 +178,7 @@ func (in *input) findCommittedTruncation(l *timeline.Lane) []*result {
 				if proof := in.quoteCommitted(p, e.Last+1); proof != nil {
 					lines := slices.Concat(in.quote(before.at, "its log ends at index %d", before.index),
 						in.quote(p, "then at index %d", e.Last), proof)
-					return one(in.newViolation("committed-truncated", true, []raftdiag.NodeID{l.Node}, p, termAt(p), check.AddQuotes(nil, lines...),
+					return one(in.newViolation(causes.CommittedTruncated, true, []raftdiag.NodeID{l.Node}, p, termAt(p), check.AddQuotes(nil, lines...),
 						"node %s truncated its log from index %d to %d, although entry %d is committed", l.Node, before.index, e.Last, e.Last+1))
 				}
 			}

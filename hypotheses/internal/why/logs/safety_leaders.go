@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -63,7 +64,7 @@ func (in *input) findTwoLeaders() (results []*result) {
 	for _, p := range in.findLeaderPairs() {
 		if a, b := p.a, p.b; in.shareVoters(a, b) {
 			results = in.addViolation(results,
-				in.newViolation("two-leaders", true, []raftdiag.NodeID{a.Leader, b.Leader}, b.Lane.Proof(b.Begin), a.Term, in.quoteLeaders(a, b),
+				in.newViolation(causes.TwoLeaders, true, []raftdiag.NodeID{a.Leader, b.Leader}, b.Lane.Proof(b.Begin), a.Term, in.quoteLeaders(a, b),
 					"nodes %s and %s both lead term %d", a.Leader, b.Leader, a.Term))
 		}
 	}
@@ -109,7 +110,7 @@ func (in *input) findOneNodeGroups() []*result {
 	at := alone[who[0]]
 	says := fmt.Sprintf("%s each lead without knowing of the others: every node formed its own cluster", phrase.NodeIDs(who))
 	r := in.newResult(check.Down, at, termAt(at), says,
-		cause{"one-node-groups", who, "each leads the group with itself as the only voter", lines})
+		cause{causes.OneNodeGroups, who, "each leads the group with itself as the only voter", lines})
 	r.Assumes = assumes
 	return one(in.confirm(r, catalogue.NoLeader))
 }
@@ -200,7 +201,7 @@ func (in *input) findTwoLeadersHeard() (results []*result) {
 
 				if was.leader != c.From && !in.allowsSharedTerms() {
 					results = in.addViolation(results,
-						in.newViolation("two-leaders", true, []raftdiag.NodeID{min(was.leader, c.From), max(was.leader, c.From)}, p, term,
+						in.newViolation(causes.TwoLeaders, true, []raftdiag.NodeID{min(was.leader, c.From), max(was.leader, c.From)}, p, term,
 							check.AddQuotes(in.quote(was.at, "node %s leads term %d", was.leader, term), in.quote(p, "node %s leads term %d", c.From, term)...),
 							"nodes %s and %s both lead term %d", min(was.leader, c.From), max(was.leader, c.From), term))
 					break

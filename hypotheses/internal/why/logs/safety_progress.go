@@ -3,6 +3,7 @@ package logs
 import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -21,7 +22,7 @@ func (in *input) findNextZero(l *timeline.Lane) (results []*result) {
 			summary += ", after a response from an earlier term"
 		}
 		results = in.addViolation(results,
-			in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
+			in.newViolation(causes.ProgressBroken, false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
 		return results
 	}
 	return results
@@ -75,7 +76,7 @@ func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
 		}
 
 		role, _ := l.RoleAt(p.I + 1)
-		results = in.addViolation(results, in.newViolation("stale-match", false, []raftdiag.NodeID{l.Node}, p, role.Term,
+		results = in.addViolation(results, in.newViolation(causes.StaleMatch, false, []raftdiag.NodeID{l.Node}, p, role.Term,
 			check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
 			"leader %s of term %d updates the match index of node %s from a response of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
 		return results
@@ -102,7 +103,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
 
 		if at.OK() {
 			e := at.Event()
-			results = in.addViolation(results, in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
+			results = in.addViolation(results, in.newViolation(causes.ProgressBroken, false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
 				"leader %s's Progress for %s has next at or below match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
 		}
 	}
@@ -114,7 +115,7 @@ func (in *input) findOwnMatchBehind(l *timeline.Lane) (results []*result) {
 	for _, ten := range l.Tenures() {
 		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.patience)
 		if ok {
-			results = in.addViolation(results, in.newViolation("leader-unmatched", false, []raftdiag.NodeID{l.Node}, from, ten.Term,
+			results = in.addViolation(results, in.newViolation(causes.LeaderUnmatched, false, []raftdiag.NodeID{l.Node}, from, ten.Term,
 				check.AddQuotes(in.quote(from, "its own match index is %d", match), in.quote(to, "it has persisted up to %d", stored)...),
 				"leader %s has persisted entry %d, but its own match index stays at %d", l.Node, stored, match))
 		}

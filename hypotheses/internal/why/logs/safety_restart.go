@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -33,7 +34,7 @@ func (in *input) findForgottenVote(l *timeline.Lane) []*result {
 		}
 
 		to := grants[k].Event().To
-		return one(in.newViolation("vote-forgotten", true, []raftdiag.NodeID{l.Node}, start, s.Term,
+		return one(in.newViolation(causes.VoteForgotten, true, []raftdiag.NodeID{l.Node}, start, s.Term,
 			check.AddQuotes(in.quote(grants[k], "a vote for node %s in term %d", to, s.Term), in.quote(start, "it restarts without a vote")...),
 			"node %s voted for node %s in term %d, and restarted in that term without a vote", l.Node, to, s.Term))
 	}
@@ -62,7 +63,7 @@ func (in *input) findForgottenTerm(l *timeline.Lane) []*result {
 			if term, _ := own[0].Term(); term < promised && start.Event().Term <= term {
 				lines := slices.Concat(in.quote(promise, "it responds in term %d", promised), in.quote(start, "it restarts"),
 					in.quote(own[0], "it is in term %d", term))
-				return one(in.newViolation("term-regressed", true, []raftdiag.NodeID{l.Node}, own[0], term, check.AddQuotes(nil, lines...),
+				return one(in.newViolation(causes.TermRegressed, true, []raftdiag.NodeID{l.Node}, own[0], term, check.AddQuotes(nil, lines...),
 					"node %s forgot its term across a restart: it was in term %d before and in term %d after it", l.Node, promised, term))
 			}
 		}
@@ -98,19 +99,19 @@ func (in *input) findLosses(l *timeline.Lane) (results []*result) {
 	if p, ok := l.Panic(); ok {
 		e := p.Event()
 		if e.Has(raftdiag.HasCommit|raftdiag.HasLast) && e.Commit > e.Last {
-			results = in.addViolation(results, in.newViolation("log-lost", false, who, p, 0, in.cite(p, e.Text),
+			results = in.addViolation(results, in.newViolation(causes.LogLost, false, who, p, 0, in.cite(p, e.Text),
 				"node %s's log ends at %d, but the cluster committed up to %d: %d entries are missing", l.Node, e.Last, e.Commit, e.Commit-e.Last))
 		}
 	}
 
 	if ack, row, index, last, ok := in.timeline.LostAfterRestart(l); ok {
-		results = in.addViolation(results, in.newViolation("log-lost", false, who, row, 0,
+		results = in.addViolation(results, in.newViolation(causes.LogLost, false, who, row, 0,
 			check.AddQuotes(in.quote(ack, "it acknowledged entry %d", index), in.quote(row, "after a restart its log ends at %d", last)...),
 			"node %s acknowledged entry %d, but after a restart its log ends at %d", l.Node, index, last))
 	}
 
 	if vote, row, was, now, ok := in.timeline.TermLostAfterRestart(l); ok {
-		results = in.addViolation(results, in.newViolation("term-regressed", true, who, row, now,
+		results = in.addViolation(results, in.newViolation(causes.TermRegressed, true, who, row, now,
 			check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...),
 			"node %s voted or responded in term %d, but after a restart its term is %d", l.Node, was, now))
 	}
@@ -131,7 +132,7 @@ func (in *input) findLostHardState(l *timeline.Lane) []*result {
 		return nil
 	}
 
-	found := cause{"hardstate-unpersisted", []raftdiag.NodeID{l.Node},
+	found := cause{causes.HardstateUnpersisted, []raftdiag.NodeID{l.Node},
 		fmt.Sprintf(in.word("node %s restarts with its log up to %d, but in term %d instead of %d: its {HardState} was not persisted"),
 			l.Node, last, now, was),
 		check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}

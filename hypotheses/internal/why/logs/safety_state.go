@@ -25,15 +25,15 @@ func (in *input) findRegressions(l *timeline.Lane) (results []*result) {
 
 		switch {
 		case f.What == "last" && isSameLeadership && !l.RestartBetween(f.Before, f.At):
-			results = in.addViolation(results, in.newViolation("log-regressed", false, who, l.Proof(f.At), role.Term, ev,
+			results = in.addViolation(results, in.newViolation(causes.LogRegressed, false, who, l.Proof(f.At), role.Term, ev,
 				"the last index of leader %s decreased from %d to %d within term %d", l.Node, f.From, f.To, role.Term))
 		case f.Restart || l.RestartBetween(f.Before, f.At):
 		case f.What == "term" && commitGrows(l, f.Before, f.At): // the log mixes two unnamed groups
 		case f.What == "term":
-			results = in.addViolation(results, in.newViolation("term-regressed", true, who, l.Proof(f.At), role.Term, ev,
+			results = in.addViolation(results, in.newViolation(causes.TermRegressed, true, who, l.Proof(f.At), role.Term, ev,
 				"the term of node %s decreased from %d to %d", l.Node, f.From, f.To))
 		case f.What == "commit":
-			results = in.addViolation(results, in.newViolation("commit-regressed", true, who, l.Proof(f.At), role.Term, ev,
+			results = in.addViolation(results, in.newViolation(causes.CommitRegressed, true, who, l.Proof(f.At), role.Term, ev,
 				"the commit index of node %s decreased from %d to %d", l.Node, f.From, f.To))
 		}
 	}
@@ -42,7 +42,7 @@ func (in *input) findRegressions(l *timeline.Lane) (results []*result) {
 
 // findShrunkLeaderLog finds the one regression that no rule of a library's contract covers. The calls of one node prove it.
 func (in *input) findShrunkLeaderLog(l *timeline.Lane) []*result {
-	return slices.DeleteFunc(in.findRegressions(l), func(r *result) bool { return r.Violation.Name != "log-regressed" })
+	return slices.DeleteFunc(in.findRegressions(l), func(r *result) bool { return r.Violation.Name != causes.LogRegressed })
 }
 
 // commitGrows reports whether the commit index at position at is higher than at before.
@@ -61,11 +61,11 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
 		switch {
 		case e.Applied > e.Commit:
 			results = in.addViolation(results,
-				in.newViolation("applied-ahead", false, who, p, 0, in.quote(p, "applied %d, commit %d", e.Applied, e.Commit),
+				in.newViolation(causes.AppliedAhead, false, who, p, 0, in.quote(p, "applied %d, commit %d", e.Applied, e.Commit),
 					"node %s reports applied index %d, above its commit index %d", l.Node, e.Applied, e.Commit))
 		default:
 			results = in.addViolation(results,
-				in.newViolation("log-lost", false, who, p, 0, in.quote(p, "commit %d, last index %d", e.Commit, e.Last),
+				in.newViolation(causes.LogLost, false, who, p, 0, in.quote(p, "commit %d, last index %d", e.Commit, e.Last),
 					"node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last))
 		}
 	}
@@ -79,7 +79,7 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
 				peer, value = m.From, m.Index
 			}
 			results = in.addViolation(results,
-				in.newViolation("log-regressed", false, who, row, ten.Term,
+				in.newViolation(causes.LogRegressed, false, who, row, ten.Term,
 					check.AddQuotes(in.quote(match, "node %s has entries up to %d", peer, value), in.quote(row, "the leader's log ends at %d", e.Last)...),
 					"node %s acknowledged entry %d, but the log of leader %s ends at %d in term %d", peer, value, l.Node, e.Last, ten.Term))
 		}
@@ -99,17 +99,17 @@ func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
 		switch {
 		case c.From == l.Node && c.To != l.Node && !l.EverLed() && !isLoopedBack(l, c):
 			// A node that never led receives a message from its own ID, so another process uses that ID.
-			results = in.addViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0,
+			results = in.addViolation(results, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		case c.To != l.Node && c.To != 0:
-			results = in.addViolation(results, in.newViolation("wrong-peer-address", false, []raftdiag.NodeID{l.Node}, p, 0,
+			results = in.addViolation(results, in.newViolation(causes.WrongPeerAddress, false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from node %s to node %s, received by node %s", c.From, c.To, l.Node),
 				"node %s receives messages that node %s sends to node %s", l.Node, c.From, c.To))
 		case c.From == l.Node && c.To == l.Node:
 			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
 				continue // async storage writes send responses to the node itself, and some programs broadcast to themselves
 			}
-			results = in.addViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0,
+			results = in.addViolation(results, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		}
 	}
@@ -167,7 +167,7 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 		return results
 	}
 
-	results = in.addViolation(results, in.newViolation("log-lost", false, []raftdiag.NodeID{a.From}, reject, a.Term,
+	results = in.addViolation(results, in.newViolation(causes.LogLost, false, []raftdiag.NodeID{a.From}, reject, a.Term,
 		check.AddQuotes(in.quote(ack, "node %s has entries up to %d", a.From, a.Index),
 			in.quote(reject, "in the same term it rejects entry %d", r.Index)...),
 		"node %s accepted entry %d, then rejects entry %d in the same term %d: its log lost entries", a.From, a.Index, r.Index, a.Term))
@@ -205,7 +205,7 @@ func (in *input) findAppliedOutOfOrder(l *timeline.Lane) (results []*result) {
 
 			if ahead.OK() && e.Index > last && e.Index < ahead.Event().Index {
 				a := ahead.Event()
-				results = in.addViolation(results, in.newViolation("applied-out-of-order", true, []raftdiag.NodeID{l.Node}, ahead, 0,
+				results = in.addViolation(results, in.newViolation(causes.AppliedOutOfOrder, true, []raftdiag.NodeID{l.Node}, ahead, 0,
 					check.AddQuotes(in.quote(before, "entry %d is applied", last),
 						check.AddQuotes(in.quote(ahead, "then entry %d", a.Index), in.quote(p, "and only then entry %d", e.Index)...)...),
 					"node %s applied entry %d before entry %d", l.Node, a.Index, e.Index))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -57,7 +58,7 @@ func (in *input) findStaleLogVotes(l *timeline.Lane) []*result {
 			ends += fmt.Sprintf(" of term %d", r.LogTerm)
 		}
 
-		return one(in.newViolation("stale-log-vote", true, []raftdiag.NodeID{l.Node}, grant, g.Term, check.AddQuotes(nil, lines...),
+		return one(in.newViolation(causes.StaleLogVote, true, []raftdiag.NodeID{l.Node}, grant, g.Term, check.AddQuotes(nil, lines...),
 			"node %s had index %d of term %d, and in term %d voted for node %s, whose log ends at %s",
 			l.Node, own.index, own.term, g.Term, g.To, ends))
 	}
@@ -297,13 +298,13 @@ func (in *input) newDoubleVote(first timeline.Proof, rival raftdiag.NodeID, seco
 	secondQuote := in.quote(second.at, "a vote for node %s in term %d", second.To, term)
 
 	if restart, ok := in.findRestartBetween(voter, first, second.at); ok {
-		return in.newViolation("double-vote", true, []raftdiag.NodeID{voter}, second.at, term,
+		return in.newViolation(causes.DoubleVote, true, []raftdiag.NodeID{voter}, second.at, term,
 			check.AddQuotes(firstQuote, slices.Concat(in.quote(restart, "it restarts"), secondQuote)...),
 			"node %s lost its vote in a restart: in term %d it voted for node %s before the restart and for node %s after it",
 			voter, term, rival, second.To)
 	}
 
-	return in.newViolation("double-vote", true, []raftdiag.NodeID{voter}, second.at, term, check.AddQuotes(firstQuote, secondQuote...),
+	return in.newViolation(causes.DoubleVote, true, []raftdiag.NodeID{voter}, second.at, term, check.AddQuotes(firstQuote, secondQuote...),
 		"node %s voted for node %s and for node %s in term %d", voter, rival, second.To, term)
 }
 
@@ -343,7 +344,7 @@ func (in *input) findVoteAfterOwn(l *timeline.Lane) []*result {
 		for _, p := range l.All(raftdiag.HardStateSaved, max(begin, grant.I-lookBack), grant.I) {
 			if e := p.Event(); e.Term == g.Term && e.Has(raftdiag.HasVote) && e.Vote == l.Node {
 				lines := check.AddQuotes(in.quote(p, "a vote for itself in term %d", g.Term), in.quote(grant, "a vote for node %s", g.To)...)
-				return one(in.newViolation("double-vote", true, []raftdiag.NodeID{l.Node}, grant, g.Term, lines,
+				return one(in.newViolation(causes.DoubleVote, true, []raftdiag.NodeID{l.Node}, grant, g.Term, lines,
 					"node %s voted for itself and for node %s in term %d", l.Node, g.To, g.Term))
 			}
 		}

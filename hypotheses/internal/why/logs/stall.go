@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -127,7 +128,7 @@ func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling,
 
 func (c *stalledEntry) noteOldTerm(oldest raftdiag.Index) *raftdiag.Note {
 	return &raftdiag.Note{
-		Name: "old-term-entries",
+		Name: causes.OldTermEntries,
 		Summary: fmt.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
 			"Raft requires it to wait for entry %d of the leader's own term",
 			oldest, c.Stall.Tenure.Leader, c.Stall.Tenure.Term, c.OwnAt),
@@ -139,9 +140,9 @@ func (c *stalledEntry) noteOldTerm(oldest raftdiag.Index) *raftdiag.Note {
 func (c *stalledEntry) slowLoopCause() string {
 	switch storage, other := c.CountSlowOperations(); {
 	case storage >= c.in.patience.Rounds:
-		return "slow-disk"
+		return causes.SlowDisk
 	case storage+other >= c.in.patience.Rounds:
-		return "overloaded"
+		return causes.Overloaded
 	}
 	return ""
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -30,7 +31,7 @@ func gateCauses(h *catalogue.Hypothesis, c *stalledEntry, blocked []*timeline.Pl
 
 // restsOnEndOfLog reports whether the only evidence for a cause is that the logs of its nodes end early.
 func (c *stalledEntry) restsOnEndOfLog(x *raftdiag.Cause) bool {
-	return (x.Name == "process-paused" || x.Name == "node-down") && !slices.ContainsFunc(c.Places, func(p timeline.Place) bool {
+	return (x.Name == causes.ProcessPaused || x.Name == causes.NodeDown) && !slices.ContainsFunc(c.Places, func(p timeline.Place) bool {
 		onlyEndsEarly := p.Quiet.OK() && !p.Asleep.OK() && !p.Down.OK()
 		return !onlyEndsEarly && slices.Contains(x.Nodes, p.Node.String())
 	})
@@ -48,7 +49,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 	for i := range c.Places {
 		p := &c.Places[i]
 		if p.Asleep.OK() {
-			out = append(out, cause{"process-paused", []raftdiag.NodeID{p.Node},
+			out = append(out, cause{causes.ProcessPaused, []raftdiag.NodeID{p.Node},
 				fmt.Sprintf("node %s's log pauses, then resumes without a restart; the append appears after the pause", p.Node),
 				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the gap"),
 					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the gap")...)})
@@ -60,10 +61,10 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 
 		who := []raftdiag.NodeID{p.Node}
 		ev := c.in.quote(p.Quiet, "the last line from node %s", p.Node)
-		out = append(out, cause{"process-paused", who,
+		out = append(out, cause{causes.ProcessPaused, who,
 			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
 				p.Node), ev},
-			cause{"node-down", who,
+			cause{causes.NodeDown, who,
 				fmt.Sprintf("node %s's log ends abruptly: the process may have exited, unless the log is truncated", p.Node), ev})
 
 		// Sends to a paused process time out. Without such errors, check first whether it runs at all.
@@ -73,7 +74,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 	}
 
 	for _, p := range c.DownVoters() {
-		out = append(out, cause{"node-down", []raftdiag.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
+		out = append(out, cause{causes.NodeDown, []raftdiag.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
 	}
 	return out
 }
@@ -85,8 +86,8 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 	}
 	for _, p := range c.Places {
 		who := []raftdiag.NodeID{p.Node}
-		if p.Down.OK() && !has("node-down") {
-			found = append(found, cause{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
+		if p.Down.OK() && !has(causes.NodeDown) {
+			found = append(found, cause{causes.NodeDown, who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
 		}
 		if p.Down.OK() {
 			found = append(found, c.in.panicCauses(p.Node)...)
@@ -100,16 +101,17 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 			lo, hi = c.Stall.From, c.Stall.To
 		}
 
-		hasDiskCause := has("slow-disk") || has("disk-full")
+		hasDiskCause := has(causes.SlowDisk) || has(causes.DiskFull)
 		if q, ok := p.Lane.Last(raftdiag.StorageFailed, hi); ok && q.I >= lo && !hasDiskCause {
 			name := storageCause(q.Event().Text)
 			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text),
 				c.in.cite(q, q.Event().Text)})
 		}
 
-		if q, ok := p.Lane.Last(raftdiag.Slow, hi); ok && q.I >= lo && !has("slow-disk") {
+		if q, ok := p.Lane.Last(raftdiag.Slow, hi); ok && q.I >= lo && !has(causes.SlowDisk) {
 			if where.IsAboutStorage(q.Event().Text) {
-				found = append(found, cause{"slow-disk", who, fmt.Sprintf("node %s reports: %s took %s", p.Node, q.Event().Text, q.Event().Duration),
+				found = append(found, cause{causes.SlowDisk, who,
+					fmt.Sprintf("node %s reports: %s took %s", p.Node, q.Event().Text, q.Event().Duration),
 					c.in.quote(q, "slow storage")})
 			}
 		}

@@ -28,11 +28,11 @@ func markStatedCauses(c *combiner) {
 func statesCause(e raftdiag.Event, cause string) bool {
 	switch e.Kind {
 	case raftdiag.SendFailed:
-		return cause == "unreachable" || cause == errclass.Of(e.Text).InTransport
+		return cause == causes.Unreachable || cause == errclass.Of(e.Text).InTransport
 	case raftdiag.StepFailed:
-		return cause == "step-error" || cause == errclass.Of(e.Text).InTransport
+		return cause == causes.StepError || cause == errclass.Of(e.Text).InTransport
 	case raftdiag.Slow:
-		return cause == "overloaded" || cause == "slow-disk" || cause == "slow-apply"
+		return cause == causes.Overloaded || cause == causes.SlowDisk || cause == causes.SlowApply
 	case raftdiag.Misconfigured:
 		return true
 	case raftdiag.Booted, raftdiag.Stopped:

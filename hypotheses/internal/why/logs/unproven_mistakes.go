@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -64,7 +65,7 @@ func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 	if list := falls[newest]; len(list) > in.patience.Rounds {
 		first := list[0]
 		peer := list[0].Event().Peer
-		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{"rejected", []raftdiag.NodeID{peer},
+		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{causes.Rejected, []raftdiag.NodeID{peer},
 			fmt.Sprintf("the next index of node %s oscillates: it rises and falls back to %d (%s), and its match index does not advance",
 				peer, newest, phrase.Times(len(list))),
 			check.AddQuotes(in.quote(first, "next falls to %d", newest), in.quote(list[len(list)-1], "next falls to %d again", newest)...)},
@@ -94,7 +95,7 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term)
 	}
 
 	match := rows[i].Event().Match
-	found := cause{"log-lost", []raftdiag.NodeID{peer},
+	found := cause{causes.LogLost, []raftdiag.NodeID{peer},
 		fmt.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
 		check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(last, "entry %d is rejected", e.Index)...)}
 	ask := fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)
@@ -139,7 +140,7 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 		summary = fmt.Sprintf("node %s applies entry %d twice", l.Node, now)
 	}
 
-	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{"applied-out-of-order", []raftdiag.NodeID{l.Node}, summary,
+	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{causes.AppliedOutOfOrder, []raftdiag.NodeID{l.Node}, summary,
 		check.AddQuotes(in.quote(list[at-1], "entry %d is applied", before), in.quote(list[at], "then entry %d is applied", now)...)},
 		"log each start of the node, and log each entry once, while holding the lock under which it is applied"))
 }

@@ -65,11 +65,11 @@ func Judge(groups []string, processes []*timeline.Speaker, o check.Options) map[
 func (r *Result) Reassess(claim raftdiag.Answer) raftdiag.Answer {
 	c := r.cluster
 	cause := generic.Deref(claim.Cause)
-	isOfErrors := cause == "unreachable" || causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown|causes.IsInferred)
+	isOfErrors := cause == causes.Unreachable || causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown|causes.IsInferred)
 	if claim.State != raftdiag.Impaired || !isOfErrors {
 		return claim
 	}
-	if cause == "process-paused" && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
+	if cause == causes.ProcessPaused && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
 		claim.Cause = nil
 		claim.CauseNodes = nil
 		claim.Because = ""
@@ -190,7 +190,7 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 	})
 
 	// A candidate that reaches nobody may be the only one cut off.
-	isCutOff := top.Layer == "link" && top.caller != c.leader && top.Cause == "unreachable" &&
+	isCutOff := top.Layer == "link" && top.caller != c.leader && top.Cause == causes.Unreachable &&
 		(len(c.nodes) == 1 || c.table.StatusOf(c.leader) == raftdiag.MemberRunning)
 	isStuck := c.isWaiting(leader, &leader.Commit)
 	a.State = raftdiag.Impaired
@@ -199,7 +199,7 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 	case top.name == "apply-waits" && slices.Contains(a.Nodes, c.leader):
 		point = catalogue.ApplyStalled
 		a.Headline = "Writes get no reply."
-	case top.Cause == "empty-voters" && (c.voters == nil || c.lacksQuorum(a.Nodes)):
+	case top.Cause == causes.EmptyVoters && (c.voters == nil || c.lacksQuorum(a.Nodes)):
 		point = catalogue.NoLeader
 		a.Headline = "The cluster has no leader."
 	case c.lacksQuorum(lost) && isCutOff:
@@ -210,7 +210,7 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 		point = catalogue.NoQuorum
 		a.Headline = fmt.Sprintf("No quorum: %d of %d voters cannot acknowledge writes.", len(voters), len(c.voters))
 		if top.name == "peer-down" {
-			a.Cause = new("dead-voters")
+			a.Cause = new(causes.DeadVoters)
 		}
 	case isStuck, slices.Contains(lost, c.leader) && top.Layer != "link":
 		a.State = raftdiag.Down

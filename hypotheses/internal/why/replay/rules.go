@@ -2,6 +2,7 @@ package replay
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
@@ -29,29 +30,29 @@ var paperRules = []*paperRule{
 var (
 	doubleVote = &paperRule{
 		Rule: rule.Rule{
-			Name: "double-vote", Part: votePart, Cause: "double-vote", IsMust: true, IsUnsafe: true,
+			Name: causes.DoubleVote, Part: votePart, Cause: causes.DoubleVote, IsMust: true, IsUnsafe: true,
 			Title: "vote at most once per term",
 			Says:  "{Node} voted for {rival} and for {sender} in term {request.term}",
 			Step:  "Grant a vote only if votedFor is empty or names this candidate, and reset votedFor only when the term increases",
 			Paper: "figure 2, RequestVote",
 		},
-		proof: "the first vote", needs: coversVote | coversTerm, violation: "double-vote",
+		proof: "the first vote", needs: coversVote | coversTerm, violation: causes.DoubleVote,
 	}
 
 	staleLogVote = &paperRule{
 		Rule: rule.Rule{
-			Name: "stale-log-vote", Part: votePart, Cause: "stale-log-vote", IsMust: true, IsUnsafe: true,
+			Name: causes.StaleLogVote, Part: votePart, Cause: causes.StaleLogVote, IsMust: true, IsUnsafe: true,
 			Title: "vote only for a log that is at least as up to date",
 			Says:  "{Node} voted for {sender}, whose request said that its log {got.ends}, although {its|their} own log {want.ends}",
 			Step:  "Compare lastLogTerm, then lastLogIndex, with the voter's own last entry before every vote, also for a higher term",
 			Paper: "section 5.4.1",
 		},
-		proof: "the voter's log", violation: "stale-log-vote",
+		proof: "the voter's log", violation: causes.StaleLogVote,
 	}
 
 	voteRefused = &paperRule{
 		Rule: rule.Rule{
-			Name: "vote-refused", Part: votePart, Cause: "election-storm",
+			Name: "vote-refused", Part: votePart, Cause: causes.ElectionStorm,
 			Title: "grant an unused vote to an up-to-date candidate",
 			Says: "{Node} refused to vote for {sender} in term {request.term}, although {its|their} vote was unused and the " +
 				"candidate's log was up to date",
@@ -80,7 +81,7 @@ var (
 
 	wrongLastEntry = &paperRule{
 		Rule: rule.Rule{
-			Name: "wrong-last-entry", Part: campaignPart, Cause: "election-storm", IsMust: true,
+			Name: "wrong-last-entry", Part: campaignPart, Cause: causes.ElectionStorm, IsMust: true,
 			Title: "ask for votes with the true last entry",
 			Says:  "{Node} asked for votes with lastLogIndex {got.index} and lastLogTerm {got.term}, but {its|their} log {want.ends}",
 			Step:  "Set lastLogIndex and lastLogTerm from the last entry of the log, or from the snapshot if no entry follows it",
@@ -104,13 +105,13 @@ var (
 
 	twoLeaders = &paperRule{
 		Rule: rule.Rule{
-			Name: "two-leaders", Part: campaignPart, Cause: "two-leaders", IsMust: true, IsUnsafe: true,
+			Name: causes.TwoLeaders, Part: campaignPart, Cause: causes.TwoLeaders, IsMust: true, IsUnsafe: true,
 			Title: "elect at most one leader per term",
 			Says:  "{Node} acted as the leader of term {got.term}, as {rival} did",
 			Step:  "Check how votes are counted, and that a node is still the leader of its term when it builds a request",
 			Paper: "figure 3, Election Safety",
 		},
-		proof: "the other leader", violation: "two-leaders",
+		proof: "the other leader", violation: causes.TwoLeaders,
 	}
 
 	noVoteRequest = &paperRule{
@@ -126,7 +127,7 @@ var (
 
 	winUnused = &paperRule{
 		Rule: rule.Rule{
-			Name: "win-unused", Part: campaignPart, Cause: "votes-not-counted",
+			Name: "win-unused", Part: campaignPart, Cause: causes.VotesNotCounted,
 			Title: "lead once a majority has voted",
 			Says:  "{Node} had {count} of {total} votes in term {term} and did not act as the leader",
 			Step:  "Count the candidate's own vote, become the leader as soon as a majority has voted, and send heartbeats at once",
@@ -141,7 +142,7 @@ var (
 var (
 	termLowered = &paperRule{
 		Rule: rule.Rule{
-			Name: "term-lowered", Part: stepDownPart, Cause: "term-regressed", IsMust: true,
+			Name: "term-lowered", Part: stepDownPart, Cause: causes.TermRegressed, IsMust: true,
 			Title: "never lower the term",
 			Says:  "{Node} lowered {its|their} term from {want.term} to {got.term}",
 			Step:  "Assign currentTerm only if the message's term is greater",
@@ -153,7 +154,7 @@ var (
 
 	oldTermKept = &paperRule{
 		Rule: rule.Rule{
-			Name: "old-term-kept", Part: stepDownPart, Cause: "term-mismatch", IsMust: true,
+			Name: "old-term-kept", Part: stepDownPart, Cause: causes.TermMismatch, IsMust: true,
 			Title: "adopt the higher term of a request",
 			Says:  "{Node} kept using term {got.term} after seeing term {want.term}",
 			Step:  "On any message with a higher term, set currentTerm and become a follower, also on a node that is a follower already",
@@ -178,7 +179,7 @@ var (
 
 	termIgnored = &paperRule{
 		Rule: rule.Rule{
-			Name: "term-ignored", Part: stepDownPart, Cause: "term-mismatch",
+			Name: "term-ignored", Part: stepDownPart, Cause: causes.TermMismatch,
 			Title: "adopt the higher term of a response",
 			Says:  "{Node} got a response with the higher term {want.term} and did not step down",
 			Step:  "Compare the term of every response with currentTerm before anything else, and step down if it is higher",
@@ -190,7 +191,7 @@ var (
 
 	needlessStepDown = &paperRule{
 		Rule: rule.Rule{
-			Name: "needless-step-down", Part: stepDownPart, Cause: "leader-flapping",
+			Name: "needless-step-down", Part: stepDownPart, Cause: causes.LeaderFlapping,
 			Title: "step down only for a higher term",
 			Says:  "{Leader} became a follower in term {term} without seeing a higher term",
 			Step:  "Step down only if a message's term is greater than currentTerm, and do not send AppendEntries to the leader itself",
@@ -205,7 +206,7 @@ var (
 var (
 	noCampaign = &paperRule{
 		Rule: rule.Rule{
-			Name: "no-campaign", Part: timerPart, Cause: "no-tick",
+			Name: "no-campaign", Part: timerPart, Cause: causes.NoTick,
 			Title: "campaign when there is no leader",
 			Says:  "{Node} heard from no leader{elapsed} and started no election",
 			Step: "Check that the election timer runs on followers and candidates, and that only a granted vote, " +
@@ -217,7 +218,7 @@ var (
 
 	needlessElection = &paperRule{
 		Rule: rule.Rule{
-			Name: "needless-election", Part: timerPart, Cause: "needless-election",
+			Name: causes.NeedlessElection, Part: timerPart, Cause: causes.NeedlessElection,
 			Title: "do not campaign right after a valid request",
 			Says:  "{Node} started an election {delay} after {response} {sender}",
 			Step: "Reset the election timer when granting a vote, and on every AppendEntries from the current leader, " +
@@ -230,7 +231,7 @@ var (
 
 	leaderCampaigns = &paperRule{
 		Rule: rule.Rule{
-			Name: "leader-campaigns", Part: timerPart, Cause: "leader-flapping",
+			Name: "leader-campaigns", Part: timerPart, Cause: causes.LeaderFlapping,
 			Title: "do not campaign as the leader",
 			Says:  "{Node} led term {term} and started an election without seeing a higher term",
 			Step:  "Ignore the election timer while leading, and step down only for a higher term",
@@ -242,7 +243,7 @@ var (
 
 	hastyCampaign = &paperRule{
 		Rule: rule.Rule{
-			Name: "hasty-campaign", Part: timerPart, Cause: "election-storm",
+			Name: "hasty-campaign", Part: timerPart, Cause: causes.ElectionStorm,
 			Title: "wait for the votes before campaigning again",
 			Says:  "{Node} started another election {delay} after the previous one",
 			Step:  "Reset the election timer when starting an election",
@@ -254,7 +255,7 @@ var (
 
 	splitVotes = &paperRule{
 		Rule: rule.Rule{
-			Name: "repeated-split-vote", Part: timerPart, Cause: "split-vote",
+			Name: "repeated-split-vote", Part: timerPart, Cause: causes.SplitVote,
 			Title: "do not split the vote repeatedly",
 			Says:  "Candidates timed out together and split the vote in {count} consecutive terms",
 			Step:  "Draw a new random election timeout for each election, with a different seed on each node",
@@ -296,7 +297,7 @@ var (
 var (
 	wrongPrevTerm = &paperRule{
 		Rule: rule.Rule{
-			Name: "wrong-prev-term", Part: sendPart, Cause: "rejected", IsMust: true,
+			Name: "wrong-prev-term", Part: sendPart, Cause: causes.Rejected, IsMust: true,
 			Title: "send the term of the entry at prevLogIndex",
 			Says:  "{Leader} sent prevLogTerm {got.term} for prevLogIndex {got.index}, where {its|their} log has term {want.term}",
 			Step:  "Set prevLogIndex to nextIndex - 1, and prevLogTerm to the term of that entry",
@@ -331,7 +332,7 @@ var (
 
 	noHeartbeat = &paperRule{
 		Rule: rule.Rule{
-			Name: "no-heartbeat", Part: sendPart, Cause: "leader-stalled",
+			Name: "no-heartbeat", Part: sendPart, Cause: causes.LeaderStalled,
 			Title: "send heartbeats to every follower",
 			Says:  "{Leader} sent nothing to {peer}{elapsed}",
 			Step:  "Send AppendEntries to every follower at a fixed interval, whether or not earlier calls have returned",
@@ -342,7 +343,7 @@ var (
 
 	silentLeader = &paperRule{
 		Rule: rule.Rule{
-			Name: "late-heartbeat", Part: sendPart, Cause: "leader-stalled",
+			Name: "late-heartbeat", Part: sendPart, Cause: causes.LeaderStalled,
 			Title: "send heartbeats before followers time out",
 			Says:  "{Leader} sent nothing to {peer}{elapsed}{outstanding}, and {peer} started an election",
 			Step: "Send heartbeats well within the election timeout, and never wait for one follower's response before sending to the " +
@@ -367,7 +368,7 @@ var (
 
 	commitWithheld = &paperRule{
 		Rule: rule.Rule{
-			Name: "commit-withheld", Part: sendPart, Cause: "follower-lagging",
+			Name: "commit-withheld", Part: sendPart, Cause: causes.FollowerLagging,
 			Title: "tell followers the commit index",
 			Says:  "{Leader} did not confirm {its|their} commit index {want.index} to {peer} in {count} requests",
 			Step:  "Set leaderCommit and prevLogIndex in every AppendEntries, heartbeats included",
@@ -382,7 +383,7 @@ var (
 var (
 	noResponse = &paperRule{
 		Rule: rule.Rule{
-			Name: "request-unanswered", Part: lockPart, Cause: "loop-stalled",
+			Name: "request-unanswered", Part: lockPart, Cause: causes.LoopStalled,
 			Title: "respond to each request",
 			Says:  "{Node} received {request} from {sender} and sent no response{elapsed}",
 			Step:  "Look for a return without an unlock, a second lock, or a channel send or RPC while the lock is held",
@@ -396,7 +397,7 @@ var (
 var (
 	oldTermAccepted = &paperRule{
 		Rule: rule.Rule{
-			Name: "old-term-accepted", Part: appendPart, Cause: "term-mismatch", IsMust: true,
+			Name: "old-term-accepted", Part: appendPart, Cause: causes.TermMismatch, IsMust: true,
 			Title: "reject a request of an earlier term",
 			Says:  "{Node} accepted {request} of term {request.term} after seeing term {want.term}",
 			Step:  "Reject a request whose term is below currentTerm before changing any state",
@@ -432,7 +433,7 @@ var (
 
 	matchRejected = &paperRule{
 		Rule: rule.Rule{
-			Name: "match-rejected", Part: appendPart, Cause: "rejected",
+			Name: "match-rejected", Part: appendPart, Cause: causes.Rejected,
 			Title: "accept an append that matches the log",
 			Says:  "{Node} rejected prevLogIndex {got.index} with prevLogTerm {got.term}, which matches {its|their} log",
 			Step:  "Check the bounds of the consistency check at both ends of the log, and that success is set",
@@ -516,13 +517,13 @@ var (
 
 	committedTruncated = &paperRule{
 		Rule: rule.Rule{
-			Name: "committed-truncated", Part: appendPart, Cause: "committed-truncated", IsMust: true, IsUnsafe: true,
+			Name: causes.CommittedTruncated, Part: appendPart, Cause: causes.CommittedTruncated, IsMust: true, IsUnsafe: true,
 			Title: "never remove a committed entry",
 			Says:  "{Node} removed the committed entry {got.index} from {its|their} log",
 			Step:  "Truncate only at an entry whose term conflicts, and check how a leader without this entry was elected",
 			Paper: "figure 2, AppendEntries",
 		},
-		proof: "it is committed", needs: coversLog | coversCommit, violation: "committed-truncated",
+		proof: "it is committed", needs: coversLog | coversCommit, violation: causes.CommittedTruncated,
 	}
 
 	commitUnconfirmed = &paperRule{
@@ -539,7 +540,7 @@ var (
 
 	commitLowered = &paperRule{
 		Rule: rule.Rule{
-			Name: "commit-lowered", Part: appendPart, Cause: "commit-regressed", IsMust: true,
+			Name: "commit-lowered", Part: appendPart, Cause: causes.CommitRegressed, IsMust: true,
 			Title: "never lower the commit index",
 			Says:  "{Node} lowered {its|their} commit index from {want.index} to {got.index}",
 			Step:  "Assign commitIndex only if the new value is greater",
@@ -550,7 +551,7 @@ var (
 
 	commitNotLearned = &paperRule{
 		Rule: rule.Rule{
-			Name: "commit-not-learned", Part: appendPart, Cause: "follower-lagging",
+			Name: "commit-not-learned", Part: appendPart, Cause: causes.FollowerLagging,
 			Title: "learn the commit index from the leader",
 			Says:  "{Node} kept commit index {got.index} through {count} requests after the leader had committed {want.index}",
 			Step:  "If leaderCommit > commitIndex, set commitIndex to min(leaderCommit, index of the last new entry), on heartbeats too",
@@ -565,7 +566,7 @@ var (
 var (
 	noBackOff = &paperRule{
 		Rule: rule.Rule{
-			Name: "no-back-off", Part: progressPart, Cause: "rejected",
+			Name: "no-back-off", Part: progressPart, Cause: causes.Rejected,
 			Title: "back off after a rejection",
 			Says:  "{Leader} got {count} rejections from {peer} and did not get past prevLogIndex {got.index}",
 			Step: "After a rejection, lower nextIndex and retry from there, or send the snapshot if that entry is compacted. " +
@@ -578,7 +579,7 @@ var (
 
 	slowBackOff = &paperRule{
 		Rule: rule.Rule{
-			Name: "slow-back-off", Part: progressPart, Cause: "rejected",
+			Name: "slow-back-off", Part: progressPart, Cause: causes.Rejected,
 			Title: "back off fast enough to finish",
 			Says:  "{Leader} searched{elapsed} for an entry that {peer} has, over {count} rejections",
 			Step:  "Retry at once after a rejection, and skip a whole conflicting term at a time",
@@ -599,7 +600,7 @@ var (
 			Step:  "Commit index N only if matchIndex >= N on a majority, counting the leader once",
 			Paper: "figure 2, rules for leaders",
 		},
-		proof: "the last copy made", needs: coversCommit | coversEntries, violation: "minority-commit",
+		proof: "the last copy made", needs: coversCommit | coversEntries, violation: causes.MinorityCommit,
 	}
 
 	commitUnacknowledged = &paperRule{
@@ -615,24 +616,24 @@ var (
 
 	oldTermCommitted = &paperRule{
 		Rule: rule.Rule{
-			Name: "old-term-committed", Part: commitPart, Cause: "old-term-committed", IsMust: true,
+			Name: causes.OldTermCommitted, Part: commitPart, Cause: causes.OldTermCommitted, IsMust: true,
 			Title: "count copies only for an entry of the current term",
 			Says:  "{Leader} committed entry {got.index} of term {got.term} in term {term} by counting its copies",
 			Step:  "Commit index N only if log[N].term equals currentTerm",
 			Paper: "section 5.4.2",
 		},
-		proof: "it leads", needs: coversCommit | coversEntries, violation: "old-term-committed",
+		proof: "it leads", needs: coversCommit | coversEntries, violation: causes.OldTermCommitted,
 	}
 
 	committedConflict = &paperRule{
 		Rule: rule.Rule{
-			Name: "committed-conflict", Part: commitPart, Cause: "committed-conflict", IsMust: true, IsUnsafe: true,
+			Name: causes.CommittedConflict, Part: commitPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
 			Title: "commit the same entry everywhere",
 			Says:  "{Node} committed entry {got.index} with term {got.term}, after {rival.subject} had committed it with term {want.term}",
 			Step:  "Check the leader's commit rule, the follower's consistency check and its handling of conflicts",
 			Paper: "figure 3, State Machine Safety",
 		},
-		proof: "the other commit", needs: coversCommit, violation: "committed-conflict",
+		proof: "the other commit", needs: coversCommit, violation: causes.CommittedConflict,
 	}
 
 	noCommit = &paperRule{
@@ -653,7 +654,7 @@ var (
 var (
 	applyUncommitted = &paperRule{
 		Rule: rule.Rule{
-			Name: "apply-uncommitted", Part: applyPart, Cause: "applied-ahead", IsMust: true,
+			Name: "apply-uncommitted", Part: applyPart, Cause: causes.AppliedAhead, IsMust: true,
 			Title: "apply only committed entries",
 			Says:  "{Node} applied entry {got.index} while {its|their} commit index was {want.index}",
 			Step:  "Apply entries only up to commitIndex",
@@ -665,25 +666,25 @@ var (
 
 	applyGap = &paperRule{
 		Rule: rule.Rule{
-			Name: "apply-gap", Part: applyPart, Cause: "applied-out-of-order", IsMust: true, IsUnsafe: true,
+			Name: "apply-gap", Part: applyPart, Cause: causes.AppliedOutOfOrder, IsMust: true, IsUnsafe: true,
 			Title: "apply every entry",
 			Says:  "{Node} applied entry {got.index} without applying entry {want.index} first",
 			Step:  "Apply each entry from lastApplied + 1 to commitIndex, from one goroutine",
 			Paper: "figure 2, rules for all servers",
 		},
-		proof: "the previous apply", needs: coversApply, violation: "applied-out-of-order",
+		proof: "the previous apply", needs: coversApply, violation: causes.AppliedOutOfOrder,
 		stalls: stuckWrite,
 	}
 
 	applyOutOfOrder = &paperRule{
 		Rule: rule.Rule{
-			Name: "apply-out-of-order", Part: applyPart, Cause: "applied-out-of-order", IsMust: true, IsUnsafe: true,
+			Name: "apply-out-of-order", Part: applyPart, Cause: causes.AppliedOutOfOrder, IsMust: true, IsUnsafe: true,
 			Title: "apply in order",
 			Says:  "{Node} applied entry {got.index} only after entry {want.index}",
 			Step:  "Apply entries and snapshots from one goroutine, in the order of the log",
 			Paper: "figure 2, rules for all servers",
 		},
-		proof: "the previous apply", needs: coversApply, violation: "applied-out-of-order",
+		proof: "the previous apply", needs: coversApply, violation: causes.AppliedOutOfOrder,
 	}
 
 	applyAgain = &paperRule{
@@ -699,18 +700,18 @@ var (
 
 	commandsDiffer = &paperRule{
 		Rule: rule.Rule{
-			Name: "commands-differ", Part: applyPart, Cause: "committed-conflict", IsMust: true, IsUnsafe: true,
+			Name: "commands-differ", Part: applyPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
 			Title: "apply the same command everywhere",
 			Says:  "{Node} applied another command at index {got.index} than {rival} did",
 			Step:  "Check that conflicting entries are replaced, which entry is read for an index, and that requests copy their entries",
 			Paper: "figure 3, State Machine Safety",
 		},
-		proof: "the other command", needs: coversApply, violation: "committed-conflict",
+		proof: "the other command", needs: coversApply, violation: causes.CommittedConflict,
 	}
 
 	noApply = &paperRule{
 		Rule: rule.Rule{
-			Name: "no-apply", Part: applyPart, Cause: "state-machine-blocked",
+			Name: "no-apply", Part: applyPart, Cause: causes.StateMachineBlocked,
 			Title: "apply what is committed",
 			Says:  "{Node} committed entry {want.index} and did not apply it{elapsed}",
 			Step: "Check that the apply loop runs, that every change of commitIndex wakes it, " +
@@ -798,36 +799,36 @@ var (
 
 	termForgotten = &paperRule{
 		Rule: rule.Rule{
-			Name: "term-forgotten", Part: persistPart, Cause: "term-regressed", IsMust: true, IsUnsafe: true,
+			Name: "term-forgotten", Part: persistPart, Cause: causes.TermRegressed, IsMust: true, IsUnsafe: true,
 			Title: "restart with the saved term",
 			Says:  "{Node} restarted in term {got.term} after reaching term {want.term}",
 			Step:  "Save currentTerm, votedFor and the log whenever they change, and restore all three at startup",
 			Paper: "figure 2, persistent state",
 		},
-		proof: "before the restart", needs: coversTerm, violation: "term-regressed",
+		proof: "before the restart", needs: coversTerm, violation: causes.TermRegressed,
 	}
 
 	voteForgotten = &paperRule{
 		Rule: rule.Rule{
-			Name: "vote-forgotten", Part: persistPart, Cause: "vote-forgotten", IsMust: true, IsUnsafe: true,
+			Name: causes.VoteForgotten, Part: persistPart, Cause: causes.VoteForgotten, IsMust: true, IsUnsafe: true,
 			Title: "restart with the saved vote",
 			Says:  "{Node} restarted in term {term} without {its|their} vote for {rival}",
 			Step:  "Save votedFor with currentTerm, and do not reset it after restoring it",
 			Paper: "figure 2, persistent state",
 		},
-		proof: "the vote", needs: coversVote, violation: "vote-forgotten",
+		proof: "the vote", needs: coversVote, violation: causes.VoteForgotten,
 	}
 
 	logLost = &paperRule{
 		Rule: rule.Rule{
-			Name: "log-lost", Part: persistPart, Cause: "log-lost", IsMust: true,
+			Name: causes.LogLost, Part: persistPart, Cause: causes.LogLost, IsMust: true,
 			Title: "restart with the saved log",
 			Says:  "{Node} restarted with a log that {got.ends}. Before that, {its|their} last index was {want.index}",
 			Step: "Save currentTerm, votedFor, the log and the snapshot's index and term whenever they change, " +
 				"and restore them at startup",
 			Paper: "figure 2, persistent state",
 		},
-		proof: "before the restart", needs: coversLog, violation: "log-lost",
+		proof: "before the restart", needs: coversLog, violation: causes.LogLost,
 	}
 )
 
