@@ -11,8 +11,8 @@ import (
 type fate int
 
 const (
-	lastSeen  fate = iota // the probes lose it
-	dropped               // a statement leaves it behind
+	lastSeen  fate = iota // no probe saw it sent or dropped
+	dropped               // a statement discards it, or returns without passing it on
 	passedBy              // a loop over its slice does not get to it
 	queued                // nothing takes it from a channel
 	sent                  // it has left the user's code
@@ -35,7 +35,22 @@ type end struct {
 // isFinal reports whether the end is the program's decision, and does not depend on how fast a queue or a link is.
 func (e end) isFinal() bool { return e.fate == dropped && e.site.Kind != calltrace.SiteFull }
 
-// A path is the sites that a message or a command has reached.
+// A path lists the sites that an item has reached, in order. An item is a message or a command, and a site is a statement
+// with a probe. For a message to an unknown peer, this code gives the path range, bind, call, bind, exit:
+//
+//	for _, m := range rd.Messages { // range, bind
+//		t.send(m) // call
+//	}
+//
+//	func (t *transport) send(m raftpb.Message) { // bind
+//		if t.queues[m.To] == nil {
+//			return // exit, whose guard is the line of the if
+//		}
+//		t.queues[m.To] <- m // queue
+//	}
+//
+// Each bind starts a scope: the sites that follow one variable. A hand-over, such as queue, passes the item on. This path has
+// an exit and no hand-over, so the message is dropped at the return.
 type path struct {
 	sites   []*site
 	errors  []calltrace.OwnError
@@ -57,13 +72,13 @@ func newPath(outbound, inbound *record) path {
 func inProgramOrder(sites []*site) []*site {
 	var ordered []*site
 	for _, s := range sites {
-		// A function may return the message that it has sent.
-		if s.Kind == calltrace.SiteReturn && slices.ContainsFunc(ordered, func(o *site) bool { return isDeparture(o) && o.IsInScopeOf(s) }) {
+		// Returning a message that the function has already sent is not another hand-over.
+		if s.Kind == calltrace.SiteReturn && slices.ContainsFunc(ordered, func(o *site) bool { return isSendOrQueue(o) && o.IsInScopeOf(s) }) {
 			continue
 		}
 
 		at := len(ordered)
-		if s.Guard == s.Line && isDeparture(s) {
+		if s.Guard == s.Line && isSendOrQueue(s) {
 			if i := lastIndex(ordered, s.IsInScopeOf); i >= 0 && ordered[i].Kind == calltrace.SiteReach {
 				at = i + 1
 			}
@@ -87,19 +102,19 @@ func is(kinds ...calltrace.SiteKind) func(*site) bool {
 }
 
 var (
-	isBinding   = is(calltrace.SiteBind, calltrace.SiteTake)
-	isDeparture = is(calltrace.SiteQueue, calltrace.SiteSend)
-	isHandOver  = is(calltrace.SiteKeep, calltrace.SiteReturn, calltrace.SiteQueue, calltrace.SiteSend, calltrace.SiteStep, calltrace.SiteUse,
+	isBinding     = is(calltrace.SiteBind, calltrace.SiteTake)
+	isSendOrQueue = is(calltrace.SiteQueue, calltrace.SiteSend)
+	isHandOver    = is(calltrace.SiteKeep, calltrace.SiteReturn, calltrace.SiteQueue, calltrace.SiteSend, calltrace.SiteStep, calltrace.SiteUse,
 		calltrace.SitePart)
 	isError = is(calltrace.SiteError, calltrace.SiteIgnore)
 	isExit  = is(calltrace.SiteExit, calltrace.SiteSkip, calltrace.SiteFull, calltrace.SiteDiscard)
 )
 
-// entered returns the position at which the scope of a site begins.
-func (p path) entered(s *site) int { return slices.IndexFunc(p.sites, s.IsInScopeOf) }
+// scopeStart returns the position at which the scope of a site begins.
+func (p path) scopeStart(s *site) int { return slices.IndexFunc(p.sites, s.IsInScopeOf) }
 
-// isUnfollowed reports whether the site at i is a call, and the probes did not see what it called.
-func (p path) isUnfollowed(i int) bool {
+// isOpaqueCall reports whether the site at i is a call, and the probes did not see what it called.
+func (p path) isOpaqueCall(i int) bool {
 	if p.sites[i].Kind != calltrace.SiteCall {
 		return false
 	}
@@ -108,18 +123,19 @@ func (p path) isUnfollowed(i int) bool {
 	return !slices.ContainsFunc(p.sites[i+1:], isBinding)
 }
 
-// findExit returns the position of the statement that leaves the item behind, or -1.
+// findExit returns the position of the statement that drops the item, or -1. isDelivered reports whether items that did
+// arrive have passed a site too, which rules that site out.
 func (p path) findExit(isDelivered func(*site) bool) int {
-	isOwn := func(s *site) bool { return isExit(s) && !isDelivered(s) }
+	mayDrop := func(s *site) bool { return isExit(s) && !isDelivered(s) }
 
-	// The rest of its slice goes on, and a transport may be given a message that has no recipient.
+	// A discard counts even before a hand-over: what is handed over is the rest of the slice, or a message without a recipient.
 	handOver := lastIndex(p.sites, isHandOver)
-	if i := slices.IndexFunc(p.sites, is(calltrace.SiteDiscard)); i >= 0 && isOwn(p.sites[i]) && p.isSliceOnly(i+1) {
+	if i := slices.IndexFunc(p.sites, is(calltrace.SiteDiscard)); i >= 0 && mayDrop(p.sites[i]) && p.staysInSlice(i+1) {
 		return i
 	}
 
 	for i := handOver + 1; i < len(p.sites); i++ {
-		if isOwn(p.sites[i]) && !p.isAfterWork(i, handOver) && !p.goesOnAfter(i) && !p.isRetried(i, isOwn) {
+		if mayDrop(p.sites[i]) && !p.exitsAfterHandOver(i, handOver) && !p.isUsedAfter(i) && !p.isRetried(i, mayDrop) {
 			return i
 		}
 	}
@@ -127,22 +143,23 @@ func (p path) findExit(isDelivered func(*site) bool) int {
 }
 
 // isRetried reports whether the exit at i has only ended one attempt.
-func (p path) isRetried(i int, isOwn func(*site) bool) bool {
+func (p path) isRetried(i int, mayDrop func(*site) bool) bool {
 	exit := p.sites[i]
 	if exit.Kind != calltrace.SiteExit {
 		return false
 	}
 
 	// A later exit of the same function, or of one that it had called, shows that the program came back.
-	isAgain := func(s *site) bool { return isOwn(s) && p.entered(exit) <= p.entered(s) && p.entered(s) < i }
-	if slices.ContainsFunc(p.sites[i+1:], isAgain) {
+	isLaterExit := func(s *site) bool { return mayDrop(s) && p.scopeStart(exit) <= p.scopeStart(s) && p.scopeStart(s) < i }
+	if slices.ContainsFunc(p.sites[i+1:], isLaterExit) {
 		return true
 	}
 
-	// The probes take back the errors that a retry has overcome. Such a check comes right before its jump, and after the callee's exit.
+	// The probes delete an error once a retry succeeds, so an error site without an error shows a retry. It concerns this exit
+	// if a caller checked the error afterwards, or if it is the check that guards the exit.
 	for j, s := range p.sites {
-		isOvercome := s.Kind == calltrace.SiteError && len(p.errors) == 0
-		if isOvercome && (j > i || s.IsInScopeOf(exit) && s.Guard == exit.Guard) {
+		wasRetried := s.Kind == calltrace.SiteError && len(p.errors) == 0
+		if wasRetried && (j > i || s.IsInScopeOf(exit) && s.Guard == exit.Guard) {
 			return true
 		}
 	}
@@ -152,15 +169,15 @@ func (p path) isRetried(i int, isOwn func(*site) bool) bool {
 // attemptStart returns the position from which errors concern the exit at i. If a caller has checked an error before, that was of
 // an earlier call.
 func (p path) attemptStart(i int) int {
-	entered := p.entered(p.sites[i])
-	check := lastIndex(p.sites[:i], func(s *site) bool { return isError(s) && p.entered(s) < entered })
-	return max(entered, check+1)
+	start := p.scopeStart(p.sites[i])
+	check := lastIndex(p.sites[:i], func(s *site) bool { return isError(s) && p.scopeStart(s) < start })
+	return max(start, check+1)
 }
 
-// isAfterWork reports whether the exit at i is that of a function that has handed the item on, or of one of its callers.
-func (p path) isAfterWork(i, handOver int) bool {
+// exitsAfterHandOver reports whether the exit at i is that of a function that has handed the item on, or of one of its callers.
+func (p path) exitsAfterHandOver(i, handOver int) bool {
 	exit := p.sites[i]
-	if handOver < 0 || p.entered(exit) > handOver {
+	if handOver < 0 || p.scopeStart(exit) > handOver {
 		return false
 	}
 
@@ -173,16 +190,16 @@ func (p path) isAfterWork(i, handOver int) bool {
 	return true
 }
 
-// isSliceOnly reports whether no new variable gets the item from a position on.
-func (p path) isSliceOnly(from int) bool { return !slices.ContainsFunc(p.sites[from:], isBinding) }
+// staysInSlice reports whether no new variable gets the item from a position on.
+func (p path) staysInSlice(from int) bool { return !slices.ContainsFunc(p.sites[from:], isBinding) }
 
-// goesOnAfter reports whether the program still works on the item after the exit at i.
-func (p path) goesOnAfter(i int) bool {
+// isUsedAfter reports whether the program still works on the item after the exit at i.
+func (p path) isUsedAfter(i int) bool {
 	exit := p.sites[i]
 	for j := i + 1; j < len(p.sites); j++ {
 		s := p.sites[j]
 		switch {
-		case s.Kind == calltrace.SiteRange, s.Kind == calltrace.SiteEncode, p.isUnfollowed(j) && exit.Kind != calltrace.SiteFull:
+		case s.Kind == calltrace.SiteRange, s.Kind == calltrace.SiteEncode, p.isOpaqueCall(j) && exit.Kind != calltrace.SiteFull:
 			return true
 		case s.Kind == calltrace.SiteCall && s.IsInScopeOf(exit) && exit.Kind != calltrace.SiteFull:
 			return true // the default of a select often calls a function that reports the loss
@@ -212,6 +229,7 @@ func (p path) findEnd(isDelivered func(*site) bool) end {
 	return e
 }
 
+// findFate tries three explanations in turn: a statement dropped the item, the probes lost it, or it ended in its last hand-over.
 func (p path) findFate(isDelivered func(*site) bool) end {
 	if len(p.sites) == 0 {
 		return end{}
@@ -232,7 +250,7 @@ func (p path) findFate(isDelivered func(*site) bool) end {
 	}
 
 	// No probe saw the message sent or dropped. Report the last statement that held it.
-	if i := p.findStop(handOver); i >= 0 {
+	if i := p.findLastHolder(handOver); i >= 0 {
 		e := end{fate: lastSeen, site: p.sites[i], isSent: isSentBefore(i), isPending: i == last, err: p.errorBetween(i, last)}
 		if e.site.Kind == calltrace.SiteRange {
 			e.fate = passedBy
@@ -280,9 +298,9 @@ func (p path) confirmForwards() path {
 	return p
 }
 
-// findStop returns the position of the last statement that an item reaches after its last hand-over, or -1 if that hand-over
+// findLastHolder returns the position of the last statement that an item reaches after its last hand-over, or -1 if that hand-over
 // is its end.
-func (p path) findStop(handOver int) int {
+func (p path) findLastHolder(handOver int) int {
 	rest := p.sites[handOver+1:]
 	hasMoved := handOver < 0 || p.inbound > handOver
 	if !hasMoved {
@@ -299,13 +317,13 @@ func (p path) findStop(handOver int) int {
 
 	// Its callers go on to other work, so look only from the last variable that got it.
 	from := max(lastIndex(p.sites, isBinding), handOver+1)
-	isOnWay := func(s *site) bool {
+	holdsItem := func(s *site) bool {
 		return s.IsInScopeOf(p.sites[from]) && !isError(s) || s.Kind == calltrace.SiteForward
 	}
 	if i := lastIndex(p.sites, is(calltrace.SiteRange)); i >= from {
 		return i
 	}
-	return lastIndex(p.sites, isOnWay)
+	return lastIndex(p.sites, holdsItem)
 }
 
 // resultBefore returns the conditional return of a predicate that the condition of the exit at i has called, or nil.
