@@ -134,6 +134,7 @@ type Record struct {
 	Unread []string // of Probed: the fields of Ready that no line reads
 
 	// Of Followed. Without headers, commands and a stepped type, its errors kept the program from decoding a message.
+	// Without errors too, a message has reached its site and was never identified.
 	Sites     []*Site // in the order of their first visit
 	Errors    []OwnError
 	Headers   []Header

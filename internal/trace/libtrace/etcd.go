@@ -23,7 +23,8 @@ var etcd = &library{
 
 // chooseEtcdHooks adapts the hooks, which are written for v3.7, to the version of s.
 func chooseEtcdHooks(s *source) {
-	s.include("etcd.go", "etcd_node.go", "etcd_rawnode.go", "etcd_encode.go", "etcd_follow.go", "etcd_follow_key.go", "etcd_follow_write.go")
+	s.include("etcd.go", "etcd_node.go", "etcd_rawnode.go", "etcd_encode.go")
+	s.include("etcd_follow.go", "etcd_follow_key.go", "etcd_follow_probe.go", "etcd_follow_ref.go", "etcd_follow_write.go")
 
 	// The first pair that matches wins, so the oldest versions come first.
 	var oldNew []string

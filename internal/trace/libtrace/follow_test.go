@@ -58,6 +58,11 @@ func TestEtcdFollow(t *testing.T) {
 		"batch-dropped": {"command-skipped", "", "Node 1 skipped", 1},
 		"apply-error":   {"apply-error", "", "nodes 1 and 2 had none", 0},
 		"read-states":   {"field-not-read", "", "ReadStates", 0},
+
+		// These drop a message without reading it. In the last, no probe knows its new address.
+		"slice-unread":   {"message-lost", "no-broadcast", "before it is sent", 1},
+		"pointer-unread": {"message-lost", "no-broadcast", "before it is sent", 1},
+		"taken-unread":   {"message-lost", "", "last seen", 0},
 	} {
 		t.Run(bug, func(t *testing.T) {
 			c := counter{t, c.dir}

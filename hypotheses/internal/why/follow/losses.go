@@ -112,6 +112,12 @@ func (r *Result) findEnds() map[Link][]lost {
 
 		e := newPath(outbound, inbound).findEnd(func(s *site) bool { return r.delivered[s] })
 		e.isSent = e.isSent || r.isOfRecipient(e.site)
+
+		// The program may have taken it, and dropped it unread.
+		if (e.fate == queued || e.fate == passedBy) && r.lastUnknown > p.first.Time {
+			e.fate = lastSeen
+		}
+
 		link := (Link{p.From, p.To})
 		if e.site != nil {
 			byLink[link] = append(byLink[link], lost{p, e, cmp.Or(inbound, outbound)})

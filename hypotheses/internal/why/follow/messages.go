@@ -63,7 +63,8 @@ type messageState struct {
 	progress     map[nodeID]progress
 	delivered    map[*site]bool // a delivered message has reached it
 	sends        knownSends
-	undecoded    []*record // the last errors before a message was decoded
+	lastUnknown  raftdiag.Stamp // when the probes last reported a message that they could not identify
+	undecoded    []*record      // the last errors before a message was decoded
 }
 
 func newMessageState() messageState {
@@ -134,6 +135,11 @@ func (r *Result) noteStepped(n *node, c *call) {
 func (r *Result) addMessagePaths(rec *record) {
 	if rec.Stepped == "" && len(rec.Headers) == 0 && len(rec.Errors) > 0 {
 		r.undecoded = append(r.undecoded[max(len(r.undecoded)-mostPaths, 0):], rec)
+		return
+	}
+
+	if rec.Stepped == "" && len(rec.Headers) == 0 {
+		r.lastUnknown = rec.Time
 		return
 	}
 

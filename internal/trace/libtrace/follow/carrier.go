@@ -24,10 +24,13 @@ type carrier struct {
 	index   types.Object
 	start   token.Pos // of its scope
 	probe   string    // the name of its RaftdiagProbe
+	isValue bool      // value is a struct, and no pointer or slice
 	isLocal bool      // the function has allocated what the variable points to
+	batch   *carrier  // the slice that a loop takes it from; may be nil
 	isTaken bool      // its value comes from a channel
 
 	derived map[types.Object]form // the variables that have its contents
+	aliases []types.Object        // the variables that point to the same message or entry
 	lastUse token.Pos             // of the last statement that hands it on; 0 if none does
 }
 
@@ -47,7 +50,7 @@ func (prog *program) isNamed(t types.Type, name string) bool {
 	return ok && named.Obj().Name() == name && named.Obj().Pkg() != nil && prog.isOfLibrary(named.Obj().Pkg().Path())
 }
 
-// shapeOf knows the types that RaftdiagProbe.Bind takes the address of. t may be nil.
+// shapeOf knows the types that a RaftdiagProbe takes the address of. t may be nil.
 func (prog *program) shapeOf(t types.Type) (s shape) {
 	if slice, ok := types.Unalias(t).(*types.Slice); ok {
 		s.isBatch = true
@@ -118,7 +121,7 @@ func (f *file) carriersOf(v types.Object, value ast.Expr) (all []*carrier) {
 
 	isLocal := f.isAllocation(value)
 	if s := f.shapeOf(v.Type()); s.isFollowed() {
-		return []*carrier{{shape: s, root: v, value: v.Name(), isLocal: isLocal}}
+		return []*carrier{{shape: s, root: v, value: v.Name(), isValue: isValue(v.Type()), isLocal: isLocal}}
 	}
 
 	for _, field := range f.carrierFields(v.Type()) {
@@ -127,10 +130,16 @@ func (f *file) carriersOf(v types.Object, value ast.Expr) (all []*carrier) {
 		// A slice behind a pointer is often a queue, which a lock elsewhere guards.
 		isShared := s.isBatch && isPointer(v.Type()) && !isLocal && !f.isNamed(pointee(v.Type()), "Ready") && !f.isGenerated(field)
 		if !isShared {
-			all = append(all, &carrier{shape: s, root: v, field: field.Name(), value: v.Name() + "." + field.Name(), isLocal: isLocal})
+			all = append(all, &carrier{shape: s, root: v, field: field.Name(), value: v.Name() + "." + field.Name(),
+				isValue: isValue(field.Type()), isLocal: isLocal})
 		}
 	}
 	return all
+}
+
+func isValue(t types.Type) bool {
+	_, ok := t.Underlying().(*types.Struct)
+	return ok
 }
 
 func isPointer(t types.Type) bool {
@@ -240,19 +249,6 @@ func (f *file) is(c *carrier, e ast.Expr) bool {
 		return c.index != nil && f.objectOf(e.Index) == c.index && types.ExprString(e.X) == c.slice
 	}
 	return false
-}
-
-// bind returns the statement that looks up what the carrier holds.
-func (c *carrier) bind(site string) string {
-	if c.root == nil {
-		return fmt.Sprintf("%s.BindAt(%q, &%s, %s)", c.probe, site, c.slice, c.index.Name())
-	}
-
-	call := fmt.Sprintf("%s.Bind(%q, &%s)", c.probe, site, c.value)
-	if c.field != "" && isPointer(c.root.Type()) {
-		return fmt.Sprintf("if %s != nil { %s }", c.root.Name(), call)
-	}
-	return call
 }
 
 func (c *carrier) at(site string) string { return fmt.Sprintf("%s.At(%q)", c.probe, site) }

@@ -6,13 +6,11 @@
 //	usage.go     what a statement does with one: the kind of its site
 //	rewrite.go   the probes of a function
 //	jumps.go     whether a return, break, continue or goto leaves one behind
-//	wait.go      the waits after which a pointer or a slice may be read
+//	reads.go     where the program reads one, so that a probe may
 //	errors.go    the probes of checked and dropped errors
 //
-// A probe calls no method of the user's.
-// It reads its variable where the program has just set it, or is about to use it. For a pointer or a slice, that includes the headers
-// of its messages, even in a function that only passes it on: an address does not identify a message, since programs copy messages
-// and reuse slices. Later probes use what that lookup found. So this loop
+// A probe calls no method of the user's, and reads a message only where the program copies it, dereferences it or gives it away to be
+// sent. Until then, the runtime knows a pointer or a slice by its address, or keeps its sites for later. So this loop
 //
 //	for _, m := range rd.Messages {
 //		if m.To == 3 {

@@ -129,7 +129,7 @@ func (f *file) isTest(signature *ast.FuncType) bool {
 		types.TypeString(f.Info.TypeOf(params.List[0].Type), nil) == "*testing.T"
 }
 
-// enter returns sc with new carriers, whose scope is rest and begins at start. It binds them at the position at, or after a wait.
+// enter returns sc with new carriers, whose scope is rest and begins at start. It binds them at the position at.
 func (f *file) enter(sc scope, carriers []*carrier, start, at token.Pos, rest []ast.Stmt) scope {
 	for _, c := range carriers {
 		if c.isEntry && c.isBatch && f.isFromLog(c, rest) {
@@ -145,11 +145,10 @@ func (f *file) enter(sc scope, carriers []*carrier, start, at token.Pos, rest []
 		if c.isTaken {
 			k = calltrace.SiteTake
 		}
-		bindAt := at
-		if wait := f.findWait(c, rest); wait != nil {
-			bindAt = wait.End()
+		if c.batch != nil {
+			f.add(at, fmt.Sprintf("%s.In(&%s)", c.probe, c.batch.probe))
 		}
-		f.add(bindAt, c.bind(f.site(sc, c, k, start)))
+		f.add(at, c.bind(f.site(sc, c, k, start), false))
 		sc.carriers = append(slices.Clip(sc.carriers), c)
 	}
 	return sc
@@ -234,6 +233,8 @@ func (f *file) rewriteList(sc scope, list []ast.Stmt) {
 
 		s = unlabeled(s)
 		forwards := f.probeBefore(sc, s, before)
+		f.probeConsumers(sc, s, before)
+		f.probeChanges(sc, s, before)
 		f.rewriteBlocks(sc, s)
 		f.probeDroppedError(sc, s)
 
@@ -284,7 +285,7 @@ func (f *file) probeBefore(sc scope, s ast.Stmt, at token.Pos) (after []string) 
 			f.add(at, c.at(f.site(sc, c, calltrace.SiteCall, s.Pos())))
 			after = append(after, c.at(site))
 		case c.isBatch && f.readsNow(c, s):
-			f.add(at, c.bind(f.site(sc, c, weightier(k, calltrace.SiteReach), s.Pos())))
+			f.add(at, c.bind(f.site(sc, c, weightier(k, calltrace.SiteReach), s.Pos()), true))
 		case k == "", k == calltrace.SiteReach && (c.isBatch || c.isEntry || !c.isPassedOn()):
 		default:
 			f.add(at, c.at(site))
@@ -296,6 +297,10 @@ func (f *file) probeBefore(sc scope, s ast.Stmt, at token.Pos) (after []string) 
 // readsNow reports whether s hands on the slice itself, which may have changed since it was bound.
 func (f *file) readsNow(c *carrier, s ast.Stmt) (reads bool) {
 	look := func(s ast.Stmt) {
+		if c.isBehindPointer() && !f.evaluates(c, s) {
+			return
+		}
+
 		// A variable that s declares is not in scope before it.
 		inspectCertain(s, func(n ast.Node) {
 			id, ok := n.(*ast.Ident)
@@ -323,10 +328,15 @@ func (f *file) bindAgain(sc scope, s ast.Stmt, at token.Pos) {
 
 	for _, c := range sc.carriers {
 		var k kind
+		isDecoded := false
 		inspectHeader(s, func(n ast.Node) {
 			if call, ok := n.(*ast.CallExpr); ok && f.decodesInto(c, call) {
 				k = calltrace.SiteBind
 			}
+		})
+		inspectCertain(s, func(n ast.Node) {
+			call, ok := n.(*ast.CallExpr)
+			isDecoded = isDecoded || ok && f.decodesInto(c, call) && sureDecoderName.MatchString(f.targetOf(call).name)
 		})
 
 		assignment, ok := s.(*ast.AssignStmt)
@@ -338,8 +348,13 @@ func (f *file) bindAgain(sc scope, s ast.Stmt, at token.Pos) {
 			}
 		}
 
-		if k != "" && f.isVisible(c, at) {
-			f.add(at, c.bind(f.site(sc, c, k, s.Pos())))
+		switch {
+		case k == "" || !f.isVisible(c, at):
+		case isDecoded:
+			f.bindDecoded(c, f.site(sc, c, k, s.Pos()), at)
+		default:
+			isAssigned := ok && slices.ContainsFunc(assignment.Lhs, func(e ast.Expr) bool { return f.is(c, e) })
+			f.add(at, c.bind(f.site(sc, c, k, s.Pos()), isAssigned))
 		}
 	}
 }
@@ -360,6 +375,9 @@ func (f *file) rewriteBlocks(sc scope, s ast.Stmt) {
 		})
 	}
 	rewriteLiterals(s)
+	for _, part := range header(s) {
+		f.wrapReads(sc, part)
+	}
 
 	sc.outer = append(slices.Clip(sc.outer), s)
 	switch s := s.(type) {
@@ -397,6 +415,10 @@ func (f *file) rewriteLoop(sc scope, body *ast.BlockStmt, values []*carrier, ele
 	default:
 		values[0].slice = element.slice
 		values[0].index = element.index
+	}
+
+	for _, c := range values {
+		c.batch = f.batchOf(sc, c, sc.outer[len(sc.outer)-1])
 	}
 
 	sc.opening = body.Lbrace + 1
@@ -463,6 +485,9 @@ func (f *file) rewriteSwitch(sc scope, s ast.Stmt, body *ast.BlockStmt) {
 	for _, node := range body.List {
 		clause := node.(*ast.CaseClause)
 		hasDefault = hasDefault || clause.List == nil
+		for _, e := range clause.List {
+			f.wrapReads(sc, e)
+		}
 
 		sc := sc
 		sc.guard = clause.Pos()
@@ -513,6 +538,7 @@ func (f *file) rewriteSelect(sc scope, s *ast.SelectStmt) {
 		}
 
 		if clause.Comm != nil {
+			f.wrapReads(sc, clause.Comm)
 			f.bindAgain(sc, clause.Comm, sc.opening)
 		}
 		f.rewriteList(f.enter(sc, f.defined(sc, clause.Comm), clause.Colon, sc.opening, clause.Body), clause.Body)

@@ -20,11 +20,21 @@ type Message struct{ To, Index uint64 }
 func (*Message) Marshal() ([]byte, error)
 func (*Message) Unmarshal([]byte) error
 func Step(Message) error
+func Marshal(any) []byte
 
 type RaftdiagError = error
 type RaftdiagProbe struct{}
 func (*RaftdiagProbe) Bind(string, any)
-func (*RaftdiagProbe) BindAt(string, any, int)
+func (*RaftdiagProbe) Refer(string, any)
+func (*RaftdiagProbe) ReferTo(string, any)
+func (*RaftdiagProbe) ReferAt(string, any, int)
+func (*RaftdiagProbe) ReferUnread(string, bool, bool)
+func (*RaftdiagProbe) In(*RaftdiagProbe)
+func (*RaftdiagProbe) Message(*Message) *Message
+func (*RaftdiagProbe) Entry(*Entry) *Entry
+func (*RaftdiagProbe) Read(any)
+func (*RaftdiagProbe) Change()
+func RaftdiagDecoded(any)
 func (*RaftdiagProbe) At(string)
 func (*RaftdiagProbe) Failed(string, error)
 func (*RaftdiagProbe) Retried(string, error)
@@ -93,12 +103,17 @@ func rewritten(t *testing.T, function string) string {
 	return strings.TrimPrefix(lines[len(lines)-2], "func f")
 }
 
-// abridge writes a probe as <KIND>, or as <KIND OPERANDS> if it reads any. It leaves out declarations and semicolons.
+// abridge writes a probe as <KIND>, or as <KIND OPERANDS> if it reads any. A ~ marks one that reads nothing behind its operand.
+// It leaves out declarations and semicolons.
 func abridge(text string) string {
 	for _, step := range [][2]string{
 		{`var raftdiagProbe\d+ [\w.]+|;`, " "},
 		{`\.Retried\("\w+`, `.Retried("retried`},
-		{`raftdiag[\w.]+\("(\w+) [^"]*",?([^)]*)\)`, "<$1$2>"},
+		{`\.Refer\w*\("`, `.Refer("~`},
+		{`raftdiagProbe\d+\.In\(&\w+\)`, "<in>"},
+		{`([(*]) raftdiag`, "${1}raftdiag"},
+		{`raftdiag\w+\.(?:Raftdiag)?(Message|Entry|Read|Change|Decoded)\(`, "$1("},
+		{`raftdiag[\w.]+\("(~?\w+) [^"]*",?([^)]*)\)`, "<$1$2>"},
 		{`raftdiagProbe\d+`, "e"},
 		{` +`, " "},
 	} {
@@ -174,10 +189,10 @@ func TestRewrite(t *testing.T) {
 			"() { select { case m := <-q: <take &m> <call> pass(m) } }"},
 		{"for",
 			"() { for i := 0; i < len(all); i++ { q <- all[i] } }",
-			"() { for i := 0 i < len(all) i++ { <bind &all, i> <queue> q <- all[i] } }"},
+			"() { for i := 0 i < len(all) i++ { <~bind &all, i> <queue> q <- (*Message(&all[i])) } }"},
 		{"range",
 			"(s []M) { for _, m := range s { q <- m } }",
-			"(s []M) { <bind &s> <range &s> for _, m := range s { <bind &m> <queue> q <- m } }"},
+			"(s []M) { <~bind &s> <~range &s> for _, m := range s { <in> <bind &m> <queue> q <- m } }"},
 		{"continue",
 			"() { for m := range q { if ok { continue }; pass(m) } }",
 			"() { for m := range q { <take &m> if ok { <exit> continue } <call> pass(m) } }"},
@@ -231,16 +246,46 @@ func TestRewrite(t *testing.T) {
 			"(m M) { <bind &m> if ok || err != nil { n++ } }"},
 		{"pointer that is filled during a wait",
 			"(m *M) { <-q; pass(*m) }",
-			"(m *M) { <reach> <-q <bind &m> <call> pass(*m) }"},
+			"(m *M) { <~bind &m> <reach> <-q <call> pass(*Message(m)) }"},
 		{"copy before a wait",
 			"(m M) { <-q; pass(m) }",
 			"(m M) { <bind &m> <reach> <-q <call> pass(m) }"},
 		{"filter before a wait",
 			"(m *M) { if ok { return }; <-q; pass(*m) }",
-			"(m *M) { <bind &m> if ok { <exit> return } <reach> <-q <call> pass(*m) }"},
+			"(m *M) { <~bind &m> if ok { <exit> return } <reach> <-q <call> pass(*Message(m)) }"},
 		{"slice behind an and",
 			"(s []M) { ok = ok && passAll(s) }",
-			"(s []M) { <bind &s> <call> ok = ok && passAll(s) }"},
+			"(s []M) { <~bind &s> <call> ok = ok && passAll(s) }"},
+		{"pointer that is passed on",
+			"(m *M, c chan *M) { c <- m }",
+			"(m *M, c chan *M) { <~bind &m> <queue> c <- m }"},
+		{"pointer behind an and",
+			"(m *M) { ok = ok && m.To == 1 }",
+			"(m *M) { <~bind &m> ok = ok && Message(m).To == 1 }"},
+		{"pointer in a case",
+			"(m *M) { switch { case ok, m.To == 1: } }",
+			"(m *M) { <~bind &m> switch { case ok, Message(m).To == 1: } }"},
+		{"address of a field",
+			"(m *M) { _ = &m.To }",
+			"(m *M) { <~bind &m> _ = &m.To }"},
+		{"assignment to a field",
+			"(m *M) { n, m.Index = 1, 1 }",
+			"(m *M) { <~bind &m> Change() n, m.Index = 1, 1 }"},
+		{"deferred encoding",
+			"(m *M) { defer m.Marshal() }",
+			"(m *M) { <~bind &m> <encode> defer m.Marshal() }"},
+		{"encoding of a pointer",
+			"(m *M) { raft.Marshal(m) }",
+			"(m *M) { <~bind &m> <encode> raft.Marshal(Message(m)) }"},
+		{"encoding of a slice",
+			"(s []M) { raft.Marshal(s) }",
+			"(s []M) { <~bind &s> <~encode &s> Read(&s) raft.Marshal(s) }"},
+		{"decoding",
+			"(m *M) { err = m.Unmarshal(data) }",
+			"(m *M) { <~bind &m> err = m.Unmarshal(data) Decoded(&m) <~bind &m> Read(&m) }"},
+		{"pointer behind a pointer",
+			"(b *struct{ m *M }) { m := b.m; _ = m.To }",
+			"(b *struct{ m *M }) { <~bind false, false> m := b.m _ = Message(m).To }"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := abridge(rewritten(t, c.before)); got != c.after {

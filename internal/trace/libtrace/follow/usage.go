@@ -212,6 +212,9 @@ func (f *file) derive(c *carrier, scope []ast.Stmt) {
 			case *ast.AssignStmt:
 				for i, value := range n.Rhs {
 					add(n.Lhs[i], f.formOf(c, value))
+					if v := f.objectOf(n.Lhs[i]); v != nil && n.Tok == token.DEFINE && f.pointsTo(c, value) {
+						c.aliases = append(c.aliases, v)
+					}
 				}
 			case *ast.ValueSpec:
 				for i, value := range n.Values {

@@ -6,7 +6,6 @@
 package hooks
 
 import (
-	"runtime/debug"
 	"unsafe"
 
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -47,10 +46,12 @@ type raftdiagItem struct {
 	errors    [raftdiagMostErrors]raftdiagFailure
 	lastProbe uint64       // by raftdiagClock
 	alone     raftdiagHeld // the list of only this item, which spares a probe an allocation
+	batch     uint64       // the number of the last slice that was found to have it
 
 	isInbound bool // it comes from another process
 	isShared  bool // another node has the same command in the same memory
 	isStepped bool
+	isChanged bool // the program has overwritten it, so its address no longer identifies it
 	isPending bool // its path has changed since it was written
 	hasWaited bool // for one pulse
 	isVoid    bool // its Ready was never taken
@@ -85,108 +86,11 @@ type raftdiagHeld struct {
 	next *raftdiagHeld
 }
 
-// A RaftdiagProbe stands for a variable of the user's code. Only Bind reads the variable, because another goroutine may own
-// its message later.
-type RaftdiagProbe struct{ held *raftdiagHeld }
-
-// RaftdiagError is for probes in a scope that has its own meaning for error.
-type RaftdiagError = error
-
-// Bind looks up what a variable holds, and notes that it has reached a site.
-func (p *RaftdiagProbe) Bind(site string, variable interface{}) { p.bind(site, variable, 0, -1) }
-
-// BindAt is Bind for one element of a slice.
-func (p *RaftdiagProbe) BindAt(site string, slice interface{}, i int) {
-	if i >= 0 {
-		p.bind(site, slice, i, i+1)
-	}
-}
-
-// bind takes the elements of a slice from first up to end, or all if end is negative.
-//
-//go:norace
-func (p *RaftdiagProbe) bind(site string, variable interface{}, first, end int) {
-	raftdiagLock()
-	defer raftdiagUnlock()
-	defer raftdiagSurvive(debug.SetPanicOnFault(true))
-
-	p.held = nil
-	switch v := variable.(type) {
-	case *raftdiagMessage:
-		p.hold(site, raftdiagMessageKey(v))
-	case **raftdiagMessage:
-		p.hold(site, raftdiagMessageKey(*v))
-	case *[]raftdiagMessage:
-		for i := first; i < len(*v) && i != end; i++ {
-			p.hold(site, raftdiagMessageKey(&(*v)[i]))
-		}
-	case *[]*raftdiagMessage:
-		for i := first; i < len(*v) && i != end; i++ {
-			p.hold(site, raftdiagMessageKey((*v)[i]))
-		}
-	case *raftdiagEntry:
-		p.hold(site, raftdiagCommandKey(v))
-	case **raftdiagEntry:
-		p.hold(site, raftdiagCommandKey(*v))
-	case *[]raftdiagEntry:
-		for i := first; i < len(*v) && i != end; i++ {
-			p.hold(site, raftdiagCommandKey(&(*v)[i]))
-		}
-	case *[]*raftdiagEntry:
-		for i := first; i < len(*v) && i != end; i++ {
-			p.hold(site, raftdiagCommandKey((*v)[i]))
-		}
-	}
-}
-
-// At notes that what the variable holds has reached a site.
-//
-//go:norace
-func (p *RaftdiagProbe) At(site string) {
-	raftdiagLock()
-	for h := p.held; h != nil; h = h.next {
-		h.item.visit(site)
-	}
-	raftdiagUnlock()
-}
-
-// Failed is At for an error, which may be nil.
-//
-//go:norace
-func (p *RaftdiagProbe) Failed(site string, err error) {
-	if err == nil || p.isEmpty() {
-		return
-	}
-	text := raftdiagErrorText(err)
-
-	raftdiagLock()
-	defer raftdiagUnlock()
-	for h := p.held; h != nil; h = h.next {
-		h.item.fail(site, text)
-	}
-}
-
-// Retried is for the other branch of a check in a loop. If that check finds no error now, the one that it found before has been
-// overcome, as have those that led to it.
-//
-//go:norace
-func (p *RaftdiagProbe) Retried(site string, err error) {
-	if err != nil {
-		return
-	}
-
-	raftdiagLock()
-	defer raftdiagUnlock()
-	for h := p.held; h != nil; h = h.next {
-		h.item.overcome(site)
-	}
-}
-
 // RaftdiagUndecoded notes an error in a function that decodes messages. Nothing shows which message it concerns.
 //
 //go:norace
 func RaftdiagUndecoded(site string, err error) {
-	if err == nil {
+	if err == nil || raftdiagIsIdle() {
 		return
 	}
 	text := raftdiagErrorText(err)
@@ -200,13 +104,6 @@ func RaftdiagUndecoded(site string, err error) {
 }
 
 //go:norace
-func (p *RaftdiagProbe) isEmpty() bool {
-	raftdiagLock()
-	defer raftdiagUnlock()
-	return p.held == nil
-}
-
-//go:norace
 func (k raftdiagKey) bucket() **raftdiagItem {
 	sum := uint64(k.kind)
 	for _, n := range [...]uint64{k.from, k.to, k.term, k.index, k.commit, k.count, k.data} {
@@ -216,28 +113,14 @@ func (k raftdiagKey) bucket() **raftdiagItem {
 	return &raftdiagBuckets[sum%uint64(len(raftdiagBuckets))]
 }
 
-//go:norace
-func (p *RaftdiagProbe) hold(site string, k raftdiagKey) {
-	if k == (raftdiagKey{}) {
-		return
-	}
-	item := raftdiagFind(k, site)
-	if item == nil {
-		return
-	}
-
-	item.visit(site)
-	if p.held == nil {
-		p.held = &item.alone
-	} else {
-		p.held = &raftdiagHeld{item: item, next: p.held}
-	}
-}
-
 // raftdiagFind returns the item that has arrived at a site, or nil. Of equal ones, that is the newest that was not there yet.
 //
 //go:norace
 func raftdiagFind(k raftdiagKey, site string) *raftdiagItem {
+	if k == (raftdiagKey{}) {
+		return nil
+	}
+
 	var again *raftdiagItem
 	for item := *k.bucket(); item != nil; item = item.nextTwin {
 		if item.key != k || !item.owner.isOfThisTest() {
@@ -333,33 +216,51 @@ func (p *raftdiagPath) has(site string) bool {
 	return false
 }
 
+// extend returns the path that has also reached a site, or nil at a limit. count is the size of the tree.
+//
+//go:norace
+func (p *raftdiagPath) extend(site string, count *int) *raftdiagPath {
+	for next := p.child; next != nil; next = next.sibling {
+		if next.site == site {
+			return next
+		}
+	}
+	if p.has(site) {
+		return p
+	}
+	if p.length == raftdiagMostSites || *count == raftdiagMostPaths {
+		return nil
+	}
+
+	p.child = &raftdiagPath{site: site, length: p.length + 1, parent: p, sibling: p.child}
+	*count++
+	return p.child
+}
+
 //go:norace
 func (item *raftdiagItem) visit(site string) {
 	raftdiagClock++
 	item.lastProbe = raftdiagClock
 
-	from := item.path
-	next := from.child
-	for next != nil && next.site != site {
-		next = next.sibling
+	switch next := item.path.extend(site, &item.owner.pathCount); {
+	case next == nil: // a path with a missing site would show a wrong end
+		item.isVoid = true
+	case next != item.path:
+		item.path = next
+		item.markPending()
 	}
+}
 
-	if next == nil {
-		if from.has(site) {
-			return
-		}
-		// A path with a missing site would show a wrong end.
-		if from.length == raftdiagMostSites || item.owner.pathCount == raftdiagMostPaths {
-			item.isVoid = true
-			return
-		}
-		next = &raftdiagPath{site: site, length: from.length + 1, parent: from, sibling: from.child}
-		from.child = next
-		item.owner.pathCount++
+// retrace visits the sites that the item reached before it was identified. trail is nil if there were too many.
+//
+//go:norace
+func (item *raftdiagItem) retrace(trail *raftdiagPath) {
+	if trail == nil {
+		item.isVoid = true
+	} else if trail.parent != nil {
+		item.retrace(trail.parent)
+		item.visit(trail.site)
 	}
-
-	item.path = next
-	item.markPending()
 }
 
 //go:norace
@@ -414,23 +315,43 @@ func (f *raftdiagFollower) offer(rd *Ready) {
 	}
 	f.offered = nil
 
+	f.offerSlice(raftdiagViewOf(&rd.Messages))
 	for _, m := range rd.Messages {
-		f.offerKey(raftdiagMessageKey(raftdiagAddress(m)))
-		for _, response := range m.GetResponses() {
-			f.offerKey(raftdiagMessageKey(raftdiagAddress(response)))
-		}
+		_ = m // before v3.6, the next line does not use it
+		responses := m.GetResponses()
+		f.offerSlice(raftdiagViewOf(&responses))
 	}
-	for _, e := range rd.CommittedEntries {
-		f.offerKey(raftdiagCommandKey(raftdiagAddress(e)))
-	}
+	f.offerSlice(raftdiagViewOf(&rd.CommittedEntries))
 }
 
+// offerSlice reads what the library still owns, so that the probes know it by its address.
+//
 //go:norace
-func (f *raftdiagFollower) offerKey(k raftdiagKey) {
-	if k != (raftdiagKey{}) {
+func (f *raftdiagFollower) offerSlice(v raftdiagView) {
+	if v.length == 0 {
+		return
+	}
+	slice := raftdiagNewRef(v)
+	slice.elements = make([]raftdiagHeld, v.length)
+	slice.isKnown = true
+
+	for i := range slice.elements {
+		element := v.element(i)
+		element.notePayload()
+		k, _ := element.key()
+		if k == (raftdiagKey{}) {
+			continue
+		}
+
 		item := f.add(k)
 		item.nextOffered = f.offered
 		f.offered = item
+
+		slice.elements[i] = raftdiagHeld{item: item, next: slice.held}
+		slice.held = &slice.elements[i]
+		if v.hasPointers {
+			raftdiagNewRef(element).identify(item)
+		}
 	}
 }
 
@@ -458,6 +379,9 @@ func (f *raftdiagFollower) step(m *raftdiagMessage) {
 		return
 	}
 	k := raftdiagMessageKey(m)
+	if k.hasPayload() {
+		k.data = raftdiagHash(m.Entries[0].Data)
+	}
 	raftdiagLock()
 	defer raftdiagUnlock()
 

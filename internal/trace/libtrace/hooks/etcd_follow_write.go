@@ -55,6 +55,11 @@ func raftdiagFlush(isFinal bool) {
 	raftdiagLock()
 	defer raftdiagUnlock()
 
+	unknownAt := raftdiagAwaitedSite()
+	if !isFinal {
+		unknownAt = raftdiagEndRound()
+	}
+
 	for link := &raftdiagFollowers; *link != nil; {
 		f := *link
 		if f.node.file.isEnded {
@@ -67,7 +72,18 @@ func raftdiagFlush(isFinal bool) {
 		// The times of the other clock would not fit the trace.
 		if f.node.file.isSimulated == isSimulated {
 			f.flush(isFinal)
+			f.writeUnknown(unknownAt)
 		}
+	}
+}
+
+// writeUnknown says that a message has reached a site, which may be empty, without being identified. Any message that seems to wait
+// in a channel or a slice may be that one.
+//
+//go:norace
+func (f *raftdiagFollower) writeUnknown(site string) {
+	if site != "" && !f.node.isStopped {
+		f.node.file.writeCall(0, f.node.openRecord("followed").key("sites").raw("[").quoted(site).raw("]"))
 	}
 }
 

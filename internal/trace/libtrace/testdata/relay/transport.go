@@ -23,6 +23,10 @@ type transport struct {
 }
 
 func (t *transport) sendAll(ms []pb.Message) {
+	if has("slice-unread") {
+		return // ends: slice-unread
+	}
+
 	end := len(ms)
 	if has("loop-bound") && end > 0 && ms[end-1].Type == pb.MsgAppResp {
 		end = 0
@@ -30,6 +34,10 @@ func (t *transport) sendAll(ms []pb.Message) {
 	for _, m := range ms[:end] { // ends: loop-bound
 		if m.To == 0 || isStale(m) {
 			continue // ends: predicate direct
+		}
+		if has("taken-unread") && m.Type == pb.MsgApp {
+			t.queues[m.To] <- &envelope{attempt: -1, message: m} // ends: taken-unread
+			continue
 		}
 		if bug == "direct" {
 			t.nodes[m.To].Step(context.Background(), m)
@@ -55,6 +63,9 @@ func (t *transport) enqueue(e *envelope) {
 	if has("full") && e.message.Type == pb.MsgAppResp {
 		queue = nil
 	}
+	if has("pointer-unread") && e.message.Type == pb.MsgApp {
+		e.attempt = -1
+	}
 
 	select {
 	case queue <- e:
@@ -69,6 +80,9 @@ func (t *transport) serveQueue(to uint64) {
 
 	for count := 0; ; count++ {
 		e := <-t.queues[to]
+		if e.attempt < 0 {
+			continue // ends: pointer-unread
+		}
 		if has("lossy") && count%4 == 0 {
 			continue
 		}

@@ -1,0 +1,176 @@
+//go:build ignore
+
+// This file follows what the program only refers to. Another goroutine may still be writing that memory, so it is known by its
+// address, or not at all, until the program dereferences it.
+
+package hooks
+
+// A raftdiagRef is what is known of the memory behind a pointer or a slice.
+type raftdiagRef struct {
+	view      raftdiagView // without an address if the program has not even read that
+	number    uint64
+	usedIn    uint64 // by raftdiagRound
+	awaitedIn uint64 // likewise; 0 unless it is counted in raftdiagAwaited
+
+	held    *raftdiagHeld
+	isKnown bool          // held is complete
+	trail   *raftdiagPath // the sites that it has reached while it was not; nil if there are too many
+
+	elements  []raftdiagHeld // by position, for a slice of a Ready
+	readCount int            // of the elements of another slice
+	hash      uint64         // of a payload
+}
+
+var (
+	// raftdiagRefs keeps its memory from being collected, so that no other message gets the same address.
+	raftdiagRefs  [4096]*raftdiagRef
+	raftdiagRound uint64 = 1 // counts the pulses
+
+	raftdiagTrails     raftdiagPath // the root of their tree
+	raftdiagTrailCount int
+
+	// raftdiagAwaited counts the unknown messages that came from a channel or a slice, in this round and the one before.
+	raftdiagAwaited [2]struct {
+		count int
+		site  string // of the last
+	}
+)
+
+//go:norace
+func (v raftdiagView) slot() **raftdiagRef {
+	sum := (uint64(uintptr(v.address)) + uint64(v.length)) * 0x9e3779b97f4a7c15
+	return &raftdiagRefs[sum>>40%uint64(len(raftdiagRefs))]
+}
+
+//go:norace
+func raftdiagNewRef(v raftdiagView) *raftdiagRef {
+	raftdiagClock++
+	r := &raftdiagRef{view: v, number: raftdiagClock, trail: &raftdiagTrails}
+	r.keep()
+	return r
+}
+
+// keep lets other probes find r.
+//
+//go:norace
+func (r *raftdiagRef) keep() {
+	r.usedIn = raftdiagRound
+	if r.view.address != nil {
+		*r.view.slot() = r
+	}
+}
+
+// raftdiagFindRef may return nil.
+//
+//go:norace
+func raftdiagFindRef(v raftdiagView) *raftdiagRef {
+	r := *v.slot()
+	if r == nil || r.view != v {
+		return nil
+	}
+	r.usedIn = raftdiagRound
+	return r
+}
+
+// isOutdatedAt reports whether the memory may have new contents when it arrives at a site. A buffer that the program reuses comes
+// by the same sites again. The library never reuses a slice.
+//
+//go:norace
+func (r *raftdiagRef) isOutdatedAt(site string) bool {
+	switch {
+	case r.elements != nil:
+		return false
+	case !r.isKnown:
+		return r.trail == nil || r.trail.has(site)
+	case r.held == nil:
+		return true
+	}
+	item := r.held.item
+	return item.isChanged || item.isStepped || item.path.has(site)
+}
+
+// identify says what a pointer refers to. item is nil for what is not followed.
+//
+//go:norace
+func (r *raftdiagRef) identify(item *raftdiagItem) {
+	r.isKnown = true
+	r.arrive()
+	if item != nil {
+		item.retrace(r.trail)
+		r.held = &item.alone
+	}
+}
+
+// learn adds an element to a slice. Both may be nil.
+//
+//go:norace
+func (r *raftdiagRef) learn(item *raftdiagItem) {
+	if r == nil || r.isKnown || item != nil && item.batch == r.number {
+		return
+	}
+
+	r.readCount++
+	if r.readCount >= r.view.length {
+		r.arrive()
+	}
+
+	// A slice that the program refills in place must not grow here without bound.
+	if item != nil && r.readCount <= raftdiagMostPending {
+		item.batch = r.number
+		item.retrace(r.trail)
+		r.held = &raftdiagHeld{item: item, next: r.held}
+	}
+}
+
+// await notes that an unknown message has left its channel, or had its turn in a loop.
+//
+//go:norace
+func (r *raftdiagRef) await(site string) {
+	if r.awaitedIn == 0 {
+		r.awaitedIn = raftdiagRound
+		raftdiagAwaited[raftdiagRound%2].count++
+		raftdiagAwaited[raftdiagRound%2].site = site
+	}
+}
+
+// arrive undoes await.
+//
+//go:norace
+func (r *raftdiagRef) arrive() {
+	if r.awaitedIn != 0 && r.awaitedIn+1 >= raftdiagRound {
+		raftdiagAwaited[r.awaitedIn%2].count--
+	}
+	r.awaitedIn = 0
+}
+
+// raftdiagEndRound releases the memory that no probe has met for a whole round. It returns a site at which a message has stayed
+// unknown for as long, or "".
+//
+//go:norace
+func raftdiagEndRound() (site string) {
+	for i := range raftdiagRefs {
+		if r := raftdiagRefs[i]; r != nil && r.usedIn < raftdiagRound {
+			raftdiagRefs[i] = nil
+		}
+	}
+
+	raftdiagRound++
+	old := &raftdiagAwaited[raftdiagRound%2]
+	if old.count > 0 {
+		site = old.site
+	}
+	old.count = 0
+	return site
+}
+
+// raftdiagAwaitedSite returns a site at which a message is unknown so far, or "".
+//
+//go:norace
+func raftdiagAwaitedSite() string {
+	for i := range raftdiagAwaited {
+		if raftdiagAwaited[i].count > 0 {
+			return raftdiagAwaited[i].site
+		}
+	}
+	return ""
+}
