@@ -54,7 +54,7 @@ const (
 // A Call is one line of a trace. docs/event.schema.json describes its fields.
 type Call struct {
 	Instance *Instance
-	Time     raftdiag.Stamp // of its return
+	Time     raftdiag.Stamp // of its return, corrected as clocks.go describes
 	Pos      raftdiag.Position
 	Site     *raftdiag.Location // may be nil
 
@@ -70,6 +70,9 @@ type Call struct {
 	HasFailed    bool
 	IsPanicking  bool
 	IsOutlived   bool // of Drop: a peer ran for another election timeout, so the whole cluster was not shutting down
+
+	// IsCheckpoint is set if the line only repeats an earlier call that the trace lacks, with the state of a later time.
+	IsCheckpoint bool
 
 	Number  uint64 // of the Ready
 	IsLight bool   // the access is to the work that advancing that Ready returned
@@ -99,6 +102,8 @@ type Call struct {
 	IsPolling bool // the goroutine still asks for work
 
 	process       *process
+	segment       *segment
+	shift         raftdiag.Stamp // by which Time is corrected
 	pid, instance uint64
 	node          raftdiag.NodeID
 	lineInProcess uint64

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -83,18 +84,27 @@ func (s *census) add(c *Call) {
 		n.ticks++
 	case Ready:
 		n.hasReadys = true
+		n.inferLibrary(c)
 	case New:
 		n.reportsApplied = !n.HasAccessors() // by advancing
 	case AdvanceApply:
 		n.reportsApplied = true
 	case Take:
 		n.TakesMessages = n.TakesMessages || c.Part == Messages || c.Part == PersistedMessages
-	case Send:
-		s.noteCreated(n, c.Message)
+	case SetCommit:
+		n.Commit = max(n.Commit, c.Index)
 	case Step:
+		n.lastHeard[c.Message.From] = c.Time
 		s.narrowSenders(n, c.Message)
 	}
 	s.noteResults(n, c)
+}
+
+// inferLibrary takes a Ready of an instance whose creation may be missing. Of the libraries for Go, only etcd's has Readys.
+func (n *Instance) inferLibrary(c *Call) {
+	if n.Creation == nil && c.Site != nil && strings.HasSuffix(c.Site.File, ".go") {
+		n.Library = string(raftdiag.EtcdRaft)
+	}
 }
 
 // noteResults takes the members, the messages and the entries that a call of n has returned.
@@ -106,11 +116,11 @@ func (s *census) noteResults(n *Instance, c *Call) {
 		}
 	}
 
-	for i := range c.Messages {
-		s.noteCreated(n, &c.Messages[i])
+	if c.State != nil {
+		n.Commit = max(n.Commit, c.State.Commit)
 	}
-	for i := range c.PersistedMessages {
-		s.noteCreated(n, &c.PersistedMessages[i])
+	for m := range c.created {
+		s.noteCreated(n, m)
 	}
 
 	if c.Snapshot != nil {
@@ -124,16 +134,18 @@ func (s *census) noteResults(n *Instance, c *Call) {
 func (s *census) newInstance(c *Call) *Instance {
 	p := c.process
 	n := &Instance{
-		ID:            c.node,
-		Start:         c.Time,
-		process:       p,
-		number:        len(s.instances),
-		started:       c.moment(),
-		used:          c.moment(),
-		peers:         map[raftdiag.NodeID]bool{},
-		writtenByTerm: map[raftdiag.Term]indexRange{},
-		createdKeys:   Recent[uint64, bool]{Size: mostCreated},
-		linksBySender: map[raftdiag.NodeID]*link{},
+		ID:              c.node,
+		Start:           c.Time,
+		process:         p,
+		numberInProcess: c.instance,
+		lastHeard:       map[raftdiag.NodeID]raftdiag.Stamp{},
+		number:          len(s.instances),
+		started:         c.moment(),
+		used:            c.moment(),
+		peers:           map[raftdiag.NodeID]bool{},
+		writtenByTerm:   map[raftdiag.Term]indexRange{},
+		createdKeys:     Recent[uint64, bool]{Size: mostCreated},
+		linksBySender:   map[raftdiag.NodeID]*link{},
 	}
 
 	if c.Op == New {
@@ -143,6 +155,9 @@ func (s *census) newInstance(c *Call) *Instance {
 		if c.State == nil { // the creation failed
 			n.endAt(c.moment())
 		}
+	}
+	if c.State != nil {
+		n.initial.include(c.State.Term, c.State.Last)
 	}
 	n.ElectionTick = cmp.Or(n.ElectionTick, usualElectionTick)
 	if n.Test == "" {

@@ -16,9 +16,11 @@ type Cluster struct {
 	Instances              []*Instance // in the order of their creation; during Join, by compareIDs
 	Siblings               []*Cluster  // all clusters of its program and test, itself included
 	Calls                  int
+	Commit                 raftdiag.Index // the highest
 
 	IsGuessed    bool // other instances would fit as well, so a comparison of two instances proves nothing
-	IsHeadless   bool // its first calls are missing
+	IsHeadless   bool // its first calls are missing, and no checkpoint replaces them
+	IsWindow     bool // the trace has only a part of its life
 	IsAmongTests bool // it belongs to a test, and the trace has others
 	Gap          *Gap // nil if its later calls are complete
 
@@ -33,6 +35,9 @@ type Cluster struct {
 	cutoff       raftdiag.Stamp // see cutoff.go; 0 if there is none
 	hasLaterWork bool           // calls after the cutoff concern safety
 	isReplaced   bool           // as IsFinished, whenever the test failed
+
+	end    raftdiag.Stamp // of its last process
+	latest map[raftdiag.NodeID]*Instance
 
 	number        int // in Trace.Clusters
 	siblingNumber int // in Siblings
@@ -119,12 +124,14 @@ func (c *Cluster) complete() {
 		c.Program = cmp.Or(c.Program, n.Program)
 		c.Calls += n.calls
 		c.IsHeadless = c.IsHeadless || n.Creation == nil || n.process.isHeadless
-
-		// A cluster that was dropped before the gap may have been restarted after it.
-		if gap := n.process.gap; gap != nil && (c.Gap == nil || gap.Time < c.Gap.Time) {
-			c.Gap = gap
-		}
+		c.IsWindow = c.IsWindow || n.IsResumed() || n.process.isWindow
+		c.Commit = max(c.Commit, n.Commit)
+		c.end = max(c.end, n.process.end)
 	}
+
+	c.latest = latest
+	c.Gap = c.findGap()
+	c.findEarlyEnds()
 }
 
 // nameClusters names each cluster after its test if the trace has several tests, and numbers those that are then still ambiguous.

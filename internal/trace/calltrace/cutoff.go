@@ -194,15 +194,14 @@ func (t *Trace) Uncut(open func(source string, order int) func(*raftdiag.Event))
 
 	whole := &Trace{spool: t.spool, dictionary: t.dictionary}
 	emitters := map[string]func(*raftdiag.Event){}
-	for _, p := range t.processes {
-		if emitters[p.source] == nil {
-			emitters[p.source] = open(p.source, len(emitters))
+	for _, s := range t.segments {
+		if emitters[s.source] == nil {
+			emitters[s.source] = open(s.source, len(emitters))
 		}
 
-		again := *p
-		again.emit = emitters[p.source]
-		again.instances = map[uint64]*Instance{}
-		whole.processes = append(whole.processes, &again)
+		again := *s
+		again.emit = emitters[s.source]
+		whole.segments = append(whole.segments, &again)
 	}
 
 	_ = whole.Join(TestOfThread) // it has accepted these calls before

@@ -22,6 +22,7 @@ type decoder struct {
 	entries    []Entry
 	progress   []raftdiag.Progress
 	recordText recordText
+	started    raftdiag.Stamp // of Segment
 }
 
 // decode returns the call in a JSON object, or nil if it is malformed. It ignores unknown keys.
@@ -30,6 +31,7 @@ func (d *decoder) decode(text string) *Call {
 	d.scanner = scanner{text: text}
 	d.call = Call{}
 	d.boot = Boot{}
+	d.started = 0
 	d.recordText = recordText{}
 	d.messages = d.messages[:0]
 	d.entries = d.entries[:0]
@@ -77,6 +79,10 @@ func (d *decoder) decodeField(key string) {
 		c.Panic = d.optionalName()
 	case "late":
 		c.isLate = d.flag()
+	case "checkpoint":
+		c.IsCheckpoint = d.flag()
+	case "started":
+		d.started = raftdiag.Stamp(d.number())
 	case "state":
 		c.State = d.state()
 	case "conf":

@@ -4,12 +4,17 @@
 // A call names its process and its instance of the library, but not its cluster, which only the whole trace shows.
 // A [Trace] therefore decodes each call once and stores it in a compact form. It then goes through the stored calls three times:
 // to join the instances, to derive ordinary events, and for the judges.
-// Its memory grows with the number of instances, and not with the number of calls.
+// Its memory grows with the number of instances, and not with the number of calls. Only a trace of several processes takes a
+// fourth pass, and some memory for each distinct message between them.
 //
 //	call.go, hashicorp.go, followed.go   one line: a call, or a record of the probes
 //	scanner.go, decode*.go, key.go       from its JSON to a Call
 //	trace.go, pack.go, spool.go          the stored calls of each process
-//	unpack.go, merge.go, replay.go       all of them again, in the order of time
+//	segment.go                           the segments and windows of a ring
+//	unpack.go, cursor.go                 the calls of one process again
+//	pairs.go, clocks.go                  the messages that order different processes, and the corrected times
+//	merge.go, replay.go                  all calls, in the order of those times
+//	coverage.go                          the part of each link that both its ends have traced
 //	late.go                              the lines that were written after their effects
 //	instance.go, census.go, order.go     the instances, and which follows which
 //	join.go, servers.go, cluster.go      the clusters that they form

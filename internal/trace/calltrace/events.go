@@ -117,7 +117,7 @@ func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, fields event) {
 	e.Kind = kind
 	e.Set = set
 	e.Pos = c.Pos
-	e.Time = c.Time
+	e.Time = c.OwnTime()
 	e.Node = c.Instance.ID
 	e.Group = c.Instance.Cluster.Name
 	e.Trace.Seq = v.lastSeq
@@ -127,7 +127,7 @@ func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, fields event) {
 		e.Trace.Tracer = c.Instance.tracer()
 		v.hasNamedTracer = true
 	}
-	c.process.emit(e)
+	c.segment.emit(e)
 }
 
 // tracer describes the events of n. Those of hashicorp/raft are the ones that its adapter would write.

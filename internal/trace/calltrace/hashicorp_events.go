@@ -30,6 +30,8 @@ func (v *converter) convertHashicorp() {
 	case c.Op == Start:
 		v.convertStart()
 	case !v.hasStarted: // also after its drop
+	case c.IsCheckpoint && c.Op != Enter:
+		v.convertCheckpoint()
 	case c.Op.hasMessage():
 		v.convertRPC()
 	case c.Op == Enter:
@@ -70,10 +72,31 @@ func (v *converter) convertStart() {
 	v.unemittedMembers = members{c.Conf, c.Servers}
 	s.Applied = c.Index
 
+	if c.IsCheckpoint { // it is no restart
+		return
+	}
+
 	v.emit(raftdiag.Booted, raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasApplied,
 		event{Message: header{Term: s.Term}, Last: max(s.Last, c.Index), Applied: c.Index, Trace: trace})
 	if s.Role == raftdiag.Leader { // Config.StartAsLeader
 		v.emitRole(raftdiag.RoleChanged, s.Role)
+	}
+}
+
+// convertCheckpoint emits the state that a checkpoint repeats, once its last part is known.
+func (v *converter) convertCheckpoint() {
+	c, s := v.call, &v.state
+	switch c.Op {
+	case Configure:
+		v.unemittedMembers = members{c.Conf, c.Servers}
+	case SetTerm:
+		s.Term = c.Term
+	case SetRole:
+		s.Role = c.Role
+	case SetCommit:
+		s.Commit = c.Index
+		v.emit(raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast,
+			event{Role: s.Role, Message: header{Term: s.Term, Commit: s.Commit}, Last: max(s.Last, s.Commit)})
 	}
 }
 

@@ -8,16 +8,19 @@ import (
 type Instance struct {
 	Boot
 	ID       raftdiag.NodeID
-	Creation *Call // nil if the trace begins later
-	Conf     Conf  // the last
+	Creation *Call          // a checkpoint, or nil, if the trace begins later
+	Conf     Conf           // the last
+	Commit   raftdiag.Index // the highest
 	Cluster  *Cluster
 
 	Start, LastUse raftdiag.Stamp
 	End            raftdiag.Stamp // its drop, its replacement, or the last line of its process
 	Previous, Next *Instance      // with its ID in its cluster; may be nil
 	TakesMessages  bool           // it moves messages out of a Ready, so where it only borrows them it may not send them
+	EndsEarly      bool           // it went on after End, where its file ends
 
 	process              *process
+	numberInProcess      uint64
 	number               int    // how many instances the trace had created before
 	rank                 int    // how many instances with its ID its test had created before
 	started, used, ended moment // as Start, LastUse and End
@@ -31,6 +34,11 @@ type Instance struct {
 	reportsApplied bool
 	teardownAt     raftdiag.Stamp
 	lastWorkAt     raftdiag.Stamp
+
+	// For coverage.go.
+	initial      extent
+	lastHeard    map[raftdiag.NodeID]raftdiag.Stamp // its last Step of a message from each node
+	isHeardLater bool                               // a peer stepped its message after its file ends
 
 	// The evidence by which it is joined.
 	peers         map[raftdiag.NodeID]bool

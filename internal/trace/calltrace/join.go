@@ -20,6 +20,9 @@ func (t *Trace) Join(testOf TestOf) error {
 	for _, n := range s.instances {
 		s.joinByPeerIDs(n)
 	}
+	for _, n := range s.instances {
+		s.joinByMembership(n)
+	}
 	s.joinLoneServers()
 	s.joinRestartedServers()
 
@@ -49,7 +52,11 @@ func (t *Trace) Join(testOf TestOf) error {
 
 // takeCensus returns the instances, each in a cluster of its own.
 func (t *Trace) takeCensus(testOf TestOf) (*census, error) {
+	if t.processes == nil {
+		t.assembleProcesses()
+	}
 	t.sortProcesses()
+	t.alignClocks()
 
 	s := newCensus(testOf)
 	for c := range t.merge(borrowed) {

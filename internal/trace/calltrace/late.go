@@ -28,7 +28,7 @@ func (l *lateness) add(c *Call) {
 
 // readReordered is read for a process with late lines.
 func (r *cursor) readReordered() *Call {
-	for len(r.ahead) < r.process.lateness.mostLines {
+	for len(r.ahead) < r.process.mostLate {
 		c := r.read()
 		if c == nil {
 			break

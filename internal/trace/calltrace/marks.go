@@ -45,7 +45,15 @@ func (m *testMarks) add(op Op, at raftdiag.Stamp) bool {
 	return true
 }
 
-func (c *Cluster) marks() testMarks { return *c.Instances[0].process.marks }
+// marks leaves out a failure whose time the ring no longer has.
+func (c *Cluster) marks() testMarks {
+	first := c.Instances[0]
+	m := *first.process.segments[0].marks
+	if first.IsResumed() && m.failed < first.Start {
+		m.failed = 0
+	}
+	return m
+}
 
 // startsAfter is false for a mark that is absent.
 func (c *Cluster) startsAfter(mark raftdiag.Stamp) bool {

@@ -4,8 +4,6 @@ import (
 	"container/heap"
 	"iter"
 	"slices"
-
-	"github.com/raftdiag/raftdiag"
 )
 
 // A lifetime says for how long the calls of a pass stay valid.
@@ -70,73 +68,4 @@ func (h *cursorHeap) Pop() any {
 	r := (*h)[last]
 	*h = slices.Delete(*h, last, last+1)
 	return r
-}
-
-// A cursor reads the calls of one process.
-type cursor struct {
-	process *process
-	call    *Call   // the current one
-	ahead   []*Call // read, and after call
-	spare   *Call   // to be overwritten; may be nil
-
-	spool    *spool
-	unread   []chunk
-	buffer   []byte // for the chunks in the file
-	unpacker unpacker
-	lastLine uint64
-	lastTime raftdiag.Stamp
-}
-
-func (t *Trace) newCursor(p *process) *cursor {
-	r := &cursor{process: p, spool: &t.spool, unread: p.chunks, unpacker: unpacker{dictionary: &t.dictionary}}
-	if len(p.tail) > 0 {
-		r.unread = append(slices.Clip(p.chunks), chunk{data: p.tail})
-	}
-	return r
-}
-
-// advance moves to the next call, and reports whether there is one.
-func (r *cursor) advance() bool {
-	if r.process.lateness.mostLines > 0 {
-		r.call = r.readReordered()
-	} else {
-		r.call = r.read()
-	}
-	if r.call == nil {
-		return false
-	}
-
-	r.call.Instance = r.process.instances[r.call.instance]
-	return true
-}
-
-// read returns the call of the next line, or nil.
-func (r *cursor) read() *Call {
-	if r.unpacker.isAtEnd() {
-		if len(r.unread) == 0 {
-			return nil
-		}
-		r.unpacker.data = r.spool.get(r.unread[0], &r.buffer)
-		r.unpacker.at = 0
-		r.unread = r.unread[1:]
-	}
-
-	c := r.spare
-	if c == nil {
-		c = &Call{}
-	} else {
-		*c = Call{}
-		r.spare = nil
-	}
-
-	r.unpacker.call(c, r.lastTime)
-	r.lastTime = c.Time
-	r.lastLine++
-
-	c.process = r.process
-	c.pid = r.process.pid
-	c.Pos.Source = r.process.source
-	c.writtenAt = c.Time
-	c.lineInProcess = r.lastLine
-	return c
 }

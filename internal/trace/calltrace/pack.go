@@ -30,6 +30,7 @@ const (
 	isPollingBit
 	isAnonymousBit
 	isTeardownBit
+	isCheckpointBit
 )
 
 func bitIf(isSet bool, bit uint64) uint64 {
@@ -63,7 +64,8 @@ func shapeOf(c *Call) uint64 {
 		bitIf(c.IsPartial, isPartialBit) |
 		bitIf(c.IsPolling, isPollingBit) |
 		bitIf(c.IsAnonymous, isAnonymousBit) |
-		bitIf(c.isTeardown, isTeardownBit)
+		bitIf(c.isTeardown, isTeardownBit) |
+		bitIf(c.IsCheckpoint, isCheckpointBit)
 }
 
 // A dictionary numbers the values that many calls share, from 1. Equal locations, and equal sites, are one value.

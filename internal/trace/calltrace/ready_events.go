@@ -73,6 +73,12 @@ func (v *converter) convertCreation() {
 		return
 	}
 
+	// A checkpoint is no restart. Its members and its role are emitted as changes.
+	if c.IsCheckpoint {
+		v.state.Applied = s.Applied
+		return
+	}
+
 	v.state = *s
 	v.emit(raftdiag.Booted, hardFields|raftdiag.HasApplied|raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasConfig, event{
 		Message: header{Term: s.Term, Commit: s.Commit},
@@ -242,7 +248,7 @@ func (v *converter) convertState(s *State) {
 // convertConf holds back the membership of a muted call, without which the timeline would not know the voters.
 func (v *converter) convertConf() {
 	c := v.call
-	isInBoot := c.Op == New && !v.isMuted
+	isInBoot := c.Op == New && !c.IsCheckpoint && !v.isMuted
 	if c.Conf != nil && !isInBoot {
 		v.unemittedConf = c.Conf
 	}

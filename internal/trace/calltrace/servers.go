@@ -89,3 +89,23 @@ func (s *census) joinLoneServers() {
 		running[n.Program] = others
 	}
 }
+
+// joinByMembership joins a recorded server to the other members of its configuration, and to its own earlier process. Their files
+// need not overlap: the ring of a dead server ends before those of its peers begin, and no message may relate their clocks.
+func (s *census) joinByMembership(n *Instance) {
+	if !n.process.isOfRing || n.process.hasManyIDs {
+		return
+	}
+
+	for _, id := range n.Conf.Members() {
+		joinNearest(n, filter(s.findCandidates(id, n), func(o *Instance) bool {
+			if o.process == n.process || o.process.hasManyIDs || o.Program != n.Program || o.isOfOtherTest(n) {
+				return false
+			}
+			if o.ID == n.ID {
+				return o.precedes(n) && n.Last >= o.Commit
+			}
+			return o.peers[n.ID]
+		}))
+	}
+}

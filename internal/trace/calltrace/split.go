@@ -116,7 +116,7 @@ func (t *Trace) createWriters(pathOf func(program, test string) string) (writers
 
 		path := pathOf(c.Program, c.Test)
 		if path != "" && byPath[path] == nil {
-			w := &writer{File: File{Test: c.Test, Path: path}, lastSeq: map[*process]uint64{}}
+			w := &writer{File: File{Test: c.Test, Path: path}, copies: map[*process]*processCopy{}}
 			w.err = cmp.Or(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, nil, 0o666))
 			byPath[path] = w
 			writers = append(writers, w)
@@ -142,15 +142,36 @@ func withTest(raw, test string) string {
 // A writer opens its file for each flush, because a run can have more tests than a process may have open files.
 type writer struct {
 	File
-	lastSeq map[*process]uint64
-	buffer  []byte
-	err     error
+	copies map[*process]*processCopy
+	buffer []byte
+	err    error
+}
+
+// A processCopy is what a writer has written of one process.
+type processCopy struct {
+	started raftdiag.Stamp
+	lastSeq uint64
+	segment *segment // of the last line
 }
 
 func (w *writer) write(c *Call) {
-	w.lastSeq[c.process]++
-	e := raftdiag.Event{Kind: raftdiag.Called, Time: c.Time, Node: c.node,
-		Trace: raftdiag.EventTrace{Seq: w.lastSeq[c.process], Site: c.Site, Call: &c.raw}}
+	copied := w.copies[c.process]
+	if copied == nil {
+		copied = &processCopy{started: c.OwnTime(), segment: c.segment}
+		w.copies[c.process] = copied
+	}
+
+	isAfterHole := c.segment.window != copied.segment.window
+	copied.segment = c.segment
+	if isAfterHole {
+		copied.lastSeq++
+		header := fmt.Sprintf(`{"pid":%d,"op":%q,"started":%d}`, c.pid, Segment, int64(copied.started))
+		w.write(&Call{process: c.process, segment: c.segment, Time: c.OwnTime(), raw: header})
+	}
+
+	copied.lastSeq++
+	e := raftdiag.Event{Kind: raftdiag.Called, Time: c.OwnTime(), Node: c.node,
+		Trace: raftdiag.EventTrace{Seq: copied.lastSeq, Site: c.Site, Call: &c.raw}}
 
 	w.buffer = append(e.AppendJSON(w.buffer), '\n')
 	if len(w.buffer) >= chunkSize {
@@ -161,7 +182,7 @@ func (w *writer) write(c *Call) {
 // finish ends the calls of each process, and returns the first error of w.
 func (w *writer) finish() error {
 	byStart := func(a, b *process) int { return a.number - b.number }
-	for _, p := range slices.SortedFunc(maps.Keys(w.lastSeq), byStart) {
+	for _, p := range slices.SortedFunc(maps.Keys(w.copies), byStart) {
 		w.writeEnd(p)
 	}
 
@@ -171,16 +192,22 @@ func (w *writer) finish() error {
 
 // writeEnd records how long a process lived, and whether its trace is cut.
 func (w *writer) writeEnd(p *process) {
+	copied := w.copies[p]
+	last := p.segments[len(p.segments)-1]
+
 	op := Op("alive")
 	switch {
+	case copied.segment.window != last.window: // the ring may have removed the end of this test
+		op = Cut
+		last = copied.segment
 	case p.gap == nil:
 	case p.gap.IsAtLimit:
 		op = Cut
 	default:
-		w.lastSeq[p]++ // keep the gap
+		copied.lastSeq++ // keep the gap
 	}
 
-	w.write(&Call{process: p, Time: p.end, raw: fmt.Sprintf(`{"pid":%d,"op":%q}`, p.pid, op)})
+	w.write(&Call{process: p, segment: last, Time: last.end, raw: fmt.Sprintf(`{"pid":%d,"op":%q}`, p.pid, op)})
 }
 
 func (w *writer) flush() {

@@ -1,8 +1,6 @@
 package calltrace
 
 import (
-	"cmp"
-	"slices"
 	"sync"
 
 	"github.com/tidwall/gjson"
@@ -14,36 +12,14 @@ import (
 type Trace struct {
 	Clusters []*Cluster // in the order of their start
 
+	processes []*process
 	instances []*Instance // in the order of their creation
 	keepsRaw  bool        // each call keeps its JSON, for Split
 
 	mu         sync.Mutex // guards the following while sources are read
-	processes  []*process
+	segments   []*segment
 	spool      spool
 	dictionary dictionary
-}
-
-// A process is the calls of one process in one source.
-type process struct {
-	source string
-	emit   func(*raftdiag.Event) // takes the ordinary events of the source
-	pid    uint64
-	number int // from 1, in the order of the starts
-
-	start, end raftdiag.Stamp
-	lastSeq    uint64
-	isHeadless bool
-	gap        *Gap // nil if its calls are complete
-
-	lateness lateness
-	marks    *testMarks // of its source
-
-	chunks []chunk
-	tail   []byte // packed calls that are not yet in a chunk
-
-	instances  map[uint64]*Instance
-	firstID    raftdiag.NodeID // of its first instance
-	hasManyIDs bool            // it runs nodes with different IDs, as a test does
 }
 
 // A Gap is the point from which calls are missing.
@@ -58,7 +34,7 @@ type tap struct {
 	trace   *Trace
 	next    func(*raftdiag.Event)
 	decoder decoder
-	byPID   map[uint64]*process
+	byPID   map[uint64]*segment
 	marks   testMarks
 }
 
@@ -70,7 +46,7 @@ func (t *Trace) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 		switch {
 		case e.Kind == raftdiag.Called && e.Trace.Call != nil:
 			if calls == nil {
-				calls = &tap{trace: t, next: next, decoder: decoder{findSite: t.findSite}, byPID: map[uint64]*process{}}
+				calls = &tap{trace: t, next: next, decoder: decoder{findSite: t.findSite}, byPID: map[uint64]*segment{}}
 			}
 			calls.add(e)
 		case e.Kind == raftdiag.Garbled && calls != nil:
@@ -89,26 +65,26 @@ func (t *tap) add(e *raftdiag.Event) {
 		return
 	}
 
-	var p *process
+	var s *segment
 	if c != nil {
-		p = t.findProcess(c.pid, e)
+		s = t.findSegment(c.pid, e, c)
 	} else {
-		p = t.findProcess(gjson.Get(raw, "pid").Uint(), e)
+		s = t.findSegment(gjson.Get(raw, "pid").Uint(), e, nil)
 	}
-	if p == nil {
+	if s == nil {
 		return
 	}
 
-	previous := p.end
-	p.lastSeq = e.Trace.Seq
-	p.end = max(p.end, e.Time) // the clock may step back
+	previous := s.end
+	s.lastSeq = e.Trace.Seq
+	s.end = max(s.end, e.Time) // the clock may step back
 
 	if c == nil || c.Op == Cut {
-		p.gap = &Gap{Pos: e.Pos, Time: p.end, IsAtLimit: c != nil}
+		s.gap = &Gap{Pos: e.Pos, Time: s.end, IsAtLimit: c != nil}
 		return
 	}
 
-	c.Time = p.end
+	c.Time = s.end
 	c.Pos = e.Pos
 	c.Site = e.Trace.Site
 	c.node = e.Node
@@ -116,34 +92,38 @@ func (t *tap) add(e *raftdiag.Event) {
 		c.raw = raw
 	}
 
-	p.lateness.add(c)
-	t.trace.store(p, c, previous)
+	s.lateness.add(c)
+	t.trace.store(s, c, previous)
 }
 
-// findProcess returns the process whose next line e is. It returns nil if e repeats a line, or follows a gap.
-func (t *tap) findProcess(pid uint64, e *raftdiag.Event) *process {
-	p := t.byPID[pid]
+// findSegment returns the segment whose next line e is. It returns nil if e repeats a line, or follows a gap. c may be nil.
+func (t *tap) findSegment(pid uint64, e *raftdiag.Event, c *Call) *segment {
+	s := t.byPID[pid]
 	seq := e.Trace.Seq
 
 	switch {
-	case p == nil, seq == 1 && e.Time != p.start: // a process ID can be reused, and a process has a trace for each subtest
-		p = &process{source: e.Pos.Source, emit: t.next, pid: pid, start: e.Time, isHeadless: seq != 1, instances: map[uint64]*Instance{}}
-		p.marks = &t.marks
-		t.byPID[pid] = p
-		t.trace.addProcess(p)
-	case p.gap != nil, seq != 0 && seq <= p.lastSeq:
+	case c != nil && c.Op == Segment && (s == nil || seq != s.firstSeq || e.Time != s.start):
+		s = t.openSegment(processID{pid, t.decoder.started}, e)
+		s.isOfRing = true
+	case s == nil, seq == 1 && e.Time != s.start: // a process ID can be reused, and a process has a trace for each subtest
+		s = t.openSegment(processID{pid, e.Time}, e)
+	case s.gap != nil, seq != 0 && seq <= s.lastSeq:
 		return nil
-	case seq != p.lastSeq+1:
-		p.gap = &Gap{Pos: e.Pos, Time: p.end}
+	case seq != s.lastSeq+1:
+		s.gap = &Gap{Pos: e.Pos, Time: s.end}
 		return nil
 	}
-	return p
+	return s
 }
 
-func (t *Trace) addProcess(p *process) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.processes = append(t.processes, p)
+func (t *tap) openSegment(id processID, e *raftdiag.Event) *segment {
+	s := &segment{processID: id, source: e.Pos.Source, emit: t.next, marks: &t.marks, start: e.Time, firstSeq: e.Trace.Seq}
+	t.byPID[id.pid] = s
+
+	t.trace.mu.Lock()
+	defer t.trace.mu.Unlock()
+	t.trace.segments = append(t.trace.segments, s)
+	return s
 }
 
 // findSite returns the one site that has a text, or nil if the text is malformed.
@@ -153,18 +133,18 @@ func (t *Trace) findSite(text string) *Site {
 	return t.dictionary.findSite(text)
 }
 
-// store appends c to the calls of p, of which the last was at previous.
-func (t *Trace) store(p *process, c *Call, previous raftdiag.Stamp) {
+// store appends c to the calls of s, of which the last was at previous.
+func (t *Trace) store(s *segment, c *Call, previous raftdiag.Stamp) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 
-	out := packer{dictionary: &t.dictionary, data: p.tail}
+	out := packer{dictionary: &t.dictionary, data: s.tail}
 	out.call(c, previous)
-	p.tail = out.data
+	s.tail = out.data
 
-	if len(p.tail) >= chunkSize {
-		p.chunks = append(p.chunks, t.spool.put(p.tail))
-		p.tail = p.tail[:0]
+	if len(s.tail) >= chunkSize {
+		s.chunks = append(s.chunks, t.spool.put(s.tail))
+		s.tail = s.tail[:0]
 	}
 }
 
@@ -174,17 +154,4 @@ func (t *Trace) Close() error {
 		return nil
 	}
 	return t.spool.close()
-}
-
-// sortProcesses makes the result independent of the order of the sources, and keeps the longest of several copies.
-func (t *Trace) sortProcesses() {
-	slices.SortFunc(t.processes, func(a, b *process) int {
-		return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.pid, b.pid),
-			cmp.Compare(b.lastSeq, a.lastSeq), cmp.Compare(a.source, b.source))
-	})
-	t.processes = slices.CompactFunc(t.processes, func(a, b *process) bool { return a.start == b.start && a.pid == b.pid })
-
-	for i, p := range t.processes {
-		p.number = i + 1
-	}
 }

@@ -76,6 +76,7 @@ func (u *unpacker) call(c *Call, previous raftdiag.Stamp) {
 	c.IsPolling = shape&isPollingBit != 0
 	c.IsAnonymous = shape&isAnonymousBit != 0
 	c.isTeardown = shape&isTeardownBit != 0
+	c.IsCheckpoint = shape&isCheckpointBit != 0
 
 	c.Time = previous + raftdiag.Stamp(u.number())
 	c.node = u.id()

@@ -1,0 +1,68 @@
+package calltrace
+
+// The files of different processes begin and end at different times: rings wrap at their own pace, and copies are made in turn.
+// A message is judged only where the traces of both its ends cover it. That depends on the lines that each process has written,
+// and not on the traffic between them, so a silent link stays covered.
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// inFlight is how long a message may be under way on a working link, on a busy machine.
+const inFlight = raftdiag.Stamp(time.Second)
+
+// IsResumed reports whether the trace of n begins after its creation.
+func (n *Instance) IsResumed() bool { return n.Creation == nil || n.Creation.IsCheckpoint }
+
+// ShowsCreation reports whether the trace of n would have the creation of the message that another instance steps in c.
+func (n *Instance) ShowsCreation(c *Call) bool {
+	if n.IsResumed() && c.Time < n.Start+inFlight && !n.initial.precedes(c.Message) {
+		return false
+	}
+
+	// The end of a file is known only to within the latency of the messages that relate the clocks.
+	return n.SharesProcess(c.Instance) || c.Time < n.process.end-inFlight || !n.isHeardLater && c.Time <= n.End
+}
+
+// findEarlyEnds marks the instances that went on after their files end. c must be complete.
+func (c *Cluster) findEarlyEnds() {
+	lastHeard := map[raftdiag.NodeID]raftdiag.Stamp{}
+	for _, n := range c.Instances {
+		for id, at := range n.lastHeard {
+			lastHeard[id] = max(lastHeard[id], at)
+		}
+	}
+
+	for _, n := range c.Instances {
+		if n.Next != nil || n.droppedAt != 0 {
+			continue
+		}
+		n.isHeardLater = lastHeard[n.ID] > n.process.end
+		n.EndsEarly = lastHeard[n.ID] > n.process.end+inFlight || n.process.gap != nil && c.Gap == nil
+	}
+}
+
+// findGap returns the point from which c is not judged, or nil. A cluster that was dropped before it may have been restarted after it.
+func (c *Cluster) findGap() (first *Gap) {
+	last := slices.MaxFunc(c.Instances, func(a, b *Instance) int { return cmp.Compare(a.process.end, b.process.end) }).process
+
+	for _, n := range c.Instances {
+		// A full disk on one host must not hide what the other servers have recorded since.
+		p := n.process
+		isOutlasted := p.isOfRing && !p.hasManyIDs && last.gap == nil
+		if p.gap != nil && !isOutlasted && (first == nil || p.gap.Time < first.Time) {
+			first = p.gap
+		}
+	}
+	return first
+}
+
+// LastSource returns the file with the last line of the process of n.
+func (n *Instance) LastSource() string { return n.process.segments[len(n.process.segments)-1].source }
+
+// Shortfall returns how long before that of its cluster the trace of n ends.
+func (n *Instance) Shortfall() time.Duration { return time.Duration(n.Cluster.end - n.process.end) }

@@ -1,0 +1,113 @@
+package calltrace
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A cursor reads the calls of one process.
+type cursor struct {
+	process *process
+	call    *Call   // the current one
+	ordinal uint64  // counts the calls up to it
+	ahead   []*Call // read, and after call
+	spare   *Call   // to be overwritten; may be nil
+
+	spool    *spool
+	segment  *segment
+	later    []*segment
+	unread   []chunk // of segment
+	buffer   []byte  // for the chunks in the file
+	unpacker unpacker
+	lastLine uint64
+	lastTime raftdiag.Stamp
+}
+
+func (t *Trace) newCursor(p *process) *cursor {
+	return &cursor{process: p, spool: &t.spool, later: p.segments, unpacker: unpacker{dictionary: &t.dictionary}}
+}
+
+// advance moves to the next call, and reports whether there is one.
+func (r *cursor) advance() bool {
+	if r.process.mostLate > 0 {
+		r.call = r.readReordered()
+	} else {
+		r.call = r.read()
+	}
+	if r.call == nil {
+		return false
+	}
+
+	c := r.call
+	c.Instance = r.process.instances[c.instance]
+	r.ordinal++
+
+	if clock := &r.process.clock; clock.offset != 0 || clock.floors != nil {
+		c.shift = clock.timeOf(r.ordinal, c.Time) - c.Time
+		c.Time += c.shift
+		c.writtenAt = max(c.writtenAt+clock.offset, c.Time)
+	}
+	return true
+}
+
+// read returns the call of the next line, or nil. It skips the checkpoints within a window.
+func (r *cursor) read() *Call {
+	for r.fill() {
+		c := r.unpack()
+		if !c.IsCheckpoint || !r.segment.hasPreceding {
+			return c
+		}
+	}
+	return nil
+}
+
+// fill loads the next chunk if it is needed, and reports whether a line is left.
+func (r *cursor) fill() bool {
+	for r.unpacker.isAtEnd() {
+		switch {
+		case len(r.unread) > 0:
+			r.unpacker.data = r.spool.get(r.unread[0], &r.buffer)
+			r.unpacker.at = 0
+			r.unread = r.unread[1:]
+		case len(r.later) > 0:
+			r.openSegment()
+		default:
+			return false
+		}
+	}
+	return true
+}
+
+func (r *cursor) openSegment() {
+	r.segment = r.later[0]
+	r.later = r.later[1:]
+	r.lastTime = 0
+
+	r.unread = r.segment.chunks
+	if tail := r.segment.tail; len(tail) > 0 {
+		r.unread = append(slices.Clip(r.unread), chunk{data: tail})
+	}
+}
+
+func (r *cursor) unpack() *Call {
+	c := r.spare
+	if c == nil {
+		c = &Call{}
+	} else {
+		*c = Call{}
+		r.spare = nil
+	}
+
+	r.unpacker.call(c, r.lastTime)
+	r.lastTime = c.Time
+	r.lastLine++
+
+	c.process = r.process
+	c.pid = r.process.pid
+	c.segment = r.segment
+	c.Pos.Source = r.segment.source
+	c.writtenAt = c.Time
+	c.lineInProcess = r.lastLine
+	return c
+}
