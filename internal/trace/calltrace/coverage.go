@@ -28,6 +28,12 @@ func (n *Instance) ShowsCreation(c *Call) bool {
 	return n.SharesProcess(c.Instance) || c.Time < n.process.end-inFlight || !n.isHeardLater && c.Time <= n.End
 }
 
+// isAfterFileOf reports whether the last process of a peer has written its last line before c.
+func (c *Call) isAfterFileOf(id raftdiag.NodeID) bool {
+	peer := c.Instance.Cluster.latest[id]
+	return peer != nil && peer.process.end < c.Time
+}
+
 // findEarlyEnds marks the instances that went on after their files end. c must be complete.
 func (c *Cluster) findEarlyEnds() {
 	lastHeard := map[raftdiag.NodeID]raftdiag.Stamp{}

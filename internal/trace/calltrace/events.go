@@ -44,8 +44,11 @@ func (t *Trace) Emit() {
 	seenCalls := make([]int, len(t.Clusters))
 	out := &event{}
 
-	for c := range t.replay(borrowed) {
-		if c == nil {
+	for c, r := range t.replay(borrowed) {
+		if r != nil {
+			if v := converters[r.Of.number]; v != nil {
+				v.convertRefusal(r)
+			}
 			continue
 		}
 

@@ -1,7 +1,10 @@
 package calltrace
 
 import (
+	"slices"
+
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
 // mostUnsent is how many lists of messages of one instance may wait to be taken, and how many Readys to be stored.
@@ -48,7 +51,7 @@ func (v *converter) convert() {
 		v.emit(raftdiag.SnapshotReported, raftdiag.HasPeer|raftdiag.HasReject,
 			event{Progress: raftdiag.Progress{Peer: c.Peer}, Message: header{Reject: c.HasFailed}})
 	case ReportUnreachable:
-		if !c.Instance.HasAccessors() { // nothing else shows what the transport does
+		if !c.Instance.HasAccessors() && !c.isAfterFileOf(c.Peer) { // nothing else shows what the transport does
 			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText,
 				event{Progress: raftdiag.Progress{Peer: c.Peer}, Text: "the transport reported the peer unreachable"})
 		}
@@ -108,6 +111,23 @@ func (v *converter) convertStep() {
 	v.emitMessage(raftdiag.Received, m)
 	if c.Error != "" {
 		v.emitMessage(raftdiag.StepFailed, m)
+	}
+}
+
+// convertRefusal passes on the one error of the probes that tells a dead process from a file that was copied early.
+func (v *converter) convertRefusal(r *Record) {
+	i := slices.IndexFunc(r.Errors, func(e OwnError) bool { return errclass.Trouble(e.Text) == raftdiag.Refused })
+	if i < 0 || r.IsInbound {
+		return
+	}
+	v.call = new(*r.Call)
+	v.call.Instance = r.Of
+
+	for j, h := range r.Headers {
+		isFirst := !slices.ContainsFunc(r.Headers[:j], func(o Header) bool { return o.To == h.To })
+		if isFirst && v.call.isAfterFileOf(h.To) {
+			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText, event{Progress: raftdiag.Progress{Peer: h.To}, Text: r.Errors[i].Text})
+		}
 	}
 }
 

@@ -84,7 +84,8 @@ func (n *node) checkOverdue() bool {
 		o.blockage = b
 
 	case n.holdsReady() && !hasResumed:
-		isNeverCalled := n.callCounts[calltrace.Advance] == 0 && c.Waited >= longSilence // otherwise another goroutine may be slow with it
+		// In a program that does call it, another goroutine may be slow with this one.
+		isNeverCalled := n.callCounts[calltrace.Advance] == 0 && !n.IsResumed() && c.Waited >= longSilence
 		n.deviate(notAdvanced, faultIf(isNeverCalled, hint), ready, values{"number": n.lastReady.Number}).because(c)
 
 	default:

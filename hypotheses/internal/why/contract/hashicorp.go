@@ -188,7 +188,7 @@ func (n *node) checkSent(c *call) {
 // checkKept compares the state at a restart with that before it.
 func (n *node) checkKept(c *call) {
 	old := n.cluster.nodeOf[n.Previous]
-	if old == nil || c.HasFailed {
+	if old == nil || c.HasFailed || c.IsCheckpoint {
 		return
 	}
 	if last := max(n.state.Last, c.Index); last < old.state.Commit || n.state.Term < old.state.Term {

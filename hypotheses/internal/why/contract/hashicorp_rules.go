@@ -175,6 +175,7 @@ var (
 			Docs: "HasExistingState",
 		},
 		call: "BootstrapCluster", mayStall: true,
+		needsStart: true,
 	}
 
 	notBootstrapped = &libraryRule{
@@ -187,6 +188,7 @@ var (
 			Docs: "BootstrapCluster",
 		},
 		call: "BootstrapCluster", mayStall: true, isNear: true,
+		needsStart: true,
 	}
 
 	memberID = &libraryRule{

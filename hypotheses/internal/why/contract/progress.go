@@ -115,6 +115,9 @@ func (n *node) observeReady(now mark) {
 	if c.Op == calltrace.New && c.State != nil {
 		n.lastDelivered = max(c.State.Applied, max(c.First, 1)-1)
 	}
+	if c.Op == calltrace.New && c.State != nil && c.IsCheckpoint { // a program may report its applied index late
+		n.lastDelivered = c.State.Commit
+	}
 	if c.Op == calltrace.Ready {
 		n.readyTaken = now
 	}
@@ -287,6 +290,16 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 		g.progress.Leader = leader.ID
 	} else if c := g.untracedLeader; c != nil && time.Duration(at-c.Time) < longSilence {
 		g.progress.Leader = c.Message.From
+	}
+
+	// A node whose file ends early owes nothing that the trace could show, but it has not stopped.
+	for _, n := range g.nodes {
+		if n.EndsEarly {
+			g.progress.LastCall[n.ID] = at
+		}
+		if n.EndsEarly && leader == nil && newest.state.Term == n.state.Term && n.state.Role == raftdiag.Leader {
+			g.progress.Leader = n.ID
+		}
 	}
 
 	// A follower hears only from its leader, which would step down or be replaced without the other voters.

@@ -76,9 +76,15 @@ func (n *node) deviate(r *libraryRule, l level, at *call, v values) *occurrence 
 	o := occurrence{rule: n.worded(r), level: l, node: n.ID, at: at, values: v, proof: []*call{at}}
 
 	// Without the start of the trace, the call that seems to be missing may have come before it.
-	if g.IsHeadless && !r.isDirect {
+	if g.IsHeadless && !r.isDirect || g.IsWindow && r.needsStart && at.Panic == "" {
 		o.reach = &check.Reach{}
 		return &o
+	}
+
+	// The checkpoint of a loop has the line that created the node, and not that of its last call.
+	if at.IsCheckpoint && at.Op == calltrace.New && !n.IsHashicorp() {
+		o.at = new(*at)
+		o.at.Site = nil
 	}
 
 	// The instances may be of different clusters, which need not agree.
@@ -143,7 +149,7 @@ func (r *Result) Describe(o check.Options) *check.Calls {
 	}
 
 	out := &check.Calls{Contract: library, Leads: r.listLeads(library, o), Progress: r.describeProgress(library, o),
-		IsIncomplete: r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests, MayBeNew: r.IsRestartedEmpty}
+		IsIncomplete: r.IsWindow || r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests, MayBeNew: r.IsRestartedEmpty}
 	if r.Gap != nil {
 		out.Cut = &raftdiag.Where{Source: r.Gap.Pos.Source, Line: r.Gap.Pos.Line}
 		out.IsAtLimit = r.Gap.IsAtLimit
@@ -242,7 +248,7 @@ func (d *deviation) quoteProof(o check.Options) (quotes []raftdiag.Quote) {
 }
 
 func quote(c *call, o check.Options) raftdiag.Quote {
-	q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.Time.String()}
+	q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.OwnTime().String()}
 	if o.Text != nil {
 		q.Text = o.Text(c.Pos)
 	}

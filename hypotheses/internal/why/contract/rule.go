@@ -13,11 +13,12 @@ type libraryRule struct {
 	call        string               // that is missing or misused, as a template; empty for the call at which the deviation shows
 	messageType raftdiag.MessageType // of a deviation that is about one type
 
-	isNear    bool // the mistake may be in code that is not traced
-	mayStall  bool // a hint or a latent deviation can be why writes stop
-	isBrief   bool // it is too young to be worth a hint, unless a write is stuck at its node
-	isDirect  bool // one Ready proves it, so the trace need not have its beginning
-	isOfPeers bool // it compares instances, so it rests on their being one cluster
+	isNear     bool // the mistake may be in code that is not traced
+	mayStall   bool // a hint or a latent deviation can be why writes stop
+	isBrief    bool // it is too young to be worth a hint, unless a write is stuck at its node
+	isDirect   bool // one Ready proves it, so the trace need not have its beginning
+	needsStart bool // it rests on what a node did before a checkpoint
+	isOfPeers  bool // it compares instances, so it rests on their being one cluster
 }
 
 // values fill in the sentence of a rule. TestSentencesHaveTheirValues compares each literal with that sentence.

@@ -117,6 +117,7 @@ var (
 			Docs:  "{doc.tick}",
 		},
 		call: "{tick}", mayStall: true,
+		needsStart: true,
 	}
 
 	tickGap = &libraryRule{
@@ -154,7 +155,8 @@ var (
 			ByLibrary: onEtcd("Config.AsyncStorageWrites",
 				"Deliver the Responses of each MsgStorageApply once its entries are applied"),
 		},
-		call: "{advance_apply}",
+		call:       "{advance_apply}",
+		needsStart: true,
 	}
 
 	applyOutOfRange = &libraryRule{
@@ -284,6 +286,7 @@ var (
 			Docs:  "{Config.applied}",
 		},
 		call: "{Config.applied}", isNear: true, isOfPeers: true,
+		needsStart: true,
 	}
 	appliedRefused = appliedAtRestart.variant("{Config.applied}",
 		"{Node} started with {Config.applied} = {applied}, which Storage does not cover: {error}")
@@ -329,6 +332,7 @@ var (
 			Docs:  "{Storage.initial_state}",
 		},
 		call: "{apply_conf_change}", isNear: true, isOfPeers: true,
+		needsStart: true,
 	}
 	confLost = confNotStored.variant("{Storage.initial_state}",
 		"{Node} restarted with {conf} at applied index {applied}, where it had {oldConf}").stalling()
@@ -343,6 +347,7 @@ var (
 			Docs: "{RawNode.apply_conf_change}",
 		},
 		call: "{apply_conf_change}", mayStall: true, isNear: true, isOfPeers: true,
+		needsStart: true,
 	}
 	confNotReplayed = confNotApplied.variant("{apply_conf_change}",
 		"{Node} restarted with {conf}, and did not call {apply_conf_change()} for the committed changes up to index {index}")
@@ -371,6 +376,7 @@ var (
 					"Put the last result of ApplyConfChange() in each snapshot"),
 		},
 		call: "{Storage.initial_state}", mayStall: true, isNear: true, isOfPeers: true,
+		needsStart: true,
 	}
 	bootstrapDiffers = confDiffers.variant("{new}",
 		"{Node} bootstrapped its own log, in which entry {index} differs from that of node {peer}")
@@ -384,6 +390,7 @@ var (
 			Docs:  "{Config.id}",
 		},
 		call: "{Config.id}", mayStall: true, isNear: true,
+		needsStart: true,
 	}
 
 	separateGroups = &libraryRule{
@@ -397,6 +404,7 @@ var (
 				"If these nodes are meant to form one cluster, pass all of them to StartNode"),
 		},
 		call: "{Storage.initial_state}", mayStall: true, isNear: true,
+		needsStart: true,
 	}
 
 	badSnapshot = &libraryRule{

@@ -19,6 +19,8 @@ type storageState struct {
 	lastCommitted index // that a Ready has returned to the program
 	lastStable    index // that it started with, or was told to store
 
+	isAfterCheckpoint bool // it is unknown which committed entries the Readys before its checkpoint returned
+
 	checkedHardState    calltrace.HardState // of the last Ready that was read back
 	savedHardStateReady *batch
 	unsavedReady        *batch // the last whose term or vote Storage did not return
@@ -127,9 +129,10 @@ func (n *node) checkEntries(b *batch) {
 	if k := len(b.Committed); k > 0 {
 		due := n.lastCommitted + 1
 		isSeeded := due > n.lastStable && n.writtenEntries.Get(entryID{due, b.Committed[0].Term}).Index == 0 // by the program, not from a Ready
-		if isSeeded {
+		if isSeeded || n.isAfterCheckpoint {
 			due = b.Committed[0].Index
 		}
+		n.isAfterCheckpoint = false
 		n.checkRange(b, due, b.Committed)
 		n.lastCommitted = b.Committed[k-1].Index
 	}
@@ -175,6 +178,12 @@ func (n *node) checkStart(c *call) {
 	n.lastStable = n.Last
 	n.checkedHardState = c.State.HardState
 
+	if c.IsCheckpoint {
+		n.isAfterCheckpoint = true
+		n.lastPersisted = c.Number
+		return
+	}
+
 	old := n.cluster.nodeOf[n.Previous]
 	if !old.hasStarted() {
 		return
@@ -200,7 +209,8 @@ func (n *node) checkRestart() {
 	}
 
 	var start *call
-	if next := n.cluster.nodeOf[n.Next]; next.hasStarted() && n.cluster.removedAt[n.ID] < n.Start { // a removed node may start empty
+	next := n.cluster.nodeOf[n.Next]
+	if next.hasStarted() && !next.IsResumed() && n.cluster.removedAt[n.ID] < n.Start { // a removed node may start empty
 		start = next.Creation
 		n.checkPromises(start)
 	}

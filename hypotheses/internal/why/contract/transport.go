@@ -53,8 +53,9 @@ type link struct {
 }
 
 type change struct {
-	original *sent
-	step     *call
+	original   *sent
+	step       *call
+	wasUnknown bool // no node had created the stepped message by then
 }
 
 type transportState struct {
@@ -162,7 +163,8 @@ func (n *node) checkStep(c *call) {
 		original.noteStep(c)
 
 		// A changed response may equal an earlier one. A network may duplicate that, and lose another, but not every time.
-		if m.Type == raftdiag.MsgAppResp && original.steps >= 2*original.copies+manyLost {
+		// The copies from before a checkpoint are not counted.
+		if m.Type == raftdiag.MsgAppResp && original.steps >= 2*original.copies+manyLost && !original.sender.IsResumed() {
 			n.findOriginal(c, manyLost)
 		}
 
@@ -222,8 +224,8 @@ func (m *sent) supersedes(old *sent) bool {
 func (n *node) findOriginal(c *call, copies int) {
 	g := n.cluster
 	m := c.Message
-	if m.From != 0 && g.find(m.From, c.Time) == nil {
-		return // its sender is not traced
+	if from := g.find(m.From, c.Time); m.From != 0 && (from == nil || !from.ShowsCreation(c)) {
+		return // its sender is not traced at that time
 	}
 
 	var best *sent
@@ -258,7 +260,7 @@ func (n *node) findOriginal(c *call, copies int) {
 	var d difference
 	d.compare(best.message, m)
 	if kept < mostChanged/2 || d.level == fault && kept < mostChanged {
-		n.changedMessages = append(n.changedMessages, change{best, c})
+		n.changedMessages = append(n.changedMessages, change{best, c, g.sent.Get(m.Key) == nil})
 	}
 }
 
@@ -363,6 +365,12 @@ func (n *node) reportChange(x change) {
 	d := difference{isDescribed: true}
 	d.compare(original.message, x.step.Message)
 	if original.firstStep != nil || d.fields == 0 {
+		return
+	}
+
+	// Another process created an equal message later, by a clock that no message relates to this one: the pair is ambiguous.
+	twin := n.cluster.sent.Get(x.step.Message.Key)
+	if x.wasUnknown && twin != nil && !twin.sender.SharesProcess(n.Instance) {
 		return
 	}
 

@@ -55,6 +55,9 @@ type node struct {
 	applying    []calltrace.Entry // in a call of FSM.Apply
 	firstUsed   index             // the first command that it has not skipped; 0 if none
 	lastAdvance moment
+
+	lastUse *record    // of its newest command whose data was used
+	unused  []*command // the first commands after that one
 }
 
 // A moment is a call with the cluster's clock.
@@ -73,8 +76,7 @@ func NewChecker(clusters []*calltrace.Cluster) *Checker {
 	k := &Checker{results: map[*calltrace.Cluster]*Result{}}
 	for _, c := range clusters {
 		// After a gap, the Step of any message may be among the missing lines.
-		isWhole := c.Gap == nil && !c.IsHeadless
-		if isWhole && (c.Library == string(raftdiag.EtcdRaft) || c.Library == string(raftdiag.HashicorpRaft)) {
+		if c.Gap == nil && (c.Library == string(raftdiag.EtcdRaft) || c.Library == string(raftdiag.HashicorpRaft)) {
 			k.results[c] = newResult(c)
 		}
 	}
@@ -171,6 +173,8 @@ func (r *Result) addCall(c *call) {
 }
 
 func (r *Result) addRecord(rec *record) {
+	r.isProbed = r.isProbed || rec.Op == calltrace.Followed // the line that says so may be missing with the start
+
 	n := r.nodeOf(rec.Of)
 	switch {
 	case n == nil:
@@ -187,7 +191,7 @@ func (r *Result) addRecord(rec *record) {
 
 // isRunning reports whether a node, which may be nil, made calls until the end. A test stops a RawNode by no longer using it.
 func (r *Result) isRunning(n *node) bool {
-	return n != nil && n.last.call != nil && r.clock-n.last.clock < n.ElectionTick
+	return n != nil && n.last.call != nil && (n.EndsEarly || r.clock-n.last.clock < n.ElectionTick)
 }
 
 // patience is the longest that something may be under way, in a program whose ticks are slow.
@@ -210,7 +214,7 @@ func (r *Result) Find(o check.Options) (f Findings) {
 		f.UnderWay = r.findUnderWay()
 	}
 
-	f.Deviations = slices.Concat(r.findUnread(o), r.findSkips(o), r.findLastErrors(o), r.findApplyErrors(o))
+	f.Deviations = slices.Concat(r.findUnread(o), r.findSkips(o), r.findUnapplied(o), r.findLastErrors(o), r.findApplyErrors(o))
 
 	weight := func(d raftdiag.Deviation) int { return slices.Index([]bool{d.Explains, d.IsSuspect, true}, true) }
 	slices.SortStableFunc(f.Deviations, func(a, b raftdiag.Deviation) int { return weight(a) - weight(b) })

@@ -81,6 +81,7 @@ func (r *Result) noteCommitted(n *node) {
 	for _, e := range n.lastReady.Committed {
 		if isCommand(e) && e.Index > max(n.Boot.Last, r.lastGivenTo[n.ID]) {
 			r.give(n, e.Index)
+			n.noteGiven(r.commands.Get(e.Index))
 			r.lastGivenTo[n.ID] = e.Index
 			r.committedHashes.Put(e.Data, true)
 		}
@@ -108,6 +109,7 @@ func (r *Result) addCommandPaths(n *node, rec *record) {
 	var exit *site
 	if isUsed {
 		r.usesCommands = true
+		n.noteUsed(rec)
 		for _, s := range p.sites[:lastIndex(p.sites, is(calltrace.SiteUse))] {
 			r.usedExits[s] = true
 		}
@@ -183,7 +185,8 @@ func (r *Result) listSkips() (sites []*site, bySite map[*site][]skip) {
 
 			// A node that is being stopped leaves its work, and a state machine with a disk of its own skips the start of the log.
 			hasGoneOn := n.lastAdvance.call != nil && n.lastAdvance.Time > o.ready.Time && n.hasWaited(o.ready, repeatTicks)
-			if !hasGoneOn || c.index < n.firstUsed {
+			mayBeLegal := n.IsResumed() && n.lastUse == nil // nothing shows how it applies a command
+			if !hasGoneOn || c.index < n.firstUsed || mayBeLegal {
 				continue
 			}
 

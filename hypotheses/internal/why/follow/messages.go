@@ -85,6 +85,10 @@ func (r *Result) noteCreated(ready moment) {
 	}
 
 	for _, m := range slices.Concat(ready.Messages, ready.PersistedMessages) {
+		if to := r.nodes[m.To]; to != nil && to.EndsEarly && ready.Time > to.End {
+			continue // no file has its Step
+		}
+
 		h := m.Header()
 		p := r.pending[h]
 		if p == nil && (len(r.pending) >= mostPending || h.From == h.To) {
@@ -111,7 +115,7 @@ func (r *Result) noteStepped(n *node, c *call) {
 		r.stepped.Put(h, arrival{isKnown: true, isUnique: p.count == 1 && !r.stepped.Get(h).isKnown})
 		r.lastCrossing[Link{h.From, h.To}] = crossing{p.first, n.last}
 		delete(r.pending, h)
-	} else if !r.stepped.Get(h).isKnown {
+	} else if from := r.nodes[h.From]; !r.stepped.Get(h).isKnown && (from == nil || from.ShowsCreation(c)) {
 		r.changed[routeOf(h)] = c
 	}
 
@@ -230,12 +234,18 @@ func (r *Result) isNeeded(p *pending) bool {
 	case raftdiag.MsgApp:
 		last := p.Index + index(p.Entries)
 		known := r.progress[p.To]
+		if !to.SharesProcess(p.last.Instance) && known.acknowledgedTerm == p.Term && known.acknowledged >= last {
+			return false // its Step is beyond the end of the recipient's file
+		}
 		mayConflict := p.Entries > 0 && (last > known.acknowledged || p.Term > known.acknowledgedTerm) && !r.isSteppedSince(p)
 		return p.Term >= known.appendTerm && (last > to.state.Last || mayConflict)
 	case raftdiag.MsgSnap:
 		return p.Term >= r.progress[p.To].appendTerm && p.snapshot > to.state.Commit
 	case raftdiag.MsgAppResp:
 		known := r.progress[p.From]
+		if to.IsResumed() && !p.Reject && p.Index <= to.state.Commit && known.acknowledgedTerm == 0 && p.count == 1 {
+			return false // its Step may precede the recipient's file
+		}
 		if p.Reject {
 			return p.Term >= known.acknowledgedTerm && !r.isSteppedSince(p)
 		}

@@ -25,6 +25,12 @@ var (
 		Step:  "Check this condition. Skip only entries without data, and those that were applied before a restart",
 	}
 
+	CommandWaits = &rule.Rule{
+		Name: "command-waits", Part: "apply", Cause: "state-machine-blocked",
+		Title: "keep applying committed commands",
+		Step:  "Dump the goroutines, and find what the one that applies entries is waiting for",
+	}
+
 	FieldNotRead = &rule.Rule{
 		Name: "field-not-read", Part: "loop",
 		Title: "handle every field of a Ready",
@@ -40,7 +46,7 @@ var (
 )
 
 // Rules lists the rules. Only ApplyError also applies to hashicorp/raft.
-var Rules = []*rule.Rule{MessageLost, CommandSkipped, FieldNotRead, ApplyError}
+var Rules = []*rule.Rule{MessageLost, CommandSkipped, CommandWaits, FieldNotRead, ApplyError}
 
 // HasRule reports whether one of Rules has that name.
 func HasRule(name string) bool {
@@ -80,7 +86,7 @@ func names(nodes []nodeID) []string {
 // addProof quotes lines of the trace about a node.
 func addProof(d *raftdiag.Deviation, o check.Options, id nodeID, lines ...*calltrace.Call) {
 	for _, c := range lines {
-		q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.Time.String()}
+		q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.OwnTime().String()}
 		if o.Text != nil {
 			q.Text = o.Text(c.Pos)
 		}
