@@ -1,17 +1,42 @@
 package hypotheses
 
 import (
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
-// checkCalls gives each call to both of its judges in one pass, and returns their results by cluster. t may be nil.
-func checkCalls(t *calltrace.Trace) (map[string]*contract.Result, map[string]*follow.Result) {
-	if t == nil {
-		return nil, nil
-	}
+// callResults are the results of both judges of calls on one cluster.
+type callResults struct {
+	rules  *contract.Result
+	probes *follow.Result   // may be nil
+	onsets []*follow.Result // on other windows of the same stall
+}
 
+// checkCalls returns the results by the name of the cluster. t may be nil.
+func checkCalls(t *calltrace.Trace) map[string]*callResults {
+	if t == nil {
+		return nil
+	}
+	results := checkWindow(t)
+
+	// A mistake that is made once, such as a dropped snapshot, shows only in the window in which the stall began.
+	for _, window := range t.OtherWindows() {
+		others := checkWindow(window)
+		for _, c := range window.Clusters {
+			for _, r := range results {
+				if other := others[c.Name]; other != nil && r.rules.Continues(c) {
+					r.addWindow(other)
+				}
+			}
+		}
+	}
+	return results
+}
+
+// checkWindow gives each call to both of its judges in one pass.
+func checkWindow(t *calltrace.Trace) map[string]*callResults {
 	var rules contract.Checker
 	probes := follow.NewChecker(t.Clusters)
 	for c, rec := range t.CallsAndRecords() {
@@ -22,5 +47,30 @@ func checkCalls(t *calltrace.Trace) (map[string]*contract.Result, map[string]*fo
 		rules.Add(c)
 		probes.Add(c)
 	}
-	return rules.Finish(), probes.Finish()
+
+	results := map[string]*callResults{}
+	followed := probes.Finish()
+	for name, r := range rules.Finish() {
+		results[name] = &callResults{rules: r, probes: followed[name]}
+	}
+	return results
+}
+
+func (r *callResults) addWindow(other *callResults) {
+	isSameStall := r.rules.IsStuckSince(other.rules.Cluster)
+	r.rules.AddWindow(other.rules, isSameStall)
+	if isSameStall {
+		r.onsets = append(r.onsets, other.probes)
+	}
+}
+
+// findFollowed returns the findings of the probes. Messages that are still being lost come before those of an earlier window.
+func (r *callResults) findFollowed(o check.Options) follow.Findings {
+	found := r.probes.Find(o)
+	for _, onset := range r.onsets {
+		if len(found.Losses) == 0 {
+			found.Losses = r.probes.StillOpen(onset.Find(o).Losses)
+		}
+	}
+	return found
 }

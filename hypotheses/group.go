@@ -5,8 +5,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -14,7 +12,8 @@ import (
 )
 
 // judgeCalls judges all lives of a group from a trace of calls.
-func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Result, probes *follow.Result) raftdiag.Group {
+func judgeCalls(lives []*timeline.Timeline, o check.Options, results *callResults) raftdiag.Group {
+	calls := results.rules
 	o.Trace = check.CallTrace
 	o.LibraryOf = func(string) raftdiag.System { return raftdiag.System(calls.Library) }
 	o.Complete = o.Complete && calls.Gap == nil
@@ -26,7 +25,7 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Res
 		o.Test = raftdiag.TestPassed
 	}
 
-	g := decision.Combine(&decision.Evidence{Options: o, Logs: logs.Judge(lives, o), Calls: calls, Followed: probes.Find(o)})
+	g := decision.Combine(&decision.Evidence{Options: o, Logs: logs.Judge(lives, o), Calls: calls, Followed: results.findFollowed(o)})
 	if isBystander {
 		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.NotAtFailure, Evidence: []raftdiag.Quote{},
 			Summary: "the test was not using this cluster at its first failure"})

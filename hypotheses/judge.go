@@ -93,7 +93,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	groups := make([]raftdiag.Group, len(names))
 	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
-	calls, probes := checkCalls(o.Calls)
+	calls := checkCalls(o.Calls)
 	laterUnsafe := judgeUncut(o)
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
@@ -108,7 +108,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		t.Visit(names[i], func(lives []*timeline.Timeline) {
 			isCutOff = lives[0].IsCutOff
 			if c := calls[names[i]]; c != nil {
-				groups[i] = judgeCalls(lives, o.forChecks(), c, probes[names[i]])
+				groups[i] = judgeCalls(lives, o.forChecks(), c)
 			} else {
 				groups[i] = judgeMessages(lives, o.forChecks())
 			}

@@ -167,7 +167,12 @@ func (t *Timeline) reachesLaterTerm(refusal Proof, n raftdiag.NodeID) bool {
 // isLogTruncated reports whether n's log lacks the last messages sent to it before the first transport error. The log is then
 // truncated, and does not show when the process ended.
 func (t *Timeline) isLogTruncated(refusal Proof, n raftdiag.NodeID) bool {
+	// The probes of a trace of calls report an error some heartbeats late.
 	l := refusal.Lane
+	if l.Tracer() == "calltrace" {
+		return false
+	}
+
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
 		p := t.Pair(Channel{l.Node, n, mt})
 		if p.To == nil || p.To.Prints(In, mt) == 0 {

@@ -1,6 +1,7 @@
 package decision
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -9,6 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 // combineCalls is [Combine] for a trace of calls. The five hypotheses say where writes stop, and the contract says why.
@@ -48,11 +51,24 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 
 	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, func(e raftdiag.Episode) bool { return run.keeps(&e, g.Replay) }))
 
+	noteEarlyEnds(&g, calls.Instances)
 	ev.sumUp(&g)
 	if len(g.Episodes) == 0 {
 		run.doubtHealth(&g)
 	}
 	return g
+}
+
+// endsEarly is the name of the note on a node that went on after its trace ends.
+const endsEarly = "trace-ends-early"
+
+func noteEarlyEnds(g *raftdiag.Group, instances []*calltrace.Instance) {
+	for _, n := range instances {
+		if n.EndsEarly {
+			g.Notes = append(g.Notes, raftdiag.Note{Name: endsEarly, Evidence: []raftdiag.Quote{},
+				Summary: fmt.Sprintf("the trace of node %v ends %s early, so its later messages were not judged", n.ID, phrase.Duration(n.Shortfall()))})
+		}
+	}
 }
 
 // isOfStoppedMember reports whether e is only about replication to one of the stopped nodes.

@@ -34,6 +34,11 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) raftdiag.Answer {
 		}
 	}
 
+	for _, n := range g.Notes {
+		if n.Name == endsEarly {
+			a.Unknown = append(a.Unknown, answer.ToSentence(n.Summary))
+		}
+	}
 	if missing := sayMissingCalls(r); missing != "" {
 		a.Unknown = append(a.Unknown, missing)
 	}
@@ -94,7 +99,7 @@ func sayMissingCalls(r *raftdiag.Replay) string {
 	case r.Cut != nil:
 		return fmt.Sprintf("The trace is cut at %s:%d; later calls were not judged.", path.Base(r.Cut.Source), r.Cut.Line)
 	case r.IsIncomplete:
-		return "The start of the trace is missing, so most rules of the Ready contract were not checked."
+		return "The trace has only a part of the run, so the rules that need its start were skipped."
 	}
 	return ""
 }

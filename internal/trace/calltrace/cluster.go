@@ -16,7 +16,6 @@ type Cluster struct {
 	Instances              []*Instance // in the order of their creation; during Join, by compareIDs
 	Siblings               []*Cluster  // all clusters of its program and test, itself included
 	Calls                  int
-	Commit                 raftdiag.Index // the highest
 
 	IsGuessed    bool // other instances would fit as well, so a comparison of two instances proves nothing
 	IsHeadless   bool // its first calls are missing, and no checkpoint replaces them
@@ -125,7 +124,6 @@ func (c *Cluster) complete() {
 		c.Calls += n.calls
 		c.IsHeadless = c.IsHeadless || n.Creation == nil || n.process.isHeadless
 		c.IsWindow = c.IsWindow || n.IsResumed() || n.process.isWindow
-		c.Commit = max(c.Commit, n.Commit)
 		c.end = max(c.end, n.process.end)
 	}
 

@@ -67,8 +67,8 @@ func (c *Cluster) findGap() (first *Gap) {
 	return first
 }
 
-// LastSource returns the file with the last line of the process of n.
-func (n *Instance) LastSource() string { return n.process.segments[len(n.process.segments)-1].source }
+// lastSource returns the file with the last line of the process of n.
+func (n *Instance) lastSource() string { return n.process.segments[len(n.process.segments)-1].source }
 
 // Shortfall returns how long before that of its cluster the trace of n ends.
 func (n *Instance) Shortfall() time.Duration { return time.Duration(n.Cluster.end - n.process.end) }

@@ -2,6 +2,7 @@ package calltrace
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -31,6 +32,11 @@ func (t *Trace) Finish() (notes []string, err error) {
 	}
 	if i := slices.IndexFunc(t.Clusters, func(c *Cluster) bool { return c.StartsAfterFailure() && !c.IsFinished }); i > 0 {
 		notes = append(notes, "the test's first failure came before "+t.Clusters[i].Name+" started")
+	}
+
+	// Synchronised clocks differ by some milliseconds, which no reader of the timestamps needs to know.
+	if slices.ContainsFunc(t.processes, func(p *process) bool { return time.Duration(p.clock.offset) > time.Second/10 }) {
+		notes = append(notes, "the clocks of the traces differ, so their calls were ordered by the messages between them")
 	}
 	return notes, nil
 }

@@ -22,7 +22,7 @@ func (c *Cluster) checkSize() error {
 			ids++
 		}
 		if ids > MostIDs {
-			return refuse(n.LastSource(), MostIDs, "node IDs in one cluster")
+			return refuse(n.lastSource(), MostIDs, "node IDs in one cluster")
 		}
 	}
 	return nil

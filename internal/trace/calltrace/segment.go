@@ -168,9 +168,17 @@ func (t *Trace) OtherWindows() (traces []*Trace) {
 
 // Continues reports whether c has an instance of o, which is a cluster of another window.
 func (c *Cluster) Continues(o *Cluster) bool {
-	return slices.ContainsFunc(c.Instances, func(n *Instance) bool {
-		return slices.ContainsFunc(o.Instances, func(p *Instance) bool {
-			return p.process.processID == n.process.processID && p.numberInProcess == n.numberInProcess
-		})
+	return slices.ContainsFunc(o.Instances, func(old *Instance) bool { return slices.ContainsFunc(c.Instances, old.isSameAs) })
+}
+
+// IsStuckSince reports whether a node of c has committed nothing since the end of an earlier window.
+func (c *Cluster) IsStuckSince(o *Cluster) bool {
+	return slices.ContainsFunc(o.Instances, func(old *Instance) bool {
+		n := c.latest[old.ID]
+		return n != nil && n.isSameAs(old) && n.process.segments[0].start > old.process.segments[0].start && n.Commit == old.Commit
 	})
+}
+
+func (n *Instance) isSameAs(o *Instance) bool {
+	return n.process.processID == o.process.processID && n.numberInProcess == o.numberInProcess
 }

@@ -124,6 +124,18 @@ func (r *Result) deviationAt(broken *libraryRule, site *raftdiag.Location) *devi
 	return d
 }
 
+// AddWindow adds the safety violations of another window of the trace. If the same write has waited since then, it also adds the
+// faults, apart from a stopped loop: that would show in r unless it has resumed.
+func (r *Result) AddWindow(other *Result, isSameStall bool) {
+	for _, d := range other.found {
+		mayLast := isSameStall && d.level == fault && d.touches.Effect != check.StopsLoop
+		isKnown := slices.ContainsFunc(r.found, func(o *deviation) bool { return o.rule.Name == d.rule.Name && o.level == fault })
+		if (d.isUnsafe() || mayLast) && !isKnown {
+			r.found = append(r.found, d)
+		}
+	}
+}
+
 // because adds calls to the proof.
 func (o *occurrence) because(calls ...*call) { o.proof = append(o.proof, calls...) }
 

@@ -202,6 +202,12 @@ func (n *node) hasWaited(since moment, ticks int) bool {
 	return n.last.call != nil && (n.last.clock-since.clock >= ticks || time.Duration(n.last.Time-since.Time) >= patience)
 }
 
+// StillOpen returns those losses of another window whose nodes still run. r may be nil.
+func (r *Result) StillOpen(losses []Loss) []Loss {
+	hasEnded := func(l Link) bool { return r == nil || !r.isRunning(r.nodes[l.From]) || !r.isRunning(r.nodes[l.To]) }
+	return slices.DeleteFunc(losses, func(l Loss) bool { return slices.ContainsFunc(l.Links, hasEnded) })
+}
+
 // Find returns the findings. r may be nil.
 func (r *Result) Find(o check.Options) (f Findings) {
 	if r == nil || o.Test == raftdiag.TestPassed {

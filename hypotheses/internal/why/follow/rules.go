@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
@@ -26,7 +27,7 @@ var (
 	}
 
 	CommandWaits = &rule.Rule{
-		Name: "command-waits", Part: "apply", Cause: "state-machine-blocked",
+		Name: "command-waits", Part: "apply", Cause: causes.ApplyStalled,
 		Title: "keep applying committed commands",
 		Step:  "Dump the goroutines, and find what the one that applies entries is waiting for",
 	}
