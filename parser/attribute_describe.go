@@ -9,28 +9,40 @@ import (
 )
 
 // A describerState tracks the multi-line output of etcd raft's Describe functions in one writer's lines: the current Ready
-// or transcript step, and a message whose entries are still to come.
+// or transcript step, and a message whose entries are still to come. For example:
+//
+//	> 1 handling Ready                              NodeHead: the lines below are node 1's
+//	  Ready MustSync=true:                          ReadyHead
+//	  Lead:1 State:StateLeader                      SoftState: held back, and emitted with the next line
+//	  HardState Term:2 Vote:1 Commit:4              HardState
+//	  Messages:                                     SectionHead: the messages below are sent
+//	  1->2 MsgApp Term:2 Log:2/4 Commit:4 Entries:[ MessagePart: held back until its entries are counted
+//	    2/5 EntryNormal "a"                         EntryPart
+//	    2/6 EntryNormal "b"
+//	  ]                                             ListEnd: emits the MsgApp, with two entries
+//
+// Each line is parsed alone into one such part. This file gives it the node, the time and the direction of the lines above it.
 type describerState struct {
-	node        raftdiag.NodeID // owner of the following lines, 0 if unknown
-	headed      bool            // under a transcript header, which applies until the next one
-	section     item.Section
-	command     item.Section // section of the latest command, until its output begins
-	commandNode raftdiag.NodeID
-	time        raftdiag.Stamp
-	group       string
-	touched     int64 // line of the latest part, counted over all sources
-	lines       int   // the writer's line count at that point
+	node          raftdiag.NodeID // owner of the following lines, 0 if unknown
+	isUnderHeader bool            // under a transcript header, which applies until the next one
+	section       item.Section
+	command       item.Section // section of the latest command, until its output begins
+	commandNode   raftdiag.NodeID
+	time          raftdiag.Stamp
+	group         string
+	lastLine      int64 // line of the latest part, counted over all sources
+	writerLines   int   // the writer's line count at that point
 
-	soft    item.Item // a SoftState that waits for the HardState below it
-	hasSoft bool
-	msg     item.Item // a message that waits for its entries or its snapshot
-	hasMsg  bool
-	entries bool // inside msg's list of entries
-	nested  bool // inside msg's list of responses
-	waited  int  // lines that msg has been pending
+	soft          item.Item // a SoftState that waits for the HardState below it
+	hasSoft       bool
+	msg           item.Item // a message that waits for its entries or its snapshot
+	hasMsg        bool
+	isInEntries   bool // inside msg's list of entries
+	isInResponses bool // inside msg's list of responses
+	waitedLines   int  // lines that msg has been pending
 
-	recent  [64]printedMessage
-	nrecent int
+	recent      [64]printedMessage
+	recentCount int
 
 	states map[describerKey]*describerNode
 }
@@ -39,26 +51,26 @@ type describerState struct {
 // it is sent.
 type printedMessage struct {
 	raftdiag.Message
-	kind    raftdiag.Kind
-	wording int64
-	again   bool
+	kind        raftdiag.Kind
+	wording     int64
+	wasRepeated bool
 }
 
 // isRepeat reports whether the message was already logged with different wording. If not, it remembers the message.
-func (sc *describerState) isRepeat(e *raftdiag.Event, wording int64) bool {
-	for i := range min(sc.nrecent, len(sc.recent)) {
-		p := &sc.recent[i]
-		if p.again || p.wording == wording {
+func (d *describerState) isRepeat(e *raftdiag.Event, wording int64) bool {
+	for i := range min(d.recentCount, len(d.recent)) {
+		p := &d.recent[i]
+		if p.wasRepeated || p.wording == wording {
 			continue
 		}
 		if p.kind == e.Kind && p.Message == e.Message {
-			p.again = true
+			p.wasRepeated = true
 			return true
 		}
 	}
 
-	sc.recent[sc.nrecent%len(sc.recent)] = printedMessage{e.Message, e.Kind, wording, false}
-	sc.nrecent++
+	d.recent[d.recentCount%len(d.recent)] = printedMessage{e.Message, e.Kind, wording, false}
+	d.recentCount++
 	return false
 }
 
@@ -69,7 +81,7 @@ type describerKey struct {
 
 // A describerNode is the known state of one node in one group.
 type describerNode struct {
-	leads    bool
+	isLeader bool
 	acked    raftdiag.Index // the highest index that it acknowledged
 	state    raftdiag.Event // the newest state that a trace printed
 	config   *raftdiag.Config
@@ -86,202 +98,203 @@ func (w *writer) openDescriber() *describerState {
 	return w.describer
 }
 
-func (sc *describerState) stateOf(e *raftdiag.Event) *describerNode {
+func (d *describerState) stateOf(e *raftdiag.Event) *describerNode {
 	key := describerKey{e.Node, e.Group}
-	st := sc.states[key]
-	if st == nil {
-		st = &describerNode{}
-		sc.states[key] = st
+	node := d.states[key]
+	if node == nil {
+		node = &describerNode{}
+		d.states[key] = node
 	}
-	return st
+	return node
 }
 
 // addDescriberPart processes one line of Describe output. Lines must arrive in order.
 func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
-	sc := w.openDescriber()
+	d := w.openDescriber()
 	if it.Part == item.TracePart {
-		r.addTraceState(w, sc, it)
+		r.addTraceState(w, d, it)
 		return
 	}
 	if it.Dialect == dialect.StateTrace {
-		r.addMessage(w, sc, it)
+		r.addMessage(w, d, it)
 		return
 	}
 
+	// Without a header, any other line of the same writer ends the block.
 	e := &it.Event
-	isNextOfWriter := w.name != "" && w.lines <= sc.lines+1
-	below := sc.headed || r.at <= sc.touched+1 || isNextOfWriter
-	if !below {
-		r.close(w, sc)
-		sc.section, sc.node, sc.command = item.NoSection, 0, item.NoSection
+	isNextOfWriter := w.name != "" && w.lines <= d.writerLines+1
+	continuesBlock := d.isUnderHeader || r.at <= d.lastLine+1 || isNextOfWriter
+	if !continuesBlock {
+		r.endSection(w, d)
+		d.section, d.node, d.command = item.NoSection, 0, item.NoSection
 	}
 
-	sc.touched, sc.lines = r.at, w.lines
-	if e.Time == raftdiag.NoStamp && below {
-		e.Time = sc.time // the logger timestamps only the first line
+	d.lastLine, d.writerLines = r.at, w.lines
+	if e.Time == raftdiag.NoStamp && continuesBlock {
+		e.Time = d.time // the logger timestamps only the first line
 	} else {
-		sc.time = e.Time
+		d.time = e.Time
 	}
 
-	if e.Group == "" && below {
-		e.Group = sc.group
+	if e.Group == "" && continuesBlock {
+		e.Group = d.group
 	} else {
-		sc.group = e.Group
+		d.group = e.Group
 	}
 
 	switch it.Part {
 	case item.NodeHead:
-		r.close(w, sc)
-		sc.headed, sc.section, sc.node = true, item.Section(it.Row), e.Node
+		r.endSection(w, d)
+		d.isUnderHeader, d.section, d.node = true, item.Section(it.Row), e.Node
 	case item.CommandPart:
-		r.close(w, sc)
-		sc.command, sc.commandNode = item.Section(it.Row), e.Node
-		sc.section, sc.node, sc.headed = item.NoSection, 0, false
+		r.endSection(w, d)
+		d.command, d.commandNode = item.Section(it.Row), e.Node
+		d.section, d.node, d.isUnderHeader = item.NoSection, 0, false
 	case item.AnswerRule:
-		r.close(w, sc)
-		sc.section, sc.node, sc.headed = sc.command, sc.commandNode, sc.command != item.NoSection
-		sc.command, sc.commandNode = item.NoSection, 0
-		if sc.section == item.ReceivingSection {
-			sc.node = 0 // the section covers several nodes; each message names its own
+		r.endSection(w, d)
+		d.section, d.node, d.isUnderHeader = d.command, d.commandNode, d.command != item.NoSection
+		d.command, d.commandNode = item.NoSection, 0
+		if d.section == item.ReceivingSection {
+			d.node = 0 // the section covers several nodes; each message names its own
 		}
 	case item.ReadyHead:
-		r.close(w, sc)
-		if !sc.headed {
-			sc.node = 0
+		r.endSection(w, d)
+		if !d.isUnderHeader {
+			d.node = 0
 		}
-		sc.section = item.ReadySection
-		r.emitPart(w, sc, it)
+		d.section = item.ReadySection
+		r.emitPart(w, d, it)
 	case item.SectionHead:
-		r.close(w, sc)
-		if sc.section != item.NoSection {
-			sc.section = item.Section(it.Row)
+		r.endSection(w, d)
+		if d.section != item.NoSection {
+			d.section = item.Section(it.Row)
 		}
 	case item.SoftState:
 		r.flush(w)
-		r.setSectionNode(w, sc, it)
-		sc.soft, sc.hasSoft = *it, true
+		r.setSectionNode(w, d, it)
+		d.soft, d.hasSoft = *it, true
 	case item.HardState:
-		if sc.hasSoft && !sc.hasMsg {
-			it.Event.Role, it.Event.Lead = sc.soft.Event.Role, sc.soft.Event.Lead
+		if d.hasSoft && !d.hasMsg {
+			it.Event.Role, it.Event.Lead = d.soft.Event.Role, d.soft.Event.Lead
 			it.Event.Set |= raftdiag.HasRole | raftdiag.HasLead
-			sc.hasSoft = false
+			d.hasSoft = false
 		}
 		r.flush(w)
-		r.emitPart(w, sc, it)
+		r.emitPart(w, d, it)
 	case item.EntryPart:
-		r.addEntry(w, sc, it)
+		r.addEntry(w, d, it)
 	case item.ListEnd:
 		switch {
-		case sc.nested:
-			sc.nested = false
-		case sc.hasMsg:
+		case d.isInResponses:
+			d.isInResponses = false
+		case d.hasMsg:
 			r.flush(w)
-			sc.nested = it.Row == item.ResponsesOpen
+			d.isInResponses = it.Row == item.ResponsesOpen
 		}
 	case item.SnapshotPart:
-		if sc.hasMsg && sc.msg.Event.Type == raftdiag.MsgSnap {
-			sc.msg.Event.Snapshot, sc.msg.Event.Set = e.Index, sc.msg.Event.Set|raftdiag.HasSnapshot
+		if d.hasMsg && d.msg.Event.Type == raftdiag.MsgSnap {
+			d.msg.Event.Snapshot, d.msg.Event.Set = e.Index, d.msg.Event.Set|raftdiag.HasSnapshot
 			r.flush(w)
 			return
 		}
 
 		r.flush(w)
-		if sc.section == item.ReadySection || sc.section == item.EntriesSection {
+		if d.section == item.ReadySection || d.section == item.EntriesSection {
 			c := e.Config
 			e.Config = nil
-			r.emitPart(w, sc, it)
+			r.emitPart(w, d, it)
 			if c != nil {
-				x := *it
-				x.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig | raftdiag.HasIndex, Config: c,
+				derived := *it
+				derived.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig | raftdiag.HasIndex, Config: c,
 					Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
-				x.Event.Index = e.Index
-				r.emitPart(w, sc, &x)
+				derived.Event.Index = e.Index
+				r.emitPart(w, d, &derived)
 			}
 		}
 	case item.ProgressPart:
 		r.flush(w)
-		if sc.section == item.StatusSection || sc.section == item.NoSection {
-			r.emitPart(w, sc, it)
+		if d.section == item.StatusSection || d.section == item.NoSection {
+			r.emitPart(w, d, it)
 		}
 	case item.MessagePart:
-		r.addMessage(w, sc, it)
+		r.addMessage(w, d, it)
 	}
 }
 
 // setSectionNode attributes an event without a node to the node of the current section.
-func (r *resolver) setSectionNode(w *writer, sc *describerState, it *item.Item) {
+func (r *resolver) setSectionNode(w *writer, d *describerState, it *item.Item) {
 	if it.Event.Node == 0 {
-		it.Event.Node = sc.node
+		it.Event.Node = d.node
 	}
 }
 
 // emitPart tracks whether the part's node is the leader, and emits the event.
-func (r *resolver) emitPart(w *writer, sc *describerState, it *item.Item) {
-	r.setSectionNode(w, sc, it)
+func (r *resolver) emitPart(w *writer, d *describerState, it *item.Item) {
+	r.setSectionNode(w, d, it)
 	e := &it.Event
 	switch e.Kind {
 	case raftdiag.State, raftdiag.RoleChanged:
 		if e.Has(raftdiag.HasRole) {
-			sc.stateOf(e).leads = e.Role == raftdiag.Leader
+			d.stateOf(e).isLeader = e.Role == raftdiag.Leader
 		}
 	case raftdiag.Sent:
 		switch e.Type {
 		case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
-			sc.stateOf(e).leads = true
+			d.stateOf(e).isLeader = true
 		case raftdiag.MsgAppResp:
-			st := sc.stateOf(e)
-			st.leads = false
-			if !e.Reject && e.Index > st.acked {
-				st.acked = e.Index
+			node := d.stateOf(e)
+			node.isLeader = false
+			if !e.Reject && e.Index > node.acked {
+				node.acked = e.Index
 			}
 		case raftdiag.MsgVote, raftdiag.MsgPreVote, raftdiag.MsgHeartbeatResp:
-			sc.stateOf(e).leads = false
+			d.stateOf(e).isLeader = false
 		}
 	}
 	r.attribute(w, nil, it)
 }
 
-// close finishes the previous section when a new header begins.
-func (r *resolver) close(w *writer, sc *describerState) {
+// endSection finishes the previous section when a new header begins.
+func (r *resolver) endSection(w *writer, d *describerState) {
 	r.flush(w)
-	sc.nested = false
+	d.isInResponses = false
 }
 
 // flush emits the pending SoftState and message, if any.
 func (r *resolver) flush(w *writer) {
-	sc := w.describer
-	if sc == nil {
+	d := w.describer
+	if d == nil {
 		return
 	}
 
-	if sc.hasSoft {
-		sc.hasSoft = false
-		it := sc.soft
-		r.emitPart(w, sc, &it)
+	if d.hasSoft {
+		d.hasSoft = false
+		it := d.soft
+		r.emitPart(w, d, &it)
 	}
 
-	if sc.hasMsg {
-		sc.hasMsg = false
-		it := sc.msg
-		isListOpen := sc.entries && sc.msg.Row&item.EntriesOpen != 0 && !sc.nested
+	if d.hasMsg {
+		d.hasMsg = false
+		it := d.msg
+		isListOpen := d.isInEntries && d.msg.Row&item.EntriesOpen != 0 && !d.isInResponses
 		if isListOpen && it.Event.Entries == 0 {
 			it.Event.Set &^= raftdiag.HasEntries
 		}
-		sc.entries, sc.nested, sc.waited = false, false, 0
-		r.resolveDirection(w, sc, &it)
+		d.isInEntries, d.isInResponses, d.waitedLines = false, false, 0
+		r.resolveDirection(w, d, &it)
 	}
 }
 
 // addEntry adds an entry to the pending message, or else to the current list of the Ready.
-func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
+func (r *resolver) addEntry(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
-	if sc.hasMsg {
-		m := &sc.msg.Event
-		sc.waited++
-		if sc.nested || sc.waited > maxWaitingLines {
+	if d.hasMsg {
+		m := &d.msg.Event
+		d.waitedLines++
+		if d.isInResponses || d.waitedLines > maxWaitingLines {
 			return
 		}
-		if sc.msg.Row&(item.ToThread|item.FromThread) != 0 && m.Entries == 0 {
+		if d.msg.Row&(item.ToThread|item.FromThread) != 0 && m.Entries == 0 {
 			m.Index = max(e.Index, 1) - 1
 		}
 		if e.Index != m.Index+raftdiag.Index(m.Entries)+1 {
@@ -294,29 +307,29 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
 	}
 
 	r.flush(w)
-	switch sc.section {
+	switch d.section {
 	case item.CommittedSection:
-		r.emitPart(w, sc, it)
+		r.emitPart(w, d, it)
 	case item.EntriesSection:
-		r.setSectionNode(w, sc, it)
-		st := sc.stateOf(e)
+		r.setSectionNode(w, d, it)
+		node := d.stateOf(e)
 		switch {
-		case st.leads && it.Row > 0:
+		case node.isLeader && it.Row > 0:
 			e.Kind, e.Set, e.EntryType = raftdiag.Proposed, raftdiag.HasTerm|raftdiag.HasIndex, 0
-			r.emitPart(w, sc, it)
-		case !st.leads && e.Index >= st.acked:
+			r.emitPart(w, d, it)
+		case !node.isLeader && e.Index >= node.acked:
 			// Record the last index, unless a truncation may have moved it below what the node has acknowledged.
 			last := e.Index
 			e.Kind, e.Set, e.EntryType, e.Term, e.Index = raftdiag.LogRow, raftdiag.HasLast, 0, 0, 0
 			e.Last = last
-			r.emitPart(w, sc, it)
+			r.emitPart(w, d, it)
 		}
 	}
 }
 
 // addMessage processes a message, holding it back until its lists are complete.
-func (r *resolver) addMessage(w *writer, sc *describerState, it *item.Item) {
-	if sc.nested {
+func (r *resolver) addMessage(w *writer, d *describerState, it *item.Item) {
+	if d.isInResponses {
 		return // a response that is sent only once its append is stored
 	}
 
@@ -326,35 +339,35 @@ func (r *resolver) addMessage(w *writer, sc *describerState, it *item.Item) {
 		w.all.noteEnds(e.From, e.To)
 	}
 	if it.Row&item.EntriesOpen != 0 || e.Type == raftdiag.MsgSnap && !e.Has(raftdiag.HasSnapshot) {
-		sc.msg, sc.hasMsg, sc.entries = *it, true, it.Row&item.EntriesOpen != 0
+		d.msg, d.hasMsg, d.isInEntries = *it, true, it.Row&item.EntriesOpen != 0
 		return
 	}
 
-	sc.nested = it.Row&item.ResponsesOpen != 0
-	r.resolveDirection(w, sc, it)
+	d.isInResponses = it.Row&item.ResponsesOpen != 0
+	r.resolveDirection(w, d, it)
 }
 
 // resolveDirection decides whether a message was sent or received, and emits it.
-func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item) {
+func (r *resolver) resolveDirection(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
 	if e.Kind == raftdiag.NoKind {
-		switch sc.section {
+		switch d.section {
 		case item.MessagesSection, item.ResponsesSection:
 			e.Kind = raftdiag.Sent
-			if self := r.knownNode(w, sc, e); self != 0 && it.Row&(item.FromThread|item.ToThread) == 0 && e.From != self {
+			if self := r.knownNode(w, d, e); self != 0 && it.Row&(item.FromThread|item.ToThread) == 0 && e.From != self {
 				// Another node's message: the list has ended.
 				e.Kind = raftdiag.NoKind
 			}
 		case item.ReceivingSection:
 			e.Kind = raftdiag.Received
 		case item.ProcessingSection:
-			r.addStorageWork(w, sc, it)
+			r.addStorageWork(w, d, it)
 			return
 		case item.NoSection, item.ReadySection, item.OtherSection, item.EntriesSection, item.CommittedSection, item.StatusSection:
 		}
 
 		if e.Kind == raftdiag.NoKind {
-			switch self := r.knownNode(w, sc, e); {
+			switch self := r.knownNode(w, d, e); {
 			case self == 0 || e.From == e.To:
 			case e.From == self:
 				e.Kind = raftdiag.Sent
@@ -381,41 +394,42 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 		return
 	}
 
-	r.setSectionNode(w, sc, it)
-	if e.Kind == raftdiag.Received && e.Node == 0 && sc.headed {
+	r.setSectionNode(w, d, it)
+	if e.Kind == raftdiag.Received && e.Node == 0 && d.isUnderHeader {
 		e.Node = e.To
 	}
 
 	switch {
 	case it.Row&item.FromThread != 0, e.From == e.To && e.From != 0:
-		r.addSelfMessage(w, sc, it)
+		r.addSelfMessage(w, d, it)
 		return
 	case e.Kind == raftdiag.SendFailed:
 		// Raft created the message, even if only its failure is logged.
 		made := *it
 		made.Event.Kind, made.Event.Text, made.Event.Set = raftdiag.Sent, "", e.Set&^raftdiag.HasText
-		if !sc.isRepeat(&made.Event, it.Row&item.WordingBits) {
-			r.emitPart(w, sc, &made)
+		if !d.isRepeat(&made.Event, it.Row&item.WordingBits) {
+			r.emitPart(w, d, &made)
 		}
 		e.Peer, e.Set = e.To, e.Set|raftdiag.HasPeer
 	}
 
+	// A send that is logged twice was first created in a Ready, and then given to the transport.
 	hasDirection := e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received
-	if hasDirection && it.Dialect == dialect.Describe && sc.isRepeat(e, it.Row&item.WordingBits) {
+	if hasDirection && it.Dialect == dialect.Describe && d.isRepeat(e, it.Row&item.WordingBits) {
 		if e.Kind == raftdiag.Received {
 			return
 		}
 		e.Kind = raftdiag.HandedOver
 	}
 
-	if sc.section == item.MessagesSection && sc.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
-		sc.node = e.From
+	if d.section == item.MessagesSection && d.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
+		d.node = e.From
 	}
-	r.emitPart(w, sc, it)
+	r.emitPart(w, d, it)
 }
 
 // addSelfMessage converts a node's message to itself, which reports how far the log is stored or applied.
-func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) {
+func (r *resolver) addSelfMessage(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
 	if e.Kind != raftdiag.Received {
 		return
@@ -438,35 +452,36 @@ func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) 
 
 	acked := e.Type == raftdiag.MsgAppResp
 	e.Message = raftdiag.Message{Term: e.Term, Index: e.Index}
-	r.emitPart(w, sc, it)
-	if acked && sc.stateOf(e).leads {
+	r.emitPart(w, d, it)
+	if acked && d.stateOf(e).isLeader {
 		// A leader tracks its own acknowledgement like those of its peers.
-		x := *it
-		x.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Set: raftdiag.HasPeer | raftdiag.HasMatch, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
-		x.Event.Peer, x.Event.Match = e.Node, e.Index
-		r.attribute(w, nil, &x)
+		derived := *it
+		derived.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Set: raftdiag.HasPeer | raftdiag.HasMatch,
+			Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
+		derived.Event.Peer, derived.Event.Match = e.Node, e.Index
+		r.attribute(w, nil, &derived)
 	}
 }
 
 // addStorageWork extracts the saved HardState from an append that the storage thread processes.
-func (r *resolver) addStorageWork(w *writer, sc *describerState, it *item.Item) {
+func (r *resolver) addStorageWork(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
 	if e.Type != raftdiag.MsgStorageAppend || it.Row&item.ToThread == 0 || e.Term == 0 {
 		return
 	}
-	r.setSectionNode(w, sc, it)
+	r.setSectionNode(w, d, it)
 	e.Kind, e.Set = raftdiag.HardStateSaved, raftdiag.HasTerm|raftdiag.HasCommit
 	e.Message = raftdiag.Message{Term: e.Term, Commit: e.Commit}
-	r.emitPart(w, sc, it)
+	r.emitPart(w, d, it)
 }
 
 // knownNode returns the node that certainly logged e, or 0.
-func (r *resolver) knownNode(w *writer, sc *describerState, e *raftdiag.Event) raftdiag.NodeID {
+func (r *resolver) knownNode(w *writer, d *describerState, e *raftdiag.Event) raftdiag.NodeID {
 	switch {
 	case e.Node != 0:
 		return e.Node
-	case sc.node != 0:
-		return sc.node
+	case d.node != 0:
+		return d.node
 	case r.node != 0:
 		return r.node
 	}
@@ -508,35 +523,36 @@ func (p *writerParts) nodeByEnds() raftdiag.NodeID {
 }
 
 // addTraceState emits the state in a state trace line only if it has changed, since every line repeats it.
-func (r *resolver) addTraceState(w *writer, sc *describerState, it *item.Item) {
+func (r *resolver) addTraceState(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
 	config := e.Config
-	st := sc.stateOf(e)
+	node := d.stateOf(e)
 	boot := e.Kind == raftdiag.Booted
 	if boot {
-		st.hasState = false
+		node.hasState = false
 	}
 
-	hasNoBaseline := boot || st.config == nil
-	if config != nil && (hasNoBaseline || !sameConfig(st.config, config)) {
-		st.config = config
+	hasNoBaseline := boot || node.config == nil
+	if config != nil && (hasNoBaseline || !sameConfig(node.config, config)) {
+		node.config = config
 		if boot {
 			e.Set |= raftdiag.HasConfig
 		} else if len(config.Voters) > 0 {
-			x := *it
-			x.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig, Config: config, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
-			r.attribute(w, nil, &x)
+			derived := *it
+			derived.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig, Config: config,
+				Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
+			r.attribute(w, nil, &derived)
 		}
 	}
 
 	if !boot {
 		e.Config = nil
 		now := raftdiag.Event{Role: e.Role, Vote: e.Vote, Last: e.Last, Message: raftdiag.Message{Term: e.Term, Commit: e.Commit}}
-		if st.hasState && st.state == now {
+		if node.hasState && node.state == now {
 			return
 		}
-		st.state, st.hasState = now, true
-		st.leads = e.Role == raftdiag.Leader
+		node.state, node.hasState = now, true
+		node.isLeader = e.Role == raftdiag.Leader
 	}
 	r.attribute(w, nil, it)
 }

@@ -46,5 +46,5 @@ func (s *source) hasDialect(d dialect.ID) bool { return s.formats[d] != [envelop
 
 // printsMessages reports whether a writer has logged a message with DescribeMessage or in fields.
 func (w *writer) printsMessages() bool {
-	return w.stages.count > 0 || w.describer != nil && w.describer.nrecent > 0
+	return w.stages.count > 0 || w.describer != nil && w.describer.recentCount > 0
 }

@@ -211,7 +211,7 @@ type grader struct {
 	keep        string // directory for the logs of misdiagnosed runs
 	noBaselines bool
 	fromBoot    bool // each fault is NAME:at=0s
-	onProgress  func(done, all int, marks []*lab.Mark)
+	onProgress  func(done, all int, marks []*lab.Scorecard)
 }
 
 // A matrix is the cross product of cases, a range of seeds and damages.
@@ -247,7 +247,7 @@ const fullDamaged = 3
 func (e *grader) reportProgress(w io.Writer, verbose, quiet bool) {
 	start, tenth := time.Now(), 0
 	terminal := stream.IsTerminal(w)
-	e.onProgress = func(done, all int, marks []*lab.Mark) {
+	e.onProgress = func(done, all int, marks []*lab.Scorecard) {
 		if verbose {
 			for _, m := range marks {
 				if m.Tool == "raftdiag" && m.Grade != lab.Right {
@@ -332,7 +332,7 @@ func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 }
 
 // grade simulates one run and grades the diagnosis of its logs under each damage.
-func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed uint64) (*lab.Run, []*lab.Mark, error) {
+func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed uint64) (*lab.Run, []*lab.Scorecard, error) {
 	plan, err := lab.Draw(c, seed)
 	if err != nil {
 		return nil, nil, err
@@ -346,7 +346,7 @@ func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed
 		return nil, nil, err
 	}
 
-	var marks []*lab.Mark
+	var marks []*lab.Scorecard
 	for _, d := range p.damages {
 		files := run.Logs(d)
 		got, err := diagnoseFiles(ctx, files, seed%5 == 1, p.evidence && d.Name == "none")

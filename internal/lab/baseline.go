@@ -33,8 +33,8 @@ func Baselines() []Baseline {
 }
 
 // Compare grades a baseline's guess by the same rules as raftdiag's diagnosis.
-func (r *Run) Compare(b Baseline, files []File, d Damage) *Mark {
-	m := &Mark{Tool: b.Name, Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
+func (r *Run) Compare(b Baseline, files []File, d Damage) *Scorecard {
+	m := &Scorecard{Tool: b.Name, Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
 	r.fill(m, d, Diagnosis{Report: b.Ask(r, files, source(r.Seed, b.Name+" "+r.Case.Name))})
 	return m
 }

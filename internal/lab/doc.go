@@ -1,6 +1,6 @@
 // Package lab simulates runs of the reference cluster with known faults, and grades diagnoses of them.
 //
-//	seed, case -> Plan -> Run (events, truth) -> Damage -> files -> diagnosis -> Mark -> Tally
+//	seed, case -> Plan -> Run (events, truth) -> Damage -> files -> diagnosis -> Scorecard -> Tally
 //
 // A seed determines a [Plan]: the number of nodes and groups, the timers, latencies, clocks and election settings, the log
 // format and the file layout. The plan's case is a fault or a harmless look-alike. A [Run] and everything derived from it

@@ -33,7 +33,13 @@ type Evidence struct {
 // A Pair holds the positions of a send and its receive.
 type Pair struct{ Send, Receive raftdiag.Position }
 
-// A Grade rates a diagnosis against the ground truth.
+// A Grade rates a diagnosis against the ground truth. For a run in which a partition blocks writes:
+//
+//	no-delivery, caused by partition      Right
+//	no-delivery, caused by slow-network   Near
+//	undecided                             Unknown
+//	healthy                               Missed
+//	two-leaders                           Wrong
 type Grade int
 
 // The grades.
@@ -49,8 +55,8 @@ const (
 // String returns the grade's name.
 func (g Grade) String() string { return [...]string{"right", "near", "unknown", "missed", "wrong"}[g] }
 
-// A Mark is one graded diagnosis.
-type Mark struct {
+// A Scorecard is one graded diagnosis.
+type Scorecard struct {
 	Tool          string   `json:"tool"` // raftdiag, or a baseline
 	Case          string   `json:"case"`
 	Seed          uint64   `json:"seed"`
@@ -93,8 +99,8 @@ type Mark struct {
 var quietVerdicts = []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Degraded}
 
 // Judge grades a diagnosis of files, which are the run's logs under damage d.
-func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Mark {
-	m := &Mark{Tool: "raftdiag", Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
+func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Scorecard {
+	m := &Scorecard{Tool: "raftdiag", Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
 	r.handover = slices.ContainsFunc(files, func(f File) bool {
 		return slices.ContainsFunc(f.Lines, func(l Line) bool { return l.Kind == raftdiag.HandedOver })
 	})
@@ -109,8 +115,8 @@ func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Mark {
 	return m
 }
 
-// fill sets the mark's expectation and grade.
-func (r *Run) fill(m *Mark, d Damage, got Diagnosis) {
+// fill sets the scorecard's expectation and grade.
+func (r *Run) fill(m *Scorecard, d Damage, got Diagnosis) {
 	m.Plan, m.Effect, m.Expect = r.Plan.String(), r.Impact.String(), r.Case.Hypothesis
 	m.ExpectHealthy = Harmless(r.Case) || r.Impact == NoImpact
 	if m.ExpectHealthy {
@@ -127,7 +133,7 @@ func (r *Run) fill(m *Mark, d Damage, got Diagnosis) {
 func bestRank(rank, i int) int { return min(cmp.Or(rank, i+1), i+1) }
 
 // judge records the report's findings in m, and returns the grade with its reason.
-func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
+func (r *Run) judge(m *Scorecard, isLossy bool, got Diagnosis) (Grade, string) {
 	report := got.Report
 	if got.Crash != "" {
 		return Wrong, got.Crash
@@ -138,12 +144,28 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 		}
 		return Missed, "no verdict"
 	}
-	verdict := *report.Verdict
+
+	violations, causes := r.recordFindings(m, got)
+	if why := r.findFalseClaim(m.Points, violations, m.ExpectHealthy); why != "" {
+		return Wrong, why
+	}
+	if m.ExpectHealthy {
+		return r.gradeHealthyRun(m, *report.Verdict, violations, isLossy)
+	}
+	return r.gradeFaultyRun(m, *report.Verdict, causes, isLossy)
+}
+
+// acceptedPoints returns the failure points that the case allows. The empty string allows a report without one.
+func (r *Run) acceptedPoints() []string {
+	return append([]string{r.Case.Hypothesis}, r.Case.OrHypothesis...)
+}
+
+// recordFindings copies to m what the report says. It returns the violations, and the first cause of each episode.
+func (r *Run) recordFindings(m *Scorecard, got Diagnosis) (violations, causes []string) {
+	verdict := *got.Report.Verdict
 	m.Verdict = string(verdict)
-	allowed := append([]string{r.Case.Hypothesis}, r.Case.OrHypothesis...)
-	quiet := m.ExpectHealthy || r.Case.Hypothesis == "" || slices.Contains(r.Case.OrHypothesis, "")
-	var violations, causes []string
-	for _, g := range report.Groups {
+
+	for _, g := range got.Report.Groups {
 		for _, v := range g.Violations {
 			violations = append(violations, v.Name)
 		}
@@ -156,43 +178,13 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 		}
 
 		for _, e := range g.Episodes {
-			for _, h := range e.Hypotheses {
-				isFailurePoint := e.FailurePoint != nil && h.Name == *e.FailurePoint
-				if isFailurePoint && h.Verdict == raftdiag.Confirmed && !slices.Contains(m.Points, h.Name) {
-					m.Points = append(m.Points, h.Name)
-				}
-			}
-
-			if e.FailurePoint != nil && m.Point == "" {
-				m.Point = *e.FailurePoint
-			}
-			if len(e.Suspects) > 0 && m.Score == 0 {
-				m.Score, m.First = e.Suspects[0].Score, e.Suspects[0].Name
-			}
-
-			for i, s := range e.Suspects[:min(3, len(e.Suspects))] {
-				if slices.Contains(allowed, s.Name) && s.Name != "" {
-					m.Rank = bestRank(m.Rank, i)
-				}
-			}
-
-			if e.FailurePoint != nil && slices.Contains(allowed, *e.FailurePoint) {
-				m.Rank = 1
-			}
-
-			for i, c := range e.Causes[:min(3, len(e.Causes))] {
-				if i == 0 {
-					causes = append(causes, c.Name)
-				}
-				if slices.Contains(r.Case.Causes, c.Name) {
-					m.Cause = bestRank(m.Cause, i)
-				}
-				if got.Alike != nil && len(r.Case.Causes) > 0 && got.Alike(r.Case.Causes[0], c.Name, r.heals()) {
-					m.Alike = bestRank(m.Alike, i)
-				}
+			r.recordEpisode(m, &e, got)
+			if len(e.Causes) > 0 {
+				causes = append(causes, e.Causes[0].Name)
 			}
 		}
 	}
+
 	if m.Cause != 1 && slices.ContainsFunc(violations, func(v string) bool { return slices.Contains(r.Case.Causes, v) }) {
 		m.Cause = 1
 	}
@@ -200,49 +192,98 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 		m.Named = causes[0]
 	}
 	m.Certain = len(m.Points) > 0 || verdict == raftdiag.Unsafe || verdict == raftdiag.Fault
+	return violations, causes
+}
 
-	// Every confirmed point must be consistent with the ground truth.
-	for _, p := range m.Points {
-		if slices.Contains(allowed, p) && !m.ExpectHealthy {
+// recordEpisode adds the failure point of e to m, and the ranks that e gives to the correct point and cause.
+func (r *Run) recordEpisode(m *Scorecard, e *raftdiag.Episode, got Diagnosis) {
+	allowed := r.acceptedPoints()
+	for _, h := range e.Hypotheses {
+		isFailurePoint := e.FailurePoint != nil && h.Name == *e.FailurePoint
+		if isFailurePoint && h.Verdict == raftdiag.Confirmed && !slices.Contains(m.Points, h.Name) {
+			m.Points = append(m.Points, h.Name)
+		}
+	}
+
+	if e.FailurePoint != nil && m.Point == "" {
+		m.Point = *e.FailurePoint
+	}
+	if len(e.Suspects) > 0 && m.Score == 0 {
+		m.Score, m.First = e.Suspects[0].Score, e.Suspects[0].Name
+	}
+
+	for i, s := range e.Suspects[:min(3, len(e.Suspects))] {
+		if slices.Contains(allowed, s.Name) && s.Name != "" {
+			m.Rank = bestRank(m.Rank, i)
+		}
+	}
+
+	if e.FailurePoint != nil && slices.Contains(allowed, *e.FailurePoint) {
+		m.Rank = 1
+	}
+
+	for i, c := range e.Causes[:min(3, len(e.Causes))] {
+		if slices.Contains(r.Case.Causes, c.Name) {
+			m.Cause = bestRank(m.Cause, i)
+		}
+		if got.Alike != nil && len(r.Case.Causes) > 0 && got.Alike(r.Case.Causes[0], c.Name, r.heals()) {
+			m.Alike = bestRank(m.Alike, i)
+		}
+	}
+}
+
+// findFalseClaim describes a confirmed point or a violation that contradicts the ground truth. It returns "" if there is none.
+func (r *Run) findFalseClaim(points, violations []string, isHealthy bool) string {
+	for _, p := range points {
+		if slices.Contains(r.acceptedPoints(), p) && !isHealthy {
 			continue
 		}
 		if why := r.refutes(p); why != "" {
-			return Wrong, "confirmed " + p + ": " + why
+			return "confirmed " + p + ": " + why
 		}
-		if m.ExpectHealthy {
-			return Wrong, "confirmed " + p
+		if isHealthy {
+			return "confirmed " + p
 		}
 	}
 	for _, v := range violations {
 		if !r.mayViolate(v) {
-			return Wrong, "violation " + v
+			return "violation " + v
 		}
 	}
-	right := r.acceptedVerdicts()
-	if m.ExpectHealthy {
-		switch {
-		case slices.Contains(quietVerdicts, verdict):
-			return Right, ""
-		case slices.Contains(right, verdict) && verdict != raftdiag.Fault:
-			return Right, ""
-		case verdict == raftdiag.Fault || verdict == raftdiag.Unsafe:
-			if len(violations) > 0 && slices.Contains(right, verdict) {
-				return Right, ""
-			}
-			return Wrong, m.Verdict + " " + strings.Join(violations, " ")
-		case isLossy:
+	return ""
+}
+
+// gradeHealthyRun grades a run in which no write was affected. If lines were lost, an undecided verdict is right too.
+func (r *Run) gradeHealthyRun(m *Scorecard, verdict raftdiag.RunVerdict, violations []string, isLossy bool) (Grade, string) {
+	accepted := r.acceptedVerdicts()
+	switch {
+	case slices.Contains(quietVerdicts, verdict):
+		return Right, ""
+	case slices.Contains(accepted, verdict) && verdict != raftdiag.Fault:
+		return Right, ""
+	case verdict == raftdiag.Fault || verdict == raftdiag.Unsafe:
+		if len(violations) > 0 && slices.Contains(accepted, verdict) {
 			return Right, ""
 		}
-		return Unknown, m.Verdict
+		return Wrong, m.Verdict + " " + strings.Join(violations, " ")
+	case isLossy:
+		return Right, ""
 	}
+	return Unknown, m.Verdict
+}
+
+// gradeFaultyRun grades a run whose fault affected writes. If lines were lost, they may have been the only ones to show it.
+func (r *Run) gradeFaultyRun(m *Scorecard, verdict raftdiag.RunVerdict, causes []string, isLossy bool) (Grade, string) {
+	accepted := r.acceptedVerdicts()
+	needsNoPoint := slices.Contains(r.acceptedPoints(), "")
 	hasAcceptableCause := len(r.Case.Causes) == 0 || m.Cause > 0 || verdict == raftdiag.Healthy
 	hasCorrectPoint := m.Rank == 1 && len(m.Points) > 0
 	switch {
-	case verdict == raftdiag.Unsafe && !slices.Contains(right, verdict):
+	case verdict == raftdiag.Unsafe && !slices.Contains(accepted, verdict):
 		return Wrong, "unsafe"
 	case verdict == raftdiag.Undecided:
 		return Unknown, fmt.Sprint("undecided, rank among suspects ", m.Rank)
-	case quiet && slices.Contains(right, verdict) && hasAcceptableCause:
+	case needsNoPoint && slices.Contains(accepted, verdict) && hasAcceptableCause:
 		return Right, ""
 	case hasCorrectPoint && (m.Cause == 1 || len(r.Case.Causes) == 0):
 		return Right, ""
@@ -250,7 +291,7 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 		return Near, "cause " + strings.Join(causes, " ")
 	case verdict == raftdiag.Fault && m.Cause == 1:
 		return Right, "correct cause"
-	case slices.Contains(right, verdict):
+	case slices.Contains(accepted, verdict):
 		return Near, "cause " + strings.Join(causes, " ")
 	case slices.Contains(quietVerdicts, verdict):
 		if isLossy {
@@ -273,7 +314,7 @@ func (r *Run) acceptedVerdicts() []raftdiag.RunVerdict {
 var namesLog = regexp.MustCompile(`'s log\b|\blogs? of\b`)
 
 // gradeRequests records whether the report asks for logs, and whether it names the missing ones.
-func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
+func (r *Run) gradeRequests(m *Scorecard, files []File, report *raftdiag.Report) {
 	present := map[uint64]bool{}
 	for _, f := range files {
 		for _, l := range f.Lines {

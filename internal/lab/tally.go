@@ -10,15 +10,15 @@ import (
 
 // A Tally aggregates the marks of many runs.
 type Tally struct {
-	Marks []*Mark `json:"marks"`
-	Runs  int     `json:"runs"` // plans that were run
+	Marks []*Scorecard `json:"marks"`
+	Runs  int          `json:"runs"` // plans that were run
 	// By case, NoImpact counts the runs whose fault had no impact, and Faults all runs with a fault.
 	NoImpact map[string]int `json:"moot"`
 	Faults   map[string]int `json:"faults"`
 }
 
 // Add records the marks of one run.
-func (t *Tally) Add(r *Run, marks []*Mark) {
+func (t *Tally) Add(r *Run, marks []*Scorecard) {
 	if t.NoImpact == nil {
 		t.NoImpact, t.Faults = map[string]int{}, map[string]int{}
 	}
@@ -35,7 +35,7 @@ func (t *Tally) Add(r *Run, marks []*Mark) {
 
 // Sort orders the marks, so that the output does not depend on scheduling.
 func (t *Tally) Sort() {
-	slices.SortFunc(t.Marks, func(a, b *Mark) int {
+	slices.SortFunc(t.Marks, func(a, b *Scorecard) int {
 		return cmp.Or(cmp.Compare(a.Tool, b.Tool), cmp.Compare(a.Damage, b.Damage), cmp.Compare(a.Case, b.Case), cmp.Compare(a.Seed, b.Seed))
 	})
 }
@@ -54,7 +54,7 @@ type Score struct {
 	Asks    int `json:"asks"`   // unknown diagnoses that ask for more evidence
 }
 
-func (s *Score) add(m *Mark) {
+func (s *Score) add(m *Scorecard) {
 	s.N++
 	switch m.Grade {
 	case Right:
@@ -86,7 +86,7 @@ func (s *Score) add(m *Mark) {
 // Small summarises the undamaged runs as five counts: runs with an impact, correct failure points and false findings among
 // them, healthy runs, and false alarms among those.
 func (t *Tally) Small() [5]int {
-	s, c := t.scoreByImpact(func(m *Mark) bool { return m.isUnder("none") })
+	s, c := t.scoreByImpact(func(m *Scorecard) bool { return m.isUnder("none") })
 	return [5]int{s.N, s.Point(), s.Wrong, c.N, c.Wrong}
 }
 
@@ -94,7 +94,7 @@ func (t *Tally) Small() [5]int {
 func (s *Score) Point() int { return s.Right + s.Near }
 
 // score sums the marks that are wanted.
-func (t *Tally) score(want func(m *Mark) bool) *Score {
+func (t *Tally) score(want func(m *Scorecard) bool) *Score {
 	s := &Score{}
 	for _, m := range t.Marks {
 		if want(m) {
@@ -105,18 +105,18 @@ func (t *Tally) score(want func(m *Mark) bool) *Score {
 }
 
 // scoreByImpact scores the wanted marks separately for runs with an impact and healthy runs.
-func (t *Tally) scoreByImpact(want func(m *Mark) bool) (impacted, healthy *Score) {
-	impacted = t.score(func(m *Mark) bool { return want(m) && hasImpact(m) })
-	return impacted, t.score(func(m *Mark) bool { return want(m) && m.ExpectHealthy })
+func (t *Tally) scoreByImpact(want func(m *Scorecard) bool) (impacted, healthy *Score) {
+	impacted = t.score(func(m *Scorecard) bool { return want(m) && hasImpact(m) })
+	return impacted, t.score(func(m *Scorecard) bool { return want(m) && m.ExpectHealthy })
 }
 
 // isUnder reports whether m grades raftdiag on a development run under the named damage.
-func (m *Mark) isUnder(damage string) bool {
+func (m *Scorecard) isUnder(damage string) bool {
 	return m.Tool == "raftdiag" && m.Damage == damage && isDevelopment(m)
 }
 
 // isDevelopment reports whether neither the mark's case nor its seed is held out.
-func isDevelopment(m *Mark) bool { return !HeldOut(m.Case) && m.Seed < HeldOutSeeds }
+func isDevelopment(m *Scorecard) bool { return !HeldOut(m.Case) && m.Seed < HeldOutSeeds }
 
 // count increments n if ok is set.
 func count(n *int, ok bool) {
@@ -149,7 +149,7 @@ func (t *Table) row(cells ...any) {
 }
 
 // keys returns the sorted, distinct values of one attribute of the marks.
-func (t *Tally) keys(of func(m *Mark) string) []string {
+func (t *Tally) keys(of func(m *Scorecard) string) []string {
 	set := map[string]bool{}
 	for _, m := range t.Marks {
 		set[of(m)] = true
@@ -159,7 +159,7 @@ func (t *Tally) keys(of func(m *Mark) string) []string {
 
 func (t *Tally) damages() []string {
 	var list []string
-	have := t.keys(func(m *Mark) string { return m.Damage })
+	have := t.keys(func(m *Scorecard) string { return m.Damage })
 	for _, d := range Damages() {
 		if slices.Contains(have, d.Name) {
 			list = append(list, d.Name)
@@ -177,7 +177,7 @@ func (t *Tally) Tables() []Table {
 	return slices.DeleteFunc(list, func(x Table) bool { return len(x.Rows) == 0 })
 }
 
-func hasImpact(m *Mark) bool { return !m.ExpectHealthy }
+func hasImpact(m *Scorecard) bool { return !m.ExpectHealthy }
 
 func (t *Tally) tools() Table {
 	x := Table{Title: "Undamaged logs of all nodes",
@@ -193,7 +193,7 @@ func (t *Tally) tools() Table {
 	}
 
 	for _, tool := range tools {
-		s, c := t.scoreByImpact(func(m *Mark) bool { return m.Tool == tool && m.Damage == "none" && isDevelopment(m) })
+		s, c := t.scoreByImpact(func(m *Scorecard) bool { return m.Tool == tool && m.Damage == "none" && isDevelopment(m) })
 		if s.N+c.N == 0 {
 			continue
 		}
@@ -213,19 +213,19 @@ func (t *Tally) falseAlarms() Table {
 		harmless[c.Name] = Harmless(c)
 	}
 
-	isHealthyRun := func(m *Mark) bool { return m.Tool == "raftdiag" && m.ExpectHealthy && isDevelopment(m) }
-	row := func(name string, of func(m *Mark) bool) {
-		whole := t.score(func(m *Mark) bool { return isHealthyRun(m) && of(m) && m.Damage == "none" })
-		part := t.score(func(m *Mark) bool { return isHealthyRun(m) && of(m) && m.Damage != "none" })
+	isHealthyRun := func(m *Scorecard) bool { return m.Tool == "raftdiag" && m.ExpectHealthy && isDevelopment(m) }
+	row := func(name string, of func(m *Scorecard) bool) {
+		whole := t.score(func(m *Scorecard) bool { return isHealthyRun(m) && of(m) && m.Damage == "none" })
+		part := t.score(func(m *Scorecard) bool { return isHealthyRun(m) && of(m) && m.Damage != "none" })
 		if whole.N+part.N > 0 {
 			x.row(name, whole.N, whole.Wrong, whole.Unknown, part.N, part.Wrong, perThousand(part.Wrong, part.N))
 		}
 	}
 
-	row("healthy", func(m *Mark) bool { return m.Case == "healthy" })
-	row("harmless look-alikes", func(m *Mark) bool { return m.Case != "healthy" && harmless[m.Case] })
-	row("faults without impact", func(m *Mark) bool { return !harmless[m.Case] })
-	row("all", func(*Mark) bool { return true })
+	row("healthy", func(m *Scorecard) bool { return m.Case == "healthy" })
+	row("harmless look-alikes", func(m *Scorecard) bool { return m.Case != "healthy" && harmless[m.Case] })
+	row("faults without impact", func(m *Scorecard) bool { return !harmless[m.Case] })
+	row("all", func(*Scorecard) bool { return true })
 	return x
 }
 
@@ -239,21 +239,21 @@ func perThousand(n, of int) string {
 func (t *Tally) heldOut() Table {
 	x := Table{Title: "Held out", Note: "Cases and seeds that were not looked at during development.",
 		Head: []string{"", "runs", "point correct", "cause in top 3", "exact cause", "unknown", "missed", "false findings"}}
-	add := func(name string, want func(m *Mark) bool) {
-		s := t.score(func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "none" && want(m) })
+	add := func(name string, want func(m *Scorecard) bool) {
+		s := t.score(func(m *Scorecard) bool { return m.Tool == "raftdiag" && m.Damage == "none" && want(m) })
 		if s.N > 0 {
 			x.row(name, s.N, share(s.Point(), s.N), share(s.Alike3, s.N), share(s.Cause3, s.N), share(s.Unknown, s.N), share(s.Missed, s.N), s.Wrong)
 		}
 	}
 
-	for _, name := range t.keys(func(m *Mark) string { return m.Case }) {
+	for _, name := range t.keys(func(m *Scorecard) string { return m.Case }) {
 		if HeldOut(name) {
-			add(name, func(m *Mark) bool { return m.Case == name && hasImpact(m) })
+			add(name, func(m *Scorecard) bool { return m.Case == name && hasImpact(m) })
 		}
 	}
 
-	add("seeds, with impact", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && hasImpact(m) })
-	add("seeds, healthy", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && m.ExpectHealthy })
+	add("seeds, with impact", func(m *Scorecard) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && hasImpact(m) })
+	add("seeds, healthy", func(m *Scorecard) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && m.ExpectHealthy })
 	return x
 }
 
@@ -263,7 +263,7 @@ func (t *Tally) byDamage() Table {
 		Head: []string{"damage", "runs", "right", "near", "unknown", "with next step", "missed", "false findings",
 			"healthy runs", "false alarms"}}
 	for _, d := range t.damages() {
-		s, c := t.scoreByImpact(func(m *Mark) bool { return m.isUnder(d) })
+		s, c := t.scoreByImpact(func(m *Scorecard) bool { return m.isUnder(d) })
 		x.row(d, s.N, share(s.Right, s.N), share(s.Near, s.N), share(s.Unknown, s.N), share(s.Asks, s.Unknown),
 			share(s.Missed, s.N), share(s.Wrong, s.N), c.N, c.Wrong)
 	}
@@ -291,7 +291,7 @@ func (t *Tally) curve() Table {
 	row := func(name string, noImpact bool, of func(s *Score) string) {
 		cells := []any{name}
 		for _, d := range columns {
-			cells = append(cells, of(t.score(func(m *Mark) bool { return m.isUnder(d) && m.ExpectHealthy == noImpact })))
+			cells = append(cells, of(t.score(func(m *Scorecard) bool { return m.isUnder(d) && m.ExpectHealthy == noImpact })))
 		}
 		x.row(cells...)
 	}
@@ -312,21 +312,21 @@ func (t *Tally) library() Table {
 			"No alarm: the lines do not show the fault, or it is reported as delaying no write. Neither counts as wrong.",
 		Head: []string{"failure point", "runs", "right", "near", "undecided", "no alarm", "false findings"}}
 
-	row := func(name string, want func(m *Mark) bool) {
-		is := func(m *Mark) bool { return m.isUnder("library") && want(m) }
+	row := func(name string, want func(m *Scorecard) bool) {
+		is := func(m *Scorecard) bool { return m.isUnder("library") && want(m) }
 		s := t.score(is)
-		undecided := t.score(func(m *Mark) bool { return is(m) && m.Grade == Unknown && m.Verdict == "undecided" })
+		undecided := t.score(func(m *Scorecard) bool { return is(m) && m.Grade == Unknown && m.Verdict == "undecided" })
 		if s.N > 0 {
 			x.row(name, s.N, share(s.Right, s.N), share(s.Near, s.N), share(undecided.N, s.N), share(s.Unknown-undecided.N, s.N), s.Wrong)
 		}
 	}
 
 	for _, p := range pointNames {
-		row(p, func(m *Mark) bool { return m.Expect == p })
+		row(p, func(m *Scorecard) bool { return m.Expect == p })
 	}
 
-	row("no failure point", func(m *Mark) bool { return m.Expect == "" && !m.ExpectHealthy })
-	row("healthy", func(m *Mark) bool { return m.ExpectHealthy })
+	row("no failure point", func(m *Scorecard) bool { return m.Expect == "" && !m.ExpectHealthy })
+	row("healthy", func(m *Scorecard) bool { return m.ExpectHealthy })
 	return x
 }
 
@@ -345,14 +345,14 @@ func (t *Tally) oneLog() Table {
 		seed uint64
 	}
 
-	whole := map[run]*Mark{}
+	whole := map[run]*Scorecard{}
 	for _, m := range t.Marks {
 		if m.Tool == "raftdiag" && m.Damage == "none" {
 			whole[run{m.Case, m.Seed}] = m
 		}
 	}
 
-	decided := func(m *Mark) bool { return m.Grade == Right || m.Grade == Near }
+	decided := func(m *Scorecard) bool { return m.Grade == Right || m.Grade == Near }
 	for _, d := range []string{"no-leader-log", "no-follower-log", "one-log"} {
 		var runs, right, wrong, open, ask, log, gone, given, quiet, named, namedGiven int
 		for _, m := range t.Marks {
@@ -542,8 +542,8 @@ func (t *Tally) calibration() Table {
 func (t *Tally) byCase() Table {
 	x := Table{Title: "By case", Note: "Undamaged logs. Runs without impact count as healthy.",
 		Head: []string{"case", "runs", "right", "near", "unknown", "missed", "wrong"}}
-	for _, name := range t.keys(func(m *Mark) string { return m.Case }) {
-		s := t.score(func(m *Mark) bool { return m.isUnder("none") && m.Case == name })
+	for _, name := range t.keys(func(m *Scorecard) string { return m.Case }) {
+		s := t.score(func(m *Scorecard) bool { return m.isUnder("none") && m.Case == name })
 		if s.N > 0 {
 			x.row(name, s.N, s.Right, s.Near, s.Unknown, s.Missed, s.Wrong)
 		}

@@ -215,7 +215,7 @@ func (r *Run) leaderless() time.Duration {
 }
 
 // pairs counts the correctly matched sends and receives.
-func (r *Run) pairs(m *Mark, files []File, found []Pair) {
+func (r *Run) pairs(m *Scorecard, files []File, found []Pair) {
 	type lineID struct {
 		node uint64
 		line int
@@ -268,7 +268,7 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 }
 
 // clocks counts the reported clock intervals that contain the true offset.
-func (r *Run) clocks(m *Mark, report *raftdiag.Report) {
+func (r *Run) clocks(m *Scorecard, report *raftdiag.Report) {
 	if report == nil || m.Damage != "none" {
 		return
 	}

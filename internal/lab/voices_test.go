@@ -60,7 +60,7 @@ func TestTranslateToRust(t *testing.T) {
 
 // Only a confirmed point counts, and only where the voice can show it.
 func TestScoreVoice(t *testing.T) {
-	tally := Tally{Marks: []*Mark{
+	tally := Tally{Marks: []*Scorecard{
 		{Case: "drop-requests", Expect: "no-delivery", Grade: Near, Points: []string{"no-delivery"}},
 		{Case: "drop-requests", Expect: "no-delivery", Grade: Near},
 		{Case: "drop-requests", Expect: "no-delivery", Grade: Wrong, Points: []string{"no-delivery", "no-leader"}},

@@ -45,7 +45,7 @@ func (t *Tally) ScoreVoice(v cluster.Voice) VoiceScore {
 
 // hasRightPoint reports whether a failure point of the mark's case is confirmed
 // and nothing false is. Where the case allows for no point, a right verdict is enough.
-func hasRightPoint(m *Mark) bool {
+func hasRightPoint(m *Scorecard) bool {
 	c, _ := cluster.Lookup(m.Case)
 	isRight := func(point string) bool { return point == c.Hypothesis || slices.Contains(c.OrHypothesis, point) }
 	isConfirmed := m.Grade != Wrong && slices.ContainsFunc(m.Points, isRight)
@@ -78,7 +78,7 @@ func (t *Tally) hiddenFaults() Table {
 		faults := map[string][]string{}
 		for _, c := range Cases() {
 			reason := v.Hides(c.Name)
-			if reason == "" || !slices.ContainsFunc(t.Marks, func(m *Mark) bool { return m.Case == c.Name && m.Damage == v.String() }) {
+			if reason == "" || !slices.ContainsFunc(t.Marks, func(m *Scorecard) bool { return m.Case == c.Name && m.Damage == v.String() }) {
 				continue
 			}
 			if faults[reason] == nil {

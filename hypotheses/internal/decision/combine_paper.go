@@ -12,6 +12,9 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
+// "Paper" stands for a hand-written Raft, whose trace package replay checks against the rules of the Raft paper. Two judges read
+// such a trace: ev.Logs has the stalls that its messages show, and ev.Paper the rules that were broken.
+
 // combinePaper is [Combine] for the trace of a hand-written Raft outside a test. Its partitions and crashes are real: the five
 // hypotheses say where writes stop, and the replay says why.
 func combinePaper(ev *Evidence) raftdiag.Group {
@@ -28,7 +31,13 @@ func combinePaper(ev *Evidence) raftdiag.Group {
 // combinePaperTest is [Combine] for the test of a hand-written Raft, which injects faults on purpose.
 //
 // A stall counts only if the test failed and no deviation explains that. Lost messages are then the answer if they still block
-// a write, and the trace does not record them as the test's doing.
+// a write, and the trace does not record them as injected. For example, a test fails while leader 1's appends do not reach
+// nodes 2 and 3:
+//
+//	the trace also has                         result
+//	a broken rule that explains the failure    that rule; the stall is dropped
+//	the test's calls that disconnect 2 and 3   no fault, since the stall was injected
+//	neither                                    H3 no delivery
 func combinePaperTest(ev *Evidence) raftdiag.Group {
 	found := ev.Logs
 	if ev.Options.Test != raftdiag.TestFailed || ev.Paper.IsExplained() {
@@ -42,6 +51,7 @@ func combinePaperTest(ev *Evidence) raftdiag.Group {
 	}
 	ev.sumUp(&g)
 
+	// Without an episode H1 to H5 would read as ruled out, although a stall may only have been dropped.
 	switch {
 	case len(g.Episodes) > 0:
 	case g.Replay.IsExplained():
@@ -61,25 +71,26 @@ type testEnding interface {
 
 // dropInjected removes the episodes that the test may have caused.
 func dropInjected(g *raftdiag.Group, ending testEnding, hidesCommits bool) {
-	isBlocked := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
-	isAnswer := func(e raftdiag.Episode) bool {
+	affectsWritesAtEnd := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
+	isProgramsFault := func(e raftdiag.Episode) bool {
 		if isOutsideRaft(e) {
 			return true
 		}
 
 		// No injected fault keeps a leader from committing what it knows a majority to have.
 		isLeadersFault := where.OngoingPoint(&e) == catalogue.NoCommitAdvance && !hidesCommits
-		isTestsDoing := ending.IsInjected(&e) || ending.NeedsElection(&e)
-		return isBlocked(e) && (isLoss(e) || isLeadersFault) && !isTestsDoing
+		isInjected := ending.IsInjected(&e) || ending.NeedsElection(&e)
+		return affectsWritesAtEnd(e) && (isLoss(e) || isLeadersFault) && !isInjected
 	}
 
-	// A stall that lasts and is not the answer still rules out a healthy verdict.
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return !isOutsideRaft(e) && ending.HasHealed(&e) })
-	if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isAnswer(g.Episodes[i]) {
+
+	// A stall that lasts rules out a healthy verdict, even if the test may have caused it.
+	if i := slices.IndexFunc(g.Episodes, affectsWritesAtEnd); i >= 0 && !isProgramsFault(g.Episodes[i]) {
 		g.Verdict = raftdiag.Undecided
 		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: g.Episodes[i].Summary, Evidence: []raftdiag.Quote{}})
 	}
-	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, isAnswer))
+	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, isProgramsFault))
 }
 
 // addReplay adds the deviations and violations of the replay to g. It returns the stall that the first deviation causes, or nil.

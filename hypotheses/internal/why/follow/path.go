@@ -104,8 +104,8 @@ func is(kinds ...calltrace.SiteKind) func(*site) bool {
 var (
 	isBinding     = is(calltrace.SiteBind, calltrace.SiteTake)
 	isSendOrQueue = is(calltrace.SiteQueue, calltrace.SiteSend)
-	isHandOver    = is(calltrace.SiteKeep, calltrace.SiteReturn, calltrace.SiteQueue, calltrace.SiteSend, calltrace.SiteStep, calltrace.SiteUse,
-		calltrace.SitePart)
+	isHandOver    = is(calltrace.SiteKeep, calltrace.SiteReturn, calltrace.SiteQueue, calltrace.SiteSend,
+		calltrace.SiteStep, calltrace.SiteUse, calltrace.SitePart)
 	isError = is(calltrace.SiteError, calltrace.SiteIgnore)
 	isExit  = is(calltrace.SiteExit, calltrace.SiteSkip, calltrace.SiteFull, calltrace.SiteDiscard)
 )
