@@ -1,6 +1,6 @@
 # The conditions that a line raises, and the recovery signals that it shows. The first
 # matching row wins. A rule that names a condition needs no row here.
-# docs/FORMATS.md explains the keys.
+# CONTRIBUTING.md explains the keys.
 
 # The process.
 - {sign: died, when: may-reuse-identity, raises: [log-too-short, exited]}
