@@ -11,6 +11,14 @@ import (
 // A group keeps the answer that it has: after changing its findings, set that to nil.
 func Decide(r *raftdiag.Report) { decision.New(r, true).Fill() }
 
+// SetVerdict gives r the verdict and the summary of its worst group. Call it after adding or removing groups, and before [Decide].
+// A report without groups keeps its verdict.
+func SetVerdict(r *raftdiag.Report) { decision.SetReportVerdict(r, 0) }
+
+// MergeVerdict is for a report that combines others. It gives all the verdict, the summary and the system of part, if that
+// verdict is the first or a worse one. Unlike [SetVerdict], it also counts a part that is undecided and has no group.
+func MergeVerdict(all, part *raftdiag.Report) { decision.MergeVerdict(all, part) }
+
 // Review is [Decide] for a report that another program built or edited. It also withdraws the claims
 // of existing answers that the report does not support.
 func Review(r *raftdiag.Report) { decision.New(r, false).Fill() }

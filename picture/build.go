@@ -27,19 +27,7 @@ type Input struct {
 
 // Worst returns the group that the report's answer is about. Without an answer it is the
 // group with the worst verdict, the first of several, or nil.
-func Worst(r *raftdiag.Report) *raftdiag.Group {
-	var worst *raftdiag.Group
-	for i := range r.Groups {
-		g := &r.Groups[i]
-		if r.Answer != nil && g.Group == r.Answer.Group {
-			return g
-		}
-		if worst == nil || g.Verdict.Worse(worst.Verdict) {
-			worst = g
-		}
-	}
-	return worst
-}
+func Worst(r *raftdiag.Report) *raftdiag.Group { return answer.MainGroup(r) }
 
 // A builder holds what the parts of the model share.
 type builder struct {
@@ -78,7 +66,11 @@ func Build(in Input) *Model {
 		b.m.Deviation = &Deviation{r.Deviations[0].Node, r.Deviations[0].Summary, r.Scene}
 	}
 
-	b.main = mainEpisode(b.Group, b.answer)
+	b.main = answer.ShownEpisode(b.answer, b.Group)
+	if b.answer != nil && len(b.Group.History) > 0 { // for servers' logs, the page lists past incidents, and draws only that of the answer
+		b.main = answer.FindIncident(b.answer, b.Group)
+	}
+
 	b.order()
 	b.nodes()
 	b.clocks()
@@ -150,17 +142,6 @@ func listRows(s *screen.Screen) []Row {
 		}
 	}
 	return rows
-}
-
-// mainEpisode returns the episode that the page draws: that of the answer, or else the first.
-func mainEpisode(g *raftdiag.Group, a *raftdiag.Answer) *raftdiag.Episode {
-	if a != nil && len(g.History) > 0 { // logs without messages: the answer is about their end
-		return answer.FindIncident(a, g)
-	}
-	if _, e := answer.MainFinding(g); e != nil || len(g.Episodes) == 0 {
-		return e
-	}
-	return &g.Episodes[max(slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil }), 0)]
 }
 
 // order puts the incident's leader in the middle lane, so that its messages cross no other lane.

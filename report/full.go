@@ -118,7 +118,7 @@ func (f *fullReport) writeAnswer(s *screen.Screen, evidenceTitle string) {
 	}
 
 	verdict := string(*f.main.report.Verdict)
-	if worst, _ := Worst(f.main.report); worst != nil && worst.Verdict != raftdiag.Healthy {
+	if worst := answer.GroupOfVerdict(f.main.report); worst != nil && worst.Verdict != raftdiag.Healthy {
 		verdict += " (" + describeProblem(worst) + ")"
 	}
 
@@ -203,7 +203,7 @@ func (f *fullReport) otherProcedures(h head) {
 	var list []screen.Procedure
 	g := h.group
 	question := g.ToDecide
-	if e := g.WorstEpisode(); e != nil {
+	if e := answer.ShownEpisode(h.answer, g); e != nil {
 		question = cmp.Or(e.ToDecide, question)
 		hasProbe := question != nil && question.Run != ""
 		for _, m := range e.Remedies {

@@ -136,7 +136,7 @@ func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*r
 	return logs.DiagnoseThen(ctx, x.query, func(*analysis.Logs, *raftdiag.Report) error { return nil })
 }
 
-// chooseGroups returns the groups of --group, or else the first with the worst verdict.
+// chooseGroups returns the groups of --group, or else the one that the answer is about.
 func (x *timelineRequest) chooseGroups(groups []string, rep *raftdiag.Report) []string {
 	if len(x.query.Groups) > 0 {
 		return x.query.Groups
@@ -145,14 +145,7 @@ func (x *timelineRequest) chooseGroups(groups []string, rep *raftdiag.Report) []
 		return groups
 	}
 
-	isBystander := func(g *raftdiag.Group) bool { return answer.HasNote(g, answer.NotAtFailure) }
-	worst := &rep.Groups[0]
-	for i := range rep.Groups {
-		if g := &rep.Groups[i]; g.Verdict.Worse(worst.Verdict) || g.Verdict == worst.Verdict && isBystander(worst) && !isBystander(g) {
-			worst = g
-		}
-	}
-
+	worst := answer.MainGroup(rep)
 	others := slices.DeleteFunc(slices.Clone(groups), func(g string) bool { return g == worst.Group })
 	fmt.Fprintf(x.warnings, "raftdiag: group %s (%s); other groups: %s (hint: --group)\n",
 		report.Safe(strconv.Quote(worst.Group)), worst.Verdict, report.Safe(quoteFirstFew(others)))

@@ -82,61 +82,6 @@ func IsNamedByFile(g *raftdiag.Group, node string) bool {
 	return found
 }
 
-// MainFinding returns the violation or the episode that a derived answer is about, if any. A safety violation comes first,
-// then an ongoing episode.
-func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
-	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
-		return &g.Violations[i], nil
-	}
-
-	e := MainEpisode(g)
-	if len(g.Violations) == 0 {
-		return nil, e
-	}
-
-	v := &g.Violations[0]
-	if e == nil {
-		return v, nil
-	}
-	if StopPoint(e) != "" || len(e.Causes) > 0 && e.Causes[0].Name == v.Name {
-		return nil, e // unlike a violation, it has a start time and remedies
-	}
-	return v, nil
-}
-
-// MainEpisode returns the most important episode, or nil. Each criterion outranks all later ones, and the first episode wins
-// a tie.
-func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
-	var best *raftdiag.Episode
-	most := -1
-	for i := range g.Episodes {
-		e := &g.Episodes[i]
-		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == causes.NotLeader // any fault of a member says more
-		isActive := e.IsOngoing() && HasBeginning(e)
-		weight := 0
-		for _, counts := range []bool{
-			isActive && e.Impact != raftdiag.NoImpact && !isRedirect,
-			e.Mistake != "" && !e.IsTentative,
-			StopPoint(e) != "" && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
-			isActive,
-			!isRedirect,
-			StopPoint(e) != "",
-			e.Impact != raftdiag.NoImpact,
-			e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost,
-		} {
-			weight *= 2
-			if counts {
-				weight++
-			}
-		}
-
-		if weight > most {
-			best, most = e, weight
-		}
-	}
-	return best
-}
-
 // InvolvedNodes are the nodes that an episode is about: those that are stopped at its
 // gate, else those of its first cause.
 func InvolvedNodes(e *raftdiag.Episode) []string {
@@ -206,20 +151,6 @@ func FindUnreadLog(g *raftdiag.Group, node string) string {
 		}
 	}
 	return ""
-}
-
-// FindIncident returns the episode that an answer is about, or nil. For a stored answer that
-// names none, it is the last one with a beginning.
-func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
-	if i := a.Episode; i != nil && *i >= 0 && *i < len(g.Episodes) {
-		return &g.Episodes[*i]
-	}
-	for i := range slices.Backward(g.Episodes) {
-		if e := &g.Episodes[i]; a.State != raftdiag.Fine && (i == 0 || HasBeginning(e)) {
-			return e
-		}
-	}
-	return nil
 }
 
 // PassesHeartbeats reports whether the leader kept hearing a follower's responses to heartbeats while an entry waited. A single

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/report"
 )
 
 // A unit is a range of lines in one source that is kept or removed as a whole.
@@ -219,10 +219,11 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 		}
 	}
 
-	g, worst := report.Worst(rep)
+	g := answer.GroupOfVerdict(rep)
 	if g == nil {
 		return cited, pinned
 	}
+	worst := g.WorstEpisode()
 	if g.Answer != nil {
 		quotes(g.Answer.Proof)
 	}

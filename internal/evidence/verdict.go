@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // A verdict is the part of a report that a slice must reproduce; see [SameVerdict].
@@ -35,11 +35,12 @@ func verdictOf(r *raftdiag.Report) verdict {
 	}
 
 	v := verdict{run: *r.Verdict}
-	g, e := report.Worst(r)
+	g := answer.GroupOfVerdict(r)
 	if g == nil {
 		return v
 	}
 
+	e := g.WorstEpisode()
 	v.group = g.Group
 	v.worst = episodeVerdict(e)
 	for i := range g.Episodes {

@@ -42,9 +42,7 @@ func (d *Diagnosis) merge() *raftdiag.Report {
 
 	for _, run := range runs {
 		r := run.report
-		if all.Verdict == nil || r.Verdict.Worse(*all.Verdict) {
-			all.Verdict, all.Summary, all.System = r.Verdict, r.Summary, r.System
-		}
+		hypotheses.MergeVerdict(all, r)
 
 		for _, g := range r.Groups {
 			g.Group = strings.TrimPrefix(strings.TrimSuffix(run.name+"/"+g.Group, "/"), "/")
@@ -89,7 +87,8 @@ func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 	if run.Outcome == raftdiag.TestFailed {
 		g.Test = cmp.Or(run.Name, run.Package)
 	}
-	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Verdict: new(g.Verdict), Summary: g.Summary, Groups: []raftdiag.Group{g}}
+	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: []raftdiag.Group{g}}
+	hypotheses.SetVerdict(r)
 	hypotheses.Decide(r)
 	return r
 }

@@ -82,13 +82,7 @@ func filterGroups(r *raftdiag.Report, wanted []string) error {
 	}
 
 	r.Groups = slices.DeleteFunc(r.Groups, func(g raftdiag.Group) bool { return !slices.Contains(wanted, g.Group) })
-	*r.Verdict = raftdiag.Healthy
-	for _, g := range r.Groups {
-		if g.Verdict.Worse(*r.Verdict) {
-			*r.Verdict, r.Summary = g.Verdict, g.Summary
-		}
-	}
-
+	hypotheses.SetVerdict(r)
 	hypotheses.Decide(r)
 	return nil
 }

@@ -31,15 +31,10 @@ func setHeadlines(r *raftdiag.Report) {
 		return
 	}
 
-	var worst *raftdiag.Group
-	for i := range r.Groups {
-		g := &r.Groups[i]
-		if worst == nil || g.Verdict.Worse(worst.Verdict) {
-			worst = g
-			r.Headline = g.Headline
-		}
-		r.Ongoing = r.Ongoing || g.Ongoing
+	if g := answer.GroupOfVerdict(r); g != nil {
+		r.Headline = g.Headline
 	}
+	r.Ongoing = slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Ongoing })
 }
 
 // groupHeadline says in a few words what is wrong with a group.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // rank returns the worst of a group's verdict and those of its violations and episodes.
@@ -61,29 +62,23 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 		g.Verdict = rest
 	}
 
-	var first *raftdiag.Episode // of those with the worst verdict
-	for i := range g.Episodes {
-		if e := &g.Episodes[i]; first == nil || e.Verdict().Worse(first.Verdict()) {
-			first = e
-		}
-	}
-
+	worst := g.WorstEpisode()
 	switch {
-	case first != nil:
-		g.Summary = first.Summary
+	case worst != nil:
+		g.Summary = worst.Summary
 	case len(g.Violations) > 0:
 		g.Summary = g.Violations[0].Summary
 	default:
 		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", removed)
 	}
 
-	if first != nil && len(first.Hypotheses) == len(g.Hypotheses) {
-		g.Hypotheses = first.Hypotheses
+	if worst != nil && len(worst.Hypotheses) == len(g.Hypotheses) {
+		g.Hypotheses = worst.Hypotheses
 		return
 	}
 
 	for i := range g.Hypotheses {
-		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && first == nil {
+		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && worst == nil {
 			f.Verdict = raftdiag.Unknown
 			f.Summary = "confirmed only outside this time range"
 			f.Evidence = []raftdiag.Quote{}
@@ -94,13 +89,7 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 // SetReportVerdict gives a report the verdict and the summary of its worst group. If it has no group, because events name no
 // node, the verdict is undecided; without such events there is none.
 func SetReportVerdict(r *raftdiag.Report, unattributed int64) {
-	var worst *raftdiag.Group
-	for i := range r.Groups {
-		if g := &r.Groups[i]; worst == nil || g.Verdict.Worse(worst.Verdict) {
-			worst = g
-		}
-	}
-
+	worst := answer.GroupOfVerdict(r)
 	switch {
 	case worst != nil:
 		r.Verdict = new(worst.Verdict)
@@ -110,5 +99,18 @@ func SetReportVerdict(r *raftdiag.Report, unattributed int64) {
 		r.Summary = fmt.Sprintf("%d events name no node, so no write can be traced", unattributed)
 	case r.Verdict == nil:
 		r.Summary = "no Raft events found"
+	}
+}
+
+// MergeVerdict gives all the verdict, the summary and the system of part, unless all has a verdict that is as bad.
+func MergeVerdict(all, part *raftdiag.Report) {
+	if part.Verdict == nil {
+		return
+	}
+
+	if all.Verdict == nil || part.Verdict.Worse(*all.Verdict) {
+		all.Verdict = new(*part.Verdict)
+		all.Summary = part.Summary
+		all.System = part.System
 	}
 }

@@ -1,0 +1,120 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// A report makes two statements, which can be about different groups and episodes. Its answer is about the end of the logs, and
+// its verdict about the worst that happened in them. If group a has recovered from an outage and group b still has a lagging
+// follower, the answer is about b, and the verdict about a.
+//
+// The decision chooses the subject of the answer. Every output looks that choice up here, and ranks nothing itself.
+
+// MainGroup returns the group that the report's answer is about, or without an answer [GroupOfVerdict].
+func MainGroup(r *raftdiag.Report) *raftdiag.Group {
+	if r.Answer != nil {
+		if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
+			return &r.Groups[i]
+		}
+	}
+	return GroupOfVerdict(r)
+}
+
+// GroupOfVerdict returns the first group with the worst verdict, or nil if there is no group.
+func GroupOfVerdict(r *raftdiag.Report) *raftdiag.Group {
+	var worst *raftdiag.Group
+	for i := range r.Groups {
+		if g := &r.Groups[i]; worst == nil || g.Verdict.Worse(worst.Verdict) {
+			worst = g
+		}
+	}
+	return worst
+}
+
+// ShownEpisode returns the episode that an output describes in detail: the one that a names, or else [MainEpisode]. a may be nil.
+func ShownEpisode(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+	if e := namedEpisode(a, g); e != nil {
+		return e
+	}
+	return MainEpisode(g)
+}
+
+// namedEpisode returns the episode that a names, or nil. The index of a stored report may be out of range.
+func namedEpisode(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+	if a == nil || a.Episode == nil || *a.Episode < 0 || *a.Episode >= len(g.Episodes) {
+		return nil
+	}
+	return &g.Episodes[*a.Episode]
+}
+
+// FindIncident returns the episode that an answer is about, or nil. For a stored answer that
+// names none, it is the last one with a beginning.
+func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+	if e := namedEpisode(a, g); e != nil {
+		return e
+	}
+	for i := range slices.Backward(g.Episodes) {
+		if e := &g.Episodes[i]; a.State != raftdiag.Fine && (i == 0 || HasBeginning(e)) {
+			return e
+		}
+	}
+	return nil
+}
+
+// MainFinding returns the violation or the episode that a derived answer is about, if any. A safety violation comes first,
+// then an ongoing episode.
+func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
+	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
+		return &g.Violations[i], nil
+	}
+
+	e := MainEpisode(g)
+	if len(g.Violations) == 0 {
+		return nil, e
+	}
+
+	v := &g.Violations[0]
+	if e == nil {
+		return v, nil
+	}
+	if StopPoint(e) != "" || len(e.Causes) > 0 && e.Causes[0].Name == v.Name {
+		return nil, e // unlike a violation, it has a start time and remedies
+	}
+	return v, nil
+}
+
+// MainEpisode returns the most important episode, or nil. Each criterion outranks all later ones, and the first episode wins
+// a tie.
+func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
+	var best *raftdiag.Episode
+	most := -1
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == causes.NotLeader // any fault of a member says more
+		isActive := e.IsOngoing() && HasBeginning(e)
+		weight := 0
+		for _, counts := range []bool{
+			isActive && e.Impact != raftdiag.NoImpact && !isRedirect,
+			e.Mistake != "" && !e.IsTentative,
+			StopPoint(e) != "" && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
+			isActive,
+			!isRedirect,
+			StopPoint(e) != "",
+			e.Impact != raftdiag.NoImpact,
+			e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost,
+		} {
+			weight *= 2
+			if counts {
+				weight++
+			}
+		}
+
+		if weight > most {
+			best, most = e, weight
+		}
+	}
+	return best
+}
