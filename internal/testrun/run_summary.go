@@ -13,7 +13,7 @@ import (
 type checkTally struct {
 	traces  int
 	outputs int // Raft logs in the output of a test
-	cut     int // traces without their end, which do not count as checked
+	cut     int // traces that lack a part, which do not count as checked
 }
 
 // add counts one run, from the reports on it and its subtests.
@@ -29,7 +29,13 @@ func (t *checkTally) add(judged []judgedRun) {
 }
 
 func (r judgedRun) isCut() bool {
-	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool { return g.Replay != nil && g.Replay.Cut != nil })
+	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
+		if g.Replay == nil {
+			return false
+		}
+		hasWrapped := g.Replay.IsIncomplete && g.Replay.Contract != ""
+		return g.Replay.Cut != nil || hasWrapped
+	})
 }
 
 // writePassed reports which checks ran for a command that succeeded.
@@ -83,6 +89,6 @@ func (r *runner) writeChecked() {
 	}
 
 	if tally.cut > 0 {
-		r.warn(fmt.Sprintf("safety was not checked after the cut in %s", phrase.CountOf(tally.cut, "trace")))
+		r.warn(fmt.Sprintf("safety was not checked in what was cut from %s", phrase.CountOf(tally.cut, "trace")))
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 	"github.com/raftdiag/raftdiag/internal/trace/instrument"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace/follow"
@@ -96,6 +97,7 @@ func (r *runner) closeGo() {
 		r.watcher.err = cmp.Or(r.watcher.err, errors.New("a trace could not be written"))
 	}
 
+	r.announcePrograms(g.Recorders(), true)
 	removed, err := g.Close()
 	for _, path := range removed {
 		fmt.Fprintf(r.stderr, "raftdiag: removed %s, which was built with tracing\n", report.Safe(path))
@@ -105,6 +107,16 @@ func (r *runner) closeGo() {
 	}
 	if g.Root != "" && os.Getenv(keepVariable) != "" {
 		fmt.Fprintf(r.stderr, "raftdiag: all traces are in %s\n", report.Safe(g.Artifacts))
+	}
+}
+
+// announcePrograms names the traced programs that stay, so that nobody deploys one unawares.
+func (r *runner) announcePrograms(paths []string, canRecord bool) {
+	for _, path := range paths {
+		fmt.Fprintf(r.stderr, "raftdiag: %s was built with tracing; the next plain build replaces it\n", report.Safe(path))
+	}
+	if len(paths) > 0 && canRecord {
+		fmt.Fprintf(r.stderr, "raftdiag: to record on any host, start it with %s=FOLDER; then run raftdiag FOLDER\n", host.RecordVariable)
 	}
 }
 

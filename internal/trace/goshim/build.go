@@ -36,6 +36,11 @@ func (b *build) flags() []string {
 	return []string{b.overlayFlag, b.coverFlag}
 }
 
+// isRecorder reports whether the programs of a call are of use after the session, and on other hosts.
+func (b *build) isRecorder(c *Call) bool {
+	return c.onlyBuilds() && slices.ContainsFunc(b.traced, func(o *Overlay) bool { return o.CanRecord })
+}
+
 // answer decides how a call runs.
 func (s *Session) answer(ctx context.Context, c *Call) reply {
 	err := c.Load(ctx)
@@ -64,7 +69,9 @@ func (s *Session) answer(ctx context.Context, c *Call) reply {
 		return reply{Args: c.Args}
 	}
 
-	s.outputs = append(s.outputs, c.outputs()...)
+	for _, path := range c.outputs() {
+		s.outputs[path] = b.isRecorder(c)
+	}
 	return reply{Args: s.arguments(c, b), Env: []string{host.ProgramsVariable + "=" + b.dir}}
 }
 
@@ -131,11 +138,8 @@ func (s *Session) printOnce(lines ...string) {
 // prepare runs the tracers, and leaves out those whose changes do not compile.
 func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build {
 	dir, err := os.MkdirTemp(s.dir, "overlay-*")
-	switch target := c.GoEnv.GOOS; {
-	case c.has("overlay"):
+	if c.has("overlay") {
 		err = errors.New("the command has its own -overlay")
-	case target != runtime.GOOS:
-		err = errors.New("it builds for " + target + ", and traced programs must run on this machine")
 	}
 	if err != nil {
 		return &build{refusals: []error{err}}
@@ -153,6 +157,10 @@ func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build
 		for _, text := range o.Warnings {
 			b.refusals = append(b.refusals, errors.New(text))
 		}
+	}
+
+	if target := c.GoEnv.GOOS; target != runtime.GOOS && !b.isRecorder(c) {
+		return &build{refusals: append(b.refusals, errors.New("it builds for "+target+", and traced programs must run on this machine"))}
 	}
 
 	// Tests without Raft are hooked too, if they may build and start a server that has it.

@@ -131,6 +131,8 @@ func (c *Call) runsTool() bool {
 
 var versioned = regexp.MustCompile(`^\w[^:]*@[^/]+$`)
 
+func (c *Call) onlyBuilds() bool { return c.Verb == "build" || c.Verb == "install" }
+
 func (c *Call) namesFiles() bool { return len(c.Patterns) > 0 && filepath.Ext(c.Patterns[0]) == ".go" }
 
 // isBefore reports whether the toolchain is older than a release. A development version is not.

@@ -26,6 +26,8 @@ type Overlay struct {
 	Root     string            // what its locations are relative to, if not Call.Root
 	Summary  []string          // what is traced, printed once
 	Warnings []string          // what is not
+
+	CanRecord bool // a program with it writes a whole trace without a session, so it may stay
 }
 
 // An Edit replaces bytes of a file. It must add no line, so that panics and test messages keep their line numbers.

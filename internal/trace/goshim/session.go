@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"os"
 	"os/exec"
@@ -20,6 +21,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
@@ -45,7 +47,7 @@ type Session struct {
 	tracing           sync.Mutex        // guards the tracers and the fields below
 	builds            map[string]*build // by Call.key
 	printed           map[string]bool
-	outputs           []string // where the traced calls may have put programs
+	outputs           map[string]bool // where the traced calls may have put programs, and whether those stay
 	hasCall, hasTrace bool
 	hasFailedWrite    bool
 	hasRefused        bool // a call ran untraced, and the user was told why
@@ -66,6 +68,7 @@ func (s *Session) Start(ctx context.Context, dir string, args, env []string) (co
 
 	command = slices.Clone(args)
 	added = []string{sessionVariable + "=" + s.dir, DirVariable + "=" + s.Command.Dir, parentVariable + "="}
+	added = append(added, host.RecordVariable+"="+s.Command.Dir)
 
 	program := "go"
 	if IsGo(args[0]) {
@@ -98,6 +101,7 @@ func (s *Session) Start(ctx context.Context, dir string, args, env []string) (co
 
 func (s *Session) setUp() (err error) {
 	s.builds = map[string]*build{}
+	s.outputs = map[string]bool{}
 	s.printed = map[string]bool{}
 	s.binaries = map[int]*Test{}
 	s.open = map[string]*Test{}
@@ -279,18 +283,25 @@ func (s *Session) Warnings() (lines []string) {
 			"(hint: call them without a directory; make needs -B if its targets are up to date)"}
 	case s.Root == "":
 		return []string{"the command ran untraced: no Raft implementation was found in the packages that it built"}
+	case len(s.binaries) == 0 && len(s.Recorders()) > 0: // the command was a build
+		return nil
 	}
 	return []string{"no node wrote an event " +
 		"(hint: select a test that starts nodes; if they are separate programs, the command must build them)"}
 }
 
-// Close removes the session's files, and the traced programs that the command has built. It returns their paths.
-func (s *Session) Close() (removed []string, err error) {
-	for _, path := range s.outputs {
-		if !isTracedProgram(path, s.Command.Began) {
-			continue
-		}
+// Recorders returns the traced programs that stay. Call it after Stop.
+func (s *Session) Recorders() []string { return s.programs(true) }
 
+func (s *Session) programs(stays bool) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.outputs)), func(path string) bool {
+		return s.outputs[path] != stays || !isTracedProgram(path, s.Command.Began)
+	})
+}
+
+// Close removes the session's files, and the other traced programs that the command has built. It returns their paths.
+func (s *Session) Close() (removed []string, err error) {
+	for _, path := range s.programs(false) {
 		if cause := os.Remove(path); cause != nil {
 			err = cause
 		} else {

@@ -8,7 +8,7 @@
 //	source.go    edits of a package that keep its line numbers
 //	library.go   the supported libraries; each has a file that places its hooks
 //	follow/      the probes that follow messages through the program's own packages
-//	hooks/       the code that runs in the traced program; runtime*.go serves all libraries
+//	hooks/       the code that runs in the traced program; runtime*.go serves all libraries, and *_checkpoint.go opens a segment
 //
 // The files in hooks/ become part of the library's package, and use its private names. Their own start with raftdiag, which tells
 // the two apart. Package inject has the other rules for a runtime.

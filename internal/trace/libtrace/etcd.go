@@ -9,6 +9,7 @@ import (
 )
 
 var etcd = &library{
+	name: "etcd",
 	paths: []string{"go.etcd.io/raft/v3", "go.etcd.io/etcd/raft/v3", "go.etcd.io/etcd/v3/raft",
 		"go.etcd.io/etcd/raft", "github.com/coreos/etcd/raft"},
 	adapter: "github.com/raftdiag/raftdiag/rafttrace/etcdtrace",
@@ -23,7 +24,7 @@ var etcd = &library{
 
 // chooseEtcdHooks adapts the hooks, which are written for v3.7, to the version of s.
 func chooseEtcdHooks(s *source) {
-	s.include("etcd.go", "etcd_node.go", "etcd_rawnode.go", "etcd_encode.go")
+	s.include("etcd.go", "etcd_node.go", "etcd_rawnode.go", "etcd_encode.go", "etcd_checkpoint.go")
 	s.include("etcd_follow.go", "etcd_follow_key.go", "etcd_follow_probe.go", "etcd_follow_ref.go", "etcd_follow_write.go")
 
 	// The first pair that matches wins, so the oldest versions come first.

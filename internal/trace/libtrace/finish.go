@@ -17,10 +17,11 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/segment"
 )
 
 const (
-	rawPrefix    = "calls-"  // starts the name of the file that each process writes
+	rawPrefix    = "calls-"  // starts the name of each segment
 	failedSuffix = ".failed" // follows that name in the name of an empty file, after a failed write
 )
 
@@ -86,21 +87,19 @@ func (tr *Tracer) finishOwners(t *goshim.Test) (hasNodes bool) {
 
 func hasNodesBefore(t *goshim.Test, at time.Time) bool {
 	return slices.ContainsFunc(listRaw(t), func(name string) bool {
-		f, err := os.Open(filepath.Join(t.Dir, name))
-		if err != nil { // join reports it
-			return true
-		}
-		defer f.Close()
-
-		first, _ := bufio.NewReader(f).ReadBytes('\n') // without a time it counts as early
-		return timeOf(first).Before(at)
+		return segment.Parse(name).Started.Before(at) // without a time it counts as early
 	})
 }
 
 // join moves the files of all processes of a test and its subtests into its trace.
 func (tr *Tracer) join(owner *goshim.Test) (err error) {
 	for _, t := range slices.Backward(owner.All()) {
-		for _, name := range listRaw(t) {
+		names := listRaw(t)
+		if segment.HasWrapped(names) {
+			tr.warn(segment.WrapWarning())
+		}
+
+		for _, name := range names {
 			path := filepath.Join(t.Dir, name)
 			if os.Remove(path+failedSuffix) == nil {
 				t.HasFailedWrite = true

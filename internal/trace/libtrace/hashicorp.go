@@ -3,6 +3,7 @@ package libtrace
 import "strings"
 
 var hashicorp = &library{
+	name:    "hashicorp",
 	paths:   []string{"github.com/hashicorp/raft"},
 	adapter: "github.com/raftdiag/raftdiag/rafttrace/hashicorptrace",
 	hook:    hookHashicorp,
@@ -15,9 +16,9 @@ var hashicorp = &library{
 //	r.logs.StoreLogs(logs)     =>  r.raftdiagStoreLogs(logs)
 //	r.trans.RequestVote(...)   =>  r.raftdiagRequestVote(...)
 //	rpc.Respond(resp, err)     =>  r.raftdiag.respond(rpc, resp, err)
-//	r.setCommitIndex(i)        =>  r.raftdiag.number("commit", "index", i); r.setCommitIndex(i)
+//	r.setCommitIndex(i)        =>  r.raftdiag.commit(i); r.setCommitIndex(i)
 func hookHashicorp(s *source) {
-	s.include("hashicorp.go", "hashicorp_callbacks.go", "hashicorp_transport.go", "hashicorp_gen.go")
+	s.include("hashicorp.go", "hashicorp_callbacks.go", "hashicorp_checkpoint.go", "hashicorp_transport.go", "hashicorp_gen.go")
 	s.addField("Raft", "raftdiag *raftdiagTracer")
 
 	hookHashicorpMembers(s)
@@ -44,8 +45,8 @@ func hookHashicorpMembers(s *source) {
 
 func hookHashicorpState(s *source) {
 	s.prepend("Raft.setState", "$r.raftdiag.role($1);")
-	s.replace("Raft.setCurrentTerm", `r\.raftState\.setCurrentTerm\((\w+)\)`, `r.raftdiag.number("term", "term", ${1}); ${0}`)
-	s.replaceInMethods("Raft", `r\.setCommitIndex\((\w+)\)`, `r.raftdiag.number("commit", "index", ${1}); ${0}`)
+	s.replace("Raft.setCurrentTerm", `r\.raftState\.setCurrentTerm\((\w+)\)`, `r.raftdiag.term(${1}); ${0}`)
+	s.replaceInMethods("Raft", `r\.setCommitIndex\((\w+)\)`, `r.raftdiag.commit(${1}); ${0}`)
 	s.replace("Raft.runFollower", `r\.setLeader\(""`, `r.raftdiag.note("leaderless", nil); ${0}`)
 	s.replace("Raft.runLeader", `notify != nil \{`, "${0} r.raftdiag.notifying();")
 	s.replace("Raft.runLeader", `case notify <- \w+:`, "${0} r.raftdiag.notified();")

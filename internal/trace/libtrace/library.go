@@ -7,6 +7,7 @@ import (
 
 // A library is a Raft library for which there are hooks.
 type library struct {
+	name    string   // in the names of its segments
 	paths   []string // under which it is imported
 	adapter string   // the import path of the package with which a program traces it by hand
 	hook    func(*source)

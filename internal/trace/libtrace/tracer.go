@@ -43,6 +43,7 @@ func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) e
 		if err := hook(ctx, c, o, l, p); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
+		o.CanRecord = true
 		o.Summary = append(o.Summary, "tracing the calls into "+name)
 	}
 	return nil
@@ -78,6 +79,7 @@ func HookedEtcd(c *goshim.Call) (found *goshim.Package) {
 func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p *goshim.Package) error {
 	s := readSource(p)
 	s.include("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_rest.go", "runtime_stacks.go", "runtime_watch.go")
+	s.include("runtime_write.go", "runtime_ring.go", "runtime_wait.go", "runtime_restart.go")
 	l.hook(s)
 	if s.err != nil {
 		return fmt.Errorf("the hooks do not fit this version: %w", s.err)
@@ -98,9 +100,15 @@ func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p 
 		"raftdiagRoot":     filepath.ToSlash(root) + "/",
 		"raftdiagModule":   modulePath + "/",
 		"raftdiagFinished": goshim.TraceFile,
-
-		// A program may have two libraries, and each has a runtime and a file of its own.
-		"raftdiagPrefix": rawPrefix + strings.ReplaceAll(p.ImportPath, "/", "_") + "-",
+		"raftdiagPrefix":   rawPrefix + l.nameIn(c, p) + "-",
 	}
 	return hookRuntime.AddTo(o.Files, inject.Package{Dir: dir, Name: p.Name}, s.hooks)
+}
+
+// nameIn returns a name for the package p of the library. A program may have two versions, and each has a ring of its own.
+func (l *library) nameIn(c *goshim.Call, p *goshim.Package) string {
+	if slices.ContainsFunc(c.Packages, func(other *goshim.Package) bool { return other != p && findLibrary(other.ImportPath) == l }) {
+		return strings.ReplaceAll(p.ImportPath, "/", "_")
+	}
+	return l.name
 }

@@ -97,6 +97,7 @@ func (r *recorder) noteFailure(t *testing.T, isEnding bool, linesAbove int) {
 	}
 
 	host.Announce(host.Judged, dir)
+	host.Announce(host.Failed, dir)
 	switch {
 	case isFatal:
 		r.note("fatal", dir, callSites(0))

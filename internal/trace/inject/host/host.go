@@ -20,6 +20,12 @@ const (
 	DirVariable = "RAFTDIAG_TEST_DIR"
 )
 
+// RecordVariable names the folder in which the hooks of a library record without raftdiag run. DirVariable takes precedence.
+const RecordVariable = "RAFTDIAG_RECORD"
+
+// IsTraced reports whether the environment asks for a trace or a recording.
+func IsTraced() bool { return Getenv(DirVariable) != "" || Getenv(RecordVariable) != "" }
+
 // SuiteVariable has the directory of a Ginkgo suite while a spec with a directory of its own runs. The goroutines of all specs have
 // the suite's label, so DirVariable then takes precedence over that label.
 const SuiteVariable = "RAFTDIAG_SUITE_DIR"
@@ -30,7 +36,7 @@ const SessionVariable = "RAFTDIAG_GO_SESSION"
 // ProgramsVariable names the directory with the traced builds of the programs that a test harness starts.
 const ProgramsVariable = "RAFTDIAG_PROGRAMS"
 
-// LimitVariable sets how many MiB of trace each process may write, in Go for each test.
+// LimitVariable sets how many MiB of trace each process may keep, in Go for each test. In a recording it is for each node.
 const (
 	LimitVariable   = "RAFTDIAG_TRACE_MIB"
 	DefaultLimitMiB = 256
@@ -38,10 +44,18 @@ const (
 
 // LimitMiB returns the value of LimitVariable, or the default.
 func LimitMiB() int64 {
-	if mib, _ := strconv.ParseInt(Getenv(LimitVariable), 10, 32); mib > 0 {
+	if mib := ParseLimit(Getenv(LimitVariable)); mib > 0 {
 		return mib
 	}
 	return DefaultLimitMiB
+}
+
+// ParseLimit returns 0 for an invalid value of LimitVariable.
+func ParseLimit(text string) int64 {
+	if mib, _ := strconv.ParseInt(text, 10, 32); mib > 0 {
+		return mib
+	}
+	return 0
 }
 
 // Getenv bypasses os.Getenv, which takes a lock of package testing.

@@ -46,6 +46,7 @@ const (
 	Judged Event = iota // a test has failed or begins its teardown, so its trace must be complete up to now
 	Ended               // nothing more is recorded in the directory of a test
 	Idle                // no test is running
+	Failed              // follows Judged at the failure of a test
 )
 
 // A Subscriber is one copy of a runtime.
@@ -59,7 +60,7 @@ type Subscriber struct {
 //
 //go:norace
 func Subscribe(s *Subscriber) {
-	if Getenv(DirVariable) == "" {
+	if !IsTraced() {
 		return
 	}
 

@@ -13,6 +13,8 @@ type raftdiagTracer struct {
 	node                       *raftdiagNode
 	watch                      *raftdiagWatch
 	follower                   *raftdiagFollower // nil in a program without probes
+	saved                      *raftdiagSaved
+	lifetime                   *raftdiagLifetime
 	r                          *raft
 	id                         uint64
 	isNode, isAsync, readsBack bool
@@ -22,6 +24,10 @@ type raftdiagTracer struct {
 	awaitsAdvance    bool           // for taken
 	unansweredWrites []raftdiagWork // asynchronous ones
 	callers          raftdiagCallers
+
+	lastTerm    uint64 // of the log; 0 if unknown
+	isProposing bool   // its newest proposal is not in its log
+	forwarded   uint64 // the hash of that; 0 if it was refused
 
 	openReadys  []raftdiagOpenReady // of a RawNode, oldest first
 	isLastEmpty bool                // the last Ready was left out, and is not advanced yet
@@ -47,7 +53,9 @@ type raftdiagWork struct {
 //
 //inject:keep
 func newRaft(c *Config) *raft {
-	n := raftdiagStart(c.ID)
+	b := raftdiagJSON(nil).text("library", "etcd-raft").num("election_tick", uint64(c.ElectionTick)).flag("async", c.AsyncStorageWrites)
+	saved := &raftdiagSaved{config: string(b)}
+	n := raftdiagStart(c.ID, saved)
 	if n == nil {
 		return raftdiagNewRaft(c)
 	}
@@ -55,14 +63,15 @@ func newRaft(c *Config) *raft {
 	t := &raftdiagTracer{
 		node:      n,
 		watch:     n.watch("Ready"),
+		saved:     saved,
+		lifetime:  raftdiagLifetimeOf(n),
 		id:        c.ID,
 		isAsync:   c.AsyncStorageWrites,
 		readsBack: host.Getenv("RAFTDIAG_NO_READ_BACK") == "",
 	}
 
 	// The call begins first, because the library panics on an invalid configuration.
-	b := raftdiagJSON(nil).text("library", "etcd-raft").num("applied", c.Applied).num("election_tick", uint64(c.ElectionTick))
-	t.call = raftdiagCall{op: "new", at: raftdiagCaller(), fields: b.flag("async", t.isAsync), hasConf: true}
+	t.call = raftdiagCall{op: "new", at: raftdiagCaller(), fields: b.num("applied", c.Applied), hasConf: true}
 	defer t.leave(nil)
 
 	t.r = raftdiagNewRaft(c)
@@ -72,6 +81,7 @@ func newRaft(c *Config) *raft {
 	t.call.fields = t.call.fields.num("last", t.lastIndex())
 	if first, _, term, ok := t.readLog(t.lastIndex()); ok {
 		t.call.fields = t.call.fields.num("first", first).num("last_term", term)
+		t.lastTerm = term
 	}
 	return t.r
 }
@@ -111,27 +121,31 @@ func (t *raftdiagTracer) end() {
 	if c.err != nil {
 		c.fields = c.fields.text("error", raftdiagDescribe(c.err))
 	}
+	conf := ""
 	if c.hasConf {
-		c.fields = c.fields.key("conf").conf(r.trk.ConfState())
+		conf = string(raftdiagJSON(nil).key("conf").conf(r.trk.ConfState()))
 	}
-	c.fields = t.appendState(c.fields)
+	status := t.status()
+	c.fields = c.fields.raw(conf).status(status)
 
-	t.node.call(c.at, c.op, c.fields)
+	t.write(status, conf)
 	c.op = ""
 }
 
-// appendState writes a calltrace.State.
-func (t *raftdiagTracer) appendState(b raftdiagJSON) raftdiagJSON {
-	r := t.r
-	l := r.raftLog
-	persisted := l.unstable.offset - 1
-	unstableEntries := uint64(len(l.nextUnstableEnts()))
-	queuedMessages := uint64(len(r.msgs))
-
-	b = b.key("state").raw("[").name(r.state.String(), "State")
-	b = b.items(r.Term, r.Vote, r.lead)
-	b = b.items(l.committed, l.applied, persisted, t.lastIndex())
-	return b.items(unstableEntries, queuedMessages).raw("]")
+func (t *raftdiagTracer) status() raftdiagStatus {
+	r, l := t.r, t.r.raftLog
+	return raftdiagStatus{
+		role:            r.state,
+		term:            r.Term,
+		vote:            r.Vote,
+		lead:            r.lead,
+		commit:          l.committed,
+		applied:         l.applied,
+		persisted:       l.unstable.offset - 1,
+		last:            t.lastIndex(),
+		unstableEntries: uint64(len(l.nextUnstableEnts())),
+		queuedMessages:  uint64(len(r.msgs)),
+	}
 }
 
 // lastIndex does not ask Storage, which the program may have locked.
@@ -244,6 +258,9 @@ func (t *raftdiagTracer) beginReady() {
 	t.offered.fields = t.offered.fields[:0]
 
 	t.awaitsAdvance = !t.isAsync
+	if len(t.unansweredWrites) == raftdiagMostOpen {
+		t.unansweredWrites = t.unansweredWrites[1:]
+	}
 	if t.taken.response != nil {
 		t.unansweredWrites = append(t.unansweredWrites, t.taken)
 	}

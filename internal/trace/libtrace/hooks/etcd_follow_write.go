@@ -62,7 +62,7 @@ func raftdiagFlush(isFinal bool) {
 
 	for link := &raftdiagFollowers; *link != nil; {
 		f := *link
-		if f.node.file.isEnded {
+		if f.isOver() {
 			*link = f.next
 			f.pending = nil
 			continue
@@ -119,6 +119,8 @@ func (f *raftdiagFollower) flush(isFinal bool) {
 			f.writeStepped(item)
 			continue
 		}
+
+		f.noteCommand(item)
 
 		i := 0
 		for i < used && !groups[i].first.isLike(item) {

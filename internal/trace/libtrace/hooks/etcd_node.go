@@ -70,6 +70,7 @@ func (t *raftdiagTracer) noteCaller(op string) {
 func (t *raftdiagTracer) startNode() *raftdiagTracer {
 	if t != nil {
 		t.isNode = true
+		runtime.SetFinalizer(t.lifetime, nil) // a Node ends with Stop
 		t.watch.begin()
 	}
 	return t
@@ -85,6 +86,11 @@ func (t *raftdiagTracer) beginTick() {
 
 func (t *raftdiagTracer) drop() {
 	raftdiagFlush(true) // this may be the start of a teardown, and the pulse ends with the last node
+	line := t.node.appendCall(nil, t.callers.get("drop"), "drop", nil)
+
+	// A checkpoint before the line must have the node, and one after it must not.
+	raftdiagLock()
+	defer raftdiagUnlock()
+	t.node.write(line)
 	t.node.stop()
-	t.node.call(t.callers.get("drop"), "drop", nil)
 }

@@ -11,6 +11,7 @@ import (
 // A raftdiagTracer traces one Raft. The methods of a nil tracer write nothing.
 type raftdiagTracer struct {
 	node        *raftdiagNode
+	saved       *raftdiagSaved
 	at          raftdiagSite // of NewRaft
 	identity    raftdiagJSON
 	watches     [len(raftdiagWatched)]*raftdiagWatch
@@ -27,14 +28,15 @@ type raftdiagTracer struct {
 //inject:keep
 func NewRaft(conf *Config, fsm FSM, logs LogStore, stable StableStore, snaps SnapshotStore, trans Transport) (r *Raft, err error) {
 	var node *raftdiagNode
+	saved := &raftdiagSaved{}
 	if conf != nil && !raftdiagIsInspected(conf) {
-		node = raftdiagStart(raftdiagID(conf.LocalID))
+		node = raftdiagStart(raftdiagID(conf.LocalID), saved)
 	}
 	if node == nil {
 		return raftdiagNewRaft(nil, conf, fsm, logs, stable, snaps, trans)
 	}
 
-	t := &raftdiagTracer{node: node, at: raftdiagCaller()}
+	t := &raftdiagTracer{node: node, saved: saved, at: raftdiagCaller()}
 	t.identity = t.identity.text("library", "hashicorp-raft").text("name", string(conf.LocalID))
 	for i, method := range raftdiagWatched {
 		t.watches[i] = node.watch(method)
@@ -74,13 +76,16 @@ func (r *Raft) raftdiagCreated(t *raftdiagTracer) {
 	t.isCreated = true
 
 	last, lastTerm := r.getLastLog()
-	b := t.identity.text("address", string(r.localAddr)).num("last", last).num("last_term", lastTerm)
+	b := t.identity.text("address", string(r.localAddr))
+	facts := raftdiagFacts{text: string(b), term: r.getCurrentTerm(), index: last, logTerm: lastTerm}
+	t.write(t.at, "new", b.initialState(facts.term, last, lastTerm), facts)
+}
 
-	// This is a calltrace.State, of which a new node has only the role, the term and the last index.
+// initialState adds the end of the log, and a calltrace.State, of which a new node has only the role, the term and the last index.
+func (b raftdiagJSON) initialState(term, last, lastTerm uint64) raftdiagJSON {
 	const voteToPersisted, unstableAndQueued = ",0,0,0,0,0,", ",0,0"
-	b = b.key("state").raw(`["` + r.getState().String() + `",`).uint(r.getCurrentTerm())
-	b = b.raw(voteToPersisted).uint(last).raw(unstableAndQueued).raw("]")
-	t.call(t.at, "new", b)
+	b = b.num("last", last).num("last_term", lastTerm).key("state").raw(`["Follower",`).uint(term)
+	return b.raw(voteToPersisted).uint(last).raw(unstableAndQueued).raw("]")
 }
 
 // raftdiagStarted follows the restore of the snapshot and the configuration.
@@ -90,8 +95,9 @@ func (r *Raft) raftdiagStarted() {
 		return
 	}
 
-	index, _ := r.getLastSnapshot()
-	t.call(t.at, "start", raftdiagServers(r.configurations.latest).num("index", index))
+	index, term := r.getLastSnapshot()
+	servers := raftdiagServers(r.configurations.latest)
+	t.write(t.at, "start", servers.num("index", index), raftdiagFacts{text: string(servers), index: index, logTerm: term})
 	t.call(t.locate(r.logs, "GetLog"), "declare", raftdiagJSON(nil).text("method", "LogStore.GetLog"))
 
 	// The function BootstrapCluster runs before NewRaft, and leaves exactly entry 1 of term 1.
@@ -141,32 +147,40 @@ func raftdiagFindBootstrap(store LogStore) (raftdiagSite, bool) {
 // update counts watched calls and notes a shutdown. The watches outlast it while a call is open, since Shutdown waits for that call.
 //
 //go:norace
-func (t *raftdiagTracer) update(opened int, shutsDown bool) (wasShutDown bool) {
+func (t *raftdiagTracer) update(opened int, shutsDown bool) {
 	raftdiagLock()
-	wasShutDown = t.isShutDown
-	t.isShutDown = wasShutDown || shutsDown
-	t.openCalls += opened
-	isOver := t.isShutDown && t.openCalls == 0
-	raftdiagUnlock()
+	defer raftdiagUnlock()
 
-	if isOver {
+	t.isShutDown = t.isShutDown || shutsDown
+	t.openCalls += opened
+	if t.isShutDown && t.openCalls == 0 {
 		t.node.stop()
 	}
-	return wasShutDown
 }
 
 func (t *raftdiagTracer) call(at raftdiagSite, op string, fields raftdiagJSON) {
-	if t != nil && !t.update(0, false) {
-		t.node.call(at, op, fields)
-	}
+	t.write(at, op, fields, raftdiagFacts{})
 }
 
 func (t *raftdiagTracer) note(op string, fields raftdiagJSON) { t.call(raftdiagSite{}, op, fields) }
-func (t *raftdiagTracer) number(op, key string, n uint64)     { t.note(op, raftdiagJSON(nil).num(key, n)) }
+
+func (t *raftdiagTracer) noteFacts(op string, fields raftdiagJSON, facts raftdiagFacts) {
+	t.write(raftdiagSite{}, op, fields, facts)
+}
+
+func (t *raftdiagTracer) term(term uint64) {
+	t.noteFacts("term", raftdiagJSON(nil).num("term", term), raftdiagFacts{term: term})
+}
+
+func (t *raftdiagTracer) commit(index uint64) {
+	if t != nil {
+		t.noteFacts("commit", raftdiagIndex(index), raftdiagFacts{index: index})
+	}
+}
 
 func (t *raftdiagTracer) role(state RaftState) {
 	if state != Shutdown {
-		t.note("role", raftdiagJSON(nil).text("role", state.String()))
+		t.noteFacts("role", raftdiagJSON(nil).text("role", state.String()), raftdiagFacts{role: state})
 	} else if t != nil {
 		t.call(raftdiagCaller(), "drop", raftdiagJSON(nil).text("method", "Shutdown").flag("teardown", raftdiagIsUnwinding()))
 		t.update(0, true)
@@ -189,7 +203,8 @@ func raftdiagIsUnwinding() bool {
 }
 
 func (r *Raft) raftdiagConfigured() {
-	r.raftdiag.note("configuration", raftdiagServers(r.configurations.latest).num("index", r.configurations.latestIndex))
+	servers, index := raftdiagServers(r.configurations.latest), r.configurations.latestIndex
+	r.raftdiag.noteFacts("configuration", servers.num("index", index), raftdiagFacts{text: string(servers), index: index})
 }
 
 func raftdiagChange(c configurationChangeRequest) raftdiagJSON {

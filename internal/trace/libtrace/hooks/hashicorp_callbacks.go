@@ -32,7 +32,8 @@ func (t *raftdiagTracer) claim(work int) {
 }
 
 // run makes a watched call of a method of receiver. The frequent ones always run on one goroutine, which has claimed them.
-func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON, call func() error) error {
+// facts has the entry up to which it stores or applies if it succeeds.
+func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON, facts raftdiagFacts, call func() error) error {
 	if t == nil {
 		return call()
 	}
@@ -43,7 +44,10 @@ func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON
 		t.claim(work)
 	}
 
-	t.note("enter", raftdiagJSON(nil).text("method", method).raw(string(fields)))
+	facts.work = work
+	facts.isWatched = true
+	facts.text = `,"method":"` + method + `"` + string(fields)
+	t.noteFacts("enter", raftdiagJSON(facts.text), facts)
 	t.update(1, false)
 	defer t.update(-1, false)
 
@@ -58,8 +62,11 @@ func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON
 	if isFrequent {
 		fields = nil
 	}
+	if err != nil {
+		facts.index = 0
+	}
 
-	t.node.call(at, "return", fields.text("method", method).failure(err)) // also after a shutdown
+	t.write(at, "return", fields.text("method", method).failure(err), facts)
 	return err
 }
 
@@ -114,18 +121,26 @@ func (t *raftdiagTracer) queue(e *Log) *Log {
 // dispatched records that all entries up to index are applied once the last command is. The others bypass the FSM.
 func (t *raftdiagTracer) dispatched(index uint64) {
 	if t != nil {
-		t.note("dispatch", raftdiagIndex(index).num("command", t.lastCommand))
+		t.noteFacts("dispatch", raftdiagIndex(index).num("command", t.lastCommand), raftdiagFacts{index: index, command: t.lastCommand})
 	}
 }
 
 func raftdiagIndex(index uint64) raftdiagJSON { return raftdiagJSON(nil).num("index", index) }
 
 func (r *Raft) raftdiagApply(e *Log) interface{} {
+	if r.raftdiag == nil {
+		return r.fsm.Apply(e)
+	}
 	return r.raftdiagApplyBatch(func([]*Log) []interface{} { return []interface{}{r.fsm.Apply(e)} }, []*Log{e})[0]
 }
 
 func (r *Raft) raftdiagApplyBatch(apply func([]*Log) []interface{}, entries []*Log) (results []interface{}) {
-	_ = r.raftdiag.run(raftdiagApplying, r.fsm, raftdiagJSON(nil).key("committed_entries").logs(entries), func() error {
+	if r.raftdiag == nil {
+		return apply(entries)
+	}
+
+	fields := raftdiagJSON(nil).key("committed_entries").logs(entries)
+	_ = r.raftdiag.run(raftdiagApplying, r.fsm, fields, raftdiagLastOf(entries), func() error {
 		results = apply(entries)
 		r.raftdiag.noteErrors(r.fsm, entries, results)
 		return nil
@@ -145,7 +160,7 @@ func (t *raftdiagTracer) noteErrors(fsm FSM, entries []*Log, results []interface
 }
 
 func (r *Raft) raftdiagSnapshot() (s FSMSnapshot, err error) {
-	_ = r.raftdiag.run(raftdiagSnapshotting, r.fsm, nil, func() error {
+	_ = r.raftdiag.run(raftdiagSnapshotting, r.fsm, nil, raftdiagFacts{}, func() error {
 		if s, err = r.fsm.Snapshot(); err == ErrNothingNewToSnapshot { // an FSM may decline
 			return nil
 		}
@@ -155,7 +170,9 @@ func (r *Raft) raftdiagSnapshot() (s FSMSnapshot, err error) {
 }
 
 func (r *Raft) raftdiagPersist(req *reqSnapshotFuture, sink SnapshotSink) error {
-	return r.raftdiag.run(raftdiagPersisting, req.snapshot, raftdiagIndex(req.index), func() error { return req.snapshot.Persist(sink) })
+	return r.raftdiag.run(raftdiagPersisting, req.snapshot, raftdiagIndex(req.index), raftdiagFacts{}, func() error {
+		return req.snapshot.Persist(sink)
+	})
 }
 
 type raftdiagRestorer struct {
@@ -170,7 +187,7 @@ func (r *Raft) raftdiagRestorer(meta *SnapshotMeta) FSM {
 
 func (f raftdiagRestorer) Restore(data io.ReadCloser) error {
 	fields := raftdiagIndex(f.meta.Index).num("size", uint64(f.meta.Size))
-	return f.t.run(raftdiagRestoring, f.FSM, fields, func() error { return f.FSM.Restore(data) })
+	return f.t.run(raftdiagRestoring, f.FSM, fields, raftdiagFacts{index: f.meta.Index}, func() error { return f.FSM.Restore(data) })
 }
 
 func (r *Raft) raftdiagCreate(v SnapshotVersion, index, term uint64, c Configuration, cIndex uint64,
@@ -204,7 +221,10 @@ func (r *Raft) raftdiagList() ([]*SnapshotMeta, error) {
 }
 
 func (r *Raft) raftdiagStoreLogs(entries []*Log) error {
-	return r.raftdiag.run(raftdiagStoring, r.logs, raftdiagJSON(nil).key("entries").logs(entries), func() error {
+	if r.raftdiag == nil {
+		return r.logs.StoreLogs(entries)
+	}
+	return r.raftdiag.run(raftdiagStoring, r.logs, raftdiagJSON(nil).key("entries").logs(entries), raftdiagLastOf(entries), func() error {
 		return r.logs.StoreLogs(entries)
 	})
 }

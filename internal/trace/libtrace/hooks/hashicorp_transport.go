@@ -58,12 +58,18 @@ func (t *raftdiagTracer) outgoing(to ServerID, address ServerAddress, req interf
 
 func (t *raftdiagTracer) send(to ServerID, address ServerAddress, req interface{}) raftdiagRPC {
 	c := t.outgoing(to, address, req)
-	t.note("send", c.request())
+	if t != nil {
+		t.note("send", c.request())
+	}
 	return c
 }
 
 // returned traces the outcome of a request, and returns err.
 func (c raftdiagRPC) returned(resp interface{}, err error) error {
+	if c.t == nil {
+		return err
+	}
+
 	if err != nil {
 		c.t.note("send_failed", raftdiagJSON(nil).text("address", string(c.address)).failure(err).raw(string(c.request())))
 	} else if m, ok := raftdiagResponse(c.raftdiagMessage, resp); ok {
@@ -93,7 +99,7 @@ func (t *raftdiagTracer) incoming(req interface{}) (c raftdiagRPC, isAnonymous b
 
 func (t *raftdiagTracer) received(req interface{}) {
 	if c, isAnonymous := t.incoming(req); c.Type != "" {
-		t.note("step", c.request().flag("anonymous", isAnonymous))
+		t.noteFacts("step", c.request().flag("anonymous", isAnonymous), raftdiagFacts{isFromLeader: c.Type == "MsgApp"})
 	}
 }
 
@@ -105,7 +111,7 @@ func (t *raftdiagTracer) respond(rpc RPC, resp interface{}, err error) {
 		t.note("step_failed", c.request().failure(err))
 	case ok:
 		if c.Type == "MsgSnap" && !m.Reject {
-			t.note("installed", raftdiagJSON(nil).num("index", c.Index).num("term", c.LogTerm))
+			t.noteFacts("installed", raftdiagIndex(c.Index).num("term", c.LogTerm), raftdiagFacts{index: c.Index, logTerm: c.LogTerm})
 		}
 		t.note("send", c.encode(m, nil))
 	}

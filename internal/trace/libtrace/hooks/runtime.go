@@ -4,6 +4,7 @@ package hooks
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -22,7 +23,7 @@ import (
 const (
 	raftdiagRoot     = "" // the directory that locations are relative to, with a final slash
 	raftdiagModule   = "" // what stands for it after -trimpath, likewise
-	raftdiagPrefix   = "" // starts the name of the file that a process writes
+	raftdiagPrefix   = "" // starts the name of each file that a process writes
 	raftdiagFinished = "" // the file whose existence shows that a test is over
 )
 
@@ -31,8 +32,32 @@ var (
 	raftdiagGuard     sync.Mutex
 	raftdiagFiles     *raftdiagFile // the open ones
 	raftdiagInstances uint64
-	raftdiagPID       = os.Getpid()
+	raftdiagRecording *raftdiagFile // also after it has stopped, so that it warns only once
 )
+
+// These do not change once the package is initialized.
+var (
+	raftdiagPID       = os.Getpid()
+	raftdiagProgram   = raftdiagFindProgram()
+	raftdiagRecordDir = raftdiagFindRecordDir()
+)
+
+func raftdiagFindProgram() string {
+	path, _ := os.Executable() // the name only labels the trace
+	return filepath.Base(path)
+}
+
+// raftdiagFindRecordDir returns an absolute path, since a server may change its directory. It returns "" under raftdiag run.
+func raftdiagFindRecordDir() string {
+	dir := host.Getenv(host.RecordVariable)
+	if dir == "" || host.Getenv(host.DirVariable) != "" {
+		return ""
+	}
+	if absolute, err := filepath.Abs(dir); err == nil {
+		return absolute
+	}
+	return dir
+}
 
 func raftdiagLock() {
 	host.RaceOff()
@@ -44,26 +69,50 @@ func raftdiagUnlock() {
 	host.RaceOn()
 }
 
-// A raftdiagFile is the trace of this process for one test.
+// A raftdiagFile is the trace of this process for one test, or its recording.
 type raftdiagFile struct {
-	next         *raftdiagFile
-	dir, path    string
-	fd           uintptr
-	seq          uint64
-	bytesLeft    int64
-	stackBytes   int // of all dumps so far
+	next        *raftdiagFile
+	dir         string
+	firstID     uint64    // of its first node, which names its segments
+	started     time.Time // the time of its first line
+	isRecording bool      // no raftdiag run collects it
+	isSimulated bool      // its clock is that of testing/synctest
+	isEnded     bool
+
+	oldest, segment     *raftdiagSegment // the ends of the ring
+	limit, segmentLimit int64            // in bytes
+	isInCheckpoint      bool
+	keepsOwnFailure     bool
+	keepsOtherFailure   bool
+
+	fd         raftdiagDescriptor
+	seq        uint64
+	second     int64
+	secondText [len(raftdiagTimeLayout)]byte
+
+	nodes        *raftdiagNode // oldest first
+	nodesEnd     **raftdiagNode
 	runningNodes int
-	watches      *raftdiagWatch
-	isEnded      bool
-	isSimulated  bool // its clock is that of testing/synctest
+
+	watches          *raftdiagWatch
+	stackBytes       int // of the dumps in this turn of the ring
+	dumpedWait       int // the periods for which the work of the last dump had waited
+	periodsSinceDump int
 }
 
 // A raftdiagNode is one instance of the library's node.
 type raftdiagNode struct {
+	next         *raftdiagNode
 	id, instance uint64
 	file         *raftdiagFile
+	state        raftdiagState
+	backlog      raftdiagBacklog
 	isStopped    bool
+	isCollected  bool // as garbage, without having been stopped
 }
+
+//go:norace
+func (n *raftdiagNode) hasEnded() bool { return n.isStopped || n.isCollected }
 
 //go:linkname raftdiagLabels runtime/pprof.runtime_getProfLabel
 func raftdiagLabels() unsafe.Pointer
@@ -82,38 +131,79 @@ func raftdiagLabel(key string) (value string) {
 	return value
 }
 
-// raftdiagStart returns a new instance in the trace of the goroutine's test, or nil if there is no trace.
+// raftdiagStart returns a new instance in the recording or in the trace of the goroutine's test, or nil if there is neither.
 //
 //go:norace
-func raftdiagStart(id uint64) *raftdiagNode {
+func raftdiagStart(id uint64, state raftdiagState) *raftdiagNode {
+	f := &raftdiagFile{firstID: id, limit: host.LimitMiB() << 20, isSimulated: host.IsClockSimulated(), second: -1}
+	if raftdiagRecordDir != "" {
+		f = f.openRecording()
+	} else {
+		f = f.openForTest()
+	}
+
+	raftdiagLock()
+	defer raftdiagUnlock()
+	if f == nil || f.isEnded {
+		return nil
+	}
+
+	raftdiagInstances++
+	n := &raftdiagNode{id: id, instance: raftdiagInstances, file: f, state: state}
+	*f.nodesEnd = n
+	f.nodesEnd = &n.next
+	f.runningNodes++
+	raftdiagUpdateNeed()
+	return n
+}
+
+// openRecording returns the recording of the process. If there is none yet, f becomes it.
+//
+//go:norace
+func (f *raftdiagFile) openRecording() *raftdiagFile {
+	raftdiagLock()
+	isFirst := raftdiagRecording == nil
+	raftdiagUnlock()
+
+	var err error
+	if isFirst {
+		f.oldest, err = raftdiagInherit(f.firstID)
+	}
+	if text := host.Getenv(host.LimitVariable); text != "" && host.ParseLimit(text) == 0 {
+		err = errors.New(host.LimitVariable + " must be a positive number of MiB, not " + strconv.Quote(text))
+	}
+
+	raftdiagLock()
+	defer raftdiagUnlock()
+	if raftdiagRecording != nil {
+		return raftdiagRecording
+	}
+
+	raftdiagRecording = f
+	f.isRecording = true
+	if err != nil {
+		f.fail(err)
+	} else {
+		f.open(raftdiagRecordDir)
+	}
+	return f
+}
+
+// openForTest returns the trace of the goroutine's test, or nil. If the test has none yet, f becomes it.
+//
+//go:norace
+func (f *raftdiagFile) openForTest() *raftdiagFile {
 	// Parallel tests share the environment, so the label comes first. A child process has only the variable.
 	dir := raftdiagLabel(host.DirLabel)
 	if dir == "" || dir == host.Getenv(host.SuiteVariable) {
 		dir = host.Getenv(host.DirVariable)
 	}
-	limit := host.LimitMiB() << 20
 
 	raftdiagLock()
 	defer raftdiagUnlock()
-
-	f := raftdiagFileIn(dir, limit)
-	if f == nil {
-		return nil
-	}
-
-	raftdiagInstances++
-	f.runningNodes++
-	raftdiagUpdateNeed()
-	return &raftdiagNode{id: id, instance: raftdiagInstances, file: f}
-}
-
-// raftdiagFileIn returns the file for the directory of a test, or nil. The lock must be held.
-//
-//go:norace
-func raftdiagFileIn(dir string, limit int64) *raftdiagFile {
-	for f := raftdiagFiles; f != nil; f = f.next {
-		if f.dir == dir {
-			return f
+	for other := raftdiagFiles; other != nil; other = other.next {
+		if other.dir == dir {
+			return other
 		}
 	}
 
@@ -121,40 +211,44 @@ func raftdiagFileIn(dir string, limit int64) *raftdiagFile {
 	if dir == "" || raftdiagExists(dir+"/"+raftdiagFinished) {
 		return nil
 	}
-
-	path := dir + "/" + raftdiagPrefix + strconv.Itoa(raftdiagPID)
-	fd, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
-	if err != nil {
-		return nil
-	}
-
-	raftdiagFiles = &raftdiagFile{
-		next:        raftdiagFiles,
-		dir:         dir,
-		path:        path,
-		fd:          uintptr(fd),
-		bytesLeft:   limit,
-		isSimulated: host.IsClockSimulated(),
-	}
-	return raftdiagFiles
+	f.open(dir)
+	return f
 }
 
-// raftdiagExists copies path by concatenation, which the race detector does not check, because another goroutine may have made it.
+// open starts the first segment. The lock must be held.
+//
+//go:norace
+func (f *raftdiagFile) open(dir string) {
+	f.dir = dir
+	f.started = host.Now()
+	f.rotate(0)
+
+	if !f.isEnded {
+		f.next = raftdiagFiles
+		raftdiagFiles = f
+	}
+}
+
+// raftdiagOwn returns a text that another goroutine may have made. The race detector checks append and copy, but not concatenation.
+func raftdiagOwn(text string) string {
+	if host.HasRaceDetector {
+		return (text + " ")[:len(text)]
+	}
+	return text
+}
+
 func raftdiagExists(path string) bool {
-	fd, err := syscall.Open((path + " ")[:len(path)], syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
+	fd, err := syscall.Open(raftdiagOwn(path), syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
 	if err == nil {
 		_ = syscall.Close(fd)
 	}
 	return !os.IsNotExist(err)
 }
 
-// stop ends the watches of the node.
+// stop ends the watches of the node. The lock must be held.
 //
 //go:norace
 func (n *raftdiagNode) stop() {
-	raftdiagLock()
-	defer raftdiagUnlock()
-
 	if !n.isStopped {
 		n.isStopped = true
 		n.file.runningNodes--
@@ -162,76 +256,40 @@ func (n *raftdiagNode) stop() {
 	}
 }
 
-// raftdiagLineSize is the size of a buffer on the stack. Most lines fit, which spares two allocations for each call.
-const raftdiagLineSize = 512
-
 // call writes the line of one call.
-//
-//go:norace
 func (n *raftdiagNode) call(at raftdiagSite, op string, fields raftdiagJSON) {
-	b := at.appendTo(make(raftdiagJSON, 0, raftdiagLineSize)).open().num("instance", n.instance).text("op", op)
-	if op == "new" {
-		program, _ := os.Executable()
-		b = b.text("program", filepath.Base(program))
-	}
-	b = append(b, fields...)
+	line := n.appendCall(make(raftdiagJSON, 0, raftdiagLineSize), at, op, fields)
 
 	raftdiagLock()
 	defer raftdiagUnlock()
+	n.write(line)
+}
 
+// appendCall prepares a line for write. The lock must not be held.
+func (n *raftdiagNode) appendCall(b raftdiagJSON, at raftdiagSite, op string, fields raftdiagJSON) raftdiagJSON {
+	return n.appendOp(at.appendTo(b), op, fields)
+}
+
+//go:norace
+func (n *raftdiagNode) appendOp(b raftdiagJSON, op string, fields raftdiagJSON) raftdiagJSON {
+	b = b.open().num("instance", n.instance).raw(`,"op":"`).raw(op).raw(`"`)
+	if op == "new" {
+		b = b.text("program", raftdiagProgram)
+	}
+	return append(b, fields...)
+}
+
+// write needs the lock, so that times and numbers ascend.
+//
+//go:norace
+func (n *raftdiagNode) write(line raftdiagJSON) {
 	raftdiagWakePulse()
-	n.file.writeCall(n.id, b)
+	n.file.writeCall(n.id, line)
 }
 
-// writeCall completes a line. The lock must be held, so that times and numbers ascend.
+// repeat writes a call of a checkpoint. The lock must be held.
 //
 //go:norace
-func (f *raftdiagFile) writeCall(id uint64, rest raftdiagJSON) {
-	isCut := f.bytesLeft < 0
-	if isCut {
-		id = 0
-		rest = raftdiagJSON(nil).open().text("op", "cut")
-	}
-
-	f.seq++
-	b := make(raftdiagJSON, 0, raftdiagLineSize).raw(`{"time":"`)
-	b = host.Now().UTC().AppendFormat(b, time.RFC3339Nano)
-	if id != 0 {
-		b = b.raw(`","node":"`).uint(id)
-	}
-	b = b.raw(`","kind":"call"`).num("seq", f.seq)
-
-	f.write(append(b, rest...).raw("}}\n"))
-	f.isEnded = f.isEnded || isCut
-}
-
-// write has no buffer, which a crash would lose. It bypasses os.File, whose lock the race detector sees.
-//
-//go:norace
-func (f *raftdiagFile) write(p []byte) {
-	if f.isEnded {
-		return
-	}
-
-	fd := syscall.Stdin // for its type, which depends on the system
-	*(*uintptr)(unsafe.Pointer(&fd)) = f.fd
-	n, _ := syscall.Write(fd, p)
-	f.bytesLeft -= int64(n)
-	if n == len(p) {
-		return
-	}
-
-	// A trace may end early, but must have no gap. An empty file says so, since that needs no room on a full disk.
-	f.isEnded = true
-	if mark, err := syscall.Open(f.path+".failed", syscall.O_WRONLY|syscall.O_CREAT|syscall.O_CLOEXEC, 0666); err == nil {
-		_ = syscall.Close(mark)
-	}
-}
-
-//go:norace
-func (f *raftdiagFile) close() {
-	fd := syscall.Stdin
-	*(*uintptr)(unsafe.Pointer(&fd)) = f.fd
-	_ = syscall.Close(fd) // nothing is buffered
-	f.isEnded = true
+func (n *raftdiagNode) repeat(at raftdiagSite, op string, fields raftdiagJSON) {
+	n.file.writeCall(n.id, n.appendOp(at.describe(nil), op, fields))
 }

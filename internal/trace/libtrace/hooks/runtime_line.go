@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
-
-	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // A raftdiagJSON is a part of a line. Each field starts with a comma.
@@ -95,6 +93,10 @@ var raftdiagSiteTexts [1024]struct {
 //
 //go:norace
 func (at raftdiagSite) appendTo(b raftdiagJSON) raftdiagJSON {
+	if at[0] == 0 {
+		return b
+	}
+
 	sum := uintptr(0)
 	for _, pc := range at {
 		sum = sum*31 + pc
@@ -112,11 +114,7 @@ func (at raftdiagSite) appendTo(b raftdiagJSON) raftdiagJSON {
 		raftdiagUnlock()
 	}
 
-	// Another goroutine may have made the text, and the race detector checks append but not concatenation.
-	if host.HasRaceDetector {
-		text = (text + " ")[:len(text)]
-	}
-	return b.raw(text)
+	return b.raw(raftdiagOwn(text))
 }
 
 func (at raftdiagSite) describe(b raftdiagJSON) raftdiagJSON {

@@ -58,7 +58,7 @@ func raftdiagRestIfQuiet() {
 // raftdiagMayBeDeadlocked reports whether the pulse may be all that keeps the runtime from ending the process.
 // A server that waits for the network keeps its pulse, or its peers would seem to outlive it.
 func raftdiagMayBeDeadlocked() bool {
-	if !host.MayReportDeadlock() {
+	if raftdiagRecordDir != "" || !host.MayReportDeadlock() { // the check pauses the program, which a recording must not do often
 		return false
 	}
 

@@ -91,3 +91,14 @@ func raftdiagTrimFrames(frames string, keepsArguments bool) string {
 	}
 	return strings.Join(lines, "\n")
 }
+
+// raftdiagExcerpt returns the fields for the stack of one goroutine. If that has exited, they have another stack and are not marked as
+// partial, because its absence is the evidence.
+func raftdiagExcerpt(stacks string, isWhole bool, goroutine uint64) raftdiagJSON {
+	if i := strings.Index(stacks, "goroutine "+strconv.FormatUint(goroutine, 10)+" ["); i >= 0 {
+		stacks = stacks[i:]
+		isWhole = false
+	}
+	first, _, _ := strings.Cut(stacks, "\n\n")
+	return raftdiagJSON(nil).flag("partial", !isWhole || goroutine == 0).text("stacks", first+"\n\n")
+}

@@ -10,7 +10,11 @@ import (
 
 const (
 	raftdiagPatience   = 4        // periods. They are counted, so that a suspended process is not overdue.
-	raftdiagMostDumped = 32 << 20 // bytes of all dumps in a file
+	raftdiagMostDumped = 32 << 20 // bytes of all dumps in one turn of the ring
+
+	// A dump pauses the program. These periods limit how often a recording takes one: see mayDump.
+	raftdiagLongWait     = 32
+	raftdiagDumpInterval = 240
 )
 
 // A raftdiagWatch records the stacks of all goroutines when some work of a node is overdue, and whenever the delay has doubled.
@@ -19,8 +23,10 @@ type raftdiagWatch struct {
 	node          *raftdiagNode
 	method        string
 	goroutine     uint64
-	periods       int // that have begun since the work did; 0 without work
-	periodsAtPoll int // when the goroutine last asked for work
+	periods       int    // that have begun since the work did; 0 without work
+	periodsAtPoll int    // when the goroutine last asked for work
+	beganIn       uint64 // the segment
+	dump          string // the fields that a checkpoint repeats, once the work is overdue
 }
 
 // raftdiagFlushPaths writes what the probes have seen, or is nil. The runtime's lock guards it.
@@ -33,9 +39,11 @@ func init() {
 //go:norace
 func raftdiagOnEvent(e host.Event, dir string) {
 	raftdiagLock()
-	for f := raftdiagFiles; f != nil && e == host.Ended; f = f.next {
-		if f.dir == dir {
+	for f := raftdiagFiles; f != nil; f = f.next {
+		if e == host.Ended && f.dir == dir {
 			f.isEnded = true
+		} else if e == host.Failed {
+			f.keepFailure(dir)
 		}
 	}
 	raftdiagUpdateNeed()
@@ -67,6 +75,8 @@ func (w *raftdiagWatch) set(periods int) {
 	raftdiagLock()
 	w.periods = periods
 	w.periodsAtPoll = 0
+	w.beganIn = w.node.file.segment.number
+	w.dump = ""
 	raftdiagUnlock()
 }
 
@@ -109,18 +119,28 @@ func raftdiagPulse() {
 	raftdiagRestIfQuiet()
 }
 
-// raftdiagCloseFinished closes the files whose tests are over. The lock must be held.
+// raftdiagCloseFinished closes the files whose tests are over, and a recording that has stopped. The lock must be held.
 //
 //go:norace
 func raftdiagCloseFinished() {
 	for link := &raftdiagFiles; *link != nil; {
 		f := *link
-		if raftdiagExists(f.path) && !raftdiagExists(f.dir+"/"+raftdiagFinished) {
+		isOpen := raftdiagExists(f.segment.path)
+		if f.isRecording {
+			if !isOpen && !f.isEnded { // the user has emptied the folder, or removed it
+				f.rotate(0)
+			}
+			isOpen = !f.isEnded
+		} else {
+			isOpen = isOpen && !raftdiagExists(f.dir+"/"+raftdiagFinished)
+		}
+		if isOpen {
 			link = &f.next
 			continue
 		}
 
-		f.close()
+		f.fd.close()
+		f.isEnded = true
 		*link = f.next
 	}
 }
@@ -129,13 +149,14 @@ func raftdiagCloseFinished() {
 //
 //go:norace
 func (f *raftdiagFile) ageWatches(due *raftdiagWatch) *raftdiagWatch {
+	f.periodsSinceDump++
 	for w := f.watches; w != nil; w = w.next {
 		if w.periods == 0 || w.node.isStopped {
 			continue
 		}
 
 		w.periods++
-		if w.isDue() {
+		if w.isDue() && f.mayDump(w.waited()) {
 			w.nextDue = due
 			due = w
 		}
@@ -143,9 +164,25 @@ func (f *raftdiagFile) ageWatches(due *raftdiagWatch) *raftdiagWatch {
 	return due
 }
 
+// mayDump lets a recording follow one stall as it grows, but not the repeated short waits of a slow disk.
+//
+//go:norace
+func (f *raftdiagFile) mayDump(waited int) bool {
+	interval := raftdiagDumpInterval
+	if waited >= raftdiagLongWait {
+		interval = raftdiagLongWait
+	}
+	return !f.isRecording || waited > f.dumpedWait || f.periodsSinceDump >= interval
+}
+
+// waited leaves out the first and the last period, which are incomplete.
+//
+//go:norace
+func (w *raftdiagWatch) waited() int { return w.periods - 2 }
+
 //go:norace
 func (w *raftdiagWatch) isDue() bool {
-	whole := w.periods - 2 // the first and the last period are incomplete
+	whole := w.waited()
 	return whole >= raftdiagPatience && whole&(whole-1) == 0 && w.node.file.stackBytes < raftdiagMostDumped
 }
 
@@ -167,13 +204,23 @@ func raftdiagDump(due *raftdiagWatch) {
 			continue
 		}
 
-		b := raftdiagJSON(nil).open().num("instance", n.instance).text("op", "overdue").text("method", w.method)
-		b = b.num("waited_ms", uint64(w.periods-2)*uint64(host.Period/time.Millisecond)).num("goroutine", w.goroutine)
-
-		// A loop that has just asked for the Ready channel is turning, wherever the dump happens to find it.
-		b = b.flag("polling", w.periods-w.periodsAtPoll <= raftdiagPatience/2)
+		w.writeOverdue(fields)
+		w.dump = string(raftdiagExcerpt(stacks, isWhole, w.goroutine))
 
 		n.file.stackBytes += len(stacks)
-		n.file.writeCall(n.id, append(b, fields...))
+		n.file.dumpedWait = w.waited()
+		n.file.periodsSinceDump = 0
 	}
+}
+
+// writeOverdue needs the lock.
+//
+//go:norace
+func (w *raftdiagWatch) writeOverdue(stacks raftdiagJSON) {
+	b := w.node.appendOp(nil, "overdue", nil).text("method", w.method)
+	b = b.num("waited_ms", uint64(w.waited())*uint64(host.Period/time.Millisecond)).num("goroutine", w.goroutine)
+
+	// A loop that has just asked for the Ready channel is turning, wherever the dump happens to find it.
+	b = b.flag("polling", w.periods-w.periodsAtPoll <= raftdiagPatience/2)
+	w.node.file.writeCall(w.node.id, append(b, stacks...))
 }

@@ -44,6 +44,9 @@ var (
 	holds holdTable
 )
 
+// isOn is false outside of raftdiag run, which alone reads the holds.
+var isOn = host.Getenv(host.DirVariable) != ""
+
 func acquire() {
 	host.RaceOff()
 	guard.Lock()
@@ -72,13 +75,17 @@ func (l Locker) RLock() { l.address().lock(l, true) }
 
 // Unlock ends the hold, and unlocks the mutex.
 func (l Locker) Unlock() {
-	l.address().remove(l)
+	if isOn {
+		l.address().remove(l)
+	}
 	l.Mutex.Unlock()
 }
 
 // RUnlock is Unlock for a reader.
 func (l Locker) RUnlock() {
-	l.address().remove(l)
+	if isOn {
+		l.address().remove(l)
+	}
 	l.Mutex.(*sync.RWMutex).RUnlock()
 }
 
@@ -87,6 +94,11 @@ type Cond struct{ *sync.Cond }
 
 // Wait ends the hold for as long as it waits, because the mutex is then free.
 func (c Cond) Wait() {
+	if !isOn {
+		c.Cond.Wait()
+		return
+	}
+
 	l := Locker{Mutex: c.L}
 	at := l.address().remove(l)
 
@@ -101,7 +113,7 @@ func (c Cond) Wait() {
 //
 //go:noinline
 func (m *Mutex) lock(l Locker, isShared bool) {
-	if l.File == "" {
+	if isOn && l.File == "" {
 		_, l.File, l.Line, _ = runtime.Caller(3)
 	}
 
@@ -111,7 +123,7 @@ func (m *Mutex) lock(l Locker, isShared bool) {
 		l.Mutex.Lock()
 	}
 
-	if m != nil {
+	if isOn && m != nil {
 		m.add(l, isShared)
 	}
 }

@@ -6,6 +6,21 @@ import (
 	"testing"
 )
 
+func TestMain(m *testing.M) {
+	isOn = true
+	m.Run()
+}
+
+func TestOff(t *testing.T) {
+	isOn = false
+	defer func() { isOn = true }()
+
+	l := Locker{"a.go", 11, 10, new(sync.Mutex)}
+	l.Lock()
+	wantLines(t)
+	l.Unlock()
+}
+
 func wantLines(t *testing.T, want ...int) {
 	t.Helper()
 	var table holdTable

@@ -30,7 +30,9 @@ type watchdog struct {
 }
 
 func init() {
-	host.Subscribe(&host.Subscriber{OnBeat: new(watchdog).tick, OnEvent: restBetweenTests})
+	if isOn {
+		host.Subscribe(&host.Subscriber{OnBeat: new(watchdog).tick, OnEvent: restBetweenTests})
+	}
 }
 
 func (w *watchdog) tick() {
