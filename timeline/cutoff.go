@@ -40,3 +40,6 @@ func cutOff(lanes []*Lane, mark *record) []*Lane {
 
 // VisitUncut is like Visit, but also has the events after the failure of a test. See [Timeline.IsCutOff].
 func (t *Timelines) VisitUncut(group string, see func([]*Timeline)) { t.visit(group, true, see) }
+
+// BuildUncut is like Build, but also has those events.
+func (t *Timelines) BuildUncut(group string) []*Timeline { return t.buildGroup(group, true, nil) }

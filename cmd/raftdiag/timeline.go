@@ -45,7 +45,8 @@ For logs without Raft messages, it prints only the state and the events.
 
 The events are those around the start of the incident, or all between --since and
 --until. --full lists every event, message and proposal. --index follows another
-entry.
+entry. For a traced test, the summary ends at its first failure or its teardown, and
+the lists of messages go on to the end.
 
 --columns prints all events in one column per node instead, followed by the leader's
 view of each follower's log (match and next). --topic filters the events.

@@ -105,7 +105,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 
 	found := &timelineResult{transcripts: []raftdiag.Transcript{}, names: names}
 	if x.listsMessages() {
-		found.transcripts = x.listTranscripts(groups, rep, f)
+		found.transcripts = x.listTranscripts(buildListings(logs, groups), rep, f)
 	}
 	if len(all.Groups()) <= 1 {
 		chosen = x.query.Groups // server logs may name groups that have no messages
@@ -218,11 +218,16 @@ func hasMessages(l *timeline.Lane) bool {
 
 // listTranscripts returns the transcript of each life of each group. The last of a group has the statements at which its
 // messages end. rep may be nil.
-func (x *timelineRequest) listTranscripts(groups [][]*timeline.Timeline, rep *raftdiag.Report, f timeline.Filter) []raftdiag.Transcript {
+func (x *timelineRequest) listTranscripts(groups []listing, rep *raftdiag.Report, f timeline.Filter) []raftdiag.Transcript {
 	list := []raftdiag.Transcript{}
-	for _, lives := range groups {
+	for _, group := range groups {
+		lives := group.lives
 		for _, t := range lives {
-			list = append(list, t.Transcript(f))
+			transcript := t.Transcript(f)
+			if group.note != "" {
+				transcript.Notes = append(transcript.Notes, group.note)
+			}
+			list = append(list, transcript)
 			if x.grid != nil {
 				x.grid.add(t, &list[len(list)-1], f)
 			}
@@ -267,14 +272,10 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 	}
 
 	var events []raftdiag.Saying
-	transcripts := slices.Clone(found.transcripts)
 	for _, lives := range groups {
 		parts, own := logs.Timeline(x.query, rep, lives, f)
-		if x.listsMessages() {
-			for i := range parts {
-				parts[i].Transcript = &transcripts[parts[i].Life]
-			}
-			transcripts = transcripts[len(lives):]
+		if len(parts) > 0 {
+			parts = withTranscripts(parts, lives[0].Group, found.transcripts)
 		}
 		view.Parts, events = append(view.Parts, parts...), append(events, own...)
 	}
@@ -304,6 +305,21 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 		}
 	}
 	return view
+}
+
+// withTranscripts gives each life of a group its messages. A life that began after the test had failed has nothing else.
+func withTranscripts(parts []report.TimelinePart, group string, all []raftdiag.Transcript) []report.TimelinePart {
+	own := slices.DeleteFunc(slices.Clone(all), func(t raftdiag.Transcript) bool { return t.Group != group })
+	for life := range own {
+		i := slices.IndexFunc(parts, func(p report.TimelinePart) bool { return p.Life == life })
+		if i < 0 {
+			i = len(parts)
+			parts = append(parts, report.TimelinePart{Judged: parts[0].Judged, Life: life})
+		}
+		parts[i].Transcript = &own[life]
+		parts[i].Lives = len(own)
+	}
+	return parts
 }
 
 // dropSilent removes the transcripts without messages where the servers' own lines take their place, and warns if a filter

@@ -191,7 +191,16 @@ func (t *Trace) Uncut(open func(source string, order int) func(*raftdiag.Event))
 	if !slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.hasLaterWork }) {
 		return nil
 	}
+	return t.Whole(open)
+}
 
+// IsCutOff reports whether the cluster of a name is judged at a cutoff. t may be nil.
+func (t *Trace) IsCutOff(name string) bool {
+	return t != nil && slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.Name == name && c.cutoff != 0 })
+}
+
+// Whole is like [Trace.Uncut], whatever follows the cutoffs.
+func (t *Trace) Whole(open func(source string, order int) func(*raftdiag.Event)) *Trace {
 	whole := &Trace{spool: t.spool, dictionary: t.dictionary}
 	emitters := map[string]func(*raftdiag.Event){}
 	for _, s := range t.segments {
