@@ -28,7 +28,7 @@ var paperNames = map[raftdiag.MessageType]string{
 // Raft, hashicorp/raft and openraft, raft-rs's in a program on that library, and otherwise that of etcd's raft.
 func NameMessage(g *raftdiag.Group, t raftdiag.MessageType) string {
 	switch {
-	case usesPaperNames(g):
+	case UsesPaperNames(g):
 		return cmp.Or(paperNames[t], t.String())
 	case uses(g, raftdiag.RaftRs):
 		return causes.InRaftRsNames(t.String())
@@ -40,7 +40,8 @@ func uses(g *raftdiag.Group, library raftdiag.System) bool {
 	return g != nil && (g.Library == library || deref(g.Replay).Contract == string(library))
 }
 
-func usesPaperNames(g *raftdiag.Group) bool {
+// UsesPaperNames reports whether the program of a group names its messages as the Raft paper does.
+func UsesPaperNames(g *raftdiag.Group) bool {
 	return IsHandWritten(g) || uses(g, raftdiag.HashicorpRaft) || uses(g, "openraft")
 }
 
@@ -53,7 +54,7 @@ type MessageNames struct{ Append, Response, Responses, Snapshot string }
 func NameMessages(g *raftdiag.Group) MessageNames {
 	response := NameMessage(g, raftdiag.MsgAppResp)
 	names := MessageNames{NameMessage(g, raftdiag.MsgApp), response, response, NameMessage(g, raftdiag.MsgSnap)}
-	if usesPaperNames(g) {
+	if UsesPaperNames(g) {
 		names.Responses = "replies"
 	}
 	return names
@@ -62,7 +63,7 @@ func NameMessages(g *raftdiag.Group) MessageNames {
 // SpellMessages gives the message types in the sentences of an answer the names of the group's library. The judges of logs use
 // those of etcd's raft.
 func SpellMessages(a *raftdiag.Answer, g *raftdiag.Group) {
-	if !uses(g, raftdiag.RaftRs) && !usesPaperNames(g) {
+	if !uses(g, raftdiag.RaftRs) && !UsesPaperNames(g) {
 		return
 	}
 

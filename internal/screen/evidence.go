@@ -81,7 +81,7 @@ func Quote(q raftdiag.Quote, dir string) Evidence {
 	return x
 }
 
-// QuoteIn is [Quote] with the node names of a group, and in the paper's words for a hand-written Raft.
+// QuoteIn is [Quote] with the node names of a group, and in the paper's words for a program that uses them.
 func QuoteIn(g *raftdiag.Group, q raftdiag.Quote, dir string) Evidence {
 	x, names, hasNodeZero := Quote(q, dir), raftdiag.NodeNames{}, false
 	for _, n := range g.Nodes {
@@ -90,6 +90,8 @@ func QuoteIn(g *raftdiag.Group, q raftdiag.Quote, dir string) Evidence {
 	}
 	if answer.IsHandWritten(g) {
 		x.Text = cmp.Or(logtext.InPaperTerms(q.Text, hasNodeZero && !slices.Contains(g.Replay.Untraced, "vote")), x.Text)
+	} else if answer.UsesPaperNames(g) && strings.Contains(q.Text, `"type":"Msg`) { // an adapter's message
+		x.Text = cmp.Or(logtext.InPaperTerms(q.Text, false), x.Text)
 	}
 	x.Text = names.Replace(x.Text)
 	return x

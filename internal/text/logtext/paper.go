@@ -12,13 +12,16 @@ type paperForm struct {
 }
 
 var paperForms = map[string]paperForm{
-	"MsgVote":        {"RequestVote", "term:term index:lastLogIndex log_term:lastLogTerm"},
-	"MsgPreVote":     {"PreVote", "term:term index:lastLogIndex log_term:lastLogTerm"},
-	"MsgApp":         {"AppendEntries", "term:term index:prevLogIndex log_term:prevLogTerm entries:entries commit:leaderCommit"},
-	"MsgSnap":        {"InstallSnapshot", "term:term snapshot:lastIncludedIndex"},
-	"MsgVoteResp":    {"reply", "term:term reject:voteGranted"},
-	"MsgPreVoteResp": {"PreVote reply", "term:term reject:voteGranted"},
-	"MsgAppResp":     {"reply", "term:term reject:success index:index"},
+	"MsgVote":          {"RequestVote", "term:term index:lastLogIndex log_term:lastLogTerm"},
+	"MsgPreVote":       {"PreVote", "term:term index:lastLogIndex log_term:lastLogTerm"},
+	"MsgApp":           {"AppendEntries", "term:term index:prevLogIndex log_term:prevLogTerm entries:entries commit:leaderCommit"},
+	"MsgSnap":          {"InstallSnapshot", "term:term snapshot:lastIncludedIndex"},
+	"MsgHeartbeat":     {"heartbeat", "term:term"},
+	"MsgHeartbeatResp": {"heartbeat reply", "term:term"},
+	"MsgTimeoutNow":    {"TimeoutNow", "term:term"},
+	"MsgVoteResp":      {"reply", "term:term reject:voteGranted"},
+	"MsgPreVoteResp":   {"PreVote reply", "term:term reject:voteGranted"},
+	"MsgAppResp":       {"reply", "term:term reject:success index:index"},
 
 	"boot":      {"started with", "term:currentTerm vote:votedFor last:lastLogIndex snapshot:lastIncludedIndex"},
 	"state":     {"set", "term:currentTerm vote:votedFor"},
@@ -65,8 +68,9 @@ func InPaperTerms(line string, omitsZero bool) string {
 
 	v["reject"] = map[string]string{"true": "false", "false": "true"}[v["reject"]]
 	for pair := range strings.FieldsSeq(form.fields) {
-		if key, name, _ := strings.Cut(pair, ":"); v[key] != "" {
-			text += " " + name + "=" + v[key]
+		key, name, _ := strings.Cut(pair, ":")
+		if value := cmp.Or(v["signed_"+key], v[key]); value != "" {
+			text += " " + name + "=" + value
 		}
 	}
 

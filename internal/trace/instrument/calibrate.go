@@ -16,6 +16,7 @@ type conventions struct {
 	requestShift                        [probe.TypeSnapshot + 1]int64 // by the type of request
 	acceptsMinusOne                     [probe.TypeSnapshot + 1]bool  // likewise; that index then stands for an empty log
 
+	rejectsNegative    bool // see isNegativeRejected
 	hasExclusiveCommit bool // see makeCommitInclusive
 	isEncoded          bool // the number of entries in a request is unknown
 
@@ -125,6 +126,22 @@ func (r *run) calibrateRequests() {
 	}
 
 	r.requestShift[probe.TypeSnapshot] = r.requestShift[probe.TypeAppend]
+	r.rejectsNegative = r.isNegativeRejected()
+}
+
+// isNegativeRejected reports whether followers reject a negative prevLogIndex of their own term, and never accept one.
+func (r *run) isNegativeRejected() (isRejected bool) {
+	for _, c := range r.calls {
+		h := c.sent.values
+		if h[probe.HeaderType] != probe.TypeAppend || h[probe.HeaderIndex]+r.requestShift[probe.TypeAppend] >= 0 || c.left == nil {
+			continue
+		}
+		if c.left.values[probe.ResponseOK] == 1 {
+			return false
+		}
+		isRejected = isRejected || !c.isIgnoredAsStale()
+	}
+	return isRejected
 }
 
 // countTermsFromZero adds 1 to all terms of a program whose nodes start in term -1.

@@ -55,9 +55,10 @@ func (r *run) envelope(c *call, typ string, from, to, term int64) string {
 	return fmt.Sprintf(`,"type":"%s","from":%q,"to":%q,"request":%d,"term":%d`, typ, r.names[from], r.names[to], c.number, max(term, 0))
 }
 
-// sentIndex is requestIndex, except that an unsigned index that has underflowed keeps its value.
+// sentIndex is requestIndex, except that a negative index is no index 0 if it has underflowed, or if the program itself rejects it.
 func (r *run) sentIndex(h []int64) uint64 {
-	if kind := int(h[probe.HeaderType]); r.hasUnsignedIndex(kind) && !r.acceptsMinusOne[kind] {
+	kind := int(h[probe.HeaderType])
+	if r.hasUnsignedIndex(kind) && !r.acceptsMinusOne[kind] || kind == probe.TypeAppend && r.rejectsNegative {
 		return uint64(h[probe.HeaderIndex] + r.requestShift[kind])
 	}
 	return uint64(r.requestIndex(h))
@@ -84,6 +85,20 @@ func toIndex(value int64, isUnsigned bool) uint64 {
 	return uint64(max(value, 0))
 }
 
+// signedField keeps a negative value, which the key of an index cannot hold. One that the shift makes 0 is the program's own way of
+// saying "no entry".
+func signedField(key string, value, shift int64, isUnsigned bool) string {
+	if isUnsigned || value >= 0 || value+shift >= 0 {
+		return ""
+	}
+	return fmt.Sprintf(`,"signed_%s":%d`, key, value+max(shift, 0))
+}
+
+func (r *run) signedRequestField(key string, h []int64) string {
+	kind := int(h[probe.HeaderType])
+	return signedField(key, h[probe.HeaderIndex], r.requestShift[kind], r.hasUnsignedIndex(kind))
+}
+
 // commitIndex is toIndex for a value of commitIndex, leaderCommit or lastApplied. An exclusive 0 has been made negative here.
 func (r *run) commitIndex(value int64, isUnsigned bool) uint64 {
 	return toIndex(value+r.commitShift, isUnsigned && !r.hasExclusiveCommit)
@@ -93,6 +108,7 @@ func (r *run) requestFields(c *call, h []int64) string {
 	typ := c.voteType()
 	index := r.requestIndex(h)
 	fields := fmt.Sprintf(`,"log_term":%d,"index":%d`, max(h[probe.HeaderLogTerm], 0)*probe.Flag(index > 0), r.sentIndex(h))
+	fields += r.signedRequestField("index", h)
 
 	switch h[probe.HeaderType] {
 	case probe.TypeAppend:
@@ -100,10 +116,12 @@ func (r *run) requestFields(c *call, h []int64) string {
 		if !r.isEncoded {
 			fields += fmt.Sprintf(`,"entries":%d`, h[probe.HeaderEntries])
 		}
-		fields += fmt.Sprintf(`,"commit":%d`, r.commitIndex(h[probe.HeaderCommit], r.hasUnsignedHeader(probe.TypeAppend, probe.HeaderCommit)))
+		isUnsigned := r.hasUnsignedHeader(probe.TypeAppend, probe.HeaderCommit)
+		fields += fmt.Sprintf(`,"commit":%d`, r.commitIndex(h[probe.HeaderCommit], isUnsigned))
+		fields += signedField("commit", h[probe.HeaderCommit], r.commitShift, isUnsigned)
 	case probe.TypeSnapshot:
 		typ = "MsgSnap"
-		fields = fmt.Sprintf(`,"snapshot":%d`, index)
+		fields = fmt.Sprintf(`,"snapshot":%d`, index) + r.signedRequestField("snapshot", h)
 	}
 	return r.envelope(c, typ, c.sent.node.id, c.to, h[probe.HeaderTerm]) + fields
 }
@@ -124,7 +142,7 @@ func (r *run) responseFields(c *call, response []int64) string {
 	case probe.TypeAppend:
 		fields = fmt.Sprintf(`,"index":%d`, index+h[probe.HeaderEntries])
 		if !isAccepted {
-			fields = fmt.Sprintf(`,"index":%d`, r.sentIndex(h))
+			fields = fmt.Sprintf(`,"index":%d`, r.sentIndex(h)) + r.signedRequestField("index", h)
 		}
 		if conflict := response[probe.ResponseHint]; !isAccepted && conflict > 0 {
 			fields += fmt.Sprintf(`,"hint":%d`, conflict+r.requestShift[probe.TypeAppend]-1)
@@ -240,8 +258,10 @@ func (r *run) addApplies(n *incarnation) {
 	apply := func(e *record) {
 		d := probe.Delivery(e.values)
 		if isCommand(e.values) {
-			index := toIndex(d[probe.DeliveryIndex]+r.applyShift, isUnsigned(r.program.delivery[probe.DeliveryIndex]))
-			e.emit(n, sites[d], "applied", `,"index":%d%s`, index, hashField(d[probe.DeliveryHash]))
+			isUnsigned := isUnsigned(r.program.delivery[probe.DeliveryIndex])
+			index := toIndex(d[probe.DeliveryIndex]+r.applyShift, isUnsigned)
+			signed := signedField("index", d[probe.DeliveryIndex], r.applyShift, isUnsigned)
+			e.emit(n, sites[d], "applied", `,"index":%d%s%s`, index, signed, hashField(d[probe.DeliveryHash]))
 		} else if index := d[probe.DeliverySnapshot] + r.applyShift; index > 0 {
 			snapshots[d[probe.DeliverySnapshot]] = e
 			e.emit(n, sites[d], "applied", `,"index":%d,"snapshot":%[1]d`, index)
@@ -268,10 +288,11 @@ func (r *run) addApplies(n *incarnation) {
 
 // addAppliedField follows lastApplied in a program without an apply channel. One assignment may cover a batch.
 func (r *run) addAppliedField(e *record, before int64) {
-	applied := r.commitIndex(e.state[probe.SlotApplied], isUnsigned(r.program.state[probe.SlotApplied]))
+	isUnsigned := isUnsigned(r.program.state[probe.SlotApplied])
+	applied := r.commitIndex(e.state[probe.SlotApplied], isUnsigned)
 	index := int64(applied)
-	if index < 0 {
-		e.emit(e.node, e.site, "applied", `,"index":%d`, applied)
+	if signed := signedField("index", e.state[probe.SlotApplied], r.commitShift, isUnsigned); index < 0 || signed != "" {
+		e.emit(e.node, e.site, "applied", `,"index":%d%s`, applied, signed)
 		return
 	}
 

@@ -85,6 +85,7 @@ type stateWriter struct {
 	termAndVoteText string
 	log             logEnd
 	commit          int64
+	signedCommit    string // see signedField
 	progress        map[progressKey]progress
 	saved           probe.State
 	savedLog        logEnd
@@ -106,7 +107,10 @@ func (l logEnd) isStill(before logEnd) bool {
 // A progressKey has the term, because a new leader may replace the whole slices.
 type progressKey struct{ term, peer int64 }
 
-type progress struct{ next, match uint64 }
+type progress struct {
+	next, match             uint64
+	signedNext, signedMatch string // see signedField
+}
 
 func (r *run) addState(n *incarnation) {
 	w := stateWriter{
@@ -237,9 +241,11 @@ func (w *stateWriter) addCommitIn(steps []*record, isLogSettled bool) {
 
 // addCommit takes the entry's term from tail, the run-length encoded terms at the end of the log.
 func (w *stateWriter) addCommit(e *record, tail []int64) {
-	commit := w.commitIndex(e.state[probe.SlotCommit], isUnsigned(w.program.state[probe.SlotCommit]))
+	isUnsigned := isUnsigned(w.program.state[probe.SlotCommit])
+	commit := w.commitIndex(e.state[probe.SlotCommit], isUnsigned)
+	signed := signedField("index", e.state[probe.SlotCommit], w.commitShift, isUnsigned)
 	index := int64(commit) // negative after an underflow
-	if index == w.commit || !w.covers("commit") {
+	if index == w.commit && signed == w.signedCommit || !w.covers("commit") {
 		return
 	}
 
@@ -258,8 +264,9 @@ func (w *stateWriter) addCommit(e *record, tail []int64) {
 	}
 
 	w.commit = index
-	if commit > 0 {
-		e.emit(w.node, e.site, "entry", `%s,"index":%d`, optional("term", term), commit)
+	w.signedCommit = signed
+	if commit > 0 || signed != "" {
+		e.emit(w.node, e.site, "entry", `%s,"index":%d%s`, optional("term", term), commit, signed)
 	}
 }
 
@@ -269,11 +276,14 @@ func (w *stateWriter) addProgress(e *record, later []*record) {
 	key := progressKey{term: e.state[probe.SlotTerm], peer: peer}
 
 	now := w.progress[key]
-	value := e.progress() + w.requestShift[probe.TypeAppend]
+	shift := w.requestShift[probe.TypeAppend]
+	value := e.progress() + shift
 	if e.isMatch() {
 		now.match = toIndex(value, hasUnsignedElements(w.program.match))
+		now.signedMatch = signedField("match", e.progress(), shift, hasUnsignedElements(w.program.match))
 	} else {
 		now.next = toIndex(value, hasUnsignedElements(w.program.next))
+		now.signedNext = signedField("next", e.progress(), shift, hasUnsignedElements(w.program.next))
 	}
 
 	// If commitIndex has its own way of counting, so may these.
@@ -288,7 +298,8 @@ func (w *stateWriter) addProgress(e *record, later []*record) {
 	if now.next <= now.match && slices.ContainsFunc(later[:min(len(later), 20)], isOtherHalf) {
 		return
 	}
-	e.emit(w.node, e.site, "progress", `,"peer":%q%s,"match":%d`, w.names[peer], optional("next", now.next), now.match)
+	e.emit(w.node, e.site, "progress", `,"peer":%q%s,"match":%d%s`, w.names[peer], optional("next", now.next), now.match,
+		now.signedNext+now.signedMatch)
 }
 
 func hasUnsignedElements(f field) bool {

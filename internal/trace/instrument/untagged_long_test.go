@@ -224,3 +224,19 @@ func TestUnderflowedState(t *testing.T) {
 	runTraced(t, dir, "go", "test", "-trimpath", "-run", "Unreliable").traces["TestUnreliable"].expect(t,
 		[3]string{"kind=entry node=a", "index", underflowed}, [3]string{"kind=progress peer=c", "next", "1 2 " + underflowed})
 }
+
+func TestNegativeIndex(t *testing.T) {
+	dir := copyProgram(t, "typed", inNode("n.nextIndex[peer]--", "n.nextIndex[peer] = 0", "n.log[prev].Term", "n.log[prev&^(prev>>63)].Term",
+		"req.PrevLogIndex > ", "req.PrevLogIndex < 0 || req.PrevLogIndex > ")...)
+
+	const request = "kind=sent type=MsgApp node=b to=c signed_index=-1"
+	runTraced(t, dir, "go", "test", "-trimpath", "-run", "Failover").traces["TestFailover"].expect(t,
+		[3]string{request, "index", "1.8446744073709552e+19"})
+}
+
+func TestNegativeState(t *testing.T) {
+	dir := copyProgram(t, "typed", inNode("n.commitIndex = n.nextIndex[peer] - 1", "n.commitIndex = -2; n.nextIndex[peer] = -3")...)
+
+	runTraced(t, dir, "go", "test", "-trimpath", "-run", "Unreliable").traces["TestUnreliable"].expect(t,
+		[3]string{"kind=entry node=a", "signed_index", "-2"}, [3]string{"kind=progress signed_next=-3", "peer", "c"})
+}

@@ -41,7 +41,7 @@ func headerOf(e *raftdiag.Event) header {
 
 // hasUnderflowed reports whether e is an append with a negative prevLogIndex, or the rejection of one.
 func hasUnderflowed(e *raftdiag.Event) bool {
-	isMessage := e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received
+	isMessage := slices.Contains([]raftdiag.Kind{raftdiag.Sent, raftdiag.Received, raftdiag.SendFailed, raftdiag.StepFailed}, e.Kind)
 	return isMessage && e.Index > mostIndex && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgAppResp && e.Reject)
 }
 

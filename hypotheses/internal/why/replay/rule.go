@@ -78,7 +78,7 @@ func (r *replay) listValues(d *deviation, subjects []string) rule.Values {
 		"outstanding":   textIf(d.rival != nil, " after a call to "+d.rival.phrase()+" got no response"),
 
 		"term":       formatTerm(d.term),
-		"got.index":  d.got.index,
+		"got.index":  int64(d.got.index), // which shows an underflow as a negative number
 		"got.term":   formatTerm(d.got.term),
 		"got.ends":   describeEnd(d.got),
 		"want.index": d.want.index,
@@ -101,7 +101,7 @@ func (r *replay) listValues(d *deviation, subjects []string) rule.Values {
 	if q := d.request; q != nil {
 		values["request"] = rpcName(q.kind)
 		values["request.term"] = formatTerm(q.term)
-		values["request.prev"] = q.prev.index
+		values["request.prev"] = int64(q.prev.index)
 		values["entries"] = fmt.Sprint(q.entries(), phrase.Plural(q.entries(), " entry", " entries"))
 		values["sender"] = q.from.phrase()
 		values["response"] = describeResponse(q)
