@@ -66,6 +66,20 @@ func Writer(path string) string {
 	return host
 }
 
+var segmentName = regexp.MustCompile(`^((?:.*[/\\])?calls-[^/\\]+)-(\d+-\d+-\d+)\.jsonl$`)
+
+// Segment recognises a file of the flight recorder, calls-LIBRARY-NODE-STARTED-PID-NUMBER.jsonl. It returns the name that the files
+// of one node share, and three numbers that order them by age.
+func Segment(path string) (ring, order string, ok bool) {
+	if !strings.Contains(path, "calls-") { // sorting a large folder calls this often
+		return "", "", false
+	}
+	if m := segmentName.FindStringSubmatch(path); m != nil {
+		return m[1], m[2], true
+	}
+	return "", "", false
+}
+
 // Run recognises the logs of successive runs of one container: 0.log and 1.log, or previous.log and current.log. It returns
 // their common name and the run's chronological number.
 func Run(path string) (stem string, n int, ok bool) {

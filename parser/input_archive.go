@@ -30,7 +30,7 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 		var found *intake.Found
 		var err error
 		switch {
-		case s.err != nil:
+		case s.err != nil, s.segment != nil:
 			out = append(out, s)
 			continue
 		case s.held != nil:
@@ -92,6 +92,9 @@ func (s *source) open() (io.ReadSeekCloser, error) {
 	}
 	if s.held != nil {
 		return s.held.Open(), nil
+	}
+	if s.segment != nil {
+		return s.segment.open(), nil
 	}
 	if s.copy != nil {
 		return s.copy.open(), nil

@@ -29,6 +29,11 @@ func (r *Result) Close() error {
 	}
 
 	r.spools = nil
+	for _, file := range r.segments {
+		first = cmp.Or(first, file.Close())
+	}
+
+	r.segments = nil
 	for _, d := range []*intake.Desk{r.desk, r.copies} {
 		if d != nil {
 			first = cmp.Or(first, d.Close())

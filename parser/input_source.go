@@ -38,11 +38,12 @@ type source struct {
 	info       fs.FileInfo
 	pipe       bool
 	kind       intake.Packing
-	in         *spooled    // set for a pipe, once it has been inspected
-	held       *Held       // set if the caller supplies the text
-	copy       *spool      // the saved content of a pipe
-	log        *intake.Log // set if the text had to be converted
-	archive    *archive    // the archive that it is in
+	in         *spooled     // set for a pipe, once it has been inspected
+	held       *Held        // set if the caller supplies the text
+	segment    *openSegment // set for a file of the flight recorder
+	copy       *spool       // the saved content of a pipe
+	log        *intake.Log  // set if the text had to be converted
+	archive    *archive     // the archive that it is in
 	emit       func(*raftdiag.Event)
 	marks      []mark
 
@@ -366,6 +367,10 @@ func rotationOf(path string) rotation {
 	dir, base := filepath.Split(path)
 	for _, end := range []string{".gz", ".zst", ".zstd", ".xz", ".bz2"} {
 		base = strings.TrimSuffix(base, end)
+	}
+
+	if ring, order, ok := intake.Segment(dir + base); ok {
+		return rotation{stem: ring, rotated: true, date: order}
 	}
 
 	at, end := dateIn(base)

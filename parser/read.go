@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -63,6 +64,7 @@ type Result struct {
 	sources  map[string]*source
 	streams  map[*source]*resolver
 	spools   []*spool
+	segments []*os.File
 	desk     *intake.Desk
 	copies   *intake.Desk // of compressed files that are quoted often
 	archives []*archive
@@ -97,7 +99,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	}
 
 	res := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}}
-	all := res.openArchives(ctx, applyRename(o.Rename, expand(inputs, o.Held...)), &o)
+	all := res.openArchives(ctx, applyRename(o.Rename, res.openSegments(expand(inputs, o.Held...))), &o)
 	joinPieces(all, o.Formats)
 	res.formats, res.all = o.Formats, slices.Clone(all)
 	if o.Converted != nil && slices.ContainsFunc(all, (*source).isConverted) {

@@ -2,9 +2,11 @@ package watch
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -13,12 +15,12 @@ import (
 // not show that a cluster still works.
 const StateSilent raftdiag.AnswerState = "silent"
 
-// An Alert announces a change in the answer's state, cause, certainty, group or nodes.
+// An Alert announces a change in the answer's state, cause, certainty, group, nodes or source line.
 type Alert struct {
 	Time     time.Time            `json:"time"`     // when it was announced, by this machine's clock
 	State    raftdiag.AnswerState `json:"state"`    // that of Answer, or StateSilent
 	Previous raftdiag.AnswerState `json:"previous"` // the state of the previous alert; empty in the first
-	Summary  string               `json:"summary"`  // one or two sentences
+	Summary  string               `json:"summary"`  // one or two sentences, and the source line that they are about
 	Answer   *raftdiag.Answer     `json:"answer"`
 }
 
@@ -36,7 +38,8 @@ func (a *Alert) isChangeFrom(earlier *Alert) bool {
 	isAboutCause := a.State == raftdiag.Impaired && len(now.CauseNodes) > 0
 	isSameSubject := now.Scope == before.Scope && now.Group == before.Group && (isAboutCause || slices.Equal(now.Nodes, before.Nodes))
 	isSameCause := causeOf(now) == causeOf(before) && now.Certainty == before.Certainty && slices.Equal(now.CauseNodes, before.CauseNodes)
-	return !isSameSubject || !isSameCause
+	hasNewPlace := placeOf(now) != "" && placeOf(now) != placeOf(before)
+	return !isSameSubject || !isSameCause || hasNewPlace
 }
 
 // isMilderThan reports whether the alert may be a stage in the recovery from earlier, which may be nil: writes succeed again,
@@ -49,6 +52,51 @@ func (a *Alert) isMilderThan(earlier *Alert) bool {
 		return a.State == raftdiag.Impaired && earlier.State == raftdiag.Down
 	}
 	return earlier.Answer.Cause != nil && (a.Answer.Cause == nil || isLessCertain(a.Answer.Certainty, earlier.Answer.Certainty))
+}
+
+// summarize adds to the summary of an answer the source line that the first screen has below it.
+func summarize(a *raftdiag.Answer) string {
+	d := locatedDeviation(a)
+	if d == nil {
+		return screen.Summary(a)
+	}
+
+	text := screen.Summary(a)
+	if !d.Explains && !strings.Contains(text, d.Summary) {
+		text += " Suspect: " + d.Summary
+	}
+
+	word := " At "
+	if d.IsNear {
+		word = " Near "
+	}
+	text += word + d.Location.String()
+	if d.Location.Function != "" {
+		text += ", in " + d.Location.Function
+	}
+	if d.Location.Source == "" {
+		return text + "."
+	}
+	return text + ": " + d.Location.Source
+}
+
+// locatedDeviation returns the deviation that an answer blames or suspects, if its line is known, or nil.
+func locatedDeviation(a *raftdiag.Answer) *raftdiag.Deviation {
+	if len(a.Deviations) == 0 || answer.IsAllClear(a) {
+		return nil
+	}
+	if d := &a.Deviations[0]; d.Location != nil && (d.Explains || d.IsSuspect) {
+		return d
+	}
+	return nil
+}
+
+// placeOf returns FILE:LINE of that deviation, or "".
+func placeOf(a *raftdiag.Answer) string {
+	if d := locatedDeviation(a); d != nil {
+		return d.Location.String()
+	}
+	return ""
 }
 
 func causeOf(a *raftdiag.Answer) string {
@@ -68,7 +116,7 @@ type alerter struct {
 
 // observe records the newest answer. silence is nil unless all logs have stopped.
 func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) {
-	next := &Alert{State: a.State, Summary: screen.Summary(a), Answer: a}
+	next := &Alert{State: a.State, Summary: summarize(a), Answer: a}
 	if silence != nil && a.State != raftdiag.Down {
 		next.State, next.Summary = StateSilent, silence.What
 	}

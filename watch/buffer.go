@@ -25,6 +25,8 @@ type compressedBlock struct {
 	packed []byte
 	size   int
 	lines  int64
+
+	startsSegment bool
 }
 
 func (t *logBuffer) add(data []byte) {
@@ -46,11 +48,13 @@ func (t *logBuffer) add(data []byte) {
 	}
 }
 
-// compressBlock compresses the first end uncompressed bytes into a block. Readers may still hold
-// those bytes.
+// compressBlock compresses the first end uncompressed bytes into a block, which ends before the next segment of a trace.
+// Readers may still hold those bytes.
 func (t *logBuffer) compressBlock(end int) {
+	end = findNextSegment(t.rest[:end])
 	b := t.rest[:end]
-	t.pieces = append(t.pieces, compressedBlock{s2.Encode(nil, b), end, int64(bytes.Count(b, []byte{'\n'}))})
+	packed := bytes.Clone(s2.Encode(nil, b)) // the encoder allocates for the worst case
+	t.pieces = append(t.pieces, compressedBlock{packed, end, int64(bytes.Count(b, []byte{'\n'})), startsSegment(b)})
 	t.rest = append([]byte(nil), t.rest[end:]...)
 }
 

@@ -50,6 +50,11 @@ func (x *Incident) isUnproven() bool {
 	return x.Verdict == raftdiag.Undecided || x.Verdict == raftdiag.Degraded && x.label == screen.Unknown
 }
 
+// saysSameAs ignores the sentence if both name the same source line, since a trace's counts and durations change with each diagnosis.
+func (x *Incident) saysSameAs(o *Incident) bool {
+	return x.What == o.What || x.place != "" && x.place == o.place
+}
+
 // isOver reports whether the incident has ended. A violation never does.
 func (x *Incident) isOver() bool { return !x.Open && !x.State }
 
@@ -93,7 +98,7 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 		}
 
 		x.keepCause(&e.Incident)
-		hasNewDiagnosis := e.Cause != x.Cause || e.Verdict != x.Verdict || e.What != x.What
+		hasNewDiagnosis := e.Cause != x.Cause || e.Verdict != x.Verdict || !e.saysSameAs(&x)
 		hasNewEnd := e.Open != x.Open || !x.Open && x.End.Sub(e.End) > timeTolerance
 		if hasNewDiagnosis || hasNewEnd {
 			e.since = now
@@ -206,7 +211,8 @@ func (e *trackedIncident) hasNewCause() bool {
 	hasNewVerdict := e.announced.Verdict != e.Verdict && (e.Cause == "" || e.Verdict.Worse(e.announced.Verdict))
 	hasSecondFault := e.announced.also == "" && e.also != ""
 	hasNewState := e.Open && e.label != e.announced.label && (e.label == screen.Down || e.announced.label == screen.Unknown)
-	return e.announced.Cause != e.Cause || hasNewState || hasNewVerdict || hasSecondFault
+	hasNewPlace := e.place != "" && e.place != e.announced.place
+	return e.announced.Cause != e.Cause || hasNewPlace || hasNewState || hasNewVerdict || hasSecondFault
 }
 
 // hasPending reports whether a change is waiting to be announced.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"io"
 	"io/fs"
 	"maps"
@@ -36,6 +37,9 @@ type logFile struct {
 	log   string // shared by a log and its rotated files
 	age   int    // higher for newer parts of a log
 	place int    // its position among the inputs
+
+	isSegment bool // it is a file of the flight recorder
+	isEvicted bool // it is such a file, and no longer read
 
 	pipe    bool
 	ended   bool     // of a pipe
@@ -124,6 +128,16 @@ func (f *fileSet) scan(ctx context.Context) bool {
 		}
 	}
 
+	// The recorder has decided which segments are worth keeping, and an open one would still take its room on the disk.
+	f.parts = slices.DeleteFunc(f.parts, func(p *logFile) bool {
+		isRemoved := p.isSegment && !listed[p]
+		if isRemoved {
+			p.closeFile()
+			changed = true
+		}
+		return isRemoved
+	})
+
 	for _, p := range f.parts {
 		if !listed[p] && !p.pipe && p.gone.IsZero() {
 			was := p.name
@@ -186,7 +200,11 @@ func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time
 		return p
 	}
 
+	_, _, p.isSegment = intake.Segment(x.Name)
 	file, err := os.Open(x.Name)
+	if p.isSegment && errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
 	if err != nil {
 		f.errors[x.Name] = err
 		return nil
@@ -210,7 +228,7 @@ func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time
 
 	p.file = file
 	f.parts = append(f.parts, p)
-	p.copied = !newest && f.isBuffered(p)
+	p.copied = !newest && !p.isSegment && f.isBuffered(p)
 	if p.copied {
 		p.closeFile()
 		p.written = now
@@ -224,11 +242,11 @@ func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time
 		}
 	}
 
-	if !newest && held >= f.limit { // no room for this rotated file
+	if !newest && !p.isSegment && held >= f.limit { // no room for this rotated file
 		p.read = p.info.Size()
 		return p
 	}
-	if !p.whole {
+	if !p.whole && !startsSegment(p.head) {
 		p.skip(ctx, p.info.Size()-f.limit)
 	}
 
@@ -335,7 +353,7 @@ func (p *logFile) skip(ctx context.Context, n int64) {
 func (f *fileSet) readAll(ctx context.Context) bool {
 	grew := false
 	for _, p := range slices.Clone(f.parts) {
-		if p.file != nil && f.readAppended(ctx, p) {
+		if p.file != nil && !p.isEvicted && f.readAppended(ctx, p) {
 			grew = true
 		}
 	}
@@ -355,7 +373,7 @@ func (f *fileSet) readAppended(ctx context.Context, p *logFile) bool {
 	p.written = info.ModTime()
 	buf := make([]byte, 1<<18)
 	grew := false
-	for ctx.Err() == nil {
+	for ctx.Err() == nil && !p.isEvicted {
 		n, err := p.file.ReadAt(buf, p.read)
 		if n > 0 {
 			grew = true
@@ -398,7 +416,7 @@ func (f *fileSet) splitAtTruncation(p *logFile, now time.Time) {
 	old.file, old.info = nil, nil
 	f.ages++
 	p.logBuffer, p.read, p.head, p.before, p.age = logBuffer{}, 0, nil, 0, f.ages
-	if p.whole || old.size == 0 {
+	if p.whole || p.isSegment || old.size == 0 {
 		return
 	}
 	f.parts = append(f.parts, &old)
@@ -410,7 +428,7 @@ func (f *fileSet) splitAtTruncation(p *logFile, now time.Time) {
 func (f *fileSet) trimToLimit() {
 	total := int64(0)
 	for _, p := range f.parts {
-		for p.idle && !p.whole && p.size > maxIdle {
+		for p.idle && !p.whole && !p.startsSegment() && p.size > maxIdle {
 			p.dropOldest()
 		}
 		total += p.bufferShare()
@@ -425,7 +443,8 @@ func (f *fileSet) trimToLimit() {
 		logs[p.log] += p.bufferShare()
 	}
 
-	for total > f.limit {
+	share := f.limit / int64(len(logs))
+	for total > f.limit && len(logs) > 0 {
 		longest := ""
 		for log, n := range logs {
 			if n > logs[longest] || n == logs[longest] && log < longest {
@@ -435,7 +454,7 @@ func (f *fileSet) trimToLimit() {
 
 		var oldest *logFile
 		for _, p := range f.parts {
-			isOlder := oldest == nil || p.age < oldest.age
+			isOlder := oldest == nil || p.isOlderThan(oldest)
 			if p.log == longest && p.size > 0 && isOlder {
 				oldest = p
 			}
@@ -445,10 +464,15 @@ func (f *fileSet) trimToLimit() {
 			return
 		}
 
-		was := oldest.bufferShare()
-		for oldest.dropOldest(); oldest.whole && oldest.size > 0; {
-			oldest.dropOldest()
+		// Such a trace counts only with an equal share of the limit, so that the logs beside it keep their lines.
+		if f.isAtLeastSegments(oldest) {
+			total -= max(logs[longest]-share, 0)
+			delete(logs, longest)
+			continue
 		}
+
+		was := oldest.bufferShare()
+		oldest.evict()
 
 		logs[longest] -= was - oldest.bufferShare()
 		total -= was - oldest.bufferShare()
@@ -461,11 +485,17 @@ func (f *fileSet) snapshot() []parser.Held {
 	parts := slices.Clone(f.parts)
 	slices.SortStableFunc(parts, func(a, b *logFile) int { return cmp.Compare(a.place, b.place) })
 	for _, p := range parts {
-		isEvicted := p.size == 0 && (p.before > 0 || p.read > 0)
-		if p.copied || isEvicted {
+		text := &p.logBuffer
+		if p.isSegment {
+			text = text.wholeLines()
+		}
+
+		hasNoLines := text.size == 0 && (p.isSegment || p.before > 0 || p.read > 0)
+		if p.copied || hasNoLines {
 			continue
 		}
-		out = append(out, parser.Held{Name: p.name, Label: p.label, Pipe: p.pipe, Written: p.written, Size: p.size, Before: p.before, Open: p.snapshot()})
+		out = append(out, parser.Held{Name: p.name, Label: p.label, Pipe: p.pipe, Written: p.written, Size: text.size, Before: p.before,
+			Open: text.snapshot()})
 	}
 	return out
 }

@@ -30,6 +30,7 @@ type Incident struct {
 	after     screen.Label       // the state of its group once it is over, if that is an all-clear
 	next      string             // the next step of its answer, if that has no command
 	stated    string             // its cause in the past tense, if that is proven and more specific than a missing node or quorum
+	place     string             // the source line that its answer names
 	also      string             // a second, concurrent fault
 	isMain    bool               // the answer of its group is about it
 	seen      time.Time          // the newest line when it was found
@@ -130,8 +131,8 @@ func isSubset(some, all []string) bool {
 
 // incidentOfEpisode converts an episode to an incident, worded as in its answer a.
 func incidentOfEpisode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
-	x := Incident{Verdict: e.Verdict(), What: screen.Summary(&a), Do: answer.FirstCommand(&a), Start: phrase.ParseTime(e.Start),
-		End: phrase.ParseTime(e.End), Open: e.Ongoing}
+	x := Incident{Verdict: e.Verdict(), What: summarize(&a), Do: answer.FirstCommand(&a), Start: phrase.ParseTime(e.Start),
+		End: phrase.ParseTime(e.End), Open: e.Ongoing, place: placeOf(&a)}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}

@@ -3,6 +3,9 @@ package watch
 import (
 	"cmp"
 	"fmt"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/screen"
@@ -12,7 +15,35 @@ import (
 
 // String formats the change on one line: the time, the state, the type of change, the incident, its evidence and the first
 // command to run.
-func (c Change) String() string {
+func (c Change) String() string { return strings.Join(c.formatParts(), "  ") }
+
+// Wrapped is String for a terminal of some width. The evidence and the step get rows of their own, and rows end between words.
+// A command stays on one line, so that it can be copied.
+func (c Change) Wrapped(width int) string {
+	const indent = "  "
+	var rows []string
+	for i, part := range c.formatParts() {
+		row := ""
+		if i > 0 {
+			row = indent
+		}
+
+		for word := range strings.SplitAfterSeq(part, " ") {
+			isFull := ansi.StringWidth(strings.TrimRight(row+word, " ")) > width && strings.TrimSpace(row) != ""
+			if isFull && !strings.HasPrefix(part, commandLabel) {
+				rows = append(rows, strings.TrimRight(row, " "))
+				row = indent
+			}
+			row += word
+		}
+		rows = append(rows, row)
+	}
+	return strings.Join(rows, "\n")
+}
+
+const commandLabel = "do: "
+
+func (c Change) formatParts() []string {
 	at := c.Start
 	if c.News == Ended && !c.End.IsZero() {
 		at = c.End
@@ -36,19 +67,23 @@ func (c Change) String() string {
 		label = cmp.Or(c.after, label)
 	}
 
-	text := fmt.Sprintf("%s  %-9s  %s: %s%s", when, label, news, c.formatGroups(), c.What)
+	parts := []string{fmt.Sprintf("%s  %-9s  %s: %s%s", when, label, news, c.formatGroups(), c.What)}
 	if proof := c.formatEvidence(); proof != "" && (c.News != Ended || c.Proof.Source != "-") {
-		text += "  proof: " + proof
+		parts = append(parts, "proof: "+proof)
 	}
 
 	isCurrent := c.News != Ended && c.News != Withdrawn
 	if c.next != "" && isCurrent {
-		text += "  next step: " + c.next
+		parts = append(parts, "next step: "+c.next)
 	}
 	if c.Do != "" && isCurrent {
-		text += "  do: " + c.Do // last, so that no text of a log is copied with it
+		parts = append(parts, commandLabel+c.Do) // last, so that no text of a log is copied with it
 	}
-	return report.Safe(text)
+
+	for i, part := range parts {
+		parts[i] = report.Safe(part)
+	}
+	return parts
 }
 
 // labelSilent is the label of the incident in which all logs have stopped.

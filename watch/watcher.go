@@ -26,6 +26,9 @@ type Options struct {
 	Patience int       // as in diagnose.Options
 	Formats  *parser.Described
 	Picture  bool // build the diagram with each diagnosis
+
+	// AddSourceLines, if set, fills in the text of the source lines that a report names.
+	AddSourceLines func(*raftdiag.Report)
 }
 
 // A Look is the immutable result of one diagnosis.
@@ -124,7 +127,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			came, piped = false, 0
 			if !busy && isCaughtUp && now.After(w.next) && w.needsDiagnosis(now) {
 				busy, w.dirty = true, false
-				held, quiet := w.files.snapshot(), w.quietAt(now)
+				held, quiet := w.snapshot(ctx), w.quietAt(now)
 				go func() {
 					defer abort.ExitOnPanic()
 					looks <- w.runDiagnosis(stopped, held, quiet)
@@ -152,12 +155,21 @@ func newWatcher(o Options) *watcher {
 	return &watcher{Options: o, files: newFiles(o.Inputs, o.Stdin, o.Hold)}
 }
 
+// snapshot returns the text to diagnose. A node whose next segment is not found yet would seem to have died, so it looks again.
+func (w *watcher) snapshot(ctx context.Context) []parser.Held {
+	if w.files.hasSegments() {
+		w.files.scan(ctx)
+		w.files.readAll(ctx)
+	}
+	return w.files.snapshot()
+}
+
 // finalUpdate returns the last update. If judge is set, lines that arrived after the newest
 // diagnosis are diagnosed first.
 func (w *watcher) finalUpdate(judge bool) Update {
 	isOutdated := w.dirty || w.look == nil || errors.Is(w.look.Err, context.Canceled)
 	if judge && isOutdated {
-		w.recordDiagnosis(w.runDiagnosis(context.Background(), w.files.snapshot(), 0), time.Now())
+		w.recordDiagnosis(w.runDiagnosis(context.Background(), w.snapshot(context.Background()), 0), time.Now())
 	}
 	now := time.Now()
 	return w.currentUpdate(w.incidents.takeChanges(now, true), now, true)
@@ -274,6 +286,9 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 	l.Report, l.Err = logs.Report(o)
 	if l.Err == nil {
 		l.Report = afterQuiet(l.Report, logs, o, quiet)
+	}
+	if w.AddSourceLines != nil && l.Report != nil {
+		w.AddSourceLines(l.Report)
 	}
 	if w.Picture && l.Report != nil {
 		l.Picture = logs.Picture(l.Report, rec)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -13,9 +14,11 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/watch"
 )
@@ -54,13 +57,14 @@ exposes /metrics for Prometheus.
 
 An INPUT is the same as for analyze: a file, directory, quoted glob, LABEL=FILE, or -
 for standard input, which is also the default. Files may grow and be rotated, and new
-files in a directory are picked up.
+files in a directory are picked up. For the folders of a flight recorder, a line also
+names the source line, with its text if watch runs in the program's source tree.
 
 The latest 64 MB of log text (--keep) are held in memory, compressed, and analyzed
 again when lines arrive, so the findings match those of analyze for the same lines.
 Above the limit, the oldest lines of the longest log are dropped, so a quiet log
-reaches further back. Analysis uses at most 20% of one CPU; large or busy logs are
-analyzed less often.
+reaches further back. A recording loses whole segments, and keeps two for each node.
+Analysis uses at most 20% of one CPU; large or busy logs are analyzed less often.
 
 --serve serves a live version of the HTML report. It has no authentication, and by
 default listens only on loopback. It keeps serving after standard input ends, until
@@ -108,6 +112,7 @@ exit-codes").`,
 			}
 
 			o.Stdin, o.Hold = cmd.InOrStdin(), int64(keep)<<20
+			o.AddSourceLines = analysis.Query{Module: gotest.FindModule(".")}.QuoteSource
 			s := &watchReporter{until: until, groups: o.Groups, out: cmd.OutOrStdout(), warn: cmd.ErrOrStderr(), printed: map[string]bool{}}
 			if quiet {
 				s.warn = io.Discard
@@ -307,10 +312,10 @@ func (s *watchReporter) printNotices(u watch.Update) {
 	case u.Err != nil:
 		once("error", "warning: %v", u.Err)
 	default:
-		logs, nodes := 0, map[string]bool{}
+		logs, nodes := map[string]bool{}, map[string]bool{}
 		for _, in := range u.Report.Inputs {
-			if in.Events > 0 {
-				logs++
+			if ring, _, _ := intake.Segment(in.Source); in.Events > 0 {
+				logs[cmp.Or(ring, in.Source)] = true
 			}
 		}
 
@@ -321,7 +326,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 				}
 			}
 		}
-		once("watching", "watching; logs: %d, nodes: %d, past incidents: %d", logs, len(nodes), u.Past)
+		once("watching", "watching; logs: %d, nodes: %d, past incidents: %d", len(logs), len(nodes), u.Past)
 	}
 }
 
@@ -330,7 +335,7 @@ func (s *watchReporter) result(u watch.Update) error {
 	s.show(u)
 	s.close()
 	for _, c := range s.deferred {
-		fmt.Fprintln(s.out, c)
+		fmt.Fprintln(s.out, c.Wrapped(cmp.Or(renderOptions(s.out, "never").Width, 80)))
 	}
 
 	unknown := (*library.GroupError)(nil)
