@@ -1,9 +1,12 @@
 package repo
 
 import (
+	"io/fs"
 	"os"
-	"path/filepath"
+	"path"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 )
 
@@ -21,14 +24,36 @@ func TestContributingNamesExistingFiles(t *testing.T) {
 	if len(paths) == 0 {
 		t.Fatal("no path was found")
 	}
-	for _, path := range paths {
-		exists := false
-		for _, folders := range []string{".", "*", "*/*", "*/*/*", "*/*/*/*", "*/*/*/*/*"} {
-			matches, _ := filepath.Glob(filepath.Join(folders, string(path[1]))) // the pattern is well-formed
-			exists = exists || len(matches) > 0
+
+	names := listPathEndings(t)
+	for _, quoted := range paths {
+		pattern := path.Clean(string(quoted[1]))
+		matches := func(name string) bool {
+			ok, _ := path.Match(pattern, name) // the pattern is well-formed
+			return ok
 		}
-		if !exists {
-			t.Errorf("%s does not exist", path[1])
+		if !slices.ContainsFunc(names, matches) {
+			t.Errorf("%s does not exist", quoted[1])
 		}
 	}
+}
+
+// listPathEndings returns a/b/c, b/c and c for each file or folder a/b/c of the repository.
+func listPathEndings(t *testing.T) (names []string) {
+	err := fs.WalkDir(os.DirFS("."), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		for hasMore := true; hasMore; _, name, hasMore = strings.Cut(name, "/") {
+			names = append(names, name)
+		}
+		if d.IsDir() && slices.Contains([]string{".git", "node_modules", "bin", "dist"}, d.Name()) {
+			return fs.SkipDir
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return names
 }
