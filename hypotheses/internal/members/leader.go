@@ -113,3 +113,27 @@ func (l *Logs) HasLoweredQuorum(m *history.Member, group string) bool {
 		return f.What() == "lowered quorum" && f.Group == group && f.End+raftdiag.Stamp(f.Duration) > m.LastLineAt()
 	})
 }
+
+// ReportsNoLeader reports whether a member has no leader in a group, and its log does not go on for long without saying so. It
+// would have campaigned or complained again.
+func (l *Logs) ReportsNoLeader(m *history.Member, group string) bool {
+	h := l.h
+	return slices.ContainsFunc(l.Present(group).Leaderless, func(s *history.Span) bool {
+		return s.First.By == m && (!h.HasStamps || m.LastLineAt()-h.Groups[s.Group].LeaderlessUntil[m] <= h.Timeouts(history.LongQuiet))
+	})
+}
+
+// ListLedSince returns the lines that show a leader, from the given time on.
+func (l *Logs) ListLedSince(at raftdiag.Stamp) []*history.Fact {
+	return history.Between(l.led, at, history.Forever)
+}
+
+// IsLedAfter reports whether a line after f shows a leader. Line order breaks timestamp ties within one log.
+func (l *Logs) IsLedAfter(f *history.Fact) bool {
+	return slices.ContainsFunc(l.ListLedSince(f.End), func(x *history.Fact) bool {
+		if x.Pos.Source != f.Pos.Source {
+			return l.h.IsAligned && !l.h.IsUndatedTail(f)
+		}
+		return x.At > f.End || x.LastPos.Line > f.LastPos.Line
+	})
+}

@@ -16,14 +16,24 @@ type Logs struct {
 	rows   raftdiag.Members  // by Member.Index
 	errors [][]*history.Fact // likewise: its fatal and storage errors
 
-	absences   []absence                           // likewise
-	isQuiet    []bool                              // likewise: see HasGoneQuiet
-	isStalled  []bool                              // likewise: see hasStalled
-	links      map[[2]*history.Member]*Link        // by the member that reports the failure, and its peer
-	groups     map[string]*Present                 // a cache, which depends on rows
-	changes    []raftdiag.Stamp                    // see findChanges
-	listedAs   map[*history.Member]*history.Member // see pairUnidentified
-	returnedAt map[*history.Member]raftdiag.Stamp  // when each last had a leader again after a long time
+	absences     []absence                    // likewise
+	isQuiet      []bool                       // likewise: see HasGoneQuiet
+	isStalled    []bool                       // likewise: see hasStalled
+	links        map[[2]*history.Member]*Link // by the member that reports the failure, and its peer
+	misses       map[missKey]*Miss
+	missesBy     map[scope][]*Miss                   // in the order in which they appear
+	followsPause map[*history.Fact]bool              // see FollowsPause
+	led          []*history.Fact                     // the lines that show a leader
+	groups       map[string]*Present                 // a cache, which depends on rows
+	changes      []raftdiag.Stamp                    // see findChanges
+	listedAs     map[*history.Member]*history.Member // see pairUnidentified
+	returnedAt   map[*history.Member]raftdiag.Stamp  // when each last had a leader again after a long time
+}
+
+// A scope is a member in a group. The group is empty for its whole process.
+type scope struct {
+	member *history.Member
+	group  string
 }
 
 // An absence is the evidence that a member is down, stopped or unreachable.
@@ -36,7 +46,12 @@ type absence struct {
 func ReadLogs(h *history.History) *Logs {
 	l := &Logs{h: h, absences: make([]absence, len(h.Members)), links: map[[2]*history.Member]*Link{},
 		groups: map[string]*Present{}, returnedAt: map[*history.Member]raftdiag.Stamp{}, listedAs: map[*history.Member]*history.Member{}}
+	l.misses, l.missesBy = map[missKey]*Miss{}, map[scope][]*Miss{}
+	l.followsPause = map[*history.Fact]bool{}
+	l.led = generic.Filter(h.Facts, func(f *history.Fact) bool { return f.ShowsLeader() && !h.IsPartOfStop(f) })
 	l.readLinks()
+	l.readMisses()
+
 	for _, m := range h.Members {
 		row := raftdiag.MemberState{Name: m.Name, Version: findVersion(h, m)}
 		if n := len(m.Spans); n > 0 && m.HasLog() {

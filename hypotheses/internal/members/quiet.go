@@ -50,3 +50,20 @@ func (l *Logs) hasStalled(m *history.Member) bool {
 		})
 	})
 }
+
+// ObservedUntil returns the time up to which a repeat of a line would have been seen. That is the end of its writer's log, or
+// the end of all logs if the group has a leader, since the writer is then presumably just idle.
+func (l *Logs) ObservedUntil(f *history.Fact) raftdiag.Stamp {
+	h := l.h
+	hasStableLeader := h.IsAligned && h.HasKnownLeader(f.Group) && !l.IsLeaderless(f.Group)
+	sawElection := hasStableLeader && f.By.FirstLineAt() < h.FirstLeaderAt+h.Timeouts(history.Quiet)
+	if !h.IsUndatedTail(f) && (sawElection || l.IsLedAfter(f)) {
+		return h.ActiveUntil()
+	}
+	return min(f.By.LastLineAt(), max(h.ShutdownAt, f.End))
+}
+
+// IsOutlived reports whether a member is absent, and the logs go on without it. What it last reported is no longer observed.
+func (l *Logs) IsOutlived(m *history.Member) bool {
+	return l.h.HasStamps && l.h.ActiveUntil()-m.LastLineAt() > l.h.Timeouts(history.Missed) && l.IsAbsent(m)
+}

@@ -4,6 +4,8 @@
 //	logs.go   from logs without Raft messages; status.go has the rules
 //	present.go  the state of a group, from the newest observation of each process, link (links.go) and leadership (leader.go)
 //	quorum.go, partition.go, lastlead.go  what follows from it: lost majorities, the sides of a partition, replaced leaders
+//	misses.go, isolation.go  whose votes each member still lacks, and who is left without a majority
+//	returns.go  which members have come back or left
 //	changes.go, quiet.go  when that state last changed, and whose errors have stopped
 //	unidentified.go  logs that may belong to a member that is listed already
 //	lastrole.go, lasterrors.go  what each of those logs states last

@@ -87,7 +87,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 		if isUnexplained || generic.Deref(a.Cause) == "quorum-lost" { // the other members do have a quorum
 			v.explainExclusion(a, worst)
 		}
-	case v.Table.LacksQuorumWithout(v.group, faulty) && !v.isRefusedByPeers(worst):
+	case v.Table.LacksQuorumWithout(v.group, faulty) && !v.Table.IsRefusedByPeers(worst.node, v.group):
 		a.Scope = raftdiag.ClusterScope
 		if sentence == leaderless {
 			a.Headline = v.States["cluster-leaderless"]

@@ -61,7 +61,7 @@ func (v *view) listLastLines() (lines []*history.Fact) {
 func (v *view) answerUnformedCluster() *raftdiag.Answer {
 	starting := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.hasStart(m) && !v.isServing(m) })
 	if len(starting) > 0 && !v.HasKnownLeader(v.group) {
-		a := v.answerInconclusive("starting", starting, v.lastStart(starting[0]))
+		a := v.answerInconclusive("starting", starting, v.Table.LastStart(starting[0]))
 		if !slices.ContainsFunc(starting, func(m *history.Member) bool {
 			return (!v.HasStamps || v.isStarting(m)) && !slices.ContainsFunc(v.listLastRun(m), history.WithSign(raftdiag.Serving))
 		}) {
@@ -135,7 +135,7 @@ func (v *view) findUnexcusedError() (last *condition) {
 			continue
 		}
 		isLater := last == nil || c.last.End > last.last.End
-		if isLater && !v.isLedAfter(c.last) && !v.IsHealthyAfter(c.node, c.last.LastPos, c.last.End) {
+		if isLater && !v.Table.IsLedAfter(c.last) && !v.IsHealthyAfter(c.node, c.last.LastPos, c.last.End) {
 			last = c
 		}
 	}

@@ -44,7 +44,7 @@ func (v *view) findStopAfterRecovery(since raftdiag.Stamp) *condition {
 	if len(logged) != 1 || !v.hasStart(logged[0]) || v.Table.IsLeaderless(v.group) {
 		return nil
 	}
-	if !v.KnowsLeaderSince(logged[0], max(since, v.lastStart(logged[0]).At)) {
+	if !v.KnowsLeaderSince(logged[0], max(since, v.Table.LastStart(logged[0]).At)) {
 		return nil
 	}
 	return v.findStop(logged[0])
@@ -203,12 +203,12 @@ func (v *view) isNegligible(past *condition, f *Finding, last raftdiag.Stamp, ha
 	switch {
 	case past == nil:
 		if isOneBurst := f.First.Duration > 0 && f.To-f.First.At <= v.Timeouts(history.Quiet); isOneBurst {
-			return v.isLongAgo(f.To, missedPeriods*history.Quiet)
+			return v.isLongAgo(f.To, members.MissedPeriods*history.Quiet)
 		}
 	case past.isDown(), past.isStated(), past.CostsVote && past.endedBy == nil:
 		return false
 	case v.isOneBurst(past) && (f == nil || f.To-past.last.End <= v.Timeouts(history.Quiet)):
-		return v.isLongAgo(past.last.End, missedPeriods*history.Quiet)
+		return v.isLongAgo(past.last.End, members.MissedPeriods*history.Quiet)
 	case !past.mayBeHarmless():
 		isNotable = true
 	}
@@ -247,7 +247,7 @@ func (v *view) areBack(f *Finding) bool {
 		}
 
 		hasRejoined := v.KnowsLeaderSince(m, f.First.At) || v.IsConnectedSince(m, f.First.End)
-		return !hasRejoined && !v.IsRetired(m, history.Forever) && !v.isDropped(m)
+		return !hasRejoined && !v.IsRetired(m, history.Forever) && !v.Table.IsDropped(m, v.group)
 	})
 }
 
@@ -273,7 +273,7 @@ func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.
 		if f.Seq <= first.Seq || history.IsError[f.Sign] || !f.ShowsHealth() {
 			continue
 		}
-		if f.ShowsLeader() || !awaitsLeader || !v.isLedAfter(f) {
+		if f.ShowsLeader() || !awaitsLeader || !v.Table.IsLedAfter(f) {
 			return f
 		}
 	}

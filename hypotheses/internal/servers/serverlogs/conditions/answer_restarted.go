@@ -19,7 +19,7 @@ func (v *view) mayFailAgain(c *condition) bool {
 	if len(failures) < 2 {
 		return false
 	}
-	uptime := v.ActiveUntil() - v.lastStart(c.node).At
+	uptime := v.ActiveUntil() - v.Table.LastStart(c.node).At
 
 	// If an earlier restart also rejoined and then failed, this run must outlast that one. A run of many minutes was no
 	// part of a crash loop.

@@ -56,7 +56,7 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 		a.Certainty = raftdiag.Possible
 	}
 
-	restatesHeadline := a.Certainty == raftdiag.Possible || v.isRefusedByPeers(worst) || v.areAllRunning()
+	restatesHeadline := a.Certainty == raftdiag.Possible || v.Table.IsRefusedByPeers(worst.node, v.group) || v.areAllRunning()
 	if generic.Deref(a.Cause) == "quorum-lost" && restatesHeadline {
 		v.setMeaning(a, systems.Meaning{}, values{})
 		a.Certainty = raftdiag.Proven

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -61,16 +62,10 @@ type statement struct {
 
 func statementOf(f *history.Fact) statement { return statement{f.Sign, f.What(), f.About} }
 
-// missedPeriods is how many of its periods may pass without a line before a condition lapses.
-const missedPeriods = 3
-
-// sameMoment is the window in which equal lines count as one event, such as those of two streams to one peer.
-const sameMoment = raftdiag.Stamp(20 * time.Millisecond)
-
 // add counts a line.
 func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	s := statementOf(f)
-	isRepeat := slices.Contains(c.statements, s) && (!h.HasStamps || f.At-c.eventAt > sameMoment)
+	isRepeat := slices.Contains(c.statements, s) && (!h.HasStamps || f.At-c.eventAt > members.SameMoment)
 	isMuchLater := h.HasStamps && f.At-c.eventAt > h.Timeouts(history.Missed)
 	if c.events == 0 || isRepeat || isMuchLater {
 		if c.events > 0 {
@@ -83,7 +78,7 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 		c.statements = append(c.statements, s)
 	}
 	if f.Times > 1 {
-		c.events += min(int((f.End-f.At)/sameMoment), f.Times-1)
+		c.events += min(int((f.End-f.At)/members.SameMoment), f.Times-1)
 		c.longestGap = max(c.longestGap, (f.End-f.At)/raftdiag.Stamp(f.Times-1))
 	}
 	if c.first == nil {
@@ -149,8 +144,7 @@ func (c *condition) counts() bool { return !c.isGuessed && (c.isProven || c.even
 
 // hasLapsed reports whether the condition would have been logged again by the given time if it still held.
 func (c *condition) hasLapsed(h *history.History, at raftdiag.Stamp) bool {
-	period := max(h.Timeouts(float64(c.Every)), min(c.longestGap, h.Timeouts(float64(c.Every*history.Quiet))))
-	return c.Every > 0 && at-c.last.End > missedPeriods*period
+	return members.HasLapsed(h, at-c.last.End, c.longestGap, c.Every)
 }
 
 // isEndedBy reports whether a signal clears the condition. A signal about a different peer does not.
@@ -211,3 +205,6 @@ func (c *condition) isExit() bool { return c.EndsProcess || c.Effect == stopped 
 func (c *condition) isSameFault(o *condition) bool { return c.name == o.name && c.reason == o.reason }
 
 func (c *condition) missesKnownPeer() bool { return c.CostsVote && c.peer != nil }
+
+// isRetriedLinkError reports whether the condition is a failing link whose error is logged at each attempt.
+func (c *condition) isRetriedLinkError() bool { return c.Layer == "link" && c.CostsVote && c.Every > 0 }

@@ -13,69 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/majority"
 )
 
-// addLostMajorities adds a condition for each node that has lost too many peers to reach a majority. A follower does not
-// need one, so this applies only to the last leader, to leaderless nodes, and to the node of a single log whose connection
-// to the leader timed out.
-func (v *view) addLostMajorities() {
-	voters, size := v.Voters(v.group)
-	for _, m := range v.Members {
-		parts := v.listLostVoters(m)
-		all, isVoter := max(size, len(parts)+1), slices.Contains(voters, m)
-		if !v.HasVoterList(v.group) {
-			all, isVoter = max(all, members.AssumedVoters), true
-		}
-		if !majority.LostWithout(len(parts), all) || !isVoter {
-			continue
-		}
-
-		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless }) != nil
-		missesLeader := v.countLogs() == 1 && slices.ContainsFunc(parts, func(p *condition) bool {
-			return p.peer == v.leader && p.is("connection-lost") && p.reason == v.reasons["timed_out"]
-		})
-		needsMajority := v.leader == m && !v.Table.HasLoweredQuorum(m, v.group) || missesLeader
-		if !isLeaderless && !needsMajority {
-			continue
-		}
-
-		c := v.combine("no-majority", parts)
-		if !isLeaderless { // a leader that does not step down without a quorum
-			row := *c.NodeCondition
-			row.Effect, c.NodeCondition = blocked, &row
-		}
-
-		c.isProven = isLeaderless || !slices.ContainsFunc(parts, func(p *condition) bool { return !p.counts() })
-		for _, o := range v.open { // a node without a majority does not get a leader by waiting
-			if o.node == m && o.is("no-leader") && c.reason != nil {
-				o.isProven = true
-			}
-		}
-		v.open = append(v.open, c)
-	}
-}
-
-// listLostVoters returns, for each voter that m cannot reach, the highest-ranked open condition about it.
-func (v *view) listLostVoters(m *history.Member) (lost []*condition) {
-	voters, _ := v.Voters(v.group)
-	for _, c := range v.open {
-		missesPeer := c.node == m && c.CostsVote && c.peerName != ""
-		if !missesPeer {
-			continue
-		}
-
-		isVoter := c.peer == nil && !v.HasVoterList(v.group) || slices.Contains(voters, c.peer)
-		if !isVoter {
-			continue
-		}
-
-		if i := slices.IndexFunc(lost, func(o *condition) bool { return o.peerName == c.peerName }); i < 0 {
-			lost = append(lost, c)
-		} else if c.rank() > lost[i].rank() {
-			lost[i] = c
-		}
-	}
-	return lost
-}
-
 // derive makes a condition of a node from one line.
 func (v *view) derive(name string, m *history.Member, f *history.Fact) *condition {
 	return &condition{NodeCondition: v.packs.Condition(name), key: key{scope: scope{m, v.group}, name: name}, first: f, last: f,
@@ -194,7 +131,7 @@ func (v *view) findRecentElections(list []*history.Fact, end raftdiag.Stamp) []*
 	for i > 0 && list[i].At-list[i-1].At <= v.Timeouts(history.LongQuiet) {
 		i--
 	}
-	if i >= n-1 || !v.HasStamps || end-list[n-1].At > missedPeriods*(list[n-1].At-list[i].At)/raftdiag.Stamp(n-1-i) {
+	if i >= n-1 || !v.HasStamps || end-list[n-1].At > members.MissedPeriods*(list[n-1].At-list[i].At)/raftdiag.Stamp(n-1-i) {
 		return nil
 	}
 	return list[i:]

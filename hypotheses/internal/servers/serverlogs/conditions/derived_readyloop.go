@@ -23,10 +23,10 @@ func (v *view) addReadyLoopFaults() {
 	}
 
 	campaigns := func(m *history.Member) []*history.Fact {
-		return history.Between(v.Campaigns[m.Index], v.lastStart(m).At, history.Forever)
+		return history.Between(v.Campaigns[m.Index], v.Table.LastStart(m).At, history.Forever)
 	}
 	isLate := func(m *history.Member) bool {
-		return v.HasStamps && m.LastLineAt()-v.lastStart(m).At > v.Timeouts(history.Quiet)
+		return v.HasStamps && m.LastLineAt()-v.Table.LastStart(m).At > v.Timeouts(history.Quiet)
 	}
 	votesLost, logsConnections := "votes-lost", true
 
@@ -36,7 +36,7 @@ func (v *view) addReadyLoopFaults() {
 	}
 
 	isUnheard := func(m *history.Member) bool {
-		mayBeConnected := !logsConnections || v.IsConnectedSince(m, v.lastStart(m).At)
+		mayBeConnected := !logsConnections || v.IsConnectedSince(m, v.Table.LastStart(m).At)
 		return history.CountLines(campaigns(m)) >= history.Repeated && mayBeConnected &&
 			!slices.ContainsFunc(v.FactsAbout[m.Index], isElectionMessage)
 	}
@@ -49,9 +49,9 @@ func (v *view) addReadyLoopFaults() {
 			v.open = append(v.open, v.derive(votesLost, m, campaigns(m)[0]))
 		case hasCampaigns:
 		case !v.HasVoterList(v.group):
-			v.open = append(v.open, v.derive("no-voters-listed", m, v.lastStart(m)))
+			v.open = append(v.open, v.derive("no-voters-listed", m, v.Table.LastStart(m)))
 		default:
-			c := v.derive("no-campaign", m, v.lastStart(m))
+			c := v.derive("no-campaign", m, v.Table.LastStart(m))
 			c.isProven = isLate(m)
 			v.open = append(v.open, c)
 		}
@@ -60,7 +60,7 @@ func (v *view) addReadyLoopFaults() {
 
 // runsWithoutLeader reports whether a member's last run is in its log, has known no leader, and has no other explanation for that.
 func (v *view) runsWithoutLeader(m *history.Member) bool {
-	return v.hasStart(m) && !v.KnowsLeaderSince(m, v.lastStart(m).At) &&
+	return v.hasStart(m) && !v.KnowsLeaderSince(m, v.Table.LastStart(m).At) &&
 		v.find(m, func(c *condition) bool { return c.Layer != "election" && c.Layer != "request" }) == nil
 }
 

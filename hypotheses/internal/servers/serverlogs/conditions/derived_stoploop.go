@@ -80,8 +80,8 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 	}
 
 	last := short[len(short)-1]
-	isStopped := last.start == v.lastStart(m)
-	if !isStopped && v.End-v.lastStart(m).At > 2*(last.stop.At-last.start.At) {
+	isStopped := last.start == v.Table.LastStart(m)
+	if !isStopped && v.End-v.Table.LastStart(m).At > 2*(last.stop.At-last.start.At) {
 		return nil // this run has outlasted the one before
 	}
 
@@ -126,7 +126,7 @@ func (v *view) findReplacements(m *history.Member, lines []*history.Fact) *condi
 	if !v.hasStart(m) || v.FindDeath(m) != nil {
 		return nil
 	}
-	start := v.lastStart(m).At
+	start := v.Table.LastStart(m).At
 	c := v.findReason(m, lines, start-oneStop)
 	if c == nil || c.events < history.Repeated || v.End-start > 2*c.longestGap || c.is("probe-fails") {
 		return nil

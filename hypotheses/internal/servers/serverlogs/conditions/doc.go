@@ -8,7 +8,7 @@
 // [New] tracks the conditions, and [Judge.Judge] takes the remaining steps for one group:
 //
 //	track.go     raises and clears conditions as signs.yaml specifies (flapping.go)
-//	open.go      which conditions are open, and which hold (linkerrors.go)
+//	open.go      which conditions are open, and which hold; package members says whether a leader, a peer or a process is back
 //	derived.go   conditions that only several lines show (derived_*.go)
 //	root.go      which condition explains the others
 //	answer_*.go  the answer for each way in which logs can end (sentences.yaml)

@@ -3,7 +3,6 @@ package conditions
 import (
 	"cmp"
 	"slices"
-	"sort"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
@@ -74,7 +73,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	v.refineRemovals()
 	v.addAbsentVoters()
 	v.addMajorityFaults()
-	v.addLostMajorities()
+	v.describeIsolations()
 	v.addUnjoinedVoters()
 	v.addOwnClusters()
 	v.addUnlistedAddresses()
@@ -156,35 +155,6 @@ func (v *view) findBlocking(counted []*condition) *condition {
 // isLongAgo reports whether the logs continue for more than the given number of election timeouts after at.
 func (v *view) isLongAgo(at raftdiag.Stamp, timeouts float64) bool {
 	return v.HasStamps && v.ActiveUntil()-at > v.Timeouts(timeouts)
-}
-
-// isLedAfter reports whether a line after f shows a leader. Line order breaks timestamp ties within one log.
-func (v *view) isLedAfter(f *history.Fact) bool {
-	later := v.led[sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= f.End }):]
-	return slices.ContainsFunc(later, func(x *history.Fact) bool {
-		if x.Pos.Source != f.Pos.Source {
-			return v.IsAligned && !v.IsUndatedTail(f)
-		}
-		return x.At > f.End || x.LastPos.Line > f.LastPos.Line
-	})
-}
-
-// isRefusedByPeers reports whether the only leaderless node reaches its peers, and they deny all of its vote requests. They
-// may well have a leader.
-func (v *view) isRefusedByPeers(c *condition) bool {
-	facts := history.Between(v.FactsBy[c.node.Index], c.first.At, history.Forever)
-	suggestsOutage := func(o *condition) bool {
-		if o.node != c.node {
-			return o.Effect == leaderless
-		}
-		return o.CostsVote || o.is("lost-majority")
-	}
-
-	isDenied := history.CountLines(generic.Filter(facts, history.WithSign(raftdiag.VoteDenied))) > 0
-	return isDenied && !slices.ContainsFunc(v.open, suggestsOutage) &&
-		!slices.ContainsFunc(facts, func(f *history.Fact) bool {
-			return f.Sign == raftdiag.VoteRefused || f.Sign == raftdiag.VoteGot && f.IsAboutPeer()
-		})
 }
 
 // hasLeader reports whether the group has a leader, and no stated fault keeps that leader or all other logs' nodes from working.

@@ -2,7 +2,6 @@ package conditions
 
 import (
 	"slices"
-	"sort"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
@@ -14,7 +13,7 @@ import (
 func (v *view) collect(keys []key) {
 	for _, k := range keys {
 		switch c := v.newest[k]; {
-		case c.is("forced-new-cluster") && v.isShrunkAfterLoss(c.node): // the repair, and not the fault
+		case c.is("forced-new-cluster") && v.Table.IsShrunkAfterLoss(c.node, v.group): // the repair, and not the fault
 		case v.isOpen(c):
 			v.open = append(v.open, c)
 		case c.counts() && !v.isMomentaryWait(c):
@@ -37,36 +36,42 @@ func (v *view) isOpen(c *condition) bool {
 	switch {
 	case c.endedBy != nil, v.isSuperseded(c), v.isResolvedByLeader(c), v.isContradicted(c), v.hasCeased(c):
 		return false
+	case c.isLeaderMissing() && c.Every == 0: // it is logged only once
+		return v.Table.Present(c.group).Lacks(c.node) || c.last.At >= v.ShutdownAt
 	case c.isLeaderMissing():
-		return v.isStillLeaderless(c)
-	case v.isResolvedByRestart(c), v.isResolvedByPeerRestart(c), v.isResolvedByRepair(c):
+		return v.Table.ReportsNoLeader(c.node, c.group) || c.last.At >= v.ShutdownAt
+	case v.isBack(c), v.isResolvedByRepair(c):
 		return false
 	case c.Every == 0 && c.isDown() && v.isRestarted(c):
 		// Many followers log no sign of health, so surviving for a while has to suffice.
-		return c.node.LastLineAt()-v.lastStart(c.node).At <= v.Timeouts(history.Retried)
-	case v.isLinkErrorOver(c):
-		return false
-	case v.isOneBurst(c) && v.isLongAgo(c.last.End, missedPeriods*history.Quiet):
+		return c.node.LastLineAt()-v.Table.LastStart(c.node).At <= v.Timeouts(history.Retried)
+	case v.isOneBurst(c) && v.isLongAgo(c.last.End, members.MissedPeriods*history.Quiet):
 		return false
 	}
-	return !c.hasLapsed(v.History, v.observedUntil(c))
+	return !c.hasLapsed(v.History, v.Table.ObservedUntil(c.last))
 }
 
-// observedUntil returns the time up to which a repeat of the condition would have been seen. That is the end of
-// its node's log, or the end of all logs if the group has a leader, since the node is then presumably just idle.
-func (v *view) observedUntil(c *condition) raftdiag.Stamp {
-	hasStableLeader := v.IsAligned && v.HasKnownLeader(c.group) && !v.Table.IsLeaderless(c.group)
-	sawElection := hasStableLeader && c.node.FirstLineAt() < v.FirstLeaderAt+v.Timeouts(history.Quiet)
-	if !v.IsUndatedTail(c.last) && (sawElection || v.isLedAfter(c.last)) {
-		return v.ActiveUntil()
+// isBack reports whether the table of the present no longer lacks the process or the peer that a condition is about.
+func (v *view) isBack(c *condition) bool {
+	if x := v.Table.FindMiss(c.last); x != nil && c.CostsVote {
+		return !v.Table.Lasts(x, v.group) || c.last.End < x.First.At
 	}
-	return min(c.node.LastLineAt(), max(v.ShutdownAt, c.last.End))
+
+	switch {
+	case c.isExit() && c.Layer != "identity": // a restart does not repair an identity
+		return v.Table.HasRejoinedAfter(c.last, v.group)
+	case c.peer == nil:
+		return false
+	case c.Layer == "link" && v.Table.IsAboutFormerMember(c.last, v.group):
+		return true
+	}
+	return c.Every > 0 && v.Table.HasPeerReturned(c.first, c.last, v.group)
 }
 
 // isSuperseded reports whether a later repair or membership change made a condition obsolete.
 func (v *view) isSuperseded(c *condition) bool {
 	switch {
-	case v.isRemovalSuperseded(c), v.hasRejoined(c), v.isAboutFormerMember(c), v.isForcedRecoveryDone(c), v.isHandshakeRepaired(c):
+	case v.isRemovalSuperseded(c), v.isForcedRecoveryDone(c), v.isHandshakeRepaired(c):
 		return true
 	}
 	return c.is("slow-requests") && v.isDefragmentedAfter(c)
@@ -78,19 +83,6 @@ func (v *view) isRemovalSuperseded(c *condition) bool {
 	return isOwnRemoval && v.isRestarted(c) && slices.ContainsFunc(v.Judge.open[c.scope], func(o *condition) bool {
 		return o.EndsProcess && o.last.Sign == raftdiag.Died && !v.isRestarted(o) && o.Cause != c.Cause
 	})
-}
-
-// hasRejoined reports whether a node that belonged to another cluster than a peer was restarted, and then connected to it.
-func (v *view) hasRejoined(c *condition) bool {
-	if !c.is("other-cluster") || !v.isRestarted(c) {
-		return false
-	}
-	return v.isBack(c.node) && v.IsConnectedSince(c.node, v.lastStart(c.node).At)
-}
-
-// isAboutFormerMember reports whether a condition is about a peer that its node has dropped from the members since.
-func (v *view) isAboutFormerMember(c *condition) bool {
-	return c.peer != nil && c.Layer == "link" && (v.isRestarted(c) || v.isShrunkAfterLoss(c.node)) && v.isDropped(c.peer)
 }
 
 // isForcedRecoveryDone reports whether a forced new cluster was a recovery from an outage, and has a leader. A forced start that
@@ -130,7 +122,7 @@ func (v *view) isDefragmentedAfter(c *condition) bool {
 // isResolvedByLeader reports whether a later leader accounts for a vague error, a failed request or a peer's campaign.
 func (v *view) isResolvedByLeader(c *condition) bool {
 	switch {
-	case c.last.Sign == raftdiag.UnknownError && !c.isStated() && v.isLedAfter(c.last):
+	case c.last.Sign == raftdiag.UnknownError && !c.isStated() && v.Table.IsLedAfter(c.last):
 		return true
 	case c.Layer == "request":
 		return c.About == "" && !c.isStated() && (v.isDuringLeaderChange(c.last) || v.endsWithIsolation(c))
@@ -162,33 +154,10 @@ func (v *view) isDuringLeaderChange(f *history.Fact) bool {
 	}
 
 	began := f.End - raftdiag.Stamp(f.Duration) - v.Timeouts(history.Around)
-	i := sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= began })
-	return slices.ContainsFunc(v.led[i:], func(x *history.Fact) bool {
+	return slices.ContainsFunc(v.Table.ListLedSince(began), func(x *history.Fact) bool {
 		isOwnOrLeaders := x.By == f.By || v.IsAligned && x.By == v.leader
 		return isOwnOrLeaders && x.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken)
 	})
-}
-
-// isResolvedByRestart reports whether a node that exited has restarted and rejoined. That does not resolve identity faults.
-func (v *view) isResolvedByRestart(c *condition) bool {
-	return c.isExit() && c.Layer != "identity" && v.isRestarted(c) && v.isBack(c.node)
-}
-
-// isResolvedByPeerRestart reports whether the peer of a periodic condition has since restarted and rejoined.
-func (v *view) isResolvedByPeerRestart(c *condition) bool {
-	if c.peer == nil || c.Every <= 0 || !v.IsAligned {
-		return false
-	}
-	if !v.hasStart(c.peer) {
-		return false
-	}
-
-	// A process refuses connections until it listens, and a follower may show that it is back only by voting.
-	start := v.lastStart(c.peer).At
-	wasStarting := c.best.Trouble == raftdiag.Refused && start > c.first.At && c.last.End-start < v.Timeouts(history.Quiet)
-	takesPart := func(f *history.Fact) bool { return f.ShowsLeader() || f.Sign == raftdiag.VoteGranted }
-	later := history.Between(v.FactsBy[c.peer.Index], max(start, c.last.End), history.Forever)
-	return start > c.last.End && v.isBack(c.peer) || wasStarting && v.Table.IsRunning(c.peer) && slices.ContainsFunc(later, takesPart)
 }
 
 // isResolvedByRepair reports whether repeated losses of the leader, or a few unexplained errors of a link, all fall within a
@@ -212,7 +181,7 @@ func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
 		hasEnded := c.Layer == "identity" && c.endedBy != nil || c.Layer == "storage" && c.isStated()
 		isOfVoter := c.counts() && slices.Contains(voters, c.node)
 		coversPeriod := c.first.At <= from+slack && c.last.End >= to-slack
-		if isOfVoter && coversPeriod && hasEnded && v.isRestarted(c) && v.lastStart(c.node).At > to && v.isBack(c.node) {
+		if isOfVoter && coversPeriod && hasEnded && v.Table.HasRejoinedAfter(c.last, v.group) && v.Table.LastStart(c.node).At > to {
 			return c
 		}
 	}
@@ -224,14 +193,6 @@ func (c *condition) isLeaderMissing() bool {
 	return c.is("no-leader") && c.last.View == history.Leaderless
 }
 
-// isStillLeaderless is isOpen for a missing leader.
-func (v *view) isStillLeaderless(c *condition) bool {
-	if v.HasStamps && c.Every > 0 && c.loggedAfter() > v.Timeouts(history.LongQuiet) {
-		return false // a node without a leader would have campaigned or complained again
-	}
-	return v.Table.Present(c.group).Lacks(c.node) || c.last.At >= v.ShutdownAt
-}
-
 // hasCeased reports whether a recurring condition has stopped while its node's log goes on, and no line would show a recovery.
 // A tested system logs one, unless its followers never name their leader.
 func (v *view) hasCeased(c *condition) bool {
@@ -239,7 +200,7 @@ func (v *view) hasCeased(c *condition) bool {
 	logsRecovery := v.IsTested() && (c.Effect != leaderless && !c.is("lost-majority") || l != nil && l.IsAnnounced)
 	isDamage := causes.Has(c.findMeaning().Cause, causes.RemedyMovesData)
 	recurs := c.Every > 0 && c.events > 1 || c.is("lost-majority")
-	return recurs && !logsRecovery && !isDamage && v.Table.HasGoneQuiet(c.node) && !c.isRetriedLinkError() // see isLinkErrorOver
+	return recurs && !logsRecovery && !isDamage && v.Table.HasGoneQuiet(c.node) && !c.isRetriedLinkError() // see isBack
 }
 
 // isContradicted reports whether the table of the present shows that a symptom is over.
@@ -249,8 +210,8 @@ func (v *view) isContradicted(c *condition) bool {
 		return !v.Table.HasExited(c.node) && (v.FinalStop[c.node.Index] == nil || v.Table.LoggedExit(c.node))
 	case !v.isSymptom(c):
 		return false
-	case v.Table.IsAbsent(c.node): // what it last reported is no longer observed
-		return v.isLongAgo(c.node.LastLineAt(), history.Missed)
+	case v.Table.IsAbsent(c.node):
+		return v.Table.IsOutlived(c.node)
 	case c.isRecurrence: // separate faults are no flapping
 		return c.last.At <= v.settledAt() || c.first.At <= v.settledAt() && len(v.absences) > 0
 	case c.is("outsider-campaigns") && c.peer != nil: // old vote requests arrive in a burst when a link returns
@@ -326,6 +287,6 @@ func (v *view) isQuotaUnsettled(c *condition) bool {
 		return false
 	}
 	silence := v.ActiveUntil() - c.last.End
-	hasCeased := v.HasStamps && c.events >= history.Repeated && silence > max(missedPeriods*c.longestGap, v.Timeouts(history.Retried))
+	hasCeased := v.HasStamps && c.events >= history.Repeated && silence > max(members.MissedPeriods*c.longestGap, v.Timeouts(history.Retried))
 	return hasCeased || v.isRestarted(c) || v.isDefragmentedAfter(c)
 }

@@ -17,7 +17,7 @@ const maxProofs = 4
 func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 	for _, f := range lines {
 		note := ""
-		if peer := namePeer(f); peer != "" && history.IsLink[f.Sign] {
+		if peer := f.PeerName(); peer != "" && history.IsLink[f.Sign] {
 			note = "about " + peer
 		}
 

@@ -90,7 +90,7 @@ func (v *view) lacksLeader() bool {
 		if c.is("lost-majority") {
 			return true
 		}
-		return c.Effect == leaderless && v.holds(c) && !v.isRefusedByPeers(c) && !v.followsRestart(c)
+		return c.Effect == leaderless && v.holds(c) && !v.Table.IsRefusedByPeers(c.node, v.group) && !v.followsRestart(c)
 	})
 }
 

@@ -27,7 +27,7 @@ type Judge struct {
 	*tables
 	Table   *members.Logs
 	packs   systems.Set
-	led     []*history.Fact // the lines that show a leader
+	wasLed  bool // a line so far has shown a leader
 	newest  map[key]*condition
 	counted map[key]*condition // the last condition that counted before a newer one replaced it
 	keys    map[string][]key   // by group, in the order in which they appear
@@ -96,7 +96,7 @@ func (j *Judge) apply(f *history.Fact) {
 	if f.ShowsLeader() {
 		j.emit(own, leaderSignal, f)
 		j.clearPeerConditions(f)
-		j.led = append(j.led, f)
+		j.wasLed = true
 	}
 
 	row := j.findRow(f)
@@ -226,9 +226,9 @@ func (j *Judge) isStale(c *condition, f *history.Fact, lag raftdiag.Stamp) bool 
 // continues reports whether f belongs to c, as opposed to raising a new condition. Until a leader
 // has been seen, some conditions bridge any gap, since pasted logs are often only samples.
 func (j *Judge) continues(c *condition, f *history.Fact) bool {
-	mayBeSample := len(j.led) == 0 && c.took == 0
+	mayBeSample := !j.wasLed && c.took == 0
 	bridgesGaps := mayBeSample && (!c.counts() || c.Effect == leaderless)
-	return c.endedBy == nil && (bridgesGaps || !c.hasLapsed(j.History, f.At) && !c.hasStoppedRecurring(j.History, f.At))
+	return c.endedBy == nil && (bridgesGaps || !c.hasLapsed(j.History, f.At) && !(c.CostsVote && j.Table.FollowsPause(f)))
 }
 
 // recurs reports whether f is a new failure after a real recovery from before, which may be nil.
@@ -240,7 +240,7 @@ func (j *Judge) recurs(before *condition, f *history.Fact) bool {
 // countRecurrence records the recurrence of another condition in the condition of that name.
 func (j *Judge) countRecurrence(name string, before, again *history.Fact) {
 	row := j.packs.Condition(name)
-	if row == nil || again.At-before.At > missedPeriods*j.Timeouts(float64(row.Every)) {
+	if row == nil || again.At-before.At > members.MissedPeriods*j.Timeouts(float64(row.Every)) {
 		return
 	}
 
@@ -261,20 +261,9 @@ func (j *Judge) countRecurrence(name string, before, again *history.Fact) {
 func keyOf(row *systems.NodeCondition, name string, f *history.Fact) key {
 	k := key{scope: scope{f.By, f.Group}, name: name}
 	if row.About == "peer" {
-		k.peerName = namePeer(f)
+		k.peerName = f.PeerName()
 	}
 	return k
-}
-
-// namePeer returns the name of the peer that a line refers to, or "".
-func namePeer(f *history.Fact) string {
-	switch {
-	case f.IsAboutPeer():
-		return f.About.Name
-	case f.About == nil && f.Symptom != nil && len(f.Symptom.Peer) > 0:
-		return f.Symptom.Peer[0]
-	}
-	return ""
 }
 
 // emit clears the node's conditions that wait for a signal, both in the line's group and for the whole process.
@@ -283,7 +272,7 @@ func (j *Judge) emit(s scope, signal string, f *history.Fact) {
 		return
 	}
 
-	peerName := namePeer(f)
+	peerName := f.PeerName()
 	for _, s := range slices.Compact([]scope{s, {node: s.node}}) {
 		if len(j.open[s]) == 0 {
 			continue

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/systems"
@@ -192,4 +193,40 @@ func (v *view) addAbsentVoters() {
 		c.peer, c.peerName, c.isProven = m, m.Name, true
 		v.open = append(v.open, c)
 	}
+}
+
+// describeIsolations gives each voter that the table has as isolated a condition, with the errors of its links as the reason.
+func (v *view) describeIsolations() {
+	for _, x := range v.Table.ListIsolated(v.group) {
+		var parts []*condition
+		for _, miss := range x.Misses {
+			parts = append(parts, v.describeMiss(miss))
+		}
+
+		c := v.combine("no-majority", parts)
+		c.isProven = x.IsCertain
+		if !x.IsLeaderless { // no other condition says that its writes fail
+			row := *c.NodeCondition
+			row.Effect, c.NodeCondition = blocked, &row
+		}
+
+		for _, o := range v.open { // a node without a majority does not get a leader by waiting
+			if o.node == x.Member && o.is("no-leader") && c.reason != nil {
+				o.isProven = true
+			}
+		}
+		v.open = append(v.open, c)
+	}
+}
+
+// describeMiss returns the condition that says most about why a peer is missed.
+func (v *view) describeMiss(x *members.Miss) *condition {
+	open := generic.Filter(v.open, func(c *condition) bool { return c.node == x.By && c.CostsVote && c.peerName == x.PeerName })
+	if len(open) > 0 {
+		return slices.MaxFunc(open, func(a, b *condition) int { return a.rank() - b.rank() })
+	}
+
+	c := v.derive("peer-unreachable", x.By, x.Last)
+	c.first, c.peer, c.peerName = x.First, x.Peer, x.PeerName
+	return c
 }

@@ -281,3 +281,14 @@ func (f *Fact) IsForcedShrink() bool { return f.What() == "forced" && len(f.Symp
 func (f *Fact) IsForcedStart() bool {
 	return f.Condition() == "forced-new-cluster" || f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile
 }
+
+// PeerName returns the name of the peer that a line refers to, or "".
+func (f *Fact) PeerName() string {
+	switch {
+	case f.IsAboutPeer():
+		return f.About.Name
+	case f.About == nil && f.Symptom != nil && len(f.Symptom.Peer) > 0:
+		return f.Symptom.Peer[0]
+	}
+	return ""
+}

@@ -1,0 +1,96 @@
+package members
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// Whether a member that failed has come back, or has left the cluster.
+
+// LastStart returns the first line of a member's last run, or nil if its log shows no start.
+func (l *Logs) LastStart(m *history.Member) *history.Fact {
+	if runs := l.h.Runs[m.Index]; len(runs) > 0 {
+		return runs[len(runs)-1]
+	}
+	return nil
+}
+
+// IsRestartedAfter reports whether the writer of a line began a run after it.
+func (l *Logs) IsRestartedAfter(f *history.Fact) bool {
+	start := l.LastStart(f.By)
+	return start != nil && start.Seq > f.Seq
+}
+
+// HasRejoinedAfter reports whether the writer of a line has been restarted since, and is back in a group.
+func (l *Logs) HasRejoinedAfter(f *history.Fact, group string) bool {
+	return l.IsRestartedAfter(f) && l.isBack(f.By, group)
+}
+
+// isBack reports whether m has known a leader since its last start, or a peer has reached it while another member leads.
+// Its log must show a start.
+func (l *Logs) isBack(m *history.Member, group string) bool {
+	h, start, leader := l.h, l.LastStart(m), l.Present(group).LastLeader
+	isDead := l.StatusOf(m) == raftdiag.MemberDown && l.LoggedExit(m)
+	isReached := h.IsAligned && leader != nil && leader != m && h.IsConnectedSince(m, start.At)
+	return !isDead && (isReached || h.KnowsLeaderSince(m, start.At))
+}
+
+// HasPeerReturned reports whether the peer of the errors from first to last has since restarted and rejoined a group.
+func (l *Logs) HasPeerReturned(first, last *history.Fact, group string) bool {
+	h, peer := l.h, last.About
+	if !last.IsAboutPeer() || !h.IsAligned || l.LastStart(peer) == nil {
+		return false
+	}
+
+	// A process refuses connections until it listens, and a follower may show that it is back only by voting.
+	start := l.LastStart(peer).At
+	wasStarting := last.Trouble == raftdiag.Refused && start > first.At && last.End-start < h.Timeouts(history.Quiet)
+	takesPart := func(f *history.Fact) bool { return f.ShowsLeader() || f.Sign == raftdiag.VoteGranted }
+	later := history.Between(h.FactsBy[peer.Index], max(start, last.End), history.Forever)
+	return start > last.End && l.isBack(peer, group) || wasStarting && l.IsRunning(peer) && slices.ContainsFunc(later, takesPart)
+}
+
+// IsAboutFormerMember reports whether a line is about a peer that its writer has dropped from a group since.
+func (l *Logs) IsAboutFormerMember(f *history.Fact, group string) bool {
+	return f.IsAboutPeer() && (l.IsRestartedAfter(f) || l.IsShrunkAfterLoss(f.By, group)) && l.IsDropped(f.About, group)
+}
+
+// IsDropped reports whether m is missing from the newest voter list, and a voter has either shrunk the group, or started since
+// the last line of m with no peer still trying to reach m.
+func (l *Logs) IsDropped(m *history.Member, group string) bool {
+	h := l.h
+	voters, size := h.Voters(group)
+	isUnlisted := h.HasVoterList(group) && len(voters) == size && !slices.Contains(voters, m)
+	return isUnlisted && slices.ContainsFunc(voters, func(n *history.Member) bool {
+		if l.IsShrunkAfterLoss(n, group) {
+			return true
+		}
+		if l.LastStart(n) == nil || l.LastStart(n).At <= m.LastLineAt() {
+			return false
+		}
+		return len(history.Between(h.Unreached[m.Index], l.LastStart(n).At+h.Timeouts(history.Quiet), history.Forever)) == 0
+	})
+}
+
+// IsShrunkAfterLoss reports whether the group was forced down to the running member m after m had lost all its peers, and m
+// has led since. A peer that is seen afterwards may have a cluster of its own.
+func (l *Logs) IsShrunkAfterLoss(m *history.Member, group string) bool {
+	h := l.h
+	if voters, size := h.Voters(group); size != 1 || !slices.Contains(voters, m) || l.Present(group).LastLeader != m {
+		return false
+	}
+
+	facts := h.FactsBy[m.Index]
+	i := generic.LastIndex(facts, func(f *history.Fact) bool { return f.Group == group && f.IsForcedShrink() })
+	if i < 0 || len(h.Members) == 1 || !h.KnowsLeaderSince(m, facts[i].At) {
+		return false
+	}
+
+	return !slices.ContainsFunc(h.Members, func(peer *history.Member) bool {
+		wasLost := slices.ContainsFunc(history.Between(h.FactsAbout[peer.Index], -history.Forever, facts[i].At), history.IsLinkError)
+		return peer != m && (!wasLost || l.IsRunning(peer) || peer.LastLineAt() > facts[i].At)
+	})
+}
