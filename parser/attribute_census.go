@@ -77,17 +77,15 @@ func (c *census) addItem(it *item.Item, line int64) {
 		c.exact++
 		c.hasExactLine = true
 		c.hasExactRaft = c.hasExactRaft || showsRaft(e.Kind, sign)
-		c.addPackLine(it.Dialect, showsRaft(e.Kind, sign))
+		if it.IsDistinctive {
+			c.addPackLine(it.Dialect, showsRaft(e.Kind, sign))
+		}
 	}
 }
 
-// addPackLine notes a line that a rule has matched. A hand-written Raft may word its roles and elections as a library does, as in
+// addPackLine notes a line of a distinctive dialect. A hand-written Raft may word its roles and elections as a library does, as in
 // "became leader", so a library is recognised only by a line of another kind as well.
 func (c *census) addPackLine(d dialect.ID, showsRaft bool) {
-	if !isOfPack(d) {
-		return
-	}
-
 	if showsRaft {
 		c.packOfRaft = d
 	} else {
@@ -112,16 +110,6 @@ func (c *census) end(lines int64) {
 	if !c.endsInPanic {
 		c.total = lines
 	}
-}
-
-// isOfPack reports whether a dialect is that of one library or server. The others have wordings that hand-written Rafts use too.
-func isOfPack(d dialect.ID) bool {
-	switch d {
-	case dialect.EtcdRaft, dialect.EtcdServer, dialect.HashicorpRaft, dialect.NATS, dialect.TiKV, dialect.RaftRs, dialect.CockroachDB,
-		dialect.Dragonboat, dialect.RabbitMQ, dialect.Redpanda, dialect.KRaft, dialect.NuRaft:
-		return true
-	}
-	return false
 }
 
 func showsRaft(kind raftdiag.Kind, sign raftdiag.Sign) bool {

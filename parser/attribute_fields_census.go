@@ -64,7 +64,7 @@ func (s *recordCensus) take(items iter.Seq[*item.Item]) {
 		case it.Part == item.MessagePart && it.Dialect == dialect.Describe:
 			n.described++
 			s.noteShown(e)
-		case isOfPack(it.Dialect):
+		case it.IsDistinctive:
 			n.ofPack++
 			s.knowsTypeNumbers = s.knowsTypeNumbers || it.Dialect == dialect.EtcdRaft || it.Dialect == dialect.RaftRs
 			s.noteShown(e)

@@ -148,6 +148,20 @@ func TestUserPackIsDetected(t *testing.T) {
 	}
 }
 
+// Beside the lines of a distinctive dialect, a program's other lines are not taken for those of a Raft.
+func TestDistinctivePack(t *testing.T) {
+	const head = "2025-10-20 12:00:00.000 INFO "
+	lines := oneRule("text: 'dock {peer} lost'\nsign: link_down") + "      - {text: 'captain is {peer}', sign: leader}\n"
+	log := head + "dock d2 lost\n" + head + "captain is d3\n" + strings.Repeat(head+"node 1 sends AppendEntries to node 2 in term 3\n", 20)
+
+	for key, want := range map[string]bool{"": true, "    distinctive: true\n": false, "    family: NATS\n": false} {
+		r := readLog(t, mustLoadPack(t, ferrySystem, lines+key), log)
+		if got := r.ByWords(r.Inputs[0].Source); got != want {
+			t.Errorf("with %q, heuristic parsing is %t", key, got)
+		}
+	}
+}
+
 func TestUserPackReplacesBuiltin(t *testing.T) {
 	const (
 		head    = "2025-02-11T08:14:02.551Z|00015|raft|WARN|"

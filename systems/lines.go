@@ -47,21 +47,22 @@ type EnvelopeSample struct {
 
 // A Dialect is the rules for the lines of one program or library.
 type Dialect struct {
-	At        Position
-	Name      string                       `yaml:"name,required" doc:"The name that raftdiag formats lists."`
-	Doc       string                       `yaml:"doc" doc:"Which programs and versions print these lines."`
-	Family    string                       `yaml:"family" doc:"The format under which reports count these lines. Without it, the lines show that a log is of this pack's system."`
-	Applies   []Condition                  `yaml:"applies" doc:"The rules are only for lines for which one of these conditions holds."`
-	Logger    string                       `yaml:"logger" doc:"The logger of every rule that names none."`
-	Messages  bool                         `yaml:"messages" doc:"The lines print whole Raft messages, which are also read by their words."`
-	Keys      Pairs[string]                `yaml:"keys" doc:"For fields beside the message, the holes that they fill in every rule."`
-	Words     map[string]map[string]string `yaml:"words" doc:"For a hole, what the system's own words mean."`
-	Hook      string                       `yaml:"hook" doc:"A built-in function that sees each event before the rule's cases."`
-	Finish    string                       `yaml:"finish" doc:"A built-in function that sees each event last."`
-	Like      string                       `yaml:"like" doc:"In files of earlier releases: the built-in dialect whose conditions and hooks this one shares."`
-	Rules     []Rule                       `yaml:"rules" doc:"One rule for each sort of line."`
-	Otherwise *Rule                        `yaml:"otherwise" doc:"A rule without text, for lines that no rule fits."`
-	Samples   []Sample                     `yaml:"samples" doc:"Lines that belong to no single rule."`
+	At          Position
+	Name        string                       `yaml:"name,required" doc:"The name that raftdiag formats lists."`
+	Doc         string                       `yaml:"doc" doc:"Which programs and versions print these lines."`
+	Family      string                       `yaml:"family" doc:"The format under which reports count these lines. Without it, the lines show that a log is of this pack's system."`
+	Applies     []Condition                  `yaml:"applies" doc:"The rules are only for lines for which one of these conditions holds."`
+	Logger      string                       `yaml:"logger" doc:"The logger of every rule that names none."`
+	Messages    bool                         `yaml:"messages" doc:"The lines print whole Raft messages, which are also read by their words."`
+	Distinctive bool                         `yaml:"distinctive" doc:"Only one library or server has these wordings, so the other lines of its logs are not parsed heuristically."`
+	Keys        Pairs[string]                `yaml:"keys" doc:"For fields beside the message, the holes that they fill in every rule."`
+	Words       map[string]map[string]string `yaml:"words" doc:"For a hole, what the system's own words mean."`
+	Hook        string                       `yaml:"hook" doc:"A built-in function that sees each event before the rule's cases."`
+	Finish      string                       `yaml:"finish" doc:"A built-in function that sees each event last."`
+	Like        string                       `yaml:"like" doc:"In files of earlier releases: the built-in dialect whose conditions and hooks this one shares."`
+	Rules       []Rule                       `yaml:"rules" doc:"One rule for each sort of line."`
+	Otherwise   *Rule                        `yaml:"otherwise" doc:"A rule without text, for lines that no rule fits."`
+	Samples     []Sample                     `yaml:"samples" doc:"Lines that belong to no single rule."`
 }
 
 // A Rule maps one line pattern to an event.

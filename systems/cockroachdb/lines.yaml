@@ -23,6 +23,7 @@ dialects:
       their circuit breakers, disk stalls, connections between nodes, clocks. Tags such as [n1,s1,r12/1:...] identify node, store,
       range and replica.
     family: CockroachDB
+    distinctive: true
     applies: {envelope: CockroachDB log}
     keys: {replica: self}
     rules:

@@ -7,6 +7,7 @@ dialects:
       dragonboat 3 and 4: elections, quorum loss, dropped proposals, snapshots, membership and the transport. Every Raft line has
       last index, commit and applied.
     family: dragonboat
+    distinctive: true
     applies:
       - {line.self: '{}'}
       - {logger: [raft, rsm, transport, dragonboat, nodehost, logdb, raftpb, server, registry, tan]}

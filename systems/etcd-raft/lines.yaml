@@ -7,6 +7,7 @@ dialects:
       the logger output of go.etcd.io/raft in etcd, CockroachDB, SwarmKit, Fabric and others: campaigns, votes, leader changes,
       snapshots, conflicts and configurations. It does not include Raft messages.
     family: etcd raft
+    distinctive: true
     keys: {raft_id: self, node.id: self}
     finish: nameCockroachReplicas
     rules:

@@ -82,6 +82,7 @@ dialects:
       the etcd server's log: peer streams and probes, slow disks, applies and requests, membership, snapshots, quotas, certificates,
       startup and shutdown.
     family: etcd
+    distinctive: true
     applies: {envelope: [JSON, zap console, TiKV log]}
     keys: {local-member-id: self, remote-peer-id: peer, peer-id: peer, remote-member-id: peer, error: err, took: dur, remote-peer-name: what, stream-reader-type: what, stream-writer-type: what}
     finish: markFatalStorageAsDeath

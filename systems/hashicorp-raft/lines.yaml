@@ -47,6 +47,7 @@ dialects:
       hashicorp/raft 1.0 to 1.7 in hclog text, hclog JSON and Go's log format, with the related lines of Consul, Nomad, Vault and
       rqlite: elections, unresponsive peers, storage, snapshots, membership, and reachability as serf and memberlist see it.
     family: hashicorp/raft
+    distinctive: true
     keys: {term: term, error: err, err: err, index: index}
     hook: readHashicorpNodes
     rules:

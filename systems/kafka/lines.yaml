@@ -15,6 +15,7 @@ dialects:
       Kafka's KRaft quorum (3.0 and later): state transitions, votes, missing fetches, controllers and the connections between them.
       Epochs are terms.
     family: KRaft
+    distinctive: true
     applies:
       - {logger: '{}kafka{}'}
       - {kafka: '{}'}

@@ -5,6 +5,8 @@ shared:
     - {if: {trouble: [disk_full, disk_broken, corrupted, permission_denied]}, sign: storage_broken}
   # Two servers open several routes to each other, and both close the duplicates.
   route-closed: &route-closed
+    # Unlike a new connection, which the kernel of a paused server accepts too, this needs the peer's handshake.
+    - {if: {reason: Duplicate Route, name: '{}'}, sign: link_up, what: handshake}
     - {if: {reason: [Duplicate Route, Route Removed, Server Shutdown]}, sign: noise}
     - {if: {reason: Client Closed, name: '{}'}, trouble: closed}
     - {if: {reason: Client Closed}, sign: noise, clear: trouble}
@@ -26,6 +28,7 @@ dialects:
       nats-server with JetStream, at info and debug level: startup and shutdown, routes, the Raft groups of the metadata, streams
       and consumers, catch-up and storage. Roles and votes need debug level.
     family: NATS
+    distinctive: true
     applies: {envelope: NATS log}
     hook: nameNATSServers
     rules:

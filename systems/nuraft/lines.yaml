@@ -6,6 +6,7 @@ dialects:
       NuRaft, and ClickHouse Keeper around it: elections with and without pre-vote, leaders, unresponsive or lagging peers,
       membership, snapshots. Its IDs are small numbers, and their addresses appear only in configurations.
     family: NuRaft
+    distinctive: true
     rules:
       # NuRaft's lines at info and above, as ClickHouse Keeper and RaftKeeper print them.
       - text: Election timeout, initiate leader election

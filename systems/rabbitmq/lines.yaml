@@ -28,6 +28,7 @@ dialects:
       RabbitMQ's quorum queues, streams and metadata on ra: elections, votes, lagging followers, snapshots, nodes going down and
       coming back, partitions, and disk and memory alarms. Each queue is a separate group.
     family: RabbitMQ
+    distinctive: true
     applies:
       - {envelope: Erlang logger}
       - {message: 'Quorum queue {}'}

@@ -6,6 +6,7 @@ dialects:
       tikv/raft-rs 0.6 and later: role changes, votes, snapshots and configurations at info, messages (Sending from 1 to 2) at
       debug. raft_id is the node; in TiKV it is a peer of the region region_id.
     family: raft-rs
+    distinctive: true
     applies:
       - {envelope: TiKV log}
       - {raft_id: '{}'}

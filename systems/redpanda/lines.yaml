@@ -11,6 +11,7 @@ dialects:
   - name: Redpanda
     doc: "Redpanda's Raft in Seastar's log: elections, votes, leaders, rejected and failed appends, recovery. A partition is a group."
     family: Redpanda
+    distinctive: true
     applies: {shard: '{}'}
     rules:
       - text: 'starting pre-vote leader election, current term: {term:int}'

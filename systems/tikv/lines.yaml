@@ -33,6 +33,7 @@ dialects:
       TiKV 3.0 and later around raft-rs: startup and crashes, connections between stores, missing leaders, proposals that do not
       commit, snapshots, slow writes and applies. A region is a group. A node is a store, and has a peer in each region.
     family: TiKV
+    distinctive: true
     applies:
       - {envelope: TiKV log}
       - {message: '[region {}'}

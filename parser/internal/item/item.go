@@ -54,6 +54,8 @@ type Item struct {
 
 	// IsFallback marks the second reading of a structured record, which counts if the log has no messages in its fields.
 	IsFallback bool
+	// IsDistinctive marks a wording of one library or server, as opposed to one that hand-written Rafts use too.
+	IsDistinctive bool
 }
 
 // A Version is the release of a system, as a line states it.

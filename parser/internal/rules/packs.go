@@ -75,6 +75,13 @@ func familyOf(d *systems.Dialect) dialect.ID {
 	return dialect.OtherRaft
 }
 
+// isDistinctiveFamily reports whether a built-in pack marks a family as distinctive. The catch-all family has unrelated systems.
+func isDistinctiveFamily(family dialect.ID) bool {
+	return family != dialect.OtherRaft && slices.ContainsFunc(builtin.Table.Entries, func(e systems.Entry) bool {
+		return slices.ContainsFunc(e.Dialects, func(d systems.Dialect) bool { return d.Distinctive && d.Family == dialect.Names[family] })
+	})
+}
+
 func familyCalled(name string) (dialect.ID, bool) {
 	i := slices.Index(dialect.Names[:], name)
 	return dialect.ID(max(i, 0)), i >= 0 && name != ""

@@ -29,6 +29,8 @@ type ruleSet struct {
 	marker uint16
 	// isForAllHeads is set if its rules are also tried on lines with a known server's header.
 	isForAllHeads bool
+	// isDistinctive is set if the dialect is marked so, or a built-in one of its family is.
+	isDistinctive bool
 }
 
 // A Rule matches one kind of log line.
@@ -85,6 +87,8 @@ type ruleCase struct {
 func newRuleSet(d *systems.Dialect, family dialect.ID) *ruleSet {
 	set := &ruleSet{Dialect: d, dialect: family, hook: hooks[d.Hook], finish: hooks[d.Finish], rules: make([]Rule, len(d.Rules))}
 	set.envelopes, set.otherApplies = splitEnvelopes(newAlternatives(d.Applies))
+	set.isDistinctive = d.Distinctive || isDistinctiveFamily(family)
+
 	var keys keyFilter
 	keys.add(d.Keys)
 	for i := range d.Rules {
