@@ -189,7 +189,7 @@ func prependBanner(chain, all []*piece) []*piece {
 // markPieces numbers the files of a chain, if they belong to one node.
 func markPieces(chain []*piece) {
 	first, last := chain[0], chain[len(chain)-1]
-	folder := path.Base(pieceFolder(first.src))
+	folder := logpath.FolderName(path.Base(pieceFolder(first.src)))
 	n := numberOf(folder, false)
 	_, container := logpath.Container(first.src.name, "")
 	isNodeFolder := n.ok && n.n < 100 || slices.ContainsFunc(chain, func(x *piece) bool { return x.namesFolder })

@@ -2,6 +2,7 @@ package main_test
 
 import (
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -24,6 +25,7 @@ func checkClaims(t *testing.T, r *raftdiag.Report) {
 				t.Errorf("group %q: a judge made the claim %q about %v, but %s", g.Group, c.Kind, c.Nodes, c.Reason)
 			}
 			checkHeadline(t, g)
+			checkCause(t, g)
 		}
 	}
 }
@@ -78,6 +80,39 @@ func checkHeadline(t *testing.T, g *raftdiag.Group) {
 
 	if says("has a leader") && !mayLead {
 		t.Errorf("group %q: %q, but no member of the table can be that leader", g.Group, a.Headline)
+	}
+}
+
+// statusSentences match what a cause or a second fault says about the present status of the nodes that it names.
+var statusSentences = []struct {
+	pattern   *regexp.Regexp
+	refutedBy raftdiag.MemberStatus
+}{
+	{regexp.MustCompile(`^(.+?) (?:(?:is|are) (?:down|not running)|(?:does|do) not respond: )`), raftdiag.MemberRunning},
+	{regexp.MustCompile(`partitions? separates? (.+?) from`), raftdiag.MemberDown},
+}
+
+// checkCause compares the cause of an ongoing fault with the member table, even if it is marked as a guess.
+func checkCause(t *testing.T, g *raftdiag.Group) {
+	t.Helper()
+	a := g.Answer
+	if a.State == raftdiag.Recovered || a.Until != nil {
+		return
+	}
+
+	for _, sentence := range append([]string{a.Because}, a.Also...) {
+		for _, s := range statusSentences {
+			match := s.pattern.FindStringSubmatch(sentence)
+			if match == nil || strings.Contains(match[1], ". ") {
+				continue
+			}
+
+			for name := range strings.FieldsSeq(strings.ReplaceAll(match[1], ",", "")) {
+				if m := g.Members.Find(name); m != nil && m.Status == s.refutedBy {
+					t.Errorf("group %q: %q contradicts the row of %s", g.Group, sentence, name)
+				}
+			}
+		}
 	}
 }
 

@@ -88,7 +88,7 @@ func (l *Logs) IsRefusedByPeers(m *history.Member, group string) bool {
 	}
 
 	// An excerpt may begin with the denial.
-	facts := history.Between(l.h.FactsBy[m.Index], p.LeaderlessSince(m)-l.h.Timeouts(history.Around), history.Forever)
+	facts := history.Between(l.h.FactsBy[m.Index], l.LeaderlessSince(m, group)-l.h.Timeouts(history.Around), history.Forever)
 	return slices.ContainsFunc(facts, history.WithSign(raftdiag.VoteDenied)) && !slices.ContainsFunc(facts, func(f *history.Fact) bool {
 		return f.HasSign(raftdiag.VoteRefused, raftdiag.QuorumLost) || f.Sign == raftdiag.VoteGot && f.IsAboutPeer()
 	})

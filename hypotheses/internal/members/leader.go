@@ -91,7 +91,7 @@ func (l *Logs) isStillReported(s *history.Span, electedAt raftdiag.Stamp) bool {
 	}
 
 	// A process that reconnects does so for all its groups, and may name the leader of only one of them.
-	if s.Group != "" && !g.IsAnnounced && h.KnowsLeaderSince(m, last-h.Timeouts(history.AtOnce)) {
+	if g.IsOnlyLoggedByLeaders() && h.KnowsLeaderSince(m, last-h.Timeouts(history.AtOnce)) {
 		return false
 	}
 	return !l.isOverdue(s)

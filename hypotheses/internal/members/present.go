@@ -63,14 +63,6 @@ func (p *Present) Lacks(m *history.Member) bool {
 	return slices.ContainsFunc(p.Leaderless, func(s *history.Span) bool { return s.First.By == m })
 }
 
-// LeaderlessSince returns since when a member has had no leader, or 0 if it has one.
-func (p *Present) LeaderlessSince(m *history.Member) raftdiag.Stamp {
-	if i := slices.IndexFunc(p.Leaderless, func(s *history.Span) bool { return s.First.By == m }); i >= 0 {
-		return p.Leaderless[i].From
-	}
-	return 0
-}
-
 func (l *Logs) findPresent(group string) *Present {
 	h := l.h
 	g := cmp.Or(h.Groups[group], &history.Leadership{Group: group})
@@ -96,15 +88,20 @@ func (l *Logs) findPresent(group string) *Present {
 		p.IsLost = p.LacksQuorum || !l.mayHaveSuccessor(g, p)
 	}
 
-	if !p.IsLost {
+	switch o := g.OpenOutage; {
+	case !p.IsLost:
 		p.LostAt = history.Forever
-	} else if o := g.OpenOutage; o != nil && o.From >= p.ElectedAt { // a restart begins a member's own period again
+	case p.LacksQuorum && g.IsOnlyLoggedByLeaders() && l.mayHaveLedUnseen(group, p.LostAt, quorumLostAt):
+		p.LostAt = quorumLostAt
+	case o != nil && o.From >= p.ElectedAt && !l.mayHaveLedAfter(g, p, o.From): // a restart begins a member's own period again
 		p.LostAt = min(p.LostAt, o.From)
 	}
 
-	// Without a leader, silence ends nothing.
+	// Without a leader, silence ends nothing. But the last election has ended what a follower reported before it.
 	if p.IsLost || !g.HasKnownLeader {
-		p.Leaderless = open
+		p.Leaderless = generic.Filter(open, func(s *history.Span) bool {
+			return !h.IsAligned || s.Group != group || !g.IsOnlyLoggedByLeaders() || g.LeaderlessUntil[s.First.By] >= p.ElectedAt
+		})
 	}
 
 	followers := l.listFollowers(group, p)
@@ -202,28 +199,6 @@ func (l *Logs) deniesLeader(s *history.Span, p *Present) bool {
 	onlyComplains := s.First.Sign == raftdiag.NoLeaderKnown && len(history.Between(h.Campaigns[m.Index], s.From, history.Forever)) == 0
 	leaderStays := p.Leader != nil && !p.Lacks(p.Leader) && p.Leader.LastLineAt() > s.From+h.Timeouts(history.Quiet)
 	return !onlyComplains || !leaderStays
-}
-
-// findDenial returns since when a member has been without the last leader. Where followers do not log a leader, its time without
-// one may seem to go on across that leader's election, so only its next report counts.
-func (l *Logs) findDenial(s *history.Span) raftdiag.Stamp {
-	h, g := l.h, l.h.Groups[s.Group]
-	if g.IsAnnounced || g.LastNamed == nil {
-		return s.From
-	}
-
-	// Requests that waited for the election fail just after it.
-	settled := g.LastNamed.At + h.Timeouts(history.AtOnce)
-	if s.From > settled {
-		return s.From
-	}
-
-	for _, f := range history.Between(h.FactsBy[s.First.By.Index], settled, history.Forever) {
-		if f.Group == s.Group && f.View == history.Leaderless {
-			return f.At
-		}
-	}
-	return s.From
 }
 
 // mayHaveSuccessor reports whether a leader that no line names may have followed the last one.

@@ -94,3 +94,9 @@ func (l *Logs) IsShrunkAfterLoss(m *history.Member, group string) bool {
 		return peer != m && (!wasLost || l.IsRunning(peer) || peer.LastLineAt() > facts[i].At)
 	})
 }
+
+// HasRunSince reports whether one run of a member began well before the given time, logged after it, and still goes on.
+func (l *Logs) HasRunSince(m *history.Member, at raftdiag.Stamp) bool {
+	start := l.LastStart(m)
+	return l.h.IsAligned && start != nil && start.At < at-LongestRetry && m.LastLineAt() > at && l.IsRunning(m)
+}

@@ -248,8 +248,8 @@ func (l *Logs) hasCeased(failures []*history.Fact) bool {
 	patience := min(max(last.End-failures[0].At, h.Timeouts(history.Quiet)), h.Timeouts(history.Retried))
 	isLeaderless := slices.ContainsFunc(h.Leaderless[last.By.Index], (*history.Span).IsOpen) && !l.HasGoneQuiet(last.By)
 	isOld := h.HasStamps && !isLeaderless && min(last.By.LastLineAt(), h.ShutdownAt)-last.End > patience
-	return !slices.ContainsFunc(failures, (*history.Fact).IsConnectionLoss) &&
-		(isOld || len(h.ChangesBetween(last.End+1, history.Forever)) > 0)
+	isPersistent := func(f *history.Fact) bool { return f.IsConnectionLoss() || f.IsStaleRoute() }
+	return !slices.ContainsFunc(failures, isPersistent) && (isOld || len(h.ChangesBetween(last.End+1, history.Forever)) > 0)
 }
 
 // isDialledAfter reports whether a node rejects the handshake of an unidentified peer after its last failed contact. That

@@ -87,7 +87,7 @@ func (in *Input) FindFailure() *Failure {
 var needRunningNodes = []string{"sealed", "node-error-state", "partition", "one-way-partition"}
 
 // listClaims returns the claims that the typed fields of the answer make. A cause that is marked as a guess claims
-// only its kind.
+// only its kind, and that the member table does not refute it.
 func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	add := func(isMade bool, kind raftdiag.ClaimKind, nodes ...string) {
 		if isMade {
@@ -95,9 +95,11 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 		}
 	}
 	isFailing := in.State == raftdiag.Down || in.State == raftdiag.Impaired
-	cause, suspects := "", in.CauseNodes
+	cause, guess, suspects := "", "", in.CauseNodes
 	if in.Cause != nil && in.Certainty != raftdiag.Possible {
 		cause = *in.Cause
+	} else if in.Cause != nil {
+		guess = *in.Cause
 	}
 	if len(suspects) == 0 {
 		suspects = in.Nodes
@@ -127,10 +129,12 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	add(in.FailurePoint != nil, raftdiag.ClaimFailurePoint)
 	add(lasts && cause == "dead-voters", raftdiag.ClaimMajorityDown, suspects...)
 	add(lasts && causes.Has(cause, causes.NodeIsDown), raftdiag.ClaimAbsent, suspects...)
+	add(lasts && causes.Has(guess, causes.NodeIsDown), raftdiag.ClaimAbsent, in.CauseNodes...)
 	impliesExit := causes.Has(cause, causes.NodeIsDown) && (isProven || !causes.Has(cause, causes.LacksQuorum))
 	add(lasts && impliesExit, raftdiag.ClaimDown, suspects...)
 	explainsExit := in.Claim != nil && (in.Claim.Kind == raftdiag.ClaimDown || in.Claim.Kind == raftdiag.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), raftdiag.ClaimRunning, suspects...)
+	add(lasts && !explainsExit && slices.Contains(needRunningNodes, guess), raftdiag.ClaimRunning, in.CauseNodes...)
 	add(isUnended && cause == "quorum-lost", raftdiag.ClaimQuorumLost)
 	add(isUnended && isPartition(cause), raftdiag.ClaimPartition, suspects...)
 	add(cause != "" && len(in.CauseNodes) > 0, raftdiag.ClaimRepair, in.CauseNodes...)

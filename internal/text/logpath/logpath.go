@@ -101,3 +101,10 @@ func Program(source string) string {
 		return r
 	}, name)
 }
+
+// logSuffix matches the extension of a log, with the number or the date of a rotated one.
+var logSuffix = regexp.MustCompile(`\b\.log(?:[.-][\d.T_-]+)?$`)
+
+// FolderName returns what the name of a directory says about the writer of its files. A shipper may name it after the file that
+// it has uploaded in pieces, as in node3.log.1.
+func FolderName(name string) string { return logSuffix.ReplaceAllString(name, "") }

@@ -92,9 +92,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 		if sentence == leaderless {
 			a.Headline = v.States["cluster-leaderless"]
 		}
-		if v.present.IsLost && v.present.ElectedAt > 0 {
-			v.setSince(a, v.present.LostAt)
-		}
+		v.setSince(a, v.Table.OutageSince(v.group, v.since))
 	case worst.Effect == stopped || len(a.Unknown) == 0:
 		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
 	}
@@ -182,7 +180,7 @@ func (v *view) findOnset(worst, root *condition, counted []*condition) raftdiag.
 
 	// A link may have failed for long while the node still had a leader.
 	if worst.Effect == leaderless && v.isSymptom(root) && v.present.ElectedAt > 0 {
-		return max(since, v.present.LeaderlessSince(worst.node))
+		return max(since, v.Table.LeaderlessSince(worst.node, v.group))
 	}
 	return since
 }

@@ -102,6 +102,7 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 		}
 	}
 
+	v.excuseSurvivors(a, first.At)
 	v.addProof(a, first)
 	v.setSince(a, first.At)
 	if past != nil && past.Effect == leaderless && history.InRange(first.At, past.first.At, past.last.End) {
@@ -153,6 +154,14 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 
 	v.isPast = true
 	return a, nil
+}
+
+// excuseSurvivors withdraws a past exit from the suspects if all of them kept running. Only their connections broke.
+func (v *view) excuseSurvivors(a *raftdiag.Answer, since raftdiag.Stamp) {
+	mayHaveExited := func(m *history.Member) bool { return !v.Table.HasRunSince(m, since) }
+	if generic.Deref(a.Cause) == "node-down" && len(v.suspects) > 0 && !slices.ContainsFunc(v.suspects, mayHaveExited) {
+		v.setMeaning(a, v.Returned, values{nodes: v.nameNodes(v.suspects)})
+	}
 }
 
 // claimLastError quotes the last error of the group first, and claims that none follows it.

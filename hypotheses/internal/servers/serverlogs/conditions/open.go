@@ -250,6 +250,8 @@ func (v *view) holds(c *condition) bool {
 		return c.events >= max(c.Needs, history.Repeated)
 	case c.isLeaderMissing() && v.HasStamps && age > v.Timeouts(history.Missed):
 		return true // an election would have finished by now
+	case c.isLeaderMissing() && v.present.LacksQuorum && v.present.ElectedAt > 0 && v.isLongAgo(c.first.At, history.Missed):
+		return true // it complains only now and then, and its peers have no leader either
 	case c.isLeaderMissing() && v.find(c.node, func(o *condition) bool {
 		isFailover := o.reason == v.reasons["refused"] && len(o.parts) == 0 && v.HasStamps && age < v.Timeout // the old leader exited
 		return o.isBeyondElection() && !isFailover

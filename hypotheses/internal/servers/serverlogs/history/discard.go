@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
 // This file drops lines that other lines explain or supersede.
@@ -241,34 +240,4 @@ func (e *Evidence) assignOnlyGroups() {
 		_, hasGroups := only[f.By]
 		return f.What() == unnamedGroup && f.Group == "" && hasGroups
 	})
-}
-
-// dropKernelAccepts drops the connections that only the kernel of a paused process has accepted. NATS and ovsdb-server log
-// a connection before any handshake. The facts must be sorted, and the clocks corrected.
-func (e *Evidence) dropKernelAccepts() {
-	failures := map[*Member]*Fact{} // the newest about each member
-	kept := generic.Filter(e.Facts, func(f *Fact) bool {
-		if IsLink[f.Sign] {
-			failures[f.About] = f
-		}
-		last := failures[f.About]
-		if !f.isPeerConnection() || !e.HasStamps || last != nil && last.Trouble == raftdiag.Refused {
-			return true
-		}
-
-		// A running peer logs the connection too, or dials back.
-		hasTimedOut := last != nil && last.Trouble == raftdiag.TimedOut
-		if f.About.HasLog() {
-			precedesHandshake := f.What() == "route" || hasTimedOut && last.Sign == raftdiag.ContactLost
-			return !precedesHandshake || f.At < f.About.LastLineAt()+e.Timeouts(Around)
-		}
-		isInbound := func(x *Fact) bool { return x.Sign == raftdiag.LinkUp && x.About == nil }
-		return f.What() != "route" || !hasTimedOut || last.Way() == raftdiag.Outbound ||
-			slices.ContainsFunc(Between(e.FactsBy[f.By.Index], f.At-e.Timeout, f.At+e.Timeout), isInbound)
-	})
-
-	if len(kept) < len(e.Facts) {
-		e.Facts = kept
-		e.sortFacts()
-	}
 }

@@ -257,6 +257,11 @@ func (f *Fact) IsConnectionLoss() bool {
 	return f.Sign == raftdiag.ContactLost && f.What() != "" && f.What() != "gossip"
 }
 
+// IsStaleRoute reports whether an established connection of NATS has timed out, as opposed to a dial.
+func (f *Fact) IsStaleRoute() bool {
+	return IsLink[f.Sign] && f.What() == "route" && f.Trouble == raftdiag.TimedOut && f.Way() != raftdiag.Outbound
+}
+
 // WithSign returns a predicate for facts that have one of the signs.
 func WithSign(list ...raftdiag.Sign) func(*Fact) bool {
 	return func(f *Fact) bool { return f.HasSign(list...) }

@@ -149,9 +149,13 @@ func (r *resolver) joinByLogName() {
 		votes := listOwnVotes(log)
 		for _, w := range append(logNames(log), votes...) {
 			_, isAlias := r.Parent[w]
-			if isKnown := isAlias || slices.Contains(votes, w); !isKnown || r.isShared[i] || r.owner[r.Find(w)] != 0 {
+			if isKnown := isAlias || slices.Contains(votes, w); !isKnown || r.isShared[i] {
 				continue
 			}
+			if r.owner[r.Find(w)] != 0 && !r.continuesLogs(i, w) {
+				continue
+			}
+
 			own := r.AliasesOf(logAlias(i))
 			suppliesName := !hasAliasOfKind(own, NameAlias) && KindOf(w) == NameAlias
 			if lacksNameAndID(own) || suppliesName && !hasAliasOfKind(r.AliasesOf(w), IDAlias) {
@@ -159,6 +163,19 @@ func (r *resolver) joinByLogName() {
 			}
 		}
 	}
+}
+
+// continuesLogs reports whether log i is anonymous, and covers another time than each log of the node with that name. Only the
+// file with a start may name its writer.
+func (r *resolver) continuesLogs(i int, name string) bool {
+	if !r.isAnonymous(i) || KindOf(name) != NameAlias {
+		return false
+	}
+
+	return !slices.ContainsFunc(r.AliasesOf(name), func(w string) bool {
+		k, err := strconv.Atoi(w[1:])
+		return w[0] == 0 && err == nil && runAtSameTime(r.logs[i], r.logs[k])
+	})
 }
 
 // listMembers returns a member for each set of aliases, sorted by name. hosts is the result of joinHostLogs.
@@ -523,7 +540,8 @@ func logNames(log *timeline.Speaker) []string {
 
 	names := []string{base, strings.ToLower(base)}
 	for i := len(parts) - 2; i >= 0 && i >= len(parts)-4; i-- { // node1/app.log
-		names = append(names, parts[i], strings.ToLower(parts[i]))
+		name := logpath.FolderName(parts[i])
+		names = append(names, name, strings.ToLower(name))
 	}
 	return names
 }

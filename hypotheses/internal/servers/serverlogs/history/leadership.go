@@ -326,6 +326,10 @@ func (l *Leadership) LastChange() *LeaderChange {
 	return l.Changes[len(l.Changes)-1]
 }
 
+// IsOnlyLoggedByLeaders reports whether the group is one of many, such as a NATS stream, whose followers log nothing when they
+// find a leader.
+func (l *Leadership) IsOnlyLoggedByLeaders() bool { return l.Group != "" && !l.IsAnnounced }
+
 func (l *Leadership) hasLeader() bool { return l != nil && l.Leader != nil && l.OpenOutage == nil }
 
 // IsNamedSince reports whether a line has shown a leader explicitly since the given time.
