@@ -71,9 +71,8 @@ func (r *runner) warnOfRust() {
 		r.warn(text)
 	}
 
-	for _, path := range r.rust.TracedPrograms() {
-		fmt.Fprintf(r.stderr, "raftdiag: %s was built with tracing; the next plain build replaces it\n", report.Safe(path))
-	}
+	programs := r.rust.TracedPrograms()
+	r.announcePrograms(programs, slices.ContainsFunc(programs, rusttrace.CanRecord))
 }
 
 // keepRustTraces writes the traces of a command that succeeded, if the user wants all of them.

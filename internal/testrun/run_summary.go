@@ -59,6 +59,9 @@ func (r *runner) writeChecked() {
 	}
 	if r.rust != nil {
 		tally.cut += r.rust.checked.cut
+		if r.rust.HasWrapped() {
+			tally.cut = max(tally.cut, 1)
+		}
 	}
 
 	var checked []string

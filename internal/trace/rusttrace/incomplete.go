@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
-// failedExtension follows the name of a trace in that of an empty file, which hooks/sink.rs creates after a failed write.
+// failedExtension follows the name of a trace in that of an empty file, which the hooks create after a failed write.
 const failedExtension = ".failed"
 
 // MarkGaps marks the end of each trace that a process could not write in full, and returns an error if there is one.

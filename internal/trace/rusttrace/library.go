@@ -49,7 +49,7 @@ func libraryAt(path string) *library {
 // A source is the content of a crate's source directory, by slash-separated path.
 type source map[string]string
 
-// addHooks appends files of the runtime to the crate root, by the names of their modules. All of them write through sink.rs.
+// addHooks appends files of the runtime to the crate root, by the names of their modules. All of them use sink.rs.
 func (s source) addHooks(files map[string]string) error {
 	files["raftdiag_sink"] = "sink.rs"
 

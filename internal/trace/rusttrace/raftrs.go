@@ -91,7 +91,11 @@ func hookRaftRS(s source) (err error) {
 	const constructor = "pub fn with_default_logger" // it calls new, and must pass the program's line on
 	s["raw_node.rs"] = strings.Replace(s["raw_node.rs"], constructor, "#[track_caller] "+constructor, 1)
 
-	return s.addHooks(map[string]string{"raftdiag": "raftrs.rs", "raftdiag_json": "raftrs_json.rs"})
+	modules := map[string]string{"raftdiag": "raftrs.rs"}
+	for _, part := range []string{"json", "ring", "restart", "checkpoint"} {
+		modules["raftdiag_"+part] = "raftrs_" + part + ".rs"
+	}
+	return s.addHooks(modules)
 }
 
 // A span has the offsets of a method's signature, its body and its closing brace.
@@ -180,7 +184,7 @@ func (h hook) around(method, signature, body string) string {
 	returns = cmp.Or(strings.Trim(returns, " \r{"), "()")
 
 	scope := fmt.Sprintf("$raft.raftdiag.call(%q, %q)", cmp.Or(traceNames[method], method), method)
-	after := h.after + `call.put("state", &$raft);`
+	after := h.after + "call.state(&$raft);"
 	switch method {
 	case "new":
 		scope = "crate::raftdiag::Scope::creation($1)"

@@ -2,7 +2,7 @@
 //
 // A [Session] links the raftdiag binary under two more names, which [RunTool] serves. As RUSTC_WRAPPER (rustc.go), it compiles
 // a copy of the library with the hooks of hooks/ (library.go, raftrs.go, openraft.go). As cargo, first in PATH, it keeps that
-// build apart from the plain one (cargo.go, config.go, workspace.go). Each traced process writes one file, and [Session.Collect] splits
+// build apart from the plain one (cargo.go, config.go, workspace.go). Each traced process writes its own files, and [Session.Collect] splits
 // the files by test (collect.go, openraft_log.go).
 package rusttrace
 
@@ -19,6 +19,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/segment"
 	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
@@ -93,6 +94,7 @@ func Prepare(self string, args []string) (*Session, error) {
 
 	s.Env = append(command.wrapperEnv(dir),
 		dirVariable+"="+dir,
+		host.RecordVariable+"="+dir,
 		limitVariable+"="+limit,
 		hooksVariable+"="+hooksVersion(),
 		"PATH="+filepath.Join(dir, toolDir)+string(os.PathListSeparator)+os.Getenv("PATH"),
@@ -147,7 +149,7 @@ func (s *Session) notes(file string) (lines []string) {
 	return lines
 }
 
-// files returns the traces with one of the extensions, oldest first.
+// files returns the traces with one of the extensions, sorted by name.
 func (s *Session) files(extensions ...string) []string {
 	paths := append(filesIn(s.dir, extensions...), filesIn(filepath.Join(s.dir, testsDir), extensions...)...)
 	slices.SortFunc(paths, func(a, b string) int { return strings.Compare(filepath.Base(a), filepath.Base(b)) })
@@ -167,6 +169,12 @@ func filesIn(dir string, extensions ...string) (paths []string) {
 
 // HasTrace reports whether a process has written a trace.
 func (s *Session) HasTrace() bool { return len(s.files(callsExtension, logExtension)) > 0 }
+
+// HasWrapped reports whether older calls have been removed, which may be all those of some tests.
+func (s *Session) HasWrapped() bool { return segment.HasWrapped(s.files(callsExtension)) }
+
+// CanRecord reports whether a traced program records without a session, as one on openraft does not.
+func CanRecord(program string) bool { return fileContains(program, host.RecordVariable) }
 
 // RanRust reports whether the command built a workspace or ran a traced program.
 func (s *Session) RanRust() bool { return len(s.notes(rootNotes)) > 0 || s.HasTrace() }
@@ -198,6 +206,8 @@ func (s *Session) Warnings() []string {
 	case slices.ContainsFunc(s.files(callsExtension, logExtension), func(path string) bool { return cutLine(path) != "" }):
 		return append(warnings, fmt.Sprintf("a trace was cut at %s MiB, so later events are missing (hint: run fewer tests, or raise %s)",
 			limitText(), limitVariable))
+	case s.HasWrapped():
+		return append(warnings, segment.WrapWarning())
 	case s.HasTrace(), s.IsInterrupted, len(warnings) > 0:
 		return warnings
 	case !s.RanRust():

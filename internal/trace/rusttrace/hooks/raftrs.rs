@@ -1,10 +1,14 @@
 //! Records each call that a program makes to raft-rs as one event. It judges nothing.
 //! `raftrs.go` inserts the calls of this module into a copy of the library.
 
-use crate::raftdiag_json::Json;
-use crate::raftdiag_sink::{now, on_panic, panic_text, Origin, Sink};
+use crate::eraftpb::MessageType;
+use crate::raftdiag_checkpoint::{older, Change, Saved};
+use crate::raftdiag_json::{hash, put, Json, Status};
+use crate::raftdiag_ring::{Ring, Waits};
+use crate::raftdiag_sink::{now, on_panic, panic_text, Origin};
 use crate::{Config, LightReady, Raft, Ready, StateRole, Storage};
 use std::cell::Cell;
+use std::collections::BTreeMap;
 use std::panic::{catch_unwind, resume_unwind, AssertUnwindSafe, Location};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
@@ -28,77 +32,91 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(|poisoned| poisoned.into_inner())
 }
 
+static TRACE: OnceLock<Option<Mutex<Trace>>> = OnceLock::new();
+/// Counts the segments, for threads that do not hold the trace.
+static SEGMENT: AtomicU64 = AtomicU64::new(1);
+
 struct Trace {
-    sink: Sink,
-    pid: u64,
-    seq: u64,
-    line: String,
+    ring: Ring,
+    /// By the number of the instance.
+    nodes: BTreeMap<u64, Saved>,
 }
 
 impl Trace {
-    fn get() -> Option<&'static Mutex<Trace>> {
-        static TRACE: OnceLock<Option<Mutex<Trace>>> = OnceLock::new();
-        TRACE.get_or_init(Trace::open).as_ref()
+    fn get() -> Option<MutexGuard<'static, Trace>> {
+        TRACE.get()?.as_ref().map(lock)
     }
 
-    fn open() -> Option<Mutex<Trace>> {
-        let sink = Sink::open("jsonl")?;
+    fn open(first_node: u64) -> Option<Mutex<Trace>> {
+        let ring = Ring::start(first_node)?;
         // Without the thread, only a blocked loop goes unreported.
         let _ = thread::Builder::new().name("raftdiag".into()).spawn(pulse);
         if cfg!(panic = "abort") {
             on_panic(record_abort);
         }
-        Some(Mutex::new(Trace { sink, pid: std::process::id().into(), seq: 0, line: String::new() }))
-    }
-
-    /// Writes an event. `text` has the keys after `seq`, and leaves the object `call` open.
-    fn record(node: Option<u64>, text: &str) {
-        if let Some(mut trace) = Trace::get().map(lock) {
-            trace.write(node, text);
-            if trace.sink.is_full() {
-                trace.write(None, r#","call":{"op":"cut""#);
-                trace.sink.close();
-            }
-        }
+        Some(Mutex::new(Trace { ring, nodes: BTreeMap::new() }))
     }
 
     fn write(&mut self, node: Option<u64>, text: &str) {
-        self.seq += 1;
-        let line = &mut self.line;
-        line.clear();
-        line.push_str(r#"{"time":""#);
-        self.sink.stamp(line);
-        if let Some(id) = node {
-            line.push_str(r#"","node":""#);
-            id.write(line);
+        if !self.ring.has_room(text) {
+            self.rotate(text);
         }
-        line.push_str(r#"","kind":"call""#);
-        put(line, "seq", self.seq);
-        line.push_str(text);
-        put(line, "pid", self.pid);
-        line.push_str("}}\n");
-        self.sink.write(line);
+        self.ring.write(node, text);
+    }
+
+    fn rotate(&mut self, next: &str) {
+        let Some(segment) = self.ring.current() else {
+            return;
+        };
+        let (mut waits, mut checkpoint) = (Waits::default(), Vec::new());
+        for node in self.nodes.values_mut() {
+            let [write, other] = node.find_waits(segment);
+            waits = [older(waits[0], write), older(waits[1], other)];
+            node.repeat(&mut checkpoint);
+        }
+        self.ring.rotate(waits, &checkpoint, next);
+        SEGMENT.fetch_add(1, Relaxed);
+    }
+
+    /// Follows the line that has the change.
+    fn save(&mut self, instance: &Instance, mut change: Change) {
+        let Some(segment) = self.ring.current() else {
+            return;
+        };
+        // A creation that has failed has no status.
+        if let (Some(identity), Some(_)) = (change.identity.take(), change.status) {
+            self.nodes.insert(instance.number, Saved::new(instance.id, identity));
+        }
+
+        if change.is_drop {
+            if let Some(mut node) = self.nodes.remove(&instance.number).filter(|_| thread::panicking()) {
+                self.ring.keep_failure(node.find_waits(segment));
+            }
+        } else if let Some(node) = self.nodes.get_mut(&instance.number) {
+            node.apply(change, segment);
+        }
     }
 }
 
-fn put(text: &mut String, key: &str, value: impl Json) {
-    text.push_str(",\"");
-    text.push_str(key);
-    text.push_str("\":");
-    value.write(text);
-}
-
 fn pulse() {
+    const ALIVE: &str = r#","call":{"op":"alive""#;
     loop {
         thread::sleep(PULSE);
-        Trace::record(None, r#","call":{"op":"alive""#);
+        if let Some(mut trace) = Trace::get() {
+            if trace.ring.is_removed() {
+                trace.rotate(ALIVE);
+            }
+            trace.write(None, ALIVE);
+        }
     }
 }
 
 fn record_abort(panic: &str, _at: &str) {
     if let Ok(Some((node, mut text))) = UNFINISHED.try_with(Cell::take) {
         put(&mut text, "panic", panic);
-        Trace::record(Some(node), &text);
+        if let Some(mut trace) = Trace::get() {
+            trace.write(Some(node), &text);
+        }
     }
 }
 
@@ -110,6 +128,34 @@ struct Instance {
     /// The number of calls of `has_ready`, and the time of the last one that was recorded.
     polls: Mutex<(u64, Duration)>,
     pending: Mutex<ReadBack>,
+    /// The newest segment that has a Ready, and the number of its first.
+    first_ready: Mutex<(u64, u64)>,
+    proposal: Mutex<Proposal>,
+}
+
+/// Follows the node's newest proposal until it is in the log.
+#[derive(Default)]
+struct Proposal {
+    /// Of the log, after the previous call.
+    last: u64,
+    is_waiting: bool,
+    /// The hash of its data, unless it was refused.
+    forwarded: Option<u64>,
+}
+
+impl Proposal {
+    fn follow<T: Storage>(&mut self, raft: &Raft<T>, last: u64, is_new: bool) -> bool {
+        let before = std::mem::replace(&mut self.last, last);
+        if is_new {
+            let sent = raft.msgs.last().filter(|m| m.get_msg_type() == MessageType::MsgPropose);
+            self.forwarded = sent.and_then(|m| m.get_entries().first()).map(|e| hash(&e.data));
+            self.is_waiting = last == before;
+        } else if self.is_waiting {
+            let mut added = raft.raft_log.unstable.entries.iter().rev().take_while(|e| e.index > before);
+            self.is_waiting = added.all(|e| self.forwarded.is_some_and(|own| own != hash(&e.data)));
+        }
+        self.is_waiting
+    }
 }
 
 /// What to read from Storage once the last Ready is advanced.
@@ -160,6 +206,7 @@ impl Drop for Node {
             let mut call = Call::new(instance, "drop", None);
             call.flag("panicking", thread::panicking());
             call.polls();
+            call.change.is_drop = true;
         }
     }
 }
@@ -170,14 +217,15 @@ pub struct Batch {
     instance: Option<Arc<Instance>>,
     number: u64,
     is_light: bool,
+    is_first: bool,
     filled: Vec<&'static str>,
 }
 
 impl Batch {
-    /// Access to an empty part is recorded only in the first Ready, to learn where the loop is.
+    /// Access to an empty part is recorded only in the first Ready of a segment, to learn where the loop is.
     #[track_caller]
     pub fn access(&self, op: &str, part: &str) -> Scope {
-        let matters = self.number == 1 || self.filled.contains(&part);
+        let matters = self.is_first || self.filled.contains(&part);
         let mut scope = Scope::enter(self.instance.as_ref().filter(|_| matters), op);
         if let Some(call) = &mut scope.call {
             call.put("number", self.number);
@@ -222,8 +270,9 @@ impl Scope {
     #[track_caller]
     pub fn creation(config: &Config) -> Scope {
         static NEXT: AtomicU64 = AtomicU64::new(1);
+        let trace = TRACE.get_or_init(|| Trace::open(config.id)).as_ref();
         let instance =
-            Trace::get().map(|_| Instance { id: config.id, number: NEXT.fetch_add(1, Relaxed), ..Instance::default() });
+            trace.map(|_| Instance { id: config.id, number: NEXT.fetch_add(1, Relaxed), ..Instance::default() });
         Scope::enter(instance.map(Arc::new).as_ref(), "new")
     }
 
@@ -257,11 +306,16 @@ pub struct Call {
     /// The number of the Ready that the call returns or advances.
     ready: u64,
     text: String,
+    is_proposal: bool,
+    change: Change,
 }
 
 impl Drop for Call {
     fn drop(&mut self) {
-        Trace::record(Some(self.instance.id), &self.text);
+        if let Some(mut trace) = Trace::get() {
+            trace.write(Some(self.instance.id), &self.text);
+            trace.save(&self.instance, std::mem::take(&mut self.change));
+        }
     }
 }
 
@@ -282,7 +336,13 @@ impl Call {
         text.push_str(r#","call":{"op":"#);
         op.write(&mut text);
         put(&mut text, "instance", instance.number);
-        Call { instance: instance.clone(), ready: 0, text }
+        Call {
+            instance: instance.clone(),
+            ready: 0,
+            text,
+            is_proposal: op.starts_with("propose"),
+            change: Change::default(),
+        }
     }
 
     pub fn put(&mut self, key: &str, value: impl Json) {
@@ -308,13 +368,14 @@ impl Call {
     pub fn config(&mut self, config: &Config) {
         let origin = Origin::announce(self.instance.number);
         self.put("library", "raft-rs");
-        self.put("applied", config.applied);
         self.put("election_tick", config.election_tick as u64);
         self.put("program", origin.program.as_str());
         self.put("thread", origin.thread.as_str());
         if !origin.test.is_empty() {
             self.put("test", origin.test.as_str());
         }
+        self.change.identity = Some(self.text.clone());
+        self.put("applied", config.applied);
     }
 
     pub fn started<T: Storage>(&mut self, raft: &Raft<T>) -> Node {
@@ -323,20 +384,43 @@ impl Call {
         self.put("first", log.first_index());
         self.put("last", last);
         // RaftLog::last_term would panic on an error.
-        self.put("last_term", log.store.term(last).unwrap_or(0));
-        self.put("conf", raft.prs().conf().to_conf_state());
-        self.put("state", raft);
+        let last_term = log.store.term(last).unwrap_or(0);
+        self.put("last_term", last_term);
+        self.conf(raft);
+        self.state(raft);
+        self.change.last_term = Some(last_term);
         Node(Some(self.instance.clone()))
     }
 
     pub fn reconfigured<T: Storage>(&mut self, raft: &Raft<T>) {
         lock(&self.instance.pending).conf_reads = CONF_READS;
+        self.conf(raft);
+    }
+
+    fn conf<T: Storage>(&mut self, raft: &Raft<T>) {
+        let start = self.text.len();
         self.put("conf", raft.prs().conf().to_conf_state());
+        self.change.conf = Some(self.text[start..].into());
+    }
+
+    pub fn state<T: Storage>(&mut self, raft: &Raft<T>) {
+        let status = Status::of(raft);
+        self.put("state", status);
+        self.change.status = Some(status);
+        self.change.is_proposing = lock(&self.instance.proposal).follow(raft, status.last, self.is_proposal);
+        // Each new entry is unstable at first, so Storage is not asked.
+        self.change.last_term = raft.raft_log.unstable.maybe_term(status.last);
     }
 
     pub fn ready<T: Storage>(&mut self, raft: &Raft<T>, ready: &Ready) -> Batch {
         self.ready = ready.number();
         self.put("number", self.ready);
+        self.change.ready = Some((self.ready, self.text.clone()));
+        let segment = SEGMENT.load(Relaxed);
+        if lock(&self.instance.first_ready).0 != segment {
+            *lock(&self.instance.first_ready) = (segment, self.ready);
+        }
+
         let mut batch = self.batch(false);
         self.part(&mut batch, "messages", ready.messages());
         self.part(&mut batch, "persisted_messages", ready.persisted_messages());
@@ -368,6 +452,7 @@ impl Call {
         static IS_ON: OnceLock<bool> = OnceLock::new();
         let is_on = || std::env::var_os("RAFTDIAG_NO_READ_BACK").is_none();
         lock(&self.instance.pending).is_due = *IS_ON.get_or_init(is_on);
+        self.change.is_advance = true;
         self.ready = ready.number();
         self.put("number", self.ready);
     }
@@ -380,7 +465,8 @@ impl Call {
     }
 
     fn batch(&self, is_light: bool) -> Batch {
-        Batch { instance: Some(self.instance.clone()), number: self.ready, is_light, filled: Vec::new() }
+        let is_first = lock(&self.instance.first_ready).1 == self.ready;
+        Batch { instance: Some(self.instance.clone()), number: self.ready, is_light, is_first, filled: Vec::new() }
     }
 
     fn part(&mut self, batch: &mut Batch, name: &'static str, items: &[impl Json]) {

@@ -2,11 +2,19 @@
 
 use crate::eraftpb::{ConfState, Entry, HardState, Message, Snapshot};
 use crate::raftdiag_sink::push_number;
-use crate::{Progress, Raft, ReadState, Storage};
+use crate::{Progress, Raft, ReadState, StateRole, Storage};
 use std::fmt::{Debug, Write};
 
 pub trait Json {
     fn write(&self, out: &mut String);
+}
+
+/// Appends a field.
+pub fn put(text: &mut String, key: &str, value: impl Json) {
+    text.push_str(",\"");
+    text.push_str(key);
+    text.push_str("\":");
+    value.write(text);
 }
 
 /// Writes values of different types as one array.
@@ -73,14 +81,45 @@ impl<T: Debug> Json for Name<T> {
     }
 }
 
-/// Reads only memory, never Storage.
-impl<T: Storage> Json for Raft<T> {
-    fn write(&self, out: &mut String) {
-        let log = &self.raft_log;
+/// The state of a node after a call.
+#[derive(Default, Clone, Copy)]
+pub struct Status {
+    role: StateRole,
+    term: u64,
+    vote: u64,
+    pub lead: u64,
+    commit: u64,
+    pub applied: u64,
+    persisted: u64,
+    pub last: u64,
+    unstable: u64,
+    queued: u64,
+}
+
+impl Status {
+    /// Reads only memory, never Storage.
+    pub fn of<T: Storage>(raft: &Raft<T>) -> Status {
+        let log = &raft.raft_log;
         let unstable = log.unstable.entries.len() as u64;
-        let last = (log.unstable.offset + unstable).saturating_sub(1);
-        tuple!(out; Name(self.state), self.term, self.vote, self.leader_id,
-            log.committed, log.applied, log.persisted, last, unstable, self.msgs.len() as u64);
+        Status {
+            role: raft.state,
+            term: raft.term,
+            vote: raft.vote,
+            lead: raft.leader_id,
+            commit: log.committed,
+            applied: log.applied,
+            persisted: log.persisted,
+            last: (log.unstable.offset + unstable).saturating_sub(1),
+            unstable,
+            queued: raft.msgs.len() as u64,
+        }
+    }
+}
+
+impl Json for Status {
+    fn write(&self, out: &mut String) {
+        tuple!(out; Name(self.role), self.term, self.vote, self.lead,
+            self.commit, self.applied, self.persisted, self.last, self.unstable, self.queued);
     }
 }
 
@@ -137,7 +176,7 @@ impl Json for (&u64, &Progress) {
 }
 
 /// Hashes the length and both ends, so that a large payload costs no more. Only empty data is 0.
-fn hash(bytes: &[u8]) -> u64 {
+pub fn hash(bytes: &[u8]) -> u64 {
     const END: usize = 64;
     const FNV_PRIME: u32 = 16_777_619;
     let (head, rest) = bytes.split_at(bytes.len().min(END));

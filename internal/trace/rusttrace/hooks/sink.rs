@@ -1,4 +1,4 @@
-//! The trace file of a process. Each line is one unbuffered write, so the file survives a crash.
+//! What the hooks of both libraries share, and the file for openraft's log.
 
 use std::cell::Cell;
 use std::fs::{File, OpenOptions};
@@ -7,14 +7,14 @@ use std::path::PathBuf;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use std::{env, process, thread};
 
+/// Each line is one unbuffered write, so the file survives a crash.
 pub struct Sink {
     /// None after the last line.
     file: Option<File>,
     path: PathBuf,
     /// Bytes left below the size cap.
     room: usize,
-    second: u64,
-    second_text: String,
+    stamper: Stamper,
 }
 
 impl Sink {
@@ -25,25 +25,12 @@ impl Sink {
         let name = format!("{}-{}.{}", now().as_nanos(), process::id(), extension);
         let path = dir.join(name);
         let file = OpenOptions::new().create_new(true).append(true).open(&path);
-        Some(Sink {
-            file: Some(file.ok()?),
-            path,
-            room: mib.saturating_mul(1 << 20),
-            second: u64::MAX,
-            second_text: String::new(),
-        })
+        Some(Sink { file: Some(file.ok()?), path, room: mib.saturating_mul(1 << 20), stamper: Stamper::default() })
     }
 
     /// Appends the current time in RFC 3339 format.
     pub fn stamp(&mut self, line: &mut String) {
-        let time = now();
-        if time.as_secs() != self.second {
-            self.second = time.as_secs();
-            self.second_text = civil_time(self.second);
-        }
-        line.push_str(&self.second_text);
-        push_number(line, time.subsec_nanos().into(), 9);
-        line.push('Z');
+        self.stamper.stamp(now(), line);
     }
 
     /// Writes a line. After a failed write the file ends, so that it never has a gap, and an
@@ -65,6 +52,26 @@ impl Sink {
 
     pub fn close(&mut self) {
         self.file = None;
+    }
+}
+
+/// Formats the date only once a second.
+#[derive(Default)]
+pub struct Stamper {
+    second: Option<u64>,
+    text: String,
+}
+
+impl Stamper {
+    /// Appends a Unix time in RFC 3339 format.
+    pub fn stamp(&mut self, time: Duration, line: &mut String) {
+        if self.second != Some(time.as_secs()) {
+            self.second = Some(time.as_secs());
+            self.text = civil_time(time.as_secs());
+        }
+        line.push_str(&self.text);
+        push_number(line, time.subsec_nanos().into(), 9);
+        line.push('Z');
     }
 }
 

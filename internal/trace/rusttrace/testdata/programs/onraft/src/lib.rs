@@ -37,6 +37,13 @@ impl Cluster {
         panic!("entry {index} was not applied");
     }
 
+    pub fn tick(&mut self) {
+        self.settle();
+        for node in &mut self.nodes {
+            node.tick();
+        }
+    }
+
     fn settle(&mut self) {
         while let Some(node) = self.nodes.iter_mut().find(|n| n.has_ready()) {
             for message in handle_ready(node, self.drops_replies) {
