@@ -1,0 +1,232 @@
+//go:build long && linux
+
+package recorder
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/trace/inject/segment"
+)
+
+// A checkpoint repeats what the lines before it have said.
+func testCheckpoints(t *trial) {
+	t.run("60 idle 5", func() { t.awaitSegments(2) })
+
+	known := map[string]string{}
+	repeated := 0
+	seq := t.lines(t.files()[0])[0].Get("seq").Int()
+	for _, path := range t.files() {
+		lines := t.lines(path)
+		t.expect(lines[0].Raw, fmt.Sprintf(`"op":"segment","started":%d\b`, segment.Parse(path).Started.UnixNano()))
+
+		for _, line := range lines {
+			t.expect(line.Raw, fmt.Sprintf(`"seq":%d,`, seq))
+			seq++
+
+			call := line.Get("call")
+			facts := map[string]string{"conf": "conf", "state": "state", "role": "role", "term": "term", "library": "library",
+				"last_term": "entries|@reverse|0.1"}
+			switch call.Get("op").Str {
+			case "commit":
+				facts["commit"] = "index"
+			case "new":
+				facts["last_term"] = "last_term"
+			}
+			if call.Get("library").Str == "hashicorp-raft" { // it has a line for each part of the state
+				delete(facts, "state")
+			}
+
+			for name, field := range facts {
+				key, value := name+" of node "+line.Get("node").Str, call.Get(field).Raw
+				switch {
+				case value == "":
+				case !call.Get("checkpoint").Bool():
+					known[key] = value
+				case known[key] == value:
+					repeated++
+				case known[key] != "":
+					t.Errorf("the %s is %s, but a checkpoint has %s", key, known[key], value)
+				}
+			}
+		}
+	}
+	if repeated < 10 {
+		t.Errorf("the checkpoints repeat only %d values", repeated)
+	}
+}
+
+func testIdle(t *trial) {
+	t.run("100 idle kill", func() { t.awaitSegments(2 * ringSize) })
+	t.expectFull()
+	if t.beforeHole() != nil {
+		t.Errorf("an idle cluster keeps old segments: %v", t.numbers())
+	}
+	t.expect(t.shell(`raftdiag "$dir"`), "exit 0; ^OK")
+}
+
+// expectStart checks that the segment with the first line that matches has outlived newer ones, as has the one before it.
+func (t *trial) expectStart(pattern string) {
+	t.Helper()
+	t.expectFull()
+	kept := t.beforeHole()
+	if len(kept) < 2 || len(kept) > 4 {
+		t.Fatalf("the ring has the segments %v", t.numbers())
+	}
+	t.expect(t.read(kept[0]), "!"+pattern)
+	t.expect(t.read(kept[1:]...), pattern)
+}
+
+// lastEntry returns a pattern for the lines that store the last entry.
+func (t *trial) lastEntry() string {
+	var index int64
+	for _, line := range t.lines(last(t.files(), 2)...) {
+		index = max(index, line.Get("call.last").Int())
+	}
+	return fmt.Sprintf(`"entries":\[\[%d,`, index)
+}
+
+// settle lets all nodes finish the earlier writes.
+func (t *trial) settle() { t.awaitSegments(3) }
+
+func testStall(t *trial) {
+	t.run("50 idle stall idle kill", t.settle, func() {
+		t.wrap()
+		t.awaitPulses(12) // the judges wait for some time too
+		t.wrap()
+	})
+	t.expectStart(t.lastEntry())
+	t.expect(t.shell(`raftdiag "$dir"`), t.stall)
+}
+
+func (t *trial) awaitPulses(count int) {
+	seen := map[string]bool{}
+	t.await(func() bool {
+		for _, path := range last(t.files(), 2) {
+			text, _ := os.ReadFile(path) // it may be gone by now
+			for line := range strings.Lines(string(text)) {
+				if strings.Contains(line, `"op":"alive"`) {
+					seen[line] = true
+				}
+			}
+		}
+		return len(seen) >= count
+	})
+}
+
+func testRecovery(t *trial) {
+	t.run("50 stall idle recover 5 idle", t.wrap, t.wrap)
+	if t.beforeHole() != nil {
+		t.Errorf("a stall that has ended keeps its segments: %v", t.numbers())
+	}
+}
+
+func testNoLeader(t *trial) {
+	t.run("50 idle no-leader idle", t.settle, t.wrap)
+	t.expectStart(`"op":"campaign"`)
+}
+
+func testOpenReady(t *trial) {
+	t.run("50 idle no-advance idle kill", t.settle, t.wrap)
+	const ready = `("instance":4,"op":"ready"|"op":"ready","instance":6)`
+	t.expect(t.read(t.beforeHole()...), ready)
+	t.expect(t.read(last(t.files(), 2)...), `"at":.*`+ready+`.*"checkpoint":true`)
+}
+
+// Only the follower knows of this write.
+func testLostProposal(t *trial) {
+	t.run("50 idle lose-proposal idle kill", t.settle, t.wrap)
+	t.expectStart(t.lastEntry())
+}
+
+// The Ready is advanced, so only the probes see this wait.
+func testSkippedApply(t *trial) {
+	t.env = append(t.env, "RAFTDIAG_TRACE_MIB=4") // they report after two pulses, which the ring must outlast
+	t.run("50 idle skip-apply idle kill", t.settle, t.wrap)
+	t.expect(t.read(t.beforeHole()...), t.lastEntry())
+	t.expect(t.read(last(t.files(), 2)...), `"commands":\[52\].*"use .*"checkpoint":true; "stepped":"MsgApp".*"checkpoint":true`)
+}
+
+// All tests of a binary in Rust share one ring.
+func testPanic(t *trial) {
+	t.run("50 fail-elsewhere idle", t.wrap)
+	t.expect(t.read(t.beforeHole()...), `"panicking":true; "op":"propose"`)
+}
+
+func testOtherFiles(t *trial) {
+	t.run("1")
+	own := t.files()[0]
+	others := []string{own + ".bak", filepath.Join(t.dir, "notes.txt")}
+	for _, node := range []string{"-2-", "-11-", "-other-1-"} {
+		others = append(others, filepath.Join(t.dir, strings.Replace(filepath.Base(own), "-1-", node, 1)))
+	}
+	for _, path := range others {
+		t.check(os.WriteFile(path, make([]byte, limit), 0o600))
+	}
+
+	t.run("1500")
+	for _, path := range others {
+		t.check(os.Remove(path))
+	}
+	t.expectFull()
+}
+
+// Each restart fills the ring by itself.
+func testCrashLoop(t *trial) {
+	t.run("50 idle stall idle kill", t.settle, t.wrap)
+	failure := slices.Concat(t.beforeHole()[:2], last(t.files(), 2))
+
+	for range 3 {
+		t.run("1200 kill")
+		t.expectFull()
+	}
+	t.read(failure...)
+}
+
+func testSmallCrashes(t *trial) {
+	t.env = append(t.env, "RAFTDIAG_TRACE_MIB=64")
+	t.run("kill")
+	first := t.files()
+
+	for range 270 {
+		t.run("kill")
+	}
+	t.read(first...)
+	if count := len(t.files()); count != 256 {
+		t.Errorf("the folder has %d files", count)
+	}
+}
+
+// After a long run, a crash starts a new loop.
+func testLaterFailure(t *trial) {
+	for range 4 {
+		t.run("kill")
+	}
+	old, failure := t.files()[0], last(t.files(), 1)[0]
+	t.check(os.Chtimes(failure, time.Time{}, time.Now().Add(2*time.Hour)))
+
+	t.run("1500 kill")
+	t.read(failure)
+	if slices.Contains(t.files(), old) {
+		t.Error("the earlier failure is still kept")
+	}
+}
+
+func testOrderlyStops(t *trial) {
+	t.run("1")
+	stopped := last(t.files(), 1)[0]
+	t.run("1500")
+	if slices.Contains(t.files(), stopped) {
+		t.Error("an orderly stop is kept as a failure")
+	}
+
+	t.run("1")
+	t.run("1 kill")
+	failure := last(t.files(), 1)
+	t.run("1500 kill")
+	t.read(failure...)
+}
