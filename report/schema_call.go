@@ -5,11 +5,12 @@ func callSchema() object {
 	var props object
 	for _, key := range []member{
 		{"pid", "integer: the process"},
-		{"instance", "integer from 1: the node value within the process; absent in alive and cut"},
+		{"instance", "integer from 1: the node value within the process; absent in alive, segment and cut"},
 		{"op", "string: new, drop, tick, step, campaign, propose, propose_conf_change, read_index, transfer_leader, become_leader, " +
 			"apply_conf_change, has_ready, ready, advance, advance_append, advance_async, persisted, advance_apply, report_snapshot, " +
 			"report_unreachable, bootstrap; overdue for recorded stacks; " +
-			"borrow or take for an access to a Ready; alive for the pulse of a process; cut at the size limit; " +
+			"borrow or take for an access to a Ready; alive for the pulse of a process; segment for the first line of a file of a ring; " +
+			"cut at the size limit, or with error and a skipped seq after a failed write; " +
 			"test_failed and test_teardown, with pid 0, for the first failure of the test and the start of its teardown. Of any other, only state is read"},
 		{"method", "string: the library's name for op, if it differs; in overdue, what the tracer waits for"},
 		{"error", "string: the error that the call returned"},
@@ -45,6 +46,9 @@ func callSchema() object {
 		{"late", "boolean, in ready: the program may have had it since the previous line of the instance"},
 		{"waited_ms", "integer, in overdue: for how long at least"},
 		{"goroutine", "integer, in overdue: the one that does the work, or 0"},
+		{"started", "integer, in segment: the time of the process's first line in Unix nanoseconds. With pid, it identifies the process"},
+		{"waiting_in", "integer, in segment: the number of the segment in which the oldest wait began, which the node's next process keeps"},
+		{"checkpoint", "boolean: the line follows a segment line, and repeats the state of a node for a reader that lacks the previous segment"},
 		{"polling", "boolean, in overdue: it still asks for the next Ready"},
 		{"stacks", "string, in overdue: of all goroutines, as the Go runtime prints them; " +
 			"a heading that ends in \"and N more]:\" stands for further equal stacks"},

@@ -51,7 +51,9 @@ In Rust, --trace compiles a copy of raft-rs or openraft with hooks, under cargo
 test, cargo run, nextest or a script. For raft-rs the report names the call that
 broke the Ready contract; for openraft it reads the debug log.
 
-Each traced process writes up to $RAFTDIAG_TRACE_MIB (256) MiB.
+With etcd's raft, hashicorp/raft or raft-rs, a traced go build or cargo build leaves
+a server that runs on any host, and records to the folder in $RAFTDIAG_RECORD (see
+docs/RECORDER.md). Each traced process keeps up to $RAFTDIAG_TRACE_MIB (256) MiB.
 
 If the command succeeds, --trace prints one line with the state of the nodes that
 ran outside of tests, as under go run or in a script. If writes were stuck at the
