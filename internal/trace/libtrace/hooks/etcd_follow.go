@@ -43,7 +43,7 @@ type raftdiagItem struct {
 	key       raftdiagKey
 	owner     *raftdiagFollower // its sender, unless it is inbound
 	path      *raftdiagPath
-	errors    [raftdiagMostErrors]raftdiagFailure
+	errors    *raftdiagFailures
 	lastProbe uint64       // by raftdiagClock
 	alone     raftdiagHeld // the list of only this item, which spares a probe an allocation
 	batch     uint64       // the number of the last slice that was found to have it
@@ -61,9 +61,15 @@ type raftdiagItem struct {
 
 type raftdiagFailure struct{ site, text string }
 
+type raftdiagFailures [raftdiagMostErrors]raftdiagFailure
+
+// raftdiagNoErrors is shared by the items without any, which makes them a third smaller.
+var raftdiagNoErrors raftdiagFailures
+
 // A raftdiagPath is the sites that an item has reached, in the order of their first visit. The paths of a node form a tree.
 type raftdiagPath struct {
 	site                   string
+	isPlain                bool // the site is known to need no escapes in JSON
 	length                 int
 	parent, child, sibling *raftdiagPath
 	stepped                uint64 // the types of the stepped messages with this path that are written, as bits
@@ -98,7 +104,7 @@ func RaftdiagUndecoded(site string, err error) {
 	raftdiagLock()
 	defer raftdiagUnlock()
 	if f := raftdiagFindFollower(0); f != nil {
-		item := &raftdiagItem{owner: f, path: &f.root, isInbound: true}
+		item := &raftdiagItem{owner: f, path: &f.root, errors: &raftdiagNoErrors, isInbound: true}
 		item.fail(site, text)
 	}
 }
@@ -183,7 +189,7 @@ func (f *raftdiagFollower) isOfThisTest() bool {
 //go:norace
 func (f *raftdiagFollower) add(k raftdiagKey) *raftdiagItem {
 	bucket := k.bucket()
-	item := &raftdiagItem{key: k, owner: f, path: &f.root, nextTwin: *bucket}
+	item := &raftdiagItem{key: k, owner: f, path: &f.root, errors: &raftdiagNoErrors, nextTwin: *bucket}
 	item.alone.item = item
 	*bucket = item
 
@@ -265,6 +271,10 @@ func (item *raftdiagItem) retrace(trail *raftdiagPath) {
 
 //go:norace
 func (item *raftdiagItem) fail(site, text string) {
+	if item.errors == &raftdiagNoErrors {
+		item.errors = new(raftdiagFailures)
+	}
+
 	for i := range item.errors {
 		if item.errors[i].site == site {
 			return
@@ -282,7 +292,7 @@ func (item *raftdiagItem) fail(site, text string) {
 func (item *raftdiagItem) overcome(site string) {
 	for i := range item.errors {
 		if item.errors[i].site == site {
-			item.errors = [raftdiagMostErrors]raftdiagFailure{}
+			item.errors = &raftdiagNoErrors
 			item.markPending()
 		}
 	}

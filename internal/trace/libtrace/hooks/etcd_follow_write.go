@@ -141,6 +141,10 @@ func (f *raftdiagFollower) flush(isFinal bool) {
 
 //go:norace
 func (item *raftdiagItem) isLike(o *raftdiagItem) bool {
+	if item.path != o.path {
+		return false
+	}
+
 	for i := range item.errors {
 		// The text is compared only for commands. That of a message differs in a port, and the first is enough.
 		if item.errors[i].site != o.errors[i].site || item.key.isCommand && item.errors[i].text != o.errors[i].text {
@@ -148,7 +152,7 @@ func (item *raftdiagItem) isLike(o *raftdiagItem) bool {
 		}
 	}
 	isOfKind := item.key.kind == o.key.kind && item.key.isCommand == o.key.isCommand
-	return isOfKind && item.path == o.path && item.isInbound == o.isInbound && item.isShared == o.isShared
+	return isOfKind && item.isInbound == o.isInbound && item.isShared == o.isShared
 }
 
 //go:norace
@@ -216,7 +220,15 @@ func (b raftdiagJSON) path(p *raftdiagPath) raftdiagJSON {
 	if p.parent == nil {
 		return b
 	}
-	return b.path(p.parent).comma().quoted(p.site)
+	b = b.path(p.parent).comma()
+	if p.isPlain {
+		return b.raw(`"`).raw(p.site).raw(`"`)
+	}
+
+	start := len(b)
+	b = b.quoted(p.site)
+	p.isPlain = len(b)-start == len(p.site)+2
+	return b
 }
 
 // item adds nothing for the zero key of an undecoded message.
