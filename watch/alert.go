@@ -22,6 +22,8 @@ type Alert struct {
 	Previous raftdiag.AnswerState `json:"previous"` // the state of the previous alert; empty in the first
 	Summary  string               `json:"summary"`  // one or two sentences, and the source line that they are about
 	Answer   *raftdiag.Answer     `json:"answer"`
+
+	point string // see tracedPoint
 }
 
 // isChangeFrom reports whether the alert differs from earlier, which may be nil.
@@ -38,8 +40,7 @@ func (a *Alert) isChangeFrom(earlier *Alert) bool {
 	isAboutCause := a.State == raftdiag.Impaired && len(now.CauseNodes) > 0
 	isSameSubject := now.Scope == before.Scope && now.Group == before.Group && (isAboutCause || slices.Equal(now.Nodes, before.Nodes))
 	isSameCause := causeOf(now) == causeOf(before) && now.Certainty == before.Certainty && slices.Equal(now.CauseNodes, before.CauseNodes)
-	hasNewPlace := placeOf(now) != "" && placeOf(now) != placeOf(before)
-	return !isSameSubject || !isSameCause || hasNewPlace
+	return !isSameSubject || !isSameCause || isNew(placeOf(now), placeOf(before)) || isNew(a.point, earlier.point)
 }
 
 // isMilderThan reports whether the alert may be a stage in the recovery from earlier, which may be nil: writes succeed again,
@@ -62,7 +63,7 @@ func summarize(a *raftdiag.Answer) string {
 	}
 
 	text := screen.Summary(a)
-	if !d.Explains && !strings.Contains(text, d.Summary) {
+	if !d.Explains && !strings.Contains(strings.ToLower(text), strings.ToLower(d.Summary)) {
 		text += " Suspect: " + d.Summary
 	}
 
@@ -99,6 +100,17 @@ func placeOf(a *raftdiag.Answer) string {
 	return ""
 }
 
+// tracedPoint returns the failure point of an answer on a trace, or "". It may become known later than the cause. r may be nil.
+func tracedPoint(r *raftdiag.Report, a *raftdiag.Answer) string {
+	if r == nil || a.FailurePoint == nil || !slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Replay != nil }) {
+		return ""
+	}
+	return *a.FailurePoint
+}
+
+// isNew reports whether a value has become known or has changed.
+func isNew(now, before string) bool { return now != "" && now != before }
+
 func causeOf(a *raftdiag.Answer) string {
 	if a.Cause == nil {
 		return ""
@@ -108,6 +120,7 @@ func causeOf(a *raftdiag.Answer) string {
 
 // An alerter debounces answers: it decides when one has been stable long enough to announce.
 type alerter struct {
+	report  *raftdiag.Report // of the newest answer; may be nil
 	sent    *Alert
 	pending *Alert    // the newest answer, if it is a change
 	changed time.Time // since when the answers have differed from the last alert
@@ -116,7 +129,8 @@ type alerter struct {
 
 // observe records the newest answer. silence is nil unless all logs have stopped.
 func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) {
-	next := &Alert{State: a.State, Summary: summarize(a), Answer: a}
+	names := screen.WithHexIDs(nil, t.report)
+	next := &Alert{State: a.State, Summary: names.Replace(summarize(a)), Answer: a, point: tracedPoint(t.report, a)}
 	if silence != nil && a.State != raftdiag.Down {
 		next.State, next.Summary = StateSilent, silence.What
 	}

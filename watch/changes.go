@@ -65,6 +65,8 @@ type incidentTracker struct {
 	end     time.Time // the end of the logs at the newest diagnosis
 	at      time.Time // when that diagnosis ran
 	past    int       // incidents that were over before the first diagnosis
+
+	isAllClear bool // the answer of the newest diagnosis is
 }
 
 // A trackedIncident is an incident as last diagnosed and as last announced.
@@ -98,6 +100,10 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 		}
 
 		x.keepCause(&e.Incident)
+		if x.mayVanish && e.Start.Before(x.Start) { // the ring has removed its start
+			x.Start = e.Start
+		}
+
 		hasNewDiagnosis := e.Cause != x.Cause || e.Verdict != x.Verdict || !e.saysSameAs(&x)
 		hasNewEnd := e.Open != x.Open || !x.Open && x.End.Sub(e.End) > timeTolerance
 		if hasNewDiagnosis || hasNewEnd {
@@ -111,13 +117,23 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 
 	for _, e := range rest { // no longer found
 		if e.announced != nil && e.announced.Open && !e.past {
-			if e.Verdict != "" {
-				e.since, e.Verdict = now, ""
-			}
+			l.noteVanished(e, now)
 			kept = append(kept, e)
 		}
 	}
 	l.entries, l.began = kept, true
+}
+
+// noteVanished withdraws an announced incident, unless its absence means that it is over.
+func (l *incidentTracker) noteVanished(e *trackedIncident, now time.Time) {
+	switch {
+	case e.Verdict == "", e.mayVanish && e.isOver():
+	case e.mayVanish && l.isAllClear:
+		e.since = now
+		e.Open, e.End, e.after = false, l.end, screen.Recovered
+	default:
+		e.since, e.Verdict = now, ""
+	}
 }
 
 // match returns the entry of each found incident, or nil, and the entries that were not found. Those that begin together are
@@ -211,7 +227,7 @@ func (e *trackedIncident) hasNewCause() bool {
 	hasNewVerdict := e.announced.Verdict != e.Verdict && (e.Cause == "" || e.Verdict.Worse(e.announced.Verdict))
 	hasSecondFault := e.announced.also == "" && e.also != ""
 	hasNewState := e.Open && e.label != e.announced.label && (e.label == screen.Down || e.announced.label == screen.Unknown)
-	hasNewPlace := e.place != "" && e.place != e.announced.place
+	hasNewPlace := isNew(e.place, e.announced.place) || isNew(e.point, e.announced.point)
 	return e.announced.Cause != e.Cause || hasNewPlace || hasNewState || hasNewVerdict || hasSecondFault
 }
 

@@ -101,3 +101,26 @@ func after(t *testing.T, start time.Time, seconds string) time.Time {
 	}
 	return start.Add(d)
 }
+
+// A ring moves past the start of a stall, and then past its end. Its sentence changes with each diagnosis.
+func TestIncidentInRing(t *testing.T) {
+	var l incidentTracker
+	var news []Change
+	start := time.Unix(1000, 0)
+	for second := range 30 {
+		now := start.Add(time.Duration(second) * time.Second)
+		var found []Incident
+		if second < 10 {
+			found = []Incident{{Groups: []string{""}, Verdict: raftdiag.Fault, What: now.String(), Start: now, Open: true,
+				place: "kv.go:7", mayVanish: true}}
+		}
+
+		l.isAllClear = found == nil
+		l.observe(found, now, now)
+		news = append(news, l.takeChanges(now, false)...)
+	}
+
+	if len(news) != 2 || news[0].News != Opened || news[1].News != Ended || news[1].End.Sub(news[1].Start) != 10*time.Second {
+		t.Errorf("got %v", news)
+	}
+}

@@ -31,11 +31,13 @@ type Incident struct {
 	next      string             // the next step of its answer, if that has no command
 	stated    string             // its cause in the past tense, if that is proven and more specific than a missing node or quorum
 	place     string             // the source line that its answer names
+	point     string             // see tracedPoint
 	also      string             // a second, concurrent fault
 	isMain    bool               // the answer of its group is about it
 	seen      time.Time          // the newest line when it was found
 	quiet     time.Duration      // how long ago that line arrived, if known
 	certainty raftdiag.Certainty // of its cause
+	mayVanish bool               // the trace no longer shows it once it is over
 	early     bool               // it began with the logs
 }
 
@@ -93,6 +95,8 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			x := incidentOfEpisode(e, a)
 			x.takeCause(g, &a)
 			x.isMain = e == mainEpisode
+			x.point = tracedPoint(r, &a)
+			x.mayVanish = g.Replay != nil && g.Replay.Contract != "" && g.Replay.IsIncomplete // a ring has wrapped
 
 			x.label = screen.LabelOf(&raftdiag.Answer{State: answer.OngoingStateOf(g, e)})
 			if isAnswered && e.Ongoing {
@@ -103,13 +107,23 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			}
 			add(g.Group, x)
 		}
+
+		// A trace can show a fault although Raft goes on to commit, such as a blocked apply.
+		hasFinding := mainViolation != nil || mainEpisode != nil && mainEpisode.Ongoing
+		if d := answer.MainDeviation(g); d != nil && !hasFinding && g.Answer != nil && !answer.IsAllClear(g.Answer) {
+			x := incidentOfDeviation(g, d)
+			x.takeAnswer(screen.Of(source, r, g.Answer, g, screen.Options{}))
+			add(g.Group, x)
+		}
 	}
 
+	names := screen.WithHexIDs(nil, r)
 	first, end := oldestLineTime(r), newestLineTime(r)
 	campaign := campaigningNodes(r)
 	for i := range out {
 		x := &out[i]
-		x.seen, x.early = end, x.Start.Sub(first) < startupTime
+		x.What, x.stated = names.Replace(x.What), names.Replace(x.stated)
+		x.seen, x.early = end, x.Start.Sub(first) < startupTime && !x.mayVanish
 		// Writes may resume while a partitioned node is still cut off.
 		isCampaigning := slices.ContainsFunc(x.Nodes, func(n string) bool { return slices.Contains(campaign, n) })
 		if x.isOver() && x.endedRecently() && isCampaigning {
@@ -138,6 +152,16 @@ func incidentOfEpisode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
 	}
 	if len(a.Proof) > 0 {
 		x.setEvidence(&a.Proof[0])
+	}
+	return x
+}
+
+func incidentOfDeviation(g *raftdiag.Group, d *raftdiag.Deviation) Incident {
+	x := Incident{Verdict: g.Verdict, What: summarize(g.Answer), Open: true, isMain: true, place: placeOf(g.Answer), mayVanish: true}
+	x.takeCause(g, g.Answer)
+	if len(d.Proof) > 0 {
+		x.setEvidence(&d.Proof[0])
+		x.Start = phrase.ParseTime(&d.Proof[0].Time)
 	}
 	return x
 }

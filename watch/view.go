@@ -143,7 +143,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 	}
 
 	if nodes := campaigningNodes(r); len(nodes) > 0 && a.State != raftdiag.Down {
-		v.addLine(v.styled(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
+		v.addLine(v.styled(warn, "No leader is known to %s.", screen.WithHexIDs(nil, r).Replace(strings.Join(nodes, ", "))))
 	}
 
 	isStale := now.Sub(u.Newest) > minSilence || !u.Settled
@@ -314,7 +314,8 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 			role = "?"
 		}
 
-		for i, cell := range []string{n.Node, role, formatNumber(n.Term), formatNumber(n.Commit), lag, formatNumber(n.Applied), silent,
+		name := screen.HexIDs(g).Replace(n.Node)
+		for i, cell := range []string{name, role, formatNumber(n.Term), formatNumber(n.Commit), lag, formatNumber(n.Applied), silent,
 			screen.DescribeNode(&n)} {
 			columns[i].cells = append(columns[i].cells, report.Safe(cell))
 		}

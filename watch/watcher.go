@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -40,6 +41,7 @@ type Look struct {
 	Took    time.Duration
 	Held    int64 // bytes of buffered text
 
+	cost  time.Duration // Took, without the time that it waited for a CPU
 	quiet time.Duration // for how long no line had arrived; see quiet.go
 }
 
@@ -49,7 +51,7 @@ const (
 	scanTimes   = 20               // the pause after a scan, as a multiple of its duration
 	backlogWait = 30 * time.Second // how long the first diagnosis waits for a pipe's backlog
 	backlogRate = 1 << 17          // bytes per tick from which piped input counts as a backlog
-	idleTimes   = 4                // the pause after a diagnosis, as a multiple of its duration
+	idleTimes   = 4                // the pause after a diagnosis, as a multiple of its cost
 	minGap      = time.Second      // between diagnoses
 )
 
@@ -199,6 +201,7 @@ func (w *watcher) currentUpdate(news []Change, now time.Time, final bool) Update
 	u := Update{Look: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
 		Newest: w.silence.last, Silent: w.silence.silent, Final: final}
 	if w.look.hasVerdict() && w.look.Report.Answer != nil {
+		w.alerts.report = w.look.Report
 		w.alerts.observe(w.look.Report.Answer, u.Silent, now)
 		u.Alert = w.alerts.takeDue(now, final)
 	}
@@ -222,7 +225,7 @@ func (w *watcher) isStable(now time.Time) bool {
 }
 
 func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
-	w.next = now.Add(max(minGap, idleTimes*l.Took))
+	w.next = now.Add(max(minGap, idleTimes*l.cost))
 	if errors.Is(l.Err, context.Canceled) {
 		w.dirty = true
 		return
@@ -241,6 +244,7 @@ func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
 		found[i].quiet = l.quiet
 	}
 
+	w.incidents.isAllClear = isAllClear(l.Report)
 	w.incidents.observe(found, newestLineTime(l.Report), now)
 	w.files.markNonRaftFiles(l.Report)
 }
@@ -256,6 +260,7 @@ func (w *watcher) checkSilence(now time.Time) []Change {
 // runDiagnosis parses and diagnoses the buffered logs on one CPU. quiet is the time since their last line, or 0.
 func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet time.Duration) *Look {
 	l := &Look{At: time.Now(), quiet: quiet}
+	usedBefore := cpuTime()
 	for _, h := range held {
 		l.Held += h.Size
 	}
@@ -295,5 +300,6 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 	}
 
 	l.Took = time.Since(l.At)
+	l.cost = min(l.Took, cmp.Or(cpuTime()-usedBefore, l.Took))
 	return l
 }

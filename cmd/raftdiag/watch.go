@@ -14,8 +14,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
@@ -312,13 +312,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 	case u.Err != nil:
 		once("error", "warning: %v", u.Err)
 	default:
-		logs, nodes := map[string]bool{}, map[string]bool{}
-		for _, in := range u.Report.Inputs {
-			if ring, _, _ := intake.Segment(in.Source); in.Events > 0 {
-				logs[cmp.Or(ring, in.Source)] = true
-			}
-		}
-
+		logs, nodes := answer.NewSource(u.Report).Extent().Logs, map[string]bool{}
 		for _, g := range u.Report.Groups {
 			for _, n := range g.Nodes {
 				if n.Logged {
@@ -326,7 +320,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 				}
 			}
 		}
-		once("watching", "watching; logs: %d, nodes: %d, past incidents: %d", len(logs), len(nodes), u.Past)
+		once("watching", "watching; logs: %d, nodes: %d, past incidents: %d", logs, len(nodes), u.Past)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/segment"
 )
 
 // QuoteSource adds the source lines of the module under test to the locations in a report.
@@ -38,10 +39,21 @@ func (q Query) quoteDeviations(all []raftdiag.Deviation) {
 		d.Stacks = nil // these are shown without their source
 		for _, at := range d.Locations() {
 			if at.Source == "" {
-				*at = *q.quoteRust(q.Module.Quote(at, traced), traced)
+				*at = *q.quoteRust(q.quoteGo(at, traced), traced)
 			}
 		}
 	}
+}
+
+// quoteGo tries the module, and then a workspace around it, at which the paths of a trace start.
+func (q Query) quoteGo(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
+	quoted := q.Module.Quote(l, traced)
+	for dir := filepath.Dir(q.Module.Root); quoted == l && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.work")); err == nil {
+			return gotest.Module{Root: dir}.Quote(l, traced)
+		}
+	}
+	return quoted
 }
 
 // quoteRust tries the module, and then each Cargo project around the working directory, since paths start at the workspace.
@@ -62,6 +74,12 @@ func (q Query) TracedAt(proof ...raftdiag.Quote) time.Time {
 	if !q.Started.IsZero() || len(proof) == 0 {
 		return q.Started
 	}
+
+	// A recorder goes on writing long after its program was built.
+	if name := segment.Parse(proof[0].Source); name.Number > 0 {
+		return name.Started.Add(slack)
+	}
+
 	info, err := os.Stat(proof[0].Source)
 	if err != nil {
 		return time.Time{}

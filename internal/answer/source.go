@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -13,7 +14,7 @@ import (
 type Source struct {
 	report            *raftdiag.Report
 	lines             int64     // of the inputs that yielded events
-	logs              int       // the number of those inputs
+	logs              int       // the number of those inputs; the segments of one recorder are one
 	groups, unhealthy int       // all groups, and those that are not healthy
 	from, to          time.Time // what they span; zero without times
 	isDateGuessed     bool
@@ -35,6 +36,7 @@ func NewSource(r *raftdiag.Report) *Source {
 		}
 	}
 
+	rings := map[string]bool{}
 	for _, in := range r.Inputs {
 		if in.IsHeuristic {
 			s.isHeuristic[in.Source] = true
@@ -44,7 +46,10 @@ func NewSource(r *raftdiag.Report) *Source {
 		}
 
 		s.lines += in.Lines
-		s.logs++
+		if ring, _, isSegment := intake.Segment(in.Source); !isSegment || !rings[ring] {
+			rings[ring] = true
+			s.logs++
+		}
 		s.isDateGuessed = s.isDateGuessed || in.IsDateGuessed
 		first, last := phrase.ParseTime(in.First), phrase.ParseTime(new(cmp.Or(in.LastLine, deref(in.Last))))
 		if !first.IsZero() && (s.from.IsZero() || first.Before(s.from)) {

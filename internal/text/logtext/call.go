@@ -63,7 +63,10 @@ func describeCall(line string) string {
 	add(" #%v", c["number"])
 	m := c["message"]
 	add(" %v %v->%v term=%v index=%v", at(m, 0), at(m, 1), at(m, 2), at(m, 3), at(m, 5))
-	add(" last=%v term=%v vote=%v commit=%v", c["last"], at(c["state"], 1), at(c["state"], 2), at(c["state"], 4))
+	if c["last"] != nil {
+		add(" last=%v", c["last"])
+		add(" term=%v vote=%v commit=%v", at(c["state"], 1), at(c["state"], 2), at(c["state"], 4)) // a truncated line lacks these
+	}
 	add(" applied=%v", c["applied"])
 	add(" voters=%v", at(c["conf"], 0))
 	add(" snapshot=%v", at(c["snapshot"], 0))

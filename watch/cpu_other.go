@@ -1,0 +1,8 @@
+//go:build !unix
+
+package watch
+
+import "time"
+
+// cpuTime is unknown here, so a diagnosis is taken to use a whole CPU.
+func cpuTime() time.Duration { return 0 }
