@@ -1,6 +1,6 @@
 // The picture of a deviation: the messages around the offending step, and each node's log right after it.
 import type { Deviation, SceneNode, SceneStep } from "./model";
-import { element } from "./text";
+import { element, shorten } from "./text";
 
 /** Renders the picture. It is laid out by the style sheet, so it needs no redrawing. */
 export function drawDeviation(deviation?: Deviation) {
@@ -18,7 +18,12 @@ function sequence(nodes: SceneNode[], steps: SceneStep[], { node, summary }: Dev
   const box = element("div", undefined, "sequence"), head = element("div", undefined, "step"), names = element("div", undefined, "names");
   const rows = element("ol");
   box.style.setProperty("--lanes", String(lanes.length));
-  names.append(...lanes.map(name => element("b", lanes.length > 5 ? name : "node " + name, name === node ? "risk" : undefined)));
+  // A lane has room for about eight letters, and addresses differ only at their end.
+  const brief = shorten(lanes, 9);
+  lanes.forEach((name, i) => {
+    const isNumber = lanes.length <= 5 && /^\d{1,3}$/.test(name);
+    names.appendChild(element("b", isNumber ? "node " + name : brief[i], name === node ? "risk" : undefined)).title = name;
+  });
   head.append(element("small", "line"), names);
   for (const step of steps) {
     const row = rows.appendChild(element("li", undefined, "step")), line = element("small", String(step.at.line || ""));

@@ -68,9 +68,9 @@ export class Names {
   day(at: number): string { return new Date((this.model.start + at) / 1000).toISOString().slice(0, 10); }
 }
 
-/** Shortens long names to the part that differs, with the word before it. */
-function shorten(names: string[]): string[] {
-  if (names.length < 2 || Math.max(...names.map(n => n.length)) < 17) return names;
+/** Shortens long names to the part that differs, with the word before it. Names that are shorter than `long` are kept. */
+export function shorten(names: string[], long = 17): string[] {
+  if (names.length < 2 || Math.max(...names.map(n => n.length)) < long) return names;
   const common = (words: string[]) => words.reduce((a, b) => { let k = 0; while (k < a.length && a[k] === b[k]) k++; return a.slice(0, k); });
   const head = common(names), tail = common(names.map(n => [...n.slice(head.length)].reverse().join(""))).length;
   const from = Math.max(head.slice(0, -1).lastIndexOf("-"), head.slice(0, -1).lastIndexOf("."), head.slice(0, -1).lastIndexOf(":")) + 1;

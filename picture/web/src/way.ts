@@ -13,7 +13,7 @@ export function drawWay(model: Model, names: Names): boolean {
   box.querySelector("h2")!.textContent = (stuck.index ? "Where entry " + stuck.index : "Where the write") + (late ? " was delayed" : " is stuck");
 
   const order = model.nodes.map((_, i) => i).filter(i => i === stuck.leader || followers.some(f => f.node === i));
-  const short = (name: string) => name.length > 10 ? name.slice(0, 8) + "…" : name;
+  const short = (name: string) => name.length > 10 ? "…" + name.slice(-8) : name;
   const label = (i: number) => small ? short(names.brief[i]) : i === stuck.leader ? "leader " + names.brief[i] : names.node(i);
   const left = (small ? 8 : 24) + Math.max(...order.map(i => label(i).length)) * (small ? 8 : 9), height = 42 + (order.length - 1) * 50;
   const y = (i: number) => 20 + order.indexOf(i) * 50, x = (k: number) => left + (small ? 26 : 34) + k * (width - left - (small ? 50 : 90)) / 6;
