@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -45,15 +46,27 @@ type log struct {
 	at    []raftdiag.Stamp
 }
 
-// recordings reads the recordings whose faults kept clients from writing.
+// loaded keeps the recordings for all tests, since parsing their times takes seconds.
+var loaded struct {
+	sync.Mutex
+	list []*recording
+}
+
+// recordings returns the recordings whose faults kept clients from writing. The caller must not change them.
 func recordings(t *testing.T) []*recording {
-	return slices.DeleteFunc(allRecordings(t), func(r *recording) bool { return !r.hasBlockedWrites() })
+	loaded.Lock()
+	defer loaded.Unlock()
+
+	if loaded.list == nil {
+		loaded.list = readRecordings(t)
+	}
+	return loaded.list
 }
 
 // hasBlockedWrites excludes a clean restart of the leader, which may also block writes.
 func (r *recording) hasBlockedWrites() bool { return r.truth.Impact == "blocked" && !r.truth.Healthy }
 
-func allRecordings(t *testing.T) (list []*recording) {
+func readRecordings(t *testing.T) (list []*recording) {
 	t.Helper()
 	paths, err := filepath.Glob("../fixtures/real/*/truth.json")
 	if err != nil || len(paths) == 0 {
@@ -69,6 +82,10 @@ func allRecordings(t *testing.T) (list []*recording) {
 		if err := json.Unmarshal(data, &r.truth); err != nil {
 			t.Fatalf("read %s: %v", path, err)
 		}
+		if !r.hasBlockedWrites() {
+			continue
+		}
+
 		logs, err := filepath.Glob(filepath.Join(dir, "*.log.gz"))
 		if err != nil || len(logs) == 0 {
 			t.Fatalf("no logs in %s: %v", dir, err)

@@ -27,7 +27,8 @@ func replay(t *testing.T, logs map[string][]byte, after time.Duration) (updates 
 	}
 	var all []line
 	for file, data := range logs {
-		var at time.Time
+		// A banner without a time comes with the first line that has one. The zero time would be a year after all others.
+		at, _ := time.Parse("15:04:05.999999999", string(clock.Find(data)))
 		for text := range bytes.Lines(data) {
 			if m := clock.Find(text); m != nil {
 				if now, err := time.Parse("15:04:05.999999999", string(m)); err == nil {
