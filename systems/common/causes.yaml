@@ -325,7 +325,7 @@
     says: No line shows that the election or heartbeat timer of {node} [fires|fired].
     possible: [nothing starts or ticks the timer, the Raft loop is blocked, the configuration has no voters]
     check: >-
-      Log the voters and each {Tick} or timeout on {node}. If none appears, start the timer. If they stop, find where the loop blocks.
+      Log the voters and each {Tick} or timeout on {node}. If the timer never fires, start it. If it stops, find where the loop blocks.
   at:
     no-leader:
       code: >-
@@ -334,7 +334,7 @@
   own_loop:
     observed:
       possible: ["no node calls {bootstrap}", "{log} loses the configuration", the Raft loop is blocked]
-      check: Log the configuration of {node} after each start. If it has voters, take a stack dump.
+      check: Log the configuration of {node} after each start. If it has voters, take a stack dump to see where Raft is blocked.
     remedy: *empty-voters-own-loop
     code_at:
       no-leader: *empty-voters-own-loop
@@ -672,11 +672,11 @@
     says: "{Node} [{lacks|lack}|lacked] the entry before the append, and [{sends|send}|sent] no rejection."
     possible: &step-error-possible [the messages are not passed to Raft, Raft returns an error or blocks, its output is not sent]
     check: &step-error-check >-
-      On {node}, log each call of {Step} or the handler. If there is none, check the receive path. If it succeeds, check the send path.
+      On {node}, log each call of {Step} or the handler. If it is never called, check the receive path. If it succeeds, check the send path.
   own_loop:
     observed: &step-error-own-loop
       check: >-
-        On {node}, log when {transport} passes each request to the library, and the response. If there is none, take a stack dump.
+        On {node}, log when {transport} passes each request to the library, and the response. If no response follows, take a stack dump.
     remedy: &log-mismatch-own-loop >-
       Check that {transport} passes every request to the library and returns its response. Then take a stack dump of that node,
       and look for a blocked call of {log} or {restore}.
@@ -687,7 +687,7 @@
   doc: The node receives appends while it is a candidate, stopped or removed.
   traits: [is-inferred]
   says: "{Node} [{is|are}|{was|were}] not in the follower state when the append [arrives|arrived]."
-  remedy: Find out why it does not become a follower on an append from the current term.
+  remedy: Check that a candidate becomes a follower when it receives an append from the current term.
 
 - name: answer-not-sent
   under: [no-response]
@@ -797,7 +797,7 @@
     says: The responses of {node} [arrive|arrived], but the leader's match index [does|did] not advance.
     possible: [they are not passed to Raft, their sender or term is wrong, the leader's configuration lacks the node]
     check: >-
-      On the leader, log the sender, term and result of each call of {Step} or the handler. If there is none, check the receive path.
+      On the leader, log the sender, term and result of each call of {Step} or the handler. If it is never called, check the receive path.
   own_loop:
     observed:
       check: On the leader, log each response that {transport} returns, with its term, and the configuration.
@@ -973,8 +973,8 @@
     says: "{Node} logged nothing while other nodes kept logging."
     possible: [the process did not run, its Raft loop was blocked, lines are missing]
     check: >-
-      Log a counter from a separate {goroutine} on {node}. It stops with the process, goes on beside a blocked loop, and skips
-      where lines are missing.
+      Log a counter every second from a separate {goroutine} on {node}. If it pauses too, the process did not run. If it continues,
+      the Raft loop was blocked. If it skips numbers, log lines were lost.
 
 - name: overloaded
   title: the machine is overloaded
