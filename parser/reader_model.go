@@ -103,7 +103,9 @@ func (m *model) copyItem(to *item.Item, i int, at raftdiag.Stamp, zone stamp.Zon
 	if to.Event.Time != raftdiag.NoStamp {
 		to.Event.Time, to.Zone = at, zone
 	}
-	if y := to.Event.Symptom; y != nil && y != &item.OtherLine {
+
+	// Noise is most of a debug log. No later stage edits its symptom, so all its lines share one.
+	if y := to.Event.Symptom; y != nil && y != &item.OtherLine && y.Sign != raftdiag.NoiseLine {
 		to.Event.Symptom = new(*y)
 	}
 }

@@ -44,6 +44,12 @@ func (r *Result) FindLastError(source string, least raftdiag.Level) (last int64)
 		rec := p.openRecord(raw)
 		message := bytes.TrimSpace(rec.Msg)
 
+		// The patterns below are slow, and most lines would change nothing whichever of them matched.
+		isBelowLevel := rec.Level < least && (rec.Level != raftdiag.UnknownLevel || least > raftdiag.Error)
+		if isBelowLevel && !isInTrace && !mayBePanic(raw) {
+			return true
+		}
+
 		switch {
 		case testSummary.Match(raw), settingLine.Match(bytes.TrimSpace(raw)) && !javaException.Match(message):
 		case panicLine.Match(raw):
@@ -64,6 +70,11 @@ func (r *Result) FindLastError(source string, least raftdiag.Level) (last int64)
 		return 0
 	}
 	return s.originalLine(last)
+}
+
+// mayBePanic is a fast test that every match of panicLine passes.
+func mayBePanic(line []byte) bool {
+	return bytes.Contains(line, []byte("panic")) || bytes.HasPrefix(line, []byte("fatal error"))
 }
 
 // WholeMessage rereads the line at p without its time and level. Unlike [Result.Text], it keeps the end of a long line, and

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -80,6 +81,9 @@ func SpellMessages(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 
 	for _, text := range texts {
+		if !strings.Contains(*text, "Msg") { // only for speed: a report may have thousands of groups
+			continue
+		}
 		*text = messageType.ReplaceAllStringFunc(*text, func(name string) string {
 			if t, ok := raftdiag.MessageTypeByName(name); ok && name == t.String() {
 				return NameMessage(g, t)

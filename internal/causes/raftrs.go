@@ -23,6 +23,9 @@ var messageType = regexp.MustCompile(`\bMsg[A-Za-z]+`)
 
 // InRaftRsNames returns text with the message types of etcd's raft spelled as in raft-rs.
 func InRaftRsNames(text string) string {
+	if name, ok := raftRsNames[text]; ok {
+		return name
+	}
 	if !strings.Contains(text, "Msg") {
 		return text
 	}

@@ -104,7 +104,7 @@ func ReadMonth(s []byte) int {
 // ReadTimeOfDay reads 10:11:12.123456, and returns the time since midnight and the length of the
 // text.
 func ReadTimeOfDay(s []byte) (time.Duration, int) {
-	if !ascii.HasLayout(s, "00:00:00") {
+	if !startsWithTimeOfDay(s) {
 		return 0, 0
 	}
 
@@ -298,3 +298,9 @@ func ParseUnixSeconds(s string) (raftdiag.Stamp, bool) {
 }
 
 var powersOfTen = [...]int64{1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9}
+
+// startsWithTimeOfDay is ascii.HasLayout(s, "00:00:00") without the loop, since it runs for every line.
+func startsWithTimeOfDay(s []byte) bool {
+	return len(s) >= 8 && s[2] == ':' && s[5] == ':' &&
+		ascii.IsDigit(s[0]) && ascii.IsDigit(s[1]) && ascii.IsDigit(s[3]) && ascii.IsDigit(s[4]) && ascii.IsDigit(s[6]) && ascii.IsDigit(s[7])
+}
