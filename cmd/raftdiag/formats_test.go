@@ -248,17 +248,22 @@ func TestFormatsDoc(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	for mark, file := range map[string]string{"system": "system.yaml", "example": "lines.yaml"} {
+	files := map[string]string{
+		"system":  filepath.Join(dir, "system.yaml"),
+		"example": filepath.Join(dir, "lines.yaml"),
+		"keys":    filepath.Join(t.TempDir(), "keys.yaml"),
+	}
+	for mark, file := range files {
 		_, rest, ok := strings.Cut(string(b), "<!-- begin "+mark+" -->\n```yaml\n")
 		text, _, ok2 := strings.Cut(rest, "```\n<!-- end "+mark+" -->")
 		if !ok || !ok2 {
-			t.Fatalf("docs/FORMATS.md has no %s", file)
+			t.Fatalf("docs/FORMATS.md has no part %s", mark)
 		}
-		if err := os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600); err != nil {
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for _, path := range []string{dir, filepath.Join(dir, "lines.yaml")} {
+	for _, path := range []string{dir, files["example"], files["keys"]} {
 		var out, errOut strings.Builder
 		if code := run(context.Background(), []string{"formats", "test", path}, strings.NewReader(""), &out, &errOut); code != 0 {
 			t.Errorf("exit code %d\n%s%s", code, &out, &errOut)
