@@ -74,6 +74,8 @@ type Options struct {
 	Formats *parser.Described
 	// Held are in-memory logs. They are read in addition to the paths, which may then be empty.
 	Held []parser.Held
+	// Intercept may take over the inputs before they are parsed; see [parser.Options].
+	Intercept func([]parser.Held) bool
 	// Progress is called with the bytes read so far and the total, which is 0 if unknown.
 	Progress func(done, total int64)
 	// Tap, if set, is called for each source and returns a function that is called
@@ -136,6 +138,8 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		Formats:  o.Formats,
 		Held:     o.Held,
 		Progress: o.Progress,
+
+		Intercept: o.Intercept,
 	})
 
 	if err != nil {

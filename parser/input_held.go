@@ -1,8 +1,10 @@
 package parser
 
 import (
+	"errors"
 	"io"
 	"io/fs"
+	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/intake"
@@ -60,6 +62,53 @@ func (h *Held) source() *source {
 	}
 	return s
 }
+
+// hold returns the sources as held logs, or nil if that would lose an error, a label or a line's position.
+func (r *Result) hold(all []*source) []Held {
+	if slices.ContainsFunc(r.archives, func(a *archive) bool { return a.found.Err != nil }) {
+		return nil
+	}
+
+	var files []Held
+	for _, s := range all {
+		isConverted := s.log != nil && s.log.Form != ""
+		if s.err != nil || s.label != "" || s.pipe || s.held != nil || isConverted {
+			return nil
+		}
+
+		f := Held{Name: s.name, Open: s.openOrFail}
+		if s.log == nil {
+			f.Size = s.info.Size()
+		} else {
+			text := s.log.Open()
+			size, err := text.Seek(0, io.SeekEnd)
+			if errors.Join(err, text.Close()) != nil {
+				return nil
+			}
+			f.Size = size
+		}
+		files = append(files, f)
+	}
+	return files
+}
+
+// openOrFail is open for [Held], which reports an error only when it is read.
+func (s *source) openOrFail() io.ReadSeekCloser {
+	f, err := s.open()
+	if err != nil {
+		return unreadable{err}
+	}
+	return f
+}
+
+// unreadable is a file that could not be opened.
+type unreadable struct{ err error }
+
+func (u unreadable) Read([]byte) (int, error) { return 0, u.err }
+
+func (u unreadable) Seek(int64, int) (int64, error) { return 0, u.err }
+
+func (unreadable) Close() error { return nil }
 
 // heldInfo describes a held log as the file that it came from.
 type heldInfo struct{ h *Held }

@@ -44,6 +44,10 @@ type Options struct {
 	Converted func()
 	// Progress, if set, is called with the bytes read so far and the total, which is 0 if unknown.
 	Progress func(done, total int64)
+	// Intercept, if set, is offered the inputs before they are parsed, with the logs of an archive in its place. If it returns
+	// true, nothing is parsed, and they can be opened until the result is closed. A compressed file is offered as it is stored.
+	// It is not called if an input is unreadable, labelled, converted from an export, or a pipe of plain text.
+	Intercept func([]Held) bool
 
 	block     int  // bytes that are read at a time; for tests
 	window    int  // lines that are seen before the first event; for tests
@@ -100,6 +104,12 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 
 	res := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}}
 	all := res.openArchives(ctx, applyRename(o.Rename, res.openSegments(expand(inputs, o.Held...))), &o)
+	if o.Intercept != nil {
+		if files := res.hold(all); files != nil && o.Intercept(files) {
+			return res, nil
+		}
+	}
+
 	joinPieces(all, o.Formats)
 	res.formats, res.all = o.Formats, slices.Clone(all)
 	if o.Converted != nil && slices.ContainsFunc(all, (*source).isConverted) {

@@ -39,6 +39,8 @@ type Query struct {
 	StuckWrites *StuckWrites      // keeps the stuck write of each report; may be nil
 	Redactor    *redact.Redactor  // learns the names in all events; may be nil
 
+	Intercept func([]parser.Held) bool // see parser.Options; may be nil
+
 	GivenOutcome raftdiag.TestOutcome // by --test-outcome
 
 	TestOutput string        // the file that Test was read from; may be empty
@@ -103,6 +105,7 @@ func Read(ctx context.Context, q Query) (*Logs, error) {
 	held = append(held, q.Held...)
 	o := q.options()
 	o.Held = held
+	o.Intercept = q.Intercept
 	if len(logs)+len(held) == 0 && len(notes) > 0 {
 		return nil, exit.Error{Code: exit.NoEvent, Err: errors.New(notes[0])}
 	}

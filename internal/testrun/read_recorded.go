@@ -20,7 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/picture"
 )
 
-// A recordedRun is a trace that ends with the record of its test, copied out of its input.
+// A recordedRun is a trace that ends with the record of its test, separated from the other inputs.
 type recordedRun struct {
 	raftdiag.TestRun
 	logs   []parser.Held   // the trace, and the logs of further processes
@@ -37,29 +37,45 @@ type recordedRuns struct {
 // ReadRecorded reads the inputs. If they have the traces of several test runs, it returns the diagnosis of these. Otherwise it returns
 // the logs, which must be closed, and updates q to describe them.
 func ReadRecorded(ctx context.Context, q *analysis.Query, evidenceOut string) (*analysis.Logs, *Diagnosis, error) {
-	logs, err := analysis.Read(ctx, *q)
-	if err != nil {
-		return nil, nil, err
+	var all *recordedRuns
+	first := *q
+	if q.Redactor == nil { // a redactor must learn the names in the outputs too
+		first.Intercept = func(files []parser.Held) bool {
+			all = splitArtifact(files)
+			return all != nil
+		}
 	}
-	all, err := splitRecordedRuns(logs)
-	if all == nil && err == nil {
-		*q = logs.WithRecordedTest(*q)
-		return logs, nil, nil
-	}
-	_ = logs.Close() // the traces were copied
+	logs, err := analysis.Read(ctx, first)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	ctx = context.WithoutCancel(ctx) // an interrupt only stops the reading, which is done
+	if all != nil {
+		unparsed := logs // it has the files that were extracted from an archive
+		unparsed.OnClose = all.close
+		all.close = func() { _ = unparsed.Close() }
+	} else {
+		all, err = splitRecordedRuns(logs)
+		if all == nil && err == nil {
+			*q = logs.WithRecordedTest(*q)
+			return logs, nil, nil
+		}
+		_ = logs.Close() // the traces were copied
+		if err != nil {
+			return nil, nil, err
+		}
+		ctx = context.WithoutCancel(ctx) // an interrupt only stops the reading, which is done
+		q.Progress = nil
+	}
+
 	if len(all.runs) > 1 {
 		defer all.close()
-		d, err := all.judge(ctx, *q, evidenceOut)
+		d, err := all.judge(context.WithoutCancel(ctx), *q, evidenceOut)
 		return nil, d, err
 	}
 
-	// Read the trace again without the test's output, whose log lines would be counted twice.
-	q.Inputs, q.Held, q.Output, q.Progress = nil, all.runs[0].logs, all.runs[0].output, nil
+	// Read the trace without the test's output, whose log lines would be counted twice.
+	q.Inputs, q.Held, q.Output = nil, all.runs[0].logs, all.runs[0].output
 	if q.Recorder != nil {
 		q.Recorder = &picture.Recorder{}
 	}
