@@ -93,7 +93,7 @@ func (l *Logs) completeError(e *raftdiag.LastError) {
 // explainErrors adds what raftdiag explain knows about each error: a well-known message in it, or else its class. A rule
 // that merely resembles the line is left out, since nothing shows which system wrote it.
 func explainErrors(list []*raftdiag.LastError, formats *parser.Described) {
-	index, err := lookup.NewIndex(formats)
+	index, err := lookup.NewMessageIndex(formats)
 	if err != nil {
 		return // the packs were checked when they were loaded
 	}

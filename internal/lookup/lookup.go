@@ -55,26 +55,37 @@ type rule struct {
 
 // NewIndex reads the lines of the built-in packs and of the user's. formats may be nil.
 func NewIndex(formats *parser.Described) (*Index, error) {
-	x := &Index{formats: formats, packs: formats.Packs()}
+	x, err := NewMessageIndex(formats)
+	if err != nil {
+		return nil, err
+	}
+
 	for _, pack := range x.packs.All() {
 		lines, err := pack.Lines()
 		if err != nil {
 			return nil, err
 		}
 
-		messages, err := pack.Messages()
-		if err != nil {
-			return nil, err
-		}
-
-		for _, m := range messages {
-			x.messages = append(x.messages, message{m, pack})
-		}
-
 		for _, d := range lines.Dialects {
 			for i := range d.Rules {
 				x.rules = append(x.rules, rule{&d.Rules[i], pack, d.Name, lines.Harmless, strings.ToLower(parser.DescribeTemplate(d.Rules[i].Text))})
 			}
+		}
+	}
+	return x, nil
+}
+
+// NewMessageIndex returns an index that serves only [Index.FindMessages] and [Index.Messages]. It omits the rules, whose
+// decoding takes most of the time of [NewIndex].
+func NewMessageIndex(formats *parser.Described) (*Index, error) {
+	x := &Index{formats: formats, packs: formats.Packs()}
+	for _, pack := range x.packs.All() {
+		messages, err := pack.Messages()
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range messages {
+			x.messages = append(x.messages, message{m, pack})
 		}
 	}
 	return x, nil
