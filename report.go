@@ -169,7 +169,7 @@ type Group struct {
 	// TestRun is the run of a Go test that wrote these logs; zero for other logs.
 	TestRun TestRun `json:"test_run,omitzero"`
 
-	// Replay is set for the trace of a hand-written Raft.
+	// Replay is set for the trace of a hand-written Raft, or of the calls into a library.
 	Replay *Replay `json:"replay,omitempty"`
 
 	// LastWrite are the rows H1 to H5 at the end of a trace, whatever its answer. They confirm nothing, and are nil for logs.
