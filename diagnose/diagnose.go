@@ -184,7 +184,9 @@ func (l *Logs) Judge(o Options) *raftdiag.Report {
 func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	libraries := findLibraries(l.Inputs)
 	detected := map[string]raftdiag.System{} // the judges ask several times for each group
+	isHeuristic := map[string]bool{}
 	for _, in := range l.Inputs {
+		isHeuristic[in.Source] = isHeuristic[in.Source] || in.IsHeuristic
 		detected[in.Source] = l.SystemOf(in.Source)
 	}
 
@@ -210,9 +212,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Eventless:       listEventless(l.Result),
 		HasUnreadMember: l.hasUnreadMember(),
 		Errors:          l.listUnknownErrors(l.Inputs, o.Formats),
-		IsHeuristic: func(source string) bool {
-			return slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool { return in.Source == source && in.IsHeuristic })
-		},
+		IsHeuristic:     func(source string) bool { return isHeuristic[source] },
 	}
 }
 

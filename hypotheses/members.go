@@ -23,7 +23,11 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 			logs[h] = members.ReadLogs(h)
 		}
 		// Messages identify a node only by ID, so a row under another name could duplicate a member.
-		isUnlisted := func(m raftdiag.MemberState) bool { return g.Members.Find(m.Name) == nil }
+		rowOf := members.IndexRows(g.Members)
+		isUnlisted := func(m raftdiag.MemberState) bool {
+			_, isListed := rowOf[m.Name]
+			return !isListed
+		}
 		g.Members = members.Merge(g.Members, slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted))
 		g.LastErrors = logs[h].ListLastErrors(name)
 	}

@@ -33,6 +33,7 @@ var roleWords = map[string]string{"NODE": "the node", "MISSING": "the missing me
 type scene struct {
 	cause  string
 	group  *raftdiag.Group
+	nodes  map[string]*raftdiag.NodeState // those of the group; nil until one is needed
 	voters []string
 	roles  map[role][]string // nil if unknown; empty if no node has the role
 
@@ -74,7 +75,8 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 	}
 
 	if causes.Has(cause, causes.LacksQuorum|causes.NamesObservers) || cause == causes.GhostVoters {
-		members = slices.DeleteFunc(members, func(node string) bool { return isConcerned(node) || isEmpty(g, node) })
+		isEmpty := findEmpty(g)
+		members = slices.DeleteFunc(members, func(node string) bool { return isConcerned(node) || isEmpty[node] })
 	}
 	if isDamaged {
 		s.voters = members
@@ -143,9 +145,15 @@ func (s *scene) findSuccessor() []string {
 	return nil
 }
 
-// isEmpty reports whether a node is known to have no entry.
-func isEmpty(g *raftdiag.Group, node string) bool {
-	return g.Answer != nil && g.Answer.Data != nil && slices.ContainsFunc(g.Answer.Data.Nodes, func(n raftdiag.NodeData) bool { return n.Node == node && n.IsEmpty() })
+// findEmpty returns the nodes that are known to have no entry.
+func findEmpty(g *raftdiag.Group) map[string]bool {
+	isEmpty := map[string]bool{}
+	if g.Answer != nil && g.Answer.Data != nil {
+		for _, n := range g.Answer.Data.Nodes {
+			isEmpty[n.Node] = isEmpty[n.Node] || n.IsEmpty()
+		}
+	}
+	return isEmpty
 }
 
 // findNewest returns the candidate whose data to keep, or "". Where the nodes differ, the
@@ -194,8 +202,15 @@ func (s *scene) fillProse(text string, subject []string) string {
 }
 
 func (s *scene) findNode(name string) *raftdiag.NodeState {
-	if i := slices.IndexFunc(s.group.Nodes, func(n raftdiag.NodeState) bool { return n.Node == name }); i >= 0 {
-		return &s.group.Nodes[i]
+	if s.nodes == nil {
+		s.nodes = map[string]*raftdiag.NodeState{}
+		for i := range slices.Backward(s.group.Nodes) {
+			s.nodes[s.group.Nodes[i].Node] = &s.group.Nodes[i]
+		}
+	}
+
+	if n := s.nodes[name]; n != nil {
+		return n
 	}
 	return &raftdiag.NodeState{Node: name}
 }

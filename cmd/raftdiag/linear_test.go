@@ -17,8 +17,8 @@ import (
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 )
 
-// Four times as many outages, clusters or goroutines take about four times the work, measured by coverage counters. A block that
-// scans all of them for each one would run sixteen times as often.
+// Four times as many outages, servers, clusters or goroutines take about four times the work, measured by coverage counters. A block
+// that scans all of them for each one would run sixteen times as often.
 func TestWorkIsLinear(t *testing.T) {
 	program.OnlyLong(t)
 	binary := filepath.Join(t.TempDir(), "raftdiag.exe")
@@ -33,6 +33,14 @@ func TestWorkIsLinear(t *testing.T) {
 			few := countBlocks(t, binary, repeatHourly(logs, fault, 20))
 			many := countBlocks(t, binary, repeatHourly(logs, fault, 80))
 			checkLinear(t, few, many, 3000, "serverlogs/history", "serverlogs/patterns", "serverlogs/conditions")
+		})
+	}
+
+	for _, g := range growingFleets {
+		t.Run(g.name, func(t *testing.T) {
+			few := countBlocks(t, binary, g.write(60))
+			many := countBlocks(t, binary, g.write(240))
+			checkLinear(t, few, many, 3000, "serverlogs/history", "serverlogs/conditions", "internal/members")
 		})
 	}
 

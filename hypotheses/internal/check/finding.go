@@ -1,16 +1,20 @@
 package check
 
 import (
-	"slices"
-
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 )
 
 // AddQuotes appends quotes without repeating a line.
 func AddQuotes(list []raftdiag.Quote, more ...raftdiag.Quote) []raftdiag.Quote {
+	isQuoted := map[raftdiag.Where]bool{}
+	for _, q := range list {
+		isQuoted[raftdiag.Where{Source: q.Source, Line: q.Line}] = true
+	}
+
 	for _, q := range more {
-		if !slices.ContainsFunc(list, func(o raftdiag.Quote) bool { return o.Source == q.Source && o.Line == q.Line }) {
+		if line := (raftdiag.Where{Source: q.Source, Line: q.Line}); !isQuoted[line] {
+			isQuoted[line] = true
 			list = append(list, q)
 		}
 	}

@@ -23,6 +23,11 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
 	}
 
+	position := map[string]int{} // counted from 1
+	for i := range slices.Backward(groups) {
+		position[groups[i].Group] = i + 1
+	}
+
 	judged := len(groups)
 	for _, j := range results {
 		j.Group.Verdict = j.Group.Rank()
@@ -32,7 +37,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 		}
 
 		// A library's own lines name no group, and concern the groups of their nodes.
-		i := slices.IndexFunc(groups, func(o raftdiag.Group) bool { return o.Group == g.Group })
+		i := position[g.Group] - 1
 		if i < 0 && g.Group == "" {
 			i = findWorstDecided(groups[:judged])
 		}
@@ -42,6 +47,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 		switch {
 		case i < 0 && (o.Groups == nil || slices.Contains(o.Groups, g.Group)):
 			groups = append(groups, g)
+			position[g.Group] = len(groups)
 			ends[g.Group] = []*check.Result{j.End}
 		case i < 0:
 		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.End.Claim.Cause) == causes.OneNodeGroups:

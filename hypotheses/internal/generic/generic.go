@@ -51,3 +51,12 @@ func OrEmpty[T any](list []T) []T {
 	}
 	return list
 }
+
+// SetOf returns the elements of a list as a set.
+func SetOf[T comparable](list []T) map[T]bool {
+	set := make(map[T]bool, len(list))
+	for _, x := range list {
+		set[x] = true
+	}
+	return set
+}

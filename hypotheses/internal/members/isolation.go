@@ -22,17 +22,18 @@ type Isolation struct {
 // members without a leader, and the writer of a single log whose connection to the leader timed out.
 func (l *Logs) ListIsolated(group string) (list []Isolation) {
 	h, p := l.h, l.Present(group)
-	voters, size := h.Voters(group)
+	_, size := h.Voters(group)
 	logged := generic.Filter(h.Members, (*history.Member).HasLog)
 	if !h.HasVoterList(group) {
-		voters, size = logged, max(size, AssumedVoters)
+		size = max(size, AssumedVoters)
 	}
 
 	for _, m := range logged {
 		isLeaderless := l.ReportsNoLeader(m, group)
 		leads := m == p.LastLeader && !l.HasLoweredQuorum(m, group)
 		needsMajority := isLeaderless || leads || len(logged) == 1 && l.hasTimedOutOn(m, p.LastLeader)
-		if !needsMajority || l.IsOutlived(m) || !slices.Contains(voters, m) {
+		mayVote := h.IsVoter(m, group) || !h.HasVoterList(group)
+		if !needsMajority || !mayVote || l.IsOutlived(m) {
 			continue
 		}
 
@@ -53,9 +54,8 @@ func (l *Logs) hasTimedOutOn(m, peer *history.Member) bool {
 
 // listMissedVoters returns a series for each voter that m still misses. Without a list of voters, any peer may be one.
 func (l *Logs) listMissedVoters(m *history.Member, group string) (list []*Miss) {
-	voters, _ := l.h.Voters(group)
 	for _, x := range l.listMisses(m, group) {
-		isVoter := x.Peer == nil && !l.h.HasVoterList(group) || slices.Contains(voters, x.Peer)
+		isVoter := x.Peer == nil && !l.h.HasVoterList(group) || l.h.IsVoter(x.Peer, group)
 		if x.PeerName == "" || !isVoter {
 			continue
 		}

@@ -118,8 +118,8 @@ func (l *Logs) HasLoweredQuorum(m *history.Member, group string) bool {
 // would have campaigned or complained again.
 func (l *Logs) ReportsNoLeader(m *history.Member, group string) bool {
 	h := l.h
-	return slices.ContainsFunc(l.Present(group).Leaderless, func(s *history.Span) bool {
-		return s.First.By == m && (!h.HasStamps || m.LastLineAt()-h.Groups[s.Group].LeaderlessUntil[m] <= h.Timeouts(history.LongQuiet))
+	return slices.ContainsFunc(l.Present(group).spansOf[m], func(s *history.Span) bool {
+		return !h.HasStamps || m.LastLineAt()-h.Groups[s.Group].LeaderlessUntil[m] <= h.Timeouts(history.LongQuiet)
 	})
 }
 

@@ -22,6 +22,21 @@ type Link struct {
 	resumedAt      raftdiag.Stamp // when it was last restored after a timeout; 0 if never
 }
 
+// A linkSet holds links by one of their ends, and then by the other.
+type linkSet map[*history.Member]map[*history.Member]*Link
+
+func (s linkSet) add(a, b *history.Member, k *Link) {
+	if s[a] == nil {
+		s[a] = map[*history.Member]*Link{}
+	}
+	s[a][b] = k
+}
+
+// listFailing returns the links of a member that have not been restored, in no particular order.
+func (s linkSet) listFailing(m *history.Member) []*Link {
+	return generic.Filter(slices.Collect(maps.Values(s[m])), (*Link).isFailing)
+}
+
 // These durations belong to transports, and do not depend on the election timeout.
 const (
 	// LongestRetry is how long a transport may back off between two attempts.
@@ -38,7 +53,10 @@ func (l *Logs) readLinks() {
 		case f.At >= h.ShutdownAt:
 			return
 		case f.BeginsRun:
-			maps.DeleteFunc(l.links, func(_ [2]*history.Member, k *Link) bool { return k.By == f.By || h.IsAligned && k.About == f.By })
+			l.dropLinks(l.links[f.By])
+			if h.IsAligned {
+				l.dropLinks(l.linksTo[f.By])
+			}
 		case !f.IsAboutPeer():
 		case isFailedContact(f) && !h.IsLateVoteTimeout(f):
 			l.addFailure(f)
@@ -51,12 +69,20 @@ func (l *Logs) readLinks() {
 	}
 }
 
+func (l *Logs) dropLinks(links map[*history.Member]*Link) {
+	for _, k := range links {
+		delete(l.links[k.By], k.About)
+		delete(l.linksTo[k.About], k.By)
+	}
+}
+
 // addFailure continues the series of failures of a link, or begins one.
 func (l *Logs) addFailure(f *history.Fact) {
 	k := l.FindLink(f.By, f.About)
 	if k == nil {
 		k = &Link{By: f.By, About: f.About, First: f, Last: f}
-		l.links[[2]*history.Member{f.By, f.About}] = k
+		l.links.add(f.By, f.About, k)
+		l.linksTo.add(f.About, f.By, k)
 	}
 
 	if k.isRestored() || f.At-k.Last.End > max(LongestRetry, l.h.Timeouts(history.Quiet)) {
@@ -82,7 +108,7 @@ func isRoundTrip(f *history.Fact) bool {
 
 // FindLink returns the link from one member to another, or nil if it has not failed.
 func (l *Logs) FindLink(by, about *history.Member) *Link {
-	return l.links[[2]*history.Member{by, about}]
+	return l.links[by][about]
 }
 
 // restore ends the series of failures of a link, which may be nil.
@@ -139,16 +165,20 @@ func (l *Logs) IsOver(f *history.Fact) bool {
 // listCuts returns the links that keep timing out although both of their ends are running.
 func (l *Logs) listCuts() (cuts []*Link) {
 	patience := LongestDial + l.h.Timeouts(2) // a candidate dials again within two election timeouts
-	for _, k := range l.links {
-		areRunning := l.IsRunning(k.By) && l.IsRunning(k.About)
-		if areRunning && k.Timeout != nil && !l.IsOver(k.Timeout) && l.h.ActiveUntil()-k.Timeout.End <= patience {
-			cuts = append(cuts, k)
+	for _, links := range l.links {
+		for _, k := range links {
+			areRunning := l.IsRunning(k.By) && l.IsRunning(k.About)
+			if areRunning && k.Timeout != nil && !l.IsOver(k.Timeout) && l.h.ActiveUntil()-k.Timeout.End <= patience {
+				cuts = append(cuts, k)
+			}
 		}
 	}
 
-	slices.SortFunc(cuts, func(a, b *Link) int { return a.First.Seq - b.First.Seq })
+	slices.SortFunc(cuts, compareOnsets)
 	return cuts
 }
+
+func compareOnsets(a, b *Link) int { return a.First.Seq - b.First.Seq }
 
 // CountDisconnected returns to how many of its peers a member has lost a persistent connection.
 func (l *Logs) CountDisconnected(m *history.Member, peers []*history.Member) int {
@@ -160,12 +190,12 @@ func (l *Logs) CountDisconnected(m *history.Member, peers []*history.Member) int
 
 // IsMissedOnce reports whether only one recent request of one peer shows that a member does not respond. It may just have been slow.
 func (l *Logs) IsMissedOnce(m *history.Member) bool {
-	peers := generic.Filter(l.h.Members, func(by *history.Member) bool { return l.FindLink(by, m).isFailing() })
-	if len(peers) != 1 {
+	links := l.linksTo.listFailing(m)
+	if len(links) != 1 {
 		return false
 	}
 
-	k := l.FindLink(peers[0], m)
+	k := links[0]
 	recent := generic.Filter(l.h.FactsAbout[m.Index], func(f *history.Fact) bool {
 		return isFailedContact(f) && k.Last.At-f.End <= 2*LongestRetry // room for one retry, with its timeout
 	})
@@ -191,8 +221,7 @@ func (l *Logs) IsUnaccountedFor(m *history.Member) bool {
 	}
 
 	isSilent := m.HasLog() && !l.isSeenSince(m, electedAt-l.h.Timeouts(history.Around))
-	return isSilent && slices.ContainsFunc(l.h.Members, func(peer *history.Member) bool {
-		k := l.FindLink(peer, m)
-		return l.IsRunning(peer) && k.isFailing() && k.First.Trouble == raftdiag.TimedOut && k.Last.End > m.LastLineAt()
+	return isSilent && slices.ContainsFunc(l.linksTo.listFailing(m), func(k *Link) bool {
+		return l.IsRunning(k.By) && k.First.Trouble == raftdiag.TimedOut && k.Last.End > m.LastLineAt()
 	})
 }

@@ -16,10 +16,11 @@ type Logs struct {
 	rows   raftdiag.Members  // by Member.Index
 	errors [][]*history.Fact // likewise: its fatal and storage errors
 
-	absences     []absence                    // likewise
-	isQuiet      []bool                       // likewise: see HasGoneQuiet
-	isStalled    []bool                       // likewise: see hasStalled
-	links        map[[2]*history.Member]*Link // by the member that reports the failure, and its peer
+	absences     []absence // likewise
+	isQuiet      []bool    // likewise: see HasGoneQuiet
+	isStalled    []bool    // likewise: see hasStalled
+	links        linkSet   // by the member that reports the failure, and its peer
+	linksTo      linkSet   // the same by the peer, and that member
 	misses       map[missKey]*Miss
 	missesBy     map[scope][]*Miss                   // in the order in which they appear
 	followsPause map[*history.Fact]bool              // see FollowsPause
@@ -44,7 +45,7 @@ type absence struct {
 
 // ReadLogs finds the newest observation of each process and link.
 func ReadLogs(h *history.History) *Logs {
-	l := &Logs{h: h, absences: make([]absence, len(h.Members)), links: map[[2]*history.Member]*Link{},
+	l := &Logs{h: h, absences: make([]absence, len(h.Members)), links: linkSet{}, linksTo: linkSet{},
 		groups: map[string]*Present{}, returnedAt: map[*history.Member]raftdiag.Stamp{}, listedAs: map[*history.Member]*history.Member{}}
 	l.misses, l.missesBy = map[missKey]*Miss{}, map[scope][]*Miss{}
 	l.followsPause = map[*history.Fact]bool{}
@@ -52,14 +53,15 @@ func ReadLogs(h *history.History) *Logs {
 	l.readLinks()
 	l.readMisses()
 
+	writers, missedUntil := listWriters(h), l.listLastFailures()
 	for _, m := range h.Members {
-		row := raftdiag.MemberState{Name: m.Name, Version: findVersion(h, m)}
+		row := raftdiag.MemberState{Name: m.Name, Version: findVersion(h, m, writers)}
 		if n := len(m.Spans); n > 0 && m.HasLog() {
 			row.LastLine = l.locate(m.Spans[n-1].ToPos, m.LastLineAt())
 		}
 		l.rows, l.errors = append(l.rows, row), append(l.errors, l.listErrors(m))
 		l.isQuiet = append(l.isQuiet, l.findQuiet(m))
-		l.isStalled = append(l.isStalled, l.hasStalled(m))
+		l.isStalled = append(l.isStalled, l.hasStalled(m, missedUntil))
 	}
 
 	// A member that is cut off misses every peer. Its timeouts count against them only if no leader is seen at work.
@@ -138,10 +140,15 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 	h := l.h
 	voters, size := h.Voters(group)
 	hasServer := slices.ContainsFunc(h.Members, h.LogsAsServer)
+	hasVote := generic.SetOf(voters)
+	for _, m := range voters {
+		hasVote[l.listedAs[m]] = true
+	}
 
+	rowOf := map[string]int{}
 	for _, m := range h.Members {
 		row := l.rows[m.Index]
-		row.Voter = slices.ContainsFunc(voters, func(v *history.Member) bool { return v == m || l.listedAs[v] == m }) && !h.IsEvicted(m)
+		row.Voter = hasVote[m] && !h.IsEvicted(m)
 		isLeader := h.Groups[group] != nil && h.Groups[group].Leader == m
 		hasVoteOrLeads := row.Voter || isLeader
 		isOutsider := !m.HasLog() && !hasVoteOrLeads && !l.isLearner(m)
@@ -159,10 +166,12 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 			row.LastRole = l.findLastRole(m, group)
 		}
 
-		if same := table.Find(row.Name); same != nil { // two loggers in one file
+		if i, ok := rowOf[row.Name]; ok { // two loggers in one file
+			same := &table[i]
 			same.Voter, same.LastRole = same.Voter || row.Voter, cmp.Or(same.LastRole, row.LastRole)
 			table = Merge(table, raftdiag.Members{row})
 		} else {
+			rowOf[row.Name] = len(table)
 			table = append(table, row)
 		}
 	}

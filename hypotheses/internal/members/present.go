@@ -20,8 +20,9 @@ type Present struct {
 	ElectedAt  raftdiag.Stamp  // of LastLeader; 0 without one
 	HasLeader  bool
 
-	Absent     []*history.Member // the members that are down, stopped or unreachable
-	Leaderless []*history.Span   // one for each member that has no leader
+	Absent     []*history.Member                   // the members that are down, stopped or unreachable
+	Leaderless []*history.Span                     // one for each member that has no leader
+	spansOf    map[*history.Member][]*history.Span // the same, by member
 
 	// Outage is Leaderless if no other member is seen to have a leader.
 	Outage []*history.Span
@@ -59,14 +60,22 @@ func (l *Logs) Present(group string) *Present {
 func (l *Logs) IsLeaderless(group string) bool { return len(l.Present(group).Outage) > 0 }
 
 // Lacks reports whether a member has no leader.
-func (p *Present) Lacks(m *history.Member) bool {
-	return slices.ContainsFunc(p.Leaderless, func(s *history.Span) bool { return s.First.By == m })
+func (p *Present) Lacks(m *history.Member) bool { return len(p.spansOf[m]) > 0 }
+
+func (p *Present) setLeaderless(spans []*history.Span) {
+	p.Leaderless, p.spansOf = spans, nil
+	if len(spans) > 0 { // most of a system's many groups have none
+		p.spansOf = map[*history.Member][]*history.Span{}
+	}
+
+	for _, s := range spans {
+		p.spansOf[s.First.By] = append(p.spansOf[s.First.By], s)
+	}
 }
 
 func (l *Logs) findPresent(group string) *Present {
 	h := l.h
 	g := cmp.Or(h.Groups[group], &history.Leadership{Group: group})
-	voters, _ := h.Voters(group)
 
 	p := &Present{Leader: g.Leader}
 	if c := l.findElection(g); c != nil {
@@ -74,12 +83,12 @@ func (l *Logs) findPresent(group string) *Present {
 	}
 	p.LastLeader = p.Leader
 	p.Absent = generic.Filter(h.Members, func(m *history.Member) bool {
-		return l.IsAbsent(m) && (slices.Contains(voters, m) || h.LogsAsServer(m))
+		return l.IsAbsent(m) && (h.IsVoter(m, group) || h.LogsAsServer(m))
 	})
 
 	// First assume that the last leader still leads, and count who would follow it.
 	open := l.listOpenSpans(group)
-	p.Leaderless = generic.Filter(open, func(s *history.Span) bool { return l.isStillReported(s, p.ElectedAt) })
+	p.setLeaderless(generic.Filter(open, func(s *history.Span) bool { return l.isStillReported(s, p.ElectedAt) }))
 	quorumLostAt := l.findQuorumLoss(group, p)
 	p.LacksQuorum = quorumLostAt < history.Forever
 	p.LostAt = max(min(quorumLostAt, l.findAbdication(g, p.Leader, p.ElectedAt)), p.ElectedAt)
@@ -99,9 +108,9 @@ func (l *Logs) findPresent(group string) *Present {
 
 	// Without a leader, silence ends nothing. But the last election has ended what a follower reported before it.
 	if p.IsLost || !g.HasKnownLeader {
-		p.Leaderless = generic.Filter(open, func(s *history.Span) bool {
+		p.setLeaderless(generic.Filter(open, func(s *history.Span) bool {
 			return !h.IsAligned || s.Group != group || !g.IsOnlyLoggedByLeaders() || g.LeaderlessUntil[s.First.By] >= p.ElectedAt
-		})
+		}))
 	}
 
 	followers := l.listFollowers(group, p)
@@ -162,14 +171,18 @@ func (l *Logs) findQuorumLoss(group string, p *Present) raftdiag.Stamp {
 		if l.IsAbsent(m) {
 			at = l.AbsentSince(m)
 		}
-		for _, s := range p.Leaderless {
-			if s.First.By == m && l.deniesLeader(s, p) {
+		for _, s := range p.spansOf[m] {
+			if l.deniesLeader(s, p) {
 				at = min(at, l.findDenial(s))
 			}
+		}
 
-			// A log also ends where it was collected, so a stall counts only once a peer has lost its leader after it.
-			if l.isStalled[m.Index] && l.StatusOf(m) == raftdiag.MemberUnknown && s.From > m.LastLineAt() {
-				at = min(at, s.From)
+		// A log also ends where it was collected, so a stall counts only once a peer has lost its leader after it.
+		if l.isStalled[m.Index] && l.StatusOf(m) == raftdiag.MemberUnknown {
+			for _, s := range p.Leaderless {
+				if s.From > m.LastLineAt() {
+					at = min(at, s.From)
+				}
 			}
 		}
 		times = append(times, at)
@@ -240,14 +253,13 @@ func (l *Logs) listFollowers(group string, p *Present) []*history.Member {
 // isLeaderConfirmed reports whether a follower has logged, without losing its leader, since the last voter lost it.
 func (l *Logs) isLeaderConfirmed(group string, p *Present, followers []*history.Member) bool {
 	h := l.h
-	voters, _ := h.Voters(group)
 
 	since := history.Forever
 	for _, s := range p.Leaderless {
 		since = min(since, s.From)
 	}
 	for _, s := range p.Leaderless {
-		if slices.Contains(voters, s.First.By) {
+		if h.IsVoter(s.First.By, group) {
 			since = max(since, s.From)
 		}
 	}

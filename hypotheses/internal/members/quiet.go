@@ -33,22 +33,29 @@ func (l *Logs) findQuiet(m *history.Member) bool {
 
 // hasStalled reports whether the log of a member ends amid frequent retries to reach a peer, which other members keep failing to
 // reach. A running process would have gone on with them, or logged why it did not.
-func (l *Logs) hasStalled(m *history.Member) bool {
+func (l *Logs) hasStalled(m *history.Member, missedUntil []raftdiag.Stamp) bool {
 	h, end := l.h, m.LastLineAt()
-	return h.HasStamps && h.IsTested() && slices.ContainsFunc(h.Members, func(peer *history.Member) bool {
-		k := l.FindLink(m, peer)
-		if !k.isFailing() || k.Last.End < end || k.Last.Trouble != raftdiag.Refused {
+	return h.HasStamps && h.IsTested() && slices.ContainsFunc(l.links.listFailing(m), func(k *Link) bool {
+		if k.Last.End < end || k.Last.Trouble != raftdiag.Refused {
 			return false
 		}
 
 		// Retries that back off or give up are no longer this frequent after a while.
-		recent := generic.Filter(h.FactsAbout[peer.Index], func(f *history.Fact) bool { return f.By == m && end-f.End < LongestDial })
+		recent := generic.Filter(h.FactsBy[m.Index], func(f *history.Fact) bool { return f.About == k.About && end-f.End < LongestDial })
 		isSteady := end-k.First.At > LongestRetry && history.CountEvents(recent, raftdiag.Stamp(time.Second/2)) > 2*history.Repeated
-		return isSteady && slices.ContainsFunc(h.Members, func(other *history.Member) bool {
-			o := l.FindLink(other, peer)
-			return o.isFailing() && o.Last.End-end > LongestDial
-		})
+		return isSteady && missedUntil[k.About.Index]-end > LongestDial
 	})
+}
+
+// listLastFailures returns, by member, the time of the last error on the links to it that still fail.
+func (l *Logs) listLastFailures() []raftdiag.Stamp {
+	until := make([]raftdiag.Stamp, len(l.h.Members))
+	for i, m := range l.h.Members {
+		for _, k := range l.linksTo.listFailing(m) {
+			until[i] = max(until[i], k.Last.End)
+		}
+	}
+	return until
 }
 
 // ObservedUntil returns the time up to which a repeat of a line would have been seen. That is the end of its writer's log, or

@@ -22,7 +22,7 @@ func (l *Logs) ListDeadVoters(group string) []*history.Member {
 
 	// A log that no line ties to a voter may be that of one which a cut-off node cannot reach.
 	hasSpareLog := slices.ContainsFunc(h.Members, func(m *history.Member) bool {
-		return h.LogsAsServer(m) && len(h.Runs[m.Index]) == 0 && !slices.Contains(voters, m) && l.IsRunning(m) && !p.Lacks(m)
+		return h.LogsAsServer(m) && len(h.Runs[m.Index]) == 0 && !h.IsVoter(m, group) && l.IsRunning(m) && !p.Lacks(m)
 	})
 	absent := generic.Filter(voters, func(m *history.Member) bool {
 		if !l.IsAbsent(m) || hasSpareLog && !l.isShownAbsent(m) {

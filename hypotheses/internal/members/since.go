@@ -12,10 +12,8 @@ import (
 
 // LeaderlessSince returns since when a member has had no leader in a group, or 0 if it has one.
 func (l *Logs) LeaderlessSince(m *history.Member, group string) raftdiag.Stamp {
-	for _, s := range l.Present(group).Leaderless {
-		if s.First.By == m {
-			return l.findLastSeries(s)
-		}
+	if spans := l.Present(group).spansOf[m]; len(spans) > 0 {
+		return l.findLastSeries(spans[0])
 	}
 	return 0
 }

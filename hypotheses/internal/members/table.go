@@ -24,18 +24,21 @@ import (
 // Merge updates table with the rows from another kind of input, and appends the members that it lacks.
 func Merge(table, other raftdiag.Members) raftdiag.Members {
 	hasVoters := table.CountVoters() > 0
+	rowOf := IndexRows(table)
 	for _, o := range other {
-		m := table.Find(o.Name)
-		if m == nil && len(table) > 0 && o.Name == phrase.UnnamedNode {
+		i, isListed := rowOf[o.Name]
+		if !isListed && len(table) > 0 && o.Name == phrase.UnnamedNode {
 			continue // it is one of the others
 		}
 
-		if m == nil {
+		if !isListed {
 			o.Voter = o.Voter && (!hasVoters || table.CountVoters() < other.CountVoters())
+			rowOf[o.Name] = len(table)
 			table = append(table, o)
 			continue
 		}
 
+		m := &table[i]
 		if supersedes(&o, m) {
 			m.Status, m.Evidence, m.Role = o.Status, o.Evidence, cmp.Or(o.Role, m.Role)
 		}
@@ -52,6 +55,15 @@ func Merge(table, other raftdiag.Members) raftdiag.Members {
 		}
 	}
 	return table
+}
+
+// IndexRows returns the position of each name in a table.
+func IndexRows(table raftdiag.Members) map[string]int {
+	rowOf := make(map[string]int, len(table))
+	for i := range slices.Backward(table) {
+		rowOf[table[i].Name] = i
+	}
+	return rowOf
 }
 
 // supersedes reports whether row a is better evidence of the current status than row b. If they cannot be ordered by time,

@@ -19,10 +19,13 @@ func (l *Logs) pairUnidentified() {
 		return
 	}
 
-	voters, _ := h.Voters("")
 	for _, m := range h.Members {
-		isListed := slices.Contains(voters, m) || m == h.Groups[""].Leader
-		i := slices.IndexFunc(logs, func(log *history.Member) bool { return isListed && !m.HasLog() && l.mayBeSame(log, m) })
+		isListed := h.IsVoter(m, "") || m == h.Groups[""].Leader
+		if !isListed || m.HasLog() {
+			continue
+		}
+
+		i := slices.IndexFunc(logs, func(log *history.Member) bool { return l.mayBeSame(log, m) })
 		if i < 0 {
 			continue
 		}

@@ -9,10 +9,13 @@ import (
 
 // findVersion returns the version that a member runs at the end of its log, or the empty string. Only its newest log counts,
 // since an upgrade may lie in the gap after an older one.
-func findVersion(h *history.History, m *history.Member) string {
+func findVersion(h *history.History, m *history.Member, writers map[[2]string][]*history.Member) string {
 	log := findNewestLog(m)
-	if log == nil || h.Options.LastVersion == nil || isShared(h, m, log) {
+	if log == nil || h.Options.LastVersion == nil {
 		return ""
+	}
+	if len(writers[[2]string{log.Source, log.Writer}]) > 1 {
+		return "" // no prefix shows whose version a line states
 	}
 
 	// Other programs in the same journal state their versions too.
@@ -43,8 +46,16 @@ func findNewestLog(m *history.Member) *timeline.Speaker {
 	return nil
 }
 
-// isShared reports whether another member writes to the same file, and no prefix shows whose version a line states.
-func isShared(h *history.History, m *history.Member, log *timeline.Speaker) bool {
-	isAlike := func(o *timeline.Speaker) bool { return o.Source == log.Source && o.Writer == log.Writer }
-	return slices.ContainsFunc(h.Members, func(other *history.Member) bool { return other != m && slices.ContainsFunc(other.Logs, isAlike) })
+// listWriters returns the members that write to each file under each line prefix.
+func listWriters(h *history.History) map[[2]string][]*history.Member {
+	writers := map[[2]string][]*history.Member{}
+	for _, m := range h.Members {
+		for _, log := range m.Logs {
+			key := [2]string{log.Source, log.Writer}
+			if list := writers[key]; len(list) == 0 || list[len(list)-1] != m {
+				writers[key] = append(list, m)
+			}
+		}
+	}
+	return writers
 }

@@ -13,6 +13,8 @@ type Events struct {
 	IsOrdered bool           // lines of different members can be compared by their times
 
 	Group string // what the lines call the group of the answer
+
+	byNode map[string][]*Line // the lines of the group by or about each node; nil until they are needed
 }
 
 // A Line is an event, or a run of equal ones, with the members that it concerns.
@@ -32,6 +34,30 @@ func (e *Events) last(matches func(*Line) bool) (found *Line) {
 		}
 	})
 	return found
+}
+
+// lastOf is like last for the lines by or about a node.
+func (e *Events) lastOf(node string, matches func(*Line) bool) (found *Line) {
+	for _, l := range e.listLines(node) {
+		if matches(l) && (found == nil || l.To >= found.To) {
+			found = l
+		}
+	}
+	return found
+}
+
+// listLines returns the lines of the group by or about a node.
+func (e *Events) listLines(node string) []*Line {
+	if e.byNode == nil {
+		e.byNode = map[string][]*Line{}
+		e.each(func(*Line) bool { return true }, func(l *Line) {
+			e.byNode[l.By] = append(e.byNode[l.By], l)
+			if l.About != "" {
+				e.byNode[l.About] = append(e.byNode[l.About], l)
+			}
+		})
+	}
+	return e.byNode[node]
 }
 
 // count returns how many lines of the group match, and the time from the first to the last of them.
@@ -107,20 +133,20 @@ func (l *Line) isAboutElection() bool { return l.namesLeader() || l.lacksLeader(
 
 // hasFoundLeader reports whether a node names a leader after it last started, failed or missed one.
 func (e *Events) hasFoundLeader(node string) bool {
-	missed := e.last(func(l *Line) bool {
+	missed := e.lastOf(node, func(l *Line) bool {
 		if l.By != node {
 			return false
 		}
 		return l.lacksLeader() || l.is(raftdiag.RequestFailed, raftdiag.StartedUp, raftdiag.ShuttingDown) || l.mayBeFatal()
 	})
-	led := e.last(func(l *Line) bool { return l.By == node && l.namesLeader() })
+	led := e.lastOf(node, func(l *Line) bool { return l.By == node && l.namesLeader() })
 	return missed != nil && led != nil && e.follows(led, missed)
 }
 
 // findRejoin returns the last start of a node if the node has found a leader since, or nil.
 func (e *Events) findRejoin(node string) *Line {
-	start := e.last(func(l *Line) bool { return l.By == node && l.Sign == raftdiag.StartedUp })
-	led := e.last(func(l *Line) bool { return l.By == node && l.namesLeader() })
+	start := e.lastOf(node, func(l *Line) bool { return l.By == node && l.Sign == raftdiag.StartedUp })
+	led := e.lastOf(node, func(l *Line) bool { return l.By == node && l.namesLeader() })
 	if start == nil || led == nil || !e.follows(led, start) {
 		return nil
 	}

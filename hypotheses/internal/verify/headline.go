@@ -76,7 +76,7 @@ func checkUnled(in *Input, c raftdiag.Claim) string {
 // checkLed requires, for each of the nodes, a line of its own or of a peer that has it as a leader.
 func checkLed(in *Input, c raftdiag.Claim) string {
 	neverLed := func(name string) bool {
-		return in.Events.last(func(l *Line) bool {
+		return in.Events.lastOf(name, func(l *Line) bool {
 			isOwn := l.By == name && (l.Role == raftdiag.Leader || l.is(raftdiag.LinkUp) && l.symptom().What == "replication")
 			return isOwn || l.About == name && l.namesLeader()
 		}) == nil

@@ -12,9 +12,13 @@ import (
 
 // hasStatus reports whether the table gives any of the nodes one of the statuses.
 func (in *Input) hasStatus(nodes []string, statuses ...raftdiag.MemberStatus) bool {
-	return slices.ContainsFunc(in.Group.Members, func(m raftdiag.MemberState) bool {
-		return slices.Contains(nodes, m.Name) && slices.Contains(statuses, m.Status)
-	})
+	if in.statusOf == nil {
+		in.statusOf = map[string]raftdiag.MemberStatus{}
+		for _, m := range in.Group.Members {
+			in.statusOf[m.Name] = m.Status
+		}
+	}
+	return slices.ContainsFunc(nodes, func(name string) bool { return slices.Contains(statuses, in.statusOf[name]) })
 }
 
 func checkMember(in *Input, c raftdiag.Claim) string {
@@ -115,7 +119,5 @@ func checkMentioned(in *Input, nodes []string) string {
 		return ""
 	}
 
-	return unless(!slices.ContainsFunc(nodes, func(n string) bool {
-		return in.Events.last(func(l *Line) bool { return l.By == n || l.About == n }) == nil
-	}), "no line is about the node")
+	return unless(!slices.ContainsFunc(nodes, func(n string) bool { return len(in.Events.listLines(n)) == 0 }), "no line is about the node")
 }

@@ -22,6 +22,8 @@ type Input struct {
 
 	System     raftdiag.System // that wrote the logs
 	IsUntested bool            // raftdiag has not been run against that system, or could not identify it
+
+	statusOf map[string]raftdiag.MemberStatus // from the member table; nil until it is needed
 }
 
 // checks says for each kind of claim why it does not hold, or returns the empty string.

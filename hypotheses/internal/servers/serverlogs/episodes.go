@@ -145,7 +145,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		for _, m := range o.Dead {
 			c.Nodes = append(c.Nodes, m.Name)
 			if lost := t.LinesMissing(m); len(lost) > 0 {
-				c.Evidence = check.AddQuotes(c.Evidence, t.Quote(lost[0], "the others lost contact with "+m.Name))
+				c.Evidence = append(c.Evidence, t.Quote(lost[0], "the others lost contact with "+m.Name))
 			}
 		}
 		list = append(list, c)

@@ -155,10 +155,9 @@ func (r *groupBuilder) hadOutage(group string) bool {
 func (r *groupBuilder) buildGroup(name string) Result {
 	group := check.NewGroup(name)
 	g := &group
-	voters, _ := r.Voters(name)
 	for _, m := range r.Members {
 		g.Nodes = append(g.Nodes, r.describeNode(m, name))
-		if slices.Contains(voters, m) {
+		if r.IsVoter(m, name) {
 			g.Voters = append(g.Voters, m.Name)
 		}
 	}

@@ -15,17 +15,22 @@ import (
 )
 
 // A tally aggregates events into one row per kind. The events of each kind must be added in time order.
-type tally []raftdiag.HistoryRow
+type tally struct {
+	rows  []raftdiag.HistoryRow
+	nodes []map[string]int // by row: the position of each node in it
+}
 
 // add counts one occurrence, and returns its row. at is nil where the logs print no times.
 func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where, nodes ...string) *raftdiag.HistoryRow {
-	i := slices.IndexFunc(*t, func(r raftdiag.HistoryRow) bool { return r.Kind == kind && r.IsRoutine == isRoutine })
+	i := slices.IndexFunc(t.rows, func(r raftdiag.HistoryRow) bool { return r.Kind == kind && r.IsRoutine == isRoutine })
 	if i < 0 {
-		i, *t = len(*t), append(*t, raftdiag.HistoryRow{Kind: kind, IsRoutine: isRoutine, First: at, Days: []raftdiag.DayCount{},
+		i = len(t.rows)
+		t.nodes = append(t.nodes, map[string]int{})
+		t.rows = append(t.rows, raftdiag.HistoryRow{Kind: kind, IsRoutine: isRoutine, First: at, Days: []raftdiag.DayCount{},
 			Nodes: []raftdiag.NodeCount{}})
 	}
 
-	row := &(*t)[i]
+	row := &t.rows[i]
 	row.Count, row.Last, row.LastAt = row.Count+1, at, line
 	if at != nil {
 		day := phrase.ParseTime(at).UTC().Format(time.DateOnly)
@@ -36,8 +41,9 @@ func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where
 	}
 
 	for _, node := range nodes {
-		k := slices.IndexFunc(row.Nodes, func(n raftdiag.NodeCount) bool { return n.Node == node })
-		if k < 0 {
+		k, ok := t.nodes[i][node]
+		if !ok {
+			t.nodes[i][node] = len(row.Nodes)
 			k, row.Nodes = len(row.Nodes), append(row.Nodes, raftdiag.NodeCount{Node: node})
 		}
 		row.Nodes[k].Count++
@@ -70,8 +76,8 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 	}
 
 	r.EachRoutineEvent(add)
-	for i := range t {
-		row := &t[i]
+	for i := range t.rows {
+		row := &t.rows[i]
 		slices.SortFunc(row.Nodes, func(a, b raftdiag.NodeCount) int { return cmp.Or(b.Count-a.Count, strings.Compare(a.Node, b.Node)) })
 		if doc, isCause := catalogue.Lookup(row.Kind); isCause && !row.IsRoutine {
 			var names []string
@@ -82,8 +88,8 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 		}
 	}
 
-	slices.SortStableFunc(t, func(a, b raftdiag.HistoryRow) int { return phrase.ParseTime(b.Last).Compare(phrase.ParseTime(a.Last)) })
-	return t
+	slices.SortStableFunc(t.rows, func(a, b raftdiag.HistoryRow) int { return phrase.ParseTime(b.Last).Compare(phrase.ParseTime(a.Last)) })
+	return t.rows
 }
 
 // addIncidents counts the episodes of a group by their first causes. A guess is not listed as a cause.

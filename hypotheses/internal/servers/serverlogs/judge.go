@@ -26,5 +26,7 @@ func Judge(logs []*timeline.Speaker, o check.Options) (groups []Result, historie
 			groups = append(groups, g)
 		}
 	}
+
+	slices.SortStableFunc(histories, func(a, b *history.History) int { return strings.Compare(a.Cluster, b.Cluster) })
 	return groups, histories
 }

@@ -29,10 +29,11 @@ func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 
 	// A node that is down or unreachable is compared only if its indexes are final.
 	var compared, excluded []*node
+	hasOnlyDirectories := s.hasOnlyDirectories()
 	for _, n := range s.nodes {
 		switch {
 		case n.IsEmpty() || !n.isVoter && !n.IsStored:
-		case n.IsOut && !n.IsCurrent, n.Damage != "" && !n.IsCurrent, n.member != nil && !n.IsStored && s.hasOnlyDirectories():
+		case n.IsOut && !n.IsCurrent, n.Damage != "" && !n.IsCurrent, n.member != nil && !n.IsStored && hasOnlyDirectories:
 			excluded = append(excluded, n)
 		default:
 			compared = append(compared, n)

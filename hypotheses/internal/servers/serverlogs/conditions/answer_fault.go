@@ -117,9 +117,8 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 
 // setMembersOut says that the cluster works without some nodes, and without its absent voters.
 func (v *view) setMembersOut(a *raftdiag.Answer, nodes []*history.Member) {
-	voters, _ := v.Voters(v.group)
 	out := v.newAnswer(raftdiag.Impaired, "member-out", generic.Filter(v.Members, func(m *history.Member) bool {
-		return slices.Contains(nodes, m) || slices.Contains(voters, m) && v.Table.IsAbsent(m)
+		return slices.Contains(nodes, m) || v.IsVoter(m, v.group) && v.Table.IsAbsent(m)
 	}))
 
 	a.State, a.Scope = out.State, raftdiag.ClusterScope

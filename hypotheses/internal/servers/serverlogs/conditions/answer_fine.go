@@ -31,7 +31,7 @@ func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer
 		v.addProof(a, v.findStop(stops[0]).first)
 		v.askWhoStopped(a, stops[0])
 	} else if a = v.answerUnformedCluster(); a == nil {
-		a = v.newAnswer(raftdiag.Fine, ifRunning, v.listLogged())
+		a = v.newAnswer(raftdiag.Fine, ifRunning, v.logged)
 		a.Headline = x.fill(v.States[ifRunning])
 	}
 
@@ -42,14 +42,14 @@ func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer
 	v.addHarmless(a)
 	// A clean shutdown, and lines that are known to be harmless, are an answer however short the excerpt is.
 	if !hasLeader && a.Cause == nil && len(a.Harmless) == 0 && a.State == raftdiag.Fine && v.IsTooShort() {
-		return v.answerInconclusive("too-short", v.listLogged(), v.listLastLines()...)
+		return v.answerInconclusive("too-short", v.logged, v.listLastLines()...)
 	}
 	return a
 }
 
 // listLastLines returns the last recognised line of each log.
 func (v *view) listLastLines() (lines []*history.Fact) {
-	for _, m := range v.listLogged() {
+	for _, m := range v.logged {
 		s := m.Lines[len(m.Lines)-1]
 		lines = append(lines, &history.Fact{Sighting: s, By: m, Sign: history.SignOf(&s.Event)})
 	}
@@ -59,7 +59,7 @@ func (v *view) listLastLines() (lines []*history.Fact) {
 // answerUnformedCluster returns an open answer if the logs show a start or an election without a
 // resulting leader, or several single-node clusters. Otherwise it returns nil.
 func (v *view) answerUnformedCluster() *raftdiag.Answer {
-	starting := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.hasStart(m) && !v.isServing(m) })
+	starting := generic.Filter(v.logged, func(m *history.Member) bool { return v.hasStart(m) && !v.isServing(m) })
 	if len(starting) > 0 && !v.HasKnownLeader(v.group) {
 		a := v.answerInconclusive("starting", starting, v.Table.LastStart(starting[0]))
 		if !slices.ContainsFunc(starting, func(m *history.Member) bool {
@@ -70,7 +70,7 @@ func (v *view) answerUnformedCluster() *raftdiag.Answer {
 		return a
 	}
 
-	if alone := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.findSoleLeadership(m) != nil }); len(alone) > 1 {
+	if alone := generic.Filter(v.logged, func(m *history.Member) bool { return v.findSoleLeadership(m) != nil }); len(alone) > 1 {
 		v.isInconclusive = true
 		return v.answerInconclusive("separate-runs", alone, v.findSoleLeadership(alone[0]), v.findSoleLeadership(alone[1]))
 	}

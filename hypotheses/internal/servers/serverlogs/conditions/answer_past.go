@@ -40,7 +40,7 @@ func (v *view) findFailedRun() *condition {
 
 // findStopAfterRecovery returns the clean shutdown that ends the only log, if its last run had a leader until then.
 func (v *view) findStopAfterRecovery(since raftdiag.Stamp) *condition {
-	logged := v.listLogged()
+	logged := v.logged
 	if len(logged) != 1 || !v.hasStart(logged[0]) || v.Table.IsLeaderless(v.group) {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (v *view) findLastIncident(hasLeader bool) (*condition, *Finding) {
 // answerPastIncident decides whether the last incident is recovered, unconfirmed or too old to matter.
 // One of past and f may be nil. The results are those of answerQuiet.
 func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (*raftdiag.Answer, *history.Fact) {
-	a := v.newAnswer(raftdiag.Open, "lapsed", v.listLogged())
+	a := v.newAnswer(raftdiag.Open, "lapsed", v.logged)
 	var first *history.Fact
 	var last raftdiag.Stamp
 	var root *condition

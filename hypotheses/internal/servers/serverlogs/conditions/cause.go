@@ -113,10 +113,13 @@ func (v *view) isOutvoted(c *condition) bool {
 	if slices.Contains(v.past, c) {
 		among = v.past
 	}
-	voters, _ := v.Voters(v.group)
-	others := generic.Filter(voters, func(m *history.Member) bool {
-		return slices.ContainsFunc(among, func(o *condition) bool { return o.node == c.node && o.name == c.name && o.peer == m })
-	})
+
+	others := map[*history.Member]bool{}
+	for _, o := range among {
+		if o.node == c.node && o.name == c.name && v.IsVoter(o.peer, v.group) {
+			others[o.peer] = true
+		}
+	}
 	return c.is("other-cluster") && len(others) >= max(v.Quorum(v.group), 2)
 }
 
@@ -149,7 +152,7 @@ func (v *view) addSecondFault(a *raftdiag.Answer, worst, root *condition) {
 	rootNamesPeers := len(root.parts) > 0 || root.CostsVote
 	others := generic.Filter(v.open, func(c *condition) bool {
 		isSameCause := c.Cause == cause || c.isStated() && c.reason.Cause == cause
-		isIndependent := c.name != root.name && !isSameCause && v.findRoot(c, v.open) == c
+		isIndependent := c.name != root.name && !isSameCause && v.isRoot(c)
 		if !isIndependent || c.Effect == stopped || c.isGuessed {
 			return false
 		}

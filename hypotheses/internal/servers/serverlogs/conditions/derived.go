@@ -47,7 +47,7 @@ func (v *view) addMajorityFaults() {
 	_, size := v.Voters(v.group)
 	for _, name := range generic.SortedKeys(found) {
 		if list := generic.Filter(found[name], v.isOpen); majority.Reached(len(list), max(size, members.AssumedVoters)) {
-			v.open = append(v.open, list...)
+			v.addOpen(list...)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func (v *view) addUnlistedAddresses() {
 		}
 
 		if list != nil && len(listed) == len(list.Symptom.Members) && len(own) == 1 && !slices.Contains(listed, own[0]) {
-			v.open = append(v.open, v.derive("address-not-listed", c.node, list))
+			v.addOpen(v.derive("address-not-listed", c.node, list))
 		}
 	}
 }
@@ -98,14 +98,14 @@ func (v *view) addUnlistedAddresses() {
 // address than the stored member list. Host names are not compared, since two may mean one machine.
 func (v *view) addOutdatedEntries() {
 	for _, m := range v.Members {
-		if !slices.ContainsFunc(v.open, func(c *condition) bool { return c.CostsVote && c.peer == m }) || v.Table.LoggedExit(m) {
+		if !slices.ContainsFunc(v.openAbout[m], (*condition).missesKnownPeer) || v.Table.LoggedExit(m) {
 			continue
 		}
 		start, entry := v.FindOutdatedEntry(m)
 		if start != nil && len(parseAddresses([]string{start.OwnAddress(), entry.OwnAddress()})) == 2 {
 			c := v.derive("entry-outdated", m, entry)
 			c.first, c.detail = start, fmt.Sprintf("It advertises %s, but the list has %s.", start.OwnAddress(), entry.OwnAddress())
-			v.open = append(v.open, c)
+			v.addOpen(c)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func (v *view) addLeaderDoubts() {
 		return
 	}
 	if f := l.LastYield; f != nil && end-f.At <= v.Timeouts(history.Missed) { // it may have yielded to another candidate
-		v.open = append(v.open, v.derive("election-runs", f.By, f))
+		v.addOpen(v.derive("election-runs", f.By, f))
 	}
 
 	// A member that fails or returns accounts for the elections until then.
@@ -152,7 +152,7 @@ func (v *view) addLeaderDoubts() {
 	if list := v.findRecentElections(history.Between(l.Elections, settled, history.Forever), end); len(list) >= flappingElections {
 		c := v.derive("leader-flaps", list[len(list)-1].By, list[len(list)-1])
 		c.first, c.events, c.took = list[0], len(list), time.Duration(end-c.last.At).Truncate(time.Second)
-		v.open = append(v.open, c)
+		v.addOpen(c)
 		return
 	}
 
@@ -168,7 +168,7 @@ func (v *view) addLeaderDoubts() {
 	if isUnstable && end-last.At < min(last.At-changes[n-2].At, v.Timeouts(history.Missed)) {
 		c := v.derive("leader-is-new", last.Line.By, last.Line)
 		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, min(n, c.Needs-1) // below Needs, so that it never counts
-		v.open = append(v.open, c)
+		v.addOpen(c)
 	}
 
 	// If other nodes log the new leader, the old leader should have done so too.
@@ -178,6 +178,6 @@ func (v *view) addLeaderDoubts() {
 	wasReplacedQuietly := last.Old != l.Leader && !last.IsUnplanned
 	wouldHaveLogged := isAnnounced && v.HasStamps && last.Old.LastLineAt() > last.At+v.Timeouts(history.Missed)
 	if wasReplacedQuietly && wouldHaveLogged && l.LastViewAt[last.Old] < last.At-v.Timeouts(history.Around) {
-		v.open = append(v.open, v.derive("old-leader-unaware", last.Old, last.Line))
+		v.addOpen(v.derive("old-leader-unaware", last.Old, last.Line))
 	}
 }

@@ -46,14 +46,14 @@ func (v *view) addReadyLoopFaults() {
 	for _, m := range voters {
 		switch {
 		case areAllUnheard:
-			v.open = append(v.open, v.derive(votesLost, m, campaigns(m)[0]))
+			v.addOpen(v.derive(votesLost, m, campaigns(m)[0]))
 		case hasCampaigns:
 		case !v.HasVoterList(v.group):
-			v.open = append(v.open, v.derive("no-voters-listed", m, v.Table.LastStart(m)))
+			v.addOpen(v.derive("no-voters-listed", m, v.Table.LastStart(m)))
 		default:
 			c := v.derive("no-campaign", m, v.Table.LastStart(m))
 			c.isProven = isLate(m)
-			v.open = append(v.open, c)
+			v.addOpen(c)
 		}
 	}
 }

@@ -67,7 +67,7 @@ func (v *view) addStopLoops() {
 			c = v.findStopLoop(m)
 		}
 		if c != nil {
-			v.open = append(v.open, c)
+			v.addOpen(c)
 		}
 	}
 }

@@ -24,7 +24,7 @@ func (v *view) addUnjoinedVoters() {
 			}
 		}
 	}
-	v.open = append(v.open, unjoined...)
+	v.addOpen(unjoined...)
 }
 
 // hasParticipated reports whether m has ever connected, had a leader or taken part in an election.

@@ -26,13 +26,15 @@ type Finding struct {
 // A view holds the conditions of one group at the end of the logs.
 type view struct {
 	*Judge
-	group      string
-	finding    *Finding // may be nil
-	open, past []*condition
-	leader     *history.Member // the last known leader
-	present    *members.Present
-	absences   []absence
-	dead       []*history.Member // the absent voters, if they leave no quorum
+	group             string
+	finding           *Finding // may be nil
+	open, past        []*condition
+	openBy, openAbout map[*history.Member][]*condition // the open ones by their node, and by their peer
+	repaired          []*condition                     // see listRepairedFaults; nil until it is needed
+	leader            *history.Member                  // the last known leader
+	present           *members.Present
+	absences          []absence
+	dead              []*history.Member // the absent voters, if they leave no quorum
 
 	// The remaining fields describe the answer, and are set while it is built.
 	isPast         bool           // its incident has ended
@@ -71,6 +73,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	}
 	v.dropWitnessDuplicates()
 	v.refineRemovals()
+	v.indexOpen()
 	v.addAbsentVoters()
 	v.addMajorityFaults()
 	v.describeIsolations()
@@ -167,15 +170,35 @@ func (v *view) hasLeader() bool {
 		return false
 	}
 
-	return slices.ContainsFunc(v.listLogged(), func(m *history.Member) bool {
+	return slices.ContainsFunc(v.logged, func(m *history.Member) bool {
 		return v.find(m, func(c *condition) bool { return c.isDown() && v.holds(c) }) == nil
 	})
 }
 
+// addOpen adds open conditions.
+func (v *view) addOpen(list ...*condition) {
+	if v.openBy == nil {
+		v.openBy, v.openAbout = map[*history.Member][]*condition{}, map[*history.Member][]*condition{}
+	}
+
+	v.open = append(v.open, list...)
+	for _, c := range list {
+		v.openBy[c.node] = append(v.openBy[c.node], c)
+		v.openAbout[c.peer] = append(v.openAbout[c.peer], c)
+	}
+}
+
+// indexOpen must be called after open conditions were removed or replaced.
+func (v *view) indexOpen() {
+	list := v.open
+	v.open, v.openBy = nil, nil
+	v.addOpen(list...)
+}
+
 // find returns the first open condition of m that satisfies the predicate, or nil.
 func (v *view) find(m *history.Member, is func(*condition) bool) *condition {
-	if i := slices.IndexFunc(v.open, func(c *condition) bool { return c.node == m && is(c) }); i >= 0 {
-		return v.open[i]
+	if i := slices.IndexFunc(v.openBy[m], is); i >= 0 {
+		return v.openBy[m][i]
 	}
 	return nil
 }

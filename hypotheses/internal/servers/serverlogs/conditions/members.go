@@ -14,11 +14,7 @@ func (v *view) areAllRunning() bool {
 	return len(v.Members) >= members.AssumedVoters && len(generic.Filter(v.Members, v.Table.IsRunning)) == len(v.Members)
 }
 
-func (v *view) listLogged() []*history.Member {
-	return generic.Filter(v.Members, (*history.Member).HasLog)
-}
-
-func (v *view) countLogs() int { return len(v.listLogged()) }
+func (v *view) countLogs() int { return len(v.logged) }
 
 // hasStart reports whether the log of m shows a start of its process.
 func (v *view) hasStart(m *history.Member) bool { return len(v.Runs[m.Index]) > 0 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -15,7 +16,7 @@ func (v *view) collect(keys []key) {
 		switch c := v.newest[k]; {
 		case c.is("forced-new-cluster") && v.Table.IsShrunkAfterLoss(c.node, v.group): // the repair, and not the fault
 		case v.isOpen(c):
-			v.open = append(v.open, c)
+			v.addOpen(c)
 		case c.counts() && !v.isMomentaryWait(c):
 			v.past = append(v.past, c)
 		case v.counted[k] != nil:
@@ -173,19 +174,29 @@ func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
 	if !v.IsAligned || v.Table.IsLeaderless(v.group) {
 		return nil
 	}
+	if v.repaired == nil {
+		v.repaired = generic.OrEmpty(v.listRepairedFaults())
+	}
 
-	voters, _ := v.Voters(v.group)
 	slack := v.Timeouts(history.Missed) // the fault is logged only when a peer connects
-	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
-		c := v.newest[k]
-		hasEnded := c.Layer == "identity" && c.endedBy != nil || c.Layer == "storage" && c.isStated()
-		isOfVoter := c.counts() && slices.Contains(voters, c.node)
-		coversPeriod := c.first.At <= from+slack && c.last.End >= to-slack
-		if isOfVoter && coversPeriod && hasEnded && v.Table.HasRejoinedAfter(c.last, v.group) && v.Table.LastStart(c.node).At > to {
+	for _, c := range v.repaired {
+		if c.first.At <= from+slack && c.last.End >= to-slack && v.Table.LastStart(c.node).At > to {
 			return c
 		}
 	}
 	return nil
+}
+
+// listRepairedFaults returns the faults of identity or storage after which a voter has rejoined.
+func (v *view) listRepairedFaults() (list []*condition) {
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		hasEnded := c.Layer == "identity" && c.endedBy != nil || c.Layer == "storage" && c.isStated()
+		if hasEnded && c.counts() && v.IsVoter(c.node, v.group) && v.Table.HasRejoinedAfter(c.last, v.group) {
+			list = append(list, c)
+		}
+	}
+	return list
 }
 
 // isLeaderMissing reports whether c is a no-leader condition whose last line shows that directly.

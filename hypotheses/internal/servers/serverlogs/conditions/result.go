@@ -69,7 +69,7 @@ func (v *view) endsInLinkError() bool {
 func (v *view) canCommitDespite(counted, suspected []*condition) bool {
 	return !slices.ContainsFunc(slices.Concat(counted, suspected), func(c *condition) bool {
 		isLeader, isOnlySuspected := c.node == v.leader, len(counted) == 0
-		isUnexplained := c.Cause == "" && !c.is("slow-requests") && v.findRoot(c, v.open) == c
+		isUnexplained := c.Cause == "" && !c.is("slow-requests") && v.isRoot(c)
 		isDiskFault := c.Layer == "storage" && c.isStated()
 		mayBlockLeader := isUnexplained && (isLeader || isOnlySuspected)
 		mayBeLeadersDisk := isDiskFault && (isLeader || v.countLogs() == 1)

@@ -67,6 +67,16 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 	return slices.MaxFunc(causes, compareRanks)
 }
 
+// isRoot reports whether no open condition explains c.
+func (v *view) isRoot(c *condition) bool {
+	// Most conditions can only have a cause on their own node or on their peer: see explains.
+	among := v.open
+	if c.Effect != leaderless && c.Layer != "identity" && len(c.parts) == 0 {
+		among = slices.Concat(v.openBy[c.node], v.openBy[c.peer])
+	}
+	return !slices.ContainsFunc(among, func(o *condition) bool { return o != c && v.explains(o, c) })
+}
+
 // explains reports whether one condition accounts for another.
 func (v *view) explains(cause, effect *condition) bool {
 	isExitMessage := effect.name == "exited" && cause.last == effect.last && cause.EndsProcess // one line raised both

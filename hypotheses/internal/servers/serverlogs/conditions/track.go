@@ -2,10 +2,12 @@ package conditions
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/systems"
@@ -26,13 +28,14 @@ type Judge struct {
 	*history.History
 	*tables
 	Table   *members.Logs
+	logged  []*history.Member // those with a log
 	packs   systems.Set
 	wasLed  bool // a line so far has shown a leader
 	newest  map[key]*condition
 	counted map[key]*condition // the last condition that counted before a newer one replaced it
 	keys    map[string][]key   // by group, in the order in which they appear
 	open    map[scope][]*condition
-	about   map[*history.Member][]*condition // the conditions that are cleared when this peer has a leader
+	about   map[*history.Member]map[key]*condition // the conditions that are cleared when this peer has a leader
 
 	foldedRecoveries map[*history.Member]*history.Fact // the newest folded run in which a node repeatedly regains its leader
 }
@@ -40,8 +43,10 @@ type Judge struct {
 // New replays the facts of h in order, raising and clearing conditions.
 func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 	j := &Judge{History: h, tables: loadTables(), Table: table, packs: packs, newest: map[key]*condition{},
-		counted: map[key]*condition{}, keys: map[string][]key{}, open: map[scope][]*condition{}, about: map[*history.Member][]*condition{},
-		foldedRecoveries: map[*history.Member]*history.Fact{}}
+		counted: map[key]*condition{}, keys: map[string][]key{}, open: map[scope][]*condition{},
+		about: map[*history.Member]map[key]*condition{}, foldedRecoveries: map[*history.Member]*history.Fact{}}
+	j.logged = generic.Filter(h.Members, (*history.Member).HasLog)
+
 	found := map[*history.Fact][]scope{} // the nodes whose leaderless span a line ends
 	for _, m := range h.Members {
 		for _, s := range h.Leaderless[m.Index] {
@@ -206,7 +211,10 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	j.newest[k] = c
 	j.open[k.scope] = append(slices.DeleteFunc(j.open[k.scope], func(o *condition) bool { return o == before }), c)
 	if c.peer != nil && slices.Contains(row.Until, answersSignal) {
-		j.about[c.peer] = append(slices.DeleteFunc(j.about[c.peer], func(o *condition) bool { return o == before }), c)
+		if j.about[c.peer] == nil {
+			j.about[c.peer] = map[key]*condition{}
+		}
+		j.about[c.peer][k] = c
 	}
 	if row.Recurs != "" && j.recurs(before, f) {
 		j.countRecurrence(row.Recurs, before.first, f)
@@ -301,7 +309,7 @@ func (j *Judge) clearPeerConditions(f *history.Fact) {
 		j.foldedRecoveries[f.By] = f
 	}
 
-	j.about[f.By] = slices.DeleteFunc(j.about[f.By], func(c *condition) bool {
+	maps.DeleteFunc(j.about[f.By], func(_ key, c *condition) bool {
 		if c.endedBy == nil && c.Every > 0 && f.At > c.last.End {
 			c.endedBy = f
 		}

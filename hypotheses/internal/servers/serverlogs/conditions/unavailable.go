@@ -36,10 +36,9 @@ func (v *view) listAbsences() []absence {
 		x.nodes, x.lines = append(x.nodes, m), append(x.lines, v.Table.EvidenceOf(m))
 	}
 
-	voters, _ := v.Voters(v.group)
 	var ofVoters, others []absence
 	for _, x := range []absence{exited, v.findPartition(), silent} {
-		if slices.ContainsFunc(x.nodes, func(m *history.Member) bool { return slices.Contains(voters, m) || v.present.Lacks(m) }) {
+		if slices.ContainsFunc(x.nodes, func(m *history.Member) bool { return v.IsVoter(m, v.group) || v.present.Lacks(m) }) {
 			ofVoters = append(ofVoters, x)
 		} else if len(x.nodes) > 0 {
 			others = append(others, x)
@@ -174,13 +173,12 @@ func (v *view) settledAt() raftdiag.Stamp {
 
 // addAbsentVoters makes sure that each absent voter has a condition. Peers may report it only once, or stop dialling it.
 func (v *view) addAbsentVoters() {
-	voters, _ := v.Voters(v.group)
 	for _, m := range v.present.Absent {
-		isReported := slices.ContainsFunc(v.open, func(c *condition) bool {
+		isReported := slices.ContainsFunc(slices.Concat(v.openBy[m], v.openAbout[m]), func(c *condition) bool {
 			return (c.peer == m && c.CostsVote || c.node == m && c.isDown()) && v.holds(c)
 		})
 		f := history.Latest(generic.Filter(v.FactsAbout[m.Index], history.IsLinkError))
-		if isReported || f == nil || !slices.Contains(voters, m) || !v.IsTested() {
+		if isReported || f == nil || !v.IsVoter(m, v.group) || !v.IsTested() {
 			continue
 		}
 
@@ -191,7 +189,7 @@ func (v *view) addAbsentVoters() {
 
 		c := v.derive("peer-unreachable", f.By, f)
 		c.peer, c.peerName, c.isProven = m, m.Name, true
-		v.open = append(v.open, c)
+		v.addOpen(c)
 	}
 }
 
@@ -210,18 +208,18 @@ func (v *view) describeIsolations() {
 			row.Effect, c.NodeCondition = blocked, &row
 		}
 
-		for _, o := range v.open { // a node without a majority does not get a leader by waiting
-			if o.node == x.Member && o.is("no-leader") && c.reason != nil {
+		for _, o := range v.openBy[x.Member] { // a node without a majority does not get a leader by waiting
+			if o.is("no-leader") && c.reason != nil {
 				o.isProven = true
 			}
 		}
-		v.open = append(v.open, c)
+		v.addOpen(c)
 	}
 }
 
 // describeMiss returns the condition that says most about why a peer is missed.
 func (v *view) describeMiss(x *members.Miss) *condition {
-	open := generic.Filter(v.open, func(c *condition) bool { return c.node == x.By && c.CostsVote && c.peerName == x.PeerName })
+	open := generic.Filter(v.openBy[x.By], func(c *condition) bool { return c.CostsVote && c.peerName == x.PeerName })
 	if len(open) > 0 {
 		return slices.MaxFunc(open, func(a, b *condition) int { return a.rank() - b.rank() })
 	}

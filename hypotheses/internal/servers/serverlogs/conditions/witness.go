@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 )
 
 // witnessPrefix marks a pack's variant of a condition that is worded for the system's usual clients.
@@ -26,10 +25,12 @@ func (v *view) dropWitnessDuplicates() {
 // removeWitnesses takes the witnesses out of the nodes that an answer is about. What a client
 // reports is true of the member that it uses, and its log does not say which one that is.
 func (v *view) removeWitnesses(a *raftdiag.Answer) {
+	isWitness := map[string]bool{}
+	for _, m := range v.Members {
+		isWitness[m.Name] = isWitness[m.Name] || m.IsWitness
+	}
 	without := func(names []string) []string {
-		return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-			return slices.ContainsFunc(v.Members, func(m *history.Member) bool { return m.IsWitness && m.Name == name })
-		})
+		return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return isWitness[name] })
 	}
 
 	a.Nodes, a.CauseNodes = without(a.Nodes), without(a.CauseNodes)

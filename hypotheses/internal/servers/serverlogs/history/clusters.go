@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/text/logpath"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -220,6 +221,10 @@ func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
 		parts[indexOf[root]] = append(parts[indexOf[root]], log)
 	}
 
+	if len(parts) == 1 {
+		return parts
+	}
+
 	leads := func(log *timeline.Speaker) bool {
 		return slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
 			return SignOf(&s.Event) == raftdiag.LeaderKnown || s.Role == raftdiag.Leader
@@ -227,8 +232,9 @@ func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
 	}
 
 	for _, part := range parts {
+		isOwn := generic.SetOf(part)
 		isConcurrent := slices.ContainsFunc(part, func(log *timeline.Speaker) bool {
-			return slices.ContainsFunc(logs, func(o *timeline.Speaker) bool { return !slices.Contains(part, o) && runAtSameTime(log, o) })
+			return slices.ContainsFunc(logs, func(o *timeline.Speaker) bool { return !isOwn[o] && runAtSameTime(log, o) })
 		})
 		if len(part) < 2 || !slices.ContainsFunc(part, leads) || !isConcurrent || isOneNode(part) {
 			return [][]*timeline.Speaker{logs}

@@ -79,6 +79,7 @@ type History struct {
 	applied         []*Fact            // the lines that imply a commit
 	ShutdownAt      raftdiag.Stamp     // start of the clean shutdown of the whole cluster; after End if there is none
 	ShowsVotes      bool               // some log shows votes
+	ShowsCampaigns  bool               // some log shows campaigns
 
 	Groups        map[string]*Leadership
 	GroupNames    []string // in order of appearance
@@ -120,8 +121,9 @@ type Leadership struct {
 	IsAnnounced     bool  // followers log each leader that they find
 	IsMixed         bool  // two leaders in one term: several groups whose lines do not name them
 	voters          []*Member
-	size            int  // number of voters in the newest configuration, or else of observed members
-	hasVoterList    bool // some line lists the voters
+	isVoter         map[*Member]bool // the same, as a set
+	size            int              // number of voters in the newest configuration, or else of observed members
+	hasVoterList    bool             // some line lists the voters
 
 	OutageIndex SpanIndex // of Outages, once all are found
 }
@@ -162,6 +164,7 @@ func buildHistory(e *Evidence) *History {
 		}
 
 		h.Campaigns[m.Index] = FirstOfEach(calls, e.Timeouts(AtOnce))
+		h.ShowsCampaigns = h.ShowsCampaigns || len(calls) > 0
 		h.Unreached = append(h.Unreached, generic.Filter(e.FactsAbout[m.Index], IsUnreachable))
 		h.Disconnects = append(h.Disconnects, generic.Filter(e.FactsAbout[m.Index], (*Fact).IsConnectionLoss))
 		h.Reached = append(h.Reached, generic.Filter(e.FactsAbout[m.Index], WithSign(raftdiag.LinkUp, raftdiag.LeaderKnown)))
@@ -173,6 +176,10 @@ func buildHistory(e *Evidence) *History {
 	h.findRuns()
 	h.findAddresses()
 	h.countVoters()
+	for _, l := range h.Groups {
+		l.isVoter = generic.SetOf(l.voters)
+	}
+
 	h.markSurplusLogs()
 	h.ShowsAllMembers = h.connectsToAllVoters()
 	h.findLeaderships()

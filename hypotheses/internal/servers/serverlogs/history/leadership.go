@@ -226,13 +226,14 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 		h.FirstLeaderAt = min(h.FirstLeaderAt, f.At-h.Timeout)
 	}
 
-	if l.OpenOutage != nil || l.Leader == nil {
+	areTooFew := m != l.Leader && len(l.OpenLeaderless) < h.Quorum(l.Group)
+	if l.OpenOutage != nil || l.Leader == nil || areTooFew {
 		return
 	}
 
 	leaderless := 0
 	for n := range l.OpenLeaderless {
-		if l.hasVoterList && !slices.Contains(l.voters, n) && !n.IsWitness && len(h.Campaigns[n.Index]) == 0 {
+		if l.hasVoterList && !l.isVoter[n] && !n.IsWitness && len(h.Campaigns[n.Index]) == 0 {
 			continue // an observer, such as a Kafka broker; a client reports what a voter told it
 		}
 		if f.At-l.LeaderlessUntil[n] <= h.Timeouts(Missed) { // a node that still has no leader would have logged so again
@@ -266,10 +267,9 @@ func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 	from, last := Forever, -Forever
 	for m, s := range l.OpenLeaderless {
 		from, last = min(from, s.From), max(last, l.LeaderlessUntil[m])
-	}
-
-	if next.At-last <= h.Timeouts(LongQuiet) {
-		return
+		if next.At-last <= h.Timeouts(LongQuiet) {
+			return
+		}
 	}
 
 	isRestart := next.BeginsRun && l.OpenLeaderless[next.By] != nil

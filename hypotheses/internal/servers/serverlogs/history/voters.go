@@ -253,6 +253,14 @@ func (h *History) Voters(group string) ([]*Member, int) {
 	return l.voters, l.size
 }
 
+// IsVoter reports whether a member, which may be nil, is one of the Voters of a group.
+func (h *History) IsVoter(m *Member, group string) bool {
+	if l := h.Groups[group]; l != nil && l.size > 0 {
+		return l.isVoter[m]
+	}
+	return h.Groups[""].isVoter[m]
+}
+
 // HasVoterList reports whether some line lists the voters of a group.
 func (h *History) HasVoterList(group string) bool {
 	l := h.Groups[group]

@@ -26,16 +26,27 @@ func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Memb
 		}
 	}
 
-	var most []*history.Member
-	for _, x := range list {
-		var now []*history.Member
-		for _, a := range list {
-			if a.from <= x.from && a.to > x.from {
-				now = append(now, a.m)
-			}
+	var starts, ends []raftdiag.Stamp
+	for _, a := range list {
+		starts, ends = append(starts, a.from), append(ends, max(a.from, a.to))
+	}
+	slices.Sort(starts)
+	slices.Sort(ends)
+
+	// The peak is at the start of some absence.
+	peak, peakAt := 0, raftdiag.NoStamp
+	for _, a := range list {
+		begun, _ := slices.BinarySearch(starts, a.from+1)
+		ended, _ := slices.BinarySearch(ends, a.from+1)
+		if begun-ended > peak {
+			peak, peakAt = begun-ended, a.from
 		}
-		if len(now) > len(most) {
-			most = now
+	}
+
+	var most []*history.Member
+	for _, a := range list {
+		if a.from <= peakAt && a.to > peakAt {
+			most = append(most, a.m)
 		}
 	}
 	return most

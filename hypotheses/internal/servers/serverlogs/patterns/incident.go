@@ -25,6 +25,7 @@ type Incident struct {
 	IsLast      bool                                         // nothing follows it
 	isTentative bool                                         // weak evidence is accepted, and causes are reported as possible
 	frozen      []*history.Member                            // the voters that appear frozen; nil until computed
+	splits      []split                                      // nil until computed
 	observed    map[observationKey][]*history.Fact           // cache for Observe
 
 	table *members.Logs // how the logs end

@@ -79,12 +79,15 @@ func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
 	for _, f := range c.linesAbout(m, history.WithSign(history.LinkSigns...)) {
 		misses[f.By] = true
 	}
-	if len(misses) == 0 {
-		return nil
+
+	var list []*history.Fact
+	for peer := range misses {
+		list = append(list, c.OwnLines(peer, func(f *history.Fact) bool {
+			return history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By
+		})...)
 	}
-	return generic.Filter(c.Errors, func(f *history.Fact) bool {
-		return history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By && misses[f.By]
-	})
+	slices.SortFunc(list, func(a, b *history.Fact) int { return a.Seq - b.Seq })
+	return list
 }
 
 // seeLoopback finds a node with a routable address that dials m at a loopback address, where nothing listens.
@@ -326,7 +329,7 @@ func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
 // seeAllLinksWeak finds that every voter has too many failed links for any partition to leave a quorum, and yet there is a
 // leader. Some messages must therefore get through.
 func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
-	voters, size := c.Voters("")
+	_, size := c.Voters("")
 	list := generic.Filter(c.Errors, func(f *history.Fact) bool {
 		isUnexplainedLoss := f.Trouble == raftdiag.NoTrouble && !c.refused[f.About] // a peer that refuses connections has closed them itself
 		isSilentLoss := isUnexplainedLoss || f.Trouble == raftdiag.TimedOut
@@ -334,15 +337,18 @@ func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 	})
 
 	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // all: since when every voter is affected
-	weak := func(m *history.Member) bool { return len(links[m]) >= c.Quorum("") }
+	weak := map[*history.Member]bool{}
 	for _, f := range list {
 		for _, p := range [][2]*history.Member{{f.By, f.About}, {f.About, f.By}} {
 			if links[p[0]] == nil {
 				links[p[0]] = map[*history.Member]bool{}
 			}
 			links[p[0]][p[1]] = true
+			if len(links[p[0]]) >= c.Quorum("") && c.IsVoter(p[0], "") {
+				weak[p[0]] = true
+			}
 		}
-		if size >= history.Repeated && len(generic.Filter(voters, weak)) == size {
+		if size >= history.Repeated && len(weak) == size {
 			all = f.At
 			break
 		}
@@ -388,12 +394,10 @@ func (c *Incident) findSplits() (list []split) {
 		isFar := func(m *history.Member) bool { return isCut[[2]*history.Member{first.By, m}] }
 
 		// A node that is no longer a voter may have lost all of them, which does not divide the voters.
-		isClean := slices.Contains(voters, first.By) && !isFar(first.By) && slices.ContainsFunc(voters, isFar)
-		for _, a := range voters {
-			for _, b := range voters {
-				isClean = isClean && isCut[[2]*history.Member{a, b}] == (isFar(a) != isFar(b))
-			}
-		}
+		isClean := c.IsVoter(first.By, "") && !isFar(first.By) && slices.ContainsFunc(voters, isFar)
+		isClean = isClean && !slices.ContainsFunc(voters, func(a *history.Member) bool {
+			return slices.ContainsFunc(voters, func(b *history.Member) bool { return isCut[[2]*history.Member{a, b}] != (isFar(a) != isFar(b)) })
+		})
 
 		if isClean {
 			isFarSmaller := !majority.Reached(len(generic.Filter(voters, isFar)), size)
@@ -406,7 +410,11 @@ func (c *Incident) findSplits() (list []split) {
 // seeSplit finds the splits that leave m in the minority, or all splits if m is nil. A single node's links also fail
 // together for other reasons, so a minority of one counts only if it happens to several nodes in turn.
 func seeSplit(c *Incident, m *history.Member) (out []*history.Fact) {
-	list := c.findSplits()
+	if c.splits == nil {
+		c.splits = generic.OrEmpty(c.findSplits())
+	}
+
+	list := c.splits
 	isInTurn := len(list) >= history.Repeated && slices.ContainsFunc(list, func(s split) bool { return s.minority[0] != list[0].minority[0] })
 	for _, s := range list {
 		isPartition := len(s.minority) > 1 || isInTurn
@@ -429,15 +437,16 @@ func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 
-	ups := generic.Filter(c.events, func(f *history.Fact) bool {
-		isReconnect := f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m)
+	isReconnect := func(f *history.Fact) bool {
 		staysLeaderless := func(s *history.Span) bool { return s.From < f.At && s.To > f.At+c.Timeout }
-		return isReconnect && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), staysLeaderless)
-	})
+		return f.Sign == raftdiag.LinkUp && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), staysLeaderless)
+	}
 
 	var out []*history.Fact
 	for i := 1; i < len(bad); i++ {
-		if up := history.Between(ups, bad[i-1].At+1, bad[i].At-1); len(up) > 0 {
+		from, to := bad[i-1].At+1, bad[i].At-1
+		if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], from, to), isReconnect) ||
+			slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], from, to), isReconnect) {
 			out = append(out, bad[i-1])
 		}
 	}

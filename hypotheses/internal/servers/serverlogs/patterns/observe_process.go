@@ -170,8 +170,7 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 // seeFrozen finds that m was unreachable, or the group leaderless, for long enough that m should have campaigned, and
 // yet its log shows no campaign.
 func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
-	showsCampaigns := slices.ContainsFunc(c.Campaigns, func(l []*history.Fact) bool { return len(l) > 0 })
-	if m == nil || !m.HasLog() || !c.IsAligned || !showsCampaigns {
+	if m == nil || !m.HasLog() || !c.IsAligned || !c.ShowsCampaigns {
 		return nil
 	}
 
