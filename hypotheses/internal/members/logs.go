@@ -97,6 +97,11 @@ func (l *Logs) IsRunning(m *history.Member) bool {
 	return m != nil && l.StatusOf(m) == raftdiag.MemberRunning
 }
 
+// AreAllRunning reports whether the lines show several members, and each of them running.
+func (l *Logs) AreAllRunning() bool {
+	return len(l.rows) >= AssumedVoters && len(generic.Filter(l.h.Members, l.IsRunning)) == len(l.rows)
+}
+
 // HasExited reports whether a member is down or stopped.
 func (l *Logs) HasExited(m *history.Member) bool {
 	return l.StatusOf(m) == raftdiag.MemberDown || l.StatusOf(m) == raftdiag.MemberStopped

@@ -62,6 +62,19 @@ func (l *Logs) LacksQuorumWithout(group string, faulty []*history.Member) bool {
 	return isSizeCredible && majority.LostWithout(len(out), size)
 }
 
+// KeepsQuorumWithout reports whether the given members alone do not cost the known voters their majority.
+func (l *Logs) KeepsQuorumWithout(group string, faulty []*history.Member) bool {
+	_, size := l.h.Voters(group)
+	return majority.Reached(size-len(faulty), size)
+}
+
+// IsOnlyVoterDead reports whether a cluster has a single member, which has crashed.
+func (l *Logs) IsOnlyVoterDead(group string) bool {
+	h := l.h
+	voters, size := h.Voters(group)
+	return size == 1 && len(voters) == 1 && len(h.Members) == 1 && h.HasVoterList(group) && h.FindDeath(voters[0]) != nil
+}
+
 // IsFragmented reports whether every voter has lost too many persistent connections to reach a majority.
 func (l *Logs) IsFragmented(group string) bool {
 	voters, size := l.h.Voters(group)

@@ -55,12 +55,12 @@ func (l *Logs) HasPeerReturned(first, last *history.Fact, group string) bool {
 
 // IsAboutFormerMember reports whether a line is about a peer that its writer has dropped from a group since.
 func (l *Logs) IsAboutFormerMember(f *history.Fact, group string) bool {
-	return f.IsAboutPeer() && (l.IsRestartedAfter(f) || l.IsShrunkAfterLoss(f.By, group)) && l.IsDropped(f.About, group)
+	return f.IsAboutPeer() && (l.IsRestartedAfter(f) || l.IsShrunkAfterLoss(f.By, group)) && l.isDropped(f.About, group)
 }
 
-// IsDropped reports whether m is missing from the newest voter list, and a voter has either shrunk the group, or started since
+// isDropped reports whether m is missing from the newest voter list, and a voter has either shrunk the group, or started since
 // the last line of m with no peer still trying to reach m.
-func (l *Logs) IsDropped(m *history.Member, group string) bool {
+func (l *Logs) isDropped(m *history.Member, group string) bool {
 	h := l.h
 	voters, size := h.Voters(group)
 	isUnlisted := h.HasVoterList(group) && len(voters) == size && !slices.Contains(voters, m)
@@ -99,4 +99,39 @@ func (l *Logs) IsShrunkAfterLoss(m *history.Member, group string) bool {
 func (l *Logs) HasRunSince(m *history.Member, at raftdiag.Stamp) bool {
 	start := l.LastStart(m)
 	return l.h.IsAligned && start != nil && start.At < at-LongestRetry && m.LastLineAt() > at && l.IsRunning(m)
+}
+
+// IsAwaitedSince reports whether a member has neither rejoined a group nor left it since a line.
+func (l *Logs) IsAwaitedSince(m *history.Member, f *history.Fact, group string) bool {
+	h := l.h
+	if m.HasLog() && !h.LogsAsServer(m) { // such as the log of a host
+		return false
+	}
+
+	hasRejoined := h.KnowsLeaderSince(m, f.At) || h.IsConnectedSince(m, f.End)
+	return !hasRejoined && !h.IsRetired(m, history.Forever) && !l.isDropped(m, group)
+}
+
+// IsStillStarting reports whether the log of a member ends soon after its start, before it knows a leader.
+func (l *Logs) IsStillStarting(m *history.Member) bool {
+	h, start := l.h, l.LastStart(m)
+	if start == nil || !h.HasStamps {
+		return false
+	}
+	return min(m.LastLineAt(), h.ShutdownAt)-start.At < h.Timeouts(history.Quiet) && !h.KnowsLeaderSince(m, start.At)
+}
+
+// IsServing reports whether the last run of m has loaded its replicated state or has long accepted clients, and the group
+// does not end leaderless. Its log must show a start.
+func (l *Logs) IsServing(m *history.Member, group string) bool {
+	h := l.h
+	return !l.IsLeaderless(group) && slices.ContainsFunc(l.ListLastRun(m), func(f *history.Fact) bool {
+		hasServedLong := f.Sign == raftdiag.Serving && h.HasStamps && m.LastLineAt()-f.At > h.Timeouts(history.Retried)
+		return f.IsReady() || hasServedLong
+	})
+}
+
+// ListLastRun returns the lines of a member since its last start. It must have one.
+func (l *Logs) ListLastRun(m *history.Member) []*history.Fact {
+	return generic.Filter(l.h.FactsBy[m.Index], func(f *history.Fact) bool { return f.Seq >= l.LastStart(m).Seq })
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // findStatus returns the status of a process, and the line that shows it. lastLine is nil without its log.
@@ -270,7 +271,7 @@ func (l *Logs) isSealed(m *history.Member) bool {
 		return false
 	}
 	c := l.h.Options.Packs.Condition(facts[i].Symptom.Condition)
-	return c != nil && c.Cause == "sealed"
+	return c != nil && c.Cause == causes.Sealed
 }
 
 // isStale reports whether a sign of life is too old to show the status at the end, even of an idle follower.

@@ -5,6 +5,7 @@
 //	present.go  the state of a group, from the newest observation of each process, link (links.go) and leadership (leader.go)
 //	quorum.go, partition.go, lastlead.go  what follows from it: lost majorities, the sides of a partition, replaced leaders
 //	misses.go, isolation.go  whose votes each member still lacks, and who is left without a majority
+//	since.go  when an outage began
 //	returns.go  which members have come back or left
 //	changes.go, quiet.go  when that state last changed, and whose errors have stopped
 //	unidentified.go  logs that may belong to a member that is listed already

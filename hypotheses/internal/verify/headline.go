@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -110,7 +111,7 @@ func (in *Input) hasFailed(name string) bool {
 func (in *Input) hasMajority(isOut func(name string) bool) bool {
 	table := in.Group.Members
 	out := slices.DeleteFunc(slices.Clone(table), func(m raftdiag.MemberState) bool { return !m.Voter || !isOut(m.Name) })
-	isForced := in.Cause != nil && *in.Cause == "forced-new-cluster"
+	isForced := in.Cause != nil && *in.Cause == causes.ForcedNewCluster
 	isLowered := in.Events != nil && in.Events.last(func(l *Line) bool { return l.symptom().What == "lowered quorum" }) != nil
 	return isForced || isLowered || !majority.LostWithout(len(out), max(table.CountVoters(), 3))
 }

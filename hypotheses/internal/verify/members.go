@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -107,7 +108,7 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 func checkRepair(in *Input, c raftdiag.Claim) string {
 	voters := in.Group.Members.CountVoters()
 	outnumberRest := voters > 2 && majority.Reached(len(c.Nodes), voters) && len(c.Nodes) < voters
-	if *in.Cause == "cluster-id-mismatch" && outnumberRest {
+	if *in.Cause == causes.ClusterIDMismatch && outnumberRest {
 		return "the nodes are the majority"
 	}
 	return checkMentioned(in, c.Nodes)

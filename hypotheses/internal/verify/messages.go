@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
 )
 
@@ -22,11 +23,11 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 		return ""
 	case checkStuckEntry(in, point) != "":
 		return checkStuckEntry(in, point)
-	case point == "no-broadcast" || point == "no-commit-advance":
+	case point == causes.NoBroadcast || point == causes.NoCommitAdvance:
 		return unless(hasLeader, "no line shows a leader")
-	case point == "no-response":
+	case point == causes.NoResponse:
 		return unless(slices.ContainsFunc(ledgers.Pairs, isAppend), "no line shows a message of the leader")
-	case point == "no-delivery":
+	case point == causes.NoDelivery:
 		isSent := func(p raftdiag.PairRow) bool { return p.Sent+p.Refused > 0 }
 		return unless(slices.ContainsFunc(ledgers.Pairs, isSent), "no line shows a message being sent")
 	}
@@ -38,7 +39,7 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 func checkStuckEntry(in *Input, point string) string {
 	e := in.FindEpisode()
 	isBlocked := e != nil && e.IsOngoing() && e.Impact == raftdiag.Blocked
-	if !isBlocked || e.Index == nil || e.FailurePoint == nil || point == "apply-stalled" {
+	if !isBlocked || e.Index == nil || e.FailurePoint == nil || point == causes.ApplyStalled {
 		return ""
 	}
 	if len(in.Group.Violations) > 0 {
@@ -67,9 +68,9 @@ func checkStuckEntry(in *Input, point string) string {
 	isJoint := slices.ContainsFunc(in.Group.Members, func(m raftdiag.MemberState) bool { return m.Joint != "" })
 	switch {
 	case voters == 0 || isJoint:
-	case point == "no-quorum" && majority.Reached(matched, voters):
+	case point == causes.NoQuorum && majority.Reached(matched, voters):
 		return "a majority has the entry"
-	case point == "no-commit-advance" && !majority.Reached(matched, voters):
+	case point == causes.NoCommitAdvance && !majority.Reached(matched, voters):
 		return "no majority has the entry"
 	}
 	return ""

@@ -86,7 +86,7 @@ func (in *Input) FindFailure() *Failure {
 }
 
 // needRunningNodes are the causes that state that their nodes run.
-var needRunningNodes = []string{"sealed", "node-error-state", "partition", "one-way-partition"}
+var needRunningNodes = []string{causes.Sealed, causes.NodeErrorState, causes.Partition, causes.OneWayPartition}
 
 // listClaims returns the claims that the typed fields of the answer make. A cause that is marked as a guess claims
 // only its kind, and that the member table does not refute it.
@@ -129,7 +129,7 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	}
 	add(cause != "" && in.State != raftdiag.Fine, raftdiag.ClaimMember, suspects...)
 	add(in.FailurePoint != nil, raftdiag.ClaimFailurePoint)
-	add(lasts && cause == "dead-voters", raftdiag.ClaimMajorityDown, suspects...)
+	add(lasts && cause == causes.DeadVoters, raftdiag.ClaimMajorityDown, suspects...)
 	add(lasts && causes.Has(cause, causes.NodeIsDown), raftdiag.ClaimAbsent, suspects...)
 	add(lasts && causes.Has(guess, causes.NodeIsDown), raftdiag.ClaimAbsent, in.CauseNodes...)
 	impliesExit := causes.Has(cause, causes.NodeIsDown) && (isProven || !causes.Has(cause, causes.LacksQuorum))
@@ -137,7 +137,7 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	explainsExit := in.Claim != nil && (in.Claim.Kind == raftdiag.ClaimDown || in.Claim.Kind == raftdiag.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), raftdiag.ClaimRunning, suspects...)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, guess), raftdiag.ClaimRunning, in.CauseNodes...)
-	add(isUnended && cause == "quorum-lost", raftdiag.ClaimQuorumLost)
+	add(isUnended && cause == causes.QuorumLost, raftdiag.ClaimQuorumLost)
 	add(isUnended && isPartition(cause), raftdiag.ClaimPartition, suspects...)
 	add(cause != "" && len(in.CauseNodes) > 0, raftdiag.ClaimRepair, in.CauseNodes...)
 	add(isUnended && cause != "", raftdiag.ClaimCurrent)
@@ -153,7 +153,9 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	return claims
 }
 
-func isPartition(cause string) bool { return cause == "partition" || cause == "one-way-partition" }
+func isPartition(cause string) bool {
+	return cause == causes.Partition || cause == causes.OneWayPartition
+}
 
 // FindEpisode returns the episode that the answer is about, or nil.
 func (in *Input) FindEpisode() *raftdiag.Episode {

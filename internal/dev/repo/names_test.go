@@ -15,9 +15,6 @@ import (
 // answerKeys are the folders that grade reports. They spell the names themselves, and so notice if a released one changes.
 var answerKeys = []string{"cluster/", "examples/", "internal/lab/", "internal/dev/"}
 
-// pending are the folders that do not use the constants yet.
-var pending = []string{"hypotheses/internal/servers/", "hypotheses/internal/members/", "hypotheses/internal/verify/"}
-
 // homonyms lists, by package, the names of other things that are spelt like a name of the catalogue.
 var homonyms = map[string][]string{
 	".":                         {"member-added", "no-leader", "quorum-lost"}, // kinds of episodes and claims
@@ -35,7 +32,7 @@ func TestCatalogueNamesAreConstants(t *testing.T) {
 	files := token.NewFileSet()
 	for _, source := range readSources(t) {
 		contains := func(folder string) bool { return strings.HasPrefix(source.path, folder) }
-		if ast.IsGenerated(source.File) || slices.ContainsFunc(slices.Concat(answerKeys, pending), contains) {
+		if ast.IsGenerated(source.File) || slices.ContainsFunc(answerKeys, contains) {
 			continue
 		}
 

@@ -45,7 +45,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 	claim := end.Claim
 	if end.IsPast && claim.Cause != nil {
 		claim.Because = answer.SayPastCause(g, *claim.Cause, answer.CauseNodes(&claim.Answer))
-		if *claim.Cause == "node-down" && r.isFirstStartAfter(claim.CauseNodes, end.Began) {
+		if *claim.Cause == causes.NodeDown && r.isFirstStartAfter(claim.CauseNodes, end.Began) {
 			claim.Because = phrase.Subject(claim.CauseNodes) + " had not been started yet."
 		}
 	}
@@ -67,7 +67,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 
 	for i, t := range incidents {
 		for _, x := range t.Causes {
-			if x.Cause.Name == "log-lost" && x.IsProven {
+			if x.Cause.Name == causes.LogLost && x.IsProven {
 				c := t.DescribeCause(x)
 				g.Violations = append(g.Violations, raftdiag.Violation{Name: c.Name, Nodes: c.Nodes, Summary: c.Summary,
 					Evidence: c.Evidence, Remedy: c.Remedy})
@@ -129,7 +129,7 @@ func newFinding(t *patterns.ExplainedIncident, o *patterns.Outcome) *conditions.
 		f.Cause, f.Nodes, f.Lines, f.Certainty = x.Cause.Name, t.MembersOf(x), x.Lines, t.CertaintyOf(x)
 	}
 	if len(o.Dead) > 0 && !o.IsOngoing {
-		f.Cause, f.Nodes, f.Certainty = "dead-voters", o.Dead, raftdiag.Likely
+		f.Cause, f.Nodes, f.Certainty = causes.DeadVoters, o.Dead, raftdiag.Likely
 	}
 	return f
 }
@@ -139,8 +139,8 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 	var list []raftdiag.Cause
 	if len(o.Dead) > 0 {
 		_, size := t.Voters("")
-		doc, _ := catalogue.Lookup("dead-voters")
-		c := raftdiag.Cause{Name: "dead-voters", Nodes: []string{}, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy,
+		doc, _ := catalogue.Lookup(causes.DeadVoters)
+		c := raftdiag.Cause{Name: causes.DeadVoters, Nodes: []string{}, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy,
 			Summary: fmt.Sprintf("%d of %d voters are down (%s), so no quorum can form", len(o.Dead), size, history.JoinNames(o.Dead))}
 		for _, m := range o.Dead {
 			c.Nodes = append(c.Nodes, m.Name)
@@ -233,7 +233,7 @@ func dropNetworkGuesses(list []raftdiag.Cause) []raftdiag.Cause {
 	first := list[0]
 	return slices.DeleteFunc(list, func(c raftdiag.Cause) bool {
 		isCovered := !slices.ContainsFunc(c.Nodes, func(n string) bool { return !slices.Contains(first.Nodes, n) })
-		isOfLink := causes.Has(c.Name, causes.BlamesNetwork) || c.Name == "connection-refused" || c.Name == "wrong-peer-address"
+		isOfLink := causes.Has(c.Name, causes.BlamesNetwork) || c.Name == causes.ConnectionRefused || c.Name == causes.WrongPeerAddress
 		return isCovered && isOfLink && !c.Proven
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // maxApplyLag is how many entries etcd's applied index may lag behind its commit index before it rejects writes.
@@ -33,7 +34,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	}
 
 	a, b := behind[0], behind[len(behind)-1]
-	name, words := "state-machine-blocked", ""
+	name, words := causes.StateMachineBlocked, ""
 	gap := func(l *snapshot) uint64 { return l.commit.n - l.applied.n }
 	isLasting := a != b && areApart(a, b)
 	switch {
@@ -46,10 +47,10 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	case isLasting && a.applied.equals(b.applied):
 		words = fmt.Sprintf("%s has committed entry %d, but its applied index is stuck at %d", m.Name, b.commit.n, b.applied.n)
 	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > maxApplyLag:
-		name, words = "slow-apply",
+		name, words = causes.SlowApply,
 			fmt.Sprintf("%s applies entries but lags behind: commit index %d, applied index %d", m.Name, b.commit.n, b.applied.n)
 		if a == b || a.applied.n == b.applied.n {
-			name, words = "state-machine-blocked",
+			name, words = causes.StateMachineBlocked,
 				fmt.Sprintf("%s has commit index %d and applied index %d; it rejects writes while it is that far behind",
 					m.Name, b.commit.n, b.applied.n)
 		}
@@ -66,7 +67,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	}
 
 	r := draft{point: catalogue.ApplyStalled, summary: words, from: a, evidence: ev,
-		causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == "slow-apply"}
+		causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == causes.SlowApply}
 	if b.isLeader() {
 		r.leader, r.term = m, b.term
 	} else if leader := s.findLeader(); leader != nil && leader != m {

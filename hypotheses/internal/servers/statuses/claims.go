@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -41,7 +42,7 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 
 	if i := slices.IndexFunc(all, func(x finalState) bool { return x.NeverJoined != nil && !x.Responds }); i >= 0 {
 		results = append(results, check.NewClaim(check.NeverJoined, raftdiag.Answer{
-			Cause: new("ghost-voters"), CauseNodes: []string{all[i].Node}, Proof: all[i].NeverJoined,
+			Cause: new(causes.GhostVoters), CauseNodes: []string{all[i].Node}, Proof: all[i].NeverJoined,
 			Because: "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."}))
 	}
 
@@ -56,7 +57,8 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")
-		results = append(results, check.NewClaim(check.Responding, raftdiag.Answer{Cause: new("unreachable"), CauseNodes: nodes, Proof: proof,
+		results = append(results, check.NewClaim(check.Responding, raftdiag.Answer{Cause: new(causes.Unreachable),
+			CauseNodes: nodes, Proof: proof,
 			Because: "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command."}))
 	}
 	return results
@@ -82,7 +84,7 @@ func listNodes(list []finalState) (nodes []string, proof []raftdiag.Quote) {
 
 func claimSealed(sealed []finalState, voters, listed int) *check.Result {
 	nodes, proof := listNodes(sealed)
-	a := raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes, Cause: new("sealed"), CauseNodes: nodes, Proof: proof}
+	a := raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes, Cause: new(causes.Sealed), CauseNodes: nodes, Proof: proof}
 	a.Headline = phrase.Subject(nodes) +
 		phrase.Plural(len(nodes), " is running but sealed, so it neither votes nor serves requests.",
 			" are running but sealed, so they neither vote nor serve requests.")
@@ -146,7 +148,7 @@ func (s *Outputs) listFinalStates() (list []finalState) {
 			isListed, x = true, finalState{Node: m.Name, At: l.at}
 			hasFault := l.silent != nil || l.noLeader != nil
 			for _, e := range l.outputs {
-				isSealed := slices.Contains(e.Status.Troubles, "sealed")
+				isSealed := slices.Contains(e.Status.Troubles, causes.Sealed)
 				isBetterProof := !x.IsSealed && (x.Proof == nil || len(e.Status.Leader) > 0)
 				if isSealed || e.Status.Failed == "" && isBetterProof {
 					x.Responds, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "%s responds", m.Name)

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -224,7 +225,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 			r.summary = fmt.Sprintf("a majority of the voters has entry %d, but the commit index of leader %s is stuck at %d",
 				t.quorum, m.Name, last.commit.n)
 			if own, ok := t.match[m]; ok && own < t.quorum {
-				r.causes = append(r.causes, cause{"leader-unmatched", []*history.Member{m},
+				r.causes = append(r.causes, cause{causes.LeaderUnmatched, []*history.Member{m},
 					fmt.Sprintf("leader %s's own match index is %d, behind its followers", m.Name, own), s.quoteRow(last, m)})
 			}
 
@@ -253,7 +254,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 
 		if len(r.causes) == 0 {
 			s.leavePointOpen(&r, last, func(m *history.Member) bool { return t.match[m] > last.commit.n })
-		} else if r.causes[0].name == "partition" {
+		} else if r.causes[0].name == causes.Partition {
 			r.point = catalogue.NoDelivery
 		}
 		return r, true
@@ -402,11 +403,11 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 
 	switch {
 	case majority.LostWithout(len(down), len(s.voters)):
-		return []cause{{"dead-voters", down,
+		return []cause{{causes.DeadVoters, down,
 			fmt.Sprintf("%d of %d voters do not respond (%s), so no quorum can acknowledge: they are down or unreachable",
 				len(down), len(s.voters), history.JoinNames(down)), downLines}}
 	case len(cut) > 0 && majority.LostWithout(len(cut)+len(down), len(s.voters)):
-		return []cause{{"partition", cut,
+		return []cause{{causes.Partition, cut,
 			fmt.Sprintf("%s %s but cannot exchange messages with leader %s: there is a network partition between them", history.JoinNames(cut),
 				phrase.Plural(len(cut), "is running", "are running"), l.by.Name), cutLines}}
 	}
@@ -487,7 +488,7 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 	r.evidence = check.AddQuotes(r.evidence, lines...)
 	if majority.LostWithout(len(gone), voters) {
 		r.causes = append(r.causes,
-			cause{"dead-voters", gone, fmt.Sprintf("%d of %d voters do not respond (%s)", len(gone), voters, history.JoinNames(gone)), lines})
+			cause{causes.DeadVoters, gone, fmt.Sprintf("%d of %d voters do not respond (%s)", len(gone), voters, history.JoinNames(gone)), lines})
 		return r, true
 	}
 

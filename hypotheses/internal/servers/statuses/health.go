@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -102,7 +103,7 @@ func (s *Outputs) judgeSilent() (out []draft) {
 		r := draft{isHarmless: true, from: silent, evidence: ev,
 			summary: fmt.Sprintf("%s does not respond (%s), but a majority is healthy", m.Name, phrase.Shorten(silent.silent.Status.Failed))}
 		if silent.refused || strings.Contains(silent.silent.Status.Failed, "nodedown") {
-			r.causes = []cause{{"node-down", []*history.Member{m}, m.Name + " has no responding process", ev}}
+			r.causes = []cause{{causes.NodeDown, []*history.Member{m}, m.Name + " has no responding process", ev}}
 		}
 		out = append(out, r)
 	}
@@ -123,9 +124,9 @@ func (s *Outputs) judgeNotFetching() (out []draft) {
 		if !hasNeverFetched && !slices.Contains(s.findLost(l), m) {
 			continue
 		}
-		p, name, summary := l.peers[m], "unreachable", fmt.Sprintf("voter %s does not fetch from leader %s", m.Name, l.by.Name)
+		p, name, summary := l.peers[m], causes.Unreachable, fmt.Sprintf("voter %s does not fetch from leader %s", m.Name, l.by.Name)
 		if p.State == "Observer" {
-			name, summary = "membership-mismatch", fmt.Sprintf("node %s is only an observer: its voter key has another directory ID", m.Name)
+			name, summary = causes.MembershipMismatch, fmt.Sprintf("node %s is only an observer: its voter key has another directory ID", m.Name)
 		}
 		ev := s.cite(l.rows.Pos.Source, p.Line, summary)
 		out = append(out, draft{isHarmless: true, from: l, evidence: ev, summary: summary,
@@ -182,8 +183,8 @@ func (s *Outputs) judgeReported() (out []draft) {
 					r := draft{from: l, point: catalogue.ProposalDropped,
 						summary: "writes are rejected before they reach Raft: the store has exceeded its quota"}
 					switch t {
-					case "quota-exceeded":
-					case "overloaded", "disk-full":
+					case causes.QuotaExceeded:
+					case causes.Overloaded, causes.DiskFull:
 						r.summary = "publishers are blocked before their messages reach Raft: " + catalogue.Title(t)
 					default:
 						r.point, r.summary = nil, "a member reports: "+catalogue.Title(t)

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -45,7 +46,7 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 		return check.NewClaim(check.NormalMetrics, s.claimNormal(g, disks, links))
 	case other != nil:
 		a.Also = []string{other.Headline}
-	case *a.Cause == "slow-disk":
+	case *a.Cause == causes.SlowDisk:
 		a.Detail = strings.TrimSpace(a.Detail + " " + describeSlowest(links, ""))
 	default:
 		a.Detail = strings.TrimSpace(a.Detail + " " + describeSlowest(disks, ""))
@@ -119,7 +120,7 @@ func (s *Outputs) claimSlowDisk(disks []measure) *raftdiag.Answer {
 	}
 
 	others := generic.Filter(disks, func(x measure) bool { return x.kind == worst.kind && !slices.Contains(members, x.by) })
-	a := s.newLatencyAnswer("slow-disk", members, shown, others)
+	a := s.newLatencyAnswer(causes.SlowDisk, members, shown, others)
 	figure := fmt.Sprintf("mean %s time is %s", limits[worst.kind].name, formatLatency(worst.mean))
 	if worst.tail.Slow > 0 {
 		figure = fmt.Sprintf("%d of %d WAL fsyncs took over 500 ms", worst.tail.Slow, worst.tail.Count)
@@ -165,7 +166,7 @@ func (s *Outputs) claimSlowLink(links []measure) *raftdiag.Answer {
 		blamed = ends
 	}
 
-	a := s.newLatencyAnswer("slow-network", blamed, slow[:min(len(slow), 2)], others)
+	a := s.newLatencyAnswer(causes.SlowNetwork, blamed, slow[:min(len(slow), 2)], others)
 	a.Headline = "The network " + where + " is slow: mean round trip time is " + formatLatency(worst.mean) + "."
 	a.Detail = describeSlowest(others, "Elsewhere")
 	if len(blamed) == 1 && len(others) == 0 {

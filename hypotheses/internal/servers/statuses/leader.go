@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -95,18 +96,18 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 	case lacksQuorum && (until == nil || again): // if it is over by the next snapshot, the cluster may have been starting
 		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not respond (%s)", history.JoinNames(none),
 			phrase.Plural(len(none), "has", "have"), len(gone), voters, history.JoinNames(gone))
-		r.causes = append(r.causes, cause{"quorum-lost", gone,
+		r.causes = append(r.causes, cause{causes.QuorumLost, gone,
 			fmt.Sprintf("only %d of %d voters respond, which is not a majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
 		if len(refused) > 0 {
 			r.causes = append(r.causes,
-				cause{"node-down", refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses",
+				cause{causes.NodeDown, refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses",
 					"refuse") + " connections: no process is listening", missing})
 		}
 		return []draft{r}, nil
 	case again && majority.Reached(len(none), voters) && voters > 1:
 		r.summary = fmt.Sprintf("%d of %d voters have no leader, in outputs taken at different times", len(none), voters)
 		if rising {
-			r.causes = append(r.causes, cause{"election-storm", none, "terms rise, but no candidate wins", lines})
+			r.causes = append(r.causes, cause{causes.ElectionStorm, none, "terms rise, but no candidate wins", lines})
 		}
 		return []draft{r}, nil
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -36,7 +37,8 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 	}
 
 	if nodes, proof := s.findForced(); len(nodes) > 0 {
-		results = append(results, check.NewClaim(check.Forced, raftdiag.Answer{Cause: new("forced-new-cluster"), CauseNodes: nodes, Proof: proof,
+		results = append(results, check.NewClaim(check.Forced, raftdiag.Answer{Cause: new(causes.ForcedNewCluster),
+			CauseNodes: nodes, Proof: proof,
 			Because: phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members.", Steps: copyFirst}))
 	}
 	if nodes := s.filter(func(n *node) bool { return n.hasReverted }); len(nodes) > 0 {
@@ -47,7 +49,7 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
 		results = append(results, check.NewClaim(check.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,
 			Headline: "The stored data of " + phrase.Nodes(nodes) + " is corrupt.",
-			Cause:    new("log-corrupt"), CauseNodes: nodes, Because: says, Proof: proof, Steps: copyFirst,
+			Cause:    new(causes.LogCorrupt), CauseNodes: nodes, Because: says, Proof: proof, Steps: copyFirst,
 			Unknown: []string{"Files that a running server wrote to while they were read or copied can look corrupt."}}))
 	}
 	return results

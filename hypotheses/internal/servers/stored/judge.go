@@ -57,7 +57,7 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
 		}
 
-		isMismatch := logs != nil && answer.IsFailing(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
+		isMismatch := logs != nil && answer.IsFailing(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == causes.ClusterIDMismatch
 		ends[g.Group] = append(ends[g.Group], set.listClaims(isMismatch)...)
 		data[i] = Data{set, slices.ContainsFunc(own, isStored)}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // checkDataDirectory is the first thing to do after members have restarted without data.
@@ -51,7 +52,7 @@ func (s *replicaSet) findReset() *dataRisk {
 		how = "with older data"
 	}
 
-	r := &dataRisk{Cause: "log-lost", Violation: "log-lost", Certainty: raftdiag.Proven,
+	r := &dataRisk{Cause: causes.LogLost, Violation: causes.LogLost, Certainty: raftdiag.Proven,
 		Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with last index %d.",
 			subject(first), x.before.Term, x.start.Term, x.start.Last),
@@ -91,7 +92,7 @@ func (s *replicaSet) findReset() *dataRisk {
 // violation.
 func (s *replicaSet) describeEmptyRestart(reset []*node, first *node) *dataRisk {
 	x := first.reset
-	return &dataRisk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
+	return &dataRisk{Cause: causes.LogLost, Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Headline: subject(reset...) + " restarted without data and bootstrapped again, so the cluster lacks all earlier writes.",
 		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with an empty log.",
 			subject(first), x.before.Term, x.start.Term),
@@ -129,7 +130,7 @@ func (s *replicaSet) findEmptyMajority() *dataRisk {
 		return nil
 	}
 
-	r := &dataRisk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
+	r := &dataRisk{Cause: causes.LogLost, Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
 		Headline: subject(empty...) + " restarted without data and elected a leader, so the earlier writes are probably lost.",
 		Because:  "They lost their stored state together. Their leader lacks committed writes, and overwrites the other replicas.",
 		Data:     s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, are sure to have the earlier writes."),

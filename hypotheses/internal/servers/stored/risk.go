@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // A dataRisk describes lost, diverged or forced data, in the fields of an answer.
@@ -38,7 +39,7 @@ func (s *replicaSet) findForce() *dataRisk {
 		x := n.force
 		dropped := s.filter(func(o *node) bool { return o != n && s.isLeftBehind(o, n) })
 		ahead := generic.Filter(dropped, func(o *node) bool { return generic.Deref(o.Commit) > x.commit })
-		r := &dataRisk{Cause: "forced-new-cluster", Violation: "committed-conflict", Certainty: raftdiag.Proven,
+		r := &dataRisk{Cause: causes.ForcedNewCluster, Violation: causes.CommittedConflict, Certainty: raftdiag.Proven,
 			Nodes: []string{n.Node}, Since: s.h.FormatStamp(x.line.At), Proof: s.quote(locate(x.line.Pos), "")}
 
 		if len(ahead) > 0 {
@@ -123,7 +124,7 @@ func (s *replicaSet) findConflict() *dataRisk {
 				continue
 			}
 
-			r := &dataRisk{Cause: "committed-conflict", Violation: "committed-conflict", Certainty: raftdiag.Proven,
+			r := &dataRisk{Cause: causes.CommittedConflict, Violation: causes.CommittedConflict, Certainty: raftdiag.Proven,
 				Nodes: listNames([]*node{a, b}), Because: why,
 				Headline: fmt.Sprintf("%s hold different data, and a higher term or index does not show which is correct.", subject(a, b)),
 				Proof: slices.Concat(s.quote(&raftdiag.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
@@ -180,7 +181,7 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 	ids := generic.SortedKeys(sides)
 	slices.SortStableFunc(ids, func(a, b string) int { return len(sides[a]) - len(sides[b]) })
 	smallest, most := sides[ids[0]], sides[ids[len(ids)-1]]
-	r := &dataRisk{Cause: "cluster-id-mismatch", Certainty: raftdiag.Proven,
+	r := &dataRisk{Cause: causes.ClusterIDMismatch, Certainty: raftdiag.Proven,
 		Proof: slices.Concat(s.quote(smallest[0].clusterLine, ""), s.quote(most[0].clusterLine, ""))}
 	var parts []string
 
@@ -220,7 +221,7 @@ func (s *replicaSet) findTruncatedLog() *dataRisk {
 	}
 
 	n := cut[0]
-	return &dataRisk{Cause: "log-corrupt", Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
+	return &dataRisk{Cause: causes.LogCorrupt, Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
 		Headline: fmt.Sprintf("The log of %s is truncated, and no other member has the lost entries.", name(n)),
 		Because: fmt.Sprintf("The log ends at entry %d, but the database has applied entry %d. "+
 			"New writes reuse the indexes in between and may never be applied.", *n.LastIndex, *n.Applied),

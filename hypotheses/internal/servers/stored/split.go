@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // Data is split when members of one cluster have each committed entries that the others lack. This file finds that in logs.
@@ -18,7 +19,7 @@ func (s *replicaSet) newSplit(cause string, nodes, keep []*node) *dataRisk {
 		says = fmt.Sprintf("Only %s %s the earlier writes. Later writes may exist only on %s.",
 			name(keep...), verb(keep, "has", "have"), name(nodes...))
 	}
-	return &dataRisk{Cause: cause, Violation: "committed-conflict", Certainty: raftdiag.Proven, Nodes: listNames(nodes),
+	return &dataRisk{Cause: cause, Violation: causes.CommittedConflict, Certainty: raftdiag.Proven, Nodes: listNames(nodes),
 		Data: s.newData(raftdiag.DataDiverged, keep, says), Now: "Stop the clients first."}
 }
 
@@ -68,7 +69,7 @@ func (s *replicaSet) findSoleLeaders() *dataRisk {
 		return nil
 	}
 
-	r := s.newSplit("one-node-groups", sides, nil)
+	r := s.newSplit(causes.OneNodeGroups, sides, nil)
 	r.Headline = fmt.Sprintf("The data is split: %s each lead a separate cluster.", name(sides...))
 	r.Because = "Each started from a member list that has only itself."
 	for _, f := range elections {
@@ -121,7 +122,7 @@ func (s *replicaSet) findTakeover() *dataRisk {
 			continue
 		}
 
-		r := s.newSplit("committed-conflict", []*node{n}, holders)
+		r := s.newSplit(causes.CommittedConflict, []*node{n}, holders)
 		r.Headline = fmt.Sprintf("The data is split: %s leads without the writes of %s.", name(n), name(holders...))
 		r.Because = subject(n) + " bootstrapped a cluster of its own, then joined the others."
 		r.Proof = slices.Concat(s.quote(locate(won.Pos), "as the only voter"), s.quote(locate(yielded.Pos), "the previous leader"))

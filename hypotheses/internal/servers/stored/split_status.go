@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // findLeaderBehind finds a leader whose status, taken after that of its followers, lacks entries that they have committed.
@@ -20,7 +21,7 @@ func (s *replicaSet) findLeaderBehind() *dataRisk {
 			continue
 		}
 		follower := ahead[0].statuses[0]
-		r := s.newSplit("committed-conflict", []*node{n}, ahead)
+		r := s.newSplit(causes.CommittedConflict, []*node{n}, ahead)
 		r.Headline = fmt.Sprintf("The data is split: %s leads without the writes of %s.", name(n), name(ahead...))
 		r.Because = fmt.Sprintf("The leader is at index %d, but %s had already committed index %d.",
 			max(leader.Last, leader.Commit), name(ahead[0]), follower.Commit)
@@ -62,7 +63,7 @@ func (s *replicaSet) findSharedLeaderID() (likely *dataRisk) {
 				continue
 			}
 
-			r := s.newSplit("one-node-groups", nil, nil)
+			r := s.newSplit(causes.OneNodeGroups, nil, nil)
 			r.Headline = fmt.Sprintf("%s and %s both lead, under one member ID.", findHost(a), findHost(b))
 			r.Proof = check.AddQuotes(s.quote(locate(a.Pos), ""), s.quote(locate(b.Pos), "")...)
 			if termOf(b) <= termOf(a) && b.Commit < a.Commit {

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // answerFault builds the answer from the worst of the conditions that hold at the end.
@@ -42,7 +43,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	leader := v.present.Leader
 	isLeaderLogged := leader != nil && leader.HasLog() && (v.Table.IsRunning(leader) || v.Table.HasAllLogs(v.group))
 	isExcluded := worst.Effect == leaderless && isLeaderLogged
-	if isExcluded && !hasLeader && !worst.node.IsWitness && generic.Deref(a.Cause) == "quorum-lost" {
+	if isExcluded && !hasLeader && !worst.node.IsWitness && generic.Deref(a.Cause) == causes.QuorumLost {
 		v.explainExclusion(a, worst)
 		usesPattern = true
 	}
@@ -84,7 +85,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	case hasLeader && !blocksAllWrites && v.countLogs() > 1:
 		v.setMembersOut(a, nodes)
 		isUnexplained := !usesPattern && v.isSymptom(root) && worst.Effect == leaderless
-		if isUnexplained || generic.Deref(a.Cause) == "quorum-lost" { // the other members do have a quorum
+		if isUnexplained || generic.Deref(a.Cause) == causes.QuorumLost { // the other members do have a quorum
 			v.explainExclusion(a, worst)
 		}
 	case v.Table.LacksQuorumWithout(v.group, faulty) && !v.Table.IsRefusedByPeers(worst.node, v.group):

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -27,7 +28,7 @@ func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer
 		a = v.newAnswer(raftdiag.Fine, ifStopped, stops)
 		x.nodes = v.nameNodes(stops)
 		a.Headline = x.fill(v.States[ifStopped])
-		a.Cause = new("stopped")
+		a.Cause = new(causes.Stopped)
 		v.addProof(a, v.findStop(stops[0]).first)
 		v.askWhoStopped(a, stops[0])
 	} else if a = v.answerUnformedCluster(); a == nil {
@@ -59,11 +60,11 @@ func (v *view) listLastLines() (lines []*history.Fact) {
 // answerUnformedCluster returns an open answer if the logs show a start or an election without a
 // resulting leader, or several single-node clusters. Otherwise it returns nil.
 func (v *view) answerUnformedCluster() *raftdiag.Answer {
-	starting := generic.Filter(v.logged, func(m *history.Member) bool { return v.hasStart(m) && !v.isServing(m) })
+	starting := generic.Filter(v.logged, func(m *history.Member) bool { return v.hasStart(m) && !v.Table.IsServing(m, v.group) })
 	if len(starting) > 0 && !v.HasKnownLeader(v.group) {
 		a := v.answerInconclusive("starting", starting, v.Table.LastStart(starting[0]))
 		if !slices.ContainsFunc(starting, func(m *history.Member) bool {
-			return (!v.HasStamps || v.isStarting(m)) && !slices.ContainsFunc(v.listLastRun(m), history.WithSign(raftdiag.Serving))
+			return (!v.HasStamps || v.Table.IsStillStarting(m)) && !slices.ContainsFunc(v.Table.ListLastRun(m), history.WithSign(raftdiag.Serving))
 		}) {
 			a.Headline = v.States["leader-not-logged"]
 		}

@@ -120,7 +120,7 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 	switch {
 	case f != nil && f.IsOngoing && proof == nil && !v.Table.HasGoneQuiet(f.Last.By):
 		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
-		if past == nil && f.Cause == "node-restart" {
+		if past == nil && f.Cause == causes.NodeRestart {
 			a.Headline, a.Claim = v.States["just-restarted"], &raftdiag.Claim{Kind: raftdiag.ClaimRestarted}
 		}
 		return a, first
@@ -159,7 +159,7 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 // excuseSurvivors withdraws a past exit from the suspects if all of them kept running. Only their connections broke.
 func (v *view) excuseSurvivors(a *raftdiag.Answer, since raftdiag.Stamp) {
 	mayHaveExited := func(m *history.Member) bool { return !v.Table.HasRunSince(m, since) }
-	if generic.Deref(a.Cause) == "node-down" && len(v.suspects) > 0 && !slices.ContainsFunc(v.suspects, mayHaveExited) {
+	if generic.Deref(a.Cause) == causes.NodeDown && len(v.suspects) > 0 && !slices.ContainsFunc(v.suspects, mayHaveExited) {
 		v.setMeaning(a, v.Returned, values{nodes: v.nameNodes(v.suspects)})
 	}
 }
@@ -180,8 +180,8 @@ func (v *view) claimLastError(a *raftdiag.Answer) {
 
 func (v *view) setRecovered(a *raftdiag.Answer, proof *history.Fact) {
 	hasRegisteredAgain := proof.What() == history.ReplayedRecord && slices.Equal(v.suspects, []*history.Member{proof.About})
-	if generic.Deref(a.Cause) == "node-down" && hasRegisteredAgain {
-		a.Cause = new("node-restart") // as with its own log, which would show the start
+	if generic.Deref(a.Cause) == causes.NodeDown && hasRegisteredAgain {
+		a.Cause = new(causes.NodeRestart) // as with its own log, which would show the start
 	}
 	a.State, a.Headline, a.Until, a.Steps = raftdiag.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []raftdiag.AnswerStep{}
 	a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
@@ -251,12 +251,7 @@ func (v *view) areLogging(nodes []*history.Member) bool {
 // areBack reports whether every node that a finding has as down or isolated has since rejoined or left the cluster.
 func (v *view) areBack(f *Finding) bool {
 	return !causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown) || !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool {
-		if m.HasLog() && !v.LogsAsServer(m) { // a cause of the whole group lists every log, also that of a host
-			return false
-		}
-
-		hasRejoined := v.KnowsLeaderSince(m, f.First.At) || v.IsConnectedSince(m, f.First.End)
-		return !hasRejoined && !v.IsRetired(m, history.Forever) && !v.Table.IsDropped(m, v.group)
+		return v.Table.IsAwaitedSince(m, f.First, v.group)
 	})
 }
 
@@ -277,7 +272,7 @@ func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.
 	}
 
 	// An outage or a restart ends with a leader, so a weaker sign of health counts only if no leader follows.
-	awaitsLeader := v.finding != nil && (v.finding.HadOutage || v.finding.Cause == "node-restart")
+	awaitsLeader := v.finding != nil && (v.finding.HadOutage || v.finding.Cause == causes.NodeRestart)
 	for _, f := range history.Between(v.Facts, last-v.Timeouts(history.Around), v.ShutdownAt) {
 		if f.Seq <= first.Seq || history.IsError[f.Sign] || !f.ShowsHealth() {
 			continue

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // answerVotersDown answers that too many voters are down for a quorum.
@@ -35,9 +36,9 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	if root != nil && v.explainsDeath(root) {
 		v.setCause(a, root)
 	} else if !slices.ContainsFunc(dead, v.mayHaveAddress) {
-		v.setMeaning(a, meaningOf("no-address"), values{nodes: v.nameNodes(dead)})
+		v.setMeaning(a, meaningOf(causes.NoAddress), values{nodes: v.nameNodes(dead)})
 	} else {
-		v.setMeaning(a, meaningOf("dead-voters"), values{nodes: v.nameNodes(dead)})
+		v.setMeaning(a, meaningOf(causes.DeadVoters), values{nodes: v.nameNodes(dead)})
 	}
 
 	v.setSince(a, v.present.LostAt)
@@ -48,7 +49,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	}
 
 	switch {
-	case generic.Deref(a.Cause) != "dead-voters":
+	case generic.Deref(a.Cause) != causes.DeadVoters:
 	case isProven:
 		a.Certainty = raftdiag.Proven
 		a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States[sentence+"-proven"])

@@ -31,7 +31,7 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 	}
 
 	a := v.newAnswer(raftdiag.Open, "leader-just-lost", []*history.Member{worst.node})
-	v.isAtStart = v.isStarting(worst.node) && len(v.Runs[worst.node.Index]) == 1
+	v.isAtStart = v.Table.IsStillStarting(worst.node) && len(v.Runs[worst.node.Index]) == 1
 	v.setCause(a, root)
 	usesPattern := v.preferFinding(a, root)
 	switch {
@@ -56,8 +56,8 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 		a.Certainty = raftdiag.Possible
 	}
 
-	restatesHeadline := a.Certainty == raftdiag.Possible || v.Table.IsRefusedByPeers(worst.node, v.group) || v.areAllRunning()
-	if generic.Deref(a.Cause) == "quorum-lost" && restatesHeadline {
+	restatesHeadline := a.Certainty == raftdiag.Possible || v.Table.IsRefusedByPeers(worst.node, v.group) || v.Table.AreAllRunning()
+	if generic.Deref(a.Cause) == causes.QuorumLost && restatesHeadline {
 		v.setMeaning(a, systems.Meaning{}, values{})
 		a.Certainty = raftdiag.Proven
 	}

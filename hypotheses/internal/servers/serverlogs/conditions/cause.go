@@ -137,7 +137,7 @@ func (v *view) excuseRunningNodes(a *raftdiag.Answer) {
 				a.Proof = slices.DeleteFunc(a.Proof, func(q raftdiag.Quote) bool { return q.Position() == f.Pos })
 			}
 		}
-		m := meaningOf("node-down")
+		m := meaningOf(causes.NodeDown)
 		m.Certainty = lower(a.Certainty, raftdiag.Likely)
 		v.setMeaning(a, m, values{nodes: v.nameNodes(down)})
 		return
@@ -182,7 +182,7 @@ func (v *view) isSecondLinkFault(c, root *condition) bool {
 // dropLoneQuorumLoss removes a lost quorum as the cause if the only voter is a quorum by itself. It waits for its own
 // election timeout after each start.
 func (v *view) dropLoneQuorumLoss(a *raftdiag.Answer) {
-	if !v.isPast || generic.Deref(a.Cause) != "quorum-lost" {
+	if !v.isPast || generic.Deref(a.Cause) != causes.QuorumLost {
 		return
 	}
 

@@ -8,7 +8,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/internal/majority"
 )
 
 // A Finding is the conclusion of package patterns about a group's last incident.
@@ -140,10 +139,9 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 // findBlocking returns the worst of the conditions. An alarm that rejects the writes of the whole cluster
 // comes before a minority that has stopped.
 func (v *view) findBlocking(counted []*condition) *condition {
-	_, size := v.Voters(v.group)
 	exited := v.listNodes(func(c *condition) bool { return c.Effect == stopped })
 	alarms := generic.Filter(counted, func(c *condition) bool { return c.isAlarm() && !slices.Contains(exited, c.node) })
-	if len(alarms) > 0 && len(exited) > 0 && !majority.LostWithout(len(exited), size) {
+	if len(alarms) > 0 && len(exited) > 0 && v.Table.KeepsQuorumWithout(v.group, exited) {
 		return findWorst(alarms)
 	}
 

@@ -16,7 +16,7 @@ func (v *view) findKind(a *raftdiag.Answer) raftdiag.CauseKind {
 	}
 
 	nodes := v.suspects
-	if *a.Cause == "dead-voters" && len(nodes) == 0 {
+	if *a.Cause == causes.DeadVoters && len(nodes) == 0 {
 		nodes = v.dead
 	}
 
@@ -33,7 +33,7 @@ func (v *view) findKind(a *raftdiag.Answer) raftdiag.CauseKind {
 
 // isCauseStated reports whether a line states the cause of the answer.
 func (v *view) isCauseStated(cause string) bool {
-	if cause == "dead-voters" && !v.isPast {
+	if cause == causes.DeadVoters && !v.isPast {
 		return !slices.ContainsFunc(v.dead, func(m *history.Member) bool { return !v.Table.LoggedExit(m) })
 	}
 
@@ -67,10 +67,10 @@ func (v *view) restatesLines(a *raftdiag.Answer) bool {
 	}
 
 	switch c := v.source; {
-	case *a.Cause == "quorum-lost": // a missing leader alone has other causes too
+	case *a.Cause == causes.QuorumLost: // a missing leader alone has other causes too
 		return len(c.parts) > 0
 	case c.best.Condition() != "" && c.Cause == *a.Cause: // the rule of its line names it
 		return true
 	}
-	return *a.Cause == "unreachable" && len(v.suspects) > 0
+	return *a.Cause == causes.Unreachable && len(v.suspects) > 0
 }

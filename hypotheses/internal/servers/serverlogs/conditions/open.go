@@ -80,7 +80,7 @@ func (v *view) isSuperseded(c *condition) bool {
 
 // isRemovalSuperseded reports whether a removed node was started again, and that start failed for another reason.
 func (v *view) isRemovalSuperseded(c *condition) bool {
-	isOwnRemoval := c.Cause == "member-removed" && c.About == ""
+	isOwnRemoval := c.Cause == causes.MemberRemoved && c.About == ""
 	return isOwnRemoval && v.isRestarted(c) && slices.ContainsFunc(v.Judge.open[c.scope], func(o *condition) bool {
 		return o.EndsProcess && o.last.Sign == raftdiag.Died && !v.isRestarted(o) && o.Cause != c.Cause
 	})
@@ -257,7 +257,7 @@ func (v *view) holds(c *condition) bool {
 	case v.isOneLineEnough(c):
 		failedOnceBeforeRestart := c.isDown() && c.events <= 1 && v.isRestarted(c)
 		return !failedOnceBeforeRestart
-	case v.isStarting(c.node):
+	case v.Table.IsStillStarting(c.node):
 		return c.events >= max(c.Needs, history.Repeated)
 	case c.isLeaderMissing() && v.HasStamps && age > v.Timeouts(history.Missed):
 		return true // an election would have finished by now
@@ -277,7 +277,7 @@ func (v *view) holds(c *condition) bool {
 // isOneLineEnough reports whether a condition holds without having to repeat.
 func (v *view) isOneLineEnough(c *condition) bool {
 	if c.Layer == "link" {
-		return c.isProven && (c.isStated() || !v.isStarting(c.node))
+		return c.isProven && (c.isStated() || !v.Table.IsStillStarting(c.node))
 	}
 	isAlwaysFault := c.Needs <= 1 && c.Layer != "request" && !c.mayBeHarmless()
 	return c.isProven || isAlwaysFault

@@ -31,15 +31,15 @@ type Preference struct {
 var Preferences = []Preference{
 	{"a restart does not explain what lasts after it", false, func(c *contest) bool {
 		persists := c.isOpen && (c.root.isDown() || len(c.root.parts) > 0)
-		return c.pattern.Cause == "node-restart" && persists && !c.root.isExit()
+		return c.pattern.Cause == causes.NodeRestart && persists && !c.root.isExit()
 	}},
 	{"the node's own lines say more than that it is down", false, func(c *contest) bool {
 		isOwn := slices.ContainsFunc(c.listAlike(c.root), func(m *history.Member) bool { return slices.Contains(c.pattern.Nodes, m) })
 		isFailure := c.root.isExit() || c.isOpen && !c.root.is("stopped")
-		return c.pattern.Cause == "node-down" && isOwn && isFailure
+		return c.pattern.Cause == causes.NodeDown && isOwn && isFailure
 	}},
 	{"the pattern restates a failed snapshot transfer", false, func(c *contest) bool {
-		return c.pattern.Cause == "snapshot-loop" && c.root.is("snapshot-not-sent") && c.root.events < history.Repeated
+		return c.pattern.Cause == causes.SnapshotLoop && c.root.is("snapshot-not-sent") && c.root.events < history.Repeated
 	}},
 	{"the pattern ended before the condition began", false, func(c *contest) bool {
 		return c.pattern.To < c.root.first.At-c.Timeouts(history.Quiet)
@@ -48,7 +48,7 @@ var Preferences = []Preference{
 		return c.root.is("leader-flaps") && (c.isSingleLog || c.root.first.At < c.pattern.First.At-c.Timeouts(history.Quiet))
 	}},
 	{"several logs show two processes with one ID", true, func(c *contest) bool {
-		return c.pattern.Cause == "duplicate-id" && !c.isSingleLog
+		return c.pattern.Cause == causes.DuplicateID && !c.isSingleLog
 	}},
 	{"a line states the cause", false, func(c *contest) bool {
 		isLocalFault := c.root.isLocal() && c.root.Certainty == raftdiag.Proven && c.root.name != "exited"
@@ -59,8 +59,8 @@ var Preferences = []Preference{
 		return c.isNetwork && (c.root.reason == c.reasons["tls_other"] || c.root.is("address-changed"))
 	}},
 	{"a misconfiguration isolates the node, and gets it removed", false, func(c *contest) bool {
-		isMisconfigured := c.isOpen && c.root.Cause == "bad-config" && c.root.counts()
-		return isMisconfigured && (c.isNetwork || c.pattern.Cause == "member-removed")
+		isMisconfigured := c.isOpen && c.root.Cause == causes.BadConfig && c.root.counts()
+		return isMisconfigured && (c.isNetwork || c.pattern.Cause == causes.MemberRemoved)
 	}},
 	{"the table of the present contradicts the pattern", false, func(c *contest) bool {
 		return c.isOpen && !c.fitsPresent(c.pattern, c.root)
@@ -70,7 +70,7 @@ var Preferences = []Preference{
 		return c.answer.Cause != nil && (c.pattern.Certainty == raftdiag.Possible || *c.answer.Cause == c.pattern.Cause)
 	}},
 	{"the peers respond to heartbeats, and only their appends wait", true, func(c *contest) bool {
-		return c.pattern.Cause == "slow-disk" && c.root.waitsFor(c.pattern.Nodes)
+		return c.pattern.Cause == causes.SlowDisk && c.root.waitsFor(c.pattern.Nodes)
 	}},
 	{"the condition is only a symptom or a guess", true, func(c *contest) bool {
 		isElection := c.root.Layer == "election" && !c.root.is("outsider-campaigns") && c.root.name != "votes-split"
@@ -110,14 +110,14 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 
 	row.Certainty = f.Certainty
 	isSilent := slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return m.LastLineAt() < f.First.At })
-	mayHaveExited := isSilent && f.Cause == "process-paused" // only later lines distinguish a pause from an exit
+	mayHaveExited := isSilent && f.Cause == causes.ProcessPaused // only later lines distinguish a pause from an exit
 	if isSingleLog && needsBothEnds || mayHaveExited {
 		row.Certainty = raftdiag.Possible
 	} else if isSingleLog {
 		row.Certainty = lower(row.Certainty, raftdiag.Likely)
 	}
 
-	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: needsBothEnds || f.Cause == "flapping-link"}
+	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: needsBothEnds || f.Cause == causes.FlappingLink}
 	if needsBothEnds && len(f.Nodes) == len(v.Members) {
 		x.nodes = []string{"each member"}
 	}

@@ -81,8 +81,7 @@ func (v *view) canCommitDespite(counted, suspected []*condition) bool {
 // lacksLeader reports whether the group has been leaderless for longer than an election takes, or its only voter has
 // crashed.
 func (v *view) lacksLeader() bool {
-	voters, size := v.Voters(v.group)
-	if size == 1 && len(voters) == 1 && len(v.Members) == 1 && v.HasVoterList(v.group) && v.FindDeath(voters[0]) != nil {
+	if v.Table.IsOnlyVoterDead(v.group) {
 		return true
 	}
 

@@ -7,7 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -102,8 +101,7 @@ func (v *view) explains(cause, effect *condition) bool {
 	case cause.is("forced-new-cluster"):
 		return effect.Layer == "identity"
 	case effect.Effect == leaderless && cause.isConfirmedDown():
-		_, size := v.Voters(v.group)
-		return !majority.Reached(size-len(v.listNodes((*condition).isConfirmedDown)), size)
+		return !v.Table.KeepsQuorumWithout(v.group, v.listNodes((*condition).isConfirmedDown))
 	}
 	return false
 }

@@ -24,7 +24,7 @@ type absence struct {
 // listAbsences returns the members that have exited, those behind a partition, and those that do not respond, in that order.
 // Non-voters come last.
 func (v *view) listAbsences() []absence {
-	exited, silent := absence{Meaning: meaningOf("node-down")}, absence{Meaning: v.Silent}
+	exited, silent := absence{Meaning: meaningOf(causes.NodeDown)}, absence{Meaning: v.Silent}
 	for _, m := range v.present.Absent {
 		isLogOlder := m.HasLog() && m.LastLineAt() < v.Table.EvidenceOf(m).By.FirstLineAt() // the logs cover different times
 		x := &silent
@@ -50,7 +50,7 @@ func (v *view) listAbsences() []absence {
 // findPartition returns the partition in the table of the present, with the sentence for its shape.
 func (v *view) findPartition() absence {
 	p := v.Table.FindPartition(v.group)
-	x := absence{meaningOf("partition"), p.Nodes, p.Peers, p.Lines}
+	x := absence{meaningOf(causes.Partition), p.Nodes, p.Peers, p.Lines}
 	if len(p.Others) == 1 && len(p.Peers) == 1 && len(p.Nodes) > 1 { // no side has two members
 		x.nodes, x.Says = append(x.nodes, p.Others...), v.States["all-cut"]
 	} else if len(p.Peers) < len(p.Others) {
@@ -83,7 +83,7 @@ var symptoms = []string{"no-leader", "lost-majority", "no-majority", "peer-unrea
 // needsAbsence reports whether the table of the present says more about the cause than the root condition does.
 func (v *view) needsAbsence(root *condition) bool {
 	switch {
-	case len(v.absences) == 0 || !v.IsTested() && v.absences[0].Cause == "unreachable": // its lines say as much
+	case len(v.absences) == 0 || !v.IsTested() && v.absences[0].Cause == causes.Unreachable: // its lines say as much
 		return false
 	case root.is("leader-flaps") && v.absences[0].Certainty == raftdiag.Possible: // one timeout does not explain many elections
 		return false
@@ -95,7 +95,7 @@ func (v *view) needsAbsence(root *condition) bool {
 		return false
 	case len(root.parts) > 0 && !slices.ContainsFunc(root.parts, func(p *condition) bool { return p.peer != nil && p.peer.HasLog() }):
 		return slices.ContainsFunc(v.present.Absent, v.Table.HasExited) && v.countLogs() > 1 // it names the same peers
-	case v.countLogs() == 1 && (root.findMeaning().Cause == "node-down" || !v.HasKnownLeader(v.group)):
+	case v.countLogs() == 1 && (root.findMeaning().Cause == causes.NodeDown || !v.HasKnownLeader(v.group)):
 		return false
 	}
 	return v.isSymptom(root)
@@ -127,7 +127,7 @@ func (v *view) addOtherAbsences(a *raftdiag.Answer) {
 // fitsPresent reports whether a pattern of the last incident may explain the open condition root. An incident lasts as long as
 // any errors do, so its best-supported cause may have ended long ago.
 func (v *view) fitsPresent(f *Finding, root *condition) bool {
-	blamesLinks := causes.Has(f.Cause, causes.BlamesNetwork) || f.Cause == "election-storm"
+	blamesLinks := causes.Has(f.Cause, causes.BlamesNetwork) || f.Cause == causes.ElectionStorm
 	needsUnlogged := v.countLogs() > 1 && v.Table.AreUnloggedMissing(v.group)
 	matchesTable := len(v.absences) == 1 && len(f.Nodes) == len(v.absences[0].nodes) &&
 		!slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return !slices.Contains(v.absences[0].nodes, m) })
@@ -137,14 +137,14 @@ func (v *view) fitsPresent(f *Finding, root *condition) bool {
 		return false
 	case blamesLinks && v.countLogs() > 1 && len(v.present.Absent) > 0:
 		return false
-	case f.Cause == "partition" && v.countLogs() > 1 && len(v.absences) > 0 && len(v.present.Leaderless) > 0: // the table has its sides
+	case f.Cause == causes.Partition && v.countLogs() > 1 && len(v.absences) > 0 && len(v.present.Leaderless) > 0: // the table has its sides
 		return false
 	case blamesLinks && len(v.absences) == 0 && v.present.LostAt-v.present.ElectedAt < v.Timeouts(history.Missed):
 		return true // no link is cut, and yet the last leader did not last
 	case !v.hasChanged(f, history.Forever):
 		return true
-	case f.Cause == "one-way-partition":
-		return matchesTable && v.absences[0].Cause == "partition"
+	case f.Cause == causes.OneWayPartition:
+		return matchesTable && v.absences[0].Cause == causes.Partition
 	case isAboutAbsence(f.Cause), len(v.absences) > 0 && v.isSymptom(root):
 		return false
 	}
@@ -153,7 +153,7 @@ func (v *view) fitsPresent(f *Finding, root *condition) bool {
 
 // isAboutAbsence reports whether a cause is an exit, a pause or a network fault, which all have the same symptoms.
 func isAboutAbsence(cause string) bool {
-	return causes.Has(cause, causes.NodeIsDown|causes.BlamesNetwork) || cause == "process-paused" || cause == "flapping-link"
+	return causes.Has(cause, causes.NodeIsDown|causes.BlamesNetwork) || cause == causes.ProcessPaused || cause == causes.FlappingLink
 }
 
 // hasChanged reports whether a fault began or ended during an incident, well after its start and before the given time.

@@ -23,7 +23,7 @@ func (v *view) limitUntested(a *raftdiag.Answer) {
 // isUntestedGuess reports whether a pattern would replace what the lines of root say with an inference about an untested
 // system. Lines state a restart, but not that it is why a later problem goes on.
 func (v *view) isUntestedGuess(f *Finding, root *condition) bool {
-	blamesRestart := f.Cause == "node-restart" && slices.Contains(v.open, root)
+	blamesRestart := f.Cause == causes.NodeRestart && slices.Contains(v.open, root)
 	return !v.IsTested() && (blamesRestart || v.isInferred(f.Cause, f.Nodes) || causes.Has(f.Cause, causes.IsOfIdentity))
 }
 
@@ -46,12 +46,12 @@ func (v *view) withholdInference(a *raftdiag.Answer) {
 	}
 
 	// The node that reports a lost quorum is not the one to repair.
-	if *a.Cause == "quorum-lost" {
+	if *a.Cause == causes.QuorumLost {
 		a.CauseNodes = []string{}
 	}
 
 	// A lost quorum calls for action while it lasts. Afterwards it is what happened, and no line states why.
-	if *a.Cause == "quorum-lost" && v.isPast {
+	if *a.Cause == causes.QuorumLost && v.isPast {
 		a.Cause, a.CauseKind = nil, ""
 		return
 	}

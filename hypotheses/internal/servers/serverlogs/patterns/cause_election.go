@@ -1,37 +1,40 @@
 package patterns
 
+import "github.com/raftdiag/raftdiag/internal/causes"
+
 var electionCauses = []*Cause{
 	{
-		Name: "election-storm", isConsequence: true,
+		Name: causes.ElectionStorm, isConsequence: true,
 		ofGroup:  []weight{{see: allCampaign, yes: proves}, {see: termsRace, yes: 2 * strong}},
 		ofMember: []weight{{see: losesElections, yes: weak}, {see: denied, yes: weak}},
 	},
-	{Name: "split-vote", ofGroup: []weight{{see: rejectEqualLogs, yes: proves}}, ofMember: []weight{{see: meetsRival, yes: strong + weak}}},
-	{Name: "leader-flapping", ofGroup: []weight{{see: repeated(changesAgain), yes: proves}}},
+	{Name: causes.SplitVote, ofGroup: []weight{{see: rejectEqualLogs, yes: proves}},
+		ofMember: []weight{{see: meetsRival, yes: strong + weak}}},
+	{Name: causes.LeaderFlapping, ofGroup: []weight{{see: repeated(changesAgain), yes: proves}}},
 	{
-		Name: "disruptive-node",
+		Name: causes.DisruptiveNode,
 		ofMember: []weight{
 			{see: deposes, yes: 2 * strong}, {see: repeated(ignored), yes: weak}, {see: denied, yes: weak}, {see: raisesTerm, yes: weak},
 		},
 	},
 	{
-		Name: "quorum-lost", isConsequence: true,
+		Name: causes.QuorumLost, isConsequence: true,
 		ofMember: []weight{
 			{see: findsNoLeader, yes: strong}, {see: losesElections, yes: weak}, {see: requestsFail, yes: weak},
 			{see: yieldsToTerm, yes: excludes}, {see: denied, yes: against}, {see: cutOff, yes: excludes}, {see: othersFrozen, yes: against},
 		},
 	},
-	{Name: "not-a-voter", ofMember: []weight{{see: barred, yes: strong, no: excludes}}},
-	{Name: "empty-voters", ofMember: []weight{{see: barred, yes: strong, no: excludes}, {see: knowsNoPeers, yes: weak}}},
+	{Name: causes.NotAVoter, ofMember: []weight{{see: barred, yes: strong, no: excludes}}},
+	{Name: causes.EmptyVoters, ofMember: []weight{{see: barred, yes: strong, no: excludes}, {see: knowsNoPeers, yes: weak}}},
 	{
-		Name: "rejected",
+		Name: causes.Rejected,
 		ofMember: []weight{
 			{see: repeated(staysBehind), yes: strong}, {see: rejectsEntry, yes: weak}, {see: receivesSnapshot, yes: against},
 			{see: restarts, yes: against},
 		},
 	},
 	{
-		Name: "snapshot-loop",
+		Name: causes.SnapshotLoop,
 		ofMember: []weight{
 			{see: repeated(snapshotFails), yes: proves}, {see: repeated(receivesSnapshot), yes: proves}, {see: snapshotFails, yes: strong},
 		},

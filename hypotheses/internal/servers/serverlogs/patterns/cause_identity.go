@@ -1,6 +1,10 @@
 package patterns
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
 
 // IsIdentityFault reports whether a cause is a wrong address, ID, certificate or membership.
 func IsIdentityFault(name string) bool {
@@ -9,7 +13,7 @@ func IsIdentityFault(name string) bool {
 
 var identityCauses = []*Cause{
 	{
-		Name: "wrong-peer-address",
+		Name: causes.WrongPeerAddress,
 		ofMember: []weight{
 			{see: movedBefore, yes: proves}, {see: routesToSender, yes: proves}, {see: refuses, yes: strong},
 			{see: keepsRunning, yes: strong}, {see: otherNode, yes: weak}, {see: atLoopback, yes: 2 * strong},
@@ -17,10 +21,10 @@ var identityCauses = []*Cause{
 			{see: restarts, yes: against},
 		},
 	},
-	{Name: "tls-failure", ofMember: []weight{{see: badTLS, yes: proves}, {see: failsHandshakes, yes: strong}}},
-	{Name: "cluster-id-mismatch", ofMember: []weight{{see: badCluster, yes: proves}}},
-	{Name: "membership-mismatch", ofMember: []weight{{see: badVoterKey, yes: proves}}},
-	{Name: "no-address", ofMember: []weight{{see: noAddress, yes: proves}, {see: unresolvable, yes: strong}}},
-	{Name: "member-removed", ofMember: []weight{{see: removed, yes: proves}, {see: notListed, yes: strong}}},
-	{Name: "duplicate-id", ofMember: []weight{{see: runsTwice, yes: proves + strong}}},
+	{Name: causes.TLSFailure, ofMember: []weight{{see: badTLS, yes: proves}, {see: failsHandshakes, yes: strong}}},
+	{Name: causes.ClusterIDMismatch, ofMember: []weight{{see: badCluster, yes: proves}}},
+	{Name: causes.MembershipMismatch, ofMember: []weight{{see: badVoterKey, yes: proves}}},
+	{Name: causes.NoAddress, ofMember: []weight{{see: noAddress, yes: proves}, {see: unresolvable, yes: strong}}},
+	{Name: causes.MemberRemoved, ofMember: []weight{{see: removed, yes: proves}, {see: notListed, yes: strong}}},
+	{Name: causes.DuplicateID, ofMember: []weight{{see: runsTwice, yes: proves + strong}}},
 }

@@ -1,10 +1,13 @@
 package patterns
 
-import "github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+import (
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
 
 var linkCauses = []*Cause{
 	{
-		Name: "partition",
+		Name: causes.Partition,
 		ofMember: []weight{
 			{see: splits, yes: 2 * proves}, {see: cutOff, yes: strong}, {see: leftBehind, yes: strong + weak}, {see: unheard, yes: strong},
 			{see: losesPeers, yes: weak}, {see: othersLive, yes: strong - weak}, {see: unanswered, yes: weak}, {see: heard, yes: against},
@@ -21,7 +24,7 @@ var linkCauses = []*Cause{
 		},
 	},
 	{
-		Name: "one-way-partition",
+		Name: causes.OneWayPartition,
 		ofMember: []weight{
 			{see: cutOff, yes: strong}, {see: leftBehind, yes: strong}, {see: unheard, yes: strong}, {see: losesPeers, yes: weak},
 			{see: othersLive, yes: strong - weak}, {see: heard, yes: weak}, {see: hearsSuccessor, yes: weak}, {see: answered, yes: strong},
@@ -32,7 +35,7 @@ var linkCauses = []*Cause{
 		},
 	},
 	{
-		Name: "packet-loss",
+		Name: causes.PacketLoss,
 		ofMember: []weight{
 			{see: halfAnswered, yes: strong}, {see: losesAgain, yes: 2 * strong}, {see: cutOff, yes: strong}, {see: leftBehind, yes: strong},
 			{see: heardBetween, yes: strong}, {see: unheard, yes: strong}, {see: linkFlaps, yes: 3 * against}, {see: refuses, yes: against},
@@ -46,7 +49,7 @@ var linkCauses = []*Cause{
 		},
 	},
 	{
-		Name:     "slow-network",
+		Name:     causes.SlowNetwork,
 		ofMember: []weight{{see: lateResponses, yes: strong, no: excludes}, {see: unheard, yes: weak}},
 		ofGroup: []weight{
 			{see: allCampaign, yes: proves, no: excludes, canShow: hasWorkingLink}, {see: allLinksWeak, yes: proves - weak},
@@ -55,7 +58,7 @@ var linkCauses = []*Cause{
 		},
 	},
 	{
-		Name: "flapping-link",
+		Name: causes.FlappingLink,
 		ofMember: []weight{
 			{see: linkFlaps, yes: proves}, {see: losesAgain, yes: 2*strong - weak}, {see: heardBetween, yes: strong},
 			{see: repeated(findsAgain), yes: 2*strong + weak}, {see: logEnds, yes: 3 * against}, {see: dies, yes: excludes},
@@ -63,7 +66,7 @@ var linkCauses = []*Cause{
 		},
 	},
 	{
-		Name: "connection-refused",
+		Name: causes.ConnectionRefused,
 		ofMember: []weight{
 			{see: refuses, yes: strong, no: excludes}, {see: keepsRunning, yes: strong}, {see: closes, yes: against},
 			{see: restarts, yes: against},

@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 var processCauses = []*Cause{
 	{
-		Name: "node-down",
+		Name: causes.NodeDown,
 		ofMember: []weight{
 			{see: dies, yes: strong}, {see: stops, yes: strong}, {see: refuses, yes: strong}, {see: silent, yes: strong},
 			{see: logEnds, yes: strong}, {see: unresolvable, yes: strong}, {see: closes, yes: weak, no: against, canShow: areLinksShown},
@@ -17,11 +18,11 @@ var processCauses = []*Cause{
 		},
 	},
 	{
-		Name:     "node-restart",
+		Name:     causes.NodeRestart,
 		ofMember: []weight{{see: restarts, yes: strong, no: excludes}, {see: repeated(restarts), yes: strong}, {see: closes, yes: weak}},
 	},
 	{
-		Name: "process-paused",
+		Name: causes.ProcessPaused,
 		ofMember: []weight{
 			{see: resumes, yes: proves}, {see: measuresPause, yes: 2 * strong}, {see: isFrozen, yes: strong}, {see: leftBehind, yes: strong},
 			{see: unheard, yes: weak}, {see: closes, yes: against}, {see: restarts, yes: against}, {see: refuses, yes: excludes},
@@ -29,7 +30,7 @@ var processCauses = []*Cause{
 		},
 	},
 	{
-		Name:     "overloaded",
+		Name:     causes.Overloaded,
 		ofMember: []weight{{see: runsLate, yes: strong, no: excludes}, {see: resumes, yes: against}, {see: writesSlowly, yes: against}},
 	},
 }

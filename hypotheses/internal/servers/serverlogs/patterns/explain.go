@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // Concerns reports whether an incident affects a group: one of its lines or outages belongs to that group or has no group.
@@ -21,7 +22,7 @@ func (t *ExplainedIncident) Concerns(group string) bool {
 // MoveStorageFirst moves a proven storage failure of the down nodes to the front of list. Repairing it brings them back, so
 // no member has to be removed.
 func (t *ExplainedIncident) MoveStorageFirst(list []raftdiag.Cause) {
-	if len(list) == 0 || list[0].Name != "dead-voters" && list[0].Name != "node-down" {
+	if len(list) == 0 || list[0].Name != causes.DeadVoters && list[0].Name != causes.NodeDown {
 		return
 	}
 
@@ -115,11 +116,11 @@ func (c *Incident) isUnresolved() bool {
 // impliesDown reports whether a cause leaves m unable to vote.
 func (c *Incident) impliesDown(cause *Cause, m *history.Member) bool {
 	switch cause.Name {
-	case "node-down":
+	case causes.NodeDown:
 		return true
-	case "node-restart":
+	case causes.NodeRestart:
 		return len(c.Observe(refuses, m)) > 0
-	case "process-paused":
+	case causes.ProcessPaused:
 		return len(c.Observe(logEnds, m)) > 0
 	}
 	return cause.blocksWrites && c.FindDeath(m) != nil
@@ -147,7 +148,7 @@ func (t *ExplainedIncident) CertaintyOf(x *Explanation) raftdiag.Certainty {
 // partition is no rival of a partition, which includes it.
 func (t *ExplainedIncident) isTied(x *Explanation) bool {
 	return slices.Contains(linkCauses, x.Cause) && slices.ContainsFunc(t.Causes, func(o *Explanation) bool {
-		isIncluded := x.Cause.Name == "partition" && o.Cause.Name == "one-way-partition"
+		isIncluded := x.Cause.Name == causes.Partition && o.Cause.Name == causes.OneWayPartition
 		isRival := o.isAlternative && o.Nodes[0] == x.Nodes[0]
 		return isRival && !isIncluded
 	})
