@@ -279,6 +279,11 @@ func (v *voterView) beginsBefore() bool {
 		}
 	}
 
+	// A window of a trace begins with the voter's last index, and has every receipt of the appends that the leader repeats.
+	if last, ok := v.f.LastAt(v.f.hi); ok && last < v.p.HeadLast && v.f.traces("messages") && len(v.sends) >= v.pat.Rounds {
+		return true
+	}
+
 	if len(v.f.roles) > 0 && v.f.roles[0].Term > 0 && v.f.roles[0].Term < v.term {
 		return true
 	}

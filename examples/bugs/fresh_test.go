@@ -28,11 +28,7 @@ const freshRuns = `adapter/*-healthy adapter/etcd-lose-resp adapter/hashicorp-fs
 // TestFresh grades new recordings, so that the stored ones cannot hide a fault in a tracer. A server is traced by its own
 // calls of an adapter, or by the hooks and probes of run --trace. If $TRACES names a directory, it gets the traces of those.
 func TestFresh(t *testing.T) {
-	if err := os.Chdir(".."); err != nil { // t.Chdir forbids parallel subtests
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = os.Chdir("bugs") })
-	module := t.TempDir() // one for all builds, because the hooked library is compiled for each path
+	module := enterModule(t)
 
 	for pattern := range strings.FieldsSeq(cmp.Or(os.Getenv("RUNS"), freshRuns)) {
 		tracer, names, _ := strings.Cut(pattern, "/")
@@ -61,6 +57,16 @@ func TestFresh(t *testing.T) {
 			})
 		}
 	}
+}
+
+// enterModule changes to the module's folder. It returns one directory for all builds, because the hooked library is
+// compiled for each path.
+func enterModule(t *testing.T) string {
+	if err := os.Chdir(".."); err != nil { // t.Chdir forbids parallel subtests
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.Chdir("bugs") })
+	return t.TempDir()
 }
 
 func listRuns(hasHooks bool) []run {

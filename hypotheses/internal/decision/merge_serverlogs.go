@@ -52,7 +52,7 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 		case i < 0:
 		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.End.Claim.Cause) == causes.OneNodeGroups:
 			preferSymptoms(&groups[i], &j, ends, hasMessages) // each node's commits are those of another cluster
-		case isJudged && hasCalls(&groups[i]) && !o.Test.IsFinished():
+		case hasCalls(&groups[i]) && !o.Test.IsFinished():
 			mergeWithCalls(&groups[i], &j, ends)
 		case isJudged && canDecide(groups[i]):
 			addSymptoms(&groups[i], &g)

@@ -45,6 +45,7 @@ func (t *Trace) alignClocks() {
 		offsets, _ = solve(len(t.processes), slices.Concat(byMessages, inOrder)) // the floors make up for what is left
 	}
 
+	pairs = slices.DeleteFunc(pairs, func(p pair) bool { return !p.created.isJudged || !p.stepped.isJudged })
 	for i, s := range findFloors(pairs, offsets) {
 		p := t.processes[i]
 		p.clock = s.correction

@@ -19,11 +19,13 @@ const inFlight = raftdiag.Stamp(time.Second)
 func (n *Instance) IsResumed() bool { return n.Creation == nil || n.Creation.IsCheckpoint }
 
 // ShowsCreation reports whether the trace of n would have the creation of the message that another instance steps in c.
+// A transport may queue a message for any time, so only its contents can show that it is not older than a checkpoint.
 func (n *Instance) ShowsCreation(c *Call) bool {
-	if n.IsResumed() && c.Time < n.Start+inFlight && !n.initial.precedes(c.Message) {
-		return false
-	}
+	return n.Covers(c) && (!n.IsResumed() || n.initial.precedes(c.Message))
+}
 
+// Covers reports whether the trace of n goes on until a call of another instance.
+func (n *Instance) Covers(c *Call) bool {
 	// The end of a file is known only to within the latency of the messages that relate the clocks.
 	return n.SharesProcess(c.Instance) || c.Time < n.process.end-inFlight || !n.isHeardLater && c.Time <= n.End
 }
@@ -37,7 +39,11 @@ func (c *Call) isAfterFileOf(id raftdiag.NodeID) bool {
 // findEarlyEnds marks the instances that went on after their files end. c must be complete.
 func (c *Cluster) findEarlyEnds() {
 	lastHeard := map[raftdiag.NodeID]raftdiag.Stamp{}
+	var lastResumed raftdiag.Stamp
 	for _, n := range c.Instances {
+		if n.IsResumed() {
+			lastResumed = n.Start
+		}
 		for id, at := range n.lastHeard {
 			lastHeard[id] = max(lastHeard[id], at)
 		}
@@ -49,6 +55,7 @@ func (c *Cluster) findEarlyEnds() {
 		}
 		n.isHeardLater = lastHeard[n.ID] > n.process.end
 		n.EndsEarly = lastHeard[n.ID] > n.process.end+inFlight || n.process.gap != nil && c.Gap == nil
+		n.isOutdated = n.EndsEarly && n.End < lastResumed+inFlight
 	}
 }
 

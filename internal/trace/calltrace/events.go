@@ -67,7 +67,7 @@ func (t *Trace) Emit() {
 		}
 
 		seenCalls[n.Cluster.number]++
-		v.isMuted = n.Cluster.Calls-seenCalls[n.Cluster.number] >= MostEmitted
+		v.isMuted = n.Cluster.Calls-seenCalls[n.Cluster.number] >= MostEmitted || n.isOutdated
 		v.call = c
 		if n.IsHashicorp() {
 			v.convertHashicorp()

@@ -9,11 +9,12 @@ import (
 
 // A sighting is the first call of a process that created, or stepped, a message with some key.
 type sighting struct {
-	key     uint64
-	time    raftdiag.Stamp // on the clock of its process
-	ordinal uint64         // of the call, as a cursor counts
-	process int32          // its index
-	isStep  bool
+	key      uint64
+	time     raftdiag.Stamp // on the clock of its process
+	ordinal  uint64         // of the call, as a cursor counts
+	process  int32          // its index
+	isStep   bool
+	isJudged bool // it is not of another window
 }
 
 // A pair is a creation, and a Step in another process that must have followed it.
@@ -25,19 +26,23 @@ type pair struct{ created, stepped *sighting }
 func (t *Trace) findPairs() (pairs []pair) {
 	var all []sighting
 	for i, p := range t.processes {
-		s := sighter{all: all, process: int32(i), ids: map[raftdiag.NodeID]bool{}, isStarted: map[uint64]bool{}}
-		s.seen.Size = mostCreated
-		for r := t.newCursor(p); r.advance(); r.spare = r.call {
-			s.add(r.call, r.ordinal)
+		// Nothing new is sent during some stalls, so only the window in which one began may relate the clocks.
+		for w, segments := range append([][]*segment{p.segments}, p.otherWindows...) {
+			s := sighter{all: all, process: int32(i), isJudged: w == 0, ids: map[raftdiag.NodeID]bool{}, isStarted: map[uint64]bool{}}
+			s.seen.Size = mostCreated
+			for r := t.newCursor(newProcess(segments)); r.advance(); r.spare = r.call {
+				s.add(r.call, r.ordinal)
+			}
+			all = s.all
 		}
-		all = s.all
 	}
 
 	slices.SortFunc(all, func(a, b sighting) int {
 		if a.key != b.key {
 			return cmp.Compare(a.key, b.key)
 		}
-		return cmp.Or(cmp.Compare(bitIf(a.isStep, 1), bitIf(b.isStep, 1)), cmp.Compare(a.process, b.process), cmp.Compare(a.ordinal, b.ordinal))
+		return cmp.Or(cmp.Compare(bitIf(a.isStep, 1), bitIf(b.isStep, 1)), cmp.Compare(a.process, b.process),
+			cmp.Compare(a.time, b.time), cmp.Compare(a.ordinal, b.ordinal))
 	})
 	all = slices.CompactFunc(all, func(a, b sighting) bool { return a.key == b.key && a.isStep == b.isStep && a.process == b.process })
 
@@ -57,9 +62,10 @@ func (t *Trace) findPairs() (pairs []pair) {
 
 // A sighter lists the messages that one process exchanges with others.
 type sighter struct {
-	all     []sighting
-	process int32
-	seen    Recent[uint64, bool] // keeps the heartbeats of an idle cluster out of the list
+	all      []sighting
+	process  int32
+	isJudged bool
+	seen     Recent[uint64, bool] // keeps the heartbeats of an idle cluster out of the list
 
 	ids         map[raftdiag.NodeID]bool
 	isStarted   map[uint64]bool // by instance
@@ -125,7 +131,7 @@ func (s *sighter) note(c *Call, ordinal uint64, m *Message) {
 
 	if !s.seen.Get(key) {
 		s.seen.Put(key, true)
-		s.all = append(s.all, sighting{key: key, time: c.Time, ordinal: ordinal, process: s.process, isStep: c.Op == Step})
+		s.all = append(s.all, sighting{key: key, time: c.Time, ordinal: ordinal, process: s.process, isJudged: s.isJudged, isStep: c.Op == Step})
 	}
 }
 

@@ -115,7 +115,7 @@ func (r *Result) noteStepped(n *node, c *call) {
 		r.stepped.Put(h, arrival{isKnown: true, isUnique: p.count == 1 && !r.stepped.Get(h).isKnown})
 		r.lastCrossing[Link{h.From, h.To}] = crossing{p.first, n.last}
 		delete(r.pending, h)
-	} else if from := r.nodes[h.From]; !r.stepped.Get(h).isKnown && (from == nil || from.ShowsCreation(c)) {
+	} else if from := r.nodes[h.From]; !r.stepped.Get(h).isKnown && (from == nil || from.Covers(c)) {
 		r.changed[routeOf(h)] = c
 	}
 

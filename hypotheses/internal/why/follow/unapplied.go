@@ -20,7 +20,7 @@ const (
 )
 
 func (n *node) noteGiven(c *command) {
-	if len(n.unused) < manyUnused {
+	if len(n.unused) < mostNotable {
 		n.unused = append(n.unused, c)
 	}
 }
@@ -29,7 +29,9 @@ func (n *node) noteGiven(c *command) {
 func (n *node) noteUsed(rec *record) {
 	n.lastUse = rec
 	newest := slices.Max(rec.Commands)
-	n.unused = slices.DeleteFunc(n.unused, func(c *command) bool { return c.index <= newest })
+	for len(n.unused) > 0 && n.unused[0].index <= newest {
+		n.unused = n.unused[1:]
+	}
 }
 
 // findWaiting returns the outcome of the oldest command that n has left waiting, or nil.
@@ -39,7 +41,7 @@ func (n *node) findWaiting() *outcome {
 	}
 
 	isOffPath := func(s *site) bool { return !slices.Contains(n.lastUse.Sites, s) && !is(calltrace.SiteReach)(s) }
-	for _, c := range n.unused {
+	for _, c := range n.unused[:manyUnused] {
 		o := c.outcomes[n]
 		if o.record == nil || o.record.IsShared || o.exit != nil || slices.ContainsFunc(o.record.Sites, isOffPath) {
 			return nil

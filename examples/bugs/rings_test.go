@@ -1,0 +1,118 @@
+package main
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+)
+
+var (
+	ringsDir  = flag.String("rings", "testdata/rings", "the folder with a folder for each recording of the flight recorder")
+	ringSeeds = flag.Uint64("seeds", 1, "variants for each law and recording")
+)
+
+// ringLaws are the changes to a recording that must not lead to another diagnosis.
+var ringLaws = []struct {
+	name       string
+	variations []variation
+	mayWeaken  bool
+}{
+	{"clocks", []variation{shiftClock}, false},
+	{"ends", []variation{copyEarly}, true},
+	{"window", []variation{keepTenSeconds}, true},
+	{"hole", []variation{keepBothEnds, copyEarly}, true},
+	{"all", []variation{keepTenSeconds, copyEarly, shiftClock}, true},
+}
+
+// A diagnosis is the part of an answer that the laws compare. A guess is no cause.
+type diagnosis struct {
+	state       raftdiag.AnswerState
+	points      string // the failure point, or those that are left open
+	cause, line string
+	isUnsafe    bool
+}
+
+func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
+	dir := t.ArtifactDir()
+	writeRings(t, dir, rings)
+	report, err := diagnose.Files(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	a := report.Answer
+	if len(a.Withdrawn) > 0 {
+		t.Errorf("withdrawn claims: %+v", a.Withdrawn)
+	}
+
+	d := diagnosis{state: a.State, points: strings.Join(a.OpenPoints, " "), isUnsafe: a.Unsafe}
+	if a.State == raftdiag.Recovered || a.State == raftdiag.Fine { // a window may lack a past incident
+		return diagnosis{state: raftdiag.Fine}, a.Headline
+	}
+	if a.FailurePoint != nil && d.points == "" {
+		d.points = *a.FailurePoint
+	}
+
+	if len(a.Deviations) > 0 && a.Deviations[0].Explains {
+		d.cause = a.Deviations[0].Rule
+		if at := a.Deviations[0].Location; at != nil {
+			d.line = fmt.Sprint(at.File, ":", at.Line)
+		}
+	} else if a.Cause != nil && a.Certainty != raftdiag.Possible {
+		d.cause = *a.Cause
+	}
+	return d, a.Headline + " " + a.Because
+}
+
+// isWeakerThan reports whether d leaves out parts of whole, and contradicts none.
+func (d diagnosis) isWeakerThan(whole diagnosis) bool {
+	isPart := func(part, of string) bool { return part == "" || part == of }
+	excludes := func(point string) bool { return !slices.Contains(strings.Fields(d.points), point) }
+
+	fitsState := d.state == whole.state || d.state == raftdiag.Open
+	fitsPoints := d.points == "" || !slices.ContainsFunc(strings.Fields(whole.points), excludes)
+	return fitsState && fitsPoints && isPart(d.cause, whole.cause) && isPart(d.line, whole.line) && (whole.isUnsafe || !d.isUnsafe)
+}
+
+// TestRingLaws varies the recordings of TestRecordRings. With -artifacts, it keeps the files of each variant.
+func TestRingLaws(t *testing.T) {
+	dirs, _ := filepath.Glob(filepath.Join(*ringsDir, "*"))
+	if len(dirs) == 0 {
+		t.Fatalf("no recording in %s", *ringsDir)
+	}
+
+	for i, dir := range dirs {
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			t.Parallel()
+
+			rings := readRings(t, dir)
+			whole, text := diagnoseRings(t, rings)
+			t.Logf("whole: %v: %s", whole, text)
+			if isHealthy := strings.Contains(filepath.Base(dir), "healthy"); isHealthy != (whole.state == raftdiag.Fine) {
+				t.Fatal("the whole recording has the wrong state")
+			}
+
+			for _, law := range ringLaws {
+				for seed := range *ringSeeds {
+					t.Run(fmt.Sprint(law.name, "-", seed), func(t *testing.T) {
+						got, text := diagnoseRings(t, vary(rings, rand.New(rand.NewPCG(seed, uint64(i))), law.variations))
+						switch {
+						case got == whole:
+						case law.mayWeaken && got.isWeakerThan(whole):
+							t.Logf("weaker: %v: %s", got, text)
+						default:
+							t.Errorf("got %v: %s", got, text)
+						}
+					})
+				}
+			}
+		})
+	}
+}
