@@ -813,6 +813,10 @@ type Tracer struct {
 	Sites map[string]*Location
 	// Process is the same for the nodes of one input that run in one process, and so have one clock. It is 0 if unknown.
 	Process int
+
+	// ClockOffset was added to the times of the events that a trace of calls implies, to order them with those of other hosts.
+	// It is no part of an event line.
+	ClockOffset Stamp
 }
 
 // A Location is a line in the source of the traced program.

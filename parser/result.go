@@ -424,7 +424,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 	at := map[*resolver]int{}
 	for _, s := range all {
 		res := r.streams[s]
-		hasTimes := res != nil && s.stamped > 0
+		hasTimes := res != nil && s.stamped > 0 && s.segment == nil       // the reader of a ring relates its times
 		if !hasTimes || r.IsLeftOut(s.name) || logpath.IsOfHost(s.name) { // a host seldom logs about Raft
 			continue
 		}

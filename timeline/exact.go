@@ -86,6 +86,29 @@ func (l *Lane) traces(part string) bool {
 	return !slices.Contains(l.col.untraced, part)
 }
 
+// isOfCalls reports whether the lane is derived from a trace of calls. It then lacks no line between its ends, and its times are
+// ordered with those of its peers.
+func (l *Lane) isOfCalls() bool { return l.traces("messages") && l.col.tracer.Process != 0 }
+
+// findClockOffset returns the correction that the trace among the segments of a lane has had.
+func findClockOffset(segments []segment) int64 {
+	for _, g := range segments {
+		if g.strip != nil && g.strip.tracer != nil {
+			return int64(g.strip.tracer.ClockOffset)
+		}
+	}
+	return 0
+}
+
+// shiftLog applies that correction to the node's own log, which has the same clock.
+func (c *column) shiftLog(offset int64) {
+	for i := 0; offset != 0 && i < c.n; i++ {
+		if r := &c.rows[i]; r.time != 0 {
+			r.time += offset
+		}
+	}
+}
+
 // sharesClock reports whether the times of two lanes' messages can be subtracted without an offset.
 func (l *Lane) sharesClock(o *Lane) bool {
 	if l == nil || o == nil || l.hasLoggedMessages || o.hasLoggedMessages {

@@ -31,6 +31,13 @@ func (v *voterView) skipEchoes() {
 		return
 	}
 
+	if lost := v.findLostRetries(); lost != nil {
+		v.setSends(lost)
+		v.receipts = nil
+		v.replies = nil
+		return
+	}
+
 	if v.sendsOnlyEmpty() {
 		v.keepUpTo(v.s.Index - 1)
 		return
@@ -54,6 +61,26 @@ func (v *voterView) skipEchoes() {
 		v.setSends(withoutEmpty(v.l, v.sends))
 		v.receipts = withoutEmpty(v.f, v.receipts)
 	}
+}
+
+// findLostRetries returns the appends beyond the voter's log, if an earlier one has arrived and many of these do not. Each would have
+// brought another response, so a missing response to the earlier one is not the break: etcd drops all but the last of a Ready.
+func (v *voterView) findLostRetries() []int32 {
+	if len(v.receipts) == 0 || !v.f.isOfCalls() {
+		return nil
+	}
+
+	last, _ := v.f.LastAt(v.f.hi)
+	beyond := func(l *Lane, positions []int32) []int32 {
+		return slices.DeleteFunc(slices.Clone(positions), func(i int32) bool { return lastIndexCarried(l.rec(int(i))) <= last })
+	}
+
+	sends := beyond(v.l, v.sends)
+	many := healedFactor * v.pat.Rounds
+	if len(sends) <= many || len(beyond(v.f, v.receipts)) > 0 || v.l.rec(int(sends[many])).time+int64(minOverdue) > v.f.rec(v.f.hi-1).time {
+		return nil
+	}
+	return sends
 }
 
 // skipEchoesOfUnlogged is skipEchoes without the leader's appends. Only a rejection at an index that the voter is known to have

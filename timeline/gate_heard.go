@@ -182,7 +182,10 @@ func (v *voterView) acceptsHead() bool {
 func (v *voterView) areAltered(received []Proof) bool {
 	index := v.l.rec(received[0].I).index()
 	sent := slices.DeleteFunc(slices.Clone(v.replies), func(i int32) bool { return v.f.rec(int(i)).index() != index })
-	return v.f.BeginsWithBoot() && len(received) >= 2*len(sent)+v.pat.Rounds
+
+	// In a window they may be a backlog from before it, unless they are nearly all that arrive.
+	areOfWindow := v.f.isOfCalls() && len(received)+v.pat.Rounds >= len(v.heard)
+	return (v.f.BeginsWithBoot() || areOfWindow) && len(received) >= 2*len(sent)+v.pat.Rounds
 }
 
 // acksHeartbeat reports whether an accept of index responds to the empty appends that an implementation without MsgHeartbeat

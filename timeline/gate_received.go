@@ -220,6 +220,10 @@ func (v *voterView) voterCovers() (string, bool) {
 		return fmt.Sprintf("node %s's log may begin after the append", n), false
 	}
 
+	if v.f.isOfCalls() && v.f.End().Time() < (Proof{v.l, int(v.sends[0])}).Time() {
+		return fmt.Sprintf("node %s's trace ends before the append", n), false
+	}
+
 	bothOutlastTerm := v.f.Term() > v.term && len(v.f.Incarnations) == 1 && v.l.Term() > v.term
 	if v.pat.Complete || v.pat.Whole || bothOutlastTerm {
 		return "", true
@@ -280,7 +284,7 @@ func (v *voterView) beginsBefore() bool {
 	}
 
 	// A window of a trace begins with the voter's last index, and has every receipt of the appends that the leader repeats.
-	if last, ok := v.f.LastAt(v.f.hi); ok && last < v.p.HeadLast && v.f.traces("messages") && len(v.sends) >= v.pat.Rounds {
+	if last, ok := v.f.LastAt(v.f.hi); ok && last < v.p.HeadLast && v.f.Tracer() == "calltrace" && len(v.sends) >= v.pat.Rounds {
 		return true
 	}
 

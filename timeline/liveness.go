@@ -243,6 +243,13 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 		lag.Receipt, _ = f.Last(raftdiag.Received, f.hi)
 	}
 
+	// Equal heartbeats pair with any send, also with one from after the end of the follower's file.
+	if f.isOfCalls() && first < f.hi {
+		committed, _ := f.PlaceAt(lag.Committed.Time())
+		first = max(first, committed)
+		lag.Messages = min(lag.Messages, f.Count(raftdiag.Received, first, f.hi))
+	}
+
 	// A Ready loop may step many messages at once, and shows its commit index only in the next Ready. One or two more may
 	// have been prepared before.
 	awaitsReady := f.kinds[raftdiag.Ready] > 0 && f.Count(raftdiag.Ready, first, f.hi) < p.Rounds

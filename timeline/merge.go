@@ -63,6 +63,7 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 			s.restoreNumberedOrder(col)
 		} else {
 			forwards += s.dedupe(col)
+			col.shiftLog(findClockOffset(segments))
 		}
 
 		// Concatenate the files of a rotated log even if their timestamps overlap. A file is out of order only if it starts

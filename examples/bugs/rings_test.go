@@ -37,6 +37,7 @@ type diagnosis struct {
 	points      string // the failure point, or those that are left open
 	cause, line string
 	isUnsafe    bool
+	effects     string // the causes that a line of the program explains
 }
 
 func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
@@ -62,6 +63,11 @@ func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
 
 	if len(a.Deviations) > 0 && a.Deviations[0].Explains {
 		d.cause = a.Deviations[0].Rule
+		for _, other := range a.Deviations[1:] {
+			if other.Cause != nil {
+				d.effects += " " + *other.Cause
+			}
+		}
 		if at := a.Deviations[0].Location; at != nil {
 			d.line = fmt.Sprint(at.File, ":", at.Line)
 		}
@@ -78,7 +84,8 @@ func (d diagnosis) isWeakerThan(whole diagnosis) bool {
 
 	fitsState := d.state == whole.state || d.state == raftdiag.Open
 	fitsPoints := d.points == "" || !slices.ContainsFunc(strings.Fields(whole.points), excludes)
-	return fitsState && fitsPoints && isPart(d.cause, whole.cause) && isPart(d.line, whole.line) && (whole.isUnsafe || !d.isUnsafe)
+	fitsCause := isPart(d.cause, whole.cause) || slices.Contains(strings.Fields(whole.effects), d.cause)
+	return fitsState && fitsPoints && fitsCause && isPart(d.line, whole.line) && (whole.isUnsafe || !d.isUnsafe)
 }
 
 // TestRingLaws varies the recordings of TestRecordRings. With -artifacts, it keeps the files of each variant.
@@ -103,6 +110,8 @@ func TestRingLaws(t *testing.T) {
 				for seed := range *ringSeeds {
 					t.Run(fmt.Sprint(law.name, "-", seed), func(t *testing.T) {
 						got, text := diagnoseRings(t, vary(rings, rand.New(rand.NewPCG(seed, uint64(i))), law.variations))
+						got.effects = whole.effects
+
 						switch {
 						case got == whole:
 						case law.mayWeaken && got.isWeakerThan(whole):

@@ -84,7 +84,8 @@ func writeRings(t *testing.T, dir string, rings []ring) {
 			for end < len(r) && !r[end].isHeader {
 				end++
 			}
-			if err := os.WriteFile(filepath.Join(host, fmt.Sprintf("calls-%08d.jsonl", number)), r[:end].format(), 0o666); err != nil {
+			name := fmt.Sprintf("calls-raft-%d-%d-1-%010d.jsonl", i+1, gjson.Get("{"+r[0].rest, "call.started").Int(), number)
+			if err := os.WriteFile(filepath.Join(host, name), r[:end].format(), 0o666); err != nil {
 				t.Fatal(err)
 			}
 			r = r[end:]

@@ -69,7 +69,7 @@ func (dc *Decider) ofCalls(g *raftdiag.Group) (a raftdiag.Answer, others []raftd
 
 	case r.Cut != nil:
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace is cut, and shows no fault up to there.",
-			Steps: []raftdiag.AnswerStep{{Says: "Trace a shorter run, such as a single test, and pass its files unchanged."}}}
+			Steps: []raftdiag.AnswerStep{{Says: "Check that the disk has room, record again, and pass the files unchanged."}}}
 
 	case dc.failsWithoutStall(g):
 		a = ofUnexplainedFailure(g)

@@ -24,8 +24,8 @@ type floor struct {
 	time    raftdiag.Stamp
 }
 
-// OwnTime returns the time of c on the clock of its process, as a quote shows it.
-func (c *Call) OwnTime() raftdiag.Stamp { return c.Time - c.shift }
+// ownTime returns the time of c on the clock of its process.
+func (c *Call) ownTime() raftdiag.Stamp { return c.Time - c.shift }
 
 // alignClocks sets the corrections. The processes must be sorted.
 func (t *Trace) alignClocks() {
@@ -43,6 +43,12 @@ func (t *Trace) alignClocks() {
 	offsets, ok := solve(len(t.processes), slices.Concat(byMessages, sameClock))
 	if !ok {
 		offsets, _ = solve(len(t.processes), slices.Concat(byMessages, inOrder)) // the floors make up for what is left
+	}
+
+	// Most clocks are probably right.
+	median := slices.Sorted(slices.Values(offsets))[(len(offsets)-1)/2]
+	for i := range offsets {
+		offsets[i] -= median
 	}
 
 	pairs = slices.DeleteFunc(pairs, func(p pair) bool { return !p.created.isJudged || !p.stepped.isJudged })

@@ -91,7 +91,7 @@ func TestAmbiguousPairsMoveNothing(t *testing.T) {
 
 	h.join(t, 2)
 	for c := range h.trace.Calls() {
-		if moved := time.Duration(c.Time - c.OwnTime()); moved > 2*time.Millisecond {
+		if moved := time.Duration(c.Time - c.ownTime()); moved > 2*time.Millisecond {
 			t.Fatalf("line %d moves by %v", c.Pos.Line, moved)
 		}
 	}

@@ -35,8 +35,10 @@ type Cluster struct {
 	hasLaterWork bool           // calls after the cutoff concern safety
 	isReplaced   bool           // as IsFinished, whenever the test failed
 
-	end    raftdiag.Stamp // of its last process
-	latest map[raftdiag.NodeID]*Instance
+	end         raftdiag.Stamp // of its last process
+	commonStart raftdiag.Stamp // of the last instance whose creation is missing
+	commit      raftdiag.Index // the highest
+	latest      map[raftdiag.NodeID]*Instance
 
 	number        int // in Trace.Clusters
 	siblingNumber int // in Siblings
@@ -124,6 +126,10 @@ func (c *Cluster) complete() {
 		c.Calls += n.calls
 		c.IsHeadless = c.IsHeadless || n.Creation == nil || n.process.isHeadless
 		c.IsWindow = c.IsWindow || n.IsResumed() || n.process.isWindow
+		c.commit = max(c.commit, n.Commit)
+		if n.IsResumed() && n.End-n.Start >= shortestWindow {
+			c.commonStart = n.Start
+		}
 		c.end = max(c.end, n.process.end)
 	}
 

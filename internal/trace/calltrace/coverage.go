@@ -15,6 +15,9 @@ import (
 // inFlight is how long a message may be under way on a working link, on a busy machine.
 const inFlight = raftdiag.Stamp(time.Second)
 
+// shortestWindow is the least that can show a stall. A shorter file must not hide what the others show.
+const shortestWindow = raftdiag.Stamp(5 * time.Second)
+
 // IsResumed reports whether the trace of n begins after its creation.
 func (n *Instance) IsResumed() bool { return n.Creation == nil || n.Creation.IsCheckpoint }
 
@@ -36,26 +39,36 @@ func (c *Call) isAfterFileOf(id raftdiag.NodeID) bool {
 	return peer != nil && peer.process.end < c.Time
 }
 
+// isInCommonPart reports whether the timeline gets c. It begins with the last ring. A file that ends before then still counts if
+// its node has died, or nothing has committed since.
+func (c *Call) isInCommonPart() bool {
+	n := c.Instance
+	if start := n.Cluster.commonStart; n.Next != nil || n.End >= start+inFlight || n.Start >= start {
+		return c.Time >= start
+	}
+	return !n.EndsEarly || n.Commit == n.Cluster.commit
+}
+
 // findEarlyEnds marks the instances that went on after their files end. c must be complete.
 func (c *Cluster) findEarlyEnds() {
-	lastHeard := map[raftdiag.NodeID]raftdiag.Stamp{}
-	var lastResumed raftdiag.Stamp
-	for _, n := range c.Instances {
-		if n.IsResumed() {
-			lastResumed = n.Start
+	ending := filter(c.Instances, func(n *Instance) bool { return n.Next == nil && n.droppedAt == 0 && n.process.end < c.end })
+
+	for _, n := range ending {
+		var lastHeard raftdiag.Stamp
+		for _, peer := range c.Instances {
+			lastHeard = max(lastHeard, peer.lastHeard[n.ID])
 		}
-		for id, at := range n.lastHeard {
-			lastHeard[id] = max(lastHeard[id], at)
-		}
+		n.isHeardLater = lastHeard > n.process.end
+		n.EndsEarly = lastHeard > n.process.end+inFlight || n.process.gap != nil && c.Gap == nil
 	}
 
-	for _, n := range c.Instances {
-		if n.Next != nil || n.droppedAt != 0 {
-			continue
+	// Only a leader hears its followers. If it does until its own file ends early, nothing suggests that they have stopped since.
+	for _, leader := range filter(ending, func(n *Instance) bool { return n.EndsEarly }) {
+		for _, n := range ending {
+			if leader.lastHeard[n.ID] > leader.process.end-inFlight && n.process.end < c.end-inFlight {
+				n.EndsEarly = true
+			}
 		}
-		n.isHeardLater = lastHeard[n.ID] > n.process.end
-		n.EndsEarly = lastHeard[n.ID] > n.process.end+inFlight || n.process.gap != nil && c.Gap == nil
-		n.isOutdated = n.EndsEarly && n.End < lastResumed+inFlight
 	}
 }
 

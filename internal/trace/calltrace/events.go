@@ -35,8 +35,8 @@ func (t *Trace) Finish() (notes []string, err error) {
 	}
 
 	// Synchronised clocks differ by some milliseconds, which no reader of the timestamps needs to know.
-	if slices.ContainsFunc(t.processes, func(p *process) bool { return time.Duration(p.clock.offset) > time.Second/10 }) {
-		notes = append(notes, "the clocks of the traces differ, so their calls were ordered by the messages between them")
+	if slices.ContainsFunc(t.processes, func(p *process) bool { return time.Duration(p.clock.offset).Abs() > time.Second/10 }) {
+		notes = append(notes, "the clocks of the traces differ, so their times were corrected by the messages between them")
 	}
 	return notes, nil
 }
@@ -67,8 +67,13 @@ func (t *Trace) Emit() {
 		}
 
 		seenCalls[n.Cluster.number]++
-		v.isMuted = n.Cluster.Calls-seenCalls[n.Cluster.number] >= MostEmitted || n.isOutdated
+		wasMuted := v.isMuted
+		v.isMuted = n.Cluster.Calls-seenCalls[n.Cluster.number] >= MostEmitted || !c.isInCommonPart()
 		v.call = c
+		if wasMuted && !v.isMuted && n.Cluster.IsWindow {
+			v.emitState()
+		}
+
 		if n.IsHashicorp() {
 			v.convertHashicorp()
 		} else {
@@ -126,7 +131,7 @@ func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, fields event) {
 	e.Kind = kind
 	e.Set = set
 	e.Pos = c.Pos
-	e.Time = c.OwnTime()
+	e.Time = c.Time
 	e.Node = c.Instance.ID
 	e.Group = c.Instance.Cluster.Name
 	e.Trace.Seq = v.lastSeq
@@ -139,10 +144,19 @@ func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, fields event) {
 	c.segment.emit(e)
 }
 
+// emitState begins the events of a node in the middle of its life.
+func (v *converter) emitState() {
+	s := &v.state
+	v.emit(raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast|raftdiag.HasApplied,
+		event{Role: s.Role, Message: header{Term: s.Term, Commit: s.Commit}, Last: max(s.Last, s.Commit), Applied: s.Applied})
+	v.emitStoring()
+}
+
 // tracer describes the events of n. Those of hashicorp/raft are the ones that its adapter would write.
 func (n *Instance) tracer() *raftdiag.Tracer {
+	tracer := &raftdiag.Tracer{Name: TracerName, Process: n.process.number, ClockOffset: n.process.clock.offset}
 	if n.IsHashicorp() {
-		return &raftdiag.Tracer{Name: "hashicorptrace", Process: n.process.number}
+		tracer.Name = "hashicorptrace"
 	}
-	return &raftdiag.Tracer{Name: TracerName, Process: n.process.number}
+	return tracer
 }

@@ -95,8 +95,9 @@ func (v *converter) convertCheckpoint() {
 		s.Role = c.Role
 	case SetCommit:
 		s.Commit = c.Index
-		v.emit(raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast,
-			event{Role: s.Role, Message: header{Term: s.Term, Commit: s.Commit}, Last: max(s.Last, s.Commit)})
+		v.emitState()
+	case Dispatch:
+		v.lastDispatch = c.Details
 	}
 }
 
@@ -205,10 +206,20 @@ func (v *converter) convertRPC() {
 	v.emit(rpcKinds[c.Op], set, e)
 }
 
+// emitStoring shows that entries have arrived whose receipt precedes a window.
+func (v *converter) emitStoring() {
+	if n := len(v.storing); n > 0 {
+		v.emit(raftdiag.LogRow, raftdiag.HasLast, event{Last: v.storing[n-1].Index})
+	}
+}
+
 func (v *converter) convertEnter() {
 	switch c := v.call; c.Method {
 	case StoreLogs:
 		v.storing = c.Entries
+		if c.IsCheckpoint {
+			v.emitStoring()
+		}
 		if v.state.Role != raftdiag.Leader {
 			return
 		}
@@ -231,6 +242,9 @@ func (v *converter) convertEnter() {
 func (v *converter) convertReturn() {
 	c := v.call
 	e := event{Text: c.Error}
+	if c.Method == StoreLogs {
+		defer func() { v.storing = nil }()
+	}
 
 	switch {
 	case c.Method == GetLog:
@@ -249,6 +263,7 @@ func (v *converter) convertReturn() {
 		v.emit(raftdiag.StorageFailed, raftdiag.HasText, e)
 	case c.Method == StoreLogs && len(v.storing) > 0:
 		last := v.storing[len(v.storing)-1]
+		v.state.Last = last.Index
 		e.Index = last.Index
 		e.Term = last.Term
 		e.Count = uint64(len(v.storing))

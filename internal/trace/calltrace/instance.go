@@ -38,7 +38,6 @@ type Instance struct {
 	// For coverage.go.
 	initial      extent
 	lastHeard    map[raftdiag.NodeID]raftdiag.Stamp // its last Step of a message from each node
-	isOutdated   bool                               // it went on, but its file ends before that of a peer begins
 	isHeardLater bool                               // a peer stepped its message after its file ends
 
 	// The evidence by which it is joined.

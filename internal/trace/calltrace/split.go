@@ -157,7 +157,7 @@ type processCopy struct {
 func (w *writer) write(c *Call) {
 	copied := w.copies[c.process]
 	if copied == nil {
-		copied = &processCopy{started: c.OwnTime(), segment: c.segment}
+		copied = &processCopy{started: c.ownTime(), segment: c.segment}
 		w.copies[c.process] = copied
 	}
 
@@ -166,11 +166,11 @@ func (w *writer) write(c *Call) {
 	if isAfterHole {
 		copied.lastSeq++
 		header := fmt.Sprintf(`{"pid":%d,"op":%q,"started":%d}`, c.pid, Segment, int64(copied.started))
-		w.write(&Call{process: c.process, segment: c.segment, Time: c.OwnTime(), raw: header})
+		w.write(&Call{process: c.process, segment: c.segment, Time: c.ownTime(), raw: header})
 	}
 
 	copied.lastSeq++
-	e := raftdiag.Event{Kind: raftdiag.Called, Time: c.OwnTime(), Node: c.node,
+	e := raftdiag.Event{Kind: raftdiag.Called, Time: c.ownTime(), Node: c.node,
 		Trace: raftdiag.EventTrace{Seq: copied.lastSeq, Site: c.Site, Call: &c.raw}}
 
 	w.buffer = append(e.AppendJSON(w.buffer), '\n')

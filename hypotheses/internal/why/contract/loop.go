@@ -298,6 +298,8 @@ func (n *node) checkHeldReady() bool {
 	rule := readyHeld
 	switch {
 	case held > longSilence || n.timeoutsSince(b.moment) >= longOverdue:
+	case held < overdueTime && n.Shortfall() > 0: // its peers have ticked after its file or its process ended
+		return false
 	case n.cluster.clock-n.readyTaken.clock >= overdueTicks:
 		rule = rule.brief() // tests fail faster than a loop becomes overdue
 	default:

@@ -172,11 +172,20 @@ func (r *Result) Describe(o check.Options) *check.Calls {
 func (r *Result) listLeads(library raftdiag.System, o check.Options) (leads []check.Lead) {
 	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
 		lead := check.Lead{Deviation: d.report(library, o), Reach: d.touches, MayStall: d.rule.mayStall}
+		lead.StopsWrites = r.stopsWrites(d)
 		lead.IsBrief = d.rule.isBrief
 		lead.IsFatal = d.at.Panic != "" || hasPanickedWith(d.at, o.Failure)
 		leads = append(leads, lead)
 	}
 	return leads
+}
+
+// stopsWrites covers the blocked callbacks of hashicorp/raft, where a window may not show the write that waits for them.
+func (r *Result) stopsWrites(d *deviation) bool {
+	if d.rule.Name != callbackBlocked.Name || d.level != fault {
+		return false
+	}
+	return slices.Contains(d.nodes, r.progress.Leader) || d.at.Method == calltrace.StoreLogs && r.progress.LacksQuorumWithout(d.nodes)
 }
 
 // hasPanickedWith reports whether the error of c is in the message of a panic that followed at once.
@@ -260,7 +269,7 @@ func (d *deviation) quoteProof(o check.Options) (quotes []raftdiag.Quote) {
 }
 
 func quote(c *call, o check.Options) raftdiag.Quote {
-	q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.OwnTime().String()}
+	q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.Time.String()}
 	if o.Text != nil {
 		q.Text = o.Text(c.Pos)
 	}

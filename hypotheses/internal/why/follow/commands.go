@@ -185,7 +185,7 @@ func (r *Result) listSkips() (sites []*site, bySite map[*site][]skip) {
 
 			// A node that is being stopped leaves its work, and a state machine with a disk of its own skips the start of the log.
 			hasGoneOn := n.lastAdvance.call != nil && n.lastAdvance.Time > o.ready.Time && n.hasWaited(o.ready, repeatTicks)
-			mayBeLegal := n.IsResumed() && n.lastUse == nil // nothing shows how it applies a command
+			mayBeLegal := n.Creation == nil && n.lastUse == nil // without a checkpoint, nothing shows how it applies a command
 			if !hasGoneOn || c.index < n.firstUsed || mayBeLegal {
 				continue
 			}

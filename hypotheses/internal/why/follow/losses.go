@@ -119,7 +119,7 @@ func (r *Result) findEnds() map[Link][]lost {
 		}
 
 		link := (Link{p.From, p.To})
-		if e.site != nil {
+		if e.site != nil && r.isInFiles(p, e) {
 			byLink[link] = append(byLink[link], lost{p, e, cmp.Or(inbound, outbound)})
 		}
 	}
@@ -131,6 +131,21 @@ func (r *Result) findEnds() map[Link][]lost {
 		})
 	}
 	return byLink
+}
+
+// isInFiles reports whether the traces show that a message ends at e. After the end of the recipient's file, they do so only for an
+// append that its sender drops, and for which it gets no acknowledgement.
+func (r *Result) isInFiles(p *pending, e end) bool {
+	to := r.nodes[p.To]
+	return !to.EndsEarly || p.first.Time <= to.End || p.Type == raftdiag.MsgApp && e.isFinal() && !e.isSent
+}
+
+// findWitness returns the node whose trace shows for how long m has been missed.
+func (r *Result) findWitness(m lost) *node {
+	if to := r.nodes[m.To]; !to.EndsEarly || m.first.Time <= to.End {
+		return to
+	}
+	return r.nodes[m.From]
 }
 
 // chooseEnd returns the needed messages of one type on a link that share the most frequent end, or nil if none is overdue.
@@ -162,7 +177,7 @@ func (r *Result) chooseEnd(onLink []lost, kind raftdiag.MessageType, test raftdi
 
 	// Patience allows for a message in flight, and for a retry. A failed test in which nothing ever arrived has had neither.
 	isBeyondRepair := test == raftdiag.TestFailed && oldest.fate == dropped && len(r.lastStep) == 0
-	if !isBeyondRepair && !to.hasWaited(oldest.first, ticks) {
+	if !isBeyondRepair && !r.findWitness(oldest).hasWaited(oldest.first, ticks) {
 		return nil
 	}
 	if !oldest.isFinal() && r.isBacklogged(oldest.pending) {

@@ -3,6 +3,7 @@ package follow
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
@@ -85,10 +86,6 @@ func (r *Result) noteCreated(ready moment) {
 	}
 
 	for _, m := range slices.Concat(ready.Messages, ready.PersistedMessages) {
-		if to := r.nodes[m.To]; to != nil && to.EndsEarly && ready.Time > to.End {
-			continue // no file has its Step
-		}
-
 		h := m.Header()
 		p := r.pending[h]
 		if p == nil && (len(r.pending) >= mostPending || h.From == h.To) {
@@ -115,7 +112,7 @@ func (r *Result) noteStepped(n *node, c *call) {
 		r.stepped.Put(h, arrival{isKnown: true, isUnique: p.count == 1 && !r.stepped.Get(h).isKnown})
 		r.lastCrossing[Link{h.From, h.To}] = crossing{p.first, n.last}
 		delete(r.pending, h)
-	} else if from := r.nodes[h.From]; !r.stepped.Get(h).isKnown && (from == nil || from.Covers(c)) {
+	} else if !r.stepped.Get(h).isKnown && r.mayBeChanged(h, c) {
 		r.changed[routeOf(h)] = c
 	}
 
@@ -134,6 +131,12 @@ func (r *Result) noteStepped(n *node, c *call) {
 		}
 		r.progress[h.From] = from
 	}
+}
+
+// mayBeChanged takes the Step of a message that no Ready had. That is normal after the end of the sender's file, unless it began before.
+func (r *Result) mayBeChanged(h calltrace.Header, step *call) bool {
+	from, last := r.nodes[h.From], r.changed[routeOf(h)]
+	return from == nil || from.Covers(step) || last != nil && time.Duration(step.Time-last.Time) < patience
 }
 
 func (r *Result) addMessagePaths(rec *record) {
@@ -219,6 +222,11 @@ func (r *Result) isBacklogged(p *pending) bool {
 
 // isOvertaken reports whether the link of p has delivered a later message.
 func (r *Result) isOvertaken(p *pending) bool {
+	// After the end of the recipient's file, its responses show that.
+	if c := r.lastStep[route{p.To, p.From, raftdiag.MsgHeartbeatResp}]; c != nil && r.nodes[p.To].EndsEarly {
+		return time.Duration(c.Time-p.first.Time) > patience
+	}
+
 	last, ok := r.lastCrossing[Link{p.From, p.To}]
 	return ok && last.created.Time > p.first.Time
 }

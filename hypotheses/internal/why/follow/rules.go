@@ -87,7 +87,7 @@ func names(nodes []nodeID) []string {
 // addProof quotes lines of the trace about a node.
 func addProof(d *raftdiag.Deviation, o check.Options, id nodeID, lines ...*calltrace.Call) {
 	for _, c := range lines {
-		q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.OwnTime().String()}
+		q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.Time.String()}
 		if o.Text != nil {
 			q.Text = o.Text(c.Pos)
 		}
