@@ -278,7 +278,9 @@ func (v *voterView) voteFor() int {
 // heartbeat, its own start, or its vote.
 func (v *voterView) beginsBefore() bool {
 	for _, i := range v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, raftdiag.MsgApp})) {
-		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast {
+		r := v.f.rec(int(i))
+		isHeartbeat := v.f.isOfCalls() && lastIndexCarried(r) == 0 // hashicorp/raft answers those even while its loop is blocked
+		if r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast && !isHeartbeat {
 			return true
 		}
 	}

@@ -37,7 +37,7 @@ type diagnosis struct {
 	points      string // the failure point, or those that are left open
 	cause, line string
 	isUnsafe    bool
-	effects     string // the causes that a line of the program explains
+	effects     string // what the report finds beside that line; naming only one of those is weaker
 }
 
 func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
@@ -63,11 +63,7 @@ func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
 
 	if len(a.Deviations) > 0 && a.Deviations[0].Explains {
 		d.cause = a.Deviations[0].Rule
-		for _, other := range a.Deviations[1:] {
-			if other.Cause != nil {
-				d.effects += " " + *other.Cause
-			}
-		}
+		d.effects = strings.Join(listCauses(&report.Groups[0]), " ")
 		if at := a.Deviations[0].Location; at != nil {
 			d.line = fmt.Sprint(at.File, ":", at.Line)
 		}
@@ -75,6 +71,21 @@ func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
 		d.cause = *a.Cause
 	}
 	return d, a.Headline + " " + a.Because
+}
+
+// listCauses returns all the causes that a report finds in a group.
+func listCauses(g *raftdiag.Group) (names []string) {
+	for _, d := range g.Replay.Deviations {
+		if d.Cause != nil {
+			names = append(names, *d.Cause)
+		}
+	}
+	for _, e := range g.Episodes {
+		for _, c := range e.Causes {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }
 
 // isWeakerThan reports whether d leaves out parts of whole, and contradicts none.

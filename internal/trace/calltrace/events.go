@@ -149,7 +149,6 @@ func (v *converter) emitState() {
 	s := &v.state
 	v.emit(raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast|raftdiag.HasApplied,
 		event{Role: s.Role, Message: header{Term: s.Term, Commit: s.Commit}, Last: max(s.Last, s.Commit), Applied: s.Applied})
-	v.emitStoring()
 }
 
 // tracer describes the events of n. Those of hashicorp/raft are the ones that its adapter would write.

@@ -206,20 +206,10 @@ func (v *converter) convertRPC() {
 	v.emit(rpcKinds[c.Op], set, e)
 }
 
-// emitStoring shows that entries have arrived whose receipt precedes a window.
-func (v *converter) emitStoring() {
-	if n := len(v.storing); n > 0 {
-		v.emit(raftdiag.LogRow, raftdiag.HasLast, event{Last: v.storing[n-1].Index})
-	}
-}
-
 func (v *converter) convertEnter() {
 	switch c := v.call; c.Method {
 	case StoreLogs:
 		v.storing = c.Entries
-		if c.IsCheckpoint {
-			v.emitStoring()
-		}
 		if v.state.Role != raftdiag.Leader {
 			return
 		}
@@ -242,9 +232,6 @@ func (v *converter) convertEnter() {
 func (v *converter) convertReturn() {
 	c := v.call
 	e := event{Text: c.Error}
-	if c.Method == StoreLogs {
-		defer func() { v.storing = nil }()
-	}
 
 	switch {
 	case c.Method == GetLog:

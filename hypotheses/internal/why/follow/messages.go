@@ -215,8 +215,14 @@ func (r *Result) isSteppedSince(p *pending) bool {
 
 // isBacklogged reports whether the link of p is only slow: it still delivers messages that are older than p.
 func (r *Result) isBacklogged(p *pending) bool {
-	last, ok := r.lastCrossing[Link{p.From, p.To}]
+	// Equal heartbeats pair with the newest of them, however long they have been queued. The indexes of an append show its age.
 	to := r.nodes[p.To]
+	isOlder := func(m *calltrace.Message) bool { return m.Index < p.Index || m.Commit < p.Commit }
+	if c := r.lastStep[routeOf(p.Header)]; c != nil && isOlder(c.Message) && c.Time > p.first.Time {
+		return time.Duration(to.last.Time-c.Time) < patience
+	}
+
+	last, ok := r.lastCrossing[Link{p.From, p.To}]
 	return ok && last.created.Time <= p.first.Time && !to.hasWaited(last.stepped, to.ElectionTick)
 }
 

@@ -62,3 +62,19 @@ func TestStepBeyondFile(t *testing.T) {
 		t.Errorf("got the loss %q", got)
 	}
 }
+
+func TestBacklogBehindEqualHeartbeats(t *testing.T) {
+	const older = `["MsgApp",1,2,1,1,3,3,0,false,0,0,[],null]`
+
+	s := newScript("etcd-raft", false)
+	s.call(1, "ready", `,"messages":[`+older+`]`)
+	s.lose("bind10 queue11")
+	s.tick(20, 1, 2)
+	s.call(2, "step", `,"message":`+older)
+	s.call(1, "ready", `,"messages":[`+heartbeat+`]`)
+	s.call(2, "step", `,"message":`+heartbeat)
+
+	if got := describe(s.find(t, raftdiag.NoTest).Losses); got != "" {
+		t.Errorf("got the loss %q", got)
+	}
+}
