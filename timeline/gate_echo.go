@@ -33,6 +33,7 @@ func (v *voterView) skipEchoes() {
 
 	if lost := v.findLostRetries(); lost != nil {
 		v.setSends(lost)
+		v.p.HeadLast = lastIndexCarried(v.l.rec(int(lost[0])))
 		v.receipts = nil
 		v.replies = nil
 		return

@@ -5,8 +5,10 @@ package main
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -101,9 +103,19 @@ func recordRings(t *testing.T, r run, binary, to string) error {
 		return err
 	}
 
+	// Stacks, and the calls that other modules make, have absolute paths.
+	root, _ := filepath.Abs("..") // the build has used it
+	goRoot, err := exec.Command("go", "env", "GOROOT").Output()
+	if err != nil {
+		return err
+	}
+	local := strings.NewReplacer(root, "/raftdiag", strings.TrimSpace(string(goRoot)), "/go")
+	moduleCache := regexp.MustCompile(`/[\w./-]+/pkg/mod/`)
+
 	files := map[string][]byte{}
 	for i, lines := range readRings(t, calls) {
-		files[fmt.Sprintf("calls-%d.log", i+1)] = lines.until(c.ended).format()
+		text := moduleCache.ReplaceAllString(string(lines.until(c.ended).format()), "/go/pkg/mod/")
+		files[fmt.Sprintf("calls-%d.log", i+1)] = []byte(local.Replace(text))
 	}
 	return store(to, files)
 }

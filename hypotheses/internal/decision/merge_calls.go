@@ -25,6 +25,10 @@ func mergeWithCalls(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings)
 	absent := logs.Members.AbsentVoters()
 	members.Share(g, logs)
 
+	// Their episodes are then routine, and would read as incidents beside the trace.
+	if claim.State == raftdiag.Fine {
+		return
+	}
 	if !answer.IsFailing(claim) || isRefutedByCalls(claim, absent, g, logs) || !saysMoreThanCalls(claim, g, logs) {
 		addSymptoms(g, logs)
 		return

@@ -83,3 +83,17 @@ func TestLogsBesideCalls(t *testing.T) {
 		}
 	}
 }
+
+func TestRoutineLogsAddNoIncident(t *testing.T) {
+	for state, want := range map[raftdiag.AnswerState]int{raftdiag.Fine: 0, raftdiag.Recovered: 1} {
+		s := newTracedServer()
+		s.trace.Episodes = nil
+		s.logs.Episodes[0].Causes = []raftdiag.Cause{{Name: causes.Overloaded}}
+		s.claim.State = state
+
+		mergeWithCalls(&s.trace, &serverlogs.Result{Group: s.logs, End: &check.Result{Claim: &s.claim}}, check.Endings{})
+		if got := len(s.trace.Episodes); got != want {
+			t.Errorf("logs that are %s add %d episodes", state, got)
+		}
+	}
+}

@@ -22,10 +22,10 @@ var stacks = map[string]stack{
 		{"internal/process/abort", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
 			"internal/testrun/godump", "internal/privacy/secrets", "internal/text/shell", "internal/trace/shim",
 			"systems", "status", "diff", "raftlog", "examples"},
-		{"internal/limit", "internal/majority", "internal/rule"},
+		{"internal/errclass", "internal/limit", "internal/majority", "internal/rule"},
 		{"internal/testrun/testfail"},
 		{"internal/process/interrupt", "internal/process/spool", "internal/tested", "internal/testrun/testrecord"},
-		{"internal/trace/calltrace", "internal/errclass", "internal/pipestatus", "internal/mistakes", "internal/nodenames",
+		{"internal/trace/calltrace", "internal/pipestatus", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/testrun/stacks", "cluster"},
 		{"internal/privacy/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.

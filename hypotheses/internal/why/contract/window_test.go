@@ -51,3 +51,25 @@ func TestEarlierWindow(t *testing.T) {
 		}
 	}
 }
+
+// One response is missing, and then no append arrives that would have brought another.
+func TestLostRetriesOutrankOneResponse(t *testing.T) {
+	appendOf := func(i int) string {
+		return fmt.Sprintf(`["MsgApp",1,2,1,1,%d,0,0,false,0,0,[[%d,1,0,7,0]],null]`, i-1, i)
+	}
+
+	script := `etcd: 2 new Term=1 Lead=1; 1 new Term=1; 1 tick Role="Leader" Lead=1;`
+	for i := 1; i <= 14; i++ {
+		script += fmt.Sprintf("1 propose Last=%[1]d; 1 ready number=%[1]d messages=[%[2]s,MsgHeartbeat(1,2,1,0)]; 1 advance number=%[1]d;",
+			i, appendOf(i))
+		if i == 1 {
+			script += "2 step Last=1 message=" + appendOf(1) + "; 2 ready number=1 messages=[MsgAppResp(2,1,1,1)]; 2 advance number=1;"
+		}
+		script += "2 step message=MsgHeartbeat(1,2,1,0); wait;"
+	}
+
+	a := judge(t, raftdiag.NoTest, save(t, expand(script))).Answer
+	if !slices.Equal(a.OpenPoints, []string{"no-broadcast", "no-delivery"}) {
+		t.Errorf("got %s", a.Headline)
+	}
+}
