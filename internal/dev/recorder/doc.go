@@ -7,5 +7,7 @@
 //	idle    prints a line, and keeps the nodes running until it reads one
 //	kill    sends itself SIGKILL
 //
+// TestWatch instead follows three processes with raftdiag watch.
+//
 // The tests have the build tag long. TestRust also needs the settings of .ci/cargo-env. -short leaves out the slow cases.
 package recorder
