@@ -356,7 +356,7 @@ func (b *block) parse(p *reader) {
 		if status.Opens(line) && b.readStatusOutput(p, len(b.data)-len(rest), &rest) {
 			continue
 		}
-		if isRustcHead(line) && b.skipRustcDiagnostic(&rest) || isOfLibtest(line) {
+		if mayBeOfCargo(line) && (isRustcHead(line) && b.skipRustcDiagnostic(&rest) || isOfLibtest(line)) {
 			continue
 		}
 		if b.damage != NoDamage || ascii.HasSuffix(line, "…") {

@@ -96,3 +96,8 @@ func openRustcDiagnostic(data []byte) int {
 	}
 	return len(data)
 }
+
+// mayBeOfCargo reports whether a line has a first byte that isRustcHead or isOfLibtest accepts. Unlike those, it is inlined.
+func mayBeOfCargo(line []byte) bool {
+	return len(line) > 0 && (line[0] == 'w' || line[0] == 'e' || line[0] == 't' || line[0] == 0x1b)
+}

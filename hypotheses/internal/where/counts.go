@@ -52,7 +52,13 @@ func (f fact) after(prefix string) fact {
 type followers []raftdiag.Place
 
 func (list followers) where(keep func(*raftdiag.Place) bool) followers {
-	return slices.DeleteFunc(slices.Clone(list), func(f raftdiag.Place) bool { return !keep(&f) })
+	kept := list[:0:0]
+	for i := range list { // the address of a copy would move each Place to the heap
+		if keep(&list[i]) {
+			kept = append(kept, list[i])
+		}
+	}
+	return kept
 }
 
 // with returns those that have one of some statuses.
