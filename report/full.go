@@ -203,7 +203,7 @@ func (f *fullReport) otherProcedures(h head) {
 	var list []screen.Procedure
 	g := h.group
 	question := g.ToDecide
-	if e := answer.ShownEpisode(h.answer, g); e != nil {
+	if e := g.WorstEpisode(); e != nil {
 		question = cmp.Or(e.ToDecide, question)
 		hasProbe := question != nil && question.Run != ""
 		for _, m := range e.Remedies {

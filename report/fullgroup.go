@@ -28,7 +28,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		f.writeOtherAnswer(h)
 	}
 
-	e := answer.ShownEpisode(h.answer, g)
+	e := g.WorstEpisode()
 	if e == nil && len(g.Violations) == 0 {
 		f.writeSentence(g.Summary)
 	}

@@ -26,13 +26,13 @@ var (
 
 func gateRank(name string) int { return slices.Index(gateNames, name) }
 
-// Worst returns the group and the episode that summarise a report: those that its answer is about. Either may be nil.
+// Worst returns the group that the report's answer is about, and that group's worst episode. Either may be nil.
 func Worst(r *raftdiag.Report) (*raftdiag.Group, *raftdiag.Episode) {
 	g := answer.MainGroup(r)
 	if g == nil {
 		return nil, nil
 	}
-	return g, answer.ShownEpisode(g.Answer, g)
+	return g, g.WorstEpisode()
 }
 
 // groupsWorstFirst returns the groups, worst first and otherwise in their original order.

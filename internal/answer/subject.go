@@ -11,7 +11,8 @@ import (
 // its verdict about the worst that happened in them. If group a has recovered from an outage and group b still has a lagging
 // follower, the answer is about b, and the verdict about a.
 //
-// The decision chooses the subject of the answer. Every output looks that choice up here, and ranks nothing itself.
+// The decision chooses the subject of the answer. Outputs look that choice up here. The full report also explains the verdict, and
+// so describes [raftdiag.Group.WorstEpisode]: for servers' logs, the answer's own episode may only restate the first screen.
 
 // MainGroup returns the group that the report's answer is about, or without an answer [GroupOfVerdict].
 func MainGroup(r *raftdiag.Report) *raftdiag.Group {
@@ -34,7 +35,7 @@ func GroupOfVerdict(r *raftdiag.Report) *raftdiag.Group {
 	return worst
 }
 
-// ShownEpisode returns the episode that an output describes in detail: the one that a names, or else [MainEpisode]. a may be nil.
+// ShownEpisode returns the episode that a diagram draws: the one that a names, or else [MainEpisode]. a may be nil.
 func ShownEpisode(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 	if e := namedEpisode(a, g); e != nil {
 		return e
