@@ -27,6 +27,7 @@ var ringLaws = []struct {
 	{"clocks", []variation{shiftClock}, false},
 	{"ends", []variation{copyEarly}, true},
 	{"window", []variation{keepTenSeconds}, true},
+	{"starts", []variation{wrapAnywhere}, true},
 	{"hole", []variation{keepBothEnds, copyEarly}, true},
 	{"all", []variation{keepTenSeconds, copyEarly, shiftClock}, true},
 }

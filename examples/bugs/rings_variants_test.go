@@ -133,6 +133,11 @@ func keepTenSeconds(r ring, end time.Time, _ *rand.Rand) ring {
 	return r.since(end.Add(-10 * time.Second))
 }
 
+// wrapAnywhere lets the rings begin at different times, such as in the middle of a rolling restart.
+func wrapAnywhere(r ring, end time.Time, rng *rand.Rand) ring {
+	return r.since(end.Add(-10*time.Second - time.Duration(rng.Int64N(int64(25*time.Second)))))
+}
+
 // keepBothEnds leaves a hole, as a ring does that keeps the start of a stall.
 func keepBothEnds(r ring, end time.Time, rng *rand.Rand) ring {
 	newest := keepTenSeconds(r, end, rng)

@@ -125,7 +125,8 @@ func (v *converter) convertRefusal(r *Record) {
 
 	for j, h := range r.Headers {
 		isFirst := !slices.ContainsFunc(r.Headers[:j], func(o Header) bool { return o.To == h.To })
-		if isFirst && v.call.isAfterFileOf(h.To) {
+		isUnheard := r.Of.IsResumed() && r.Of.lastHeard[h.To] == 0 // then no message relates the peer's clock
+		if isFirst && (isUnheard || v.call.isAfterFileOf(h.To)) {
 			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText, event{Progress: raftdiag.Progress{Peer: h.To}, Text: r.Errors[i].Text})
 		}
 	}

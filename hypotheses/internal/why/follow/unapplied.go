@@ -2,12 +2,13 @@ package follow
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
@@ -57,9 +58,8 @@ func (n *node) findWaiting() *outcome {
 
 // findUnapplied returns one deviation for all the running nodes whose commands wait.
 func (r *Result) findUnapplied(o check.Options) []raftdiag.Deviation {
-	ids := slices.DeleteFunc(slices.Sorted(maps.Keys(r.nodes)), func(id nodeID) bool {
-		return !r.isRunning(r.nodes[id]) || r.nodes[id].findWaiting() == nil
-	})
+	running := generic.Filter(generic.SortedKeys(r.nodes), func(id nodeID) bool { return r.isRunning(r.nodes[id]) })
+	ids := generic.Filter(running, func(id nodeID) bool { return r.nodes[id].findWaiting() != nil })
 	if len(ids) == 0 {
 		return nil
 	}
@@ -81,6 +81,6 @@ func (r *Result) findUnapplied(o check.Options) []raftdiag.Deviation {
 	d.Explains = true
 	d.Level = raftdiag.FaultLevel
 	d.Certainty = raftdiag.Likely
-	d.StopsWrites = len(ids) >= max(len(r.nodes), len(n.Conf.Voters))
+	d.StopsWrites = len(ids) == len(running) && majority.Reached(len(ids), len(n.Conf.Voters))
 	return []raftdiag.Deviation{d}
 }
