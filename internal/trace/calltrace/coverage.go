@@ -29,8 +29,13 @@ func (n *Instance) ShowsCreation(c *Call) bool {
 
 // Covers reports whether the trace of n goes on until a call of another instance.
 func (n *Instance) Covers(c *Call) bool {
-	// The end of a file is known only to within the latency of the messages that relate the clocks.
-	return n.SharesProcess(c.Instance) || c.Time < n.process.end-inFlight || !n.isHeardLater && c.Time <= n.End
+	if n.SharesProcess(c.Instance) || c.Time < n.process.end-inFlight {
+		return true
+	}
+
+	// The end of a copy is known only roughly: the clocks agree to within a message's latency, and the line of a Ready is written late.
+	mayBeCopy := n.process.isOfRing || n.isHeardLater
+	return !mayBeCopy && c.Time <= n.End
 }
 
 // isAfterFileOf reports whether the last process of a peer has written its last line before c.

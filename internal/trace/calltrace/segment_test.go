@@ -119,3 +119,14 @@ func TestFullDiskEndsOneFile(t *testing.T) {
 		t.Error("alone: got no gap")
 	}
 }
+
+func TestEndOfRingCoversNothing(t *testing.T) {
+	trace := joinFiles(t, saveFiles(t, ringSegment(1, 0)+ringSegment(1, 1)+ringSegment(1, 2), ringSegment(2, 0)+ringSegment(2, 2))...)
+	first := trace.Clusters[0].Instances[0]
+
+	for c := range trace.Calls() {
+		if isOwn := c.Instance == first; first.Covers(c) != isOwn {
+			t.Errorf("%s of node %v: covered is %t", c.Op, c.Instance.ID, !isOwn)
+		}
+	}
+}
