@@ -225,7 +225,8 @@ func (w *watcher) isStable(now time.Time) bool {
 }
 
 func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
-	w.next = now.Add(max(minGap, idleTimes*l.cost))
+	waited := l.Took - l.cost // for a CPU, which is as good as a pause
+	w.next = now.Add(max(minGap, idleTimes*l.cost-waited))
 	if errors.Is(l.Err, context.Canceled) {
 		w.dirty = true
 		return
