@@ -38,6 +38,8 @@ type builder struct {
 	names  []string          // of the lanes
 	lane   map[string]int    // by each alias of a node
 	start  raftdiag.Stamp
+
+	writers map[string][]string // the nodes that write into each source
 }
 
 // Build makes the model of one group.
@@ -147,8 +149,12 @@ func listRows(s *screen.Screen) []Row {
 // order puts the incident's leader in the middle lane, so that its messages cross no other lane.
 func (b *builder) order() {
 	alias := Names(b.Group)
+	b.writers = map[string][]string{}
 	for _, n := range b.Group.Nodes {
 		b.names = append(b.names, n.Node)
+		for _, source := range slices.Compact(slices.Sorted(slices.Values(n.Sources))) {
+			b.writers[source] = append(b.writers[source], n.Node)
+		}
 	}
 
 	if leader := b.leader(); leader != "" && b.Messages != nil {
@@ -157,11 +163,14 @@ func (b *builder) order() {
 		}
 	}
 
+	aliasesOf := map[string][]string{}
+	for w, node := range alias {
+		aliasesOf[node] = append(aliasesOf[node], w)
+	}
+
 	for i, n := range b.names {
-		for w, node := range alias {
-			if node == n {
-				b.lane[w], b.lane[raftdiag.HashName(w).String()] = i, i
-			}
+		for _, w := range aliasesOf[n] {
+			b.lane[w], b.lane[raftdiag.HashName(w).String()] = i, i
 		}
 	}
 }
@@ -206,13 +215,11 @@ func (b *builder) writer(t *track) int {
 	}
 
 	found := -1
-	for _, n := range b.Group.Nodes {
-		if slices.Contains(n.Sources, t.source) {
-			if found >= 0 {
-				return -1 // several nodes write into it
-			}
-			found = b.laneOf(n.Node)
+	for _, node := range b.writers[t.source] {
+		if found >= 0 {
+			return -1 // several nodes write into it
 		}
+		found = b.laneOf(node)
 	}
 	return found
 }

@@ -15,6 +15,11 @@ func (m *Model) Lanes() []raftdiag.Lane {
 		return nil
 	}
 
+	troubles := map[int][]Trouble{}
+	for _, t := range m.Troubles {
+		troubles[t.Node] = append(troubles[t.Node], t)
+	}
+
 	at := func(us int64) string { return time.UnixMicro(m.Start + us).UTC().Format(time.RFC3339Nano) }
 	var out []raftdiag.Lane
 	for i, n := range m.Nodes {
@@ -31,8 +36,8 @@ func (m *Model) Lanes() []raftdiag.Lane {
 			l.Paused = &raftdiag.Span{From: at(n.Pause[0]), To: at(n.Pause[1])}
 		}
 
-		for _, t := range m.Troubles {
-			if t.Node != i || t.Kind == "lost" { // the ledger counts lost messages
+		for _, t := range troubles[i] {
+			if t.Kind == "lost" { // the ledger counts lost messages
 				continue
 			}
 			c := raftdiag.Complaint{From: at(t.From), To: at(t.To), Until: at(t.Until), Kind: t.Kind, Times: t.Times, Says: t.Says}

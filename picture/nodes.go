@@ -49,15 +49,16 @@ func (b *builder) nodes() {
 		b.m.Start, b.m.End = int64(first)/1000, int64(last-first)/1000
 	}
 
+	states := map[string]raftdiag.NodeState{}
+	for _, s := range b.Group.Nodes {
+		states[s.Node] = s
+	}
+
 	missed := b.missed(tracks)
 	hexIDs := screen.HexIDs(b.Group)
 	for i, name := range b.names {
 		n := Node{Name: hexIDs.Replace(name), Runs: []Run{}, Roles: []Role{}}
-		for _, s := range b.Group.Nodes {
-			if s.Node == name {
-				n.Says, n.Logged = s.Summary, s.Logged
-			}
-		}
+		n.Says, n.Logged = states[name].Summary, states[name].Logged
 		if len(tracks[i]) > 0 {
 			b.addRuns(&n, tracks[i], missed[i])
 			n.Pause = b.pause(name, tracks[i])
