@@ -84,6 +84,10 @@ func listIncidents(r *raftdiag.Report) []Incident {
 
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
+			if e != mainEpisode && isPartOfOutage(g, e) {
+				continue
+			}
+
 			a := source.OfEpisode(g, e)
 			isAnswered := e == mainEpisode && g.Answer != nil && g.Answer.State != raftdiag.Fine
 			isLast := k == len(g.Episodes)-1
@@ -96,7 +100,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			x.takeCause(g, &a)
 			x.isMain = e == mainEpisode
 			x.point = tracedPoint(r, &a)
-			x.mayVanish = g.Replay != nil && g.Replay.Contract != "" && g.Replay.IsIncomplete // a ring has wrapped
+			x.mayVanish = answer.MayLackStart(g)
 
 			x.label = screen.LabelOf(&raftdiag.Answer{State: answer.OngoingStateOf(g, e)})
 			if isAnswered && e.Ongoing {
@@ -133,6 +137,13 @@ func listIncidents(r *raftdiag.Report) []Incident {
 
 	slices.SortStableFunc(out, func(a, b Incident) int { return a.Start.Compare(b.Start) })
 	return out
+}
+
+// isPartOfOutage reports whether e is about one member of a recorded cluster that is down. Such episodes come and go as the rings
+// wrap, and their lines would read as if the outage had eased or been withdrawn.
+func isPartOfOutage(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	isDown := g.Answer != nil && g.Answer.State == raftdiag.Down
+	return isDown && answer.MayLackStart(g) && e.Ongoing && e.Verdict() == raftdiag.Degraded
 }
 
 func explainsRecovery(a *raftdiag.Answer) bool {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -79,6 +80,23 @@ func TestSegmentsInOneFile(t *testing.T) {
 			expectSegments(t, f.snapshot()[0], kept)
 			write(t, path, segmentText())
 			f.readAll(t.Context())
+		}
+	}
+}
+
+func TestOutageOfRingIsOneIncident(t *testing.T) {
+	for state, want := range map[raftdiag.AnswerState]int{raftdiag.Down: 1, raftdiag.Impaired: 2} {
+		g := raftdiag.Group{
+			Verdict: raftdiag.Fault,
+			Replay:  &raftdiag.Replay{Contract: string(raftdiag.EtcdRaft), IsIncomplete: true},
+			Answer:  &raftdiag.Answer{State: state, Episode: new(0)},
+			Episodes: []raftdiag.Episode{
+				{Ongoing: true, Impact: raftdiag.Blocked, FailurePoint: new("no-quorum")},
+				{Ongoing: true, Impact: raftdiag.NoImpact},
+			},
+		}
+		if got := listIncidents(&raftdiag.Report{Groups: []raftdiag.Group{g}}); len(got) != want {
+			t.Errorf("%s: got %d incidents, want %d", state, len(got), want)
 		}
 	}
 }

@@ -54,6 +54,10 @@ func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
 		t.Errorf("withdrawn claims: %+v", a.Withdrawn)
 	}
 
+	if report.Groups[0].Replay.IsIncomplete && strings.Contains(a.Detail, "been stuck") && !strings.Contains(a.Detail, "at least") {
+		t.Errorf("a window states an exact wait: %s", a.Detail)
+	}
+
 	d := diagnosis{state: a.State, points: strings.Join(a.OpenPoints, " "), isUnsafe: a.Unsafe}
 	if a.State == raftdiag.Recovered || a.State == raftdiag.Fine { // a window may lack a past incident
 		return diagnosis{state: raftdiag.Fine}, a.Headline

@@ -407,6 +407,9 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 			if start := phrase.ParseTime(e.Start); !start.IsZero() && !g.IsOfTest() { // the other inputs may be of other runs
 				v.Took = s.endOfLog(g, n.Node).Sub(start).Truncate(time.Millisecond)
 			}
+			if MayLackStart(g) {
+				return Say("entries-waited", v)
+			}
 			return Say("entries-wait", v)
 		}
 	}

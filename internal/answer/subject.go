@@ -119,3 +119,8 @@ func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 	}
 	return best
 }
+
+// MayLackStart reports whether g is from a part of a trace of calls, so that its incident may be older than the lines show.
+func MayLackStart(g *raftdiag.Group) bool {
+	return g.Replay != nil && g.Replay.Contract != "" && g.Replay.IsIncomplete
+}

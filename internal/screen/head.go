@@ -110,6 +110,9 @@ func (b *builder) describeTime() string {
 	}
 
 	ends := phrase.Plural(logs, "log ends", "logs end")
+	if answer.MayLackStart(b.group) {
+		return fmt.Sprintf("Since %s or earlier, at least %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), ends)
+	}
 	return fmt.Sprintf("Since %s, %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), ends)
 }
 
