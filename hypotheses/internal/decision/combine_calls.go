@@ -65,8 +65,9 @@ const endsEarly = "trace-ends-early"
 func noteEarlyEnds(g *raftdiag.Group, instances []*calltrace.Instance) {
 	for _, n := range instances {
 		if n.EndsEarly {
-			g.Notes = append(g.Notes, raftdiag.Note{Name: endsEarly, Evidence: []raftdiag.Quote{},
-				Summary: fmt.Sprintf("the trace of node %v ends %s early, so its later messages were not judged", n.ID, phrase.Duration(n.Shortfall()))})
+			summary := fmt.Sprintf("the trace of node %v ends %s early, so its later messages were not judged",
+				n.ID, phrase.Duration(n.Shortfall()))
+			g.Notes = append(g.Notes, raftdiag.Note{Name: endsEarly, Summary: summary, Evidence: []raftdiag.Quote{}})
 		}
 	}
 }
