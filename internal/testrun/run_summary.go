@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -30,11 +31,7 @@ func (t *checkTally) add(judged []judgedRun) {
 
 func (r judgedRun) isCut() bool {
 	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
-		if g.Replay == nil {
-			return false
-		}
-		hasWrapped := g.Replay.IsIncomplete && g.Replay.Contract != ""
-		return g.Replay.Cut != nil || hasWrapped
+		return g.Replay != nil && g.Replay.Cut != nil || answer.MayLackStart(&g)
 	})
 }
 

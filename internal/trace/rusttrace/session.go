@@ -2,8 +2,8 @@
 //
 // A [Session] links the raftdiag binary under two more names, which [RunTool] serves. As RUSTC_WRAPPER (rustc.go), it compiles
 // a copy of the library with the hooks of hooks/ (library.go, raftrs.go, openraft.go). As cargo, first in PATH, it keeps that
-// build apart from the plain one (cargo.go, config.go, workspace.go). Each traced process writes its own files, and [Session.Collect] splits
-// the files by test (collect.go, openraft_log.go).
+// build apart from the plain one (cargo.go, config.go, workspace.go). Each traced process writes its own files, and
+// [Session.Collect] splits the files by test (collect.go, openraft_log.go).
 package rusttrace
 
 import (
