@@ -169,7 +169,7 @@ func (t *Timeline) reachesLaterTerm(refusal Proof, n raftdiag.NodeID) bool {
 func (t *Timeline) isLogTruncated(refusal Proof, n raftdiag.NodeID) bool {
 	// The probes of a trace of calls report an error some heartbeats late.
 	l := refusal.Lane
-	if l.isOfCalls() {
+	if l.IsOfCalls() {
 		return false
 	}
 

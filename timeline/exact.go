@@ -86,9 +86,9 @@ func (l *Lane) traces(part string) bool {
 	return !slices.Contains(l.col.untraced, part)
 }
 
-// isOfCalls reports whether the lane is derived from a trace of calls. It then lacks no line between its ends, and its times are
+// IsOfCalls reports whether the lane is derived from a trace of calls. It then lacks no line between its ends, and its times are
 // ordered with those of its peers.
-func (l *Lane) isOfCalls() bool { return l.traces("messages") && l.col.tracer.Process != 0 }
+func (l *Lane) IsOfCalls() bool { return l.traces("messages") && l.col.tracer.Process != 0 }
 
 // findClockOffset returns the correction that the trace among the segments of a lane has had.
 func findClockOffset(segments []segment) int64 {

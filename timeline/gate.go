@@ -590,7 +590,7 @@ func (v *voterView) markMatched() {
 
 // markIfLogLoss reports whether log loss between lo and hi could explain n missing lines. If so, it marks g as unknown.
 func (v *voterView) markIfLogLoss(g Gate, l *Lane, lo, hi, n int, why string) bool {
-	if l.isOfCalls() || n >= v.t.Chance(l, lo, hi) {
+	if l.IsOfCalls() || n >= v.t.Chance(l, lo, hi) {
 		return false
 	}
 	v.setUnknown(g, fmt.Sprintf("the lines missing from node %s's log", l.Node),

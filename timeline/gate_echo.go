@@ -67,7 +67,7 @@ func (v *voterView) skipEchoes() {
 // findLostRetries returns the appends beyond the voter's log, if an earlier one has arrived and many of these do not. Each would have
 // brought another response, so a missing response to the earlier one is not the break: etcd drops all but the last of a Ready.
 func (v *voterView) findLostRetries() []int32 {
-	if len(v.receipts) == 0 || !v.f.isOfCalls() {
+	if len(v.receipts) == 0 || !v.f.IsOfCalls() {
 		return nil
 	}
 

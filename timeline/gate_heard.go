@@ -184,7 +184,7 @@ func (v *voterView) areAltered(received []Proof) bool {
 	sent := slices.DeleteFunc(slices.Clone(v.replies), func(i int32) bool { return v.f.rec(int(i)).index() != index })
 
 	// In a window they may be a backlog from before it, unless they are nearly all that arrive.
-	areOfWindow := v.f.isOfCalls() && len(received)+v.pat.Rounds >= len(v.heard)
+	areOfWindow := v.f.IsOfCalls() && len(received)+v.pat.Rounds >= len(v.heard)
 	return (v.f.BeginsWithBoot() || areOfWindow) && len(received) >= 2*len(sent)+v.pat.Rounds
 }
 

@@ -220,7 +220,7 @@ func (v *voterView) voterCovers() (string, bool) {
 		return fmt.Sprintf("node %s's log may begin after the append", n), false
 	}
 
-	if v.f.isOfCalls() && v.f.End().Time() < (Proof{v.l, int(v.sends[0])}).Time() {
+	if v.f.IsOfCalls() && v.f.End().Time() < (Proof{v.l, int(v.sends[0])}).Time() {
 		return fmt.Sprintf("node %s's trace ends before the append", n), false
 	}
 
@@ -279,7 +279,7 @@ func (v *voterView) voteFor() int {
 func (v *voterView) beginsBefore() bool {
 	for _, i := range v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, raftdiag.MsgApp})) {
 		r := v.f.rec(int(i))
-		isHeartbeat := v.f.isOfCalls() && lastIndexCarried(r) == 0 // hashicorp/raft answers those even while its loop is blocked
+		isHeartbeat := v.f.IsOfCalls() && lastIndexCarried(r) == 0 // hashicorp/raft answers those even while its loop is blocked
 		if r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast && !isHeartbeat {
 			return true
 		}

@@ -244,7 +244,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 	}
 
 	// Equal heartbeats pair with any send, also with one from after the end of the follower's file.
-	if f.isOfCalls() && first < f.hi {
+	if f.IsOfCalls() && first < f.hi {
 		committed, _ := f.PlaceAt(lag.Committed.Time())
 		first = max(first, committed)
 		lag.Messages = min(lag.Messages, f.Count(raftdiag.Received, first, f.hi))

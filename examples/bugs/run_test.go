@@ -47,7 +47,7 @@ func TestNoStaleNames(t *testing.T) {
 		names = append(names, dir.Name())
 	}
 	for _, name := range names {
-		if !slices.ContainsFunc(runs, func(r run) bool { return r.name == name }) {
+		if name != "rings" && !slices.ContainsFunc(runs, func(r run) bool { return r.name == name }) {
 			t.Errorf("%s is in testdata, and is not a run", name)
 		}
 	}

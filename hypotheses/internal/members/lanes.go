@@ -112,10 +112,20 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 	switch {
 	case heard.OK():
 		return raftdiag.MemberRunning, heard
-	case missed.OK():
+	case missed.OK() && !isRefuted(missed, own):
 		return raftdiag.MemberUnreachable, missed
 	}
 	return raftdiag.MemberUnknown, timeline.Proof{}
+}
+
+// isRefuted reports whether the trace of a node, which may be nil, shows it receiving messages after a peer has missed it.
+// Followers exchange none that would end an error between them.
+func isRefuted(missed timeline.Proof, own *timeline.Lane) bool {
+	if own == nil || !own.IsOfCalls() {
+		return false
+	}
+	received, ok := own.Last(raftdiag.Received, own.End().I+1)
+	return ok && received.Time() > missed.Time()
 }
 
 // isOutlived reports whether a peer's log continues for more than an election timeout after the end of own.

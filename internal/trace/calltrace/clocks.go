@@ -2,7 +2,7 @@ package calltrace
 
 // Processes on different hosts have different clocks. Their times are corrected so that each Step follows the creation of its message:
 // first by one offset for each process, which keeps its elapsed time, and then for the single calls that drift leaves too early.
-// Times that contradict no message stay as they are.
+// Times that fit the messages stay as they are.
 
 import (
 	"cmp"
@@ -33,12 +33,13 @@ func (t *Trace) alignClocks() {
 		return
 	}
 	pairs := t.findPairs()
-	if !slices.ContainsFunc(pairs, func(p pair) bool { return p.stepped.time < p.created.time }) {
+	byMessages := t.boundByMessages(pairs)
+	isEarly := func(p pair) bool { return p.stepped.time < p.created.time }
+	if !slices.ContainsFunc(pairs, isEarly) && !slices.ContainsFunc(byMessages, func(b bound) bool { return b.slack < 0 }) {
 		return
 	}
 
 	// A node usually restarts on the same host. If the messages contradict that, it has moved.
-	byMessages := boundByMessages(pairs)
 	sameClock, inOrder := t.boundByRestarts()
 	offsets, ok := solve(len(t.processes), slices.Concat(byMessages, sameClock))
 	if !ok {
@@ -74,10 +75,14 @@ type bound struct {
 }
 
 // boundByMessages returns the apparent latency of the fastest message in each direction.
-func boundByMessages(pairs []pair) (bounds []bound) {
+func (t *Trace) boundByMessages(pairs []pair) (bounds []bound) {
+	const manyPairs = 5 // of which one was hardly delayed
+
+	counts := map[direction]int{}
 	fastest := map[direction]raftdiag.Stamp{}
 	for _, p := range pairs {
 		d := direction{p.created.process, p.stepped.process}
+		counts[d]++
 		if least, ok := fastest[d]; !ok || p.stepped.time-p.created.time < least {
 			fastest[d] = p.stepped.time - p.created.time
 		}
@@ -89,6 +94,9 @@ func boundByMessages(pairs []pair) (bounds []bound) {
 		slack := fastest[d]
 		if back, ok := fastest[direction{d.to, d.from}]; ok {
 			slack = max(slack, -back)
+		} else if t.processes[d.to].isOfRing && counts[d] >= manyPairs && slack > inFlight/4 {
+			// No response limits how far the recipient's clock is ahead. Its file must not seem to cover more than it does.
+			bounds = append(bounds, bound{direction{d.to, d.from}, -slack})
 		}
 		bounds = append(bounds, bound{d, slack})
 	}

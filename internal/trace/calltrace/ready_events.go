@@ -14,7 +14,8 @@ const mostUnsent = 64
 type readyState struct {
 	unemittedConf *Conf
 	lastWrite     write
-	asyncWrites   []write // not yet stored
+	asyncWrites   []write           // not yet stored
+	refusing      []raftdiag.NodeID // see convertRefusal
 	unsent        Recent[access, []Message]
 }
 
@@ -51,7 +52,8 @@ func (v *converter) convert() {
 		v.emit(raftdiag.SnapshotReported, raftdiag.HasPeer|raftdiag.HasReject,
 			event{Progress: raftdiag.Progress{Peer: c.Peer}, Message: header{Reject: c.HasFailed}})
 	case ReportUnreachable:
-		if !c.Instance.HasAccessors() && !c.isAfterFileOf(c.Peer) { // nothing else shows what the transport does
+		// Nothing else shows what the transport does, but it must not replace a refusal as the last error.
+		if !c.Instance.HasAccessors() && !c.isAfterFileOf(c.Peer) && !slices.Contains(v.refusing, c.Peer) {
 			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText,
 				event{Progress: raftdiag.Progress{Peer: c.Peer}, Text: "the transport reported the peer unreachable"})
 		}
@@ -125,11 +127,21 @@ func (v *converter) convertRefusal(r *Record) {
 
 	for j, h := range r.Headers {
 		isFirst := !slices.ContainsFunc(r.Headers[:j], func(o Header) bool { return o.To == h.To })
-		isUnheard := r.Of.IsResumed() && r.Of.lastHeard[h.To] == 0 // then no message relates the peer's clock
-		if isFirst && (isUnheard || v.call.isAfterFileOf(h.To)) {
+		if isFirst && (v.call.isAfterFileOf(h.To) || v.isLastNewsOf(h.To)) {
 			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText, event{Progress: raftdiag.Progress{Peer: h.To}, Text: r.Errors[i].Text})
+			if !slices.Contains(v.refusing, h.To) {
+				v.refusing = append(v.refusing, h.To)
+			}
 		}
 	}
+}
+
+// isLastNewsOf reports whether a peer is neither heard nor commits after the current call. In a window, no message may relate its
+// clock, so the end of its file can seem to be later.
+func (v *converter) isLastNewsOf(id raftdiag.NodeID) bool {
+	n := v.call.Instance
+	peer := n.Cluster.latest[id]
+	return n.IsResumed() && peer != nil && n.lastHeard[id] < v.call.Time && peer.Commit <= v.state.Commit
 }
 
 func (v *converter) convertProposal() {
