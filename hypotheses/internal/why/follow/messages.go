@@ -58,7 +58,7 @@ type messageState struct {
 	pending      map[calltrace.Header]*pending
 	pruneAt      int
 	stepped      calltrace.Recent[calltrace.Header, arrival]
-	lastStep     map[route]*call
+	lastStep     map[route]*moment
 	lastCrossing map[Link]crossing
 	changed      map[route]*call // the last Step of a message that no Ready had
 	progress     map[nodeID]progress
@@ -69,7 +69,7 @@ type messageState struct {
 }
 
 func newMessageState() messageState {
-	return messageState{pending: map[calltrace.Header]*pending{}, lastStep: map[route]*call{}, changed: map[route]*call{},
+	return messageState{pending: map[calltrace.Header]*pending{}, lastStep: map[route]*moment{}, changed: map[route]*call{},
 		lastCrossing: map[Link]crossing{}, progress: map[nodeID]progress{}, delivered: map[*site]bool{}, sends: newKnownSends()}
 }
 
@@ -106,7 +106,7 @@ func (r *Result) noteCreated(ready moment) {
 
 func (r *Result) noteStepped(n *node, c *call) {
 	h := c.Message.Header()
-	r.lastStep[routeOf(h)] = c
+	r.lastStep[routeOf(h)] = new(n.last)
 
 	if p := r.pending[h]; p != nil {
 		r.stepped.Put(h, arrival{isKnown: true, isUnique: p.count == 1 && !r.stepped.Get(h).isKnown})
@@ -218,8 +218,8 @@ func (r *Result) isBacklogged(p *pending) bool {
 	// Equal heartbeats pair with the newest of them, however long they have been queued. The indexes of an append show its age.
 	to := r.nodes[p.To]
 	isOlder := func(m *calltrace.Message) bool { return m.Index < p.Index || m.Commit < p.Commit }
-	if c := r.lastStep[routeOf(p.Header)]; c != nil && isOlder(c.Message) && c.Time > p.first.Time {
-		return time.Duration(to.last.Time-c.Time) < patience
+	if step := r.lastStep[routeOf(p.Header)]; r.isSteppedSince(p) && isOlder(step.Message) && !to.hasWaited(*step, to.ElectionTick) {
+		return true
 	}
 
 	last, ok := r.lastCrossing[Link{p.From, p.To}]

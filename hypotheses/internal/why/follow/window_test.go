@@ -66,15 +66,19 @@ func TestStepBeyondFile(t *testing.T) {
 func TestBacklogBehindEqualHeartbeats(t *testing.T) {
 	const older = `["MsgApp",1,2,1,1,3,3,0,false,0,0,[],null]`
 
-	s := newScript("etcd-raft", false)
-	s.call(1, "ready", `,"messages":[`+older+`]`)
-	s.lose("bind10 queue11")
-	s.tick(20, 1, 2)
-	s.call(2, "step", `,"message":`+older)
-	s.call(1, "ready", `,"messages":[`+heartbeat+`]`)
-	s.call(2, "step", `,"message":`+heartbeat)
+	// An older append excuses the wait for one election timeout after it has arrived.
+	for ticks, want := range map[int]string{0: "", 20: "11 before"} {
+		s := newScript("etcd-raft", false)
+		s.call(1, "ready", `,"messages":[`+older+`]`)
+		s.lose("bind10 queue11")
+		s.tick(20, 1, 2)
+		s.call(2, "step", `,"message":`+older)
+		s.call(1, "ready", `,"messages":[`+heartbeat+`]`)
+		s.call(2, "step", `,"message":`+heartbeat)
+		s.tick(ticks, 1, 2)
 
-	if got := describe(s.find(t, raftdiag.NoTest).Losses); got != "" {
-		t.Errorf("got the loss %q", got)
+		if got := describe(s.find(t, raftdiag.NoTest).Losses); got != want {
+			t.Errorf("after %d ticks: got %q, want %q", ticks, got, want)
+		}
 	}
 }
