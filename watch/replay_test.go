@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -14,7 +15,24 @@ import (
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
-var clock = regexp.MustCompile(`\d\d:\d\d:\d\d(\.\d+)?`)
+// clock matches a time of day, or the nanoseconds since 1970 of dqlite's tracing.
+var clock = regexp.MustCompile(`\d\d:\d\d:\d\d(?:\.\d+)?|LIB(?:RAFT|DQLITE) +(\d{19})`)
+
+// findTimeOfDay returns the first time in text, without its date.
+func findTimeOfDay(text []byte) (at time.Time, ok bool) {
+	const layout = "15:04:05.999999999"
+	m := clock.FindSubmatch(text)
+	if m == nil {
+		return at, false
+	}
+
+	printed := string(m[0])
+	if nanos, err := strconv.ParseInt(string(m[1]), 10, 64); err == nil {
+		printed = time.Unix(0, nanos).UTC().Format(layout)
+	}
+	at, err := time.Parse(layout, printed)
+	return at, err == nil
+}
 
 // replay writes recorded logs in their original order, and watches them on a simulated clock until some time after their end.
 // It returns the updates.
@@ -28,12 +46,11 @@ func replay(t *testing.T, logs map[string][]byte, after time.Duration) (updates 
 	var all []line
 	for file, data := range logs {
 		// A banner without a time comes with the first line that has one. The zero time would be a year after all others.
-		at, _ := time.Parse("15:04:05.999999999", string(clock.Find(data)))
+		at, _ := findTimeOfDay(data)
 		for text := range bytes.Lines(data) {
-			if m := clock.Find(text); m != nil {
-				if now, err := time.Parse("15:04:05.999999999", string(m)); err == nil {
-					at = now
-				}
+			// A line with whole seconds stays behind the finer ones that precede it.
+			if now, ok := findTimeOfDay(text); ok && !now.Equal(at.Truncate(time.Second)) {
+				at = now
 			}
 			all = append(all, line{at, file, text})
 		}
