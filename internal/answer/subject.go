@@ -87,13 +87,22 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 	return v, nil
 }
 
-// MainEpisode returns the most important episode, or nil. Each criterion outranks all later ones, and the first episode wins
-// a tie.
+// MainEpisode returns the most important episode, or nil.
 func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
+	return MainEpisodeAmong(g, func(*raftdiag.Episode) bool { return true })
+}
+
+// MainEpisodeAmong returns the most important of the eligible episodes, or nil. Each criterion outranks all later ones, and the
+// first episode wins a tie.
+func MainEpisodeAmong(g *raftdiag.Group, isEligible func(*raftdiag.Episode) bool) *raftdiag.Episode {
 	var best *raftdiag.Episode
 	most := -1
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
+		if !isEligible(e) {
+			continue
+		}
+
 		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == causes.NotLeader // any fault of a member says more
 		isActive := e.IsOngoing() && HasBeginning(e)
 		weight := 0

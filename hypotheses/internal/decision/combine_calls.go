@@ -35,7 +35,7 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 	if test == raftdiag.TestFailed {
 		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return isOnlySlow(e, ev.Followed) })
 	}
-	g.Replay = rankCalls(facts, g.Episodes, test, hasFailed)
+	g.Replay = rankCalls(facts, &g, test, hasFailed)
 	g.IsInstrumented = true
 
 	// The calls of one node prove a shrunk log, so that does not rest on a guessed cluster.

@@ -131,7 +131,7 @@ var steps = map[string]step{
 	"hidesBlockedWrites": func(s *scene) any { return hidesBlockedWrites(s.answer(), &s.Group) },
 	"isHalted":           func(s *scene) any { return s.trial().isHalted([]*check.Lead{s.lead()}) },
 	"concludeCause":      func(s *scene) any { return s.trial().conclude(s.lead(), isCause) },
-	"findStall":          func(s *scene) any { return findStall(s.Group.Episodes) },
+	"findStall":          func(s *scene) any { return findStall(&s.Group) },
 	"findLongWait":       func(s *scene) any { return findLongWait(s.Group.Replay) },
 	"addDeviation":       func(s *scene) any { return len(addDeviation(s.Group.Replay.Deviations, s.Loss.Deviation)) },
 	"weighLoss":          func(s *scene) any { return weighLoss(s.Loss, s.episode(), s.Group.TestRun.Outcome) },
@@ -165,14 +165,16 @@ var steps = map[string]step{
 	"isOnlySlow":        func(s *scene) any { return isOnlySlow(*s.episode(), s.Evidence.Followed) },
 	"Combine":           func(s *scene) any { return Combine(&s.Evidence) },
 	"newGroup":          func(s *scene) any { return s.Evidence.newGroup(s.Evidence.Logs) },
-	"rankCalls":         func(s *scene) any { return rankCalls(&s.Calls, nil, s.Group.TestRun.Outcome, s.HasFailed) },
-	"concludeAside":     func(s *scene) any { return s.trial().conclude(s.lead(), isAside) },
-	"isHaltedAlone":     func(s *scene) any { return s.trial().isHalted(nil) },
-	"isWorse":           func(s *scene) any { return isWorse(s.answer(), &s.Group, &s.Claim.Answer, &s.Other) },
-	"isUntested":        func(s *scene) any { return s.decider().isUntested },
-	"OfGroup":           func(s *scene) any { return New(&s.Report, s.IsVerified).OfGroup(&s.Group) },
-	"findWorstDecided":  func(s *scene) any { return findWorstDecided(s.Report.Groups) },
-	"listLines":         func(s *scene) any { return len(listLines(s.History.Evidence)) },
+	"rankCalls": func(s *scene) any {
+		return rankCalls(&s.Calls, new(raftdiag.Group), s.Group.TestRun.Outcome, s.HasFailed)
+	},
+	"concludeAside":    func(s *scene) any { return s.trial().conclude(s.lead(), isAside) },
+	"isHaltedAlone":    func(s *scene) any { return s.trial().isHalted(nil) },
+	"isWorse":          func(s *scene) any { return isWorse(s.answer(), &s.Group, &s.Claim.Answer, &s.Other) },
+	"isUntested":       func(s *scene) any { return s.decider().isUntested },
+	"OfGroup":          func(s *scene) any { return New(&s.Report, s.IsVerified).OfGroup(&s.Group) },
+	"findWorstDecided": func(s *scene) any { return findWorstDecided(s.Report.Groups) },
+	"listLines":        func(s *scene) any { return len(listLines(s.History.Evidence)) },
 	"chooseFirst": func(s *scene) any {
 		first, _ := s.decider().chooseFirst(&s.Group, []check.Claim{s.Best})
 		return first

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // mostListed is how many deviations a report has, apart from violations.
@@ -43,9 +44,9 @@ type trial struct {
 //  2. A cause must touch the failure, persist up to it, and suffice for it (order_cause.go).
 //  3. A recorded error outranks its symptoms.
 //
-// episodes are those that the messages show. Hints are listed only if the run has failed.
-func rankCalls(calls *check.Calls, episodes []raftdiag.Episode, outcome raftdiag.TestOutcome, hasFailed bool) *raftdiag.Replay {
-	t := &trial{Calls: calls, outcome: outcome, stall: findStall(episodes), hasFailed: hasFailed}
+// g has the episodes that the messages show. Hints are listed only if the run has failed.
+func rankCalls(calls *check.Calls, g *raftdiag.Group, outcome raftdiag.TestOutcome, hasFailed bool) *raftdiag.Replay {
+	t := &trial{Calls: calls, outcome: outcome, stall: findStall(g), hasFailed: hasFailed}
 	leads := slices.Clone(calls.Leads)
 
 	standings := map[*check.Lead]standing{}
@@ -75,20 +76,11 @@ func rankCalls(calls *check.Calls, episodes []raftdiag.Episode, outcome raftdiag
 	return r
 }
 
-// findStall returns the episode that still blocks a write, or a member, at the end. It may be nil.
-func findStall(episodes []raftdiag.Episode) *raftdiag.Episode {
-	var stall *raftdiag.Episode
-	for i := range episodes {
-		e := &episodes[i]
-		switch {
-		case !e.IsOngoing():
-		case e.FailurePoint != nil:
-			return e
-		case stall == nil && (e.MemberPoint != "" || e.Impact != raftdiag.NoImpact):
-			stall = e
-		}
-	}
-	return stall
+// findStall returns the main episode among those that still block a write, or a member, at the end. It may be nil.
+func findStall(g *raftdiag.Group) *raftdiag.Episode {
+	return answer.MainEpisodeAmong(g, func(e *raftdiag.Episode) bool {
+		return e.IsOngoing() && (e.FailurePoint != nil || e.MemberPoint != "" || e.Impact != raftdiag.NoImpact)
+	})
 }
 
 func (t *trial) weigh(l *check.Lead) standing {
