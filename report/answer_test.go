@@ -82,3 +82,19 @@ func TestSARIFRules(t *testing.T) {
 		}
 	}
 }
+
+// For servers' logs, the answer's episode can be a bare summary of their end. The full report must still have the incident's causes.
+func TestFullReportDescribesWorstEpisode(t *testing.T) {
+	outage := episode(raftdiag.Blocked, "writes were blocked")
+	outage.Causes = []raftdiag.Cause{{Name: "disk-full", Summary: "the volume of node 2 was full"}}
+
+	g := group("", raftdiag.Fault, "x")
+	g.Episodes = []raftdiag.Episode{outage, episode(raftdiag.NoImpact, "a member is down")}
+	g.Answer = &raftdiag.Answer{State: raftdiag.Impaired, Headline: "A member is down.", Episode: new(1)}
+	r := run(raftdiag.Fault, "x", g)
+	r.Answer = g.Answer
+
+	if out := text(t, r, report.Options{}); !strings.Contains(out, outage.Causes[0].Summary) {
+		t.Errorf("the outage's cause is missing:\n%s", out)
+	}
+}
