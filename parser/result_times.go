@@ -10,8 +10,9 @@ import (
 func Times(lines []string, formats *Described) []raftdiag.Stamp {
 	out := make([]raftdiag.Stamp, len(lines))
 	reader := formats.reader()
+	var it item.Item // it escapes, so all lines share one
 	for i, line := range lines {
-		it := item.Item{}
+		it = item.Item{}
 		out[i] = raftdiag.NoStamp
 		if len(line) > 0 {
 			reader.readLine([]byte(line), &it)

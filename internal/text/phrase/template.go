@@ -48,7 +48,10 @@ func (v Values) Fill(template string) string {
 		tense = "$2"
 	}
 
-	template = tensePart.ReplaceAllString(optionalPart.ReplaceAllString(template, optional), tense)
+	// Every group fills dozens of templates, and few of them have brackets.
+	if strings.Contains(template, "[") {
+		template = tensePart.ReplaceAllString(optionalPart.ReplaceAllString(template, optional), tense)
+	}
 	number := v.firstNumber(strings.ToLower(template))
 	return strings.TrimSpace(placeholder.ReplaceAllStringFunc(template, func(p string) string {
 		name := p[1 : len(p)-1]

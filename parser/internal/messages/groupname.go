@@ -52,7 +52,7 @@ func (p *Reader) anyGroupName(s []byte) (name string, rest []byte, ok bool) {
 	return p.Names.String(s[:n]), rest, true
 }
 
-// knownGroups is a direct-mapped cache of group names. Parsing a name depends only on its bytes, so a hit needs no
+// knownGroups is a two-way cache of group names. Parsing a name depends only on its bytes, so a hit needs no
 // validation.
 type knownGroups [1 << 11]knownGroup
 
@@ -70,7 +70,13 @@ func (w nameWords) equal(o nameWords) bool { return (w.x^o.x)|(w.y^o.y)|(w.z^o.z
 // slot returns the cache entry for a name.
 func (g *knownGroups) slot(w nameWords) *knownGroup {
 	h := (w.x^bits.RotateLeft64(w.y, 23))*0x9e3779b97f4a7c15 + w.z*0xd6e8feb86659fd93
-	return &g[h>>(64-11)]
+	i := h >> (64 - 11)
+
+	// Among 512 groups, one in five shares its first entry with another group, and they would evict each other on every Ready.
+	if first := &g[i]; first.words.equal(w) || first.name == "" {
+		return first
+	}
+	return &g[i^1]
 }
 
 // nameIn returns the bytes of s before the first colon, comma or white space, and their count. The count is 0 if there is no

@@ -36,6 +36,7 @@ func findLastBefore(p timeline.Proof, d timeline.Direction, isOf func(timeline.C
 	l := p.Lane
 	last := timeline.Proof{}
 	begin := incarnationAt(p).Begin
+	var e raftdiag.Event // it escapes, so all messages share one
 	for _, c := range l.Channels(d) {
 		if !isOf(c) {
 			continue
@@ -51,7 +52,7 @@ func findLastBefore(p timeline.Proof, d timeline.Direction, isOf func(timeline.C
 			if int(i) < begin || last.OK() && int(i) < last.I {
 				break
 			}
-			if e := l.Event(int(i)); keep(&e) {
+			if e = l.Event(int(i)); keep(&e) {
 				last = l.Proof(int(i))
 				break
 			}
