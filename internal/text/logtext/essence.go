@@ -148,6 +148,9 @@ func withoutPrefix(text string) string {
 var (
 	quotedError = regexp.MustCompile(`\berr(?:or)?[= ]"(?:[^"\\]|\\.)+"`)
 	payload     = regexp.MustCompile(`([!-~]{24})[!-~]{76,}`)
+
+	// byteList matches a payload as Go and Rust print it, even in a truncated line. A list of members is shorter than 16.
+	byteList = regexp.MustCompile(`(\[(?:[0-9]{1,3}[, ]+){4})[0-9]{1,3}(?:[, ]+[0-9]{1,3}\b){11,}(?:,? ?…)?`)
 )
 
 // Shorten cuts text that has more than n characters. It drops the fields after a quoted error, then the bulk of
@@ -161,6 +164,7 @@ func Shorten(text string, n int, ellipsis string) string {
 		text = text[:at[1]] + " " + ellipsis
 	}
 
+	text = byteList.ReplaceAllString(text, "$1"+ellipsis)
 	text = payload.ReplaceAllString(text, "$1"+ellipsis)
 	if fits() {
 		return text

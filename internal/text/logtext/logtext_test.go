@@ -29,3 +29,17 @@ func TestShortenKeepsTheEnd(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+// The bytes of an entry must not push the header of its message out of the quote.
+func TestShortenCutsListsOfBytes(t *testing.T) {
+	for text, want := range map[string]string{
+		"{Type:MsgApp Data:[" + strings.Repeat("107 ", 40) + "9] Commit:9}":   "{Type:MsgApp Data:[107 107 107 107 …] Commit:9}",
+		"MsgAppend { data: [" + strings.Repeat("7, ", 40) + "9], commit: 9 }": "MsgAppend { data: [7, 7, 7, 7, …], commit: 9 }",
+		"{Type:MsgApp Data:[" + strings.Repeat("107 ", 40) + "…":              "{Type:MsgApp Data:[107 107 107 107 …",
+		"voters=[1 2 3 4 5 6 7 8 9] data=[" + strings.Repeat("0 ", 40) + "0]": "voters=[1 2 3 4 5 6 7 8 9] data=[0 0 0 0 …]",
+	} {
+		if got := Shorten(text, 60, "…"); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
