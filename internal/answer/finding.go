@@ -403,6 +403,7 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 
 	for _, n := range g.Nodes {
 		if n.Node == deref(e.Leader) && e.IsOngoing() && n.Commit != nil && deref(n.Last) > *n.Commit {
+			// The count is a lower bound: a log of messages does not show the entries that the leader has not sent.
 			v = phrase.Values{Index: *n.Commit, Count: int64(*n.Last - *n.Commit)}
 			if start := phrase.ParseTime(e.Start); !start.IsZero() && !g.IsOfTest() { // the other inputs may be of other runs
 				v.Took = s.endOfLog(g, n.Node).Sub(start).Truncate(time.Millisecond)

@@ -75,8 +75,8 @@ var sentences = map[string]string{
 	"test-stops-node": "{who} stopped, which the test may have intended.",
 
 	// Details, other incidents, and what is not known.
-	"entries-waited":  "Commit has been stuck at {index}[[ for at least {took}]], with {count} {entry|entries} waiting.",
-	"entries-wait":    "Commit has been stuck at {index}[[ for {took}]], with {count} {entry|entries} waiting.",
+	"entries-waited":  "Commit has been stuck at {index}[[ for at least {took}]], with at least {count} {entry|entries} waiting.",
+	"entries-wait":    "Commit has been stuck at {index}[[ for {took}]], with at least {count} {entry|entries} waiting.",
 	"entry-late":      "Entry {index} committed late.",
 	"entry-replaced":  "Entry {index} was overwritten by another leader.",
 	"served":          "Later writes committed.",

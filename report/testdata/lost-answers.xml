@@ -16,7 +16,7 @@
     <testcase classname="raftdiag.__meta-0" name="H3 no-delivery" time="0">
       <failure message="DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. Possible causes: the program drops them before or in its transport, an address is wrong, or the network drops them." type="no-delivery">DOWN  H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2.
       Possible causes: the program drops them before or in its transport, an address is wrong, or the network drops them.
-      Commit has been stuck at 2 for 55 s, with 1 entry waiting.
+      Commit has been stuck at 2 for 55 s, with at least 1 entry waiting.
 
   ✓ H1 broadcast  leader 2 sent entry 3 to nodes 1 and 3
   ✓ H2 response   nodes 1 and 3 responded to entry 3
