@@ -19,6 +19,8 @@ type sharedEvent struct {
 	group string
 	term  raftdiag.Term
 	a, b  *Member // the leader and nil, or the ends of a connection in the order of the members
+
+	isByLeader bool // the member logged it after becoming the leader
 }
 
 const (
@@ -28,8 +30,16 @@ const (
 
 func (e *Evidence) listSharedEvents(m *Member) (events []sharedEvent) {
 	facts := e.FactsBy[m.Index]
+	withRole := 0 // the member's role is known for this many events
 	for i := len(facts) - 1; i >= 0 && len(events) < maxSharedEvents; i-- {
 		f := facts[i]
+		if f.Sign == raftdiag.RoleTaken || f.Sign == raftdiag.StartedUp {
+			for ; withRole < len(events); withRole++ {
+				later := &events[withRole]
+				later.isByLeader = f.Role == raftdiag.Leader && f.Group == later.group
+			}
+		}
+
 		x := sharedEvent{at: f.Time, group: f.Group}
 		switch {
 		case f.Time == raftdiag.NoStamp:
@@ -54,7 +64,10 @@ func (e *Evidence) listSharedEvents(m *Member) (events []sharedEvent) {
 func (x sharedEvent) isLike(o sharedEvent) bool {
 	isSameSubject := x.a == o.a && x.b == o.b && x.group == o.group
 	termsAgree := x.term == o.term || x.term == 0 || o.term == 0
-	return isSameSubject && termsAgree
+
+	// Each new leader logs its connections, as in hashicorp/raft's "pipelining replication". Those of two leaders are of different terms.
+	areOfTwoLeaders := x.b != nil && x.isByLeader && o.isByLeader
+	return isSameSubject && termsAgree && !areOfTwoLeaders
 }
 
 // measureZone returns how far the timestamps of b are ahead of those of a, if their events show it.
