@@ -84,7 +84,12 @@ type Place struct {
 
 	IsUnheard bool // no line shows that the voter was running while the entry waited
 	EndsEarly bool // besides, its log ends although more lines were expected
-	IsResent  bool // without Progress and MsgHeartbeat lines, appends with nothing new have kept following its accept
+
+	// IsMatchLogged is true if a Progress row shows whether the leader counts the voter for the entry. A row from before the voter's
+	// accept does not.
+	IsMatchLogged bool
+	// IsResent is true if appends with nothing new have kept following an accept whose effect no Progress row shows.
+	IsResent bool
 }
 
 // Place evaluates the gates of the stuck entry for voter n.
@@ -420,6 +425,11 @@ func (v *voterView) findMatchIndex() {
 			p.MatchAt = int(i)
 		}
 	}
+
+	if k := len(matches); k > 0 {
+		isAcceptedSince := raftdiag.Index(v.l.rec(int(matches[k-1])).a) < v.s.Index && p.Match >= v.s.Index
+		p.IsMatchLogged = !isAcceptedSince
+	}
 }
 
 func (v *voterView) setMark(g Gate, a Answer, by Proof, why string, args ...any) {
@@ -440,7 +450,8 @@ func (v *voterView) setUnknown(g Gate, missing, why string, args ...any) {
 // markGates sets the marks from Sent to Matched. Passing a gate implies passing the earlier ones.
 func (v *voterView) markGates() {
 	p, s := v.p, v.s
-	if _, ok := v.findUncountedAccept(); ok || v.retractsMatch() {
+	_, isUncounted := v.findUncountedAccept()
+	if isUncounted || v.retractsMatch() {
 		p.Match = s.Index - 1
 	}
 
@@ -461,6 +472,10 @@ func (v *voterView) markGates() {
 
 	v.markMatched()
 	v.markHeard()
+	if isUncounted && p.Marks[Heard].Answer == CannotSay { // only a later entry is still in flight
+		v.setMark(Heard, Yes, Proof{v.l, p.MatchAt}, "its acknowledgement of entry %d arrived", s.Index)
+	}
+
 	v.markAnswered()
 	responseSeemsLost := p.Marks[Answered].Answer == Yes && p.Marks[Heard].Answer == No && p.Reply.OK()
 	if responseSeemsLost && !v.leaderLogCoversResponse() {
@@ -500,12 +515,12 @@ func (v *voterView) retractsMatch() bool {
 	return n >= v.pat.Rounds && v.p.Match >= v.s.Index
 }
 
-// findUncountedAccept returns an append which shows that a leader without Progress rows ignored the voter's accept. A
-// heartbeat response triggers an append only while the match index is below the leader's last index, so such a leader
+// findUncountedAccept returns an append which shows that the leader ignored an accept whose effect no Progress row shows.
+// A heartbeat response triggers an append only while the match index is below the leader's last index, so such a leader
 // resends the accepted entries in every round.
 func (v *voterView) findUncountedAccept() (Proof, bool) {
 	n := v.p.Node
-	if v.l == nil || v.p.Row.OK() && v.l.rec(v.p.Row.I).has(raftdiag.HasMatch) || v.p.MatchAt < 0 {
+	if v.l == nil || v.p.IsMatchLogged || v.p.MatchAt < 0 {
 		return Proof{}, false
 	}
 
@@ -524,10 +539,15 @@ func (v *voterView) findUncountedAccept() (Proof, bool) {
 	}
 
 	beats := len(positionsIn(v.l.Sends(Channel{v.leader, n, raftdiag.MsgHeartbeat}), v.p.MatchAt, v.hi))
+	if beats == 0 {
+		v.p.IsResent = len(again) >= healedFactor*v.pat.Rounds && !v.mayBeatWithAppends()
+		return Proof{}, false
+	}
 
-	v.p.IsResent = beats == 0 && len(again) >= healedFactor*v.pat.Rounds && !v.mayBeatWithAppends()
-
-	if beats < v.pat.Rounds || len(again) < max(v.pat.Rounds, beats/2) {
+	// A log may end after its last heartbeat and before the append that follows. Too few repeats then prove nothing, but they
+	// already make the match doubtful.
+	v.p.IsResent = len(again) >= max(1, beats/2)
+	if !v.p.IsResent || min(beats, len(again)) < v.pat.Rounds {
 		return Proof{}, false
 	}
 	return Proof{v.l, int(again[len(again)-1])}, true

@@ -32,10 +32,10 @@ func (e *Entry) doubtCommit(p *Path) {
 		p.leaveOpen(timeline.Matched, timeline.Committed, mayBeLearners)
 
 	case e.LacksQuorumWithout(e.placesWhere(func(v *timeline.Place) bool { return v.IsResent })):
-		p.leaveOpen(timeline.Matched, timeline.Committed, "the leader repeats appends that were accepted, and its Progress is not logged")
+		p.leaveOpen(timeline.Matched, timeline.Committed, "the leader repeats appends that were accepted, and logs no later Progress")
 
 	case e.LacksQuorumWithout(e.placesWhere(e.hidesMatch)):
-		p.leaveOpen(timeline.Matched, timeline.Committed, "the leader gets no heartbeat responses, and its Progress is not logged")
+		p.leaveOpen(timeline.Matched, timeline.Committed, "the leader gets no heartbeat responses, and logs no later Progress")
 	case e.hasUnprintedConfig():
 		p.leaveOpen(timeline.Matched, timeline.Committed, "a configuration change is committed, but no log shows the new configuration")
 
@@ -56,11 +56,11 @@ func (e *Entry) doubtCommit(p *Path) {
 	}
 }
 
-// hidesMatch reports whether no line would differ if the leader had ignored a voter's acknowledgement. Without Progress, that
-// shows only in the append that it sends again after each heartbeat response.
+// hidesMatch reports whether no line would differ if the leader had ignored a voter's acknowledgement. Without a later Progress
+// row, that shows only in the append that it sends again after each heartbeat response.
 func (e *Entry) hidesMatch(v *timeline.Place) bool {
 	l := e.Stall.Tenure.Lane
-	if v.Row.OK() || l.Prints(timeline.In, raftdiag.MsgHeartbeatResp) == 0 {
+	if v.IsMatchLogged || l.Prints(timeline.In, raftdiag.MsgHeartbeatResp) == 0 {
 		return false
 	}
 	traffic := e.Timeline.Traffic(e.Stall, v, e.Patience)

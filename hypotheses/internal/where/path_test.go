@@ -116,3 +116,32 @@ func TestLessEvidenceNamesNoOtherHypothesis(t *testing.T) {
 		}
 	}
 }
+
+// A log may end at any line, and its last Progress rows may be older than the acknowledgements.
+func TestEarlyEndNamesNoOtherHypothesis(t *testing.T) {
+	const rounds = 6 // twice the patience
+	oldRows := "1 progress peer=2 match=3 next=4\n1 progress peer=3 match=3 next=4\n"
+
+	for end, want := range map[string]string{"uncounted": "no-quorum", "counted": "no-commit-advance"} {
+		for _, rows := range []string{"", oldRows} {
+			script := without(stage("voters=1,2,3", end, end), `^1 progress.*\n`)
+			head, round, _ := strings.Cut(strings.TrimSuffix(script, "end"), "repeat 20\n")
+			head = strings.Replace(head, "1 proposed", rows+"1 proposed", 1)
+
+			var named string
+			for line := range strings.Lines(strings.Repeat(round, rounds)) {
+				head += line
+				a := judge(t, head, hypotheses.Options{})
+				if a.FailurePoint == nil && named == "" {
+					continue
+				}
+				if named = *cmp.Or(a.FailurePoint, new("none")); named != want {
+					t.Fatalf("%s: got %s, want %s, on:\n%s", end, named, want, head)
+				}
+			}
+			if named != want {
+				t.Errorf("%s, with the rows %q: no hypothesis is named, want %s", end, rows, want)
+			}
+		}
+	}
+}
