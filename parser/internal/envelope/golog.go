@@ -77,3 +77,24 @@ func readGoLog(p *Reader, r *Record) bool {
 	r.Msg = s[at+n:]
 	return true
 }
+
+// readBridgedLevel strips the level that etcd's raft puts before its text, if another logger has wrapped that text in a
+// record. Such a bridge logs everything at one level, so the inner one is the true one.
+//
+//	{"time":"2024-05-06T10:11:12Z","level":"INFO","msg":"WARN: 1 stepped down to follower since quorum is not active"}
+func readBridgedLevel(p *Reader, r *Record) bool {
+	n := ReadLevel(r.Msg)
+	if n == 0 || r.Level == raftdiag.UnknownLevel || !ascii.HasPrefix(r.Msg[n-1:], ": ") {
+		return false
+	}
+
+	// In any other text, the word may belong to the message, as in "ERROR: 0".
+	text := r.Msg[n+1:]
+	if !p.hasRuleText(text) {
+		return false
+	}
+
+	r.Level = levelNamed(r.Msg[:n])
+	r.Msg = text
+	return true
+}

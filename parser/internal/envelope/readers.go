@@ -79,6 +79,7 @@ var envelopeReaders = []envelopeReader{
 	{Erlang, "Erlang logger", readErlang, "[dinweca", afterStamp, false},
 	{Text, "", readDqlite, "L", anyStamp, false},
 	{GoLog, "Go log", readGoLog, "", anyStamp, false},
+	{Text, "", readBridgedLevel, levels, anyStamp, false},
 	{Logfmt, "logfmt", readLogfmt, "DEFGHIJKLMNOPQRSTUVWmlst@_", anyStamp, true},
 	{TiKV, "TiKV log", readTiKVRecord, "[", anyStamp, false},
 	{CockroachDB, "CockroachDB log", readCrdbRecord, KlogLevels, anyStamp, false},
