@@ -2,7 +2,7 @@ package diagnose
 
 import "github.com/raftdiag/raftdiag/internal/limit"
 
-// mostServers is how many servers' logs are judged together. Their judges compare each server with all others.
+// mostServers is how many servers' logs are judged together. That many take up to 1 GiB of memory.
 const mostServers = 5000
 
 // checkSize refuses logs that would take too long to judge.
