@@ -83,8 +83,13 @@ func readGoLog(p *Reader, r *Record) bool {
 //
 //	{"time":"2024-05-06T10:11:12Z","level":"INFO","msg":"WARN: 1 stepped down to follower since quorum is not active"}
 func readBridgedLevel(p *Reader, r *Record) bool {
+	// A bridge logs at info or debug. RabbitMQ logs "ERROR: node with name ..." as an error, and that word is part of its text.
+	if r.Level != raftdiag.Info && r.Level != raftdiag.Debug {
+		return false
+	}
+
 	n := ReadLevel(r.Msg)
-	if n == 0 || r.Level == raftdiag.UnknownLevel || !ascii.HasPrefix(r.Msg[n-1:], ": ") {
+	if n == 0 || !ascii.HasPrefix(r.Msg[n-1:], ": ") {
 		return false
 	}
 
