@@ -22,7 +22,7 @@ const (
 	isRecordedCause // an error that the program got, which outranks its symptoms
 	isCause
 	isRecordedSuspect
-	isSuspect // it touches the failure, persists and suffices, but a correct program can show it too
+	isSuspect // it concerns the failure, lasts until then and would explain it, but a correct program can show it too
 	isAside
 	isOmitted
 )
