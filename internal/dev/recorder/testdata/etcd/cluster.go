@@ -3,6 +3,7 @@ package main
 import (
 	"io"
 	"log"
+	"time"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -61,6 +62,11 @@ func (c *cluster) inject(fault string) {
 }
 
 func (c *cluster) tick() {
+	// The probes write the paths of lost messages once in each pulse. At full speed, the small ring would wrap between two pulses.
+	if c.fault == "stall" {
+		time.Sleep(5 * time.Millisecond)
+	}
+
 	for _, n := range c.nodes {
 		n.Tick()
 	}
