@@ -1,0 +1,8 @@
+// Package paperraft simulates a hand-written Raft that follows the paper, so that raftdiag is also tested on traffic that is
+// not etcd's. It runs on a virtual clock, and a run is a function of its configuration.
+//
+//	seed ─Draw─► Config ─Simulate─► Run ─┬─Logs──► one file for each node
+//	                                     └─Truth─► Truth ─Grade(report)─► Grade
+//
+// The truth comes from the run's own records. The package uses nothing of raftdiag but the types of a report.
+package paperraft

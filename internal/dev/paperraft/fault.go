@@ -1,0 +1,189 @@
+package paperraft
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// A Fault changes the network or the program for some time. It has no expected diagnosis: only the [Truth] says what it did.
+type Fault struct {
+	Effect Effect
+
+	// At is its start. A fault whose nodes depend on the leader waits until there is one.
+	At time.Duration
+	// For is its duration; 0 means to the end. A stopped node then restarts with its term, vote and log.
+	For time.Duration
+
+	On Nodes // the nodes that have the fault, or the senders of the dropped messages
+	To Nodes // the receivers of the dropped messages
+
+	Types     []Type // of the dropped messages; nil means all
+	OnlyFull  bool   // only appends with entries
+	OnlyEmpty bool   // neither those nor their replies
+
+	AdvancesNext bool // of IgnoreAcks: the next index still moves
+}
+
+// An Effect is what a fault does.
+type Effect int
+
+// The effects.
+const (
+	DropBeforeSend Effect = iota
+	DropOnWire
+	DropAfterReceive
+	Kill     // the node logs nothing
+	ShutDown // the node logs a stop line
+	IgnoreAcks
+	RejectAppends
+	FreezeCommit
+	CampaignEarly // the election timer fires once; nothing is broken
+)
+
+func (e Effect) String() string {
+	return [...]string{"dropped before the send", "dropped on the wire", "dropped after the receipt", "killed", "shut down",
+		"ignoring acknowledgements", "rejecting appends", "never committing", "campaigning early"}[e]
+}
+
+func (e Effect) dropsMessages() bool { return e <= DropAfterReceive }
+
+func (e Effect) stopsNodes() bool { return e == Kill || e == ShutDown }
+
+// Nodes is a set of nodes, by their roles at the start of a fault.
+type Nodes int
+
+// The sets of nodes.
+const (
+	All Nodes = iota
+	TheLeader
+	Followers
+	Majority       // of the voters, without the leader
+	OneFollower    // the first
+	OtherFollowers // all but the first
+)
+
+func (n Nodes) String() string {
+	return [...]string{"all", "leader", "followers", "majority", "follower", "others"}[n]
+}
+
+// resolve returns the members of the set in a cluster of the given size.
+func (n Nodes) resolve(size int, leader NodeID) []NodeID {
+	var followers []NodeID
+	for id := NodeID(1); int(id) <= size; id++ {
+		if id != leader || n == All {
+			followers = append(followers, id)
+		}
+	}
+
+	switch n {
+	case TheLeader:
+		return []NodeID{leader}
+	case Majority:
+		return followers[:size/2+1]
+	case OneFollower:
+		return followers[:1]
+	case OtherFollowers:
+		return followers[1:]
+	}
+	return followers
+}
+
+// String describes the fault for a failed test.
+func (f Fault) String() string {
+	what := f.On.String()
+	if f.Effect.dropsMessages() {
+		what = fmt.Sprintf("%v->%v", f.On, f.To)
+	}
+	if f.Types != nil {
+		what += fmt.Sprint(" ", f.Types)
+	}
+
+	switch {
+	case f.OnlyFull:
+		what += " if full"
+	case f.OnlyEmpty:
+		what += " if empty"
+	case f.AdvancesNext:
+		what += " raising next but"
+	}
+
+	if f.For > 0 {
+		return fmt.Sprintf("{%s %v at %v for %v}", what, f.Effect, f.At, f.For)
+	}
+	return fmt.Sprintf("{%s %v at %v}", what, f.Effect, f.At)
+}
+
+func (f Fault) isLasting() bool { return f.For == 0 && f.Effect != CampaignEarly }
+
+// selects reports whether a message has the chosen type and entries.
+func (f Fault) selects(m *Message) bool {
+	isFull := len(m.Entries) > 0
+	answersFull := m.Request != nil && len(m.Request.Entries) > 0
+	isExempt := f.OnlyFull && !isFull || f.OnlyEmpty && (isFull || answersFull)
+	return !isExempt && (f.Types == nil || slices.Contains(f.Types, m.Type))
+}
+
+// An activeFault is a fault in effect, with its nodes resolved.
+type activeFault struct {
+	Fault
+	on, to []NodeID
+}
+
+// inject starts a fault, and schedules its end.
+func (s *simulation) inject(f Fault) {
+	var leader NodeID
+	if n := s.leader(); n != nil {
+		leader = n.id
+	} else if f.On != All || f.To != All {
+		s.awaitingLeader = append(s.awaitingLeader, f)
+		return
+	}
+
+	// A fault that had to wait still gets its whole time.
+	s.End = max(s.End, s.Duration+s.now-f.At)
+
+	a := &activeFault{f, f.On.resolve(s.Nodes, leader), f.To.resolve(s.Nodes, leader)}
+	s.active = append(s.active, a)
+	for _, id := range a.on {
+		switch n := s.node(id); {
+		case !n.isUp:
+		case f.Effect.stopsNodes():
+			n.stop(f.Effect)
+		case f.Effect == CampaignEarly:
+			n.campaign()
+		}
+	}
+
+	if f.For > 0 {
+		s.after(f.For, func() { s.heal(a) })
+	}
+}
+
+// heal ends a fault, and restarts the nodes that no other fault keeps down.
+func (s *simulation) heal(a *activeFault) {
+	s.active = slices.DeleteFunc(s.active, func(other *activeFault) bool { return other == a })
+
+	for _, id := range a.on {
+		if n := s.node(id); !n.isUp && n.fault(Kill) == nil && n.fault(ShutDown) == nil {
+			n.start()
+		}
+	}
+}
+
+// drops reports whether a fault with the given effect applies to m.
+func (s *simulation) drops(effect Effect, m *Message) bool {
+	return slices.ContainsFunc(s.active, func(a *activeFault) bool {
+		return a.Effect == effect && slices.Contains(a.on, m.From) && slices.Contains(a.to, m.To) && a.selects(m)
+	})
+}
+
+// fault returns a fault of the node that has the given effect, or nil.
+func (n *node) fault(effect Effect) *activeFault {
+	for _, a := range n.sim.active {
+		if a.Effect == effect && slices.Contains(a.on, n.id) {
+			return a
+		}
+	}
+	return nil
+}

@@ -1,0 +1,120 @@
+package paperraft
+
+import (
+	"math/rand/v2"
+	"slices"
+	"sort"
+	"time"
+)
+
+// A simulation is a run in progress.
+type simulation struct {
+	*Run
+	rng    *rand.Rand
+	now    time.Duration
+	timers []timer // by time, and then in the order in which they were set
+	nodes  []*node
+
+	active         []*activeFault
+	awaitingLeader []Fault
+	isWriteWaiting bool // for a leader
+}
+
+type timer struct {
+	at   time.Duration
+	fire func()
+}
+
+// Simulate runs a cluster to its end.
+func Simulate(c Config) *Run {
+	s := newSimulation(c)
+	for s.step() {
+	}
+	return s.Run
+}
+
+func newSimulation(c Config) *simulation {
+	s := &simulation{Run: &Run{Config: c, End: c.Duration}, rng: rand.New(rand.NewPCG(c.Seed, 1))}
+	for i := range c.Nodes {
+		n := &node{sim: s, id: NodeID(i + 1)}
+		s.nodes = append(s.nodes, n)
+		n.start()
+	}
+
+	for _, f := range c.Faults {
+		s.after(f.At, func() { s.inject(f) })
+	}
+	if c.WriteEvery > 0 {
+		s.after(c.LongestElection(), s.requestWrite)
+	}
+	return s
+}
+
+// step fires the next timer, and reports whether there was one before the end.
+func (s *simulation) step() bool {
+	if len(s.timers) == 0 || s.timers[0].at > s.End {
+		return false
+	}
+
+	t := s.timers[0]
+	s.timers = s.timers[1:]
+	s.now = t.at
+	t.fire()
+	return true
+}
+
+func (s *simulation) after(d time.Duration, fire func()) {
+	at := s.now + d
+	i := sort.Search(len(s.timers), func(i int) bool { return s.timers[i].at > at })
+	s.timers = slices.Insert(s.timers, i, timer{at, fire})
+}
+
+// upTo returns a random duration from 0 to d.
+func (s *simulation) upTo(d time.Duration) time.Duration {
+	return time.Duration(s.rng.Int64N(int64(d) + 1))
+}
+
+func (s *simulation) node(id NodeID) *node { return s.nodes[id-1] }
+
+// leader returns the running leader with the highest term, or nil.
+func (s *simulation) leader() (leader *node) {
+	for _, n := range s.nodes {
+		if n.isUp && n.role == Leader && (leader == nil || n.term > leader.term) {
+			leader = n
+		}
+	}
+	return leader
+}
+
+// injectAwaiting starts the faults that needed a leader.
+func (s *simulation) injectAwaiting() {
+	faults := s.awaitingLeader
+	s.awaitingLeader = nil
+	for _, f := range faults {
+		s.inject(f)
+	}
+}
+
+// requestWrite is the client. It does not wait for a commit, so writes keep arriving during a stall.
+func (s *simulation) requestWrite() {
+	if s.WritesUntil > 0 && s.now > s.WritesUntil {
+		return
+	}
+
+	s.Records = append(s.Records, Record{At: s.now, Kind: Requested})
+	if !s.isWriteWaiting {
+		s.submitWrite()
+	}
+	s.after(s.WriteEvery*3/4+s.upTo(s.WriteEvery/2), s.requestWrite)
+}
+
+// submitWrite retries until there is a leader.
+func (s *simulation) submitWrite() {
+	leader := s.leader()
+	s.isWriteWaiting = leader == nil
+	if leader == nil {
+		s.after(s.Heartbeat, s.submitWrite)
+		return
+	}
+	leader.propose()
+}
