@@ -25,6 +25,11 @@ var (
 
 // No answer on a run with random faults is false, and 95 % of the stuck runs get their hypothesis.
 func TestGenerated(t *testing.T) {
+	t.Run("etcd", testGeneratedEtcd)
+	t.Run("paper", testGeneratedPaper)
+}
+
+func testGeneratedEtcd(t *testing.T) {
 	var stuck, right, wrong, hidden int
 	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -32,7 +37,7 @@ func TestGenerated(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			r := analyze(t, g)
+			r := analyze(t, fmt.Sprint("seed-", seed), g.Files)
 			c, err := g.Compare(t.Context(), r)
 			if err != nil {
 				t.Fatal(err)
@@ -40,7 +45,7 @@ func TestGenerated(t *testing.T) {
 
 			c.False = append(c.False, corpus.CheckRows(r.Answer, &r.Groups[0])...)
 
-			run := fmt.Sprintf("-seed %d -runs 1: %d nodes, voice %s, %v\nwant %v, got %s: %s",
+			run := fmt.Sprintf("-seed %d -runs 1: %d nodes, voice %s, %v; want %v, got %s: %s",
 				seed, g.Config.Nodes, g.Voice, g.Config.Disruptions, c.Want, r.Answer.State, r.Answer.Headline)
 			if c.Want != nil {
 				stuck++
@@ -48,7 +53,7 @@ func TestGenerated(t *testing.T) {
 			switch {
 			case c.False != nil:
 				wrong++
-				t.Errorf("%s\nfalse %q", run, c.False)
+				t.Errorf("false %q: %s", c.False, run)
 			case c.IsHidden:
 				hidden++
 			case c.IsRight:
@@ -65,10 +70,10 @@ func TestGenerated(t *testing.T) {
 	}
 }
 
-// analyze writes the logs of a run to files, and returns the report on them.
-func analyze(t *testing.T, g *lab.Generated) (r *raftdiag.Report) {
-	dir := filepath.Join(cmp.Or(*keep, t.TempDir()), fmt.Sprint("seed-", g.Seed))
-	for _, f := range g.Files {
+// analyze writes the logs of a run to a folder with the given name, and returns the report on them.
+func analyze(t *testing.T, name string, files []lab.File) (r *raftdiag.Report) {
+	dir := filepath.Join(cmp.Or(*keep, t.TempDir()), name)
+	for _, f := range files {
 		path := filepath.Join(dir, f.Name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			t.Fatal(err)
@@ -113,7 +118,7 @@ func TestGeneratedRegressions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r := analyze(t, g)
+		r := analyze(t, fmt.Sprint("seed-", seed), g.Files)
 		if c, err := g.Compare(t.Context(), r); err != nil || c.False != nil || c.Want != nil && !c.IsRight {
 			t.Errorf("seed %d, %s: got %q: %+v, %v", seed, story, r.Answer.Headline, c, err)
 		}
