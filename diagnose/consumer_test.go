@@ -12,7 +12,7 @@ import (
 func newOf[T any](*T) *T { return new(T) }
 
 // TestCallsConsumer uses Logs.Calls as another module can: without importing its internal package, in which .ci/api sees
-// no change. If this test stops compiling, so do programs written for 0.6 or 0.7.
+// no change. If this test stops compiling, so do programs written for 0.6 to 0.8.
 func TestCallsConsumer(t *testing.T) {
 	var recorded []raftdiag.Event
 	options := diagnose.Options{Workers: 1, TapCall: func(e *raftdiag.Event) { recorded = append(recorded, *e) }}
