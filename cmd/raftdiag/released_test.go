@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -202,4 +203,97 @@ func TestReleasedPack(t *testing.T) {
 	if result := Run(t, pack, nil, "formats", "test", pack); result.Code != 0 {
 		t.Errorf("exit code %d: %s%s", result.Code, result.Out, result.Err)
 	}
+}
+
+// The binary of 0.8 drafted fields/draft.yaml, and read fields/app.log.gz whole with fields/mapping.yaml. That log is of
+// examples/paperkv, with other words for its appends. A build by that binary of internal/dev/recorder/testdata/member
+// recorded the ring. Never write them again.
+const releasedFormats = "testdata/released/c2c39223"
+
+func TestReleasedFields(t *testing.T) {
+	dir, err := filepath.Abs(filepath.Join(releasedFormats, "fields"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if result := Run(t, dir, nil, "formats", "test", "draft.yaml"); result.Code != 0 {
+		t.Errorf("draft: exit code %d: %s%s", result.Code, result.Out, result.Err)
+	}
+
+	// Each section of the mapping decides one of these fields.
+	type message struct {
+		Kind, Type, From, To string
+		Index, Entries       int
+	}
+	want := message{Kind: "sent", Type: "MsgApp", From: "3", To: "1", Index: 10, Entries: 1}
+
+	result := Run(t, dir, nil, "events", "--format-file", "mapping.yaml", "app.log.gz")
+	var events []message
+	for line := range bytes.Lines(result.Out) {
+		var m message
+		if err := json.Unmarshal(line, &m); err != nil {
+			t.Fatal(err)
+		}
+		events = append(events, m)
+	}
+
+	lines := bytes.Count(readUnpacked(t, filepath.Join(dir, "app.log.gz")), []byte("\n"))
+	if len(events) != lines || len(result.Err) > 0 {
+		t.Errorf("got %d events of %d lines: %s", len(events), lines, result.Err)
+	}
+	if !slices.Contains(events, want) {
+		t.Errorf("no event is %+v", want)
+	}
+}
+
+func TestReleasedRing(t *testing.T) {
+	// Without the first segment of each node, as after a wrap, the nodes' state comes from the checkpoints.
+	for _, c := range []struct {
+		name, pattern string
+		segments      int
+	}{
+		{"whole", "*.jsonl.gz", 17},
+		{"wrapped", "*[2-9].jsonl.gz", 14},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			dir := unpackReleased(t, filepath.Join(releasedFormats, "ring", c.pattern))
+			r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{dir}})
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			if len(r.Inputs) != c.segments {
+				t.Errorf("got %d segments, want %d", len(r.Inputs), c.segments)
+			}
+			for _, input := range r.Inputs {
+				if input.Events != input.Lines || input.Garbled > 0 {
+					t.Errorf("%s was not read whole: %+v", input.Source, input)
+				}
+			}
+
+			a := r.Answer
+			if a.FailurePoint == nil || *a.FailurePoint != "no-delivery" || len(a.Deviations) == 0 {
+				t.Fatalf("got %s, want H3 and its line", a.Headline)
+			}
+			if at := a.Deviations[0].Location; at == nil || at.File != "main.go" || at.Line != 141 {
+				t.Errorf("got %v, want main.go:141", at)
+			}
+		})
+	}
+}
+
+// unpackReleased returns a folder with the files that match pattern, under the names that they had before gzip.
+func unpackReleased(t *testing.T, pattern string) string {
+	paths, err := filepath.Glob(pattern)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	dir := t.TempDir()
+	for _, path := range paths {
+		name := strings.TrimSuffix(filepath.Base(path), ".gz")
+		if err := os.WriteFile(filepath.Join(dir, name), readUnpacked(t, path), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
 }
