@@ -1,0 +1,80 @@
+package main
+
+// RequestVoteArgs is a candidate's request for a vote.
+type RequestVoteArgs struct {
+	Term         int
+	CandidateID  int
+	LastLogIndex int
+	LastLogTerm  int
+}
+
+// RequestVoteReply is the response to it.
+type RequestVoteReply struct {
+	Term        int
+	VoteGranted bool
+}
+
+func (r *Raft) startElection() {
+	r.currentTerm++
+	r.votedFor = r.id
+	r.setRole(candidate)
+	r.resetElectionTimer()
+
+	args := RequestVoteArgs{Term: r.currentTerm, CandidateID: r.id, LastLogIndex: r.lastIndex(), LastLogTerm: r.log[r.lastIndex()].Term}
+	votes := 1
+	for peer, conn := range r.peers {
+		r.logger.Debug("sending RequestVote", "peer", peer, "args", args)
+		go func() {
+			reply, err := call[RequestVoteReply](conn, "Raft.RequestVote", args, rpcTimeout)
+
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			if err != nil {
+				r.logger.Warn("failed to send RequestVote", "peer", peer, "err", err)
+				return
+			}
+			r.logger.Debug("received RequestVote reply", "peer", peer, "reply", reply)
+
+			r.observeTerm(reply.Term)
+			if r.role != candidate || r.currentTerm != args.Term || !reply.VoteGranted {
+				return
+			}
+			votes++
+			if votes >= majority {
+				r.becomeLeader()
+			}
+		}()
+	}
+}
+
+func (r *Raft) becomeLeader() {
+	r.setRole(leader)
+
+	r.nextIndex = map[int]int{}
+	r.matchIndex = map[int]int{}
+	for peer := range r.peers {
+		r.nextIndex[peer] = r.lastIndex() + 1
+	}
+	r.sendHeartbeats()
+}
+
+// RequestVote grants one vote in each term, to a candidate whose log is at least as up to date.
+func (r *Raft) RequestVote(args RequestVoteArgs, reply *RequestVoteReply) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.logger.Debug("received RequestVote", "peer", args.CandidateID, "args", args)
+
+	r.observeTerm(args.Term)
+	lastTerm := r.log[r.lastIndex()].Term
+	isUpToDate := args.LastLogTerm > lastTerm || args.LastLogTerm == lastTerm && args.LastLogIndex >= r.lastIndex()
+	canVote := r.votedFor == 0 || r.votedFor == args.CandidateID
+
+	*reply = RequestVoteReply{Term: r.currentTerm, VoteGranted: args.Term == r.currentTerm && canVote && isUpToDate}
+	if reply.VoteGranted {
+		r.votedFor = args.CandidateID
+		r.resetElectionTimer()
+	}
+
+	r.logger.Debug("sending RequestVote reply", "peer", args.CandidateID, "reply", *reply)
+	return nil
+}

@@ -1,0 +1,43 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+)
+
+// A fault breaks one step of replication, and logs nothing. Heartbeats still work, so the leader stays.
+type fault string
+
+const (
+	noFault         fault = "none"
+	omittedEntries  fault = "h1"         // the leader leaves new entries out of its appends
+	blockedHandler  fault = "h2"         // a follower's handler never returns from an append with entries
+	lostAppends     fault = "h3"         // the transport loses appends with entries
+	lostReplies     fault = "h3-replies" // the transport loses the replies to them
+	ignoredAcks     fault = "h4"         // the leader receives those replies and does not update matchIndex
+	stuckCommit     fault = "h5"         // the commit rule does not look at new entries
+	killedFollowers fault = "kill"       // the launcher sends SIGKILL to both followers
+)
+
+var faults = []fault{noFault, omittedEntries, blockedHandler, lostAppends, lostReplies, ignoredAcks, stuckCommit, killedFollowers}
+
+func (f *fault) choose(name string) error {
+	if !slices.Contains(faults, fault(name)) {
+		return fmt.Errorf("want one of %v", faults)
+	}
+	*f = fault(name)
+	return nil
+}
+
+// affects reports whether f is bug, and args has an entry that follows the healthy writes.
+func (f fault) affects(bug fault, args AppendEntriesArgs) bool {
+	return f == bug && len(args.Entries) > 0 && args.lastIndex() > healthyWrites
+}
+
+// limit returns index. If f is bug, it returns at most the index of the last healthy write.
+func (f fault) limit(bug fault, index int) int {
+	if f == bug {
+		return min(index, healthyWrites)
+	}
+	return index
+}

@@ -1,0 +1,106 @@
+package main
+
+import (
+	"log/slog"
+	"math/rand/v2"
+	"sync"
+	"time"
+)
+
+const (
+	clusterSize       = 3
+	majority          = clusterSize/2 + 1
+	heartbeatInterval = 100 * time.Millisecond
+	electionTimeout   = time.Second // the shortest; the longest is twice that
+)
+
+type role string
+
+const (
+	follower  role = "follower"
+	candidate role = "candidate"
+	leader    role = "leader"
+)
+
+// An Entry is one element of the replicated log.
+type Entry struct {
+	Term    int
+	Command Command
+}
+
+// Raft is one node. Its exported methods are its RPC handlers.
+type Raft struct {
+	id     int
+	peers  connections
+	fault  fault
+	logger *slog.Logger
+
+	mu          sync.Mutex // guards all below; unexported methods expect it to be held, unless they take it
+	role        role
+	currentTerm int
+	votedFor    int     // 0 for none
+	log         []Entry // log[0] is a placeholder, so the first entry has index 1
+	commitIndex int
+	lastApplied int
+	nextIndex   map[int]int
+	matchIndex  map[int]int
+	electionDue time.Time
+	values      map[string]string
+	waiting     map[int]chan Entry // by index; gets the entry that is applied there
+}
+
+func newRaft(id int, peers connections, f fault, logger *slog.Logger) *Raft {
+	r := &Raft{
+		id: id, peers: peers, fault: f, logger: logger,
+		log: make([]Entry, 1), values: map[string]string{}, waiting: map[int]chan Entry{},
+	}
+	r.setRole(follower)
+	r.resetElectionTimer()
+	return r
+}
+
+func (r *Raft) run() {
+	for range time.Tick(heartbeatInterval) {
+		r.mu.Lock()
+		if r.role == leader {
+			r.sendHeartbeats()
+			r.replicate()
+		} else if time.Now().After(r.electionDue) {
+			r.startElection()
+		}
+		r.mu.Unlock()
+	}
+}
+
+// stop keeps the lock, so that the node does nothing more before its process exits.
+func (r *Raft) stop() {
+	r.mu.Lock()
+	r.logger.Info("shutting down")
+}
+
+func (r *Raft) lastIndex() int { return len(r.log) - 1 }
+
+func (r *Raft) setRole(next role) {
+	if r.role != next || next == candidate {
+		r.role = next
+		r.logger.Info("role changed", "role", next, "term", r.currentTerm)
+	}
+}
+
+// observeTerm follows the rule for all servers: a later term in any request or reply makes the node a follower.
+func (r *Raft) observeTerm(term int) {
+	if term <= r.currentTerm {
+		return
+	}
+
+	if r.role == leader {
+		r.resetElectionTimer()
+	}
+	r.currentTerm = term
+	r.votedFor = 0
+	r.setRole(follower)
+}
+
+func (r *Raft) resetElectionTimer() {
+	r.electionDue = time.Now().Add(electionTimeout + rand.N(electionTimeout))
+}

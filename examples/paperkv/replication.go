@@ -1,0 +1,147 @@
+package main
+
+import "slices"
+
+// maxEntries keeps the log line of an append below 4 KiB, up to which a pipe does not interleave the lines of processes.
+const maxEntries = 32
+
+// AppendEntriesArgs replicates entries. Without entries, it is a heartbeat.
+type AppendEntriesArgs struct {
+	Term         int
+	LeaderID     int
+	PrevLogIndex int
+	PrevLogTerm  int
+	Entries      []Entry
+	LeaderCommit int
+}
+
+// AppendEntriesReply has no index: the leader knows which request it belongs to.
+type AppendEntriesReply struct {
+	Term    int
+	Success bool
+}
+
+func (a AppendEntriesArgs) lastIndex() int { return a.PrevLogIndex + len(a.Entries) }
+
+func (r *Raft) sendHeartbeats() {
+	for peer := range r.peers {
+		r.sendAppend(peer, nil)
+	}
+}
+
+// replicate sends each follower the entries that it has not acknowledged.
+func (r *Raft) replicate() {
+	for peer, next := range r.nextIndex {
+		if next > r.lastIndex() {
+			continue
+		}
+
+		last := r.fault.limit(omittedEntries, min(r.lastIndex(), next+maxEntries-1))
+		r.sendAppend(peer, slices.Clone(r.log[next:max(next, last+1)]))
+	}
+}
+
+func (r *Raft) sendAppend(peer int, entries []Entry) {
+	prev := r.nextIndex[peer] - 1
+	args := AppendEntriesArgs{
+		Term: r.currentTerm, LeaderID: r.id, PrevLogIndex: prev, PrevLogTerm: r.log[prev].Term,
+		Entries: entries, LeaderCommit: r.commitIndex,
+	}
+	r.logger.Debug("sending AppendEntries", "peer", peer, "args", args)
+
+	go func() {
+		reply, err := r.callAppendEntries(peer, args)
+
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if err != nil {
+			r.logger.Warn("failed to send AppendEntries", "peer", peer, "err", err)
+			return
+		}
+		r.logger.Debug("received AppendEntries reply", "peer", peer, "reply", reply)
+		r.handleAppendReply(peer, args, reply)
+	}()
+}
+
+func (r *Raft) handleAppendReply(peer int, args AppendEntriesArgs, reply AppendEntriesReply) {
+	r.observeTerm(reply.Term)
+	if r.role != leader || r.currentTerm != args.Term || r.fault.affects(ignoredAcks, args) {
+		return
+	}
+
+	// Replies may arrive out of order, so neither index moves back past a match.
+	if !reply.Success {
+		r.nextIndex[peer] = max(r.matchIndex[peer]+1, min(r.nextIndex[peer], args.PrevLogIndex))
+		return
+	}
+	if args.lastIndex() <= r.matchIndex[peer] {
+		return
+	}
+
+	r.matchIndex[peer] = args.lastIndex()
+	r.nextIndex[peer] = args.lastIndex() + 1
+	r.logger.Debug("updated match index", "peer", peer, "matchIndex", r.matchIndex[peer], "nextIndex", r.nextIndex[peer])
+	r.advanceCommit()
+}
+
+// advanceCommit commits the last entry of the current term that a majority has.
+func (r *Raft) advanceCommit() {
+	for index := r.fault.limit(stuckCommit, r.lastIndex()); index > r.commitIndex; index-- {
+		copies := 1
+		for _, match := range r.matchIndex {
+			if match >= index {
+				copies++
+			}
+		}
+
+		if copies >= majority && r.log[index].Term == r.currentTerm {
+			r.commit(index)
+			return
+		}
+	}
+}
+
+// AppendEntries is the follower's side of replication.
+func (r *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.logger.Debug("received AppendEntries", "peer", args.LeaderID, "args", args)
+
+	r.observeTerm(args.Term)
+	if args.Term == r.currentTerm {
+		r.setRole(follower)
+		r.resetElectionTimer()
+		reply.Success = r.accept(args)
+	}
+	reply.Term = r.currentTerm
+
+	// Like a wait for a disk write whose completion is never signalled.
+	if r.fault.affects(blockedHandler, args) {
+		r.mu.Unlock()
+		select {}
+	}
+
+	r.logger.Debug("sending AppendEntries reply", "peer", args.LeaderID, "reply", *reply)
+	return nil
+}
+
+// accept stores the entries of args, and reports whether the log matches the entry before them.
+func (r *Raft) accept(args AppendEntriesArgs) bool {
+	if args.PrevLogIndex > r.lastIndex() || r.log[args.PrevLogIndex].Term != args.PrevLogTerm {
+		return false
+	}
+
+	// Only a conflict truncates the log, since a delayed request may be shorter than it.
+	for i, entry := range args.Entries {
+		index := args.PrevLogIndex + 1 + i
+		if index > r.lastIndex() || r.log[index].Term != entry.Term {
+			r.log = append(r.log[:index], args.Entries[i:]...)
+			break
+		}
+	}
+
+	if index := min(args.LeaderCommit, args.lastIndex()); index > r.commitIndex {
+		r.commit(index)
+	}
+	return true
+}

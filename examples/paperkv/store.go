@@ -1,0 +1,68 @@
+package main
+
+import "time"
+
+const commitTimeout = 400 * time.Millisecond
+
+// A Command sets a key.
+type Command struct {
+	Key   string
+	Value string
+}
+
+// An Outcome is the response to a write.
+type Outcome string
+
+const (
+	committed Outcome = "committed"
+	notLeader Outcome = "not leader"
+	timedOut  Outcome = "timed out" // the write may still commit
+)
+
+// Put proposes a client's command, and waits until it is applied.
+func (r *Raft) Put(command Command, outcome *Outcome) error {
+	r.mu.Lock()
+	if r.role != leader {
+		r.mu.Unlock()
+		*outcome = notLeader
+		return nil
+	}
+
+	entry := Entry{Term: r.currentTerm, Command: command}
+	r.log = append(r.log, entry)
+	index := r.lastIndex()
+	applied := make(chan Entry, 1)
+	r.waiting[index] = applied
+	r.logger.Info("proposed command", "index", index, "term", entry.Term, "key", command.Key)
+	r.replicate()
+	r.mu.Unlock()
+
+	select {
+	case got := <-applied:
+		*outcome = committed
+		if got != entry { // a later leader has replaced it
+			*outcome = notLeader
+		}
+	case <-time.After(commitTimeout):
+		r.logger.Warn("proposal timed out", "index", index)
+		*outcome = timedOut
+	}
+	return nil
+}
+
+// commit advances the commit index to index, and applies the entries up to it.
+func (r *Raft) commit(index int) {
+	r.commitIndex = index
+	r.logger.Info("committed", "commitIndex", index, "term", r.currentTerm)
+
+	for r.lastApplied < r.commitIndex {
+		r.lastApplied++
+		entry := r.log[r.lastApplied]
+		r.values[entry.Command.Key] = entry.Command.Value
+
+		if applied, ok := r.waiting[r.lastApplied]; ok {
+			applied <- entry
+			delete(r.waiting, r.lastApplied)
+		}
+	}
+}
