@@ -15,6 +15,7 @@ import (
 type RecordStats struct {
 	Messages   int64 `json:",omitempty"`
 	TypeInText int64 `json:",omitempty"` // those whose type is in the text, and so may have a log statement of its own
+	OfPaper    int64 `json:",omitempty"` // those without the types and the fields of etcd's raft and raft-rs
 
 	// The fields that any append has, and any response to one.
 	OfAppends, OfResponses raftdiag.Field `json:",omitempty"`
@@ -43,6 +44,9 @@ func (s *RecordStats) addMessage(it *item.Item, doubt string) {
 	s.Messages++
 	if it.Row&(fields.TypeInText|fields.OfLibrary) == fields.TypeInText { // a library's names come from printing the type
 		s.TypeInText++
+	}
+	if it.Row&fields.OfLibrary == 0 {
+		s.OfPaper++
 	}
 	if doubt != "" {
 		s.Ambiguous.add(e.Pos.Line, doubt)

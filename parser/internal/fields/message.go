@@ -271,6 +271,10 @@ func (r *record) setOutcome(e *raftdiag.Event) {
 		if !setFlag(r, e, &isAccepted, raftdiag.HasReject, own) {
 			setFlag(r, e, &isAccepted, raftdiag.HasReject, other)
 		}
+		if r.outcome != "" && !e.Has(raftdiag.HasReject) {
+			isAccepted = r.outcome == "success"
+			e.Set |= raftdiag.HasReject
+		}
 		e.Reject = !isAccepted
 	}
 

@@ -16,6 +16,7 @@ type phrase struct {
 	classes vocabulary.Class
 	way     vocabulary.Class // Sends or Receives, whichever comes first; 0 for neither
 	role    raftdiag.Role    // the last one
+	outcome string           // "success" or "failure", if the name of a response states it
 	wording uint32           // a hash of the words, without the type
 }
 
@@ -51,6 +52,11 @@ func parsePhrase(words []string) (f phrase) {
 				f.TypeName = name
 			}
 			words = words[n:]
+
+			// AppendEntriesFailureResponse is a rejection, and no error of the transport.
+			if len(words) > 1 && (words[0] == "success" || words[0] == "failure") && vocabulary.Words[words[1]] == vocabulary.Response {
+				f.outcome, words = words[0], words[1:]
+			}
 			continue
 		}
 

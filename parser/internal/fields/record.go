@@ -151,6 +151,7 @@ func (p *Reader) addText() {
 func (r *record) addWords(f phrase) {
 	r.classes |= f.classes
 	r.way = cmp.Or(r.way, f.way)
+	r.outcome = cmp.Or(r.outcome, f.outcome)
 	r.wording = bits.RotateLeft32(r.wording, 5) ^ f.wording
 }
 
@@ -232,6 +233,8 @@ func (r *record) choose(leaves []leaf) {
 // isValid reports whether the value can be that of its key's field.
 func (l leaf) isValid() bool {
 	switch f := l.key.Field; {
+	case f == vocabulary.Commit && string(l.value) == beforeFirstEntry:
+		return true
 	case f.IsNumber():
 		_, ok := parseNumber(l.value)
 		return ok

@@ -21,6 +21,10 @@ func isNull(v []byte) bool {
 	return false
 }
 
+// beforeFirstEntry is the commit index of a log that starts at 0, until an entry commits. It is read as an inferred 0, which says
+// the same.
+const beforeFirstEntry = "-1"
+
 func parseNumber(v []byte) (uint64, bool) {
 	if digits, isHex := bytes.CutPrefix(v, []byte("0x")); isHex {
 		return ParseHex(digits)
@@ -53,7 +57,14 @@ func parseFlag(v []byte) (yes, ok bool) {
 func setNumber[T ~uint64](r *record, e *raftdiag.Event, to *T, bit raftdiag.Field, fields ...vocabulary.Field) bool {
 	for _, f := range fields {
 		if r.has(f) {
-			n, _ := parseNumber(r.use(f))
+			value := r.use(f)
+			if string(value) == beforeFirstEntry {
+				*to = 0
+				e.Set |= bit | raftdiag.InferredCommit
+				return true
+			}
+
+			n, _ := parseNumber(value)
 			*to = T(n)
 			e.Set |= bit
 			return true
