@@ -166,6 +166,10 @@ type Group struct {
 	// Library is the Raft library of an instrumented program, if its trace or its log shows one. The advice uses its terms.
 	Library System `json:"library,omitempty"`
 
+	// MessageNames has the program's own names for MsgApp and MsgAppResp. It is set only if the program's logs identify no library
+	// and name its messages as none does. The advice then uses the terms of the Raft paper.
+	MessageNames map[string]string `json:"message_names,omitempty"`
+
 	// TestRun is the run of a Go test that wrote these logs; zero for other logs.
 	TestRun TestRun `json:"test_run,omitzero"`
 
@@ -303,6 +307,9 @@ type Place struct {
 	// IsSendUnseen is set if the message that is missing at Gate was created, and no line shows whether it was sent.
 	IsSendUnseen bool `json:"send_unseen,omitempty"`
 
+	// IsSilent is set if the node's log ends just as its responses stop: it is stopped, paused or blocked, unless the log was cut.
+	IsSilent bool `json:"silent,omitempty"`
+
 	// Traffic is nil for the leader, without the leader's log, and in reports of older releases.
 	Traffic *Traffic `json:"traffic,omitempty"`
 }
@@ -322,6 +329,17 @@ type Traffic struct {
 	Match              *uint64 `json:"match"`               // the follower's match index on the leader, at the end
 
 	IsAcknowledged bool `json:"acknowledged,omitempty"` // the leader received an accept that covers the entry
+
+	// WithEntries counts only the appends that carry what the follower lacks. It is set where the other appends are heartbeats.
+	WithEntries *ExchangeCounts `json:"with_entries,omitempty"`
+}
+
+// ExchangeCounts say how many appends got how far. A count is nil if no log would show it.
+type ExchangeCounts struct {
+	Sent     *int `json:"sent"`
+	Received *int `json:"received"`
+	Answered *int `json:"answered"` // the follower sent a response
+	Heard    *int `json:"heard"`    // the leader received that response
 }
 
 // Where is the position of a line.

@@ -191,28 +191,31 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	}
 
 	return hypotheses.Options{
-		Calls:           l.Calls,
-		Patience:        o.Patience,
-		Complete:        o.Complete,
-		Quiet:           o.Quiet,
-		Test:            l.Test(o.Test),
-		Text:            l.Text,
-		Groups:          o.Groups,
-		Workers:         o.Workers,
-		System:          l.System(),
-		SystemOf:        func(source string) raftdiag.System { return detected[source] },
-		LibraryOf:       func(source string) raftdiag.System { return libraries[source] },
-		Packs:           o.Formats.Packs(),
-		Alarms:          l.Alarms(),
-		LastVersion:     l.LastVersion,
-		ByWords:         l.ByWords,
-		HasRecords:      func(source string) bool { return l.Records(source).Messages > 0 },
-		MayOmitTypes:    func(source string) bool { return l.Records(source).MayOmitTypes() },
-		Unread:          listUnread(l.Result),
-		Eventless:       listEventless(l.Result),
-		HasUnreadMember: l.hasUnreadMember(),
-		Errors:          l.listUnknownErrors(l.Inputs, o.Formats),
-		IsHeuristic:     func(source string) bool { return isHeuristic[source] },
+		Calls:             l.Calls,
+		Patience:          o.Patience,
+		Complete:          o.Complete,
+		Quiet:             o.Quiet,
+		Test:              l.Test(o.Test),
+		Text:              l.Text,
+		Groups:            o.Groups,
+		Workers:           o.Workers,
+		System:            l.System(),
+		SystemOf:          func(source string) raftdiag.System { return detected[source] },
+		LibraryOf:         func(source string) raftdiag.System { return libraries[source] },
+		Packs:             o.Formats.Packs(),
+		Alarms:            l.Alarms(),
+		LastVersion:       l.LastVersion,
+		ByWords:           l.ByWords,
+		HasRecords:        func(source string) bool { return l.Records(source).Messages > 0 },
+		MayOmitTypes:      func(source string) bool { return l.Records(source).MayOmitTypes() },
+		HasUnreadMessages: func(source string) bool { return l.Records(source).Unread.Lines > 0 },
+		HasPaperNames:     l.hasPaperNames,
+		SpellType:         parser.SpellType,
+		Unread:            listUnread(l.Result),
+		Eventless:         listEventless(l.Result),
+		HasUnreadMember:   l.hasUnreadMember(),
+		Errors:            l.listUnknownErrors(l.Inputs, o.Formats),
+		IsHeuristic:       func(source string) bool { return isHeuristic[source] },
 	}
 }
 
@@ -241,6 +244,12 @@ func (l *Logs) addInputs(r *raftdiag.Report) *raftdiag.Report {
 		}
 	}
 	return r
+}
+
+// hasPaperNames reports whether a source has messages, and none that is printed as etcd's raft or raft-rs print theirs.
+func (l *Logs) hasPaperNames(source string) bool {
+	stats := l.Records(source)
+	return stats.OfPaper == stats.Messages && (stats.Messages > 0 || l.ByWords(source))
 }
 
 // listEventless returns the inputs of which no line is judged.

@@ -13,7 +13,7 @@ var neededFields = []struct {
 	ofAppend, ofResponse string
 }{
 	{raftdiag.HasTerm, `"term"`, ""},
-	{raftdiag.HasIndex, `"prev_log_index"`, `"match_index"`},
+	{raftdiag.HasIndex, `"prev_log_index"`, ""},
 	{raftdiag.HasEntries, `"entries"`, ""},
 	{raftdiag.HasCommit, `"commit"`, ""},
 	{raftdiag.HasReject, "", `"reject"`},
@@ -26,8 +26,9 @@ func (l *Logs) askForFields(r *raftdiag.Report) {
 		return
 	}
 
+	// The ledger of a stuck entry names the one statement that would decide.
 	ask := func(a *raftdiag.Answer) {
-		isUndecided := a != nil && !a.Unsafe && (a.State == raftdiag.Open || a.State == raftdiag.Down && a.FailurePoint == nil)
+		isUndecided := a != nil && !a.Unsafe && len(a.OpenPoints) == 0 && (a.State == raftdiag.Open || a.State == raftdiag.Down && a.FailurePoint == nil)
 		if isUndecided && (len(a.Steps) == 0 || a.Steps[0].Says != step) {
 			a.Steps = slices.Concat([]raftdiag.AnswerStep{{Says: step, Run: []string{}}}, a.Steps)
 		}

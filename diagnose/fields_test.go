@@ -98,6 +98,12 @@ func TestAppendsOnATimer(t *testing.T) {
 		fmt.Fprintf(&b, "%s msg=received type=AppendEntriesResponse success=true match_index=%d\n", head, last)
 	}
 
+	if screen := firstScreen(t, b.String()); !strings.HasPrefix(screen, "DOWN H4 or H5") || !strings.Contains(screen, "log the match index") {
+		t.Error(screen)
+	}
+
+	// A response does not show that the leader counts it. Its own match index does.
+	b.WriteString("time=2026-01-01T10:00:31Z level=INFO msg=progress node=1 peer=2 match_index=5 next_index=6\n")
 	if screen := firstScreen(t, b.String()); !strings.HasPrefix(screen, "DOWN H5") {
 		t.Error(screen)
 	}

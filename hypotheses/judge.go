@@ -56,6 +56,14 @@ type Options struct {
 	// a type that they never show may still have been sent. Both may be nil.
 	HasRecords, MayOmitTypes func(source string) bool
 
+	// HasUnreadMessages reports whether lines of a source look like messages, and were not read. It may be nil.
+	HasUnreadMessages func(source string) bool
+
+	// HasPaperNames reports whether a source logs messages, and not as etcd's raft or raft-rs print them. SpellType then returns
+	// the word with which one of its lines names a type of message, or the empty string. Both may be nil.
+	HasPaperNames func(source string) bool
+	SpellType     func(line string, t raftdiag.MessageType) string
+
 	// Calls are the calls into a library from which groups were derived. Package diagnose sets it; it may be nil.
 	Calls *calltrace.Trace
 }
@@ -64,8 +72,9 @@ type Options struct {
 func (o Options) forChecks() check.Options {
 	return check.Options{Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
-		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes,
-		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion,
+		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
+		HasUnreadMessages: o.HasUnreadMessages,
+		Quiet:             o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion,
 		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
 
 }

@@ -318,6 +318,8 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 			out = append(out, member{"minItems", len(hypothesisNames)}, member{"maxItems", len(hypothesisNames)})
 		}
 		return out
+	case reflect.Map:
+		return object{{"type", "object"}, {"additionalProperties", fieldSchema(path, t.Elem(), defs, known)}}
 	case reflect.Bool:
 		return object{{"type", "boolean"}}
 	case reflect.Float64:

@@ -65,8 +65,10 @@ var docs = map[string]string{
 	"Answer.open_points": "the hypotheses between which the lines do not decide, if a write is stuck; failure_point is then null",
 	"Episode.open_points": "set in place of failure_point or member_point if an earlier step on the path is not shown: those steps, " +
 		"and last the one at which the entry is seen to stop",
+	"Place.silent":                "its log ends just as its responses stop: it is stopped, paused or blocked, unless the log was cut",
 	"Place.send_unseen":           "the message that is missing at the gate was created, and no line shows whether it was sent",
 	"Group.last_write":            "the rows H1 to H5 at the end of a trace, whatever its answer; they confirm nothing",
+	"Group.message_names":         "the program's own names for MsgApp and MsgAppResp; set only if its logs identify no library",
 	"Group.commit_static":         "the logs show a commit index, but never that it advances under a leader",
 	"HypothesisRow":               "one step of a write, with the counts that decide whether writes stop there",
 	"HypothesisRow.id":            "H1 to H5; empty for a step before or after them, which is listed only if it is broken",
@@ -350,6 +352,12 @@ var docs = map[string]string{
 	"Traffic.responses_received":  "MsgAppResp received by the leader",
 	"Traffic.rejections":          "those of them that reject the append",
 	"Traffic.acknowledged":        "the leader received an accept that covers the entry, whether or not it counted it",
+	"Traffic.with_entries":        "only the appends that carry what the follower lacks; set where the other appends are heartbeats",
+	"ExchangeCounts":              "how many appends got how far; a count is null if no log would show it",
+	"ExchangeCounts.sent":         "sent by the leader",
+	"ExchangeCounts.received":     "received by the follower",
+	"ExchangeCounts.answered":     "the follower sent a response",
+	"ExchangeCounts.heard":        "the leader received that response",
 	"Traffic.heartbeat_responses": "MsgHeartbeatResp received by the leader",
 	"Traffic.match":               "the follower's match index on the leader, at the end",
 

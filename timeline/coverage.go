@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"math/bits"
+	"slices"
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
@@ -92,6 +93,8 @@ func (l *Lane) IsRaftlog() bool {
 // Coverage returns whether the lane would show messages of a type in a direction.
 func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Coverage {
 	switch isRaftlog, others := l.IsRaftlog(), l.group.types[d]; {
+	case l.hidesPeer(d, mt):
+		return NotLogged
 	case l.Prints(d, mt) > 0:
 		return Logged
 	case l.omitsType(d, mt), l.hasInvalidLines():
@@ -100,12 +103,42 @@ func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Covera
 		return Logged
 	case isRaftlog:
 		return Assumed
-	case !p.InfersTypes || l.messageTypes(Out)|l.messageTypes(In) == 0 && !l.BeginsWithBoot():
+	case l.messageTypes(Out)|l.messageTypes(In) == 0 && !l.BeginsWithBoot():
 		return NotLogged
-	case others.has(mt), others.len() > 1, others != 0 && l.kinds[raftdiag.Ready] > 0:
+	case p.InfersStages && (others.has(mt) || l.group.logsVotesLike(d, mt)):
+		return Assumed
+	case !p.InfersTypes:
+		return NotLogged
+	case others.has(mt), others.len() > 1 && others&typesLike(mt) != 0, others != 0 && l.kinds[raftdiag.Ready] > 0:
 		return Assumed
 	}
 	return NotLogged
+}
+
+// hidesPeer reports whether the lane has messages of a type whose other end is not logged. They may belong to any link.
+func (l *Lane) hidesPeer(d Direction, mt raftdiag.MessageType) bool {
+	return slices.ContainsFunc(l.Channels(d), func(c Channel) bool { return c.Type == mt && (c.From == 0 || c.To == 0) })
+}
+
+// typesLike returns the responses for a response, and the requests for a request. An RPC's handler and its caller log those at
+// different places.
+func typesLike(mt raftdiag.MessageType) typeSet {
+	if responseTypes.has(mt) {
+		return responseTypes
+	}
+	return ^responseTypes
+}
+
+// logsVotesLike reports whether the program logs votes at the stage at which an append or its response would show, and also logs
+// the requests of candidates and of leaders as they are sent.
+func (g *groupLogging) logsVotesLike(d Direction, mt raftdiag.MessageType) bool {
+	switch {
+	case !g.types[Out].has(raftdiag.MsgVote) || g.types[Out]&replicationTypes&^responseTypes == 0:
+		return false
+	case mt == raftdiag.MsgApp:
+		return g.types[d].has(raftdiag.MsgVote)
+	}
+	return mt == raftdiag.MsgAppResp && g.types[d].has(raftdiag.MsgVoteResp)
 }
 
 // hasInvalidLines reports whether more lines are unreadable than truncation explains. They may hide any type of message.
@@ -171,7 +204,7 @@ func (l *Lane) findReplication() (asLeader, asFollower bool) {
 
 	from := l.lo
 	for _, ten := range l.tenures {
-		asLeader, asFollower = asLeader || rises(ten.Begin, ten.End), asFollower || rises(from, ten.Begin)
+		asLeader, asFollower = asLeader || rises(ten.firstAppend(), ten.End), asFollower || rises(from, ten.Begin)
 		from = ten.End - 1
 	}
 	return asLeader, asFollower || rises(from, l.hi)
@@ -180,11 +213,6 @@ func (l *Lane) findReplication() (asLeader, asFollower bool) {
 // HandOverCoverage returns whether the lane would show the hand-over of messages of a type
 // to the transport.
 func (l *Lane) HandOverCoverage(mt raftdiag.MessageType, p Patience) Coverage {
-	alike := responseTypes // hand-placed lines may cover requests only: an RPC's response needs no hand-over
-	if !responseTypes.has(mt) {
-		alike = ^responseTypes
-	}
-
 	switch isRaftlog := l.IsRaftlog(); {
 	case l.handed.has(mt):
 		return Logged
@@ -193,7 +221,7 @@ func (l *Lane) HandOverCoverage(mt raftdiag.MessageType, p Patience) Coverage {
 	case isRaftlog && l.handed != 0, l.emptyHandOvers > 0 && (l.handed != 0 || l.emptyHandOvers == l.kinds[raftdiag.HandedOver]):
 		return Logged
 	case !isRaftlog && !p.InfersTypes:
-	case l.group.handed&alike != 0, l.group.handed != 0 && l.kinds[raftdiag.Ready] > 0:
+	case l.group.handed&typesLike(mt) != 0, l.group.handed != 0 && l.kinds[raftdiag.Ready] > 0:
 		return Assumed
 	case l.kinds[raftdiag.Ready] > 0 && l.kinds[raftdiag.HandedOver]+l.kinds[raftdiag.SendFailed] == 0 && l.group.isMute:
 		return Assumed // hand-overs are logged in the send loop, and that loop may be missing altogether

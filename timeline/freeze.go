@@ -91,6 +91,11 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 		return wait >= p.Clock
 	}
 
+	// A process that was paused logs the proposals that queued up all at once, as it resumes.
+	if f.Next.OK() && 4*l.elapsed(f.First.I, f.Next.I+1) < l.longestGap(f.Last.I, f.First.I+1) {
+		return false
+	}
+
 	later := false // the peers timed out and elected another leader
 	if f.Next.OK() {
 		role, _ := l.RoleAt(f.Next.I + blockRows)

@@ -255,3 +255,16 @@ func (l *Lane) endsWithExit() bool {
 	_, ok := l.Exit()
 	return ok
 }
+
+// BeginsWithBoot reports whether the lane's log begins when its process did.
+func (l *Lane) BeginsWithBoot() bool {
+	for i := l.lo; i < l.hi && i < l.lo+blockRows; i++ {
+		switch k := l.rec(i).kind; {
+		case k == raftdiag.Booted:
+			return true
+		case isRaft(k):
+			return false
+		}
+	}
+	return false
+}

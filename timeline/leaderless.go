@@ -344,7 +344,7 @@ func (ten *Tenure) RaisedCommit() bool {
 	if l == nil {
 		return true
 	}
-	before, _ := l.CommitAt(ten.Begin + 1)
+	before, _ := l.CommitAt(ten.firstAppend() + 1)
 	after, ok := l.CommitAt(ten.End)
 	return !ok || after > before
 }

@@ -1,398 +1,242 @@
 package timeline
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
 
-// Ledgers returns the group's summary tables: message counts, leadership by term, each node's view of the voters, and clock
-// offsets.
-func (t *Timeline) Ledgers() raftdiag.Ledgers {
-	out := raftdiag.Ledgers{Pairs: t.pairRows(), Leadership: t.termRows(), Membership: t.memberRows()}
-	clocks := t.Clocks()
-	out.Clocks = make([]raftdiag.ClockRow, 0, len(clocks))
-	for _, c := range clocks {
-		out.Clocks = append(out.Clocks, c.reportRow())
-	}
-	return out
+// A Ledger counts how far the appends with a stuck entry got on the link from a leader to one voter. It assumes no library:
+// responses need no index, and heartbeats may be empty appends.
+//
+//	stage     count
+//	sent         70
+//	received      5    passed
+//	answered      0    not passed, and trusted: the voter logs its responses to heartbeats
+//	heard         0
+//
+// Invariant: a stage that is passed implies the earlier ones, unless the appends are logged without their entries.
+type Ledger struct {
+	Stages [NumGates]Stage // from Sent to Matched
+	Match  Match
+
+	// Stopped shows that the voter's process had ended by its first unanswered append.
+	Stopped Proof
+
+	// Silent is the voter's last line, if its log ends just as its responses stop and a running voter would have campaigned since.
+	Silent Proof
+
+	isAmbiguous         [NumGates]bool // the count lacks responses that may belong to heartbeats
+	hasHeartbeatAppends bool           // appends without entries serve as heartbeats, so a count of all appends decides nothing
 }
 
-// anyType labels the row for messages of unknown type.
-const anyType = "any"
+// A Stage is one row of a [Ledger].
+type Stage struct {
+	Count    int  // of the appends with entries that the voter lacks, those that have a line at this stage
+	IsPassed bool // one of them got through within the patience, as this line or a later one shows
+	IsLate   bool // one got through only after the patience
 
-// pairRows counts the messages of each channel. Lost counts proven losses, and Refused those with a transport error. A send
-// whose fate is unknown is Open, as is a response that a later one supersedes, since it may never have been sent.
-func (t *Timeline) pairRows() []raftdiag.PairRow {
-	channels := t.channels()
-	out := make([]raftdiag.PairRow, 0, len(channels))
-	ends := make([]raftdiag.Where, 0, 2*len(channels)) // one allocation for all First and Last pointers
-	fromTo := func(a *Lane, i int32, b *Lane, j int32) (from, to *raftdiag.Where) {
-		ends = append(ends, a.sourcePosition(i), b.sourcePosition(j))
-		return &ends[len(ends)-2], &ends[len(ends)-1]
-	}
+	// IsTrusted is set for a stage that is not passed, if a missing line is a missing message there: the log covers the stall
+	// without sampling, and shows that statement for other messages.
+	IsTrusted bool
 
-	for _, w := range t.nodePairsOf(channels) {
-		r := t.pairLink(w.from, w.to)
-		refused := int64(0)
-		from, to := w.from.String(), w.to.String()
-		for _, p := range r.pairings {
-			row := raftdiag.PairRow{From: from, To: to, Type: p.Channel.Type.String(), Sent: int64(len(p.Sends))}
-			if p.isComplete() {
-				row.Delivered = row.Sent
-			} else {
-				r.countFates(p, &row)
-			}
+	By      Proof  // the line that shows the passage or the break, if one does
+	Note    string // describes that evidence, or why the stage is not trusted
+	Missing string // the lines or the log that it would take to trust it
+	Assumes string // the assumption about logging that the trust rests on; empty if the lines prove it
 
-			refused += row.Refused
-			switch {
-			case len(p.Sends) > 0 && len(p.Receives) > 0 && p.SendOf[0] < 0:
-				row.First, row.Last = fromTo(p.To, p.Receives[0], p.From, p.Sends[len(p.Sends)-1])
-			case len(p.Sends) > 0:
-				row.First, row.Last = fromTo(p.From, p.Sends[0], p.From, p.Sends[len(p.Sends)-1])
-			default:
-				row.First, row.Last = fromTo(p.To, p.Receives[0], p.To, p.Receives[len(p.Receives)-1])
-			}
-			out = append(out, row)
-		}
-
-		if r.from == nil {
-			continue
-		}
-
-		// Errors that belong to no message that the log shows.
-		if fails := r.from.failures[w.to]; int64(len(fails)) > refused {
-			out = append(out, raftdiag.PairRow{From: from, To: to, Type: anyType,
-				Refused: int64(len(fails)) - refused, First: wherePtr(r.from, fails[0]), Last: wherePtr(r.from, fails[len(fails)-1])})
-		}
-	}
-	return out
+	// Ask is the step that supplies what is missing, as an imperative clause. {node} stands for AskOf, so that the steps of several
+	// voters can be joined.
+	Ask   string
+	AskOf raftdiag.NodeID
 }
 
-// countFates sums up the fates of a channel.
-func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
-	sends, receives := r.decideFates(p)
-	for _, v := range sends {
-		switch v.fate {
-		case delivered, duplicated, reordered:
-			row.Delivered++
-		case lost, notSent:
-			row.Lost++
-		default:
-			row.Open++
-		}
-		if v.reason == byTransport {
-			row.Refused++
-		}
-	}
+// IsBroken reports whether no exchange passes the stage within the patience.
+func (s *Stage) IsBroken() bool { return s.IsTrusted && !s.IsPassed }
 
-	for _, v := range receives {
-		if v.fate == unseenSend {
-			row.Delivered++ // it arrived, whether or not its send shows
-		}
-	}
+func passedStage(by Proof, note string, args ...any) Stage {
+	return Stage{IsPassed: true, By: by, Note: fmt.Sprintf(note, args...)}
 }
 
-func wherePtr(l *Lane, i int32) *raftdiag.Where {
-	return new(l.sourcePosition(i))
+func brokenStage(by Proof, note string, args ...any) Stage {
+	return Stage{IsTrusted: true, By: by, Note: fmt.Sprintf(note, args...)}
 }
 
-// sourcePosition returns the source and line number of event i.
-func (l *Lane) sourcePosition(i int32) raftdiag.Where {
-	return raftdiag.Where(l.Position(int(i)))
+func untrustedStage(missing, note string, args ...any) Stage {
+	s := Stage{Missing: missing, Note: fmt.Sprintf(note, args...)}
+	if missing != "" {
+		s.Ask = "log " + missing
+	}
+	return s
 }
 
-// A termSummary collects the election and leadership events of one term.
-type termSummary struct {
-	leader     raftdiag.NodeID
-	candidates []raftdiag.NodeID
-	grants     []nodePair // voter, candidate
-	refusals   []nodePair
-	tenures    []*Tenure
-	at         Proof
+// asking replaces the step of a stage with one that concerns node n.
+func (s Stage) asking(n raftdiag.NodeID, ask string) Stage {
+	s.Ask, s.AskOf = ask, n
+	return s
 }
 
-// termRows returns a row for each term with a campaign, a vote or a leader.
-func (t *Timeline) termRows() []raftdiag.TermRow {
-	summaries := map[raftdiag.Term]*termSummary{}
-	summaryOf := func(term raftdiag.Term, by Proof) *termSummary {
-		b := summaries[term]
-		if b == nil {
-			b = &termSummary{at: by}
-			summaries[term] = b
-		}
-		return b
-	}
+// A linkView compares one voter's lane with the leader's during a stall, and fills their ledger.
+type linkView struct {
+	t      *Timeline
+	s      *Stall
+	pat    Patience
+	l, f   *Lane // the leader's and the voter's; either may be nil
+	term   raftdiag.Term
+	leader raftdiag.NodeID
 
-	for _, l := range t.Lanes {
-		for _, ten := range l.tenures {
-			b := summaryOf(ten.Term, Proof{l, ten.Begin})
-			b.leader = ten.Leader
-			b.tenures = append(b.tenures, ten)
-		}
+	lo, hi     int // in the leader's lane: from the start of the tenure to the end of the stall in it
+	until      int // hi, or the later position up to which the stall outlasts a short tenure
+	listedFrom int // where the listed exchanges begin
+	pairing    *Pairing
 
-		for _, r := range l.roles {
-			if r.Role == raftdiag.Candidate {
-				appendUnlessLast(&summaryOf(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
-			}
-		}
+	all     []exchange        // see listExchanges
+	counted []exchange        // those that concern the entry; see selectExchanges
+	lines   [NumGates][]int32 // their sorted positions, by stage
+	counts  [NumGates]int     // see Stage.Count
 
-		for _, x := range [...]*traffic{&l.sends, &l.receives} {
-			for c, positions := range x.all() {
-				if c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgVoteResp {
-					l.recordVoteMessages(c, positions, summaryOf)
-				}
-			}
-		}
-		l.recordOwnVotes(summaryOf)
-	}
+	// mayHideAccept is set if a response that is left out as an echo may be an accept, because its flag is not logged.
+	mayHideAccept bool
 
-	for _, claim := range t.Leaders() {
-		by := claim.By.Lane.firstFrom(claim)
-		if b := summaryOf(claim.Term, by); b.leader == 0 {
-			b.leader, b.at = claim.Leader, by
-		}
-	}
-
-	var terms []raftdiag.Term
-	for term := range summaries {
-		if term > 0 {
-			terms = append(terms, term)
-		}
-	}
-
-	slices.Sort(terms)
-	out := []raftdiag.TermRow{}
-	for _, term := range terms {
-		b := summaries[term]
-		row := raftdiag.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
-			Refusals: votesOf(b.refusals)}
-		if b.leader != 0 {
-			row.Leader = new(b.leader.String())
-			row.Ended = b.describeEnd(t)
-		}
-		if b.at.OK() {
-			row.At = wherePtr(b.at.Lane, int32(b.at.I))
-		}
-		out = append(out, row)
-	}
-	return out
+	ledger *Ledger
+	match  *Match
+	p      Place // the lines that explain a break; its marks are set last
 }
 
-// firstFrom returns the lane's first message from the claimed leader in that term, or claim.By if the claim is not based on
-// a message.
-func (l *Lane) firstFrom(claim Claim) Proof {
-	best := claim.By
-	if l.rec(best.I).kind != raftdiag.Received {
-		return best
+func (t *Timeline) newLinkView(s *Stall, n raftdiag.NodeID, pat Patience) *linkView {
+	ten := s.Tenure
+	v := &linkView{t: t, s: s, pat: pat, l: ten.Lane, f: t.Lane(n), term: ten.Term, leader: ten.Leader,
+		lo: ten.Begin, hi: s.To, until: max(s.To, s.Until), ledger: &Ledger{Match: Match{At: -1}}}
+	v.match = &v.ledger.Match
+
+	if v.f != nil && v.f.Adrift && n != ten.Leader {
+		v.f = nil
 	}
-
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
-		for _, i := range l.Receives(Channel{claim.Leader, l.Node, mt}) {
-			if int(i) >= best.I {
-				break
-			}
-			if l.rec(int(i)).hasTerm(claim.Term) {
-				best = Proof{l, int(i)}
-				break
-			}
-		}
-	}
-	return best
-}
-
-// recordVoteMessages adds the vote messages of one channel to the summaries of their terms.
-func (l *Lane) recordVoteMessages(c Channel, positions []int32, summaryOf func(raftdiag.Term, Proof) *termSummary) {
-	for _, i := range positions {
-		r := l.rec(int(i))
-		if !r.has(raftdiag.HasTerm) {
-			continue
-		}
-
-		b := summaryOf(r.term(), Proof{l, int(i)})
-		switch {
-		case c.Type == raftdiag.MsgVote:
-			appendUnlessLast(&b.candidates, c.From)
-		case !r.has(raftdiag.HasReject): // unknown whether the vote was granted
-		case r.isReject():
-			appendUnlessLast(&b.refusals, nodePair{c.From, c.To})
-		default:
-			appendUnlessLast(&b.grants, nodePair{c.From, c.To})
-		}
-	}
-}
-
-// recordOwnVotes records the votes in the node's own state lines.
-func (l *Lane) recordOwnVotes(summaryOf func(raftdiag.Term, Proof) *termSummary) {
-	for _, b := range l.voted {
-		if b.vote != l.Node {
-			appendUnlessLast(&summaryOf(b.term, Proof{l, int(b.at)}).grants, nodePair{l.Node, b.vote})
-		}
-	}
-}
-
-// appendUnlessLast appends v unless it equals the last element. Other duplicates are dropped when
-// the list is sorted.
-func appendUnlessLast[T comparable](list *[]T, v T) {
-	if n := len(*list); n == 0 || (*list)[n-1] != v {
-		*list = append(*list, v)
-	}
-}
-
-func sortedNodeNames(ids []raftdiag.NodeID) []string {
-	slices.Sort(ids)
-	ids = slices.Compact(ids)
-	if len(ids) > 0 && ids[0] == 0 {
-		ids = ids[1:]
-	}
-	return nodeNames(ids)
-}
-
-func nodeNames(ids []raftdiag.NodeID) []string {
-	out := make([]string, len(ids))
-	for i, n := range ids {
-		out[i] = n.String()
-	}
-	return out
-}
-
-func votesOf(ways []nodePair) []string {
-	slices.SortFunc(ways, func(a, b nodePair) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.from, b.from)) })
-	ways = slices.Compact(ways)
-	out := make([]string, len(ways))
-	for i, w := range ways {
-		out[i] = w.from.String() + " for " + w.to.String()
-	}
-	return out
-}
-
-// describeEnd describes how the term's leadership ended, according to the leader's own log.
-func (b *termSummary) describeEnd(t *Timeline) string {
-	if len(b.tenures) == 0 {
-		if t.Lane(b.leader) == nil {
-			return fmt.Sprintf("unknown: node %s's log was not provided", b.leader)
-		}
-		return fmt.Sprintf("unknown: node %s's log does not show it as leader", b.leader)
-	}
-
-	if len(b.tenures) > 1 && b.tenures[0].Leader != b.tenures[len(b.tenures)-1].Leader {
-		return "two nodes led"
-	}
-
-	ten := b.tenures[len(b.tenures)-1]
-	l := ten.Lane
-	if to := l.transferee(ten); to != 0 && ten.Ended != "log end" {
-		return "transfer to " + to.String()
-	}
-
-	switch ten.Ended {
-	case "file":
-		return "log ends"
-	case "log end":
-		if exit, ok := l.Exit(); ok {
-			return l.rec(exit.I).kind.String()
-		}
-		return "log ends"
-	case "term":
-		term := raftdiag.Term(0)
-		if role, ok := l.RoleAt(ten.EndedBy.I + 1); ok {
-			term = role.Term
-		}
-		if from := l.raisedBy(ten.EndedBy.I, term); from != 0 {
-			return fmt.Sprintf("higher term %d from %s", term, from)
-		}
-		return fmt.Sprintf("higher term %d", term)
-	case "boot", "fall":
-		return "restart"
-	}
-	return ten.Ended
-}
-
-// transferee returns the recipient of a MsgTimeoutNow sent shortly before the end of the tenure, or 0.
-func (l *Lane) transferee(ten *Tenure) raftdiag.NodeID {
-	var to raftdiag.NodeID
-	at := -1
-	for c, positions := range l.sends.all() {
-		if c.Type != raftdiag.MsgTimeoutNow {
-			continue
-		}
-		if in := positionsIn(positions, ten.Begin, ten.End); len(in) > 0 && int(in[len(in)-1]) > at {
-			at, to = int(in[len(in)-1]), c.To
-		}
-	}
-
-	if at < 0 || l.Rounds(at, ten.End) > 10 {
-		return 0
-	}
-	return to
-}
-
-// raisedBy returns the sender of the last message of term received at or shortly before position i, or 0.
-func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
-	for k := min(i, l.hi-1); k >= l.lo && k > i-4*blockRows; k-- {
-		if r := l.rec(k); r.shows(raftdiag.Received, raftdiag.HasTerm) && r.term() == term && r.mtype.IsNetwork() {
-			return l.store.nodes.list[r.from]
-		}
-	}
-	return 0
-}
-
-// memberRows returns each node's view of the voters, based only on its own log.
-func (t *Timeline) memberRows() []raftdiag.MemberRow {
-	out := make([]raftdiag.MemberRow, 0, len(t.Lanes))
-	for k, l := range t.Lanes {
-		v, ok := l.configAt(l.hi)
-		if !ok {
-			if v, ok = votersByCampaign(t.Lanes[k : k+1]); ok {
-				v.At = l.lastVoteRequest()
-			}
-		}
-
-		if !ok {
-			v, ok = l.progressVoters(l.hi)
-		}
-		if !ok {
-			v = l.knownNodes()
-		}
-
-		row := raftdiag.MemberRow{Node: l.Node.String(), Voters: nodeNames(v.All()), From: v.From}
-		if v.At.OK() {
-			row.At = wherePtr(v.At.Lane, int32(v.At.I))
-		}
-		out = append(out, row)
-	}
-	return out
-}
-
-// lastVoteRequest returns the last vote request that the lane's node sent.
-func (l *Lane) lastVoteRequest() Proof {
-	p := Proof{}
-	for c, positions := range l.sends.all() {
-		if isVoteRequest(c.Type) && c.From == l.Node {
-			if i := int(positions[len(positions)-1]); !p.OK() || i > p.I {
-				p = Proof{l, i}
-			}
-		}
-	}
-	return p
-}
-
-// knownNodes returns the lane's own node and those that it exchanges messages with.
-func (l *Lane) knownNodes() Voters {
-	v := Voters{Incoming: append(make([]raftdiag.NodeID, 0, 1+2*len(l.sends.channels)+2*len(l.receives.channels)), l.Node), From: "seen"}
-	for _, x := range [...]*traffic{&l.sends, &l.receives} {
-		for _, c := range x.channels {
-			for _, n := range []raftdiag.NodeID{c.From, c.To} {
-				if n != 0 && c.Type.IsNetwork() {
-					v.Incoming = append(v.Incoming, n)
-				}
-			}
-		}
-	}
-
-	slices.Sort(v.Incoming)
-	v.Incoming = slices.Compact(v.Incoming)
+	v.p = Place{Node: n, Leader: n == ten.Leader, Lane: v.f}
 	return v
+}
+
+func (v *linkView) there() Channel { return Channel{v.leader, v.p.Node, raftdiag.MsgApp} }
+func (v *linkView) back() Channel  { return Channel{v.p.Node, v.leader, raftdiag.MsgAppResp} }
+
+func (v *linkView) fillLedger() {
+	stages := &v.ledger.Stages
+	if v.p.Leader {
+		for g := Sent; g <= Heard; g++ {
+			stages[g] = passedStage(Proof{}, "its own entry")
+		}
+		stages[Matched] = v.weighOwnMatch()
+		return
+	}
+
+	v.findExchangesAndMatch()
+	v.selectExchanges()
+	v.collectEvidence()
+	v.findStop()
+
+	switch {
+	case !v.s.Open && v.l != nil:
+		v.weighDelay()
+	case v.match.covers(v.s.Index):
+		for g := Sent; g <= Matched; g++ {
+			stages[g] = passedStage(v.match.By, "the leader has match index %d", v.match.Index)
+		}
+	default:
+		v.weighStages()
+		v.findSilence()
+	}
+
+	for g := Sent; g <= Heard; g++ {
+		stages[g].Count = v.counts[g]
+	}
+
+	v.ledger.hasHeartbeatAppends = v.counts[Sent] > 0 && v.l != nil && v.l.beatsWithAppends() && v.l.Tracer() == ""
+}
+
+// weighStages fills the stages of an entry that the voter is not known to have.
+func (v *linkView) weighStages() {
+	stages := &v.ledger.Stages
+	for g := Sent; g <= Heard; g++ {
+		if len(v.lines[g]) > 0 {
+			stages[g] = v.weighPassage(g)
+		} else {
+			stages[g] = v.weighAbsence(g)
+		}
+	}
+	stages[Matched] = v.weighMatch()
+
+	v.followPausedProbe()
+	v.findStrippedEntries()
+
+	for g := Matched; g > Sent; g-- {
+		if later := &stages[g]; later.IsPassed && !stages[g-1].IsPassed {
+			stages[g-1] = passedStage(later.By, "implied by a later stage: %s", later.Note)
+		}
+	}
+	v.doubtUncounted()
+	v.doubtCatchUp()
+}
+
+// collectEvidence gathers the lines that the causes of a break quote.
+func (v *linkView) collectEvidence() {
+	p := &v.p
+	first := func(l *Lane, g Gate) Proof {
+		if len(v.lines[g]) == 0 {
+			return Proof{}
+		}
+		return Proof{l, int(v.lines[g][0])}
+	}
+	p.Head, p.Receipt, p.Attempts = first(v.l, Sent), first(v.f, Received), len(v.lines[Sent])
+
+	if v.l != nil {
+		p.Failures = v.l.Failures(p.Node, max(v.lo, v.l.StartupEnd(p.Node, v.s.From)), v.hi)
+	}
+
+	for _, other := range v.t.Lanes {
+		for _, c := range other.receives.channels {
+			isRelevant := isLeaderMessage(c.Type) || c.Type == raftdiag.MsgAppResp || c.Type == raftdiag.MsgVote
+			if positions := other.Receives(c); other != v.f && c.To == p.Node && isRelevant && len(positions) > 0 {
+				p.Strays = append(p.Strays, Proof{other, int(positions[0])})
+			}
+		}
+	}
+}
+
+// isOverdue reports whether the patience ran out between positions i and j of l.
+func (v *linkView) isOverdue(l *Lane, i, j int) bool {
+	if l.HasRounds() || len(l.busy) > 0 {
+		return l.Waits(i, j) >= v.pat.Rounds
+	}
+	return l.elapsed(i, j) >= v.pat.Clock
+}
+
+// isHeadOverdue reports whether the leader's lane continues for its patience after the first append that counts.
+func (v *linkView) isHeadOverdue() bool {
+	if v.pat.Complete && v.hi == v.l.hi || v.until > v.hi {
+		return true
+	}
+
+	from := v.s.From
+	if v.p.Head.OK() {
+		from = v.p.Head.I
+	}
+	return v.isOverdue(v.l, from, v.hi) || v.s.Open && v.goesOn(v.l, from)
+}
+
+// isDeposedAfter reports whether the tenure ends with an election that the leader had most of a timeout to prevent after position i.
+func (v *linkView) isDeposedAfter(i int) bool {
+	ten := v.s.Tenure
+	if !v.s.Open || ten.Ended != "term" && ten.Ended != "stepped down" {
+		return false
+	}
+	timeout := v.t.estimateElectionTimeout(v.l)
+	return timeout > 0 && 2*v.l.elapsed(i, ten.End+1) > timeout
+}
+
+// goesOn reports whether a node keeps logging for Patience.Clock after position i. A leader that backs off sends too seldom for its
+// rounds to measure the wait.
+func (v *linkView) goesOn(l *Lane, i int) bool {
+	end := l.Incarnations[l.incarnationAt(i)].End
+	wait := l.elapsed(i, end)
+	return wait >= v.pat.Clock && 2*l.longestGap(i, end) < wait
 }

@@ -392,7 +392,8 @@ const coarse = 10 * time.Millisecond
 //
 //   - Finer than a millisecond, every repeat is a duplicate.
 //   - At a millisecond, only one that directly follows its original in the lane. Two equal messages can arrive that
-//     close together, so the remaining row counts its repeats.
+//     close together, so the remaining row counts its repeats. Appends and their responses are all kept if the source
+//     repeats no other line.
 //   - At coarser resolutions, repeated messages are kept.
 //   - Without timestamps, only a range that rewinds the node's state is dropped; see findDuplicatedRange.
 //
@@ -411,6 +412,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	}
 
 	fine, rough := g.tick < int64(time.Millisecond), g.tick >= int64(coarse)
+	keepsAppends := !fine && !rough && !s.repeatsLines(col)
 	n := 0
 	var newest int64
 	var marks monotonicValues
@@ -426,7 +428,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 			}
 		}
 
-		isComparable := r.time != 0 && !(rough && r.isMessage())
+		isComparable := r.time != 0 && !(rough && r.isMessage()) && !(keepsAppends && r.isReplication())
 		repeatsTime := n > 0 && col.at(n-1).time == r.time
 		goesBack := n > 0 && fine && r.time < newest
 		if isComparable && (repeatsTime || goesBack) {
@@ -450,6 +452,31 @@ func (s *Store) dedupe(col *column) (forwards int) {
 
 	col.truncate(n)
 	return forwards
+}
+
+// repeatsLines reports whether a source may have duplicated lines. It has none if it has many rows that a program has no
+// reason to log twice in a row, and none of them is repeated.
+func (s *Store) repeatsLines(col *column) bool {
+	unique := 0
+	for i := 1; i < col.n; i++ {
+		r := col.at(i)
+		isRequest := r.kind == raftdiag.Sent && !r.isReplication() && !r.mtype.IsResponse() && r.mtype != raftdiag.MsgProp
+		if !isRequest && r.kind != raftdiag.Committed && r.kind != raftdiag.EntryCommitted && r.mtype != raftdiag.MsgHeartbeatResp {
+			continue
+		}
+
+		if col.at(i-1).time != r.time || !s.hasSameContent(col.at(i-1), r) {
+			unique++
+		} else if r.mtype != raftdiag.MsgHeartbeatResp { // a node answers delayed heartbeats in a burst
+			return true
+		}
+	}
+	return unique < blockRows
+}
+
+// isReplication reports whether a row is an append or a response to one.
+func (r *record) isReplication() bool {
+	return r.isMessage() && (r.mtype == raftdiag.MsgApp || r.mtype == raftdiag.MsgAppResp)
 }
 
 // A monotonicValues holds a node's latest values of the numbers that fall only if it lost state or

@@ -58,3 +58,17 @@ func lastIndexCarried(r *record) raftdiag.Index {
 func hasLastIndex(r *record) bool {
 	return r.has(raftdiag.HasIndex) || r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot)
 }
+
+// entries returns the number of entries in an append, or 0 if that is not logged.
+func (r *record) entries() uint32 { return uint32(r.d) }
+
+// isEmptyAppend reports whether an append is known to carry no entry.
+func (r *record) isEmptyAppend() bool {
+	return r.mtype == raftdiag.MsgApp && r.has(raftdiag.HasEntries) && r.entries() == 0
+}
+
+// isUncounted reports whether an append is logged without its number of entries. A missing field is unknown, and never zero.
+func (r *record) isUncounted() bool { return r.mtype == raftdiag.MsgApp && !r.has(raftdiag.HasEntries) }
+
+// announcedMessages returns how many messages a Ready row says that it has.
+func (r *record) announcedMessages() uint64 { return r.a>>32 + uint64(uint32(r.a)) }

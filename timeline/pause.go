@@ -72,7 +72,12 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 			wait := o.elapsed(int(heard[k-1]), int(heard[k])+1)
 			// A busy machine delays a process by a few heartbeats, which is harmless unless the leader loses its quorum.
 			isLong := int(heard[k]) >= ten.End || best.Silence >= timeout
-			if isLong && o.Rounds(int(heard[k-1]), int(heard[k])) >= 2*p.Rounds && wait*2 > best.Silence && wait < 2*best.Silence {
+			if !isLong || o.Rounds(int(heard[k-1]), int(heard[k])) < 2*p.Rounds || wait*2 <= best.Silence || wait >= 2*best.Silence {
+				continue
+			}
+
+			// The followers of a paused leader have nothing to log.
+			if 2*o.longestGap(int(heard[k-1]), int(heard[k])+1) < wait {
 				best.Witness, best.Deposed = Proof{o, int(heard[k])}, int(heard[k]) >= ten.End
 				return best, true
 			}

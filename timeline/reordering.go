@@ -47,7 +47,9 @@ func (ten *Tenure) waitsAt(match raftdiag.Index, lo, hi int, p Patience) bool {
 	case lo == hi:
 		return false
 	case hi < ten.End:
-		return l.Passed(p, healedFactor, lo, hi) && !l.atOnce(lo, hi)
+		// Resends and the heartbeats of reads come in bursts, and count as rounds.
+		wait := l.elapsed(lo, hi)
+		return l.Passed(p, healedFactor, lo, hi) && (wait == 0 || wait >= minOverdue)
 	}
 	return p.Complete || l.Passed(p, 1, lo, hi) && !l.atOnce(lo, hi) && !ten.isSettling(lo, p)
 }
@@ -151,6 +153,6 @@ func (ten *Tenure) rejectsAtMatch(peer raftdiag.NodeID, responses []int32) bool 
 
 	match, _ := ten.Match(peer)
 	appends := positionsIn(l.Sends(Channel{ten.Leader, peer, raftdiag.MsgApp}), ten.Begin, ten.End)
-	above := len(appends) - len(upTo(l, appends, match))
+	above := len(slices.DeleteFunc(slices.Clone(appends), func(i int32) bool { return l.rec(int(i)).index() <= match }))
 	return len(appends) > 0 && l.rec(int(appends[0])).has(raftdiag.HasIndex) && rejections >= above+healedFactor*DefaultPatience.Rounds
 }

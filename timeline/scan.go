@@ -25,9 +25,11 @@ type scan struct {
 	silence  Gap     // the longest between two rows of one incarnation
 	group    groupLogging
 
-	hasLoggedMessages bool     // some message comes from a log, and not from a tracer
-	emptyHandOvers    int32    // lines that report an empty batch of messages
-	scratch           *scratch // backs the lists; nil once they are detached
+	hasLoggedMessages   bool     // some message comes from a log, and not from a tracer
+	statesCommit        bool     // some State row has the commit index
+	printsAppendIndexes bool     // some append that the node sends has its previous index
+	emptyHandOvers      int32    // lines that report an empty batch of messages
+	scratch             *scratch // backs the lists; nil once they are detached
 }
 
 // A laneLists holds the lists of a lane that grow with its rows.
@@ -145,7 +147,7 @@ func (l *Lane) Shows(k raftdiag.Kind) int { return int(l.kinds[k&63]) }
 // beside the messages that carry it.
 func (l *Lane) printsCommit() bool {
 	k := &l.kinds
-	return k[raftdiag.State]+k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+
+	return l.statesCommit || k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+
 		k[raftdiag.Committed]+k[raftdiag.EntryCommitted] > 0
 }
 

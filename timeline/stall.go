@@ -14,10 +14,14 @@ type Patience struct {
 	Clock    time.Duration // used if a lane has no rounds
 	Complete bool          // the input is final, so an entry still pending at its end is stuck
 
-	Whole       bool // no log is cut short, so a log that ends early shows that its node fell silent
-	OneProcess  bool // all nodes run in one process, as in a Go test
-	InfersTypes bool // a log that shows some message types may be assumed to show all; see Coverage
-	CreatedOnly bool // messages are logged when Raft creates them, and no line shows a send or a receipt
+	Whole        bool // no log is cut short, so a log that ends early shows that its node fell silent
+	OneProcess   bool // all nodes run in one process, as in a Go test
+	InfersTypes  bool // a log that shows some message types may be assumed to show all; see Coverage
+	InfersStages bool // each type has its own statements, and a log that shows one for votes or on another node may be assumed to show it
+	MayUseCalls  bool // an append may be a call that waits for its response, as in the Raft paper
+
+	HasHeartbeatType bool // the library's heartbeats are not appends, whether or not the logs show them
+	CreatedOnly  bool // messages are logged when Raft creates them, and no line shows a send or a receipt
 }
 
 // DefaultPatience is three rounds, or five seconds in a log without rounds.
@@ -40,6 +44,13 @@ type Stall struct {
 	ByClock  bool           // the wait has no rounds and was measured by timestamps
 	Commit   raftdiag.Index // the commit index while it lasted
 
+	// Until is set if the tenure is too short for a stall, and nothing commits under the next leaders either. It is the position up
+	// to which the leader's lane shows that.
+	Until int
+
+	// Proposals is set if only proposals show the demand, and no line shows the entry. Index is then the next after Commit.
+	Proposals *Unsent
+
 	// Set only without the leader's log: a follower's first sight of the entry, and its receipt of the commit.
 	Receipt, CommitHeard Proof
 }
@@ -54,8 +65,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 	}
 
 	commits, lasts := stepsBetween(l.commits, ten.Begin, ten.End), stepsBetween(l.lasts, ten.Begin, ten.End)
-	commit, commitKnown := l.CommitAt(ten.Begin + 1)
-	commitKnown = commitKnown || p.InfersTypes && l.startsEmpty(ten.Begin)
+	commit, commitKnown := ten.commitAt(ten.Begin+1, p)
 	last, _ := l.LastAt(ten.Begin + 1)
 	type pendingEntry struct {
 		at   int
@@ -152,6 +162,16 @@ func (s Stall) After(index raftdiag.Index, p Patience) (Stall, bool) {
 	return s, s.Rounds >= healedFactor*p.Rounds
 }
 
+// commitAt is [Lane.CommitAt] within the tenure. A log that shows no commit index may still show that nothing has committed: it
+// begins at boot, or it has the election and no commit index at all. A program may omit a zero, or start from -1.
+func (ten *Tenure) commitAt(i int, p Patience) (commit raftdiag.Index, isKnown bool) {
+	l := ten.Lane
+	if commit, isKnown = l.CommitAt(i); isKnown || !p.InfersTypes && !p.InfersStages {
+		return commit, isKnown
+	}
+	return 0, l.startsEmpty(i-1) || len(l.commits) == 0 && ten.showsElection()
+}
+
 // startsEmpty reports whether the log covers the process from its start to position i without a commit index, which means
 // that nothing has committed.
 func (l *Lane) startsEmpty(i int) bool {
@@ -160,9 +180,11 @@ func (l *Lane) startsEmpty(i int) bool {
 }
 
 // Waiting returns the first entry that is uncommitted at the end of the tenure, however briefly it has waited.
-func (ten *Tenure) Waiting() (Stall, bool) {
+func (ten *Tenure) Waiting() (Stall, bool) { return ten.findWaiting(Patience{}) }
+
+func (ten *Tenure) findWaiting(p Patience) (Stall, bool) {
 	l := ten.Lane
-	commit, ok := l.CommitAt(ten.End)
+	commit, ok := ten.commitAt(ten.End, p)
 	last, known := l.LastAt(ten.End)
 	if !ok || !known || last <= commit {
 		return Stall{}, false
@@ -249,7 +271,9 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 			clock *= healedFactor
 		}
 		s.ByClock = true
-		return s, wait >= clock && l.confirmsCommit(from, to, 0, commit)
+		proposal, _ := l.Last(raftdiag.Proposed, to)
+		keepsProposing := open && l.Count(raftdiag.Proposed, from, to) >= p.Rounds && l.Overdue(p, from, proposal.I)
+		return s, (wait >= clock || keepsProposing) && l.confirmsCommit(from, to, 0, commit)
 	}
 	return s, false
 }
@@ -398,7 +422,8 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 
 	match, known := ten.Match(n)
 	isPeer := known || len(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp})) > 0 || len(l.failures[n]) > 0
-	if !isPeer || match >= commit {
+	acceptsUnknownIndex := !known && ten.FirstAccept(n, 0) < ten.End
+	if !isPeer || match >= commit || acceptsUnknownIndex {
 		return Stall{}, false
 	}
 

@@ -30,7 +30,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		return &n
 	}
 
-	v := voterView{term: s.Tenure.Term}
+	v := linkView{term: s.Tenure.Term}
 	appends, responses := Channel{leader, p.Node, raftdiag.MsgApp}, Channel{p.Node, leader, raftdiag.MsgAppResp}
 	out := &raftdiag.Traffic{
 		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(positionsIn(l.Sends(appends), lo, hi))),
@@ -56,6 +56,13 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		}
 
 		receipts := v.ofTerm(f, positionsIn(f.Receives(appends), from, to))
+
+		// After a loss, equal appends are paired with sends that are too early, so the interval may begin before the stall.
+		if sent := out.AppendsSent; sent != nil && len(receipts) > *sent && *sent > 0 && t.Pair(appends).Blurred {
+			receipts = receipts[len(receipts)-*sent:]
+			from = int(receipts[0])
+		}
+
 		out.AppendsReceived = count(f, In, raftdiag.MsgApp, f.countMessages(receipts, out.AppendsSent))
 		if from < to {
 			sent := positionsIn(f.Sends(responses), from, to)
@@ -77,12 +84,29 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		out.AppendsHeld = min(out.AppendsHeld, max(0, *out.AppendsSent-*out.AppendsReceived))
 	}
 
+	if p.Ledger != nil && p.Ledger.hasHeartbeatAppends {
+		out.WithEntries = p.Ledger.countExchanges(out)
+	}
+
 	for _, i := range heard {
 		if r := l.rec(int(i)); r.has(raftdiag.HasReject) && r.isReject() {
 			out.Rejections++
 		}
 	}
 	return out
+}
+
+// countExchanges returns the counts of the stages at which all shows that messages are logged.
+func (x *Ledger) countExchanges(all *raftdiag.Traffic) *raftdiag.ExchangeCounts {
+	count := func(g Gate, ofAll *int) *int {
+		s := &x.Stages[g]
+		if isZeroKnown := s.IsBroken() || ofAll != nil && !s.IsPassed; s.Count == 0 && !isZeroKnown || x.isAmbiguous[g] && !s.IsBroken() {
+			return nil
+		}
+		return new(s.Count)
+	}
+	return &raftdiag.ExchangeCounts{Sent: count(Sent, all.AppendsSent), Received: count(Received, all.AppendsReceived),
+		Answered: count(Answered, all.ResponsesSent), Heard: count(Heard, all.ResponsesReceived)}
 }
 
 // countMessages counts the messages in some rows. Equal lines within a millisecond share a row, and may be a collector's
@@ -113,6 +137,13 @@ func (t *Timeline) countHeld(c Channel, lo, hi int, pat Patience) (held int) {
 		}
 		if handed[isFull] == No {
 			held++
+		}
+	}
+
+	// A hand-over without an index may be credited to several messages. Their totals show that.
+	if l := p.From; l != nil && l.handed.has(c.Type) && t.Chance(l, lo, hi) == 1 {
+		if lacking := len(positionsIn(p.Sends, lo, hi)) - l.countHandOvers(c, lo, hi); lacking > held+pat.Rounds {
+			return lacking
 		}
 	}
 	return held
@@ -148,6 +179,6 @@ func (p *Pairing) receivesOf(lo, hi int, receipts []int32) []int32 {
 	return slices.DeleteFunc(slices.Clone(receipts), func(position int32) bool {
 		j, _ := slices.BinarySearch(p.Receives, position)
 		k := p.SendOf[j]
-		return k >= 0 && (int(p.Sends[k]) < lo || int(p.Sends[k]) >= hi)
+		return k >= 0 && !p.Vague(int(k)) && (int(p.Sends[k]) < lo || int(p.Sends[k]) >= hi)
 	})
 }

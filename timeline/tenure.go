@@ -124,13 +124,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 		return best
 	}
 
-	elected := false // the lane shows the time before the election
-	for _, r := range l.roles {
-		if int(r.At) < ten.Begin && int(r.At) >= l.Incarnations[l.incarnationAt(ten.Begin)].Begin && r.Role != raftdiag.Leader {
-			elected = true
-		}
-	}
-
+	elected := ten.showsElection()
 	for c, positions := range l.sends.all() {
 		if c.Type != raftdiag.MsgApp {
 			continue
@@ -244,6 +238,13 @@ func (t *Timeline) CommitUnderLaterLeader(s *Stall) Proof {
 // SamplesCommit reports whether the lane logs its current commit index, rather than only entries as they commit.
 func (l *Lane) SamplesCommit() bool { return len(l.samples) > 0 }
 
+// LogsCommitZero reports whether a commit index of 0 is the node's own number, and does not stand for the -1 of a log that starts
+// at 0.
+func (l *Lane) LogsCommitZero() bool {
+	n := len(l.samples)
+	return n == 0 || l.rec(int(l.samples[n-1])).kind != raftdiag.Sent || !l.rec(int(l.samples[n-1])).has(raftdiag.InferredCommit)
+}
+
 // CommitRow returns the last state or log row in (from, to) that has a commit index.
 func (l *Lane) CommitRow(from, to int) (Proof, bool) {
 	for k := lastIndexBefore(l.samples, to); k >= 0 && int(l.samples[k]) > from; k-- {
@@ -279,7 +280,29 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 			match, known = max(match, r.index()), true
 		}
 	}
-	return match, known
+
+	paired, isPaired := ten.lastAcknowledged(n)
+	return max(match, paired), known || isPaired
+}
+
+// firstAppend returns the position of the append with which the leader begins, or else the start of the tenure. The commit index in
+// that append is inherited, although no earlier line may show it.
+func (ten *Tenure) firstAppend() int {
+	if sent, ok := ten.Lane.First(raftdiag.Sent, ten.Begin, ten.End); ok && isAppendOrHeartbeat(ten.Lane.rec(sent.I).mtype) {
+		if len(stepsBetween(ten.Lane.commits, ten.Begin, sent.I)) == 0 {
+			return sent.I
+		}
+	}
+	return ten.Begin
+}
+
+// showsElection reports whether the leader's lane begins before the tenure does, in the same run of its process.
+func (ten *Tenure) showsElection() bool {
+	l := ten.Lane
+	begin := l.Incarnations[l.incarnationAt(ten.Begin)].Begin
+	return slices.ContainsFunc(l.roles, func(r RoleStep) bool {
+		return int(r.At) >= begin && int(r.At) < ten.Begin && (r.Role != raftdiag.Leader || r.Term < ten.Term)
+	})
 }
 
 // Transferring reports whether the current tenure shows a leadership transfer before position i.

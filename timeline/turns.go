@@ -100,3 +100,42 @@ func (l *Lane) heartbeatInterval() time.Duration {
 	slices.Sort(gaps)
 	return gaps[len(gaps)/2]
 }
+
+// Grain estimates the timestamp resolution around position i as the smallest step between consecutive timestamps.
+func (l *Lane) Grain(i int) time.Duration {
+	var last int64
+	least := time.Duration(0)
+	for k := max(l.lo, i-256); k < min(l.hi, i+256); k++ {
+		t := l.rec(k).time
+		if t == 0 {
+			continue
+		}
+		d := time.Duration(t - last)
+		if last != 0 && d > 0 && (least == 0 || d < least) {
+			least = d
+		}
+		last = t
+	}
+	return least
+}
+
+// longestGap returns the longest time without a line in [i, j).
+func (l *Lane) longestGap(i, j int) time.Duration {
+	var last, most int64
+	for k := i; k < j; k++ {
+		t := l.rec(k).time
+		if t == 0 {
+			continue
+		}
+		if last != 0 {
+			most = max(most, t-last)
+		}
+		last = t
+	}
+	return time.Duration(most)
+}
+
+// beatsWithAppends reports whether the node's heartbeats are appends, as in the Raft paper.
+func (l *Lane) beatsWithAppends() bool {
+	return len(l.rounds[beatRound]) > 0 && l.Prints(Out, raftdiag.MsgHeartbeat) == 0
+}

@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -25,11 +26,19 @@ type Unsent struct {
 	Appended Answer
 
 	Assumes string // the assumption about logging that the finding depends on; empty if the lines prove it
+
+	end       int  // the position at which the last index or the commit index rises, or the end of the tenure
+	mayBeSent bool // appends in that time may carry the proposals, but lack the fields that would show it
 }
 
 // Unsent returns the periods in which the leader sent no append for its proposals, in order. It returns nil if the lane
 // would not log appends.
 func (ten *Tenure) Unsent(p Patience) []Unsent {
+	return slices.DeleteFunc(ten.listWaitingProposals(p), func(u Unsent) bool { return u.mayBeSent })
+}
+
+// listWaitingProposals returns the periods in which proposals wait, and no line shows an entry for them.
+func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 	l := ten.Lane
 	if l == nil || l.Coverage(Out, raftdiag.MsgApp, p) == NotLogged {
 		return nil
@@ -45,6 +54,12 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 			to = int(later[0].At)
 		}
 
+		// Without the indexes of entries, the next commit is the first sign of them.
+		later := stepsBetween(l.commits, from, to)
+		if k := sort.Search(len(later), func(k int) bool { return ten.maySendEntries(from, int(later[k].At), 1) }); k < len(later) {
+			to = int(later[k].At)
+		}
+
 		waiting := positionsIn(proposals, from, to)
 		proposals = proposals[len(waiting):]
 		if logsEntries && (to < ten.End || !l.Passed(p, healedFactor, from, to)) {
@@ -52,9 +67,11 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 		}
 
 		if u, ok := ten.checkUnsent(p, waiting, to); ok {
-			if logsEntries {
+			if logsEntries && u.mayBeSent {
+				continue
+			} else if logsEntries {
 				u.Appended = No
-			} else if u.Next.OK() {
+			} else if u.Next.OK() && !u.mayBeSent {
 				u.Appended = ten.checkAppended(p, &u, proposals)
 			}
 			out = append(out, u)
@@ -80,38 +97,36 @@ func (ten *Tenure) listProposals() []int32 {
 // committed and most of them were not refused.
 func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, bool) {
 	l, from := ten.Lane, int(proposals[0])
+	taken := l.countTaken(proposals, to)
+
+	// A program may hold a few proposals back for a batch, though not for an election timeout.
 	need := p.Rounds
-	if to < ten.End {
+	if taken < p.Rounds {
+		need *= timeoutFactor
+	} else if to < ten.End {
 		need *= healedFactor
 	}
-	if len(proposals) < p.Rounds || countBetween(l.rounds[beatRound], from, to) < need {
+
+	// A leader that sends nothing at all has no rounds, but its proposals still measure the wait.
+	isOverdue := countBetween(l.rounds[beatRound], from, to) >= need
+	isMute := taken >= p.Rounds && l.Count(raftdiag.Sent, from, to) == 0 && l.Overdue(p, from, int(proposals[len(proposals)-1]))
+	if taken == 0 || !isOverdue && !isMute || taken < p.Rounds && l.mayFollowOwnEntry(from) {
 		return Unsent{}, false
 	}
 
-	commit, isKnown := l.CommitAt(to)
-	if last, _ := l.LastAt(to); !isKnown || commit < last || !l.heartbeatsConfirm(from, to, need, commit) {
+	commit, isKnown := ten.commitAt(to, p)
+	last, _ := l.LastAt(to)
+	isConfirmed := isMute || l.heartbeatsConfirm(from, to, need, commit) || l.confirmsCommit(from, to, need, commit)
+	if !isKnown || commit < last || !isConfirmed {
 		return Unsent{}, false
 	}
 
-	if ten.maySendEntries(p, to) {
-		return Unsent{}, false
-	}
-
-	taken := len(proposals) - l.Count(raftdiag.ProposalDropped, from, to) - l.Count(raftdiag.StepFailed, from, to)
-	for _, i := range l.positionsOf(raftdiag.Replied, from, to) {
-		if !l.rec(int(i)).has(raftdiag.HasIndex) { // with a redirect, or an error of the application
-			taken--
-		}
-	}
-	if taken < p.Rounds || 2*taken <= len(proposals) || l.Transferring(int(proposals[p.Rounds-1])) {
-		return Unsent{}, false
-	}
-
-	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
+	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit, end: to}
 	u.Assumes = l.Coverage(Out, raftdiag.MsgApp, p).Assumption(AssumesMessage(Out, raftdiag.MsgApp))
+	u.mayBeSent = ten.maySendEntries(from, to, p.Rounds)
 	for c, positions := range l.sends.all() {
 		k := lastIndexBefore(positions, to)
-		isLaterHeartbeat := c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(positions[k]) > max(from, u.Heartbeat.I)
+		isLaterHeartbeat := isAppendOrHeartbeat(c.Type) && k >= 0 && int(positions[k]) > max(from, u.Heartbeat.I)
 		if isLaterHeartbeat && raftdiag.Index(l.rec(int(positions[k])).c) == commit {
 			u.Heartbeat = Proof{l, int(positions[k])}
 		}
@@ -121,6 +136,29 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 		u.Next = Proof{l, to}
 	}
 	return u, true
+}
+
+// countTaken returns how many of some proposals the leader does not refuse before position to. It is 0 if it refuses most.
+func (l *Lane) countTaken(proposals []int32, to int) int {
+	from := int(proposals[0])
+	taken := len(proposals) - l.Count(raftdiag.ProposalDropped, from, to) - l.Count(raftdiag.StepFailed, from, to)
+	for _, i := range l.positionsOf(raftdiag.Replied, from, to) {
+		if !l.rec(int(i)).has(raftdiag.HasIndex) { // with a redirect, or an error of the application
+			taken--
+		}
+	}
+
+	if 2*taken <= len(proposals) || l.Transferring(int(proposals[min(len(proposals), DefaultPatience.Rounds)-1])) {
+		return 0
+	}
+	return taken
+}
+
+// mayFollowOwnEntry reports whether the proposal at position i may be that of the newest entry, since no response lies between
+// the two. Another thread may log the append first.
+func (l *Lane) mayFollowOwnEntry(i int) bool {
+	grown := stepsBetween(l.lasts, l.lo-1, i)
+	return len(grown) > 0 && l.Count(raftdiag.Received, int(grown[len(grown)-1].At), i) == 0
 }
 
 // checkAppended compares the proposals that waited with the entries that the leader
@@ -142,4 +180,27 @@ func (ten *Tenure) checkAppended(p Patience, u *Unsent, later []int32) Answer {
 		return No
 	}
 	return CannotSay
+}
+
+// maySendEntries reports whether the appends in [from, to) may carry new entries that a missing field hides. That takes one with
+// entries and no index, or the given number without a count, since the first few of those may only announce a commit.
+func (ten *Tenure) maySendEntries(from, to, least int) bool {
+	l := ten.Lane
+	for c, positions := range l.sends.all() {
+		if c.Type != raftdiag.MsgApp {
+			continue
+		}
+
+		uncounted := 0
+		for _, i := range positionsIn(positions, from, to) {
+			r := l.rec(int(i))
+			if r.isUncounted() {
+				uncounted++
+			}
+			if uncounted >= least || r.carriesEntries() && !r.has(raftdiag.HasIndex) {
+				return true
+			}
+		}
+	}
+	return false
 }

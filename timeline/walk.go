@@ -321,14 +321,15 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 
 		switch r.mtype {
 		case raftdiag.MsgApp:
+			w.l.printsAppendIndexes = w.l.printsAppendIndexes || r.has(raftdiag.HasIndex)
 			if r.has(raftdiag.HasIndex | raftdiag.HasEntries) {
 				if last := lastIndexCarried(r); int64(last) >= 0 { // otherwise the sender's arithmetic has underflowed
 					w.noteLastIndex(i, last)
 				}
 				w.noteResend(i, r, c)
-				if w.isEmptyBeat(Out, r, c) && w.isNewBeat(w.beatAt, i) {
-					w.noteHeartbeat(i, c.To)
-				}
+			}
+			if w.isEmptyBeat(Out, r, c) && w.isNewBeat(w.beatAt, i) || w.replacesBeat(Out, r, w.beatAt, i) {
+				w.noteHeartbeat(i, c.To)
 			}
 		case raftdiag.MsgHeartbeat:
 			w.noteHeartbeat(i, c.To)
@@ -406,6 +407,20 @@ func (w *walker) isEmptyBeat(d Direction, r *record, c *channelScan) bool {
 	c.commit = max(c.commit, raftdiag.Index(r.c))
 	isEmpty := !isNews && r.has(raftdiag.HasEntries) && uint32(r.d) == 0
 	return isEmpty && w.l.printed[d][raftdiag.MsgHeartbeat]+w.l.kinds[raftdiag.Ready] == 0
+}
+
+// fullBeatInterval is the least time between two rounds of appends with entries. Those also follow each proposal, so this is
+// just below a usual heartbeat interval, and not the shortest.
+const fullBeatInterval = int64(80 * time.Millisecond)
+
+// replacesBeat reports whether the append at position i is due as a heartbeat after the round at from, although it may have entries.
+// A heartbeat of the Raft paper carries whatever the follower lacks, so a stalled leader sends no empty one.
+func (w *walker) replacesBeat(d Direction, r *record, from, i int) bool {
+	if w.l.printed[d][raftdiag.MsgHeartbeat]+w.l.kinds[raftdiag.Ready] > 0 || r.isEmptyAppend() {
+		return false
+	}
+	since := w.l.rec(max(from, w.begin)).time
+	return since != 0 && r.time-since >= fullBeatInterval
 }
 
 // isNewBeat reports whether the empty append at position i belongs to a later round than the one at from. In a simulator
@@ -497,7 +512,7 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 		case raftdiag.MsgApp:
 			if now := (resend{r.b, uint64(uint32(r.d))}); c.known && c.newest == now && now.entries > 0 {
 				w.noteRound(heardRound, i)
-			} else if w.isEmptyBeat(In, r, c) && w.isNewBeat(w.heardAt, i) {
+			} else if w.isEmptyBeat(In, r, c) && w.isNewBeat(w.heardAt, i) || w.replacesBeat(In, r, w.heardAt, i) {
 				w.noteRound(heardRound, i)
 				w.heardAt = i
 			} else {
@@ -558,6 +573,7 @@ func (w *walker) visitRow(i int, r *record) {
 			if r.has(raftdiag.HasCommit) {
 				w.noteCommit(i, raftdiag.Index(r.b))
 				w.l.samples = append(w.l.samples, int32(i))
+				w.l.statesCommit = true
 			}
 			if r.has(raftdiag.HasLast) {
 				w.noteLastIndex(i, raftdiag.Index(r.d))

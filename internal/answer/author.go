@@ -21,6 +21,9 @@ func LibraryOf(g *raftdiag.Group, system raftdiag.System) raftdiag.System {
 	if g.Library == raftdiag.UnknownSystem && causes.IsRust(system) { // only an instrumented group names its library
 		return system
 	}
+	if g.Library == raftdiag.UnknownSystem && g.MessageNames != nil {
+		return causes.OwnRaft
+	}
 	return g.Library
 }
 

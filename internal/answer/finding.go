@@ -242,6 +242,9 @@ func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
 func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 	var out []string
 	for _, n := range g.Nodes {
+		if deref(n.Commit) == 0 && deref(n.Last) >= deref(e.Index) { // it may log its commit index only at its start
+			continue
+		}
 		if !e.IsOngoing() && n.Logged && n.Commit != nil && *n.Commit < deref(e.Index) && slices.Contains(g.Voters, n.Node) {
 			out = append(out, n.Node)
 		}
@@ -330,6 +333,10 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	countsDeadVoters := cause == causes.DeadVoters && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes)
 	isInTransit := deref(e.Gate) == "received" || deref(e.Gate) == "heard"
 	rejectsOthers := func(f raftdiag.Place) bool { return deref(f.Traffic).Rejections > 0 } // appends that follow the missing one
+	respondsToEmpty := func(f raftdiag.Place) bool { return deref(f.Traffic).WithEntries != nil && PassesHeartbeats(&f) }
+	getsEmpty := func(f raftdiag.Place) bool {
+		return e.IsOngoing() && deref(deref(f.Traffic).AppendsSent) > deref(f.Traffic).AppendsHeld
+	}
 	hasBothEnds := e.Leader != nil && len(e.Followers) > 0
 	switch {
 	case e.FailurePoint == nil:
@@ -353,12 +360,14 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		key = "no-broadcast/silent"
 	case key == causes.NoLeader && scopeOf(g, e) == raftdiag.NodeScope:
 		key = "no-leader/seen"
-	case key == causes.NoResponse && slices.ContainsFunc(e.Followers, rejectsOthers):
+	case key == causes.NoResponse && (slices.ContainsFunc(e.Followers, rejectsOthers) || slices.ContainsFunc(e.Followers, respondsToEmpty)):
 		key = "no-response/some"
 	case key == causes.NoBroadcast && slices.ContainsFunc(e.Followers, rejectsOthers),
 		key == causes.NoBroadcast && slices.ContainsFunc(e.Followers,
 			func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.Nodes, f.Node) }):
 		key = "no-broadcast/some"
+	case key == causes.NoBroadcast && slices.ContainsFunc(e.Followers, getsEmpty):
+		key = "no-broadcast/empty"
 	case key == causes.NoQuorum && !FollowsEntry(e) && cause == causes.ProgressBroken:
 		key = "no-quorum/progress"
 	case key == causes.NoQuorum && !FollowsEntry(e):
@@ -408,7 +417,7 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 			if start := phrase.ParseTime(e.Start); !start.IsZero() && !g.IsOfTest() { // the other inputs may be of other runs
 				v.Took = s.endOfLog(g, n.Node).Sub(start).Truncate(time.Millisecond)
 			}
-			if MayLackStart(g) {
+			if beginsStuck := g.IsCommitStatic && *n.Commit > 0; beginsStuck || MayLackStart(g) {
 				return Say("entries-waited", v)
 			}
 			return Say("entries-wait", v)

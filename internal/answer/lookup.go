@@ -156,5 +156,9 @@ func FindUnreadLog(g *raftdiag.Group, node string) string {
 // PassesHeartbeats reports whether the leader kept hearing a follower's responses to heartbeats while an entry waited. A single
 // one may have been in flight when the link failed.
 func PassesHeartbeats(f *raftdiag.Place) bool {
-	return f.Traffic != nil && f.Traffic.HeartbeatResponses > 1
+	t := deref(f.Traffic)
+	if t.WithEntries != nil { // the heartbeats are empty appends
+		return deref(t.ResponsesReceived)-deref(t.WithEntries.Heard) > 1
+	}
+	return t.HeartbeatResponses > 1
 }

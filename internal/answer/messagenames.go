@@ -25,10 +25,12 @@ var paperNames = map[raftdiag.MessageType]string{
 	raftdiag.MsgTimeoutNow:    "TimeoutNow",
 }
 
-// NameMessage returns what the program of a group, which may be nil, calls a message type: the paper's name in a hand-written
+// NameMessage returns what the program of a group, which may be nil, calls a message type: its own name if the logs have one, the paper's in a hand-written
 // Raft, hashicorp/raft and openraft, raft-rs's in a program on that library, and otherwise that of etcd's raft.
 func NameMessage(g *raftdiag.Group, t raftdiag.MessageType) string {
 	switch {
+	case deref(g).MessageNames[t.String()] != "":
+		return g.MessageNames[t.String()]
 	case UsesPaperNames(g):
 		return cmp.Or(paperNames[t], t.String())
 	case uses(g, raftdiag.RaftRs):
@@ -43,7 +45,7 @@ func uses(g *raftdiag.Group, library raftdiag.System) bool {
 
 // UsesPaperNames reports whether the program of a group names its messages as the Raft paper does.
 func UsesPaperNames(g *raftdiag.Group) bool {
-	return IsHandWritten(g) || uses(g, raftdiag.HashicorpRaft) || uses(g, "openraft")
+	return IsHandWritten(g) || deref(g).MessageNames != nil || uses(g, raftdiag.HashicorpRaft) || uses(g, "openraft")
 }
 
 var messageType = regexp.MustCompile(`\bMsg[A-Za-z]+`)
@@ -55,7 +57,7 @@ type MessageNames struct{ Append, Response, Responses, Snapshot string }
 func NameMessages(g *raftdiag.Group) MessageNames {
 	response := NameMessage(g, raftdiag.MsgAppResp)
 	names := MessageNames{NameMessage(g, raftdiag.MsgApp), response, response, NameMessage(g, raftdiag.MsgSnap)}
-	if UsesPaperNames(g) {
+	if strings.HasSuffix(response, " reply") {
 		names.Responses = "replies"
 	}
 	return names

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -46,6 +47,23 @@ func SayObservation(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, 
 		check = "Unless the test causes this, " + Uncapitalize(check, nil)
 	}
 	a.Steps = []raftdiag.AnswerStep{{Says: check, Run: []string{}}}
+}
+
+// SaySilence words the lost quorum of an answer that rests on voters whose logs end just as their responses stop. That is
+// likely and not just possible, since a running voter would have campaigned. It changes no other answer. e may be nil.
+func SaySilence(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode) {
+	if !BlamesSilentVoters(a, e) {
+		return
+	}
+
+	v := About(g, CauseNodes(a))
+	v.IsPast = !e.IsOngoing()
+	a.Certainty, a.Because, a.PossibleCauses = raftdiag.Likely, Say("silent", v), nil
+}
+
+// BlamesSilentVoters reports whether the cause of an answer is that voters are absent, and some of them are only silent. e may be nil.
+func BlamesSilentVoters(a *raftdiag.Answer, e *raftdiag.Episode) bool {
+	return deref(a.Cause) == causes.DeadVoters && slices.ContainsFunc(deref(e).Followers, func(f raftdiag.Place) bool { return f.IsSilent })
 }
 
 // listSenders returns the nodes whose messages the entry of e waits for, if e follows one that is in transit. e may be nil.

@@ -31,6 +31,7 @@ type Row struct {
 	AsViolation *Violation         `yaml:"as_violation"` // for a cause that is also an impossible state
 
 	OwnLoop Variant `yaml:"own_loop"` // see RunsOwnLoop; for openraft it comes before Rust
+	OwnRaft Variant `yaml:"own_raft"` // see OwnRaft; it comes before OwnLoop
 	Rust    Variant `yaml:"rust"`
 }
 

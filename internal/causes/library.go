@@ -3,6 +3,7 @@ package causes
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,12 +12,15 @@ import (
 
 const openraft raftdiag.System = "openraft"
 
+// OwnRaft stands for a Raft of which only the paper's rules are known: a hand-written one, or a library that is not identified.
+const OwnRaft raftdiag.System = "own"
+
 // IsRust reports whether a system is one of the Rust libraries.
 func IsRust(system raftdiag.System) bool { return system == raftdiag.RaftRs || system == openraft }
 
 // RunsOwnLoop reports whether a library sends, stores and ticks by itself, so that its users have no Ready loop to check.
 func RunsOwnLoop(library raftdiag.System) bool {
-	return library == raftdiag.HashicorpRaft || library == raftdiag.Dragonboat || library == openraft
+	return library == raftdiag.HashicorpRaft || library == raftdiag.Dragonboat || library == openraft || library == OwnRaft
 }
 
 // etcdTerms are the placeholders that are spelled as in etcd's raft. An empty column keeps that spelling.
@@ -106,6 +110,23 @@ var Rows = func() []Row {
 	return rows
 }()
 
+// libraryClause is the last sentence of a rule, where that is for the users of a library.
+var libraryClause = regexp.MustCompile(` (With a library|A library).*$`)
+
+// over returns v with the texts that it lacks taken from other.
+func (v Variant) over(other Variant) Variant {
+	v.Says, v.Ask, v.Rule = cmp.Or(v.Says, other.Says), cmp.Or(v.Ask, other.Ask), cmp.Or(v.Rule, other.Rule)
+	v.Remedy, v.Code = cmp.Or(v.Remedy, other.Remedy), cmp.Or(v.Code, other.Code)
+	v.Observed.Check = cmp.Or(v.Observed.Check, other.Observed.Check)
+	if v.CodeAt == nil {
+		v.CodeAt = other.CodeAt
+	}
+	if v.Observed.Possible == nil {
+		v.Observed.Possible = other.Observed.Possible
+	}
+	return v
+}
+
 func (r Row) wordFor(library raftdiag.System) Row {
 	var own, rust Variant
 	if RunsOwnLoop(library) {
@@ -114,11 +135,17 @@ func (r Row) wordFor(library raftdiag.System) Row {
 	if IsRust(library) {
 		rust = r.Rust
 	}
+	if library == OwnRaft {
+		own = r.OwnRaft.over(own)
+	}
 
 	pick := func(texts ...string) string { return Fill(cmp.Or(texts...), library) }
 	r.Title, r.Says, r.Ask = pick(r.Title), pick(own.Says, rust.Says, r.Says), pick(own.Ask, rust.Ask, r.Ask)
 	r.Remedy, r.Code = pick(own.Remedy, rust.Remedy, r.Remedy), pick(own.Code, rust.Code, r.Code)
 	r.Rule, r.Needs, r.At = pick(own.Rule, rust.Rule, r.Rule), slices.Clone(r.Needs), maps.Clone(r.At)
+	if library == OwnRaft {
+		r.Rule = libraryClause.ReplaceAllString(r.Rule, "")
+	}
 	for i, need := range r.Needs {
 		r.Needs[i] = pick(need)
 	}

@@ -4,22 +4,44 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
+func analyzePaper(t *testing.T, seed uint64) (*paperraft.Run, *raftdiag.Report) {
+	run := paperraft.Simulate(paperraft.Draw(seed))
+	var files []lab.File
+	for _, f := range run.Logs() {
+		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+	}
+	return run, analyze(t, fmt.Sprint("paper-", seed), files)
+}
+
+// Each of these seeds once had a false answer.
+func TestGeneratedPaperRegressions(t *testing.T) {
+	for seed, story := range map[uint64]string{
+		109:  "ignored accepts of a follower that is several appends behind",
+		121:  "empty appends at a rising index to a voter that is down",
+		1211: "lost appends, and a new leader in every election timeout",
+		1378: "ignored accepts for a while, with the match index logged on change",
+		2436: "lost entries to one follower, which rejects the appends that follow them",
+		2478: "equal responses after some were lost",
+	} {
+		run, r := analyzePaper(t, seed)
+		truth := run.Truth()
+		if g := truth.Grade(r); g.False != nil || truth.Points != nil && !g.IsRight {
+			t.Errorf("seed %d, %s: got %q: %+v", seed, story, r.Answer.Headline, g)
+		}
+	}
+}
+
 func testGeneratedPaper(t *testing.T) {
 	var stuck, right, wrong, otherUndecided int
 	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			run := paperraft.Simulate(paperraft.Draw(seed))
-			var files []lab.File
-			for _, f := range run.Logs() {
-				files = append(files, lab.File{Name: f.Name, Data: f.Data})
-			}
-
-			r := analyze(t, fmt.Sprint("paper-", seed), files)
+			run, r := analyzePaper(t, seed)
 			truth := run.Truth()
 			g := truth.Grade(r)
 			if len(r.Groups) > 0 {

@@ -113,6 +113,9 @@ func TestGeneratedRegressions(t *testing.T) {
 		101837: "a majority is shut down at once, several elections before the others",
 		101078: "the logs end during the election that follows a stall",
 		101162: "a leader that never learns of its successor",
+		2198:   "empty appends that are held back, and hand-overs without an index",
+		2200:   "a paused probe whose rejection the leader never processes",
+		2253:   "a leader that sends nothing any more, and whose successor commits",
 	} {
 		g, err := lab.Generate(t.Context(), seed)
 		if err != nil {

@@ -59,6 +59,8 @@
     message of Ready.
   own_loop:
     rule: A leader sends its new entries to every follower (Raft paper, section 5.3).
+  own_raft:
+    ask: log each AppendEntries that the leader sends, with its entries
 
 - name: no-delivery
   id: H3
@@ -77,6 +79,8 @@
   rule: An entry commits only if appends and their responses pass between the leader and a majority (Raft paper, section 5.3).
   own_loop:
     code: &no-delivery-own-loop Check {transport} for a wrong address, a size limit, a timeout or an ignored error.
+  own_raft:
+    ask: log each AppendEntries and each reply where it is received
 
 - name: no-response
   id: H2
@@ -96,6 +100,10 @@
     it to {Step} and send every message of Ready.
   own_loop:
     rule: A follower responds to every append, even one that it rejects (Raft paper, figure 2).
+  own_raft:
+    ask: log each reply that a follower sends
+    code: &no-response-own-raft >-
+      Check that the AppendEntries handler replies on every path, with entries too, and holds no lock across a blocking call.
 
 - name: no-quorum
   id: H4
@@ -113,6 +121,8 @@
   traits: [names-observers]
   remedy: Find out why each voter's match index is behind; the causes list what the logs show.
   rule: An entry commits once the leader knows that a majority of the voters has stored it (Raft paper, section 5.3).
+  own_raft:
+    ask: on the leader, log each reply with its success flag, and the match index after it
 
 - name: no-commit-advance
   id: H5
@@ -131,6 +141,8 @@
     Check the leader's commit rule: it must count the leader itself, compare matchIndex with >=, and need more than half of the
     voters.
   rule: A leader commits an entry of its own term once matchIndex covers it on a majority (Raft paper, figure 2, Rules for Servers).
+  own_raft:
+    ask: on the leader, log each match index and the commit index
 
 - name: apply-stalled
   class: hypothesis
@@ -206,6 +218,8 @@
     possible: [heartbeats do not arrive, they do not reset the election timer, the election timeout is too short]
     check: >-
       Log each heartbeat and each reset of the election timer on {node}. If both appear, raise the election timeout.
+  own_raft:
+    remedy: Fix that node's network or disk before it rejoins. A pre-vote round keeps it from raising the term (Raft thesis, section 9.6).
 
 - name: quorum-lost
   under: [no-leader]
@@ -461,6 +475,8 @@
     code_at:
       no-leader: >-
         Check that the loop passes every message to the transport, votes too: take_messages() and take_persisted_messages().
+  own_raft:
+    remedy: Check the code between the creation of a message and its send for a filter, an ignored error or a full queue.
 
 - name: leader-stalled
   under: [no-broadcast, no-commit-advance]
@@ -660,6 +676,8 @@
   doc: The follower's term is above the leader's, and it does not respond or responds with the higher term.
   says: "{Node} [{is|are}|{was|were}] in a different term than the leader."
   remedy: Enable {PreVote} and {CheckQuorum}, so that a stale leader steps down. Find what raised the follower's term.
+  own_raft:
+    remedy: Check that a follower rejects a request of an older term with its own term, and that the leader then steps down.
 
 - name: log-mismatch
   under: [no-response]
@@ -680,6 +698,13 @@
     remedy: &log-mismatch-own-loop >-
       Check that {transport} passes every request to the library and returns its response. Then take a stack dump of that node,
       and look for a blocked call of {log} or {restore}.
+  own_raft:
+    remedy: >-
+      Check that the AppendEntries handler rejects an append whose previous entry is missing, and sends that reply.
+    observed:
+      possible: &step-error-own-raft [the handler is not called, it returns early or blocks, its reply is not sent]
+      check: &step-error-check-own-raft >-
+        On {node}, log the start and the end of the handler. If it never ends, take a stack dump. If it does, check the send path.
 
 - name: wrong-state
   under: [no-response]
@@ -713,6 +738,9 @@
     code_at:
       no-leader: >-
         Check that the loop passes every message to the transport, votes too: take_messages() and take_persisted_messages().
+  own_raft:
+    remedy: *no-response-own-raft
+    code: *no-response-own-raft
 
 - name: step-error
   under: [no-response]
@@ -743,6 +771,13 @@
   rust:
     code_at:
       no-leader: Check that the transport passes every received message to step().
+  own_raft:
+    remedy: *no-response-own-raft
+    observed:
+      possible: *step-error-own-raft
+      check: *step-error-check-own-raft
+    code_at:
+      no-leader: Check that the RequestVote handler is called and replies, and holds no lock across a blocking call.
 
 - name: loop-stalled
   under: [no-response]
@@ -756,6 +791,8 @@
     possible: *loop-stalled-possible
   own_loop:
     remedy: *ready-not-drained-own-loop
+  own_raft:
+    remedy: Take a stack dump of that node, and look for a handler that waits for a lock, a channel or its storage.
 
 # H4: no quorum.
 
@@ -795,13 +832,19 @@
   remedy: Check that MsgAppResp reaches {Step} with the correct `from`, and that the node is in the configuration.
   observed:
     says: The responses of {node} [arrive|arrived], but the leader's match index [does|did] not advance.
-    possible: [they are not passed to Raft, their sender or term is wrong, the leader's configuration lacks the node]
+    possible: [they are not passed to Raft, they are changed on the way to it, Raft returns an error]
     check: >-
       On the leader, log the sender, term and result of each call of {Step} or the handler. If it is never called, check the receive path.
   own_loop:
     observed:
       check: On the leader, log each response that {transport} returns, with its term, and the configuration.
     remedy: *progress-paused-own-loop
+  own_raft:
+    remedy: Check that the leader sets matchIndex after each successful reply, to prevLogIndex plus the number of entries that it sent.
+    observed:
+      possible: [the reply handler returns early, it does not set matchIndex from the request]
+      check: >-
+        Check that the leader sets matchIndex after each successful reply, to prevLogIndex plus the number of entries that it sent.
 
 - name: dead-voters
   under: [no-quorum, no-leader]
@@ -851,9 +894,14 @@
   remedy: Compare the voters that the leader counts with those that exist, and check any code that changes the quorum or the commit index.
   observed:
     says: A majority [has|had] acknowledged the entry.
-    possible: [the leader does not count its own copy, it counts other voters, the new commit index is not stored or logged]
+    possible: [the commit rule does not run, it counts other voters or terms, the new commit index is not stored or logged]
     check: >-
       On {node}, log the voters, each match index and the commit index. Check that commit reaches the highest index that a majority has.
+  own_raft:
+    observed:
+      check: >-
+        Check that {node} runs its commit rule after each successful reply. It must count the leader itself, compare matchIndex
+        with >=, and need more than half of the voters.
 
 - name: leader-unmatched
   under: [no-commit-advance, no-quorum]

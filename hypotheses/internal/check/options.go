@@ -21,7 +21,8 @@ type Options struct {
 	Packs    systems.Set                         // a user's packs; nil for the built-in ones alone
 	ByWords  func(source string) bool            // whether any line of a source was parsed heuristically; may be nil
 
-	HasRecords, MayOmitTypes func(source string) bool // see hypotheses.Options
+	HasRecords, MayOmitTypes, HasUnreadMessages, HasPaperNames func(source string) bool // see hypotheses.Options
+	SpellType                                                  func(line string, t raftdiag.MessageType) string
 
 	LibraryOf func(source string) raftdiag.System // may be nil
 	Trace     TraceKind                           // of the group that is judged

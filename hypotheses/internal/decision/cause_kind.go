@@ -43,6 +43,7 @@ func limitByKind(in verify.Input) {
 		a.Certainty = raftdiag.Possible
 		answer.DropLosses(a)
 		sayObservation(in)
+		answer.SaySilence(a, in.Group, in.FindEpisode())
 	case a.Certainty == raftdiag.Proven:
 		a.Certainty = raftdiag.Likely
 	}

@@ -51,6 +51,7 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 	g.IsCommitStatic = found.IsCommitStatic
 	g.IsInstrumented = found.IsInstrumented
 	g.Library = found.Library
+	g.MessageNames = found.MessageNames
 	for _, n := range found.Voters.All() {
 		g.Voters = append(g.Voters, n.String())
 	}
@@ -74,7 +75,20 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 
 	g.Members = members.Lanes{Timeline: found.Timeline, Patience: found.Patience, Voters: found.Voters, Nodes: found.Nodes,
 		Roles: roles, Silence: found.SilentLeader}.Table()
+	markSilentMembers(&g)
 	return g
+}
+
+// markSilentMembers lists a voter as unreachable if an entry still waits for it and it is silent. The table alone takes it for
+// running if the leader has stopped sending to it.
+func markSilentMembers(g *raftdiag.Group) {
+	for _, e := range g.Episodes {
+		for _, f := range e.Followers {
+			if m := g.Members.Find(f.Node); f.IsSilent && e.IsOngoing() && m != nil && m.Status == raftdiag.MemberRunning {
+				m.Status = raftdiag.MemberUnreachable
+			}
+		}
+	}
 }
 
 // sumUp sets the verdict, the hypotheses and the summary of g from the findings that it has kept.

@@ -26,7 +26,7 @@ func checkInferred(in *Input, _ raftdiag.Claim) string {
 		return "no recording of this system confirms the inference"
 	case in.Certainty == raftdiag.Proven:
 		return "an inference is no proof"
-	case origin == answer.Program && in.Certainty != raftdiag.Possible:
+	case origin == answer.Program && in.Certainty != raftdiag.Possible && !answer.BlamesSilentVoters(in.Answer, in.FindEpisode()):
 		return "a program's own code can cause the same symptoms"
 	}
 	return unless(len(in.PossibleCauses) <= answer.MostPossibleCauses, "too many causes are offered")

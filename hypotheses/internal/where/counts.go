@@ -48,6 +48,11 @@ func (f fact) after(prefix string) fact {
 	return f
 }
 
+func (f fact) before(suffix string) fact {
+	f.text += suffix
+	return f
+}
+
 // followers are the places of one entry.
 type followers []raftdiag.Place
 
@@ -64,6 +69,10 @@ func (list followers) where(keep func(*raftdiag.Place) bool) followers {
 // with returns those that have one of some statuses.
 func (list followers) with(statuses ...string) followers {
 	return list.where(func(f *raftdiag.Place) bool { return slices.Contains(statuses, f.Status) })
+}
+
+func (list followers) silent() followers {
+	return list.where(func(f *raftdiag.Place) bool { return f.IsSilent })
 }
 
 // at returns those for which the entry has got to a gate, and no further.
@@ -123,13 +132,51 @@ func (c count) outOf(all count, messageType string) fact {
 	return say("%s of %s %s", phrase.Count(c.total), phrase.Count(all.total), messageType).counting(c.total).outOf(all.total)
 }
 
-func appendsSent(t *raftdiag.Traffic) *int        { return without(t.AppendsSent, t.AppendsHeld) }
-func appendsCreated(t *raftdiag.Traffic) *int     { return t.AppendsSent }
-func appendsReceived(t *raftdiag.Traffic) *int    { return t.AppendsReceived }
+// Where heartbeats are appends, the rows count only those with entries.
+
+func appendsSent(t *raftdiag.Traffic) *int {
+	if t.WithEntries != nil && t.AppendsHeld == 0 {
+		return t.WithEntries.Sent
+	}
+	return without(t.AppendsSent, t.AppendsHeld)
+}
+
+func appendsReceived(t *raftdiag.Traffic) *int {
+	if t.WithEntries != nil {
+		return t.WithEntries.Received
+	}
+	return t.AppendsReceived
+}
+
+func responsesSent(t *raftdiag.Traffic) *int {
+	if t.WithEntries != nil && t.ResponsesHeld == 0 {
+		return t.WithEntries.Answered
+	}
+	return without(t.ResponsesSent, t.ResponsesHeld)
+}
+
+func responsesReceived(t *raftdiag.Traffic) *int {
+	if t.WithEntries != nil {
+		return t.WithEntries.Heard
+	}
+	return t.ResponsesReceived
+}
+
+func appendsCreated(t *raftdiag.Traffic) *int {
+	if t.AppendsHeld == 0 {
+		return appendsSent(t)
+	}
+	return t.AppendsSent
+}
+
+func responsesCreated(t *raftdiag.Traffic) *int {
+	if t.ResponsesHeld == 0 {
+		return responsesSent(t)
+	}
+	return t.ResponsesSent
+}
+
 func snapshotsSent(t *raftdiag.Traffic) *int      { return &t.SnapshotsSent }
-func responsesSent(t *raftdiag.Traffic) *int      { return without(t.ResponsesSent, t.ResponsesHeld) }
-func responsesCreated(t *raftdiag.Traffic) *int   { return t.ResponsesSent }
-func responsesReceived(t *raftdiag.Traffic) *int  { return t.ResponsesReceived }
 func rejections(t *raftdiag.Traffic) *int         { return &t.Rejections }
 func heartbeatResponses(t *raftdiag.Traffic) *int { return &t.HeartbeatResponses }
 

@@ -17,6 +17,10 @@ type Entry struct {
 	Voters   timeline.Voters
 	Places   []timeline.Place
 	OwnAt    raftdiag.Index // an index known to be from the leader's term, or 0
+
+	// AssumesCounting is set if an acknowledgement may stand for the match index. etcd's raft and raft-rs count each one that
+	// they are given. A trace of rafttrace has no statement for the match index, so its H5 covers both.
+	AssumesCounting bool
 }
 
 // Follow follows the oldest entry of a stall to each voter and back.
@@ -59,6 +63,9 @@ func (e *Entry) Describe(p *timeline.Place) raftdiag.Place {
 	switch {
 	case p.Down.OK():
 		out.Status, out.Summary = "down", p.DownWhy
+	case isAbsent(p):
+		out.Status, out.IsSilent = "unknown", true
+		out.Summary = "its log ends just as its responses stop"
 	case mark.Late:
 		out.Status = "late"
 	case mark.Answer == timeline.No:
@@ -111,27 +118,22 @@ func (e *Entry) Vote(g timeline.Gate) quorum.VoteResult {
 	return e.Voters.Vote(votes)
 }
 
-// Answer returns the voter's mark at a gate; a voter that was stopped before it does
-// not pass it, and one that is down passes none.
+// Answer reports whether a voter passes a gate. It does not if it is absent, or if a hypothesis holds for it there or earlier.
 func (e *Entry) Answer(p *timeline.Place, g timeline.Gate) timeline.Answer {
-	if p.Down.OK() && p.Stop != timeline.Committed {
+	switch {
+	case isAbsent(p):
 		return timeline.No
-	}
-	if p.Marks[g].Answer == timeline.Yes {
+	case p.Ledger.Stages[g].IsPassed:
 		return timeline.Yes
-	}
-
-	for h := timeline.Sent; h <= g; h++ {
-		if p.Marks[h].Answer == timeline.No {
-			return timeline.No
-		}
+	case findBreak(p.Ledger) <= g:
+		return timeline.No
 	}
 	return timeline.CannotSay
 }
 
 // StoppedAt returns the followers that are known to have stopped at gate g.
 func (e *Entry) StoppedAt(g timeline.Gate) []*timeline.Place {
-	return e.placesWhere(func(p *timeline.Place) bool { return p.Stop == g && p.Marks[g].Answer == timeline.No && !p.Leader })
+	return e.placesWhere(func(p *timeline.Place) bool { return p.Stop == g && findBreak(p.Ledger) == g && !p.Leader })
 }
 
 func (e *Entry) placesWhere(matches func(*timeline.Place) bool) (places []*timeline.Place) {
@@ -145,8 +147,11 @@ func (e *Entry) placesWhere(matches func(*timeline.Place) bool) (places []*timel
 
 // DownVoters returns the voters that are down, with proof.
 func (e *Entry) DownVoters() []*timeline.Place {
-	return e.placesWhere(func(p *timeline.Place) bool { return p.Down.OK() && p.Stop != timeline.Committed })
+	return e.placesWhere(func(p *timeline.Place) bool { return isAbsent(p) && p.Ledger.Stopped.OK() })
 }
+
+// AbsentVoters returns the voters that are down or silent.
+func (e *Entry) AbsentVoters() []*timeline.Place { return e.placesWhere(isAbsent) }
 
 // GhostVoters returns the voters that never appear, provided that every voter with a log has the entry.
 func (e *Entry) GhostVoters() []*timeline.Place {

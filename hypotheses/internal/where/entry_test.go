@@ -20,6 +20,7 @@ type staged struct {
 
 	Rounds                                int // of the patience
 	HasCommitted, HidesTerm, HidesMatchAt bool
+	IsOwnRaft                             bool
 
 	Entry where.Entry // for the cases without a script
 }
@@ -35,6 +36,7 @@ func (s *staged) follow(t *testing.T) *where.Entry {
 	e := where.Follow(tl, &stall, timeline.DefaultPatience)
 
 	e.Patience.Rounds = cmp.Or(s.Rounds, e.Patience.Rounds)
+	e.AssumesCounting = !s.IsOwnRaft
 	e.Stall.Open = !s.HasCommitted
 	if s.HidesTerm {
 		e.OwnAt = 0

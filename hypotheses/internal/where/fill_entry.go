@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -28,6 +29,8 @@ func (e *Entry) Locate() (Ruling, []*timeline.Place) {
 		p.why = noLog + ", and the voters are not logged"
 	case !hasLog && !e.Stall.Open:
 		p.why = noLog
+	case hasLog && len(e.Places) == 1 && e.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgApp) > 0 && !e.Voters.Printed():
+		p.why, p.ask = "the leader's appends are logged without their recipient", "log the sender and the recipient of each message"
 	case absent != nil: // voters that do not run decide the question, wherever the messages to them stop
 		p = &Path{isStated: true, why: why}
 		p.gates[timeline.Matched] = failed
@@ -42,17 +45,6 @@ func (e *Entry) Locate() (Ruling, []*timeline.Place) {
 		return r, nil
 	}
 	return r, e.StoppedAt(r.Gate)
-}
-
-// findAbsentMajority returns the voters that are down or never appear, if no quorum can form without them.
-func (e *Entry) findAbsentMajority() (absent []*timeline.Place, why string) {
-	if down := e.DownVoters(); e.LacksQuorumWithout(down) {
-		return down, sayOf(down, "{node} {is|are} down, so no quorum can form")
-	}
-	if ghosts := e.GhostVoters(); e.LacksQuorumWithout(ghosts) {
-		return ghosts, sayOf(ghosts, "the configuration includes {node}, which never {appears|appear}")
-	}
-	return nil, ""
 }
 
 // followMessages fills the gates with the votes of the voters.

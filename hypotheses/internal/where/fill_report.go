@@ -137,7 +137,7 @@ func (p *Path) weighBeforeBreak(g timeline.Gate) outcome {
 	case len(seen) > 0:
 		return passed
 	case len(p.followers.thatPassed(g)) > 0: // their messages are only seen to be created
-	case slices.ContainsFunc(p.followers.with("blocked", "late", "down"), stopsEarlier):
+	case slices.ContainsFunc(p.followers.with("blocked", "late", "down"), stopsEarlier), len(p.followers.silent()) == len(p.followers):
 		return unreached
 	}
 	return unknown

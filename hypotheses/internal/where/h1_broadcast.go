@@ -7,16 +7,19 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// H1 holds if, since the entry was appended, the leader has sent no entries that the voter lacks, no probe and no snapshot,
-// and awaits no response to an earlier one. Heartbeats, and empty appends that are not probes, do not rule it out.
+// H1 holds if there is demand, the leader sends no entries that the voter lacks, no probe and no snapshot, and awaits no response
+// to an earlier one. Heartbeats, and empty appends that are not probes, do not rule it out.
 //
-//	node1.log  proposed index=11
-//	node1.log  sent MsgHeartbeat 1->2 commit=10
-//	node1.log  sent MsgApp 1->2 index=11 entries=0    no append carries entry 11
+//	node1.log  proposing
+//	node1.log  sent AppendEntries to=2 prevLogIndex=10 entries=[]    no append carries entry 11
+//	node1.log  received reply from=2 success=true
 var broadcast = &Hypothesis{
 	Point: catalogue.NoBroadcast,
 	Step:  "broadcast",
 	claim: "no append sent with the new entries",
+
+	breaksAt: func(l *timeline.Ledger) timeline.Gate { return firstBroken(l, timeline.Sent) },
+
 	inLog: (*Path).countAllAppends,
 	works: (*Path).describeAppends,
 	fails: (*Path).describeMissingAppends,

@@ -7,15 +7,19 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// H2 holds if the entries that a voter lacks arrive, and it sends no response to them. Its responses to heartbeats, and its
-// rejections of later appends, do not rule it out.
+// H2 holds if the entries that a voter lacks arrive, and it sends no response to them. Its responses to heartbeats, its
+// rejections of later appends, and one early rejection among many unanswered appends do not rule it out.
 //
-//	node2.log  received MsgApp 1->2 index=10 entries=1
-//	node2.log  sent MsgHeartbeatResp 2->1             no MsgAppResp follows
+//	node2.log  received AppendEntries prevLogIndex=10 entries=[e11]    no reply follows
+//	node2.log  received AppendEntries prevLogIndex=10 entries=[]
+//	node2.log  sent reply success=true                                 that of the heartbeat
 var response = &Hypothesis{
 	Point: catalogue.NoResponse,
 	Step:  "response",
 	claim: "no response sent to the leader",
+
+	breaksAt: func(l *timeline.Ledger) timeline.Gate { return firstBroken(l, timeline.Answered) },
+
 	inLog: (*Path).countAllResponses,
 	works: (*Path).describeResponses,
 	fails: (*Path).describeMissingResponses,

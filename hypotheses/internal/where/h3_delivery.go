@@ -17,6 +17,9 @@ var delivery = &Hypothesis{
 	Point: catalogue.NoDelivery,
 	Step:  "delivery",
 	claim: "messages sent and not received",
+
+	breaksAt: func(l *timeline.Ledger) timeline.Gate { return firstBroken(l, timeline.Received, timeline.Heard) },
+
 	inLog: (*Path).countAllReceipts,
 	works: (*Path).describeReceipts,
 	fails: (*Path).describeLoss,

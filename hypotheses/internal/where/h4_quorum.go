@@ -16,9 +16,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// H4 holds if no majority of the voters is running. It also holds if responses arrive and the leader counts no majority: they
-// are rejections, or its Progress does not move. Rejections that move Next back are normal repair. Without Progress, it holds
-// if the leader resends entries that were accepted.
+// H4 holds if no majority is left without the voters that have stopped or are silent. It also holds if responses arrive and the
+// leader counts no majority: they keep rejecting, or the logged match index stays below the entry. With no match index logged,
+// it holds if the leader resends accepted entries for longer than the patience.
 //
 //	node1.log  received MsgAppResp 2->1 index=11
 //	node1.log  progress peer=2 match=10 next=12
@@ -26,16 +26,39 @@ var quorumOfVoters = &Hypothesis{
 	Point: catalogue.NoQuorum,
 	Step:  "quorum",
 	claim: "no majority counted by the leader",
+
+	breaksAt: func(l *timeline.Ledger) timeline.Gate { return firstBroken(l, timeline.Matched) },
+
 	inLog: (*Path).describeLastQuorum,
 	works: (*Path).describeQuorum,
 	fails: (*Path).describeMissingQuorum,
+}
+
+// isAbsent reports whether a voter that lacks the entry has stopped or is silent. It then passes no gate, wherever the messages
+// to it end.
+func isAbsent(p *timeline.Place) bool {
+	return (p.Ledger.Stopped.OK() || p.Ledger.Silent.OK()) && !p.Ledger.Stages[timeline.Matched].IsPassed
+}
+
+// findAbsentMajority returns the voters that have stopped, are silent or never appear, if no quorum can form without them.
+func (e *Entry) findAbsentMajority() (absent []*timeline.Place, why string) {
+	if down := e.DownVoters(); e.LacksQuorumWithout(down) {
+		return down, sayOf(down, "{node} {is|are} down, so no quorum can form")
+	}
+	if absent := e.AbsentVoters(); e.LacksQuorumWithout(absent) {
+		return absent, sayOf(absent, "{node} {is|are} stopped, paused or blocked, so no quorum can form")
+	}
+	if ghosts := e.GhostVoters(); e.LacksQuorumWithout(ghosts) {
+		return ghosts, sayOf(ghosts, "the configuration includes {node}, which never {appears|appear}")
+	}
+	return nil, ""
 }
 
 // doubtQuorum leaves H5 open beside H4 if the leader may count a majority after all.
 func (e *Entry) doubtQuorum(p *Path) {
 	switch {
 	case !e.Voters.Printed() && e.someFollowerPasses(timeline.Matched):
-		p.leaveOpen(timeline.Matched, timeline.Committed, mayBeLearners)
+		p.doubtCount(mayBeLearners, askForVoters)
 	case !e.hadTimeToStep() && !e.waitsForStorage():
 		p.leaveOpen(timeline.Matched, timeline.Committed,
 			"responses that cover the entry arrived, but the log does not show whether the leader had time to process them")
@@ -94,6 +117,8 @@ func (p *Path) describeQuorum() fact {
 	switch matched := p.voters().with("passed"); {
 	case p.isOfMinority:
 		return say("the other voters form a quorum")
+	case p.isQuorum(matched) && p.at(timeline.Matched) == unknown:
+		return p.describeMatched().before(", but no line shows that the leader counts them")
 	case p.isQuorum(matched):
 	case isLeadersStep:
 		n, all := len(p.holders())-1, len(p.voters())-1

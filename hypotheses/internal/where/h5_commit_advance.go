@@ -12,7 +12,8 @@ import (
 )
 
 // H5 holds if the match indexes of a majority, of both halves if the configuration is joint, cover an entry of the leader's own
-// term, and its commit index stays below that entry.
+// term, and its commit index stays below that entry. If no line shows a match index, H4 stays open beside it; see
+// [Entry.AssumesCounting].
 //
 //	node1.log  progress peer=2 match=11 next=12
 //	node1.log  state role=Leader term=2 commit=10
@@ -29,20 +30,25 @@ var commitAdvance = &Hypothesis{
 func (e *Entry) doubtCommit(p *Path) {
 	switch {
 	case e.mayCountLearners():
-		p.leaveOpen(timeline.Matched, timeline.Committed, mayBeLearners)
+		p.doubtCount(mayBeLearners, askForVoters)
+
+	case !e.AssumesCounting && e.LacksQuorumWithout(e.placesWhere(lacksLoggedMatch)):
+		p.doubtCount("responses that accept the entry arrive, and no line shows a match index after them", askForMatch)
 
 	case e.LacksQuorumWithout(e.placesWhere(func(v *timeline.Place) bool { return v.IsResent })):
-		p.leaveOpen(timeline.Matched, timeline.Committed, "the leader repeats appends that were accepted, and logs no later Progress")
+		p.doubtCount("the leader repeats appends that were accepted, and logs no later match index", askForMatch)
 
 	case e.LacksQuorumWithout(e.placesWhere(e.hidesMatch)):
-		p.leaveOpen(timeline.Matched, timeline.Committed, "the leader gets no heartbeat responses, and logs no later Progress")
+		p.doubtCount("the leader gets no heartbeat responses, and logs no later match index", askForMatch)
+
 	case e.hasUnprintedConfig():
-		p.leaveOpen(timeline.Matched, timeline.Committed, "a configuration change is committed, but no log shows the new configuration")
+		p.doubtCount("a configuration change is committed, but no log shows the new configuration", askForVoters)
 
 	case e.OwnAt == 0 || e.OwnAt > e.Stall.Last:
 		p.leaveOpen(timeline.Committed, timeline.Committed,
 			fmt.Sprintf("the logs do not show whether entry %d is from the leader's own term %d, "+
 				"and entries from an earlier term are expected to wait", e.Stall.Index, e.Stall.Tenure.Term))
+		p.ask = "log the index and term of each entry that the leader appends"
 
 	case e.isCommitLate():
 		// It did commit, but the delay was here.
@@ -54,6 +60,23 @@ func (e *Entry) doubtCommit(p *Path) {
 	case !e.Stall.Open:
 		p.leaveOpen(timeline.Received, timeline.Committed, "the entry eventually committed, and the logs do not show where it was delayed")
 	}
+}
+
+const (
+	askForMatch  = "on the leader, log the match index of a follower after each of its responses"
+	askForVoters = "on the leader, log the voters at the start and after each change"
+)
+
+// doubtCount leaves H4 and H5 open, since the lines do not show what the leader counts.
+func (p *Path) doubtCount(why, ask string) {
+	p.leaveOpen(timeline.Matched, timeline.Committed, why)
+	p.ask = ask
+}
+
+// lacksLoggedMatch reports whether no line shows that the leader counts a follower. A rising previous index does not: a leader may
+// move its next index, and still ignore the acknowledgement.
+func lacksLoggedMatch(v *timeline.Place) bool {
+	return !v.Leader && !(v.Ledger.Match.IsLogged && v.Ledger.Stages[timeline.Matched].IsPassed)
 }
 
 // hidesMatch reports whether no line would differ if the leader had ignored a voter's acknowledgement. Without a later Progress
@@ -127,6 +150,9 @@ func (p *Path) describeCommit() fact {
 	}
 	if p.at(timeline.Matched) == passed {
 		return say("%s", findFinding(p.episode.Hypotheses, catalogue.NoCommitAdvance).Summary)
+	}
+	if p.isQuorum(p.voters().thatPassed(timeline.Heard)) {
+		return p.describeStuckCommit(nil)
 	}
 	return reason("not logged")
 }

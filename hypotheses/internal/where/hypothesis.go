@@ -2,10 +2,12 @@ package where
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -17,6 +19,10 @@ type Hypothesis struct {
 	Step  string
 	claim string // the text of its broken row, where no entry is followed
 
+	// breaksAt is its predicate on the ledger of one voter. It returns the gate at which the hypothesis holds for that voter, or
+	// NumGates. H5 has none, since it is about the leader.
+	breaksAt func(*timeline.Ledger) timeline.Gate
+
 	// Each of these returns the counts of the step, or the zero fact if no line is about it.
 	inLog func(*Path) fact            // over the whole log
 	works func(*Path) fact            // for the followers that the entry passes it for
@@ -25,6 +31,28 @@ type Hypothesis struct {
 
 // five are the hypotheses in the order of their rows.
 var five = []*Hypothesis{broadcast, response, delivery, quorumOfVoters, commitAdvance}
+
+// findBreak returns the first gate that a hypothesis holds at for one voter, or NumGates.
+func findBreak(l *timeline.Ledger) timeline.Gate {
+	first := timeline.NumGates
+	for _, h := range five {
+		if h.breaksAt != nil {
+			first = min(first, h.breaksAt(l))
+		}
+	}
+	return first
+}
+
+// firstBroken returns the first of some gates that no exchange passes within the patience, or NumGates. A stage that is not
+// trusted is never broken.
+func firstBroken(l *timeline.Ledger, gates ...timeline.Gate) timeline.Gate {
+	for _, g := range gates {
+		if l.Stages[g].IsBroken() {
+			return g
+		}
+	}
+	return timeline.NumGates
+}
 
 // Check returns the row of h.
 func (h *Hypothesis) Check(p *Path) Row {
@@ -77,11 +105,23 @@ func (h *Hypothesis) describe(p *Path, o outcome) fact {
 	case o == waiting:
 		return p.describeWait()
 	case o == failed:
-		return h.describeBreak(p)
+		return h.noteHeartbeats(p, h.describeBreak(p))
 	case p.followsEntry():
-		return cmp.Or(h.works(p), p.describeMissing())
+		return h.noteHeartbeats(p, cmp.Or(h.works(p), p.describeMissing()))
 	}
 	return cmp.Or(h.inLog(p), p.describeMissing())
+}
+
+// noteHeartbeats qualifies a count of messages that leaves out those of the same type without entries.
+func (h *Hypothesis) noteHeartbeats(p *Path, f fact) fact {
+	omitsSome := func(f raftdiag.Place) bool {
+		t := generic.Deref(f.Traffic)
+		return t.WithEntries != nil && generic.Deref(t.WithEntries.Sent) < generic.Deref(t.AppendsSent)
+	}
+	if f.count == nil || h.Point.Gates[0] >= timeline.Matched || !slices.ContainsFunc(p.followers, omitsSome) {
+		return f
+	}
+	return f.before(", excluding heartbeats")
 }
 
 func (h *Hypothesis) describeBreak(p *Path) fact {
@@ -119,6 +159,8 @@ func (h *Hypothesis) describeUnreached(p *Path) fact {
 		return say("not reached: %s", match)
 	case gate < timeline.Matched && len(down) > 0 && len(running) == 0:
 		return say("not reached: %s", down.say("{node} {is|are} down"))
+	case gate < timeline.Matched && len(p.followers.silent()) > 0 && len(running) == 0:
+		return say("not reached: %s", p.followers.silent().say("the {log|logs} of {node} {ends|end} early"))
 	case gate == timeline.Answered && len(ended) > 0:
 		return say("not reached: %s", ended.say("the {log|logs} of {node} {ends|end} as the append arrives"))
 	}

@@ -30,6 +30,7 @@ const (
 type Path struct {
 	gates        [timeline.NumGates]outcome
 	why          string // a gate is unknown, or no quorum can form
+	ask          string // the log statement that would decide, if the ledgers do not name one
 	isOfMinority bool
 	isCut        bool // it covers only the start of a trace
 
@@ -67,6 +68,7 @@ type Ruling struct {
 	Open     []string
 	From, To timeline.Gate // the first and the last gate that remains
 	Why      string
+	Ask      string // an imperative clause; may be empty
 
 	Rows []Row
 }
@@ -85,7 +87,7 @@ func (p *Path) Decide() Ruling {
 
 // locate is Decide without the rows. A break is the failure point only if every gate before it is known to be passed.
 func (p *Path) locate() Ruling {
-	r := Ruling{Gate: p.findBreak(), From: timeline.NumGates, Why: p.why}
+	r := Ruling{Gate: p.findBreak(), From: timeline.NumGates, Why: p.why, Ask: p.ask}
 	broken := catalogue.PointAt(r.Gate)
 
 	for g := timeline.Sent; g <= min(r.Gate, timeline.Committed); g++ {

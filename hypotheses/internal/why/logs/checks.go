@@ -33,6 +33,8 @@ var (
 		Doc: "A running node removes a committed entry from its log."}
 	oldTermCommit = &messageCheck{Name: "old-term-commit", Run: (*input).findOldTermCommits,
 		Doc: "A leader commits an entry from an earlier term by counting replicas."}
+	minorityCommit = &messageCheck{Name: causes.MinorityCommit, Run: (*input).findMinorityCommit,
+		Doc: "A leader keeps committing entries that a majority has never received."}
 	regression = &messageCheck{Name: "regression", Run: eachLane((*input).findRegressions),
 		Doc: "A term, commit index or last index decreases without a restart."}
 	shrunkLeaderLog = &messageCheck{Name: "shrunk-leader-log", Run: eachLane((*input).findShrunkLeaderLog),
@@ -69,8 +71,8 @@ var (
 		Doc: "Followers hold an entry that does not commit, and the leader's log is missing."}
 	frozenLoop = &messageCheck{Name: "frozen-loop", Run: (*input).findFrozenLoops,
 		Doc: "A leader's Raft loop is idle while proposals arrive."}
-	appendNotSent = &messageCheck{Name: "append-not-sent", Run: (*input).findUnsent,
-		Doc: "A leader accepts proposals but sends no append."}
+	droppedProposals = &messageCheck{Name: "dropped-proposals", Run: (*input).findDroppedProposals,
+		Doc: "A leader accepts proposals, and they become no entries."}
 	endlessVotes = &messageCheck{Name: "endless-votes", Run: (*input).findEndlessVotes, Fallback: true,
 		Doc: "Vote requests arrive in term after term, with no message from a leader."}
 	leaderlessEnd = &messageCheck{Name: "leaderless-end", Run: (*input).findLeaderlessEnd,

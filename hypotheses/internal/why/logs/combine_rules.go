@@ -78,23 +78,33 @@ func passOnStalls(c *combiner) {
 	}
 }
 
-// extendStallToLaterTerms keeps the last stuck entry from ending with its leader's term, if no
-// later leader gets any append accepted either.
+// extendStallToLaterTerms keeps the last stuck entry from ending with its leader's term. A stall lasts until the commit index
+// moves past it, unless a later leader replicates and has nothing to commit, or a missing log may have the commit.
 func extendStallToLaterTerms(c *combiner) {
 	for _, r := range slices.Backward(c.results) {
 		if !r.IsStuck || r.State != check.Down {
 			continue
 		}
-		if r.Stall != nil && c.timeline.CommitUnderLaterLeader(r.Stall).OK() {
+		if r.Stall != nil && c.timeline.CommitUnderLaterLeader(r.Stall).OK() || c.in.findCommitAfter(r) != nil {
 			return
 		}
+
 		later := generic.Filter(c.timeline.Tenures(), func(ten *timeline.Tenure) bool { return ten.Term > r.term() })
 		hasLastLeader := len(later) > 0 && later[len(later)-1].Term == c.in.lastLeaderTerm()
-		if hasLastLeader && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted) && c.in.findCommitAfter(r) == nil {
+		isUnaccepted := hasLastLeader && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted)
+		if isUnaccepted || r.Stall != nil && c.in.seesAllVoters() && !(hasLastLeader && c.in.isIdle(later[len(later)-1])) {
 			r.To = check.Moment{}
 		}
 		return
 	}
+}
+
+// isIdle reports whether a leader has had its appends accepted for a while, and no entry or proposal of its own waits.
+func (in *input) isIdle(ten *timeline.Tenure) bool {
+	s, waits := ten.Waiting()
+	own := in.timeline.OwnTerm(ten)
+	hasDemand := waits && own != 0 && own <= s.Last || ten.Lane.Count(raftdiag.Proposing, ten.Begin, ten.End) > 0
+	return !hasDemand && ten.IsAccepted() && ten.Heartbeats() >= 3*manyRounds*in.patience.Rounds
 }
 
 // unlessLeaderlessAlready drops a leaderless period if an earlier check has found an ongoing one with the cause no-tick.
@@ -109,14 +119,26 @@ func unlessLeaderlessAlready(c *combiner, _ *result) bool {
 // Each stall then only shows how far its entry had got when the term ended.
 func replaceIncidentalStalls(c *combiner, r *result) bool {
 	isUnder := func(o *result) bool { return o.Stall != nil && slices.Contains(r.LeaderTerms, o.term()) }
-	points := map[*catalogue.Hypothesis]bool{}
+
+	// Earlier leaders may have committed, but the last ones have not. Their elections are a consequence, unless the voters were
+	// in a later term before the append arrived.
+	isStuck := func(o *result) bool {
+		followsElection := len(o.Causes) > 0 && o.Causes[0].Name == causes.TermMismatch
+		return isUnder(o) && o.IsStuck && !followsElection && c.in.findCommitAfter(o) == nil
+	}
 	stalls := generic.Filter(c.results, isUnder)
+	last := generic.Filter(stalls, isStuck)
+	if len(last) >= manyRounds {
+		stalls = last
+	}
+
+	points := map[*catalogue.Hypothesis]bool{}
 	for _, o := range stalls {
 		points[o.Point()] = true
 	}
 
 	delete(points, nil)
-	if len(points) >= 3 || r.State == check.Delayed && (len(points) == 2 || 2*len(stalls) < len(r.LeaderTerms)) {
+	if len(points) >= 3 || r.State == check.Delayed && len(last) < manyRounds && (len(points) == 2 || 2*len(stalls) < len(r.LeaderTerms)) {
 		c.results = slices.DeleteFunc(c.results, isUnder)
 	}
 	return true

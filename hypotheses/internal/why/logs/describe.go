@@ -23,7 +23,8 @@ type Cluster struct {
 
 	IsCommitStatic bool // see raftdiag.Group
 	IsInstrumented bool
-	Library        raftdiag.System // of an instrumented program
+	Library        raftdiag.System   // of an instrumented program
+	MessageNames   map[string]string // see raftdiag.Group
 }
 
 func (in *input) describe() Cluster {
@@ -37,6 +38,9 @@ func (in *input) describe() Cluster {
 	c.IsCommitStatic = slices.ContainsFunc(in.timeline.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
 	if c.IsInstrumented {
 		c.Library = in.library()
+	}
+	if in.isOwnRaft() {
+		c.MessageNames = in.findMessageNames()
 	}
 
 	c.Nodes = make([]raftdiag.NodeState, len(in.timeline.Nodes))
@@ -122,7 +126,7 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	}
 
 	commit, ok := l.CommitAt(hi)
-	put(&s.Commit, commit, ok)
+	put(&s.Commit, commit, ok && (commit > 0 || l.LogsCommitZero()))
 	if _, last, ok := l.LastRow(hi-l.Len(), hi); ok {
 		put(&s.Last, last, true)
 	} else {
@@ -189,7 +193,14 @@ func (in *input) describeCommits() string {
 }
 
 // findCommitAfter returns the first line by which a commit index rises after r begins, or nil.
-func (in *input) findCommitAfter(r *result) *raftdiag.Where { return lineOf(in.findCommitSince(r.At)) }
+func (in *input) findCommitAfter(r *result) *raftdiag.Where {
+	// A follower that only learns of earlier commits does not end a stall.
+	coversEntry := func(l *timeline.Lane) bool { return len(l.CommitRange()) > 0 && l.CommitRange()[1] >= r.Stall.Index }
+	if r.Stall != nil && !slices.ContainsFunc(in.timeline.Lanes, coversEntry) {
+		return nil
+	}
+	return lineOf(in.findCommitSince(r.At))
+}
 
 // findCommitSince returns the first line after at that raises a commit index. It prefers at's own log, and aligns the others
 // by timestamp.

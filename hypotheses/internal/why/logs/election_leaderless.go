@@ -177,13 +177,13 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}
 
-	if gone := in.findDeadVoters(voters); len(gone) > 0 {
+	if gone := in.findDeadVoters(voters); len(gone) > 0 && !in.stopsAfterStorm(gone) {
 		found = in.putDeathsFirst(found, gone)
 		return in.confirm(say("%s %s down or never started, so there is no quorum to elect a leader: %s", phrase.NodeIDs(gone),
 			phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
 	}
 
-	if silent, ok := in.findSilentMajority(vacs[0], voters); ok {
+	if silent, ok := in.findSilentMajority(vacs[0], voters); ok && !in.stopsAfterStorm(silent.nodes) {
 		found = []cause{silent}
 		return in.confirm(say("%s: %s", silent.summary, campaigns), catalogue.NoQuorum)
 	}
@@ -386,6 +386,21 @@ func (in *input) findDeadVoters(voters timeline.Voters) []raftdiag.NodeID {
 		return nil
 	}
 	return gone
+}
+
+// stopsAfterStorm reports whether all nodes are shut down in the end, and the given ones had long been campaigning by then.
+// Their stops are then a slow teardown, and not the reason for the elections.
+func (in *input) stopsAfterStorm(nodes []raftdiag.NodeID) bool {
+	runsOn := func(l *timeline.Lane) bool { _, stops := l.FinalStop(); return !stops }
+	stopsEarly := func(n raftdiag.NodeID) bool {
+		l := in.timeline.Lane(n)
+		if l == nil || len(l.Vacancies()) == 0 {
+			return true
+		}
+		last := l.Vacancies()[len(l.Vacancies())-1]
+		return last.To < l.End().I || last.Campaigns < manyRounds*in.patience.Rounds
+	}
+	return !slices.ContainsFunc(in.timeline.Lanes, runsOn) && !slices.ContainsFunc(nodes, stopsEarly)
 }
 
 func (in *input) describeCampaigns(vacs []timeline.Vacancy) string {

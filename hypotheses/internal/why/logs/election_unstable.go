@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -154,10 +155,7 @@ func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
 func (in *input) findFlappingLeaders() (results []*result) {
 	const leaders = 5
 	tenures := in.timeline.Tenures()
-	brief := len(tenures)
-	for brief > 0 && in.isBrief(tenures[brief-1]) {
-		brief--
-	}
+	brief := in.findBriefRun(tenures)
 
 	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.patience.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
 		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == causes.NoTick {
@@ -178,16 +176,27 @@ func (in *input) findFlappingLeaders() (results []*result) {
 	return results
 }
 
-// isBrief reports whether a leadership was lost to an election or for lack of a quorum within a
-// few seconds, or has not lasted that long where its log ends.
-func (in *input) isBrief(ten *timeline.Tenure) bool {
-	tenures := in.timeline.Tenures()
-	isLost := ten.Ended == "term" || ten.Ended == "stepped down"
-	isCurrent := ten.Ended == "log end" && ten == tenures[len(tenures)-1]
-	if !isLost && !isCurrent {
-		return false
+// findBriefRun returns the first of the last leaderships that were all lost to an election or for lack of a quorum, within a few
+// seconds on average. One of them may last while its appends take the place of heartbeats.
+func (in *input) findBriefRun(tenures []*timeline.Tenure) int {
+	first := len(tenures)
+	var total time.Duration
+	for k, ten := range slices.Backward(tenures) {
+		isLast := k == len(tenures)-1
+		isLost := ten.Ended == "term" || ten.Ended == "stepped down" || ten.Ended == "log end" && (isLast || k == len(tenures)-2)
+		if !isLost || in.timeline.Transferred(ten.Term) || ten.Lane.StampNear(ten.Begin) == raftdiag.NoStamp {
+			break
+		}
+
+		total += ten.Duration()
+		if total >= time.Duration(len(tenures)-k)*in.patience.Clock {
+			break
+		}
+		if ten.Duration() < in.patience.Clock {
+			first = k
+		}
 	}
-	return !in.timeline.Transferred(ten.Term) && ten.Lane.StampNear(ten.Begin) != raftdiag.NoStamp && ten.Duration() < in.patience.Clock
+	return first
 }
 
 func hasHeartbeats(ten *timeline.Tenure) bool { return ten.Heartbeats() > 0 }
@@ -209,7 +218,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 	what := "commit nothing"
 	found := cause{causes.LeaderFlapping, nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
 	if slices.ContainsFunc(run, (*timeline.Tenure).RaisedCommit) {
-		what = "each last less than " + phrase.Duration(in.patience.Clock)
+		what = "last less than " + phrase.Duration(in.patience.Clock) + " on average"
 		found.summary = "each leader is deposed soon after its election"
 
 		// Writes are only delayed if none is waiting, or if a recent leader has committed some.

@@ -26,6 +26,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 	who := []raftdiag.NodeID{p.Node}
 
 	switch {
+	case p.Head.OK() && p.Marks[timeline.Sent].Late && c.place(p).Traffic.AppendsHeld == 0: // it was created late
 	case p.Head.OK():
 		return []cause{{causes.DroppedBeforeSend, who,
 			fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
@@ -34,7 +35,8 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 	case p.Row.OK():
 		return c.progressCauses(p)
 
-	case l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
+	// Other programs log a match index only when it changes.
+	case c.in.isOnReadyLibrary() && l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
 		return []cause{{causes.NotAVoter, who, fmt.Sprintf("the leader has no Progress row for node %s", p.Node),
 			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node %s", p.Node)}}
 	}
@@ -45,7 +47,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 	who := []raftdiag.NodeID{p.Node}
 	named := func(name, format string, args ...any) []cause {
-		return []cause{{name, who, fmt.Sprintf(format, args...), c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)}}
+		return []cause{{name, who, fmt.Sprintf(format, args...), c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)}}
 	}
 
 	row := p.Row.Event()
@@ -58,18 +60,13 @@ func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 	case row.Paused:
 		return named(causes.ProgressPaused, "node %s is in state %s and paused at match index %d with nothing in flight",
 			p.Node, row.Progress.State, row.Match)
-	case row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
+	case c.in.isOnReadyLibrary() && row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
 		return named(causes.DroppedBeforeSend,
 			"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
 			p.Node, row.Next, c.Stall.Index)
 	}
 
-	// Nothing in the Progress holds the append back.
-	if loop := c.leaderLoopCauses(who); len(loop) > 0 {
-		return loop
-	}
-	return named(causes.DroppedBeforeSend,
-		"node %s is in state %s and not paused, but no append for it is logged", p.Node, row.Progress.State)
+	return c.leaderLoopCauses(who)
 }
 
 // leaderLoopCauses returns the fault in the leader's Raft loop, if any, that explains why it sends nothing.
@@ -89,7 +86,8 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	case readies > 0 && sent == 0 && l.ReadyMessages(c.Stall.From, c.Stall.To) > 0:
 		return []cause{{causes.ReadyNotDrained, who, "Ready contains messages, but none is sent", by}}
 	case states == 0 && readies == 0 && sent == 0:
-		return []cause{{causes.LeaderStalled, who, "the leader's log shows no Ready and no message after the entry", by}}
+		return []cause{{causes.LeaderStalled, who, c.in.word("the leader's log shows no Ready and no message after the entry",
+			"the leader's log shows no message after the entry"), by}}
 	}
 	return nil
 }
@@ -110,6 +108,10 @@ func (c *stalledEntry) configCauses() []cause {
 // append can leave.
 func (in *input) findFrozenLoops() (results []*result) {
 	for _, f := range in.timeline.Freezes(in.patience) {
+		if in.isOwnRaft() && mayHideMessages(f.Last.Lane, &in.options) {
+			continue // its activity may be in the lines that were not read
+		}
+
 		leader := f.Tenure.Leader
 		name := causes.LeaderStalled
 		what := "logs nothing"
@@ -131,36 +133,60 @@ func (in *input) findFrozenLoops() (results []*result) {
 		if f.Next.OK() {
 			r.State = check.Delayed
 			r.To = momentAt(f.Next)
+		} else if l := f.Tenure.Lane; l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State) == 0 {
+			// A log of messages alone does not show that the node still takes itself for the leader.
+			commit, _ := l.CommitAt(f.Tenure.End)
+			r.To = momentAt(in.timeline.CommitUnderLaterLeader(&timeline.Stall{Tenure: f.Tenure, Index: commit + 1, Last: commit}))
 		}
 		results = append(results, in.confirm(r, catalogue.NoBroadcast))
 	}
 	return results
 }
 
-// findUnsent looks for periods in which a leader accepts proposals but sends no append, in logs that show only messages.
-func (in *input) findUnsent() (results []*result) {
+// doubtProposals completes H1 for a stall that only proposals show. Unless a later append has their entries, the leader may also
+// have dropped them, so that remains a suspect. It returns the proof with the proposals in front.
+func (c *stalledEntry) doubtProposals(r *result, u *timeline.Unsent, proof []raftdiag.Quote) []raftdiag.Quote {
+	if u.Appended != timeline.Yes {
+		*r.Finding(catalogue.ProposalDropped) = check.Finding{Says: "no line shows whether the leader appended these proposals",
+			Missing: []string{"the leader's last index"}, Ask: "log the leader's last index, or the result of each proposal"}
+	}
+	return check.AddQuotes(c.in.quoteUnsent(u), proof...)
+}
+
+func (in *input) quoteUnsent(u *timeline.Unsent) []raftdiag.Quote {
+	return check.AddQuotes(nil, slices.Concat(
+		in.quote(u.First, "the first proposal without an append"),
+		in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still %d", u.Commit),
+		in.quote(u.Next, "appends are sent again"),
+		in.quote(u.Last, "the last proposal without an append"))...)
+}
+
+// findDroppedProposals looks for periods in which a leader accepts proposals, and its log shows that they become no entries.
+func (in *input) findDroppedProposals() (results []*result) {
 	for _, ten := range in.timeline.Tenures() {
 		for _, u := range ten.Unsent(in.patience) {
-			results = append(results, in.judgeUnsent(&u))
+			if u.Appended == timeline.No {
+				results = append(results, in.judgeDroppedProposals(&u))
+			}
 		}
 	}
 	return results
 }
 
-// judgeUnsent judges one such period. Unless an append shows that the proposals became entries, the leader may also have
-// dropped them, so that remains a suspect beside H1.
-func (in *input) judgeUnsent(u *timeline.Unsent) *result {
-	ten := u.Tenure
-	point := catalogue.NoBroadcast
-	if u.Appended == timeline.No {
-		point = catalogue.ProposalDropped
+func (in *input) judgeDroppedProposals(u *timeline.Unsent) *result {
+	ten, proposals := u.Tenure, countProposals(u.Proposals)
+	summary := fmt.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", ten.Leader, proposals, u.Commit)
+	if u.Next.OK() {
+		summary = fmt.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries",
+			ten.Leader, proposals, u.Commit)
 	}
 
-	r := in.newResult(check.Down, u.First, ten.Term, describeUnsent(u))
+	r := in.newResult(check.Lost, u.First, ten.Term, summary)
 	r.Leader = new(ten.Leader.String())
 	r.IsStuck = !u.Next.OK()
 	r.Assumes = u.Assumes
-	r.Remedy = in.adviseOnUnsent(ten.Leader, point)
+	r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to %s.", ten.Leader,
+		in.word("{Propose} or {Step}, and log the error that they return", "Raft, and log its error"))
 
 	// It ends with the next append, or else with the leadership.
 	_, hi := ten.Lane.Bounds()
@@ -170,52 +196,9 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 		r.To = momentAt(ten.Lane.Proof(ten.End))
 	}
 
-	evidence := in.quote(u.First, "the first proposal without an append")
-	evidence = check.AddQuotes(evidence, in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still %d", u.Commit)...)
-	evidence = check.AddQuotes(evidence, in.quote(u.Next, "appends are sent again")...)
-	evidence = check.AddQuotes(evidence, in.quote(u.Last, "the last proposal without an append")...)
-	r.ruleOutOthers(point)
-	r.Confirm(point, evidence)
-
-	switch u.Appended {
-	case timeline.Yes:
-		r.Index = new(uint64(u.Commit + 1))
-		r.State = check.Delayed
-	case timeline.No:
-		r.State = check.Lost
-	default:
-		*r.Finding(catalogue.ProposalDropped) = check.Finding{Says: "no line shows whether the leader appended these proposals",
-			Missing: []string{"the leader's last index"}, Ask: "log the leader's last index, or the result of each proposal"}
-		r.AddSuspect(catalogue.ProposalDropped, 0.5)
-	}
+	r.ruleOutOthers(catalogue.ProposalDropped)
+	r.Confirm(catalogue.ProposalDropped, in.quoteUnsent(u))
 	return r
-}
-
-func describeUnsent(u *timeline.Unsent) string {
-	leader := u.Tenure.Leader
-	proposals := countProposals(u.Proposals)
-
-	switch isDropped, hasEnded := u.Appended == timeline.No, u.Next.OK(); {
-	case isDropped && hasEnded:
-		return fmt.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries",
-			leader, proposals, u.Commit)
-	case isDropped:
-		return fmt.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", leader, proposals, u.Commit)
-	case hasEnded:
-		return fmt.Sprintf("leader %s accepted %s without sending an append, and commit was stuck at %d", leader, proposals, u.Commit)
-	}
-	return fmt.Sprintf("leader %s accepts %s but sends no append, and commit is stuck at %d", leader, proposals, u.Commit)
-}
-
-func (in *input) adviseOnUnsent(leader raftdiag.NodeID, point *catalogue.Hypothesis) string {
-	if point == catalogue.ProposalDropped {
-		return fmt.Sprintf("On node %s, check that each proposal is passed to %s.", leader,
-			in.word("{Propose} or {Step}, and log the error that they return", "the library, and log its error"))
-	}
-
-	return fmt.Sprintf("On node %s, check that %s, log the leader's Progress rows to see why Raft withholds them.", leader,
-		in.word("every MsgApp in {Ready.Messages} reaches the transport. If Ready contains none",
-			"every MsgApp reaches the transport. If there is none"))
 }
 
 // countProposals formats a number of local proposals. If it is 0, they were all forwarded by other nodes.

@@ -153,18 +153,16 @@ func (v *silentVoter) loopCauses() []cause {
 		}
 
 	case v.isLoopSilent():
-		return []cause{v.blame(causes.LoopStalled, nil, "node %s logs incoming messages but no further Ready: its Raft loop is stalled", v.Node)}
+		return []cause{v.blame(causes.LoopStalled, nil, "node %s logs incoming messages but no further %s: its Raft loop is stalled",
+			v.Node, v.in.word("Ready", "message or state"))}
 
 	case v.entry.hasLogGap(v.Place):
 		return []cause{v.blame(causes.LogMismatch, nil,
 			"node %s's log ends before the append's previous entry, but it sends no rejection", v.Node)}
 	}
 
-	return []cause{
-		v.blame(causes.StepError, nil,
-			"node %s's Raft loop is running, but its log does not grow: the append does not reach its Raft module", v.Node),
-		v.blame(causes.LoopStalled, nil, "node %s's Raft loop does not process the append", v.Node),
-	}
+	// The answer words this as an observation. The loop is not stalled, since it keeps logging.
+	return []cause{v.blame(causes.StepError, nil, "node %s keeps running, and no line shows that it processes the append", v.Node)}
 }
 
 // isLoopSilent reports whether the voter's Raft loop logs at other times, but not after the append.

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -29,7 +30,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		}
 
 		// A voter that is stopped at an earlier gate also contributes to the lost quorum.
-		isLiveFollower := !p.Leader && !p.Down.OK()
+		isLiveFollower := !p.Leader && !p.Down.OK() && !p.Ledger.Silent.OK()
 		if g := p.Stop; isLiveFollower && g < timeline.Matched && p.Marks[g].Answer == timeline.No {
 			out = append(out, gateCauses(catalogue.PointAt(g), c, []*timeline.Place{&p})...)
 		}
@@ -48,6 +49,15 @@ func (c *stalledEntry) absentVoterCauses() (out []cause) {
 		nodes := where.NodesOf(down)
 		summary := fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
 		out = append(out, cause{causes.DeadVoters, nodes, summary, evidence})
+	} else if absent := c.AbsentVoters(); c.LacksQuorumWithout(absent) {
+		var evidence []raftdiag.Quote
+		for _, p := range absent {
+			evidence = check.AddQuotes(evidence, c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last line from node %s", p.Node)...)
+		}
+
+		nodes := where.NodesOf(absent)
+		out = append(out, cause{causes.DeadVoters, nodes, phrase.NodeIDs(nodes) + " stopped logging and responding, which leaves no quorum", evidence},
+			cause{causes.ProcessPaused, c.listSilent(), "a process that is paused to the end of the logs looks the same", evidence})
 	}
 
 	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
@@ -84,11 +94,16 @@ func (c *stalledEntry) jointHalfCauses() (out []cause) {
 func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 	who := []raftdiag.NodeID{p.Node}
 	heard := p.Marks[timeline.Heard].Proof
-	responds := heard.OK() && heard.Event().Kind == raftdiag.Received && heard.Event().Type == raftdiag.MsgAppResp
-	accepts := responds && !heard.Event().Reject && heard.Event().Index >= min(p.HeadLast, c.Stall.Index)
+	var response raftdiag.Event
+	if heard.OK() {
+		response = heard.Event()
+	}
+	responds := response.Kind == raftdiag.Received && response.Type == raftdiag.MsgAppResp
+	isCovering := response.Index >= min(p.HeadLast, c.Stall.Index) || !response.Has(raftdiag.HasIndex) && response.Has(raftdiag.HasReject)
+	accepts := responds && !response.Reject && isCovering
 
 	match := p.Match
-	row := c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)
+	row := c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)
 	matched := p.Marks[timeline.Matched]
 	if matched.Late && matched.Proof.OK() && matched.Proof.Event().Kind == raftdiag.ProgressRow {
 		// The newest row is from after the recovery.
@@ -99,6 +114,9 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 	switch {
 	case p.Down.OK():
 		return []cause{{causes.NodeDown, who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)}}
+
+	case p.Ledger.Silent.OK():
+		return nil
 
 	case accepts && c.slowLoopCause() != "":
 		leader := c.Stall.Tenure.Leader
@@ -114,7 +132,7 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 	case len(p.Rejects) > 0:
 		return c.rejectionCauses(p, row)
 
-	case responds:
+	case responds && response.Has(raftdiag.HasIndex):
 		return []cause{{causes.StaleAnswer, who,
 			fmt.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
 			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
@@ -128,8 +146,11 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []raftdiag.Quote) 
 	first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
 	e := last.Event()
 
-	out := []cause{{causes.Rejected, who,
-		fmt.Sprintf("node %s rejects appends %s, most recently at index %d", p.Node, phrase.Times(len(p.Rejects)), e.Index),
+	summary := fmt.Sprintf("node %s rejects appends %s", p.Node, phrase.Times(len(p.Rejects)))
+	if e.Has(raftdiag.HasIndex) {
+		summary += fmt.Sprintf(", most recently at index %d", e.Index)
+	}
+	out := []cause{{causes.Rejected, who, summary,
 		check.AddQuotes(c.in.quote(first, "the first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
 
 	if p.Row.OK() {
@@ -149,8 +170,11 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []raftdiag.Quote) 
 
 // uncountedAccept returns the cause for an acknowledgement that the leader receives but does not count.
 func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, match raftdiag.Index, row []raftdiag.Quote) cause {
-	return cause{causes.ProgressUninitialised, []raftdiag.NodeID{n},
-		fmt.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, heard.Event().Index, match),
+	summary := fmt.Sprintf("node %s's acknowledgement arrives, but its match index stays below entry %d", n, c.Stall.Index)
+	if e := heard.Event(); e.Has(raftdiag.HasIndex) {
+		summary = fmt.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, e.Index, match)
+	}
+	return cause{causes.ProgressUninitialised, []raftdiag.NodeID{n}, summary,
 		check.AddQuotes(c.in.quote(heard, "the acknowledgement"), row...)}
 }
 
@@ -272,7 +296,7 @@ func (in *input) findEndlessRejections() (results []*result) {
 					positions = l.Sends(c)
 				}
 
-				if r, ok := in.findRejections(l, positions); ok {
+				if r, ok := in.findRejections(l, positions); ok && !in.rejectsAfterBreak(c.From) {
 					r.follower, r.leader = c.From, c.To
 					reported[[2]raftdiag.NodeID{c.From, c.To}] = true
 					found := in.judgeRejections(r)
@@ -283,6 +307,22 @@ func (in *input) findEndlessRejections() (results []*result) {
 		}
 	}
 	return results
+}
+
+// rejectsAfterBreak reports whether a follower lags because the append that it needs stops at an earlier stage. Its rejections of
+// later appends are then correct.
+func (in *input) rejectsAfterBreak(n raftdiag.NodeID) bool {
+	ten := in.lastTenure()
+	if ten == nil || ten.Leader == n {
+		return false
+	}
+
+	s, isBehind := ten.Behind(n, in.patience)
+	if !isBehind {
+		return false
+	}
+	p := in.timeline.Place(&s, n, in.patience)
+	return p.Stop < timeline.Matched && p.Ledger.Stages[p.Stop].IsBroken()
 }
 
 // findRejections examines the responses at the given positions that follow the last accept.

@@ -43,8 +43,11 @@ func newInput(t *timeline.Timeline, o check.Options) *input {
 	pat.Whole = o.Test.IsFinished()
 	pat.OneProcess = o.Test.IsFinished()
 	pat.InfersTypes = len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return logsSelectively(l, &o) })
+	pat.InfersStages = !pat.InfersTypes && len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return mayHideMessages(l, &o) })
 	in := &input{test: o.Test, timeline: t, options: o, patience: pat}
 	in.patience.CreatedOnly = in.logsCreationOnly()
+	in.patience.MayUseCalls = in.isOwnRaft()
+	in.patience.HasHeartbeatType = in.isOnReadyLibrary()
 	return in
 }
 
@@ -65,6 +68,15 @@ func logsSelectively(l *timeline.Lane, o *check.Options) bool {
 		return true
 	}
 	return l.Shows(raftdiag.Ready) == 0 && o.SystemOf != nil && answer.IsProduct(o.SystemOf(source))
+}
+
+// mayHideMessages reports whether a lane is from anything but a program's structured records, all of whose messages were read.
+func mayHideMessages(l *timeline.Lane, o *check.Options) bool {
+	if l.Len() == 0 || o.HasUnreadMessages == nil {
+		return o.HasUnreadMessages == nil
+	}
+	source := l.End().Position().Source
+	return o.HasUnreadMessages(source) || o.ByWords != nil && o.ByWords(source) || o.SystemOf != nil && answer.IsProduct(o.SystemOf(source))
 }
 
 // assume records an assumption about the logging, which a result inherits if p is its first evidence. An empty one is

@@ -24,6 +24,7 @@ var gateSteps = []gateStep{
 	run(doubleVote),
 	run(voteAfterOwn),
 	run(oldTermCommit),
+	run(minorityCommit),
 	byNode(
 		run(regression), run(shrunkLeaderLog), run(nextBelowMatch), run(brokenLogRow), run(ownMatchBehind), run(strayMessage),
 		run(lossAtRestart), run(forgottenTerm), run(hardStateLost, unlessLogIsLost), run(retractedAccept),
@@ -36,7 +37,7 @@ var gateSteps = []gateStep{
 	run(stuckEntry),
 	run(orphanEntry),
 	run(frozenLoop, replaceBlockedStalls),
-	run(appendNotSent),
+	run(droppedProposals),
 	run(endlessVotes),
 	{edit: extendStallToVacancy},
 	{edit: extendStallToLaterTerms},
@@ -267,7 +268,7 @@ func (c *combiner) add(r *result) {
 // contract decide those questions.
 var logOnlyChecks = []*messageCheck{
 	staleLogVote, forgottenVote, committedTruncation, twoLeaders, twoLeadersHeard, committedConflict,
-	doubleVote, voteAfterOwn, oldTermCommit, regression, nextBelowMatch, brokenLogRow,
+	doubleVote, voteAfterOwn, oldTermCommit, minorityCommit, regression, nextBelowMatch, brokenLogRow,
 	ownMatchBehind, lossAtRestart, forgottenTerm, hardStateLost, retractedAccept, nextZero,
 	staleMatch, appliedOutOfOrder, needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch,
 }

@@ -1,10 +1,12 @@
 package logs
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/mistakes"
@@ -26,14 +28,56 @@ func (in *input) library() raftdiag.System {
 	return raftdiag.UnknownSystem
 }
 
+// isOwnRaft reports whether a program's logs identify no library, and name its messages as none does.
+func (in *input) isOwnRaft() bool {
+	o := &in.options
+	return o.HasPaperNames != nil && in.library() == raftdiag.UnknownSystem && slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
+		source := l.End().Position().Source
+		hasMessages := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
+		return hasMessages && o.HasPaperNames(source) && (o.SystemOf == nil || o.SystemOf(source) == raftdiag.UnknownSystem)
+	})
+}
+
+// findMessageNames returns what the program calls an append and its response, by the first line of each. A response without a
+// name of its own is the reply to its request.
+func (in *input) findMessageNames() map[string]string {
+	spell := func(t raftdiag.MessageType) string {
+		for _, l := range in.timeline.Lanes {
+			for _, c := range l.Channels(timeline.Out) {
+				if c.Type == t && in.options.Text != nil && in.options.SpellType != nil {
+					return in.options.SpellType(in.options.Text(l.Position(int(l.Sends(c)[0]))), t)
+				}
+			}
+		}
+		return ""
+	}
+
+	request := cmp.Or(spell(raftdiag.MsgApp), "AppendEntries")
+	return map[string]string{raftdiag.MsgApp.String(): request, raftdiag.MsgAppResp.String(): cmp.Or(spell(raftdiag.MsgAppResp), request+" reply")}
+}
+
+// isOnReadyLibrary reports whether the program runs on etcd's raft or raft-rs, as their lines or the names of its messages show.
+func (in *input) isOnReadyLibrary() bool {
+	if library := in.library(); library != raftdiag.UnknownSystem {
+		return library == raftdiag.EtcdRaft || library == raftdiag.RaftRs
+	}
+	return in.options.Trace != check.PaperTrace && !in.isOwnRaft()
+}
+
 // word fills in the library's terms. ownLoop, if given, replaces text for a library without a Ready loop.
 func (in *input) word(text string, ownLoop ...string) string {
 	library := in.library()
+	if in.isOwnRaft() {
+		library = causes.OwnRaft
+	}
 	if len(ownLoop) > 0 && causes.RunsOwnLoop(library) {
 		text = ownLoop[0]
 	}
 	return causes.Fill(text, library)
 }
+
+// nameProgress returns what to call the leader's record of one follower.
+func (in *input) nameProgress() string { return in.word("Progress", "match index") }
 
 // isLibraryTrace reports whether all logs are traces of a program that may use a Raft library.
 func (in *input) isLibraryTrace() bool {

@@ -72,7 +72,12 @@ func (in *input) findAbsentMember(n raftdiag.NodeID) []*result {
 	}
 
 	summary := fmt.Sprintf("node %s %s not respond to %s from leader %s", n, verb, phrase.CountOf(a.Requests, "request"), a.Tenure.Leader)
-	r := in.newDegraded(a.First, []cause{in.absenceCause(&a)}, summary)
+	why := in.absenceCause(&a)
+	if why.name == causes.NodeRestart && end.OK() && in.options.Trace == check.PaperTrace {
+		return nil // the test has done that, and the node is back
+	}
+
+	r := in.newDegraded(a.First, []cause{why}, summary)
 	r.To = momentAt(end)
 	if doc, _ := catalogue.Lookup(r.Causes[0].Name); len(doc.Under) > 0 {
 		r.MemberPoint = doc.Under[0]
@@ -172,6 +177,8 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 	case isHung && !a.Back.OK():
 		return named(causes.LoopStalled, in.quote(hang.Last, "the last line from its Raft loop"),
 			"the Raft loop of node %s stopped logging while its process kept running", n)
+	case f != nil && !isRunning && !hasFailed:
+		return named(causes.NodeDown, in.quote(f.End(), "the last line from node %s", n), "node %s stopped logging and responding", n)
 	case f == nil || !isRunning:
 		return named(causes.Unreachable,
 			in.cite(failure, "transport error"), "node %s does not respond, and no log from it shows whether it is running", n)

@@ -88,7 +88,7 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	c := &stalledEntry{Entry: entry, in: in, isOfOneVoter: true}
 	p := &c.Places[0]
 	isCatchingUp := p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.patience.Rounds)
-	if p.Stop == timeline.Committed || isCatchingUp {
+	if p.Stop == timeline.Committed || isCatchingUp || p.Ledger.Silent.OK() { // a silent voter is reported as absent
 		return nil
 	}
 	if p.Marks[p.Stop].Answer != timeline.No {

@@ -154,7 +154,8 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 	}
 
 	// A bare refusal does not say that the entry is missing. The append may have had the wrong previous term.
-	if r.Has(raftdiag.InferredIndex) && !r.Has(raftdiag.HasHint) {
+	isBare := r.Has(raftdiag.InferredIndex) || !l.RestartBetween(ack.I, reject.I) && l.Prints(timeline.Out, raftdiag.MsgHeartbeatResp) > 0
+	if isBare && !r.Has(raftdiag.HasHint) {
 		return results
 	}
 

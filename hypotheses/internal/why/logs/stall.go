@@ -3,13 +3,16 @@ package logs
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -28,7 +31,7 @@ type stalledEntry struct {
 // findStalls judges the stuck entries of every tenure.
 func (in *input) findStalls() (results []*result) {
 	for _, ten := range in.timeline.Tenures() {
-		for _, s := range ten.Stalls(in.patience) {
+		for _, s := range in.timeline.Stalls(ten, in.patience) {
 			r := in.judgeStall(&s)
 			if s.Unlogged && r.isHeldByMajority { // it may have committed, and a later entry be stuck
 				if later, ok := s.After(r.majorityMatch, in.patience); ok {
@@ -47,6 +50,9 @@ func (in *input) findStalls() (results []*result) {
 func (in *input) isProvenStall(r *result) bool {
 	s := r.Stall
 	l := r.Stall.Tenure.Lane
+	if s.Until > 0 && !r.failsBeforeCommit() { // in so short a term, only a message that never arrives shows a fault
+		return false
+	}
 	if r.isHeldByMajority && (in.awaitsOwnEntry(r) || in.isEmptyFirstEntry(r)) {
 		return false
 	}
@@ -105,6 +111,7 @@ func (in *input) judgeStall(s *timeline.Stall) *result {
 func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling, proof []raftdiag.Quote) {
 	oldest := s.Index
 	c := &stalledEntry{Entry: where.Follow(in.timeline, s, in.patience), in: in}
+	c.AssumesCounting = in.isOnReadyLibrary() || in.options.Trace == check.PaperTrace
 	r = c.newResult()
 	if oldest != s.Index && c.IsHeldByMajority(oldest) {
 		r.Note = c.noteOldTerm(oldest)
@@ -120,10 +127,23 @@ func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling,
 	for _, p := range c.blocked {
 		r.Assumes = cmp.Or(r.Assumes, p.Marks[p.Stop].Assumes)
 	}
+	if silent := c.listSilent(); len(silent) > 0 && ruling.Point != nil && !c.LacksQuorumWithout(c.DownVoters()) {
+		r.Assumes = cmp.Or(r.Assumes, phrase.Values{Nodes: formatIDs(silent)}.Fill("the {log|logs} of {node} {was|were} not cut short"))
+	}
+	if u := s.Proposals; u != nil && ruling.Point == catalogue.NoBroadcast {
+		proof = c.doubtProposals(r, u, proof)
+	}
 	if l := s.Tenure.Lane; ruling.Point == catalogue.NoCommitAdvance && logsOnlyTransport(l) {
 		r.Assumes = "the leader passes each response that it logs to Raft"
+	} else if ruling.Point == catalogue.NoCommitAdvance && in.options.Trace == check.PaperTrace && l.Shows(raftdiag.ProgressRow) == 0 {
+		r.Assumes = "the leader raises its match index with each acknowledgement"
 	}
 	return r, ruling, proof
+}
+
+// listSilent returns the voters that are taken for absent only because their logs end.
+func (c *stalledEntry) listSilent() []raftdiag.NodeID {
+	return where.NodesOf(slices.DeleteFunc(c.AbsentVoters(), func(p *timeline.Place) bool { return p.Down.OK() }))
 }
 
 func (c *stalledEntry) noteOldTerm(oldest raftdiag.Index) *raftdiag.Note {

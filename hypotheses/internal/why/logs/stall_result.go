@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -173,6 +172,8 @@ func (c *stalledEntry) judgeOtherPoint(r *result, h *catalogue.Hypothesis, rulin
 		}
 		if len(f.Missing) > 0 {
 			f.Ask = "add " + f.Missing[0]
+		} else if ruling.Ask != "" {
+			f.Ask = ruling.Ask
 		}
 	}
 }
@@ -215,7 +216,7 @@ func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
 	}
 	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(m.Proof, m.Why)...)
 	if p.Row.OK() {
-		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)...)
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)...)
 	}
 	return out
 }
@@ -308,6 +309,12 @@ func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
 		}
 	}
 
+	// Followers that have acknowledged the entry leave H4 open if the leader may not count them.
+	if score[catalogue.NoQuorum] == 0 && slices.Contains(r.Open, catalogue.NoQuorum.Name) && r.From == timeline.Matched {
+		score[catalogue.NoQuorum] += 0.5
+		total += 0.5
+	}
+
 	// H5 is the leader's own gate, and weighs half as much as a follower.
 	if r.To == timeline.Committed {
 		score[catalogue.NoCommitAdvance] += 0.5
@@ -342,22 +349,27 @@ func (c *stalledEntry) listOpenGates(p *timeline.Place, r where.Ruling) (open []
 	return open
 }
 
-// ask returns a request for the logs or lines that would locate the failure.
+// ask returns a request for the logs, or else for the one log statement, that would locate the failure.
 func (c *stalledEntry) ask(r where.Ruling) string {
-	var missing []string
+	// The first stage that is open decides, for all voters that lack the same thing there.
+	ask := r.Ask
+	var nodes []raftdiag.NodeID
 	for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
 		for _, p := range c.Places {
-			if m := p.Marks[g]; c.Answer(&p, g) == timeline.CannotSay && m.Missing != "" && !slices.Contains(missing, m.Missing) {
-				missing = append(missing, m.Missing)
+			stage := p.Ledger.Stages[g]
+			if p.Refused {
+				stage.Ask, stage.AskOf = "add the {log|logs} of {node}", p.Node
+			} else if c.Answer(&p, g) != timeline.CannotSay {
+				continue
 			}
-			if log := fmt.Sprintf("node %s's log", p.Node); p.Refused && !slices.Contains(missing, log) {
-				missing = append(missing, log)
+
+			ask = cmp.Or(ask, stage.Ask)
+			if stage.Ask == ask && !slices.Contains(nodes, stage.AskOf) {
+				nodes = append(nodes, stage.AskOf)
 			}
 		}
 	}
 
-	if len(missing) == 0 {
-		return c.in.word("log the voters ({ConfState}) and the leader's Progress rows; see raftdiag explain logging")
-	}
-	return "add " + strings.Join(missing[:min(len(missing), 3)], ", or ")
+	ask = cmp.Or(ask, "repeat the run for longer, and keep the whole log of each node")
+	return phrase.Values{Nodes: formatIDs(nodes)}.Fill(ask)
 }

@@ -1,122 +1,12 @@
 package timeline
 
 import (
-	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
 
-// markSent looks for the head in the leader's lane.
-func (v *voterView) markSent() {
-	p, s := v.p, v.s
-	if v.l == nil {
-		v.setUnknown(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
-		return
-	}
-
-	if len(v.sends) > 0 {
-		over, held := CannotSay, 0
-		for _, i := range v.sends {
-			if h := v.l.handOver(int(i), v.pat); h == Yes {
-				over = Yes
-				break
-			} else if h == No {
-				over = No
-				held++
-			}
-		}
-
-		switch over {
-		case CannotSay:
-			v.setUnknown(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
-				"the leader created it, but its log does not show whether it was handed to the transport")
-			return
-		case No:
-			if n := len(p.Failures); n > 0 && p.Failures[n-1].I > p.Head.I {
-				v.setUnknown(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
-					"no line shows it being handed to the transport, which reports errors for node %s", p.Node)
-				return
-			}
-			if v.markIfLogLoss(Sent, v.l, p.Head.I, v.hi, held, "that its send may be among them") {
-				return
-			}
-			v.setMark(Sent, No, p.Head, "it was created but never handed to the transport")
-			mt := v.l.rec(p.Head.I).mtype
-			v.noteAssumption(Sent, v.l.HandOverCoverage(mt, v.pat), AssumesHandOver(mt))
-			return
-		}
-
-		v.setMark(Sent, Yes, p.Head, "the leader sent it")
-		return
-	}
-
-	coverage := v.l.Coverage(Out, raftdiag.MsgApp, v.pat)
-	if coverage != Logged && v.l.listsAll(s.From, v.hi) {
-		coverage = Logged
-	}
-
-	switch {
-	case !v.showsEntryCreation():
-		v.setUnknown(Sent, fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended")
-	case v.markIfLogLoss(Sent, v.l, s.From, v.hi, v.countExpectedAppends(v.hi), "that an append may be among them"):
-	case coverage != NotLogged:
-		by := Proof{v.l, s.From}
-		if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
-			by = r // a Ready row states its number of messages
-		}
-		v.setMark(Sent, No, by, "the leader sends node %s no append that covers entry %d", p.Node, max(p.Match+1, s.Index))
-		v.noteAssumption(Sent, coverage, AssumesMessage(Out, raftdiag.MsgApp))
-	default:
-		v.setUnknown(Sent, fmt.Sprintf("lines of node %s that show sent MsgApp", v.leader), "node %s's log shows no sent MsgApp at all",
-			v.leader)
-	}
-}
-
-// countExpectedAppends counts the appends that the leader should have logged between the start of the stall and position end:
-// as many as another voter got, or one per heartbeat response.
-func (v *voterView) countExpectedAppends(end int) int {
-	most := 1
-	for _, c := range v.l.sends.channels {
-		if c.Type == raftdiag.MsgApp && c.To != v.p.Node {
-			most = max(most, len(positionsIn(v.l.Sends(c), v.s.From, end)))
-		}
-	}
-	return max(most, len(positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}), v.s.From, end)))
-}
-
-// showsEntryCreation reports whether the leader's log starts early enough to show the entry being appended.
-func (v *voterView) showsEntryCreation() bool {
-	inc := v.l.Incarnations[v.l.incarnationAt(v.s.From)]
-	want := min(v.s.Index, v.p.Match+1)
-	if !v.p.MatchBy.OK() {
-		want = v.s.Index
-	}
-
-	for _, st := range v.l.lasts {
-		if int(st.At) >= inc.Begin && int(st.At) <= v.s.From && st.Value < want {
-			return true
-		}
-	}
-
-	// The stall's first rows may themselves create the entry.
-	for i := v.s.From; want >= v.s.Index && i < v.hi && i < v.s.From+blockRows; i++ {
-		r := v.l.rec(i)
-		proposesEntry := r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) && raftdiag.Index(r.a) >= want
-		offersEntries := r.kind == raftdiag.Ready && !r.isWide() && r.b>>32 > 0
-		if proposesEntry || offersEntries {
-			return true
-		}
-	}
-
-	// Seeing the start of the tenure is enough, since a new leader probes every peer.
-	for _, r := range v.l.roles {
-		precedesTenure := int(r.At) >= inc.Begin && int(r.At) < v.s.Tenure.Begin
-		if precedesTenure && (r.Role != raftdiag.Leader || r.Term < v.term) {
-			return true
-		}
-	}
-	return false
-}
+// A Ready loop logs a message when Raft creates it. Only a second line shows that it was handed to the transport.
 
 // handOver reports whether the message at position i was handed to the transport. It assumes Yes if the lane logs no
 // hand-overs, and returns CannotSay if it logs them only for other types. No requires another loop iteration or the patience
@@ -201,6 +91,20 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 	return CannotSay
 }
 
+// countHandOvers counts the lines of the transport in [lo, hi) that may be about a message of c.
+func (l *Lane) countHandOvers(c Channel, lo, hi int) (n int) {
+	for _, i := range slices.Concat(l.positionsOf(raftdiag.HandedOver, lo, hi), l.positionsOf(raftdiag.SendFailed, lo, hi)) {
+		o := l.rec(int(i))
+		if !l.isPerMessage(o) {
+			return hi - lo // it stands for any number
+		}
+		if l.peerOf(o) == c.To && (!o.has(raftdiag.HasType) || o.mtype == c.Type) {
+			n += 1 + o.repeatCount()
+		}
+	}
+	return n
+}
+
 // laterMessages counts the messages of later Readys to the same peer. A line of the transport that has no index may be theirs.
 type laterMessages struct {
 	of         *record
@@ -250,19 +154,6 @@ func (l *Lane) peerOf(r *record) raftdiag.NodeID {
 	return l.store.nodes.list[r.to]
 }
 
-// BeginsWithBoot reports whether the lane's log begins when its process did.
-func (l *Lane) BeginsWithBoot() bool {
-	for i := l.lo; i < l.hi && i < l.lo+blockRows; i++ {
-		switch k := l.rec(i).kind; {
-		case k == raftdiag.Booted:
-			return true
-		case isRaft(k):
-			return false
-		}
-	}
-	return false
-}
-
 // listsAll reports whether the Ready rows in [i, j) announce their message counts, and each is followed by that many
 // messages. If so, an unlisted message was never created.
 func (l *Lane) listsAll(i, j int) bool {
@@ -282,10 +173,26 @@ func (l *Lane) listsAll(i, j int) bool {
 				return false
 			}
 			readies++
-			announced, listed = r.a>>32+uint64(uint32(r.a)), 0
+			announced, listed = r.announcedMessages(), 0
 		case raftdiag.Sent:
 			listed++
 		}
 	}
 	return readies > 0 && listed >= announced
+}
+
+// listsAllMessages reports whether the Ready row is followed, before the next one, by as many
+// messages as it announces, or by the reply. Identical lines count once.
+func (l *Lane) listsAllMessages(ready, reply int) bool {
+	r := l.rec(ready)
+	announced, listed := r.announcedMessages(), uint64(0)
+	for i := ready + 1; i < reply; i++ {
+		switch l.rec(i).kind {
+		case raftdiag.Ready:
+			return listed >= announced
+		case raftdiag.Sent:
+			listed++
+		}
+	}
+	return true
 }

@@ -1,0 +1,241 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An exchange is one append or snapshot, and how far it got: sent, received, responded to, response received.
+//
+// Any of its lines may be missing, since the message was lost or the line is not logged. Only [Stage.IsTrusted] tells which.
+type exchange struct {
+	request *record // as it was sent, or else as it was received; nil if only a response is logged
+	reply   *record // that response
+
+	sent, received int32 // in the leader's lane and in the voter's; absent if there is no line
+	answer, heard  response
+}
+
+const absent = -1
+
+// lookback is how many earlier appends are paired along with those of a stall, so that their responses are not taken for
+// responses to the stuck entry.
+const lookback = pendingWindow
+
+// start returns the previous index of the append. It is -1 if that is not logged, which is also the index before a log that
+// starts at 0.
+func (x *exchange) start() int64 {
+	if x.reply != nil && x.reply.isReject() && x.reply.has(raftdiag.HasIndex) {
+		return int64(x.reply.index())
+	}
+	if x.request == nil || x.request.mtype != raftdiag.MsgApp || !x.request.has(raftdiag.HasIndex) {
+		return -1
+	}
+	return int64(x.request.index())
+}
+
+// isFull reports whether the append is known to carry entries, or is a snapshot.
+func (x *exchange) isFull() bool {
+	return x.request != nil && (x.request.carriesEntries() || x.request.mtype == raftdiag.MsgSnap)
+}
+
+func (x *exchange) isEmpty() bool { return x.request != nil && x.request.isEmptyAppend() }
+
+// outcome returns what the response says, by the leader's line if that states it.
+func (x *exchange) outcome() outcome {
+	if x.heard.isCertain() && (x.heard.outcome != unknownOutcome || !x.answer.isCertain()) {
+		return x.heard.outcome
+	}
+	if x.answer.isCertain() {
+		return x.answer.outcome
+	}
+	return noResponse
+}
+
+// line returns the position of the exchange's line at a stage from Sent to Heard, or absent.
+func (x *exchange) line(g Gate) int32 {
+	switch {
+	case g == Sent:
+		return x.sent
+	case g == Received:
+		return x.received
+	case g == Answered && x.answer.isCertain():
+		return x.answer.at
+	case g == Heard && x.heard.isCertain():
+		return x.heard.at
+	}
+	return absent
+}
+
+// listExchanges returns the exchanges of the leader's term from the first append that may reach above an index, and a few
+// before it. Those with a send are in its order, and come first.
+func (v *linkView) listExchanges(above raftdiag.Index) []exchange {
+	var list []exchange
+	if v.l != nil {
+		list = v.listSends(above)
+	}
+	if v.f != nil {
+		list = v.addReceipts(list, above)
+		v.doubtUndelivered(list)
+	}
+	return list
+}
+
+// listSends returns the exchanges as far as the leader's lane shows them.
+func (v *linkView) listSends(above raftdiag.Index) []exchange {
+	sends := v.appendsIn(v.l, Out, v.lo, v.hi)
+	first := slices.IndexFunc(sends, func(i int32) bool { return int(i) >= v.s.From || reachesAbove(v.l.rec(int(i)), above) })
+	if first < 0 {
+		first = len(sends)
+	}
+
+	from := v.lo
+	if first > lookback {
+		sends = sends[first-lookback:]
+		from = int(sends[0])
+	}
+	v.listedFrom = from
+
+	// A response of an older term still shows what arrives from the voter.
+	responses := slices.DeleteFunc(slices.Clone(positionsIn(v.l.Receives(v.back()), from, v.until)), func(i int32) bool {
+		r := v.l.rec(int(i))
+		return r.has(raftdiag.HasTerm) && (r.term() > v.term || r.term() < v.term && r.isReject())
+	})
+	paired, unpaired := v.l.pairResponses(In, sends, responses)
+
+	list := make([]exchange, 0, len(sends)+len(unpaired))
+	for k, i := range sends {
+		list = append(list, exchange{request: v.l.rec(int(i)), sent: i, received: absent, heard: paired[k]})
+	}
+	for _, r := range unpaired {
+		list = append(list, exchange{reply: v.l.rec(int(r.at)), sent: absent, received: absent, heard: r})
+	}
+
+	for k := range list {
+		if r := &list[k].heard; r.outcome != noResponse && !v.l.rec(int(r.at)).mayHaveTerm(v.term) {
+			r.outcome = fallsShort
+		}
+	}
+	return list
+}
+
+// addReceipts adds what the voter's lane shows to the exchanges in list, and appends those that the leader's lacks.
+func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange {
+	sends := make([]int32, 0, len(list))
+	for _, x := range list {
+		if x.sent != absent {
+			sends = append(sends, x.sent)
+		}
+	}
+
+	receipts := v.appendsIn(v.f, In, v.f.lo, v.f.hi)
+	first := slices.IndexFunc(receipts, func(i int32) bool {
+		sent := v.sendOf(i)
+		return int(sent) >= v.listedFrom || sent == absent && reachesAbove(v.f.rec(int(i)), above)
+	})
+	if first < 0 {
+		first = len(receipts)
+	}
+
+	from := v.f.lo
+	if first > lookback {
+		receipts = receipts[first-lookback:]
+		from = int(receipts[0])
+	}
+
+	paired, unpaired := v.f.pairResponses(Out, receipts, v.ofTerm(v.f, positionsIn(v.f.Sends(v.back()), from, v.f.hi)))
+	for j, i := range receipts {
+		sent := v.sendOf(i)
+		k, isListed := slices.BinarySearch(sends, sent)
+		switch {
+		case isListed && list[k].received == absent:
+			list[k].received, list[k].answer = i, paired[j]
+		case isListed && list[k].answer.outcome == noResponse: // the network delivered it twice
+			list[k].answer = paired[j]
+		case sent == absent, int(sent) >= v.hi && !v.s.Open && v.f.rec(int(i)).index() < v.s.Index: // others have committed it by then
+			list = append(list, exchange{request: v.f.rec(int(i)), sent: absent, received: i, answer: paired[j]})
+		}
+	}
+
+	for _, r := range unpaired {
+		list = append(list, exchange{reply: v.f.rec(int(r.at)), sent: absent, received: absent, answer: r})
+	}
+	return list
+}
+
+// doubtUndelivered marks a response as ambiguous if only its order ties it to an append that the voter's log shows no
+// response to. It then more likely belongs to a heartbeat that was sent just before.
+func (v *linkView) doubtUndelivered(list []exchange) {
+	if v.f.Prints(In, raftdiag.MsgApp) == 0 && v.f.Coverage(In, raftdiag.MsgApp, v.pat) == NotLogged {
+		return
+	}
+
+	if slices.ContainsFunc(list, func(x exchange) bool { return x.sent == absent && x.isFull() }) {
+		return // appends arrive that differ from those that were sent
+	}
+
+	pair := v.t.Pair(v.there())
+	for k := range list {
+		x := &list[k]
+		if x.sent == absent || x.heard.outcome == noResponse {
+			continue
+		}
+		if r := v.l.rec(int(x.heard.at)); r.has(raftdiag.HasIndex) && !r.isReject() { // appends from the same index get equal rejections
+			continue
+		}
+
+		n, isAppend := slices.BinarySearch(pair.Sends, x.sent)
+		isUnanswered := x.answer.outcome == noResponse && v.f.Prints(Out, raftdiag.MsgAppResp) > 0
+		if isAppend && !pair.Vague(n) && (x.received == absent || isUnanswered) {
+			x.heard.isAmbiguous = true
+		}
+	}
+}
+
+// appendsIn returns the appends and snapshots of the link in [lo, hi) of a lane.
+func (v *linkView) appendsIn(l *Lane, d Direction, lo, hi int) []int32 {
+	lines := &l.sends
+	if d == In {
+		lines = &l.receives
+	}
+
+	positions := positionsIn(lines.positionsOf(v.there()), lo, hi)
+	if snapshots := positionsIn(lines.positionsOf(Channel{v.leader, v.p.Node, raftdiag.MsgSnap}), lo, hi); len(snapshots) > 0 {
+		positions = slices.Concat(positions, snapshots)
+		slices.Sort(positions)
+	}
+	return v.ofTerm(l, positions)
+}
+
+// sendOf returns the position of the send that the voter's receipt is paired with, or absent.
+func (v *linkView) sendOf(receipt int32) int32 {
+	if v.l == nil {
+		return absent
+	}
+
+	mt := v.f.rec(int(receipt)).mtype
+	if v.pairing == nil || v.pairing.Channel.Type != mt {
+		v.pairing = v.t.Pair(Channel{v.leader, v.p.Node, mt})
+	}
+
+	j, _ := slices.BinarySearch(v.pairing.Receives, receipt)
+	if k := v.pairing.SendOf[j]; k >= 0 {
+		return v.pairing.Sends[k]
+	}
+	return absent
+}
+
+// ofTerm keeps the messages that have the leader's term or no logged term.
+func (v *linkView) ofTerm(l *Lane, positions []int32) []int32 {
+	isOther := func(i int32) bool { return !l.rec(int(i)).mayHaveTerm(v.term) }
+	if !slices.ContainsFunc(positions, isOther) {
+		return slices.Clip(positions) // the common case needs no copy
+	}
+	return slices.DeleteFunc(slices.Clone(positions), isOther)
+}
+
+// reachesAbove reports whether an append or a snapshot is known to end above an index.
+func reachesAbove(r *record, index raftdiag.Index) bool {
+	return hasLastIndex(r) && lastIndexCarried(r) > index
+}

@@ -1,0 +1,358 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A Match is a voter's match index, as far as the leader's lines show it.
+type Match struct {
+	Index raftdiag.Index
+	By    Proof // the Progress row or the accept that gives Index; none if it is unknown
+	At    int   // the leader's first position at which a row or an accept covers the entry, or -1
+
+	// IsLogged is set if a Progress row shows whether the leader counts the voter for the entry. A row from before the accept
+	// does not. Otherwise Index assumes that the leader counts each accept that it receives.
+	IsLogged bool
+
+	// Resent is an append which shows that the leader does not: it sends accepted entries again, for longer than the patience.
+	// Index is then below the entry. IsResent is set from the first such appends on.
+	Resent   Proof
+	IsResent bool
+
+	isUnchanged bool // By is from before the accept, and a row would have shown a change
+}
+
+func (m *Match) covers(i raftdiag.Index) bool { return m.By.OK() && m.Index >= i }
+
+// An acknowledgement is an accept that the leader received.
+type acknowledgement struct {
+	at    int
+	index raftdiag.Index
+}
+
+// findExchangesAndMatch lists the exchanges, and determines the match index from them and from the Progress rows.
+func (v *linkView) findExchangesAndMatch() {
+	if v.l == nil {
+		v.all = v.listExchanges(v.s.Index - 1)
+		return
+	}
+
+	rows := positionsIn(v.l.progressRows(v.p.Node), v.lo, v.hi)
+	if len(rows) > 0 {
+		v.p.Row = Proof{v.l, int(rows[len(rows)-1])}
+	}
+	rows = slices.DeleteFunc(slices.Clone(rows), func(i int32) bool { return !v.l.rec(int(i)).has(raftdiag.HasMatch) })
+
+	// Most logs state the index of an accept. That spares pairing the exchanges of the whole tenure.
+	stated := v.listStatedAccepts()
+	v.setMatch(rows, stated)
+	v.all = v.listExchanges(min(v.lowerBound(), v.s.Commit))
+
+	stated = slices.DeleteFunc(stated, func(a acknowledgement) bool { return a.at >= v.listedFrom })
+	accepts := append(stated, v.listPairedAccepts()...)
+	v.setMatch(rows, accepts)
+	v.trustLastRow(rows, accepts)
+
+	v.capMatchByWindow()
+	v.findResends()
+
+	// The row of an entry that has committed since may not show whether the leader counted the accept in time.
+	if !v.s.Open && v.match.covers(v.s.Index) {
+		k := slices.IndexFunc(rows, func(i int32) bool { return raftdiag.Index(v.l.rec(int(i)).a) >= v.s.Index })
+		v.match.IsLogged = k >= 0 && !v.isOverdue(v.l, v.match.At, int(rows[k]))
+	}
+	if v.match.Resent.OK() || v.retractsMatch() {
+		v.match.Index = min(v.match.Index, v.s.Index-1)
+	}
+}
+
+// listStatedAccepts returns the accepts of the tenure that have an index, and raise it.
+func (v *linkView) listStatedAccepts() (list []acknowledgement) {
+	for _, i := range positionsIn(v.l.Receives(v.back()), v.lo, v.hi) {
+		r := v.l.rec(int(i))
+		if r.isAccept() && r.mayHaveTerm(v.term) && (len(list) == 0 || r.index() > list[len(list)-1].index) {
+			list = append(list, acknowledgement{int(i), r.index()})
+		}
+	}
+	return list
+}
+
+// listPairedAccepts returns what the responses of the listed exchanges acknowledge, in the order of their arrival.
+func (v *linkView) listPairedAccepts() (list []acknowledgement) {
+	for k := range v.all {
+		x := &v.all[k]
+		heard := x.heard
+		if heard.outcome == noResponse || int(heard.at) >= v.hi || !v.l.rec(int(heard.at)).mayHaveTerm(v.term) {
+			continue
+		}
+
+		// Without its request, nothing suggests that a response without a flag is a rejection.
+		if heard.outcome == unknownOutcome && (x.request == nil && v.l.rec(int(heard.at)).has(raftdiag.HasIndex) || x.outcome() == accepted) {
+			heard.outcome = accepted
+		}
+		if index, ok := v.l.acknowledged(heard, x.request); ok {
+			list = append(list, acknowledgement{int(heard.at), index})
+		}
+	}
+
+	slices.SortFunc(list, func(a, b acknowledgement) int { return a.at - b.at })
+	return list
+}
+
+// setMatch takes the newest of the Progress rows that have a match index, and then the accepts above it. An accept that a row of
+// a later round contradicts does not count, nor do those after it: the leader receives them but does not act on them.
+func (v *linkView) setMatch(rows []int32, accepts []acknowledgement) {
+	m := v.match
+	*m = Match{At: -1}
+	matchOf := func(row int32) raftdiag.Index { return raftdiag.Index(v.l.rec(int(row)).a) }
+
+	newest := -1
+	if len(rows) > 0 {
+		newest = int(rows[len(rows)-1])
+		m.Index, m.By = matchOf(int32(newest)), Proof{v.l, newest}
+	}
+	if k := slices.IndexFunc(rows, func(row int32) bool { return matchOf(row) >= v.s.Index }); k >= 0 {
+		m.At = int(rows[k])
+	}
+
+	for _, a := range accepts {
+		isNews := a.index > m.Index || !m.By.OK()
+		if isNews && a.at < newest && v.l.Rounds(a.at, newest) > 0 {
+			break
+		}
+		if isNews {
+			m.Index, m.By = a.index, Proof{v.l, a.at}
+		}
+		if a.index >= v.s.Index && (m.At < 0 || a.at < m.At) {
+			m.At = a.at
+		}
+	}
+
+	m.IsLogged = newest >= 0 && (matchOf(int32(newest)) >= v.s.Index || m.Index < v.s.Index)
+}
+
+// trustLastRow takes a Progress row from before the accept of the entry for the match index, if the leader logs one as soon as an
+// accept raises it, and has logged none within the patience.
+func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement) {
+	m := v.match
+	if m.IsLogged || len(rows) == 0 || m.At < 0 || !v.l.Passed(v.pat, 1, m.At, v.hi) || v.mayLackLines(v.l, m.At, v.hi, len(accepts)) {
+		return
+	}
+
+	row := Proof{v.l, int(rows[len(rows)-1])}
+	match := row.Event().Match
+	if slices.ContainsFunc(accepts, func(a acknowledgement) bool { return a.index > match && a.at < v.s.From }) {
+		return
+	}
+
+	// A periodic row may follow a response by chance, but not several times. Another thread may log a few lines in between.
+	responses := v.l.Receives(v.back())
+	for _, i := range rows[max(0, len(rows)-v.pat.Rounds):] {
+		before := positionsIn(responses, int(i)-blockRows, int(i))
+		if len(before) == 0 || v.l.Count(raftdiag.Sent, int(before[len(before)-1]), int(i)) > 0 ||
+			int64(v.l.elapsed(int(before[len(before)-1]), int(i)+1)) >= minBeatInterval {
+			return
+		}
+	}
+	m.Index, m.By, m.IsLogged, m.isUnchanged = match, row, true, true
+}
+
+// capMatchByWindow lowers the match index to what a Progress row without that field allows. Each append in flight carries at least
+// one entry between the match index and Next.
+func (v *linkView) capMatchByWindow() {
+	m := v.match
+	if !v.p.Row.OK() || m.At < 0 || v.l.Rounds(m.At, v.p.Row.I) == 0 {
+		return
+	}
+
+	row := v.p.Row.Event()
+	if row.Has(raftdiag.HasMatch) || !row.Has(raftdiag.HasNext|raftdiag.HasInflight) || row.Next <= raftdiag.Index(row.Inflight) {
+		return
+	}
+	if most := row.Next - raftdiag.Index(row.Inflight) - 1; most < v.s.Index {
+		*m = Match{Index: most, By: v.p.Row, At: -1}
+	}
+}
+
+// findResends looks for appends which show that the leader has ignored an accept whose effect no Progress row shows.
+//
+// Such appends start below the accepted entry. Where heartbeats have a type of their own, an empty append counts too: a
+// heartbeat response triggers one only while the match index is below the leader's last index.
+func (v *linkView) findResends() {
+	m := v.match
+	if m.At < 0 {
+		v.findEarlierResends()
+	}
+	if m.IsLogged || m.At < 0 {
+		return
+	}
+
+	beats := len(positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}), m.At, v.hi))
+	accepts := v.listPairedAccepts()
+	var acknowledged raftdiag.Index
+	var again []int32
+	isProven := false
+	for _, i := range v.ofTerm(v.l, positionsIn(v.l.Sends(v.there()), m.At, v.hi)) {
+		for ; len(accepts) > 0 && accepts[0].at < int(i); accepts = accepts[1:] {
+			acknowledged = max(acknowledged, accepts[0].index)
+		}
+
+		r := v.l.rec(int(i))
+		repeatsEntry := r.carriesEntries() && (r.index() < v.s.Index || !r.has(raftdiag.HasIndex) && v.l.printsAppendIndexes)
+		bringsNothing := (beats > 0 || v.pat.HasHeartbeatType) && r.has(raftdiag.HasIndex) && (lastIndexCarried(r) <= acknowledged || r.index() < acknowledged)
+		repeatsEntry = repeatsEntry && (r.has(raftdiag.HasIndex) || v.s.Commit == 0)
+		if repeatsEntry || bringsNothing {
+			again, isProven = append(again, i), beats > 0 || repeatsEntry
+		}
+	}
+
+	// A log may end after its last heartbeat and before the append that follows, or show no heartbeats. The repeats then prove
+	// nothing, but they already make the match doubtful.
+	m.IsResent = len(again) >= max(1, beats/2)
+	if m.IsResent && isProven && len(again) >= v.pat.Rounds && v.isOverdue(v.l, m.At, int(again[len(again)-1])+1) {
+		m.Resent = Proof{v.l, int(again[len(again)-1])}
+	}
+}
+
+// findEarlierResends is findResends for accepts below the entry. A leader that limits the size of an append never gets to
+// the entry then. The match index becomes the one from which it resends.
+func (v *linkView) findEarlierResends() {
+	m := v.match
+	if !v.s.Open || !m.By.OK() || v.l.rec(m.By.I).kind != raftdiag.Received {
+		return
+	}
+
+	sends := v.appendsIn(v.l, Out, m.By.I, v.hi)
+	isNew := func(i int32) bool {
+		r := v.l.rec(int(i))
+		return !r.carriesEntries() || !r.has(raftdiag.HasIndex) || reachesAbove(r, m.Index)
+	}
+	if n := len(sends); n >= v.pat.Rounds && !slices.ContainsFunc(sends, isNew) && v.isOverdue(v.l, m.By.I, int(sends[n-1])+1) {
+		m.Resent, m.IsResent = Proof{v.l, int(sends[n-1])}, true
+		m.Index = v.l.rec(m.Resent.I).index()
+	}
+}
+
+// retractsMatch reports whether the voter ends by repeatedly rejecting appends at or below an index that it had accepted.
+func (v *linkView) retractsMatch() bool {
+	n := 0
+	for _, i := range slices.Backward(v.ofTerm(v.l, positionsIn(v.l.Receives(v.back()), v.lo, v.hi))) {
+		r := v.l.rec(int(i))
+		if !r.isReject() || !r.has(raftdiag.HasIndex) || r.index() > v.match.Index || r.hintCovers(v.s.Index) {
+			break
+		}
+		n++
+	}
+	return n >= v.pat.Rounds && v.match.Index >= v.s.Index
+}
+
+// weighMatch returns the stage Matched of a voter whose match index is not known to cover the entry.
+func (v *linkView) weighMatch() Stage {
+	m, n := v.match, v.p.Node
+	switch {
+	case m.Resent.OK():
+		return brokenStage(m.Resent,
+			"the leader keeps resending entries that node %s has accepted, so its match index is below entry %d", n, v.s.Index)
+	case v.l == nil:
+		return v.lacksLog(v.leader)
+	case v.mayAcknowledgeEntry():
+		return untrustedStage("the leader's match index for each follower", "node %s accepts appends, and the logs do not show up to which index", n)
+	case v.until > v.hi && len(v.p.Rejects) > 0 && len(v.p.Rejects) < v.pat.Rounds:
+		return untrustedStage("", "node %s lost its leadership before it had found where the log of node %s matches", v.leader, n)
+	case m.By.OK():
+		return brokenStage(m.By, "the match index is %d, below entry %d", m.Index, v.s.Index)
+	case v.l.Coverage(In, raftdiag.MsgAppResp, v.pat) == NotLogged:
+		return v.lacksStatement(Heard)
+	}
+	return brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.s.Index)
+}
+
+// mayAcknowledgeEntry reports whether a response has arrived that may accept the entry, although its fields do not say so, and no
+// later Progress row shows its effect.
+func (v *linkView) mayAcknowledgeEntry() bool {
+	isRowAfter := func(at int32) bool { return v.match.IsLogged && v.l.Rounds(int(at), v.p.Row.I) > 0 }
+	first := int32(absent)
+	for k := range v.counted {
+		x := &v.counted[k]
+		if x.heard.outcome != accepted && x.heard.outcome != unknownOutcome || x.outcome() == rejected {
+			continue
+		}
+
+		_, isKnown := v.l.acknowledged(x.heard, x.request)
+		isExact := isKnown && (v.l.rec(int(x.heard.at)).has(raftdiag.HasIndex) || !x.request.isUncounted())
+		if !isExact && first == absent {
+			first = x.heard.at
+		}
+	}
+	return v.mayHideAccept && !v.p.Row.OK() || first != absent && !isRowAfter(first)
+}
+
+// weighOwnMatch returns the stage Matched of the leader itself, which it passes by storing the entry.
+func (v *linkView) weighOwnMatch() Stage {
+	l, s := v.l, v.s
+	v.match.At = s.From
+	if l == nil {
+		return v.lacksLog(v.leader)
+	}
+
+	if rows := positionsIn(l.progressRows(v.leader), v.lo, v.hi); len(rows) > 0 {
+		row := Proof{l, int(rows[len(rows)-1])}
+		v.p.Row = row
+		if e := row.Event(); e.Has(raftdiag.HasMatch) {
+			v.match.Index, v.match.By = e.Match, row
+			if e.Match >= s.Index {
+				return passedStage(row, "its own match index is %d", e.Match)
+			}
+			if l.Rounds(row.I, v.hi) > 0 || row.I > s.From {
+				return brokenStage(row, "the leader's own match index is %d, below entry %d", e.Match, s.Index)
+			}
+		}
+	}
+
+	row, last, isLogged := l.LastRow(s.From+1, v.hi)
+	if !isLogged {
+		return passedStage(Proof{}, "nothing in its log suggests that its own append failed")
+	}
+
+	switch unstable := raftdiag.Index(row.Event().Unstable); {
+	case last < s.Index:
+		return brokenStage(row, "the leader's own log ends at %d, below entry %d", last, s.Index)
+	case unstable > 0 && last-min(unstable, last) < s.Index:
+		stage := untrustedStage("the leader's own match index", "the leader holds entry %d among %d unstable entries", s.Index, unstable)
+		stage.By = row
+		return stage
+	}
+	return passedStage(row, "the leader's log reaches %d", last)
+}
+
+// lastAcknowledged returns the highest index that the newest accepts of a peer acknowledge, if those have no index of their own.
+func (ten *Tenure) lastAcknowledged(n raftdiag.NodeID) (match raftdiag.Index, isKnown bool) {
+	l := ten.Lane
+	responses := positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End)
+	end := len(responses)
+	for end > 0 && l.rec(int(responses[end-1])).isReject() {
+		end--
+	}
+	if end == 0 || l.rec(int(responses[end-1])).has(raftdiag.HasIndex) {
+		return 0, false
+	}
+
+	appends := positionsIn(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp}), ten.Begin, int(responses[end-1]))
+	appends = appends[max(0, len(appends)-blockRows):] // a response without an index belongs to one of the newest
+	if len(appends) == 0 {
+		return 0, false
+	}
+
+	paired, _ := l.pairResponses(In, appends, positionsIn(responses[:end], int(appends[0]), ten.End))
+	for k, r := range paired {
+		if r.outcome == unknownOutcome { // the follower is not known to lack these entries
+			r.outcome = accepted
+		}
+		if index, ok := l.acknowledged(r, l.rec(int(appends[k]))); ok {
+			match, isKnown = max(match, index), true
+		}
+	}
+	return match, isKnown
+}

@@ -1,0 +1,292 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A line at a stage proves passage, whether or not the stage is trusted. The exceptions are lines that are written before their
+// message has left, and messages that come too late to be of use.
+
+// weighPassage returns a stage at which some counted exchanges have a line.
+func (v *linkView) weighPassage(g Gate) Stage {
+	switch g {
+	case Sent:
+		return v.weighSends()
+	case Received:
+		if v.isDeliveredTooLate() {
+			return brokenStage(v.p.Head,
+				"the leader's messages did not arrive for long enough to count as a stall; when delivery resumes, node %s is in a later term", v.p.Node)
+		}
+		return passedStage(v.p.Receipt, "node %s received it", v.p.Node)
+	case Answered:
+		return v.weighResponses()
+	}
+	return v.describeHeard()
+}
+
+// describeHeard returns the stage Heard by its best line: the newest accept, or else the newest response.
+func (v *linkView) describeHeard() Stage {
+	heard := v.lines[Heard]
+	for _, i := range slices.Backward(heard) {
+		if r := v.l.rec(int(i)); r.accepts(v.p.HeadLast) && r.mayHaveTerm(v.term) {
+			return passedStage(Proof{v.l, int(i)}, "its acknowledgement of index %d arrived", r.index())
+		}
+	}
+
+	last := Proof{v.l, int(heard[len(heard)-1])}
+	switch r := v.l.rec(last.I); {
+	case r.isReject():
+		return passedStage(last, "its rejection arrived")
+	case r.has(raftdiag.HasIndex):
+		return passedStage(last, "%d responses arrived, none of which covers it", len(heard))
+	}
+	return passedStage(last, "its response arrived")
+}
+
+// findHandedOver returns the first of some created messages that was handed to the transport, or absent. held are those before
+// it that are known not to be.
+func (v *linkView) findHandedOver(l *Lane, created []int32) (first int32, held []int32) {
+	for _, i := range created {
+		switch l.handOver(int(i), v.pat) {
+		case Yes:
+			return i, held
+		case No:
+			held = append(held, i)
+		}
+	}
+	return absent, held
+}
+
+// weighHeld returns the stage Sent or Answered if none of its messages is seen to be handed to the transport.
+func (v *linkView) weighHeld(g Gate, held []int32, subject string) Stage {
+	l, created := v.laneAt(g), v.lines[g]
+	mt := l.rec(int(created[0])).mtype
+	missing := fmt.Sprintf("lines of node %s that show %s being handed to the transport", l.Node, stageLines[g].mt)
+	const ask = "log each send to the transport on {node}"
+
+	lo, hi := int(created[0]), l.hi
+	if g == Sent {
+		hi = v.hi
+	}
+
+	switch failures := v.p.Failures; {
+	case len(held) == 0:
+		return untrustedStage(missing, "node %s created %s, but its log does not show whether that was handed to the transport", l.Node, subject).
+			asking(l.Node, ask)
+	case g == Sent && len(failures) > 0 && failures[len(failures)-1].I > lo:
+		return untrustedStage(missing, "no line shows it being handed to the transport, which reports errors for node %s", v.p.Node).asking(l.Node, ask)
+	case v.mayLackLines(l, lo, hi, len(held)):
+		return v.lacksLines(l, "its send")
+	}
+
+	stage := brokenStage(Proof{l, int(held[0])}, "%s was created but never handed to the transport", subject)
+	stage.Assumes = l.HandOverCoverage(mt, v.pat).Assumption(AssumesHandOver(mt))
+	return stage
+}
+
+func (v *linkView) weighSends() Stage {
+	first, held := v.findHandedOver(v.l, v.lines[Sent])
+	if first == absent {
+		return v.weighHeld(Sent, held, "it")
+	}
+	return passedStage(v.p.Head, "the leader sent it")
+}
+
+func (v *linkView) weighResponses() Stage {
+	n, responses := v.p.Node, v.lines[Answered]
+
+	// An accept says more than the rejections before it.
+	if k := slices.IndexFunc(responses, func(i int32) bool { return !v.f.rec(int(i)).isReject() }); k > 0 {
+		responses = responses[k:]
+	}
+	first, held := v.findHandedOver(v.f, responses)
+	if first == absent {
+		if len(held) == 0 {
+			v.p.Reply = Proof{v.f, int(responses[0])}
+		}
+		return v.weighHeld(Answered, held, "its response")
+	}
+
+	reply := Proof{v.f, int(first)}
+	if stage, isBlocked := v.weighBlockedResponse(reply); isBlocked && len(v.lines[Heard]) == 0 {
+		return stage
+	}
+
+	v.p.Reply = reply
+	switch r := v.f.rec(reply.I); {
+	case r.isReject():
+		return passedStage(reply, "node %s rejects it", n)
+	case r.acceptsBelow(v.p.HeadLast):
+		return passedStage(reply, "node %s responds %d times with an index that does not cover it", n, len(responses))
+	}
+	return passedStage(reply, "node %s accepts it", n)
+}
+
+// weighBlockedResponse reports whether the voter's response comes too late, or cannot have left. A Ready loop logs a response when
+// it is created, so without hand-over lines only later activity shows whether it was sent.
+func (v *linkView) weighBlockedResponse(reply Proof) (stage Stage, isBlocked bool) {
+	if !v.p.Receipt.OK() {
+		return stage, false
+	}
+	n, receipt, first := v.p.Node, v.p.Receipt.I, int(v.lines[Answered][0])
+
+	if v.l != nil && v.isHeadOverdue() && v.isOverdue(v.f, receipt, first) {
+		if !v.respondsLate(receipt, first) {
+			return untrustedStage("", "node %s responded late; the logs do not show whether the append or its Raft loop was delayed", n), true
+		}
+		v.p.Reply = reply
+		return brokenStage(v.p.Receipt, "node %s received it, but responded only after the leader had lost leadership", n), true
+	}
+	if v.f.handed.has(raftdiag.MsgAppResp) {
+		return stage, false
+	}
+
+	if row, stays := v.findUnstoredRow(receipt); row.OK() && !v.f.rec(reply.I).isReject() {
+		if stays {
+			return brokenStage(row, "node %s's storage does not persist the entry, which blocks its response", n), true
+		}
+		return v.endsTooSoon(n, "node %s creates its response, but its log ends before the entry is persisted", n), true
+	}
+
+	switch unprocessed := v.countUnprocessed(first); {
+	case unprocessed == 0:
+		return stage, false
+	case v.mayLackLines(v.f, receipt, v.f.hi, unprocessed):
+		return v.lacksLines(v.f, "its Raft loop's later activity"), true
+	default:
+		return brokenStage(reply, "its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive", unprocessed), true
+	}
+}
+
+// findUnstoredRow returns the voter's newest row if it shows unpersisted entries: since the receipt, the stored log ends below
+// the entry and does not grow. stays reports whether that lasts for the voter's patience, with as many rows as it has rounds.
+func (v *linkView) findUnstoredRow(receipt int) (row Proof, stays bool) {
+	var stored raftdiag.Index
+	var rows []int
+	for _, q := range v.f.All(raftdiag.LogRow, receipt, v.f.hi) {
+		e := q.Event()
+		predatesAppend := e.Unstable == 0 && len(rows) == 0
+		if !e.Has(raftdiag.HasLast|raftdiag.HasUnstable) || predatesAppend {
+			continue
+		}
+
+		now := e.Last - raftdiag.Index(e.Unstable)
+		if e.Unstable == 0 || now >= v.s.Index || len(rows) > 0 && now != stored {
+			return Proof{}, false
+		}
+		stored, rows = now, append(rows, q.I)
+	}
+
+	if len(rows) == 0 {
+		return Proof{}, false
+	}
+	last := rows[len(rows)-1]
+	return Proof{v.f, last}, len(rows) >= v.pat.Rounds && v.isOverdue(v.f, rows[0], last)
+}
+
+// countUnprocessed counts the leader's messages that arrive after the voter's response at position reply. It returns 0 if there
+// are fewer than Patience.Rounds, or if the Raft loop logs anything after the first of them.
+func (v *linkView) countUnprocessed(reply int) int {
+	var arrived []int32
+	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+		if v.f.Prints(Out, responseTo[mt]) > 0 {
+			arrived = append(arrived, v.ofTerm(v.f, positionsIn(v.f.Receives(Channel{v.leader, v.p.Node, mt}), reply, v.f.hi))...)
+		}
+	}
+	if len(arrived) < v.pat.Rounds {
+		return 0
+	}
+
+	// Without a Ready loop, a response is logged as it leaves.
+	if _, turns := v.f.LoopRow(int(slices.Min(arrived)), v.f.hi); turns {
+		return 0
+	}
+	return len(arrived)
+}
+
+// isDeliveredTooLate reports whether the first append to arrive was sent after the patience expired, and reached a voter in a later
+// term. The cause is then the lost messages, and the voter's silence is only a consequence.
+func (v *linkView) isDeliveredTooLate() bool {
+	if !v.p.Head.OK() || !v.isStaleAppend(v.p.Receipt.I) {
+		return false
+	}
+	sent := int(v.sendOf(int32(v.p.Receipt.I)))
+	return v.isOverdue(v.l, v.p.Head.I, sent) && v.countLost(v.leader, v.p.Node, sent) >= v.pat.Rounds
+}
+
+// isStaleAppend reports whether the voter was in a later term when it received the append at position i.
+func (v *linkView) isStaleAppend(i int) bool {
+	if v.f.kinds[raftdiag.Ready] > 0 || len(v.f.samples) > 0 { // the state after the receipt shows it
+		i += blockRows
+	}
+	role, ok := v.f.RoleAt(i)
+	return ok && role.Term > v.term
+}
+
+// followPausedProbe follows the heartbeats of a voter whose probe is paused. Raft repeats a probe only when a heartbeat response
+// arrives. If none does, that explains the missing appends regardless of the fate of the first.
+func (v *linkView) followPausedProbe() {
+	stages, n := &v.ledger.Stages, v.p.Node
+	isPaused := v.p.Row.OK() && v.p.Row.Event().Paused
+	if !isPaused || v.f == nil || len(v.lines[Sent]) != 1 || !stages[Sent].IsPassed || stages[Received].IsPassed {
+		return
+	}
+
+	back := Channel{n, v.leader, raftdiag.MsgHeartbeatResp}
+	responses := v.ofTerm(v.f, v.f.Sends(back))
+	coverage := v.l.Coverage(In, back.Type, v.pat)
+	noneArrived := coverage != NotLogged && len(positionsIn(v.l.Receives(back), v.lo, v.hi)) == 0
+	if !noneArrived || len(responses) < healedFactor*v.pat.Rounds {
+		return
+	}
+
+	held := v.f.HeldBack(back, int(responses[0]), v.f.hi, v.pat)
+	if len(held) > 0 && v.f.Tracer() == "calltrace" {
+		return // H2 says that the append arrived, and a trace of calls proves that it did not
+	}
+
+	stages[Received] = passedStage(Proof{}, "node %s receives the leader's heartbeats", n)
+	if len(held) > 0 {
+		stages[Answered] = brokenStage(held[0], "its heartbeat responses are created but never handed to the transport")
+		stages[Answered].Assumes = v.f.HandOverCoverage(back.Type, v.pat).Assumption(AssumesHandOver(back.Type))
+		return
+	}
+
+	v.p.Reply = Proof{v.f, int(responses[0])}
+	stages[Answered] = passedStage(v.p.Reply, "node %s responds to them", n)
+	stages[Heard] = brokenStage(Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses))
+	stages[Heard].Assumes = coverage.Assumption(AssumesMessage(In, back.Type))
+}
+
+// findStrippedEntries breaks the stage Received if appends arrive without their entries, as with a transport that does not encode
+// that field: more empty appends arrive at the head's index than were sent.
+func (v *linkView) findStrippedEntries() {
+	if v.f == nil || !v.p.Head.OK() || !v.ledger.Stages[Sent].IsPassed || !v.l.BeginsWithBoot() {
+		return
+	}
+
+	start := v.l.rec(v.p.Head.I).index()
+	isEmptyAtStart := func(l *Lane, positions []int32) []int32 {
+		return slices.DeleteFunc(slices.Clone(positions), func(i int32) bool {
+			r := l.rec(int(i))
+			return !r.isEmptyAppend() || !r.has(raftdiag.HasIndex) || r.index() != start
+		})
+	}
+
+	receipts := v.ofTerm(v.f, v.f.Receives(v.there()))
+	if slices.ContainsFunc(receipts, func(i int32) bool { return !v.f.rec(int(i)).isEmptyAppend() }) {
+		return
+	}
+	arrived, sent := isEmptyAtStart(v.f, receipts), isEmptyAtStart(v.l, v.ofTerm(v.l, v.l.Sends(v.there())))
+	if len(arrived)-len(sent) < v.pat.Rounds {
+		return
+	}
+
+	v.p.Emptied = Proof{v.f, int(arrived[len(arrived)-1])}
+	for g := Received; g <= Matched; g++ {
+		v.ledger.Stages[g] = brokenStage(v.p.Emptied, "the appends arrive without their entries")
+	}
+}

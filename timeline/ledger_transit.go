@@ -1,0 +1,80 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Trips counts the fully logged round trips (append and accept) to voter n during a stall, and those that were in transit
+// for longer than the patience. slow is 0 if either direction has a gap, since a lost message and its retransmission could
+// pass for one slow message.
+func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all int) {
+	v := t.newLinkView(s, n, pat)
+	if v.l == nil || v.f == nil {
+		return 0, 0
+	}
+
+	for _, x := range v.listExchanges(0) {
+		isComplete := x.sent != absent && x.received != absent && x.answer.isCertain() && x.heard.isCertain()
+		if !isComplete || x.outcome() == rejected || int(x.heard.at) < s.From {
+			continue
+		}
+
+		all++
+		if v.isDelayedInTransit(x.sent, x.received, x.answer.at, int(x.heard.at)) {
+			slow++
+		}
+	}
+
+	if t.Pair(v.there()).hasGaps(s) || t.Pair(v.back()).hasGaps(s) {
+		return 0, all
+	}
+	return slow, all
+}
+
+// isDelayedInTransit reports whether a delivered append and its response were in transit for longer than the patience. The voter must
+// have responded within a quarter of that time, and both nodes must have kept logging, since a paused process or loop also
+// logs its receipts late. It needs timestamps, but compares them only within a lane.
+func (v *linkView) isDelayedInTransit(send, receipt, reply int32, heard int) bool {
+	there := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgApp})
+	back := v.t.Pair(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp})
+	isRoundTrip := there.isCertainPair(send, receipt) && reply >= receipt && back.isCertainPair(reply, int32(heard))
+	if !isRoundTrip || !v.isOverdue(v.l, int(send), heard) {
+		return false
+	}
+
+	wait := v.l.elapsed(int(send), heard+1)
+	since := v.f.rec(int(receipt)).time - int64(wait)
+	from := int(receipt)
+	for from > v.f.lo && (v.f.rec(from-1).time == 0 || v.f.rec(from-1).time > since) {
+		from--
+	}
+
+	isMeasurable := wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0
+	isPrompt := isMeasurable && 4*(v.f.elapsed(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait
+	return isPrompt && 4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
+}
+
+// hasGaps reports whether, in the stall's term, a message did not arrive although a later one did.
+func (p *Pairing) hasGaps(s *Stall) bool {
+	arrived := false
+	for k := len(p.Sends) - 1; k >= 0; k-- {
+		r := p.From.rec(int(p.Sends[k]))
+		if r.has(raftdiag.HasTerm) && r.term() != s.Tenure.Term {
+			continue
+		}
+		if p.ReceiveOf[k] >= 0 {
+			arrived = true
+		} else if arrived {
+			return true
+		}
+	}
+	return false
+}
+
+// isCertainPair reports whether the events at positions send and receive are certainly the same message.
+func (p *Pairing) isCertainPair(send, receive int32) bool {
+	k, ok := slices.BinarySearch(p.Sends, send)
+	return ok && p.isDelivered(k) && p.Receives[p.ReceiveOf[k]] == receive
+}

@@ -1,0 +1,529 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+)
+
+// A missing line is a missing message only at a trusted stage. That takes four things of the log that would have the line:
+//
+//  1. It is there.
+//  2. It shows that statement for other messages ([Lane.Coverage]).
+//  3. It begins before the message was due, and goes on for the patience.
+//  4. It does not lack so many other lines that this one may be among them ([Timeline.Chance]).
+
+// stageLines are the lines that show each stage.
+var stageLines = [NumGates]struct {
+	d    Direction
+	mt   raftdiag.MessageType
+	verb string
+}{
+	Sent:     {Out, raftdiag.MsgApp, "sent"},
+	Received: {In, raftdiag.MsgApp, "received"},
+	Answered: {Out, raftdiag.MsgAppResp, "sent"},
+	Heard:    {In, raftdiag.MsgAppResp, "received"},
+}
+
+// weighAbsence returns a stage at which no counted exchange has a line.
+func (v *linkView) weighAbsence(g Gate) Stage {
+	if g == Received {
+		if stage, ok := v.findOtherSignOfDelivery(); ok {
+			return stage
+		}
+	}
+
+	l, line := v.laneAt(g), stageLines[g]
+	if l == nil && (g == Sent || g == Heard) {
+		return v.lacksLog(v.leader)
+	}
+	if l == nil {
+		return v.lacksLog(v.p.Node)
+	}
+
+	// Nothing is due at a stage of the voter until the one before is passed.
+	switch {
+	case g == Received && v.l != nil && !v.p.Head.OK():
+		return untrustedStage("", "it is unknown whether it was sent")
+	case g == Answered && !v.p.Receipt.OK() && v.coverageAt(g) != NotLogged:
+		return untrustedStage("", "it is unknown whether node %s received it", v.p.Node)
+	}
+
+	coverage := v.coverageAt(g)
+	if coverage == NotLogged {
+		return v.lacksStatement(g)
+	}
+	if stage, isDoubtful := v.doubtFields(g); isDoubtful {
+		return stage
+	}
+
+	stage := [...]func(*linkView) Stage{Sent: (*linkView).weighUnsent, Received: (*linkView).weighUnreceived,
+		Answered: (*linkView).weighUnanswered, Heard: (*linkView).weighUnheard}[g](v)
+	if stage.IsTrusted {
+		stage.Assumes = coverage.Assumption(AssumesMessage(line.d, line.mt))
+	}
+	return stage
+}
+
+// coverageAt returns whether the lane of a stage would log its messages. A Ready that lists all its messages does.
+func (v *linkView) coverageAt(g Gate) Coverage {
+	l := v.laneAt(g)
+	coverage := l.Coverage(stageLines[g].d, stageLines[g].mt, v.pat)
+	switch {
+	case coverage == Logged:
+	case g == Sent && l.listsAll(v.s.From, v.hi), g == Answered && v.p.Receipt.OK() && l.listsAll(v.p.Receipt.I, l.hi):
+		return Logged
+	}
+	return coverage
+}
+
+// doubtFields reports whether there are lines at a stage that may be those of the entry, although their fields do not say so.
+func (v *linkView) doubtFields(g Gate) (stage Stage, isDoubtful bool) {
+	n := v.p.Node
+	if v.mayHideAccept && (g == Sent || g == Heard) {
+		return untrustedStage("the field reject of each MsgAppResp", "the logs do not show whether node %s accepts or rejects", n), true
+	}
+
+	unplaced, ambiguous := 0, 0
+	for k := range v.counted {
+		switch x := &v.counted[k]; {
+		case g == Answered && x.answer.isAmbiguous, g == Heard && x.heard.isAmbiguous:
+			ambiguous++
+		case g == Answered && x.answer.outcome == fallsShort:
+			unplaced++
+		}
+	}
+	for k := range v.all {
+		if v.isUnplaced(&v.all[k], g) {
+			unplaced++
+		}
+	}
+
+	// A few such lines among many exchanges belong to heartbeats or to earlier appends. So do the ambiguous responses, if no
+	// response ever follows an append that is pending alone.
+	before := len(v.lines[max(g-1, Sent)])
+	if before-ambiguous < v.pat.Rounds {
+		unplaced += ambiguous
+	}
+
+	switch {
+	case unplaced == 0 || g > Sent && 2*unplaced < before:
+		return stage, false
+	case g == Received:
+		return untrustedStage("the previous index of each received MsgApp", "node %s received appends, but its log does not show their index", n), true
+	}
+	return untrustedStage("the index of each MsgAppResp", "node %s sends responses, which may be those to other appends", n), true
+}
+
+// isUnplaced reports whether an exchange without a send has a line at a stage during the stall, and no index to place it by.
+func (v *linkView) isUnplaced(x *exchange, g Gate) bool {
+	at := x.line(g)
+	if x.sent != absent || at == absent || v.laneAt(g).rec(int(at)).has(raftdiag.HasIndex) {
+		return false
+	}
+
+	switch g {
+	case Received:
+		return !x.isEmpty()
+	case Answered:
+		return x.request == nil && v.p.Receipt.OK() && int(at) > v.p.Receipt.I
+	}
+	return int(at) > v.s.From
+}
+
+// doubtUncounted withdraws what the ledger says of appends that are logged without their entries, if the voter responds to
+// them. All appends are counted then, so they may all be heartbeats, and those that are missing may be the ones with the entry.
+func (v *linkView) doubtUncounted() {
+	stages := &v.ledger.Stages
+	isUncounted := func(x exchange) bool { return x.sent != absent && x.request.isUncounted() }
+	if !slices.ContainsFunc(v.counted, isUncounted) || slices.ContainsFunc(v.counted, func(x exchange) bool { return x.isFull() }) {
+		return
+	}
+	acceptsEntry := func(x exchange) bool { return v.acceptsHead(&x, Answered) || v.acceptsHead(&x, Heard) }
+	if len(v.lines[Answered])+len(v.lines[Heard]) == 0 || slices.ContainsFunc(v.all, acceptsEntry) {
+		return
+	}
+
+	for g := Sent; g <= Heard; g++ {
+		isComplete := g > Sent && len(v.lines[g])+v.pat.Rounds > len(v.lines[g-1]) && len(v.lines[g-1]) >= v.pat.Rounds
+		if stages[g].IsPassed && !isComplete && (g > Sent || len(v.lines[Heard]) > 0) {
+			stages[g] = untrustedStage("the number of entries of each MsgApp",
+				"the logs do not show the number of entries of the appends that node %s responds to", v.p.Node)
+		}
+	}
+}
+
+// doubtCatchUp withdraws what appends of earlier entries have passed, unless one of them is known to be stuck. The voter may have
+// acknowledged them in a line that is missing, and then nothing shows that the leader sent it the entry.
+func (v *linkView) doubtCatchUp() {
+	stages := &v.ledger.Stages
+	isOpen := func(s Stage) bool { return !s.IsPassed && !s.IsTrusted }
+	if !v.p.Head.OK() || !isOpen(stages[Heard]) || slices.ContainsFunc(stages[Sent:Heard], func(s Stage) bool { return s.IsBroken() }) {
+		return
+	}
+	if slices.ContainsFunc(v.counted, func(x exchange) bool { return x.sent != absent && v.mayReachAbove(&x, v.s.Index-1) }) {
+		return
+	}
+
+	for g := Sent; g < Heard; g++ {
+		stages[g] = stages[Heard]
+	}
+}
+
+func (v *linkView) lacksLog(n raftdiag.NodeID) Stage {
+	stage := untrustedStage(fmt.Sprintf("node %s's log", n), "node %s's log was not provided", n)
+	if n == v.leader {
+		stage.Note = "the leader's log was not provided"
+	}
+	return stage.asking(n, "add the {log|logs} of {node}")
+}
+
+// lacksStatement returns a stage whose messages its lane does not show, or not with their peer.
+func (v *linkView) lacksStatement(g Gate) Stage {
+	l, line := v.laneAt(g), stageLines[g]
+	missing := fmt.Sprintf("lines of node %s that show %s %s", l.Node, line.verb, line.mt)
+	if l.hidesPeer(line.d, line.mt) {
+		return untrustedStage(missing, "node %s logs %s %s without its peer", l.Node, line.verb, line.mt).
+			asking(l.Node, fmt.Sprintf("on {node}, log the sender and the recipient of each %s %s", line.verb, line.mt))
+	}
+	return untrustedStage(missing, "node %s's log shows no %s %s at all", l.Node, line.verb, line.mt).
+		asking(l.Node, fmt.Sprintf("on {node}, log each %s %s", line.verb, line.mt))
+}
+
+func (v *linkView) endsTooSoon(n raftdiag.NodeID, note string, args ...any) Stage {
+	return untrustedStage(fmt.Sprintf("more of node %s's log", n), note, args...).asking(n, "add more of the {log|logs} of {node}")
+}
+
+// mayLackLines reports whether log loss between positions lo and hi could explain n missing lines.
+func (v *linkView) mayLackLines(l *Lane, lo, hi, n int) bool {
+	return !l.IsOfCalls() && n < v.t.Chance(l, lo, hi)
+}
+
+func (v *linkView) lacksLines(l *Lane, what string) Stage {
+	return untrustedStage(fmt.Sprintf("the lines missing from node %s's log", l.Node),
+		"so many lines are known to be missing from node %s's log that %s may be among them", l.Node, what).
+		asking(l.Node, "add the lines that are missing from the {log|logs} of {node}, and turn off any sampling")
+}
+
+func (v *linkView) weighUnsent() Stage {
+	s := v.s
+	switch {
+	case !v.showsEntryCreation():
+		return untrustedStage(fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended").
+			asking(v.leader, "add the earlier part of the log of {node}")
+	case v.until > v.hi && !v.isDeposedAfter(s.From):
+		return untrustedStage("", "node %s lost its leadership before the append was due", v.leader)
+	case v.mayLackLines(v.l, s.From, v.hi, v.countExpectedAppends(v.hi)):
+		return v.lacksLines(v.l, "an append")
+	}
+
+	by := Proof{v.l, s.From}
+	if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
+		by = r // a Ready row states its number of messages
+	}
+	return brokenStage(by, "the leader sends node %s no append that covers entry %d", v.p.Node, max(v.match.Index+1, s.Index))
+}
+
+// countExpectedAppends counts the appends that the leader should have logged between the start of the stall and position end:
+// as many as another voter got, or one per heartbeat response.
+func (v *linkView) countExpectedAppends(end int) int {
+	most := 1
+	for _, c := range v.l.sends.channels {
+		if c.Type == raftdiag.MsgApp && c.To != v.p.Node {
+			most = max(most, len(positionsIn(v.l.Sends(c), v.s.From, end)))
+		}
+	}
+	return max(most, len(positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}), v.s.From, end)))
+}
+
+// showsEntryCreation reports whether the leader's log starts early enough to show the entry being appended.
+func (v *linkView) showsEntryCreation() bool {
+	s := v.s
+	begin := v.l.Incarnations[v.l.incarnationAt(s.From)].Begin
+	want := s.Index
+	if v.match.By.OK() {
+		want = min(want, v.match.Index+1)
+	}
+
+	if slices.ContainsFunc(stepsBetween(v.l.lasts, begin-1, s.From+1), func(st Step) bool { return st.Value < want }) {
+		return true
+	}
+
+	// The stall's first rows may themselves create the entry.
+	for i := s.From; want >= s.Index && i < v.hi && i < s.From+blockRows; i++ {
+		e := v.l.Event(i)
+		if e.Kind == raftdiag.Proposed && e.Index >= want || e.Kind == raftdiag.Ready && e.Entries > 0 {
+			return true
+		}
+	}
+
+	// Seeing the start of the tenure is enough, since a new leader probes every peer.
+	return s.Proposals != nil || s.Tenure.showsElection()
+}
+
+// findOtherSignOfDelivery looks for lines other than a receipt that show whether the append arrived: the voter's log has grown,
+// another node got it, or the leader's transport reports an error with no later sign of life from the voter.
+func (v *linkView) findOtherSignOfDelivery() (stage Stage, ok bool) {
+	p := &v.p
+	if by := v.findLogGrowth(); by.OK() {
+		return passedStage(by, "node %s's log grew to cover it", p.Node), true
+	}
+	if !p.Head.OK() {
+		return stage, false
+	}
+
+	if k := slices.IndexFunc(p.Strays, func(s Proof) bool { return s.Event().From == v.leader }); k >= 0 {
+		return brokenStage(p.Strays[k], "node %s received a message addressed to node %s", p.Strays[k].Lane.Node, p.Node), true
+	}
+
+	k := slices.IndexFunc(p.Failures, func(f Proof) bool { return f.I > p.Head.I && v.showsLoss(f) })
+	if k < 0 {
+		return stage, false
+	}
+	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
+		if len(positionsIn(v.l.Receives(Channel{p.Node, v.leader, mt}), p.Failures[len(p.Failures)-1].I, v.hi)) > 0 {
+			return stage, false
+		}
+	}
+
+	failure := p.Failures[k]
+	p.Refused = v.l.endsRefused(positionsIn(v.l.failures[p.Node], p.Head.I, v.hi))
+	if p.Refused && v.f != nil {
+		p.Refused = !v.t.outlivesPeers(v.f, p.Node, v.pat) && !v.runsMeanwhile() && !v.t.reachesLaterTerm(failure, p.Node)
+	}
+	return brokenStage(failure, "the transport reports: %s", failure.Event().Text), true
+}
+
+// showsLoss reports whether an error of the leader's transport shows that a request did not arrive. A call also times out
+// if it is not answered, or if its response is lost.
+func (v *linkView) showsLoss(failure Proof) bool {
+	text := failure.Event().Text
+	return !v.pat.MayUseCalls || errclass.Trouble(text) != raftdiag.TimedOut || strings.Contains(text, "dial")
+}
+
+// findLogGrowth returns a row that shows the voter's log grown past the head within the leader's term.
+func (v *linkView) findLogGrowth() Proof {
+	if v.f == nil {
+		return Proof{}
+	}
+	k := slices.IndexFunc(v.f.roles, func(r RoleStep) bool { return r.Term == v.term })
+	if k < 0 {
+		return Proof{}
+	}
+
+	begin := int(v.f.roles[k].At)
+	if before, _ := v.f.LastAt(begin); before >= v.p.HeadLast {
+		return Proof{}
+	}
+	for _, s := range stepsBetween(v.f.lasts, begin-1, v.f.hi) {
+		role, _ := v.f.RoleAt(int(s.At) + 1)
+		isResponse := v.f.rec(int(s.At)).isMessage() // the exchanges have those, with their outcomes
+		if s.Value >= v.p.HeadLast && !isResponse && role.Term == v.term && role.Role != raftdiag.Leader {
+			return Proof{v.f, int(s.At)}
+		}
+	}
+	return Proof{}
+}
+
+func (v *linkView) weighUnreceived() Stage {
+	n := v.p.Node
+	if why := v.explainShortLog(); why != "" {
+		if v.l != nil && v.isHeadOverdue() && !v.f.endsWithExit() {
+			v.p.Quiet = v.f.End()
+		}
+		return v.endsTooSoon(n, "%s", why)
+	}
+
+	// Undelivered heartbeats that follow the head count as missing receipts too.
+	missing := len(v.lines[Sent])
+	beats := v.t.Pair(Channel{v.leader, n, raftdiag.MsgHeartbeat})
+	k, _ := slices.BinarySearch(beats.Sends, int32(v.p.Head.I))
+	for ; k < len(beats.Sends) && int(beats.Sends[k]) < v.hi && beats.ReceiveOf[k] < 0; k++ {
+		missing++
+	}
+	if lo, hi := v.t.expectedReceiveRange(v.leader, n, v.p.Head.I, v.p.Head.I); v.mayLackLines(v.f, lo, hi, missing) {
+		return v.lacksLines(v.f, "its arrival")
+	}
+
+	by := v.f.End()
+	if at := v.lastHeard(); at >= 0 {
+		by.I = at
+	}
+	return brokenStage(by, "node %s's log continues without showing the append", n)
+}
+
+// lastHeard returns the position of the voter's last message from the leader in its term, or -1.
+func (v *linkView) lastHeard() int {
+	at := -1
+	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+		if positions := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, mt})); len(positions) > 0 {
+			at = max(at, int(positions[len(positions)-1]))
+		}
+	}
+	return at
+}
+
+// explainShortLog says why the voter's log may not span the time at which the head would have arrived. It is empty if it does.
+func (v *linkView) explainShortLog() string {
+	n := v.p.Node
+	switch {
+	case v.l == nil:
+		return fmt.Sprintf("node %s's log was not provided", v.leader)
+	case !v.isHeadOverdue():
+		return "the leader's log ends too soon after the append"
+	case !v.beginsBeforeHead():
+		return fmt.Sprintf("node %s's log may begin after the append", n)
+	case v.f.IsOfCalls() && v.f.End().Time() < v.p.Head.Time():
+		return fmt.Sprintf("node %s's trace ends before the append", n)
+	}
+
+	from := v.lastHeard()
+	if from < 0 {
+		from = v.findVote()
+	}
+
+	run := v.f.Incarnations[v.f.incarnationAt(max(from, v.f.lo))]
+	role, _ := v.f.RoleAt(run.End)
+	bothOutlastTerm := role.Term > v.term && v.l.Term() > v.term
+	if v.pat.Complete || v.pat.Whole || bothOutlastTerm || v.countDelivered(v.p.Head.I, v.f.lo) >= v.pat.Rounds {
+		return ""
+	}
+
+	switch {
+	case from < 0:
+		return fmt.Sprintf("node %s's log shows no message from the leader in term %d", n, v.term)
+	case !v.isOverdue(v.f, from, v.f.hi) && !v.goesOn(v.f, from) || v.f.endedIdle(from):
+		return fmt.Sprintf("node %s's log ends too soon after its last message from the leader", n)
+	}
+	return ""
+}
+
+// countDelivered counts the leader's appends and heartbeats that were sent after one position and received after another.
+func (v *linkView) countDelivered(sentAfter, receivedAfter int) (n int) {
+	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
+		p := v.t.Pair(Channel{v.leader, v.p.Node, mt})
+		for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > sentAfter; k-- {
+			if j := p.ReceiveOf[k]; j >= 0 && int(p.Receives[j]) > receivedAfter {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// findVote returns the position at which the voter voted for the leader or entered its term, or -1.
+func (v *linkView) findVote() int {
+	for _, i := range v.ofTerm(v.f, v.f.Sends(Channel{v.p.Node, v.leader, raftdiag.MsgVoteResp})) {
+		if !v.f.rec(int(i)).isReject() {
+			return int(i)
+		}
+	}
+
+	for k, r := range v.f.roles {
+		if r.Term >= v.term && (k > 0 || r.Term > v.term) {
+			return int(r.At)
+		}
+	}
+	return -1
+}
+
+// beginsBeforeHead reports whether the voter's log starts before the head was sent: it shows an earlier append, term or
+// heartbeat, its own start, or its vote.
+func (v *linkView) beginsBeforeHead() bool {
+	f := v.f
+	hasEarlierTerm := len(f.roles) > 0 && f.roles[0].Term > 0 && f.roles[0].Term < v.term
+	hasVoted := slices.ContainsFunc(f.Sends(Channel{v.p.Node, v.leader, raftdiag.MsgVoteResp}), func(i int32) bool {
+		return f.rec(int(i)).hasTerm(v.term)
+	})
+	if hasEarlierTerm || hasVoted || f.kinds[raftdiag.Booted] > 0 {
+		return true
+	}
+
+	// A window of a trace begins with the voter's last index, and has every receipt of the appends that the leader repeats.
+	if last, ok := f.LastAt(f.hi); ok && last < v.p.HeadLast && f.Tracer() == "calltrace" && len(v.lines[Sent]) >= v.pat.Rounds {
+		return true
+	}
+
+	isEarlier := func(i int32) bool {
+		r := f.rec(int(i))
+		if f.IsOfCalls() && lastIndexCarried(r) == 0 { // a heartbeat, which hashicorp/raft answers even while its loop is blocked
+			return false
+		}
+		sent := v.sendOf(i)
+		return r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast || sent != absent && int(sent) < v.p.Head.I
+	}
+	if slices.ContainsFunc(v.ofTerm(f, f.Receives(v.there())), isEarlier) {
+		return true
+	}
+
+	// If more heartbeats arrived than were sent after the head, some predate it.
+	c := Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}
+	return len(v.ofTerm(f, f.Receives(c))) > len(positionsIn(v.l.Sends(c), v.p.Head.I, v.l.hi))
+}
+
+func (v *linkView) weighUnanswered() Stage {
+	n, receipt := v.p.Node, v.p.Receipt
+	isOverdue := v.isOverdue(v.f, receipt.I, v.f.hi) || v.goesOn(v.f, receipt.I) || v.pat.Complete || v.pat.Whole && v.l != nil && v.isHeadOverdue()
+
+	switch isStale := v.isStaleAppend(receipt.I); {
+	case !isOverdue:
+		return v.endsTooSoon(n, "node %s's log ends too soon after it received the append", n)
+	case v.mayLackLines(v.f, receipt.I, v.f.hi, len(v.lines[Received])):
+		return v.lacksLines(v.f, "a response")
+	case v.s.Until > 0 && (isStale || !v.staysInTerm(receipt.I)):
+		return untrustedStage("", "node %s left term %d before its response was due", n, v.term)
+	case isStale:
+		return brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
+	}
+	return brokenStage(receipt, "node %s received it and kept running, but sent no response", n)
+}
+
+// staysInTerm reports whether the voter stays in the leader's term after position i for long enough to respond: a quarter of an
+// election timeout is at least a heartbeat interval.
+func (v *linkView) staysInTerm(i int) bool {
+	end := v.f.hi
+	if k := slices.IndexFunc(v.f.roles, func(r RoleStep) bool { return r.Term > v.term }); k >= 0 {
+		end = int(v.f.roles[k].At) + 1
+	}
+	return 4*v.f.elapsed(i, end) > v.t.estimateElectionTimeout(v.l)
+}
+
+func (v *linkView) weighUnheard() Stage {
+	switch {
+	case !v.isHeadOverdue():
+		return v.endsTooSoon(v.leader, "the leader's log ends too soon after the append")
+	case v.mayLackLines(v.l, v.s.From, v.hi, max(len(v.lines[Answered]), len(v.lines[Sent]), 1)):
+		return v.lacksLines(v.l, "the response")
+	case v.ledger.Stages[Answered].IsPassed && !v.leaderLogCoversResponse():
+		return v.endsTooSoon(v.leader, "node %s's log may end before the response could arrive", v.leader)
+	}
+	return brokenStage(Proof{}, "no response to it from node %s arrived", v.p.Node)
+}
+
+// leaderLogCoversResponse reports whether the leader's log lasts long enough to show the voter's first response. It does if a later
+// message from the voter arrived, if the voter kept receiving the leader's logged messages for the patience, or if the
+// response promptly followed an append sent at least that long ago.
+func (v *linkView) leaderLogCoversResponse() bool {
+	first := int(v.lines[Answered][0])
+	if v.pat.Complete || v.pat.Whole || v.t.lastDeliveredSend(v.f, v.leader) > first {
+		return true
+	}
+	if v.f.Rounds(first, v.f.hi) >= v.pat.Rounds && v.countDelivered(v.lo, first) >= v.pat.Rounds {
+		return true
+	}
+	if !v.p.Receipt.OK() || v.isOverdue(v.f, v.p.Receipt.I, first) {
+		return false
+	}
+
+	p := v.t.Pair(Channel{v.leader, v.p.Node, v.f.rec(v.p.Receipt.I).mtype})
+	j, _ := slices.BinarySearch(p.Receives, int32(v.p.Receipt.I))
+	k := int(p.SendOf[j])
+	if k >= 0 && p.Vague(k) {
+		// The send is one of several identical ones. Assume the latest that leaves a send for each later receipt.
+		k = max(0, len(p.Sends)-(len(p.Receives)-j))
+	}
+	return k >= 0 && (v.until > v.hi || v.isOverdue(v.l, int(p.Sends[k]), v.hi) || v.goesOn(v.l, int(p.Sends[k])))
+}

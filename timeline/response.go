@@ -1,0 +1,148 @@
+package timeline
+
+import "github.com/raftdiag/raftdiag"
+
+// A reply of the Raft paper has a term and a flag, and no index. What it acknowledges follows from its request, which is an
+// earlier line of the same log:
+//
+//	node2.log  received AppendEntries prevLogIndex=10 entries=1    never answered
+//	node2.log  received AppendEntries prevLogIndex=10 entries=0
+//	node2.log  sent reply success=true                             acknowledges entry 10, and not 11
+
+// An outcome is what a response says of its append.
+type outcome uint8
+
+const (
+	noResponse outcome = iota
+	accepted
+	rejected
+	fallsShort     // it accepts, with an index or a term that is too low for the append
+	unknownOutcome // the flag is not logged, and the index does not give it away
+)
+
+// A response is the line of a MsgAppResp in one log.
+type response struct {
+	at      int32
+	outcome outcome
+
+	// isAmbiguous is set if it may belong to another append just as well. It then proves neither passage nor loss.
+	isAmbiguous bool
+}
+
+// isCertain reports whether there is a response, and it is that of its append.
+func (r response) isCertain() bool { return r.outcome != noResponse && !r.isAmbiguous }
+
+// pendingWindow is how many of the newest unanswered appends are compared with a response. It covers etcd's usual window of
+// appends in flight, and keeps the pairing linear.
+const pendingWindow = 256
+
+// pairResponses returns the response to each of some appends, and the responses that belong to none of them. The leader's
+// lane pairs its sends with its receipts (d is In), and a follower's the reverse. Equal values decide, and then the order: a
+// response belongs to the newest append that has none yet, since older ones may never get one.
+func (l *Lane) pairResponses(d Direction, appends, responses []int32) (paired, unpaired []response) {
+	paired = make([]response, len(appends))
+	var pending []int
+	rivals := map[int]int{} // for an append that is paired by order: the one that was pending just before it
+
+	next, previous := 0, int32(-1)
+	for _, at := range responses {
+		for ; next < len(appends) && appends[next] < at; next++ {
+			pending = append(pending, next)
+		}
+
+		r := l.rec(int(at))
+		found := response{at: at, outcome: l.outcomeOf(d, r)}
+		if len(pending) == 0 {
+			unpaired = append(unpaired, found)
+			continue
+		}
+
+		k, isByValue := l.findRequest(r, &found, appends, pending)
+		if k < 0 {
+			unpaired = append(unpaired, found)
+			continue
+		}
+		if !isByValue && k > 0 && appends[pending[k-1]] > previous {
+			rivals[pending[k]] = pending[k-1]
+		}
+
+		paired[pending[k]] = found
+		pending = append(pending[:k], pending[k+1:]...)
+		previous = at
+	}
+
+	// Of two appends that were pending together, only one has a response. That matters unless both carry entries.
+	for k, rival := range rivals {
+		if paired[rival].outcome == noResponse && !l.rec(int(appends[rival])).carriesEntries() {
+			paired[k].isAmbiguous = true
+		}
+	}
+	return paired, unpaired
+}
+
+// outcomeOf returns what the line of a response states. A log that marks some rejections marks all.
+func (l *Lane) outcomeOf(d Direction, r *record) outcome {
+	switch {
+	case r.isReject():
+		return rejected
+	case r.has(raftdiag.HasReject), l.rejected[d]:
+		return accepted
+	}
+	return unknownOutcome
+}
+
+// findRequest returns the index in pending of the append that r responds to, or -1, and refines the outcome in found.
+//
+// A rejection has the index at which its append starts, and an accept the index at which that ends.
+func (l *Lane) findRequest(r *record, found *response, appends []int32, pending []int) (k int, isByValue bool) {
+	newest := len(pending) - 1
+	if !r.has(raftdiag.HasIndex) {
+		return newest, false
+	}
+
+	search := func(fits func(*record) bool) int {
+		for k := newest; k >= 0 && k > newest-pendingWindow; k-- {
+			if a := l.rec(int(appends[pending[k]])); hasLastIndex(a) && fits(a) {
+				return k
+			}
+		}
+		return -1
+	}
+
+	if found.outcome != accepted {
+		if k := search(func(a *record) bool { return a.mtype == raftdiag.MsgApp && a.index() == r.index() }); k >= 0 {
+			return k, true
+		}
+	}
+	if found.outcome == rejected { // some programs put their own last index into a rejection
+		return newest, false
+	}
+
+	found.outcome = accepted
+	if k := search(func(a *record) bool { return lastIndexCarried(a) == r.index() }); k >= 0 {
+		return k, true
+	}
+
+	a := l.rec(int(appends[pending[newest]]))
+	switch {
+	case !hasLastIndex(a) || a.isUncounted():
+		return newest, false
+	case lastIndexCarried(a) > r.index():
+		found.outcome = fallsShort
+	}
+	return newest, true
+}
+
+// acknowledged returns the index up to which a response shows the follower's log to match. request may be nil.
+func (l *Lane) acknowledged(r response, request *record) (raftdiag.Index, bool) {
+	if r.outcome != accepted && r.outcome != fallsShort {
+		return 0, false
+	}
+	if line := l.rec(int(r.at)); line.has(raftdiag.HasIndex) {
+		return line.index(), true
+	}
+	if r.isAmbiguous || request == nil || !hasLastIndex(request) {
+		return 0, false
+	}
+	return lastIndexCarried(request), true
+}

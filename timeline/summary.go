@@ -1,0 +1,398 @@
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Ledgers returns the group's summary tables: message counts, leadership by term, each node's view of the voters, and clock
+// offsets.
+func (t *Timeline) Ledgers() raftdiag.Ledgers {
+	out := raftdiag.Ledgers{Pairs: t.pairRows(), Leadership: t.termRows(), Membership: t.memberRows()}
+	clocks := t.Clocks()
+	out.Clocks = make([]raftdiag.ClockRow, 0, len(clocks))
+	for _, c := range clocks {
+		out.Clocks = append(out.Clocks, c.reportRow())
+	}
+	return out
+}
+
+// anyType labels the row for messages of unknown type.
+const anyType = "any"
+
+// pairRows counts the messages of each channel. Lost counts proven losses, and Refused those with a transport error. A send
+// whose fate is unknown is Open, as is a response that a later one supersedes, since it may never have been sent.
+func (t *Timeline) pairRows() []raftdiag.PairRow {
+	channels := t.channels()
+	out := make([]raftdiag.PairRow, 0, len(channels))
+	ends := make([]raftdiag.Where, 0, 2*len(channels)) // one allocation for all First and Last pointers
+	fromTo := func(a *Lane, i int32, b *Lane, j int32) (from, to *raftdiag.Where) {
+		ends = append(ends, a.sourcePosition(i), b.sourcePosition(j))
+		return &ends[len(ends)-2], &ends[len(ends)-1]
+	}
+
+	for _, w := range t.nodePairsOf(channels) {
+		r := t.pairLink(w.from, w.to)
+		refused := int64(0)
+		from, to := w.from.String(), w.to.String()
+		for _, p := range r.pairings {
+			row := raftdiag.PairRow{From: from, To: to, Type: p.Channel.Type.String(), Sent: int64(len(p.Sends))}
+			if p.isComplete() {
+				row.Delivered = row.Sent
+			} else {
+				r.countFates(p, &row)
+			}
+
+			refused += row.Refused
+			switch {
+			case len(p.Sends) > 0 && len(p.Receives) > 0 && p.SendOf[0] < 0:
+				row.First, row.Last = fromTo(p.To, p.Receives[0], p.From, p.Sends[len(p.Sends)-1])
+			case len(p.Sends) > 0:
+				row.First, row.Last = fromTo(p.From, p.Sends[0], p.From, p.Sends[len(p.Sends)-1])
+			default:
+				row.First, row.Last = fromTo(p.To, p.Receives[0], p.To, p.Receives[len(p.Receives)-1])
+			}
+			out = append(out, row)
+		}
+
+		if r.from == nil {
+			continue
+		}
+
+		// Errors that belong to no message that the log shows.
+		if fails := r.from.failures[w.to]; int64(len(fails)) > refused {
+			out = append(out, raftdiag.PairRow{From: from, To: to, Type: anyType,
+				Refused: int64(len(fails)) - refused, First: wherePtr(r.from, fails[0]), Last: wherePtr(r.from, fails[len(fails)-1])})
+		}
+	}
+	return out
+}
+
+// countFates sums up the fates of a channel.
+func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
+	sends, receives := r.decideFates(p)
+	for _, v := range sends {
+		switch v.fate {
+		case delivered, duplicated, reordered:
+			row.Delivered++
+		case lost, notSent:
+			row.Lost++
+		default:
+			row.Open++
+		}
+		if v.reason == byTransport {
+			row.Refused++
+		}
+	}
+
+	for _, v := range receives {
+		if v.fate == unseenSend {
+			row.Delivered++ // it arrived, whether or not its send shows
+		}
+	}
+}
+
+func wherePtr(l *Lane, i int32) *raftdiag.Where {
+	return new(l.sourcePosition(i))
+}
+
+// sourcePosition returns the source and line number of event i.
+func (l *Lane) sourcePosition(i int32) raftdiag.Where {
+	return raftdiag.Where(l.Position(int(i)))
+}
+
+// A termSummary collects the election and leadership events of one term.
+type termSummary struct {
+	leader     raftdiag.NodeID
+	candidates []raftdiag.NodeID
+	grants     []nodePair // voter, candidate
+	refusals   []nodePair
+	tenures    []*Tenure
+	at         Proof
+}
+
+// termRows returns a row for each term with a campaign, a vote or a leader.
+func (t *Timeline) termRows() []raftdiag.TermRow {
+	summaries := map[raftdiag.Term]*termSummary{}
+	summaryOf := func(term raftdiag.Term, by Proof) *termSummary {
+		b := summaries[term]
+		if b == nil {
+			b = &termSummary{at: by}
+			summaries[term] = b
+		}
+		return b
+	}
+
+	for _, l := range t.Lanes {
+		for _, ten := range l.tenures {
+			b := summaryOf(ten.Term, Proof{l, ten.Begin})
+			b.leader = ten.Leader
+			b.tenures = append(b.tenures, ten)
+		}
+
+		for _, r := range l.roles {
+			if r.Role == raftdiag.Candidate {
+				appendUnlessLast(&summaryOf(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
+			}
+		}
+
+		for _, x := range [...]*traffic{&l.sends, &l.receives} {
+			for c, positions := range x.all() {
+				if c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgVoteResp {
+					l.recordVoteMessages(c, positions, summaryOf)
+				}
+			}
+		}
+		l.recordOwnVotes(summaryOf)
+	}
+
+	for _, claim := range t.Leaders() {
+		by := claim.By.Lane.firstFrom(claim)
+		if b := summaryOf(claim.Term, by); b.leader == 0 {
+			b.leader, b.at = claim.Leader, by
+		}
+	}
+
+	var terms []raftdiag.Term
+	for term := range summaries {
+		if term > 0 {
+			terms = append(terms, term)
+		}
+	}
+
+	slices.Sort(terms)
+	out := []raftdiag.TermRow{}
+	for _, term := range terms {
+		b := summaries[term]
+		row := raftdiag.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
+			Refusals: votesOf(b.refusals)}
+		if b.leader != 0 {
+			row.Leader = new(b.leader.String())
+			row.Ended = b.describeEnd(t)
+		}
+		if b.at.OK() {
+			row.At = wherePtr(b.at.Lane, int32(b.at.I))
+		}
+		out = append(out, row)
+	}
+	return out
+}
+
+// firstFrom returns the lane's first message from the claimed leader in that term, or claim.By if the claim is not based on
+// a message.
+func (l *Lane) firstFrom(claim Claim) Proof {
+	best := claim.By
+	if l.rec(best.I).kind != raftdiag.Received {
+		return best
+	}
+
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+		for _, i := range l.Receives(Channel{claim.Leader, l.Node, mt}) {
+			if int(i) >= best.I {
+				break
+			}
+			if l.rec(int(i)).hasTerm(claim.Term) {
+				best = Proof{l, int(i)}
+				break
+			}
+		}
+	}
+	return best
+}
+
+// recordVoteMessages adds the vote messages of one channel to the summaries of their terms.
+func (l *Lane) recordVoteMessages(c Channel, positions []int32, summaryOf func(raftdiag.Term, Proof) *termSummary) {
+	for _, i := range positions {
+		r := l.rec(int(i))
+		if !r.has(raftdiag.HasTerm) {
+			continue
+		}
+
+		b := summaryOf(r.term(), Proof{l, int(i)})
+		switch {
+		case c.Type == raftdiag.MsgVote:
+			appendUnlessLast(&b.candidates, c.From)
+		case !r.has(raftdiag.HasReject): // unknown whether the vote was granted
+		case r.isReject():
+			appendUnlessLast(&b.refusals, nodePair{c.From, c.To})
+		default:
+			appendUnlessLast(&b.grants, nodePair{c.From, c.To})
+		}
+	}
+}
+
+// recordOwnVotes records the votes in the node's own state lines.
+func (l *Lane) recordOwnVotes(summaryOf func(raftdiag.Term, Proof) *termSummary) {
+	for _, b := range l.voted {
+		if b.vote != l.Node {
+			appendUnlessLast(&summaryOf(b.term, Proof{l, int(b.at)}).grants, nodePair{l.Node, b.vote})
+		}
+	}
+}
+
+// appendUnlessLast appends v unless it equals the last element. Other duplicates are dropped when
+// the list is sorted.
+func appendUnlessLast[T comparable](list *[]T, v T) {
+	if n := len(*list); n == 0 || (*list)[n-1] != v {
+		*list = append(*list, v)
+	}
+}
+
+func sortedNodeNames(ids []raftdiag.NodeID) []string {
+	slices.Sort(ids)
+	ids = slices.Compact(ids)
+	if len(ids) > 0 && ids[0] == 0 {
+		ids = ids[1:]
+	}
+	return nodeNames(ids)
+}
+
+func nodeNames(ids []raftdiag.NodeID) []string {
+	out := make([]string, len(ids))
+	for i, n := range ids {
+		out[i] = n.String()
+	}
+	return out
+}
+
+func votesOf(ways []nodePair) []string {
+	slices.SortFunc(ways, func(a, b nodePair) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.from, b.from)) })
+	ways = slices.Compact(ways)
+	out := make([]string, len(ways))
+	for i, w := range ways {
+		out[i] = w.from.String() + " for " + w.to.String()
+	}
+	return out
+}
+
+// describeEnd describes how the term's leadership ended, according to the leader's own log.
+func (b *termSummary) describeEnd(t *Timeline) string {
+	if len(b.tenures) == 0 {
+		if t.Lane(b.leader) == nil {
+			return fmt.Sprintf("unknown: node %s's log was not provided", b.leader)
+		}
+		return fmt.Sprintf("unknown: node %s's log does not show it as leader", b.leader)
+	}
+
+	if len(b.tenures) > 1 && b.tenures[0].Leader != b.tenures[len(b.tenures)-1].Leader {
+		return "two nodes led"
+	}
+
+	ten := b.tenures[len(b.tenures)-1]
+	l := ten.Lane
+	if to := l.transferee(ten); to != 0 && ten.Ended != "log end" {
+		return "transfer to " + to.String()
+	}
+
+	switch ten.Ended {
+	case "file":
+		return "log ends"
+	case "log end":
+		if exit, ok := l.Exit(); ok {
+			return l.rec(exit.I).kind.String()
+		}
+		return "log ends"
+	case "term":
+		term := raftdiag.Term(0)
+		if role, ok := l.RoleAt(ten.EndedBy.I + 1); ok {
+			term = role.Term
+		}
+		if from := l.raisedBy(ten.EndedBy.I, term); from != 0 {
+			return fmt.Sprintf("higher term %d from %s", term, from)
+		}
+		return fmt.Sprintf("higher term %d", term)
+	case "boot", "fall":
+		return "restart"
+	}
+	return ten.Ended
+}
+
+// transferee returns the recipient of a MsgTimeoutNow sent shortly before the end of the tenure, or 0.
+func (l *Lane) transferee(ten *Tenure) raftdiag.NodeID {
+	var to raftdiag.NodeID
+	at := -1
+	for c, positions := range l.sends.all() {
+		if c.Type != raftdiag.MsgTimeoutNow {
+			continue
+		}
+		if in := positionsIn(positions, ten.Begin, ten.End); len(in) > 0 && int(in[len(in)-1]) > at {
+			at, to = int(in[len(in)-1]), c.To
+		}
+	}
+
+	if at < 0 || l.Rounds(at, ten.End) > 10 {
+		return 0
+	}
+	return to
+}
+
+// raisedBy returns the sender of the last message of term received at or shortly before position i, or 0.
+func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
+	for k := min(i, l.hi-1); k >= l.lo && k > i-4*blockRows; k-- {
+		if r := l.rec(k); r.shows(raftdiag.Received, raftdiag.HasTerm) && r.term() == term && r.mtype.IsNetwork() {
+			return l.store.nodes.list[r.from]
+		}
+	}
+	return 0
+}
+
+// memberRows returns each node's view of the voters, based only on its own log.
+func (t *Timeline) memberRows() []raftdiag.MemberRow {
+	out := make([]raftdiag.MemberRow, 0, len(t.Lanes))
+	for k, l := range t.Lanes {
+		v, ok := l.configAt(l.hi)
+		if !ok {
+			if v, ok = votersByCampaign(t.Lanes[k : k+1]); ok {
+				v.At = l.lastVoteRequest()
+			}
+		}
+
+		if !ok {
+			v, ok = l.progressVoters(l.hi)
+		}
+		if !ok {
+			v = l.knownNodes()
+		}
+
+		row := raftdiag.MemberRow{Node: l.Node.String(), Voters: nodeNames(v.All()), From: v.From}
+		if v.At.OK() {
+			row.At = wherePtr(v.At.Lane, int32(v.At.I))
+		}
+		out = append(out, row)
+	}
+	return out
+}
+
+// lastVoteRequest returns the last vote request that the lane's node sent.
+func (l *Lane) lastVoteRequest() Proof {
+	p := Proof{}
+	for c, positions := range l.sends.all() {
+		if isVoteRequest(c.Type) && c.From == l.Node {
+			if i := int(positions[len(positions)-1]); !p.OK() || i > p.I {
+				p = Proof{l, i}
+			}
+		}
+	}
+	return p
+}
+
+// knownNodes returns the lane's own node and those that it exchanges messages with.
+func (l *Lane) knownNodes() Voters {
+	v := Voters{Incoming: append(make([]raftdiag.NodeID, 0, 1+2*len(l.sends.channels)+2*len(l.receives.channels)), l.Node), From: "seen"}
+	for _, x := range [...]*traffic{&l.sends, &l.receives} {
+		for _, c := range x.channels {
+			for _, n := range []raftdiag.NodeID{c.From, c.To} {
+				if n != 0 && c.Type.IsNetwork() {
+					v.Incoming = append(v.Incoming, n)
+				}
+			}
+		}
+	}
+
+	slices.Sort(v.Incoming)
+	v.Incoming = slices.Compact(v.Incoming)
+	return v
+}
