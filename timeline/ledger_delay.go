@@ -167,6 +167,9 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 	isLossless := max(lostThere, lostBack) < v.pat.Rounds
 	isRepeated := slices.ContainsFunc(v.listCarriers(), func(i int32) bool { return v.isOverdue(v.f, accept, int(i)) })
 
+	// A response that only waits for a slow leader brings resends too.
+	isUnheard := lostBack > 0 || 2*len(v.lines[Heard]) <= len(v.lines[Answered])
+
 	switch short, failure := v.listShort(Answered, accept), v.findSendError(accept); {
 	case len(short) >= v.pat.Rounds && !isPrompt:
 		if arrived := v.listShort(Heard, end); len(arrived) > 0 {
@@ -193,7 +196,7 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 			return Answered, brokenStage(p.Receipt, "node %s received it but responded late", n)
 		}
 
-	case isRepeated && lostBack > 0: // a response that waits for a slow leader brings resends too
+	case isRepeated && isUnheard:
 		return Heard, brokenStage(p.Reply, "node %s responded, but the leader kept resending it", n)
 	case v.missesFirst(sends):
 		return Received, brokenStage(head, "the first append that carries it did not arrive, but the leader's later messages did")
