@@ -84,7 +84,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		out.AppendsHeld = min(out.AppendsHeld, max(0, *out.AppendsSent-*out.AppendsReceived))
 	}
 
-	if p.Ledger != nil && p.Ledger.hasHeartbeatAppends {
+	if p.Ledger != nil && p.Ledger.hasHeartbeatAppends && out.AppendsHeld+out.ResponsesHeld == 0 {
 		out.WithEntries = p.Ledger.countExchanges(out)
 	}
 

@@ -84,8 +84,8 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 func markSilentMembers(g *raftdiag.Group) {
 	for _, e := range g.Episodes {
 		for _, f := range e.Followers {
-			if m := g.Members.Find(f.Node); f.IsSilent && e.IsOngoing() && m != nil && m.Status == raftdiag.MemberRunning {
-				m.Status = raftdiag.MemberUnreachable
+			if f.IsSilent && e.IsOngoing() && g.Members.StatusOf(f.Node) == raftdiag.MemberRunning {
+				g.Members.Find(f.Node).Status = raftdiag.MemberUnreachable
 			}
 		}
 	}

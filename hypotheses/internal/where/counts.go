@@ -135,7 +135,7 @@ func (c count) outOf(all count, messageType string) fact {
 // Where heartbeats are appends, the rows count only those with entries.
 
 func appendsSent(t *raftdiag.Traffic) *int {
-	if t.WithEntries != nil && t.AppendsHeld == 0 {
+	if t.WithEntries != nil {
 		return t.WithEntries.Sent
 	}
 	return without(t.AppendsSent, t.AppendsHeld)
@@ -149,7 +149,7 @@ func appendsReceived(t *raftdiag.Traffic) *int {
 }
 
 func responsesSent(t *raftdiag.Traffic) *int {
-	if t.WithEntries != nil && t.ResponsesHeld == 0 {
+	if t.WithEntries != nil {
 		return t.WithEntries.Answered
 	}
 	return without(t.ResponsesSent, t.ResponsesHeld)

@@ -6,9 +6,11 @@
 //	h4_quorum.go           H4: no majority is running, or responses arrive and the leader counts no majority
 //	h5_commit_advance.go   H5: the leader counts a majority, and its commit index stays below the entry
 //
-// A write passes a series of gates, and each gate belongs to one hypothesis. A [Path] says what became of it at each gate, and
-// [Path.Decide] gives the rows, the failure point and the open points (path.go, hypothesis.go). Who is running is decided
-// before messages are followed, and the first break on the path leads.
+// Each of these files has the predicate of its hypothesis on a [timeline.Ledger], example lines, and its row.
+//
+// A write passes a series of gates, and each gate belongs to one hypothesis.
+// A [Path] says what became of it at each gate, and [Path.Decide] gives the rows, the failure point and the open points (path.go,
+// hypothesis.go). Who is running is decided before messages are followed, and the first break on the path leads.
 //
 // Each kind of input only fills a Path:
 //

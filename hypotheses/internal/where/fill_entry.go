@@ -29,7 +29,7 @@ func (e *Entry) Locate() (Ruling, []*timeline.Place) {
 		p.why = noLog + ", and the voters are not logged"
 	case !hasLog && !e.Stall.Open:
 		p.why = noLog
-	case hasLog && len(e.Places) == 1 && e.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgApp) > 0 && !e.Voters.Printed():
+	case e.hidesFollowers():
 		p.why, p.ask = "the leader's appends are logged without their recipient", "log the sender and the recipient of each message"
 	case absent != nil: // voters that do not run decide the question, wherever the messages to them stop
 		p = &Path{isStated: true, why: why}
@@ -45,6 +45,11 @@ func (e *Entry) Locate() (Ruling, []*timeline.Place) {
 		return r, nil
 	}
 	return r, e.StoppedAt(r.Gate)
+}
+
+// hidesFollowers reports whether the leader sends appends, and no line names a follower. It needs the leader's log or printed voters.
+func (e *Entry) hidesFollowers() bool {
+	return !e.Voters.Printed() && len(e.Places) == 1 && e.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgApp) > 0
 }
 
 // followMessages fills the gates with the votes of the voters.

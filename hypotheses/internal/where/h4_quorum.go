@@ -117,6 +117,8 @@ func (p *Path) describeQuorum() fact {
 	switch matched := p.voters().with("passed"); {
 	case p.isOfMinority:
 		return say("the other voters form a quorum")
+	case len(p.followers) == 0 && p.at(timeline.Matched) == unknown:
+		return reason("the voters are not logged")
 	case p.isQuorum(matched) && p.at(timeline.Matched) == unknown:
 		return p.describeMatched().before(", but no line shows that the leader counts them")
 	case p.isQuorum(matched):
