@@ -38,7 +38,7 @@
 //	tenure.go      the leader of each term
 //	voters.go      the voting membership
 //	clock.go       clock offsets ([Timeline.Clock])
-//	ledger.go      summary tables ([Timeline.Ledgers])
+//	summary.go     summary tables ([Timeline.Ledgers])
 //	links.go       the fates and the latency of each channel ([Timeline.Links])
 //	transcript.go  messages in causal order; proposals.go follows each entry
 //
@@ -46,6 +46,21 @@
 // names and addresses that are resolved later. They are kept per process, in a [Speaker]
 // (symptoms.go). Repeats in long logs are aggregated (fold.go, flapping.go).
 // The lines of openraft also update the state of each of its nodes (openraft.go).
+//
+// # The ledger
+//
+// A [Ledger] counts how far the appends with a stuck entry got on the link to one voter. It assumes no library.
+//
+//	demand.go          when a stall begins and ends ([Timeline.Stalls])
+//	response.go        pairs responses with their appends, within one log
+//	exchange.go        joins both logs: an append is sent, received, responded to, and its response received
+//	ledger_select.go   the exchanges that concern the entry; ledger_echo.go drops those that only follow from a break
+//	ledger_passage.go  a stage that has lines; handover.go tells a created message from a sent one
+//	ledger_trust.go    a stage that has none
+//	ledger_match.go    the leader's match index
+//	ledger_running.go  voters that are stopped or silent
+//	ledger_delay.go    an entry that committed late; ledger_transit.go measures round trips
+//	place.go           the released view of a ledger
 //
 // # Exact traces
 //
@@ -59,7 +74,7 @@
 // [Patience]. They are in this package because their names are released API.
 //
 //   - The gate at which an entry stopped, with a sentence for each [Mark]:
-//     [Timeline.Place], [Timeline.Trips] (gate*.go).
+//     [Timeline.Place], [Timeline.Trips].
 //   - Entries that do not commit: [Tenure.Stalls], [Stall.After], [Tenure.Behind],
 //     [Tenure.Unsent], [Timeline.Orphans], [Timeline.Replaced], [Timeline.CommittedLater],
 //     [Timeline.CommitLag], [Lane.Unanswered], [Lane.TimesOut].

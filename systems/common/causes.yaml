@@ -110,9 +110,9 @@
   class: hypothesis
   title: no majority is running, or the leader counts none
   doc: >-
-    No majority of the voters is running, or responses arrive and the leader counts no majority: they are rejections, or its
-    Progress does not move. Rejections that move Next back are normal repair. Without Progress, this holds if the leader resends
-    accepted entries. Learners do not count.
+    A majority of the voters has stopped or is silent, or responses arrive and the leader counts no majority: they are rejections,
+    or its match index does not move. Rejections that move the next index back are normal repair. If no match index is logged, this
+    holds if the leader resends accepted entries. Learners do not count.
   needs:
     - received MsgAppResp on the leader, with index and reject
     - Progress rows with matched
@@ -130,7 +130,8 @@
   title: the leader counts a majority, and its commit index does not advance
   doc: >-
     Match covers an entry of the leader's own term on a majority of the voters, of both halves in a joint configuration, and the
-    commit index stays below it. An entry of an older term waits legally, which the report notes.
+    commit index stays below it. An entry of an older term waits legally, which the report notes. If no match index is logged, H4
+    stays open, except on etcd's raft, on raft-rs and in a trace.
   needs:
     - Progress rows with matched, the leader's own too
     - the leader's last_index and commit
