@@ -165,6 +165,11 @@ func (v *linkView) weighStages() {
 	}
 	stages[Matched] = v.weighMatch()
 
+	// A response that is created and never sent still shows that its append arrived.
+	if answers := v.lines[Answered]; len(answers) > 0 && !v.p.Receipt.OK() {
+		stages[Received] = passedStage(Proof{v.f, int(answers[0])}, "node %s created a response to it", v.p.Node)
+	}
+
 	v.followPausedProbe()
 	v.findStrippedEntries()
 

@@ -163,8 +163,10 @@ func (v *linkView) isSilentSince(heard int) bool {
 		return false
 	}
 
-	if !v.l.sendsToSince(v.p.Node, heard) && len(v.p.Failures) == 0 {
-		return false // nothing was asked of it
+	// If no node can send, only a change of role would show a campaign.
+	isAsked := v.l.sendsToSince(v.p.Node, heard) || len(v.p.Failures) > 0
+	if !isAsked && v.f.Shows(raftdiag.RoleChanged)+v.f.Shows(raftdiag.State) == 0 {
+		return false
 	}
 
 	// A voter that blocks in its handler ends with the request.

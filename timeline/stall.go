@@ -21,7 +21,7 @@ type Patience struct {
 	MayUseCalls  bool // an append may be a call that waits for its response, as in the Raft paper
 
 	HasHeartbeatType bool // the library's heartbeats are not appends, whether or not the logs show them
-	CreatedOnly  bool // messages are logged when Raft creates them, and no line shows a send or a receipt
+	CreatedOnly      bool // messages are logged when Raft creates them, and no line shows a send or a receipt
 }
 
 // DefaultPatience is three rounds, or five seconds in a log without rounds.

@@ -9,6 +9,8 @@ import (
 
 // A walker holds the state of one pass over a lane.
 type walker struct {
+	isBeforeZero bool // the commit index is logged as -1
+
 	l     *Lane
 	inc   int
 	begin int // of the incarnation
@@ -173,7 +175,19 @@ func (w *walker) noteRestart(i int) {
 // value of an incarnation counts even if it is 0.
 func (w *walker) noteCommit(i int, v raftdiag.Index) {
 	appendRise(&w.l.commits, &w.commit, w.begin, i, v)
+
+	// In a log that starts at 0, the step from -1 to 0 commits the first entry.
+	switch r := w.l.rec(i); {
+	case v > 0:
+		w.isBeforeZero = false
+	case r.has(raftdiag.InferredCommit):
+		w.isBeforeZero = w.commit == 0 && len(stepsBetween(w.l.commits, w.begin-1, i+1)) == 1
+	case w.isBeforeZero:
+		w.l.commits = append(w.l.commits, Step{int32(i), 0})
+		w.isBeforeZero = false
+	}
 }
+
 func (w *walker) noteLastIndex(i int, v raftdiag.Index) {
 	appendRise(&w.l.lasts, &w.last, w.begin, i, v)
 }

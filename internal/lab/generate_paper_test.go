@@ -28,6 +28,10 @@ func TestGeneratedPaperRegressions(t *testing.T) {
 		1378: "ignored accepts for a while, with the match index logged on change",
 		2436: "lost entries to one follower, which rejects the appends that follow them",
 		2478: "equal responses after some were lost",
+
+		700026: "a healthy cluster whose first entry has index 0",
+		700212: "killed followers, and a leader that sends nothing",
+		700774: "no node sends anything, and roles are not logged",
 	} {
 		run, r := analyzePaper(t, seed)
 		truth := run.Truth()

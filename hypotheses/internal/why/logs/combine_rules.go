@@ -22,7 +22,8 @@ func replaceBlockedStalls(c *combiner, r *result) bool {
 	isBlocked := func(o *result) bool {
 		// If the freeze also delayed the leader's rows, one term may appear as two tenures.
 		isSameLeadership := o.Stall != nil && o.Stall.Tenure.Lane == f.Tenure.Lane && o.Stall.Tenure.Term == f.Tenure.Term
-		return isSameLeadership && f.Covers(o.Stall.From)
+		lacksVoters := len(o.Causes) > 0 && o.Causes[0].Name == causes.DeadVoters
+		return isSameLeadership && f.Covers(o.Stall.From) && !lacksVoters
 	}
 
 	if slices.ContainsFunc(c.results, func(o *result) bool { return o.IsStuck && o.term() == f.Tenure.Term && !isBlocked(o) }) {
