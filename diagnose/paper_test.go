@@ -138,6 +138,8 @@ func TestPaperRaft(t *testing.T) {
 			[]string{"DOWN H3", "received 0 of 80 AppendEntries, excluding heartbeats", "Other messages on the same links arrive"}, nil},
 		"entries get no reply": {newPaperLog().stall(2, true).String(),
 			[]string{"DOWN H2", "receive the new entries", "sent 0 AppendEntriesReply, excluding heartbeats"}, []string{"created", "stopped logging"}},
+		"nothing gets a reply": {newPaperLog().stall(2, false).String(),
+			[]string{"DOWN H2", "the handler is not called"}, []string{"stopped logging"}},
 		"their replies are lost": {newPaperLog().stall(3, true).String(),
 			[]string{"DOWN H3", "AppendEntriesReply from nodes 2 and 3"}, nil},
 		"accepted entries are sent again": {newPaperLog().stall(4, false).String(),

@@ -132,9 +132,6 @@ func (v *linkView) dropSettled(list []exchange) []exchange {
 
 	// A short silence after a long series of responses is a burst that is still in flight, or the teardown.
 	isRetried = isRetried && 2*v.l.elapsed(at, v.until) >= v.l.elapsed(int(list[0].sent), at)
-
-	// A voter that has moved on to a later term owes no response. That election follows from the earlier ones.
-	isRetried = isRetried && (later[0].received == absent || !v.isStaleAppend(int(later[0].received)))
 	if isAbandoned || isRetried {
 		return later
 	}

@@ -475,6 +475,8 @@ func (v *linkView) weighUnanswered() Stage {
 		return v.lacksLines(v.f, "a response")
 	case v.s.Until > 0 && (isStale || !v.staysInTerm(receipt.I)):
 		return untrustedStage("", "node %s left term %d before its response was due", n, v.term)
+	case isStale && len(keep(v.all, func(x *exchange) bool { return int(x.sent) > v.s.From && x.outcome() == rejected })) >= v.pat.Rounds:
+		return untrustedStage("", "node %s rejected the appends until it left term %d", n, v.term)
 	case isStale:
 		return brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
 	}

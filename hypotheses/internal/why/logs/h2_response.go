@@ -173,6 +173,11 @@ func (v *silentVoter) isLoopSilent() bool {
 			return false
 		}
 	}
+
+	// Where responses are all that a follower sends, their absence is H2 itself, and no sign of a cause.
+	if v.in.isOwnRaft() {
+		return f.Shows(raftdiag.State) >= 3*manyRounds*v.in.patience.Rounds // it logs its state on a timer
+	}
 	return f.Shows(raftdiag.State)+f.Shows(raftdiag.Ready)+f.Shows(raftdiag.Sent) > 0
 }
 
