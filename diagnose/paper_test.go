@@ -128,6 +128,20 @@ func TestPaperRaft(t *testing.T) {
 	counted.log(1, "progress", "peer=2 match_index=6 next_index=7")
 	counted.beat(40)
 
+	// The reply to a heartbeat arrives only after the next heartbeat's, and after an append with entries.
+	overtaken := newPaperLog().stall(3, true)
+	heartbeat, reply := "prev_log_index=5 entries=0 leader_commit=5", "success=true"
+	overtaken.pass(2, 3, "AppendEntries", heartbeat, reply)
+	overtaken.pass(2, 4, "AppendEntries", heartbeat, reply)
+	overtaken.broadcast(overtaken.commit, 3)
+	overtaken.log(1, "received message", "type=AppendEntriesReply peer=2 term=1 success=true")
+
+	// The election takes so long that the leader's log ends before a running follower would have campaigned.
+	failing := newPaperLog().stall(1, false)
+	failing.log(1, "failed to send message", "peer=2 error=EOF")
+	failing.log(1, "failed to send message", "peer=3 error=EOF")
+	slowElection := strings.Replace(failing.String(), "T10:00:00.00001Z", "T09:59:57Z", 1)
+
 	for name, c := range map[string]struct {
 		log        string
 		says, lack []string
@@ -142,6 +156,8 @@ func TestPaperRaft(t *testing.T) {
 			[]string{"DOWN H2", "the handler is not called"}, []string{"stopped logging"}},
 		"their replies are lost": {newPaperLog().stall(3, true).String(),
 			[]string{"DOWN H3", "AppendEntriesReply from nodes 2 and 3"}, nil},
+		"a late reply to a heartbeat is not theirs": {overtaken.String(),
+			[]string{"DOWN H3"}, nil},
 		"accepted entries are sent again": {newPaperLog().stall(4, false).String(),
 			[]string{"DOWN H4", "sets matchIndex"}, []string{"configuration"}},
 		"no match index is logged": {newPaperLog().idle(true).String(),
@@ -150,6 +166,8 @@ func TestPaperRaft(t *testing.T) {
 			[]string{"DOWN H5", "runs its commit rule"}, nil},
 		"the followers are killed": {newPaperLog().stall(1, false).String(),
 			[]string{"DOWN H4", "Likely cause: nodes 2 and 3 are stopped, paused or blocked", "were not cut short"}, []string{"are down"}},
+		"they may be killed, and sends fail": {slowElection,
+			[]string{"DOWN H3 or H4"}, nil},
 		"receipts are never logged": {cut(newPaperLog().stall(2, true).String(), `^.*received message.*\n`),
 			[]string{"Next step: on nodes 2 and 3, log each received AppendEntries."}, []string{"✗"}},
 		"a rejection is named after its outcome": {

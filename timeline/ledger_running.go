@@ -146,20 +146,26 @@ func (v *linkView) findSilence() {
 	if stages[Sent].IsBroken() && !p.Head.OK() && !v.l.sendsToSince(p.Node, v.s.From) {
 		stages[Sent] = v.endsTooSoon(p.Node, "the leader sends node %s nothing after that node's log ends", p.Node)
 	}
+
+	// The leader's transport reports the same errors for a process that has ended.
+	if by := stages[Received].By; stages[Received].IsBroken() && by.Lane == v.l && by.Event().Kind == raftdiag.SendFailed && !p.Refused {
+		stages[Received] = v.endsTooSoon(p.Node, "node %s's log ends as the leader's sends to it begin to fail", p.Node)
+	}
 	if !stages[Sent].IsBroken() && !stages[Received].IsBroken() {
 		p.EndsEarly, p.Quiet = true, v.f.End()
 	}
 }
 
 // silentTimeouts is for how many election timeouts the leader's log must outlast a silent voter's. A randomised timeout is up to
-// twice the shortest.
+// twice the shortest. The third allows for a busy machine, and is only needed for timeouts below minOverdue.
 const silentTimeouts = 3
 
 // isSilentSince reports whether the voter's log ends with its last message to the leader, which is at position heard, and the
 // leader's goes on for so long that a running voter would have logged a campaign.
 func (v *linkView) isSilentSince(heard int) bool {
 	timeout := v.t.estimateElectionTimeout(v.l)
-	if heard < 0 || timeout == 0 || !v.l.Outlasts(heard, silentTimeouts*timeout) || v.lacksLastSends() {
+	wait := max((silentTimeouts-1)*timeout, silentTimeouts*min(timeout, minOverdue))
+	if heard < 0 || timeout == 0 || !v.l.Outlasts(heard, wait) || v.lacksLastSends() {
 		return false
 	}
 

@@ -42,9 +42,9 @@ const pendingWindow = 256
 func (l *Lane) pairResponses(d Direction, appends, responses []int32) (paired, unpaired []response) {
 	paired = make([]response, len(appends))
 	var pending []int
-	rivals := map[int]int{} // for an append that is paired by order: the one that was pending just before it
+	isByOrder := make([]bool, len(appends))
 
-	next, previous := 0, int32(-1)
+	next := 0
 	for _, at := range responses {
 		for ; next < len(appends) && appends[next] < at; next++ {
 			pending = append(pending, next)
@@ -62,22 +62,35 @@ func (l *Lane) pairResponses(d Direction, appends, responses []int32) (paired, u
 			unpaired = append(unpaired, found)
 			continue
 		}
-		if !isByValue && k > 0 && appends[pending[k-1]] > previous {
-			rivals[pending[k]] = pending[k-1]
-		}
 
-		paired[pending[k]] = found
+		paired[pending[k]], isByOrder[pending[k]] = found, !isByValue
 		pending = append(pending[:k], pending[k+1:]...)
-		previous = at
 	}
 
-	// Of two appends that were pending together, only one has a response. That matters unless both carry entries.
-	for k, rival := range rivals {
-		if paired[rival].outcome == noResponse && !l.rec(int(appends[rival])).carriesEntries() {
+	l.markAmbiguous(appends, paired, isByOrder)
+	return paired, unpaired
+}
+
+// mostOvertaken is how many later appends a leader may send before the response to a heartbeat arrives, as on a busy machine.
+const mostOvertaken = 8
+
+// markAmbiguous marks the responses that only their order ties to an append with entries, and that may just as well be the missing
+// response to an earlier heartbeat. Each such heartbeat accounts for one.
+func (l *Lane) markAmbiguous(appends []int32, paired []response, isByOrder []bool) {
+	var unanswered []int
+	for k, i := range appends {
+		for len(unanswered) > 0 && k-unanswered[0] > mostOvertaken {
+			unanswered = unanswered[1:]
+		}
+
+		switch r := l.rec(int(i)); {
+		case paired[k].outcome == noResponse && !r.carriesEntries():
+			unanswered = append(unanswered, k)
+		case isByOrder[k] && !r.isEmptyAppend() && len(unanswered) > 0:
 			paired[k].isAmbiguous = true
+			unanswered = unanswered[1:]
 		}
 	}
-	return paired, unpaired
 }
 
 // outcomeOf returns what the line of a response states. A log that marks some rejections marks all.
