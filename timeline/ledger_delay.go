@@ -84,10 +84,14 @@ func (v *linkView) listCarriers() (receipts []int32) {
 	return receipts
 }
 
-// searchesBefore reports whether the leader was still moving back through the voter's log before the send at a position. It
-// cannot send the entry until that ends.
+// searchesBefore reports whether the leader was still moving back through the voter's log, or sending it earlier entries,
+// before the send at a position. It cannot send the entry until that ends.
 func (v *linkView) searchesBefore(send int32) bool {
 	probes := keep(v.all, func(x *exchange) bool { return int(x.sent) >= v.s.From && x.sent <= send && x.start() >= 0 })
+	if len(keep(probes, (*exchange).isFull)) > v.pat.Rounds {
+		return true
+	}
+
 	steps := 0
 	for k := 1; k < len(probes); k++ {
 		if probes[k].start() < probes[k-1].start() && probes[k-1].start() < int64(v.s.Index) {

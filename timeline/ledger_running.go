@@ -132,7 +132,7 @@ func (v *linkView) findSilence() {
 
 	heard := v.l.lastReceiptFrom(p.Node)
 	loggedHeartbeats := len(v.f.rounds[heardRound]) > 0 && (!v.pat.HasHeartbeatType || v.f.Prints(In, raftdiag.MsgHeartbeat) > 0)
-	if loggedHeartbeats && v.isSilentSince(heard) {
+	if loggedHeartbeats && v.f.Term() <= v.term && v.isSilentSince(heard) { // it may have gone on under a later leader
 		v.ledger.Silent = v.f.End()
 	}
 

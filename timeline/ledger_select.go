@@ -62,8 +62,10 @@ func (v *linkView) lowerBound() raftdiag.Index {
 		return 0 // the voter never responded, so the leader still waits for its first append
 	}
 
-	// A leader that catches the voter up with committed entries waits for its response before it sends more.
-	if sends := positionsIn(v.l.Sends(v.there()), v.lo, v.hi); len(sends) > 0 && len(v.l.Receives(v.back())) == 0 {
+	// A leader that catches the voter up with committed entries waits for its accept before it sends more.
+	responses := positionsIn(v.l.Receives(v.back()), v.l.lo, v.hi)
+	awaitsAccept := len(responses) == 0 || v.l.rec(int(responses[len(responses)-1])).isReject()
+	if sends := positionsIn(v.l.Sends(v.there()), v.lo, v.hi); len(sends) > 0 && awaitsAccept {
 		at := int(sends[len(sends)-1])
 		commit, _ := v.l.CommitAt(at + 1)
 		if r := v.l.rec(at); r.carriesEntries() && r.has(raftdiag.HasIndex) && lastIndexCarried(r) <= commit {

@@ -214,7 +214,7 @@ func (v *linkView) weighUnsent() Stage {
 	case !v.showsEntryCreation():
 		return untrustedStage(fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended").
 			asking(v.leader, "add the earlier part of the log of {node}")
-	case v.until > v.hi && !v.isDeposedAfter(s.From):
+	case v.until > v.hi && (!v.isDeposedAfter(s.From) || v.mayHaveSteppedDown()):
 		return untrustedStage("", "node %s lost its leadership before the append was due", v.leader)
 	case v.mayLackLines(v.l, s.From, v.hi, v.countExpectedAppends(v.hi)):
 		return v.lacksLines(v.l, "an append")
@@ -225,6 +225,18 @@ func (v *linkView) weighUnsent() Stage {
 		by = r // a Ready row states its number of messages
 	}
 	return brokenStage(by, "the leader sends node %s no append that covers entry %d", v.p.Node, max(v.match.Index+1, s.Index))
+}
+
+// mayHaveSteppedDown reports whether the leader would not log that it steps down, and takes no proposal after its heartbeats end.
+func (v *linkView) mayHaveSteppedDown() bool {
+	l := v.l
+	if l.Count(raftdiag.Sent, v.s.From, v.hi) > 0 || l.Shows(raftdiag.RoleChanged)+l.Shows(raftdiag.State) > 0 {
+		return false
+	}
+
+	sent, _ := l.Last(raftdiag.Sent, v.s.From)
+	proposal, _ := neighbours([][]int32{l.byKind[raftdiag.Proposing], l.byKind[raftdiag.Proposed]}, v.hi-1, v.s.From, v.hi)
+	return l.elapsed(sent.I, proposal+1) <= l.heartbeatInterval()
 }
 
 // countExpectedAppends counts the appends that the leader should have logged between the start of the stall and position end:

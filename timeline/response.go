@@ -79,7 +79,7 @@ const mostOvertaken = 8
 func (l *Lane) markAmbiguous(appends []int32, paired []response, isByOrder []bool) {
 	var unanswered []int
 	for k, i := range appends {
-		for len(unanswered) > 0 && k-unanswered[0] > mostOvertaken {
+		for len(unanswered) > 0 && (k-unanswered[0] > mostOvertaken || l.elapsed(int(appends[unanswered[0]]), int(i)+1) > minOverdue) {
 			unanswered = unanswered[1:]
 		}
 

@@ -45,7 +45,7 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 	}
 
 	// If entries are logged, Stalls covers them. Only proposals that never become entries remain to be checked here.
-	logsEntries := l.kinds[raftdiag.LogRow]+l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0
+	logsEntries := l.logsEntries()
 	var out []Unsent
 	proposals := ten.listProposals()
 	for len(proposals) > 0 {
@@ -78,6 +78,11 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 		}
 	}
 	return out
+}
+
+// logsEntries reports whether the lane would show each entry that the node appends.
+func (l *Lane) logsEntries() bool {
+	return l.kinds[raftdiag.LogRow]+l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0
 }
 
 // listProposals returns the sorted positions at which the leader receives a proposal from a client or a follower.

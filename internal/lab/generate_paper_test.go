@@ -32,6 +32,10 @@ func TestGeneratedPaperRegressions(t *testing.T) {
 		700026: "a healthy cluster whose first entry has index 0",
 		700212: "killed followers, and a leader that sends nothing",
 		700774: "no node sends anything, and roles are not logged",
+		800384: "a new leader whose followers reject the entries before the stuck one",
+		800447: "lost replies, long after some empty appends got none",
+		800666: "an entry that is sent late because earlier ones are sent again",
+		800923: "a leader that steps down without a line, just after a proposal",
 	} {
 		run, r := analyzePaper(t, seed)
 		truth := run.Truth()

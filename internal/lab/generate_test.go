@@ -116,6 +116,8 @@ func TestGeneratedRegressions(t *testing.T) {
 		2198:   "empty appends that are held back, and hand-overs without an index",
 		2200:   "a paused probe whose rejection the leader never processes",
 		2253:   "a leader that sends nothing any more, and whose successor commits",
+		800117: "a proposal that never becomes an entry, just before its leader steps down",
+		800319: "followers that go on under a later leader",
 	} {
 		g, err := lab.Generate(t.Context(), seed)
 		if err != nil {
