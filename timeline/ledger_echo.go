@@ -39,6 +39,9 @@ func (v *linkView) dropEchoes(list []exchange, has raftdiag.Index) []exchange {
 		if v.match.Index > 0 {
 			lowest = max(lowest, int64(has))
 		}
+		if v.match.Index > 0 && v.losesLines() { // the usable appends may be among the missing lines
+			lowest = int64(has)
+		}
 	}
 
 	list = v.dropRetriedRejections(list, lowest)
@@ -127,22 +130,33 @@ func (v *linkView) ignoresRejections(usable, full, rejections []exchange) bool {
 		return false
 	}
 
-	heard := keep(rejections, func(x *exchange) bool { return x.heard.isCertain() })
-	sent := keep(usable, func(x *exchange) bool { return x.sent != absent })
-	switch {
-	case v.l == nil:
-		return len(usable) > 0 && usable[len(usable)-1].received < rejections[0].received
-	case len(sent) == 0:
-		return len(heard) > 0 && v.p.Row.OK() && v.p.Row.Event().Progress.State == raftdiag.Replicate
-	}
-
 	// A voter that misses or ignores all appends with entries would not respond to a retry either.
 	hasResponse := func(x exchange) bool { return x.outcome() != noResponse }
 	missesAll := len(full) >= v.pat.Rounds && !slices.ContainsFunc(full, hasResponse)
 
+	heard := keep(rejections, func(x *exchange) bool { return x.heard.isCertain() })
+	sent := keep(usable, func(x *exchange) bool { return x.sent != absent })
+	switch {
+	case v.l == nil:
+		return len(usable) > 0 && usable[len(usable)-1].received < rejections[0].received && !missesAll
+	case len(sent) == 0:
+		keepsReplicating := len(heard) > 0 && v.p.Row.OK() && v.p.Row.Event().Progress.State == raftdiag.Replicate
+		return keepsReplicating && !v.mayIgnoreEntries(len(heard))
+	}
+
 	last := sent[len(sent)-1].sent
 	return len(heard) >= v.pat.Rounds && last < heard[0].heard.at && v.l.handOver(int(last), v.pat) != No && !missesAll
 }
+
+// mayIgnoreEntries reports whether some rejections may all be those of empty appends, although many with entries arrive.
+func (v *linkView) mayIgnoreEntries(rejections int) bool {
+	arrived := keep(v.all, func(x *exchange) bool { return x.received != absent && x.start() >= int64(v.s.Index)-1 })
+	full := len(keep(arrived, (*exchange).isFull))
+	return v.losesLines() || full >= v.pat.Rounds && rejections <= len(arrived)-full
+}
+
+// losesLines reports whether the leader's log is known to lack lines during the stall.
+func (v *linkView) losesLines() bool { return v.l != nil && v.mayLackLines(v.l, v.s.From, v.hi, 1) }
 
 // noteDropped records whether the leader received a response of unknown outcome in exchanges that do not count.
 func (v *linkView) noteDropped(list []exchange) {

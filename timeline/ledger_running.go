@@ -195,12 +195,17 @@ func (v *linkView) isSilentSince(heard int) bool {
 	return leavesNoReceipt && undelivered < v.pat.Rounds
 }
 
-// lacksLastSends reports whether the leader received more messages from the voter than that one's log shows, so that it was cut.
+// lacksLastSends reports whether the voter's log lacks the last messages that the leader received from it, so that it was cut.
 func (v *linkView) lacksLastSends() bool {
 	missing := 0
-	for c, positions := range v.l.receives.all() {
-		if c.From == v.p.Node {
-			missing += max(0, len(positions)-len(v.f.Sends(c)))
+	for _, c := range v.l.receives.channels {
+		if c.From != v.p.Node {
+			continue
+		}
+
+		sendOf := v.t.Pair(c).SendOf
+		for k := len(sendOf) - 1; k >= 0 && sendOf[k] < 0; k-- {
+			missing++
 		}
 	}
 	return missing >= v.pat.Rounds // a killed process may not have written its last lines

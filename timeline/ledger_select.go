@@ -75,7 +75,8 @@ func (v *linkView) lowerBound() raftdiag.Index {
 	return v.s.Commit
 }
 
-// mayReachAbove reports whether a sent append may end above an index. If its fields do not tell, any that follows the entry may.
+// mayReachAbove reports whether a sent append may end above an index. If its fields do not tell, any that follows the entry may,
+// and so may one whose response the leader still waits for.
 func (v *linkView) mayReachAbove(x *exchange, index raftdiag.Index) bool {
 	r := x.request
 	switch {
@@ -84,7 +85,10 @@ func (v *linkView) mayReachAbove(x *exchange, index raftdiag.Index) bool {
 	case r.isEmptyAppend(), hasLastIndex(r) && !r.isUncounted():
 		return false
 	}
-	return int(x.sent) >= v.s.From || r.mtype == raftdiag.MsgSnap
+
+	isAwaited := r.carriesEntries() && v.l.Prints(In, raftdiag.MsgAppResp)+v.l.Prints(In, raftdiag.MsgVoteResp) > 0 &&
+		len(positionsIn(v.l.Receives(v.back()), int(x.sent), v.hi)) == 0
+	return int(x.sent) >= v.s.From || r.mtype == raftdiag.MsgSnap || isAwaited
 }
 
 // coversHead reports whether an exchange without a logged send is known to reach as far as the first append that counts.
