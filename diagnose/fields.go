@@ -28,7 +28,11 @@ func (l *Logs) askForFields(r *raftdiag.Report) {
 
 	// The ledger of a stuck entry names the one statement that would decide.
 	ask := func(a *raftdiag.Answer) {
-		isUndecided := a != nil && !a.Unsafe && len(a.OpenPoints) == 0 && (a.State == raftdiag.Open || a.State == raftdiag.Down && a.FailurePoint == nil)
+		if a == nil || a.Unsafe || len(a.OpenPoints) > 0 {
+			return
+		}
+
+		isUndecided := a.State == raftdiag.Open || a.State == raftdiag.Down && a.FailurePoint == nil
 		if isUndecided && (len(a.Steps) == 0 || a.Steps[0].Says != step) {
 			a.Steps = slices.Concat([]raftdiag.AnswerStep{{Says: step, Run: []string{}}}, a.Steps)
 		}

@@ -129,9 +129,11 @@ func (v *linkView) findUncountedAccept(heard int) (Gate, Stage) {
 		return Matched, brokenStage(Proof{v.l, int(below[n-1])},
 			"its acknowledgement arrived, but its match index stayed below entry %d for a long time", v.s.Index)
 	case v.match.isUnchanged:
-		return Matched, brokenStage(v.match.By, "its acknowledgement arrived, but its match index stayed below entry %d for a long time", v.s.Index)
+		return Matched, brokenStage(v.match.By,
+			"its acknowledgement arrived, but its match index stayed below entry %d for a long time", v.s.Index)
 	case v.match.Resent.OK():
-		return Matched, brokenStage(v.match.Resent, "its acknowledgement arrived, but the leader kept resending the accepted entries for a long time")
+		return Matched, brokenStage(v.match.Resent,
+			"its acknowledgement arrived, but the leader kept resending the accepted entries for a long time")
 	}
 	return Committed, Stage{}
 }

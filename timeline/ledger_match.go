@@ -201,7 +201,8 @@ func (v *linkView) findResends() {
 
 		r := v.l.rec(int(i))
 		repeatsEntry := r.carriesEntries() && (r.index() < v.s.Index || !r.has(raftdiag.HasIndex) && v.l.printsAppendIndexes)
-		bringsNothing := (beats > 0 || v.pat.HasHeartbeatType) && r.has(raftdiag.HasIndex) && (lastIndexCarried(r) <= acknowledged || r.index() < acknowledged)
+		isAcknowledged := r.has(raftdiag.HasIndex) && (lastIndexCarried(r) <= acknowledged || r.index() < acknowledged)
+		bringsNothing := (beats > 0 || v.pat.HasHeartbeatType) && isAcknowledged
 		repeatsEntry = repeatsEntry && (r.has(raftdiag.HasIndex) || v.s.Commit == 0)
 		if repeatsEntry || bringsNothing {
 			again, isProven = append(again, i), beats > 0 || repeatsEntry
@@ -258,7 +259,8 @@ func (v *linkView) weighMatch() Stage {
 	case v.l == nil:
 		return v.lacksLog(v.leader)
 	case v.mayAcknowledgeEntry():
-		return untrustedStage("the leader's match index for each follower", "node %s accepts appends, and the logs do not show up to which index", n)
+		return untrustedStage("the leader's match index for each follower",
+			"node %s accepts appends, and the logs do not show up to which index", n)
 	case v.until > v.hi && len(v.p.Rejects) > 0 && len(v.p.Rejects) < v.pat.Rounds:
 		return untrustedStage("", "node %s lost its leadership before it had found where the log of node %s matches", v.leader, n)
 	case m.By.OK():

@@ -77,7 +77,8 @@ func (v *linkView) weighHeld(g Gate, held []int32, subject string) Stage {
 		return untrustedStage(missing, "node %s created %s, but its log does not show whether that was handed to the transport", l.Node, subject).
 			asking(l.Node, ask)
 	case g == Sent && len(failures) > 0 && failures[len(failures)-1].I > lo:
-		return untrustedStage(missing, "no line shows it being handed to the transport, which reports errors for node %s", v.p.Node).asking(l.Node, ask)
+		return untrustedStage(missing, "no line shows it being handed to the transport, which reports errors for node %s", v.p.Node).
+			asking(l.Node, ask)
 	case v.mayLackLines(l, lo, hi, len(held)):
 		return v.lacksLines(l, "its send")
 	}
@@ -157,7 +158,8 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage Stage, isBlocked boo
 	case v.mayLackLines(v.f, receipt, v.f.hi, unprocessed):
 		return v.lacksLines(v.f, "its Raft loop's later activity"), true
 	default:
-		return brokenStage(reply, "its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive", unprocessed), true
+		return brokenStage(reply,
+			"its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive", unprocessed), true
 	}
 }
 

@@ -113,7 +113,8 @@ func (v *linkView) doubtFields(g Gate) (stage Stage, isDoubtful bool) {
 	case unplaced == 0 || g > Sent && 2*unplaced < before:
 		return stage, false
 	case g == Received:
-		return untrustedStage("the previous index of each received MsgApp", "node %s received appends, but its log does not show their index", n), true
+		return untrustedStage("the previous index of each received MsgApp",
+			"node %s received appends, but its log does not show their index", n), true
 	}
 	return untrustedStage("the index of each MsgAppResp", "node %s sends responses, which may be those to other appends", n), true
 }
@@ -478,7 +479,8 @@ func (v *linkView) beginsBeforeHead() bool {
 
 func (v *linkView) weighUnanswered() Stage {
 	n, receipt := v.p.Node, v.p.Receipt
-	isOverdue := v.isOverdue(v.f, receipt.I, v.f.hi) || v.goesOn(v.f, receipt.I) || v.pat.Complete || v.pat.Whole && v.l != nil && v.isHeadOverdue()
+	hasWholeLog := v.pat.Complete || v.pat.Whole && v.l != nil && v.isHeadOverdue()
+	isOverdue := v.isOverdue(v.f, receipt.I, v.f.hi) || v.goesOn(v.f, receipt.I) || hasWholeLog
 
 	switch isStale := v.isStaleAppend(receipt.I); {
 	case !isOverdue:

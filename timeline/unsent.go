@@ -126,7 +126,8 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 		return Unsent{}, false
 	}
 
-	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit, end: to}
+	newest := Proof{l, int(proposals[len(proposals)-1])}
+	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: newest, Commit: commit, end: to}
 	u.Assumes = l.Coverage(Out, raftdiag.MsgApp, p).Assumption(AssumesMessage(Out, raftdiag.MsgApp))
 	u.mayBeSent = ten.maySendEntries(from, to, p.Rounds)
 	for c, positions := range l.sends.all() {

@@ -25,8 +25,9 @@ var paperNames = map[raftdiag.MessageType]string{
 	raftdiag.MsgTimeoutNow:    "TimeoutNow",
 }
 
-// NameMessage returns what the program of a group, which may be nil, calls a message type: its own name if the logs have one, the paper's in a hand-written
-// Raft, hashicorp/raft and openraft, raft-rs's in a program on that library, and otherwise that of etcd's raft.
+// NameMessage returns what the program of a group, which may be nil, calls a message type: its own name if the logs have one,
+// the paper's in a hand-written Raft, hashicorp/raft and openraft, raft-rs's in a program on that library, and otherwise
+// that of etcd's raft.
 func NameMessage(g *raftdiag.Group, t raftdiag.MessageType) string {
 	switch {
 	case deref(g).MessageNames[t.String()] != "":

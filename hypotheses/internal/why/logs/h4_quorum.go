@@ -56,7 +56,8 @@ func (c *stalledEntry) absentVoterCauses() (out []cause) {
 		}
 
 		nodes := where.NodesOf(absent)
-		out = append(out, cause{causes.DeadVoters, nodes, phrase.NodeIDs(nodes) + " stopped logging and responding, which leaves no quorum", evidence},
+		summary := phrase.NodeIDs(nodes) + " stopped logging and responding, which leaves no quorum"
+		out = append(out, cause{causes.DeadVoters, nodes, summary, evidence},
 			cause{causes.ProcessPaused, c.listSilent(), "a process that is paused to the end of the logs looks the same", evidence})
 	}
 

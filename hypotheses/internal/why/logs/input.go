@@ -43,7 +43,8 @@ func newInput(t *timeline.Timeline, o check.Options) *input {
 	pat.Whole = o.Test.IsFinished()
 	pat.OneProcess = o.Test.IsFinished()
 	pat.InfersTypes = len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return logsSelectively(l, &o) })
-	pat.InfersStages = !pat.InfersTypes && len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return mayHideMessages(l, &o) })
+	isPartlyRead := func(l *timeline.Lane) bool { return mayHideMessages(l, &o) }
+	pat.InfersStages = !pat.InfersTypes && len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, isPartlyRead)
 	in := &input{test: o.Test, timeline: t, options: o, patience: pat}
 	in.patience.CreatedOnly = in.logsCreationOnly()
 	in.patience.MayUseCalls = in.isOwnRaft()

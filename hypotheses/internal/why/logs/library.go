@@ -31,7 +31,11 @@ func (in *input) library() raftdiag.System {
 // isOwnRaft reports whether a program's logs identify no library, and name its messages as none does.
 func (in *input) isOwnRaft() bool {
 	o := &in.options
-	return o.HasPaperNames != nil && in.library() == raftdiag.UnknownSystem && slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
+	if o.HasPaperNames == nil || in.library() != raftdiag.UnknownSystem {
+		return false
+	}
+
+	return slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		source := l.End().Position().Source
 		hasMessages := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
 		return hasMessages && o.HasPaperNames(source) && (o.SystemOf == nil || o.SystemOf(source) == raftdiag.UnknownSystem)
@@ -53,7 +57,8 @@ func (in *input) findMessageNames() map[string]string {
 	}
 
 	request := cmp.Or(spell(raftdiag.MsgApp), "AppendEntries")
-	return map[string]string{raftdiag.MsgApp.String(): request, raftdiag.MsgAppResp.String(): cmp.Or(spell(raftdiag.MsgAppResp), request+" reply")}
+	response := cmp.Or(spell(raftdiag.MsgAppResp), request+" reply")
+	return map[string]string{raftdiag.MsgApp.String(): request, raftdiag.MsgAppResp.String(): response}
 }
 
 // isOnReadyLibrary reports whether the program runs on etcd's raft or raft-rs, as their lines or the names of its messages show.

@@ -60,7 +60,8 @@ func (in *input) findMatchLeftBehind(ten *timeline.Tenure, n raftdiag.NodeID, co
 
 	heard := int(responses[len(responses)-1])
 	last := l.Event(int(sends[len(sends)-1]))
-	isLeftBehind := l.Commits(heard)-l.Commits(ten.End) >= manyRounds*in.patience.Rounds && last.Has(raftdiag.HasIndex) && last.Index < last.Commit
+	commitsOn := l.Commits(heard)-l.Commits(ten.End) >= manyRounds*in.patience.Rounds
+	isLeftBehind := commitsOn && last.Has(raftdiag.HasIndex) && last.Index < last.Commit
 	if !isLeftBehind || in.timeline.Chance(l, heard, ten.End) > 1 {
 		return timeline.Proof{}
 	}
