@@ -3,8 +3,8 @@ package raftdiag
 // An Incident is a period in which a group had a fault: one episode, or several that overlap, such as a member that is down and the
 // outage that follows from it. Its state, hypothesis and cause are those of its main episode.
 type Incident struct {
-	Start   *string `json:"start"` // RFC 3339
-	End     *string `json:"end"`   // nil while it lasts
+	Start   *string `json:"start"` // RFC 3339; nil in logs without timestamps
+	End     *string `json:"end"`   // nil while it lasts, and in such logs
 	Ongoing bool    `json:"ongoing"`
 
 	State        AnswerState `json:"state"` // while it lasted, or now: down, impaired or open

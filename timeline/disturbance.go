@@ -3,6 +3,7 @@ package timeline
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -16,7 +17,8 @@ import (
 type Disturbance struct {
 	Node     raftdiag.NodeID // 0 for the quorum
 	From, To Proof           // the last line that shows it in step, and the next
-	Lasts    time.Duration
+	Lasts    time.Duration   // 0 in logs without timestamps
+	Rounds   int             // set instead in such logs: the heartbeats and elections from From to To
 
 	from, to place
 }
@@ -29,6 +31,11 @@ func (a place) compare(b place) int { return cmp.Or(a.tenure-b.tenure, a.i-b.i) 
 // Overlaps reports whether two disturbances share a moment.
 func (d Disturbance) Overlaps(o Disturbance) bool {
 	return d.from.compare(o.to) < 0 && o.from.compare(d.to) < 0
+}
+
+// IsMostOf reports whether d overlaps o, and is more than half as long.
+func (d Disturbance) IsMostOf(o Disturbance) bool {
+	return d.Overlaps(o) && (2*d.Lasts > o.Lasts || 2*d.Rounds > o.Rounds)
 }
 
 // A Period is the part of a life between two moments at which every voter is in step. Neighbouring periods share some of the healthy
@@ -84,6 +91,8 @@ type sweep struct {
 	beat     time.Duration // the interval of heartbeats
 	timeout  time.Duration // of elections; estimated when it is first needed
 
+	isUntimed bool // the heartbeats have no timestamps, so their number is the only measure
+
 	stuck  raftdiag.Index // the entry that an earlier leader has not committed, or 0
 	quorum party
 	nodes  []party // parallel to t.Nodes
@@ -108,10 +117,11 @@ func (s *sweep) run() bool {
 	for _, l := range s.t.Lanes {
 		if s.beat == 0 && len(l.rounds[beatRound]) > timeoutFactor*s.patience.Rounds {
 			s.beat = l.heartbeatInterval()
+			s.isUntimed = l.StampNear(int(l.rounds[beatRound][0])) == raftdiag.NoStamp
 		}
 	}
 	// With faster heartbeats, any delay of the machine is a disturbance, and the series of them is the incident.
-	if s.beat < time.Duration(minBeatInterval) || len(s.t.tenures) == 0 ||
+	if s.beat < time.Duration(minBeatInterval) && !s.isUntimed || len(s.t.tenures) == 0 ||
 		slices.ContainsFunc(s.t.Lanes, func(l *Lane) bool { return l.Adrift }) {
 		return false
 	}
@@ -150,7 +160,7 @@ func (s *sweep) visitTenure(k int) {
 
 	stalls, commits := s.t.Stalls(ten, s.patience), stepsBetween(l.commits, ten.firstAppend(), ten.End)
 	lastCommit, replies, needed := ten.Begin, 0, len(voters.All())/2
-	for _, at := range positionsIn(l.byKind[raftdiag.Received], ten.Begin, ten.End) {
+	for _, at := range positionsIn(l.byKind[raftdiag.Received], ten.Begin, s.findEffectiveEnd(ten)) {
 		i, r := int(at), l.rec(int(at))
 		if r.mtype != raftdiag.MsgAppResp && r.mtype != raftdiag.MsgHeartbeatResp || r.isWide() || r.isReject() || !r.mayHaveTerm(ten.Term) {
 			continue
@@ -189,6 +199,22 @@ func (s *sweep) visitTenure(k int) {
 	if n := len(stalls); n > 0 && stalls[n-1].Open {
 		s.stuck = stalls[n-1].Index
 	}
+}
+
+// findEffectiveEnd returns the end of a tenure, or the pause during which its leader was replaced. As it resumes, such a leader still
+// logs the responses that had queued up, which show nobody in step.
+func (s *sweep) findEffectiveEnd(ten *Tenure) int {
+	if ten.Ended != "term" || s.isUntimed {
+		return ten.End
+	}
+
+	pause := time.Duration(timeoutFactor*s.patience.Rounds) * s.beat
+	for i := ten.End; i > max(ten.Begin, ten.End-4*blockRows); i-- {
+		if ten.Lane.elapsed(i-1, i+1) >= pause {
+			return i
+		}
+	}
+	return ten.End
 }
 
 // hasPassedStall reports whether the stall of an earlier leader is over at position i of a tenure: its index has committed, or
@@ -243,9 +269,14 @@ func (l *Lane) findAccepted(peer raftdiag.NodeID, i int) (index raftdiag.Index, 
 // note records that x is in step, and the disturbance that this ends.
 func (s *sweep) note(x *party, at place) {
 	if x.isSeen {
-		if lasts, isLong := s.measure(x.last, at); isLong {
-			s.found = append(s.found,
-				Disturbance{Node: x.node, From: s.proofAt(x.last), To: s.proofAt(at), Lasts: lasts, from: x.last, to: at})
+		d, isLong := Disturbance{Node: x.node, From: s.proofAt(x.last), To: s.proofAt(at), from: x.last, to: at}, false
+		if s.isUntimed {
+			d.Rounds, isLong = s.countRounds(x.last, at)
+		} else {
+			d.Lasts, isLong = s.measure(x.last, at)
+		}
+		if isLong {
+			s.found = append(s.found, d)
 		}
 	}
 	x.last, x.isSeen = at, true
@@ -274,6 +305,49 @@ func (s *sweep) measure(a, b place) (lasts time.Duration, isLong bool) {
 	}
 	lasts = time.Duration(to.Time()-from.Time()) - s.t.offsetAt(from, to.Lane)
 	return lasts, lasts >= max(time.Duration(timeoutFactor*s.patience.Rounds)*s.beat, failoverTimeouts*s.timeout)
+}
+
+// countRounds is measure for logs without timestamps. Between two leaders it counts campaigns, since nobody sends heartbeats then.
+func (s *sweep) countRounds(a, b place) (rounds int, isLong bool) {
+	need := timeoutFactor * s.patience.Rounds
+	if a.tenure == b.tenure && b.i-a.i < need {
+		return 0, false
+	}
+
+	rounds = len(s.t.listBeats(a, b))
+	campaigns := 0
+	for _, l := range s.t.Lanes {
+		from, to := l.findTerm(s.t.tenures[a.tenure].Term), l.findTerm(s.t.tenures[b.tenure].Term)
+		campaigns = max(campaigns, countBetween(l.rounds[electionRound], from, to))
+	}
+	return rounds + campaigns, rounds >= need || campaigns > failoverTimeouts
+}
+
+// findTerm returns the position from which the node is in a term or a later one, or else the end of the lane.
+func (l *Lane) findTerm(term raftdiag.Term) int {
+	if k := sort.Search(len(l.roles), func(k int) bool { return l.roles[k].Term >= term }); k < len(l.roles) {
+		return int(l.roles[k].At)
+	}
+	return l.hi
+}
+
+// listBeats returns the rounds of heartbeats that the leaders send between two places.
+func (t *Timeline) listBeats(a, b place) (beats []Proof) {
+	for k := a.tenure; k <= b.tenure; k++ {
+		ten := t.tenures[k]
+		lo, hi := ten.Begin, ten.End
+		if k == a.tenure {
+			lo = a.i
+		}
+		if k == b.tenure {
+			hi = b.i
+		}
+
+		for _, i := range positionsIn(ten.Lane.rounds[beatRound], lo, hi) {
+			beats = append(beats, Proof{ten.Lane, int(i)})
+		}
+	}
+	return beats
 }
 
 // findLastCommon returns the last place up to which every member is in step. A node that never is keeps the life in one piece, since

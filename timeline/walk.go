@@ -27,6 +27,8 @@ type walker struct {
 	rowKnown          bool
 	voteTerm          raftdiag.Term
 
+	mute muteTerm // that of the newest campaign
+
 	commit, last, applied raftdiag.Index
 	top                   raftdiag.Index // the state machine's applied index
 	idleCommit, idleLast  raftdiag.Index
@@ -90,6 +92,9 @@ func (l *Lane) walk() {
 			w.visitReceive(i, r, p)
 		default:
 			w.visitRow(i, r)
+		}
+		if w.mute.term != 0 {
+			w.visitMuteTerm(i)
 		}
 	}
 
@@ -352,6 +357,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		hasCampaigned := term == w.role.Term && (w.role.Role == raftdiag.Candidate || w.role.Role == raftdiag.Leader)
 		if own && term >= w.role.Term && !hasCampaigned && w.mayInfer(raftdiag.Candidate) {
 			w.setRole(i, raftdiag.Candidate, term, 0)
+			w.mute = w.findMuteTerm(i, term)
 		}
 		if own && r.has(raftdiag.HasIndex) {
 			w.voteLast, w.voteTerm = raftdiag.Index(r.b), term

@@ -15,10 +15,14 @@ type Cut map[raftdiag.NodeID]int
 func (c Cut) Precedes(p Proof) bool { return p.OK() && c[p.Lane.Node] <= p.I }
 
 // CutAt returns the moment that is some time after a row, or nil if there is no such row. Each lane goes by its own clock, from the
-// nearest message that it exchanged with that row's node.
+// nearest message that it exchanged with that row's node. Without timestamps, after is ignored and the row must be a leader's.
 func (t *Timeline) CutAt(p Proof, after time.Duration) Cut {
 	if !p.OK() {
 		return nil
+	}
+
+	if p.Time() == raftdiag.NoStamp {
+		return t.cutByMessages(p)
 	}
 
 	cut := Cut{}
@@ -29,6 +33,59 @@ func (t *Timeline) CutAt(p Proof, after time.Duration) Cut {
 		cut[p.Lane.Node] = p.I
 	}
 	return cut
+}
+
+// CutInto returns the moment at which some thirds of a disturbance have passed.
+func (t *Timeline) CutInto(d Disturbance, thirds int) Cut {
+	if beats := t.listBeats(d.from, d.to); d.Lasts == 0 && len(beats) > 0 {
+		return t.CutAt(beats[min(len(beats)*thirds/3, len(beats)-1)], 0)
+	}
+	return t.CutAt(d.From, d.Lasts*time.Duration(thirds)/3)
+}
+
+// cutByMessages returns the latest moment that a leader's row can have in each lane: before the first message that the leader sends
+// later, and before the next term. A node that restarts before it receives either was down at that moment.
+func (t *Timeline) cutByMessages(p Proof) Cut {
+	role, _ := p.Lane.RoleAt(p.I + 1)
+	cut := Cut{p.Lane.Node: p.I}
+	for _, l := range t.Lanes {
+		if l == p.Lane {
+			continue
+		}
+
+		earlier, later := l.lo, l.findTerm(role.Term+1)
+		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+			before, after := t.Pair(Channel{p.Lane.Node, l.Node, mt}).findReceiptsAround(p.I)
+			earlier = max(earlier, before)
+			if after >= 0 {
+				later = min(later, after)
+			}
+		}
+
+		if run := l.Incarnations[l.incarnationAt(min(later, l.hi-1))]; run.Begin > earlier {
+			later = min(later, run.Begin)
+		}
+		cut[l.Node] = later
+	}
+	return cut
+}
+
+// findReceiptsAround returns the positions at which the last message that is sent before position i certainly arrives, and the first
+// one from there on. Each is -1 if there is none.
+func (p *Pairing) findReceiptsAround(i int) (before, after int) {
+	before, after = -1, -1
+	last := lastIndexBefore(p.Sends, i)
+	for k := last; k >= 0 && before < 0; k-- {
+		if p.isDelivered(k) {
+			before = int(p.Receives[p.ReceiveOf[k]])
+		}
+	}
+	for k := last + 1; k < len(p.Sends) && after < 0; k++ {
+		if p.isDelivered(k) {
+			after = int(p.Receives[p.ReceiveOf[k]])
+		}
+	}
+	return before, after
 }
 
 // offsetAt returns how far the clock of l is ahead at a row of another lane, by the last append that it certainly received before

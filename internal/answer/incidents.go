@@ -28,6 +28,9 @@ func (s *series) continuesIn(e *raftdiag.Episode) bool {
 	start := phrase.ParseTime(e.Start)
 	return slices.ContainsFunc(s.episodes, func(o *raftdiag.Episode) bool {
 		isOtherPeriod := e.Period != o.Period && e.Period != 0 && o.Period != 0
+		if e.Start == nil || o.Start == nil {
+			return !isOtherPeriod
+		}
 		if !o.IsOngoing() && (isOtherPeriod || start.Sub(phrase.ParseTime(o.End)) > Aftermath) {
 			return false
 		}
@@ -43,8 +46,8 @@ func (s *series) findMain(g *raftdiag.Group, isEligible func(*raftdiag.Episode) 
 	return rankEpisodes(g, s.episodes, func(e *raftdiag.Episode) bool { return e.IsOngoing() == s.isOngoing && isEligible(e) })
 }
 
-// listSeries returns the series of a group with messages in the order of time, or nil if an episode lacks the times that this takes.
-// An episode without a beginning belongs to none. A test has none, since it is about whatever explains its failure.
+// listSeries returns the series of a group with messages in the order of time, or nil if an episode has neither times nor a period.
+// Without times, each period is one series. An episode without a beginning belongs to none. A test has none, since it is about whatever explains its failure.
 func listSeries(g *raftdiag.Group) (list []*series) {
 	if len(g.Ledgers.Pairs) == 0 || g.IsOfTest() {
 		return nil
@@ -54,7 +57,7 @@ func listSeries(g *raftdiag.Group) (list []*series) {
 	for i := range g.Episodes {
 		switch e := &g.Episodes[i]; {
 		case !HasBeginning(e):
-		case e.Start == nil, e.End == nil && !e.IsOngoing():
+		case e.Period == 0 && (e.Start == nil || e.End == nil && !e.IsOngoing()):
 			return nil
 		default:
 			episodes = append(episodes, e)
@@ -116,7 +119,7 @@ func findPresent(g *raftdiag.Group) *series {
 }
 
 // ListIncidents returns the incidents of a group in the order of time, with only their times and episodes. It returns nil if the
-// group has no messages or no timestamps. a is the group's answer, whose episode leads its incident.
+// group has no messages, or nothing to order its episodes by. a is the group's answer, whose episode leads its incident.
 func ListIncidents(g *raftdiag.Group, a *raftdiag.Answer) (list []raftdiag.Incident) {
 	index := map[*raftdiag.Episode]int{}
 	for i := range g.Episodes {

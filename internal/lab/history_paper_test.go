@@ -13,7 +13,6 @@ import (
 func simulatePaperHistory(t *testing.T, seed uint64, kinds []*faultKind) *history {
 	conf := paperraft.Draw(seed)
 	h := &history{phases: drawPhases(rand.New(rand.NewPCG(seed, 0)), kinds, conf.LongestElection())}
-	h.hidesLeaders = !conf.Dialect.OwnHeartbeats && !conf.Logging.Roles
 	schedulePaper(&conf, h.phases)
 
 	run := paperraft.Simulate(conf)

@@ -1,9 +1,11 @@
 package lab_test
 
 import (
+	"bytes"
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -95,11 +97,12 @@ func drawPhases(rng *rand.Rand, kinds []*faultKind, longestElection time.Duratio
 
 // A history is a simulated run, with what the simulator knows of it.
 type history struct {
-	description  string
-	phases       []phase
-	commits      []time.Duration // when the highest commit index of any node rose
-	hidesLeaders bool            // a leader that sends no appends logs nothing that shows its role
-	clockError   time.Duration   // the largest difference between two clocks
+	description string
+	phases      []phase
+	commits     []time.Duration // when the highest commit index of any node rose
+	clockError  time.Duration   // the largest difference between two clocks
+
+	lines []map[string]int64 // by phase and file, the number of lines up to its end
 
 	// logsAfter returns the logs up to the end of a phase. It is called for each phase in turn.
 	logsAfter func(phase) []lab.File
@@ -129,15 +132,35 @@ type finding struct {
 	hasStart      bool
 }
 
-func newFinding(r *raftdiag.Report, point *string, open, nodes []string, since *string) finding {
+// newFinding takes the start from since, or in logs without timestamps from the episode's first line.
+func (h *history) newFinding(r *raftdiag.Report, point *string, open, nodes []string, since *string, episode *int) finding {
 	f := finding{points: open, nodes: nodes, hasStart: since != nil}
 	if point != nil {
 		f.points = []string{*point}
 	}
+
+	if episode != nil && r.Inputs[0].First == nil && r.Groups[0].Episodes[*episode].StartAt != nil {
+		f.since, f.hasStart = h.estimateTime(r.Groups[0].Episodes[*episode].StartAt), true
+		return f
+	}
+
 	for _, in := range r.Inputs {
 		f.since = max(f.since, phrase.ParseTime(since).Sub(phrase.ParseTime(in.First)))
 	}
 	return f
+}
+
+// estimateTime returns when a line is logged, if the lines of its phase are evenly spaced.
+func (h *history) estimateTime(at *raftdiag.Where) time.Duration {
+	var before int64
+	for i, counts := range h.lines {
+		p, count := h.phases[i], counts[filepath.Base(at.Source)]
+		if at.Line <= count {
+			return p.start + (p.end-p.start)*time.Duration(at.Line-before)/time.Duration(count-before)
+		}
+		before = count
+	}
+	return h.phases[len(h.phases)-1].end
 }
 
 // beginsIn reports whether a finding begins during a phase. It may begin with the last line that was still in order.
@@ -148,11 +171,6 @@ func (h *history) beginsIn(f finding, p phase) bool {
 
 // checkFinding returns what is false in a finding about the fault of a phase, or "".
 func (h *history) checkFinding(f finding, p phase) string {
-	// As in TestGenerated, "No leader" is then the weaker answer: it names no hypothesis.
-	if h.hidesLeaders && p.fault == withheldAppends && slices.Equal(f.points, []string{noLeader}) {
-		f.points = nil
-	}
-
 	switch {
 	case f.hasStart && !h.beginsIn(f, p):
 		return fmt.Sprintf("it begins at %v", f.since)
@@ -171,7 +189,7 @@ func overlap(a, b []string) bool {
 // checkAnswer returns what is false in the answer at the end of phase i, or "".
 func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
 	a, p := r.Answer, h.phases[i]
-	f := newFinding(r, a.FailurePoint, a.OpenPoints, slices.Concat(a.Nodes, a.CauseNodes), a.Since)
+	f := h.newFinding(r, a.FailurePoint, a.OpenPoints, slices.Concat(a.Nodes, a.CauseNodes), a.Since, a.Episode)
 	isAllClear := a.State == raftdiag.Fine || a.State == raftdiag.Recovered
 	hasFault := p.fault != nil && !p.fault.isRoutine
 
@@ -205,7 +223,7 @@ func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
 func (h *history) checkIncidents(r *raftdiag.Report) (problems []string) {
 	listed := map[time.Duration]bool{}
 	for _, x := range r.Groups[0].Incidents {
-		f := newFinding(r, x.FailurePoint, x.OpenPoints, x.Nodes, x.Start)
+		f := h.newFinding(r, x.FailurePoint, x.OpenPoints, x.Nodes, x.Start, &x.Episodes[0])
 		i := slices.IndexFunc(h.phases, func(p phase) bool { return p.fault != nil && h.beginsIn(f, p) })
 		if i < 0 {
 			problems = append(problems, fmt.Sprintf("%q at %v did not happen", x.Headline, f.since))
@@ -238,10 +256,12 @@ func TestHistories(t *testing.T) {
 
 // The same law on runs that need a rare condition of the checks.
 func TestShortHistories(t *testing.T) {
-	runHistory(t, "paper", 1, killedLeader)               // the clocks differ by more than an election timeout
-	runHistory(t, "paper", 5, pausedLeader)               // between a proposal and its appends
-	runHistory(t, "paper", 12, paperFaults...)            // only a leader shows its commit index
-	runHistory(t, "paper", 17, frozenCommit, starvedNode) // the leader changes repeatedly in a later period
+	runHistory(t, "paper", 1, killedLeader)                                                // the clocks differ by more than an election timeout
+	runHistory(t, "paper", 5, pausedLeader)                                                // between a proposal and its appends
+	runHistory(t, "paper", 12, paperFaults...)                                             // only a leader shows its commit index
+	runHistory(t, "etcd", 14, commonFaults...)                                             // a deposed leader resumes with queued responses
+	runHistory(t, "etcd", 20, killedMajority, lostResponses, pausedFollower, cleanRestart) // no timestamps
+	runHistory(t, "paper", 17, frozenCommit, starvedNode)                                  // the leader changes repeatedly in a later period
 }
 
 func runHistory(t *testing.T, raft string, seed uint64, kinds ...*faultKind) {
@@ -258,7 +278,13 @@ func checkHistory(t *testing.T, name string, h *history) {
 	var r *raftdiag.Report
 	unknown := 0
 	for i, p := range h.phases {
-		r = analyze(t, fmt.Sprint(name, "-", i), h.logsAfter(p))
+		files, lines := h.logsAfter(p), map[string]int64{}
+		for _, f := range files {
+			lines[f.Name] = int64(bytes.Count(f.Data, []byte("\n")))
+		}
+		h.lines = append(h.lines, lines)
+
+		r = analyze(t, fmt.Sprint(name, "-", i), files)
 		if problem := h.checkAnswer(r, i); problem != "" {
 			t.Errorf("phase %d, %v: %s: %s %s", i, p, problem, r.Answer.State, r.Answer.Headline)
 		} else if r.Answer.State == raftdiag.Open {

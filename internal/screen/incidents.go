@@ -2,6 +2,8 @@ package screen
 
 import (
 	"cmp"
+	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -45,22 +47,37 @@ func ListIncidents(source *answer.Source, g *raftdiag.Group, a *raftdiag.Answer)
 
 	names := HexIDs(g)
 	for _, x := range list {
-		start := phrase.ParseTime(x.Start)
-		duration := phrase.Duration(max(source.Extent().To.Sub(start), 0)) + ", ongoing"
-		if !x.Ongoing {
-			duration = phrase.Duration(max(phrase.ParseTime(x.End).Sub(start), 0).Truncate(time.Millisecond))
-		}
-
+		start, duration := describeTimes(source, g, &x)
 		label := LabelOf(&raftdiag.Answer{State: x.State})
 		nodes := names.Replace(strings.Join(x.Nodes[:min(len(x.Nodes), maxMembers)], ", "))
 		if len(x.Nodes) > maxMembers {
 			nodes += ", ..."
 		}
 		t.Rows = append(t.Rows, IncidentRow{IsMain: a.Episode != nil && slices.Contains(x.Episodes, *a.Episode),
-			Cells: []string{source.Clock(start), duration, string(label), nameHypothesis(&x), cmp.Or(nodes, "-"),
+			Cells: []string{start, duration, string(label), nameHypothesis(&x), cmp.Or(nodes, "-"),
 				names.Replace(answer.WithoutPoints(x.Headline))}})
 	}
 	return t
+}
+
+// describeTimes returns when an incident began, and for how long it lasted. In logs without timestamps, a line is its start.
+func describeTimes(source *answer.Source, g *raftdiag.Group, x *raftdiag.Incident) (start, duration string) {
+	from := phrase.ParseTime(x.Start)
+	if at := g.Episodes[x.Episodes[0]].StartAt; x.Start == nil && at != nil {
+		start = fmt.Sprintf("%s:%d", path.Base(at.Source), at.Line)
+	} else {
+		start = source.Clock(from)
+	}
+
+	switch {
+	case x.Start == nil && x.Ongoing:
+		return start, "ongoing"
+	case x.Ongoing:
+		return start, phrase.Duration(max(source.Extent().To.Sub(from), 0)) + ", ongoing"
+	case x.Start == nil || x.End == nil:
+		return start, "?"
+	}
+	return start, phrase.Duration(max(phrase.ParseTime(x.End).Sub(from), 0).Truncate(time.Millisecond))
 }
 
 func nameHypothesis(x *raftdiag.Incident) string {

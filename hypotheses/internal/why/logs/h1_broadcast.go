@@ -85,6 +85,7 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 		return []cause{{causes.ReadyNotDrained, who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
 	case readies > 0 && sent == 0 && l.ReadyMessages(c.Stall.From, c.Stall.To) > 0:
 		return []cause{{causes.ReadyNotDrained, who, "Ready contains messages, but none is sent", by}}
+	case c.Stall.Until > 0: // it was deposed within the patience, and its loop handled that
 	case states == 0 && readies == 0 && sent == 0:
 		return []cause{{causes.LeaderStalled, who, c.in.word("the leader's log shows no Ready and no message after the entry",
 			"the leader's log shows no message after the entry"), by}}

@@ -30,7 +30,7 @@ func (c *combiner) recallDisturbances(p *period) {
 
 	// During an outage, every voter is out of step.
 	impairments := generic.Filter(p.Disturbances, func(d timeline.Disturbance) bool {
-		return d.Node != 0 && !slices.ContainsFunc(outages, func(o timeline.Disturbance) bool { return o.Overlaps(d) && 2*o.Lasts > d.Lasts })
+		return d.Node != 0 && !slices.ContainsFunc(outages, func(o timeline.Disturbance) bool { return o.IsMostOf(d) })
 	})
 	for _, d := range impairments[max(0, len(impairments)-mostRecalled):] {
 		c.recallImpairment(p, d)
@@ -40,7 +40,7 @@ func (c *combiner) recallDisturbances(p *period) {
 // judgeDuring returns the results that are ongoing in a disturbance, and the moment at which they are. That leaves out its last
 // third, in which the fault may have healed while the cluster still elects a leader or catches up.
 func (c *combiner) judgeDuring(p *period, d timeline.Disturbance) (ongoing []*result, moment timeline.Cut) {
-	moment = c.timeline.CutAt(d.From, d.Lasts*2/3)
+	moment = c.timeline.CutInto(d, 2)
 	found, ok := c.judgeWindow(p.begin, moment)
 	if !ok {
 		return nil, moment
@@ -56,10 +56,21 @@ func (c *combiner) listDuring(p *period, d timeline.Disturbance) []*result {
 	})
 }
 
-// endsBefore reports whether a result is over at a cut, by the clock of the log in which it begins.
+// endsBefore reports whether a result is over at a cut, by the clock of the log in which it begins, or else by the line that ends it.
 func (r *result) endsBefore(cut timeline.Cut) bool {
 	l := r.At.Lane
+	if _, hi := l.Bounds(); r.To.Time == nil && r.To.Line != nil {
+		at := l.Proof(min(cut[l.Node], hi-1)).Position()
+		return at.Source == r.To.Line.Source && r.To.Line.Line < at.Line
+	}
 	return r.To.Time != nil && phrase.DecodeStamp(r.To.Time) < l.StampNear(cut[l.Node])
+}
+
+func describeLength(d timeline.Disturbance) string {
+	if d.Lasts == 0 {
+		return phrase.CountOf(d.Rounds, "round")
+	}
+	return phrase.Duration(d.Lasts)
 }
 
 func (c *combiner) recallOutage(p *period, d timeline.Disturbance) {
@@ -83,7 +94,7 @@ func (c *combiner) recallOutage(p *period, d timeline.Disturbance) {
 	}
 
 	c.endRecalled(then, d, moment)
-	then.Says = fmt.Sprintf("writes did not commit for %s; meanwhile, %s", phrase.Duration(d.Lasts), then.Says)
+	then.Says = fmt.Sprintf("writes did not commit for %s; meanwhile, %s", describeLength(d), then.Says)
 	if then.Stall != nil && !slices.ContainsFunc(later, func(r *result) bool { return r.State == check.Lost }) {
 		then.State = check.Delayed
 	}
@@ -99,10 +110,10 @@ func (c *combiner) coverOutage(p *period, d timeline.Disturbance) {
 	}
 
 	r := found[0]
-	if c.timeline.CutAt(d.From, d.Lasts/3).Precedes(r.At) {
+	if c.timeline.CutInto(d, 1).Precedes(r.At) {
 		r.From = momentAt(d.From)
 	}
-	if r.endsBefore(c.timeline.CutAt(d.From, d.Lasts*2/3)) {
+	if r.endsBefore(c.timeline.CutInto(d, 2)) {
 		r.To = momentAt(d.To)
 	}
 }
@@ -117,7 +128,7 @@ func (c *combiner) recallImpairment(p *period, d timeline.Disturbance) {
 	k := slices.IndexFunc(ongoing, isOfNode)
 	if k >= 0 && !c.isCleanRestart(d.Node, moment) {
 		c.endRecalled(ongoing[k], d, moment)
-		ongoing[k].Says = fmt.Sprintf("node %s did not keep up with the leader for %s", d.Node, phrase.Duration(d.Lasts))
+		ongoing[k].Says = fmt.Sprintf("node %s did not keep up with the leader for %s", d.Node, describeLength(d))
 		p.results = append(p.results, ongoing[k])
 	}
 }
