@@ -81,11 +81,34 @@ func withoutDatadogColumns(cells []cell) []cell {
 	return cells
 }
 
+// withoutFluentTimes removes the date that Fluent Bit adds, and the time of the runtime if the program has logged its own.
+func withoutFluentTimes(fields object) object {
+	isOfFilter := func(f field) bool { return f.key == "kubernetes" && f.value.Get("pod_name").Exists() }
+	if !slices.ContainsFunc(fields, isOfFilter) {
+		return fields
+	}
+
+	// For Elasticsearch, Fluent Bit calls its date @timestamp.
+	added := "@timestamp"
+	if slices.Contains(fields.keys(), "date") {
+		added = "date"
+	}
+	hasOwnTime := slices.ContainsFunc(fields, func(f field) bool { return f.key != "time" && f.key != added && isTime(f) })
+
+	// The runtime's time is a text. A number under that key may be hclog's duration.
+	return slices.DeleteFunc(fields, func(f field) bool {
+		isOfRuntime := f.key == "time" && hasOwnTime && f.value.Type == gjson.String
+		return (f.key == "date" || isOfRuntime) && isTime(f)
+	})
+}
+
 // isStoreRecord reports whether a line is a record of a log store, as in the files that those write and in the output of jq -c. The
 // parser would miss its node or its fields.
 func isStoreRecord(line []byte) bool {
 	v := gjson.ParseBytes(line)
 	has := func(path string) bool { return v.Get(path).Exists() }
 	isOfDatadog := has("_id") && has("date") || v.Get("type").Str == "log" && has("attributes.timestamp")
-	return isOfDatadog || slices.ContainsFunc([]string{"_source", "insertId", "logStreamName", "agent.type"}, has)
+	isOfFluentBit := has("date") && has("kubernetes.pod_name")
+	return isOfDatadog || isOfFluentBit || isHitOfFields(v) ||
+		slices.ContainsFunc([]string{"_source", "insertId", "logStreamName", "agent.type"}, has)
 }

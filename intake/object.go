@@ -76,12 +76,12 @@ func nestCells(cells []cell, depth int) (o object) {
 	below := map[string][]cell{}
 	for _, c := range cells {
 		name := strings.TrimSpace(c.name)
-		if name == "" || c.isEmpty() {
+		if name == "" || c.isEmpty() || strings.HasSuffix(name, ".keyword") { // Elasticsearch's second copy of a text
 			continue
 		}
 
 		parent, rest, isNested := strings.Cut(name, ".")
-		if !isNested || depth == maxNesting || rest == "keyword" {
+		if !isNested || depth == maxNesting {
 			o = append(o, typedField(name, c.value))
 			continue
 		}

@@ -23,6 +23,9 @@ func isWholeLine(message string) bool {
 // payloadOf returns the program's record within a record of an export, or nil if it has no fields or no logger wrote it.
 // whole is the export's record, unless that is a row of cells.
 func payloadOf(whole gjson.Result, cells []cell, roles columnRoles) object {
+	if isHitOfFields(whole) {
+		whole, cells = gjson.Result{}, rowOfHit(whole, cells)
+	}
 	if roles[messageRole] < 0 {
 		return payloadWithoutMessage(whole, cells, roles)
 	}
@@ -34,10 +37,7 @@ func payloadOf(whole gjson.Result, cells []cell, roles columnRoles) object {
 	}
 
 	parent := message.parent
-	switch {
-	case parent == "fields" && whole.Get("_index").Exists(): // Elasticsearch has flattened them, and made each a list
-		whole, parent = gjson.Parse(nestCells(cellsBelow(cells, parent), 0).json()), parentOf(message.name[len("fields."):])
-	case !whole.IsObject():
+	if !whole.IsObject() {
 		own := withoutDatadogColumns(cells)
 		whole, parent = gjson.Parse(nestCells(own, 0).json()), parentOf(strings.TrimSpace(own[roles[messageRole]].name))
 	}
@@ -81,22 +81,13 @@ func payloadWithoutMessage(whole gjson.Result, cells []cell, roles columnRoles) 
 
 func parentOf(name string) string { return name[:max(strings.LastIndexByte(name, '.'), 0)] }
 
-// cellsBelow returns the cells of an object, named without it.
-func cellsBelow(cells []cell, parent string) (below []cell) {
-	for _, c := range cells {
-		if name, ok := strings.CutPrefix(c.name, parent+"."); ok {
-			below = append(below, cell{name: name, value: c.value})
-		}
-	}
-	return below
-}
-
 func isLoggerMessage(f field) bool {
 	return f.value.Type == gjson.String && slices.Contains([]string{"msg", "message", "event"}, plainName(f.key))
 }
 
 // withoutContainer removes the keys that a container has put among a record's own.
 func withoutContainer(fields object) object {
+	fields = withoutFluentTimes(fields)
 	isOfContainer := containerKeys(fields.keys())
 	return slices.DeleteFunc(fields, func(f field) bool { return isOfContainer(f.key) && !isLoggerMessage(f) })
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -429,6 +430,9 @@ func (t *table) namedCells(r row) []cell {
 			name = t.names[i]
 		}
 		out = append(out, cell{name: name, value: v})
+	}
+	if slices.ContainsFunc(out, isOfKibana) {
+		undoKibanaFormats(out)
 	}
 
 	for i, v := range values {

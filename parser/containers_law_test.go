@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -25,6 +26,7 @@ func TestContainers(t *testing.T) {
 		"slog JSON":     shipLines("kv", slogLines(`{"time":%q,"level":"INFO","msg":%q,"node":%d%s}`, `,%q:%s`)),
 		"lists":         shipLines("kv", withEntryLists(slogLines(`{"timestamp":%q,"level":"info","event":%q,"node":%d%s}`, `,%q:%s`))),
 		"zerolog":       shipLines("kv", withoutSomeMessages(slogLines(`{"time":%q,"level":"info","msg":%q,"node":%d%s}`, `,%q:%s`))),
+		"large indexes": shipLines("kv", withLargeIndexes(slogLines(`{"time":%q,"level":"INFO","msg":%q,"node":%d%s}`, `,%q:%s`))),
 		"slog text":     shipLines("kv", slogLines(`time=%s level=INFO msg=%q node=%d%s`, ` %s=%s`)),
 		"go-kit":        shipLines("kv", slogLines(`level=info ts=%s msg=%q node=%d%s`, ` %s=%s`)),
 		"raft's own":    shipLines("kv", libraryLines()),
@@ -48,13 +50,21 @@ func TestContainers(t *testing.T) {
 				t.Fatalf("the plain log has only %d events", len(want))
 			}
 
-			reversed := slices.Clone(lines)
-			slices.Reverse(reversed)
 			isJSON := !slices.ContainsFunc(lines, func(l shippedLine) bool { return l.fields() == nil })
+			hasObjectLists := slices.ContainsFunc(lines, func(l shippedLine) bool { return strings.Contains(l.text, `":[{`) })
 			for _, c := range containers {
-				if c.parsesFields && !isJSON {
+				if c.parsesFields && !isJSON || c.flattens && hasObjectLists {
 					continue
 				}
+
+				lines, want := lines, want
+				if c.flattens {
+					lines = withoutListsOfOne(lines)
+					want = eventsIn(t, containers[0], lines)
+				}
+
+				reversed := slices.Clone(lines)
+				slices.Reverse(reversed)
 				for order, lines := range map[string][]shippedLine{"oldest first": lines, "newest first": reversed} {
 					if c.write(lines) == "" {
 						continue
@@ -105,6 +115,26 @@ func withEntryLists(lines []string) []string {
 	lists := strings.NewReplacer(`"entries":0`, `"entries":[]`, `"entries":1`, `"entries":[{"term":2}]`)
 	for i := range lines {
 		lines[i] = lists.Replace(lines[i])
+	}
+	return lines
+}
+
+var listOfOne = regexp.MustCompile(`":\[("[^"]*")\]`)
+
+// withoutListsOfOne has a text in place of each list of one text.
+func withoutListsOfOne(lines []shippedLine) []shippedLine {
+	lines = slices.Clone(lines)
+	for i := range lines {
+		lines[i].text = listOfOne.ReplaceAllString(lines[i].text, `":$1`)
+	}
+	return lines
+}
+
+// withLargeIndexes has numbers whose digits a table may group.
+func withLargeIndexes(lines []string) []string {
+	indexes := strings.NewReplacer(`"index":`, `"index":123400`, `"commit":`, `"commit":123400`)
+	for i := range lines {
+		lines[i] = indexes.Replace(lines[i])
 	}
 	return lines
 }

@@ -77,18 +77,50 @@ func mayContinue(line []byte) bool {
 // dockerSplitSize is a lower bound on the length at which Docker splits a line.
 const dockerSplitSize = 16000
 
+// What Docker writes around the text of a record.
+const dockerOpening, dockerClosing = `{"log":"`, `","stream":"`
+
 // dockerPart returns the bounds of the text in a partial Docker record: a long one without a final newline, which the next
-// record continues.
+// record of its stream continues.
 func dockerPart(line []byte) (from, to int) {
-	const opening, closing = `{"log":"`, `","stream":"`
-	if len(line) < dockerSplitSize || !ascii.HasPrefix(line, opening) {
+	if len(line) < dockerSplitSize || !ascii.HasPrefix(line, dockerOpening) {
 		return 0, 0
 	}
-	i := bytes.LastIndex(line, []byte(closing))
-	if i < dockerSplitSize/2 || bytes.HasSuffix(line[:i], []byte(`\n`)) {
+	i := bytes.LastIndex(line, []byte(dockerClosing))
+	if i < dockerSplitSize/2 || endsWithEscapedNewline(line[:i]) {
 		return 0, 0
 	}
-	return len(opening), i
+	return len(dockerOpening), i
+}
+
+// endsWithEscapedNewline reports whether the text of a JSON string ends with a newline, and not with a backslash and an n.
+func endsWithEscapedNewline(s []byte) bool {
+	s, ok := bytes.CutSuffix(s, []byte("n"))
+	backslashes := len(s) - len(bytes.TrimRight(s, `\`))
+	return ok && backslashes%2 == 1
+}
+
+// streamOf returns the stream of a line of CRI or Docker, and whether the line is partial. Any other line has no stream.
+func streamOf(line []byte) (stream []byte, isPartial bool) {
+	if tag, at, _ := criTag(line); tag != 0 {
+		return line[at : at+len("stdout")], tag == 'P'
+	}
+	if !ascii.HasPrefix(line, dockerOpening) {
+		return nil, false
+	}
+
+	i := bytes.LastIndex(line, []byte(dockerClosing))
+	if i < len(dockerOpening) {
+		return nil, false
+	}
+	stream, _, _ = bytes.Cut(line[i+len(dockerClosing):], []byte(`"`))
+	_, to := dockerPart(line)
+	return stream, to > 0
+}
+
+// appendDockerPart continues the text of a Docker record with that of next.
+func appendDockerPart(record, next []byte) []byte {
+	return append(record[:bytes.LastIndex(record, []byte(dockerClosing))], next[len(dockerOpening):]...)
 }
 
 func isContinued(line []byte) bool {
@@ -102,22 +134,22 @@ func isContinued(line []byte) bool {
 	return to > 0
 }
 
-// partBefore returns the offset of a partial CRI line that is still unfinished at end, followed only by lines of the other
+// partBefore returns the offset of a partial line that is still unfinished at end, followed only by lines of the other
 // stream. It returns end if there is none.
 func partBefore(data []byte, end int) int {
 	var seen [2]bool // stdout, stderr
 	for at, n := end, 0; at > 0 && n <= maxStrayLines; n++ {
 		start := bytes.LastIndexByte(data[:at-1], '\n') + 1
-		tag, stream, _ := criTag(data[start : at-1])
-		if tag == 0 {
+		stream, isPartial := streamOf(data[start : at-1])
+		if stream == nil {
 			break
 		}
 
 		which := 0
-		if data[start+stream+3] == 'e' {
+		if string(stream) == "stderr" {
 			which = 1
 		}
-		if tag == 'P' && !seen[which] {
+		if isPartial && !seen[which] {
 			return start
 		}
 
@@ -200,31 +232,8 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 		return out, lines, taken
 	}
 
-	if from, to := dockerPart(line); to > 0 {
-		out := append(p.joined[:0], line[:to]...)
-		for len(out) < maxLine && taken < len(rest) {
-			next, n := lineAt(rest[taken:])
-			if !ascii.HasPrefix(next, `{"log":"`) {
-				break
-			}
-
-			_, end := dockerPart(next)
-			if end == 0 {
-				out = append(out, next[from:]...)
-				taken += n
-				lines++
-				p.joined = out
-				return out, lines, taken
-			}
-
-			out = append(out, next[from:end]...)
-			taken += n
-			lines++
-		}
-
-		out = append(out, line[to:]...)
-		p.joined = out
-		return out, lines, taken
+	if _, to := dockerPart(line); to > 0 {
+		return p.joinDockerParts(line, rest)
 	}
 
 	if isJavaHead(line) {
@@ -238,6 +247,33 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 		return p.readJournalExport(line, rest)
 	}
 	return line, 0, 0
+}
+
+// joinDockerParts is joinRecord for a partial Docker record.
+func (p *reader) joinDockerParts(line, rest []byte) (whole []byte, lines int64, taken int) {
+	own, isOpen := streamOf(line)
+	p.joined = append(p.joined[:0], line...)
+	for isOpen && len(p.joined) < maxLine && taken < len(rest) {
+		next, n := lineAt(rest[taken:])
+		stream, isPartial := streamOf(next)
+		isStray := !bytes.Equal(stream, own)
+		if stream == nil || next[0] != '{' || isStray && len(p.strayLines) == maxStrayLines {
+			break
+		}
+
+		taken += n
+		lines++
+		switch last := len(p.strayLines) - 1; {
+		case !isStray:
+			p.joined, isOpen = appendDockerPart(p.joined, next), isPartial
+		case last >= 0 && p.strayLines[last].open:
+			stray := &p.strayLines[last]
+			stray.text, stray.open = appendDockerPart(stray.text, next), isPartial
+		default:
+			p.strayLines = append(p.strayLines, strayLine{ascii.CloneWithSpareCapacity(next), lines, isPartial})
+		}
+	}
+	return p.joined, lines, taken
 }
 
 // A strayLine is a line of the other stream (stdout or stderr) between the parts of a split line.

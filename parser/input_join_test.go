@@ -43,6 +43,32 @@ func TestMoreTags(t *testing.T) {
 	}
 }
 
+// Docker splits both streams, and may do so just after a backslash and an n.
+func TestDockerPartsAmongOtherStream(t *testing.T) {
+	part := func(stream, text string) string {
+		return dockerRecord(shippedLine{}, stream, `{"pad":"`+strings.Repeat("y", 16<<10-10)+text, "") + "\n"
+	}
+	end := func(stream, message string) string {
+		return dockerRecord(shippedLine{}, stream, `","time":"2024-05-06T10:11:12Z","msg":"`+message+"\"}\n", "") + "\n"
+	}
+	name := write(t, "app.log", []byte(part("stderr", `\n`)+part("stdout", "yy")+
+		end("stdout", "4b5c7d9e1f20a4b7 became follower at term 8")+end("stderr", "3b5c7d9e1f20a4b6 became leader at term 7")))
+
+	for _, size := range []int{100, 17000, 33100, 1 << 16} {
+		var got []string
+		res, err := Read(t.Context(), []string{name}, Options{block: size, Open: func(string, int) func(*raftdiag.Event) {
+			return func(e *raftdiag.Event) { got = append(got, fmt.Sprint(e.Pos.Line, " ", e.Role, " ", e.Term)) }
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		res.Close()
+		if want := "1 Leader 7, 2 Follower 8"; strings.Join(got, ", ") != want {
+			t.Errorf("reads of %d bytes: got %s, want %s", size, strings.Join(got, ", "), want)
+		}
+	}
+}
+
 // The parts of a split line are joined even if lines of the other stream intervene, whatever the size of the reads.
 func TestPartsAmongOtherStream(t *testing.T) {
 	const log = `2024-05-06T10:11:12.100000000Z stderr P raft2024/05/06 10:11:12 INFO: 3b5c7d9e1f20a4b6 became lea

@@ -433,7 +433,8 @@ func readRunner(p *Reader, r *Record) bool {
 		return false
 	}
 
-	s := r.Msg[:min(len(r.Msg), 300)]
+	head := r.Msg[:min(len(r.Msg), 300)]
+	s := head
 	for tabs := 0; tabs < 2; tabs++ {
 		n := bytes.IndexByte(s, '\t')
 		if n < 1 {
@@ -442,14 +443,14 @@ func readRunner(p *Reader, r *Record) bool {
 		s = s[n+1:]
 	}
 
+	s = bytes.TrimPrefix(s, []byte("\ufeff")) // it begins each block that the runner uploads
 	t, n := p.clock.Read(s)
-	if n == 0 || n < 20 || s[n-1] != 'Z' {
+	if n < 20 || s[n-1] != 'Z' {
 		return false
 	}
 
 	r.setTime(t)
-	r.Msg = r.Msg[bytes.IndexByte(r.Msg, '\t')+1:]
-	r.Msg = r.Msg[bytes.IndexByte(r.Msg, '\t')+1+n:]
+	r.Msg = r.Msg[len(head)-len(s)+n:]
 	return true
 }
 
