@@ -90,12 +90,17 @@ func quoteUnread(list []parser.Statement, end raftdiag.Stamp) []raftdiag.Quote {
 	// A statement is regular with this many lines, and has stopped once as many more are overdue.
 	const regularLines, mostQuotes = 5, 3
 
+	list = slices.DeleteFunc(slices.Clone(list), func(x parser.Statement) bool {
+		return x.Kind != "" || x.IsRepeat || x.Lines < regularLines && x.Problem == "" || len(x.Writers) == 0
+	})
+
+	// Stack traces and connections are frequent too. Without any known word, each statement may be the missing one.
+	if isLikely := func(x parser.Statement) bool { return x.MentionsRaft || x.Problem != "" }; slices.ContainsFunc(list, isLikely) {
+		list = slices.DeleteFunc(list, func(x parser.Statement) bool { return !isLikely(x) })
+	}
+
 	var stopped, frequent []raftdiag.Quote
 	for _, x := range list {
-		if x.Kind != "" || x.Lines < regularLines && x.Problem == "" || len(x.Writers) == 0 {
-			continue
-		}
-
 		last := slices.MaxFunc(x.Writers, func(a, b parser.StatementCount) int { return cmp.Compare(a.Last, b.Last) })
 		q := raftdiag.Quote{Source: last.LastAt.Source, Line: last.LastAt.Line}
 		interval := (last.Last - last.First) / raftdiag.Stamp(max(last.Lines-1, 1))

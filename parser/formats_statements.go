@@ -18,6 +18,8 @@ func (x *Statement) Describe() string {
 	}
 
 	switch meaning := strings.TrimSpace(x.Kind + " " + x.Type); {
+	case x.IsRepeat:
+		return name + " is left out, since another kind of line has the same messages"
 	case x.Kind == "":
 		return name + " is not read"
 	case x.IsVerified:

@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
@@ -9,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/events"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
 )
 
 // This file passes the lines that no rule has matched to package meaning.
@@ -68,11 +70,15 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 	return false
 }
 
-// isOwnWording reports whether the rule that has filled it matches by chance. A hand-written Raft words its roles and elections as
-// the libraries do, as in "became leader".
-func (p *reader) isOwnWording(rec *envelope.Record, it *item.Item) bool {
+// isOwnWording reports whether the rule r, which has filled it, matches by chance. A hand-written Raft words its roles and elections
+// as the libraries do, as in "became leader", and has none of the faults that only one product has.
+func (p *reader) isOwnWording(r *rules.Rule, rec *envelope.Record, it *item.Item) bool {
 	y := it.Event.Symptom
-	return p.reading.HasOwnRaft(p.log) && y != nil && (showsRaft(it.Event.Kind, y.Sign) || signsOfVotes[y.Sign]) && !rec.IsKnownSystem()
+	if !p.reading.HasOwnRaft(p.log) || y == nil || rec.IsKnownSystem() {
+		return false
+	}
+	isOfProduct := r.Pack() != "" && strings.HasPrefix(r.Raises, string(r.Pack())+"/")
+	return showsRaft(it.Event.Kind, y.Sign) || signsOfVotes[y.Sign] || isOfProduct
 }
 
 // header returns the text that the envelopes have taken from the start of the current line.

@@ -86,7 +86,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		}
 	}
 
-	if r := p.rules.Match(rec, &it.Event); r != nil && p.isOwnWording(rec, it) {
+	if r := p.rules.Match(rec, &it.Event); r != nil && p.isOwnWording(r, rec, it) {
 		it.Event = raftdiag.Event{}
 	} else if r != nil {
 		if r.Dialect().Messages && p.readWholeMessage(rec, it) {

@@ -27,6 +27,12 @@ type Statement struct {
 	// IsVerified reports whether its counts agree with those of another stage, or its index rises as a commit index does.
 	IsVerified bool
 
+	// IsRepeat is set if it is not read because another statement logs the same messages.
+	IsRepeat bool `json:",omitempty"`
+
+	// MentionsRaft is set if it has a word or a key of messages or writes.
+	MentionsRaft bool `json:",omitempty"`
+
 	unknownType string
 	isNamed     bool
 }
@@ -98,6 +104,9 @@ func (r *Result) readingNotes() (notes []string) {
 
 		seen[res.reading] = true
 		notes = append(notes, res.reading.Warnings...)
+		if res.reading.HasCounter(res.order()) && res.reading.UseOf(res.order()).IsOfProgram() {
+			notes = append(notes, "these logs have a counter and no clock; the times and durations in this report assume 0.1 ms for each count")
+		}
 		if res.reading.IsShifted {
 			notes = append(notes, "the first entry of these logs has index 0; each index in this report is the logged one plus 1")
 		}
@@ -221,7 +230,8 @@ func (r *Result) Statements() []Statement {
 func (r *Result) listStatements(s *source) (list []Statement) {
 	for _, t := range s.statements.list {
 		x := Statement{Text: t.Text, Label: t.Label, Kind: t.Meaning, Type: t.Message, Problem: t.Problem, Lines: t.lines,
-			Stages: Stages(t.Stages), IsVerified: t.IsVerified, unknownType: t.UnknownType, isNamed: !t.IsImplied}
+			Stages: Stages(t.Stages), IsVerified: t.IsVerified, IsRepeat: t.IsRepeat,
+			MentionsRaft: t.MentionsRaft, unknownType: t.UnknownType, isNamed: !t.IsImplied}
 		x.Sample = r.rawLine(s, t.line)
 		for _, f := range t.Fields {
 			x.Fields = append(x.Fields, FieldUse(f))
@@ -254,7 +264,7 @@ func joinStatements(lists ...[]Statement) (joined []Statement) {
 		if _, ok := at[key]; !ok {
 			at[key] = len(joined)
 			joined = append(joined, Statement{Text: x.Text, Label: x.Label, Kind: x.Kind, Type: x.Type, Sample: x.Sample,
-				unknownType: x.unknownType, isNamed: x.isNamed})
+				IsRepeat: x.IsRepeat, MentionsRaft: x.MentionsRaft, unknownType: x.unknownType, isNamed: x.isNamed})
 		}
 
 		sum := &joined[at[key]]

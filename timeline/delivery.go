@@ -184,6 +184,23 @@ func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
 	return most
 }
 
+// LosesOnlyEntries reports whether, from the first lost append on, none with entries arrives on a link, while empty ones do.
+func (t *Timeline) LosesOnlyEntries(from, to raftdiag.NodeID) bool {
+	p := t.Pair(Channel{from, to, raftdiag.MsgApp})
+	lost, passed := 0, 0
+	for k := max(slices.Index(p.ReceiveOf, -1), 0); k < len(p.Sends); k++ {
+		switch r, arrives := p.From.rec(int(p.Sends[k])), p.ReceiveOf[k] >= 0; {
+		case r.carriesEntries() && !arrives:
+			lost++
+		case r.isEmptyAppend() && arrives:
+			passed++
+		case arrives:
+			return false
+		}
+	}
+	return min(lost, passed) >= DefaultPatience.Rounds
+}
+
 // GoesOn reports whether n's log continues for the patience after its last message from node from.
 func (t *Timeline) GoesOn(n, from raftdiag.NodeID, p Patience) bool {
 	l := t.Lane(n)

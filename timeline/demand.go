@@ -139,7 +139,7 @@ func (ten *Tenure) findWaitingProposal(p Patience) (Stall, bool) {
 
 	proposals := positionsIn(ten.listProposals(), from, ten.End)
 	commit, isKnown := ten.commitAt(ten.End, p)
-	if len(proposals) == 0 || l.logsEntries() || !isKnown || l.countTaken(proposals, ten.End) == 0 {
+	if len(proposals) == 0 || l.logsEntries(int(proposals[0]), ten.End) || !isKnown || l.countTaken(proposals, ten.End) == 0 {
 		return Stall{}, false
 	}
 

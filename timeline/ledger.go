@@ -138,8 +138,9 @@ func (v *linkView) fillLedger() {
 	case !v.s.Open && v.l != nil:
 		v.weighDelay()
 	case v.match.covers(v.s.Index):
+		note := map[bool]string{true: "the leader has match index %d", false: "its response acknowledges entry %d"}[v.match.IsLogged]
 		for g := Sent; g <= Matched; g++ {
-			stages[g] = passedStage(v.match.By, "the leader has match index %d", v.match.Index)
+			stages[g] = passedStage(v.match.By, note, v.match.Index)
 		}
 	default:
 		v.weighStages()

@@ -35,8 +35,8 @@ func (v *linkView) selectExchanges() {
 	v.listLines()
 }
 
-// listRejectedProbes returns the empty appends of the stall, if the voter has accepted none since it rejected one that
-// continues its log. A leader need not send entries until the two logs match.
+// listRejectedProbes returns the appends of the stall, if the voter has accepted none since it rejected one that
+// continues its log. A leader need not send the stuck entry until the two logs match.
 func (v *linkView) listRejectedProbes(has raftdiag.Index) []exchange {
 	refused := slices.IndexFunc(v.all, func(x exchange) bool {
 		return x.sent != absent && x.request.has(raftdiag.HasIndex) && x.request.index() <= has && x.outcome() == rejected
@@ -45,7 +45,7 @@ func (v *linkView) listRejectedProbes(has raftdiag.Index) []exchange {
 		return nil
 	}
 
-	probes := keep(v.all[refused:], func(x *exchange) bool { return int(x.sent) >= v.s.From && x.request.isEmptyAppend() })
+	probes := keep(v.all[refused:], func(x *exchange) bool { return int(x.sent) >= v.s.From })
 	if len(keep(probes, func(x *exchange) bool { return x.outcome() == rejected })) < v.pat.Rounds {
 		return nil
 	}

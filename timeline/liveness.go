@@ -349,6 +349,14 @@ func (l *Lane) PlaceAt(at raftdiag.Stamp) (int, bool) {
 	return i, at != raftdiag.NoStamp && i < l.hi
 }
 
+// PlaceAfterLine returns the first position that follows a line of the same source, or the end of the lane.
+func (l *Lane) PlaceAfterLine(line raftdiag.Position) int {
+	return l.lo + sort.Search(l.Len(), func(k int) bool {
+		at := l.Proof(l.lo + k).Position()
+		return at.Source == line.Source && at.Line > line.Line
+	})
+}
+
 // Outlasts reports whether the lane continues for at least d after position i.
 func (l *Lane) Outlasts(i int, d time.Duration) bool { return l.elapsed(i, l.hi) >= d }
 

@@ -14,6 +14,7 @@ type channelScan struct {
 	newest          resend // the newest append, or request for a pre-vote, or rejection
 	known           bool   // newest is set
 	refused         bool   // for appends: a new rejection arrived since newest
+	grown           int    // for appends without a time: how many in a row had the same index and more entries
 
 	commit raftdiag.Index // the highest that its appends carried
 }

@@ -78,14 +78,10 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 
 // OwnTerm returns the lowest index known to hold an entry of the tenure's own term, or 0.
 //
-// In term 1 every entry qualifies. Otherwise the leader's empty entry follows the last index in its vote requests. Failing
-// that, the evidence is its first append after the election, an append whose previous or last entry has the term, or a
+// The leader's first entry follows the last index in its vote requests, which may be a placeholder of term 0. Failing that, every
+// entry qualifies in term 1. In later terms the evidence is its first append after the election, an append whose previous or last entry has the term, or a
 // proposal that it accepted.
 func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
-	if ten.Term == 1 {
-		return 1
-	}
-
 	best := raftdiag.Index(0)
 	found := func(i raftdiag.Index) {
 		if i > 0 && (best == 0 || i < best) {
@@ -110,17 +106,18 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	}
 
 	l := ten.Lane
-	if l == nil {
-		return best
-	}
-
-	for c, positions := range l.sends.all() {
-		if c.Type == raftdiag.MsgVote {
-			votes(l, positions)
+	if l != nil {
+		for c, positions := range l.sends.all() {
+			if c.Type == raftdiag.MsgVote {
+				votes(l, positions)
+			}
 		}
 	}
 
-	if best > 0 {
+	switch {
+	case best == 0 && ten.Term == 1:
+		return 1
+	case best > 0 || l == nil:
 		return best
 	}
 

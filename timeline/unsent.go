@@ -44,8 +44,6 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 		return nil
 	}
 
-	// If entries are logged, Stalls covers them. Only proposals that never become entries remain to be checked here.
-	logsEntries := l.logsEntries()
 	var out []Unsent
 	proposals := ten.listProposals()
 	for len(proposals) > 0 {
@@ -62,6 +60,9 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 
 		waiting := positionsIn(proposals, from, to)
 		proposals = proposals[len(waiting):]
+
+		// If entries are logged, Stalls covers them. Only proposals that never become entries remain to be checked here.
+		logsEntries := l.logsEntries(from, to)
 		if logsEntries && (to < ten.End || !l.Passed(p, healedFactor, from, to)) {
 			continue
 		}
@@ -80,9 +81,22 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 	return out
 }
 
-// logsEntries reports whether the lane would show each entry that the node appends.
-func (l *Lane) logsEntries() bool {
-	return l.kinds[raftdiag.LogRow]+l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0
+// logsEntries reports whether the lane would show an entry that the node appends between two positions. A line with the last index
+// does so only if it is logged then, or has been the first to show most entries: a program may print it with each commit.
+func (l *Lane) logsEntries(from, to int) bool {
+	if l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0 || l.Count(raftdiag.LogRow, from, to) > 0 {
+		return true
+	}
+
+	recent := stepsBetween(l.lasts, l.lo-1, from)
+	recent = recent[max(0, len(recent)-blockRows):]
+	rows := 0
+	for _, rise := range recent {
+		if l.rec(int(rise.At)).kind == raftdiag.LogRow {
+			rows++
+		}
+	}
+	return 2*rows > len(recent)
 }
 
 // listProposals returns the sorted positions at which the leader receives a proposal from a client or a follower.

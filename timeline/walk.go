@@ -444,11 +444,12 @@ func (w *walker) replacesBeat(d Direction, r *record, from, i int) bool {
 }
 
 // isNewBeat reports whether the empty append at position i belongs to a later round than the one at from. In a simulator
-// that never sleeps no time passes between rounds; it is recognized by an election immediately after boot.
+// that never sleeps no time passes between rounds; it is recognized by an election immediately after boot. Without timestamps,
+// each one is taken for a heartbeat.
 func (w *walker) isNewBeat(from, i int) bool {
 	const simulated = 16 // heartbeats, more than a burst of resends has
 	switch {
-	case w.instantBeats >= simulated:
+	case w.instantBeats >= simulated, w.l.rec(i).time == 0 && w.l.StampNear(i) == raftdiag.NoStamp:
 		return true
 	case w.isNewMoment(from, i):
 		w.instantBeats = 0
@@ -506,6 +507,14 @@ func (w *walker) forgetPreVotes() {
 func (w *walker) noteResend(i int, r *record, c *channelScan) {
 	now := resend{r.b, uint64(uint32(r.d))}
 	if c.known && c.newest == now && now.entries > 0 && !c.refused {
+		w.noteRound(resentRound, i)
+	}
+
+	// Without a clock, appends that grow from the same index are the only measure. A burst of proposals has a few of them too.
+	const grownPerRound = 4
+	if c.grown++; !c.known || c.newest.index != now.index || c.newest.entries >= now.entries || r.time != 0 {
+		c.grown = 0
+	} else if c.grown%grownPerRound == 0 {
 		w.noteRound(resentRound, i)
 	}
 	c.newest, c.known, c.refused = now, true, false
@@ -682,6 +691,10 @@ func (w *walker) visitRow(i int, r *record) {
 				w.setRole(i, raftdiag.Leader, w.role.Term, w.l.Node) // only a leader gives an entry its index
 			}
 			w.noteLastIndex(i, raftdiag.Index(r.a))
+		}
+	case raftdiag.Waiting:
+		if r.has(raftdiag.HasIndex) && w.ten != nil {
+			w.noteLastIndex(i, raftdiag.Index(r.a)) // a client waits only for an entry that exists
 		}
 	case raftdiag.SnapshotInstalled:
 		w.noteLastIndex(i, raftdiag.Index(r.a))

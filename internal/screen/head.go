@@ -118,7 +118,9 @@ func (b *builder) describeTime() string {
 
 // describeExtent gives the period that an all-clear covers, so that a short log is not mistaken for a healthy cluster.
 func (b *builder) describeExtent() string {
-	if b.From.IsZero() || b.To.Sub(b.From) < shortest {
+	// Only a library's lines at the start may have a time.
+	isUntimed := func(m raftdiag.MemberState) bool { return m.LastLine != nil && m.LastLine.Time.IsZero() }
+	if b.From.IsZero() || b.To.Sub(b.From) < shortest || slices.ContainsFunc(b.answer.Members, isUntimed) {
 		return ""
 	}
 	logs := phrase.Plural(b.Logs, "The analysed lines cover", "The analysed lines of "+phrase.Count(b.Logs)+" logs cover")

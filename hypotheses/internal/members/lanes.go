@@ -128,9 +128,16 @@ func isRefuted(missed timeline.Proof, own *timeline.Lane) bool {
 	return ok && received.Time() > missed.Time()
 }
 
+// outlivedFactor turns the patience into an election timeout or two, for a merged log in which only the order of lines shows time.
+const outlivedFactor = 6
+
 // isOutlived reports whether a peer's log continues for more than an election timeout after the end of own.
 func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) bool {
 	return slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
+		if l != own && own.End().Time() == raftdiag.NoStamp {
+			return l.Passed(p, outlivedFactor, l.PlaceAfterLine(own.End().Position()), l.End().I)
+		}
+
 		at, ok := l.PlaceAt(own.End().Time())
 		if l == own || !ok {
 			return false

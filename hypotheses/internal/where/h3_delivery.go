@@ -32,6 +32,9 @@ func (p *Path) countAllReceipts() fact {
 	if all == 0 {
 		return fact{}
 	}
+	if responses.Delivered == 0 { // beside a tick, they are not logged
+		return say("%s %s received", phrase.Count(appends.Delivered), name).counting(all)
+	}
 	return say("%s %s and %s %s received", phrase.Count(appends.Delivered), name, phrase.Count(responses.Delivered), p.Responses).counting(all)
 }
 

@@ -169,10 +169,12 @@ func (h *Hypothesis) describeUnreached(p *Path) fact {
 
 // describeMissing says why a step has no counts.
 func (p *Path) describeMissing() fact {
-	if missing := p.followers.where(func(f *raftdiag.Place) bool { return !f.Logged }); len(missing) > 0 {
+	switch missing := p.followers.where(func(f *raftdiag.Place) bool { return !f.Logged }); {
+	case len(missing) > 0 && p.isHeuristic: // their logs may be among the inputs
+		return reason("not recognised: no line from %s", missing.names())
+	case len(missing) > 0:
 		return reason("not logged: no log of %s", missing.names())
-	}
-	if p.isHeuristic {
+	case p.isHeuristic:
 		return reason("not recognised")
 	}
 	return reason("not logged")

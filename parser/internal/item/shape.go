@@ -33,11 +33,13 @@ type Statement struct {
 
 	Stages Stages
 
-	IsVerified  bool   // its counts agree with those of another stage, or its index rises as a commit index does
-	UnknownType string // the value of the type's key, if it is no known name
-	IsImplied   bool   // its message is not logged, but follows from the line, or values have shown its type
-	IsUnread    bool   // it looks like a message, and Problem says why it is not read
-	IsNew       bool   // it was not in the sample, so only its words have decided its meaning
+	IsVerified   bool   // its counts agree with those of another stage, or its index rises as a commit index does
+	UnknownType  string // the value of the type's key, if it is no known name
+	IsImplied    bool   // its message is not logged, but follows from the line, or values have shown its type
+	IsUnread     bool   // it looks like a message, and Problem says why it is not read
+	IsRepeat     bool   // it is not read, since another statement logs the same messages
+	MentionsRaft bool   // it has a word or a key of messages or writes
+	IsNew        bool   // it was not in the sample, so only its words have decided its meaning
 }
 
 // A FieldUse is a key of a statement and its meaning in a format file. An unused key has none.

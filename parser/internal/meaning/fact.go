@@ -121,7 +121,8 @@ func (s *shape) findKind() raftdiag.Kind {
 	case s.has(v.Index) && isOfWrite && !s.Says(v.Finishes|v.Response|v.Commits|v.Applies) &&
 		(isProse || s.Says(v.Proposal|v.Appends|v.Accepts) || s.Naming > 0):
 		return raftdiag.Proposed
-	case s.Says(v.Proposal) && s.SaysOnly(v.Proposal|v.Write|v.Node|v.Receives|v.Sends|v.Request):
+	case s.Says(v.Proposal) && s.SaysOnly(v.Proposal|v.Write|v.Node|v.Receives|v.Sends|v.Request),
+		s.Says(v.Proposal) && s.Way == v.Receives && !s.Says(v.Response) && !s.hasPeer():
 		return raftdiag.Proposing
 	case s.Says(v.Appends) && s.has(v.LastIndex, v.Index):
 		return raftdiag.LogRow
@@ -140,7 +141,8 @@ func (s *shape) findKind() raftdiag.Kind {
 		return raftdiag.ConfigChanged
 	case isProse && s.has(v.LastIndex) && s.key(v.LastIndex).Origin != record.InHead && !s.has(v.LastTerm):
 		return raftdiag.LogRow
-	case isProse && (s.isInProse(v.Leader) && !s.has(v.From) || s.has(v.Vote) || s.hasOwnTerm() && s.has(v.Self) && !s.hasPeer()):
+	case isProse && (s.isInProse(v.Leader) && !s.has(v.From) || s.has(v.Vote) || s.isInProse(v.OwnTerm) && !s.hasPeer() ||
+		s.hasOwnTerm() && s.has(v.Self) && !s.hasPeer()):
 		return raftdiag.State
 	}
 	return raftdiag.NoKind

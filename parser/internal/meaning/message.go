@@ -35,7 +35,10 @@ func (s *shape) reportsFailure() bool {
 	// In a text about a response, "failed" may be its result. A request that is refused has arrived.
 	isResult := s.IsNamedResponse && !s.Says(v.Drops|v.TimesOut) && !s.example.HasFields && !s.failsToSend()
 	isRefusal := s.Says(v.Rejects) && !s.has(v.Error) && !s.failsToSend() && !strings.Contains(s.Text, "onnection refused")
-	return (s.Says(v.Fails|v.Drops|v.TimesOut) || s.has(v.Error) && s.example.HasFields) && !isResult && !isRefusal
+
+	// A response that is ignored has arrived all the same.
+	isIgnored := s.Way == v.Receives && (s.IsNamedResponse || s.Says(v.Response)) && !s.Says(v.Fails|v.TimesOut) && !s.has(v.Error)
+	return (s.Says(v.Fails|v.Drops|v.TimesOut) || s.has(v.Error) && s.example.HasFields) && !isResult && !isRefusal && !isIgnored
 }
 
 // failsToSend reports whether a word for a failure precedes that for sending, as in "failed to send".
@@ -47,7 +50,7 @@ func (s *shape) failsToSend() bool {
 
 // nameByFields gives a type to a shape whose words name none, if its fields leave no doubt.
 func (s *shape) nameByFields() {
-	if s.Naming > 0 || !s.hasPeer() || s.mapped != nil && !isMessageKind(s.mapped.kind) {
+	if s.Naming > 0 || !s.hasPeer() && !s.has(v.Leader) || s.mapped != nil && !isMessageKind(s.mapped.kind) {
 		return
 	}
 
@@ -85,9 +88,11 @@ func (s *shape) messageType() raftdiag.MessageType {
 	switch {
 	case s.IsNamedResponse, s.Says(v.Response) && !(s.IsNamedRequest && s.hasRequestFields() && !s.hasOutcome()):
 		return response
+	case s.hasOutcome() && !s.has(v.Entries) && s.typeSlot == 0 && s.Way == 0 && !s.IsNamedRequest: // a handler prints what it returns
+		return response
 	case s.hasRequestFields() && !s.isDecision():
 		return s.Type
-	case s.hasOutcome() && !s.IsNamedRequest, isInReply, s.Says(v.Decides) && s.Way != v.Sends && !s.hasOutcome(), isVoteItself:
+	case s.hasOutcome() && (!s.IsNamedRequest || s.typeSlot == 0 && !s.example.HasFields), isInReply, s.Says(v.Decides) && s.Way != v.Sends && !s.hasOutcome(), isVoteItself:
 		return response
 	}
 	return s.Type
@@ -113,6 +118,8 @@ func (s *shape) isAboutMessage() bool {
 		isTypedOrSent := s.Naming > 0 || !s.reportsFailure()
 		return s.hasRoute() && isTypedOrSent && (s.has(v.Term, v.LogTerm, v.PrevIndex) || s.Naming > 0) && !s.Says(v.Becomes)
 
+	case isInText && s.has(v.Match) && s.has(v.Next) && s.Way == 0 && !s.IsNamedResponse && !s.hasRequestFields():
+		return false // the leader's indexes after a call
 	case s.Says(v.OtherTopic | v.Waits):
 		return !isInText && s.Way != 0
 	case s.Says(v.Becomes|v.Wins) && (s.Way == 0 || s.Role != raftdiag.UnknownRole):
@@ -120,8 +127,13 @@ func (s *shape) isAboutMessage() bool {
 	case isInText && s.IsLoose:
 		return s.isLooseMessage(hasDirection)
 	}
-	return hasDirection || s.hasPeer() || !isInText || s.has(v.Leader, v.Candidate) && s.hasRequestFields() ||
+	return hasDirection || s.isBroadcastStart() || s.hasPeer() || !isInText || s.has(v.Leader, v.Candidate) && s.hasRequestFields() ||
 		s.messageType().IsResponse() && (s.hasOutcome() || s.Says(v.Decides|v.Fails) || s.hasClass(record.Flag))
+}
+
+// isBroadcastStart reports whether a line has the fields of a vote request that is about to go to all peers.
+func (s *shape) isBroadcastStart() bool {
+	return s.Says(v.Starts) && s.Type == raftdiag.MsgVote && s.hasRequestFields() && !s.hasPeer()
 }
 
 // isLooseMessage decides on an ordinary word: "received vote" may be a request or a response, and "sending snapshot" a transfer
@@ -134,7 +146,7 @@ func (s *shape) isLooseMessage(hasDirection bool) bool {
 		}
 	}
 
-	isClear := s.Type == raftdiag.MsgHeartbeat || s.Type == raftdiag.MsgPreVote || s.Type == raftdiag.MsgProp ||
+	isClear := s.Type == raftdiag.MsgHeartbeat && !s.Says(v.Elects) || s.Type == raftdiag.MsgPreVote || s.Type == raftdiag.MsgProp ||
 		s.Says(v.Request|v.Response) || s.hasOutcome() ||
 		s.hasRaftField()
 	return isClear && (hasDirection || s.has(v.From, v.To))
@@ -165,6 +177,7 @@ func (s *shape) planMessage() bool {
 	s.planEnds(p)
 	s.planHeader(p)
 	if s.isRemark(p) {
+		s.IsRepeat = true
 		return true
 	}
 	if p.IsFailure {
@@ -274,7 +287,7 @@ func (s *shape) planDirection(p *plan) {
 	e := &p.event
 	isResponse := e.Type.IsResponse()
 	learnt, isLearnt := s.reading.directions[direction{s.wording, isResponse}]
-	asksForVote := e.Type == raftdiag.MsgVote && s.Says(v.MaySend) && s.Way == 0
+	asksForVote := e.Type == raftdiag.MsgVote && (s.Says(v.MaySend) || s.isBroadcastStart()) && s.Way == 0
 
 	switch {
 	case s.mapped != nil && (s.mapped.kind == raftdiag.Sent || s.mapped.kind == raftdiag.SendFailed):
@@ -324,6 +337,12 @@ func (s *shape) planEnds(p *plan) {
 	// "Replied to AppendEntries from 3" and "requesting a vote from 2" name the receiver.
 	if isSent && s.has(v.From) && !s.has(v.To, v.Peer) && (s.isInProse(v.From) || p.isImplied || !isResponse && !p.IsOfLibrary && s.Way == 0) {
 		take(p, &e.To, raftdiag.HasTo, form, v.From)
+		return
+	}
+
+	// "The call to 3 has returned" names the sender of the response.
+	if e.Kind == raftdiag.Received && isResponse && s.isInProse(v.To) && !s.has(v.From, v.Peer) {
+		take(p, &e.From, raftdiag.HasFrom, form, v.To)
 		return
 	}
 

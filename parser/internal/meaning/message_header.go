@@ -26,8 +26,13 @@ func (s *shape) planHeader(p *plan) {
 	}
 
 	isPapersHeartbeat := s.typeSlot == 0 && !p.IsOfLibrary && s.has(v.PrevIndex) || s.reading.heartbeatsAreAppends
-	isEmpty := e.Type == raftdiag.MsgHeartbeat && isPapersHeartbeat || s.mapped != nil && s.mapped.isEmpty
+	isAppend := e.Type == raftdiag.MsgHeartbeat && isPapersHeartbeat
+
+	// The paper's heartbeat carries whatever the follower lacks, so any list in it may be entries.
+	isEmpty := isAppend && !s.has(v.Entries) && !s.hasClass(record.List) || s.mapped != nil && s.mapped.isEmpty
 	switch {
+	case isAppend && !isEmpty:
+		e.Type = raftdiag.MsgApp
 	case isEmpty:
 		e.Type = raftdiag.MsgApp
 		e.Set |= raftdiag.HasEntries

@@ -282,11 +282,15 @@ func copyProgressState(e *raftdiag.Event, value []byte) bool {
 // copyVoters reads a list of voters, or of the writer's peers.
 func (p *Reader) copyVoters(e *raftdiag.Event, list []byte, lacksWriter bool) bool {
 	var voters []raftdiag.NodeID
+	forms := map[string]bool{}
 	for element := range record.Elements(record.Inside(list)) {
 		name := bytes.Trim(element, `"'`)
 		if !isNodeID(name, record.ClassOf(name)) {
 			return false
 		}
+
+		_, unnumbered := p.reading.spell(name, p.reading.areEndsHex)
+		forms[formOf(unnumbered)] = true
 
 		// If only some of the names are those of nodes, the others are members without messages. If none is, they are second names.
 		voters = append(voters, p.parseNode(name, asEnd, e))
@@ -294,7 +298,8 @@ func (p *Reader) copyVoters(e *raftdiag.Event, list []byte, lacksWriter bool) bo
 
 	isKnown := func(n raftdiag.NodeID) bool { return p.reading.nodes[n] }
 	hasOtherNames := e.Trace.Names != nil && len(p.reading.nodes) > 0 && !slices.ContainsFunc(voters, isKnown)
-	if len(voters) < 2 || lacksWriter && e.Node == 0 || hasOtherNames || slices.Contains(voters, 0) {
+	hasPairs := forms[""] && len(forms) > 1 // each ID has its address beside it
+	if len(voters) < 2 || hasPairs || lacksWriter && e.Node == 0 || hasOtherNames || slices.Contains(voters, 0) {
 		return false
 	}
 	if lacksWriter {

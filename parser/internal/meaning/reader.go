@@ -198,10 +198,8 @@ func (p *Reader) Read(rec *envelope.Record, it *item.Item, order int) bool {
 	x := item.Item{Line: it.Line}
 	p.copyEnvelope(rec, &x)
 
-	// Verdicts depend only on relative durations, and not on the length of a tick.
-	const tick = 100 * time.Microsecond
 	if n := p.record.Counter; n > 0 && x.Event.Time == raftdiag.NoStamp && p.reading.log(order).hasCounter {
-		x.Event.Time = raftdiag.Stamp(time.Date(stamp.UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(n-1) * tick).UnixNano())
+		x.Event.Time = timeOfCounter(n)
 	}
 
 	if !p.build(p.shape, p.record, &x, order) {
@@ -209,6 +207,12 @@ func (p *Reader) Read(rec *envelope.Record, it *item.Item, order int) bool {
 	}
 	*it = x
 	return true
+}
+
+// timeOfCounter converts a [record.Record.Counter]. Verdicts depend only on relative durations, and not on the length of a tick.
+func timeOfCounter(n uint64) raftdiag.Stamp {
+	const tick = 100 * time.Microsecond
+	return raftdiag.Stamp(time.Date(stamp.UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(n-1) * tick).UnixNano())
 }
 
 // build makes the events of a record. it has the time, the writer and the group of its envelopes.

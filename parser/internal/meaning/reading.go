@@ -50,8 +50,10 @@ type lesson struct {
 	name       v.TypeName
 	kind       raftdiag.Kind // of a fact
 	isIgnored  bool
+	isRepeat   bool // it is ignored because another statement logs the same messages
 	isVerified bool
-	notPeer    string // the path of a slot that words take for the other end
+	notPeer    string // the path of a slot that words take for the other end or for the writer
+	writer     string // the path of a slot that has the writer in this statement, and other nodes in others
 	listsCount bool   // the one element of its list of entries is their number
 	problem    string // why it is not read
 }
@@ -135,6 +137,9 @@ func (r *Reading) UseOf(order int) Use { return r.log(order).use }
 
 // HasCommits reports whether a log shows a commit index after its node has started.
 func (r *Reading) HasCommits(order int) bool { return r.log(order).hasCommits }
+
+// HasCounter reports whether the lines of a log begin with a counter, which stands for their time if they have none.
+func (r *Reading) HasCounter(order int) bool { return r.log(order).hasCounter }
 
 // HasRPCs reports whether the messages of a log are those of the paper, whose responses have neither a receiver nor an index.
 func (r *Reading) HasRPCs(order int) bool { return r.log(order).hasRPCs }

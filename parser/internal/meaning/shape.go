@@ -169,7 +169,7 @@ func (p *Reader) newShape(r *record.Record) *shape {
 		s.TypeName, s.IsLoose, s.isNumbered = s.lesson.name, false, false
 		s.IsNamedRequest, s.IsNamedResponse = !s.Type.IsResponse(), s.Type.IsResponse()
 	}
-	if s.lesson.notPeer != "" || len(p.reading.appendKeys) > 0 {
+	if s.lesson.notPeer != "" || s.lesson.writer != "" || len(p.reading.appendKeys) > 0 {
 		p.chooseSlots(s)
 	}
 
@@ -247,7 +247,8 @@ func (p *Reader) readLabel(s *shape, x *record.Slot, f v.Field) v.Phrase {
 
 // addText adds the meaning of the text to that of the labels.
 func (s *shape) addText(text v.Phrase) {
-	if text.Naming > v.Generic && text.Naming > s.Naming || s.Naming == 0 && text.Naming > 0 {
+	isUnnamed := s.Naming == 0 || s.isNumbered && !s.reading.knowsTypeNumbers && !text.Says(v.Unlisted) // a program's own numbers
+	if text.Naming > v.Generic && text.Naming > s.Naming || isUnnamed && text.Naming > 0 {
 		text, s.Phrase = s.Phrase, text
 		s.typeSlot, s.typeIn, s.isNumbered = 0, nil, false
 		s.wording = fmt.Sprint(s.Wording, strings.TrimPrefix(s.wording, s.Text))
@@ -294,6 +295,9 @@ func (p *Reader) chooseSlots(s *shape) {
 		f := s.reading.fieldOf(x.Key)
 		if learnt, ok := s.reading.appendKeys[x.Key.Path]; ok && isAppend && !x.Key.IsMapped {
 			f = learnt
+		}
+		if x.Key.Path == s.lesson.writer && !x.Key.IsMapped {
+			f = v.Self
 		}
 		if !p.isValid(x, f, s.example) || x.Key.Path == s.lesson.notPeer && !x.Key.IsMapped {
 			continue
@@ -357,6 +361,9 @@ func (s *shape) plan() {
 // describe fills the statement for the user.
 func (s *shape) describe() {
 	s.IsVerified = s.lesson.isVerified
+	s.MentionsRaft = s.Naming > 0 || s.has(v.Term, v.Index, v.Commit, v.Match) ||
+		s.Says(v.Sends|v.Receives|v.Request|v.Response|v.Proposal|v.Write|v.Commits|v.Appends)
+	s.IsRepeat = s.IsRepeat || s.lesson.isRepeat && s.mapped == nil
 	if len(s.plans) > 0 {
 		p := s.plans[0]
 		s.Meaning, s.Stages, s.isRemarkOnly = p.name(), p.stages(), p.isRemark()

@@ -97,11 +97,12 @@ func Decide(previous *Reading, logs []*Log) *Reading {
 	s.listVoices()
 
 	for _, step := range []func(){
-		s.findBases, s.findWriters, s.findNodeZero, s.joinOwnEnds, s.findPeers, s.findGroupKey,
+		s.findBases, s.findWriters, s.findWritersInText, s.ignoreStrayWriters,
+		s.findNodeZero, s.joinOwnEnds, s.findPeers, s.findGroupKey,
 		s.findLabels, s.nameOpaqueTypes, s.findDirections,
-		s.nameVoices, s.joinNames, s.refutePeers, s.listNodes,
+		s.nameVoices, s.findDirections, s.joinNames, s.refutePeers, s.listNodes,
 		s.findFlags, s.findOmittedZeros, s.findPositions, s.findFirstIndex,
-		s.chooseStatements, s.checkCommits, s.findProposals,
+		s.chooseStatements, s.checkCommits, s.checkStarts, s.findProposals,
 		s.verify, s.ignoreOtherTypes, func() { s.chooseLogs(previous) },
 	} {
 		s.read()
@@ -143,6 +144,10 @@ func (s *survey) listVoices() {
 		}
 	}
 
+	for _, vo := range s.voices {
+		vo.takeTimesFromCounters()
+	}
+
 	// 0 is read as a node until findNodeZero has decided. A line that occurs once and has no meaning will not get one.
 	s.CountsFromZero, s.isStale = s.CountsFromZero || !s.isFrozen, true
 	s.read()
@@ -151,6 +156,19 @@ func (s *survey) listVoices() {
 		lines[st.id] = len(st.lines)
 	}
 	s.lines = slices.DeleteFunc(s.lines, func(l *line) bool { return lines[l.shape.id] == 1 && !l.isOfRaft() })
+}
+
+// takeTimesFromCounters gives the lines without a time that of their counters, if those rise like a clock.
+func (vo *voice) takeTimesFromCounters() {
+	var c census
+	if c.addCounters(vo); !c.hasCounter() {
+		return
+	}
+	for _, l := range vo.lines {
+		if l.Time == raftdiag.NoStamp && l.Counter > 0 {
+			l.Time = timeOfCounter(l.Counter)
+		}
+	}
 }
 
 // start returns the first time of a voice. vo may be nil.

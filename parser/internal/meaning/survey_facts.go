@@ -3,8 +3,10 @@ package meaning
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
@@ -74,6 +76,26 @@ func (s *survey) checkCommits() {
 	}
 }
 
+// checkStarts ignores the statements that are no start of a process, since they keep following its other lines at once.
+func (s *survey) checkStarts() {
+	const fastestRestart = raftdiag.Stamp(10 * time.Millisecond)
+	previous, atOnce := map[raftdiag.NodeID]*line{}, map[string]int{}
+	for _, l := range s.lines {
+		if was := previous[l.node]; was != nil && l.e.Kind == raftdiag.Booted && l.Time != raftdiag.NoStamp && l.Time-was.Time < fastestRestart {
+			atOnce[l.shape.id]++
+		}
+		if l.isExchanged() {
+			previous[l.node] = l
+		}
+	}
+
+	for _, st := range s.statements {
+		if n := atOnce[st.id]; n > fewLines && 2*n > len(st.lines) && st.mapped == nil {
+			s.learn(st, func(l *lesson) { l.isIgnored = true })
+		}
+	}
+}
+
 // findProposals looks for the statement of a proposal, if words have found none. The leader logs it once before each new entry.
 func (s *survey) findProposals() {
 	leaders := s.findLeaders()
@@ -91,23 +113,14 @@ func (s *survey) findProposals() {
 		return
 	}
 
-	// The first send of each new entry, by leader.
-	sends := map[raftdiag.NodeID][]*line{}
-	highest := map[tenure]raftdiag.Index{}
-	for _, l := range s.lines {
-		e := &l.e
-		if l.isAppend() && e.Kind == raftdiag.Sent && e.Entries > 0 && e.Has(raftdiag.HasIndex) && e.LastIndex() > highest[l.tenure()] {
-			highest[l.tenure()], sends[l.node] = e.LastIndex(), append(sends[l.node], l)
-		}
-	}
-
+	entries := s.listNewEntries(leaders)
 	var best *statement
 	for _, st := range s.statements {
 		first := st.lines[0]
-		isFree := (first.plan == nil || first.e.Kind == raftdiag.State && !first.e.Has(raftdiag.HasRole) && !st.has(v.Commit)) &&
+		isFree := (first.plan == nil || first.e.Kind == raftdiag.State && !st.statesRole() && !st.has(v.Commit)) &&
 			!st.IsUnread && !st.hasPeer() && st.mapped == nil && !st.lesson.isIgnored
 		isLater := st.Says(v.Response | v.Commits | v.Finishes | v.Fails | v.TimesOut | v.Drops | v.OtherTopic | v.Sends)
-		if isFree && !isLater && st.precedes(sends) && (best == nil || len(st.lines) > len(best.lines)) {
+		if isFree && !isLater && st.precedes(entries) && (best == nil || len(st.lines) >= len(best.lines)) {
 			best = st
 		}
 	}
@@ -116,17 +129,58 @@ func (s *survey) findProposals() {
 	}
 }
 
-// precedes reports whether a leader logs a statement once for each new entry, shortly before it sends that, and no follower does.
-func (st *statement) precedes(sends map[raftdiag.NodeID][]*line) bool {
+// statesRole reports whether a statement is about its writer's role. The head of any line may have that.
+func (st *statement) statesRole() bool {
+	role, field := st.newRole()
+	return role != raftdiag.UnknownRole || field != v.None && st.key(field).Origin != record.InHead
+}
+
+// A newEntry is the first sign of an entry in its leader's log.
+type newEntry struct {
+	at    raftdiag.Stamp
+	index raftdiag.Index
+}
+
+// listNewEntries returns by leader when it first sends each entry or, if appends do not show that, when it commits it.
+func (s *survey) listNewEntries(leaders map[tenure]raftdiag.NodeID) map[raftdiag.NodeID][]newEntry {
+	list := func(indexOf func(*line) raftdiag.Index) map[raftdiag.NodeID][]newEntry {
+		entries, highest := map[raftdiag.NodeID][]newEntry{}, map[tenure]raftdiag.Index{}
+		for _, l := range s.lines {
+			if index := indexOf(l); index > highest[l.tenure()] {
+				highest[l.tenure()], entries[l.node] = index, append(entries[l.node], newEntry{l.Time, index})
+			}
+		}
+		return entries
+	}
+
+	sent := list(func(l *line) raftdiag.Index {
+		if e := &l.e; l.isAppend() && e.Kind == raftdiag.Sent && e.Entries > 0 && e.Has(raftdiag.HasIndex) {
+			return e.LastIndex()
+		}
+		return 0
+	})
+	if len(sent) > 0 {
+		return sent
+	}
+	return list(func(l *line) raftdiag.Index {
+		if index, ok := l.commit(); ok && leaders[l.tenure()] == l.node {
+			return index
+		}
+		return 0
+	})
+}
+
+// precedes reports whether a leader logs a statement once for each new entry, shortly before its first sign, and no follower does.
+func (st *statement) precedes(sends map[raftdiag.NodeID][]newEntry) bool {
 	var before, after []raftdiag.Stamp
 	for _, l := range st.lines {
 		list := sends[l.node]
-		next, _ := slices.BinarySearchFunc(list, l.Time, func(o *line, t raftdiag.Stamp) int { return cmp.Compare(o.Time, t) })
+		next, _ := slices.BinarySearchFunc(list, l.Time, func(o newEntry, t raftdiag.Stamp) int { return cmp.Compare(o.at, t) })
 		if len(list) == 0 {
 			return false
 		}
 		if next > 0 && next < len(list) {
-			before, after = append(before, l.Time-list[next-1].Time), append(after, list[next].Time-l.Time)
+			before, after = append(before, l.Time-list[next-1].at), append(after, list[next].at-l.Time)
 		}
 	}
 
@@ -134,7 +188,7 @@ func (st *statement) precedes(sends map[raftdiag.NodeID][]*line) bool {
 	const enoughEntries, ownEntries = 5, 2
 	entries := 0
 	for _, list := range sends {
-		entries += int(list[len(list)-1].e.LastIndex() - list[0].e.LastIndex())
+		entries += int(list[len(list)-1].index - list[0].index)
 	}
 	if n := len(before); n < enoughEntries || !isMost(n+ownEntries, entries) || !isMost(entries+1, n) {
 		return false

@@ -64,7 +64,7 @@ func (s *survey) chooseLogs(previous *Reading) {
 			if r.use = use; !use.IsOfProgram() || use == AsProse && log.Exact.UsesLibrary {
 				r.use = min(c.choose(log), Listed)
 			}
-			r.hasCounter, r.hasRPCs = 50*c.downs < c.ups, ofPaper > 0 || r.use == AsProse
+			r.hasCounter, r.hasRPCs = c.hasCounter(), ofPaper > 0 || r.use == AsProse
 			r.hasOwnRaft = r.use.IsOfProgram() && r.hasRPCs && !usesLibrary
 		}
 	}
@@ -102,6 +102,9 @@ func isStructured(keyed, others int) bool {
 	const stepsOfRPC = 4
 	return keyed > 2*stepsOfRPC*others
 }
+
+// hasCounter allows a few falls, since threads may print out of order.
+func (c *census) hasCounter() bool { return 50*c.downs < c.ups }
 
 func (c *census) addCounters(vo *voice) {
 	var last uint64

@@ -105,7 +105,7 @@ func (s *survey) nameOpaqueTypes() {
 
 		hasList := st.has(v.Entries, v.PrevIndex) || st.hasClass(record.List)
 		switch isResponse := st.hasOutcome() || st.hasClass(record.Flag); {
-		case isResponse && !hasList:
+		case isResponse && (!hasList || st.Says(v.Response)): // one struct for all types repeats the fields of the request
 			fits[v.Responses[t]] = append(fits[v.Responses[t]], st)
 		case !isResponse && hasList == (t == raftdiag.MsgApp) && (hasList || st.typeSlot != 0):
 			fits[t] = append(fits[t], st)
@@ -268,7 +268,7 @@ func (s *survey) chooseStatements() {
 		}
 		b := best[exchangeStep{l.e.Kind, l.e.Type}]
 		if st.Wording != b.Wording && (detail[st] < detail[b] || !l.plan.IsOfLibrary) && !b.lines[0].plan.IsQueued && st.repeats(b) {
-			s.learn(st, func(l *lesson) { l.isIgnored = true })
+			s.learn(st, func(l *lesson) { l.isIgnored, l.isRepeat = true, true })
 		}
 	}
 }

@@ -114,33 +114,58 @@ func (s *survey) joinNames() {
 	}
 }
 
-// listMisspelt returns the receivers of requests whose names have another form than those of the writers, while some writer
-// is never addressed. One of them is that writer.
+// listMisspelt returns the receivers of requests whose names have another form than those of the writers that are never
+// addressed. They are second names of those writers.
 func (s *survey) listMisspelt() (names []raftdiag.NodeID) {
-	unaddressed, forms := s.writerSet(), map[string]bool{}
+	writers, unaddressed := s.writerSet(), s.writerSet()
+	requests := filter(s.lines, func(l *line) bool { return l.isExchanged() && l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() })
+	for _, l := range requests {
+		delete(unaddressed, l.node)
+		delete(unaddressed, l.peer)
+	}
+
+	// A log without a name may be the one node that its own lines do not address, unless that makes too many.
+	hasTooManyNames := s.hasTooManyNames()
+	for _, vo := range s.voices {
+		if vo.isAnonymous && !hasTooManyNames {
+			delete(unaddressed, vo.node)
+		} else if vo.isAnonymous && writers[vo.node] {
+			unaddressed[vo.node] = true
+		}
+	}
+
+	forms := map[string]bool{}
 	for n := range unaddressed {
 		forms[formOf([]byte(s.names[n]))] = true
 	}
-
-	for _, l := range s.lines {
-		if l.isExchanged() && l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() {
-			delete(unaddressed, l.node)
-			delete(unaddressed, l.peer)
-			if l.peer != 0 && !forms[formOf([]byte(s.names[l.peer]))] && !slices.Contains(names, l.peer) {
-				names = append(names, l.peer)
-			}
-		}
+	if hasTooManyNames {
+		requests = filter(s.lines, (*line).isExchanged)
 	}
-
-	for _, vo := range s.voices {
-		if vo.isAnonymous {
-			delete(unaddressed, vo.node)
+	for _, l := range requests {
+		s.noteNames(&l.e)
+		isStranger := l.peer != 0 && !writers[l.peer] && !slices.Contains(names, l.peer)
+		if isStranger && len(forms) > 0 && !forms[formOf([]byte(s.names[l.peer]))] {
+			names = append(names, l.peer)
 		}
-	}
-	if len(unaddressed) == 0 {
-		return nil
 	}
 	return names
+}
+
+// hasTooManyNames reports whether the logs of several nodes have more names than any node has peers, beside its own.
+func (s *survey) hasTooManyNames() bool {
+	names, peers := s.writerSet(), map[raftdiag.NodeID]map[raftdiag.NodeID]bool{}
+	writers, most := len(names), 0
+	for _, l := range s.lines {
+		if !l.isExchanged() || l.peer == 0 || l.peer == l.node {
+			continue
+		}
+		if peers[l.node] == nil {
+			peers[l.node] = map[raftdiag.NodeID]bool{}
+		}
+		names[l.peer], peers[l.node][l.peer] = true, true
+		most = max(most, len(peers[l.node]))
+	}
+	return writers > 1 && len(names) > max(most+1, writers)
 }
 
 // shareStatement reports whether another stranger that fits the node of m is named by the same writer in the same statement, so
@@ -275,22 +300,34 @@ func (s *survey) isHinted(m *match) bool {
 	return len(nodes) == 1 && nodes[0] == m.node
 }
 
-// listMentions returns the nodes that log a value as they start, and never address the stranger with that name.
+// listMentions returns the nodes that log a value as they start, and never address the stranger with that name. A node that listens
+// there outranks those that only connect to it.
 func (s *survey) listMentions(name raftdiag.NodeID, isName func([]byte) bool) (nodes []raftdiag.NodeID) {
 	const startUpLines = 64 // of each node
 	lines := map[raftdiag.NodeID]int{}
+	var listeners []raftdiag.NodeID
 	for _, vo := range s.voices {
 		for _, l := range vo.lines[:min(len(vo.lines), startUpLines*fewNodes)] {
 			node := cmp.Or(s.nodeIn(l, v.Self), vo.node)
 			lines[node]++
-			isOfStart := lines[node] <= startUpLines && !l.isMessage() && l.peer == 0 && (l.shape.Says(v.Starts) || !l.isOfRaft())
-			if isOfStart && slices.ContainsFunc(l.Slots, func(x record.Slot) bool { return isName(x.Value) }) &&
-				!slices.Contains(nodes, node) && !s.areDistinct(name, node) {
-				nodes = append(nodes, node)
+			listens := l.shape.Says(v.Listens)
+			isOfStart := lines[node] <= startUpLines && !l.isMessage() && (listens || l.peer == 0 && (l.shape.Says(v.Starts) || !l.isOfRaft()))
+			if !isOfStart || !slices.ContainsFunc(l.Slots, func(x record.Slot) bool { return isName(x.Value) }) || s.areDistinct(name, node) {
+				continue
+			}
+
+			nodes = append(nodes, node)
+			if listens {
+				listeners = append(listeners, node)
 			}
 		}
 	}
-	return nodes
+
+	if len(listeners) > 0 {
+		nodes = listeners
+	}
+	slices.Sort(nodes)
+	return slices.Compact(nodes)
 }
 
 // refutePeers takes the far end from the statements in which it is the writer itself, or the port of a connection.

@@ -123,6 +123,55 @@ func (s *survey) findWriters() {
 	}
 }
 
+// ignoreStrayWriters keeps a key from naming the writer in the statements in which it has another node than the messages of the
+// same log, as in "new leader id: 3" and "send failed node=10.0.0.3".
+func (s *survey) ignoreStrayWriters() {
+	type place struct {
+		voice *voice
+		group string
+	}
+
+	own := map[place]raftdiag.NodeID{} // 0 if there are several
+	for _, l := range filter(s.lines, func(l *line) bool { return l.isExchanged() && l.e.Node != 0 }) {
+		at, node := place{l.voice, l.e.Group}, l.e.Node
+		if was, ok := own[at]; ok && was != node {
+			node = 0
+		}
+		own[at] = node
+	}
+
+	for _, st := range s.statements {
+		isStray := func(l *line) bool {
+			return l.e.Node != 0 && cmp.Or(own[place{l.voice, l.e.Group}], l.e.Node) != l.e.Node
+		}
+		if len(s.voices) > 1 && st.has(v.Self) && st.key(v.Self).Origin != record.InHead && slices.ContainsFunc(st.lines, isStray) {
+			s.learn(st, func(l *lesson) { l.notPeer = st.key(v.Self).Path })
+		}
+	}
+}
+
+// findWritersInText looks for the writer in messages whose text names both ends in unknown words. It is the first of the two if that
+// is constant in each log, and differs between logs.
+func (s *survey) findWritersInText() {
+	isName := func(x *record.Slot) bool {
+		return s.isUnused(x) && x.Key.Origin == record.InProse && x.Class == record.Name
+	}
+	lines := filter(s.lines, func(l *line) bool {
+		return l.shape.Naming > v.Generic && !l.shape.has(v.Self) && !l.shape.hasPeer() && len(columns([]*line{l}, isName)) > 1
+	})
+	all := columns(lines, isName)
+	if len(all) == 0 {
+		return
+	}
+
+	k := s.weighWriter(all[0], s.listUsers(all))
+	for _, st := range s.statements {
+		if k.isConstant && !k.isShared && k.recurs && slices.Contains(k.lines, st.lines[0]) {
+			s.learn(st, func(l *lesson) { l.writer = k.key.Path })
+		}
+	}
+}
+
 // outranks reports whether k is the better one of two names in the head of the same lines.
 func (k *writerKey) outranks(o *writerKey) bool {
 	rank := func(x *writerKey) int {
@@ -157,9 +206,22 @@ func (s *survey) weighWriter(c *column, users map[raftdiag.NodeID][]*column) *wr
 	valueAt, voiceOf := map[place]raftdiag.NodeID{}, map[raftdiag.NodeID]*voice{}
 	equal, total := map[*shape]int{}, map[*shape]int{}
 
+	ofMessages := map[place]raftdiag.NodeID{}
+	for i, l := range c.lines {
+		if l.isExchanged() {
+			ofMessages[place{l.voice, l.e.Group}], _ = s.spell(c.slots[i].Value, s.isSelfHex)
+		}
+	}
+
+	strays := 0 // see ignoreStrayWriters
 	for i, l := range c.lines {
 		id, _ := s.spell(c.slots[i].Value, s.isSelfHex)
 		at := place{l.voice, l.e.Group}
+		if len(s.voices) > 1 && !l.isExchanged() && cmp.Or(ofMessages[at], id) != id && isMost(len(c.lines)-strays-1, len(c.lines)) {
+			strays++
+			continue
+		}
+
 		k.isConstant = k.isConstant && cmp.Or(valueAt[at], id) == id
 		other := cmp.Or(voiceOf[id], l.voice)
 		k.isShared = k.isShared || other.log != l.voice.log || other.writer != l.Writer
@@ -207,7 +269,8 @@ func (s *survey) findNodeZero() {
 // joinOwnEnds compares the writer with its end of each message, and names the voices that are one node.
 func (s *survey) joinOwnEnds() {
 	ends := map[raftdiag.NodeID]raftdiag.NodeID{}
-	lead := 0 // of the lines in which the two differ
+	isHost := map[raftdiag.NodeID]bool{} // the name is that of a host that runs several nodes
+	lead := 0                            // of the lines in which the two differ
 	for _, l := range s.lines {
 		e, own := &l.e, l.ownEnd()
 		switch {
@@ -216,17 +279,19 @@ func (s *survey) joinOwnEnds() {
 			lead--
 		case own == 0 && e.Kind == raftdiag.NoKind, own != 0 && e.Node != l.peer:
 			lead++
-			if was, ok := ends[e.Node]; ok && was != own {
-				own = 0 // such as the name of a host that runs several nodes
+			if was := ends[e.Node]; own != 0 && was != 0 && was != own {
+				isHost[e.Node] = true
 			}
-			ends[e.Node] = own
+			ends[e.Node] = cmp.Or(own, ends[e.Node])
 			s.noteNames(e)
 		}
 	}
 
 	if lead > 0 {
 		for name, node := range ends {
-			s.writers[name] = node
+			if s.writers[name] = node; isHost[name] {
+				s.writers[name] = 0
+			}
 		}
 		s.isStale = true
 		s.read()

@@ -263,8 +263,18 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 	}
 
 	s.Untrusted |= found &^ showAll
+	doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & agreeing)
 	for _, st := range s.statements {
-		if doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & agreeing); doubtful != 0 && s.mayBeMessage(st) {
+		// A statement with the fields of an append may be the stage that seems to be missing, whatever else it is read as.
+		if !st.lines[0].isMessage() && !st.IsRepeat && st.has(v.PrevIndex) && st.has(v.Term) && len(st.lines) >= fewLines {
+			s.Untrusted |= (Sent | Received) &^ ofAppends
+		}
+		if doubtful != 0 && st.namesUnreadMessage() {
+			s.learn(st, func(l *lesson) {
+				l.problem = "they name a type of message, and nothing shows its direction or its peer"
+			})
+		}
+		if doubtful != 0 && s.mayBeMessage(st) {
 			s.Untrusted |= doubtful
 			s.learn(st, func(l *lesson) { l.problem = "they name another node, and no word says what they are" })
 		}
@@ -274,6 +284,13 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 	}
 }
 
+// namesUnreadMessage reports whether a regular statement has the name and a field of an append or its response, and no meaning.
+func (st *statement) namesUnreadMessage() bool {
+	isOfAppend := st.Naming > 0 && !st.IsLoose && requester(st.Type) == v.Leader
+	hasField := st.hasOutcome() || st.has(v.Entries, v.PrevIndex)
+	return isOfAppend && hasField && len(st.plans) == 0 && !st.lesson.isIgnored && !st.IsRepeat && st.mapped == nil && len(st.lines) >= fewLines
+}
+
 // mayBeMessage reports whether a statement has no meaning and no word of Raft, and yet another node beside several values.
 func (s *survey) mayBeMessage(st *statement) bool {
 	values := 0
@@ -281,7 +298,8 @@ func (s *survey) mayBeMessage(st *statement) bool {
 		values += int(flagByte(x.Key.Origin != record.InHead && s.fieldOf(x.Key) != v.Self &&
 			(x.Class == record.Number || x.Class == record.Flag)))
 	}
-	if len(st.plans) > 0 || st.lesson.isIgnored || st.Naming > 0 || st.mapped != nil || values < 2 || len(st.lines) < fewLines {
+	isOfClient := (st.Says(v.Proposal|v.Write) || slices.Contains(st.allWords(), "entry")) && !st.hasPeer() // its values are a command
+	if len(st.plans) > 0 || st.lesson.isIgnored || st.Naming > 0 || st.mapped != nil || values < 2 || len(st.lines) < fewLines || isOfClient {
 		return false
 	}
 

@@ -120,7 +120,8 @@ func (t *prose) scanHead(token, after, rest []byte) bool {
 	case t.noun == "@group":
 		t.add(t.child(t.head, []byte(t.noun)), token)
 		t.noun = ""
-	case isLevel && len(token) > 2 && (t.isInBracket || ascii.IsUpper(token[1])), dateWords[string(token)], isLogger(token, after):
+	case isUpperLevel(token), isLevel && len(token) > 2 && t.isInBracket, dateWords[string(token)], isLogger(token, after):
+	case class == Word && isUpperLevel(next) && !vocabulary.IsNoun(word) && t.Phrase(token).Naming == 0: // a logger before the level
 	case t.Phrase(token).Classes == 0 && class != Number && class != Name && t.Phrase(token).Naming == 0: // punctuation
 	case isTopic(token) && (t.isInBracket || isBeforeName || vocabulary.IsNoun(strings.ToLower(string(next)))) && !t.hasWriter:
 	case class == Word && vocabulary.IsNoun(word) && (isBeforeName && !t.hasWriter || t.isInBracket || ascii.HasPrefix(trimBlanks(rest), "(")):
@@ -172,7 +173,25 @@ func (t *prose) scanHeadStruct(name, inside []byte) bool {
 	return t.hasWriter && len(name) == 0 && ascii.HasPrefix(inside, "role=")
 }
 
+// scanHeadRole reads the writer's role under a tag of its own, as in "S2 state(Leader)". text follows the tag.
+func (t *prose) scanHeadRole(tag, text []byte) (rest []byte, ok bool) {
+	if !t.isInHead || !t.hasWriter || len(tag) == 0 || ascii.At(text, 0) != '(' || t.Phrase(tag).Says(vocabulary.Becomes) {
+		return nil, false
+	}
+
+	inside, rest, _ := cutGroup(text)
+	if _, ok = vocabulary.ParseRole(inside); ok {
+		t.add(t.child(t.head, []byte("@role")), inside)
+	}
+	return rest, ok
+}
+
 var dateWords = ascii.WordSet("Mon Tue Wed Thu Fri Sat Sun Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec GMT UTC AM PM")
+
+func isUpperLevel(token []byte) bool {
+	_, isLevel := raftdiag.LevelByName(string(token))
+	return isLevel && len(token) > 2 && ascii.IsUpper(token[1])
+}
 
 // isTopic reports whether a token is a short tag in upper case, as in "VOTE S2" and "LOG1 S2".
 func isTopic(token []byte) bool {
@@ -181,11 +200,21 @@ func isTopic(token []byte) bool {
 		!slices.ContainsFunc(token[:letters], func(c byte) bool { return !ascii.IsUpper(c) })
 }
 
-// isLogger reports whether a token is the name of a module, a class or a source file.
+// isLogger reports whether a token is the name of a module, a class or a source file. A dotted name that only pairs follow is the
+// name of the event instead, as in "rpc.append.sent to=2".
 func isLogger(token, after []byte) bool {
 	if bytes.Contains(token, []byte("::")) && token[0] != '[' {
 		return true
 	}
 	dot := bytes.LastIndexByte(token, '.')
-	return dot > 0 && ascii.IsLetter(token[0]) && ascii.IsLetter(ascii.At(token, dot+1)) && !ascii.HasPrefix(after, "=")
+	if dot <= 0 || !ascii.IsLetter(token[0]) || !ascii.IsLetter(ascii.At(token, dot+1)) || ascii.HasPrefix(after, "=") {
+		return false
+	}
+
+	rest := trimBlanks(after)
+	if len(rest) == 0 || len(rest) == len(after) || ClassOf(token) != Word {
+		return true
+	}
+	_, separator, _ := cutKey(rest)
+	return separator != '='
 }

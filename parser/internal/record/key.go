@@ -42,7 +42,7 @@ func (s *Scanner) child(parent *Key, name []byte) *Key {
 	}
 
 	var k *Key
-	if dot := bytes.LastIndexByte(name, '.'); dot > 0 && parent.Origin == InField {
+	if dot := bytes.LastIndexByte(name, '.'); dot > 0 && parent.Origin == InField && lengthOfLenCall(name) == 0 {
 		k = s.child(s.child(parent, name[:dot]), name[dot+1:])
 	} else {
 		k = s.newKey(parent, name)
@@ -97,6 +97,9 @@ func (k *Key) lookUp() {
 
 	// node.id and prev_log.index are fields of the object around them.
 	words := vocabulary.Split([]byte(k.Name))
+	if dot := strings.LastIndexByte(k.Name, '.'); dot > 0 { // len(args.Entries)
+		words = append(words[:1], vocabulary.Split([]byte(k.Name[dot:]))...)
+	}
 	joined := vocabulary.Keys[parent.Spelling+k.Spelling]
 	if parent.Field == vocabulary.Entries {
 		joined = vocabulary.KeyOf(append([]string{"entries"}, words...))

@@ -23,6 +23,8 @@ func cutKey(s []byte) (name []byte, separator byte, rest []byte) {
 	if isQuote(s[0]) {
 		name, rest = cutQuoted(s)
 		rest = trimBlanks(rest)
+	} else if n := lengthOfLenCall(s); n > 0 {
+		name, rest = s[:n], s[n:]
 	} else {
 		n := inKey.Span(s, maxKeyBytes)
 		name, rest = s[:n], s[n:]
@@ -38,6 +40,15 @@ func cutKey(s []byte) (name []byte, separator byte, rest []byte) {
 		return name, ':', rest[1:]
 	}
 	return nil, 0, s
+}
+
+// lengthOfLenCall returns the length of a key such as len(entries) at the start of s, or 0.
+func lengthOfLenCall(s []byte) int {
+	argument, ok := bytes.CutPrefix(s, []byte("len("))
+	if n := inKey.Span(argument, maxKeyBytes); ok && n > 0 && ascii.At(argument, n) == ')' {
+		return len("len(") + n + 1
+	}
+	return 0
 }
 
 // isProtobufObject reports whether name is one of the objects in a message, which protobuf text may print without a colon.

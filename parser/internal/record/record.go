@@ -145,7 +145,7 @@ func Inside(list []byte) []byte { return list[1 : len(list)-1] }
 // CountElements returns the length of a list, and its last element. That is nil if the list is only a summary, such as [3 entries].
 func CountElements(list []byte) (n uint64, last []byte) {
 	last = []byte{}
-	if list[0] != '[' { // protobuf text repeats the key
+	if list[0] != '[' && list[0] != '(' { // protobuf text repeats the key
 		for at := 0; at >= 0; at = bytes.IndexAny(list, "{<") {
 			_, rest, _ := cutGroup(list[at:])
 			n, last, list = n+1, list[at:len(list)-len(rest)], rest

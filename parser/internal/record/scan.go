@@ -27,6 +27,10 @@ type Scanner struct {
 	keys              int // below those three
 	phrases           map[string]vocabulary.Phrase
 	name              []byte
+
+	// These are about the current line.
+	bracketsValues bool // a single value has been in brackets, as in "term: [2]"
+	isInDump       bool // the fields of a struct in a text are being read, whose values without keys are data and no words
 }
 
 // NewScanner returns a scanner that knows the user's meanings of some keys. mapped may be nil.
@@ -42,6 +46,7 @@ func (s *Scanner) Scan(rec *envelope.Record, header []byte) *Record {
 		s.keys = 0
 	}
 
+	s.bracketsValues = false
 	r := &s.record
 	*r = Record{Words: r.Words[:0], Slots: r.Slots[:0], Text: rec.Msg, IsCut: rec.IsCut, HasFields: rec.Body != nil || len(rec.Fields) > 0}
 	if len(rec.Self) > 0 {
@@ -90,7 +95,14 @@ func (s *Scanner) dropModule() {
 	}
 }
 
-func (s *Scanner) add(k *Key, value []byte) { s.addAs(k, value, ClassOf(value)) }
+// add adds a plain value. A number's type may print it behind a letter, as in term=T2.
+func (s *Scanner) add(k *Key, value []byte) {
+	class := ClassOf(value)
+	if class == Name && k.Field.IsNumber() && len(value) > 1 && ClassOf(value[1:]) == Number {
+		value, class = value[1:], Number
+	}
+	s.addAs(k, value, class)
+}
 
 func (s *Scanner) addAs(k *Key, value []byte, c Class) {
 	if len(s.record.Slots) < maxSlots {
@@ -105,7 +117,7 @@ func (s *Scanner) scanObject(text []byte, k *Key, depth int) {
 	}
 
 	for len(text) > 0 && len(s.record.Slots) < maxSlots {
-		if endsValue[text[0]] || text[0] == '|' {
+		if endsValue[text[0]] || text[0] == '|' || text[0] == '#' { // #entries is their number
 			text = text[1:]
 			continue
 		}
@@ -156,7 +168,10 @@ func (s *Scanner) scanValue(text []byte, k *Key, depth int) []byte {
 	case ascii.IsOpenBracket(c), c == '<' && !ascii.HasAnyPrefix(text, "<nil>", "<-"):
 		inside, rest, isClosed := cutGroup(text)
 		s.record.IsCut = s.record.IsCut || !isClosed
-		if !s.isList(k, text, name) {
+		if len(name) == 0 && c == '[' && isClosed && s.isBracketedValue(k, inside) {
+			s.bracketsValues = true
+			s.add(k, inside)
+		} else if !s.isList(k, text, name) {
 			s.addGroup(k, name, inside, depth)
 		} else if isClosed {
 			s.addList(k, text[:len(text)-len(rest)])
@@ -172,11 +187,29 @@ func (s *Scanner) scanValue(text []byte, k *Key, depth int) []byte {
 	return rest
 }
 
+// isBracketedValue reports whether square brackets only set off the value of k. Entries may be a list of one, unless the line has
+// another such value.
+func (s *Scanner) isBracketedValue(k *Key, inside []byte) bool {
+	switch f, class := k.Field, ClassOf(inside); {
+	case f == vocabulary.Entries:
+		return class == Number && s.bracketsValues
+	case f.IsNode():
+		return class == Number || class == Name
+	case f.IsFlag():
+		return class == Flag
+	default:
+		return f.IsNumber() && class == Number
+	}
+}
+
 // isList reports whether the brackets at the start of text hold a number of things, rather than the fields of one.
 func (s *Scanner) isList(k *Key, text, name []byte) bool {
 	switch f := k.Field; {
 	case f == vocabulary.Entries:
-		return text[0] == '[' || s.record.OmitsZeros
+		inside, _, _ := cutGroup(text)
+		isOneEntry := text[0] == '{' && bytes.Contains(inside, []byte("erm"))
+		isTuple := text[0] == '(' && len(name) == 0
+		return text[0] == '[' || s.record.OmitsZeros || isOneEntry || isTuple
 	case f == vocabulary.Voters:
 		return true
 	case f == vocabulary.Match, f == vocabulary.Next: // by peer
@@ -255,6 +288,10 @@ func isOneStruct(text []byte) bool {
 // addPlain reads a value that has no structure.
 func (s *Scanner) addPlain(k *Key, value []byte, depth int) {
 	if k.Field == vocabulary.Text && k.Scope != vocabulary.OfContext && ClassOf(value) != Flag && ClassOf(value) != Number {
+		isOfReply := k.Parent != nil && vocabulary.Words[k.Parent.Spelling]&vocabulary.Response != 0 // the peer's reason
+		if (s.isInDump || isOfReply) && s.Phrase(value).Naming == 0 {
+			return
+		}
 		s.scanText(value, depth+1)
 		return
 	}

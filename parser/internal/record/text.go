@@ -2,6 +2,8 @@ package record
 
 import (
 	"bytes"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -41,6 +43,10 @@ func (s *Scanner) scanText(text []byte, depth int) {
 			text = t.scanArrow(text[:n], text[n:])
 			continue
 		}
+		if isIdeograph(text) {
+			text = t.scanIdeographs(text)
+			continue
+		}
 		if endsToken[text[0]] && text[0] != '{' && !(text[0] == '(' && isStruct(text)) {
 			t.scanSeparator(text[0])
 			text = text[1:]
@@ -70,12 +76,35 @@ func (t *prose) scanSeparator(c byte) {
 	}
 }
 
+// isIdeograph reports whether text begins with a character of Chinese, Japanese or Korean, or with their punctuation.
+func isIdeograph(text []byte) bool {
+	return text[0] >= "　"[0] && text[0] <= "，"[0] && !ascii.HasPrefix(text, "\uFEFF")
+}
+
+// scanIdeographs reads such characters as one word, since no blanks set them off from values. The word means nothing, but tells
+// its statement from others.
+func (t *prose) scanIdeographs(text []byte) (rest []byte) {
+	n := 0
+	for n < len(text) && isIdeograph(text[n:]) {
+		r, width := utf8.DecodeRune(text[n:])
+		if !unicode.IsLetter(r) {
+			t.addWord(text[:n])
+			t.scanSeparator(',')
+			return text[n+width:]
+		}
+		n += width
+	}
+
+	t.addWord(text[:n])
+	return text[n:]
+}
+
 // arrowLength returns the length of the arrow that text begins with, or 0.
 func arrowLength(text []byte) int {
-	if c := text[0]; c != '-' && c != '=' && c != '<' && c != "→"[0] {
+	if c := text[0]; c != '-' && c != '=' && c != '<' && c != '>' && c != "→"[0] {
 		return 0
 	}
-	for _, arrow := range [...]string{"-->", "==>", "<--", "<==", "->", "=>", "<-", "→", "←"} {
+	for _, arrow := range [...]string{"-->", "==>", "<--", "<==", "->", "=>", ">>", "<-", "<<", "→", "←"} {
 		if ascii.HasPrefix(text, arrow) {
 			return len(arrow)
 		}
@@ -104,7 +133,7 @@ func (t *prose) scanArrow(arrow, rest []byte) []byte {
 // cutToken cuts a word or a value from the start of text, without its quotes and its punctuation.
 func cutToken(text []byte) (token, rest []byte) {
 	n := 0
-	for n < len(text) && !endsToken[text[n]] && (n == 0 || arrowLength(text[n:]) == 0 && text[n] != '<') {
+	for n < len(text) && !endsToken[text[n]] && !isIdeograph(text[n:]) && (n == 0 || arrowLength(text[n:]) == 0 && text[n] != '<') {
 		n++
 	}
 	if ascii.At(text, n) == '<' && arrowLength(text[n:]) == 0 { // node1<group>
@@ -150,7 +179,10 @@ func (t *prose) scanPair(text []byte) (rest []byte, ok bool) {
 	}
 
 	name, subscript, separator, rest := cutPair(text)
-	if separator == 0 || ascii.IsDigit(name[0]) || isAddress(name, separator, rest) {
+	if separator == 0 {
+		return t.scanBracketedPair(text)
+	}
+	if ascii.IsDigit(name[0]) || isAddress(name, separator, rest) {
 		return nil, false
 	}
 	if startsProtobuf(rest) && separator == '=' { // tracing does not quote it
@@ -168,6 +200,12 @@ func (t *prose) scanPair(text []byte) (rest []byte, ok bool) {
 		return nil, false
 	}
 
+	if k.Spelling == "new" && !k.IsMapped && k.Parent == t.root { // "update match index old=4 new=5"
+		t.name = append(append(t.name[:0], t.record.Words[t.start:]...), "to"...)
+		if named := t.child(t.prose, t.name); named.Field.IsNumber() {
+			k = named
+		}
+	}
 	if separator == ':' && !isInProtobuf || t.isInHead && t.isInBracket || k.Field == vocabulary.Term {
 		k = t.keyInContext(k, separator)
 	}
@@ -182,6 +220,34 @@ func (t *prose) scanPair(text []byte) (rest []byte, ok bool) {
 	slots := len(t.record.Slots)
 	rest = t.scanValue(rest, k, t.depth)
 	t.isAfterValue = len(t.record.Slots) > slots
+	return rest, true
+}
+
+// scanBracketedPair reads a known key that has its value in brackets, as in "prevLogIndex[7]".
+func (t *prose) scanBracketedPair(text []byte) (rest []byte, ok bool) {
+	n := inKey.Span(text, maxKeyBytes)
+	if n == 0 || t.isInHead || ascii.At(text, n) != '[' || !ascii.IsLetter(text[0]) {
+		return nil, false
+	}
+
+	k := t.child(t.parent, text[:n])
+	inside, rest, isClosed := cutGroup(text[n:])
+	isOfWords := k.Field == vocabulary.Self || k.Field == vocabulary.ID // "to node[2]" is named by the words before it
+	switch {
+	case !isClosed, isOfWords:
+		return nil, false
+	case k.Field == vocabulary.Entries && ListLength(inside) == len(inside) && len(inside) > 0:
+		t.addList(k, inside)
+	case t.isBracketedValue(k, inside) && !t.nameKey().Field.IsNode():
+		t.bracketsValues = true
+		t.add(k, inside)
+	case k.Field == vocabulary.None && ClassOf(inside) == Number && vocabulary.KeyOfProse(vocabulary.Split(text[:n])).IsNumber():
+		t.add(k, inside) // maxTerm is not the term
+	default:
+		return nil, false
+	}
+
+	t.recent = len(t.record.Words)
 	return rest, true
 }
 
@@ -222,6 +288,9 @@ func (t *prose) isValueOf(k *Key, text []byte) bool {
 	case t.isAfterComma && f != vocabulary.None && f != vocabulary.Text:
 		return true
 	case ascii.At(text, 0) == '[':
+		if inside, _, _ := cutGroup(text); t.isBracketedValue(k, inside) {
+			return true
+		}
 		return f == vocabulary.Entries || f == vocabulary.Match || f == vocabulary.Next || f == vocabulary.Voters
 	case bytes.ContainsAny(value, "="):
 		return false
@@ -251,6 +320,9 @@ func isStruct(text []byte) bool {
 func (t *prose) scanStruct(text []byte) (rest []byte, ok bool) {
 	name, text := cutTypeName(text)
 	c := ascii.At(text, 0)
+	if rest, ok := t.scanHeadRole(name, text); ok {
+		return rest, true
+	}
 	if c != '{' && !(ascii.IsOpenBracket(c) && isStruct(text)) {
 		return nil, false
 	}
@@ -266,7 +338,10 @@ func (t *prose) scanStruct(text []byte) (rest []byte, ok bool) {
 		t.scanObject(inside, t.parent, t.depth)
 	default:
 		t.addWord(bytes.Trim(name, "&*"))
+		wasInDump := t.isInDump
+		t.isInDump = wasInDump || t.depth > 0 || !t.isInHead
 		t.scanObject(inside, t.child(t.parent, []byte("message")), t.depth)
+		t.isInDump = wasInDump
 	}
 
 	t.recent = len(t.record.Words)
@@ -370,8 +445,14 @@ func (t *prose) recentWords(n int) []byte {
 	return words[from:]
 }
 
+// isForeign reports whether a word begins with a letter of another script.
+func isForeign(word []byte) bool {
+	r, _ := utf8.DecodeRune(word)
+	return r >= utf8.RuneSelf && unicode.IsLetter(r)
+}
+
 func (t *prose) addWord(word []byte) {
-	if f := t.Phrase(word); f.Classes != 0 || f.Naming > 0 || string(word) == "!=" {
+	if f := t.Phrase(word); f.Classes != 0 || f.Naming > 0 || string(word) == "!=" || isForeign(word) {
 		t.record.Words = append(append(t.record.Words, word...), ' ')
 		t.isInHead = false
 	}

@@ -41,6 +41,9 @@ func KeyOf(words []string) Key {
 	if head.Field.IsNode() && qualifies(AfterNode, last) || head.Field == Entries && qualifies(AfterEntries, last) {
 		return head
 	}
+	if qualifies(AfterEntries, first) && KeyOf(words[1:]).Field == Entries {
+		return Key{Field: Entries}
+	}
 	if !qualifies(BeforeAny, first) {
 		return Key{}
 	}

@@ -87,10 +87,16 @@ func (f *Phrase) addWord(word, previous string, rest []string) {
 	switch {
 	case previous == "timed": // "out" is no direction here
 		class = TimesOut
+	case word == "timeout" && (previous == "election" || previous == "heartbeat"), word == "election" && next == "timeout": // a timer
+		class = Unlisted
 	case class&Receives != 0 && next == "down": // "stepping down"
 		class, f.Role = Becomes, raftdiag.Follower
+	case (word == "->" || word == "to") && Roles[previous] != raftdiag.UnknownRole && Roles[next] != raftdiag.UnknownRole && len(rest) == 1:
+		class = Becomes
 	case word == "not" && Words[next]&Accepts != 0:
 		class = Rejects
+	case word == "no" && slices.ContainsFunc(rest[:min(len(rest), 3)], func(w string) bool { return Words[w] == Response }):
+		class = TimesOut // "got no response"
 	case previous == "not":
 		class &^= Accepts
 	case previous == "can" && word == "t":

@@ -47,7 +47,7 @@ var table = struct {
 			prevlogid prevlogidindex prevlogentry baseindex lastlogidsent`, inPrints: "base"},
 		PrevTerm: {name: "prev_log_term", keys: "prevlogterm prevterm plt previouslogterm prevlogidterm baseterm lastlogtermsent"},
 		LastIndex: {name: "last_index", keys: "lastlogindex lastindex lastlogidx lastidx lli lastlogid lastentryindex loglastindex",
-			inPrints: "lastlog logends logend"},
+			inPrints: "last lastlog logends logend"},
 		LastTerm: {name: "last_term", keys: "lastlogterm lastterm llt lastentryterm"},
 		Entries: {name: "entries", keys: `entries nentries numentries logentries entrycount entriescount entrieslen lenentries
 			entrieslength entriesnum ents nents numents`, inPrints: "n"},
@@ -81,7 +81,7 @@ var table = struct {
 		BeforeAny:    "new current cur my our own local leader candidate follower rf",
 		AfterNode:    "id node name peer server",
 		AfterEntries: "size len length count num",
-		BeforeValue:  "is now at to from was updated advanced set number up through until",
+		BeforeValue:  "is now at to from was updated advanced changed has been set number up through until",
 	},
 
 	types: map[raftdiag.MessageType]typeRow{
@@ -104,16 +104,16 @@ var table = struct {
 
 	words: map[Class]string{
 		Sends: `send sends sent sending snd resend resent resending outgoing outbound egress tx transmit transmitting transmitted
-			replying replied responding responded ->`,
+			replying replied responding responded publish published publishing ->`,
 		Receives: `recv recvd rcv rcvd receive receives received receiving incoming inbound ingress rx got step steps stepping stepped
 			arrived arrives heard <-`,
 		MaySend: `out dispatch dispatching dispatched broadcast broadcasts broadcasting replicating calling requesting requests requested
-			ask asks asking issue issuing emit retry retrying`,
+			ask asks asking issue issuing emit return returning retry retrying`,
 		MayReceive: "in handle handles handling handled process processing processed get gets getting invoked",
 		Queues:     "ready queue queued queueing queuing enqueue enqueued outbox",
 		Retries:    "retry retrying retried resend resent resending retransmit retransmitting",
 		Request:    "request req args requesting requests requested ask asks asking",
-		Response: `response responses resp res rsp reply replies result ack acked acknowledged answer answers answering replying replied
+		Response: `response responses resp res rsp reply replies result ack acked acknowledge acknowledged acknowledgement answer answers answering replying replied
 			respond responds responding responded`,
 		Accepts: `grant grants granted granting accept accepts accepted accepting success succeeds succeeded successful successfully ok
 			approve approved`,
@@ -136,10 +136,11 @@ var table = struct {
 		Elects:     "election elections campaigning",
 		Wins:       "won win wins winning",
 		Changes:    "role state change changed changes changing now am running currently",
-		Starts:     "start starts started starting begin begins restarted restarting boot booted initiating",
+		Starts:     "start starts started starting begin begins restarted restarting boot booted initiating attempting",
 		Stops:      "stop stopped stopping shutdown shutting killed",
+		Listens:    "listen listens listening bind binding bound serving",
 		Node:       "node server peer replica member raft n s srv raftserver raftnode",
-		Filler:     "down up is the new received got entry value to has been at with",
+		Filler:     "down up is the new received got entry value to has been at with rpc",
 		Occasional: "conf config configuration confchange membership noop empty took slow",
 		OtherTopic: `timer interval ticker read lease transaction txn offset migration compaction compacted compacting
 			truncated truncating stats metrics query tick`,

@@ -178,6 +178,7 @@ const (
 	Wins
 	Starts
 	Stops
+	Listens
 	Node
 	Filler
 	Occasional // only some entries get such a line

@@ -411,7 +411,7 @@ func (in *input) describeCampaigns(vacs []timeline.Vacancy) string {
 
 	switch n {
 	case 0:
-		return "and no node campaigns"
+		return "no line shows a campaign"
 	case 1:
 		return "one campaign without a winner"
 	}

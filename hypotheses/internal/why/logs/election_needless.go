@@ -102,6 +102,11 @@ func findHeartbeatBefore(campaign timeline.Proof, term raftdiag.Term) (needlessE
 	slices.Sort(intervals)
 	interval := intervals[len(intervals)/2]
 
+	// With whole seconds, the interval is only the step of the clock.
+	if interval%time.Second == 0 {
+		return needlessElection{}, false
+	}
+
 	// After a long gap the timer may have fired just before the heartbeat was handled.
 	return needlessElection{heartbeat, campaign, after, interval}, after <= interval && latest < 2*interval
 }

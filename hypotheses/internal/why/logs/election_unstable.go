@@ -135,6 +135,9 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 		if d.count < in.patience.Rounds {
 			continue
 		}
+		if s, waits := in.lastTenure().Waiting(); waits && s.Commit > 0 && !in.findCommitSince(d.first).OK() {
+			continue // the elections do not merely delay writes, and may follow from the stall
+		}
 		r := in.newResult(check.Delayed, d.first, d.term,
 			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(d.count)),
 			cause{causes.DisruptiveNode, []raftdiag.NodeID{n},
@@ -257,6 +260,13 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 	r := in.newResult(state, first.Lane.Proof(begin), first.Term,
 		fmt.Sprintf("%d consecutive leaders (terms %d to %d) %s", len(run), first.Term, last.Term, what), found)
 	r.LeaderTerms = terms
+
+	// Each leader is then taken to commit, but nothing shows whether writes are delayed or fail.
+	if state == check.Delayed && !in.hasCommit() {
+		const missing = "the commit index"
+		r.State = check.Down
+		return in.suspect(r, point, "log "+missing, missing)
+	}
 	return in.confirm(r, point)
 }
 

@@ -86,7 +86,7 @@ func (v *silentVoter) termCauses() []cause {
 	// The voter's later term counts if it precedes the receipt, or shows in the next Ready. A voter that campaigns in
 	// between may not have processed the append.
 	role, ok := f.RoleAt(v.from)
-	if !ok || role.Term <= term {
+	if (!ok || role.Term <= term) && !v.in.patience.MayUseCalls {
 		next := min(v.from+eventsToNextReady, v.to)
 		role, ok = f.RoleAt(next)
 		ok = ok && f.Elections(v.from, next) == 0
@@ -157,7 +157,9 @@ func (v *silentVoter) loopCauses() []cause {
 		return []cause{v.blame(causes.LoopStalled, nil, "node %s logs incoming messages but no further %s: its Raft loop is stalled",
 			v.Node, v.in.word("Ready", "message or state"))}
 
-	case v.entry.hasLogGap(v.Place):
+	// If other voters have no gap and are silent too, the gap is not the reason.
+	case !slices.ContainsFunc(v.entry.StoppedAt(timeline.Answered), func(p *timeline.Place) bool { return !v.entry.hasLogGap(p) }) &&
+		v.entry.hasLogGap(v.Place):
 		return []cause{v.blame(causes.LogMismatch, nil,
 			"node %s's log ends before the append's previous entry, but it sends no rejection", v.Node)}
 

@@ -224,6 +224,9 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	isCut := there.isCut() && !isUp
 
 	switch cuts := c.in.timeline.LossRuns(from, to); {
+	case c.in.timeline.LosesOnlyEntries(from, to):
+		return []cause{{causes.PacketLoss, who,
+			fmt.Sprintf("appends without entries from node %s reach node %s, and those with entries do not", from, to), ev}}
 	case cuts >= 3 && there.late == 0:
 		return []cause{{causes.FlappingLink, who,
 			fmt.Sprintf("delivery from node %s to node %s is interrupted %d times and resumes in between", from, to, cuts), ev}}
@@ -411,6 +414,9 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 	hi := c.Stall.To
 	if !isFromLeader {
 		lo, hi = findSendBounds(pairs[:], begin, c.Stall.To)
+		if p.Receipt.OK() && slices.ContainsFunc(pairs[:], func(pr *timeline.Pairing) bool { return pr.Blurred }) {
+			lo = max(lo, p.Receipt.I) // equal responses from before the stall bound nothing
+		}
 	}
 
 	var sends []pairedSend
@@ -421,7 +427,13 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 				continue
 			}
 
-			switch r := pr.ReceiveOf[k]; {
+			r := pr.ReceiveOf[k]
+			isLost := !isFromLeader && (len(pr.Receives) == 0 || int(pr.Receives[len(pr.Receives)-1]) < begin)
+			if isLost { // whichever receipt has its values, that precedes the stall
+				r = -1
+			}
+
+			switch {
 			case r >= 0:
 				tally.passed++
 				if isFromLeader && c.arrivesTooLate(pr, int(r)) {
@@ -433,8 +445,8 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 				continue
 			}
 
-			if !pr.Vague(k) { // otherwise the receipt may belong to another message with the same header
-				sends = append(sends, pairedSend{i, pr.ReceiveOf[k] >= 0})
+			if !pr.Vague(k) || isLost { // otherwise the receipt may belong to another message with the same header
+				sends = append(sends, pairedSend{i, r >= 0})
 			}
 		}
 

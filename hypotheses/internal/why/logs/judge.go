@@ -89,6 +89,7 @@ var gateSteps = []gateStep{
 	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch)),
 	run(voterlessNode),
 	run(tooLittleRead),
+	run(risingTerms),
 	run(troubledEnding),
 	run(outlastedEntry),
 	run(idleChange),

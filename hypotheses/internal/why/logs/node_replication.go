@@ -87,7 +87,7 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	entry.Places = []timeline.Place{in.timeline.Place(&s, n, in.patience)}
 	c := &stalledEntry{Entry: entry, in: in, isOfOneVoter: true}
 	p := &c.Places[0]
-	isCatchingUp := p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.patience.Rounds)
+	isCatchingUp := p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.patience.Rounds) || in.isProbingBackwards(ten, n)
 	if p.Stop == timeline.Committed || isCatchingUp || p.Ledger.Silent.OK() { // a silent voter is reported as absent
 		return nil
 	}
@@ -111,6 +111,19 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	r.Assumes = p.Marks[p.Stop].Assumes
 	r.stopMember(p.Stop, ten.Leader)
 	return one(r)
+}
+
+// isProbingBackwards reports whether each of a leader's last appends to a node starts below the one before. That repairs its log,
+// also where rejections have no index to show it.
+func (in *input) isProbingBackwards(ten *timeline.Tenure, n raftdiag.NodeID) bool {
+	sends := ten.Lane.Sends(timeline.Channel{From: ten.Leader, To: n, Type: raftdiag.MsgApp})
+	sends = sends[max(0, len(sends)-in.patience.Rounds):]
+	for k := 1; k < len(sends); k++ {
+		if ten.Lane.Event(int(sends[k])).Index >= ten.Lane.Event(int(sends[k-1])).Index {
+			return false
+		}
+	}
+	return len(sends) == in.patience.Rounds
 }
 
 // findStuckProgress handles a lagging voter whose gate is unknown. The leader's Progress rows still prove the lag if they
@@ -261,7 +274,7 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 
 		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
 		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
-		if len(in.timeline.Lanes) == 1 || len(in.timeline.Leaders()) == 0 {
+		if len(in.timeline.Lanes) == 1 || len(in.timeline.Leaders()) == 0 || v.Open && in.mayOutliveOthers(v) {
 			return one(in.judgeSingleLog(v, found))
 		}
 		if len(found) == 0 {
@@ -277,6 +290,26 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 		return one(r)
 	}
 	return nil
+}
+
+// mayOutliveOthers reports whether the other nodes' replication may have ended when a vacancy began. It goes on if they still exchange
+// appends in its second half or, without timestamps, if they commit without the node or miss it.
+func (in *input) mayOutliveOthers(v timeline.Vacancy) bool {
+	l := v.Lane
+	commit, _ := l.CommitAt(v.To)
+	middle := l.StampNear(v.From)/2 + l.End().Time()/2
+
+	return !slices.ContainsFunc(in.timeline.Lanes, func(o *timeline.Lane) bool {
+		_, leads := o.LeadsAtEnd()
+		if later, goesOn := o.PlaceAt(middle); middle != raftdiag.NoStamp && o.End().Time() != raftdiag.NoStamp {
+			return goesOn && (leads || isFollowing(o, later))
+		}
+
+		lo, hi := o.Bounds()
+		own, _ := o.CommitAt(hi)
+		unanswered := in.timeline.UnpairedTail(timeline.Channel{From: o.Node, To: l.Node, Type: raftdiag.MsgHeartbeat})
+		return own > commit+1 || leads && len(o.Failures(l.Node, lo, hi))+len(unanswered) >= in.patience.Rounds
+	})
 }
 
 // judgeSingleLog judges a leaderless period that only one node's log covers. The result stays open, since the other nodes

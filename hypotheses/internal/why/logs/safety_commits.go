@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
@@ -34,7 +35,9 @@ func (in *input) findOldTermCommits() (results []*result) {
 		now, _ := l.CommitAt(rise.I + 1)
 		if old, ok := findOlderUpTo(ten, now, rise.I); ok && isAcceptedBetween(l, shown.I, rise.I, 0) {
 			e := old.Event()
-			if rise.Event().Kind == raftdiag.EntryCommitted && isAcceptedBetween(l, shown.I, rise.I, e.Index+1) {
+			next, _ := l.First(raftdiag.Received, rise.I, ten.End)
+			then, _ := l.CommitAt(cmp.Or(next.I, ten.End))
+			if then > e.Index || rise.Event().Kind == raftdiag.EntryCommitted && isAcceptedBetween(l, shown.I, rise.I, e.Index+1) {
 				continue // commits are logged entry by entry, and the leader's own entry follows
 			}
 			results = in.addViolation(results, in.newViolation(causes.OldTermCommitted, false, []raftdiag.NodeID{l.Node}, rise, ten.Term,

@@ -101,7 +101,9 @@ func (in *input) judgeStall(s *timeline.Stall) *result {
 		r.Gate = ruling.Gate
 	} else if l := s.Tenure.Lane; l != nil && s.Open && !in.patience.Complete {
 		// Ready blocks follow each other at any speed: only timestamps or heartbeats measure the wait.
-		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+		hasBeats := l.Prints(timeline.Out, raftdiag.MsgHeartbeat) > 0 ||
+			l.Shows(raftdiag.Ready) == 0 && s.Rounds >= bootPatience*in.patience.Rounds // more appends than a burst has
+		r.IsTentative = r.From.Time == nil && !hasBeats
 	}
 	return r
 }

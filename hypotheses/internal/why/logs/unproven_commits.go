@@ -169,6 +169,9 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 	role, _ := l.RoleAt(at.I + 1)
 	lack := "nothing in these logs shows a commit"
 	note := "no commit follows"
+	if in.hasCommit() {
+		lack = "no later line shows a commit"
+	}
 	if in.isAllHeuristic() { // the commit may be in a line that was not understood
 		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
 	}

@@ -1,10 +1,13 @@
 package logs
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -82,4 +85,22 @@ func isFollowing(l *timeline.Lane, i int) bool {
 		at := l.Receives(c)
 		return (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && len(at) > 0 && int(at[len(at)-1]) > i
 	})
+}
+
+// findRisingTerms prevents a healthy verdict if a log ends many terms after the last leader. Each term is an election, whether or not
+// its lines were recognised.
+func (in *input) findRisingTerms() []*result {
+	last := in.lastLeaderTerm()
+	for _, l := range in.timeline.Lanes {
+		if last == 0 || l.Term() < last+raftdiag.Term(in.patience.Rounds) {
+			continue
+		}
+
+		const missing = "each change of role, and each vote request with its response"
+		r := in.newResult(check.Open, l.End(), l.Term(),
+			fmt.Sprintf("node %s has reached term %d, and the last term with a known leader is %d", l.Node, l.Term(), last))
+		r.SuspectAny([]*catalogue.Hypothesis{catalogue.NoLeader}, in.quote(l.End(), "in term %d", l.Term()), "log "+missing)
+		return one(r)
+	}
+	return nil
 }
