@@ -341,6 +341,16 @@ func unlessBlamed(c *combiner, r *result) bool {
 	return !slices.ContainsFunc(c.blaming, func(o *result) bool { return namesNode(o, r.Node) && !isOverBefore(o, r) })
 }
 
+// unlessStallMatchesNode drops H4 for a member if an ongoing stall shows that the leader matches it at the stuck entry. A leader
+// that has lost that entry keeps sending snapshots, although it counts the member's responses.
+func unlessStallMatchesNode(c *combiner, r *result) bool {
+	isMatched := func(p raftdiag.Place) bool { return p.Node == r.Node.String() && p.Status == "passed" }
+	matchesNode := func(o *result) bool {
+		return o.Point() == catalogue.NoCommitAdvance && o.IsOngoing() && slices.ContainsFunc(o.Followers, isMatched)
+	}
+	return r.MemberPoint != catalogue.NoQuorum.Name || !slices.ContainsFunc(c.results, matchesNode)
+}
+
 // blameNodesOfCauses resets c.blaming to the results so far.
 func blameNodesOfCauses(c *combiner) { c.blaming = slices.Clone(c.results) }
 

@@ -70,7 +70,7 @@ var gateSteps = []gateStep{
 	{edit: blameNodesOfCauses},
 	{edit: blameNodesOfStates},
 	{edit: noteBlockedWrites},
-	run(snapshotLoop, unlessBlamed),
+	run(snapshotLoop, unlessBlamed, unlessStallMatchesNode),
 	run(quorumDown, unlessFaultExplainsIt),
 	firstByNode(
 		run(downNode, unlessBlamed), run(returnedNode, unlessBlamed), run(unknownVoter, unlessBlamed),
