@@ -33,6 +33,7 @@ type Incident struct {
 	place     string             // the source line that its answer names
 	point     string             // see tracedPoint
 	also      string             // a second, concurrent fault
+	library   raftdiag.System    // of its first group
 	isMain    bool               // the answer of its group is about it
 	seen      time.Time          // the newest line when it was found
 	quiet     time.Duration      // how long ago that line arrived, if known
@@ -47,8 +48,9 @@ type Incident struct {
 // is one incident.
 func listIncidents(r *raftdiag.Report) []Incident {
 	var out []Incident
-	add := func(group string, x Incident) {
-		x.Groups = []string{group}
+	add := func(g *raftdiag.Group, x Incident) {
+		group := g.Group
+		x.Groups, x.library = []string{group}, g.Library
 		for i := range out {
 			o := &out[i]
 			if o.isSameInOtherGroup(&x) && !slices.Contains(o.Groups, group) && o.overlaps(&x) {
@@ -81,11 +83,11 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			if x.isMain && g.Answer != nil {
 				x.takeAnswer(screen.Of(source, r, g.Answer, g, screen.Options{}))
 			}
-			add(g.Group, x)
+			add(g, x)
 		}
 
 		for _, x := range incidentsOfEpisodes(source, r, g, mainEpisode) {
-			add(g.Group, x)
+			add(g, x)
 		}
 
 		// A trace can show a fault although Raft goes on to commit, such as a blocked apply.
@@ -93,7 +95,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 		if d := answer.MainDeviation(g); d != nil && !hasFinding && g.Answer != nil && !answer.IsAllClear(g.Answer) {
 			x := incidentOfDeviation(g, d)
 			x.takeAnswer(screen.Of(source, r, g.Answer, g, screen.Options{}))
-			add(g.Group, x)
+			add(g, x)
 		}
 	}
 

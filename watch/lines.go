@@ -145,7 +145,7 @@ func (x *Incident) formatEvidence() string {
 	case x.Proof.Source == "":
 		return ""
 	case x.Proof.Source == "-" && x.Quote != "":
-		return logtext.Essence(x.Quote)
+		return screen.TidyMessage(x.library, logtext.Essence(x.Quote))
 	}
 	return fmt.Sprintf("%s:%d", x.Proof.Source, x.Proof.Line)
 }

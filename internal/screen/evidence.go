@@ -105,6 +105,7 @@ func QuoteIn(g *raftdiag.Group, q raftdiag.Quote, dir string) Evidence {
 	} else if answer.UsesPaperNames(g) && strings.Contains(q.Text, `"type":"Msg`) { // an adapter's message
 		x.Text = cmp.Or(logtext.InPaperTerms(ShownText(q), false), x.Text)
 	}
+	x.Text = TidyMessage(g.Library, x.Text)
 	x.Text = names.Replace(x.Text)
 	return x
 }
