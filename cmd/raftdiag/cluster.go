@@ -19,6 +19,9 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
+	"github.com/raftdiag/raftdiag/report"
 )
 
 func newCluster() *cobra.Command {
@@ -39,6 +42,9 @@ store their data on disk, a client that writes, and the faults that you choose.
 Each node logs to nodeN.log in --out, or to standard output with the prefix
 "nodeN | ". An interrupt stops the cluster and removes everything but the logs.
 
+--list-faults lists the faults by their expected diagnosis. Follow it with names of
+faults, with a hypothesis such as H3, or with "all" to get their parameters.
+
 A fault with at=0s takes effect before the first message. "leader" then means the
 first node, which campaigns before the others. A fault that needs a running leader
 or committed entries, such as log-lost, starts after the first commit instead.
@@ -52,15 +58,21 @@ receives truth.json, which records what happened to every message and proposal.`
   raftdiag cluster --nodes 5 --groups 3 --voice readyloop --for 5s --out logs/
   raftdiag cluster --virtual --seed 7 --fault drop-responses --out logs/
   raftdiag cluster --virtual --groups 2000 --for 5s --out logs/
-  raftdiag cluster --list-faults`,
-		Args: noArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			stdout := cmd.OutOrStdout()
+  raftdiag cluster --list-faults
+  raftdiag cluster --list-faults drop-responses`,
+		Args: func(cmd *cobra.Command, args []string) error {
 			if list {
-				return listFaults(stdout)
+				return nil
+			}
+			return noArgs(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			stdout, stderr := cmd.OutOrStdout(), cmd.ErrOrStderr()
+			if list {
+				return listFaults(stdout, args)
 			}
 
-			warnLateFaults(cmd.ErrOrStderr(), faults)
+			warnLateFaults(stderr, faults)
 			var err error
 			if lab.on {
 				return lab.run(cmd, &c, faults, out)
@@ -84,7 +96,10 @@ receives truth.json, which records what happened to every message and proposal.`
 			if err := c.Check(); err != nil {
 				return exit.Usagef("%w", err)
 			}
-			return runCluster(cmd.Context(), c, out, stdout)
+			if out == "" {
+				return runCluster(cmd.Context(), c, "", stdout)
+			}
+			return recordCluster(cmd.Context(), c, out, stderr)
 		},
 	}
 
@@ -104,7 +119,7 @@ receives truth.json, which records what happened to every message and proposal.`
 	flags.BoolVar(&lab.on, "virtual", false, "run on a virtual clock; --seed picks whatever no flag sets")
 	flags.Uint64Var(&lab.seed, "seed", 1, "`SEED` of a virtual run")
 	flags.StringVar(&lab.damage, "damage", "none", "`DAMAGE` to apply to the logs of a virtual run (see raftdiag grade --help)")
-	flags.BoolVar(&list, "list-faults", false, "list the faults and exit")
+	flags.BoolVar(&list, "list-faults", false, "list the faults, or describe those that follow, and exit")
 	complete(cmd, "fault", faultNames())
 	complete(cmd, "voice", voiceNames())
 	return cmd
@@ -160,7 +175,7 @@ func parseFault(text string) (cluster.Fault, error) {
 	name, _, _ := strings.Cut(text, ":")
 	names := faultNames()
 	if slices.Contains(names, name) {
-		return f, exit.Usagef("fault %s: %w (hint: raftdiag cluster --list-faults)", text, err)
+		return f, exit.Usagef("fault %s: %w (hint: raftdiag cluster --list-faults %s)", text, err, name)
 	}
 
 	hint := cmp.Or(didYouMean(name, names), " (hint: raftdiag cluster --list-faults)")
@@ -177,17 +192,43 @@ func warnLateFaults(w io.Writer, texts []string) {
 	}
 }
 
-// runCluster runs the cluster until its duration has elapsed or ctx is cancelled. Neither is an error.
-func runCluster(ctx context.Context, c cluster.Config, dir string, stdout io.Writer) error {
-	logs, err := openLogs(dir, stdout)
-	if err != nil {
+// recordCluster runs the cluster with its logs in dir. Standard output stays empty, so it says on stderr what is happening.
+func recordCluster(ctx context.Context, c cluster.Config, dir string, stderr io.Writer) error {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return exit.Usagef("--out: %w", err)
+	}
+
+	until := "until you press Ctrl-C"
+	if c.Duration > 0 {
+		until = "for " + c.Duration.String()
+	}
+	fmt.Fprintf(stderr, "raftdiag: running %s %s\n", phrase.CountOf(c.Nodes, "node"), until)
+
+	if err := runCluster(ctx, c, dir, io.Discard); err != nil {
 		return err
 	}
+	announceLogs(stderr, "the logs", dir, []string{dir})
+	return nil
+}
+
+// announceLogs says what was written to dir, and how to diagnose the logs among it.
+func announceLogs(w io.Writer, what, dir string, logs []string) {
+	next := ""
+	if len(logs) > 0 {
+		next = fmt.Sprintf(" (next: %s analyze %s)", invocation(), shell.Files(logs...))
+	}
+	fmt.Fprintf(w, "raftdiag: wrote %s to %s%s\n", what, report.Safe(dir), next)
+}
+
+// runCluster runs the cluster until its duration has elapsed or ctx is cancelled. Neither is an error. The logs go to
+// dir, which must exist, or to stdout if that is empty.
+func runCluster(ctx context.Context, c cluster.Config, dir string, stdout io.Writer) error {
+	logs := &clusterLogs{dir: dir, out: stdout}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	logs.broken = cancel
 	c.Log = logs.node
-	_, err = cluster.Run(ctx, c)
+	_, err := cluster.Run(ctx, c)
 	return errors.Join(err, logs.close())
 }
 
@@ -202,15 +243,6 @@ type clusterLogs struct {
 	files []*os.File
 	errs  []error
 	tails []*prefixed
-}
-
-func openLogs(dir string, stdout io.Writer) (*clusterLogs, error) {
-	if dir != "" {
-		if err := os.MkdirAll(dir, 0o777); err != nil {
-			return nil, exit.Usagef("--out: %w", err)
-		}
-	}
-	return &clusterLogs{dir: dir, out: stdout}, nil
 }
 
 // node opens the log of a node. The cluster calls it once for each node.
@@ -300,60 +332,4 @@ func (p *prefixed) finish() {
 		p.logs.fail(err)
 	}
 	p.rest = nil
-}
-
-func listFaults(w io.Writer) error {
-	p := page{width: pageWidth(w)}
-	for i, f := range cluster.Faults() {
-		if i > 0 {
-			p.line("")
-		}
-
-		p.line(f.Name)
-		p.text("  ", f.Doc)
-		p.text("  ", "expected diagnosis: "+expectation(f))
-		for _, param := range f.Params {
-			def := ""
-			if param.Default != "" {
-				def = " (default " + param.Default + ")"
-			}
-			p.hanging("  "+param.Name+": ", "    ", param.Doc+def)
-		}
-
-		p.hanging("  when: ", "    ", f.DefaultSchedule()+" (at=, for=)")
-		p.text("  ", "--fault "+f.Example)
-	}
-	return p.print(w)
-}
-
-// expectation describes the correct diagnosis of a fault.
-func expectation(f cluster.FaultInfo) string {
-	verdicts := []string{string(f.Verdict)}
-	for _, v := range f.OrVerdict {
-		verdicts = append(verdicts, string(v))
-	}
-
-	s := strings.Join(verdicts, " or ")
-	var names []string
-	for _, p := range points(f) {
-		p = cmp.Or(p, "no failure point")
-		names = append(names, p)
-	}
-
-	if len(names) > 0 {
-		s += ", " + strings.Join(names, " or ")
-	}
-	if len(f.Causes) > 0 {
-		s += " (" + strings.Join(f.Causes, " or ") + ")"
-	}
-	return s
-}
-
-// points returns the acceptable failure points of a fault. It includes "" if reporting none is acceptable too, and is empty
-// if none may be reported.
-func points(f cluster.FaultInfo) []string {
-	if f.Hypothesis == "" {
-		return nil
-	}
-	return append([]string{f.Hypothesis}, f.OrHypothesis...)
 }

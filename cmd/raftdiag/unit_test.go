@@ -225,10 +225,7 @@ func TestCostIsAnnounced(t *testing.T) {
 func TestPrefixed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var out bytes.Buffer
-		logs, err := openLogs("", &out)
-		if err != nil {
-			t.Fatal(err)
-		}
+		logs := &clusterLogs{out: &out}
 		text := map[int]string{}
 		writers := map[int]io.Writer{1: logs.node(1), 2: logs.node(2)}
 		for range rapid.IntRange(0, 20).Draw(t, "writes") {
@@ -264,10 +261,7 @@ func TestPrefixed(t *testing.T) {
 
 // A broken pipe stops the cluster without an error.
 func TestPrefixedBrokenPipe(t *testing.T) {
-	logs, err := openLogs("", failing{syscall.EPIPE})
-	if err != nil {
-		t.Fatal(err)
-	}
+	logs := &clusterLogs{out: failing{syscall.EPIPE}}
 	ctx, cancel := context.WithCancel(context.Background())
 	logs.broken = cancel
 	if _, err := io.WriteString(logs.node(1), "line\n"); err == nil {

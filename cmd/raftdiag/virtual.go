@@ -1,6 +1,7 @@
 package main
 
 import (
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -81,5 +82,17 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 	if err != nil {
 		return err
 	}
-	return store(out, run.Logs(d), run)
+
+	files := run.Logs(d)
+	if err := store(out, files, run); err != nil {
+		return err
+	}
+
+	// The whole directory would include truth.json, which is no log.
+	var logs []string
+	for _, f := range files {
+		logs = append(logs, filepath.Join(out, filepath.FromSlash(f.Name)))
+	}
+	announceLogs(cmd.ErrOrStderr(), "the logs and truth.json", out, logs)
+	return nil
 }
