@@ -208,6 +208,8 @@ var testOutcomes = []string{string(raftdiag.TestFailed), string(raftdiag.TestPas
 type analyzeExtras struct {
 	keepInput     string
 	showsPayloads bool
+
+	areLogsTemporary bool // they are removed at the end, so no output may offer a command that reads them
 }
 
 func payloadsFlag(cmd *cobra.Command, shows *bool) {
@@ -333,6 +335,9 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	}
 	o := renderOptions(stdout, color)
 	o.Command, o.Arguments = programName()+" analyze", repeatArguments(repeated, w)
+	if x.areLogsTemporary {
+		o.Command, o.Arguments, o.Links = "", "", nil
+	}
 	o.SourceRoot = q.Module.Root
 	o.StuckWrite = q.StuckWriteOf(whole)
 	if q.Redactor != nil {

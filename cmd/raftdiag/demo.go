@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -31,6 +32,8 @@ const demoTime = 6 * time.Second
 func newDemo() *cobra.Command {
 	var d demo
 	var voice string
+	var specs []string
+	outputNames := slices.Concat(formatNames(), exportNames())
 	cmd := &cobra.Command{
 		Use:   "demo [FAULT]",
 		Short: "Start a real cluster, inject a fault and diagnose it",
@@ -39,14 +42,18 @@ diagnoses it from the nodes' logs alone. It prints the timeline of the stuck wri
 then the diagnosis. It exits with 0 if that matches the injected fault, and with 1
 otherwise.
 
+-o FORMAT=PATH also writes a report, in any format of analyze. A report without a
+path takes the place of the demo's screen on standard output.
+
 FAULT is the name of a fault (see raftdiag cluster --list-faults) with optional
 parameters, or the name or ID of a hypothesis. The default is ` + cluster.Default + `.
 With --voice transport, only the verdict and the failure point are compared.`,
 		Example: `  raftdiag demo
+  raftdiag demo -o html=demo.html
   raftdiag demo H1
   raftdiag demo no-response --voice readyloop
   raftdiag demo H1 --voice transport
-  raftdiag demo --keep logs/ && raftdiag -o html=demo.html logs/`,
+  raftdiag demo --keep logs/ && raftdiag timeline logs/`,
 		Args: oneArg,
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -92,10 +99,14 @@ With --voice transport, only the verdict and the failure point are compared.`,
 			if err := d.config.Check(); err != nil {
 				return exit.Usagef("%w", err)
 			}
+			if err := d.setOutputs(specs, outputNames); err != nil {
+				return err
+			}
 			return d.run(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
 
+	outputFlag(cmd, &specs, outputNames)
 	flags := cmd.Flags()
 	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs")
 	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR` (by default they are removed)")
@@ -113,6 +124,27 @@ type demo struct {
 	repeat string // the arguments that run it again, each with a space after it
 	keep   string
 	color  string
+
+	reports []output // those of -o, other than the demo's screen
+}
+
+// setOutputs parses the values of -o.
+func (d *demo) setOutputs(specs, names []string) error {
+	// A report may go into the directory of the logs, which then has to exist.
+	if d.keep != "" {
+		if err := os.MkdirAll(d.keep, 0o777); err != nil {
+			return exit.Usagef("--keep: %w", err)
+		}
+	}
+
+	outs, err := parseOutputs(specs, names)
+	d.reports = slices.DeleteFunc(outs, func(o output) bool { return o == output{format: "text"} })
+	return err
+}
+
+// showsScreen reports whether standard output is left for the demo's own screen.
+func (d *demo) showsScreen() bool {
+	return !slices.ContainsFunc(d.reports, func(o output) bool { return o.path == "" })
 }
 
 // demoNames returns the valid arguments of demo: the faults, then the hypotheses that some fault causes.
@@ -198,15 +230,17 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 		return err
 	}
 
-	r, write, err := d.diagnose(context.WithoutCancel(ctx), dir)
+	r, write, err := d.diagnose(context.WithoutCancel(ctx), dir, stdout, stderr)
 	if err != nil {
 		return err
 	}
 
 	differs := difference(r, d.info)
-	err = buffered(stdout, func(w io.Writer) error {
-		return d.print(w, stdout, r, write, differs)
-	})
+	if d.showsScreen() {
+		err = buffered(stdout, func(w io.Writer) error { return d.print(w, stdout, r, write, differs) })
+	} else {
+		fmt.Fprintln(stderr, d.describeResult(differs, false))
+	}
 
 	if err != nil && !stream.IsClosed(err) {
 		return err
@@ -217,9 +251,15 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 	return nil
 }
 
-// diagnose analyzes the nodes' logs, and follows the stuck write, which may be nil. Without --keep the report uses bare file
-// names, because the directory is deleted before the user sees it.
-func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, write *report.WritePath, err error) {
+// diagnose analyzes the nodes' logs, writes the reports of -o, and follows the stuck write, which may be nil. Without --keep the
+// reports use bare file names, because the directory is deleted before the user sees them.
+func (d *demo) diagnose(ctx context.Context, dir string,
+	stdout, stderr io.Writer) (r *raftdiag.Report, write *report.WritePath, err error) {
+	reports, err := withAbsolutePaths(d.reports)
+	if err != nil {
+		return nil, nil, err
+	}
+
 	if d.keep == "" {
 		home, err := os.Getwd()
 		if err != nil {
@@ -237,12 +277,38 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, wr
 		return nil, nil, err
 	}
 
+	if err := refuseOverwritingInputs(reports, logs); err != nil {
+		return nil, nil, err
+	}
+
+	// The reports are those of analyze. The logs are small, so reading them twice costs little.
 	q := analysis.Query{Inputs: logs}
+	if len(reports) > 0 {
+		x := analyzeExtras{areLogsTemporary: d.keep == ""}
+		if err := runAnalyze(ctx, q, window{}, reports, "", failNever, stdout, stderr, true, d.color, x); err != nil {
+			return nil, nil, err
+		}
+	}
+
 	r, err = analysis.DiagnoseThen(ctx, q, func(l *analysis.Logs, r *raftdiag.Report) error {
 		write = l.StuckWrite(q, r)
 		return nil
 	})
 	return r, write, err
+}
+
+// withAbsolutePaths returns outputs that do not depend on the working directory.
+func withAbsolutePaths(outs []output) (_ []output, err error) {
+	outs = slices.Clone(outs)
+	for i, o := range outs {
+		if o.path == "" {
+			continue
+		}
+		if outs[i].path, err = filepath.Abs(o.path); err != nil {
+			return nil, err
+		}
+	}
+	return outs, nil
 }
 
 // difference lists the mismatches between a report and the expected diagnosis of a fault.

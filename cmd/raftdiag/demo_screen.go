@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,76 +19,84 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/text/shell"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 const (
-	fullDemoRows  = 38 // the timeline, a whole first screen and the footer
-	leastDemoRows = 24 // below this, scrolling is better than a diagnosis without its next step
+	firstScreenRows = 22
+	leastDemoRows   = 24 // below this, scrolling is better than a diagnosis without its five rows
 )
 
-// print writes the timeline of the stuck write, the diagnosis and the footer to w, so that they fit the terminal of stdout.
+// print writes the timeline of the stuck write, the diagnosis and the footer to w. The last two fit the terminal of stdout. The
+// timeline takes no row from them: on a small terminal it scrolls out of view, and the footer says so.
 func (d *demo) print(w, stdout io.Writer, r *raftdiag.Report, write *report.WritePath, differs []string) error {
 	o := renderOptions(stdout, d.color)
 	if d.keep != "" {
 		o.Arguments = shell.Files(d.keep)
 	}
 
-	var b strings.Builder
-	if err := report.StuckWrite(&b, write, o); err != nil {
+	var timeline strings.Builder
+	if err := report.StuckWrite(&timeline, write, o); err != nil {
+		return err
+	}
+	if timeline.Len() > 0 {
+		timeline.WriteString("\n")
+	}
+
+	rows := demoRows(stdout) - 1 // one row is the prompt's
+	footer := "\n" + d.describeResult(differs, true) + "\n" + d.suggestReport() + d.suggestKeeping() + d.suggestNext()
+	if isShort := countRows(timeline.String())+firstScreenRows+countRows(footer) > rows; isShort {
+		footer = "\n" + d.describeResult(differs, false) + "\n" + d.suggestReport() + d.suggestNext()
+	}
+
+	var diagnosis strings.Builder
+	o.Rows = min(rows-countRows(footer), firstScreenRows)
+	if err := report.Brief(&diagnosis, r, o); err != nil {
 		return err
 	}
 
-	rows := demoRows(stdout)
-	isShort := rows < fullDemoRows
-	timeline := b.String()
-	if isShort {
-		timeline = strings.ReplaceAll(timeline, "\n\n", "\n")
-	}
-	if timeline != "" {
-		timeline += "\n"
+	if timeline.Len() > 0 && countRows(timeline.String()+diagnosis.String()+footer) > rows {
+		footer = strings.TrimSuffix(footer, "\n") + " (or scroll up for the timeline)\n"
 	}
 
-	footer := d.describeResult(differs, isShort)
-	o.Rows = rows - 1 - strings.Count(timeline+footer, "\n") // one row is the prompt's
-	b.Reset()
-	if err := report.Brief(&b, r, o); err != nil {
-		return err
-	}
-
-	_, err := io.WriteString(w, timeline+b.String()+footer)
+	_, err := io.WriteString(w, timeline.String()+diagnosis.String()+footer)
 	return err
 }
 
-// demoRows returns how many rows the demo may fill, by LINES or the height of the terminal.
+func countRows(text string) int { return strings.Count(text, "\n") }
+
+// demoRows returns the height of the screen, by LINES or the terminal. A pipe has no limit.
 func demoRows(w io.Writer) int {
 	rows, _ := strconv.Atoi(os.Getenv("LINES"))
 	if f, ok := w.(*os.File); ok && rows <= 0 {
 		_, rows, _ = term.GetSize(int(f.Fd())) // a pipe has no size
 	}
 	if rows <= 0 {
-		return fullDemoRows
+		return math.MaxInt
 	}
-	return min(max(rows, leastDemoRows), fullDemoRows)
+	return max(rows, leastDemoRows)
 }
 
-// describeResult returns the footer, which compares the diagnosis with the injected fault.
-func (d *demo) describeResult(differs []string, isShort bool) string {
+// describeResult compares the diagnosis with the injected fault.
+func (d *demo) describeResult(differs []string, describesFault bool) string {
 	result := "The diagnosis matches."
 	if len(differs) > 0 {
 		result = "The diagnosis differs: " + strings.Join(differs, "; ") + ". Expected: " + expectation(d.info) + "."
 	}
 
-	var doc, picture string
-	if !isShort {
+	doc := ""
+	if describesFault {
 		doc = " (" + strings.TrimSuffix(d.info.Doc, ".") + ")"
-		picture = d.suggestPicture()
 	}
 
 	injected := fmt.Sprintf("Injected: %s%s. %s", d.config.Faults[0], doc, result)
-	injected = strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  ")
-	return fmt.Sprintf("\n%s\n%sTry next: %s demo %s\n", injected, picture, invocation(), nextHypothesis(d.info))
+	return strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  ")
+}
+
+func (d *demo) suggestNext() string {
+	return fmt.Sprintf("Try next: %s demo %s\n", invocation(), nextHypothesis(d.info))
 }
 
 // nextHypothesis returns the hypothesis after that of a fault. H1 follows H5, and any fault outside the five.
@@ -97,14 +106,28 @@ func nextHypothesis(f cluster.FaultInfo) string {
 	return five[(slices.Index(five, shown.ID)+1)%len(five)]
 }
 
-// suggestPicture returns the lines that say how to keep the logs, unless they are kept, and how to draw them.
-func (d *demo) suggestPicture() (lines string) {
-	dir := d.keep
-	if dir == "" {
-		dir = "demo-logs"
-		lines = fmt.Sprintf("Keep the logs: %s demo %s--keep %s\n", invocation(), d.repeat, dir)
+// suggestReport returns the line that lists the reports of -o, or else says how to get the HTML report.
+func (d *demo) suggestReport() string {
+	var paths []string
+	for _, o := range d.reports {
+		paths = append(paths, report.Safe(o.path))
 	}
-	return lines + fmt.Sprintf("Picture for a browser: %s -o html=demo.html %s\n", invocation(), shell.Files(dir))
+
+	switch {
+	case len(paths) > 0:
+		return "Wrote " + phrase.List(paths) + ".\n"
+	case d.keep != "":
+		return fmt.Sprintf("HTML report: %s -o html=demo.html %s\n", invocation(), shell.Files(d.keep))
+	}
+	return fmt.Sprintf("HTML report: %s demo %s-o html=demo.html\n", invocation(), d.repeat)
+}
+
+// suggestKeeping returns the line that says how to keep the logs, unless they are kept.
+func (d *demo) suggestKeeping() string {
+	if d.keep != "" {
+		return ""
+	}
+	return fmt.Sprintf("Keep the logs: %s demo %s--keep demo-logs\n", invocation(), d.repeat)
 }
 
 // invocation returns the command that starts this program again. Under go run the binary is temporary.

@@ -57,6 +57,7 @@ var commonFlags = map[string][]string{
 	"analyze":  {"full", "output", "fail-on"},
 	"cluster":  {"fault", "list-faults", "for", "out", "nodes", "virtual"},
 	"collect":  {"by", "namespace", "selector", "minutes"},
+	"demo":     {"output", "keep", "for"},
 	"grade":    {"faults", "seeds", "damage", "verbose"},
 	"kube":     {"namespace", "selector", "context", "dry-run", "minutes"},
 	"merge":    {"full", "output", "fail-on", "scan"},
