@@ -67,9 +67,9 @@ mutants: build ## mutation testing of run --trace on examples/ownkv, or on the R
 clauses: ## drop each clause of the conditions in where and decision, and fail unless a test notices; ARGS='-match FILE'
 	$(GO) run ./internal/dev/clauses $(ARGS) hypotheses/internal/where hypotheses/internal/decision
 
-drills: ## stage outages on real servers and take raftdiag's steps; writes the table of docs/DRILLS.md, unless ARGS names drills
+drills: ## stage outages on real servers and take raftdiag's steps; writes the results to docs/DRILLS.md and internal/dev/real/README.md, unless ARGS names drills
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
-	set -f; $(GO) -C internal/dev/real run . drill -raftdiag ../../../bin/raftdiag -o ../../../bin/drills $(or $(ARGS),-repaired 85 -table ../../../docs/DRILLS.md)
+	set -f; $(GO) -C internal/dev/real run . drill -raftdiag ../../../bin/raftdiag -o ../../../bin/drills $(or $(ARGS),-repaired 85 -table README.md -summary ../../../docs/DRILLS.md)
 
 soak: ## grade analyze and watch against a client of real servers under overlapping faults; 12 minutes; ARGS='-seed 7 -nodes 5 nats'
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag

@@ -31,7 +31,7 @@
 // of each node (unprivileged), and a userspace router between network namespaces, which can drop single packets (needs
 // root). A disk is a directory, a small tmpfs, or a FUSE file system that is slow or fails on demand.
 //
-// A [Drill] also tests the repair (docs/DRILLS.md). A [Site] is a set of machines with a [product] installed, a [Stage]
+// A [Drill] also tests the repair (README.md has the results). A [Site] is a set of machines with a [product] installed, a [Stage]
 // breaks it and tracks acknowledged writes, and an [operator] follows raftdiag's steps until there is an [Outcome].
 // Kafka has no scenarios: each of its drills leaves recordings from before the fault, during it and after the repair.
 //

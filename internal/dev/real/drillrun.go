@@ -24,6 +24,7 @@ func runDrills(ctx context.Context, args []string) error {
 	dir := flags.String("o", "drills", "`directory` for logs and transcripts")
 	jobs := flags.Int("j", 6, "drills at a time")
 	table := flags.String("table", "", "Markdown `file` whose table of drills is rewritten")
+	summary := flags.String("summary", "", "Markdown `file` whose summary of the drills is rewritten")
 	rounds := flags.Int("rounds", 3, "maximum rounds of diagnosis and repair; 0 only injects the outages")
 	share := flags.Int("repaired", 100, "`percent` of the drills that must be repaired")
 	if err := flags.Parse(args); err != nil {
@@ -71,10 +72,11 @@ func runDrills(ctx context.Context, args []string) error {
 		return err
 	}
 	fmt.Println(sumUp(outcomes))
-	if *table != "" {
-		if err := writeTable(*table, outcomes); err != nil {
-			return err
-		}
+	if err := replacePart(*table, formatTable(outcomes)); err != nil {
+		return err
+	}
+	if err := replacePart(*summary, sumUp(outcomes)+"\n"); err != nil {
+		return err
 	}
 	if repaired, harmed := countOutcomes(outcomes); harmed > 0 || repaired*100 < *share*len(outcomes) {
 		return fmt.Errorf("%d %% must be repaired with no false answer, and none may lose a write without a warning "+
@@ -118,7 +120,7 @@ func matchDrills(patterns []string) ([]*Drill, error) {
 			return ok
 		}
 		if !slices.ContainsFunc(all, fits) {
-			return nil, fmt.Errorf("no drill matches %q (hint: docs/DRILLS.md lists them, as in etcd-3.6/majority-lost)", pattern)
+			return nil, fmt.Errorf("no drill matches %q (hint: internal/dev/real/README.md lists them, as in etcd-3.6/majority-lost)", pattern)
 		}
 		for _, d := range all {
 			if fits(d) && !slices.Contains(list, d) {
@@ -176,22 +178,31 @@ func sumUp(outcomes []*Outcome) string {
 		repaired, len(outcomes), harmed)
 }
 
-// writeTable replaces the text between the markers in a Markdown file.
-func writeTable(file string, outcomes []*Outcome) error {
+func formatTable(outcomes []*Outcome) string {
+	var b strings.Builder
+	b.WriteString("| drill | outage | first answer | repaired in | writes lost | last answer |\n| --- | --- | --- | --- | --- | --- |\n")
+	for _, o := range outcomes {
+		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", o.Drill.path(), o.Drill.Outage, strings.Join(o.cells(), " | "))
+	}
+	return b.String()
+}
+
+// replacePart replaces the text between the markers in a Markdown file. It does nothing if file is empty.
+func replacePart(file, text string) error {
 	const begin, end = "<!-- drills -->\n", "<!-- /drills -->\n"
+	if file == "" {
+		return nil
+	}
+
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
+
 	before, rest, _ := strings.Cut(string(data), begin)
 	_, after, found := strings.Cut(rest, end)
 	if !found {
-		return fmt.Errorf("write the table into %s: it lacks %q or %q", file, begin, end)
+		return fmt.Errorf("write the results into %s: it lacks %q or %q", file, begin, end)
 	}
-	var b strings.Builder
-	b.WriteString(sumUp(outcomes) + "\n\n| drill | outage | first answer | repaired in | writes lost | last answer |\n| --- | --- | --- | --- | --- | --- |\n")
-	for _, o := range outcomes {
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", o.Drill.path(), o.Drill.Outage, strings.Join(o.cells(), " | "))
-	}
-	return os.WriteFile(file, []byte(before+begin+b.String()+end+after), 0o644)
+	return os.WriteFile(file, []byte(before+begin+text+end+after), 0o644)
 }

@@ -43,9 +43,31 @@ func TestDecide(t *testing.T) {
 	}
 }
 
+// Both pages have the markers between which make drills writes its results.
+func TestResultsCanBeRewritten(t *testing.T) {
+	for _, page := range []string{"README.md", "../../../docs/DRILLS.md"} {
+		text, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		file := t.TempDir() + "/page.md"
+		if err := os.WriteFile(file, text, 0o644); err != nil {
+			t.Fatal(err)
+		}
+		if err := replacePart(file, "new\n"); err != nil {
+			t.Fatal(err)
+		}
+
+		if got, _ := os.ReadFile(file); !strings.Contains(string(got), "<!-- drills -->\nnew\n<!-- /drills -->\n") {
+			t.Errorf("%s: got %s", page, got)
+		}
+	}
+}
+
 // The published table has every drill, and a remedy claims no server that has none.
 func TestDrillsAreDocumented(t *testing.T) {
-	table, err := os.ReadFile("../../../docs/DRILLS.md")
+	table, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +75,7 @@ func TestDrillsAreDocumented(t *testing.T) {
 	for _, d := range drills() {
 		drilled[newProduct(d.Product).title] = true
 		if !strings.Contains(string(table), "| `"+d.path()+"` | "+d.Outage+" |") {
-			t.Errorf("docs/DRILLS.md lacks %s (hint: make drills)", d.path())
+			t.Errorf("README.md lacks %s (hint: make drills)", d.path())
 		}
 	}
 	packs, err := os.ReadDir("../../../systems")

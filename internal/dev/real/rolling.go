@@ -25,7 +25,7 @@ func runRolling(ctx context.Context, args []string) error {
 	}
 	p := newProduct(*name)
 	if p == nil {
-		return fmt.Errorf("unknown product %q (hint: docs/DRILLS.md lists them, as in kafka-4.3-dynamic)", *name)
+		return fmt.Errorf("unknown product %q (hint: internal/dev/real/README.md lists them, as in kafka-4.3-dynamic)", *name)
 	}
 	if os.Getenv(isolatedVariable) == "" {
 		if err := installProduct(ctx, p); err != nil {
