@@ -92,7 +92,7 @@ site: ## the paste page and the pages of lines and causes in bin/site; needs npm
 site-serve: site ## show the site at http://127.0.0.1:PORT
 	node picture/web/site/serve.mjs bin/site $(PORT)
 
-screenshots: build ## the pictures at the top of the README; needs npm, Chromium and pngquant
+screenshots: build ## the README's pictures, from the demo's HTML report; needs npm, Chromium and pngquant
 	cd picture/web && npm ci --ignore-scripts && node readme.mjs
 
 release: ## archives, packages, manifests and checksums for all platforms in dist/; VERSION=v1.2.3

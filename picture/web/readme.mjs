@@ -1,4 +1,4 @@
-// Draws the README's screenshot, light and dark: the demo's page down to the timeline.
+// Draws the README's screenshot, light and dark: the HTML report of raftdiag demo, down to the timeline.
 // RAFTDIAG is the program; CHROMIUM the browser, if it has another name. pngquant must
 // be installed.
 import { execFileSync } from "node:child_process";
@@ -11,8 +11,8 @@ import { chromium } from "playwright-core";
 const WIDTH = 1160;
 const at = path => fileURLToPath(new URL("../../" + path, import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "readme-")), file = join(folder, "incident.html");
-execFileSync(process.env.RAFTDIAG ?? at("bin/raftdiag"), ["analyze", "-q", "--fail-on", "never", "-o", "html=" + file, "node1.log.gz", "node2.log", "node3.log"],
-  { cwd: at("fixtures/answers-lost") });
+// The demo exits with 1 if its diagnosis is wrong, which stops this script.
+execFileSync(process.env.RAFTDIAG ?? at("bin/raftdiag"), ["demo", "-o", "html=" + file]);
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium" });
 for (const colorScheme of ["light", "dark"]) {
   const page = await browser.newPage({ viewport: { width: WIDTH, height: 800 }, deviceScaleFactor: 2, colorScheme });

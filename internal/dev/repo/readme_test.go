@@ -52,9 +52,8 @@ func TestREADME(t *testing.T) {
 		make       func() string
 	}{
 		{"README.md", "picture-demo", func() string { return screen(t, bin, demoLogs, demoPicture) }},
-		{"README.md", "picture-trace", func() string { return traceScreen(t, bin, "") }},
-		{"docs/TUTORIAL.md", "picture-trace", func() string { return traceScreen(t, bin, " -o html=incident.html") }},
-		{"README.md", "picture-etcd", func() string { return screen(t, bin, etcdLogs, etcdPicture) }},
+		{"docs/TUTORIAL.md", "picture-trace", func() string { return traceScreen(t, bin) }},
+		{"docs/LOGS.md", "picture-etcd", func() string { return screen(t, bin, etcdLogs, etcdPicture) }},
 		{"docs/REPORT.md", "picture", func() string { return screen(t, bin, pictureLogs, picture) }},
 		{"docs/CAUSES.md", "hypotheses", hypothesesTable},
 		{"docs/REFERENCE.md", "causes", causesTable},
@@ -101,8 +100,8 @@ func removeArtifacts(t *testing.T, output string) {
 }
 
 // traceScreen returns the diagnosis of examples/miniraft, without the output of go test and the paths of this run.
-func traceScreen(t *testing.T, bin, flags string) string {
-	command, dir := "raftdiag run --trace"+flags+" -- go test", t.TempDir()
+func traceScreen(t *testing.T, bin string) string {
+	command, dir := "raftdiag run --trace -o html=incident.html -- go test", t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("examples/miniraft")); err != nil {
 		t.Fatal(err)
 	}
@@ -242,6 +241,13 @@ func TestTwoCommands(t *testing.T) {
 	}
 	if !bytes.Contains(ci, []byte("<!-- commands -->")) {
 		t.Error(".ci/run does not take the commands from README.md")
+	}
+}
+
+// The README says that its picture is the demo's report, so the script that draws it has to run the demo.
+func TestPictureIsOfTheDemo(t *testing.T) {
+	if !strings.Contains(readPage(t, "picture/web/readme.mjs"), `["demo", "-o", "html=" + file]`) {
+		t.Error("picture/web/readme.mjs does not draw the report of raftdiag demo")
 	}
 }
 

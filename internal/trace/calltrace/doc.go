@@ -1,6 +1,12 @@
 // Package calltrace reads the calls that a program made into its Raft library: the events of kind call.
 // It records facts and judges nothing.
 //
+//	{"time":"...","node":"1","kind":"call","seq":17,"at":"src/node.rs:88","call":{"pid":4711,"instance":1,"op":"take","number":3}}
+//
+// seq counts the lines of a process. The nodes of one process share a clock, so their transit times are exact. The times of different
+// processes are corrected so that each message is stepped after it was created. Equal messages, such as the heartbeats of an idle
+// cluster, cannot be paired and are not used for that.
+//
 // A call names its process and its instance of the library, but not its cluster, which only the whole trace shows.
 // A [Trace] therefore decodes each call once and stores it in a compact form. It then goes through the stored calls three times:
 // to join the instances, to derive ordinary events, and for the judges.

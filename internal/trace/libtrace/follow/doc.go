@@ -27,4 +27,21 @@
 //		}; p.At("queue ...")
 //		queue <- m
 //	}
+//
+// # What a probe reads
+//
+// Reading more than the program does could race with it, or dereference what it never would. A probe therefore reads the header
+// of a message only where the program copies it, reads one of its fields, has decoded it, or passes it to Step or to a dependency
+// that encodes or sends it. It then reads the whole header, even if the program reads one field. The data of a forwarded proposal
+// is hashed only after decoding.
+//
+// Elsewhere the runtime has only an address, and keeps that memory from being collected for half a second. A message that moves
+// to new memory and is dropped there unread ends at the line where it was last seen.
+//
+// A message cannot be followed once it is encoded or passed to a dependency. Encoders and loggers are recognised by name.
+//
+// # Errors
+//
+// An Error method of the user's might take a lock, so the runtime never calls one. It records the text of errors whose types it
+// knows, and only the type of any other. Under -race, it also omits a text whose formatting could hide a race.
 package follow
