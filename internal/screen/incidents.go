@@ -60,10 +60,18 @@ func ListIncidents(source *answer.Source, g *raftdiag.Group, a *raftdiag.Answer)
 	return t
 }
 
+// findStartLine returns the line at which an incident began, or nil. A report that another program built may lack its episodes.
+func findStartLine(g *raftdiag.Group, x *raftdiag.Incident) *raftdiag.Where {
+	if len(x.Episodes) == 0 || x.Episodes[0] < 0 || x.Episodes[0] >= len(g.Episodes) {
+		return nil
+	}
+	return g.Episodes[x.Episodes[0]].StartAt
+}
+
 // describeTimes returns when an incident began, and for how long it lasted. In logs without timestamps, a line is its start.
 func describeTimes(source *answer.Source, g *raftdiag.Group, x *raftdiag.Incident) (start, duration string) {
 	from := phrase.ParseTime(x.Start)
-	if at := g.Episodes[x.Episodes[0]].StartAt; x.Start == nil && at != nil {
+	if at := findStartLine(g, x); x.Start == nil && at != nil {
 		start = fmt.Sprintf("%s:%d", path.Base(at.Source), at.Line)
 	} else {
 		start = source.Clock(from)
