@@ -34,6 +34,10 @@ func (l *Logs) draw(r *raftdiag.Report, rec *picture.Recorder, messages bool) *p
 	if lives := l.Timelines.Build(name); len(lives) > 0 {
 		last := lives[len(lives)-1]
 		in.Messages, in.Proposals = last.Passages(timeline.Filter{}), last.Proposals(timeline.Filter{})
+		in.Text, in.Writer = l.Text, last.Writer
+		if len(in.Group.Ledgers.Pairs) > 0 {
+			in.Sequence = l.findSubject(r, in.Group, lives, Options{}).drawer(lives)
+		}
 	}
 	return picture.Build(in)
 }

@@ -37,7 +37,7 @@ func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeli
 			part.Write = s.follow(t, f)
 		}
 		if f.Index == 0 {
-			part.Links = nameLinks(links, t.Names)
+			part.Links = nameLinks(links, t)
 			events = append(events, listEvents(t, links, g, f)...)
 		}
 		parts = append(parts, part)
@@ -48,17 +48,17 @@ func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeli
 	return slices.Concat(parts[first:first+1], parts[:first], parts[first+1:]), events
 }
 
-func nameLinks(links []timeline.Link, names raftdiag.NodeNames) (named []report.Link) {
+func nameLinks(links []timeline.Link, t *timeline.Timeline) (named []report.Link) {
 	name := func(id raftdiag.NodeID) string {
 		if id == 0 {
 			return "?"
 		}
-		return names.Replace(id.String())
+		return t.Names.Replace(id.String())
 	}
 
 	for _, l := range links {
 		named = append(named, report.Link{From: name(l.From), To: name(l.To), Type: l.Type, Sent: l.Sent, Delivered: l.Delivered,
-			Lost: l.Lost, NotSent: l.NotSent, InFlight: l.InFlight, Unknown: l.Unknown, Median: l.Median})
+			Lost: l.Lost, NotSent: l.NotSent, InFlight: l.InFlight, Unknown: l.Unknown, Median: l.Median, Resolution: t.Resolution()})
 	}
 	return named
 }

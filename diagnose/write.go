@@ -36,6 +36,12 @@ type subject struct {
 	stall   *raftdiag.Episode  // nil if the answer follows no entry
 	outcome report.WriteOutcome
 
+	// The hypotheses of the answer, which the diagram marks. outage is its episode, even if that follows no entry.
+	point      string
+	openPoints []string
+	outage     *raftdiag.Episode
+
+	patience    timeline.Patience
 	isUncounted bool // the rows H1 to H3 count another period than the wait of the write
 }
 
@@ -53,13 +59,19 @@ func answerOn(r *raftdiag.Report, g *raftdiag.Group) *raftdiag.Answer {
 // findSubject chooses the same write as the rows H1 to H5 do. lives must not be empty.
 func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timeline.Timeline, o Options) *subject {
 	s := &subject{group: g, life: lives[len(lives)-1]}
+	s.patience = hypotheses.Patience(s.life, l.judgeOptions(o))
 	a := answerOn(r, g)
 	if a == nil {
 		return s
 	}
 
+	s.openPoints, s.outage = a.OpenPoints, answer.FindStall(a, g)
+	if a.FailurePoint != nil {
+		s.point = *a.FailurePoint
+	}
+
 	// A trace without a stall of its own shows the write that waits at its end, unless it is healthy.
-	e := answer.FindStall(a, g)
+	e := s.outage
 	hasOwnStall := e != nil && e.Index != nil && (len(e.Followers) > 0 || a.FailurePoint != nil)
 	if !hasOwnStall && (a.State != raftdiag.Fine || !answer.ShowsCommit(g)) {
 		if waiting := hypotheses.WaitingWrite(g, lives, l.judgeOptions(o)); waiting != nil {
@@ -75,12 +87,18 @@ func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timel
 	}
 
 	s.stall, s.outcome = e, outcomeOf(e, a)
-	for _, t := range lives {
+	s.life = findLife(lives, e)
+	return s
+}
+
+// findLife returns the life in which the leader of an episode led, or else the last one.
+func findLife(lives []*timeline.Timeline, e *raftdiag.Episode) *timeline.Timeline {
+	for _, t := range slices.Backward(lives) {
 		if slices.ContainsFunc(t.Tenures(), func(ten *timeline.Tenure) bool { return isTenureOf(e, ten, t.Names) }) {
-			s.life = t
+			return t
 		}
 	}
-	return s
+	return lives[len(lives)-1]
 }
 
 func isTenureOf(e *raftdiag.Episode, ten *timeline.Tenure, names raftdiag.NodeNames) bool {
@@ -130,6 +148,12 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 	}
 
 	addClocks(w, t)
+	switch {
+	case stall != nil:
+		w.Sequence = s.drawStall()
+	case outcome == report.WriteLast:
+		w.Sequence = s.drawCommitted(t, index)
+	}
 	return w
 }
 
@@ -177,7 +201,7 @@ func findLastWrite(t *timeline.Timeline, f timeline.Filter) (last raftdiag.Index
 
 // addClocks records how the clocks of the nodes relate to the leader's.
 func addClocks(w *report.WritePath, t *timeline.Timeline) {
-	w.HasOneClock = t.HasOneClock()
+	w.HasOneClock, w.Resolution = t.HasOneClock(), t.Resolution()
 	leader := slices.IndexFunc(w.Nodes, func(n report.WriteNode) bool { return n.IsLeader })
 	if leader < 0 {
 		return

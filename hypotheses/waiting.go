@@ -22,3 +22,8 @@ func WaitingWrite(g *raftdiag.Group, lives []*timeline.Timeline, o Options) *raf
 	hidesCommits := profile.IsReplayable() && !profile.CoversCommits()
 	return where.End{Group: g, Timeline: last, Patience: logs.Patience(last, checks), HidesCommits: hidesCommits}.Waiting()
 }
+
+// Patience returns the patience with which one life of a group is judged.
+func Patience(t *timeline.Timeline, o Options) timeline.Patience {
+	return logs.Patience(t, o.forChecks())
+}

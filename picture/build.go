@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/sequence"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -23,6 +24,11 @@ type Input struct {
 	Messages  iter.Seq[raftdiag.Passage]                         // all messages of the group; nil where the logs have none
 	Proposals iter.Seq[raftdiag.ProposalPath]                    // all entries of the group; nil as above
 	Sayings   []raftdiag.Saying                                  // the chronology of everything other than messages
+
+	// These need the logs, and are nil for a stored report.
+	Sequence func(*raftdiag.Episode) *sequence.Diagram // draws the write of an episode, or the answer's for nil
+	Text     func(raftdiag.Position) string            // rereads a line
+	Writer   func(raftdiag.Position) raftdiag.NodeID   // attributes a line of a log that several nodes share
 }
 
 // Worst returns the group that the report's answer is about. Without an answer it is the
@@ -79,6 +85,7 @@ func Build(in Input) *Model {
 	b.episodes()
 	b.history()
 	b.stuck()
+	b.sequences()
 	b.messages()
 	b.entries()
 	b.loggedErrors()
@@ -363,6 +370,9 @@ func (b *builder) texts() {
 // quote positions a line of evidence on the lanes.
 func (b *builder) quote(q raftdiag.Quote) Proof {
 	p := Proof{Node: b.laneOf(q.Node), Says: q.Says, Text: screen.ShownText(q), Place: path.Base(q.Source) + ":" + number(uint64(q.Line))}
+	if p.Node < 0 && b.Writer != nil {
+		p.Node = b.laneOf(b.Writer(q.Position()).String())
+	}
 	if t, ok := parse(&q.Time); ok {
 		p.At = new(b.at(t))
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // The types of messages as the page names them.
@@ -63,7 +64,7 @@ func (b *builder) messages() {
 	m := &b.m.Messages
 	*m = Messages{Sent: []int64{}, Latency: []int64{}, From: []int{}, To: []int{}, Type: []int{}, Fate: []int{}, Term: []uint64{}, Index: []uint64{},
 		Entries: []uint64{}, SentLine: []int64{}, ReadLine: []int64{}, Why: []int{}, Types: messageTypes, Labels: messageLabels,
-		Whys: []string{""}}
+		Names: slices.Clone(messageLabels), Whys: []string{""}}
 	for _, f := range messageFates {
 		m.Fates = append(m.Fates, string(f))
 	}
@@ -74,11 +75,14 @@ func (b *builder) messages() {
 
 	var rows []row
 	whys := map[string]int16{"": 0}
+	types := map[raftdiag.MessageType]bool{}
 	for p := range b.Messages {
 		r, ok := b.row(&p)
 		if !ok {
 			continue
 		}
+		types[cmp.Or(p.Sent, p.Received).Type] = true
+
 		why, known := whys[p.Why]
 		if !known && len(m.Whys) < 1<<10 {
 			why = int16(len(m.Whys))
@@ -89,6 +93,7 @@ func (b *builder) messages() {
 		rows = append(rows, r)
 	}
 
+	b.nameTypes(types)
 	slices.SortStableFunc(rows, func(x, y row) int { return cmp.Compare(x.at, y.at) })
 	if len(rows) > maxMessages {
 		all := len(rows)
@@ -105,6 +110,20 @@ func (b *builder) messages() {
 		m.Term, m.Index, m.Entries = append(m.Term, r.term), append(m.Index, r.index), append(m.Entries, r.n)
 		m.SentLine, m.ReadLine, m.Why = append(m.SentLine, r.sentLine), append(m.ReadLine, r.inLine), append(m.Why, int(r.why))
 		last = r.at
+	}
+}
+
+// nameTypes gives the types that occur the program's own names. Those that share a column value, like appends and snapshots, keep
+// their common label.
+func (b *builder) nameTypes(types map[raftdiag.MessageType]bool) {
+	sharers := map[int]int{}
+	for t := range types {
+		sharers[typeOf(t)]++
+	}
+	for t := range types {
+		if sharers[typeOf(t)] == 1 {
+			b.m.Messages.Names[typeOf(t)] = answer.NameMessage(b.Group, t)
+		}
 	}
 }
 

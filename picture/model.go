@@ -3,6 +3,7 @@ package picture
 import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/sequence"
 )
 
 // A Model is the data that the page draws. Times are microseconds after Start, as logged. Nodes are referred to by their
@@ -32,6 +33,9 @@ type Model struct {
 
 	Deviation *Deviation `json:"deviation,omitempty"` // nil unless a replay has found one
 
+	Sequence  *sequence.Diagram `json:"sequence,omitempty"` // of the write that the answer is about; may be nil
+	Incidents []Incident        `json:"incidents,omitzero"` // one for each row of Screen.Incidents
+
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
 	Nodes    []Node       `json:"nodes"`    // in the order of the lanes
@@ -58,6 +62,14 @@ type Deviation struct {
 	Node    string          `json:"node"` // empty for a panic
 	Summary string          `json:"summary"`
 	Scene   *raftdiag.Scene `json:"scene"`
+}
+
+// An Incident is the period of a row in the screen's table of incidents, with its write.
+type Incident struct {
+	From     int64             `json:"from"`
+	To       int64             `json:"to"`
+	IsMain   bool              `json:"main"`               // the answer is about it
+	Sequence *sequence.Diagram `json:"sequence,omitempty"` // nil if it follows no write
 }
 
 // A Row is one labelled part of the answer.
@@ -177,6 +189,7 @@ type Messages struct {
 	Why      []int    `json:"why"` // an index into Whys
 	Types    []string `json:"types"`
 	Labels   []string `json:"labels"` // the display name of each of Types
+	Names    []string `json:"names"`  // the same in the program's own words, where one message type has that label
 	Fates    []string `json:"fates"`
 	Whys     []string `json:"whys"`
 	Left     int64    `json:"left"` // messages outside of the incident that are not in the columns

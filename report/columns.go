@@ -306,6 +306,12 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 	}
 	slices.SortStableFunc(c.cells, func(a, b cell) int { return a.compare(&b) })
 
+	var stamps resolutionFinder
+	for i := range c.cells {
+		stamps.add(&raftdiag.Event{Time: c.cells[i].time})
+	}
+	p.resolution = stamps.resolution()
+
 	var legend []span
 	for _, name := range TopicNames() {
 		for _, t := range topics {
@@ -328,7 +334,7 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 		rows++
 		was := day
 		p.writeDateChange(e, &day)
-		now := timeOf(e)
+		now := p.timeOf(e)
 		if now == clock && was == day {
 			now = ""
 		} else {
@@ -385,7 +391,7 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 	if x.times > 1 {
 		often := phrase.Count(x.times) + " times"
 		if x.until > x.time {
-			often += " until " + x.until.Time().Format("15:04:05.000")
+			often += " until " + formatClock(x.until, p.resolution)
 		}
 		spans = append(spans, keepTogether(faint, often))
 	}
@@ -583,7 +589,7 @@ func (c *Columns) drawProgress(p *page) {
 			}
 
 			p.writeDateChange(e, &day)
-			p.writeRuns(append([]span{{text: timeOf(e) + " ", tone: faint}}, runs...))
+			p.writeRuns(append([]span{{text: pad(p.timeOf(e), clockWidth), tone: faint}}, runs...))
 		}
 	}
 }

@@ -36,6 +36,7 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 	}
 
 	p := newPage(o)
+	p.resolution = v.findResolution()
 	if len(parts) == 0 {
 		p.line(styled(warn, noMessages))
 	}
@@ -60,11 +61,11 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 func (p *page) height() int { return strings.Count(p.b.String(), "\n") }
 
 // clockTime is an event's time of day, or its line in a log without timestamps.
-func clockTime(e *raftdiag.Event) string {
+func (p *page) clockTime(e *raftdiag.Event) string {
 	if e.Time == raftdiag.NoStamp {
 		return fmt.Sprintf("line %d", e.Pos.Line)
 	}
-	return timeOf(e)
+	return p.timeOf(e)
 }
 
 // A messageGroup identifies the messages of one type, term and fate from one node to another.
@@ -111,7 +112,7 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, g *raftdiag.Group, ro
 
 		events, last := groups[k], ""
 		if len(events) > 1 {
-			last = clockTime(events[len(events)-1])
+			last = p.clockTime(events[len(events)-1])
 		}
 
 		message := fmt.Sprintf("%s->%s %s", k.from, k.to, answer.NameMessage(g, k.kind))
@@ -127,7 +128,7 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, g *raftdiag.Group, ro
 			word = "logs end first"
 		}
 
-		rows = append(rows, []span{styled(normal, clockTime(events[0])), styled(normal, last), styled(normal, phrase.Count(len(events))),
+		rows = append(rows, []span{styled(normal, p.clockTime(events[0])), styled(normal, last), styled(normal, phrase.Count(len(events))),
 			styled(normal, message), styled(t, strings.ToLower(word))})
 	}
 

@@ -249,9 +249,9 @@ func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 				status = "stored it"
 			}
 		case "blocked":
-			status = "stopped before " + nameStage(x.Gate)
+			status = "stopped before \"" + phrase.Stage(x.Gate) + "\""
 		case "down":
-			status = "down, stopped before " + nameStage(x.Gate)
+			status = "down, stopped before \"" + phrase.Stage(x.Gate) + "\""
 		case "late":
 			t, status = warn, "late at "+x.Gate
 		case "unknown":

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/sequence"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -18,6 +19,8 @@ type Link struct {
 	Sent, Delivered, Lost, NotSent, InFlight, Unknown int
 
 	Median *time.Duration // latency; nil if unknown
+
+	Resolution time.Duration // of the timestamps that Median comes from
 
 	shortName string // of both ends, if the page has no room for them
 }
@@ -151,10 +154,10 @@ func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn
 		count("LOST", badStrong, false, func(l *Link) int { return l.Lost }),
 		count(open, normal, true, func(l *Link) int { return l.InFlight + l.Unknown }),
 		{title: "MEDIAN", isOptional: true, isNumber: true, cell: func(l *Link) span {
-			if l.Median == nil {
+			if l.Median == nil || l.Resolution >= time.Second && *l.Median <= time.Second {
 				return span{}
 			}
-			return styled(normal, formatDelay(*l.Median))
+			return styled(normal, sequence.FormatSpan(*l.Median, l.Resolution))
 		}},
 		{title: waitColumn, isOptional: true, isNumber: true, cell: func(l *Link) span { return styled(normal, w.countWaiting(l)) }},
 	}

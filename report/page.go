@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
@@ -143,6 +144,8 @@ type page struct {
 	styles  *[numTones]lipgloss.Style // nil without colour
 	links   Linker
 	names   raftdiag.NodeNames
+
+	resolution time.Duration // of the timestamps; 0 shows milliseconds
 }
 
 func newPage(o Options) *page {
@@ -177,7 +180,8 @@ func newPage(o Options) *page {
 
 // asciiGlyphs replaces raftdiag's own glyphs on terminals without UTF-8.
 var asciiGlyphs = strings.NewReplacer(
-	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "×", "x", "←", "<-", "–", "-", "\u00A0", " ")
+	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "×", "x", "←", "<-",
+	"├", "+", "┤", "+", "┐", "+", "►", ">", "◄", "<", "–", "-", "\u00A0", " ")
 
 // displayText converts text to what this page can display.
 func (p *page) displayText(text string) string {

@@ -122,17 +122,9 @@ func newPicture(e *raftdiag.Episode) picture {
 	p.lanes = append(p.lanes, quorumLane(e, p.lanes, p.gates))
 	p.gates = slices.Clone(p.gates)
 	for i, gate := range p.gates {
-		p.gates[i] = nameStage(gate)
+		p.gates[i] = phrase.Stage(gate)
 	}
 	return p
-}
-
-// nameStage returns a gate's name in a column heading.
-func nameStage(gate string) string {
-	if gate == "heard" {
-		return "acked" // "acknowledged" does not fit in 80 columns
-	}
-	return phrase.Stage(gate)
 }
 
 // quorumLane returns the row for the quorum: passed where a majority passed, and the gate at which
@@ -210,9 +202,13 @@ func (p *page) writePicture(pic picture, indent int) {
 		labels = max(labels, lipgloss.Width(l.label))
 	}
 
+	// A name of two words takes two rows, so that all fit into 80 columns.
 	names := 0
+	var above, titles []string
 	for _, g := range pic.gates {
-		names += len(g)
+		k := strings.LastIndexByte(g, ' ')
+		above, titles = append(above, g[:max(k, 0)]), append(titles, g[k+1:])
+		names += len(g[k+1:])
 	}
 
 	gap := (p.measure - indent - labels - names) / len(pic.gates)
@@ -222,18 +218,20 @@ func (p *page) writePicture(pic picture, indent int) {
 	}
 
 	gap = min(gap, 3)
-	head := []span{styled(normal, strings.Repeat(" ", indent+labels))}
-	for _, g := range pic.gates {
-		head = append(head, styled(faint, strings.Repeat(" ", gap)+g))
+	for _, words := range [][]string{above, titles} {
+		head := []span{styled(normal, strings.Repeat(" ", indent+labels))}
+		for i, word := range words {
+			head = append(head, styled(faint, strings.Repeat(" ", gap)+pad(word, len(titles[i]))))
+		}
+		p.line(head...)
 	}
 
-	p.line(head...)
 	for _, l := range pic.lanes {
 		row := []span{styled(normal, strings.Repeat(" ", indent)), styled(l.tone, pad(l.label, labels))}
 		for i, m := range l.marks {
-			lead := gap + (len(pic.gates[i])-1)/2 // columns from the last name's end to the glyph
+			lead := gap + (len(titles[i])-1)/2 // columns from the last name's end to the glyph
 			if i > 0 {
-				lead += len(pic.gates[i-1]) - (len(pic.gates[i-1])-1)/2 - 1
+				lead += len(titles[i-1]) - (len(titles[i-1])-1)/2 - 1
 			}
 			fill, t := " ", normal
 			if isConnected(l.marks, i) {

@@ -109,8 +109,14 @@ func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
 	}
 }
 
-// timeline writes the path of a write, which may be nil. Its outcome becomes the title.
+// timeline writes the diagram or else the table of a write, which may be nil. Its outcome becomes the title.
 func (d *document) timeline(w *WritePath) {
+	if w != nil && w.Sequence != nil {
+		outcome := strings.TrimSpace(w.describeOutcome().text + " " + w.describeOrigin())
+		d.sequence(escapeMarkdown(d.names.Replace(outcome)), w.Sequence)
+		return
+	}
+
 	p := newPage(Options{Width: blockWidth, Names: &d.names})
 	p.writePath(w)
 

@@ -136,7 +136,7 @@ func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, d
 	}
 
 	node := pad(truncate(p.displayText(s.Node), names, p.ellipsis()), names)
-	label := []span{styled(faint, "    "+timeOf(s.Event)+" "), styled(t, glyph), styled(strong, " "+node), styled(normal, "  ")}
+	label := []span{styled(faint, "    "+p.timeOf(s.Event)+" "), styled(t, glyph), styled(strong, " "+node), styled(normal, "  ")}
 	line := []span{styled(text, p.displayText(s.Says))}
 	if groups && s.Event.Group != "" {
 		line = append(line, withLeadingSpaces(2, keepTogether(faint, "group "+p.displayText(s.Event.Group))))
@@ -153,7 +153,7 @@ func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, d
 	if s.Times > 1 {
 		often := phrase.Count(s.Times) + " times"
 		if s.Until > s.Event.Time {
-			often += " until " + formatClock(s.Until)
+			often += " until " + formatClock(s.Until, p.resolution)
 		}
 		line = append(line, withLeadingSpaces(2, keepTogether(faint, often)))
 	}
@@ -241,7 +241,7 @@ func (p *page) writePassage(x *raftdiag.Passage, g *raftdiag.Group, messages int
 
 	p.writeDateChange(e, day)
 	word, glyph, t := describeFate(x.Fate)
-	label := []span{styled(faint, "    "+timeOf(e)+" "), styled(t, glyph), styled(normal, " ")}
+	label := []span{styled(faint, "    "+p.timeOf(e)+" "), styled(t, glyph), styled(normal, " ")}
 	message := normal
 	if t == badStrong {
 		message = bad
@@ -301,12 +301,20 @@ func (p *page) writeDateChange(e *raftdiag.Event, day *string) {
 	}
 }
 
-// timeOf formats the time of day in twelve columns.
-func timeOf(e *raftdiag.Event) string {
+// timeOf formats the time of day in a fixed number of columns.
+func (p *page) timeOf(e *raftdiag.Event) string {
 	if e == nil || e.Time == raftdiag.NoStamp {
-		return "            "
+		return pad("", len(formatClock(0, p.resolution)))
 	}
-	return formatClock(e.Time)
+	return formatClock(e.Time, p.resolution)
+}
+
+// formatWait formats the difference of two timestamps of one log.
+func (p *page) formatWait(d time.Duration) string {
+	if d < p.resolution {
+		return "less than " + formatDuration(p.resolution)
+	}
+	return formatDuration(d)
 }
 
 // formatLatency formats an interval whose bounds may be unknown.
@@ -350,10 +358,10 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 
 	head = append(head, withLeadingSpaces(2, styled(t, x.Fate)))
 	if x.ToCommit != nil {
-		head = append(head, withLeadingSpaces(2, keepTogether(faint, "committed after "+formatDuration(*x.ToCommit))))
+		head = append(head, withLeadingSpaces(2, keepTogether(faint, "committed after "+p.formatWait(*x.ToCommit))))
 	}
 	if x.ToApply != nil {
-		head = append(head, withLeadingSpaces(2, keepTogether(faint, "applied after "+formatDuration(*x.ToApply))))
+		head = append(head, withLeadingSpaces(2, keepTogether(faint, "applied after "+p.formatWait(*x.ToApply))))
 	}
 	if x.Decider != 0 {
 		head = append(head, withLeadingSpaces(2, keepTogether(faint, "quorum completed by node "+x.Decider.String())))
@@ -381,7 +389,7 @@ func (p *page) writeSteps(who string, names int, steps []raftdiag.Step) {
 	var line []span
 	for _, s := range steps {
 		text := phrase.Stage(s.Gate)
-		if when := strings.TrimSpace(timeOf(s.At)); when != "" {
+		if when := strings.TrimSpace(p.timeOf(s.At)); when != "" {
 			text += " " + when
 		} else if s.At != nil && !s.At.Pos.IsZero() {
 			line = append(line, withLeadingSpaces(2, keepTogether(normal, text)), positionSpan(s.At.Pos.Source, s.At.Pos.Line))

@@ -31,7 +31,7 @@ type TimelinePart struct {
 }
 
 const (
-	timelineRows = 40 // the height of a summary, if its tables leave room for the fewest events
+	timelineRows = 48 // the height of a summary, if its tables leave room for the fewest events
 	fewestEvents = 4
 )
 
@@ -95,6 +95,7 @@ func (v *TimelineView) WriteFull(w io.Writer, o Options) error {
 // newPage returns a page that is empty, or has the state of the cluster if no stuck write shows it.
 func (v *TimelineView) newPage(o Options) *page {
 	p := newPage(o)
+	p.resolution = v.findResolution()
 	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
 
 	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil || len(part.Links) > 0 })
@@ -137,7 +138,7 @@ func (p *page) writePart(part *TimelinePart, links []Link) {
 		p.wrap(nil, styledf(warn, "The cluster was bootstrapped %s. This is number %d; --full shows all.", phrase.Times(part.Lives), part.Life+1))
 	}
 	if part.Write != nil {
-		p.writePath(part.Write)
+		p.writeDiagram(part.Write)
 	} else if group := part.Transcript.Group; group != "" {
 		p.wrap(nil, styledf(strong, "No write of group %s is logged.", group))
 	} else {
@@ -176,7 +177,7 @@ func (v *TimelineView) fitEvents(p *page, o Options) []raftdiag.Saying {
 		events := v.chooseEvents(n)
 
 		trial := newPage(o)
-		trial.dir = p.dir
+		trial.dir, trial.resolution = p.dir, p.resolution
 		_ = trial.writeEvents(io.Discard, events) // too short to be flushed
 
 		if n <= fewestEvents || p.height()+trial.height()+frame <= timelineRows {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/sequence"
 )
 
 // A WritePath is how far one write got on its way to each node and back. It holds no log text, and its nodes have their names.
@@ -22,6 +23,10 @@ type WritePath struct {
 
 	Nodes       []WriteNode
 	HasOneClock bool
+	Resolution  time.Duration // of the timestamps; 0 if they have nanoseconds
+
+	// Sequence is the write as a diagram, beside the last one that committed. Without it, outputs show the table of Nodes.
+	Sequence *sequence.Diagram
 }
 
 // A WriteOutcome is what became of a write, or why it was chosen.

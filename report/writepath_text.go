@@ -22,6 +22,18 @@ func StuckWrite(w io.Writer, path *WritePath, o Options) error {
 	return err
 }
 
+// writeDiagram writes what became of a write, and its sequence diagram. Without one that fits, it writes the table.
+func (p *page) writeDiagram(w *WritePath) {
+	if !canDraw(w.Sequence) {
+		p.writePath(w)
+		return
+	}
+
+	p.wrap(nil, w.describeOutcome(), keepTogether(normal, w.describeOrigin()))
+	p.blank()
+	p.writeSequence(w.Sequence)
+}
+
 // writePath is StuckWrite on a page.
 func (p *page) writePath(w *WritePath) {
 	if w == nil {
@@ -111,7 +123,7 @@ func (w *WritePath) describeOrigin() string {
 		text += " in term " + formatNumber(w.Term)
 	}
 	if w.Appended.Time != raftdiag.NoStamp {
-		text += " at " + formatClock(w.Appended.Time)
+		text += " at " + formatClock(w.Appended.Time, w.Resolution)
 	}
 	if w.Earlier > 0 {
 		text += ", in place of an entry of an earlier term"
@@ -127,7 +139,7 @@ type pathTable struct {
 	nodes  []WriteNode    // that have a row
 }
 
-var stepTitles = [numSteps]string{"SENT", "RECEIVED", "ANSWERED", "ACK RECEIVED", "COMMITTED", "APPLIED"}
+var stepTitles = [numSteps]string{"SENT", "RECEIVED", "RESPONDED", "RESPONSE RECEIVED", "COMMITTED", "APPLIED"}
 
 func newPathTable(w *WritePath) *pathTable {
 	t := &pathTable{WritePath: w, steps: numSteps, nodes: slices.Clone(w.Nodes)}
@@ -279,7 +291,7 @@ func (t *pathTable) formatStep(n *WriteNode, step WriteStep) string {
 	if n.Steps[step].OrEarlier {
 		sign = "<" + sign
 	}
-	return sign + formatDelay(d)
+	return sign + formatDelay(d, t.Resolution)
 }
 
 // describeStop says that a node does not pass its step, with the counts of the rows H1 to H3.
@@ -369,7 +381,7 @@ func (t *pathTable) listNotes() (notes []string) {
 		notes = append(notes, "Messages are seen when Raft creates them, not when they are sent.")
 	}
 	if t.origin != raftdiag.NoStamp && (t.Appended == nil || t.Appended.Time != t.origin) {
-		notes = append(notes, "Times are from "+formatClock(t.origin)+".")
+		notes = append(notes, "Times are from "+formatClock(t.origin, t.Resolution)+".")
 	}
 	if len(shifted) > 0 {
 		notes = append(notes, "The times of "+phrase.Nodes(shifted)+" are corrected for an estimated clock offset.")
@@ -386,13 +398,22 @@ func (t *pathTable) listNotes() (notes []string) {
 	return notes
 }
 
-// formatClock formats a time of day, in UTC.
-func formatClock(s raftdiag.Stamp) string { return s.Time().Format("15:04:05.000") }
+// formatClock formats a time of day, in UTC, from a log whose timestamps have the given resolution.
+func formatClock(s raftdiag.Stamp, resolution time.Duration) string {
+	if resolution >= time.Second {
+		return s.Time().Format(time.TimeOnly)
+	}
+	return s.Time().Format("15:04:05.000")
+}
 
-// formatDelay formats a duration for a table: 2.1 ms, 4.5 s.
-func formatDelay(d time.Duration) string {
+// formatDelay formats a duration for a table: 2.1 ms, 4.5 s. It has no digits beyond the resolution of the timestamps.
+func formatDelay(d, resolution time.Duration) string {
 	const millisecond = float64(time.Millisecond)
 	switch {
+	case resolution >= time.Second && d < time.Minute:
+		return fmt.Sprintf("%.0f s", d.Seconds())
+	case resolution >= time.Millisecond && d < time.Second:
+		return fmt.Sprintf("%.0f ms", float64(d)/millisecond)
 	case d < 100*time.Millisecond:
 		return fmt.Sprintf("%.1f ms", float64(d)/millisecond)
 	case d < 10*time.Second && d >= time.Second:

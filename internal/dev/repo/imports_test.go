@@ -37,6 +37,7 @@ var stacks = map[string]stack{
 		{"remedies", "internal/screen"},
 		{"hypotheses"},
 		// Output.
+		{"internal/sequence"},
 		{"report"},
 		{"picture", "internal/lookup"},
 		// The whole pipeline, and its users.

@@ -192,7 +192,7 @@ func Duration(d time.Duration) string {
 // UnnamedNode is the name of a node whose status output does not identify it.
 const UnnamedNode = "the node that was asked"
 
-var stageNames = map[string]string{"answered": "responded", "heard": "acknowledged", "replied": "client notified"}
+var stageNames = map[string]string{"answered": "responded", "heard": "response received", "replied": "client notified"}
 
 // Stage returns the name that screens use for a gate. JSON keeps the released name.
 func Stage(gate string) string { return cmp.Or(stageNames[gate], gate) }

@@ -1,8 +1,9 @@
 // Pointer and keyboard interaction with the diagram.
-import { messageAt } from "./lines";
+import { messageAt } from "./arrows";
 import { paint } from "./paint";
 import type { Scene, Spot } from "./scene";
-import { clamp, duration } from "./text";
+import { clamp } from "./text";
+import { focus, nearestContent } from "./zoom";
 
 const FATES: Record<string, string> = {
   lost: "never arrived", not_sent: "created but never sent", superseded: "superseded by a later message", unseen_send: "arrived, but the send was not logged",
@@ -15,6 +16,7 @@ export const LEAST_ROOM = 3e7;
 export class Diagram {
   private frame = 0;
   private pinned = false;
+  private period?: [number, number]; // of the incident that the reader has selected
   private readonly tip = document.getElementById("tip")!;
   private readonly cursor = document.getElementById("cursor")!;
   private readonly plot = document.getElementById("plot")!;
@@ -29,6 +31,7 @@ export class Diagram {
     on("whole", () => this.view(...scene.whole));
     on("trouble", () => this.trouble());
     document.getElementById("trouble")!.hidden = !scene.model.episodes.length;
+    scene.interest = scene.model.episodes.find(e => e.main)?.from ?? null;
     this.view(...(fromAddress(scene) ?? this.opening()));
   }
 
@@ -46,7 +49,28 @@ export class Diagram {
     this.draw();
   }
 
-  zoom(by: number, at = (this.scene.from + this.scene.to) / 2) { this.view(at - (at - this.scene.from) * by, at + (this.scene.to - at) * by); }
+  /** Scales the view around a moment, or without one around what matters most. Zooming in always keeps something in view. */
+  zoom(by: number, at?: number) {
+    const s = this.scene, span = Math.max((s.to - s.from) * by, s.leastSpan);
+    if (at === undefined && by < 1) return this.showMoment(focus(s), span);
+
+    const fixed = at ?? (s.from + s.to) / 2, from = fixed - (fixed - s.from) * span / (s.to - s.from);
+    const nearest = nearestContent(s, from + span / 2);
+    if (by < 1 && isFinite(nearest) && Math.abs(nearest - from - span / 2) > span * .45) return this.showMoment(nearest, span);
+    this.view(from, from + span);
+  }
+
+  /** Shows a moment, with more room after it for the responses. */
+  private showMoment(at: number, span: number) { this.view(at - span * .3, at + span * .7); }
+
+  /** Shows an incident with a margin. Zooming in then goes to its start. */
+  showPeriod(from: number, to: number) {
+    const s = this.scene, room = Math.max((to - from) * .25, Math.min(s.model.end * .01, LEAST_ROOM));
+    s.interest = from;
+    this.period = [from, to];
+    this.view(from - room, to + room);
+  }
+
   private pan(by: number) { const s = this.scene, d = (s.to - s.from) * by; this.view(s.from + d, s.to + d); }
   private release() { this.pinned = false; this.tip.hidden = true; this.tip.className = ""; }
 
@@ -62,11 +86,12 @@ export class Diagram {
   /** Goes to the stuck entry's own messages, or to the episode of the answer. */
   private trouble() {
     const s = this.scene, e = s.model.episodes.find(x => x.main) ?? s.model.episodes.at(-1);
+    if (this.period) return this.showPeriod(...this.period);
     if (!e) return;
     const entry = s.messages.count ? s.model.entries.find(x => x.index === s.model.stuck?.index) : undefined, times = entry?.steps.map(x => x.at) ?? [];
     if (times.length > 1) {
       const from = Math.min(...times), span = clamp(Math.max(...times) - from, s.usual, s.usual * 12 + 1e3) * 2.4;
-      return this.view(from - span * .2, from + span * .8);
+      return this.showMoment(nearestContent(s, from), Math.max(span, s.leastSpan));
     }
     const room = Math.max((e.to - e.from) * .25, Math.min(s.model.end * .01, LEAST_ROOM));
     this.view(e.from - room, e.to + room);
@@ -82,7 +107,8 @@ export class Diagram {
     document.getElementById("live")!.textContent = `${s.picked + 1} of ${proof.length}: ${p.says}, ${p.place}`;
     if (!go || p.at === null) return this.draw();
     const span = s.messages.count ? Math.max(s.usual * 8, 4e4) : Math.min(s.model.end / 6, 4 * LEAST_ROOM), at = s.at(p.node, p.at);
-    this.view(at - span * .35, at + span * .65);
+    s.interest = at;
+    this.showMoment(at, Math.max(span, s.leastSpan));
   }
 
   private key(e: KeyboardEvent) {
@@ -105,9 +131,9 @@ export class Diagram {
   }
 
   private message(i: number): { text: string; more: string } {
-    const s = this.scene, m = s.messages, c = s.model.messages, r = m.row[i], type = c.labels[c.type[r]], fate = c.fates[c.fate[r]], n = c.entries[r];
+    const s = this.scene, m = s.messages, c = s.model.messages, r = m.row[i], type = c.names[c.type[r]], fate = c.fates[c.fate[r]], n = c.entries[r];
     const what = n > 1 ? ` with ${n} entries from ${c.index[r] + 1}` : n ? ` with entry ${c.index[r] + 1}` : c.type[r] === 1 && c.index[r] ? ` up to entry ${c.index[r]}` : "";
-    const became = fate === "delivered" ? isNaN(m.received[i]) ? "arrived" : "arrived after " + duration(Math.abs(m.received[i] - m.sent[i])) : FATES[fate] ?? "delivery unknown";
+    const became = fate === "delivered" ? isNaN(m.received[i]) ? "arrived" : "arrived after " + s.names.span(Math.abs(m.received[i] - m.sent[i])) : FATES[fate] ?? "delivery unknown";
     return {
       text: `${type[0].toUpperCase()}${type.slice(1)} from ${s.names.node(c.from[r])} to ${s.names.node(c.to[r])}${what}: ${became}`,
       more: [s.names.stamp(m.sent[i], 6), "term " + c.term[r], c.sent_line[r] ? "sent at line " + c.sent_line[r] : "", c.read_line[r] ? "received at line " + c.read_line[r] : "", c.whys[c.why[r]]].filter(Boolean).join("  ·  "),

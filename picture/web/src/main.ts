@@ -1,13 +1,14 @@
 import { drawDeviation } from "./deviation";
 import { Diagram } from "./diagram";
 import { drawHistory } from "./history";
+import { drawIncidents } from "./incidents";
 import { load } from "./model";
 import { filters, sections } from "./panels";
 import { drawReach } from "./reach";
 import { evidence, report } from "./report";
 import { Scene } from "./scene";
+import { drawSequence } from "./sequence";
 import { Names, duration } from "./text";
-import { drawWay } from "./way";
 
 declare global {
   /** For tests: what is drawn. */
@@ -20,15 +21,14 @@ async function start() {
   let night = dark.matches;
   report(model, names);
   drawDeviation(model.deviation);
+  drawSequence(model.sequence);
   if (!model.nodes.length || model.end <= 0) { // the logs print no time
     const theme = (on: boolean) => { document.documentElement.dataset.theme = on ? "dark" : "light"; button.textContent = on ? "Light" : "Dark"; };
-    const size = () => { drawWay(model, names); };
     theme(night);
     button.onclick = () => theme(night = !night);
     document.getElementById("diagram")!.hidden = true;
     evidence(model, names, null);
-    size();
-    addEventListener("resize", size);
+    drawIncidents(model, null);
     sections(model, names);
     return;
   }
@@ -38,9 +38,11 @@ async function start() {
   let reach: ReturnType<typeof drawReach> = null;
   const diagram = new Diagram(scene, at => reach?.(at), () => filters(diagram));
   // Links and roles at the end of a trace would contradict the table of nodes, which shows the moment of the deviation.
-  const size = () => { if (!drawWay(model, names) && !model.deviation) reach = drawReach(model, names); diagram.resize(); };
+  const hasRing = !model.deviation && !model.stuck;
+  const size = () => { if (hasRing) reach = drawReach(model, names); diagram.resize(); };
   evidence(model, names, diagram);
   drawHistory(model, names, diagram);
+  drawIncidents(model, diagram);
   size();
   filters(diagram);
   sections(model, names);

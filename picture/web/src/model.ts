@@ -4,6 +4,7 @@ export interface Model {
   version: number; start: number; end: number;
   screen: Screen | null; label: string; unread?: string[]; group: string; headline: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
+  sequence?: Sequence; incidents?: Incident[];
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];
   groups: { name: string; verdict: string; says: string; alike: number }[];
 }
@@ -24,6 +25,15 @@ export interface Procedure {
   destructive: boolean; destroys?: string; not_when?: string; keep?: string; versions?: string; origin?: string; source?: string;
 }
 
+// These are the types of internal/sequence.
+export interface Sequence { writes: Write[]; finding: string; open: boolean; notes: string[] }
+export interface Write { title: string; stuck: boolean; nodes: string[]; steps: SequenceStep[] }
+export interface SequenceStep {
+  from: number; to: number; name: string; detail: string;
+  state: "done" | "not_logged" | "expected" | "omitted" | "blocked" | "lost" | "unavailable" | "rejected" | "late";
+  lines: { source: string; line: number; text: string; says?: string }[] | null;
+}
+
 export interface Node {
   name: string; says: string; logged: boolean; shift: number; drift: number;
   runs: { from: number; to: number; last: number; end: "runs" | "stopped" | "died" }[];
@@ -42,8 +52,8 @@ export interface SceneStep { from: string; to?: string; label: string; at: { sou
 
 export interface Episode { from: number; to: number; main: boolean; open: boolean; impact: string; point: string; says: string }
 export interface HistoryRow { name: string; says: string; routine: boolean; count: number; last: number; days: { day: string; count: number }[]; nodes: string }
-export interface Follower { node: number; gate: string; status: string; passed: string[]; says: string }
-export interface Stuck { index: number; leader: number; gate: string; followers: Follower[] }
+export interface Incident { from: number; to: number; main: boolean; sequence?: Sequence }
+export interface Stuck { index: number; leader: number }
 export interface Proof { at: number | null; node: number; says: string; text: string; place: string }
 export interface Trouble { node: number; peers: number[]; from: number; to: number; until: number; times: number; kind: string; says: string }
 export interface Entry { index: number; term: number; leader: number; fate: string; steps: { node: number; gate: string; at: number }[] }
@@ -51,7 +61,8 @@ export interface Stage { name: string; entries: number; median: number; p99: num
 
 interface Columns {
   sent: number[]; latency: number[]; from: number[]; to: number[]; type: number[]; fate: number[]; term: number[]; index: number[];
-  entries: number[]; sent_line: number[]; read_line: number[]; why: number[]; labels: string[]; fates: string[]; whys: string[]; left: number;
+  entries: number[]; sent_line: number[]; read_line: number[]; why: number[]; labels: string[]; names: string[];
+  fates: string[]; whys: string[]; left: number;
 }
 
 /** Reads the model out of the page. */

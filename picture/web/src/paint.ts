@@ -1,7 +1,7 @@
 import type { Episode } from "./model";
 import type { Scene } from "./scene";
-import { captions, drawMessages, followEntry, lossWords } from "./lines";
 import { DAY, clamp, duration } from "./text";
+import { drawTraffic } from "./traffic";
 
 /** Draws the diagram once. */
 export function paint(s: Scene) {
@@ -13,6 +13,7 @@ export function paint(s: Scene) {
   g.fillRect(0, 0, s.width, s.height);
   s.spots = [];
   s.texts = [];
+  s.arrows = [];
   s.restack();
   axis(s);
   episodes(s);
@@ -21,15 +22,14 @@ export function paint(s: Scene) {
   g.rect(s.gutter, 0, s.width - s.gutter, s.height - 20);
   g.clip();
   runs(s);
-  const density = s.messages.count ? drawMessages(s) : "none";
   roles(s);
-  followEntry(s);
   troubles(s);
+  if (s.messages.count) drawTraffic(s);
   pins(s);
-  if (density === "few") captions(s); else if (density !== "none") lossWords(s);
   g.restore();
   labels(s);
   overview(s);
+  document.getElementById("caption")!.textContent = s.caption;
   canvas.classList.toggle("pan", s.zoomed);
 }
 
@@ -37,7 +37,7 @@ const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500].flatMap(a => [a, a * 1e3]).co
 
 function axis(s: Scene) {
   const { g } = s, room = s.width < 600 ? 86 : 120, least = (s.to - s.from) / Math.max(s.width - s.gutter, 1) * room;
-  const step = STEPS.find(x => x >= least) ?? DAY * Math.ceil(least / DAY), digits = step >= 1e6 ? 0 : step >= 1e3 ? 3 : 6;
+  const step = STEPS.find(x => x >= least && x >= s.names.resolution) ?? DAY * Math.ceil(least / DAY), digits = step >= 1e6 ? 0 : step >= 1e3 ? 3 : 6;
   let free = 0; // where the next label may begin
   s.font(12);
   for (let t = Math.ceil((s.model.start + s.from) / step) * step - s.model.start; t < s.to; t += step) {
@@ -183,10 +183,10 @@ function pins(s: Scene) {
   const { g, model } = s, discs: { node: number; x: number; y: number; lines: number[] }[] = [];
   model.proof.forEach((p, k) => {
     if (p.at === null || p.node < 0 || !s.lanes[p.node]) return;
-    const x = s.x(s.at(p.node, p.at)), lane = s.lanes[p.node]!, below = s.messages.count && model.stuck && p.node > model.stuck.leader && !lane.rows;
+    const x = s.x(s.at(p.node, p.at)), lane = s.lanes[p.node]!;
     if (x < s.gutter - 9 || x > s.width + 9) return;
     const near = discs.find(d => d.node === p.node && Math.abs(d.x - x) < 24);
-    if (near) near.lines.push(k); else discs.push({ node: p.node, x, y: lane.y + (below ? 25 : -4), lines: [k] });
+    if (near) near.lines.push(k); else discs.push({ node: p.node, x, y: lane.y - 4, lines: [k] });
   });
   s.font(11, 700);
   for (const d of discs) {

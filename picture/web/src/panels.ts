@@ -88,7 +88,7 @@ export function section(title: string, ...content: HTMLElement[]) {
 /** The collapsed sections below the diagram. */
 export function sections(model: Model, names: Names) {
   if (model.stages.length) section("Write latency", table(["stage", "entries", "median", "p99", "max", "usually completes the quorum"],
-    model.stages.map(s => [s.name, s.entries, duration(s.median), duration(s.p99), duration(s.longest), s.decider < 0 ? "" : names.node(s.decider)])));
+    model.stages.map(s => [s.name, s.entries, ...[s.median, s.p99, s.longest].map(us => names.span(us)), s.decider < 0 ? "" : names.node(s.decider)])));
   if (model.groups.length > 1) groups(model);
   const rows = chronicle(model, names);
   if (rows.length) section("Timeline as a table", table(["time", "node", "event"], rows));

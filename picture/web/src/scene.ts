@@ -1,3 +1,4 @@
+import type { Arrow } from "./arrows";
 import { type Messages, type Model, type Trouble, LOST, NOT_SENT, arrange, offset } from "./model";
 import { type Names, clamp, element } from "./text";
 
@@ -11,6 +12,9 @@ export type Colour = "paper" | "card" | "ink" | "dim" | "hair" | "quiet" | "lead
 const COLOURS: Colour[] = ["paper", "card", "ink", "dim", "hair", "quiet", "lead", "onlead", "bad", "soft", "life"];
 
 const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", "DejaVu Sans", sans-serif';
+
+/** The height of the bars above a lane, unless there are many lanes. */
+export const RATE_HEIGHT = 34;
 
 /** Lanes that are shown unless all are asked for. */
 const FEW_LANES = 9;
@@ -35,6 +39,10 @@ export class Scene {
   readonly serious: Set<Trouble>; // those of an episode; the others come with starts and stops
   spots: Spot[] = [];
   texts: { x: number; y: number; width: number; text: string }[] = []; // of one drawing, for the test that none overlap
+  arrows: Arrow[] = []; // of one drawing; none while the messages are drawn as a rate
+  caption = "";         // says how they are drawn
+  rateHeight = RATE_HEIGHT;
+  interest: number | null = null; // when the selected incident began
   colour = {} as Record<Colour, string>;
   only = -1;          // the node whose messages are shown alone
   entry: number;      // the index that is followed
@@ -59,7 +67,7 @@ export class Scene {
     this.asLogged = asLogged;
     this.messages = arrange(this.model, asLogged);
     const took: number[] = [], m = this.messages;
-    for (let i = 0; i < m.count && took.length < 2000; i++) if (m.received[i] > m.sent[i]) took.push(m.received[i] - m.sent[i]);
+    for (let i = 0; i < m.count && took.length < 2000; i++) if (m.received[i] >= m.sent[i]) took.push(m.received[i] - m.sent[i]);
     took.sort((a, b) => a - b);
     this.usual = took[took.length >> 1] ?? 0;
     this.slow = took[took.length * .99 | 0] ?? 0;
@@ -73,9 +81,13 @@ export class Scene {
   middle(node: number): number { return this.lanes[node]!.y + 9; }
   get zoomed(): boolean { return this.to - this.from < (this.whole[1] - this.whole[0]) * .999; }
 
+  /** The shortest view. A closer one would show a part of one arrow, or the gap between two timestamps. */
+  get leastSpan(): number { return Math.min(Math.max(200, 4 * this.usual, 3 * this.names.resolution), this.whole[1] - this.whole[0]); }
+  get isClosest(): boolean { return this.to - this.from < this.leastSpan * 1.001; }
+
   /** Shows a time range. */
   look(from: number, to: number) {
-    const full = this.whole[1] - this.whole[0], span = clamp(to - from, 200, full), start = clamp((from + to - span) / 2, this.whole[0], this.whole[1] - span);
+    const full = this.whole[1] - this.whole[0], span = clamp(to - from, this.leastSpan, full), start = clamp((from + to - span) / 2, this.whole[0], this.whole[1] - span);
     this.from = start;
     this.to = start + span;
   }
@@ -131,13 +143,14 @@ export class Scene {
     [this.from, this.to] = this.whole;
     this.rows.clear();
     const crowded = open.length > FEW_LANES;
-    let y = 40 + (model.episodes.length ? 20 : 0), last = y;
+    this.rateHeight = crowded ? 12 : RATE_HEIGHT;
+    let y = 40 + (model.episodes.length ? 20 : 0) + (this.messages.count ? this.rateHeight + 10 : 0), last = y;
     this.lanes = model.nodes.map((_, i) => {
       if (this.folded.includes(i)) return null;
       const most = crowded ? 1 : 3, isLong = model.end > CLOSE_VIEW; // zooming in then reveals other errors
       const rows = isLong ? Math.min(most, model.troubles.filter(t => t.node === i).length) : this.stack(i, most), lane = { y, height: 18, rows, bottom: y + 18 + rows * 20 + (rows ? 4 : 0) };
       last = lane.bottom;
-      y = last + (this.messages.count ? crowded ? 26 : 58 : crowded ? 8 : 26);
+      y = last + (this.messages.count ? crowded ? 36 : 76 : crowded ? 8 : 26);
       return lane;
     });
     this.height = last + 42;

@@ -52,12 +52,26 @@ export function pencil(svg: SVGSVGElement) {
 export class Names {
   readonly brief: string[];
 
-  constructor(readonly model: Model) { this.brief = shorten(model.nodes.map(n => n.name)); }
+  /** The smallest difference, in microseconds, that the timestamps can show. */
+  readonly resolution: number;
+
+  constructor(readonly model: Model) {
+    this.brief = shorten(model.nodes.map(n => n.name));
+    const times = [[model.start, model.end], model.messages.sent ?? [], model.proof.map(p => p.at ?? 0), model.troubles.map(t => t.from)];
+    this.resolution = [1e6, 1e3].find(unit => times.every(list => list.every(at => at % unit === 0))) ?? 1;
+  }
+
+  /** Formats the difference of two timestamps with no more precision than they have. */
+  span(us: number): string {
+    const unit = this.resolution;
+    return us < unit ? "less than " + duration(unit) : duration(Math.round(us / unit) * unit);
+  }
 
   node(i: number): string { return /^\d{1,9}$/.test(this.model.nodes[i].name) ? "node " + this.model.nodes[i].name : this.brief[i]; }
 
-  /** Formats a logged time in UTC, with the given number of fractional digits. */
-  stamp(at: number, digits = 0): string {
+  /** Formats a logged time in UTC, with at most the given number of fractional digits. */
+  stamp(at: number, most = 0): string {
+    const digits = Math.min(most, 6 - Math.round(Math.log10(this.resolution)));
     const us = this.model.start + at, part = String(((us % 1e6) + 1e6) % 1e6 | 0).padStart(6, "0");
     return new Date(Math.floor(us / 1000)).toISOString().slice(11, 19) + (digits ? "." + part.slice(0, digits) : "");
   }

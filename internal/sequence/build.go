@@ -1,0 +1,161 @@
+package sequence
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// An Input is what a diagram is built from.
+type Input struct {
+	Group *raftdiag.Group
+
+	// Stall is the episode that follows the stuck entry, or nil. Point and OpenPoints are the answer's, and take precedence over
+	// the episode's own.
+	Stall      *raftdiag.Episode
+	Point      string
+	OpenPoints []string
+	IsWaiting  bool // the entry is not known to be overdue
+
+	// Committed and Stuck are the lines of the two writes. Either is nil if the logs do not show it, or are no longer at hand.
+	Committed, Stuck *Entry
+	Resolution       time.Duration // of the timestamps
+}
+
+// An Entry has the lines of one leader's replication of one entry.
+type Entry struct {
+	Index            uint64
+	Leader           string
+	Start, Committed *raftdiag.Event // on the leader; may be nil
+	Links            []Link
+}
+
+// A Link is one exchange between the leader and a follower.
+type Link struct {
+	Node       string
+	Lines      [numStages]*raftdiag.Event // nil where a stage has no line
+	Counts     [numStages]int             // of all exchanges that concern the entry
+	IsRejected bool
+
+	// Skew bounds the difference between the two nodes' clocks. It is nil if they are known to differ, or cannot be compared.
+	Skew *time.Duration
+}
+
+// A stage is one of the four lines of an exchange.
+type stage int
+
+const (
+	sent stage = iota
+	received
+	responded
+	responseReceived
+	numStages // also where an entry stops whose exchanges are complete
+)
+
+// gates are the released names of the stages.
+var gates = [numStages]string{"sent", "received", "answered", "heard"}
+
+type builder struct {
+	Input
+	names raftdiag.NodeNames
+
+	// What the labels use, and the notes must explain.
+	hasRepeats, hasRoundTrip bool
+	skew                     time.Duration
+}
+
+// New returns the diagram, or nil if there is no write with a follower to draw.
+func New(in Input) *Diagram {
+	b := &builder{Input: in, names: screen.HexIDs(in.Group)}
+	d := &Diagram{}
+	if in.Committed != nil && len(in.Committed.Links) > 0 {
+		d.Writes = append(d.Writes, b.drawCommitted(in.Committed))
+	}
+
+	if s := b.newStuckWrite(); s != nil {
+		w := s.draw()
+		d.Finding, d.IsOpen = s.describe(&w)
+		for i := range w.Steps {
+			if step := &w.Steps[i]; step.State == Expected && len(d.Writes) > 0 {
+				step.State = Omitted
+			}
+		}
+		d.Writes = append(d.Writes, w)
+	} else if in.Stall != nil {
+		return nil // the committed write alone would read as an all-clear
+	}
+
+	if len(d.Writes) == 0 {
+		return nil
+	}
+	d.Notes = b.listNotes()
+	return d
+}
+
+// drawCommitted draws a write that no judge has looked at, so by its lines alone.
+func (b *builder) drawCommitted(e *Entry) Write {
+	w := Write{Title: fmt.Sprintf("Entry %d committed", e.Index), Nodes: []string{b.names.Replace(e.Leader)}}
+	var responses []Step
+	for i, link := range sortLinks(e.Links) {
+		w.Nodes = append(w.Nodes, b.names.Replace(link.Node))
+		request, response := b.newArrows(&link, i+1, nil)
+		w.Steps = append(w.Steps, request.byLines())
+		responses = append(responses, response.byLines())
+	}
+
+	w.Steps = append(append(w.Steps, responses...), Step{Name: "quorum", State: Done}, b.drawCommit(e))
+	return w
+}
+
+// drawCommit returns the leader's commit. Its line may be a later message, so the time is only an upper bound.
+func (b *builder) drawCommit(e *Entry) Step {
+	s := Step{Name: "committed", State: Done}
+	if e == nil || e.Committed == nil {
+		return s
+	}
+
+	s.Lines = []raftdiag.Quote{b.quote(e.Committed, "committed")}
+	if d, ok := b.between(e.Start, e.Committed); ok && d > 0 {
+		s.Detail = "within " + FormatSpan(d+b.Resolution, b.Resolution)
+	}
+	return s
+}
+
+func sortLinks(links []Link) []Link {
+	return slices.SortedStableFunc(slices.Values(links), func(a, b Link) int { return compareNames(a.Node, b.Node) })
+}
+
+// compareNames orders node9 before node10.
+func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
+
+func (b *builder) quote(e *raftdiag.Event, gate string) raftdiag.Quote {
+	return raftdiag.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Says: phrase.Stage(gate)}
+}
+
+func (b *builder) listNotes() []string {
+	notes := []string{}
+	if b.hasRepeats {
+		notes = append(notes, "×N: one of N such messages while the entry waited.")
+	}
+	if b.skew > 0 {
+		notes = append(notes, "~: by two clocks, which agree within "+FormatSpan(b.skew, b.Resolution)+".")
+	}
+	if b.hasRoundTrip {
+		notes = append(notes, "RTT: round trip, by the leader's clock.")
+	}
+	if b.Resolution >= time.Second {
+		notes = append(notes, "The timestamps have whole seconds, too coarse for latencies.")
+	}
+	return notes
+}
+
+// join joins the words that are not empty.
+func join(words ...string) string {
+	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), " ")
+}

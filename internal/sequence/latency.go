@@ -1,0 +1,62 @@
+package sequence
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// FormatSpan formats the difference of two timestamps with no more digits than their resolution allows: 2.1 ms, 2 ms, <1 s.
+func FormatSpan(d, resolution time.Duration) string {
+	const finest = 100 * time.Microsecond
+	unit := max(resolution, finest)
+	if d < unit {
+		return "<" + FormatSpan(unit, unit)
+	}
+
+	switch d = d.Round(unit); {
+	case d < 100*time.Millisecond && unit < time.Millisecond:
+		return fmt.Sprintf("%.1f ms", float64(d)/float64(time.Millisecond))
+	case d < time.Second:
+		return fmt.Sprintf("%d ms", d.Round(time.Millisecond).Milliseconds())
+	case d < time.Minute && unit >= time.Second:
+		return fmt.Sprintf("%.0f s", d.Seconds())
+	}
+	return phrase.Duration(d)
+}
+
+// between returns the time from one line to another. Either may be nil. With whole seconds, a difference of one may be no time at all.
+func (b *builder) between(from, to *raftdiag.Event) (d time.Duration, ok bool) {
+	if from == nil || to == nil || from.Time == raftdiag.NoStamp || to.Time == raftdiag.NoStamp {
+		return 0, false
+	}
+	d = time.Duration(to.Time - from.Time)
+	return d, d >= 0 && (b.Resolution < time.Second || d > time.Second)
+}
+
+// latency formats the transit time of a message. If the two clocks cannot be compared, a response has the round trip instead, and a
+// request has nothing.
+func (a *arrow) latency() string {
+	lines, skew := &a.link.Lines, a.link.Skew
+	if from, to := lines[a.first], lines[a.first+1]; skew != nil && from != nil && to != nil {
+		d, ok := a.between(from, to)
+		if !ok {
+			return ""
+		}
+
+		text := FormatSpan(d, a.Resolution)
+		if *skew == 0 {
+			return text
+		}
+		a.skew = max(a.skew, *skew)
+		return "~" + text
+	}
+
+	if d, ok := a.between(lines[sent], lines[responseReceived]); ok && a.first == responded {
+		a.hasRoundTrip = true
+		return "RTT " + FormatSpan(d, a.Resolution)
+	}
+	return ""
+}
