@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/sequence"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -17,8 +16,8 @@ import (
 // drawStall returns the sequence diagram of the subject's write beside the last one that committed before it, or nil.
 func (s *subject) drawStall() *sequence.Diagram {
 	t, e := s.life, s.stall
-	in := sequence.Input{Group: s.group, Stall: e, Point: s.point, OpenPoints: s.openPoints, Resolution: t.Resolution(),
-		IsWaiting: s.outcome == report.WriteWaiting && len(s.openPoints) == 0}
+	in := sequence.Input{Group: s.group, Resolution: t.Resolution(), Subject: sequence.Subject{Stall: e, Point: s.point,
+		OpenPoints: s.openPoints, IsWaiting: s.outcome == report.WriteWaiting && len(s.openPoints) == 0}}
 
 	if k := slices.IndexFunc(t.Tenures(), func(ten *timeline.Tenure) bool { return isTenureOf(e, ten, t.Names) }); k >= 0 {
 		ten, index := t.Tenures()[k], raftdiag.Index(*e.Index)
@@ -28,8 +27,8 @@ func (s *subject) drawStall() *sequence.Diagram {
 	return sequence.New(in)
 }
 
-// drawCommitted returns the sequence diagram of the last write up to an index that committed in t, or nil. If the voters have since
-// lost their majority, it shows where the next write would stop.
+// drawCommitted returns the sequence diagram of the last write up to an index that committed in t, or nil. If the leader has since lost
+// its majority or sends nothing, it shows where the next write would stop.
 func (s *subject) drawCommitted(t *timeline.Timeline, index raftdiag.Index) *sequence.Diagram {
 	tenures := t.Tenures()
 	if len(tenures) == 0 || s.group == nil {
@@ -43,7 +42,8 @@ func (s *subject) drawCommitted(t *timeline.Timeline, index raftdiag.Index) *seq
 	}
 
 	in := sequence.Input{Group: s.group, Committed: convertExchanges(t, x), Resolution: t.Resolution()}
-	if e := s.outage; e != nil && t == s.life && s.point == causes.NoQuorum && e.IsOngoing() {
+	stopsEveryWrite := s.point == causes.NoQuorum || s.point == causes.NoBroadcast
+	if e := s.outage; e != nil && t == s.life && stopsEveryWrite && e.IsOngoing() && e.MemberPoint == "" {
 		in.Stall, in.Point = e, s.point
 	}
 	return sequence.New(in)
@@ -68,7 +68,7 @@ func convertExchanges(t *timeline.Timeline, x *timeline.EntryExchanges) *sequenc
 		link := sequence.Link{Node: t.Names.Replace(l.Node.String()), IsRejected: l.IsRejected, Skew: findSkew(t, leader, l.Node)}
 		for k := range link.Lines {
 			g := timeline.Sent + timeline.Gate(k)
-			link.Lines[k], link.Counts[k] = event(l.Lines[g]), l.Counts[g]
+			link.Lines[k], link.Ends[k], link.Counts[k] = event(l.Lines[g]), event(l.Ends[g]), l.Counts[g]
 		}
 		e.Links = append(e.Links, link)
 	}
@@ -89,21 +89,21 @@ func findSkew(t *timeline.Timeline, a, b raftdiag.NodeID) *time.Duration {
 	return new(max(-*c.Low, *c.High))
 }
 
-// drawer returns the function that draws the write of an episode in one of the lives, or the subject's for nil.
-func (s *subject) drawer(lives []*timeline.Timeline) func(*raftdiag.Episode) *sequence.Diagram {
-	return func(e *raftdiag.Episode) *sequence.Diagram {
+// drawer returns the function that draws a write in one of the lives, or the answer's for nil.
+func (s *subject) drawer(lives []*timeline.Timeline) func(*sequence.Subject) *sequence.Diagram {
+	return func(x *sequence.Subject) *sequence.Diagram {
 		switch {
-		case e == nil && s.stall != nil:
+		case x == nil && s.stall != nil:
 			return s.drawStall()
-		case e == nil:
+		case x == nil:
 			index, _ := findLastWrite(s.life, timeline.Filter{})
 			return s.drawCommitted(s.life, index)
-		case e.Index == nil:
+		case x.Stall.Index == nil:
 			return nil
 		}
 
-		other := subject{group: s.group, life: findLife(lives, e), stall: e, patience: s.patience,
-			point: cmp.Or(answer.StopPoint(e), e.MemberPoint), openPoints: e.OpenPoints}
+		other := subject{group: s.group, life: findLife(lives, x.Stall), stall: x.Stall, patience: s.patience,
+			point: x.Point, openPoints: x.OpenPoints}
 		return other.drawStall()
 	}
 }

@@ -26,7 +26,7 @@ type Input struct {
 	Sayings   []raftdiag.Saying                                  // the chronology of everything other than messages
 
 	// These need the logs, and are nil for a stored report.
-	Sequence func(*raftdiag.Episode) *sequence.Diagram // draws the write of an episode, or the answer's for nil
+	Sequence func(*sequence.Subject) *sequence.Diagram // draws a write, or the answer's for nil
 	Text     func(raftdiag.Position) string            // rereads a line
 	Writer   func(raftdiag.Position) raftdiag.NodeID   // attributes a line of a log that several nodes share
 }

@@ -36,22 +36,24 @@ func (b *builder) sequences() {
 		if !incident.IsMain {
 			incident.Sequence = nil
 			if len(x.Episodes) > 0 && x.Episodes[0] >= 0 && x.Episodes[0] < len(b.Group.Episodes) { // a stored report may be damaged
-				incident.Sequence = b.drawWrite(&b.Group.Episodes[x.Episodes[0]])
+				incident.Sequence = b.drawWrite(newSubject(&b.Group.Episodes[x.Episodes[0]], x.FailurePoint, x.OpenPoints))
 			}
 		}
 		b.m.Incidents = append(b.m.Incidents, incident)
 	}
 }
 
-// drawWrite returns the diagram of an episode's write, or of the answer's if e is nil. It may return nil.
-func (b *builder) drawWrite(e *raftdiag.Episode) *sequence.Diagram {
+// drawWrite returns the diagram of a write, or of the answer's if x is nil. It may return nil.
+func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
 	var d *sequence.Diagram
 	if b.Sequence != nil {
-		d = b.Sequence(e)
+		d = b.Sequence(x)
 	} else {
-		d = b.drawFromReport(e)
+		d = b.drawFromReport(x)
 	}
-	if d == nil {
+
+	// Below a bad headline, a committed write alone would read as an all-clear.
+	if d == nil || d.Finding == "" && (b.answer.State != raftdiag.Fine || b.answer.Unsafe) {
 		return nil
 	}
 
@@ -67,15 +69,13 @@ func (b *builder) drawWrite(e *raftdiag.Episode) *sequence.Diagram {
 }
 
 // drawFromReport draws as much as the report itself holds, for stored reports and status outputs.
-func (b *builder) drawFromReport(e *raftdiag.Episode) *sequence.Diagram {
-	if e != nil {
-		return sequence.New(sequence.Input{Group: b.Group, Stall: e, Point: cmp.Or(answer.StopPoint(e), e.MemberPoint), OpenPoints: e.OpenPoints})
+func (b *builder) drawFromReport(x *sequence.Subject) *sequence.Diagram {
+	if x == nil {
+		x = newSubject(answer.FindStall(b.answer, b.Group), b.answer.FailurePoint, b.answer.OpenPoints)
 	}
+	return sequence.New(sequence.Input{Group: b.Group, Subject: *x})
+}
 
-	in := sequence.Input{Group: b.Group, Stall: answer.FindStall(b.answer, b.Group), OpenPoints: b.answer.OpenPoints}
-	if b.answer.FailurePoint != nil {
-		in.Point = *b.answer.FailurePoint
-	}
-	in.IsWaiting = in.Stall != nil && in.Stall.IsTentative
-	return sequence.New(in)
+func newSubject(e *raftdiag.Episode, point *string, open []string) *sequence.Subject {
+	return &sequence.Subject{Stall: e, Point: *cmp.Or(point, new("")), OpenPoints: open, IsWaiting: e != nil && e.IsTentative}
 }

@@ -3,7 +3,7 @@
 //
 // Every form begins with the layout of package screen. brief.go fits that into 22 rows, and plain.go into the
 // messages of CI formats. full.go and fullgroup.go lay out the full report once, for text.go and markdown.go to draw;
-// postmortem.go folds it below the first screen.
+// postmortem.go folds it below the first screen. sequence_text.go and sequence_mermaid.go draw the model of package sequence.
 //
 // Everything that a report holds may have come from a log, so nothing in it is trusted: all text passes through
 // [Safe] and then through the escaping of its form.

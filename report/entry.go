@@ -27,7 +27,7 @@ func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
 	return view.WriteEntry(w, o)
 }
 
-// WriteEntry writes the write of each part on one screen, with its messages in groups.
+// WriteEntry writes the write of each part with its messages in groups: on one screen, unless it has a diagram.
 func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 	parts := v.Parts
 	isAbsent := func(part TimelinePart) bool { return part.Write.Outcome == WriteAbsent }
@@ -46,7 +46,10 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 		}
 
 		top := p.height()
-		p.writePath(part.Write)
+		p.writeDiagram(part.Write)
+		if canDraw(part.Write.Sequence) { // it is taller than the table, and must not displace the messages
+			top = p.height() - entryRows/3
+		}
 		p.writeLosses(part.Transcript)
 		if list := part.Transcript.Passages; len(list) > 0 {
 			p.blank()

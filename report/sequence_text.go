@@ -61,7 +61,7 @@ func (p *page) writePanels(panels []*panel) {
 	var drawn [][][]span
 	height := 0
 	for _, x := range panels {
-		drawn = append(drawn, x.draw(isInline))
+		drawn = append(drawn, x.draw(isInline, len(panels) > 1))
 		height = max(height, len(drawn[len(drawn)-1]))
 	}
 
@@ -108,6 +108,9 @@ func (p *page) layOutPanels(d *sequence.Diagram, width int) (panels []*panel) {
 
 	for _, x := range panels {
 		spacing, last := longestOf(x.names[1:])+2, width-longestOf(x.names[1:])
+		if len(x.names) == maxSequenceNodes {
+			spacing--
+		}
 		if x.isStacked = isStacked; isStacked {
 			spacing, last = 2, width-1
 		}
@@ -134,7 +137,7 @@ func (x *panel) fits(withNames bool) bool {
 		if withNames {
 			label = s.Label()
 		}
-		return s.IsMessage() && s.State != sequence.Omitted && lipgloss.Width(x.p.displayText(label)) > x.roomOf(&s)
+		return s.IsMessage() && isDrawn(s) && lipgloss.Width(x.p.displayText(label)) > x.roomOf(&s)
 	})
 }
 
@@ -146,8 +149,8 @@ func (x *panel) roomOf(s *sequence.Step) int {
 	return room
 }
 
-// draw returns the rows of the panel, each of its whole width.
-func (x *panel) draw(isInline bool) [][]span {
+// draw returns the rows of the panel, each of its whole width. Only beside another panel do omitted steps keep their rows.
+func (x *panel) draw(isInline, isBeside bool) [][]span {
 	title := x.newRow(0)
 	if x.IsStuck {
 		title.put(0, x.Title, badStrong)
@@ -159,9 +162,13 @@ func (x *panel) draw(isInline bool) [][]span {
 	followers := len(x.Nodes) - 1
 	for i := range x.Steps {
 		if !isInline && (i == 0 || i == followers) {
-			rows = append(rows, x.drawHeading(x.Steps[i:i+followers]))
+			if group := x.Steps[i : i+followers]; isBeside || slices.ContainsFunc(group, isDrawn) {
+				rows = append(rows, x.drawHeading(group))
+			}
 		}
-		rows = append(rows, x.drawStep(&x.Steps[i], isInline))
+		if isBeside || isDrawn(x.Steps[i]) {
+			rows = append(rows, x.drawStep(&x.Steps[i], isInline))
+		}
 	}
 
 	var lines [][]span
@@ -170,6 +177,8 @@ func (x *panel) draw(isInline bool) [][]span {
 	}
 	return lines
 }
+
+func isDrawn(s sequence.Step) bool { return s.State != sequence.Omitted }
 
 // newRow returns a row with the lifelines of the first n nodes.
 func (x *panel) newRow(n int) *cellRow {
@@ -210,7 +219,7 @@ func (x *panel) drawNames() (rows []*cellRow) {
 func (x *panel) drawHeading(steps []sequence.Step) *cellRow {
 	var names []string
 	for _, s := range steps {
-		if s.State != sequence.Omitted && !slices.Contains(names, s.Name) {
+		if isDrawn(s) && !slices.Contains(names, s.Name) {
 			names = append(names, s.Name)
 		}
 	}

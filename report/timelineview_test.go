@@ -40,7 +40,7 @@ func TestTimelineSummary(t *testing.T) {
 			`\n  2 +\+0\.0 ms +\+2\.1 ms +\+2\.2 ms +never: 0 of 23 arrived, last seen at raft\.go:506\n`,
 			`node 2 are corrected for an estimated clock offset`,
 			`\n  2->1 +MsgAppResp +31 +8 +19 +4 +0 of 23\n`}},
-		{"1", "2", 50, []string{`ACK RECEIVED never: 0 of 23 arrived\n`, `last seen at raft\.go:506`, `31 +8 +19 +0 of 23\n`}},
+		{"1", "2", 50, []string{`RESPONSE RECEIVED never: 0 of 23 arrived\n`, `last seen at raft\.go:506`, `31 +8 +19 +0 of 23\n`}},
 		{"orders-production-europe-west-0", "orders-production-europe-west-1", 80, []string{`\n  …\S*west-1->…\S*west-0 +MsgAppResp +31 `}},
 		{"\x1b[2Ja", "b\nc", 80, []string{`\A[^\x1b]*\z`}},
 	} {

@@ -34,7 +34,7 @@ func (p *page) writeDiagram(w *WritePath) {
 	p.writeSequence(w.Sequence)
 }
 
-// writePath is StuckWrite on a page.
+// writePath is StuckWrite on a page. The table is the short form of the diagram, and has room for any number of nodes.
 func (p *page) writePath(w *WritePath) {
 	if w == nil {
 		return

@@ -23,6 +23,9 @@ type LinkExchange struct {
 	Lines      [NumGates]Proof // from Sent to Heard; none where the stage has no line
 	Counts     [NumGates]int   // the exchanges of the ledger that have a line at each stage
 	IsRejected bool
+
+	// Ends has the last line of the first exchange that ends at each stage. Those in Lines may belong to a retry that got through.
+	Ends [NumGates]Proof
 }
 
 // StuckExchanges returns the exchanges that the ledgers count for an entry that waited in a tenure. until is when the wait ended,
@@ -45,8 +48,17 @@ func (t *Timeline) StuckExchanges(ten *Tenure, index raftdiag.Index, until raftd
 		}
 
 		link := v.chooseExchange(list)
+		if out.Committed.OK() && !link.Lines[Heard].OK() { // the others' responses have ended the stall, and this one may follow
+			if later := t.followCarriers(&s, n, out.Committed.I, pat); later.Lines[Heard].OK() {
+				link = later
+			}
+		}
+
 		for g := Sent; g <= Heard; g++ {
 			link.Counts[g] = len(v.lines[g])
+			if k := slices.IndexFunc(list, func(x exchange) bool { return x.reach() == g }); k >= 0 {
+				link.Ends[g] = Proof{v.laneAt(g), int(list[k].line(g))}
+			}
 		}
 		out.Links = append(out.Links, link)
 	}
@@ -100,17 +112,11 @@ func (t *Timeline) followCommitted(ten *Tenure, index raftdiag.Index, pat Patien
 	if len(commits) > 0 {
 		from = int(commits[len(commits)-1].At)
 	}
-	s := Stall{Tenure: ten, Index: index, Last: index, From: from, To: ten.End, Commit: index - 1}
+	s := Stall{Tenure: ten, Index: index, From: from, To: out.Committed.I}
 
 	isLogged := false
-	for _, n := range t.followersOf(&Stall{Tenure: ten, To: out.Committed.I}) {
-		v := t.newLinkView(&s, n, pat)
-		v.all = v.listExchanges(index - 1)
-
-		link := v.chooseExchange(keep(v.all, func(x *exchange) bool {
-			isBetween := from <= int(x.sent) && int(x.sent) < out.Committed.I
-			return x.outcome() != rejected && (x.carries(index) || isBetween && x.isFull() && !hasLastIndex(x.request))
-		}))
+	for _, n := range t.followersOf(&s) {
+		link := t.followCarriers(&s, n, s.To, pat)
 		isLogged = isLogged || link.Lines != [NumGates]Proof{}
 		out.Links = append(out.Links, link)
 	}
@@ -119,6 +125,18 @@ func (t *Timeline) followCommitted(ten *Tenure, index raftdiag.Index, pat Patien
 		return nil
 	}
 	return out
+}
+
+// followCarriers returns the exchange that brought a committed entry to a follower, at any time in the tenure. An append without
+// an index counts if it was sent between s.From and the commit.
+func (t *Timeline) followCarriers(s *Stall, n raftdiag.NodeID, commitAt int, pat Patience) LinkExchange {
+	v := t.newLinkView(&Stall{Tenure: s.Tenure, Index: s.Index, From: s.From, To: s.Tenure.End}, n, pat)
+	v.all = v.listExchanges(s.Index - 1)
+
+	return v.chooseExchange(keep(v.all, func(x *exchange) bool {
+		isBetween := s.From <= int(x.sent) && int(x.sent) < commitAt
+		return x.outcome() != rejected && (x.carries(s.Index) || isBetween && x.isFull() && !hasLastIndex(x.request))
+	}))
 }
 
 func newEntryExchanges(ten *Tenure, index raftdiag.Index) *EntryExchanges {
@@ -184,11 +202,9 @@ func (v *linkView) chooseExchange(list []exchange) LinkExchange {
 		}
 	}
 
-	v.followResponse(&link)
-
-	// etcd's raft may acknowledge several appends with one response.
-	for _, g := range [...]Gate{Answered, Heard} {
-		if link.Lines[g].OK() || link.IsRejected {
+	// etcd's raft may acknowledge several appends with one response. One that falls short may belong to an earlier append.
+	for g, r := range map[Gate]response{Answered: best.answer, Heard: best.heard} {
+		if link.Lines[g].OK() && r.outcome != fallsShort || link.IsRejected {
 			continue
 		}
 		covers := func(x exchange) bool {
@@ -198,6 +214,8 @@ func (v *linkView) chooseExchange(list []exchange) LinkExchange {
 			link.Lines[g] = Proof{v.laneAt(g), int(v.all[k].line(g))}
 		}
 	}
+
+	v.followResponse(&link)
 	return link
 }
 

@@ -38,9 +38,10 @@ func newTimeline() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "timeline [INPUT...]",
 		Short: "Follow the stuck write, and list all nodes' events in order",
-		Long: `timeline follows the write that is stuck, or the last write of a healthy cluster, to
-each node and back. It then counts the messages on each link, and lists the events
-in time order: starts, elections, losses, failed connections and slow operations.
+		Long: `timeline draws the stuck write as a sequence diagram, beside the last write that
+committed, and marks where it stops. For a healthy cluster, it draws the last write.
+It then counts the messages on each link, and lists the events in time order: starts,
+elections, losses, failed connections and slow operations.
 For logs without Raft messages, it prints only the state and the events.
 
 The events are those around the start of the incident, or all between --since and

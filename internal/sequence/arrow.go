@@ -15,7 +15,8 @@ type arrow struct {
 	link     *Link
 	first    stage // at which it is sent; the next is its receipt
 	from, to int
-	count    int
+	counts   [numStages]int // of the link
+	count    int            // that the label shows
 }
 
 // newArrows returns the two arrows of the follower at an index of Write.Nodes. counts are nil unless the entry waited.
@@ -23,6 +24,7 @@ func (b *builder) newArrows(link *Link, node int, counts *[numStages]int) (reque
 	request = arrow{builder: b, link: link, first: sent, to: node}
 	response = arrow{builder: b, link: link, first: responded, from: node}
 	if counts != nil {
+		request.counts, response.counts = *counts, *counts
 		request.count = cmp.Or(counts[sent], counts[received])
 		response.count = cmp.Or(counts[responded], counts[responseReceived])
 	}
@@ -49,6 +51,13 @@ func (a *arrow) byLines() Step {
 
 // draw returns the step of a message that exists. remark is its latency, or what became of it.
 func (a *arrow) draw(state State, remark string) Step {
+	// The link's own lines may belong to a retry that got through after the incident.
+	if state == Lost || state == Blocked || state == Unavailable {
+		link := *a.link
+		link.Lines[a.first], link.Lines[a.first+1] = link.Ends[a.first], nil
+		a.link = &link
+	}
+
 	s := a.absent(state, "")
 	repeats := ""
 	if a.count > 1 {
@@ -56,11 +65,7 @@ func (a *arrow) draw(state State, remark string) Step {
 	}
 	s.Detail = join(a.index(), repeats, remark)
 
-	last := a.first + 1
-	if state == Lost || state == Blocked || state == Unavailable {
-		last = a.first // a receipt belongs to a retry after the incident
-	}
-	for g := a.first; g <= last; g++ {
+	for g := a.first; g <= a.first+1; g++ {
 		if e := a.link.Lines[g]; e != nil {
 			s.Lines = append(s.Lines, a.quote(e, gates[g]))
 		}

@@ -15,17 +15,20 @@ import (
 // An Input is what a diagram is built from.
 type Input struct {
 	Group *raftdiag.Group
-
-	// Stall is the episode that follows the stuck entry, or nil. Point and OpenPoints are the answer's, and take precedence over
-	// the episode's own.
-	Stall      *raftdiag.Episode
-	Point      string
-	OpenPoints []string
-	IsWaiting  bool // the entry is not known to be overdue
+	Subject
 
 	// Committed and Stuck are the lines of the two writes. Either is nil if the logs do not show it, or are no longer at hand.
 	Committed, Stuck *Entry
 	Resolution       time.Duration // of the timestamps
+}
+
+// A Subject is a stuck write as it was judged. The hypotheses are those of its answer or its incident, which may leave more open
+// than the episode does.
+type Subject struct {
+	Stall      *raftdiag.Episode // nil if no write is stuck
+	Point      string
+	OpenPoints []string
+	IsWaiting  bool // the entry is not known to be overdue
 }
 
 // An Entry has the lines of one leader's replication of one entry.
@@ -40,6 +43,7 @@ type Entry struct {
 type Link struct {
 	Node       string
 	Lines      [numStages]*raftdiag.Event // nil where a stage has no line
+	Ends       [numStages]*raftdiag.Event // the last line of an exchange that ends at each stage; may be nil
 	Counts     [numStages]int             // of all exchanges that concern the entry
 	IsRejected bool
 
@@ -66,8 +70,8 @@ type builder struct {
 	names raftdiag.NodeNames
 
 	// What the labels use, and the notes must explain.
-	hasRepeats, hasRoundTrip bool
-	skew                     time.Duration
+	hasRepeats, hasRoundTrip, hasUnseenSend bool
+	skew                                    time.Duration
 }
 
 // New returns the diagram, or nil if there is no write with a follower to draw.
@@ -100,7 +104,7 @@ func New(in Input) *Diagram {
 
 // drawCommitted draws a write that no judge has looked at, so by its lines alone.
 func (b *builder) drawCommitted(e *Entry) Write {
-	w := Write{Title: fmt.Sprintf("Entry %d committed", e.Index), Nodes: []string{b.names.Replace(e.Leader)}}
+	w := Write{Title: fmt.Sprintf("Entry %d committed", e.Index), Index: e.Index, Nodes: []string{b.names.Replace(e.Leader)}}
 	var responses []Step
 	for i, link := range sortLinks(e.Links) {
 		w.Nodes = append(w.Nodes, b.names.Replace(link.Node))
@@ -122,7 +126,7 @@ func (b *builder) drawCommit(e *Entry) Step {
 
 	s.Lines = []raftdiag.Quote{b.quote(e.Committed, "committed")}
 	if d, ok := b.between(e.Start, e.Committed); ok && d > 0 {
-		s.Detail = "within " + FormatSpan(d+b.Resolution, b.Resolution)
+		s.Detail = "within " + FormatSpan(max(d+b.Resolution, finest), b.Resolution)
 	}
 	return s
 }
@@ -144,10 +148,13 @@ func (b *builder) listNotes() []string {
 		notes = append(notes, "×N: one of N such messages while the entry waited.")
 	}
 	if b.skew > 0 {
-		notes = append(notes, "~: by two clocks, which agree within "+FormatSpan(b.skew, b.Resolution)+".")
+		notes = append(notes, "~: by two clocks, which agree within "+FormatSpan(max(b.skew, b.Resolution, finest), b.Resolution)+".")
 	}
 	if b.hasRoundTrip {
 		notes = append(notes, "RTT: round trip, by the leader's clock.")
+	}
+	if b.hasUnseenSend {
+		notes = append(notes, "Messages are seen when Raft creates them, not when they are sent.")
 	}
 	if b.Resolution >= time.Second {
 		notes = append(notes, "The timestamps have whole seconds, too coarse for latencies.")

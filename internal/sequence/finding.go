@@ -12,13 +12,18 @@ import (
 
 // describe says at which step and on which nodes w stops. isOpen is set if the logs do not decide that.
 func (s *stuckWrite) describe(w *Write) (finding string, isOpen bool) {
+	stops := "stops"
+	if !s.Stall.IsOngoing() {
+		stops = "waited"
+	}
+
 	switch {
 	case s.IsWaiting:
 		return "The logs end before it is known whether the entry commits.", true
 	case len(s.OpenPoints) > 0:
-		return answer.NamePoints(s.OpenPoints, "or") + ": the logs do not show at which of these steps the entry stops.", true
+		return answer.NamePoints(s.OpenPoints, "or") + ": the logs do not show at which of these steps the entry " + stops + ".", true
 	case s.Point == "":
-		return "The logs do not show where the entry stops.", true
+		return "The logs do not show where the entry " + stops + ".", true
 	}
 
 	name := join(causes.Get(s.Point).ID, strings.ReplaceAll(s.Point, "-", " "))
@@ -42,13 +47,15 @@ func (s *stuckWrite) blame(point, clause, node string) {
 }
 
 // blameAbsence records that a node is down or silent.
-func (s *stuckWrite) blameAbsence(node, status string) { s.blame(causes.NoQuorum, "{nodes} "+status, node) }
+func (s *stuckWrite) blameAbsence(node, status string) {
+	s.blame(causes.NoQuorum, "{nodes} "+status, node)
+}
 
 // blameStage records that a message does not pass a stage, or passes it late.
 //
 // The clause names the entry and not the message, since heartbeats of the same name may well get through.
 func (s *stuckWrite) blameStage(step *Step, g stage, node string) {
-	subject := "the entry"
+	subject := "new entries"
 	if s.index() > 0 {
 		subject = fmt.Sprintf("entry %d", s.index())
 	}

@@ -8,15 +8,19 @@ import (
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
+// finest is the shortest time that is shown. Writing a log line takes about as long.
+const finest = 10 * time.Microsecond
+
 // FormatSpan formats the difference of two timestamps with no more digits than their resolution allows: 2.1 ms, 2 ms, <1 s.
 func FormatSpan(d, resolution time.Duration) string {
-	const finest = 100 * time.Microsecond
 	unit := max(resolution, finest)
 	if d < unit {
 		return "<" + FormatSpan(unit, unit)
 	}
 
 	switch d = d.Round(unit); {
+	case d < 100*time.Microsecond:
+		return fmt.Sprintf("%.2f ms", float64(d)/float64(time.Millisecond))
 	case d < 100*time.Millisecond && unit < time.Millisecond:
 		return fmt.Sprintf("%.1f ms", float64(d)/float64(time.Millisecond))
 	case d < time.Second:
@@ -51,6 +55,9 @@ func (a *arrow) latency() string {
 			return text
 		}
 		a.skew = max(a.skew, *skew)
+		if d < max(a.Resolution, finest) {
+			return text
+		}
 		return "~" + text
 	}
 

@@ -22,6 +22,7 @@ type Diagram struct {
 // of nodes can therefore be drawn row by row.
 type Write struct {
 	Title   string   `json:"title"`
+	Index   uint64   `json:"index"` // 0 if unknown
 	IsStuck bool     `json:"stuck"`
 	Nodes   []string `json:"nodes"` // the leader comes first
 	Steps   []Step   `json:"steps"`

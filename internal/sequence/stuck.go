@@ -29,7 +29,7 @@ func (b *builder) newStuckWrite() *stuckWrite {
 		s.leader, s.links = b.Stuck.Leader, slices.Clone(b.Stuck.Links)
 	case e.Leader != nil && len(e.Followers) > 0:
 		s.leader = *e.Leader
-	case b.Committed != nil && b.Point == causes.NoQuorum: // no write was tried, but the next one would stop
+	case b.Committed != nil && e.Index == nil: // no line shows the entry, or no write was tried
 		s.leader = b.Committed.Leader
 		for _, link := range b.Committed.Links {
 			s.links = append(s.links, Link{Node: link.Node})
@@ -49,7 +49,7 @@ func (b *builder) newStuckWrite() *stuckWrite {
 }
 
 func (s *stuckWrite) draw() Write {
-	w := Write{Title: s.title(), IsStuck: true, Nodes: []string{s.names.Replace(s.leader)}}
+	w := Write{Title: s.title(), Index: s.index(), IsStuck: true, Nodes: []string{s.names.Replace(s.leader)}}
 	var responses []Step
 	for i := range s.links {
 		w.Nodes = append(w.Nodes, s.names.Replace(s.links[i].Node))
@@ -113,7 +113,9 @@ func (s *stuckWrite) drawLeader() (quorum, commit Step) {
 	case s.Point == causes.NoCommitAdvance:
 		quorum, commit = Step{Name: "quorum", State: Done}, Step{Name: "not committed", State: Blocked, Lines: s.listEvidence(s.Point)}
 		s.blame(s.Point, "on a majority, but not committed by {leader}", s.leader)
-	case hasCommitted:
+	case hasCommitted && len(s.faults) > 0 && s.Point != causes.ApplyStalled: // not by the messages above it
+		quorum.Detail = "later"
+	case hasCommitted, s.Point == causes.ApplyStalled:
 	case isOpen(causes.NoQuorum), isOpen(causes.NoCommitAdvance), s.Point == "" && len(s.OpenPoints) == 0:
 		quorum = Step{Name: "quorum", Detail: "undecided", State: NotLogged, Lines: s.listEvidence(causes.NoQuorum)}
 		commit = Step{Name: "commit", Detail: "undecided", State: NotLogged, Lines: s.listEvidence(causes.NoCommitAdvance)}
@@ -121,7 +123,11 @@ func (s *stuckWrite) drawLeader() (quorum, commit Step) {
 
 	// Without a fault on any link, the entry stops where the leader counts the responses.
 	if quorum.State.IsFault() && !slices.ContainsFunc(s.faults, func(f fault) bool { return f.point == s.Point }) {
-		s.blame(s.Point, "no majority counted by {leader}", s.leader)
+		clause := "no majority counted by {leader}"
+		if quorum.State == Late {
+			clause = "majority counted late by {leader}"
+		}
+		s.blame(s.Point, clause, s.leader)
 	}
 	return quorum, commit
 }

@@ -64,7 +64,8 @@ func (s *stuckWrite) drawUnjudged(link *Link, node int) (Step, Step) {
 // drawArrow draws a message of a follower whose entry stops at a stage.
 func (s *stuckWrite) drawArrow(a *arrow, p *raftdiag.Place, stop stage) Step {
 	var step Step
-	isJudged := stop < numStages && p.Gate == gates[stop] && !s.IsWaiting
+	hasHypothesis := s.Point != "" || len(s.OpenPoints) > 0 // otherwise the answer has withdrawn what the place says
+	isJudged := stop < numStages && p.Gate == gates[stop] && hasHypothesis && !s.IsWaiting
 	switch {
 	case stop > a.first+1:
 		return s.drawPassed(a, p)
@@ -75,6 +76,7 @@ func (s *stuckWrite) drawArrow(a *arrow, p *raftdiag.Place, stop stage) Step {
 	case p.IsSilent:
 		step = s.drawAbsentNode(a, "silent")
 	case isJudged && p.Status == "late":
+		a.count = a.counts[stop] // the others did not pass at all
 		step = a.draw(Late, lateness[stop])
 		s.blameStage(&step, stop, p.Node)
 	case isJudged && p.Status == "blocked":
@@ -136,14 +138,15 @@ func (s *stuckWrite) drawAbsentNode(a *arrow, status string) Step {
 // drawBreak draws the message at whose send or receipt the entry is known to stop.
 func (s *stuckWrite) drawBreak(a *arrow, p *raftdiag.Place, stop stage) Step {
 	switch {
-	case stop == a.first && a.link.Lines[stop] != nil && isHeld(p.Traffic, stop):
+	case stop == a.first && a.link.Ends[stop] != nil && isHeld(p.Traffic, stop):
 		return a.draw(Blocked, "created, not sent")
 	case stop == a.first:
 		return s.drawUnsent(a)
-	case p.IsSendUnseen: // it may never have left the sender
-		return a.draw(Lost, "not received")
 	}
-	return a.draw(Lost, "lost")
+
+	// The last few of the repeats may still be in flight, so they are not called lost.
+	s.hasUnseenSend = s.hasUnseenSend || p.IsSendUnseen
+	return a.draw(Lost, "not received")
 }
 
 // drawUnsent draws a message that does not exist, with the index that it should have had.

@@ -5,6 +5,7 @@ import type { Scene } from "./scene";
 /** A message, with the equal ones that would be drawn on top of it. */
 export interface Arrow {
   message: number; count: number;
+  isMixed?: boolean; // the messages differ in their indexes
   x1: number; y1: number; x2: number; y2: number;
   text: string;
   label?: { x: number; y: number; width: number };
@@ -26,30 +27,37 @@ function reach(s: Scene, row: number): number {
   return 1 - (c.fate[row] === NOT_SENT ? .7 * lanes + .3 * (lanes - 1) : .35) / lanes;
 }
 
+/** Whether a message arrives soon enough for a whole arrow. One that takes many widths of the view would run along its lane. */
+const arrivesNearby = (s: Scene, i: number) => s.messages.received[i] - s.messages.sent[i] < s.to - s.from;
+
 function newArrow(s: Scene, i: number): Arrow {
-  const m = s.messages, c = s.model.messages, r = m.row[i], hasArrived = !isNaN(m.received[i]);
+  const m = s.messages, c = s.model.messages, r = m.row[i], hasArrived = arrivesNearby(s, i);
   const x1 = s.x(m.sent[i]), y1 = edge(s, c.from[r], c.to[r]), share = hasArrived ? 1 : reach(s, r);
   const x2 = s.x(hasArrived ? m.received[i] : m.sent[i] + s.usual * share);
   return { message: i, count: 1, x1, y1, x2, y2: y1 + (edge(s, c.to[r], c.from[r]) - y1) * share, text: "" };
 }
 
-function describe(s: Scene, { message, count }: Arrow): string {
+function describe(s: Scene, { message, count, isMixed }: Arrow): string {
   const c = s.model.messages, r = s.messages.row[message], index = c.index[r], entries = c.entries[r];
   let about = "";
   if (c.type[r] === 0 && entries && index) about = entries > 1 ? `#${index + 1}-${index + entries}` : `#${index + 1}`;
   if (c.type[r] === 1 && index) about = `#${index}`;
-  const fate = s.broken(message) ? c.fate[r] === NOT_SENT ? "not sent" : "lost" : "";
-  return [c.names[c.type[r]], about, count > 1 ? `×${count}` : "", fate].filter(Boolean).join(" ");
+  const took = s.messages.received[message] - s.messages.sent[message];
+  let fate = isNaN(took) || arrivesNearby(s, message) ? "" : "takes " + s.names.span(took);
+  if (s.broken(message)) fate = c.fate[r] === NOT_SENT ? "not sent" : "lost";
+  return [c.names[c.type[r]], isMixed ? "" : about, count > 1 ? `×${count}` : "", fate].filter(Boolean).join(" ");
 }
 
 /** Returns the arrows of the given messages, or null if there are too many. Those whose label finds no room have none. */
 export function layOutArrows(s: Scene, messages: number[]): Arrow[] | null {
   const c = s.model.messages, arrows: Arrow[] = [], latest = new Map<string, Arrow>();
   for (const i of messages) {
-    const r = s.messages.row[i], key = [c.from[r], c.to[r], c.type[r], s.broken(i), isNaN(s.messages.received[i])].join();
+    const r = s.messages.row[i], key = [c.from[r], c.to[r], c.type[r], s.broken(i), arrivesNearby(s, i)].join();
     const arrow = newArrow(s, i), same = latest.get(key);
     if (Math.max(arrow.x1, arrow.x2) < s.gutter) continue;
     if (same && arrow.x1 - same.x1 < SAME_PLACE) {
+      const first = s.messages.row[same.message];
+      same.isMixed ||= c.index[first] !== c.index[r] || c.entries[first] !== c.entries[r];
       same.count++;
       continue;
     }
@@ -87,7 +95,7 @@ export function drawArrows(s: Scene, arrows: Arrow[]) {
   const { g, messages: m } = s, c = s.model.messages;
   g.lineCap = "round";
   for (const { message, x1, y1, x2, y2 } of arrows) {
-    const r = m.row[message], isBroken = s.broken(message), hasArrived = !isNaN(m.received[message]);
+    const r = m.row[message], isBroken = s.broken(message), hasArrived = arrivesNearby(s, message);
     const isFollowed = s.entry > 0 && (c.type[r] === 0 && c.index[r] < s.entry && s.entry <= c.index[r] + c.entries[r]
       || c.type[r] === 1 && c.index[r] === s.entry);
     g.strokeStyle = g.fillStyle = isBroken ? s.colour.bad : isFollowed ? s.colour.ink : s.colour.life;
@@ -115,7 +123,7 @@ export function drawArrows(s: Scene, arrows: Arrow[]) {
     g.strokeText(text, label.x, label.y);
     s.write(text, label.x, label.y, s.broken(message) ? "bad" : "ink");
   }
-  s.caption = "Arrows: single messages. A cross marks a loss, and a dotted line a receipt that is not logged.";
+  s.caption = "Arrows: single messages. A cross marks a loss, and a dotted line a receipt that is not logged or comes much later.";
 }
 
 /** The message whose arrow or label is nearest to a point of the canvas, or -1. */

@@ -198,7 +198,14 @@ export class Diagram {
     this.tip.className = spot ? "pinned" : "";
     if (spot?.proof !== undefined) this.pick(spot.proof, false);
     const i = spot ? messageAt(s, x, y) : -1, c = s.model.messages, r = i < 0 ? -1 : s.messages.row[i];
-    if (r >= 0 && c.type[r] === 0 && c.entries[r]) { s.entry = c.index[r] + 1; this.followed(); this.draw(); }
+    if (r >= 0 && c.type[r] === 0 && c.entries[r]) this.follow(c.index[r] + 1);
+  }
+
+  /** Emphasises the messages of an entry. */
+  follow(index: number) {
+    this.scene.entry = index;
+    this.followed();
+    this.draw();
   }
 }
 

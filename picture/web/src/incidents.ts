@@ -19,6 +19,9 @@ export function drawIncidents(model: Model, diagram: Diagram | null) {
   const select = (k: number) => {
     mark(k);
     drawSequence(list[k].sequence, "The logs do not follow a single write through this incident.");
+    const isReplaced = (index: number) => model.entries.filter(e => e.index === index).length > 1;
+    const index = list[k].sequence?.writes.at(-1)?.index ?? 0;
+    diagram?.follow(isReplaced(index) ? 0 : index); // the index alone would not tell the two entries apart
     diagram?.showPeriod(list[k].from, list[k].to);
   };
 

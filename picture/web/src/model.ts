@@ -27,7 +27,7 @@ export interface Procedure {
 
 // These are the types of internal/sequence.
 export interface Sequence { writes: Write[]; finding: string; open: boolean; notes: string[] }
-export interface Write { title: string; stuck: boolean; nodes: string[]; steps: SequenceStep[] }
+export interface Write { title: string; index: number; stuck: boolean; nodes: string[]; steps: SequenceStep[] }
 export interface SequenceStep {
   from: number; to: number; name: string; detail: string;
   state: "done" | "not_logged" | "expected" | "omitted" | "blocked" | "lost" | "unavailable" | "rejected" | "late";

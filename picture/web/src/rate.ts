@@ -39,7 +39,7 @@ function drawBars(s: Scene, node: number, { all, failed }: Counts, first: number
   let total = 0;
   all.forEach((count, k) => {
     if (!count) return;
-    const from = first + k * bin, x = s.x(from), width = Math.max(s.x(from + bin) - x - 1, 1);
+    const from = first + k * bin, x = s.x(Math.max(from, 0)), width = Math.max(s.x(Math.min(from + bin, s.model.end)) - x - 1, 2);
     g.fillStyle = s.colour.quiet;
     g.globalAlpha = .5;
     g.fillRect(x, base - heightOf(count), width, heightOf(count));

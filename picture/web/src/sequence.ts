@@ -10,7 +10,7 @@ const FAULTS = new Set(["blocked", "lost", "unavailable", "rejected", "late"]);
 export function drawSequence(sequence: Sequence | undefined, reason = "") {
   const box = $("sequence"), isStuck = sequence?.writes.some(w => w.stuck);
   box.hidden = !sequence && !reason;
-  box.querySelector("h2")!.textContent = sequence && !isStuck ? "The last write" : "Where the write stops";
+  box.querySelector("h2")!.textContent = sequence && !isStuck ? "The last committed write" : "Where the write stops";
   $("finding").textContent = sequence?.finding ?? reason;
   $("finding").className = sequence && !sequence.open ? "decided" : "";
   $("writes").replaceChildren(...(sequence?.writes ?? []).map(drawWrite));

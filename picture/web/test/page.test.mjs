@@ -127,7 +127,8 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   await page.goto(pathToFileURL(out).href);
   await page.locator("#proof li").first().waitFor();
   assert.equal(await page.locator("canvas").isVisible(), false);
-  assert.match(await page.locator("#way h2").textContent(), /entry 52/);
+  assert.match(await page.locator(".write figcaption").textContent(), /Entry 52/);
+  assert.equal(await page.locator(".message[data-state=not_logged]").count(), 4, "a status output shows no message");
   assert.match(await page.locator("#next").textContent(), /^Next stepOn .* run this read-only command/);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
   assert.deepEqual(wrong, []);

@@ -1,0 +1,65 @@
+package report_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/sequence"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// lostResponse returns a write whose response does not arrive.
+func lostResponse(leader, follower, message string) *report.WritePath {
+	w := sequence.Write{Title: "Entry 5 is stuck", IsStuck: true, Nodes: []string{leader, follower}, Steps: []sequence.Step{
+		{To: 1, Name: message, Detail: "#5", State: sequence.Done},
+		{From: 1, Name: "reply", Detail: "#5 ×3 not received", State: sequence.Lost},
+		{Name: "quorum", Detail: "expected", State: sequence.Expected},
+	}}
+	return &report.WritePath{Index: 5, Outcome: report.WriteStuck,
+		Sequence: &sequence.Diagram{Writes: []sequence.Write{w}, Finding: "H3 no delivery: from " + follower + "."}}
+}
+
+func drawMermaid(t *testing.T, w *report.WritePath) string {
+	t.Helper()
+	var b strings.Builder
+	if err := report.PostMortem(&b, &raftdiag.Report{}, report.Options{StuckWrite: w}); err != nil {
+		t.Fatal(err)
+	}
+	_, rest, _ := strings.Cut(b.String(), "```mermaid\n")
+	diagram, _, _ := strings.Cut(rest, "\n```\n**H3 no delivery")
+	return diagram
+}
+
+func TestMermaid(t *testing.T) {
+	const want = `sequenceDiagram
+  participant n0 as leader 1
+  participant n1 as node 2
+  Note over n0,n1: Entry 5 is stuck
+  n0->>n1: append #35;5
+  rect rgba(255, 80, 0, 0.15)
+    n1-xn0: ✗ reply #35;5 ×3 not received
+  end
+  Note over n0: quorum expected`
+	if got := drawMermaid(t, lostResponse("1", "2", "append")); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestSequenceEscapesNames(t *testing.T) {
+	w := lostResponse("a\n```\n<img src=x>", "\x1b[2J%%{init}%%", "m;click n0")
+	if got := drawMermaid(t, w); strings.ContainsAny(got, "`<%{\x1b") || strings.Contains(got, "m;") || strings.Count(got, "\n") != 8 {
+		t.Errorf("a name escapes from its label:\n%s", got)
+	}
+
+	var b strings.Builder
+	view := report.TimelineView{Parts: []report.TimelinePart{{Transcript: &raftdiag.Transcript{}, Write: w}}}
+	if err := view.WriteSummary(&b, report.Options{Width: 40, ASCII: true}); err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.SplitSeq(b.String(), "\n") {
+		if len(line) > 40 || strings.ContainsFunc(line, func(c rune) bool { return c < ' ' || c > '~' }) || strings.Contains(line, "<U+25") {
+			t.Errorf("not a line of 40 ASCII characters: %q", line)
+		}
+	}
+}
