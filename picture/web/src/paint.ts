@@ -24,8 +24,10 @@ export function paint(s: Scene) {
   runs(s);
   roles(s);
   troubles(s);
+  const discs = layOutDiscs(s);
+  s.reserved = discs.map(d => ({ x: d.x - 18, y: d.y, width: 36 })); // they are drawn over the messages, whose labels must avoid them
   if (s.messages.count) drawTraffic(s);
-  pins(s);
+  drawDiscs(s, discs);
   g.restore();
   labels(s);
   overview(s);
@@ -178,9 +180,11 @@ function troubles(s: Scene) {
   }
 }
 
-/** Numbers the lines of proof on the lanes; neighbours share a disc. */
-function pins(s: Scene) {
-  const { g, model } = s, discs: { node: number; x: number; y: number; lines: number[] }[] = [];
+interface Disc { node: number; x: number; y: number; lines: number[] }
+
+/** Places the lines of proof on the lanes; neighbours share a disc. */
+function layOutDiscs(s: Scene): Disc[] {
+  const { model } = s, discs: Disc[] = [];
   model.proof.forEach((p, k) => {
     if (p.at === null || p.node < 0 || !s.lanes[p.node]) return;
     const x = s.x(s.at(p.node, p.at)), lane = s.lanes[p.node]!;
@@ -188,6 +192,11 @@ function pins(s: Scene) {
     const near = discs.find(d => d.node === p.node && Math.abs(d.x - x) < 24);
     if (near) near.lines.push(k); else discs.push({ node: p.node, x, y: lane.y - 4, lines: [k] });
   });
+  return discs;
+}
+
+function drawDiscs(s: Scene, discs: Disc[]) {
+  const { g, model } = s;
   s.font(11, 700);
   for (const d of discs) {
     const first = d.lines[0] + 1, last = d.lines.at(-1)! + 1, row = last - first === d.lines.length - 1;

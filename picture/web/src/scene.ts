@@ -39,6 +39,7 @@ export class Scene {
   readonly serious: Set<Trouble>; // those of an episode; the others come with starts and stops
   spots: Spot[] = [];
   texts: { x: number; y: number; width: number; text: string }[] = []; // of one drawing, for the test that none overlap
+  reserved: { x: number; y: number; width: number }[] = []; // for texts that are written later
   arrows: Arrow[] = []; // of one drawing; none while the messages are drawn as a rate
   caption = "";         // says how they are drawn
   rateHeight = RATE_HEIGHT;
@@ -124,7 +125,7 @@ export class Scene {
 
   /** Whether a label would overlap no other. */
   free(x: number, y: number, width: number): boolean {
-    return !this.texts.some(t => Math.abs(t.y - y) < 17 && x < t.x + t.width + 8 && t.x < x + width + 8);
+    return ![...this.texts, ...this.reserved].some(t => Math.abs(t.y - y) < 17 && x < t.x + t.width + 8 && t.x < x + width + 8);
   }
 
   readColours() {

@@ -124,5 +124,5 @@ test("whole seconds get no fractions", { skip }, async t => {
   for (let step = 0; step < 10; step++) await page.click("#in");
   const { texts, labels } = await look(page);
   assert.ok(labels.length > 0 && labels.every(Boolean));
-  assert.doesNotMatch(texts.join("\n") + await page.locator("main").textContent(), /:\d\d\.\d|\d (ms|µs)/);
+  assert.doesNotMatch(texts.join("\n") + await page.locator("main").textContent(), /:\d\d\.\d|\d (ms|µs)\b/);
 });
