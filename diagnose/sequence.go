@@ -63,7 +63,8 @@ func convertExchanges(t *timeline.Timeline, x *timeline.EntryExchanges) *sequenc
 	}
 
 	leader := x.Tenure.Leader
-	e := &sequence.Entry{Index: uint64(x.Index), Leader: t.Names.Replace(leader.String()), Start: event(x.Start), Committed: event(x.Committed)}
+	e := &sequence.Entry{Index: uint64(x.Index), Leader: t.Names.Replace(leader.String()),
+		Start: event(x.Start), Committed: event(x.Committed)}
 	for _, l := range x.Links {
 		link := sequence.Link{Node: t.Names.Replace(l.Node.String()), IsRejected: l.IsRejected, Skew: findSkew(t, leader, l.Node)}
 		for k := range link.Lines {

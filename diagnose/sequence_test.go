@@ -79,7 +79,8 @@ func drawTimeline(t *testing.T, input string) (drawn, hypothesis string) {
 	}
 
 	var b strings.Builder
-	view := report.TimelineView{Parts: []report.TimelinePart{{Transcript: new(raftdiag.Transcript), Write: logs.StuckWrite(r, diagnose.Options{})}}}
+	part := report.TimelinePart{Transcript: new(raftdiag.Transcript), Write: logs.StuckWrite(r, diagnose.Options{})}
+	view := report.TimelineView{Parts: []report.TimelinePart{part}}
 	if err := view.WriteSummary(&b, report.Options{Width: 80}); err != nil {
 		t.Fatal(err)
 	}

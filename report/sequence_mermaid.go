@@ -35,9 +35,14 @@ func (d *document) sequence(title string, x *sequence.Diagram) {
 		if w.Nodes[0] != nodes[0] {
 			heading += " under leader " + d.names.Replace(w.Nodes[0])
 		}
-		lines = append(lines, fmt.Sprintf("  Note over n0,n%d: %s", len(nodes)-1, escapeMermaid(heading)))
+		if len(x.Writes) > 1 { // the title names a single one
+			lines = append(lines, fmt.Sprintf("  Note over n0,n%d: %s", len(nodes)-1, escapeMermaid(heading)))
+		}
+
 		for _, s := range w.Steps {
-			lines = append(lines, formatMermaidStep(&s, slices.Index(nodes, w.Nodes[s.From]), slices.Index(nodes, w.Nodes[s.To]))...)
+			if from, to := w.Nodes[s.From], w.Nodes[s.To]; isDrawn(s) {
+				lines = append(lines, formatMermaidStep(&s, slices.Index(nodes, from), slices.Index(nodes, to), d.names.Replace(to)))
+			}
 		}
 	}
 
@@ -48,40 +53,34 @@ func (d *document) sequence(title string, x *sequence.Diagram) {
 	d.addBlocks(strings.TrimSpace("**" + title + "**\n```mermaid\n" + strings.Join(lines, "\n") + "\n```\n" + caption))
 }
 
-// formatMermaidStep returns the statements of a step between two participants.
-func formatMermaidStep(s *sequence.Step, from, to int) []string {
+// formatMermaidStep returns the statement of a step between two participants. receiver is the name of the second.
+func formatMermaidStep(s *sequence.Step, from, to int, receiver string) string {
 	label := escapeMermaid(s.Label())
 	if s.State.IsFault() {
 		label = "✗ " + label
 	}
 
-	var statement string
+	arrow := "->>"
 	switch {
-	case s.State == sequence.Omitted:
-		return nil
-	case !s.IsMessage(), s.State == sequence.Blocked: // any arrow would suggest that a message left its sender
-		statement = fmt.Sprintf("Note over n%d: %s", from, label)
+	case !s.IsMessage(), s.State == sequence.Blocked && s.To == 0:
+		return fmt.Sprintf("  Note over n%d: %s", from, label)
+	case s.State == sequence.Blocked: // any arrow would suggest that the message left its sender
+		return fmt.Sprintf("  Note over n%d: %s to node %s", from, label, escapeMermaid(receiver))
 	case s.State == sequence.Unavailable:
-		statement = fmt.Sprintf("n%d--xn%d: %s", from, to, label)
+		arrow = "--x"
 	case s.State == sequence.Lost:
-		statement = fmt.Sprintf("n%d-xn%d: %s", from, to, label)
+		arrow = "-x"
 	case s.State == sequence.NotLogged, s.State == sequence.Expected:
-		statement = fmt.Sprintf("n%d-->>n%d: %s", from, to, label)
-	default:
-		statement = fmt.Sprintf("n%d->>n%d: %s", from, to, label)
+		arrow = "-->>"
 	}
-
-	if s.State.IsFault() { // translucent, so that it suits both themes
-		return []string{"  rect rgba(255, 80, 0, 0.15)", "    " + statement, "  end"}
-	}
-	return []string{"  " + statement}
+	return fmt.Sprintf("  n%d%sn%d: %s", from, arrow, to, label)
 }
 
 // escapeMermaid replaces with entity codes whatever could end a statement or the code block, or become markup.
 func escapeMermaid(text string) string {
 	var b strings.Builder
 	for _, c := range Safe(text) {
-		if unicode.IsLetter(c) || unicode.IsDigit(c) || strings.ContainsRune(" .,-_~×", c) {
+		if unicode.IsLetter(c) || unicode.IsDigit(c) || strings.ContainsRune(" .,-_~×()", c) {
 			b.WriteRune(c)
 		} else {
 			fmt.Fprintf(&b, "#%d;", c)

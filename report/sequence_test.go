@@ -35,11 +35,8 @@ func TestMermaid(t *testing.T) {
 	const want = `sequenceDiagram
   participant n0 as leader 1
   participant n1 as node 2
-  Note over n0,n1: Entry 5 is stuck
   n0->>n1: append #35;5
-  rect rgba(255, 80, 0, 0.15)
-    n1-xn0: ✗ reply #35;5 ×3 not received
-  end
+  n1-xn0: ✗ reply #35;5 ×3 not received
   Note over n0: quorum expected`
 	if got := drawMermaid(t, lostResponse("1", "2", "append")); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -48,7 +45,7 @@ func TestMermaid(t *testing.T) {
 
 func TestSequenceEscapesNames(t *testing.T) {
 	w := lostResponse("a\n```\n<img src=x>", "\x1b[2J%%{init}%%", "m;click n0")
-	if got := drawMermaid(t, w); strings.ContainsAny(got, "`<%{\x1b") || strings.Contains(got, "m;") || strings.Count(got, "\n") != 8 {
+	if got := drawMermaid(t, w); strings.ContainsAny(got, "`<%{\x1b") || strings.Contains(got, "m;") || strings.Count(got, "\n") != 5 {
 		t.Errorf("a name escapes from its label:\n%s", got)
 	}
 

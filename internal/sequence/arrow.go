@@ -3,6 +3,7 @@ package sequence
 import (
 	"cmp"
 	"fmt"
+	"unicode"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -63,7 +64,11 @@ func (a *arrow) draw(state State, remark string) Step {
 	if a.count > 1 {
 		repeats, a.hasRepeats = "×"+phrase.Count(a.count), true
 	}
-	s.Detail = join(a.index(), repeats, remark)
+	s.Detail = join(a.index(), repeats)
+	if s.Detail != "" && remark != "" && unicode.IsDigit(rune(remark[0])) {
+		s.Detail += "," // two numbers would run together
+	}
+	s.Detail = join(s.Detail, remark)
 
 	for g := a.first; g <= a.first+1; g++ {
 		if e := a.link.Lines[g]; e != nil {

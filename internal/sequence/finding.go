@@ -89,7 +89,8 @@ func (s *stuckWrite) listClauses(w *Write) (clauses []string) {
 	}
 
 	for i, c := range clauses {
-		clauses[i] = strings.NewReplacer("{leader}", "leader "+w.Nodes[0], "{nodes}", phrase.Nodes(slices.SortedFunc(slices.Values(nodes[c]), compareNames))).Replace(c)
+		slices.SortFunc(nodes[c], compareNames)
+		clauses[i] = strings.NewReplacer("{leader}", "leader "+w.Nodes[0], "{nodes}", phrase.Nodes(nodes[c])).Replace(c)
 	}
 	return clauses
 }

@@ -57,7 +57,7 @@ func TestLatencyNeedsComparableClocks(t *testing.T) {
 		resolution time.Duration
 		want       string
 	}{
-		{"one clock", new(time.Duration(0)), 0, "done: MsgApp #5 2.0 ms\ndone: MsgAppResp #5 2.0 ms\n"},
+		{"one clock", new(time.Duration(0)), 0, "done: MsgApp #5, 2.0 ms\ndone: MsgAppResp #5, 2.0 ms\n"},
 		{"clocks that agree", new(time.Millisecond), time.Millisecond, "done: MsgApp #5 ~2 ms\ndone: MsgAppResp #5 ~2 ms\n"},
 		{"clocks that differ", nil, 0, "done: MsgApp #5\ndone: MsgAppResp #5 RTT 6.0 ms\n"},
 		{"whole seconds", new(time.Duration(0)), time.Second, "done: MsgApp #5\ndone: MsgAppResp #5\n"},
