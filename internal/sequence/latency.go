@@ -56,7 +56,7 @@ func (a *arrow) latency() string {
 		}
 		a.skew = max(a.skew, *skew)
 		if d < max(a.Resolution, finest) {
-			return text
+			return "~0 ms" // an upper bound would ignore the clocks' difference
 		}
 		return "~" + text
 	}

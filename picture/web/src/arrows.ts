@@ -83,7 +83,8 @@ function placeLabel(s: Scene, arrow: Arrow, all: Arrow[]) {
     const isTaken = all.some(({ label: l }) => l && Math.abs(l.y - y) < 14 && x < l.x + l.width + 8 && l.x < x + width + 8);
     if (x < s.gutter || x + width > s.width || isOnLane || isTaken || !s.free(x, y, width)) continue;
 
-    const crossed = all.filter(a => a !== arrow && (y - a.y1) * (y - a.y2) <= 0 && xAt(a, y) > x - 2 && xAt(a, y) < x + width).length;
+    const reaches = (a: Arrow) => y > Math.min(a.y1, a.y2) - 12 && y < Math.max(a.y1, a.y2) + 12; // with its head or its cross
+    const crossed = all.filter(a => a !== arrow && reaches(a) && xAt(a, y) > x - 6 && xAt(a, y) < x + width + 6).length;
     if (crossed >= fewest) continue;
     fewest = crossed;
     arrow.label = { x, y, width };

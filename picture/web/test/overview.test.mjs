@@ -75,6 +75,8 @@ test("the stuck write is beside the committed one, and an arrow shows its lines"
   assert.deepEqual(await page.locator(".write figcaption").allTextContents(), ["Entry 59 committed", "Entry 60 is stuck"]);
   const [good, bad] = await Promise.all([0, 1].map(k => page.locator(".write").nth(k).boundingBox()));
   assert.ok(good.y === bad.y && good.x + good.width < bad.x);
+  const isWhole = name => { name.textContent = "leader 127.0.0.1:32416"; return name.scrollWidth <= name.clientWidth; };
+  assert.ok(await page.locator(".write .names b").first().evaluate(isWhole), "a long name is cut off");
   assert.match(await page.locator("#finding").textContent(), /^H3 .* not received by leader 1 from nodes 2 and 3/);
 
   await page.locator(".write [data-state=lost]").first().click();
