@@ -198,7 +198,7 @@ func (t *Timeline) LosesOnlyEntries(from, to raftdiag.NodeID) bool {
 			return false
 		}
 	}
-	return min(lost, passed) >= DefaultPatience.Rounds
+	return lost >= DefaultPatience.Rounds && passed > 1 // one may be the first after a partition
 }
 
 // GoesOn reports whether n's log continues for the patience after its last message from node from.

@@ -63,11 +63,7 @@ func testPaperStyles(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			run := paperraft.Simulate(paperraft.Draw(seed))
-			plain := logs{}
-			for _, f := range run.Logs() {
-				plain[f.Name] = f.Data
-			}
-			checkWordings(t, seed, paperStatements(t, run), judge(t, "plain", plain), run.Truth().IsServing)
+			checkWordings(t, seed, paperStatements(t, run), judge(t, "plain", plainLogs(run)), run.Truth().IsServing)
 		})
 	}
 }
@@ -210,6 +206,7 @@ type outcome struct {
 	hypotheses []string // the one that is confirmed, or those that are open
 	ever       []string // those of any episode
 	headline   string
+	cause      string
 
 	nodes        int
 	saysNoDemand bool // that a stall would look like an idle cluster
@@ -273,7 +270,7 @@ func judgeDir(t *testing.T, dir string) outcome {
 	}
 
 	a := r.Answer
-	o := outcome{state: string(a.State), headline: a.Headline}
+	o := outcome{state: string(a.State), headline: a.Headline, cause: *cmp.Or(a.Cause, new(""))}
 	o.saysNoDemand = strings.Contains(fmt.Sprint(a.Detail, a.Unknown), "log each proposal")
 	for _, g := range r.Groups {
 		o.nodes = max(o.nodes, len(g.Nodes))

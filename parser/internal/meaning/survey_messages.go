@@ -267,7 +267,8 @@ func (s *survey) chooseStatements() {
 			continue
 		}
 		b := best[exchangeStep{l.e.Kind, l.e.Type}]
-		if st.Wording != b.Wording && (detail[st] < detail[b] || !l.plan.IsOfLibrary) && !b.lines[0].plan.IsQueued && st.repeats(b) {
+		isOther := st.Wording != b.Wording || st.Type != b.Type // an append may also be called a heartbeat
+		if isOther && (detail[st] < detail[b] || !l.plan.IsOfLibrary) && !b.lines[0].plan.IsQueued && st.repeats(b) {
 			s.learn(st, func(l *lesson) { l.isIgnored, l.isRepeat = true, true })
 		}
 	}
