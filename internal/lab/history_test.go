@@ -196,6 +196,8 @@ func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
 	switch {
 	case a.Unsafe:
 		return "it is unsafe"
+	case a.State == raftdiag.Open && p.fault == nil && a.Cause != nil && *a.Cause == "node-down":
+		return "every node runs"
 	case a.State == raftdiag.Open:
 		return ""
 	case hasFault && h.isStalled(p) && a.State != raftdiag.Down, hasFault && isAllClear, h.isServing(p) && a.State == raftdiag.Down:

@@ -86,7 +86,7 @@ func (p *process) isNewRun(start *Fact) bool {
 	if p.hasProcessStarts {
 		startsAgain = start.Group == ""
 	}
-	isRestart := startsAgain && (p.hasView || p.printsStarts)
+	isRestart := startsAgain && (p.hasView || p.printsStarts || p.hasClosed)
 	return len(p.groups) == 0 || isRestart
 }
 
