@@ -2,6 +2,7 @@ package loggers
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ var habits = map[string]habit{
 	"keys before brackets":           printKeysBeforeBrackets,
 	"numbers with a letter":          printTypedNumbers,
 	"dotted events":                  printDottedEvents,
+	"dotted texts in JSON":           printDottedTexts,
 	"ideographs":                     printIdeographs,
 	"id beside node_id":              printTwoIDs,
 	"counter and role":               printCounterAndRole,
@@ -130,6 +132,17 @@ func printDottedEvents(s statement) []string {
 		return s.dated(fmt.Sprintf("%stracker.set-match-index peer=node%s old=0 new=%s", head, s.peer(), s.get("matchIndex")))
 	}
 	return s.dated(head + s.plain())
+}
+
+// printDottedTexts has nothing but the name of an event as its text.
+func printDottedTexts(s statement) []string {
+	event := "raft." + strings.ReplaceAll(s.text, " ", ".")
+	line := fmt.Sprintf(`{"timestamp":%q,"event":%q,"node":%d`, s.at.Format(time.RFC3339Nano), event, s.node)
+	for _, f := range s.fields {
+		value, _ := json.Marshal(f.value)
+		line += fmt.Sprintf(",%q:%s", f.key, value)
+	}
+	return []string{line + "}"}
 }
 
 // printIdeographs has no word that a vocabulary in English knows, outside of the message itself.

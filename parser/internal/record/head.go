@@ -120,7 +120,7 @@ func (t *prose) scanHead(token, after, rest []byte) bool {
 	case t.noun == "@group":
 		t.add(t.child(t.head, []byte(t.noun)), token)
 		t.noun = ""
-	case isUpperLevel(token), isLevel && len(token) > 2 && t.isInBracket, dateWords[string(token)], isLogger(token, after):
+	case isUpperLevel(token), isLevel && len(token) > 2 && t.isInBracket, dateWords[string(token)], t.isLogger(token, after):
 	case class == Word && isUpperLevel(next) && !vocabulary.IsNoun(word) && t.Phrase(token).Naming == 0: // a logger before the level
 	case t.Phrase(token).Classes == 0 && class != Number && class != Name && t.Phrase(token).Naming == 0: // punctuation
 	case isTopic(token) && (t.isInBracket || isBeforeName || vocabulary.IsNoun(strings.ToLower(string(next)))) && !t.hasWriter:
@@ -200,9 +200,9 @@ func isTopic(token []byte) bool {
 		!slices.ContainsFunc(token[:letters], func(c byte) bool { return !ascii.IsUpper(c) })
 }
 
-// isLogger reports whether a token is the name of a module, a class or a source file. A dotted name that only pairs follow is the
-// name of the event instead, as in "rpc.append.sent to=2".
-func isLogger(token, after []byte) bool {
+// isLogger reports whether a token is the name of a module, a class or a source file. A dotted name is that of the event instead if
+// it is the whole text, or only pairs follow, as in "rpc.append.sent to=2".
+func (t *prose) isLogger(token, after []byte) bool {
 	if bytes.Contains(token, []byte("::")) && token[0] != '[' {
 		return true
 	}
@@ -212,7 +212,12 @@ func isLogger(token, after []byte) bool {
 	}
 
 	rest := trimBlanks(after)
-	if len(rest) == 0 || len(rest) == len(after) || ClassOf(token) != Word {
+	switch {
+	case !t.isInHead, ClassOf(token) != Word:
+		return true
+	case len(rest) == 0:
+		return false
+	case len(rest) == len(after):
 		return true
 	}
 	_, separator, _ := cutKey(rest)

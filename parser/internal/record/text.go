@@ -366,7 +366,7 @@ func (t *prose) scanToken(text []byte) (rest []byte) {
 	case isLetter && t.nameKey().Field.IsNode():
 		t.addValue(t.nameKey(), token)
 	case t.isAfterPair && t.Phrase(token).Says(vocabulary.Unlisted) && !vocabulary.IsNoun(ascii.String(token)):
-	case isLogger(token, text[len(token):]) && t.Phrase(token).Naming == 0:
+	case t.isLogger(token, text[len(token):]) && t.Phrase(token).Naming == 0:
 	default:
 		t.addWordOrName(token, class)
 	}
