@@ -296,8 +296,13 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 // appends in its second half or, without timestamps, if they commit without the node or miss it.
 func (in *input) mayOutliveOthers(v timeline.Vacancy) bool {
 	l := v.Lane
-	commit, _ := l.CommitAt(v.To)
 	middle := l.StampNear(v.From)/2 + l.End().Time()/2
+
+	// A follower need not log its commit index, which its last index bounds.
+	commit, isKnown := l.CommitAt(v.To)
+	if !isKnown {
+		commit, _ = l.LastAt(v.To)
+	}
 
 	return !slices.ContainsFunc(in.timeline.Lanes, func(o *timeline.Lane) bool {
 		_, leads := o.LeadsAtEnd()
