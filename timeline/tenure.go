@@ -79,8 +79,8 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 // OwnTerm returns the lowest index known to hold an entry of the tenure's own term, or 0.
 //
 // The leader's first entry follows the last index in its vote requests, which may be a placeholder of term 0. Failing that, every
-// entry qualifies in term 1. In later terms the evidence is its first append after the election, an append whose previous or last entry has the term, or a
-// proposal that it accepted.
+// entry qualifies in term 1. In later terms the evidence is its first append after the election, an append whose previous or last
+// entry has the term, or a proposal that it accepted.
 func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	best := raftdiag.Index(0)
 	found := func(i raftdiag.Index) {

@@ -47,7 +47,8 @@ func (s *series) findMain(g *raftdiag.Group, isEligible func(*raftdiag.Episode) 
 }
 
 // listSeries returns the series of a group with messages in the order of time, or nil if an episode has neither times nor a period.
-// Without times, each period is one series. An episode without a beginning belongs to none. A test has none, since it is about whatever explains its failure.
+// Without times, each period is one series. An episode without a beginning belongs to none. A test has none, since it is about
+// whatever explains its failure.
 func listSeries(g *raftdiag.Group) (list []*series) {
 	if len(g.Ledgers.Pairs) == 0 || g.IsOfTest() {
 		return nil

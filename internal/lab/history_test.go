@@ -258,7 +258,7 @@ func TestHistories(t *testing.T) {
 
 // The same law on runs that need a rare condition of the checks.
 func TestShortHistories(t *testing.T) {
-	runHistory(t, "paper", 1, killedLeader)                                                // the clocks differ by more than an election timeout
+	runHistory(t, "paper", 1, killedLeader)                                                // clocks differ by more than an election timeout
 	runHistory(t, "paper", 5, pausedLeader)                                                // between a proposal and its appends
 	runHistory(t, "paper", 12, paperFaults...)                                             // only a leader shows its commit index
 	runHistory(t, "etcd", 14, commonFaults...)                                             // a deposed leader resumes with queued responses

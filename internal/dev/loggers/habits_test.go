@@ -245,7 +245,8 @@ func printRemarks(s statement) []string {
 	switch {
 	case s.isAppend() && s.isSent():
 		lines = append(lines, head+"heartbeat timeout, sending append entries to all",
-			fmt.Sprintf("%ssending heartbeat to %s {term: %s, prevLogIndex: %s, pending: [1]}", head, s.peer(), s.get("term"), s.get("prevLogIndex")))
+			fmt.Sprintf("%ssending heartbeat to %s {term: %s, prevLogIndex: %s, pending: [1]}", head, s.peer(), s.get("term"),
+				s.get("prevLogIndex")))
 	case s.isAppend() && s.get("prevLogIndex") == "0":
 		lines = append(lines, head+"consistency check failed for no entry so far")
 	case s.get("success") != "" && !s.isSent():

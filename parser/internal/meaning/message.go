@@ -92,7 +92,8 @@ func (s *shape) messageType() raftdiag.MessageType {
 		return response
 	case s.hasRequestFields() && !s.isDecision():
 		return s.Type
-	case s.hasOutcome() && (!s.IsNamedRequest || s.typeSlot == 0 && !s.example.HasFields), isInReply, s.Says(v.Decides) && s.Way != v.Sends && !s.hasOutcome(), isVoteItself:
+	case s.hasOutcome() && (!s.IsNamedRequest || s.typeSlot == 0 && !s.example.HasFields), isInReply,
+		s.Says(v.Decides) && s.Way != v.Sends && !s.hasOutcome(), isVoteItself:
 		return response
 	}
 	return s.Type

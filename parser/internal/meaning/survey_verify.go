@@ -288,7 +288,8 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 func (st *statement) namesUnreadMessage() bool {
 	isOfAppend := st.Naming > 0 && !st.IsLoose && requester(st.Type) == v.Leader
 	hasField := st.hasOutcome() || st.has(v.Entries, v.PrevIndex)
-	return isOfAppend && hasField && len(st.plans) == 0 && !st.lesson.isIgnored && !st.IsRepeat && st.mapped == nil && len(st.lines) >= fewLines
+	isUnread := len(st.plans) == 0 && !st.lesson.isIgnored && !st.IsRepeat && st.mapped == nil
+	return isOfAppend && hasField && isUnread && len(st.lines) >= fewLines
 }
 
 // mayBeMessage reports whether a statement has no meaning and no word of Raft, and yet another node beside several values.

@@ -113,8 +113,8 @@ var table = struct {
 		Queues:     "ready queue queued queueing queuing enqueue enqueued outbox",
 		Retries:    "retry retrying retried resend resent resending retransmit retransmitting",
 		Request:    "request req args requesting requests requested ask asks asking",
-		Response: `response responses resp res rsp reply replies result ack acked acknowledge acknowledged acknowledgement answer answers answering replying replied
-			respond responds responding responded`,
+		Response: `response responses resp res rsp reply replies result ack acked acknowledge acknowledged acknowledgement answer answers
+			answering replying replied respond responds responding responded`,
 		Accepts: `grant grants granted granting accept accepts accepted accepting success succeeds succeeded successful successfully ok
 			approve approved`,
 		Rejects: `reject rejects rejected rejecting rejection deny denies denied denying refuse refuses refused refusing decline declines
