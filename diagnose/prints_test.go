@@ -95,7 +95,10 @@ func TestPrintsWithoutTimestamps(t *testing.T) {
 			says: []string{"DOWN", "entry 6 is stuck"}},
 		"a few times are not the extent of the log": {says: []string{"OK"}, lack: []string{"lines cover"},
 			log: rewrite(newPaperLog(), timeOfLine+`(.*(AppendEntries|committed|proposed))`, "$1")},
-		"a counter is no clock": {log: withCounter(newPaperLog()), says: []string{"OK", "a counter and no clock"}},
+		"commits measure an absence under load": {log: untimed(newPaperLog().cutOff()),
+			says: []string{"IMPAIRED Node 3 has not responded to 60", "3 unreachable"}},
+		"a few commits are no absence": {log: untimed(newPaperLog().writeWith(2)), says: []string{"OK"}},
+		"a counter is no clock":        {log: withCounter(newPaperLog()), says: []string{"OK", "a counter and no clock"}},
 
 		"the others commit without a candidate": {log: untimed(newPaperLog().campaign(3).writeWith(2)),
 			says: []string{"IMPAIRED Node 3 was isolated"}},

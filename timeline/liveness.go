@@ -50,7 +50,8 @@ func (a *Absence) End() int {
 func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 	l := ten.Lane
 	need := timeoutFactor * p.Rounds
-	if countBetween(l.rounds[beatRound], ten.Begin, ten.End) < need {
+	isUntimed := l.StampNear(ten.Begin) == raftdiag.NoStamp
+	if countBetween(l.rounds[beatRound], ten.Begin, ten.End) < need && !isUntimed {
 		return nil
 	}
 
@@ -94,7 +95,31 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 		}
 		k = lastIndexBefore(beats, a.End()) + 1 - need/2
 	}
+
+	if isUntimed && (len(out) == 0 || out[len(out)-1].Back.OK()) {
+		if a, ok := ten.findAbsenceUnderLoad(n, requests, heard, need); ok {
+			out = append(out, a)
+		}
+	}
 	return out
+}
+
+// findAbsenceUnderLoad returns the absence with which a tenure ends if appends have replaced its heartbeats, and no timestamp shows
+// how many rounds they cover. The commits that the other voters achieve meanwhile measure it instead.
+func (ten *Tenure) findAbsenceUnderLoad(n raftdiag.NodeID, requests, heard [][]int32, rounds int) (Absence, bool) {
+	const commitsPerRound = 3 // a commit takes one round trip, which is shorter than a heartbeat interval
+
+	l := ten.Lane
+	from, back := neighbours(heard, ten.End, l.lo-1, l.hi)
+	a := Absence{Tenure: ten, Node: n, IsFirst: from < l.lo}
+	from = max(from, ten.Begin-1)
+	for _, positions := range requests {
+		a.Requests += len(positionsIn(positions, from, ten.End))
+	}
+
+	_, first := neighbours(requests, from, 0, l.hi)
+	a.First = Proof{l, first}
+	return a, back == l.hi && min(a.Requests, len(stepsBetween(l.commits, first, ten.End))) >= commitsPerRound*rounds
 }
 
 // neighbours returns the nearest positions in the sorted lists at or before i and after i, bounded by lo and hi.

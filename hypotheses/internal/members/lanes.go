@@ -135,7 +135,8 @@ const outlivedFactor = 6
 func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) bool {
 	return slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
 		if l != own && own.End().Time() == raftdiag.NoStamp {
-			return l.Passed(p, outlivedFactor, l.PlaceAfterLine(own.End().Position()), l.End().I)
+			after := l.PlaceAfterLine(own.End().Position())
+			return l.Passed(p, outlivedFactor, after, l.End().I) || missesSince(t, l, own.Node, after, p)
 		}
 
 		at, ok := l.PlaceAt(own.End().Time())
@@ -149,6 +150,16 @@ func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) b
 		// Its clock may only be ahead, which the messages between the two show.
 		return goesOnLong(l, at, p) && goesOnLong(l, t.CutAt(own.End(), 0)[l.Node], p)
 	})
+}
+
+// missesSince reports whether l is the newest leader, and ends with an absence of n that begins at or after a position.
+func missesSince(t *timeline.Timeline, l *timeline.Lane, n raftdiag.NodeID, at int, p timeline.Patience) bool {
+	tenures := t.Tenures()
+	if len(tenures) == 0 || tenures[len(tenures)-1].Lane != l {
+		return false
+	}
+	isOpen := func(a timeline.Absence) bool { return !a.Back.OK() && a.First.I >= at }
+	return slices.ContainsFunc(tenures[len(tenures)-1].Absences(n, p), isOpen)
 }
 
 // goesOnLong reports whether a lane continues for more than an election timeout after a position.
