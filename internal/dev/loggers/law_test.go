@@ -31,6 +31,8 @@ var (
 // rareSeeds are always run. Each needs a condition that the first seeds do not.
 var rareSeeds = []uint64{
 	45,  // the first of several stuck leaders has no log
+	50,  // a merged log in which a clock's jump leaves the messages of one node on their own
+	105, // receipts name only their recipient, by a second name
 	114, // a new leader shows its commits only by what it applies
 	116, // the appends that show a repeated entry are unread
 	138, // a past stall, and voters that stop later

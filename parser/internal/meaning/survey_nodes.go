@@ -131,13 +131,13 @@ func (s *survey) ignoreStrayWriters() {
 		group string
 	}
 
-	own := map[place]raftdiag.NodeID{} // 0 if there are several
+	own := map[place]raftdiag.NodeID{}
 	for _, l := range filter(s.lines, func(l *line) bool { return l.isExchanged() && l.e.Node != 0 }) {
-		at, node := place{l.voice, l.e.Group}, l.e.Node
-		if was, ok := own[at]; ok && was != node {
-			node = 0
+		at := place{l.voice, l.e.Group}
+		if cmp.Or(own[at], l.e.Node) != l.e.Node {
+			return // a merged log, in which any part may have the messages of only one node by chance
 		}
-		own[at] = node
+		own[at] = l.e.Node
 	}
 
 	for _, st := range s.statements {
@@ -271,10 +271,11 @@ func (s *survey) joinOwnEnds() {
 	ends := map[raftdiag.NodeID]raftdiag.NodeID{}
 	isHost := map[raftdiag.NodeID]bool{} // the name is that of a host that runs several nodes
 	lead := 0                            // of the lines in which the two differ
+	areLoneEndsOwn := s.areLoneEndsOwn()
 	for _, l := range s.lines {
 		e, own := &l.e, l.ownEnd()
 		switch {
-		case e.Node == 0 || !l.isExchanged() || !l.hasBothEnds():
+		case e.Node == 0 || !l.isExchanged() || !l.hasBothEnds() && (own == 0 || !areLoneEndsOwn):
 		case e.Node == own:
 			lead--
 		case own == 0 && e.Kind == raftdiag.NoKind, own != 0 && e.Node != l.peer:
@@ -311,6 +312,23 @@ func (s *survey) joinOwnEnds() {
 			vo.node, vo.isAnonymous, s.isStale = nodes[0], false, true
 		}
 	}
+}
+
+// areLoneEndsOwn reports whether the messages that have only their writer's end, such as receipts with a recipient, give each writer
+// one name of its own. That takes three writers, since two may name each other.
+func (s *survey) areLoneEndsOwn() bool {
+	endOf, writerOf := map[raftdiag.NodeID]raftdiag.NodeID{}, map[raftdiag.NodeID]raftdiag.NodeID{}
+	for _, l := range s.lines {
+		writer, end := l.e.Node, l.ownEnd()
+		if writer == 0 || end == 0 || end == writer || l.hasBothEnds() {
+			continue
+		}
+		if cmp.Or(endOf[writer], end) != end || cmp.Or(writerOf[end], writer) != writer {
+			return false
+		}
+		endOf[writer], writerOf[end] = end, writer
+	}
+	return len(endOf) > 2
 }
 
 // ownEnd returns the end of a message at which its line is written, or 0.
