@@ -116,7 +116,7 @@ type party struct {
 func (s *sweep) run() bool {
 	for _, l := range s.t.Lanes {
 		if s.beat == 0 && len(l.rounds[beatRound]) > timeoutFactor*s.patience.Rounds {
-			s.beat = l.heartbeatInterval()
+			s.beat = l.sentBeatInterval()
 			s.isUntimed = l.StampNear(int(l.rounds[beatRound][0])) == raftdiag.NoStamp
 		}
 	}

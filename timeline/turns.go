@@ -101,6 +101,26 @@ func (l *Lane) heartbeatInterval() time.Duration {
 	return gaps[len(gaps)/2]
 }
 
+// sentBeatInterval is heartbeatInterval for a leader, corrected for timestamps in whole seconds, which several rounds share.
+func (l *Lane) sentBeatInterval() time.Duration {
+	beat := l.heartbeatInterval()
+	if beat != time.Second {
+		return beat
+	}
+
+	var perStamp []int
+	var last int64
+	for _, i := range l.rounds[beatRound] {
+		if now := l.rec(int(i)).time; now != last || perStamp == nil {
+			perStamp, last = append(perStamp, 0), now
+		}
+		perStamp[len(perStamp)-1]++
+	}
+
+	slices.Sort(perStamp)
+	return beat / time.Duration(perStamp[len(perStamp)/2])
+}
+
 // Grain estimates the timestamp resolution around position i as the smallest step between consecutive timestamps.
 func (l *Lane) Grain(i int) time.Duration {
 	var last int64

@@ -89,7 +89,8 @@ func drawPhases(rng *rand.Rand, kinds []*faultKind, longestElection time.Duratio
 		at := phases[len(phases)-1].end
 		phases = append(phases, phase{fault: kinds[k], start: at, end: at + length}, phase{start: at + length, end: at + 2*length})
 		if i == idle {
-			phases = append(phases, phase{start: at + 2*length, end: at + 3*length, isIdle: true}, phase{start: at + 3*length, end: at + 4*length})
+			phases = append(phases, phase{start: at + 2*length, end: at + 3*length, isIdle: true},
+				phase{start: at + 3*length, end: at + 4*length})
 		}
 	}
 	return phases
@@ -263,7 +264,8 @@ func TestShortHistories(t *testing.T) {
 	runHistory(t, "paper", 12, paperFaults...)                                             // only a leader shows its commit index
 	runHistory(t, "etcd", 14, commonFaults...)                                             // a deposed leader resumes with queued responses
 	runHistory(t, "etcd", 20, killedMajority, lostResponses, pausedFollower, cleanRestart) // no timestamps
-	runHistory(t, "paper", 17, frozenCommit, starvedNode)                                  // the leader changes repeatedly in a later period
+	runHistory(t, "paper", 17, frozenCommit, starvedNode)                                  // many leaders in a later period
+	runHistory(t, "etcd", 28, commonFaults...)                                             // timestamps in whole seconds
 }
 
 func runHistory(t *testing.T, raft string, seed uint64, kinds ...*faultKind) {
