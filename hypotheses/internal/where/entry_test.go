@@ -20,7 +20,7 @@ type staged struct {
 
 	Rounds                                int // of the patience
 	HasCommitted, HidesTerm, HidesMatchAt bool
-	IsOwnRaft                             bool
+	IsOwnRaft, MissesSends, IsAnnounced   bool
 
 	Entry where.Entry // for the cases without a script
 }
@@ -30,6 +30,10 @@ func (s *staged) follow(t *testing.T) *where.Entry {
 	if s.With != "" {
 		script = strings.Replace(script, "repeat 20", "repeat 20\n1 "+strings.ReplaceAll(s.With, ";", "\n1 "), 1)
 	}
+	if s.IsAnnounced {
+		script += "\n2 received type=MsgHeartbeat from=1 to=2 term=2 commit=4"
+	}
+
 	lines := corpus.RunScript(t, script)
 	tl := lines.Build(hypotheses.Judge(lines, hypotheses.Options{}).Groups[0].Group)[0]
 	stall, _ := tl.Tenures()[0].Waiting()
@@ -38,6 +42,9 @@ func (s *staged) follow(t *testing.T) *where.Entry {
 	e.Patience.Rounds = cmp.Or(s.Rounds, e.Patience.Rounds)
 	e.AssumesCounting = !s.IsOwnRaft
 	e.Stall.Open = !s.HasCommitted
+	if s.MissesSends {
+		e.Patience.Untrusted = 1 // the first stage
+	}
 	if s.HidesTerm {
 		e.OwnAt = 0
 	}

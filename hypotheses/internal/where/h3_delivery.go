@@ -32,8 +32,13 @@ func (p *Path) countAllReceipts() fact {
 	if all == 0 {
 		return fact{}
 	}
-	if responses.Delivered == 0 { // beside a tick, they are not logged
+
+	// Beside a tick, a count of 0 means that those receipts are not logged.
+	if responses.Delivered == 0 {
 		return say("%s %s received", phrase.Count(appends.Delivered), name).counting(all)
+	}
+	if appends.Delivered == 0 {
+		return say("%s %s received", phrase.Count(responses.Delivered), p.Responses).counting(all)
 	}
 	return say("%s %s and %s %s received", phrase.Count(appends.Delivered), name, phrase.Count(responses.Delivered), p.Responses).counting(all)
 }

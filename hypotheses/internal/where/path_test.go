@@ -145,3 +145,15 @@ func TestEarlyEndNamesNoOtherHypothesis(t *testing.T) {
 		}
 	}
 }
+
+// If words alone decide the reading, a step without counts may be in lines that were not recognised.
+func TestUnrecognisedStep(t *testing.T) {
+	script := without(stage("voters=1,2,3", "unheard", "unheard"), `^. sent.*`)
+	r := hypotheses.Judge(corpus.RunScript(t, script), hypotheses.Options{})
+	r.Inputs = []raftdiag.Input{{Events: 1, IsHeuristic: true}}
+	hypotheses.Decide(r)
+
+	if got := r.Answer.Hypotheses[1].Counts; got != "not recognised" {
+		t.Errorf("H2 says %q", got)
+	}
+}
