@@ -512,7 +512,8 @@ func (w *walker) noteResend(i int, r *record, c *channelScan) {
 
 	// Without a clock, appends that grow from the same index are the only measure. A burst of proposals has a few of them too.
 	const grownPerRound = 4
-	if c.grown++; !c.known || c.newest.index != now.index || c.newest.entries >= now.entries || r.time != 0 {
+	c.grown++
+	if !c.known || c.newest.index != now.index || c.newest.entries >= now.entries || r.time != 0 {
 		c.grown = 0
 	} else if c.grown%grownPerRound == 0 {
 		w.noteRound(resentRound, i)
