@@ -74,6 +74,8 @@ func callSchema() object {
 		{"commands", "array of indexes, in followed: committed entries with data"},
 		{"sites", "array of SITE, in followed: the statements that they have reached so far, in the order of their first visit"},
 		{"errors", "array of {site, content}, in followed and apply_error: errors of the program, with at most 200 bytes of their text"},
+		{"unidentified", "integer, in followed without headers, commands or errors: how many messages this process has taken from " +
+			"a channel or a slice without reading them, so far. The site is that of a recent one"},
 		{"inbound", "boolean, in followed: the messages come from another process"},
 		{"shared", "boolean, in followed: the commands may have been those of another node of the process"},
 		{"stepped", "string, in followed: the type of delivered messages that have reached the sites, which are then in no order"},

@@ -13,6 +13,7 @@ import (
 type recordText struct {
 	of, unread, stepped, inbound, shared string
 	sites, errors, headers, commands     string
+	unidentified                         string
 }
 
 func (d *decoder) noteRecordField(key string) {
@@ -28,6 +29,8 @@ func (d *decoder) noteRecordField(key string) {
 		t.inbound = d.skipValue()
 	case "shared":
 		t.shared = d.skipValue()
+	case "unidentified":
+		t.unidentified = d.skipValue()
 	case "sites":
 		t.sites = d.skipValue()
 	case "errors":
@@ -43,11 +46,12 @@ func (d *decoder) noteRecordField(key string) {
 func (d *decoder) decodeRecord(op Op) *Record {
 	t := &d.recordText
 	r := &Record{
-		instance:  gjson.Parse(t.of).Uint(),
-		Unread:    strings.Fields(gjson.Parse(t.unread).Str),
-		Stepped:   gjson.Parse(t.stepped).Str,
-		IsInbound: gjson.Parse(t.inbound).Bool(),
-		IsShared:  gjson.Parse(t.shared).Bool(),
+		instance:     gjson.Parse(t.of).Uint(),
+		Unread:       strings.Fields(gjson.Parse(t.unread).Str),
+		Stepped:      gjson.Parse(t.stepped).Str,
+		IsInbound:    gjson.Parse(t.inbound).Bool(),
+		IsShared:     gjson.Parse(t.shared).Bool(),
+		Unidentified: gjson.Parse(t.unidentified).Uint(),
 	}
 
 	for _, e := range gjson.Parse(t.errors).Array() {

@@ -30,6 +30,7 @@ var wellFormed = []string{
 		`"role":"Leader","size":4,"anonymous":true,"teardown":true}`,
 	`{"of":1,"op":"followed","sites":["forward 1 2 f a.go:3","exit 1 0 f a.go:4"],"errors":[{"site":"error 1 0 f a.go:5","content":"EOF"}],` +
 		`"headers":[["MsgApp",1,2,3,4,5,6,true,7,8,9]],"commands":[1,2],"stepped":"MsgApp","inbound":true,"shared":true}`,
+	`{"of":1,"op":"followed","unidentified":3,"sites":["take 1 0 f a.go:4"]}`,
 	`{"of":1,"op":"probed","unread":"Snapshot ReadStates"}`,
 	`{"of":1,"op":"apply_error","commands":[4],"errors":[{"content":"no such key"}]}`,
 	`{"of":1,"op":"followed","sites":["malformed"]}`, // it is dropped, and is no gap
@@ -229,6 +230,7 @@ func (c *comparison) decodeSlowly(text string) *Call {
 
 func (c *comparison) decodeRecordSlowly(op Op, v map[string]gjson.Result) *Record {
 	r := &Record{instance: v["of"].Uint(), Stepped: v["stepped"].Str, IsInbound: v["inbound"].Bool(), IsShared: v["shared"].Bool()}
+	r.Unidentified = v["unidentified"].Uint()
 	r.Unread = append(r.Unread, strings.Fields(v["unread"].Str)...)
 
 	var sites []string

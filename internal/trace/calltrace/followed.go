@@ -143,6 +143,9 @@ type Record struct {
 	IsInbound bool   // the messages come from another process
 	IsShared  bool   // the commands may have been those of another node of the process
 
+	// Unidentified counts the messages of the process that were never identified, up to this record of one. Older traces have 0.
+	Unidentified uint64
+
 	instance uint64 // Of, as its process numbers it
 }
 

@@ -317,7 +317,7 @@ func (p *packer) details(d *Details) {
 }
 
 func (p *packer) record(r *Record) {
-	p.put(r.instance, bitIf(r.IsInbound, 1), bitIf(r.IsShared, 1))
+	p.put(r.instance, bitIf(r.IsInbound, 1), bitIf(r.IsShared, 1), r.Unidentified)
 	p.word(r.Stepped)
 	packNumbers(p, r.Commands)
 

@@ -257,7 +257,7 @@ func (u *unpacker) details(d *Details) {
 }
 
 func (u *unpacker) record() *Record {
-	r := &Record{instance: u.number(), IsInbound: u.flag(), IsShared: u.flag(), Stepped: u.word()}
+	r := &Record{instance: u.number(), IsInbound: u.flag(), IsShared: u.flag(), Unidentified: u.number(), Stepped: u.word()}
 	r.Commands = unpackNumbers[raftdiag.Index](u)
 
 	r.Unread = makeList[string](u)

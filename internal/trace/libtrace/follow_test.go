@@ -51,6 +51,7 @@ func TestEtcdFollow(t *testing.T) {
 		"full":          {"message-lost", "no-response", "before it is sent", 1},
 		"loop-bound":    {"message-lost", "no-response", "never reached", 0},
 		"crowded":       {"message-lost", "no-response", "never reached", 0},
+		"in-hand":       {"message-lost", "no-response", "never reached", 0},
 		"closed":        {"message-lost", "no-delivery", "closed network connection", 0},
 		"truncated":     {"message-lost", "no-delivery", "unexpected EOF", 1},
 		"receiver":      {"message-lost", "no-delivery", "on its way to Step()", 0},

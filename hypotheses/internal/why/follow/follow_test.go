@@ -170,6 +170,31 @@ func TestEnds(t *testing.T) {
 	}
 }
 
+func TestUnidentified(t *testing.T) {
+	const waiting = 10
+	for name, c := range map[string]struct {
+		node    int
+		fields  string
+		isExact bool
+	}{
+		"one is about to be read":     {1, `,"unidentified":1`, true},
+		"half may have been dropped":  {1, `,"unidentified":5`, false},
+		"an older trace has no count": {1, "", false},
+		"they are in another process": {2, `,"unidentified":10`, true},
+	} {
+		s := newScript("etcd-raft", false)
+		for range waiting {
+			s.lose("bind10 queue11")
+		}
+		s.tick(6, 1, 2)
+		s.record(c.node, "followed", c.fields+sites("take20"))
+
+		if losses := s.find(t, raftdiag.TestFailed).Losses; len(losses) != 1 || losses[0].IsExact != c.isExact {
+			t.Errorf("%s: got %+v, want one loss with IsExact %t", name, losses, c.isExact)
+		}
+	}
+}
+
 func TestHarmlessLosses(t *testing.T) {
 	for name, goOn := range map[string]func(*script){
 		"it is still under way":  func(s *script) { s.tick(2, 1, 2) },

@@ -127,11 +127,6 @@ func (r *Result) findEnds() map[Link][]lost {
 		e := newPath(outbound, inbound).findEnd(func(s *site) bool { return r.delivered[s] })
 		e.isSent = e.isSent || r.isOfRecipient(e.site)
 
-		// The program may have taken it, and dropped it unread.
-		if (e.fate == queued || e.fate == passedBy) && r.lastUnknown > p.first.Time {
-			e.fate = lastSeen
-		}
-
 		link := (Link{p.From, p.To})
 		if e.site != nil && r.isInFiles(p, e) {
 			byLink[link] = append(byLink[link], lost{p, e, cmp.Or(inbound, outbound)})
@@ -139,12 +134,35 @@ func (r *Result) findEnds() map[Link][]lost {
 	}
 
 	for _, all := range byLink {
+		r.doubtWaiting(all)
 		slices.SortFunc(all, func(a, b lost) int {
 			return cmp.Or(cmp.Compare(a.first.Time, b.first.Time), cmp.Compare(a.first.Pos.Line, b.first.Pos.Line), cmp.Compare(a.Type, b.Type),
 				cmp.Compare(a.Index, b.Index), cmp.Compare(a.Commit, b.Commit), cmp.Compare(a.Entries, b.Entries), cmp.Compare(a.Data, b.Data))
 		})
 	}
 	return byLink
+}
+
+// doubtWaiting weakens the end of the messages on a link that seem to wait in a channel or a slice, if the program may have taken
+// them and dropped them unread.
+func (r *Result) doubtWaiting(onLink []lost) {
+	counts := map[*site]int{}
+	for _, m := range onLink {
+		counts[m.site] += m.count
+	}
+
+	for i, m := range onLink {
+		unknown := r.lastUnknown[m.record.Of]
+		if m.fate != queued && m.fate != passedBy || unknown == nil || unknown.Time <= m.first.Time {
+			continue
+		}
+
+		// Whenever a trace ends, a goroutine may have taken some message that it is about to read. So few cannot be those that wait.
+		// Half is enough for doubt, because a reader that drops all messages may lag behind.
+		if unknown.Unidentified == 0 || 2*unknown.Unidentified >= uint64(counts[m.site]) {
+			onLink[i].fate = lastSeen
+		}
+	}
 }
 
 // isInFiles reports whether the traces show that a message ends at e. After the end of the recipient's file, they do so only for an

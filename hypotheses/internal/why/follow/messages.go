@@ -64,13 +64,14 @@ type messageState struct {
 	progress     map[nodeID]progress
 	delivered    map[*site]bool // a delivered message has reached it
 	sends        knownSends
-	lastUnknown  raftdiag.Stamp // when the probes last reported a message that they could not identify
-	undecoded    []*record      // the last errors before a message was decoded
+	lastUnknown  map[*calltrace.Instance]*record // the last report of messages that the probes could not identify
+	undecoded    []*record                       // the last errors before a message was decoded
 }
 
 func newMessageState() messageState {
 	return messageState{pending: map[calltrace.Header]*pending{}, lastStep: map[route]*moment{}, changed: map[route]*call{},
-		lastCrossing: map[Link]crossing{}, progress: map[nodeID]progress{}, delivered: map[*site]bool{}, sends: newKnownSends()}
+		lastCrossing: map[Link]crossing{}, progress: map[nodeID]progress{}, delivered: map[*site]bool{}, sends: newKnownSends(),
+		lastUnknown: map[*calltrace.Instance]*record{}}
 }
 
 // forgetMessagesOf is called when a node starts. Messages for a node that is down are lost as they should be.
@@ -146,7 +147,7 @@ func (r *Result) addMessagePaths(rec *record) {
 	}
 
 	if rec.Stepped == "" && len(rec.Headers) == 0 {
-		r.lastUnknown = rec.Time
+		r.lastUnknown[rec.Of] = rec
 		return
 	}
 

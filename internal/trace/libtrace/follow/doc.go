@@ -36,7 +36,8 @@
 // is hashed only after decoding.
 //
 // Elsewhere the runtime has only an address, and keeps that memory from being collected for half a second. A message that moves
-// to new memory and is dropped there unread ends at the line where it was last seen.
+// to new memory and is dropped there unread ends at the line where it was last seen. The runtime counts such messages: one that a
+// goroutine is about to read when the trace ends does not put the end of many others in doubt.
 //
 // A message cannot be followed once it is encoded or passed to a dependency. Encoders and loggers are recognised by name.
 //

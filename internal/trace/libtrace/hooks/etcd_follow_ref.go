@@ -7,10 +7,11 @@ package hooks
 
 // A raftdiagRef is what is known of the memory behind a pointer or a slice.
 type raftdiagRef struct {
-	view      raftdiagView // without an address if the program has not even read that
-	number    uint64
-	usedIn    uint64 // by raftdiagRound
-	awaitedIn uint64 // likewise; 0 unless it is counted in raftdiagAwaited
+	view         raftdiagView // without an address if the program has not even read that
+	number       uint64
+	usedIn       uint64 // by raftdiagRound
+	awaitedIn    uint64 // likewise; 0 unless it is counted in raftdiagAwaited
+	awaitedCount int    // what it adds to that count
 
 	held    *raftdiagHeld
 	isKnown bool          // held is complete
@@ -33,12 +34,20 @@ var (
 	raftdiagTrails     raftdiagPath // the root of their tree
 	raftdiagTrailCount int
 
-	// raftdiagAwaited counts the unknown messages that came from a channel or a slice, in this round and the one before.
-	raftdiagAwaited [2]struct {
-		count int
-		site  string // of the last
-	}
+	// raftdiagAwaited has the unknown messages that came from a channel or a slice, in this round and the one before.
+	raftdiagAwaited [2]raftdiagUnknown
+	// raftdiagGivenUp counts those of all earlier rounds.
+	raftdiagGivenUp int
 )
+
+// A raftdiagUnknown counts messages that no probe has identified.
+type raftdiagUnknown struct {
+	count int
+	site  string // of the last; empty if there is none
+}
+
+// raftdiagUnreadLength stands for the length of a slice whose header the program has not read. It must exceed any likely one.
+const raftdiagUnreadLength = raftdiagMostPending
 
 //go:norace
 func (v raftdiagView) set() *raftdiagRefSet {
@@ -143,9 +152,23 @@ func (r *raftdiagRef) learn(item *raftdiagItem) {
 func (r *raftdiagRef) await(site string) {
 	if r.awaitedIn == 0 {
 		r.awaitedIn = raftdiagRound
-		raftdiagAwaited[raftdiagRound%2].count++
+		r.awaitedCount = r.view.mostMessages()
+		raftdiagAwaited[raftdiagRound%2].count += r.awaitedCount
 		raftdiagAwaited[raftdiagRound%2].site = site
 	}
+}
+
+// mostMessages returns how many messages an unknown reference may stand for.
+//
+//go:norace
+func (v raftdiagView) mostMessages() int {
+	switch {
+	case !v.isSlice:
+		return 1
+	case v.address == nil:
+		return raftdiagUnreadLength
+	}
+	return v.length
 }
 
 // arrive undoes await.
@@ -153,16 +176,16 @@ func (r *raftdiagRef) await(site string) {
 //go:norace
 func (r *raftdiagRef) arrive() {
 	if r.awaitedIn != 0 && r.awaitedIn+1 >= raftdiagRound {
-		raftdiagAwaited[r.awaitedIn%2].count--
+		raftdiagAwaited[r.awaitedIn%2].count -= r.awaitedCount
 	}
 	r.awaitedIn = 0
 }
 
-// raftdiagEndRound releases the memory that no probe has met for a whole round. It returns a site at which a message has stayed
-// unknown for as long, or "".
+// raftdiagEndRound releases the memory that no probe has met for a whole round. If a message has stayed unknown for as long,
+// it returns its site, and the count of all such messages so far.
 //
 //go:norace
-func raftdiagEndRound() (site string) {
+func raftdiagEndRound() (unknown raftdiagUnknown) {
 	for i := range raftdiagRefs {
 		raftdiagRefs[i].release()
 	}
@@ -170,10 +193,11 @@ func raftdiagEndRound() (site string) {
 	raftdiagRound++
 	old := &raftdiagAwaited[raftdiagRound%2]
 	if old.count > 0 {
-		site = old.site
+		raftdiagGivenUp += old.count
+		unknown = raftdiagUnknown{raftdiagGivenUp, old.site}
 	}
 	old.count = 0
-	return site
+	return unknown
 }
 
 // release drops the references that were not used in this round, and closes the gaps, at which keep would stop.
@@ -191,14 +215,16 @@ func (set *raftdiagRefSet) release() {
 	}
 }
 
-// raftdiagAwaitedSite returns a site at which a message is unknown so far, or "".
+// raftdiagUnknownSoFar is like the result of raftdiagEndRound, but includes the messages that a goroutine may be about to read.
 //
 //go:norace
-func raftdiagAwaitedSite() string {
+func raftdiagUnknownSoFar() raftdiagUnknown {
+	unknown := raftdiagUnknown{count: raftdiagGivenUp}
 	for i := range raftdiagAwaited {
 		if raftdiagAwaited[i].count > 0 {
-			return raftdiagAwaited[i].site
+			unknown.count += raftdiagAwaited[i].count
+			unknown.site = raftdiagAwaited[i].site
 		}
 	}
-	return ""
+	return unknown
 }

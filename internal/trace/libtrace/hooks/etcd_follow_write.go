@@ -55,9 +55,9 @@ func raftdiagFlush(isFinal bool) {
 	raftdiagLock()
 	defer raftdiagUnlock()
 
-	unknownAt := raftdiagAwaitedSite()
+	unknown := raftdiagUnknownSoFar()
 	if !isFinal {
-		unknownAt = raftdiagEndRound()
+		unknown = raftdiagEndRound()
 	}
 
 	for link := &raftdiagFollowers; *link != nil; {
@@ -72,18 +72,19 @@ func raftdiagFlush(isFinal bool) {
 		// The times of the other clock would not fit the trace.
 		if f.node.file.isSimulated == isSimulated {
 			f.flush(isFinal)
-			f.writeUnknown(unknownAt)
+			f.writeUnknown(unknown)
 		}
 	}
 }
 
-// writeUnknown says that a message has reached a site, which may be empty, without being identified. Any message that seems to wait
-// in a channel or a slice may be that one.
+// writeUnknown says that messages were never identified, if there are any. As many of those that seem to wait in a channel or
+// a slice may have left it.
 //
 //go:norace
-func (f *raftdiagFollower) writeUnknown(site string) {
-	if site != "" && !f.node.isStopped {
-		f.node.file.writeCall(0, f.node.openRecord("followed").key("sites").raw("[").quoted(site).raw("]"))
+func (f *raftdiagFollower) writeUnknown(unknown raftdiagUnknown) {
+	if unknown.site != "" && !f.node.isStopped {
+		b := f.node.openRecord("followed").num("unidentified", uint64(unknown.count))
+		f.node.file.writeCall(0, b.key("sites").raw("[").quoted(unknown.site).raw("]"))
 	}
 }
 

@@ -62,6 +62,9 @@ func TestCluster(t *testing.T) {
 	for i := 0; i < 200; i++ {
 		tick()
 	}
+	if bug == "in-hand" {
+		hold()
+	}
 	t.Fatal("an assertion fails")
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"io"
 	"net"
+	"runtime"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -28,10 +29,10 @@ func (t *transport) sendAll(ms []pb.Message) {
 	}
 
 	end := len(ms)
-	if (has("loop-bound") || has("crowded")) && end > 0 && ms[end-1].Type == pb.MsgAppResp {
+	if (has("loop-bound") || has("crowded") || has("in-hand")) && end > 0 && ms[end-1].Type == pb.MsgAppResp {
 		end = 0
 	}
-	for _, m := range ms[:end] { // ends: loop-bound crowded
+	for _, m := range ms[:end] { // ends: loop-bound crowded in-hand
 		if m.To == 0 || isStale(m) {
 			continue // ends: predicate direct
 		}
@@ -45,6 +46,14 @@ func (t *transport) sendAll(ms []pb.Message) {
 			t.enqueue(&envelope{message: m})
 		}
 	}
+}
+
+// hold takes some other message from a channel, as a goroutine does that has not read it when the test ends.
+func hold() {
+	other := make(chan *pb.Message, 1)
+	other <- &pb.Message{}
+	m := <-other
+	runtime.KeepAlive(m)
 }
 
 func isStale(m pb.Message) bool {
