@@ -86,7 +86,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 		in.assume(l.HandOverCoverage(request.Type, in.patience).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
 		return cause{causes.DroppedBeforeSend, []raftdiag.NodeID{me},
 			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
-			in.quote(held[0], "created but never sent")}, true
+			in.quote(held[0], heldCaption)}, true
 	}
 
 	other := in.timeline.Lane(n)
@@ -119,7 +119,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 		in.assume(other.HandOverCoverage(response.Type, in.patience).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
 		return cause{causes.AnswerNotSent, []raftdiag.NodeID{n},
 			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
-			in.quote(held[0], "created but never sent")}, true
+			in.quote(held[0], heldCaption)}, true
 	}
 
 	if ready, ok := other.Unlisted(lo, hi, in.patience); ok && !l.Heard(n, response.Type) {

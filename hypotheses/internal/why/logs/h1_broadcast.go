@@ -30,7 +30,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 	case p.Head.OK():
 		return []cause{{causes.DroppedBeforeSend, who,
 			fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
-			c.in.quote(p.Head, "created but never sent")}}
+			c.in.quote(p.Head, heldCaption)}}
 
 	case p.Row.OK():
 		return c.progressCauses(p)

@@ -124,7 +124,7 @@ func (v *silentVoter) loopCauses() []cause {
 			"each Ready of node %s has persisted messages, and none is sent", v.Node)}
 
 	case isReplyCreated && v.entry.countTurnsAfter(reply) == 0:
-		caption := "created but never sent"
+		caption := heldCaption
 		if f.Shows(raftdiag.HandedOver) == 0 {
 			caption = "created; the Raft loop logs nothing after this"
 		}
@@ -136,7 +136,7 @@ func (v *silentVoter) loopCauses() []cause {
 		}
 
 	case isReplyCreated:
-		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(reply, "created but never sent"),
+		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(reply, heldCaption),
 			"node %s creates its response but never hands it to the transport", v.Node)}
 
 	case isUnstable:

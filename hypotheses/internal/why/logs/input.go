@@ -119,6 +119,9 @@ func (in *input) assume(assumption string, p timeline.Proof) {
 	in.assumed[p.Position()] = assumption
 }
 
+// heldCaption is for the line of a message that was not sent. That line may well say "sent".
+const heldCaption = "logged at its creation; it never left the node"
+
 // quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
 func (in *input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
 	if p.OK() && len(args) > 0 {

@@ -205,7 +205,7 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 	lo, hi := f.Bounds()
 	for _, c := range f.Channels(timeline.Out) {
 		if held := f.HeldBack(c, lo, hi, in.patience); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.patience.Rounds {
-			return named(causes.AnswerNotSent, in.quote(held[0], "created but never sent"),
+			return named(causes.AnswerNotSent, in.quote(held[0], heldCaption),
 				"node %s creates responses but never hands them to the transport", n)
 		}
 	}

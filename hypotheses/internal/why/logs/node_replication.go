@@ -202,7 +202,7 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 	var found []cause
 	voters := in.timeline.VotersOf(ten.Lane, ten.End)
 	if len(held) > 0 {
-		found = []cause{{causes.DroppedBeforeSend, []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
+		found = []cause{{causes.DroppedBeforeSend, []raftdiag.NodeID{n}, summary, in.quote(held[0], heldCaption)}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
 		found = []cause{{causes.NotAVoter, []raftdiag.NodeID{n}, summary,
 			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
