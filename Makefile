@@ -6,7 +6,7 @@ CHECKS      ?= 200
 PORT        ?= 8080
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: rust build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants clauses drills soak integration web site site-serve screenshots release ci nightly clean
+.PHONY: rust build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants clauses drills soak integration web site site-serve screenshots release ci nightly busy clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -106,6 +106,9 @@ ci: ## what CI runs on every change
 
 nightly: ## the slower suites, which CI runs once a day
 	.ci/nightly
+
+busy: ## look for flaky tests: repeat those with live programs beside a busy loop on each core; an hour and more; ARGS='3 libtrace'
+	.ci/busy $(ARGS)
 
 clean:
 	rm -rf bin dist
