@@ -105,7 +105,7 @@ func (r *Result) readingNotes() (notes []string) {
 		seen[res.reading] = true
 		notes = append(notes, res.reading.Warnings...)
 		if res.reading.HasCounter(res.order()) && res.reading.UseOf(res.order()).IsOfProgram() {
-			notes = append(notes, "these logs have a counter and no clock; the times and durations in this report assume 0.1 ms for each count")
+			notes = append(notes, "these logs have a counter and no clock; the durations in this report assume 0.1 ms for each count")
 		}
 		if res.reading.IsShifted {
 			notes = append(notes, "the first entry of these logs has index 0; each index in this report is the logged one plus 1")

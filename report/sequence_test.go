@@ -60,3 +60,18 @@ func TestSequenceEscapesNames(t *testing.T) {
 		}
 	}
 }
+
+func TestInheritedWriteNamesBothLeaders(t *testing.T) {
+	for appender, isNamed := range map[string]bool{"1": false, "2": true} {
+		w := &report.WritePath{Index: 7, Outcome: report.WriteStuck, Leader: appender, Appended: &report.Instant{Time: raftdiag.NoStamp},
+			Nodes: []report.WriteNode{{Name: "1", IsLeader: true}, {Name: "2"}}}
+
+		var b strings.Builder
+		if err := report.StuckWrite(&b, w, report.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(b.String(), "those of leader 1") != isNamed {
+			t.Errorf("appended by node %s, and led by node 1:\n%s", appender, &b)
+		}
+	}
+}

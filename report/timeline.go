@@ -295,7 +295,7 @@ func (p *page) writeDateChange(e *raftdiag.Event, day *string) {
 	if e.Time == raftdiag.NoStamp {
 		return
 	}
-	if d := e.Time.Time().Format("2006-01-02"); d != *day {
+	if d := e.Time.Time().Format("2006-01-02"); d != *day && phrase.Counter(e.Time.Time()) == "" {
 		*day = d
 		p.line(styled(faint, "    "+d))
 	}
@@ -303,10 +303,11 @@ func (p *page) writeDateChange(e *raftdiag.Event, day *string) {
 
 // timeOf formats the time of day in a fixed number of columns.
 func (p *page) timeOf(e *raftdiag.Event) string {
+	width := len(formatClock(0, p.resolution))
 	if e == nil || e.Time == raftdiag.NoStamp {
-		return pad("", len(formatClock(0, p.resolution)))
+		return pad("", width)
 	}
-	return formatClock(e.Time, p.resolution)
+	return pad(formatClock(e.Time, p.resolution), width)
 }
 
 // formatWait formats the difference of two timestamps of one log.

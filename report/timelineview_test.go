@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -53,5 +54,20 @@ func TestTimelineSummary(t *testing.T) {
 				t.Errorf("at %d columns, no match for %s in\n%s", c.width, want, b.String())
 			}
 		}
+	}
+}
+
+func TestTimelineShowsCounts(t *testing.T) {
+	at := raftdiag.Stamp(phrase.TimeOfCount(42).UnixNano())
+	view := stuckView("1", "2")
+	view.Parts[0].Write.Appended.Time = at
+	view.Events = []raftdiag.Saying{{Event: &raftdiag.Event{Time: at, Node: 1}, Node: "1", Says: "starts", Times: 1}}
+
+	var b strings.Builder
+	if err := view.WriteSummary(&b, report.Options{Width: 100}); err != nil {
+		t.Fatal(err)
+	}
+	if want := `(?s)in term 2 at count 42\..*\nEvents\n +count 42 {5}\S`; !regexp.MustCompile(want).MatchString(b.String()) {
+		t.Errorf("no match for %s in\n%s", want, &b)
 	}
 }

@@ -128,6 +128,9 @@ func (w *WritePath) describeOrigin() string {
 	if w.Earlier > 0 {
 		text += ", in place of an entry of an earlier term"
 	}
+	if k := slices.IndexFunc(w.Nodes, func(n WriteNode) bool { return n.IsLeader }); k >= 0 && w.Nodes[k].Name != w.Leader {
+		text += ". The steps below are those of leader " + w.Nodes[k].Name
+	}
 	return text + "."
 }
 
@@ -400,6 +403,9 @@ func (t *pathTable) listNotes() (notes []string) {
 
 // formatClock formats a time of day, in UTC, from a log whose timestamps have the given resolution.
 func formatClock(s raftdiag.Stamp, resolution time.Duration) string {
+	if count := phrase.Counter(s.Time()); count != "" {
+		return count
+	}
 	if resolution >= time.Second {
 		return s.Time().Format(time.TimeOnly)
 	}

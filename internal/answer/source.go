@@ -87,7 +87,7 @@ func (s *Source) Moment(t time.Time) string {
 // Clock is Moment without the date, if that is the day on which the logs end.
 func (s *Source) Clock(t time.Time) string {
 	if !s.isDateGuessed && t.UTC().Format(time.DateOnly) == s.to.UTC().Format(time.DateOnly) {
-		return t.UTC().Format(time.TimeOnly) + " UTC"
+		return phrase.Clock(t)
 	}
 	return s.Moment(t)
 }

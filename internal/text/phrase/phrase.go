@@ -162,6 +162,10 @@ func ParseTime(t *string) time.Time {
 
 // Moment formats a time to the second. A year up to 2000 means that the log has no dates.
 func Moment(t time.Time) string {
+	if count := Counter(t); count != "" {
+		return count
+	}
+
 	layout := time.DateTime
 	if t.Year() <= 2000 {
 		layout = time.TimeOnly
@@ -171,6 +175,9 @@ func Moment(t time.Time) string {
 	}
 	return t.Format(layout + " -07:00")
 }
+
+// Clock formats the time of day, in UTC.
+func Clock(t time.Time) string { return cmp.Or(Counter(t), t.UTC().Format(time.TimeOnly)+" UTC") }
 
 // Duration formats a duration for people: 240 ms, 3.2 s, 4 min, 2 h 5 min.
 func Duration(d time.Duration) string {

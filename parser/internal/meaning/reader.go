@@ -3,9 +3,9 @@ package meaning
 import (
 	"bytes"
 	"fmt"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -209,10 +209,9 @@ func (p *Reader) Read(rec *envelope.Record, it *item.Item, order int) bool {
 	return true
 }
 
-// timeOfCounter converts a [record.Record.Counter]. Verdicts depend only on relative durations, and not on the length of a tick.
+// timeOfCounter converts a [record.Record.Counter].
 func timeOfCounter(n uint64) raftdiag.Stamp {
-	const tick = 100 * time.Microsecond
-	return raftdiag.Stamp(time.Date(stamp.UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(n-1) * tick).UnixNano())
+	return raftdiag.Stamp(phrase.TimeOfCount(n - 1).UnixNano())
 }
 
 // build makes the events of a record. it has the time, the writer and the group of its envelopes.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -37,7 +38,7 @@ func keyOfHead(name string) vocabulary.Key {
 func (t *prose) scanCounter(text []byte) []byte {
 	const fewestDigits = 3 // a shorter number may be the writer
 	n, width := ascii.ReadUint(text)
-	if width < fewestDigits || n >= 1<<40 || ascii.At(text, width) != ' ' || !ascii.IsLetter(ascii.At(text, width+1)) {
+	if width < fewestDigits || n >= phrase.MostCounts || ascii.At(text, width) != ' ' || !ascii.IsLetter(ascii.At(text, width+1)) {
 		return text
 	}
 	t.record.Counter = n + 1

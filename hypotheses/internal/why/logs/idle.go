@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -40,7 +41,7 @@ func (in *input) noteIdleness() []raftdiag.Note {
 		return nil
 	}
 
-	summary := "the last commit was at " + at.Time().Format("15:04:05 MST")
+	summary := "the last commit was at " + phrase.Clock(at.Time())
 	if mayHideWrites {
 		summary += "; if later writes hang, log each proposal, because H1 otherwise looks like an idle leader"
 	}
