@@ -38,6 +38,7 @@ function restore(frame, old) {
   frame.contentWindow.scrollTo(...old.scroll);
 }
 
+/** Replaces the report with the newest one, unless the reader has paused or moved while it loaded. Returns whether it did. */
 async function load() {
   const old = shown && place(shown), next = document.createElement("iframe");
   next.className = "next";
@@ -48,6 +49,10 @@ async function load() {
   reports.append(next);
   await loaded;
   await drawn(next);
+  if (old && (paused || place(shown).view !== old.view)) {
+    next.remove();
+    return false;
+  }
   next.dataset.view = next.src.includes("#") ? "moved" : place(next).view;
   if (old) restore(next, place(shown));
   const focused = document.activeElement === shown;
@@ -56,6 +61,7 @@ async function load() {
   shown = next;
   if (focused) next.focus();
   document.title = `${next.contentDocument.getElementById("verdict")?.textContent ?? ""} ${next.contentDocument.getElementById("headline")?.textContent ?? ""}`.trim() || "raftdiag watch";
+  return true;
 }
 
 async function look() {
@@ -65,11 +71,8 @@ async function look() {
     const answer = await fetch("/version", { cache: "no-store" });
     if (!answer.ok) throw new Error(await answer.text());
     const [now, text] = (await answer.text()).split("\n");
-    if (now && now !== version) {
-      await load();
-      version = now;
-    }
-    state.textContent = text;
+    if (now && now !== version && !paused && await load()) version = now;
+    if (!paused) state.textContent = text;
   } catch {
     state.textContent = "raftdiag watch does not answer: it has ended, or cannot be reached. This is its last report.";
   }

@@ -40,7 +40,13 @@ test("the live page follows the logs", { skip, timeout: 120_000 }, async t => {
   page.on("console", m => { if (m.type() === "error") wrong.push(m.text()); });
   page.on("request", r => { if (!r.url().startsWith(address)) wrong.push("request " + r.url()); });
   await page.goto(address);
-  const shown = () => page.locator("iframe:not(.next)").elementHandle({ timeout: 60_000 }), first = await shown(), report = await first.contentFrame();
+  // The report is also replaced as time passes, so the test pauses the page while it uses one.
+  const pause = async () => {
+    await page.waitForSelector("iframe:not(.next)", { timeout: 60_000 });
+    await page.click("#pause");
+    return page.locator("iframe:not(.next)").elementHandle();
+  };
+  const first = await pause(), report = await first.contentFrame();
   await report.click("#in");
   await report.click("#theme");
   await report.evaluate(() => scrollTo(0, 90));
@@ -48,8 +54,21 @@ test("the live page follows the logs", { skip, timeout: 120_000 }, async t => {
   const was = await place(report);
 
   appendFileSync(log, lines.slice(half).join("\n"));
+
+  // A report that is still loading is dropped if the reader pauses.
+  let hold;
+  const request = new Promise(resolve => { hold = resolve; });
+  await page.route("**/report", route => hold(route), { times: 1 });
+  await page.click("#pause");
+  const held = await request;
+  await page.click("#pause");
+  await held.continue();
+  await page.waitForSelector("iframe.next", { state: "detached", timeout: 60_000 });
+  assert.ok(await first.evaluate(frame => frame.isConnected), "the report was replaced during a pause");
+
+  await page.click("#pause");
   await page.waitForFunction(old => !old.isConnected, first, { timeout: 60_000 });
-  const now = await place(await (await shown()).contentFrame());
+  const now = await place(await (await pause()).contentFrame());
   now.forEach((value, i) => assert.ok(value === was[i] || Math.abs(value - was[i]) <= 1, `the place was ${was}, and is ${now}`));
   assert.deepEqual(wrong, []);
 });
