@@ -98,7 +98,7 @@ func TestPrintsWithoutTimestamps(t *testing.T) {
 		"commits measure an absence under load": {log: untimed(newPaperLog().cutOff()),
 			says: []string{"IMPAIRED Node 3 has not responded to 60", "3 unreachable"}},
 		"a few commits are no absence": {log: untimed(newPaperLog().writeWith(2)), says: []string{"OK"}},
-		"a counter is no clock":        {log: withCounter(newPaperLog()), says: []string{"OK", "a counter and no clock", "up to count "},
+		"a counter is no clock": {log: withCounter(newPaperLog()), says: []string{"OK", "a counter and no clock", "up to count "},
 			lack: []string{"UTC"}},
 
 		"the others commit without a candidate": {log: untimed(newPaperLog().campaign(3).writeWith(2)),

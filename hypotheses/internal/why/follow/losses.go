@@ -157,7 +157,7 @@ func (r *Result) doubtWaiting(onLink []lost) {
 			continue
 		}
 
-		// Whenever a trace ends, a goroutine may have taken some message that it is about to read. So few cannot be those that wait.
+		// Whenever a trace ends, a goroutine may have taken some message that it is about to read. A few cannot account for many.
 		// Half is enough for doubt, because a reader that drops all messages may lag behind.
 		if unknown.Unidentified == 0 || 2*unknown.Unidentified >= uint64(counts[m.site]) {
 			onLink[i].fate = lastSeen
