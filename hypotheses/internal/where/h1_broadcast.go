@@ -32,9 +32,9 @@ func (p *Path) countAllAppends() fact {
 
 // sumAppends sums the appends of the whole log, or else its snapshots, which a follower acknowledges too.
 func (p *Path) sumAppends() (sum raftdiag.PairRow, name string) {
-	appends, snapshots := sumPairs(p.group, raftdiag.MsgApp), sumPairs(p.group, raftdiag.MsgSnap)
-	if appends.Sent+appends.Delivered == 0 && snapshots.Sent > 0 {
-		return snapshots, p.Snapshot
+	appends := sumPairs(p.group, raftdiag.MsgApp)
+	if appends.Sent+appends.Delivered == 0 {
+		return sumPairs(p.group, raftdiag.MsgSnap), p.Snapshot
 	}
 	return appends, p.Append
 }
