@@ -273,3 +273,34 @@ func TestListenerOwnsItsAddress(t *testing.T) {
 	screen := firstScreen(t, rewrite(l, `peer=(\d)`, "peer=10.0.0.$1:70"))
 	screenCase{says: []string{"40 AppendEntries each to nodes 2 and 3"}}.check(t, screen)
 }
+
+// A number that continues the leader's log is the index of a proposal, even if no entry is sent any more.
+func TestNumberedProposals(t *testing.T) {
+	withheld := func(node int, format string, first, step, lines int, dropped string, pairs ...string) string {
+		l := newPaperLog()
+		for k := range lines {
+			l.log(node, fmt.Sprintf(format, first+k*step), "")
+			l.beat(40 / lines)
+		}
+		return rewrite(l, append(pairs, `.*msg="(`+dropped+`)".*\n`, "")...)
+	}
+
+	const statement = "wuka append blob %d"
+	stuck, healthy := []string{"DOWN Entry 6 is stuck"}, []string{"OK"}
+	for name, c := range map[string]screenCase{
+		"the next indexes":        {log: withheld(1, statement, 6, 1, 10, "proposed"), says: stuck},
+		"other words":             {log: withheld(1, "stored blob %d", 6, 1, 10, "proposed"), says: stuck},
+		"no word of a write":      {log: withheld(1, "wuka blob %d", 6, 1, 10, "proposed"), says: healthy},
+		"a word of a later stage": {log: withheld(1, "stored and sent blob %d", 6, 1, 10, "proposed"), says: healthy},
+		"a count of its own":      {log: withheld(1, statement, 1, 1, 10, "proposed"), says: healthy},
+		"larger steps":            {log: withheld(1, statement, 6, 2, 10, "proposed"), says: healthy},
+		"too few lines":           {log: withheld(1, statement, 6, 1, 3, "proposed"), lack: []string{"DOWN"}},
+		"a follower's lines":      {log: withheld(2, statement, 6, 1, 10, "proposed"), says: healthy},
+		"no commit to continue": {log: withheld(1, statement, 1, 1, 10, "proposed|committed", ` leader_commit=\d+`, ""),
+			lack: []string{"DOWN"}},
+		"a key of several statements": {log: withheld(1, "stored zork=%d", 6, 1, 10, "proposed", "stored( zork=[89])", "wuka$1"),
+			says: healthy},
+	} {
+		t.Run(name, func(t *testing.T) { c.check(t, firstScreen(t, c.log)) })
+	}
+}

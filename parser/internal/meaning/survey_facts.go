@@ -116,17 +116,60 @@ func (s *survey) findProposals() {
 	entries := s.listNewEntries(leaders)
 	var best *statement
 	for _, st := range s.statements {
-		first := st.lines[0]
-		isFree := (first.plan == nil || first.e.Kind == raftdiag.State && !st.statesRole() && !st.has(v.Commit)) &&
-			!st.IsUnread && !st.hasPeer() && st.mapped == nil && !st.lesson.isIgnored
-		isLater := st.Says(v.Response | v.Commits | v.Finishes | v.Fails | v.TimesOut | v.Drops | v.OtherTopic | v.Sends)
-		if isFree && !isLater && st.precedes(entries) && (best == nil || len(st.lines) >= len(best.lines)) {
+		if st.isFree() && st.precedes(entries) && (best == nil || len(st.lines) >= len(best.lines)) {
 			best = st
 		}
 	}
 	if best != nil {
 		s.learn(best, func(l *lesson) { l.kind, l.isVerified = raftdiag.Proposing, true })
+		return
 	}
+	s.findNumberedProposals(leaders)
+}
+
+// findNumberedProposals looks for a statement about writes with a number that continues the leader's log. Unlike
+// [statement.precedes], it needs no entry that was sent, so it also finds the proposals of a cluster that is stuck from its first write.
+func (s *survey) findNumberedProposals(leaders map[tenure]raftdiag.NodeID) {
+	committed, highest := map[*line]raftdiag.Index{}, map[string]raftdiag.Index{}
+	for _, l := range s.lines {
+		if index, ok := l.commit(); ok {
+			highest[l.e.Group] = max(highest[l.e.Group], index)
+		}
+		committed[l] = highest[l.e.Group]
+	}
+
+	for _, c := range columns(s.lines, func(x *record.Slot) bool { return s.isUnused(x) && x.Class == record.Number }) {
+		first := c.lines[0]
+		isOther := func(l *line) bool { return l.shape.id != first.shape.id || leaders[l.tenure()] != l.node }
+		st := s.statements[slices.IndexFunc(s.statements, func(st *statement) bool { return st.id == first.shape.id })]
+
+		// The vocabulary has "append" only as a name of the message.
+		isOfWrite := st.Says(v.Appends|v.Proposal) || st.Naming == v.Generic && st.Type == raftdiag.MsgApp
+		if st.isFree() && isOfWrite && !slices.ContainsFunc(c.lines, isOther) && c.continuesLog(committed[first]) {
+			s.learnKey(c.key, v.Index)
+			s.learn(st, func(l *lesson) { l.kind, l.isVerified = raftdiag.Proposed, true })
+			return
+		}
+	}
+}
+
+// continuesLog reports whether a column's numbers are the indexes after commit. A count of rounds or requests also rises by one,
+// but begins at 0 or 1, so there must be a committed entry.
+func (c *column) continuesLog(commit raftdiag.Index) bool {
+	for i, x := range c.slots {
+		if n, _, ok := record.ParseNumber(x.Value); !ok || n != uint64(commit)+uint64(i)+1 {
+			return false
+		}
+	}
+	return commit > 0 && len(c.slots) > fewLines
+}
+
+// isFree reports whether a statement may be that of a proposal: it has no better meaning, and no word of a later stage.
+func (st *statement) isFree() bool {
+	first := st.lines[0]
+	hasNoMeaning := first.plan == nil || first.e.Kind == raftdiag.State && !st.statesRole() && !st.has(v.Commit)
+	isLater := st.Says(v.Response | v.Commits | v.Finishes | v.Fails | v.TimesOut | v.Drops | v.OtherTopic | v.Sends)
+	return hasNoMeaning && !isLater && !st.IsUnread && !st.hasPeer() && st.mapped == nil && !st.lesson.isIgnored
 }
 
 // statesRole reports whether a statement is about its writer's role. The head of any line may have that.
