@@ -248,7 +248,7 @@ func (p *page) formatTime(n *node, at int64) string {
 	if !n.isDated {
 		return fmt.Sprintf("line %d", at)
 	}
-	return time.Unix(0, at).UTC().Format(p.layout)
+	return phrase.FormatTime(time.Unix(0, at).UTC(), p.layout)
 }
 
 func (p *page) formatRange(n *node, from, to int64) string {

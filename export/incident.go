@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/picture"
 )
 
@@ -183,9 +184,9 @@ func cutMiddle(steps []step, limit int) ([]step, int) {
 	return slices.Concat(steps[:head], []step{gap}, steps[tail:]), cut
 }
 
-// clock is the time of day, in UTC.
+// clock is the time of day, in UTC, or the value of the counter of logs without a clock.
 func (d *excerpt) clock(at int64) string {
-	return time.UnixMicro(d.Model.Start + at).UTC().Format("15:04:05.000")
+	return phrase.FormatTime(time.UnixMicro(d.Model.Start+at).UTC(), "15:04:05.000")
 }
 
 // describeOmitted reports how many messages are left out.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -57,7 +58,7 @@ func Perfetto(w io.Writer, r *Run) error {
 		name += " group " + report.Safe(r.Model.Group)
 	}
 	if start != "" {
-		name += ", from " + start
+		name += ", from " + phrase.FormatTime(time.UnixMicro(r.Model.Start).UTC(), time.RFC3339Nano)
 	}
 
 	t.put(traceEvent{Name: "process_name", Phase: "M", PID: 1, TID: 1, Args: map[string]any{"name": name}})

@@ -46,7 +46,8 @@ func ShiViz(w io.Writer, r *Run) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(out, "%s %s %s %s\n", s.hosts[h.host], clock, d.clock(h.at), report.Safe(h.text))
+		at := strings.ReplaceAll(d.clock(h.at), " ", "-") // shivizForm allows no space
+		fmt.Fprintf(out, "%s %s %s %s\n", s.hosts[h.host], clock, at, report.Safe(h.text))
 	}
 	return out.Flush()
 }

@@ -3,6 +3,7 @@ package parser
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -43,7 +44,7 @@ func (x *Statement) Details(sampleRunes int) (rows []string) {
 	for _, w := range x.Writers {
 		text := fmt.Sprintf("%s: %d", w.Node, w.Lines)
 		if w.Last != raftdiag.NoStamp {
-			text += w.Last.Time().Format(" until 15:04:05")
+			text += " until " + phrase.FormatTime(w.Last.Time(), time.TimeOnly)
 		}
 		writers = append(writers, text)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser/internal/intern"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 )
@@ -508,7 +509,7 @@ func formatTimeRange(first, last raftdiag.Stamp) string {
 	const layout = "2006-01-02 15:04:05"
 	a, b := first.Time(), last.Time()
 	if a.Truncate(24 * time.Hour).Equal(b.Truncate(24 * time.Hour)) {
-		return fmt.Sprintf("%s to %s", a.Format(layout), b.Format("15:04:05"))
+		return phrase.FormatTime(a, layout) + " to " + phrase.FormatTime(b, time.TimeOnly)
 	}
-	return fmt.Sprintf("%s to %s", a.Format(layout), b.Format(layout))
+	return phrase.FormatTime(a, layout) + " to " + phrase.FormatTime(b, layout)
 }

@@ -21,6 +21,8 @@ type Model struct {
 	Cause    string `json:"cause"`
 	Command  string `json:"command"` // shows more of the same logs
 
+	Counter *Counter `json:"counter,omitempty"` // nil unless the logs have a counter in place of a clock
+
 	Label  string   `json:"label"`           // the first word of the screen
 	Unread []string `json:"unread,omitzero"` // the lines below the headline, if nothing was read
 
@@ -55,6 +57,12 @@ type Model struct {
 	Harmless   []Harmless `json:"harmless"`
 	Groups     []GroupRow `json:"groups"`
 	Notes      []string   `json:"notes"`
+}
+
+// A Counter converts the times of a model back to the counts that its logs have.
+type Counter struct {
+	Origin int64 `json:"origin"` // the time of count 0
+	Length int64 `json:"length"` // of one count
 }
 
 // A Deviation is the step at which a hand-written Raft broke a rule.

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // nodes draws the lanes: when each process ran, and which role it had.
@@ -47,6 +48,9 @@ func (b *builder) nodes() {
 	if last != raftdiag.NoStamp {
 		b.start = first
 		b.m.Start, b.m.End = int64(first)/1000, int64(last-first)/1000
+		if phrase.Counter(first.Time()) != "" {
+			b.m.Counter = &Counter{Origin: phrase.TimeOfCount(0).UnixMicro() - b.m.Start, Length: phrase.CountLength.Microseconds()}
+		}
 	}
 
 	states := map[string]raftdiag.NodeState{}

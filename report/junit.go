@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // JUnit writes the report as JUnit XML that also fits the schema of Jenkins' xUnit plugin. Each group is a suite, with a
@@ -105,7 +106,7 @@ func junitTimestamp(r *raftdiag.Report) string {
 		}
 	}
 
-	if first.IsZero() || first.Year() < 1 || first.Year() > 9999 {
+	if first.IsZero() || first.Year() < 1 || first.Year() > 9999 || phrase.Counter(first) != "" {
 		return ""
 	}
 	return first.UTC().Format("2006-01-02T15:04:05")

@@ -166,18 +166,20 @@ func deref(s *string) string {
 
 // formatTime formats an RFC 3339 time as 2025-10-20 12:00:05.12Z. Other text is returned unchanged.
 func formatTime(t string) string {
-	if _, err := time.Parse(time.RFC3339Nano, t); err != nil {
+	at, err := time.Parse(time.RFC3339Nano, t)
+	if err != nil {
 		return t
 	}
-	return strings.Replace(t, "T", " ", 1)
+	return cmp.Or(phrase.Counter(at), strings.Replace(t, "T", " ", 1))
 }
 
 // formatEndTime formats to, without its date if from has the same one.
 func formatEndTime(from, to string) string {
-	if len(from) > 11 && len(to) > 11 && from[:11] == to[:11] && formatTime(to) != to {
-		return to[11:]
+	end := formatTime(to)
+	if date, _, hasDate := strings.Cut(from, "T"); hasDate {
+		return strings.TrimPrefix(end, date+" ")
 	}
-	return formatTime(to)
+	return end
 }
 
 // formatTimeRange formats the range between two timestamps, or returns "".

@@ -403,13 +403,10 @@ func (t *pathTable) listNotes() (notes []string) {
 
 // formatClock formats a time of day, in UTC, from a log whose timestamps have the given resolution.
 func formatClock(s raftdiag.Stamp, resolution time.Duration) string {
-	if count := phrase.Counter(s.Time()); count != "" {
-		return count
-	}
 	if resolution >= time.Second {
-		return s.Time().Format(time.TimeOnly)
+		return phrase.FormatTime(s.Time(), time.TimeOnly)
 	}
-	return s.Time().Format("15:04:05.000")
+	return phrase.FormatTime(s.Time(), "15:04:05.000")
 }
 
 // formatDelay formats a duration for a table: 2.1 ms, 4.5 s. It has no digits beyond the resolution of the timestamps.

@@ -324,7 +324,7 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 		}
 
 		if t := last[n.Node]; !t.IsZero() {
-			silent = t.Format(time.TimeOnly)
+			silent = phrase.FormatTime(t, time.TimeOnly)
 			if end.Sub(t) >= 10*time.Second {
 				silent = report.Lasting(end.Sub(t)) + " ago"
 			}
@@ -483,7 +483,7 @@ func formatTimeOfDay(t, end time.Time) string {
 	case t.IsZero():
 		return "?"
 	case t.Format(time.DateOnly) == end.Format(time.DateOnly):
-		return t.Format(time.TimeOnly)
+		return phrase.FormatTime(t, time.TimeOnly)
 	}
-	return t.Format(time.DateTime)
+	return phrase.FormatTime(t, time.DateTime)
 }

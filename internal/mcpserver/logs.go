@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/text/moment"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -131,7 +132,7 @@ func (r *reading) formatTime(t raftdiag.Stamp) string {
 	if t == raftdiag.NoStamp {
 		return "-"
 	}
-	text := t.Time().UTC().Format("2006-01-02T15:04:05.000")
+	text := phrase.FormatTime(t.Time().UTC(), "2006-01-02T15:04:05.000")
 	return strings.TrimPrefix(text, r.End().Time().UTC().Format("2006-01-02T"))
 }
 

@@ -213,7 +213,7 @@ export class Diagram {
 export function fromAddress(s: Scene): [number, number] | null {
   const parts = decodeURIComponent(location.hash.slice(1)).split("/");
   const moment = (text: string) => {
-    const at = Date.parse(text.includes("T") ? text + "Z" : `${s.names.day(0)}T${text}Z`) * 1000 - s.model.start;
+    const at = Date.parse(text.includes("T") ? text + "Z" : `${s.names.date(0)}T${text}Z`) * 1000 - s.model.start;
     return at < -1e6 ? at + 864e8 : at;
   };
   const [from, to] = parts.map(moment);
@@ -221,4 +221,4 @@ export function fromAddress(s: Scene): [number, number] | null {
 }
 
 /** The URL that opens a view. */
-export const address = (s: Scene) => "#" + [s.from, s.to].map(at => s.names.moment(at, 6).replace(" ", "T")).join("/");
+export const address = (s: Scene) => "#" + [s.from, s.to].map(at => s.names.utc(at, 6).replace(" ", "T")).join("/");

@@ -10,7 +10,7 @@ const $ = (id: string) => document.getElementById(id)!;
 /** Renders everything but the evidence. */
 export function report(model: Model, names: Names) {
   const { screen, label } = model;
-  const when = model.end > 0 ? `${names.day(0)} ${names.stamp(0)} to ${names.moment(model.end)} UTC` : "";
+  const when = model.end > 0 ? names.extent() : "";
   document.title = `${label}: ${model.headline}`;
   $("verdict").textContent = label;
   $("verdict").className = "badge " + label;

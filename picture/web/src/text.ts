@@ -58,7 +58,7 @@ export class Names {
   constructor(readonly model: Model) {
     this.brief = shorten(model.nodes.map(n => n.name));
     const times = [[model.start, model.end], model.messages.sent ?? [], model.proof.map(p => p.at ?? 0), model.troubles.map(t => t.from)];
-    this.resolution = [1e6, 1e3].find(unit => times.every(list => list.every(at => at % unit === 0))) ?? 1;
+    this.resolution = model.counter?.length ?? [1e6, 1e3].find(unit => times.every(list => list.every(at => at % unit === 0))) ?? 1;
   }
 
   /** Formats the difference of two timestamps with no more precision than they have. */
@@ -69,17 +69,36 @@ export class Names {
 
   node(i: number): string { return /^\d{1,9}$/.test(this.model.nodes[i].name) ? "node " + this.model.nodes[i].name : this.brief[i]; }
 
-  /** Formats a logged time in UTC, with at most the given number of fractional digits. */
-  stamp(at: number, most = 0): string {
+  /** Formats a logged time, with at most the given number of fractional digits. */
+  stamp(at: number, most = 0): string { return this.count(at) ?? this.timeOfDay(at, most); }
+
+  /** The same, with its date where the logs last for longer than a day. */
+  moment(at: number, digits = 0): string { return this.count(at) ?? this.utc(at, digits); }
+
+  day(at: number): string { return this.count(at) ?? this.date(at); }
+
+  /** What the logs cover. */
+  extent(): string {
+    const { counter, end } = this.model;
+    return counter ? `${this.stamp(0)} to ${this.stamp(end)}` : `${this.day(0)} ${this.stamp(0)} to ${this.moment(end)} UTC`;
+  }
+
+  /** The value of the counter, if the logs have one in place of a clock. */
+  private count(at: number): string | undefined {
+    const { counter } = this.model;
+    return counter && "count " + Math.max(0, Math.round((at - counter.origin) / counter.length));
+  }
+
+  /** Like moment, but a time even if it only stands for a count. */
+  utc(at: number, digits: number): string { return (this.model.end > DAY ? this.date(at) + " " : "") + this.timeOfDay(at, digits); }
+
+  date(at: number): string { return new Date((this.model.start + at) / 1000).toISOString().slice(0, 10); }
+
+  private timeOfDay(at: number, most: number): string {
     const digits = Math.min(most, 6 - Math.round(Math.log10(this.resolution)));
     const us = this.model.start + at, part = String(((us % 1e6) + 1e6) % 1e6 | 0).padStart(6, "0");
     return new Date(Math.floor(us / 1000)).toISOString().slice(11, 19) + (digits ? "." + part.slice(0, digits) : "");
   }
-
-  /** The same, with its date where the logs last for longer than a day. */
-  moment(at: number, digits = 0): string { return (this.model.end > DAY ? this.day(at) + " " : "") + this.stamp(at, digits); }
-
-  day(at: number): string { return new Date((this.model.start + at) / 1000).toISOString().slice(0, 10); }
 }
 
 /** Shortens long names to the part that differs, with the word before it. Names that are shorter than `long` are kept. */

@@ -23,12 +23,13 @@ after(async () => {
 });
 
 /** One merged log with a write every 200 ms. In each outage, a pair of rounds, the responses are lost. */
-function mergedLog({ nodes, rounds, outages, isInSeconds }) {
+function mergedLog({ nodes, rounds, outages, isInSeconds, hasCounter }) {
   const lines = [];
   let now = 0, commit = 0;
   const log = (node, text) => {
     const time = new Date(17e11 + ++now).toISOString();
-    lines.push(`time=${isInSeconds ? time.replace(/\.\d+/, "") : time} level=INFO node=${node} ${text}`);
+    const stamp = hasCounter ? String(10 * now).padStart(6, "0") : "time=" + (isInSeconds ? time.replace(/\.\d+/, "") : time);
+    lines.push(`${stamp} level=INFO node=${node} ${text}`);
   };
   log(1, `msg="became leader" term=1`);
   for (let round = 1; round <= rounds; round++) {
@@ -127,4 +128,11 @@ test("whole seconds get no fractions", { skip }, async t => {
   const { texts, labels } = await look(page);
   assert.ok(labels.length > 0 && labels.every(Boolean));
   assert.doesNotMatch(texts.join("\n") + await page.locator("main").textContent(), /:\d\d\.\d|\d (ms|µs)\b/);
+});
+
+test("a log with a counter shows counts, and no time of day", { skip }, async t => {
+  const page = await open(t, { ...stuck, hasCounter: true }), { texts } = await look(page);
+  assert.equal(await page.locator("#where").textContent(), "count 10 to count 240070");
+  assert.ok(texts.includes("count 100000"), texts.join("|"));
+  assert.doesNotMatch(texts.join("|") + await page.locator("body").innerText(), /1985|\d\d:\d\d:\d\d/);
 });
