@@ -824,11 +824,16 @@ dialects:
       - text: prober detected unhealthy status
         sign: link_down
         what: probe
+        # A peer counts as unhealthy until its first probe has finished. A probe that fails always leaves an error.
+        cases:
+          - {if: {error: ''}, sign: noise}
         note: A health probe to this peer failed. The error shows whether the peer is down, unreachable or rejecting TLS.
         source: server/etcdserver/api/rafthttp/probing_status.go v3.6.14
         samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:15:14.150473Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_SNAPSHOT","remote-peer-id":"39d5c060c6e51a69","rtt":"0s","error":"EOF"}'
+            means: 'symptom Text:"EOF" Symptom:link_down closed Peer:39d5c060c6e51a69 What:probe'
           - line: '{"level":"warn","ts":"2026-11-25T16:15:14.150473Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_SNAPSHOT","remote-peer-id":"39d5c060c6e51a69","rtt":"0s"}'
-            means: 'symptom Symptom:link_down Peer:39d5c060c6e51a69 What:probe'
+            means: 'symptom Symptom:noise Peer:39d5c060c6e51a69 What:probe'
       - text: prober found high clock drift
         sign: clock_skew
         keys: {clock-drift: dur}
@@ -4733,15 +4738,22 @@ dialects:
       - text: 'health check for peer {peer:hex} could not connect: {err} (prober {})'
         sign: link_down
         what: probe
+        cases: &unprobed # the first probe has not finished
+          - {if: {err: '<nil>'}, sign: noise}
         samples:
           - line: '2024-05-06 10:11:12.104182 W | etcdserver: health check for peer 8e9e05c52164694d could not connect: EOF (prober "ROUND_TRIPPER_SNAPSHOT")'
             means: 'symptom Text:"EOF" Symptom:link_down closed Peer:8e9e05c52164694d What:probe'
+          - line: '2024-05-06 10:11:12.104182 W | rafthttp: health check for peer 8e9e05c52164694d could not connect: <nil> (prober "ROUND_TRIPPER_SNAPSHOT")'
+            means: 'symptom Text:"<nil>" Symptom:noise unclear Peer:8e9e05c52164694d What:probe'
       - text: 'health check for peer {peer:hex} could not connect: {err}'
         sign: link_down
         what: probe
+        cases: *unprobed
         samples:
           - line: '2024-05-06 10:11:12.104182 W | rafthttp: health check for peer a2ab7b6697a74f25 could not connect: dial tcp 10.0.0.2:2380: connect: connection refused [merged 3 repeated lines in 1.86s]'
             means: 'symptom Text:"dial tcp 10.0.0.2:2380: connect: connection refused" Symptom:link_down refused Peer:a2ab7b6697a74f25 What:probe'
+          - line: '2024-05-06 10:11:12.104182 W | rafthttp: health check for peer a2ab7b6697a74f25 could not connect: <nil>'
+            means: 'symptom Text:"<nil>" Symptom:noise unclear Peer:a2ab7b6697a74f25 What:probe'
       - text: 'the clock difference against peer {peer:hex} is too high [{dur:word} > '
         sign: clock_skew
         samples:
