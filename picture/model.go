@@ -21,7 +21,7 @@ type Model struct {
 	Cause    string `json:"cause"`
 	Command  string `json:"command"` // shows more of the same logs
 
-	Counter *Counter `json:"counter,omitempty"` // nil unless the logs have a counter in place of a clock
+	CountScale *CountScale `json:"count_scale,omitempty"` // nil unless the logs have a counter in place of a clock
 
 	Label  string   `json:"label"`           // the first word of the screen
 	Unread []string `json:"unread,omitzero"` // the lines below the headline, if nothing was read
@@ -59,8 +59,8 @@ type Model struct {
 	Notes      []string   `json:"notes"`
 }
 
-// A Counter converts the times of a model back to the counts that its logs have.
-type Counter struct {
+// A CountScale converts the times of a model back to the counts that its logs have.
+type CountScale struct {
 	Origin int64 `json:"origin"` // the time of count 0
 	Length int64 `json:"length"` // of one count
 }

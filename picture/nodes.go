@@ -49,7 +49,7 @@ func (b *builder) nodes() {
 		b.start = first
 		b.m.Start, b.m.End = int64(first)/1000, int64(last-first)/1000
 		if phrase.Counter(first.Time()) != "" {
-			b.m.Counter = &Counter{Origin: phrase.TimeOfCount(0).UnixMicro() - b.m.Start, Length: phrase.CountLength.Microseconds()}
+			b.m.CountScale = &CountScale{Origin: phrase.TimeOfCount(0).UnixMicro() - b.m.Start, Length: phrase.CountLength.Microseconds()}
 		}
 	}
 

@@ -1,7 +1,7 @@
 // The model that picture/model.go writes and documents.
 
 export interface Model {
-  version: number; start: number; end: number; counter?: { origin: number; length: number };
+  version: number; start: number; end: number; count_scale?: { origin: number; length: number };
   screen: Screen | null; label: string; unread?: string[]; group: string; headline: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
   sequence?: Sequence; incidents?: Incident[];

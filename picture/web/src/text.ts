@@ -58,7 +58,7 @@ export class Names {
   constructor(readonly model: Model) {
     this.brief = shorten(model.nodes.map(n => n.name));
     const times = [[model.start, model.end], model.messages.sent ?? [], model.proof.map(p => p.at ?? 0), model.troubles.map(t => t.from)];
-    this.resolution = model.counter?.length ?? [1e6, 1e3].find(unit => times.every(list => list.every(at => at % unit === 0))) ?? 1;
+    this.resolution = model.count_scale?.length ?? [1e6, 1e3].find(unit => times.every(list => list.every(at => at % unit === 0))) ?? 1;
   }
 
   /** Formats the difference of two timestamps with no more precision than they have. */
@@ -79,14 +79,14 @@ export class Names {
 
   /** What the logs cover. */
   extent(): string {
-    const { counter, end } = this.model;
-    return counter ? `${this.stamp(0)} to ${this.stamp(end)}` : `${this.day(0)} ${this.stamp(0)} to ${this.moment(end)} UTC`;
+    const { count_scale, end } = this.model;
+    return count_scale ? `${this.stamp(0)} to ${this.stamp(end)}` : `${this.day(0)} ${this.stamp(0)} to ${this.moment(end)} UTC`;
   }
 
   /** The value of the counter, if the logs have one in place of a clock. */
   private count(at: number): string | undefined {
-    const { counter } = this.model;
-    return counter && "count " + Math.max(0, Math.round((at - counter.origin) / counter.length));
+    const scale = this.model.count_scale;
+    return scale && "count " + Math.max(0, Math.round((at - scale.origin) / scale.length));
   }
 
   /** Like moment, but a time even if it only stands for a count. */
