@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -9,6 +10,9 @@ import (
 
 // Turns measures the queueing delay of a Raft loop by the node's own clock: the time from the first message or proposal
 // after a Ready to the next iteration. It distinguishes slow writes from a loop that is always slow.
+//
+// A response often needs no Ready, and the loop is then idle. So a response counts as delayed only until a line that shows the
+// previous Ready still being written or applied.
 type Turns struct {
 	Slow   []Proof       // Ready rows with entries or a HardState to write that delayed work by at least half a heartbeat
 	Writes int           // Ready rows with something to write, from the first slow one to the last
@@ -30,17 +34,22 @@ func (l *Lane) Turns() Turns {
 
 	waits := make([]time.Duration, 0, 32)
 	ready, arrived, writing := -1, int64(0), false
+	var response, busyUntil int64
 	writes, first := 0, 0 // Ready rows with something to write, and which of them is the first slow one
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
 		switch r.kind {
 		case raftdiag.Received, raftdiag.Proposing:
-			if arrived == 0 {
-				arrived = r.time
+			if r.kind == raftdiag.Received && r.mtype.IsResponse() {
+				response = cmp.Or(response, r.time)
+			} else {
+				arrived = cmp.Or(arrived, r.time)
 			}
+		case raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Applied:
+			busyUntil = r.time
 		case raftdiag.State, raftdiag.Ready:
-			if ready >= 0 && arrived != 0 && r.time != 0 {
-				switch wait := time.Duration(r.time - arrived); {
+			if ready >= 0 {
+				switch wait := max(elapsed(arrived, r.time), elapsed(response, busyUntil)); {
 				case wait < t.Beat/2:
 				case writing:
 					if len(t.Slow) == 0 {
@@ -54,7 +63,7 @@ func (l *Lane) Turns() Turns {
 				}
 			}
 
-			arrived = 0
+			arrived, response = 0, 0
 			if r.kind == raftdiag.State {
 				ready = -1
 				continue
@@ -76,6 +85,14 @@ func (l *Lane) Turns() Turns {
 	slices.Sort(waits)
 	t.Wait = waits[len(waits)/2]
 	return t
+}
+
+// elapsed returns the time between two timestamps, or 0 if the first is missing.
+func elapsed(from, to int64) time.Duration {
+	if from == 0 {
+		return 0
+	}
+	return time.Duration(to - from)
 }
 
 // heartbeatInterval returns the usual interval between the heartbeats that the lane sends or
