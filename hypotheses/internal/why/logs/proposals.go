@@ -180,13 +180,22 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 }
 
 // hearsLeader reports whether another node's appends or heartbeats arrive between two positions. In logs without state
-// lines, that is the only sign that a node knows its leader.
+// lines, that is the only sign that a node knows its leader. The node ignores a deposed leader, whose term is lower than its own.
 func hearsLeader(l *timeline.Lane, lo, hi int) bool {
+	role, _ := l.RoleAt(hi + 1)
+	isFromLeader := func(i int32) bool {
+		if int(i) < lo || int(i) >= hi {
+			return false
+		}
+		term := l.Proof(int(i)).Event().Term
+		return term == 0 || term >= role.Term
+	}
+
 	for _, c := range l.Channels(timeline.In) {
 		if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgHeartbeat || c.From == l.Node {
 			continue
 		}
-		if positions := l.Receives(c); slices.ContainsFunc(positions, func(i int32) bool { return int(i) >= lo && int(i) < hi }) {
+		if slices.ContainsFunc(l.Receives(c), isFromLeader) {
 			return true
 		}
 	}
