@@ -18,6 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
@@ -358,7 +359,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 				found = append(found, *e.FailurePoint)
 			}
 			if slices.Contains(right, *e.FailurePoint) && len(e.Causes) > 0 {
-				causes = append(causes, e.Causes[0].Name)
+				causes = append(causes, listShownCauses(&e)...)
 			}
 		}
 	}
@@ -370,7 +371,11 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		}
 	case len(found) == 0 && slices.Contains(right, ""):
 	case len(found) == 0 || slices.ContainsFunc(found, func(p string) bool { return !slices.Contains(right, p) }):
-		wrong("failure point", found, right...)
+		var names []string
+		for _, p := range right {
+			names = append(names, cmp.Or(p, "none"))
+		}
+		wrong("failure point", found, names...)
 	}
 
 	if len(want.Causes) > 0 && verdict != raftdiag.Healthy && !slices.ContainsFunc(causes, func(c string) bool {
@@ -379,4 +384,14 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		wrong("cause", causes, want.Causes...)
 	}
 	return out
+}
+
+// listShownCauses returns the first cause of an episode. Voters that are only silent are shown as stopped or paused, since
+// their logs look the same.
+func listShownCauses(e *raftdiag.Episode) []string {
+	first := e.Causes[0].Name
+	if answer.BlamesSilentVoters(&raftdiag.Answer{Cause: &first}, e) {
+		return []string{first, causes.ProcessPaused}
+	}
+	return []string{first}
 }

@@ -341,6 +341,10 @@ func TestDifference(t *testing.T) {
 	}
 	want := cluster.FaultInfo{Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"partition", "log-regressed"}}
 	healthy := cluster.FaultInfo{Verdict: raftdiag.Healthy}
+	paused := cluster.FaultInfo{Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{""},
+		Causes: []string{"process-paused"}}
+	silent := episode("no-quorum", "dead-voters")
+	silent.Followers = []raftdiag.Place{{IsSilent: true}}
 	for _, c := range []struct {
 		r    *raftdiag.Report
 		want cluster.FaultInfo
@@ -352,6 +356,9 @@ func TestDifference(t *testing.T) {
 		{of(raftdiag.Fault, "", episode("no-delivery", "packet-loss", "partition")), want, "the cause is packet-loss, expected partition or log-regressed"},
 		{of(raftdiag.Fault, "", episode("no-delivery", "partition"), episode("no-quorum")), want, "the failure point is no-delivery, no-quorum, expected no-delivery"},
 		{of(raftdiag.Undecided, "", episode("")), want, "the verdict is undecided, expected fault; the failure point is unknown, expected no-delivery; the cause is unknown, expected partition or log-regressed"},
+		{of(raftdiag.Fault, "", silent), paused, ""},
+		{of(raftdiag.Fault, "", episode("no-quorum", "dead-voters")), paused, "the cause is dead-voters, expected process-paused"},
+		{of(raftdiag.Fault, "", silent, episode("no-leader")), paused, "the failure point is no-quorum, no-leader, expected no-quorum or none"},
 		{&raftdiag.Report{}, healthy, "the verdict is none, expected healthy"},
 		{of(raftdiag.Healthy, ""), healthy, ""},
 		{of(raftdiag.Healthy, "", episode("no-quorum")), healthy, "the failure point is no-quorum, expected none"},
