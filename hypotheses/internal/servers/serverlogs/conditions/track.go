@@ -256,7 +256,21 @@ func (j *Judge) isStale(c *condition, f *history.Fact, lag raftdiag.Stamp) bool 
 func (j *Judge) continues(c *condition, f *history.Fact) bool {
 	mayBeSample := !j.wasLed && c.took == 0
 	bridgesGaps := mayBeSample && (!c.counts() || c.Effect == leaderless)
-	return c.endedBy == nil && (bridgesGaps || !c.hasLapsed(j.History, f.At) && !(c.CostsVote && j.Table.FollowsPause(f)))
+	isOver := c.endedBy != nil || j.hasEndedWithElection(c, f)
+	return !isOver && (bridgesGaps || !c.hasLapsed(j.History, f.At) && !(c.CostsVote && j.Table.FollowsPause(f)))
+}
+
+// hasEndedWithElection reports whether a node's slow requests stopped when it found a leader, and f comes long after that.
+// Those requests belong to the outage, and must not make a single later one count.
+func (j *Judge) hasEndedWithElection(c *condition, f *history.Fact) bool {
+	quiet := j.Timeouts(history.Quiet)
+	if !c.is("slow-requests") || !j.HasStamps || f.At-c.last.End <= 2*quiet {
+		return false
+	}
+
+	// The last requests of an outage are routine, so the leader can follow the last one that counts by some seconds.
+	around := history.Between(j.FactsBy[c.node.Index], c.last.End-raftdiag.Stamp(c.last.Duration), c.last.End+quiet)
+	return slices.ContainsFunc(around, history.WithSign(raftdiag.LeaderKnown))
 }
 
 // recurs reports whether f is a new failure after a real recovery from before, which may be nil.
