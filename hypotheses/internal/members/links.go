@@ -168,7 +168,7 @@ func (l *Logs) listCuts() (cuts []*Link) {
 	for _, links := range l.links {
 		for _, k := range links {
 			areRunning := l.IsRunning(k.By) && l.IsRunning(k.About)
-			if areRunning && k.Timeout != nil && !l.IsOver(k.Timeout) && l.h.ActiveUntil()-k.Timeout.End <= patience {
+			if areRunning && k.Timeout != nil && !l.IsOver(k.Timeout) && l.h.ActiveUntil()-k.Timeout.End <= patience && !l.mayHavePaused(k) {
 				cuts = append(cuts, k)
 			}
 		}
@@ -176,6 +176,16 @@ func (l *Logs) listCuts() (cuts []*Link) {
 
 	slices.SortFunc(cuts, compareOnsets)
 	return cuts
+}
+
+// mayHavePaused reports whether the peer of a link logged nothing while the link timed out, and no failed link afterwards.
+// A running member would have noticed a partition within that time.
+func (l *Logs) mayHavePaused(k *Link) bool {
+	h, peer := l.h, k.About
+	if !h.IsAligned || !h.IsTested() || k.Timeout.End-k.First.At <= h.Timeouts(history.Missed) || peer.LastLineAt() <= k.Timeout.End {
+		return false
+	}
+	return len(history.Between(h.FactsBy[peer.Index], k.First.At, k.Timeout.End)) == 0 && len(l.links.listFailing(peer)) == 0
 }
 
 func compareOnsets(a, b *Link) int { return a.First.Seq - b.First.Seq }

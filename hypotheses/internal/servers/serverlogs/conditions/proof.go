@@ -19,6 +19,9 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 		note := ""
 		if peer := f.PeerName(); peer != "" && history.IsLink[f.Sign] {
 			note = "about " + peer
+			if f.IsUnfinishedProbe {
+				note = "an old error; the next probe of " + peer + " has no response"
+			}
 		}
 
 		isAlike := slices.ContainsFunc(v.quoted, func(o *history.Fact) bool {

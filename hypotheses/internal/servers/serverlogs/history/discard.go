@@ -124,7 +124,8 @@ func (e *Evidence) dropBatchSummaries() {
 }
 
 // dropStaleProbes drops a failed probe of a peer to which the node has just connected again. A
-// prober repeats its last error until its next round.
+// prober repeats its last error until its next round has finished. So a refusal that outlasts a round, while the connection
+// stays up, becomes a timeout: the peer listens, and does not respond. An exit would have closed the connection.
 func (e *Evidence) dropStaleProbes() {
 	const round = raftdiag.Stamp(6 * time.Second) // etcd probes every five seconds
 	type link struct{ by, about *Member }
@@ -136,6 +137,9 @@ func (e *Evidence) dropStaleProbes() {
 		case f.Sign == raftdiag.LinkUp:
 			connected[l] = f.At
 		case f.Sign == raftdiag.LinkDown && f.What() == "probe":
+			if isUp && f.Trouble == raftdiag.Refused {
+				f.Trouble, f.IsUnfinishedProbe = raftdiag.TimedOut, true
+			}
 			return isUp && f.End-at <= round
 		case IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble:
 			delete(connected, l)

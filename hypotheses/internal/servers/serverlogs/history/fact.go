@@ -21,6 +21,8 @@ type Fact struct {
 	By, About   *Member          // the member that logged it, and the one that it refers to; About may be nil
 	View        View
 	BeginsRun   bool // a run of its process begins here
+
+	IsUnfinishedProbe bool // it repeats an old refusal while a probe waits, and so counts as a timeout
 }
 
 // A View is what a line shows about its node's knowledge of a leader.
