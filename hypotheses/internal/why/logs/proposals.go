@@ -182,13 +182,12 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 // hearsLeader reports whether another node's appends or heartbeats arrive between two positions. In logs without state
 // lines, that is the only sign that a node knows its leader. The node ignores a deposed leader, whose term is lower than its own.
 func hearsLeader(l *timeline.Lane, lo, hi int) bool {
-	role, _ := l.RoleAt(hi + 1)
 	isFromLeader := func(i int32) bool {
 		if int(i) < lo || int(i) >= hi {
 			return false
 		}
-		term := l.Proof(int(i)).Event().Term
-		return term == 0 || term >= role.Term
+		p := l.Proof(int(i))
+		return p.Event().Term == 0 || p.Event().Term >= termAt(p)
 	}
 
 	for _, c := range l.Channels(timeline.In) {
