@@ -130,19 +130,29 @@ func (e *Evidence) dropStaleProbes() {
 	const round = raftdiag.Stamp(6 * time.Second) // etcd probes every five seconds
 	type link struct{ by, about *Member }
 	connected := map[link]raftdiag.Stamp{}
+	open := map[*Member]map[*Member]bool{} // the peers to which a process has connected, with no loss since
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		l := link{f.By, f.About}
 		switch at, isUp := connected[l]; {
+		case f.HasSign(raftdiag.StartedUp, raftdiag.ShuttingDown):
+			delete(open, f.By)
 		case f.About == nil || !e.HasStamps:
 		case f.Sign == raftdiag.LinkUp:
 			connected[l] = f.At
+			if open[f.By] == nil {
+				open[f.By] = map[*Member]bool{}
+			}
+			open[f.By][f.About] = true
 		case f.Sign == raftdiag.LinkDown && f.What() == "probe":
-			if isUp && f.Trouble == raftdiag.Refused {
+			if open[f.By][f.About] && f.Trouble == raftdiag.Refused {
 				f.Trouble, f.IsUnfinishedProbe = raftdiag.TimedOut, true
 			}
 			return isUp && f.End-at <= round
-		case IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble:
-			delete(connected, l)
+		case IsLink[f.Sign]:
+			delete(open[f.By], f.About)
+			if f.Trouble != raftdiag.NoTrouble {
+				delete(connected, l)
+			}
 		}
 		return false
 	})
