@@ -110,10 +110,13 @@ func seeLogEnd(c *Incident, m *history.Member) []*history.Fact {
 		return lost
 	}
 
-	// Some systems log a closed connection only once, so the incident is too short to show a silence.
+	// Some systems log a closed connection only once, so the incident is too short to show a silence. A member that the table
+	// has as down for its refusals must count as down here too, or the cause would call it running.
 	isKilled := m.HasLog() && c.table.HasExited(m) && c.FinalStop[m.Index] == nil
-	if lost := c.Observe(closes, m); isKilled && len(lost) > 0 && m.LastLineAt() <= lost[0].At {
-		return lost
+	for _, sign := range []*observation{closes, refuses} {
+		if lost := c.Observe(sign, m); isKilled && len(lost) > 0 && m.LastLineAt() <= lost[0].At {
+			return lost
+		}
 	}
 	if list := c.Observe(isFrozen, m); len(list) > 0 && m.LastLineAt() < list[0].At+c.Timeouts(history.Around) {
 		return list
