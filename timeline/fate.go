@@ -64,6 +64,8 @@ const (
 	senderPrintsNone
 	moreArrived
 	sendNotShown
+	othersArrived
+	othersWereSent
 )
 
 // explain describes the reason for the fate of a message on channel c. l is the sender's lane.
@@ -123,6 +125,10 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 		return "it was received more often than " + a + "'s log shows it sent"
 	case sendNotShown:
 		return a + "'s log does not show that it was sent"
+	case othersArrived:
+		return "messages with other fields arrived instead; it may have changed in transit"
+	case othersWereSent:
+		return "messages with other fields were sent instead; it may have changed in transit"
 	}
 	return ""
 }
@@ -290,6 +296,7 @@ func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
 
 	if open {
 		r.decideUnpairedFates(p, sends)
+		doubtReplaced(p, sends, receives)
 	}
 	return sends, receives
 }

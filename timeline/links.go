@@ -72,7 +72,7 @@ func (r *directedLink) sumUp(p *Pairing, f Filter) (link Link, delays []time.Dur
 
 	for j, v := range receives {
 		m := tracedMessage{p.From, p.To, -1, p.Receives[j], v, p.Channel}
-		if v.fate == unseenSend && m.isInTimeRange(f.Since, f.Until) {
+		if v.isExtraArrival() && m.isInTimeRange(f.Since, f.Until) {
 			link.Delivered++
 		}
 	}

@@ -89,7 +89,7 @@ func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
 	}
 
 	for _, v := range receives {
-		if v.fate == unseenSend {
+		if v.isExtraArrival() {
 			row.Delivered++ // it arrived, whether or not its send shows
 		}
 	}

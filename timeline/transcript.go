@@ -119,7 +119,7 @@ func (t *Timeline) sequenceSelected(keep func(tracedMessage) bool) *messageSeque
 
 			for j, k := range p.SendOf {
 				switch {
-				case k < 0:
+				case receives[j].fate == unseenSend:
 					add(tracedMessage{p.From, p.To, -1, p.Receives[j], receives[j], p.Channel})
 				case p.Twice[j]:
 					add(tracedMessage{p.From, p.To, p.Sends[k], p.Receives[j], receives[j], p.Channel})
