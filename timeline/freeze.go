@@ -24,6 +24,22 @@ func (f *Freeze) Covers(i int) bool {
 	return i >= f.Last.I && (!f.Next.OK() || i <= f.Next.I+4*blockRows)
 }
 
+// MayAwaitResponse reports whether the leader's last activity is an append, and nothing arrives that it leaves unhandled. A Raft
+// that has one append in flight at a time is then silent by design.
+func (f *Freeze) MayAwaitResponse() bool {
+	l := f.Last.Lane
+	if last := l.rec(f.Last.I); last.kind != raftdiag.Sent || last.mtype != raftdiag.MsgApp {
+		return false
+	}
+	if f.Received != 1 || !f.Next.OK() {
+		return f.Received == 0
+	}
+
+	// Another node's request, such as for a vote, ends the wait. A response may have been queued while the loop was blocked.
+	r := l.rec(f.Next.I - 1)
+	return r.kind == raftdiag.Received && r.mtype != raftdiag.MsgAppResp
+}
+
 // Freezes returns the freezes of all leaders.
 //
 // A silent loop counts once Patience.Clock expires or another leader is elected or, without timestamps, after

@@ -78,3 +78,31 @@ func TestPausedLeaderHasNoFreeze(t *testing.T) {
 		}
 	}
 }
+
+func TestFreezeMayAwaitResponse(t *testing.T) {
+	const (
+		appended = "1 8.05 sent 1->2 MsgApp term=1 index=1 entries=1\n"
+		waiting  = "1 8.1 proposing\n1 10 proposing\n1 12 proposing\n1 14 proposing\n1 16 proposing\n"
+		asked    = "1 16.2 received 2->1 MsgVote term=2\n"
+		answered = "1 16.2 received 2->1 MsgAppResp term=1 index=2\n"
+		resumed  = "1 16.2 sent 1->2 MsgVoteResp term=2\n"
+	)
+
+	for name, c := range map[string]struct {
+		log  string
+		want bool
+	}{
+		"nothing arrives":             {appended + waiting, true},
+		"a request ends the wait":     {appended + waiting + asked + resumed, true},
+		"no append is in flight":      {waiting + asked + resumed, false},
+		"a request is not handled":    {appended + waiting + asked, false},
+		"a request is handled late":   {appended + "1 8.06 received 2->1 MsgVote term=2\n" + waiting + resumed, false},
+		"two requests are queued":     {appended + waiting + asked + asked + resumed, false},
+		"the response is handled now": {appended + waiting + answered + resumed, false},
+	} {
+		freezes := build(readEvents(t, leads+beats(0.1, 0.1, 80)+c.log)).Freezes(DefaultPatience)
+		if len(freezes) != 1 || freezes[0].MayAwaitResponse() != c.want {
+			t.Errorf("%s: want one freeze with MayAwaitResponse %t, got %+v", name, c.want, freezes)
+		}
+	}
+}

@@ -112,8 +112,8 @@ func (in *input) findFrozenLoops() (results []*result) {
 		if in.isOwnRaft() && mayHideMessages(f.Last.Lane, &in.options) || in.patience.Untrusted.Has(timeline.Sent) {
 			continue // its activity may be in the lines that were not read
 		}
-		if last := f.Last.Event(); in.patience.MayUseCalls && last.Kind == raftdiag.Sent && last.Type == raftdiag.MsgApp && f.Received == 0 {
-			continue // it may wait for the response
+		if in.patience.MayUseCalls && f.MayAwaitResponse() {
+			continue
 		}
 
 		leader := f.Tenure.Leader
