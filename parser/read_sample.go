@@ -91,7 +91,7 @@ func (f *streamJob) takeSample(p *reader, isListed bool) bool {
 
 	f.spanned = log.Total
 	f.countExact(log)
-	isOfServer := notices <= log.Exact.Distinctive/linesPerOwnLine ||
+	isOfServer := notices <= log.Exact.Distinctive/meaning.LinesPerOwnLine ||
 		log.Exact.UsesLibrary && seen&wantsSurvey == 0 && log.Exact.Described == 0
 	if seen&isCertain == 0 && (notices == 0 || isOfServer && !f.reading.MapsTexts()) && !isListed {
 		return false
@@ -101,9 +101,6 @@ func (f *streamJob) takeSample(p *reader, isListed bool) bool {
 	f.sample = log
 	return true
 }
-
-// linesPerOwnLine is how many lines of a library a program may log for each of its own. A server has a few that its pack lacks.
-const linesPerOwnLine = 100
 
 // countExact counts what the exact readers have found in the lines of a sample.
 func (f *streamJob) countExact(log *meaning.Log) {

@@ -71,14 +71,16 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 }
 
 // isOwnWording reports whether the rule r, which has filled it, matches by chance. A hand-written Raft words its roles and elections
-// as the libraries do, as in "became leader", and has none of the faults that only one product has.
+// as the libraries do, as in "became leader", and has none of the faults that only one product has. A library's routine line, such as
+// "accepted connection", would only attribute the log to that library.
 func (p *reader) isOwnWording(r *rules.Rule, rec *envelope.Record, it *item.Item) bool {
 	y := it.Event.Symptom
 	if !p.reading.HasOwnRaft(p.log) || y == nil || rec.IsKnownSystem() {
 		return false
 	}
 	isOfProduct := r.Pack() != "" && strings.HasPrefix(r.Raises, string(r.Pack())+"/")
-	return showsRaft(it.Event.Kind, y.Sign) || signsOfVotes[y.Sign] || isOfProduct
+	isLibraryNoise := r.Pack().IsLibrary() && y.Sign == raftdiag.NoiseLine
+	return showsRaft(it.Event.Kind, y.Sign) || signsOfVotes[y.Sign] || isOfProduct || isLibraryNoise
 }
 
 // header returns the text that the envelopes have taken from the start of the current line.

@@ -274,7 +274,7 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 				l.problem = "they name a type of message, and nothing shows its direction or its peer"
 			})
 		}
-		if doubtful != 0 && s.mayBeMessage(st) {
+		if doubtful != 0 && s.mayBeMessage(st) && !s.isRareInServer(st) {
 			s.Untrusted |= doubtful
 			s.learn(st, func(l *lesson) { l.problem = "they name another node, and no word says what they are" })
 		}
@@ -290,6 +290,18 @@ func (st *statement) namesUnreadMessage() bool {
 	hasField := st.hasOutcome() || st.has(v.Entries, v.PrevIndex)
 	isUnread := len(st.plans) == 0 && !st.lesson.isIgnored && !st.IsRepeat && st.mapped == nil
 	return isOfAppend && hasField && isUnread && len(st.lines) >= fewLines
+}
+
+// LinesPerOwnLine is how many lines of a library a program may log for each of its own. A server has a few that its pack lacks.
+const LinesPerOwnLine = 100
+
+// isRareInServer reports whether a statement has so few lines beside those of a pack that it logs no message.
+func (s *survey) isRareInServer(st *statement) bool {
+	ofPacks := 0
+	for _, log := range s.sample {
+		ofPacks += log.Exact.Lines
+	}
+	return len(st.lines) <= ofPacks/LinesPerOwnLine
 }
 
 // mayBeMessage reports whether a statement has no meaning and no word of Raft, and yet another node beside several values.
