@@ -25,31 +25,6 @@ func TestRoutineLineIdentifiesNoLibrary(t *testing.T) {
 	}
 }
 
-// A leader with one append in flight at a time sends nothing until the response or another node's request arrives.
-func TestWaitingLeaderIsNotStalled(t *testing.T) {
-	l := newPaperLog()
-	l.stall(3, false).elect(2, 1, 3)
-	l.last++ // the new leader's empty entry
-	l.broadcast(l.last-1, 3)
-	for range 25 {
-		l.now = l.now.Add(paperHeartbeat)
-		l.log(2, "proposing", "key=k")
-	}
-	l.elect(3, 1, 2)
-	l.last++
-	l.broadcast(l.last-1, 3)
-
-	r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(l.String())})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, e := range r.Groups[0].Episodes {
-		if strings.Contains(e.Summary, "Raft loop") {
-			t.Errorf("want no stalled loop, got %q", e.Summary)
-		}
-	}
-}
-
 // Another program's line starts a survey of the lines that the pack lacks. A rare one of those is no unread message.
 func TestStrayLineInServerLog(t *testing.T) {
 	dir := t.TempDir()

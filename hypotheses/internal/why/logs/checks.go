@@ -76,7 +76,7 @@ var (
 	endlessVotes = &messageCheck{Name: "endless-votes", Run: (*input).findEndlessVotes, Fallback: true,
 		Doc: "Vote requests arrive in term after term, with no message from a leader."}
 	risingTerms = &messageCheck{Name: "rising-terms", Run: (*input).findRisingTerms, Fallback: true,
-		Doc: "The term keeps rising after that of the last leader."}
+		Doc: "The term keeps rising after that of the last leader, or the last node that logs campaigns."}
 	leaderlessEnd = &messageCheck{Name: "leaderless-end", Run: (*input).findLeaderlessEnd,
 		Doc: "So many logs end without a leader that there may be none."}
 	idleVoters = &messageCheck{Name: "idle-voters", Run: (*input).findIdleVoters,

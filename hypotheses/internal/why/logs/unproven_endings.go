@@ -88,11 +88,12 @@ func isFollowing(l *timeline.Lane, i int) bool {
 }
 
 // findRisingTerms prevents a healthy verdict if a log ends many terms after the last leader. Each term is an election, whether or not
-// its lines were recognised.
+// its lines were recognised. One term is enough if the node campaigns alone.
 func (in *input) findRisingTerms() []*result {
 	last := in.lastLeaderTerm()
 	for _, l := range in.timeline.Lanes {
-		if last == 0 || l.Term() < last+raftdiag.Term(in.patience.Rounds) {
+		isFarAhead := l.Term() >= last+raftdiag.Term(in.patience.Rounds)
+		if last == 0 || !isFarAhead && (l.Term() <= last || !in.campaignsAlone(l)) {
 			continue
 		}
 
@@ -103,4 +104,22 @@ func (in *input) findRisingTerms() []*result {
 		return one(r)
 	}
 	return nil
+}
+
+// campaignsAlone reports whether a node's log ends in a campaign, long after the last event of every other node. A campaign soon after
+// them is ordinary while a cluster is shut down.
+func (in *input) campaignsAlone(l *timeline.Lane) bool {
+	_, hi := l.Bounds()
+	role, _ := l.RoleAt(hi)
+	if !isCampaigning(role) {
+		return false
+	}
+
+	othersEnd := raftdiag.NoStamp
+	for _, o := range in.timeline.Lanes {
+		if o != l && o.Len() > 0 {
+			othersEnd = max(othersEnd, o.StampNear(o.End().I))
+		}
+	}
+	return othersEnd != raftdiag.NoStamp && time.Duration(l.StampNear(int(role.At))-othersEnd) >= in.patience.Clock
 }
