@@ -32,8 +32,8 @@ func doubtGap(sends, receives []messageFate) {
 		}
 	}
 
-	// If only the smaller part can have been replaced, the others are lost.
-	if min(missing, surplus) < minReplaced || 2*surplus <= missing {
+	// A change explains equally many of both. If one kind is twice as frequent, most of it has another reason.
+	if replaced := min(missing, surplus); replaced < minReplaced || 2*replaced <= max(missing, surplus) {
 		return
 	}
 

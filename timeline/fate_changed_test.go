@@ -34,6 +34,8 @@ func TestChangedMessagesAreNotLost(t *testing.T) {
 		"they equal no message":         {changedResponses(6, 6, 1), 3, 0, 6, 9},
 		"two are lost and two repeated": {changedResponses(2, 2, 3), 3, 2, 0, 7},
 		"most have no replacement":      {changedResponses(8, 3, 3), 3, 8, 0, 14},
+		"most replace nothing": {strings.Replace(changedResponses(3, 3, 3), "1 30.1 ",
+			strings.Repeat("1 20 received 2->1 MsgAppResp term=1 index=3\n", 4)+"1 30.1 ", 1), 3, 3, 0, 13},
 	} {
 		tl := build(readEvents(t, c.log))
 		if l := tl.Links(Filter{})[0]; l.Delivered != c.delivered || l.Lost != c.lost || l.Unknown != c.unknown {
