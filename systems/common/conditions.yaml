@@ -488,7 +488,7 @@ start-failed:
   takes: [disk, host, tls, net, answer]
   cause: start-failed
   certainty: proven
-  says: "{Node} fails to start."
+  says: "{Node} failed to start."
   step:
     says: Read the quoted error. Leave the data directory unchanged.
 out-of-memory:

@@ -192,7 +192,7 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group string) {
 	role, hasLeader := raftdiag.UnknownRole, false
 	for _, f := range l.h.FactsBy[m.Index] {
-		if f.BeginsRun {
+		if f.BeginsRun || l.isFatal(f) { // a process may outlive the server in it
 			role, hasLeader = raftdiag.UnknownRole, false
 		}
 		if f.Group != group {
