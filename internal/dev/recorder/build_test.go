@@ -80,6 +80,7 @@ func TestGo(t *testing.T) {
 			"skipped apply": slow(testSkippedApply), "long test": slow(testLongTest),
 			"collected nodes": testCollectedNodes, "other systems": slow(testOtherSystems)}},
 		{"hashicorp", "github.com/hashicorp/raft v1.8.0", "has not returned from FSM.Apply; // the stall", nil, cases{
+			"checkpoints in a store": testCheckpointsInStore, "stall after a slow store": testStallAfterSlowStore,
 			"memory": slow(testMemory), "dumps": slow(testDumps), "orderly stops": slow(testOrderlyStops)}},
 	} {
 		t.Run(l.name, func(t *testing.T) {

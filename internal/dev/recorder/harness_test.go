@@ -19,8 +19,9 @@ import (
 )
 
 const (
-	limit    = 1 << 20 // of each recording, in bytes
-	ringSize = 16
+	limit      = 1 << 20 // of each recording, in bytes
+	ringSize   = 16
+	keptOfWait = 3 // the segment in which it began, and its neighbours
 )
 
 // A server is a traced build.

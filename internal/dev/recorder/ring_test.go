@@ -13,10 +13,13 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trace/inject/segment"
 )
 
-// A checkpoint repeats what the lines before it have said.
 func testCheckpoints(t *trial) {
 	t.run("60 idle 5", func() { t.awaitSegments(2) })
+	t.expectCheckpoints()
+}
 
+// expectCheckpoints checks that each checkpoint repeats what the lines before it have said.
+func (t *trial) expectCheckpoints() {
 	known := map[string]string{}
 	repeated := 0
 	seq := t.lines(t.files()[0])[0].Get("seq").Int()
@@ -28,7 +31,7 @@ func testCheckpoints(t *trial) {
 			t.expect(line.Raw, fmt.Sprintf(`"seq":%d,`, seq))
 			seq++
 
-			call := line.Get("call")
+			call, ofNode := line.Get("call"), " of node "+line.Get("node").Str
 			facts := map[string]string{"conf": "conf", "state": "state", "role": "role", "term": "term", "library": "library",
 				"last_term": "entries|@reverse|0.1"}
 			switch call.Get("op").Str {
@@ -36,13 +39,19 @@ func testCheckpoints(t *trial) {
 				facts["commit"] = "index"
 			case "new":
 				facts["last_term"] = "last_term"
+			case "enter": // the entries are not in the log until the call returns
+				facts = map[string]string{"open call of " + call.Get("method").Str: "entries|@reverse|0.1"}
+			case "return":
+				if term := known["open call of "+call.Get("method").Str+ofNode]; term != "" {
+					known["last_term"+ofNode] = term
+				}
 			}
 			if call.Get("library").Str == "hashicorp-raft" { // it has a line for each part of the state
 				delete(facts, "state")
 			}
 
 			for name, field := range facts {
-				key, value := name+" of node "+line.Get("node").Str, call.Get(field).Raw
+				key, value := name+ofNode, call.Get(field).Raw
 				switch {
 				case value == "":
 				case !call.Get("checkpoint").Bool():
@@ -69,12 +78,12 @@ func testIdle(t *trial) {
 	t.expect(t.shell(`raftdiag "$dir"`), "exit 0; ^OK")
 }
 
-// expectStart checks that the segment with the first line that matches has outlived newer ones, as has the one before it.
+// expectStart checks that the segment with the first line that matches has outlived newer ones, as have its neighbours.
 func (t *trial) expectStart(pattern string) {
 	t.Helper()
 	t.expectFull()
 	kept := t.beforeHole()
-	if len(kept) < 2 || len(kept) > 4 {
+	if len(kept) < keptOfWait || len(kept) > 2*keptOfWait { // a write and one other wait
 		t.Fatalf("the ring has the segments %v", t.numbers())
 	}
 	t.expect(t.read(kept[0]), "!"+pattern)
@@ -101,6 +110,19 @@ func testStall(t *trial) {
 	})
 	t.expectStart(t.lastEntry())
 	t.expect(t.shell(`raftdiag "$dir"`), t.stall)
+}
+
+// Segments end while the learner stores its first entries, as they may on a busy machine.
+func testCheckpointsInStore(t *trial) {
+	t.env = append(t.env, "HELD=2")
+	t.run("200 release idle", func() { t.awaitSegments(2) })
+	t.expectCheckpoints()
+}
+
+// The write waits from the call that stores it, however late that returns.
+func testStallAfterSlowStore(t *trial) {
+	t.run("50 idle hold stall idle release idle kill", t.settle, t.settle, t.wrap)
+	t.expectStart(t.lastEntry())
 }
 
 func (t *trial) awaitPulses(count int) {
@@ -178,7 +200,7 @@ func testOtherFiles(t *trial) {
 // Each restart fills the ring by itself.
 func testCrashLoop(t *trial) {
 	t.run("50 idle stall idle kill", t.settle, t.wrap)
-	failure := slices.Concat(t.beforeHole()[:2], last(t.files(), 2))
+	failure := slices.Concat(t.beforeHole()[:keptOfWait], last(t.files(), 2))
 
 	for range 3 {
 		t.run("1200 kill")

@@ -12,6 +12,7 @@ type raftdiagSaved struct {
 	last, lastTerm    uint64
 	serversIndex      uint64
 
+	storing             uint64 // the last index of a StoreLogs that has not returned
 	applied             uint64
 	dispatched, command uint64                       // of the last dispatch
 	entered             [len(raftdiagWatched)]string // the fields of the calls that have not returned
@@ -54,7 +55,11 @@ func (t *raftdiagTracer) write(at raftdiagSite, op string, fields raftdiagJSON, 
 	n.write(line)
 	s.save(at, op, facts)
 
-	n.noteLog(s.last, s.applied, false)
+	last := s.last
+	if s.storing > last { // only the line that enters the store has the entries, so the write waits from there
+		last = s.storing
+	}
+	n.noteLog(last, s.applied, false)
 	if facts.isFromLeader || s.role == Leader {
 		n.noteLeader(true)
 	} else if op == "leaderless" || op == "role" {
@@ -96,6 +101,9 @@ func (s *raftdiagSaved) save(at raftdiagSite, op string, facts raftdiagFacts) {
 		s.command = facts.command
 	case "enter":
 		s.entered[facts.work] = facts.text
+		if facts.work == raftdiagStoring {
+			s.storing = facts.index
+		}
 	case "return":
 		s.saveReturn(facts)
 	}
@@ -118,6 +126,9 @@ func (s *raftdiagSaved) saveSnapshot(facts raftdiagFacts) {
 func (s *raftdiagSaved) saveReturn(facts raftdiagFacts) {
 	if facts.isWatched {
 		s.entered[facts.work] = ""
+	}
+	if facts.work == raftdiagStoring {
+		s.storing = 0
 	}
 
 	switch {

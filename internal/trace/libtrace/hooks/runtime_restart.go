@@ -79,7 +79,7 @@ func raftdiagKeepFirstFailure(runs []*raftdiagRun) {
 		}
 
 		for number, s := range r.segments {
-			s.hasFailure = raftdiagLeadsTo(number, r.last) || raftdiagLeadsTo(number, waitingIn)
+			s.hasFailure = raftdiagIsNear(number, r.last) || raftdiagIsNear(number, waitingIn)
 		}
 		if i > 0 {
 			return

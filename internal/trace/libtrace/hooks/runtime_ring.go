@@ -203,6 +203,6 @@ func (f *raftdiagFile) keepFailure(dir string) {
 
 	waits := f.findWaits()
 	for s := f.oldest; s != nil; s = s.next {
-		s.hasFailure = s.hasFailure || waits.needs(s.number) || raftdiagLeadsTo(s.number, f.segment.number)
+		s.hasFailure = s.hasFailure || waits.needs(s.number) || raftdiagIsNear(s.number, f.segment.number)
 	}
 }

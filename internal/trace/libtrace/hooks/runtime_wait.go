@@ -11,12 +11,13 @@ type raftdiagWaits struct {
 }
 
 func (w raftdiagWaits) needs(segment uint64) bool {
-	return raftdiagLeadsTo(segment, w.write) || raftdiagLeadsTo(segment, w.other)
+	return raftdiagIsNear(segment, w.write) || raftdiagIsNear(segment, w.other)
 }
 
-// raftdiagLeadsTo reports whether a segment is the target, or the one before it.
-func raftdiagLeadsTo(segment, target uint64) bool {
-	return segment != 0 && (segment == target || segment+1 == target)
+// raftdiagIsNear reports whether a segment is the target or one of its neighbours. A wait may begin in the first or the last line of a
+// segment, and both the calls that led to it and those that followed, such as the first send of a write, explain it.
+func raftdiagIsNear(segment, target uint64) bool {
+	return segment != 0 && target != 0 && segment+1 >= target && segment <= target+1
 }
 
 func raftdiagOlder(a, b uint64) uint64 {

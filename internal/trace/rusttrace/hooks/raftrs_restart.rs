@@ -1,7 +1,7 @@
 //! Takes over the segments that earlier processes of a node have recorded, so that all share one
 //! size limit.
 
-use crate::raftdiag_ring::{leads_to, Segment, BLOCK};
+use crate::raftdiag_ring::{is_near, Segment, BLOCK};
 use std::collections::BTreeMap;
 use std::fs::{self, DirEntry, File};
 use std::io::{self, Read, Seek, SeekFrom};
@@ -64,7 +64,7 @@ fn keep_first_failure(runs: &mut [Run]) {
         }
 
         for (&number, segment) in &mut run.segments {
-            segment.has_failure = leads_to(number, &[Some(last), waiting_in]);
+            segment.has_failure = is_near(number, &[Some(last), waiting_in]);
         }
         if i > 0 {
             return;

@@ -34,9 +34,10 @@ pub struct Segment {
 /// The segments in which the oldest write and the oldest other wait began.
 pub type Waits = [Option<u64>; 2];
 
-/// Reports whether a segment is one of the targets, or the one before it.
-pub fn leads_to(segment: u64, targets: &[Option<u64>]) -> bool {
-    segment != 0 && targets.iter().flatten().any(|&target| segment == target || segment + 1 == target)
+/// Reports whether a segment is one of the targets or a neighbour of one. A wait may begin in the
+/// first or the last line of a segment, and the calls on both sides of that line explain it.
+pub fn is_near(segment: u64, targets: &[Option<u64>]) -> bool {
+    segment != 0 && targets.iter().flatten().any(|&target| segment.abs_diff(target) <= 1)
 }
 
 pub struct Ring {
@@ -169,7 +170,7 @@ impl Ring {
         let mut size = self.closed.iter().map(|s| s.size).sum::<u64>() + self.size() + self.segment_limit;
         let most_closed = MOST_FILES - 1 - usize::from(self.open.is_some());
         while !self.closed.is_empty() && (size > self.limit || self.closed.len() > most_closed) {
-            let spare = self.closed.iter().position(|s| !s.has_failure && !leads_to(s.number, &waits));
+            let spare = self.closed.iter().position(|s| !s.has_failure && !is_near(s.number, &waits));
             let segment = self.closed.remove(spare.unwrap_or(0));
             let _ = fs::remove_file(segment.path); // the user may have removed it
             size -= segment.size;
@@ -184,7 +185,7 @@ impl Ring {
         }
         let targets = [waits[0].or(waits[1]), self.current()];
         for segment in self.closed.iter_mut().chain(self.open.as_mut().map(|(segment, _)| segment)) {
-            segment.has_failure |= leads_to(segment.number, &targets);
+            segment.has_failure |= is_near(segment.number, &targets);
         }
     }
 

@@ -3,6 +3,8 @@ package main
 import (
 	"errors"
 	"io"
+	"os"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -24,7 +26,7 @@ func start() *cluster {
 }
 
 func startNode(net raft.Transport, timeout time.Duration) *raft.Raft {
-	c, store := raft.DefaultConfig(), raft.NewInmemStore()
+	c, store := raft.DefaultConfig(), &heldStore{raft.NewInmemStore(), string(net.LocalAddr())}
 	c.LocalID, c.LogOutput, c.CommitTimeout = raft.ServerID(net.LocalAddr()), io.Discard, time.Millisecond
 	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = timeout, timeout, timeout
 	r, err := raft.NewRaft(c, machine{}, store, store, raft.NewInmemSnapshotStore(), net)
@@ -41,9 +43,33 @@ func (c *cluster) tick()  {}
 func (c *cluster) write() { must(c.leader.Apply([]byte("secret"), 0).Error()) }
 
 func (c *cluster) inject(fault string) {
-	if f := c.leader.Apply([]byte(fault), 0); fault != "stall" {
-		must(f.Error())
+	switch fault {
+	case "hold":
+		held.Store("1")
+	case "release":
+		held.Store("")
+	case "stall":
+		c.leader.Apply([]byte(fault), 0)
+	default:
+		must(c.leader.Apply([]byte(fault), 0).Error())
 	}
+}
+
+// held has the ID of the node whose store blocks.
+var held atomic.Value
+
+func init() { held.Store(os.Getenv("HELD")) }
+
+type heldStore struct {
+	*raft.InmemStore
+	id string
+}
+
+func (s *heldStore) StoreLogs(entries []*raft.Log) error {
+	for held.Load() == s.id {
+		time.Sleep(time.Millisecond)
+	}
+	return s.InmemStore.StoreLogs(entries)
 }
 
 type machine struct{}
