@@ -91,12 +91,13 @@ func (t *trial) expectStart(pattern string) {
 }
 
 // lastEntry returns a pattern for the lines that store the last entry.
-func (t *trial) lastEntry() string {
-	var index int64
+func (t *trial) lastEntry() string { return fmt.Sprintf(`"entries":\[\[%d,`, t.lastIndex()) }
+
+func (t *trial) lastIndex() (index int64) {
 	for _, line := range t.lines(last(t.files(), 2)...) {
 		index = max(index, line.Get("call.last").Int())
 	}
-	return fmt.Sprintf(`"entries":\[\[%d,`, index)
+	return index
 }
 
 // settle lets all nodes finish the earlier writes.
@@ -159,10 +160,11 @@ func testOpenReady(t *trial) {
 	t.expect(t.read(last(t.files(), 2)...), `"at":.*`+ready+`.*"checkpoint":true`)
 }
 
-// Only the follower knows of this write.
+// Only the follower knows of this write. It waits from its own last append, and the leader's may be in the segment before that.
 func testLostProposal(t *trial) {
 	t.run("50 idle lose-proposal idle kill", t.settle, t.wrap)
-	t.expectStart(t.lastEntry())
+	t.expectStart(fmt.Sprintf(`"node":"2".*\[\[%d,`, t.lastIndex()))
+	t.expect(t.read(t.beforeHole()...), t.lastEntry())
 }
 
 // The Ready is advanced, so only the probes see this wait.
