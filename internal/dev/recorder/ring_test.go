@@ -83,7 +83,11 @@ func (t *trial) expectStart(pattern string) {
 	t.Helper()
 	t.expectFull()
 	kept := t.beforeHole()
-	if len(kept) < keptOfWait || len(kept) > 2*keptOfWait { // a write and one other wait
+	waits := 1
+	if strings.Contains(t.read(last(t.files(), 2)...), `"method":"FSM.Apply"`) { // this call blocks, and may have begun in a later segment
+		waits++
+	}
+	if len(kept) < keptOfWait || len(kept) > waits*keptOfWait {
 		t.Fatalf("the ring has the segments %v", t.numbers())
 	}
 	t.expect(t.read(kept[0]), "!"+pattern)
