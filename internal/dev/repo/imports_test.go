@@ -18,7 +18,7 @@ var stacks = map[string]stack{
 	"": {
 		// Shared types and utilities.
 		{".", "intake", "fetch", "rafttrace", "internal/process/exit", "internal/process/stream"}, // these import nothing of ours
-		{"internal/causes"},
+		{"internal/causes", "internal/stage"},
 		{"internal/process/abort", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
 			"internal/testrun/godump", "internal/privacy/secrets", "internal/privacy/payload", "internal/text/shell", "internal/trace/shim",
 			"systems", "status", "diff", "raftlog", "examples"},
