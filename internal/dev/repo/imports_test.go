@@ -21,7 +21,7 @@ var stacks = map[string]stack{
 		{"internal/causes", "internal/stage"},
 		{"internal/process/abort", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
 			"internal/testrun/godump", "internal/privacy/secrets", "internal/privacy/payload", "internal/text/shell", "internal/trace/shim",
-			"systems", "status", "diff", "raftlog", "examples"},
+			"internal/snippet", "systems", "status", "diff", "raftlog", "examples"},
 		{"internal/errclass", "internal/limit", "internal/majority", "internal/rule"},
 		{"internal/testrun/testfail"},
 		{"internal/process/interrupt", "internal/process/spool", "internal/tested", "internal/testrun/testrecord"},
