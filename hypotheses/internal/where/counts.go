@@ -176,6 +176,8 @@ func responsesCreated(t *raftdiag.Traffic) *int {
 	return t.ResponsesSent
 }
 
+func appendsHeld(t *raftdiag.Traffic) *int        { return &t.AppendsHeld }
+func responsesHeld(t *raftdiag.Traffic) *int      { return &t.ResponsesHeld }
 func snapshotsSent(t *raftdiag.Traffic) *int      { return &t.SnapshotsSent }
 func rejections(t *raftdiag.Traffic) *int         { return &t.Rejections }
 func heartbeatResponses(t *raftdiag.Traffic) *int { return &t.HeartbeatResponses }

@@ -23,6 +23,7 @@ var broadcast = &Hypothesis{
 	inLog: (*Path).countAllAppends,
 	works: (*Path).describeAppends,
 	fails: (*Path).describeMissingAppends,
+	holds: (*Path).describeHeldAppends,
 }
 
 func (p *Path) countAllAppends() fact {
@@ -65,4 +66,12 @@ func (p *Path) describeMissingAppends(at followers) fact {
 		return say("%s created %s %s for %s and sent none", p.leader, phrase.Count(n.total), p.Append, at.names()).counting(0).outOf(n.total)
 	}
 	return say("%s sent 0 %s with %s to %s", p.leader, p.Append, p.entry, at.names()).counting(0)
+}
+
+func (p *Path) describeHeldAppends(at followers) fact {
+	if at.count(appendsHeld).total == 0 {
+		return fact{}
+	}
+	n := at.count(appendsCreated)
+	return say("%s created %s", p.leader, n.of(p.Append)).counting(n.total)
 }

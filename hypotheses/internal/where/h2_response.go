@@ -23,6 +23,7 @@ var response = &Hypothesis{
 	inLog: (*Path).countAllResponses,
 	works: (*Path).describeResponses,
 	fails: (*Path).describeMissingResponses,
+	holds: (*Path).describeHeldResponses,
 }
 
 func (p *Path) countAllResponses() fact {
@@ -51,4 +52,12 @@ func (p *Path) describeMissingResponses(at followers) fact {
 		return say("%s created %s and sent none", at.names(), created.of(p.Responses)).counting(0).outOf(created.total)
 	}
 	return say("%s sent 0 %s", at.names(), p.Responses).counting(0)
+}
+
+func (p *Path) describeHeldResponses(at followers) fact {
+	if at.count(responsesHeld).total == 0 {
+		return fact{}
+	}
+	n := at.count(responsesCreated)
+	return say("%s created %s", at.names(), n.of(p.Responses)).counting(n.total)
 }

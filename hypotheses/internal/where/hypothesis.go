@@ -27,6 +27,9 @@ type Hypothesis struct {
 	inLog func(*Path) fact            // over the whole log
 	works func(*Path) fact            // for the followers that the entry passes it for
 	fails func(*Path, followers) fact // for those that it stops here for
+
+	// holds counts the messages that were created for the step and are not sent yet. It is nil for a step without a send.
+	holds func(*Path, followers) fact
 }
 
 // five are the hypotheses in the order of their rows.
@@ -103,7 +106,7 @@ func (h *Hypothesis) describe(p *Path, o outcome) fact {
 	case o == unreached:
 		return h.describeUnreached(p)
 	case o == waiting:
-		return p.describeWait()
+		return h.describeWait(p)
 	case o == failed:
 		return h.noteHeartbeats(p, h.describeBreak(p))
 	case p.followsEntry():
@@ -180,14 +183,22 @@ func (p *Path) describeMissing() fact {
 	return reason("not logged")
 }
 
-// describeWait gives the age of the entry, and the nodes for which it waits.
-func (p *Path) describeWait() fact {
+// describeWait gives the age of the entry, the nodes for which it waits, and the messages that wait to be sent.
+func (h *Hypothesis) describeWait(p *Path) fact {
 	f := say("%s is waiting here", p.entry)
-	if at := p.followers.at(stopGateOf(p.episode)); len(at) > 0 {
+	at := p.followers.at(stopGateOf(p.episode))
+	if len(at) > 0 {
 		f.text += " for " + at.names()
 	}
 	if p.age >= time.Millisecond {
 		f.text += ", " + phrase.Duration(p.age) + " old"
+	}
+
+	if h.holds == nil {
+		return f
+	}
+	if held := h.holds(p, at); held.count != nil {
+		return held.before("; " + f.text)
 	}
 	return f
 }
