@@ -10,33 +10,51 @@ import (
 // A container is a log store or a shipper that puts keys of its own beside those of a program's record. Names such as type, index
 // and id are also fields of Raft's messages, so a key is the container's only in an object that has one of its marks.
 type container struct {
-	marks []string // keys that no program logs; see plainName
-	keys  []string // its other keys
+	marks   []string // keys that no program logs in any spelling; see plainName
+	spelled []string // marks in this spelling only, since a program may log source_type, ptr or ts_ns
+	objects []string // marks only if they have keys of their own
+	keys    []string // its other keys
 }
 
 var containers = []container{
-	{marks: []string{"insertid", "logname"}, keys: []string{"resource", "labels", "receivetimestamp"}},         // Google Cloud
-	{marks: []string{"ingestiontime", "ptr", "logstreamname"}, keys: []string{"eventid", "log", "logstream"}},  // CloudWatch
-	{marks: []string{"sourcetype", "linecount"}, keys: []string{"index", "source", "punct", "splunkserver"}},   // Splunk
-	{marks: []string{"tsns", "labeltypes"}, keys: []string{"id", "labels"}},                                    // Grafana
-	{marks: []string{"timegenerated", "timegeneratedutc", "tenantid"}, keys: []string{"type", "sourcesystem"}}, // Azure Monitor
-	{marks: []string{"gl2sourceinput", "gl2messageid"}, keys: []string{"source", "streams", "gl2sourcenode"}},  // Graylog
-	{marks: []string{"kubernetes"}, keys: []string{"docker", "stream", "log", "logtag"}},                       // Fluent Bit, Fluentd
-	{marks: []string{"ecs", "elasticagent"}, keys: []string{"agent", "input", "log", "host", "container", "cloud", // Beats
-		"event", "datastream", "orchestrator", "stream", "tags"}},
+	// Google Cloud
+	{spelled: []string{"insertId", "logName"}, keys: []string{"resource", "labels", "receivetimestamp"}},
+	// CloudWatch
+	{marks: []string{"logstreamname"}, spelled: []string{"ingestionTime", "@ingestionTime", "@ptr"},
+		keys: []string{"eventid", "log", "logstream"}},
+	// Splunk
+	{spelled: []string{"sourcetype", "linecount"}, keys: []string{"index", "source", "punct", "splunkserver"}},
+	// Grafana
+	{marks: []string{"labeltypes"}, spelled: []string{"tsNs"}, keys: []string{"id", "labels"}},
+	// Azure Monitor. Programs log a TenantId in that spelling too.
+	{marks: []string{"timegenerated", "timegeneratedutc"}, keys: []string{"type", "sourcesystem", "tenantid"}},
+	// Graylog
+	{marks: []string{"gl2sourceinput", "gl2messageid"}, keys: []string{"source", "streams", "gl2sourcenode"}},
+	// Fluent Bit, Fluentd
+	{objects: []string{"kubernetes"}, keys: []string{"docker", "stream", "log", "logtag"}},
+	// Beats
+	{marks: []string{"elasticagent"}, objects: []string{"ecs"},
+		keys: []string{"agent", "input", "log", "host", "container", "cloud", "event", "datastream", "orchestrator", "stream", "tags"}},
 }
 
-// containerKeys returns a test for the keys that a container has added to an object. keys are all keys of that object.
-func containerKeys(keys []string) func(key string) bool {
-	var names, own []string
-	for _, key := range keys {
-		names = append(names, firstName(key))
+// isMarkedBy reports whether f shows that c wrote its object. name is the firstName of its key.
+func (c *container) isMarkedBy(f field, name string) bool {
+	if slices.Contains(c.objects, name) {
+		value := f.value.String() // a table has an object as text, or an empty cell
+		return strings.Contains(f.key, ".") || value == "" || value[0] == '{'
 	}
+	return slices.Contains(c.marks, name) || slices.Contains(c.spelled, strings.TrimSpace(f.key))
+}
 
-	has := func(name string) bool { return slices.Contains(names, name) }
-	for _, c := range containers {
-		if slices.ContainsFunc(c.marks, has) {
-			own = slices.Concat(own, c.marks, c.keys)
+// containerKeys returns a test for the keys that a container has added to an object. fields are all fields of that object.
+func containerKeys(fields object) func(key string) bool {
+	var own []string
+	for _, f := range fields {
+		name := firstName(f.key)
+		for i := range containers {
+			if c := &containers[i]; c.isMarkedBy(f, name) {
+				own = slices.Concat(own, []string{name}, c.keys)
+			}
 		}
 	}
 

@@ -88,7 +88,7 @@ func isLoggerMessage(f field) bool {
 // withoutContainer removes the keys that a container has put among a record's own.
 func withoutContainer(fields object) object {
 	fields = withoutFluentTimes(fields)
-	isOfContainer := containerKeys(fields.keys())
+	isOfContainer := containerKeys(fields)
 	return slices.DeleteFunc(fields, func(f field) bool { return isOfContainer(f.key) && !isLoggerMessage(f) })
 }
 

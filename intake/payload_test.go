@@ -57,3 +57,24 @@ func TestPayloads(t *testing.T) {
 		}
 	}
 }
+
+// A program's key that resembles the mark of a container removes none of its other keys.
+func TestProgramKeysAreNoMarks(t *testing.T) {
+	const at = "2025-03-04T05:06:07Z"
+	for _, key := range []string{"tenant_id", "TenantId", "source_type", "sourceType", "line_count", "ts_ns", "ptr", "log_name", "insert_id",
+		"ingestion_time", "kubernetes", "ecs"} {
+		fields := `"msg":"sending","type":"MsgApp","index":7,"id":2,"log":"a","labels":"b","` + key + `":"x"}`
+		for export, want := range map[string]string{
+			`[{"insertId":"a","timestamp":"` + at + `","jsonPayload":{` + fields + `}]`:      `{"time":"` + at + `",` + fields,
+			"Time,type,index,id," + key + ",Line\n" + at + ",MsgApp,7,2,x,sending a message": "sending a message type=MsgApp index=7 id=2 " + key + "=x",
+		} {
+			f := look(t, "export", []byte(export+"\n"))
+			if f == nil || len(f.Logs) != 1 {
+				t.Fatalf("%s: found %+v", export, f)
+			}
+			if _, got, _ := strings.Cut(strings.TrimSpace(lines(t, f.Logs[0])), " "); got != want {
+				t.Errorf("got\n%s\nwant\n%s", got, want)
+			}
+		}
+	}
+}

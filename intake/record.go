@@ -90,7 +90,7 @@ func extractedFields(cells []cell, roles columnRoles) (fields object) {
 		}
 	}
 
-	isOfContainer := containerKeys(fields.keys())
+	isOfContainer := containerKeys(fields)
 	return slices.DeleteFunc(fields, func(f field) bool { return f.value.Str == "" || isOfContainer(f.key) || isTime(f) })
 }
 
