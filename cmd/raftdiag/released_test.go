@@ -3,7 +3,9 @@ package main
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"encoding/json"
+	"errors"
 	"io"
 	"os"
 	"os/exec"
@@ -164,6 +166,19 @@ func TestReleasedProbes(t *testing.T) {
 	}
 }
 
+// Since 0.8, the row H1 of a trace counts the appends that were created, also where the probes show that they were dropped.
+func TestReleasedLastWrite(t *testing.T) {
+	for _, trace := range []string{"predicate", "truncated"} {
+		r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{filepath.Join(releasedFiles, trace+".log.gz")}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if row := r.Groups[0].LastWrite[0]; row.Count == nil || *row.Count != 202 {
+			t.Errorf("%s: got %+v, want a count of 202", trace, row)
+		}
+	}
+}
+
 func TestReleasedOutputs(t *testing.T) {
 	check := func(name string, report []byte) {
 		decoder := json.NewDecoder(bytes.NewReader(report))
@@ -296,4 +311,76 @@ func unpackReleased(t *testing.T, pattern string) string {
 		}
 	}
 	return dir
+}
+
+// The logs in statements/ are of simulated clusters that log the statements of 0.9's manual: a Raft of its own, and etcd's raft v3.6
+// and v3.7, whole or as DescribeMessage, under slog's three handlers. Those in stages/ have arbitrary texts, so that only mapping.yaml
+// gives them a meaning. Each name ends with its fault, and NAME.events.gz is what the binary of 0.9 read. Never write them again.
+const releasedStatements = "testdata/released/d687a033"
+
+func TestReleasedStatements(t *testing.T) { checkReleasedLogs(t, "statements", 33) }
+
+func TestReleasedStages(t *testing.T) {
+	checkReleasedLogs(t, "stages", 5, "--format-file", "mapping.yaml")
+}
+
+// checkReleasedLogs checks that the count logs in a folder of releasedStatements keep their events and their answers.
+func checkReleasedLogs(t *testing.T, folder string, count int, flags ...string) {
+	dir, err := filepath.Abs(filepath.Join(releasedStatements, folder))
+	if err != nil {
+		t.Fatal(err)
+	}
+	logs, err := filepath.Glob(filepath.Join(dir, "*.log.gz"))
+	if err != nil || len(logs) != count {
+		t.Fatalf("got %d logs, want %d: %v", len(logs), count, err)
+	}
+
+	points := map[string]string{"healthy": "", "h1": "no-broadcast", "h2": "no-response", "h3": "no-delivery", "h4": "no-quorum",
+		"h5": "no-commit-advance"}
+	for _, log := range logs {
+		name := strings.TrimSuffix(filepath.Base(log), ".log.gz")
+		t.Run(name, func(t *testing.T) {
+			read := Run(t, dir, nil, append([]string{"events", log}, flags...)...)
+			compareReleasedEvents(t, read.Out, readUnpacked(t, filepath.Join(dir, name+".events.gz")))
+
+			state, point, code := raftdiag.Down, points[name[strings.LastIndexByte(name, '-')+1:]], 1
+			if point == "" {
+				state, code = raftdiag.Fine, 0
+			}
+
+			result := Run(t, dir, nil, append([]string{"analyze", "-o", "json", log}, flags...)...)
+			var r raftdiag.Report
+			if err := json.Unmarshal(result.Out, &r); err != nil {
+				t.Fatalf("%v: %s", err, result.Err)
+			}
+			if a := r.Answer; a.State != state || *cmp.Or(a.FailurePoint, new("")) != point || result.Code != code {
+				t.Errorf("got %s with exit code %d: %s; want %s %s", a.State, result.Code, a.Headline, state, point)
+			}
+		})
+	}
+}
+
+// compareReleasedEvents wants the same events with the same value in each field that the line states. A later release may add fields.
+func compareReleasedEvents(t *testing.T, got, want []byte) {
+	t.Helper()
+	gotLines, wantLines := slices.Collect(bytes.Lines(got)), slices.Collect(bytes.Lines(want))
+	if len(gotLines) != len(wantLines) {
+		t.Errorf("got %d events, want %d", len(gotLines), len(wantLines))
+	}
+
+	for i := range min(len(gotLines), len(wantLines)) {
+		var is, was map[string]any
+		if err := errors.Join(json.Unmarshal(gotLines[i], &is), json.Unmarshal(wantLines[i], &was)); err != nil {
+			t.Fatal(err)
+		}
+
+		inferred, _ := was["inferred"].([]any)
+		for key, value := range was {
+			isStated := key != "source" && key != "inferred" && !slices.Contains(inferred, any(key))
+			if isStated && is[key] != value {
+				t.Errorf("%s differs:\ngot  %swant %s", key, gotLines[i], wantLines[i])
+				return
+			}
+		}
+	}
 }
