@@ -23,18 +23,17 @@ func (r *Raft) startElection() {
 	args := RequestVoteArgs{Term: r.currentTerm, CandidateID: r.id, LastLogIndex: r.lastIndex(), LastLogTerm: r.log[r.lastIndex()].Term}
 	votes := 1
 	for peer, conn := range r.peers {
-		r.logger.Debug("sending RequestVote", "peer", peer, "args", args)
+		r.logSending(peer, args)
 		go func() {
 			reply, err := call[RequestVoteReply](conn, "Raft.RequestVote", args, rpcTimeout)
+			if err != nil {
+				r.logger.Warn("send failed", "peer", peer, "type", "RequestVote", "error", err)
+				return
+			}
+			r.logReceived(peer, reply)
 
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			if err != nil {
-				r.logger.Warn("failed to send RequestVote", "peer", peer, "err", err)
-				return
-			}
-			r.logger.Debug("received RequestVote reply", "peer", peer, "reply", reply)
-
 			r.observeTerm(reply.Term)
 			if r.role != candidate || r.currentTerm != args.Term || !reply.VoteGranted {
 				return
@@ -60,9 +59,9 @@ func (r *Raft) becomeLeader() {
 
 // RequestVote grants one vote in each term, to a candidate whose log is at least as up to date.
 func (r *Raft) RequestVote(args RequestVoteArgs, reply *RequestVoteReply) error {
+	r.logReceived(args.CandidateID, args)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.logger.Debug("received RequestVote", "peer", args.CandidateID, "args", args)
 
 	r.observeTerm(args.Term)
 	lastTerm := r.log[r.lastIndex()].Term
@@ -75,6 +74,6 @@ func (r *Raft) RequestVote(args RequestVoteArgs, reply *RequestVoteReply) error 
 		r.resetElectionTimer()
 	}
 
-	r.logger.Debug("sending RequestVote reply", "peer", args.CandidateID, "reply", *reply)
+	r.logSending(args.CandidateID, reply)
 	return nil
 }

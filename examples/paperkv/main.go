@@ -1,6 +1,6 @@
 // Paperkv runs a key-value store on a hand-written Raft that follows Figure 2 of the paper, with a process for each of
-// its three nodes, and a client that writes to it. All of them log to standard output with log/slog. It imports only
-// the standard library.
+// its three nodes, and a client that writes to it. The nodes log raftdiag's statements to standard output with
+// log/slog. It imports only the standard library.
 //
 //	go run ./paperkv -fault h3 | raftdiag -
 //

@@ -99,7 +99,7 @@ func awaitNodes(t *testing.T, log *os.File) {
 		if !lines.Scan() {
 			t.Fatalf("only %d nodes started (error: %v)", started, lines.Err())
 		}
-		if strings.Contains(lines.Text(), `"role":"follower","term":0`) {
+		if strings.Contains(lines.Text(), `"msg":"starting node"`) {
 			started++
 		}
 	}

@@ -2,7 +2,9 @@ package main
 
 import (
 	"log/slog"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"time"
 )
@@ -52,10 +54,13 @@ type Raft struct {
 func newRaft(id int, peers connections, f fault, logger *slog.Logger) *Raft {
 	r := &Raft{
 		id: id, peers: peers, fault: f, logger: logger,
-		log: make([]Entry, 1), values: map[string]string{}, waiting: map[int]chan Entry{},
+		role: follower, log: make([]Entry, 1), values: map[string]string{}, waiting: map[int]chan Entry{},
 	}
-	r.setRole(follower)
 	r.resetElectionTimer()
+
+	voters := append(slices.Collect(maps.Keys(peers)), id)
+	slices.Sort(voters)
+	logger.Info("starting node", "term", r.currentTerm, "last_index", r.lastIndex(), "voters", voters)
 	return r
 }
 
@@ -75,7 +80,7 @@ func (r *Raft) run() {
 // stop keeps the lock, so that the node does nothing more before its process exits.
 func (r *Raft) stop() {
 	r.mu.Lock()
-	r.logger.Info("shutting down")
+	r.logger.Info("stopping node")
 }
 
 func (r *Raft) lastIndex() int { return len(r.log) - 1 }

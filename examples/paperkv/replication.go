@@ -2,7 +2,7 @@ package main
 
 import "slices"
 
-// maxEntries keeps the log line of an append below 4 KiB, up to which a pipe does not interleave the lines of processes.
+// maxEntries limits the size of an append.
 const maxEntries = 32
 
 // AppendEntriesArgs replicates entries. Without entries, it is a heartbeat.
@@ -47,40 +47,39 @@ func (r *Raft) sendAppend(peer int, entries []Entry) {
 		Term: r.currentTerm, LeaderID: r.id, PrevLogIndex: prev, PrevLogTerm: r.log[prev].Term,
 		Entries: entries, LeaderCommit: r.commitIndex,
 	}
-	r.logger.Debug("sending AppendEntries", "peer", peer, "args", args)
+	r.logSending(peer, args)
 
 	go func() {
 		reply, err := r.callAppendEntries(peer, args)
+		if err != nil {
+			r.logger.Warn("send failed", "peer", peer, "type", "AppendEntries", "error", err)
+			return
+		}
+		r.logReceived(peer, reply)
 
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if err != nil {
-			r.logger.Warn("failed to send AppendEntries", "peer", peer, "err", err)
-			return
-		}
-		r.logger.Debug("received AppendEntries reply", "peer", peer, "reply", reply)
 		r.handleAppendReply(peer, args, reply)
 	}()
 }
 
 func (r *Raft) handleAppendReply(peer int, args AppendEntriesArgs, reply AppendEntriesReply) {
 	r.observeTerm(reply.Term)
-	if r.role != leader || r.currentTerm != args.Term || r.fault.affects(ignoredAcks, args) {
+	if r.role != leader || r.currentTerm != args.Term {
 		return
 	}
 
 	// Replies may arrive out of order, so neither index moves back past a match.
-	if !reply.Success {
+	switch {
+	case r.fault.affects(ignoredAcks, args):
+	case !reply.Success:
 		r.nextIndex[peer] = max(r.matchIndex[peer]+1, min(r.nextIndex[peer], args.PrevLogIndex))
-		return
+	case args.lastIndex() > r.matchIndex[peer]:
+		r.matchIndex[peer] = args.lastIndex()
+		r.nextIndex[peer] = args.lastIndex() + 1
 	}
-	if args.lastIndex() <= r.matchIndex[peer] {
-		return
-	}
+	r.logger.Debug("progress", "peer", peer, "match", r.matchIndex[peer], "next", r.nextIndex[peer])
 
-	r.matchIndex[peer] = args.lastIndex()
-	r.nextIndex[peer] = args.lastIndex() + 1
-	r.logger.Debug("updated match index", "peer", peer, "matchIndex", r.matchIndex[peer], "nextIndex", r.nextIndex[peer])
 	r.advanceCommit()
 }
 
@@ -103,9 +102,9 @@ func (r *Raft) advanceCommit() {
 
 // AppendEntries is the follower's side of replication.
 func (r *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply) error {
+	r.logReceived(args.LeaderID, args)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.logger.Debug("received AppendEntries", "peer", args.LeaderID, "args", args)
 
 	r.observeTerm(args.Term)
 	if args.Term == r.currentTerm {
@@ -121,7 +120,7 @@ func (r *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply) 
 		select {}
 	}
 
-	r.logger.Debug("sending AppendEntries reply", "peer", args.LeaderID, "reply", *reply)
+	r.logSending(args.LeaderID, reply)
 	return nil
 }
 

@@ -21,10 +21,12 @@ const (
 
 // Put proposes a client's command, and waits until it is applied.
 func (r *Raft) Put(command Command, outcome *Outcome) error {
+	r.logger.Info("proposing")
 	r.mu.Lock()
 	if r.role != leader {
 		r.mu.Unlock()
 		*outcome = notLeader
+		r.logger.Info("proposal failed", "error", *outcome)
 		return nil
 	}
 
@@ -33,7 +35,7 @@ func (r *Raft) Put(command Command, outcome *Outcome) error {
 	index := r.lastIndex()
 	applied := make(chan Entry, 1)
 	r.waiting[index] = applied
-	r.logger.Info("proposed command", "index", index, "term", entry.Term, "key", command.Key)
+	r.logger.Info("proposed", "index", index, "term", entry.Term)
 	r.replicate()
 	r.mu.Unlock()
 
@@ -44,8 +46,13 @@ func (r *Raft) Put(command Command, outcome *Outcome) error {
 			*outcome = notLeader
 		}
 	case <-time.After(commitTimeout):
-		r.logger.Warn("proposal timed out", "index", index)
 		*outcome = timedOut
+	}
+
+	if *outcome == committed {
+		r.logger.Info("proposal done", "index", index)
+	} else {
+		r.logger.Warn("proposal failed", "index", index, "error", *outcome)
 	}
 	return nil
 }
@@ -53,12 +60,13 @@ func (r *Raft) Put(command Command, outcome *Outcome) error {
 // commit advances the commit index to index, and applies the entries up to it.
 func (r *Raft) commit(index int) {
 	r.commitIndex = index
-	r.logger.Info("committed", "commitIndex", index, "term", r.currentTerm)
+	r.logger.Info("committed", "commit", index)
 
 	for r.lastApplied < r.commitIndex {
 		r.lastApplied++
 		entry := r.log[r.lastApplied]
 		r.values[entry.Command.Key] = entry.Command.Value
+		r.logger.Debug("applied", "index", r.lastApplied)
 
 		if applied, ok := r.waiting[r.lastApplied]; ok {
 			applied <- entry

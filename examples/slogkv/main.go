@@ -1,5 +1,5 @@
 // Slogkv runs a three-node key-value store on etcd's raft, and a client that writes to it ten times a second.
-// It logs to standard output with log/slog, and imports nothing of raftdiag.
+// It logs raftdiag's statements to standard output with log/slog, and imports nothing of raftdiag.
 //
 //	go run ./slogkv -fault h3 | raftdiag -
 //	go run ./slogkv -fault h5 -writes 0 | raftdiag watch

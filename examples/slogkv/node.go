@@ -9,19 +9,23 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
-	"go.etcd.io/raft/v3/tracker"
 )
 
 const (
 	tickInterval = 100 * time.Millisecond
-	statusTicks  = 5
 	timeoutTicks = 20 // of a proposal
 )
 
 // A command sets a key.
 type command struct {
-	ID         uint
+	ID         uint // from 1
 	Key, Value string
+}
+
+// A proposal is a command whose client waits.
+type proposal struct {
+	index    uint64 // of its entry
+	deadline int    // the tick at which it times out
 }
 
 // A node is one replica. It keeps its log and its data in memory, and only its run goroutine touches them.
@@ -32,9 +36,13 @@ type node struct {
 	fault     fault
 	log       *slog.Logger
 
-	data      map[string]string
-	ticks     int
-	deadlines map[uint]int // the tick at which each pending command times out
+	data    map[string]string
+	ticks   int
+	pending map[uint]proposal // by the command's ID
+
+	// These are the values that were last logged.
+	role         raft.StateType
+	term, commit uint64
 }
 
 func newNode(id uint64, voters []uint64, t *transport, f fault, log *slog.Logger) (*node, error) {
@@ -47,7 +55,7 @@ func newNode(id uint64, voters []uint64, t *transport, f fault, log *slog.Logger
 		return nil, err
 	}
 
-	log.Info("starting node", "voters", voters)
+	log.Info("starting node", "term", bootstrap.Term, "last_index", bootstrap.Index, "voters", voters)
 	raw, err := raft.NewRawNode(&raft.Config{
 		ID:              id,
 		ElectionTick:    10,
@@ -60,7 +68,10 @@ func newNode(id uint64, voters []uint64, t *transport, f fault, log *slog.Logger
 	if err != nil {
 		return nil, err
 	}
-	return &node{raft: raw, storage: storage, transport: t, fault: f, log: log, data: map[string]string{}, deadlines: map[uint]int{}}, nil
+	return &node{
+		raft: raw, storage: storage, transport: t, fault: f, log: log,
+		data: map[string]string{}, pending: map[uint]proposal{}, term: bootstrap.Term, commit: bootstrap.Index,
+	}, nil
 }
 
 // run drives Raft until ctx ends. The node takes requests only while it is the leader.
@@ -80,6 +91,7 @@ func (n *node) run(ctx context.Context, requests <-chan command) error {
 		case c := <-accepted:
 			n.propose(c)
 		case <-ctx.Done():
+			n.log.Info("stopping node")
 			return nil
 		}
 
@@ -96,35 +108,34 @@ func (n *node) isLeader() bool { return n.raft.BasicStatus().RaftState == raft.S
 func (n *node) tick() {
 	n.raft.Tick()
 	n.ticks++
-	if n.ticks%statusTicks == 0 {
-		n.logStatus()
-	}
 
-	for id, deadline := range n.deadlines {
-		if n.ticks >= deadline {
-			n.log.Warn("proposal timed out", "request_id", id)
-			delete(n.deadlines, id)
+	for id, p := range n.pending {
+		if n.ticks >= p.deadline {
+			n.log.Warn("proposal failed", "index", p.index, "error", "timed out")
+			delete(n.pending, id)
 		}
 	}
 }
 
 func (n *node) propose(c command) {
-	n.log.Debug("proposing", "request_id", c.ID, "key", c.Key)
+	n.log.Debug("proposing")
 	data, err := json.Marshal(c)
 	if err == nil {
 		err = n.raft.Propose(data)
 	}
 	if err != nil {
-		n.log.Warn("proposal failed", "request_id", c.ID, "err", err)
+		n.log.Warn("proposal failed", "error", err)
 		return
 	}
-	n.deadlines[c.ID] = n.ticks + timeoutTicks
+
+	// Each Ready is handled before the next request, so the new entry follows the last one in storage.
+	last, _ := n.storage.LastIndex() // never fails in memory
+	n.pending[c.ID] = proposal{index: last + 1, deadline: n.ticks + timeoutTicks}
+	n.log.Debug("proposed", "index", last+1, "term", n.term)
 }
 
 func (n *node) handleReady(rd raft.Ready) error {
-	if rd.SoftState != nil {
-		n.log.Info("state changed", "state", rd.RaftState.String(), "term", n.raft.BasicStatus().Term, "leader", rd.Lead)
-	}
+	n.logChanges()
 
 	// The log is never compacted, so a Ready has no snapshot.
 	if err := n.storage.Append(rd.Entries); err != nil {
@@ -140,9 +151,6 @@ func (n *node) handleReady(rd raft.Ready) error {
 		n.send(m)
 	}
 
-	if len(rd.CommittedEntries) > 0 {
-		n.log.Debug("entries committed", "commit", n.raft.BasicStatus().Commit, "count", len(rd.CommittedEntries))
-	}
 	for _, e := range rd.CommittedEntries {
 		if err := n.apply(e); err != nil {
 			return fmt.Errorf("apply entry %d: %w", e.Index, err)
@@ -154,15 +162,19 @@ func (n *node) handleReady(rd raft.Ready) error {
 }
 
 func (n *node) apply(e raftpb.Entry) error {
+	var c command
 	if len(e.Data) > 0 { // a new leader appends an empty entry
-		var c command
 		if err := json.Unmarshal(e.Data, &c); err != nil {
 			return err
 		}
 		n.data[c.Key] = c.Value
-		delete(n.deadlines, c.ID)
 	}
-	n.log.Debug("applied entry", "index", e.Index, "term", e.Term)
+	n.log.Debug("applied", "index", e.Index)
+
+	if _, ok := n.pending[c.ID]; ok {
+		n.log.Debug("proposal done", "index", e.Index)
+		delete(n.pending, c.ID)
+	}
 	return nil
 }
 
@@ -170,42 +182,49 @@ func (n *node) send(m raftpb.Message) {
 	if n.fault.dropsBeforeSend(m) {
 		return
 	}
-	n.logMessage("sending message", m)
+	n.log.Debug("sending message", "raft", describe(m))
 
 	if n.fault.dropsInTransit(m) {
 		return
 	}
 	if err := n.transport.send(m); err != nil {
-		n.log.Warn("send failed", "to", m.To, "err", err)
+		n.log.Warn("send failed", "peer", m.To, "type", m.Type.String(), "error", err)
 		n.raft.ReportUnreachable(m.To)
 	}
 }
 
 func (n *node) receive(m raftpb.Message) {
-	n.logMessage("received message", m)
+	n.log.Debug("received message", "raft", describe(m))
 
-	if n.fault.dropsBeforeStep(m) {
-		return
+	if !n.fault.dropsBeforeStep(m) {
+		if err := n.raft.Step(m); err != nil {
+			n.log.Warn("step failed", "peer", m.From, "error", err)
+		}
 	}
-	if err := n.raft.Step(m); err != nil {
-		n.log.Warn("step failed", "from", m.From, "err", err)
+
+	if m.Type == raftpb.MsgAppResp && n.isLeader() {
+		p := n.raft.Status().Progress[m.From]
+		n.log.Debug("progress", "peer", m.From, "match", p.Match, "next", p.Next)
 	}
 }
 
-func (n *node) logMessage(text string, m raftpb.Message) {
-	n.log.Debug(text, "type", m.Type.String(), "from", m.From, "to", m.To, "term", m.Term,
-		"index", m.Index, "log_term", m.LogTerm, "commit", m.Commit, "entries", len(m.Entries), "reject", m.Reject)
+// describe returns a message without the data of its entries.
+func describe(m raftpb.Message) string {
+	return raft.DescribeMessage(m, func([]byte) string { return "" })
 }
 
-func (n *node) logStatus() {
+var roles = map[raft.StateType]string{raft.StateFollower: "follower", raft.StateCandidate: "candidate", raft.StateLeader: "leader"}
+
+// logChanges logs the role and the commit index, if they have changed.
+func (n *node) logChanges() {
 	s := n.raft.BasicStatus()
-	last, _ := n.storage.LastIndex() // never fails in memory
-	n.log.Info("raft status", "state", s.RaftState.String(), "term", s.Term, "leader", s.Lead,
-		"last_index", last, "commit", s.Commit, "applied", s.Applied)
+	if s.RaftState != n.role || s.Term != n.term {
+		n.role, n.term = s.RaftState, s.Term
+		n.log.Info("role changed", "role", roles[n.role], "term", n.term)
+	}
 
-	if n.isLeader() {
-		n.raft.WithProgress(func(peer uint64, _ raft.ProgressType, p tracker.Progress) {
-			n.log.Debug("peer progress", "peer", peer, "match", p.Match, "next", p.Next, "state", p.State.String())
-		})
+	if s.Commit != n.commit {
+		n.commit = s.Commit
+		n.log.Debug("committed", "commit", n.commit)
 	}
 }
