@@ -92,8 +92,8 @@ const (
 	OnReply // after each reply to an append that it processes
 )
 
-// printed returns an index as the program prints it.
-func (l *Logging) printed(i Index) int {
+// Printed returns an index as the program prints it.
+func (l *Logging) Printed(i Index) int {
 	if l.FromZero {
 		return int(i) - 1
 	}

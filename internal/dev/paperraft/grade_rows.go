@@ -55,7 +55,7 @@ func (t *Truth) findEntry(r *raftdiag.Report) *stuckEntry {
 	}
 
 	// A report may follow a later entry, or one of an earlier term.
-	index := Index(int(*episode.Index) - t.run.Logging.printed(0))
+	index := Index(int(*episode.Index) - t.run.Logging.Printed(0))
 	if index <= e.commit {
 		return nil
 	}
@@ -95,7 +95,7 @@ func (t *Truth) isTrueCount(e *stuckEntry, row raftdiag.HypothesisRow) bool {
 	case H3:
 		return t.isSum(n, e, (*Message).hasArrived) || t.isSum(n, e, hasReplyArrived)
 	case H5: // a report has no negative index
-		return n == 0 || n < t.run.Logging.printed(e.index)
+		return n == 0 || n < t.run.Logging.Printed(e.index)
 	}
 
 	// The lines may leave open which acknowledgements the leader counts.

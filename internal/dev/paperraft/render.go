@@ -16,6 +16,11 @@ type File struct {
 // epoch is the start of every run, by the true clock.
 var epoch = time.Date(2025, time.March, 4, 10, 0, 0, 0, time.UTC)
 
+// Clock returns the time that a node's clock shows at a time of the run.
+func (c *Config) Clock(node NodeID, at time.Duration) time.Time {
+	return epoch.Add(at + c.Logging.ClockOffsets[node])
+}
+
 // Shows reports whether the program has a log statement for a record.
 func (l *Logging) Shows(r Record) bool {
 	switch r.Kind {
@@ -59,7 +64,7 @@ func (run *Run) writeLine(w *bytes.Buffer, r Record) {
 	if run.Logging.Nanoseconds {
 		layout = time.RFC3339Nano
 	}
-	stamp := epoch.Add(r.At + run.Logging.ClockOffsets[r.Node]).Format(layout)
+	stamp := run.Clock(r.Node, r.At).Format(layout)
 
 	setTime := func(_ []string, a slog.Attr) slog.Attr {
 		if a.Key == slog.TimeKey {
@@ -75,7 +80,7 @@ func (run *Run) logRecord(log *slog.Logger, r Record) {
 	l := &run.Logging
 	switch r.Kind {
 	case Started:
-		log.Info("starting node", "peers", Followers.resolve(run.Nodes, r.Node), "term", r.Term, "lastLogIndex", l.printed(r.Last))
+		log.Info("starting node", "peers", Followers.resolve(run.Nodes, r.Node), "term", r.Term, "lastLogIndex", l.Printed(r.Last))
 	case Stopped:
 		log.Info("shutting down")
 	case RoleChanged:
@@ -88,14 +93,14 @@ func (run *Run) logRecord(log *slog.Logger, r Record) {
 		log.Warn("sending "+r.Message.Type.String()+" failed", "to", r.Message.To, "err", "context deadline exceeded")
 	case Proposed:
 		if l.ProposalIndex {
-			log.Info("proposed", "index", l.printed(r.Last), "term", r.Term)
+			log.Info("proposed", "index", l.Printed(r.Last), "term", r.Term)
 		} else {
 			log.Info("received proposal", "command", fmt.Sprint("set x", r.At.Milliseconds()))
 		}
 	case Progressed:
-		log.Debug("progress", "peer", r.Peer, "matchIndex", l.printed(r.Match), "nextIndex", l.printed(r.Next))
+		log.Debug("progress", "peer", r.Peer, "matchIndex", l.Printed(r.Match), "nextIndex", l.Printed(r.Next))
 	case Committed:
-		log.Info("committed", "commitIndex", l.printed(r.Commit))
+		log.Info("committed", "commitIndex", l.Printed(r.Commit))
 	}
 }
 
@@ -118,21 +123,21 @@ func (run *Run) listFields(m *Message) []any {
 	l := &run.Logging
 	switch m.Type {
 	case Append:
-		return []any{"prevLogIndex", l.printed(m.Index), "prevLogTerm", m.LogTerm, "entries", l.describeEntries(m),
-			"leaderCommit", l.printed(m.Commit)}
+		return []any{"prevLogIndex", l.Printed(m.Index), "prevLogTerm", m.LogTerm, "entries", l.describeEntries(m),
+			"leaderCommit", l.Printed(m.Commit)}
 	case AppendReply:
 		fields := []any{"success", m.Success}
 		switch run.Dialect.Reply {
 		case LastIndex:
-			fields = append(fields, "lastLogIndex", l.printed(m.Index))
+			fields = append(fields, "lastLogIndex", l.Printed(m.Index))
 		case MatchIndex:
-			fields = append(fields, "matchIndex", l.printed(m.Index))
+			fields = append(fields, "matchIndex", l.Printed(m.Index))
 		}
 		return fields
 	case Heartbeat:
-		return []any{"leaderCommit", l.printed(m.Commit)}
+		return []any{"leaderCommit", l.Printed(m.Commit)}
 	case Vote:
-		return []any{"lastLogIndex", l.printed(m.Index), "lastLogTerm", m.LogTerm}
+		return []any{"lastLogIndex", l.Printed(m.Index), "lastLogTerm", m.LogTerm}
 	case VoteReply:
 		return []any{"voteGranted", m.Success}
 	}
@@ -151,7 +156,7 @@ func (l *Logging) describeEntries(m *Message) any {
 	}
 	list := []entry{}
 	for i, term := range m.Entries {
-		list = append(list, entry{l.printed(m.Index + 1 + Index(i)), term})
+		list = append(list, entry{l.Printed(m.Index + 1 + Index(i)), term})
 	}
 	return list
 }

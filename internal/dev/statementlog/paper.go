@@ -1,0 +1,201 @@
+package statementlog
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// SimulatePaper runs the hand-written Raft, and returns the run and its statements. The run's Logging is set to what those
+// show, so that its truth applies to them.
+func SimulatePaper(c paperraft.Config, set Placements) (*paperraft.Run, Logs) {
+	c.Logging.Roles = true
+	c.Logging.CallErrors = true
+	c.Logging.ProposalIndex = true
+	c.Logging.Commits = !set.Has(NoCommits)
+	c.Logging.Matches = paperraft.OnReply
+	if set.Has(NoProgress) {
+		c.Logging.Matches = paperraft.Never
+	}
+
+	w := &paperWriter{run: paperraft.Simulate(c), set: set, lines: map[NodeID][]*Line{}, entries: map[paperraft.Index]paperraft.Record{}}
+	for i := range c.Nodes {
+		w.nodes = append(w.nodes, &paperNode{id: paperraft.NodeID(i + 1)})
+		w.voters = append(w.voters, NodeID(i+1))
+	}
+	for _, r := range w.run.Records {
+		w.expireWaits(r.At)
+		w.write(r)
+	}
+	return w.run, set.place(sortLogs(w.lines))
+}
+
+// A paperWriter turns records into statements. It adds the clients and the state machines, which the simulator lacks.
+type paperWriter struct {
+	run     *paperraft.Run
+	set     Placements
+	lines   map[NodeID][]*Line
+	nodes   []*paperNode
+	voters  []NodeID
+	entries map[paperraft.Index]paperraft.Record // the append at each index in the highest term
+}
+
+type paperNode struct {
+	id      paperraft.NodeID
+	isUp    bool
+	leads   bool
+	applied paperraft.Index
+	waiting []paperraft.Record // the proposals whose clients wait, the oldest first
+}
+
+func (w *paperWriter) log(node paperraft.NodeID, at time.Duration, s *stage.Stage, f Fields) *Line {
+	l := &Line{Time: w.run.Clock(node, at), Stage: s, Fields: f}
+	w.lines[NodeID(node)] = append(w.lines[NodeID(node)], l)
+	return l
+}
+
+func (w *paperWriter) index(i paperraft.Index) int64 { return int64(w.run.Logging.Printed(i)) }
+
+func (w *paperWriter) write(r paperraft.Record) {
+	if r.Kind == paperraft.Requested {
+		w.request(r.At)
+		return
+	}
+
+	n, m := w.nodes[r.Node-1], r.Message
+	log := func(s *stage.Stage, f Fields) *Line { return w.log(r.Node, r.At, s, f) }
+	switch r.Kind {
+	case paperraft.Started:
+		n.isUp = true
+		log(stage.Starting, Fields{
+			stage.Term: int64(r.Term), stage.LastIndex: w.index(r.Last), stage.Voters: w.voters, stage.Learners: []NodeID(nil),
+		})
+	case paperraft.Stopped:
+		*n = paperNode{id: n.id}
+		log(stage.Stopping, nil)
+	case paperraft.Crashed:
+		*n = paperNode{id: n.id}
+	case paperraft.RoleChanged:
+		w.changeRole(n, r)
+	case paperraft.Sent:
+		log(stage.Sending, w.listFields(m, m.To))
+	case paperraft.Received:
+		// All but a tenth of the least latency counts as time in the receiver's queue.
+		log(stage.Received, w.listFields(m, m.From)).queued = r.At - m.Made - w.run.Latency/10
+	case paperraft.CallTimedOut:
+		log(stage.SendFailed, Fields{stage.Peer: NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: "context deadline exceeded"})
+	case paperraft.Proposed:
+		w.addEntry(r)
+		w.propose(n, r)
+	case paperraft.NoOpAdded:
+		w.addEntry(r)
+	case paperraft.Progressed:
+		log(stage.Progress, Fields{stage.Peer: NodeID(r.Peer), stage.Match: w.index(r.Match), stage.Next: w.index(r.Next)})
+	case paperraft.Committed:
+		w.commit(n, r)
+	}
+}
+
+func (w *paperWriter) listFields(m *paperraft.Message, peer paperraft.NodeID) Fields {
+	f := Fields{stage.Peer: NodeID(peer), stage.MessageType: m.Type.String(), stage.Term: int64(m.Term)}
+	switch m.Type {
+	case paperraft.Append:
+		f[stage.PrevLogIndex] = w.index(m.Index)
+		f[stage.PrevLogTerm] = int64(m.LogTerm)
+		f[stage.Entries] = int64(len(m.Entries))
+		f[stage.Commit] = w.index(m.Commit)
+	case paperraft.AppendReply:
+		f[stage.Success] = m.Success
+		if w.run.Dialect.Reply == paperraft.MatchIndex {
+			f[stage.Match] = w.index(m.Index)
+		}
+	case paperraft.Vote:
+		f[stage.LastLogIndex] = w.index(m.Index)
+		f[stage.LastLogTerm] = int64(m.LogTerm)
+	case paperraft.VoteReply:
+		f[stage.Granted] = m.Success
+	}
+	return f
+}
+
+func (w *paperWriter) changeRole(n *paperNode, r paperraft.Record) {
+	n.leads = r.Role == paperraft.Leader
+	w.log(n.id, r.At, stage.RoleChanged, Fields{stage.Role: r.Role.String(), stage.Term: int64(r.Term)})
+
+	// Only a leader has clients that wait.
+	for _, p := range n.waiting {
+		w.log(n.id, r.At, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: "leadership lost"})
+	}
+	n.waiting = nil
+}
+
+func (w *paperWriter) addEntry(r paperraft.Record) {
+	if r.Term >= w.entries[r.Last].Term {
+		w.entries[r.Last] = r
+	}
+}
+
+// findFollower returns a running node that does not lead, or nil. Successive values of turn rotate among them.
+func (w *paperWriter) findFollower(turn int) *paperNode {
+	followers := slices.DeleteFunc(slices.Clone(w.nodes), func(n *paperNode) bool { return !n.isUp || n.leads })
+	if len(followers) == 0 {
+		return nil
+	}
+	return followers[turn%len(followers)]
+}
+
+// request logs a write that finds no leader. The client's later attempt is logged with its entry.
+func (w *paperWriter) request(at time.Duration) {
+	if n := w.findFollower(0); n != nil && !slices.ContainsFunc(w.nodes, func(n *paperNode) bool { return n.leads }) {
+		w.refuse(n, at)
+	}
+}
+
+func (w *paperWriter) refuse(n *paperNode, at time.Duration) {
+	w.log(n.id, at, stage.Proposing, nil)
+	w.log(n.id, at, stage.ProposalFailed, Fields{stage.Error: "not the leader"})
+}
+
+// propose logs a write on the leader. Under the placements, two in three have been on a follower first.
+func (w *paperWriter) propose(n *paperNode, r paperraft.Record) {
+	switch first := w.findFollower(int(r.Last) / 3); {
+	case first == nil:
+	case r.Last%3 == 1 && w.set.Has(ForwardedWrites):
+		w.log(first.id, r.At, stage.Proposing, nil)
+	case r.Last%3 == 2 && w.set.Has(RefusedWrites):
+		w.refuse(first, r.At)
+	}
+
+	w.log(n.id, r.At, stage.Proposing, nil)
+	w.log(n.id, r.At, stage.Proposed, Fields{stage.Index: w.index(r.Last), stage.Term: int64(r.Term)})
+	n.waiting = append(n.waiting, r)
+}
+
+func (w *paperWriter) commit(n *paperNode, r paperraft.Record) {
+	w.log(n.id, r.At, stage.Committed, Fields{stage.Commit: w.index(r.Commit)})
+
+	for n.applied < r.Commit {
+		n.applied++
+		l := w.log(n.id, r.At, stage.Applied, Fields{stage.Index: w.index(n.applied)})
+		l.isNoOp = w.entries[n.applied].Kind == paperraft.NoOpAdded
+
+		if len(n.waiting) > 0 && n.waiting[0].Last == n.applied {
+			w.log(n.id, r.At, stage.ProposalDone, Fields{stage.Index: w.index(n.applied)})
+			n.waiting = n.waiting[1:]
+		}
+	}
+}
+
+// expireWaits logs the clients that have given up by now. Each waits for the longest election timeout.
+func (w *paperWriter) expireWaits(now time.Duration) {
+	timeout := w.run.LongestElection()
+	for _, n := range w.nodes {
+		for len(n.waiting) > 0 && n.waiting[0].At+timeout <= now {
+			p := n.waiting[0]
+			w.log(n.id, p.At+timeout, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: "timed out"}).isTimeout = true
+			n.waiting = n.waiting[1:]
+		}
+	}
+}

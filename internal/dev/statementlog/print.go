@@ -1,0 +1,168 @@
+package statementlog
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// A printer prints the lines of some logs in one style.
+type printer struct {
+	*Style
+	logs Logs
+}
+
+// A number is printed without quotes.
+type number string
+
+func findType(name any) *stage.Type {
+	i := slices.IndexFunc(stage.Types, func(t *stage.Type) bool { return t.Name == name })
+	return stage.Types[i]
+}
+
+// shows reports whether the program has a way to log l.
+func (p printer) shows(l *Line) bool {
+	isUntyped := l.Stage != nil && l.Stage.IsMessage() && l.Fields[stage.MessageType] == nil
+	return !isUntyped || p.Messages != AsFields
+}
+
+// print returns a line without its line end.
+func (p printer) print(node NodeID, l *Line) string {
+	text, fields := p.split(node, l)
+	fields = slices.Concat(p.Constants, fields)
+	at := l.Time.Truncate(p.Resolution)
+
+	switch {
+	case p.Notation == JSON:
+		return p.formatJSON(p.Prefix.record(at, l.level(), text, fields))
+	case p.Prefix.Keys != nil:
+		return p.formatPairs(p.Prefix.record(at, l.level(), text, fields))
+	case len(fields) == 0:
+	case p.Notation == KeyValue:
+		text += " " + p.formatPairs(fields)
+	default:
+		text += " " + p.formatJSON(fields)
+	}
+	return p.Prefix.text(at, l.level()) + text
+}
+
+// split returns the text of a line, and its fields in the order of the manual.
+func (p printer) split(node NodeID, l *Line) (text string, fields []Pair) {
+	if l.Stage == nil {
+		args := slices.Clone(l.Args)
+		for i, arg := range args {
+			if id, ok := arg.(NodeID); ok {
+				args[i] = p.Naming.Name(p.logs, id)
+			}
+		}
+		return fmt.Sprintf(l.Format, args...), l.Pairs
+	}
+
+	fields = []Pair{{stage.Node.String(), node}}
+	if l.Group != "" {
+		fields = append(fields, Pair{stage.Group.String(), l.Group})
+	}
+
+	keys := l.Stage.Keys
+	if l.Fields[stage.Raft] != nil && p.Messages != AsFields {
+		keys = []stage.Key{stage.Raft}
+	} else if l.Stage.IsMessage() {
+		keys = slices.Concat(keys, findType(l.Fields[stage.MessageType]).Keys)
+	}
+
+	for _, key := range keys {
+		if value, ok := l.Fields[key]; ok {
+			fields = append(fields, Pair{key.String(), value})
+		}
+	}
+	return l.Stage.Text, fields
+}
+
+// resolve replaces a value by the one that the program passes to its logger.
+func (p printer) resolve(value any) any {
+	switch v := value.(type) {
+	case NodeID:
+		name := p.Naming.Name(p.logs, v)
+		if p.Naming == ByID || p.Naming == FromZero {
+			return number(name)
+		}
+		return name
+	case bool:
+		if p.True == "1" {
+			return map[bool]number{true: "1", false: "0"}[v]
+		}
+	case []NodeID:
+		if len(v) == 0 && p.IsNilNull {
+			return number("null")
+		}
+	case raftpb.Message:
+		if p.Messages == Described {
+			return raft.DescribeMessage(v, func([]byte) string { return "" })
+		}
+	}
+	return value
+}
+
+func (p printer) formatJSON(value any) string {
+	switch v := p.resolve(value).(type) {
+	case number:
+		return string(v)
+	case []NodeID:
+		return "[" + join(v, ",", func(id NodeID) string { return p.formatJSON(id) }) + "]"
+	case []Pair:
+		return "{" + join(v, ",", func(f Pair) string { return strconv.Quote(f.Key) + ":" + p.formatJSON(f.Value) }) + "}"
+	default:
+		var b strings.Builder
+		encoder := json.NewEncoder(&b)
+		encoder.SetEscapeHTML(false)
+		if err := encoder.Encode(v); err != nil {
+			panic(err) // no value of a line is a channel, a function or a float
+		}
+		return strings.TrimSuffix(b.String(), "\n")
+	}
+}
+
+func (p printer) formatPairs(pairs []Pair) string {
+	return join(pairs, " ", func(f Pair) string {
+		text := p.formatValue(f.Value)
+		mayBeBare := p.IsUnquoted && p.Prefix.Keys == nil && f.Key != stage.Raft.String()
+		if text == "" || !mayBeBare && strings.ContainsAny(text, " =\"\n") {
+			text = strconv.Quote(text)
+		}
+		return p.Prefix.colour("3", f.Key) + p.Prefix.colour("2", "=") + text
+	})
+}
+
+// formatValue returns the value of a key=value pair, without quotes.
+func (p printer) formatValue(value any) string {
+	switch v := p.resolve(value).(type) {
+	case bool:
+		if p.True == "True" {
+			return map[bool]string{true: "True", false: "False"}[v]
+		}
+		return strconv.FormatBool(v)
+	case []NodeID:
+		if p.List == JSONList {
+			return p.formatJSON(v)
+		}
+		separator := map[ListForm]string{GoList: " ", JavaList: ", "}[p.List]
+		return "[" + join(v, separator, func(id NodeID) string { return p.formatValue(id) }) + "]"
+	default:
+		return fmt.Sprintf("%+v", v)
+	}
+}
+
+func join[T any](items []T, separator string, format func(T) string) string {
+	texts := make([]string, len(items))
+	for i, item := range items {
+		texts[i] = format(item)
+	}
+	return strings.Join(texts, separator)
+}
