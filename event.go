@@ -481,6 +481,10 @@ const (
 	// names no node.
 	InferredText
 	InferredNode
+
+	// InferredOrder marks a line that a program's author has placed near its step, and not exactly at it. Its values may be those
+	// of just before or after the step.
+	InferredOrder
 )
 
 // inferredKeys maps the Inferred bits to the JSON keys of their fields.
@@ -488,7 +492,7 @@ var inferredKeys = [...]struct {
 	bit Field
 	key string
 }{{InferredTo, "to"}, {InferredRole, "role"}, {InferredTerm, "term"}, {InferredIndex, "index"}, {InferredCommit, "commit"},
-	{InferredText, "text"}, {InferredNode, "node"}}
+	{InferredText, "text"}, {InferredNode, "node"}, {InferredOrder, "order"}}
 
 // Inferred returns the JSON keys of the fields that were inferred rather than printed.
 func (f Field) Inferred() (keys []string) {

@@ -404,8 +404,8 @@ func (l *Lane) Unanswered(p Patience) (Proof, int, bool) {
 			if n == 1 {
 				first = Proof{l, i}
 			}
-		case r.kind == raftdiag.Replied && !r.has(raftdiag.HasIndex): // with a redirect, or an error of the application
-			n = max(n-1, 0)
+		case r.kind == raftdiag.Replied && n > 0 && l.isRefusal(i, first.I):
+			n--
 		case r.kind == raftdiag.ProposalDropped:
 			n--
 		}

@@ -34,6 +34,9 @@ const (
 	entryShift   = 12 // 2 bits: entry type
 	repeatShift  = 14 // 2 bits: how many repeats of the row were dropped, at most three
 
+	// flagLoose stands for InferredOrder, for which the fields have no bit left. Only a Progress row can be paused.
+	flagLoose = flagPaused
+
 	extendedBit = 1 << 46
 	wideBit     = 1 << 47
 	setMask     = 1<<46 - 1
@@ -47,6 +50,9 @@ func (r *record) isExtended() bool          { return r.set&extendedBit != 0 }
 func (r *record) role() raftdiag.Role       { return raftdiag.Role(r.flags >> roleShift & 7) }
 func (r *record) repeatCount() int          { return int(r.flags >> repeatShift) }
 func (r *record) isReject() bool            { return r.flags&flagReject != 0 }
+
+// isLoose reports whether an author has placed the line, so that it may precede or follow its step.
+func (r *record) isLoose() bool { return r.flags&flagLoose != 0 && r.kind != raftdiag.ProgressRow }
 
 // isMessage reports whether the record is a sent or received message.
 func (r *record) isMessage() bool {
@@ -100,7 +106,12 @@ func packUint32s(hi, lo uint64) (uint64, bool) {
 // It normalizes messages in two ways. If the sender is known, the peer becomes the receiver. Entries, hint, snapshot and
 // count share one field, since no message has more than one of them.
 func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
-	fitsHeader := uint64(e.Pos.Line) < 1<<32 && e.Set <= setMask
+	set := e.Set
+	if e.Kind != raftdiag.ProgressRow {
+		set &^= raftdiag.InferredOrder
+	}
+
+	fitsHeader := uint64(e.Pos.Line) < 1<<32 && set <= setMask
 	fitsFlags := e.Role|e.OldRole <= 7 && e.Progress.State <= 3 && e.EntryType <= 3
 	if !fitsHeader || !fitsFlags || e.Config != nil {
 		return false
@@ -108,11 +119,14 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 
 	// Assign field by field: copying a freshly built record stalls on store forwarding.
 	*r = record{}
-	r.time, r.line, r.kind, r.mtype, r.set = int64(e.Time), uint32(e.Pos.Line), e.Kind, e.Type, uint64(e.Set)
+	r.time, r.line, r.kind, r.mtype, r.set = int64(e.Time), uint32(e.Pos.Line), e.Kind, e.Type, uint64(set)
 	r.flags = uint16(e.Role)<<roleShift | uint16(e.OldRole)<<oldRoleShift |
 		uint16(e.Progress.State)<<stateShift | uint16(e.EntryType)<<entryShift
 	if e.Reject {
 		r.flags |= flagReject
+	}
+	if set != e.Set {
+		r.flags |= flagLoose
 	}
 	if e.Text != "" {
 		r.text = f.internText(e.Text)
@@ -227,6 +241,10 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 		e.First = raftdiag.Index(r.text)
 	} else {
 		e.Text = texts[r.text]
+	}
+
+	if r.isLoose() {
+		e.Set |= raftdiag.InferredOrder
 	}
 
 	e.Pos.Line = int64(r.line)

@@ -339,7 +339,9 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 		for i := after.Begin; i < after.End && i < after.Begin+4*blockRows; i++ {
 			e := l.Event(i)
 			if (e.Kind == raftdiag.State || e.Kind == raftdiag.Booted) && e.Has(raftdiag.HasTerm) {
-				if (e.Term > 0 || e.Kind == raftdiag.Booted && e.Last > 1) && e.Term < was {
+				// An author may log the start before the term is loaded.
+				hasLogWithoutTerm := e.Kind == raftdiag.Booted && e.Last > 1 && !e.Has(raftdiag.InferredOrder)
+				if (e.Term > 0 || hasLogWithoutTerm) && e.Term < was {
 					return vote, Proof{l, i}, was, e.Term, true
 				}
 				break

@@ -83,6 +83,9 @@ func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
 				return false
 			}
 		case raftdiag.EntryCommitted, raftdiag.Applied, raftdiag.Replied:
+			if e.Kind == raftdiag.Replied && e.Has(raftdiag.InferredOrder) {
+				continue
+			}
 			if e.Index == index || e.Kind == raftdiag.Applied && e.Index > index && l.kinds[raftdiag.EntryCommitted] == 0 {
 				return false
 			}

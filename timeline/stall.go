@@ -319,7 +319,7 @@ func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
 	}
 
 	// A node that logs its commits would have logged this one.
-	logsCommits := l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.kinds[raftdiag.Replied] > 0
+	logsCommits := l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.repliesAfterCommits()
 	return logsCommits || len(l.commits) == 0
 }
 

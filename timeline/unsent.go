@@ -162,9 +162,11 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 func (l *Lane) countTaken(proposals []int32, to int) int {
 	from := int(proposals[0])
 	taken := len(proposals) - l.Count(raftdiag.ProposalDropped, from, to) - l.Count(raftdiag.StepFailed, from, to)
+	waiting := proposals
 	for _, i := range l.positionsOf(raftdiag.Replied, from, to) {
-		if !l.rec(int(i)).has(raftdiag.HasIndex) { // with a redirect, or an error of the application
+		if l.isRefusal(int(i), int(waiting[0])) {
 			taken--
+			waiting = waiting[min(1, len(waiting)-1):]
 		}
 	}
 

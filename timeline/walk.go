@@ -580,6 +580,11 @@ func (w *walker) visitRow(i int, r *record) {
 	nodes := w.l.store.nodes.list
 	switch r.kind {
 	case raftdiag.State, raftdiag.RoleChanged:
+		if r.isLoose() {
+			w.visitLooseRole(i, r)
+			return
+		}
+
 		role, term, lead := w.role.Role, w.role.Term, w.role.Lead
 		if r.has(raftdiag.HasTerm) {
 			term = raftdiag.Term(r.a)
@@ -679,7 +684,9 @@ func (w *walker) visitRow(i int, r *record) {
 	case raftdiag.Committed:
 		w.noteCommit(i, max(raftdiag.Index(r.b), raftdiag.Index(r.c)))
 	case raftdiag.EntryCommitted, raftdiag.Replied:
-		w.noteCommit(i, raftdiag.Index(r.a))
+		if !r.isLoose() { // a program may respond to its client before the commit
+			w.noteCommit(i, raftdiag.Index(r.a))
+		}
 	case raftdiag.Applied:
 		w.noteApplied(i, raftdiag.Index(r.a))
 		w.noteStateMachineIndex(i, raftdiag.Index(r.a))

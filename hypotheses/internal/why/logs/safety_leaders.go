@@ -35,7 +35,7 @@ func (in *input) findLeaderPairs() (pairs []leaderPair) {
 	tenures := slices.DeleteFunc(slices.Clone(in.timeline.Tenures()), func(ten *timeline.Tenure) bool {
 		first := ten.Lane.Proof(ten.Begin).Event()
 		isTermUnknown := ten.Term == 0 && !first.Has(raftdiag.HasTerm)
-		return ten.Lane.Adrift || isTermUnknown
+		return ten.Lane.Adrift || isTermUnknown || ten.IsOnlyClaimed()
 	})
 	for i, a := range tenures {
 		for _, b := range tenures[i+1 : min(i+1+mostRivals, len(tenures))] {

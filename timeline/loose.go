@@ -1,0 +1,75 @@
+package timeline
+
+import (
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An author logs a role or a client's result near its step, and not atomically with it. This file says what such lines prove.
+
+// visitLooseRole notes a change of role whose term may be the previous or the next one. A leader that steps down may log:
+//
+//	role changed role=leader term=3      it has only adopted the term so far
+//	role changed role=follower term=3
+func (w *walker) visitLooseRole(i int, r *record) {
+	role, term, was := r.role(), w.role.Term, w.role
+	if r.has(raftdiag.HasTerm) {
+		term = raftdiag.Term(r.a)
+	}
+
+	hasCampaignedBefore := was.Role == raftdiag.Candidate && w.voteTerm == was.Term && was.Term > 0
+	switch {
+	case role == raftdiag.Leader && term > was.Term && (was.Role == raftdiag.Leader || hasCampaignedBefore):
+		w.noteTerm(i, term)
+	case role == raftdiag.Leader && term < was.Term && was.Role == raftdiag.Candidate:
+		w.setRole(i, role, was.Term, w.l.Node)
+	case term < was.Term: // the messages have moved on
+	case role == raftdiag.Leader:
+		w.setRole(i, role, term, w.l.Node)
+	case role == raftdiag.Follower && term == was.Term && was.Lead != w.l.Node:
+		w.setRole(i, role, term, was.Lead)
+	default:
+		w.setRole(i, role, term, 0)
+	}
+}
+
+// IsOnlyClaimed reports whether nothing but a loosely placed line shows that the node leads the term.
+func (ten *Tenure) IsOnlyClaimed() bool {
+	l := ten.Lane
+	if r := l.rec(ten.Begin); r.isWide() || !r.isLoose() {
+		return false
+	}
+
+	for _, i := range l.positionsOf(raftdiag.Sent, ten.Begin, ten.End) {
+		r := l.rec(int(i))
+		if !r.isWide() && (r.mtype == raftdiag.MsgApp || r.mtype == raftdiag.MsgHeartbeat) && r.hasTerm(ten.Term) {
+			return false
+		}
+	}
+	return true
+}
+
+// longestRefusal is how long a node may take to refuse a write. A later error ends a wait, and clients wait a second or more.
+const longestRefusal = 500 * time.Millisecond
+
+// isRefusal reports whether the reply at position i ends a proposal that never became an entry, with a redirect or an error of the
+// application. oldest is the position of the oldest proposal that still waits.
+func (l *Lane) isRefusal(i, oldest int) bool {
+	r := l.rec(i)
+	switch {
+	case r.has(raftdiag.HasIndex):
+		return false
+	case !r.isLoose():
+		return true
+	}
+
+	// A success may be reported before the commit.
+	return r.has(raftdiag.HasText) && l.elapsed(oldest, i+1) < longestRefusal
+}
+
+// repliesAfterCommits reports whether the lane has replies to clients that each prove a commit.
+func (l *Lane) repliesAfterCommits() bool {
+	replies := l.byKind[raftdiag.Replied]
+	return len(replies) > 0 && !l.rec(int(replies[0])).isLoose()
+}
