@@ -32,6 +32,10 @@ type request struct {
 
 func (r *resolver) historyOf(w *writer, e *raftdiag.Event) *nodeHistory {
 	key := historyKey{w, e.Node, e.Group}
+	if e.Node != 0 && r.reading.StatesMessages() { // a prefix may name a thread
+		key.w = nil
+	}
+
 	n := r.histories[key]
 	if n == nil {
 		n = &nodeHistory{pending: map[raftdiag.MessageType][]request{}}

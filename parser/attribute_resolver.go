@@ -56,6 +56,7 @@ type resolver struct {
 
 	reading   *meaning.Reading // nil if the stream was read elsewhere
 	stored    StreamState      // what stands in for it then
+	stated    statedSoFar
 	census    census
 	histories map[historyKey]*nodeHistory
 	leader    raftdiag.NodeID // the node that most recently logged a line as leader
@@ -86,6 +87,7 @@ func (r *resolver) reset() {
 	r.calendar.Rewind()
 	r.firstTime = raftdiag.NoStamp
 	r.src, r.srcNo, r.line = nil, -1, 0
+	r.stated = statedSoFar{}
 	r.histories, r.leader = map[historyKey]*nodeHistory{}, 0
 
 	for name, was := range old {
@@ -323,6 +325,10 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 // attribute sets the event's node, if its writer's node is known, and emits it.
 func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 	e := &it.Event
+	if it.Shape == nil && r.repeatsStatement(it) {
+		return
+	}
+
 	var id *identity
 	if h != nil {
 		id = h.id

@@ -15,13 +15,13 @@ import (
 //
 // The same words again are another message, however equal its fields.
 
-// A stage is what a line adds to the path of its message.
-type stage uint8
+// A pathStage is what a line adds to the path of its message.
+type pathStage uint8
 
 const (
-	firstStage stage = iota
-	handOver         // from a queue to the transport
-	laterStage       // nothing: "sent" may mean that the peer has responded, so its absence does not blame the sender
+	firstStage pathStage = iota
+	handOver             // from a queue to the transport
+	laterStage           // nothing: "sent" may mean that the peer has responded, so its absence does not blame the sender
 )
 
 // messageStages holds the recent messages of a writer.
@@ -48,7 +48,7 @@ type stagedMessage struct {
 const stagedMessages = 128
 
 // add records the line of a message, and returns its stage.
-func (s *messageStages) add(it *item.Item) stage {
+func (s *messageStages) add(it *item.Item) pathStage {
 	e, shape := &it.Event, it.Shape
 	wording := uint32(it.Row&item.WordingBits>>item.WordingShift) + 1
 	way := 0

@@ -17,6 +17,10 @@ func (r *resolver) addStatement(w *writer, it *item.Item) {
 	}
 
 	switch {
+	case s.IsDocumented:
+		r.addDocumented(w, it)
+	case !r.admitsGuess(it):
+		r.addSignOfLife(it)
 	case e.Kind == raftdiag.SymptomSeen:
 		if !r.firstPass {
 			r.src.countFreeform(e)
@@ -81,8 +85,8 @@ func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 	}
 
 	hasPeer := e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTo) || e.Kind == raftdiag.Received && e.Has(raftdiag.HasFrom)
-	isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary // its request has the receiver
-	isHarmless := it.Shape.IsVerified || r.reading.IsVerified && it.Shape.Stages == 0     // as the broadcast of a vote is
+	isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary                       // its request has the receiver
+	isHarmless := it.Shape.IsVerified && !it.Shape.IsDocumented || r.reading.IsVerified && it.Shape.Stages == 0 // as the broadcast of a vote is
 
 	switch {
 	case e.Kind == raftdiag.NoKind:
@@ -153,7 +157,8 @@ func (r *resolver) addFailedMessage(w *writer, it *item.Item) {
 		made := *it
 		made.Event.Text = ""
 		made.Event.Set &^= raftdiag.HasText
-		if e.Has(raftdiag.HasTerm) && it.Dialect == dialect.Fields && w.stages.add(&made) == firstStage {
+		isLogged := r.statedFacts()&item.FactOf(e) != 0
+		if e.Has(raftdiag.HasTerm) && it.Dialect == dialect.Fields && !isLogged && w.stages.add(&made) == firstStage {
 			r.emitStatement(w, &made)
 		}
 		e.Kind, e.Peer, e.Set = raftdiag.SendFailed, e.To, e.Set|raftdiag.HasPeer
@@ -170,6 +175,11 @@ func (r *resolver) addFailedMessage(w *writer, it *item.Item) {
 
 // emitStage emits a message, unless an earlier line has reported the same step of its path.
 func (r *resolver) emitStage(w *writer, it *item.Item) {
+	if it.Shape.IsDocumented { // each line is one message
+		r.emitStatement(w, it)
+		return
+	}
+
 	switch w.stages.add(it) {
 	case firstStage:
 		r.emitStatement(w, it)
@@ -201,7 +211,8 @@ func (r *resolver) emitStatement(w *writer, it *item.Item) {
 	}
 
 	isProse := it.Dialect == dialect.Freeform
-	commits := !r.firstPass && (isProse || r.reading.HasRPCs(r.order())) && r.completeFromHistory(w, it) && isProse
+	isOfRPC := it.Shape.IsDocumented && it.Shape.IsMessage && !it.Shape.IsOfLibrary
+	commits := !r.firstPass && (isProse || isOfRPC || r.reading.HasRPCs(r.order())) && r.completeFromHistory(w, it) && isProse
 	if e.Node != 0 && (e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type)) {
 		r.leader = e.Node
 	}

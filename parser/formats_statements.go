@@ -21,6 +21,8 @@ func (x *Statement) Describe() string {
 	switch meaning := strings.TrimSpace(x.Kind + " " + x.Type); {
 	case x.IsRepeat:
 		return name + " is left out, since another kind of line has the same messages"
+	case x.IsDocumented:
+		return name + " is read as " + meaning + ", exactly"
 	case x.Kind == "":
 		return name + " is not read"
 	case x.IsVerified:

@@ -47,10 +47,11 @@ type source struct {
 	emit       func(*raftdiag.Event)
 	marks      []mark
 
-	hasRuleLines atomic.Bool                 // rules matched lines in the window
-	nodeless     map[string]NodelessFailures // by group
-	recordStats  RecordStats
-	statements   statementTallies
+	hasRuleLines  atomic.Bool                 // rules matched lines in the window
+	nodeless      map[string]NodelessFailures // by group
+	recordStats   RecordStats
+	badStatements []BadStatement
+	statements    statementTallies
 
 	lines, events, garbled int64
 	lostEvents             int64 // garbled lines in raftdiag's own event format

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/events"
+	"github.com/raftdiag/raftdiag/parser/internal/exact"
 	"github.com/raftdiag/raftdiag/parser/internal/guess"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
@@ -28,6 +29,7 @@ type reader struct {
 	events    *events.Reader
 	messages  *messages.Reader
 	rules     *rules.Reader
+	exact     *exact.Finder
 	meaning   *meaning.Reader
 	guess     *guess.Reader
 
@@ -41,15 +43,18 @@ type reader struct {
 	hit     *rules.Rule     // the rule that matched the line
 	byRules item.Item       // the result of the rules, kept while other readers are tried
 
-	opened  []byte          // the line before its envelopes were stripped
-	notice  notice          // about the line
-	unread  item.Item       // it counts the line's statement, if it has a Shape
-	sampled *[]meaning.Line // collects the records of the line, if a sample is taken
+	opened  []byte                          // the line before its envelopes were stripped
+	notice  notice                          // about the line
+	unread  item.Item                       // it counts the line's statement, if it has a Shape
+	flawed  *item.Shape                     // the line has the text of a documented statement, and is none; may be nil
+	flaws   map[flawedStatement]*item.Shape // a cache
+	sampled *[]meaning.Line                 // collects the records of the line, if a sample is taken
 
 	joined      []byte      // buffer of joinRecord
 	strayLines  []strayLine // lines between the parts of the joined line
 	repaired    []byte      // buffer of repair
 	cutInText   bool        // the repaired line may have been truncated inside a string
+	mayBeStated bool        // the line may be a documented statement
 	isRepairing bool        // the repaired line is being parsed
 }
 
@@ -73,6 +78,7 @@ func (f *Described) reader() *reader {
 	p.events = events.NewReader(&p.Context, p.envelopes)
 	p.messages = messages.NewReader(&p.Context, p.envelopes, p.events)
 	p.reading = f.byWords()
+	p.exact = exact.NewFinder(p.reading.MappedKeys(), p.messages.ReadDescribedHeader)
 	p.meaning = meaning.NewReader(&p.Context, p.reading)
 	p.guess = guess.NewReader(&p.Context)
 	if f.formats().HasOwn() {
@@ -126,7 +132,7 @@ type verdict struct {
 
 // readAndGuess is readAnyLine, and also guesses failures and hints from lines that match no rule.
 func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
-	p.rec.Msg, p.hit, p.Clock.Style, p.notice, p.unread.Shape = nil, nil, 0, 0, nil
+	p.rec.Msg, p.hit, p.Clock.Style, p.notice, p.unread.Shape, p.flawed = nil, nil, 0, 0, nil, nil
 	got := p.readAnyLine(s, it)
 	v := verdict{outcome: got, notice: p.notice}
 	if p.isUnknownError(got, it) {
@@ -149,6 +155,9 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 
 	if p.unread.Shape != nil && (got == item.NotRaft || item.IsUnrecognised(it)) {
 		p.Extra = append(p.Extra, p.unread)
+	}
+	if p.flawed != nil && (got == item.NotRaft || item.IsUnrecognised(it)) {
+		p.Extra = append(p.Extra, item.Item{Role: item.UnreadLine, Shape: p.flawed})
 	}
 
 	it.Style = p.Clock.Style
@@ -251,6 +260,10 @@ func startsPlainObject(s []byte) bool {
 
 // readAsWritten parses a line without repairing it.
 func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
+	if p.readDocumentedLine(s, it) {
+		return item.Raft
+	}
+
 	p.envelopes.Walked = nil
 	other, byRules := &p.byRules, item.NotRaft // the result of the packs' rules
 	if p.custom == nil && envelope.HasSystemHead(s) {

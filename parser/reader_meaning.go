@@ -43,6 +43,7 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 		p.notice |= mentionsRaft
 	}
 	if !scansAll && !p.meaning.MayBeCertain(rec) {
+		p.noteFlawedStatement(rec, false)
 		return false
 	}
 
@@ -63,6 +64,8 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 	if (readsAll || p.meaning.IsCertain()) && p.meaning.Read(rec, it, p.log) {
 		return true
 	}
+
+	p.noteFlawedStatement(rec, scansAll)
 	if scansAll && p.sampled == nil {
 		p.unread = item.Item{Role: item.UnreadLine, Event: raftdiag.Event{Time: rec.Time, Writer: rec.Writer}, Guess: rec.Guess}
 		p.unread.Shape, p.unread.Event.Node = p.meaning.Unread()

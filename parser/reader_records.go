@@ -61,6 +61,15 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 
 // readOpened parses a record whose envelopes have been stripped.
 func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
+	if p.mayBeStated {
+		if p.readDocumented(rec, it) {
+			return item.Raft
+		}
+		if len(p.envelopes.Waiting) == 0 { // readAsWritten has other readers to try first
+			return item.NotRaft
+		}
+	}
+
 	if len(rec.Msg) == 0 {
 		if len(rec.Fields) > 0 && p.readStatement(rec, it) {
 			return item.Raft

@@ -168,6 +168,8 @@ func (s *source) explainNoEvents() error {
 		return fmt.Errorf("read %s: its lines are truncated, and what remains is not recognised (hint: %s)", s.name, wholeLinesHint)
 	case s.recordStats.Unread.Lines > 0:
 		return fmt.Errorf("read %s", s.describeUnreadMessages())
+	case s.describeDroppedFields() != "":
+		return fmt.Errorf("read %s", s.describeDroppedFields())
 	case s.flawed.Count > 0:
 		return fmt.Errorf("read %s", s.describeFlaw())
 	case s.garbled > 0:
@@ -258,6 +260,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	}
 
 	r.Notes = append(r.Notes, s.recordNotes()...)
+	r.Notes = append(r.Notes, s.badValueNotes()...)
 	if s.freeformLines > 0 {
 		r.Notes = append(r.Notes, s.freeformNote())
 		if res.st.sources[0] == s {

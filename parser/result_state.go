@@ -64,6 +64,7 @@ type SourceState struct {
 	Damage                                                                    Damage                      `json:",omitempty"`
 	Nodeless                                                                  map[string]NodelessFailures `json:",omitempty"`
 	Records                                                                   RecordStats                 `json:",omitzero"`
+	BadStatements                                                             []BadStatement              `json:",omitempty"`
 	Flawed                                                                    flawedEvents                `json:",omitzero"`
 	OwnNote                                                                   string                      `json:",omitempty"`
 	Error                                                                     string                      `json:",omitempty"`
@@ -202,7 +203,7 @@ func (s *source) state() SourceState {
 		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
 		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines, Flawed: s.flawed, Records: s.recordStats, Nodeless: s.nodeless,
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
-		Piece: s.piece, FirstPiece: s.firstPiece, FailedTest: s.failedTest, Ending: s.ending,
+		BadStatements: s.badStatements, Piece: s.piece, FirstPiece: s.firstPiece, FailedTest: s.failedTest, Ending: s.ending,
 	}
 
 	if n := s.originalLines(); n != s.lines {
@@ -411,7 +412,8 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
 		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines, flawed: x.Flawed, recordStats: x.Records, nodeless: x.Nodeless,
-		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
+		badStatements: x.BadStatements,
+		first:         x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
 		writerVersions: x.WriterVersions,
 		piece:          x.Piece, firstPiece: x.FirstPiece, tests: x.Tests, failedTest: x.FailedTest, ending: x.Ending,
 	}

@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -29,6 +30,10 @@ type Statement struct {
 
 	// IsRepeat is set if it is not read because another statement logs the same messages.
 	IsRepeat bool `json:",omitempty"`
+
+	// IsDocumented is set if it is one of the statements of raftdiag explain logging, which are read exactly. The meanings of its
+	// fields are then the documented keys.
+	IsDocumented bool `json:",omitempty"`
 
 	// MentionsRaft is set if it has a word or a key of messages or writes.
 	MentionsRaft bool `json:",omitempty"`
@@ -147,6 +152,12 @@ type writerTally struct {
 // countStatement counts an item of package meaning at a line of the source.
 func (s *source) countStatement(it *item.Item, at int64) {
 	e, shape := &it.Event, it.Shape
+	if shape.Flaw != (item.StatementFlaw{}) {
+		s.countBadStatement(shape.Statement, at)
+		if !shape.IsDocumented {
+			return
+		}
+	}
 	if shape.IsAdditional && it.Role != item.UnreadLine {
 		return
 	}
@@ -187,7 +198,7 @@ func (ts *statementTallies) find(st *item.Statement, at int64) *statementTally {
 		ts.byShape = map[*item.Statement]*statementTally{}
 	}
 
-	key := [2]string{st.Key, st.Meaning + st.Message}
+	key := [2]string{st.Key, fmt.Sprint(st.Meaning, st.Message, st.IsDocumented)}
 	t = ts.byKey[key]
 	if isFull := len(ts.list) >= maxStatements && (st.Meaning == "" || len(ts.list) >= 2*maxStatements); t == nil && !isFull {
 		t = &statementTally{Statement: *st, line: at}
@@ -230,7 +241,7 @@ func (r *Result) Statements() []Statement {
 func (r *Result) listStatements(s *source) (list []Statement) {
 	for _, t := range s.statements.list {
 		x := Statement{Text: t.Text, Label: t.Label, Kind: t.Meaning, Type: t.Message, Problem: t.Problem, Lines: t.lines,
-			Stages: Stages(t.Stages), IsVerified: t.IsVerified, IsRepeat: t.IsRepeat,
+			Stages: Stages(t.Stages), IsVerified: t.IsVerified, IsRepeat: t.IsRepeat, IsDocumented: t.IsDocumented,
 			MentionsRaft: t.MentionsRaft, unknownType: t.UnknownType, isNamed: !t.IsImplied}
 		x.Sample = r.rawLine(s, t.line)
 		for _, f := range t.Fields {
@@ -258,13 +269,13 @@ func (r *Result) nameWriter(s *source, w writerTally) string {
 
 // joinStatements adds up the statements of several logs, and returns the most frequent first.
 func joinStatements(lists ...[]Statement) (joined []Statement) {
-	at := map[[4]string]int{}
+	at := map[[5]string]int{}
 	for _, x := range slices.Concat(lists...) {
-		key := [4]string{x.Text, x.Label, x.Kind, x.Type}
+		key := [5]string{x.Text, x.Label, x.Kind, x.Type, fmt.Sprint(x.IsDocumented)}
 		if _, ok := at[key]; !ok {
 			at[key] = len(joined)
 			joined = append(joined, Statement{Text: x.Text, Label: x.Label, Kind: x.Kind, Type: x.Type, Sample: x.Sample,
-				IsRepeat: x.IsRepeat, MentionsRaft: x.MentionsRaft, unknownType: x.unknownType, isNamed: x.isNamed})
+				IsRepeat: x.IsRepeat, IsDocumented: x.IsDocumented, MentionsRaft: x.MentionsRaft, unknownType: x.unknownType, isNamed: x.isNamed})
 		}
 
 		sum := &joined[at[key]]

@@ -23,6 +23,9 @@ type Stage struct {
 	// A message may have Raft in their place.
 	Defining []Key
 
+	// IsLoose is set if correct programs log it before or after its step, or with a value that is not yet the new one.
+	IsLoose bool
+
 	Where string // the place in the program
 	Adds  string // what a diagnosis gains from it
 }

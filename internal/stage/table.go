@@ -11,7 +11,7 @@ var All = []*Stage{
 // The statements that decide H1 to H5.
 var (
 	Starting = &Stage{
-		Text: "starting node", Level: Where, Kind: raftdiag.Booted,
+		Text: "starting node", Level: Where, Kind: raftdiag.Booted, IsLoose: true,
 		Keys:  []Key{Term, LastIndex, Voters, Learners},
 		Where: "once, after the stored state is loaded",
 		Adds:  "restarts, and the size of the quorum",
@@ -56,7 +56,7 @@ var (
 		Adds:  "the entry of each write",
 	}
 	ProposalDone = &Stage{
-		Text: "proposal done", Level: Why, Kind: raftdiag.Replied,
+		Text: "proposal done", Level: Why, Kind: raftdiag.Replied, IsLoose: true,
 		Keys:  []Key{Index},
 		Where: "where the client gets its result",
 		Adds:  "clients that still wait",
@@ -68,13 +68,13 @@ var (
 		Adds:  "writes that are refused or time out",
 	}
 	Applied = &Stage{
-		Text: "applied", Level: Why, Kind: raftdiag.Applied,
+		Text: "applied", Level: Why, Kind: raftdiag.Applied, IsLoose: true,
 		Keys: []Key{Index}, Defining: []Key{Index},
 		Where: "after an entry, a batch or a snapshot is applied",
 		Adds:  "a state machine that stalls",
 	}
 	RoleChanged = &Stage{
-		Text: "role changed", Level: Why, Kind: raftdiag.RoleChanged,
+		Text: "role changed", Level: Why, Kind: raftdiag.RoleChanged, IsLoose: true,
 		Keys: []Key{Role, Term}, Defining: []Key{Role},
 		Where: "once the role and the term are both set",
 		Adds:  "elections, and leaders that step down",
@@ -86,7 +86,7 @@ var (
 		Adds:  "the cause of H3, and peers that are down",
 	}
 	MembershipChanged = &Stage{
-		Text: "membership changed", Level: Why, Kind: raftdiag.ConfigChanged,
+		Text: "membership changed", Level: Why, Kind: raftdiag.ConfigChanged, IsLoose: true,
 		Keys: []Key{Voters, Learners}, Defining: []Key{Voters},
 		Where: "where a configuration takes effect",
 		Adds:  "the quorum after members join or leave",

@@ -65,7 +65,7 @@ var stacks = map[string]stack{
 		{"internal/scan", "internal/shape", "internal/stamp", "internal/template", "internal/vocabulary"},
 		{"internal/envelope"},
 		{"internal/item", "internal/record"},
-		{"internal/events", "internal/rules", "internal/guess", "internal/meaning"},
+		{"internal/events", "internal/rules", "internal/guess", "internal/exact", "internal/meaning"},
 		{"internal/messages", "internal/packtest"},
 		{"."},
 	},

@@ -48,3 +48,12 @@ func MaskedWords(s string) (mask, word [3]uint64) {
 	}
 	return mask, word
 }
+
+// OffsetIn returns the offset of part in s, or -1 if it is a copy.
+func OffsetIn(s, part []byte) int {
+	offset := uintptr(unsafe.Pointer(unsafe.SliceData(part))) - uintptr(unsafe.Pointer(unsafe.SliceData(s)))
+	if offset >= uintptr(len(s)) {
+		return -1
+	}
+	return int(offset)
+}

@@ -1,5 +1,11 @@
 package item
 
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
 // A Shape is what package meaning has decided for one event of all lines that differ only in their values.
 type Shape struct {
 	*Statement
@@ -40,6 +46,27 @@ type Statement struct {
 	IsRepeat     bool   // it is not read, since another statement logs the same messages
 	MentionsRaft bool   // it has a word or a key of messages or writes
 	IsNew        bool   // it was not in the sample, so only its words have decided its meaning
+
+	IsDocumented bool // it is one of package stage, and is read exactly
+	IsVariant    bool // it has the text of a documented message, with other types or keys
+	IsMapped     bool // the user has named its text
+	Flaw         StatementFlaw
+}
+
+// A StatementFlaw is a key of a documented statement that is missing or has a bad value. The zero value is none.
+type StatementFlaw struct {
+	Key       stage.Key
+	Value     string // see Quotable
+	IsMissing bool
+}
+
+// Quotable returns a bad value for a warning, or "..." if it may be an entry's data.
+func Quotable(key stage.Key, value []byte) string {
+	const longest = 24 // a 64-bit number with its sign, and some room
+	if key == stage.Entries || key == stage.Raft || len(value) > longest || len(value) == 0 || bytes.ContainsAny(value, " {=") {
+		return "..."
+	}
+	return string(bytes.ToValidUTF8(value, []byte("?")))
 }
 
 // A FieldUse is a key of a statement and its meaning in a format file. An unused key has none.

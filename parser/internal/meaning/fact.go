@@ -275,6 +275,12 @@ func (s *shape) planProgress(p *plan, hasWriter bool) bool {
 		return false
 	}
 
+	return s.planIndexesOfPeer(p) || s.mapped != nil
+}
+
+// planIndexesOfPeer takes the fields of a Progress, and reports whether there is an index among them.
+func (s *shape) planIndexesOfPeer(p *plan) bool {
+	e := &p.event
 	hasMatch := take(p, &e.Match, raftdiag.HasMatch, indexForm, v.Match)
 	hasNext := take(p, &e.Next, raftdiag.HasNext, indexForm, v.Next)
 	take(p, &e.Inflight, raftdiag.HasInflight, countForm, v.Inflight)
@@ -282,7 +288,7 @@ func (s *shape) planProgress(p *plan, hasWriter bool) bool {
 	take(p, &e.RecentActive, raftdiag.HasRecentActive, flagForm, v.Active)
 	take(p, &e.Learner, raftdiag.HasLearner, flagForm, v.Learner)
 	take(p, &e.State, raftdiag.HasProgressState, stateForm, v.Role)
-	return hasMatch || hasNext || s.mapped != nil
+	return hasMatch || hasNext
 }
 
 // progressTable returns the slot that has the Progress of several peers, or 0.

@@ -2,8 +2,8 @@ package meaning
 
 import (
 	"bytes"
+	"slices"
 	"strings"
-	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -109,7 +109,7 @@ func (p *Reader) follow(from *part, s []byte, time *raftdiag.Stamp) (*part, int)
 		value, width := s[len(next.literal):], 0
 		switch next.variable {
 		case timeValue:
-			*time, width = p.readTime(value)
+			*time, width = p.ReadTime(value)
 		case numberValue:
 			width = numberLength(value)
 		case wordValue:
@@ -153,14 +153,17 @@ func wordLength(s []byte) int {
 func (p *Reader) Remember(s []byte, it *item.Item, order int) {
 	r, shape := p.record, p.shape
 	quotesValues := it.Event.Has(raftdiag.HasText) && strings.ContainsAny(it.Event.Text, ascii.Digits)
-	if r.IsCut || quotesValues || len(shape.plans) > 1 || it.Guess != stamp.Exact || p.layouts.parts > record.MaxCached {
+	hasCopiedValues := shape.IsDocumented && slices.ContainsFunc(r.Stated.At[v.Term:v.Success], func(i uint8) bool {
+		return i != 0 && ascii.OffsetIn(s, r.Slots[i-1].Value) < 0
+	})
+	if r.IsCut || quotesValues || hasCopiedValues || len(shape.plans) > 1 || it.Guess != stamp.Exact || p.layouts.parts > record.MaxCached {
 		return
 	}
 
 	at, offset := &p.layouts.root, 0
 	var slots []slot
 	hasTime := shape.has(v.Time)
-	if t, width := p.readTime(s); width > 0 && t == it.Event.Time && !hasTime { // an envelope has taken it from the start
+	if t, width := p.ReadTime(s); width > 0 && t == it.Event.Time && !hasTime { // an envelope has taken it from the start
 		at, offset, slots, hasTime = p.layouts.add(at, nil, timeValue), width, []slot{0}, true
 	}
 	if !hasTime {
@@ -169,7 +172,7 @@ func (p *Reader) Remember(s []byte, it *item.Item, order int) {
 
 	for i := range r.Slots {
 		x := &r.Slots[i]
-		from := offsetIn(s, x.Value)
+		from := ascii.OffsetIn(s, x.Value)
 		kind := p.variableOf(slot(i+1), it)
 		if kind == endOfLine || from < offset || len(slots) == maxValues || kind == listValue && !ascii.HasSuffix(s[:from], `":`) {
 			continue
@@ -200,12 +203,16 @@ func (p *Reader) Remember(s []byte, it *item.Item, order int) {
 func (p *Reader) variableOf(i slot, it *item.Item) variable {
 	x := &p.record.Slots[i-1]
 	f := p.reading.fieldOf(x.Key)
+	if p.shape.IsDocumented {
+		f = p.shape.used[i-1]
+	}
 	isOfEnvelope := envelope.IsOwnKey(x.Key.Name) || it.Event.Writer == string(x.Value)
 	isUnused := f == v.None || f == v.Ignored
 
 	switch {
 	case p.shape.at[v.Time] == i:
 		return timeValue
+	case p.record.Stated.BadSlot == uint8(i):
 	case isOfEnvelope, len(x.Value) == 0, x.Key.Origin == record.InHead, x.Class == record.Tag:
 	case x.Class == record.List && f == v.Entries && x.Value[0] == '[':
 		return listValue
@@ -215,15 +222,6 @@ func (p *Reader) variableOf(i slot, it *item.Item) variable {
 		return wordValue
 	}
 	return endOfLine
-}
-
-// offsetIn returns the offset of part in s, or -1 if it is a copy.
-func offsetIn(s, part []byte) int {
-	offset := uintptr(unsafe.Pointer(unsafe.SliceData(part))) - uintptr(unsafe.Pointer(unsafe.SliceData(s)))
-	if offset >= uintptr(len(s)) {
-		return -1
-	}
-	return int(offset)
 }
 
 // add returns the given part after from, or nil if there is no room for it. from may be nil.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 	"github.com/raftdiag/raftdiag/systems"
@@ -16,12 +17,12 @@ import (
 type Mapping struct {
 	keys  map[string]v.Field
 	types map[string]v.Phrase
-	texts map[string]stage
+	texts map[string]mappedStage
 	nodes map[string]string
 }
 
-// A stage is the meaning of a text. It has a type only if it names a step of replication.
-type stage struct {
+// A mappedStage is the meaning of a text. It has a type only if it names a step of replication.
+type mappedStage struct {
 	name    string
 	kind    raftdiag.Kind // NoKind for a text to ignore
 	message raftdiag.MessageType
@@ -30,15 +31,15 @@ type stage struct {
 }
 
 // stages are the meanings of a text by their names.
-var stages = func() map[string]stage {
-	all := map[string]stage{"ignore": {}}
+var stages = func() map[string]mappedStage {
+	all := map[string]mappedStage{"ignore": {}}
 	for name := range strings.FieldsSeq(`sent received send_failed step_failed state boot stop config progress log proposing proposed
 		waiting replied proposal_dropped proposal_timeout committed applied`) {
 		kind, _ := raftdiag.KindByName(name)
-		all[name] = stage{kind: kind}
+		all[name] = mappedStage{kind: kind}
 	}
 
-	for name, s := range map[string]stage{
+	for name, s := range map[string]mappedStage{
 		"append":       {message: raftdiag.MsgApp},
 		"empty_append": {message: raftdiag.MsgApp, isEmpty: true},
 		"response":     {message: raftdiag.MsgAppResp},
@@ -67,7 +68,7 @@ func parseType(name string) v.Phrase {
 
 // NewMapping joins the fields sections of format files, of which the first has precedence. The error names every mistake.
 func NewMapping(sections []*systems.FieldMapping) (*Mapping, error) {
-	m := &Mapping{keys: map[string]v.Field{}, types: map[string]v.Phrase{}, texts: map[string]stage{}, nodes: map[string]string{}}
+	m := &Mapping{keys: map[string]v.Field{}, types: map[string]v.Phrase{}, texts: map[string]mappedStage{}, nodes: map[string]string{}}
 
 	var meanings []string
 	for f := v.Ignored; f < v.NumFields; f++ {
@@ -105,4 +106,34 @@ func NewMapping(sections []*systems.FieldMapping) (*Mapping, error) {
 		}
 	}
 	return m, errors.Join(problems...)
+}
+
+// overrides reports whether the mapping gives a documented statement another meaning: by its text, its type or one of its keys.
+func (m *Mapping) overrides(r *record.Record) bool {
+	st := &r.Stated
+	if mapped, ok := m.texts[st.Stage.Text]; ok {
+		isSameKind := mapped.kind == st.Stage.Kind || mapped.kind == raftdiag.State && st.Stage == stage.RoleChanged
+		if !isSameKind || mapped.message != 0 {
+			return true
+		}
+	}
+	if i := st.At[v.Type]; i != 0 && len(m.types) > 0 {
+		if mapped, ok := m.types[string(r.Slots[i-1].Value)]; ok && (mapped.Type != st.Type || mapped.Outcome != 0) {
+			return true
+		}
+	}
+
+	for i, x := range r.Slots {
+		isNeutral := x.Key.Field == v.Ignored || x.Key.Field == v.Group || x.Key.Field == v.Time
+		if !x.Key.IsMapped || isNeutral || st.At[x.Key.Field] == uint8(i+1) {
+			continue
+		}
+
+		// A draft of formats learn maps keys to their usual meanings.
+		isUsual := x.Key.Field == v.KeyOf(v.Split([]byte(x.Key.Name))).Field
+		if !isUsual || st.At[x.Key.Field] != 0 {
+			return true
+		}
+	}
+	return false
 }

@@ -56,6 +56,12 @@ const (
 	groupForm
 	votersForm
 	peersForm
+
+	statedWriterForm // this form and those below are of documented statements
+	statedPeerForm
+	libraryEndForm
+	statedVotersForm
+	learnersForm
 )
 
 func (s *shape) newPlan(kind raftdiag.Kind) *plan {
@@ -117,7 +123,7 @@ func (p *plan) name() string {
 // isRemark reports whether a fact is in the words of a debug print. A sign of trouble is never a mere remark.
 func (p *plan) isRemark() bool {
 	s, kind := p.shape, p.event.Kind
-	if s.mapped != nil || p.IsMessage || isFailure(kind) && kind != raftdiag.SendFailed || kind == raftdiag.Waiting {
+	if s.mapped != nil || s.IsDocumented || p.IsMessage || isFailure(kind) && kind != raftdiag.SendFailed || kind == raftdiag.Waiting {
 		return false
 	}
 	return kind == raftdiag.RuleBroken || p.isProse || s.has(v.Self) && s.key(v.Self).Origin == record.InHead || !s.hasKeys()
@@ -162,7 +168,9 @@ func (p *Reader) fill(e *raftdiag.Event, plan *plan, r *record.Record) (tie *ste
 		}
 	}
 
-	if !plan.IsMessage || plan.IsFailure || plan.isImplied {
+	if plan.IsDocumented {
+		p.finishStated(e, r.Stated.Stage)
+	} else if !plan.IsMessage || plan.IsFailure || plan.isImplied {
 		p.finishFact(e, plan, r)
 	}
 	return tie
@@ -206,6 +214,17 @@ func (p *Reader) copyValue(e *raftdiag.Event, s *step, x *record.Slot, plan *pla
 		e.Group = p.Names.String(x.Value)
 	case votersForm, peersForm:
 		return p.copyVoters(e, x.Value, s.form == peersForm)
+
+	case statedWriterForm:
+		e.Node = p.parseStatedNode(x.Value, asWriter, e)
+	case statedPeerForm:
+		*(*raftdiag.NodeID)(to) = p.parseStatedNode(x.Value, asEnd, e)
+	case libraryEndForm:
+		n, _, _ := record.ParseNumber(x.Value)
+		*(*uint64)(to) = n
+		return n != 0 // raft-rs sets the sender late
+	case statedVotersForm, learnersForm:
+		return p.copyStatedMembers(e, x, s.form == learnersForm)
 	}
 	return true
 }

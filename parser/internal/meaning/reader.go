@@ -120,6 +120,9 @@ func (p *Reader) IsOfLibrary() bool {
 // IsCutShort reports whether the current line ends inside a value.
 func (p *Reader) IsCutShort() bool { return p.record.IsCut }
 
+// ShowsRaft reports whether the current line is a statement that no other program logs.
+func (p *Reader) ShowsRaft() bool { return p.shape.showsRaft() }
+
 // IsWholeMessage reports whether the current line has a message with all that the ledger needs, or a failed check.
 func (p *Reader) IsWholeMessage() bool {
 	if len(p.shape.plans) == 0 {
@@ -154,7 +157,7 @@ func (p *Reader) Unread() (*item.Shape, raftdiag.NodeID) {
 func (p *Reader) FindWriter(line []byte) (from, to int) {
 	if s := p.shape; s != nil && s.has(v.Self) {
 		value := p.record.Slots[s.at[v.Self]-1].Value
-		if from := offsetIn(line, value); from >= 0 {
+		if from := ascii.OffsetIn(line, value); from >= 0 {
 			return from, from + len(value)
 		}
 	}
@@ -173,6 +176,10 @@ func (p *Reader) Sample(rec *envelope.Record) Line {
 // WantsSurvey reports whether the current line is a message of a new statement, about which values may show more than words.
 func (p *Reader) WantsSurvey(use Use) bool {
 	s := p.shape
+	if s.IsDocumented {
+		startsMessages := s.plans[0].IsMessage && !p.reading.StatesMessages()
+		return startsMessages || !use.IsOfProgram() && (s.IsNew || p.reading.StatesMessages())
+	}
 	if !s.IsNew || len(s.plans) == 0 {
 		return s.IsNew && s.IsUnread
 	}
@@ -184,7 +191,7 @@ func (p *Reader) WantsSurvey(use Use) bool {
 
 func (p *Reader) copyEnvelope(rec *envelope.Record, it *item.Item) {
 	it.CopyEnvelope(rec)
-	if s := p.shape; it.Event.Time == raftdiag.NoStamp && s.has(v.Time) {
+	if s := p.shape; (it.Event.Time == raftdiag.NoStamp || s.IsDocumented && rec.Body == nil) && s.has(v.Time) {
 		p.setTime(it, p.record.Slots[s.at[v.Time]-1].Value)
 	}
 	if len(rec.Group) > 0 {
@@ -227,7 +234,7 @@ func (p *Reader) build(s *shape, r *record.Record, it *item.Item, order int) boo
 	}
 
 	it.Dialect = dialect.Fields
-	if use != AsRecords && !s.plans[0].IsCertain {
+	if use != AsRecords && !s.plans[0].IsCertain && !s.IsDocumented {
 		it.Dialect = dialect.Freeform
 	}
 
@@ -295,8 +302,8 @@ func (p *Reader) ReadViolation(text []byte, it *item.Item) bool {
 
 var inUnixTime = ascii.NewSet(ascii.Digits + ".")
 
-// readTime reads the date or the Unix time at the start of s, and returns its length, or 0.
-func (p *Reader) readTime(s []byte) (raftdiag.Stamp, int) {
+// ReadTime reads the date or the Unix time at the start of s, and returns its length, or 0.
+func (p *Reader) ReadTime(s []byte) (raftdiag.Stamp, int) {
 	const digitsOfSeconds = 10
 	n := inUnixTime.Span(s, 32)
 	if n < digitsOfSeconds {
@@ -314,7 +321,7 @@ func (p *Reader) readTime(s []byte) (raftdiag.Stamp, int) {
 
 // setTime gives an item the time in a field that no envelope has read, which may lack the date.
 func (p *Reader) setTime(it *item.Item, value []byte) {
-	if t, n := p.readTime(value); n > 0 {
+	if t, n := p.ReadTime(value); n > 0 {
 		it.Event.Time = t
 	} else if f, ok := p.Clock.Find(value, 0); ok { // such as "3:04:05 PM"
 		it.Event.Time, it.Guess = f.Time, f.Guess

@@ -17,6 +17,8 @@ type Reading struct {
 	AddressesItself bool // a node's broadcasts include itself
 	IsShifted       bool // the first entry has index 0, so events have each index plus one
 
+	Stated item.Facts // what the documented statements in the sample show
+
 	isOfOneLine bool
 	mapping     *Mapping
 	lessons
@@ -36,6 +38,7 @@ type lessons struct {
 	aliases               map[raftdiag.NodeID]raftdiag.NodeID // a second name, and its node
 	writers               map[raftdiag.NodeID]raftdiag.NodeID // a writer's name that is not its ID; 0 for a host of several nodes
 	nodes                 map[raftdiag.NodeID]bool            // those that write or exchange messages
+	members               map[raftdiag.NodeID]bool            // those that documented statements name
 	forms                 map[string]bool                     // of their names; see formOf
 	names                 map[raftdiag.NodeID]string          // of the IDs that are hashes
 

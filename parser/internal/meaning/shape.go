@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
@@ -28,7 +29,7 @@ type shape struct {
 	id      string // of its statement and its type, for lessons
 	wording string // its text and its direction, without its type
 	lesson  lesson
-	mapped  *stage // by the user; may be nil
+	mapped  *mappedStage // by the user; may be nil
 
 	at, rivals   [v.NumFields]slot // each field's best slot, and another of the same rank
 	typeSlot     slot              // 0 if the text has the type
@@ -68,6 +69,10 @@ func (r *Reading) fieldOf(k *record.Key) v.Field {
 
 // appendSignature appends all that decides the meaning of a record.
 func (p *Reader) appendSignature(b []byte, r *record.Record) []byte {
+	if r.Stated.Stage != nil {
+		return appendStatedSignature(b, r)
+	}
+
 	b = append(b, r.Words...)
 	b = append(b, 0, flagByte(r.HasFields), flagByte(r.OmitsZeros), flagByte(r.IsCut))
 	for i := range r.Slots {
@@ -151,6 +156,10 @@ func (p *Reader) isValid(x *record.Slot, f v.Field, r *record.Record) bool {
 
 // newShape decides the meaning of a record and of all like it.
 func (p *Reader) newShape(r *record.Record) *shape {
+	if r.Stated.Stage != nil {
+		return p.newStatedShape(r)
+	}
+
 	s := &shape{reading: p.reading, example: new(r.Clone()), used: make([]v.Field, len(r.Slots))}
 	s.Text = string(r.Words)
 	s.wording = s.Text
@@ -175,6 +184,12 @@ func (p *Reader) newShape(r *record.Record) *shape {
 
 	if isIgnored := s.lesson.isIgnored && s.mapped == nil || s.mapped != nil && s.mapped.kind == raftdiag.NoKind; !isIgnored {
 		s.plan()
+	}
+
+	hasMessageText := s.Text == stage.Sending.Text || s.Text == stage.Received.Text
+	s.IsMapped, s.IsVariant = s.mapped != nil, hasMessageText && s.Naming > 0 && !s.isNumbered
+	if s.IsUnread && p.reading.statesExchange() && !hasMessageText && s.mapped == nil {
+		s.IsUnread, s.Problem = false, ""
 	}
 	s.describe()
 	return s

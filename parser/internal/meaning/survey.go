@@ -96,18 +96,22 @@ func Decide(previous *Reading, logs []*Log) *Reading {
 	s.reader = NewReader(item.NewContext(), s.Reading)
 	s.listVoices()
 
-	for _, step := range []func(){
-		s.findBases, s.findWriters, s.findWritersInText, s.ignoreStrayWriters,
-		s.findNodeZero, s.joinOwnEnds, s.findPeers, s.findGroupKey,
-		s.findLabels, s.nameOpaqueTypes, s.findDirections,
-		s.nameVoices, s.findDirections, s.joinNames, s.refutePeers, s.listNodes,
-		s.findFlags, s.findOmittedZeros, s.findPositions, s.findFirstIndex,
-		s.chooseStatements, s.checkCommits, s.checkStarts, s.findProposals,
-		s.verify, s.ignoreOtherTypes, func() { s.chooseLogs(previous) },
-	} {
-		s.read()
-		step()
+	s.run(s.listStated, s.ignoreRepeatedFacts)
+	if s.StatesMessages() {
+		s.run(s.identifyByStatements,
+			s.findWriters, s.ignoreStrayWriters, s.findPeers, s.findLabels, s.findDirections, s.ignoreRepeatedFacts,
+			s.findFlags, s.findOmittedZeros, s.findPositions, s.chooseStatements, s.checkCommits, s.checkStarts, s.findProposals,
+			s.verifyStated, s.verifyOtherFacts, s.ignoreUnverified, s.ignoreOtherTypes)
+	} else {
+		s.run(s.findBases, s.findWriters, s.findWritersInText, s.ignoreStrayWriters,
+			s.findNodeZero, s.joinOwnEnds, s.findPeers, s.findGroupKey,
+			s.findLabels, s.nameOpaqueTypes, s.findDirections,
+			s.nameVoices, s.findDirections, s.joinNames, s.refutePeers, s.listNodes,
+			s.findFlags, s.findOmittedZeros, s.findPositions, s.findFirstIndex,
+			s.chooseStatements, s.checkCommits, s.checkStarts, s.findProposals,
+			s.verify, s.withdrawStrangers, s.ignoreOtherTypes)
 	}
+	s.run(func() { s.chooseLogs(previous) })
 
 	for _, vo := range s.voices {
 		for _, l := range vo.lines {
@@ -115,6 +119,14 @@ func Decide(previous *Reading, logs []*Log) *Reading {
 		}
 	}
 	return s.Reading
+}
+
+// run takes the lessons of each step in turn.
+func (s *survey) run(steps ...func()) {
+	for _, step := range steps {
+		s.read()
+		step()
+	}
 }
 
 // listVoices splits the sample by writer, and wherever the clock jumps back as it does between concatenated logs.
@@ -322,9 +334,9 @@ func (s *survey) learnKey(k *record.Key, f v.Field) {
 	}
 }
 
-// learn changes the lesson of a statement, unless it has been verified.
+// learn changes the lesson of a statement, unless it is documented or has been verified.
 func (s *survey) learn(st *statement, change func(*lesson)) {
-	if !s.Reading.statements[st.id].isVerified {
+	if !st.IsDocumented && !s.Reading.statements[st.id].isVerified {
 		s.teach(st.id, change)
 		s.isStale = true
 	}

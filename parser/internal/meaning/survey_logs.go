@@ -19,6 +19,8 @@ type census struct {
 	inProse  int // any other messages
 	unread   int
 
+	stated    int // documented statements
+	distinct  int // those that no other program logs
 	read      int // lines with any meaning
 	mapped    int // those that the user has named
 	specific  int // those that no other program logs
@@ -57,6 +59,9 @@ func (s *survey) chooseLogs(previous *Reading) {
 		}
 		if use == AsRecords && !isStructured(keyed, others) && !usesLibrary {
 			use = AsProse
+		}
+		if s.StatesMessages() && slices.ContainsFunc(logs, func(l *Log) bool { return counts[l].stated > 0 }) {
+			use = AsRecords
 		}
 
 		for _, log := range logs {
@@ -123,6 +128,8 @@ func (c *census) add(l *line, r *logReading) (keyed item.Stages) {
 	}
 
 	c.read++
+	c.stated += int(flagByte(p.IsDocumented))
+	c.distinct += int(flagByte(l.shape.showsRaft()))
 	c.mapped += int(flagByte(l.shape.mapped != nil))
 	if !p.IsMessage && !p.isRemark() {
 		keyed |= p.stages()
@@ -184,8 +191,12 @@ func (c *census) choose(log *Log) Use {
 	switch {
 	case hasRecords:
 		return AsRecords
+	case c.distinct > 0 && c.stated == c.read && !x.UsesLibrary:
+		return AsRecords
 	case (isProse || c.mapped > 0) && !x.UsesLibrary:
 		return AsProse
+	case c.distinct > 0 && !x.UsesLibrary:
+		return AsRecords
 	case c.unread > x.Distinctive, log.IsListed: // a server has a few such lines, and a program that logs every message far more
 		return Listed
 	}

@@ -120,7 +120,7 @@ func (s *survey) verify() {
 
 	s.findContradictions(busy, agreeing)
 	s.agreeing |= agreeing
-	s.IsVerified = s.isFrozen || s.Problem == "" && (agreeing|electing != 0 || isExact || s.hasRisingCommit || rises >= fewLines)
+	s.IsVerified = s.isFrozen || s.StatesMessages() || s.Problem == "" && (agreeing|electing != 0 || isExact || s.hasRisingCommit || rises >= fewLines)
 	if !s.IsVerified && s.Problem == "" {
 		s.Problem = "no two stages of a message have the same count, and no commit index rises"
 	}
@@ -129,7 +129,6 @@ func (s *survey) verify() {
 	}
 
 	s.markStatements(busy, agreeing, electing, isExact)
-	s.withdrawStrangers()
 }
 
 // agreeing returns the stages whose count agrees with that of another.
@@ -150,7 +149,7 @@ func (s *survey) findContradictions(busy *tally, agreeing item.Stages) {
 	for _, st := range s.statements {
 		first := st.lines[0]
 		k := first.stage()
-		if k < 0 || !first.isReplication() || len(st.lines) < fewLines {
+		if k < 0 || st.IsDocumented || !first.isReplication() || len(st.lines) < fewLines {
 			continue
 		}
 
@@ -240,7 +239,7 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 
 		stage, isGeneric := exchangeStages[k], s.wordings[st.wording] || st.typeSlot != 0
 		agrees := l.isReplication() && agreeing&stage != 0 || (isGeneric || !l.isReplication()) && electing&stage != 0
-		if s.IsVerified && (agrees || isExact) {
+		if s.IsVerified && (agrees || isExact && !s.StatesMessages()) {
 			s.learn(st, func(l *lesson) { l.isVerified = true })
 		}
 		if isGeneric && s.IsVerified && agrees {
@@ -263,6 +262,10 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 	}
 
 	s.Untrusted |= found &^ showAll
+	if s.statesExchange() {
+		return
+	}
+
 	doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & agreeing)
 	for _, st := range s.statements {
 		// A statement with the fields of an append may be the stage that seems to be missing, whatever else it is read as.

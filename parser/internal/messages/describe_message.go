@@ -72,6 +72,42 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 	return item.Raft
 }
 
+// ReadDescribedHeader reads a text that begins with the output of DescribeMessage, and reports whether it does. The event gets no kind.
+func (p *Reader) ReadDescribedHeader(s []byte, e *raftdiag.Event) bool {
+	var it item.Item
+	first, more, _ := bytes.Cut(s, []byte("\n"))
+	_, _, before, rest, ok := p.describedTargets(first, &it)
+	if !ok || len(before) > 0 {
+		return false
+	}
+	if _, ok = p.describedFields(rest, &it); !ok {
+		return false
+	}
+
+	*e = it.Event
+	if it.Row&item.EntriesOpen != 0 {
+		countEntryLines(more, e)
+	}
+	return true
+}
+
+// countEntryLines counts entries that have a line each. Their number is unknown if the list does not end.
+func countEntryLines(lines []byte, e *raftdiag.Event) {
+	for line := range bytes.Lines(lines) {
+		if line[0] == ']' {
+			return
+		}
+
+		// A formatter may put line breaks into an entry's data.
+		term, index, _, _, ok := entryAt(bytes.TrimLeft(line, " "))
+		if ok && index == e.LastIndex()+1 {
+			e.Entries++
+			e.EntryTerm, e.Set = term, e.Set|raftdiag.HasEntryTerm
+		}
+	}
+	e.Entries, e.EntryTerm, e.Set = 0, 0, e.Set&^(raftdiag.HasEntries|raftdiag.HasEntryTerm)
+}
+
 // setSendFailure turns e into a failure to send or step the message.
 func (p *Reader) setSendFailure(rec *envelope.Record, e *raftdiag.Event, before, after []byte) {
 	text := rec.Get("error")

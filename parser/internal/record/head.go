@@ -34,15 +34,14 @@ func keyOfHead(name string) vocabulary.Key {
 	}
 }
 
-// scanCounter reads the number that a line begins with, if it may count ticks or microseconds.
-func (t *prose) scanCounter(text []byte) []byte {
+// CutCounter cuts the number that a line begins with, if it may count ticks or microseconds. See [Record.Counter].
+func CutCounter(text []byte) (counter uint64, rest []byte) {
 	const fewestDigits = 3 // a shorter number may be the writer
 	n, width := ascii.ReadUint(text)
 	if width < fewestDigits || n >= phrase.MostCounts || ascii.At(text, width) != ' ' || !ascii.IsLetter(ascii.At(text, width+1)) {
-		return text
+		return 0, text
 	}
-	t.record.Counter = n + 1
-	return text[width:]
+	return n + 1, text[width:]
 }
 
 // withoutPythonLogger removes the logger of Python's default format, "INFO:root:". header has what precedes text.

@@ -28,6 +28,8 @@ type Record struct {
 	HasFields  bool // a logger's format sets them apart from the text
 	OmitsZeros bool // it is protobuf text
 	IsCut      bool
+
+	Stated Stated // the scanner leaves it zero
 }
 
 // A Slot is a value with its key.

@@ -35,7 +35,7 @@ func (s *Scanner) scanText(text []byte, depth int) {
 	words := len(s.record.Words)
 	t := prose{Scanner: s, parent: s.root, depth: depth, start: words, recent: words, isInHead: true}
 	if depth == 0 {
-		text = t.scanCounter(text)
+		s.record.Counter, text = CutCounter(text)
 	}
 
 	for len(text) > 0 && depth <= maxDepth && len(s.record.Slots) < maxSlots && len(s.record.Words) < maxProseBytes {

@@ -1,0 +1,278 @@
+package exact
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/record"
+	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
+)
+
+// A key matches in any case convention, so prevLogIndex is prev_log_index.
+var spellings = func() (of [stage.NumKeys]string) {
+	for k := range stage.NumKeys {
+		of[k] = spell([]byte(k.String()))
+	}
+	return of
+}()
+
+func spell(name []byte) string { return string(v.AppendSpelling(nil, name)) }
+
+var types = func() map[string]*stage.Type {
+	bySpelling := map[string]*stage.Type{}
+	for _, t := range stage.Types {
+		bySpelling[spell([]byte(t.Name))] = t
+	}
+	return bySpelling
+}()
+
+// readFields fills the Stated of the current record. If a defining key is missing or has a bad value, it returns those.
+func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
+	st := &f.record.Stated
+	node := f.findNode()
+	if !f.take(stage.Node, node) {
+		return stage.Node, f.valueOf(node), false
+	}
+
+	own := f.record.Slots[node-1].Key.Parent
+	f.take(stage.Group, f.findInContext(stage.Group, own))
+	st.At[v.Time] = f.findSlot(func(k *record.Key) bool { return k.Field == v.Time && isOfRecord(k.Parent) })
+	if st.Stage.IsMessage() && f.readLibraryMessage() {
+		return 0, nil, true
+	}
+
+	for _, key := range st.Stage.Keys {
+		i := f.findKey(key, own)
+		if !f.take(key, i) && slices.Contains(st.Stage.Defining, key) {
+			if raft := f.findKey(stage.Raft, own); i == 0 && raft != 0 {
+				key, i = stage.Raft, raft
+			}
+			return key, f.valueOf(i), false
+		}
+	}
+
+	switch {
+	case st.Stage.IsMessage():
+		return stage.MessageType, nil, f.readMessage(own)
+	case st.Stage == stage.Progress:
+		f.takeSynonyms(own, v.Inflight, v.Paused, v.Active, v.Learner, v.Role)
+	case st.Stage == stage.SendFailed && st.At[v.Peer] == 0:
+		f.takeSynonyms(own, v.To)
+	}
+	return 0, nil, true
+}
+
+// readMessage reads the fields of a message's type. It reports false for a reply under the name of its request, which is not the
+// documented statement and would otherwise be a request.
+func (f *Finder) readMessage(own *record.Key) bool {
+	st := &f.record.Stated
+	for _, key := range typeOf(f.valueOf(st.At[v.Type])).Keys {
+		f.take(key, f.findKey(key, own))
+	}
+	if st.At[v.Peer] == 0 {
+		f.takeSynonyms(own, v.From, v.To)
+	}
+	if st.Type.IsResponse() {
+		f.takeSynonyms(own, v.Reject, v.Hint)
+		return true
+	}
+
+	hasOutcome := f.findKey(stage.Success, own) != 0 || f.findKey(stage.Granted, own) != 0
+	hasPosition := st.At[v.PrevIndex] != 0 || st.At[v.Entries] != 0 || st.At[v.LastIndex] != 0
+	return hasPosition || !hasOutcome
+}
+
+// typeOf returns the type with a name, or nil.
+func typeOf(name []byte) *stage.Type {
+	var room [32]byte
+	return types[string(v.AppendSpelling(room[:0], name[:min(len(name), len(room))]))]
+}
+
+// isOfRecord reports whether the children of a key are fields of the line itself, and not of a value or of a collector.
+func isOfRecord(parent *record.Key) bool {
+	for k := parent; k.Parent != nil; k = k.Parent {
+		isTrailingObject := k.Path == "message"
+		if k.Inside != v.OfRecord && !isTrailingObject {
+			return false
+		}
+	}
+	return parent.Origin == record.InField
+}
+
+func isOfSpan(k *record.Key) bool { return ascii.HasAnyPrefix(ascii.Bytes(k.Path), "span.", "spans.") }
+
+// findSlot returns the last slot whose key is accepted, or 0. A logger prints its context before the fields of the call.
+func (f *Finder) findSlot(accept func(*record.Key) bool) uint8 {
+	for i, x := range slices.Backward(f.record.Slots) {
+		if x.Key.Origin == record.InField && x.Class != record.Tag && accept(x.Key) {
+			return uint8(i + 1)
+		}
+	}
+	return 0
+}
+
+// findNode returns the slot of the writer. A logger may put all fields into a group, as slog's WithGroup does.
+func (f *Finder) findNode() uint8 {
+	if i := f.findInContext(stage.Node, nil); i != 0 {
+		return i
+	}
+	return f.findSlot(func(k *record.Key) bool {
+		return hasName(k, stage.Node) && k.Scope == v.OfUnknown && isOfRecord(k.Parent.Parent)
+	})
+}
+
+// findInContext returns the slot of a key that may also be in a span.
+func (f *Finder) findInContext(key stage.Key, own *record.Key) uint8 {
+	if i := f.findSlot(func(k *record.Key) bool { return hasName(k, key) && isBeside(k, own) }); i != 0 {
+		return i
+	}
+	return f.findSlot(func(k *record.Key) bool { return hasName(k, key) && isOfSpan(k) })
+}
+
+// isBeside reports whether a key is a field of the statement. own is the parent of its key node.
+func isBeside(k, own *record.Key) bool {
+	return k.Parent == own && !isOfSpan(k) || isOfRecord(k.Parent)
+}
+
+// hasName reports whether k is a documented key that the user has not told raftdiag to ignore.
+func hasName(k *record.Key, key stage.Key) bool {
+	return k.Spelling == spellings[key] && !(k.IsMapped && k.Field == v.Ignored)
+}
+
+// findKey returns the slot of a documented key. If the line lacks it, a synonym stands in, as leader_commit does for commit.
+// A defining key has no synonyms.
+func (f *Finder) findKey(key stage.Key, own *record.Key) uint8 {
+	i := f.findSlot(func(k *record.Key) bool { return hasName(k, key) && isBeside(k, own) })
+	if field := record.FieldOf(key); i == 0 && field != v.None && !slices.Contains(f.record.Stated.Stage.Defining, key) {
+		return f.findSynonym(field, own)
+	}
+	return i
+}
+
+// findSynonym returns the slot that the vocabulary gives a field, if its value fits. Another key is never a bad value.
+func (f *Finder) findSynonym(field v.Field, own *record.Key) uint8 {
+	i := f.findSlot(func(k *record.Key) bool { return k.Field == field && !k.IsVague && isBeside(k, own) })
+	if i == 0 {
+		return 0
+	}
+
+	x := &f.record.Slots[i-1]
+	switch {
+	case field.IsNumber() && x.Class != record.Number && !(field == v.Entries && x.Class == record.List):
+		return 0
+	case field.IsFlag() && x.Class != record.Flag, field.IsNode() && !isNodeID(x), field == v.Voters && x.Class != record.List:
+		return 0
+	}
+	return i
+}
+
+// takeSynonyms takes fields that are not documented, and that libraries have.
+func (f *Finder) takeSynonyms(own *record.Key, fields ...v.Field) {
+	for _, field := range fields {
+		f.record.Stated.At[field] = f.findSynonym(field, own)
+	}
+}
+
+// take gives a key its slot, which may be 0, and reports whether that has a valid value.
+func (f *Finder) take(key stage.Key, i uint8) bool {
+	if i == 0 {
+		return false
+	}
+
+	st, x := &f.record.Stated, &f.record.Slots[i-1]
+	isNilSlice := key == stage.Entries && len(x.Value) > 0
+	if x.Class == record.Null && !isNilSlice {
+		return false
+	}
+
+	// Only a message needs a documented type. That of a failed send may be any call of the program.
+	if !isValid(x, key.Form()) {
+		if st.BadSlot == 0 && key != stage.MessageType {
+			st.BadSlot, st.BadKey = i, key
+		}
+		return false
+	}
+
+	switch key {
+	case stage.MessageType:
+		st.Type = typeOf(x.Value).Message
+	case stage.Error:
+		x.Value = f.withRestOfError(x.Value)
+	case stage.Learners:
+		st.Learners = i
+		return true
+	}
+	st.At[record.FieldOf(key)] = i
+	return true
+}
+
+func (f *Finder) valueOf(i uint8) []byte {
+	if i == 0 || f.record.Slots[i-1].Class == record.Null {
+		return nil
+	}
+	return f.record.Slots[i-1].Value
+}
+
+// withRestOfError extends an error without quotes up to the next key. The scanner ends it at any equals sign, as in
+// "rpc error: code = Unavailable desc = connection refused".
+func (f *Finder) withRestOfError(value []byte) []byte {
+	from := ascii.OffsetIn(f.text, value)
+	if from < 1 || f.text[from-1] != '=' {
+		return value
+	}
+
+	rest := f.text[from:]
+	for at := len(value); ascii.HasPrefix(rest[at:], " = "); {
+		next := bytes.IndexByte(rest[at+len(" = "):], '=')
+		if next < 0 {
+			return rest
+		}
+		at = bytes.LastIndexByte(rest[:at+len(" = ")+next], ' ')
+		value = rest[:at]
+	}
+	return value
+}
+
+// isValid reports whether a value has a form.
+func isValid(x *record.Slot, form stage.Form) bool {
+	switch form {
+	case stage.NodeID:
+		return isNodeID(x)
+	case stage.NodeList:
+		return isNodeList(x)
+	case stage.TermNumber, stage.LogIndex:
+		return x.Class == record.Number
+	case stage.Count:
+		return x.Class == record.Number && x.Value[0] != '-' || x.Class == record.List || x.Class == record.Null
+	case stage.Flag:
+		return x.Class == record.Flag || string(x.Value) == "0" || string(x.Value) == "1"
+	case stage.TypeName:
+		return typeOf(x.Value) != nil
+	case stage.RoleName:
+		role, _ := v.ParseRole(x.Value[:min(len(x.Value), len("StatePreCandidate"))])
+		return role != raftdiag.UnknownRole
+	}
+	return true
+}
+
+// isNodeID reports whether a value is a number or a name, in any script. -1 is a program's word for no node.
+func isNodeID(x *record.Slot) bool { return x.Class != record.List && isName(x.Value) }
+
+func isName(s []byte) bool {
+	const longestName = 128
+	isSeparator := func(c byte) bool { return c <= ' ' || c == ',' || c == '{' || c == '"' }
+	return len(s) > 0 && len(s) <= longestName && s[0] != '-' && !slices.ContainsFunc(s, isSeparator)
+}
+
+// isNodeList accepts a list in brackets, and one whose brackets a language does not print: 1,2,3.
+func isNodeList(x *record.Slot) bool {
+	for name := range record.Names(x) {
+		if !isName(name) {
+			return false
+		}
+	}
+	return x.Class == record.List || bytes.IndexByte(x.Value, ',') > 0
+}

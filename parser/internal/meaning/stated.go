@@ -1,0 +1,283 @@
+package meaning
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unsafe"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/record"
+	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
+)
+
+// This file gives the records with a declared meaning their shapes. Neither words nor lessons have a part in those, except for
+// the lessons on identity: which names are one node, which key has the group, and where indexes begin.
+
+// MappedKeys returns the user's meanings of some keys. The caller must not change them.
+func (r *Reading) MappedKeys() map[string]v.Field { return r.mapping.keys }
+
+// TakeStated makes a record with a declared meaning the current line. It reports false if the user's mapping reads it otherwise.
+func (p *Reader) TakeStated(r *record.Record, rec *envelope.Record) bool {
+	if p.reading.mapping.overrides(r) {
+		return false
+	}
+	p.record, p.level = r, rec.Level
+	p.shape = p.shapeOf(r)
+	return true
+}
+
+// appendStatedSignature appends all that decides the shape of a record with a declared meaning.
+func appendStatedSignature(b []byte, r *record.Record) []byte {
+	st := &r.Stated
+	b = append(append(b, 0), st.Stage.Text...)
+	b = append(b, byte(st.Type), st.Learners, st.EntryTerm, st.BadSlot, flagByte(st.IsOfLibrary), flagByte(st.IsWhole), flagByte(r.IsCut))
+	b = append(b, st.At[:]...)
+	for i := range r.Slots {
+		b = append(append(b, r.Slots[i].Key.Path...), 0, byte(r.Slots[i].Class))
+	}
+
+	if i := st.At[v.Type]; i != 0 {
+		b = append(b, r.Slots[i-1].Value...)
+	}
+	if st.BadSlot != 0 {
+		b = append(b, item.Quotable(st.BadKey, r.Slots[st.BadSlot-1].Value)...)
+	}
+	return b
+}
+
+func (p *Reader) newStatedShape(r *record.Record) *shape {
+	st := &r.Stated
+	s := &shape{reading: p.reading, example: new(r.Clone()), used: make([]v.Field, len(r.Slots)), isSpecific: true}
+	for f, i := range st.At {
+		s.at[f] = slot(i)
+	}
+	if !s.has(v.Group) {
+		s.at[v.Group] = p.findGroupSlot(r)
+	}
+
+	s.Text, s.wording, s.typeSlot = st.Stage.Text, st.Stage.Text, s.at[v.Type]
+	if st.Stage.IsMessage() {
+		s.Label, s.TypeName = string(s.slot(s.typeSlot).Value), v.TypeName{Type: st.Type, Naming: v.OfPaper}
+	}
+	if st.IsOfLibrary {
+		s.Label, s.Naming = st.Type.String(), v.OfLibrary
+	}
+
+	s.Key = strings.TrimSpace(s.Text + " " + s.Label)
+	s.id = fmt.Sprint("\x00", s.Key)
+	_, isKnown := p.reading.statements[s.id]
+	s.IsNew, s.IsDocumented, s.IsVerified, s.MentionsRaft = !isKnown, true, true, true
+
+	s.plans = []*plan{s.planStated()}
+	s.describeStated()
+	return s
+}
+
+// findGroupSlot returns the slot of another key for the group, such as shard, or 0.
+func (p *Reader) findGroupSlot(r *record.Record) slot {
+	return slot(1 + slices.IndexFunc(r.Slots, func(x record.Slot) bool {
+		isOfCollector := x.Key.Scope == v.OfContext && !strings.HasPrefix(x.Key.Path, "span")
+		return p.reading.fieldOf(x.Key) == v.Group && !isOfCollector && p.isValid(&x, v.Group, r)
+	}))
+}
+
+// describeStated fills the statement for the user.
+func (s *shape) describeStated() {
+	st, p := &s.example.Stated, s.plans[0]
+	s.Meaning, s.Stages = p.name(), p.stages()
+	if p.IsMessage {
+		s.Message = st.Type.String()
+	}
+	if st.BadSlot != 0 {
+		s.Flaw = item.StatementFlaw{Key: st.BadKey, Value: item.Quotable(st.BadKey, s.slot(slot(st.BadSlot)).Value)}
+	}
+
+	keys := slices.Concat([]stage.Key{stage.Node, stage.Group}, st.Stage.Keys)
+	for _, t := range stage.Types {
+		if p.IsMessage && t.Message == st.Type {
+			keys = append(keys, t.Keys...)
+		}
+	}
+
+	for i, x := range s.example.Slots {
+		use := item.FieldUse{Key: x.Key.Path}
+		field := v.Field(max(slices.Index(s.at[:], slot(i+1)), 0))
+		k := slices.IndexFunc(keys, func(k stage.Key) bool { return record.FieldOf(k) == field })
+		switch {
+		case st.Learners == uint8(i+1):
+			use.Meaning, field = stage.Learners.String(), v.Voters
+		case field == v.Time, field == v.None && (x.Key.Field == v.Ignored || x.Class == record.Tag):
+			continue
+		case st.IsOfLibrary && strings.Contains(strings.ToLower(use.Key)+".", "raft.") && field != v.Self && field != v.Group:
+			use = item.FieldUse{Key: stage.Raft.String(), Meaning: stage.Raft.String()}
+		case field == v.None:
+		case k >= 0:
+			use.Meaning = keys[k].String()
+		default:
+			use.Meaning = field.String()
+		}
+
+		s.used[i] = field
+		if !slices.ContainsFunc(s.Fields, func(o item.FieldUse) bool { return o.Key == use.Key }) {
+			s.Fields = append(s.Fields, use)
+		}
+	}
+}
+
+// planStated plans the event of a stage.
+func (s *shape) planStated() *plan {
+	st := &s.example.Stated
+	p := &plan{shape: s, Shape: item.Shape{Statement: &s.Statement}}
+	e := &p.event
+	e.Kind = st.Stage.Kind
+	take(p, &e.Group, 0, groupForm, v.Group)
+	take(p, &e.Node, 0, statedWriterForm, v.Self)
+	take(p, &e.Term, raftdiag.HasTerm, termForm, v.Term)
+
+	switch st.Stage {
+	case stage.Sending, stage.Received:
+		s.planStatedMessage(p)
+	case stage.Starting, stage.MembershipChanged:
+		take(p, &e.Last, raftdiag.HasLast, indexForm, v.LastIndex)
+		take(p, &e.Config, raftdiag.HasConfig, statedVotersForm, v.Voters)
+		if st.Learners != 0 {
+			p.steps = append(p.steps, step{slot: slot(st.Learners), form: learnersForm, offset: unsafe.Offsetof(e.Config)})
+		}
+
+	case stage.Progress:
+		take(p, &e.Peer, raftdiag.HasPeer, statedPeerForm, v.Peer)
+		s.planIndexesOfPeer(p)
+	case stage.Committed:
+		take(p, &e.Commit, raftdiag.HasCommit, indexForm, v.Commit)
+	case stage.RoleChanged:
+		take(p, &e.Role, raftdiag.HasRole, roleForm, v.Role)
+
+	case stage.SendFailed:
+		take(p, &e.Peer, raftdiag.HasPeer, statedPeerForm, v.Peer, v.To)
+		if s.typeSlot != 0 {
+			e.Type, e.Set = st.Type, e.Set|raftdiag.HasType
+		}
+	default:
+		take(p, &e.Index, raftdiag.HasIndex, indexForm, v.Index)
+	}
+
+	take(p, &e.Text, 0, textForm, v.Error)
+	if st.Stage.IsLoose {
+		e.Set |= raftdiag.InferredOrder
+	}
+	return p
+}
+
+func (s *shape) planStatedMessage(p *plan) {
+	st, e := &s.example.Stated, &p.event
+	p.IsMessage, p.IsCertain, p.IsOfLibrary, p.IsWhole = true, true, st.IsOfLibrary, st.IsOfLibrary
+	e.Type, e.Set = st.Type, raftdiag.HasType
+	if st.IsWhole {
+		e.Set |= header
+	}
+
+	switch {
+	case st.IsOfLibrary:
+		take(p, &e.From, raftdiag.HasFrom, libraryEndForm, v.From)
+		take(p, &e.To, raftdiag.HasTo, libraryEndForm, v.To)
+	case e.Kind == raftdiag.Sent:
+		take(p, &e.To, raftdiag.HasTo, statedPeerForm, v.Peer, v.To)
+	default:
+		take(p, &e.From, raftdiag.HasFrom, statedPeerForm, v.Peer, v.From)
+	}
+
+	take(p, &e.Index, raftdiag.HasIndex, indexForm, v.Index, v.PrevIndex, v.LastIndex)
+	take(p, &e.LogTerm, raftdiag.HasLogTerm, termForm, v.LogTerm, v.PrevTerm, v.LastTerm)
+	take(p, &e.Commit, raftdiag.HasCommit, indexForm, v.Commit)
+	take(p, &e.Entries, raftdiag.HasEntries, entriesForm, v.Entries)
+	take(p, &e.Snapshot, raftdiag.HasSnapshot, indexForm, v.Snapshot)
+	if st.EntryTerm != 0 {
+		p.steps = append(p.steps, step{slot: slot(st.EntryTerm), form: termForm, bit: raftdiag.HasEntryTerm, offset: unsafe.Offsetof(e.Message) +
+			unsafe.Offsetof(e.Message.EntryTerm)})
+	}
+
+	// The match index of a rejection says where to try next, and acknowledges nothing.
+	if !take(p, &e.Reject, raftdiag.HasReject, successForm, v.Success, v.Granted) {
+		take(p, &e.Reject, raftdiag.HasReject, flagForm, v.Reject)
+	}
+	takeIf(p, v.Accepts, &e.Index, raftdiag.HasIndex, indexForm, v.Match)
+	takeIf(p, v.Rejects, &e.Hint, raftdiag.HasHint, indexForm, v.Hint, v.Match)
+}
+
+// finishStated applies what depends on the values of a line.
+func (p *Reader) finishStated(e *raftdiag.Event, st *stage.Stage) {
+	if st != stage.ProposalFailed {
+		return
+	}
+
+	// Any other error may be a follower's redirect or the application's own, so it only ends the client's wait.
+	switch {
+	case isDropError([]byte(e.Text)):
+	case isWaitError(e.Text):
+		e.Kind = raftdiag.ProposalTimedOut
+	default:
+		e.Kind, e.Text, e.Set = raftdiag.Replied, cmp.Or(e.Text, st.Text), e.Set|raftdiag.HasText|raftdiag.InferredOrder
+	}
+}
+
+// isWaitError reports whether an error says that a client has waited in vain.
+func isWaitError(text string) bool {
+	return slices.ContainsFunc(v.Split([]byte(text)), func(word string) bool { return v.Words[word]&v.TimesOut != 0 })
+}
+
+// copyStatedMembers reads a list of voters or learners. Voters are empty before a bootstrap, which says nothing about the quorum.
+func (p *Reader) copyStatedMembers(e *raftdiag.Event, x *record.Slot, areLearners bool) bool {
+	var nodes []raftdiag.NodeID
+	for name := range record.Names(x) {
+		nodes = append(nodes, p.parseStatedNode(bytes.TrimSpace(name), asEnd, e))
+	}
+	slices.Sort(nodes)
+
+	switch {
+	case len(nodes) == 0:
+	case !areLearners:
+		e.Config = &raftdiag.Config{Voters: slices.Compact(nodes)}
+	case e.Config != nil:
+		e.Config.Learners = slices.Compact(nodes)
+	}
+	return e.Config != nil
+}
+
+// parseStatedNode returns the node that a statement names. Any name is one, and so is 0.
+func (p *Reader) parseStatedNode(value []byte, use nodeUse, e *raftdiag.Event) raftdiag.NodeID {
+	r := p.reading
+	id, name := r.spell(value, use == asWriter && r.isSelfHex || use != asWriter && r.areEndsHex)
+
+	// On a library, the statements may call a node by a name beside its ID.
+	if len(r.writers)+len(r.aliases) > 0 {
+		node, isJoined := r.writers[id]
+		if use != asWriter && node == 0 {
+			node, isJoined = r.aliases[id]
+		}
+		if isJoined {
+			id, name = node, []byte(r.names[node])
+		}
+	}
+
+	if len(name) > 0 {
+		p.NoteName(name, e)
+	}
+	return id
+}
+
+// showsRaft reports whether a shape is a statement that no other program logs. Many log "stopping node" or "send failed".
+func (s *shape) showsRaft() bool {
+	switch s.example.Stated.Stage {
+	case nil, stage.Stopping, stage.SendFailed, stage.Applied, stage.ProposalDone, stage.ProposalFailed:
+		return false
+	case stage.Starting:
+		return s.has(v.Term, v.Voters)
+	}
+	return true
+}

@@ -1,0 +1,58 @@
+package record
+
+import (
+	"bytes"
+	"iter"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
+)
+
+// A Stated is the declared meaning of a record: its stage, and the slot of each field. No survey changes it.
+// The zero value is that of a record whose meaning has to be guessed.
+//
+// A slot is an index into the slots of the record, plus one. A field whose value is missing or bad has none.
+type Stated struct {
+	Stage *stage.Stage
+	Type  raftdiag.MessageType // of a message, or of the one that could not be sent; 0 if the line names none
+
+	At        [vocabulary.NumFields]uint8
+	Learners  uint8
+	EntryTerm uint8
+
+	IsOfLibrary bool // its message is a raftpb.Message, with the fields and the IDs of that
+	IsWhole     bool // an encoder has printed that message, so a field that is missing is zero
+
+	BadSlot uint8 // the first value that does not fit its key
+	BadKey  stage.Key
+}
+
+// FieldOf returns the field under which a documented key is in [Stated.At], or None.
+func FieldOf(key stage.Key) vocabulary.Field { return fields[key] }
+
+var fields = [stage.NumKeys]vocabulary.Field{
+	stage.Node: vocabulary.Self, stage.Group: vocabulary.Group, stage.Peer: vocabulary.Peer, stage.MessageType: vocabulary.Type,
+	stage.Term: vocabulary.Term, stage.Index: vocabulary.Index, stage.Commit: vocabulary.Commit, stage.Entries: vocabulary.Entries,
+	stage.PrevLogIndex: vocabulary.PrevIndex, stage.PrevLogTerm: vocabulary.PrevTerm,
+	stage.LastLogIndex: vocabulary.LastIndex, stage.LastLogTerm: vocabulary.LastTerm, stage.LastIndex: vocabulary.LastIndex,
+	stage.LastIncludedIndex: vocabulary.Snapshot, stage.LastIncludedTerm: vocabulary.LogTerm,
+	stage.Success: vocabulary.Success, stage.Granted: vocabulary.Granted, stage.Match: vocabulary.Match, stage.Next: vocabulary.Next,
+	stage.Voters: vocabulary.Voters, stage.Role: vocabulary.Role, stage.Error: vocabulary.Error,
+}
+
+// Names yields the names in a list of nodes, without their quotes. The list may lack its brackets.
+func Names(x *Slot) iter.Seq[[]byte] {
+	list := x.Value
+	if x.Class == List {
+		list = Inside(list)
+	}
+
+	return func(yield func([]byte) bool) {
+		for element := range Elements(list) {
+			if !yield(bytes.Trim(element, `"'`)) {
+				return
+			}
+		}
+	}
+}
