@@ -81,11 +81,11 @@ func askForMessages(system raftdiag.System) string {
 	const goal = "To see where a write stops, "
 	switch system {
 	case raftdiag.EtcdRaft:
-		return goal + "wrap the node with etcdtrace.Wrap (see raftdiag explain logging go)."
+		return goal + "wrap the node with etcdtrace.Wrap (see raftdiag explain logging etcd-raft)."
 	case raftdiag.RaftRs:
-		return goal + "log the Ready loop and each call of step (see the raft-rs guide in raftdiag explain logging)."
+		return goal + "log the Ready loop and each call of step (see raftdiag explain logging raft-rs)."
 	case raftdiag.HashicorpRaft:
-		return goal + "replace raft.NewRaft with hashicorptrace.NewRaft (see raftdiag explain logging go)."
+		return goal + "replace raft.NewRaft with hashicorptrace.NewRaft (see raftdiag explain logging hashicorp-raft)."
 	case raftdiag.Dragonboat:
 		return goal + "log each proposal, message and applied entry (see raftdiag explain logging go)."
 	}
@@ -94,7 +94,7 @@ func askForMessages(system raftdiag.System) string {
 
 // askForEvents is the advice for a test whose debug prints decide nothing. Its output already covers every node.
 const askForEvents = "These debug prints were parsed heuristically. To see where a write stops, " +
-	"log each message and entry in raftdiag's event format (see raftdiag explain logging go)."
+	"add raftdiag's log statements (see raftdiag explain logging)."
 
 // adviseAuthor points at the code for each impossible state.
 func adviseAuthor(g *raftdiag.Group, library raftdiag.System) {

@@ -35,9 +35,10 @@ Add --system to print the recovery procedures for a cause.
 
 Other topics:
 
-  logging            how to trace a program, or get more detail into its logs
-  logging LIBRARY    the same for one Raft library, with code to copy
-  logging LANGUAGE   the same for a Raft of your own
+  logging            what to log, how to trace a program, and products' levels
+  logging LANGUAGE   the log statements and the logger's set-up, ready to paste
+  logging LIBRARY    the helper or setting for one Raft library
+  logging json       event lines; add a LANGUAGE for a helper that writes them
   commands [SYSTEM]  read-only status commands that complement the logs
   limits             what logs without Raft messages can and cannot show
   restore            how to recover when every member's data is damaged
@@ -54,6 +55,9 @@ Other topics:
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) == 1 && args[0] == "logging" {
 				return loggingTopics(), cobra.ShellCompDirectiveNoFileComp
+			}
+			if slices.Equal(args, []string{"logging", "json"}) {
+				return helperLanguages(), cobra.ShellCompDirectiveNoFileComp
 			}
 			if len(args) == 1 && args[0] == "commands" {
 				return systemsWithCommands(), cobra.ShellCompDirectiveNoFileComp
@@ -185,6 +189,8 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 		return err
 	case len(args) == 2 && strings.EqualFold(args[0], "logging"):
 		return p.loggingIn(args[1])
+	case len(args) == 3 && strings.EqualFold(args[0], "logging") && strings.EqualFold(args[1], "json"):
+		return p.eventLinesIn(args[2])
 	case p.explainName(text):
 		return nil
 	case strings.Contains(text, "\n"):

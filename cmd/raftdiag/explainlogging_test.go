@@ -10,13 +10,59 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/snippet"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser"
 )
+
+// Each language's page has every statement, fits 80 columns, and ends with the check. .ci/loggers runs its code.
+func TestLanguageGuides(t *testing.T) {
+	for _, language := range snippet.Languages {
+		text := languageGuide(language)
+		for _, s := range stage.All {
+			types := []*stage.Type{nil}
+			if s.IsMessage() {
+				types = stage.Types
+			}
+			for _, typ := range types {
+				if code := snippet.Code(language, s, typ); !strings.Contains(text, "\n"+code+"\n") {
+					t.Errorf("the guide for %s lacks\n%s", language, code)
+				}
+			}
+		}
+
+		lines := strings.Split(strings.TrimSpace(text), "\n")
+		for _, line := range lines {
+			if len(line) > 80 {
+				t.Errorf("the guide for %s has a line of %d columns: %s", language, len(line), line)
+			}
+		}
+		if last := lines[len(lines)-1]; !strings.HasPrefix(last, "    raftdiag check ") {
+			t.Errorf("the guide for %s ends with %q", language, last)
+		}
+	}
+
+	for name := range typeNotes {
+		if !slices.ContainsFunc(stage.Types, func(t *stage.Type) bool { return t.Name == name }) {
+			t.Errorf("%s has a note, and is no type of message", name)
+		}
+	}
+}
+
+func TestReleasedLoggingTopics(t *testing.T) {
+	for topic := range strings.FieldsSeq("etcd-raft hashicorp-raft raft-rs openraft json go golang rust rs java c++ cpp python py typescript ts") {
+		p := page{width: 80}
+		if err := p.loggingIn(topic); err != nil || p.Len() == 0 {
+			t.Errorf("explain logging %s prints %d bytes: %v", topic, p.Len(), err)
+		}
+	}
+}
 
 // A try describes how to run a helper: the program around the calls, and the commands to build and run it.
 type try struct {

@@ -3,6 +3,7 @@ package snippet
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/stage"
 )
@@ -12,8 +13,11 @@ func writeGo(text string, fields []field) string {
 	args := []string{strconv.Quote(text)}
 	for _, f := range fields {
 		value := f.camelCase()
-		if f.key == stage.Entries {
+		switch f.key {
+		case stage.Entries:
 			value = "len(entries)"
+		case stage.Raft:
+			value = "raft.DescribeMessage(m, noData)"
 		}
 		args = append(args, fmt.Sprintf("%q, %s", f.key, value))
 	}
@@ -61,7 +65,12 @@ func writePython(text string, fields []field) string {
 		}
 		words = append(words, f.key.String()+"="+value)
 	}
-	return call("log.info(", []string{literal("log.info(", `f"`, `f"`, words)}, ")")
+
+	// The layout is that of ruff and black.
+	if code := `log.info(f"` + strings.Join(words, " ") + `")`; len(code) <= Width {
+		return code
+	}
+	return "log.info(\n" + indent + literal(indent, `f"`, `f"`, words) + "\n)"
 }
 
 // writeJava writes a call of SLF4J. The fields are in the text, because most patterns do not print those of addKeyValue.

@@ -31,7 +31,8 @@ func CodeWithGroup(language string, s *stage.Stage, t *stage.Type) string {
 	return write(language, s, t, stage.Node, stage.Group)
 }
 
-// Etcd returns the statement s, which is a message, for a Go program on etcd's raft. m is its raftpb.Message.
+// Etcd returns the statement s, which is a message, for a Go program on etcd's raft. m is its raftpb.Message, and noData
+// a raft.EntryFormatter that returns "".
 func Etcd(s *stage.Stage) string {
 	return writeGo(s.Text, []field{{key: stage.Node}, {key: stage.Raft}})
 }
@@ -80,7 +81,6 @@ type field struct {
 var variables = map[stage.Key]string{
 	stage.Node:        "id",
 	stage.MessageType: "message_type",
-	stage.Raft:        "m",
 	stage.Match:       "match_index",
 	stage.Next:        "next_index",
 	stage.Error:       "err",

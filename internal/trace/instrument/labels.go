@@ -93,5 +93,5 @@ func (w *rewriter) describeMissed(labels []string) string {
 
 // withRafttraceHint adds the alternative to the reason why a Raft cannot be traced.
 func withRafttraceHint(err error) error {
-	return fmt.Errorf("%w; to trace any other Raft, add calls of package rafttrace (see raftdiag explain logging go)", err)
+	return fmt.Errorf("%w; to trace any other Raft, add calls of package rafttrace (see raftdiag explain logging rafttrace)", err)
 }

@@ -1,0 +1,180 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/snippet"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// levelTitles says what each level of statements is for.
+var levelTitles = map[stage.Level]string{
+	stage.Where: "Level 1: where writes stop (H1 to H5)",
+	stage.Why:   "Level 2: why they stop",
+}
+
+// statementNotes has what an author must know about a statement's values, beyond their keys.
+var statementNotes = map[*stage.Stage]string{
+	stage.Starting:  "voters includes this node, if it votes. last_index is that of the last entry in its log.",
+	stage.Proposing: "Log it on any node, before the check for leadership and before any lock or queue.",
+	stage.Progress: "Log it once the reply is handled, also if it rejects or changes nothing. " +
+		"match and next are the leader's own matchIndex and nextIndex for that peer.",
+	stage.Committed:      "commit is the new value.",
+	stage.Proposed:       "index and term are those of the new entry.",
+	stage.ProposalDone:   "Leave out index if it is not known.",
+	stage.ProposalFailed: `Leave out index if it is not known. After a timeout, the error must contain "timeout".`,
+	stage.Applied:        "index is the last one applied.",
+	stage.RoleChanged:    `role is the string "leader", "candidate" or "follower".`,
+	stage.SendFailed:     `type is the name of the message's type, such as "AppendEntries".`,
+}
+
+// typeNotes is the same for the types of message, by name.
+var typeNotes = map[string]string{
+	"AppendEntries": "commit is the message's leaderCommit. A heartbeat that is an empty append has this type, with 0 entries.",
+	"AppendEntriesReply": "Keep match only if the reply itself carries the follower's last matching index. " +
+		"Do not compute it, and do not log a conflict hint as match.",
+	"PreVote":   "Only if the program has a pre-vote phase.",
+	"Heartbeat": "Only if heartbeats are a message of their own.",
+}
+
+// statementList prints the statements and the types of message, in no language.
+func (p *page) statementList() {
+	p.text("", "Each line has a time, one of these texts, the key node, and the keys below. Add group if a process runs several Raft groups.")
+
+	row := func(name, text string) { p.hanging(fmt.Sprintf("  %-22s ", name), strings.Repeat(" ", 25), text) }
+	var level stage.Level
+	for _, s := range stage.All {
+		if s.Level != level {
+			level = s.Level
+			p.line("\n" + levelTitles[level])
+		}
+		row(s.Text, keyList(s.Keys))
+		row("", "("+s.Where+")")
+	}
+
+	p.line("\nA message also has the keys of its type:")
+	for _, t := range stage.Types {
+		row(t.Name, keyList(t.Keys))
+	}
+
+	p.line("")
+	p.text("", "Any logger and any language will do. On a healthy run, raftdiag check LOG... tells whether the logging is right. "+
+		"For lines in other words, raftdiag formats LOG shows how each kind was read, "+
+		"and raftdiag formats learn LOG writes a mapping that corrects it.")
+}
+
+func keyList(keys []stage.Key) string {
+	if len(keys) == 0 {
+		return "no other keys"
+	}
+
+	names := make([]string, len(keys))
+	for i, k := range keys {
+		names[i] = k.String()
+	}
+	return strings.Join(names, ", ")
+}
+
+// A guide is a page of Markdown with the statements in one language. Its width is fixed, like that of its code.
+type guide struct {
+	page
+	language string
+}
+
+func newGuide(language string) *guide {
+	return &guide{page: page{width: snippet.Width}, language: language}
+}
+
+// languageGuide returns all that an author needs to add the statements in one of [snippet.Languages].
+// .ci/loggers runs each of its blocks of code.
+func languageGuide(language string) string {
+	g := newGuide(language)
+	g.line(loggingFile("setup/" + language + ".md"))
+	g.line(loggingFile("rules.md"))
+
+	g.level(stage.Where)
+	g.level(stage.Why)
+
+	g.line("# Several Raft groups\n")
+	g.text("", "If a process runs several groups, add group to every statement, with the same value on all members of a group:")
+	g.code(func() { g.line(snippet.CodeWithGroup(language, stage.Committed, nil)) })
+
+	if language == "go" {
+		g.line(etcdGuide())
+	}
+
+	g.WriteString(loggingFile("check.md"))
+	return g.String()
+}
+
+// etcdGuide returns the statements for the messages of etcd's raft, and where its Ready loop has the values of the others.
+func etcdGuide() string {
+	g := newGuide("go")
+	g.line("# Statements on etcd's raft\n")
+	g.text("", "Log each raftpb.Message m under the key raft, in place of peer, type and the other keys of a message. "+
+		"id is Config.ID, as a number. Logging m itself works too, but puts the entries' data in your logs.")
+	g.code(func() {
+		g.line(`noData := func([]byte) string { return "" }`)
+		g.comment("For each of Ready.Messages, where it enters the transport.")
+		g.line(snippet.Etcd(stage.Sending))
+		g.comment("Where the transport delivers it, before Step.")
+		g.line(snippet.Etcd(stage.Received))
+	})
+
+	g.WriteString(loggingFile("etcd.md"))
+	return g.String()
+}
+
+// level prints the statements of one level.
+func (g *guide) level(level stage.Level) {
+	g.line("# " + levelTitles[level])
+	g.code(func() {
+		for _, s := range stage.All {
+			if s.Level == level && !s.IsMessage() {
+				g.comment(strings.ToUpper(s.Where[:1]) + s.Where[1:] + ". " + statementNotes[s])
+				g.line(snippet.Code(g.language, s, nil))
+			}
+		}
+	})
+
+	if level == stage.Sending.Level {
+		g.messages()
+	}
+}
+
+// messages prints both statements for each type of message.
+func (g *guide) messages() {
+	g.line("Log each request and each reply at both ends:\n")
+	for _, s := range []*stage.Stage{stage.Sending, stage.Received} {
+		g.hanging("* ", "  ", fmt.Sprintf("%q goes %s.", s.Text, s.Where))
+	}
+
+	g.code(func() {
+		for _, t := range stage.Types {
+			g.comment(t.Name + ". " + typeNotes[t.Name])
+			g.line(snippet.Code(g.language, stage.Sending, t))
+			g.line(snippet.Code(g.language, stage.Received, t))
+		}
+	})
+}
+
+// code prints a block of code with the lines that write prints.
+func (g *guide) code(write func()) {
+	g.line("\n```" + g.language)
+	write()
+	g.line("```\n")
+}
+
+// comment starts a paragraph of code.
+func (g *guide) comment(text string) {
+	if !strings.HasSuffix(g.String(), "```"+g.language+"\n") {
+		g.line("")
+	}
+
+	mark := "// "
+	if g.language == "python" {
+		mark = "# "
+	}
+	g.text(mark, text)
+}
