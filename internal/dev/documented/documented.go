@@ -17,6 +17,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/snippet"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -96,6 +98,14 @@ func (l *Logs) Judge(t *testing.T) *raftdiag.Report {
 // A Program writes an event of the reference cluster with the documented statements. data is that of its first entry.
 type Program func(e *raftdiag.Event, data []byte)
 
+// IDs returns nodes as etcd's raft has them.
+func IDs(nodes []raftdiag.NodeID) (ids []uint64) {
+	for _, n := range nodes {
+		ids = append(ids, uint64(n))
+	}
+	return ids
+}
+
 // ReplayEtcd has a program log the recorded runs of the reference cluster under each handler, and checks the answers. root is
 // that of the repository.
 func ReplayEtcd(t *testing.T, root string, write Program) {
@@ -153,12 +163,18 @@ func CheckTexts(t *testing.T, root, source string, applies func(statement string
 		if err != nil {
 			t.Fatal(err)
 		}
-		return strings.Join(strings.Fields(string(text)), " ")
+		return oneLine(string(text))
+	}
+
+	pages := map[string]string{
+		"README.md":          read(filepath.Join(root, "README.md")),
+		"STRUCTURED-LOGS.md": read(filepath.Join(root, "docs/STRUCTURED-LOGS.md")),
+		"explain logging":    oneLine(snippet.Etcd(stage.Sending) + snippet.Etcd(stage.Received)), // package guides runs the others
 	}
 
 	tested := read(source)
-	for _, page := range []string{"README.md", "docs/STRUCTURED-LOGS.md", "cmd/raftdiag/logging/trace.md"} {
-		statements := statement.FindAllString(read(filepath.Join(root, page)), -1)
+	for page, text := range pages {
+		statements := statement.FindAllString(text, -1)
 		if len(statements) == 0 {
 			t.Errorf("%s has no statement", page)
 		}
@@ -169,3 +185,5 @@ func CheckTexts(t *testing.T, root, source string, applies func(statement string
 		}
 	}
 }
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -60,6 +60,9 @@ func TestREADME(t *testing.T) {
 		{"docs/REFERENCE.md", "violations", violationsTable},
 		{"docs/REFERENCE.md", "rules", func() string { return ruleTables(t, bin) }},
 		{"docs/LOGS.md", "systems", systemsList},
+		{"docs/STRUCTURED-LOGS.md", "statements", statementTables},
+		{"docs/STRUCTURED-LOGS.md", "message-types", typesTable},
+		{"docs/STRUCTURED-LOGS.md", "values", valuesTable},
 	} {
 		begin, end := "<!-- begin "+part.name+" -->\n", "<!-- end "+part.name+" -->"
 		before, rest, ok := strings.Cut(pages[part.file], begin)

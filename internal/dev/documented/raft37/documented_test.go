@@ -25,7 +25,8 @@ func optional[T comparable](value T) *T {
 
 // logEvent writes an event with the documented statements for etcd's raft.
 func logEvent(e *raftdiag.Event, data []byte, isHeaderOnly bool) {
-	id, peer, match, commit := uint64(e.Node), uint64(e.Peer), uint64(e.Match), uint64(max(e.Commit, e.Last))
+	id, peer, commit := uint64(e.Node), uint64(e.Peer), uint64(max(e.Commit, e.Last))
+	matchIndex, nextIndex := uint64(e.Match), uint64(e.Next)
 	m := &raftpb.Message{Type: new(raftpb.MessageType(e.Type)), From: new(uint64(e.From)), To: new(uint64(e.To)),
 		Term: optional(uint64(e.Term)), LogTerm: optional(uint64(e.LogTerm)), Index: optional(uint64(e.Index)),
 		Commit: optional(uint64(e.Commit)), Reject: optional(e.Reject), RejectHint: optional(uint64(e.Hint))}
@@ -44,12 +45,15 @@ func logEvent(e *raftdiag.Event, data []byte, isHeaderOnly bool) {
 		slog.Info("sending message", "node", id, "raft", m)
 	case e.Kind == raftdiag.Received:
 		slog.Info("received message", "node", id, "raft", m)
+	case e.Kind == raftdiag.Booted:
+		term, lastIndex, voters, learners := uint64(e.Term), uint64(e.Last), documented.IDs(e.Config.Voters), documented.IDs(e.Config.Learners)
+		slog.Info("starting node", "node", id, "term", term, "last_index", lastIndex, "voters", voters, "learners", learners)
 	case e.Kind == raftdiag.Proposing:
 		slog.Info("proposing", "node", id)
 	case e.Kind == raftdiag.Committed:
 		slog.Info("committed", "node", id, "commit", commit)
 	case e.Kind == raftdiag.ProgressRow:
-		slog.Info("progress", "node", id, "peer", peer, "match", match)
+		slog.Info("progress", "node", id, "peer", peer, "match", matchIndex, "next", nextIndex)
 	}
 }
 
