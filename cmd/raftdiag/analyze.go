@@ -20,6 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/export"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -85,8 +86,11 @@ what it has read. An interrupt during the analysis terminates it.
 
 If a pipe ends with a finding on a terminal, its last 256 MB are kept in your cache
 folder, in a file that only you can read. The newest three such files stay.
---keep-input chooses the file, or turns this off. With --redact, nothing is kept
-unless you choose a file.`,
+--keep-input chooses the file, or turns this off. A file that you choose is written
+even if the input cannot be diagnosed. With --redact, nothing is kept unless you
+choose a file.
+
+No output may replace an input, under any name; analyze exits with 64 instead.`,
 		Example: `  raftdiag analyze node1.log node2.log node3.log
   journalctl -u etcd -o json | raftdiag analyze
   raftdiag analyze logs/ -o text -o json=report.json -o junit=raftdiag.xml
@@ -118,10 +122,12 @@ unless you choose a file.`,
 			if q.Inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
-			if err := refuseOverwritingInputs(outs, q.Inputs); err != nil {
+
+			inputs := overwrite.Inputs{Logs: q.Inputs, Stdin: cmd.InOrStdin(), Files: formats}
+			if err := refuseOverwritingInputs(outs, inputs); err != nil {
 				return err
 			}
-			if err := checkKeepInput(x.keepInput, q.Inputs); err != nil {
+			if err := checkKeepInput(x.keepInput, inputs, outs); err != nil {
 				return err
 			}
 			if q.Patience < 0 || q.Jobs < 0 {
@@ -213,7 +219,7 @@ type analyzeExtras struct {
 }
 
 func payloadsFlag(cmd *cobra.Command, shows *bool) {
-	cmd.Flags().BoolVar(shows, "payloads", false, "quote the contents of Raft entries, which are masked except in JSON and evidence folders")
+	cmd.Flags().BoolVar(shows, "payloads", false, "quote the contents of entries and proposals, which are masked except in JSON and evidence folders")
 }
 
 func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, evidenceOut string, threshold failLevel,
@@ -292,13 +298,20 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 		})
 	}
 	m.clear()
+	kept.readRest(ctx, err, stderr)
+
+	var since, until raftdiag.Stamp
+	if err == nil {
+		since, until, err = w.resolve(end(r.Inputs))
+	}
+	if err == nil {
+		err = refuseOverwritingInputs(outs, sourcesOf(r))
+	}
 	if err != nil {
+		kept.saveAfterError(stderr)
 		return err
 	}
-	since, until, err := w.resolve(end(r.Inputs))
-	if err != nil {
-		return err
-	}
+
 	library.Between(r, since, until)
 	pods.Rewrite(r)
 	if x.showsPayloads {

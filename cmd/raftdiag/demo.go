@@ -20,6 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -278,7 +279,7 @@ func (d *demo) diagnose(ctx context.Context, dir string,
 		return nil, nil, err
 	}
 
-	if err := refuseOverwritingInputs(reports, logs); err != nil {
+	if err := refuseOverwritingInputs(reports, overwrite.Inputs{Logs: logs}); err != nil {
 		return nil, nil, err
 	}
 

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/report"
@@ -71,7 +72,7 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 				return exit.Usagef("only one of the two runs can be read from standard input")
 			}
 
-			if err := refuseOverwritingInputs(outs, args); err != nil {
+			if err := refuseOverwritingInputs(outs, overwrite.Inputs{Logs: args, Stdin: cmd.InOrStdin(), Files: formats}); err != nil {
 				return err
 			}
 			if minSlowdown < 0 {

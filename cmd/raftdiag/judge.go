@@ -2,9 +2,11 @@ package main
 
 import (
 	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/interrupt"
 	"github.com/raftdiag/raftdiag/steps"
@@ -58,6 +60,11 @@ reach those paths, run scan with --keep-lines.`,
 			write := func(w io.Writer) error { return steps.Judge(cmd.Context(), scans, part, w, o) }
 			if out == "-" {
 				return buffered(cmd.OutOrStdout(), write)
+			}
+
+			inputs := overwrite.Inputs{Files: slices.Concat(steps.InputFiles(args), formats)}
+			if err := inputs.Check("-o "+out, out); err != nil {
+				return err
 			}
 			return writeFile(out, write)
 		},

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -12,9 +13,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
+	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/spool"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -32,9 +36,13 @@ const (
 // A keptInput copies standard input, so that its quoted lines can be opened after the pipe has ended. The copy has no name until it is
 // saved, so nothing stays behind however the process ends.
 type keptInput struct {
-	in   io.Reader
-	path string // chosen by the user, or empty
-	tail *spool.Tail
+	in     io.Reader
+	path   string // chosen by the user, or empty
+	tail   *spool.Tail
+	inputs overwrite.Inputs
+
+	reading sync.Mutex // keeps the copy in order if a read of the parser is still pending when readRest begins
+	isAtEnd atomic.Bool
 
 	mu      sync.Mutex // guards the fields below
 	whole   spool.LineWriter
@@ -43,23 +51,26 @@ type keptInput struct {
 }
 
 // checkKeepInput rejects a value of --keep-input that cannot work, before any input is read.
-func checkKeepInput(path string, inputs []string) error {
+func checkKeepInput(path string, inputs overwrite.Inputs, outs []output) error {
 	switch {
 	case path == "" || path == keepOff:
 		return nil
-	case !slices.ContainsFunc(inputs, isStdin):
+	case !slices.ContainsFunc(inputs.Logs, isStdin):
 		return exit.Usagef("--keep-input %s: no input is standard input", path)
 	}
 
 	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
 		return exit.Usagef("--keep-input %s: not a regular file", path)
-	} else if stdin, stdinErr := os.Stdin.Stat(); err == nil && stdinErr == nil && os.SameFile(info, stdin) {
-		return exit.Usagef("--keep-input %s would overwrite the input", path)
 	}
 	if info, err := os.Stat(filepath.Dir(path)); err != nil || !info.IsDir() {
 		return exit.Usagef("--keep-input %s: there is no directory %s", path, filepath.Dir(path))
 	}
-	return nil
+
+	isOutput := func(o output) bool { return o.path != "" && overwrite.IsSame(o.path, path) }
+	if slices.ContainsFunc(outs, isOutput) || ownStream(path) != nil {
+		return exit.Usagef("--keep-input %s: an output would overwrite the kept input (hint: choose another path)", path)
+	}
+	return inputs.Check("--keep-input "+path, path)
 }
 
 func isStdin(input string) bool { return input == "-" || strings.HasSuffix(input, "=-") }
@@ -77,6 +88,7 @@ func keepInput(q *analysis.Query, path string, isOnTerminal bool) (*keptInput, e
 		return nil, err
 	}
 	k := &keptInput{in: q.Stdin, path: path, tail: tail, whole: spool.LineWriter{To: tail}}
+	k.inputs = overwrite.Inputs{Logs: q.Inputs, Stdin: q.Stdin, Files: q.FormatFiles}
 	q.Stdin = k
 	return k, nil
 }
@@ -87,7 +99,13 @@ func showsScreen(outs []output, stdout io.Writer) bool {
 }
 
 func (k *keptInput) Read(b []byte) (int, error) {
+	k.reading.Lock()
+	defer k.reading.Unlock()
+
 	n, err := k.in.Read(b)
+	if err != nil {
+		k.isAtEnd.Store(true)
+	}
 
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -96,6 +114,36 @@ func (k *keptInput) Read(b []byte) (int, error) {
 		k.lines += int64(bytes.Count(b[:n], []byte("\n")))
 	}
 	return n, err
+}
+
+// readRest copies what the parser has left unread, until the input or ctx ends, if the user has asked for the copy. refusal is
+// the error that stopped the parser, or nil. k may be nil.
+func (k *keptInput) readRest(ctx context.Context, refusal error, w io.Writer) {
+	if k == nil || k.path == "" || k.isAtEnd.Load() || ctx.Err() != nil {
+		return
+	}
+	if refusal != nil {
+		fmt.Fprintln(w, "raftdiag: the input cannot be diagnosed; --keep-input reads it to its end, or until Ctrl-C")
+	}
+
+	done := make(chan struct{})
+	go func() {
+		defer abort.ExitOnPanic()
+		defer close(done)
+		_, _ = io.Copy(io.Discard, k) // after an error, the copy has all that could be read
+	}()
+
+	select {
+	case <-done:
+	case <-ctx.Done():
+	}
+}
+
+// saveAfterError saves the copy if the user has asked for it, and says so on w. k may be nil.
+func (k *keptInput) saveAfterError(w io.Writer) {
+	if _, err := k.saveFor(&raftdiag.Report{}, nil, w); err != nil {
+		fmt.Fprintf(w, "raftdiag: warning: %s\n", report.Safe(err.Error()))
+	}
 }
 
 // discard deletes the copy. k may be nil.
@@ -154,7 +202,7 @@ func (k *keptInput) save() (path string, err error) {
 
 	path = k.path
 	if path == "" {
-		if path, err = makeRoomInCache(); err != nil {
+		if path, err = makeRoomInCache(k.inputs); err != nil {
 			return "", err
 		}
 	}
@@ -177,8 +225,8 @@ func (k *keptInput) save() (path string, err error) {
 	return path, err
 }
 
-// makeRoomInCache returns the path for a new copy, after it has deleted all but the newest of the others.
-func makeRoomInCache() (string, error) {
+// makeRoomInCache returns the path for a new copy, after it has deleted all but the newest of the others. It deletes no input.
+func makeRoomInCache(inputs overwrite.Inputs) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return "", err
@@ -203,7 +251,9 @@ func makeRoomInCache() (string, error) {
 		return cmp.Or(b.ModTime().Compare(a.ModTime()), cmp.Compare(a.Name(), b.Name()))
 	})
 	for _, old := range copies[min(len(copies), keptFiles-1):] {
-		_ = os.Remove(filepath.Join(dir, old.Name())) // another run may have removed it
+		if path := filepath.Join(dir, old.Name()); inputs.Check("--keep-input", path) == nil {
+			_ = os.Remove(path) // another run may have removed it
+		}
 	}
 
 	// A digit in the name of a log could be taken for the ID of its node.

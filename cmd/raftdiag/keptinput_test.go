@@ -2,14 +2,18 @@ package main
 
 import (
 	"bytes"
+	"context"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/process/spool"
 )
@@ -99,8 +103,69 @@ func TestKeepLongInput(t *testing.T) {
 func TestCheckKeepInput(t *testing.T) {
 	dir := t.TempDir()
 	for path, inputs := range map[string][]string{"a.log": {"node1.log"}, dir: {"-"}, filepath.Join(dir, "no", "a.log"): {"-"}} {
-		if checkKeepInput(path, inputs) == nil {
+		if checkKeepInput(path, overwrite.Inputs{Logs: inputs}, nil) == nil {
 			t.Errorf("%s is accepted for %v", path, inputs)
 		}
+	}
+}
+
+// After a refusal the parser reads no further, and the copy still gets the rest. An interrupt ends the wait for it.
+func TestKeepRefusedInput(t *testing.T) {
+	for _, isInterrupted := range []bool{false, true} {
+		ctx, interrupt := context.WithCancel(t.Context())
+		in, pipe := io.Pipe()
+		go func() {
+			_, _ = io.WriteString(pipe, "one\ntwo\n") // the result shows a failure
+			_, _ = pipe.Write(nil)                    // returns once those lines are copied
+			if isInterrupted {
+				interrupt()
+			} else {
+				pipe.Close()
+			}
+		}()
+
+		q, path := analysis.Query{Inputs: []string{"-"}, Stdin: in}, filepath.Join(t.TempDir(), "input.log")
+		kept, err := keepInput(&q, path, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var said bytes.Buffer
+		kept.readRest(ctx, errors.New("refused"), &said)
+		kept.saveAfterError(&said)
+		if text, err := os.ReadFile(path); string(text) != "one\ntwo\n" || !strings.Contains(said.String(), "Ctrl-C") {
+			t.Errorf("got %q, %v after %q", text, err, &said)
+		}
+
+		interrupt()
+		pipe.Close()
+		kept.discard()
+	}
+}
+
+// An earlier copy that is read again stays in the cache folder, however old it is.
+func TestCacheKeepsInputs(t *testing.T) {
+	home := t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", home)
+	t.Setenv("HOME", home)
+
+	oldest := pipeThrough(t, analysis.Query{}, "", true, reportWithFinding)
+	if err := os.Chtimes(oldest, time.Time{}, time.Unix(1, 0)); err != nil {
+		t.Fatal(err)
+	}
+	for range keptFiles - 1 {
+		pipeThrough(t, analysis.Query{}, "", true, reportWithFinding)
+	}
+
+	q := analysis.Query{Inputs: []string{oldest, "-"}, Stdin: strings.NewReader("")}
+	kept, err := keepInput(&q, "", true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer kept.discard()
+
+	_, err = kept.save()
+	if _, statErr := os.Stat(oldest); err != nil || statErr != nil {
+		t.Error(err, statErr)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/interrupt"
 	"github.com/raftdiag/raftdiag/picture"
@@ -61,7 +62,7 @@ they have moved.`,
 				}
 			}
 
-			if err := refuseOverwritingInputs(outs, args); err != nil {
+			if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: slices.Concat(args, formats)}); err != nil {
 				return err
 			}
 
@@ -85,6 +86,10 @@ they have moved.`,
 			}
 			if len(dirs) == 0 {
 				dirs = partials[0].Scans()
+			}
+
+			if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: steps.InputFiles(dirs)}); err != nil {
+				return err
 			}
 
 			r, drawn, err := mergeParts(cmd.Context(), dirs, partials, o, outs)

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -131,25 +132,31 @@ func writable(spec, path string) error {
 }
 
 // refuseOverwritingInputs returns a usage error if an output file is also an input.
-func refuseOverwritingInputs(outs []output, inputs []string) error {
+func refuseOverwritingInputs(outs []output, in overwrite.Inputs) error {
 	for _, o := range outs {
-		target, err := os.Stat(o.path)
-		if o.path == "" || err != nil || !target.Mode().IsRegular() {
+		if isEmptiedByShell(o.path) {
 			continue
 		}
-
-		for _, in := range inputs {
-			if _, file, ok := strings.Cut(in, "="); ok {
-				if info, err := os.Stat(file); err == nil && os.SameFile(info, target) {
-					return exit.Usagef("-o %s=%s would overwrite the input %s", o.format, o.path, in)
-				}
-			}
-			if info, err := os.Stat(in); err == nil && os.SameFile(info, target) {
-				return exit.Usagef("-o %s=%s would overwrite the input %s", o.format, o.path, in)
-			}
+		if err := in.Check("-o "+o.format+"="+o.path, o.path); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// isEmptiedByShell reports whether path is our standard output or error and has no content, as in -o json=/dev/stdout >logs/out.json.
+func isEmptiedByShell(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Size() == 0 && ownStream(path) != nil
+}
+
+// sourcesOf returns the logs that r was made from. They include those that an input refers to, such as the traces of a test.
+func sourcesOf(r *raftdiag.Report) overwrite.Inputs {
+	var in overwrite.Inputs
+	for _, input := range r.Inputs {
+		in.Found = append(in.Found, input.Source)
+	}
+	return in
 }
 
 // toStdout reports whether one of the outputs is this format on stdout.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/testrun"
 	"github.com/raftdiag/raftdiag/report"
@@ -93,6 +94,12 @@ through a pipe, so the command may turn off colour.`,
 				}
 			}
 
+			// The command reads standard input.
+			inputs := overwrite.Inputs{Logs: append([]string{"-"}, s.Logs...), Stdin: cmd.InOrStdin(), Files: formats}
+			if err := refuseOverwritingInputs(outs, inputs); err != nil {
+				return err
+			}
+
 			if q.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
@@ -111,6 +118,10 @@ through a pipe, so the command may turn off colour.`,
 			s.ChecksSafety = failOn == string(raftdiag.Unsafe)
 			s.ScreenOptions = renderOptions(cmd.ErrOrStderr(), color)
 			s.WriteReports = func(r *raftdiag.Report, o report.Options) error {
+				inputs.Found = sourcesOf(r).Found
+				if err := refuseOverwritingInputs(outs, inputs); err != nil { // the command has written its logs by now
+					return err
+				}
 				return writeAll(outs, io.Discard, o, func(format string, w io.Writer, o report.Options) error {
 					return writeReport(format, w, r, o)
 				})

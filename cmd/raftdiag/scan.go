@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/steps"
@@ -75,6 +76,10 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			}
 
 			o.Stdin = cmd.InOrStdin()
+			if err := (overwrite.Inputs{Logs: inputs, Stdin: o.Stdin, Files: formats}).Check("-o "+out, steps.ScanFiles(out)...); err != nil {
+				return err
+			}
+
 			m := newMeter(cmd.ErrOrStderr(), quiet).announce(inputs, func(total int64) string {
 				return fmt.Sprintf("%s of logs need up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventCompression), out)
 			})

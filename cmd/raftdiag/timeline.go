@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/text/moment"
 	"github.com/raftdiag/raftdiag/report"
@@ -91,7 +92,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if q.Inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
-			if err := refuseOverwritingInputs(outs, q.Inputs); err != nil {
+			if err := refuseOverwritingInputs(outs, overwrite.Inputs{Logs: q.Inputs, Stdin: cmd.InOrStdin(), Files: formats}); err != nil {
 				return err
 			}
 			if q.Formats, err = formatFiles(formats); err != nil {

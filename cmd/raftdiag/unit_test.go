@@ -18,6 +18,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/text/moment"
 	"github.com/raftdiag/raftdiag/report"
@@ -80,11 +81,12 @@ func TestSpareInputs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, in := range []string{log, "1=" + log} {
-		if err := refuseOverwritingInputs([]output{{"text", dir + "/./node1.log"}}, []string{in}); err == nil {
+		if err := refuseOverwritingInputs([]output{{"text", dir + "/./node1.log"}}, overwrite.Inputs{Logs: []string{in}}); err == nil {
 			t.Errorf("a report over the input %s was allowed", in)
 		}
 	}
-	if err := refuseOverwritingInputs([]output{{"text", ""}, {"json", filepath.Join(dir, "new")}}, []string{log, "-"}); err != nil {
+	if err := refuseOverwritingInputs([]output{{"text", ""}, {"json", filepath.Join(dir, "new")}},
+		overwrite.Inputs{Logs: []string{log, "-"}}); err != nil {
 		t.Error(err)
 	}
 }

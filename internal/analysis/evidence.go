@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
@@ -19,6 +20,11 @@ import (
 // WriteEvidence searches for a minimal set of input lines that reproduces the report's verdict, and writes it to dir. The lines
 // are redacted if q has a redactor.
 func (r *Logs) WriteEvidence(ctx context.Context, q Query, rep *raftdiag.Report, dir string, e evidence.Effort) (*evidence.Slice, error) {
+	// The directory was empty at the start, but the command of run may have written its logs there.
+	if err := (overwrite.Inputs{Logs: q.Inputs}).CheckDir(dir, dir); err != nil {
+		return nil, err
+	}
+
 	search := evidence.Search{Inputs: q.Inputs, Held: q.Held, Options: q.options(), Dir: dir, Effort: e}
 	if q.Redactor == nil {
 		return evidence.Cut(ctx, r.Logs, rep, search)
