@@ -42,11 +42,12 @@ type nodeKey struct {
 
 // An aggregator groups lines by kind.
 type aggregator struct {
-	since, until raftdiag.Stamp
-	group        string
-	namesGroup   *regexp.Regexp
-	offsets      map[string]raftdiag.Stamp // by source; see findClockOffsets
-	redactor     *redact.Redactor          // may be nil
+	since, until  raftdiag.Stamp
+	group         string
+	namesGroup    *regexp.Regexp
+	offsets       map[string]raftdiag.Stamp // by source; see findClockOffsets
+	redactor      *redact.Redactor          // may be nil
+	showsPayloads bool
 
 	nodes    []*node
 	kinds    []*kind

@@ -37,6 +37,11 @@ func writeLogs(t *testing.T, files map[string]string) []string {
 func TestPage(t *testing.T) {
 	ticks := logOf(func(i int) string { return fmt.Sprintf("INFO tick %d", i) })
 	groups := logOf(func(i int) string { return fmt.Sprintf("INFO flushed shard-%d", i%2) })
+	writes := logOf(func(i int) string {
+		return fmt.Sprintf("INFO proposed node=1 index=%d sql=zebra card=4111%d", i, min(i, 300))
+	}) + logOf(func(i int) string {
+		return fmt.Sprintf("INFO handed over Entries:[2/5 EntryNormal zebra 4111%d, 2/6 EntryNormal zebra %d]", i, 41110+i/500)
+	})
 	for name, c := range map[string]struct {
 		files     map[string]string
 		options   digest.Options
@@ -44,6 +49,10 @@ func TestPage(t *testing.T) {
 	}{
 		"a kind has its count, times and first line": {files: map[string]string{"a.log": ticks},
 			want: []string{"10:00:00.0 a.log:1 INFO tick 0\n  values: tick 0..599\n  a 600x 10:00:00.0-10:09:59.0\n"}, not: []string{"STOPS", "STANDS", "silent"}},
+		"payloads are masked in examples, values, labels and notes": {files: map[string]string{"a.log": writes},
+			want: []string{"proposed node=1 index=0 sql=*** card=***", "values: index 0..599\n", `EntryNormal ***]`}, not: []string{"zebra", "4111"}},
+		"payloads on request": {files: map[string]string{"a.log": writes}, options: digest.Options{ShowPayloads: true},
+			want: []string{"zebra 41110", "41110..4111599"}, not: []string{"***"}},
 		"a silence and an early end": {files: map[string]string{"a.log": ticks, "b.log": logOf(func(i int) string {
 			if i > 100 && i < 200 || i > 400 {
 				return ""

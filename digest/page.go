@@ -174,7 +174,7 @@ func (p *page) writeTitle(b *strings.Builder) {
 func (p *page) describeNode(n *node) string {
 	text := fmt.Sprintf("%s: %s, %s", n.name, phrase.CountOf(int(n.runs.count()), "line"), p.formatRange(n, n.runs.first(), n.runs.last()))
 	if !n.isDated {
-		return fmt.Sprintf("%s, no timestamps\n  last: %s\n", text, shorten(p.redactText(n.last.text), 200))
+		return fmt.Sprintf("%s, no timestamps\n  last: %s\n", text, shorten(p.quote(n.last.text), 200))
 	}
 
 	sc := p.scaleOf(n)
@@ -189,7 +189,7 @@ func (p *page) describeNode(n *node) string {
 
 	slices.SortStableFunc(silences, func(a, b run) int { return cmp.Compare(a.to-a.from, b.to-b.from) })
 	text += p.listLastThree(n, "silent", silences) + p.listLastThree(n, "many new kinds of lines start at", p.bursts[n])
-	return fmt.Sprintf("%s\n  last: %s\n", text, shorten(p.redactText(n.last.text), 200))
+	return fmt.Sprintf("%s\n  last: %s\n", text, shorten(p.quote(n.last.text), 200))
 }
 
 // listLastThree writes the last three of some ranges, in the order of time, on a line of their own.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -38,7 +39,7 @@ func (p *page) makeRow(k *kind) row {
 	}
 
 	e := &k.example
-	fmt.Fprintf(&b, "%s %s%s\n", p.formatPlace(e), level, shorten(p.redactText(e.text), maxExampleBytes))
+	fmt.Fprintf(&b, "%s %s%s\n", p.formatPlace(e), level, shorten(p.quote(e.text), maxExampleBytes))
 	if len(all) == 1 && all[0].runs.count() == 1 && !k.isPooled {
 		return row{k, b.String(), p.score(k, false)}
 	}
@@ -100,12 +101,13 @@ func (p *page) describeValues(k *kind, all []*series) string {
 		}
 
 		for n, v := range values {
-			values[n] = shorten(longID.ReplaceAllString(p.redactValue(k, i, v), "$1…"), maxValueShown)
+			values[n] = shorten(longID.ReplaceAllString(p.showValue(k, i, v), "$1…"), maxValueShown)
 		}
 
 		text := strings.Join(values, separator)
-		if !slices.Contains(seen, text) && len(out) < maxSlotsShown {
-			seen, out = append(seen, text), append(out, labelValue(p.redactLabel(k, i), text))
+		isMasked := !slices.ContainsFunc(values, func(v string) bool { return strings.Trim(v, `"`) != payload.Hidden })
+		if !isMasked && !slices.Contains(seen, text) && len(out) < maxSlotsShown {
+			seen, out = append(seen, text), append(out, labelValue(p.showLabel(k, i), text))
 		}
 	}
 	return strings.Join(out, ", ")
@@ -133,7 +135,7 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 	for i := range s.slots {
 		v := &s.slots[i]
 		describe := func(value any) string {
-			return labelValue(p.redactLabel(k, i), shorten(p.redactValue(k, i, fmt.Sprint(value)), maxValueShown))
+			return labelValue(p.showLabel(k, i), shorten(p.showValue(k, i, fmt.Sprint(value)), maxValueShown))
 		}
 		if one := findInterrupted(v.few, s.runs, sc); one != nil && !isSplit {
 			isSplit = true
@@ -157,7 +159,7 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 		}
 		if c.falls > 0 {
 			notes = append(notes, fmt.Sprintf("%s FALLS to %s at %s",
-				describe(c.fall.from), p.redactValue(k, i, fmt.Sprint(c.fall.to)), p.formatTime(n, c.fall.at)))
+				describe(c.fall.from), p.showValue(k, i, fmt.Sprint(c.fall.to)), p.formatTime(n, c.fall.at)))
 		}
 	}
 	return notes

@@ -158,7 +158,8 @@ func (run *sarifRun) add(group string, n sarifFinding, o Options) {
 		*rules = append(*rules, n.rule)
 	}
 
-	result := sarifResult{RuleID: n.rule.ID, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifLines(n.text)}
+	result := sarifResult{RuleID: n.rule.ID, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifLines(n.text),
+		Properties: map[string]any{}}
 	identity := append([]string{group, n.rule.ID}, n.Nodes...)
 	if path := o.codePath(n.deviation); path != "" {
 		at := n.deviation.Location
@@ -168,16 +169,16 @@ func (run *sarifRun) add(group string, n sarifFinding, o Options) {
 		identity = []string{n.deviation.Rule, path, at.Function}
 	}
 
-	for i, q := range n.Proof[:min(len(n.Proof), 1+maxQuotes)] {
+	for _, q := range n.Proof[:min(len(n.Proof), 1+maxQuotes)] {
 		path := o.repositoryPath(q.Source)
 		if path == "" {
-			if i == 0 || result.Properties == nil {
-				result.Properties = map[string]any{"line": fmt.Sprintf("%s:%d", capText(q.Source), q.Line)}
+			if result.Properties["line"] == nil {
+				result.Properties["line"] = fmt.Sprintf("%s:%d", capText(q.Source), q.Line)
 			}
 			continue
 		}
 
-		l := locate(path, q.Line, q.Text)
+		l := locate(path, q.Line, screen.ShownText(q))
 		if q.Says != "" {
 			l.Message = new(sarifMessage(q.Says))
 		}
@@ -188,6 +189,11 @@ func (run *sarifRun) add(group string, n sarifFinding, o Options) {
 
 		l.ID = len(result.Related) + 1
 		result.Related = append(result.Related, l)
+	}
+
+	// The rule is the cause, if that is known.
+	if n.FailurePoint != nil {
+		result.Properties["failure_point"] = capText(*n.FailurePoint)
 	}
 
 	hash := sha256.Sum256([]byte(strings.Join(identity, "\x00")))

@@ -71,6 +71,7 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 	flags.BoolVar(&o.Redact, "redact", false, "replace names and secrets, as analyze does")
 	flags.StringVar(&o.Since, "since", "", "only lines from `TIME` on (12:00:00, RFC 3339, or 5m before the end of the logs)")
 	flags.StringVar(&o.Until, "until", "", "only lines up to `TIME`")
+	payloadsFlag(cmd, &o.ShowPayloads)
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")
 	return cmd
 }

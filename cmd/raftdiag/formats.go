@@ -13,6 +13,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser"
@@ -200,7 +201,7 @@ contradict it.`,
 			if err != nil {
 				return exit.Error{Code: exit.NoEvent, Err: errors.New(safeLines(err))}
 			}
-			_, err = io.WriteString(cmd.OutOrStdout(), text)
+			_, err = io.WriteString(cmd.OutOrStdout(), maskSamples(text))
 			return err
 		},
 	}
@@ -358,7 +359,7 @@ func (p *page) coverage(c parser.Coverage) {
 
 	row(c.Missed, "appear to be about Raft but are not recognised:")
 	for _, s := range c.Shapes {
-		p.line(fmt.Sprintf("  %9d ×  %s  %s", s.Lines, report.Safe(s.First.String()), report.Safe(s.Text)))
+		p.line(fmt.Sprintf("  %9d ×  %s  %s", s.Lines, report.Safe(s.First.String()), report.Safe(payload.Mask(s.Text))))
 	}
 	p.line("  raftdiag explain format-files shows how to describe such lines.")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/raftdiag/raftdiag/internal/privacy/payload"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -39,6 +40,7 @@ func (p *page) statements(list []parser.Statement, reading parser.Verification) 
 
 func (p *page) statement(s parser.Statement) {
 	const indent, sampleRows = "            ", 3
+	s.Sample = payload.Mask(s.Sample)
 	p.hanging(fmt.Sprintf("%9d × ", s.Lines), indent, report.Safe(s.Describe()))
 	for _, row := range s.Details(sampleRows * (cmp.Or(p.width, 100) - len(indent+"sample: "))) {
 		p.hanging(indent, indent+"  ", report.Safe(row))

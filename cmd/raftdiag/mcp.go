@@ -15,8 +15,9 @@ import (
 
 func newMCP() *cobra.Command {
 	var (
-		files   []string
-		redacts bool
+		files    []string
+		redacts  bool
+		payloads bool
 	)
 
 	cmd := &cobra.Command{
@@ -36,7 +37,7 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 				return exit.Usagef("missing folder (hint: raftdiag mcp logs/ lets an assistant read the files under logs/)")
 			}
 
-			o := mcpserver.Options{Folders: args, Version: versionString()}
+			o := mcpserver.Options{Folders: args, Version: versionString(), ShowPayloads: payloads}
 			if o.Formats, err = formatFiles(files); err != nil {
 				return err
 			}
@@ -60,6 +61,7 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 	}
 
 	formatFileFlag(cmd, &files)
+	payloadsFlag(cmd, &payloads)
 	cmd.Flags().BoolVar(&redacts, "redact",
 		false, "replace addresses, names, IDs, keys and values with pseudonyms in all responses; set $"+
 			redactKeyVariable+" to keep them stable across runs")

@@ -36,6 +36,10 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 	}
 
 	found, group := hypotheses.AnswersOf(shown).OfReport()
+	if s.options.ShowPayloads {
+		report.ShowPayloads(shown)
+	}
+
 	layout := screen.New(shown, found, group, screen.Options{})
 	if in.Procedure != 0 {
 		return describeProcedure(layout, in.Procedure)

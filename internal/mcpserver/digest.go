@@ -9,7 +9,7 @@ import (
 // digest replies with the page of raftdiag digest. A redacting server redacts the lines first, since the page separates
 // values from the keys that the redactor recognises them by.
 func (s *Server) digest(ctx context.Context, in Selection) (page string, err error) {
-	o := digest.Options{Since: in.Since, Until: in.Until, Group: in.Group, Budget: linesBudget}
+	o := digest.Options{Since: in.Since, Until: in.Until, Group: in.Group, Budget: linesBudget, ShowPayloads: s.options.ShowPayloads}
 	if o.Formats, err = s.chooseFormats(in); err != nil {
 		return "", err
 	}

@@ -107,11 +107,17 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 		err := r.Raw(source, func(number int64, raw []byte) bool {
 			if number >= at.from && number <= at.to && isSelected(source, number) {
 				if line := s.hide(strings.TrimRight(string(raw), "\r\n")); pattern.MatchString(line) {
-					m.add(fmt.Sprintf("%d: %s", number, report.Safe(cutMiddle(line, limit))))
+					m.add(fmt.Sprintf("%d: %s", number, line))
 				}
 			}
 			return number < at.to && ctx.Err() == nil
 		})
+
+		// Masking is too slow for every match, and must see a line before it is cut.
+		for i, row := range m.rows {
+			number, line, _ := strings.Cut(row, ": ")
+			m.rows[i] = number + ": " + report.Safe(cutMiddle(s.mask(line), limit))
+		}
 
 		if err != nil {
 			failures = append(failures, report.Safe(s.hide(err.Error())))

@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/privacy/payload"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -28,6 +29,14 @@ func (s *Server) hide(text string) string {
 		lines[i] = s.options.Redactor.Text(line)
 	}
 	return strings.Join(lines, "\n")
+}
+
+// mask removes the payloads from a line, unless the server shows them.
+func (s *Server) mask(line string) string {
+	if s.options.ShowPayloads {
+		return line
+	}
+	return payload.Mask(line)
 }
 
 // hideFile is hide for the name of a file.

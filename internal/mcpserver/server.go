@@ -35,6 +35,9 @@ type Options struct {
 	Redactor *redact.Redactor  // nil leaves names as they are
 	Version  string
 
+	// ShowPayloads quotes the contents of Raft entries and proposals, which are masked by default.
+	ShowPayloads bool
+
 	// Explain returns the page of raftdiag explain for a name or a log line. system may be empty.
 	Explain func(text, system string) (string, error)
 }
@@ -79,7 +82,7 @@ func (s *Server) Run(ctx context.Context, t mcp.Transport) error {
 	addTool(s, m, "digest", s.digest, "A one-page summary of all logs, without a diagnosis: each kind of line with its count and times. Works on any log.")
 	addTool(s, m, "formats", s.formats,
 		"How each kind of line in a program's own logs was read, and whether counts verify that. Use it to write a mapping.")
-	addTool(s, m, "lines", s.lines, "Raw log lines, by position (FILE:LINE) or by regular expression.")
+	addTool(s, m, "lines", s.lines, "Log lines, by position (FILE:LINE) or by regular expression. *** stands for users' data.")
 	addTool(s, m, "links", s.links, "Messages sent, received and lost, and their delay, for each link and message type; and the connection errors that each node logs.")
 	addTool(s, m, "progress", s.progress, "Role, term, commit index and the leader's match indexes of each node over time, as far as the logs print them.")
 	addTool(s, m, "explain", s.explain, "What a log line, an error or a name in a diagnosis means, and the commands that repair a cause. Without text, it explains the cause that diagnose finds.")

@@ -4,7 +4,7 @@
 //	entries=[{"Term":2,"Index":139,"Data":"azEzNg=="}]   entries=[{"Term":2,"Index":139,"Data":"***"}]
 //	Entries:[2/5 EntryNormal "put k v"]                  Entries:[2/5 EntryNormal "***"]
 //	Entries:[{Term:8 Command:set x}]                     Entries:[{Term:8 Command:***}]
-//	proposed command="put k v"                           proposed command="***"
+//	proposing node=1 user=ann card=4111                  proposing node=1 user=*** card=***
 package payload
 
 import (
@@ -12,15 +12,27 @@ import (
 	"strings"
 )
 
-const mask = "***"
+// Hidden stands in the place of a payload.
+const Hidden = "***"
+
+// separator matches what follows a key. A colon and a space are prose, unless a quote or a bracket follows.
+const separator = `(?:\\*["'])?(?:=|:(?: ?(?:b?\\*["']|[\[{(]|\w+[({])|\S))`
 
 var (
 	// aboutEntries matches the lines that may have a payload. In others, data and command mean a directory or a program.
-	aboutEntries = regexp.MustCompile(`(?i)propos|entr(y|ies)|append|appl(y|ied)|commit|submit|\bMsg[A-Z]|client.?request`)
+	aboutEntries = regexp.MustCompile(`(?i)propos|entr(y|ies)|append|appl(y|ied)|commit|submit|\bMsg[A-Z]|client.?request|` +
+		`(?:sending|received) message`)
 
-	// key matches what precedes a payload. A colon and a space are prose, unless a quote or a bracket follows.
-	key = regexp.MustCompile(`(?i)(?:\b(?:data|payload|command|cmd|proposal)(?:\\*["'])?(?:=|:(?: ?(?:b?\\*["']|[\[{(]|\w+[({])|\S))|` +
-		`\bEntry(?:Normal|ConfChange|ConfChangeV2) \\*")`)
+	// key matches what precedes a payload.
+	key = regexp.MustCompile(`(?i)(?:\b(?:data|payload|command|cmd|proposal)` + separator + `|\bEntry(?:Normal|ConfChange|ConfChangeV2) \\*")`)
+
+	// proposalKey matches the further names that a payload has in a line about a proposal, in any words.
+	proposalKey = regexp.MustCompile(`(?i)\b(?:key|value|val|args|content)` + separator)
+
+	// formatted matches the start of an entry that raft.DescribeMessage prints with the program's own formatter, so without quotes.
+	// nextEntry matches what follows one that is not the last.
+	formatted = regexp.MustCompile(`\b\d+/\d+ EntryNormal `)
+	nextEntry = regexp.MustCompile(`(?:,|\\n|\s)*\b\d+/\d+ Entry(?:Normal|ConfChange)`)
 
 	// list matches the start of a list of entries, or of one entry.
 	list = regexp.MustCompile(`(?i)\b(?:entries|ents|entry)(?:\\*["'])?[:=] ?(?:\\*")?[\[{]`)
@@ -41,8 +53,32 @@ func Mask(line string) string {
 		return line
 	}
 
+	// Colours would separate the keys from their values.
+	plain := colour.ReplaceAllString(line, "")
+	if masked := maskEntries(maskWrite(plain)); masked != plain {
+		return masked
+	}
+	return line
+}
+
+var colour = regexp.MustCompile(`(?:\x1b|\\u001[bB])\[[\d;]*m`)
+
+// maskWrite masks the fields that may have the contents of a client's write.
+func maskWrite(line string) string {
+	if at := findWriteText(line); at >= 0 {
+		// A program may give its commit index or its applied index any name.
+		line = maskFields(line, at, !strings.HasPrefix(line[at:], "propos"))
+	}
+	if strings.Contains(strings.ToLower(line), "propos") {
+		line = maskAfter(proposalKey, line)
+	}
+	return maskAfter(key, line)
+}
+
+// maskEntries masks the contents of each list of entries.
+func maskEntries(line string) string {
 	var b strings.Builder
-	for line = maskAfter(key, line); ; {
+	for line = maskFormatted(line); ; {
 		at := list.FindStringIndex(line)
 		if at == nil {
 			return b.String() + line
@@ -50,8 +86,65 @@ func Mask(line string) string {
 
 		begin := at[1] - 1
 		end := begin + measureValue(line[begin:])
-		b.WriteString(line[:begin] + maskUnnamed(maskAfter(innerKey, line[begin:end])))
+		b.WriteString(line[:begin] + maskUnnamed(maskStrings(maskAfter(innerKey, line[begin:end]))))
 		line = line[end:]
+	}
+}
+
+// maskFormatted masks the entries of raft.DescribeMessage that have no quotes. The last one ends at the last bracket.
+func maskFormatted(line string) string {
+	var b strings.Builder
+	for {
+		at := formatted.FindStringIndex(line)
+		if at == nil {
+			return b.String() + line
+		}
+
+		b.WriteString(line[:at[1]])
+		line = line[at[1]:]
+		if openingQuote(line) != "" {
+			continue
+		}
+
+		end := len(line)
+		if next := nextEntry.FindStringIndex(line); next != nil {
+			end = next[0]
+		} else if last := strings.LastIndexByte(line, ']'); last >= 0 {
+			end = last
+		}
+		if end > 0 {
+			b.WriteString(Hidden)
+		}
+		line = line[end:]
+	}
+}
+
+// namedString matches a field of JSON or of Python that has a string, up to its opening quote. Its group is the key.
+var namedString = regexp.MustCompile(`["'](\w+)\\*["']: ?(?:b?\\*["'])`)
+
+// maskStrings masks each string in entries that is under a key of the program's own.
+func maskStrings(entries string) string {
+	var b strings.Builder
+	for {
+		m := namedString.FindStringSubmatchIndex(entries)
+		if m == nil {
+			return b.String() + entries
+		}
+
+		begin := m[3] + strings.IndexByte(entries[m[3]:], ':') + 1
+		if entries[begin] == ' ' {
+			begin++
+		}
+		end := begin + measureValue(entries[begin:])
+		value := entries[begin:end]
+
+		// Protobuf's JSON has its numbers in strings.
+		name := plainKey(entries[m[2]:m[3]])
+		if _, content := unquote(value); !strings.HasSuffix(name, "type") && !(figureKey.MatchString(name) && figure.MatchString(content)) {
+			value = maskValue(value)
+		}
+		b.WriteString(entries[:begin] + value)
+		entries = entries[end:]
 	}
 }
 
@@ -60,9 +153,9 @@ func maskUnnamed(entries string) string {
 		if isKey := strings.HasSuffix(match, ":"); isKey {
 			return match
 		}
-		return unnamedString.ReplaceAllString(match, "$1$2"+mask+"$2")
+		return unnamedString.ReplaceAllString(match, "$1$2"+Hidden+"$2")
 	})
-	return unnamedField.ReplaceAllString(entries, "{${1}"+mask+"}")
+	return unnamedField.ReplaceAllString(entries, "{${1}"+Hidden+"}")
 }
 
 // maskAfter masks the value that follows each match of a key.
@@ -85,18 +178,24 @@ func maskAfter(key *regexp.Regexp, text string) string {
 	}
 }
 
-// maskValue keeps the quotes of a value, and gives a list or an object of JSON some, so that the line can still be parsed.
+// maskValue hides a value, unless it is empty or a number, which is usually a size.
 func maskValue(value string) string {
+	if harmless.MatchString(value) {
+		return value
+	}
+	return hideValue(value)
+}
+
+// hideValue keeps the quotes of a value, and gives a list or an object of JSON some, so that the line can still be parsed.
+func hideValue(value string) string {
 	quote := openingQuote(value)
 	switch {
-	case harmless.MatchString(value):
-		return value
 	case quote != "":
-		return quote + mask + strings.TrimPrefix(quote, "b")
+		return quote + Hidden + strings.TrimPrefix(quote, "b")
 	case value[0] == '[' || value[0] == '{':
-		return `"` + mask + `"`
+		return `"` + Hidden + `"`
 	}
-	return mask
+	return Hidden
 }
 
 var opening = regexp.MustCompile(`^b?\\*["']`)

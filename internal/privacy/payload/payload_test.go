@@ -1,6 +1,7 @@
 package payload
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -29,6 +30,51 @@ func TestMask(t *testing.T) {
 	}
 }
 
+// In each case, the text between « and » is masked. A mask in place of a number, a list or an object of JSON has quotes.
+func TestMaskAnyField(t *testing.T) {
+	marked := regexp.MustCompile(`«[^»]*»|‹[^›]*›`)
+	for _, c := range []string{
+		`{"time":"10:00:00","level":"INFO","msg":"proposing","node":1,"user":"«ann»","card":‹4111›,"ok":true}`,
+		`{"level":"info","node":1,"req":‹{"node":"a}","4111":1}›,"index":4,"took":"1.5ms","message":"proposal done"}`,
+		`{"timestamp":"10:00:00","fields":{"message":"proposed","sql":"«a \" b»"},"spans":[{"user":"«ann»","node":1}]}`,
+		`{"msg":"NodeImpl - proposing","node":1,"from":"«ann»","to":2,"id":‹4111111111111111›}`,
+		`{"log":"{\"msg\":\"proposing\",\"node\":1,\"sql\":\"«a b»\"}\n","stream":"stdout"}`,
+		`{"log":"INFO proposing node=1 sql=«a b»","stream":"stdout"}`,
+		`time=10:00:00 level=INFO msg=proposing node=1 user=«ann» sql="«a b»" card=«4111»`,
+		`time=10:00:00 msg="proposal failed" node=1 error=not the leader, try 2 sql=«a, "b" c: d» index=4`,
+		`10:00:00 INFO put{user=«ann»}: kv::raft: proposed node=1 index=4 last_log_term=2 doc=‹{a=b c=d}›`,
+		`10:00:00 tenant=«acme» NodeImpl - proposal done: node=1, index=4, größe=«x y», term=2`,
+		`10:00:00 |info |proposing {"node":1,"sql":"«a b»","n":‹[1,2]›}`,
+		"10:00:00\tINFO\tkv/main.go:12\tproposing\t{\"node\": 1, \"sql\": \"«a»\"}",
+		`INFO:root:proposing {'node': 1, 'sql': '«a b»'}`,
+		`INFO applied node=1 upto=4 result=«ann»`,
+		`proposing sql="«say "hi" now»" node=1`,
+		`INFO committed node=1 commit=4 sql="«cut sho»"`,
+		`node 1 proposes a write key=«ann» value="«a b»"`,
+		`{"msg":"sending message","raft":{"type":7,"to":2,"snapshot":{"data":"«c2Vj»"}}}`,
+		`sent {"entries":[{"term":"2","Type":"EntryNormal","sql":"«a b»","id": "«ann»"}],"to":"n2"}`,
+		`1->2 MsgApp Entries:[2/5 EntryNormal «put [k] v», 2/6 EntryNormal «x]y»] node=1`,
+		`raft="1->2 MsgApp Entries:[\n  2/5 EntryNormal «put k»\n  2/6 EntryNormal \"«x»\"\n]"`,
+	} {
+		line := strings.NewReplacer("«", "", "»", "", "‹", "", "›", "").Replace(c)
+		want := marked.ReplaceAllStringFunc(c, func(part string) string {
+			if strings.HasPrefix(part, "‹") {
+				return `"` + Hidden + `"`
+			}
+			return Hidden
+		})
+		if got := Mask(line); got != want || Mask(got) != got {
+			t.Errorf("got  %s\nthen %s\nwant %s", got, Mask(got), want)
+		}
+	}
+}
+
+func TestMaskColouredLine(t *testing.T) {
+	if got := Mask("INF \x1b[1mproposing\x1b[0m \x1b[36msql=\x1b[0msecret"); got != "INF proposing sql=***" {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestOtherLinesStay(t *testing.T) {
 	for _, line := range []string{
 		`failed to append entries: cannot read data: permission denied`,
@@ -36,6 +82,11 @@ func TestOtherLinesStay(t *testing.T) {
 		`{"msg":"sent","entries":[{"Term":2,"Type":"EntryNormal","Data":null}],"payload":64}`,
 		`sent MsgApp entries=3 data-dir=/x`,
 		`sent entries=[{1 5} {1 6}]`,
+		`snapshot applied path=/var/lib/kv member=m1`,
+		`proposal failed: invalid value: too long`,
+		`{"time":"10:00:00","node":"1","kind":"proposed","index":4,"at":"raft.go:12"}`,
+		`1->2 MsgApp Entries:[2/5 EntryNormal, 2/6 EntryNormal ]`,
+		"\x1b[1mproposing\x1b[0m node=1",
 	} {
 		if got := Mask(line); got != line {
 			t.Errorf("got  %s\nwant %s", got, line)
@@ -46,8 +97,9 @@ func TestOtherLinesStay(t *testing.T) {
 func FuzzMask(f *testing.F) {
 	f.Add(`entries=[{"Data":"a\\"}] command=`)
 	f.Add(`entry:{data:`)
+	f.Add(`{"log":"proposing node=1 a=b\"","entries":[{"a":"`)
 	f.Fuzz(func(t *testing.T, line string) {
-		if got := Mask(line); got != line && !strings.Contains(got, mask) {
+		if got := Mask(line); got != line && !strings.Contains(got, Hidden) {
 			t.Errorf("%q became %q", line, got)
 		}
 	})
