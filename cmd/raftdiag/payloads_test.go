@@ -110,6 +110,20 @@ func TestPayloadsAreMasked(t *testing.T) {
 	}
 }
 
+// An unrecognised error is evidence if nothing else is known, and otherwise a note.
+func TestPayloadInUnknownError(t *testing.T) {
+	const failure = `{"time":"2026-03-04T10:00:09Z","level":"ERROR","msg":"cannot frob Entries:[2/5 EntryNormal \"zebra\"]","node":1}`
+	for _, log := range []string{
+		`{"time":"2026-03-04T10:00:00Z","level":"INFO","msg":"proposing","node":1}` + "\n",
+		string(readUnpacked(t, filepath.Join(releasedStatements, "statements", "own-json-h3.log.gz"))),
+	} {
+		text := Run(t, t.TempDir(), []byte(log+failure+"\n"), "analyze", "--full", "-").Out
+		if planted.Match(text) || !strings.Contains(string(text), "cannot frob") {
+			t.Errorf("want the error without its payload, got\n%s", text)
+		}
+	}
+}
+
 // JSON, evidence folders, the kept input and --payloads have the lines whole.
 func TestPayloadsStayWhole(t *testing.T) {
 	logs := plantPayloads(t)

@@ -61,7 +61,7 @@ func (b *builder) quoteProof(dir string) (title string, list []Evidence) {
 	}
 
 	last := Quote(e.Last, dir)
-	last.Text = e.Message
+	last.Text = shownMessage(e.Last, e.Message)
 	i := slices.IndexFunc(list, func(x Evidence) bool { return x.Source == last.Source && x.Line == last.Line })
 	isOnlyEvidence := len(list) == 0 || len(list) == 1 && i == 0
 	switch isUnexplained := a.State == raftdiag.Open && (a.Cause == nil || a.Certainty == raftdiag.Possible); {
@@ -82,6 +82,12 @@ func ShownText(q raftdiag.Quote) string {
 		return q.Text
 	}
 	return payload.Mask(q.Text)
+}
+
+// shownMessage is ShownText for the message that was extracted from the line q.
+func shownMessage(q raftdiag.Quote, message string) string {
+	q.Text = message
+	return ShownText(q)
 }
 
 // Quote returns a line as evidence. dir is the result of SharedDir.

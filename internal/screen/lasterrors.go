@@ -87,9 +87,8 @@ func (b *builder) listLastErrors() []raftdiag.LastError {
 
 // QuoteError returns a last error as evidence. dir is the result of SharedDir.
 func QuoteError(e raftdiag.LastError, dir string) Evidence {
-	x, whole := Quote(e.Line, dir), e.Line
-	whole.Text = e.Message
-	x.Text, x.IsLastError = cmp.Or(ShownText(whole), x.Text), true
+	x := Quote(e.Line, dir)
+	x.Text, x.IsLastError = cmp.Or(shownMessage(e.Line, e.Message), x.Text), true
 	return x
 }
 

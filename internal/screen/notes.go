@@ -101,7 +101,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	}
 
 	if e := a.UnknownError; e != nil {
-		_, reason, _ := strings.Cut(e.Message, ": ") // each layer logs an error again, behind a prefix of its own
+		_, reason, _ := strings.Cut(shownMessage(e.Last, e.Message), ": ") // each layer logs an error again, behind a prefix of its own
 		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool {
 			hasSameReason := reason != "" && strings.HasSuffix(x.Text, ": "+reason)
 			return x.Source == e.Last.Source && (x.Line == e.Last.Line || hasSameReason)
@@ -154,7 +154,7 @@ func (b *builder) describeUnknownError(e *raftdiag.ErrorLine) string {
 	if at := phrase.ParseTime(&e.Last.Time); !at.IsZero() && b.To.Sub(at).Minutes() >= 1 {
 		text += ", " + phrase.Duration(b.To.Sub(at)) + " before the end"
 	}
-	return strings.TrimSpace(text + `: "` + e.Message + `". ` + e.Reason)
+	return strings.TrimSpace(text + `: "` + shownMessage(e.Last, e.Message) + `". ` + e.Reason)
 }
 
 func describeBug(b raftdiag.KnownBug) string {
