@@ -12,7 +12,18 @@ import (
 // statedSoFar is what the statements of a stream have shown.
 type statedSoFar struct {
 	facts   item.Facts
-	members map[raftdiag.NodeID]bool // those that lines of a start or of the membership name
+	members map[raftdiag.NodeID]bool // the writers of messages, and the nodes in a start or a membership
+	newest  raftdiag.NodeID
+}
+
+func (s *statedSoFar) addMember(n raftdiag.NodeID) {
+	if n == s.newest {
+		return
+	}
+	if s.members == nil {
+		s.members = map[raftdiag.NodeID]bool{}
+	}
+	s.members[n], s.newest = true, n
 }
 
 func (r *resolver) statedFacts() item.Facts { return r.reading.Stated | r.stated.facts }
@@ -22,16 +33,18 @@ func (r *resolver) addDocumented(w *writer, it *item.Item) {
 	e := &it.Event
 	r.stated.facts |= item.StatedBy(e, it.Shape.IsOfLibrary)
 	if it.Shape.IsMessage {
+		r.stated.addMember(e.Node)
 		r.addStatedMessage(w, it)
 		return
 	}
 
+	// In a program's own "send failed", the key node may have the receiver. A member has logged its start or a message before.
+	if e.Kind == raftdiag.SendFailed && r.reading.StatesMessages() && !r.isMember(e.Node) {
+		e.Node = 0
+	}
 	if e.Kind == raftdiag.Booted || e.Kind == raftdiag.ConfigChanged {
-		if r.stated.members == nil {
-			r.stated.members = map[raftdiag.NodeID]bool{}
-		}
 		for n := range item.NodesOf(e) {
-			r.stated.members[n] = true
+			r.stated.addMember(n)
 		}
 	}
 
@@ -50,26 +63,25 @@ func (r *resolver) admitsGuess(it *item.Item) bool {
 		return true
 	}
 
-	fact := item.FactOf(e)
-	if s.IsFailure {
-		fact = item.FailedSends
-	}
-
-	if stated&item.Commits != 0 && !s.IsMessage && e.Kind != raftdiag.RuleBroken {
+	isRepeat := s.Repeats(e, stated)
+	if isBeside := e.Kind == raftdiag.State || e.Kind == raftdiag.Booted || e.Kind == raftdiag.LogRow; isBeside && stated&item.CommitIndexes != 0 {
 		e.Commit, e.Set = 0, e.Set&^raftdiag.HasCommit
 	}
-	isRepeat := fact != 0 && stated&fact == fact && !s.IsVariant
 	if !r.reading.StatesMessages() {
-		return !isRepeat || fact == item.Roles // the state of a node may have more than its role
+		return !isRepeat || e.Kind == raftdiag.State // the state of a node may have more than its role
 	}
 
-	isUnverified := s.NeedsVerification(e) && !s.IsVerified && !s.IsVariant
+	isUnverified := s.NeedsVerification(e) && !s.IsVerified
 	return !isRepeat && !isUnverified && r.namesOnlyMembers(e)
+}
+
+func (r *resolver) isMember(n raftdiag.NodeID) bool {
+	return r.stated.members[n] || r.reading.IsMember(n)
 }
 
 func (r *resolver) namesOnlyMembers(e *raftdiag.Event) bool {
 	for n := range item.NodesOf(e) {
-		if !r.reading.IsMember(n) && !r.stated.members[n] {
+		if !r.isMember(n) {
 			return false
 		}
 	}

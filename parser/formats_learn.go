@@ -106,6 +106,8 @@ func (d *draft) addTexts() {
 		isMixed := slices.ContainsFunc(alike, func(y Statement) bool { return y.Kind != x.Kind || y.Kind == "message" })
 		switch {
 		case isMixed:
+		case x.IsDocumented:
+			d.comment("    ", strconv.Quote(x.Text)+" is a documented statement, and needs no entry.")
 		case x.Kind != "" && x.isPlain():
 			d.entry(x.Text, x.Kind, "")
 		case x.Kind == "" && unread < mostUnread:
@@ -149,6 +151,9 @@ func (d *draft) addKeys() {
 	var keys []string
 	meanings := map[string][]string{}
 	for _, x := range d.list {
+		if x.IsDocumented {
+			continue
+		}
 		for _, f := range x.Fields {
 			if _, ok := meanings[f.Key]; !ok {
 				keys, meanings[f.Key] = append(keys, f.Key), nil

@@ -28,14 +28,23 @@ func readRecords(t *testing.T, path string, o Options, show func(*raftdiag.Event
 		t.Fatal(err)
 	}
 	defer res.Close()
-	return append(lines, res.all[0].recordNotes()...)
+	return slices.Concat(lines, res.all[0].recordNotes(), res.all[0].badValueNotes())
 }
 
 // TestRecords runs testdata/records.txt: "read" prints the events of its lines, "map" sets a format file for the next one, and
 // "learn" drafts one.
-func TestRecords(t *testing.T) {
+func TestRecords(t *testing.T) { runRecordScript(t, "testdata/records.txt", showWithNames) }
+
+// TestDocumented runs such a script on the documented statements, and also prints each event's time.
+func TestDocumented(t *testing.T) {
+	runRecordScript(t, "testdata/documented.txt", func(e *raftdiag.Event) string {
+		return e.Time.Time().Format("15:04:05.000 ") + showWithNames(e)
+	})
+}
+
+func runRecordScript(t *testing.T, script string, show func(*raftdiag.Event) string) {
 	var o Options
-	datadriven.RunTest(t, "testdata/records.txt", func(t *testing.T, d *datadriven.TestData) string {
+	datadriven.RunTest(t, script, func(t *testing.T, d *datadriven.TestData) string {
 		path := filepath.Join(t.TempDir(), "app.log")
 		err := os.WriteFile(path, []byte(d.Input+"\n"), 0o600)
 		if err != nil {
@@ -49,7 +58,7 @@ func TestRecords(t *testing.T) {
 		case "learn":
 			out, err = Learn(t.Context(), "mine", []string{path}, o)
 		default:
-			out = strings.Join(readRecords(t, path, o, showWithNames), "\n")
+			out = strings.Join(readRecords(t, path, o, show), "\n")
 			o.Formats = nil
 		}
 		if err != nil {

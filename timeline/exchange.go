@@ -97,12 +97,7 @@ func (v *linkView) listSends(above raftdiag.Index) []exchange {
 	}
 	v.listedFrom = from
 
-	// A response of an older term still shows what arrives from the voter.
-	responses := slices.DeleteFunc(slices.Clone(positionsIn(v.l.Receives(v.back()), from, v.until)), func(i int32) bool {
-		r := v.l.rec(int(i))
-		return r.has(raftdiag.HasTerm) && (r.term() > v.term || r.term() < v.term && r.isReject())
-	})
-	paired, unpaired := v.l.pairResponses(In, sends, responses)
+	paired, unpaired := v.l.pairResponses(In, sends, v.responsesAmong(v.l, positionsIn(v.l.Receives(v.back()), from, v.until)))
 
 	list := make([]exchange, 0, len(sends)+len(unpaired))
 	for k, i := range sends {
@@ -113,7 +108,7 @@ func (v *linkView) listSends(above raftdiag.Index) []exchange {
 	}
 
 	for k := range list {
-		if r := &list[k].heard; r.outcome != noResponse && !v.l.rec(int(r.at)).mayHaveTerm(v.term) {
+		if r := &list[k].heard; r.outcome != noResponse && r.outcome != rejected && !v.l.rec(int(r.at)).mayHaveTerm(v.term) {
 			r.outcome = fallsShort
 		}
 	}
@@ -144,7 +139,15 @@ func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange
 		from = int(receipts[0])
 	}
 
-	paired, unpaired := v.f.pairResponses(Out, receipts, v.ofTerm(v.f, positionsIn(v.f.Sends(v.back()), from, v.f.hi)))
+	// Before the first append of this term, a response with an older term belongs to that term.
+	begin := v.f.hi
+	if len(receipts) > 0 {
+		begin = max(from, int(receipts[0]))
+	}
+	responses := slices.Concat(v.ofTerm(v.f, positionsIn(v.f.Sends(v.back()), from, begin)),
+		v.responsesAmong(v.f, positionsIn(v.f.Sends(v.back()), begin, v.f.hi)))
+
+	paired, unpaired := v.f.pairResponses(Out, receipts, responses)
 	for j, i := range receipts {
 		sent := v.sendOf(i)
 		k, isListed := slices.BinarySearch(sends, sent)
@@ -162,6 +165,16 @@ func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange
 		list = append(list, exchange{reply: v.f.rec(int(r.at)), sent: absent, received: absent, answer: r})
 	}
 	return list
+}
+
+// responsesAmong keeps the responses that may belong to appends of the leader's term. An accept with an older term still shows that
+// the voter responds. A rejection with one may be late, unless that is 0: no append has term 0, so the program has not set it.
+func (v *linkView) responsesAmong(l *Lane, positions []int32) []int32 {
+	return slices.DeleteFunc(slices.Clone(positions), func(i int32) bool {
+		r := l.rec(int(i))
+		mayBeLate := r.term() < v.term && r.term() > 0 && r.isReject()
+		return r.has(raftdiag.HasTerm) && (r.term() > v.term || mayBeLate)
+	})
 }
 
 // doubtUndelivered marks a response as ambiguous if only its order ties it to an append that the voter's log shows no

@@ -14,8 +14,7 @@ import (
 // BenchmarkAnalyze measures analyze end to end. make profile uses it to generate the PGO profile.
 func BenchmarkAnalyze(b *testing.B) {
 	forms := []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.UnknownPrefix, loggen.EtcdInfo, loggen.EtcdDebug, loggen.Consul,
-		loggen.NATS,
-		loggen.Slog}
+		loggen.NATS, loggen.Slog, loggen.Statements}
 	for _, form := range forms {
 		b.Run(strings.ReplaceAll(form.String(), " ", "-"), func(b *testing.B) {
 			dir := b.TempDir()

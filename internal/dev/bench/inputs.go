@@ -32,6 +32,7 @@ var inputs = []input{
 	{"generated Ready-loop text", generated(loggen.ReadyLoop), countByText(29)},
 	{"generated events", generated(loggen.Events), countByKey("kind")},
 	{"generated slog JSON", generated(loggen.Slog), countByKey("msg")},
+	{"generated statements", generated(loggen.Statements), countByKey("msg")},
 	{"generated calls, one cluster", generatedCalls(1), countCalls},
 	{"generated calls, 64 clusters", generatedCalls(64), countCalls},
 }

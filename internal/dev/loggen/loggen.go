@@ -31,12 +31,13 @@ const (
 	NATS
 	EtcdPeerDown // a fourth member is unreachable
 	Slog         // a program's own structured records
+	Statements   // the documented ones, from slog's JSON handler
 )
 
 var formNames = [...]string{
 	Events: "events JSON", ReadyLoop: "Ready-loop text", UnknownPrefix: "Ready-loop text, unknown prefix",
 	EtcdInfo: "etcd JSON, info", EtcdDebug: "etcd JSON, debug", Consul: "Consul text", NATS: "NATS text",
-	EtcdPeerDown: "etcd JSON with a dead peer", Slog: "slog JSON",
+	EtcdPeerDown: "etcd JSON with a dead peer", Slog: "slog JSON", Statements: "statements",
 }
 
 // String names the form as reports do.
@@ -89,6 +90,9 @@ func Write(c Config, out func(id int) io.Writer) (Stats, error) {
 		g.run()
 	case Slog:
 		g.voice = &slogVoice{}
+		g.run()
+	case Statements:
+		g.voice = &statementVoice{}
 		g.run()
 	case ReadyLoop:
 		g.voice = &textVoice{closing: "Z  INFO app::replica: "}

@@ -59,10 +59,25 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 		return stage.MessageType, nil, f.readMessage(own)
 	case st.Stage == stage.Progress:
 		f.takeSynonyms(own, v.Inflight, v.Paused, v.Active, v.Learner, v.Role)
-	case st.Stage == stage.SendFailed && st.At[v.Peer] == 0:
-		f.takeSynonyms(own, v.To)
+	case st.Stage == stage.SendFailed:
+		f.readFailedSend(own)
 	}
 	return 0, nil, true
+}
+
+// readFailedSend accepts what a program on a library has at hand: the receiver under to, and the library's name of the type.
+func (f *Finder) readFailedSend(own *record.Key) {
+	st := &f.record.Stated
+	if st.At[v.Peer] == 0 {
+		f.takeSynonyms(own, v.To)
+	}
+
+	i := f.findKey(stage.MessageType, own)
+	if name := f.valueOf(i); ascii.HasPrefix(name, "Msg") {
+		if t, ok := raftdiag.MessageTypeByName(string(name)); ok {
+			st.Type, st.At[v.Type] = t, i
+		}
+	}
 }
 
 // readMessage reads the fields of a message's type. It reports false for a reply under the name of its request, which is not the

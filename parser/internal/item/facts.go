@@ -30,6 +30,7 @@ const (
 	FailedProposals
 	Matches
 	Commits
+	CommitIndexes // also those in messages
 	Applies
 	Roles
 	FailedSends
@@ -92,26 +93,35 @@ func factOfSent(t raftdiag.MessageType) Facts {
 	return SentOthers
 }
 
-// StatedBy returns the facts that a program logs if it logs the documented statement of e. Votes are the only messages before the
-// first append, and the same statement has that. isOfLibrary says that it logs a raftpb.Message, and so every type.
+// StatedBy returns the facts that a program logs if it logs the documented statement of e. isOfLibrary says that it logs a
+// raftpb.Message, and so every type.
 func StatedBy(e *raftdiag.Event, isOfLibrary bool) Facts {
 	facts := FactOf(e)
-	for _, way := range [...]Facts{SentAppends, ReceivedAppends} {
-		switch {
-		case facts&(SentMessages*way) == 0:
-		case isOfLibrary:
-			facts |= SentMessages * way
-		case facts == SentVoteRequests*way:
-			facts |= SentAppends * way
-		case facts == SentVotes*way:
-			facts |= SentResponses * way
-		}
+	switch {
+	case isOfLibrary && e.Kind == raftdiag.Sent:
+		facts = SentMessages
+	case isOfLibrary:
+		facts = ReceivedMessages
 	}
 
 	if e.Has(raftdiag.HasCommit) {
-		facts |= Commits
+		facts |= CommitIndexes
 	}
 	return facts
+}
+
+// Repeats reports whether a guessed event shows a fact that the statements show.
+func (s *Shape) Repeats(e *raftdiag.Event, stated Facts) bool {
+	fact := FactOf(e)
+	switch {
+	case s.IsDocumented, s.IsMapped, s.IsVariant && s.IsMessage:
+		return false
+	case s.IsFailure:
+		fact = FailedSends
+	case fact == Commits && !s.IsVariant:
+		fact = CommitIndexes
+	}
+	return fact != 0 && stated&fact == fact
 }
 
 // NodesOf yields the nodes that an event names.
@@ -130,13 +140,13 @@ func NodesOf(e *raftdiag.Event) iter.Seq[raftdiag.NodeID] {
 	}
 }
 
-// OutranksStatements reports whether a shape counts beside the documented statements, whatever those show. A message with the text
-// of one comes from the same call, and only has a type or keys that are not documented.
-func (s *Shape) OutranksStatements() bool { return s.IsDocumented || s.IsMapped || s.IsVariant }
-
 // NeedsVerification reports whether a guessed event counts beside statements only if those bear it out. No count can verify an
 // error, a start or a stop.
 func (s *Shape) NeedsVerification(e *raftdiag.Event) bool {
+	if s.IsDocumented || s.IsMapped || s.IsVariant {
+		return false
+	}
+
 	switch e.Kind {
 	case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.ProgressRow, raftdiag.State, raftdiag.LogRow,
 		raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied:

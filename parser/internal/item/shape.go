@@ -48,7 +48,7 @@ type Statement struct {
 	IsNew        bool   // it was not in the sample, so only its words have decided its meaning
 
 	IsDocumented bool // it is one of package stage, and is read exactly
-	IsVariant    bool // it has the text of a documented message, with other types or keys
+	IsVariant    bool // it has the text and the meaning of a documented one, with other keys or another name of a type
 	IsMapped     bool // the user has named its text
 	Flaw         StatementFlaw
 }

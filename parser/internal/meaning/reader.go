@@ -155,7 +155,7 @@ func (p *Reader) Unread() (*item.Shape, raftdiag.NodeID) {
 
 // FindWriter returns the bytes of line, which is the current one, that name its writer. Both are 0 if none do.
 func (p *Reader) FindWriter(line []byte) (from, to int) {
-	if s := p.shape; s != nil && s.has(v.Self) {
+	if s := p.shape; s != nil && !s.IsDocumented && s.has(v.Self) {
 		value := p.record.Slots[s.at[v.Self]-1].Value
 		if from := ascii.OffsetIn(line, value); from >= 0 {
 			return from, from + len(value)

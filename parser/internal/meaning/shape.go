@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
@@ -186,11 +185,7 @@ func (p *Reader) newShape(r *record.Record) *shape {
 		s.plan()
 	}
 
-	hasMessageText := s.Text == stage.Sending.Text || s.Text == stage.Received.Text
-	s.IsMapped, s.IsVariant = s.mapped != nil, hasMessageText && s.Naming > 0 && !s.isNumbered
-	if s.IsUnread && p.reading.statesExchange() && !hasMessageText && s.mapped == nil {
-		s.IsUnread, s.Problem = false, ""
-	}
+	s.compareWithStatements()
 	s.describe()
 	return s
 }

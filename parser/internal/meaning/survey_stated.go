@@ -34,7 +34,7 @@ func (s *survey) identifyByStatements() {
 	if s.members == nil {
 		s.members = map[raftdiag.NodeID]bool{}
 	}
-	for _, l := range s.lines {
+	for _, l := range filter(s.lines, func(l *line) bool { return l.e.Kind != raftdiag.SendFailed }) {
 		for n := range item.NodesOf(&l.e) {
 			s.members[n] = true
 		}
@@ -81,13 +81,12 @@ func (s *survey) findStatedFirstIndex() {
 func (s *survey) ignoreRepeatedFacts() {
 	for _, st := range s.statements {
 		l := st.lines[0]
-		if l.plan == nil || l.plan.OutranksStatements() || l.plan.IsFailure || isFailure(l.e.Kind) {
+		if l.plan == nil || l.plan.IsFailure || isFailure(l.e.Kind) {
 			continue
 		}
 
 		// The state of a node may have more than its role.
-		fact := item.FactOf(&l.e)
-		if fact != 0 && s.Stated&fact == fact && (fact != item.Roles || s.StatesMessages()) {
+		if l.plan.Repeats(&l.e, s.Stated) && (l.e.Kind != raftdiag.State || s.StatesMessages()) {
 			s.learn(st, func(l *lesson) { l.isIgnored, l.isRepeat = true, true })
 		}
 	}
@@ -104,16 +103,15 @@ func (s *survey) verifyStated() {
 	}
 
 	// A statement that logs votes logs appends too, unless entries commit without such lines.
-	var shown, replicating item.Stages
+	var shown item.Stages
 	for _, l := range filter(s.lines, (*line).isStated) {
 		if k := l.stage(); k >= 0 {
 			shown |= exchangeStages[k]
-			replicating |= exchangeStages[k] * item.Stages(flagByte(l.isReplication()))
 		}
 	}
 	if rises, _ := s.findProgress(); rises >= fewLines {
 		s.Generic &^= shown
-		shown = replicating
+		shown &= s.statedStages()
 	}
 	s.Generic |= shown
 }
@@ -180,19 +178,27 @@ func (st *statement) countsUpFrom(highest raftdiag.Index) bool {
 // ignoreUnverified ignores the guessed lines that nothing has verified.
 func (s *survey) ignoreUnverified() {
 	for _, st := range s.statements {
-		if l := st.lines[0]; l.plan != nil && !l.plan.OutranksStatements() && l.plan.NeedsVerification(&l.e) {
-			s.learn(st, func(l *lesson) { l.isIgnored = true })
+		l := st.lines[0]
+		if l.plan == nil || !l.plan.NeedsVerification(&l.e) || s.Reading.statements[st.id].isVerified {
+			continue
 		}
+
+		s.learn(st, func(l *lesson) { l.isIgnored = true })
+		s.Untrusted |= l.plan.stages() & (Sent | Received | Answered | Heard) &^ s.statedStages()
 	}
 }
 
 // StatesMessages reports whether the cluster logs its messages with the documented statements.
 func (r *Reading) StatesMessages() bool { return r.Stated&item.Messages != 0 }
 
-// statesExchange reports whether all four stages of an append have a statement, so that no other line can hide one.
-func (r *Reading) statesExchange() bool {
-	const all = item.SentAppends | item.ReceivedAppends | item.SentResponses | item.ReceivedResponses
-	return r.Stated&all == all
+// statedStages returns the stages of an append that have a statement.
+func (r *Reading) statedStages() (stages item.Stages) {
+	for k, fact := range [...]item.Facts{item.SentAppends, item.ReceivedAppends, item.SentResponses, item.ReceivedResponses} {
+		if r.Stated&fact != 0 {
+			stages |= exchangeStages[k]
+		}
+	}
+	return stages
 }
 
 // IsMember reports whether the statements of the sample name a node.

@@ -238,7 +238,8 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 		}
 
 		stage, isGeneric := exchangeStages[k], s.wordings[st.wording] || st.typeSlot != 0
-		agrees := l.isReplication() && agreeing&stage != 0 || (isGeneric || !l.isReplication()) && electing&stage != 0
+		logsVotes := !l.isReplication() || isGeneric && !s.StatesMessages() // beside statements, its votes are repeats
+		agrees := l.isReplication() && agreeing&stage != 0 || logsVotes && electing&stage != 0
 		if s.IsVerified && (agrees || isExact && !s.StatesMessages()) {
 			s.learn(st, func(l *lesson) { l.isVerified = true })
 		}
@@ -262,11 +263,7 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 	}
 
 	s.Untrusted |= found &^ showAll
-	if s.statesExchange() {
-		return
-	}
-
-	doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & agreeing)
+	doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & agreeing) &^ s.statedStages()
 	for _, st := range s.statements {
 		// A statement with the fields of an append may be the stage that seems to be missing, whatever else it is read as.
 		if !st.lines[0].isMessage() && !st.IsRepeat && st.has(v.PrevIndex) && st.has(v.Term) && len(st.lines) >= fewLines {
