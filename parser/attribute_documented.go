@@ -72,7 +72,8 @@ func (r *resolver) admitsGuess(it *item.Item) bool {
 	}
 
 	isUnverified := s.NeedsVerification(e) && !s.IsVerified
-	return !isRepeat && !isUnverified && r.namesOnlyMembers(e)
+	mayStartOtherPart := e.Kind == raftdiag.Booted && e.Set&(raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasConfig) == 0
+	return !isRepeat && !isUnverified && !mayStartOtherPart && r.namesOnlyMembers(e)
 }
 
 func (r *resolver) isMember(n raftdiag.NodeID) bool {

@@ -157,13 +157,18 @@ func dropFragments(line []byte, d Damage, cutWidth int) []byte {
 }
 
 // countWordings counts the different texts of lines with a timestamp, ignoring numbers. Rows that end
-// in a border or are filled with blanks do not count.
+// in a border or are filled with blanks do not count. Lines that end with the same key count once: a cut would hit various keys.
 func countWordings(lines [][]byte, mayBeUndated bool) int {
 	seen := map[string]bool{}
 	for _, line := range lines {
 		if !mayBeUndated && findTimeOfDay(line) < 0 || bytes.IndexByte([]byte(" |\x82}"), line[len(line)-1]) >= 0 {
 			continue
 		}
+		if key, _, isPair := bytes.Cut(line[bytes.LastIndexByte(line, ' ')+1:], []byte("=")); isPair {
+			seen[string(key)+"="] = true
+			continue
+		}
+
 		var text []byte
 		for word := range bytes.FieldsSeq(line) {
 			if !bytes.ContainsAny(word, ascii.Digits) {

@@ -59,3 +59,14 @@ func TestCutAddress(t *testing.T) {
 		}
 	}
 }
+
+// Whole lines of key=value are often equally wide.
+func TestSameLastKeyIsNoCut(t *testing.T) {
+	var text []byte
+	for _, pod := range []string{"alpha", "bravo", "delta"} {
+		text = append(text, "[pod/"+pod+"] 2026-03-02T10:00:01.000Z sending message node=1 peer=2 type=AppendEntries commit=7\n"...)
+	}
+	if got, width := findDamage(text); got != NoDamage || width != 0 {
+		t.Errorf("damage %d at column %d, want none", got, width)
+	}
+}

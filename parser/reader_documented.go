@@ -110,7 +110,7 @@ func (p *reader) noteFlawedStatement(rec *envelope.Record, isOfProgram bool) {
 		if p.flaws == nil || len(p.flaws) > record.MaxCached {
 			p.flaws = map[flawedStatement]*item.Shape{}
 		}
-		p.flawed = &item.Shape{Statement: &item.Statement{Text: m.Stage.Text, Flaw: flaw}, IsAdditional: true}
+		p.flawed = &item.Shape{Statement: &item.Statement{Text: m.Stage.Text, Flaws: []item.StatementFlaw{flaw}}, IsAdditional: true}
 		p.flaws[key] = p.flawed
 	}
 }

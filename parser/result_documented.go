@@ -33,15 +33,14 @@ func (r *Result) BadStatements() (list []BadStatement) {
 	return list
 }
 
-func (s *source) countBadStatement(st *item.Statement, at int64) {
-	flaw := st.Flaw
+func (s *source) countBadStatement(text string, flaw item.StatementFlaw, at int64) {
 	i := slices.IndexFunc(s.badStatements, func(b BadStatement) bool {
-		return b.Text == st.Text && b.Key == flaw.Key.String() && b.IsMissing == flaw.IsMissing
+		return b.Text == text && b.Key == flaw.Key.String() && b.IsMissing == flaw.IsMissing
 	})
 	if i < 0 {
 		i = len(s.badStatements)
 		s.badStatements = append(s.badStatements, BadStatement{At: raftdiag.Position{Source: s.name, Line: s.originalLine(at)},
-			Text: st.Text, Key: flaw.Key.String(), Value: flaw.Value, Want: flaw.Key.Form().String(), IsMissing: flaw.IsMissing})
+			Text: text, Key: flaw.Key.String(), Value: flaw.Value, Want: flaw.Key.Form().String(), IsMissing: flaw.IsMissing})
 	}
 	s.badStatements[i].Lines++
 }
@@ -50,7 +49,7 @@ func (s *source) countBadStatement(st *item.Statement, at int64) {
 func (s *source) badValueNotes() (notes []string) {
 	for _, b := range s.badStatements {
 		if !b.IsMissing {
-			notes = append(notes, fmt.Sprintf("%s: %q has the bad value %s=%s, which is not read in %s (hint: log %s)",
+			notes = append(notes, fmt.Sprintf("%s: %q has the bad value %s=%s, which is not read in %s (hint: it must be %s)",
 				b.At, b.Text, b.Key, b.Value, count(b.Lines, "line"), b.Want))
 		}
 	}

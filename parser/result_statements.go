@@ -152,11 +152,11 @@ type writerTally struct {
 // countStatement counts an item of package meaning at a line of the source.
 func (s *source) countStatement(it *item.Item, at int64) {
 	e, shape := &it.Event, it.Shape
-	if shape.Flaw != (item.StatementFlaw{}) {
-		s.countBadStatement(shape.Statement, at)
-		if !shape.IsDocumented {
-			return
-		}
+	for _, flaw := range shape.Flaws {
+		s.countBadStatement(shape.Text, flaw, at)
+	}
+	if isOnlyFlaw := len(shape.Flaws) > 0 && !shape.IsDocumented; isOnlyFlaw {
+		return
 	}
 	if shape.IsAdditional && it.Role != item.UnreadLine {
 		return

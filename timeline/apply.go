@@ -392,6 +392,7 @@ func (l *Lane) Unanswered(p Patience) (Proof, int, bool) {
 	if n := len(l.commits); n > 0 {
 		from = int(l.commits[n-1].At)
 	}
+	from = l.findLastLearntCommit(from)
 
 	var first Proof
 	n := 0

@@ -73,3 +73,25 @@ func (l *Lane) repliesAfterCommits() bool {
 	replies := l.byKind[raftdiag.Replied]
 	return len(replies) > 0 && !l.rec(int(replies[0])).isLoose()
 }
+
+// findLastLearntCommit returns the position at which a follower last applied an entry or was told of a commit, or else from. Some
+// programs log commits only on the leader. A client that times out after from shows that this was not enough.
+func (l *Lane) findLastLearntCommit(from int) int {
+	if l.Count(raftdiag.ProposalTimedOut, from, l.hi) > 0 || l.Count(raftdiag.Proposing, from, l.hi) == 0 {
+		return from
+	}
+
+	last := from
+	told, _ := l.CommitAt(l.hi)
+	applied := told
+	for i := from + 1; i < l.hi; i++ {
+		r := l.rec(i)
+		switch {
+		case r.shows(raftdiag.Applied, raftdiag.HasIndex) && r.isLoose() && raftdiag.Index(r.a) > applied:
+			last, applied = i, raftdiag.Index(r.a)
+		case r.shows(raftdiag.Received, raftdiag.HasCommit) && !r.isExtended() && raftdiag.Index(r.c) > told:
+			last, told = i, raftdiag.Index(r.c)
+		}
+	}
+	return last
+}

@@ -205,8 +205,8 @@ func (f *Finder) take(key stage.Key, i uint8) bool {
 
 	// Only a message needs a documented type. That of a failed send may be any call of the program.
 	if !isValid(x, key.Form()) {
-		if st.BadSlot == 0 && key != stage.MessageType {
-			st.BadSlot, st.BadKey = i, key
+		if key != stage.MessageType {
+			st.Bad[key] = i
 		}
 		return false
 	}
@@ -231,22 +231,29 @@ func (f *Finder) valueOf(i uint8) []byte {
 	return f.record.Slots[i-1].Value
 }
 
-// withRestOfError extends an error without quotes up to the next key. The scanner ends it at any equals sign, as in
-// "rpc error: code = Unavailable desc = connection refused".
+// withRestOfError extends an error without quotes up to the next key. The scanner ends it at any equals sign, and drops its last
+// bracket, as in "rpc error: code = Unavailable desc = connection refused (os error 111)".
 func (f *Finder) withRestOfError(value []byte) []byte {
 	from := ascii.OffsetIn(f.text, value)
-	if from < 1 || f.text[from-1] != '=' {
+	if from < 1 || f.text[from-1] != '=' || f.isKeyed {
 		return value
 	}
 
 	rest := f.text[from:]
-	for at := len(value); ascii.HasPrefix(rest[at:], " = "); {
-		next := bytes.IndexByte(rest[at+len(" = "):], '=')
-		if next < 0 {
-			return rest
+	end := len(rest)
+	for i, c := range rest {
+		if key := inKey.Span(rest[i+1:], len(rest)); c == ' ' && key > 0 && ascii.At(rest, i+1+key) == '=' {
+			end = i
+			break
 		}
-		at = bytes.LastIndexByte(rest[:at+len(" = ")+next], ' ')
-		value = rest[:at]
+	}
+
+	// A bracket that the error has not opened closes the fields.
+	value = rest[:end]
+	for _, pair := range [...]string{"()", "[]", "{}"} {
+		if bytes.Count(value, []byte(pair[1:])) > bytes.Count(value, []byte(pair[:1])) {
+			value = bytes.TrimSuffix(value, []byte(pair[1:]))
+		}
 	}
 	return value
 }

@@ -19,6 +19,7 @@ type Finder struct {
 
 	// These are about the current line.
 	text    []byte // that was scanned
+	isKeyed bool   // see place
 	record  *record.Record
 	found   []int32
 	numbers []byte // the values of a described message, as text
@@ -85,7 +86,7 @@ func (f *Finder) scan(rec *envelope.Record, at place) {
 		part.Fields = contextOf(rec)
 	}
 
-	f.text, f.record = at.text, f.scanner.Scan(&part, nil)
+	f.text, f.isKeyed, f.record = at.text, at.isKeyed, f.scanner.Scan(&part, nil)
 	f.record.Counter, _ = record.CutCounter(rec.Msg)
 }
 

@@ -50,10 +50,10 @@ type Statement struct {
 	IsDocumented bool // it is one of package stage, and is read exactly
 	IsVariant    bool // it has the text and the meaning of a documented one, with other keys or another name of a type
 	IsMapped     bool // the user has named its text
-	Flaw         StatementFlaw
+	Flaws        []StatementFlaw
 }
 
-// A StatementFlaw is a key of a documented statement that is missing or has a bad value. The zero value is none.
+// A StatementFlaw is a key of a documented statement that is missing or has a bad value.
 type StatementFlaw struct {
 	Key       stage.Key
 	Value     string // see Quotable

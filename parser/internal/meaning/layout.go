@@ -212,7 +212,7 @@ func (p *Reader) variableOf(i slot, it *item.Item) variable {
 	switch {
 	case p.shape.at[v.Time] == i:
 		return timeValue
-	case p.record.Stated.BadSlot == uint8(i):
+	case slices.Contains(p.record.Stated.Bad[:], uint8(i)):
 	case isOfEnvelope, len(x.Value) == 0, x.Key.Origin == record.InHead, x.Class == record.Tag:
 	case x.Class == record.List && f == v.Entries && x.Value[0] == '[':
 		return listValue

@@ -36,7 +36,7 @@ func (p *Reader) TakeStated(r *record.Record, rec *envelope.Record) bool {
 func appendStatedSignature(b []byte, r *record.Record) []byte {
 	st := &r.Stated
 	b = append(append(b, 0), st.Stage.Text...)
-	b = append(b, byte(st.Type), st.Learners, st.EntryTerm, st.BadSlot, flagByte(st.IsOfLibrary), flagByte(st.IsWhole), flagByte(r.IsCut))
+	b = append(b, byte(st.Type), st.Learners, st.EntryTerm, flagByte(st.IsOfLibrary), flagByte(st.IsWhole), flagByte(r.IsCut))
 	b = append(b, st.At[:]...)
 	for i := range r.Slots {
 		b = append(append(b, r.Slots[i].Key.Path...), 0, byte(r.Slots[i].Class))
@@ -45,10 +45,19 @@ func appendStatedSignature(b []byte, r *record.Record) []byte {
 	if i := st.At[v.Type]; i != 0 {
 		b = append(b, r.Slots[i-1].Value...)
 	}
-	if st.BadSlot != 0 {
-		b = append(b, item.Quotable(st.BadKey, r.Slots[st.BadSlot-1].Value)...)
+	for _, flaw := range listFlaws(r) {
+		b = append(append(b, byte(flaw.Key)), flaw.Value...)
 	}
 	return b
+}
+
+func listFlaws(r *record.Record) (flaws []item.StatementFlaw) {
+	for key, i := range r.Stated.Bad {
+		if i != 0 {
+			flaws = append(flaws, item.StatementFlaw{Key: stage.Key(key), Value: item.Quotable(stage.Key(key), r.Slots[i-1].Value)})
+		}
+	}
+	return flaws
 }
 
 func (p *Reader) newStatedShape(r *record.Record) *shape {
@@ -90,12 +99,9 @@ func (p *Reader) findGroupSlot(r *record.Record) slot {
 // describeStated fills the statement for the user.
 func (s *shape) describeStated() {
 	st, p := &s.example.Stated, s.plans[0]
-	s.Meaning, s.Stages = p.name(), p.stages()
+	s.Meaning, s.Stages, s.Flaws = p.name(), p.stages(), listFlaws(s.example)
 	if p.IsMessage {
 		s.Message = st.Type.String()
-	}
-	if st.BadSlot != 0 {
-		s.Flaw = item.StatementFlaw{Key: st.BadKey, Value: item.Quotable(st.BadKey, s.slot(slot(st.BadSlot)).Value)}
 	}
 
 	keys := slices.Concat([]stage.Key{stage.Node, stage.Group}, st.Stage.Keys)

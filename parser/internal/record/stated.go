@@ -24,8 +24,7 @@ type Stated struct {
 	IsOfLibrary bool // its message is a raftpb.Message, with the fields and the IDs of that
 	IsWhole     bool // an encoder has printed that message, so a field that is missing is zero
 
-	BadSlot uint8 // the first value that does not fit its key
-	BadKey  stage.Key
+	Bad [stage.NumKeys]uint8 // the values that do not fit their keys
 }
 
 // FieldOf returns the field under which a documented key is in [Stated.At], or None.
