@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -94,4 +95,30 @@ func (l *Lane) findLastLearntCommit(from int) int {
 		}
 	}
 	return last
+}
+
+// isZeroHeartbeat reports whether an append is a heartbeat that carries no position, as those of hashicorp/raft do. Its commit index
+// of 0 is not the leader's.
+func (w *walker) isZeroHeartbeat(r *record) bool {
+	return w.commit > 0 && r.c == 0 && r.index() == 0 && r.isEmptyAppend()
+}
+
+// WouldShowCommit reports whether the leader's lane would show that the entry which it got at position since has committed. If only
+// appends carry the commit index, one must follow the responses.
+func (l *Lane) WouldShowCommit(since int) bool {
+	if l.printsCommit() || l.Tracer() != "" {
+		return true
+	}
+
+	heard := since
+	for c, positions := range l.receives.all() {
+		if later := positionsIn(positions, since, l.hi); c.Type == raftdiag.MsgAppResp && len(later) > 0 {
+			heard = max(heard, int(later[0]))
+		}
+	}
+
+	return heard == since || slices.ContainsFunc(l.positionsOf(raftdiag.Sent, heard, l.hi), func(i int32) bool {
+		r := l.rec(int(i))
+		return r.shows(raftdiag.Sent, raftdiag.HasCommit) && r.c > 0
+	})
 }

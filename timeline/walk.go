@@ -333,7 +333,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 
 		if r.has(raftdiag.HasCommit) {
 			w.noteCommit(i, raftdiag.Index(r.c))
-			if r.mtype == raftdiag.MsgApp {
+			if r.mtype == raftdiag.MsgApp && !w.isZeroHeartbeat(r) {
 				w.l.samples = append(w.l.samples, int32(i))
 			}
 		}
@@ -690,6 +690,9 @@ func (w *walker) visitRow(i int, r *record) {
 	case raftdiag.Applied:
 		w.noteApplied(i, raftdiag.Index(r.a))
 		w.noteStateMachineIndex(i, raftdiag.Index(r.a))
+		if r.isLoose() && w.l.kinds[raftdiag.Committed] == 0 { // hashicorp/raft has no place to log a commit
+			w.noteCommit(i, raftdiag.Index(r.a))
+		}
 	case raftdiag.Appended:
 		w.stored = max(raftdiag.Index(r.a), raftdiag.Index(r.d))
 		w.noteLastIndex(i, w.stored)

@@ -237,7 +237,12 @@ func (x *ending) findUncommitted() *Unfinished {
 	}
 
 	i := max(n.commit+1, own)
-	u := x.waits(Commit, n, i, l.Reaches(l.LastAt, i), n.commitAt.Proof, l.Proof(x.tenure.Begin))
+	appended := l.Reaches(l.LastAt, i)
+	if commit, _ := l.CommitAt(x.tenure.End); commit >= n.log.last || !l.WouldShowCommit(appended.I) {
+		return nil
+	}
+
+	u := x.waits(Commit, n, i, appended, n.commitAt.Proof, l.Proof(x.tenure.Begin))
 	return u.say("entry %d of leader %s has not committed", i, n.id)
 }
 
