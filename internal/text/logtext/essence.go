@@ -17,6 +17,10 @@ func Essence(text string) string {
 	}
 
 	text = strings.TrimSpace(Safe(text))
+	if statement := describeStatement(text); statement != "" {
+		return statement
+	}
+
 	open := strings.IndexByte(text, '{')
 	if open < 0 || len(text) > maxJSONBytes {
 		return withoutPrefix(text)

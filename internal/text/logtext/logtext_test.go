@@ -15,6 +15,10 @@ func TestEssence(t *testing.T) {
 		"raft 2026/11/22 19:07:46.470953 DEBUG: 1 became leader at term 2":                                           "1 became leader at term 2",
 		"2026-01-02T15:04:01.637271Z  INFO app::raft::replica: 3 entries are appended":                               "3 entries are appended",
 		"Oct 20 12:00:00 host etcd[7]: 2019-03-01 10:00:00.1 W | rafthttp: dial tcp 10.0.0.1:2380: no route to host": "rafthttp: dial tcp 10.0.0.1:2380: no route to host",
+		`2027-01-01T10:00:00Z|info |[Thread-7] Node - stopping node {"node":1}`:                                      "stopping node node=1",
+		`2027-01-01 10:00:00,001 INFO Node - proposed node=1 index=6`:                                                "proposed node=1 index=6",
+		`2027-01-01 10:00:00,001 INFO Node - not proposing node=1`:                                                   "Node - not proposing node=1",
+		`{"event":"received message","node":"a","peer":"b","type":"HeartbeatReply"}`:                                 "received message node=a peer=b type=HeartbeatReply",
 	} {
 		if got := Essence(line); got != want {
 			t.Errorf("%s:\n got %s\nwant %s", line, got, want)

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/stage"
 )
 
 var (
@@ -25,10 +27,14 @@ func describeFields(object string, members []field) string {
 		isEvent := f.key == "kind" && f.value() == strings.ToLower(f.value())
 		return isEvent || f.key == "log" || f.weight() == 1
 	})
-	if isOfOtherKind || !raftField.MatchString(object) {
+	if isOfOtherKind || !raftField.MatchString(object) && !statementRecord.MatchString(object) {
 		return ""
 	}
+	return joinFields(members)
+}
 
+// joinFields returns the text of a record and then its fields, without those of the logger.
+func joinFields(members []field) string {
 	var texts, pairs []string
 	var add func(members []field)
 	add = func(members []field) {
@@ -59,4 +65,40 @@ func describeFields(object string, members []field) string {
 		return ""
 	}
 	return strings.Join(append(texts, pairs...), " ")
+}
+
+// statementTexts matches the text of any documented statement.
+var statementTexts = func() string {
+	var texts []string
+	for _, s := range stage.All {
+		texts = append(texts, s.Text)
+	}
+	return "(?:" + strings.Join(texts, "|") + ")"
+}()
+
+var (
+	statementRecord = regexp.MustCompile(`: ?"` + statementTexts + `".*"node":|"node":.*: ?"` + statementTexts + `"`)
+
+	// afterPrefix matches a statement behind a separator that no sentence has. It captures the text and its fields.
+	afterPrefix = regexp.MustCompile(`(?: - |\| ?|\] )(` + statementTexts + ` (?:node=|\{.*"node":).*)`)
+)
+
+// describeStatement returns a statement that follows a logger's prefix as its text and its fields, or "" for any other line.
+func describeStatement(line string) string {
+	match := afterPrefix.FindStringSubmatch(line)
+	if match == nil || strings.Contains(line[:len(line)-len(match[1])], `{"`) {
+		return ""
+	}
+
+	text, object, _ := strings.Cut(match[1], " {")
+	fields, isComplete := objectFields("{" + object)
+	if !isComplete || strings.Contains(text, "=") {
+		return match[1]
+	}
+	for _, f := range fields {
+		if f.weight() == 1 { // joinFields leaves an error out
+			return match[1]
+		}
+	}
+	return joinFields(append(fields, field{"msg", `"msg":"` + text + `"`}))
 }
