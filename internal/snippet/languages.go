@@ -67,10 +67,14 @@ func writePython(text string, fields []field) string {
 	}
 
 	// The layout is that of ruff and black.
-	if code := `log.info(f"` + strings.Join(words, " ") + `")`; len(code) <= Width {
+	arg := `f"` + strings.Join(words, " ") + `"`
+	if code := "log.info(" + arg + ")"; len(code) <= Width {
 		return code
 	}
-	return "log.info(\n" + indent + literal(indent, `f"`, `f"`, words) + "\n)"
+	if len(indent+arg) > Width {
+		arg = literal(indent, `f"`, `f"`, words)
+	}
+	return "log.info(\n" + indent + arg + "\n)"
 }
 
 // writeJava writes a call of SLF4J. The fields are in the text, because most patterns do not print those of addKeyValue.

@@ -1,0 +1,7 @@
+// Package guides tests raftdiag explain logging LANGUAGE. It pastes each block of code, as printed, into a program that declares the
+// variables. It lints, compiles and runs that program, and compares the events in its output with the values of the variables.
+//
+//	.ci/loggers guides
+//
+// installs the linters and runs the test. The versions of pino and Logback are those of internal/dev/relog.
+package guides
