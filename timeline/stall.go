@@ -314,13 +314,28 @@ func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
 		}
 	}
 
-	if l.heartbeatsConfirm(from, to, need, commit) || l.hearsOnlyOlderAccepts(from, to, commit) {
+	if l.heartbeatsConfirm(from, to, need, commit) || l.hearsOnlyOlderAccepts(from, to, commit) || l.sendsNothingAbove(commit, from, to) {
 		return true
 	}
 
 	// A node that logs its commits would have logged this one.
 	logsCommits := l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.repliesAfterCommits()
 	return logsCommits || len(l.commits) == 0
+}
+
+// sendsNothingAbove reports whether the leader keeps sending in [from, to), and no append carries an entry above commit. No follower can
+// then have one.
+func (l *Lane) sendsNothingAbove(commit raftdiag.Index, from, to int) bool {
+	sent := l.positionsOf(raftdiag.Sent, from, to)
+	showsEntryAndAppends := l.rec(from).kind == raftdiag.Proposed && l.Prints(Out, raftdiag.MsgApp) > 0
+	if !showsEntryAndAppends || len(sent) < blockRows {
+		return false
+	}
+
+	return !slices.ContainsFunc(l.positionsOf(raftdiag.Sent, max(l.lo, from-blockRows), to), func(i int32) bool { // another thread may log the send first
+		r := l.rec(int(i))
+		return r.isWide() || r.mtype == raftdiag.MsgApp && !r.isEmptyAppend() && (!hasLastIndex(r) || lastIndexCarried(r) > commit)
+	})
 }
 
 // hearsOnlyOlderAccepts reports whether responses keep arriving in [from, to) and none exceeds commit, in which case nothing

@@ -1,0 +1,116 @@
+package diagnose_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+)
+
+// withStatedCommits gives the commits of a log the documented key.
+func withStatedCommits(l *paperLog) string {
+	return rewrite(l, `msg="committed" node=(\d) index=`, `msg="committed" node=$1 commit=`)
+}
+
+// heartbeats lets 4 s of heartbeats pass that carry no commit index.
+func (l *paperLog) heartbeats(request, fields string) *paperLog {
+	for range 40 {
+		l.now = l.now.Add(paperHeartbeat)
+		for _, n := range []int{2, 3} {
+			l.pass(n, 4, request, fields, "success=true")
+		}
+	}
+	return l
+}
+
+// then logs a line, and returns the log.
+func (l *paperLog) then(node int, text, fields string) *paperLog {
+	l.log(node, text, "%s", fields)
+	return l
+}
+
+// Lines that correct programs place loosely raise no alarm, and hide no stall.
+func TestLoosePlacements(t *testing.T) {
+	const commits, zeros = `.*msg="committed".*\n`, "prev_log_index=0 entries=0 commit=0"
+	isOK, isDown := []string{"OK Writes commit"}, []string{"DOWN"}
+
+	written := func() *paperLog {
+		l := newPaperLog()
+		l.write()
+		return l
+	}
+	failover := func() *paperLog {
+		l := newPaperLog().then(1, "role changed", "role=leader term=2").then(1, "role changed", "role=follower term=2")
+		l.elect(2, 1, 3)
+		l.write()
+		l.beat(10)
+		return l
+	}
+	asked := func(node int, result string, wait time.Duration) *paperLog {
+		l := newPaperLog()
+		for range 10 {
+			l.log(node, "proposing", "")
+			l.beat(int(wait / paperHeartbeat))
+			l.log(node, "proposal "+result, "%s", map[string]string{"failed": `error="no luck"`}[result])
+			l.beat(4)
+		}
+		return l
+	}
+	forwarded := newPaperLog()
+	for range 10 {
+		forwarded.log(2, "proposing", "")
+		forwarded.write()
+		forwarded.beat(5)
+	}
+	restarted := newPaperLog().then(3, "stopping node", "").then(3, "starting node", "term=0 last_index=5 voters=[1,2,3]")
+	restarted.beat(10)
+
+	for name, c := range map[string]screenCase{
+		"a leader steps down in the next term": {log: failover().String(), says: isOK},
+		"a start before the term is loaded":    {log: restarted.String(), lack: []string{"UNSAFE", "term 0"}},
+		"a result before the commit":           {log: proposed().then(1, "proposal done", "index=6").idle(false).String(), says: isDown},
+		"results of writes without entries":    {log: asked(1, "done", 0).String(), says: []string{"DOWN H1"}},
+		"the leader refuses writes at once":    {log: asked(1, "failed", 0).String(), lack: isDown},
+		"writes fail after a wait":             {log: asked(1, "failed", time.Second).String(), says: []string{"DOWN H1"}},
+		"only the leader logs commits":         {log: withStatedCommits(forwarded), says: isOK},
+
+		"no commits, and heartbeats of their own type": {log: rewrite(written().heartbeats("Heartbeat", ""), commits, ""), lack: isDown},
+		"no commits, and heartbeats full of zeros":     {log: rewrite(written().heartbeats("AppendEntries", zeros), commits, ""), lack: isDown},
+		"no commits, and the last entry is applied": {says: []string{"OK Writes commit", "commit reached 6"},
+			log: rewrite(written().then(1, "applied", "index=6").heartbeats("Heartbeat", ""), commits, "")},
+		"no commits, and the last entry is never sent": {log: rewrite(proposed().heartbeats("Heartbeat", ""), commits, ""), says: []string{"DOWN H1"}},
+	} {
+		t.Run(name, func(t *testing.T) { c.check(t, firstScreen(t, c.log)) })
+	}
+}
+
+// A reply with term 0 has been sent and has arrived.
+func TestRepliesWithTermZero(t *testing.T) {
+	for _, success := range []bool{true, false} {
+		l := proposed().reject(5, 1, fmt.Sprint("success=", success), 6)
+		log := rewrite(l, `(type=AppendEntriesReply peer=\d) term=1`, "$1 term=0")
+		screenCase{says: []string{"DOWN H4", "✓ H2", "✓ H3"}}.check(t, firstScreen(t, log))
+	}
+}
+
+// A library sends a follower no more entries while its first append has no response. That is the echo of the lost response.
+func TestProbeWithoutResponse(t *testing.T) {
+	l := &paperLog{now: time.Date(2026, 1, 1, 10, 0, 0, 0, time.UTC)}
+	l.elect(1, 2, 3)
+	for l.last < 20 {
+		l.propose()
+		fields := fmt.Sprintf("prev_log_index=%d entries=1 commit=%d", l.commit, l.commit)
+		l.pass(2, 4, "AppendEntries", fields, fmt.Sprint("success=true match=", l.last))
+		if l.last == 1 {
+			l.pass(3, 3, "AppendEntries", fields, "success=true match=1")
+		}
+
+		l.commit = l.last
+		l.log(1, "committed", "commit=%d", l.commit)
+		for range 3 {
+			l.now = l.now.Add(paperHeartbeat)
+			l.pass(2, 4, "Heartbeat", "", "")
+			l.pass(3, 3, "Heartbeat", "", "")
+		}
+	}
+	screenCase{says: []string{"IMPAIRED H3"}}.check(t, firstScreen(t, l.String()))
+}
