@@ -116,7 +116,7 @@ func (s *survey) verifyStated() {
 	s.Generic |= shown
 }
 
-// verifyOtherFacts verifies the guessed lines about proposals, match indexes and roles by the statements.
+// verifyOtherFacts verifies the guessed lines about proposals, match indexes and states by the statements.
 func (s *survey) verifyOtherFacts() {
 	stated := *s
 	stated.lines = filter(s.lines, (*line).isStated)
@@ -143,15 +143,26 @@ func (s *survey) verifyOtherFacts() {
 		case raftdiag.ProgressRow:
 			isVerified = isOfLeader && !slices.ContainsFunc(st.lines, func(l *line) bool { return l.e.Match > highest })
 		case raftdiag.State:
-			isVerified = !slices.ContainsFunc(st.lines, func(l *line) bool {
-				isRival := l.e.Role == raftdiag.Leader && leaders[l.tenure()] != 0 && leaders[l.tenure()] != l.node
-				return isRival || !l.e.Has(raftdiag.HasRole|raftdiag.HasTerm) || !st.statesRole()
-			})
+			isVerified = st.agreesOnRoles(leaders) || !st.statesRole() && s.Stated&item.CommitIndexes == 0 && st.hasRisingCommit()
 		}
 		if isVerified {
 			s.learn(st, func(l *lesson) { l.isVerified = true })
 		}
 	}
+}
+
+// agreesOnRoles reports whether a statement has a role and a term, and no leader but the senders of appends.
+func (st *statement) agreesOnRoles(leaders map[tenure]raftdiag.NodeID) bool {
+	return st.statesRole() && !slices.ContainsFunc(st.lines, func(l *line) bool {
+		isRival := l.e.Role == raftdiag.Leader && leaders[l.tenure()] != 0 && leaders[l.tenure()] != l.node
+		return isRival || !l.e.Has(raftdiag.HasRole|raftdiag.HasTerm)
+	})
+}
+
+// hasRisingCommit reports whether the commit index in a statement rises on some node.
+func (st *statement) hasRisingCommit() bool {
+	rises, _ := (&survey{lines: st.lines}).findProgress()
+	return rises >= fewLines
 }
 
 // agreesWith reports whether a statement has about one line for each new entry, up to the last of those.
