@@ -57,9 +57,9 @@ func (f *streamJob) hold(b *block) bool {
 	return b.end || f.heldLines >= f.r.window || f.weight >= sampleLines
 }
 
-// weight returns for how many lines of a sample one counts. A library's messages leave little to learn, so fewer are needed.
+// weight returns for how many lines of a sample one counts. Some messages leave little to learn, so fewer are needed.
 func (n noticedLine) weight() int {
-	if n.notice&isOfLibrary != 0 {
+	if n.notice&isSelfEvident != 0 {
 		return 8
 	}
 	return 1

@@ -60,8 +60,8 @@ func (p *reader) readDocumented(rec *envelope.Record, it *item.Item) bool {
 	if p.meaning.ShowsRaft() || p.reading.StatesMessages() {
 		p.notice |= isCertain
 	}
-	if p.meaning.IsOfLibrary() {
-		p.notice |= isOfLibrary
+	if p.meaning.IsCertain() {
+		p.notice |= isSelfEvident
 	}
 	if p.meaning.WantsSurvey(p.use) {
 		p.notice |= wantsSurvey

@@ -19,9 +19,9 @@ import (
 type notice uint8
 
 const (
-	mentionsRaft notice = 1 << iota
-	isCertain           // it is a message that only a Raft logs
-	isOfLibrary
+	mentionsRaft  notice = 1 << iota
+	isCertain            // it is a message that only a Raft logs
+	isSelfEvident        // it is a library's message or a documented one
 	wantsSurvey
 )
 
@@ -52,7 +52,7 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 		p.notice |= isCertain | mentionsRaft
 	}
 	if p.meaning.IsOfLibrary() {
-		p.notice |= isOfLibrary
+		p.notice |= isSelfEvident
 	}
 	if !rec.IsKnownSystem() && p.meaning.WantsSurvey(p.use) {
 		p.notice |= wantsSurvey

@@ -185,6 +185,11 @@ func (p *Reader) WantsSurvey(use Use) bool {
 	}
 
 	plan := s.plans[0]
+	if p.reading.StatesMessages() {
+		isOfWrite := plan.IsMessage || plan.stages()&item.Proposed != 0 || plan.event.Kind == raftdiag.ProgressRow
+		return isOfWrite && plan.NeedsVerification(&plan.event) && !plan.Repeats(&plan.event, p.reading.Stated)
+	}
+
 	isOpen := !use.IsOfProgram() || !p.reading.IsVerified || plan.event.Kind == raftdiag.NoKind && !plan.sets(raftdiag.HasTo)
 	return plan.IsMessage && !plan.IsFailure && s.isSpecific && isOpen
 }
