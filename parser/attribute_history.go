@@ -5,7 +5,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
-	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
 // The response of an RPC has neither its receiver nor an index, and a change of role seldom has the whole state. This file takes
@@ -20,8 +19,8 @@ type historyKey struct {
 // A nodeHistory is the state that the lines of a node have shown so far.
 type nodeHistory struct {
 	raftdiag.Event
-	rises   int                                // how often its commit index advanced
-	pending map[raftdiag.MessageType][]request // unanswered requests by type, oldest first
+	rises   int                          // how often its commit index advanced
+	pending [len(requestTypes)][]request // unanswered requests, oldest first
 }
 
 // A request is a received message that awaits its response.
@@ -38,7 +37,7 @@ func (r *resolver) historyOf(w *writer, e *raftdiag.Event) *nodeHistory {
 
 	n := r.histories[key]
 	if n == nil {
-		n = &nodeHistory{pending: map[raftdiag.MessageType][]request{}}
+		n = &nodeHistory{}
 		r.histories[key] = n
 	}
 	return n
@@ -52,10 +51,17 @@ func (n *nodeHistory) isRoleRedundant(e *raftdiag.Event) bool {
 	return n.Role == e.Role && (!e.Has(raftdiag.HasTerm) || n.Term == e.Term)
 }
 
+// historyKinds are the kinds of event that use or change a history.
+var historyKinds = [256]bool{raftdiag.Sent: true, raftdiag.Received: true, raftdiag.State: true, raftdiag.Booted: true, raftdiag.Proposed: true}
+
 // completeFromHistory fills in the fields that a line omits, and updates the node's state. It reports whether the line
 // advances the node's commit index, in a log that has shown such an advance before.
 func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) {
 	e := &it.Event
+	if !historyKinds[e.Kind] {
+		return false
+	}
+
 	n := r.historyOf(w, e)
 	learn := func(t raftdiag.Term) {
 		if t > n.Term {
@@ -89,16 +95,15 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 		}
 
 		if e.Kind == raftdiag.Received {
-			list := append(n.pending[e.Type], request{e.Message, !e.Has(raftdiag.HasIndex | raftdiag.HasEntries)})
-			if len(list) > maxPendingRequests { // the log does not show a response for each request
-				list = list[len(list)-1:]
-			}
-			n.pending[e.Type] = list
+			n.addRequest(e)
 			if e.From != 0 && isAppendOrHeartbeat(e.Type) && e.Term == n.Term {
 				n.Lead = e.From
 			}
 		} else if isAppendOrHeartbeat(e.Type) && e.Term == n.Term {
 			n.Role, n.Lead, n.Set = raftdiag.Leader, e.From, n.Set|raftdiag.HasRole
+			if it.Shape.IsDocumented {
+				break
+			}
 			if unnamed := r.histories[historyKey{w, 0, e.Group}]; unnamed != nil && unnamed != n {
 				unnamed.Set &^= raftdiag.HasRole // lines without a node may be this leader's, so their last role is stale
 			}
@@ -134,7 +139,7 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 			e.Lead, e.Set = e.Node, e.Set|raftdiag.HasLead
 		}
 	case raftdiag.Booted:
-		*n = nodeHistory{pending: map[raftdiag.MessageType][]request{}}
+		*n = nodeHistory{}
 		if e.Has(raftdiag.HasTerm) {
 			n.Term, n.Set = e.Term, raftdiag.HasTerm
 		}
@@ -152,13 +157,30 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 // maxPendingRequests limits the unanswered requests kept per node and message type.
 const maxPendingRequests = 32
 
+// requestTypes are in the order in which a response is tried on them.
+var requestTypes = [...]struct{ request, response raftdiag.MessageType }{
+	{raftdiag.MsgApp, raftdiag.MsgAppResp}, {raftdiag.MsgSnap, raftdiag.MsgAppResp}, {raftdiag.MsgVote, raftdiag.MsgVoteResp},
+	{raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp}, {raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp},
+}
+
+func (n *nodeHistory) addRequest(e *raftdiag.Event) {
+	for k, t := range requestTypes {
+		if t.request != e.Type {
+			continue
+		}
+		if len(n.pending[k]) == maxPendingRequests { // the log does not show a response for each request
+			n.pending[k] = n.pending[k][:0]
+		}
+		n.pending[k] = append(n.pending[k], request{e.Message, !e.Has(raftdiag.HasIndex | raftdiag.HasEntries)})
+	}
+}
+
 // completeResponse infers a response's receiver and index from the matching request. Several requests may arrive before the
 // first response is logged.
 func (n *nodeHistory) completeResponse(e *raftdiag.Event) {
-	for _, t := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgVote, raftdiag.MsgPreVote,
-		raftdiag.MsgHeartbeat} {
-		list := n.pending[t]
-		if vocabulary.Responses[t] != e.Type || len(list) == 0 {
+	for k, types := range requestTypes {
+		t, list := types.request, n.pending[k]
+		if types.response != e.Type || len(list) == 0 {
 			continue
 		}
 
@@ -169,7 +191,7 @@ func (n *nodeHistory) completeResponse(e *raftdiag.Event) {
 		}
 
 		if !e.Has(raftdiag.HasTo) && slices.ContainsFunc(list, func(m request) bool { return m.From != list[0].From }) {
-			n.pending[t] = list[1:]
+			n.pending[k] = append(n.pending[k][:0], list[1:]...)
 			return // several nodes are waiting, so the receiver is ambiguous
 		}
 
@@ -180,7 +202,7 @@ func (n *nodeHistory) completeResponse(e *raftdiag.Event) {
 		}))
 
 		request := list[at]
-		n.pending[t] = list[at+1:]
+		n.pending[k] = append(n.pending[k][:0], list[at+1:]...)
 		if e.Has(raftdiag.HasTo) && e.To != request.From {
 			return
 		}

@@ -470,7 +470,8 @@ func (b *block) keepItems(p *reader, got item.Outcome, line []byte, it *item.Ite
 func (b *block) add() *item.Item {
 	n := len(b.items)
 	if cap(b.items) == 0 {
-		b.items = make([]item.Item, 0, bytes.Count(b.data, []byte{'\n'})+1)
+		lines := bytes.Count(b.data, []byte{'\n'}) + 1
+		b.items = make([]item.Item, 0, lines+lines/8) // some lines have several
 	}
 
 	if n == cap(b.items) {

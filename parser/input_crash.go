@@ -45,7 +45,9 @@ func findEnding(data []byte) (e ending) {
 	}
 
 	data = bytes.TrimSpace(data)
-	e.HasExit = e.HasExit || fatalLevel.Match(data[bytes.LastIndexByte(data, '\n')+1:])
+	last := data[bytes.LastIndexByte(data, '\n')+1:]
+	mayBeFatal := containsOneOf(bytes.ToLower(last[:min(len(last), 4*longest+len("critical"))]), "fatal", "ftl", "crit") // the pattern is slow
+	e.HasExit = e.HasExit || mayBeFatal && fatalLevel.Match(last)
 	return e
 }
 

@@ -23,8 +23,11 @@ func prefixEnd(line []byte) int {
 }
 
 func opensFields(line []byte) bool {
-	line = bytes.TrimRight(line, "\r\n")
-	return len(line) > 1 && ascii.IsOpenBracket(line[len(line)-1])
+	n := len(line)
+	for n > 0 && (line[n-1] == '\r' || line[n-1] == '\n') {
+		n--
+	}
+	return n > 1 && ascii.IsOpenBracket(line[n-1])
 }
 
 // joinPrintedFields appends the indented lines below one that ends with a bracket, up to the line that closes it.

@@ -1,7 +1,6 @@
 package meaning
 
 import (
-	"bytes"
 	"slices"
 	"strings"
 
@@ -26,6 +25,7 @@ type layouts struct {
 // A part is a literal text and the value that follows it, or the end of the line.
 type part struct {
 	literal  string
+	pivot    int // an offset at which literal differs from that of the most similar sibling, or 0
 	variable variable
 	next     []*part
 	layout   *layout // at the end
@@ -102,7 +102,8 @@ func (p *Reader) matchLayout(s []byte, it *item.Item, order int) bool {
 // follow returns the part after from that s begins with, and the length of its value.
 func (p *Reader) follow(from *part, s []byte, time *raftdiag.Stamp) (*part, int) {
 	for i, next := range from.next {
-		if !ascii.HasPrefix(s, next.literal) {
+		// Siblings share long prefixes, so one byte rules most of them out sooner than a comparison does.
+		if k := next.pivot; k > 0 && (k >= len(s) || s[k] != next.literal[k]) || !ascii.HasPrefix(s, next.literal) {
 			continue
 		}
 
@@ -142,8 +143,12 @@ func numberLength(s []byte) int {
 }
 
 func wordLength(s []byte) int {
-	n := inWordValue.Span(s, 64)
-	if !bytes.ContainsAny(s[:n], ascii.Digits) || s[0] == '-' || ascii.IsUpper(s[0]) { // -1 is no value, and a type is capitalised
+	const longest = 64
+	n, hasDigit := 0, false
+	for ; n < min(len(s), longest) && inWordValue[s[n]]; n++ {
+		hasDigit = hasDigit || ascii.IsDigit(s[n])
+	}
+	if !hasDigit || s[0] == '-' || ascii.IsUpper(s[0]) { // -1 is no value, and a type is capitalised
 		return 0
 	}
 	return n
@@ -240,7 +245,22 @@ func (t *layouts) add(from *part, literal []byte, f variable) *part {
 		return nil
 	}
 	next := &part{literal: string(literal), variable: f}
+	for _, sibling := range from.next {
+		next.separate(sibling)
+		sibling.separate(next)
+	}
+
 	from.next = append(from.next, next)
 	t.parts++
 	return next
+}
+
+// separate moves the pivot to the first byte that differs from a sibling's, if that is further on.
+func (a *part) separate(b *part) {
+	for k := range min(len(a.literal), len(b.literal)) {
+		if a.literal[k] != b.literal[k] {
+			a.pivot = max(a.pivot, k)
+			return
+		}
+	}
 }
