@@ -43,7 +43,7 @@ func groupCommands(cmd *cobra.Command) []commandGroup {
 	}
 
 	groups := []commandGroup{
-		take("Diagnose", "analyze", "run", "watch", "explain"),
+		take("Diagnose", "analyze", "run", "watch", "check", "explain"),
 		take("Investigate", "timeline", "digest", "diff", "events", "formats", "mcp"),
 		take("Collect", "collect", "kube", "data"),
 		take("Lab", "demo", "cluster", "grade"),
@@ -55,6 +55,7 @@ func groupCommands(cmd *cobra.Command) []commandGroup {
 // commonFlags are the flags that -h describes, for the commands that have too many for one screen.
 var commonFlags = map[string][]string{
 	"analyze":  {"full", "output", "fail-on"},
+	"check":    {"full", "output", "format-file"},
 	"cluster":  {"fault", "list-faults", "for", "out", "nodes", "virtual"},
 	"collect":  {"by", "namespace", "selector", "minutes"},
 	"demo":     {"output", "keep", "for"},

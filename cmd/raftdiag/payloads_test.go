@@ -93,7 +93,7 @@ func TestPayloadsAreMasked(t *testing.T) {
 			Run(t, dir, nil, "judge", "scan", "--part", "0", "-o", "part")
 			for _, command := range []string{"analyze -", "analyze --full logs", "timeline logs", "timeline --full logs", "timeline --columns logs",
 				"timeline --index 6 logs", "digest logs", "formats logs", "formats learn logs", "diff logs -", "watch --plain -", "explain",
-				"merge part -o markdown", "run --full --logs logs -- false"} {
+				"check --full logs", "check -o json logs", "merge part -o markdown", "run --full --logs logs -- false"} {
 				result := Run(t, dir, []byte(log), strings.Fields(command)...)
 				if result.Code > 3 && command != "explain" {
 					t.Errorf("%s: exit code %d: %s", command, result.Code, result.Err)
@@ -102,7 +102,7 @@ func TestPayloadsAreMasked(t *testing.T) {
 			}
 
 			call := connectMCP(t, filepath.Join(dir, "logs"))
-			for _, tool := range []string{"diagnose", "digest", "formats", "links", "progress", "explain"} {
+			for _, tool := range []string{"diagnose", "digest", "formats", "check", "links", "progress", "explain"} {
 				check("the tool "+tool, call(tool, nil))
 			}
 			check("the tool lines", call("lines", map[string]any{"pattern": "propos|EntryNormal|Data"}))

@@ -48,9 +48,7 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 	if m == nil {
 		return nil
 	}
-	if m.draws && slices.Contains(inputs, "-") {
-		time.AfterFunc(slowInput, m.explainWait)
-	}
+	m.announceWait(inputs, "(hint: for a live view, pipe into raftdiag watch)\n")
 
 	var paths []string
 	size := int64(0)
@@ -69,13 +67,19 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 	return m
 }
 
-// explainWait covers a pipe from a running cluster, which would leave the terminal blank.
-func (m *meter) explainWait() {
+// announceWait covers a pipe from a running cluster, which would leave the terminal blank. hint is a line, or empty.
+func (m *meter) announceWait(inputs []string, hint string) {
+	if m != nil && m.draws && slices.Contains(inputs, "-") {
+		time.AfterFunc(slowInput, func() { m.explainWait(hint) })
+	}
+}
+
+func (m *meter) explainWait(hint string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.ended && !m.shown {
-		fmt.Fprint(m.w, "raftdiag: reading standard input until it ends; Ctrl-C stops at the lines so far\n"+
-			"(hint: for a live view, pipe into raftdiag watch)\n")
+		fmt.Fprint(m.w, "raftdiag: reading standard input until it ends; Ctrl-C stops at the lines so far\n"+hint)
+		m.shown = true // clear then erases the echo of Ctrl-C
 	}
 }
 

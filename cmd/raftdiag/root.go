@@ -65,6 +65,7 @@ it as a path, such as ./data.`,
 		newDiff(),
 		newEvents(),
 		newFormats(),
+		newCheck(),
 		newExplain(),
 		newCollect(),
 		newKube(),
@@ -120,7 +121,7 @@ func addDefaultCommand(root *cobra.Command, args []string) []string {
 
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
-	if cmd, _, _ := root.Find(args); cmd != root {
+	if cmd, _, _ := root.Find(args); cmd != root && !isPathNamedCheck(cmd, args) {
 		return args
 	}
 
@@ -135,6 +136,20 @@ func addDefaultCommand(root *cobra.Command, args []string) []string {
 		return []string{"--", words[0]}
 	}
 	return slices.Concat([]string{"analyze"}, args)
+}
+
+// isPathNamedCheck reports whether args mean a path named check, as they did before there was such a command. They do if it
+// exists, unless the command comes first and has an input or asks for help.
+func isPathNamedCheck(cmd *cobra.Command, args []string) bool {
+	if cmd.Name() != "check" || !isInput("check") {
+		return false
+	}
+
+	analyze := newAnalyze()
+	analyze.InitDefaultHelpFlag()
+	_ = analyze.ParseFlags(args) // the command that runs reports a bad flag
+	hasInput := len(analyze.Flags().Args()) > 1
+	return args[0] != "check" || !hasInput && !analyze.Flags().Changed("help")
 }
 
 // isInput reports whether word is meant as an input: it exists, or it has a character that no command has.

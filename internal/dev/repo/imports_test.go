@@ -42,7 +42,7 @@ var stacks = map[string]stack{
 		{"picture", "internal/lookup"},
 		// The whole pipeline, and its users.
 		{"diagnose", "export"},
-		{"digest", "steps", "watch", "raftdiagtest", "internal/evidence"},
+		{"digest", "steps", "watch", "raftdiagtest", "internal/evidence", "internal/logcheck"},
 		{"internal/mcpserver", "internal/analysis", "scale"},
 		{"internal/testrun"},
 		{"cmd"},
@@ -102,6 +102,7 @@ var thirdParty = map[string][]string{
 
 	"internal/trace/calltrace":    {"github.com/tidwall/gjson"},
 	"internal/majority":           {"go.etcd.io/raft/v3/quorum"},
+	"internal/logcheck":           {"github.com/charmbracelet/x/ansi"},
 	"internal/analysis":           {"github.com/charmbracelet/x/ansi"},
 	"internal/privacy/redact":     {"github.com/tidwall/gjson"},
 	"internal/process/stream":     {"golang.org/x/term", "golang.org/x/sys/unix"},

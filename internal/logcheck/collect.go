@@ -1,0 +1,119 @@
+package logcheck
+
+import (
+	"strings"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// A Collector counts the events of any number of sources. Its zero value is ready for use.
+type Collector struct {
+	// Selects, if set, chooses the events that are checked. It is called from several goroutines.
+	Selects func(*raftdiag.Event) bool
+
+	mu    sync.Mutex
+	feeds []*feed
+}
+
+// A feed has the counts of one source. Only the goroutine that reads the source changes it.
+type feed struct {
+	source string
+	order  int
+	lanes  []*lane // in the order of their first lines
+	byKey  map[laneKey]*lane
+	names  map[string]bool // of the nodes whose IDs are hashes
+
+	lines     tally // of statements
+	timed     int64 // lines that have a time
+	subsecond int64 // lines whose time has a fraction of a second
+}
+
+// tap returns the function that takes the events of a source, in the order of its lines.
+func (c *Collector) tap(source string, order int) func(*raftdiag.Event) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	f := &feed{source: source, order: order, byKey: map[laneKey]*lane{}, names: map[string]bool{}}
+	c.feeds = append(c.feeds, f)
+	if c.Selects == nil {
+		return f.add
+	}
+
+	return func(e *raftdiag.Event) {
+		if c.Selects(e) {
+			f.add(e)
+		}
+	}
+}
+
+func (f *feed) add(e *raftdiag.Event) {
+	s := statementOf(e)
+	if s == nil {
+		return
+	}
+
+	f.lines.add(e)
+	if e.Time != raftdiag.NoStamp {
+		f.timed++
+	}
+	if e.Time.Time().Nanosecond() != 0 {
+		f.subsecond++
+	}
+
+	if e.Trace.Names != nil {
+		for _, name := range *e.Trace.Names {
+			if !f.names[name] {
+				f.names[strings.Clone(name)] = true
+			}
+		}
+	}
+	f.laneOf(e).add(e, s)
+}
+
+func (f *feed) laneOf(e *raftdiag.Event) *lane {
+	l := f.byKey[laneKey{e.Writer, e.Group, e.Node}]
+	if l == nil {
+		l = newLane(laneKey{strings.Clone(e.Writer), strings.Clone(e.Group), e.Node}) // the names may be part of a large buffer
+		f.byKey[l.laneKey], f.lanes = l, append(f.lanes, l)
+	}
+	return l
+}
+
+// statementOf returns the statement that logs the same fact as e, or nil.
+func statementOf(e *raftdiag.Event) *stage.Stage {
+	switch {
+	case e.Kind == raftdiag.ProposalTimedOut, e.Kind == raftdiag.Replied && e.Has(raftdiag.HasText):
+		return stage.ProposalFailed
+	case e.Kind == raftdiag.State && e.Has(raftdiag.HasRole):
+		return stage.RoleChanged
+	case e.Kind == raftdiag.EntryCommitted && !e.Has(raftdiag.InferredIndex):
+		return stage.Committed
+	}
+	return statementOfKind(e.Kind)
+}
+
+func statementOfKind(k raftdiag.Kind) *stage.Stage {
+	for _, s := range stage.All {
+		if s.Kind == k {
+			return s
+		}
+	}
+	return nil
+}
+
+// logged returns the fields that the line of e prints.
+func logged(e *raftdiag.Event) raftdiag.Field {
+	set := e.Set
+	if e.Has(raftdiag.InferredTerm) {
+		set &^= raftdiag.HasTerm
+	}
+	if e.Has(raftdiag.InferredIndex) {
+		set &^= raftdiag.HasIndex
+	}
+	if e.Has(raftdiag.InferredCommit) {
+		set &^= raftdiag.HasCommit
+	}
+	return set
+}

@@ -1,0 +1,131 @@
+package logcheck
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/snippet"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// hypotheses lists what it takes to decide each of H1 to H5, whatever the fault. With less, some faults are still located.
+var hypotheses = []struct {
+	id, step   string
+	steps      []step
+	statements []*stage.Stage
+}{
+	{"H1", "broadcast", []step{requestSent}, []*stage.Stage{stage.Proposing}},
+	{"H2", "response", []step{requestReceived, replySent}, nil},
+	{"H3", "delivery", []step{requestSent, requestReceived, replySent, replyReceived}, nil},
+	{"H4", "quorum", []step{requestSent, replyReceived}, []*stage.Stage{stage.Progress}},
+	{"H5", "commit", []step{requestSent}, []*stage.Stage{stage.Progress, stage.Committed}},
+}
+
+func (in *logs) listHypotheses() (list []Hypothesis) {
+	for _, h := range hypotheses {
+		needs := []string{}
+		need := func(what ...string) {
+			needs = append(needs, slices.DeleteFunc(what, func(w string) bool { return slices.Contains(needs, w) })...)
+		}
+
+		for _, s := range h.steps {
+			if !in.hasStep(s) {
+				need(describe(s.statement(), in.typeIfOthersAreLogged(s)))
+			}
+			need(in.lackedKeys(s)...)
+		}
+		for _, s := range h.statements {
+			if !in.shows(s) {
+				need(describe(s, nil))
+			}
+		}
+		list = append(list, Hypothesis{h.id, h.step, len(needs) == 0, needs})
+	}
+	return list
+}
+
+// typeIfOthersAreLogged returns the type of a step, or nil if its statement is missing for both appends and their replies.
+func (in *logs) typeIfOthersAreLogged(s step) *stage.Type {
+	if !in.hasStep(s.counterpart().otherEnd()) {
+		return nil
+	}
+	return s.appendType()
+}
+
+func (in *logs) hasStep(s step) bool { return in.hasMessage(s.appendType().Message, s) }
+
+func (in *logs) hasMessage(m raftdiag.MessageType, s step) bool {
+	_, ok := in.fields[channelKey{message: m, step: s}]
+	return ok
+}
+
+// shows reports whether the logs have a statement, or another that tells a diagnosis the same.
+func (in *logs) shows(s *stage.Stage) bool {
+	switch {
+	case in.lines[s] > 0:
+		return true
+	case s == stage.Proposing:
+		return in.lines[stage.Proposed] > 0
+	case s == stage.Committed:
+		return in.fields[channelKey{message: raftdiag.MsgApp, step: requestSent}].Has(raftdiag.HasCommit)
+	}
+	return false
+}
+
+// findMissing returns the most useful statement that the logs lack, or have only in other words.
+// It never asks for one that a healthy run has no reason to log.
+func (in *logs) findMissing() *Missing {
+	for s := range numSteps {
+		if !in.hasStep(s) || in.guessed[s.statement()] {
+			return in.describeMissing(s.statement(), s.appendType(), placeOf(s))
+		}
+	}
+
+	for _, s := range []*stage.Stage{stage.Proposing, stage.Progress, stage.Committed, stage.Starting} {
+		if in.lines[s] == 0 || in.guessed[s] {
+			return in.describeMissing(s, nil, s.Where)
+		}
+	}
+
+	for s := range numSteps {
+		vote := raftdiag.MsgVoteResp
+		if s.isRequest() {
+			vote = raftdiag.MsgVote
+		}
+		if !in.hasMessage(vote, s) || in.areVotesGuessed {
+			m := in.describeMissing(s.statement(), typeOf(vote), placeOf(s))
+			m.Adds = "why an election fails"
+			return m
+		}
+	}
+
+	for _, s := range []*stage.Stage{stage.Applied, stage.RoleChanged, stage.Proposed, stage.ProposalDone} {
+		if in.lines[s] == 0 || in.guessed[s] {
+			return in.describeMissing(s, nil, s.Where)
+		}
+	}
+	return nil
+}
+
+func (in *logs) describeMissing(s *stage.Stage, t *stage.Type, where string) *Missing {
+	m := &Missing{Statement: s.Text, Where: where, Adds: s.Adds, Language: in.chooseLanguage()}
+	if t != nil {
+		m.Type = t.Name
+	}
+
+	m.Code = snippet.Code(m.Language, s, t)
+	if slices.ContainsFunc(in.groups, func(g *group) bool { return g.name != "" }) {
+		m.Code = snippet.CodeWithGroup(m.Language, s, t)
+	}
+	return m
+}
+
+// placeOf returns the part of a statement's place that is about a request, or about a reply.
+func placeOf(s step) string {
+	request, reply, _ := strings.Cut(s.statement().Where, "; for a reply, ")
+	if s.isRequest() {
+		return request
+	}
+	return reply
+}

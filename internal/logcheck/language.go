@@ -1,0 +1,39 @@
+package logcheck
+
+import "regexp"
+
+// loggers recognises a language by what its usual loggers put around a statement. The first match counts.
+var loggers = []struct {
+	language string
+	line     *regexp.Regexp
+}{
+	// {"level":30,"time":...}, or pino with named levels and its default keys
+	{"typescript", regexp.MustCompile(`^\{"level":(?:\d\d|"[a-z]+"),"time":.*"pid":\d+|^\{"level":\d\d,"time":`)},
+	// tracing's JSON, its text with a target, and env_logger
+	{"rust", regexp.MustCompile(`"fields":\{"message":|"target":"\w+(?:::\w+)*"|` +
+		`\b(?:TRACE|DEBUG|INFO) +\w+(?:::\w+)+[:\]]|\dZ +(?:DEBUG|INFO) +[a-z]\w*: `)},
+	// INFO:raft:..., the names of a record's attributes, and a time with a comma before a logger in lower case
+	{"python", regexp.MustCompile(`^(?:DEBUG|INFO):[\w.]+:|"levelname":|:\d\d,\d{3} (?:- [\w.]+ - (?:DEBUG|INFO) - |(?:DEBUG|INFO) [a-z_][a-z_.]*:? )`)},
+	// a class before a dash, and the JSON of Logback and Log4j
+	{"java", regexp.MustCompile(`\b(?:DEBUG|INFO) +(?:\[[^\]]+\] +)?(?:[a-z]\w*\.)*[A-Z]\w* +[-:] |"(?:logger_name|loggerName)":`)},
+}
+
+// chooseLanguage returns the language that the first statement's format shows, or else Go.
+func (in *logs) chooseLanguage() string {
+	if len(in.feeds) == 0 {
+		if len(in.bad) > 0 {
+			return languageOf(in.read.Text(in.bad[0].At))
+		}
+		return languageOf("")
+	}
+	return languageOf(in.read.Text(in.feeds[0].lines.at))
+}
+
+func languageOf(line string) string {
+	for _, l := range loggers {
+		if l.line.MatchString(line) {
+			return l.language
+		}
+	}
+	return "go"
+}

@@ -1,0 +1,87 @@
+package logcheck
+
+import "slices"
+
+// A Result is what raftdiag check found. Its texts quote logs, and are not sanitised.
+type Result struct {
+	Lines   int64   `json:"lines"`   // that were read as one of the statements
+	Seconds float64 `json:"seconds"` // from the first of those to the last
+	Groups  int     `json:"groups"`
+	Nodes   []Node  `json:"nodes"`
+
+	// Guessed has the statements for which only lines in the program's own words were found, and "votes" for those messages.
+	Guessed []string `json:"guessed"`
+
+	Hypotheses []Hypothesis `json:"hypotheses"`
+	Mistakes   []Finding    `json:"mistakes"`
+	Hints      []Finding    `json:"hints"`
+	Missing    *Missing     `json:"missing"` // nil if the logs have every statement that a healthy run logs
+}
+
+// A Node has the number of lines that one node logs, by the text of their statement.
+type Node struct {
+	Node       string           `json:"node"`
+	Statements map[string]int64 `json:"statements"`
+}
+
+// A Hypothesis says whether the statements suffice to decide one of H1 to H5.
+type Hypothesis struct {
+	ID          string   `json:"id"`
+	Step        string   `json:"step"`
+	IsDecidable bool     `json:"decidable"`
+	Needs       []string `json:"needs"` // the statements and keys that are missing
+}
+
+// A Finding is a mistake or a hint.
+type Finding struct {
+	Rule   string `json:"rule"`
+	Group  string `json:"group,omitempty"`
+	Text   string `json:"text"`
+	Remedy string `json:"remedy"`
+
+	// Otherwise is what the program or the cluster does if the lines are right. It is empty if they cannot be.
+	Otherwise string `json:"otherwise,omitempty"`
+
+	Evidence []Quote `json:"evidence"`
+}
+
+// A Quote is a line of a log, without the contents of entries.
+type Quote struct {
+	Source string `json:"source"`
+	Line   int64  `json:"line"`
+	Text   string `json:"text"`
+}
+
+// Missing is the most useful statement that the logs lack.
+type Missing struct {
+	Statement string `json:"statement"`
+	Type      string `json:"type,omitempty"` // of a message
+	Where     string `json:"where"`
+	Adds      string `json:"adds"`
+	Language  string `json:"language"`
+	Code      string `json:"code"`
+}
+
+// Redact replaces each text that may have a name from the logs by the result of text, and each file name by that of file.
+func (r *Result) Redact(text, file func(string) string) {
+	for _, q := range r.quotes() {
+		q.Source, q.Text = file(q.Source), text(q.Text)
+	}
+	for i := range r.Nodes {
+		r.Nodes[i].Node = text(r.Nodes[i].Node)
+	}
+	for _, list := range [][]Finding{r.Mistakes, r.Hints} {
+		for i := range list {
+			list[i].Group, list[i].Text = text(list[i].Group), text(list[i].Text)
+		}
+	}
+}
+
+func (r *Result) quotes() (quotes []*Quote) {
+	for _, f := range slices.Concat(r.Mistakes, r.Hints) {
+		for i := range f.Evidence {
+			quotes = append(quotes, &f.Evidence[i])
+		}
+	}
+	return quotes
+}
