@@ -51,14 +51,16 @@ func Generate(ctx context.Context, seed uint64) (*Generated, error) {
 		return nil, err
 	}
 	voice := pick(rng, append(VoiceDamages(), Damages()[0])...)
-	return &Generated{Run: r, Voice: voice.Name, Files: r.Logs(voice)}, nil
+	return &Generated{Run: r, Voice: voice.Name, Files: r.Logs(voice), HidesProgress: voice.Name == cluster.Transport.String()}, nil
 }
 
 // A Generated is a run with random faults, and its logs.
 type Generated struct {
 	*Run
-	Voice string // the name of a Damage that loses no message
+	Voice string // the name of a Damage that loses no message, or a description of other logs
 	Files []File
+
+	HidesProgress bool // no line has a leader's match indexes
 }
 
 func (p *Plan) election() time.Duration { return time.Duration(p.Config.Election) * p.Config.Tick }

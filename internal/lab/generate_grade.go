@@ -18,7 +18,7 @@ type Comparison struct {
 	IsRight bool     // the answer is DOWN, and names one of them
 	False   []string // its false statements
 
-	// IsHidden is set for H5 under a stated assumption, where the leader steps no response and only its transport logs.
+	// IsHidden is set for H5 under a stated assumption, where the leader steps no response and logs no match index.
 	// That is H4, and no line differs.
 	IsHidden bool
 }
@@ -96,9 +96,10 @@ func (g *Generated) showsWrites() bool {
 	})
 }
 
-// ignoresHeartbeatResponses reports whether the leader misses the responses that would make it resend, in a transport's log.
+// ignoresHeartbeatResponses reports whether the leader misses the responses that would make it resend, in logs without
+// its match indexes.
 func (g *Generated) ignoresHeartbeatResponses() bool {
-	return g.Voice == cluster.Transport.String() && slices.ContainsFunc(g.Truth.Messages, func(m cluster.Message) bool {
+	return g.HidesProgress && slices.ContainsFunc(g.Truth.Messages, func(m cluster.Message) bool {
 		return m.Type == raftpb.MsgHeartbeatResp && m.IsUnstepped
 	})
 }

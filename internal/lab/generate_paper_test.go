@@ -45,11 +45,11 @@ func TestGeneratedPaperRegressions(t *testing.T) {
 	}
 }
 
-func testGeneratedPaper(t *testing.T) {
+func testGeneratedPaper(t *testing.T, analyzeSeed func(*testing.T, uint64) (*paperraft.Run, *raftdiag.Report)) {
 	var stuck, right, wrong, otherUndecided int
 	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			run, r := analyzePaper(t, seed)
+			run, r := analyzeSeed(t, seed)
 			truth := run.Truth()
 			g := truth.Grade(r)
 			if len(r.Groups) > 0 {

@@ -2,6 +2,7 @@ package lab_test
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -25,19 +26,22 @@ var (
 
 // No answer on a run with random faults is false, and 95 % of the stuck runs get their hypothesis.
 func TestGenerated(t *testing.T) {
-	t.Run("etcd", testGeneratedEtcd)
-	t.Run("paper", testGeneratedPaper)
+	t.Run("etcd", func(t *testing.T) { testGeneratedEtcd(t, "seed-", lab.Generate) })
+	t.Run("paper", func(t *testing.T) { testGeneratedPaper(t, analyzePaper) })
+	t.Run("statements-etcd", func(t *testing.T) { testGeneratedEtcd(t, "statements-etcd-", generateStatements) })
+	t.Run("statements-paper", func(t *testing.T) { testGeneratedPaper(t, analyzePaperStatements) })
 }
 
-func testGeneratedEtcd(t *testing.T) {
+// testGeneratedEtcd grades the runs of generate. The name of each one's folder starts with prefix.
+func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Context, uint64) (*lab.Generated, error)) {
 	var stuck, right, wrong, hidden int
 	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			g, err := lab.Generate(t.Context(), seed)
+			g, err := generate(t.Context(), seed)
 			if err != nil {
 				t.Fatal(err)
 			}
-			r := analyze(t, fmt.Sprint("seed-", seed), g.Files)
+			r := analyze(t, fmt.Sprint(prefix, seed), g.Files)
 			c, err := g.Compare(t.Context(), r)
 			if err != nil {
 				t.Fatal(err)
