@@ -99,6 +99,7 @@ var promised = []promise{
 	{"quiet", 6, func(p *lab.Plan) bool { return lab.Harmless(p.Case) }, drawQuiet, checkQuiet},
 	{"hostile", 3, nil, drawHostile, checkHostile},
 	{"nothing", 3, nil, drawNothing, checkNothing},
+	{"statements", 2, nil, drawStatements, checkStatements},
 }
 
 // A labKey names a run.

@@ -1,0 +1,253 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/lab"
+)
+
+var (
+	statementsSeed = flag.Uint64("statements.seed", 1, "the first seed of TestPromiseStatements")
+	statementsRuns = flag.Uint64("statements.runs", 6, "the number of its runs on each simulator")
+	statementsKeep = flag.String("statements.keep", "", "write the logs of its last comparison to this folder")
+)
+
+// Promise 23: a logger's prefix, and the program's other lines, change no event that a documented statement gives. Nor do
+// they change the state, the hypothesis or the members. Other names for the nodes change only the names.
+func TestPromiseStatements(t *testing.T) {
+	t.Parallel()
+	for seed := *statementsSeed; seed < *statementsSeed+*statementsRuns; seed++ {
+		placed := statementlog.DrawPlacements(seed)
+
+		t.Run(fmt.Sprint("paper/", seed), func(t *testing.T) {
+			_, logs := statementlog.SimulatePaper(paperraft.Draw(seed), placed)
+			runStatementLaws(t, seed, logs)
+		})
+
+		t.Run(fmt.Sprint("etcd/", seed), func(t *testing.T) {
+			g, err := lab.Generate(t.Context(), seed)
+			if err != nil {
+				t.Fatal(err)
+			}
+			runStatementLaws(t, seed, statementlog.FromEtcd(g.Run, placed))
+		})
+	}
+}
+
+func runStatementLaws(t *testing.T, seed uint64, logs statementlog.Logs) {
+	for _, l := range listStatementLaws(seed, logs) {
+		t.Run(l.name, func(t *testing.T) { l.check(t) })
+	}
+}
+
+func drawStatements(t *rapid.T, tr *trial, _ *lab.Run) { tr.Chance = rapid.Uint64().Draw(t, "program") }
+
+func checkStatements(t tester, tr *trial, r *lab.Run) {
+	for _, l := range listStatementLaws(tr.Chance, statementlog.FromEtcd(r, statementlog.DrawPlacements(tr.Chance))) {
+		l.check(t)
+	}
+}
+
+type statementLaw struct {
+	name  string
+	check func(tester)
+}
+
+// listStatementLaws compares logs in slog's JSON with the same statements in a drawn style, then with other lines too, and
+// then under other names.
+func listStatementLaws(seed uint64, logs statementlog.Logs) []statementLaw {
+	drawn := statementlog.DrawStyle(seed, logs)
+	drawn.Resolution, drawn.Naming = time.Millisecond, statementlog.ByID
+
+	plain := statementlog.Plain()
+	plain.Messages = drawn.Messages
+	var want *reading
+	compare := func(t tester, style statementlog.Style, noise statementlog.Noise) {
+		if want == nil {
+			want = readStatements(t, "plain", logs, plain)
+		}
+		got := readStatements(t, "drawn", logs.AddNoise(seed, noise), style)
+		if difference := cmp.Or(want.compareEvents(got), want.compareAnswer(got)); difference != "" {
+			t.Fatalf("%v, with other lines %v:\n%s", style, noise, difference)
+		}
+	}
+
+	laws := []statementLaw{
+		{"prefix", func(t tester) { compare(t, drawn, 0) }},
+		{"other-lines", func(t tester) { compare(t, drawn, statementlog.DrawNoise(seed)) }},
+	}
+	if drawn.Messages != statementlog.AsFields {
+		return laws // a whole message has the library's IDs
+	}
+
+	renamed := drawn
+	renamed.Naming = 1 + statementlog.Naming(seed%uint64(statementlog.NumNamings-1))
+	return append(laws, statementLaw{"names", func(t tester) { compare(t, renamed, 0) }})
+}
+
+// A reading is what raftdiag makes of some logs, with each node under its ID in the simulator.
+type reading struct {
+	style      statementlog.Style
+	statements []*statementlog.Line
+	texts      map[*statementlog.Line]string
+	events     map[*statementlog.Line][]raftdiag.Event // without position and writer
+	report     *raftdiag.Report
+	ids        map[string]raftdiag.NodeID // by the name in the logs
+}
+
+func readStatements(t tester, folder string, logs statementlog.Logs, style statementlog.Style) *reading {
+	t.Helper()
+	r := &reading{
+		style: style, texts: map[*statementlog.Line]string{}, events: map[*statementlog.Line][]raftdiag.Event{},
+		ids: map[string]raftdiag.NodeID{},
+	}
+	for _, log := range logs {
+		r.ids[style.Naming.Name(logs, log.Node)] = raftdiag.NodeID(log.Node)
+	}
+
+	var files []logFile
+	origins := map[string][]*statementlog.Line{}
+	for _, f := range style.Write(logs) {
+		files = append(files, logFile{f.Name, f.Data})
+		origins[f.Name] = f.Lines
+		for i, text := range strings.Split(string(f.Data), "\n")[:len(f.Lines)] {
+			if l := f.Lines[i]; l.Stage != nil {
+				r.statements = append(r.statements, l)
+				r.texts[l] = fmt.Sprintf("%s/%s:%d: %s", folder, f.Name, i+1, text)
+			}
+		}
+	}
+	keepLogs(t, folder, files)
+
+	var mu sync.Mutex
+	tap := func(source string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+		return func(e *raftdiag.Event) {
+			mu.Lock()
+			l := origins[filepath.Base(source)][e.Pos.Line-1]
+			r.events[l] = append(r.events[l], r.normalize(*e))
+			mu.Unlock()
+			next(e)
+		}
+	}
+	withFiles(t, files, func(inputs []string) {
+		var err error
+		if r.report, err = diagnose.Read(context.Background(), inputs, diagnose.Options{Workers: 1, Tap: tap}); err != nil {
+			t.Fatalf("%v: %v", style, err)
+		}
+	})
+	return r
+}
+
+func keepLogs(t tester, folder string, files []logFile) {
+	if *statementsKeep == "" {
+		return
+	}
+
+	dir := filepath.Join(*statementsKeep, folder)
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files {
+		if err := os.WriteFile(filepath.Join(dir, f.name), f.data, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// normalize removes from an event what may differ between styles, and restores the simulator's IDs.
+func (r *reading) normalize(e raftdiag.Event) raftdiag.Event {
+	e.Pos, e.Writer, e.Trace.Names = raftdiag.Position{}, "", nil
+
+	restore := func(printed raftdiag.NodeID) raftdiag.NodeID {
+		for name, id := range r.ids {
+			if printed.String() == name || printed == raftdiag.HashName(name) {
+				return id
+			}
+		}
+		return printed
+	}
+	restoreAll := func(printed []raftdiag.NodeID) (ids []raftdiag.NodeID) {
+		for _, id := range printed {
+			ids = append(ids, restore(id))
+		}
+		slices.Sort(ids)
+		return ids
+	}
+
+	e.Node, e.From, e.To, e.Peer, e.Lead = restore(e.Node), restore(e.From), restore(e.To), restore(e.Peer), restore(e.Lead)
+	if e.Config != nil {
+		e.Config = &raftdiag.Config{Voters: restoreAll(e.Config.Voters), Learners: restoreAll(e.Config.Learners)}
+	}
+	return e
+}
+
+// compareEvents describes the first statement that gives no event, or other events in the two readings. It returns "" if
+// there is none.
+func (r *reading) compareEvents(other *reading) string {
+	isSame := func(a, b raftdiag.Event) bool {
+		if other.style.Prefix.Time == statementlog.TimeOfDay {
+			b.Time = a.Time
+		}
+		return reflect.DeepEqual(a, b)
+	}
+
+	for _, l := range r.statements {
+		if len(r.events[l]) == 0 || !slices.EqualFunc(r.events[l], other.events[l], isSame) {
+			return r.describe(l) + other.describe(l)
+		}
+	}
+	return ""
+}
+
+func (r *reading) describe(l *statementlog.Line) string {
+	text := fmt.Sprintf("%s\n  gives %d events\n", r.texts[l], len(r.events[l]))
+	for _, e := range r.events[l] {
+		text += fmt.Sprintf("  %v node %v %s %s\n", e.Time, e.Node, e.Group, e.String())
+	}
+	return text
+}
+
+// compareAnswer describes a difference in the state, the hypothesis or the members, or returns "".
+func (r *reading) compareAnswer(other *reading) string {
+	want, got := r.summarize(), other.summarize()
+	if want == got {
+		return ""
+	}
+	return fmt.Sprintf("want %s\n     %s\ngot  %s\n     %s", want, r.report.Answer.Headline, got, other.report.Answer.Headline)
+}
+
+func (r *reading) summarize() string {
+	a := r.report.Answer
+	points := a.OpenPoints
+	if a.FailurePoint != nil {
+		points = []string{*a.FailurePoint}
+	}
+
+	var members []string
+	for _, m := range a.Members {
+		name := fmt.Sprintf("unknown node %q", m.Name)
+		if id, ok := r.ids[m.Name]; ok {
+			name = id.String()
+		}
+		members = append(members, fmt.Sprintf("%s %s voter=%t", name, m.Status, m.Voter))
+	}
+	slices.Sort(members)
+	return fmt.Sprintf("%s unsafe=%t %v, members %q", a.State, a.Unsafe, points, members)
+}
