@@ -13,12 +13,14 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/raftdiag/raftdiag/examples/internal/checked"
 )
 
 // hangTime only ends a test whose processes never exit. The longest run takes about 40 seconds.
 const hangTime = 5 * time.Minute
 
-// TestPiped runs the command of the README with each fault.
+// TestPiped runs the command of the README with each fault, and checks the logging of a healthy run.
 func TestPiped(t *testing.T) {
 	server, raftdiag := build(t, "."), buildRaftdiag(t)
 
@@ -50,6 +52,14 @@ func TestPiped(t *testing.T) {
 			})
 		})
 	}
+
+	t.Run("check", func(t *testing.T) {
+		cluster := command(t, server)
+		checked.Log(t, raftdiag, start(t, cluster))
+		if err := cluster.Wait(); err != nil {
+			t.Errorf("run the cluster: %v", err)
+		}
+	})
 	runs.Wait()
 }
 

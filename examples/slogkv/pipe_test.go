@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/raftdiag/raftdiag/examples/internal/checked"
 )
 
 // hangTime only ends a test whose answer never comes. A run takes about ten seconds.
@@ -30,6 +32,11 @@ func TestPiped(t *testing.T) {
 	if raftdiag == "" {
 		raftdiag = build(t, "../../cmd/raftdiag")
 	}
+
+	t.Run("check", func(t *testing.T) {
+		t.Parallel()
+		checked.Log(t, raftdiag, start(t, nil, server, "-writes 20"))
+	})
 
 	for _, c := range []struct {
 		name, flags, headline string
