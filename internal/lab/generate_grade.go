@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -157,6 +158,12 @@ func (g *Generated) isTrueCount(e *stuckEntry, row raftdiag.HypothesisRow) bool 
 	isSent := func(m cluster.Message) bool { return m.Fate != cluster.Withheld }
 	hasArrived := func(m cluster.Message) bool { return m.Fate == cluster.Arrived }
 
+	// If a program's heartbeats are appends too, a row counts only the exchanges with entries, and says so.
+	onlyFull := strings.Contains(row.Counts, "excluding heartbeats")
+	isSum := func(t raftpb.MessageType, counts func(cluster.Message) bool) bool {
+		return g.isSum(n, e, t, onlyFull, counts)
+	}
+
 	switch {
 	case row.Point == h5:
 		return uint64(n) < e.index
@@ -165,26 +172,31 @@ func (g *Generated) isTrueCount(e *stuckEntry, row raftdiag.HypothesisRow) bool 
 	case row.Point == h4:
 		return n == 1+e.count(func(at end) bool { return at == counted })
 	case row.Point == h3:
-		return g.isSum(n, e, raftpb.MsgApp, hasArrived) || g.isSum(n, e, raftpb.MsgAppResp, hasArrived)
+		return isSum(raftpb.MsgApp, hasArrived) || isSum(raftpb.MsgAppResp, hasArrived)
 	case row.Mark == raftdiag.MarkBroken: // it counts the messages that carry or acknowledge the entry
 		return n == 0
 	case row.Point == h1:
-		return g.isSum(n, e, raftpb.MsgApp, isSent)
+		return isSum(raftpb.MsgApp, isSent)
 	}
-	return g.isSum(n, e, raftpb.MsgAppResp, isSent)
+	return isSum(raftpb.MsgAppResp, isSent)
 }
 
 // isSum reports whether n counts the chosen messages of some of the followers while the entry waited. Messages that were in
 // flight at either end of that time may be counted or not.
-func (g *Generated) isSum(n int, e *stuckEntry, t raftpb.MessageType, counts func(cluster.Message) bool) bool {
+func (g *Generated) isSum(n int, e *stuckEntry, t raftpb.MessageType, onlyFull bool, counts func(cluster.Message) bool) bool {
 	v := g.Config.Virtual
 	flight := 2*(g.Config.Latency+v.Jitter+v.Stray+v.Disk) + time.Millisecond
 
 	type bounds struct{ least, most int }
 	var sums []bounds // of each subset of the followers
 	for follower := range e.ends {
+		messages := e.messages(g.Truth, follower, t)
+		if onlyFull {
+			messages = e.fullMessages(g.Truth, follower, t)
+		}
+
 		var own bounds
-		for _, m := range e.messages(g.Truth, follower, t) {
+		for _, m := range messages {
 			if !counts(m) || m.Made.Before(e.owedSince[follower].Add(-flight)) {
 				continue
 			}

@@ -138,6 +138,24 @@ func (e *stuckEntry) messages(o *cluster.Outcome, follower uint64, t raftpb.Mess
 	return list
 }
 
+// fullMessages returns the appends to a follower that have entries, or the responses to those.
+func (e *stuckEntry) fullMessages(o *cluster.Outcome, follower uint64, t raftpb.MessageType) (list []cluster.Message) {
+	appends := e.messages(o, follower, raftpb.MsgApp)
+	if t == raftpb.MsgApp {
+		return slices.DeleteFunc(appends, func(m cluster.Message) bool { return m.Entries == 0 })
+	}
+
+	// A follower responds once to each append that it steps, in the order of their arrival.
+	stepped := slices.DeleteFunc(appends, func(m cluster.Message) bool { return m.Fate != cluster.Arrived || m.IsUnstepped })
+	slices.SortStableFunc(stepped, func(a, b cluster.Message) int { return a.Arrivals[0].At.Compare(b.Arrivals[0].At) })
+	for i, m := range e.messages(o, follower, t) {
+		if i < len(stepped) && stepped[i].Entries > 0 {
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
 // follow returns how far the entries that a voter lacks have got.
 func (e *stuckEntry) follow(o *cluster.Outcome, n uint64) end {
 	var match uint64
