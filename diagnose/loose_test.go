@@ -71,7 +71,9 @@ func TestLoosePlacements(t *testing.T) {
 		"results of writes without entries":    {log: asked(1, "done", 0).String(), says: []string{"DOWN H1"}},
 		"the leader refuses writes at once":    {log: asked(1, "failed", 0).String(), lack: isDown},
 		"writes fail after a wait":             {log: asked(1, "failed", time.Second).String(), says: []string{"DOWN H1"}},
-		"only the leader logs commits":         {log: withStatedCommits(forwarded), says: isOK},
+		"a follower applies nothing": {lack: isOK,
+			log: rewrite(forwarded, `^(.*)msg="committed" node=1 index=(\d+)\n`, "${1}msg=committed node=1 commit=$2\n${1}msg=applied node=1 index=$2\n")},
+		"only the leader logs commits": {log: withStatedCommits(forwarded), says: isOK},
 
 		"no commits, and heartbeats of their own type": {log: rewrite(written().heartbeats("Heartbeat", ""), commits, ""), lack: isDown},
 		"no commits, and heartbeats full of zeros":     {log: rewrite(written().heartbeats("AppendEntries", zeros), commits, ""), lack: isDown},

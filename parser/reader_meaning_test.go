@@ -1,8 +1,10 @@
 package parser
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -90,6 +92,34 @@ func TestLayoutsChangeNothing(t *testing.T) {
 		fast := readRecords(t, path, Options{block: 1000}, (*raftdiag.Event).Line)
 		if len(slow) == 0 || !slices.Equal(slow, fast) {
 			t.Errorf("%s: the %d events of the general path differ from the %d of the fast one", path, len(slow), len(fast))
+		}
+	}
+}
+
+// In any notation, the fast path takes each value from its own line.
+func TestLayoutsOfStatements(t *testing.T) {
+	script, err := os.ReadFile("testdata/documented.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	_, notations, _ := strings.Cut(string(script), "Each line is the same append.\nread\n")
+	notations, _, _ = strings.Cut(notations, "----")
+	value := regexp.MustCompile(`(node|peer|term)(['"]?[=:] ?"?)\d`)
+	for notation := range strings.Lines(notations) {
+		var log strings.Builder
+		for i := range 40 {
+			log.WriteString(value.ReplaceAllStringFunc(notation, func(pair string) string {
+				n := map[byte]int{'n': 1 + i%3, 'p': 1 + (i+1)%3, 't': 1 + i/8}[pair[0]]
+				return fmt.Sprint(pair[:len(pair)-1], n)
+			}))
+		}
+
+		path := write(t, "app.log", []byte(log.String()))
+		slow := readRecords(t, path, Options{parsesAll: true}, (*raftdiag.Event).Line)
+		fast := readRecords(t, path, Options{}, (*raftdiag.Event).Line)
+		if len(slow) != 40 || !slices.Equal(slow, fast) {
+			t.Errorf("%sthe general path gives\n%s\nand the fast one\n%s", notation, strings.Join(slow, "\n"), strings.Join(fast, "\n"))
 		}
 	}
 }

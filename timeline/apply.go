@@ -388,12 +388,18 @@ func (l *Lane) HasOutdatedCommit() bool {
 // Unanswered returns the first proposal after the lane's last commit, the number of such proposals, and whether they are
 // overdue.
 func (l *Lane) Unanswered(p Patience) (Proof, int, bool) {
-	from := l.lo
-	if n := len(l.commits); n > 0 {
-		from = int(l.commits[n-1].At)
-	}
-	from = l.findLastLearntCommit(from)
+	return l.unansweredAfter(l.lastCommitAt(), p)
+}
 
+// lastCommitAt returns the position of the lane's last commit, or of its first row.
+func (l *Lane) lastCommitAt() int {
+	if n := len(l.commits); n > 0 {
+		return int(l.commits[n-1].At)
+	}
+	return l.lo
+}
+
+func (l *Lane) unansweredAfter(from int, p Patience) (Proof, int, bool) {
 	var first Proof
 	n := 0
 	for i := from + 1; i < l.hi; i++ {

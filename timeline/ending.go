@@ -57,6 +57,9 @@ func (t *Timeline) isLeftBehind(leader, f *Lane) bool {
 	if role.Role != raftdiag.Leader || elections < DefaultPatience.Rounds {
 		return false
 	}
+	if leader.hearsTerm(role.Term+1, heard, leader.hi) { // it follows another leader, and followers exchange no messages
+		return false
+	}
 
 	return slices.ContainsFunc(t.Lanes, func(other *Lane) bool {
 		at := leader.lastReceiptFrom(other.Node)

@@ -75,13 +75,18 @@ func (l *Lane) repliesAfterCommits() bool {
 	return len(replies) > 0 && !l.rec(int(replies[0])).isLoose()
 }
 
-// findLastLearntCommit returns the position at which a follower last applied an entry or was told of a commit, or else from. Some
-// programs log commits only on the leader. A client that times out after from shows that this was not enough.
-func (l *Lane) findLastLearntCommit(from int) int {
-	if l.Count(raftdiag.ProposalTimedOut, from, l.hi) > 0 || l.Count(raftdiag.Proposing, from, l.hi) == 0 {
-		return from
+// Unanswered is [Lane.Unanswered] for a program that may log commits only on the leader. A follower then shows them by the entries
+// that it applies or, if no node logs those, by the commit index that it receives.
+func (t *Timeline) Unanswered(l *Lane, p Patience) (Proof, int, bool) {
+	from := l.lastCommitAt()
+	if l.Count(raftdiag.Proposing, from, l.hi) > 0 && l.Count(raftdiag.ProposalTimedOut, from, l.hi) == 0 {
+		logsApplies := slices.ContainsFunc(t.Lanes, func(o *Lane) bool { return o.kinds[raftdiag.Applied] > 0 })
+		from = l.findLastLearntCommit(from, !logsApplies)
 	}
+	return l.unansweredAfter(from, p)
+}
 
+func (l *Lane) findLastLearntCommit(from int, countsReceipts bool) int {
 	last := from
 	told, _ := l.CommitAt(l.hi)
 	applied := told
@@ -90,17 +95,34 @@ func (l *Lane) findLastLearntCommit(from int) int {
 		switch {
 		case r.shows(raftdiag.Applied, raftdiag.HasIndex) && r.isLoose() && raftdiag.Index(r.a) > applied:
 			last, applied = i, raftdiag.Index(r.a)
-		case r.shows(raftdiag.Received, raftdiag.HasCommit) && !r.isExtended() && raftdiag.Index(r.c) > told:
+		case countsReceipts && r.shows(raftdiag.Received, raftdiag.HasCommit) && !r.isExtended() && raftdiag.Index(r.c) > told:
 			last, told = i, raftdiag.Index(r.c)
 		}
 	}
 	return last
 }
 
-// isZeroHeartbeat reports whether an append is a heartbeat that carries no position, as those of hashicorp/raft do. Its commit index
-// of 0 is not the leader's.
-func (w *walker) isZeroHeartbeat(r *record) bool {
-	return w.commit > 0 && r.c == 0 && r.index() == 0 && r.isEmptyAppend()
+// isZeroHeartbeat reports whether a record is a heartbeat without a position, as those of hashicorp/raft are.
+func (r *record) isZeroHeartbeat() bool {
+	return r.kind == raftdiag.Sent && r.c == 0 && r.index() == 0 && r.isEmptyAppend()
+}
+
+// mayHideCommit reports whether the entry above commit may have committed in [from, to) without a line of its own: it was sent, and
+// no voter rejected it.
+func (l *Lane) mayHideCommit(from, to int, commit raftdiag.Index) bool {
+	if commit == 0 || l.printsCommit() {
+		return false
+	}
+
+	isSent := false
+	for i := from; i < to; i++ {
+		r := l.rec(i)
+		if r.shows(raftdiag.Received, raftdiag.HasReject) && r.isReject() {
+			return false
+		}
+		isSent = isSent || r.shows(raftdiag.Sent, raftdiag.HasType) && r.mtype == raftdiag.MsgApp && reachesAbove(r, commit)
+	}
+	return isSent
 }
 
 // WouldShowCommit reports whether the leader's lane would show that the entry which it got at position since has committed. If only

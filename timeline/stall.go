@@ -304,10 +304,14 @@ func (l *Lane) isBurst(i, j int) bool {
 // confirmsCommit reports whether the lane shows the commit index unchanged at least need rounds into (from, to), or would have
 // logged a change.
 func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
+	mayBeHidden := l.mayHideCommit(from, to, commit)
 	for k := sort.Search(len(l.samples), func(k int) bool { return int(l.samples[k]) >= to }) - 1; k >= 0 && int(l.samples[k]) > from; k-- {
 		i := int(l.samples[k])
 		if l.Waits(from, i+1) < need {
 			break
+		}
+		if mayBeHidden && l.rec(i).isZeroHeartbeat() {
+			continue
 		}
 		if v, ok := l.CommitAt(i + 1); ok && v <= commit {
 			return true

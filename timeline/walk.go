@@ -333,7 +333,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 
 		if r.has(raftdiag.HasCommit) {
 			w.noteCommit(i, raftdiag.Index(r.c))
-			if r.mtype == raftdiag.MsgApp && !w.isZeroHeartbeat(r) {
+			if r.mtype == raftdiag.MsgApp {
 				w.l.samples = append(w.l.samples, int32(i))
 			}
 		}

@@ -219,7 +219,7 @@ type analyzeExtras struct {
 }
 
 func payloadsFlag(cmd *cobra.Command, shows *bool) {
-	cmd.Flags().BoolVar(shows, "payloads", false, "quote the contents of entries and proposals, which are masked except in JSON and evidence folders")
+	cmd.Flags().BoolVar(shows, "payloads", false, "quote the contents of entries and proposals")
 }
 
 func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, evidenceOut string, threshold failLevel,

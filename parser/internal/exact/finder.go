@@ -83,7 +83,7 @@ func (f *Finder) scan(rec *envelope.Record, at place) {
 	case len(at.text) == len(at.stage.Text):
 		part.Fields = rec.Fields
 	default:
-		part.Fields = contextOf(rec)
+		part.Fields = contextOf(rec, at.text)
 	}
 
 	f.text, f.isKeyed, f.record = at.text, at.isKeyed, f.scanner.Scan(&part, nil)
@@ -91,9 +91,11 @@ func (f *Finder) scan(rec *envelope.Record, at place) {
 }
 
 // contextOf returns the fields that a span or a logger's context may supply to a text that has fields of its own.
-func contextOf(rec *envelope.Record) (fields []envelope.Field) {
+func contextOf(rec *envelope.Record, text []byte) (fields []envelope.Field) {
 	for _, key := range [...]stage.Key{stage.Node, stage.Group} {
-		if value := rec.Get(key.String()); value != nil && !bytes.Contains(rec.Msg, []byte(key.String()+"=")) {
+		isInText := bytes.Contains(text, []byte(key.String()+"=")) || bytes.Contains(text, []byte(`"`+key.String()+`":`)) ||
+			bytes.Contains(text, []byte(" "+key.String()+": "))
+		if value := rec.Get(key.String()); value != nil && !isInText {
 			fields = append(fields, envelope.Field{Key: []byte(key.String()), Value: value})
 		}
 	}

@@ -268,7 +268,7 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 	}
 
 	for _, v := range l.Vacancies() {
-		if v.Rounds < manyRounds*in.patience.Rounds || v.Campaigns < manyRounds*in.patience.Rounds {
+		if v.Rounds < manyRounds*in.patience.Rounds || v.Campaigns < manyRounds*in.patience.Rounds || in.precedesFirstLeader(v) {
 			continue
 		}
 
@@ -290,6 +290,18 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 		return one(r)
 	}
 	return nil
+}
+
+// precedesFirstLeader reports whether a node has campaigned from its start until it became the cluster's first leader. It only started
+// before the others, which had no leader either.
+func (in *input) precedesFirstLeader(v timeline.Vacancy) bool {
+	leaders := in.timeline.Leaders()
+	if v.Open || len(leaders) == 0 || len(in.timeline.Lanes) == 1 || !v.Lane.BeginsWithBoot() {
+		return false
+	}
+
+	role, _ := v.Lane.RoleAt(v.To + 1)
+	return role.Role == raftdiag.Leader && role.Term == leaders[0].Term
 }
 
 // mayOutliveOthers reports whether the other nodes' replication may have ended when a vacancy began. It goes on if they still exchange

@@ -93,7 +93,7 @@ func (in *input) findUncommitted() []*result {
 			if at, what, ok := l.FirstEntry(); ok {
 				return one(in.judgeUncommitted(l, at, what, catalogue.NoLeader, catalogue.ProposalDropped, catalogue.ApplyStalled))
 			}
-		} else if at, n, ok := l.Unanswered(in.patience); ok && !in.hasCommittedElsewhere(at) && !in.isLagging(l.Node) {
+		} else if at, n, ok := in.timeline.Unanswered(l, in.patience); ok && !in.hasCommittedElsewhere(at) && !in.isLagging(l.Node) {
 			return one(in.judgeUncommitted(l, at, phrase.CountOf(n, "proposal")+" after its last commit", catalogue.ApplyStalled))
 		}
 	}
