@@ -103,7 +103,7 @@ func EventSchema() []byte {
 		props = append(props, member{f.Key, v})
 	}
 
-	props = append(props, member{"inferred", object{{"description", "keys of fields that the line leaves out, and that earlier lines of the node tell"}, {"type", "array"}, {"items", object{{"type", "string"}}}}})
+	props = append(props, member{"inferred", object{{"description", "keys of fields that the line omits, and that earlier lines of the node supply; also order, if the line may be logged just before or after its step"}, {"type", "array"}, {"items", object{{"type", "string"}}}}})
 	props = append(props, traceSchema()...)
 	props = append(props, member{"call", callSchema()})
 	var names []string
