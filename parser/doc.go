@@ -24,11 +24,16 @@
 //	messages  Ready loops, DescribeMessage and state traces
 //	events    raftdiag's own events
 //	rules     the rules of packs and format files, and their hooks
-//	meaning   any program's records and debug prints, by a reading of the whole cluster
+//	exact     recognises the documented statements of package stage, by the line alone
+//	meaning   makes their events; reads other records and debug prints by a reading of the whole cluster
 //	guess     heuristics for the remaining lines: failures and hints
-//	item      the result type of these five, and the state that they share
+//	item      the result type of these readers, and the state that they share
 //	record    scans a line into words and slots, in any notation; vocabulary has their meanings
 //	envelope  strips nested envelopes: a container's, journald's, zap's
+//
+// A documented statement is read before the packs' rules and the heuristics, and after the user's
+// formats. The files named *_documented.go read it, drop other lines about the same fact, and
+// report bad values.
 //
 // The others are tools: dialect names the message formats, scan reads values and JSON, stamp reads
 // times, template matches the text of a rule, shape compares lines apart from their numbers, intern

@@ -20,4 +20,8 @@
 //
 // What it learns is the [Reading]. A shape that appears later is read by its words and by that Reading. The user's [Mapping]
 // outranks both, and is verified like them.
+//
+// A documented statement, which package exact recognises, is not guessed: stated.go takes its shape and its plan from its stage,
+// and only a Mapping overrides that. If the messages are such statements, survey_stated.go takes the nodes and groups from the
+// statements alone. It keeps a guessed line only for a fact that has no statement, and verifies it against them.
 package meaning
