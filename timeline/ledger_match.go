@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -117,9 +118,10 @@ func (v *linkView) setMatch(rows []int32, accepts []acknowledgement) {
 		m.At = int(rows[k])
 	}
 
+	_, isIgnored := v.l.findIgnoringRow(v.p.Node, v.lo, v.hi, v.pat)
 	for _, a := range accepts {
 		isNews := a.index > m.Index || !m.By.OK()
-		if isNews && a.at < newest && v.l.Rounds(a.at, newest) > 0 {
+		if isNews && a.at < newest && (isIgnored || v.l.Rounds(a.at, newest) > 0) {
 			break
 		}
 		if isNews {
@@ -131,6 +133,26 @@ func (v *linkView) setMatch(rows []int32, accepts []acknowledgement) {
 	}
 
 	m.IsLogged = newest >= 0 && (matchOf(int32(newest)) >= v.s.Index || m.Index < v.s.Index)
+}
+
+// findIgnoringRow returns the last Progress row of a peer in [lo, hi), if it shows that the leader has ignored the peer's last accept:
+// the row is logged well after the accept, is below it, and stays the last for the patience.
+func (l *Lane) findIgnoringRow(peer raftdiag.NodeID, lo, hi int, p Patience) (row int, ok bool) {
+	rows := positionsIn(l.progressRows(peer), lo, hi)
+	responses := positionsIn(l.Receives(Channel{peer, l.Node, raftdiag.MsgAppResp}), lo, hi)
+	if len(rows) == 0 || len(responses) == 0 {
+		return 0, false
+	}
+
+	row, at := int(rows[len(rows)-1]), int(responses[len(responses)-1])
+	r, accept := l.rec(row), l.rec(at)
+	if at > row || !r.has(raftdiag.HasMatch) || !accept.isAccept() || accept.index() <= raftdiag.Index(r.a) {
+		return 0, false
+	}
+
+	// A response waits for the next iteration of the leader's loop, which takes much less than a heartbeat interval.
+	wait := l.elapsed(at, row+1)
+	return row, wait >= max(l.heartbeatInterval()/2, time.Duration(minBeatInterval)) && l.Passed(p, 1, row, hi)
 }
 
 // trustLastRow takes a Progress row from before the accept of the entry for the match index, if the leader logs one as soon as an

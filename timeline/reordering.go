@@ -30,10 +30,26 @@ func (ten *Tenure) StuckBelowMatch(peer raftdiag.NodeID, p Patience) (Proof, boo
 		}
 
 		if ten.waitsAt(match, first.I, end, p) {
-			return first, true
+			return first, !ten.advancesAtMatch(peer, p)
 		}
 		from = max(end, first.I+1)
 	}
+}
+
+// advancesAtMatch reports whether a follower's match index keeps rising while no row has a next index above it. The program then
+// counts the two in another way, and such rows show no fault.
+func (ten *Tenure) advancesAtMatch(peer raftdiag.NodeID, p Patience) bool {
+	rises, match := 0, raftdiag.Index(0)
+	for _, i := range positionsIn(ten.Lane.progressRows(peer), ten.Begin, ten.End) {
+		e := ten.Lane.Event(int(i))
+		if e.Next > e.Match {
+			return false
+		}
+		if e.Match > match {
+			rises, match = rises+1, e.Match
+		}
+	}
+	return rises >= p.Rounds
 }
 
 // waitsAt reports whether a follower that stays at match in [lo, hi) holds up an entry for longer than the patience.

@@ -74,8 +74,8 @@ func (l *Lane) pairResponses(d Direction, appends, responses []int32) (paired, u
 // mostOvertaken is how many later appends a leader may send before the response to a heartbeat arrives, as on a busy machine.
 const mostOvertaken = 8
 
-// markAmbiguous marks the responses that only their order ties to an append with entries, and that may just as well be the missing
-// response to an earlier heartbeat. Each such heartbeat accounts for one.
+// markAmbiguous marks the responses that only their order ties to an append, and that may just as well be the missing response to an
+// earlier heartbeat, which would acknowledge less. Each such heartbeat accounts for one.
 func (l *Lane) markAmbiguous(appends []int32, paired []response, isByOrder []bool) {
 	var unanswered []int
 	for k, i := range appends {
@@ -83,11 +83,14 @@ func (l *Lane) markAmbiguous(appends []int32, paired []response, isByOrder []boo
 			unanswered = unanswered[1:]
 		}
 
-		switch r := l.rec(int(i)); {
+		r := l.rec(int(i))
+		acknowledgesMore := func(heartbeat int) bool { return !r.isEmptyAppend() || r.index() > l.rec(int(appends[heartbeat])).index() }
+		switch {
 		case paired[k].outcome == noResponse && !r.carriesEntries():
 			unanswered = append(unanswered, k)
-		case isByOrder[k] && !r.isEmptyAppend() && len(unanswered) > 0:
-			paired[k].isAmbiguous = true
+		case isByOrder[k] && len(unanswered) > 0 && acknowledgesMore(unanswered[0]):
+			// Equal responses within a millisecond share a row. A collector's duplicates would repeat the append too.
+			paired[k].isAmbiguous = l.rec(int(paired[k].at)).repeatCount() <= r.repeatCount()
 			unanswered = unanswered[1:]
 		}
 	}

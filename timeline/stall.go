@@ -446,6 +446,9 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	}
 
 	match, known := ten.Match(n)
+	if row, ok := ten.Lane.findIgnoringRow(n, ten.Begin, ten.End, p); ok {
+		match = raftdiag.Index(l.rec(row).a)
+	}
 	isPeer := known || len(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp})) > 0 || len(l.failures[n]) > 0
 	acceptsUnknownIndex := !known && ten.FirstAccept(n, 0) < ten.End
 	if !isPeer || match >= commit || acceptsUnknownIndex {

@@ -179,8 +179,17 @@ func (p *Path) describeMissing() fact {
 		return reason("not logged: no log of %s", missing.names())
 	case p.isHeuristic:
 		return reason("not recognised")
+	case len(p.followers.where(hasAmbiguousResponses)) > 0:
+		return reason("undecided: the responses may be those to heartbeats")
 	}
 	return reason("not logged")
+}
+
+// hasAmbiguousResponses reports whether both ends log a follower's responses, and those to the appends with entries have no count.
+func hasAmbiguousResponses(f *raftdiag.Place) bool {
+	t := generic.Deref(f.Traffic)
+	isLogged := generic.Deref(t.ResponsesSent) > 0 && generic.Deref(t.ResponsesReceived) > 0
+	return isLogged && t.WithEntries != nil && t.WithEntries.Heard == nil
 }
 
 // describeWait gives the age of the entry, the nodes for which it waits, and the messages that wait to be sent.
