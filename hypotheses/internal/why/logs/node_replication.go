@@ -292,16 +292,27 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 	return nil
 }
 
-// precedesFirstLeader reports whether a node has campaigned from its start until it became the cluster's first leader. It only started
+// precedesFirstLeader reports whether a node has campaigned from its start until the cluster had its first leader. It only started
 // before the others, which had no leader either.
 func (in *input) precedesFirstLeader(v timeline.Vacancy) bool {
-	leaders := in.timeline.Leaders()
+	leaders, tenures := in.timeline.Leaders(), in.timeline.Tenures()
 	if v.Open || len(leaders) == 0 || len(in.timeline.Lanes) == 1 || !v.Lane.BeginsWithBoot() {
 		return false
 	}
+	if role, _ := v.Lane.RoleAt(v.To + 1); role.Role == raftdiag.Leader {
+		return role.Term == leaders[0].Term
+	}
+	if len(tenures) == 0 || tenures[0].Term != leaders[0].Term {
+		return false
+	}
 
-	role, _ := v.Lane.RoleAt(v.To + 1)
-	return role.Role == raftdiag.Leader && role.Term == leaders[0].Term
+	// Clocks may differ, so the leader's log has to show that the node responded at once.
+	first, n := tenures[0], v.Lane.Node
+	appends := v.Lane.Receives(timeline.Channel{From: first.Leader, To: n, Type: raftdiag.MsgApp})
+	responses := first.Lane.Receives(timeline.Channel{From: n, To: first.Leader, Type: raftdiag.MsgAppResp})
+	isBeforeFirstAppend := len(appends) > 0 && int(appends[0]) >= v.To
+	return isBeforeFirstAppend && len(responses) > 0 && first.Lane.BeginsWithBoot() &&
+		!first.Lane.Passed(in.patience, 1, first.Begin, int(responses[0]))
 }
 
 // mayOutliveOthers reports whether the other nodes' replication may have ended when a vacancy began. It goes on if they still exchange

@@ -282,12 +282,26 @@ func (in *input) listBindingVotes(l *timeline.Lane, d timeline.Direction) (grant
 			}
 
 			isLost := d == timeline.Out && isLostInCrash(in.timeline, p)
-			if !isLost && !mayAnswerLaterTerm(p) {
+			isMisaddressed := c.From == c.To && !isOfCandidate(p)
+			if !isLost && !isMisaddressed && !mayAnswerLaterTerm(p) {
 				grants = append(grants, bindingVote{c, p})
 			}
 		}
 	}
 	return grants
+}
+
+// isOfCandidate reports whether the writer of a vote is a candidate in its term. No other node votes for itself.
+func isOfCandidate(vote timeline.Proof) bool {
+	l, term := vote.Lane, vote.Event().Term
+	if role, ok := l.RoleAt(vote.I); ok && role.Term == term && (role.Role == raftdiag.Candidate || role.Role == raftdiag.Leader) {
+		return true
+	}
+
+	isOfTerm := func(i int32) bool { return l.Event(int(i)).Term == term }
+	return slices.ContainsFunc(l.Channels(timeline.Out), func(c timeline.Channel) bool {
+		return c.Type == raftdiag.MsgVote && slices.ContainsFunc(l.Sends(c), isOfTerm)
+	})
 }
 
 // newDoubleVote returns the violation of a voter that grants second in the term in which it has voted for rival, at first.
