@@ -94,25 +94,109 @@ func TestRepliesWithTermZero(t *testing.T) {
 	}
 }
 
-// A library sends a follower no more entries while its first append has no response. That is the echo of the lost response.
-func TestProbeWithoutResponse(t *testing.T) {
-	l := &paperLog{now: time.Date(2026, 1, 1, 10, 0, 0, 0, time.UTC)}
-	l.elect(1, 2, 3)
-	for l.last < 20 {
-		l.propose()
-		fields := fmt.Sprintf("prev_log_index=%d entries=1 commit=%d", l.commit, l.commit)
-		l.pass(2, 4, "AppendEntries", fields, fmt.Sprint("success=true match=", l.last))
-		if l.last == 1 {
-			l.pass(3, 3, "AppendEntries", fields, "success=true match=1")
-		}
+// A library sends a follower no more entries until it has counted the response to its first append. That is no break of its own.
+func TestProbeWithoutProgress(t *testing.T) {
+	for want, steps := range map[string]int{"IMPAIRED H3": 3, "IMPAIRED H4": 4} {
+		l := &paperLog{now: time.Date(2026, 1, 1, 10, 0, 0, 0, time.UTC)}
+		l.elect(1, 2, 3)
+		for l.last < 20 {
+			l.propose()
+			fields := fmt.Sprintf("prev_log_index=%d entries=1 commit=%d", l.commit, l.commit)
+			l.pass(2, 4, "AppendEntries", fields, fmt.Sprint("success=true match=", l.last))
+			if l.last == 1 {
+				l.pass(3, steps, "AppendEntries", fields, "success=true match=1")
+				l.now = l.now.Add(paperHeartbeat)
+				l.log(1, "progress", "peer=3 match=0 next=1")
+			}
 
-		l.commit = l.last
-		l.log(1, "committed", "commit=%d", l.commit)
-		for range 3 {
-			l.now = l.now.Add(paperHeartbeat)
-			l.pass(2, 4, "Heartbeat", "", "")
-			l.pass(3, 3, "Heartbeat", "", "")
+			l.commit = l.last
+			l.log(1, "committed", "commit=%d", l.commit)
+			for range 3 {
+				l.now = l.now.Add(paperHeartbeat)
+				l.pass(2, 4, "Heartbeat", "", "")
+				l.pass(3, steps, "Heartbeat", "", "")
+			}
+		}
+		screenCase{says: []string{want}}.check(t, firstScreen(t, l.String()))
+	}
+}
+
+// A program may count its next index from 0. Rows in which it equals the match index then explain no stall.
+func TestNextIndexAlwaysAtMatch(t *testing.T) {
+	l := newPaperLog()
+	for range 10 {
+		l.write()
+		for _, n := range []int{2, 3} {
+			l.log(1, "progress", "peer=%d match=%d next=%d", n, l.last, l.last)
 		}
 	}
-	screenCase{says: []string{"IMPAIRED H3"}}.check(t, firstScreen(t, l.String()))
+	l.propose()
+	screenCase{says: []string{"DOWN"}, lack: []string{"next index", "Progress"}}.check(t, firstScreen(t, withStatedCommits(l.idle(false))))
+}
+
+// A voter that logs itself as the peer of its vote has not voted for itself.
+func TestVoteWithOwnNodeAsPeer(t *testing.T) {
+	log := rewrite(newPaperLog(), `(msg="sending message" node=2 type=RequestVoteReply) peer=1`, "$1 peer=2")
+	screenCase{lack: []string{"UNSAFE"}}.check(t, firstScreen(t, log))
+}
+
+// A node that starts first campaigns alone. It is isolated only if it misses the first leader.
+func TestCampaignsBeforeFirstLeader(t *testing.T) {
+	for missed, c := range map[int]screenCase{0: {lack: []string{"isolated"}}, 20: {says: []string{"isolated"}}} {
+		l := &paperLog{now: time.Date(2026, 1, 1, 10, 0, 0, 0, time.UTC)}
+		l.log(3, "starting node", "term=0 last_index=0 voters=[1,2,3]")
+		for range 10 {
+			l.now = l.now.Add(5 * paperHeartbeat)
+			l.log(3, "role changed", "role=candidate term=0")
+			l.log(3, "sending message", "type=PreVote peer=1 term=1")
+			l.log(3, "sending message", "type=PreVote peer=2 term=1")
+		}
+
+		l.then(1, "starting node", "term=0 last_index=0 voters=[1,2,3]").then(2, "starting node", "term=0 last_index=0 voters=[1,2,3]")
+		l.elect(1, 2)
+		for range missed {
+			l.now = l.now.Add(paperHeartbeat)
+			l.pass(2, 4, "AppendEntries", "prev_log_index=0 entries=0 commit=0", "success=true")
+		}
+		for range 5 {
+			l.write()
+			l.beat(5)
+		}
+		c.check(t, firstScreen(t, withStatedCommits(l)))
+	}
+}
+
+// A cluster of one node has no messages, so those of another protocol leave its result alone.
+func TestOneNodeBesideOtherMessages(t *testing.T) {
+	l := &paperLog{now: time.Date(2026, 1, 1, 10, 0, 0, 0, time.UTC)}
+	l.then(1, "starting node", "term=0 last_index=0 voters=[1]").then(1, "role changed", "role=leader term=1")
+	for i := 1; i <= 20; i++ {
+		l.now = l.now.Add(paperHeartbeat)
+		l.then(1, "proposed", fmt.Sprint("term=1 index=", i)).then(1, "committed", fmt.Sprint("commit=", i))
+		fmt.Fprintf(l, "time=%s level=INFO msg=\"raft heartbeat sent\" node=cache-1 peer=cache-%d\n", l.now.Format(time.RFC3339Nano), 2+i%2)
+	}
+	screenCase{says: []string{"OK"}, lack: []string{"UNKNOWN"}}.check(t, firstScreen(t, l.String()))
+}
+
+// Where each append follows a heartbeat of zeros, only the number of responses shows whether the append has one.
+func TestAppendsBesideZeroHeartbeats(t *testing.T) {
+	const zeros, reply = "prev_log_index=0 entries=0 commit=0", "type=AppendEntriesReply peer=%d term=1 success=true"
+	stall := func(responses, prev, entries int) string {
+		l := proposed()
+		for range 40 {
+			l.now = l.now.Add(paperHeartbeat)
+			for _, n := range []int{2, 3} {
+				l.pass(n, 3, "AppendEntries", zeros, "success=true")
+				l.pass(n, 3, "AppendEntries", fmt.Sprintf("prev_log_index=%d entries=%d commit=5", prev, entries), "success=true")
+				for range responses {
+					l.log(1, "received message", reply, n)
+					l.now = l.now.Add(-10 * time.Microsecond) // equal lines share a row
+				}
+			}
+		}
+		return withStatedCommits(l)
+	}
+
+	screenCase{says: []string{"DOWN H4 no quorum"}}.check(t, firstScreen(t, stall(2, 5, 1)))
+	screenCase{lack: []string{"✓ H3", "not logged ? H4"}}.check(t, firstScreen(t, stall(1, 6, 0)))
 }

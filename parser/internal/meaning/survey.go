@@ -103,7 +103,7 @@ func Decide(previous *Reading, logs []*Log) *Reading {
 			s.findFlags, s.findOmittedZeros, s.findPositions, s.chooseStatements, s.checkCommits, s.checkStarts, s.findProposals,
 			s.verifyStated, s.verifyOtherFacts, s.ignoreUnverified, s.ignoreOtherTypes)
 	} else {
-		s.run(s.findBases, s.findWriters, s.findWritersInText, s.ignoreStrayWriters,
+		s.run(s.ignoreMessagesOfOthers, s.findBases, s.findWriters, s.findWritersInText, s.ignoreStrayWriters,
 			s.findNodeZero, s.joinOwnEnds, s.findPeers, s.findGroupKey,
 			s.findLabels, s.nameOpaqueTypes, s.findDirections,
 			s.nameVoices, s.findDirections, s.joinNames, s.refutePeers, s.listNodes,

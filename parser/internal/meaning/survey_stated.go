@@ -92,6 +92,28 @@ func (s *survey) ignoreRepeatedFacts() {
 	}
 }
 
+// ignoreMessagesOfOthers ignores the guessed messages between other nodes if the statements show a cluster of one node. Such a cluster
+// has no messages to state.
+func (s *survey) ignoreMessagesOfOthers() {
+	members, hasVoters := map[raftdiag.NodeID]bool{}, false
+	for _, l := range filter(s.lines, (*line).isStated) {
+		hasVoters = hasVoters || l.e.Config != nil
+		for n := range item.NodesOf(&l.e) {
+			members[n] = true
+		}
+	}
+	if !hasVoters || len(members) != 1 {
+		return
+	}
+
+	mayBeOfMember := func(l *line) bool { return !l.isMessage() || l.e.Node == 0 || members[l.e.Node] || members[l.peer] }
+	for _, st := range s.statements {
+		if !slices.ContainsFunc(st.lines, mayBeOfMember) {
+			s.learn(st, func(l *lesson) { l.isIgnored = true })
+		}
+	}
+}
+
 // verifyStated gives the stages of the statements their trust. No count withholds the verification of an exact reading.
 func (s *survey) verifyStated() {
 	s.verify()
