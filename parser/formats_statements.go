@@ -20,7 +20,7 @@ func (x *Statement) Describe() string {
 
 	switch meaning := strings.TrimSpace(x.Kind + " " + x.Type); {
 	case x.IsRepeat:
-		return name + " is left out, since another kind of line has the same messages"
+		return name + " is left out, since another kind of line shows the same"
 	case x.IsDocumented:
 		return name + " is read as " + meaning + ", exactly"
 	case x.Kind == "":

@@ -268,7 +268,11 @@ func isValid(x *record.Slot, form stage.Form) bool {
 	case stage.TermNumber, stage.LogIndex:
 		return x.Class == record.Number
 	case stage.Count:
-		return x.Class == record.Number && x.Value[0] != '-' || x.Class == record.List || x.Class == record.Null
+		if x.Class == record.List {
+			_, last := record.CountElements(x.Value)
+			return last != nil
+		}
+		return x.Class == record.Number && x.Value[0] != '-' || x.Class == record.Null
 	case stage.Flag:
 		return x.Class == record.Flag || string(x.Value) == "0" || string(x.Value) == "1"
 	case stage.TypeName:

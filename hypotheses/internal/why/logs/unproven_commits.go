@@ -236,7 +236,7 @@ func (in *input) findTooLittleRead() []*result {
 
 	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
 	r := in.newResult(check.Open, timeline.Proof{}, 0,
-		fmt.Sprintf("heuristic parsing recognised %s in these logs, too few to tell whether entries commit", phrase.CountOf(n, "event")))
+		fmt.Sprintf("these logs have %s that raftdiag recognises, too few to tell whether entries commit", phrase.CountOf(n, "event")))
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
 		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}
