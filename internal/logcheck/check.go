@@ -46,7 +46,7 @@ func (c *Collector) Read(ctx context.Context, paths []string, o diagnose.Options
 func (c *Collector) Check(read *parser.Result) *Result {
 	in := c.join(read)
 	r := &Result{Groups: len(in.groups), Nodes: in.countByNode(), Guessed: []string{}, Mistakes: []Finding{}, Hints: []Finding{},
-		Hypotheses: in.listHypotheses(), Missing: in.findMissing()}
+		Implied: in.implied, Missing: in.findMissing()}
 
 	var all tally
 	for _, f := range in.feeds {
@@ -64,6 +64,7 @@ func (c *Collector) Check(read *parser.Result) *Result {
 	}
 
 	in.applyRules(r)
+	r.Hypotheses = in.listHypotheses(r.Mistakes)
 	return r
 }
 

@@ -22,7 +22,7 @@ var hypotheses = []struct {
 	{"H5", "commit", []step{requestSent}, []*stage.Stage{stage.Progress, stage.Committed}},
 }
 
-func (in *logs) listHypotheses() (list []Hypothesis) {
+func (in *logs) listHypotheses(mistakes []Finding) (list []Hypothesis) {
 	for _, h := range hypotheses {
 		needs := []string{}
 		need := func(what ...string) {
@@ -40,9 +40,28 @@ func (in *logs) listHypotheses() (list []Hypothesis) {
 				need(describe(s, nil))
 			}
 		}
-		list = append(list, Hypothesis{h.id, h.step, len(needs) == 0, needs})
+
+		rules := []string{}
+		for _, f := range mistakes {
+			if f.affects(h.statements) && !slices.Contains(rules, f.Rule) {
+				rules = append(rules, f.Rule)
+			}
+		}
+		list = append(list, Hypothesis{h.id, h.step, len(needs)+len(rules) == 0, needs, rules})
 	}
 	return list
+}
+
+// affects reports whether a mistake concerns a hypothesis that rests on some statements. Each also rests on the messages, which
+// are paired across nodes, and on the voters.
+func (f Finding) affects(statements []*stage.Stage) bool {
+	return f.statements == nil || slices.ContainsFunc(f.statements, func(s *stage.Stage) bool {
+		// H1 compares the appends with the index of a proposal, and with the next index.
+		if (s == stage.Proposed || s == stage.Progress && f.Rule == offByOne.name) && slices.Contains(statements, stage.Proposing) {
+			return true
+		}
+		return s.IsMessage() || s == stage.Starting || s == stage.MembershipChanged || slices.Contains(statements, s)
+	})
 }
 
 // typeIfOthersAreLogged returns the type of a step, or nil if its statement is missing for both appends and their replies.

@@ -2,9 +2,11 @@ package logcheck
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/snippet"
+	"github.com/raftdiag/raftdiag/report"
 )
 
 func TestCoverage(t *testing.T) {
@@ -43,6 +45,48 @@ func TestCoverage(t *testing.T) {
 		if undecided != c.undecided || missing != c.missing || len(r.Mistakes) > 0 {
 			t.Errorf("%s: want %q undecided and %q missing\n%s", name, c.undecided, c.missing, textOf(r))
 		}
+	}
+}
+
+func TestMistakesAffectHypotheses(t *testing.T) {
+	for name, c := range map[string]struct {
+		run      *run
+		affected string
+	}{
+		"the peer is the writer": {healthyRun().change(receipts, func(l line) line { return l.with("peer", l.writer) }), "H1H2H3H4H5"},
+		"swapped progress":       {healthyRun().change(progress, swapEnds), "H4H5"},
+		"next equals match":      {healthyRun().change(progress, shift("next", -1)), "H1H4H5"},
+		"a wrong commit index":   {healthyRun().change(commits, shift("commit", -1)), "H5"},
+		"a wrong applied index":  {healthyRun().change(statement("applied", ""), shift("index", 1)), ""},
+	} {
+		r, affected := c.run.check(t), ""
+		_, claim, _ := strings.Cut(textOf(r), "Can decide")
+		claim, _, _ = strings.Cut(claim, ".")
+		for _, h := range r.Hypotheses {
+			if len(h.AffectedBy) > 0 {
+				affected += h.ID
+			}
+			if isSafe := !strings.Contains(c.affected, h.ID); h.IsDecidable != isSafe || strings.Contains(claim, h.ID) != isSafe {
+				t.Errorf("%s: wrong claim about %s\n%s", name, h.ID, textOf(r))
+			}
+		}
+		if affected != c.affected || len(r.Mistakes) != 1 {
+			t.Errorf("%s: %q are affected, want %q\n%s", name, affected, c.affected, textOf(r))
+		}
+	}
+}
+
+// A library's line gives the event of a statement, which the program still does not log.
+func TestImpliedStatements(t *testing.T) {
+	if r := healthyRun().check(t); len(r.Implied) > 0 {
+		t.Errorf("implied: %v", r.Implied)
+	}
+
+	r := healthyRun()
+	r.lines = append(r.lines, line{r.now, 1, "1 switched to configuration voters=(1 2 3)", []any{"node", 1}})
+	screen := strings.Join(strings.Fields(screenOf(t, r.check(t), report.Options{})), " ")
+	if want := "applied, role changed Implied by other lines, such as a library's: membership changed Not seen"; !strings.Contains(screen, want) {
+		t.Errorf("want %q in %s", want, screen)
 	}
 }
 

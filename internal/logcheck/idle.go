@@ -23,6 +23,34 @@ type indexes struct {
 
 	hasCommitBeat   bool // a heartbeat has carried a commit index since the last change
 	wasIdleAsLeader bool
+
+	// These let a follower's lines be compared with its leader's.
+	commit    raftdiag.Index // the highest that the requests of this term carry
+	delivered []delivery     // as a leader
+	heard     []commitRange  // as a follower
+}
+
+// A delivery says that a peer answered a request whose commit index was the end of the appends.
+type delivery struct {
+	peer   raftdiag.NodeID
+	term   raftdiag.Term
+	commit raftdiag.Index
+}
+
+// A commitRange has the first and the highest commit index that a follower received in one term.
+type commitRange struct {
+	term        raftdiag.Term
+	first, last raftdiag.Index
+}
+
+// maxRemembered bounds the deliveries and the ranges of a lane. The newest half is replaced once there are more.
+const maxRemembered = 64
+
+func remember[T any](list []T, item T) []T {
+	if len(list) == maxRemembered {
+		list = slices.Delete(list, maxRemembered/2, maxRemembered/2+1)
+	}
+	return append(list, item)
 }
 
 // A seriesKey identifies one index of one statement.
@@ -44,6 +72,7 @@ type series struct {
 
 	// These count the idle periods in which it was 1 below the end of the appends, 1 above it, or anything else.
 	below, above, other int
+	uncommitted         int                  // the periods in which it was 1 below on a follower whose leader had not sent the commit index
 	ahead               int                  // how often it had an entry before the append that carries it
 	evidence            [2]raftdiag.Position // the first such line, and the append
 }
@@ -92,6 +121,7 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 	if s.isRequest() {
 		if set.Has(raftdiag.HasCommit) {
 			x.observe(seriesKey{statement: s.statement(), key: stage.Commit}, e.Commit, e.Pos)
+			x.addCommit(e.Commit)
 		}
 		x.hasCommitBeat = x.hasCommitBeat || e.Entries == 0 && e.Commit > 0
 		x.roundsOf(peer).requests++
@@ -107,6 +137,20 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 	if hasLost := r.requests > r.replies; hasLost && r.replies-r.repliesThen == calmRounds {
 		r.requests, r.busyUntil = r.replies, r.repliesThen
 	}
+}
+
+// addCommit notes the commit index of a request.
+func (x *indexes) addCommit(commit raftdiag.Index) {
+	if commit <= x.commit {
+		return
+	}
+
+	if !x.isLeader && x.commit == 0 {
+		x.heard = remember(x.heard, commitRange{x.term, commit, commit})
+	} else if !x.isLeader {
+		x.heard[len(x.heard)-1].last = commit
+	}
+	x.commit = commit
 }
 
 func (x *indexes) addFact(e *raftdiag.Event, s *stage.Stage) {
@@ -129,7 +173,7 @@ func (x *indexes) addFact(e *raftdiag.Event, s *stage.Stage) {
 // restart forgets the values, since a new leader may truncate the log, and a restart resets the commit index.
 func (x *indexes) restart() {
 	x.compare()
-	x.end, x.rounds = 0, nil
+	x.end, x.commit, x.rounds = 0, 0, nil
 	for _, s := range x.series {
 		s.value, s.hasRisen = 0, false
 	}
@@ -183,6 +227,12 @@ func (x *indexes) compare() {
 		return
 	}
 	x.wasIdleAsLeader = x.wasIdleAsLeader || x.isLeader
+	for _, r := range x.rounds {
+		d := delivery{r.peer, x.term, x.commit}
+		if x.isLeader && x.commit == x.end && r.replies > 0 && !slices.Contains(x.delivered, d) {
+			x.delivered = remember(x.delivered, d)
+		}
+	}
 
 	for _, s := range x.series {
 		// If heartbeats have no commit index, as in hashicorp/raft, the followers learn it only with the next entry.
@@ -195,11 +245,17 @@ func (x *indexes) compare() {
 			s.evidence = [2]raftdiag.Position{s.at, x.endAt}
 		}
 
+		// A follower that hears only heartbeats looks idle while its leader still waits for a quorum. It then learns of the
+		// commit with the next entry.
+		mayAwaitQuorum := !x.isLeader && x.commit < x.end && s.key != stage.Match
+
 		s.hasRisen = false
-		switch s.value {
-		case x.end - 1:
+		switch {
+		case s.value == x.end-1 && mayAwaitQuorum:
+			s.uncommitted++
+		case s.value == x.end-1:
 			s.below++
-		case x.end + 1:
+		case s.value == x.end+1:
 			s.above++
 		default:
 			s.other++
@@ -221,10 +277,16 @@ func (x *indexes) countAhead() {
 	}
 }
 
-func (s *series) isCompared() bool { return s.below+s.above+s.other+s.ahead > 0 }
+func (s *series) isCompared() bool { return s.below+s.uncommitted+s.above+s.other+s.ahead > 0 }
 
 // offset returns 1 or -1 if the index is that far from the end of the appends whenever the lane is idle, and otherwise 0.
-func (s *series) offset() int {
+// missesCommit says that the lane is known to have received a commit index at the end of the appends, and never logs one.
+func (s *series) offset(missesCommit bool) int {
+	below := s.below
+	if missesCommit {
+		below += s.uncommitted
+	}
+
 	// One comparison may hit a write that is stuck. So it takes three, or else three writes at none of which the index was right.
 	const enough = 3
 	wasNeverRight := s.rises >= enough && !s.wasEqual
@@ -234,13 +296,13 @@ func (s *series) offset() int {
 	// A proposal is ahead until it is sent.
 	isAbove := s.above >= enough || s.above > 0 && wasNeverRight && s.statement != stage.Proposed
 
-	isBelow := s.below > 0 && wasNeverRight
+	isBelow := below > 0 && wasNeverRight
 	if s.key == stage.Index { // the last entry may be a no-op, which is neither proposed nor applied
-		isBelow = s.below >= enough
+		isBelow = below >= enough
 	}
 
 	switch {
-	case s.other+s.below == 0 && (isAhead || isAbove):
+	case s.other+s.below+s.uncommitted == 0 && (isAhead || isAbove):
 		return 1
 	case s.other+s.above == 0 && isBelow:
 		return -1

@@ -23,6 +23,8 @@ type lane struct {
 	links   []*link // the same, in the order of their first lines
 	commits channel
 
+	hasProgressOfOthers bool // a row has another peer than the node, whatever its match index
+
 	terms map[termKey]*tally
 	// fullFrom is the lowest term that terms had no room for.
 	fullFrom raftdiag.Term
@@ -41,6 +43,10 @@ type link struct {
 	peer     raftdiag.NodeID
 	channels []*channel
 	progress tally // the rows in which the peer has matched an entry
+
+	match        raftdiag.Index // in the last of those rows
+	nextAtMatch  tally          // those in which the match index rises, and the next index equals it
+	hasOtherNext bool
 }
 
 // A termKey identifies the lines of a lane about one step with one peer in one term. The term is 0 if they print none.
@@ -61,6 +67,9 @@ func newLane(key laneKey) *lane {
 
 func (l *lane) add(e *raftdiag.Event, s *stage.Stage) {
 	l.statements[s]++
+	if s == stage.Progress && (e.Node == 0 || e.Peer != e.Node) {
+		l.hasProgressOfOthers = true
+	}
 
 	switch {
 	case s.IsMessage():
@@ -69,7 +78,7 @@ func (l *lane) add(e *raftdiag.Event, s *stage.Stage) {
 	case s == stage.Committed:
 		l.commits.add(e)
 	case s == stage.Progress && e.Has(raftdiag.HasPeer) && e.Match > 0:
-		l.linkTo(e.Peer).progress.add(e)
+		l.linkTo(e.Peer).addProgress(e)
 	case s == stage.Starting && e.Config != nil && len(e.Config.Voters) > 0:
 		l.voters, l.votersAt = slices.Concat(e.Config.Voters, e.Config.Learners), e.Pos
 	}
@@ -109,6 +118,19 @@ func (l *lane) linkTo(peer raftdiag.NodeID) *link {
 		l.peers[peer], l.links = k, append(l.links, k)
 	}
 	return k
+}
+
+func (k *link) addProgress(e *raftdiag.Event) {
+	k.progress.add(e)
+
+	switch {
+	case !e.Has(raftdiag.HasNext):
+	case e.Next != e.Match:
+		k.hasOtherNext = true
+	case e.Match > k.match:
+		k.nextAtMatch.add(e)
+	}
+	k.match = e.Match
 }
 
 func (k *link) add(e *raftdiag.Event, key channelKey) {

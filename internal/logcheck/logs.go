@@ -25,6 +25,7 @@ type logs struct {
 	fields          map[channelKey]raftdiag.Field // by type and step, without a peer
 	guessed         map[*stage.Stage]bool         // only lines in other words were found
 	areVotesGuessed bool
+	implied         map[string]int64 // as in Result
 }
 
 // join ends the collection. It attributes the lanes whose lines name no node.
@@ -60,6 +61,7 @@ func (c *Collector) join(read *parser.Result) *logs {
 	statements := read.Statements()
 	in.guessed, in.areVotesGuessed = findGuessed(statements)
 	in.addHeuristic(statements)
+	in.implied = in.countImplied(statements)
 	in.bad = sumBad(read.BadStatements())
 	return in
 }
@@ -96,6 +98,24 @@ func (in *logs) addHeuristic(list []parser.Statement) {
 			}
 		}
 	}
+}
+
+// countImplied counts the lines that stand in for a statement, such as those of a library. Guessed statements are listed apart.
+func (in *logs) countImplied(list []parser.Statement) map[string]int64 {
+	documented := map[string]int64{}
+	for _, x := range list {
+		if x.IsDocumented {
+			documented[x.Text] += x.Lines
+		}
+	}
+
+	implied := map[string]int64{}
+	for s, lines := range in.lines {
+		if n := lines - documented[s.Text]; n > 0 && !in.guessed[s] {
+			implied[s.Text] = n
+		}
+	}
+	return implied
 }
 
 // sumBad adds up the lines of all logs that have the same problem.

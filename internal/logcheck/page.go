@@ -36,7 +36,7 @@ func newPage(o report.Options) *page {
 	return &page{width: min(max(cmp.Or(o.Width, usualWidth), minWidth), maxWidth), color: o.Color, ascii: o.ASCII}
 }
 
-var asciiGlyphs = strings.NewReplacer("✓", "+", "…", "...")
+var asciiGlyphs = strings.NewReplacer("✓", "+", "✗", "x", "…", "...")
 
 // show returns text as the terminal can display it.
 func (p *page) show(text string) string {

@@ -1,6 +1,10 @@
 package logcheck
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
 
 // A Result is what raftdiag check found. Its texts quote logs, and are not sanitised.
 type Result struct {
@@ -11,6 +15,9 @@ type Result struct {
 
 	// Guessed has the statements for which only lines in the program's own words were found, and "votes" for those messages.
 	Guessed []string `json:"guessed"`
+
+	// Implied counts, by the text of a statement, the other lines that log the same fact, such as a library's. Nodes includes them.
+	Implied map[string]int64 `json:"implied"`
 
 	Hypotheses []Hypothesis `json:"hypotheses"`
 	Mistakes   []Finding    `json:"mistakes"`
@@ -29,7 +36,8 @@ type Hypothesis struct {
 	ID          string   `json:"id"`
 	Step        string   `json:"step"`
 	IsDecidable bool     `json:"decidable"`
-	Needs       []string `json:"needs"` // the statements and keys that are missing
+	Needs       []string `json:"needs"`       // the statements and keys that are missing
+	AffectedBy  []string `json:"affected_by"` // the rules whose mistakes affect it
 }
 
 // A Finding is a mistake or a hint.
@@ -43,6 +51,8 @@ type Finding struct {
 	Otherwise string `json:"otherwise,omitempty"`
 
 	Evidence []Quote `json:"evidence"`
+
+	statements []*stage.Stage // that it is limited to; nil if it may concern any
 }
 
 // A Quote is a line of a log, without the contents of entries.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 )
 
 // fewLines is how many lines make a pattern. One or two may come from a change of leader, when a line gets the term or the
@@ -33,10 +34,47 @@ func findSwappedEnds(in *logs, g *group) *Finding {
 			return f
 		}
 	}
-	if in.areVotesGuessed {
-		return nil
+	if f := findReversedProgress(in, g); f != nil || in.areVotesGuessed {
+		return f
 	}
 	return findReversedVotes(in, g)
+}
+
+// findReversedProgress finds a follower that seems to log the match index of its leader, which logs none for it.
+//
+//	sending message node=1 peer=2 type=AppendEntries
+//	progress node=2 peer=1 match=7
+func findReversedProgress(in *logs, g *group) *Finding {
+	for _, l := range g.lanes {
+		for _, k := range l.links {
+			if in.guessed[stage.Progress] || k.progress.lines < fewLines || find(g.links, l.node, k.peer).total().lines > 0 {
+				continue
+			}
+
+			// The leader's own lines show that the program logs that end, so the writer would have them too if it had led.
+			x := find(g.links, k.peer, l.node)
+			ofLeader := x.steps[requestSent]
+			ofLeader.join(x.steps[replyReceived])
+			if ofLeader.lines < fewLines || g.hasProgress(k.peer, l.node) {
+				continue
+			}
+
+			return &Finding{
+				Text:       fmt.Sprintf("%q has a follower, %s, as node, and its leader, %s, as peer.", stage.Progress.Text, in.name(l.node), in.name(k.peer)),
+				Remedy:     "Log the leader as node, and the follower as peer.",
+				Evidence:   in.quote(k.progress.at, ofLeader.at),
+				statements: []*stage.Stage{stage.Progress},
+			}
+		}
+	}
+	return nil
+}
+
+// hasProgress reports whether a node logs a match index above 0 for a peer.
+func (g *group) hasProgress(node, peer raftdiag.NodeID) bool {
+	return slices.ContainsFunc(g.lanes, func(l *lane) bool {
+		return l.node == node && l.peers[peer] != nil && l.peers[peer].progress.lines > 0
+	})
 }
 
 // findReversedMessages examines whole messages, which name their sender and their receiver.
@@ -193,7 +231,32 @@ func findPeerIsSelf(in *logs, g *group) *Finding {
 			}
 		}
 	}
-	return nil
+	return findProgressOfSelf(in, g)
+}
+
+// findProgressOfSelf finds rows that all have one ID as both node and peer, although the leader gets replies from others.
+func findProgressOfSelf(in *logs, g *group) *Finding {
+	var self tally
+	for _, l := range g.lanes {
+		if l.hasProgressOfOthers { // a leader may log its own row too
+			return nil
+		}
+		if k := l.peers[l.node]; k != nil {
+			self.join(k.progress)
+		}
+	}
+
+	hasReplies := slices.ContainsFunc(g.links, func(x *exchange) bool { return x.steps[replyReceived].lines >= fewLines })
+	if self.lines < fewLines || !hasReplies || in.guessed[stage.Progress] {
+		return nil
+	}
+	return &Finding{
+		Text:       fmt.Sprintf("Each %q has the same ID as node and as peer.", stage.Progress.Text),
+		Remedy:     "Log the leader as node, and the follower as peer.",
+		Otherwise:  "the leader records replies under its own ID",
+		Evidence:   in.quote(self.at),
+		statements: []*stage.Stage{stage.Progress},
+	}
 }
 
 // foreignMessage finds whole messages of which the writer is neither the sender nor the receiver.

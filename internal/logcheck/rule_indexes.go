@@ -16,27 +16,62 @@ import (
 var offByOne = &rule{name: "off-by-one", readsMessages: true, after: []*rule{swappedEnds, loggedTwice}, find: inFirstGroup(findOffByOne)}
 
 func findOffByOne(in *logs, g *group) *Finding {
-	// A follower that hears only heartbeats looks idle while its leader still waits for a quorum.
-	wasLeaderIdle := slices.ContainsFunc(g.lanes, func(l *lane) bool { return l.indexes.wasIdleAsLeader })
-
 	for _, isLeader := range []bool{true, false} {
 		for _, l := range g.lanes {
 			var off []*series
-			compared := 0
+			compared, offset, missesCommit := 0, 0, !isLeader && g.missesCommit(l)
 			for _, s := range l.indexes.series {
 				if s.isLeader != isLeader || !s.isCompared() || in.guessed[s.statement] {
 					continue
 				}
 
 				compared++
-				isConclusive := s.offset() > 0 || s.offset() < 0 && wasLeaderIdle
-				if isConclusive && (len(off) == 0 || s.offset() == off[0].offset()) {
-					off = append(off, s)
+				if by := s.offset(missesCommit); by != 0 && (len(off) == 0 || by == offset) {
+					off, offset = append(off, s), by
 				}
 			}
 
 			if len(off) > 0 {
-				return describeOffset(in, l, off, len(off) == compared)
+				return describeOffset(in, l, off, offset, len(off) == compared)
+			}
+		}
+	}
+	return findNextAtMatch(in, g)
+}
+
+// missesCommit reports whether a follower never logs a request whose commit index is the end of the appends, although its
+// leader's log shows that it answered one, and its own log covers that time.
+func (g *group) missesCommit(follower *lane) bool {
+	hasSeenOne := slices.ContainsFunc(follower.indexes.series, func(s *series) bool {
+		return s.statement == stage.Received && s.key == stage.Commit && s.wasEqual
+	})
+	isCovered := func(d delivery) bool {
+		return d.peer == follower.node && slices.ContainsFunc(follower.indexes.heard, func(r commitRange) bool {
+			return r.term == d.term && r.first < d.commit && d.commit <= r.last
+		})
+	}
+	return !hasSeenOne && slices.ContainsFunc(g.lanes, func(l *lane) bool { return slices.ContainsFunc(l.indexes.delivered, isCovered) })
+}
+
+// findNextAtMatch finds a next index that equals the match index while that rises. The next index is always higher in Raft.
+//
+//	progress node=1 peer=2 match=7 next=7
+func findNextAtMatch(in *logs, g *group) *Finding {
+	for _, l := range g.lanes {
+		if in.guessed[stage.Progress] || slices.ContainsFunc(l.links, func(k *link) bool { return k.hasOtherNext && k.peer != l.node }) {
+			continue
+		}
+
+		for _, k := range l.links {
+			if k.peer == l.node || k.nextAtMatch.lines < fewLines {
+				continue
+			}
+			return &Finding{
+				Text:       fmt.Sprintf("On %s, %v in %q always equals %v, and should be at least 1 above it.", in.nodes(l.node), stage.Next, stage.Progress.Text, stage.Match),
+				Remedy:     "Log the next index to send as next, and the last one that the peer has as match.",
+				Otherwise:  "the program's index is off by one",
+				Evidence:   in.quote(k.nextAtMatch.at),
+				statements: []*stage.Stage{stage.Progress},
 			}
 		}
 	}
@@ -44,7 +79,7 @@ func findOffByOne(in *logs, g *group) *Finding {
 }
 
 // describeOffset reports the series of a lane that have the same offset. If all have it, the appends are the odd ones.
-func describeOffset(in *logs, l *lane, off []*series, areAll bool) *Finding {
+func describeOffset(in *logs, l *lane, off []*series, offset int, areAll bool) *Finding {
 	var names []string
 	for _, s := range off {
 		if name := fmt.Sprintf("%v in %q", s.key, s.statement.Text); !slices.Contains(names, name) {
@@ -57,16 +92,23 @@ func describeOffset(in *logs, l *lane, off []*series, areAll bool) *Finding {
 		appends = stage.Sending
 	}
 	side, opposite := "above", "below"
-	if first.offset() < 0 {
+	if offset < 0 {
 		side, opposite = opposite, side
 	}
 
 	end := fmt.Sprintf("%v + %v", stage.PrevLogIndex, stage.Entries)
 	f := &Finding{Otherwise: "the program's index is off by one", Evidence: in.quote(first.evidence[:]...)}
-	if areAll && len(names) > 1 && first.above+first.below > 0 { // under load, only some are compared
+	if areAll && len(names) > 1 && first.above+first.below+first.uncommitted > 0 { // under load, only some are compared
 		f.Text = fmt.Sprintf("On %s, %s in %q is 1 %s its other indexes.", in.nodes(l.node), end, appends.Text, opposite)
 		f.Remedy = fmt.Sprintf("Log the index before the first entry as %v, and the number of entries as %v.", stage.PrevLogIndex, stage.Entries)
 		return f
+	}
+
+	for _, s := range off {
+		f.statements = append(f.statements, s.statement)
+	}
+	if areAll { // with nothing else to compare, the appends may be the wrong ones
+		f.statements = nil
 	}
 
 	if most := 3; len(names) > most { // more would fill the screen

@@ -112,9 +112,10 @@ func findUnknownProgress(in *logs, g *group) *Finding {
 				return &Finding{
 					Text: fmt.Sprintf("%q has the peer %s, which no message names, and never %s.",
 						stage.Progress.Text, in.name(k.peer), in.name(l.links[lacksRow].peer)),
-					Remedy:    spellingRemedy,
-					Otherwise: "the leader records replies under the wrong ID",
-					Evidence:  in.quote(k.progress.at),
+					Remedy:     spellingRemedy,
+					Otherwise:  "the leader records replies under the wrong ID",
+					Evidence:   in.quote(k.progress.at),
+					statements: []*stage.Stage{stage.Progress},
 				}
 			}
 		}

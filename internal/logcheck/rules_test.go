@@ -91,6 +91,29 @@ func delayed() *run {
 	return r.drop(progress.and(func(l line) bool { return l.get("match") == 0 }))
 }
 
+// lateCommits has a leader that commits each entry only after several heartbeats, and then sends the next entry at once.
+func lateCommits() *run {
+	r := newRun(3, habits{}).elect(1)
+	for range 6 {
+		r.log(1, "proposing")
+		r.last[1]++
+		for range 4 {
+			r.now = r.now.Add(100 * time.Millisecond)
+			r.appendTo(2)
+			r.log(1, "sending message", "peer", 3, "type", "AppendEntries", "term", 1, "prev_log_index", r.last[1], "entries", 0, "commit", r.commit[1])
+			r.log(3, "received message", "peer", 1, "type", "AppendEntries", "term", 1, "prev_log_index", r.last[1], "entries", 0, "commit", r.commit[1])
+			r.log(3, "sending message", "peer", 1, "type", "AppendEntriesReply", "term", 1, "success", true)
+		}
+		for range 4 { // the replies of node 3 are slow
+			r.log(1, "received message", "peer", 3, "type", "AppendEntriesReply", "term", 1, "success", true)
+		}
+		r.last[3] = r.last[1]
+		r.log(1, "progress", "peer", 3, "match", r.last[3], "next", r.last[3]+1)
+		r.commitOn(1, r.last[1])
+	}
+	return r.idle(1)
+}
+
 func TestRules(t *testing.T) {
 	for name, c := range map[string]struct {
 		run             *run
@@ -104,6 +127,17 @@ func TestRules(t *testing.T) {
 		"no line has fields": {healthyRun().change(all, dropFields), "dropped-fields", "", "without the field node"},
 		"only messages are logged, without fields": {
 			healthyRun().drop(func(l line) bool { return !messages(l) }).change(all, dropFields), "dropped-fields", "", ""},
+		"Python's default format": {healthyRun().printedAs(pythonDefault), "dropped-fields", "", "without the field node"},
+		"the same, with messages and proposals alone": {healthyRun().drop(func(l line) bool { return !messages(l) && !l.is("proposing", "") }).
+			printedAs(pythonDefault), "dropped-fields", "", ""},
+		"the same, without messages": {healthyRun().drop(messages).printedAs(pythonDefault), "dropped-fields", "", ""},
+		"the same, as JSON with a key after the text": {healthyRun().drop(messages).printedAs(func(l line) string {
+			return fmt.Sprintf(`{"time":%q,"message":%q,"level":"INFO"}`, l.time.Format(milliseconds), l.text)
+		}), "dropped-fields", "", ""},
+		"only messages have their fields in the text": {
+			healthyRun().change(func(l line) bool { return !messages(l) }, dropFields), "dropped-fields", "", ""},
+		"sentences that end like statements": {run: addLines(addLines(addLines(healthyRun(),
+			"the old send failed"), "one proposal failed"), "cluster membership changed"), hints: "*"},
 		"other code has the same words": {run: addLines(addLines(healthyRun(), "sending message", "user", "ann"), "committed")},
 		"a chat server that logs no Raft message": {
 			addLines(healthyRun().drop(messages), "sending message", "user", "ann"), "", "unread-lines", "no field node"},
@@ -144,6 +178,13 @@ func TestRules(t *testing.T) {
 			healthyRun().change(messages, wholeMessages).change(messages, swapTexts), "swapped-ends", "*", "that name it as their"},
 		"whole messages of another node": {
 			healthyRun().change(messages, wholeMessages).change(writtenBy(2), set("node", 7)), "foreign-message", "*", "reach the wrong node"},
+
+		"swapped ends of progress":    {healthyRun().change(progress, swapEnds), "swapped-ends", "", "a follower, 2, as node, and its leader, 1, as peer"},
+		"the same, under two leaders": {healthyRun().elect(2).work(4).change(progress, swapEnds), "swapped-ends", "", "a follower, 3,"},
+		"progress of a leader that logs no message of its own": {
+			run: healthyRun().elect(2).work(4).drop(sentAppends.or(receivedReplies).or(writtenBy(1))), hints: "*"},
+		"progress with the writer as peer": {
+			healthyRun().change(progress, func(l line) line { return l.with("peer", l.writer) }), "peer-is-self", "", "same ID as node and as peer"},
 
 		// Names.
 		"a missing log":             {healthyRun().drop(writtenBy(3)), "", "missing-log", "name node 3, which logs no statement"},
@@ -199,6 +240,13 @@ func TestRules(t *testing.T) {
 		"the last write is stuck":                {run: healthyRun().work(1).change(commits, func(l line) line { return l.with("commit", min(l.get("commit").(int), 6)) })},
 		"the last entry is a no-op": {run: busyRun().appendNoOp().idle(4).
 			drop(statement("proposal done", ""))},
+		"the match index as next":                              {healthyRun().change(progress, shift("next", -1)), "off-by-one", "", "always equals match"},
+		"the same, under load":                                 {neverIdleRun().change(progress, shift("next", -1)), "off-by-one", "", "the program's index is off by one"},
+		"next equals match for a while":                        {run: healthyRun().change(progress.first(40), shift("next", -1))},
+		"a follower learns of each commit with the next entry": {run: lateCommits()},
+		"the same, and its log ends early": {run: lateCommits().idle(4).drop(func(l line) bool {
+			return l.writer == 2 && (l.get("commit") == 6 || l.get("index") == 6)
+		})},
 		"an index that is far off": {run: healthyRun().change(statement("applied", ""), shift("index", 5))},
 
 		// Counts and times.

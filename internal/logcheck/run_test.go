@@ -100,6 +100,9 @@ func wholeSeconds(l line) string {
 
 func withoutTime(l line) string { return l.text + pairs(l, true) }
 
+// pythonDefault is the default format of Python's logging, which omits what is passed as extra=.
+func pythonDefault(l line) string { return "INFO:raft:" + l.text }
+
 var notations = []notation{slogJSON, slogText, log4j, textAndObject}
 
 // habits are the ways in which correct programs differ.

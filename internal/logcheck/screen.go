@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -180,12 +182,17 @@ func (r *Result) writeHeadline(p *page) {
 
 func mayBeOfProgram(f Finding) bool { return f.Otherwise != "" }
 
-// writeHypotheses writes one row for the hypotheses that can be decided, and one for each set of missing statements.
+// writeHypotheses writes one row for the hypotheses that can be decided, one for those that a mistake affects, and one for the rest.
 func (r *Result) writeHypotheses(p *page) {
-	var decided, open, needs []string
+	var decided, affected, open, needs []string
 	for _, h := range r.Hypotheses {
 		if h.IsDecidable {
 			decided = append(decided, h.ID+" "+h.Step)
+			continue
+		}
+
+		if len(h.AffectedBy) > 0 {
+			affected = append(affected, h.ID)
 			continue
 		}
 
@@ -199,6 +206,10 @@ func (r *Result) writeHypotheses(p *page) {
 
 	if len(decided) > 0 {
 		p.wrap(good, "  ✓ ", "Can decide "+phrase.List(decided)+".", 4, 0)
+	}
+	if len(affected) > 0 {
+		until := phrase.Plural(len(r.Mistakes), "the mistake is", "the mistakes are")
+		p.wrap(bad, "  ✗ ", fmt.Sprintf("Do not rely on %s until %s fixed.", phrase.Or(affected), until), 4, 0)
 	}
 	if len(open) > 0 {
 		p.wrap(warn, "  ? ", fmt.Sprintf("%s may stay undecided without %s.", phrase.List(open), phrase.List(needs)), 4, 0)
@@ -216,10 +227,16 @@ func (f Finding) write(p *page, t tone, label string, quotes []Quote, dir string
 	width := 0
 	for _, q := range quotes {
 		places = append(places, fmt.Sprintf("%s:%d", strings.TrimPrefix(q.Source, dir), q.Line))
-		width = max(width, len(places[len(places)-1]))
+		width = max(width, ansi.StringWidth(p.show(places[len(places)-1])))
 	}
 	for i, q := range quotes {
-		p.wrap(place, fmt.Sprintf("  %-*s  ", width, places[i]), stripPrefix(q.Text), min(width+4, p.width/3), l.quoteRows)
+		// A long file name gets a row of its own, since it would leave too little room for the line.
+		if indent := width + 4; 5*indent <= 2*p.width {
+			p.wrap(place, "  "+places[i]+strings.Repeat(" ", indent-2-ansi.StringWidth(p.show(places[i]))), stripPrefix(q.Text), indent, l.quoteRows)
+		} else {
+			p.line(place, "  "+places[i])
+			p.wrap(plain, "    ", stripPrefix(q.Text), 4, l.quoteRows)
+		}
 	}
 
 	remedy := f.Remedy

@@ -137,15 +137,25 @@ func shortenName(name string, width int, ellipsis string) string {
 	return ansi.Truncate(name, width-ansi.StringWidth(end), "") + end
 }
 
-// writeLegend names the statements of the table's last column, and those that no node logs.
+// writeLegend names the statements of the table's last column, those that other lines stand in for, and those that no node logs.
 func (r *Result) writeLegend(p *page, l layout) {
-	var others, unseen []string
+	var others, implied, unseen []string
 	for _, s := range stage.All {
-		isLogged := slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Statements[s.Text] > 0 })
-		switch {
+		var lines int64
+		for _, n := range r.Nodes {
+			lines += n.Statements[s.Text]
+		}
+
+		if n := r.Implied[s.Text]; n > 0 && n < lines {
+			implied = append(implied, fmt.Sprintf("%s (%s of %s)", s.Text, phrase.Count(n), phrase.Count(lines)))
+		}
+
+		switch isLogged := lines > 0; {
+		case isLogged && r.Implied[s.Text] == lines:
+			implied = append(implied, s.Text)
 		case !isLogged && (l.isFull || s.Level != stage.Where):
 			unseen = append(unseen, s.Text)
-		case !l.isFull && s.Level != stage.Where:
+		case isLogged && !l.isFull && s.Level != stage.Where:
 			others = append(others, s.Text)
 		}
 	}
@@ -153,6 +163,9 @@ func (r *Result) writeLegend(p *page, l layout) {
 	p.blank()
 	if len(others) > 0 {
 		p.wrap(faint, "  Other     ", strings.Join(others, ", "), 12, 0)
+	}
+	if len(implied) > 0 {
+		p.wrap(faint, "  Implied   ", "by other lines, such as a library's: "+strings.Join(implied, ", "), 12, 0)
 	}
 	if len(unseen) > 0 {
 		p.wrap(faint, "  Not seen  ", strings.Join(unseen, ", "), 12, 0)

@@ -3,6 +3,7 @@ package logcheck
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"unicode"
@@ -115,6 +116,20 @@ func TestNoPayloadIsPrinted(t *testing.T) {
 			if text := fmt.Sprint(textOf(result), string(encoded)); len(result.Mistakes) == 0 || strings.Contains(text, secret) {
 				t.Errorf("notation %d:\n%s", i, text)
 			}
+		}
+	}
+}
+
+// The further rows of a quoted line start in the column of its first.
+func TestEvidenceIsAligned(t *testing.T) {
+	const text = "received message node=node0 peer=node0 type=AppendEntries term=1 prev_log_index=0 prev_log_term=0 entries=0 commit=0"
+	for length := 1; length < 70; length++ {
+		r := &Result{Mistakes: []Finding{{Evidence: []Quote{{strings.Repeat("é", length), 12, text}}}}}
+		rows := strings.Split(textOf(r), "\n")
+		i := slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, "received") })
+		before, _, _ := strings.Cut(rows[i], "received")
+		if indent := len(rows[i+1]) - len(strings.TrimLeft(rows[i+1], " ")); indent != ansi.StringWidth(before) {
+			t.Fatalf("not aligned:\n%s", textOf(r))
 		}
 	}
 }
