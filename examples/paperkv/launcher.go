@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
-	"time"
 )
 
 // A process is a node as the launcher sees it.
@@ -44,14 +43,6 @@ func launch(f fault) error {
 		killFollowers(processes, c.leader)
 	}
 	c.write(ctx, laterWrites)
-
-	// The followers learn of the last commit from a heartbeat, and raftdiag check compares the indexes of an idle cluster.
-	if c.failures == 0 {
-		select {
-		case <-time.After(10 * heartbeatInterval):
-		case <-ctx.Done():
-		}
-	}
 	return nil
 }
 

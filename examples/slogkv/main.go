@@ -58,14 +58,6 @@ func run(f fault, writes uint) error {
 	}
 
 	write(ctx, requests, writes)
-
-	// raftdiag check compares the indexes of an idle cluster.
-	if f == "" {
-		select {
-		case <-time.After(10 * tickInterval):
-		case <-ctx.Done():
-		}
-	}
 	stop()
 	return group.Wait()
 }
