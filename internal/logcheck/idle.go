@@ -24,6 +24,9 @@ type indexes struct {
 	hasCommitBeat   bool // a heartbeat has carried a commit index since the last change
 	wasIdleAsLeader bool
 
+	// Requests may be in flight when a log starts in the middle of a term.
+	hasSeenElection, startsMidTerm bool
+
 	// These let a follower's lines be compared with its leader's.
 	commit    raftdiag.Index // the highest that the requests of this term carry
 	delivered []delivery     // as a leader
@@ -83,6 +86,8 @@ type roundCount struct {
 	requests, replies int64
 
 	busyUntil, repliesThen int64 // the requests and the replies at the last change of an index
+
+	mayMiscount bool // some replies may be to requests that are not counted
 }
 
 // These are how many requests must be sent and answered after the last change of an index. The first carries the last commit
@@ -103,6 +108,8 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 	}
 	if isNewLeader := s.isRequest() && (e.Term > x.term || s.isOfCaller() != x.isLeader); isNewLeader {
 		x.restart()
+		x.startsMidTerm = s.isOfCaller() && !x.hasSeenElection && (e.Index > 0 || e.Commit > 0 || e.Type != raftdiag.MsgApp)
+		x.hasSeenElection = true // any later term starts within the log
 		x.term, x.isLeader = e.Term, s.isOfCaller()
 	}
 
@@ -135,7 +142,7 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 	r := x.roundsOf(peer)
 	r.replies++
 	if hasLost := r.requests > r.replies; hasLost && r.replies-r.repliesThen == calmRounds {
-		r.requests, r.busyUntil = r.replies, r.repliesThen
+		r.requests, r.busyUntil, r.mayMiscount = r.replies, r.repliesThen, x.isLeader
 	}
 }
 
@@ -213,7 +220,11 @@ func (x *indexes) markBusy() {
 func (x *indexes) isIdle(rounds int64) bool {
 	hasReplies := false
 	for _, r := range x.rounds {
-		if r.replies > 0 && min(r.requests, r.replies) < r.busyUntil+rounds {
+		needed := rounds
+		if r.mayMiscount || x.startsMidTerm {
+			needed = calmRounds
+		}
+		if r.replies > 0 && min(r.requests, r.replies) < r.busyUntil+needed {
 			return false
 		}
 		hasReplies = hasReplies || r.replies > 0

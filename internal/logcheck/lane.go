@@ -108,6 +108,8 @@ func (l *lane) addMessage(e *raftdiag.Event) {
 	l.addToTerm(e, termKey{e.Term, peer, s, isVote(e.Type)})
 	if !isVote(e.Type) {
 		l.indexes.addMessage(e, s, peer)
+	} else if l.indexes.end == 0 && s == requestSent {
+		l.indexes.hasSeenElection = true
 	}
 }
 
