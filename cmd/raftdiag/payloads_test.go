@@ -93,12 +93,32 @@ func TestPayloadsAreMasked(t *testing.T) {
 			Run(t, dir, nil, "judge", "scan", "--part", "0", "-o", "part")
 			for _, command := range []string{"analyze -", "analyze --full logs", "timeline logs", "timeline --full logs", "timeline --columns logs",
 				"timeline --index 6 logs", "digest logs", "formats logs", "formats learn logs", "diff logs -", "watch --plain -", "explain",
-				"check --full logs", "check -o json logs", "merge part -o markdown", "run --full --logs logs -- false"} {
+				"check logs", "check --full logs", "check -o json logs", "merge part -o markdown", "run --full --logs logs -- false"} {
 				result := Run(t, dir, []byte(log), strings.Fields(command)...)
 				if result.Code > 3 && command != "explain" {
 					t.Errorf("%s: exit code %d: %s", command, result.Code, result.Err)
 				}
 				check(command, string(result.Out)+string(result.Err))
+			}
+
+			// check quotes lines only for a finding. So each message with a payload gets the wrong text, and each entry a bad index.
+			invalid := regexp.MustCompile(`(?m)^.*(?:zebra|211 212).*$`).ReplaceAllStringFunc(log, func(line string) string {
+				if strings.Contains(line, "proposed") {
+					return strings.NewReplacer(`"user":`, `"index":"x","user":`, `user=`, `index=x user=`).Replace(line)
+				}
+				return strings.Replace(line, "sending message", "received message", 1)
+			})
+			mistaken := writePlanted(t, invalid)
+			outputs := map[string]string{"the tool check": connectMCP(t, filepath.Join(mistaken, "logs"))("check", nil)}
+			for _, command := range []string{"check logs", "check --full logs", "check -o json logs"} {
+				result := Run(t, mistaken, nil, strings.Fields(command)...)
+				outputs[command] = string(result.Out) + string(result.Err)
+			}
+			for what, output := range outputs {
+				if !regexp.MustCompile(`name it as their|invalid value for index`).MatchString(strings.Join(strings.Fields(output), " ")) {
+					t.Errorf("%s quotes no line with a payload:\n%s", what, output)
+				}
+				check(what+", with a mistake,", output)
 			}
 
 			call := connectMCP(t, filepath.Join(dir, "logs"))
