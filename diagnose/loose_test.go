@@ -200,3 +200,18 @@ func TestAppendsBesideZeroHeartbeats(t *testing.T) {
 	screenCase{says: []string{"DOWN H4 no quorum"}}.check(t, firstScreen(t, stall(2, 5, 1)))
 	screenCase{lack: []string{"✓ H3", "not logged ? H4"}}.check(t, firstScreen(t, stall(1, 6, 0)))
 }
+
+// A leader that sends nothing any more steps down, and its campaigns have no requests either. They show that it runs.
+func TestLeaderThatOnlyCampaigns(t *testing.T) {
+	const timeout = 5 * paperHeartbeat
+	l := proposed()
+	l.now = l.now.Add(timeout)
+	l.log(1, "role changed", "role=follower term=1")
+	for term := 2; term < 20; term++ {
+		l.now = l.now.Add(timeout)
+		for n := 1; n <= 3; n++ {
+			l.log(n, "role changed", "role=candidate term=%d", term)
+		}
+	}
+	screenCase{says: []string{"DOWN H1"}}.check(t, firstScreen(t, withStatedCommits(l)))
+}

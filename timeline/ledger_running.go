@@ -259,9 +259,9 @@ func (t *Timeline) estimateElectionTimeout(leader *Lane) time.Duration {
 	return max(waits[len(waits)/2], min(time.Duration(DefaultPatience.Rounds)*beat, longest))
 }
 
-// waitBefore returns the time from the last message or start before position i, or 0.
+// waitBefore returns the time from the last message, start or campaign before position i, or 0.
 func (l *Lane) waitBefore(i int) time.Duration {
-	lists := [][]int32{l.byKind[raftdiag.Received], l.byKind[raftdiag.Sent], l.byKind[raftdiag.Booted]}
+	lists := [][]int32{l.byKind[raftdiag.Received], l.byKind[raftdiag.Sent], l.byKind[raftdiag.Booted], l.rounds[electionRound]}
 	from, _ := neighbours(lists, i-1, l.lo, l.hi)
 	return l.elapsed(from, i+1)
 }
