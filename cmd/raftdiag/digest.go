@@ -67,7 +67,7 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.IntVar(&o.Budget, "budget", digest.DefaultBudget, "maximum size of the page in `BYTES`")
-	flags.StringVar(&o.Group, "group", "", "only lines of this `GROUP`, and recognised lines without a group")
+	flags.StringVar(&o.Group, "group", "", "only this `GROUP`, and known lines without one")
 	flags.BoolVar(&o.Redact, "redact", false, "replace names and secrets, as analyze does")
 	flags.StringVar(&o.Since, "since", "", "only lines from `TIME` on (12:00:00, RFC 3339, or 5m before the end of the logs)")
 	flags.StringVar(&o.Until, "until", "", "only lines up to `TIME`")
