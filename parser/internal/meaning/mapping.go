@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 	"github.com/raftdiag/raftdiag/systems"
@@ -108,14 +107,11 @@ func NewMapping(sections []*systems.FieldMapping) (*Mapping, error) {
 	return m, errors.Join(problems...)
 }
 
-// overrides reports whether the mapping gives a documented statement another meaning: by its text, its type or one of its keys.
+// overrides reports whether the mapping lists the text of a documented statement, or gives its type or one of its keys another meaning.
 func (m *Mapping) overrides(r *record.Record) bool {
 	st := &r.Stated
-	if mapped, ok := m.texts[st.Stage.Text]; ok {
-		isSameKind := mapped.kind == st.Stage.Kind || mapped.kind == raftdiag.State && st.Stage == stage.RoleChanged
-		if !isSameKind || mapped.message != 0 {
-			return true
-		}
+	if _, ok := m.texts[st.Stage.Text]; ok {
+		return true
 	}
 	if i := st.At[v.Type]; i != 0 && len(m.types) > 0 {
 		if mapped, ok := m.types[string(r.Slots[i-1].Value)]; ok && (mapped.Type != st.Type || mapped.Outcome != 0) {
