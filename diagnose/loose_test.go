@@ -153,6 +153,7 @@ func TestCampaignsBeforeFirstLeader(t *testing.T) {
 		}
 
 		l.then(1, "starting node", "term=0 last_index=0 voters=[1,2,3]").then(2, "starting node", "term=0 last_index=0 voters=[1,2,3]")
+		l.log(1, "received message", "type=PreVote peer=3 term=1")
 		l.elect(1, 2)
 		for range missed {
 			l.now = l.now.Add(paperHeartbeat)

@@ -306,13 +306,17 @@ func (in *input) precedesFirstLeader(v timeline.Vacancy) bool {
 		return false
 	}
 
-	// Clocks may differ, so the leader's log has to show that the node responded at once.
+	// Clocks may differ, so the leader's log has to show that it heard the node before its election, and at once after it.
 	first, n := tenures[0], v.Lane.Node
 	appends := v.Lane.Receives(timeline.Channel{From: first.Leader, To: n, Type: raftdiag.MsgApp})
 	responses := first.Lane.Receives(timeline.Channel{From: n, To: first.Leader, Type: raftdiag.MsgAppResp})
 	isBeforeFirstAppend := len(appends) > 0 && int(appends[0]) >= v.To
-	return isBeforeFirstAppend && len(responses) > 0 && first.Lane.BeginsWithBoot() &&
-		!first.Lane.Passed(in.patience, 1, first.Begin, int(responses[0]))
+	isHeardBefore := slices.ContainsFunc(first.Lane.Channels(timeline.In), func(c timeline.Channel) bool {
+		receipts := first.Lane.Receives(c)
+		return c.From == n && len(receipts) > 0 && int(receipts[0]) < first.Begin
+	})
+	respondsAtOnce := len(responses) > 0 && !first.Lane.Passed(in.patience, 1, first.Begin, int(responses[0]))
+	return isBeforeFirstAppend && first.Lane.BeginsWithBoot() && isHeardBefore && respondsAtOnce
 }
 
 // mayOutliveOthers reports whether the other nodes' replication may have ended when a vacancy began. It goes on if they still exchange
