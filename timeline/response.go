@@ -84,7 +84,9 @@ func (l *Lane) markAmbiguous(appends []int32, paired []response, isByOrder []boo
 		}
 
 		r := l.rec(int(i))
-		acknowledgesMore := func(heartbeat int) bool { return !r.isEmptyAppend() || r.index() > l.rec(int(appends[heartbeat])).index() }
+		acknowledgesMore := func(heartbeat int) bool {
+			return !r.isEmptyAppend() || r.index() > l.rec(int(appends[heartbeat])).index()
+		}
 		switch {
 		case paired[k].outcome == noResponse && !r.carriesEntries():
 			unanswered = append(unanswered, k)
