@@ -42,6 +42,12 @@ func (r *resolver) addDocumented(w *writer, it *item.Item) {
 	if e.Kind == raftdiag.SendFailed && r.reading.StatesMessages() && !r.isMember(e.Node) {
 		e.Node = 0
 	}
+	if e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasType|raftdiag.HasPeer) {
+		e.From, e.To, e.Set = e.Node, e.Peer, e.Set|raftdiag.HasTo
+		if e.From != 0 {
+			e.Set |= raftdiag.HasFrom
+		}
+	}
 	if e.Kind == raftdiag.Booted || e.Kind == raftdiag.ConfigChanged {
 		for n := range item.NodesOf(e) {
 			r.stated.addMember(n)
