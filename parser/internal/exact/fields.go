@@ -61,6 +61,8 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 		f.takeSynonyms(own, v.Inflight, v.Paused, v.Active, v.Learner, v.Role)
 	case st.Stage == stage.SendFailed:
 		f.readFailedSend(own)
+	case st.Stage == stage.Starting && st.At[v.Voters] == 0:
+		f.takeSynonyms(own, v.Peers)
 	}
 	return 0, nil, true
 }
@@ -89,6 +91,9 @@ func (f *Finder) readMessage(own *record.Key) bool {
 	}
 	if st.At[v.Peer] == 0 {
 		f.takeSynonyms(own, v.From, v.To)
+	}
+	if st.Type == raftdiag.MsgHeartbeat {
+		f.takeSynonyms(own, v.Commit)
 	}
 	if st.Type.IsResponse() {
 		f.takeSynonyms(own, v.Reject, v.Hint)
@@ -178,7 +183,7 @@ func (f *Finder) findSynonym(field v.Field, own *record.Key) uint8 {
 	switch {
 	case field.IsNumber() && x.Class != record.Number && !(field == v.Entries && x.Class == record.List):
 		return 0
-	case field.IsFlag() && x.Class != record.Flag, field.IsNode() && !isNodeID(x), field == v.Voters && x.Class != record.List:
+	case field.IsFlag() && x.Class != record.Flag, field.IsNode() && !isNodeID(x), (field == v.Voters || field == v.Peers) && x.Class != record.List:
 		return 0
 	}
 	return i

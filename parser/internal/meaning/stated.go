@@ -151,7 +151,9 @@ func (s *shape) planStated() *plan {
 		s.planStatedMessage(p)
 	case stage.Starting, stage.MembershipChanged:
 		take(p, &e.Last, raftdiag.HasLast, indexForm, v.LastIndex)
-		take(p, &e.Config, raftdiag.HasConfig, statedVotersForm, v.Voters)
+		if !take(p, &e.Config, raftdiag.HasConfig, statedVotersForm, v.Voters) {
+			take(p, &e.Config, raftdiag.HasConfig, peersForm, v.Peers)
+		}
 		if st.Learners != 0 {
 			p.steps = append(p.steps, step{slot: slot(st.Learners), form: learnersForm, offset: unsafe.Offsetof(e.Config)})
 		}
@@ -283,7 +285,7 @@ func (s *shape) showsRaft() bool {
 	case nil, stage.Stopping, stage.SendFailed, stage.Applied, stage.ProposalDone, stage.ProposalFailed:
 		return false
 	case stage.Starting:
-		return s.has(v.Term, v.Voters)
+		return s.has(v.Term, v.Voters, v.Peers)
 	}
 	return true
 }
