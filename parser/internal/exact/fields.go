@@ -56,7 +56,13 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 
 	switch {
 	case st.Stage.IsMessage():
-		return stage.MessageType, nil, f.readMessage(own)
+		if !f.readMessage(own) {
+			return stage.MessageType, nil, false
+		}
+
+		// Another key may have the peer, which only a guess can find. A reply that is sent gets it from its request.
+		hasPeer := st.At[v.Peer] != 0 || st.At[v.From] != 0 || st.At[v.To] != 0 || st.Bad[stage.Peer] != 0
+		return stage.Peer, nil, hasPeer || st.Stage == stage.Sending && st.Type.IsResponse()
 	case st.Stage == stage.Progress:
 		f.takeSynonyms(own, v.Inflight, v.Paused, v.Active, v.Learner, v.Role)
 	case st.Stage == stage.SendFailed:
