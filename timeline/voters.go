@@ -65,6 +65,9 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 	asked, campaigned := votersByCampaign(t.Lanes)
 	if lane != nil {
 		if v, ok := lane.progressVoters(i); ok && !(campaigned && slices.Equal(v.Incoming, asked.Incoming)) {
+			if own, isCurrent := lane.votersSinceCampaign(i); isCurrent && len(own.Incoming) > len(v.Incoming) {
+				return own
+			}
 			return v // the leader's rows are newer, and the membership may have changed
 		}
 	}
@@ -73,6 +76,19 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 		return asked
 	}
 	return Voters{Incoming: t.Nodes, From: "seen"}
+}
+
+// votersSinceCampaign returns the voters that the node has asked, if it has committed nothing between then and position i. None of
+// them has been removed then, even if it has no Progress row.
+func (l *Lane) votersSinceCampaign(i int) (Voters, bool) {
+	own, ok := votersByCampaign([]*Lane{l})
+	if !ok || !own.At.OK() || own.At.I >= i {
+		return own, false
+	}
+
+	then, _ := l.CommitAt(own.At.I)
+	now, _ := l.CommitAt(i)
+	return own, then == now
 }
 
 // newerConfig returns v, or a later configuration from another lane if lane had committed it before position i. In that case
