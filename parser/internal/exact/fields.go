@@ -186,10 +186,11 @@ func (f *Finder) findSynonym(field v.Field, own *record.Key) uint8 {
 	}
 
 	x := &f.record.Slots[i-1]
+	listsNodes := field == v.Voters || field == v.Peers
 	switch {
 	case field.IsNumber() && x.Class != record.Number && !(field == v.Entries && x.Class == record.List):
 		return 0
-	case field.IsFlag() && x.Class != record.Flag, field.IsNode() && !isNodeID(x), (field == v.Voters || field == v.Peers) && x.Class != record.List:
+	case field.IsFlag() && x.Class != record.Flag, field.IsNode() && !isNodeID(x), listsNodes && x.Class != record.List:
 		return 0
 	}
 	return i
