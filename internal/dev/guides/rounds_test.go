@@ -101,7 +101,7 @@ func (r round) events(isEtcdInGuide bool) []event {
 		{"kind": r.failure, "index": index, "text": r.err},
 		{"kind": "applied", "index": index},
 		{"kind": "role", "role": strings.ToUpper(r.role[:1]) + r.role[1:], "term": term},
-		{"kind": "send_failed", "peer": peer, "type": "MsgVote", "text": r.err},
+		{"kind": "send_failed", "from": id, "to": peer, "peer": peer, "type": "MsgVote", "text": r.err},
 		{"kind": "config", "config": config},
 		{"kind": "stop"},
 	}
