@@ -288,8 +288,5 @@ func judgeDir(t *testing.T, dir string) outcome {
 			o.hypotheses = append(o.hypotheses, h)
 		}
 	}
-
-	// An episode with suspects has no open points of its own; only the answer names them.
-	o.ever = append(o.ever, o.hypotheses...)
 	return o
 }
