@@ -129,6 +129,11 @@ func (v *linkView) findSilence() {
 		return
 	}
 
+	// A process that lives to hear the next leader did not end during the stall.
+	if v.followsLaterLeader() && len(v.f.Incarnations) == 1 {
+		return
+	}
+
 	isUnheard := v.f == nil || !v.t.outlivesPeers(v.f, p.Node, v.pat)
 	p.IsUnheard = isUnheard && !stages[Heard].IsPassed
 	if !isUnheard || v.l == nil || v.f == nil || v.f.endsWithExit() {

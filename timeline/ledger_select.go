@@ -85,8 +85,6 @@ func keep(list []exchange, fits func(*exchange) bool) (kept []exchange) {
 // lowerBound returns the index up to which the leader need not send the voter anything.
 func (v *linkView) lowerBound() raftdiag.Index {
 	switch {
-	case v.l != nil && v.awaitsFirstProbe():
-		return 0
 	case v.l == nil, !v.s.Open:
 		return v.s.Index - 1
 	case v.match.By.OK():
@@ -106,16 +104,6 @@ func (v *linkView) lowerBound() raftdiag.Index {
 		}
 	}
 	return v.s.Commit
-}
-
-// awaitsFirstProbe reports whether the leader has sent the voter an earlier append, and got no response in its term. etcd's raft then
-// sends no later entries, also while the other voters commit them.
-func (v *linkView) awaitsFirstProbe() bool {
-	isOnReadyLoop := v.l.Prints(Out, raftdiag.MsgHeartbeat) > 0 && v.l.Prints(In, raftdiag.MsgAppResp) > 0
-	showsNoState := !v.p.Row.OK() || v.p.Row.Event().Progress.State == raftdiag.UnknownProgress
-	end := v.s.Tenure.End
-	return !v.s.Open && isOnReadyLoop && showsNoState && len(positionsIn(v.l.Sends(v.there()), v.lo, v.s.From)) > 0 &&
-		len(positionsIn(v.l.Receives(v.back()), v.lo, end)) == 0
 }
 
 // mayReachAbove reports whether a sent append may end above an index. If its fields do not tell, any that follows the entry may,
