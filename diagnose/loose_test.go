@@ -2,8 +2,11 @@ package diagnose_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/raftdiag/raftdiag/diagnose"
 )
 
 // withStatedCommits gives the commits of a log the documented key.
@@ -215,4 +218,53 @@ func TestLeaderThatOnlyCampaigns(t *testing.T) {
 		}
 	}
 	screenCase{says: []string{"DOWN H1"}}.check(t, firstScreen(t, withStatedCommits(l)))
+}
+
+// A leader that addresses one of four followers has Progress rows only for that one. The others are still voters, and they run:
+// they hear the next leader.
+func TestLeaderThatAddressesOneFollower(t *testing.T) {
+	l := &paperLog{now: time.Date(2026, 1, 1, 10, 0, 0, 0, time.UTC)}
+	l.elect(1, 2, 3)
+	for _, late := range []int{4, 5} {
+		l.pass(late, 4, "RequestVote", "last_log_index=0", "granted=true")
+	}
+	l.propose()
+	for range 5 {
+		l.now = l.now.Add(paperHeartbeat)
+		l.pass(2, 4, "AppendEntries", "prev_log_index=0 entries=1 commit=0", "success=true match=1")
+		l.log(1, "progress", "peer=2 match=1 next=2")
+	}
+
+	l.elect(3, 1, 4, 5)
+	l.log(3, "proposed", "index=1 term=2")
+	fields := "prev_log_index=0 entries=1 commit=0"
+	for round := range 30 {
+		for _, n := range []int{1, 2, 4, 5} {
+			l.pass(n, 4, "AppendEntries", fields, "success=true match=1")
+		}
+		if round == 0 {
+			l.log(3, "committed", "commit=1")
+		}
+		l.now, fields = l.now.Add(paperHeartbeat), "prev_log_index=1 entries=0 commit=1"
+	}
+	screenCase{says: []string{"RECOVERED H1", "nodes 3, 4 and 5"}, lack: []string{"last line"}}.check(t, firstScreen(t, l.String()))
+}
+
+// An undecided row says "not logged" only of lines that are missing, and no cause claims messages that no line shows.
+func TestClaimsFollowTheLines(t *testing.T) {
+	unreceived := rewrite(newPaperLog().stall(2, true), `^.*received message.*\n`, "")
+	screenCase{says: []string{"H5 commit undecided: the commit index of leader 1 is still 5"}}.check(t, firstScreen(t, unreceived))
+
+	l := newPaperLog().then(1, "role changed", "role=follower term=1")
+	for term := 2; term < 20; term++ {
+		l.now = l.now.Add(5 * paperHeartbeat)
+		for n := 1; n <= 3; n++ {
+			l.log(n, "role changed", "role=candidate term=%d", term)
+		}
+	}
+	r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(l.String())})
+	if err != nil {
+		t.Fatal(err)
+	}
+	screenCase{says: []string{"log no vote requests"}, lack: []string{"requests are sent"}}.check(t, fmt.Sprint(r.Groups[0].Episodes))
 }

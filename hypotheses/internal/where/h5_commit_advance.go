@@ -155,7 +155,11 @@ func (p *Path) describeCommit() fact {
 	if p.at(timeline.Matched) == passed {
 		return say("%s", findFinding(p.episode.Hypotheses, catalogue.NoCommitAdvance).Summary)
 	}
-	if p.isQuorum(p.voters().thatPassed(timeline.Heard)) {
+
+	leaderLogsCommit := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool {
+		return n.Node == generic.Deref(p.episode.Leader) && n.Commit != nil
+	})
+	if p.isQuorum(p.voters().thatPassed(timeline.Heard)) || leaderLogsCommit && p.episode.Index != nil {
 		return p.describeStuckCommit(nil)
 	}
 	return reason("not logged")

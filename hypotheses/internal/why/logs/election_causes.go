@@ -255,6 +255,9 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	}
 
 	lost := cause{causes.QuorumLost, nil, "vote requests are sent, but fewer than a majority respond", campaigns}
+	if len(campaigns) == 0 {
+		lost.summary = "the candidates log no vote requests, and no responses from a majority"
+	}
 	if len(links) > 0 && !slices.ContainsFunc(links, mayBeDown) {
 		// The voters are running, so the link faults are the primary cause.
 		return slices.Concat(out, links, []cause{lost})
