@@ -70,7 +70,8 @@ func (r *resolver) admitsGuess(it *item.Item) bool {
 	}
 
 	isRepeat := s.Repeats(e, stated)
-	if isBeside := e.Kind == raftdiag.State || e.Kind == raftdiag.Booted || e.Kind == raftdiag.LogRow; isBeside && stated&item.CommitIndexes != 0 {
+	isBeside := e.Kind == raftdiag.State || e.Kind == raftdiag.Booted || e.Kind == raftdiag.LogRow
+	if isBeside && stated&item.CommitIndexes != 0 {
 		e.Commit, e.Set = 0, e.Set&^raftdiag.HasCommit
 	}
 	if !r.reading.StatesMessages() {

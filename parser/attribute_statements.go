@@ -212,7 +212,8 @@ func (r *resolver) emitStatement(w *writer, it *item.Item) {
 
 	isProse := it.Dialect == dialect.Freeform
 	isOfRPC := it.Shape.IsDocumented && it.Shape.IsMessage && !it.Shape.IsOfLibrary
-	commits := !r.firstPass && (isProse || isOfRPC || r.reading.HasRPCs(r.order())) && r.completeFromHistory(w, it) && isProse
+	needsHistory := !r.firstPass && (isProse || isOfRPC || r.reading.HasRPCs(r.order()))
+	commits := needsHistory && r.completeFromHistory(w, it) && isProse
 	if e.Node != 0 && (e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type)) {
 		r.leader = e.Node
 	}

@@ -71,7 +71,8 @@ func (s *source) describeDroppedFields() string {
 	}
 
 	b := s.badStatements[i]
-	return fmt.Sprintf("%s: %q has no field %q (hint: make the logger print the fields; raftdiag explain logging shows how)", b.At, b.Text, b.Key)
+	return fmt.Sprintf("%s: %q has no field %q (hint: make the logger print the fields; raftdiag explain logging shows how)",
+		b.At, b.Text, b.Key)
 }
 
 // A JoinedName is a second name of a node, such as its address, that the messages have tied to it.

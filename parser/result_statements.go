@@ -275,7 +275,8 @@ func joinStatements(lists ...[]Statement) (joined []Statement) {
 		if _, ok := at[key]; !ok {
 			at[key] = len(joined)
 			joined = append(joined, Statement{Text: x.Text, Label: x.Label, Kind: x.Kind, Type: x.Type, Sample: x.Sample,
-				IsRepeat: x.IsRepeat, IsDocumented: x.IsDocumented, MentionsRaft: x.MentionsRaft, unknownType: x.unknownType, isNamed: x.isNamed})
+				IsRepeat: x.IsRepeat, IsDocumented: x.IsDocumented, MentionsRaft: x.MentionsRaft,
+				unknownType: x.unknownType, isNamed: x.isNamed})
 		}
 
 		sum := &joined[at[key]]

@@ -336,7 +336,8 @@ func (l *Lane) sendsNothingAbove(commit raftdiag.Index, from, to int) bool {
 		return false
 	}
 
-	return !slices.ContainsFunc(l.positionsOf(raftdiag.Sent, max(l.lo, from-blockRows), to), func(i int32) bool { // another thread may log the send first
+	// Another thread may log the send before the entry.
+	return !slices.ContainsFunc(l.positionsOf(raftdiag.Sent, max(l.lo, from-blockRows), to), func(i int32) bool {
 		r := l.rec(int(i))
 		return r.isWide() || r.mtype == raftdiag.MsgApp && !r.isEmptyAppend() && (!hasLastIndex(r) || lastIndexCarried(r) > commit)
 	})

@@ -108,7 +108,8 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 	}
 	if isNewLeader := s.isRequest() && (e.Term > x.term || s.isOfCaller() != x.isLeader); isNewLeader {
 		x.restart()
-		x.startsMidTerm = s.isOfCaller() && !x.hasSeenElection && (e.Index > 0 || e.Commit > 0 || e.Type != raftdiag.MsgApp)
+		isFirstAppend := e.Type == raftdiag.MsgApp && e.Index == 0 && e.Commit == 0
+		x.startsMidTerm = s.isOfCaller() && !x.hasSeenElection && !isFirstAppend
 		x.hasSeenElection = true // any later term starts within the log
 		x.term, x.isLeader = e.Term, s.isOfCaller()
 	}
@@ -247,7 +248,8 @@ func (x *indexes) compare() {
 
 	for _, s := range x.series {
 		// If heartbeats have no commit index, as in hashicorp/raft, the followers learn it only with the next entry.
-		awaitsCommit := !x.hasCommitBeat && s.value < x.end && s.key != stage.Match && (s.statement.IsMessage() || !s.isLeader)
+		followsLeadersCommit := s.key != stage.Match && (s.statement.IsMessage() || !s.isLeader)
+		awaitsCommit := followsLeadersCommit && !x.hasCommitBeat && s.value < x.end
 		awaitsApply := s.key == stage.Index && !x.isIdle(appliedRounds)
 		if !s.hasRisen || awaitsCommit || awaitsApply {
 			continue

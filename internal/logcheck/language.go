@@ -13,7 +13,8 @@ var loggers = []struct {
 	{"rust", regexp.MustCompile(`"fields":\{"message":|"target":"\w+(?:::\w+)*"|` +
 		`\b(?:TRACE|DEBUG|INFO) +\w+(?:::\w+)+[:\]]|\dZ +(?:DEBUG|INFO) +[a-z]\w*: `)},
 	// INFO:raft:..., the names of a record's attributes, and a time with a comma before a logger in lower case
-	{"python", regexp.MustCompile(`^(?:DEBUG|INFO):[\w.]+:|"levelname":|:\d\d,\d{3} (?:- [\w.]+ - (?:DEBUG|INFO) - |(?:DEBUG|INFO) [a-z_][a-z_.]*:? )`)},
+	{"python", regexp.MustCompile(`^(?:DEBUG|INFO):[\w.]+:|"levelname":|` +
+		`:\d\d,\d{3} (?:- [\w.]+ - (?:DEBUG|INFO) - |(?:DEBUG|INFO) [a-z_][a-z_.]*:? )`)},
 	// a class before a dash, and the JSON of Logback and Log4j
 	{"java", regexp.MustCompile(`\b(?:DEBUG|INFO) +(?:\[[^\]]+\] +)?(?:[a-z]\w*\.)*[A-Z]\w* +[-:] |"(?:logger_name|loggerName)":`)},
 }

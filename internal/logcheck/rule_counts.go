@@ -56,7 +56,8 @@ func findOneEnd(in *logs, g *group) *Finding {
 			n, t := x.writer(s), x.steps[s.otherEnd()]
 			// If others log such receipts, this node may have been down. Its replies show that it was not.
 			mayBeDown := !s.isSend() && isLogged[s] && (s == replyReceived || x.steps[replySent].lines == 0)
-			if g.writers[n] && !logs[n][s] && t.lines >= fewLines && !mayBeDown && !slices.Contains(nodes, n) {
+			omitsStep := g.writers[n] && !logs[n][s]
+			if omitsStep && t.lines >= fewLines && !mayBeDown && !slices.Contains(nodes, n) {
 				nodes = append(nodes, n)
 				other.join(t)
 			}

@@ -60,7 +60,8 @@ func findReversedProgress(in *logs, g *group) *Finding {
 			}
 
 			return &Finding{
-				Text:       fmt.Sprintf("%q has a follower, %s, as node, and its leader, %s, as peer.", stage.Progress.Text, in.name(l.node), in.name(k.peer)),
+				Text: fmt.Sprintf("%q has a follower, %s, as node, and its leader, %s, as peer.",
+					stage.Progress.Text, in.name(l.node), in.name(k.peer)),
 				Remedy:     "Log the leader as node, and the follower as peer.",
 				Evidence:   in.quote(k.progress.at, ofLeader.at),
 				statements: []*stage.Stage{stage.Progress},

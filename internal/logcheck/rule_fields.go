@@ -56,7 +56,8 @@ func findDroppedFields(in *logs) []Finding {
 	endsInText := messages.lines > 0 && strings.HasSuffix(strings.TrimRight(in.read.Text(messages.at), `"} `), " message")
 	hasNoStatement := !slices.ContainsFunc(stage.All, func(s *stage.Stage) bool { return !isUnread(s) })
 	hasMessages, hasOthers := messages.lines > 0 || bareMessages > 0, others.lines > 0 || bareOthers > 0
-	areMessagesDropped := lacksMessages && hasMessages && (hasOthers || hasNoStatement && (endsInText || bareMessages > 0))
+	hasOnlyBareMessages := hasNoStatement && (endsInText || bareMessages > 0)
+	areMessagesDropped := lacksMessages && hasMessages && (hasOthers || hasOnlyBareMessages)
 	if !areMessagesDropped && unread < fewLines {
 		return nil
 	}

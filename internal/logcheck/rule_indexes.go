@@ -67,7 +67,8 @@ func findNextAtMatch(in *logs, g *group) *Finding {
 				continue
 			}
 			return &Finding{
-				Text:       fmt.Sprintf("On %s, %v in %q always equals %v, and should be at least 1 above it.", in.nodes(l.node), stage.Next, stage.Progress.Text, stage.Match),
+				Text: fmt.Sprintf("On %s, %v in %q always equals %v, and should be at least 1 above it.",
+					in.nodes(l.node), stage.Next, stage.Progress.Text, stage.Match),
 				Remedy:     "Log the next index to send as next, and the last one that the peer has as match.",
 				Otherwise:  "the program's index is off by one",
 				Evidence:   in.quote(k.nextAtMatch.at),
@@ -122,7 +123,8 @@ func describeOffset(in *logs, l *lane, off []*series, offset int, areAll bool) *
 
 // neverIdle says that offByOne had nothing to compare, although the logs have writes and the replies to their appends.
 var neverIdle = &rule{name: "never-idle", isHint: true,
-	after: []*rule{swappedEnds, peerIsSelf, foreignMessage, twoSpellings, loggedTwice, offByOne, missingLog, oneEnd, missingKeys, noWrites}, find: findNeverIdle}
+	after: []*rule{swappedEnds, peerIsSelf, foreignMessage, twoSpellings, loggedTwice, offByOne, missingLog, oneEnd, missingKeys, noWrites},
+	find:  findNeverIdle}
 
 func findNeverIdle(in *logs) []Finding {
 	wasIdle := func(l *lane) bool { return l.indexes.wasIdleAsLeader }

@@ -153,7 +153,8 @@ func findVotersWithoutSelf(in *logs, g *group) *Finding {
 		for _, voter := range l.voters {
 			if other := omitting[voter]; other != nil && slices.Contains(other.voters, l.node) {
 				return &Finding{
-					Text:      fmt.Sprintf("%s list each other as voters in %q, but not themselves.", in.subject(l.node, voter), stage.Starting.Text),
+					Text: fmt.Sprintf("%s list each other as voters in %q, but not themselves.",
+						in.subject(l.node, voter), stage.Starting.Text),
 					Remedy:    "Log all voters, with the node itself.",
 					Otherwise: "the nodes have different configurations",
 					Evidence:  in.quote(other.votersAt),

@@ -33,7 +33,8 @@ func findLoggedTwice(in *logs, g *group) *Finding {
 				otherwise = "the program sends each message twice"
 			}
 			return &Finding{
-				Text:      fmt.Sprintf("%s logs %s twice for each message.", in.subject(l.node), describe(c.step.statement(), typeOf(c.message))),
+				Text: fmt.Sprintf("%s logs %s twice for each message.",
+					in.subject(l.node), describe(c.step.statement(), typeOf(c.message))),
 				Remedy:    fmt.Sprintf("Log it in one place: %s.", placeOf(c.step)),
 				Otherwise: otherwise,
 				Evidence:  in.quote(c.firstPair[:]...),

@@ -232,7 +232,8 @@ func (f Finding) write(p *page, t tone, label string, quotes []Quote, dir string
 	for i, q := range quotes {
 		// A long file name gets a row of its own, since it would leave too little room for the line.
 		if indent := width + 4; 5*indent <= 2*p.width {
-			p.wrap(place, "  "+places[i]+strings.Repeat(" ", indent-2-ansi.StringWidth(p.show(places[i]))), stripPrefix(q.Text), indent, l.quoteRows)
+			padding := strings.Repeat(" ", indent-2-ansi.StringWidth(p.show(places[i])))
+			p.wrap(place, "  "+places[i]+padding, stripPrefix(q.Text), indent, l.quoteRows)
 		} else {
 			p.line(place, "  "+places[i])
 			p.wrap(plain, "    ", stripPrefix(q.Text), 4, l.quoteRows)

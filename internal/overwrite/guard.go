@@ -166,7 +166,8 @@ func isNeverRead(path string) bool {
 }
 
 // ownHead matches the start of a JSON report, of our SARIF, and of a file of scan or judge. Event lines are logs, and do not match.
-var ownHead = regexp.MustCompile(`^(?:raftdiag steps \d+\n|\{\s*"schema":\s*"raftdiag/|\{\s*"\$schema":\s*"[^"]*sarif(?s:.*)"name":\s*"raftdiag")`)
+var ownHead = regexp.MustCompile(`^(?:raftdiag steps \d+\n|\{\s*"schema":\s*"raftdiag/|` +
+	`\{\s*"\$schema":\s*"[^"]*sarif(?s:.*)"name":\s*"raftdiag")`)
 
 func isEarlierOutput(path string) bool {
 	f, err := os.Open(path)

@@ -188,7 +188,9 @@ func (w *etcdWriter) receive(r *replica, e *lab.NodeEvent) {
 // node's last line.
 func (w *etcdWriter) propose(e *lab.NodeEvent) {
 	w.writes++
-	if f := w.idleFollower; w.set.Has(RefusedWrites) && w.writes%3 == 0 && f != nil && f.Node != e.Node && f.Group == e.Group {
+	f := w.idleFollower
+	hasFollower := f != nil && f.Node != e.Node && f.Group == e.Group
+	if w.set.Has(RefusedWrites) && w.writes%3 == 0 && hasFollower {
 		lines := w.lines[NodeID(f.Node)]
 		now := lines[len(lines)-1].Time
 		w.log(f, stage.Proposing, nil).Time = now

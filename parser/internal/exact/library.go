@@ -58,7 +58,8 @@ func (f *Finder) readLibraryMessage() bool {
 	// Fields that the author has picked, or that protojson has renamed, are left to the guesser: one that is missing may be zero.
 	isMarshalled := f.record.Slots[typeSlot-1].Class == record.Number && !hasOtherKeys &&
 		(t != raftdiag.MsgApp || st.At[v.LogTerm] != 0 || st.At[v.Entries] != 0)
-	isPrinted := f.record.OmitsZeros || st.At[v.Hint] != 0 && st.At[v.LogTerm] != 0 || f.record.IsCut && st.At[v.LogTerm] != 0
+	hasAllFields := st.At[v.LogTerm] != 0 && (st.At[v.Hint] != 0 || f.record.IsCut) // the hint is among the last
+	isPrinted := f.record.OmitsZeros || hasAllFields
 	if st.At[v.To] == 0 || !isMarshalled && !isPrinted {
 		return false
 	}

@@ -63,7 +63,8 @@ type StatementFlaw struct {
 // Quotable returns a bad value for a warning, or "..." if it may be an entry's data.
 func Quotable(key stage.Key, value []byte) string {
 	const longest = 24 // a 64-bit number with its sign, and some room
-	if key == stage.Entries || key == stage.Raft || len(value) > longest || len(value) == 0 || bytes.ContainsAny(value, " {=") {
+	isOneWord := len(value) > 0 && len(value) <= longest && !bytes.ContainsAny(value, " {=")
+	if key == stage.Entries || key == stage.Raft || !isOneWord {
 		return "..."
 	}
 	return string(bytes.ToValidUTF8(value, []byte("?")))

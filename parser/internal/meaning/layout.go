@@ -161,7 +161,8 @@ func (p *Reader) Remember(s []byte, it *item.Item, order int) {
 	hasCopiedValues := shape.IsDocumented && slices.ContainsFunc(r.Stated.At[v.Term:v.Success], func(i uint8) bool {
 		return i != 0 && ascii.OffsetIn(s, r.Slots[i-1].Value) < 0
 	})
-	if r.IsCut || quotesValues || hasCopiedValues || len(shape.plans) > 1 || it.Guess != stamp.Exact || p.layouts.parts > record.MaxCached {
+	needsGeneralPath := r.IsCut || quotesValues || hasCopiedValues || len(shape.plans) > 1
+	if needsGeneralPath || it.Guess != stamp.Exact || p.layouts.parts > record.MaxCached {
 		return
 	}
 

@@ -144,7 +144,8 @@ func (s *survey) verifyOtherFacts() {
 	stated.lines = filter(s.lines, (*line).isStated)
 	leaders := map[tenure]raftdiag.NodeID{}
 	var highest raftdiag.Index
-	for _, l := range filter(stated.lines, func(l *line) bool { return l.isReplication() && !l.e.Type.IsResponse() && l.e.Has(raftdiag.HasTerm) }) {
+	isRequestWithTerm := func(l *line) bool { return l.isReplication() && !l.e.Type.IsResponse() && l.e.Has(raftdiag.HasTerm) }
+	for _, l := range filter(stated.lines, isRequestWithTerm) {
 		leaders[l.tenure()], highest = l.node, max(highest, l.e.LastIndex())
 		if l.e.Kind == raftdiag.Received {
 			leaders[l.tenure()] = l.peer

@@ -120,7 +120,8 @@ func (s *survey) verify() {
 
 	s.findContradictions(busy, agreeing)
 	s.agreeing |= agreeing
-	s.IsVerified = s.isFrozen || s.StatesMessages() || s.Problem == "" && (agreeing|electing != 0 || isExact || s.hasRisingCommit || rises >= fewLines)
+	isConsistent := agreeing|electing != 0 || isExact || s.hasRisingCommit || rises >= fewLines
+	s.IsVerified = s.isFrozen || s.StatesMessages() || s.Problem == "" && isConsistent
 	if !s.IsVerified && s.Problem == "" {
 		s.Problem = "no two stages of a message have the same count, and no commit index rises"
 	}
