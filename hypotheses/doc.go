@@ -23,7 +23,7 @@
 // keep unrecognised lines from producing an all-clear.
 //
 // [Decide] then sets the answer: internal/decision chooses it, and internal/verify checks its claims. The judges share
-// internal/check (results), internal/catalogue (names) and internal/members (the member table).
+// internal/check (results), internal/shows (what each log shows), internal/catalogue (names) and internal/members (the member table).
 //
 // A hypothesis is confirmed only by log lines, or by the absence of lines that the log would have printed. Otherwise it is
 // unknown, and the report names the line or the log that would decide it.

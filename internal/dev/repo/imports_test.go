@@ -52,7 +52,7 @@ var stacks = map[string]stack{
 	"hypotheses/": {
 		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
-		{"internal/where"},
+		{"internal/shows", "internal/where"},
 		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/follow", "internal/why/openraft"},
 		{"internal/members"},
 		{"internal/servers/serverlogs/patterns", "internal/servers/serverlogs/conditions", "internal/why/logs", "internal/servers/statuses"},

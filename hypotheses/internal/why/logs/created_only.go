@@ -16,7 +16,7 @@ import (
 func (in *input) logsCreationOnly() bool {
 	return !slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		return l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.HandedOver) > 0
-	}) && in.library() == raftdiag.RaftRs
+	}) && in.shows.Library == raftdiag.RaftRs
 }
 
 // suggestUnsentResponses explains a stall in which every follower creates a response, and the leader never sends a second

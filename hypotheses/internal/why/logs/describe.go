@@ -6,7 +6,6 @@ import (
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -37,9 +36,9 @@ func (in *input) describe() Cluster {
 	}
 	c.IsCommitStatic = slices.ContainsFunc(in.timeline.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
 	if c.IsInstrumented {
-		c.Library = in.library()
+		c.Library = in.shows.Library
 	}
-	if in.isOwnRaft() {
+	if in.shows.IsOwnRaft() {
 		c.MessageNames = in.findMessageNames()
 	}
 
@@ -161,7 +160,7 @@ func (in *input) advancesCommit() bool {
 			return false
 		}
 		// The only commit index of a log counts if a line reports it as news. A trace of calls has the one before it too.
-		isReported := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Committed) > 0 && in.options.Trace != check.CallTrace
+		isReported := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Committed) > 0 && !in.shows.HasEachCall()
 		return commits[1] > commits[0] || isReported
 	})
 }
@@ -248,6 +247,6 @@ func (in *input) isInstrumented() bool {
 		tracesActivity := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
 		// A Ready loop that never has a Ready logs only its start and the proposals that it rejects.
 		staysIdle := l.BeginsWithBoot() && l.Shows(raftdiag.RoleChanged) > 0 && l.Shows(raftdiag.ProposalDropped) > 0
-		return !logsSelectively(l, &in.options) && (samplesState || tracesActivity || staysIdle)
+		return !in.shows.Log(l).IsSelective && (samplesState || tracesActivity || staysIdle)
 	})
 }

@@ -376,7 +376,7 @@ func (in *input) countSplitTerms() int {
 // misroutedVoteCause looks for a vote that a node addresses to itself, which etcd's raft does but raft-rs never. In one stream
 // that is the only sign of a request that reached the wrong process, because a receipt is attributed to its addressee.
 func (in *input) misroutedVoteCause() (cause, bool) {
-	if len(in.timeline.Leaders()) > 0 || in.library() != raftdiag.RaftRs {
+	if len(in.timeline.Leaders()) > 0 || in.shows.Library != raftdiag.RaftRs {
 		return cause{}, false
 	}
 

@@ -134,7 +134,7 @@ func (in *input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 
 	// Debug prints rarely name a follower's leader. A follower that stays in a leader's term may well follow it.
 	for _, v := range open {
-		if role, _ := v.Lane.RoleAt(v.To); role.Role == raftdiag.Follower && in.isAllHeuristic() {
+		if role, _ := v.Lane.RoleAt(v.To); role.Role == raftdiag.Follower && in.shows.IsAllGuessed() {
 			newest = min(newest, v.Lane.Term())
 		}
 	}
@@ -216,7 +216,7 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		if len(found) == 0 && !slices.ContainsFunc(vacs, isElectionDue) {
 			return in.suspect(r, catalogue.NoLeader, "add more of the logs: no node has campaigned yet", "more of the logs")
 		}
-		if in.isAllHeuristic() && len(in.timeline.Leaders()) > 0 && !slices.ContainsFunc(in.timeline.Lanes, printsVoteRequests) {
+		if in.shows.IsAllGuessed() && len(in.timeline.Leaders()) > 0 && !slices.ContainsFunc(in.timeline.Lanes, printsVoteRequests) {
 			return askFor(r, "the vote requests and their responses") // the last election may be in lines that were not recognised
 		}
 		in.nameElectionMistake(r, vacs[0])

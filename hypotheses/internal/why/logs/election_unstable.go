@@ -239,7 +239,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 		isSilent = false // a leader that steps down for its own append has no time for a heartbeat
 		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
 	}
-	if isSilent && in.library() != raftdiag.HashicorpRaft { // it runs its own timers
+	if isSilent && in.shows.Library != raftdiag.HashicorpRaft { // it runs its own timers
 		found.name = causes.NoTick
 		found.nodes = who
 		found.summary = "the leaders send no heartbeats, so their followers campaign"
@@ -273,7 +273,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 // findEndlessVotes looks for an election storm in heuristically parsed logs: vote requests in many terms, and no sign of a
 // leader.
 func (in *input) findEndlessVotes() (results []*result) {
-	if !in.isAllHeuristic() {
+	if !in.shows.IsAllGuessed() {
 		return results
 	}
 

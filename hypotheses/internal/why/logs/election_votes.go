@@ -73,7 +73,7 @@ func (in *input) findWaitForLeader(l *timeline.Lane, start int) (timeline.Proof,
 	if (isAsked || l.Shows(raftdiag.State) > 0) && l.Overdue(in.patience, start, last.I) {
 		return last, true
 	}
-	return last, in.test == raftdiag.TestFailed && !in.isAllHeuristic() && l.Outlasts(start, testElection)
+	return last, in.test == raftdiag.TestFailed && !in.shows.IsAllGuessed() && l.Outlasts(start, testElection)
 }
 
 // voteCause follows the vote requests from a candidate to a voter whose responses do not arrive.

@@ -36,7 +36,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 		return c.progressCauses(p)
 
 	// Other programs log a match index only when it changes.
-	case c.in.isOnReadyLibrary() && l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
+	case c.in.shows.IsOnReadyLibrary() && l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
 		return []cause{{causes.NotAVoter, who, fmt.Sprintf("the leader has no Progress row for node %s", p.Node),
 			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node %s", p.Node)}}
 	}
@@ -60,7 +60,7 @@ func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 	case row.Paused:
 		return named(causes.ProgressPaused, "node %s is in state %s and paused at match index %d with nothing in flight",
 			p.Node, row.Progress.State, row.Match)
-	case c.in.isOnReadyLibrary() && row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
+	case c.in.shows.IsOnReadyLibrary() && row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
 		return named(causes.DroppedBeforeSend,
 			"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
 			p.Node, row.Next, c.Stall.Index)
@@ -109,7 +109,7 @@ func (c *stalledEntry) configCauses() []cause {
 // append can leave.
 func (in *input) findFrozenLoops() (results []*result) {
 	for _, f := range in.timeline.Freezes(in.patience) {
-		if in.isOwnRaft() && mayHideMessages(f.Last.Lane, &in.options) || in.patience.Untrusted.Has(timeline.Sent) {
+		if in.shows.IsOwnRaft() && in.shows.Log(f.Last.Lane).MayHideMessages || in.patience.Untrusted.Has(timeline.Sent) {
 			continue // its activity may be in the lines that were not read
 		}
 		if in.patience.MayUseCalls && f.MayAwaitResponse() {

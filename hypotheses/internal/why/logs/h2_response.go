@@ -181,7 +181,7 @@ func (v *silentVoter) isLoopSilent() bool {
 	}
 
 	// Where responses are all that a follower sends, their absence is H2 itself, and no sign of a cause.
-	if v.in.isOwnRaft() {
+	if v.in.shows.IsOwnRaft() {
 		return f.Shows(raftdiag.State) >= 3*manyRounds*v.in.patience.Rounds // it logs its state on a timer
 	}
 	return f.Shows(raftdiag.State)+f.Shows(raftdiag.Ready)+f.Shows(raftdiag.Sent) > 0

@@ -44,17 +44,13 @@ func (in *input) restsOnInference(p timeline.Proof) bool {
 
 // isHeuristic reports whether p was parsed heuristically rather than by an exact rule.
 func (in *input) isHeuristic(p timeline.Proof) bool {
-	if in.options.ByWords == nil {
-		return false
-	}
-
 	switch e := p.Event(); e.Kind {
 	case raftdiag.RuleBroken:
 		return e.Has(raftdiag.InferredText)
 	case raftdiag.Panicked: // the runtime's wording is the same in any log
 		return false
 	}
-	return in.options.ByWords(p.Position().Source)
+	return in.shows.IsGuessedAt(p)
 }
 
 // isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove no fault of safety or

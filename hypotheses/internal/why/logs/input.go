@@ -2,13 +2,12 @@ package logs
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -21,6 +20,7 @@ type input struct {
 
 	timeline *timeline.Timeline
 	options  check.Options
+	shows    *shows.Group
 	patience timeline.Patience
 
 	voters       *timeline.Voters                     // cached by allVoters
@@ -43,68 +43,17 @@ func newInput(t *timeline.Timeline, o check.Options) *input {
 	pat.Probes = o.Probes
 	pat.Whole = o.Test.IsFinished()
 	pat.OneProcess = o.Test.IsFinished()
-	pat.InfersTypes = len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return logsSelectively(l, &o) })
-	isPartlyRead := func(l *timeline.Lane) bool { return mayHideMessages(l, &o) }
-	pat.InfersStages = !pat.InfersTypes && len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, isPartlyRead)
-	for _, l := range t.Lanes {
-		if l.Len() > 0 && o.Trust != nil {
-			untrusted, generic := o.Trust(l.End().Position().Source)
-			pat.Untrusted, pat.Generic = pat.Untrusted|untrusted, pat.Generic|generic
-		}
-	}
 
-	markOutlasted(t, &o)
-	in := &input{test: o.Test, timeline: t, options: o, patience: pat}
+	in := &input{test: o.Test, timeline: t, options: o, patience: pat, shows: shows.Of(t.Lanes, &o)}
+	in.shows.Assume(&in.patience)
+	in.shows.MarkOutlasted()
 	in.patience.CreatedOnly = in.logsCreationOnly()
-	in.patience.MayUseCalls = in.isOwnRaft()
-	in.patience.HasHeartbeatType = in.isOnReadyLibrary()
 	return in
 }
 
 // Patience returns the patience with which one life of a group is judged.
 func Patience(t *timeline.Timeline, o check.Options) timeline.Patience {
 	return newInput(t, o).patience
-}
-
-// markOutlasted sets GoesOn for the lanes that have a log of their own.
-func markOutlasted(t *timeline.Timeline, o *check.Options) {
-	const longestTeardown = raftdiag.Stamp(2 * time.Second) // in which a process that has stopped its Raft may still log
-	lanes := map[string][]*timeline.Lane{}
-	for _, l := range t.Lanes {
-		if l.Len() > 0 && l.End().Time() != raftdiag.NoStamp {
-			source := l.End().Position().Source
-			lanes[source] = append(lanes[source], l)
-		}
-	}
-
-	for source, list := range lanes {
-		if o.EndOf != nil && o.HasRecords != nil && len(list) == 1 && (o.HasRecords(source) || o.ByWords(source)) {
-			list[0].GoesOn = o.EndOf(source)-list[0].End().Time() > longestTeardown
-		}
-	}
-}
-
-// logsSelectively reports whether each message type of a lane has its own log statement, so that seeing one type does not
-// imply that another would be logged. That holds for debug prints, and for the servers that packs describe.
-func logsSelectively(l *timeline.Lane, o *check.Options) bool {
-	lo, hi := l.Bounds()
-	if hi == lo {
-		return false
-	}
-	source := l.Position(lo).Source
-	if o.ByWords != nil && o.ByWords(source) || o.MayOmitTypes != nil && o.MayOmitTypes(source) {
-		return true
-	}
-	return l.Shows(raftdiag.Ready) == 0 && o.SystemOf != nil && answer.IsProduct(o.SystemOf(source))
-}
-
-// mayHideMessages reports whether a lane is from anything but a program's structured records, all of whose messages were read.
-func mayHideMessages(l *timeline.Lane, o *check.Options) bool {
-	if l.Len() == 0 || o.HasUnreadMessages == nil {
-		return o.HasUnreadMessages == nil
-	}
-	source := l.End().Position().Source
-	return o.HasUnreadMessages(source) || o.ByWords != nil && o.ByWords(source) || o.SystemOf != nil && answer.IsProduct(o.SystemOf(source))
 }
 
 // assume records an assumption about the logging, which a result inherits if p is its first evidence. An empty one is
@@ -198,20 +147,6 @@ func (in *input) votersWithoutLog() []raftdiag.NodeID {
 		}
 	}
 	return out
-}
-
-// isAllHeuristic reports whether all of the group's logs were parsed heuristically, so that important lines may have been
-// missed.
-func (in *input) isAllHeuristic() bool {
-	if in.options.ByWords == nil {
-		return false
-	}
-	for _, l := range in.timeline.Lanes {
-		if lo, hi := l.Bounds(); hi > lo && !in.options.ByWords(l.Position(lo).Source) {
-			return false
-		}
-	}
-	return len(in.timeline.Lanes) > 0
 }
 
 // manyRounds multiplies the patience where stronger evidence is needed, as for a leaderless period that ended.

@@ -238,7 +238,7 @@ func (c *combiner) do(step *gateStep) {
 
 	var found []candidate
 	for _, check := range step.checks {
-		if !appliesTo(check.messageCheck, &c.in.options) || check.Fallback && len(c.results)+len(c.states) > 0 {
+		if !c.in.canJudge(check.messageCheck) || check.Fallback && len(c.results)+len(c.states) > 0 {
 			continue
 		}
 		for _, r := range check.Run(c.in) {
@@ -286,16 +286,16 @@ var logOnlyChecks = []*messageCheck{
 // statingChecks report what a single line states, so no fault that a test injects can trigger them.
 var statingChecks = []*messageCheck{strayMessage, reportedViolation}
 
-// appliesTo reports whether a check can judge this kind of input.
-func appliesTo(c *messageCheck, o *check.Options) bool {
+// canJudge reports whether the logs show what a check needs, and no judge of traces takes its place.
+func (in *input) canJudge(c *messageCheck) bool {
 	switch {
 	case c == shrunkLeaderLog:
-		return o.Trace == check.CallTrace
-	case o.Trace == check.NoTrace:
+		return in.shows.HasEachCall()
+	case !in.shows.HasEachCall() && !in.shows.HasEachStep():
 		return true
-	case o.HidesCommits && c == commitLag, o.HidesApplies && c == applyStall:
+	case in.shows.HidesCommits() && c == commitLag, in.shows.HidesApplies() && c == applyStall:
 		return false
-	case o.Trace == check.PaperTrace && o.Test == raftdiag.TestPassed: // every stall in it was injected
+	case in.shows.HasEachStep() && in.options.Test == raftdiag.TestPassed: // every stall in it was injected
 		return slices.Contains(statingChecks, c)
 	}
 	return !slices.Contains(logOnlyChecks, c)

@@ -6,41 +6,11 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
-
-// library returns the Raft library that the tracer or the library's own lines show, or UnknownSystem.
-func (in *input) library() raftdiag.System {
-	for _, l := range in.timeline.Lanes {
-		switch {
-		case l.Tracer() == "hashicorptrace":
-			return raftdiag.HashicorpRaft
-		case l.Tracer() == "etcdtrace":
-			return raftdiag.EtcdRaft
-		case in.options.LibraryOf != nil && in.options.LibraryOf(l.End().Position().Source) != raftdiag.UnknownSystem:
-			return in.options.LibraryOf(l.End().Position().Source)
-		}
-	}
-	return raftdiag.UnknownSystem
-}
-
-// isOwnRaft reports whether a program's logs identify no library, and name its messages as none does.
-func (in *input) isOwnRaft() bool {
-	o := &in.options
-	if o.HasPaperNames == nil || in.library() != raftdiag.UnknownSystem {
-		return false
-	}
-
-	return slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
-		source := l.End().Position().Source
-		hasMessages := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
-		return hasMessages && o.HasPaperNames(source) && (o.SystemOf == nil || o.SystemOf(source) == raftdiag.UnknownSystem)
-	})
-}
 
 // findMessageNames returns what the program calls an append and its response, by the first line of each. A response without a
 // name of its own is the reply to its request.
@@ -48,8 +18,8 @@ func (in *input) findMessageNames() map[string]string {
 	spell := func(t raftdiag.MessageType) string {
 		for _, l := range in.timeline.Lanes {
 			for _, c := range l.Channels(timeline.Out) {
-				if c.Type == t && in.options.Text != nil && in.options.SpellType != nil {
-					return in.options.SpellType(in.options.Text(l.Position(int(l.Sends(c)[0]))), t)
+				if c.Type == t {
+					return in.shows.Spell(timeline.Proof{Lane: l, I: int(l.Sends(c)[0])}, t)
 				}
 			}
 		}
@@ -61,18 +31,10 @@ func (in *input) findMessageNames() map[string]string {
 	return map[string]string{raftdiag.MsgApp.String(): request, raftdiag.MsgAppResp.String(): response}
 }
 
-// isOnReadyLibrary reports whether the program runs on etcd's raft or raft-rs, as their lines or the names of its messages show.
-func (in *input) isOnReadyLibrary() bool {
-	if library := in.library(); library != raftdiag.UnknownSystem {
-		return library == raftdiag.EtcdRaft || library == raftdiag.RaftRs
-	}
-	return in.options.Trace != check.PaperTrace && !in.isOwnRaft()
-}
-
 // word fills in the library's terms. ownLoop, if given, replaces text for a library without a Ready loop.
 func (in *input) word(text string, ownLoop ...string) string {
-	library := in.library()
-	if in.isOwnRaft() {
+	library := in.shows.Library
+	if in.shows.IsOwnRaft() {
 		library = causes.OwnRaft
 	}
 	if len(ownLoop) > 0 && causes.RunsOwnLoop(library) {
@@ -86,16 +48,16 @@ func (in *input) nameProgress() string { return in.word("Progress", "match index
 
 // isLibraryTrace reports whether all logs are traces of a program that may use a Raft library.
 func (in *input) isLibraryTrace() bool {
-	isPartial := func(l *timeline.Lane) bool { return l.Adrift || logsSelectively(l, &in.options) }
+	isPartial := func(l *timeline.Lane) bool { return l.Adrift || in.shows.Log(l).IsSelective }
 	lanes := in.timeline.Lanes
-	return replay.OriginOf(lanes) != replay.HandWritten && !slices.ContainsFunc(lanes, isPartial) && in.isInstrumented()
+	return shows.OriginOf(lanes) != shows.HandWritten && !slices.ContainsFunc(lanes, isPartial) && in.isInstrumented()
 }
 
 // newMistake returns the result for a mistake that blocks no write. name is a row of mistakes.Advice.
 func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
 	says string, args ...any) *result {
 	says = fmt.Sprintf(says, args...)
-	library := in.library()
+	library := in.shows.Library
 	if library == raftdiag.UnknownSystem && at.Lane.IsRaftlog() {
 		library = raftdiag.EtcdRaft
 	}

@@ -106,7 +106,7 @@ func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
 		in.suggestUnsentVotes(r)
 		return
 	}
-	r.Remedy = mistakes.Advice(r.Mistake, in.library())
+	r.Remedy = mistakes.Advice(r.Mistake, in.shows.Library)
 }
 
 func (in *input) isSenderPanic(q raftdiag.Quote) bool {

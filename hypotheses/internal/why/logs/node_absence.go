@@ -265,7 +265,7 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 
 	who := generic.SortedKeys(silent)
 	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
-	return cause{causes.DeadVoters, who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.isAllHeuristic()
+	return cause{causes.DeadVoters, who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.shows.IsAllGuessed()
 }
 
 // hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.

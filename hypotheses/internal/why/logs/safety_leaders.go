@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -18,12 +19,8 @@ type leaderPair struct{ a, b *timeline.Tenure }
 
 // allowsSharedTerms reports whether the logs come from a system in which a term may have several leaders.
 func (in *input) allowsSharedTerms() bool {
-	return in.options.SystemOf != nil && slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
-		lo, hi := l.Bounds()
-		if lo == hi {
-			return false
-		}
-		pack := in.options.Packs.Find(in.options.SystemOf(l.Position(lo).Source))
+	return in.shows.Any(func(log shows.Log) bool {
+		pack := in.options.Packs.Find(log.System)
 		return pack != nil && pack.SharedTerms
 	})
 }

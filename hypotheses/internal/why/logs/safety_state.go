@@ -180,7 +180,7 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 // findAppliedOutOfOrder looks for a node that skips ahead and later applies the skipped entries, in logs that print each
 // entry as it is applied.
 func (in *input) findAppliedOutOfOrder(l *timeline.Lane) (results []*result) {
-	if !in.isAllHeuristic() {
+	if !in.shows.IsAllGuessed() {
 		return nil
 	}
 

@@ -9,7 +9,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -113,7 +112,7 @@ func (in *input) judgeStall(s *timeline.Stall) *result {
 func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling, proof []raftdiag.Quote) {
 	oldest := s.Index
 	c := &stalledEntry{Entry: where.Follow(in.timeline, s, in.patience), in: in}
-	c.AssumesCounting = in.isOnReadyLibrary() || in.options.Trace == check.PaperTrace
+	c.AssumesCounting = in.shows.IsOnReadyLibrary() || in.shows.HasEachStep()
 	r = c.newResult()
 	if oldest != s.Index && c.IsHeldByMajority(oldest) {
 		r.Note = c.noteOldTerm(oldest)
@@ -137,7 +136,7 @@ func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling,
 	}
 	if l := s.Tenure.Lane; ruling.Point == catalogue.NoCommitAdvance && logsOnlyTransport(l) {
 		r.Assumes = "the leader passes each response that it logs to Raft"
-	} else if ruling.Point == catalogue.NoCommitAdvance && in.options.Trace == check.PaperTrace && l.Shows(raftdiag.ProgressRow) == 0 {
+	} else if ruling.Point == catalogue.NoCommitAdvance && in.shows.HasEachStep() && l.Shows(raftdiag.ProgressRow) == 0 {
 		r.Assumes = "the leader raises its match index with each acknowledgement"
 	}
 	return r, ruling, proof

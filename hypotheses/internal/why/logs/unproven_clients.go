@@ -65,7 +65,7 @@ func (in *input) isServedAfter(first, last timeline.Proof) bool {
 // isSparse reports whether the logs omit what known systems print: they are parsed heuristically, or no line shows a node's
 // state.
 func (in *input) isSparse() bool {
-	if in.isAllHeuristic() {
+	if in.shows.IsAllGuessed() {
 		return true
 	}
 	for _, l := range in.timeline.Lanes {

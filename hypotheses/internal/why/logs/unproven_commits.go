@@ -172,7 +172,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 	if in.hasCommit() {
 		lack = "no later line shows a commit"
 	}
-	if in.isAllHeuristic() { // the commit may be in a line that was not understood
+	if in.shows.IsAllGuessed() { // the commit may be in a line that was not understood
 		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
 	}
 
@@ -222,7 +222,7 @@ func (in *input) hasCommit() bool {
 
 // findTooLittleRead prevents a healthy verdict for heuristically parsed logs in which no commit index rises.
 func (in *input) findTooLittleRead() []*result {
-	if !in.isAllHeuristic() {
+	if !in.shows.IsAllGuessed() {
 		return nil
 	}
 

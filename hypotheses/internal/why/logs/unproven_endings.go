@@ -14,7 +14,7 @@ import (
 // findTroubledEnding prevents an all-clear if a node ends its log with many rejections or campaigns, and nothing commits meanwhile.
 // Debug prints often lack the indexes and the receivers by which the other checks would follow those.
 func (in *input) findTroubledEnding() []*result {
-	if !in.patience.MayUseCalls && !in.isAllHeuristic() {
+	if !in.patience.MayUseCalls && !in.shows.IsAllGuessed() {
 		return nil
 	}
 
@@ -35,10 +35,6 @@ func (in *input) findTroubledEnding() []*result {
 // findOutlastedEntry prevents an all-clear if a proposed entry does not commit, although its log goes on in lines
 // that were not recognised. The wait is then longer than the events show.
 func (in *input) findOutlastedEntry() []*result {
-	if in.options.EndOf == nil {
-		return nil
-	}
-
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		commit, isKnown := l.CommitAt(hi)
@@ -54,8 +50,8 @@ func (in *input) findOutlastedEntry() []*result {
 			continue
 		}
 
-		wait := time.Duration(in.options.EndOf(at.Position().Source) - at.Time())
-		if wait >= in.patience.Clock && l.Count(raftdiag.Stopped, at.I, hi) == 0 {
+		end, isKnown := in.shows.EndAfter(at)
+		if isKnown && time.Duration(end-at.Time()) >= in.patience.Clock && l.Count(raftdiag.Stopped, at.I, hi) == 0 {
 			return one(in.judgeUncommitted(l, at, "a proposal after its last commit"))
 		}
 	}

@@ -19,7 +19,7 @@ import (
 // The check applies only to heuristically parsed logs.
 func eachFollower(find func(*input, []timeline.Proof, raftdiag.Term) []*result) func(*input) []*result {
 	return eachLane(func(in *input, l *timeline.Lane) (results []*result) {
-		if !in.isAllHeuristic() || len(l.Tenures()) == 0 {
+		if !in.shows.IsAllGuessed() || len(l.Tenures()) == 0 {
 			return nil
 		}
 		last := l.Tenures()[len(l.Tenures())-1]
@@ -105,7 +105,7 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term)
 // findAppliedAgain finds an applied index that falls, or repeats in a log that prints each
 // entry once. A fall to the first index is a restart that was not logged.
 func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
-	if !in.isAllHeuristic() {
+	if !in.shows.IsAllGuessed() {
 		return nil
 	}
 

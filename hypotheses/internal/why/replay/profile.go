@@ -5,57 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
-
-// An Origin is the kind of program that wrote a trace.
-type Origin uint8
-
-// The origins. A trace that shows neither kind gets the rules for both.
-const (
-	EitherOrigin Origin = iota
-	HandWritten
-	Library
-)
-
-// OriginOf returns what the lanes declare, or else what their events show. Another tracer's name declares nothing.
-func OriginOf(lanes []*timeline.Lane) Origin {
-	hasLoop := false
-	hasOwnState := false
-	sampled := 0
-	for _, l := range lanes {
-		switch l.Tracer() {
-		case "rafttrace", "overlay":
-			return HandWritten
-		case "etcdtrace", "hashicorptrace":
-			return Library
-		}
-
-		// The paper has neither a Ready nor a heartbeat message.
-		hasLoop = hasLoop ||
-			l.Shows(raftdiag.Ready)+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
-		_, hi := l.Bounds()
-		if saved, ok := l.Last(raftdiag.HardStateSaved, hi); ok && saved.Event().Set.Has(raftdiag.HasVote) {
-			hasOwnState = true
-		}
-
-		// A program polls its library's status. A single line is no polling.
-		sampled = max(sampled, l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow)+l.Shows(raftdiag.ProgressRow))
-	}
-
-	switch {
-	case hasLoop:
-		return Library
-	case hasOwnState:
-		return HandWritten
-	case sampled > 1:
-		return Library
-	}
-	return EitherOrigin
-}
 
 // A Profile says which rules the trace of a group can decide.
 type Profile struct {
@@ -94,10 +48,13 @@ func blockedProfile(obstacle string, lanes []*timeline.Lane) Profile {
 
 // findObstacle returns the need of all rules that t does not meet, or "".
 func findObstacle(t *timeline.Timeline, o check.Options) string {
+	isOfNoNode := func(l *timeline.Lane) bool { return l.Len() == 0 || l.Node == 0 }
+	isNoTrace := func(log shows.Log) bool { return !log.IsTrace() }
+
 	switch {
-	case OriginOf(t.Lanes) == Library:
+	case shows.OriginOf(t.Lanes) == shows.Library:
 		return "the program uses a Raft library, whose handlers are not traced"
-	case len(t.Lanes) == 0, slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return !isExact(l, o) }):
+	case len(t.Lanes) == 0, slices.ContainsFunc(t.Lanes, isOfNoNode), shows.Of(t.Lanes, &o).Any(isNoTrace):
 		return "some lines are not event lines of a known node"
 	case len(t.Nodes) >= mostNodes:
 		return fmt.Sprintf("the cluster has more than %d nodes", mostNodes-1)

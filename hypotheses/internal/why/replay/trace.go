@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -38,17 +37,6 @@ type trace struct {
 	conventions []*convention
 	kinds       uint64 // a bit for each kind of event that occurs
 	isCutOff    bool   // see timeline.Timeline
-}
-
-// isExact reports whether a lane comes from event lines, and not from a known system's log or from debug prints.
-func isExact(l *timeline.Lane, o check.Options) bool {
-	if l.Len() == 0 || l.Node == 0 {
-		return false
-	}
-	source := firstEvent(l).Pos.Source
-	isHeuristic := o.ByWords != nil && o.ByWords(source)
-	mayOmitActions := o.HasRecords != nil && o.HasRecords(source) // a program logs only what its author chose
-	return !isHeuristic && !mayOmitActions && (o.SystemOf == nil || o.SystemOf(source) == raftdiag.UnknownSystem)
 }
 
 // isOneCluster reports whether the lanes show several nodes from their start that belong together.

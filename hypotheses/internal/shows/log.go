@@ -1,0 +1,76 @@
+// Package shows says what each node's log shows: how it was read, which lines it would have, and which library wrote it. The judges of
+// messages ask this package, and never which kind of input they have. [timeline.Lane.Coverage] answers the same for one type of message,
+// with the assumptions that [Group.Assume] allows.
+package shows
+
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A Log is what the log of one node shows. It is zero for a node without lines.
+type Log struct {
+	IsGuessed bool // some lines were read by their wording, so others may have been missed
+	IsLoose   bool // an author has placed its statements, and has logged only the steps that they chose
+
+	// IsSelective is set if each type of message has its own statement, so that seeing one type does not imply that another would be
+	// logged. That holds for debug prints, and for the servers that packs describe.
+	IsSelective bool
+
+	// MayHideMessages is set unless every line about a message is known to have been read.
+	MayHideMessages bool
+
+	// Untrusted are the stages whose statements miss messages, and Generic those whose statement logs messages of any type.
+	Untrusted, Generic timeline.Gates
+
+	System        raftdiag.System // the server or library whose own log this is
+	Library       raftdiag.System // the library that the tracer or the library's own lines identify
+	HasPaperNames bool            // it has messages, and names them as no library does
+}
+
+// logOf returns what a lane shows, from what the reader says of its files.
+func logOf(l *timeline.Lane, o *check.Options) (log Log) {
+	if l.Len() == 0 {
+		return Log{MayHideMessages: o.HasUnreadMessages == nil}
+	}
+
+	lo, _ := l.Bounds()
+	first, last := l.Position(lo).Source, l.End().Position().Source
+
+	log.IsGuessed, log.IsLoose = ask(o.ByWords, first), ask(o.HasRecords, first)
+	log.System = ask(o.SystemOf, first)
+	log.Library = cmp.Or(libraryOfTracer[l.Tracer()], ask(o.LibraryOf, last))
+
+	isOfServer := l.Shows(raftdiag.Ready) == 0 && answer.IsProduct(log.System)
+	log.IsSelective = log.IsGuessed || ask(o.MayOmitTypes, first) || isOfServer
+
+	mayHaveUnread := o.HasUnreadMessages == nil || o.HasUnreadMessages(last)
+	log.MayHideMessages = mayHaveUnread || ask(o.ByWords, last) || answer.IsProduct(ask(o.SystemOf, last))
+
+	hasMessages := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
+	log.HasPaperNames = hasMessages && ask(o.HasPaperNames, last) && ask(o.SystemOf, last) == raftdiag.UnknownSystem
+
+	if o.Trust != nil {
+		log.Untrusted, log.Generic = o.Trust(last)
+	}
+	return log
+}
+
+var libraryOfTracer = map[string]raftdiag.System{"hashicorptrace": raftdiag.HashicorpRaft, "etcdtrace": raftdiag.EtcdRaft}
+
+// ask calls one of the callbacks of the options, each of which may be nil.
+func ask[T any](callback func(source string) T, source string) (value T) {
+	if callback != nil {
+		value = callback(source)
+	}
+	return value
+}
+
+// IsTrace reports whether the log has a line for each step, at the place of that step.
+func (log Log) IsTrace() bool {
+	return !log.IsGuessed && !log.IsLoose && log.System == raftdiag.UnknownSystem
+}
