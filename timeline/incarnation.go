@@ -54,6 +54,7 @@ func (l *Lane) findIncarnations() {
 	w := restartFinder{l: l, begin: l.lo}
 	l.only[0] = Incarnation{Begin: l.lo, Opened: "start"}
 	l.Incarnations = l.only[:]
+	runs := runFinder{l: l}
 	source := -1
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
@@ -88,6 +89,8 @@ func (l *Lane) findIncarnations() {
 
 		if (r.kind == raftdiag.State || r.kind == raftdiag.LogRow) && !r.isWide() {
 			w.visitRow(i, r)
+		} else if (r.kind == raftdiag.Sent || r.kind == raftdiag.Received) && !r.isWide() {
+			runs.visit(i, r)
 		}
 	}
 
@@ -98,7 +101,7 @@ func (l *Lane) findIncarnations() {
 		}
 		l.Incarnations[k].End = end
 	}
-	l.Falls = w.falls
+	l.Falls, l.runStarts = w.falls, runs.starts
 }
 
 // restartGap is the silence after a stop line that implies a new process. One that is still shutting down logs at least its

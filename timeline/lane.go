@@ -31,7 +31,8 @@ type Lane struct {
 	// GoesOn is set by a judge if the node's own log continues long after its last event, in lines that were not recognised.
 	GoesOn bool
 	// Falls lists the decreases of values that should be monotonic.
-	Falls []Fall
+	Falls     []Fall
+	runStarts []int // see runFinder
 
 	ticks       atomic.Int64  // cached timeResolution plus one; 0 if not computed
 	losses      *missingLines // cached by lossesOf

@@ -6,8 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// findResets returns the incarnations that start with term and index reset: the node has lost its
-// previous state.
+// findResets returns the positions at which the node starts again with its term and its log reset.
 func (l *Lane) findResets() []int {
 	var at []int
 	for k := 1; k < len(l.Incarnations); k++ {
@@ -19,8 +18,12 @@ func (l *Lane) findResets() []int {
 		newTerm, newLast, ok := l.initialTermAndIndex(after)
 		startsEmpty := ok && newTerm <= 1 && newLast <= 1
 		if startsEmpty && (oldTerm > newTerm || oldLast > newLast+1) {
-			at = append(at, k)
+			at = append(at, after.Begin)
 		}
+	}
+
+	if len(l.runStarts) > len(at) {
+		return l.runStarts
 	}
 	return at
 }
@@ -113,10 +116,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 		cuts := append(make([]int, 0, 8), l.lo)
 		if n > 1 {
 			at := resets[k]
-			at = at[max(0, len(at)-(n-1)):]
-			for _, inc := range at {
-				cuts = append(cuts, l.Incarnations[inc].Begin)
-			}
+			cuts = append(cuts, at[max(0, len(at)-(n-1)):]...)
 		}
 
 		cuts = append(cuts, l.hi)
@@ -145,7 +145,10 @@ func (l *Lane) slice(lo, hi int) *Lane {
 
 	part := &Lane{Node: l.Node, Group: l.Group, store: l.store, col: l.col, lo: lo, hi: hi}
 	for _, inc := range l.Incarnations {
-		if inc.Begin >= lo && inc.End <= hi {
+		if inc.Begin < lo {
+			inc.Begin, inc.Opened = lo, "start"
+		}
+		if inc.End = min(inc.End, hi); inc.Begin < inc.End {
 			part.Incarnations = append(part.Incarnations, inc)
 		}
 	}

@@ -1,0 +1,73 @@
+package timeline
+
+import "github.com/raftdiag/raftdiag"
+
+// One file may hold several runs of a cluster without a start line between them, as go test writes them without -v:
+//
+//	committed        node=1 commit=47
+//	sending message  node=1 type=RequestVote term=1                             a term in which entries have committed
+//	sending message  node=1 type=AppendEntries term=1 prev_log_index=0 commit=0  below entries that have committed
+//
+// A late message can look like either line. So a run begins only where both follow each other, on most nodes.
+
+// A runFinder finds the positions at which the messages of a lane start again from an empty log.
+type runFinder struct {
+	l      *Lane
+	starts []int
+
+	commit raftdiag.Index // the highest in this run
+	term   raftdiag.Term  // of the append that carries it
+
+	lastAppend   int  // the position of the newest append
+	staleVote    int  // that of the first vote since then in a term up to term, or 0
+	hasZeroBeats bool // heartbeats have no position, so they say nothing about the log
+}
+
+// visit notes the message at position i.
+func (f *runFinder) visit(i int, r *record) {
+	switch r.mtype {
+	case raftdiag.MsgVote, raftdiag.MsgVoteResp:
+		if f.staleVote == 0 && f.commit > 0 && r.has(raftdiag.HasTerm) && r.term() <= f.term {
+			f.staleVote = i
+		}
+	case raftdiag.MsgApp:
+		if r.has(raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasCommit) {
+			f.visitAppend(i, r)
+		}
+	}
+}
+
+func (f *runFinder) visitAppend(i int, r *record) {
+	commit := raftdiag.Index(r.c)
+	if isZero := commit == 0 && r.index() == 0 && r.isEmptyAppend(); isZero && f.commit > 0 {
+		f.hasZeroBeats = f.hasZeroBeats || f.staleVote == 0
+		if f.hasZeroBeats {
+			return
+		}
+	}
+
+	if f.staleVote > 0 && commit < f.commit && lastIndexCarried(r) < f.commit {
+		f.starts = append(f.starts, f.findStart())
+		f.commit = 0
+	}
+
+	f.lastAppend, f.staleVote = i, 0
+	if commit >= f.commit {
+		f.commit, f.term = commit, r.term()
+	}
+}
+
+// findStart returns the first line of the run that the stale vote belongs to: its start, or the first line of its election.
+func (f *runFinder) findStart() int {
+	start := f.staleVote
+	for i := f.staleVote - 1; i > f.lastAppend; i-- {
+		switch r := f.l.rec(i); {
+		case r.kind == raftdiag.Booted:
+			return i
+		case r.kind == raftdiag.Stopped, r.kind == raftdiag.Committed, r.isMessage() && replicationTypes.has(r.mtype):
+			return start
+		}
+		start = i
+	}
+	return start
+}
