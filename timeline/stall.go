@@ -91,13 +91,15 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		from, to     int
 		commit, last raftdiag.Index
 		open         bool
+		steady       int // the wait of the entries before it
 	}
 
 	long := func(from, to, rounds int) bool {
 		return rounds >= healedFactor*p.Rounds || rounds == 0 && l.elapsed(from, to) >= healedFactor*p.Clock
 	}
 	var all []wait
-	var pace waitHistogram
+	var histogram waitHistogram
+	var recent pace
 	next := 0
 
 	for _, c := range append(slices.Clip(commits), Step{At: int32(ten.End)}) {
@@ -114,13 +116,15 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		open := int(c.At) == ten.End
 		if commitKnown && head < len(queue) {
 			from := queue[head].at
-			rounds := 0
+			rounds, steady := 0, recent.steady()
 			if !open {
 				rounds = l.Rounds(from, int(c.At))
-				pace.add(max(rounds, countBetween(l.busy, from, int(c.At))))
+				waited := max(rounds, countBetween(l.busy, from, int(c.At)))
+				histogram.add(waited)
+				recent.add(from, int(c.At), waited)
 			}
 			if open || long(from, int(c.At), rounds) {
-				all = append(all, wait{from, int(c.At), commit, last, open})
+				all = append(all, wait{from, int(c.At), commit, last, open, steady})
 			}
 		}
 
@@ -138,9 +142,9 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		}
 	}
 
-	usual := pace.lowerQuartile()
+	usual := histogram.lowerQuartile()
 	for _, w := range all {
-		s, ok := ten.evaluateStall(p, usual, w.from, w.to, w.commit, w.last, w.open)
+		s, ok := ten.evaluateStall(p, max(usual, w.steady), w.from, w.to, w.commit, w.last, w.open)
 		if !ok {
 			continue
 		}
@@ -248,7 +252,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	l := ten.Lane
 	s := Stall{Tenure: ten, Index: commit + 1, Last: last, From: from, To: to, Open: open, Commit: commit}
 	s.Rounds, s.Unlogged = l.Rounds(from, to), len(l.commits) == 0 && !l.group.commits
-	need := max(p.Rounds, healedFactor*usual)
+	need := max(p.Rounds, slowFactor*usual)
 	if open {
 		s.Rounds = l.Waits(from, to)
 		if need > p.Rounds && ten.isAcceptedByAll(s.Index, p) {
@@ -480,5 +484,8 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	if matched := ten.FirstAccept(n, match); matched < ten.End {
 		since = max(from, matched) // its latest progress
 	}
-	return s, l.Passed(p, 1, from, ten.End) && !l.isBurst(from, ten.End) && !ten.isSettling(since, p)
+
+	trip := ten.roundTrip(n)
+	isInFlight := trip > 0 && l.elapsed(from, ten.End) < slowFactor*trip
+	return s, l.Passed(p, 1, from, ten.End) && !isInFlight && !l.isBurst(from, ten.End) && !ten.isSettling(since, p)
 }

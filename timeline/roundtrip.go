@@ -1,0 +1,63 @@
+package timeline
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Slow is not stuck: the patience also covers the recent round trips. A message that is younger than a few of them is in flight.
+
+// steadyTrips is how many round trips in a row show the pace of a link. The fastest counts, so that one stall excuses no other.
+const steadyTrips = 3
+
+// slowFactor is how many of its usual round trips a message may take.
+const slowFactor = 3
+
+// A pace holds how many rounds the last entries waited for their commit, one entry for each round trip.
+type pace struct {
+	waits [steadyTrips]int
+	n     int
+	end   int // the position of the last of those commits
+}
+
+// add notes a wait between two positions, unless it overlaps the previous one: the entries of a backlog all wait long.
+func (p *pace) add(from, to, rounds int) {
+	if from >= p.end {
+		p.waits[p.n%steadyTrips] = rounds
+		p.n++
+		p.end = to
+	}
+}
+
+// steady returns the shortest of the last waits, or 0 if there are too few.
+func (p *pace) steady() int { return slices.Min(p.waits[:]) }
+
+// roundTrip returns the shortest time that a peer took to acknowledge one of its last entries in the tenure. It is 0 if the lines do
+// not show that, or if it is so long that the peer was catching up.
+func (ten *Tenure) roundTrip(n raftdiag.NodeID) time.Duration {
+	l := ten.Lane
+	lines := positionsIn(l.progressRows(n), ten.Begin, ten.End)
+	matchAt := func(k int) raftdiag.Index { return raftdiag.Index(l.rec(int(lines[k])).a) }
+	if len(lines) == 0 {
+		lines = positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End)
+		matchAt = func(k int) raftdiag.Index { return l.rec(int(lines[k])).index() }
+	}
+
+	entries := stepsBetween(l.lasts, ten.Begin-1, ten.End)
+	var trips []time.Duration
+	for end := len(lines); end > 0 && len(trips) < steadyTrips; {
+		match := matchAt(end - 1)
+		end = sort.Search(end-1, func(k int) bool { return matchAt(k) >= match })
+		if created := positionReaching(entries, match); created >= 0 && match > 0 {
+			trips = append(trips, l.elapsed(created, int(lines[end])+1))
+		}
+	}
+
+	if len(trips) < steadyTrips || slices.Min(trips) > DefaultPatience.Clock {
+		return 0
+	}
+	return slices.Min(trips)
+}
