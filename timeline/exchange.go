@@ -2,6 +2,8 @@ package timeline
 
 import (
 	"slices"
+	"sort"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -112,7 +114,33 @@ func (v *linkView) listSends(above raftdiag.Index) []exchange {
 			r.outcome = fallsShort
 		}
 	}
+	v.doubtLastResponses(list[:len(sends)])
 	return list
+}
+
+// longestFlight is how long before a response its append may have been sent, on the slowest links that Raft is run on.
+const longestFlight = 2 * time.Second
+
+// doubtLastResponses marks the last responses of a link as ambiguous, if they have no index and the link then falls silent. With
+// appends in flight, they belong to earlier appends than the newest: as many earlier as were unanswered.
+func (v *linkView) doubtLastResponses(sent []exchange) {
+	responses := positionsIn(v.l.Receives(v.back()), v.lo, v.until)
+	if len(responses) == 0 {
+		return
+	}
+
+	last := int(responses[len(responses)-1])
+	before := sort.Search(len(sent), func(k int) bool { return int(sent[k].sent) > last })
+	if len(sent)-before < v.pat.Rounds {
+		return
+	}
+
+	unanswered := len(positionsIn(v.l.Sends(v.there()), v.lo, last)) - len(responses)
+	for k := before - 1; k >= max(0, before-unanswered) && v.l.elapsed(int(sent[k].sent), last+1) < longestFlight; k-- {
+		if r := &sent[k].heard; r.outcome == accepted && !v.l.rec(int(r.at)).has(raftdiag.HasIndex) {
+			r.isAmbiguous = true
+		}
+	}
 }
 
 // addReceipts adds what the voter's lane shows to the exchanges in list, and appends those that the leader's lacks.

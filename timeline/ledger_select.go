@@ -8,9 +8,9 @@ import (
 
 // selectExchanges sets the exchanges that concern the entry, and their lines.
 func (v *linkView) selectExchanges() {
-	has := v.lowerBound()
+	has := max(v.lowerBound(), v.matchByHeartbeat())
 	list := keep(v.all, func(x *exchange) bool { return x.sent != absent && v.mayReachAbove(x, has) })
-	list = v.keepPendingSnapshot(list)
+	list = v.keepPendingSnapshot(v.dropAnsweredBefore(list))
 
 	v.p.HeadLast = v.s.Index
 	if len(list) > 0 && hasLastIndex(list[0].request) {
@@ -33,6 +33,35 @@ func (v *linkView) selectExchanges() {
 	}
 	v.counted = list
 	v.listLines()
+}
+
+// matchByHeartbeat returns the commit index of the leader's last heartbeat to the voter. A library caps it at the voter's match index,
+// so it shows that index where the accepts are missing from the log.
+func (v *linkView) matchByHeartbeat() raftdiag.Index {
+	if v.l == nil || !v.pat.HasHeartbeatType || !v.s.Open {
+		return 0
+	}
+
+	beats := positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}), v.lo, v.hi)
+	if len(beats) == 0 || !v.mayLackLines(v.l, v.lo, v.hi, 1) {
+		return 0
+	}
+	return min(raftdiag.Index(v.l.rec(int(beats[len(beats)-1])).c), v.s.Index-1)
+}
+
+// dropAnsweredBefore drops the first appends if they precede the entry, and were answered without a flag before the leader went on to
+// it. Their responses may not show a match index, but they are not those to the entry.
+func (v *linkView) dropAnsweredBefore(list []exchange) []exchange {
+	first := slices.IndexFunc(list, func(x exchange) bool { return reachesAbove(x.request, v.s.Index-1) })
+	if first <= 0 || !v.s.Open {
+		return list
+	}
+
+	mayBeStuck := func(x exchange) bool { return int(x.sent) >= v.s.From || x.heard.outcome != unknownOutcome }
+	if slices.ContainsFunc(list[:first], mayBeStuck) {
+		return list
+	}
+	return list[first:]
 }
 
 // listRejectedProbes returns the appends of the stall, if the voter has accepted none since it rejected one that

@@ -506,10 +506,22 @@ func (v *linkView) weighUnanswered() Stage {
 		return untrustedStage("", "node %s left term %d before its response was due", n, v.term)
 	case isStale && len(keep(v.all, func(x *exchange) bool { return int(x.sent) > v.s.From && x.outcome() == rejected })) >= v.pat.Rounds:
 		return untrustedStage("", "node %s rejected the appends until it left term %d", n, v.term)
+	case isStale && v.rejectsInLaterTerm(receipt.I):
+		return untrustedStage("", "node %s is in a later term, and rejects the appends of term %d", n, v.term)
 	case isStale:
 		return brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
 	}
 	return brokenStage(receipt, "node %s received it and kept running, but sent no response", n)
+}
+
+// rejectsInLaterTerm reports whether the voter's next response after position i is a rejection with a later term than the leader's.
+func (v *linkView) rejectsInLaterTerm(i int) bool {
+	responses := positionsIn(v.f.Sends(v.back()), i, v.f.hi)
+	if len(responses) == 0 {
+		return false
+	}
+	r := v.f.rec(int(responses[0]))
+	return r.isReject() && r.has(raftdiag.HasTerm) && r.term() > v.term
 }
 
 // staysInTerm reports whether the voter stays in the leader's term after position i for long enough to respond: a quarter of an
