@@ -3,6 +3,7 @@ package timeline
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"go.etcd.io/raft/v3/quorum"
 
@@ -68,7 +69,7 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 			if own, isCurrent := lane.votersSinceCampaign(i); isCurrent && len(own.Incoming) > len(v.Incoming) {
 				return own
 			}
-			return v // the leader's rows are newer, and the membership may have changed
+			return lane.dropNonVoters(v, asked, i) // the leader's rows are newer, and the membership may have changed
 		}
 	}
 
@@ -76,6 +77,40 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 		return asked
 	}
 	return Voters{Incoming: t.Nodes, From: "seen"}
+}
+
+// dropNonVoters removes the nodes from v that the leader's last commit before position i shows to have no vote: it had no quorum of v.
+// Only nodes that may be learners or removed are dropped: those that no candidate has asked, or that the leader no longer addresses.
+func (l *Lane) dropNonVoters(v, asked Voters, i int) Voters {
+	k := sort.Search(len(l.tenures), func(k int) bool { return l.tenures[k].Begin >= i }) - 1
+	if k < 0 {
+		return v
+	}
+	ten := *l.tenures[k]
+	ten.End = min(ten.End, i)
+	commits := stepsBetween(l.commits, ten.firstAppend(), ten.End)
+	if len(commits) == 0 {
+		return v
+	}
+
+	// The rows may lag behind the commit that they allow, so only a node that misses earlier commits too is surely not counted.
+	commit := commits[max(0, len(commits)-DefaultPatience.Rounds)].Value
+	votes := map[raftdiag.NodeID]bool{l.Node: true}
+	var doubtful []raftdiag.NodeID
+	for _, n := range v.Incoming {
+		if match, isKnown := ten.Match(n); n == l.Node || !isKnown || match >= commit {
+			votes[n] = true
+		} else if len(asked.Incoming) > 0 && !asked.Has(n) || !ten.StillAddresses(n, DefaultPatience) {
+			doubtful = append(doubtful, n)
+		}
+	}
+
+	rest := v
+	rest.Incoming = slices.DeleteFunc(slices.Clone(v.Incoming), func(n raftdiag.NodeID) bool { return slices.Contains(doubtful, n) })
+	if v.Vote(votes) == quorum.VoteWon || rest.Vote(votes) != quorum.VoteWon {
+		return v
+	}
+	return rest
 }
 
 // votersSinceCampaign returns the voters that the node has asked, if it has committed nothing between then and position i. None of

@@ -113,12 +113,15 @@ func (e *Entry) hasUnprintedConfig() bool {
 	return ok
 }
 
-// areInitialVoters reports whether the voters come from a campaign in a log that begins at boot, and no other node appears.
-// None of them can then be a learner.
+// areInitialVoters reports whether the voters come from a campaign, no other node appears, and a later change would show: the log
+// begins at boot, or the leader has asked them itself and has Progress rows for no others. None of them can then be a learner.
 func (e *Entry) areInitialVoters() bool {
 	l := e.Stall.Tenure.Lane
 	hasAskedAll := e.Voters.From == "campaign" && slices.Equal(e.Voters.All(), e.Timeline.Nodes)
-	return l.BeginsWithBoot() && hasAskedAll && l.Shows(raftdiag.ProgressRow) == 0
+	if l.Shows(raftdiag.ProgressRow) > 0 {
+		return hasAskedAll && e.Voters.At.Lane == l
+	}
+	return hasAskedAll && l.BeginsWithBoot()
 }
 
 func (e *Entry) everyoneMatches() bool {
