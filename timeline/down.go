@@ -37,7 +37,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		}
 
 		fails := l.failures[n]
-		if len(fails) == 0 {
+		if len(fails) == 0 || f.worksAfter(Proof{l, int(fails[len(fails)-1])}) {
 			continue
 		}
 		if !l.endsRefused(fails) {
@@ -76,6 +76,19 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 	return by, "its address refuses connections, and its own log has ended"
 }
 
+// worksAfter reports whether the node of l, which may be nil, still commits entries well after a peer's line. Followers exchange no
+// messages, so a refusal from the start of the cluster may be all that one logs of another. Both the clocks and the indexes must
+// show it, since a clock may be wrong and the peer may lag.
+func (l *Lane) worksAfter(line Proof) bool {
+	if l == nil || len(l.commits) < DefaultPatience.Rounds || line.Time() == raftdiag.NoStamp {
+		return false
+	}
+
+	then, _ := line.Lane.CommitAt(line.I)
+	commit := l.commits[len(l.commits)-DefaultPatience.Rounds]
+	return commit.Value > then && l.StampNear(int(commit.At))-line.Time() > raftdiag.Stamp(minOverdue)
+}
+
 // lastSeenRefusing reports whether some node's newest line about n is a refusal, with nothing
 // received from n since.
 func (t *Timeline) lastSeenRefusing(n raftdiag.NodeID) bool {
@@ -94,6 +107,9 @@ func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 
 		newest := int(fails[len(fails)-1])
 		if !l.endsRefused(fails) || l.lastReceiptFrom(n) > newest {
+			continue
+		}
+		if f := t.Lane(n); f.worksAfter(Proof{l, newest}) && len(f.Incarnations) == 1 {
 			continue
 		}
 

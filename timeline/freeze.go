@@ -48,7 +48,7 @@ func (f *Freeze) MayAwaitResponse() bool {
 func (t *Timeline) Freezes(p Patience) []Freeze {
 	var out []Freeze
 	for _, l := range t.Lanes {
-		if len(l.tenures) == 0 {
+		if len(l.tenures) == 0 || l.hidesLoop() {
 			continue
 		}
 
@@ -85,6 +85,12 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 		}
 	}
 	return out
+}
+
+// hidesLoop reports whether a leader's loop can work without a line: it logs neither its state nor the appends that its followers get.
+func (l *Lane) hidesLoop() bool {
+	logsState := l.kinds[raftdiag.Ready] > 0 || l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow) > len(l.roles) // not only on a change
+	return !logsState && l.Prints(Out, raftdiag.MsgApp) == 0 && l.group.delivered.has(raftdiag.MsgApp)
 }
 
 // isFrozen reports whether a leader's loop was silent for long enough that its clients or peers gave up.

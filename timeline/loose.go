@@ -9,6 +9,16 @@ import (
 
 // An author logs a role or a client's result near its step, and not atomically with it. This file says what such lines prove.
 
+// HasLooseLines reports whether the lane's lines say that an author has placed them.
+func (l *Lane) HasLooseLines() bool {
+	for _, k := range [...]raftdiag.Kind{raftdiag.Booted, raftdiag.RoleChanged, raftdiag.Applied, raftdiag.Replied} {
+		if first, ok := l.First(k, l.lo, l.hi); ok && first.Event().Set.Has(raftdiag.InferredOrder) {
+			return true
+		}
+	}
+	return false
+}
+
 // visitLooseRole notes a change of role whose term may be the previous or the next one. A leader that steps down may log:
 //
 //	role changed role=leader term=3      it has only adopted the term so far
@@ -18,6 +28,7 @@ func (w *walker) visitLooseRole(i int, r *record) {
 	if r.has(raftdiag.HasTerm) {
 		term = raftdiag.Term(r.a)
 	}
+	term = w.termOfRole(i, r, term)
 
 	hasCampaignedBefore := was.Role == raftdiag.Candidate && w.voteTerm == was.Term && was.Term > 0
 	switch {
@@ -35,10 +46,29 @@ func (w *walker) visitLooseRole(i int, r *record) {
 	}
 }
 
-// IsOnlyClaimed reports whether nothing but a loosely placed line shows that the node leads the term.
+// termOfRole returns the term of the role at position i. If its line has none, the last known one may be outdated: a candidate or a
+// leader states the present term in the request that it sends next.
+func (w *walker) termOfRole(i int, r *record, known raftdiag.Term) raftdiag.Term {
+	if r.has(raftdiag.HasTerm) || r.role() != raftdiag.Candidate && r.role() != raftdiag.Leader {
+		return known
+	}
+
+	for k := i + 1; k < min(i+blockRows, w.l.hi) && w.l.rec(k).kind != raftdiag.RoleChanged; k++ {
+		next := w.l.rec(k)
+		isRequest := isAppendOrHeartbeat(next.mtype) || next.mtype == raftdiag.MsgVote && r.role() == raftdiag.Candidate
+		if next.shows(raftdiag.Sent, raftdiag.HasTerm) && isRequest {
+			return max(known, next.term())
+		}
+	}
+	return known
+}
+
+// IsOnlyClaimed reports whether nothing but a loosely placed line, or one without a term, shows that the node leads the term.
 func (ten *Tenure) IsOnlyClaimed() bool {
 	l := ten.Lane
-	if r := l.rec(ten.Begin); r.isWide() || !r.isLoose() {
+	claim := l.rec(ten.Begin)
+	lacksTerm := claim.kind == raftdiag.RoleChanged && !claim.has(raftdiag.HasTerm)
+	if claim.isWide() || !claim.isLoose() && !lacksTerm {
 		return false
 	}
 

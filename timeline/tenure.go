@@ -80,7 +80,7 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 //
 // The leader's first entry follows the last index in its vote requests, which may be a placeholder of term 0. Failing that, every
 // entry qualifies in term 1. In later terms the evidence is its first append after the election, an append whose previous or last
-// entry has the term, or a proposal that it accepted.
+// entry has the term, a proposal that it accepted, or an entry that follows a proposal.
 func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	best := raftdiag.Index(0)
 	found := func(i raftdiag.Index) {
@@ -152,7 +152,24 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			found(raftdiag.Index(r.a))
 		}
 	}
+	if best == 0 {
+		return ten.findProposedEntry()
+	}
 	return best
+}
+
+// findProposedEntry returns the first entry that follows a proposal while the leader has nothing uncommitted, or 0.
+func (ten *Tenure) findProposedEntry() raftdiag.Index {
+	l := ten.Lane
+	for _, i := range l.positionsOf(raftdiag.Proposing, ten.Begin, ten.End) {
+		last, _ := l.LastAt(int(i))
+		commit, _ := l.CommitAt(int(i))
+		hasSentLog := last > 0 && l.Count(raftdiag.Sent, ten.Begin, int(i)) > 0 // so last is not a follower's outdated one
+		if later := stepsBetween(l.lasts, int(i), ten.End); hasSentLog && commit >= last && len(later) > 0 {
+			return later[0].Value
+		}
+	}
+	return 0
 }
 
 // EverHeard reports whether any lane shows a message from the node, or it has

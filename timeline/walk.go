@@ -592,6 +592,7 @@ func (w *walker) visitRow(i int, r *record) {
 
 		if r.has(raftdiag.HasRole) {
 			role, w.stated = r.role(), r.role()
+			term = w.termOfRole(i, r, term)
 		} else if term != w.role.Term {
 			role = raftdiag.UnknownRole
 		}
