@@ -41,7 +41,8 @@ func logOf(l *timeline.Lane, o *check.Options) (log Log) {
 	lo, _ := l.Bounds()
 	first, last := l.Position(lo).Source, l.End().Position().Source
 
-	log.IsGuessed, log.IsLoose = ask(o.ByWords, first), ask(o.HasRecords, first)
+	hasRecords := ask(o.HasRecords, first)
+	log.IsGuessed, log.IsLoose = ask(o.ByWords, first), hasRecords || l.HasLooseLines()
 	log.System = ask(o.SystemOf, first)
 	log.Library = cmp.Or(libraryOfTracer[l.Tracer()], ask(o.LibraryOf, last))
 
@@ -52,12 +53,20 @@ func logOf(l *timeline.Lane, o *check.Options) (log Log) {
 	log.MayHideMessages = mayHaveUnread || ask(o.ByWords, last) || answer.IsProduct(ask(o.SystemOf, last))
 
 	hasMessages := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
-	log.HasPaperNames = hasMessages && ask(o.HasPaperNames, last) && ask(o.SystemOf, last) == raftdiag.UnknownSystem
+	isOfEventLines := o.HasRecords != nil && !hasRecords && !log.IsGuessed
+	hasOwnNames := ask(o.HasPaperNames, last) || isOfEventLines && !showsLibrary(l)
+	log.HasPaperNames = hasMessages && hasOwnNames && ask(o.SystemOf, last) == raftdiag.UnknownSystem
 
 	if o.Trust != nil {
 		log.Untrusted, log.Generic = o.Trust(last)
 	}
 	return log
+}
+
+// showsLibrary reports whether event lines have what only a library's user can log. The types of their messages are our names for those of
+// any Raft, and identify none.
+func showsLibrary(l *timeline.Lane) bool {
+	return l.Tracer() != "" || l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow)+l.Shows(raftdiag.HandedOver) > 0
 }
 
 var libraryOfTracer = map[string]raftdiag.System{"hashicorptrace": raftdiag.HashicorpRaft, "etcdtrace": raftdiag.EtcdRaft}

@@ -7,7 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -95,7 +94,7 @@ func (c *combiner) judgeWindow(from, to timeline.Cut) (results []*result, ok boo
 
 // forWindow returns the input for a part of the life. reachesEnd is set if that part lasts to the end of the logs.
 func (in *input) forWindow(t *timeline.Timeline, reachesEnd bool) *input {
-	w := &input{test: in.test, timeline: t, options: in.options, shows: shows.Of(t.Lanes, &in.options), patience: in.patience}
+	w := &input{test: in.test, timeline: t, options: in.options, shows: in.shows, patience: in.patience}
 	if !reachesEnd {
 		w.options.Complete, w.options.Quiet, w.options.Probes = false, 0, nil
 		w.patience.Complete, w.patience.Probes = false, nil
