@@ -2,14 +2,13 @@ package hypotheses
 
 import (
 	"fmt"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
+	"github.com/raftdiag/raftdiag/internal/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -145,19 +144,15 @@ func Unjudged(summary, ask string) raftdiag.Group {
 	return g
 }
 
-// matchUnreadLogs gives each node without events the input that is named after it, as m3.log is after m3 and
-// node3.log after 3. Its log was passed, and must not be reported as missing.
+// matchUnreadLogs gives each node without events the input that is named after it. Its log was passed, and
+// must not be reported as missing.
 func matchUnreadLogs(groups []raftdiag.Group, sources []string) {
-	byName := map[string]string{}
-	for _, source := range sources {
-		name, _, _ := strings.Cut(filepath.Base(source), ".")
-		byName[name], byName[name[len(strings.TrimRight(name, "0123456789")):]] = source, source
-	}
-
 	for _, g := range groups {
 		for i, n := range g.Nodes {
-			if !n.Logged && byName[n.Node] != "" {
-				g.Nodes[i].UnreadLog, g.Nodes[i].Summary = byName[n.Node], "no line of its log was recognised"
+			for _, source := range sources {
+				if !n.Logged && logpath.IsNamedAfter(source, n.Node) {
+					g.Nodes[i].UnreadLog, g.Nodes[i].Summary = source, "no line of its log was recognised"
+				}
 			}
 		}
 	}

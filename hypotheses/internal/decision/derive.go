@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -63,12 +64,18 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		key := "logs-missing"
 		wasPassed := slices.ContainsFunc(missing, func(n string) bool { return answer.FindUnreadLog(g, n) != "" })
 		hasAnonymousLog := slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool { return in.Node == nil && in.Unknown > 0 })
+		wasPassed = wasPassed || slices.ContainsFunc(missing, dc.hasAnonymousInput)
 		if wasPassed || hasAnonymousLog || g.IsOfTest() { // a test's output covers every node
 			key = "unattributed"
 		}
 		a.Unknown = append(a.Unknown, answer.Say(key, answer.About(g, missing)))
 	}
 	return a
+}
+
+// hasAnonymousInput reports whether an input is named after a node, and none of its lines says which node wrote it.
+func (dc *Decider) hasAnonymousInput(node string) bool {
+	return slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool { return in.Node == nil && logpath.IsNamedAfter(in.Source, node) })
 }
 
 // deriveFine is the answer where nothing was found.

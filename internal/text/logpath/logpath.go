@@ -3,6 +3,7 @@ package logpath
 
 import (
 	"path"
+	"path/filepath"
 	"regexp"
 	"strings"
 )
@@ -108,3 +109,10 @@ var logSuffix = regexp.MustCompile(`\b\.log(?:[.-][\d.T_-]+)?$`)
 // FolderName returns what the name of a directory says about the writer of its files. A shipper may name it after the file that
 // it has uploaded in pieces, as in node3.log.1.
 func FolderName(name string) string { return logSuffix.ReplaceAllString(name, "") }
+
+// IsNamedAfter reports whether the file of a source has the name of a node, as m3.log has that of m3 and node3.log that of 3.
+func IsNamedAfter(source, node string) bool {
+	name, _, _ := strings.Cut(filepath.Base(source), ".")
+	number := name[len(strings.TrimRight(name, "0123456789")):]
+	return node != "" && (node == name || node == number)
+}

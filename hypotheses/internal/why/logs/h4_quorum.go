@@ -300,7 +300,8 @@ func (in *input) findEndlessRejections() (results []*result) {
 					positions = l.Sends(c)
 				}
 
-				if r, ok := in.findRejections(l, positions); ok && !in.rejectsAfterBreak(c.From) && !in.acceptsLaterLeader(c) {
+				r, ok := in.findRejections(l, positions)
+				if ok && !in.rejectsAfterBreak(c.From) && !in.acceptsLaterLeader(c) && !in.deposesLeader(c.To, r.first) {
 					r.follower, r.leader = c.From, c.To
 					reported[[2]raftdiag.NodeID{c.From, c.To}] = true
 					found := in.judgeRejections(r)
@@ -311,6 +312,17 @@ func (in *input) findEndlessRejections() (results []*result) {
 		}
 	}
 	return results
+}
+
+// deposesLeader reports whether a rejection has a later term than any that its recipient has led, and the recipient adopts it. That is
+// the correct response to a leader that has missed an election.
+func (in *input) deposesLeader(leader raftdiag.NodeID, rejection timeline.Proof) bool {
+	l := in.timeline.Lane(leader)
+	term, hasTerm := rejection.Term()
+	if l == nil || !hasTerm || len(l.Tenures()) == 0 {
+		return false
+	}
+	return l.Tenures()[len(l.Tenures())-1].Term < term && l.Term() >= term
 }
 
 // acceptsLaterLeader reports whether the responses of a channel go to a former leader, and the last one has an accept of their sender.

@@ -48,6 +48,24 @@ func (in *input) noteIdleness() []raftdiag.Note {
 	return []raftdiag.Note{{Name: "last-commit", Summary: summary, Evidence: in.cite(last, "the last commit")}}
 }
 
+// noteCommitsAlone returns a note if the only node commits its last proposals. A cluster of one node has no messages to show that.
+func (in *input) noteCommitsAlone() []raftdiag.Note {
+	if len(in.timeline.Nodes) != 1 || len(in.timeline.Lanes) != 1 {
+		return nil
+	}
+
+	l := in.timeline.Lanes[0]
+	lo, hi := l.Bounds()
+	proposals := l.All(raftdiag.Proposing, lo, hi)
+	rounds := in.patience.Rounds
+	if len(proposals) < rounds || l.Commits(proposals[len(proposals)-rounds].I) < rounds {
+		return nil
+	}
+
+	commit, _ := l.Last(raftdiag.Committed, hi)
+	return []raftdiag.Note{{Name: "writes-commit", Summary: "the last proposals commit", Evidence: in.cite(commit, "the last commit")}}
+}
+
 // hidesProposals reports whether a leader's log shows a new entry only once it is sent.
 func hidesProposals(l *timeline.Lane) bool {
 	return logsOnlyTransport(l) && l.Shows(raftdiag.Proposing)+l.Shows(raftdiag.Proposed)+l.Shows(raftdiag.LogRow) == 0

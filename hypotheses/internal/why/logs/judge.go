@@ -206,6 +206,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 			found.Gaps = c.in.findGaps()
 			if len(c.results)+len(states) == 0 {
 				found.Notes = append(found.Notes, c.in.noteIdleness()...)
+				found.Notes = append(found.Notes, c.in.noteCommitsAlone()...)
 			}
 		}
 	}

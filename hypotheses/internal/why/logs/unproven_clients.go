@@ -2,6 +2,7 @@ package logs
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -81,7 +82,7 @@ func (in *input) isSparse() bool {
 func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n int) {
 	lo, hi := l.Bounds()
 	for _, k := range [...]raftdiag.Kind{raftdiag.ProposalDropped, raftdiag.ProposalTimedOut} {
-		list := l.All(k, lo, hi)
+		list := slices.DeleteFunc(l.All(k, lo, hi), in.failsInPastStall)
 		if len(list) == 0 {
 			continue
 		}
@@ -98,6 +99,11 @@ func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n 
 		return first, last, 0
 	}
 	return first, last, n
+}
+
+// failsInPastStall reports whether a client's request failed during a stall that has ended, which is reported on its own.
+func (in *input) failsInPastStall(p timeline.Proof) bool {
+	return slices.ContainsFunc(in.stalls, func(s *timeline.Stall) bool { return !s.Open && s.Tenure.Lane == p.Lane && s.From <= p.I && p.I < s.To })
 }
 
 // showsClientFailure reports whether the test failed, or a proposal timed out between two positions of l.
