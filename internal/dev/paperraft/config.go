@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// A NodeID identifies a voter. The first is 1.
+// A NodeID identifies a node. The first is 1.
 type NodeID int
 
 // A Term is a Raft term.
@@ -18,7 +18,7 @@ type Index int
 // A Config determines a run. Times count from the start of the run.
 type Config struct {
 	Seed    uint64 // of latencies, timeouts and the times of writes
-	Nodes   int
+	Nodes   int    // including learners, and one that joins
 	Dialect Dialect
 	Logging Logging
 	Faults  []Fault
@@ -27,8 +27,15 @@ type Config struct {
 	Election        time.Duration // the shortest election timeout; the longest is twice that
 	Latency, Jitter time.Duration // a message takes Latency and up to Jitter more
 
-	WriteEvery  time.Duration // on average; 0 for no writes
-	WritesUntil time.Duration // 0 for the whole run
+	Phases []Phase // in the order of time; each replaces Latency and Jitter
+
+	Learners  int           // the last nodes of the first configuration
+	Changes   []Change      // of members, in their order; faults wait for them
+	ChangesAt time.Duration // the start of the first change
+
+	Writes      []time.Duration // the times of writes, besides those of WriteEvery
+	WriteEvery  time.Duration   // on average; 0 for no writes
+	WritesUntil time.Duration   // 0 for the whole run
 
 	IdleFrom, IdleUntil time.Duration // a period without writes
 
@@ -38,7 +45,12 @@ type Config struct {
 // LongestElection returns the longest election timeout.
 func (c *Config) LongestElection() time.Duration { return 2 * c.Election }
 
-func (c *Config) isMajority(voters int) bool { return 2*voters > c.Nodes }
+// A Phase is the speed of the network and of all disks, from some time on.
+type Phase struct {
+	From            time.Duration
+	Latency, Jitter time.Duration
+	Disk            time.Duration // of one write; a single voter commits only if it is above 0
+}
 
 // A Dialect has the choices that the paper leaves to an implementation.
 type Dialect struct {
@@ -52,6 +64,8 @@ type Dialect struct {
 	AdvancesOnSend bool // the next index moves when entries are sent, and not when they are acknowledged
 	NoOp           bool // a new leader appends an empty entry
 	ChecksQuorum   bool // a leader steps down if no majority responds
+	SkipsBack      bool // a rejection has the follower's last index as a hint, which is not logged
+	KeepsOrder     bool // no message overtakes another on its link
 
 	Reply      ReplyIndex
 	MaxEntries int // in one append; 0 for no limit

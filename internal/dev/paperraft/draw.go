@@ -19,7 +19,7 @@ func Draw(seed uint64) Config {
 	at := elections(3, 4)
 	hasEarlier := oneIn(rng, 3)
 	if hasEarlier {
-		earlier := drawFault(rng, c.Dialect, at)
+		earlier := DrawFault(rng, c.Dialect, at)
 		earlier.For = elections(0.5, 3)
 		c.Faults = append(c.Faults, earlier)
 		at += earlier.For + elections(3, 4)
@@ -32,7 +32,7 @@ func Draw(seed uint64) Config {
 			at = 0
 		}
 		for range pick(rng, 1, 1, 2) {
-			c.Faults = append(c.Faults, drawFault(rng, c.Dialect, at))
+			c.Faults = append(c.Faults, DrawFault(rng, c.Dialect, at))
 		}
 	}
 
@@ -52,7 +52,7 @@ func drawCluster(rng *rand.Rand) Config {
 	busy, sparse := scale(rng, c.Heartbeat, 1.5, 4), scale(rng, c.LongestElection(), 1, 2)
 	c.WriteEvery = pick(rng, busy, sparse)
 
-	c.Dialect = drawDialect(rng, c.Heartbeat)
+	c.Dialect = DrawDialect(rng, c.Heartbeat)
 	c.Logging = drawLogging(rng, c.Nodes)
 	c.Logging.CallErrors = c.Dialect.RPC && oneIn(rng, 2)
 
@@ -63,7 +63,8 @@ func drawCluster(rng *rand.Rand) Config {
 	return c
 }
 
-func drawDialect(rng *rand.Rand, heartbeat time.Duration) Dialect {
+// DrawDialect draws the choices of a program with the given heartbeat interval.
+func DrawDialect(rng *rand.Rand, heartbeat time.Duration) Dialect {
 	d := Dialect{
 		RPC:            oneIn(rng, 2),
 		OwnHeartbeats:  oneIn(rng, 3),
@@ -95,8 +96,8 @@ func drawLogging(rng *rand.Rand, nodes int) Logging {
 
 	if most := pick(rng, 0, 0, 5*time.Millisecond, 500*time.Millisecond); most > 0 {
 		l.ClockOffsets = map[NodeID]time.Duration{}
-		for _, id := range All.resolve(nodes, 0) {
-			l.ClockOffsets[id] = time.Duration((2*rng.Float64() - 1) * float64(most))
+		for i := range nodes {
+			l.ClockOffsets[NodeID(i+1)] = time.Duration((2*rng.Float64() - 1) * float64(most))
 		}
 	}
 	return l
@@ -112,8 +113,8 @@ func drawHealthyEnd(rng *rand.Rand, c *Config, at time.Duration) {
 	}
 }
 
-// drawFault draws a fault that lasts. Most choices concern a majority, so that most runs get stuck.
-func drawFault(rng *rand.Rand, d Dialect, at time.Duration) Fault {
+// DrawFault draws a fault that lasts. Most choices concern a majority, so that most runs get stuck.
+func DrawFault(rng *rand.Rand, d Dialect, at time.Duration) Fault {
 	followers := pick(rng, Followers, Followers, Followers, Majority, OneFollower, OtherFollowers)
 
 	switch rng.IntN(16) {

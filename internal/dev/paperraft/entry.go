@@ -133,7 +133,7 @@ type link struct {
 // followEntry returns how far the entry at index got during a leadership.
 func (run *Run) followEntry(l *leadership, index Index) *stuckEntry {
 	e := &stuckEntry{leadership: l, index: index, since: max(l.from, l.appended[index])}
-	for _, follower := range Followers.resolve(run.Nodes, l.leader) {
+	for _, follower := range Followers.resolve(run.Members, l.leader) {
 		e.links = append(e.links, run.followLink(e, follower))
 	}
 	return e
@@ -181,11 +181,11 @@ func (run *Run) followLink(e *stuckEntry, follower NodeID) link {
 	return k
 }
 
-// isDown reports whether a node is down at the given time.
+// isDown reports whether a node is down or suspended at the given time.
 func (run *Run) isDown(node NodeID, at time.Duration) (isDown bool) {
 	for _, r := range run.Records {
 		if r.Node == node && r.At <= at {
-			isDown = r.Kind == Stopped || r.Kind == Crashed
+			isDown = r.Kind == Stopped || r.Kind == Crashed || r.Kind == Suspended
 		}
 	}
 	return isDown
@@ -202,8 +202,8 @@ func (e *stuckEntry) count(ends ...end) (n int) {
 }
 
 // points returns the hypotheses that explain why the entry was not committed.
-func (e *stuckEntry) points(c *Config) []string {
-	if c.isMajority(1 + e.count(counted)) {
+func (e *stuckEntry) points(m *Members) []string {
+	if m.isMajority(1 + e.count(counted)) {
 		return []string{H5}
 	}
 
@@ -212,12 +212,13 @@ func (e *stuckEntry) points(c *Config) []string {
 		furthest = append(furthest, k.furthest)
 		latest = append(latest, k.latest)
 	}
-	return append(blame(c, furthest), blame(c, latest)...)
+	return append(blame(m, furthest), blame(m, latest)...)
 }
 
 // blame returns the hypotheses that cost an entry its quorum, given its end for each follower: those that do so alone, or else
 // all that contribute. There are none if a majority may still get the entry.
-func blame(c *Config, ends []end) []string {
+func blame(m *Members, ends []end) []string {
+	voters := len(m.Voters)
 	var down, broken int
 	at := map[string]int{}
 	for _, e := range ends {
@@ -228,10 +229,10 @@ func blame(c *Config, ends []end) []string {
 			at[e.point()]++
 		}
 	}
-	if c.isMajority(c.Nodes - down - broken) {
+	if m.isMajority(voters - down - broken) {
 		return nil
 	}
-	if !c.isMajority(c.Nodes - down) {
+	if !m.isMajority(voters - down) {
 		return []string{H4}
 	}
 
@@ -241,7 +242,7 @@ func blame(c *Config, ends []end) []string {
 			continue
 		}
 		contributing = append(contributing, point)
-		if !c.isMajority(c.Nodes - down - at[point]) {
+		if !m.isMajority(voters - down - at[point]) {
 			sufficient = append(sufficient, point)
 		}
 	}

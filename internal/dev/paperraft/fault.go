@@ -40,18 +40,19 @@ const (
 	FreezeCommit
 	CampaignEarly // the election timer fires once; nothing is broken
 	Pause         // timers and messages wait until the node resumes
+	Suspend       // so does the rest of the process, which logs nothing meanwhile
 )
 
 func (e Effect) String() string {
 	return [...]string{"dropped before the send", "dropped on the wire", "dropped after the receipt", "killed", "shut down",
-		"ignoring acknowledgements", "rejecting appends", "never committing", "campaigning early", "paused"}[e]
+		"ignoring acknowledgements", "rejecting appends", "never committing", "campaigning early", "paused", "suspended"}[e]
 }
 
 func (e Effect) dropsMessages() bool { return e <= DropAfterReceive }
 
 func (e Effect) stopsNodes() bool { return e == Kill || e == ShutDown }
 
-// Nodes is a set of nodes, by their roles at the start of a fault.
+// Nodes is a set of nodes, by their roles at the start of a fault. Followers are voters.
 type Nodes int
 
 // The sets of nodes.
@@ -62,30 +63,30 @@ const (
 	Majority       // of the voters, without the leader
 	OneFollower    // the first
 	OtherFollowers // all but the first
+	Learners
 )
 
 func (n Nodes) String() string {
-	return [...]string{"all", "leader", "followers", "majority", "follower", "others"}[n]
+	return [...]string{"all", "leader", "followers", "majority", "follower", "others", "learners"}[n]
 }
 
-// resolve returns the members of the set in a cluster of the given size.
-func (n Nodes) resolve(size int, leader NodeID) []NodeID {
-	var followers []NodeID
-	for id := NodeID(1); int(id) <= size; id++ {
-		if id != leader || n == All {
-			followers = append(followers, id)
-		}
-	}
+// resolve returns those of the members that are in the set.
+func (n Nodes) resolve(m *Members, leader NodeID) []NodeID {
+	followers := without(m.Voters, leader)
 
 	switch n {
+	case All:
+		return m.all()
+	case Learners:
+		return m.Learners
 	case TheLeader:
 		return []NodeID{leader}
 	case Majority:
-		return followers[:size/2+1]
+		return followers[:min(len(m.Voters)/2+1, len(followers))]
 	case OneFollower:
-		return followers[:1]
+		return followers[:min(1, len(followers))]
 	case OtherFollowers:
-		return followers[1:]
+		return followers[min(1, len(followers)):]
 	}
 	return followers
 }
@@ -133,6 +134,11 @@ type activeFault struct {
 
 // inject starts a fault, and schedules its end.
 func (s *simulation) inject(f Fault) {
+	if len(s.changes) > 0 {
+		s.after(s.Heartbeat, func() { s.inject(f) })
+		return
+	}
+
 	var leader NodeID
 	if n := s.leader(); n != nil {
 		leader = n.id
@@ -144,7 +150,7 @@ func (s *simulation) inject(f Fault) {
 	// A fault that had to wait still gets its whole time.
 	s.End = max(s.End, s.Duration+s.now-f.At)
 
-	a := &activeFault{f, f.On.resolve(s.Nodes, leader), f.To.resolve(s.Nodes, leader)}
+	a := &activeFault{f, f.On.resolve(s.Members, leader), f.To.resolve(s.Members, leader)}
 	s.active = append(s.active, a)
 	s.Injections = append(s.Injections, Injection{At: s.now, On: a.on, To: a.to})
 	for _, id := range a.on {
@@ -154,6 +160,8 @@ func (s *simulation) inject(f Fault) {
 			n.stop(f.Effect)
 		case f.Effect == CampaignEarly:
 			n.campaign()
+		case f.Effect == Suspend:
+			n.record(Record{Kind: Suspended})
 		}
 	}
 
@@ -167,16 +175,22 @@ func (s *simulation) heal(a *activeFault) {
 	s.active = slices.DeleteFunc(s.active, func(other *activeFault) bool { return other == a })
 
 	for _, id := range a.on {
-		if n := s.node(id); !n.isUp && n.fault(Kill) == nil && n.fault(ShutDown) == nil {
+		n := s.node(id)
+		if n.isUp && a.Effect == Suspend {
+			n.record(Record{Kind: Resumed})
+		}
+		if !n.isUp && n.fault(Kill) == nil && n.fault(ShutDown) == nil {
 			n.start()
 		}
-		s.node(id).resume()
+		n.resume()
 	}
 }
 
+func (n *node) isPaused() bool { return n.fault(Pause) != nil || n.fault(Suspend) != nil }
+
 // run does a piece of the node's work now, or when the node resumes.
 func (n *node) run(work func()) {
-	if n.fault(Pause) != nil {
+	if n.isPaused() {
 		n.deferred = append(n.deferred, work)
 		return
 	}

@@ -14,20 +14,24 @@ type progress struct {
 
 func (n *node) becomeLeader() {
 	n.role = Leader
-	n.progress = map[NodeID]*progress{}
-	for _, peer := range n.peers() {
-		n.progress[peer] = &progress{next: n.last() + 1, heard: n.sim.now}
-	}
+	n.unsynced = 0
+	n.resetProgress()
 	n.record(Record{Kind: RoleChanged})
 
 	if n.sim.Dialect.NoOp {
-		n.log = append(n.log, n.term)
-		n.record(Record{Kind: NoOpAdded})
+		n.appendEntry(NoOpAdded)
 	}
 
 	// A fault "from the start" must already apply to the first append.
 	n.sim.injectAwaiting()
 	n.tick(n.term)
+}
+
+func (n *node) resetProgress() {
+	n.progress = map[NodeID]*progress{}
+	for _, peer := range n.peers() {
+		n.progress[peer] = &progress{next: n.last() + 1, heard: n.sim.now}
+	}
 }
 
 // tick sends the heartbeats of a term for as long as the node leads in it.
@@ -62,20 +66,19 @@ func (n *node) hasHeardMajority() bool {
 	return n.isMajority(func(p *progress) bool { return n.sim.now-p.heard <= n.sim.LongestElection() })
 }
 
-// isMajority reports whether the leader and the followers that satisfy is are a majority.
+// isMajority reports whether the leader and the other voters that satisfy is are a majority.
 func (n *node) isMajority(is func(*progress) bool) bool {
 	voters := 1
-	for _, p := range n.progress {
-		if is(p) {
+	for _, id := range n.members.Voters {
+		if id != n.id && is(n.progress[id]) {
 			voters++
 		}
 	}
-	return n.sim.isMajority(voters)
+	return n.members.isMajority(voters)
 }
 
 func (n *node) propose() {
-	n.log = append(n.log, n.term)
-	n.record(Record{Kind: Proposed})
+	n.appendEntry(Proposed)
 
 	if n.sim.Dialect.SendsAtOnce {
 		for _, peer := range n.peers() {
@@ -112,6 +115,10 @@ func (n *node) sendAppend(peer NodeID) {
 // handleReply processes the reply to an append or a heartbeat of the current term.
 func (n *node) handleReply(m *Message) {
 	d, p := n.sim.Dialect, n.progress[m.From]
+	if p == nil {
+		return // its sender has been removed
+	}
+
 	p.heard = n.sim.now
 	if m.Type == HeartbeatReply {
 		return
@@ -160,6 +167,8 @@ func (n *node) backOff(p *progress, m *Message) {
 		next = min(next, m.Index+1)
 	case d.AdvancesOnSend && p.match > 0: // everything after the lost append has to be sent again
 		next = p.match + 1
+	case d.SkipsBack:
+		next = min(next, m.Hint+1)
 	}
 	p.next = max(next, p.match+1)
 }
@@ -170,7 +179,7 @@ func (n *node) advanceCommit() {
 		return
 	}
 
-	for index := n.last(); index > n.commit && n.termAt(index) == n.term; index-- {
+	for index := n.last() - n.unsynced; index > n.commit && n.termAt(index) == n.term; index-- {
 		if n.isMajority(func(p *progress) bool { return p.match >= index }) {
 			n.commitTo(index)
 		}

@@ -1,5 +1,7 @@
 package paperraft
 
+import "time"
+
 // send passes a message to the network, which may reorder it.
 func (n *node) send(m *Message) {
 	s := n.sim
@@ -23,7 +25,20 @@ func (n *node) send(m *Message) {
 		return
 	}
 	to := s.node(m.To)
-	s.after(s.Latency+s.upTo(s.Jitter), func() { to.run(func() { to.receive(m) }) })
+	s.after(s.drawDelay(m), func() { to.run(func() { to.receive(m) }) })
+}
+
+// drawDelay returns how long a message that is sent now takes.
+func (s *simulation) drawDelay(m *Message) time.Duration {
+	p := s.phase()
+	delay := p.Latency + s.upTo(p.Jitter)
+
+	if s.Dialect.KeepsOrder {
+		link := [2]NodeID{m.From, m.To}
+		delay = max(delay, s.arrivals[link]-s.now)
+		s.arrivals[link] = s.now + delay
+	}
+	return delay
 }
 
 // reply sends the response m to a request.
@@ -55,7 +70,7 @@ func (n *node) receive(m *Message) {
 	n.handle(m)
 }
 
-// expireCall gives up a call that has not returned. The timeout is far above the latency, so no reply comes later.
+// expireCall gives up a call that has not returned. The timeout is above the round trip, so only a paused node replies later.
 func (n *node) expireCall(request *Message) {
 	if request.Reply != nil && request.Reply.hasArrived() {
 		return

@@ -1,6 +1,9 @@
 package paperraft
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A node is one server of figure 2 of the paper. This file has its life cycle, its elections and its part as a follower.
 type node struct {
@@ -11,12 +14,16 @@ type node struct {
 	term     Term
 	votedFor NodeID
 	log      []Term
+	members  *Members
 
 	isUp     bool
 	role     Role
 	commit   Index
 	votes    int
 	progress map[NodeID]*progress // nil unless it leads
+
+	syncedAt time.Duration // when its last write is on the disk
+	unsynced Index         // how many of a leader's last entries are not
 
 	deferred []func() // while it is paused
 
@@ -37,7 +44,9 @@ func (n *node) termAt(i Index) Term {
 	return n.log[i-1]
 }
 
-func (n *node) peers() []NodeID { return Followers.resolve(n.sim.Nodes, n.id) }
+func (n *node) peers() []NodeID { return without(n.members.all(), n.id) }
+
+func (n *node) isVoter() bool { return slices.Contains(n.members.Voters, n.id) }
 
 func (n *node) record(r Record) {
 	r.At = n.sim.now
@@ -64,7 +73,7 @@ func (n *node) after(d time.Duration, fire func()) {
 func (n *node) start() {
 	n.isUp = true
 	n.commit = 0
-	n.record(Record{Kind: Started})
+	n.record(Record{Kind: Started, Members: n.members})
 	n.resetElectionTimer()
 }
 
@@ -85,7 +94,7 @@ func (n *node) resetElectionTimer() {
 	n.timerResets++
 	resets := n.timerResets
 	n.after(n.sim.Election+n.sim.upTo(n.sim.Election), func() {
-		if n.timerResets == resets && n.role != Leader {
+		if n.timerResets == resets && n.role != Leader && n.isVoter() {
 			n.campaign()
 		}
 	})
@@ -100,8 +109,12 @@ func (n *node) campaign() {
 	n.record(Record{Kind: RoleChanged})
 
 	n.resetElectionTimer()
-	for _, peer := range n.peers() {
+	for _, peer := range without(n.members.Voters, n.id) {
 		n.send(&Message{Type: Vote, To: peer, Index: n.last(), LogTerm: n.termAt(n.last())})
+	}
+
+	if n.members.isMajority(n.votes) {
+		n.becomeLeader()
 	}
 }
 
@@ -150,7 +163,7 @@ func (n *node) handleVote(m *Message) {
 		n.votedFor = m.From
 		n.resetElectionTimer()
 	}
-	n.reply(m, &Message{Success: isGranted})
+	n.replyAfterSync(isGranted, m, &Message{Success: isGranted})
 }
 
 func (n *node) countVote(m *Message) {
@@ -159,7 +172,7 @@ func (n *node) countVote(m *Message) {
 	}
 
 	n.votes++
-	if n.sim.isMajority(n.votes) {
+	if n.members.isMajority(n.votes) {
 		n.becomeLeader()
 	}
 }
@@ -192,6 +205,7 @@ func (n *node) handleAppend(m *Message) {
 		reply.IsRefusal = true
 	case n.termAt(m.Index) == m.LogTerm:
 		n.store(m)
+		n.adoptMembers()
 		n.commitTo(min(m.Commit, m.last()))
 		reply.Success = true
 	}
@@ -202,7 +216,8 @@ func (n *node) handleAppend(m *Message) {
 	case style == MatchIndex && reply.Success:
 		reply.Index = m.last()
 	}
-	n.reply(m, reply)
+	reply.Hint = n.last()
+	n.replyAfterSync(reply.Success && len(m.Entries) > 0, m, reply)
 }
 
 // store adds the entries of an append. It truncates only at a conflict, since a shorter append may have been overtaken.

@@ -10,6 +10,7 @@ type Run struct {
 	Messages []*Message // in the order of their creation, also those that were never sent
 
 	Injections []Injection // in the order of time
+	Members    *Members    // the last committed configuration
 }
 
 // An Injection is the start of a fault, with its nodes resolved.
@@ -30,6 +31,7 @@ type Record struct {
 	Last, Commit Index
 
 	Message *Message // of Sent, Received and CallTimedOut
+	Members *Members // of Started and Reconfigured
 
 	// These are set for Progressed.
 	Peer        NodeID
@@ -51,9 +53,12 @@ const (
 	CallTimedOut
 	Requested // a client began to look for a leader to take a write
 	Proposed  // the leader appended a write, at Last
-	NoOpAdded // likewise, its empty entry
+	NoOpAdded // likewise, an entry without a write: its empty one, or a configuration
 	Progressed
 	Committed
+	Reconfigured // another configuration took effect
+	Suspended
+	Resumed
 )
 
 // A Role is the state of a node in the paper.
@@ -95,7 +100,8 @@ type Message struct {
 	LogTerm Term   // of the entry at Index, in a request
 	Entries []Term // the term of each entry
 	Commit  Index
-	Success bool // the append is accepted, or the vote granted
+	Success bool  // the append is accepted, or the vote granted
+	Hint    Index // see [Dialect.SkipsBack]
 
 	// A one-way reply finds its request by an ID, which is not logged.
 	Request, Reply *Message

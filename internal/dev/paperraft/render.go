@@ -24,7 +24,7 @@ func (c *Config) Clock(node NodeID, at time.Duration) time.Time {
 // Shows reports whether the program has a log statement for a record.
 func (l *Logging) Shows(r Record) bool {
 	switch r.Kind {
-	case Crashed, Requested, NoOpAdded:
+	case Crashed, Requested, NoOpAdded, Suspended, Resumed:
 		return false
 	case RoleChanged:
 		return l.Roles
@@ -80,7 +80,9 @@ func (run *Run) logRecord(log *slog.Logger, r Record) {
 	l := &run.Logging
 	switch r.Kind {
 	case Started:
-		log.Info("starting node", "peers", Followers.resolve(run.Nodes, r.Node), "term", r.Term, "lastLogIndex", l.Printed(r.Last))
+		log.Info("starting node", "peers", without(r.Members.all(), r.Node), "term", r.Term, "lastLogIndex", l.Printed(r.Last))
+	case Reconfigured:
+		log.Info("membership changed", "voters", r.Members.Voters, "learners", r.Members.Learners)
 	case Stopped:
 		log.Info("shutting down")
 	case RoleChanged:

@@ -15,6 +15,10 @@ type simulation struct {
 	timers []timer // by time, and then in the order in which they were set
 	nodes  []*node
 
+	configs  []configEntry               // of all leaders, in the order of time
+	changes  []Change                    // those that are not yet committed
+	arrivals map[[2]NodeID]time.Duration // of the latest message from one node to another
+
 	active         []*activeFault
 	awaitingLeader []Fault
 	isWriteWaiting bool // for a leader
@@ -35,17 +39,27 @@ func Simulate(c Config) *Run {
 
 func newSimulation(c Config) *simulation {
 	s := &simulation{Run: &Run{Config: c, End: c.Duration}, rng: rand.New(rand.NewPCG(c.Seed, 1))}
+	s.Members = c.bootstrap()
+	s.configs = []configEntry{{members: s.Members}}
+	s.changes = c.Changes
+	s.arrivals = map[[2]NodeID]time.Duration{}
+
 	for i := range c.Nodes {
-		n := &node{sim: s, id: NodeID(i + 1)}
-		s.nodes = append(s.nodes, n)
-		n.start()
+		s.nodes = append(s.nodes, &node{sim: s, id: NodeID(i + 1), members: s.Members})
 	}
+	for _, id := range s.Members.all() {
+		s.node(id).start()
+	}
+	s.after(c.ChangesAt, s.changeMembers)
 
 	for _, f := range c.Faults {
 		s.after(f.At, func() { s.inject(f) })
 	}
 	if c.WriteEvery > 0 {
 		s.after(c.LongestElection(), s.requestWrite)
+	}
+	for _, at := range c.Writes {
+		s.after(at, s.write)
 	}
 	return s
 }
@@ -74,12 +88,22 @@ func (s *simulation) upTo(d time.Duration) time.Duration {
 	return time.Duration(s.rng.Int64N(int64(d) + 1))
 }
 
+// phase returns the present speed of the network and the disks.
+func (s *simulation) phase() Phase {
+	for _, p := range slices.Backward(s.Phases) {
+		if p.From <= s.now {
+			return p
+		}
+	}
+	return Phase{Latency: s.Latency, Jitter: s.Jitter}
+}
+
 func (s *simulation) node(id NodeID) *node { return s.nodes[id-1] }
 
 // leader returns the running leader with the highest term, or nil.
 func (s *simulation) leader() (leader *node) {
 	for _, n := range s.nodes {
-		if n.isUp && n.fault(Pause) == nil && n.role == Leader && (leader == nil || n.term > leader.term) {
+		if n.isUp && !n.isPaused() && n.role == Leader && (leader == nil || n.term > leader.term) {
 			leader = n
 		}
 	}
@@ -102,12 +126,16 @@ func (s *simulation) requestWrite() {
 	}
 
 	if isIdle := s.IdleFrom <= s.now && s.now < s.IdleUntil; !isIdle {
-		s.Records = append(s.Records, Record{At: s.now, Kind: Requested})
-		if !s.isWriteWaiting {
-			s.submitWrite()
-		}
+		s.write()
 	}
 	s.after(s.WriteEvery*3/4+s.upTo(s.WriteEvery/2), s.requestWrite)
+}
+
+func (s *simulation) write() {
+	s.Records = append(s.Records, Record{At: s.now, Kind: Requested})
+	if !s.isWriteWaiting {
+		s.submitWrite()
+	}
 }
 
 // submitWrite retries until there is a leader.

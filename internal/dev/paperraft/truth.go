@@ -16,6 +16,9 @@ type Truth struct {
 	IsStalled bool
 	IsServing bool
 
+	// Wait is for how long the oldest demand has waited that the last commit does not cover.
+	Wait time.Duration
+
 	// Points are the hypotheses that explain a stall; each is right. There are none if no entry is stuck, as when no leader
 	// is ever elected.
 	Points []string
@@ -49,12 +52,12 @@ func (t *Truth) String() string {
 
 // Truth works out what happened in the run.
 func (run *Run) Truth() *Truth {
-	t := &Truth{run: run, Touched: run.listTouched()}
+	t := &Truth{run: run, Touched: run.listTouched(), Wait: run.waitAt(run.End)}
 	leaderships := run.listLeaderships()
 	t.IsServing = run.isServing(leaderships)
 
 	// If all nodes fall silent together, their logs just end, and cannot show a stall.
-	t.IsStalled = run.waitAt(run.End)-(run.End-run.lastLine()) > stuckElections*run.LongestElection()
+	t.IsStalled = t.Wait-(run.End-run.lastLine()) > stuckElections*run.LongestElection()
 	if !t.IsStalled {
 		return t
 	}
@@ -82,9 +85,10 @@ func (t *Truth) explainEntries() {
 		if e.isStopped {
 			continue
 		}
-		t.Points = append(t.Points, e.points(&t.run.Config)...)
+		t.Points = append(t.Points, e.points(t.run.Members)...)
 
-		if t.run.isMajority(1 + e.count(uncounted, counted)) {
+		// A single voter has no acknowledgements to count.
+		if len(e.links) > 0 && t.run.Members.isMajority(1+e.count(uncounted, counted)) {
 			isAcknowledged = true
 			showsMatch = showsMatch || t.run.showsMatch(e.leader)
 		}
@@ -151,8 +155,8 @@ func (run *Run) showsMatch(node NodeID) bool {
 }
 
 func (run *Run) hasRunningMajority() bool {
-	running := slices.DeleteFunc(All.resolve(run.Nodes, 0), func(id NodeID) bool { return run.isDown(id, run.End) })
-	return run.isMajority(len(running))
+	running := slices.DeleteFunc(slices.Clone(run.Members.Voters), func(id NodeID) bool { return run.isDown(id, run.End) })
+	return run.Members.isMajority(len(running))
 }
 
 func (run *Run) listTouched() (points []string) {

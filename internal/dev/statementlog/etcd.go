@@ -202,13 +202,7 @@ func (w *etcdWriter) propose(e *lab.NodeEvent) {
 }
 
 func listMembers(c *raftdiag.Config) Fields {
-	convert := func(ids []raftdiag.NodeID) (list []NodeID) {
-		for _, id := range ids {
-			list = append(list, NodeID(id))
-		}
-		return list
-	}
-	return Fields{stage.Voters: convert(c.Voters), stage.Learners: convert(c.Learners)}
+	return Fields{stage.Voters: convertIDs(c.Voters), stage.Learners: convertIDs(c.Learners)}
 }
 
 // nameType returns the documented name of a type, or "" if it has none.

@@ -14,6 +14,13 @@ import (
 // A NodeID is a node's ID in its simulator. A [Naming] decides how it is printed.
 type NodeID uint64
 
+func convertIDs[ID ~int | ~uint64](ids []ID) (list []NodeID) {
+	for _, id := range ids {
+		list = append(list, NodeID(id))
+	}
+	return list
+}
+
 // Fields are the values of a statement, without its node and group. A value is an int64, a bool, a string, a NodeID or a
 // list of nodes. A message of etcd's raft is a raftpb.Message under stage.Raft, beside the fields of its type if it has one.
 type Fields map[stage.Key]any

@@ -23,7 +23,6 @@ func SimulatePaper(c paperraft.Config, set Placements) (*paperraft.Run, Logs) {
 	w := &paperWriter{run: paperraft.Simulate(c), set: set, lines: map[NodeID][]*Line{}, entries: map[paperraft.Index]paperraft.Record{}}
 	for i := range c.Nodes {
 		w.nodes = append(w.nodes, &paperNode{id: paperraft.NodeID(i + 1)})
-		w.voters = append(w.voters, NodeID(i+1))
 	}
 	for _, r := range w.run.Records {
 		w.expireWaits(r.At)
@@ -38,16 +37,17 @@ type paperWriter struct {
 	set     Placements
 	lines   map[NodeID][]*Line
 	nodes   []*paperNode
-	voters  []NodeID
 	entries map[paperraft.Index]paperraft.Record // the append at each index in the highest term
 }
 
 type paperNode struct {
-	id      paperraft.NodeID
-	isUp    bool
-	leads   bool
-	applied paperraft.Index
-	waiting []paperraft.Record // the proposals whose clients wait, the oldest first
+	id          paperraft.NodeID
+	isUp        bool
+	leads       bool
+	applied     paperraft.Index
+	isSuspended bool
+	resumed     time.Duration      // the end of its last suspension
+	waiting     []paperraft.Record // the proposals whose clients wait, the oldest first
 }
 
 func (w *paperWriter) log(node paperraft.NodeID, at time.Duration, s *stage.Stage, f Fields) *Line {
@@ -69,9 +69,15 @@ func (w *paperWriter) write(r paperraft.Record) {
 	switch r.Kind {
 	case paperraft.Started:
 		n.isUp = true
-		log(stage.Starting, Fields{
-			stage.Term: int64(r.Term), stage.LastIndex: w.index(r.Last), stage.Voters: w.voters, stage.Learners: []NodeID(nil),
-		})
+		f := listPaperMembers(r.Members)
+		f[stage.Term], f[stage.LastIndex] = int64(r.Term), w.index(r.Last)
+		log(stage.Starting, f)
+	case paperraft.Reconfigured:
+		log(stage.MembershipChanged, listPaperMembers(r.Members))
+	case paperraft.Suspended:
+		n.isSuspended = true
+	case paperraft.Resumed:
+		n.isSuspended, n.resumed = false, r.At
 	case paperraft.Stopped:
 		*n = paperNode{id: n.id}
 		log(stage.Stopping, nil)
@@ -96,6 +102,10 @@ func (w *paperWriter) write(r paperraft.Record) {
 	case paperraft.Committed:
 		w.commit(n, r)
 	}
+}
+
+func listPaperMembers(m *paperraft.Members) Fields {
+	return Fields{stage.Voters: convertIDs(m.Voters), stage.Learners: convertIDs(m.Learners)}
 }
 
 func (w *paperWriter) listFields(m *paperraft.Message, peer paperraft.NodeID) Fields {
@@ -139,7 +149,7 @@ func (w *paperWriter) addEntry(r paperraft.Record) {
 
 // findFollower returns a running node that does not lead, or nil. Successive values of turn rotate among them.
 func (w *paperWriter) findFollower(turn int) *paperNode {
-	followers := slices.DeleteFunc(slices.Clone(w.nodes), func(n *paperNode) bool { return !n.isUp || n.leads })
+	followers := slices.DeleteFunc(slices.Clone(w.nodes), func(n *paperNode) bool { return !n.isUp || n.isSuspended || n.leads })
 	if len(followers) == 0 {
 		return nil
 	}
@@ -148,7 +158,8 @@ func (w *paperWriter) findFollower(turn int) *paperNode {
 
 // request logs a write that finds no leader. The client's later attempt is logged with its entry.
 func (w *paperWriter) request(at time.Duration) {
-	if n := w.findFollower(0); n != nil && !slices.ContainsFunc(w.nodes, func(n *paperNode) bool { return n.leads }) {
+	hasLeader := slices.ContainsFunc(w.nodes, func(n *paperNode) bool { return n.leads && !n.isSuspended })
+	if n := w.findFollower(0); n != nil && !hasLeader {
 		w.refuse(n, at)
 	}
 }
@@ -192,9 +203,10 @@ func (w *paperWriter) commit(n *paperNode, r paperraft.Record) {
 func (w *paperWriter) expireWaits(now time.Duration) {
 	timeout := w.run.LongestElection()
 	for _, n := range w.nodes {
-		for len(n.waiting) > 0 && n.waiting[0].At+timeout <= now {
+		for !n.isSuspended && len(n.waiting) > 0 && n.waiting[0].At+timeout <= now {
 			p := n.waiting[0]
-			w.log(n.id, p.At+timeout, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: "timed out"}).isTimeout = true
+			at := max(p.At+timeout, n.resumed)
+			w.log(n.id, at, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: "timed out"}).isTimeout = true
 			n.waiting = n.waiting[1:]
 		}
 	}

@@ -1,0 +1,45 @@
+package paperraft
+
+// afterSync calls done when the node's earlier writes are on its disk, and a new one too if isWrite is set. Writes overlap, and
+// the node goes on meanwhile.
+func (n *node) afterSync(isWrite bool, done func()) {
+	s := n.sim
+	if isWrite {
+		n.syncedAt = max(n.syncedAt, s.now+s.phase().Disk)
+	}
+
+	if n.syncedAt <= s.now {
+		done()
+		return
+	}
+	n.after(n.syncedAt-s.now, done)
+}
+
+// replyAfterSync sends the response m to a request once all that it promises is on the disk.
+func (n *node) replyAfterSync(isWrite bool, request, m *Message) {
+	term := n.term
+	n.afterSync(isWrite, func() {
+		if n.term != term {
+			m = &Message{Hint: n.last()}
+		}
+		n.reply(request, m)
+	})
+}
+
+// appendEntry adds an entry to the leader's log. It may be sent at once, but is not committed until the leader has written it.
+func (n *node) appendEntry(kind Kind) {
+	n.log = append(n.log, n.term)
+	n.record(Record{Kind: kind})
+	if n.sim.phase().Disk == 0 {
+		return
+	}
+
+	term := n.term
+	n.unsynced++
+	n.afterSync(true, func() {
+		if n.role == Leader && n.term == term {
+			n.unsynced--
+			n.advanceCommit()
+		}
+	})
+}
