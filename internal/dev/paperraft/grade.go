@@ -17,14 +17,14 @@ type Grade struct {
 // Grade compares the state, the hypothesis, the rows and their counts with what the simulator recorded.
 func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	a := r.Answer
-	g := Grade{Named: listNamed(a)}
+	g := Grade{Named: ListNamed(a)}
 	g.False = slices.Concat(t.checkState(a, g.Named), t.checkHypotheses(g.Named), t.checkRows(r))
 	g.IsRight = g.False == nil && t.isDecided(a, g.Named)
 	return g
 }
 
-// listNamed returns those of H1 to H5 that an answer confirms or leaves open, in that order.
-func listNamed(a *raftdiag.Answer) (named []string) {
+// ListNamed returns those of H1 to H5 that an answer confirms or leaves open, in that order.
+func ListNamed(a *raftdiag.Answer) (named []string) {
 	for _, point := range []string{H1, H2, H3, H4, H5} {
 		if slices.Contains(a.OpenPoints, point) || a.FailurePoint != nil && *a.FailurePoint == point {
 			named = append(named, point)

@@ -41,7 +41,7 @@ func (t *Truth) findEntry(r *raftdiag.Report) *stuckEntry {
 
 	// The rows of an election are about votes.
 	episode := r.Groups[0].Episodes[*r.Answer.Episode]
-	if episode.Term == nil || listNamed(r.Answer) == nil {
+	if episode.Term == nil || ListNamed(r.Answer) == nil {
 		return nil
 	}
 

@@ -1,0 +1,9 @@
+// Package ordinary runs the simulated Rafts under the conditions of everyday deployments: slow or changing networks and disks,
+// any load, any membership, routine failures, and incomplete logs. Two runs in three also have a fault that lasts.
+//
+//	seed ─Draw─► Conditions ─Simulator.Run─► Run ─┬─Files─► the documented statements
+//	                                              └─Truth─► Truth ─Grade(report)─► Grade
+//
+// The truth comes from the simulator's records, and says whether the logs can decide a stall. Statements are placed as
+// documented. The package uses nothing of raftdiag but the statements and the types of a report.
+package ordinary

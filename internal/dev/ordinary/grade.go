@@ -1,0 +1,80 @@
+package ordinary
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+)
+
+// A Grade is how a report compares with the truth. A report that is neither right nor false is undecided.
+type Grade struct {
+	Named   []string // the hypotheses that the answer confirms or leaves open
+	IsRight bool
+	False   string // its false statement, or ""
+}
+
+// Grade compares the state and the hypothesis of a report with the truth. A stall that the logs cannot decide may be left open,
+// and must not get a wrong answer.
+func (t *Truth) Grade(r *raftdiag.Report) Grade {
+	a := r.Answer
+	g := Grade{Named: paperraft.ListNamed(a)}
+
+	g.False = t.checkState(a, g.Named)
+	if g.False == "" {
+		g.False = t.checkHypotheses(g.Named)
+	}
+	g.IsRight = g.False == "" && t.isDecided(a, g.Named)
+	return g
+}
+
+func (t *Truth) checkState(a *raftdiag.Answer, named []string) string {
+	isCalm := a.State == raftdiag.Fine || a.State == raftdiag.Recovered
+	isAlarm := a.State == raftdiag.Down || a.State == raftdiag.Impaired
+
+	// DOWN may also be said of a single node.
+	saysWritesFail := a.State == raftdiag.Down && (a.Scope == raftdiag.ClusterScope || named != nil)
+
+	switch {
+	case a.Unsafe:
+		return "unsafe"
+	case t.IsStalled && isCalm:
+		return fmt.Sprintf("%s in a stall", a.State)
+	case t.IsServing && saysWritesFail:
+		return "down while writes commit"
+	case t.IsServing && t.isIntact && isAlarm:
+		return fmt.Sprintf("%s while all members work", a.State)
+	case t.isUndisturbed && a.State == raftdiag.Recovered:
+		return "recovered without an outage"
+	}
+	return ""
+}
+
+func (t *Truth) checkHypotheses(named []string) string {
+	namesAny := func(points []string) bool {
+		return slices.ContainsFunc(named, func(p string) bool { return slices.Contains(points, p) })
+	}
+
+	switch {
+	case named == nil:
+	case t.Points != nil && !namesAny(t.Points):
+		return fmt.Sprintf("%v for %v", named, t.Points)
+	case t.Points == nil && !namesAny(t.touched):
+		return fmt.Sprintf("%v where nothing broke", named)
+	}
+	return ""
+}
+
+// isDecided reports whether an answer without a false statement says all that the logs show.
+func (t *Truth) isDecided(a *raftdiag.Answer, named []string) bool {
+	switch {
+	case t.IsDecidable() && t.Points != nil:
+		return a.State == raftdiag.Down && len(named) == 1
+	case t.IsStalled:
+		return a.State == raftdiag.Down
+	case t.IsServing:
+		return a.State != raftdiag.Open
+	}
+	return true
+}
