@@ -18,8 +18,8 @@ import (
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 101, "the first seed of TestGenerated")
-	runs      = flag.Uint64("runs", 30, "the number of its runs")
+	firstSeed = flag.Uint64("seed", 101, "the first seed of TestGenerated and TestOrdinary")
+	runs      = flag.Uint64("runs", 30, "the number of their runs")
 	binary    = flag.String("raftdiag", "", "grade this program, such as a release, in place of the source")
 	keep      = flag.String("keep", "", "keep the logs of each run below this folder")
 )
@@ -76,7 +76,7 @@ func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Contex
 
 // analyze writes the logs of a run to a folder with the given name, and returns the report on them.
 func analyze(t *testing.T, name string, files []lab.File) (r *raftdiag.Report) {
-	dir := filepath.Join(cmp.Or(*keep, t.TempDir()), name)
+	dir := filepath.Join(cmp.Or(*keep, t.ArtifactDir()), name)
 	for _, f := range files {
 		path := filepath.Join(dir, f.Name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
