@@ -79,10 +79,20 @@ type Virtual struct {
 	IdleAfter time.Duration // when clients pause, from the start of the last node
 	IdleFor   time.Duration // how long they pause
 
+	Schedule Schedule
+
 	// Clock maps true time to a node's local time. Nil means no skew.
 	Clock func(node uint64, t time.Time) time.Time
 	// Pace returns a node's tick rate relative to Config.Tick. Nil means 1.
 	Pace func(node uint64) float64
+}
+
+// start returns when the run begins.
+func (v *Virtual) start() time.Time {
+	if v.Start.IsZero() {
+		return time.Date(2025, 10, 20, 12, 0, 0, 0, time.UTC)
+	}
+	return v.Start
 }
 
 // options is a Config with defaults and the faults' build hooks applied.
@@ -118,12 +128,12 @@ func (o *options) confOf(id uint64) raftpb.ConfState {
 	return conf
 }
 
-// write returns the simulated duration of a disk write.
-func (o *options) write() time.Duration {
+// write returns the simulated duration of a disk write that begins at t.
+func (o *options) write(t time.Time) time.Duration {
 	if o.Virtual == nil {
 		return 0 // real disks have their own latency
 	}
-	return o.Virtual.Disk
+	return o.speedAt(t).Disk
 }
 
 // tickOf is the time of one tick on a node.
@@ -194,6 +204,6 @@ func (c Config) options() (*options, error) {
 		}
 	}
 
-	o.votersOf = func(uint64) []uint64 { return slices.Clone(o.ids) }
+	o.votersOf = func(uint64) []uint64 { return slices.DeleteFunc(slices.Clone(o.ids), o.joins) }
 	return o, nil
 }

@@ -18,15 +18,16 @@ const (
 	BeforeStep             // between the receiver's transport and its Step
 	Killed                 // the processes of From exit without a line
 	ShutDown               // they exit with a shutdown line
+	Paused                 // they are paused, including their ports
 )
 
 // String returns the site's name.
 func (s Site) String() string {
-	return [...]string{"before the send", "on the wire", "before Step", "killed", "shut down"}[s]
+	return [...]string{"before the send", "on the wire", "before Step", "killed", "shut down", "paused"}[s]
 }
 
-// A Disruption drops a choice of the first group's messages, or stops nodes. Unlike a [Fault], it has no name and no expected
-// diagnosis: only the [Outcome] says what it did.
+// A Disruption drops a choice of the first group's messages, or stops or pauses nodes. Unlike a [Fault], it has no name and no
+// expected diagnosis: only the [Outcome] says what it did.
 type Disruption struct {
 	Site    Site
 	At, For time.Duration // as in Fault
@@ -105,5 +106,9 @@ func (s *injection) disrupt(d Disruption) {
 		s.stop(s.hosts("from"), "")
 	case ShutDown:
 		s.stop(s.hosts("from"), "shutdown")
+	case Paused:
+		for _, b := range s.hosts("from") {
+			s.onHeal(b.pause.close())
+		}
 	}
 }

@@ -65,10 +65,14 @@ type Proposal struct {
 type NodeState struct {
 	Node     uint64
 	Alive    bool
+	IsPaused bool
 	Error    string        // why it died, if it died by itself
 	Skew     time.Duration // the offset that a fault added to its log timestamps
 	Replicas []ReplicaState
 }
+
+// Runs reports whether the node's process is alive, and not paused.
+func (n NodeState) Runs() bool { return n.Alive && !n.IsPaused }
 
 // A ReplicaState is the state of one group on one node.
 type ReplicaState struct {

@@ -412,7 +412,7 @@ func (r *replica) save(rd raft.Ready, wait bool, commit func() uint64) error {
 	began := r.env.now()
 	var err error
 	if wait {
-		r.env.sleep(r.o.write())
+		r.env.sleep(r.o.write(began))
 		for _, f := range r.hooks.disk.all() {
 			delay, fail := (*f)(r.group)
 			r.env.sleep(delay)

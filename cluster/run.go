@@ -97,13 +97,13 @@ func run(ctx context.Context, conf Config, watch func(c *cluster, end func())) (
 // virtually runs the cluster on a virtual clock.
 func (c *cluster) virtually(ctx context.Context, watch func(c *cluster, end func())) (out *Outcome, err error) {
 	v := c.o.Virtual
-	clock := &virtualClock{now: v.Start}
-	if v.Start.IsZero() {
-		clock.now = time.Date(2025, 10, 20, 12, 0, 0, 0, time.UTC)
-	}
+	clock := &virtualClock{now: v.start()}
 
 	c.clock, c.random, c.disks, c.ctx = clock, newRandom(v.Seed), &memDisks{}, newScope()
-	c.wires.latency = func() time.Duration { return c.o.Latency + c.random.upTo(v.Jitter) }
+	c.wires.latency = func() time.Duration {
+		speed := c.o.speedAt(clock.Now())
+		return speed.Latency + c.random.upTo(speed.Jitter)
+	}
 	net := &memNetwork{clock: clock, wires: c.wires, ids: c.o.ids, streams: v.Streams, words: grpcErrors,
 		ports: map[string]*memPort{}, stale: map[uint64]int{}}
 	if v.Stray > 0 {
@@ -137,7 +137,7 @@ func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err er
 	for _, id := range o.ids {
 		b := &host{
 			id: id, raft: o.raftID(id), book: &addressBook{peers: map[uint64]string{}},
-			out: &lineWriter{w: o.Log(id)}, frozen: map[string]*gate{},
+			out: &lineWriter{w: o.Log(id)}, frozen: map[string]*gate{}, absent: o.joins(id),
 		}
 		b.clusterID.Store(clusterID)
 		c.hosts = append(c.hosts, b)
@@ -163,6 +163,7 @@ func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err er
 		return nil, err
 	}
 	c.scheduleIdle()
+	c.followSchedule(start)
 	for i := range o.Faults {
 		c.tasks.Go(c.clock, func() { c.inject(scripts, i, start, release[i]) })
 	}
@@ -284,7 +285,7 @@ func (b *host) last() *node {
 
 // state returns the current state of the host's process, or its state at exit.
 func (b *host) state() NodeState {
-	s := NodeState{Node: b.id, Skew: time.Duration(b.skew.Load())}
+	s := NodeState{Node: b.id, IsPaused: b.pause.closed(), Skew: time.Duration(b.skew.Load())}
 	n := b.last()
 	if n == nil {
 		return s
@@ -359,7 +360,7 @@ func (c *cluster) client(ctx *scope) {
 	timeout.end()
 	sweep := c.clock.Now().Add(c.o.Tick)
 	period := never
-	if c.o.Rate > 0 {
+	if c.o.Rate > 0 && !c.o.hasScheduledWrites() {
 		period = c.clock.Now().Add(c.period())
 	}
 
@@ -420,10 +421,13 @@ func (c *cluster) ask() {
 		n = nil
 	}
 
-	if n == nil {
-		return
+	if n != nil {
+		c.proposeOn(n, group)
 	}
+}
 
+// proposeOn makes one proposal on a node.
+func (c *cluster) proposeOn(n *node, group string) {
 	id := c.o.truth.propose(n.host.id, group, c.clock.Now())
 	end := func(f Fate, index uint64) { c.o.truth.end(id, f, index, c.clock.Now()) }
 	if n.host.pause.closed() {
