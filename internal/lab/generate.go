@@ -36,13 +36,13 @@ func Generate(ctx context.Context, seed uint64) (*Generated, error) {
 	rng := source(seed, "disruptions")
 	at := times(p.election(), between(rng, 3, 4))
 	if rng.IntN(3) == 0 {
-		earlier := drawDisruption(rng, at, conf.Size)
+		earlier := DrawDisruption(rng, at, conf.Size)
 		earlier.For = times(p.election(), between(rng, 0.5, 3))
 		conf.Disruptions = append(conf.Disruptions, earlier)
 		at += earlier.For + times(p.election(), between(rng, 2, 4))
 	}
 	for range pick(rng, 1, 1, 2) {
-		conf.Disruptions = append(conf.Disruptions, drawDisruption(rng, at, conf.Size))
+		conf.Disruptions = append(conf.Disruptions, DrawDisruption(rng, at, conf.Size))
 	}
 	conf.Duration = at + lastingElections*p.election()
 
@@ -65,9 +65,9 @@ type Generated struct {
 
 func (p *Plan) election() time.Duration { return time.Duration(p.Config.Election) * p.Config.Tick }
 
-// drawDisruption draws a fault that lasts. size is that of one proposal. Most choices concern a majority, so that most runs
+// DrawDisruption draws a fault that lasts. size is that of one proposal. Most choices concern a majority, so that most runs
 // get stuck.
-func drawDisruption(rng *rand.Rand, at time.Duration, size int) cluster.Disruption {
+func DrawDisruption(rng *rand.Rand, at time.Duration, size int) cluster.Disruption {
 	d := cluster.Disruption{At: at}
 	followers := pick(rng, "followers", "followers", "followers", "majority", "follower", "others")
 	if rng.IntN(6) == 0 {

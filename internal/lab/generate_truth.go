@@ -87,14 +87,14 @@ func listStuckEntries(o *cluster.Outcome) (list []*stuckEntry) {
 
 // findStuckEntry returns the stuck entry of the leadership that begins at elected, or nil.
 func findStuckEntry(o *cluster.Outcome, elected cluster.Moment) *stuckEntry {
-	e := &stuckEntry{leader: elected.Node, term: elected.Term, to: o.End, voters: len(elected.Voters),
-		ends: map[uint64]end{}, owedSince: map[uint64]time.Time{}}
+	e := &stuckEntry{leader: elected.Node, term: elected.Term, to: o.End, ends: map[uint64]end{}, owedSince: map[uint64]time.Time{}}
+	voters := elected.Voters
 	for _, m := range o.States {
 		if m.Node != e.leader || m.At.Before(elected.At) {
 			continue
 		}
 		if m.Role == raft.StateLeader && m.Term == e.term {
-			e.index = m.Commit + 1
+			e.index, voters = m.Commit+1, m.Voters
 		} else if e.index > 0 {
 			e.to = m.At
 			break
@@ -119,7 +119,8 @@ func findStuckEntry(o *cluster.Outcome, elected cluster.Moment) *stuckEntry {
 		return nil
 	}
 
-	for _, n := range elected.Voters {
+	e.voters = len(voters)
+	for _, n := range voters {
 		if n != e.leader {
 			e.ends[n] = e.follow(o, n)
 		}
@@ -205,7 +206,7 @@ func (e *stuckEntry) follow(o *cluster.Outcome, n uint64) end {
 }
 
 func isAlive(o *cluster.Outcome, node uint64) bool {
-	return slices.ContainsFunc(o.Nodes, func(n cluster.NodeState) bool { return n.Node == node && n.Alive })
+	return slices.ContainsFunc(o.Nodes, func(n cluster.NodeState) bool { return n.Node == node && n.Runs() })
 }
 
 // count returns the number of followers whose end satisfies is.
@@ -240,14 +241,19 @@ func (e *stuckEntry) points() []string {
 }
 
 // truePoints returns the hypotheses that explain why nothing has committed since the last commit.
-func truePoints(o *cluster.Outcome) (points []string) {
-	voters := lastCommit(o).Voters
+func truePoints(o *cluster.Outcome) []string { return explainEntries(o, listStuckEntries(o)) }
+
+// explainEntries returns H4 if no majority runs, and otherwise the hypotheses of the entries whose leaders run.
+func explainEntries(o *cluster.Outcome, entries []*stuckEntry) (points []string) {
+	// The last commit may be a change of members, which takes effect only afterwards.
+	last := lastCommit(o)
+	voters := o.Replica(last.Node, last.Group).Voters
 	down := slices.DeleteFunc(slices.Clone(voters), func(n uint64) bool { return isAlive(o, n) })
 	if 2*len(down) >= len(voters) {
 		return []string{h4}
 	}
 
-	for _, e := range listStuckEntries(o) {
+	for _, e := range entries {
 		if isAlive(o, e.leader) {
 			points = append(points, e.points()...)
 		}
