@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 )
 
 // checkSimulator checks the truth of some runs, and that the logs of some show each condition. It does not run raftdiag.
@@ -50,13 +51,16 @@ func drawOrdinary(seeds uint64) (list []*ordinary.Conditions) {
 
 // checkTruth compares the truth of a run with its conditions, and with what its logs plainly show.
 func checkTruth(t *testing.T, run *ordinary.Run) {
-	// The costliest runs have seven nodes, or twenty heartbeats in an election timeout. The average has a tenth of this.
-	const mostLines = 30000
+	// The costliest runs have seven nodes, or twenty heartbeats in an election timeout. The average has an eighth of this.
+	const mostLines = 20000
 
 	truth, seen := run.Truth, observe(run)
 	isQuietLong := seen.length-seen.commitAt > 4*time.Duration(run.Beats)*run.Heartbeat
 
 	isComplete := !seen.lacksStatement && !seen.hidesMatches && run.Sampler == ordinary.Sampler{}
+
+	// A majority may be lost without any message being sent to it.
+	isUntouched := func(point string) bool { return point != paperraft.H4 && !slices.Contains(truth.Touched, point) }
 
 	var problem string
 	switch {
@@ -70,6 +74,8 @@ func checkTruth(t *testing.T, run *ordinary.Run) {
 		problem = "it stalls, and commits shortly before the end"
 	case truth.IsServing && seen.commit > 0 && seen.timeoutAt > seen.commitAt:
 		problem = "it serves, and its last write timed out"
+	case slices.ContainsFunc(truth.Points, isUntouched):
+		problem = "no fault acts at a point of its stall"
 	case truth.Points != nil && !truth.IsDecidable() && isComplete:
 		problem = "complete logs do not decide its stall"
 	default:

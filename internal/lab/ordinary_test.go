@@ -45,6 +45,7 @@ func gradeOrdinary(t *testing.T, s ordinary.Simulator, first uint64) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			checkTruth(t, run)
 
 			var files []lab.File
 			for _, f := range run.Files() {

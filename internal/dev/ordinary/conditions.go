@@ -99,6 +99,20 @@ func (c *Conditions) finalVoters() int { return c.Voters + count(c.Promotes) - c
 
 func (c *Conditions) finalLearners() int { return c.Learners + count(c.Joins) - count(c.Promotes) }
 
+// listChanges returns those of a simulator's changes of members that happen under c, in their order.
+func listChanges[T any](c *Conditions, join, promote, leave T) (changes []T) {
+	if c.Joins {
+		changes = append(changes, join)
+	}
+	if c.Promotes {
+		changes = append(changes, promote)
+	}
+	if c.Leaves {
+		changes = append(changes, leave)
+	}
+	return changes
+}
+
 func (c *Conditions) hasEvent(kinds ...EventKind) bool {
 	return slices.ContainsFunc(c.Events, func(e Event) bool { return slices.Contains(kinds, e.Kind) })
 }

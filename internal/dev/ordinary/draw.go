@@ -27,8 +27,8 @@ const (
 
 // These bound the lines of a run, which grow with its nodes times its writes or heartbeats.
 const (
-	peakNodeWrites   = 240 // a load above the steady one lasts for this many writes, divided by the nodes
-	steadyNodeWrites = 6   // in one election timeout, divided by the nodes
+	peakNodeWrites   = 150 // a load above the steady one lasts for this many writes, divided by the nodes
+	steadyNodeWrites = 4   // in one election timeout, divided by the nodes
 	beatsPerWrite    = 60  // at most, on average: a cluster with one write a minute has a heartbeat a second
 )
 
@@ -195,7 +195,7 @@ func (c *Conditions) drawPeak(rng *rand.Rand) (from, until time.Duration) {
 		middle = pick(rng, c.Events...).At
 	}
 
-	// A single node would get more writes than fit into the queues of the reference cluster.
+	// The lines of the writes themselves outweigh those of messages in a cluster of fewer than three.
 	length := c.WriteEvery * time.Duration(peakNodeWrites/max(3, c.nodes()))
 	return middle - length*2/3, middle + length/3
 }

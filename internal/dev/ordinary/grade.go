@@ -22,6 +22,13 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	g := Grade{Named: paperraft.ListNamed(a)}
 
 	g.False = t.checkState(a, g.Named)
+
+	// On etcd's raft, H5 may rest on the stated assumption that the leader counts what arrives. That is neither right nor false.
+	assumesCount := slices.Equal(g.Named, []string{paperraft.H5}) && a.Episode != nil && r.Groups[0].Episodes[*a.Episode].Assumes != ""
+	if assumesCount && t.isMatchHidden {
+		return g
+	}
+
 	if g.False == "" {
 		g.False = t.checkHypotheses(g.Named)
 	}
@@ -60,8 +67,8 @@ func (t *Truth) checkHypotheses(named []string) string {
 	case named == nil:
 	case t.Points != nil && !namesAny(t.Points):
 		return fmt.Sprintf("%v for %v", named, t.Points)
-	case t.Points == nil && !namesAny(t.touched):
-		return fmt.Sprintf("%v where nothing broke", named)
+	case t.Points == nil && !namesAny(t.Touched):
+		return fmt.Sprintf("%v, but faults act only at %v", named, t.Touched)
 	}
 	return ""
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
@@ -14,7 +13,8 @@ import (
 
 func simulatePaper(_ context.Context, c, main *Conditions) (*outcome, error) {
 	conf := paperraft.Config{
-		Seed: c.Seed, Nodes: c.nodes(), Learners: c.Learners, Changes: c.listPaperChanges(), ChangesAt: c.ChangesAt,
+		Seed: c.Seed, Nodes: c.nodes(), Learners: c.Learners,
+		Changes: listChanges(c, paperraft.Join, paperraft.Promote, paperraft.Leave), ChangesAt: c.ChangesAt,
 		Heartbeat: c.Heartbeat, Election: c.election(), Writes: c.Writes, Duration: c.Duration,
 	}
 	for _, s := range c.Speeds {
@@ -40,13 +40,6 @@ func simulatePaper(_ context.Context, c, main *Conditions) (*outcome, error) {
 	o.logs = logs
 	o.program = fmt.Sprintf("%+v, faults %v", conf.Dialect, conf.Faults)
 	return o, nil
-}
-
-func (c *Conditions) listPaperChanges() []paperraft.Change {
-	return slices.Concat(
-		slices.Repeat([]paperraft.Change{paperraft.Join}, count(c.Joins)),
-		slices.Repeat([]paperraft.Change{paperraft.Promote}, count(c.Promotes)),
-		slices.Repeat([]paperraft.Change{paperraft.Leave}, count(c.Leaves)))
 }
 
 func (c *Conditions) drawPaperProgram(rng *rand.Rand) (paperraft.Dialect, paperraft.Logging) {

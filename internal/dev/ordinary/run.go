@@ -18,7 +18,7 @@ type Simulator struct {
 }
 
 // Simulators lists the simulated Rafts.
-func Simulators() []Simulator { return []Simulator{{"paper", simulatePaper}} }
+func Simulators() []Simulator { return []Simulator{{"paper", simulatePaper}, {"etcd", simulateEtcd}} }
 
 // An outcome is what a simulator recorded, in terms that apply to any Raft.
 type outcome struct {

@@ -21,12 +21,15 @@ type Truth struct {
 	// is elected.
 	Points []string
 
+	// Touched are the hypotheses at which any fault or event had an effect, even a passing one.
+	Touched []string
+
 	// Obstacle is why the logs cannot decide a stall, or "".
 	Obstacle string
 
-	touched       []string // the hypotheses at which any fault or event had an effect, even a passing one
-	isIntact      bool     // at the end, there is no fault, and all members run
-	isUndisturbed bool     // nor did any write ever fail or wait for a leader
+	isMatchHidden bool // acknowledgements arrive, and no line shows whether the leader counts them
+	isIntact      bool // at the end, there is no fault, and all members run
+	isUndisturbed bool // nor did any write ever fail or wait for a leader
 }
 
 // IsDecidable reports whether the run is stalled, and its logs show that, and at which point.
@@ -46,16 +49,16 @@ func (t *Truth) String() string {
 }
 
 func (c *Conditions) findTruth(o *outcome, isStallSampled bool) *Truth {
-	t := &Truth{touched: o.touched}
+	t := &Truth{Touched: o.touched, isMatchHidden: o.isMatchHidden}
 	t.isIntact = !c.HasFault() && !slices.ContainsFunc(c.Events, func(e Event) bool { return e.For == 0 })
 	t.isUndisturbed = !c.HasFault() && len(c.Events) == 0 && o.isSmooth
 	if c.pausesMajority() {
-		t.touched = append(t.touched, paperraft.H4)
+		t.Touched = append(t.Touched, paperraft.H4)
 	}
 
 	// A learner never campaigns, so one that is killed is as silent as one that is cut off.
 	if slices.ContainsFunc(c.Events, func(e Event) bool { return e.Kind == LearnersStop && !e.IsClean }) {
-		t.touched = append(t.touched, paperraft.H3)
+		t.Touched = append(t.Touched, paperraft.H3)
 	}
 
 	// A leader without an entry of its own cannot commit older ones, or replace a lost one. It has no fault, and waits for a write.
