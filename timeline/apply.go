@@ -421,6 +421,9 @@ func (l *Lane) unansweredAfter(from int, p Patience) (Proof, int, bool) {
 	if n <= 0 {
 		return Proof{}, 0, false
 	}
+	if k := len(l.tenures) - 1; k >= 0 && l.tenures[k].End == l.hi && l.tenures[k].isInFlight(first.I, l.hi) {
+		return Proof{}, 0, false
+	}
 	if n < p.Rounds {
 		return first, n, l.Passed(p, timeoutFactor, first.I, l.hi) || l.Count(raftdiag.ProposalTimedOut, first.I, l.hi) > 0
 	}

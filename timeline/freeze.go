@@ -69,6 +69,11 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != raftdiag.Leader {
 				return
 			}
+
+			// The only member has nothing to send, and a line for each entry shows that it works.
+			if len(t.Nodes) == 1 && l.kinds[raftdiag.Ready] == 0 && l.Count(raftdiag.Proposed, f.First.I, l.hi) >= p.Rounds {
+				return
+			}
 			if f.States > 1 || t.isFrozen(&f, p) { // the last of the states belongs to the Ready that follows
 				found = append(found, f)
 			}

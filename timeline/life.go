@@ -84,27 +84,31 @@ func (l *Lane) initialTermAndIndex(inc Incarnation) (term, last uint64, ok bool)
 // lives than the cluster is marked Adrift.
 func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 	resets := make([][]int, len(lanes))
-	least, most := -1, 0
+	var lastReset raftdiag.Stamp
 	for k, l := range lanes {
-		resets[k] = l.findResets()
-		if n := len(resets[k]); least < 0 || n < least {
-			least = n
+		if resets[k] = l.findResets(); len(resets[k]) > 0 {
+			lastReset = max(lastReset, l.StampNear(resets[k][len(resets[k])-1]))
 		}
-		most = max(most, len(resets[k]))
 	}
 
+	// A member that joins the last life has had no part in the others.
+	joinsLater := func(k int) bool {
+		startsOnce := len(resets[k]) == 0 && lanes[k].BeginsWithBoot()
+		return startsOnce && lastReset != raftdiag.NoStamp && lanes[k].StampNear(lanes[k].lo) > lastReset
+	}
+
+	// A reset of most lanes starts a new life. A reset of fewer is data loss on those nodes.
+	var counts []int
+	for k := range lanes {
+		if !joinsLater(k) {
+			counts = append(counts, len(resets[k]))
+		}
+	}
+	slices.Sort(counts)
+
 	n := 1
-	if most > 0 {
-		// A reset of most lanes starts a new life. A reset of fewer is data loss on those nodes.
-		began := 0
-		for k := range lanes {
-			if len(resets[k]) > 0 {
-				began++
-			}
-		}
-		if 2*began > len(lanes) {
-			n = max(least, 1) + 1
-		}
+	if len(counts) > 0 {
+		n += counts[(len(counts)-1)/2]
 	}
 
 	out := make([]*Timeline, n)
@@ -123,7 +127,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 		have := len(cuts) - 1
 		for c := range have {
 			part := l.slice(cuts[c], cuts[c+1])
-			part.Adrift = have < n
+			part.Adrift = have < n && !joinsLater(k)
 			if part.Len() > 0 {
 				tl := out[n-have+c]
 				tl.Lanes = append(tl.Lanes, part)

@@ -96,12 +96,41 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 		k = lastIndexBefore(beats, a.End()) + 1 - need/2
 	}
 
+	if slices.ContainsFunc(out, (Absence).endsWithFirstEntry) {
+		out = slices.DeleteFunc(out, func(a Absence) bool { return a.endsWithFirstEntry() || a.findFirstEntry() < 0 })
+	}
+
 	if isUntimed && (len(out) == 0 || out[len(out)-1].Back.OK()) {
 		if a, ok := ten.findAbsenceUnderLoad(n, requests, heard, need); ok {
 			out = append(out, a)
 		}
 	}
 	return out
+}
+
+// findFirstEntry returns the position of the first append with entries that the peer is sent meanwhile, or -1.
+func (a Absence) findFirstEntry() int {
+	l := a.Tenure.Lane
+	for _, i := range positionsIn(l.Sends(Channel{l.Node, a.Node, raftdiag.MsgApp}), a.First.I, a.End()) {
+		if !l.rec(int(i)).isEmptyAppend() {
+			return int(i)
+		}
+	}
+	return -1
+}
+
+// endsWithFirstEntry reports whether the peer responds at once to the first entry, and then ignores the heartbeats again. It runs all
+// the time then, and writes commit.
+func (a Absence) endsWithFirstEntry() bool {
+	l, entry := a.Tenure.Lane, a.findFirstEntry()
+	if entry <= a.First.I || !a.Back.OK() || countBetween(l.rounds[beatRound], entry, a.Back.I) > 1 {
+		return false
+	}
+
+	beats := positionsIn(l.rounds[beatRound], a.Back.I, a.Tenure.End)
+	return len(beats) > timeoutFactor && !slices.ContainsFunc(l.receives.channels, func(c Channel) bool {
+		return c.From == a.Node && len(positionsIn(l.Receives(c), int(beats[1]), int(beats[timeoutFactor]))) > 0
+	})
 }
 
 // findAbsenceUnderLoad returns the absence with which a tenure ends if appends have replaced its heartbeats, and no timestamp shows

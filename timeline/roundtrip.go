@@ -61,3 +61,39 @@ func (ten *Tenure) roundTrip(n raftdiag.NodeID) time.Duration {
 	}
 	return slices.Min(trips)
 }
+
+// commitTime returns the shortest time that one of the last commits of the tenure before position i took from its newest entry, or 0.
+func (ten *Tenure) commitTime(i int) time.Duration {
+	l := ten.Lane
+	entries, commits := stepsBetween(l.lasts, ten.Begin-1, i), stepsBetween(l.commits, ten.firstAppend(), i)
+
+	var times []time.Duration
+	for _, c := range commits[max(0, len(commits)-steadyTrips):] {
+		if created := positionReaching(entries, c.Value); created >= 0 && created < int(c.At) {
+			times = append(times, l.elapsed(created, int(c.At)+1))
+		}
+	}
+
+	if len(times) < steadyTrips || slices.Min(times) > DefaultPatience.Clock {
+		return 0
+	}
+	return slices.Min(times)
+}
+
+// isInFlight reports whether an entry that appears at position from is too young at position to for its commit to be due. Commits that
+// are slower than the responses excuse nothing: the leader may wait for the next write.
+func (ten *Tenure) isInFlight(from, to int) bool {
+	l := ten.Lane
+	usual := ten.commitTime(to)
+
+	var slowest time.Duration
+	for _, c := range l.receives.channels {
+		if c.Type == raftdiag.MsgAppResp && usual > 0 {
+			slowest = max(slowest, ten.roundTrip(c.From))
+		}
+	}
+	if slowest > 0 {
+		usual = min(usual, slowest)
+	}
+	return usual > 0 && l.elapsed(from, to) < slowFactor*usual
+}

@@ -140,6 +140,9 @@ func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
 // StalledAtEnd names the note on a stall that ends a failed test, and that the test may have injected.
 const StalledAtEnd = "stalled-at-end"
 
+// RestartedEmpty names the note on a cluster whose nodes all start again without their logs.
+const RestartedEmpty = "restarted-empty"
+
 // NotAtFailure names the note on a cluster that a test was not using at its first failure.
 const NotAtFailure = "not-at-failure"
 

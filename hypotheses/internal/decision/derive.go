@@ -49,6 +49,9 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		if n.Name == causes.NeedlessElection && n.Name != generic.Deref(a.Cause) {
 			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
 		}
+		if n.Name == answer.RestartedEmpty {
+			addAlso(&a, answer.ToSentence(n.Summary))
+		}
 	}
 
 	// A guessed cause may be wrong, and must not lead to a step that loses data.

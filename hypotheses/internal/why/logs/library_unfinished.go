@@ -1,12 +1,15 @@
 package logs
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
@@ -96,6 +99,14 @@ func findLostCommits(c *combiner) *result {
 	}
 
 	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
+
+	// A trace is of one run. A program's own log may be appended to by the next.
+	if c.in.shows.Any(func(log shows.Log) bool { return log.IsLoose }) {
+		c.notes = append(c.notes, raftdiag.Note{Name: answer.RestartedEmpty, Evidence: proof, Summary: fmt.Sprintf(
+			"all nodes started again with empty logs after entry %d had committed: that is a new run, or their state is not durable", commit)})
+		return nil
+	}
+
 	r := c.in.newMistake("state-not-durable", causes.LogLost, c.timeline.Nodes, restart, proof,
 		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
 	r.Assumes = "the cluster was meant to keep its data"
