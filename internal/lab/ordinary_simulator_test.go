@@ -11,35 +11,48 @@ import (
 
 // checkSimulator checks the truth of some runs, and that the logs of some show each condition. It does not run raftdiag.
 func checkSimulator(t *testing.T, s ordinary.Simulator) {
-	simulated := map[uint64]*ordinary.Run{}
-	simulate := func(c *ordinary.Conditions) *ordinary.Run {
-		if simulated[c.Seed] == nil {
-			run, err := s.Run(t.Context(), c)
-			if err != nil {
-				t.Fatal(err)
-			}
-			checkTruth(t, run)
-			simulated[c.Seed] = run
+	type need struct {
+		label    string
+		hasFault bool
+	}
+	isShown := map[need]bool{}
+
+	// To save time, only runs with a condition that none has shown are simulated, the short ones first.
+	drawn := drawOrdinary(300)
+	slices.SortStableFunc(drawn, func(a, b *ordinary.Conditions) int { return costPerLabel(a) - costPerLabel(b) })
+
+	for _, c := range drawn {
+		isNew := func(label string) bool { return !isShown[need{label, c.HasFault()}] }
+		if !slices.ContainsFunc(c.Labels(), isNew) {
+			continue
 		}
-		return simulated[c.Seed]
+
+		run, err := s.Run(t.Context(), c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		seen := observe(run)
+		checkTruth(t, run, seen)
+
+		// A run may rightly not show a condition, as when its program lacks the statement.
+		for _, label := range c.Labels() {
+			if signs[label](seen) {
+				isShown[need{label, c.HasFault()}] = true
+			}
+		}
 	}
 
-	// A run may rightly not show a condition, as when its program lacks the statement.
-	const attempts = 4
-	drawn := drawOrdinary(500)
 	for _, label := range ordinary.AllLabels() {
-		for _, hasFault := range []bool{false, true} {
-			lacksIt := func(c *ordinary.Conditions) bool {
-				return c.HasFault() != hasFault || !slices.Contains(c.Labels(), label)
-			}
-			candidates := slices.DeleteFunc(slices.Clone(drawn), lacksIt)
-
-			shows := func(c *ordinary.Conditions) bool { return signs[label](observe(simulate(c))) }
-			if len(candidates) < attempts || !slices.ContainsFunc(candidates[:attempts], shows) {
-				t.Errorf("%s, with a fault %t: drawn %d times, and not shown by the first logs", label, hasFault, len(candidates))
-			}
+		if healthy, faulty := isShown[need{label, false}], isShown[need{label, true}]; !healthy || !faulty {
+			t.Errorf("%s: shown by a healthy run: %t; by a run with a fault: %t", label, healthy, faulty)
 		}
 	}
+}
+
+// costPerLabel estimates the messages of a run, divided by its conditions.
+func costPerLabel(c *ordinary.Conditions) int {
+	rounds := int(c.Duration/c.Heartbeat) + 2*len(c.Writes)
+	return (c.Voters + c.Learners) * rounds / len(c.Labels())
 }
 
 func drawOrdinary(seeds uint64) (list []*ordinary.Conditions) {
@@ -50,11 +63,11 @@ func drawOrdinary(seeds uint64) (list []*ordinary.Conditions) {
 }
 
 // checkTruth compares the truth of a run with its conditions, and with what its logs plainly show.
-func checkTruth(t *testing.T, run *ordinary.Run) {
+func checkTruth(t *testing.T, run *ordinary.Run, seen *observation) {
 	// The costliest runs have seven nodes, or twenty heartbeats in an election timeout. The average has an eighth of this.
 	const mostLines = 20000
 
-	truth, seen := run.Truth, observe(run)
+	truth := run.Truth
 	isQuietLong := seen.length-seen.commitAt > 4*time.Duration(run.Beats)*run.Heartbeat
 
 	isComplete := !seen.lacksStatement && !seen.hidesMatches && run.Sampler == ordinary.Sampler{}

@@ -45,7 +45,7 @@ func gradeOrdinary(t *testing.T, s ordinary.Simulator, first uint64) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			checkTruth(t, run)
+			checkTruth(t, run, observe(run))
 
 			var files []lab.File
 			for _, f := range run.Files() {

@@ -181,13 +181,14 @@ func (c *Conditions) drawWrites(rng *rand.Rand) {
 	}
 }
 
-// drawPeak returns when the load is above the steady one: around the fault or the end, or else around an event.
+// drawPeak returns when the load is above the steady one: around the fault, near the end, or around an event.
 func (c *Conditions) drawPeak(rng *rand.Rand) (from, until time.Duration) {
 	if c.WriteEvery == c.steadyInterval() {
 		return 0, 0
 	}
 
-	middle := c.Duration
+	// A peak at the very end is still in flight when the logs end.
+	middle := c.Duration - pick(rng, 0, c.longestElection())
 	if c.HasFault() {
 		middle = c.FaultAt
 	}

@@ -108,7 +108,8 @@ func (c *Conditions) summarizeEtcd(run *lab.Run) *outcome {
 
 	// A new leader needs one round trip to find where the logs match, and one for its entry.
 	why := lab.Explain(truth, 2*c.slowestRoundTrip())
-	o := &outcome{end: truth.End.Sub(truth.Start), lastCommit: why.LastCommit.At.Sub(truth.Start), points: why.Points, touched: why.Touched}
+	o := &outcome{end: truth.End.Sub(truth.Start), points: why.Points, touched: why.Touched}
+	o.lastCommit = why.LastCommit.At.Sub(truth.Start)
 	o.wait = truth.End.Sub(findOldestDemand(truth, why.LastCommit))
 
 	o.clock = func(node statementlog.NodeID, at time.Duration) time.Time {

@@ -67,6 +67,7 @@ func (t *Truth) checkHypotheses(named []string) string {
 	case named == nil:
 	case t.Points != nil && !namesAny(t.Points):
 		return fmt.Sprintf("%v for %v", named, t.Points)
+	case t.Points == nil && t.hasPause && len(named) > 1: // a pause delays messages, and the answer blames no stage for it
 	case t.Points == nil && !namesAny(t.Touched):
 		return fmt.Sprintf("%v, but faults act only at %v", named, t.Touched)
 	}

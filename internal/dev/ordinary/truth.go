@@ -27,6 +27,7 @@ type Truth struct {
 	// Obstacle is why the logs cannot decide a stall, or "".
 	Obstacle string
 
+	hasPause      bool // a node was paused for a while
 	isMatchHidden bool // acknowledgements arrive, and no line shows whether the leader counts them
 	isIntact      bool // at the end, there is no fault, and all members run
 	isUndisturbed bool // nor did any write ever fail or wait for a leader
@@ -50,6 +51,7 @@ func (t *Truth) String() string {
 
 func (c *Conditions) findTruth(o *outcome, isStallSampled bool) *Truth {
 	t := &Truth{Touched: o.touched, isMatchHidden: o.isMatchHidden}
+	t.hasPause = slices.ContainsFunc(c.Events, func(e Event) bool { return e.Kind.isPause() })
 	t.isIntact = !c.HasFault() && !slices.ContainsFunc(c.Events, func(e Event) bool { return e.For == 0 })
 	t.isUndisturbed = !c.HasFault() && len(c.Events) == 0 && o.isSmooth
 	if c.pausesMajority() {
