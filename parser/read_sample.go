@@ -93,7 +93,8 @@ func (f *streamJob) takeSample(p *reader, isListed bool) bool {
 	f.countExact(log)
 	isOfServer := notices <= log.Exact.Distinctive/meaning.LinesPerOwnLine ||
 		log.Exact.UsesLibrary && seen&wantsSurvey == 0 && log.Exact.Described == 0
-	if seen&isCertain == 0 && (notices == 0 || isOfServer && !f.reading.MapsTexts()) && !isListed {
+	needsNoSurvey := seen&isCertain == 0 && (notices == 0 || isOfServer && !f.reading.MapsTexts())
+	if needsNoSurvey && !isListed && log.Exact.Named == nil {
 		return false
 	}
 
@@ -131,6 +132,9 @@ func (f *streamJob) countExact(log *meaning.Log) {
 				continue
 			}
 
+			if e.Trace.Names != nil {
+				x.AddNames(*e.Trace.Names)
+			}
 			x.HasCommits = x.HasCommits || e.Kind != raftdiag.Booted && e.Has(raftdiag.HasCommit)
 			x.Nodes[e.Node], x.Nodes[e.From], x.Nodes[e.To] = true, true, true
 			if e.Config != nil {

@@ -34,7 +34,7 @@ func (r *Reading) spell(value []byte, isHex bool) (id raftdiag.NodeID, name []by
 	} else if ok {
 		return v.NodeID(n), nil
 	}
-	if n, ok := parseNumberedNode(value); ok {
+	if n, ok := parseNumberedNode(value); ok && (len(r.named) == 0 || !r.named[raftdiag.HashName(ascii.String(value))]) {
 		return v.NodeID(n), nil
 	}
 
@@ -54,6 +54,20 @@ func parseNumberedNode(value []byte) (uint64, bool) {
 		return 0, false
 	}
 	return ascii.ParseUint(value[len(noun):])
+}
+
+// AddNames notes the names of an event line. That format keeps each name whole, so the statements beside it must do the same.
+func (x *Exact) AddNames(names []string) {
+	for _, name := range names {
+		if _, isNumbered := parseNumberedNode(ascii.Bytes(name)); !isNumbered {
+			continue
+		}
+
+		if x.Named == nil {
+			x.Named = map[raftdiag.NodeID]bool{}
+		}
+		x.Named[raftdiag.HashName(name)] = true
+	}
 }
 
 // formOf returns the punctuation of a name, which the names of one cluster share. That of a number, which is nil, is empty.

@@ -39,6 +39,7 @@ type lessons struct {
 	writers               map[raftdiag.NodeID]raftdiag.NodeID // a writer's name that is not its ID; 0 for a host of several nodes
 	nodes                 map[raftdiag.NodeID]bool            // those that write or exchange messages
 	members               map[raftdiag.NodeID]bool            // those that documented statements name
+	named                 map[raftdiag.NodeID]bool            // see Exact.Named
 	forms                 map[string]bool                     // of their names; see formOf
 	names                 map[raftdiag.NodeID]string          // of the IDs that are hashes
 
@@ -108,6 +109,7 @@ func ByWords(mapping *Mapping) *Reading {
 		directions: map[direction]raftdiag.Kind{}, wordings: map[string]bool{}, chosen: map[exchangeStep]choice{},
 		aliases: map[raftdiag.NodeID]raftdiag.NodeID{}, writers: map[raftdiag.NodeID]raftdiag.NodeID{},
 		nodes: map[raftdiag.NodeID]bool{}, names: map[raftdiag.NodeID]string{}, forms: map[string]bool{},
+		named: map[raftdiag.NodeID]bool{},
 	}}
 }
 

@@ -3,6 +3,7 @@ package meaning
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -31,6 +32,9 @@ type Exact struct {
 	Described   int // messages that DescribeMessage has printed
 	Nodes       map[raftdiag.NodeID]bool
 	Stages      item.Stages // those that they would show
+
+	// Named are the nodes of event lines whose names, such as raft-1, a statement would take for numbers. See [Exact.AddNames].
+	Named map[raftdiag.NodeID]bool
 
 	UsesLibrary      bool // a pack has recognised the Raft that runs
 	KnowsTypeNumbers bool // it is etcd's raft or raft-rs
@@ -135,6 +139,10 @@ func (s *survey) listVoices() {
 	for _, log := range s.sample {
 		s.logs[log.Order] = &logReading{nodes: map[string]raftdiag.NodeID{}}
 		s.knowsTypeNumbers, s.Exact = s.knowsTypeNumbers || log.Exact.KnowsTypeNumbers, s.Exact|log.Exact.Stages
+		if !s.isFrozen {
+			maps.Copy(s.named, log.Exact.Named)
+		}
+
 		current, latest := map[string]*voice{}, map[string]raftdiag.Stamp{}
 		lines := make([]line, len(log.Lines))
 
