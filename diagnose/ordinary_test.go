@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -58,10 +59,13 @@ func (l *paperLog) slowly(rounds int, isCut bool) {
 		l.pass(2, 4, "Heartbeat", "", "")
 		l.pass(3, 4, "Heartbeat", "", "")
 	}
-	if isCut {
-		return
+	if !isCut {
+		l.finish()
 	}
+}
 
+// finish lets the followers accept the last entry, and commits it.
+func (l *paperLog) finish() {
 	for _, n := range []int{2, 3} {
 		l.log(n, "sending message", "type=AppendEntriesReply peer=1 term=1 success=true match=%d", l.last)
 		l.log(1, "received message", "type=AppendEntriesReply peer=%d term=1 success=true match=%d", n, l.last)
@@ -349,15 +353,107 @@ func TestAnonymousLogIsNotMissing(t *testing.T) {
 2026-01-01T10:00:02.038Z [WARN]  raft: no known peers, aborting election
 `}
 
+	r := diagnoseFiles(t, files)
+	screenCase{says: []string{"No line could be attributed"}, lack: []string{"is missing"}}.check(t, fmt.Sprint(r.Answer.Unknown))
+}
+
+// A node has the same ID in event lines and in statements.
+func TestNamesInTwoKindsOfInput(t *testing.T) {
+	l := withoutStarts(1)
+	named := rewrite(l, `(node|peer)=(\d)`, "$1=raft-$2", `(committed.*) index=`, "$1 commit=")
+	events := regexp.MustCompile(`"(node|from|to)":"(\d)"`).ReplaceAllString(asEventLines(t, withStatedCommits(l), false), `"$1":"raft-$2"`)
+
+	r := diagnoseFiles(t, map[string]string{
+		"leader.log":    regexp.MustCompile(`.*node=raft-[23].*\n`).ReplaceAllString(named, ""),
+		"followers.log": regexp.MustCompile(`.*"node":"raft-1".*\n`).ReplaceAllString(events, ""),
+	})
+	if nodes := r.Groups[0].Nodes; len(nodes) != 3 || r.Answer.State != raftdiag.Fine {
+		t.Errorf("got %d nodes and %q", len(nodes), r.Answer.Headline)
+	}
+}
+
+// Each run has its start lines, and a member joins the last.
+func TestRunsWithStarts(t *testing.T) {
+	var log string
+	for run := range 3 {
+		l := emptyPaperLog()
+		l.now = l.now.Add(time.Duration(run) * 10 * time.Second)
+		for n := 1; n <= 3; n++ {
+			l.log(n, "starting node", "term=0 last_index=0 voters=[1,2,3]")
+		}
+		l.elect(1+run, 1, 2, 3)
+		l.counted(10, true, slices.DeleteFunc([]int{1, 2, 3}, func(n int) bool { return n == l.leader }), nil)
+		log += l.String()
+	}
+
+	const joins = `time=2026-01-01T10:00:22Z level=INFO msg="starting node" node=4 term=0 last_index=0 voters=[1,2,3] learners=[4]`
+	screenCase{says: []string{"OK"}}.check(t, firstScreen(t, log+joins+"\n"))
+	screenCase{says: []string{"OK", "a new run, or their state is not durable"}}.check(t, firstScreen(t, log))
+}
+
+// The only voter owes no append, so a commit that it never makes is H5.
+func TestOnlyVoterNeverCommits(t *testing.T) {
+	l := emptyPaperLog()
+	l.then(1, "starting node", "term=0 last_index=0 voters=[1]").then(1, "role changed", "role=leader term=1")
+	for i := 1; i <= 20; i++ {
+		l.now = l.now.Add(time.Second)
+		l.log(1, "proposed", "term=1 index=%d", i)
+		if i <= 5 {
+			l.log(1, "committed", "commit=%d", i)
+		}
+	}
+	screenCase{says: []string{"DOWN H5"}}.check(t, firstScreen(t, l.String()))
+}
+
+// Followers that answer only appends with entries are no lost majority between two writes.
+func TestUnansweredHeartbeats(t *testing.T) {
+	l := withoutStarts(1)
+	for range 3 {
+		l.write()
+		for range 30 {
+			l.now = l.now.Add(paperHeartbeat)
+			l.broadcast(l.last, 2)
+		}
+	}
+	screenCase{lack: []string{"DOWN"}}.check(t, firstScreen(t, withStatedCommits(l)))
+}
+
+// A burst of writes at the end of a log is in flight, and one that queues on a slow disk is no incident.
+func TestBurstsOnSlowCluster(t *testing.T) {
+	slow := func() *paperLog {
+		l := emptyPaperLog()
+		l.elect(1, 2, 3)
+		for range 10 {
+			l.now = l.now.Add(paperHeartbeat / 2)
+			l.slowly(0, true)
+			l.now = l.now.Add(2 * paperHeartbeat)
+			l.finish()
+		}
+		return l
+	}
+
+	burst := slow()
+	for range 10 {
+		burst.then(1, "proposing", "").slowly(0, true)
+	}
+	screenCase{says: []string{"OK"}}.check(t, firstScreen(t, burst.String()))
+
+	queued := slow()
+	queued.slowly(12, false)
+	screenCase{says: []string{"OK"}}.check(t, firstScreen(t, queued.String()))
+}
+
+func diagnoseFiles(t *testing.T, files map[string]string) *raftdiag.Report {
 	dir := t.TempDir()
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	r, err := diagnose.Files(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	screenCase{says: []string{"No line could be attributed"}, lack: []string{"is missing"}}.check(t, fmt.Sprint(r.Answer.Unknown))
+	return r
 }

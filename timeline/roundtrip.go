@@ -97,3 +97,9 @@ func (ten *Tenure) isInFlight(from, to int) bool {
 	}
 	return usual > 0 && l.elapsed(from, to) < slowFactor*usual
 }
+
+// isUsualWait reports whether an entry that has committed waited no longer than a burst of writes does at the pace before it.
+func (ten *Tenure) isUsualWait(from, to int) bool {
+	usual := ten.commitTime(from)
+	return usual > 0 && ten.Lane.elapsed(from, to+1) < healedFactor*slowFactor*usual
+}

@@ -270,6 +270,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	case open && p.Complete && ten.End == l.hi:
 		return s, true
 	case open && ten.Ended == "log end" && ten.isInFlight(from, to):
+	case !open && ten.isUsualWait(from, to):
 	case s.Rounds >= need && open && (l.isBurst(from, to) || ten.isSettling(from, p)):
 	case open && countBetween(l.rounds[beatRound], from, to) < need && l.isStillCommitting(p, from, to):
 	case s.Rounds >= need:

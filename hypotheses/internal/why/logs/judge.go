@@ -101,6 +101,7 @@ var gateSteps = []gateStep{
 	run(extraBootstrap, unlessHarmless, explainByMistake),
 	{edit: dropInjectedFaults},
 	{edit: requireCleanEnd},
+	{edit: noteEmptyRestart},
 	{edit: reportUnnamedGroups},
 	{edit: noteLaterCommits},
 	{edit: markStatedCauses},

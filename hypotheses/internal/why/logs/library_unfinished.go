@@ -87,9 +87,9 @@ func (in *input) suspectPendingWork(u *replay.Unfinished, proof []raftdiag.Quote
 }
 
 // findLostCommits looks for a restart of the whole cluster that loses its log. It skips tests, which may start a second
-// cluster.
+// cluster, and a program's own logs, to which the next run may be appended.
 func findLostCommits(c *combiner) *result {
-	if c.previous == nil || c.in.test != raftdiag.NoTest {
+	if c.previous == nil || c.in.test != raftdiag.NoTest || c.in.shows.Any(isLoose) {
 		return nil
 	}
 
@@ -99,16 +99,25 @@ func findLostCommits(c *combiner) *result {
 	}
 
 	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
-
-	// A trace is of one run. A program's own log may be appended to by the next.
-	if c.in.shows.Any(func(log shows.Log) bool { return log.IsLoose }) {
-		c.notes = append(c.notes, raftdiag.Note{Name: answer.RestartedEmpty, Evidence: proof, Summary: fmt.Sprintf(
-			"all nodes started again with empty logs after entry %d had committed: that is a new run, or their state is not durable", commit)})
-		return nil
-	}
-
 	r := c.in.newMistake("state-not-durable", causes.LogLost, c.timeline.Nodes, restart, proof,
 		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
 	r.Assumes = "the cluster was meant to keep its data"
 	return r
+}
+
+func isLoose(log shows.Log) bool { return log.IsLoose }
+
+// noteEmptyRestart names both meanings of such a restart in a program's own logs, which cannot tell them apart.
+func noteEmptyRestart(c *combiner) {
+	isLastOfSeveral := c.previous != nil && c.timeline.Life == c.timeline.Lives-1
+	if !isLastOfSeveral || c.in.test != raftdiag.NoTest || !c.in.shows.Any(isLoose) {
+		return
+	}
+
+	if commit, committed, restart := replay.FindLostCommits(c.previous, c.timeline); commit > 0 {
+		c.notes = append(c.notes, raftdiag.Note{Name: answer.RestartedEmpty,
+			Summary: fmt.Sprintf("the nodes started again with empty logs after entry %d had committed: "+
+				"that is a new run, or their state is not durable", commit),
+			Evidence: append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)})
+	}
 }

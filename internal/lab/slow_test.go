@@ -1,0 +1,68 @@
+package lab_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/lab"
+)
+
+// A slow cluster that commits each write is not DOWN, wherever its logs are cut. watch and a pipe judge such cuts.
+func TestSlowIsNotStuck(t *testing.T) {
+	const cuts = 3
+	for _, s := range ordinary.Simulators() {
+		t.Run(s.Name, func(t *testing.T) {
+			// Each run is analysed several times.
+			for _, c := range drawSlow(*firstSeed, max(*runs/6, 1)) {
+				run, err := s.Run(t.Context(), c)
+				if err != nil {
+					t.Fatal(err)
+				}
+
+				rng := rand.New(rand.NewPCG(c.Seed, 0))
+				for range cuts {
+					rest := time.Duration(rng.Int64N(int64(c.Duration / 2)))
+					r := analyze(t, fmt.Sprintf("slow-%s-%d-%d", s.Name, c.Seed, rest.Milliseconds()), cutRun(run, rest))
+					if r.Answer.State == raftdiag.Down {
+						t.Errorf("seed %d, without the last %v: %s\n%v\n%s", c.Seed, rest, r.Answer.Headline, c, run.Program)
+					}
+				}
+			}
+		})
+	}
+}
+
+// drawSlow returns n healthy runs whose round trips steadily take a few hundred milliseconds or more.
+func drawSlow(seed, n uint64) (list []*ordinary.Conditions) {
+	for ; uint64(len(list)) < n; seed++ {
+		c := ordinary.Draw(seed)
+		isSlow := len(c.Speeds) == 1 && c.Speeds[0].Latency+c.Speeds[0].Disk >= 100*time.Millisecond
+		if isSlow && !c.HasFault() && len(c.Events) == 0 && c.EarlierRuns == 0 {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+// cutRun returns the files of a run without its last part. The clocks differ, so that is measured from the end of each log.
+func cutRun(run *ordinary.Run, rest time.Duration) (files []lab.File) {
+	var logs statementlog.Logs
+	for _, log := range run.Logs()[0] {
+		end := log.Lines[len(log.Lines)-1].Time.Add(-rest)
+		log.Lines = slices.DeleteFunc(slices.Clone(log.Lines), func(l *statementlog.Line) bool { return l.Time.After(end) })
+		if len(log.Lines) > 0 {
+			logs = append(logs, log)
+		}
+	}
+
+	for _, f := range statementlog.Plain().Write(logs) {
+		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+	}
+	return files
+}
