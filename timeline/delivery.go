@@ -160,33 +160,39 @@ func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
 	most := 0
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp, raftdiag.MsgApp, raftdiag.MsgAppResp} {
 		p := t.Pair(Channel{from, to, mt})
-		if len(p.Receives) == 0 {
+		if len(p.Receives) > 0 {
+			most = max(most, remember(&t.memo, memoKey{topic: topicLossRuns, channel: p.Channel}, len(p.Sends), p.countLossRuns))
+		}
+	}
+	return most
+}
+
+func (p *Pairing) countLossRuns() int {
+	runs, run, arrived := 0, 0, false
+	for k := range p.Sends {
+		if p.ReceiveOf[k] < 0 {
+			run++
 			continue
 		}
-
-		runs, run, arrived := 0, 0, false
-		for k := range p.Sends {
-			if p.ReceiveOf[k] < 0 {
-				run++
-				continue
-			}
-			if run >= 3 && arrived {
-				runs++
-			}
-			run, arrived = 0, true
-		}
-
 		if run >= 3 && arrived {
 			runs++
 		}
-		most = max(most, runs)
+		run, arrived = 0, true
 	}
-	return most
+
+	if run >= 3 && arrived {
+		runs++
+	}
+	return runs
 }
 
 // LosesOnlyEntries reports whether, from the first lost append on, none with entries arrives on a link, while empty ones do.
 func (t *Timeline) LosesOnlyEntries(from, to raftdiag.NodeID) bool {
 	p := t.Pair(Channel{from, to, raftdiag.MsgApp})
+	return remember(&t.memo, memoKey{topic: topicLosesOnlyEntries, channel: p.Channel}, len(p.Sends), p.losesOnlyEntries)
+}
+
+func (p *Pairing) losesOnlyEntries() bool {
 	lost, passed := 0, 0
 	for k := max(slices.Index(p.ReceiveOf, -1), 0); k < len(p.Sends); k++ {
 		switch r, arrives := p.From.rec(int(p.Sends[k])), p.ReceiveOf[k] >= 0; {

@@ -28,13 +28,14 @@
 //	group.go        builds the lanes of a group
 //	incarnation.go  finds process restarts; life.go finds repeated bootstraps
 //	walk.go         indexes a lane in one pass; scan.go and lookup.go query the result
+//	memo.go         keeps what depends on a whole lane, so that no stall has to scan one
 //
 // # Timelines
 //
 // A Timeline correlates the lanes of a group by terms and indexes. Timestamps measure
 // durations within one log. A [Clock] bounds the offset between two logs, for display.
 //
-//	pair.go        matches receives to sends ([Timeline.Pair])
+//	pair.go        matches receives to sends ([Timeline.Pair]); pair_search.go queries the result
 //	tenure.go      the leader of each term
 //	voters.go      the voting membership
 //	clock.go       clock offsets ([Timeline.Clock])
@@ -56,6 +57,7 @@
 //	demand.go          when a stall begins and ends ([Timeline.Stalls])
 //	response.go        pairs responses with their appends, within one log
 //	exchange.go        joins both logs: an append is sent, received, responded to, and its response received
+//	exchange_answers.go  pairs the voter's later responses once for all stalls
 //	ledger_select.go   the exchanges that concern the entry; ledger_echo.go drops those that only follow from a break
 //	ledger_passage.go  a stage that has lines; handover.go tells a created message from a sent one
 //	ledger_trust.go    a stage that has none

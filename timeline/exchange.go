@@ -84,11 +84,13 @@ func (v *linkView) listExchanges(above raftdiag.Index) []exchange {
 
 // listSends returns the exchanges as far as the leader's lane shows them.
 func (v *linkView) listSends(above raftdiag.Index) []exchange {
-	sends := v.appendsIn(v.l, Out, v.lo, v.hi)
-	first := slices.IndexFunc(sends, func(i int32) bool { return int(i) >= v.s.From || reachesAbove(v.l.rec(int(i)), above) })
-	if first < 0 {
-		first = len(sends)
-	}
+	sends := v.tenureAppends()
+	reach := sequence[raftdiag.Index]{&v.l.memo, v.tenureKey(topicLastIndexes), len(sends), func(k int) (raftdiag.Index, bool) {
+		r := v.l.rec(int(sends[k]))
+		return lastIndexCarried(r), hasLastIndex(r)
+	}}
+	first := min(reach.first(func(last raftdiag.Index) bool { return last > above }), lastIndexBefore(sends, min(v.s.From, v.hi))+1)
+	sends = positionsIn(sends, v.lo, v.hi)
 
 	from := v.lo
 	if first > lookback {
@@ -124,40 +126,28 @@ func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange
 		}
 	}
 
-	receipts := v.appendsIn(v.f, In, v.f.lo, v.f.hi)
-	first := slices.IndexFunc(receipts, func(i int32) bool {
-		sent := v.sendOf(i)
-		return int(sent) >= v.listedFrom || sent == absent && reachesAbove(v.f.rec(int(i)), above)
-	})
-	if first < 0 {
-		first = len(receipts)
-	}
+	key := memoKey{topic: topicAppends, direction: In, channel: v.there(), term: v.term}
+	receipts := remember(&v.f.memo, key, len(v.f.Receives(v.there())), func() []int32 { return v.appendsIn(v.f, In, v.f.lo, v.f.hi) })
+	first, needed := v.findListedReceipts(receipts, above)
 
-	from := v.f.lo
+	start, from := 0, v.f.lo
 	if first > lookback {
-		receipts = receipts[first-lookback:]
-		from = int(receipts[0])
+		start = first - lookback
+		from = int(receipts[start])
 	}
 
-	// Before the first append of this term, a response with an older term belongs to that term.
-	begin := v.f.hi
-	if len(receipts) > 0 {
-		begin = max(from, int(receipts[0]))
-	}
-	responses := slices.Concat(v.ofTerm(v.f, positionsIn(v.f.Sends(v.back()), from, begin)),
-		v.responsesAmong(v.f, positionsIn(v.f.Sends(v.back()), begin, v.f.hi)))
-
-	paired, unpaired := v.f.pairResponses(Out, receipts, responses)
-	for j, i := range receipts {
+	answered, unpaired := v.pairReceipts(receipts, start, needed, from)
+	for _, receipt := range answered {
+		i, answer := receipt.at, receipt.answer
 		sent := v.sendOf(i)
 		k, isListed := slices.BinarySearch(sends, sent)
 		switch {
 		case isListed && list[k].received == absent:
-			list[k].received, list[k].answer = i, paired[j]
+			list[k].received, list[k].answer = i, answer
 		case isListed && list[k].answer.outcome == noResponse: // the network delivered it twice
-			list[k].answer = paired[j]
+			list[k].answer = answer
 		case sent == absent, int(sent) >= v.hi && !v.s.Open && v.f.rec(int(i)).index() < v.s.Index: // others have committed it by then
-			list = append(list, exchange{request: v.f.rec(int(i)), sent: absent, received: i, answer: paired[j]})
+			list = append(list, exchange{request: v.f.rec(int(i)), sent: absent, received: i, answer: answer})
 		}
 	}
 
@@ -198,23 +188,35 @@ func (v *linkView) doubtUndelivered(list []exchange) {
 			continue
 		}
 
-		n, isAppend := slices.BinarySearch(pair.Sends, x.sent)
 		isUnanswered := x.answer.outcome == noResponse && v.f.Prints(Out, raftdiag.MsgAppResp) > 0
-		if isAppend && !pair.Vague(n) && (x.received == absent || isUnanswered) {
+		if x.received != absent && !isUnanswered {
+			continue
+		}
+		if n, isAppend := slices.BinarySearch(pair.Sends, x.sent); isAppend && !pair.Vague(n) {
 			x.heard.isAmbiguous = true
 		}
 	}
 }
 
+// tenureKey names a value that is computed from the link's lines in the leader's lane, up to the end of the tenure.
+func (v *linkView) tenureKey(of topic) memoKey {
+	return memoKey{topic: of, direction: Out, channel: v.there(), term: v.term, lo: v.lo, hi: v.tenureEnd()}
+}
+
+func (v *linkView) tenureEnd() int { return max(v.hi, v.s.Tenure.End) }
+
+// tenureAppends returns the appends and snapshots that the leader sends the voter in its tenure.
+func (v *linkView) tenureAppends() []int32 {
+	return remember(&v.l.memo, v.tenureKey(topicAppends), len(v.l.Sends(v.there())), func() []int32 {
+		return v.appendsIn(v.l, Out, v.lo, v.tenureEnd())
+	})
+}
+
 // appendsIn returns the appends and snapshots of the link in [lo, hi) of a lane.
 func (v *linkView) appendsIn(l *Lane, d Direction, lo, hi int) []int32 {
-	lines := &l.sends
-	if d == In {
-		lines = &l.receives
-	}
-
-	positions := positionsIn(lines.positionsOf(v.there()), lo, hi)
-	if snapshots := positionsIn(lines.positionsOf(Channel{v.leader, v.p.Node, raftdiag.MsgSnap}), lo, hi); len(snapshots) > 0 {
+	positions := positionsIn(l.MessagesAround(d, v.there(), v.term), lo, hi)
+	snapshots := positionsIn(l.MessagesAround(d, Channel{v.leader, v.p.Node, raftdiag.MsgSnap}, v.term), lo, hi)
+	if len(snapshots) > 0 {
 		positions = slices.Concat(positions, snapshots)
 		slices.Sort(positions)
 	}
@@ -232,11 +234,20 @@ func (v *linkView) sendOf(receipt int32) int32 {
 		v.pairing = v.t.Pair(Channel{v.leader, v.p.Node, mt})
 	}
 
-	j, _ := slices.BinarySearch(v.pairing.Receives, receipt)
-	if k := v.pairing.SendOf[j]; k >= 0 {
+	// Callers mostly go through the receipts in order.
+	v.cursor++
+	if v.cursor >= len(v.pairing.Receives) || v.pairing.Receives[v.cursor] != receipt {
+		v.cursor, _ = slices.BinarySearch(v.pairing.Receives, receipt)
+	}
+	if k := v.pairing.SendOf[v.cursor]; k >= 0 {
 		return v.pairing.Sends[k]
 	}
 	return absent
+}
+
+// messagesOfTerm returns the messages of a channel in a lane that have the leader's term or no logged term.
+func (v *linkView) messagesOfTerm(l *Lane, d Direction, c Channel) []int32 {
+	return v.ofTerm(l, l.MessagesAround(d, c, v.term))
 }
 
 // ofTerm keeps the messages that have the leader's term or no logged term.

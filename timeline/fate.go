@@ -161,16 +161,16 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 	}
 
 	if r.from != nil {
-		for _, c := range r.from.sends.channels {
-			if c.From == a && c.To == b && isNetworkMessage(c.Type) {
+		for c := range r.from.MessagesWith(Out, b) {
+			if c.From == a && isNetworkMessage(c.Type) {
 				note(c.Type)
 			}
 		}
 	}
 
 	if r.to != nil {
-		for _, c := range r.to.receives.channels {
-			if c.From == a && c.To == b && isNetworkMessage(c.Type) {
+		for c := range r.to.MessagesWith(In, a) {
+			if c.To == b && isNetworkMessage(c.Type) {
 				note(c.Type)
 			}
 		}
@@ -195,8 +195,8 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 	}
 
 	r.tracesReceipts = r.to.traces("messages")
-	for _, c := range r.from.receives.channels {
-		if c.From != b || c.To != a {
+	for c := range r.from.MessagesWith(In, b) {
+		if c.To != a {
 			continue
 		}
 		p := t.Pair(c)

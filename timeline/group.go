@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sort"
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
@@ -249,6 +250,7 @@ type Timeline struct {
 	tenures []*Tenure
 	claimed sync.Once // initializes claims
 	claims  []Claim
+	memo    memo
 
 	mu    sync.Mutex // guards the fields below and Lane.losses
 	pairs []*Pairing // cached by Pair, sorted by channel
@@ -257,10 +259,8 @@ type Timeline struct {
 
 // Lane is a node's lane, or nil.
 func (t *Timeline) Lane(n raftdiag.NodeID) *Lane {
-	for _, l := range t.Lanes {
-		if l.Node == n {
-			return l
-		}
+	if k := sort.Search(len(t.Lanes), func(k int) bool { return t.Lanes[k].Node >= n }); k < len(t.Lanes) && t.Lanes[k].Node == n {
+		return t.Lanes[k]
 	}
 	return nil
 }

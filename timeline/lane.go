@@ -38,6 +38,7 @@ type Lane struct {
 	vacated     sync.Once     // initializes vacant
 	vacant      []Vacancy
 	replication replication // cached by Replicated
+	memo        memo
 
 	scan
 }

@@ -89,6 +89,7 @@ type linkView struct {
 	until      int // hi, or the later position up to which the stall outlasts a short tenure
 	listedFrom int // where the listed exchanges begin
 	pairing    *Pairing
+	cursor     int // the receipt in pairing that sendOf was last asked for
 
 	all     []exchange        // see listExchanges
 	counted []exchange        // those that concern the entry; see selectExchanges
@@ -195,7 +196,7 @@ func (v *linkView) collectEvidence() {
 	p.Head, p.Receipt, p.Attempts = first(v.l, Sent), first(v.f, Received), len(v.lines[Sent])
 
 	if v.l != nil {
-		p.Failures = v.l.Failures(p.Node, max(v.lo, v.l.StartupEnd(p.Node, v.s.From)), v.hi)
+		p.Failures = v.l.sharedFailures(p.Node, max(v.lo, v.l.StartupEnd(p.Node, v.s.From)), v.hi)
 	}
 
 	for _, other := range v.t.Lanes {

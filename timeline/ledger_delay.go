@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -53,8 +54,9 @@ func (v *linkView) findDelay() (Gate, Stage) {
 		}
 	}
 
-	if k := slices.IndexFunc(p.Failures, func(f Proof) bool { return f.I > s.From && f.I < end && v.showsLoss(f) }); k >= 0 {
-		return Received, brokenStage(p.Failures[k], "the transport reported: %s", p.Failures[k].Event().Text)
+	failures := p.Failures[sort.Search(len(p.Failures), func(k int) bool { return p.Failures[k].I > s.From }):]
+	if k := slices.IndexFunc(failures, func(f Proof) bool { return f.I < end && v.showsLoss(f) }); k >= 0 {
+		return Received, brokenStage(failures[k], "the transport reported: %s", failures[k].Event().Text)
 	}
 
 	if accept, receipts := v.firstAccept(Answered), v.listCarriers(); len(sends) > 0 && len(receipts) > 0 && accept != absent {
@@ -244,9 +246,11 @@ func (v *linkView) missesFirst(sends []int32) bool {
 // position receipt.
 func (v *linkView) isOvertaken(c Channel, send, receipt int32) bool {
 	p := v.t.Pair(c)
+	last := v.t.certainArrivals(p).last(func(at int) bool { return at < int(receipt) })
+
 	n := 0
-	for k, i := range p.Sends {
-		if i > send && p.isDelivered(k) && p.Receives[p.ReceiveOf[k]] < receipt {
+	for k := lastIndexBefore(p.Sends, int(send)+1) + 1; k <= last; k++ {
+		if p.isDelivered(k) && p.Receives[p.ReceiveOf[k]] < receipt {
 			n++
 		}
 	}
@@ -321,10 +325,7 @@ func (v *linkView) countLost(from, to raftdiag.NodeID, end int) int {
 		}
 
 		if p.From == v.l {
-			for k, i := range p.Sends {
-				if int(i) <= v.s.From || int(i) >= end {
-					continue
-				}
+			for k := lastIndexBefore(p.Sends, v.s.From+1) + 1; k < len(p.Sends) && int(p.Sends[k]) < end; k++ {
 				sent++
 				if p.ReceiveOf[k] < 0 {
 					n++
@@ -334,14 +335,19 @@ func (v *linkView) countLost(from, to raftdiag.NodeID, end int) int {
 		}
 
 		// The stall is a range of the leader's lane, so locate the voter's lost sends by the arrivals around them.
+		first := v.t.arrivals(p).first(func(at int) bool { return at > v.s.From })
+		for first > 0 && p.ReceiveOf[first-1] < 0 {
+			first--
+		}
+
 		missing, over := 0, false
-		for k := range p.Sends {
+		for k := first; k < len(p.Sends) && !over; k++ {
 			r := p.ReceiveOf[k]
 			if r < 0 {
 				missing++
 				continue
 			}
-			if at := int(p.Receives[r]); at > v.s.From && !over {
+			if at := int(p.Receives[r]); at > v.s.From {
 				n, sent = n+missing, sent+missing+1
 				over = at >= end
 			}

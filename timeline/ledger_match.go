@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -40,44 +41,79 @@ func (v *linkView) findExchangesAndMatch() {
 		return
 	}
 
-	rows := positionsIn(v.l.progressRows(v.p.Node), v.lo, v.hi)
-	if len(rows) > 0 {
+	if rows := positionsIn(v.l.progressRows(v.p.Node), v.lo, v.hi); len(rows) > 0 {
 		v.p.Row = Proof{v.l, int(rows[len(rows)-1])}
 	}
-	rows = slices.DeleteFunc(slices.Clone(rows), func(i int32) bool { return !v.l.rec(int(i)).has(raftdiag.HasMatch) })
+	rows, covering := v.listMatchRows()
 
 	// Most logs state the index of an accept. That spares pairing the exchanges of the whole tenure.
-	stated := v.listStatedAccepts()
-	v.setMatch(rows, stated)
+	stated := v.listStatedAccepts(v.hi)
+	v.setMatch(rows, covering, v.keepDecisive(stated, rows))
 	v.all = v.listExchanges(min(v.lowerBound(), v.s.Commit))
 
-	stated = slices.DeleteFunc(stated, func(a acknowledgement) bool { return a.at >= v.listedFrom })
-	accepts := append(stated, v.listPairedAccepts()...)
-	v.setMatch(rows, accepts)
-	v.trustLastRow(rows, accepts)
+	stated, paired := v.listStatedAccepts(min(v.listedFrom, v.hi)), v.listPairedAccepts()
+	accepts := append(v.keepDecisive(stated, rows), paired...)
+	v.setMatch(rows, covering, accepts)
+	v.trustLastRow(rows, accepts, len(stated)+len(paired))
 
 	v.capMatchByWindow()
 	v.findResends()
 
 	// The row of an entry that has committed since may not show whether the leader counted the accept in time.
 	if !v.s.Open && v.match.covers(v.s.Index) {
-		k := slices.IndexFunc(rows, func(i int32) bool { return raftdiag.Index(v.l.rec(int(i)).a) >= v.s.Index })
-		v.match.IsLogged = k >= 0 && !v.isOverdue(v.l, v.match.At, int(rows[k]))
+		v.match.IsLogged = covering != absent && !v.isOverdue(v.l, v.match.At, covering)
 	}
 	if v.match.Resent.OK() || v.retractsMatch() {
 		v.match.Index = min(v.match.Index, v.s.Index-1)
 	}
 }
 
-// listStatedAccepts returns the accepts of the tenure that have an index, and raise it.
-func (v *linkView) listStatedAccepts() (list []acknowledgement) {
-	for _, i := range positionsIn(v.l.Receives(v.back()), v.lo, v.hi) {
-		r := v.l.rec(int(i))
-		if r.isAccept() && r.mayHaveTerm(v.term) && (len(list) == 0 || r.index() > list[len(list)-1].index) {
-			list = append(list, acknowledgement{int(i), r.index()})
+// listMatchRows returns the voter's Progress rows that have a match index, from the start of the tenure to the end of the stall.
+// covering is the first that covers the entry, or absent.
+func (v *linkView) listMatchRows() (rows []int32, covering int) {
+	all := positionsIn(v.l.progressRows(v.p.Node), v.lo, v.tenureEnd())
+	all = remember(&v.l.memo, v.tenureKey(topicMatchRows), len(all), func() []int32 {
+		return slices.DeleteFunc(slices.Clone(all), func(i int32) bool { return !v.l.rec(int(i)).has(raftdiag.HasMatch) })
+	})
+	matches := sequence[raftdiag.Index]{&v.l.memo, v.tenureKey(topicMatchIndexes), len(all), func(k int) (raftdiag.Index, bool) {
+		return v.matchOf(all[k]), true
+	}}
+
+	rows = positionsIn(all, v.lo, v.hi)
+	if k := matches.first(func(match raftdiag.Index) bool { return match >= v.s.Index }); k < len(rows) {
+		return rows, int(rows[k])
+	}
+	return rows, absent
+}
+
+func (v *linkView) matchOf(row int32) raftdiag.Index { return raftdiag.Index(v.l.rec(int(row)).a) }
+
+// listStatedAccepts returns the accepts of the tenure before position end that have an index, and raise it. The list is shared.
+func (v *linkView) listStatedAccepts(end int) []acknowledgement {
+	responses := positionsIn(v.l.Receives(v.back()), v.lo, v.tenureEnd())
+	all := remember(&v.l.memo, v.tenureKey(topicStatedAccepts), len(responses), func() (list []acknowledgement) {
+		for _, i := range responses {
+			r := v.l.rec(int(i))
+			if r.isAccept() && r.mayHaveTerm(v.term) && (len(list) == 0 || r.index() > list[len(list)-1].index) {
+				list = append(list, acknowledgement{int(i), r.index()})
+			}
+		}
+		return list
+	})
+	return all[:sort.Search(len(all), func(k int) bool { return all[k].at >= end })]
+}
+
+// keepDecisive returns a copy of some rising accepts, without those that cannot affect the match index. Of the accepts below the
+// entry, only the last can, and the first that is above the newest of the rows.
+func (v *linkView) keepDecisive(accepts []acknowledgement, rows []int32) (kept []acknowledgement) {
+	lastBelow := max(0, sort.Search(len(accepts), func(k int) bool { return accepts[k].index >= v.s.Index })-1)
+	if len(rows) > 0 {
+		match := v.matchOf(rows[len(rows)-1])
+		if k := sort.Search(lastBelow, func(k int) bool { return accepts[k].index > match }); k < lastBelow {
+			kept = append(kept, accepts[k])
 		}
 	}
-	return list
+	return append(kept, accepts[lastBelow:]...)
 }
 
 // listPairedAccepts returns what the responses of the listed exchanges acknowledge, in the order of their arrival.
@@ -104,18 +140,15 @@ func (v *linkView) listPairedAccepts() (list []acknowledgement) {
 
 // setMatch takes the newest of the Progress rows that have a match index, and then the accepts above it. An accept that a row of
 // a later round contradicts does not count, nor do those after it: the leader receives them but does not act on them.
-func (v *linkView) setMatch(rows []int32, accepts []acknowledgement) {
+// covering is as in listMatchRows.
+func (v *linkView) setMatch(rows []int32, covering int, accepts []acknowledgement) {
 	m := v.match
-	*m = Match{At: -1}
-	matchOf := func(row int32) raftdiag.Index { return raftdiag.Index(v.l.rec(int(row)).a) }
+	*m = Match{At: covering}
 
 	newest := -1
 	if len(rows) > 0 {
 		newest = int(rows[len(rows)-1])
-		m.Index, m.By = matchOf(int32(newest)), Proof{v.l, newest}
-	}
-	if k := slices.IndexFunc(rows, func(row int32) bool { return matchOf(row) >= v.s.Index }); k >= 0 {
-		m.At = int(rows[k])
+		m.Index, m.By = v.matchOf(int32(newest)), Proof{v.l, newest}
 	}
 
 	_, isIgnored := v.l.findIgnoringRow(v.p.Node, v.lo, v.hi, v.pat)
@@ -132,7 +165,7 @@ func (v *linkView) setMatch(rows []int32, accepts []acknowledgement) {
 		}
 	}
 
-	m.IsLogged = newest >= 0 && (matchOf(int32(newest)) >= v.s.Index || m.Index < v.s.Index)
+	m.IsLogged = newest >= 0 && (v.matchOf(int32(newest)) >= v.s.Index || m.Index < v.s.Index)
 }
 
 // findIgnoringRow returns the last Progress row of a peer in [lo, hi), if it shows that the leader has ignored the peer's last accept:
@@ -156,10 +189,10 @@ func (l *Lane) findIgnoringRow(peer raftdiag.NodeID, lo, hi int, p Patience) (ro
 }
 
 // trustLastRow takes a Progress row from before the accept of the entry for the match index, if the leader logs one as soon as an
-// accept raises it, and has logged none within the patience.
-func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement) {
+// accept raises it, and has logged none within the patience. total also counts the accepts that are not decisive.
+func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement, total int) {
 	m := v.match
-	if m.IsLogged || len(rows) == 0 || m.At < 0 || !v.l.Passed(v.pat, 1, m.At, v.hi) || v.mayLackLines(v.l, m.At, v.hi, len(accepts)) {
+	if m.IsLogged || len(rows) == 0 || m.At < 0 || !v.l.Passed(v.pat, 1, m.At, v.hi) || v.mayLackLines(v.l, m.At, v.hi, total) {
 		return
 	}
 
@@ -261,8 +294,11 @@ func (v *linkView) findEarlierResends() {
 // retractsMatch reports whether the voter ends by repeatedly rejecting appends at or below an index that it had accepted.
 func (v *linkView) retractsMatch() bool {
 	n := 0
-	for _, i := range slices.Backward(v.ofTerm(v.l, positionsIn(v.l.Receives(v.back()), v.lo, v.hi))) {
+	for _, i := range slices.Backward(positionsIn(v.l.Receives(v.back()), v.lo, v.hi)) {
 		r := v.l.rec(int(i))
+		if !r.mayHaveTerm(v.term) {
+			continue
+		}
 		if !r.isReject() || !r.has(raftdiag.HasIndex) || r.index() > v.match.Index || r.hintCovers(v.s.Index) {
 			break
 		}

@@ -238,7 +238,7 @@ func (v *linkView) followPausedProbe() {
 	}
 
 	back := Channel{n, v.leader, raftdiag.MsgHeartbeatResp}
-	responses := v.ofTerm(v.f, v.f.Sends(back))
+	responses := v.messagesOfTerm(v.f, Out, back)
 	coverage := v.l.Coverage(In, back.Type, v.pat)
 	noneArrived := coverage != NotLogged && len(positionsIn(v.l.Receives(back), v.lo, v.hi)) == 0
 	if !noneArrived || len(responses) < healedFactor*v.pat.Rounds {
@@ -278,11 +278,11 @@ func (v *linkView) findStrippedEntries() {
 		})
 	}
 
-	receipts := v.ofTerm(v.f, v.f.Receives(v.there()))
+	receipts := v.messagesOfTerm(v.f, In, v.there())
 	if slices.ContainsFunc(receipts, func(i int32) bool { return !v.f.rec(int(i)).isEmptyAppend() }) {
 		return
 	}
-	arrived, sent := isEmptyAtStart(v.f, receipts), isEmptyAtStart(v.l, v.ofTerm(v.l, v.l.Sends(v.there())))
+	arrived, sent := isEmptyAtStart(v.f, receipts), isEmptyAtStart(v.l, v.messagesOfTerm(v.l, Out, v.there()))
 	if len(arrived)-len(sent) < v.pat.Rounds {
 		return
 	}

@@ -27,10 +27,34 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 		}
 	}
 
-	if t.Pair(v.there()).hasGaps(s) || t.Pair(v.back()).hasGaps(s) {
+	if v.hasGaps() {
 		return 0, all
 	}
 	return slow, all
+}
+
+// HasSlowTrips reports whether most of the [Timeline.Trips] to voter n were slow, and at least as many as the patience has rounds.
+func (t *Timeline) HasSlowTrips(s *Stall, n raftdiag.NodeID, pat Patience) bool {
+	// Trips lists the exchanges of the whole tenure. The pairing of the two logs mostly rules slow ones out without that.
+	if v := t.newLinkView(s, n, pat); v.countCertainResponses() < pat.Rounds || v.hasGaps() {
+		return false
+	}
+
+	slow, all := t.Trips(s, n, pat)
+	return slow >= pat.Rounds && 2*slow > all
+}
+
+// countCertainResponses counts the voter's responses that certainly reached the leader during the stall. Each slow trip ends with one.
+func (v *linkView) countCertainResponses() (n int) {
+	arrivals := v.t.certainArrivals(v.t.Pair(v.back()))
+	isLateEnough, isEarlyEnough := func(at int) bool { return at >= v.s.From }, func(at int) bool { return at < v.until }
+
+	for k, last := arrivals.first(isLateEnough), arrivals.last(isEarlyEnough); k <= last; k++ {
+		if at, ok := arrivals.value(k); ok && isLateEnough(at) && isEarlyEnough(at) {
+			n++
+		}
+	}
+	return n
 }
 
 // isDelayedInTransit reports whether a delivered append and its response were in transit for longer than the patience. The voter must
@@ -56,12 +80,23 @@ func (v *linkView) isDelayedInTransit(send, receipt, reply int32, heard int) boo
 	return isPrompt && 4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
 }
 
-// hasGaps reports whether, in the stall's term, a message did not arrive although a later one did.
-func (p *Pairing) hasGaps(s *Stall) bool {
+// hasGaps reports whether an append or a response of the leader's term did not arrive although a later one did.
+func (v *linkView) hasGaps() bool {
+	return slices.ContainsFunc([]Channel{v.there(), v.back()}, func(c Channel) bool {
+		p := v.t.Pair(c)
+		return remember(&v.t.memo, memoKey{topic: topicGaps, channel: c, term: v.term}, len(p.Sends), func() bool { return p.hasGaps(v.term) })
+	})
+}
+
+func (p *Pairing) hasGaps(term raftdiag.Term) bool {
+	if p.From == nil {
+		return false
+	}
+
 	arrived := false
-	for k := len(p.Sends) - 1; k >= 0; k-- {
-		r := p.From.rec(int(p.Sends[k]))
-		if r.has(raftdiag.HasTerm) && r.term() != s.Tenure.Term {
+	first, end := p.From.findTermSpan(Out, p.Channel, term)
+	for k := end - 1; k >= first; k-- {
+		if !p.From.rec(int(p.Sends[k])).mayHaveTerm(term) {
 			continue
 		}
 		if p.ReceiveOf[k] >= 0 {

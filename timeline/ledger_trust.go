@@ -387,7 +387,7 @@ func (v *linkView) weighUnreceived() Stage {
 func (v *linkView) lastHeard() int {
 	at := -1
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
-		if positions := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, mt})); len(positions) > 0 {
+		if positions := v.messagesOfTerm(v.f, In, Channel{v.leader, v.p.Node, mt}); len(positions) > 0 {
 			at = max(at, int(positions[len(positions)-1]))
 		}
 	}
@@ -483,13 +483,13 @@ func (v *linkView) beginsBeforeHead() bool {
 		sent := v.sendOf(i)
 		return r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast || sent != absent && int(sent) < v.p.Head.I
 	}
-	if slices.ContainsFunc(v.ofTerm(f, f.Receives(v.there())), isEarlier) {
+	if slices.ContainsFunc(v.messagesOfTerm(f, In, v.there()), isEarlier) {
 		return true
 	}
 
 	// If more heartbeats arrived than were sent after the head, some predate it.
 	c := Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}
-	return len(v.ofTerm(f, f.Receives(c))) > len(positionsIn(v.l.Sends(c), v.p.Head.I, v.l.hi))
+	return len(v.messagesOfTerm(f, In, c)) > len(positionsIn(v.l.Sends(c), v.p.Head.I, v.l.hi))
 }
 
 func (v *linkView) weighUnanswered() Stage {

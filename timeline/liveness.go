@@ -289,10 +289,16 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 // FirstAccept returns the position of n's first accept in the tenure that covers index, or the end of the lane.
 func (ten *Tenure) FirstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
 	l := ten.Lane
-	for _, i := range positionsIn(l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if r := l.rec(int(i)); !r.isReject() && r.index() >= index {
-			return int(i)
-		}
+	c := Channel{n, l.Node, raftdiag.MsgAppResp}
+	responses := positionsIn(l.Receives(c), ten.Begin, ten.End)
+
+	key := memoKey{topic: topicAcceptedIndexes, channel: c, lo: ten.Begin, hi: ten.End}
+	accepts := sequence[raftdiag.Index]{&l.memo, key, len(responses), func(k int) (raftdiag.Index, bool) {
+		r := l.rec(int(responses[k]))
+		return r.index(), !r.isReject()
+	}}
+	if k := accepts.first(func(accepted raftdiag.Index) bool { return accepted >= index }); k < len(responses) {
+		return int(responses[k])
 	}
 	return l.hi
 }

@@ -49,8 +49,8 @@ func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 // connections until then, and otherwise 0. Send errors before it only show that the peer started later.
 func (l *Lane) StartupEnd(peer raftdiag.NodeID, i int) int {
 	first := i
-	for c, positions := range l.receives.all() {
-		if c.From == peer && len(positions) > 0 {
+	for _, positions := range l.MessagesWith(In, peer) {
+		if len(positions) > 0 {
 			first = min(first, int(positions[0]))
 		}
 	}
@@ -63,6 +63,19 @@ func (l *Lane) StartupEnd(peer raftdiag.NodeID, i int) int {
 // Failures returns the transport errors for peer in [lo, hi).
 func (l *Lane) Failures(peer raftdiag.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.failures[peer], lo, hi)
+}
+
+// sharedFailures is [Lane.Failures] without a copy for each caller. Each stall asks for those since the start of its tenure.
+func (l *Lane) sharedFailures(peer raftdiag.NodeID, lo, hi int) []Proof {
+	positions := l.failures[peer]
+	n := len(positionsIn(positions, lo, hi))
+	if n <= shortList {
+		return l.Failures(peer, lo, hi)
+	}
+
+	key := memoKey{topic: topicFailures, channel: Channel{To: peer}}
+	all := remember(&l.memo, key, n, func() []Proof { return l.Failures(peer, l.lo, l.hi) })
+	return slices.Clip(all[lastIndexBefore(positions, lo)+1:][:n])
 }
 
 func (l *Lane) proofsBetween(positions []int32, lo, hi int) []Proof {
@@ -102,8 +115,8 @@ func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
 // lastReceiptFrom returns the position of the last message received from n, or -1.
 func (l *Lane) lastReceiptFrom(n raftdiag.NodeID) int {
 	last := -1
-	for c, positions := range l.receives.all() {
-		if c.From == n && len(positions) > 0 {
+	for _, positions := range l.MessagesWith(In, n) {
+		if len(positions) > 0 {
 			last = max(last, int(positions[len(positions)-1]))
 		}
 	}
@@ -117,8 +130,8 @@ func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 	}
 
 	best := Proof{}
-	for c, positions := range l.receives.all() {
-		isStray := c.From == from && c.To == to && len(positions) > 0
+	for c, positions := range l.MessagesWith(In, from) {
+		isStray := c.To == to && len(positions) > 0
 		if isStray && (!best.OK() || int(positions[0]) < best.I) {
 			best = Proof{l, int(positions[0])}
 		}

@@ -19,16 +19,22 @@ type Gap struct {
 // patience and received nothing from the node for about as long. That leader may have stepped down meanwhile. Timestamps are
 // compared only within a lane.
 func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
+	gap := remember(&t.memo, memoKey{topic: topicPause, lane: l, rounds: p.Rounds}, l.Len(), func() Gap { return t.findPause(l, p.Rounds) })
+	return gap, gap.Witness.OK()
+}
+
+// findPause returns the zero Gap if there is no pause.
+func (t *Timeline) findPause(l *Lane, rounds int) Gap {
 	best := l.silence
 	// A pause is far longer than the average interval between lines.
 	n := l.hi - l.lo
 	if n < 16 || best.Silence < 20*l.elapsed(l.lo, l.hi)/time.Duration(n) {
-		return Gap{}, false
+		return Gap{}
 	}
 
 	// A node that has not sent anything yet waits for its first election.
 	if l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.Sent, l.lo, best.Last+1) == 0 {
-		return Gap{}, false
+		return Gap{}
 	}
 
 	// Recurring silences are the normal rhythm of an isolated node.
@@ -39,12 +45,12 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 		}
 	}
 
-	if alike > p.Rounds {
-		return Gap{}, false
+	if alike > rounds {
+		return Gap{}
 	}
 	if successor := t.findSuccessorDuring(l, best); successor.OK() {
 		best.Witness = successor
-		return best, true
+		return best
 	}
 
 	for _, ten := range t.Tenures() {
@@ -72,18 +78,18 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 			wait := o.elapsed(int(heard[k-1]), int(heard[k])+1)
 			// A busy machine delays a process by a few heartbeats, which is harmless unless the leader loses its quorum.
 			isLong := int(heard[k]) >= ten.End || best.Silence >= timeout
-			if !isLong || o.Rounds(int(heard[k-1]), int(heard[k])) < 2*p.Rounds || wait*2 <= best.Silence || wait >= 2*best.Silence {
+			if !isLong || o.Rounds(int(heard[k-1]), int(heard[k])) < 2*rounds || wait*2 <= best.Silence || wait >= 2*best.Silence {
 				continue
 			}
 
 			// The followers of a paused leader have nothing to log.
 			if 2*o.longestGap(int(heard[k-1]), int(heard[k])+1) < wait {
 				best.Witness, best.Deposed = Proof{o, int(heard[k])}, int(heard[k]) >= ten.End
-				return best, true
+				return best
 			}
 		}
 	}
-	return Gap{}, false
+	return Gap{}
 }
 
 // hearsLeaderSoonAfter reports whether a message of a tenure's leader is among the first rows after position i.

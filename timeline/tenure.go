@@ -76,12 +76,31 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 	return out
 }
 
+// recallVotersByCampaign is votersByCampaign for all the lanes that m belongs to. Each tenure and each stall asks for it.
+func recallVotersByCampaign(m *memo, lanes []*Lane) (Voters, bool) {
+	requests := 0
+	for _, l := range lanes {
+		requests += l.Prints(Out, raftdiag.MsgVote) + l.Prints(Out, raftdiag.MsgPreVote)
+	}
+
+	voters := remember(m, memoKey{topic: topicCampaignVoters}, requests, func() Voters {
+		voters, _ := votersByCampaign(lanes)
+		return voters
+	})
+	return voters, len(voters.Incoming) > 0
+}
+
 // OwnTerm returns the lowest index known to hold an entry of the tenure's own term, or 0.
 //
 // The leader's first entry follows the last index in its vote requests, which may be a placeholder of term 0. Failing that, every
 // entry qualifies in term 1. In later terms the evidence is its first append after the election, an append whose previous or last
 // entry has the term, or a proposal that it accepted.
 func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
+	key := memoKey{topic: topicOwnTerm, channel: Channel{From: ten.Leader}, term: ten.Term, lo: ten.Begin, hi: ten.End, lane: ten.Lane}
+	return remember(&t.memo, key, ten.End-ten.Begin, func() raftdiag.Index { return t.findOwnTerm(ten) })
+}
+
+func (t *Timeline) findOwnTerm(ten *Tenure) raftdiag.Index {
 	best := raftdiag.Index(0)
 	found := func(i raftdiag.Index) {
 		if i > 0 && (best == 0 || i < best) {
@@ -98,18 +117,18 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	}
 
 	for _, l := range t.Lanes {
-		for c, positions := range l.receives.all() {
-			if c.From == ten.Leader && c.Type == raftdiag.MsgVote {
-				votes(l, positions)
+		for c := range l.MessagesWith(In, ten.Leader) {
+			if c.Type == raftdiag.MsgVote {
+				votes(l, l.MessagesAround(In, c, ten.Term))
 			}
 		}
 	}
 
 	l := ten.Lane
 	if l != nil {
-		for c, positions := range l.sends.all() {
+		for _, c := range l.sends.channels {
 			if c.Type == raftdiag.MsgVote {
-				votes(l, positions)
+				votes(l, l.MessagesAround(Out, c, ten.Term))
 			}
 		}
 	}
@@ -197,8 +216,8 @@ func (t *Timeline) CommittedLater(s *Stall) (Proof, bool) {
 		if own := t.OwnTerm(ten); own == 0 || own <= s.Index {
 			continue
 		}
-		for _, c := range ten.Lane.commits {
-			if int(c.At) >= ten.Begin && int(c.At) < ten.End && c.Value >= s.Index {
+		for _, c := range stepsBetween(ten.Lane.commits, ten.Begin-1, ten.End) {
+			if c.Value >= s.Index {
 				return Proof{ten.Lane, int(c.At)}, true
 			}
 		}
@@ -245,8 +264,8 @@ func (t *Timeline) CommitUnderLaterLeader(s *Stall) Proof {
 		if ten.Lane == nil || !ten.succeeds(s) {
 			continue
 		}
-		for _, c := range ten.Lane.commits {
-			if int(c.At) >= ten.Begin && int(c.At) < ten.End && c.Value >= s.Index {
+		for _, c := range stepsBetween(ten.Lane.commits, ten.Begin-1, ten.End) {
+			if c.Value >= s.Index {
 				return Proof{ten.Lane, int(c.At)}
 			}
 		}

@@ -3,6 +3,8 @@ package timeline
 import (
 	"cmp"
 	"iter"
+	"math"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -61,4 +63,75 @@ func (x *traffic) all() iter.Seq2[Channel, []int32] {
 			}
 		}
 	}
+}
+
+// messagesOf returns the positions of the lane's sends or receipts on a channel.
+func (l *Lane) messagesOf(d Direction, c Channel) []int32 {
+	if d == In {
+		return l.Receives(c)
+	}
+	return l.Sends(c)
+}
+
+// MessagesAround returns the positions of the lane's sends or receipts on a channel, from the first that may be of a term to the last.
+// Messages of other terms may be among them.
+func (l *Lane) MessagesAround(d Direction, c Channel, term raftdiag.Term) []int32 {
+	first, end := l.findTermSpan(d, c, term)
+	return l.messagesOf(d, c)[first:max(first, end)]
+}
+
+// findTermSpan returns bounds in [Lane.messagesOf]: the messages before first are of earlier terms, and those from end on of later
+// ones. A message whose row has no term may be of any.
+func (l *Lane) findTermSpan(d Direction, c Channel, term raftdiag.Term) (first, end int) {
+	positions := l.messagesOf(d, c)
+	terms := func(ifUnlogged raftdiag.Term) sequence[raftdiag.Term] {
+		key := memoKey{topic: topicTerms, direction: d, channel: c}
+		return sequence[raftdiag.Term]{&l.memo, key, len(positions), func(k int) (raftdiag.Term, bool) {
+			if r := l.rec(int(positions[k])); r.has(raftdiag.HasTerm) && !r.isWide() {
+				return r.term(), true
+			}
+			return ifUnlogged, true
+		}}
+	}
+
+	first = terms(math.MaxUint64).first(func(t raftdiag.Term) bool { return t >= term })
+	end = terms(0).last(func(t raftdiag.Term) bool { return t <= term }) + 1
+	return first, end
+}
+
+// MessagesWith yields the channels on which the lane sends to a peer (d is Out) or receives from it, in order, each with the positions
+// of its messages.
+func (l *Lane) MessagesWith(d Direction, peer raftdiag.NodeID) iter.Seq2[Channel, []int32] {
+	return func(yield func(Channel, []int32) bool) {
+		x, first, end := l.findChannelsWith(d, peer)
+		for k := first; k < end; k++ {
+			if c := x.channels[k]; c.peer(d) == peer && !yield(c, x.positions[k]) {
+				return
+			}
+		}
+	}
+}
+
+// findChannelsWith returns the lane's traffic in one direction, and a range of it that has all channels of a peer.
+func (l *Lane) findChannelsWith(d Direction, peer raftdiag.NodeID) (x *traffic, first, end int) {
+	x = &l.sends
+	if d == In {
+		x = &l.receives
+	}
+
+	// The channels are sorted by sender first. Sends can be searched by their recipient if they have one sender, as they normally do.
+	n := len(x.channels)
+	if n <= shortList || d == Out && x.channels[0].From != x.channels[n-1].From {
+		return x, 0, n
+	}
+	return x, sort.Search(n, func(k int) bool { return x.channels[k].peer(d) >= peer }),
+		sort.Search(n, func(k int) bool { return x.channels[k].peer(d) > peer })
+}
+
+// peer returns the other end of the channel, for the node that logs it in direction d.
+func (c Channel) peer(d Direction) raftdiag.NodeID {
+	if d == In {
+		return c.From
+	}
+	return c.To
 }

@@ -98,6 +98,11 @@ func elapsed(from, to int64) time.Duration {
 // heartbeatInterval returns the usual interval between the heartbeats that the lane sends or
 // receives, or 0 if it shows too few.
 func (l *Lane) heartbeatInterval() time.Duration {
+	rounds := len(l.rounds[beatRound]) + len(l.rounds[heardRound])
+	return remember(&l.memo, memoKey{topic: topicHeartbeatInterval}, rounds, l.measureHeartbeatInterval)
+}
+
+func (l *Lane) measureHeartbeatInterval() time.Duration {
 	gaps := make([]time.Duration, 0, 128)
 	for _, list := range [][]int32{l.rounds[beatRound], l.rounds[heardRound]} {
 		for k := 1; k < len(list); k++ {

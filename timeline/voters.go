@@ -24,7 +24,8 @@ func (v *Voters) Printed() bool { return v.From == "config" || v.From == "campai
 
 // Has reports whether the node has a vote in either half.
 func (v *Voters) Has(n raftdiag.NodeID) bool {
-	return slices.Contains(v.Incoming, n) || slices.Contains(v.Outgoing, n)
+	_, isFound := slices.BinarySearch(v.Incoming, n) // they are sorted, unless a logged configuration is not
+	return isFound || slices.Contains(v.Incoming, n) || slices.Contains(v.Outgoing, n)
 }
 
 // All are the voters of both halves, sorted.
@@ -62,7 +63,7 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 		}
 	}
 
-	asked, campaigned := votersByCampaign(t.Lanes)
+	asked, campaigned := recallVotersByCampaign(&t.memo, t.Lanes)
 	if lane != nil {
 		if v, ok := lane.progressVoters(i); ok && !(campaigned && slices.Equal(v.Incoming, asked.Incoming)) {
 			if own, isCurrent := lane.votersSinceCampaign(i); isCurrent && len(own.Incoming) > len(v.Incoming) {
@@ -81,7 +82,7 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 // votersSinceCampaign returns the voters that the node has asked, if it has committed nothing between then and position i. None of
 // them has been removed then, even if it has no Progress row.
 func (l *Lane) votersSinceCampaign(i int) (Voters, bool) {
-	own, ok := votersByCampaign([]*Lane{l})
+	own, ok := recallVotersByCampaign(&l.memo, []*Lane{l})
 	if !ok || !own.At.OK() || own.At.I >= i {
 		return own, false
 	}
