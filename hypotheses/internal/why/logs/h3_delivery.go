@@ -293,8 +293,7 @@ func (in *input) losesAllAppends() bool {
 // hasSlowRoundTrips reports whether most round trips between the leader and the voter exceeded the patience while the entry
 // was pending, and only the latest messages are missing.
 func (c *stalledEntry) hasSlowRoundTrips(p *timeline.Place) bool {
-	slow, all := c.in.timeline.Trips(c.Stall, p.Node, c.in.patience)
-	return slow >= c.in.patience.Rounds && 2*slow > all
+	return c.in.timeline.HasSlowTrips(c.Stall, p.Node, c.in.patience)
 }
 
 // arrivesInBurstLater reports whether the messages that arrived after the leader's term did so within a quarter of the time
@@ -338,15 +337,16 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 		pr := c.in.timeline.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
 		var first, last raftdiag.Stamp
 		n := 0
-		for k, i := range pr.Sends {
+		since, until := heard-wait/8, heard+wait/8
+		for k, end := c.in.timeline.SendsArriving(pr.Channel, since, until); k < end; k++ {
 			r := pr.ReceiveOf[k]
 			if r < 0 || pr.Vague(k) {
 				continue
 			}
-			if came := pr.To.StampNear(int(pr.Receives[r])); came < heard-wait/8 || came > heard+wait/8 {
+			if came := pr.To.StampNear(int(pr.Receives[r])); came < since || came > until {
 				continue
 			}
-			sent := pr.From.StampNear(int(i))
+			sent := pr.From.StampNear(int(pr.Sends[k]))
 			n++
 			if n == 1 {
 				first, last = sent, sent
@@ -413,7 +413,7 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 	lo := begin
 	hi := c.Stall.To
 	if !isFromLeader {
-		lo, hi = findSendBounds(pairs[:], begin, c.Stall.To)
+		lo, hi = c.findSendBounds(pairs[:], begin, c.Stall.To)
 		if p.Receipt.OK() && slices.ContainsFunc(pairs[:], func(pr *timeline.Pairing) bool { return pr.Blurred }) {
 			lo = max(lo, p.Receipt.I) // equal responses from before the stall bound nothing
 		}
@@ -422,35 +422,35 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 	var sends []pairedSend
 	for which, pr := range pairs {
 		tally := &f.types[which]
-		for k, i := range pr.Sends {
-			if int(i) < lo || int(i) >= hi {
-				continue
-			}
+		first, end := countBefore(pr.Sends, lo), countBefore(pr.Sends, max(lo, hi))
+		showsLosses := pr.To != nil && pr.To.Coverage(timeline.In, pr.Channel.Type, c.in.patience) != timeline.NotLogged
 
-			r := pr.ReceiveOf[k]
-			isLost := !isFromLeader && (len(pr.Receives) == 0 || int(pr.Receives[len(pr.Receives)-1]) < begin)
-			if isLost { // whichever receipt has its values, that precedes the stall
-				r = -1
+		// If the last receipt precedes the stall, so does whichever receipt has the values of one of these messages.
+		if isAllLost := !isFromLeader && countBefore(pr.Receives, begin) == len(pr.Receives); isAllLost {
+			for k := first; k < end && showsLosses; k++ {
+				sends = append(sends, pairedSend{pr.Sends[k], false})
 			}
+		} else {
+			tally.passed = c.in.timeline.CountArrivals(pr.Channel, first, end)
 
-			switch {
-			case r >= 0:
-				tally.passed++
-				if isFromLeader && c.arrivesTooLate(pr, int(r)) {
-					f.late++
+			// The receipt of any other send may belong to another message with the same header.
+			for k := range c.in.timeline.ClearSends(pr.Channel, first, end) {
+				if hasArrived := pr.ReceiveOf[k] >= 0; hasArrived || showsLosses {
+					sends = append(sends, pairedSend{pr.Sends[k], hasArrived})
 				}
-			case pr.To != nil && pr.To.Coverage(timeline.In, pr.Channel.Type, c.in.patience) != timeline.NotLogged:
-				tally.lost++
-			default:
-				continue
-			}
-
-			if !pr.Vague(k) || isLost { // otherwise the receipt may belong to another message with the same header
-				sends = append(sends, pairedSend{i, r >= 0})
 			}
 		}
+		if showsLosses {
+			tally.lost = end - first - tally.passed
+		}
 
-		if !isFromLeader {
+		if isFromLeader {
+			for _, r := range pr.ReceiveOf[first:end] {
+				if r >= 0 && c.arrivesTooLate(pr, int(r)) {
+					f.late++
+				}
+			}
+		} else {
 			unpaired, late := c.countLeaderReceipts(pr, begin)
 			tally.passed += unpaired
 			f.late += late
@@ -466,19 +466,12 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 
 // findSendBounds translates a period of the leader's lane into a follower's. A follower's message counts if it was sent after
 // the last one to arrive before the period, and before the first one to arrive after it.
-func findSendBounds(pairs []*timeline.Pairing, begin, end int) (lo, hi int) {
+func (c *stalledEntry) findSendBounds(pairs []*timeline.Pairing, begin, end int) (lo, hi int) {
 	lo = -1
 	hi = math.MaxInt32
 	for _, pr := range pairs {
-		for k, i := range pr.Sends {
-			switch r := pr.ReceiveOf[k]; {
-			case r < 0 || pr.Vague(k):
-			case int(pr.Receives[r]) < begin:
-				lo = max(lo, int(i)+1)
-			case int(pr.Receives[r]) >= end:
-				hi = min(hi, int(i))
-			}
-		}
+		after, before := c.in.timeline.SendBounds(pr.Channel, begin, end)
+		lo, hi = max(lo, after), min(hi, before)
 	}
 	return lo, hi
 }
@@ -486,15 +479,26 @@ func findSendBounds(pairs []*timeline.Pairing, begin, end int) (lo, hi int) {
 // countLeaderReceipts counts a follower's messages that arrive during the stall without a logged send, and its responses that
 // arrive after the leadership has ended.
 func (c *stalledEntry) countLeaderReceipts(pr *timeline.Pairing, begin int) (unpaired, late int) {
-	for j, i := range pr.Receives {
-		if pr.SendOf[j] < 0 && int(i) >= begin && int(i) < c.Stall.To {
+	for j := countBefore(pr.Receives, begin); j < len(pr.Receives) && int(pr.Receives[j]) < c.Stall.To; j++ {
+		if pr.SendOf[j] < 0 {
 			unpaired++
 		}
-		if int(i) >= c.Stall.Tenure.End && pr.Channel.Type == raftdiag.MsgAppResp && c.isOfTenure(pr.To, int(i)) {
-			late++
+	}
+
+	if pr.Channel.Type == raftdiag.MsgAppResp {
+		for _, i := range pr.Receives[countBefore(pr.Receives, c.Stall.Tenure.End):] {
+			if c.isOfTenure(pr.To, int(i)) {
+				late++
+			}
 		}
 	}
 	return unpaired, late
+}
+
+// countBefore returns how many of some sorted positions are below i.
+func countBefore(positions []int32, i int) int {
+	n, _ := slices.BinarySearch(positions, int32(i))
+	return n
 }
 
 // A pairedSend is the position of a message whose fate is certain.

@@ -71,7 +71,7 @@ func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timelin
 			continue
 		}
 
-		for _, i := range l.Sends(c) {
+		for _, i := range l.MessagesAround(timeline.Out, c, ten.Term) {
 			if int(i) >= end {
 				break
 			}
