@@ -61,14 +61,23 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 
 // OfEpisode derives an answer from one episode of a group.
 func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer {
-	a := raftdiag.Answer{State: s.StateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven,
-		FailurePoint: e.FailurePoint,
-		Headline:     s.HeadlineOf(g, e), Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
 	for i := range g.Episodes {
 		if e == &g.Episodes[i] {
-			a.Episode = &i
+			return s.OfEpisodeAt(g, i)
 		}
 	}
+	return s.ofEpisode(g, e, nil)
+}
+
+// OfEpisodeAt is [Source.OfEpisode] without the search, for a caller that goes through all episodes.
+func (s *Source) OfEpisodeAt(g *raftdiag.Group, index int) raftdiag.Answer {
+	return s.ofEpisode(g, &g.Episodes[index], &index)
+}
+
+func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) raftdiag.Answer {
+	a := raftdiag.Answer{State: s.StateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven,
+		FailurePoint: e.FailurePoint, Episode: index,
+		Headline: s.HeadlineOf(g, e), Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
 
 	if len(e.Causes) > 0 {
 		c := &e.Causes[0]

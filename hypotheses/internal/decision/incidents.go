@@ -28,7 +28,7 @@ func (dc *Decider) listIncidents(g *raftdiag.Group, a *raftdiag.Answer) []raftdi
 // describeEpisode returns an answer about one episode alone: what has happened to the group since then is no part of it.
 func (dc *Decider) describeEpisode(g *raftdiag.Group, index int) *raftdiag.Answer {
 	e := &g.Episodes[index]
-	a := dc.OfEpisode(g, e)
+	a := dc.OfEpisodeAt(g, index)
 	a.Headline = dc.HeadlineOf(g, e)
 
 	limitByKind(verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested})
