@@ -85,7 +85,10 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 func markSilentMembers(g *raftdiag.Group) {
 	for _, e := range g.Episodes {
 		for _, f := range e.Followers {
-			if m := g.Members.Find(f.Node); f.IsSilent && e.IsOngoing() && m != nil && !m.Status.IsAbsent() {
+			if !f.IsSilent || !e.IsOngoing() {
+				continue
+			}
+			if m := g.Members.Find(f.Node); m != nil && !m.Status.IsAbsent() {
 				m.Status, m.Evidence = raftdiag.MemberUnreachable, cmp.Or(m.LastLine, m.Evidence)
 			}
 		}

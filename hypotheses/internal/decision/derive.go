@@ -61,7 +61,9 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	// A member that was added under a wrong ID does not exist, so it has no log to ask for.
 	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
 		key := "logs-missing"
-		wasPassed := slices.ContainsFunc(missing, func(n string) bool { return answer.FindUnreadLog(g, n) != "" })
+		wasPassed := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+			return n.UnreadLog != "" && slices.Contains(missing, n.Node)
+		})
 		hasAnonymousLog := slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool { return in.Node == nil && in.Unknown > 0 })
 		if wasPassed || hasAnonymousLog || g.IsOfTest() { // a test's output covers every node
 			key = "unattributed"

@@ -177,13 +177,7 @@ func campaignsWithout(t *timeline.Timeline, l *timeline.Lane, n raftdiag.NodeID,
 // findLastMessage returns the position of the last message that l received from, or sent to, a peer, or -1.
 func findLastMessage(l *timeline.Lane, d timeline.Direction, peer raftdiag.NodeID) int {
 	last := -1
-	for _, c := range l.Channels(d) {
-		var positions []int32
-		if d == timeline.In && c.From == peer {
-			positions = l.Receives(c)
-		} else if d == timeline.Out && c.To == peer {
-			positions = l.Sends(c)
-		}
+	for _, positions := range l.MessagesWith(d, peer) {
 		if len(positions) > 0 {
 			last = max(last, int(positions[len(positions)-1]))
 		}

@@ -2,6 +2,7 @@ package where
 
 import (
 	"slices"
+	"sort"
 
 	"go.etcd.io/raft/v3/quorum"
 
@@ -78,17 +79,29 @@ func (e *Entry) Describe(p *timeline.Place) raftdiag.Place {
 }
 
 // MajorityMatch returns the highest index that a majority is known to match.
-func (e *Entry) MajorityMatch() (most raftdiag.Index) {
-	for _, candidate := range e.Places {
-		votes := map[raftdiag.NodeID]bool{}
-		for _, p := range e.Places {
-			votes[p.Node] = p.Leader || p.Match >= candidate.Match
-		}
-		if !candidate.Leader && e.Voters.Vote(votes) == quorum.VoteWon {
-			most = max(most, candidate.Match)
+func (e *Entry) MajorityMatch() raftdiag.Index {
+	candidates := make([]raftdiag.Index, 0, len(e.Places))
+	for i := range e.Places {
+		if p := &e.Places[i]; !p.Leader {
+			candidates = append(candidates, p.Match)
 		}
 	}
-	return most
+	slices.Sort(candidates)
+	candidates = slices.Compact(candidates)
+
+	// A majority that matches an index matches the lower ones too.
+	matched := sort.Search(len(candidates), func(k int) bool {
+		votes := make(map[raftdiag.NodeID]bool, len(e.Places))
+		for i := range e.Places {
+			p := &e.Places[i]
+			votes[p.Node] = p.Leader || p.Match >= candidates[k]
+		}
+		return e.Voters.Vote(votes) != quorum.VoteWon
+	})
+	if matched == 0 {
+		return 0
+	}
+	return candidates[matched-1]
 }
 
 // IsHeldByMajority reports whether a majority matches the entry.

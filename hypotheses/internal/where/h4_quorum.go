@@ -73,9 +73,16 @@ func (e *Entry) someFollowerPasses(g timeline.Gate) bool {
 
 // isQuorum reports whether some voters are a majority, of each half if the configuration is joint.
 func (p *Path) isQuorum(some followers) bool {
+	halves := map[string]string{} // empty unless the configuration is joint
+	for i := range p.group.Members {
+		if m := &p.group.Members[i]; m.Joint != "" {
+			halves[m.Name] = m.Joint
+		}
+	}
+
 	var incoming, outgoing []string
 	for _, f := range p.voters() {
-		half := generic.Deref(p.group.Members.Find(f.Node)).Joint
+		half := halves[f.Node]
 		if half != "old" {
 			incoming = append(incoming, f.Node)
 		}

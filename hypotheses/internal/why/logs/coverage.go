@@ -57,7 +57,7 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	voters := in.allVoters()
 	var missing []raftdiag.NodeID
 	for _, n := range slices.Concat(voters.All(), in.timeline.Nodes) {
-		if n != 0 && in.timeline.Lane(n) == nil && !slices.Contains(missing, n) {
+		if n != 0 && in.timeline.Lane(n) == nil {
 			missing = append(missing, n)
 		}
 	}
@@ -67,6 +67,7 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	}
 
 	slices.Sort(missing)
+	missing = slices.Compact(missing)
 
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.ApplyStalled}
 	isLeaderMissing := slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return slices.Contains(missing, c.Leader) })

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -185,20 +186,20 @@ func (c *stalledEntry) judgeOtherPoint(r *result, h *catalogue.Hypothesis, rulin
 
 // place is describePlace with a cache.
 func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
-	for i := range c.Places {
-		if p != &c.Places[i] {
-			continue
-		}
-		if c.described == nil {
-			c.described = make([]raftdiag.Place, len(c.Places))
-		}
-		if c.described[i].Node == "" {
-			c.described[i] = c.describePlace(p)
-			c.described[i].Evidence = slices.Clip(c.described[i].Evidence) // callers append to it
-		}
-		return &c.described[i]
+	// The places are sorted by node.
+	i := sort.Search(len(c.Places), func(i int) bool { return c.Places[i].Node >= p.Node })
+	if i == len(c.Places) || p != &c.Places[i] {
+		return new(c.describePlace(p))
 	}
-	return new(c.describePlace(p))
+
+	if c.described == nil {
+		c.described = make([]raftdiag.Place, len(c.Places))
+	}
+	if c.described[i].Node == "" {
+		c.described[i] = c.describePlace(p)
+		c.described[i].Evidence = slices.Clip(c.described[i].Evidence) // callers append to it
+	}
+	return &c.described[i]
 }
 
 // describePlace returns a voter's progress through the gates, with the lines that show it.
