@@ -424,12 +424,19 @@ func annotateQuotes(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *
 		of[in.Source] = &input{in, phrase.DecodeStamp(in.First), phrase.DecodeStamp(in.Last)}
 	}
 
-	lines := make([]string, len(quotes))
-	for i, q := range quotes {
-		lines[i] = q.Text
+	// An episode quotes the same line for its hypotheses, its causes and its followers.
+	var lines []string
+	indexOf := map[string]int{}
+	for _, q := range quotes {
+		if _, isListed := indexOf[q.Text]; !isListed {
+			indexOf[q.Text] = len(lines)
+			lines = append(lines, q.Text)
+		}
 	}
 
-	for i, t := range parser.Times(lines, formats) {
+	times := parser.Times(lines, formats)
+	for i, q := range quotes {
+		t := times[indexOf[q.Text]]
 		in := of[quotes[i].Source]
 		if in == nil {
 			continue
