@@ -14,6 +14,7 @@ type stuckWrite struct {
 	leader string
 	links  []Link // in the order of Write.Nodes
 	faults []fault
+	places map[string]*raftdiag.Place // what the episode says about each follower
 }
 
 // newStuckWrite returns nil if the episode has no leader or no follower to draw.
@@ -23,7 +24,7 @@ func (b *builder) newStuckWrite() *stuckWrite {
 		return nil
 	}
 
-	s := &stuckWrite{builder: b}
+	s := &stuckWrite{builder: b, places: map[string]*raftdiag.Place{}}
 	switch {
 	case b.Stuck != nil:
 		s.leader, s.links = b.Stuck.Leader, slices.Clone(b.Stuck.Links)
@@ -36,8 +37,17 @@ func (b *builder) newStuckWrite() *stuckWrite {
 		}
 	}
 
-	for _, p := range e.Followers {
-		if p.Node != s.leader && !slices.ContainsFunc(s.links, func(l Link) bool { return l.Node == p.Node }) {
+	isListed := map[string]bool{s.leader: true}
+	for _, link := range s.links {
+		isListed[link.Node] = true
+	}
+
+	for i, p := range e.Followers {
+		if s.places[p.Node] == nil {
+			s.places[p.Node] = &e.Followers[i]
+		}
+		if !isListed[p.Node] {
+			isListed[p.Node] = true
 			s.links = append(s.links, Link{Node: p.Node})
 		}
 	}
@@ -136,7 +146,7 @@ func (s *stuckWrite) drawLeader() (quorum, commit Step) {
 func (s *stuckWrite) describeMatch() string {
 	var matches []uint64
 	for _, link := range s.links {
-		p := s.findPlace(link.Node)
+		p := s.places[link.Node]
 		if p == nil || p.Traffic == nil || p.Traffic.Match == nil || *p.Traffic.Match >= s.index() {
 			return ""
 		}

@@ -9,14 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
-// findPlace returns what the episode says about a follower, or nil.
-func (s *stuckWrite) findPlace(node string) *raftdiag.Place {
-	if k := slices.IndexFunc(s.Stall.Followers, func(p raftdiag.Place) bool { return p.Node == node }); k >= 0 {
-		return &s.Stall.Followers[k]
-	}
-	return nil
-}
-
 // stopOf returns the first stage that a follower is not known to pass. A status output shows a match index and no message, so it
 // passes none.
 func stopOf(p *raftdiag.Place) stage {
@@ -29,7 +21,7 @@ func stopOf(p *raftdiag.Place) stage {
 }
 
 func (s *stuckWrite) drawLink(link *Link, node int) (Step, Step) {
-	p := s.findPlace(link.Node)
+	p := s.places[link.Node]
 	if p == nil {
 		return s.drawUnjudged(link, node)
 	}
