@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
@@ -35,6 +36,9 @@ var inputs = []input{
 	{"generated statements", generated(loggen.Statements), countByKey("msg")},
 	{"generated calls, one cluster", generatedCalls(1), countCalls},
 	{"generated calls, 64 clusters", generatedCalls(64), countCalls},
+	{"generated statements, 1 incident", generatedIncidents(1), countByKey("msg")},
+	{"generated statements, 100 incidents", generatedIncidents(100), countByKey("msg")},
+	{"generated statements, 1,000 incidents", generatedIncidents(1000), countByKey("msg")},
 }
 
 // recorded prolongs a recording of a real cluster, after an edit if there is one.
@@ -64,6 +68,18 @@ func generatedCalls(clusters int) writer {
 		path := filepath.Join(dir, "trace.log")
 		stats, err := loggen.WriteCallFile(loggen.Config{Seed: 1, Groups: clusters, Size: o.size}, path)
 		return []string{path}, stats.Bytes, err
+	}
+}
+
+// generatedIncidents writes one log of one group. It has fewer than n incidents if the size is too small for them.
+func generatedIncidents(n int) writer {
+	return func(o options, dir string) ([]string, int64, error) {
+		log := loggen.Incidents(min(n, int(o.size/loggen.IncidentSize)), o.size)
+		path := filepath.Join(dir, "app.log")
+		if err := os.MkdirAll(dir, 0o700); err != nil {
+			return nil, 0, err
+		}
+		return []string{path}, int64(len(log)), os.WriteFile(path, log, 0o600)
 	}
 }
 

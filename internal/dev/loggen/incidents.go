@@ -1,0 +1,99 @@
+package loggen
+
+import (
+	"fmt"
+	"time"
+)
+
+// IncidentSize is about how many bytes one incident takes, with the healthy time that ends it.
+const IncidentSize = 28_000
+
+// An incident lasts for four seconds, and three healthy ones follow.
+const (
+	beatsPerSecond = 3
+	lostBeats      = 4 * beatsPerSecond
+	healthyBeats   = 3 * beatsPerSecond
+)
+
+// Incidents returns one log of three nodes, in the documented statements, with one proposal a second. The replies to the leader
+// are lost n times, at even intervals. Healthy time fills the log to at least size bytes.
+func Incidents(n int, size int64) []byte {
+	l := incidentLog{text: make([]byte, 0, size+IncidentSize)}
+	for i := range int64(n) {
+		l.runUntil(size * (i + 1) / int64(n+1))
+		for range lostBeats {
+			l.beat(false)
+		}
+	}
+
+	l.runUntil(size)
+	return l.text
+}
+
+// Peers returns the log of one incident, whose leader also sends an append to each of n peers that never reply.
+func Peers(n int) []byte {
+	var l incidentLog
+	l.runUntil(0)
+
+	for i := range n {
+		l.say(1, "sending message", appendFields, Nodes+1+i, l.commit, 0)
+	}
+	for range lostBeats {
+		l.beat(false)
+	}
+	return l.text
+}
+
+const (
+	appendFields = `,"peer":%d,"type":"AppendEntries","term":1,"prev_log_index":%d,"entries":%d,"commit":%[2]d`
+	replyFields  = `,"peer":%d,"type":"AppendEntriesReply","term":1,"success":true`
+)
+
+// An incidentLog is the log of a cluster that node 1 leads.
+type incidentLog struct {
+	text         []byte
+	beats        int
+	now          time.Duration
+	last, commit int
+}
+
+// runUntil logs healthy time, until the log has size bytes and the last incident is over.
+func (l *incidentLog) runUntil(size int64) {
+	for i := 0; i < healthyBeats || int64(len(l.text)) < size; i++ {
+		l.beat(true)
+	}
+}
+
+// beat logs one append to each follower, with all uncommitted entries.
+func (l *incidentLog) beat(isHeard bool) {
+	if l.beats%beatsPerSecond == 0 {
+		l.last++
+		l.say(1, "proposing", "")
+	}
+
+	for peer := 2; peer <= Nodes; peer++ {
+		l.say(1, "sending message", appendFields, peer, l.commit, l.last-l.commit)
+		l.say(peer, "received message", appendFields, 1, l.commit, l.last-l.commit)
+		l.say(peer, "sending message", replyFields, 1)
+		if isHeard {
+			l.say(1, "received message", replyFields, peer)
+			l.say(1, "progress", `,"peer":%d,"match":%d`, peer, l.last)
+		}
+	}
+
+	if isHeard && l.last > l.commit {
+		l.commit = l.last
+		l.say(1, "committed", `,"commit":%d`, l.commit)
+	}
+
+	l.beats++
+	l.now += time.Second / beatsPerSecond
+}
+
+func (l *incidentLog) say(node int, message, fields string, args ...any) {
+	l.now += 10 * time.Microsecond
+	at := time.Date(2026, 3, 4, 0, 0, 0, 0, time.UTC).Add(l.now).Format("2006-01-02T15:04:05.000000Z")
+
+	l.text = fmt.Appendf(l.text, `{"time":%q,"level":"INFO","msg":%q,"node":%d`, at, message, node)
+	l.text = append(fmt.Appendf(l.text, fields, args...), "}\n"...)
+}
