@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/txtar"
+
+	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 )
 
 var (
@@ -27,6 +29,7 @@ var growingInputs = []struct {
 	{"nodes that are alone", traceLoneNodes, callJudges},
 	{"servers that are alone", traceLoneServers, callJudges},
 	{"clusters in one log of events", logClusters, []string{"why/logs", "timeline"}},
+	{"incidents under one leader", logIncidents, []string{"why/logs", "timeline", "internal/decision"}},
 	{"goroutines that wait for one mutex", dumpWaiters, dumpJudges},
 	{"goroutines that each wait for another", dumpChain, dumpJudges},
 }
@@ -214,4 +217,9 @@ func dumpChain(n int) []txtar.File {
 	return dumpHang(n, func(i int) (state, frames string) {
 		return "sync.Mutex.Lock", lockFrame(0x1000*(1+i)) + methodFrame(fmt.Sprint("T", i+1), 10) + methodFrame(fmt.Sprint("T", i), 20)
 	})
+}
+
+// logIncidents has an incident for every tenth of n, since each takes hundreds of lines.
+func logIncidents(n int) []txtar.File {
+	return []txtar.File{{Name: "app.log", Data: loggen.Incidents(n/10, 0)}}
 }
