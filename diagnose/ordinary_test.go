@@ -90,29 +90,45 @@ func TestSlowIsNotStuck(t *testing.T) {
 	}
 }
 
+// slowFollowerLog has 40 writes whose accepts from node 3 take two seconds, and then some without any.
+func slowFollowerLog(lost int) *paperLog {
+	const delay = 20
+	l := emptyPaperLog()
+	l.elect(1, 2, 3)
+	for l.last < 40+lost {
+		l.now = l.now.Add(paperHeartbeat)
+		l.propose()
+		fields, reply := fmt.Sprintf("prev_log_index=%d entries=1 commit=%d", l.commit, l.commit), fmt.Sprint("success=true match=", l.last)
+		l.pass(2, 4, "AppendEntries", fields, reply)
+		l.pass(3, 3, "AppendEntries", fields, reply)
+		if l.last > delay && l.last <= 40 {
+			l.log(1, "received message", "type=AppendEntriesReply peer=3 term=1 success=true match=%d", l.last-delay)
+		}
+
+		l.commit = l.last
+		l.log(1, "committed", "commit=%d", l.commit)
+		l.pass(2, 4, "Heartbeat", "", "")
+		l.pass(3, 4, "Heartbeat", "", "")
+	}
+	return l
+}
+
 // A follower whose responses always take two seconds does not lag because of a lost message.
 func TestSlowFollower(t *testing.T) {
-	const delay = 20
 	for lost, c := range map[int]screenCase{8: {lack: []string{"H3 no delivery"}}, 70: {says: []string{"IMPAIRED H3"}}} {
-		l := emptyPaperLog()
-		l.elect(1, 2, 3)
-		for l.last < 40+lost {
-			l.now = l.now.Add(paperHeartbeat)
-			l.propose()
-			fields, reply := fmt.Sprintf("prev_log_index=%d entries=1 commit=%d", l.commit, l.commit), fmt.Sprint("success=true match=", l.last)
-			l.pass(2, 4, "AppendEntries", fields, reply)
-			l.pass(3, 3, "AppendEntries", fields, reply)
-			if l.last > delay && l.last <= 40 {
-				l.log(1, "received message", "type=AppendEntriesReply peer=3 term=1 success=true match=%d", l.last-delay)
-			}
-
-			l.commit = l.last
-			l.log(1, "committed", "commit=%d", l.commit)
-			l.pass(2, 4, "Heartbeat", "", "")
-			l.pass(3, 4, "Heartbeat", "", "")
-		}
-		c.check(t, firstScreen(t, l.String()))
+		c.check(t, firstScreen(t, slowFollowerLog(lost).String()))
 	}
+}
+
+// Its rejections are not excused by that.
+func TestSlowFollowerThatRejects(t *testing.T) {
+	l := slowFollowerLog(0)
+	for range 8 {
+		l.now = l.now.Add(paperHeartbeat)
+		l.pass(3, 4, "AppendEntries", "prev_log_index=20 entries=20 commit=40", "success=false")
+		l.pass(2, 4, "Heartbeat", "", "")
+	}
+	screenCase{says: []string{"IMPAIRED H4"}}.check(t, firstScreen(t, l.String()))
 }
 
 // With two appends in flight, the last reply before the loss is not that to the newest.

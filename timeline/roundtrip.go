@@ -103,3 +103,10 @@ func (ten *Tenure) isUsualWait(from, to int) bool {
 	usual := ten.commitTime(from)
 	return usual > 0 && ten.Lane.elapsed(from, to+1) < healedFactor*slowFactor*usual
 }
+
+// isRejectedSince reports whether a peer's rejection arrives after position i. Its answer is then no longer in flight.
+func (ten *Tenure) isRejectedSince(n raftdiag.NodeID, i int) bool {
+	l := ten.Lane
+	responses := positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), i, ten.End)
+	return slices.ContainsFunc(responses, func(at int32) bool { return l.rec(int(at)).isReject() })
+}

@@ -15,8 +15,10 @@ type runFinder struct {
 	l      *Lane
 	starts []int
 
-	commit raftdiag.Index // the highest in this run
-	term   raftdiag.Term  // of the append that carries it
+	commit    raftdiag.Index // the highest in this run
+	term      raftdiag.Term  // of the append that carries it
+	last      raftdiag.Index // the highest that an append of this run carries
+	oldCommit raftdiag.Index // that of the run before
 
 	lastAppend   int  // the position of the newest append
 	staleVote    int  // that of the first vote since then in a term up to term, or 0
@@ -46,11 +48,17 @@ func (f *runFinder) visitAppend(i int, r *record) {
 		}
 	}
 
-	if f.staleVote > 0 && commit < f.commit && lastIndexCarried(r) < f.commit {
-		f.starts = append(f.starts, f.findStart())
-		f.commit = 0
+	// A new log grows step by step. If it jumps to where the old one was, the earlier lines were only late.
+	if f.last < f.oldCommit && r.index() >= f.oldCommit {
+		f.starts, f.oldCommit = f.starts[:len(f.starts)-1], 0
 	}
 
+	if f.staleVote > 0 && commit < f.commit && lastIndexCarried(r) < f.commit {
+		f.starts = append(f.starts, f.findStart())
+		f.oldCommit, f.commit, f.last = f.commit, 0, 0
+	}
+
+	f.last = max(f.last, lastIndexCarried(r))
 	f.lastAppend, f.staleVote = i, 0
 	if commit >= f.commit {
 		f.commit, f.term = commit, r.term()

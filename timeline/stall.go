@@ -488,6 +488,6 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	}
 
 	trip := ten.roundTrip(n)
-	isInFlight := trip > 0 && l.elapsed(from, ten.End) < slowFactor*trip
+	isInFlight := trip > 0 && l.elapsed(from, ten.End) < slowFactor*trip && !ten.isRejectedSince(n, from)
 	return s, l.Passed(p, 1, from, ten.End) && !isInFlight && !l.isBurst(from, ten.End) && !ten.isSettling(since, p)
 }

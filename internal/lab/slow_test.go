@@ -28,7 +28,7 @@ func TestSlowIsNotStuck(t *testing.T) {
 				rng := rand.New(rand.NewPCG(c.Seed, 0))
 				for range cuts {
 					rest := time.Duration(rng.Int64N(int64(c.Duration / 2)))
-					r := analyze(t, fmt.Sprintf("slow-%s-%d-%d", s.Name, c.Seed, rest.Milliseconds()), cutRun(run, rest))
+					r := analyze(t, fmt.Sprintf("slow-%s-%d-%d", s.Name, c.Seed, rest.Milliseconds()), withoutEnd(run, rest))
 					if r.Answer.State == raftdiag.Down {
 						t.Errorf("seed %d, without the last %v: %s\n%v\n%s", c.Seed, rest, r.Answer.Headline, c, run.Program)
 					}
@@ -50,8 +50,8 @@ func drawSlow(seed, n uint64) (list []*ordinary.Conditions) {
 	return list
 }
 
-// cutRun returns the files of a run without its last part. The clocks differ, so that is measured from the end of each log.
-func cutRun(run *ordinary.Run, rest time.Duration) (files []lab.File) {
+// withoutEnd returns the files of a run without its last part. The clocks differ, so that is measured from the end of each log.
+func withoutEnd(run *ordinary.Run, rest time.Duration) (files []lab.File) {
 	var logs statementlog.Logs
 	for _, log := range run.Logs()[0] {
 		end := log.Lines[len(log.Lines)-1].Time.Add(-rest)

@@ -314,7 +314,7 @@ func (in *input) findEndlessRejections() (results []*result) {
 	return results
 }
 
-// deposesLeader reports whether a rejection has a later term than any that its recipient has led, and the recipient adopts it. That is
+// deposesLeader reports whether a rejection has the later term of another leader, and its recipient adopts that term. That is
 // the correct response to a leader that has missed an election.
 func (in *input) deposesLeader(leader raftdiag.NodeID, rejection timeline.Proof) bool {
 	l := in.timeline.Lane(leader)
@@ -322,7 +322,9 @@ func (in *input) deposesLeader(leader raftdiag.NodeID, rejection timeline.Proof)
 	if l == nil || !hasTerm || len(l.Tenures()) == 0 {
 		return false
 	}
-	return l.Tenures()[len(l.Tenures())-1].Term < term && l.Term() >= term
+
+	hasSuccessor := slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return c.Term >= term && c.By.Lane != l })
+	return hasSuccessor && l.Tenures()[len(l.Tenures())-1].Term < term && l.Term() >= term
 }
 
 // acceptsLaterLeader reports whether the responses of a channel go to a former leader, and the last one has an accept of their sender.
