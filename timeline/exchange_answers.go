@@ -132,7 +132,8 @@ func (v *linkView) findListedReceipts(receipts []int32, above raftdiag.Index) (f
 
 	last := sends.last(func(sent int) bool { return sent < v.hi })
 	if !v.s.Open {
-		starts := sequence[raftdiag.Index]{&v.f.memo, v.receiptsKey(topicPreviousIndexes), len(receipts), func(k int) (raftdiag.Index, bool) {
+		key := v.receiptsKey(topicPreviousIndexes)
+		starts := sequence[raftdiag.Index]{&v.f.memo, key, len(receipts), func(k int) (raftdiag.Index, bool) {
 			return v.f.rec(int(receipts[k])).index(), true
 		}}
 		last = max(last, starts.last(func(index raftdiag.Index) bool { return index < v.s.Index }))

@@ -83,8 +83,8 @@ func (v *linkView) isDelayedInTransit(send, receipt, reply int32, heard int) boo
 // hasGaps reports whether an append or a response of the leader's term did not arrive although a later one did.
 func (v *linkView) hasGaps() bool {
 	return slices.ContainsFunc([]Channel{v.there(), v.back()}, func(c Channel) bool {
-		p := v.t.Pair(c)
-		return remember(&v.t.memo, memoKey{topic: topicGaps, channel: c, term: v.term}, len(p.Sends), func() bool { return p.hasGaps(v.term) })
+		p, key := v.t.Pair(c), memoKey{topic: topicGaps, channel: c, term: v.term}
+		return remember(&v.t.memo, key, len(p.Sends), func() bool { return p.hasGaps(v.term) })
 	})
 }
 

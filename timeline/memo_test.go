@@ -72,7 +72,8 @@ func TestLaterAnswersChangeNoPairing(t *testing.T) {
 			isOptional := func(r answeredReceipt) bool {
 				return needed < len(receipts) && r.at >= receipts[needed] && v.sendOf(r.at) != absent
 			}
-			if !slices.Equal(slices.DeleteFunc(got, isOptional), slices.DeleteFunc(want, isOptional)) || !slices.Equal(gotUnpaired, wantUnpaired) {
+			got, want = slices.DeleteFunc(got, isOptional), slices.DeleteFunc(want, isOptional)
+			if !slices.Equal(got, want) || !slices.Equal(gotUnpaired, wantUnpaired) {
 				t.Fatalf("seed %d: the pairing from receipt %d differs", seed, start)
 			}
 		}
@@ -107,7 +108,8 @@ func drawLink(random *rand.Rand) *Timeline {
 		log(1, raftdiag.Sent, m, raftdiag.HasIndex|raftdiag.HasEntries)
 		log(2, raftdiag.Received, m, raftdiag.HasIndex|raftdiag.HasEntries)
 
-		owed = append(owed, raftdiag.Message{Type: raftdiag.MsgAppResp, From: 2, To: 1, Term: 1, Index: index, Reject: random.IntN(20) == 0})
+		isReject := random.IntN(20) == 0
+		owed = append(owed, raftdiag.Message{Type: raftdiag.MsgAppResp, From: 2, To: 1, Term: 1, Index: index, Reject: isReject})
 		for ; len(owed) > 0 && random.IntN(4) > 0; owed = owed[1:] {
 			log(2, raftdiag.Sent, owed[0], responseFields)
 		}

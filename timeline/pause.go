@@ -19,7 +19,8 @@ type Gap struct {
 // patience and received nothing from the node for about as long. That leader may have stepped down meanwhile. Timestamps are
 // compared only within a lane.
 func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
-	gap := remember(&t.memo, memoKey{topic: topicPause, lane: l, rounds: p.Rounds}, l.Len(), func() Gap { return t.findPause(l, p.Rounds) })
+	key := memoKey{topic: topicPause, lane: l, rounds: p.Rounds}
+	gap := remember(&t.memo, key, l.Len(), func() Gap { return t.findPause(l, p.Rounds) })
 	return gap, gap.Witness.OK()
 }
 
