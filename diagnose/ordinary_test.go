@@ -127,8 +127,9 @@ func TestSlowFollowerThatRejects(t *testing.T) {
 		l.now = l.now.Add(paperHeartbeat)
 		l.pass(3, 4, "AppendEntries", "prev_log_index=20 entries=20 commit=40", "success=false")
 		l.pass(2, 4, "Heartbeat", "", "")
+		l.counted(1, true, []int{2}, nil)
 	}
-	screenCase{says: []string{"IMPAIRED H4"}}.check(t, firstScreen(t, l.String()))
+	screenCase{says: []string{"IMPAIRED H4", "✓ H3"}}.check(t, firstScreen(t, l.String()))
 }
 
 // With two appends in flight, the last reply before the loss is not that to the newest.

@@ -323,7 +323,7 @@ func (in *input) deposesLeader(leader raftdiag.NodeID, rejection timeline.Proof)
 		return false
 	}
 
-	hasSuccessor := slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return c.Term >= term && c.By.Lane != l })
+	hasSuccessor := slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return c.Term >= term && c.Leader != leader })
 	return hasSuccessor && l.Tenures()[len(l.Tenures())-1].Term < term && l.Term() >= term
 }
 
