@@ -123,13 +123,20 @@ func TestSlowFollower(t *testing.T) {
 // Its rejections are not excused by that.
 func TestSlowFollowerThatRejects(t *testing.T) {
 	l := slowFollowerLog(0)
-	for range 8 {
+	for match := 21; match <= 40; match++ {
 		l.now = l.now.Add(paperHeartbeat)
-		l.pass(3, 4, "AppendEntries", "prev_log_index=20 entries=20 commit=40", "success=false")
-		l.pass(2, 4, "Heartbeat", "", "")
-		l.counted(1, true, []int{2}, nil)
+		l.log(1, "received message", "type=AppendEntriesReply peer=3 term=1 success=true match=%d", match)
+		l.log(1, "progress", "peer=3 match=%d", match)
 	}
-	screenCase{says: []string{"IMPAIRED H4", "✓ H3"}}.check(t, firstScreen(t, l.String()))
+
+	for range 25 {
+		l.counted(1, true, []int{2}, nil)
+		l.pass(3, 4, "AppendEntries", fmt.Sprintf("prev_log_index=40 entries=%d commit=%d", l.last-40, l.commit), "success=false")
+		l.pass(3, 4, "AppendEntries", fmt.Sprintf("prev_log_index=39 entries=0 commit=%d", l.commit), "success=true match=39")
+		l.pass(2, 4, "Heartbeat", "", "")
+		l.pass(3, 4, "Heartbeat", "", "")
+	}
+	screenCase{says: []string{"IMPAIRED H4", "node 3 is matched at 40"}}.check(t, firstScreen(t, l.String()))
 }
 
 // With two appends in flight, the last reply before the loss is not that to the newest.

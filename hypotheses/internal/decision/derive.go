@@ -80,7 +80,9 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 
 // hasAnonymousInput reports whether an input is named after a node, and none of its lines says which node wrote it.
 func (dc *Decider) hasAnonymousInput(node string) bool {
-	return slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool { return in.Node == nil && logpath.IsNamedAfter(in.Source, node) })
+	return slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool {
+		return in.Node == nil && logpath.IsNamedAfter(in.Source, node)
+	})
 }
 
 // deriveFine is the answer where nothing was found.

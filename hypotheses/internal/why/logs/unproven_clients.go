@@ -103,7 +103,9 @@ func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n 
 
 // failsInPastStall reports whether a client's request failed during a stall that has ended, which is reported on its own.
 func (in *input) failsInPastStall(p timeline.Proof) bool {
-	return slices.ContainsFunc(in.stalls, func(s *timeline.Stall) bool { return !s.Open && s.Tenure.Lane == p.Lane && s.From <= p.I && p.I < s.To })
+	return slices.ContainsFunc(in.stalls, func(s *timeline.Stall) bool {
+		return !s.Open && s.Tenure.Lane == p.Lane && s.From <= p.I && p.I < s.To
+	})
 }
 
 // showsClientFailure reports whether the test failed, or a proposal timed out between two positions of l.
