@@ -17,13 +17,15 @@ type Group struct {
 	lanes   []*timeline.Lane
 	logs    []Log // of each lane
 	options *check.Options
+
+	mayBeLibrary bool // see logOf
 }
 
 // Of returns what the lanes of a group show.
 func Of(lanes []*timeline.Lane, o *check.Options) *Group {
-	g := &Group{lanes: lanes, logs: make([]Log, len(lanes)), options: o}
+	g := &Group{lanes: lanes, logs: make([]Log, len(lanes)), options: o, mayBeLibrary: slices.ContainsFunc(lanes, showsLibrary)}
 	for k, l := range lanes {
-		g.logs[k] = logOf(l, o)
+		g.logs[k] = logOf(l, o, g.mayBeLibrary)
 		g.Library = cmp.Or(g.Library, g.logs[k].Library)
 	}
 	return g
@@ -34,7 +36,7 @@ func (g *Group) Log(l *timeline.Lane) Log {
 	if k := slices.Index(g.lanes, l); k >= 0 {
 		return g.logs[k]
 	}
-	return logOf(l, g.options)
+	return logOf(l, g.options, g.mayBeLibrary)
 }
 
 // Any reports whether a condition holds for some log.

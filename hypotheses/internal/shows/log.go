@@ -32,8 +32,9 @@ type Log struct {
 	HasPaperNames bool            // it has messages, and names them as no library does
 }
 
-// logOf returns what a lane shows, from what the reader says of its files.
-func logOf(l *timeline.Lane, o *check.Options) (log Log) {
+// logOf returns what a lane shows, from what the reader says of its files. mayBeLibrary is set if [showsLibrary] holds for any
+// lane of the group.
+func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 	if l.Len() == 0 {
 		return Log{MayHideMessages: o.HasUnreadMessages == nil}
 	}
@@ -54,7 +55,7 @@ func logOf(l *timeline.Lane, o *check.Options) (log Log) {
 
 	hasMessages := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
 	isOfEventLines := o.HasRecords != nil && !hasRecords && !log.IsGuessed
-	hasOwnNames := ask(o.HasPaperNames, last) || isOfEventLines && !showsLibrary(l)
+	hasOwnNames := ask(o.HasPaperNames, last) || isOfEventLines && !mayBeLibrary
 	log.HasPaperNames = hasMessages && hasOwnNames && ask(o.SystemOf, last) == raftdiag.UnknownSystem
 
 	if o.Trust != nil {
@@ -64,9 +65,11 @@ func logOf(l *timeline.Lane, o *check.Options) (log Log) {
 }
 
 // showsLibrary reports whether event lines have what only a library's user can log. The types of their messages are our names for those of
-// any Raft, and identify none.
+// any Raft, and identify none. MsgHeartbeat is the exception, as the format has always read it so, unless a statement is behind the line.
 func showsLibrary(l *timeline.Lane) bool {
-	return l.Tracer() != "" || l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow)+l.Shows(raftdiag.HandedOver) > 0
+	loopRows := l.Shows(raftdiag.Ready) + l.Shows(raftdiag.State) + l.Shows(raftdiag.LogRow) + l.Shows(raftdiag.HandedOver)
+	heartbeats := l.Prints(timeline.Out, raftdiag.MsgHeartbeat) + l.Prints(timeline.In, raftdiag.MsgHeartbeat)
+	return l.Tracer() != "" || loopRows > 0 || heartbeats > 0 && !l.HasLooseLines()
 }
 
 var libraryOfTracer = map[string]raftdiag.System{"hashicorptrace": raftdiag.HashicorpRaft, "etcdtrace": raftdiag.EtcdRaft}
