@@ -69,15 +69,32 @@ func (ten *Tenure) commitTime(i int) time.Duration {
 
 	var times []time.Duration
 	for _, c := range commits[max(0, len(commits)-steadyTrips):] {
-		if created := positionReaching(entries, c.Value); created >= 0 && created < int(c.At) {
+		// An entry that only its match index shows has an unknown age.
+		created := positionReaching(entries, c.Value)
+		if created >= 0 && created < int(c.At) && l.rec(created).kind != raftdiag.ProgressRow {
 			times = append(times, l.elapsed(created, int(c.At)+1))
 		}
 	}
 
-	if len(times) < steadyTrips || slices.Min(times) > DefaultPatience.Clock {
+	// Until there are enough commits, the election shows the pace.
+	if len(times) < steadyTrips {
+		times = append(times, ten.electionTime())
+	}
+	if slices.Min(times) > DefaultPatience.Clock {
 		return 0
 	}
 	return slices.Min(times)
+}
+
+// electionTime returns the time from the leader's last vote requests to the start of its tenure, or 0.
+func (ten *Tenure) electionTime() time.Duration {
+	l, asked := ten.Lane, ten.Begin
+	for c, positions := range l.sends.all() {
+		if k := lastIndexBefore(positions, ten.Begin); c.Type == raftdiag.MsgVote && k >= 0 && l.rec(int(positions[k])).hasTerm(ten.Term) {
+			asked = min(asked, int(positions[k]))
+		}
+	}
+	return l.elapsed(asked, ten.Begin+1)
 }
 
 // isInFlight reports whether an entry that appears at position from is too young at position to for its commit to be due. Commits that

@@ -16,10 +16,11 @@ import (
 // A slow cluster that commits each write is not DOWN, wherever its logs are cut. watch and a pipe judge such cuts.
 func TestSlowIsNotStuck(t *testing.T) {
 	const cuts = 3
+	const earlyCut = 330 // one of its cuts has too few commits to show the pace
 	for _, s := range ordinary.Simulators() {
 		t.Run(s.Name, func(t *testing.T) {
 			// Each run is analysed several times.
-			for _, c := range drawSlow(*firstSeed, max(*runs/6, 1)) {
+			for _, c := range append(drawSlow(*firstSeed, max(*runs/6, 1)), ordinary.Draw(earlyCut)) {
 				run, err := s.Run(t.Context(), c)
 				if err != nil {
 					t.Fatal(err)
@@ -27,7 +28,7 @@ func TestSlowIsNotStuck(t *testing.T) {
 
 				rng := rand.New(rand.NewPCG(c.Seed, 0))
 				for range cuts {
-					rest := time.Duration(rng.Int64N(int64(c.Duration / 2)))
+					rest := time.Duration(rng.Int64N(int64(c.Duration - c.Writes[0])))
 					r := analyze(t, fmt.Sprintf("slow-%s-%d-%d", s.Name, c.Seed, rest.Milliseconds()), withoutEnd(run, rest))
 					if r.Answer.State == raftdiag.Down {
 						t.Errorf("seed %d, without the last %v: %s\n%v\n%s", c.Seed, rest, r.Answer.Headline, c, run.Program)
