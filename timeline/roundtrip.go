@@ -63,7 +63,8 @@ func (ten *Tenure) roundTrip(n raftdiag.NodeID) time.Duration {
 }
 
 // commitTime returns the shortest time that one of the last commits of the tenure before position i took from its newest entry, or 0.
-func (ten *Tenure) commitTime(i int) time.Duration {
+// If there are too few commits, early stands in for the missing ones.
+func (ten *Tenure) commitTime(i int, early time.Duration) time.Duration {
 	l := ten.Lane
 	entries, commits := stepsBetween(l.lasts, ten.Begin-1, i), stepsBetween(l.commits, ten.firstAppend(), i)
 
@@ -76,9 +77,8 @@ func (ten *Tenure) commitTime(i int) time.Duration {
 		}
 	}
 
-	// Until there are enough commits, the election shows the pace.
 	if len(times) < steadyTrips {
-		times = append(times, ten.electionTime())
+		times = append(times, early)
 	}
 	if slices.Min(times) > DefaultPatience.Clock {
 		return 0
@@ -101,7 +101,7 @@ func (ten *Tenure) electionTime() time.Duration {
 // are slower than the responses excuse nothing: the leader may wait for the next write.
 func (ten *Tenure) isInFlight(from, to int) bool {
 	l := ten.Lane
-	usual := ten.commitTime(to)
+	usual := ten.commitTime(to, ten.electionTime())
 
 	var slowest time.Duration
 	for _, c := range l.receives.channels {
@@ -117,7 +117,7 @@ func (ten *Tenure) isInFlight(from, to int) bool {
 
 // isUsualWait reports whether an entry that has committed waited no longer than a burst of writes does at the pace before it.
 func (ten *Tenure) isUsualWait(from, to int) bool {
-	usual := ten.commitTime(from)
+	usual := ten.commitTime(from, 0) // a slow election is often part of the same incident
 	return usual > 0 && ten.Lane.elapsed(from, to+1) < healedFactor*slowFactor*usual
 }
 
