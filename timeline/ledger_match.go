@@ -192,7 +192,8 @@ func (l *Lane) findIgnoringRow(peer raftdiag.NodeID, lo, hi int, p Patience) (ro
 // accept raises it, and has logged none within the patience. total also counts the accepts that are not decisive.
 func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement, total int) {
 	m := v.match
-	if m.IsLogged || len(rows) == 0 || m.At < 0 || !v.l.Passed(v.pat, 1, m.At, v.hi) || v.mayLackLines(v.l, m.At, v.hi, total) {
+	hasOnlyEarlierRows := !m.IsLogged && len(rows) > 0 && m.At >= 0
+	if !hasOnlyEarlierRows || !v.l.Passed(v.pat, 1, m.At, v.hi) || v.mayLackLines(v.l, m.At, v.hi, total) {
 		return
 	}
 

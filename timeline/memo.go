@@ -161,8 +161,9 @@ func (s sequence[V]) listExtremes(isReverse bool) (list []extreme[V]) {
 		}
 
 		from, n := k-k%shortList, len(list)
+		exceeds := func(last V) bool { return isReverse && v < last || !isReverse && v > last }
 		switch {
-		case n > 0 && (isReverse && v >= list[n-1].value || !isReverse && v <= list[n-1].value):
+		case n > 0 && !exceeds(list[n-1].value):
 		case n > 0 && list[n-1].from == from:
 			list[n-1].value = v
 		default:

@@ -103,7 +103,8 @@ func (s *simulation) node(id NodeID) *node { return s.nodes[id-1] }
 // leader returns the running leader with the highest term, or nil.
 func (s *simulation) leader() (leader *node) {
 	for _, n := range s.nodes {
-		if n.isUp && !n.isPaused() && n.role == Leader && (leader == nil || n.term > leader.term) {
+		isRunning := n.isUp && !n.isPaused()
+		if isRunning && n.role == Leader && (leader == nil || n.term > leader.term) {
 			leader = n
 		}
 	}
