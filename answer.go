@@ -238,6 +238,9 @@ type MemberState struct {
 	LastLine  *LineTime    `json:"last_line"` // of its own log; nil without one
 	Evidence  *LineTime    `json:"evidence"`  // the newest line that shows the status; nil if there is none
 
+	// IsInFinalShutdown is set if it was stopped with the whole cluster. Its clock may differ, so the times need not show that.
+	IsInFinalShutdown bool `json:"-"`
+
 	// Version is the last that its log states, such as 3.6.4. That of an embedded server follows its name: etcd 3.5.21.
 	Version string `json:"version,omitempty"`
 
@@ -296,7 +299,7 @@ func (t Members) AbsentVoters() (names []string) {
 func (t Members) AbsentAfter(end time.Time) (names []string) {
 	isBefore := func(line *LineTime) bool { return line != nil && !line.Time.IsZero() && line.Time.Before(end) }
 	for _, m := range t {
-		isUnrelatedShutdown := m.Status == MemberStopped && !isBefore(m.Evidence)
+		isUnrelatedShutdown := m.Status == MemberStopped && (m.IsInFinalShutdown || !isBefore(m.Evidence))
 		if m.Voter && m.Status.IsAbsent() && !isUnrelatedShutdown {
 			names = append(names, m.Name)
 		}

@@ -109,15 +109,14 @@ func (t *Timeline) findInterruptedStall(ten *Tenure, p Patience) (Stall, bool) {
 
 	// One change of leader is routine.
 	failed := 0
-	for _, later := range t.Tenures() {
-		if commit, _ := later.Lane.CommitAt(later.End); later.Term > ten.Term && commit >= s.Index {
+	for _, later := range t.TenuresAfter(ten.Term) {
+		if commit, _ := later.Lane.CommitAt(later.End); commit >= s.Index {
 			if failed < 2 {
 				return s, false
 			}
 			break
-		} else if later.Term > ten.Term {
-			failed++
 		}
+		failed++
 	}
 
 	s.Until = l.Incarnations[l.incarnationAt(ten.Begin)].End

@@ -166,6 +166,9 @@ func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
 	return f.Rounds(last, f.hi) >= p.Rounds || f.elapsed(last, f.hi) >= p.Clock
 }
 
+// OutlivesPeers reports whether a node kept running for its patience after the last message from any other node.
+func (t *Timeline) OutlivesPeers(f *Lane, p Patience) bool { return t.outlivesPeers(f, f.Node, p) }
+
 // endedIdle reports whether a lane without heartbeat lines ends with an exit and has no campaign after position from. Its
 // last Ready blocks may then come from an idle node rather than a partitioned one.
 func (l *Lane) endedIdle(from int) bool {

@@ -16,6 +16,11 @@ const stopInterval = 1500 * time.Millisecond
 // IsInFinalShutdown reports whether f ends with a clean stop, and so do all nodes that outlive it, each within stopInterval
 // or an election timeout of the one before.
 func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
+	// A window may lack the messages that relate the clocks.
+	if t.whole != nil && f.whole != nil && f.hi == f.whole.hi {
+		return t.whole.IsInFinalShutdown(f.whole)
+	}
+
 	stop, ok := f.FinalStop()
 	if !ok || stop.Time() == raftdiag.NoStamp {
 		return false

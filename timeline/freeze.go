@@ -60,18 +60,14 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 				return
 			}
 
-			for _, ten := range l.tenures {
-				if f.Last.I >= ten.Begin && f.Last.I < ten.End {
-					f.Tenure = ten
-				}
-			}
-
+			f.Tenure = l.tenureAt(f.Last.I)
 			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != raftdiag.Leader {
 				return
 			}
 
 			// The only member has nothing to send, and a line for each entry shows that it works.
-			if len(t.Nodes) == 1 && l.kinds[raftdiag.Ready] == 0 && l.Count(raftdiag.Proposed, f.First.I, l.hi) >= p.Rounds {
+			logsEntries := l.Count(raftdiag.Proposed, f.First.I, l.hi) >= max(1, min(p.Rounds, f.Waiting))
+			if len(t.Nodes) == 1 && l.kinds[raftdiag.Ready] == 0 && logsEntries {
 				return
 			}
 			if f.States > 1 || t.isFrozen(&f, p) { // the last of the states belongs to the Ready that follows
@@ -121,6 +117,10 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 		return false
 	}
 
+	if f.endsWithProcess(end, p) {
+		return false
+	}
+
 	if wait >= p.Clock || f.Waiting < p.Rounds {
 		return wait >= p.Clock
 	}
@@ -150,6 +150,23 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 		return f.Received >= p.Rounds || wait >= p.Clock/2
 	}
 	return l.StampNear(f.First.I) == raftdiag.NoStamp && !f.Next.OK() && f.Received >= p.Rounds
+}
+
+// endsWithProcess reports whether the whole process pauses or stops so soon after the loop's last activity that nothing was due. The
+// inputs before position end then only queued for the next turn of the loop.
+func (f *Freeze) endsWithProcess(end int, p Patience) bool {
+	l := f.Last.Lane
+	due := time.Duration(p.Rounds) * l.heartbeatInterval()
+	if l.Count(raftdiag.Stopped, end-1, min(end+blockRows, l.hi)) > 0 {
+		return l.elapsed(f.Last.I, end) < due
+	}
+	if !f.Next.OK() {
+		return false
+	}
+
+	// A loop that is blocked for one long call looks the same, unless something else is logged meanwhile.
+	pause := l.longestGap(f.First.I, f.Next.I+1)
+	return pause > due && l.elapsed(f.Last.I, f.Next.I+1)-pause < due
 }
 
 // transfersLeadership reports whether the node sends MsgTimeoutNow in (i, j), which makes the next election a planned transfer.

@@ -185,7 +185,21 @@ func (l *Lane) findIgnoringRow(peer raftdiag.NodeID, lo, hi int, p Patience) (ro
 
 	// A response waits for the next iteration of the leader's loop, which takes much less than a heartbeat interval.
 	wait := l.elapsed(at, row+1)
-	return row, wait >= max(l.heartbeatInterval()/2, time.Duration(minBeatInterval)) && l.Passed(p, 1, row, hi)
+	isAfterStep := wait >= max(l.heartbeatInterval()/2, time.Duration(minBeatInterval)) || l.capsHeartbeatsAt(peer, row, hi, p)
+	return row, isAfterStep && l.Passed(p, 1, row, hi)
+}
+
+// capsHeartbeatsAt reports whether the last of several heartbeats to a peer between a Progress row and position hi carries the row's
+// match index, although more has committed. A library caps the commit index of a heartbeat at the match index.
+func (l *Lane) capsHeartbeatsAt(peer raftdiag.NodeID, row, hi int, p Patience) bool {
+	beats := positionsIn(l.Sends(Channel{l.Node, peer, raftdiag.MsgHeartbeat}), row, hi)
+	if !p.HasHeartbeatType || len(beats) < p.Rounds {
+		return false
+	}
+
+	last, match := l.rec(int(beats[len(beats)-1])), l.rec(row).a
+	commit, _ := l.CommitAt(int(beats[len(beats)-p.Rounds]))
+	return last.has(raftdiag.HasCommit) && last.c == match && uint64(commit) > match
 }
 
 // trustLastRow takes a Progress row from before the accept of the entry for the match index, if the leader logs one as soon as an

@@ -195,7 +195,8 @@ func (v *linkView) countUnprocessed(reply int) int {
 	var arrived []int32
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
 		if v.f.Prints(Out, responseTo[mt]) > 0 {
-			arrived = append(arrived, v.ofTerm(v.f, positionsIn(v.f.Receives(Channel{v.leader, v.p.Node, mt}), reply, v.f.hi))...)
+			receipts := v.f.MessagesAround(In, Channel{v.leader, v.p.Node, mt}, v.term)
+			arrived = append(arrived, v.ofTerm(v.f, positionsIn(receipts, reply, v.f.hi))...)
 		}
 	}
 	if len(arrived) < v.pat.Rounds {

@@ -21,6 +21,29 @@ func (v *linkView) findStop() {
 		p.Down, p.DownWhy = start, "its log breaks off, and resumes with a start"
 	}
 	v.ledger.Stopped = p.Down
+	if !p.Down.OK() {
+		v.ledger.Silent = v.findPause()
+	}
+}
+
+// findPause returns the voter's last line before its process paused, if that covers most of the wait of an entry that has ended. Its
+// last responses may leave only as it resumes. A voter that ends with an unanswered request may be blocked in its handler instead.
+func (v *linkView) findPause() Proof {
+	if v.l == nil || v.f == nil {
+		return Proof{}
+	}
+	gap, isPaused := v.t.Pause(v.f, v.pat)
+	if !isPaused || 2*gap.Silence < v.l.elapsed(v.s.From, v.hi) {
+		return Proof{}
+	}
+
+	request, _ := neighbours([][]int32{v.f.Receives(v.there())}, gap.Last, v.f.lo, v.f.hi)
+	before, after := v.findDeliveriesAround(gap.Last + 1)
+	coversWait := before >= v.lo && !v.isOverdue(v.l, v.s.From, before) && after > v.s.From
+	if !coversWait || v.f.Count(raftdiag.Sent, request, gap.Last+1) == 0 {
+		return Proof{}
+	}
+	return Proof{v.f, gap.Last}
 }
 
 // followsLaterLeader reports whether the voter hears from the leader of a later term, so that its log ends after the stall.

@@ -48,6 +48,10 @@ func (l *Lane) highestTermAndIndex(inc Incarnation) (term, last uint64) {
 			last = max(last, r.a, r.b)
 		case raftdiag.Appended:
 			last = max(last, r.a, r.d)
+		case raftdiag.Sent, raftdiag.Received:
+			if r.mtype == raftdiag.MsgApp && r.has(raftdiag.HasTerm) { // a log without roles
+				term = max(term, uint64(r.term()))
+			}
 		}
 	}
 	return term, last

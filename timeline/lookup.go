@@ -38,7 +38,9 @@ func (l *Lane) Rows(peer raftdiag.NodeID, lo, hi int) []Proof {
 // NextBehind returns the first Progress row for peer in [lo, hi) with next <= match.
 func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 	for _, i := range positionsIn(l.progressRows(peer), lo, hi) {
-		if r := l.rec(int(i)); r.has(raftdiag.HasMatch|raftdiag.HasNext) && r.b <= r.a {
+		r := l.rec(int(i))
+		mayCountFromZero := r.a == 0 && l.HasLooseLines() // match=-1 next=0 is then an empty log
+		if r.has(raftdiag.HasMatch|raftdiag.HasNext) && r.b <= r.a && !mayCountFromZero {
 			return Proof{l, int(i)}, true
 		}
 	}

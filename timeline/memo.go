@@ -56,6 +56,7 @@ const (
 	topicPause
 	topicFailures
 	topicCampaignVoters
+	topicTenureCommits
 )
 
 // shortList is the number of items up to which a scan costs about as much as a look-up in a memo. Most groups of a large

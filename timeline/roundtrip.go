@@ -112,7 +112,41 @@ func (ten *Tenure) isInFlight(from, to int) bool {
 	if slowest > 0 {
 		usual = min(usual, slowest)
 	}
-	return usual > 0 && l.elapsed(from, to) < slowFactor*usual
+	return l.elapsed(from, to) < slowFactor*max(usual, ten.heartbeatLag(from, to))
+}
+
+// heartbeatLag returns how far the responses to heartbeats have fallen behind between the last commit and position from, or 0. With rare
+// writes, only that shows that the network has become slow. Lost heartbeats look the same, so every peer that responds must lag,
+// and must still respond before position to.
+func (ten *Tenure) heartbeatLag(from, to int) time.Duration {
+	l, since := ten.Lane, ten.Begin
+	if commits := stepsBetween(l.commits, ten.Begin, from); len(commits) > 0 {
+		since = int(commits[len(commits)-1].At)
+	}
+
+	var lags []int
+	for _, c := range l.receives.channels {
+		request, isResponse := heartbeatAnsweredBy[c.Type]
+		if !isResponse || len(positionsIn(l.Receives(c), from, to)) == 0 {
+			continue
+		}
+		sent := positionsIn(l.Sends(Channel{ten.Leader, c.From, request}), since, from)
+		lags = append(lags, len(sent)-len(positionsIn(l.Receives(c), since, from)))
+	}
+
+	// One heartbeat is in flight at times on any network.
+	if len(lags) == 0 || slices.Min(lags) <= 1 {
+		return 0
+	}
+	if lag := time.Duration(slices.Min(lags)) * l.heartbeatInterval(); lag <= DefaultPatience.Clock {
+		return lag
+	}
+	return 0
+}
+
+var heartbeatAnsweredBy = map[raftdiag.MessageType]raftdiag.MessageType{
+	raftdiag.MsgHeartbeatResp: raftdiag.MsgHeartbeat,
+	raftdiag.MsgAppResp:       raftdiag.MsgApp,
 }
 
 // isUsualWait reports whether an entry that has committed waited no longer than a burst of writes does at the pace before it.

@@ -285,7 +285,8 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 		s.ByClock = true
 		proposal, _ := l.Last(raftdiag.Proposed, to)
 		keepsProposing := open && l.Count(raftdiag.Proposed, from, to) >= p.Rounds && l.Overdue(p, from, proposal.I)
-		return s, (wait >= clock || keepsProposing) && l.confirmsCommit(from, to, 0, commit)
+		keepsTimingOut := open && l.Count(raftdiag.ProposalTimedOut, from, to) > 1 // one may be that of an earlier write
+		return s, (wait >= clock || keepsProposing || keepsTimingOut) && l.confirmsCommit(from, to, 0, commit)
 	}
 	return s, false
 }

@@ -3,12 +3,40 @@ package timeline
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 )
 
 // Tenures returns the tenures in the leaders' own logs, sorted by term. The caller must not modify the result.
 func (t *Timeline) Tenures() []*Tenure { return t.tenures }
+
+// TenuresAfter returns those of [Timeline.Tenures] whose term is above the given one.
+func (t *Timeline) TenuresAfter(term raftdiag.Term) []*Tenure {
+	return t.tenures[sort.Search(len(t.tenures), func(k int) bool { return t.tenures[k].Term > term }):]
+}
+
+// CommitThrough returns the highest commit index that the leader of a term, or of an earlier one, reaches.
+func (t *Timeline) CommitThrough(term raftdiag.Term) raftdiag.Index {
+	highest := remember(&t.memo, memoKey{topic: topicTenureCommits}, len(t.tenures), func() []raftdiag.Index {
+		list := make([]raftdiag.Index, len(t.tenures)+1)
+		for k, ten := range t.tenures {
+			commit, _ := ten.Lane.CommitAt(ten.End - 1)
+			list[k+1] = max(list[k], commit)
+		}
+		return list
+	})
+	return highest[len(t.tenures)-len(t.TenuresAfter(term))]
+}
+
+// tenureAt returns the tenure of the lane that holds position i, or nil.
+func (l *Lane) tenureAt(i int) *Tenure {
+	k := sort.Search(len(l.tenures), func(k int) bool { return l.tenures[k].Begin > i }) - 1
+	if k < 0 || i >= l.tenures[k].End {
+		return nil
+	}
+	return l.tenures[k]
+}
 
 // collectTenures gathers the tenures of the lanes.
 func (t *Timeline) collectTenures() {
@@ -210,14 +238,10 @@ func (t *Timeline) EverHeard(n raftdiag.NodeID) bool {
 // Replaced reports whether a later leader overwrote the stuck entry: its own entries start at or below that index, and it
 // committed the index.
 func (t *Timeline) Replaced(s *Stall) bool {
-	for _, ten := range t.Tenures() {
-		if ten.Term <= s.Tenure.Term {
-			continue
-		}
-		if own := t.OwnTerm(ten); own > 0 && own <= s.Index {
-			if c, ok := ten.Lane.CommitAt(ten.End); ok && c >= s.Index {
-				return true
-			}
+	for _, ten := range t.TenuresAfter(s.Tenure.Term) {
+		own := t.OwnTerm(ten)
+		if c, ok := ten.Lane.CommitAt(ten.End); own > 0 && ok && c >= s.Index {
+			return own <= s.Index
 		}
 	}
 	return false
@@ -226,10 +250,7 @@ func (t *Timeline) Replaced(s *Stall) bool {
 // CommittedLater finds where a later leader committed the stuck entry itself: its own entries start above that index, and
 // its commit index covers it.
 func (t *Timeline) CommittedLater(s *Stall) (Proof, bool) {
-	for _, ten := range t.Tenures() {
-		if ten.Term <= s.Tenure.Term {
-			continue
-		}
+	for _, ten := range t.TenuresAfter(s.Tenure.Term) {
 		if own := t.OwnTerm(ten); own == 0 || own <= s.Index {
 			continue
 		}
@@ -277,7 +298,12 @@ func (t *Timeline) IsCommittedUnseen(s *Stall) bool {
 // CommitUnderLaterLeader finds where a later leader's commit index covers the stuck entry's index. Whether it
 // committed that entry or replaced it, writes no longer wait for it.
 func (t *Timeline) CommitUnderLaterLeader(s *Stall) Proof {
-	for _, ten := range t.Tenures() {
+	later := t.Tenures()
+	if s.Tenure.Term != 0 {
+		later = t.TenuresAfter(s.Tenure.Term)
+	}
+
+	for _, ten := range later {
 		if ten.Lane == nil || !ten.succeeds(s) {
 			continue
 		}
@@ -358,9 +384,16 @@ func (ten *Tenure) firstAppend() int {
 func (ten *Tenure) showsElection() bool {
 	l := ten.Lane
 	begin := l.Incarnations[l.incarnationAt(ten.Begin)].Begin
-	return slices.ContainsFunc(l.roles, func(r RoleStep) bool {
-		return int(r.At) >= begin && int(r.At) < ten.Begin && (r.Role != raftdiag.Leader || r.Term < ten.Term)
-	})
+	before := l.roles[:sort.Search(len(l.roles), func(k int) bool { return int(l.roles[k].At) >= ten.Begin })]
+	for _, r := range slices.Backward(before) {
+		if int(r.At) < begin {
+			break
+		}
+		if r.Role != raftdiag.Leader || r.Term < ten.Term {
+			return true
+		}
+	}
+	return false
 }
 
 // Transferring reports whether the current tenure shows a leadership transfer before position i.

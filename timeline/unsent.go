@@ -54,7 +54,11 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 
 		// Without the indexes of entries, the next commit is the first sign of them.
 		later := stepsBetween(l.commits, from, to)
-		if k := sort.Search(len(later), func(k int) bool { return ten.maySendEntries(from, int(later[k].At), 1) }); k < len(later) {
+		last, isLastKnown := l.LastAt(from)
+		showsEntries := func(k int) bool {
+			return isLastKnown && later[k].Value > last || ten.maySendEntries(from, int(later[k].At), 1)
+		}
+		if k := sort.Search(len(later), showsEntries); k < len(later) {
 			to = int(later[k].At)
 		}
 

@@ -44,6 +44,7 @@ func (in Lanes) Table() raftdiag.Members {
 
 		if l := in.Timeline.Lane(n); l != nil {
 			row.LastLine = locateProof(lastRow(l))
+			row.IsInFinalShutdown = in.Timeline.IsInFinalShutdown(l)
 		}
 		if row.Status == raftdiag.MemberRunning {
 			row.Role = in.findRole(n)
