@@ -143,6 +143,9 @@ const StalledAtEnd = "stalled-at-end"
 // RestartedEmpty names the note on a cluster whose nodes all start again without their logs.
 const RestartedEmpty = "restarted-empty"
 
+// SeveralRuns names the note on logs that hold earlier runs of the cluster, which the counts leave out.
+const SeveralRuns = "several-runs"
+
 // NotAtFailure names the note on a cluster that a test was not using at its first failure.
 const NotAtFailure = "not-at-failure"
 

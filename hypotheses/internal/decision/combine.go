@@ -100,7 +100,7 @@ func markSilentMembers(g *raftdiag.Group) {
 func (ev *Evidence) sumUp(g *raftdiag.Group) {
 	sumUp(g, ev.Logs.Activity, ev.Logs.Gaps)
 	if g.Replay != nil {
-		end := where.End{Group: g, Timeline: ev.Logs.Timeline, Patience: ev.Logs.Patience, HidesCommits: ev.Options.HidesCommits}
+		end := where.End{Group: g, Timeline: ev.Logs.Timeline, Patience: ev.Logs.Patience, HidesCommits: ev.Logs.HidesCommits}
 		g.LastWrite = end.Path().Decide().Rows
 	}
 }

@@ -45,7 +45,7 @@ func combinePaperTest(ev *Evidence) raftdiag.Group {
 	}
 	g := ev.newGroup(found)
 
-	dropInjected(&g, ev.Paper.Ending, ev.Options.HidesCommits)
+	dropInjected(&g, ev.Paper.Ending, ev.Logs.HidesCommits)
 	if stall := ev.addReplay(&g); stall != nil {
 		g.Episodes = slices.Insert(g.Episodes, 0, check.NewEpisode(stall))
 	}

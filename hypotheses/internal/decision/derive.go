@@ -52,6 +52,9 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		if n.Name == answer.RestartedEmpty {
 			addAlso(&a, answer.ToSentence(n.Summary))
 		}
+		if n.Name == answer.SeveralRuns {
+			a.Unknown = append(a.Unknown, answer.ToSentence(n.Summary))
+		}
 	}
 
 	// A guessed cause may be wrong, and must not lead to a step that loses data.

@@ -66,9 +66,9 @@ func OfAnswer(a *raftdiag.Answer, g *raftdiag.Group, isHeuristic bool) *Path {
 // doubtByOtherStalls doubts each step at which an episode still stops writes. That is often a consequence of the answer, as when
 // a loop that is blocked in applying no longer sends.
 func (p *Path) doubtByOtherStalls() {
-	for _, e := range p.group.Episodes {
-		if e.IsOngoing() {
-			p.doubts[findPoint(answer.StopPoint(&e))] = ", but a later write stops here"
+	for i := range p.group.Episodes {
+		if e := &p.group.Episodes[i]; e.IsOngoing() {
+			p.doubts[findPoint(answer.StopPoint(e))] = ", but a later write stops here"
 		}
 	}
 }

@@ -57,7 +57,7 @@ func (e *Entry) doubtCommit(p *Path) {
 	case e.isCommitLate():
 		// It did commit, but the delay was here.
 
-	case !e.hadTimeToCommit():
+	case len(e.Places) > 1 && !e.hadTimeToCommit(): // the only voter has had the whole stall
 		p.leaveOpen(timeline.Committed, timeline.Committed,
 			"the leader's log does not show its commit index long enough after a majority acknowledged the entry")
 

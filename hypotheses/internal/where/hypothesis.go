@@ -181,8 +181,18 @@ func (p *Path) describeMissing() fact {
 		return reason("not recognised")
 	case len(p.followers.where(hasAmbiguousResponses)) > 0:
 		return reason("undecided: the responses may be those to heartbeats")
+	case p.followsEntry() && logsEveryStage(p.group):
+		return reason("undecided: no line about %s", p.entry)
 	}
 	return reason("not logged")
+}
+
+// logsEveryStage reports whether both ends log appends and their responses, at some time.
+func logsEveryStage(g *raftdiag.Group) bool {
+	isDelivered := func(t raftdiag.MessageType) bool {
+		return slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool { return p.Type == t.String() && p.Sent > 0 && p.Delivered > 0 })
+	}
+	return isDelivered(raftdiag.MsgApp) && isDelivered(raftdiag.MsgAppResp)
 }
 
 // hasAmbiguousResponses reports whether both ends log a follower's responses, and those to the appends with entries have no count.

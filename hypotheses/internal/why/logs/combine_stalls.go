@@ -62,14 +62,7 @@ func stallContinues(t *timeline.Timeline, s, later *timeline.Stall) bool {
 		return false
 	}
 
-	before, after := s.Commit, later.Commit // a new leader's commit index may rise just by learning of earlier commits
-	for _, ten := range t.Tenures() {
-		switch commit, _ := ten.Lane.CommitAt(ten.End - 1); {
-		case ten.Term <= s.Tenure.Term:
-			before = max(before, commit)
-		case ten.Term < later.Tenure.Term:
-			after = max(after, commit)
-		}
-	}
-	return after <= before
+	// A new leader's commit index may rise just by learning of earlier commits.
+	before := max(s.Commit, t.CommitThrough(s.Tenure.Term))
+	return max(later.Commit, t.CommitThrough(later.Tenure.Term-1)) <= before
 }

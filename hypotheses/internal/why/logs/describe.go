@@ -22,6 +22,7 @@ type Cluster struct {
 
 	IsCommitStatic bool // see raftdiag.Group
 	IsInstrumented bool
+	HidesCommits   bool              // the logs would not show a commit
 	Library        raftdiag.System   // of an instrumented program
 	MessageNames   map[string]string // see raftdiag.Group
 }
@@ -33,6 +34,7 @@ func (in *input) describe() Cluster {
 		Voters:         in.allVoters(),
 		Ledgers:        in.timeline.Ledgers(),
 		IsInstrumented: in.isInstrumented(),
+		HidesCommits:   in.shows.HidesCommits(),
 	}
 	c.IsCommitStatic = slices.ContainsFunc(in.timeline.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
 	if c.IsInstrumented {

@@ -223,7 +223,7 @@ func (in *input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
 	// Once one stop is known not to be part of a shutdown, neither are the others that precede a client's write.
 	if write, ok := in.findUnservedWrite(); ok && len(down) > 0 {
 		for _, l := range in.timeline.Lanes {
-			if stop, ok := l.FinalStop(); ok && isEarlierInLog(stop, write) {
+			if stop, ok := l.FinalStop(); ok && precedesWrite(stop, write) {
 				down[l.Node] = stop
 			}
 		}
@@ -246,6 +246,12 @@ func isEarlierInLog(a, b timeline.Proof) bool {
 	return a.Position().Source == b.Position().Source && a.Position().Line < b.Position().Line
 }
 
+// precedesWrite is isEarlierInLog for a file in which the nodes' lines are interleaved. One node's log after another's shows no order.
+func precedesWrite(stop, write timeline.Proof) bool {
+	begin, _ := write.Lane.Bounds()
+	return isEarlierInLog(stop, write) && !isEarlierInLog(stop, write.Lane.Proof(begin))
+}
+
 // lacksQuorum reports whether the voters in down leave the others without a quorum.
 func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
 	votes := map[raftdiag.NodeID]bool{}
@@ -262,7 +268,7 @@ func (in *input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) boo
 	var last raftdiag.Stamp
 	write, isUnserved := in.findUnservedWrite()
 	for _, p := range down {
-		if p.Event().Kind != raftdiag.Stopped || isUnserved && isEarlierInLog(p, write) {
+		if p.Event().Kind != raftdiag.Stopped || isUnserved && precedesWrite(p, write) {
 			return false
 		}
 		last = max(last, p.Event().Time)

@@ -102,6 +102,7 @@ var gateSteps = []gateStep{
 	{edit: dropInjectedFaults},
 	{edit: requireCleanEnd},
 	{edit: noteEmptyRestart},
+	{edit: noteEarlierRuns},
 	{edit: reportUnnamedGroups},
 	{edit: noteLaterCommits},
 	{edit: markStatedCauses},

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // overdueWork maps each kind of unfinished work to the fault that it proves once it is overdue.
@@ -119,5 +120,15 @@ func noteEmptyRestart(c *combiner) {
 			Summary: fmt.Sprintf("the nodes started again with empty logs after entry %d had committed: "+
 				"that is a new run, or their state is not durable", commit),
 			Evidence: append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)})
+	}
+}
+
+// noteEarlierRuns says that the counts of messages are those of the last of several runs.
+func noteEarlierRuns(c *combiner) {
+	t := c.timeline
+	hasMessages := slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 })
+	if t.Lives > 1 && t.Life == t.Lives-1 && hasMessages && c.in.test == raftdiag.NoTest {
+		c.notes = append(c.notes, raftdiag.Note{Name: answer.SeveralRuns, Evidence: []raftdiag.Quote{},
+			Summary: fmt.Sprintf("these logs hold %d runs of the cluster; the totals are those of the last", t.Lives)})
 	}
 }

@@ -170,7 +170,10 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 
 	isMost := func(count int) bool { return 2*count >= a.Requests }
 	failure, hasFailed := l.FailuresTo(n, a.First.I, a.End())
-	logShowsRunning := func() bool { return f != nil && (!isMost(x.Lost) || in.timeline.GoesOn(n, l.Node, in.patience)) }
+	endsInEarlierTerm := f != nil && f.Term() < a.Tenure.Term && !in.timeline.OutlivesPeers(f, in.patience)
+	logShowsRunning := func() bool {
+		return f != nil && !endsInEarlierTerm && (!isMost(x.Lost) || in.timeline.GoesOn(n, l.Node, in.patience))
+	}
 	keepsResponding := x.Unheard >= manyRounds*in.patience.Rounds // more than a crash leaves in flight
 	isRunning := a.Back.OK() || keepsResponding || logShowsRunning()
 	switch hang, isHung := in.findHang(f); {

@@ -181,6 +181,8 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 	ask := "add more of the logs, and log the result of each proposal"
 	if !in.hasCommit() {
 		ask = "log the leader's commit index with every append, and each entry as it commits (see raftdiag explain logging)"
+	} else if role.Role == raftdiag.Leader && l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.State) == 0 {
+		ask = "log \"committed\" with the commit index wherever that changes (see raftdiag explain logging)"
 	}
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
 		ask = "add the log of " + phrase.NodeIDs(missing)
