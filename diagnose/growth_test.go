@@ -21,6 +21,7 @@ func TestAllocationsAreLinear(t *testing.T) {
 		episodes int // with 4n
 	}{
 		{"incidents", func(n int) []byte { return loggen.Incidents(n, 0) }, 40, 160},
+		{"elections", func(n int) []byte { return loggen.Elections(n, 0) }, 40, 160},
 		{"peers", loggen.Peers, 250, 1},
 	} {
 		few, _ := measureJudging(t, c.write(c.n))

@@ -41,7 +41,7 @@ func TestRunsInOneFile(t *testing.T) {
 		return rewrite(withoutStarts(1), `.*became leader.*\n`, "", ` index=(\d+)$`, " commit=$1") + later
 	}
 
-	screenCase{says: []string{"OK"}}.check(t, firstScreen(t, twoRuns(withoutStarts(2))))
+	screenCase{says: []string{"OK", "2 runs of the cluster"}}.check(t, firstScreen(t, twoRuns(withoutStarts(2))))
 	screenCase{says: []string{"DOWN H3"}}.check(t, firstScreen(t, twoRuns(withoutStarts(1).stall(1, true))))
 
 	// A vote that arrives late starts no run, so the commits before it still count.

@@ -17,12 +17,20 @@ const (
 
 // Incidents returns one log of three nodes, in the documented statements, with one proposal a second. The replies to the leader
 // are lost n times, at even intervals. Healthy time fills the log to at least size bytes.
-func Incidents(n int, size int64) []byte {
-	l := incidentLog{text: make([]byte, 0, size+IncidentSize)}
+func Incidents(n int, size int64) []byte { return writeIncidents(n, size, false) }
+
+// Elections is like [Incidents], but each incident ends with an election, which node 1 wins again.
+func Elections(n int, size int64) []byte { return writeIncidents(n, size, true) }
+
+func writeIncidents(n int, size int64, hasElections bool) []byte {
+	l := incidentLog{text: make([]byte, 0, size+IncidentSize), term: 1}
 	for i := range int64(n) {
 		l.runUntil(size * (i + 1) / int64(n+1))
 		for range lostBeats {
 			l.beat(false)
+		}
+		if hasElections {
+			l.elect()
 		}
 	}
 
@@ -32,11 +40,11 @@ func Incidents(n int, size int64) []byte {
 
 // Peers returns the log of one incident, whose leader also sends an append to each of n peers that never reply.
 func Peers(n int) []byte {
-	var l incidentLog
+	l := incidentLog{term: 1}
 	l.runUntil(0)
 
 	for i := range n {
-		l.say(1, "sending message", appendFields, Nodes+1+i, l.commit, 0)
+		l.say(1, "sending message", appendFields, Nodes+1+i, l.term, l.commit, 0)
 	}
 	for range lostBeats {
 		l.beat(false)
@@ -45,8 +53,10 @@ func Peers(n int) []byte {
 }
 
 const (
-	appendFields = `,"peer":%d,"type":"AppendEntries","term":1,"prev_log_index":%d,"entries":%d,"commit":%[2]d`
-	replyFields  = `,"peer":%d,"type":"AppendEntriesReply","term":1,"success":true`
+	appendFields = `,"peer":%d,"type":"AppendEntries","term":%d,"prev_log_index":%d,"entries":%d,"commit":%[3]d`
+	replyFields  = `,"peer":%d,"type":"AppendEntriesReply","term":%d,"success":true`
+	voteFields   = `,"peer":%d,"type":"RequestVote","term":%d,"last_log_index":%d`
+	grantFields  = `,"peer":%d,"type":"RequestVoteReply","term":%d,"granted":true`
 )
 
 // An incidentLog is the log of a cluster that node 1 leads.
@@ -54,6 +64,7 @@ type incidentLog struct {
 	text         []byte
 	beats        int
 	now          time.Duration
+	term         int
 	last, commit int
 }
 
@@ -72,11 +83,11 @@ func (l *incidentLog) beat(isHeard bool) {
 	}
 
 	for peer := 2; peer <= Nodes; peer++ {
-		l.say(1, "sending message", appendFields, peer, l.commit, l.last-l.commit)
-		l.say(peer, "received message", appendFields, 1, l.commit, l.last-l.commit)
-		l.say(peer, "sending message", replyFields, 1)
+		l.say(1, "sending message", appendFields, peer, l.term, l.commit, l.last-l.commit)
+		l.say(peer, "received message", appendFields, 1, l.term, l.commit, l.last-l.commit)
+		l.say(peer, "sending message", replyFields, 1, l.term)
 		if isHeard {
-			l.say(1, "received message", replyFields, peer)
+			l.say(1, "received message", replyFields, peer, l.term)
 			l.say(1, "progress", `,"peer":%d,"match":%d`, peer, l.last)
 		}
 	}
@@ -88,6 +99,16 @@ func (l *incidentLog) beat(isHeard bool) {
 
 	l.beats++
 	l.now += time.Second / beatsPerSecond
+}
+
+func (l *incidentLog) elect() {
+	l.term++
+	for peer := 2; peer <= Nodes; peer++ {
+		l.say(1, "sending message", voteFields, peer, l.term, l.last)
+		l.say(peer, "received message", voteFields, 1, l.term, l.last)
+		l.say(peer, "sending message", grantFields, 1, l.term)
+		l.say(1, "received message", grantFields, peer, l.term)
+	}
 }
 
 func (l *incidentLog) say(node int, message, fields string, args ...any) {

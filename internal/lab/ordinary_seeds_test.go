@@ -1,0 +1,51 @@
+package lab_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/lab"
+)
+
+// Each of these runs has one ordinary condition that takes a rule of its own.
+func TestOrdinaryCases(t *testing.T) {
+	for _, c := range []struct {
+		name, simulator string
+		seed            uint64
+		mayBeUndecided  bool
+	}{
+		{"a follower died under an earlier leader", "paper", 708617631, false},
+		{"a new member of a log that counts from zero", "paper", 708617861, true},
+		{"the only voter gets few writes, which time out", "paper", 708618053, false},
+		{"the only voter gets rare writes", "paper", 708617879, false},
+		{"the leader stops during a burst", "paper", 708618238, false},
+		{"the leader pauses during a burst", "paper", 708618449, false},
+		{"the network becomes slow between two writes", "paper", 802248924, true},
+		{"two runs log no roles", "paper", 802248891, true},
+		{"the nodes are shut down by different clocks", "etcd", 708617544, false},
+		{"the nodes' logs follow each other in one file", "etcd", 708618121, false},
+		{"the only voter logs no entries", "etcd", 708617636, true},
+		{"the leader ignores one follower's responses", "etcd", 708617860, true},
+		{"followers pause before their responses leave", "etcd", 708618189, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			all := ordinary.Simulators()
+			s := all[slices.IndexFunc(all, func(s ordinary.Simulator) bool { return s.Name == c.simulator })]
+			run, err := s.Run(t.Context(), ordinary.Draw(c.seed))
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			var files []lab.File
+			for _, f := range run.Files() {
+				files = append(files, lab.File{Name: f.Name, Data: f.Data})
+			}
+			r := analyze(t, fmt.Sprint("ordinary-", s.Name, "-", c.seed), files)
+			if g := run.Truth.Grade(r); g.False != "" || !g.IsRight && !c.mayBeUndecided {
+				t.Errorf("want %v, got %s: %s", run.Truth, r.Answer.State, r.Answer.Headline)
+			}
+		})
+	}
+}
