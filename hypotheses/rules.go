@@ -7,12 +7,12 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
-// A Rule is a requirement of the Raft paper, or of a Raft library, that traces are checked against.
+// A Rule is a requirement of the Raft paper, or of a Raft library, that traces and logs are checked against.
 type Rule struct {
 	Name     string // as in a deviation
 	Part     string // the handler or loop that implements it, such as vote or commit
@@ -38,13 +38,34 @@ func ProbeRules() []Rule { return describeRules(follow.Rules, raftdiag.UnknownSy
 
 // Rules lists the rules for a hand-written Raft, by part.
 func Rules() []Rule {
-	rules := replay.Rules()
-	lastOfLocks := generic.LastIndex(rules, func(r *rule.Rule) bool { return r.Part == testfail.Part })
-	return describeRules(slices.Insert(rules, lastOfLocks+1, testfail.Rules...), raftdiag.UnknownSystem)
+	var all []*rule.Rule
+	add := func(r *rule.Rule) {
+		if slices.ContainsFunc(all, func(o *rule.Rule) bool { return o.Name == r.Name }) {
+			return
+		}
+		last := generic.LastIndex(all, func(o *rule.Rule) bool { return o.Part == r.Part })
+		if last < 0 {
+			last = len(all) - 1
+		}
+		all = slices.Insert(all, last+1, r)
+	}
+
+	for _, r := range rules.Traced {
+		all = append(all, &r.Rule)
+	}
+	for _, r := range testfail.Rules {
+		add(r)
+	}
+	for _, r := range rules.InOrderOfCause {
+		if !r.InLogs.IsOnlyOnLibrary {
+			add(r.ForAuthors())
+		}
+	}
+	return describeRules(all, raftdiag.UnknownSystem)
 }
 
-func describeRules(rules []*rule.Rule, library raftdiag.System) (described []Rule) {
-	for _, r := range rules {
+func describeRules(list []*rule.Rule, library raftdiag.System) (described []Rule) {
+	for _, r := range list {
 		described = append(described, Rule{r.Name, string(r.Part), r.Title, r.NextStep(library), r.IsMust, r.IsUnsafe})
 	}
 	return described

@@ -43,7 +43,7 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 
 	slices.Sort(stops)
 	for k := range stops[1:] {
-		if gap := time.Duration(stops[k+1] - stops[k]); gap > stopInterval && gap > electionBeats*f.heartbeatInterval() {
+		if gap := time.Duration(stops[k+1] - stops[k]); gap > stopInterval && gap > electionBeats*f.HeartbeatInterval() {
 			return false
 		}
 	}

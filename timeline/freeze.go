@@ -131,7 +131,7 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 	}
 
 	// It may also send a message or two first. No peer times out within a few heartbeats.
-	if f.Next.OK() && l.elapsed(f.Last.I, f.Next.I+1) < time.Duration(p.Rounds)*l.heartbeatInterval() {
+	if f.Next.OK() && l.elapsed(f.Last.I, f.Next.I+1) < time.Duration(p.Rounds)*l.HeartbeatInterval() {
 		return false
 	}
 
@@ -156,7 +156,7 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 // inputs before position end then only queued for the next turn of the loop.
 func (f *Freeze) endsWithProcess(end int, p Patience) bool {
 	l := f.Last.Lane
-	due := time.Duration(p.Rounds) * l.heartbeatInterval()
+	due := time.Duration(p.Rounds) * l.HeartbeatInterval()
 	if l.Count(raftdiag.Stopped, end-1, min(end+blockRows, l.hi)) > 0 {
 		return l.elapsed(f.Last.I, end) < due
 	}

@@ -185,7 +185,7 @@ func (l *Lane) findIgnoringRow(peer raftdiag.NodeID, lo, hi int, p Patience) (ro
 
 	// A response waits for the next iteration of the leader's loop, which takes much less than a heartbeat interval.
 	wait := l.elapsed(at, row+1)
-	isAfterStep := wait >= max(l.heartbeatInterval()/2, time.Duration(minBeatInterval)) || l.capsHeartbeatsAt(peer, row, hi, p)
+	isAfterStep := wait >= max(l.HeartbeatInterval()/2, time.Duration(minBeatInterval)) || l.capsHeartbeatsAt(peer, row, hi, p)
 	return row, isAfterStep && l.Passed(p, 1, row, hi)
 }
 

@@ -277,7 +277,7 @@ func (t *Timeline) estimateElectionTimeout(leader *Lane) time.Duration {
 	}
 
 	// Coarse timestamps overstate the interval of heartbeats.
-	beat, longest := leader.heartbeatInterval(), DefaultPatience.Clock/silentTimeouts
+	beat, longest := leader.HeartbeatInterval(), DefaultPatience.Clock/silentTimeouts
 	if len(waits) == 0 {
 		return min(cmp.Or(electionBeats*beat, longest), longest)
 	}

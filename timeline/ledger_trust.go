@@ -252,7 +252,7 @@ func (v *linkView) mayHaveSteppedDown() bool {
 
 	sent, _ := l.Last(raftdiag.Sent, v.s.From)
 	proposal, _ := neighbours([][]int32{l.byKind[raftdiag.Proposing], l.byKind[raftdiag.Proposed]}, v.hi-1, v.s.From, v.hi)
-	return l.elapsed(sent.I, proposal+1) <= l.heartbeatInterval()
+	return l.elapsed(sent.I, proposal+1) <= l.HeartbeatInterval()
 }
 
 // countExpectedAppends counts the appends that the leader should have logged between the start of the stall and position end:

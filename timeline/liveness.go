@@ -22,7 +22,7 @@ func (l *Lane) Overdue(p Patience, i, j int) bool {
 	if wait == 0 {
 		return false
 	}
-	if beat := l.heartbeatInterval(); beat > 0 {
+	if beat := l.HeartbeatInterval(); beat > 0 {
 		return wait >= time.Duration(timeoutFactor*p.Rounds)*beat
 	}
 	return wait >= p.Clock

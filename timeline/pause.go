@@ -74,7 +74,7 @@ func (t *Timeline) findPause(l *Lane, rounds int) Gap {
 			continue
 		}
 		slices.Sort(heard)
-		timeout := electionBeats * o.heartbeatInterval()
+		timeout := electionBeats * o.HeartbeatInterval()
 		for k := 1; k < len(heard) && int(heard[k-1]) < ten.End && o.incarnationAt(int(heard[k])) == o.incarnationAt(ten.Begin); k++ {
 			wait := o.elapsed(int(heard[k-1]), int(heard[k])+1)
 			// A busy machine delays a process by a few heartbeats, which is harmless unless the leader loses its quorum.
@@ -113,7 +113,7 @@ func (t *Timeline) findSuccessorDuring(l *Lane, gap Gap) Proof {
 		return Proof{}
 	}
 
-	beat, next := l.heartbeatInterval(), all[k+1]
+	beat, next := l.HeartbeatInterval(), all[k+1]
 	isReplaced := next.Lane != l && 2*l.elapsed(gap.Last+1, all[k].End) < gap.Silence
 	if beat == 0 || gap.Silence < electionBeats*beat || !isReplaced {
 		return Proof{}

@@ -116,7 +116,7 @@ const shortPause = 150 * time.Millisecond
 // faster than minBeatInterval come from a simulator, whose timestamps do not measure the wait.
 func (ten *Tenure) mayBePause(i int) bool {
 	l := ten.Lane
-	return l.elapsed(i, l.hi) < shortPause && int64(l.heartbeatInterval()) >= minBeatInterval
+	return l.elapsed(i, l.hi) < shortPause && int64(l.HeartbeatInterval()) >= minBeatInterval
 }
 
 // endsSoonAfter reports whether a log with heartbeats and timestamps ends within settleBeats of position i.

@@ -1,6 +1,10 @@
 package timeline
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"iter"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // A reply of the Raft paper has a term and a flag, and no index. What it acknowledges follows from its request, which is an
 // earlier line of the same log:
@@ -163,4 +167,28 @@ func (l *Lane) acknowledged(r response, request *record) (raftdiag.Index, bool) 
 		return 0, false
 	}
 	return lastIndexCarried(request), true
+}
+
+// Responses yields the position of each append in [lo, hi) that certainly has a response in that range, and the position of the
+// response. It covers the appends that the node sends, and those that it receives.
+func (l *Lane) Responses(lo, hi int) iter.Seq2[int, int] {
+	return func(yield func(request, response int) bool) {
+		for _, d := range [...]Direction{Out, In} {
+			back := map[Direction]Direction{Out: In, In: Out}[d]
+			for _, c := range l.Channels(d) {
+				if c.Type != raftdiag.MsgApp {
+					continue
+				}
+
+				appends := positionsIn(l.messagesOf(d, c), lo, hi)
+				responses := positionsIn(l.messagesOf(back, Channel{c.To, c.From, raftdiag.MsgAppResp}), lo, hi)
+				paired, _ := l.pairResponses(back, appends, responses)
+				for k, r := range paired {
+					if r.isCertain() && !yield(int(appends[k]), int(r.at)) {
+						return
+					}
+				}
+			}
+		}
+	}
 }

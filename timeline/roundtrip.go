@@ -138,7 +138,7 @@ func (ten *Tenure) heartbeatLag(from, to int) time.Duration {
 	if len(lags) == 0 || slices.Min(lags) <= 1 {
 		return 0
 	}
-	if lag := time.Duration(slices.Min(lags)) * l.heartbeatInterval(); lag <= DefaultPatience.Clock {
+	if lag := time.Duration(slices.Min(lags)) * l.HeartbeatInterval(); lag <= DefaultPatience.Clock {
 		return lag
 	}
 	return 0

@@ -441,7 +441,7 @@ func (l *Lane) Passed(p Patience, factor, i, j int) bool {
 // rounds.
 func (l *Lane) atOnce(i, j int) bool {
 	d := l.elapsed(i, j)
-	return d > 0 && d < l.heartbeatInterval()
+	return d > 0 && d < l.HeartbeatInterval()
 }
 
 // Behind returns a stall of voter n alone, if its match index stays below the leader's commit index for longer than the

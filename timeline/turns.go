@@ -27,7 +27,7 @@ func (l *Lane) Turns() Turns {
 		return Turns{}
 	}
 
-	t := Turns{Beat: l.heartbeatInterval()}
+	t := Turns{Beat: l.HeartbeatInterval()}
 	if t.Beat == 0 {
 		return t
 	}
@@ -95,9 +95,9 @@ func elapsed(from, to int64) time.Duration {
 	return time.Duration(to - from)
 }
 
-// heartbeatInterval returns the usual interval between the heartbeats that the lane sends or
+// HeartbeatInterval returns the usual interval between the heartbeats that the lane sends or
 // receives, or 0 if it shows too few.
-func (l *Lane) heartbeatInterval() time.Duration {
+func (l *Lane) HeartbeatInterval() time.Duration {
 	rounds := len(l.rounds[beatRound]) + len(l.rounds[heardRound])
 	return remember(&l.memo, memoKey{topic: topicHeartbeatInterval}, rounds, l.measureHeartbeatInterval)
 }
@@ -123,9 +123,9 @@ func (l *Lane) measureHeartbeatInterval() time.Duration {
 	return gaps[len(gaps)/2]
 }
 
-// sentBeatInterval is heartbeatInterval for a leader, corrected for timestamps in whole seconds, which several rounds share.
+// sentBeatInterval is HeartbeatInterval for a leader, corrected for timestamps in whole seconds, which several rounds share.
 func (l *Lane) sentBeatInterval() time.Duration {
-	beat := l.heartbeatInterval()
+	beat := l.HeartbeatInterval()
 	if beat != time.Second {
 		return beat
 	}

@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/rule"
 )
@@ -43,14 +44,7 @@ var (
 	}
 
 	loopBlocked = &libraryRule{
-		Rule: rule.Rule{
-			Name: "loop-blocked", Part: "loop", Cause: causes.LoopStalled,
-			Title: "never block the loop",
-			Says:  "{Node} made no progress in its Ready loop for {took}: it is {activity}",
-			Step: "Check whether what this line waits for needs the loop itself, as a proposal does. " +
-				"Move the wait out of the loop, or bound it",
-			Docs: "{doc.ready}",
-		},
+		Rule: rules.LoopBlocked.Rule,
 		call: "{ready}", mayStall: true, isDirect: true,
 	}
 
@@ -338,14 +332,7 @@ var (
 		"{Node} restarted with {conf} at applied index {applied}, where it had {oldConf}").stalling()
 
 	confNotApplied = &libraryRule{
-		Rule: rule.Rule{
-			Name: "conf-not-applied", Part: "membership", IsMust: true,
-			Title: "apply each committed membership change",
-			Says:  "{Node} did not call {apply_conf_change()} for {changes} up to index {index}",
-			Step: "Call {apply_conf_change()} on every node for each EntryConfChange and EntryConfChangeV2, even an empty one, " +
-				"unless all reject it",
-			Docs: "{RawNode.apply_conf_change}",
-		},
+		Rule: rules.ConfNotApplied.Rule,
 		call: "{apply_conf_change}", mayStall: true, isNear: true, isOfPeers: true,
 		needsStart: true,
 	}
@@ -426,13 +413,7 @@ var (
 		advising("Unless a snapshot is still being built, create one with the current ConfState before compacting the log")
 
 	noSnapshotReport = &libraryRule{
-		Rule: rule.Rule{
-			Name: "no-snapshot-report", Part: "snapshot", Cause: causes.SnapshotPending,
-			Title: "report the outcome of each snapshot",
-			Says:  "{Node} did not call {report_snapshot()} for node {peer}, so replication to it stays paused",
-			Step:  "Call {report_snapshot()} when a snapshot transfer ends or fails, and check why this one was not acknowledged",
-			Docs:  "{RawNode.report_snapshot}",
-		},
+		Rule: rules.NoSnapshotReport.Rule,
 		call: "{report_snapshot}", mayStall: true, isNear: true,
 	}
 	snapshotInTransit = noSnapshotReport.variant("{report_snapshot}",
@@ -502,13 +483,7 @@ var (
 	}
 
 	messageChanged = &libraryRule{
-		Rule: rule.Rule{
-			Name: "message-changed", Part: "send", IsMust: true,
-			Title: "deliver messages unchanged",
-			Says:  "{Node} stepped a {type} that changed in transit: {changes}",
-			Step:  "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields",
-			Docs:  "{RawNode.step}",
-		},
+		Rule:   rules.MessageChanged.Rule,
 		isNear: true, isOfPeers: true,
 	}
 	snapshotChanged = messageChanged.variant("{step}",

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // respondToAppend is the end of the handlers for AppendEntries (figure 2) and InstallSnapshot (figure 13).
@@ -19,7 +20,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 
 	n.lastLeader = (candidacy{q.term, leader})
 	if n.leads == nil {
-		r.settle(n, winUnused, nil)
+		r.settle(n, rules.WinUnused, nil)
 		r.resetTimer(n, q)
 	}
 
@@ -39,7 +40,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 
 	switch {
 	case n.unexplainedTip == nil && q.entries() > 0 && !q.isRefused:
-		r.checkLogSaved(n, appendPart)
+		r.checkLogSaved(n, rules.AppendPart)
 	case !slices.ContainsFunc(n.inbox, (*request).changesLog):
 		// While another handler runs, the log may be between that handler's steps.
 		r.checkResultingLog(n, n.handler, q)
@@ -53,7 +54,7 @@ func (r *replay) offerSnapshot(n *node, q *request) {
 	if q.end <= max(n.applied, n.restoredSnapshot) || !r.shows(raftdiag.Applied) {
 		return
 	}
-	if d := r.owe(n, noInstall, nil, r.patience()); d != nil {
+	if d := r.owe(n, rules.NoInstall, nil, r.patience()); d != nil {
 		d.request = q
 		d.want = entry{index: q.end}
 		d.seemsHarmless = n.log.holds(q.source().at(q.end))
@@ -67,7 +68,7 @@ func (r *replay) rejectAppend(n *node, q *request) {
 	mayBeCompacted := hasUnknownSnapshot || q.prev.index < max(n.commit, n.newestSnapshot(), n.restoredSnapshot)
 	mayMismatch := q.prev.term == unknownTerm || slices.ContainsFunc(q.logs, func(l termLog) bool { return l.at(q.prev.index) != q.prev })
 	if !mayBeCompacted && !mayMismatch {
-		r.deviate(n, matchRejected, deviation{also: partIf(n.wasOffered(q.prev.index), snapshotPart), request: q, got: q.prev, because: n.logAt})
+		r.deviate(n, rules.MatchRejected, deviation{also: partIf(n.wasOffered(q.prev.index), rules.SnapshotPart), request: q, got: q.prev, because: n.logAt})
 	}
 }
 
@@ -77,14 +78,14 @@ func (r *replay) acceptAppend(n *node, q *request) {
 	case q.prev.index <= n.newestSnapshot(): // it installed the snapshot without tracing that
 		r.setLog(n, q.source().upTo(q.prev.index), nil)
 	default:
-		q.falseAccept = r.deviate(n, mismatchAccepted, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt,
+		q.falseAccept = r.deviate(n, rules.MismatchAccepted, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt,
 			damage: span{q.source().fork(n.log), q.end}, seemsHarmless: n.log.holds(q.source().at(q.prev.index))})
 	}
 
 	hasEntries := q.isStored || slices.ContainsFunc(q.logs, func(l termLog) bool { return l.hasAll(q) })
 	if !hasEntries {
 		// An assignment would have been traced.
-		if r.tracesMemory() && r.covers(coversLog) && n.unexplainedTip == nil {
+		if r.tracesMemory() && r.covers(rules.CoversLog) && n.unexplainedTip == nil {
 			n.unexplainedTip = new(n.log.tip())
 			n.logAt = r.line
 		}
@@ -106,9 +107,9 @@ func (r *replay) checkCommitLearned(n *node, q *request) {
 
 	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
 	if tracesCommits && max(n.commit, n.restoredSnapshot) < want {
-		r.repeat(n, commitNotLearned, deviation{also: applyPart, request: q, got: entry{index: n.commit}, want: entry{index: want}})
+		r.repeat(n, rules.CommitNotLearned, deviation{also: rules.ApplyPart, request: q, got: entry{index: n.commit}, want: entry{index: want}})
 	} else {
-		n.endStreak(commitNotLearned, nil)
+		n.endStreak(rules.CommitNotLearned, nil)
 	}
 }
 
@@ -151,7 +152,7 @@ func (r *replay) explainLog(n *node, tip entry) {
 		n.unexplainedTip = new(tip) // a handler may change the log in steps, so only its result is judged
 	case !isLateSave:
 		n.unexplainedTip = new(tip)
-		r.checkResultingLog(n, cmp.Or(partIf(n.logsSoon(raftdiag.Proposed, nil), proposePart), snapshotPart), nil)
+		r.checkResultingLog(n, cmp.Or(partIf(n.logsSoon(raftdiag.Proposed, nil), rules.ProposePart), rules.SnapshotPart), nil)
 	}
 }
 
@@ -173,7 +174,7 @@ func (r *replay) storePending(n *node, tip entry) bool {
 }
 
 // checkResultingLog compares the log that a handler left with the prescribed one, and then believes the trace. q may be nil.
-func (r *replay) checkResultingLog(n *node, part Part, q *request) {
+func (r *replay) checkResultingLog(n *node, part rules.Part, q *request) {
 	tip := n.unexplainedTip
 	n.unexplainedTip = nil
 	if tip == nil || n.log.endsAt(*tip) {
@@ -190,7 +191,7 @@ func (r *replay) checkResultingLog(n *node, part Part, q *request) {
 
 // classifyLog returns the deviation that explains why n's log differs from the prescribed one, or nil if the difference is
 // legal.
-func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *deviation {
+func (r *replay) classifyLog(n *node, log termLog, part rules.Part, q *request) *deviation {
 	fork := n.log.fork(log)
 	d := deviation{part: part, also: n.handler, at: n.logAt, request: q, got: log.tip(), want: n.log.tip(), damage: span{fork, n.log.last}}
 
@@ -202,7 +203,7 @@ func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *devia
 		if q != nil && !mayEqual(q.source().at(fork).term, n.log.at(fork).term) {
 			return nil // conflicting entries may be deleted before their replacements arrive
 		}
-		n.truncation = r.deviate(n, needlessTruncation, d)
+		n.truncation = r.deviate(n, rules.NeedlessTruncation, d)
 		return n.truncation
 	}
 
@@ -215,14 +216,14 @@ func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *devia
 	switch {
 	case isAccepted && r.follows(encodedEntries) && q.isBeyondLeader(log.tip()): // the other rules need the number of entries
 		d.want = q.sent.leader.log.tip()
-		return r.deviate(n, logBeyondLeader, d)
+		return r.deviate(n, rules.LogBeyondLeader, d)
 	case isAccepted && q.wasAppendedAtEnd(log.tip()):
 		d.want = n.log.merged(q).tip()
-		return r.deviate(n, entriesDuplicated, d)
+		return r.deviate(n, rules.EntriesDuplicated, d)
 	case isAccepted && n.shownLog.endsAt(log.tip()):
-		return r.deviate(n, entriesDropped, d)
+		return r.deviate(n, rules.EntriesDropped, d)
 	}
-	return r.deviate(n, wrongLog, d)
+	return r.deviate(n, rules.WrongLog, d)
 }
 
 // isBeyondLeader reports whether tip has the term of q, at an index that the leader of that term has not reached.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // An application is one node applying one index.
@@ -29,9 +30,9 @@ func (r *replay) awaitApply(n *node) {
 		return
 	}
 
-	if d := r.owe(n, noApply, nil, r.patience()); d != nil {
+	if d := r.owe(n, rules.NoApply, nil, r.patience()); d != nil {
 		// The part that should have woken the apply loop.
-		d.also = cmp.Or(partIf(len(n.snapshots) > 0, snapshotPart), partIf(n.leads != nil, commitPart), appendPart)
+		d.also = cmp.Or(partIf(len(n.snapshots) > 0, rules.SnapshotPart), partIf(n.leads != nil, rules.CommitPart), rules.AppendPart)
 		d.want = entry{index: next}
 		d.because = n.commitAt
 	}
@@ -64,7 +65,7 @@ func (r *replay) apply(n *node, e *raftdiag.Event) {
 
 	switch {
 	case isSnapshot && r.isUnknownSnapshot(n, i):
-		r.deviate(n, wrongSnapshot, deviation{also: applyPart, got: entry{index: i}, want: entry{index: n.newestSnapshot()}, damage: span{i, i}})
+		r.deviate(n, rules.WrongSnapshot, deviation{also: rules.ApplyPart, got: entry{index: i}, want: entry{index: n.newestSnapshot()}, damage: span{i, i}})
 	case i < n.applied || i == n.applied && !mayBeSnapshot:
 		r.applyBackwards(n, i, mayBeSnapshot)
 	case !mayBeSnapshot:
@@ -82,13 +83,13 @@ func (r *replay) apply(n *node, e *raftdiag.Event) {
 	r.appliesSingly = r.appliesSingly || i == n.applied+1 && i < n.commit
 	n.applied = i
 	n.appliedAt = r.line
-	n.handler = cmp.Or(partIf(mayBeSnapshot, snapshotPart), applyPart)
+	n.handler = cmp.Or(partIf(mayBeSnapshot, rules.SnapshotPart), rules.ApplyPart)
 	r.lastApply = application{n, i, r.now}
-	if d := n.owed(noInstall, nil); d != nil && d.want.index <= i {
-		r.settle(n, noInstall, nil)
+	if d := n.owed(rules.NoInstall, nil); d != nil && d.want.index <= i {
+		r.settle(n, rules.NoInstall, nil)
 	}
 
-	r.settle(n, noApply, nil)
+	r.settle(n, rules.NoApply, nil)
 	r.awaitApply(n)
 }
 
@@ -110,23 +111,23 @@ func (r *replay) checkCommitted(n *node, i index) {
 		return
 	}
 
-	r.deviate(n, applyUncommitted, deviation{also: commitPart, got: entry{index: i}, want: entry{index: n.commit},
+	r.deviate(n, rules.ApplyUncommitted, deviation{also: rules.CommitPart, got: entry{index: i}, want: entry{index: n.commit},
 		because: n.commitAt, damage: span{i, i}})
 }
 
 func (r *replay) applyBackwards(n *node, i index, mayBeSnapshot bool) {
-	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: entry{index: i}, want: entry{index: n.applied},
+	d := deviation{also: partIf(len(n.snapshots) > 0, rules.SnapshotPart), got: entry{index: i}, want: entry{index: n.applied},
 		because: n.appliedAt, damage: span{i, i}}
 	switch gap := n.gap; {
 	case mayBeSnapshot || n.head.Trace.Hash == 0 && n.newestSnapshot() > n.highestApplied:
-		d.also = applyPart
-		r.deviate(n, snapshotBackwards, d)
+		d.also = rules.ApplyPart
+		r.deviate(n, rules.SnapshotBackwards, d)
 	case gap != nil && gap.damage.first == i: // hand-placed trace calls in two goroutines may be reordered
 		d.violation = provenIfComplete.onlyIf(r.tracesMemory() || r.now-gap.time > slack)
-		r.deviate(n, applyOutOfOrder, d)
+		r.deviate(n, rules.ApplyOutOfOrder, d)
 	default:
 		n.gap = nil
-		r.deviate(n, applyAgain, d)
+		r.deviate(n, rules.ApplyAgain, d)
 	}
 }
 
@@ -150,7 +151,7 @@ func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 	isComplete := r.tracer.Covers != nil && e.Trace.Seq != 0 && skipped > n.newestSnapshot()
 	isSwapped := !r.tracesMemory() && n.logsSoon(raftdiag.Applied, func(o raftdiag.Event) bool { return o.Index == skipped })
 	isAppliedElsewhere := r.entries.at(uint64(skipped)).hash != 0 && skipped > n.highestApplied
-	n.gap = r.deviate(n, applyGap, deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: entry{index: e.Index},
+	n.gap = r.deviate(n, rules.ApplyGap, deviation{also: partIf(len(n.snapshots) > 0, rules.SnapshotPart), got: entry{index: e.Index},
 		want: entry{index: skipped}, because: n.appliedAt, damage: span{skipped, e.Index},
 		violation: provenIfComplete.onlyIf(isComplete && isAppliedElsewhere && !isSwapped)})
 }
@@ -162,13 +163,13 @@ func (r *replay) checkSameCommand(n *node, e *raftdiag.Event) {
 		facts.hash, facts.appliedAt = e.Trace.Hash, r.line
 	case e.Trace.Hash:
 	default:
-		d := deviation{also: appendPart, got: entry{index: e.Index}, rival: r.node(facts.appliedAt.Lane.Node),
+		d := deviation{also: rules.AppendPart, got: entry{index: e.Index}, rival: r.node(facts.appliedAt.Lane.Node),
 			because: facts.appliedAt, violation: proven}
 		if n.replaced.contains(e.Index) { // lines show only the end of a log, so it may have kept the old entry
-			d.part = appendPart
-			d.also = applyPart
+			d.part = rules.AppendPart
+			d.also = rules.ApplyPart
 			d.site = n.replacedAt
 		}
-		r.deviate(n, commandsDiffer, d)
+		r.deviate(n, rules.CommandsDiffer, d)
 	}
 }

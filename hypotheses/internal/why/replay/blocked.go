@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
@@ -15,7 +16,7 @@ import (
 // which node a goroutine belongs to: a stopped node often leaves one blocked.
 func (result *Result) blameBlockedTimer(r *replay, found []raftdiag.Deviation) []raftdiag.Deviation {
 	hasCause := len(found) > 0 && found[0].Certainty != raftdiag.Possible // a held mutex or a panic explains more
-	if hasCause || !result.IsExplained() || result.Deviations[0].Rule != noCampaign.Name || result.Deviations[0].Location == nil {
+	if hasCause || !result.IsExplained() || result.Deviations[0].Rule != rules.NoCampaign.Name || result.Deviations[0].Location == nil {
 		return found
 	}
 	symptom := result.Deviations[0]
@@ -58,7 +59,7 @@ func (r *replay) countSilentTimers() (silent, running int) {
 		running++
 
 		isOngoing := func(d *deviation) bool { return d.node == n && r.now-d.until < minPatience }
-		if slices.ContainsFunc(r.found[noCampaign], isOngoing) {
+		if slices.ContainsFunc(r.found[rules.NoCampaign], isOngoing) {
 			silent++
 		}
 	}

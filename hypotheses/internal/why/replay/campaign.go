@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -46,10 +47,10 @@ func (n *node) campaignsIn(t term) bool { return n.campaign != nil && n.campaign
 // resetTimer restarts a node's election timer. q is the request that restarts it, or nil.
 func (r *replay) resetTimer(n *node, q *request) {
 	n.timerResetBy = q
-	r.settle(n, noCampaign, nil)
+	r.settle(n, rules.NoCampaign, nil)
 	if n.leads == nil && r.isVoter(n, n) {
 		// r.timeout is one sample of a randomised timeout, so a legal wait may be much longer.
-		r.owe(n, noCampaign, nil, max(2*minPatience, 3*r.timeout)).also = partIf(n.campaign != nil, campaignPart)
+		r.owe(n, rules.NoCampaign, nil, max(2*minPatience, 3*r.timeout)).also = partIf(n.campaign != nil, rules.CampaignPart)
 	}
 }
 
@@ -60,10 +61,10 @@ func (r *replay) startCampaign(n *node, t term) {
 		r.checkTimeout(n)
 	}
 	if r.wereSplit(t) {
-		r.deviate(n, splitVotes, deviation{also: campaignPart, count: r.rounds})
+		r.deviate(n, rules.SplitVotes, deviation{also: rules.CampaignPart, count: r.rounds})
 	}
 
-	r.raiseTerm(n, t, campaignPart, r.line)
+	r.raiseTerm(n, t, rules.CampaignPart, r.line)
 	n.campaign = &campaign{term: t, at: r.line, time: r.now, log: n.log, received: nodeSet(0).with(n)}
 	*n.voteIn(t) = vote{candidate: n, at: r.line, start: n.starts}
 	e := r.election(t)
@@ -80,7 +81,7 @@ func (r *replay) startCampaign(n *node, t term) {
 	for _, peer := range r.nodes {
 		if peer != n && (asksNobody || r.isVoter(n, peer)) {
 			// Requests go out in parallel (section 5.2). One that takes a whole election timeout may come too late to count.
-			r.owe(n, noVoteRequest, peer, minTimeout)
+			r.owe(n, rules.NoVoteRequest, peer, minTimeout)
 		}
 	}
 }
@@ -89,16 +90,16 @@ func (r *replay) startCampaign(n *node, t term) {
 func (r *replay) checkTimeout(n *node) {
 	switch q := n.timerResetBy; {
 	case r.isEstablishedLeader(n):
-		r.deviate(n, leaderCampaigns, deviation{also: stepDownPart, because: n.leads.at})
+		r.deviate(n, rules.LeaderCampaigns, deviation{also: rules.StepDownPart, because: n.leads.at})
 	case q != nil && r.now-q.time < r.shortestTimeout():
 		// No timeout is this short, so the request did not reset the timer.
-		r.deviate(n, needlessElection, deviation{also: handlerOf(q.kind), request: q, site: q.at, elapsed: r.now - q.time})
+		r.deviate(n, rules.NeedlessElection, deviation{also: handlerOf(q.kind), request: q, site: q.at, elapsed: r.now - q.time})
 	case q != nil && isSilentSince(q, n):
-		r.deviate(q.from, silentLeader, deviation{also: timerPart, peer: n, at: q.sent.at, because: r.line, elapsed: r.now - q.time,
+		r.deviate(q.from, rules.SilentLeader, deviation{also: rules.TimerPart, peer: n, at: q.sent.at, because: r.line, elapsed: r.now - q.time,
 			rival: r.findUnresponsive(q.from)})
 	case n.campaign != nil && r.now-n.campaign.time < r.shortestTimeout()/2:
 		// Half of the shortest timeout allows for a program that has chosen shorter ones.
-		r.deviate(n, hastyCampaign, deviation{also: campaignPart, because: n.campaign.at, elapsed: r.now - n.campaign.time})
+		r.deviate(n, rules.HastyCampaign, deviation{also: rules.CampaignPart, because: n.campaign.at, elapsed: r.now - n.campaign.time})
 	}
 }
 
@@ -142,14 +143,14 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 	if !n.campaignsIn(m.term) {
 		// Every election increments the term, so there is none in term 0 or in a term that the node has adopted.
 		if m.term == 0 || m.term == n.term && r.followsInTerm(n) {
-			r.deviate(n, noNewTerm, deviation{because: n.termRaised.at, elects: candidacy{m.term, n}, cause: n.forgot(m.term)})
+			r.deviate(n, rules.NoNewTerm, deviation{because: n.termRaised.at, elects: candidacy{m.term, n}, cause: n.forgot(m.term)})
 			return
 		}
 		r.startCampaign(n, m.term)
 	}
 
-	r.checkVoteSaved(n, campaignPart)
-	r.settle(n, noVoteRequest, peer)
+	r.checkVoteSaved(n, rules.CampaignPart)
+	r.settle(n, rules.NoVoteRequest, peer)
 	n.voteIn(m.term).isRequested = true
 
 	// A request may be built once, when the campaign starts, and be sent or resent later.
@@ -158,7 +159,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 		return
 	}
 
-	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, seemsHarmless: true}
+	d := deviation{also: partIf(len(n.snapshots) > 0, rules.SnapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, seemsHarmless: true}
 	// A candidate that understates its log can only lose votes, so that elects no wrong leader.
 	if !m.prev.isBehind(n.log.tip()) {
 		d.elects = candidacy{m.term, n}
@@ -166,7 +167,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 	if n.saved.tip == m.prev {
 		d.cause = r.unappended(n)
 	}
-	m.flaw = r.deviate(n, wrongLastEntry, d)
+	m.flaw = r.deviate(n, rules.WrongLastEntry, d)
 }
 
 // followsInTerm reports whether n has its term from another node, or has voted for another in it.
@@ -174,12 +175,12 @@ func (r *replay) followsInTerm(n *node) bool {
 	voted := n.voteIn(n.term).candidate
 	votedForOther := voted != nil && voted != n
 	isAdopted := n.termRaised.handler != "" && n.shownState.vote != n.id
-	return votedForOther || isAdopted && r.covers(coversVote)
+	return votedForOther || isAdopted && r.covers(rules.CoversVote)
 }
 
 // countVote is the second rule for candidates: with votes from a majority, become the leader.
 func (r *replay) countVote(n, voter *node, h header, m *message) {
-	q := r.receiveResponse(n, h, m, campaignPart)
+	q := r.receiveResponse(n, h, m, rules.CampaignPart)
 	if h.isRejection {
 		return
 	}
@@ -200,8 +201,8 @@ func (r *replay) countVote(n, voter *node, h header, m *message) {
 	}
 
 	// A candidate may count its votes in a loop that polls, and need not lead at once.
-	if d := r.owe(n, winUnused, nil, max(minTimeout, r.timeout/2)); d != nil {
-		d.also = cmp.Or(partIf(m.flaw != nil, votePart), sendPart)
+	if d := r.owe(n, rules.WinUnused, nil, max(minTimeout, r.timeout/2)); d != nil {
+		d.also = cmp.Or(partIf(m.flaw != nil, rules.VotePart), rules.SendPart)
 		d.because = n.campaign.at
 		d.count = n.campaign.received.size()
 		d.total = r.countVoters(n)

@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // A commitRun is a range of entries of one term that were first committed in one term.
@@ -82,8 +83,8 @@ func (r *replay) awaitCommit(n *node, i index, response *message) {
 	}
 
 	n.confirmedCommit = max(n.confirmedCommit, i)
-	if d := r.owe(n, noCommit, nil, r.patience()); d != nil {
-		d.also = cmp.Or(partIf(response.flaw != nil, appendPart), progressPart)
+	if d := r.owe(n, rules.NoCommit, nil, r.patience()); d != nil {
+		d.also = cmp.Or(partIf(response.flaw != nil, rules.AppendPart), rules.ProgressPart)
 		d.because = n.commitAt
 		d.want = n.log.at(i)
 		d.count = matched.size()
@@ -109,24 +110,24 @@ func (r *replay) setCommit(n *node, e entry) {
 	isKnown := e.index <= n.inheritedLast || first != nil && log.holds(entry{e.index, first.term})
 	switch {
 	case e.index < n.commit:
-		part := cmp.Or(partIf(n.wasOffered(e.index), snapshotPart), partIf(n.leads != nil, commitPart))
-		r.deviate(n, commitLowered, deviation{part: part, got: e, want: entry{index: n.commit}, because: n.commitAt, seemsHarmless: true})
+		part := cmp.Or(partIf(n.wasOffered(e.index), rules.SnapshotPart), partIf(n.leads != nil, rules.CommitPart))
+		r.deviate(n, rules.CommitLowered, deviation{part: part, got: e, want: entry{index: n.commit}, because: n.commitAt, seemsHarmless: true})
 	case isKnown:
 		// Any node may commit what is already committed, as it does again after a restart.
 	case n.leads != nil && !isHandling:
 		r.checkLeaderCommit(n, fresh)
 	case n.campaign != nil && r.countVoters(n) == 1: // the only voter leads without sending a message
 	case e.index > confirmed:
-		d := deviation{part: commitPart, also: appendPart, got: e, want: entry{index: confirmed}, damage: fresh}
+		d := deviation{part: rules.CommitPart, also: rules.AppendPart, got: e, want: entry{index: confirmed}, damage: fresh}
 		if isHandling {
-			d.part = appendPart
+			d.part = rules.AppendPart
 			d.request = n.inbox[len(n.inbox)-1]
 		}
-		r.deviate(n, commitUnconfirmed, d)
+		r.deviate(n, rules.CommitUnconfirmed, d)
 	}
 
 	if e.index <= log.last && !log.holds(e) {
-		r.deviate(n, conflictKept, deviation{got: e, want: log.at(e.index), because: n.logAt, damage: fresh})
+		r.deviate(n, rules.ConflictKept, deviation{got: e, want: log.at(e.index), because: n.logAt, damage: fresh})
 		log = log.endingAt(e)
 	}
 	if e.index > 0 {
@@ -136,8 +137,8 @@ func (r *replay) setCommit(n *node, e entry) {
 
 	if e.index > n.commit {
 		n.commit, n.commitAt = e.index, r.line
-		r.settle(n, noCommit, nil)
-		n.endStreak(commitNotLearned, nil)
+		r.settle(n, rules.NoCommit, nil)
+		n.endStreak(rules.CommitNotLearned, nil)
 	}
 	r.awaitApply(n)
 }
@@ -171,7 +172,7 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 	// If commits are traced entry by entry, entries of earlier terms legally come first.
 	if !mayEqual(e.term, n.term) && !r.mayBeMajority(n, r.acknowledgers(l, l.firstOwnIndex())) {
 		isEverywhere := acknowledged.size() >= r.countVoters(n) // which section 5.4.2 calls safe
-		r.deviate(n, oldTermCommitted, deviation{got: e, because: l.at, damage: fresh, leader: l,
+		r.deviate(n, rules.OldTermCommitted, deviation{got: e, because: l.at, damage: fresh, leader: l,
 			violation: provenIfComplete.onlyIf(!isEverywhere)})
 	}
 }
@@ -179,7 +180,7 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 // reportEarlyCommit takes the entries that the leader n has committed, although only a minority has acknowledged the last one.
 func (r *replay) reportEarlyCommit(n *node, fresh span, acknowledged nodeSet) {
 	e := n.log.at(fresh.last)
-	d := deviation{also: progressPart, got: e, total: r.countVoters(n), because: n.logAt, damage: fresh, leader: n.leads}
+	d := deviation{also: rules.ProgressPart, got: e, total: r.countVoters(n), because: n.logAt, damage: fresh, leader: n.leads}
 	for _, f := range n.leads.followers {
 		if f.stored >= e.index {
 			d.because = f.storedAt
@@ -188,7 +189,7 @@ func (r *replay) reportEarlyCommit(n *node, fresh span, acknowledged nodeSet) {
 
 	// The commit rule may be right, and only count a matchIndex that is wrong.
 	if at := r.findOverstatedMatch(n, e.index); at.OK() {
-		d.part, d.also = progressPart, commitPart
+		d.part, d.also = rules.ProgressPart, rules.CommitPart
 		d.site = at
 		d.step = matchStep
 	}
@@ -197,13 +198,13 @@ func (r *replay) reportEarlyCommit(n *node, fresh span, acknowledged nodeSet) {
 	copies := r.holders(e) | acknowledged
 	if r.mayBeMajority(n, copies) {
 		d.count = acknowledged.size()
-		r.deviate(n, commitUnacknowledged, d)
+		r.deviate(n, rules.CommitUnacknowledged, d)
 		return
 	}
 
 	d.count = copies.size()
 	d.violation = provenIfComplete
-	r.deviate(n, commitWithoutMajority, d)
+	r.deviate(n, rules.CommitWithoutMajority, d)
 }
 
 // matchStep is the next step for a commit that rests on a wrong matchIndex.
@@ -241,7 +242,7 @@ func (l *leadership) firstOwnIndex() index {
 // checkAgreement is State Machine Safety for terms: all nodes commit the same entry at an index.
 func (r *replay) checkAgreement(n *node, e entry, log termLog, fresh span) {
 	conflict := func(got entry, want term, at line, c certainty) {
-		r.deviate(n, committedConflict, deviation{also: appendPart, got: got, want: entry{got.index, want},
+		r.deviate(n, rules.CommittedConflict, deviation{also: rules.AppendPart, got: got, want: entry{got.index, want},
 			rival: r.node(at.Lane.Node), because: at, violation: c})
 	}
 
@@ -257,7 +258,7 @@ func (r *replay) checkAgreement(n *node, e entry, log termLog, fresh span) {
 		if c.first > fresh.last {
 			return
 		}
-		if i := c.missingFrom(log, fresh); i > 0 && r.covers(coversLog) {
+		if i := c.missingFrom(log, fresh); i > 0 && r.covers(rules.CoversLog) {
 			conflict(log.at(i), c.term, c.at, provenIfComplete)
 			return
 		}
@@ -302,5 +303,5 @@ func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
 		d.because = n.commitAt
 		d.violation = proven
 	}
-	r.deviate(n, committedTruncated, d)
+	r.deviate(n, rules.CommittedTruncated, d)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -13,14 +14,14 @@ import (
 type convention struct {
 	subject   string // for Replay.Untraced
 	reason    string
-	hides     coverage
+	hides     rules.Coverage
 	isShownBy func(*timeline.Lane) bool
 }
 
 var (
-	exclusiveCommit = &convention{"commit", "commitIndex is the first uncommitted index", coversCommit, showsExclusiveCommit}
-	unmarkedPreVote = &convention{"vote", "pre-votes look like votes", coversElections, showsUnmarkedPreVote}
-	encodedEntries  = &convention{"log", "the entries in AppendEntries are not counted", coversEntries | coversLog, showsEncodedEntries}
+	exclusiveCommit = &convention{"commit", "commitIndex is the first uncommitted index", rules.CoversCommit, showsExclusiveCommit}
+	unmarkedPreVote = &convention{"vote", "pre-votes look like votes", rules.CoversElections, showsUnmarkedPreVote}
+	encodedEntries  = &convention{"log", "the entries in AppendEntries are not counted", rules.CoversEntries | rules.CoversLog, showsEncodedEntries}
 )
 
 func (t *trace) findConventions() {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // TestExcuses runs each script twice. The left side of each {broken|excused} must break the rule, and the right side must not.
@@ -16,20 +17,20 @@ func TestExcuses(t *testing.T) {
 		stored  = elected + "1 log last=1 log_term=1; append 1 2 1 0/0 1 0; 2 log last=1 log_term=1; accept 2 1 1 1; "
 	)
 	for name, c := range map[string]struct {
-		rule   *paperRule
+		rule   *rules.Rule
 		script string
 	}{
-		"exclusive commit": {commitWithoutMajority, start + "1 entry index=1; " + stored + "1 entry index=2; apply 1 {2|1}"},
-		"pre-vote":         {doubleVote, start + "ask 1 2 1 0/0; grant 2 1 1; ask 3 2 1 0/0; grant 2 3 1; {|" + elected + "}"},
-		"encoded entries": {wrongLog,
+		"exclusive commit": {rules.CommitWithoutMajority, start + "1 entry index=1; " + stored + "1 entry index=2; apply 1 {2|1}"},
+		"pre-vote":         {rules.DoubleVote, start + "ask 1 2 1 0/0; grant 2 1 1; ask 3 2 1 0/0; grant 2 3 1; {|" + elected + "}"},
+		"encoded entries": {rules.WrongLog,
 			start + "{" + stored + "|" + elected + "} append 1 2 1 0/0 0 0; 2 log last=2 log_term=1; accept 2 1 1 0"},
-		"own timeout":       {noNewTerm, start + "ask 2 1 1 0/0; 1 state term=1 vote=0; {|1 role role=Candidate term=1}; ask 1 3 1 0/0"},
-		"late step-down":    {oldTermKept, start + "1 state term=1 vote=1; ask 2 1 2 0/0; refuse 1 2 1; {|1 state term=2 vote=0}"},
-		"forwarded command": {unelectedLeader, "{" + start + "|start;} ask 2 3 1 0/0; 1 proposed term=0 index=1"},
-		"gap in seq":        {commitWithoutMajority, "running; 2 proposing seq=1; propose 1 2/1; commit 1 2/1; 2 proposing seq={2|5}"},
-		"missing leader": {mismatchAccepted,
+		"own timeout":       {rules.NoNewTerm, start + "ask 2 1 1 0/0; 1 state term=1 vote=0; {|1 role role=Candidate term=1}; ask 1 3 1 0/0"},
+		"late step-down":    {rules.OldTermKept, start + "1 state term=1 vote=1; ask 2 1 2 0/0; refuse 1 2 1; {|1 state term=2 vote=0}"},
+		"forwarded command": {rules.UnelectedLeader, "{" + start + "|start;} ask 2 3 1 0/0; 1 proposed term=0 index=1"},
+		"gap in seq":        {rules.CommitWithoutMajority, "running; 2 proposing seq=1; propose 1 2/1; commit 1 2/1; 2 proposing seq={2|5}"},
+		"missing leader": {rules.MismatchAccepted,
 			"running; {|2 received from=4 to=2 type=MsgApp term=1 index=1 entries=1}; heartbeat 1 2 1 5/1 0"},
-		"handler error": {noResponse, "running; append 1 2 1 1/1 0 1; " +
+		"handler error": {rules.NoResponse, "running; append 1 2 1 1/1 0 1; " +
 			"{|2 step_failed type=MsgApp from=1 to=2 term=1 index=1 log_term=1 entries=0 commit=1}; wait 3s; 2 stop"},
 	} {
 		for side, want := range map[string]bool{"$1": true, "$2": false} {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // mostKept is how many occurrences of one rule are kept: the first ones and the latest ones.
@@ -27,8 +29,8 @@ func (c certainty) onlyIf(holds bool) certainty {
 
 // A deviation is one occurrence of a broken rule. An open obligation is a deviation that has not been recorded yet.
 type deviation struct {
-	rule       *paperRule
-	part, also Part // part overrides that of the rule
+	rule       *rules.Rule
+	part, also rules.Part // part overrides that of the rule
 	node       *node
 	term       term   // the node's
 	at         line   // the offending step, or the one that created the obligation
@@ -72,18 +74,18 @@ type group struct {
 }
 
 type groupKey struct {
-	rule *paperRule
+	rule *rules.Rule
 	file string
 	line int
 }
 
 type findings struct {
-	found  map[*paperRule][]*deviation
+	found  map[*rules.Rule][]*deviation
 	groups map[groupKey]*group
 }
 
 // deviate records that n breaks a rule with the current event. It returns nil if the trace cannot decide the rule.
-func (r *replay) deviate(n *node, rule *paperRule, d deviation) *deviation {
+func (r *replay) deviate(n *node, rule *rules.Rule, d deviation) *deviation {
 	d.rule = rule
 	d.node = n
 	d.term = n.term
@@ -93,7 +95,7 @@ func (r *replay) deviate(n *node, rule *paperRule, d deviation) *deviation {
 }
 
 func (r *replay) record(d *deviation) *deviation {
-	if !r.covers(d.rule.needs|coversMessages) || r.isStateUnknown && d.violation != proven {
+	if !r.covers(d.rule.Needs|rules.CoversMessages) || r.isStateUnknown && d.violation != proven {
 		return nil
 	}
 	return r.keep(d)
@@ -102,7 +104,7 @@ func (r *replay) record(d *deviation) *deviation {
 // keep records a deviation that the trace is known to decide.
 func (r *replay) keep(d *deviation) *deviation {
 	if r.found == nil {
-		r.found = map[*paperRule][]*deviation{}
+		r.found = map[*rules.Rule][]*deviation{}
 		r.groups = map[groupKey]*group{}
 	}
 
@@ -130,7 +132,7 @@ func (r *replay) keep(d *deviation) *deviation {
 }
 
 // owed returns an open obligation, or nil. peer is nil unless the rule is owed to each peer.
-func (n *node) owed(rule *paperRule, peer *node) *deviation {
+func (n *node) owed(rule *rules.Rule, peer *node) *deviation {
 	for i := range n.obligations {
 		if d := &n.obligations[i]; d.rule == rule && d.peer == peer {
 			return d
@@ -140,7 +142,7 @@ func (n *node) owed(rule *paperRule, peer *node) *deviation {
 }
 
 // owe opens an obligation and returns it for the caller to complete. It returns nil if it is already open.
-func (r *replay) owe(n *node, rule *paperRule, peer *node, patience time.Duration) *deviation {
+func (r *replay) owe(n *node, rule *rules.Rule, peer *node, patience time.Duration) *deviation {
 	if n.owed(rule, peer) != nil {
 		return nil
 	}
@@ -157,7 +159,7 @@ func (r *replay) owe(n *node, rule *paperRule, peer *node, patience time.Duratio
 }
 
 // settle closes an obligation, whether it was met or has lapsed. It is a deviation if it was open for too long.
-func (r *replay) settle(n *node, rule *paperRule, peer *node) {
+func (r *replay) settle(n *node, rule *rules.Rule, peer *node) {
 	d := n.owed(rule, peer)
 	if d == nil {
 		return
@@ -172,9 +174,9 @@ func (r *replay) settle(n *node, rule *paperRule, peer *node) {
 	n.obligations = n.obligations[:last]
 }
 
-func (r *replay) settleAll(n *node, rules ...*paperRule) {
+func (r *replay) settleAll(n *node, settled ...*rules.Rule) {
 	for i := len(n.obligations) - 1; i >= 0; i-- {
-		if d := &n.obligations[i]; slices.Contains(rules, d.rule) {
+		if d := &n.obligations[i]; slices.Contains(settled, d.rule) {
 			r.settle(n, d.rule, d.peer)
 		}
 	}
@@ -190,7 +192,7 @@ func (r *replay) abandonObligations(n *node) {
 
 		// A follower may wait for its whole election timeout, so a campaign that is not yet due suggests nothing.
 		d.isCutOff = r.now <= d.due
-		isCandidate := d.elapsed > minTimeout && d.rule != noCampaign
+		isCandidate := d.elapsed > minTimeout && d.rule != rules.NoCampaign
 		if !d.isCutOff || isCandidate {
 			r.recordUnmet(n, d)
 		}
@@ -207,13 +209,13 @@ func (r *replay) abandonObligations(n *node) {
 }
 
 func (r *replay) recordUnmet(n *node, d deviation) {
-	if d.rule == noResponse {
+	if d.rule == rules.NoResponse {
 		r.recordBlocked(n, d)
 		return
 	}
 
 	// A node that responds to nothing can do nothing else either.
-	if blocked := n.owed(noResponse, nil); blocked != nil && r.now-blocked.time > minTimeout {
+	if blocked := n.owed(rules.NoResponse, nil); blocked != nil && r.now-blocked.time > minTimeout {
 		d.cause = r.recordBlocked(n, *blocked)
 	}
 
@@ -226,15 +228,15 @@ func (r *replay) recordUnmet(n *node, d deviation) {
 	}
 
 	switch d.rule {
-	case noCommit:
+	case rules.NoCommit:
 		// A leader that has not recorded the acknowledgement cannot count it.
 		if l := n.link(r.node(d.at.Event().From)); l.next > 0 && l.match < d.want.index {
-			d.also = progressPart
+			d.also = rules.ProgressPart
 			d.site = d.at
 		}
-	case noHeartbeat:
+	case rules.NoHeartbeat:
 		// A leader that has been silent since a commit blocks while it applies.
-		if apply := n.owed(noApply, nil); apply != nil && apply.at.step > d.at.step {
+		if apply := n.owed(rules.NoApply, nil); apply != nil && apply.at.step > d.at.step {
 			d.seemsHarmless = true
 		}
 	}
@@ -255,7 +257,7 @@ func (r *replay) recordBlocked(n *node, d deviation) *deviation {
 }
 
 // repeat counts an exchange with a peer that makes no progress. Time alone would blame a node for the test's partitions.
-func (r *replay) repeat(n *node, rule *paperRule, round deviation) {
+func (r *replay) repeat(n *node, rule *rules.Rule, round deviation) {
 	d := r.streak(n, rule, round)
 	d.count++
 	if !round.seemsHarmless {
@@ -273,7 +275,7 @@ func (r *replay) repeat(n *node, rule *paperRule, round deviation) {
 }
 
 // streak returns the streak that a round belongs to, which begins with that round if there is none.
-func (r *replay) streak(n *node, rule *paperRule, round deviation) *deviation {
+func (r *replay) streak(n *node, rule *rules.Rule, round deviation) *deviation {
 	for _, d := range n.streaks {
 		if d.rule == rule && d.peer == round.peer {
 			return d
@@ -291,7 +293,7 @@ func (r *replay) streak(n *node, rule *paperRule, round deviation) *deviation {
 	return &first
 }
 
-func (n *node) endStreak(rule *paperRule, peer *node) {
+func (n *node) endStreak(rule *rules.Rule, peer *node) {
 	if len(n.streaks) > 0 {
 		n.streaks = slices.DeleteFunc(n.streaks, func(d *deviation) bool { return d.rule == rule && d.peer == peer })
 	}

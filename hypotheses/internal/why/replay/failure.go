@@ -7,38 +7,39 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
 // A causeSet is the deviations that can cause one kind of failure.
 type causeSet struct {
-	parts      []Part
-	rules      []*paperRule
+	parts      []rules.Part
+	rules      []*rules.Rule
 	hasAll     bool
 	hasAllMust bool
 }
 
 var (
 	// quietRules are often broken without harm, so they count only where a causeSet names them.
-	quietRules = []*paperRule{applyAgain, wrongReplyTerm, commitLowered}
+	quietRules = []*rules.Rule{rules.ApplyAgain, rules.WrongReplyTerm, rules.CommitLowered}
 	// deliveryRules are those that a service can observe.
-	deliveryRules = []*paperRule{commandsDiffer, committedConflict, applyGap, applyOutOfOrder, snapshotBackwards, wrongSnapshot}
+	deliveryRules = []*rules.Rule{rules.CommandsDiffer, rules.CommittedConflict, rules.ApplyGap, rules.ApplyOutOfOrder, rules.SnapshotBackwards, rules.WrongSnapshot}
 
-	electionParts = []Part{votePart, campaignPart, timerPart, stepDownPart, lockPart}
-	wrongLeaders  = []*paperRule{doubleVote, minorityLeader, twoLeaders, noNewTerm, oldTermAccepted}
+	electionParts = []rules.Part{rules.VotePart, rules.CampaignPart, rules.TimerPart, rules.StepDownPart, rules.LockPart}
+	wrongLeaders  = []*rules.Rule{rules.DoubleVote, rules.MinorityLeader, rules.TwoLeaders, rules.NoNewTerm, rules.OldTermAccepted}
 
 	causesOf = map[testfail.Kind]causeSet{
-		testfail.NoLeader:      {parts: electionParts, rules: []*paperRule{noHeartbeat, silentLeader}},
-		testfail.UnstableTerms: {parts: electionParts, rules: []*paperRule{noHeartbeat, silentLeader, commandRefused, wrongReplyTerm}},
-		testfail.ExtraLeader:   {parts: []Part{stepDownPart, persistPart}, rules: wrongLeaders},
+		testfail.NoLeader:      {parts: electionParts, rules: []*rules.Rule{rules.NoHeartbeat, rules.SilentLeader}},
+		testfail.UnstableTerms: {parts: electionParts, rules: []*rules.Rule{rules.NoHeartbeat, rules.SilentLeader, rules.CommandRefused, rules.WrongReplyTerm}},
+		testfail.ExtraLeader:   {parts: []rules.Part{rules.StepDownPart, rules.PersistPart}, rules: wrongLeaders},
 		testfail.NoAgreement:   {hasAll: true},
 		testfail.Hang:          {hasAll: true},
 		testfail.ApplyMismatch: {hasAllMust: true},
-		testfail.ApplyOrder:    {hasAllMust: true, rules: []*paperRule{applyAgain, commitLowered}},
-		testfail.EarlyCommit: {parts: []Part{stepDownPart, persistPart}, rules: slices.Concat(wrongLeaders,
-			[]*paperRule{commitWithoutMajority, commitUnacknowledged, commitUnconfirmed, wrongLeaderCommit, applyUncommitted})},
-		testfail.WrongIndex: {parts: []Part{proposePart}, rules: []*paperRule{wrongLog, entriesDuplicated, logLost}},
-		testfail.OverBudget: {parts: []Part{timerPart, progressPart, snapshotPart}},
+		testfail.ApplyOrder:    {hasAllMust: true, rules: []*rules.Rule{rules.ApplyAgain, rules.CommitLowered}},
+		testfail.EarlyCommit: {parts: []rules.Part{rules.StepDownPart, rules.PersistPart}, rules: slices.Concat(wrongLeaders,
+			[]*rules.Rule{rules.CommitWithoutMajority, rules.CommitUnacknowledged, rules.CommitUnconfirmed, rules.WrongLeaderCommit, rules.ApplyUncommitted})},
+		testfail.WrongIndex: {parts: []rules.Part{rules.ProposePart}, rules: []*rules.Rule{rules.WrongLog, rules.EntriesDuplicated, rules.LogLost}},
+		testfail.OverBudget: {parts: []rules.Part{rules.TimerPart, rules.ProgressPart, rules.SnapshotPart}},
 		testfail.Service:    {hasAllMust: true},
 		testfail.Race:       {},
 		testfail.Panic:      {hasAll: true, rules: quietRules},
@@ -54,7 +55,7 @@ func (s causeSet) has(d *deviation) bool {
 // testsService reports whether the failed test checks a service: by its message, or because it is outside Raft's package.
 func (r *replay) testsService(kind testfail.Kind) bool {
 	f := r.options.Failure
-	site := r.tracer.Sites[string(appendPart)]
+	site := r.tracer.Sites[string(rules.AppendPart)]
 	if kind == testfail.Service {
 		return true
 	}
@@ -79,7 +80,7 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 	fit := generic.Filter(all, func(d *deviation) bool {
 		// If the test's message names a node, a mistake between other nodes is not what it saw.
 		isElsewhere := named != "" && d.node.name() != named && (d.peer == nil || d.peer.name() != named)
-		mayBeReader := isService && d.rule == noApply // a service that does not read its channel looks the same
+		mayBeReader := isService && d.rule == rules.NoApply // a service that does not read its channel looks the same
 		return causesOf[kind].has(d) && !isElsewhere && !mayBeReader
 	})
 
@@ -137,12 +138,12 @@ func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 	kind, _ := testfail.Classify(r.options.Failure)
 	isDoubt := func(d *deviation) bool {
 		// A service that has failed its own check may stop reading, so a missing apply then raises no doubt about Raft.
-		isStuck := (d.rule == noResponse || d.rule == noApply && kind != testfail.Service) && !d.isCutOff && r.now-d.until < minTimeout
-		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*paperRule{applyAgain, applyUncommitted, wrongIndex}, d.rule)
+		isStuck := (d.rule == rules.NoResponse || d.rule == rules.NoApply && kind != testfail.Service) && !d.isCutOff && r.now-d.until < minTimeout
+		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*rules.Rule{rules.ApplyAgain, rules.ApplyUncommitted, rules.WrongIndex}, d.rule)
 		return isStuck || isVisible || r.isViolation(d)
 	}
 
-	isShown := r.covers(coversApply|coversCommit|coversMessages) && !r.isIncomplete && !p.lacksHashes
+	isShown := r.covers(rules.CoversApply|rules.CoversCommit|rules.CoversMessages) && !r.isIncomplete && !p.lacksHashes
 	if !r.testsService(kind) || !isShown || !r.isServing() || slices.ContainsFunc(all, isDoubt) {
 		return 0
 	}
@@ -160,7 +161,7 @@ func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 func (r *replay) findStuckWrite(all []*deviation) *deviation {
 	i := slices.IndexFunc(all, func(d *deviation) bool {
 		isOverdue := !d.isCutOff && !r.isIdle(d) && d.elapsed > r.patience() && r.now-d.until < minTimeout
-		return isOverdue && d.rule.point != nil && d.rule.stalls&stuckWrite != 0
+		return isOverdue && d.rule.Point != nil && d.rule.Stalls&rules.StuckWrite != 0
 	})
 	if l := r.lastLeadership(); i < 0 || l == nil || l.lastProposed <= l.node.applied || r.isServing() {
 		return nil
@@ -200,9 +201,9 @@ func (result *Result) addStacks(r *replay, p *progress) {
 
 // addPanicStacks keeps the panic first, where addPanic has put it. One from the stacks replaces it, since that has the callers.
 func (result *Result) addPanicStacks(r *replay, found []raftdiag.Deviation) {
-	if d := found[0]; d.Rule == panicked.Name {
+	if d := found[0]; d.Rule == rules.Panic.Name {
 		if !r.testsService(testfail.Panic) {
-			d.NextStep = panicked.nextStep()
+			d.NextStep = rules.Panic.NextStep()
 		}
 		result.Deviations[0] = d
 		found = found[1:]
@@ -213,10 +214,10 @@ func (result *Result) addPanicStacks(r *replay, found []raftdiag.Deviation) {
 // isExplainedByOmission reports whether the trace blames a missing action. A held mutex stops a node from acting, so that would
 // be its effect and not a second mistake.
 func (result *Result) isExplainedByOmission() bool {
-	if slices.ContainsFunc(result.Deviations, func(d raftdiag.Deviation) bool { return d.Explains && d.Rule == noResponse.Name }) {
+	if slices.ContainsFunc(result.Deviations, func(d raftdiag.Deviation) bool { return d.Explains && d.Rule == rules.NoResponse.Name }) {
 		return true
 	}
 
-	isFirstAndOmission := func(r *paperRule) bool { return r.Name == result.Deviations[0].Rule && r.isOmission }
-	return result.IsExplained() && slices.ContainsFunc(paperRules, isFirstAndOmission)
+	isFirstAndOmission := func(r *rules.Rule) bool { return r.Name == result.Deviations[0].Rule && r.IsOmission }
+	return result.IsExplained() && slices.ContainsFunc(rules.Traced, isFirstAndOmission)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -35,10 +36,10 @@ func newIncident(d *raftdiag.Deviation) *check.Result {
 // describeStall returns the incident that a deviation causes, with a finding for each of the five hypotheses.
 func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *check.Result {
 	incident := newIncident(d)
-	point := x.rule.point
+	point := x.rule.Point
 	incident.Assumes = r.assumption(x.deviation)
 	isAboutVotes := x.request != nil && !x.request.changesLog()
-	if x.stall == noLeader && (point == nil || isAboutVotes) {
+	if x.stall == rules.NoLeader && (point == nil || isAboutVotes) {
 		point = catalogue.NoLeader
 	}
 
@@ -58,7 +59,7 @@ func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *che
 		incident.RuleOut(catalogue.NoLeader, leader.phrase()+" was elected")
 		incident.RuleOut(catalogue.ProposalDropped, "the failure comes at a later stage")
 		r.countExchange(w, leader, followers).Record(incident, point)
-		if x.stall == stuckWrite && r.servesClients() {
+		if x.stall == rules.StuckWrite && r.servesClients() {
 			incident.State, incident.MemberPoint = check.Impaired, point.Name
 			*incident.Finding(point) = check.Finding{Says: "broken rule: " + x.rule.Title, Proof: d.Proof}
 			return incident
@@ -76,13 +77,13 @@ func (r *replay) assumption(d *deviation) string {
 	showsCommits := showsApplies || r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Committed)
 	switch {
 	case r.tracer.Covers != nil:
-	case d.rule == noCommit && !showsCommits:
+	case d.rule == rules.NoCommit && !showsCommits:
 		return "the program logs every entry that it commits"
-	case d.rule == noApply && !showsApplies:
+	case d.rule == rules.NoApply && !showsApplies:
 		return "the program logs every entry that it applies"
-	case d.rule == noCampaign && !r.covers(coversElections), d.rule == noVoteRequest && !r.covers(coversElections):
+	case d.rule == rules.NoCampaign && !r.covers(rules.CoversElections), d.rule == rules.NoVoteRequest && !r.covers(rules.CoversElections):
 		return "the program logs every RequestVote that it sends"
-	case d.rule == winUnused && count(r.lanes, timeline.Out, raftdiag.MsgApp) == 0:
+	case d.rule == rules.WinUnused && count(r.lanes, timeline.Out, raftdiag.MsgApp) == 0:
 		return "the program logs every AppendEntries that it sends"
 	}
 	return ""
@@ -129,7 +130,7 @@ func (r *replay) countExchange(w *watcher, leader *node, followers []*node) wher
 	}
 	x.Followers = cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set)))
 
-	if w.d.rule == noCommit {
+	if w.d.rule == rules.NoCommit {
 		x.Entry = w.d.want.index
 		x.Acknowledged = w.d.count
 		x.Voters = w.d.total

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 const mostLeaderships = 2048
@@ -50,10 +51,10 @@ func (f *follower) store(i index, at line) {
 }
 
 // lead notes that n acts as the leader of the term t. It returns nil if that term is over for n.
-func (r *replay) lead(n *node, t term, action Part) *leadership {
+func (r *replay) lead(n *node, t term, action rules.Part) *leadership {
 	if t < n.term {
 		if n.termRaised.handler != "" && r.now-n.termRaised.time > minTimeout { // until then, the request may predate the new term
-			r.deviate(n, oldTermKept, deviation{also: n.termRaised.handler, got: entry{term: t}, want: entry{term: n.term},
+			r.deviate(n, rules.OldTermKept, deviation{also: n.termRaised.handler, got: entry{term: t}, want: entry{term: n.term},
 				because: n.termRaised.at, site: n.termRaised.at, seemsHarmless: n.shownState.term > t})
 		}
 		return nil
@@ -75,32 +76,32 @@ func (r *replay) lead(n *node, t term, action Part) *leadership {
 }
 
 func (r *replay) awaitHeartbeat(n, peer *node, previous *message) {
-	if d := r.owe(n, noHeartbeat, peer, r.patience()); d != nil {
-		d.also, d.call = timerPart, previous
+	if d := r.owe(n, rules.NoHeartbeat, peer, r.patience()); d != nil {
+		d.also, d.call = rules.TimerPart, previous
 	}
 }
 
-func (r *replay) becomeLeader(n *node, t term, action Part) {
+func (r *replay) becomeLeader(n *node, t term, action rules.Part) {
 	l := r.election(t).winner
 	if l == nil || l.node != n || l.bootedAt != n.bootedAt { // otherwise it continues after a role line
 		cause := cmp.Or(r.checkElected(n, t, action), n.forgot(t))
 		if l != nil && l.node != n {
-			r.deviate(n, twoLeaders, deviation{also: votePart, rival: l.node, got: entry{term: t}, because: l.at, cause: cause, violation: proven})
+			r.deviate(n, rules.TwoLeaders, deviation{also: rules.VotePart, rival: l.node, got: entry{term: t}, because: l.at, cause: cause, violation: proven})
 		}
 		l = &leadership{candidacy: candidacy{t, n}, at: r.line, since: r.now, until: r.now, bootedAt: n.bootedAt}
 		r.election(t).winner = l
 		r.leaderships = appendRecent(r.leaderships, l, mostLeaderships)
 	}
 
-	r.raiseTerm(n, t, campaignPart, r.line)
+	r.raiseTerm(n, t, rules.CampaignPart, r.line)
 	// Winning ends these duties without blame, however late: a majority suffices, and a leader has no election timer.
 	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
-		return d.rule == noCampaign || d.rule == noVoteRequest || d.rule == winUnused
+		return d.rule == rules.NoCampaign || d.rule == rules.NoVoteRequest || d.rule == rules.WinUnused
 	})
 	n.leads, n.lastLeadership = l, l
 }
 
-func (r *replay) checkElected(n *node, t term, action Part) *deviation {
+func (r *replay) checkElected(n *node, t term, action rules.Part) *deviation {
 	votes := r.election(t).granted[n].with(n)
 	if r.mayBeMajority(n, votes) {
 		return nil
@@ -110,21 +111,21 @@ func (r *replay) checkElected(n *node, t term, action Part) *deviation {
 		because: n.termRaised.at, elects: candidacy{t, n}}
 	switch {
 	case n.campaignsIn(t):
-		if n.handler == campaignPart {
+		if n.handler == rules.CampaignPart {
 			d.site = n.receivedAt
 		}
-		return r.deviate(n, minorityLeader, d)
+		return r.deviate(n, rules.MinorityLeader, d)
 	case n.lastLeadership != nil:
 		d.also = cmp.Or(n.termRaised.handler, action)
 	default:
-		d.part, d.also = action, campaignPart
+		d.part, d.also = action, rules.CampaignPart
 	}
-	return r.deviate(n, unelectedLeader, d)
+	return r.deviate(n, rules.UnelectedLeader, d)
 }
 
 func (r *replay) stopLeading(n *node) {
 	if n.leads != nil {
-		r.settleAll(n, noHeartbeat, noCommit)
+		r.settleAll(n, rules.NoHeartbeat, rules.NoCommit)
 		n.leads = nil
 		r.resetTimer(n, nil)
 	}
@@ -147,11 +148,11 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 
 	// A misplaced trace call must not prove two leaders.
 	if n.leads == nil && !n.campaignsIn(e.Term) && r.countVoters(n) > 1 {
-		r.checkElected(n, e.Term, proposePart)
+		r.checkElected(n, e.Term, rules.ProposePart)
 		return
 	}
 
-	l := r.lead(n, cmp.Or(e.Term, n.term), proposePart)
+	l := r.lead(n, cmp.Or(e.Term, n.term), rules.ProposePart)
 	if l == nil {
 		return
 	}
@@ -166,11 +167,11 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 		r.setLog(n, n.log.endingAt(returned), nil)
 	case e.Index == n.log.last+1 && (!hasUnclaimedEntry || n.logsSoon(r.logKind(), nil)):
 		r.setLog(n, n.log.extended(returned), nil)
-		r.checkLogSaved(n, proposePart)
+		r.checkLogSaved(n, rules.ProposePart)
 	case !n.log.holds(returned) || e.Index == 0 || e.Index == l.lastProposed:
-		r.deviate(n, wrongIndex, deviation{got: returned, want: n.log.tip(), because: n.logAt, damage: span{e.Index, n.log.last + 1}})
+		r.deviate(n, rules.WrongIndex, deviation{got: returned, want: n.log.tip(), because: n.logAt, damage: span{e.Index, n.log.last + 1}})
 	case r.tracesMemory():
-		r.checkLogSaved(n, proposePart)
+		r.checkLogSaved(n, rules.ProposePart)
 	}
 
 	l.lastProposed = e.Index
@@ -182,13 +183,13 @@ func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
 	mayStepDown := len(n.inbox) > 0 || e.Term > n.term
 	// A command may be refused at the very moment of the election, before the role is set.
 	if !mayStepDown && r.isEstablishedLeader(n) && r.now > n.leads.since {
-		r.deviate(n, commandRefused, deviation{also: stepDownPart, because: n.leads.at})
+		r.deviate(n, rules.CommandRefused, deviation{also: rules.StepDownPart, because: n.leads.at})
 	}
 }
 
 // replicate checks an AppendEntries or InstallSnapshot against its sender's state.
 func (r *replay) replicate(n, peer *node, m *message) {
-	l := r.lead(n, m.term, sendPart)
+	l := r.lead(n, m.term, rules.SendPart)
 	m.senderCommit = n.commit
 
 	// A request of a past term was built from the log of that leadership.
@@ -200,7 +201,7 @@ func (r *replay) replicate(n, peer *node, m *message) {
 		return
 	}
 
-	r.settle(n, noHeartbeat, peer)
+	r.settle(n, rules.NoHeartbeat, peer)
 	if r.isVoter(n, peer) {
 		r.awaitHeartbeat(n, peer, m)
 	}
@@ -229,21 +230,21 @@ func (r *replay) findSourceLog(n *node, m *message) termLog {
 
 // checkRequest compares the fields of m with the log and the commit index of the leader n.
 func (r *replay) checkRequest(n, peer *node, m *message) {
-	d := deviation{also: progressPart, peer: peer, because: n.logAt, damage: span{m.prev.index, m.end}}
+	d := deviation{also: rules.ProgressPart, peer: peer, because: n.logAt, damage: span{m.prev.index, m.end}}
 	switch {
 	case m.end > m.log.last:
 		d.got = entry{index: m.end}
 		d.want = n.log.tip()
-		m.flaw = r.deviate(n, sentBeyondLog, d)
+		m.flaw = r.deviate(n, rules.SentBeyondLog, d)
 
 	case !m.log.holds(m.prev):
 		d.got = m.prev
 		d.want = m.log.at(m.prev.index)
 		d.seemsHarmless = true
-		m.flaw = r.deviate(n, wrongPrevTerm, d)
+		m.flaw = r.deviate(n, rules.WrongPrevTerm, d)
 
 	case m.commit > max(n.commit, r.highestCommit(), n.restoredSnapshot) && !r.mayBeCommitted(n, m.commit):
-		r.deviate(n, wrongLeaderCommit, deviation{also: commitPart, got: entry{index: m.commit}, want: entry{index: n.commit},
+		r.deviate(n, rules.WrongLeaderCommit, deviation{also: rules.CommitPart, got: entry{index: m.commit}, want: entry{index: n.commit},
 			because: n.commitAt, damage: span{n.commit + 1, m.commit}})
 	}
 }
@@ -255,7 +256,7 @@ func (r *replay) mayBeCommitted(n *node, i index) bool {
 
 // trackProgress is the third rule for leaders: on success update nextIndex and matchIndex, otherwise back off and retry.
 func (r *replay) trackProgress(n, peer *node, h header, m *message) {
-	q := r.receiveResponse(n, h, m, progressPart)
+	q := r.receiveResponse(n, h, m, rules.ProgressPart)
 	l := n.leads
 	if l == nil {
 		return
@@ -295,35 +296,35 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 	// The first break leads: a follower must reject a heartbeat that follows an entry which the leader has sent to nobody.
 	isUnsent := q.prev.term == n.term && q.prev.index > n.leads.highestSent
 	if isUnsent && q.prev.index >= f.lowestRejected {
-		r.repeat(n, entriesWithheld, deviation{also: progressPart, peer: peer, request: q, site: q.sent.at, want: q.prev})
+		r.repeat(n, rules.EntriesWithheld, deviation{also: rules.ProgressPart, peer: peer, request: q, site: q.sent.at, want: q.prev})
 		return
 	}
 
-	n.endStreak(entriesWithheld, peer)
+	n.endStreak(rules.EntriesWithheld, peer)
 
 	// Backing off further than an acknowledged index would not help, and only the logs could show which node is wrong.
 	f.hasRetracted = f.hasRetracted || q.prev.index <= f.matched
-	if f.hasRetracted && !r.covers(coversLog) && q.prev.index >= f.lowestRejected {
-		n.endStreak(noBackOff, peer)
+	if f.hasRetracted && !r.covers(rules.CoversLog) && q.prev.index >= f.lowestRejected {
+		n.endStreak(rules.NoBackOff, peer)
 		return
 	}
-	d := deviation{also: appendPart, peer: peer, request: q, got: q.prev}
+	d := deviation{also: rules.AppendPart, peer: peer, request: q, got: q.prev}
 
 	// Backing off by one entry at a time is legal (section 5.3). It matters only if it outlasts the patience.
 	if q.prev.index < f.lowestRejected {
 		f.lowestRejected = q.prev.index
-		n.endStreak(noBackOff, peer)
-		r.repeat(n, slowBackOff, d)
+		n.endStreak(rules.NoBackOff, peer)
+		r.repeat(n, rules.SlowBackOff, d)
 		return
 	}
 
 	if q.entries() == 0 && q.end < q.source().last {
-		d.also = sendPart
+		d.also = rules.SendPart
 	}
 
 	// A heartbeat may probe the last index for as long as nothing new is proposed.
 	d.seemsHarmless = q.entries() == 0 && q.end >= q.source().last && q.prev.term != n.term
-	r.repeat(n, noBackOff, d)
+	r.repeat(n, rules.NoBackOff, d)
 }
 
 func (r *replay) checkCatchUp(n, peer *node, q *request) {
@@ -333,25 +334,25 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 	if advances {
 		f.lowestRejected = mostIndex
 		f.hasRetracted = false
-		n.endStreak(noBackOff, peer)
-		n.endStreak(slowBackOff, peer)
+		n.endStreak(rules.NoBackOff, peer)
+		n.endStreak(rules.SlowBackOff, peer)
 	}
 
 	if !advances && f.matched < n.log.last {
-		d := deviation{also: cmp.Or(partIf(q.kind == raftdiag.MsgSnap, snapshotPart), progressPart),
+		d := deviation{also: cmp.Or(partIf(q.kind == raftdiag.MsgSnap, rules.SnapshotPart), rules.ProgressPart),
 			peer: peer, request: q, site: q.sent.at, want: entry{index: f.matched + 1}, cause: r.unappended(n)}
 		if next := n.link(peer).next; next > 0 && next <= f.matched { // the handler of the response did not advance it
-			d.also, d.site = progressPart, r.line
+			d.also, d.site = rules.ProgressPart, r.line
 		}
-		r.repeat(n, entriesWithheld, d)
+		r.repeat(n, rules.EntriesWithheld, d)
 	} else {
-		n.endStreak(entriesWithheld, peer)
+		n.endStreak(rules.EntriesWithheld, peer)
 	}
 
 	// A follower can be told to commit only as far as its log is known to match (figure 2).
 	if max(peer.commit, q.confirms()) < min(q.sent.senderCommit, f.matched) {
-		r.repeat(n, commitWithheld, deviation{peer: peer, request: q, site: q.sent.at, want: entry{index: q.sent.senderCommit}})
+		r.repeat(n, rules.CommitWithheld, deviation{peer: peer, request: q, site: q.sent.at, want: entry{index: q.sent.senderCommit}})
 	} else {
-		n.endStreak(commitWithheld, peer)
+		n.endStreak(rules.CommitWithheld, peer)
 	}
 }

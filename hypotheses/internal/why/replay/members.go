@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/majority"
 )
 
@@ -21,7 +22,7 @@ func (n *node) reconfigure(c *raftdiag.Config) {
 		n.changedAt = n.log.last
 	}
 	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
-		return d.rule == noHeartbeat || d.rule == noCommit || d.rule == noCampaign // they were owed under the old voters
+		return d.rule == rules.NoHeartbeat || d.rule == rules.NoCommit || d.rule == rules.NoCampaign // they were owed under the old voters
 	})
 }
 

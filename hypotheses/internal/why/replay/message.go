@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 const (
@@ -105,14 +106,14 @@ func (q *request) source() termLog { return q.sent.log }
 func (q *request) changesLog() bool { return q.kind != raftdiag.MsgVote }
 
 // handlerOf returns the part that handles a request, or nothing for other messages.
-func handlerOf(kind raftdiag.MessageType) Part {
+func handlerOf(kind raftdiag.MessageType) rules.Part {
 	switch kind {
 	case raftdiag.MsgVote:
-		return votePart
+		return rules.VotePart
 	case raftdiag.MsgApp:
-		return appendPart
+		return rules.AppendPart
 	case raftdiag.MsgSnap:
-		return snapshotPart
+		return rules.SnapshotPart
 	}
 	return ""
 }
@@ -219,7 +220,7 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 func (r *replay) receiveRequest(n *node, q *request) {
 	// A node that also owes an apply is probably blocked in the handler that ran before.
 	blocker := handlerOf(q.kind)
-	if n.owed(noApply, nil) != nil {
+	if n.owed(rules.NoApply, nil) != nil {
 		blocker = n.handler
 	}
 
@@ -229,7 +230,7 @@ func (r *replay) receiveRequest(n *node, q *request) {
 	if q.kind == raftdiag.MsgSnap && !n.wasOffered(q.end) {
 		n.snapshots = appendRecent(n.snapshots, q.source().upTo(q.end), mostSnapshots)
 	}
-	if d := r.owe(n, noResponse, nil, r.patience()); d != nil {
+	if d := r.owe(n, rules.NoResponse, nil, r.patience()); d != nil {
 		d.also, d.request = blocker, q
 	}
 }
@@ -238,7 +239,7 @@ func (r *replay) receiveRequest(n *node, q *request) {
 func (r *replay) abandonRequest(n *node, e *raftdiag.Event) {
 	if i := slices.IndexFunc(n.inbox, func(q *request) bool { return q.from.id == e.From && q.matches(headerOf(e)) }); i >= 0 {
 		n.inbox = slices.Delete(n.inbox, i, i+1)
-		r.settle(n, noResponse, nil)
+		r.settle(n, rules.NoResponse, nil)
 	}
 }
 

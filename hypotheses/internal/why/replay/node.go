@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // A node is the model of one server.
@@ -62,7 +63,7 @@ type process struct {
 	termRaised termChange
 	newerTerm  termChange // the highest term in a response, if that was above its own
 
-	handler        Part       // that ran last
+	handler        rules.Part // that ran last
 	receivedAt     line       // where that handler began; it locates role changes, which are often made in a shared helper
 	inbox          []*request // received and not yet responded to
 	timerResetBy   *request   // the one that last had to reset its election timer

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -147,7 +148,7 @@ func areSeparate(lanes []*timeline.Lane) bool {
 func (r *replay) tick(n *node) {
 	e := &n.head
 	switch {
-	case r.covers(coversClock) && e.Time != raftdiag.NoStamp:
+	case r.covers(rules.CoversClock) && e.Time != raftdiag.NoStamp:
 		if r.start == raftdiag.NoStamp {
 			r.start = e.Time
 		}

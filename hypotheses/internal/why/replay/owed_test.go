@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 func judgeFailed(t *testing.T, script, message string) *Result {
@@ -40,7 +41,7 @@ func TestViolationOutranksTiming(t *testing.T) {
 	)
 
 	list := judgeFailed(t, earlyCommit+silence, "want a leader, got none").Deviations
-	if len(list) < 2 || list[0].Rule != commitWithoutMajority.Name || list[1].Rule != noHeartbeat.Name {
+	if len(list) < 2 || list[0].Rule != rules.CommitWithoutMajority.Name || list[1].Rule != rules.NoHeartbeat.Name {
 		t.Fatalf("got %+v", list)
 	}
 	if d := list[0]; d.Location == nil || d.Location.Line != 7 || !strings.Contains(d.NextStep, "Set matchIndex") {

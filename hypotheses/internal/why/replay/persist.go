@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // A savedState is what a node has on stable storage.
@@ -82,34 +83,34 @@ func (r *replay) unappended(n *node) *deviation {
 // An unsaved change is harmless until a restart loses it.
 
 func (r *replay) checkTermSaved(n *node) {
-	if n.saved.term >= n.term || n.unsavedTerm != nil || !r.covers(coversSaves) {
+	if n.saved.term >= n.term || n.unsavedTerm != nil || !r.covers(rules.CoversSaves) {
 		return
 	}
 	// The line of a save may follow that of the response, as it does when a handler defers the save.
 	if !n.logsSoon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
-		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shownState.at),
+		n.unsavedTerm = r.deviate(n, rules.TermNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shownState.at),
 			seemsHarmless: true})
 	}
 }
 
-func (r *replay) checkVoteSaved(n *node, handler Part) {
+func (r *replay) checkVoteSaved(n *node, handler rules.Part) {
 	// A node that has saved a later term can never vote in this one again.
 	hasVote := func(s termAndVote) bool { return s.term > n.term || s.term == n.term && s.vote != 0 }
-	if hasVote(n.saved.termAndVote) || n.unsavedVote != nil || !r.covers(coversSaves) {
+	if hasVote(n.saved.termAndVote) || n.unsavedVote != nil || !r.covers(rules.CoversSaves) {
 		return
 	}
 	if !n.logsSoon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
-		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shownState.at),
+		n.unsavedVote = r.deviate(n, rules.VoteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shownState.at),
 			seemsHarmless: true})
 	}
 }
 
-func (r *replay) checkLogSaved(n *node, handler Part) {
-	if n.log.endsAt(n.saved.tip) || n.unsavedLog != nil || !r.covers(coversSaves|coversLog) {
+func (r *replay) checkLogSaved(n *node, handler rules.Part) {
+	if n.log.endsAt(n.saved.tip) || n.unsavedLog != nil || !r.covers(rules.CoversSaves|rules.CoversLog) {
 		return
 	}
 	if !n.logsSoon(raftdiag.Appended, func(e raftdiag.Event) bool { return e.Last >= n.log.last }) {
-		n.unsavedLog = r.deviate(n, logNotSaved, deviation{also: handler, got: n.log.tip(), because: n.logAt, site: r.assignment(n.logAt),
+		n.unsavedLog = r.deviate(n, rules.LogNotSaved, deviation{also: handler, got: n.log.tip(), because: n.logAt, site: r.assignment(n.logAt),
 			damage: span{n.applied + 1, n.log.last}, seemsHarmless: true})
 	}
 }
@@ -214,7 +215,7 @@ func (r *replay) checkLogRestored(n *node, log termLog, before flaws) {
 	if isBroken {
 		d.because, d.violation = acknowledged.at, provenIfComplete
 	}
-	r.deviate(n, logLost, d)
+	r.deviate(n, rules.LogLost, d)
 }
 
 func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
@@ -229,11 +230,11 @@ func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
 		if promised := n.promisedTerm; state.term < promised.term && (!mayBeEarly || n.actsBelow(promised.term)) {
 			d.because, d.violation = promised.at, proven
 		}
-		n.forgotten = r.deviate(n, termForgotten, d)
+		n.forgotten = r.deviate(n, rules.TermForgotten, d)
 	case v.candidate != nil && state.vote == 0:
 		// A crash may lose a vote that no candidate received, and cannot lose one that was not in votedFor.
 		isHeld := v.clearedBy == "" && (v.candidate != n || v.isOwnShown)
-		n.forgotten = r.deviate(n, voteForgotten, deviation{rival: v.candidate, because: v.at, cause: before.unsavedVote,
+		n.forgotten = r.deviate(n, rules.VoteForgotten, deviation{rival: v.candidate, because: v.at, cause: before.unsavedVote,
 			violation: proven.onlyIf(v.isDelivered && isHeld), seemsHarmless: !isHeld})
 	}
 }

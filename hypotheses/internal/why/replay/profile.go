@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -14,7 +15,7 @@ import (
 // A Profile says which rules the trace of a group can decide.
 type Profile struct {
 	obstacle    string // why it decides none; may be empty
-	coverage    coverage
+	coverage    rules.Coverage
 	conventions []*convention
 	isTrace     bool // rather than a log, for which nobody expects the rules to run
 }
@@ -27,7 +28,7 @@ func ProfileOf(lives []*timeline.Timeline, o check.Options) Profile {
 		}
 	}
 
-	p := Profile{coverage: ^coverage(0), isTrace: true}
+	p := Profile{coverage: ^rules.Coverage(0), isTrace: true}
 	runs := splitRuns(lives, o.Test)
 	for _, t := range runs {
 		if len(runs) > 1 && slices.ContainsFunc(t.lanes, func(l *timeline.Lane) bool { return l.Adrift }) {
@@ -78,20 +79,20 @@ func findRunObstacle(lanes []*timeline.Lane, o check.Options) string {
 func (p Profile) IsReplayable() bool { return p.obstacle == "" }
 
 // CoversCommits reports whether the trace records every commit.
-func (p Profile) CoversCommits() bool { return p.coverage&coversCommit != 0 }
+func (p Profile) CoversCommits() bool { return p.coverage&rules.CoversCommit != 0 }
 
 // CoversApplies reports whether the trace records every applied entry.
-func (p Profile) CoversApplies() bool { return p.coverage&coversApply != 0 }
+func (p Profile) CoversApplies() bool { return p.coverage&rules.CoversApply != 0 }
 
 // needNames describes the needs. A skipped rule is listed under the first that it lacks.
 var needNames = []struct {
-	coverage
+	rules.Coverage
 	name string
 }{
-	{coversMessages, "every message"}, {coversTerm, "every change of term"}, {coversVote, "every vote"},
-	{coversLog, "where each log ends (last, in boot and appended)"}, {coversCommit, "every commit"}, {coversApply, "every applied entry"},
-	{coversSaves, "the saved state"}, {coversProposals, "every proposal"}, {coversElections, "the elections from the first term on"},
-	{coversClock, "the time"}, {coversEntries, "the number of entries in each request"},
+	{rules.CoversMessages, "every message"}, {rules.CoversTerm, "every change of term"}, {rules.CoversVote, "every vote"},
+	{rules.CoversLog, "where each log ends (last, in boot and appended)"}, {rules.CoversCommit, "every commit"}, {rules.CoversApply, "every applied entry"},
+	{rules.CoversSaves, "the saved state"}, {rules.CoversProposals, "every proposal"}, {rules.CoversElections, "the elections from the first term on"},
+	{rules.CoversClock, "the time"}, {rules.CoversEntries, "the number of entries in each request"},
 }
 
 // DescribeSkipped returns the rules that do not run and the reasons, or "".
@@ -101,16 +102,16 @@ func (p Profile) DescribeSkipped() string {
 	}
 
 	var reasons []string
-	var listed coverage
+	var listed rules.Coverage
 	for _, need := range needNames {
-		names := p.listSkipped(need.coverage, listed)
-		listed |= need.coverage
+		names := p.listSkipped(need.Coverage, listed)
+		listed |= need.Coverage
 		if len(names) == 0 {
 			continue
 		}
 
 		reason := strings.Join(names, ", ") + phrase.Plural(len(names), ", which needs", ", which need") + " a trace of " + need.name
-		if i := slices.IndexFunc(p.conventions, func(c *convention) bool { return c.hides&need.coverage != 0 }); i >= 0 {
+		if i := slices.IndexFunc(p.conventions, func(c *convention) bool { return c.hides&need.Coverage != 0 }); i >= 0 {
 			reason += " (here " + p.conventions[i].reason + ")"
 		}
 		reasons = append(reasons, reason)
@@ -119,10 +120,10 @@ func (p Profile) DescribeSkipped() string {
 }
 
 // listSkipped returns the names of the rules that lack one need, and none of those that are already listed.
-func (p Profile) listSkipped(need, listed coverage) (names []string) {
-	for _, rule := range paperRules {
-		lacks := (rule.needs | coversMessages) &^ p.coverage
-		if lacks&need != 0 && lacks&listed == 0 && rule != panicked {
+func (p Profile) listSkipped(need, listed rules.Coverage) (names []string) {
+	for _, rule := range rules.Traced {
+		lacks := (rule.Needs | rules.CoversMessages) &^ p.coverage
+		if lacks&need != 0 && lacks&listed == 0 && rule != rules.Panic {
 			names = append(names, rule.Name)
 		}
 	}

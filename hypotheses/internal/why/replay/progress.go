@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
@@ -132,7 +133,7 @@ func (p *progress) observeNext(n *node, e *raftdiag.Event) {
 		own.next = map[raftdiag.NodeID]index{}
 	}
 
-	if e.Next < own.next[e.Peer] && n.handler == progressPart && e.Trace.Site != nil {
+	if e.Next < own.next[e.Peer] && n.handler == rules.ProgressPart && e.Trace.Site != nil {
 		own.backedOffAt = p.r.line
 	}
 	own.next[e.Peer] = e.Next
@@ -146,7 +147,7 @@ func (p *progress) acknowledge(leader, peer *node, i index) {
 	// Count the acknowledgements of one index. A follower that has the leader's whole log rightly repeats one.
 	d := &follower.acks
 	if d.want.index != i+1 || leader.log.last <= i {
-		*d = deviation{rule: entriesWithheld, also: progressPart, peer: peer, want: entry{index: i + 1}, at: r.line, time: r.now}
+		*d = deviation{rule: rules.EntriesWithheld, also: rules.ProgressPart, peer: peer, want: entry{index: i + 1}, at: r.line, time: r.now}
 	}
 	d.node = leader
 	d.term = leader.term
@@ -162,7 +163,7 @@ func (p *progress) acknowledge(leader, peer *node, i index) {
 	}
 	copies := r.nodesWhere(func(n *node) bool { return leader.leads.follower(n).matched >= c.entry.index }).with(leader)
 	if r.isMajority(leader, copies) {
-		c.stored = &deviation{rule: noCommit, also: progressPart, node: leader, term: leader.term, at: r.line, time: r.now,
+		c.stored = &deviation{rule: rules.NoCommit, also: rules.ProgressPart, node: leader, term: leader.term, at: r.line, time: r.now,
 			want: c.entry, count: copies.size(), total: r.countVoters(leader)}
 	}
 }
@@ -178,7 +179,7 @@ func (p *progress) laggards() nodeSet {
 // conclude records where the awaited command stopped, if the rules have not, and moves each back-off to where it is decided.
 func (p *progress) conclude() {
 	r := p.r
-	for _, d := range slices.Concat(r.found[noBackOff], r.found[slowBackOff]) {
+	for _, d := range slices.Concat(r.found[rules.NoBackOff], r.found[rules.SlowBackOff]) {
 		if at := p.nodes[d.node.number].backedOffAt; at.step > d.at.step {
 			d.site = at
 		}
@@ -191,14 +192,14 @@ func (p *progress) conclude() {
 	for _, n := range generic.Filter(r.nodes, p.laggards().has) {
 		d := &p.nodes[n.number].acks
 		isStuck := d.count >= stuckAcks && d.want.index <= p.awaited.applied.index && r.now-d.until < r.patience()
-		if isStuck && len(r.found[entriesWithheld]) == 0 {
+		if isStuck && len(r.found[rules.EntriesWithheld]) == 0 {
 			r.record(d)
 		}
 	}
 
 	d := p.awaited.stored
 	isCommitOverdue := d != nil && d.node.term == d.term && r.now-d.time > r.patience()
-	if isCommitOverdue && len(r.found[noCommit]) == 0 {
+	if isCommitOverdue && len(r.found[rules.NoCommit]) == 0 {
 		d.until = r.now
 		d.elapsed = r.now - d.time
 		// That commitIndex did not move holds under either meaning of it.
@@ -211,7 +212,7 @@ func (p *progress) conclude() {
 // isOvercome reports whether the cluster has shown that it makes progress in spite of d.
 func (p *progress) isOvercome(d *deviation) bool {
 	// A final silence that is no longer than this leader's earlier pauses may be its heartbeat interval.
-	if d.rule == noHeartbeat && d.isCutOff {
+	if d.rule == rules.NoHeartbeat && d.isCutOff {
 		return d.elapsed <= p.nodes[d.peer.number].longestPause
 	}
 	// Once every node has applied a command that was proposed after d, the test cannot still be waiting because of d.
@@ -228,11 +229,11 @@ func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
 	}
 
 	// If a laggard keeps responding to leaders that make progress, elections are not the obstacle.
-	isServed := slices.ContainsFunc(fit, func(d *deviation) bool { return d.rule == entriesWithheld && d.count >= stuckAcks })
+	isServed := slices.ContainsFunc(fit, func(d *deviation) bool { return d.rule == rules.EntriesWithheld && d.count >= stuckAcks })
 	fit = generic.Filter(fit, func(d *deviation) bool {
 		involves := func(n *node) bool { return n != nil && laggards.has(n) }
 		isInvolved := slices.ContainsFunc([]*node{d.node, d.peer, d.rival}, involves) || d.request != nil && involves(d.request.from)
-		return (isInvolved || d.elects.node != nil) && !(isServed && d.rule.Part == timerPart)
+		return (isInvolved || d.elects.node != nil) && !(isServed && d.rule.Part == rules.TimerPart)
 	})
 
 	f := r.explain(fit)

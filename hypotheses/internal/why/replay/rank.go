@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // The least and the most time that a test waits before it gives up.
@@ -15,18 +16,9 @@ const (
 	longestWait  = 10 * time.Second
 )
 
-// A stall is a way in which a cluster makes no progress. A rule has the set of those that it can cause.
-type stall uint8
-
-const (
-	noLeader stall = 1 << iota
-	unstableLeaders
-	stuckWrite
-)
-
 // A failure is what is wrong at the end of a trace.
 type failure struct {
-	stall stall        // 0 for damage
+	stall rules.Stall  // 0 for damage
 	path  []*deviation // those that lead to it
 
 	certainty raftdiag.Certainty // that they do; empty if it is proven
@@ -41,7 +33,7 @@ type harm struct {
 
 // listDeviations returns all deviations in the order of the trace.
 func (r *replay) listDeviations() (all []*deviation) {
-	for _, rule := range paperRules {
+	for _, rule := range rules.Traced {
 		all = append(all, r.found[rule]...)
 	}
 	all = slices.DeleteFunc(all, func(d *deviation) bool { return d.isCutOff && r.now-d.until > minTimeout }) // a stopped node owes nothing
@@ -54,7 +46,7 @@ func (r *replay) isIdle(d *deviation) bool {
 	switch {
 	case d.leader != nil: // an early commit does no harm once a majority has acknowledged it, and an entry of the leader's term
 		return r.isMajority(d.node, r.acknowledgers(d.leader, max(d.damage.last, d.leader.firstOwnIndex())))
-	case d.rule == voteRefused || d.rule == noVoteRequest: // an election that was won did not need this vote
+	case d.rule == rules.VoteRefused || d.rule == rules.NoVoteRequest: // an election that was won did not need this vote
 		return r.election(d.term).winner != nil
 	case d.isStreak: // heartbeats may repeat for as long as nothing waits
 		return d.busyRounds < r.rounds
@@ -64,7 +56,7 @@ func (r *replay) isIdle(d *deviation) bool {
 
 // onset is when a deviation began. A node that keeps hearing of elections may wait for them, so its silence counts once it is overdue.
 func (d *deviation) onset() time.Duration {
-	if d.rule == noCampaign {
+	if d.rule == rules.NoCampaign {
 		return d.due
 	}
 	return d.time
@@ -91,13 +83,13 @@ func (r *replay) listHarms(all []*deviation) []harm {
 	for _, d := range all {
 		remains := false
 		switch d.rule {
-		case committedConflict, commandsDiffer:
+		case rules.CommittedConflict, rules.CommandsDiffer:
 			remains = true
-		case applyUncommitted, applyAgain, applyGap, applyOutOfOrder, snapshotBackwards, wrongSnapshot:
+		case rules.ApplyUncommitted, rules.ApplyAgain, rules.ApplyGap, rules.ApplyOutOfOrder, rules.SnapshotBackwards, rules.WrongSnapshot:
 			remains = r.now-d.time < minTimeout // a test checks each applied entry at once
-		case commitWithoutMajority, commitUnacknowledged:
+		case rules.CommitWithoutMajority, rules.CommitUnacknowledged:
 			remains = !r.isIdle(d) && !r.isMajority(d.node, r.holders(d.got))
-		case twoLeaders:
+		case rules.TwoLeaders:
 			if d.got.term >= final.term {
 				rivalries = append(rivalries, harm{shown: d})
 			}
@@ -127,7 +119,7 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 	committed := r.firstCommit(h.index)
 	wrong := map[candidacy]*leadership{}
 	for _, l := range r.leaderships {
-		isRival := h.shown != nil && h.shown.rule == twoLeaders && l.term == h.shown.got.term
+		isRival := h.shown != nil && h.shown.rule == rules.TwoLeaders && l.term == h.shown.got.term
 		lacksEntry := committed != nil && l.term >= committed.during && !l.log.holds(entry{h.index, committed.term})
 		if isRival || lacksEntry {
 			wrong[l.candidacy] = l
@@ -140,7 +132,7 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 	})
 
 	// Committing an entry of an old term does harm only if a later leader lacks it (figure 8).
-	path := generic.Filter(related, func(d *deviation) bool { return !r.isIdle(d) && (len(wrong) > 0 || d.rule != oldTermCommitted) })
+	path := generic.Filter(related, func(d *deviation) bool { return !r.isIdle(d) && (len(wrong) > 0 || d.rule != rules.OldTermCommitted) })
 	if len(path) == 0 {
 		path = generic.Filter(related, func(d *deviation) bool { return d.node == h.node })
 	}
@@ -161,7 +153,7 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 }
 
 // listStalls returns what the cluster was failing to do since a time, the best description first.
-func (r *replay) listStalls(since time.Duration) []stall {
+func (r *replay) listStalls(since time.Duration) []rules.Stall {
 	recent := generic.Filter(r.leaderships, func(l *leadership) bool { return l.until >= since })
 	// Among several recent leaders, one is stable only if it has outlasted an election timeout by a margin.
 	isStable := func(l *leadership) bool {
@@ -170,18 +162,18 @@ func (r *replay) listStalls(since time.Duration) []stall {
 
 	switch {
 	case slices.ContainsFunc(recent, isStable):
-		return []stall{stuckWrite, unstableLeaders, noLeader}
+		return []rules.Stall{rules.StuckWrite, rules.UnstableLeaders, rules.NoLeader}
 	case len(recent) >= 3: // a single change of leader is the normal result of a fault
-		return []stall{unstableLeaders, stuckWrite, noLeader}
+		return []rules.Stall{rules.UnstableLeaders, rules.StuckWrite, rules.NoLeader}
 	}
-	return []stall{noLeader, unstableLeaders, stuckWrite}
+	return []rules.Stall{rules.NoLeader, rules.UnstableLeaders, rules.StuckWrite}
 }
 
 // explainStall returns the stall at the end of the trace, with the deviations of that period that can cause it.
 func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 	recent := generic.Filter(all, func(d *deviation) bool { return d.until >= since && !r.isIdle(d) })
-	count := map[*paperRule]int{}
-	latest := map[*paperRule]time.Duration{}
+	count := map[*rules.Rule]int{}
+	latest := map[*rules.Rule]time.Duration{}
 	for _, d := range recent {
 		count[d.rule]++
 		latest[d.rule] = max(latest[d.rule], d.until)
@@ -189,14 +181,14 @@ func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 
 	recent = slices.DeleteFunc(recent, func(d *deviation) bool {
 		hasCeased := d.damage == span{} && latest[d.rule] < (since+r.now)/2 // so it cannot explain why the stall continues
-		return hasCeased || d.rule.isRacy && count[d.rule] == 1
+		return hasCeased || d.rule.IsRacy && count[d.rule] == 1
 	})
 
 	stalls := r.listStalls(since)
 	// An obligation that was not yet due when its node stopped might still have been met, so it is the last resort.
 	for _, isCutOff := range []bool{false, true} {
 		for _, s := range stalls {
-			if path := generic.Filter(recent, func(d *deviation) bool { return d.rule.stalls&s != 0 && d.isCutOff == isCutOff }); len(path) > 0 {
+			if path := generic.Filter(recent, func(d *deviation) bool { return d.rule.Stalls&s != 0 && d.isCutOff == isCutOff }); len(path) > 0 {
 				return failure{stall: stalls[0], path: path}
 			}
 		}
@@ -220,7 +212,7 @@ type ranked struct {
 	*deviation
 	effect   *deviation // the reason for listing it: itself, or a consequence
 	explains bool
-	stall    stall // that it explains
+	stall    rules.Stall // that it explains
 
 	certainty raftdiag.Certainty // see failure
 }
@@ -233,7 +225,7 @@ func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
 	}
 
 	mayStall := func(d *deviation) bool {
-		return d.rule.stalls != 0 && (r.now-d.until < shortestWait || d.rule.IsMust && !r.isIdle(d))
+		return d.rule.Stalls != 0 && (r.now-d.until < shortestWait || d.rule.IsMust && !r.isIdle(d))
 	}
 
 	// No timing can cause a safety violation, so it never outranks one that concerns entries. A vote or a leader too many
@@ -284,9 +276,9 @@ func (r *replay) isSameFinding(a, b *deviation) bool {
 func (r *replay) isHint(d *deviation) bool {
 	hasFailed := r.options.Test == raftdiag.TestFailed
 	switch {
-	case d.rule == termForgotten && d.got.term == 0: // unproven, because boot may have been traced too early
+	case d.rule == rules.TermForgotten && d.got.term == 0: // unproven, because boot may have been traced too early
 		return true
-	case d.rule.Part == persistPart: // a crash may lose what no peer has seen
+	case d.rule.Part == rules.PersistPart: // a crash may lose what no peer has seen
 		return hasFailed && d.node.starts > 1
 	case r.isIncomplete || r.assumption(d) != "":
 		return hasFailed

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -46,15 +47,15 @@ type replay struct {
 	lastApply    application
 	progressedAt time.Duration // when a node last applied a new entry
 
-	lastSites      map[Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
-	appliesSingly  bool                        // each applied line covers one entry, not a batch
-	isIncomplete   bool                        // a line is known to be missing
-	isStateUnknown bool                        // so is one that the model depends on, so only lines that are present prove anything
+	lastSites      map[rules.Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
+	appliesSingly  bool                              // each applied line covers one entry, not a batch
+	isIncomplete   bool                              // a line is known to be missing
+	isStateUnknown bool                              // so is one that the model depends on, so only lines that are present prove anything
 	findings
 }
 
 func newReplay(t *trace, o check.Options) *replay {
-	r := &replay{trace: t, options: o, lastSites: map[Part]*raftdiag.Location{},
+	r := &replay{trace: t, options: o, lastSites: map[rules.Part]*raftdiag.Location{},
 		hasSeparateLogs: areSeparate(t.lanes), rounds: cmp.Or(o.Patience, timeline.DefaultPatience.Rounds) + 1}
 	for _, l := range t.lanes {
 		n := r.node(l.Node)
@@ -90,7 +91,7 @@ func (r *replay) run(observe func(*node)) {
 			r.stop(n)
 			n.stoppedAt = r.now
 		default:
-			r.checkResultingLog(n, appendPart, nil) // the process died inside the handler
+			r.checkResultingLog(n, rules.AppendPart, nil) // the process died inside the handler
 			r.abandonObligations(n)
 		}
 	}
@@ -108,7 +109,7 @@ func (r *replay) step(n *node, e *raftdiag.Event) {
 		n.inject(e.Text)
 	case r.isUnreadable(e):
 		if n.isUp && e.Kind == raftdiag.Sent { // a vote message of either kind shows that the election timer runs
-			r.settle(n, noVoteRequest, r.node(e.To))
+			r.settle(n, rules.NoVoteRequest, r.node(e.To))
 			r.resetTimer(n, nil)
 		}
 	case n.isUp: // goroutines may outlive their node
@@ -165,16 +166,16 @@ func (r *replay) act(n *node, e *raftdiag.Event) {
 }
 
 // actingPart returns the part that logs an event, or nothing.
-func actingPart(n *node, e *raftdiag.Event) Part {
+func actingPart(n *node, e *raftdiag.Event) rules.Part {
 	switch {
 	case e.Kind == raftdiag.Applied:
-		return applyPart
+		return rules.ApplyPart
 	case e.Kind == raftdiag.EntryCommitted:
-		return partIf(n.leads != nil, commitPart)
+		return partIf(n.leads != nil, rules.CommitPart)
 	case e.Kind == raftdiag.Sent:
-		return cmp.Or(partIf(e.Type == raftdiag.MsgApp, sendPart), partIf(e.Type == raftdiag.MsgVote, campaignPart))
+		return cmp.Or(partIf(e.Type == raftdiag.MsgApp, rules.SendPart), partIf(e.Type == raftdiag.MsgVote, rules.CampaignPart))
 	case e.Kind == raftdiag.Received:
-		return cmp.Or(partIf(e.Type == raftdiag.MsgAppResp, progressPart), handlerOf(e.Type))
+		return cmp.Or(partIf(e.Type == raftdiag.MsgAppResp, rules.ProgressPart), handlerOf(e.Type))
 	}
 	return ""
 }

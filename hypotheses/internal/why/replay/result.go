@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -47,7 +48,7 @@ func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypot
 		all := r.listDeviations()
 		f := failure{}
 		if i == len(traces)-1 && stuckAt != nil {
-			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.point == stuckAt }), r.now-longestWait)
+			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.Point == stuckAt }), r.now-longestWait)
 		}
 		result.add(r, r.rank(all, f))
 	}
@@ -69,7 +70,7 @@ func (result *Result) addFailure(r *replay) {
 	if !result.IsExplained() {
 		result.Agreed = uint64(r.findAgreed(all, p))
 		if d := r.findStuckWrite(all); d != nil {
-			x := ranked{deviation: d, effect: d, stall: stuckWrite}
+			x := ranked{deviation: d, effect: d, stall: rules.StuckWrite}
 			result.Stall = r.describeStall(x, new(r.report(x)), r.watch(d))
 		}
 	}
@@ -80,8 +81,8 @@ func (result *Result) addFailure(r *replay) {
 func (result *Result) addPanic(f *raftdiag.TestFailure) {
 	message := strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")
 	result.Deviations = append(result.Deviations, raftdiag.Deviation{
-		Rule:     panicked.Name,
-		Parts:    []string{string(panicPart)},
+		Rule:     rules.Panic.Name,
+		Parts:    []string{string(rules.PanicPart)},
 		Nodes:    []string{},
 		Count:    1,
 		Must:     true,
@@ -89,7 +90,7 @@ func (result *Result) addPanic(f *raftdiag.TestFailure) {
 		Location: cloneLocation(f.Location),
 		Proof:    []raftdiag.Quote{f.Shown},
 		Summary:  "The process panicked: " + message + ".",
-		NextStep: panicked.nextStep(),
+		NextStep: rules.Panic.NextStep(),
 	})
 }
 
@@ -151,17 +152,17 @@ func (r *replay) findViolation(x ranked) *deviation {
 func (result *Result) addViolation(r *replay, d *deviation) {
 	// The rival of these two rules is the candidate that got the vote, which did nothing wrong.
 	nodes := nodeSet(0).with(d.node)
-	if d.rival != nil && d.rule != doubleVote && d.rule != voteForgotten {
+	if d.rival != nil && d.rule != rules.DoubleVote && d.rule != rules.VoteForgotten {
 		nodes = nodes.with(d.rival)
 	}
 
 	result.Violations = append(result.Violations, raftdiag.Violation{
-		Name:     d.rule.violation,
+		Name:     d.rule.Violation,
 		Nodes:    r.names(nodes),
 		Unsafe:   d.rule.IsUnsafe,
 		Summary:  asClause(r.describe(d, d.node.name()), r.names(nodes)),
 		Evidence: r.quoteProof(d),
-		Remedy:   cmp.Or(d.step, d.rule.nextStep()),
+		Remedy:   cmp.Or(d.step, d.rule.NextStep()),
 	})
 }
 
@@ -192,7 +193,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 		Location: cloneLocation(r.locate(d)),
 		Proof:    r.quoteProof(d),
 		Summary:  r.describe(d, r.names(alike)...),
-		NextStep: cmp.Or(d.step, rule.nextStep()),
+		NextStep: cmp.Or(d.step, rule.NextStep()),
 	}
 
 	if x.explains {
@@ -206,7 +207,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 	}
 
 	// The cause of a rule with a failure point describes a stall, and does not fit damage.
-	ownCause := textIf(rule.point == nil || x.stall != 0, rule.Cause)
+	ownCause := textIf(rule.Point == nil || x.stall != 0, rule.Cause)
 	effectCause := textIf(x.effect != d, x.effect.rule.Cause)
 	if cause := cmp.Or(ownCause, effectCause); cause != "" {
 		out.Cause = &cause
@@ -214,7 +215,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 	return out
 }
 
-func (d *deviation) mainPart() Part { return cmp.Or(d.part, d.rule.Part) }
+func (d *deviation) mainPart() rules.Part { return cmp.Or(d.part, d.rule.Part) }
 
 // names returns the names of some nodes, numbers in their numeric order.
 func (r *replay) names(s nodeSet) (names []string) {
@@ -229,7 +230,7 @@ func compareNames(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a,
 
 // locate returns the code that acted, or that should have. It is nil if the trace does not say.
 func (r *replay) locate(d *deviation) *raftdiag.Location {
-	if d.rule.isOmission && !d.site.OK() {
+	if d.rule.IsOmission && !d.site.OK() {
 		return cmp.Or(r.tracer.Sites[string(d.mainPart())], r.lastSites[d.mainPart()])
 	}
 	if at := cmp.Or(d.site, d.at); at.OK() {
@@ -258,7 +259,7 @@ func (r *replay) quoteProof(d *deviation) []raftdiag.Quote {
 	for _, l := range slices.Compact(lines) {
 		e := l.Event()
 		q := raftdiag.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: e.Node.String(), Time: generic.Deref(phrase.Stamp(e.Time)),
-			Says: textIf(l == d.because && l != d.at, d.rule.proof)}
+			Says: textIf(l == d.because && l != d.at, d.rule.Proof)}
 		if r.options.Text != nil {
 			q.Text = r.options.Text(e.Pos)
 		}

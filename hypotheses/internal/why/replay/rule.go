@@ -4,62 +4,17 @@ import (
 	"fmt"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
-// A Part is a handler or a loop that every Raft has.
-type Part = rule.Part
-
-const (
-	votePart     Part = "vote"
-	campaignPart Part = "campaign"
-	stepDownPart Part = "step-down"
-	timerPart    Part = "timer"
-	proposePart  Part = "propose"
-	sendPart     Part = "send"
-	lockPart     Part = "lock"
-	appendPart   Part = "append"
-	progressPart Part = "progress"
-	commitPart   Part = "commit"
-	applyPart    Part = "apply"
-	snapshotPart Part = "snapshot"
-	persistPart  Part = "persist"
-	panicPart    Part = "panic"
-)
-
-func partIf(applies bool, p Part) Part {
+func partIf(applies bool, p rules.Part) rules.Part {
 	if applies {
 		return p
 	}
 	return ""
 }
-
-// A paperRule is a rule of the Raft paper, with what the replay must know to check and rank it.
-type paperRule struct {
-	rule.Rule
-
-	proof     string   // what the line deviation.because shows
-	needs     coverage // without which the rule is silent
-	violation string   // the name under which a proven deviation is listed as a violation
-
-	stalls     stall                 // that breaking it can cause
-	point      *catalogue.Hypothesis // where a write then stops; may be nil
-	isRacy     bool                  // a correct program may break it once, when a timer fires as a message arrives
-	isOmission bool                  // no code acted, so the location is the loop or handler that should have
-}
-
-// Rules returns the rules of the paper, by part.
-func Rules() (all []*rule.Rule) {
-	for _, r := range paperRules {
-		all = append(all, &r.Rule)
-	}
-	return all
-}
-
-// nextStep needs no library, since the program has none.
-func (r *paperRule) nextStep() string { return r.NextStep(raftdiag.UnknownSystem) }
 
 // describe returns the sentence of a deviation. subjects are the nodes of which it is true.
 func (r *replay) describe(d *deviation, subjects ...string) string {
@@ -90,7 +45,7 @@ func (r *replay) listValues(d *deviation, subjects []string) rule.Values {
 		"copies": phrase.Plural(d.count, "before any follower had it", fmt.Sprintf("with %d of %d copies", d.count, d.total)),
 
 		"delay":   fmt.Sprintf("%d ms", d.elapsed.Milliseconds()),
-		"elapsed": textIf(r.covers(coversClock), " for "+phrase.Duration(d.elapsed)),
+		"elapsed": textIf(r.covers(rules.CoversClock), " for "+phrase.Duration(d.elapsed)),
 	}
 
 	if d.rival == d.node {

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
@@ -18,9 +19,9 @@ var alternatives = regexp.MustCompile(`\{([^|]*)\|([^}]*)\}`)
 
 // TestRules runs each script twice. With the left side of each {broken|legal} it must break its rule, and with the right side it must not.
 func TestRules(t *testing.T) {
-	tested := map[*paperRule]bool{panicked: true} // see TestPanic
+	tested := map[*rules.Rule]bool{rules.Panic: true} // see TestPanic
 	datadriven.RunTest(t, "testdata/rules", func(t *testing.T, d *datadriven.TestData) string {
-		rule := paperRules[slices.IndexFunc(paperRules, func(r *paperRule) bool { return r.Name == d.Cmd })]
+		rule := rules.Traced[slices.IndexFunc(rules.Traced, func(r *rules.Rule) bool { return r.Name == d.Cmd })]
 		find := func(side string) string {
 			lives := buildScript(t, alternatives.ReplaceAllString(d.Input, side))
 			r := newReplay(splitRuns(lives, raftdiag.TestFailed)[0], check.Options{})
@@ -39,11 +40,11 @@ func TestRules(t *testing.T) {
 		}
 		return broken
 	})
-	for _, rule := range paperRules {
+	for _, rule := range rules.Traced {
 		if !tested[rule] {
 			t.Errorf("%s has no script", rule.Name)
 		}
-		for _, name := range []string{rule.Cause, rule.violation} {
+		for _, name := range []string{rule.Cause, rule.Violation} {
 			if _, ok := catalogue.Lookup(name); name != "" && !ok {
 				t.Errorf("%s: the catalogue has no %s", rule.Name, name)
 			}
@@ -53,7 +54,7 @@ func TestRules(t *testing.T) {
 
 func TestSentencesHaveTheirValues(t *testing.T) {
 	values := (&replay{trace: &trace{}}).listValues(&deviation{request: &request{}}, nil)
-	for _, r := range Rules() {
+	for _, r := range rules.Traced {
 		for _, name := range rule.ValueNames(r.Says) {
 			if values[name] == nil {
 				t.Errorf("%s: listValues has no %s", r.Name, name)
@@ -87,7 +88,7 @@ func TestRanking(t *testing.T) {
 
 func TestPanic(t *testing.T) {
 	lives := buildScript(t, "running; propose 1 2/1; commit 1 2/1")
-	for isPanic, want := range map[bool]*paperRule{true: panicked, false: commitWithoutMajority} {
+	for isPanic, want := range map[bool]*rules.Rule{true: rules.Panic, false: rules.CommitWithoutMajority} {
 		failure := &raftdiag.TestFailure{Message: "panic: nil map", IsPanic: isPanic, Location: &raftdiag.Location{File: "raft.go", Line: 7}}
 		result := Judge(lives, check.Options{Test: raftdiag.TestFailed, Failure: failure}, nil)
 		if first := result.Deviations[0]; first.Rule != want.Name || (first.Location != nil) != isPanic || len(result.Violations) != 1 {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // How many messages a scene has before and after the offending step.
@@ -114,12 +115,12 @@ func (w *watcher) addNodes(actor *node) {
 		if n == actor {
 			s.CommitBefore = uint64(w.commit)
 		}
-		if n == actor && (w.d.rule == oldTermKept || w.d.rule == termLowered) {
+		if n == actor && (w.d.rule == rules.OldTermKept || w.d.rule == rules.TermLowered) {
 			s.Term = uint64(w.d.got.term)
 		}
 
 		log := n.log
-		if w.r.covers(coversLog) {
+		if w.r.covers(rules.CoversLog) {
 			// The model has the log that the node should have.
 			if tip := cmp.Or(n.unexplainedTip, n.assignedTip); tip != nil && !log.endsAt(*tip) {
 				log = w.r.likeliestLog(n, *tip)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // A termAndVote is currentTerm and votedFor as a line shows them.
@@ -17,7 +18,7 @@ type termAndVote struct {
 
 // readTermAndVote decodes a line. The format writes 0 for no vote, so tracers omit a vote for node 0.
 func (r *replay) readTermAndVote(e *raftdiag.Event) termAndVote {
-	if !e.Has(raftdiag.HasVote) && r.covers(coversVote) {
+	if !e.Has(raftdiag.HasVote) && r.covers(rules.CoversVote) {
 		return termAndVote{e.Term, raftdiag.NodeZero, r.line}
 	}
 	return termAndVote{e.Term, e.Vote, r.line}
@@ -26,15 +27,15 @@ func (r *replay) readTermAndVote(e *raftdiag.Event) termAndVote {
 // A termChange is the moment at which a node learned of a term.
 type termChange struct {
 	term    term
-	handler Part // empty if unknown
+	handler rules.Part // empty if unknown
 	at      line
 	time    time.Duration
 }
 
 // raiseTerm is the rule for all servers: on seeing a higher term, adopt it and become a follower.
-func (r *replay) raiseTerm(n *node, t term, handler Part, at line) {
+func (r *replay) raiseTerm(n *node, t term, handler rules.Part, at line) {
 	if t > n.term {
-		r.settleAll(n, winUnused, noVoteRequest)
+		r.settleAll(n, rules.WinUnused, rules.NoVoteRequest)
 		r.stopLeading(n)
 		n.term = t
 		n.termRaised = termChange{t, handler, at, r.now}
@@ -51,12 +52,12 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 	isVoteCleared := before.vote != 0 && now.vote == 0
 	switch {
 	case now.term < before.term:
-		n.oldTerm = r.deviate(n, termLowered, deviation{also: cmp.Or(handler, n.handler), because: before.at,
+		n.oldTerm = r.deviate(n, rules.TermLowered, deviation{also: cmp.Or(handler, n.handler), because: before.at,
 			got: entry{term: now.term}, want: entry{term: before.term}})
 		n.term = now.term
 	case now.term == before.term && isVoteCleared:
 		v := n.voteIn(now.term)
-		v.clearedBy = cmp.Or(handler, stepDownPart)
+		v.clearedBy = cmp.Or(handler, rules.StepDownPart)
 		v.clearedAt = r.line
 	}
 
@@ -77,8 +78,8 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 }
 
 // findAdopter returns the handler of the message that brought the term t to n, or nothing if no message did.
-func (r *replay) findAdopter(n *node, t term) Part {
-	var handler Part
+func (r *replay) findAdopter(n *node, t term) rules.Part {
+	var handler rules.Part
 	if i := slices.IndexFunc(n.inbox, func(q *request) bool { return q.term == t }); i >= 0 {
 		handler = handlerOf(n.inbox[i].kind)
 	} else if n.newerTerm.term == t {
@@ -96,7 +97,7 @@ func (r *replay) findAdopter(n *node, t term) Part {
 // respond pairs the response m with its request, and checks the rules on terms that all handlers share.
 // It returns the request, or nil if that is unknown or rightly refused for its term.
 func (r *replay) respond(n, peer *node, m *message) *request {
-	r.settle(n, noResponse, nil)
+	r.settle(n, rules.NoResponse, nil)
 	q := r.takeRequest(n, peer, m)
 	if q == nil {
 		return nil
@@ -119,7 +120,7 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 		} else {
 			d.elects = candidacy{q.term, peer}
 		}
-		r.deviate(n, oldTermAccepted, d)
+		r.deviate(n, rules.OldTermAccepted, d)
 	}
 
 	if r.mayDisregard(n, q) && m.term < q.term {
@@ -144,7 +145,7 @@ func (r *replay) checkCandidateAdopts(n *node, q *request) {
 		return
 	}
 	if !n.logsSoon(raftdiag.State, func(e raftdiag.Event) bool { return e.Term >= q.term }) { // another goroutine may step down
-		r.deviate(n, oldTermKept, deviation{also: votePart, request: q, got: entry{term: n.shownState.term}, want: entry{term: q.term},
+		r.deviate(n, rules.OldTermKept, deviation{also: rules.VotePart, request: q, got: entry{term: n.shownState.term}, want: entry{term: q.term},
 			because: q.at, site: q.at})
 	}
 }
@@ -154,12 +155,12 @@ func (r *replay) checkResponseTerm(n *node, q *request, m *message) {
 	// A response with the node's own term is truthful. The mistake is then in the handler that did not adopt the higher one.
 	if m.term > 0 && m.term == n.shownState.term {
 		d.also, d.site = n.termRaised.handler, n.termRaised.at
-		n.oldTerm = r.deviate(n, oldTermKept, d)
+		n.oldTerm = r.deviate(n, rules.OldTermKept, d)
 		m.flaw = n.oldTerm
 	} else {
 		d.part = n.handler
 		d.seemsHarmless = q.term >= n.term
-		m.flaw = r.deviate(n, wrongReplyTerm, d)
+		m.flaw = r.deviate(n, rules.WrongReplyTerm, d)
 	}
 }
 
@@ -173,7 +174,7 @@ func (r *replay) mayDisregard(n *node, q *request) bool {
 }
 
 // receiveResponse notes a higher term. It returns the request that m responds to, if both are of the node's term.
-func (r *replay) receiveResponse(n *node, h header, m *message, handler Part) *request {
+func (r *replay) receiveResponse(n *node, h header, m *message, handler rules.Part) *request {
 	n.handler = handler
 	if h.term > max(n.term, n.newerTerm.term) {
 		n.newerTerm = termChange{h.term, handler, r.line, r.now}
@@ -191,7 +192,7 @@ func (r *replay) checkNewerTerm(n *node, t term, grace time.Duration) bool {
 	seen := n.newerTerm
 	isIgnored := seen.term > t && r.now-seen.time > grace
 	if isIgnored {
-		r.deviate(n, termIgnored, deviation{also: seen.handler, site: seen.at, because: seen.at, want: entry{term: seen.term}})
+		r.deviate(n, rules.TermIgnored, deviation{also: seen.handler, site: seen.at, because: seen.at, want: entry{term: seen.term}})
 	}
 	return isIgnored
 }
@@ -209,7 +210,7 @@ func (n *node) forgot(t term) *deviation {
 func (r *replay) changeRole(n *node, e *raftdiag.Event) {
 	switch e.Role {
 	case raftdiag.Leader:
-		r.lead(n, cmp.Or(e.Term, n.term), campaignPart)
+		r.lead(n, cmp.Or(e.Term, n.term), rules.CampaignPart)
 	case raftdiag.Follower:
 		r.checkStepDown(n, e)
 		r.stopLeading(n)
@@ -222,6 +223,6 @@ func (r *replay) checkStepDown(n *node, e *raftdiag.Event) {
 	// A leader may step down after an election timeout without a quorum, and when it is being stopped.
 	hasQuorum := r.isEstablishedLeader(n) && r.now-n.leads.until < minTimeout
 	if hasQuorum && !seesHigherTerm && !n.logsSoon(raftdiag.Stopped, nil) {
-		r.deviate(n, needlessStepDown, deviation{also: n.handler, site: n.receivedAt, because: n.leads.at})
+		r.deviate(n, rules.NeedlessStepDown, deviation{also: n.handler, site: n.receivedAt, because: n.leads.at})
 	}
 }

@@ -4,35 +4,19 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A coverage is a set of things that a trace shows. A rule is silent unless the trace covers what it needs.
-type coverage uint16
-
-const (
-	coversTerm coverage = 1 << iota
-	coversVote
-	coversLog // the exact end of each log
-	coversCommit
-	coversApply
-	coversSaves
-	coversProposals
-	coversMessages
-	coversElections // RequestVote, from the first term on
-	coversClock
-	coversEntries // how many entries each AppendEntries has
-)
-
 // coverageNames are the words by which a tracer declares its coverage.
-var coverageNames = map[string]coverage{"term": coversTerm, "vote": coversVote, "log": coversLog, "commit": coversCommit,
-	"apply": coversApply, "persist": coversSaves, "propose": coversProposals, "messages": coversMessages}
+var coverageNames = map[string]rules.Coverage{"term": rules.CoversTerm, "vote": rules.CoversVote, "log": rules.CoversLog, "commit": rules.CoversCommit,
+	"apply": rules.CoversApply, "persist": rules.CoversSaves, "propose": rules.CoversProposals, "messages": rules.CoversMessages}
 
 // A trace is one run of one cluster, with what is known of it before the replay.
 type trace struct {
 	lanes       []*timeline.Lane // a node has several if the timeline took its restart for a new cluster
 	tracer      raftdiag.Tracer  // zero in older traces
-	coverage    coverage
+	coverage    rules.Coverage
 	untraced    []string // the fields that failed the tracer's self-check
 	conventions []*convention
 	kinds       uint64 // a bit for each kind of event that occurs
@@ -124,7 +108,7 @@ func overlap(earlier, later *timeline.Timeline) bool {
 }
 
 func newTrace(lanes []*timeline.Lane) *trace {
-	t := &trace{lanes: lanes, coverage: ^coverage(0)}
+	t := &trace{lanes: lanes, coverage: ^rules.Coverage(0)}
 	start := firstEvent(lanes[0]).Time
 	hasClock := false
 	for _, l := range lanes {
@@ -134,8 +118,8 @@ func newTrace(lanes []*timeline.Lane) *trace {
 		}
 
 		// A trace that begins after the boot lacks the earlier entries and votes.
-		t.dropUnless(boot.Kind == raftdiag.Booted, coversLog|coversElections)
-		t.dropUnless(boot.Has(raftdiag.HasLast), coversLog)
+		t.dropUnless(boot.Kind == raftdiag.Booted, rules.CoversLog|rules.CoversElections)
+		t.dropUnless(boot.Has(raftdiag.HasLast), rules.CoversLog)
 		hasClock = hasClock || lastEvent(l).Time != start
 		for kind := range raftdiag.Kind(64) {
 			t.kinds |= uint64(min(l.Shows(kind), 1)) << kind
@@ -143,7 +127,7 @@ func newTrace(lanes []*timeline.Lane) *trace {
 
 		lo, hi := l.Bounds()
 		if p, ok := l.First(raftdiag.Appended, lo, hi); ok {
-			t.dropUnless(p.Event().Set.Has(raftdiag.HasLast), coversLog)
+			t.dropUnless(p.Event().Set.Has(raftdiag.HasLast), rules.CoversLog)
 		}
 
 		for _, p := range l.All(raftdiag.Untraced, lo, hi) {
@@ -153,11 +137,11 @@ func newTrace(lanes []*timeline.Lane) *trace {
 		}
 	}
 
-	t.dropUnless(hasClock, coversClock)
-	t.dropUnless(count(lanes, timeline.Out, raftdiag.MsgVote) > 0, coversElections)
+	t.dropUnless(hasClock, rules.CoversClock)
+	t.dropUnless(count(lanes, timeline.Out, raftdiag.MsgVote) > 0, rules.CoversElections)
 
 	// A program may keep its state only in memory, or not trace its saves.
-	t.dropUnless(t.shows(raftdiag.HardStateSaved), coversSaves)
+	t.dropUnless(t.shows(raftdiag.HardStateSaved), rules.CoversSaves)
 	for name, bit := range coverageNames {
 		isDeclared := t.tracer.Covers == nil || slices.Contains(t.tracer.Covers, name)
 		t.dropUnless(isDeclared && !slices.Contains(t.untraced, name), bit)
@@ -167,13 +151,13 @@ func newTrace(lanes []*timeline.Lane) *trace {
 	return t
 }
 
-func (t *trace) dropUnless(isShown bool, c coverage) {
+func (t *trace) dropUnless(isShown bool, c rules.Coverage) {
 	if !isShown {
 		t.coverage &^= c
 	}
 }
 
-func (t *trace) covers(c coverage) bool { return t.coverage&c == c }
+func (t *trace) covers(c rules.Coverage) bool { return t.coverage&c == c }
 
 func (t *trace) shows(kind raftdiag.Kind) bool { return t.kinds>>kind&1 != 0 }
 
@@ -192,6 +176,6 @@ func (t *trace) logKind() raftdiag.Kind {
 
 // tracesLogChanges reports whether every change of a log is traced. Otherwise logs are inferred from the messages.
 func (t *trace) tracesLogChanges() bool {
-	tracesSaves := t.covers(coversSaves) || t.shows(raftdiag.Appended)
-	return t.covers(coversLog) && (t.tracesMemory() || tracesSaves)
+	tracesSaves := t.covers(rules.CoversSaves) || t.shows(raftdiag.Appended)
+	return t.covers(rules.CoversLog) && (t.tracesMemory() || tracesSaves)
 }

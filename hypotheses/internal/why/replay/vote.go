@@ -3,18 +3,20 @@ package replay
 import (
 	"cmp"
 	"slices"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 )
 
 // A vote is a node's vote in one term.
 type vote struct {
 	candidate   *node
 	at          line
-	start       int  // the run of the process that cast it
-	isDelivered bool // another node relies on it
-	isOwnShown  bool // a line shows the node itself in votedFor
-	isRequested bool // the node has sent RequestVote
-	isRestored  bool // only a boot line shows it
-	clearedBy   Part // the handler that reset votedFor within the term
+	start       int        // the run of the process that cast it
+	isDelivered bool       // another node relies on it
+	isOwnShown  bool       // a line shows the node itself in votedFor
+	isRequested bool       // the node has sent RequestVote
+	isRestored  bool       // only a boot line shows it
+	clearedBy   rules.Part // the handler that reset votedFor within the term
 	clearedAt   line
 }
 
@@ -59,7 +61,7 @@ func (r *replay) respondToVote(n, candidate *node, m *message) {
 	}
 
 	r.creditVote(n, candidate, q.term)
-	r.checkVoteSaved(n, votePart)
+	r.checkVoteSaved(n, rules.VotePart)
 	r.resetTimer(n, q)
 }
 
@@ -76,7 +78,7 @@ func (r *replay) checkOneVote(n *node, q *request) {
 	isOwn := v.candidate == n
 	// The model assumes that a candidate votes for itself. That is proof only if a line shows the vote and the campaign began.
 	wasCast := !isOwn || v.isOwnShown && v.isRequested
-	r.deviate(n, doubleVote, deviation{also: cmp.Or(v.clearedBy, partIf(isOwn, campaignPart)), request: q, rival: v.candidate,
+	r.deviate(n, rules.DoubleVote, deviation{also: cmp.Or(v.clearedBy, partIf(isOwn, rules.CampaignPart)), request: q, rival: v.candidate,
 		because: v.at, site: v.clearedAt, elects: candidacy{q.term, q.from}, cause: n.forgot(q.term),
 		violation: proven.onlyIf(wasCast && !v.isRestored)})
 }
@@ -87,7 +89,7 @@ func (r *replay) checkUpToDate(n *node, q *request) {
 	if isRepeat || slices.ContainsFunc(q.logs, func(l termLog) bool { return !q.prev.isBehind(l.tip()) }) {
 		return
 	}
-	r.deviate(n, staleLogVote, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt, elects: candidacy{q.term, q.from},
+	r.deviate(n, rules.StaleLogVote, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt, elects: candidacy{q.term, q.from},
 		seemsHarmless: q.sent.flaw != nil && !q.source().tip().isBehind(n.log.tip()),
 		violation:     provenIfComplete.onlyIf(r.unappended(n) == nil && n.unexplainedTip == nil)})
 }
@@ -120,5 +122,5 @@ func (r *replay) checkRefusal(n *node, q *request) {
 	}
 
 	keptOldVote := n.shownState.term == q.term && n.shownState.vote != 0 && n.shownState.vote != q.from.id
-	r.deviate(n, voteRefused, deviation{also: partIf(keptOldVote, stepDownPart), request: q, because: n.logAt})
+	r.deviate(n, rules.VoteRefused, deviation{also: partIf(keptOldVote, rules.StepDownPart), request: q, because: n.logAt})
 }

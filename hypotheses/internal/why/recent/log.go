@@ -1,0 +1,139 @@
+package recent
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// A Log is the newest lines of the nodes of one group.
+type Log struct {
+	All    Lines // of all nodes
+	Voters []raftdiag.NodeID
+	Facts  stage.Facts // what any of the lines shows
+	Reigns []Reign     // by term
+
+	End        time.Duration // the time of the last line before the final shutdown
+	Grace      time.Duration // after which anything that a node owes is overdue
+	Beat       time.Duration // the interval of heartbeats; 0 if unknown
+	Resolution time.Duration // of the timestamps
+
+	Empty              int64 // the last index of an empty log: 0, or -1 if entries count from zero
+	HasBlankHeartbeats bool
+
+	lines map[raftdiag.NodeID]Lines
+}
+
+// A Reign is the lines of a leader in one term.
+type Reign struct {
+	Leader raftdiag.NodeID
+	Term   int64
+	Lines  Lines // at least one
+}
+
+// Start returns the time of the first line.
+func (r *Reign) Start() time.Duration { return r.Lines[0].At }
+
+// Due returns the time before which all work must have begun that is overdue at the end.
+func (log *Log) Due() time.Duration { return log.End - log.Grace }
+
+// Majority returns the size of a quorum.
+func (log *Log) Majority() int { return len(log.Voters)/2 + 1 }
+
+// LastReign returns the newest reign, or nil.
+func (log *Log) LastReign() *Reign {
+	if len(log.Reigns) == 0 {
+		return nil
+	}
+	return &log.Reigns[len(log.Reigns)-1]
+}
+
+// Of returns a node's lines, of which there may be none.
+func (log *Log) Of(n raftdiag.NodeID) Lines { return log.lines[n] }
+
+// Run returns a node's lines since its last start.
+func (log *Log) Run(n raftdiag.NodeID) Lines {
+	lines := log.lines[n]
+	for k, l := range slices.Backward(lines) {
+		if l.Kind == raftdiag.Booted {
+			return lines[k:]
+		}
+	}
+	return lines
+}
+
+// Runs reports whether a node is seen to run at the end of the logs.
+func (log *Log) Runs(n raftdiag.NodeID) bool {
+	last := log.lines[n].Last()
+	if last == nil || last.Kind == raftdiag.Stopped || last.Kind == raftdiag.Panicked {
+		return false
+	}
+	return last.At >= log.Due() || last.Proof.Lane.GoesOn
+}
+
+// Running returns the voters that are seen to run at the end of the logs.
+func (log *Log) Running() []raftdiag.NodeID {
+	return slices.DeleteFunc(slices.Clone(log.Voters), func(n raftdiag.NodeID) bool { return !log.Runs(n) })
+}
+
+// acknowledged returns the highest index that some of one node's lines acknowledge, by their accepted appends and by the other responses
+// that state an index, and the response that does. It is Unknown and nil if none does.
+func acknowledged(lines Lines) (index int64, response *Line) {
+	index = Unknown
+	for _, l := range lines {
+		switch {
+		case l.Type == raftdiag.MsgApp && l.IsAccepted() && l.End() > index:
+			index, response = l.End(), l.Reply
+		case l.Type == raftdiag.MsgAppResp && l.Succeeds() && l.Index > index && !l.isPaired:
+			index, response = l.Index, l
+		}
+	}
+	return index, response
+}
+
+// Held returns the highest index that a follower has acknowledged in some of its lines, and that response.
+func Held(lines Lines) (index int64, response *Line) {
+	return acknowledged(lines.Where(func(l *Line) bool {
+		return l.Kind == raftdiag.Received && l.Type == raftdiag.MsgApp || l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgAppResp
+	}))
+}
+
+// Heard returns the highest index whose acknowledgement by a peer arrives in some of a leader's lines, and that response.
+func Heard(lines Lines, peer raftdiag.NodeID) (index int64, response *Line) {
+	if len(lines) == 0 {
+		return Unknown, nil
+	}
+
+	end := lines.Last().Proof.I
+	return acknowledged(lines.With(peer).Where(func(l *Line) bool {
+		isAnswered := l.Kind == raftdiag.Sent && l.Reply != nil && l.Reply.Proof.I <= end
+		return isAnswered || l.Kind == raftdiag.Received && l.Type == raftdiag.MsgAppResp
+	}))
+}
+
+// Committed returns the highest index that some of one node's lines show it to have committed or applied, and that line.
+func Committed(lines Lines) (index int64, by *Line) {
+	index = Unknown
+	for _, l := range lines {
+		switch {
+		case l.Kind == raftdiag.Committed && l.Commit > index:
+			index, by = l.Commit, l
+		case l.Kind == raftdiag.Applied && l.Index > index:
+			index, by = l.Index, l
+		}
+	}
+	return index, by
+}
+
+// CommitAt returns the highest commit index that any line shows up to a time. It is at least Empty.
+func (log *Log) CommitAt(at time.Duration) int64 {
+	lines := log.All.Until(at)
+	committed, _ := Committed(lines)
+	announced := lines.Sent(FromLeader...).Highest(CommitOf)
+	if announced == 0 { // which also stands for -1
+		announced = Unknown
+	}
+	return max(log.Empty, committed, announced)
+}

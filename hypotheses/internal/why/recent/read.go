@@ -1,0 +1,200 @@
+package recent
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// mostLines is how many lines of each node are kept. A stuck cluster logs little but heartbeats, so they cover minutes of it.
+const mostLines = 8192
+
+// Read returns the newest lines of a life of a group, which must have timestamps.
+func Read(t *timeline.Timeline, voters []raftdiag.NodeID, grace time.Duration) *Log {
+	log := &Log{Voters: voters, Grace: grace, Resolution: t.Resolution(), lines: map[raftdiag.NodeID]Lines{}}
+	offsets := Offsets(t)
+	for _, l := range t.Lanes {
+		if l.Len() == 0 {
+			continue
+		}
+
+		lines := log.readLane(l, offsets[l])
+		log.lines[l.Node] = lines
+		log.All = append(log.All, lines...)
+		log.Beat = max(log.Beat, l.HeartbeatInterval())
+	}
+
+	slices.SortStableFunc(log.All, func(a, b *Line) int { return cmp.Compare(a.At, b.At) })
+	log.End = log.All.Last().At
+	if t.IsInFinalShutdown(log.All.Last().Proof.Lane) {
+		log.cutShutdown(t)
+	}
+
+	log.findFirstIndex()
+	log.retypeBlankAppends()
+	log.findReigns(t)
+	return log
+}
+
+// Offsets returns what to subtract from each lane's timestamps, so that all can be compared. It is 0 unless messages prove otherwise.
+func Offsets(t *timeline.Timeline) map[*timeline.Lane]time.Duration {
+	first := t.Lanes[0]
+	if tenures := t.Tenures(); len(tenures) > 0 {
+		first = tenures[len(tenures)-1].Lane
+	}
+
+	offsets := map[*timeline.Lane]time.Duration{first: 0}
+	for queue := []*timeline.Lane{first}; len(queue) > 0; queue = queue[1:] {
+		for _, l := range t.Lanes {
+			if _, isKnown := offsets[l]; isKnown {
+				continue
+			}
+			if offset, ok := t.Offset(queue[0].Node, l.Node); ok {
+				offsets[l] = offsets[queue[0]] + offset
+				queue = append(queue, l)
+			}
+		}
+	}
+	return offsets
+}
+
+func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
+	lo, hi := l.Bounds()
+	lo = max(lo, hi-mostLines)
+
+	all, lines := make([]Line, hi-lo), make(Lines, hi-lo)
+	var e raftdiag.Event
+	var at time.Duration
+	for i := lo; i < hi; i++ {
+		l.ReadEvent(i, &e)
+		log.Facts |= stage.FactsOf(&e)
+
+		at = max(at, time.Duration(l.StampNear(i))-offset)
+		all[i-lo] = newLine(&e)
+		all[i-lo].Proof, all[i-lo].At = l.Proof(i), at
+		lines[i-lo] = &all[i-lo]
+	}
+
+	for request, response := range l.Responses(lo, hi) {
+		lines[request-lo].Reply = lines[response-lo]
+		lines[response-lo].isPaired = lines[request-lo].End() != Unknown
+	}
+	return lines
+}
+
+func newLine(e *raftdiag.Event) Line {
+	number := func(field raftdiag.Field, value uint64) int64 {
+		if !e.Has(field) {
+			return Unknown
+		}
+		return int64(value)
+	}
+
+	l := Line{Kind: e.Kind, Type: e.Type, Node: e.Node, Peer: e.Peer, Role: e.Role, Text: e.Text,
+		Term: number(raftdiag.HasTerm, uint64(e.Term)), Index: number(raftdiag.HasIndex, uint64(e.Index)),
+		LogTerm: number(raftdiag.HasLogTerm, uint64(e.LogTerm)), Entries: number(raftdiag.HasEntries, e.Entries),
+		Commit: number(raftdiag.HasCommit, uint64(e.Commit)),
+		Match:  number(raftdiag.HasMatch, uint64(e.Match)), Next: number(raftdiag.HasNext, uint64(e.Next))}
+
+	switch e.Kind {
+	case raftdiag.Sent:
+		l.Peer = e.To
+	case raftdiag.Received:
+		l.Peer = e.From
+	case raftdiag.Booted:
+		l.Index = number(raftdiag.HasLast, uint64(e.Last))
+	case raftdiag.EntryCommitted:
+		l.Kind, l.Commit = raftdiag.Committed, l.Index
+	}
+
+	if e.Type == raftdiag.MsgSnap {
+		l.Index = number(raftdiag.HasSnapshot, uint64(e.Snapshot))
+	}
+	if e.Type.IsResponse() && e.Has(raftdiag.HasReject) {
+		l.Success = timeline.Yes
+		if e.Reject {
+			l.Success = timeline.No
+		}
+	}
+	return l
+}
+
+// cutShutdown drops the lines from the first stop of the final shutdown on. The order in which the nodes stop is no symptom.
+func (log *Log) cutShutdown(t *timeline.Timeline) {
+	first := log.All.Of(raftdiag.Stopped).Where(func(l *Line) bool {
+		stop, _ := l.Proof.Lane.FinalStop()
+		return stop == l.Proof && t.IsInFinalShutdown(l.Proof.Lane)
+	}).First()
+	if first == nil || first.At == log.All[0].At {
+		return
+	}
+
+	log.End = first.At - 1
+	log.All = log.All.Until(log.End)
+	for n, lines := range log.lines {
+		log.lines[n] = lines.Until(log.End)
+	}
+}
+
+// findFirstIndex notices a log that counts from zero, and restores the index -1 of the appends, which events cannot hold.
+func (log *Log) findFirstIndex() {
+	isAppend := func(l *Line) bool { return l.Type == raftdiag.MsgApp && l.Kind != raftdiag.SendFailed }
+	countsFromZero := log.All.Any(func(l *Line) bool {
+		startsBelowZero := isAppend(l) && l.HasEntries() && l.Index == Unknown && l.IsAccepted()
+		return l.Kind == raftdiag.Proposed && l.Index == 0 || startsBelowZero && log.Facts.Has(stage.AppendIndexes)
+	})
+	if !countsFromZero {
+		return
+	}
+
+	log.Empty = -1
+	for _, l := range log.All {
+		if l.Index == Unknown && (isAppend(l) && l.Entries != Unknown || l.Type == raftdiag.MsgVote && l.LogTerm != Unknown) {
+			l.Index = -1
+		}
+	}
+}
+
+// retypeBlankAppends makes heartbeats of the appends that are full of zeros although the leader has entries, as those of hashicorp/raft
+// are. They say nothing of its log.
+func (log *Log) retypeBlankAppends() {
+	const leastBlank = 10 // a leader that searches backwards may arrive at an empty log a few times
+
+	first := log.All.Sent(raftdiag.MsgApp).Where(func(l *Line) bool { return l.Index > 0 && l.LogTerm > 0 }).First()
+	isBlank := func(l *Line) bool {
+		return l.Type == raftdiag.MsgApp && l.Entries == 0 && l.Index <= 0 && l.LogTerm <= 0 && l.Commit <= 0
+	}
+	if first == nil {
+		return
+	}
+
+	// A leader that is stuck at the start of its log sends only such appends.
+	later := log.All.Since(first.At).Sent(raftdiag.MsgApp)
+	blank := later.Where(isBlank)
+	if len(blank) < leastBlank || !later.Since(blank[leastBlank-1].At).Any(func(l *Line) bool { return l.Index > 0 }) {
+		return
+	}
+
+	log.HasBlankHeartbeats = true
+	for _, l := range log.All.Where(isBlank) {
+		l.Type = raftdiag.MsgHeartbeat
+		if l.Reply != nil {
+			l.Reply.Type = raftdiag.MsgHeartbeatResp
+		}
+	}
+}
+
+// findReigns lists the tenures that the kept lines reach.
+func (log *Log) findReigns(t *timeline.Timeline) {
+	for _, ten := range t.Tenures() {
+		before, end := &Line{Proof: ten.Lane.Proof(ten.Begin - 1)}, &Line{Proof: ten.Lane.Proof(ten.End)}
+		lines := log.lines[ten.Leader].After(before).Before(end)
+		if len(lines) > 0 {
+			log.Reigns = append(log.Reigns, Reign{Leader: ten.Leader, Term: int64(ten.Term), Lines: lines})
+		}
+	}
+}

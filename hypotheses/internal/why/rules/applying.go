@@ -1,0 +1,165 @@
+package rules
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// The apply loop.
+
+// ApplyUncommitted requires a node to apply only committed entries.
+var ApplyUncommitted = &Rule{
+	Rule: rule.Rule{
+		Name: "apply-uncommitted", Part: ApplyPart, Cause: causes.AppliedAhead, IsMust: true,
+		Title: "apply only committed entries",
+		Says:  "{Node} applied entry {got.index} while {its|their} commit index was {want.index}",
+		Step:  "Apply entries only up to commitIndex",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof: "its last commit", Needs: CoversApply | CoversCommit,
+	Stalls: StuckWrite,
+}
+
+// ApplyGap requires a node to apply every entry.
+var ApplyGap = &Rule{
+	Rule: rule.Rule{
+		Name: "apply-gap", Part: ApplyPart, Cause: causes.AppliedOutOfOrder, IsMust: true, IsUnsafe: true,
+		Title: "apply every entry",
+		Says:  "{Node} applied entry {got.index} without applying entry {want.index} first",
+		Step:  "Apply each entry from lastApplied + 1 to commitIndex, from one goroutine",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof: "the previous apply", Needs: CoversApply, Violation: causes.AppliedOutOfOrder,
+	Stalls: StuckWrite,
+}
+
+// ApplyOutOfOrder requires a node to apply in order.
+var ApplyOutOfOrder = &Rule{
+	Rule: rule.Rule{
+		Name: "apply-out-of-order", Part: ApplyPart, Cause: causes.AppliedOutOfOrder, IsMust: true, IsUnsafe: true,
+		Title: "apply in order",
+		Says:  "{Node} applied entry {got.index} only after entry {want.index}",
+		Step:  "Apply entries and snapshots from one goroutine, in the order of the log",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof: "the previous apply", Needs: CoversApply, Violation: causes.AppliedOutOfOrder,
+}
+
+// ApplyAgain is broken where a node applies the same entries over and over:
+//
+//	applied index=2
+//	applied index=1
+//	applied index=2
+var ApplyAgain = &Rule{
+	Rule: rule.Rule{
+		Name: "apply-again", Part: ApplyPart, IsMust: true,
+		Title: "apply each entry once",
+		Says:  "{Node} applied entry {got.index} when {it|they} had already applied up to {want.index}",
+		Step:  "Start at lastApplied + 1, advance lastApplied with each entry or snapshot, and never lower it",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof: "the previous apply", Needs: CoversApply,
+	InLogs: &LogTest{Explains: Applied | Told | Safe, Needs: stage.Applies, Find: forEachVoter(findRepeatedApplies),
+		OnLibrary: "Apply each committed entry once, and keep the applied index with the state machine"},
+}
+
+func findRepeatedApplies(s *Symptom, n raftdiag.NodeID) *Finding {
+	// A program may log its applied index after a batch that was empty, so only a lower index counts, or one that never rises.
+	applies := s.Run(n).Since(s.Since - s.Grace).Of(raftdiag.Applied)
+	committed, _ := recent.Committed(s.Run(n).Until(s.Due()).Of(raftdiag.Committed))
+	isStuck := applies.Highest(recent.IndexOf) < committed-1
+
+	var found *Finding
+	count := 0
+	for i := 1; i < len(applies); i++ {
+		if before, l := applies[i-1], applies[i]; l.Index < before.Index || l.Index == before.Index && isStuck {
+			count++
+			found = blame(l, count, rule.Values{"got.index": l.Index, "want.index": before.Index},
+				mark(before, ""), mark(l, "should be %d", before.Index+1))
+		}
+	}
+
+	if count < repeated {
+		return nil
+	}
+	return found
+}
+
+// CommandsDiffer requires a node to apply the same command everywhere.
+var CommandsDiffer = &Rule{
+	Rule: rule.Rule{
+		Name: "commands-differ", Part: ApplyPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
+		Title: "apply the same command everywhere",
+		Says:  "{Node} applied another command at index {got.index} than {rival} did",
+		Step:  "Check that conflicting entries are replaced, which entry is read for an index, and that requests copy their entries",
+		Paper: "figure 3, State Machine Safety",
+	},
+	Proof: "the other command", Needs: CoversApply, Violation: causes.CommittedConflict,
+}
+
+// NoApply is broken where a node commits writes, and applies none of them, or each only after the next commit:
+//
+//	applied    index=6
+//	committed  commit=7
+//	committed  commit=8
+var NoApply = &Rule{
+	Rule: rule.Rule{
+		Name: "no-apply", Part: ApplyPart, Cause: causes.StateMachineBlocked,
+		Title: "apply what is committed",
+		Says:  "{Node} committed entry {want.index} and did not apply it{elapsed}",
+		Step: "Check that the apply loop runs, that every change of commitIndex wakes it, " +
+			"and that it does not block with the lock held",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof: "the commit", Needs: CoversApply | CoversCommit,
+	Stalls: StuckWrite, Point: catalogue.ApplyStalled, IsOmission: true,
+	InLogs: &LogTest{Explains: Applied | Told | Learned, Needs: stage.Applies | stage.Commits, Find: forEachVoter(findMissingApply),
+		OnLibrary: "Check that the program applies all committed entries that the library hands it, and that nothing blocks its state machine"},
+}
+
+func findMissingApply(s *Symptom, n raftdiag.NodeID) *Finding {
+	const newest = 8
+
+	run := s.Run(n)
+	isInvolved := slices.Contains(s.Followers, n) || s.Reign != nil && n == s.Reign.Leader
+	if !isInvolved || !s.Runs(n) {
+		return nil
+	}
+
+	// An empty entry or a change of membership has no line when it is applied.
+	isWrite := map[int64]bool{}
+	for _, l := range s.All.Of(raftdiag.Proposed, raftdiag.Applied) {
+		isWrite[l.Index] = true
+	}
+
+	applies := s.Of(n).Since(run[0].At - s.Grace).Of(raftdiag.Applied) // a replay may precede the start line
+	commits := run.Of(raftdiag.Committed).Until(run.Last().At - s.Grace/4).Newest(newest)
+	late := commits.Where(func(l *recent.Line) bool {
+		wait := s.Grace / 2
+		if next := run.After(l).Of(raftdiag.Committed).First(); next != nil && next.At-l.At > 4*handling {
+			wait = min(wait, next.At-l.At-handling)
+		}
+		applied := applies.Until(l.At + wait).Highest(recent.IndexOf)
+		return applied < l.Commit && (isWrite[l.Commit] || l.Commit-max(applied, 0) >= repeated)
+	})
+
+	isStuck := len(late) > 0 && late[0].At < s.Due() && applies.Highest(recent.IndexOf) < late[0].Commit
+	if !isStuck && !(isMost(late, commits) && late.Last() == commits.Last()) {
+		return nil
+	}
+
+	if !isStuck {
+		last := late.Last()
+		return blame(last, len(late), nil, mark(last, ""), mark(applies.After(last).First(), "should be %d", last.Commit)).
+			saying("{Node} applied each committed entry late, or only after the next commit")
+	}
+	values := rule.Values{"want.index": late[0].Commit, "elapsed": ""}
+	return blame(late[0], len(late), values, mark(applies.Last(), "the last that it applied"), mark(late[0], `no "applied" follows`),
+		mark(late.Last(), "")).in(ApplyPart, HangPart)
+}

@@ -1,0 +1,269 @@
+package rules
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// Candidates.
+
+// NoNewTerm is broken where a candidate asks again and again in the term that it has lost:
+//
+//	10:00:01 sending message peer=2 type=RequestVote term=2
+//	10:00:09 sending message peer=2 type=RequestVote term=2
+var NoNewTerm = &Rule{
+	Rule: rule.Rule{
+		Name: "no-new-term", Part: CampaignPart, IsMust: true,
+		Title: "campaign in a new term",
+		Says:  "{Node} asked for votes in term {term} without starting an election for it",
+		Step:  "Increment currentTerm, vote for yourself and build the RequestVote arguments in one critical section",
+		Paper: "figure 2, rules for candidates",
+	},
+	Proof: "how it entered that term", Needs: CoversTerm | CoversVote,
+	Stalls: NoLeader, Point: catalogue.NoLeader,
+	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes, Find: forEachVoter(findRepeatedTerm),
+		Says: "{Node} kept asking for votes in term {term}{elapsed}, and never began a new term"},
+}
+
+func findRepeatedTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+	asks := s.Run(n).Since(s.Since).Sent(raftdiag.MsgVote)
+	if len(asks) < repeated || !s.hasRunningMajority() {
+		return nil
+	}
+
+	// A request that gets no reply may be sent again until the election timer fires.
+	last := asks.Last()
+	same := asks.Where(func(l *recent.Line) bool { return l.Term == last.Term })
+	refusals := s.Run(n).After(same[0]).Received(raftdiag.MsgVoteResp).Where((*recent.Line).Fails)
+	if last.Term == recent.Unknown || same.Span() < s.Grace || len(refusals) < repeated || refusals.Span() < s.Grace/2 {
+		return nil
+	}
+
+	values := rule.Values{"term": last.Term, "elapsed": elapsed(same.Span())}
+	return blame(last, len(same), values, mark(same[0], ""), mark(last, "should be a higher term")).in(CampaignPart, TimerPart)
+}
+
+// WrongLastEntry is broken where a candidate understates its log, so the others rightly refuse it:
+//
+//	committed        commit=9
+//	sending message  peer=2 type=RequestVote last_log_index=0
+var WrongLastEntry = &Rule{
+	Rule: rule.Rule{
+		Name: "wrong-last-entry", Part: CampaignPart, Cause: causes.ElectionStorm, IsMust: true,
+		Title: "ask for votes with the true last entry",
+		Says:  "{Node} asked for votes with lastLogIndex {got.index} and lastLogTerm {got.term}, but {its|their} log {want.ends}",
+		Step:  "Set lastLogIndex and lastLogTerm from the last entry of the log, or from the snapshot if no entry follows it",
+		Paper: "figure 2, RequestVote",
+	},
+	Proof: "the candidate's log", Needs: CoversLog,
+	Stalls: NoLeader, Point: catalogue.NoLeader,
+	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs, Find: forEachVoter(findWrongLastEntry),
+		Says: "{Node} asked for votes with {field} {got}, after committing entry {want.index}"},
+}
+
+func findWrongLastEntry(s *Symptom, n raftdiag.NodeID) *Finding {
+	run := s.Run(n)
+	ask := run.Since(s.Since).Sent(recent.Campaigns...).Last()
+	if ask == nil {
+		return nil
+	}
+
+	commit, by := recent.Committed(run.Before(ask))
+	values := rule.Values{"field": "lastLogIndex", "got": ask.Index, "want.index": commit}
+	switch {
+	case ask.Index != recent.Unknown && ask.Index+1 < commit: // one of the two may be a length
+		return blame(ask, 1, values, mark(by, "its log has this entry"), mark(ask, "last_log_index should be at least %d", commit))
+	case ask.LogTerm == 0 && commit > 1 && run.Any(func(l *recent.Line) bool { return l.Type == raftdiag.MsgApp && l.LogTerm > 0 }):
+		values["field"], values["got"] = "lastLogTerm", 0
+		return blame(ask, 1, values, mark(by, "its log has this entry"), mark(ask, "last_log_term should be that of its last entry"))
+	}
+	return nil
+}
+
+// A campaign is one node's requests for votes in one term, and the grants that arrive while it lasts.
+type campaign struct {
+	ask    *recent.Line
+	grants recent.Lines // one for each voter
+	end    *recent.Line // the line that shows a later term or another leader; nil if there is none
+}
+
+// listCampaigns returns the campaigns in one node's lines.
+func listCampaigns(lines recent.Lines) (list []*campaign) {
+	var c *campaign
+	for _, l := range lines {
+		isAsk := l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote
+		isFromLeader := l.Kind == raftdiag.Received && slices.Contains(recent.FromLeader, l.Type)
+		isLater := c != nil && l.Term > c.ask.Term && l.Type != raftdiag.MsgPreVote && l.Type != raftdiag.MsgPreVoteResp
+		if c != nil && c.end == nil && (isLater || isFromLeader && l.Term == c.ask.Term || l.Kind == raftdiag.Booted) {
+			c.end = l
+		}
+
+		switch {
+		case isAsk && (c == nil || l.Term != c.ask.Term):
+			c = &campaign{ask: l}
+			list = append(list, c)
+		case c == nil || c.end != nil || l.Kind != raftdiag.Received || l.Type != raftdiag.MsgVoteResp || !l.Succeeds():
+		case (l.Term == c.ask.Term || l.Term <= 0) && len(c.grants.With(l.Peer)) == 0:
+			c.grants = append(c.grants, l)
+		}
+	}
+	return list
+}
+
+// MinorityLeader is broken where a node leads without the votes for it:
+//
+//	received message peer=2 type=RequestVoteReply term=3 granted=false
+//	sending message  peer=2 type=AppendEntries term=3
+var MinorityLeader = &Rule{
+	Rule: rule.Rule{
+		Name: "leader-without-majority", Part: CampaignPart, IsMust: true,
+		Title: "lead only with votes from a majority",
+		Says:  "{Node} acted as the leader of term {got.term} with {count} of {total} votes",
+		Step:  "Count only granted votes of the current term, once per voter, and require more than half of all voters",
+		Paper: "figure 2, rules for candidates",
+	},
+	Proof: "its campaign", Needs: CoversElections,
+	Stalls: StuckWrite,
+	InLogs: &LogTest{Explains: Safe, Needs: stage.Votes | stage.Receipts, Find: findMinorityLeader},
+}
+
+func findMinorityLeader(s *Symptom) *Finding {
+	if len(s.All.Of(raftdiag.ConfigChanged)) > 0 { // the voters of that time may differ
+		return nil
+	}
+
+	for _, r := range s.Reigns {
+		leads := r.Lines.Sent(recent.FromLeader...).First()
+		asked := s.Of(r.Leader).Sent(raftdiag.MsgVote).Where(func(l *recent.Line) bool { return l.Term == r.Term }).First()
+		if leads == nil || asked == nil {
+			continue
+		}
+
+		// A grant counts if either end has its line.
+		voters := map[raftdiag.NodeID]bool{r.Leader: true}
+		for _, l := range s.All.Since(asked.At - s.Grace).Until(leads.At + s.Resolution) {
+			switch isGrant := l.Type == raftdiag.MsgVoteResp && !l.Fails(); {
+			case isGrant && l.Kind == raftdiag.Received && l.Node == r.Leader && l.Proof.I > asked.Proof.I:
+				voters[l.Peer] = true
+			case isGrant && l.Kind == raftdiag.Sent && l.Peer == r.Leader && l.Term >= r.Term:
+				voters[l.Node] = true
+			}
+		}
+
+		showsReplies := len(s.All.Received(raftdiag.MsgVoteResp)) > 0
+		if showsReplies && len(voters) < s.Majority() && s.Of(r.Leader)[0].Proof.I < asked.Proof.I {
+			values := rule.Values{"got.term": r.Term, "count": len(voters), "total": len(s.Voters)}
+			return blame(leads, 1, values, mark(asked, "its campaign"), mark(leads, "it needs %d votes first", s.Majority()))
+		}
+	}
+	return nil
+}
+
+// TwoLeaders requires a node to elect at most one leader per term.
+var TwoLeaders = &Rule{
+	Rule: rule.Rule{
+		Name: causes.TwoLeaders, Part: CampaignPart, Cause: causes.TwoLeaders, IsMust: true, IsUnsafe: true,
+		Title: "elect at most one leader per term",
+		Says:  "{Node} acted as the leader of term {got.term}, as {rival} did",
+		Step:  "Check how votes are counted, and that a node is still the leader of its term when it builds a request",
+		Paper: "figure 3, Election Safety",
+	},
+	Proof: "the other leader", Violation: causes.TwoLeaders,
+}
+
+// NoVoteRequest is broken where a candidate asks nobody:
+//
+//	role changed role=candidate term=2
+//	role changed role=candidate term=3
+var NoVoteRequest = &Rule{
+	Rule: rule.Rule{
+		Name: "no-vote-request", Part: CampaignPart,
+		Title: "ask every voter",
+		Says:  "{Node} started an election for term {term} and sent no RequestVote to {peer}{elapsed}",
+		Step:  "Send RequestVote to all other voters in parallel, without waiting for a response or holding the lock",
+		Paper: "figure 2, rules for candidates",
+	},
+	Stalls: NoLeader, Point: catalogue.NoLeader, IsRacy: true, IsOmission: true,
+	InLogs: &LogTest{Explains: Elected, Needs: stage.Roles | stage.Sends, Find: forEachVoter(findSilentCandidate),
+		Says: "{Node} became {a candidate|candidates} and sent no RequestVote"},
+}
+
+func findSilentCandidate(s *Symptom, n raftdiag.NodeID) *Finding {
+	lines := s.Run(n).Since(s.Since - s.Grace)
+	candidacies := lines.Of(raftdiag.RoleChanged).Where(func(l *recent.Line) bool { return l.Role == raftdiag.Candidate })
+	if len(candidacies) == 0 || candidacies[0].At > s.Due() || !s.Facts.Has(stage.Votes) && len(s.Reigns) > 0 {
+		return nil
+	}
+
+	later := lines.After(candidacies[0])
+	hasLeader := later.Any(func(l *recent.Line) bool {
+		return l.Role == raftdiag.Leader || slices.Contains(recent.FromLeader, l.Type)
+	})
+	if hasLeader || len(lines.Sent(recent.Campaigns...))+len(later.Of(raftdiag.SendFailed)) > 0 || !s.Runs(n) {
+		return nil
+	}
+	return blame(candidacies[0], len(candidacies), nil, mark(candidacies[0], "no request follows"), mark(lines.Last(), "its last line")).
+		in(CampaignPart, LockPart)
+}
+
+// WinUnused is broken where a candidate has a majority with its own vote, and campaigns again:
+//
+//	received message peer=3 type=RequestVoteReply term=2 granted=true
+//	sending message  peer=3 type=RequestVote term=3
+var WinUnused = &Rule{
+	Rule: rule.Rule{
+		Name: "win-unused", Part: CampaignPart, Cause: causes.VotesNotCounted,
+		Title: "lead once a majority has voted",
+		Says:  "{Node} had {count} of {total} votes in term {term} and did not act as the leader",
+		Step:  "Count the candidate's own vote, become the leader as soon as a majority has voted, and send heartbeats at once",
+		Paper: "figure 2, rules for candidates",
+	},
+	Proof:  "its campaign",
+	Stalls: NoLeader | UnstableLeaders, Point: catalogue.NoLeader,
+	InLogs: &LogTest{Explains: Elected | Steady, Needs: stage.Votes | stage.Receipts, Find: findUnusedWins},
+}
+
+func findUnusedWins(s *Symptom) *Finding {
+	var unused []*campaign
+	for _, n := range s.Voters {
+		for _, c := range listCampaigns(s.Of(n).Since(s.Since - s.Grace)) {
+			hasLed := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool { return r.Term == c.ask.Term })
+			if len(c.grants)+1 < s.Majority() || len(c.grants) == 0 || hasLed {
+				continue
+			}
+
+			// A correct candidate may time out, or see a later term, before it handles the last grant.
+			won, until := c.grants[max(0, s.Majority()-2)].At, s.Of(n).Last().At
+			if c.end != nil {
+				until = c.end.At
+			}
+			if until-won > max(s.Beat/2, handling) || s.Resolution >= time.Second {
+				unused = append(unused, c)
+			}
+		}
+	}
+
+	isLasting := len(unused) == 1 && unused[0].end == nil && unused[0].grants.Last().At < s.Due() && s.Runs(unused[0].ask.Node)
+	if len(unused) < 2 && !isLasting {
+		return nil
+	}
+
+	c := unused[len(unused)-1]
+	values := rule.Values{"count": len(c.grants) + 1, "total": len(s.Voters), "term": c.ask.Term}
+	f := blame(c.grants.Last(), len(unused), values, mark(c.ask, ""), mark(c.grants.Last(), "a majority, with its own vote"),
+		mark(c.end, "it has not led"))
+	if !s.Facts.Has(stage.Roles) && len(s.Reigns) == 0 { // it may lead, and send nothing
+		return f.in(CampaignPart, SendPart)
+	}
+	return f
+}
+
+// handling is the time within which a node that is not busy handles a message that it has logged.
+const handling = 50 * time.Millisecond

@@ -1,0 +1,215 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// The leader's commit rule.
+
+// CommitWithoutMajority is broken where the leader commits an entry that no majority has received:
+//
+//	proposed   index=7
+//	committed  commit=7
+var CommitWithoutMajority = &Rule{
+	Rule: rule.Rule{
+		Name: "commit-without-majority", Part: CommitPart, IsMust: true, IsUnsafe: true,
+		Title: "commit only what a majority has",
+		Says:  "{Leader} committed entry {got.index} {copies}",
+		Step:  "Commit index N only if matchIndex >= N on a majority, counting the leader once",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof: "the last copy made", Needs: CoversCommit | CoversEntries, Violation: causes.MinorityCommit,
+	InLogs: &LogTest{Explains: Safe, Needs: stage.Commits | stage.NewEntries | stage.AppendIndexes | stage.Receipts,
+		Find: findMinorityCommit},
+}
+
+func findMinorityCommit(s *Symptom) *Finding {
+	hasAllLogs := !slices.ContainsFunc(s.Voters, func(n raftdiag.NodeID) bool { return len(s.Of(n)) == 0 })
+	if !hasAllLogs || len(s.All.Of(raftdiag.ConfigChanged)) > 0 {
+		return nil
+	}
+
+	for _, r := range s.Reigns {
+		last := r.Lines.Of(raftdiag.Committed).Last()
+		entry := r.Lines.Of(raftdiag.Proposed).Where(func(l *recent.Line) bool { return last != nil && l.Index == last.Commit }).Last()
+		if entry == nil {
+			continue
+		}
+
+		copies := 1
+		for _, n := range s.Voters {
+			acknowledged, _ := recent.Heard(r.Lines, n)
+			received := s.Of(n).Received(raftdiag.MsgApp).Any(func(l *recent.Line) bool {
+				return l.Term == r.Term && (l.End() == recent.Unknown || l.End() >= last.Commit)
+			})
+			if n != r.Leader && (received || acknowledged >= last.Commit || s.Of(n)[0].At > entry.At) {
+				copies++
+			}
+		}
+
+		if copies < s.Majority() {
+			values := rule.Values{"got.index": last.Commit, "copies": fmt.Sprintf("with %d of %d copies", copies, len(s.Voters))}
+			return blame(last, 1, values, mark(entry, ""), mark(last, "it needs %d copies first", s.Majority())).in(CommitPart, ProgressPart)
+		}
+	}
+	return nil
+}
+
+// CommitUnacknowledged requires a node to commit only what a majority has acknowledged.
+var CommitUnacknowledged = &Rule{
+	Rule: rule.Rule{
+		Name: "commit-unacknowledged", Part: CommitPart, IsMust: true,
+		Title: "commit only what a majority has acknowledged",
+		Says:  "{Leader} committed entry {got.index} when {count} of {total} voters had acknowledged it",
+		Step:  "Reset matchIndex after an election, and set it to prevLogIndex + len(entries) of the request that succeeded",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof: "the last copy known to it", Needs: CoversCommit | CoversEntries,
+}
+
+// OldTermCommitted requires a node to count copies only for an entry of the current term.
+var OldTermCommitted = &Rule{
+	Rule: rule.Rule{
+		Name: causes.OldTermCommitted, Part: CommitPart, Cause: causes.OldTermCommitted, IsMust: true,
+		Title: "count copies only for an entry of the current term",
+		Says:  "{Leader} committed entry {got.index} of term {got.term} in term {term} by counting its copies",
+		Step:  "Commit index N only if log[N].term equals currentTerm",
+		Paper: "section 5.4.2",
+	},
+	Proof: "it leads", Needs: CoversCommit | CoversEntries, Violation: causes.OldTermCommitted,
+}
+
+// CommittedConflict requires a node to commit the same entry everywhere.
+var CommittedConflict = &Rule{
+	Rule: rule.Rule{
+		Name: causes.CommittedConflict, Part: CommitPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
+		Title: "commit the same entry everywhere",
+		Says:  "{Node} committed entry {got.index} with term {got.term}, after {rival.subject} had committed it with term {want.term}",
+		Step:  "Check the leader's commit rule, the follower's consistency check and its handling of conflicts",
+		Paper: "figure 3, State Machine Safety",
+	},
+	Proof: "the other commit", Needs: CoversCommit, Violation: causes.CommittedConflict,
+}
+
+// NoCommit is broken where a majority has an entry of the leader's term, and the commit index stays:
+//
+//	proposed  index=7
+//	progress  peer=2 match=7
+//	sending message peer=2 type=AppendEntries prev_log_index=7 commit=6
+var NoCommit = &Rule{
+	Rule: rule.Rule{
+		Name: "no-commit", Part: CommitPart,
+		Title: "commit what a majority has",
+		Says:  "{Leader} did not commit entry {want.index}{elapsed}, although {count} of {total} voters had it",
+		Step: "Update matchIndex after each success, then commit the highest N of the current term that a majority has, " +
+			"counting the leader",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof: "its last commit", Needs: CoversCommit | CoversEntries,
+	Stalls: StuckWrite, Point: catalogue.NoCommitAdvance, IsOmission: true,
+	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: findMissingCommit},
+}
+
+func findMissingCommit(s *Symptom) *Finding {
+	const newest = 8 // entries; where each commits with the next write, the last may not be overdue yet
+
+	if s.Reign == nil {
+		return nil
+	}
+	r := s.findTellingReign()
+
+	entries := r.Lines.Of(raftdiag.Proposed)
+	if len(entries) == 0 { // an entry that follows a write is of the leader's own term
+		if write := r.Lines.Of(raftdiag.Proposing).First(); write != nil {
+			known := r.Lines.Before(write).Sent(raftdiag.MsgApp).Highest((*recent.Line).End)
+			entries = r.Lines.After(write).Sent(raftdiag.MsgApp).Where(func(l *recent.Line) bool { return l.HasEntries() && l.End() > known })
+			entries = slices.CompactFunc(entries, func(a, b *recent.Line) bool { return a.End() == b.End() })
+		}
+	}
+
+	stuck := entries.Where(func(l *recent.Line) bool { return indexOfEntry(l) > s.CommitAt(s.End) }).First()
+	if stuck != nil {
+		if f := findUncommitted(s, r, stuck, s.Grace/2); f != nil {
+			return f
+		}
+	}
+
+	var found *Finding
+	count := 0
+	for _, entry := range entries.Newest(newest) {
+		if f := findUncommitted(s, r, entry, max(2*s.Beat, 4*handling)); f != nil {
+			found = f
+			count++
+		}
+	}
+	if count < repeated {
+		return nil
+	}
+	found.Count = count
+	return found
+}
+
+func indexOfEntry(l *recent.Line) int64 {
+	if l.Kind == raftdiag.Proposed {
+		return l.Index
+	}
+	return l.End()
+}
+
+// findUncommitted finds an entry that does not commit within a wait after a majority has acknowledged it.
+func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.Duration) *Finding {
+	index, later := indexOfEntry(entry), r.Lines.Since(entry.At)
+
+	var acks, rows recent.Lines
+	for _, n := range s.Voters {
+		lines := later.With(n)
+		if ack := lines.Where(func(l *recent.Line) bool {
+			return l.Kind == raftdiag.Sent && l.IsAccepted() && l.End() >= index
+		}).First(); ack != nil {
+			acks = append(acks, ack.Reply)
+		}
+		if row := lines.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match >= index }).First(); row != nil && n != r.Leader {
+			rows = append(rows, row)
+		}
+	}
+
+	isCounted := len(rows)+1 >= s.Majority()
+	if isCounted {
+		acks = rows
+	}
+	if len(acks)+1 < s.Majority() {
+		return nil
+	}
+
+	slices.SortFunc(acks, func(a, b *recent.Line) int { return cmp.Compare(a.Proof.I, b.Proof.I) })
+	decisive := entry
+	if s.Majority() > 1 {
+		decisive = acks[s.Majority()-2]
+	}
+
+	until := later.Since(decisive.At + wait).First()
+	if until == nil || s.CommitAt(until.At-1) >= index {
+		return nil
+	}
+
+	_, committed := recent.Committed(s.Of(r.Leader).Before(until))
+	values := rule.Values{"want.index": index, "elapsed": "", "count": len(acks.Until(until.At)) + 1, "total": len(s.Voters)}
+	f := blame(decisive, 1, values, mark(committed, "its last commit"), mark(entry, ""), mark(decisive, "a majority; commit should become %d", index))
+	if isCounted {
+		f.Step = "After each change of a match index, commit the highest N of the current term that a majority has, counting the leader"
+		return f
+	}
+
+	f.Step = `Check that a successful reply sets matchIndex, and that the commit rule counts the leader. To tell which fails, log "progress"`
+	return f.in(CommitPart, ProgressPart)
+}

@@ -1,0 +1,198 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// nextIndex and matchIndex.
+
+// NoBackOff is broken where the leader offers a follower the same append, however often it is rejected:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=6
+//	received message peer=2 type=AppendEntriesReply success=false
+//	sending message  peer=2 type=AppendEntries prev_log_index=6
+var NoBackOff = &Rule{
+	Rule: rule.Rule{
+		Name: "no-back-off", Part: ProgressPart, Cause: causes.Rejected,
+		Title: "back off after a rejection",
+		Says:  "{Leader} got {count} rejections from {peer} and did not get past prevLogIndex {got.index}",
+		Step: "After a rejection, lower nextIndex and retry from there, or send the snapshot if that entry is compacted. " +
+			"Check the follower's conflict hint too",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof: "the latest rejection", Needs: CoversEntries,
+	Stalls: StuckWrite, Point: catalogue.NoQuorum,
+	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findNoBackOff)},
+}
+
+// listLastingRejections returns the appends whose rejections reach the leader, if those go on to the end of its reign.
+func (k *link) listLastingRejections() recent.Lines {
+	rejected := k.listRejectedSends().Where(func(l *recent.Line) bool { return l.Index != recent.Unknown })
+	if len(rejected) < repeated || rejected.Span() < k.Grace/2 || k.hasRecovered(rejected) {
+		return nil
+	}
+	if len(k.appends.Since(rejected.Last().At+k.Grace)) >= repeated {
+		return nil
+	}
+	return rejected
+}
+
+func findNoBackOff(k *link) *Finding {
+	rejected := k.listLastingRejections()
+	if rejected == nil {
+		return nil
+	}
+
+	// Only an append that is sent after a rejection has arrived can show its effect.
+	lowest := slices.MinFunc(rejected, func(a, b *recent.Line) int { return cmp.Compare(a.Index, b.Index) })
+	later := rejected.After(lowest.Reply)
+	if len(later) < repeated-1 || later.Last().At-lowest.At < k.Grace/2 || k.appends.After(lowest).Any(func(l *recent.Line) bool { return l.Index < lowest.Index }) {
+		return nil
+	}
+
+	last := later.Last()
+	values := rule.Values{"count": len(rejected), "peer": k.peer(), "got.index": lowest.Index}
+	return blame(last.Reply, len(rejected), values, mark(lowest, ""), mark(lowest.Reply, ""),
+		mark(last, "prev_log_index should be below %d", lowest.Index)).in(ProgressPart, k.partOfRejection())
+}
+
+// partOfRejection returns the part of the follower that may be why it rejects: its storage, if it has restarted without entries.
+func (k *link) partOfRejection() Part {
+	if _, start := k.findLoss(k.follower); start != nil {
+		return PersistPart
+	}
+	return AppendPart
+}
+
+// SlowBackOff is broken where the leader steps back one entry with each heartbeat, through a long log:
+//
+//	10:00:01.0 sending message peer=2 type=AppendEntries prev_log_index=29
+//	10:00:01.5 sending message peer=2 type=AppendEntries prev_log_index=28
+var SlowBackOff = &Rule{
+	Rule: rule.Rule{
+		Name: "slow-back-off", Part: ProgressPart, Cause: causes.Rejected,
+		Title: "back off fast enough to finish",
+		Says:  "{Leader} searched{elapsed} for an entry that {peer} has, over {count} rejections",
+		Step:  "Retry at once after a rejection, and skip a whole conflicting term at a time",
+		Paper: "section 5.3",
+	},
+	Proof: "the latest rejection", Needs: CoversEntries,
+	Stalls: StuckWrite, Point: catalogue.NoQuorum,
+	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findSlowBackOff)},
+}
+
+func findSlowBackOff(k *link) *Finding {
+	rejected := k.listLastingRejections()
+	if len(rejected) < 2*repeated || rejected.Span() < k.Grace || rejected.Last().Index >= rejected.Newest(repeated)[0].Index {
+		return nil
+	}
+
+	first, last := rejected[0], rejected.Last()
+	values := rule.Values{"count": len(rejected), "peer": k.peer(), "elapsed": elapsed(rejected.Span())}
+	return blame(last.Reply, len(rejected), values, mark(first, "rejected"), mark(last, "still rejected")).in(ProgressPart, k.partOfRejection())
+}
+
+// AckNotCounted is broken if the leader does not count what a follower has accepted. Here it is one short:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
+//	received message peer=2 type=AppendEntriesReply success=true
+//	progress         peer=2 match=4
+var AckNotCounted = &Rule{
+	Rule: rule.Rule{
+		Name: "ack-not-counted", Part: ProgressPart,
+		Title: "count what a follower has accepted",
+		Says:  "{Leader} had a match index for {peer} that was {error} after each of {count} successful replies",
+		Step:  "Where the leader handles a successful reply, set matchIndex to prevLogIndex + len(entries) of the request",
+		Paper: "figure 2, rules for leaders",
+	},
+	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes,
+		Find: forEachLink(findUncountedAcks)},
+}
+
+func findUncountedAcks(k *link) *Finding {
+	// A leader need not count a heartbeat, and another thread may log the row of an earlier reply first.
+	accepted := k.leader.Sent(raftdiag.MsgApp).Where(func(l *recent.Line) bool { return l.IsAccepted() && l.HasEntries() && l.End() != recent.Unknown })
+	accepted = accepted.Where(func(l *recent.Line) bool { return l.Reply.At < k.Reign.Lines.Last().At-max(k.Beat, handling) })
+	rows := k.leader.Of(raftdiag.ProgressRow)
+	if len(accepted) == 0 {
+		return nil
+	}
+
+	// rowAfter returns the newest row by the time at which the leader has surely handled a reply.
+	rowAfter := func(l *recent.Line) *recent.Line {
+		return cmp.Or(rows.Until(l.Reply.At+handling).After(l.Reply).Last(), rows.After(l.Reply).First(), rows.Last())
+	}
+	isUncounted := func(l *recent.Line) bool { return rowAfter(l) == nil || rowAfter(l).Match < l.End() }
+
+	first := len(accepted)
+	for first > 0 && isUncounted(accepted[first-1]) {
+		first--
+	}
+	uncounted, last := accepted[first:], accepted.Last()
+	if isLasting := k.Reign.Lines.Last().At-last.Reply.At >= k.Grace/2 && (len(rows) == 0 || rows.Last().Match < last.End()); len(uncounted) < repeated &&
+		!(len(uncounted) > 0 && isLasting) {
+		return nil
+	}
+
+	row := rowAfter(last)
+	values := rule.Values{"peer": k.peer(), "count": len(uncounted), "error": "too low", "want.index": last.End()}
+	if row == nil || row.Proof.I < last.Reply.Proof.I {
+		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""), mark(last.Reply, "match should become %d", last.End())).
+			saying("{Leader} did not update its match index for {peer}, which had accepted the entries up to {want.index}")
+	}
+
+	if !uncounted.Any(func(l *recent.Line) bool { return rowAfter(l).Match != l.End()-1 }) {
+		values["error"] = "one too low"
+	}
+	f := blame(row, len(uncounted), values, mark(last, ""), mark(row, "should be %d", last.End()))
+	if len(uncounted) == 1 {
+		f.Says = "{Leader} had a match index for {peer} that was {error} after a successful reply"
+	}
+	return f
+}
+
+// NextNotAdvanced is broken if the leader sends accepted entries again in place of the next ones:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=0 entries=1
+//	received message peer=2 type=AppendEntriesReply success=true
+//	sending message  peer=2 type=AppendEntries prev_log_index=0 entries=1
+var NextNotAdvanced = &Rule{
+	Rule: rule.Rule{
+		Name: "next-not-advanced", Part: ProgressPart,
+		Title: "go on after the entries that were accepted",
+		Says:  "{Leader} sent {peer} entry {got.index} again after {count} successful replies to it",
+		Step:  "Where the leader handles a successful reply, set matchIndex to prevLogIndex + len(entries) and nextIndex to one more",
+		Paper: "figure 2, rules for leaders",
+	},
+	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findRepeatedEntries)},
+}
+
+func findRepeatedEntries(k *link) *Finding {
+	accepted := k.appends.Where(func(l *recent.Line) bool { return l.IsAccepted() && l.HasEntries() })
+	last := accepted.Last()
+	same := accepted.Where(func(l *recent.Line) bool { return l.Index == last.Index })
+	if len(same) <= repeated || len(same.After(same[0].Reply)) < repeated || same.Span() < k.Grace/2 {
+		return nil
+	}
+
+	// Some programs resend all that has not committed, which stops nothing once the match index covers the newest entry.
+	want, _ := k.newest()
+	if row := k.leader.Of(raftdiag.ProgressRow).Last(); row != nil && row.Match >= want {
+		return nil
+	}
+
+	values := rule.Values{"peer": k.peer(), "got.index": last.Index + 1, "count": len(same) - 1}
+	f := blame(same[0].Reply, len(same), values, mark(same[0], ""), mark(same[0].Reply, ""), mark(last, "prev_log_index should be at least %d", same[0].End()))
+	if last.End() < want {
+		return f.in(ProgressPart, SendPart)
+	}
+	return f.in(ProgressPart, CommitPart)
+}

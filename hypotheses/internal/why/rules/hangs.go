@@ -1,0 +1,168 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// A node that crashes, or stops acting.
+
+// Panic is broken where a node panics, and the symptom follows:
+//
+//	received message type=AppendEntriesReply
+//	panic: runtime error: index out of range [-1]
+var Panic = &Rule{
+	Rule: rule.Rule{
+		Name: "panic", Part: PanicPart, IsMust: true,
+		Title: "do not panic",
+		Step: "Read the code at the top frame of the panic. For an index out of range, check nextIndex, " +
+			"prevLogIndex and the snapshot offset",
+	},
+	InLogs: &LogTest{Explains: AnyStep, Find: findPanic, Says: "{Node} panicked: {error}",
+		OnLibrary: "Read the stack trace below the quoted line. If the library panicked, check what the program stored and passed to it"},
+}
+
+func findPanic(s *Symptom) *Finding {
+	for _, crash := range s.All.Since(s.Since - 2*s.Grace).Of(raftdiag.Panicked) {
+		n := crash.Node
+		isInvolved := slices.Contains(s.Followers, n) || s.Reign != nil && n == s.Reign.Leader
+		hasRestarted := s.Runs(n) && s.Run(n)[0].At > crash.At
+		if !isInvolved || hasRestarted {
+			continue
+		}
+
+		f := blame(crash, 1, rule.Values{"error": crash.Text}, mark(crash, ""))
+		f.Site = nil
+		if before := s.Of(n).Before(crash).Last(); before != nil {
+			f.Parts = PartsOfCrash(before)
+			f.Lines = append(f.Lines, mark(before, "its last statement"))
+		}
+		return f
+	}
+	return nil
+}
+
+// partAfter has the part that runs after each kind of statement, and partHandling the one that handles each type of message.
+var (
+	partAfter = map[raftdiag.Kind]Part{raftdiag.Committed: ApplyPart, raftdiag.Applied: ApplyPart, raftdiag.Proposing: ProposePart,
+		raftdiag.Proposed: SendPart, raftdiag.Booted: PersistPart, raftdiag.ProgressRow: CommitPart}
+	partHandling = map[raftdiag.MessageType]Part{raftdiag.MsgApp: AppendPart, raftdiag.MsgAppResp: ProgressPart, raftdiag.MsgVote: VotePart,
+		raftdiag.MsgVoteResp: CampaignPart, raftdiag.MsgSnap: SnapshotPart}
+)
+
+// PartsOfCrash returns the parts for a crash whose node logged a line last.
+func PartsOfCrash(last *recent.Line) []Part {
+	part := partAfter[last.Kind]
+	if last.Kind == raftdiag.Received {
+		part = partHandling[last.Type]
+	}
+
+	if part == "" {
+		return []Part{PanicPart}
+	}
+	return []Part{PanicPart, part}
+}
+
+// WaitsWhileLocked is broken if a node serves nobody until one of its own calls fails:
+//
+//	10:00:01 sending message  peer=3 type=AppendEntries
+//	10:00:02 received message peer=2 type=RequestVote
+//	10:00:05 send failed      peer=3
+//	10:00:05 sending message  peer=2 type=RequestVoteReply
+var WaitsWhileLocked = &Rule{
+	Rule: *testfail.WaitsLocked,
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findLockedWait),
+		Says: "{Node} answered nobody{elapsed}, until its call to {peer} failed"},
+}
+
+func findLockedWait(s *Symptom, n raftdiag.NodeID) *Finding {
+	lines := s.Of(n).Since(s.Since - 2*s.Grace)
+	sends := lines.Sent()
+	for i := 1; i < len(sends); i++ {
+		call, next := sends[i-1], sends[i]
+		wait := next.At - call.At
+		if wait < max(s.Grace/2, repeated*s.Beat) || next.At < s.Since || call.Type.IsResponse() {
+			continue
+		}
+
+		// A paused process would log the request only as it resumes.
+		between := lines.After(call).Before(next)
+		failure := between.Since(next.At - handling).Of(raftdiag.SendFailed).Last()
+		request := between.Until(next.At-wait/4).Received(raftdiag.MsgApp, raftdiag.MsgVote).First()
+		if failure == nil || request == nil {
+			continue
+		}
+
+		if reply := sends[i:].Until(next.At+2*handling).With(request.Peer).Sent(raftdiag.MsgAppResp, raftdiag.MsgVoteResp).First(); reply != nil {
+			values := rule.Values{"elapsed": elapsed(wait), "peer": phrase.NodeID(cmp.Or(failure.Peer, call.Peer))}
+			return blame(call, 1, values, mark(call, ""), mark(request, "this request waits"), mark(failure, ""), mark(reply, "only now")).
+				in(LockPart, HangPart)
+		}
+	}
+	return nil
+}
+
+// LoopBlocked is broken if a node still receives, and neither responds, leads nor campaigns:
+//
+//	committed        commit=4    its last action
+//	received message type=Heartbeat
+//	received message type=RequestVote
+var LoopBlocked = &Rule{
+	Rule: rule.Rule{
+		Name: "loop-blocked", Part: "loop", Cause: causes.LoopStalled,
+		Title: "never block the loop",
+		Says:  "{Node} made no progress in its Ready loop for {took}: it is {activity}",
+		Step: "Check whether what this line waits for needs the loop itself, as a proposal does. " +
+			"Move the wait out of the loop, or bound it",
+		Docs: "{doc.ready}",
+	},
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findBlockedLoop), Part: HangPart,
+		Says: "{Node} kept receiving requests, and stopped sending anything{after}",
+		Step: "Take a stack dump of that node, and look for a lock that is never released, or a channel that nobody reads",
+		OnLibrary: "Take a stack dump of that node, and look for what blocks the loop that drives the library: " +
+			"applying, a lock, a channel, or a step of that loop that was skipped"},
+}
+
+func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
+	run := s.Run(n)
+	last := run.Sent().Last()
+	if last == nil || last.At > s.Due() || !s.Runs(n) {
+		return nil
+	}
+
+	later := run.After(last)
+	requests := later.Received().Where(func(l *recent.Line) bool { return !l.Type.IsResponse() })
+	if len(requests) < 2 || requests[0].At > s.End-s.Grace/2 || requests.Span() < handling {
+		return nil
+	}
+	if len(later.After(requests[1]).Of(raftdiag.RoleChanged, raftdiag.Committed, raftdiag.Applied, raftdiag.Proposed, raftdiag.SendFailed)) > 0 {
+		return nil
+	}
+
+	// Silence towards appends alone may be a fault of their handler. So may that towards votes, if nothing else is due.
+	kinds := map[raftdiag.MessageType]bool{}
+	for _, l := range requests {
+		kinds[l.Type] = true
+	}
+	hasLed := slices.Contains(recent.FromLeader, last.Type)
+	if !hasLed && !kinds[raftdiag.MsgHeartbeat] && len(kinds) < 2 {
+		return nil
+	}
+
+	f := blame(last, len(requests), rule.Values{"after": ""}, mark(last, "its last message"), mark(requests.Last(), "it still receives"))
+	committed, by := recent.Committed(run.Of(raftdiag.Committed))
+	if s.Facts.Has(stage.Applies) && by != nil && by.At > last.At-s.Grace && committed > run.Of(raftdiag.Applied).Highest(recent.IndexOf) {
+		f.Values["after"], f.Site = " after a commit that was never applied", by
+		f.Lines = slices.Insert(f.Lines, 1, mark(by, `no "applied" follows`))
+		return f.in(HangPart, ApplyPart)
+	}
+	return f.in(HangPart, LockPart)
+}

@@ -1,0 +1,50 @@
+package rules
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// Membership.
+
+// ConfNotApplied is broken if no configuration ever takes effect, so that the nodes restart without voters:
+//
+//	starting node term=2 last_index=8 voters=[]
+//	proposing
+var ConfNotApplied = &Rule{
+	Rule: rule.Rule{
+		Name: "conf-not-applied", Part: "membership", IsMust: true,
+		Title: "apply each committed membership change",
+		Says:  "{Node} did not call {apply_conf_change()} for {changes} up to index {index}",
+		Step: "Call {apply_conf_change()} on every node for each EntryConfChange and EntryConfChangeV2, even an empty one, " +
+			"unless all reject it",
+		Docs: "{RawNode.apply_conf_change}",
+	},
+	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes, Find: findLostVoters, IsOnlyOnLibrary: true,
+		Says:      "{Node} restarted without voters, and no change of membership has taken effect since",
+		OnLibrary: "Pass each committed change of membership to the library, and store the resulting configuration with each snapshot"},
+}
+
+func findLostVoters(s *Symptom) *Finding {
+	hasVoters := func(l *recent.Line) bool {
+		c := l.Proof.Event().Config
+		return c != nil && len(c.Voters) > 0
+	}
+
+	var found *Finding
+	for _, n := range s.Voters {
+		run := s.Run(n)
+		if len(run) == 0 || len(run) == len(s.Of(n)) || len(run.Sent(recent.Campaigns...)) > 0 || run.Of(raftdiag.Booted, raftdiag.ConfigChanged).Any(hasVoters) {
+			return nil
+		}
+
+		if found == nil {
+			found = blame(run[0], 0, nil, mark(run[0], "no voters"), mark(s.All.Last(), "no node has campaigned since")).in(MembershipPart, ApplyPart)
+			found.Nodes = nil
+		}
+		found.Nodes = append(found.Nodes, n)
+	}
+	return found
+}

@@ -1,0 +1,171 @@
+package rules
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// Clients' commands, and their results.
+
+// WrongIndex is broken where each write gets the same index:
+//
+//	proposed index=1 term=1
+//	proposed index=1 term=1
+var WrongIndex = &Rule{
+	Rule: rule.Rule{
+		Name: "wrong-index", Part: ProposePart, IsMust: true,
+		Title: "return the index of the new entry",
+		Says:  "{Leader} returned index {got.index} for a new command, but {its|their} log {want.ends}",
+		Step:  "Append the command with the current term, and return the index of that entry",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof: "the leader's log", Needs: CoversLog | CoversProposals,
+	Stalls: StuckWrite,
+	InLogs: &LogTest{Explains: Appended | Sent | Counted | Committed | Told, Needs: stage.NewEntries, Find: findRepeatedIndex,
+		Says: "{Leader} gave {count} writes in a row the index {got.index}"},
+}
+
+func findRepeatedIndex(s *Symptom) *Finding {
+	if s.Reign == nil {
+		return nil
+	}
+
+	entries := s.findTellingReign().Lines.Of(raftdiag.Proposed)
+	last := entries.Last()
+	same := entries.Where(func(l *recent.Line) bool { return l.Index == last.Index })
+	if len(same) < repeated {
+		return nil
+	}
+	return blame(last, len(same), rule.Values{"count": len(same), "got.index": last.Index},
+		mark(same[0], ""), mark(same[1], "should be %d", last.Index+1))
+}
+
+// CommandRefused is broken where the leader turns writes away:
+//
+//	proposing
+//	proposal failed error="not the leader"
+var CommandRefused = &Rule{
+	Rule: rule.Rule{
+		Name: "command-refused", Part: ProposePart,
+		Title: "take commands while leading",
+		Says:  "{Leader} refused a command in term {term}",
+		Step:  "Accept commands whenever the role is leader, and check what else changes the role",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof: "it leads", Needs: CoversProposals,
+	Stalls: UnstableLeaders | StuckWrite, Point: catalogue.ProposalDropped, IsRacy: true,
+	InLogs: &LogTest{Explains: Appended, Needs: stage.Proposals, Find: findRefusedCommands},
+}
+
+func findRefusedCommands(s *Symptom) *Finding {
+	if !s.HasLeader() {
+		return nil
+	}
+
+	lines := s.Reign.Lines.Since(s.Since - handling)
+	writes := lines.Of(raftdiag.Proposing)
+	refusals := lines.Where(func(l *recent.Line) bool {
+		isError := l.Kind == raftdiag.ProposalDropped || l.Kind == raftdiag.Replied && l.Text != ""
+		return isError && len(writes.Before(l).Since(l.At-handling)) > 0
+	})
+	if !isMost(refusals, writes) || len(lines.Of(raftdiag.Proposed)) > 0 {
+		return nil
+	}
+
+	last := refusals.Last()
+	return blame(last, len(refusals), rule.Values{"term": s.Reign.Term},
+		mark(lines.Before(last).Sent(recent.FromLeader...).Last(), "it leads"), mark(last, "")).in(ProposePart, ClientPart)
+}
+
+// ProposalStuck is broken if writes reach the leader, and no longer become entries:
+//
+//	proposing
+//	sending message type=AppendEntries entries=0
+//	proposal failed error=timeout
+var ProposalStuck = &Rule{
+	Rule: rule.Rule{
+		Name: "proposal-stuck", Part: ProposePart,
+		Title: "append each command that is not refused",
+		Says:  "{Leader} received {count} writes and appended none of them",
+		Step:  "Follow a write from where it arrives to the log: look for an early return, or for a wait on a lock, a channel or a save",
+		Paper: "figure 2, rules for leaders",
+	},
+	InLogs: &LogTest{Explains: Appended | Sent, Needs: stage.Proposals | stage.NewEntries, Find: findStuckProposals},
+}
+
+func findStuckProposals(s *Symptom) *Finding {
+	if !s.HasLeader() {
+		return nil
+	}
+
+	lines := s.Reign.Lines
+	last := lines.Of(raftdiag.Proposed).Last()
+	if last != nil {
+		lines = lines.After(last)
+	}
+
+	writes := lines.Until(s.End - s.Grace/2).Of(raftdiag.Proposing)
+	isEarlierStuck := last != nil && last.Index > s.CommitAt(s.End) // a program may take one write at a time
+	if len(writes) < 2 || isEarlierStuck || len(lines.After(writes[0]).Of(raftdiag.Replied)) >= len(writes) {
+		return nil
+	}
+	return blame(writes[0], len(writes), rule.Values{"count": len(writes)}, mark(last, "the last entry"),
+		mark(writes[0], `no "proposed" follows`), mark(writes.Last(), "")).in(ProposePart, HangPart)
+}
+
+// ClientNotTold is broken if a write commits, and its client waits in vain:
+//
+//	committed       commit=7
+//	applied         index=7
+//	proposal failed index=7 error=timeout
+var ClientNotTold = &Rule{
+	Rule: rule.Rule{
+		Name: "client-not-told", Part: ClientPart, Cause: causes.WaiterNotNotified,
+		Title: "give each client the result of its write",
+		Says:  "{Leader} let {count} writes time out after it had {done} their entries",
+		Step: "Register the waiter before the entry can commit, wake it where the entry is applied, " +
+			"and check that both places use the same key",
+		Paper: "figure 2, rules for leaders",
+	},
+	InLogs: &LogTest{Explains: Told, Needs: stage.Results, Find: findUntoldClients,
+		OnLibrary: "Register the waiter before proposing, wake it where the entry is applied, and check that both places use the same key"},
+}
+
+func findUntoldClients(s *Symptom) *Finding {
+	const newest = 20
+
+	if s.Reign == nil {
+		return nil
+	}
+	lines := s.Reign.Lines
+	timeouts := lines.Of(raftdiag.ProposalTimedOut).Newest(newest)
+
+	// Without an index, the write is the oldest that has had no result: each write before the timeout must have committed.
+	untold := timeouts.Where(func(l *recent.Line) bool {
+		index := l.Index
+		if index == recent.Unknown {
+			waited := lines.Until(l.At - min(s.Grace/2, l.At-lines.Of(raftdiag.Proposing, raftdiag.ProposalTimedOut)[0].At))
+			index = max(waited.Of(raftdiag.Proposed).Highest(recent.IndexOf), waited.Sent(raftdiag.MsgApp).Highest((*recent.Line).End))
+		}
+		committed, _ := recent.Committed(lines.Until(l.At - handling))
+		return index > s.Empty && committed >= index
+	})
+	if len(untold) < 2 || 2*len(untold) <= len(timeouts) {
+		return nil
+	}
+
+	last := untold.Last()
+	if applied := lines.Before(last).Of(raftdiag.Applied).Last(); applied != nil {
+		values := rule.Values{"count": len(untold), "done": "applied"}
+		return blame(applied, len(untold), values, mark(applied, "its client should be woken"), mark(last, ""))
+	}
+
+	committed := lines.Before(last).Of(raftdiag.Committed).Last()
+	f := blame(last, len(untold), rule.Values{"count": len(untold), "done": "committed"}, mark(committed, `no "applied" follows`), mark(last, ""))
+	f.Step = `Check that each commit wakes the loop that applies entries, and that it wakes the waiter. To tell which fails, log "applied"`
+	return f.in(ApplyPart, ClientPart)
+}

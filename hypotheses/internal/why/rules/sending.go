@@ -1,0 +1,369 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// The leader's requests.
+
+// listRejected returns the appends of the symptom that the follower rejects, by its own log or else by the leader's.
+func (k *link) listRejected() recent.Lines {
+	if rejected := k.received.Where((*recent.Line).IsRejected); len(rejected) > 0 {
+		return rejected
+	}
+	return k.appends.Where((*recent.Line).IsRejected)
+}
+
+// listRejectedSends returns the appends of the symptom whose rejection reaches the leader.
+func (k *link) listRejectedSends() recent.Lines { return k.appends.Where((*recent.Line).IsRejected) }
+
+// PrevIsNext is broken if an append names the entry that it carries as the one before it:
+//
+//	progress        peer=2 match=0 next=1
+//	sending message peer=2 type=AppendEntries prev_log_index=1 entries=1
+var PrevIsNext = &Rule{
+	Rule: rule.Rule{
+		Name: "prev-is-next", Part: SendPart, Cause: causes.Rejected,
+		Title: "send the index before nextIndex as prevLogIndex",
+		Says:  "{Leader} sent prevLogIndex {got.index} while its next index for {peer} was {got.index}, and was rejected",
+		Step:  "Set prevLogIndex to nextIndex - 1, and send the entries from nextIndex on",
+		Paper: "figure 2, AppendEntries",
+	},
+	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.MatchIndexes,
+		Find: forEachLink(findPrevAtNext)},
+}
+
+func findPrevAtNext(k *link) *Finding {
+	// A program that keeps its next index one lower would have worked before.
+	rows := k.leader.Of(raftdiag.ProgressRow)
+	isAtNext := func(l *recent.Line) bool {
+		row := rows.Before(l).Last()
+		return row != nil && l.Index == row.Next && l.Index > k.Empty
+	}
+	rejected := k.listRejectedSends()
+	wrong := rejected.Where(isAtNext)
+	if !isMost(wrong, rejected) || k.leader.Any(func(l *recent.Line) bool { return l.HasEntries() && l.IsAccepted() && isAtNext(l) }) {
+		return nil
+	}
+
+	last := wrong.Last()
+	return blame(last, len(wrong), rule.Values{"got.index": last.Index, "peer": k.peer()}, mark(rows.Before(last).Last(), ""),
+		mark(last, "prev_log_index should be %d", last.Index-1), mark(last.Reply, "")).in(SendPart, ProgressPart)
+}
+
+// WrongPrevTerm is broken where an append gives the entry before it a term that the entry does not have:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=0 prev_log_term=1
+//	received message peer=2 type=AppendEntriesReply success=false
+var WrongPrevTerm = &Rule{
+	Rule: rule.Rule{
+		Name: "wrong-prev-term", Part: SendPart, Cause: causes.Rejected, IsMust: true,
+		Title: "send the term of the entry at prevLogIndex",
+		Says:  "{Leader} sent prevLogTerm {got.term} for prevLogIndex {got.index}, where {its|their} log has term {want.term}",
+		Step:  "Set prevLogIndex to nextIndex - 1, and prevLogTerm to the term of that entry",
+		Paper: "figure 2, AppendEntries",
+	},
+	Proof: "the leader's log", Needs: CoversLog,
+	Stalls: StuckWrite, Point: catalogue.NoQuorum,
+	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendTerms | stage.AppendOutcomes, Find: forEachLink(findWrongPrevTerm)},
+}
+
+func findWrongPrevTerm(k *link) *Finding {
+	terms := k.listEntryTerms()
+	rejected := k.listRejected()
+	wrong := rejected.Where(func(l *recent.Line) bool {
+		if l.Index != recent.Unknown && l.Index <= k.Empty {
+			return l.LogTerm > 0 && !k.startsWithEntry(l.LogTerm)
+		}
+		return terms[l.Index] != nil && l.LogTerm != recent.Unknown && l.LogTerm != terms[l.Index].Term
+	})
+	if !isMost(wrong, rejected) {
+		return nil
+	}
+
+	last := wrong.Last()
+	entry, want := terms[last.Index], int64(0)
+	if entry != nil {
+		want = entry.Term
+	}
+
+	values := rule.Values{"got.term": last.LogTerm, "got.index": last.Index, "want.term": want}
+	f := blame(cmp.Or(k.appends.Last(), last), len(wrong), values, mark(entry, "that entry"), mark(last, "prev_log_term should be %d", want),
+		mark(last.Reply, ""))
+	f.Nodes[0] = k.Reign.Leader
+	return f
+}
+
+// startsWithEntry reports whether any follower accepts a term for the index before the first entry. Some logs begin with a dummy.
+func (s *Symptom) startsWithEntry(term int64) bool {
+	return s.All.Any(func(l *recent.Line) bool {
+		return l.Type == raftdiag.MsgApp && l.Index == s.Empty && l.LogTerm == term && l.HasEntries() && l.IsAccepted()
+	})
+}
+
+// listEntryTerms returns the lines that give the terms of the leader's entries: its own, and those that had committed before.
+func (s *Symptom) listEntryTerms() map[int64]*recent.Line {
+	terms := map[int64]*recent.Line{}
+	committed := s.CommitAt(s.Reign.Start())
+	for _, l := range s.All.Of(raftdiag.Proposed) {
+		if l.Term > 0 && (l.Index <= committed && l.At < s.Reign.Start() || l.Term == s.Reign.Term) {
+			terms[l.Index] = l
+		}
+	}
+
+	// The entry of a deposed leader may have been replaced by one without a line, such as the next leader's empty one.
+	for index, l := range terms {
+		if next := terms[index+1]; l.Term != s.Reign.Term && (next == nil || next.Term != l.Term) && index != committed {
+			defer delete(terms, index)
+		}
+	}
+	return terms
+}
+
+// SentBeyondLog is broken where an append reaches beyond the leader's log, so its previous index is too high:
+//
+//	proposed         index=1
+//	sending message  type=AppendEntries prev_log_index=1 entries=1
+var SentBeyondLog = &Rule{
+	Rule: rule.Rule{
+		Name: "sent-beyond-log", Part: SendPart, IsMust: true,
+		Title: "send only entries of the leader's log",
+		Says:  "{Leader} sent {peer} a request that reaches index {got.index}, but {its|their} log {want.ends}",
+		Step:  "Keep nextIndex at most one past the last index, and send the entries from prevLogIndex + 1 on",
+		Paper: "figure 2, AppendEntries",
+	},
+	Proof: "the leader's log", Needs: CoversLog,
+	Stalls: StuckWrite,
+	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.NewEntries,
+		Find: forEachLink(findSendsBeyondLog)},
+}
+
+func findSendsBeyondLog(k *link) *Finding {
+	entries := k.Reign.Lines.Of(raftdiag.Proposed)
+	if len(entries) == 0 || len(k.Reign.Lines.After(entries[0]).Of(raftdiag.ConfigChanged)) > 0 { // those entries have no line
+		return nil
+	}
+
+	// Another thread may log the send before the entry.
+	lastAt := func(l *recent.Line) *recent.Line { return entries.Until(l.At + handling).Last() }
+	isBeyond := func(l *recent.Line) bool { return lastAt(l) != nil && l.End() > lastAt(l).Index }
+	rejected := k.listRejectedSends()
+	wrong := rejected.Where(isBeyond)
+
+	// In a program whose two numbers differ by convention, such appends are accepted.
+	isUsual := k.Reign.Lines.Any(func(l *recent.Line) bool { return l.HasEntries() && l.IsAccepted() && isBeyond(l) })
+	if !isMost(wrong, rejected) || isUsual {
+		return nil
+	}
+
+	last, entry := wrong.Last(), lastAt(wrong.Last())
+	values := rule.Values{"peer": k.peer(), "got.index": last.End(), "want.ends": fmt.Sprint("ends at index ", entry.Index)}
+	return blame(last, len(wrong), values, mark(entry, "its last entry"), mark(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
+}
+
+// WrongLeaderCommit is broken where the leader's appends do not carry its commit index:
+//
+//	committed        commit=17
+//	sending message  type=AppendEntries prev_log_index=17 commit=0
+var WrongLeaderCommit = &Rule{
+	Rule: rule.Rule{
+		Name: "wrong-leader-commit", Part: SendPart, IsMust: true,
+		Title: "send the leader's own commit index",
+		Says:  "{Leader} sent leaderCommit {got.index} while {its|their} commit index was {want.index}",
+		Step:  "Set leaderCommit to commitIndex",
+		Paper: "figure 2, AppendEntries",
+	},
+	Proof: "its last commit", Needs: CoversCommit | CoversLog,
+	InLogs: &LogTest{Explains: Learned, Needs: stage.AppendCommits | stage.Commits, Find: forEachLink(findWrongLeaderCommit)},
+}
+
+func findWrongLeaderCommit(k *link) *Finding {
+	appends := k.appends.Newest(repeated)
+	if len(appends) < repeated {
+		return nil
+	}
+
+	commit, by := recent.Committed(k.Reign.Lines.Until(appends[0].At - k.Grace/2).Of(raftdiag.Committed))
+	isLow := func(l *recent.Line) bool { return l.Commit != recent.Unknown && l.Commit < min(commit, l.End()) }
+	if len(appends.Where(isLow)) < repeated {
+		return nil
+	}
+
+	last := appends.Last()
+	commit, by = recent.Committed(k.Reign.Lines.Before(last).Of(raftdiag.Committed))
+	return blame(last, len(k.appends.Where(isLow)), rule.Values{"got.index": last.Commit, "want.index": commit},
+		mark(by, ""), mark(last, "commit should be %d", commit))
+}
+
+// NoHeartbeat is broken where leaders send a running follower nothing at all:
+//
+//	role changed     node=1 role=leader term=4
+//	sending message  node=2 type=RequestVote term=5
+var NoHeartbeat = &Rule{
+	Rule: rule.Rule{
+		Name: "no-heartbeat", Part: SendPart, Cause: causes.LeaderStalled,
+		Title: "send heartbeats to every follower",
+		Says:  "{Leader} sent nothing to {peer}{elapsed}",
+		Step:  "Send AppendEntries to every follower at a fixed interval, whether or not earlier calls have returned",
+		Paper: "figure 2, rules for leaders",
+	},
+	Stalls: UnstableLeaders | StuckWrite, Point: catalogue.NoBroadcast, IsOmission: true,
+	InLogs: &LogTest{Explains: Elected | Steady | Sent, Needs: stage.Sends, Find: findMissingHeartbeats,
+		OnLibrary: "Check the loop that sends the library's messages: it must pass each one to the transport, with its own recipient"},
+}
+
+func findMissingHeartbeats(s *Symptom) *Finding {
+	find := func(r *recent.Reign, n raftdiag.NodeID, until *recent.Line) *Finding {
+		lines := r.Lines.Until(until.At)
+		if len(lines) == 0 || len(lines.With(n).Sent(recent.FromLeader...))+len(lines.Of(raftdiag.SendFailed)) > 0 {
+			return nil
+		}
+
+		// The leader may not log the type of its heartbeats.
+		if len(s.Of(n).Since(r.Start()).Until(until.At).Received(recent.FromLeader...))+len(lines.With(n).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp)) > 0 {
+			return nil
+		}
+		values := rule.Values{"peer": phrase.NodeID(n), "elapsed": elapsed(until.At - r.Start())}
+		return blame(r.Lines[0], 1, values, mark(r.Lines[0], "it leads from here"), mark(until, "node %s has heard nothing from it", n))
+	}
+
+	if f := s.findInTakeovers(2, func(t takeover) *Finding {
+		if t.ask.Node == t.reign.Leader || t.ask.At-t.reign.Start() < max(s.Beat, handling) {
+			return nil
+		}
+		return find(t.reign, t.ask.Node, t.ask)
+	}); f != nil {
+		return f.in(SendPart, TimerPart)
+	}
+
+	return forEachLink(func(k *link) *Finding {
+		until := k.own.Until(k.Reign.Lines.Last().At).Last()
+		if until == nil || until.At-max(k.Reign.Start(), k.Run(k.follower)[0].At) < k.Grace {
+			return nil
+		}
+		return find(k.Reign, k.follower, until)
+	})(s)
+}
+
+// SilentLeader is broken where leaders fall silent for longer than their followers wait:
+//
+//	10:00:01 sending message node=1 peer=2 type=AppendEntries term=4    the last
+//	10:00:03 sending message node=2 peer=1 type=RequestVote term=5
+var SilentLeader = &Rule{
+	Rule: rule.Rule{
+		Name: "late-heartbeat", Part: SendPart, Cause: causes.LeaderStalled,
+		Title: "send heartbeats before followers time out",
+		Says:  "{Leader} sent nothing to {peer}{elapsed}{outstanding}, and {peer} started an election",
+		Step: "Send heartbeats well within the election timeout, and never wait for one follower's response before sending to the " +
+			"others",
+		Paper: "section 5.6",
+	},
+	Proof:  "the election",
+	Stalls: UnstableLeaders, Point: catalogue.NoBroadcast, IsRacy: true, IsOmission: true,
+	InLogs: &LogTest{Explains: Steady, Needs: stage.Sends | stage.Votes, Find: findLateHeartbeats},
+}
+
+func findLateHeartbeats(s *Symptom) *Finding {
+	// A correct leader may be paused once or twice.
+	return s.findInTakeovers(repeated, func(t takeover) *Finding {
+		last := t.sent.Last()
+		if last == nil || len(t.heard) == 0 || len(t.sent.Since(t.heard.Last().At+handling)) > 0 || t.ask.At-last.At < max(2*t.usualGap(), handling) {
+			return nil
+		}
+		if len(t.reign.Lines.After(last).With(t.ask.Node).Of(raftdiag.SendFailed)) > 0 {
+			return nil
+		}
+
+		values := rule.Values{"peer": phrase.NodeID(t.ask.Node), "elapsed": elapsed(t.ask.At - last.At), "outstanding": ""}
+		return blame(last, 0, values, mark(last, "its last message to node %s", t.ask.Node), mark(t.ask, "the election")).in(SendPart, TimerPart)
+	})
+}
+
+// EntriesWithheld is broken where a follower answers heartbeats, and is never sent the entries that it lacks:
+//
+//	proposed         index=6
+//	sending message  peer=2 type=AppendEntries prev_log_index=5 entries=0
+var EntriesWithheld = &Rule{
+	Rule: rule.Rule{
+		Name: "entries-withheld", Part: SendPart,
+		Title: "send a follower the entries that it lacks",
+		Says:  "{Leader} did not send entry {want.index} to {peer}, which answered {count} requests without it",
+		Step:  "Send the entries from nextIndex on, or the snapshot if they are compacted, and advance nextIndex after each success",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof: "the latest response", Needs: CoversEntries,
+	Stalls: StuckWrite, Point: catalogue.NoBroadcast,
+	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes, Find: forEachLink(findWithheldEntries)},
+}
+
+func findWithheldEntries(k *link) *Finding {
+	want, entry := k.newest()
+	held, _ := recent.Heard(k.Reign.Lines, k.follower)
+	carried := k.leader.Sent(raftdiag.MsgApp).Where((*recent.Line).HasEntries).Highest((*recent.Line).End)
+	if f := findShortAppends(k); f != nil {
+		return f
+	}
+
+	// Without a line for the entry, the writes themselves show that the leader should have one.
+	parts := []Part{SendPart, ProgressPart}
+	if writes := k.Reign.Lines.Since(k.since).Until(k.Due()).Of(raftdiag.Proposing); len(writes) >= 2 && !k.Facts.Has(stage.NewEntries) &&
+		want <= k.CommitAt(k.End) && k.IsDown {
+		want, entry, parts = max(k.CommitAt(k.End), k.Empty)+1, writes[0], []Part{SendPart, ProposePart}
+	}
+	if entry == nil || max(held, carried) >= want {
+		return nil
+	}
+
+	requests := k.leader.After(entry).Sent(raftdiag.MsgApp, raftdiag.MsgHeartbeat).Since(k.since)
+	responses := k.leader.After(entry).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp).Since(k.since)
+	isAwaited := carried > held // the leader may wait for that response before it sends more
+	if isAwaited || len(responses) < repeated || len(requests) == 0 || requests.Any((*recent.Line).HasEntries) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0 {
+		return nil
+	}
+
+	values := rule.Values{"want.index": want, "peer": k.peer(), "count": len(responses)}
+	return blame(requests.Last(), len(requests), values, mark(entry, ""), mark(requests.Last(), "should carry entry %d", want)).in(parts...)
+}
+
+// findShortAppends finds appends that always end one entry before the leader's last, so that each entry leaves with the next write.
+func findShortAppends(k *link) *Finding {
+	entries := k.Reign.Lines.Of(raftdiag.Proposed).Newest(repeated + 2)
+	var last, lastEntry *recent.Line
+	for i := 1; i < len(entries); i++ {
+		sent := k.leader.After(entries[i-1]).Until(entries[i].At - handling).Sent(raftdiag.MsgApp)
+		full := sent.Where((*recent.Line).HasEntries)
+		if len(sent) < 2 || len(full) == 0 || full.Highest((*recent.Line).End) != entries[i-1].Index-1 {
+			return nil
+		}
+		last, lastEntry = full.Last(), entries[i-1]
+	}
+
+	// In a program whose two numbers differ by convention, the entry commits before the next write.
+	if len(entries) <= repeated || k.CommitAt(entries.Last().At-handling) >= lastEntry.Index && k.Steps&Counted == 0 {
+		return nil
+	}
+	return blame(last, len(entries)-1, nil, mark(lastEntry, ""), mark(last, "should end at %d", lastEntry.Index)).
+		saying("The appends of {node} always end one entry before its last")
+}
+
+// CommitWithheld requires a node to tell followers the commit index.
+var CommitWithheld = &Rule{
+	Rule: rule.Rule{
+		Name: "commit-withheld", Part: SendPart, Cause: causes.FollowerLagging,
+		Title: "tell followers the commit index",
+		Says:  "{Leader} did not confirm {its|their} commit index {want.index} to {peer} in {count} requests",
+		Step:  "Set leaderCommit and prevLogIndex in every AppendEntries, heartbeats included",
+		Paper: "figure 2, AppendEntries",
+	},
+	Proof: "the latest response", Needs: CoversCommit | CoversEntries,
+	Stalls: StuckWrite, Point: catalogue.ApplyStalled,
+}

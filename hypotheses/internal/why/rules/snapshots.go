@@ -1,0 +1,152 @@
+package rules
+
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// Snapshots.
+
+// listSnapshots returns the snapshots that the leader sends the follower in its run, and those that arrive. Both are empty if the
+// follower has accepted entries since the last, or may still do so.
+func (k *link) listSnapshots() (sent, received recent.Lines) {
+	sent = k.leader.Since(k.Run(k.follower)[0].At - k.Grace).Sent(raftdiag.MsgSnap)
+	received = k.own.Received(raftdiag.MsgSnap)
+	if len(sent) == 0 || sent[0].At > k.Due() {
+		return nil, nil
+	}
+	if k.own.Since(sent.Last().At).Any(func(l *recent.Line) bool { return l.Kind == raftdiag.Received && l.HasEntries() && l.IsAccepted() }) {
+		return nil, nil
+	}
+	return sent, received
+}
+
+// SnapshotBackwards forbids a node to move the state machine backwards.
+var SnapshotBackwards = &Rule{
+	Rule: rule.Rule{
+		Name: "snapshot-backwards", Part: SnapshotPart, IsMust: true,
+		Title: "never move the state machine backwards",
+		Says:  "{Node} went back to index {got.index} after a snapshot arrived, having applied up to {want.index}",
+		Step:  "Ignore a snapshot that is not newer than lastApplied, and set lastApplied and commitIndex when installing one",
+		Paper: "figure 13",
+	},
+	Proof: "the previous apply", Needs: CoversApply,
+	Stalls: StuckWrite,
+}
+
+// WrongSnapshot requires a node to apply the snapshot that was received.
+var WrongSnapshot = &Rule{
+	Rule: rule.Rule{
+		Name: "wrong-snapshot", Part: SnapshotPart, IsMust: true,
+		Title: "apply the snapshot that was received",
+		Says:  "{Node} applied a snapshot at index {got.index}, but the newest that {it|they} received ends at {want.index}",
+		Step:  "Pass the request's lastIncludedIndex, lastIncludedTerm and data to the state machine",
+		Paper: "figure 13",
+	},
+	Needs:  CoversApply,
+	Stalls: StuckWrite,
+}
+
+// NoInstall is broken where a follower receives a snapshot, and goes on as if it had not:
+//
+//	received message type=InstallSnapshot last_included_index=20
+//	received message type=AppendEntries prev_log_index=20 entries=1
+//	sending message  type=AppendEntriesReply success=false
+var NoInstall = &Rule{
+	Rule: rule.Rule{
+		Name: "snapshot-not-installed", Part: SnapshotPart,
+		Title: "install a newer snapshot",
+		Says:  "{Node} received a snapshot at index {want.index} and did not install it{elapsed}",
+		Step:  "If the snapshot is ahead of commitIndex, replace the log up to it and pass it to the state machine",
+		Paper: "figure 13",
+	},
+	Needs:  CoversApply,
+	Stalls: StuckWrite, Point: catalogue.NoQuorum, IsOmission: true,
+	InLogs: &LogTest{Explains: Sent | Answered | Counted | Learned | Applied | Safe, Find: forEachLink(findUninstalledSnapshot),
+		OnLibrary: "Where the library hands the program a snapshot, save it to the storage and restore the state machine from it"},
+}
+
+func findUninstalledSnapshot(k *link) *Finding {
+	_, received := k.listSnapshots()
+	snapshot := received.First()
+	if snapshot == nil || snapshot.Index == recent.Unknown {
+		return nil
+	}
+
+	later := k.own.After(snapshot)
+	rejected := later.Received(raftdiag.MsgApp).Where((*recent.Line).IsRejected)
+	isApplied := later.Of(raftdiag.Applied).Highest(recent.IndexOf) >= snapshot.Index
+	if isRefuted := len(rejected) >= repeated || len(received) >= repeated || k.Facts.Has(stage.Applies) && !isApplied; !isRefuted {
+		return nil
+	}
+
+	proof := cmp.Or(rejected.Last(), later.Last())
+	return blame(snapshot, len(received), rule.Values{"want.index": snapshot.Index, "elapsed": ""},
+		mark(snapshot, ""), mark(proof, "its log still ends before that index"))
+}
+
+// SnapshotRepeated is broken if the leader sends a snapshot again that the follower has applied:
+//
+//	node2.log  applied         index=20
+//	node1.log  sending message peer=2 type=InstallSnapshot last_included_index=20
+var SnapshotRepeated = &Rule{
+	Rule: rule.Rule{
+		Name: "snapshot-repeated", Part: SnapshotPart, Cause: causes.SnapshotLoop,
+		Title: "go on after an installed snapshot",
+		Says:  "{Leader} sent {peer} {count} snapshots, and no entries after the one that it had applied",
+		Step:  "Where the leader handles the reply to a snapshot, set matchIndex to its last included index, and nextIndex to one more",
+		Paper: "figure 13",
+	},
+	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.Applies, Find: forEachLink(findRepeatedSnapshots)},
+}
+
+func findRepeatedSnapshots(k *link) *Finding {
+	sent, received := k.listSnapshots()
+	if len(received) < repeated {
+		return nil
+	}
+
+	applied := k.own.After(received[0]).Of(raftdiag.Applied).Where(func(l *recent.Line) bool { return l.Index >= received[0].Index }).First()
+	if applied == nil || len(sent.Since(applied.At+handling)) < repeated-1 || k.leader.Since(applied.At).Any((*recent.Line).HasEntries) {
+		return nil
+	}
+	return blame(sent.Last(), len(sent), rule.Values{"peer": k.peer(), "count": len(sent)},
+		mark(applied, "the follower has the snapshot"), mark(sent.Last(), "should be AppendEntries")).in(SnapshotPart, ProgressPart)
+}
+
+// NoSnapshotReport is broken if a library is not told that a snapshot was lost, and waits for it for ever:
+//
+//	sending message peer=3 type=InstallSnapshot    never arrives
+//	sending message peer=3 type=Heartbeat
+var NoSnapshotReport = &Rule{
+	Rule: rule.Rule{
+		Name: "no-snapshot-report", Part: "snapshot", Cause: causes.SnapshotPending,
+		Title: "report the outcome of each snapshot",
+		Says:  "{Node} did not call {report_snapshot()} for node {peer}, so replication to it stays paused",
+		Step:  "Call {report_snapshot()} when a snapshot transfer ends or fails, and check why this one was not acknowledged",
+		Docs:  "{RawNode.report_snapshot}",
+	},
+	InLogs: &LogTest{Explains: Sent | Delivered, Needs: stage.Receipts, Find: forEachLink(findUnreportedSnapshot), IsOnlyOnLibrary: true,
+		Says:      "{Leader} sent {peer} one snapshot, which never arrived, and nothing but heartbeats after it",
+		OnLibrary: "Report the outcome of each snapshot transfer to the library, and check why this one did not arrive"},
+}
+
+func findUnreportedSnapshot(k *link) *Finding {
+	sent, received := k.listSnapshots()
+	if len(sent) == 0 || len(received) > 0 || sent.Last().At > k.Due() {
+		return nil
+	}
+
+	later := k.leader.After(sent.Last())
+	if len(later.Sent(raftdiag.MsgApp)) > 0 || len(later.Received(raftdiag.MsgHeartbeatResp)) < repeated {
+		return nil
+	}
+	return blame(sent.Last(), 1, rule.Values{"peer": k.peer()}, mark(sent.Last(), "never arrives"), mark(later.Received().Last(), "the follower runs")).
+		in(SnapshotPart, TransportPart)
+}

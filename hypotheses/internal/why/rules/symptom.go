@@ -1,0 +1,214 @@
+package rules
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// Steps is a set of the steps that a write passes.
+type Steps uint16
+
+// The steps.
+const (
+	Elected   Steps = 1 << iota // there is a leader
+	Steady                      // it stays the leader
+	Appended                    // it appends the write
+	Sent                        // H1
+	Delivered                   // H3
+	Answered                    // H2
+	Counted                     // H4
+	Committed                   // H5
+	Learned                     // the followers commit it
+	Applied
+	Told // the client gets its result
+	Safe // what has committed stays
+
+	Replicated = Appended | Sent | Delivered | Answered | Counted | Committed
+	AnyStep    = Safe<<1 - 1
+)
+
+// A Symptom is what is wrong at the end of some logs.
+type Symptom struct {
+	*recent.Log
+
+	Steps     Steps             // at which writes stop; several if the logs do not decide
+	Since     time.Duration     // when it began
+	IsDown    bool              // writes fail, and not only some members
+	Reign     *recent.Reign     // of the last leader, or nil
+	Followers []raftdiag.NodeID // the voters that it may be about, without that leader
+
+	IsOnLibrary bool
+	Library     raftdiag.System // may be unknown even then
+}
+
+// A Finding is a deviation in logs.
+type Finding struct {
+	Nodes  []raftdiag.NodeID // that break the rule
+	Count  int
+	Values rule.Values
+	Lines  []Mark       // two to four, which prove it
+	Site   *recent.Line // the statement that is nearest to the faulty code; may be nil
+
+	// These replace the rule's own, if they are set. Parts has two if both fit.
+	Parts      []Part
+	Says, Step string
+}
+
+// A Mark is a line with what it shows. Line may be nil.
+type Mark struct {
+	Line *recent.Line
+	Says string
+}
+
+func mark(l *recent.Line, says string, args ...any) Mark { return Mark{l, fmt.Sprintf(says, args...)} }
+
+// repeated is how often a pattern must occur to be no race, and no missing line.
+const repeated = 3
+
+// isMost reports whether some lines are repeated, and more than half of all.
+func isMost(some, all recent.Lines) bool { return len(some) >= repeated && 2*len(some) > len(all) }
+
+// blame returns the finding for the node that logged site.
+func blame(site *recent.Line, count int, values rule.Values, lines ...Mark) *Finding {
+	return &Finding{Nodes: []raftdiag.NodeID{site.Node}, Site: site, Count: count, Values: values, Lines: lines}
+}
+
+// in sets the parts, and returns f.
+func (f *Finding) in(parts ...Part) *Finding {
+	f.Parts = parts
+	return f
+}
+
+// saying sets the sentence, and returns f.
+func (f *Finding) saying(says string) *Finding {
+	f.Says = says
+	return f
+}
+
+// findAmong returns the first finding for any of some nodes. Those whose sentence would be the same join its Nodes.
+func findAmong(nodes []raftdiag.NodeID, find func(raftdiag.NodeID) *Finding) (first *Finding) {
+	for _, n := range nodes {
+		switch f := find(n); {
+		case f == nil:
+		case first == nil:
+			first = f
+		case f.Nodes[0] != first.Nodes[0] && f.Says == first.Says && fmt.Sprint(f.Values) == fmt.Sprint(first.Values):
+			first.Nodes = append(first.Nodes, f.Nodes[0])
+			first.Count += f.Count
+		}
+	}
+	return first
+}
+
+// forEachVoter returns a test of each voter.
+func forEachVoter(find func(*Symptom, raftdiag.NodeID) *Finding) func(*Symptom) *Finding {
+	return func(s *Symptom) *Finding {
+		return findAmong(s.Voters, func(n raftdiag.NodeID) *Finding { return find(s, n) })
+	}
+}
+
+// HasLeader reports whether the last leader still leads at the end of the logs.
+func (s *Symptom) HasLeader() bool {
+	return s.Reign != nil && s.Runs(s.Reign.Leader) && s.Reign.Lines.Last() == s.Of(s.Reign.Leader).Last()
+}
+
+// A link is the lines of the last leader and one running follower.
+type link struct {
+	*Symptom
+	follower raftdiag.NodeID
+
+	since    time.Duration // the start of the symptom, of the reign or of the follower's run, whichever is last
+	leader   recent.Lines  // about the follower, in the whole reign
+	own      recent.Lines  // of the follower, in its run and the reign
+	appends  recent.Lines  // that the leader sends it from since on
+	received recent.Lines  // the appends that it receives from since on
+}
+
+// forEachLink returns a test of the link to each follower that the symptom may be about.
+func forEachLink(find func(*link) *Finding) func(*Symptom) *Finding {
+	return func(s *Symptom) *Finding {
+		return findAmong(s.Followers, func(n raftdiag.NodeID) *Finding {
+			if k := s.findLink(n); k != nil {
+				return find(k)
+			}
+			return nil
+		})
+	}
+}
+
+// findLink returns nil if the follower's log does not show that it runs, or no leader is known.
+func (s *Symptom) findLink(n raftdiag.NodeID) *link {
+	reign := s.findTellingReign()
+	if reign == nil || n == reign.Leader || !s.Runs(n) {
+		return nil
+	}
+
+	// The append that creates an entry may be logged just before the line with which its wait begins.
+	const lead = 50 * time.Millisecond
+
+	k := &link{Symptom: s, follower: n, since: max(s.Since-lead, reign.Start(), s.Run(n)[0].At), leader: reign.Lines.With(n)}
+	if reign != s.Reign {
+		k.Symptom = new(*s)
+		k.Reign = reign
+	}
+
+	k.own = s.Run(n).Since(reign.Start())
+	k.appends = k.leader.Since(k.since).Sent(raftdiag.MsgApp)
+	k.received = k.own.Since(k.since).Received(raftdiag.MsgApp).With(reign.Leader).Where(func(l *recent.Line) bool {
+		return l.Term == recent.Unknown || l.Term == reign.Term || reign.Term == 0
+	})
+	return k
+}
+
+// findTellingReign returns the last reign or, if that has only just begun, the longest during the symptom.
+func (s *Symptom) findTellingReign() *recent.Reign {
+	best := s.Reign
+	if best == nil || best.Lines.Span() >= s.Grace {
+		return best
+	}
+
+	for k := range s.Reigns {
+		if r := &s.Reigns[k]; r.Lines.Since(s.Since).Span() > best.Lines.Span() {
+			best = r
+		}
+	}
+	return best
+}
+
+// peer returns the follower as the object of a sentence.
+func (k *link) peer() string { return phrase.NodeID(k.follower) }
+
+// newest returns the highest index that the leader has long had, and the line that shows it.
+func (s *Symptom) newest() (index int64, by *recent.Line) {
+	index = recent.Unknown
+	for _, l := range s.Reign.Lines.Until(s.Reign.Lines.Last().At - s.Grace/2) {
+		switch {
+		case l.Kind == raftdiag.Proposed && l.Index > index:
+			index, by = l.Index, l
+		case l.Kind == raftdiag.Committed && l.Commit > index:
+			index, by = l.Commit, l
+		case l.Kind == raftdiag.Sent && l.HasEntries() && l.End() > index:
+			index, by = l.End(), l
+		}
+	}
+	return index, by
+}
+
+// elapsed returns a duration as the end of a sentence.
+func elapsed(d time.Duration) string { return " for " + phrase.Duration(d) }
+
+// nameRPC returns the paper's name for a type of message.
+func nameRPC(t raftdiag.MessageType) string {
+	for _, known := range stage.Types {
+		if known.Message == t {
+			return known.Name
+		}
+	}
+	return t.String()
+}

@@ -1,0 +1,150 @@
+package rules
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// Terms, on all servers.
+
+// TermLowered forbids a node to lower the term.
+var TermLowered = &Rule{
+	Rule: rule.Rule{
+		Name: "term-lowered", Part: StepDownPart, Cause: causes.TermRegressed, IsMust: true,
+		Title: "never lower the term",
+		Says:  "{Node} lowered {its|their} term from {want.term} to {got.term}",
+		Step:  "Assign currentTerm only if the message's term is greater",
+		Paper: "figure 2, persistent state",
+	},
+	Proof: "the higher term", Needs: CoversTerm,
+	Stalls: NoLeader,
+}
+
+// OldTermKept is broken where a node hears a leader of a later term, and goes on in its own:
+//
+//	received message peer=2 type=AppendEntries term=5
+//	sending message  peer=2 type=AppendEntriesReply term=3
+var OldTermKept = &Rule{
+	Rule: rule.Rule{
+		Name: "old-term-kept", Part: StepDownPart, Cause: causes.TermMismatch, IsMust: true,
+		Title: "adopt the higher term of a request",
+		Says:  "{Node} kept using term {got.term} after seeing term {want.term}",
+		Step:  "On any message with a higher term, set currentTerm and become a follower, also on a node that is a follower already",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof: "the higher term", Needs: CoversTerm,
+	Stalls: NoLeader,
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findKeptTerm(recent.FromLeader...))},
+}
+
+// findKeptTerm returns a test for a node that keeps its term after several messages of some types with a higher one.
+func findKeptTerm(types ...raftdiag.MessageType) func(*Symptom, raftdiag.NodeID) *Finding {
+	return func(s *Symptom, n raftdiag.NodeID) *Finding {
+		// Some programs leave the term of a successful reply unset, or copy it from an older request.
+		run := s.Run(n)
+		last := run.Since(s.Due()).Sent().Where(func(l *recent.Line) bool {
+			return l.Term > 0 && l.Type != raftdiag.MsgPreVote && (!l.Type.IsResponse() || l.Fails())
+		}).Last()
+		if last == nil {
+			return nil
+		}
+
+		higher := run.Until(last.At - s.Grace/2).Received(types...).Where(func(l *recent.Line) bool { return l.Term > last.Term })
+		hasAdopted := len(higher) > 0 && run.After(higher[0]).Sent().Where(func(l *recent.Line) bool { return !l.Type.IsResponse() }).
+			Highest(recent.TermOf) > last.Term
+		if len(higher) < repeated || hasAdopted {
+			return nil
+		}
+
+		seen := higher.Last()
+		values := rule.Values{"got.term": last.Term, "want.term": seen.Term}
+		return blame(seen, len(higher), values, mark(seen, "the higher term"), mark(last, "term should be at least %d", seen.Term))
+	}
+}
+
+// UnelectedLeader requires a node to stop leading when the term changes.
+var UnelectedLeader = &Rule{
+	Rule: rule.Rule{
+		Name: "unelected-leader", Part: StepDownPart, IsMust: true,
+		Title: "stop leading when the term changes",
+		Says:  "{Node} acted as the leader of term {got.term} without campaigning for it",
+		Step: "Become a follower whenever the term changes, and check the role under the lock before taking a command or building " +
+			"a request",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof: "how it entered that term", Needs: CoversElections,
+	Stalls: StuckWrite,
+}
+
+// TermIgnored is broken where a leader is told that it has been replaced, and goes on:
+//
+//	received message peer=2 type=AppendEntriesReply term=5 success=false
+//	sending message  peer=2 type=AppendEntries term=3
+var TermIgnored = &Rule{
+	Rule: rule.Rule{
+		Name: "term-ignored", Part: StepDownPart, Cause: causes.TermMismatch,
+		Title: "adopt the higher term of a response",
+		Says:  "{Node} got a response with the higher term {want.term} and did not step down",
+		Step:  "Compare the term of every response with currentTerm before anything else, and step down if it is higher",
+		Paper: "figure 2, rules for all servers",
+	},
+	Proof:  "the higher term",
+	Stalls: NoLeader | StuckWrite,
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts,
+		Find: forEachVoter(findKeptTerm(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp, raftdiag.MsgVoteResp))},
+}
+
+// NeedlessStepDown is broken where leaders give up although a majority responds in their term:
+//
+//	received message peer=2 type=AppendEntriesReply term=4 success=true
+//	role changed     role=follower term=4
+var NeedlessStepDown = &Rule{
+	Rule: rule.Rule{
+		Name: "needless-step-down", Part: StepDownPart, Cause: causes.LeaderFlapping,
+		Title: "step down only for a higher term",
+		Says:  "{Leader} became a follower in term {term} without seeing a higher term",
+		Step:  "Step down only if a message's term is greater than currentTerm, and do not send AppendEntries to the leader itself",
+		Paper: "figure 4",
+	},
+	Proof: "it leads", Needs: CoversTerm,
+	Stalls: NoLeader | UnstableLeaders, Point: catalogue.NoLeader, IsRacy: true,
+	InLogs: &LogTest{Explains: Elected | Steady, Needs: stage.Roles | stage.Receipts, Find: findNeedlessStepDowns},
+}
+
+func findNeedlessStepDowns(s *Symptom) *Finding {
+	var found *Finding
+	count := 0
+	for _, r := range s.Reigns {
+		lines := s.Of(r.Leader)
+		quit := lines.After(r.Lines[0]).Of(raftdiag.RoleChanged, raftdiag.Booted).Where(func(l *recent.Line) bool {
+			return l.Role != raftdiag.Leader
+		}).First()
+		if quit == nil || quit.Role != raftdiag.Follower || quit.Term != r.Term {
+			continue
+		}
+
+		// The role is often set before the term, and a leader that hears no majority may step down by design.
+		if lines.Until(quit.At+handling).Highest(recent.TermOf) > r.Term {
+			continue
+		}
+		heard := map[raftdiag.NodeID]bool{r.Leader: true}
+		responses := lines.Before(quit).Since(quit.At - max(s.Beat, handling)).Received().Where(func(l *recent.Line) bool { return l.Type.IsResponse() })
+		for _, l := range responses {
+			heard[l.Peer] = true
+		}
+
+		if len(heard) >= s.Majority() {
+			count++
+			found = blame(quit, count, rule.Values{"term": r.Term}, mark(responses.Last(), "a majority responds"), mark(quit, "no higher term was seen"))
+		}
+	}
+
+	if count < 2 {
+		return nil
+	}
+	return found
+}

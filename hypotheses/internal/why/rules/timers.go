@@ -1,0 +1,333 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// The election timer.
+
+// NoCampaign is broken where a node that could win hears no leader, and waits:
+//
+//	10:00:02 received message type=AppendEntries    the last
+//	10:00:11 proposing
+var NoCampaign = &Rule{
+	Rule: rule.Rule{
+		Name: "no-campaign", Part: TimerPart, Cause: causes.NoTick,
+		Title: "campaign when there is no leader",
+		Says:  "{Node} heard from no leader{elapsed} and started no election",
+		Step: "Check that the election timer runs on followers and candidates, and that only a granted vote, " +
+			"a current leader or a new election resets it",
+		Paper: "figure 2, rules for followers",
+	},
+	Stalls: NoLeader, Point: catalogue.NoLeader, IsOmission: true,
+	InLogs: &LogTest{Explains: Elected, Find: findIdleVoters,
+		Says:      "{Node} heard from no leader for at least {silence} and started no election",
+		OnLibrary: "Check that the program calls {tick()} at a steady interval, and that nothing blocks the loop that does"},
+}
+
+func findIdleVoters(s *Symptom) *Finding {
+	showsCampaigns := s.Facts.Has(stage.Votes) || s.Facts.Has(stage.Roles)
+	if !showsCampaigns || !s.hasRunningMajority() && len(s.Reigns) > 0 {
+		return nil
+	}
+
+	limit := s.findLongestTimeout()
+	var found *Finding
+	for _, n := range s.Running() {
+		run := s.Run(n)
+		reset := cmp.Or(run.Where(resetsTimer).Last(), run[0])
+		if run.Last().At-reset.At < limit {
+			// A candidate with a shorter log is rightly refused, and must not keep the others from campaigning.
+			ask := run.Since(s.End - limit).Sent(recent.Campaigns...).Last()
+			if ask != nil && !(ask.Index != recent.Unknown && ask.Index < s.CommitAt(s.End)) {
+				return nil
+			}
+			continue
+		}
+
+		// A leader has no election timer.
+		if role := run.Of(raftdiag.RoleChanged).Last(); role != nil && role.Role == raftdiag.Leader {
+			continue
+		}
+		if found == nil {
+			found = blame(reset, 0, rule.Values{"silence": phrase.Duration(limit)}, mark(reset, "its timer runs from here"),
+				mark(run.Last(), "it still runs, and has not campaigned")).in(TimerPart, HangPart)
+			found.Site, found.Nodes = nil, nil
+		}
+		found.Nodes = append(found.Nodes, n)
+	}
+	return found
+}
+
+// resetsTimer reports whether a correct node restarts its election timer at a line.
+func resetsTimer(l *recent.Line) bool {
+	switch l.Kind {
+	case raftdiag.Received:
+		return slices.Contains(recent.FromLeader, l.Type)
+	case raftdiag.Sent:
+		return !l.Type.IsResponse() || l.Type == raftdiag.MsgVoteResp && !l.Fails()
+	}
+	return l.Kind == raftdiag.Booted || l.Kind == raftdiag.RoleChanged && l.Role != raftdiag.Follower
+}
+
+// findLongestTimeout returns a time that no election timeout of these nodes reaches. A random timeout is up to twice the shortest.
+func (s *Symptom) findLongestTimeout() time.Duration {
+	const (
+		least        = 3 * time.Second
+		leastBeats   = 8
+		unknown      = 5 * time.Second
+		unknownBeats = 40
+	)
+
+	var waits []time.Duration
+	for _, n := range s.Voters {
+		var reset *recent.Line
+		for _, l := range s.Of(n).Where(resetsTimer) {
+			if isAsk := l.Kind == raftdiag.Sent && slices.Contains(recent.Campaigns, l.Type); reset != nil && l.At-reset.At > handling &&
+				(isAsk || l.Role == raftdiag.Candidate) {
+				waits = append(waits, l.At-reset.At)
+			}
+			reset = l
+		}
+	}
+
+	if len(waits) == 0 {
+		return max(unknown, unknownBeats*s.Beat)
+	}
+	slices.Sort(waits)
+	return max(least, leastBeats*s.Beat, 5*waits[len(waits)/2]/2)
+}
+
+// A takeover is the first campaign against a leader that still runs.
+type takeover struct {
+	reign *recent.Reign
+	ask   *recent.Line
+	heard recent.Lines // what the challenger had received from the leader
+	sent  recent.Lines // what the leader had sent it
+}
+
+// listTakeovers returns those during the symptom, or shortly before it.
+func (s *Symptom) listTakeovers() (list []takeover) {
+	for k := range s.Reigns {
+		r := &s.Reigns[k]
+		ask := s.All.Since(r.Start()).Sent(raftdiag.MsgVote).Where(func(l *recent.Line) bool { return l.Term > r.Term }).First()
+		if ask == nil || ask.At < s.Since-2*s.Grace {
+			continue
+		}
+
+		next := s.Of(r.Leader).Since(ask.At).First()
+		hasEnded := len(s.Of(r.Leader).After(r.Lines[0]).Until(ask.At).Of(raftdiag.Stopped, raftdiag.Booted, raftdiag.Panicked)) > 0
+		if next == nil || next.Kind == raftdiag.Booted || hasEnded {
+			continue
+		}
+
+		list = append(list, takeover{reign: r, ask: ask,
+			heard: s.Of(ask.Node).Since(r.Start()).Before(ask).Received(recent.FromLeader...).With(r.Leader),
+			sent:  r.Lines.Until(ask.At).Sent(recent.FromLeader...).With(ask.Node)})
+	}
+	return list
+}
+
+// findInTakeovers returns the last finding of a test, if it holds for at least the given number of takeovers and for half of all.
+func (s *Symptom) findInTakeovers(least int, find func(takeover) *Finding) (last *Finding) {
+	all := s.listTakeovers()
+	count := 0
+	for _, t := range all {
+		if f := find(t); f != nil {
+			last = f
+			count++
+		}
+	}
+
+	if count < least || 2*count < len(all) {
+		return nil
+	}
+	last.Count = count
+	return last
+}
+
+// usualGap returns the longest time between the last few messages that the challenger heard, or 0.
+func (t takeover) usualGap() (gap time.Duration) {
+	const few = 6
+
+	heard := t.heard.Newest(few)
+	for k := 1; k < len(heard); k++ {
+		gap = max(gap, heard[k].At-heard[k-1].At)
+	}
+	return gap
+}
+
+// NeedlessElection is broken where followers campaign while appends arrive at the usual pace:
+//
+//	10:00:01.300 received message type=AppendEntries term=4
+//	10:00:01.320 sending message  type=RequestVote term=5
+var NeedlessElection = &Rule{
+	Rule: rule.Rule{
+		Name: causes.NeedlessElection, Part: TimerPart, Cause: causes.NeedlessElection,
+		Title: "do not campaign right after a valid request",
+		Says:  "{Node} started an election {delay} after {response} {sender}",
+		Step: "Reset the election timer when granting a vote, and on every AppendEntries from the current leader, " +
+			"even one that is rejected",
+		Paper: "figure 2, rules for followers",
+	},
+	Needs:  CoversClock,
+	Stalls: UnstableLeaders, Point: catalogue.NoLeader, IsRacy: true,
+	InLogs: &LogTest{Explains: Steady, Needs: stage.Votes | stage.Receipts, Find: findNeedlessElections},
+}
+
+func findNeedlessElections(s *Symptom) *Finding {
+	if s.Resolution >= time.Second {
+		return nil
+	}
+
+	return s.findInTakeovers(2, func(t takeover) *Finding {
+		last := t.heard.Last()
+		if last == nil || t.ask.At-last.At > t.usualGap()*6/5 {
+			return nil
+		}
+		values := rule.Values{"delay": phrase.Duration(t.ask.At - last.At), "response": "receiving " + nameRPC(last.Type) + " from",
+			"sender": phrase.NodeID(last.Peer)}
+		return blame(t.ask, 0, values, mark(last, "this should reset the timer"), mark(t.ask, ""))
+	})
+}
+
+// LeaderCampaigns is broken where leaders depose themselves:
+//
+//	sending message node=1 type=AppendEntries term=4
+//	sending message node=1 type=RequestVote term=5
+var LeaderCampaigns = &Rule{
+	Rule: rule.Rule{
+		Name: "leader-campaigns", Part: TimerPart, Cause: causes.LeaderFlapping,
+		Title: "do not campaign as the leader",
+		Says:  "{Node} led term {term} and started an election without seeing a higher term",
+		Step:  "Ignore the election timer while leading, and step down only for a higher term",
+		Paper: "figure 2, rules for leaders",
+	},
+	Proof:  "it leads",
+	Stalls: UnstableLeaders, Point: catalogue.NoLeader, IsRacy: true,
+	InLogs: &LogTest{Explains: Steady, Needs: stage.Votes | stage.Sends, Find: findCampaigningLeaders},
+}
+
+func findCampaigningLeaders(s *Symptom) *Finding {
+	return s.findInTakeovers(2, func(t takeover) *Finding {
+		if t.ask.Node != t.reign.Leader {
+			return nil
+		}
+
+		// A leader that hears no majority may step down by design, and then campaigns after a timeout.
+		lines := s.Of(t.ask.Node).Before(t.ask).Since(t.ask.At - max(2*s.Beat, handling))
+		led, heard := lines.Sent(recent.FromLeader...).Last(), lines.Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp).Last()
+		if led == nil || heard == nil || lines.Received().Highest(recent.TermOf) > t.reign.Term {
+			return nil
+		}
+		return blame(t.ask, 0, rule.Values{"term": t.reign.Term}, mark(led, "it leads"), mark(t.ask, ""))
+	})
+}
+
+// HastyCampaign is broken where candidates give up before their votes arrive:
+//
+//	sending message  type=RequestVote term=8
+//	received message type=RequestVoteReply term=7 granted=true
+var HastyCampaign = &Rule{
+	Rule: rule.Rule{
+		Name: "hasty-campaign", Part: TimerPart, Cause: causes.ElectionStorm,
+		Title: "wait for the votes before campaigning again",
+		Says:  "{Node} started another election {delay} after the previous one",
+		Step:  "Reset the election timer when starting an election",
+		Paper: "figure 2, rules for candidates",
+	},
+	Proof: "the previous election", Needs: CoversClock,
+	Stalls: NoLeader, Point: catalogue.NoLeader, IsRacy: true,
+	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: forEachVoter(findHastyCampaigns),
+		Step: "Reset the election timer when starting an election, and keep the timeout well above a round trip"},
+}
+
+func findHastyCampaigns(s *Symptom, n raftdiag.NodeID) *Finding {
+	var grants, late recent.Lines
+	var previous, ask *recent.Line
+	var found *Finding
+	for _, l := range s.Run(n).Since(s.Since) {
+		switch {
+		case l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote && (ask == nil || l.Term > ask.Term):
+			previous, ask = ask, l
+		case l.Kind != raftdiag.Received || l.Type != raftdiag.MsgVoteResp || !l.Succeeds() || previous == nil:
+		case l.Term > 0 && l.Term < ask.Term:
+			grants, late = append(grants, l), append(late, l)
+			found = blame(ask, len(late), rule.Values{"delay": phrase.Duration(ask.At - previous.At)},
+				mark(previous, "the previous election"), mark(ask, ""), mark(l, "too late"))
+		default:
+			grants = append(grants, l)
+		}
+	}
+
+	// Many handlers set the term of the reply before they adopt the request's, so the voters must have been slower than the candidate.
+	isPrompt := func(l *recent.Line) bool {
+		requests := s.Of(l.Peer).Until(l.At).Received(raftdiag.MsgVote).With(n)
+		return len(requests) > 0 && requests.Last().Term == s.Run(n).Before(l).Sent(raftdiag.MsgVote).Last().Term && l.At-requests.Last().At < handling &&
+			len(requests.Since(l.At-handling)) == 1
+	}
+	if !isMost(late, grants) || late.Newest(repeated).Any(isPrompt) {
+		return nil
+	}
+	return found
+}
+
+// SplitVotes is broken where all nodes time out together, term after term:
+//
+//	sending message node=1 type=RequestVote term=7
+//	sending message node=2 type=RequestVote term=7
+var SplitVotes = &Rule{
+	Rule: rule.Rule{
+		Name: "repeated-split-vote", Part: TimerPart, Cause: causes.SplitVote,
+		Title: "do not split the vote repeatedly",
+		Says:  "Candidates timed out together and split the vote in {count} consecutive terms",
+		Step:  "Draw a new random election timeout for each election, with a different seed on each node",
+		Paper: "section 5.2",
+	},
+	Needs:  CoversClock,
+	Stalls: NoLeader, Point: catalogue.NoLeader, IsOmission: true,
+	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: findSplitVotes},
+}
+
+func findSplitVotes(s *Symptom) *Finding {
+	const least = 4 // with random timeouts, each further split is much less likely
+
+	asks := map[int64]recent.Lines{}
+	for _, n := range s.Running() {
+		for _, c := range listCampaigns(s.Run(n).Since(s.Since)) {
+			// Nodes that cannot hear each other also reach the same terms.
+			hearsRival := s.Run(n).Since(c.ask.At).Until(c.ask.At + s.Grace).Received(raftdiag.MsgVote).Any(func(l *recent.Line) bool {
+				return l.Term == c.ask.Term
+			})
+			if hearsRival && len(c.grants)+1 < s.Majority() {
+				asks[c.ask.Term] = append(asks[c.ask.Term], c.ask)
+			}
+		}
+	}
+
+	last := s.All.Sent(raftdiag.MsgVote).Highest(recent.TermOf)
+	if len(asks[last]) < 2 { // the logs may end within it
+		last--
+	}
+	count := 0
+	for len(asks[last-int64(count)]) >= 2 {
+		count++
+	}
+	if count < least || !s.hasRunningMajority() {
+		return nil
+	}
+
+	f := blame(asks[last][0], count, rule.Values{"count": count}, mark(asks[last][0], ""), mark(asks[last][1], "the same term"))
+	f.Nodes = append(f.Nodes, asks[last][1].Node)
+	return f
+}

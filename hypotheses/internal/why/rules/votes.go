@@ -1,0 +1,217 @@
+package rules
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// The RequestVote handler.
+
+// DoubleVote is broken where a node grants two votes in one term:
+//
+//	sending message  peer=2 type=RequestVoteReply term=4 granted=true
+//	sending message  peer=3 type=RequestVoteReply term=4 granted=true
+var DoubleVote = &Rule{
+	Rule: rule.Rule{
+		Name: causes.DoubleVote, Part: VotePart, Cause: causes.DoubleVote, IsMust: true, IsUnsafe: true,
+		Title: "vote at most once per term",
+		Says:  "{Node} voted for {rival} and for {sender} in term {request.term}",
+		Step:  "Grant a vote only if votedFor is empty or names this candidate, and reset votedFor only when the term increases",
+		Paper: "figure 2, RequestVote",
+	},
+	Proof: "the first vote", Needs: CoversVote | CoversTerm, Violation: causes.DoubleVote,
+	InLogs: &LogTest{Explains: Safe, Needs: stage.Votes, Find: forEachVoter(findDoubleVote)},
+}
+
+func findDoubleVote(s *Symptom, n raftdiag.NodeID) *Finding {
+	first, second := findSecondGrant(s, n)
+	if second == nil {
+		return nil
+	}
+
+	values := rule.Values{"rival": phrase.NodeID(first.request.Peer), "sender": phrase.NodeID(second.request.Peer),
+		"request.term": second.request.Term}
+	return blame(second.reply, 1, values, mark(first.reply, "the first vote"), mark(second.reply, "should be refused"))
+}
+
+// A ballot is a vote request that a node receives, and its reply, which may be nil.
+type ballot struct{ request, reply *recent.Line }
+
+// listBallots returns the ballots in one node's lines. A vote belongs to the term of its request, since many handlers set that of the
+// reply before they adopt it.
+func listBallots(lines recent.Lines) (ballots []*ballot) {
+	open := map[raftdiag.NodeID]*ballot{}
+	for _, l := range lines {
+		switch {
+		case l.Kind == raftdiag.Received && l.Type == raftdiag.MsgVote:
+			open[l.Peer] = &ballot{request: l}
+			ballots = append(ballots, open[l.Peer])
+		case l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVoteResp && open[l.Peer] != nil:
+			open[l.Peer].reply = l
+			delete(open, l.Peer)
+		}
+	}
+	return ballots
+}
+
+func (b *ballot) isGranted() bool { return b.reply != nil && b.reply.Succeeds() }
+
+// findSecondGrant returns two votes of a node for different candidates of one term.
+func findSecondGrant(s *Symptom, n raftdiag.NodeID) (first, second *ballot) {
+	granted := map[int64]*ballot{}
+	for _, b := range listBallots(s.Of(n)) {
+		term := b.request.Term
+		switch earlier := granted[term]; {
+		case !b.isGranted() || term <= 0:
+		case earlier == nil:
+			granted[term] = b
+		case earlier.request.Peer != b.request.Peer:
+			return earlier, b
+		}
+	}
+	return nil, nil
+}
+
+// StaleLogVote is broken where a node that lacks committed entries is elected:
+//
+//	committed        commit=14
+//	received message peer=3 type=RequestVote last_log_index=6
+//	sending message  peer=3 type=RequestVoteReply granted=true
+var StaleLogVote = &Rule{
+	Rule: rule.Rule{
+		Name: causes.StaleLogVote, Part: VotePart, Cause: causes.StaleLogVote, IsMust: true, IsUnsafe: true,
+		Title: "vote only for a log that is at least as up to date",
+		Says:  "{Node} voted for {sender}, whose request said that its log {got.ends}, although {its|their} own log {want.ends}",
+		Step:  "Compare lastLogTerm, then lastLogIndex, with the voter's own last entry before every vote, also for a higher term",
+		Paper: "section 5.4.1",
+	},
+	Proof: "the voter's log", Violation: causes.StaleLogVote,
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.VoteLogs, Find: forEachVoter(findStaleLogVote),
+		Says: "{Node} voted for {sender}, whose log ends at index {got.index}, after committing entry {want.index}"},
+}
+
+func findStaleLogVote(s *Symptom, n raftdiag.NodeID) *Finding {
+	for _, b := range listBallots(s.Of(n)) {
+		q := b.request
+		hasWon := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool { return r.Leader == q.Peer && r.Term == q.Term })
+		if !b.isGranted() || !hasWon || q.Index == recent.Unknown {
+			continue
+		}
+
+		// One of the two numbers may be a length, and the other an index.
+		if commit, by := recent.Committed(s.Of(n).Before(q)); q.Index+1 < commit {
+			values := rule.Values{"sender": phrase.NodeID(q.Peer), "got.index": q.Index, "want.index": commit}
+			return blame(b.reply, 1, values, mark(by, "the voter has this entry"), mark(q, ""), mark(b.reply, "should be refused"))
+		}
+	}
+	return nil
+}
+
+// VoteRefused is broken where a node refuses candidates whose logs equal its own, in terms that are new to it:
+//
+//	received message peer=1 type=RequestVote term=7 last_log_index=9 last_log_term=1
+//	sending message  peer=1 type=RequestVoteReply term=7 granted=false
+var VoteRefused = &Rule{
+	Rule: rule.Rule{
+		Name: "vote-refused", Part: VotePart, Cause: causes.ElectionStorm,
+		Title: "grant an unused vote to an up-to-date candidate",
+		Says: "{Node} refused to vote for {sender} in term {request.term}, although {its|their} vote was unused and the " +
+			"candidate's log was up to date",
+		Step: "Reset votedFor when the term increases, and grant the vote if the candidate's log is at least as up to date, " +
+			"equal logs included",
+		Paper: "figure 2, RequestVote",
+	},
+	Proof: "the voter's log", Needs: CoversElections | CoversVote,
+	Stalls: NoLeader, Point: catalogue.NoLeader,
+	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs | stage.Sends | stage.Receipts, Find: findRefusedVotes},
+}
+
+func findRefusedVotes(s *Symptom) *Finding {
+	if !s.hasRunningMajority() {
+		return nil
+	}
+
+	var refused []*ballot
+	deserving := 0
+	for _, n := range s.Running() {
+		for _, b := range listDeserving(s, n) {
+			deserving++
+			if !b.isGranted() {
+				refused = append(refused, b)
+			}
+		}
+	}
+
+	terms := map[int64]bool{}
+	for _, b := range refused {
+		terms[b.request.Term] = true
+	}
+	if len(terms) < 2 || 2*len(refused) <= deserving {
+		return nil
+	}
+
+	last := refused[len(refused)-1]
+	values := rule.Values{"sender": phrase.NodeID(last.request.Peer), "request.term": last.request.Term, "request": "RequestVote"}
+	if last.reply == nil {
+		f := blame(last.request, len(refused), values, mark(refused[0].request, "no reply"), mark(last.request, "no reply"))
+		return f.in(VotePart, HangPart).saying("{Node} did not reply to the RequestVote of {sender} in term {request.term}, " +
+			"although its vote was unused and the candidate's log was up to date")
+	}
+	return blame(last.reply, len(refused), values, mark(last.request, "a new term"), mark(last.reply, "should be granted")).in(VotePart, StepDownPart)
+}
+
+// listDeserving returns the ballots of the symptom that a node has to grant: the term is new to it, it hears no leader, and the
+// candidate's log is up to date.
+func listDeserving(s *Symptom, n raftdiag.NodeID) (ballots []*ballot) {
+	run := s.Run(n)
+	for _, b := range listBallots(run.Since(s.Since).Until(s.End - s.Grace/4)) {
+		q := b.request
+		until := run.Until(q.At + s.Grace/4) // a handler may wait for the lock, while its node campaigns
+		if b.reply != nil {
+			until = run.Before(b.reply)
+		}
+
+		isUsed := until.Any(func(l *recent.Line) bool {
+			isOwnVote := l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote || l.Kind == raftdiag.RoleChanged && l.Role != raftdiag.Follower
+			isOfRival := l.Kind == raftdiag.Received && l != q && l.Type != raftdiag.MsgPreVote
+			return (isOwnVote || isOfRival) && l.Term >= q.Term || l.Kind == raftdiag.Booted && l.Term >= q.Term
+		})
+		hearsLeader := len(run.Since(q.At-s.Grace/2).Before(q).Received(recent.FromLeader...)) > 0
+		if q.Term > 0 && !isUsed && !hearsLeader && isUpToDate(s, q, run) {
+			ballots = append(ballots, b)
+		}
+	}
+	return ballots
+}
+
+// isUpToDate reports whether the log of a vote request is known to be at least that of the node with the given run.
+func isUpToDate(s *Symptom, q *recent.Line, run recent.Lines) bool {
+	// Its own requests state its log, which does not change without a leader.
+	grew := run.Where(func(l *recent.Line) bool {
+		return l.Kind == raftdiag.Proposed || l.Kind == raftdiag.Received && l.Entries != 0 && l.Type == raftdiag.MsgApp
+	})
+	stated := run.Sent(recent.Campaigns...).Last()
+	if stated != nil && (len(grew) == 0 || grew.Last().At <= min(stated.At, q.At)) {
+		return q.LogTerm > stated.LogTerm || q.LogTerm == stated.LogTerm && q.Index >= stated.Index
+	}
+
+	// Otherwise its log has at most what any leader ever offered. An empty entry or a change of membership has no other line.
+	offered := s.All.Until(q.At).Where(func(l *recent.Line) bool {
+		return l.Type == raftdiag.MsgApp && l.Entries != 0 || l.Kind == raftdiag.Proposed
+	})
+	if len(offered) == 0 {
+		return len(s.Reigns) == 0 && run[0].Kind == raftdiag.Booted && run[0].Index <= max(q.Index, 0)
+	}
+	last := max(offered.Highest((*recent.Line).End), offered.Of(raftdiag.Proposed).Highest(recent.IndexOf))
+	return last != recent.Unknown && q.Index >= last && q.LogTerm >= offered.Highest(recent.TermOf)
+}
+
+// hasRunningMajority reports whether enough voters run to elect a leader. Otherwise no rule of elections is why there is none.
+func (s *Symptom) hasRunningMajority() bool { return len(s.Running()) >= s.Majority() }

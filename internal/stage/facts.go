@@ -1,0 +1,107 @@
+package stage
+
+import "github.com/raftdiag/raftdiag"
+
+// Facts is a set of things that a log can show: a statement, or some keys of one. A rule declares which it needs.
+type Facts uint16
+
+// The facts.
+const (
+	Sends Facts = 1 << iota
+	Receipts
+	AppendIndexes
+	AppendTerms
+	AppendCommits
+	AppendOutcomes
+	Votes
+	VoteLogs
+	MatchIndexes
+	Commits
+	Proposals
+	NewEntries
+	Results
+	Applies
+	Roles
+	Starts
+)
+
+// factTexts completes "log ...", in the order of the facts.
+var factTexts = [...]string{
+	`"sending message"`,
+	`"received message"`,
+	"prev_log_index and entries of each AppendEntries",
+	"prev_log_term of each AppendEntries",
+	"commit of each AppendEntries",
+	"success of each AppendEntriesReply",
+	"each RequestVote, and granted of its reply",
+	"last_log_index and last_log_term of each RequestVote",
+	`"progress"`,
+	`"committed"`,
+	`"proposing"`,
+	`"proposed"`,
+	`"proposal done" and "proposal failed"`,
+	`"applied"`,
+	`"role changed"`,
+	`"starting node" with last_index`,
+}
+
+// Has reports whether the set has all of some facts.
+func (f Facts) Has(some Facts) bool { return f&some == some }
+
+// List returns what to log for each of the facts.
+func (f Facts) List() (texts []string) {
+	for k, text := range factTexts {
+		if f.Has(1 << k) {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}
+
+// FactsOf returns the facts that one event shows.
+func FactsOf(e *raftdiag.Event) Facts {
+	switch e.Kind {
+	case raftdiag.Sent:
+		return Sends | factsOfMessage(e)
+	case raftdiag.Received:
+		return Receipts | factsOfMessage(e)
+	case raftdiag.ProgressRow:
+		return MatchIndexes.given(e, raftdiag.HasMatch)
+	case raftdiag.Committed, raftdiag.EntryCommitted:
+		return Commits
+	case raftdiag.Proposing:
+		return Proposals
+	case raftdiag.Proposed:
+		return NewEntries.given(e, raftdiag.HasIndex)
+	case raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
+		return Results
+	case raftdiag.Applied:
+		return Applies
+	case raftdiag.RoleChanged:
+		return Roles
+	case raftdiag.Booted:
+		return Starts.given(e, raftdiag.HasLast)
+	}
+	return 0
+}
+
+func factsOfMessage(e *raftdiag.Event) Facts {
+	switch e.Type {
+	case raftdiag.MsgApp:
+		return AppendIndexes.given(e, raftdiag.HasIndex|raftdiag.HasEntries) |
+			AppendTerms.given(e, raftdiag.HasLogTerm) | AppendCommits.given(e, raftdiag.HasCommit)
+	case raftdiag.MsgAppResp:
+		return AppendOutcomes.given(e, raftdiag.HasReject)
+	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+		return Votes | VoteLogs.given(e, raftdiag.HasLogTerm) // a log that counts from zero starts with an index of -1, which is dropped
+	}
+	return 0
+}
+
+// given returns f if an event has all of some fields.
+func (f Facts) given(e *raftdiag.Event, fields raftdiag.Field) Facts {
+	if e.Set&fields != fields {
+		return 0
+	}
+	return f
+}
