@@ -54,7 +54,7 @@ type Answer struct {
 	Harmless []Harmless   `json:"harmless"`
 	Steps    []AnswerStep `json:"steps"` // in order; the first is read-only unless the cause is proven
 
-	// Deviations are the rules that a traced program broke, best first. It is nil for other logs.
+	// Deviations are the rules that a program broke, best first. Its logs give at most one, and a server's give none.
 	Deviations []Deviation `json:"deviations,omitzero"`
 	// Pending is the oldest work that was still open when a traced test failed, if nothing explains that.
 	Pending []Obligation `json:"pending,omitzero"`

@@ -275,6 +275,9 @@ type Violation struct {
 
 	// Mistake is as in [Episode].
 	Mistake string `json:"mistake,omitempty"`
+
+	// Explanation is set if exactly read logs show what led to it.
+	Explanation *Explanation `json:"explanation,omitempty"`
 }
 
 // A Cause is the underlying reason for a failure point. Its Name is from the cause catalogue.
@@ -411,6 +414,10 @@ type Episode struct {
 	// Mistake identifies what a program on a Raft library did wrong, more narrowly than the cause does: snapshot-not-restored,
 	// joiner-bootstraps. If it is set, Summary is the answer's headline and Remedy its next step.
 	Mistake string `json:"mistake,omitempty"`
+
+	// Overdue is set if the episode rests on what the cluster still owes. Explanation is set for the ongoing episode of exactly read logs.
+	Overdue     *Overdue     `json:"overdue,omitempty"`
+	Explanation *Explanation `json:"explanation,omitempty"`
 
 	// ToDecide is the evidence that would identify the failure point; nil if that is confirmed, or if the episode had no
 	// impact.
@@ -559,10 +566,10 @@ type ClockRow struct {
 }
 
 // Verdict returns what the episode means for its group: Fault if its failure point is
-// confirmed or narrowed to its open points, Degraded if it cost no write, and else Undecided.
+// confirmed or narrowed to its open points, or if writes keep failing; Degraded if it cost no write, and else Undecided.
 func (e *Episode) Verdict() RunVerdict {
 	switch {
-	case e.isLocated():
+	case e.isLocated(), e.Overdue != nil && e.Impact != NoImpact:
 		return Fault
 	case e.Impact == NoImpact:
 		return Degraded

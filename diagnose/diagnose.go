@@ -199,21 +199,25 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	}
 
 	return hypotheses.Options{
-		Calls:             l.Calls,
-		Patience:          o.Patience,
-		Complete:          o.Complete,
-		Quiet:             o.Quiet,
-		Test:              l.Test(o.Test),
-		Text:              l.Text,
-		Groups:            o.Groups,
-		Workers:           o.Workers,
-		System:            l.System(),
-		SystemOf:          func(source string) raftdiag.System { return detected[source] },
-		LibraryOf:         func(source string) raftdiag.System { return libraries[source] },
-		Packs:             o.Formats.Packs(),
-		Alarms:            l.Alarms(),
-		LastVersion:       l.LastVersion,
-		ByWords:           func(source string) bool { return isHeuristic[source] || l.ByWords(source) },
+		Calls:       l.Calls,
+		Patience:    o.Patience,
+		Complete:    o.Complete,
+		Quiet:       o.Quiet,
+		Test:        l.Test(o.Test),
+		Text:        l.Text,
+		Groups:      o.Groups,
+		Workers:     o.Workers,
+		System:      l.System(),
+		SystemOf:    func(source string) raftdiag.System { return detected[source] },
+		LibraryOf:   func(source string) raftdiag.System { return libraries[source] },
+		Packs:       o.Formats.Packs(),
+		Alarms:      l.Alarms(),
+		LastVersion: l.LastVersion,
+		ByWords:     func(source string) bool { return isHeuristic[source] || l.ByWords(source) },
+		GuessesMessages: func(source string) bool {
+			stats := l.Records(source)
+			return stats.GuessedMessages > 0 || stats.Messages == 0 && (isHeuristic[source] || l.ByWords(source))
+		},
 		Trust:             l.trust,
 		EndOf:             l.EndOf,
 		HasRecords:        func(source string) bool { return l.Records(source).Messages > 0 },
@@ -373,6 +377,12 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 		}
 	}
 
+	explanation := func(x *raftdiag.Explanation) {
+		for _, list := range x.Quotes() {
+			cite(list)
+		}
+	}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if g.Answer != nil {
@@ -384,11 +394,16 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 			v := &g.Violations[k]
 			v.Title = title(v.Name)
 			cite(v.Evidence)
+			explanation(v.Explanation)
 		}
 
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
 			findings(e.Hypotheses)
+			explanation(e.Explanation)
+			if e.Overdue != nil {
+				cite(e.Overdue.Evidence)
+			}
 			for c := range e.Causes {
 				e.Causes[c].Title = title(e.Causes[c].Name)
 				cite(e.Causes[c].Evidence)

@@ -56,6 +56,10 @@ type Options struct {
 	// a type that they never show may still have been sent. Both may be nil.
 	HasRecords, MayOmitTypes func(source string) bool
 
+	// GuessesMessages reports whether the messages of a source were read by their wording, or any line if it has none. If it is nil,
+	// ByWords decides.
+	GuessesMessages func(source string) bool
+
 	// HasUnreadMessages reports whether lines of a source look like messages, and were not read. It may be nil.
 	HasUnreadMessages func(source string) bool
 
@@ -79,7 +83,7 @@ func (o Options) forChecks() check.Options {
 	return check.Options{Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
-		HasUnreadMessages: o.HasUnreadMessages, Trust: o.Trust, EndOf: o.EndOf,
+		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
 		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion,
 		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
 

@@ -17,6 +17,8 @@ type RecordStats struct {
 	TypeInText int64 `json:",omitempty"` // those whose type is in the text, and so may have a log statement of its own
 	OfPaper    int64 `json:",omitempty"` // those without the types and the fields of etcd's raft and raft-rs
 
+	GuessedMessages int64 `json:",omitempty"`
+
 	// The fields that any append has, and any response to one.
 	OfAppends, OfResponses raftdiag.Field `json:",omitempty"`
 
@@ -40,6 +42,9 @@ func (d *Doubt) add(line int64, why string) {
 }
 
 func (s *RecordStats) addMessage(it *item.Item) {
+	if !it.Shape.IsDocumented && !it.Shape.IsWhole {
+		s.GuessedMessages++
+	}
 	e := &it.Event
 	s.Messages++
 	if it.Shape.IsOfOneType {

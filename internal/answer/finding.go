@@ -56,6 +56,8 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 	} else if v.Unsafe {
 		a.Steps = []raftdiag.AnswerStep{{Says: Say("stop-writes", phrase.Values{})}}
 	}
+
+	explainViolation(&a, v)
 	return a
 }
 
@@ -135,6 +137,8 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 	if len(a.Steps)+len(e.Remedies) == 0 && e.Remedy != "" { // a report without remedies and questions
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(e.Remedy), Destroys: causes.Has(deref(a.Cause), causes.RemedyMovesData)}}
 	}
+
+	addExplanation(&a, e.Explanation)
 	return a
 }
 
@@ -174,6 +178,8 @@ func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 	switch {
 	case e.Impact == raftdiag.NoImpact:
 		return raftdiag.Impaired
+	case e.Overdue != nil:
+		return raftdiag.Down
 	case e.IsTentative && e.FailurePoint == nil:
 		return raftdiag.Open
 	case deref(e.Gate) == "forwarded": // the leader still commits what reaches it
@@ -264,7 +270,7 @@ func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 func scopeOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Scope {
 	seesAll := len(g.Nodes) > 1 && len(NodesWithoutLog(g)) == 0
 	affectsAll := seesAll && deref(e.Gate) != "forwarded"
-	if FollowsEntry(e) || deref(e.FailurePoint) == causes.NoQuorum || affectsAll {
+	if FollowsEntry(e) || deref(e.FailurePoint) == causes.NoQuorum || affectsAll || e.Overdue != nil {
 		return raftdiag.ClusterScope
 	}
 	return raftdiag.NodeScope
@@ -305,7 +311,7 @@ func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	v.IsPast, v.Leader, v.Index = !e.IsOngoing(), deref(e.Leader), deref(e.Index)
 	isFromStatus := len(g.Nodes) > 0 && !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
 	switch {
-	case e.Mistake != "":
+	case e.Mistake != "", e.Overdue != nil && e.FailurePoint == nil:
 		return ToSentence(e.Summary)
 	case e.FailurePoint != nil && e.Impact != raftdiag.NoImpact:
 		return s.sayFailurePoint(g, e, *e.FailurePoint, v)
@@ -363,7 +369,8 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		}
 	case key == causes.NoLeader && cause == causes.OneNodeGroups:
 		key = "no-leader/several"
-	case key == causes.NoLeader && e.IsOngoing() && (e.Impact == raftdiag.SlowedBy || cause == causes.LeaderFlapping):
+	case key == causes.NoLeader && e.IsOngoing() && (e.Impact == raftdiag.SlowedBy || cause == causes.LeaderFlapping),
+		deref(e.Overdue).What == raftdiag.OwedSteadyLeader:
 		key = "no-leader/unstable"
 	case key == causes.NoBroadcast && cause == causes.NoTick:
 		key = "no-broadcast/silent"
@@ -400,6 +407,9 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 
 // detailOf gives the figures of an episode: its entry, or the judge's own summary.
 func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+	if e.Overdue != nil {
+		return ToSentence(e.Summary)
+	}
 	if len(e.Followers) == 0 || e.Index == nil {
 		isInHeadline := deref(e.FailurePoint) == causes.NoLeader || deref(e.FailurePoint) == causes.NoQuorum
 		isRepeated := isInHeadline || !HasMessages(g, e) && len(e.Causes) > 0

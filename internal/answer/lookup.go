@@ -85,6 +85,10 @@ func IsNamedByFile(g *raftdiag.Group, node string) bool {
 // InvolvedNodes are the nodes that an episode is about: those that are stopped at its
 // gate, else those of its first cause.
 func InvolvedNodes(e *raftdiag.Episode) []string {
+	if e.Overdue != nil && len(e.Overdue.Nodes) > 0 {
+		return e.Overdue.Nodes
+	}
+
 	var atGate, stopped []string
 	for _, f := range e.Followers {
 		if f.Status == "passed" || f.Leader {
@@ -126,8 +130,10 @@ func LastLeader(g *raftdiag.Group) *raftdiag.TermRow {
 
 // MainDeviation returns the deviation that a group's answer is about, or nil if there are only hints.
 func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
-	if a := g.Answer; a != nil && len(a.Deviations) > 0 && a.Deviations[0].Explains && len(a.Deviations[0].Stacks) > 0 {
-		return &a.Deviations[0] // stacks need no replay
+	if a := g.Answer; a != nil && len(a.Deviations) > 0 && a.Deviations[0].Explains {
+		if d := &a.Deviations[0]; len(d.Stacks) > 0 || g.Replay == nil { // stacks and logs need no replay
+			return d
+		}
 	}
 	r := g.Replay
 	leadsToViolation := r != nil && r.Scene != nil && len(r.Deviations) > 0
@@ -142,6 +148,9 @@ const StalledAtEnd = "stalled-at-end"
 
 // RestartedEmpty names the note on a cluster whose nodes all start again without their logs.
 const RestartedEmpty = "restarted-empty"
+
+// Reach names the note that says up to which step the logs follow a write.
+const Reach = "reach"
 
 // SeveralRuns names the note on logs that hold earlier runs of the cluster, which the counts leave out.
 const SeveralRuns = "several-runs"

@@ -12,10 +12,10 @@ const mostProof = 6
 
 // proofOf returns the evidence for an episode, the strongest first.
 func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
-	var list []raftdiag.Quote
+	list := slices.Clone(deref(e.Overdue).Evidence)
 	if len(e.Causes) > 0 {
 		list = append(list, e.Causes[0].Evidence...)
-	} else if i := slices.IndexFunc(e.Hypotheses, func(f raftdiag.Finding) bool { return f.Verdict == raftdiag.Confirmed }); i >= 0 {
+	} else if i := slices.IndexFunc(e.Hypotheses, func(f raftdiag.Finding) bool { return f.Verdict == raftdiag.Confirmed }); i >= 0 && list == nil {
 		list = withoutGateNotes(e.Hypotheses[i].Evidence)
 	}
 

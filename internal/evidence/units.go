@@ -240,6 +240,7 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 	findings(g.Hypotheses)
 	for _, v := range g.Violations {
 		quotes(v.Evidence)
+		quotes(slices.Concat(v.Explanation.Quotes()...))
 	}
 
 	for _, n := range g.Notes {
@@ -251,6 +252,10 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 		where(e.StartAt)
 		where(e.EndAt)
 		findings(e.Hypotheses)
+		quotes(slices.Concat(e.Explanation.Quotes()...))
+		if e.Overdue != nil {
+			quotes(e.Overdue.Evidence)
+		}
 		for _, x := range e.Causes {
 			quotes(x.Evidence)
 		}

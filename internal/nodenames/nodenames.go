@@ -67,6 +67,7 @@ func (n Restorer) Group(g *raftdiag.Group) {
 		n.texts(&v.Summary, &v.Remedy, &v.Title)
 		n.lists(&v.Nodes)
 		each(v.Evidence, n.quote)
+		n.explanation(v.Explanation)
 	})
 
 	each(g.Notes, func(note *raftdiag.Note) {
@@ -121,6 +122,12 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 func (n Restorer) episode(e *raftdiag.Episode) {
 	n.texts(e.Leader, &e.Summary, &e.Headline, &e.Remedy, &e.Assumes)
 	n.question(e.ToDecide)
+	n.explanation(e.Explanation)
+	if o := e.Overdue; o != nil {
+		n.lists(&o.Nodes)
+		each(o.Evidence, n.quote)
+	}
+
 	each(e.Hypotheses, n.finding)
 	each(e.Causes, func(c *raftdiag.Cause) {
 		n.texts(&c.Summary, &c.Remedy, &c.Title)
@@ -137,6 +144,17 @@ func (n Restorer) episode(e *raftdiag.Episode) {
 		n.texts(&r.Title, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
 		each(r.Steps, func(s *raftdiag.RemedyStep) { n.texts(&s.Run, &s.Does, &s.Destroys, &s.On, &s.Place) })
 	})
+}
+
+func (n Restorer) explanation(x *raftdiag.Explanation) {
+	if x == nil {
+		return
+	}
+
+	each(x.Errors, n.quote)
+	if x.Deviation != nil {
+		n.deviation(x.Deviation)
+	}
 }
 
 func (n Restorer) ledgers(l *raftdiag.Ledgers) {

@@ -73,7 +73,7 @@ func (b *builder) describePossibleCauses() string {
 func causeLine(a *raftdiag.Answer) string {
 	label := "Likely cause: "
 	switch {
-	case a.Cause == nil, len(a.PossibleCauses) > 0: // an observation
+	case a.Cause == nil && !isOfLoggedDeviation(a), len(a.PossibleCauses) > 0: // an observation
 		return a.Because
 	case a.Certainty == raftdiag.Proven:
 		label = "Cause: "
@@ -81,6 +81,11 @@ func causeLine(a *raftdiag.Answer) string {
 		label = "Possible cause: "
 	}
 	return label + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
+}
+
+// isOfLoggedDeviation reports whether a rule that is broken in logs is the likely cause. It need not have a name among the causes.
+func isOfLoggedDeviation(a *raftdiag.Answer) bool {
+	return len(a.Deviations) == 1 && a.Deviations[0].Certainty == raftdiag.Likely && a.Deviations[0].Summary == a.Because
 }
 
 // Summary is an answer's headline and its cause in one text, for alerts and CI annotations.

@@ -22,10 +22,10 @@ type Options struct {
 	Packs    systems.Set                         // a user's packs; nil for the built-in ones alone
 	ByWords  func(source string) bool            // whether any line of a source was parsed heuristically; may be nil
 
-	HasRecords, MayOmitTypes, HasUnreadMessages, HasPaperNames func(source string) bool // see hypotheses.Options
-	Trust                                                      func(source string) (untrusted, generic timeline.Gates)
-	EndOf                                                      func(source string) raftdiag.Stamp
-	SpellType                                                  func(line string, t raftdiag.MessageType) string
+	HasRecords, MayOmitTypes, HasUnreadMessages, HasPaperNames, GuessesMessages func(source string) bool // see hypotheses.Options
+	Trust                                                                       func(source string) (untrusted, generic timeline.Gates)
+	EndOf                                                                       func(source string) raftdiag.Stamp
+	SpellType                                                                   func(line string, t raftdiag.MessageType) string
 
 	LibraryOf func(source string) raftdiag.System // may be nil
 	Trace     TraceKind                           // of the group that is judged

@@ -75,7 +75,8 @@ func limitHeuristic(a *raftdiag.Answer) {
 // sayObservation replaces the sentence and the step of a cause, unless a deviation or a known mistake has more exact ones.
 func sayObservation(in verify.Input) {
 	e := in.FindEpisode()
-	if answer.MainDeviation(in.Group) != nil || generic.Deref(e).Mistake != "" {
+	isExplained := len(in.Answer.Deviations) > 0 && in.Answer.Deviations[0].Explains
+	if isExplained || in.Group.Replay != nil && answer.MainDeviation(in.Group) != nil || generic.Deref(e).Mistake != "" {
 		return
 	}
 	answer.SayObservation(in.Answer, in.Group, e, answer.LibraryOf(in.Group, in.System))

@@ -101,6 +101,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	if a.OpenPoints == nil {
 		dc.addRuling(&a, g)
 	}
+	answer.AskToExplain(&a, answer.FindStall(&a, g))
 	answer.SpellMessages(&a, g)
 	return &a
 }

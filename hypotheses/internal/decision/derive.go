@@ -108,7 +108,7 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	}
 
 	for _, n := range g.Notes {
-		if n.Name == "last-commit" {
+		if n.Name == "last-commit" || n.Name == answer.Reach {
 			a.Detail = strings.TrimSpace(a.Detail + " " + answer.ToSentence(n.Summary))
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -130,4 +131,11 @@ func (g *Group) MarkOutlasted() {
 			list[0].GoesOn = o.EndOf(source)-list[0].End().Time() > longestTeardown
 		}
 	}
+}
+
+// IsOfProgram reports whether a lane has the exactly read messages of a program, and nothing of the inner steps of a library's loop.
+func (g *Group) IsOfProgram(l *timeline.Lane) bool {
+	log := g.Log(l)
+	isTraced := g.HasEachStep() || g.HasEachCall() || l.Tracer() != "" || l.Shows(raftdiag.Ready) > 0
+	return log.IsExact && !isTraced && !answer.IsProduct(log.System)
 }

@@ -15,6 +15,7 @@ import (
 // A Log is what the log of one node shows. It is zero for a node without lines.
 type Log struct {
 	IsGuessed bool // some lines were read by their wording, so others may have been missed
+	IsExact   bool // no message was; other lines may have been
 	IsLoose   bool // an author has placed its statements, and has logged only the steps that they chose
 
 	// IsSelective is set if each type of message has its own statement, so that seeing one type does not imply that another would be
@@ -44,6 +45,10 @@ func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 
 	hasRecords := ask(o.HasRecords, first)
 	log.IsGuessed, log.IsLoose = ask(o.ByWords, first), hasRecords || l.HasLooseLines()
+	log.IsExact = !log.IsGuessed
+	if o.GuessesMessages != nil {
+		log.IsExact = !o.GuessesMessages(first) && !o.GuessesMessages(last)
+	}
 	log.System = ask(o.SystemOf, first)
 	log.Library = cmp.Or(libraryOfTracer[l.Tracer()], ask(o.LibraryOf, last))
 

@@ -47,6 +47,9 @@ func OfAnswer(a *raftdiag.Answer, g *raftdiag.Group, isHeuristic bool) *Path {
 	case isOfWholeLog && g.LastWrite != nil && !commitsNormally:
 		p = ofLastWrite(g)
 		p.doubtLastQuorum(a)
+	case generic.Deref(p.episode.Overdue).What == raftdiag.OwedResult: // the entries commit
+	case generic.Deref(p.episode.Overdue).What == raftdiag.OwedCommit && a.State != raftdiag.Down:
+		p.doubts[catalogue.NoQuorum], p.doubts[catalogue.NoCommitAdvance] = "", ", but late"
 	case isOfWholeLog && a.State == raftdiag.Down: // earlier writes do not show that a step still works
 		for _, h := range five {
 			p.doubts[h.Point] = ""

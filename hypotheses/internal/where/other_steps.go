@@ -20,6 +20,15 @@ func (p *Path) addOtherStep(a *raftdiag.Answer) {
 		return []Row{{Step: step, Point: point.Name, Mark: raftdiag.MarkBroken, Counts: cmp.Or(p.given[point], f).text}}
 	}
 
+	switch generic.Deref(p.episode.Overdue).What {
+	case raftdiag.OwedFollowerCommit:
+		p.after = []Row{p.newOverdueRow("followers", "the commit index of {node} does not follow the leader's")}
+	case raftdiag.OwedApply:
+		p.after = []Row{p.newOverdueRow("apply", "committed entries are not applied on {node}")}
+	case raftdiag.OwedResult:
+		p.after = []Row{p.newOverdueRow("result", "writes time out on {node}")}
+	}
+
 	switch point {
 	case catalogue.ProposalDropped:
 		p.before = row("proposal", say("proposals are rejected before they reach the log"))
@@ -67,4 +76,10 @@ func (p *Path) describeElection(cause string) fact {
 		}
 	}
 	return say("no %s logged, %s", answer.NameMessage(p.group, raftdiag.MsgVote), leaders)
+}
+
+// newOverdueRow returns the broken row of a step after the commit.
+func (p *Path) newOverdueRow(step, text string) Row {
+	counts := phrase.Values{Nodes: p.episode.Overdue.Nodes}.Fill(text)
+	return Row{Step: step, Point: catalogue.ApplyStalled.Name, Mark: raftdiag.MarkBroken, Counts: counts}
 }

@@ -1,0 +1,110 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// In a program's logs, what is owed decides the state, and then one rule may explain it. Neither moves a failure point of the ledger.
+
+// addOverdue adds the episode of what is still owed, unless an ongoing one says as much. If nothing is, it notes how far the logs
+// follow a write.
+func addOverdue(g *raftdiag.Group, j *owed.Judge) {
+	found := j.FindOverdue()
+	if found == nil {
+		if reach := j.DescribeReach(); reach != "" {
+			g.Notes = append(g.Notes, raftdiag.Note{Name: answer.Reach, Summary: reach, Evidence: []raftdiag.Quote{}})
+		}
+		return
+	}
+
+	isDown := found.Impact != raftdiag.NoImpact
+	saysAsMuch := func(e raftdiag.Episode) bool {
+		isOfSameNodes := slices.ContainsFunc(answer.InvolvedNodes(&e), func(n string) bool { return slices.Contains(found.Overdue.Nodes, n) })
+		state := answer.OngoingStateOf(g, &e)
+		return e.IsOngoing() && (state == raftdiag.Down || !isDown && state == raftdiag.Impaired && isOfSameNodes)
+	}
+	if slices.ContainsFunc(g.Episodes, saysAsMuch) {
+		return
+	}
+
+	// Without a leader, no member lags or is isolated.
+	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
+		isDecidedNow := answer.OngoingStateOf(g, &e) == raftdiag.Open && (isDown || e.IsTentative)
+		isOfStoppedNode := len(e.Causes) > 0 && causes.Has(e.Causes[0].Name, causes.NodeIsDown)
+		presumesLeader := found.Overdue.What == raftdiag.OwedLeader && e.Impact == raftdiag.NoImpact && !isOfStoppedNode
+		return e.IsOngoing() && (isDecidedNow || presumesLeader)
+	})
+
+	// It belongs to the last period, and leads the other ongoing episodes of its state.
+	first := len(g.Episodes)
+	for i, e := range slices.Backward(g.Episodes) {
+		if e.IsOngoing() {
+			first, found.Period = i, max(found.Period, e.Period)
+		} else if first == len(g.Episodes) && e.Period > 0 {
+			found.Period = max(found.Period, e.Period+1)
+		}
+	}
+	g.Episodes = slices.Insert(g.Episodes, first, *found)
+}
+
+// addExplanation gives the finding that the answer is about its explanation, if it is ongoing.
+func addExplanation(g *raftdiag.Group, j *owed.Judge) {
+	v, _ := answer.MainFinding(g)
+	e := answer.MainEpisode(g)
+	if e != nil && (!e.IsOngoing() || answer.OngoingStateOf(g, e) == raftdiag.Open) {
+		e = nil
+	}
+	if v == nil && (e == nil || e.Mistake != "") { // a known mistake has its own sentence and step
+		return
+	}
+
+	var violation *raftdiag.Violation
+	if len(g.Violations) > 0 {
+		violation = cmp.Or(v, &g.Violations[0])
+	}
+
+	x := j.Explain(e, violation)
+	switch {
+	case x == nil:
+	case v != nil:
+		v.Explanation = x
+	case x.Deviation != nil && isOutranked(x.Deviation, e):
+	default:
+		e.Explanation = x
+		if x.Deviation != nil {
+			replaceGuesses(g, e, x.Deviation)
+		}
+	}
+}
+
+// isOutranked reports whether a line states another cause of an episode. That a node is down does not say why the others stall.
+func isOutranked(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
+	if len(e.Causes) == 0 {
+		return false
+	}
+	c := &e.Causes[0]
+	return c.Kind == raftdiag.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.NodeIsDown)
+}
+
+// replaceGuesses makes a deviation the first cause of an episode, in place of those that were only inferred.
+func replaceGuesses(g *raftdiag.Group, e *raftdiag.Episode, d *raftdiag.Deviation) {
+	e.Causes = slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool {
+		isGuess := answer.KindOf(g, e, &c) == raftdiag.InferredCause && !causes.Has(c.Name, causes.NodeIsDown)
+		return isGuess || c.Name == generic.Deref(d.Cause)
+	})
+
+	if d.Cause != nil {
+		e.Causes = check.PutFirst(e.Causes, []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Kind: raftdiag.ProvenCause,
+			Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes), Remedy: d.NextStep}})
+	}
+	e.Remedy = d.NextStep
+}

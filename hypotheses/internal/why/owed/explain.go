@@ -1,0 +1,204 @@
+package owed
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// Explain tests the rules of the step at which an ongoing episode stops, and those that lead to a violation. Either may be nil, and so may
+// the result.
+func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) *raftdiag.Explanation {
+	s := j.newSymptom(e, v)
+	if len(s.All) == 0 {
+		return nil
+	}
+
+	var lacking stage.Facts
+	for _, r := range rules.InOrderOfCause {
+		test := r.InLogs
+		if test.Explains&s.Steps == 0 || !test.Suits(s) {
+			continue
+		}
+
+		if !s.Facts.Has(test.Needs) {
+			if test.Explains != rules.AnyStep && lacking == 0 {
+				lacking = test.Needs &^ s.Facts
+			}
+			continue
+		}
+		if f := test.Find(s); f != nil {
+			own := j.findOwnError(s, f)
+			return &raftdiag.Explanation{Deviation: j.report(r, f, s, own), Errors: own.quote()}
+		}
+	}
+
+	own := j.findOwnError(s, nil)
+	if own != nil && own.isCrash {
+		return &raftdiag.Explanation{Deviation: j.report(rules.Panic, own.blame(), s, own), Errors: own.quote()}
+	}
+	if own == nil && lacking == 0 {
+		return nil
+	}
+	return &raftdiag.Explanation{Errors: own.quote(), Missing: lacking.List()}
+}
+
+// stepsOfPoint has the steps of each failure point. A leader that keeps being replaced also shows as each stall that it leaves behind.
+var stepsOfPoint = map[string]rules.Steps{
+	causes.NoLeader:        rules.Elected | rules.Steady,
+	causes.ProposalDropped: rules.Appended,
+	causes.NoBroadcast:     rules.Appended | rules.Sent | rules.Steady,
+	causes.NoDelivery:      rules.Delivered,
+	causes.NoResponse:      rules.Answered,
+	causes.NoQuorum:        rules.Counted,
+	causes.NoCommitAdvance: rules.Committed,
+	causes.ApplyStalled:    rules.Learned | rules.Applied | rules.Told,
+}
+
+var stepsOfOwed = map[raftdiag.Owed]rules.Steps{
+	raftdiag.OwedSteadyLeader:   rules.Replicated,
+	raftdiag.OwedCommit:         rules.Steady | rules.Replicated,
+	raftdiag.OwedFollowerCommit: rules.Learned,
+	raftdiag.OwedApply:          rules.Applied,
+	raftdiag.OwedResult:         rules.Replicated | rules.Applied | rules.Told,
+}
+
+// findSteps returns the steps at which an episode stops, or between which its lines do not decide.
+func findSteps(e *raftdiag.Episode) (steps rules.Steps) {
+	if e.Overdue != nil {
+		steps = stepsOfOwed[e.Overdue.What]
+	}
+
+	steps |= stepsOfPoint[cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint)]
+	for _, suspect := range e.Suspects {
+		steps |= stepsOfPoint[suspect.Name]
+	}
+	if steps == 0 { // a member is absent or lags
+		return rules.Replicated&^rules.Committed&^rules.Appended | rules.Steady
+	}
+	return steps
+}
+
+func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Symptom {
+	log := recent.Read(j.t, j.voters, j.grace)
+	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace}
+	s.IsOnLibrary = s.Library != raftdiag.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
+	s.Reign = log.LastReign()
+
+	var involved []string
+	if v != nil {
+		s.Steps = rules.Safe
+		involved = v.Nodes
+		if len(v.Evidence) > 0 {
+			s.Since = findTime(log, v.Evidence[len(v.Evidence)-1].Position(), s.Since)
+		}
+	}
+
+	if e != nil {
+		s.Steps |= findSteps(e)
+		s.IsDown = e.Impact != raftdiag.NoImpact
+		involved = listInvolved(e)
+		if at := e.StartAt; at != nil {
+			s.Since = findTime(log, raftdiag.Position{Source: at.Source, Line: at.Line}, 0)
+		}
+
+		// The stall may have outlasted its leader.
+		if s.IsDown && !s.HasLeader() {
+			s.Steps |= rules.Steady
+		}
+	}
+
+	for _, n := range j.voters {
+		isLeader := s.Reign != nil && n == s.Reign.Leader
+		if !isLeader && (len(involved) == 0 || slices.Contains(involved, n.String()) || s.IsDown && len(e.Followers) == 0) {
+			s.Followers = append(s.Followers, n)
+		}
+	}
+	return s
+}
+
+// listInvolved returns the nodes that an episode is about. It is empty if that may be any.
+func listInvolved(e *raftdiag.Episode) (nodes []string) {
+	if e.Overdue != nil {
+		if e.Overdue.What == raftdiag.OwedFollowerCommit || e.Overdue.What == raftdiag.OwedApply {
+			return e.Overdue.Nodes
+		}
+		return nil
+	}
+
+	for _, f := range e.Followers {
+		if !f.Leader && (f.Status != "passed" || generic.Deref(e.FailurePoint) != causes.NoQuorum && e.Impact != raftdiag.NoImpact) {
+			nodes = append(nodes, f.Node)
+		}
+	}
+	if len(e.Followers) == 0 && len(e.Causes) > 0 {
+		return e.Causes[0].Nodes
+	}
+	return nodes
+}
+
+// findTime returns the time of the kept line at a position, or else the given one.
+func findTime(log *recent.Log, at raftdiag.Position, otherwise time.Duration) time.Duration {
+	if i := slices.IndexFunc(log.All, func(l *recent.Line) bool { return l.Proof.Position() == at }); i >= 0 {
+		return log.All[i].At
+	}
+	return otherwise
+}
+
+// mostProof is how many lines a deviation quotes.
+const mostProof = 4
+
+// report puts a finding into words. own may be nil.
+func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *ownError) *raftdiag.Deviation {
+	names := formatIDs(f.Nodes)
+	values := rule.Values{"Leader": phrase.Plural(len(names), "Leader ", "Leaders ") + phrase.List(names)}
+	for name, value := range f.Values {
+		values[name] = value
+	}
+
+	worded := r.ForLogs(s, f)
+	d := &raftdiag.Deviation{Rule: r.Name, Nodes: names, Must: r.IsMust, Count: max(1, f.Count), Explains: true, Certainty: raftdiag.Likely,
+		Summary: worded.Describe(rule.Facts{Library: s.Library, Nodes: names, Values: values}), NextStep: worded.NextStep(s.Library)}
+	if len(names) > 0 {
+		d.Node = names[0]
+	}
+	if worded.Cause != "" {
+		d.Cause = new(worded.Cause)
+	}
+
+	parts := f.Parts
+	if parts == nil {
+		parts = []rule.Part{r.Part}
+	}
+	if own != nil && own.isCrash && !slices.Contains(parts, rules.PanicPart) {
+		parts = []rule.Part{parts[0], rules.PanicPart}
+	}
+	for _, part := range parts {
+		d.Parts = append(d.Parts, string(part))
+	}
+
+	var lines []mark
+	for _, m := range f.Lines {
+		if m.Line != nil && len(lines) < mostProof {
+			lines = append(lines, mark{m.Line.Proof, m.Says})
+		}
+	}
+	d.Proof = j.quote(lines)
+
+	if own != nil && own.location != nil {
+		d.Location = own.location
+	} else if f.Site != nil && j.options.Text != nil {
+		d.Location = findSourcePosition(j.options.Text(f.Site.Proof.Position()))
+		d.IsNear = d.Location != nil
+	}
+	return d
+}

@@ -1,0 +1,67 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// addExplanation makes the broken rule of x the likely cause of an answer, and quotes the program's own error. x may be nil.
+func addExplanation(a *raftdiag.Answer, x *raftdiag.Explanation) {
+	if x == nil {
+		return
+	}
+
+	if d := x.Deviation; d != nil {
+		a.Deviations = []raftdiag.Deviation{*d}
+		a.Cause, a.CauseNodes, a.CauseKind, a.Certainty = d.Cause, d.Nodes, raftdiag.ProvenCause, raftdiag.Likely
+		a.Because, a.Rule, a.PossibleCauses = d.Summary, "", nil
+		a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
+		if len(d.Proof) > 0 {
+			a.Proof = d.Proof
+		}
+	}
+
+	// The first screen quotes the first lines, and an error says more than the second of those.
+	a.Proof = slices.Insert(slices.Clone(a.Proof), min(1, len(a.Proof)), x.Errors...)
+}
+
+// explainViolation is addExplanation for an impossible state, which stays the proven cause.
+func explainViolation(a *raftdiag.Answer, v *raftdiag.Violation) {
+	x := v.Explanation
+	if x == nil || x.Deviation == nil {
+		addExplanation(a, x)
+		return
+	}
+
+	// The violation may be the broken rule itself.
+	if deref(x.Deviation.Cause) == v.Name {
+		a.Deviations = []raftdiag.Deviation{*x.Deviation}
+		return
+	}
+
+	proof, steps := a.Proof, a.Steps
+	addExplanation(a, x)
+	a.Cause = new(v.Name)
+	if v.Unsafe {
+		a.Certainty, a.Because = raftdiag.Proven, ""
+		a.Also = append([]string{"Likely cause: " + Uncapitalize(x.Deviation.Summary, x.Deviation.Nodes)}, a.Also...)
+		a.Proof, a.Steps = slices.Concat(proof, a.Proof), slices.Concat(a.Steps, steps)
+	}
+}
+
+// AskToExplain adds to the first step what to log so that another rule of the broken step can be tested. e may be nil.
+func AskToExplain(a *raftdiag.Answer, e *raftdiag.Episode) {
+	missing := deref(deref(e).Explanation).Missing
+	if len(missing) == 0 || len(a.Steps) == 0 || e.ToDecide != nil || a.CauseKind == raftdiag.StatedCause {
+		return
+	}
+
+	ask := " To name the bug, also log " + phrase.List(missing) + "."
+	if !strings.HasSuffix(a.Steps[0].Says, ask) {
+		a.Steps = slices.Clone(a.Steps)
+		a.Steps[0].Says += ask
+	}
+}

@@ -1,0 +1,43 @@
+package raftdiag
+
+// Owed is something that a cluster owes its clients or its members.
+type Owed string
+
+// What a cluster owes, in the order of a write.
+const (
+	OwedLeader         Owed = "leader"
+	OwedSteadyLeader   Owed = "steady-leader" // one that leads for long enough to commit
+	OwedEntry          Owed = "entry"         // for each proposal that reaches the leader
+	OwedCommit         Owed = "commit"
+	OwedFollowerCommit Owed = "follower-commit"
+	OwedApply          Owed = "apply"
+	OwedResult         Owed = "result" // for the client
+)
+
+// An Overdue is what is still owed at the end of a program's logs, where no single entry shows that.
+type Overdue struct {
+	What     Owed     `json:"what"`
+	Nodes    []string `json:"nodes"` // that owe it; empty if the whole cluster does
+	Evidence []Quote  `json:"evidence"`
+}
+
+// An Explanation is what the rules of Raft and the program's own errors say of an ongoing finding in its logs.
+type Explanation struct {
+	// Deviation is the first broken rule of the step at which writes stop. That it is broken is a fact, and that it is the cause is likely.
+	Deviation *Deviation `json:"deviation,omitempty"`
+	Errors    []Quote    `json:"errors,omitzero"` // the program's own, which begin with the finding
+
+	// Missing is set without a deviation. It lists what to log so that another rule of that step can be tested.
+	Missing []string `json:"missing,omitzero"`
+}
+
+// Quotes returns the lists of lines that x quotes. x may be nil.
+func (x *Explanation) Quotes() [][]Quote {
+	switch {
+	case x == nil:
+		return nil
+	case x.Deviation == nil:
+		return [][]Quote{x.Errors}
+	}
+	return [][]Quote{x.Deviation.Proof, x.Errors}
+}
