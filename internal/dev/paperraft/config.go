@@ -23,6 +23,13 @@ type Config struct {
 	Logging Logging
 	Faults  []Fault
 
+	Bug        Rule // the one that the program breaks, or ""
+	Scenario   Scenario
+	ScenarioAt time.Duration
+
+	// HasService gives each node a state machine, and clients that wait for it. Bugs and snapshots need that.
+	HasService bool
+
 	Heartbeat       time.Duration
 	Election        time.Duration // the shortest election timeout; the longest is twice that
 	Latency, Jitter time.Duration // a message takes Latency and up to Jitter more
@@ -57,6 +64,8 @@ type Dialect struct {
 	RPC         bool          // a reply returns from a call; otherwise it is a message like any other
 	OneInFlight bool          // of RPCs: no append goes to a peer until the previous call has returned
 	CallTimeout time.Duration // of RPCs
+
+	DropsLateReplies bool // of RPCs: the caller never sees the reply to a call that has timed out
 
 	OwnHeartbeats  bool // heartbeats have a type; otherwise they are appends, with any pending entries
 	SendsAtOnce    bool // a proposal does not wait for the next heartbeat

@@ -15,6 +15,27 @@ func (n *node) afterSync(isWrite bool, done func()) {
 	n.after(n.syncedAt-s.now, done)
 }
 
+// save starts the write of a follower's new entries.
+func (n *node) save() {
+	d := n.sim.phase().Disk
+	if n.has(slowResponse) {
+		d = n.sim.Dialect.CallTimeout * 3 / 2
+	}
+	n.syncedAt = max(n.syncedAt, n.sim.now+d)
+}
+
+// load sets the state of a node that starts to what is on its disk.
+func (n *node) load() {
+	n.commit, n.applied = n.compacted, n.compacted
+
+	if n.has(logLost) {
+		n.log = nil
+	}
+	if n.has(voteForgotten) {
+		n.votedFor = 0
+	}
+}
+
 // replyAfterSync sends the response m to a request once all that it promises is on the disk.
 func (n *node) replyAfterSync(isWrite bool, request, m *Message) {
 	term := n.term
@@ -28,8 +49,9 @@ func (n *node) replyAfterSync(isWrite bool, request, m *Message) {
 
 // appendEntry adds an entry to the leader's log. It may be sent at once, but is not committed until the leader has written it.
 func (n *node) appendEntry(kind Kind) {
+	index := n.indexOfNextEntry()
 	n.log = append(n.log, n.term)
-	n.record(Record{Kind: kind})
+	n.record(Record{Kind: kind, Index: index})
 	if n.sim.phase().Disk == 0 {
 		return
 	}

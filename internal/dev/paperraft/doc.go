@@ -4,5 +4,7 @@
 //	seed ─Draw─► Config ─Simulate─► Run ─┬─Logs──► one file for each node
 //	                                     └─Truth─► Truth ─Grade(report)─► Grade
 //
+// A program may also have one of [Bugs]. Its [Scenario] brings the bug out, and [Run.Harm] says what it did.
+//
 // The truth comes from the run's own records. The package uses nothing of raftdiag but the types of a report.
 package paperraft

@@ -132,7 +132,7 @@ type activeFault struct {
 	on, to []NodeID
 }
 
-// inject starts a fault, and schedules its end.
+// inject starts a fault as soon as its nodes are known.
 func (s *simulation) inject(f Fault) {
 	if len(s.changes) > 0 {
 		s.after(s.Heartbeat, func() { s.inject(f) })
@@ -150,7 +150,12 @@ func (s *simulation) inject(f Fault) {
 	// A fault that had to wait still gets its whole time.
 	s.End = max(s.End, s.Duration+s.now-f.At)
 
-	a := &activeFault{f, f.On.resolve(s.Members, leader), f.To.resolve(s.Members, leader)}
+	s.activate(&activeFault{f, f.On.resolve(s.Members, leader), f.To.resolve(s.Members, leader)})
+}
+
+// activate starts a fault whose nodes are known, and schedules its end.
+func (s *simulation) activate(a *activeFault) {
+	f := a.Fault
 	s.active = append(s.active, a)
 	s.Injections = append(s.Injections, Injection{At: s.now, On: a.on, To: a.to})
 	for _, id := range a.on {

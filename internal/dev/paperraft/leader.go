@@ -15,6 +15,7 @@ type progress struct {
 func (n *node) becomeLeader() {
 	n.role = Leader
 	n.unsynced = 0
+	n.lastAtElection = n.last()
 	n.resetProgress()
 	n.record(Record{Kind: RoleChanged})
 
@@ -46,12 +47,17 @@ func (n *node) tick(term Term) {
 		return
 	}
 
-	for _, peer := range n.peers() {
+	peers := n.peers()
+	if n.has(noHeartbeat) && len(peers) > 0 {
+		peers = peers[:len(peers)-1]
+	}
+
+	for _, peer := range peers {
 		p := n.progress[peer]
 
 		// A heartbeat has no consistency check, so it must not commit what the follower may not have.
 		if d.OwnHeartbeats {
-			n.send(&Message{Type: Heartbeat, To: peer, Commit: min(n.commit, p.match)})
+			n.send(&Message{Type: Heartbeat, To: peer, Commit: min(n.commitToSend(), p.match)})
 		}
 
 		// If the next index has run ahead, the append is empty, and its rejection reveals the loss.
@@ -59,7 +65,21 @@ func (n *node) tick(term Term) {
 			n.sendAppend(peer)
 		}
 	}
-	n.after(n.sim.Heartbeat, func() { n.tick(term) })
+	n.after(n.heartbeatInterval(), func() { n.tick(term) })
+}
+
+func (n *node) heartbeatInterval() time.Duration {
+	if n.has(lateHeartbeat) {
+		return 3 * n.sim.Election
+	}
+	return n.sim.Heartbeat
+}
+
+func (n *node) commitToSend() Index {
+	if n.has(wrongLeaderCommit) {
+		return 0
+	}
+	return n.commit
 }
 
 func (n *node) hasHeardMajority() bool {
@@ -93,24 +113,47 @@ func (n *node) sendAppend(peer NodeID) {
 		return
 	}
 
-	previous := p.next - 1
-	entries := n.log[previous:]
-	if d.MaxEntries > 0 {
-		entries = entries[:min(len(entries), d.MaxEntries)]
+	var m *Message
+	if p.next <= n.compacted {
+		m = n.makeSnapshot(peer)
+	} else {
+		m = n.makeAppend(peer, p.next-1)
 	}
-
-	m := &Message{Type: Append, To: peer, Index: previous, LogTerm: n.termAt(previous), Entries: slices.Clone(entries), Commit: n.commit}
-	m.Fits = n.sim.node(peer).termAt(previous) == m.LogTerm
-	m.Match = p.match
+	m.Fits = n.sim.node(peer).termAt(m.Index) == m.LogTerm
+	m.Match, m.Next = p.match, p.next
 	n.send(m)
 
-	if d.AdvancesOnSend {
-		p.next = m.last() + 1
+	if d.AdvancesOnSend && m.Type == Append {
+		p.next = n.lastSent(m) + 1
 	}
 	if d.OneInFlight && m.isSent() {
 		p.call = m
 	}
 }
+
+// makeAppend returns an append with the entries after previous.
+func (n *node) makeAppend(peer NodeID, previous Index) *Message {
+	entries := n.log[previous:]
+	if most := n.sim.Dialect.MaxEntries; most > 0 {
+		entries = entries[:min(len(entries), most)]
+	}
+	m := &Message{Type: Append, To: peer, Index: previous, LogTerm: n.termAt(previous), Entries: slices.Clone(entries), Commit: n.commitToSend()}
+
+	switch {
+	case n.has(prevIsNext):
+		m.Index = previous + 1
+	case n.has(wrongPrevTerm):
+		m.LogTerm = 0
+	case n.has(sentBeyondLog):
+		m.Entries = slices.Concat(make([]Term, len(entries)), entries)
+	case n.has(entriesWithheld):
+		m.Entries = nil
+	}
+	return m
+}
+
+// lastSent returns the last of the leader's entries that a request covers. Only with a bug does one reach beyond the log.
+func (n *node) lastSent(request *Message) Index { return min(request.last(), n.last()) }
 
 // handleReply processes the reply to an append or a heartbeat of the current term.
 func (n *node) handleReply(m *Message) {
@@ -119,7 +162,9 @@ func (n *node) handleReply(m *Message) {
 		return // its sender has been removed
 	}
 
-	p.heard = n.sim.now
+	if !n.has(needlessStepDown) {
+		p.heard = n.sim.now
+	}
 	if m.Type == HeartbeatReply {
 		return
 	}
@@ -136,7 +181,7 @@ func (n *node) handleReply(m *Message) {
 		n.backOff(p, m)
 
 		// Repeating the same append at once would fill the logs at the speed of the network.
-		sendsAgain = d.RetriesAtOnce && p.next <= m.Request.Index
+		sendsAgain = d.RetriesAtOnce && p.next < m.Request.Next
 	}
 	n.record(Record{Kind: Progressed, Peer: m.From, Match: p.match, Next: p.next, IsChange: p.match > before})
 
@@ -147,15 +192,26 @@ func (n *node) handleReply(m *Message) {
 }
 
 func (n *node) acknowledge(p *progress, m *Message) {
+	match := n.lastSent(m.Request)
+	next := match + 1
+	switch {
+	case n.has(ackNotCounted):
+		match--
+	case n.has(nextNotAdvanced):
+		next = p.next
+	case n.has(snapshotRepeated) && m.Type == SnapshotReply:
+		return
+	}
+
 	f := n.fault(IgnoreAcks)
 	if f == nil {
-		p.match = max(p.match, m.Request.last())
+		p.match = max(p.match, match)
 	} else {
-		m.IsIgnored = m.Request.last() > p.match
+		m.IsIgnored = match > p.match
 	}
 
 	if f == nil || f.AdvancesNext {
-		p.next = max(p.next, m.Request.last()+1)
+		p.next = max(p.next, next)
 	}
 }
 
@@ -163,6 +219,9 @@ func (n *node) acknowledge(p *progress, m *Message) {
 func (n *node) backOff(p *progress, m *Message) {
 	next := min(p.next, m.Request.Index)
 	switch d := n.sim.Dialect; {
+	case n.has(noBackOff):
+		return
+	case n.has(slowBackOff): // no hint applies
 	case d.Reply == LastIndex:
 		next = min(next, m.Index+1)
 	case d.AdvancesOnSend && p.match > 0: // everything after the lost append has to be sent again
@@ -179,8 +238,13 @@ func (n *node) advanceCommit() {
 		return
 	}
 
-	for index := n.last() - n.unsynced; index > n.commit && n.termAt(index) == n.term; index-- {
-		if n.isMajority(func(p *progress) bool { return p.match >= index }) {
+	term := n.term
+	if n.has(noCommit) {
+		term--
+	}
+
+	for index := n.last() - n.unsynced; index > n.commit && n.termAt(index) == term; index-- {
+		if n.has(commitWithoutMajority) || n.isMajority(func(p *progress) bool { return p.match >= index }) {
 			n.commitTo(index)
 		}
 	}

@@ -14,10 +14,18 @@ func (n *node) send(m *Message) {
 		m.Fate = Withheld
 		return
 	}
-	n.record(Record{Kind: Sent, Message: m})
+
+	if failure := n.encode(m); failure != "" {
+		m.Fate = Lost
+		n.afterUnlocked(0, func() { n.failCall(Record{Kind: SendFailed, Message: m, Error: failure}) })
+		return
+	}
 
 	if s.Dialect.RPC && m.Request == nil {
-		n.after(s.Dialect.CallTimeout, func() { n.expireCall(m) })
+		n.afterUnlocked(s.Dialect.CallTimeout, func() { n.expireCall(m) })
+	}
+	if n.has(waitsWhileLocked) && n.role == Leader && m.Request == nil && !s.node(m.To).isUp {
+		n.holdLockDuring(m)
 	}
 
 	if s.drops(DropOnWire, m) {
@@ -26,6 +34,21 @@ func (n *node) send(m *Message) {
 	}
 	to := s.node(m.To)
 	s.after(s.drawDelay(m), func() { to.run(func() { to.receive(m) }) })
+}
+
+// encode records a message as sent, and leaves in m what goes on the wire. It returns the encoder's error, or "".
+func (n *node) encode(m *Message) (failure string) {
+	sent := m
+	if n.has(messageChanged) && m.Type == Append {
+		whole := *m
+		sent, m.LogTerm = &whole, 0
+	}
+	n.record(Record{Kind: Sent, Message: sent})
+
+	if n.has(unsendable) && len(m.Entries) > 0 {
+		return "gob: type not registered for interface: main.Command"
+	}
+	return ""
 }
 
 // drawDelay returns how long a message that is sent now takes.
@@ -55,6 +78,10 @@ func (n *node) receive(m *Message) {
 		m.Fate = Undeliverable
 		return
 	}
+	if m.Request != nil && m.Request.isAbandoned {
+		m.Fate = Lost
+		return
+	}
 	n.record(Record{Kind: Received, Message: m})
 
 	// A call has returned, even if the caller then discards its result.
@@ -67,7 +94,7 @@ func (n *node) receive(m *Message) {
 		return
 	}
 	m.Fate = Handled
-	n.handle(m)
+	n.locked(func() { n.handle(m) })
 }
 
 // expireCall gives up a call that has not returned. The timeout is above the round trip, so only a paused node replies later.
@@ -76,12 +103,18 @@ func (n *node) expireCall(request *Message) {
 		return
 	}
 
-	n.record(Record{Kind: CallTimedOut, Message: request})
-	n.endCall(request)
+	request.isAbandoned = n.sim.Dialect.DropsLateReplies
+	n.failCall(Record{Kind: CallTimedOut, Message: request})
+}
+
+func (n *node) failCall(failure Record) {
+	n.record(failure)
+	n.endCall(failure.Message)
 }
 
 func (n *node) endCall(request *Message) {
 	if p := n.progress[request.To]; p != nil && p.call == request {
 		p.call = nil
 	}
+	n.releaseLockAfter(request)
 }

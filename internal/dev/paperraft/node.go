@@ -1,6 +1,7 @@
 package paperraft
 
 import (
+	"fmt"
 	"slices"
 	"time"
 )
@@ -11,16 +12,24 @@ type node struct {
 	id  NodeID
 
 	// These survive a restart.
-	term     Term
-	votedFor NodeID
-	log      []Term
-	members  *Members
+	term      Term
+	votedFor  NodeID
+	log       []Term
+	compacted Index // the last entry of its snapshot
+	members   *Members
 
 	isUp     bool
 	role     Role
 	commit   Index
 	votes    int
 	progress map[NodeID]*progress // nil unless it leads
+	lock     lock
+
+	knownLeader    NodeID // the last that it has followed
+	lastAtElection Index  // of a leader
+
+	applied Index
+	waiters []*waiter // whose writes are appended
 
 	syncedAt time.Duration // when its last write is on the disk
 	unsynced Index         // how many of a leader's last entries are not
@@ -58,8 +67,13 @@ func (n *node) record(r Record) {
 	n.sim.Records = append(n.sim.Records, r)
 }
 
-// after sets a timer that does not outlive the process.
+// after sets a timer that takes the node's lock.
 func (n *node) after(d time.Duration, fire func()) {
+	n.afterUnlocked(d, func() { n.locked(fire) })
+}
+
+// afterUnlocked sets a timer that does not outlive the process.
+func (n *node) afterUnlocked(d time.Duration, fire func()) {
 	stops := n.stops
 	n.sim.after(d, func() {
 		n.run(func() {
@@ -72,7 +86,7 @@ func (n *node) after(d time.Duration, fire func()) {
 
 func (n *node) start() {
 	n.isUp = true
-	n.commit = 0
+	n.load()
 	n.record(Record{Kind: Started, Members: n.members})
 	n.resetElectionTimer()
 }
@@ -82,6 +96,9 @@ func (n *node) stop(how Effect) {
 	n.stops++
 	n.role = Follower
 	n.progress = nil
+	n.lock = lock{}
+	n.knownLeader = 0
+	n.waiters = nil
 
 	if how == Kill {
 		n.record(Record{Kind: Crashed})
@@ -90,38 +107,75 @@ func (n *node) stop(how Effect) {
 	}
 }
 
+// crash ends the process with a panic. Nothing restarts it.
+func (n *node) crash(reason string) {
+	n.record(Record{Kind: Panicked, Error: reason})
+	n.sim.kill(0, n.id)
+}
+
 func (n *node) resetElectionTimer() {
 	n.timerResets++
 	resets := n.timerResets
-	n.after(n.sim.Election+n.sim.upTo(n.sim.Election), func() {
-		if n.timerResets == resets && n.role != Leader && n.isVoter() {
+	n.after(n.drawElectionTimeout(), func() {
+		mayCampaign := n.role != Leader || n.has(leaderCampaigns)
+		if n.timerResets == resets && mayCampaign && n.isVoter() {
 			n.campaign()
 		}
 	})
 }
 
+func (n *node) drawElectionTimeout() time.Duration {
+	switch {
+	case n.has(repeatedSplitVote):
+		return n.sim.Election
+	case n.has(hastyCampaign) && n.role == Candidate:
+		return n.sim.Heartbeat
+	}
+	return n.sim.Election + n.sim.upTo(n.sim.Election)
+}
+
 func (n *node) campaign() {
-	n.term++
+	if keepsTerm := n.has(noNewTerm) && n.role == Candidate; !keepsTerm {
+		n.term++
+	}
 	n.role = Candidate
 	n.votedFor = n.id
 	n.votes = 1
+	if n.has(winUnused) {
+		n.votes = 0
+	}
 	n.progress = nil
 	n.record(Record{Kind: RoleChanged})
+	n.failWaiters()
 
 	n.resetElectionTimer()
-	for _, peer := range without(n.members.Voters, n.id) {
-		n.send(&Message{Type: Vote, To: peer, Index: n.last(), LogTerm: n.termAt(n.last())})
-	}
+	n.requestVotes()
 
 	if n.members.isMajority(n.votes) {
 		n.becomeLeader()
 	}
 }
 
+func (n *node) requestVotes() {
+	if n.has(noVoteRequest) && n.knownLeader != 0 {
+		return
+	}
+
+	last := n.last()
+	if n.has(wrongLastEntry) {
+		last = 0
+	}
+	for _, peer := range without(n.members.Voters, n.id) {
+		n.send(&Message{Type: Vote, To: peer, Index: last, LogTerm: n.termAt(last)})
+	}
+}
+
 func (n *node) becomeFollower(term Term) {
 	if term > n.term {
 		n.term = term
-		n.votedFor = 0
+		if !n.has(voteRefused) {
+			n.votedFor = 0
+		}
 	}
 
 	// Only a leader has no timer running. Resetting the others' would let a stale candidate delay every election.
@@ -132,10 +186,26 @@ func (n *node) becomeFollower(term Term) {
 	n.role = Follower
 	n.progress = nil
 	n.record(Record{Kind: RoleChanged})
+	n.failWaiters()
+}
+
+// looksAtTerm reports whether the handler of m follows the rule for all servers, and adopts a higher term.
+func (n *node) looksAtTerm(m *Message) bool {
+	switch {
+	case n.has(termIgnored):
+		return m.Request == nil
+	case n.has(oldTermKept) && n.role == Follower:
+		return m.Type != Append && m.Type != Heartbeat
+	}
+	return true
 }
 
 func (n *node) handle(m *Message) {
-	if m.Term > n.term {
+	if m.Term > n.term && n.looksAtTerm(m) {
+		if n.has(loopBlocked) && n.role == Leader {
+			n.holdLockDuring(nil)
+			return
+		}
 		n.becomeFollower(m.Term)
 	}
 
@@ -146,7 +216,9 @@ func (n *node) handle(m *Message) {
 		n.handleHeartbeat(m)
 	case m.Type == Vote:
 		n.handleVote(m)
-	case m.Request.Term != n.term: // the reply to a request of an earlier term
+	case m.Type == Snapshot:
+		n.handleSnapshot(m)
+	case m.Request.Term != n.term, m.Term < n.term: // a reply from an earlier term
 	case m.Type == VoteReply:
 		n.countVote(m)
 	case n.role == Leader:
@@ -157,17 +229,20 @@ func (n *node) handle(m *Message) {
 func (n *node) handleVote(m *Message) {
 	lastTerm := n.termAt(n.last())
 	isUpToDate := m.LogTerm > lastTerm || m.LogTerm == lastTerm && m.Index >= n.last()
-	isGranted := m.Term == n.term && n.votedFor == 0 && isUpToDate
+	isGranted := m.Term == n.term && n.votedFor == 0 && (isUpToDate || n.has(staleLogVote))
 
 	if isGranted {
-		n.votedFor = m.From
+		if !n.has(doubleVote) {
+			n.votedFor = m.From
+		}
 		n.resetElectionTimer()
 	}
 	n.replyAfterSync(isGranted, m, &Message{Success: isGranted})
 }
 
 func (n *node) countVote(m *Message) {
-	if n.role != Candidate || !m.Success {
+	isVote := m.Success || n.has(leaderWithoutMajority)
+	if n.role != Candidate || !isVote {
 		return
 	}
 
@@ -186,13 +261,21 @@ func (n *node) followSender(m *Message) bool {
 	if n.role != Follower {
 		n.becomeFollower(m.Term)
 	}
-	n.resetElectionTimer()
+	n.knownLeader = m.From
+
+	switch {
+	case n.has(needlessElection):
+	case n.has(noCampaign):
+		n.timerResets++
+	default:
+		n.resetElectionTimer()
+	}
 	return true
 }
 
 func (n *node) handleHeartbeat(m *Message) {
 	if n.followSender(m) {
-		n.commitTo(m.Commit)
+		n.learnCommit(min(m.Commit, n.last()))
 	}
 	n.reply(m, &Message{})
 }
@@ -203,11 +286,22 @@ func (n *node) handleAppend(m *Message) {
 	case !n.followSender(m):
 	case n.fault(RejectAppends) != nil:
 		reply.IsRefusal = true
+	case n.has(panics) && m.Index > n.last():
+		n.crash(fmt.Sprintf("runtime error: index out of range [%d] with length %d", m.Index-1, n.last()))
+		return
+	case n.has(matchRejected) && m.Index > 0 && m.Index >= n.last():
 	case n.termAt(m.Index) == m.LogTerm:
 		n.store(m)
 		n.adoptMembers()
-		n.commitTo(min(m.Commit, m.last()))
+		n.learnCommit(min(m.Commit, m.last()))
 		reply.Success = true
+	}
+
+	if reply.Success && len(m.Entries) > 0 {
+		n.save()
+		if n.has(requestUnanswered) {
+			return
+		}
 	}
 
 	switch style := n.sim.Dialect.Reply; {
@@ -217,7 +311,7 @@ func (n *node) handleAppend(m *Message) {
 		reply.Index = m.last()
 	}
 	reply.Hint = n.last()
-	n.replyAfterSync(reply.Success && len(m.Entries) > 0, m, reply)
+	n.replyAfterSync(false, m, reply)
 }
 
 // store adds the entries of an append. It truncates only at a conflict, since a shorter append may have been overtaken.
@@ -229,9 +323,17 @@ func (n *node) store(m *Message) {
 	}
 }
 
+// learnCommit takes over the leader's commit index.
+func (n *node) learnCommit(index Index) {
+	if !n.has(commitNotLearned) {
+		n.commitTo(index)
+	}
+}
+
 func (n *node) commitTo(index Index) {
 	if index > n.commit {
 		n.commit = index
 		n.record(Record{Kind: Committed})
+		n.applyCommitted()
 	}
 }

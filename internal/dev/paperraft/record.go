@@ -11,6 +11,8 @@ type Run struct {
 
 	Injections []Injection // in the order of time
 	Members    *Members    // the last committed configuration
+
+	ScenarioEnd time.Duration // if it had to wait, later than planned
 }
 
 // An Injection is the start of a fault, with its nodes resolved.
@@ -30,8 +32,12 @@ type Record struct {
 	Role         Role
 	Last, Commit Index
 
-	Message *Message // of Sent, Received and CallTimedOut
+	Message *Message // of Sent, Received, CallTimedOut and SendFailed
 	Members *Members // of Started and Reconfigured
+
+	Index     Index  // of Proposed as the program states it, of Applied, and of Answered if the write was appended
+	EntryTerm Term   // of Applied
+	Error     string // of SendFailed and Panicked, and of Answered if the write has failed
 
 	// These are set for Progressed.
 	Peer        NodeID
@@ -59,6 +65,13 @@ const (
 	Reconfigured // another configuration took effect
 	Suspended
 	Resumed
+	SendFailed // at once, and not by a timeout
+	Panicked   // Crashed follows
+
+	// These need [Config.HasService].
+	WriteArrived
+	Applied
+	Answered // a client got its result
 )
 
 // A Role is the state of a node in the paper.
@@ -84,10 +97,15 @@ const (
 	HeartbeatReply
 	Vote
 	VoteReply
+	Snapshot
+	SnapshotReply
 )
 
 func (t Type) String() string {
-	return [...]string{"AppendEntries", "AppendEntriesReply", "Heartbeat", "HeartbeatReply", "RequestVote", "RequestVoteReply"}[t]
+	return [...]string{
+		"AppendEntries", "AppendEntriesReply", "Heartbeat", "HeartbeatReply", "RequestVote", "RequestVoteReply",
+		"InstallSnapshot", "InstallSnapshotReply",
+	}[t]
 }
 
 // A Message is a request or a reply, with what became of it.
@@ -96,12 +114,14 @@ type Message struct {
 	From, To NodeID
 	Term     Term
 
-	Index   Index  // the previous index of an append, the last index of a candidate, or the ReplyIndex
+	Index   Index  // the previous index of an append, the last index of a candidate or a snapshot, or the ReplyIndex
 	LogTerm Term   // of the entry at Index, in a request
 	Entries []Term // the term of each entry
 	Commit  Index
 	Success bool  // the append is accepted, or the vote granted
 	Hint    Index // see [Dialect.SkipsBack]
+
+	Included []Term // the term of each entry that a snapshot replaces
 
 	// A one-way reply finds its request by an ID, which is not logged.
 	Request, Reply *Message
@@ -111,8 +131,11 @@ type Message struct {
 	Fate      Fate
 	Fits      bool  // when the append was made, the follower had its previous entry
 	Match     Index // the leader's match index for the follower at that time
+	Next      Index // and its next index
 	IsIgnored bool  // this acknowledgement did not raise the match index, because of a fault
 	IsRefusal bool  // this rejection is due to a fault
+
+	isAbandoned bool // see [Dialect.DropsLateReplies]
 }
 
 // last returns the index of the last entry of an append.

@@ -24,7 +24,7 @@ func (c *Config) Clock(node NodeID, at time.Duration) time.Time {
 // Shows reports whether the program has a log statement for a record.
 func (l *Logging) Shows(r Record) bool {
 	switch r.Kind {
-	case Crashed, Requested, NoOpAdded, Suspended, Resumed:
+	case Crashed, Requested, NoOpAdded, Suspended, Resumed, SendFailed, Panicked, WriteArrived, Applied, Answered:
 		return false
 	case RoleChanged:
 		return l.Roles
@@ -142,6 +142,8 @@ func (run *Run) listFields(m *Message) []any {
 		return []any{"lastLogIndex", l.Printed(m.Index), "lastLogTerm", m.LogTerm}
 	case VoteReply:
 		return []any{"voteGranted", m.Success}
+	case Snapshot:
+		return []any{"lastIncludedIndex", l.Printed(m.Index), "lastIncludedTerm", m.LogTerm}
 	}
 	return nil
 }

@@ -55,6 +55,11 @@ func newSimulation(c Config) *simulation {
 	for _, f := range c.Faults {
 		s.after(f.At, func() { s.inject(f) })
 	}
+	s.ScenarioEnd = c.ScenarioAt
+	if c.Scenario != Steady {
+		s.after(c.ScenarioAt, s.playScenario)
+	}
+
 	if c.WriteEvery > 0 {
 		s.after(c.LongestElection(), s.requestWrite)
 	}
@@ -147,5 +152,10 @@ func (s *simulation) submitWrite() {
 		s.after(s.Heartbeat, s.submitWrite)
 		return
 	}
-	leader.propose()
+
+	if s.HasService {
+		leader.serveWrite()
+	} else {
+		leader.propose()
+	}
 }
