@@ -38,6 +38,7 @@ type Line struct {
 	Args    []any
 	Pairs   []Pair
 	IsError bool
+	isBare  bool // the runtime prints Format as it is, without the logger
 
 	// Placements need these facts, which the line does not print.
 	queued    time.Duration // of a receipt: for how long the message may have been on the node already

@@ -31,7 +31,7 @@ func SimulatePaper(c paperraft.Config, set Placements) (*paperraft.Run, Logs) {
 	return w.run, set.place(sortLogs(w.lines))
 }
 
-// A paperWriter turns records into statements. It adds the clients and the state machines, which the simulator lacks.
+// A paperWriter turns records into statements. It adds the clients and the state machines, unless the run has its own.
 type paperWriter struct {
 	run     *paperraft.Run
 	set     Placements
@@ -92,6 +92,12 @@ func (w *paperWriter) write(r paperraft.Record) {
 		log(stage.Received, w.listFields(m, m.From)).queued = r.At - m.Made - w.run.Latency/10
 	case paperraft.CallTimedOut:
 		log(stage.SendFailed, Fields{stage.Peer: NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: "context deadline exceeded"})
+	case paperraft.SendFailed:
+		log(stage.SendFailed, Fields{stage.Peer: NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: r.Error})
+	case paperraft.Panicked:
+		w.writePanic(r)
+	case paperraft.WriteArrived, paperraft.Applied, paperraft.Answered:
+		w.writeService(r)
 	case paperraft.Proposed:
 		w.addEntry(r)
 		w.propose(n, r)
@@ -126,6 +132,9 @@ func (w *paperWriter) listFields(m *paperraft.Message, peer paperraft.NodeID) Fi
 		f[stage.LastLogTerm] = int64(m.LogTerm)
 	case paperraft.VoteReply:
 		f[stage.Granted] = m.Success
+	case paperraft.Snapshot:
+		f[stage.LastIncludedIndex] = w.index(m.Index)
+		f[stage.LastIncludedTerm] = int64(m.LogTerm)
 	}
 	return f
 }
@@ -136,7 +145,7 @@ func (w *paperWriter) changeRole(n *paperNode, r paperraft.Record) {
 
 	// Only a leader has clients that wait.
 	for _, p := range n.waiting {
-		w.log(n.id, r.At, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: "leadership lost"})
+		w.log(n.id, r.At, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: paperraft.LeadershipLost})
 	}
 	n.waiting = nil
 }
@@ -166,26 +175,34 @@ func (w *paperWriter) request(at time.Duration) {
 
 func (w *paperWriter) refuse(n *paperNode, at time.Duration) {
 	w.log(n.id, at, stage.Proposing, nil)
-	w.log(n.id, at, stage.ProposalFailed, Fields{stage.Error: "not the leader"})
+	w.log(n.id, at, stage.ProposalFailed, Fields{stage.Error: paperraft.NotLeader})
 }
 
-// propose logs a write on the leader. Under the placements, two in three have been on a follower first.
-func (w *paperWriter) propose(n *paperNode, r paperraft.Record) {
-	switch first := w.findFollower(int(r.Last) / 3); {
+// arrive logs the write for an index on the leader. Under the placements, two in three have been on a follower first.
+func (w *paperWriter) arrive(leader paperraft.NodeID, at time.Duration, index paperraft.Index) {
+	switch first := w.findFollower(int(index) / 3); {
 	case first == nil:
-	case r.Last%3 == 1 && w.set.Has(ForwardedWrites):
-		w.log(first.id, r.At, stage.Proposing, nil)
-	case r.Last%3 == 2 && w.set.Has(RefusedWrites):
-		w.refuse(first, r.At)
+	case index%3 == 1 && w.set.Has(ForwardedWrites):
+		w.log(first.id, at, stage.Proposing, nil)
+	case index%3 == 2 && w.set.Has(RefusedWrites):
+		w.refuse(first, at)
 	}
+	w.log(leader, at, stage.Proposing, nil)
+}
 
-	w.log(n.id, r.At, stage.Proposing, nil)
-	w.log(n.id, r.At, stage.Proposed, Fields{stage.Index: w.index(r.Last), stage.Term: int64(r.Term)})
-	n.waiting = append(n.waiting, r)
+func (w *paperWriter) propose(n *paperNode, r paperraft.Record) {
+	if !w.run.HasService {
+		w.arrive(n.id, r.At, r.Last)
+		n.waiting = append(n.waiting, r)
+	}
+	w.log(n.id, r.At, stage.Proposed, Fields{stage.Index: w.index(r.Index), stage.Term: int64(r.Term)})
 }
 
 func (w *paperWriter) commit(n *paperNode, r paperraft.Record) {
 	w.log(n.id, r.At, stage.Committed, Fields{stage.Commit: w.index(r.Commit)})
+	if w.run.HasService {
+		return
+	}
 
 	for n.applied < r.Commit {
 		n.applied++
@@ -206,7 +223,7 @@ func (w *paperWriter) expireWaits(now time.Duration) {
 		for !n.isSuspended && len(n.waiting) > 0 && n.waiting[0].At+timeout <= now {
 			p := n.waiting[0]
 			at := max(p.At+timeout, n.resumed)
-			w.log(n.id, at, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: "timed out"}).isTimeout = true
+			w.log(n.id, at, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: paperraft.TimedOut}).isTimeout = true
 			n.waiting = n.waiting[1:]
 		}
 	}

@@ -35,6 +35,10 @@ func (p printer) shows(l *Line) bool {
 
 // print returns a line without its line end.
 func (p printer) print(node NodeID, l *Line) string {
+	if l.isBare {
+		return l.Format
+	}
+
 	text, fields := p.split(node, l)
 	fields = slices.Concat(p.Constants, fields)
 	at := l.Time.Truncate(p.Resolution)

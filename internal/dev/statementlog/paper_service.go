@@ -1,0 +1,42 @@
+package statementlog
+
+import (
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// writeService logs a record of a simulator that runs its own clients and state machines.
+func (w *paperWriter) writeService(r paperraft.Record) {
+	log := func(s *stage.Stage, f Fields) *Line { return w.log(r.Node, r.At, s, f) }
+
+	switch {
+	case r.Kind == paperraft.WriteArrived:
+		w.arrive(r.Node, r.At, r.Last+1)
+	case r.Kind == paperraft.Applied:
+		log(stage.Applied, Fields{stage.Index: w.index(r.Index)}).isNoOp = w.entries[r.Index].Kind == paperraft.NoOpAdded
+	case r.Error == "":
+		log(stage.ProposalDone, Fields{stage.Index: w.index(r.Index)})
+	default:
+		f := Fields{stage.Error: r.Error}
+		if r.Index > 0 {
+			f[stage.Index] = w.index(r.Index)
+		}
+		log(stage.ProposalFailed, f).isTimeout = r.Error == paperraft.TimedOut
+	}
+}
+
+// writePanic adds what the Go runtime prints for a panic in the handler of appends.
+func (w *paperWriter) writePanic(r paperraft.Record) {
+	for _, text := range []string{
+		"panic: " + r.Error,
+		"",
+		"goroutine 57 [running]:",
+		"main.(*Raft).AppendEntries(0xc000132000, 0xc0001a4140, 0xc00018e2d0)",
+		"\t/src/kv/raft.go:212 +0x4c5",
+		"created by main.(*Server).serve in goroutine 1",
+		"\t/src/kv/server.go:64 +0x8d",
+	} {
+		l := w.log(r.Node, r.At, nil, nil)
+		l.Format, l.isBare = text, true
+	}
+}
