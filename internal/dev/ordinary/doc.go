@@ -4,6 +4,8 @@
 //	seed ─Draw─► Conditions ─Simulator.Run─► Run ─┬─Files─► the documented statements
 //	                                              └─Truth─► Truth ─Grade(report)─► Grade
 //
-// The truth comes from the simulator's records, and says whether the logs can decide a stall. Statements are placed as
-// documented. The package uses nothing of raftdiag but the statements and the types of a report.
+// [RunBug] replaces the fault by the scenario of a bug in the paper's Raft, and places the statements loosely.
+//
+// The truth comes from the simulator's records, and says whether the logs can decide a stall. Other runs place the
+// statements as documented. The package uses nothing of raftdiag but the statements and the types of a report.
 package ordinary

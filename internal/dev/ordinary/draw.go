@@ -62,6 +62,20 @@ func Draw(seed uint64) *Conditions {
 	return c
 }
 
+// DrawHealthy returns conditions without a fault.
+func DrawHealthy(seed uint64) *Conditions {
+	return drawUntil(seed, func(c *Conditions) bool { return !c.HasFault() })
+}
+
+// drawUntil returns the first conditions that fit, in a sequence that begins with those of seed.
+func drawUntil(seed uint64, fits func(*Conditions) bool) *Conditions {
+	for ; ; seed += 1 << 40 { // above the seeds of tests and of earlier runs
+		if c := Draw(seed); fits(c) {
+			return c
+		}
+	}
+}
+
 func (c *Conditions) drawMembers(rng *rand.Rand) {
 	c.Voters = pick(rng, 1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 6, 7)
 	if oneIn(rng, 4) {

@@ -12,6 +12,15 @@ import (
 )
 
 func simulatePaper(_ context.Context, c, main *Conditions) (*outcome, error) {
+	conf := c.paperConfig(main)
+	if c.HasFault() {
+		conf.Faults = append(conf.Faults, c.drawPaperFault(stream(c.Seed, faultStream), conf.Dialect))
+	}
+	return outcomeOf(statementlog.SimulatePaper(conf, main.hiddenPlacements())), nil
+}
+
+// paperConfig returns the run under c without its fault. The program and the clocks are those of main.
+func (c *Conditions) paperConfig(main *Conditions) paperraft.Config {
 	conf := paperraft.Config{
 		Seed: c.Seed, Nodes: c.nodes(), Learners: c.Learners,
 		Changes: listChanges(c, paperraft.Join, paperraft.Promote, paperraft.Leave), ChangesAt: c.ChangesAt,
@@ -25,21 +34,22 @@ func simulatePaper(_ context.Context, c, main *Conditions) (*outcome, error) {
 	for _, e := range c.Events {
 		conf.Faults = append(conf.Faults, e.paperFault())
 	}
-	if c.HasFault() {
-		conf.Faults = append(conf.Faults, c.drawPaperFault(stream(c.Seed, faultStream), conf.Dialect))
-	}
+	return conf
+}
 
-	// The simulator's truth has to know whether match indexes are logged.
-	var placed statementlog.Placements
-	if main.Hidden == stage.Progress {
-		placed = statementlog.NoProgress
+// hiddenPlacements tells the simulator whether match indexes are logged, which its truth has to know.
+func (c *Conditions) hiddenPlacements() statementlog.Placements {
+	if c.Hidden == stage.Progress {
+		return statementlog.NoProgress
 	}
+	return 0
+}
 
-	run, logs := statementlog.SimulatePaper(conf, placed)
+func outcomeOf(run *paperraft.Run, logs statementlog.Logs) *outcome {
 	o := summarizePaper(run)
 	o.logs = logs
-	o.program = fmt.Sprintf("%+v, faults %v", conf.Dialect, conf.Faults)
-	return o, nil
+	o.program = fmt.Sprintf("%+v, faults %v", run.Dialect, run.Faults)
+	return o
 }
 
 func (c *Conditions) drawPaperProgram(rng *rand.Rand) (paperraft.Dialect, paperraft.Logging) {

@@ -1,0 +1,152 @@
+package ordinary
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// After its scenario, a run with a bug lasts for this many of the longest election timeouts, and for this many writes. That is
+// enough for a stall, and for three leaders that each take two timeouts to be replaced.
+const (
+	harmElections = 10
+	harmWrites    = 3
+)
+
+// A BugRun is a run of the paper's Raft in the scenario of a bug, with or without that bug.
+type BugRun struct {
+	Bug   paperraft.Bug
+	IsOn  bool
+	Harm  *paperraft.Harm
+	Story string // its conditions and its program, for a failed test
+
+	// IsHarmHidden is set if the program lacks the statements that would show its failing writes or its stalled member.
+	IsHarmHidden bool
+
+	Files func() []statementlog.File // prints the logs, which takes longer than the run
+}
+
+// RunPlain runs the scenario of a bug on a fast network, in a program that logs all statements as documented.
+func RunPlain(bug paperraft.Bug, isOn bool) *BugRun {
+	c := &Conditions{
+		Seed: 1, Voters: 3, Heartbeat: 100 * time.Millisecond, Beats: 4, WriteEvery: 450 * time.Millisecond,
+		Speeds: []Speed{{Latency: time.Millisecond, Disk: time.Millisecond}},
+	}
+
+	// These scenarios are about the size of a majority.
+	if bug.Scenario == paperraft.BareMajority || bug.Scenario == paperraft.RivalsCampaign {
+		c.Voters = 5
+	}
+	c.FaultAt = (warmUpElections + 1) * c.longestElection()
+	c.Writes = []time.Duration{firstWriteElections * c.longestElection()}
+	c.extendFor(bug.Scenario)
+
+	conf := c.paperConfig(c)
+	conf.Logging = paperraft.Logging{}
+	conf.Dialect = paperraft.Dialect{
+		RPC: true, CallTimeout: 2 * c.Heartbeat, SendsAtOnce: true, RetriesAtOnce: true, SkipsBack: true, KeepsOrder: true,
+	}
+	bug.Adapt(&conf)
+
+	r := &BugRun{Bug: bug, IsOn: isOn}
+	_, logs := r.simulate(c, conf, 0)
+	r.Files = func() []statementlog.File { return statementlog.Plain().Write(logs) }
+	return r
+}
+
+// RunBug runs the scenario of a bug under the conditions, the program and the placements of a seed.
+func RunBug(ctx context.Context, bug paperraft.Bug, isOn bool, seed uint64) (*BugRun, error) {
+	r := &BugRun{Bug: bug, IsOn: isOn}
+	c := drawFor(bug.Scenario, seed)
+	placed := statementlog.DrawPlacements(seed) | c.hiddenPlacements()
+
+	// A node without a log has nothing to replay.
+	if bug.Scenario == paperraft.FollowerRestarts {
+		placed &^= statementlog.StartAfterReplay
+	}
+
+	var last *paperraft.Run
+	simulate := func(_ context.Context, this, main *Conditions) (*outcome, error) {
+		conf := this.paperConfig(main)
+		bug.Adapt(&conf)
+
+		// The earlier runs in the same files are from before the mistake was made.
+		if this != main {
+			return outcomeOf(statementlog.SimulatePaper(conf, placed)), nil
+		}
+		run, logs := r.simulate(this, conf, placed)
+		last = run
+		return outcomeOf(run, logs), nil
+	}
+
+	run, err := Simulator{"paper", simulate}.Run(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	r.Files = run.Files
+	r.IsHarmHidden = !c.showsHarm(last, r.Harm, run.logs[len(run.logs)-1])
+	return r, nil
+}
+
+// simulate plays the bug's scenario in place of the fault of c, and sets the harm and the story.
+func (r *BugRun) simulate(c *Conditions, conf paperraft.Config, placed statementlog.Placements) (*paperraft.Run, statementlog.Logs) {
+	conf.Scenario, conf.ScenarioAt = r.Bug.Scenario, c.FaultAt
+	if r.IsOn {
+		conf.Bug = r.Bug.Rule
+	}
+
+	run, logs := statementlog.SimulatePaper(conf, placed)
+	r.Harm = run.Harm()
+	r.Story = fmt.Sprintf("%v at %v; %v\n%+v, statements %v", conf.Scenario, conf.ScenarioAt, c, conf.Dialect, placed)
+	if c.Hidden != nil {
+		r.Story += fmt.Sprintf(" without %q", c.Hidden.Text)
+	}
+	return run, logs
+}
+
+// drawFor returns conditions that leave room for a scenario.
+func drawFor(scenario paperraft.Scenario, seed uint64) *Conditions {
+	c := drawUntil(seed, func(c *Conditions) bool { return c.HasFault() && (scenario == paperraft.Steady || c.canLoseVoter()) })
+	c.extendFor(scenario)
+	return c
+}
+
+// canLoseVoter reports whether all voters run after the events, and a majority would without one of them.
+func (c *Conditions) canLoseVoter() bool {
+	losesVoter := func(e Event) bool { return e.For == 0 && e.Kind != LearnersStop }
+	return c.finalVoters() >= 3 && !slices.ContainsFunc(c.Events, losesVoter)
+}
+
+// extendFor lets the run and its steady load go on until a scenario at the time of the fault has shown its harm.
+func (c *Conditions) extendFor(scenario paperraft.Scenario) {
+	interval := c.steadyInterval()
+	aftermath := max(harmElections*c.longestElection(), harmWrites*interval+(stuckElections+1)*c.longestElection())
+	c.Duration = max(c.Duration, c.FaultAt+scenario.Length(c.longestElection())+aftermath)
+
+	for at := slices.Max(c.Writes) + interval; at < c.Duration; at += interval {
+		c.Writes = append(c.Writes, at)
+	}
+}
+
+// showsHarm reports whether logs have the statements from which a reader can tell that writes fail, or that a member is stalled.
+func (c *Conditions) showsHarm(run *paperraft.Run, h *paperraft.Harm, logs statementlog.Logs) bool {
+	hasRecent := func(is func(*statementlog.Line) bool) bool {
+		return slices.ContainsFunc(logs, func(log statementlog.Log) bool {
+			since := run.Clock(paperraft.NodeID(log.Node), h.Since-c.steadyInterval())
+			return slices.ContainsFunc(log.Lines, func(l *statementlog.Line) bool { return l.Time.After(since) && is(l) })
+		})
+	}
+	isDemand := func(l *statementlog.Line) bool { return l.Stage == stage.Proposing || l.Stage == stage.Proposed }
+	isFailure := func(l *statementlog.Line) bool {
+		return l.Stage == stage.ProposalFailed && l.Fields[stage.Error] != paperraft.NotLeader // followers refuse writes all the time
+	}
+
+	showsFailure := hasRecent(isFailure) || !h.IsCommitting && hasRecent(isDemand)
+	showsStall := h.LacksEntries || c.Hidden != stage.Applied && !h.WritesFail
+	return h.WritesFail && showsFailure || h.Stalled != nil && showsStall || !h.WritesFail && h.Stalled == nil
+}
