@@ -1,0 +1,156 @@
+package lab_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/lab"
+)
+
+// Without -runs, the answer on a plain run of each bug names its rule. With -runs, no answer on a bug is false under ordinary
+// conditions; the seeds are fresh unless -seed is given. Either way, no rule is blamed in the same scenario without the bug.
+func TestBugs(t *testing.T) {
+	g := &bugGrader{table: bugTable{}, controls: map[string]*paperraft.Harm{}}
+	if !isFlagSet("runs") {
+		for _, bug := range paperraft.Bugs() {
+			t.Run(string(bug.Rule), func(t *testing.T) { g.checkPlain(t, bug) })
+		}
+		return
+	}
+
+	first := *firstSeed
+	if !isFlagSet("seed") {
+		first = 1e6 + rand.Uint64N(1e9) // above the seeds that tests name
+	}
+	eachSeed := func(name string, grade func(t *testing.T, seed uint64)) {
+		t.Run(name, func(t *testing.T) {
+			for seed := first; seed < first+*runs; seed++ {
+				t.Run(fmt.Sprint(seed), func(t *testing.T) { grade(t, seed) })
+			}
+		})
+	}
+
+	for _, bug := range paperraft.Bugs() {
+		eachSeed(string(bug.Rule), func(t *testing.T, seed uint64) { g.gradeSeed(t, bug, seed) })
+	}
+	for _, s := range ordinary.Simulators() {
+		eachSeed("healthy-"+s.Name, func(t *testing.T, seed uint64) { g.gradeHealthy(t, s, seed) })
+	}
+	t.Logf("-seed %d -runs %d\n%v\n%d correct runs, %d of them with a false answer", first, *runs, g.table, g.correct, g.blamed)
+}
+
+// A bugGrader grades runs with bugs, and their controls: the same runs without the bug.
+type bugGrader struct {
+	table           bugTable
+	controls        map[string]*paperraft.Harm // by name; several bugs share one
+	correct, blamed int
+}
+
+func (g *bugGrader) checkPlain(t *testing.T, bug paperraft.Bug) {
+	control := g.gradeControl(t, "plain", bug, func() *ordinary.BugRun { return ordinary.RunPlain(bug, false) })
+	if control.IsVisible() || !control.IsServing {
+		t.Errorf("%v without the bug: %v", bug.Scenario, control)
+	}
+
+	run := ordinary.RunPlain(bug, true)
+	if !run.Harm.IsVisible() {
+		t.Fatalf("%s, but %v", bug.Mistake, run.Harm)
+	}
+
+	a := answerOn(t, fmt.Sprint("bug-", bug.Rule, "-plain"), run.Files())
+	if grade := run.Grade(a); grade.False != "" {
+		t.Errorf("false %q: %s", grade.False, describeBugRun(run, a))
+	} else if grade.Result != ordinary.Solved || !grade.NamesRule {
+		t.Errorf("want %s in %s: %s", bug.Rule, bug.Part, describeBugRun(run, a))
+	}
+}
+
+func (g *bugGrader) gradeSeed(t *testing.T, bug paperraft.Bug, seed uint64) {
+	simulate := func(isOn bool) *ordinary.BugRun {
+		run, err := ordinary.RunBug(t.Context(), bug, isOn, seed)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return run
+	}
+	control := g.gradeControl(t, fmt.Sprint(seed), bug, func() *ordinary.BugRun { return simulate(false) })
+
+	run := simulate(true)
+	a := answerOn(t, fmt.Sprint("bug-", bug.Rule, "-", seed), run.Files())
+	grade := run.Grade(a)
+
+	// Harm that the conditions do anyway is not the bug's.
+	if control.IsVisible() && grade.Result != ordinary.False {
+		grade.Result = ordinary.Harmless
+	}
+	g.table.add(run, run.Harm.IsVisible() && !control.IsVisible(), grade)
+
+	description := fmt.Sprintf("-seed %d -runs 1: %s\n%s", seed, describeBugRun(run, a), run.Story)
+	switch grade.Result {
+	case ordinary.False:
+		t.Errorf("false %q: %s", grade.False, description)
+	case ordinary.Noticed:
+		t.Logf("noticed: %s", description)
+	case ordinary.Missed:
+		t.Logf("missed: %s", description)
+	}
+}
+
+// gradeControl grades the run of a bug's scenario without the bug, unless another bug has had the same, and returns its harm.
+func (g *bugGrader) gradeControl(t *testing.T, seed string, bug paperraft.Bug, simulate func() *ordinary.BugRun) *paperraft.Harm {
+	name := fmt.Sprint("correct-", bug.Setting(), "-", seed)
+	if harm, ok := g.controls[name]; ok {
+		return harm
+	}
+
+	run := simulate()
+	g.controls[name] = run.Harm
+	if run.Harm.Violation != "" {
+		t.Errorf("%s: the simulator is unsafe: %v", name, run.Harm)
+	}
+
+	g.correct++
+	a := answerOn(t, name, run.Files())
+	if grade := run.Grade(a); grade.False != "" {
+		g.blamed++
+		t.Errorf("false %q: %s: %s\n%s", grade.False, name, describeBugRun(run, a), run.Story)
+	}
+	return run.Harm
+}
+
+// gradeHealthy grades an ordinary run without a fault. TestOrdinary checks its state.
+func (g *bugGrader) gradeHealthy(t *testing.T, s ordinary.Simulator, seed uint64) {
+	run, err := s.Run(t.Context(), ordinary.DrawHealthy(seed))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	g.correct++
+	a := answerOn(t, fmt.Sprint("correct-healthy-", s.Name, "-", seed), run.Files())
+	if blame := ordinary.FindBlame(a); blame != "" {
+		g.blamed++
+		t.Errorf("false %q: -seed %d -runs 1: got %s: %s\n%v\n%s", blame, seed, a.State, a.Headline, run.Conditions, run.Program)
+	}
+}
+
+func answerOn(t *testing.T, name string, logs []statementlog.File) *raftdiag.Answer {
+	var files []lab.File
+	for _, f := range logs {
+		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+	}
+	return analyze(t, name, files).Answer
+}
+
+func describeBugRun(run *ordinary.BugRun, a *raftdiag.Answer) string {
+	deviation := "no deviation"
+	if len(a.Deviations) > 0 {
+		d := a.Deviations[0]
+		deviation = fmt.Sprintf("%s in %v (explains: %t)", d.Rule, d.Parts, d.Explains)
+	}
+	return fmt.Sprintf("%v; got %s with %s: %s", run.Harm, a.State, deviation, a.Headline)
+}
