@@ -35,6 +35,7 @@ func (c *client) write(ctx context.Context, count int) {
 			c.failures++
 			c.logger.Warn("request failed", "key", command.Key, "err", err)
 			c.leader = c.leader%clusterSize + 1
+			time.Sleep(electionTimeout) // the other nodes may have to elect a leader
 		case outcome == notLeader:
 			c.leader = c.leader%clusterSize + 1
 		case outcome == timedOut:

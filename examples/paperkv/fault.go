@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// A fault breaks one step of replication, and logs nothing. Heartbeats still work, so the leader stays.
+// A fault breaks one step of Raft, and logs nothing. Heartbeats still work, so the leader stays unless the launcher stops it.
 type fault string
 
 const (
@@ -17,9 +17,16 @@ const (
 	ignoredAcks     fault = "h4"         // the leader receives those replies and does not update matchIndex
 	stuckCommit     fault = "h5"         // the commit rule does not look at new entries
 	killedFollowers fault = "kill"       // the launcher sends SIGKILL to both followers
+
+	lowMatch   fault = "low-match"   // the leader sets matchIndex one too low
+	keptVote   fault = "kept-vote"   // votedFor is not cleared in a new term, and the launcher stops the leader
+	lostWakeup fault = "lost-wakeup" // the client that waits for an entry is not woken when it is applied
 )
 
-var faults = []fault{noFault, omittedEntries, blockedHandler, lostAppends, lostReplies, ignoredAcks, stuckCommit, killedFollowers}
+var faults = []fault{
+	noFault, omittedEntries, blockedHandler, lostAppends, lostReplies, ignoredAcks, stuckCommit, killedFollowers,
+	lowMatch, keptVote, lostWakeup,
+}
 
 func (f *fault) choose(name string) error {
 	if !slices.Contains(faults, fault(name)) {
@@ -31,8 +38,11 @@ func (f *fault) choose(name string) error {
 
 // affects reports whether f is bug, and args has an entry that follows the healthy writes.
 func (f fault) affects(bug fault, args AppendEntriesArgs) bool {
-	return f == bug && len(args.Entries) > 0 && args.lastIndex() > healthyWrites
+	return len(args.Entries) > 0 && f.affectsIndex(bug, args.lastIndex())
 }
+
+// affectsIndex reports whether f is bug, and index follows the healthy writes.
+func (f fault) affectsIndex(bug fault, index int) bool { return f == bug && index > healthyWrites }
 
 // limit returns index. If f is bug, it returns at most the index of the last healthy write.
 func (f fault) limit(bug fault, index int) int {

@@ -39,8 +39,12 @@ func launch(f fault) error {
 
 	c := client{nodes: nodes, leader: 1, logger: newLogger(os.Stdout).With("component", "client")}
 	c.write(ctx, healthyWrites)
-	if f == killedFollowers {
+	switch f {
+	case killedFollowers:
 		killFollowers(processes, c.leader)
+	case keptVote:
+		stopAll(map[int]*process{c.leader: processes[c.leader]})
+		delete(processes, c.leader)
 	}
 	c.write(ctx, laterWrites)
 	return nil

@@ -102,7 +102,11 @@ func (r *Raft) observeTerm(term int) {
 		r.resetElectionTimer()
 	}
 	r.currentTerm = term
-	r.votedFor = 0
+
+	// The fault spares the first election, in which no node has an entry.
+	if keepsVote := r.fault == keptVote && r.lastIndex() > 0; !keepsVote {
+		r.votedFor = 0
+	}
 	r.setRole(follower)
 }
 

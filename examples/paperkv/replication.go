@@ -69,14 +69,19 @@ func (r *Raft) handleAppendReply(peer int, args AppendEntriesArgs, reply AppendE
 		return
 	}
 
+	match := args.lastIndex()
+	if r.fault.affects(lowMatch, args) {
+		match--
+	}
+
 	// Replies may arrive out of order, so neither index moves back past a match.
 	switch {
 	case r.fault.affects(ignoredAcks, args):
 	case !reply.Success:
 		r.nextIndex[peer] = max(r.matchIndex[peer]+1, min(r.nextIndex[peer], args.PrevLogIndex))
-	case args.lastIndex() > r.matchIndex[peer]:
-		r.matchIndex[peer] = args.lastIndex()
-		r.nextIndex[peer] = args.lastIndex() + 1
+	case match > r.matchIndex[peer]:
+		r.matchIndex[peer] = match
+		r.nextIndex[peer] = match + 1
 	}
 	r.logger.Debug("progress", "peer", peer, "match", r.matchIndex[peer], "next", r.nextIndex[peer])
 

@@ -68,7 +68,7 @@ func (r *Raft) commit(index int) {
 		r.values[entry.Command.Key] = entry.Command.Value
 		r.logger.Debug("applied", "index", r.lastApplied)
 
-		if applied, ok := r.waiting[r.lastApplied]; ok {
+		if applied, ok := r.waiting[r.lastApplied]; ok && !r.fault.affectsIndex(lostWakeup, r.lastApplied) {
 			applied <- entry
 			delete(r.waiting, r.lastApplied)
 		}
