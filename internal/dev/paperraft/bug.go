@@ -196,8 +196,9 @@ func limitAppends(c *Config) { c.Dialect.MaxEntries, c.Dialect.AdvancesOnSend = 
 
 func abandonCalls(c *Config) { c.Dialect.RPC, c.Dialect.DropsLateReplies = true, true }
 
-// waitLongForCalls lets the followers time out during one call.
+// waitLongForCalls lets the followers time out during one call. If each write made another, no handler would get the lock again.
 func waitLongForCalls(c *Config) {
+	sendOnTicks(c)
 	c.Dialect.RPC, c.Dialect.CallTimeout = true, c.LongestElection()*5/4
 }
 
