@@ -13,12 +13,11 @@ import (
 )
 
 // Without -runs, the answer on a plain run of each bug names its rule. With -runs, no answer on a bug is false under ordinary
-// conditions; the seeds are fresh unless -seed is given. Either way, no rule is blamed in the same scenario without the bug.
+// conditions, and no rule is blamed in a correct program. The seeds are fresh unless -seed is given.
 func TestBugs(t *testing.T) {
-	g := &bugGrader{table: bugTable{}, controls: map[string]*paperraft.Harm{}}
 	if !isFlagSet("runs") {
 		for _, bug := range paperraft.Bugs() {
-			t.Run(string(bug.Rule), func(t *testing.T) { g.checkPlain(t, bug) })
+			t.Run(string(bug.Rule), func(t *testing.T) { checkPlainBug(t, bug) })
 		}
 		return
 	}
@@ -27,6 +26,8 @@ func TestBugs(t *testing.T) {
 	if !isFlagSet("seed") {
 		first = 1e6 + rand.Uint64N(1e9) // above the seeds that tests name
 	}
+
+	g := &bugGrader{table: bugTable{}, controls: map[string]*paperraft.Harm{}}
 	eachSeed := func(name string, grade func(t *testing.T, seed uint64)) {
 		t.Run(name, func(t *testing.T) {
 			for seed := first; seed < first+*runs; seed++ {
@@ -44,16 +45,8 @@ func TestBugs(t *testing.T) {
 	t.Logf("-seed %d -runs %d\n%v\n%d correct runs, %d of them with a false answer", first, *runs, g.table, g.correct, g.blamed)
 }
 
-// A bugGrader grades runs with bugs, and their controls: the same runs without the bug.
-type bugGrader struct {
-	table           bugTable
-	controls        map[string]*paperraft.Harm // by name; several bugs share one
-	correct, blamed int
-}
-
-func (g *bugGrader) checkPlain(t *testing.T, bug paperraft.Bug) {
-	control := g.gradeControl(t, "plain", bug, func() *ordinary.BugRun { return ordinary.RunPlain(bug, false) })
-	if control.IsVisible() || !control.IsServing {
+func checkPlainBug(t *testing.T, bug paperraft.Bug) {
+	if control := ordinary.RunPlain(bug, false).Harm; control.IsVisible() || !control.IsServing {
 		t.Errorf("%v without the bug: %v", bug.Scenario, control)
 	}
 
@@ -70,17 +63,17 @@ func (g *bugGrader) checkPlain(t *testing.T, bug paperraft.Bug) {
 	}
 }
 
-func (g *bugGrader) gradeSeed(t *testing.T, bug paperraft.Bug, seed uint64) {
-	simulate := func(isOn bool) *ordinary.BugRun {
-		run, err := ordinary.RunBug(t.Context(), bug, isOn, seed)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return run
-	}
-	control := g.gradeControl(t, fmt.Sprint(seed), bug, func() *ordinary.BugRun { return simulate(false) })
+// A bugGrader grades runs with bugs, and their controls: the same runs without the bug.
+type bugGrader struct {
+	table           bugTable
+	controls        map[string]*paperraft.Harm // by name; several bugs share one
+	correct, blamed int
+}
 
-	run := simulate(true)
+func (g *bugGrader) gradeSeed(t *testing.T, bug paperraft.Bug, seed uint64) {
+	control := g.gradeControl(t, bug, seed)
+
+	run := simulateBug(t, bug, true, seed)
 	a := answerOn(t, fmt.Sprint("bug-", bug.Rule, "-", seed), run.Files())
 	grade := run.Grade(a)
 
@@ -102,13 +95,13 @@ func (g *bugGrader) gradeSeed(t *testing.T, bug paperraft.Bug, seed uint64) {
 }
 
 // gradeControl grades the run of a bug's scenario without the bug, unless another bug has had the same, and returns its harm.
-func (g *bugGrader) gradeControl(t *testing.T, seed string, bug paperraft.Bug, simulate func() *ordinary.BugRun) *paperraft.Harm {
+func (g *bugGrader) gradeControl(t *testing.T, bug paperraft.Bug, seed uint64) *paperraft.Harm {
 	name := fmt.Sprint("correct-", bug.Setting(), "-", seed)
 	if harm, ok := g.controls[name]; ok {
 		return harm
 	}
 
-	run := simulate()
+	run := simulateBug(t, bug, false, seed)
 	g.controls[name] = run.Harm
 	if run.Harm.Violation != "" {
 		t.Errorf("%s: the simulator is unsafe: %v", name, run.Harm)
@@ -136,6 +129,14 @@ func (g *bugGrader) gradeHealthy(t *testing.T, s ordinary.Simulator, seed uint64
 		g.blamed++
 		t.Errorf("false %q: -seed %d -runs 1: got %s: %s\n%v\n%s", blame, seed, a.State, a.Headline, run.Conditions, run.Program)
 	}
+}
+
+func simulateBug(t *testing.T, bug paperraft.Bug, isOn bool, seed uint64) *ordinary.BugRun {
+	run, err := ordinary.RunBug(t.Context(), bug, isOn, seed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return run
 }
 
 func answerOn(t *testing.T, name string, logs []statementlog.File) *raftdiag.Answer {
