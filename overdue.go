@@ -9,6 +9,7 @@ const (
 	OwedSteadyLeader   Owed = "steady-leader" // one that leads for long enough to commit
 	OwedEntry          Owed = "entry"         // for each proposal that reaches the leader
 	OwedCommit         Owed = "commit"
+	OwedDurability     Owed = "durability" // of what has committed
 	OwedFollowerCommit Owed = "follower-commit"
 	OwedApply          Owed = "apply"
 	OwedResult         Owed = "result" // for the client

@@ -22,7 +22,7 @@ var enums = map[string][]string{
 	"Episode.impact":        {string(raftdiag.NoImpact), string(raftdiag.SlowedBy), string(raftdiag.Blocked), string(raftdiag.Lost)},
 	"Episode.failure_point": hypothesisNames,
 	"Overdue.what": {string(raftdiag.OwedLeader), string(raftdiag.OwedSteadyLeader), string(raftdiag.OwedEntry), string(raftdiag.OwedCommit),
-		string(raftdiag.OwedFollowerCommit), string(raftdiag.OwedApply), string(raftdiag.OwedResult)},
+		string(raftdiag.OwedDurability), string(raftdiag.OwedFollowerCommit), string(raftdiag.OwedApply), string(raftdiag.OwedResult)},
 	"Episode.gate": gateNames,
 	"Answer.state": {string(raftdiag.Down), string(raftdiag.Impaired), string(raftdiag.Open), string(raftdiag.Recovered),
 		string(raftdiag.Fine)},

@@ -32,6 +32,9 @@ func (f *runFinder) visit(i int, r *record) {
 		if f.staleVote == 0 && f.commit > 0 && r.has(raftdiag.HasTerm) && r.term() <= f.term {
 			f.staleVote = i
 		}
+		if r.mtype == raftdiag.MsgVote && r.has(raftdiag.HasIndex|raftdiag.HasTerm) && r.term() > f.term && r.index() >= f.commit {
+			f.staleVote = 0 // a candidate still has the old log
+		}
 	case raftdiag.MsgApp:
 		if r.has(raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasCommit) {
 			f.visitAppend(i, r)

@@ -26,13 +26,19 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 		return
 	}
 
-	isDown := found.Impact != raftdiag.NoImpact
+	isDown, isLoss := found.Impact != raftdiag.NoImpact, found.Overdue.What == raftdiag.OwedDurability
+
+	// The table tells a client that is never woken from one that waits for a late commit.
+	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
+		return isDown && e.IsOngoing() && len(e.Causes) > 0 && e.Causes[0].Name == causes.WaiterNotNotified
+	})
+
 	saysAsMuch := func(e raftdiag.Episode) bool {
 		isOfSameNodes := slices.ContainsFunc(answer.InvolvedNodes(&e), func(n string) bool { return slices.Contains(found.Overdue.Nodes, n) })
 		state := answer.OngoingStateOf(g, &e)
-		return e.IsOngoing() && (state == raftdiag.Down || !isDown && state == raftdiag.Impaired && isOfSameNodes)
+		return e.IsOngoing() && (state == raftdiag.Down || !isDown && state == raftdiag.Impaired && isOfSameNodes && !isLoss)
 	}
-	if slices.ContainsFunc(g.Episodes, saysAsMuch) {
+	if slices.ContainsFunc(g.Episodes, saysAsMuch) || isLoss && len(g.Violations) > 0 {
 		return
 	}
 
@@ -63,7 +69,7 @@ func addExplanation(g *raftdiag.Group, j *owed.Judge) {
 	if e != nil && (!e.IsOngoing() || answer.OngoingStateOf(g, e) == raftdiag.Open) {
 		e = nil
 	}
-	if v == nil && (e == nil || e.Mistake != "") { // a known mistake has its own sentence and step
+	if v == nil && (e == nil || e.Mistake != "" && g.Library != raftdiag.UnknownSystem) { // that has its own sentence and step
 		return
 	}
 
@@ -86,13 +92,14 @@ func addExplanation(g *raftdiag.Group, j *owed.Judge) {
 	}
 }
 
-// isOutranked reports whether a line states another cause of an episode. That a node is down does not say why the others stall.
+// isOutranked reports whether a line states another cause of an episode. That a node is down does not say why the others stall,
+// and a call also fails if its peer is blocked.
 func isOutranked(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
 	if len(e.Causes) == 0 {
 		return false
 	}
 	c := &e.Causes[0]
-	return c.Kind == raftdiag.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.NodeIsDown)
+	return c.Kind == raftdiag.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.IsInjectable)
 }
 
 // replaceGuesses makes a deviation the first cause of an episode, in place of those that were only inferred.

@@ -43,7 +43,7 @@ const (
 	entriesWithheld   Rule = "entries-withheld"
 
 	messageChanged Rule = "message-changed"
-	unsendable     Rule = "unsendable"
+	unsendable     Rule = "message-unsendable"
 
 	requestUnanswered Rule = "request-unanswered"
 	matchRejected     Rule = "match-rejected"
@@ -110,7 +110,7 @@ var bugs = []Bug{
 
 	{wrongIndex, "propose", Steady, nil, "a write's index comes from a last index that is cached at the election"},
 	{commandRefused, "propose", Steady, nil, "a write is taken if the known leader is this node, which a winner does not record"},
-	{proposalStuck, "propose", Steady, nil, "writes go into a queue that the leader's loop does not read"},
+	{proposalStuck, "propose", Steady, nil, "writes block on a queue that the leader's loop never drains"},
 
 	{prevIsNext, "send", Steady, nil, "an append has the next index as its previous index"},
 	{wrongPrevTerm, "send", Steady, nil, "an append's previous term is never filled in"},

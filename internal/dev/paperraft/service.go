@@ -28,7 +28,7 @@ func (n *node) serveWrite() {
 		switch {
 		case n.role != Leader, n.has(commandRefused):
 			n.answer(w, NotLeader)
-		case n.has(proposalStuck):
+		case n.has(proposalStuck) && n.last() > n.lastAtElection+1: // the queue holds two writes
 		default:
 			w.index = n.indexOfNextEntry()
 			n.waiters = append(n.waiters, w)

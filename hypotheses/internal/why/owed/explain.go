@@ -66,6 +66,7 @@ var stepsOfPoint = map[string]rules.Steps{
 
 var stepsOfOwed = map[raftdiag.Owed]rules.Steps{
 	raftdiag.OwedSteadyLeader:   rules.Replicated,
+	raftdiag.OwedDurability:     rules.Safe,
 	raftdiag.OwedCommit:         rules.Steady | rules.Replicated,
 	raftdiag.OwedFollowerCommit: rules.Learned,
 	raftdiag.OwedApply:          rules.Applied,
@@ -97,6 +98,9 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 	var involved []string
 	if v != nil {
 		s.Steps = rules.Safe
+		if v.Name == causes.LogLost { // a leader has to repair that
+			s.Steps |= rules.Sent | rules.Counted
+		}
 		involved = v.Nodes
 		if len(v.Evidence) > 0 {
 			s.Since = findTime(log, v.Evidence[len(v.Evidence)-1].Position(), s.Since)
@@ -114,6 +118,11 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 		// The stall may have outlasted its leader.
 		if s.IsDown && !s.HasLeader() {
 			s.Steps |= rules.Steady
+		}
+
+		// Where leaders keep being elected, the elections work.
+		if n := len(s.Reigns); n >= 2 && s.Reigns[n-2].Start() > s.Since && s.Reign.Start() > s.Due()-s.Grace {
+			s.Steps &^= rules.Elected
 		}
 	}
 

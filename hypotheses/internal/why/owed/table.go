@@ -83,6 +83,7 @@ var table = []struct {
 	{raftdiag.OwedSteadyLeader, catalogue.NoLeader, (*Judge).findFruitlessLeaders},
 	{raftdiag.OwedEntry, catalogue.ProposalDropped, (*Judge).findRefusals},
 	{raftdiag.OwedCommit, nil, (*Judge).findUncommittedTimeouts},
+	{raftdiag.OwedDurability, nil, (*Judge).findReusedIndex},
 	{raftdiag.OwedCommit, nil, (*Judge).findTrailingCommit},
 	{raftdiag.OwedCommit, nil, (*Judge).findGrowingBacklog},
 	{raftdiag.OwedFollowerCommit, nil, (*Judge).findUninformedFollowers},
@@ -96,6 +97,7 @@ var steps = map[raftdiag.Owed]string{
 	raftdiag.OwedSteadyLeader:   "check that a new leader sends heartbeats at once and then steadily, and that they reset the followers' timers",
 	raftdiag.OwedEntry:          "check the condition under which the leader refuses a write",
 	raftdiag.OwedCommit:         "on the leader, follow one entry from its first append to the commit rule",
+	raftdiag.OwedDurability:     "check the log comparison before a vote, the commit rule, and what a node stores before it responds",
 	raftdiag.OwedFollowerCommit: "check that each append carries the leader's commit index, and that followers adopt it",
 	raftdiag.OwedApply:          "check that each change of the commit index wakes the loop that applies entries, on followers too",
 	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the client's timeout with the time that it takes",
@@ -129,8 +131,7 @@ func (j *Judge) describe(d *overdue, owed raftdiag.Owed, point *catalogue.Hypoth
 	proof := j.quote(d.lines)
 	if d.isDown {
 		r.State = check.Down
-	} else {
-		ten := j.lastTenure()
+	} else if ten := j.lastTenure(); ten != nil {
 		commit, _ := ten.Lane.CommitAt(ten.End)
 		if served := ten.Lane.Reaches(ten.Lane.CommitAt, commit); served.OK() {
 			r.Served = &raftdiag.Where{Source: served.Position().Source, Line: served.Position().Line}

@@ -143,15 +143,16 @@ func (j *Judge) findNoLeader() *overdue {
 		demand, what = j.listCampaignsAfter(last), "vote requests are sent"
 	}
 	if !j.isLasting(demand) {
-		return nil
+		return j.findSilentLeader(last)
 	}
 
-	// Logs that were cut early show nothing of the time after them.
+	// Logs that were cut early show nothing of the time after them. A voter that does not campaign has no lines either, and the others
+	// would have sent the one that still logs something.
 	running := slices.DeleteFunc(slices.Clone(j.voters), func(n raftdiag.NodeID) bool {
 		l := j.t.Lane(n)
 		return last.OK() && !l.GoesOn && j.align(l.End())-j.align(demand[0]) < j.grace/2
 	})
-	if 2*len(running) <= len(j.voters) {
+	if 2*len(running) <= len(j.voters) && len(j.listCampaignsAfter(last)) > 0 {
 		return nil
 	}
 
@@ -159,6 +160,28 @@ func (j *Judge) findNoLeader() *overdue {
 	return &overdue{isDown: true,
 		says:  fmt.Sprintf("no node acts as the leader, while %s %s over %s", phrase.Count(len(demand)), what, phrase.Duration(wait)),
 		lines: []mark{{demand[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
+}
+
+// findSilentLeader finds a leader that takes writes long after its last message, although it used to send heartbeats, and that no other
+// has replaced. last is the newest sign of any leader.
+func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
+	ten := j.lastTenure()
+	if ten == nil || !last.OK() || ten.Lane.HeartbeatInterval() == 0 {
+		return nil
+	}
+
+	l := ten.Lane
+	writes := l.All(raftdiag.Proposing, j.placeAfter(l, last), ten.End)
+	if len(writes) == 0 || j.align(l.Proof(ten.End-1))-j.align(last) < j.grace || j.align(l.Proof(ten.End-1))-j.align(writes[0]) < j.grace/4 {
+		return nil
+	}
+	if 2*l.LongestSilence() > j.align(l.Proof(ten.End-1))-j.align(last) && len(j.listCampaignsAfter(last)) == 0 { // it may have been paused
+		return nil
+	}
+
+	return &overdue{isDown: true, nodes: []raftdiag.NodeID{ten.Leader},
+		says:  fmt.Sprintf("leader %s has stopped sending, and no other node has been elected", ten.Leader),
+		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 }
 
 // listCampaignsAfter returns the vote requests of the node that sends the most after a line.
@@ -234,4 +257,28 @@ func (j *Judge) findUncommittedTimeouts() *overdue {
 	return &overdue{isDown: true,
 		says:  fmt.Sprintf("%s time out, and the commit index stays at %d", phrase.CountOf(len(timeouts), "write"), commit),
 		lines: []mark{{writes[0], "no commit follows"}, {timeouts[len(timeouts)-1], ""}}}
+}
+
+// findReusedIndex finds a leader that gives a write the index of an entry that an earlier leader has committed.
+//
+//	node1.log  committed commit=13     in term 1
+//	node3.log  proposed  index=7 term=5
+func (j *Judge) findReusedIndex() *overdue {
+	var committed timeline.Proof // the highest so far
+	var highest raftdiag.Index
+	for _, ten := range j.t.Tenures() {
+		// One of the two numbers may be a length, so an equal one proves nothing.
+		first, ok := ten.Lane.First(raftdiag.Proposed, ten.Begin, ten.End)
+		if ok && first.Event().Set.Has(raftdiag.HasIndex) && first.Event().Index < highest && first.Event().Term == ten.Term {
+			return &overdue{nodes: []raftdiag.NodeID{ten.Leader},
+				says: fmt.Sprintf("committed entries are replaced: leader %s gives a write the index %d, although entry %d has committed",
+					ten.Leader, first.Event().Index, highest),
+				lines: []mark{{first, "reuses a committed index"}, {committed, "in an earlier term"}}}
+		}
+
+		if last, ok := ten.Lane.Last(raftdiag.Committed, ten.End); ok && last.I >= ten.Begin && last.Event().Commit > highest {
+			committed, highest = last, last.Event().Commit
+		}
+	}
+	return nil
 }

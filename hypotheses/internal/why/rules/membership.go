@@ -23,7 +23,7 @@ var ConfNotApplied = &Rule{
 		Docs: "{RawNode.apply_conf_change}",
 	},
 	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes, Find: findLostVoters, IsOnlyOnLibrary: true,
-		Says:      "{Node} restarted without voters, and no change of membership has taken effect since",
+		Says:      "{Node} restarted, and no configuration has taken effect since",
 		OnLibrary: "Pass each committed change of membership to the library, and store the resulting configuration with each snapshot"},
 }
 
@@ -36,12 +36,17 @@ func findLostVoters(s *Symptom) *Finding {
 	var found *Finding
 	for _, n := range s.Voters {
 		run := s.Run(n)
-		if len(run) == 0 || len(run) == len(s.Of(n)) || len(run.Sent(recent.Campaigns...)) > 0 || run.Of(raftdiag.Booted, raftdiag.ConfigChanged).Any(hasVoters) {
+		if len(run) == 0 || len(run) == len(s.Of(n)) || len(run.Sent(recent.Campaigns...)) > 0 || run.Of(raftdiag.ConfigChanged).Any(hasVoters) {
+			return nil
+		}
+
+		// The voters of a start line may be those that the program is configured with, and not those that the library has.
+		if hasVoters(run[0]) && !s.Of(n).Of(raftdiag.ConfigChanged).Any(hasVoters) {
 			return nil
 		}
 
 		if found == nil {
-			found = blame(run[0], 0, nil, mark(run[0], "no voters"), mark(s.All.Last(), "no node has campaigned since")).in(MembershipPart, ApplyPart)
+			found = blame(run[0], 0, nil, mark(run[0], "no configuration follows"), mark(s.All.Last(), "no node has campaigned since")).in(MembershipPart, ApplyPart)
 			found.Nodes = nil
 		}
 		found.Nodes = append(found.Nodes, n)

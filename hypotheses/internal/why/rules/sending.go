@@ -15,6 +15,9 @@ import (
 
 // The leader's requests.
 
+// afterRejection has the steps at which a leader and a follower can end up once an append is rejected.
+const afterRejection = Sent | Delivered | Answered | Counted
+
 // listRejected returns the appends of the symptom that the follower rejects, by its own log or else by the leader's.
 func (k *link) listRejected() recent.Lines {
 	if rejected := k.received.Where((*recent.Line).IsRejected); len(rejected) > 0 {
@@ -25,6 +28,13 @@ func (k *link) listRejected() recent.Lines {
 
 // listRejectedSends returns the appends of the symptom whose rejection reaches the leader.
 func (k *link) listRejectedSends() recent.Lines { return k.appends.Where((*recent.Line).IsRejected) }
+
+// explains reports whether some wrong appends account for the rejected ones. The first rejection on a link may push the leader's next
+// index out of range, so that it never sends entries again. One wrong append is then all that there is.
+func (k *link) explains(wrong, rejected recent.Lines) bool {
+	hasWorked := k.leader.Any(func(l *recent.Line) bool { return l.HasEntries() && l.IsAccepted() })
+	return isMost(wrong, rejected) || !hasWorked && len(wrong) > 0 && wrong[0] == rejected[0]
+}
 
 // PrevIsNext is broken if an append names the entry that it carries as the one before it:
 //
@@ -38,7 +48,7 @@ var PrevIsNext = &Rule{
 		Step:  "Set prevLogIndex to nextIndex - 1, and send the entries from nextIndex on",
 		Paper: "figure 2, AppendEntries",
 	},
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.MatchIndexes,
+	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.MatchIndexes,
 		Find: forEachLink(findPrevAtNext)},
 }
 
@@ -51,7 +61,7 @@ func findPrevAtNext(k *link) *Finding {
 	}
 	rejected := k.listRejectedSends()
 	wrong := rejected.Where(isAtNext)
-	if !isMost(wrong, rejected) || k.leader.Any(func(l *recent.Line) bool { return l.HasEntries() && l.IsAccepted() && isAtNext(l) }) {
+	if !k.explains(wrong, rejected) || k.leader.Any(func(l *recent.Line) bool { return l.HasEntries() && l.IsAccepted() && isAtNext(l) }) {
 		return nil
 	}
 
@@ -74,7 +84,7 @@ var WrongPrevTerm = &Rule{
 	},
 	Proof: "the leader's log", Needs: CoversLog,
 	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendTerms | stage.AppendOutcomes, Find: forEachLink(findWrongPrevTerm)},
+	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendTerms | stage.AppendOutcomes, Find: forEachLink(findWrongPrevTerm)},
 }
 
 func findWrongPrevTerm(k *link) *Finding {
@@ -86,7 +96,7 @@ func findWrongPrevTerm(k *link) *Finding {
 		}
 		return terms[l.Index] != nil && l.LogTerm != recent.Unknown && l.LogTerm != terms[l.Index].Term
 	})
-	if !isMost(wrong, rejected) {
+	if !k.explains(wrong, rejected) {
 		return nil
 	}
 
@@ -143,7 +153,7 @@ var SentBeyondLog = &Rule{
 	},
 	Proof: "the leader's log", Needs: CoversLog,
 	Stalls: StuckWrite,
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.NewEntries,
+	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.NewEntries,
 		Find: forEachLink(findSendsBeyondLog)},
 }
 
@@ -156,12 +166,13 @@ func findSendsBeyondLog(k *link) *Finding {
 	// Another thread may log the send before the entry.
 	lastAt := func(l *recent.Line) *recent.Line { return entries.Until(l.At + handling).Last() }
 	isBeyond := func(l *recent.Line) bool { return lastAt(l) != nil && l.End() > lastAt(l).Index }
-	rejected := k.listRejectedSends()
+	rejected := k.listRejectedSends().Where((*recent.Line).HasEntries)
 	wrong := rejected.Where(isBeyond)
 
-	// In a program whose two numbers differ by convention, such appends are accepted.
-	isUsual := k.Reign.Lines.Any(func(l *recent.Line) bool { return l.HasEntries() && l.IsAccepted() && isBeyond(l) })
-	if !isMost(wrong, rejected) || isUsual {
+	// In a program whose two numbers differ by convention, such appends commit.
+	committed := k.CommitAt(k.End)
+	isUsual := k.Reign.Lines.Any(func(l *recent.Line) bool { return l.HasEntries() && l.End() <= committed && isBeyond(l) })
+	if !k.explains(wrong, rejected) || isUsual {
 		return nil
 	}
 
@@ -246,12 +257,35 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 	}
 
 	return forEachLink(func(k *link) *Finding {
+		if f := findStoppedSends(k); f != nil {
+			return f
+		}
+
 		until := k.own.Until(k.Reign.Lines.Last().At).Last()
 		if until == nil || until.At-max(k.Reign.Start(), k.Run(k.follower)[0].At) < k.Grace {
 			return nil
 		}
 		return find(k.Reign, k.follower, until)
 	})(s)
+}
+
+// findStoppedSends finds a leader that used to send heartbeats, and goes on taking writes without sending a follower anything.
+func findStoppedSends(k *link) *Finding {
+	last := k.leader.Sent(recent.FromLeader...).Last()
+	if last == nil || k.Beat == 0 || k.IsOnLibrary {
+		return nil
+	}
+
+	// A leader may wait for the response to one call before it makes the next.
+	later := k.Reign.Lines.After(last)
+	writes := later.Of(raftdiag.Proposing, raftdiag.Proposed)
+	isAwaited := len(k.leader.After(last).Received()) == 0
+	if isAwaited || len(writes) < repeated || writes.Last().At-last.At < k.Grace || len(k.leader.After(last).Of(raftdiag.SendFailed)) > 0 {
+		return nil
+	}
+
+	values := rule.Values{"peer": k.peer(), "elapsed": elapsed(writes.Last().At - last.At)}
+	return blame(last, 1, values, mark(last, "its last message to node %s", k.follower), mark(writes.Last(), "it still leads")).in(SendPart, HangPart)
 }
 
 // SilentLeader is broken where leaders fall silent for longer than their followers wait:
@@ -314,10 +348,10 @@ func findWithheldEntries(k *link) *Finding {
 	}
 
 	// Without a line for the entry, the writes themselves show that the leader should have one.
-	parts := []Part{SendPart, ProgressPart}
-	if writes := k.Reign.Lines.Since(k.since).Until(k.Due()).Of(raftdiag.Proposing); len(writes) >= 2 && !k.Facts.Has(stage.NewEntries) &&
-		want <= k.CommitAt(k.End) && k.IsDown {
-		want, entry, parts = max(k.CommitAt(k.End), k.Empty)+1, writes[0], []Part{SendPart, ProposePart}
+	writes := k.Reign.Lines.Since(k.since).Until(k.Due()).Of(raftdiag.Proposing)
+	isEntryUnseen := k.IsDown && len(writes) >= 2 && !k.Facts.Has(stage.NewEntries) && want <= k.CommitAt(k.End)
+	if isEntryUnseen {
+		want, entry = k.CommitAt(k.End)+1, writes[0]
 	}
 	if entry == nil || max(held, carried) >= want {
 		return nil
@@ -331,7 +365,12 @@ func findWithheldEntries(k *link) *Finding {
 	}
 
 	values := rule.Values{"want.index": want, "peer": k.peer(), "count": len(responses)}
-	return blame(requests.Last(), len(requests), values, mark(entry, ""), mark(requests.Last(), "should carry entry %d", want)).in(parts...)
+	f := blame(requests.Last(), len(requests), values, mark(entry, ""), mark(requests.Last(), "should carry entry %d", want))
+	if isEntryUnseen {
+		f.Step = `Check that the leader appends each write, and sends the entries from nextIndex on. To tell which fails, log "proposed"`
+		return f.in(SendPart, ProposePart).saying("{Leader} sent no entry for its writes to {peer}, which answered {count} requests")
+	}
+	return f.in(SendPart, ProgressPart)
 }
 
 // findShortAppends finds appends that always end one entry before the leader's last, so that each entry leaves with the next write.

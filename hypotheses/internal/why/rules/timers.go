@@ -37,7 +37,7 @@ var NoCampaign = &Rule{
 
 func findIdleVoters(s *Symptom) *Finding {
 	showsCampaigns := s.Facts.Has(stage.Votes) || s.Facts.Has(stage.Roles)
-	if !showsCampaigns || !s.hasRunningMajority() && len(s.Reigns) > 0 {
+	if !showsCampaigns {
 		return nil
 	}
 

@@ -139,15 +139,15 @@ var MessageUnsendable = &Rule{
 		Says:  "{count} sends from {node} to {peer} failed in encoding or decoding",
 		Step:  "Read the quoted error, and make every type that a message can contain known to the codec on both ends",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Find: forEachVoter(findUnsendable),
+	InLogs: &LogTest{Explains: AnyStep, Find: findUnsendable,
 		OnLibrary: "Read the quoted error, and make every type that a message can contain known to the codec on both ends"},
 }
 
 // A test harness may report its partitions in any words, so only these count.
 var codecError = regexp.MustCompile(`(?i)seriali[sz]|marshal|\b(en|de)cod|pickle|\bgob\b|\bjson\b|protobuf|ClassNotFound`)
 
-func findUnsendable(s *Symptom, n raftdiag.NodeID) *Finding {
-	failures := s.Run(n).Since(s.Since).Of(raftdiag.SendFailed).Where(func(l *recent.Line) bool {
+func findUnsendable(s *Symptom) *Finding {
+	failures := s.All.Since(s.Since).Of(raftdiag.SendFailed).Where(func(l *recent.Line) bool {
 		// A connection that breaks in the middle of a message also fails in the codec, and its error says so.
 		return codecError.MatchString(l.Text) && !brokenConnection.MatchString(l.Text)
 	})
@@ -156,12 +156,12 @@ func findUnsendable(s *Symptom, n raftdiag.NodeID) *Finding {
 	}
 
 	last := failures.Last()
-	failures = failures.With(last.Peer)
+	failures = failures.With(last.Peer).Where(func(l *recent.Line) bool { return l.Node == last.Node })
 	values := rule.Values{"count": len(failures), "peer": "its peers"}
 	if last.Peer != 0 {
 		values["peer"] = phrase.NodeID(last.Peer)
 	}
-	return blame(last, len(failures), values, mark(s.Run(n).Before(last).With(last.Peer).Sent().Last(), ""), mark(last, ""))
+	return blame(last, len(failures), values, mark(s.Of(last.Node).Before(last).With(last.Peer).Sent().Last(), ""), mark(last, ""))
 }
 
 var brokenConnection = regexp.MustCompile(`(?i)\bEOF|connect|broken pipe|time(d )?out|closed|reset`)
