@@ -18,6 +18,8 @@ import (
 // addOverdue adds the episode of what is still owed, unless an ongoing one says as much. If nothing is, it notes how far the logs
 // follow a write.
 func addOverdue(g *raftdiag.Group, j *owed.Judge) {
+	spareIdleElections(g, j)
+
 	found := j.FindOverdue()
 	if found == nil {
 		if reach := j.DescribeReach(); reach != "" {
@@ -60,6 +62,17 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 		}
 	}
 	g.Episodes = slices.Insert(g.Episodes, first, *found)
+}
+
+// spareIdleElections makes leaders that keep changing no outage if no write fails for it.
+func spareIdleElections(g *raftdiag.Group, j *owed.Judge) {
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		isFlapping := len(e.Causes) > 0 && e.Causes[0].Name == causes.LeaderFlapping
+		if isFlapping && e.IsOngoing() && e.Impact == raftdiag.Blocked && j.ServesAllWrites() {
+			e.Impact = raftdiag.SlowedBy
+		}
+	}
 }
 
 // addExplanation gives the finding that the answer is about its explanation, if it is ongoing.

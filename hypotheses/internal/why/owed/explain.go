@@ -38,6 +38,9 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) *raftdiag.Ex
 		}
 		if f := test.Find(s); f != nil {
 			own := j.findOwnError(s, f)
+			if own != nil && own.isCrash && !test.PrecedesCrash {
+				break
+			}
 			return &raftdiag.Explanation{Deviation: j.report(r, f, s, own), Errors: own.quote()}
 		}
 	}
@@ -117,7 +120,7 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 
 		// The stall may have outlasted its leader.
 		if s.IsDown && !s.HasLeader() {
-			s.Steps |= rules.Steady
+			s.Steps |= rules.Elected | rules.Steady
 		}
 
 		// Where leaders keep being elected, the elections work.
@@ -128,7 +131,8 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 
 	for _, n := range j.voters {
 		isLeader := s.Reign != nil && n == s.Reign.Leader
-		if !isLeader && (len(involved) == 0 || slices.Contains(involved, n.String()) || s.IsDown && len(e.Followers) == 0) {
+		isOfAll := len(involved) == 0 || s.IsDown && (len(e.Followers) == 0 || !s.HasLeader())
+		if isOfAll || !isLeader && slices.Contains(involved, n.String()) {
 			s.Followers = append(s.Followers, n)
 		}
 	}
@@ -188,9 +192,6 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *o
 	if parts == nil {
 		parts = []rule.Part{r.Part}
 	}
-	if own != nil && own.isCrash && !slices.Contains(parts, rules.PanicPart) {
-		parts = []rule.Part{parts[0], rules.PanicPart}
-	}
 	for _, part := range parts {
 		d.Parts = append(d.Parts, string(part))
 	}
@@ -203,7 +204,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *o
 	}
 	d.Proof = j.quote(lines)
 
-	if own != nil && own.location != nil {
+	if r == rules.Panic && own != nil && own.location != nil {
 		d.Location = own.location
 	} else if f.Site != nil && j.options.Text != nil {
 		d.Location = findSourcePosition(j.options.Text(f.Site.Proof.Position()))

@@ -84,6 +84,14 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 	for line := max(1, start-errorWindow); line < start+errorWindow; line++ {
 		if e := events[raftdiag.Position{Source: source, Line: line}]; e != nil {
 			last = e
+
+			// An error is routine if writes have committed since.
+			if e.Kind == raftdiag.Committed && line < start {
+				for shape := range byShape {
+					byShape[shape] = nil
+				}
+				best = nil
+			}
 			continue
 		}
 
@@ -94,8 +102,6 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 
 		shape := digits.ReplaceAllString(text, "")
 		switch known, isSeen := byShape[shape]; {
-		case line < start:
-			byShape[shape] = nil
 		case known != nil:
 			known.count++
 		case !isSeen:

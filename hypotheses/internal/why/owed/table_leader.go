@@ -282,3 +282,18 @@ func (j *Judge) findReusedIndex() *overdue {
 	}
 	return nil
 }
+
+// ServesAllWrites reports whether writes are logged, each has committed, and a leader has been at work within the last few election
+// timeouts. Leaders may then keep changing, and no write fails for it.
+func (j *Judge) ServesAllWrites() bool {
+	_, committed, _ := j.findLastCommit()
+	last := j.findLastLead()
+	if !committed.OK() || !last.OK() || !j.logs(raftdiag.Proposing) || len(j.listWritesAfter(committed)) > 0 {
+		return false
+	}
+
+	return !slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
+		_, hi := l.Bounds()
+		return l.Count(raftdiag.ProposalTimedOut, j.placeAfter(l, committed), hi) > 0 || j.align(l.End())-j.align(last) > j.grace
+	})
+}

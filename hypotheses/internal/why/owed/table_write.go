@@ -177,12 +177,13 @@ func (j *Judge) findFailingWrites() *overdue {
 		lines: []mark{{timeouts[0], ""}}}
 }
 
-// commitsMeanwhile reports whether the leader's commit index rises shortly before some timeouts, and among them. It stands still before
+// commitsMeanwhile reports whether the leader's commit index rises shortly before the last of some timeouts, and among those. It stands still before
 // the timeouts of a stall.
 func (j *Judge) commitsMeanwhile(ten *timeline.Tenure, timeouts []timeline.Proof) bool {
 	l := ten.Lane
 	risesIn := func(from, to int) bool { return l.Commits(from) > l.Commits(to) }
 
+	timeouts = timeouts[max(0, len(timeouts)-repeated-1):]
 	first, last := timeouts[0].I, timeouts[len(timeouts)-1].I
 	committed, _ := l.CommitAt(last)
 	appended, _ := l.LastAt(first)

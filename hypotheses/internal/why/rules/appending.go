@@ -78,7 +78,12 @@ func findSlowResponses(k *link) *Finding {
 	run := k.Run(k.follower).With(k.Reign.Leader)
 	requests, replies := run.Received(raftdiag.MsgApp), run.Sent(raftdiag.MsgAppResp)
 	failures := k.leader.Of(raftdiag.SendFailed)
-	if len(replies) > len(requests) {
+
+	// After requests that are never answered, each later reply would seem late. The leader would then hear those.
+	before := run.Until(k.since - k.Grace/2)
+	wasBehind := len(before.Received(raftdiag.MsgApp))-len(before.Sent(raftdiag.MsgAppResp)) > 1
+	isHeard := 2*len(k.leader.Since(k.since).Received(raftdiag.MsgAppResp)) >= len(replies.Since(k.since))
+	if len(replies) > len(requests) || wasBehind || isHeard {
 		return nil
 	}
 
@@ -91,9 +96,7 @@ func findSlowResponses(k *link) *Finding {
 		}
 		all = append(all, request)
 
-		// After a request that is never answered, each reply would seem late. It then follows its own request at once.
-		isPrompt := len(requests.Before(reply).Since(reply.At-handling/10)) > 0
-		if failure := failures.Since(request.At + handling).Until(reply.At).Last(); failure != nil && !isPrompt {
+		if failure := failures.Since(request.At + handling).Until(reply.At).Last(); failure != nil {
 			slow = append(slow, request)
 			found = blame(reply, len(slow), rule.Values{"delay": phrase.Duration((reply.At - request.At).Round(100 * time.Millisecond))},
 				mark(request, ""), mark(failure, "the leader gives up"), mark(reply, "too late")).in(PersistPart, AppendPart)

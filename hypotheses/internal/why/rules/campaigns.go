@@ -135,7 +135,7 @@ var MinorityLeader = &Rule{
 }
 
 func findMinorityLeader(s *Symptom) *Finding {
-	if len(s.All.Of(raftdiag.ConfigChanged)) > 0 { // the voters of that time may differ
+	if s.changesMembers() {
 		return nil
 	}
 

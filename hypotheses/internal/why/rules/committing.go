@@ -35,7 +35,7 @@ var CommitWithoutMajority = &Rule{
 
 func findMinorityCommit(s *Symptom) *Finding {
 	hasAllLogs := !slices.ContainsFunc(s.Voters, func(n raftdiag.NodeID) bool { return len(s.Of(n)) == 0 })
-	if !hasAllLogs || len(s.All.Of(raftdiag.ConfigChanged)) > 0 {
+	if !hasAllLogs || s.changesMembers() {
 		return nil
 	}
 
@@ -50,7 +50,8 @@ func findMinorityCommit(s *Symptom) *Finding {
 		for _, n := range s.Voters {
 			acknowledged, _ := recent.Heard(r.Lines, n)
 			received := s.Of(n).Received(raftdiag.MsgApp).Any(func(l *recent.Line) bool {
-				return l.Term == r.Term && (l.End() == recent.Unknown || l.End() >= last.Commit)
+				isRefused := l.Reply != nil && l.Reply.Fails()
+				return l.Term == r.Term && !isRefused && l.At < last.At+s.Grace && (l.End() == recent.Unknown || l.End() >= last.Commit)
 			})
 			if n != r.Leader && (received || acknowledged >= last.Commit || s.Of(n)[0].At > entry.At) {
 				copies++
@@ -65,7 +66,11 @@ func findMinorityCommit(s *Symptom) *Finding {
 	return nil
 }
 
-// CommitUnacknowledged requires a node to commit only what a majority has acknowledged.
+// CommitUnacknowledged is broken where the leader keeps committing entries that it has not even sent:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
+//	progress         peer=2 match=5
+//	committed        commit=6
 var CommitUnacknowledged = &Rule{
 	Rule: rule.Rule{
 		Name: "commit-unacknowledged", Part: CommitPart, IsMust: true,
@@ -75,6 +80,51 @@ var CommitUnacknowledged = &Rule{
 		Paper: "figure 2, rules for leaders",
 	},
 	Proof: "the last copy known to it", Needs: CoversCommit | CoversEntries,
+	InLogs: &LogTest{Explains: Applied | Told | Safe, Needs: stage.Commits | stage.AppendIndexes | stage.Sends, PrecedesCrash: true,
+		Find: findUnsentCommits,
+		Says: "{Leader} committed entry {got.index} before it had sent that entry to a majority",
+		Step: "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches"},
+}
+
+func findUnsentCommits(s *Symptom) *Finding {
+	const newest = 20
+
+	if s.changesMembers() {
+		return nil
+	}
+
+	for _, r := range s.Reigns {
+		commits := r.Lines.Of(raftdiag.Committed).Newest(newest)
+		early := commits.Where(func(l *recent.Line) bool {
+			before, copies := r.Lines.Before(l), 1
+			for _, n := range s.Voters {
+				heard, _ := recent.Heard(before, n)
+				if sent := before.With(n).Sent(raftdiag.MsgApp).Highest((*recent.Line).End); max(sent, heard) >= l.Commit {
+					copies++
+				}
+			}
+			return copies < s.Majority()
+		})
+		if !isMost(early, commits) {
+			continue
+		}
+
+		last := early.Last()
+		before := r.Lines.Before(last)
+		f := blame(last, len(early), rule.Values{"got.index": last.Commit}, mark(before.Sent(raftdiag.MsgApp).Last(), "its last append"))
+		if row := before.Of(raftdiag.ProgressRow).Last(); row != nil && row.Match >= last.Commit {
+			f.Lines = append(f.Lines, mark(row, "above what was sent"))
+			f.in(ProgressPart, CommitPart)
+		}
+		f.Lines = append(f.Lines, mark(last, "too high"))
+		return f
+	}
+	return nil
+}
+
+// changesMembers reports whether the voters change once there has been a leader, so that a majority of that time is unknown.
+func (s *Symptom) changesMembers() bool {
+	return len(s.Reigns) > 0 && len(s.All.Since(s.Reigns[0].Start()).Of(raftdiag.ConfigChanged)) > 0
 }
 
 // OldTermCommitted requires a node to count copies only for an entry of the current term.
@@ -117,17 +167,13 @@ var NoCommit = &Rule{
 	},
 	Proof: "its last commit", Needs: CoversCommit | CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoCommitAdvance, IsOmission: true,
-	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: findMissingCommit},
+	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit)},
 }
 
 func findMissingCommit(s *Symptom) *Finding {
 	const newest = 8 // entries; where each commits with the next write, the last may not be overdue yet
 
-	if s.Reign == nil {
-		return nil
-	}
-	r := s.findTellingReign()
-
+	r := s.Reign
 	entries := r.Lines.Of(raftdiag.Proposed)
 	if len(entries) == 0 { // an entry that follows a write is of the leader's own term
 		if write := r.Lines.Of(raftdiag.Proposing).First(); write != nil {

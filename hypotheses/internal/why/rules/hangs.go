@@ -26,7 +26,7 @@ var Panic = &Rule{
 		Step: "Read the code at the top frame of the panic. For an index out of range, check nextIndex, " +
 			"prevLogIndex and the snapshot offset",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Find: findPanic, Says: "{Node} panicked: {error}",
+	InLogs: &LogTest{Explains: AnyStep, PrecedesCrash: true, Find: findPanic, Says: "{Node} panicked: {error}",
 		OnLibrary: "Read the stack trace below the quoted line. If the library panicked, check what the program stored and passed to it"},
 }
 

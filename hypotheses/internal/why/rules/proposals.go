@@ -25,16 +25,12 @@ var WrongIndex = &Rule{
 	},
 	Proof: "the leader's log", Needs: CoversLog | CoversProposals,
 	Stalls: StuckWrite,
-	InLogs: &LogTest{Explains: Appended | Sent | Counted | Committed | Told, Needs: stage.NewEntries, Find: findRepeatedIndex,
+	InLogs: &LogTest{Explains: Appended | Sent | Counted | Committed | Told, Needs: stage.NewEntries, Find: forEachReign(findRepeatedIndex),
 		Says: "{Leader} gave {count} writes in a row the index {got.index}"},
 }
 
 func findRepeatedIndex(s *Symptom) *Finding {
-	if s.Reign == nil {
-		return nil
-	}
-
-	entries := s.findTellingReign().Lines.Of(raftdiag.Proposed)
+	entries := s.Reign.Lines.Of(raftdiag.Proposed)
 	last := entries.Last()
 	same := entries.Where(func(l *recent.Line) bool { return l.Index == last.Index })
 	if len(same) < repeated {

@@ -107,7 +107,7 @@ var LogLost = &Rule{
 		Paper: "figure 2, persistent state",
 	},
 	Proof: "before the restart", Needs: CoversLog, Violation: causes.LogLost,
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Starts, Find: forEachVoter(findLostLog),
+	InLogs: &LogTest{Explains: AnyStep, PrecedesCrash: true, Find: forEachVoter(findLostLog),
 		OnLibrary: "Save each entry and the hard state before sending the library's messages, and restart the node from that storage"},
 }
 
@@ -120,11 +120,22 @@ func (s *Symptom) findLoss(n raftdiag.NodeID) (had, start *recent.Line) {
 		if committed, by := recent.Committed(before); committed > held {
 			held, ack = committed, by
 		}
-		if start.Index != recent.Unknown && start.Index+1 < min(held, s.CommitAt(start.At)) {
+		if last := s.lastIndexAt(start); last != recent.Unknown && last+1 < min(held, s.CommitAt(start.At)) {
 			return ack, start
 		}
 	}
 	return nil, nil
+}
+
+// lastIndexAt returns the last index with which a node starts. If that line has none, a vote request before any append does.
+func (s *Symptom) lastIndexAt(start *recent.Line) int64 {
+	first := s.Of(start.Node).After(start).Where(func(l *recent.Line) bool {
+		return l.Type == raftdiag.MsgApp || l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote
+	}).First()
+	if start.Index == recent.Unknown && first != nil && first.Type == raftdiag.MsgVote {
+		return first.Index
+	}
+	return start.Index
 }
 
 func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
@@ -152,6 +163,6 @@ func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"got.ends": fmt.Sprint("ends at index ", start.Index), "want.index": index}
-	return blame(start, 1, values, mark(had, "before the restart"), mark(start, "last_index should be at least %d", index))
+	values := rule.Values{"got.ends": fmt.Sprint("ends at index ", s.lastIndexAt(start)), "want.index": index}
+	return blame(start, 1, values, mark(had, "before the restart"), mark(start, "its last index should be at least %d", index))
 }

@@ -88,6 +88,9 @@ type LogTest struct {
 	Needs    stage.Facts // without which a missing line would prove nothing
 	Find     func(*Symptom) *Finding
 
+	// PrecedesCrash is set if the deviation can make correct code crash. Otherwise a crash is the cause, and the deviation its effect.
+	PrecedesCrash bool
+
 	// These replace those of the rule, where a trace shows more than a log.
 	Part       Part
 	Says, Step string
@@ -150,14 +153,14 @@ var Traced = []*Rule{
 // it was given has been checked.
 var InOrderOfCause = []*Rule{
 	// What happened to a node, or to its messages, may break any later rule.
-	LogLost, Panic, WaitsWhileLocked, LoopBlocked, MessageChanged, MessageUnsendable, OldTermKept, TermIgnored,
+	LogLost, Panic, WaitsWhileLocked, LoopBlocked, MessageChanged, MessageUnsendable, WrongRequestTerm, OldTermKept, TermIgnored,
 
 	// Safety.
-	VoteForgotten, DoubleVote, StaleLogVote, MinorityLeader, CommitWithoutMajority,
+	VoteForgotten, DoubleVote, StaleLogVote, MinorityLeader, CommitWithoutMajority, CommitUnacknowledged,
 
-	// Electing a leader, and keeping it.
+	// Elections.
 	ConfNotApplied, NoVoteRequest, HastyCampaign, WinUnused, WrongLastEntry, VoteRefused, NoNewTerm, NoCampaign,
-	NeedlessStepDown, LeaderCampaigns, NoHeartbeat, NeedlessElection, SilentLeader, SplitVotes,
+	NoHeartbeat,
 
 	// The path of a write.
 	WrongIndex, CommandRefused, ProposalStuck,
@@ -167,4 +170,7 @@ var InOrderOfCause = []*Rule{
 	EntriesWithheld, AckNotCounted, NextNotAdvanced, NoCommit,
 	WrongLeaderCommit, CommitNotLearned,
 	ApplyAgain, NoApply, ClientNotTold,
+
+	// Followers that cannot use a leader's appends also campaign against it, so the timers come last.
+	NeedlessStepDown, LeaderCampaigns, NeedlessElection, SilentLeader, SplitVotes,
 }

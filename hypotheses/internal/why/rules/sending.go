@@ -49,7 +49,7 @@ var PrevIsNext = &Rule{
 		Paper: "figure 2, AppendEntries",
 	},
 	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.MatchIndexes,
-		Find: forEachLink(findPrevAtNext)},
+		PrecedesCrash: true, Find: forEachLink(findPrevAtNext)},
 }
 
 func findPrevAtNext(k *link) *Finding {
@@ -84,7 +84,7 @@ var WrongPrevTerm = &Rule{
 	},
 	Proof: "the leader's log", Needs: CoversLog,
 	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendTerms | stage.AppendOutcomes, Find: forEachLink(findWrongPrevTerm)},
+	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendTerms | stage.AppendOutcomes, PrecedesCrash: true, Find: forEachLink(findWrongPrevTerm)},
 }
 
 func findWrongPrevTerm(k *link) *Finding {
@@ -154,7 +154,7 @@ var SentBeyondLog = &Rule{
 	Proof: "the leader's log", Needs: CoversLog,
 	Stalls: StuckWrite,
 	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.NewEntries,
-		Find: forEachLink(findSendsBeyondLog)},
+		PrecedesCrash: true, Find: forEachLink(findSendsBeyondLog)},
 }
 
 func findSendsBeyondLog(k *link) *Finding {
@@ -179,6 +179,41 @@ func findSendsBeyondLog(k *link) *Finding {
 	last, entry := wrong.Last(), lastAt(wrong.Last())
 	values := rule.Values{"peer": k.peer(), "got.index": last.End(), "want.ends": fmt.Sprint("ends at index ", entry.Index)}
 	return blame(last, len(wrong), values, mark(entry, "its last entry"), mark(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
+}
+
+// WrongRequestTerm is broken if a leader's appends have an earlier term than the one that it has won:
+//
+//	sending message type=RequestVote term=7
+//	sending message type=AppendEntries term=6
+var WrongRequestTerm = &Rule{
+	Rule: rule.Rule{
+		Name: "wrong-request-term", Part: SendPart, Cause: causes.TermMismatch,
+		Title: "send the current term",
+		Says:  "{Node} sent AppendEntries with term {got.term} after campaigning in term {want.term}",
+		Step:  "Set the term of each request to currentTerm, in the critical section that checks the role",
+		Paper: "figure 2, AppendEntries",
+	},
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Votes | stage.Sends, Find: forEachVoter(findWrongRequestTerm)},
+}
+
+func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+	run := s.Run(n)
+	asks, appends := run.Sent(raftdiag.MsgVote), run.Since(s.Since).Sent(raftdiag.MsgApp)
+
+	// A request of an earlier term may still be on its way out as the node campaigns, but not after it has got a vote.
+	grants := run.Received(raftdiag.MsgVoteResp).Where((*recent.Line).Succeeds)
+	wrong := appends.Where(func(l *recent.Line) bool {
+		ask := asks.Before(l).Last()
+		return ask != nil && l.Term != recent.Unknown && l.Term < ask.Term && len(grants.After(ask).Before(l)) > 0
+	})
+	if !isMost(wrong, appends) {
+		return nil
+	}
+
+	last := wrong.Last()
+	ask := asks.Before(last).Last()
+	return blame(last, len(wrong), rule.Values{"got.term": last.Term, "want.term": ask.Term},
+		mark(ask, ""), mark(last, "term should be %d", ask.Term))
 }
 
 // WrongLeaderCommit is broken where the leader's appends do not carry its commit index:

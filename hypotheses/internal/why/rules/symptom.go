@@ -130,21 +130,43 @@ type link struct {
 	received recent.Lines  // the appends that it receives from since on
 }
 
-// forEachLink returns a test of the link to each follower that the symptom may be about.
+// forEachLink returns a test of the link to each follower that the symptom may be about, under each of its last leaders.
 func forEachLink(find func(*link) *Finding) func(*Symptom) *Finding {
-	return func(s *Symptom) *Finding {
+	return forEachReign(func(s *Symptom) *Finding {
 		return findAmong(s.Followers, func(n raftdiag.NodeID) *Finding {
 			if k := s.findLink(n); k != nil {
 				return find(k)
 			}
 			return nil
 		})
+	})
+}
+
+// forEachReign returns a test of the last reigns during the symptom, the newest first. Where leaders keep changing, the last may be too
+// short to show anything. The test gets the symptom with that reign.
+func forEachReign(find func(*Symptom) *Finding) func(*Symptom) *Finding {
+	const most = 6
+
+	return func(s *Symptom) *Finding {
+		for k := len(s.Reigns) - 1; k >= max(0, len(s.Reigns)-most); k-- {
+			during := *s
+			during.Reign = &s.Reigns[k]
+			if f := find(&during); f != nil {
+				return f
+			}
+
+			// An earlier leader is of no interest once one has lasted.
+			if during.Reign.Start() <= s.Since || during.Reign.Lines.Span() >= 2*s.Grace {
+				break
+			}
+		}
+		return nil
 	}
 }
 
 // findLink returns nil if the follower's log does not show that it runs, or no leader is known.
 func (s *Symptom) findLink(n raftdiag.NodeID) *link {
-	reign := s.findTellingReign()
+	reign := s.Reign
 	if reign == nil || n == reign.Leader || !s.Runs(n) {
 		return nil
 	}
@@ -153,32 +175,12 @@ func (s *Symptom) findLink(n raftdiag.NodeID) *link {
 	const lead = 50 * time.Millisecond
 
 	k := &link{Symptom: s, follower: n, since: max(s.Since-lead, reign.Start(), s.Run(n)[0].At), leader: reign.Lines.With(n)}
-	if reign != s.Reign {
-		k.Symptom = new(*s)
-		k.Reign = reign
-	}
-
 	k.own = s.Run(n).Since(reign.Start())
 	k.appends = k.leader.Since(k.since).Sent(raftdiag.MsgApp)
 	k.received = k.own.Since(k.since).Received(raftdiag.MsgApp).With(reign.Leader).Where(func(l *recent.Line) bool {
 		return l.Term == recent.Unknown || l.Term == reign.Term || reign.Term == 0
 	})
 	return k
-}
-
-// findTellingReign returns the last reign or, if that has only just begun, the longest during the symptom.
-func (s *Symptom) findTellingReign() *recent.Reign {
-	best := s.Reign
-	if best == nil || best.Lines.Span() >= s.Grace {
-		return best
-	}
-
-	for k := range s.Reigns {
-		if r := &s.Reigns[k]; r.Lines.Since(s.Since).Span() > best.Lines.Span() {
-			best = r
-		}
-	}
-	return best
 }
 
 // peer returns the follower as the object of a sentence.

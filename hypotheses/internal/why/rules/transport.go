@@ -28,7 +28,7 @@ var MessageChanged = &Rule{
 		Step:  "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields",
 		Docs:  "{RawNode.step}",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: findChangedMessages, Part: TransportPart,
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, PrecedesCrash: true, Find: findChangedMessages, Part: TransportPart,
 		Says:      "{count} {type} from {sender} reached {node} with {field}={got}, which was sent as {want}",
 		Step:      "Check how that field is encoded and decoded: one that is not exported or is named differently is dropped silently",
 		OnLibrary: "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields"},
@@ -139,7 +139,7 @@ var MessageUnsendable = &Rule{
 		Says:  "{count} sends from {node} to {peer} failed in encoding or decoding",
 		Step:  "Read the quoted error, and make every type that a message can contain known to the codec on both ends",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Find: findUnsendable,
+	InLogs: &LogTest{Explains: AnyStep, PrecedesCrash: true, Find: findUnsendable,
 		OnLibrary: "Read the quoted error, and make every type that a message can contain known to the codec on both ends"},
 }
 

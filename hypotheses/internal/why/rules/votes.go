@@ -106,7 +106,7 @@ func findStaleLogVote(s *Symptom, n raftdiag.NodeID) *Finding {
 		}
 
 		// One of the two numbers may be a length, and the other an index.
-		if commit, by := recent.Committed(s.Of(n).Before(q)); q.Index+1 < commit {
+		if commit, by := recent.Committed(s.RunAt(q)); q.Index+1 < commit {
 			values := rule.Values{"sender": phrase.NodeID(q.Peer), "got.index": q.Index, "want.index": commit}
 			return blame(b.reply, 1, values, mark(by, "the voter has this entry"), mark(q, ""), mark(b.reply, "should be refused"))
 		}
