@@ -238,6 +238,9 @@ type Quote struct {
 	// IsHeuristic is set if the line is from a log of Raft messages that was parsed heuristically, and so may be misread.
 	IsHeuristic bool `json:"heuristic,omitempty"`
 
+	// IsDecisive marks the line of a broken rule that has the wrong value, or the program's own error.
+	IsDecisive bool `json:"decisive,omitempty"`
+
 	// ShowsPayload is set if the outputs for people are to quote the line whole, with the contents of its entries.
 	ShowsPayload bool `json:"-"`
 }

@@ -1,10 +1,14 @@
 package diagnose
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -13,8 +17,9 @@ import (
 // runner's line about a failure makes it a failed run.
 func (l *Logs) Test(given raftdiag.TestRun) raftdiag.TestRun {
 	recorded := l.Tests()
-	if _, hasFailed := l.FailedTest(); hasFailed && len(recorded) == 0 && isOutcomeOpen(given) {
+	if at, hasFailed := l.FailedTest(); hasFailed && len(recorded) == 0 && isOutcomeOpen(given) {
 		given.Outcome = raftdiag.TestFailed
+		given.Failure = cmp.Or(given.Failure, l.findPanic(at))
 		return given
 	}
 	if len(recorded) == 0 || given != (raftdiag.TestRun{Outcome: given.Outcome}) {
@@ -29,6 +34,26 @@ func (l *Logs) Test(given raftdiag.TestRun) raftdiag.TestRun {
 		return given
 	}
 	return run
+}
+
+// findPanic returns the panic that follows the line which reports a failed test among the logs, or nil.
+func (l *Logs) findPanic(failed raftdiag.Position) *raftdiag.TestFailure {
+	const reach = 100 // lines; the stack of the goroutine that panics comes first
+
+	var output strings.Builder
+	for line := failed.Line; line < failed.Line+reach; line++ {
+		output.WriteString(l.Text(raftdiag.Position{Source: failed.Source, Line: line}) + "\n")
+	}
+
+	text := strings.NewReader(output.String())
+	runs, _ := gotest.Read(text) // a string has no read errors
+	for _, run := range gotest.Failed(runs) {
+		if f := run.ExplainFailure(text, failed.Source, stacks.Program{}); f != nil && f.IsPanic {
+			f.Shown.Line += failed.Line - 1
+			return f
+		}
+	}
+	return nil
 }
 
 // isOutcomeOpen reports whether the caller does not know how a run ended. One with a name is unfinished if its result was not

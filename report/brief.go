@@ -145,7 +145,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 func (f *fitter) addCentre(s *screen.Screen) {
 	rank := rankTable
 	switch {
-	case s.IsOfDeviation, s.IsOfCall: // after the test's message
+	case s.IsOfDeviation && !s.IsOfLogs, s.IsOfCall: // after the test's message
 		rank = rankLines
 	case s.Label == screen.Unsafe:
 		rank = rankRest
@@ -197,6 +197,11 @@ func firstEvidence(s *screen.Screen) []screen.Evidence {
 func (f *fitter) addEvidence(s *screen.Screen) {
 	list := firstEvidence(s)
 	column := f.page.positionColumn(list)
+	if slices.ContainsFunc(list, func(x screen.Evidence) bool { return x.IsDecisive }) && s.Label != screen.Unsafe {
+		f.addProof(s.EvidenceTitle, list, column)
+		return
+	}
+
 	for i, x := range list {
 		draw := func(rows int) func(*page) {
 			return func(p *page) {
@@ -238,6 +243,21 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 		default:
 			f.offer(min(rankSecondEvidence+(i-1)*rankRest, rankRest), part, draw(4))
 		}
+	}
+}
+
+// addProof adds lines that keep their order, of which the decisive ones get the room first.
+func (f *fitter) addProof(title string, list []screen.Evidence, column int) {
+	f.offer(rankFirstEvidence, f.add(evidenceSection, nil), func(p *page) { p.line(styled(strong, title)) })
+	for _, x := range list {
+		rank := rankSecondEvidence
+		if x.IsDecisive {
+			rank = rankFirstEvidence
+		}
+
+		part := f.add(evidenceSection, nil)
+		f.offer(rank, part, func(p *page) { p.evidence(x, column, 2) })
+		f.offer(max(rank, rankWholeEvidence), part, func(p *page) { p.evidence(x, column, 4) })
 	}
 }
 

@@ -21,6 +21,9 @@ type Evidence struct {
 	Text   string `json:"text"`           // the message and its error, without the timestamp and the level
 	Note   string `json:"note,omitempty"` // what it shows, if the text does not say so
 
+	// IsDecisive marks a line that an output shows before the others, if it has no room for all.
+	IsDecisive bool `json:"-"`
+
 	// IsLastError marks the last fatal or storage error of a node, which an output shows whole if it has the room.
 	IsLastError bool `json:"-"`
 }
@@ -93,6 +96,7 @@ func shownMessage(q raftdiag.Quote, message string) string {
 // Quote returns a line as evidence. dir is the result of SharedDir.
 func Quote(q raftdiag.Quote, dir string) Evidence {
 	x := Evidence{Source: q.Source, File: strings.TrimPrefix(q.Source, dir), Line: q.Line, Text: logtext.Essence(ShownText(q))}
+	x.IsDecisive = q.IsDecisive
 	if !strings.Contains(x.Text, strings.TrimSuffix(q.Says, "...")) {
 		x.Note = q.Says
 	}

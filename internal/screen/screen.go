@@ -23,6 +23,7 @@ type Screen struct {
 
 	// IsOfDeviation is set if the answer is a broken rule of Raft. Code is its location, if the trace has one.
 	IsOfDeviation bool  `json:"-"`
+	IsOfLogs      bool  `json:"-"` // that rule is broken in logs, so the hypotheses stay the centre
 	Code          *Code `json:"code,omitempty"`
 
 	// IsOfCall is set if the answer is about a call into a library. Its sentence then says all that its evidence does.
@@ -120,6 +121,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	}
 
 	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}, testRun: g.TestRun}
+	s.IsOfLogs = b.deviation != nil && g.Replay == nil && len(b.deviation.Stacks) == 0
 	d := cmp.Or(b.deviation, b.suspect())
 	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
 	s.Hypotheses, s.IsOfRows = b.hypotheses(), b.isOfRows()

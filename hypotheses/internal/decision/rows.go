@@ -66,7 +66,7 @@ func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 		a.Headline += askForMissing(a, &e)
 
 		// The steps for causes that the answer does not name come after the one that decides.
-		if ask := answer.AskSteps(e.ToDecide); a.Cause == nil && len(ask) > 0 {
+		if ask := answer.AskSteps(e.ToDecide); a.Cause == nil && len(a.Deviations) == 0 && len(ask) > 0 {
 			others := slices.DeleteFunc(slices.Clone(a.Steps), func(s raftdiag.AnswerStep) bool { return s.Says == ask[0].Says })
 			a.Steps = slices.Insert(others, 0, ask[0])
 		}

@@ -196,13 +196,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *o
 		d.Parts = append(d.Parts, string(part))
 	}
 
-	var lines []mark
-	for _, m := range f.Lines {
-		if m.Line != nil && len(lines) < mostProof {
-			lines = append(lines, mark{m.Line.Proof, m.Says})
-		}
-	}
-	d.Proof = j.quote(lines)
+	d.Proof = j.quoteFinding(f)
 
 	if r == rules.Panic && own != nil && own.location != nil {
 		d.Location = own.location
@@ -211,4 +205,27 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *o
 		d.IsNear = d.Location != nil
 	}
 	return d
+}
+
+// quoteFinding returns the lines of a finding. Unless one has a wrong value, the decisive one is that nearest to the faulty code.
+func (j *Judge) quoteFinding(f *rules.Finding) []raftdiag.Quote {
+	marks := generic.Filter(f.Lines, func(m rules.Mark) bool { return m.Line != nil })
+	marks = marks[:min(len(marks), mostProof)]
+
+	decisive := slices.IndexFunc(marks, func(m rules.Mark) bool { return m.IsDecisive })
+	if decisive < 0 {
+		decisive = max(0, slices.IndexFunc(marks, func(m rules.Mark) bool { return m.Line == f.Site }))
+	}
+
+	quotes := []raftdiag.Quote{}
+	for i, m := range marks {
+		q := j.quote([]mark{{m.Line.Proof, m.Says}})[0]
+		q.IsDecisive = i == decisive
+		if k := slices.IndexFunc(quotes, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }); k < 0 {
+			quotes = append(quotes, q)
+		} else if q.IsDecisive {
+			quotes[k] = q
+		}
+	}
+	return quotes
 }

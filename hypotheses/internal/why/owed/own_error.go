@@ -134,7 +134,7 @@ func (e *ownError) quote() []raftdiag.Quote {
 	}
 
 	q := e.line
-	q.Says = "begins with the symptom"
+	q.Says, q.IsDecisive = "begins with the symptom", true
 	if e.count > 1 {
 		q.Says += ", at least " + phrase.Times(e.count)
 	}

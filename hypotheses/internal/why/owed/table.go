@@ -8,6 +8,7 @@
 package owed
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -168,11 +169,14 @@ func (j *Judge) quote(lines []mark) []raftdiag.Quote {
 	return quotes
 }
 
+// formatIDs returns the names of some nodes, numbers in their numeric order.
 func formatIDs(nodes []raftdiag.NodeID) []string {
 	names := make([]string, len(nodes))
 	for i, n := range nodes {
 		names[i] = n.String()
 	}
+
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return names
 }
 

@@ -35,6 +35,22 @@ func (j *Judge) findGoal() (g goal, ok bool) {
 	return g, true
 }
 
+// markFirstOwed returns the leader's commit of the first entry that a follower has not applied or, if isOfCommit, not even committed.
+func (g goal) markFirstOwed(f *timeline.Lane, isOfCommit bool) mark {
+	_, hi := f.Bounds()
+	has, _ := f.AppliedAt(hi)
+	if own, ok := f.Last(raftdiag.Committed, hi); ok && isOfCommit {
+		has = max(has, own.Event().Commit)
+	}
+
+	l := g.ten.Lane
+	first := l.Reaches(l.CommitAt, has+1)
+	if !first.OK() || first.I < g.ten.Begin {
+		first = l.Proof(g.ten.Begin)
+	}
+	return mark{first, fmt.Sprintf("node %s does not follow from here on", f.Node)}
+}
+
 // listBehind returns the followers that have the goal's entry, keep receiving the leader's appends, and for which isBehind holds. It is
 // given those appends, none of which was sent before the goal committed. last is the newest of the first such follower.
 func (j *Judge) listBehind(g goal, isBehind func(f *timeline.Lane, appends []raftdiag.Event) bool) (nodes []raftdiag.NodeID, last timeline.Proof) {
@@ -99,7 +115,7 @@ func (j *Judge) findUninformedFollowers() *overdue {
 
 	says := phrase.Values{Nodes: formatIDs(nodes)}.Fill("{node} {has|have} the leader's entries and {does|do} not commit them")
 	return &overdue{nodes: nodes, says: says,
-		lines: []mark{{g.committed, fmt.Sprint("the leader commits entry ", g.index)}, {last, "no commit follows"}}}
+		lines: []mark{g.markFirstOwed(j.t.Lane(nodes[0]), true), {last, "no commit follows"}}}
 }
 
 // findIdleStateMachines finds followers that commit, and do not apply as the leader does.
@@ -121,7 +137,7 @@ func (j *Judge) findIdleStateMachines() *overdue {
 	committed, _ := f.Last(raftdiag.Committed, f.End().I+1)
 	says := phrase.Values{Nodes: formatIDs(nodes)}.Fill("{node} {does|do} not apply committed entries")
 	return &overdue{nodes: nodes, says: says,
-		lines: []mark{{g.committed, fmt.Sprint("the leader commits entry ", g.index)}, {committed, "not applied"}}}
+		lines: []mark{g.markFirstOwed(f, false), {committed, "not applied"}}}
 }
 
 // DescribeReach says up to which step the logs follow a write, if they do not follow it to the client's result. It is empty otherwise,

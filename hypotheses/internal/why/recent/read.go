@@ -105,6 +105,8 @@ func newLine(e *raftdiag.Event) Line {
 		l.Peer = e.To
 	case raftdiag.Received:
 		l.Peer = e.From
+	case raftdiag.SendFailed:
+		l.Peer = cmp.Or(e.Peer, e.To)
 	case raftdiag.Booted:
 		l.Index = number(raftdiag.HasLast, uint64(e.Last))
 	case raftdiag.EntryCommitted:

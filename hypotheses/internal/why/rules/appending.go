@@ -183,7 +183,7 @@ func findRejectedMatch(k *link) *Finding {
 		ack = nil
 	}
 	f := blame(last.Reply, len(wrong), rule.Values{"got.index": last.Index}, mark(ack, "it has the entries up to %d", held), mark(last, ""),
-		mark(last.Reply, "success should be true"))
+		expect(last.Reply, "success should be true"))
 	f.Nodes[0] = k.follower
 
 	if isTermChecked := last.LogTerm == 0 && last.Index <= k.Empty || k.listEntryTerms()[last.Index] != nil && last.LogTerm != recent.Unknown; !isTermChecked {
@@ -344,7 +344,7 @@ func findUnlearnedCommit(k *link) *Finding {
 	}
 
 	last := told.Last()
-	f := blame(last, len(told), rule.Values{"want.index": last.Commit}, mark(by, "its last commit"), mark(last, "should commit %d", min(last.Commit, last.End())),
+	f := blame(last, len(told), rule.Values{"want.index": last.Commit}, mark(by, "its last commit"), expect(last, "should commit %d", min(last.Commit, last.End())),
 		mark(last.Reply, ""))
 	return f.in(AppendPart, CommitPart)
 }

@@ -81,7 +81,7 @@ func findRepeatedApplies(s *Symptom, n raftdiag.NodeID) *Finding {
 		if before, l := applies[i-1], applies[i]; l.Index < before.Index || l.Index == before.Index && isStuck {
 			count++
 			found = blame(l, count, rule.Values{"got.index": l.Index, "want.index": before.Index},
-				mark(before, ""), mark(l, "should be %d", before.Index+1))
+				mark(before, ""), expect(l, "should be %d", before.Index+1))
 		}
 	}
 
@@ -156,7 +156,7 @@ func findMissingApply(s *Symptom, n raftdiag.NodeID) *Finding {
 
 	if !isStuck {
 		last := late.Last()
-		return blame(last, len(late), nil, mark(last, ""), mark(applies.After(last).First(), "should be %d", last.Commit)).
+		return blame(last, len(late), nil, mark(last, ""), expect(applies.After(last).First(), "should be %d", last.Commit)).
 			saying("{Node} applied each committed entry late, or only after the next commit")
 	}
 	values := rule.Values{"want.index": late[0].Commit, "elapsed": ""}

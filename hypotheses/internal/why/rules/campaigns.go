@@ -47,7 +47,7 @@ func findRepeatedTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 	}
 
 	values := rule.Values{"term": last.Term, "elapsed": elapsed(same.Span())}
-	return blame(last, len(same), values, mark(same[0], ""), mark(last, "should be a higher term")).in(CampaignPart, TimerPart)
+	return blame(last, len(same), values, mark(same[0], ""), expect(last, "should be a higher term")).in(CampaignPart, TimerPart)
 }
 
 // WrongLastEntry is broken where a candidate understates its log, so the others rightly refuse it:
@@ -79,10 +79,10 @@ func findWrongLastEntry(s *Symptom, n raftdiag.NodeID) *Finding {
 	values := rule.Values{"field": "lastLogIndex", "got": ask.Index, "want.index": commit}
 	switch {
 	case ask.Index != recent.Unknown && ask.Index+1 < commit: // one of the two may be a length
-		return blame(ask, 1, values, mark(by, "its log has this entry"), mark(ask, "last_log_index should be at least %d", commit))
+		return blame(ask, 1, values, mark(by, "its log has this entry"), expect(ask, "last_log_index should be at least %d", commit))
 	case ask.LogTerm == 0 && commit > 1 && run.Any(func(l *recent.Line) bool { return l.Type == raftdiag.MsgApp && l.LogTerm > 0 }):
 		values["field"], values["got"] = "lastLogTerm", 0
-		return blame(ask, 1, values, mark(by, "its log has this entry"), mark(ask, "last_log_term should be that of its last entry"))
+		return blame(ask, 1, values, mark(by, "its log has this entry"), expect(ask, "last_log_term should be that of its last entry"))
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ func findNoBackOff(k *link) *Finding {
 	last := later.Last()
 	values := rule.Values{"count": len(rejected), "peer": k.peer(), "got.index": lowest.Index}
 	return blame(last.Reply, len(rejected), values, mark(lowest, ""), mark(lowest.Reply, ""),
-		mark(last, "prev_log_index should be below %d", lowest.Index)).in(ProgressPart, k.partOfRejection())
+		expect(last, "prev_log_index should be below %d", lowest.Index)).in(ProgressPart, k.partOfRejection())
 }
 
 // partOfRejection returns the part of the follower that may be why it rejects: its storage, if it has restarted without entries.
@@ -145,14 +145,14 @@ func findUncountedAcks(k *link) *Finding {
 	row := rowAfter(last)
 	values := rule.Values{"peer": k.peer(), "count": len(uncounted), "error": "too low", "want.index": last.End()}
 	if row == nil || row.Proof.I < last.Reply.Proof.I {
-		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""), mark(last.Reply, "match should become %d", last.End())).
+		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""), expect(last.Reply, "match should become %d", last.End())).
 			saying("{Leader} did not update its match index for {peer}, which had accepted the entries up to {want.index}")
 	}
 
 	if !uncounted.Any(func(l *recent.Line) bool { return rowAfter(l).Match != l.End()-1 }) {
 		values["error"] = "one too low"
 	}
-	f := blame(row, len(uncounted), values, mark(last, ""), mark(row, "should be %d", last.End()))
+	f := blame(row, len(uncounted), values, mark(last, ""), expect(row, "should be %d", last.End()))
 	if len(uncounted) == 1 {
 		f.Says = "{Leader} had a match index for {peer} that was {error} after a successful reply"
 	}
@@ -190,7 +190,7 @@ func findRepeatedEntries(k *link) *Finding {
 	}
 
 	values := rule.Values{"peer": k.peer(), "got.index": last.Index + 1, "count": len(same) - 1}
-	f := blame(same[0].Reply, len(same), values, mark(same[0], ""), mark(same[0].Reply, ""), mark(last, "prev_log_index should be at least %d", same[0].End()))
+	f := blame(same[0].Reply, len(same), values, mark(same[0], ""), mark(same[0].Reply, ""), expect(last, "prev_log_index should be at least %d", same[0].End()))
 	if last.End() < want {
 		return f.in(ProgressPart, SendPart)
 	}

@@ -41,6 +41,9 @@ func findPanic(s *Symptom) *Finding {
 
 		f := blame(crash, 1, rule.Values{"error": crash.Text}, mark(crash, ""))
 		f.Site = nil
+		if !s.Runs(n) {
+			f.Cause = causes.NodeDown
+		}
 		if before := s.Of(n).Before(crash).Last(); before != nil {
 			f.Parts = PartsOfCrash(before)
 			f.Lines = append(f.Lines, mark(before, "its last statement"))

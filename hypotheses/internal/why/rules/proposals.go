@@ -37,7 +37,7 @@ func findRepeatedIndex(s *Symptom) *Finding {
 		return nil
 	}
 	return blame(last, len(same), rule.Values{"count": len(same), "got.index": last.Index},
-		mark(same[0], ""), mark(same[1], "should be %d", last.Index+1))
+		mark(same[0], ""), expect(same[1], "should be %d", last.Index+1))
 }
 
 // CommandRefused is broken where the leader turns writes away:
@@ -157,7 +157,7 @@ func findUntoldClients(s *Symptom) *Finding {
 	last := untold.Last()
 	if applied := lines.Before(last).Of(raftdiag.Applied).Last(); applied != nil {
 		values := rule.Values{"count": len(untold), "done": "applied"}
-		return blame(applied, len(untold), values, mark(applied, "its client should be woken"), mark(last, ""))
+		return blame(applied, len(untold), values, expect(applied, "its client should be woken"), mark(last, ""))
 	}
 
 	committed := lines.Before(last).Of(raftdiag.Committed).Last()

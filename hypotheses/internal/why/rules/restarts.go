@@ -90,7 +90,7 @@ func findForgottenVote(s *Symptom, n raftdiag.NodeID) *Finding {
 		return nil
 	}
 	values := rule.Values{"term": first.request.Term, "rival": phrase.NodeID(first.request.Peer)}
-	return blame(start, 1, values, mark(first.reply, "the vote"), mark(start, ""), mark(second.reply, "should be refused")).in(PersistPart, VotePart)
+	return blame(start, 1, values, mark(first.reply, "the vote"), mark(start, ""), expect(second.reply, "should be refused")).in(PersistPart, VotePart)
 }
 
 // LogLost is broken where a node restarts without entries that it had acknowledged:
@@ -164,5 +164,5 @@ func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
 	}
 
 	values := rule.Values{"got.ends": fmt.Sprint("ends at index ", s.lastIndexAt(start)), "want.index": index}
-	return blame(start, 1, values, mark(had, "before the restart"), mark(start, "its last index should be at least %d", index))
+	return blame(start, 1, values, mark(had, "before the restart"), expect(start, "its last index should be at least %d", index))
 }

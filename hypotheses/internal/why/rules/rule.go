@@ -110,7 +110,7 @@ func (t *LogTest) Suits(s *Symptom) bool {
 
 // ForLogs returns the words for a finding in logs.
 func (r *Rule) ForLogs(s *Symptom, f *Finding) rule.Rule {
-	worded := rule.Rule{Name: r.Name, Cause: r.Cause, Paper: r.Paper}
+	worded := rule.Rule{Name: r.Name, Cause: cmp.Or(f.Cause, r.Cause), Paper: r.Paper}
 	worded.Says = cmp.Or(f.Says, r.InLogs.Says, r.Says)
 	worded.Step = cmp.Or(f.Step, r.InLogs.Step, r.Step)
 
@@ -158,12 +158,8 @@ var InOrderOfCause = []*Rule{
 	// Safety.
 	VoteForgotten, DoubleVote, StaleLogVote, MinorityLeader, CommitWithoutMajority, CommitUnacknowledged,
 
-	// Elections.
-	ConfNotApplied, NoVoteRequest, HastyCampaign, WinUnused, WrongLastEntry, VoteRefused, NoNewTerm, NoCampaign,
-	NoHeartbeat,
-
 	// The path of a write.
-	WrongIndex, CommandRefused, ProposalStuck,
+	NoHeartbeat, WrongIndex, CommandRefused, ProposalStuck,
 	NoSnapshotReport, SnapshotRepeated, NoInstall,
 	PrevIsNext, WrongPrevTerm, SentBeyondLog,
 	SlowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,
@@ -171,6 +167,7 @@ var InOrderOfCause = []*Rule{
 	WrongLeaderCommit, CommitNotLearned,
 	ApplyAgain, NoApply, ClientNotTold,
 
-	// Followers that cannot use a leader's appends also campaign against it, so the timers come last.
+	// Followers that cannot use a leader's appends also campaign against it, so the elections come last.
+	ConfNotApplied, NoVoteRequest, HastyCampaign, WinUnused, WrongLastEntry, VoteRefused, NoNewTerm, NoCampaign,
 	NeedlessStepDown, LeaderCampaigns, NeedlessElection, SilentLeader, SplitVotes,
 }

@@ -67,7 +67,7 @@ func findPrevAtNext(k *link) *Finding {
 
 	last := wrong.Last()
 	return blame(last, len(wrong), rule.Values{"got.index": last.Index, "peer": k.peer()}, mark(rows.Before(last).Last(), ""),
-		mark(last, "prev_log_index should be %d", last.Index-1), mark(last.Reply, "")).in(SendPart, ProgressPart)
+		expect(last, "prev_log_index should be %d", last.Index-1), mark(last.Reply, "")).in(SendPart, ProgressPart)
 }
 
 // WrongPrevTerm is broken where an append gives the entry before it a term that the entry does not have:
@@ -107,7 +107,7 @@ func findWrongPrevTerm(k *link) *Finding {
 	}
 
 	values := rule.Values{"got.term": last.LogTerm, "got.index": last.Index, "want.term": want}
-	f := blame(cmp.Or(k.appends.Last(), last), len(wrong), values, mark(entry, "that entry"), mark(last, "prev_log_term should be %d", want),
+	f := blame(cmp.Or(k.appends.Last(), last), len(wrong), values, mark(entry, "that entry"), expect(last, "prev_log_term should be %d", want),
 		mark(last.Reply, ""))
 	f.Nodes[0] = k.Reign.Leader
 	return f
@@ -178,7 +178,7 @@ func findSendsBeyondLog(k *link) *Finding {
 
 	last, entry := wrong.Last(), lastAt(wrong.Last())
 	values := rule.Values{"peer": k.peer(), "got.index": last.End(), "want.ends": fmt.Sprint("ends at index ", entry.Index)}
-	return blame(last, len(wrong), values, mark(entry, "its last entry"), mark(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
+	return blame(last, len(wrong), values, mark(entry, "its last entry"), expect(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
 }
 
 // WrongRequestTerm is broken if a leader's appends have an earlier term than the one that it has won:
@@ -213,7 +213,7 @@ func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 	last := wrong.Last()
 	ask := asks.Before(last).Last()
 	return blame(last, len(wrong), rule.Values{"got.term": last.Term, "want.term": ask.Term},
-		mark(ask, ""), mark(last, "term should be %d", ask.Term))
+		mark(ask, ""), expect(last, "term should be %d", ask.Term))
 }
 
 // WrongLeaderCommit is broken where the leader's appends do not carry its commit index:
@@ -247,7 +247,7 @@ func findWrongLeaderCommit(k *link) *Finding {
 	last := appends.Last()
 	commit, by = recent.Committed(k.Reign.Lines.Before(last).Of(raftdiag.Committed))
 	return blame(last, len(k.appends.Where(isLow)), rule.Values{"got.index": last.Commit, "want.index": commit},
-		mark(by, ""), mark(last, "commit should be %d", commit))
+		mark(by, ""), expect(last, "commit should be %d", commit))
 }
 
 // NoHeartbeat is broken where leaders send a running follower nothing at all:
@@ -400,7 +400,7 @@ func findWithheldEntries(k *link) *Finding {
 	}
 
 	values := rule.Values{"want.index": want, "peer": k.peer(), "count": len(responses)}
-	f := blame(requests.Last(), len(requests), values, mark(entry, ""), mark(requests.Last(), "should carry entry %d", want))
+	f := blame(requests.Last(), len(requests), values, mark(entry, ""), expect(requests.Last(), "should carry entry %d", want))
 	if isEntryUnseen {
 		f.Step = `Check that the leader appends each write, and sends the entries from nextIndex on. To tell which fails, log "proposed"`
 		return f.in(SendPart, ProposePart).saying("{Leader} sent no entry for its writes to {peer}, which answered {count} requests")
@@ -425,7 +425,7 @@ func findShortAppends(k *link) *Finding {
 	if len(entries) <= repeated || k.CommitAt(entries.Last().At-handling) >= lastEntry.Index && k.Steps&Counted == 0 {
 		return nil
 	}
-	return blame(last, len(entries)-1, nil, mark(lastEntry, ""), mark(last, "should end at %d", lastEntry.Index)).
+	return blame(last, len(entries)-1, nil, mark(lastEntry, ""), expect(last, "should end at %d", lastEntry.Index)).
 		saying("The appends of {node} always end one entry before its last")
 }
 

@@ -117,7 +117,7 @@ func findRepeatedSnapshots(k *link) *Finding {
 		return nil
 	}
 	return blame(sent.Last(), len(sent), rule.Values{"peer": k.peer(), "count": len(sent)},
-		mark(applied, "the follower has the snapshot"), mark(sent.Last(), "should be AppendEntries")).in(SnapshotPart, ProgressPart)
+		mark(applied, "the follower has the snapshot"), expect(sent.Last(), "should be AppendEntries")).in(SnapshotPart, ProgressPart)
 }
 
 // NoSnapshotReport is broken if a library is not told that a snapshot was lost, and waits for it for ever:

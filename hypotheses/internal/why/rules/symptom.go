@@ -58,15 +58,25 @@ type Finding struct {
 	// These replace the rule's own, if they are set. Parts has two if both fit.
 	Parts      []Part
 	Says, Step string
+	Cause      string
 }
 
 // A Mark is a line with what it shows. Line may be nil.
 type Mark struct {
 	Line *recent.Line
 	Says string
+
+	IsDecisive bool // a screen with room for one line shows this one
 }
 
-func mark(l *recent.Line, says string, args ...any) Mark { return Mark{l, fmt.Sprintf(says, args...)} }
+func mark(l *recent.Line, says string, args ...any) Mark {
+	return Mark{Line: l, Says: fmt.Sprintf(says, args...)}
+}
+
+// expect marks the line with the wrong value, and says what it should be.
+func expect(l *recent.Line, says string, args ...any) Mark {
+	return Mark{Line: l, Says: fmt.Sprintf(says, args...), IsDecisive: true}
+}
 
 // repeated is how often a pattern must occur to be no race, and no missing line.
 const repeated = 3

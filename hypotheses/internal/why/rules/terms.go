@@ -62,7 +62,7 @@ func findKeptTerm(types ...raftdiag.MessageType) func(*Symptom, raftdiag.NodeID)
 
 		seen := higher.Last()
 		values := rule.Values{"got.term": last.Term, "want.term": seen.Term}
-		return blame(seen, len(higher), values, mark(seen, "the higher term"), mark(last, "term should be at least %d", seen.Term))
+		return blame(seen, len(higher), values, mark(seen, "the higher term"), expect(last, "term should be at least %d", seen.Term))
 	}
 }
 

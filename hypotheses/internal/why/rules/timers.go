@@ -197,7 +197,7 @@ func findNeedlessElections(s *Symptom) *Finding {
 		}
 		values := rule.Values{"delay": phrase.Duration(t.ask.At - last.At), "response": "receiving " + nameRPC(last.Type) + " from",
 			"sender": phrase.NodeID(last.Peer)}
-		f := blame(t.ask, 0, values, mark(last, "this should reset the timer"), mark(t.ask, ""))
+		f := blame(t.ask, 0, values, expect(last, "this should reset the timer"), mark(t.ask, ""))
 		if last.Type == raftdiag.MsgApp && !last.IsAccepted() { // the handler may return before it gets to the timer
 			return f.in(TimerPart, AppendPart)
 		}

@@ -117,7 +117,7 @@ func (f *field) findChange(s *Symptom, sent, received recent.Lines) *Finding {
 	want := cmp.Or(others.Until(got.At).Last(), others[0])
 	values := rule.Values{"count": count, "type": nameRPC(got.Type), "sender": phrase.NodeID(got.Peer), "field": f.name,
 		"got": f.format(got), "want": f.format(want)}
-	found := blame(got, count, values, mark(want, ""), mark(got, "%s should be %s", f.name, f.format(want))).in(TransportPart)
+	found := blame(got, count, values, mark(want, ""), expect(got, "%s should be %s", f.name, f.format(want))).in(TransportPart)
 	found.Site = nil // either end may be at fault
 	return found
 }

@@ -38,7 +38,7 @@ func findDoubleVote(s *Symptom, n raftdiag.NodeID) *Finding {
 
 	values := rule.Values{"rival": phrase.NodeID(first.request.Peer), "sender": phrase.NodeID(second.request.Peer),
 		"request.term": second.request.Term}
-	return blame(second.reply, 1, values, mark(first.reply, "the first vote"), mark(second.reply, "should be refused"))
+	return blame(second.reply, 1, values, mark(first.reply, "the first vote"), expect(second.reply, "should be refused"))
 }
 
 // A ballot is a vote request that a node receives, and its reply, which may be nil.
@@ -108,7 +108,7 @@ func findStaleLogVote(s *Symptom, n raftdiag.NodeID) *Finding {
 		// One of the two numbers may be a length, and the other an index.
 		if commit, by := recent.Committed(s.RunAt(q)); q.Index+1 < commit {
 			values := rule.Values{"sender": phrase.NodeID(q.Peer), "got.index": q.Index, "want.index": commit}
-			return blame(b.reply, 1, values, mark(by, "the voter has this entry"), mark(q, ""), mark(b.reply, "should be refused"))
+			return blame(b.reply, 1, values, mark(by, "the voter has this entry"), mark(q, ""), expect(b.reply, "should be refused"))
 		}
 	}
 	return nil
@@ -164,7 +164,7 @@ func findRefusedVotes(s *Symptom) *Finding {
 		return f.in(VotePart, HangPart).saying("{Node} did not reply to the RequestVote of {sender} in term {request.term}, " +
 			"although its vote was unused and the candidate's log was up to date")
 	}
-	return blame(last.reply, len(refused), values, mark(last.request, "a new term"), mark(last.reply, "should be granted")).in(VotePart, StepDownPart)
+	return blame(last.reply, len(refused), values, mark(last.request, "a new term"), expect(last.reply, "should be granted")).in(VotePart, StepDownPart)
 }
 
 // listDeserving returns the ballots of the symptom that a node has to grant: the term is new to it, it hears no leader, and the
