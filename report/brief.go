@@ -44,6 +44,8 @@ type screenPart struct {
 	section int    // parts of different sections are separated by a blank row
 	text    string // the form that is shown; may be empty
 	rows    int
+
+	isIndependent bool // it may be shown without the parts before it
 }
 
 // An upgrade is a fuller form of a part. Those of lower rank get the room first.
@@ -256,6 +258,7 @@ func (f *fitter) addProof(title string, list []screen.Evidence, column int) {
 		}
 
 		part := f.add(evidenceSection, nil)
+		part.isIndependent = x.IsDecisive
 		f.offer(rank, part, func(p *page) { p.evidence(x, column, 2) })
 		f.offer(max(rank, rankWholeEvidence), part, func(p *page) { p.evidence(x, column, 4) })
 	}
@@ -383,10 +386,10 @@ func (f *fitter) fitUnless(isTooLarge func() bool) string {
 	slices.SortStableFunc(f.upgrades, func(a, b upgrade) int { return a.rank - b.rank })
 	for _, u := range f.upgrades {
 		before := *u.part
-		if u.part.section == evidenceSection && !f.arePredecessorsShown(u.part) {
+		if u.part.section == evidenceSection && !u.part.isIndependent && !f.arePredecessorsShown(u.part) {
 			continue
 		}
-		*u.part = u.form
+		u.part.text, u.part.rows = u.form.text, u.form.rows
 		if isTooLarge() {
 			*u.part = before
 		}

@@ -136,6 +136,7 @@ func (g *Group) MarkOutlasted() {
 // IsOfProgram reports whether a lane has the exactly read messages of a program, and nothing of the inner steps of a library's loop.
 func (g *Group) IsOfProgram(l *timeline.Lane) bool {
 	log := g.Log(l)
-	isTraced := g.HasEachStep() || g.HasEachCall() || l.Tracer() != "" || l.Shows(raftdiag.Ready) > 0
+	showsLibraryState := l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow) > 0
+	isTraced := g.HasEachStep() || g.HasEachCall() || l.Tracer() != "" || showsLibraryState
 	return log.IsExact && !isTraced && !answer.IsProduct(log.System)
 }

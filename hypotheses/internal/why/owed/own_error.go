@@ -4,6 +4,7 @@ import (
 	"path"
 	"regexp"
 	"strconv"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -38,6 +39,7 @@ var (
 		`^[a-z.]*(type|index|key|attribute|value|name|assertion|unboundlocal|zerodivision|reference|range)error\b|` +
 		`nullpointer|outofbounds|classcast`)
 	errorLevel = regexp.MustCompile(`\b(ERROR|FATAL|CRITICAL)\b|level"?[=:]"?(error|fatal)|\|(\x1b\[\d+m)?error\b`)
+	warnLevel  = regexp.MustCompile(`\bWARN(ING)?\b|level"?[=:]"?warn`)
 	digits     = regexp.MustCompile(`\d+`)
 )
 
@@ -96,18 +98,27 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 		}
 
 		text := read(line)
-		if !exception.MatchString(text) && !errorLevel.MatchString(text) || isRoutineError(text) {
+		if !mayBeError(text) {
+			continue
+		}
+
+		isError := exception.MatchString(text) || errorLevel.MatchString(text)
+		if !isError && !warnLevel.MatchString(text) || isRoutineError(text) {
 			continue
 		}
 
 		shape := digits.ReplaceAllString(text, "")
 		switch known, isSeen := byShape[shape]; {
 		case known != nil:
-			known.count++
+			// A warning counts only if it keeps coming.
+			if known.count++; best == nil && known.count >= repeated {
+				best = known
+			}
 		case !isSeen:
-			found := &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last, isCrash: unhandled.MatchString(text)}
+			found := &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last}
+			found.isCrash = isError && unhandled.MatchString(text)
 			byShape[shape] = found
-			if best == nil || found.isCrash && !best.isCrash {
+			if isError && (best == nil || found.isCrash && !best.isCrash) {
 				best = found
 			}
 		}
@@ -117,6 +128,14 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 		best.location = findFrame(best.line.Line, read)
 	}
 	return best
+}
+
+// errorWords has a part of each text that exception, errorLevel or warnLevel matches.
+var errorWords = []string{"rror", "ERROR", "xception", "panic", "fatal", "FATAL", "CRITICAL", "ssertion", "warn", "WARN"}
+
+// mayBeError spares most lines the regular expressions, which are a hundred times slower.
+func mayBeError(text string) bool {
+	return slices.ContainsFunc(errorWords, func(word string) bool { return strings.Contains(text, word) })
 }
 
 // isRoutineError reports whether an error is one that any cluster logs while a peer or a leader is missing.

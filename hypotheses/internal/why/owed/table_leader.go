@@ -87,6 +87,11 @@ func (j *Judge) isQuietlyLed() bool {
 	return commit > earlier && !slices.ContainsFunc(j.t.Lanes, outlasts)
 }
 
+// logsHeartbeats reports whether the program logs heartbeats. All nodes run the same code, and a short tenure has too few to tell.
+func (j *Judge) logsHeartbeats() bool {
+	return slices.ContainsFunc(j.t.Lanes, (*timeline.Lane).ShowsHeartbeats)
+}
+
 // findLastLead returns the newest line that shows a leader at work.
 func (j *Judge) findLastLead() (last timeline.Proof) {
 	note := func(p timeline.Proof) {
@@ -114,7 +119,7 @@ func (j *Judge) findLastLead() (last timeline.Proof) {
 			if proposed, ok := l.Last(raftdiag.Proposed, ten.End); ok {
 				note(proposed)
 			}
-			if l.HeartbeatInterval() == 0 {
+			if !j.logsHeartbeats() {
 				note(l.Proof(ten.End - 1))
 			}
 		}
@@ -139,7 +144,7 @@ func (j *Judge) findNoLeader() *overdue {
 	}
 
 	demand, what := j.listWritesAfter(last), "writes arrive"
-	if !j.isLasting(demand) && last.OK() && last.Lane.HeartbeatInterval() > 0 {
+	if !j.isLasting(demand) && last.OK() && j.logsHeartbeats() {
 		demand, what = j.listCampaignsAfter(last), "vote requests are sent"
 	}
 	if !j.isLasting(demand) {

@@ -78,8 +78,9 @@ func (j *Judge) findTrailingCommit() *overdue {
 			return nil
 		}
 
-		isWithNext := committed.I > next.I && l.Rounds(next.I, committed.I) <= 1
-		if !isWithNext || !j.isAcceptedEarly(l, index, created.I, next.I) {
+		// A leader that commits on a timer takes as many rounds with the next write as without it.
+		rounds := l.Rounds(next.I, committed.I)
+		if committed.I < next.I || rounds > 1 || !j.isAcceptedEarly(l, index, created.I, next.I, rounds+1) {
 			return nil
 		}
 		lines = []mark{{created, fmt.Sprint("entry ", index)}, {next, "the next entry"}, {committed, "only now"}}
@@ -89,14 +90,14 @@ func (j *Judge) findTrailingCommit() *overdue {
 		says: fmt.Sprintf("leader %s commits each entry only when the next write arrives", ten.Leader)}
 }
 
-// isAcceptedEarly reports whether a majority's accepts of an entry reach the leader after position from, and at least two rounds before
+// isAcceptedEarly reports whether a majority's accepts of an entry reach the leader after position from, and at least some rounds before
 // position to.
-func (j *Judge) isAcceptedEarly(l *timeline.Lane, index raftdiag.Index, from, to int) bool {
+func (j *Judge) isAcceptedEarly(l *timeline.Lane, index raftdiag.Index, from, to, rounds int) bool {
 	accepted := map[raftdiag.NodeID]bool{l.Node: true}
 	for request, response := range l.Responses(from, to) {
 		e, reply := l.Event(request), l.Event(response)
 		carries := e.Kind == raftdiag.Sent && e.Index+raftdiag.Index(e.Entries) >= index
-		if carries && reply.Has(raftdiag.HasReject) && !reply.Reject && l.Rounds(response, to) >= 2 {
+		if carries && reply.Has(raftdiag.HasReject) && !reply.Reject && l.Rounds(response, to) >= rounds {
 			accepted[e.To] = true
 		}
 	}

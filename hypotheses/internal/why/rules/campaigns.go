@@ -75,7 +75,12 @@ func findWrongLastEntry(s *Symptom, n raftdiag.NodeID) *Finding {
 		return nil
 	}
 
+	// The log that a node has started with stays until a leader replaces it.
 	commit, by := recent.Committed(run.Before(ask))
+	if start := run[0]; start.Kind == raftdiag.Booted && start.Index > commit && len(run.Before(ask).Received(recent.FromLeader...)) == 0 {
+		commit, by = start.Index, start
+	}
+
 	values := rule.Values{"field": "lastLogIndex", "got": ask.Index, "want.index": commit}
 	switch {
 	case ask.Index != recent.Unknown && ask.Index+1 < commit: // one of the two may be a length

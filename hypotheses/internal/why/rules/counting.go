@@ -113,8 +113,8 @@ var AckNotCounted = &Rule{
 		Step:  "Where the leader handles a successful reply, set matchIndex to prevLogIndex + len(entries) of the request",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes,
-		Find: forEachLink(findUncountedAcks)},
+	InLogs: &LogTest{Explains: Steady | Sent | Counted | Committed,
+		Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findUncountedAcks)},
 }
 
 func findUncountedAcks(k *link) *Finding {

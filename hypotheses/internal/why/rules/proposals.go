@@ -40,6 +40,42 @@ func findRepeatedIndex(s *Symptom) *Finding {
 		mark(same[0], ""), expect(same[1], "should be %d", last.Index+1))
 }
 
+// WrongEntryTerm is broken where new entries have another term than the leader's appends:
+//
+//	sending message type=AppendEntries term=1
+//	proposed        index=1 term=2
+//	sending message type=AppendEntries term=1
+var WrongEntryTerm = &Rule{
+	Rule: rule.Rule{
+		Name: "wrong-entry-term", Part: ProposePart, IsMust: true,
+		Title: "give a new entry the current term",
+		Says:  "{Node} gave {count} new entries the term {got.term} while leading term {want.term}",
+		Step:  "Append the command with currentTerm, in the critical section that checks the role",
+		Paper: "figure 2, rules for leaders",
+	},
+	InLogs: &LogTest{Explains: Counted | Committed | Told, Needs: stage.NewEntries | stage.Sends, Find: forEachVoter(findWrongEntryTerm)},
+}
+
+func findWrongEntryTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+	const newest = 20
+
+	run := s.Run(n)
+	appends, entries := run.Sent(raftdiag.MsgApp), run.Of(raftdiag.Proposed).Newest(newest)
+	wrong := entries.Where(func(l *recent.Line) bool {
+		before, after := appends.Before(l).Last(), appends.After(l).First()
+		isWithinTerm := before != nil && after != nil && before.Term > 0 && before.Term == after.Term
+		return isWithinTerm && l.Term != recent.Unknown && l.Term != after.Term
+	})
+	if !isMost(wrong, entries) {
+		return nil
+	}
+
+	last := wrong.Last()
+	sent := appends.After(last).First()
+	return blame(last, len(wrong), rule.Values{"count": len(wrong), "got.term": last.Term, "want.term": sent.Term},
+		expect(last, "term should be %d", sent.Term), mark(sent, "its current term"))
+}
+
 // CommandRefused is broken where the leader turns writes away:
 //
 //	proposing

@@ -159,7 +159,7 @@ var InOrderOfCause = []*Rule{
 	VoteForgotten, DoubleVote, StaleLogVote, MinorityLeader, CommitWithoutMajority, CommitUnacknowledged,
 
 	// The path of a write.
-	NoHeartbeat, WrongIndex, CommandRefused, ProposalStuck,
+	NoHeartbeat, WrongIndex, WrongEntryTerm, CommandRefused, ProposalStuck,
 	NoSnapshotReport, SnapshotRepeated, NoInstall,
 	PrevIsNext, WrongPrevTerm, SentBeyondLog,
 	SlowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,

@@ -181,7 +181,7 @@ func findSendsBeyondLog(k *link) *Finding {
 	return blame(last, len(wrong), values, mark(entry, "its last entry"), expect(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
 }
 
-// WrongRequestTerm is broken if a leader's appends have an earlier term than the one that it has won:
+// WrongRequestTerm is broken if a leader's appends have another term than the one that it has won:
 //
 //	sending message type=RequestVote term=7
 //	sending message type=AppendEntries term=6
@@ -204,7 +204,13 @@ func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 	grants := run.Received(raftdiag.MsgVoteResp).Where((*recent.Line).Succeeds)
 	wrong := appends.Where(func(l *recent.Line) bool {
 		ask := asks.Before(l).Last()
-		return ask != nil && l.Term != recent.Unknown && l.Term < ask.Term && len(grants.After(ask).Before(l)) > 0
+		if ask == nil || l.Term == recent.Unknown || len(grants.After(ask).Before(l)) == 0 {
+			return false
+		}
+
+		// A term that the node has adopted is its current one. It then should not lead, which is another bug.
+		isInvented := l.Term > ask.Term && run.After(ask).Before(l).Received().Highest(recent.TermOf) < l.Term
+		return l.Term < ask.Term || isInvented
 	})
 	if !isMost(wrong, appends) {
 		return nil
