@@ -39,7 +39,7 @@ func (r *resolver) addDocumented(w *writer, it *item.Item) {
 	}
 
 	// In a program's own "send failed", the key node may have the receiver. A member has logged its start or a message before.
-	if e.Kind == raftdiag.SendFailed && r.reading.StatesMessages() && !r.isMember(e.Node) {
+	if e.Kind == raftdiag.SendFailed && it.Shape.Rule == 0 && r.reading.StatesMessages() && !r.isMember(e.Node) {
 		e.Node = 0
 	}
 	if e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasType|raftdiag.HasPeer) {

@@ -57,6 +57,7 @@ type resolver struct {
 	reading   *meaning.Reading // nil if the stream was read elsewhere
 	stored    StreamState      // what stands in for it then
 	stated    statedSoFar
+	mapped    mappedSoFar
 	census    census
 	histories map[historyKey]*nodeHistory
 	leader    raftdiag.NodeID // the node that most recently logged a line as leader
@@ -87,7 +88,7 @@ func (r *resolver) reset() {
 	r.calendar.Rewind()
 	r.firstTime = raftdiag.NoStamp
 	r.src, r.srcNo, r.line = nil, -1, 0
-	r.stated = statedSoFar{}
+	r.stated, r.mapped = statedSoFar{}, mappedSoFar{time: r.mapped.firstTime}
 	r.histories, r.leader = map[historyKey]*nodeHistory{}, 0
 
 	for name, was := range old {
@@ -151,6 +152,9 @@ func (r *resolver) addBlock(b *block, total int64) {
 func (r *resolver) addItem(it *item.Item, at int64) {
 	e := &it.Event
 	r.at = r.before + at
+	if r.reading.IsClosed() && r.completeMapped(it, at) {
+		return
+	}
 	if it.Role == item.FileHead {
 		if it.Row != belowPrompt || r.src.label == "" {
 			r.tail, r.isBelowPrompt = e.Writer, it.Row == belowPrompt

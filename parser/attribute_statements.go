@@ -87,11 +87,12 @@ func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 	hasPeer := e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTo) || e.Kind == raftdiag.Received && e.Has(raftdiag.HasFrom)
 	isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary                       // its request has the receiver
 	isHarmless := it.Shape.IsVerified && !it.Shape.IsDocumented || r.reading.IsVerified && it.Shape.Stages == 0 // as the broadcast of a vote is
+	isMapped := it.Shape.Rule > 0                                                                               // the user wants it read, and check asks for its peer
 
 	switch {
 	case e.Kind == raftdiag.NoKind:
 		r.skipMessage(it, `nothing says whether they were sent or received; add "direction" or "node"`)
-	case !hasPeer && !isReturned && !isHarmless && it.Dialect == dialect.Fields:
+	case !hasPeer && !isReturned && !isHarmless && !isMapped && it.Dialect == dialect.Fields:
 		r.skipMessage(it, `no field has the other node; add "to" and "from"`)
 	case it.Shape.IsFailure:
 		r.addFailedMessage(w, it)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/systems"
@@ -16,7 +17,8 @@ import (
 // built-in ones; a pack is added to the built-in packs. A nil *Described describes nothing.
 type Described struct {
 	set     rules.Formats
-	mapping *meaning.Mapping
+	mapping *meaning.Mapping // the sections fields
+	rules   *mapped.Rules    // the section mapping; may be nil
 }
 
 // ReadFormats reads format files and the folders of packs (docs/FORMATS.md).
@@ -40,24 +42,42 @@ func newDescribed(set *rules.Formats, err error) (*Described, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Described{*set, mapping}, nil
+
+	f := &Described{set: *set, mapping: mapping}
+	if set.Mapping != nil {
+		if f.rules, err = mapped.Compile(set.Mapping); err != nil {
+			return nil, err
+		}
+	}
+	return f, nil
 }
 
-// WithMapping returns f with the fields section of one more format file, which takes precedence. f may be nil.
+// HasMapping reports whether a format file has the section mapping. f may be nil.
+func (f *Described) HasMapping() bool { return f.mappedRules() != nil }
+
+func (f *Described) mappedRules() *mapped.Rules {
+	if f == nil {
+		return nil
+	}
+	return f.rules
+}
+
+// WithMapping returns f with the sections mapping and fields of one more format file, which take precedence. f may be nil.
 func (f *Described) WithMapping(name string, content []byte) (*Described, error) {
 	more, err := rules.Parse(name, content)
 	if err != nil {
 		return nil, err
 	}
-	if more.HasOwn() || len(more.Fields) == 0 {
-		return nil, fmt.Errorf("%s: expected only the section fields (hint: fields: {texts: {shipped: append_sent}})", name)
+	if more.HasOwn() || len(more.Fields) == 0 && more.Mapping == nil {
+		return nil, fmt.Errorf("%s: expected only the section fields or mapping (hint: mapping: {rules: [{is: append_sent, "+
+			"text: 'shipped to {peer}'}]})", name)
 	}
 	if f == nil {
 		return newDescribed(more, nil)
 	}
 
 	set := f.set
-	set.Fields = slices.Concat(more.Fields, set.Fields)
+	set.Fields, set.Mapping = slices.Concat(more.Fields, set.Fields), cmp.Or(more.Mapping, set.Mapping)
 	return newDescribed(&set, nil)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/flat"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
@@ -57,6 +58,7 @@ type block struct {
 	// onLine, if set, gets the records of each line, and its first item or nil.
 	onLine func(line int64, records []meaning.Line, n notice, it *item.Item)
 
+	mapped       mappedLines
 	versions     rules.Versions
 	errorTallies []errorTally
 	tests        []TestLine
@@ -156,6 +158,9 @@ func (f *blockReader) fill(b *block, src *source) {
 		if nl := bytes.LastIndexByte(data[from:], '\n'); nl >= 0 && !f.skip {
 			end := from + nl + 1
 			end = lastRecordEnd(data[:end], src.export)
+			if src.described.HasMapping() && !src.export { // indented lines may follow
+				end = flat.LastRecord(data[:end], maxLine)
+			}
 			if end == 0 {
 				continue // no record is complete yet
 			}
@@ -333,6 +338,8 @@ func (b *block) parse(p *reader) {
 	p.setting = setting{dayOrder: b.dayOrder, isAtStart: b.offset < markedFrom, isSampling: b.isSampling}
 	p.setReading(reading, b.log)
 	p.hasRuleLines = b.src != nil && b.src.hasRuleLines.Load()
+	p.mapper.setSource(b.src)
+	b.mapped = mappedLines{}
 
 	var records []meaning.Line
 	if b.onLine != nil {
@@ -394,7 +401,8 @@ func (b *block) parse(p *reader) {
 			}
 		}
 
-		if p.use.IsOfProgram() || b.onLine != nil {
+		isMapped := p.mapper != nil && b.readMappedRecord(p, line, &rest, it)
+		if !isMapped && (p.use.IsOfProgram() || b.onLine != nil) {
 			whole, lines, taken := p.joinPrintedFields(line, rest)
 			line, rest, b.lines = whole, rest[taken:], b.lines+lines
 		}
@@ -402,7 +410,10 @@ func (b *block) parse(p *reader) {
 		s := p.trimLine(line)
 		var v verdict
 		records = records[:0]
-		if b.readTestLine(s, len(rest) == 0) {
+		if isMapped {
+			v.notice = p.noticeOfMapped()
+			b.keepItems(p, item.Raft, line, it, n)
+		} else if b.readTestLine(s, len(rest) == 0) {
 			b.items = b.items[:n]
 		} else if p.readMessageLine(s, it) {
 			it.Style = p.Clock.Style
@@ -414,7 +425,7 @@ func (b *block) parse(p *reader) {
 			if v.isUnknownError {
 				b.errorTallies = addTally(b.errorTallies, errorTally{env: v.env, lines: 1, last: it.Line + 1})
 			}
-			b.keepItems(p, v.outcome, line, it, n)
+			b.keepItems(p, p.dateByMapping(v.outcome, it), line, it, n)
 		}
 
 		if v.notice&wantsSurvey != 0 || v.notice != 0 && b.isSampling {

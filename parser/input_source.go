@@ -52,6 +52,7 @@ type source struct {
 	recordStats   RecordStats
 	badStatements []BadStatement
 	statements    statementTallies
+	mapped        mappedLines
 
 	lines, events, garbled int64
 	lostEvents             int64 // garbled lines in raftdiag's own event format

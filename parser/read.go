@@ -153,7 +153,8 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 		}
 	}
 
-	p := &workerPool{limit: 2*o.Workers + 2, names: intern.Shared{Names: map[string]string{}}, reading: o.Formats.byWords()}
+	p := &workerPool{limit: 2*o.Workers + 2, names: intern.Shared{Names: map[string]string{}}, reading: o.Formats.byWords(),
+		formats: o.Formats}
 	p.cond.L = &p.mu
 	if p.run(jobs, &o); p.panicValue != nil {
 		_ = res.Close()
@@ -207,6 +208,7 @@ type workerPool struct {
 	jobs  []*streamJob
 	limit int
 
+	formats    *Described
 	reading    *meaning.Reading // the latest
 	names      intern.Shared
 	free       []*block // for reuse
@@ -410,6 +412,7 @@ func (f *streamJob) resolve(b *block) []*block {
 	b.src.versions.AddAll(b.versions)
 	b.src.lines += b.lines
 	b.src.capped += b.capped
+	b.src.mapped.add(b.mapped)
 	b.src.yearless += b.yearless
 	f.r.st.addMarkers(b.src, b.markers)
 	b.src.hasServerText = b.src.hasServerText || b.hasServerText

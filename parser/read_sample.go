@@ -29,7 +29,8 @@ const (
 // sampling is the state of a stream in those rounds.
 type sampling struct {
 	reading *meaning.Reading
-	sample  *meaning.Log // its latest; may be nil
+	sample  *meaning.Log       // its latest; may be nil
+	mapped  *meaning.MappedLog // of the same lines, if there is a mapping
 	rounds  int
 	again   []*block // those that are parsed before the next one is read
 
@@ -90,12 +91,23 @@ func (f *streamJob) takeSample(p *reader, isListed bool) bool {
 	}
 
 	f.spanned = log.Total
+	if p.mapper != nil {
+		f.surveyMapped(p, log.Total)
+	}
+
 	f.countExact(log)
+	if f.mapped != nil {
+		f.mapped.UsesLibrary = log.Exact.UsesLibrary
+	}
+	if f.mapped != nil && (f.mapped.IsMatched || f.reading.IsClosed()) {
+		return true
+	}
+
 	isOfServer := notices <= log.Exact.Distinctive/meaning.LinesPerOwnLine ||
 		log.Exact.UsesLibrary && seen&wantsSurvey == 0 && log.Exact.Described == 0
 	needsNoSurvey := seen&isCertain == 0 && (notices == 0 || isOfServer && !f.reading.MapsTexts())
 	if needsNoSurvey && !isListed && log.Exact.Named == nil {
-		return false
+		return f.mapped != nil // the mapping may match in another log, and then closes this one too
 	}
 
 	f.copyLines(p, log)
@@ -283,7 +295,7 @@ func (p *workerPool) decide(batch []*streamJob) bool {
 	}
 
 	p.jobs = slices.DeleteFunc(slices.Clone(batch), func(f *streamJob) bool { return !f.hasSample })
-	if len(p.jobs) > 0 {
+	if len(p.jobs) > 0 && !p.closeReading(batch) {
 		p.reading = meaning.Decide(p.reading, samples)
 	}
 

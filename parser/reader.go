@@ -33,6 +33,7 @@ type reader struct {
 	meaning   *meaning.Reader
 	guess     *guess.Reader
 
+	mapper  *mapper        // nil without a mapping
 	custom  *rules.Formats // the envelopes and format files of the user; nil for none
 	filter  *filter        // nil if all lines are parsed
 	outputs status.Finder  // of status commands, in the block
@@ -81,6 +82,7 @@ func (f *Described) reader() *reader {
 	p.exact = exact.NewFinder(p.reading.MappedKeys(), p.messages.ReadDescribedHeader)
 	p.meaning = meaning.NewReader(&p.Context, p.reading)
 	p.guess = guess.NewReader(&p.Context)
+	p.mapper = newMapper(f.mappedRules(), p.reading)
 	if f.formats().HasOwn() {
 		p.custom = f.formats()
 	}
@@ -92,11 +94,15 @@ func newReader() *reader { return new(Described).reader() }
 
 // readLine parses one line, without its newline, into an item that must be zero except for its Line.
 func (p *reader) readLine(s []byte, it *item.Item) item.Outcome {
+	if p.mapper != nil && p.readMapped(s, it) {
+		return item.Raft
+	}
+
 	s = p.trimLine(s)
 	if p.readMessageLine(s, it) {
 		return item.Raft
 	}
-	return p.readAnyLine(s, it)
+	return p.dateByMapping(p.readAnyLine(s, it), it)
 }
 
 // trimLine strips trailing blanks and any frame from a line.

@@ -63,7 +63,7 @@ func (p *reader) readDocumented(rec *envelope.Record, it *item.Item) bool {
 	if p.meaning.IsCertain() {
 		p.notice |= isSelfEvident
 	}
-	if p.meaning.WantsSurvey(p.use) {
+	if p.meaning.WantsSurvey(p.use) && !(p.reading.IsClosed() && isOfProgram) {
 		p.notice |= wantsSurvey
 	}
 	if p.sampled != nil {

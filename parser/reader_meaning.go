@@ -33,7 +33,7 @@ func (p *reader) setReading(r *meaning.Reading, log int) {
 
 // readStatement reads a record by the meaning of its shape. line is its text before the envelopes were stripped.
 func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
-	if rec.IsNested || rec.IsOfRustLibrary() {
+	if rec.IsNested || rec.IsOfRustLibrary() || p.reading.IsClosed() {
 		return false
 	}
 
@@ -104,7 +104,7 @@ func mayHaveMessage(s raftdiag.Sign) bool {
 
 // readWholeMessage replaces the symptom that a rule has made of a line, if that has a whole message or a failed check.
 func (p *reader) readWholeMessage(rec *envelope.Record, it *item.Item) bool {
-	if it.Event.Kind != raftdiag.SymptomSeen || !mayHaveMessage(it.Event.Symptom.Sign) || rec.IsNested {
+	if it.Event.Kind != raftdiag.SymptomSeen || !mayHaveMessage(it.Event.Symptom.Sign) || rec.IsNested || p.reading.IsClosed() {
 		return false
 	}
 	if s := rec.Msg; !containsOneOf(s, "erm", "ommit") || !bytes.ContainsAny(s, "{[(=") {

@@ -48,7 +48,7 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 		r.Inputs = append(r.Inputs, r.input(s, cancelled))
 	}
 
-	r.Notes = append(r.Notes, r.readingNotes()...)
+	r.Notes = slices.Concat(r.Notes, r.mappingNotes(all), r.readingNotes())
 	for i, s := range all {
 		r.addNotes(s, r.Inputs[i])
 	}
@@ -220,7 +220,7 @@ func (s *source) format() string {
 		if sum == 0 || sum*100 < s.events {
 			continue
 		}
-		list = append(list, share{dialect.Names[d], envelope.Names[at], sum})
+		list = append(list, share{s.nameDialect(dialect.ID(d)), envelope.Names[at], sum})
 	}
 
 	slices.SortStableFunc(list, func(a, b share) int { return cmp.Compare(b.n, a.n) })

@@ -55,6 +55,7 @@ type SourceState struct {
 	Tests                      []TestLine                          `json:",omitempty"`
 	FailedTest                 int64                               `json:",omitempty"`
 	Ending                     ending                              `json:",omitzero"`
+	Mapped                     mappedLines                         `json:",omitzero"`
 
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
 	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
@@ -204,6 +205,7 @@ func (s *source) state() SourceState {
 		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines, Flawed: s.flawed, Records: s.recordStats, Nodeless: s.nodeless,
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 		BadStatements: s.badStatements, Piece: s.piece, FirstPiece: s.firstPiece, FailedTest: s.failedTest, Ending: s.ending,
+		Mapped: s.mapped,
 	}
 
 	if n := s.originalLines(); n != s.lines {
@@ -412,8 +414,8 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
 		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines, flawed: x.Flawed, recordStats: x.Records, nodeless: x.Nodeless,
-		badStatements: x.BadStatements,
-		first:         x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
+		badStatements: x.BadStatements, mapped: x.Mapped,
+		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
 		writerVersions: x.WriterVersions,
 		piece:          x.Piece, firstPiece: x.FirstPiece, tests: x.Tests, failedTest: x.FailedTest, ending: x.Ending,
 	}

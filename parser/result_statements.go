@@ -74,6 +74,8 @@ type Verification struct {
 	Untrusted   Stages `json:",omitempty"` // a missing line there is no missing message
 	Generic     Stages `json:",omitempty"` // their statements log any type of message
 	Exact       Stages `json:",omitempty"` // built-in formats show them
+
+	IsMapped bool `json:",omitempty"` // a mapping has read it, and nothing was guessed
 }
 
 // Verification returns that of a source.
@@ -87,7 +89,8 @@ func (r *resolver) verification() Verification {
 	case r.reading == nil:
 		return r.stored.Reading
 	case r.reading.UseOf(r.order()).IsOfProgram():
-		return Verification{true, r.reading.Problem, Stages(r.reading.Untrusted), Stages(r.reading.Generic), Stages(r.reading.Exact)}
+		return Verification{true, r.reading.Problem, Stages(r.reading.Untrusted), Stages(r.reading.Generic), Stages(r.reading.Exact),
+			r.reading.IsClosed()}
 	}
 	return Verification{}
 }
@@ -113,7 +116,7 @@ func (r *Result) readingNotes() (notes []string) {
 			notes = append(notes, "these logs have a counter and no clock; the durations in this report assume 0.1 ms for each count")
 		}
 		if res.reading.IsShifted {
-			notes = append(notes, "the first entry of these logs has index 0; each index in this report is the logged one plus 1")
+			notes = append(notes, meaning.ShiftNote)
 		}
 	}
 

@@ -45,6 +45,14 @@ func (p Position) find(key string) *yaml.Node {
 
 func (p Position) String() string { return p.File + ":" + strconv.Itoa(p.Line) }
 
+// WithColumn returns FILE:LINE:COLUMN. A mapping has a whole rule on one line, so its errors need the column.
+func (p Position) WithColumn() string {
+	if p.node == nil {
+		return p.String()
+	}
+	return p.String() + ":" + strconv.Itoa(p.node.Column)
+}
+
 // Errorf returns an error that begins with the position.
 func (p Position) Errorf(format string, args ...any) error {
 	return fmt.Errorf("%s: %w", p, fmt.Errorf(format, args...))
@@ -100,12 +108,18 @@ type decoder struct {
 	file     string
 	problems []error
 	budget   int // values that may still be read; aliases can repeat a value without end
+
+	hasColumns bool // its errors have them
 }
 
 func (d *decoder) at(n *yaml.Node) Position { return Position{d.file, n.Line, n} }
 
 func (d *decoder) report(n *yaml.Node, format string, args ...any) {
-	d.problems = append(d.problems, d.at(n).Errorf(format, args...))
+	where := d.at(n).String()
+	if d.hasColumns {
+		where = d.at(n).WithColumn()
+	}
+	d.problems = append(d.problems, fmt.Errorf("%s: %w", where, fmt.Errorf(format, args...)))
 }
 
 func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
@@ -123,6 +137,11 @@ func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
 	if v.Kind() == reflect.Pointer {
 		v.Set(reflect.New(v.Type().Elem()))
 		v = v.Elem()
+	}
+
+	if v.Type() == reflect.TypeFor[Mapping]() {
+		d.hasColumns = true
+		defer func() { d.hasColumns = false }()
 	}
 
 	before := len(d.problems)
@@ -161,6 +180,8 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 
 	var err error
 	switch to := v.Addr().Interface().(type) {
+	case *Text:
+		*to = Text{d.at(n), n.Value}
 	case encoding.TextUnmarshaler:
 		err = to.UnmarshalText([]byte(n.Value))
 	case *time.Duration:
@@ -187,6 +208,9 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
 	items, elem := n.Content, v.Type().Elem()
 	isSingleScalar := n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && isScalar(elem)
+	if n.Kind == yaml.MappingNode && elem == reflect.TypeFor[Text]() { // an unquoted pattern that starts with a hole
+		isSingleScalar = true
+	}
 	if isSingleScalar || n.Kind == yaml.MappingNode && isPairs(elem) {
 		items = []*yaml.Node{n}
 	} else if n.Kind != yaml.SequenceNode {

@@ -7,6 +7,7 @@ type FormatFile struct {
 	Dialects  []Dialect      `yaml:"dialects" doc:"What the words of lines mean."`
 	Harmless  []HarmlessLine `yaml:"harmless" doc:"Lines that look alarming and are often harmless."`
 	Fields    *FieldMapping  `yaml:"fields" doc:"Corrections to the way in which structured records are read."`
+	Mapping   *Mapping       `yaml:"mapping" doc:"What a program's own lines mean, exactly. Nothing else in its logs is guessed."`
 }
 
 // A FieldMapping says what the keys and texts of a program's structured records mean. What it omits keeps its built-in meaning.

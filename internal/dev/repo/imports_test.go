@@ -63,7 +63,8 @@ var stacks = map[string]stack{
 	"parser/": {
 		{"internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},
 		{"internal/scan", "internal/shape", "internal/stamp", "internal/template", "internal/vocabulary"},
-		{"internal/envelope"},
+		{"internal/envelope", "internal/flat", "internal/pattern"},
+		{"internal/mapped", "internal/kinds"},
 		{"internal/item", "internal/record"},
 		{"internal/events", "internal/rules", "internal/guess", "internal/exact", "internal/meaning"},
 		{"internal/messages", "internal/packtest"},

@@ -5,6 +5,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -58,6 +59,8 @@ type Item struct {
 	Harmless uint16      // 1-based index of its kind of harmless line; 0 for none
 
 	Shape *Shape // nil unless package meaning has scanned the line
+	// Fact is set if a mapping has read the line, and earlier lines may complete it. The event is then made from it again.
+	Fact *mapped.Fact
 	// IsDistinctive marks a wording of one library or server, as opposed to one that hand-written Rafts use too.
 	IsDistinctive bool
 }

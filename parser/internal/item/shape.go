@@ -51,6 +51,8 @@ type Statement struct {
 	IsVariant    bool // it has the text and the meaning of a documented one, with other keys or another name of a type
 	IsMapped     bool // the user has named its text
 	Flaws        []StatementFlaw
+
+	Rule int // the number of the mapping's rule that reads it as a documented one, or 0
 }
 
 // A StatementFlaw is a key of a documented statement that is missing or has a bad value.

@@ -24,4 +24,6 @@
 // A documented statement, which package exact recognises, is not guessed: stated.go takes its shape and its plan from its stage,
 // and only a Mapping overrides that. If the messages are such statements, survey_stated.go takes the nodes and groups from the
 // statements alone. It keeps a guessed line only for a fact that has no statement, and verifies it against them.
+//
+// The facts that package mapped reads get the same plans (mapped.go). Their logs have no survey, and nothing in them is guessed.
 package meaning

@@ -22,6 +22,8 @@ type Reader struct {
 	reading *Reading
 	scanner *record.Scanner
 
+	mappedShapes [][]*mappedShape // by rule
+
 	shapes    map[string]*shape // by signature
 	layouts   layouts
 	nameLists map[string]*[]string // see NoteName

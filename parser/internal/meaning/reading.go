@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
@@ -18,6 +19,8 @@ type Reading struct {
 	IsShifted       bool // the first entry has index 0, so events have each index plus one
 
 	Stated item.Facts // what the documented statements in the sample show
+
+	Cluster *mapped.Cluster // nil unless a mapping has matched; see [Close]
 
 	isOfOneLine bool
 	mapping     *Mapping

@@ -25,8 +25,9 @@ type Formats struct {
 	Dialects  []*systems.Dialect // all, in the order in which they were read
 	Envelopes []*envelope.Custom
 	Fields    []*systems.FieldMapping
-	own       []*ruleSet // the dialects of format files
-	copies    []*ruleSet // the dialects that refer to a built-in one with like
+	Mapping   *systems.Mapping // nil if no file has one
+	own       []*ruleSet       // the dialects of format files
+	copies    []*ruleSet       // the dialects that refer to a built-in one with like
 
 	ownIndex, copiesIndex *ruleIndex
 	packSet               *PackSet // nil if only the built-in packs are in force
@@ -93,6 +94,7 @@ func (f *Formats) addPack(pack *systems.Pack) error {
 	}
 
 	c.checkLines(lines)
+	c.checkOnlyMapping(f, lines)
 	for _, d := range lines.Dialects {
 		for _, at := range append([]systems.Position{d.At}, positionsOf(d.Rules)...) {
 			if at.Has("like") {
@@ -131,13 +133,14 @@ func (f *Formats) add(name string, content []byte) error {
 	if err := systems.Decode(name, content, file); err != nil && !errors.Is(err, systems.ErrEmpty) {
 		return err
 	}
-	if len(file.Envelopes)+len(file.Dialects) == 0 && file.Fields == nil {
-		return fmt.Errorf("%s:1: the file describes no format (hint: add envelopes: or dialects:; "+
+	if len(file.Envelopes)+len(file.Dialects) == 0 && file.Fields == nil && file.Mapping == nil {
+		return fmt.Errorf("%s:1: the file describes no format (hint: add mapping:, envelopes: or dialects:; "+
 			"raftdiag formats show NAME prints an example)", name)
 	}
 
 	c := &checker{}
 	c.checkLines(file)
+	c.checkOnlyMapping(f, file)
 	for i := range file.Dialects {
 		c.resolveLikes(&file.Dialects[i])
 	}
@@ -181,7 +184,17 @@ func entryOf(file *systems.FormatFile) (entry systems.Entry, isOfPack bool) {
 	return entry, isOfPack
 }
 
+// checkOnlyMapping reports a second mapping. Each has its own first index and unit of time, and the logs of one run have one program.
+func (c *checker) checkOnlyMapping(f *Formats, file *systems.FormatFile) {
+	if f.Mapping != nil && file.Mapping != nil {
+		c.report(file.Mapping.At, "%s has a mapping too (hint: put all rules into one file)", f.Mapping.At.File)
+	}
+}
+
 func (f *Formats) addLines(file *systems.FormatFile) {
+	if file.Mapping != nil {
+		f.Mapping = file.Mapping
+	}
 	if file.Fields != nil {
 		f.Fields = append(f.Fields, file.Fields)
 	}
