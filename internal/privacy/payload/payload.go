@@ -209,12 +209,13 @@ func measureValue(text string) int {
 		return measureString(text, quote)
 	}
 
+	isProtobuf := protobufMessage.MatchString(text) // its brackets are elsewhere those of an arrow or a comparison
 	depth := 0
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
-		case c == '[' || c == '{' || c == '(':
+		case c == '[' || c == '{' || c == '(' || c == '<' && isProtobuf:
 			depth++
-		case c == ']' || c == '}' || c == ')':
+		case c == ']' || c == '}' || c == ')' || c == '>' && isProtobuf:
 			depth--
 			if depth < 0 {
 				return i
@@ -229,6 +230,9 @@ func measureValue(text string) int {
 	}
 	return len(text)
 }
+
+// protobufMessage matches the start of a message in the text form of protobuf, as in command:<value:"x" >.
+var protobufMessage = regexp.MustCompile(`^<\w+:`)
 
 // nextField matches the key that ends a value without quotes, which may have spaces.
 var nextField = regexp.MustCompile(`^ +[\w.-]+[:=]`)

@@ -1,0 +1,59 @@
+package payload
+
+import (
+	"regexp"
+	"strings"
+)
+
+var (
+	// sampleKey matches the keys of a write in any line, since a table of samples shows the state machine's lines too.
+	sampleKey = regexp.MustCompile(`(?i)\b(?:key|value|val|body|args|content)` + separator)
+
+	// anyKey matches all keys after which Mask hides a value.
+	anyKey = regexp.MustCompile(`(?i)\b(?:data|payload|command|cmd|proposal|args|content|body)` + separator)
+
+	// proseValue matches a payload in a sentence, up to the next clause. Its second group is the payload.
+	proseValue = regexp.MustCompile(`(?i)(\b(?:entry|command|cmd|payload): )([^\d\s.,\[{("'].*?)([.,] |\.?$)`)
+	ofPosition = regexp.MustCompile(`(?i)index|idx|term|\*\*\*`)
+
+	// messageField matches a key that only a Raft message has.
+	messageField = regexp.MustCompile(`(?i)prev_?(?:log_?)?(?:index|term)|leader_?(?:commit|id)|vote_?granted|candidate_?id|` +
+		`last_?log_?(?:index|term)|\bterm\W.*\bsuccess|\bsuccess\W.*\bterm`)
+)
+
+// MaskSample is [Mask] for a line from which a pattern will be written. It hides more, and keeps the structure: a whole message
+// under a key such as payload stays, without the contents of its entries.
+func MaskSample(line string) string {
+	const guard = "\x00" // between a key and its separator, it hides the key from Mask
+	line = strings.ReplaceAll(line, guard, "")
+
+	var b strings.Builder
+	for {
+		at := anyKey.FindStringIndex(line)
+		if at == nil {
+			break
+		}
+
+		end := at[0] + strings.IndexAny(line[at[0]:], `:="'\`)
+		value := strings.TrimLeft(line[end:], `:="'\ `)
+		b.WriteString(line[:end])
+		if messageField.MatchString(value[:measureValue(value)]) {
+			b.WriteString(guard)
+		}
+		line = line[end:]
+	}
+
+	line = maskAfter(sampleKey, maskAfter(key, Mask(b.String()+line)))
+	return maskProse(strings.ReplaceAll(line, guard, ""))
+}
+
+// maskProse masks "command: set k v", unless the text has the position of an entry, which a pattern needs.
+func maskProse(line string) string {
+	return proseValue.ReplaceAllStringFunc(line, func(match string) string {
+		parts := proseValue.FindStringSubmatch(match)
+		if ofPosition.MatchString(parts[2]) {
+			return match
+		}
+		return parts[1] + Hidden + parts[3]
+	})
+}
