@@ -211,6 +211,10 @@ func (r *resolver) emitStatement(w *writer, it *item.Item) {
 		}
 	}
 
+	if !r.firstPass {
+		r.src.recordStats.addStatement(it)
+	}
+
 	isProse := it.Dialect == dialect.Freeform
 	isOfRPC := it.Shape.IsDocumented && it.Shape.IsMessage && !it.Shape.IsOfLibrary
 	needsHistory := !r.firstPass && (isProse || isOfRPC || r.reading.HasRPCs(r.order()))

@@ -60,33 +60,35 @@ const maxShapes = 1 << 14
 // Cover counts the lines that each format recognises, and the lines about Raft that none does. Each line is parsed on its
 // own, so a row counts even if its header is missing. most limits the shapes of each source.
 func Cover(ctx context.Context, inputs []string, o Options, most int) []Coverage {
-	o.Open, o.Continue, o.Intercept, o.listsAll = nil, nil, nil, true
-	res, err := Read(ctx, inputs, o)
+	res, err := Inspect(ctx, inputs, o)
 	if err != nil {
 		return nil
 	}
 	defer res.Close()
+	return res.Cover(ctx, most)
+}
 
+// Cover is the function of that name, for logs that [Inspect] has read.
+func (r *Result) Cover(ctx context.Context, most int) []Coverage {
 	var out []Coverage
-	for _, st := range res.rewind() {
-		p, first := o.Formats.reader(), len(out)
-		p.follow(res.streams[st.sources[0]])
+	for _, st := range r.rewind() {
+		p, first := r.formats.reader(), len(out)
+		p.follow(r.streams[st.sources[0]])
 		var counters []*coverageCounter
-		feed := &blockReader{ctx: ctx, st: st, o: &Options{}, total: &progress{}, size: defaultBlock, res: res}
-		for b := (&block{}); feed.read(b); {
+		eachBlock(ctx, r, st, func(b *block) {
 			if n := len(counters); n == 0 || counters[n-1].src != b.src {
 				counters = append(counters, newCoverageCounter(b.src))
 			}
 			counters[len(counters)-1].block(p, b)
-		}
+		})
 
 		for i, c := range counters {
 			out = append(out, c.result(most))
-			out[first+i].Statements, out[first+i].Reading = res.listStatements(c.src), res.Verification(c.src.name)
+			out[first+i].Statements, out[first+i].Reading = r.listStatements(c.src), r.Verification(c.src.name)
 		}
 	}
 
-	for _, s := range res.all {
+	for _, s := range r.all {
 		if s.err != nil && !slices.ContainsFunc(out, func(c Coverage) bool { return c.Source == s.name }) {
 			out = append(out, Coverage{Source: s.name, Err: s.err})
 		}
@@ -136,6 +138,13 @@ func (c *coverageCounter) block(p *reader, b *block) {
 			rest = rest[taken:]
 		}
 
+		if p.mapper != nil { // a record on several lines counts as one
+			record, taken, _ := joinContinuation(&p.mapper.joined, line, rest)
+			if rule, _ := p.mapper.Read(p.withoutRuntimeEnvelope(record)); rule != nil {
+				line, rest = record, rest[taken:]
+			}
+		}
+
 		if p.use.IsOfProgram() {
 			whole, _, taken := p.joinPrintedFields(line, rest)
 			line, rest = whole, rest[taken:]
@@ -155,6 +164,9 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	isFrame := it.Role == item.TraceLine && it.Event.Text == "" && !isRecognised
 
 	switch {
+	case p.mapper != nil && p.mapper.rule != nil:
+		c.shares[mappingFormat]++
+		return
 	case got == item.Unreadable:
 		c.c.Garbled++
 		return

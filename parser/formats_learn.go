@@ -15,8 +15,7 @@ import (
 // Learn drafts a format file that says how the statements of some logs are read. What is not read is listed in comments, each of
 // which becomes a line of the mapping once it has a meaning. name appears in the first line.
 func Learn(ctx context.Context, name string, inputs []string, o Options) (string, error) {
-	o.Open, o.Continue, o.Intercept, o.listsAll = nil, nil, nil, true
-	res, err := Read(ctx, inputs, o)
+	res, err := Inspect(ctx, inputs, o)
 	if err != nil {
 		return "", err
 	}

@@ -14,7 +14,7 @@ func TestFormatMistakes(t *testing.T) {
 		{"", `my.yaml:1: the file describes no format`},
 		{"dialects: [", `my.yaml:2: did not find expected node content`},
 		{"dialects:\n  - name: x\n   doc: y\n", `my.yaml:3: did not find`},
-		{"dialect:\n  - name: x\n", `my.yaml:1: a format file has no key "dialect" (valid keys: dialects, envelopes, fields, harmless, shared)`},
+		{"dialect:\n  - name: x\n", `my.yaml:1: a format file has no key "dialect" (valid keys: dialects, envelopes, fields, harmless, mapping, shared)`},
 		{"dialects: 3\n", `my.yaml:1: expected a list`},
 		{"dialects:\n  - name: x\n    rules: []\n", `my.yaml:2: the dialect has no rules`},
 		{"dialects:\n  - rules:\n      - text: lost peer\n        sign: link_down\n", `my.yaml:2: the dialect has no name`},

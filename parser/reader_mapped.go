@@ -81,8 +81,12 @@ func (b *block) readMappedRecord(p *reader, line []byte, rest *[]byte, it *item.
 	}
 
 	*rest, b.lines = (*rest)[taken:], b.lines+lines
-	if m.rule.GivesEvents() {
-		b.mapped.add(mappedLines{1, m.isSinceStart})
+	if !m.rule.GivesEvents() {
+		return true
+	}
+
+	if b.mapped.add(mappedLines{1, m.isSinceStart}); b.mapped.Lines == 1 {
+		m.HasMatched.Store(true)
 	}
 	return true
 }
@@ -178,6 +182,16 @@ func (p *reader) readCollectorName(line []byte) (name string) {
 		p.envelopes.ReadWriterPrefix(line, &name, false)
 	}
 	return name
+}
+
+// isLeftToMapping reports whether a library's line is about roles, which the mapping reads. The mapping may have taken the line of
+// each election, so the library's other lines would show nodes that start or step down, and never get a leader.
+func (p *reader) isLeftToMapping(it *item.Item) bool {
+	y := it.Event.Symptom
+	if y == nil || p.mapper == nil || !p.reading.IsClosed() || !p.use.IsOfProgram() || !p.mapper.Has("role") {
+		return false
+	}
+	return showsRaft(it.Event.Kind, y.Sign) || y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.HigherTermSeen || y.Sign == raftdiag.NoiseLine
 }
 
 // noticeOfMapped returns the notice of the record that readMapped has just read.

@@ -95,7 +95,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		}
 	}
 
-	if r := p.rules.Match(rec, &it.Event); r != nil && p.isOwnWording(r, rec, it) {
+	if r := p.rules.Match(rec, &it.Event); r != nil && (p.isOwnWording(r, rec, it) || p.isLeftToMapping(it)) {
 		it.Event = raftdiag.Event{}
 	} else if r != nil {
 		if r.Dialect().Messages && p.readWholeMessage(rec, it) {

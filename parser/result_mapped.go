@@ -1,10 +1,15 @@
 package parser
 
 import (
-	"fmt"
+	"cmp"
+	"context"
 	"slices"
+	"strings"
 
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 )
 
 // mappingFormat is what reports call the format of lines that a mapping has read.
@@ -27,10 +32,101 @@ func (r *Result) mappingNotes(all []*source) []string {
 	hasLines := slices.ContainsFunc(all, func(s *source) bool { return s.lines > 0 })
 	switch rules := r.formats.mappedRules(); {
 	case rules != nil && sum.Lines == 0 && hasLines:
-		return []string{fmt.Sprintf("the mapping in %s matches no line, and was not used (hint: raftdiag check with the same "+
-			"arguments shows how far each pattern matches)", rules.File)}
+		return []string{describeUnused(rules)}
 	case sum.IsSinceStart:
 		return []string{"these logs have a time since their start and no clock; this report shows their start as midnight"}
 	}
 	return nil
+}
+
+const ofUnusedMapping = " matches no line, and was not used (hint: raftdiag check --format-file shows how far each pattern matches)"
+
+func describeUnused(rules *mapped.Rules) string {
+	return "the mapping in " + rules.File + ofUnusedMapping
+}
+
+// IsAboutUnusedMapping reports whether a note says that the mapping matches no line.
+func IsAboutUnusedMapping(note string) bool { return strings.HasSuffix(note, ofUnusedMapping) }
+
+// WarnOfUnusedMapping returns that note if it holds for all logs that have been read with d, for a caller who reads them one by one.
+// d may be nil.
+func (d *Described) WarnOfUnusedMapping() []string {
+	if rules := d.mappedRules(); rules != nil && !rules.HasMatched.Load() {
+		return []string{describeUnused(rules)}
+	}
+	return nil
+}
+
+// How a mapping fares on some logs, and the parts of that.
+type (
+	MappingOutcome = mapped.Outcome
+	RuleOutcome    = mapped.RuleOutcome
+	MappedLine     = mapped.Line
+	PatternMiss    = mapped.Miss
+	UnreadKind     = mapped.Unread
+	RuleFlaw       = mapped.Flaw
+	RuleFlawKind   = mapped.FlawKind
+)
+
+// The kinds of flaw in the values of a rule.
+const (
+	LacksHole      = mapped.LacksHole
+	UnknownRole    = mapped.UnknownRole
+	UnknownPeer    = mapped.UnknownPeer
+	NegativeIndex  = mapped.NegativeIndex
+	NoDefault      = mapped.NoDefault
+	OnlyRejections = mapped.OnlyRejections
+	NoEntries      = mapped.NoEntries
+	BeyondAppends  = mapped.BeyondAppends
+	ManyProposers  = mapped.ManyProposers
+)
+
+// TryMapping reads the logs again, and returns how each rule and pattern of the mapping fares. It returns nil without a mapping.
+func (r *Result) TryMapping(ctx context.Context) *MappingOutcome {
+	rules := r.formats.mappedRules()
+	if rules == nil {
+		return nil
+	}
+
+	empty := r.formats.byWords().EmptyCluster(rules)
+	trial := mapped.NewTrial(empty)
+	r.eachLog(ctx, func(p *reader, st *stream) func(raftdiag.Position, []byte) {
+		m, cluster := p.mapper, cmp.Or(p.reading.Cluster, empty)
+		trial.AddFile(st.sources[0].name)
+
+		var history mapped.History
+		var time raftdiag.Stamp
+		return func(at raftdiag.Position, record []byte) {
+			facts := p.matchRecord(record)
+			time = cmp.Or(m.time, time)
+			record = p.withoutRuntimeEnvelope(record)
+			trial.AddRecord(m.Matcher, m.rule, at, record)
+
+			add := func(f *mapped.Fact) {
+				if f.Values[stage.NodeHole] == "" {
+					f.Values[stage.NodeHole] = r.nameAttributed(at.Source, m.origin.Writer, f.Values[stage.GroupHole])
+				}
+				trial.AddFact(f, at, record, time)
+			}
+
+			for i := range facts {
+				f := &facts[i]
+				cluster.Resolve(m.origin, f)
+				if f.Rule != nil && f.Meaning != stage.Ignore && cluster.NeedsHistory {
+					history.Complete(cluster, *f.Clone(), m.origin.Writer, time, add)
+				} else if f.Rule != nil {
+					add(f)
+				}
+			}
+		}
+	})
+	return trial.Outcome()
+}
+
+// nameAttributed returns the node that lines without one were given, as by the number in a file's name, or the empty string.
+func (r *Result) nameAttributed(source, writer, group string) string {
+	if n := r.Node(source, writer, group); n != 0 {
+		return n.String()
+	}
+	return ""
 }

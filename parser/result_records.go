@@ -22,6 +22,11 @@ type RecordStats struct {
 	// The fields that any append has, and any response to one.
 	OfAppends, OfResponses raftdiag.Field `json:",omitempty"`
 
+	// Guessed counts the lines whose meaning was guessed, and GuessedWrites the messages and proposals among them.
+	Guessed, GuessedWrites int64          `json:",omitempty"`
+	GuessedAppends         raftdiag.Field `json:",omitempty"` // the fields that any guessed append has
+	HasProposals           bool           `json:",omitempty"` // guessed or not
+
 	Unread    Doubt `json:",omitzero"` // lines that look like messages and were not read
 	Ambiguous Doubt `json:",omitzero"` // messages that were read without one of their fields
 }
@@ -65,6 +70,24 @@ func (s *RecordStats) addMessage(it *item.Item) {
 	}
 }
 
+// addStatement notes the event of a statement or of a guess.
+func (s *RecordStats) addStatement(it *item.Item) {
+	e, shape := &it.Event, it.Shape
+	isProposal := e.Kind == raftdiag.Proposing || e.Kind == raftdiag.Proposed || e.Type == raftdiag.MsgProp
+	s.HasProposals = s.HasProposals || isProposal
+	if shape.IsDocumented || shape.IsWhole || shape.IsMapped || shape.IsAdditional {
+		return
+	}
+
+	s.Guessed++
+	if shape.IsMessage || isProposal {
+		s.GuessedWrites++
+	}
+	if shape.IsMessage && e.Type == raftdiag.MsgApp {
+		s.GuessedAppends |= e.Set
+	}
+}
+
 // MayOmitTypes reports whether a type that never appears may still have been sent.
 func (s RecordStats) MayOmitTypes() bool { return 2*s.TypeInText > s.Messages || s.Unread.Lines > 0 }
 
@@ -96,7 +119,7 @@ func (s *source) describeUnreadMessages() string {
 }
 
 func (s *source) mappingHint() string {
-	return "raftdiag formats learn " + shell.Files(s.name) + " writes a mapping to correct"
+	return "raftdiag formats learn --mapping " + shell.Files(s.name) + " drafts a mapping"
 }
 
 // quoteRecord returns a line of a structured log with all its fields, which are the evidence.

@@ -75,7 +75,8 @@ type Verification struct {
 	Generic     Stages `json:",omitempty"` // their statements log any type of message
 	Exact       Stages `json:",omitempty"` // built-in formats show them
 
-	IsMapped bool `json:",omitempty"` // a mapping has read it, and nothing was guessed
+	IsMapped       bool `json:",omitempty"` // a mapping has read it, and nothing was guessed
+	IsContradicted bool `json:",omitempty"` // no fault of the cluster can explain Problem
 }
 
 // Verification returns that of a source.
@@ -90,7 +91,7 @@ func (r *resolver) verification() Verification {
 		return r.stored.Reading
 	case r.reading.UseOf(r.order()).IsOfProgram():
 		return Verification{true, r.reading.Problem, Stages(r.reading.Untrusted), Stages(r.reading.Generic), Stages(r.reading.Exact),
-			r.reading.IsClosed()}
+			r.reading.IsClosed(), r.reading.IsContradicted()}
 	}
 	return Verification{}
 }

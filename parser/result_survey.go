@@ -62,7 +62,7 @@ func (s *source) explainUnknownFormat() error {
 		return fmt.Errorf("read %s:%d: this is a log of %s, which does not use Raft (hint: %s)", s.name, at, seen.Program.Name, seen.Program.Hint)
 	case seen.Missed > 0:
 		return fmt.Errorf("read %s:%d: %s not recognised; %d %s Raft terms%s (hint: raftdiag formats %s lists them; "+
-			"raftdiag formats learn %[7]s writes a mapping in which to name them)",
+			"raftdiag formats learn --mapping %[7]s drafts a mapping)",
 			s.name, at, count(s.lines, "line"), seen.Missed, verb(seen.Missed, "has", "have"), s.quoteCommonShape(), shell.Files(s.name))
 	}
 	return nil

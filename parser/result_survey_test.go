@@ -16,7 +16,7 @@ func TestNothingUnderstood(t *testing.T) {
 		want       string
 	}{
 		{"unknown", "2024-05-06 10:11:12 INFO zorp: quorum gadget of raft group 7 moves to leader beta", 25, "25 lines not recognised; 25 have Raft terms, most often \""},
-		{"hint", "2024-05-06 10:11:12 INFO zorp: quorum gadget of raft group 7 moves to leader beta", 25, "hint.log writes a mapping"},
+		{"hint", "2024-05-06 10:11:12 INFO zorp: quorum gadget of raft group 7 moves to leader beta", 25, "hint.log drafts a mapping"},
 		{"lease", "I0506 10:11:12.123456       1 leaderelection.go:278] failed to renew lease kube-system/alpha: timed out waiting for the condition", 0, "this is a log of a Kubernetes controller"},
 		{"lost", "F0506 10:11:13.000000 1 server.go:1] leaderelection lost", 0, "this is a log of a Kubernetes controller"},
 		{"other", "2024-05-06 10:11:12 INFO shop.Orders - order 12 was paid", 0, "25 lines not recognised"},

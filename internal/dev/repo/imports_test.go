@@ -43,6 +43,7 @@ var stacks = map[string]stack{
 		// The whole pipeline, and its users.
 		{"diagnose", "export"},
 		{"digest", "steps", "watch", "raftdiagtest", "internal/evidence", "internal/logcheck"},
+		{"internal/assistant"},
 		{"internal/mcpserver", "internal/analysis", "scale"},
 		{"internal/testrun"},
 		{"cmd"},
@@ -64,7 +65,8 @@ var stacks = map[string]stack{
 		{"internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},
 		{"internal/scan", "internal/shape", "internal/stamp", "internal/template", "internal/vocabulary"},
 		{"internal/envelope", "internal/flat", "internal/pattern"},
-		{"internal/mapped", "internal/kinds"},
+		{"internal/kinds"},
+		{"internal/mapped"},
 		{"internal/item", "internal/record"},
 		{"internal/events", "internal/rules", "internal/guess", "internal/exact", "internal/meaning"},
 		{"internal/messages", "internal/packtest"},

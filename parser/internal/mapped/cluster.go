@@ -181,6 +181,14 @@ func (c *Cluster) Resolve(o Origin, f *Fact) {
 	}
 }
 
+// Members returns the names of the nodes that write or exchange messages, in any order.
+func (c *Cluster) Members() (names []string) {
+	for _, members := range c.members {
+		names = slices.AppendSeq(names, maps.Values(members))
+	}
+	return names
+}
+
 // FindStranger returns a peer if the nodes call each other by names that none of them logs as its own. Each would count twice.
 // One such name may be that of a leader whose log is missing.
 func (c *Cluster) FindStranger() (name string, ok bool) {

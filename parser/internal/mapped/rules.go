@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -25,6 +26,8 @@ const (
 type Rules struct {
 	File string // that has the mapping
 	List []*Rule
+
+	HasMatched atomic.Bool // a reader sets it once a line has given an event
 
 	every, file []*placed
 	patterns    []*placed // all

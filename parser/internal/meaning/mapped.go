@@ -43,6 +43,9 @@ func (p *Reader) ReadFact(rules *mapped.Rules, f *mapped.Fact, it *item.Item) bo
 	s := p.shapeOfFact(rules, f)
 	for i, h := range s.holes {
 		s.example.Slots[i].Value = ascii.Bytes(f.Values[h])
+		if h == stage.VotersHole || h == stage.LearnersHole {
+			s.example.Slots[i].Class = classOfNodes(f.Values[h])
+		}
 	}
 
 	e := &it.Event
@@ -55,6 +58,14 @@ func (p *Reader) ReadFact(rules *mapped.Rules, f *mapped.Fact, it *item.Item) bo
 	// A broadcast or a table of match indexes may include the node itself.
 	isAboutItself := e.Node != 0 && (e.From == e.Node || e.To == e.Node || e.Peer == e.Node)
 	return !isAboutItself
+}
+
+// classOfNodes tells a list in brackets from one that only has commas.
+func classOfNodes(list string) record.Class {
+	if len(list) > 1 && ascii.IsCloseBracket(list[len(list)-1]) {
+		return record.List
+	}
+	return record.Word
 }
 
 func (p *Reader) shapeOfFact(rules *mapped.Rules, f *mapped.Fact) *mappedShape {
@@ -202,6 +213,12 @@ func Close(previous *Reading, rules *mapped.Rules, logs []*MappedLog) *Reading {
 	}
 
 	r.Cluster = mapped.NewCluster(rules, r.idOf, previous.Cluster, surveys...)
+	for _, name := range r.Cluster.Members() {
+		if id, hashed := r.spell([]byte(name), false); hashed != nil {
+			r.names[id] = name
+		}
+	}
+
 	r.trustRules(rules, &all)
 	if name, ok := r.Cluster.FindStranger(); ok {
 		r.IsVerified, r.Problem = false, fmt.Sprintf("nothing shows which node has the name %s", name)

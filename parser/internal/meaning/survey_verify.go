@@ -24,6 +24,14 @@ type Verification struct {
 	agreeing item.Stages
 }
 
+// nothingAgrees is the one problem that a cluster which never works has too.
+const nothingAgrees = "no two stages of a message have the same count, and no commit index rises"
+
+// IsContradicted reports whether the reading is unverified for a reason that no fault of the cluster explains.
+func (x *Verification) IsContradicted() bool {
+	return !x.IsVerified && x.Problem != "" && x.Problem != nothingAgrees
+}
+
 // The stages of an exchange.
 const (
 	Sent     = item.Sent
@@ -123,7 +131,7 @@ func (s *survey) verify() {
 	isConsistent := agreeing|electing != 0 || isExact || s.hasRisingCommit || rises >= fewLines
 	s.IsVerified = s.isFrozen || s.StatesMessages() || s.Problem == "" && isConsistent
 	if !s.IsVerified && s.Problem == "" {
-		s.Problem = "no two stages of a message have the same count, and no commit index rises"
+		s.Problem = nothingAgrees
 	}
 	if s.IsVerified {
 		s.Problem = ""
