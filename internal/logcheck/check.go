@@ -29,8 +29,10 @@ type rule struct {
 
 // rules are in the order in which an author should fix their findings.
 var rules = []*rule{
+	matchesNothing, shadowedRule, missingHole, wrongWriter, unknownPeer, impossibleValue,
 	droppedFields, badValue, swappedEnds, peerIsSelf, foreignMessage, twoSpellings, votersWithoutSelf, loggedTwice, offByOne,
-	unreadLines, missingLog, oneEnd, missingKeys, unequalCounts, coarseTimes, noWrites, neverIdle,
+	unusedPattern, unreadVariant, oddValue, timeUnit, unmappedStage,
+	unreadLines, missingLog, indexTooHigh, oneEnd, missingKeys, unequalCounts, coarseTimes, noWrites, neverIdle,
 }
 
 // Read reads logs for [Collector.Check], and does not store their events. If ctx is cancelled, it returns the part read so far.
@@ -39,7 +41,12 @@ func (c *Collector) Read(ctx context.Context, paths []string, o diagnose.Options
 	o.Tap = func(source string, order int, _ func(*raftdiag.Event)) func(*raftdiag.Event) {
 		return c.tap(source, order)
 	}
-	return diagnose.Open(ctx, paths, o)
+
+	logs, err := diagnose.Open(ctx, paths, o)
+	if err == nil {
+		c.mapping = logs.TryMapping(context.WithoutCancel(ctx)) // an interrupt only ends the reading of a pipe
+	}
+	return logs, err
 }
 
 // Check applies the rules, once all events are collected. read must still be open.
@@ -65,6 +72,12 @@ func (c *Collector) Check(read *parser.Result) *Result {
 
 	in.applyRules(r)
 	r.Hypotheses = in.listHypotheses(r.Mistakes)
+	if in.mapping != nil {
+		r.Mapping = summariseMapping(in.mapping)
+	}
+	if in.mapping != nil && !in.isMapped() { // all else is about guessed lines
+		r.Lines, r.Seconds, r.Nodes, r.Guessed, r.Missing = 0, 0, []Node{}, []string{}, nil
+	}
 	return r
 }
 
@@ -72,12 +85,16 @@ func (in *logs) applyRules(r *Result) {
 	hasFound := map[*rule]bool{}
 
 	for _, u := range rules {
-		if slices.ContainsFunc(u.after, func(earlier *rule) bool { return hasFound[earlier] }) {
+		isAboutGuess := hasFound[matchesNothing] && u != unusedPattern // the logs were read without the mapping
+		if isAboutGuess || slices.ContainsFunc(u.after, func(earlier *rule) bool { return hasFound[earlier] }) {
 			continue
 		}
 
 		for _, f := range u.find(in) {
 			hasFound[u], f.Rule = true, u.name
+			if in.isMapped() {
+				rewordForMapping(u, &f)
+			}
 			if f.Evidence == nil {
 				f.Evidence = []Quote{}
 			}

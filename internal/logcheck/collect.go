@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/parser"
 )
 
 // A Collector counts the events of any number of sources. Its zero value is ready for use.
@@ -13,8 +14,9 @@ type Collector struct {
 	// Selects, if set, chooses the events that are checked. It is called from several goroutines.
 	Selects func(*raftdiag.Event) bool
 
-	mu    sync.Mutex
-	feeds []*feed
+	mu      sync.Mutex
+	feeds   []*feed
+	mapping *parser.MappingOutcome // nil without a mapping
 }
 
 // A feed has the counts of one source. Only the goroutine that reads the source changes it.

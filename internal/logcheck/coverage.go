@@ -41,6 +41,12 @@ func (in *logs) listHypotheses(mistakes []Finding) (list []Hypothesis) {
 			}
 		}
 
+		for i := range needs {
+			if in.isMapped() {
+				needs[i] = inWordsOfMapping.Replace(needs[i])
+			}
+		}
+
 		rules := []string{}
 		for _, f := range mistakes {
 			if f.affects(h.statements) && !slices.Contains(rules, f.Rule) {
@@ -102,7 +108,8 @@ func (in *logs) findMissing() *Missing {
 	}
 
 	for _, s := range []*stage.Stage{stage.Proposing, stage.Progress, stage.Committed, stage.Starting} {
-		if in.lines[s] == 0 || in.guessed[s] {
+		isProposal := s == stage.Proposing && in.isMapped() && in.shows(s) // a mapping has one meaning for both statements
+		if in.lines[s] == 0 && !isProposal || in.guessed[s] {
 			return in.describeMissing(s, nil, s.Where)
 		}
 	}

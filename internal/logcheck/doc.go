@@ -10,6 +10,7 @@
 //	logs.go       attributes the lanes once all is read; group.go joins those of a group
 //	exchange.go   the four lines of a request and its reply
 //	check.go      the list of rules; each is in a file rule_*.go
+//	mapping.go    what each rule of the user's mapping has read, and the findings in its words
 //	coverage.go   the hypotheses that the statements decide, and the most useful missing statement
 //	language.go   the program's language, from the format of its lines
 //	result.go     the result, as it is written in JSON

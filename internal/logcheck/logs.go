@@ -21,6 +21,8 @@ type logs struct {
 	names  raftdiag.NodeNames
 	bad    []parser.BadStatement // of all logs together
 
+	mapping *parser.MappingOutcome // nil without one
+
 	lines           map[*stage.Stage]int64
 	fields          map[channelKey]raftdiag.Field // by type and step, without a peer
 	guessed         map[*stage.Stage]bool         // only lines in other words were found
@@ -31,6 +33,7 @@ type logs struct {
 // join ends the collection. It attributes the lanes whose lines name no node.
 func (c *Collector) join(read *parser.Result) *logs {
 	in := &logs{read: read, names: raftdiag.NodeNames{}, lines: map[*stage.Stage]int64{}, fields: map[channelKey]raftdiag.Field{}}
+	in.mapping = c.mapping
 	slices.SortStableFunc(c.feeds, func(a, b *feed) int { return cmp.Compare(a.order, b.order) })
 
 	byGroup := map[string][]*lane{}
@@ -207,8 +210,11 @@ func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), 
 func (in *logs) quote(positions ...raftdiag.Position) []Quote {
 	quotes := []Quote{}
 	for _, at := range slices.Compact(positions) {
-		if !at.IsZero() {
-			quotes = append(quotes, Quote{at.Source, at.Line, payload.Mask(in.read.Text(at))})
+		switch {
+		case in.isMapped():
+			quotes = append(quotes, quoteFlat(parser.MappedLine{At: at, Text: parser.Flatten(in.read.Text(at))})...)
+		case !at.IsZero():
+			quotes = append(quotes, Quote{Source: at.Source, Line: at.Line, Text: payload.Mask(in.read.Text(at))})
 		}
 	}
 	return quotes

@@ -23,6 +23,13 @@ type Result struct {
 	Mistakes   []Finding    `json:"mistakes"`
 	Hints      []Finding    `json:"hints"`
 	Missing    *Missing     `json:"missing"` // nil if the logs have every statement that a healthy run logs
+
+	Mapping *Mapping `json:"mapping,omitempty"` // nil without one
+}
+
+// HasMappingHints reports whether a change to the mapping may settle some hint. Others ask for another run.
+func (r *Result) HasMappingHints() bool {
+	return slices.ContainsFunc(r.Hints, func(f Finding) bool { return f.Rule != noWrites.name && f.Rule != neverIdle.name })
 }
 
 // A Node has the number of lines that one node logs, by the text of their statement.
@@ -60,6 +67,8 @@ type Quote struct {
 	Source string `json:"source"`
 	Line   int64  `json:"line"`
 	Text   string `json:"text"`
+
+	isFlat bool // it is shown whole, as the patterns of a mapping see it
 }
 
 // Missing is the most useful statement that the logs lack.
@@ -79,6 +88,15 @@ func (r *Result) Redact(text, file func(string) string) {
 	}
 	for i := range r.Nodes {
 		r.Nodes[i].Node = text(r.Nodes[i].Node)
+	}
+	if r.Mapping != nil {
+		for i := range r.Mapping.Rules {
+			x := &r.Mapping.Rules[i]
+			x.Read = text(x.Read)
+			if x.Sample != nil {
+				x.Sample.Source, x.Sample.Text = file(x.Sample.Source), text(x.Sample.Text)
+			}
+		}
 	}
 	for _, list := range [][]Finding{r.Mistakes, r.Hints} {
 		for i := range list {

@@ -11,7 +11,7 @@ import (
 
 // missingLog points to peers that log nothing.
 var missingLog = &rule{name: "missing-log", isHint: true,
-	after: []*rule{droppedFields, foreignMessage, twoSpellings}, find: inFirstGroup(findMissingLog)}
+	after: []*rule{unknownPeer, droppedFields, foreignMessage, twoSpellings}, find: inFirstGroup(findMissingLog)}
 
 func findMissingLog(in *logs, g *group) *Finding {
 	silent := g.silentPeers(g.writers)

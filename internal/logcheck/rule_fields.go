@@ -24,6 +24,10 @@ import (
 var droppedFields = &rule{name: "dropped-fields", find: findDroppedFields}
 
 func findDroppedFields(in *logs) []Finding {
+	if in.isMapped() { // its lines need no fields
+		return nil
+	}
+
 	var messages, others tally
 	for _, b := range in.bad {
 		switch {

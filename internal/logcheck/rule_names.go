@@ -19,7 +19,7 @@ const spellingRemedy = "Log each node's ID in one spelling, in node, peer and vo
 //
 // A peer without a log is not enough, since its log may not have been passed.
 var twoSpellings = &rule{name: "two-spellings", readsMessages: true,
-	after: []*rule{droppedFields, swappedEnds, peerIsSelf, foreignMessage}, find: findTwoSpellings}
+	after: []*rule{unknownPeer, wrongWriter, droppedFields, swappedEnds, peerIsSelf, foreignMessage}, find: findTwoSpellings}
 
 func findTwoSpellings(in *logs) []Finding {
 	for _, joined := range in.read.JoinedNames() {

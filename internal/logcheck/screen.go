@@ -37,14 +37,22 @@ func (r *Result) Screen(w io.Writer, o report.Options) error {
 	l := r.wholeLayout()
 	l.quoteRows = 2
 
+	// The author of a mapping needs a row for each rule, so those come on top.
+	room := screenRows
+	if r.Mapping != nil {
+		table := newPage(o)
+		r.Mapping.write(table, false)
+		room += len(table.rows)
+	}
+
 	rows := r.render(l, o)
-	for len(rows) > screenRows && l.shorten() {
+	for len(rows) > room && l.shorten() {
 		rows = r.render(l, o)
 	}
 
 	// The last part that was dropped may have made room for the blank rows.
 	l.isCompact = false
-	if spaced := r.render(l, o); len(spaced) <= screenRows {
+	if spaced := r.render(l, o); len(spaced) <= room {
 		rows = spaced
 	}
 	return writeRows(w, rows)
@@ -57,8 +65,19 @@ func (r *Result) Text(w io.Writer, o report.Options) error {
 	return writeRows(w, r.render(l, o))
 }
 
+// Findings writes what it takes to revise a mapping: its rules, and all mistakes and hints.
+func (r *Result) Findings(w io.Writer, o report.Options) error {
+	findings := *r
+	findings.Missing = nil
+
+	l := r.wholeLayout()
+	l.isCompact = true
+	return writeRows(w, findings.render(l, o))
+}
+
 func (r *Result) wholeLayout() layout {
-	return layout{mistakes: len(r.Mistakes), hints: len(r.Hints), hasNodes: true, hasLegend: true, hasHintQuotes: true, hasMissing: true}
+	hasNodes := r.Mapping == nil // the rules take their place
+	return layout{mistakes: len(r.Mistakes), hints: len(r.Hints), hasNodes: hasNodes, hasLegend: true, hasHintQuotes: true, hasMissing: true}
 }
 
 func writeRows(w io.Writer, rows []string) error {
@@ -103,7 +122,12 @@ func (r *Result) render(l layout, o report.Options) []string {
 	r.writeHeadline(p)
 
 	p.blank()
-	isFolded := r.writeNodes(p, l)
+	isFolded := false
+	if r.Mapping != nil {
+		r.Mapping.write(p, l.isFull)
+	} else {
+		isFolded = r.writeNodes(p, l)
+	}
 	if len(r.Nodes) > 0 {
 		separate()
 		r.writeHypotheses(p)
@@ -151,10 +175,15 @@ func (r *Result) writeHeadline(p *page) {
 		read += ", over " + phrase.Duration(time.Duration(r.Seconds*float64(time.Second)))
 	}
 
-	t, label, text := good, "OK", "No logging mistakes in "+read+"."
+	subject := "logging"
+	if r.Mapping != nil {
+		subject = "mapping"
+	}
+
+	t, label, text := good, "OK", "No "+subject+" mistakes in "+read+"."
 	switch n := len(r.Mistakes); {
 	case n > 0:
-		t, label, text = bad, "FAIL", phrase.CountOf(n, "mistake")+" in the logging"
+		t, label, text = bad, "FAIL", phrase.CountOf(n, "mistake")+" in the "+subject
 		if slices.ContainsFunc(r.Mistakes, mayBeOfProgram) {
 			text += " or in the program"
 		}
@@ -230,13 +259,18 @@ func (f Finding) write(p *page, t tone, label string, quotes []Quote, dir string
 		width = max(width, ansi.StringWidth(p.show(places[len(places)-1])))
 	}
 	for i, q := range quotes {
+		text := q.Text
+		if !q.isFlat {
+			text = stripPrefix(text)
+		}
+
 		// A long file name gets a row of its own, since it would leave too little room for the line.
 		if indent := width + 4; 5*indent <= 2*p.width {
 			padding := strings.Repeat(" ", indent-2-ansi.StringWidth(p.show(places[i])))
-			p.wrap(place, "  "+places[i]+padding, stripPrefix(q.Text), indent, l.quoteRows)
+			p.wrap(place, "  "+places[i]+padding, text, indent, l.quoteRows)
 		} else {
 			p.line(place, "  "+places[i])
-			p.wrap(plain, "    ", stripPrefix(q.Text), 4, l.quoteRows)
+			p.wrap(plain, "    ", text, 4, l.quoteRows)
 		}
 	}
 
@@ -320,6 +354,9 @@ func (r *Result) writeMore(p *page, l layout, o report.Options, areNodesFolded b
 	}
 	if areNodesFolded {
 		omitted = append(omitted, "each node")
+	}
+	if r.Mapping != nil && !l.isFull && o.Command != "" {
+		omitted = append(omitted, "each rule's line")
 	}
 
 	if r.Missing != nil && l.hasMissing {

@@ -88,7 +88,8 @@ func TestScreenStyles(t *testing.T) {
 func TestHostileTextIsSanitised(t *testing.T) {
 	const hostile = "\x1b]0;title\x07\u202e ::error::x"
 	r := &Result{Lines: 1, Nodes: []Node{{Node: hostile}},
-		Mistakes: []Finding{{Group: hostile, Text: strings.Repeat("x", 100) + hostile, Evidence: []Quote{{"::error::" + hostile, 1, hostile}}}}}
+		Mistakes: []Finding{{Group: hostile, Text: strings.Repeat("x", 100) + hostile, Evidence: []Quote{
+			{Source: "::error::" + hostile, Line: 1, Text: hostile}}}}}
 
 	for _, text := range []string{screenOf(t, r, report.Options{}), textOf(r)} {
 		for row := range strings.SplitSeq(text, "\n") {
@@ -124,7 +125,7 @@ func TestNoPayloadIsPrinted(t *testing.T) {
 func TestEvidenceIsAligned(t *testing.T) {
 	const text = "received message node=node0 peer=node0 type=AppendEntries term=1 prev_log_index=0 prev_log_term=0 entries=0 commit=0"
 	for length := 1; length < 70; length++ {
-		r := &Result{Mistakes: []Finding{{Evidence: []Quote{{strings.Repeat("é", length), 12, text}}}}}
+		r := &Result{Mistakes: []Finding{{Evidence: []Quote{{Source: strings.Repeat("é", length), Line: 12, Text: text}}}}}
 		rows := strings.Split(textOf(r), "\n")
 		i := slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, "received") })
 		before, _, _ := strings.Cut(rows[i], "received")
