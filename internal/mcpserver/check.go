@@ -37,6 +37,11 @@ func (s *Server) check(ctx context.Context, in Selection) (string, error) {
 	}
 
 	b.Reset()
+	if err := result.Findings(&b, o); result.Mapping != nil && (err != nil || b.Len() <= linesBudget) {
+		return b.String(), err
+	}
+
+	b.Reset()
 	err = result.Screen(&b, o)
 	return b.String(), err
 }

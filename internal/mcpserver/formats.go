@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-const mappingHelp = `To correct it, pass mapping to diagnose or to this tool, as YAML:
+const mappingHelp = `The tool prompt describes an exact mapping for any wording. To correct single words, pass this YAML as mapping:
 fields:
   texts: {TEXT: STAGE}  # append_sent, append_received, response_sent, response_received, likewise for empty_append, accept and rejection;
                         # proposing, proposed, committed, applied, progress, state, ignore

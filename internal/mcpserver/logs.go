@@ -23,7 +23,7 @@ type Selection struct {
 	Until string   `json:"until,omitempty" jsonschema:"like since"`
 	Group string   `json:"group,omitempty" jsonschema:"one Raft group, if the logs have several"`
 
-	Mapping string `json:"mapping,omitempty" jsonschema:"YAML that names the kinds of line of a program's own logs; see the tool formats"`
+	Mapping string `json:"mapping,omitempty" jsonschema:"YAML for a program's own logs: mapping (see the tool prompt) or fields (see formats)"`
 }
 
 // A reading is the logs of a selection, read and judged. It must be closed.
