@@ -62,6 +62,9 @@ type Answer struct {
 	// IsStartUnknown is set if the logs do not show the state before Since, so the incident may be older.
 	IsStartUnknown bool `json:"start_unknown,omitempty"`
 
+	// Guess is set if the answer rests on lines whose meaning was guessed from their words.
+	Guess *Guess `json:"guess,omitempty"`
+
 	// Data identifies whose data to keep. It is nil if no node has a problem, or nothing is known about their data.
 	Data *Data `json:"data,omitempty"`
 	// These are set in the report's answer only.
@@ -70,6 +73,14 @@ type Answer struct {
 	Bugs         []KnownBug `json:"bugs,omitzero"`
 	UnknownError *ErrorLine `json:"unknown_error,omitempty"`
 	Untested     string     `json:"untested,omitempty"` // a sentence, if raftdiag has not been run against the system
+}
+
+// A Guess describes the lines of a program that no statement, mapping or built-in format has read.
+type Guess struct {
+	Lines int64 `json:"lines"`
+
+	// Problem is the check that the reading fails, whatever the state of the cluster. The answer is then open. It may be empty.
+	Problem string `json:"problem,omitempty"`
 }
 
 // An AnswerState is the state of a cluster or a node at the end of the logs.

@@ -70,6 +70,9 @@ type Report struct {
 	Headline string     `json:"headline" schema:"optional"` // the worst finding in a few words
 	Ongoing  bool       `json:"ongoing" schema:"optional"`  // an episode is not over when the logs end
 
+	// Stopped is set if nothing was read, and some regular kinds of line stop before the logs end.
+	Stopped *StoppedLines `json:"stopped,omitempty"`
+
 	// HealthyGroups are, in the JSON form, the groups that are [Group.Short].
 	HealthyGroups []HealthyGroup `json:"healthy_groups,omitempty"`
 }
@@ -132,8 +135,17 @@ type WithoutRaft struct {
 	Hint    string `json:"hint"` // where to look instead
 }
 
+// StoppedLines hint at a stall in logs whose meaning is unknown.
+type StoppedLines struct {
+	Lines []Quote  `json:"lines"` // the last of each kind
+	Run   []string `json:"run"`   // the commands that read the logs through a mapping
+}
+
 // A Group holds the findings for one Raft group.
 type Group struct {
+	// BadGuess is set if its findings were withdrawn, and says why. The answer has it as the problem of its [Guess].
+	BadGuess string `json:"-"`
+
 	Group      string      `json:"group"`
 	Verdict    RunVerdict  `json:"verdict"`
 	Summary    string      `json:"summary"`

@@ -234,6 +234,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 }
 
 func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
+	l.withdrawBadGuess(r)
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
@@ -424,6 +425,8 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 	l.addLastErrors(r, formats)
 	l.askForFields(r)
 	l.explainReading(r)
+	l.declareGuess(r)
+	l.explainNothingRead(r)
 }
 
 // annotateQuotes sets the time and the node of each quote, where they are known.

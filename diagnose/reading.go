@@ -8,7 +8,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/text/shell"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -46,9 +45,7 @@ func (l *Logs) explainReading(r *raftdiag.Report) {
 		quotes[i].Text = l.Text(quotes[i].Position())
 	}
 
-	files := shell.Files(sources...)
-	step := raftdiag.AnswerStep{Says: "If a line that was not read shows a stage, name it in a mapping.",
-		Run: []string{"raftdiag formats learn " + files + " > mapping.yaml", "raftdiag analyze --format-file mapping.yaml " + files}}
+	step := askForMapping("If a line that was not read shows a stage, name it in a mapping.", sources)
 	explain := func(a *raftdiag.Answer) {
 		if missing != 0 {
 			a.Detail = strings.TrimSpace(a.Detail + " No kind of line was read as " + phrase.Or(missing.Names()) + ".")

@@ -122,13 +122,13 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 
 	f.addCentre(s)
 	f.addEvidence(s)
-	i := 0 // an untested system and mixed versions are always shown, and do not take the first note's rank
+	i := 0 // a guess, an untested system and mixed versions are always shown, and do not take the first note's rank
 	for _, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
 		if n.IsWarning() || i == 0 && n.Kind == screen.OutputNote {
 			rank = rankWarning
 		}
-		if n.Kind == screen.UntestedNote || n.Kind == screen.VersionsNote {
+		if n.Kind == screen.GuessedNote || n.Kind == screen.UntestedNote || n.Kind == screen.VersionsNote {
 			rank = rankWarning
 		} else {
 			i++

@@ -13,6 +13,7 @@ const (
 	nothingReadHeadline = "No line of these inputs was recognised."
 	nothingReadStep     = "Pass the logs of the cluster's nodes, at level info or more verbose. " +
 		"For your own program, add tracing."
+	stoppedStep = "If these are the logs of a Raft program, say what their lines mean in a mapping."
 )
 
 // listedInputs is how many inputs the screen lists, with the row that counts the rest.
@@ -51,6 +52,14 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 		})
 	}
 
+	hasStopped := r.Stopped != nil && len(r.Stopped.Lines) > 0
+	if hasStopped {
+		f.addStopped(r)
+	}
+	if hasStopped && step == nothingReadStep {
+		step, run = stoppedStep, r.Stopped.Run
+	}
+
 	if len(r.Notes) > 0 {
 		f.offer(rankWarning, f.add(noteSection, nil), func(p *page) { p.writeLabelled("Note:", r.Notes[0]) })
 	}
@@ -61,10 +70,28 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 	})
 	f.add(moreSection, func(p *page) {
 		p.line(styled(strong, "More: "), styled(normal, "raftdiag formats FILE"))
-		p.line(styled(normal, "      raftdiag formats learn FILE > mapping.yaml"))
+		p.line(styled(normal, "      raftdiag formats learn --mapping FILE > mapping.yaml"))
 	})
 
 	p.b.WriteString(f.fit(screenRows))
+}
+
+// addStopped adds the kinds of line that stop before the logs end, as many as fit.
+func (f *fitter) addStopped(r *raftdiag.Report) {
+	var list []screen.Evidence
+	for _, q := range r.Stopped.Lines {
+		list = append(list, screen.Quote(q, screen.SharedDir(r.Inputs)))
+	}
+
+	draw := func(list []screen.Evidence) func(*page) {
+		return func(p *page) {
+			p.line(styled(strong, "Kinds of line that stopped"))
+			for _, x := range list {
+				p.evidence(x, p.positionColumn(list), 2)
+			}
+		}
+	}
+	f.offer(rankWholeEvidence, f.add(evidenceSection, draw(list[:1])), draw(list))
 }
 
 // listUnread says for each input why it has no events, in at most limit entries.

@@ -38,6 +38,7 @@ const (
 	RoutineNote  NoteKind = "Routine"
 	HarmlessNote NoteKind = "Harmless"
 	CaveatNote   NoteKind = "Caveat"
+	GuessedNote  NoteKind = "Guessed"
 	UntestedNote NoteKind = "Untested"
 	VersionsNote NoteKind = "Versions"
 	InputNote    NoteKind = "Note"
@@ -80,6 +81,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(true, BugNote, describeBug(bug))
 	}
 
+	add(true, GuessedNote, describeGuess(a.Guess))
 	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, raftdiag.System.Info)))
 
 	versions, differ := describeVersions(b.group.Members)

@@ -13,7 +13,7 @@ Next step: pass the logs of the cluster&#39;s nodes, at level info or more verbo
   raftdiag explain logging
 
 More: raftdiag formats FILE
-      raftdiag formats learn FILE &gt; mapping.yaml</error>
+      raftdiag formats learn --mapping FILE &gt; mapping.yaml</error>
     </testcase>
   </testsuite>
 </testsuites>
