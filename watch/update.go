@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser"
 )
 
 // An Update is passed to the callback of [Run] after a diagnosis, or when changes are due.
@@ -60,12 +61,18 @@ func campaigningNodes(r *raftdiag.Report) []string {
 	return out
 }
 
-// Notes returns one line for each input that cannot be read.
+// Notes returns one line for each input that cannot be read, and one for a mapping that has matched nothing.
 func (u Update) Notes() []string {
 	var out []string
 	for _, name := range slices.Sorted(maps.Keys(u.Errors)) {
 		text, _, _ := strings.Cut(u.Errors[name].Error(), " (hint: ")
 		out = append(out, "waiting: "+text)
+	}
+
+	if u.Look != nil && u.Report != nil {
+		if i := slices.IndexFunc(u.Report.Notes, parser.IsAboutUnusedMapping); i >= 0 {
+			out = append(out, "warning: "+u.Report.Notes[i])
+		}
 	}
 	return out
 }

@@ -42,6 +42,9 @@ One screen shows the statements of each node, the hypotheses that they can decid
 each mistake with its line and its fix, and the most useful missing statement as
 code. "raftdiag explain logging" has all statements.
 
+With a mapping in --format-file, it shows what each rule has read, and how far each
+pattern that fails has matched. A mapping that matches nothing is a mistake.
+
 A faulty cluster can look like wrong logging. Where either may be the cause, check
 says both. It does not judge the health of the cluster; analyze does.
 

@@ -521,6 +521,7 @@ func (p *page) formatFiles() {
 
 	p.line("")
 	for _, c := range []struct{ command, doc string }{
+		{"raftdiag formats learn --mapping LOGS", "for a Raft of your own, draft a mapping instead"},
 		{"raftdiag formats kinds", "list the event kinds and their placeholders"},
 		{"raftdiag formats signs", "list the symptoms"},
 		{"raftdiag formats show NAME", "print built-in rules to start from"},

@@ -61,7 +61,7 @@ func (p *page) statementList() {
 	p.line("")
 	p.text("", "Any logger and any language will do. On a healthy run, raftdiag check LOG... tells whether the logging is right. "+
 		"For lines in other words, raftdiag formats LOG shows how each kind was read, "+
-		"and raftdiag formats learn LOG writes a mapping that corrects it.")
+		"and raftdiag formats learn --mapping LOG drafts an exact mapping.")
 }
 
 func keyList(keys []stage.Key) string {

@@ -13,7 +13,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
-	"github.com/raftdiag/raftdiag/internal/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser"
@@ -28,11 +27,10 @@ func newFormats() *cobra.Command {
 		Long: `formats lists the built-in formats: message formats (what a line means) and line
 prefixes (when, by whom and where a line was written).
 
-With FILEs, it counts the lines that each format recognises, and lists the
-unrecognised lines about Raft, most frequent first, with # in place of numbers.
-Use this to see whether a new version of a system has changed its messages.
-For a program's own logs, it also lists each kind of line with a sample, its count
-on each node, its meaning, and whether the counts verify that meaning.
+With FILEs, it counts the lines that each format recognises. One table then has the
+other kinds of line of all logs: their counts, how they are read, a sample and its
+variants. Samples are shown as the patterns of a mapping see them. For a server, it
+lists only those about Raft, which shows whether a new version has changed them.
 
 To add a system, write a directory of YAML files, called a pack; a format alone is
 a single file (docs/FORMATS.md). Pass either with --format-file. A pack replaces the
@@ -171,43 +169,13 @@ func (p *page) trials(f *parser.Described) (bad bool) {
 
 	p.line(fmt.Sprintf("%s, %s, %s, %s: %d wrong", phrase.CountOf(envelopes, "envelope"),
 		phrase.CountOf(dialects, "dialect"), phrase.CountOf(rules, "rule"), phrase.CountOf(len(trials), "sample"), wrong))
+	if f.HasMapping() {
+		p.line("note  the mapping is valid; raftdiag check --format-file tries it on logs")
+	}
 	if !recognised {
 		p.line("FAIL  no rule matches a sample (hint: add samples: with lines from the log and the meaning of each)")
 	}
 	return wrong > 0 || !recognised
-}
-
-func newFormatsLearn() *cobra.Command {
-	name := ""
-	cmd := &cobra.Command{
-		Use:   "learn LOG...",
-		Short: "Draft a format file from a log",
-		Long: `learn writes a format file that says how a program's logs are read: the stage of
-each text, the message of each type, and the meaning of each key. It covers
-structured records and debug prints. What is not read is listed in comments; give
-such a line a meaning, and remove its #. Pass the logs of all nodes.
-
-raftdiag verifies a mapping by the counts of the stages, and warns if they
-contradict it.`,
-		Example: `  raftdiag formats learn logs/ > my.yaml
-  raftdiag formats --format-file my.yaml logs/
-  raftdiag analyze --format-file my.yaml logs/`,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			args, err := inputsOr(cmd, args)
-			if err != nil {
-				return err
-			}
-			text, err := parser.Learn(cmd.Context(), name, args, parser.Options{Stdin: cmd.InOrStdin()})
-			if err != nil {
-				return exit.Error{Code: exit.NoEvent, Err: errors.New(safeLines(err))}
-			}
-			_, err = io.WriteString(cmd.OutOrStdout(), maskSamples(text))
-			return err
-		},
-	}
-
-	cmd.Flags().StringVar(&name, "name", "mine", "`NAME` of the program, for the title of the draft")
-	return cmd
 }
 
 func newFormatsShow() *cobra.Command {
@@ -301,15 +269,18 @@ func (p *page) formats(list []parser.Format) {
 	p.line("raftdiag formats FILE... shows how much of a log they recognise.")
 }
 
-// shapesShown limits the patterns of unrecognised lines that are listed per file.
-const shapesShown = 10
-
 // coverage writes how much of each input is recognised.
 func coverage(ctx context.Context, inputs []string, o parser.Options, stdout, stderr io.Writer) error {
 	m := newMeter(stderr, false)
 	o.Progress = m.progress()
-	list := parser.Cover(ctx, inputs, o, shapesShown)
+	logs, err := parser.Inspect(ctx, inputs, o)
 	m.clear()
+	if err != nil {
+		return err
+	}
+	defer logs.Close()
+
+	list := logs.Cover(ctx, 0)
 	p := page{width: pageWidth(stdout)}
 	known := false
 
@@ -320,7 +291,12 @@ func coverage(ctx context.Context, inputs []string, o parser.Options, stdout, st
 		known = known || len(c.Formats) > 0
 		p.coverage(c)
 	}
-	p.statements(parser.TableOf(list))
+
+	if table, details := logs.UnknownKinds(ctx); len(table.Kinds) > 0 {
+		statements, reading := parser.TableOf(list)
+		p.kindTable(table, details)
+		p.readingAdvice(statements, reading, known)
+	}
 
 	if err := p.print(stdout); err != nil {
 		return err
@@ -353,13 +329,7 @@ func (p *page) coverage(c parser.Coverage) {
 	if c.Garbled > 0 {
 		row(c.Garbled, "start like a Raft line but cannot be parsed")
 	}
-	if c.Missed == 0 {
-		return
+	if c.Missed > 0 {
+		row(c.Missed, "appear to be about Raft but are not recognised")
 	}
-
-	row(c.Missed, "appear to be about Raft but are not recognised:")
-	for _, s := range c.Shapes {
-		p.line(fmt.Sprintf("  %9d ×  %s  %s", s.Lines, report.Safe(s.First.String()), report.Safe(payload.Mask(s.Text))))
-	}
-	p.line("  raftdiag explain format-files shows how to describe such lines.")
 }

@@ -93,6 +93,7 @@ func TestPayloadsAreMasked(t *testing.T) {
 			Run(t, dir, nil, "judge", "scan", "--part", "0", "-o", "part")
 			for _, command := range []string{"analyze -", "analyze --full logs", "timeline logs", "timeline --full logs", "timeline --columns logs",
 				"timeline --index 6 logs", "digest logs", "formats logs", "formats learn logs", "diff logs -", "watch --plain -", "explain",
+				"formats learn --mapping logs", "formats learn --prompt logs",
 				"check logs", "check --full logs", "check -o json logs", "merge part -o markdown", "run --full --logs logs -- false"} {
 				result := Run(t, dir, []byte(log), strings.Fields(command)...)
 				if result.Code > 3 && command != "explain" {
@@ -122,7 +123,7 @@ func TestPayloadsAreMasked(t *testing.T) {
 			}
 
 			call := connectMCP(t, filepath.Join(dir, "logs"))
-			for _, tool := range []string{"diagnose", "digest", "formats", "check", "links", "progress", "explain"} {
+			for _, tool := range []string{"diagnose", "digest", "formats", "prompt", "check", "links", "progress", "explain"} {
 				check("the tool "+tool, call(tool, nil))
 			}
 			check("the tool lines", call("lines", map[string]any{"pattern": "propos|EntryNormal|Data"}))

@@ -86,6 +86,9 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			o.Progress = m.progress()
 			err = steps.Scan(cmd.Context(), inputs, steps.Dir(out), o)
 			m.clear()
+			if err == nil {
+				warn(cmd.ErrOrStderr(), nil, o.Formats.WarnOfUnusedMapping())
+			}
 			return err
 		},
 	}
