@@ -4,16 +4,19 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// The same facts give the same state and hypothesis as statements and as event lines.
+// The same facts give the same state and hypothesis as statements, as event lines and through a mapping.
 func TestOneJudge(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -26,6 +29,14 @@ func TestOneJudge(t *testing.T) {
 			if describeAnswer(stated) != describeAnswer(converted) {
 				t.Errorf("-seed %d -runs 1: the statements give %s (%s), and the event lines %s (%s); %v; %v",
 					seed, describeAnswer(stated), stated.Headline, describeAnswer(converted), converted.Headline, placed, run.Config)
+			}
+
+			style := statementlog.Plain()
+			style.Layout = statementlog.DrawStyle(seed, logs).Layout
+			stated, mapped := analyzeInOtherWords(t, seed, style.Write(logs))
+			if describeAnswer(stated) != describeAnswer(mapped) || mapped.Guess != nil {
+				t.Errorf("-seed %d -runs 1: the statements give %s (%s), and the mapping %s (%s), with the guess %v; %v; %v",
+					seed, describeAnswer(stated), stated.Headline, describeAnswer(mapped), mapped.Headline, mapped.Guess, placed, run.Config)
 			}
 		})
 	}
@@ -61,4 +72,59 @@ func toEventLines(t *testing.T, files []lab.File) []lab.File {
 	}
 	read.Close()
 	return converted
+}
+
+// analyzeInOtherWords returns the answer for statements in JSON, and that for the same lines in words that only a mapping explains.
+func analyzeInOtherWords(t *testing.T, seed uint64, written []statementlog.File) (stated, mapped *raftdiag.Answer) {
+	words, mapping := inventWords()
+	formats, err := parser.ParseFormats("mapping.yaml", []byte(mapping))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	dir := t.TempDir()
+	var files []lab.File
+	for _, f := range written {
+		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+		if err := os.WriteFile(filepath.Join(dir, f.Name), []byte(words.Replace(string(f.Data))), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	r, err := diagnose.Read(t.Context(), []string{dir}, diagnose.Options{Formats: formats})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return analyze(t, fmt.Sprint("plain-", seed), files).Answer, r.Answer
+}
+
+// inventWords gives each text, type and key of the statements a number for a name, and returns the mapping for those.
+func inventWords() (words *strings.Replacer, mapping string) {
+	var pairs []string
+	names := map[string]string{}
+	rename := func(word, before, after string) string {
+		if names[before+word] == "" {
+			names[before+word] = fmt.Sprint("w", len(names))
+			pairs = append(pairs, before+word+after, before+names[before+word]+after)
+		}
+		return names[before+word]
+	}
+	text := func(s *stage.Stage) string { return "'msg=" + rename(s.Text, `"msg":"`, `"`) + "'" }
+
+	mapping = "mapping:\n  every:\n    - 'time={time}'\n"
+	for key := range stage.NumKeys {
+		if key != stage.MessageType && key != stage.Raft {
+			mapping += fmt.Sprintf("    - '%s=\"{%s}\"'\n    - '%[1]s={%[2]s}'\n", rename(key.String(), `,"`, `":`), key.Hole())
+		}
+	}
+
+	mapping += "  rules:\n    - {is: proposal, text: " + text(stage.Proposing) + "}\n"
+	for _, m := range stage.Meanings {
+		if m.Type != nil {
+			mapping += fmt.Sprintf("    - {is: %s, text: [%s, 'type=%s']}\n", m.Name, text(m.Stage), rename(m.Type.Name, `:"`, `"`))
+		} else if m.Stage != nil {
+			mapping += fmt.Sprintf("    - {is: %s, text: %s}\n", m.Name, text(m.Stage))
+		}
+	}
+	return strings.NewReplacer(pairs...), mapping
 }
