@@ -1,6 +1,7 @@
 package main
 
 import (
+	_ "embed"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -34,6 +35,7 @@ var inputs = []input{
 	{"generated events", generated(loggen.Events), countByKey("kind")},
 	{"generated slog JSON", generated(loggen.Slog), countByKey("msg")},
 	{"generated statements", generated(loggen.Statements), countByKey("msg")},
+	{"generated statements, through a mapping", mappedStatements, countByKey("msg")},
 	{"generated calls, one cluster", generatedCalls(1), countCalls},
 	{"generated calls, 64 clusters", generatedCalls(64), countCalls},
 	{"generated statements, 1 incident", generatedIncidents(1), countByKey("msg")},
@@ -60,6 +62,21 @@ func generated(form loggen.Form) writer {
 		files, stats, err := generate(o, form, dir)
 		return files, stats.Bytes, err
 	}
+}
+
+// mappingName is that of the format file with which an input is read, if its folder has one.
+const mappingName = "mapping.yaml"
+
+//go:embed mapping.yaml
+var statementMapping []byte
+
+// mappedStatements writes statements, and a mapping that takes all of them from their own reader.
+func mappedStatements(o options, dir string) ([]string, int64, error) {
+	files, size, err := generated(loggen.Statements)(o, dir)
+	if err == nil {
+		err = os.WriteFile(filepath.Join(dir, mappingName), statementMapping, 0o600)
+	}
+	return files, size, err
 }
 
 // generatedCalls writes one call trace. Only the last calls of each cluster become events, so more clusters cost more.
