@@ -64,6 +64,32 @@ func Rules() []Rule {
 	return describeRules(all, raftdiag.UnknownSystem)
 }
 
+// A LogRule says when a program's logs are checked against a rule. That happens only to explain a symptom.
+type LogRule struct {
+	Name  string
+	Part  string
+	Needs []string // the statements and keys that the logs must have
+
+	IsOfHandWritten bool // a hand-written Raft can break it
+	IsOfLibrary     bool // a program on a library can
+}
+
+// LogRules lists the rules that logs can show, in the order in which they are tested.
+func LogRules() (list []LogRule) {
+	for _, r := range rules.InOrderOfCause {
+		test := r.InLogs
+		list = append(list, LogRule{Name: r.Name, Part: string(r.ForAuthors().Part), Needs: test.Needs.List(),
+			IsOfHandWritten: !test.IsOnlyOnLibrary, IsOfLibrary: test.OnLibrary != ""})
+	}
+	return list
+}
+
+// IsTracedRule reports whether the trace of a hand-written Raft, or its test's output, is checked against a rule of [Rules].
+func IsTracedRule(name string) bool {
+	return slices.ContainsFunc(rules.Traced, func(r *rules.Rule) bool { return r.Name == name }) ||
+		slices.ContainsFunc(testfail.Rules, func(r *rule.Rule) bool { return r.Name == name })
+}
+
 func describeRules(list []*rule.Rule, library raftdiag.System) (described []Rule) {
 	for _, r := range list {
 		described = append(described, Rule{r.Name, string(r.Part), r.Title, r.NextStep(library), r.IsMust, r.IsUnsafe})

@@ -17,13 +17,12 @@ type RecordStats struct {
 	TypeInText int64 `json:",omitempty"` // those whose type is in the text, and so may have a log statement of its own
 	OfPaper    int64 `json:",omitempty"` // those without the types and the fields of etcd's raft and raft-rs
 
-	GuessedMessages int64 `json:",omitempty"`
-
 	// The fields that any append has, and any response to one.
 	OfAppends, OfResponses raftdiag.Field `json:",omitempty"`
 
 	// Guessed counts the lines whose meaning was guessed, and GuessedWrites the messages and proposals among them.
 	Guessed, GuessedWrites int64          `json:",omitempty"`
+	GuessedMessages        int64          `json:",omitempty"` // the messages alone
 	GuessedAppends         raftdiag.Field `json:",omitempty"` // the fields that any guessed append has
 	HasProposals           bool           `json:",omitempty"` // guessed or not
 
@@ -47,7 +46,7 @@ func (d *Doubt) add(line int64, why string) {
 }
 
 func (s *RecordStats) addMessage(it *item.Item) {
-	if !it.Shape.IsDocumented && !it.Shape.IsWhole {
+	if !it.Shape.IsDocumented && !it.Shape.IsWhole && !it.Shape.IsMapped {
 		s.GuessedMessages++
 	}
 	e := &it.Event

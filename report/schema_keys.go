@@ -459,7 +459,22 @@ var docs = map[string]string{
 	"TestRun.failures":   "how many of them failed; absent if none did",
 	"TestRun.failure":    "why the run failed; absent unless the test's output shows it",
 
-	"Answer.deviations": "the rules that a traced program broke, best first; absent for other logs",
+	"Overdue":          "what is still owed at the end of a program's logs, where no single entry shows that",
+	"Overdue.what":     "the first step of a write that is overdue",
+	"Overdue.nodes":    "the nodes that owe it; empty if the whole cluster does",
+	"Overdue.evidence": "the lines that show it",
+
+	"Explanation":           "what the rules of Raft and the program's own errors say of an ongoing finding in its logs",
+	"Explanation.deviation": "the first broken rule of the step at which writes stop; absent if none is",
+	"Explanation.errors":    "the program's own errors that begin with the finding",
+	"Explanation.missing":   "without a deviation: what to log so that another rule of that step can be tested",
+
+	"Episode.overdue":       "set if the episode rests on what is still owed at the end of the logs",
+	"Episode.explanation":   "absent unless the answer is about this episode, and a rule or an error says more",
+	"Violation.explanation": "as in an episode",
+	"Quote.decisive":        "the line of a broken rule that has the wrong value, or the program's own error; absent otherwise",
+
+	"Answer.deviations": "the rules that a program broke, best first; absent if neither a trace nor exactly read logs show one",
 	"Group.replay":      "absent unless the logs are the trace of a hand-written Raft, or of the calls into a library",
 
 	"Replay":            "the result of checking a trace against the rules of the Raft paper, or the contract of a library",
@@ -496,7 +511,7 @@ var docs = map[string]string{
 	"Deviation.must":      "the rule protects safety; any other is needed for progress",
 	"Deviation.count":     "how often it occurred",
 	"Deviation.location":  "the code that acted, or should have; null if the trace does not say",
-	"Deviation.proof":     "the lines that prove it, in the order of the trace",
+	"Deviation.proof":     "the lines that prove it, in the order of the trace or the logs",
 	"Deviation.nodes":     "all nodes that broke the rule there",
 	"Deviation.unsafe":    "the trace proves a safety violation",
 	"Deviation.explains":  "it can have caused the failure",

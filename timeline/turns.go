@@ -102,11 +102,6 @@ func (l *Lane) HeartbeatInterval() time.Duration {
 	return remember(&l.memo, memoKey{topic: topicHeartbeatInterval}, rounds, l.measureHeartbeatInterval)
 }
 
-// ShowsHeartbeats reports whether the lane has enough rounds of heartbeats, sent or received, to show that they are logged steadily.
-func (l *Lane) ShowsHeartbeats() bool {
-	return len(l.rounds[beatRound])+len(l.rounds[heardRound]) >= blockRows/2
-}
-
 func (l *Lane) measureHeartbeatInterval() time.Duration {
 	gaps := make([]time.Duration, 0, 128)
 	for _, list := range [][]int32{l.rounds[beatRound], l.rounds[heardRound]} {

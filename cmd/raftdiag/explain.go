@@ -142,7 +142,7 @@ func explainable() []section {
 	}
 
 	list = append(list,
-		ruleSection("a hand-written Raft", hypotheses.Rules()),
+		ruleSection(handWritten, hypotheses.Rules()),
 		contractSection(),
 		ruleSection("a program on hashicorp/raft", hypotheses.HashicorpRules()),
 		ruleSection("a Go program's own code", hypotheses.ProbeRules()),

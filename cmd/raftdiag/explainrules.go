@@ -60,8 +60,29 @@ func (p *page) rule(r hypotheses.Rule, subject string) {
 		effect = "It protects safety. A deviation can explain a failed test, and does not fail a passing one."
 	}
 	p.text("", r.Name+": "+r.Title)
-	p.block("Rule", "Traces of "+subject+" are checked against this rule (category: "+r.Part+"). "+effect)
+	if subject != handWritten || hypotheses.IsTracedRule(r.Name) {
+		p.block("Rule", "Traces of "+subject+" are checked against this rule (category: "+r.Part+"). "+effect)
+	}
+	p.ruleInLogs(r.Name)
 	p.alias(r.Name)
+}
+
+// handWritten is the subject of [hypotheses.Rules].
+const handWritten = "a hand-written Raft"
+
+// ruleInLogs says what logs must have to be checked against a rule, if any are.
+func (p *page) ruleInLogs(name string) {
+	for _, r := range hypotheses.LogRules() {
+		if r.Name != name {
+			continue
+		}
+
+		text := "Statements and mapped lines are checked against this rule when writes stop at its step (category: " + r.Part + ")."
+		if len(r.Needs) > 0 {
+			text += " That needs " + phrase.List(r.Needs) + "."
+		}
+		p.block("In logs", text)
+	}
 }
 
 // alias names the other rule or mistake under which the same bug is reported, if there is one.

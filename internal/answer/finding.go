@@ -178,7 +178,7 @@ func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 	switch {
 	case e.Impact == raftdiag.NoImpact:
 		return raftdiag.Impaired
-	case e.Overdue != nil:
+	case e.Overdue != nil && e.Impact == raftdiag.Blocked:
 		return raftdiag.Down
 	case e.IsTentative && e.FailurePoint == nil:
 		return raftdiag.Open

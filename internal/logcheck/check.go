@@ -71,7 +71,7 @@ func (c *Collector) Check(read *parser.Result) *Result {
 	}
 
 	in.applyRules(r)
-	r.Hypotheses = in.listHypotheses(r.Mistakes)
+	r.Hypotheses, r.Bugs = in.listHypotheses(r.Mistakes), in.listBugClasses()
 	if in.mapping != nil {
 		r.Mapping = summariseMapping(in.mapping)
 	}

@@ -30,6 +30,7 @@ type feed struct {
 	lines     tally // of statements
 	timed     int64 // lines that have a time
 	subsecond int64 // lines whose time has a fraction of a second
+	facts     stage.Facts
 }
 
 // tap returns the function that takes the events of a source, in the order of its lines.
@@ -57,6 +58,7 @@ func (f *feed) add(e *raftdiag.Event) {
 	}
 
 	f.lines.add(e)
+	f.facts |= stage.FactsOf(e)
 	if e.Time != raftdiag.NoStamp {
 		f.timed++
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // hypotheses lists what it takes to decide each of H1 to H5, whatever the fault. With less, some faults are still located.
-var hypotheses = []struct {
+var gates = []struct {
 	id, step   string
 	steps      []step
 	statements []*stage.Stage
@@ -23,7 +23,7 @@ var hypotheses = []struct {
 }
 
 func (in *logs) listHypotheses(mistakes []Finding) (list []Hypothesis) {
-	for _, h := range hypotheses {
+	for _, h := range gates {
 		needs := []string{}
 		need := func(what ...string) {
 			needs = append(needs, slices.DeleteFunc(what, func(w string) bool { return slices.Contains(needs, w) })...)

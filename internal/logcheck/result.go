@@ -20,6 +20,7 @@ type Result struct {
 	Implied map[string]int64 `json:"implied"`
 
 	Hypotheses []Hypothesis `json:"hypotheses"`
+	Bugs       []BugClass   `json:"bugs"` // empty if the messages are guessed
 	Mistakes   []Finding    `json:"mistakes"`
 	Hints      []Finding    `json:"hints"`
 	Missing    *Missing     `json:"missing"` // nil if the logs have every statement that a healthy run logs

@@ -27,6 +27,7 @@ type layout struct {
 	quoteRows       int // for one line of a log; 0 means all
 	hasNodes        bool
 	hasLegend       bool
+	hasBugs         bool
 	hasHintQuotes   bool
 	hasMissing      bool
 	isCompact       bool // without the blank rows that matter least
@@ -71,13 +72,14 @@ func (r *Result) Findings(w io.Writer, o report.Options) error {
 	findings.Missing = nil
 
 	l := r.wholeLayout()
-	l.isCompact = true
+	l.isCompact, l.hasBugs = true, false
 	return writeRows(w, findings.render(l, o))
 }
 
 func (r *Result) wholeLayout() layout {
 	hasNodes := r.Mapping == nil // the rules take their place
-	return layout{mistakes: len(r.Mistakes), hints: len(r.Hints), hasNodes: hasNodes, hasLegend: true, hasHintQuotes: true, hasMissing: true}
+	return layout{mistakes: len(r.Mistakes), hints: len(r.Hints), hasNodes: hasNodes, hasLegend: true, hasHintQuotes: true, hasMissing: true,
+		hasBugs: len(r.Mistakes) == 0}
 }
 
 func writeRows(w io.Writer, rows []string) error {
@@ -94,6 +96,8 @@ func (l *layout) shorten() bool {
 		l.hasHintQuotes = false
 	case !l.isCompact:
 		l.isCompact = true
+	case l.hasBugs:
+		l.hasBugs = false
 	case l.hints > 1, l.hints > 0 && l.mistakes > 0:
 		l.hints--
 	case l.hasMissing && l.mistakes > 0:
@@ -131,6 +135,9 @@ func (r *Result) render(l layout, o report.Options) []string {
 	if len(r.Nodes) > 0 {
 		separate()
 		r.writeHypotheses(p)
+	}
+	if l.hasBugs {
+		r.writeBugClasses(p, l.isFull)
 	}
 
 	dir := r.sharedDir()

@@ -33,7 +33,7 @@ var factTexts = [...]string{
 	"prev_log_term of each AppendEntries",
 	"commit of each AppendEntries",
 	"success of each AppendEntriesReply",
-	"each RequestVote, and granted of its reply",
+	"each RequestVote with its reply",
 	"last_log_index and last_log_term of each RequestVote",
 	`"progress"`,
 	`"committed"`,

@@ -53,8 +53,10 @@ var stacks = map[string]stack{
 	"hypotheses/": {
 		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
-		{"internal/shows", "internal/where"},
-		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/follow", "internal/why/openraft"},
+		{"internal/shows", "internal/where", "internal/why/recent"},
+		{"internal/why/rules"},
+		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/follow", "internal/why/openraft",
+			"internal/why/owed"},
 		{"internal/members"},
 		{"internal/servers/serverlogs/patterns", "internal/servers/serverlogs/conditions", "internal/why/logs", "internal/servers/statuses"},
 		{"internal/servers/serverlogs", "internal/servers/stored"},

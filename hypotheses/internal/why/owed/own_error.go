@@ -3,8 +3,8 @@ package owed
 import (
 	"path"
 	"regexp"
-	"strconv"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"

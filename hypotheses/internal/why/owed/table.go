@@ -63,6 +63,7 @@ func New(t *timeline.Timeline, voters []raftdiag.NodeID, o check.Options) *Judge
 // An overdue is something that the cluster still owes at the end of the logs.
 type overdue struct {
 	isDown bool // no write succeeds
+	isOpen bool // no line shows whether any does
 	says   string
 	nodes  []raftdiag.NodeID // that owe it
 	lines  []mark            // the first is where it begins
@@ -90,6 +91,7 @@ var table = []struct {
 	{raftdiag.OwedFollowerCommit, nil, (*Judge).findUninformedFollowers},
 	{raftdiag.OwedApply, nil, (*Judge).findIdleStateMachines},
 	{raftdiag.OwedResult, nil, (*Judge).findFailingWrites},
+	{raftdiag.OwedLeader, nil, (*Judge).findEndOfHeartbeats},
 }
 
 // steps has the next step for each thing that is owed, if no rule explains why.
@@ -130,9 +132,12 @@ func (j *Judge) describe(d *overdue, owed raftdiag.Owed, point *catalogue.Hypoth
 	}
 
 	proof := j.quote(d.lines)
-	if d.isDown {
+	switch ten := j.lastTenure(); {
+	case d.isDown:
 		r.State = check.Down
-	} else if ten := j.lastTenure(); ten != nil {
+	case d.isOpen:
+		r.State, r.Remedy = check.Open, `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`
+	case ten != nil:
 		commit, _ := ten.Lane.CommitAt(ten.End)
 		if served := ten.Lane.Reaches(ten.Lane.CommitAt, commit); served.OK() {
 			r.Served = &raftdiag.Where{Source: served.Position().Source, Line: served.Position().Line}
@@ -140,6 +145,7 @@ func (j *Judge) describe(d *overdue, owed raftdiag.Owed, point *catalogue.Hypoth
 	}
 
 	switch {
+	case d.isOpen:
 	case point != nil:
 		r.RuleOutAll("proposals fail at another point: " + point.Title)
 		r.Confirm(point, proof)

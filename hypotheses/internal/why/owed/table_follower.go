@@ -53,7 +53,7 @@ func (g goal) markFirstOwed(f *timeline.Lane, isOfCommit bool) mark {
 
 // listBehind returns the followers that have the goal's entry, keep receiving the leader's appends, and for which isBehind holds. It is
 // given those appends, none of which was sent before the goal committed. last is the newest of the first such follower.
-func (j *Judge) listBehind(g goal, isBehind func(f *timeline.Lane, appends []raftdiag.Event) bool) (nodes []raftdiag.NodeID, last timeline.Proof) {
+func (j *Judge) listBehind(g goal, isBehind func(*timeline.Lane, []raftdiag.Event) bool) (nodes []raftdiag.NodeID, last timeline.Proof) {
 	const newest = 64 // enough to find appends among heartbeats
 
 	for _, f := range j.t.Lanes {

@@ -89,7 +89,25 @@ func (j *Judge) isQuietlyLed() bool {
 
 // logsHeartbeats reports whether the program logs heartbeats. All nodes run the same code, and a short tenure has too few to tell.
 func (j *Judge) logsHeartbeats() bool {
-	return slices.ContainsFunc(j.t.Lanes, (*timeline.Lane).ShowsHeartbeats)
+	return slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
+		return l.HeartbeatInterval() > 0 || slices.ContainsFunc(l.Channels(timeline.Out), func(c timeline.Channel) bool {
+			return c.Type == raftdiag.MsgApp && countRepeatedEmpty(l, l.Sends(c)) >= repeated
+		})
+	})
+}
+
+// countRepeatedEmpty counts, among the newest of some appends, the empty ones that say nothing new. Only a timer sends those.
+func countRepeatedEmpty(l *timeline.Lane, appends []int32) (count int) {
+	const newest = 64
+
+	isEmpty := func(e raftdiag.Event) bool { return e.Has(raftdiag.HasEntries) && e.Entries == 0 }
+	for k := max(1, len(appends)-newest); k < len(appends); k++ {
+		before, e := l.Event(int(appends[k-1])), l.Event(int(appends[k]))
+		if isEmpty(before) && isEmpty(e) && e.Index == before.Index && e.Commit == before.Commit {
+			count++
+		}
+	}
+	return count
 }
 
 // findLastLead returns the newest line that shows a leader at work.
@@ -100,6 +118,7 @@ func (j *Judge) findLastLead() (last timeline.Proof) {
 		}
 	}
 
+	logsHeartbeats := j.logsHeartbeats()
 	for _, l := range j.t.Lanes {
 		for _, c := range l.Channels(timeline.Out) {
 			if sends := l.Sends(c); slices.Contains(recent.FromLeader, c.Type) && len(sends) > 0 {
@@ -119,7 +138,7 @@ func (j *Judge) findLastLead() (last timeline.Proof) {
 			if proposed, ok := l.Last(raftdiag.Proposed, ten.End); ok {
 				note(proposed)
 			}
-			if !j.logsHeartbeats() {
+			if !logsHeartbeats {
 				note(l.Proof(ten.End - 1))
 			}
 		}
@@ -177,16 +196,49 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 
 	l := ten.Lane
 	writes := l.All(raftdiag.Proposing, j.placeAfter(l, last), ten.End)
-	if len(writes) == 0 || j.align(l.Proof(ten.End-1))-j.align(last) < j.grace || j.align(l.Proof(ten.End-1))-j.align(writes[0]) < j.grace/4 {
+	end := j.align(l.Proof(ten.End - 1))
+	silence := end - j.align(last)
+	if len(writes) == 0 || silence < j.grace || end-j.align(writes[0]) < j.grace/4 {
 		return nil
 	}
-	if 2*l.LongestSilence() > j.align(l.Proof(ten.End-1))-j.align(last) && len(j.listCampaignsAfter(last)) == 0 { // it may have been paused
+	if mayBePaused := 2*l.LongestSilence() > silence && len(j.listCampaignsAfter(last)) == 0; mayBePaused {
 		return nil
 	}
 
 	return &overdue{isDown: true, nodes: []raftdiag.NodeID{ten.Leader},
 		says:  fmt.Sprintf("leader %s has stopped sending, and no other node has been elected", ten.Leader),
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
+}
+
+// findEndOfHeartbeats finds heartbeats that end long before the program's own lines do. The nodes may campaign without a statement for
+// that, or have been stopped.
+func (j *Judge) findEndOfHeartbeats() *overdue {
+	const (
+		leastGraces = 2  // a test's teardown takes less
+		leastLines  = 30 // and prints fewer
+	)
+
+	if j.options.Text == nil || !j.logsHeartbeats() || j.logs(raftdiag.Stopped) || j.logs(raftdiag.RoleChanged) {
+		return nil
+	}
+
+	var last timeline.Proof
+	for _, l := range j.t.Lanes {
+		end, _ := j.shows.EndAfter(l.End())
+		later := l.End().Position()
+		later.Line += leastLines
+		if time.Duration(end)-timeOf(l.End()) < leastGraces*j.grace || j.options.Text(later) == "" {
+			return nil
+		}
+		if !last.OK() || timeOf(l.End()) > timeOf(last) {
+			last = l.End()
+		}
+	}
+
+	end, _ := j.shows.EndAfter(last)
+	silence := phrase.Duration(time.Duration(end) - timeOf(last))
+	return &overdue{isOpen: true, lines: []mark{{last, "the last statement"}},
+		says: fmt.Sprintf("heartbeats end %s before the logs do, and no later line shows a leader", silence)}
 }
 
 // listCampaignsAfter returns the vote requests of the node that sends the most after a line.

@@ -178,8 +178,8 @@ func (j *Judge) findFailingWrites() *overdue {
 		lines: []mark{{timeouts[0], ""}}}
 }
 
-// commitsMeanwhile reports whether the leader's commit index rises shortly before the last of some timeouts, and among those. It stands still before
-// the timeouts of a stall.
+// commitsMeanwhile reports whether the leader's commit index rises shortly before the last of some timeouts, and among those.
+// It stands still before the timeouts of a stall.
 func (j *Judge) commitsMeanwhile(ten *timeline.Tenure, timeouts []timeline.Proof) bool {
 	l := ten.Lane
 	risesIn := func(from, to int) bool { return l.Commits(from) > l.Commits(to) }

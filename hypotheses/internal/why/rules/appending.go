@@ -186,7 +186,9 @@ func findRejectedMatch(k *link) *Finding {
 		expect(last.Reply, "success should be true"))
 	f.Nodes[0] = k.follower
 
-	if isTermChecked := last.LogTerm == 0 && last.Index <= k.Empty || k.listEntryTerms()[last.Index] != nil && last.LogTerm != recent.Unknown; !isTermChecked {
+	isOfEmptyLog := last.LogTerm == 0 && last.Index <= k.Empty
+	isTermKnown := k.listEntryTerms()[last.Index] != nil && last.LogTerm != recent.Unknown
+	if !isOfEmptyLog && !isTermKnown {
 		return f.in(AppendPart, SendPart)
 	}
 	return f
@@ -344,7 +346,8 @@ func findUnlearnedCommit(k *link) *Finding {
 	}
 
 	last := told.Last()
-	f := blame(last, len(told), rule.Values{"want.index": last.Commit}, mark(by, "its last commit"), expect(last, "should commit %d", min(last.Commit, last.End())),
+	f := blame(last, len(told), rule.Values{"want.index": last.Commit}, mark(by, "its last commit"),
+		expect(last, "should commit %d", min(last.Commit, last.End())),
 		mark(last.Reply, ""))
 	return f.in(AppendPart, CommitPart)
 }

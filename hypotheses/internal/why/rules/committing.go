@@ -224,7 +224,8 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 		}).First(); ack != nil {
 			acks = append(acks, ack.Reply)
 		}
-		if row := lines.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match >= index }).First(); row != nil && n != r.Leader {
+		row := lines.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match >= index }).First()
+		if row != nil && n != r.Leader {
 			rows = append(rows, row)
 		}
 	}
@@ -250,7 +251,8 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 
 	_, committed := recent.Committed(s.Of(r.Leader).Before(until))
 	values := rule.Values{"want.index": index, "elapsed": "", "count": len(acks.Until(until.At)) + 1, "total": len(s.Voters)}
-	f := blame(decisive, 1, values, mark(committed, "its last commit"), mark(entry, ""), expect(decisive, "a majority; commit should become %d", index))
+	f := blame(decisive, 1, values, mark(committed, "its last commit"), mark(entry, ""),
+		expect(decisive, "a majority; commit should become %d", index))
 	if isCounted {
 		f.Step = "After each change of a match index, commit the highest N of the current term that a majority has, counting the leader"
 		return f

@@ -54,7 +54,8 @@ func findNoBackOff(k *link) *Finding {
 	// Only an append that is sent after a rejection has arrived can show its effect.
 	lowest := slices.MinFunc(rejected, func(a, b *recent.Line) int { return cmp.Compare(a.Index, b.Index) })
 	later := rejected.After(lowest.Reply)
-	if len(later) < repeated-1 || later.Last().At-lowest.At < k.Grace/2 || k.appends.After(lowest).Any(func(l *recent.Line) bool { return l.Index < lowest.Index }) {
+	backsOff := k.appends.After(lowest).Any(func(l *recent.Line) bool { return l.Index < lowest.Index })
+	if backsOff || len(later) < repeated-1 || later.Last().At-lowest.At < k.Grace/2 {
 		return nil
 	}
 
@@ -119,7 +120,9 @@ var AckNotCounted = &Rule{
 
 func findUncountedAcks(k *link) *Finding {
 	// A leader need not count a heartbeat, and another thread may log the row of an earlier reply first.
-	accepted := k.leader.Sent(raftdiag.MsgApp).Where(func(l *recent.Line) bool { return l.IsAccepted() && l.HasEntries() && l.End() != recent.Unknown })
+	accepted := k.leader.Sent(raftdiag.MsgApp).Where(func(l *recent.Line) bool {
+		return l.IsAccepted() && l.HasEntries() && l.End() != recent.Unknown
+	})
 	accepted = accepted.Where(func(l *recent.Line) bool { return l.Reply.At < k.Reign.Lines.Last().At-max(k.Beat, handling) })
 	rows := k.leader.Of(raftdiag.ProgressRow)
 	if len(accepted) == 0 {
@@ -137,15 +140,17 @@ func findUncountedAcks(k *link) *Finding {
 		first--
 	}
 	uncounted, last := accepted[first:], accepted.Last()
-	if isLasting := k.Reign.Lines.Last().At-last.Reply.At >= k.Grace/2 && (len(rows) == 0 || rows.Last().Match < last.End()); len(uncounted) < repeated &&
-		!(len(uncounted) > 0 && isLasting) {
+	staysLow := len(rows) == 0 || rows.Last().Match < last.End()
+	isLasting := len(uncounted) > 0 && staysLow && k.Reign.Lines.Last().At-last.Reply.At >= k.Grace/2
+	if len(uncounted) < repeated && !isLasting {
 		return nil
 	}
 
 	row := rowAfter(last)
 	values := rule.Values{"peer": k.peer(), "count": len(uncounted), "error": "too low", "want.index": last.End()}
 	if row == nil || row.Proof.I < last.Reply.Proof.I {
-		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""), expect(last.Reply, "match should become %d", last.End())).
+		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""),
+			expect(last.Reply, "match should become %d", last.End())).
 			saying("{Leader} did not update its match index for {peer}, which had accepted the entries up to {want.index}")
 	}
 
@@ -172,7 +177,8 @@ var NextNotAdvanced = &Rule{
 		Step:  "Where the leader handles a successful reply, set matchIndex to prevLogIndex + len(entries) and nextIndex to one more",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findRepeatedEntries)},
+	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes,
+		Find: forEachLink(findRepeatedEntries)},
 }
 
 func findRepeatedEntries(k *link) *Finding {
@@ -190,7 +196,8 @@ func findRepeatedEntries(k *link) *Finding {
 	}
 
 	values := rule.Values{"peer": k.peer(), "got.index": last.Index + 1, "count": len(same) - 1}
-	f := blame(same[0].Reply, len(same), values, mark(same[0], ""), mark(same[0].Reply, ""), expect(last, "prev_log_index should be at least %d", same[0].End()))
+	f := blame(same[0].Reply, len(same), values, mark(same[0], ""), mark(same[0].Reply, ""),
+		expect(last, "prev_log_index should be at least %d", same[0].End()))
 	if last.End() < want {
 		return f.in(ProgressPart, SendPart)
 	}

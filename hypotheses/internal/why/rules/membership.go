@@ -46,7 +46,8 @@ func findLostVoters(s *Symptom) *Finding {
 		}
 
 		if found == nil {
-			found = blame(run[0], 0, nil, mark(run[0], "no configuration follows"), mark(s.All.Last(), "no node has campaigned since")).in(MembershipPart, ApplyPart)
+			found = blame(run[0], 0, nil, mark(run[0], "no configuration follows"),
+				mark(s.All.Last(), "no node has campaigned since")).in(MembershipPart, ApplyPart)
 			found.Nodes = nil
 		}
 		found.Nodes = append(found.Nodes, n)

@@ -90,7 +90,8 @@ func findForgottenVote(s *Symptom, n raftdiag.NodeID) *Finding {
 		return nil
 	}
 	values := rule.Values{"term": first.request.Term, "rival": phrase.NodeID(first.request.Peer)}
-	return blame(start, 1, values, mark(first.reply, "the vote"), mark(start, ""), expect(second.reply, "should be refused")).in(PersistPart, VotePart)
+	return blame(start, 1, values, mark(first.reply, "the vote"), mark(start, ""),
+		expect(second.reply, "should be refused")).in(PersistPart, VotePart)
 }
 
 // LogLost is broken where a node restarts without entries that it had acknowledged:
@@ -152,7 +153,8 @@ func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
 	later := s.Of(n).After(start)
 	regained, _ := recent.Held(later)
 	stated := later.Sent(recent.Campaigns...).Highest(recent.IndexOf)
-	hasEcho := later.Any(func(l *recent.Line) bool { return l.Kind == raftdiag.Panicked || l.Kind == raftdiag.Sent && l.Fails() }) || stated != recent.Unknown
+	isEffect := func(l *recent.Line) bool { return l.Kind == raftdiag.Panicked || l.Kind == raftdiag.Sent && l.Fails() }
+	hasEcho := stated != recent.Unknown || later.Any(isEffect)
 	if s.Steps&Safe == 0 && (max(regained, stated) >= index || !hasEcho) {
 		return nil
 	}

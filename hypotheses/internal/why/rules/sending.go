@@ -84,7 +84,8 @@ var WrongPrevTerm = &Rule{
 	},
 	Proof: "the leader's log", Needs: CoversLog,
 	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendTerms | stage.AppendOutcomes, PrecedesCrash: true, Find: forEachLink(findWrongPrevTerm)},
+	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendTerms | stage.AppendOutcomes, PrecedesCrash: true,
+		Find: forEachLink(findWrongPrevTerm)},
 }
 
 func findWrongPrevTerm(k *link) *Finding {
@@ -178,7 +179,8 @@ func findSendsBeyondLog(k *link) *Finding {
 
 	last, entry := wrong.Last(), lastAt(wrong.Last())
 	values := rule.Values{"peer": k.peer(), "got.index": last.End(), "want.ends": fmt.Sprint("ends at index ", entry.Index)}
-	return blame(last, len(wrong), values, mark(entry, "its last entry"), expect(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
+	return blame(last, len(wrong), values, mark(entry, "its last entry"),
+		expect(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
 }
 
 // WrongRequestTerm is broken if a leader's appends have another term than the one that it has won:
@@ -281,7 +283,9 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 		}
 
 		// The leader may not log the type of its heartbeats.
-		if len(s.Of(n).Since(r.Start()).Until(until.At).Received(recent.FromLeader...))+len(lines.With(n).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp)) > 0 {
+		heard := s.Of(n).Since(r.Start()).Until(until.At).Received(recent.FromLeader...)
+		responses := lines.With(n).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp)
+		if len(heard)+len(responses) > 0 {
 			return nil
 		}
 		values := rule.Values{"peer": phrase.NodeID(n), "elapsed": elapsed(until.At - r.Start())}
@@ -326,7 +330,8 @@ func findStoppedSends(k *link) *Finding {
 	}
 
 	values := rule.Values{"peer": k.peer(), "elapsed": elapsed(writes.Last().At - last.At)}
-	return blame(last, 1, values, mark(last, "its last message to node %s", k.follower), mark(writes.Last(), "it still leads")).in(SendPart, HangPart)
+	return blame(last, 1, values, mark(last, "its last message to node %s", k.follower),
+		mark(writes.Last(), "it still leads")).in(SendPart, HangPart)
 }
 
 // SilentLeader is broken where leaders fall silent for longer than their followers wait:
@@ -351,7 +356,10 @@ func findLateHeartbeats(s *Symptom) *Finding {
 	// A correct leader may be paused once or twice.
 	return s.findInTakeovers(repeated, func(t takeover) *Finding {
 		last := t.sent.Last()
-		if last == nil || len(t.heard) == 0 || len(t.sent.Since(t.heard.Last().At+handling)) > 0 || t.ask.At-last.At < max(2*t.usualGap(), handling) {
+		if last == nil || len(t.heard) == 0 {
+			return nil
+		}
+		if isLost := len(t.sent.Since(t.heard.Last().At+handling)) > 0; isLost || t.ask.At-last.At < max(2*t.usualGap(), handling) {
 			return nil
 		}
 		if len(t.reign.Lines.After(last).With(t.ask.Node).Of(raftdiag.SendFailed)) > 0 {
@@ -401,7 +409,8 @@ func findWithheldEntries(k *link) *Finding {
 	requests := k.leader.After(entry).Sent(raftdiag.MsgApp, raftdiag.MsgHeartbeat).Since(k.since)
 	responses := k.leader.After(entry).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp).Since(k.since)
 	isAwaited := carried > held // the leader may wait for that response before it sends more
-	if isAwaited || len(responses) < repeated || len(requests) == 0 || requests.Any((*recent.Line).HasEntries) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0 {
+	sendsEntries := requests.Any((*recent.Line).HasEntries) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0
+	if isAwaited || sendsEntries || len(responses) < repeated || len(requests) == 0 {
 		return nil
 	}
 

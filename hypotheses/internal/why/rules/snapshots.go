@@ -147,6 +147,7 @@ func findUnreportedSnapshot(k *link) *Finding {
 	if len(later.Sent(raftdiag.MsgApp)) > 0 || len(later.Received(raftdiag.MsgHeartbeatResp)) < repeated {
 		return nil
 	}
-	return blame(sent.Last(), 1, rule.Values{"peer": k.peer()}, mark(sent.Last(), "never arrives"), mark(later.Received().Last(), "the follower runs")).
+	return blame(sent.Last(), 1, rule.Values{"peer": k.peer()}, mark(sent.Last(), "never arrives"),
+		mark(later.Received().Last(), "the follower runs")).
 		in(SnapshotPart, TransportPart)
 }

@@ -132,14 +132,16 @@ func findNeedlessStepDowns(s *Symptom) *Finding {
 			continue
 		}
 		heard := map[raftdiag.NodeID]bool{r.Leader: true}
-		responses := lines.Before(quit).Since(quit.At - max(s.Beat, handling)).Received().Where(func(l *recent.Line) bool { return l.Type.IsResponse() })
+		received := lines.Before(quit).Since(quit.At - max(s.Beat, handling)).Received()
+		responses := received.Where(func(l *recent.Line) bool { return l.Type.IsResponse() })
 		for _, l := range responses {
 			heard[l.Peer] = true
 		}
 
 		if len(heard) >= s.Majority() {
 			count++
-			found = blame(quit, count, rule.Values{"term": r.Term}, mark(responses.Last(), "a majority responds"), mark(quit, "no higher term was seen"))
+			found = blame(quit, count, rule.Values{"term": r.Term}, mark(responses.Last(), "a majority responds"),
+				mark(quit, "no higher term was seen"))
 		}
 	}
 

@@ -277,8 +277,8 @@ func findHastyCampaigns(s *Symptom, n raftdiag.NodeID) *Finding {
 	// Many handlers set the term of the reply before they adopt the request's, so the voters must have been slower than the candidate.
 	isPrompt := func(l *recent.Line) bool {
 		requests := s.Of(l.Peer).Until(l.At).Received(raftdiag.MsgVote).With(n)
-		return len(requests) > 0 && requests.Last().Term == s.Run(n).Before(l).Sent(raftdiag.MsgVote).Last().Term && l.At-requests.Last().At < handling &&
-			len(requests.Since(l.At-handling)) == 1
+		isOfNewest := len(requests) > 0 && requests.Last().Term == s.Run(n).Before(l).Sent(raftdiag.MsgVote).Last().Term
+		return isOfNewest && l.At-requests.Last().At < handling && len(requests.Since(l.At-handling)) == 1
 	}
 	if !isMost(late, grants) || late.Newest(repeated).Any(isPrompt) {
 		return nil

@@ -164,7 +164,8 @@ func findRefusedVotes(s *Symptom) *Finding {
 		return f.in(VotePart, HangPart).saying("{Node} did not reply to the RequestVote of {sender} in term {request.term}, " +
 			"although its vote was unused and the candidate's log was up to date")
 	}
-	return blame(last.reply, len(refused), values, mark(last.request, "a new term"), expect(last.reply, "should be granted")).in(VotePart, StepDownPart)
+	return blame(last.reply, len(refused), values, mark(last.request, "a new term"),
+		expect(last.reply, "should be granted")).in(VotePart, StepDownPart)
 }
 
 // listDeserving returns the ballots of the symptom that a node has to grant: the term is new to it, it hears no leader, and the

@@ -1,0 +1,110 @@
+package logcheck
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// A BugClass says whether the statements suffice to name the bugs in one step of Raft.
+type BugClass struct {
+	Class    string   `json:"class"`
+	Rules    int      `json:"rules"`    // that logs can show
+	Testable int      `json:"testable"` // those for which these logs have all that is needed
+	Needs    []string `json:"needs"`    // the statements and keys that the others lack
+}
+
+// classes has the parts of each class, in the order of a write.
+var classes = []struct {
+	name  string
+	parts []string
+}{
+	{"elections", []string{"vote", "campaign", "step-down", "timer"}},
+	{"proposing", []string{"propose"}},
+	{"sending", []string{"send"}},
+	{"transport", []string{"transport"}},
+	{"appending", []string{"append"}},
+	{"counting", []string{"progress"}},
+	{"committing", []string{"commit"}},
+	{"applying", []string{"apply"}},
+	{"clients", []string{"client"}},
+	{"snapshots", []string{"snapshot"}},
+	{"membership", []string{"membership"}},
+	{"restarts", []string{"persist"}},
+	{"hangs", []string{"lock", "hang", "panic"}},
+}
+
+// listBugClasses returns the classes that the program's own code can have. It is empty for guessed messages, which no rule reads.
+func (in *logs) listBugClasses() []BugClass {
+	list := []BugClass{}
+	if in.guessed[stage.Sending] || in.guessed[stage.Received] || in.lines[stage.Sending]+in.lines[stage.Received] == 0 {
+		return list
+	}
+
+	var facts stage.Facts
+	for _, f := range in.feeds {
+		facts |= f.facts
+	}
+	shown, rules := facts.List(), hypotheses.LogRules()
+	isOnLibrary := len(in.implied) > 0
+
+	for _, class := range classes {
+		c := BugClass{Class: class.name, Needs: []string{}}
+		for _, r := range rules {
+			isOwn := isOnLibrary && r.IsOfLibrary || !isOnLibrary && r.IsOfHandWritten
+			if isOwn && slices.Contains(class.parts, r.Part) {
+				c.add(r, shown)
+			}
+		}
+		if c.Rules > 0 {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+func (c *BugClass) add(r hypotheses.LogRule, shown []string) {
+	lacking := slices.DeleteFunc(slices.Clone(r.Needs), func(need string) bool { return slices.Contains(shown, need) })
+	c.Rules++
+	if len(lacking) == 0 {
+		c.Testable++
+	}
+
+	for _, need := range lacking {
+		if !slices.Contains(c.Needs, need) {
+			c.Needs = append(c.Needs, need)
+		}
+	}
+}
+
+// writeBugClasses writes the classes that the logs can show. In full, it adds what each of the others lacks.
+func (r *Result) writeBugClasses(p *page, isFull bool) {
+	var whole, partial []string
+	for _, c := range r.Bugs {
+		if c.Testable == c.Rules {
+			whole = append(whole, c.Class)
+		} else if c.Testable > 0 {
+			partial = append(partial, c.Class)
+		}
+	}
+
+	var can []string
+	if len(whole) > 0 {
+		can = append(can, "bugs in "+phrase.List(whole))
+	}
+	if len(partial) > 0 {
+		can = append(can, "some bugs in "+phrase.List(partial))
+	}
+	if len(can) > 0 {
+		p.wrap(good, "  ✓ ", "Can name "+strings.Join(can, "; ")+".", 4, 0)
+	}
+
+	for _, c := range r.Bugs {
+		if isFull && len(c.Needs) > 0 {
+			p.wrap(warn, "  ? ", "For all bugs in "+c.Class+", also log "+phrase.List(c.Needs)+".", 4, 0)
+		}
+	}
+}
