@@ -581,10 +581,12 @@ type ClockRow struct {
 }
 
 // Verdict returns what the episode means for its group: Fault if its failure point is
-// confirmed or narrowed to its open points, or if writes keep failing; Degraded if it cost no write, and else Undecided.
+// confirmed or narrowed to its open points, or if writes keep failing or a broken rule stops them;
+// Degraded if it cost no write, and else Undecided.
 func (e *Episode) Verdict() RunVerdict {
+	isExplained := e.Overdue != nil || e.Explanation != nil && e.Explanation.Deviation != nil
 	switch {
-	case e.isLocated(), e.Overdue != nil && e.Impact != NoImpact:
+	case e.isLocated(), isExplained && e.Impact == Blocked:
 		return Fault
 	case e.Impact == NoImpact:
 		return Degraded

@@ -251,8 +251,15 @@ func TestAddressesAreNoFurtherMembers(t *testing.T) {
 			for _, m := range r.Answer.Members {
 				got = append(got, m.Name)
 			}
-			if !slices.Equal(got, []string{"1", "2", "3"}) {
-				t.Errorf("the members are %v", got)
+
+			// A guess that fails its check names no member at all.
+			want := []string{"1", "2", "3"}
+			if isGuessed := slices.Contains(pairs, address); isGuessed {
+				want = nil
+				screenCase{says: []string{"nothing shows which node has the name"}}.check(t, r.Answer.Guess.Problem)
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("the members are %v, want %v", got, want)
 			}
 		})
 	}

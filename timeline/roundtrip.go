@@ -124,24 +124,29 @@ func (ten *Tenure) heartbeatLag(from, to int) time.Duration {
 		since = int(commits[len(commits)-1].At)
 	}
 
-	var lags []int
+	var lags []time.Duration
 	for _, c := range l.receives.channels {
 		request, isResponse := heartbeatAnsweredBy[c.Type]
 		if !isResponse || len(positionsIn(l.Receives(c), from, to)) == 0 {
 			continue
 		}
-		sent := positionsIn(l.Sends(Channel{ten.Leader, c.From, request}), since, from)
-		lags = append(lags, len(sent)-len(positionsIn(l.Receives(c), since, from)))
+
+		// The responses keep the order of the heartbeats. The newest shows a round trip, and the next heartbeat still waits.
+		sent, heard := positionsIn(l.Sends(Channel{ten.Leader, c.From, request}), since, from), positionsIn(l.Receives(c), since, from)
+		var lag time.Duration
+		if n := len(heard); n > 0 && n <= len(sent) && sent[n-1] < heard[n-1] {
+			lag = l.elapsed(int(sent[n-1]), int(heard[n-1])+1)
+		}
+		if len(heard) < len(sent) {
+			lag = max(lag, l.elapsed(int(sent[len(heard)]), from+1))
+		}
+		lags = append(lags, lag)
 	}
 
-	// One heartbeat is in flight at times on any network.
-	if len(lags) == 0 || slices.Min(lags) <= 1 {
+	if len(lags) == 0 || slices.Min(lags) > DefaultPatience.Clock {
 		return 0
 	}
-	if lag := time.Duration(slices.Min(lags)) * l.HeartbeatInterval(); lag <= DefaultPatience.Clock {
-		return lag
-	}
-	return 0
+	return slices.Min(lags)
 }
 
 var heartbeatAnsweredBy = map[raftdiag.MessageType]raftdiag.MessageType{

@@ -22,7 +22,8 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 
 	found := j.FindOverdue()
 	if found == nil {
-		if reach := j.DescribeReach(); reach != "" {
+		hasFault := len(g.Violations) > 0 || slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+		if reach := j.DescribeReach(); reach != "" && !hasFault {
 			g.Notes = append(g.Notes, raftdiag.Note{Name: answer.Reach, Summary: reach, Evidence: []raftdiag.Quote{}})
 		}
 		return
@@ -34,6 +35,10 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return isDown && e.IsOngoing() && len(e.Causes) > 0 && e.Causes[0].Name == causes.WaiterNotNotified
 	})
+
+	if j.IsCatchingUp() {
+		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() && answer.FollowsEntry(&e) })
+	}
 
 	saysAsMuch := func(e raftdiag.Episode) bool {
 		isOfSameNodes := slices.ContainsFunc(answer.InvolvedNodes(&e), func(n string) bool { return slices.Contains(found.Overdue.Nodes, n) })

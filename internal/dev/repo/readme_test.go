@@ -197,6 +197,7 @@ func systemsList() string {
 
 var (
 	inBlock = regexp.MustCompile(`(?m)^(?:\$ |    |- run: )(?:.*\| )?(raftdiag [a-z].*)$`)
+	quoted  = regexp.MustCompile(`'[^']*'`)
 	flags   = regexp.MustCompile(` (--?[a-z][a-z-]*)`)
 )
 
@@ -208,8 +209,12 @@ func commands(t *testing.T, bin, text string) {
 		line, _, _ := strings.Cut(m[1], " #")
 		line, _, _ = strings.Cut(line, " | ")
 		line, _, _ = strings.Cut(line, " -- ") // the flags of the wrapped command
+		line = quoted.ReplaceAllString(line, "''") // and those of a command in an argument
 		name := strings.Fields(line)[1]
 		help := raftdiagRun(t, bin, ".", 0, name, "--help")
+		if strings.HasPrefix(line, "raftdiag formats learn") {
+			help = raftdiagRun(t, bin, ".", 0, name, "learn", "--help")
+		}
 		if !strings.Contains(help, "raftdiag "+name) {
 			t.Errorf("%q: there is no command %s", line, name)
 		}

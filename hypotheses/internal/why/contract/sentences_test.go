@@ -4,11 +4,13 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	catalogue "github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
@@ -82,14 +84,26 @@ func readPackage(t *testing.T, positions *token.FileSet) (functions []*ast.FuncD
 	return functions, sentences
 }
 
+// sharedRules are those that the catalogue declares, by their expression.
+var sharedRules = map[string]*catalogue.Rule{
+	"rules.LoopBlocked.Rule":      catalogue.LoopBlocked,
+	"rules.ConfNotApplied.Rule":   catalogue.ConfNotApplied,
+	"rules.NoSnapshotReport.Rule": catalogue.NoSnapshotReport,
+	"rules.MessageChanged.Rule":   catalogue.MessageChanged,
+}
+
 // sentenceOf returns the sentence of the rule that an expression creates, or "". A variant follows its rule.
 func sentenceOf(value ast.Expr, sentences map[string]string) string {
 	if calls := findCalls(value, "variant"); len(calls) > 0 {
 		return textOf(calls[0].Args[1])
 	}
 	for n := range ast.Preorder(value) {
-		if field, ok := n.(*ast.KeyValueExpr); ok && rootOf(field.Key) == "Says" {
+		field, ok := n.(*ast.KeyValueExpr)
+		switch {
+		case ok && rootOf(field.Key) == "Says":
 			return textOf(field.Value)
+		case ok && rootOf(field.Key) == "Rule" && rootOf(field.Value) == "rules":
+			return sharedRules[types.ExprString(field.Value)].Says
 		}
 	}
 	return sentences[rootOf(value)]

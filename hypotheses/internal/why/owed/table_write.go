@@ -139,6 +139,18 @@ func (j *Judge) findGrowingBacklog() *overdue {
 		lines: []mark{{l.Proof(first), "the backlog grows from here on"}, {oldest, "the oldest entry that still waits"}}}
 }
 
+// IsCatchingUp reports whether the last leader has a growing backlog, and has just committed part of it. Its oldest entry has then
+// waited for long, and is not stuck.
+func (j *Judge) IsCatchingUp() bool {
+	if j.findGrowingBacklog() == nil {
+		return false
+	}
+
+	ten := j.lastingTenure()
+	shortlyBefore, _ := ten.Lane.PlaceAt(ten.Lane.StampNear(ten.End-1) - raftdiag.Stamp(j.grace/2))
+	return ten.Lane.Commits(shortlyBefore) > 0
+}
+
 // findFailingWrites finds writes that time out on the leader while its commit index rises.
 //
 //	committed        node=1 commit=7

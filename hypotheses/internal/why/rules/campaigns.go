@@ -197,7 +197,7 @@ var NoVoteRequest = &Rule{
 	},
 	Stalls: NoLeader, Point: catalogue.NoLeader, IsRacy: true, IsOmission: true,
 	InLogs: &LogTest{Explains: Elected, Needs: stage.Roles | stage.Sends, Find: forEachVoter(findSilentCandidate),
-		Says: "{Node} became {a candidate|candidates} and sent no RequestVote"},
+		Says: "{Node} became {a candidate|candidates}, and {logs|log} no vote requests"},
 }
 
 func findSilentCandidate(s *Symptom, n raftdiag.NodeID) *Finding {
@@ -214,8 +214,9 @@ func findSilentCandidate(s *Symptom, n raftdiag.NodeID) *Finding {
 	if hasLeader || len(lines.Sent(recent.Campaigns...))+len(later.Of(raftdiag.SendFailed)) > 0 || !s.Runs(n) {
 		return nil
 	}
-	return blame(candidacies[0], len(candidacies), nil, mark(candidacies[0], "no request follows"), mark(lines.Last(), "its last line")).
-		in(CampaignPart, LockPart)
+	f := blame(candidacies[0], len(candidacies), nil, mark(candidacies[0], "no request follows"), mark(lines.Last(), "its last line"))
+	f.Cause = causes.QuorumLost
+	return f.in(CampaignPart, LockPart)
 }
 
 // WinUnused is broken where a candidate has a majority with its own vote, and campaigns again:

@@ -160,7 +160,7 @@ var InOrderOfCause = []*Rule{
 
 	// The path of a write.
 	NoHeartbeat, WrongIndex, WrongEntryTerm, CommandRefused, ProposalStuck,
-	NoSnapshotReport, SnapshotRepeated, NoInstall,
+	SnapshotRepeated, NoInstall,
 	PrevIsNext, WrongPrevTerm, SentBeyondLog,
 	SlowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,
 	EntriesWithheld, AckNotCounted, NextNotAdvanced, NoCommit,

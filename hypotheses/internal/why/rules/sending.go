@@ -199,8 +199,10 @@ var WrongRequestTerm = &Rule{
 }
 
 func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+	const newest = 40
+
 	run := s.Run(n)
-	asks, appends := run.Sent(raftdiag.MsgVote), run.Since(s.Since).Sent(raftdiag.MsgApp)
+	asks, appends := run.Sent(raftdiag.MsgVote), run.Since(s.Since).Sent(raftdiag.MsgApp).Newest(newest)
 
 	// A request of an earlier term may still be on its way out as the node campaigns, but not after it has got a vote.
 	grants := run.Received(raftdiag.MsgVoteResp).Where((*recent.Line).Succeeds)
@@ -211,7 +213,8 @@ func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 		}
 
 		// A term that the node has adopted is its current one. It then should not lead, which is another bug.
-		isInvented := l.Term > ask.Term && run.After(ask).Before(l).Received().Highest(recent.TermOf) < l.Term
+		first := run.After(ask).Where(func(o *recent.Line) bool { return o.Term == l.Term && o.Kind != raftdiag.Proposed }).First()
+		isInvented := l.Term > ask.Term && first.Kind == raftdiag.Sent
 		return l.Term < ask.Term || isInvented
 	})
 	if !isMost(wrong, appends) {

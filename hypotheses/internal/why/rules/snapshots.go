@@ -120,10 +120,7 @@ func findRepeatedSnapshots(k *link) *Finding {
 		mark(applied, "the follower has the snapshot"), expect(sent.Last(), "should be AppendEntries")).in(SnapshotPart, ProgressPart)
 }
 
-// NoSnapshotReport is broken if a library is not told that a snapshot was lost, and waits for it for ever:
-//
-//	sending message peer=3 type=InstallSnapshot    never arrives
-//	sending message peer=3 type=Heartbeat
+// NoSnapshotReport requires a program to tell its library that a snapshot was lost. Logs show that as the mistake snapshot-not-received.
 var NoSnapshotReport = &Rule{
 	Rule: rule.Rule{
 		Name: "no-snapshot-report", Part: "snapshot", Cause: causes.SnapshotPending,
@@ -132,22 +129,4 @@ var NoSnapshotReport = &Rule{
 		Step:  "Call {report_snapshot()} when a snapshot transfer ends or fails, and check why this one was not acknowledged",
 		Docs:  "{RawNode.report_snapshot}",
 	},
-	InLogs: &LogTest{Explains: Sent | Delivered, Needs: stage.Receipts, Find: forEachLink(findUnreportedSnapshot), IsOnlyOnLibrary: true,
-		Says:      "{Leader} sent {peer} one snapshot, which never arrived, and nothing but heartbeats after it",
-		OnLibrary: "Report the outcome of each snapshot transfer to the library, and check why this one did not arrive"},
-}
-
-func findUnreportedSnapshot(k *link) *Finding {
-	sent, received := k.listSnapshots()
-	if len(sent) == 0 || len(received) > 0 || sent.Last().At > k.Due() {
-		return nil
-	}
-
-	later := k.leader.After(sent.Last())
-	if len(later.Sent(raftdiag.MsgApp)) > 0 || len(later.Received(raftdiag.MsgHeartbeatResp)) < repeated {
-		return nil
-	}
-	return blame(sent.Last(), 1, rule.Values{"peer": k.peer()}, mark(sent.Last(), "never arrives"),
-		mark(later.Received().Last(), "the follower runs")).
-		in(SnapshotPart, TransportPart)
 }

@@ -1,0 +1,243 @@
+package lab_test
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// commitOneBehind commits each entry with the next write, because the match index is one too low.
+func commitOneBehind(s *script) {
+	for range 8 {
+		s.propose()
+		s.replicate(s.last - 1)
+		s.commitTo(s.last - 1)
+		s.idle(3)
+	}
+}
+
+func campaignInVain(s *script, lastIndex int, isAnswered bool) {
+	for range 12 {
+		s.now += 500 * time.Millisecond
+		s.term++
+		for _, n := range []int{1, 2} {
+			s.deliver(3, n, "type=RequestVote term=%d last_log_index=%d last_log_term=1", s.term, lastIndex)
+			if isAnswered {
+				s.deliver(n, 3, "type=RequestVoteReply term=%d granted=false", s.term)
+			}
+		}
+	}
+}
+
+// beatAsLibrary sends rounds of heartbeats of etcd's raft, as a program logs its whole messages.
+func beatAsLibrary(s *script, rounds int) {
+	const heartbeat, response = 8, 9
+	deliver := func(from, to, kind int) {
+		for i, text := range []string{"sending message", "received message"} {
+			node := []int{from, to}[i]
+			s.print(node, fmt.Sprintf(`INFO %s {"node":%d,"raft":{"type":%d,"to":%d,"from":%d,"term":%d,"logTerm":0,"index":0,"commit":0}}`,
+				text, node, kind, to, from, s.term))
+		}
+	}
+
+	for range rounds {
+		s.now += scriptBeat
+		for _, n := range []int{2, 3} {
+			deliver(1, n, heartbeat)
+			deliver(n, 1, response)
+		}
+	}
+}
+
+// Each case is one row of the table of what is owed, or one rule, that no bug of the simulator reaches.
+var owedCases = []struct {
+	name    string
+	omitted []string
+	play    func(*script)
+	state   raftdiag.AnswerState
+	says    string // on the first screen
+	rule    string // empty if none may be blamed
+}{
+	{name: "healthy", play: func(s *script) { s.serve(8) }, state: raftdiag.Fine},
+	{name: "no results", omitted: []string{"proposal done"}, play: func(s *script) { s.serve(8) },
+		state: raftdiag.Fine, says: "until they are applied, and do not show the clients' results"},
+	{name: "no applies", omitted: []string{"proposal done", "applied"}, play: func(s *script) { s.serve(8) },
+		state: raftdiag.Fine, says: "show neither applying nor the clients' results"},
+
+	{name: "commit one behind", play: commitOneBehind, state: raftdiag.Impaired, says: "← should be 8", rule: "ack-not-counted"},
+	{name: "growing backlog", state: raftdiag.Impaired, says: "commits more slowly than writes arrive", play: func(s *script) {
+		for range 30 {
+			for range 3 {
+				s.propose()
+			}
+			for _, n := range s.followers {
+				s.append(n, s.commit, 1)
+				s.log(1, "progress", "peer=%d match=%d", n, s.commit+1)
+			}
+			s.commitTo(s.commit + 1)
+			s.now += 2 * scriptBeat
+		}
+		for _, n := range s.followers {
+			s.append(n, s.commit, 1)
+		}
+	}},
+	{name: "heartbeats end", omitted: []string{"type=RequestVote"}, state: raftdiag.Open, says: "Heartbeats end", play: func(s *script) {
+		s.serve(4)
+		for i := range 120 {
+			s.now += scriptBeat / 2
+			s.print(1+i%3, "INFO still waiting")
+		}
+	}},
+	{name: "short teardown", state: raftdiag.Fine, play: func(s *script) {
+		s.serve(4).now += 10 * time.Second
+		for n := 1; n <= 3; n++ {
+			s.print(n, "INFO removing the data folder")
+		}
+	}},
+	{name: "hung majority", state: raftdiag.Down, says: "stopped sending anything", rule: "loop-blocked", play: func(s *script) {
+		campaignInVain(s.serve(2), s.last, false)
+	}},
+
+	{name: "last index after a restart", state: raftdiag.Down, says: "should be at least 6", rule: "wrong-last-entry", play: func(s *script) {
+		s.serve(6).start()
+		campaignInVain(s, 1, true)
+		s.log(3, "proposing", "")
+	}},
+	{name: "term of entries", state: raftdiag.Down, says: "term should be 1", rule: "wrong-entry-term", play: func(s *script) {
+		s.idle(2)
+		for range 8 {
+			s.last++
+			s.log(1, "proposing", "")
+			s.log(1, "proposed", "index=%d term=2", s.last)
+			s.replicate(s.last)
+			s.idle(3)
+		}
+	}},
+	{name: "term of appends", state: raftdiag.Down, says: "after campaigning in term", rule: "wrong-request-term", play: func(s *script) {
+		for range 8 {
+			s.term++
+			s.idle(1)
+			s.log(1, "role changed", "role=follower term=%d", s.term)
+			s.now += time.Second
+			s.log(1, "proposing", "")
+			s.log(1, "proposal failed", `error="not the leader"`)
+			s.elect(1)
+			s.log(1, "role changed", "role=leader term=%d", s.term)
+		}
+	}},
+	{name: "commits of unsent entries", state: raftdiag.Down, rule: "commit-unacknowledged", play: func(s *script) {
+		for range 8 {
+			s.propose()
+			s.replicate(s.last + 1)
+			s.log(1, "committed", "commit=%d", s.last+1)
+			s.commit = s.last + 1
+			s.idle(3)
+			s.log(1, "proposal failed", "index=%d error=timeout", s.last)
+		}
+	}},
+	{name: "voters lost in a restart", omitted: []string{"starting node"}, state: raftdiag.Down, rule: "conf-not-applied", play: func(s *script) {
+		for n := 1; n <= 3; n++ {
+			s.log(n, "membership changed", "voters=[1,2,3]")
+		}
+		beatAsLibrary(s, 20)
+		s.omitted = nil
+		s.start()
+		for i := range 30 {
+			s.now += 2 * scriptBeat
+			s.log(1+i%3, "proposing", "")
+		}
+	}},
+
+	{name: "missing statement", omitted: []string{"progress", "proposed"}, state: raftdiag.Down, says: `"progress"`, rule: "no-commit",
+		play: func(s *script) { s.serve(3).stall(8, func() {}) }},
+	{name: "source position", state: raftdiag.Down, says: "replication.go:88", rule: "no-commit", play: func(s *script) {
+		s.position = "replication.go:88 "
+		s.serve(3).stall(8, func() {})
+	}},
+	{name: "exception", state: raftdiag.Down, says: "TypeError: log is undefined", rule: "panic", play: func(s *script) {
+		s.serve(3).stall(8, func() { s.print(1, "ERROR unhandled rejection: TypeError: log is undefined") })
+	}},
+	{name: "new warning", state: raftdiag.Down, says: "entry has no checksum", rule: "no-commit", play: func(s *script) {
+		s.serve(3).stall(8, func() { s.print(1, "WARN entry has no checksum") })
+	}},
+}
+
+func TestOwed(t *testing.T) {
+	verdicts := map[raftdiag.AnswerState]raftdiag.RunVerdict{raftdiag.Fine: raftdiag.Healthy, raftdiag.Impaired: raftdiag.Degraded,
+		raftdiag.Down: raftdiag.Fault, raftdiag.Open: raftdiag.Undecided}
+
+	for _, c := range owedCases {
+		t.Run(c.name, func(t *testing.T) {
+			s := newScript(c.omitted...)
+			c.play(s)
+			r := analyze(t, "owed-"+strings.ReplaceAll(c.name, " ", "-"), s.files())
+
+			var rule string
+			if list := r.Answer.Deviations; len(list) > 0 {
+				rule = list[0].Rule
+			}
+			screen := render(t, r, "screen")
+			if r.Answer.State != c.state || rule != c.rule || !strings.Contains(strings.ToLower(screen), strings.ToLower(c.says)) {
+				t.Errorf("got %s with the rule %q, want %s with %q and %q on the screen:\n%s", r.Answer.State, rule, c.state, c.rule, c.says, screen)
+			}
+			if *r.Verdict != verdicts[c.state] {
+				t.Errorf("the state %s has the verdict %s", c.state, *r.Verdict)
+			}
+		})
+	}
+}
+
+// An error that also came while writes committed, or that any cluster logs without a peer, says nothing about a stall.
+func TestRoutineErrorsAreNotQuoted(t *testing.T) {
+	s := newScript()
+	for range 6 {
+		s.serve(1).print(1, "ERROR metrics are disabled")
+	}
+	s.stall(8, func() {
+		s.print(1, "ERROR metrics are disabled")
+		s.print(1, "ERROR connection refused by the collector")
+	})
+
+	isError := func(q raftdiag.Quote) bool { return strings.Contains(q.Text, "ERROR") }
+	if a := analyze(t, "routine", s.files()).Answer; a.State != raftdiag.Down || slices.ContainsFunc(a.Proof, isError) {
+		t.Errorf("got %s with the proof %v", a.State, a.Proof)
+	}
+}
+
+func TestOutputsGiveTheSameCause(t *testing.T) {
+	s := newScript()
+	commitOneBehind(s)
+	r := analyze(t, "outputs", s.files())
+
+	for _, format := range []string{"screen", "full", "markdown", "json"} {
+		if text := render(t, r, format); !strings.Contains(text, "that was one too low") || !strings.Contains(text, "set matchIndex to") {
+			t.Errorf("%s lacks the cause or its step:\n%s", format, text)
+		}
+	}
+}
+
+// render returns a report in a format, with each run of white space as one blank.
+func render(t *testing.T, r *raftdiag.Report, format string) string {
+	var b bytes.Buffer
+	var err error
+	switch format {
+	case "screen":
+		err = report.Brief(&b, r, report.Options{})
+	case "full":
+		err = report.Text(&b, r, report.Options{})
+	case "markdown":
+		err = report.Markdown(&b, r)
+	case "json":
+		err = report.JSON(&b, r)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(strings.Fields(b.String()), " ")
+}
