@@ -136,7 +136,7 @@ func (l *labeller) labelStatement(st *item.Statement) string {
 	}
 
 	x := l.statements[i]
-	x.Sample, x.Writers = "", nil
+	x.Sample = ""
 	l.labels[st], l.details[x.Describe()] = x.Describe(), x.Details(0)
 	return l.labels[st]
 }

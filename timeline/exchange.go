@@ -172,6 +172,9 @@ func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange
 		switch {
 		case isListed && list[k].received == absent:
 			list[k].received, list[k].answer = i, answer
+			if r := v.f.rec(int(i)); r.isEmptyAppend() && !list[k].request.has(raftdiag.HasEntries) { // only the voter logs that
+				list[k].request = r
+			}
 		case isListed && list[k].answer.outcome == noResponse: // the network delivered it twice
 			list[k].answer = answer
 		case sent == absent, int(sent) >= v.hi && !v.s.Open && v.f.rec(int(i)).index() < v.s.Index: // others have committed it by then

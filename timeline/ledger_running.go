@@ -40,7 +40,8 @@ func (v *linkView) findPause() Proof {
 	request, _ := neighbours([][]int32{v.f.Receives(v.there())}, gap.Last, v.f.lo, v.f.hi)
 	before, after := v.findDeliveriesAround(gap.Last + 1)
 	coversWait := before >= v.lo && !v.isOverdue(v.l, v.s.From, before) && after > v.s.From
-	if !coversWait || v.f.Count(raftdiag.Sent, request, gap.Last+1) == 0 {
+	resumesReceiving := after < v.l.hi // a voter that is cut off is also silent, until it campaigns
+	if !coversWait || !resumesReceiving || v.f.Count(raftdiag.Sent, request, gap.Last+1) == 0 {
 		return Proof{}
 	}
 	return Proof{v.f, gap.Last}

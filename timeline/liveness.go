@@ -133,6 +133,28 @@ func (a Absence) endsWithFirstEntry() bool {
 	})
 }
 
+// SkipsHeartbeats reports whether most requests of an absence reach the lane as empty appends, and the node did not answer those before
+// its last reply either. The program then answers only entries.
+func (l *Lane) SkipsHeartbeats(a *Absence, p Patience) bool {
+	leader := a.Tenure.Leader
+	receipts, replies := l.Receives(Channel{leader, l.Node, raftdiag.MsgApp}), l.Sends(Channel{l.Node, leader, raftdiag.MsgAppResp})
+	if len(replies) == 0 || 2*len(positionsIn(receipts, int(replies[len(replies)-1]), l.hi)) < a.Requests {
+		return false
+	}
+
+	skipped := 0
+	for k, i := range receipts[:len(receipts)-1] {
+		isEmpty, isAnswered := l.rec(int(i)).isEmptyAppend(), len(positionsIn(replies, int(i), int(receipts[k+1]))) > 0
+		switch isLater := i > replies[len(replies)-1]; {
+		case isEmpty && isAnswered, isLater && !isEmpty:
+			return false
+		case isEmpty && !isLater:
+			skipped++
+		}
+	}
+	return skipped >= p.Rounds
+}
+
 // findAbsenceUnderLoad returns the absence with which a tenure ends if appends have replaced its heartbeats, and no timestamp shows
 // how many rounds they cover. The commits that the other voters achieve meanwhile measure it instead.
 func (ten *Tenure) findAbsenceUnderLoad(n raftdiag.NodeID, requests, heard [][]int32, rounds int) (Absence, bool) {
@@ -261,7 +283,8 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 	}
 
 	wouldLogCommits := p.InfersTypes && f.group.commits && f.BeginsWithBoot()
-	if !f.printsCommit() && !wouldLogCommits {
+	showsFollowersCommits := f.printsCommit() && slices.ContainsFunc(t.Lanes, (*Lane).printsCommitAsFollower)
+	if !showsFollowersCommits && !wouldLogCommits {
 		return lag, false
 	}
 

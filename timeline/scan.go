@@ -143,6 +143,15 @@ func (l *Lane) Prints(d Direction, t raftdiag.MessageType) int {
 // Shows is the number of events of a kind.
 func (l *Lane) Shows(k raftdiag.Kind) int { return int(l.kinds[k&63]) }
 
+// printsCommitAsFollower is printsCommit without the commits of the lane's own tenures, since some programs log only those.
+func (l *Lane) printsCommitAsFollower() bool {
+	k := &l.kinds
+	if l.statesCommit || k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+k[raftdiag.EntryCommitted] > 0 {
+		return true
+	}
+	return slices.ContainsFunc(l.byKind[raftdiag.Committed], func(i int32) bool { return l.tenureAt(int(i)) == nil })
+}
+
 // printsCommit reports whether the lane has lines of its own for the commit index,
 // beside the messages that carry it.
 func (l *Lane) printsCommit() bool {

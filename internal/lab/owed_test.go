@@ -35,6 +35,29 @@ func campaignInVain(s *script, lastIndex int, isAnswered bool) {
 	}
 }
 
+// serveWithMuteHeartbeats plays a program that answers only entries, and whose leader does not log what an append has.
+func serveWithMuteHeartbeats(s *script) {
+	for i := range 60 {
+		s.now += scriptBeat
+		entries := 0
+		if i < 24 && i%6 == 5 {
+			entries = 1
+			s.propose()
+		}
+
+		for _, n := range s.followers {
+			s.log(1, "sending message", "peer=%d type=AppendEntries term=1", n)
+			s.log(n, "received message", "peer=1 type=AppendEntries term=1 entries=%d", entries)
+			if entries > 0 {
+				s.deliver(n, 1, "type=AppendEntriesReply term=1 success=true")
+			}
+		}
+		if entries > 0 {
+			s.commitTo(s.last)
+		}
+	}
+}
+
 // beatAsLibrary sends rounds of heartbeats of etcd's raft, as a program logs its whole messages.
 func beatAsLibrary(s *script, rounds int) {
 	const heartbeat, response = 8, 9
@@ -98,6 +121,32 @@ var owedCases = []struct {
 		s.serve(4).now += 10 * time.Second
 		for n := 1; n <= 3; n++ {
 			s.print(n, "INFO removing the data folder")
+		}
+	}},
+	{name: "entries without an index", state: raftdiag.Open, says: "after the last commit", play: func(s *script) {
+		for i := range 16 {
+			for _, n := range s.followers {
+				s.log(n, "received message", "peer=1 type=AppendEntries term=1 entries=1")
+			}
+			if i < 6 {
+				s.commitTo(i + 1)
+			}
+			s.now += 3 * scriptBeat
+		}
+	}},
+	{name: "heartbeats are never answered", state: raftdiag.Fine, play: serveWithMuteHeartbeats},
+	{name: "only leaders log commits", omitted: []string{"starting node", "applied"}, state: raftdiag.Fine, play: func(s *script) {
+		s.log(2, "role changed", "role=leader term=2")
+		s.log(2, "committed", "commit=1")
+		s.log(2, "role changed", "role=follower term=3")
+		s.term, s.last, s.commit = 2, 1, 1
+		s.elect(1)
+		for range 12 {
+			s.propose()
+			s.replicate(s.last)
+			s.commit = s.last
+			s.log(1, "committed", "commit=%d", s.last)
+			s.idle(3)
 		}
 	}},
 	{name: "hung majority", state: raftdiag.Down, says: "stopped sending anything", rule: "loop-blocked", play: func(s *script) {

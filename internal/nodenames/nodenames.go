@@ -34,6 +34,7 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	n.texts(&g.Summary, &g.Headline)
 	n.lists(&g.Voters)
 	n.answer(g.Answer)
+	n.texts(&g.BadGuess)
 	n.question(g.ToDecide)
 	n.ledgers(&g.Ledgers)
 	n.replay(g.Replay)

@@ -29,7 +29,7 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 		return
 	}
 
-	isDown, isLoss := found.Impact != raftdiag.NoImpact, found.Overdue.What == raftdiag.OwedDurability
+	isDown, isLoss := found.Impact == raftdiag.Blocked, found.Overdue.What == raftdiag.OwedDurability
 
 	// The table tells a client that is never woken from one that waits for a late commit.
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
@@ -43,7 +43,8 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 	saysAsMuch := func(e raftdiag.Episode) bool {
 		isOfSameNodes := slices.ContainsFunc(answer.InvolvedNodes(&e), func(n string) bool { return slices.Contains(found.Overdue.Nodes, n) })
 		state := answer.OngoingStateOf(g, &e)
-		return e.IsOngoing() && (state == raftdiag.Down || !isDown && state == raftdiag.Impaired && isOfSameNodes && !isLoss)
+		isOpen := found.Impact == raftdiag.SlowedBy // any finding says more than that
+		return e.IsOngoing() && (state == raftdiag.Down || isOpen || !isDown && state == raftdiag.Impaired && isOfSameNodes && !isLoss)
 	}
 	if slices.ContainsFunc(g.Episodes, saysAsMuch) || isLoss && len(g.Violations) > 0 {
 		return
@@ -117,6 +118,11 @@ func isOutranked(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
 		return false
 	}
 	c := &e.Causes[0]
+
+	// That a node has crashed adds nothing to the voters that are down, whose last errors are quoted anyway.
+	if causes.Has(generic.Deref(d.Cause), causes.NodeIsDown) && c.Name == causes.DeadVoters {
+		return true
+	}
 	return c.Kind == raftdiag.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.IsInjectable)
 }
 

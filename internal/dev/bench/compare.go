@@ -63,7 +63,7 @@ func compareInput(ctx context.Context, o options, in input, dir string, stderr i
 	for _, bin := range o.bins {
 		args := append([]string{bin, "analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json")}, files...)
 		if _, err := os.Stat(filepath.Join(dir, mappingName)); err == nil {
-			args = append(args, "--format-file", filepath.Join(dir, mappingName))
+			args = append(args, "--format-file="+filepath.Join(dir, mappingName))
 		}
 		turns = append(turns, &command{name: filepath.Base(bin), args: args, processors: 1, bytes: size, ok: verdict})
 	}

@@ -41,9 +41,13 @@ func analyze(args []string, how string) int {
 		Inputs  []input `json:"inputs"`
 	}{Verdict: "fault"}
 	for _, name := range args[4:] {
+		name, isMapping := strings.CutPrefix(name, "--format-file=")
 		data, err := os.ReadFile(name)
 		if err != nil {
 			return 70
+		}
+		if isMapping {
+			continue
 		}
 		in := input{Source: name, Events: bytes.Count(data, []byte("\n"))}
 		if how == "empty" {

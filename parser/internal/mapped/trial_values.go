@@ -48,6 +48,7 @@ type valueTrial struct {
 	commit, lastEntry int64
 	rises             int
 	hasSnapshots      bool
+	hasUncounted      bool                   // some append does not say how many entries it has
 	highest           map[ruleValue]*highest // by hole
 	rejections        map[*Rule]*highest     // whose n is the number of accepting responses
 	emptyAppend       *highest               // likewise, of appends with entries
@@ -155,6 +156,8 @@ func (t *Trial) addIndexes(f *Fact, line func() Line) {
 	}
 
 	v.hasSnapshots = v.hasSnapshots || f.isMessage() && f.Meaning.Type.Message == raftdiag.MsgSnap
+	isAppend := f.isMessage() && f.Meaning.Type.Message == raftdiag.MsgApp
+	v.hasUncounted = v.hasUncounted || isAppend && f.Values[stage.EntriesHole] == ""
 	if entries, ok := f.number(stage.EntriesHole); ok && uses(stage.EntriesHole) {
 		if v.emptyAppend == nil {
 			v.emptyAppend = &highest{rule: f.Rule, line: line()}
@@ -203,7 +206,7 @@ func (t *Trial) finishValues(o *Outcome) {
 	add := func(x *highest, kind FlawKind, hole string) {
 		t.addFlaw(x.rule, kind, hole, "", func() Line { return x.line })
 	}
-	if x := v.emptyAppend; x != nil && x.n == 0 {
+	if x := v.emptyAppend; x != nil && x.n == 0 && !v.hasUncounted {
 		add(x, NoEntries, "")
 	}
 	for r, x := range v.rejections {

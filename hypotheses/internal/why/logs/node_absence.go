@@ -29,6 +29,10 @@ func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 		if list := ten.Absences(n, in.patience); len(list) > 0 {
 			a = list[len(list)-1]
 			f := in.timeline.Lane(n)
+			if f != nil && !a.Back.OK() && f.SkipsHeartbeats(&a, in.patience) {
+				return a, false
+			}
+
 			hasRestarted := f != nil && len(f.Incarnations) > 1
 			startedLate := a.IsFirst && a.Back.OK() && !hasRestarted
 			return a, !startedLate

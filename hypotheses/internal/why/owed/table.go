@@ -62,8 +62,8 @@ func New(t *timeline.Timeline, voters []raftdiag.NodeID, o check.Options) *Judge
 
 // An overdue is something that the cluster still owes at the end of the logs.
 type overdue struct {
-	isDown bool // no write succeeds
-	isOpen bool // no line shows whether any does
+	isDown bool   // no write succeeds
+	ask    string // what to log, if no line shows whether any does
 	says   string
 	nodes  []raftdiag.NodeID // that owe it
 	lines  []mark            // the first is where it begins
@@ -92,6 +92,7 @@ var table = []struct {
 	{raftdiag.OwedApply, nil, (*Judge).findIdleStateMachines},
 	{raftdiag.OwedResult, nil, (*Judge).findFailingWrites},
 	{raftdiag.OwedLeader, nil, (*Judge).findEndOfHeartbeats},
+	{raftdiag.OwedCommit, nil, (*Judge).findEntriesAfterLastCommit},
 }
 
 // steps has the next step for each thing that is owed, if no rule explains why.
@@ -135,8 +136,8 @@ func (j *Judge) describe(d *overdue, owed raftdiag.Owed, point *catalogue.Hypoth
 	switch ten := j.lastTenure(); {
 	case d.isDown:
 		r.State = check.Down
-	case d.isOpen:
-		r.State, r.Remedy = check.Open, `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`
+	case d.ask != "":
+		r.State, r.Remedy = check.Open, d.ask
 	case ten != nil:
 		commit, _ := ten.Lane.CommitAt(ten.End)
 		if served := ten.Lane.Reaches(ten.Lane.CommitAt, commit); served.OK() {
@@ -145,7 +146,7 @@ func (j *Judge) describe(d *overdue, owed raftdiag.Owed, point *catalogue.Hypoth
 	}
 
 	switch {
-	case d.isOpen:
+	case d.ask != "":
 	case point != nil:
 		r.RuleOutAll("proposals fail at another point: " + point.Title)
 		r.Confirm(point, proof)

@@ -237,7 +237,8 @@ func (j *Judge) findEndOfHeartbeats() *overdue {
 
 	end, _ := j.shows.EndAfter(last)
 	silence := phrase.Duration(time.Duration(end) - timeOf(last))
-	return &overdue{isOpen: true, lines: []mark{{last, "the last statement"}},
+	return &overdue{lines: []mark{{last, "the last statement"}},
+		ask:  `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`,
 		says: fmt.Sprintf("heartbeats end %s before the logs do, and no later line shows a leader", silence)}
 }
 
@@ -314,6 +315,32 @@ func (j *Judge) findUncommittedTimeouts() *overdue {
 	return &overdue{isDown: true,
 		says:  fmt.Sprintf("%s time out, and the commit index stays at %d", phrase.CountOf(len(timeouts), "write"), commit),
 		lines: []mark{{writes[0], "no commit follows"}, {timeouts[len(timeouts)-1], ""}}}
+}
+
+// findEntriesAfterLastCommit finds entries without an index that keep arriving after the last commit. They are stuck writes, unless the
+// program resends what has committed.
+func (j *Judge) findEntriesAfterLastCommit() *overdue {
+	if j.isQuietlyLed() {
+		return nil
+	}
+	_, committed, _ := j.findLastCommit()
+	if !committed.OK() {
+		return nil
+	}
+
+	for _, l := range j.t.Lanes {
+		_, hi := l.Bounds()
+		entries := slices.DeleteFunc(l.All(raftdiag.Received, j.placeAfter(l, committed), hi), func(p timeline.Proof) bool {
+			e := p.Event()
+			return e.Type != raftdiag.MsgApp || e.Entries == 0 || e.Has(raftdiag.HasIndex)
+		})
+		if j.isLasting(entries) {
+			return &overdue{lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
+				ask:  "log each write where it arrives, and prev_log_index of each AppendEntries",
+				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node, phrase.Duration(span(entries)))}
+		}
+	}
+	return nil
 }
 
 // findReusedIndex finds a leader that gives a write the index of an entry that an earlier leader has committed.

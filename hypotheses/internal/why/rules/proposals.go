@@ -183,8 +183,12 @@ func findUntoldClients(s *Symptom) *Finding {
 			waited := lines.Until(l.At - min(s.Grace/2, l.At-lines.Of(raftdiag.Proposing, raftdiag.ProposalTimedOut)[0].At))
 			index = max(waited.Of(raftdiag.Proposed).Highest(recent.IndexOf), waited.Sent(raftdiag.MsgApp).Highest((*recent.Line).End))
 		}
-		committed, _ := recent.Committed(lines.Until(l.At - handling))
-		return index > s.Empty && committed >= index
+		before := lines.Until(l.At - handling)
+		if s.Facts.Has(stage.Applies) {
+			before = before.Of(raftdiag.Applied)
+		}
+		done, _ := recent.Committed(before)
+		return index > s.Empty && done >= index
 	})
 	if len(untold) < 2 || 2*len(untold) <= len(timeouts) {
 		return nil

@@ -359,7 +359,8 @@ func findLateHeartbeats(s *Symptom) *Finding {
 	// A correct leader may be paused once or twice.
 	return s.findInTakeovers(repeated, func(t takeover) *Finding {
 		last := t.sent.Last()
-		if last == nil || len(t.heard) == 0 {
+		mayHaveSteppedDown := len(t.reign.Lines.Sent(raftdiag.MsgApp).With(t.reign.Leader)) > 0 // for its own append
+		if last == nil || len(t.heard) == 0 || mayHaveSteppedDown {
 			return nil
 		}
 		if isLost := len(t.sent.Since(t.heard.Last().At+handling)) > 0; isLost || t.ask.At-last.At < max(2*t.usualGap(), handling) {
