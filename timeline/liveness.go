@@ -133,26 +133,28 @@ func (a Absence) endsWithFirstEntry() bool {
 	})
 }
 
-// SkipsHeartbeats reports whether most requests of an absence reach the lane as empty appends, and the node did not answer those before
-// its last reply either. The program then answers only entries.
+// SkipsHeartbeats reports whether most requests of an absence reach the lane, none is known to have entries, and the node left such
+// appends unanswered before its last reply too. The program then answers only entries.
 func (l *Lane) SkipsHeartbeats(a *Absence, p Patience) bool {
 	leader := a.Tenure.Leader
 	receipts, replies := l.Receives(Channel{leader, l.Node, raftdiag.MsgApp}), l.Sends(Channel{l.Node, leader, raftdiag.MsgAppResp})
-	if len(replies) == 0 || 2*len(positionsIn(receipts, int(replies[len(replies)-1]), l.hi)) < a.Requests {
+	if len(replies) == 0 {
 		return false
 	}
 
-	skipped := 0
-	for k, i := range receipts[:len(receipts)-1] {
-		isEmpty, isAnswered := l.rec(int(i)).isEmptyAppend(), len(positionsIn(replies, int(i), int(receipts[k+1]))) > 0
-		switch isLater := i > replies[len(replies)-1]; {
-		case isEmpty && isAnswered, isLater && !isEmpty:
+	later := positionsIn(receipts, int(replies[len(replies)-1]), l.hi)
+	earlier := receipts[:len(receipts)-len(later)]
+	hasEntries := func(i int32) bool { return l.rec(int(i)).carriesEntries() }
+	if 2*len(later) < a.Requests || slices.ContainsFunc(later, hasEntries) || len(earlier)-len(replies) < max(p.Rounds, len(earlier)/4) {
+		return false
+	}
+
+	for k := 0; k+1 < len(earlier); k++ {
+		if l.rec(int(earlier[k])).isEmptyAppend() && len(positionsIn(replies, int(earlier[k]), int(earlier[k+1]))) > 0 {
 			return false
-		case isEmpty && !isLater:
-			skipped++
 		}
 	}
-	return skipped >= p.Rounds
+	return true
 }
 
 // findAbsenceUnderLoad returns the absence with which a tenure ends if appends have replaced its heartbeats, and no timestamp shows

@@ -35,6 +35,23 @@ func campaignInVain(s *script, lastIndex int, isAnswered bool) {
 	}
 }
 
+// commitEarlyOnly plays a program that logs no proposals, and whose followers log only the given keys of an append.
+func commitEarlyOnly(keys string) func(*script) {
+	return func(s *script) {
+		s.log(1, "role changed", "role=leader term=1")
+		for i := range 16 {
+			for _, n := range s.followers {
+				s.log(1, "sending message", "peer=%d type=AppendEntries term=1", n)
+				s.log(n, "received message", "peer=1 type=AppendEntries term=1 %s", keys)
+			}
+			if i < 6 {
+				s.commitTo(i + 1)
+			}
+			s.now += 3 * scriptBeat
+		}
+	}
+}
+
 // serveWithMuteHeartbeats plays a program that answers only entries, and whose leader does not log what an append has.
 func serveWithMuteHeartbeats(s *script) {
 	for i := range 60 {
@@ -123,17 +140,8 @@ var owedCases = []struct {
 			s.print(n, "INFO removing the data folder")
 		}
 	}},
-	{name: "entries without an index", state: raftdiag.Open, says: "after the last commit", play: func(s *script) {
-		for i := range 16 {
-			for _, n := range s.followers {
-				s.log(n, "received message", "peer=1 type=AppendEntries term=1 entries=1")
-			}
-			if i < 6 {
-				s.commitTo(i + 1)
-			}
-			s.now += 3 * scriptBeat
-		}
-	}},
+	{name: "entries without an index", state: raftdiag.Open, says: "after the last commit", play: commitEarlyOnly("entries=1")},
+	{name: "hidden writes", state: raftdiag.Open, says: "whether writes are waiting", play: commitEarlyOnly("")},
 	{name: "heartbeats are never answered", state: raftdiag.Fine, play: serveWithMuteHeartbeats},
 	{name: "only leaders log commits", omitted: []string{"starting node", "applied"}, state: raftdiag.Fine, play: func(s *script) {
 		s.log(2, "role changed", "role=leader term=2")

@@ -208,7 +208,7 @@ func commands(t *testing.T, bin, text string) {
 	for _, m := range inBlock.FindAllStringSubmatch(text, -1) {
 		line, _, _ := strings.Cut(m[1], " #")
 		line, _, _ = strings.Cut(line, " | ")
-		line, _, _ = strings.Cut(line, " -- ") // the flags of the wrapped command
+		line, _, _ = strings.Cut(line, " -- ")     // the flags of the wrapped command
 		line = quoted.ReplaceAllString(line, "''") // and those of a command in an argument
 		name := strings.Fields(line)[1]
 		help := raftdiagRun(t, bin, ".", 0, name, "--help")

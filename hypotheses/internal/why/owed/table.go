@@ -93,6 +93,7 @@ var table = []struct {
 	{raftdiag.OwedResult, nil, (*Judge).findFailingWrites},
 	{raftdiag.OwedLeader, nil, (*Judge).findEndOfHeartbeats},
 	{raftdiag.OwedCommit, nil, (*Judge).findEntriesAfterLastCommit},
+	{raftdiag.OwedCommit, nil, (*Judge).findHiddenWrites},
 }
 
 // steps has the next step for each thing that is owed, if no rule explains why.

@@ -210,38 +210,6 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 }
 
-// findEndOfHeartbeats finds heartbeats that end long before the program's own lines do. The nodes may campaign without a statement for
-// that, or have been stopped.
-func (j *Judge) findEndOfHeartbeats() *overdue {
-	const (
-		leastGraces = 2  // a test's teardown takes less
-		leastLines  = 30 // and prints fewer
-	)
-
-	if j.options.Text == nil || !j.logsHeartbeats() || j.logs(raftdiag.Stopped) || j.logs(raftdiag.RoleChanged) {
-		return nil
-	}
-
-	var last timeline.Proof
-	for _, l := range j.t.Lanes {
-		end, _ := j.shows.EndAfter(l.End())
-		later := l.End().Position()
-		later.Line += leastLines
-		if time.Duration(end)-timeOf(l.End()) < leastGraces*j.grace || j.options.Text(later) == "" {
-			return nil
-		}
-		if !last.OK() || timeOf(l.End()) > timeOf(last) {
-			last = l.End()
-		}
-	}
-
-	end, _ := j.shows.EndAfter(last)
-	silence := phrase.Duration(time.Duration(end) - timeOf(last))
-	return &overdue{lines: []mark{{last, "the last statement"}},
-		ask:  `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`,
-		says: fmt.Sprintf("heartbeats end %s before the logs do, and no later line shows a leader", silence)}
-}
-
 // listCampaignsAfter returns the vote requests of the node that sends the most after a line.
 func (j *Judge) listCampaignsAfter(p timeline.Proof) (most []timeline.Proof) {
 	for _, l := range j.t.Lanes {
@@ -315,32 +283,6 @@ func (j *Judge) findUncommittedTimeouts() *overdue {
 	return &overdue{isDown: true,
 		says:  fmt.Sprintf("%s time out, and the commit index stays at %d", phrase.CountOf(len(timeouts), "write"), commit),
 		lines: []mark{{writes[0], "no commit follows"}, {timeouts[len(timeouts)-1], ""}}}
-}
-
-// findEntriesAfterLastCommit finds entries without an index that keep arriving after the last commit. They are stuck writes, unless the
-// program resends what has committed.
-func (j *Judge) findEntriesAfterLastCommit() *overdue {
-	if j.isQuietlyLed() {
-		return nil
-	}
-	_, committed, _ := j.findLastCommit()
-	if !committed.OK() {
-		return nil
-	}
-
-	for _, l := range j.t.Lanes {
-		_, hi := l.Bounds()
-		entries := slices.DeleteFunc(l.All(raftdiag.Received, j.placeAfter(l, committed), hi), func(p timeline.Proof) bool {
-			e := p.Event()
-			return e.Type != raftdiag.MsgApp || e.Entries == 0 || e.Has(raftdiag.HasIndex)
-		})
-		if j.isLasting(entries) {
-			return &overdue{lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
-				ask:  "log each write where it arrives, and prev_log_index of each AppendEntries",
-				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node, phrase.Duration(span(entries)))}
-		}
-	}
-	return nil
 }
 
 // findReusedIndex finds a leader that gives a write the index of an entry that an earlier leader has committed.

@@ -1,0 +1,115 @@
+package owed
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// These rows find logs whose end proves neither a stall nor health.
+
+// findEndOfHeartbeats finds heartbeats that end long before the program's own lines do. The nodes may campaign without a statement for
+// that, or have been stopped.
+func (j *Judge) findEndOfHeartbeats() *overdue {
+	const (
+		leastGraces = 2  // a test's teardown takes less
+		leastLines  = 30 // and prints fewer
+	)
+
+	if j.options.Text == nil || !j.logsHeartbeats() || j.logs(raftdiag.Stopped) || j.logs(raftdiag.RoleChanged) {
+		return nil
+	}
+
+	var last timeline.Proof
+	for _, l := range j.t.Lanes {
+		end, _ := j.shows.EndAfter(l.End())
+		later := l.End().Position()
+		later.Line += leastLines
+		if time.Duration(end)-timeOf(l.End()) < leastGraces*j.grace || j.options.Text(later) == "" {
+			return nil
+		}
+		if !last.OK() || timeOf(l.End()) > timeOf(last) {
+			last = l.End()
+		}
+	}
+
+	end, _ := j.shows.EndAfter(last)
+	silence := phrase.Duration(time.Duration(end) - timeOf(last))
+	return &overdue{lines: []mark{{last, "the last statement"}},
+		ask:  `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`,
+		says: fmt.Sprintf("heartbeats end %s before the logs do, and no later line shows a leader", silence)}
+}
+
+// findEntriesAfterLastCommit finds entries without an index that keep arriving after the last commit. They are stuck writes, unless the
+// program resends what has committed.
+func (j *Judge) findEntriesAfterLastCommit() *overdue {
+	if j.isQuietlyLed() {
+		return nil
+	}
+	_, committed, _ := j.findLastCommit()
+	if !committed.OK() {
+		return nil
+	}
+
+	for _, l := range j.t.Lanes {
+		_, hi := l.Bounds()
+		entries := slices.DeleteFunc(l.All(raftdiag.Received, j.placeAfter(l, committed), hi), func(p timeline.Proof) bool {
+			e := p.Event()
+			return e.Type != raftdiag.MsgApp || e.Entries == 0 || e.Has(raftdiag.HasIndex)
+		})
+		if j.isLasting(entries) {
+			return &overdue{lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
+				ask:  "log each write where it arrives, and prev_log_index of each AppendEntries",
+				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node, phrase.Duration(span(entries)))}
+		}
+	}
+	return nil
+}
+
+// findHiddenWrites finds commits that end early in logs that would show no waiting write: they have no proposals, and no append says
+// what it has. A stuck cluster then looks idle.
+func (j *Judge) findHiddenWrites() *overdue {
+	if j.logs(raftdiag.Proposing) || j.logs(raftdiag.Proposed) || j.logs(raftdiag.Appended) || j.isQuietlyLed() {
+		return nil
+	}
+
+	var last timeline.Proof // the newest append
+	for _, l := range j.t.Lanes {
+		for _, p := range listLastAppends(l) {
+			if e := p.Event(); e.Has(raftdiag.HasEntries) || e.Has(raftdiag.HasIndex) {
+				return nil
+			}
+			if !last.OK() || j.align(p) > j.align(last) {
+				last = p
+			}
+		}
+	}
+
+	_, committed, _ := j.findLastCommit()
+	if !last.OK() || !committed.OK() || j.align(last)-j.align(committed) < j.grace {
+		return nil
+	}
+	return &overdue{lines: []mark{{committed, "the last commit"}}, ask: "log each write where it arrives, and the entries of each AppendEntries",
+		says: "commits have ended, and these logs do not show whether writes are waiting"}
+}
+
+// listLastAppends returns the last append that a node sends to each peer, and the last that it receives from each.
+func listLastAppends(l *timeline.Lane) (appends []timeline.Proof) {
+	add := func(c timeline.Channel, positions []int32) {
+		if c.Type == raftdiag.MsgApp && len(positions) > 0 {
+			appends = append(appends, l.Proof(int(positions[len(positions)-1])))
+		}
+	}
+
+	for _, c := range l.Channels(timeline.Out) {
+		add(c, l.Sends(c))
+	}
+	for _, c := range l.Channels(timeline.In) {
+		add(c, l.Receives(c))
+	}
+	return appends
+}
