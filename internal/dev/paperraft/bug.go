@@ -31,10 +31,12 @@ const (
 	repeatedSplitVote Rule = "repeated-split-vote"
 
 	wrongIndex     Rule = "wrong-index"
+	wrongEntryTerm Rule = "wrong-entry-term"
 	commandRefused Rule = "command-refused"
 	proposalStuck  Rule = "proposal-stuck"
 
 	prevIsNext        Rule = "prev-is-next"
+	wrongRequestTerm  Rule = "wrong-request-term"
 	wrongPrevTerm     Rule = "wrong-prev-term"
 	sentBeyondLog     Rule = "sent-beyond-log"
 	wrongLeaderCommit Rule = "wrong-leader-commit"
@@ -109,10 +111,12 @@ var bugs = []Bug{
 	{repeatedSplitVote, "timer", Steady, nil, "the election timeout is not random"},
 
 	{wrongIndex, "propose", Steady, nil, "a write's index comes from a last index that is cached at the election"},
+	{wrongEntryTerm, "propose", Steady, nil, "a new entry gets the next term"},
 	{commandRefused, "propose", Steady, nil, "a write is taken if the known leader is this node, which a winner does not record"},
 	{proposalStuck, "propose", Steady, nil, "writes block on a queue that the leader's loop never drains"},
 
 	{prevIsNext, "send", Steady, nil, "an append has the next index as its previous index"},
+	{wrongRequestTerm, "send", Steady, nil, "an append has the term from before the election"},
 	{wrongPrevTerm, "send", Steady, nil, "an append's previous term is never filled in"},
 	{sentBeyondLog, "send", Steady, nil, "entries are appended to a slice that was made with their count as its length"},
 	{wrongLeaderCommit, "send", Steady, nil, "the commit index of appends and heartbeats is never filled in"},
@@ -154,7 +158,7 @@ var bugs = []Bug{
 // BreaksSafety reports whether the rule protects safety, so that a run may be unsafe before any harm is done.
 func (b Bug) BreaksSafety() bool {
 	return slices.Contains([]Rule{
-		doubleVote, staleLogVote, noNewTerm, leaderWithoutMajority, oldTermKept, wrongIndex, sentBeyondLog,
+		doubleVote, staleLogVote, noNewTerm, leaderWithoutMajority, oldTermKept, wrongIndex, wrongEntryTerm, sentBeyondLog,
 		commitWithoutMajority, applyAgain, logLost, voteForgotten,
 	}, b.Rule)
 }

@@ -50,7 +50,7 @@ func (n *node) replyAfterSync(isWrite bool, request, m *Message) {
 // appendEntry adds an entry to the leader's log. It may be sent at once, but is not committed until the leader has written it.
 func (n *node) appendEntry(kind Kind) {
 	index := n.indexOfNextEntry()
-	n.log = append(n.log, n.term)
+	n.log = append(n.log, n.termOfNextEntry())
 	n.record(Record{Kind: kind, Index: index})
 	if n.sim.phase().Disk == 0 {
 		return

@@ -7,6 +7,9 @@ func (n *node) send(m *Message) {
 	s := n.sim
 	m.From = n.id
 	m.Term = n.term
+	if n.has(wrongRequestTerm) && m.Type == Append {
+		m.Term--
+	}
 	m.Made = s.now
 	s.Messages = append(s.Messages, m)
 

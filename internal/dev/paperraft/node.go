@@ -61,6 +61,9 @@ func (n *node) record(r Record) {
 	r.At = n.sim.now
 	r.Node = n.id
 	r.Term = n.term
+	if r.Kind == Proposed {
+		r.Term = n.termOfNextEntry()
+	}
 	r.Role = n.role
 	r.Last = n.last()
 	r.Commit = n.commit

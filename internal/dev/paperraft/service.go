@@ -45,6 +45,13 @@ func (n *node) indexOfNextEntry() Index {
 	return n.last() + 1
 }
 
+func (n *node) termOfNextEntry() Term {
+	if n.has(wrongEntryTerm) {
+		return n.term + 1
+	}
+	return n.term
+}
+
 // answer gives a client its result, unless it has one. An empty failure is success.
 func (n *node) answer(w *waiter, failure string) {
 	if w.isAnswered {
