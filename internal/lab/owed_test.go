@@ -166,6 +166,17 @@ var owedCases = []struct {
 		campaignInVain(s, 1, true)
 		s.log(3, "proposing", "")
 	}},
+	{name: "adopted term too high", state: raftdiag.Down, says: "to exactly that term", rule: "vote-refused", play: func(s *script) {
+		s.serve(2).start()
+		for range 12 {
+			s.now += 500 * time.Millisecond
+			s.term += 2
+			for _, n := range []int{1, 2} {
+				s.deliver(3, n, "type=RequestVote term=%d last_log_index=%d last_log_term=1", s.term, s.last)
+				s.deliver(n, 3, "type=RequestVoteReply term=%d granted=false", s.term+1)
+			}
+		}
+	}},
 	{name: "term of entries", state: raftdiag.Down, says: "term should be 1", rule: "wrong-entry-term", play: func(s *script) {
 		s.idle(2)
 		for range 8 {

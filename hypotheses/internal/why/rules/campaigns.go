@@ -65,7 +65,7 @@ var WrongLastEntry = &Rule{
 	Proof: "the candidate's log", Needs: CoversLog,
 	Stalls: NoLeader, Point: catalogue.NoLeader,
 	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs, Find: forEachVoter(findWrongLastEntry),
-		Says: "{Node} asked for votes with {field} {got}, after committing entry {want.index}"},
+		Says: "{Node} asked for votes with {field} {got}, although {its|their} log had entry {want.index}"},
 }
 
 func findWrongLastEntry(s *Symptom, n raftdiag.NodeID) *Finding {

@@ -164,6 +164,12 @@ func findRefusedVotes(s *Symptom) *Finding {
 		return f.in(VotePart, HangPart).saying("{Node} did not reply to the RequestVote of {sender} in term {request.term}, " +
 			"although its vote was unused and the candidate's log was up to date")
 	}
+	if last.reply.Term > last.request.Term { // for which the refusal is right
+		values["got.term"] = last.reply.Term
+		f := blame(last.reply, len(refused), values, mark(last.request, "a new term"), expect(last.reply, "term should be %d", last.request.Term))
+		f.Step = "On a message with a higher term, set currentTerm to exactly that term"
+		return f.in(StepDownPart, VotePart).saying("{Node} refused the RequestVote of {sender} in term {request.term} with term {got.term}")
+	}
 	return blame(last.reply, len(refused), values, mark(last.request, "a new term"),
 		expect(last.reply, "should be granted")).in(VotePart, StepDownPart)
 }
