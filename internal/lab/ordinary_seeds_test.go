@@ -23,6 +23,7 @@ func TestOrdinaryCases(t *testing.T) {
 		{"the leader stops during a burst", "paper", 708618238, false},
 		{"the leader pauses during a burst", "paper", 708618449, false},
 		{"the network becomes slow between two writes", "paper", 802248924, true},
+		{"a round trip takes as long as the pause between writes", "paper", 911301073, true},
 		{"two runs log no roles", "paper", 802248891, true},
 		{"the nodes are shut down by different clocks", "etcd", 708617544, false},
 		{"the nodes' logs follow each other in one file", "etcd", 708618121, false},

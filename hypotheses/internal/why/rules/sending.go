@@ -249,16 +249,16 @@ func findWrongLeaderCommit(k *link) *Finding {
 		return nil
 	}
 
-	commit, by := recent.Committed(k.Reign.Lines.Until(appends[0].At - k.Grace/2).Of(raftdiag.Committed))
+	commit, _ := recent.Committed(k.Reign.Lines.Until(appends[0].At - k.Grace/2).Of(raftdiag.Committed))
 	isLow := func(l *recent.Line) bool { return l.Commit != recent.Unknown && l.Commit < min(commit, l.End()) }
 	if len(appends.Where(isLow)) < repeated {
 		return nil
 	}
 
 	last := appends.Last()
-	commit, by = recent.Committed(k.Reign.Lines.Before(last).Of(raftdiag.Committed))
-	return blame(last, len(k.appends.Where(isLow)), rule.Values{"got.index": last.Commit, "want.index": commit},
-		mark(by, ""), expect(last, "commit should be %d", commit))
+	want, by := recent.Committed(k.Reign.Lines.Before(last).Of(raftdiag.Committed))
+	return blame(last, len(k.appends.Where(isLow)), rule.Values{"got.index": last.Commit, "want.index": want},
+		mark(by, ""), expect(last, "commit should be %d", want))
 }
 
 // NoHeartbeat is broken where leaders send a running follower nothing at all:
