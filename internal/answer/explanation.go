@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -16,7 +17,10 @@ func addExplanation(a *raftdiag.Answer, x *raftdiag.Explanation) {
 
 	if d := x.Deviation; d != nil {
 		a.Deviations = []raftdiag.Deviation{*d}
-		a.Cause, a.CauseNodes, a.CauseKind, a.Certainty = d.Cause, d.Nodes, raftdiag.ProvenCause, raftdiag.Likely
+		if deref(d.Cause) != causes.DeadVoters { // which may be more than those that have crashed
+			a.CauseNodes = d.Nodes
+		}
+		a.Cause, a.CauseKind, a.Certainty = d.Cause, raftdiag.ProvenCause, raftdiag.Likely
 		a.Because, a.Rule, a.PossibleCauses = d.Summary, "", nil
 		a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
 		if len(d.Proof) > 0 {

@@ -103,6 +103,9 @@ func addExplanation(g *raftdiag.Group, j *owed.Judge) {
 	case v != nil:
 		v.Explanation = x
 	case x.Deviation != nil && isOutranked(x.Deviation, e):
+	case x.Deviation != nil && isWhyVotersAreDown(x.Deviation, e):
+		x.Deviation.Cause = new(causes.DeadVoters)
+		e.Explanation = x
 	default:
 		e.Explanation = x
 		if x.Deviation != nil {
@@ -118,12 +121,12 @@ func isOutranked(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
 		return false
 	}
 	c := &e.Causes[0]
-
-	// That a node has crashed adds nothing to the voters that are down, whose last errors are quoted anyway.
-	if causes.Has(generic.Deref(d.Cause), causes.NodeIsDown) && c.Name == causes.DeadVoters {
-		return true
-	}
 	return c.Kind == raftdiag.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.IsInjectable)
+}
+
+// isWhyVotersAreDown reports whether a deviation is the crash of voters whose loss is an episode's cause already, and stays that.
+func isWhyVotersAreDown(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
+	return len(e.Causes) > 0 && e.Causes[0].Name == causes.DeadVoters && causes.Has(generic.Deref(d.Cause), causes.NodeIsDown)
 }
 
 // replaceGuesses makes a deviation the first cause of an episode, in place of those that were only inferred.
