@@ -95,7 +95,8 @@ func (w *tableWriter) nameLogs(paths []string) string {
 func (w *tableWriter) fill(kinds []*parser.LineKind, l layout, room int) (rows []string) {
 	for _, k := range kinds {
 		row := w.describeKind(k, l)
-		if room -= len(row); room < 0 {
+		room -= len(row)
+		if room < 0 {
 			break
 		}
 		rows = append(rows, row)

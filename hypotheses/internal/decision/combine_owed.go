@@ -44,7 +44,8 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 		isOfSameNodes := slices.ContainsFunc(answer.InvolvedNodes(&e), func(n string) bool { return slices.Contains(found.Overdue.Nodes, n) })
 		state := answer.OngoingStateOf(g, &e)
 		isOpen := found.Impact == raftdiag.SlowedBy // any finding says more than that
-		return e.IsOngoing() && (state == raftdiag.Down || isOpen || !isDown && state == raftdiag.Impaired && isOfSameNodes && !isLoss)
+		isSameImpairment := !isDown && !isLoss && state == raftdiag.Impaired && isOfSameNodes
+		return e.IsOngoing() && (state == raftdiag.Down || isOpen || isSameImpairment)
 	}
 	if slices.ContainsFunc(g.Episodes, saysAsMuch) || isLoss && len(g.Violations) > 0 {
 		return

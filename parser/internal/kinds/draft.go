@@ -85,7 +85,11 @@ func shorten(tokens []string) []string {
 	for i, token := range tokens {
 		if strings.Contains(token, someHole) {
 			last = i
-		} else if values += strings.Count(token, someWord); values > mostValues && strings.Contains(token, someWord) {
+			continue
+		}
+
+		values += strings.Count(token, someWord)
+		if values > mostValues && strings.Contains(token, someWord) {
 			tokens[i] = someText
 		}
 	}

@@ -110,8 +110,8 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 		shape := digits.ReplaceAllString(text, "")
 		switch known, isSeen := byShape[shape]; {
 		case known != nil:
-			// A warning counts only if it keeps coming.
-			if known.count++; best == nil && known.count >= repeated {
+			known.count++
+			if best == nil && known.count >= repeated { // a warning counts only if it keeps coming
 				best = known
 			}
 		case !isSeen:

@@ -135,7 +135,9 @@ func (j *Judge) findGrowingBacklog() *overdue {
 		}
 		commit, isKnown := l.CommitAt(at)
 		last, _ := l.LastAt(at)
-		if !isKnown || last <= commit || at <= ten.Begin || k > 0 && (last-commit >= backlogs[k-1] || commit >= commits[k-1]) {
+		hasBacklog := isKnown && last > commit && at > ten.Begin
+		growsLater := k == 0 || last-commit < backlogs[k-1] && commit < commits[k-1]
+		if !hasBacklog || !growsLater {
 			return nil
 		}
 		backlogs, commits, first = append(backlogs, last-commit), append(commits, commit), at

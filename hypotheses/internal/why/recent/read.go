@@ -155,7 +155,8 @@ func (log *Log) findFirstIndex() {
 
 	log.Empty = -1
 	for _, l := range log.All {
-		if l.Index == Unknown && (isAppend(l) && l.Entries != Unknown || l.Type == raftdiag.MsgVote && l.LogTerm != Unknown) {
+		hasOtherFields := isAppend(l) && l.Entries != Unknown || l.Type == raftdiag.MsgVote && l.LogTerm != Unknown
+		if l.Index == Unknown && hasOtherFields {
 			l.Index = -1
 		}
 	}
@@ -168,7 +169,7 @@ func (log *Log) retypeBlankAppends() {
 
 	first := log.All.Sent(raftdiag.MsgApp).Where(func(l *Line) bool { return l.Index > 0 && l.LogTerm > 0 }).First()
 	isBlank := func(l *Line) bool {
-		return l.Type == raftdiag.MsgApp && l.Entries == 0 && l.Index <= 0 && l.LogTerm <= 0 && l.Commit <= 0
+		return l.Type == raftdiag.MsgApp && l.Entries == 0 && max(l.Index, l.LogTerm, l.Commit) <= 0
 	}
 	if first == nil {
 		return

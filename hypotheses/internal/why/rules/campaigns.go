@@ -106,7 +106,9 @@ func listCampaigns(lines recent.Lines) (list []*campaign) {
 		isAsk := l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote
 		isFromLeader := l.Kind == raftdiag.Received && slices.Contains(recent.FromLeader, l.Type)
 		isLater := c != nil && l.Term > c.ask.Term && l.Type != raftdiag.MsgPreVote && l.Type != raftdiag.MsgPreVoteResp
-		if c != nil && c.end == nil && (isLater || isFromLeader && l.Term == c.ask.Term || l.Kind == raftdiag.Booted) {
+		isOpen := c != nil && c.end == nil
+		hasLost := isOpen && isFromLeader && l.Term == c.ask.Term
+		if isOpen && (isLater || hasLost || l.Kind == raftdiag.Booted) {
 			c.end = l
 		}
 
@@ -114,7 +116,8 @@ func listCampaigns(lines recent.Lines) (list []*campaign) {
 		case isAsk && (c == nil || l.Term != c.ask.Term):
 			c = &campaign{ask: l}
 			list = append(list, c)
-		case c == nil || c.end != nil || l.Kind != raftdiag.Received || l.Type != raftdiag.MsgVoteResp || !l.Succeeds():
+		case c == nil || c.end != nil:
+		case l.Kind != raftdiag.Received || l.Type != raftdiag.MsgVoteResp || !l.Succeeds():
 		case (l.Term == c.ask.Term || l.Term <= 0) && len(c.grants.With(l.Peer)) == 0:
 			c.grants = append(c.grants, l)
 		}

@@ -51,7 +51,8 @@ func findMinorityCommit(s *Symptom) *Finding {
 			acknowledged, _ := recent.Heard(r.Lines, n)
 			received := s.Of(n).Received(raftdiag.MsgApp).Any(func(l *recent.Line) bool {
 				isRefused := l.Reply != nil && l.Reply.Fails()
-				return l.Term == r.Term && !isRefused && l.At < last.At+s.Grace && (l.End() == recent.Unknown || l.End() >= last.Commit)
+				mayCarryEntry := l.End() == recent.Unknown || l.End() >= last.Commit
+				return l.Term == r.Term && !isRefused && mayCarryEntry && l.At < last.At+s.Grace
 			})
 			if n != r.Leader && (received || acknowledged >= last.Commit || s.Of(n)[0].At > entry.At) {
 				copies++

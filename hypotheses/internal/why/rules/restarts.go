@@ -160,7 +160,8 @@ func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
 	}
 
 	// A hand-written leader can refill one follower whose disk is new. If it does not, that is the bug to fix first.
-	isRefillable := !s.IsOnLibrary && start.Term <= 0 && s.HasLeader() && s.Reign.Start() < start.At && s.Reign.Leader != n
+	isLedThroughout := s.HasLeader() && s.Reign.Start() < start.At && s.Reign.Leader != n
+	isRefillable := !s.IsOnLibrary && start.Term <= 0 && isLedThroughout
 	if k := s.findLink(n); isRefillable && k != nil && k.listLastingRejections() != nil {
 		return nil
 	}

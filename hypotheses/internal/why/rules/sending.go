@@ -117,7 +117,8 @@ func findWrongPrevTerm(k *link) *Finding {
 // startsWithEntry reports whether any follower accepts a term for the index before the first entry. Some logs begin with a dummy.
 func (s *Symptom) startsWithEntry(term int64) bool {
 	return s.All.Any(func(l *recent.Line) bool {
-		return l.Type == raftdiag.MsgApp && l.Index == s.Empty && l.LogTerm == term && l.HasEntries() && l.IsAccepted()
+		followsEmptyLog := l.Type == raftdiag.MsgApp && l.Index == s.Empty && l.LogTerm == term
+		return followsEmptyLog && l.HasEntries() && l.IsAccepted()
 	})
 }
 
