@@ -58,6 +58,7 @@ const (
 
 	noCommit              Rule = "no-commit"
 	commitWithoutMajority Rule = "commit-without-majority"
+	commitUnacknowledged  Rule = "commit-unacknowledged"
 
 	noApply       Rule = "no-apply"
 	applyAgain    Rule = "apply-again"
@@ -65,6 +66,8 @@ const (
 
 	snapshotNotInstalled Rule = "snapshot-not-installed"
 	snapshotRepeated     Rule = "snapshot-repeated"
+
+	confNotApplied Rule = "conf-not-applied"
 
 	slowResponse  Rule = "slow-response"
 	logLost       Rule = "log-lost"
@@ -138,6 +141,7 @@ var bugs = []Bug{
 
 	{noCommit, "commit", Steady, nil, "the commit rule compares an entry's term with the term before the election"},
 	{commitWithoutMajority, "commit", LeaderIsolated, nil, "the commit rule takes the highest match index, and not the median"},
+	{commitUnacknowledged, "progress", LeaderIsolated, sendOnTicks, "each successful reply raises the match index, even to a heartbeat"},
 
 	{noApply, "apply", Steady, nil, "only the follower's handlers wake the applier"},
 	{applyAgain, "apply", Steady, nil, "the applier raises a copy of the applied index, and so takes the first batch each time"},
@@ -145,6 +149,8 @@ var bugs = []Bug{
 
 	{snapshotNotInstalled, "snapshot", FollowerMissesCompaction, nil, "a follower acknowledges a snapshot and keeps its old log"},
 	{snapshotRepeated, "snapshot", FollowerMissesCompaction, nil, "the reply to a snapshot moves neither the match nor the next index"},
+
+	{confNotApplied, "membership", AllRestart, nil, "the configuration is set at the bootstrap, and not restored at a later start"},
 
 	{slowResponse, "persist", Steady, abandonCalls, "a follower rewrites its whole log for an append, which outlasts the leader's call"},
 	{logLost, "persist", FollowerRestarts, nil, "the log is not saved"},
@@ -159,7 +165,7 @@ var bugs = []Bug{
 func (b Bug) BreaksSafety() bool {
 	return slices.Contains([]Rule{
 		doubleVote, staleLogVote, noNewTerm, leaderWithoutMajority, oldTermKept, wrongIndex, wrongEntryTerm, sentBeyondLog,
-		commitWithoutMajority, applyAgain, logLost, voteForgotten,
+		commitWithoutMajority, commitUnacknowledged, applyAgain, logLost, voteForgotten,
 	}, b.Rule)
 }
 

@@ -31,6 +31,9 @@ func (n *node) load() {
 	if n.has(logLost) {
 		n.log = nil
 	}
+	if n.has(confNotApplied) && n.stops > 0 {
+		n.members = &Members{}
+	}
 	if n.has(voteForgotten) {
 		n.votedFor = 0
 	}

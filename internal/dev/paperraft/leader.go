@@ -197,6 +197,8 @@ func (n *node) acknowledge(p *progress, m *Message) {
 	switch {
 	case n.has(ackNotCounted):
 		match--
+	case n.has(commitUnacknowledged):
+		match = max(match, p.match+1)
 	case n.has(nextNotAdvanced):
 		next = p.next
 	case n.has(snapshotRepeated) && m.Type == SnapshotReply:
@@ -229,7 +231,7 @@ func (n *node) backOff(p *progress, m *Message) {
 	case d.SkipsBack:
 		next = min(next, m.Hint+1)
 	}
-	p.next = max(next, p.match+1)
+	p.next = min(max(next, p.match+1), n.last()+1)
 }
 
 // advanceCommit commits the highest entry of the leader's own term that a majority has (section 5.4.2).

@@ -18,6 +18,7 @@ const (
 	LeaderIsolated // it takes writes meanwhile
 	RivalsCampaign // two followers campaign at once, and cannot reach each other
 	VotersRestart  // between the requests of two such rivals
+	AllRestart
 	FollowerKilled
 	FollowerRestarts
 	FollowerMissesElection   // it is down during some writes and a change of leader
@@ -40,6 +41,7 @@ var scenarios = [...]struct {
 	LeaderIsolated:           {"leader-isolated", 3, (*playback).isolateLeader},
 	RivalsCampaign:           {"rivals-campaign", 1, (*playback).startRivals},
 	VotersRestart:            {"voters-restart", 1, (*playback).restartVoters},
+	AllRestart:               {"all-restart", 2, (*playback).restartAll},
 	FollowerKilled:           {"follower-killed", 0, (*playback).killFollower},
 	FollowerRestarts:         {"follower-restarts", 1, (*playback).restartFollower},
 	FollowerMissesElection:   {"follower-misses-election", 3, (*playback).missElection},
@@ -124,6 +126,11 @@ func (p *playback) restartVoters() {
 	voters := append(slices.Clone(p.followers[1:len(p.followers)-1]), p.oldLeader)
 	p.after(p.Election/3, func() { p.kill(p.Election/10, voters...) })
 	p.after(p.Election/2, func() { p.startCampaigns(p.last) })
+}
+
+func (p *playback) restartAll() {
+	isDown := func(id NodeID) bool { return !p.node(id).isUp }
+	p.kill(p.Election/2, slices.DeleteFunc(p.Members.all(), isDown)...)
 }
 
 func (p *playback) killFollower() { p.kill(0, p.last) }
