@@ -12,8 +12,8 @@ import (
 func TestFormatMistakes(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
 		{"", `my.yaml:1: the file describes no format`},
-		{"dialects: [", `my.yaml:2: did not find expected node content`},
-		{"dialects:\n  - name: x\n   doc: y\n", `my.yaml:3: did not find`},
+		{"dialects: [", `my.yaml:2:1: did not find expected node content`},
+		{"dialects:\n  - name: x\n   doc: y\n", `my.yaml:3:4: did not find`},
 		{"dialect:\n  - name: x\n", `my.yaml:1: a format file has no key "dialect" (valid keys: dialects, envelopes, fields, harmless, mapping, shared)`},
 		{"dialects: 3\n", `my.yaml:1: expected a list`},
 		{"dialects:\n  - name: x\n    rules: []\n", `my.yaml:2: the dialect has no rules`},

@@ -2,11 +2,14 @@ package systems
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"go.yaml.in/yaml/v4"
 )
 
 // plainYAML removes the Markdown fences and no-break spaces that web pages and editors add, preserving line numbers. It
@@ -54,6 +57,11 @@ func yamlError(name string, b []byte, err error) error {
 		if indent := lines[i][:len(lines[i])-len(bytes.TrimLeft(lines[i], " \t"))]; bytes.IndexByte(indent, '\t') >= 0 {
 			return fmt.Errorf("%s:%d: the line is indented with a tab, which YAML does not allow (hint: use spaces)", name, i+1)
 		}
+	}
+
+	var syntax *yaml.LoadError
+	if errors.As(err, &syntax) && syntax.Mark.Column > 0 {
+		return fmt.Errorf("%s:%d:%d: %s", name, syntax.Mark.Line, syntax.Mark.Column, text)
 	}
 	return fmt.Errorf("%s:%d: %s", name, at, text)
 }
