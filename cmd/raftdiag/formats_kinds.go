@@ -69,6 +69,9 @@ func (p *page) readingAdvice(list []parser.Statement, reading parser.Verificatio
 		p.line("raftdiag explain format-files shows how to describe such lines.")
 	default:
 		p.hanging("", "", report.Safe(reading.Describe(list)))
+		if reading.IsOfProgram && reading.Problem == "" {
+			p.line("A guess must also pass raftdiag check, or analyze withdraws it.")
+		}
 		p.line("To say exactly what they mean, edit the draft of raftdiag formats learn --mapping LOG...")
 	}
 }

@@ -54,7 +54,7 @@ func (in *logs) listBugClasses() []BugClass {
 	for _, class := range classes {
 		c := BugClass{Class: class.name, Needs: []string{}}
 		for _, r := range rules {
-			isOwn := isOnLibrary && r.IsOfLibrary || !isOnLibrary && r.IsOfHandWritten
+			isOwn := !isOnLibrary || r.IsOfLibrary
 			if isOwn && slices.Contains(class.parts, r.Part) {
 				c.add(r, shown)
 			}

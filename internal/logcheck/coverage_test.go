@@ -105,6 +105,7 @@ func TestLanguageOf(t *testing.T) {
 		`INFO:raft:proposing node=1`:                                           "python",
 		`2026-03-04 10:00:00,100 - raft - INFO - proposing node=1`:             "python",
 		`2026-03-04 10:00:00,100 INFO raft.node proposing node=1`:              "python",
+		`2026-03-04 10:00:00,100 INFO 10.0.0.1:7001 takes a write`:             "python",
 		`2026-03-04 10:00:00,100 INFO  NodeImpl  - proposing node=1`:           "java",
 		`2026-03-04T10:00:00.100Z INFO com.example.kv.Node - proposing node=1`: "java",
 		`10:00:00.100 [main] INFO com.example.kv.Node - proposing node=1`:      "java",

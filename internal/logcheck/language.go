@@ -1,6 +1,10 @@
 package logcheck
 
-import "regexp"
+import (
+	"regexp"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // loggers recognises a language by what its usual loggers put around a statement. The first match counts.
 var loggers = []struct {
@@ -17,17 +21,24 @@ var loggers = []struct {
 		`:\d\d,\d{3} (?:- [\w.]+ - (?:DEBUG|INFO) - |(?:DEBUG|INFO) [a-z_][a-z_.]*:? )`)},
 	// a class before a dash, and the JSON of Logback and Log4j
 	{"java", regexp.MustCompile(`\b(?:DEBUG|INFO) +(?:\[[^\]]+\] +)?(?:[a-z]\w*\.)*[A-Z]\w* +[-:] |"(?:logger_name|loggerName)":`)},
+	// the same time with a comma, and no logger: Java's layouts have a thread, a class or a padded level
+	{"python", regexp.MustCompile(`^[\d-]{10} [\d:]{8},\d{3} (?:DEBUG|INFO) [^\s\[]`)},
 }
 
-// chooseLanguage returns the language that the first statement's format shows, or else Go.
+// chooseLanguage returns the language that the format of the first statement or line shows, or else Go.
 func (in *logs) chooseLanguage() string {
-	if len(in.feeds) == 0 {
-		if len(in.bad) > 0 {
-			return languageOf(in.read.Text(in.bad[0].At))
-		}
+	var at raftdiag.Position
+	switch {
+	case len(in.feeds) > 0:
+		at = in.feeds[0].lines.at
+	case len(in.bad) > 0:
+		at = in.bad[0].At
+	case len(in.read.Inputs) > 0:
+		at = raftdiag.Position{Source: in.read.Inputs[0].Source, Line: 1}
+	default:
 		return languageOf("")
 	}
-	return languageOf(in.read.Text(in.feeds[0].lines.at))
+	return languageOf(in.read.Text(at))
 }
 
 func languageOf(line string) string {

@@ -114,6 +114,15 @@ func TestMappingRules(t *testing.T) {
 	}
 }
 
+// A mapping may count the entries of heartbeats only. Its other appends may then have any.
+func TestUncountedAppendsMayHaveEntries(t *testing.T) {
+	r := checkMapped(t, "entries=1", "batch",
+		" {} entries={entries} commit={commit}'", "', maybe: ['entries={entries}', 'commit={commit}']")
+	if slices.ContainsFunc(r.Mistakes, func(f Finding) bool { return strings.Contains(f.Text, "no append with entries") }) {
+		t.Errorf("got the mistakes %v", r.Mistakes)
+	}
+}
+
 func TestRepliesHaveTheirOwnMeaning(t *testing.T) {
 	const text = `"sending message" for AppendEntriesReply and "sending message" for AppendEntries`
 	if got := inWordsOfMapping.Replace(text); got != "response_sent and append_sent" {
