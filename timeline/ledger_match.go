@@ -402,6 +402,18 @@ func (v *linkView) weighOwnMatch() Stage {
 	return passedStage(row, "the leader's log reaches %d", last)
 }
 
+// acceptsByOrder reports whether a peer's last response is an accept without an index, and its request covers an entry.
+func (ten *Tenure) acceptsByOrder(n raftdiag.NodeID, index raftdiag.Index) bool {
+	l := ten.Lane
+	responses := positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End)
+	if len(responses) == 0 || l.outcomeOf(In, l.rec(int(responses[len(responses)-1]))) != accepted {
+		return false
+	}
+
+	match, _ := ten.lastAcknowledged(n)
+	return match >= index
+}
+
 // lastAcknowledged returns the highest index that the newest accepts of a peer acknowledge, if those have no index of their own.
 func (ten *Tenure) lastAcknowledged(n raftdiag.NodeID) (match raftdiag.Index, isKnown bool) {
 	l := ten.Lane

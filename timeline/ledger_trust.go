@@ -154,7 +154,15 @@ func (v *linkView) doubtUncounted() {
 		return
 	}
 	acceptsEntry := func(x exchange) bool { return v.acceptsHead(&x, Answered) || v.acceptsHead(&x, Heard) }
-	if len(v.lines[Answered])+len(v.lines[Heard]) == 0 || slices.ContainsFunc(v.all, acceptsEntry) {
+	if slices.ContainsFunc(v.all, acceptsEntry) {
+		return
+	}
+
+	if len(v.lines[Answered])+len(v.lines[Heard]) == 0 {
+		if stages[Received].IsPassed && v.mayIgnoreHeartbeats() {
+			stages[Sent] = untrustedStage("the number of entries of each MsgApp",
+				"the logs do not show the number of entries of the appends, and node %s did not respond to all earlier ones either", v.p.Node)
+		}
 		return
 	}
 
@@ -265,6 +273,23 @@ func (v *linkView) countExpectedAppends(end int) int {
 		}
 	}
 	return max(most, len(positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}), v.s.From, end)))
+}
+
+// mayIgnoreHeartbeats reports whether the voter responded to some appends before the stall, and left a large share unanswered. A program
+// may respond only to those with entries.
+func (v *linkView) mayIgnoreHeartbeats() bool {
+	if v.f == nil {
+		return false
+	}
+
+	responses := v.f.Sends(v.back())
+	if len(responses) == 0 {
+		return false
+	}
+
+	receipts := positionsIn(v.f.Receives(v.there()), v.f.lo, int(responses[len(responses)-1]))
+	ignored := len(receipts) - len(responses)
+	return ignored >= v.pat.Rounds && 4*ignored >= len(receipts)
 }
 
 // showsEntryCreation reports whether the leader's log starts early enough to show the entry being appended.

@@ -39,7 +39,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		HeartbeatResponses: len(positionsIn(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
 	}
 
-	out.IsAcknowledged = s.Tenure.FirstAccept(p.Node, s.Index) < hi
+	out.IsAcknowledged = s.Tenure.FirstAccept(p.Node, s.Index) < hi || s.Open && s.Tenure.acceptsByOrder(p.Node, s.Index)
 	if p.MatchBy.OK() {
 		out.Match = new(uint64(p.Match))
 	}

@@ -24,7 +24,9 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 	case checkStuckEntry(in, point) != "":
 		return checkStuckEntry(in, point)
 	case point == causes.NoBroadcast || point == causes.NoCommitAdvance:
-		return unless(hasLeader, "no line shows a leader")
+		// The table of terms lacks a leader whose line has no term.
+		leadsAtEnd := slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool { return n.Role == raftdiag.Leader.String() })
+		return unless(hasLeader || leadsAtEnd, "no line shows a leader")
 	case point == causes.NoResponse:
 		return unless(slices.ContainsFunc(ledgers.Pairs, isAppend), "no line shows a message of the leader")
 	case point == causes.NoDelivery:

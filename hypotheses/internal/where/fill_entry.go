@@ -87,7 +87,14 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 	switch down := e.DownVoters(); {
 	case r.Point == nil && e.LacksQuorumWithout(slices.Concat(down, ended)):
 		p.leaveOpen(min(r.From, timeline.Received), timeline.Matched, sayOf(ended, endsEarly))
-		p.set(unreached, timeline.Answered, timeline.Heard)
+
+		// A log that never has a response may also be silent while its node receives appends.
+		hidesResponses := func(v *timeline.Place) bool {
+			return v.Lane != nil && v.Lane.Prints(timeline.Out, raftdiag.MsgAppResp) == 0
+		}
+		if !slices.ContainsFunc(ended, hidesResponses) {
+			p.set(unreached, timeline.Answered, timeline.Heard)
+		}
 
 	case r.Point == nil && e.LacksQuorumWithout(slices.Concat(down, unheard)):
 		p.leaveOpen(r.From, max(r.To, timeline.Matched), r.Why)
