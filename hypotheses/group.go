@@ -6,7 +6,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -49,7 +48,6 @@ func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 	ev := &decision.Evidence{Options: o, Logs: logs.Judge(lives, o)}
 	switch {
 	case o.Trace == check.NoTrace:
-		ev.Owed = owed.New(ev.Logs.Timeline, ev.Logs.Voters.All(), o)
 	case o.Test.IsFinished():
 		ev.Paper = replay.Judge(lives, o, nil)
 	default: // without a failed test, only a stuck write says what there is to explain

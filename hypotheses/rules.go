@@ -57,9 +57,7 @@ func Rules() []Rule {
 		add(r)
 	}
 	for _, r := range rules.InOrderOfCause {
-		if !r.InLogs.IsOnlyOnLibrary {
-			add(r.ForAuthors())
-		}
+		add(r.ForAuthors())
 	}
 	return describeRules(all, raftdiag.UnknownSystem)
 }
@@ -70,8 +68,7 @@ type LogRule struct {
 	Part  string
 	Needs []string // the statements and keys that the logs must have
 
-	IsOfHandWritten bool // a hand-written Raft can break it
-	IsOfLibrary     bool // a program on a library can
+	IsOfLibrary bool // a program on a library can break it, and not only a hand-written Raft
 }
 
 // LogRules lists the rules that logs can show, in the order in which they are tested.
@@ -79,7 +76,7 @@ func LogRules() (list []LogRule) {
 	for _, r := range rules.InOrderOfCause {
 		test := r.InLogs
 		list = append(list, LogRule{Name: r.Name, Part: string(r.ForAuthors().Part), Needs: test.Needs.List(),
-			IsOfHandWritten: !test.IsOnlyOnLibrary, IsOfLibrary: test.OnLibrary != ""})
+			IsOfLibrary: test.OnLibrary != ""})
 	}
 	return list
 }

@@ -7,14 +7,13 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // OfViolation derives an answer from one impossible state of a group.
 func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.Answer {
-	a := raftdiag.Answer{State: raftdiag.Open, Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: new(v.Name), Certainty: raftdiag.Proven,
-		Unsafe:   v.Unsafe,
+	a := raftdiag.Answer{State: s.stateOfViolation(g, v), Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: new(v.Name),
+		Certainty: raftdiag.Proven, Unsafe: v.Unsafe,
 		Headline: SayCause(v.Name, v.Title, About(g, v.Nodes)), Proof: selectProof(v.Evidence)}
 	a.Detail = ToSentence(v.Summary)
 	a.CauseKind = raftdiag.ProvenCause
@@ -22,21 +21,11 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		a.CauseKind = raftdiag.StatedCause
 	}
 
-	e := MainEpisode(g)
-
-	switch {
-	case e != nil && s.StateOf(g, e) == raftdiag.Down:
-		a.State = raftdiag.Down
-		if e.FailurePoint != nil {
-			a.FailurePoint = e.FailurePoint
-		}
-		if e.FailurePoint != nil && (FollowsEntry(e) || len(e.Causes) > 0) { // else it only restates the impossible state
+	if e := s.findOutage(g); e != nil && e.FailurePoint != nil {
+		a.FailurePoint = e.FailurePoint
+		if FollowsEntry(e) || len(e.Causes) > 0 { // else it only restates the impossible state
 			a.Also = []string{s.HeadlineOf(g, e)}
 		}
-	case SeesCommits(g):
-		a.State = raftdiag.Impaired
-	case causes.Has(v.Name, causes.StopsNode):
-		a.State = raftdiag.Down
 	}
 
 	if len(a.Proof) > 0 && a.Proof[0].Time != "" {
@@ -78,7 +67,7 @@ func (s *Source) OfEpisodeAt(g *raftdiag.Group, index int) raftdiag.Answer {
 
 func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) raftdiag.Answer {
 	a := raftdiag.Answer{State: s.StateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven,
-		FailurePoint: e.FailurePoint, Episode: index,
+		FailurePoint: pointOf(e), Episode: index,
 		Headline: s.HeadlineOf(g, e), Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
 
 	if len(e.Causes) > 0 {
@@ -91,9 +80,6 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 	}
 
 	a.IsStartUnknown = e.Start != nil && len(g.Ledgers.Pairs) == 0 && phrase.ParseTime(e.Start).Equal(s.from)
-	if e.MemberPoint != "" {
-		a.FailurePoint = new(e.MemberPoint)
-	}
 	if e.Leader != nil && isLeadersFault(&a) {
 		a.CauseNodes = []string{*e.Leader}
 	}
@@ -142,6 +128,14 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 	return a
 }
 
+// pointOf returns the failure point of an episode, or the one at which a single member stops. It may be nil.
+func pointOf(e *raftdiag.Episode) *string {
+	if e.MemberPoint != "" {
+		return new(e.MemberPoint)
+	}
+	return e.FailurePoint
+}
+
 // isLeadersFault reports whether the node to repair is the leader, although the cause names the followers that it affects.
 func isLeadersFault(a *raftdiag.Answer) bool {
 	point, cause := deref(a.FailurePoint), deref(a.Cause)
@@ -154,85 +148,6 @@ func isLeadersFault(a *raftdiag.Answer) bool {
 // HasMessages reports whether an episode is based on Raft messages or indexes rather than on servers' error lines.
 func HasMessages(g *raftdiag.Group, e *raftdiag.Episode) bool {
 	return len(g.Ledgers.Pairs) > 0 || e.Gate != nil || FollowsEntry(e)
-}
-
-// StateOf is the state in which an episode leaves its group.
-func (s *Source) StateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
-	isDecided := e.FailurePoint != nil || e.Impact == raftdiag.NoImpact || e.Index != nil
-	switch {
-	case e.IsOngoing():
-		return OngoingStateOf(g, e)
-	case !isDecided || !s.showsSuccess(g, e):
-		return raftdiag.Open
-	case len(s.listAbsent(g, e))+len(nodesBehind(g, e)) > 0:
-		return raftdiag.Impaired
-	}
-	return raftdiag.Recovered
-}
-
-// OngoingStateOf returns the state of a group during an episode that has not ended.
-func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
-	hasProvenCause := len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven
-	isTracedElection := deref(e.FailurePoint) == causes.NoLeader && len(g.Ledgers.Pairs) > 0
-	isOnlyDelayed := e.Impact == raftdiag.SlowedBy && (FollowsEntry(e) || isTracedElection)
-	switch {
-	case e.Impact == raftdiag.NoImpact:
-		return raftdiag.Impaired
-	case e.Overdue != nil && e.Impact == raftdiag.Blocked:
-		return raftdiag.Down
-	case e.IsTentative && e.FailurePoint == nil:
-		return raftdiag.Open
-	case deref(e.Gate) == "forwarded": // the leader still commits what reaches it
-		return raftdiag.Impaired
-	case deref(e.FailurePoint) == causes.ApplyStalled && len(e.Causes) > 0 && isOfFollowers(g, e.Causes[0].Nodes):
-		return raftdiag.Impaired
-	case e.FailurePoint != nil && isOnlyDelayed:
-		return raftdiag.Impaired
-	case e.FailurePoint != nil, e.Index != nil && e.Impact == raftdiag.Blocked:
-		return raftdiag.Down
-	case hasProvenCause && causes.Has(e.Causes[0].Name, causes.NodeIsDown|causes.StopsNode) && !hasLeaderWithQuorum(g):
-		return raftdiag.Down
-	case hasProvenCause:
-		return raftdiag.Impaired
-	}
-	return raftdiag.Open
-}
-
-// hasLeaderWithQuorum reports whether the member table has a majority of the voters as running, with a leader among them.
-func hasLeaderWithQuorum(g *raftdiag.Group) bool {
-	running := slices.DeleteFunc(slices.Clone(g.Members), func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberRunning })
-	hasLeader := slices.ContainsFunc(running, func(m raftdiag.MemberState) bool { return deref(m.Role) == "leader" })
-	return hasLeader && majority.Reached(running.CountVoters(), g.Members.CountVoters())
-}
-
-// isOfFollowers reports whether none of some nodes has led, and they are a minority of the voters or the leader applies all its entries.
-func isOfFollowers(g *raftdiag.Group, nodes []string) bool {
-	leader := LastLeader(g)
-	isLeaderCurrent := leader != nil && slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
-		return n.Node == *leader.Leader && n.Applied != nil && *n.Applied >= deref(n.Commit)
-	})
-	hasLed := func(t raftdiag.TermRow) bool { return slices.Contains(nodes, deref(t.Leader)) }
-	areFollowers := leader != nil && !slices.ContainsFunc(g.Ledgers.Leadership, hasLed)
-	return areFollowers && (majority.Reached(len(g.Voters)-len(nodes), len(g.Voters)) || isLeaderCurrent)
-}
-
-// showsSuccess reports whether the logs show a recovery: a commit of the episode's entry, or activity of the nodes that were
-// down.
-func (s *Source) showsSuccess(g *raftdiag.Group, e *raftdiag.Episode) bool {
-	if e.Index != nil {
-		if !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil }) {
-			return e.Impact == raftdiag.SlowedBy
-		}
-		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return deref(n.Commit) >= *e.Index })
-	}
-
-	if e.FailurePoint != nil || len(e.Causes) == 0 || !causes.Has(e.Causes[0].Name, causes.NodeIsDown) {
-		return true // a leader, a quorum or a write is what ended it
-	}
-
-	return !slices.ContainsFunc(e.Causes[0].Nodes, func(n string) bool {
-		return g.Members.StatusOf(n) == raftdiag.MemberUnknown && s.lastLine[n].IsZero()
-	})
 }
 
 // listAbsent returns the voters that are still absent after an episode that is over. A stored report

@@ -45,6 +45,23 @@ func TestBugs(t *testing.T) {
 	t.Logf("-seed %d -runs %d\n%v\n%d correct runs, %d of them with a false answer", first, *runs, g.table, g.correct, g.blamed)
 }
 
+// Each of these seeds once blamed a wrong part.
+func TestBugRegressions(t *testing.T) {
+	seeds := map[paperraft.Rule]uint64{
+		"vote-refused": 101, // the leader pauses while a burst of appends is in flight
+		"log-lost":     101, // the restart is older than the lines that the rules read
+	}
+
+	for _, bug := range paperraft.Bugs() {
+		if seed, ok := seeds[bug.Rule]; ok {
+			run := simulateBug(t, bug, true, seed)
+			if a := answerOn(t, fmt.Sprint("bug-", bug.Rule, "-", seed), run.Files()); run.Grade(a).False != "" {
+				t.Errorf("%s: %s", bug.Rule, describeBugRun(run, a))
+			}
+		}
+	}
+}
+
 func checkPlainBug(t *testing.T, bug paperraft.Bug) {
 	if control := ordinary.RunPlain(bug, false).Harm; control.IsVisible() || !control.IsServing {
 		t.Errorf("%v without the bug: %v", bug.Scenario, control)

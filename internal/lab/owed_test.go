@@ -75,6 +75,35 @@ func serveWithMuteHeartbeats(s *script) {
 	}
 }
 
+// withholdEntries plays a leader that stops sending entries, and never logs how many an append has. Its followers log that number with
+// the given format, if it has a verb.
+func withholdEntries(count string, answersHeartbeats bool) func(*script) {
+	return func(s *script) {
+		for i := range 70 {
+			s.now += scriptBeat
+			entries := 0
+			if i%3 == 0 {
+				s.propose()
+				entries = min(1, max(0, 30-i))
+			}
+
+			for _, n := range s.followers {
+				s.log(1, "sending message", "peer=%d type=AppendEntries term=1", n)
+				s.log(n, "received message", "peer=1 type=AppendEntries term=1 %s", strings.ReplaceAll(count, "%d", fmt.Sprint(entries)))
+				if entries > 0 || answersHeartbeats {
+					s.deliver(n, 1, "type=AppendEntriesReply term=1 success=true")
+				}
+				if entries > 0 {
+					s.log(1, "progress", "peer=%d match=%d", n, s.last)
+				}
+			}
+			if entries > 0 {
+				s.commitTo(s.last)
+			}
+		}
+	}
+}
+
 // beatAsLibrary sends rounds of heartbeats of etcd's raft, as a program logs its whole messages.
 func beatAsLibrary(s *script, rounds int) {
 	const heartbeat, response = 8, 9
@@ -111,6 +140,23 @@ var owedCases = []struct {
 		state: raftdiag.Fine, says: "show neither applying nor the clients' results"},
 
 	{name: "commit one behind", play: commitOneBehind, state: raftdiag.Impaired, says: "← should be 8", rule: "ack-not-counted"},
+	{name: "own lines with a role", state: raftdiag.Impaired, says: "← should be 8", rule: "ack-not-counted", play: func(s *script) {
+		for range 4 {
+			s.print(1, "INFO LeaderState - replication round |Term: 1 |lastCommitted: 0")
+		}
+		commitOneBehind(s)
+	}},
+	{name: "ignored accepts", omitted: []string{"proposed"}, state: raftdiag.Down, says: "although nodes 2 and 3 acknowledged",
+		rule: "ack-not-counted", play: func(s *script) {
+			for range 8 {
+				s.propose()
+				for _, n := range s.followers {
+					s.append(n, 0, s.last)
+					s.log(1, "progress", "peer=%d match=0", n)
+				}
+				s.now += 3 * scriptBeat
+			}
+		}},
 	{name: "growing backlog", state: raftdiag.Impaired, says: "commits more slowly than writes arrive", play: func(s *script) {
 		for range 30 {
 			for range 3 {
@@ -143,6 +189,25 @@ var owedCases = []struct {
 	{name: "entries without an index", state: raftdiag.Open, says: "after the last commit", play: commitEarlyOnly("entries=1")},
 	{name: "hidden writes", state: raftdiag.Open, says: "whether writes are waiting", play: commitEarlyOnly("")},
 	{name: "heartbeats are never answered", state: raftdiag.Fine, play: serveWithMuteHeartbeats},
+	{name: "unanswered appends may be heartbeats", state: raftdiag.Down, says: "H1 or H2", play: withholdEntries("", false)},
+	{name: "only followers count entries", state: raftdiag.Down, says: "H1 no broadcast", play: withholdEntries("entries=%d", true)},
+	{name: "cut off until they campaign", state: raftdiag.Down, says: "H3 no delivery", play: func(s *script) {
+		for range 30 {
+			s.serve(1)
+		}
+		for i := range 40 {
+			s.now += scriptBeat
+			if i%3 == 0 {
+				s.propose()
+			}
+			for _, n := range s.followers {
+				s.log(1, "sending message", "peer=%d type=AppendEntries term=1 prev_log_index=30 entries=%d commit=30", n, s.last-30)
+				if i > 30 {
+					s.log(n, "sending message", "peer=1 type=PreVote term=2 last_log_index=30 last_log_term=1")
+				}
+			}
+		}
+	}},
 	{name: "only leaders log commits", omitted: []string{"starting node", "applied"}, state: raftdiag.Fine, play: func(s *script) {
 		s.log(2, "role changed", "role=leader term=2")
 		s.log(2, "committed", "commit=1")

@@ -13,7 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 )
 
@@ -21,7 +20,6 @@ import (
 type Evidence struct {
 	Options check.Options
 	Logs    *logs.Findings
-	Owed    *owed.Judge      // nil unless the logs are those of a program, and are read exactly
 	Paper   *replay.Result   // nil unless the group is the trace of a hand-written Raft
 	Calls   *contract.Result // nil unless it is a trace of calls
 
@@ -40,9 +38,10 @@ func Combine(ev *Evidence) raftdiag.Group {
 	}
 
 	g := ev.newGroup(ev.Logs)
-	if ev.Owed != nil {
-		addOverdue(&g, ev.Owed)
-		addExplanation(&g, ev.Owed)
+	if j := ev.Logs.Owed; j != nil {
+		addOverdue(&g, j)
+		addExplanation(&g, j)
+		followState(&g)
 	}
 	ev.sumUp(&g)
 	return g

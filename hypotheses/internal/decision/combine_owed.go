@@ -18,8 +18,6 @@ import (
 // addOverdue adds the episode of what is still owed, unless an ongoing one says as much. If nothing is, it notes how far the logs
 // follow a write.
 func addOverdue(g *raftdiag.Group, j *owed.Judge) {
-	spareIdleElections(g, j)
-
 	found := j.FindOverdue()
 	if found == nil {
 		hasFault := len(g.Violations) > 0 || slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
@@ -30,15 +28,6 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 	}
 
 	isDown, isLoss := found.Impact == raftdiag.Blocked, found.Overdue.What == raftdiag.OwedDurability
-
-	// The table tells a client that is never woken from one that waits for a late commit.
-	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		return isDown && e.IsOngoing() && len(e.Causes) > 0 && e.Causes[0].Name == causes.WaiterNotNotified
-	})
-
-	if j.IsCatchingUp() {
-		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() && answer.FollowsEntry(&e) })
-	}
 
 	saysAsMuch := func(e raftdiag.Episode) bool {
 		isOfSameNodes := slices.ContainsFunc(answer.InvolvedNodes(&e), func(n string) bool { return slices.Contains(found.Overdue.Nodes, n) })
@@ -71,14 +60,12 @@ func addOverdue(g *raftdiag.Group, j *owed.Judge) {
 	g.Episodes = slices.Insert(g.Episodes, first, *found)
 }
 
-// spareIdleElections makes leaders that keep changing no outage if no write fails for it.
-func spareIdleElections(g *raftdiag.Group, j *owed.Judge) {
-	for i := range g.Episodes {
-		e := &g.Episodes[i]
-		isFlapping := len(e.Causes) > 0 && e.Causes[0].Name == causes.LeaderFlapping
-		if isFlapping && e.IsOngoing() && e.Impact == raftdiag.Blocked && j.ServesAllWrites() {
-			e.Impact = raftdiag.SlowedBy
-		}
+// followState gives a group that is down the verdict Fault, even if the logs do not decide where its entry stops. A log that
+// is missing might show the commit.
+func followState(g *raftdiag.Group) {
+	isDown := func(e raftdiag.Episode) bool { return e.IsOngoing() && answer.OngoingStateOf(g, &e) == raftdiag.Down }
+	if slices.ContainsFunc(g.Episodes, isDown) && len(answer.NodesWithoutLog(g)) == 0 {
+		g.Verdict = raftdiag.Fault
 	}
 }
 
@@ -98,20 +85,18 @@ func addExplanation(g *raftdiag.Group, j *owed.Judge) {
 		violation = cmp.Or(v, &g.Violations[0])
 	}
 
-	x := j.Explain(e, violation)
+	x, replaced := j.Explain(e, violation)
+	d := generic.Deref(x).Deviation
 	switch {
-	case x == nil:
 	case v != nil:
 		v.Explanation = x
-	case x.Deviation != nil && isOutranked(x.Deviation, e):
-	case x.Deviation != nil && isWhyVotersAreDown(x.Deviation, e):
-		x.Deviation.Cause = new(causes.DeadVoters)
+	case d != nil && isOutranked(d, e):
+	case d != nil && isWhyVotersAreDown(d, e):
+		d.Cause = new(causes.DeadVoters)
 		e.Explanation = x
 	default:
 		e.Explanation = x
-		if x.Deviation != nil {
-			replaceGuesses(g, e, x.Deviation)
-		}
+		e.Causes, e.Remedy = listCauses(g, e, d, replaced)
 	}
 }
 
@@ -130,16 +115,27 @@ func isWhyVotersAreDown(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
 	return len(e.Causes) > 0 && e.Causes[0].Name == causes.DeadVoters && causes.Has(generic.Deref(d.Cause), causes.NodeIsDown)
 }
 
-// replaceGuesses makes a deviation the first cause of an episode, in place of those that were only inferred.
-func replaceGuesses(g *raftdiag.Group, e *raftdiag.Episode, d *raftdiag.Deviation) {
-	e.Causes = slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool {
+// listCauses returns the causes of an episode whose rules have been tested, and its remedy. The broken rule d comes first, and leaves no
+// guess. Without one, only the guesses remain that no tested rule replaces.
+func listCauses(g *raftdiag.Group, e *raftdiag.Episode, d *raftdiag.Deviation, replaced []string) ([]raftdiag.Cause, string) {
+	kept := slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool {
 		isGuess := answer.KindOf(g, e, &c) == raftdiag.InferredCause && !causes.Has(c.Name, causes.NodeIsDown)
+		if d == nil {
+			return isGuess && slices.Contains(replaced, c.Name)
+		}
 		return isGuess || c.Name == generic.Deref(d.Cause)
 	})
 
-	if d.Cause != nil {
-		e.Causes = check.PutFirst(e.Causes, []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Kind: raftdiag.ProvenCause,
-			Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes), Remedy: d.NextStep}})
+	switch {
+	case d != nil && d.Cause != nil:
+		return check.PutFirst(kept, []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Kind: raftdiag.ProvenCause,
+			Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes), Remedy: d.NextStep}}), d.NextStep
+	case d != nil:
+		return kept, d.NextStep
+	case len(kept) == len(e.Causes):
+		return kept, e.Remedy
+	case len(kept) > 0:
+		return kept, kept[0].Remedy
 	}
-	e.Remedy = d.NextStep
+	return kept, causes.Get(cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint)).Remedy
 }

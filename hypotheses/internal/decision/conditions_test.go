@@ -190,7 +190,7 @@ var steps = map[string]step{
 	"Fill":             changes(func(s *scene) { s.decider().Fill() }),
 	"setHeadlines":     changes(func(s *scene) { setHeadlines(&s.Report) }),
 	"SetReportVerdict": changes(func(s *scene) { SetReportVerdict(&s.Report, 0) }),
-	"addOtherEpisodes": changes(func(s *scene) { s.decider().addOtherEpisodes(s.answer(), &s.Group, s.episode()) }),
+	"addOtherEpisodes": changes(func(s *scene) { s.decider().addOtherEpisodes(s.answer(), &s.Group, s.episode(), nil) }),
 	"addAlso":          changes(func(s *scene) { addAlso(s.answer(), s.Claim.Headline) }),
 	"addLosses":        changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, raftdiag.NoTest) }),
 	"requireCommits":   changes(func(s *scene) { requireCommits(s.answer(), s.Pack) }),

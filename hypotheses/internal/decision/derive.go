@@ -24,6 +24,8 @@ func (dc *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
 }
 
 func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
+	state, doubt := dc.decideState(g)
+
 	var a raftdiag.Answer
 	v, e := answer.MainFinding(g)
 	switch {
@@ -32,12 +34,19 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	case e != nil:
 		a = dc.OfEpisode(g, e)
 	case g.Verdict == raftdiag.Healthy:
-		a = dc.deriveFine(g)
+		a = dc.sayFine(g, doubt)
 	default:
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: answer.Say("commits-unknown", phrase.Values{}),
-			Detail: answer.ToSentence(g.Summary)}
-		a.Steps = answer.AskSteps(g.ToDecide)
+		a = raftdiag.Answer{Certainty: raftdiag.Proven, Headline: answer.Say("commits-unknown", phrase.Values{}),
+			Detail: answer.ToSentence(g.Summary), Steps: answer.AskSteps(g.ToDecide)}
 	}
+
+	// The main episode is over, and another is not.
+	var remaining *raftdiag.Episode
+	if a.State == raftdiag.Recovered && state == raftdiag.Impaired {
+		remaining = answer.FindRemainingFault(g)
+		a.Headline += " " + dc.HeadlineOf(g, remaining)
+	}
+	a.State = state
 
 	for i := range g.Violations {
 		if o := &g.Violations[i]; o.Name != generic.Deref(a.Cause) {
@@ -63,7 +72,7 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	}
 
 	answer.GuardUnjustifiedLosses(&a, g)
-	dc.addOtherEpisodes(&a, g, e)
+	dc.addOtherEpisodes(&a, g, e, remaining)
 
 	// A member that was added under a wrong ID does not exist, so it has no log to ask for.
 	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
@@ -88,9 +97,9 @@ func (dc *Decider) hasAnonymousInput(node string) bool {
 	})
 }
 
-// deriveFine is the answer where nothing was found.
-func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
-	a := raftdiag.Answer{State: raftdiag.Fine, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
+// sayFine words the answer where nothing was found. It leaves the state unset.
+func (dc *Decider) sayFine(g *raftdiag.Group, why doubt) raftdiag.Answer {
+	a := raftdiag.Answer{Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
 	key := "fine"
 	switch {
 	case answer.ShowsCommit(g):
@@ -113,44 +122,32 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 		}
 	}
 
-	// The test failed, so finding nothing in its logs is no all-clear.
-	if g.Test != "" {
-		a.State, a.Headline, a.Detail = raftdiag.Open, answer.Say("test-open", phrase.Values{}), a.Headline
-	} else if key == "fine" && answer.LastLeader(g) == nil && dc.IsAllHeuristic() { // no line is a sign of health
-		a.State = raftdiag.Open
-		a.Headline = answer.CommitsUnknown
-		a.Unknown = nil
-	} else if key == "fine" && slices.ContainsFunc(dc.report.Inputs, isMostlySkipped) {
-		a.State = raftdiag.Open
-		a.Headline = answer.CommitsUnknown
-		a.Unknown = nil
+	switch {
+	case why == testHasFailed:
+		a.Headline, a.Detail = answer.Say("test-open", phrase.Values{}), a.Headline
+	case why == noSignOfHealth:
+		a.Headline, a.Unknown = answer.CommitsUnknown, nil
+	case why == linesAreSkipped:
+		a.Headline, a.Unknown = answer.CommitsUnknown, nil
 		a.Steps = []raftdiag.AnswerStep{{Says: "Pass one log per node, because most lines could not be attributed to one."}}
-	} else if len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0 {
+	case len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0:
 		a.Steps = answer.WithCondition(answer.AskSteps(g.ToDecide), "writes fail")
 		a.Steps = a.Steps[:min(len(a.Steps), 1)]
 	}
 	return a
 }
 
-// isMostlySkipped reports whether an input mixes nodes, and most of its events name none. If no event names a node, the log
-// is that of one anonymous process, and is judged whole.
-func isMostlySkipped(in raftdiag.Input) bool {
-	return 2*in.Unknown > in.Events && in.Unknown < in.Events
-}
-
-// addOtherEpisodes mentions the episodes other than main. An ongoing one turns recovered into impaired.
-func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *raftdiag.Episode) {
+// addOtherEpisodes mentions the episodes other than main and the one that the headline adds to it. Both may be nil.
+func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main, inHeadline *raftdiag.Episode) {
 	over := 0
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		switch {
-		case e == main || !answer.HasBeginning(e), e.Mistake != "" && a.Unsafe:
+		case e == main, e == inHeadline, !answer.HasBeginning(e), e.Mistake != "" && a.Unsafe:
 		case !e.IsOngoing():
 			if e.Impact != raftdiag.NoImpact {
 				over++
 			}
-		case a.State == raftdiag.Recovered:
-			a.State, a.Headline = raftdiag.Impaired, a.Headline+" "+dc.HeadlineOf(g, e)
 		case !isAlike(e, main):
 			addAlso(a, dc.HeadlineOf(g, e))
 		}

@@ -44,7 +44,7 @@ func TestOtherIncidentsAreCounted(t *testing.T) {
 	g.Episodes[2].End, g.Episodes[2].EndAt = nil, nil
 
 	var a raftdiag.Answer
-	New(&raftdiag.Report{}, true).addOtherEpisodes(&a, g, &g.Episodes[1])
+	New(&raftdiag.Report{}, true).addOtherEpisodes(&a, g, &g.Episodes[1], nil)
 	if !slices.ContainsFunc(a.Also, func(s string) bool { return strings.HasPrefix(s, "1 other incident") }) {
 		t.Errorf("got %q", a.Also)
 	}

@@ -47,22 +47,17 @@ func (dc *Decider) rule(a *raftdiag.Answer, g *raftdiag.Group) where.Ruling {
 // addRuling gives an answer its rows, and the failure point or the open points that they show.
 func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 	ruling := dc.rule(a, g)
+	e := generic.Deref(answer.FindStall(a, g))
+	wasConfirmed := a.FailurePoint != nil || ruling.Point != nil
+
 	a.Hypotheses = ruling.Rows
-	if ruling.Point != nil {
-		a.FailurePoint = new(ruling.Point.Name)
-	}
-	if len(ruling.Open) < 2 {
+	a.FailurePoint, a.OpenPoints = decidePoint(a, g, &e, ruling)
+	if a.OpenPoints == nil {
 		return
 	}
 
-	e := generic.Deref(answer.FindStall(a, g))
 	switch {
-	case a.FailurePoint == nil:
-		namesAll := len(ruling.Open) == len(ruling.Rows) // that would say nothing
-		followsStuckEntry := a.Episode != nil && isStuck(&e) && where.HasAppends(g)
-		if namesAll || !followsStuckEntry {
-			return
-		}
+	case !wasConfirmed:
 		a.Headline += askForMissing(a, &e)
 
 		// The steps for causes that the answer does not name come after the one that decides.
@@ -78,10 +73,26 @@ func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 	case len(a.PossibleCauses) == 0 || !causes.Has(generic.Deref(a.Cause), causes.BlamesNetwork):
 		a.Headline += " To decide, " + answer.AskToDecide(&e) + "."
 	}
+	a.Headline = answer.LeadWithPoints(a.Headline, a.OpenPoints)
+}
 
-	a.FailurePoint = nil
-	a.OpenPoints = ruling.Open
-	a.Headline = answer.LeadWithPoints(a.Headline, ruling.Open)
+// decidePoint returns the failure point of an answer about the stall e, or the points between which its rows do not decide. At most one
+// of the two is set.
+func decidePoint(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, ruling where.Ruling) (point *string, open []string) {
+	point = a.FailurePoint
+	if ruling.Point != nil {
+		point = new(ruling.Point.Name)
+	}
+	if len(ruling.Open) < 2 {
+		return point, nil
+	}
+
+	namesAll := len(ruling.Open) == len(ruling.Rows) // that would say nothing
+	followsStuckEntry := a.Episode != nil && isStuck(e) && where.HasAppends(g)
+	if point == nil && (namesAll || !followsStuckEntry) {
+		return nil, nil
+	}
+	return nil, ruling.Open
 }
 
 // isStuck reports whether all that an episode states is that an entry is overdue.

@@ -231,6 +231,11 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 		}
 	}
 
+	// Leaders may keep changing while no write fails for it.
+	if state == check.Down && in.owed != nil && in.owed.ServesAllWrites() {
+		state = check.Delayed
+	}
+
 	// Leaders that send no heartbeats are the reason for the elections.
 	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.patience)
 	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -22,6 +23,7 @@ type input struct {
 	options  check.Options
 	shows    *shows.Group
 	patience timeline.Patience
+	owed     *owed.Judge // of the end of the logs; nil for an earlier period or life, and for logs that do not suit it
 
 	voters       *timeline.Voters                     // cached by allVoters
 	campaigns    map[campaign]timeline.Proof          // cached by findCampaign

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -34,7 +35,7 @@ var gateSteps = []gateStep{
 	{edit: setAsideUnprovenStates},
 
 	// Blocked or delayed writes.
-	run(stuckEntry),
+	run(stuckEntry, unlessCatchingUp),
 	run(orphanEntry),
 	run(frozenLoop, replaceBlockedStalls),
 	run(droppedProposals),
@@ -173,6 +174,7 @@ type Findings struct {
 	SilentLeader members.Silence     // of the last leader, if a follower's log shows one
 	Activity     string              // how the commit index advanced; empty if the logs show no commit
 	Gaps         []check.CoverageGap // what the logs lack
+	Owed         *owed.Judge         // nil unless the logs are those of a program, and are read exactly
 }
 
 // StatedOnly returns the findings without those that an injected fault can explain.
@@ -188,6 +190,11 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		c := &combiner{timeline: t, in: newInput(t, o), states: states}
 		if t.Life > 0 {
 			c.previous = lives[t.Life-1]
+		}
+		if t.Life == t.Lives-1 && o.Trace == check.NoTrace {
+			voters := c.in.allVoters()
+			c.in.owed = owed.New(t, voters.All(), o)
+			found.Owed = c.in.owed
 		}
 		c.runSteps()
 		c.judgePeriods()
@@ -289,9 +296,11 @@ var logOnlyChecks = []*messageCheck{
 // statingChecks report what a single line states, so no fault that a test injects can trigger them.
 var statingChecks = []*messageCheck{strayMessage, reportedViolation}
 
-// canJudge reports whether the logs show what a check needs, and no judge of traces takes its place.
+// canJudge reports whether the logs show what a check needs, and no other judge takes its place.
 func (in *input) canJudge(c *messageCheck) bool {
 	switch {
+	case c == unnotifiedClients && in.owed != nil: // the table tells a client that is never woken from one that waits for a late commit
+		return false
 	case c == shrunkLeaderLog:
 		return in.shows.HasEachCall()
 	case !in.shows.HasEachCall() && !in.shows.HasEachStep():

@@ -94,8 +94,9 @@ func (c *combiner) judgeWindow(from, to timeline.Cut) (results []*result, ok boo
 
 // forWindow returns the input for a part of the life. reachesEnd is set if that part lasts to the end of the logs.
 func (in *input) forWindow(t *timeline.Timeline, reachesEnd bool) *input {
-	w := &input{test: in.test, timeline: t, options: in.options, shows: in.shows, patience: in.patience}
+	w := &input{test: in.test, timeline: t, options: in.options, shows: in.shows, patience: in.patience, owed: in.owed}
 	if !reachesEnd {
+		w.owed = nil
 		w.options.Complete, w.options.Quiet, w.options.Probes = false, 0, nil
 		w.patience.Complete, w.patience.Probes = false, nil
 	}

@@ -16,11 +16,11 @@ import (
 )
 
 // Explain tests the rules of the step at which an ongoing episode stops, and those that lead to a violation. Either may be nil, and so may
-// the result.
-func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) *raftdiag.Explanation {
+// x. replaced lists the guessed causes whose rules have been tested.
+func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string) {
 	s := j.newSymptom(e, v)
 	if len(s.All) == 0 {
-		return nil
+		return nil, nil
 	}
 
 	var lacking stage.Facts
@@ -36,23 +36,27 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) *raftdiag.Ex
 			}
 			continue
 		}
+
+		if test.Replaces != "" {
+			replaced = append(replaced, test.Replaces)
+		}
 		if f := test.Find(s); f != nil {
 			own := j.findOwnError(s, f)
 			if own != nil && own.isCrash && !test.PrecedesCrash {
 				break
 			}
-			return &raftdiag.Explanation{Deviation: j.report(r, f, s, own), Errors: own.quote()}
+			return &raftdiag.Explanation{Deviation: j.report(r, f, s, own), Errors: own.quote()}, replaced
 		}
 	}
 
 	own := j.findOwnError(s, nil)
 	if own != nil && own.isCrash {
-		return &raftdiag.Explanation{Deviation: j.report(rules.Panic, own.blame(), s, own), Errors: own.quote()}
+		return &raftdiag.Explanation{Deviation: j.report(rules.Panic, own.blame(), s, own), Errors: own.quote()}, replaced
 	}
 	if own == nil && lacking == 0 {
-		return nil
+		return nil, replaced
 	}
-	return &raftdiag.Explanation{Errors: own.quote(), Missing: lacking.List()}
+	return &raftdiag.Explanation{Errors: own.quote(), Missing: lacking.List()}, replaced
 }
 
 // stepsOfPoint has the steps of each failure point. A leader that keeps being replaced also shows as each stall that it leaves behind.

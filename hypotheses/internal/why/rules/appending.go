@@ -46,6 +46,9 @@ func findUnansweredAppends(k *link) *Finding {
 	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) || !logsReplies {
 		return nil
 	}
+	if k.mayIgnoreHeartbeats(unanswered) {
+		return nil
+	}
 	if len(k.leader.Since(unanswered[0].At+k.Grace/2).Received(raftdiag.MsgAppResp)) > len(replies) {
 		return nil
 	}
@@ -53,6 +56,14 @@ func findUnansweredAppends(k *link) *Finding {
 	values := rule.Values{"sender": phrase.NodeID(k.Reign.Leader)}
 	return blame(unanswered[0], len(unanswered), values, mark(unanswered[0], "no reply follows"), mark(unanswered.Last(), "nor here")).
 		in(AppendPart, HangPart)
+}
+
+// mayIgnoreHeartbeats reports whether some unanswered appends may all be heartbeats, which the follower did not answer while writes
+// committed either.
+func (k *link) mayIgnoreHeartbeats(unanswered recent.Lines) bool {
+	before := k.own.Until(k.since)
+	ignored := len(before.Received(raftdiag.MsgApp)) - len(before.Sent(raftdiag.MsgAppResp))
+	return ignored >= repeated && !unanswered.Any((*recent.Line).HasEntries) && !k.appends.Any((*recent.Line).HasEntries)
 }
 
 // SlowResponse is broken if each reply leaves after the leader has given up the call:

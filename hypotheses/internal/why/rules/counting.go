@@ -62,12 +62,15 @@ func findNoBackOff(k *link) *Finding {
 	last := later.Last()
 	values := rule.Values{"count": len(rejected), "peer": k.peer(), "got.index": lowest.Index}
 	return blame(last.Reply, len(rejected), values, mark(lowest, ""), mark(lowest.Reply, ""),
-		expect(last, "prev_log_index should be below %d", lowest.Index)).in(ProgressPart, k.partOfRejection())
+		expect(last, "prev_log_index should be below %d", lowest.Index)).in(ProgressPart, k.partOfRejection(last))
 }
 
-// partOfRejection returns the part of the follower that may be why it rejects: its storage, if it has restarted without entries.
-func (k *link) partOfRejection() Part {
-	if _, start := k.findLoss(k.follower); start != nil {
+// partOfRejection returns the part of the follower that may be why it rejects: its storage, if it has restarted without entries, or
+// rejects an append that starts at an entry which it has acknowledged. That restart may be older than the kept lines.
+func (k *link) partOfRejection(rejected *recent.Line) Part {
+	row := k.leader.Of(raftdiag.ProgressRow).Last()
+	hasAcknowledged := row != nil && row.Match > 0 && row.Match >= rejected.Index
+	if _, start := k.findLoss(k.follower); start != nil || hasAcknowledged {
 		return PersistPart
 	}
 	return AppendPart
@@ -98,7 +101,8 @@ func findSlowBackOff(k *link) *Finding {
 
 	first, last := rejected[0], rejected.Last()
 	values := rule.Values{"count": len(rejected), "peer": k.peer(), "elapsed": elapsed(rejected.Span())}
-	return blame(last.Reply, len(rejected), values, mark(first, "rejected"), mark(last, "still rejected")).in(ProgressPart, k.partOfRejection())
+	return blame(last.Reply, len(rejected), values, mark(first, "rejected"), mark(last, "still rejected")).
+		in(ProgressPart, k.partOfRejection(last))
 }
 
 // AckNotCounted is broken if the leader does not count what a follower has accepted. Here it is one short:
@@ -115,7 +119,8 @@ var AckNotCounted = &Rule{
 		Paper: "figure 2, rules for leaders",
 	},
 	InLogs: &LogTest{Explains: Steady | Sent | Counted | Committed,
-		Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findUncountedAcks)},
+		Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findUncountedAcks),
+		Replaces: causes.ProgressUninitialised},
 }
 
 func findUncountedAcks(k *link) *Finding {
@@ -147,6 +152,10 @@ func findUncountedAcks(k *link) *Finding {
 	}
 
 	row := rowAfter(last)
+	if row != nil && k.findOldestInFlight(last).End() <= row.Match {
+		return nil
+	}
+
 	values := rule.Values{"peer": k.peer(), "count": len(uncounted), "error": "too low", "want.index": last.End()}
 	if row == nil || row.Proof.I < last.Reply.Proof.I {
 		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""),
@@ -162,6 +171,17 @@ func findUncountedAcks(k *link) *Finding {
 		f.Says = "{Leader} had a match index for {peer} that was {error} after a successful reply"
 	}
 	return f
+}
+
+// findOldestInFlight returns the append that the reply to a given one answers if replies come in order. A reply without an index is
+// paired with the newest append, although the earlier ones are still in flight.
+func (k *link) findOldestInFlight(paired *recent.Line) *recent.Line {
+	earlier := k.leader.Sent(raftdiag.MsgApp).Since(paired.At - k.Grace).Before(paired)
+	inFlight := len(earlier.Where(func(l *recent.Line) bool { return l.Reply == nil || l.Reply.Proof.I > paired.Reply.Proof.I }))
+	if inFlight == 0 || paired.Reply.Index != recent.Unknown {
+		return paired
+	}
+	return earlier[len(earlier)-inFlight]
 }
 
 // NextNotAdvanced is broken if the leader sends accepted entries again in place of the next ones:

@@ -22,8 +22,9 @@ var ConfNotApplied = &Rule{
 			"unless all reject it",
 		Docs: "{RawNode.apply_conf_change}",
 	},
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes, Find: findLostVoters, IsOnlyOnLibrary: true,
+	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes, Find: findLostVoters,
 		Says:      "{Node} restarted, and no configuration has taken effect since",
+		Step:      "Store each configuration with the log and with each snapshot, and restore the latest at the start",
 		OnLibrary: "Pass each committed change of membership to the library, and store the resulting configuration with each snapshot"},
 }
 
@@ -42,6 +43,12 @@ func findLostVoters(s *Symptom) *Finding {
 
 		// The voters of a start line may be those that the program is configured with, and not those that the library has.
 		if hasVoters(run[0]) && !s.Of(n).Of(raftdiag.ConfigChanged).Any(hasVoters) {
+			return nil
+		}
+
+		// A hand-written Raft may have fixed voters, and never log them.
+		hasLostVoters := !hasVoters(run[0]) && s.Of(n).Before(run[0]).Any(hasVoters)
+		if !s.IsOnLibrary && !hasLostVoters {
 			return nil
 		}
 

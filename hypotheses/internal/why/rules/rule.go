@@ -96,17 +96,14 @@ type LogTest struct {
 	Says, Step string
 
 	// OnLibrary is the step for a program on a library. Without it, the library keeps the rule itself.
-	OnLibrary       string
-	IsOnlyOnLibrary bool
+	OnLibrary string
+
+	// Replaces is the cause that other logs get as a guess for the same symptom. Logs in which the rule is tested do not get it.
+	Replaces string
 }
 
 // Suits reports whether the rule is about the program's own code.
-func (t *LogTest) Suits(s *Symptom) bool {
-	if s.IsOnLibrary {
-		return t.OnLibrary != ""
-	}
-	return !t.IsOnlyOnLibrary
-}
+func (t *LogTest) Suits(s *Symptom) bool { return !s.IsOnLibrary || t.OnLibrary != "" }
 
 // ForLogs returns the words for a finding in logs.
 func (r *Rule) ForLogs(s *Symptom, f *Finding) rule.Rule {
@@ -156,7 +153,7 @@ var InOrderOfCause = []*Rule{
 	LogLost, Panic, WaitsWhileLocked, LoopBlocked, MessageChanged, MessageUnsendable, WrongRequestTerm, OldTermKept, TermIgnored,
 
 	// Safety.
-	VoteForgotten, DoubleVote, StaleLogVote, MinorityLeader, CommitWithoutMajority, CommitUnacknowledged,
+	VoteForgotten, DoubleVote, StaleLogVote, MinorityLeader, CommitUnacknowledged, CommitWithoutMajority,
 
 	// The path of a write.
 	NoHeartbeat, WrongIndex, WrongEntryTerm, CommandRefused, ProposalStuck,

@@ -414,8 +414,9 @@ func findWithheldEntries(k *link) *Finding {
 	requests := k.leader.After(entry).Sent(raftdiag.MsgApp, raftdiag.MsgHeartbeat).Since(k.since)
 	responses := k.leader.After(entry).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp).Since(k.since)
 	isAwaited := carried > held // the leader may wait for that response before it sends more
-	sendsEntries := requests.Any((*recent.Line).HasEntries) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0
-	if isAwaited || sendsEntries || len(responses) < repeated || len(requests) == 0 {
+	isUncounted := func(l *recent.Line) bool { return l.Type == raftdiag.MsgApp && l.Entries == recent.Unknown }
+	maySendEntries := requests.Any((*recent.Line).HasEntries) || requests.Any(isUncounted) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0
+	if isAwaited || maySendEntries || len(responses) < repeated || len(requests) == 0 {
 		return nil
 	}
 

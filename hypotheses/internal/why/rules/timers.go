@@ -300,7 +300,7 @@ var SplitVotes = &Rule{
 	},
 	Needs:  CoversClock,
 	Stalls: NoLeader, Point: catalogue.NoLeader, IsOmission: true,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: findSplitVotes},
+	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: findSplitVotes, Replaces: causes.SplitVote},
 }
 
 func findSplitVotes(s *Symptom) *Finding {

@@ -130,7 +130,8 @@ var VoteRefused = &Rule{
 	},
 	Proof: "the voter's log", Needs: CoversElections | CoversVote,
 	Stalls: NoLeader, Point: catalogue.NoLeader,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs | stage.Sends | stage.Receipts, Find: findRefusedVotes},
+	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs | stage.Sends | stage.Receipts, Find: findRefusedVotes,
+		Replaces: causes.ElectionStorm},
 }
 
 func findRefusedVotes(s *Symptom) *Finding {
