@@ -203,7 +203,7 @@ var owedCases = []struct {
 			for _, n := range s.followers {
 				s.log(1, "sending message", "peer=%d type=AppendEntries term=1 prev_log_index=30 entries=%d commit=30", n, s.last-30)
 				if i > 30 {
-					s.log(n, "sending message", "peer=1 type=PreVote term=2 last_log_index=30 last_log_term=1")
+					s.deliver(n, 1, "type=PreVote term=2 last_log_index=30 last_log_term=1")
 				}
 			}
 		}
