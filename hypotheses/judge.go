@@ -84,9 +84,8 @@ func (o Options) forChecks() check.Options {
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
-		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion,
+		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
 		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
-
 }
 
 // Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].
@@ -114,6 +113,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
 	calls := checkCalls(o.Calls)
 	laterUnsafe := judgeUncut(o)
+	checks := o.forChecks()
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
 			groups[i] = check.NewGroup(names[i])
@@ -127,9 +127,9 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		t.Visit(names[i], func(lives []*timeline.Timeline) {
 			isCutOff = lives[0].IsCutOff
 			if c := calls[names[i]]; c != nil {
-				groups[i] = judgeCalls(lives, o.forChecks(), c)
+				groups[i] = judgeCalls(lives, checks, c)
 			} else {
-				groups[i] = judgeMessages(lives, o.forChecks())
+				groups[i] = judgeMessages(lives, checks)
 			}
 		})
 		if isCutOff {

@@ -27,6 +27,8 @@ type Options struct {
 	EndOf                                                                       func(source string) raftdiag.Stamp
 	SpellType                                                                   func(line string, t raftdiag.MessageType) string
 
+	ErrorLines *ErrorLines // shared by all groups; may be nil
+
 	LibraryOf func(source string) raftdiag.System // may be nil
 	Trace     TraceKind                           // of the group that is judged
 

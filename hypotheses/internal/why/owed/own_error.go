@@ -3,7 +3,6 @@ package owed
 import (
 	"path"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -80,6 +79,7 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 // scanErrors returns the first new crash of a file from a line on, or else its first new error.
 func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Position]*recent.Line) (best *ownError) {
 	read := func(line int64) string { return j.options.Text(raftdiag.Position{Source: source, Line: line}) }
+	readError := j.options.ReadErrors(source)
 
 	byShape := map[string]*ownError{} // nil for a routine one
 	var last *recent.Line
@@ -97,8 +97,9 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 			continue
 		}
 
-		text := read(line)
-		if !mayBeError(text) {
+		// This spares most lines the regular expressions, which are a hundred times slower.
+		text := readError(line)
+		if text == "" {
 			continue
 		}
 
@@ -128,14 +129,6 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 		best.location = findFrame(best.line.Line, read)
 	}
 	return best
-}
-
-// errorWords has a part of each text that exception, errorLevel or warnLevel matches.
-var errorWords = []string{"rror", "ERROR", "xception", "panic", "fatal", "FATAL", "CRITICAL", "ssertion", "warn", "WARN"}
-
-// mayBeError spares most lines the regular expressions, which are a hundred times slower.
-func mayBeError(text string) bool {
-	return slices.ContainsFunc(errorWords, func(word string) bool { return strings.Contains(text, word) })
 }
 
 // isRoutineError reports whether an error is one that any cluster logs while a peer or a leader is missing.

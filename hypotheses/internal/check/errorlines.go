@@ -1,0 +1,54 @@
+package check
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// ErrorLines remembers which lines of the inputs may report an error. Groups that share a file and stall together search the same lines.
+// It is safe for concurrent use, and its zero value is empty.
+type ErrorLines struct {
+	blocks sync.Map // from the position of a block's first line to its map[int64]string
+}
+
+// errorBlock is how many lines are read at once: well below the window that one search covers.
+const errorBlock = 64
+
+// errorWords has a part of each usual text for an exception, and for the levels from warning up.
+var errorWords = []string{"rror", "ERROR", "xception", "panic", "fatal", "FATAL", "CRITICAL", "ssertion", "warn", "WARN"}
+
+// ReadErrors returns a function that gives the text of a line of one source if it may report an error, and otherwise "".
+func (o *Options) ReadErrors(source string) func(line int64) string {
+	var block map[int64]string
+	var first int64
+	return func(line int64) string {
+		if start := (line-1)/errorBlock*errorBlock + 1; start != first {
+			first, block = start, o.readErrorBlock(raftdiag.Position{Source: source, Line: start})
+		}
+		return block[line]
+	}
+}
+
+func (o *Options) readErrorBlock(first raftdiag.Position) map[int64]string {
+	if o.ErrorLines != nil {
+		if known, ok := o.ErrorLines.blocks.Load(first); ok {
+			return known.(map[int64]string)
+		}
+	}
+
+	block := map[int64]string{}
+	for at := first; at.Line < first.Line+errorBlock; at.Line++ {
+		text := o.Text(at)
+		if slices.ContainsFunc(errorWords, func(word string) bool { return strings.Contains(text, word) }) {
+			block[at.Line] = text
+		}
+	}
+
+	if o.ErrorLines != nil {
+		o.ErrorLines.blocks.Store(first, block)
+	}
+	return block
+}
