@@ -75,14 +75,16 @@ func TestLoosePlacements(t *testing.T) {
 		"the leader refuses writes at once":    {log: asked(1, "failed", 0).String(), lack: isDown},
 		"writes fail after a wait":             {log: asked(1, "failed", time.Second).String(), says: []string{"DOWN H1"}},
 		"a follower applies nothing": {lack: isOK,
-			log: rewrite(forwarded, `^(.*)msg="committed" node=1 index=(\d+)\n`, "${1}msg=committed node=1 commit=$2\n${1}msg=applied node=1 index=$2\n")},
+			log: rewrite(forwarded, `^(.*)msg="committed" node=1 index=(\d+)\n`,
+				"${1}msg=committed node=1 commit=$2\n${1}msg=applied node=1 index=$2\n")},
 		"only the leader logs commits": {log: withStatedCommits(forwarded), says: isOK},
 
 		"no commits, and heartbeats of their own type": {log: rewrite(written().heartbeats("Heartbeat", ""), commits, ""), lack: isDown},
 		"no commits, and heartbeats full of zeros":     {log: rewrite(written().heartbeats("AppendEntries", zeros), commits, ""), lack: isDown},
 		"no commits, and the last entry is applied": {says: []string{"OK Writes commit", "commit reached 6"},
 			log: rewrite(written().then(1, "applied", "index=6").heartbeats("Heartbeat", ""), commits, "")},
-		"no commits, and the last entry is never sent": {log: rewrite(proposed().heartbeats("Heartbeat", ""), commits, ""), says: []string{"DOWN H1"}},
+		"no commits, and the last entry is never sent": {log: rewrite(proposed().heartbeats("Heartbeat", ""), commits, ""),
+			says: []string{"DOWN H1"}},
 	} {
 		t.Run(name, func(t *testing.T) { c.check(t, firstScreen(t, c.log)) })
 	}

@@ -169,7 +169,8 @@ func TestBadGuessKeepsACrash(t *testing.T) {
 	screenCase{says: []string{"fails its check", "disk on node=2 is gone"}}.check(t, screen)
 
 	// Without a stall, the answer rests on the crash.
-	log = rewrite(newPaperLog(), "sending message", "send", "received message", "recv", `(node=1 type=AppendEntries) peer=3 (.* entries=0)`, "$1 peer=7 $2")
+	log = rewrite(newPaperLog(), "sending message", "send", "received message", "recv", `(node=1 type=AppendEntries) peer=3 (.* entries=0)`,
+		"$1 peer=7 $2")
 	_, screen = readByNode(t, log+"thread 'main' panicked at 'disk on node=2 is gone', src/wal.rs:88:10\n", "")
 	screenCase{says: []string{"disk on node=2 is gone"}, lack: []string{"fails its check"}}.check(t, screen)
 }

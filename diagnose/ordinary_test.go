@@ -228,7 +228,8 @@ func TestResumedLeader(t *testing.T) {
 			l.log(3, "sending message", "type=AppendEntriesReply peer=1 term=2 success=false")
 		}
 
-		l.then(1, "role changed", "role=follower term=2").counted(10, true, []int{1, 2}, nil).then(1, "committed", fmt.Sprint("commit=", l.commit))
+		l.then(1, "role changed", "role=follower term=2").counted(10, true, []int{1, 2}, nil).then(1, "committed",
+			fmt.Sprint("commit=", l.commit))
 		screenCase{lack: []string{"H4 for", "H2 no response", "IMPAIRED"}}.check(t, firstScreen(t, withStatedCommits(l)))
 	}
 }

@@ -50,7 +50,8 @@ func TestPage(t *testing.T) {
 		"a kind has its count, times and first line": {files: map[string]string{"a.log": ticks},
 			want: []string{"10:00:00.0 a.log:1 INFO tick 0\n  values: tick 0..599\n  a 600x 10:00:00.0-10:09:59.0\n"}, not: []string{"STOPS", "STANDS", "silent"}},
 		"payloads are masked in examples, values, labels and notes": {files: map[string]string{"a.log": writes},
-			want: []string{"proposed node=1 index=0 sql=*** card=***", "values: index 0..599\n", `EntryNormal ***]`}, not: []string{"zebra", "4111"}},
+			want: []string{"proposed node=1 index=0 sql=*** card=***", "values: index 0..599\n", `EntryNormal ***]`}, not: []string{"zebra",
+				"4111"}},
 		"payloads on request": {files: map[string]string{"a.log": writes}, options: digest.Options{ShowPayloads: true},
 			want: []string{"zebra 41110", "41110..4111599"}, not: []string{"***"}},
 		"a silence and an early end": {files: map[string]string{"a.log": ticks, "b.log": logOf(func(i int) string {

@@ -52,7 +52,8 @@ func (n *nodeHistory) isRoleRedundant(e *raftdiag.Event) bool {
 }
 
 // historyKinds are the kinds of event that use or change a history.
-var historyKinds = [256]bool{raftdiag.Sent: true, raftdiag.Received: true, raftdiag.State: true, raftdiag.Booted: true, raftdiag.Proposed: true}
+var historyKinds = [256]bool{raftdiag.Sent: true, raftdiag.Received: true, raftdiag.State: true, raftdiag.Booted: true,
+	raftdiag.Proposed: true}
 
 // completeFromHistory fills in the fields that a line omits, and updates the node's state. It reports whether the line
 // advances the node's commit index, in a log that has shown such an advance before.

@@ -85,9 +85,11 @@ func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 	}
 
 	hasPeer := e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTo) || e.Kind == raftdiag.Received && e.Has(raftdiag.HasFrom)
-	isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary                       // its request has the receiver
-	isHarmless := it.Shape.IsVerified && !it.Shape.IsDocumented || r.reading.IsVerified && it.Shape.Stages == 0 // as the broadcast of a vote is
-	isMapped := it.Shape.Rule > 0                                                                               // the user wants it read, and check asks for its peer
+	isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary // its request has the receiver
+
+	// The broadcast of a vote is one of these.
+	isHarmless := it.Shape.IsVerified && !it.Shape.IsDocumented || r.reading.IsVerified && it.Shape.Stages == 0
+	isMapped := it.Shape.Rule > 0 // the user wants it read, and check asks for its peer
 
 	switch {
 	case e.Kind == raftdiag.NoKind:

@@ -213,7 +213,8 @@ func (d *mappingDraft) addHead(table *kinds.Table) {
 	if name := filepath.Base(table.Logs[0]); !d.hasNodes && len(table.Logs) > 1 {
 		stem, _, _ := strings.Cut(name, ".log")
 		if at := firstNumber.FindStringIndex(stem); at != nil {
-			fmt.Fprintf(&d.draft, "  # file: %s  # the writer, spelled as its peers call it\n", quoteYAML(stem[:at[0]]+"{node}"+name[at[1]:len(stem)]))
+			fmt.Fprintf(&d.draft, "  # file: %s  # the writer, spelled as its peers call it\n",
+				quoteYAML(stem[:at[0]]+"{node}"+name[at[1]:len(stem)]))
 		}
 	}
 	if d.isShifted {

@@ -191,7 +191,8 @@ func (p *reader) isLeftToMapping(it *item.Item) bool {
 	if y == nil || p.mapper == nil || !p.reading.IsClosed() || !p.use.IsOfProgram() || !p.mapper.Has("role") {
 		return false
 	}
-	return showsRaft(it.Event.Kind, y.Sign) || y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.HigherTermSeen || y.Sign == raftdiag.NoiseLine
+	isRoutine := y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.HigherTermSeen || y.Sign == raftdiag.NoiseLine
+	return showsRaft(it.Event.Kind, y.Sign) || isRoutine
 }
 
 // noticeOfMapped returns the notice of the record that readMapped has just read.

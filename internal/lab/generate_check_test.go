@@ -31,7 +31,8 @@ func TestGeneratedCheck(t *testing.T) {
 				files, program := writeStatements(seed, logs, placed)
 
 				random := rand.New(rand.NewPCG(seed, 1))
-				for i, part := range [][]lab.File{files, cutFiles(random, files, false), cutFiles(random, files, false), cutFiles(random, files, true)} {
+				for i, part := range [][]lab.File{files, cutFiles(random, files, false), cutFiles(random, files, false),
+					cutFiles(random, files, true)} {
 					if mistakes := checkLogging(t, part); mistakes != "" {
 						t.Fatalf("-seed %d -runs 1, cut %d: %s; %s\n%s", seed, i, story, program, mistakes)
 					}

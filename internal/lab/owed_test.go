@@ -274,18 +274,19 @@ var owedCases = []struct {
 			s.log(1, "proposal failed", "index=%d error=timeout", s.last)
 		}
 	}},
-	{name: "voters lost in a restart", omitted: []string{"starting node"}, state: raftdiag.Down, rule: "conf-not-applied", play: func(s *script) {
-		for n := 1; n <= 3; n++ {
-			s.log(n, "membership changed", "voters=[1,2,3]")
-		}
-		beatAsLibrary(s, 20)
-		s.omitted = nil
-		s.start()
-		for i := range 30 {
-			s.now += 2 * scriptBeat
-			s.log(1+i%3, "proposing", "")
-		}
-	}},
+	{name: "voters lost in a restart", omitted: []string{"starting node"}, state: raftdiag.Down, rule: "conf-not-applied",
+		play: func(s *script) {
+			for n := 1; n <= 3; n++ {
+				s.log(n, "membership changed", "voters=[1,2,3]")
+			}
+			beatAsLibrary(s, 20)
+			s.omitted = nil
+			s.start()
+			for i := range 30 {
+				s.now += 2 * scriptBeat
+				s.log(1+i%3, "proposing", "")
+			}
+		}},
 
 	{name: "missing statement", omitted: []string{"progress", "proposed"}, state: raftdiag.Down, says: `"progress"`, rule: "no-commit",
 		play: func(s *script) { s.serve(3).stall(8, func() {}) }},

@@ -261,7 +261,8 @@ func findProgressOfSelf(in *logs, g *group) *Finding {
 }
 
 // foreignMessage finds whole messages of which the writer is neither the sender nor the receiver.
-var foreignMessage = &rule{name: "foreign-message", readsMessages: true, after: []*rule{swappedEnds}, find: inFirstGroup(findForeignMessage)}
+var foreignMessage = &rule{name: "foreign-message", readsMessages: true, after: []*rule{swappedEnds},
+	find: inFirstGroup(findForeignMessage)}
 
 func findForeignMessage(in *logs, g *group) *Finding {
 	for _, l := range g.lanes {

@@ -33,7 +33,8 @@ func ofFlaws(describe func(*logs, parser.RuleOutcome, parser.RuleFlaw) *Finding,
 var missingHole = &rule{name: "missing-hole", find: ofFlaws(describeMissingHole, parser.LacksHole)}
 
 func describeMissingHole(_ *logs, r parser.RuleOutcome, flaw parser.RuleFlaw) *Finding {
-	f := &Finding{Text: fmt.Sprintf("has lines without {%s}.", flaw.Hole), Remedy: fmt.Sprintf("Capture {%s} in rule %d.", flaw.Hole, r.Number)}
+	f := &Finding{Text: fmt.Sprintf("has lines without {%s}.", flaw.Hole),
+		Remedy: fmt.Sprintf("Capture {%s} in rule %d.", flaw.Hole, r.Number)}
 	if flaw.Hole == stage.NodeHole.String() {
 		f.Remedy = "Capture the writer under every, or take it from the file's name with file."
 	}
@@ -52,7 +53,8 @@ func describeUnknownPeer(in *logs, _ parser.RuleOutcome, flaw parser.RuleFlaw) *
 	}
 
 	return &Finding{
-		Text:      fmt.Sprintf("has the peer %s, which is none of the nodes %s.", flaw.Value, phrase.List(writers[:min(len(writers), mostNames)])),
+		Text: fmt.Sprintf("has the peer %s, which is none of the nodes %s.", flaw.Value,
+			phrase.List(writers[:min(len(writers), mostNames)])),
 		Remedy:    "Capture {peer} in the spelling of {node}, as with n{peer} or :{peer}, or join the two with {alias} or names.",
 		Otherwise: "the log of that node is missing",
 	}

@@ -57,7 +57,8 @@ func wholeMessages(l line) line {
 		from, to = to, from
 	}
 
-	name := map[any]string{"AppendEntries": "MsgApp", "AppendEntriesReply": "MsgAppResp", "RequestVote": "MsgVote", "RequestVoteReply": "MsgVoteResp"}
+	name := map[any]string{"AppendEntries": "MsgApp", "AppendEntriesReply": "MsgAppResp", "RequestVote": "MsgVote",
+		"RequestVoteReply": "MsgVoteResp"}
 	l.fields = []any{"node", l.writer, "raft", fmt.Sprintf("%d->%d %s Term:%d Log:0/0", from, to, name[l.get("type")], l.get("term"))}
 	return l
 }
@@ -100,8 +101,10 @@ func lateCommits() *run {
 		for range 4 {
 			r.now = r.now.Add(100 * time.Millisecond)
 			r.appendTo(2)
-			r.log(1, "sending message", "peer", 3, "type", "AppendEntries", "term", 1, "prev_log_index", r.last[1], "entries", 0, "commit", r.commit[1])
-			r.log(3, "received message", "peer", 1, "type", "AppendEntries", "term", 1, "prev_log_index", r.last[1], "entries", 0, "commit", r.commit[1])
+			r.log(1, "sending message", "peer", 3, "type", "AppendEntries", "term", 1, "prev_log_index", r.last[1], "entries", 0, "commit",
+				r.commit[1])
+			r.log(3, "received message", "peer", 1, "type", "AppendEntries", "term", 1, "prev_log_index", r.last[1], "entries", 0, "commit",
+				r.commit[1])
 			r.log(3, "sending message", "peer", 1, "type", "AppendEntriesReply", "term", 1, "success", true)
 		}
 		for range 4 { // the replies of node 3 are slow
@@ -168,18 +171,22 @@ func TestRules(t *testing.T) {
 		"two runs with other leaders": {run: healthyRun().then(newRun(3, habits{}).elect(2).work(6))},
 		"two runs of which the leaders log": {
 			healthyRun().then(newRun(3, habits{}).elect(2).work(6)).drop(receivedAppends.or(sentReplies)), "", "one-end", ""},
-		"two clusters at once":          {run: healthyRun().beside(newRun(3, habits{}).elect(2).work(6)), hints: "never-idle"},
-		"a follower's log of two runs":  {healthyRun().then(newRun(3, habits{}).elect(2).work(6)).drop(writtenBy(1).or(writtenBy(2))), "", "missing-log", ""},
-		"the peer is the writer":        {healthyRun().change(receivedAppends, func(l line) line { return l.with("peer", l.writer) }), "peer-is-self", "", ""},
-		"a leader sends to itself":      {run: newRun(3, habits{sendsToItself: true}).elect(1).work(6)},
-		"the same, with receipts alone": {newRun(3, habits{sendsToItself: true}).elect(1).work(6).drop(statement("sending message", "")), "", "one-end", ""},
-		"whole messages":                {run: healthyRun().drop(progress).change(messages, wholeMessages), hints: "*"},
+		"two clusters at once": {run: healthyRun().beside(newRun(3, habits{}).elect(2).work(6)), hints: "never-idle"},
+		"a follower's log of two runs": {healthyRun().then(newRun(3, habits{}).elect(2).work(6)).drop(writtenBy(1).or(writtenBy(2))), "",
+			"missing-log", ""},
+		"the peer is the writer": {healthyRun().change(receivedAppends,
+			func(l line) line { return l.with("peer", l.writer) }), "peer-is-self", "", ""},
+		"a leader sends to itself": {run: newRun(3, habits{sendsToItself: true}).elect(1).work(6)},
+		"the same, with receipts alone": {newRun(3, habits{sendsToItself: true}).elect(1).work(6).drop(statement("sending message", "")), "",
+			"one-end", ""},
+		"whole messages": {run: healthyRun().drop(progress).change(messages, wholeMessages), hints: "*"},
 		"whole messages with swapped texts": {
 			healthyRun().change(messages, wholeMessages).change(messages, swapTexts), "swapped-ends", "*", "that name it as their"},
 		"whole messages of another node": {
 			healthyRun().change(messages, wholeMessages).change(writtenBy(2), set("node", 7)), "foreign-message", "*", "reach the wrong node"},
 
-		"swapped ends of progress":    {healthyRun().change(progress, swapEnds), "swapped-ends", "", "a follower, 2, as node, and its leader, 1, as peer"},
+		"swapped ends of progress": {healthyRun().change(progress, swapEnds), "swapped-ends", "",
+			"a follower, 2, as node, and its leader, 1, as peer"},
 		"the same, under two leaders": {healthyRun().elect(2).work(4).change(progress, swapEnds), "swapped-ends", "", "a follower, 3,"},
 		"progress of a leader that logs no message of its own": {
 			run: healthyRun().elect(2).work(4).drop(sentAppends.or(receivedReplies).or(writtenBy(1))), hints: "*"},
@@ -223,9 +230,11 @@ func TestRules(t *testing.T) {
 		"the next index as prev_log_index": {
 			healthyRun().change(ofType("AppendEntries"), shift("prev_log_index", 1)), "off-by-one", "", "is 1 above its other indexes"},
 		"most indexes of a leader": {healthyRun().change(commits.or(sentAppends), shift("commit", -1)).
-			change(statement("applied", "").or(statement("proposal done", "")), shift("index", -1)), "off-by-one", "", "and 2 other indexes are 1 below"},
+			change(statement("applied", "").or(statement("proposal done", "")),
+				shift("index", -1)), "off-by-one", "", "and 2 other indexes are 1 below"},
 		"the match index of a reply": {
-			newRun(3, habits{repliesWithMatch: true}).elect(1).work(6).change(sentReplies, shift("match", 1)), "off-by-one", "", `match in "sending message"`},
+			newRun(3, habits{repliesWithMatch: true}).elect(1).work(6).change(sentReplies,
+				shift("match", 1)), "off-by-one", "", `match in "sending message"`},
 		"one heartbeat between writes": {
 			neverIdleRun().idle(1).write().idle(1).write().change(progress, shift("match", -1)), "off-by-one", "", "1 below"},
 		"only appends with entries carry the commit index": {run: healthyRun().change(commits.and(writtenBy(2)), shift("commit", -1)).
@@ -233,15 +242,19 @@ func TestRules(t *testing.T) {
 		"one idle period at the end": {busyRun().idle(4).change(commits, shift("commit", -1)), "off-by-one", "", "1 below"},
 		"an idle period after lost messages": {newRun(3, habits{}).stop(2).elect(1).restart(2).write().write().write().write().idle(10).
 			change(progress, shift("match", 1)), "off-by-one", "", ""},
-		"a match index that is ahead under load": {neverIdleRun().change(progress, shift("match", 1)), "off-by-one", "", `match in "progress" is 1 above`},
-		"a leader that commits before it sends":  {neverIdleRun().change(commits.and(writtenBy(1)), shift("commit", 1)), "", "never-idle", ""},
-		"no idle period":                         {neverIdleRun(), "", "never-idle", ""},
-		"replies are a write late":               {delayed(), "", "never-idle", ""},
-		"the last write is stuck":                {run: healthyRun().work(1).change(commits, func(l line) line { return l.with("commit", min(l.get("commit").(int), 6)) })},
+		"a match index that is ahead under load": {neverIdleRun().change(progress, shift("match", 1)), "off-by-one", "",
+			`match in "progress" is 1 above`},
+		"a leader that commits before it sends": {neverIdleRun().change(commits.and(writtenBy(1)), shift("commit", 1)), "", "never-idle", ""},
+		"no idle period":                        {neverIdleRun(), "", "never-idle", ""},
+		"replies are a write late":              {delayed(), "", "never-idle", ""},
+		"the last write is stuck": {run: healthyRun().work(1).change(commits,
+			func(l line) line { return l.with("commit", min(l.get("commit").(int), 6)) })},
 		"the last entry is a no-op": {run: busyRun().appendNoOp().idle(4).
 			drop(statement("proposal done", ""))},
-		"the match index as next":                              {healthyRun().change(progress, shift("next", -1)), "off-by-one", "", "always equals match"},
-		"the same, under load":                                 {neverIdleRun().change(progress, shift("next", -1)), "off-by-one", "", "the program's index is off by one"},
+		"the match index as next": {healthyRun().change(progress, shift("next", -1)), "off-by-one", "",
+			"always equals match"},
+		"the same, under load": {neverIdleRun().change(progress, shift("next", -1)), "off-by-one", "",
+			"the program's index is off by one"},
 		"next equals match for a while":                        {run: healthyRun().change(progress.first(40), shift("next", -1))},
 		"a follower learns of each commit with the next entry": {run: lateCommits()},
 		"the same, and its log ends early": {run: lateCommits().idle(4).drop(func(l line) bool {

@@ -24,7 +24,8 @@ func screenOf(t *testing.T, r *Result, o report.Options) string {
 func sized(nodes int) *run { return newRun(nodes, habits{}).elect(1).work(6) }
 
 func named(r *run, format string) *run {
-	return r.change(all, respell("node", format)).change(selector(messages).or(progress), respell("peer", format)).change(starts, set("voters", nil))
+	return r.change(all, respell("node", format)).change(selector(messages).or(progress), respell("peer", format)).change(starts,
+		set("voters", nil))
 }
 
 func TestScreenFits(t *testing.T) {
@@ -34,9 +35,11 @@ func TestScreenFits(t *testing.T) {
 	}{
 		"healthy": {sized(5), []string{"OK  No logging mistakes", "Can decide H1", "Not seen  proposal failed"}},
 		"one end": {sized(5).drop(receipts), []string{"Hint: Only one end", "healthy run", `slog.Info("received message"`, "explain logging go"}},
-		"in Java": {sized(3).drop(progress).printedAs(log4j), []string{`H4 and H5 may stay undecided without "progress"`, "explain logging java"}},
+		"in Java": {sized(3).drop(progress).printedAs(log4j),
+			[]string{`H4 and H5 may stay undecided without "progress"`, "explain logging java"}},
 		"a mistake": {sized(5).change(receivedAppends, swapEnds).printedAs(textAndObject),
-			[]string{"FAIL  1 mistake in the logging or in the program", "healthy run", "received message node=1 peer=2", "Fix: ", "If the lines are right"}},
+			[]string{"FAIL  1 mistake in the logging or in the program", "healthy run", "received message node=1 peer=2", "Fix: ",
+				"If the lines are right"}},
 		"a mistake of the logging alone": {sized(3).change(all, dropFields), []string{"FAIL  1 mistake in the logging."}},
 		"several mistakes": {
 			sized(5).double(sentAppends).change(commits, set("commit", "x")).change(progress, shift("peer", -2)).printedAs(wholeSeconds),

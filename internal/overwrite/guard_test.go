@@ -42,7 +42,8 @@ func TestCheck(t *testing.T) {
 		in                Inputs
 		refused, accepted []string
 	}{
-		{logs("logs/a.log"), []string{"logs/a.log", "./logs/deep/../a.log", "soft.md", "hard.md", "alias/a.log"}, []string{"other.log", "new", ""}},
+		{logs("logs/a.log"), []string{"logs/a.log", "./logs/deep/../a.log", "soft.md", "hard.md", "alias/a.log"},
+			[]string{"other.log", "new", ""}},
 		{logs("other.log", "2=soft.md"), []string{"logs/a.log"}, nil},
 		{logs("k=v.log"), []string{"k=v.log"}, nil},
 		{logs("-"), []string{"hard.md"}, []string{"other.log"}},

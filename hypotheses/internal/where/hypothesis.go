@@ -190,7 +190,9 @@ func (p *Path) describeMissing() fact {
 // logsEveryStage reports whether both ends log appends and their responses, at some time.
 func logsEveryStage(g *raftdiag.Group) bool {
 	isDelivered := func(t raftdiag.MessageType) bool {
-		return slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool { return p.Type == t.String() && p.Sent > 0 && p.Delivered > 0 })
+		return slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
+			return p.Type == t.String() && p.Sent > 0 && p.Delivered > 0
+		})
 	}
 	return isDelivered(raftdiag.MsgApp) && isDelivered(raftdiag.MsgAppResp)
 }

@@ -137,7 +137,8 @@ func (n *node) makeAppend(peer NodeID, previous Index) *Message {
 	if most := n.sim.Dialect.MaxEntries; most > 0 {
 		entries = entries[:min(len(entries), most)]
 	}
-	m := &Message{Type: Append, To: peer, Index: previous, LogTerm: n.termAt(previous), Entries: slices.Clone(entries), Commit: n.commitToSend()}
+	m := &Message{Type: Append, To: peer, Index: previous, LogTerm: n.termAt(previous), Entries: slices.Clone(entries),
+		Commit: n.commitToSend()}
 
 	switch {
 	case n.has(prevIsNext):

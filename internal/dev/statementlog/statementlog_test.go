@@ -134,7 +134,8 @@ var noon = time.Date(2025, time.March, 4, 12, 0, 0, 250_000_000, time.UTC)
 func TestWrite(t *testing.T) {
 	logs := Logs{{Node: 1, Lines: []*Line{
 		{Time: noon, Stage: stage.Starting, Fields: Fields{stage.Term: int64(0), stage.Voters: []NodeID{1, 2}, stage.Learners: []NodeID(nil)}},
-		{Time: noon, Stage: stage.Sending, Group: "g", Fields: Fields{stage.Peer: NodeID(2), stage.MessageType: "RequestVoteReply", stage.Granted: true}},
+		{Time: noon, Stage: stage.Sending, Group: "g", Fields: Fields{stage.Peer: NodeID(2), stage.MessageType: "RequestVoteReply",
+			stage.Granted: true}},
 	}}, {Node: 2}}
 
 	for _, c := range []struct {
@@ -169,7 +170,8 @@ func TestWholeMessageIsSlogs(t *testing.T) {
 	logs := Logs{{Node: 1, Lines: []*Line{{Time: noon, Stage: stage.Sending, Fields: Fields{stage.Raft: m}}}}}
 
 	var printed bytes.Buffer
-	for notation, handler := range map[Notation]slog.Handler{JSON: slog.NewJSONHandler(&printed, nil), KeyValue: slog.NewTextHandler(&printed, nil)} {
+	for notation, handler := range map[Notation]slog.Handler{JSON: slog.NewJSONHandler(&printed, nil),
+		KeyValue: slog.NewTextHandler(&printed, nil)} {
 		printed.Reset()
 		slog.New(handler).Info("sending message", "node", 1, "raft", m)
 		_, want, _ := strings.Cut(printed.String(), "sending message")

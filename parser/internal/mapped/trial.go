@@ -223,7 +223,8 @@ func (t *Trial) listMisses(patterns []*placed, rule *Rule) (misses []Miss) {
 			miss.Line = own[0].Line
 		}
 		for _, start := range p.Starts() {
-			if i := slices.IndexFunc(own, func(s *specimen) bool { return t.matcher.finder.Find(start, []byte(s.Text)) }); i >= 0 && p.key != "file" {
+			hasStart := func(s *specimen) bool { return t.matcher.finder.Find(start, []byte(s.Text)) }
+			if i := slices.IndexFunc(own, hasStart); i >= 0 && p.key != "file" {
 				miss.UpTo, miss.Line = start.Text, own[i].Line
 				break
 			}

@@ -134,7 +134,8 @@ func (t *Trial) addNodes(f *Fact, line func() Line) {
 	// Two leaders may propose at one index, one after the other.
 	const mostLeaders, mostIndexes = 2, 64
 	index := f.Values[stage.GroupHole] + " " + f.Values[stage.IndexHole]
-	isCounted := f.Meaning == stage.Proposal && f.Values[stage.IndexHole] != "" && (len(v.proposers) < mostIndexes || v.proposers[index] != nil)
+	hasRoom := len(v.proposers) < mostIndexes || v.proposers[index] != nil
+	isCounted := f.Meaning == stage.Proposal && f.Values[stage.IndexHole] != "" && hasRoom
 	if isCounted && !slices.Contains(v.proposers[index], node) {
 		v.proposers[index] = append(v.proposers[index], strings.Clone(node))
 		if len(v.proposers[index]) > mostLeaders {

@@ -99,13 +99,13 @@ var table = []struct {
 // steps has the next step for each thing that is owed, if no rule explains why.
 var steps = map[raftdiag.Owed]string{
 	raftdiag.OwedLeader:         "check that the election timer runs on each node, and that its vote requests are sent and answered",
-	raftdiag.OwedSteadyLeader:   "check that a new leader sends heartbeats at once and then steadily, and that they reset the followers' timers",
+	raftdiag.OwedSteadyLeader:   "check that a new leader sends heartbeats at once and steadily, and that they reset the followers' timers",
 	raftdiag.OwedEntry:          "check the condition under which the leader refuses a write",
 	raftdiag.OwedCommit:         "on the leader, follow one entry from its first append to the commit rule",
 	raftdiag.OwedDurability:     "check the log comparison before a vote, the commit rule, and what a node stores before it responds",
 	raftdiag.OwedFollowerCommit: "check that each append carries the leader's commit index, and that followers adopt it",
 	raftdiag.OwedApply:          "check that each change of the commit index wakes the loop that applies entries, on followers too",
-	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the client's timeout with the time that it takes",
+	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the time that it takes with its timeout",
 }
 
 // FindOverdue returns the episode of the first row that stops all writes, or else of the first. It returns nil if nothing is owed.

@@ -93,7 +93,8 @@ func (j *Judge) findHiddenWrites() *overdue {
 	if !last.OK() || !committed.OK() || j.align(last)-j.align(committed) < j.grace {
 		return nil
 	}
-	return &overdue{lines: []mark{{committed, "the last commit"}}, ask: "log each write where it arrives, and the entries of each AppendEntries",
+	return &overdue{lines: []mark{{committed, "the last commit"}},
+		ask:  "log each write where it arrives, and the entries of each AppendEntries",
 		says: "commits have ended, and these logs do not show whether writes are waiting"}
 }
 

@@ -196,7 +196,10 @@ func (j *Judge) findFailingWrites() *overdue {
 	from = max(from, ten.Begin)
 	timeouts, writes = l.All(raftdiag.ProposalTimedOut, from, ten.End), l.Count(raftdiag.Proposing, from, ten.End)
 	isLastingShare := len(timeouts) >= repeated && 3*len(timeouts) >= writes && timeouts[len(timeouts)-1].I >= j.dueIn(ten)
-	if !isLastingShare || !findLastSuccess(l, ten.Begin, timeouts[0].I).OK() || !j.commitsMeanwhile(ten, timeouts) || span(timeouts) < j.grace {
+	if !isLastingShare || span(timeouts) < j.grace {
+		return nil
+	}
+	if !findLastSuccess(l, ten.Begin, timeouts[0].I).OK() || !j.commitsMeanwhile(ten, timeouts) {
 		return nil
 	}
 	return &overdue{nodes: []raftdiag.NodeID{ten.Leader},

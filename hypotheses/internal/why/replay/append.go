@@ -68,7 +68,8 @@ func (r *replay) rejectAppend(n *node, q *request) {
 	mayBeCompacted := hasUnknownSnapshot || q.prev.index < max(n.commit, n.newestSnapshot(), n.restoredSnapshot)
 	mayMismatch := q.prev.term == unknownTerm || slices.ContainsFunc(q.logs, func(l termLog) bool { return l.at(q.prev.index) != q.prev })
 	if !mayBeCompacted && !mayMismatch {
-		r.deviate(n, rules.MatchRejected, deviation{also: partIf(n.wasOffered(q.prev.index), rules.SnapshotPart), request: q, got: q.prev, because: n.logAt})
+		r.deviate(n, rules.MatchRejected, deviation{also: partIf(n.wasOffered(q.prev.index), rules.SnapshotPart), request: q, got: q.prev,
+			because: n.logAt})
 	}
 }
 

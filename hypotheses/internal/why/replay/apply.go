@@ -65,7 +65,8 @@ func (r *replay) apply(n *node, e *raftdiag.Event) {
 
 	switch {
 	case isSnapshot && r.isUnknownSnapshot(n, i):
-		r.deviate(n, rules.WrongSnapshot, deviation{also: rules.ApplyPart, got: entry{index: i}, want: entry{index: n.newestSnapshot()}, damage: span{i, i}})
+		r.deviate(n, rules.WrongSnapshot, deviation{also: rules.ApplyPart, got: entry{index: i}, want: entry{index: n.newestSnapshot()},
+			damage: span{i, i}})
 	case i < n.applied || i == n.applied && !mayBeSnapshot:
 		r.applyBackwards(n, i, mayBeSnapshot)
 	case !mayBeSnapshot:

@@ -159,7 +159,8 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 		return
 	}
 
-	d := deviation{also: partIf(len(n.snapshots) > 0, rules.SnapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, seemsHarmless: true}
+	d := deviation{also: partIf(len(n.snapshots) > 0, rules.SnapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt,
+		seemsHarmless: true}
 	// A candidate that understates its log can only lose votes, so that elects no wrong leader.
 	if !m.prev.isBehind(n.log.tip()) {
 		d.elects = candidacy{m.term, n}

@@ -21,7 +21,8 @@ type convention struct {
 var (
 	exclusiveCommit = &convention{"commit", "commitIndex is the first uncommitted index", rules.CoversCommit, showsExclusiveCommit}
 	unmarkedPreVote = &convention{"vote", "pre-votes look like votes", rules.CoversElections, showsUnmarkedPreVote}
-	encodedEntries  = &convention{"log", "the entries in AppendEntries are not counted", rules.CoversEntries | rules.CoversLog, showsEncodedEntries}
+	encodedEntries  = &convention{"log", "the entries in AppendEntries are not counted", rules.CoversEntries | rules.CoversLog,
+		showsEncodedEntries}
 )
 
 func (t *trace) findConventions() {

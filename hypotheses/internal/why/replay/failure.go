@@ -23,22 +23,26 @@ var (
 	// quietRules are often broken without harm, so they count only where a causeSet names them.
 	quietRules = []*rules.Rule{rules.ApplyAgain, rules.WrongReplyTerm, rules.CommitLowered}
 	// deliveryRules are those that a service can observe.
-	deliveryRules = []*rules.Rule{rules.CommandsDiffer, rules.CommittedConflict, rules.ApplyGap, rules.ApplyOutOfOrder, rules.SnapshotBackwards, rules.WrongSnapshot}
+	deliveryRules = []*rules.Rule{rules.CommandsDiffer, rules.CommittedConflict, rules.ApplyGap, rules.ApplyOutOfOrder,
+		rules.SnapshotBackwards, rules.WrongSnapshot}
 
 	electionParts = []rules.Part{rules.VotePart, rules.CampaignPart, rules.TimerPart, rules.StepDownPart, rules.LockPart}
 	wrongLeaders  = []*rules.Rule{rules.DoubleVote, rules.MinorityLeader, rules.TwoLeaders, rules.NoNewTerm, rules.OldTermAccepted}
 
 	causesOf = map[testfail.Kind]causeSet{
-		testfail.NoLeader:      {parts: electionParts, rules: []*rules.Rule{rules.NoHeartbeat, rules.SilentLeader}},
-		testfail.UnstableTerms: {parts: electionParts, rules: []*rules.Rule{rules.NoHeartbeat, rules.SilentLeader, rules.CommandRefused, rules.WrongReplyTerm}},
+		testfail.NoLeader: {parts: electionParts, rules: []*rules.Rule{rules.NoHeartbeat, rules.SilentLeader}},
+		testfail.UnstableTerms: {parts: electionParts, rules: []*rules.Rule{rules.NoHeartbeat, rules.SilentLeader, rules.CommandRefused,
+			rules.WrongReplyTerm}},
 		testfail.ExtraLeader:   {parts: []rules.Part{rules.StepDownPart, rules.PersistPart}, rules: wrongLeaders},
 		testfail.NoAgreement:   {hasAll: true},
 		testfail.Hang:          {hasAll: true},
 		testfail.ApplyMismatch: {hasAllMust: true},
 		testfail.ApplyOrder:    {hasAllMust: true, rules: []*rules.Rule{rules.ApplyAgain, rules.CommitLowered}},
 		testfail.EarlyCommit: {parts: []rules.Part{rules.StepDownPart, rules.PersistPart}, rules: slices.Concat(wrongLeaders,
-			[]*rules.Rule{rules.CommitWithoutMajority, rules.CommitUnacknowledged, rules.CommitUnconfirmed, rules.WrongLeaderCommit, rules.ApplyUncommitted})},
-		testfail.WrongIndex: {parts: []rules.Part{rules.ProposePart}, rules: []*rules.Rule{rules.WrongLog, rules.EntriesDuplicated, rules.LogLost}},
+			[]*rules.Rule{rules.CommitWithoutMajority, rules.CommitUnacknowledged, rules.CommitUnconfirmed, rules.WrongLeaderCommit,
+				rules.ApplyUncommitted})},
+		testfail.WrongIndex: {parts: []rules.Part{rules.ProposePart},
+			rules: []*rules.Rule{rules.WrongLog, rules.EntriesDuplicated, rules.LogLost}},
 		testfail.OverBudget: {parts: []rules.Part{rules.TimerPart, rules.ProgressPart, rules.SnapshotPart}},
 		testfail.Service:    {hasAllMust: true},
 		testfail.Race:       {},
@@ -138,8 +142,10 @@ func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 	kind, _ := testfail.Classify(r.options.Failure)
 	isDoubt := func(d *deviation) bool {
 		// A service that has failed its own check may stop reading, so a missing apply then raises no doubt about Raft.
-		isStuck := (d.rule == rules.NoResponse || d.rule == rules.NoApply && kind != testfail.Service) && !d.isCutOff && r.now-d.until < minTimeout
-		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*rules.Rule{rules.ApplyAgain, rules.ApplyUncommitted, rules.WrongIndex}, d.rule)
+		isOmission := d.rule == rules.NoResponse || d.rule == rules.NoApply && kind != testfail.Service
+		isStuck := isOmission && !d.isCutOff && r.now-d.until < minTimeout
+		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*rules.Rule{rules.ApplyAgain, rules.ApplyUncommitted,
+			rules.WrongIndex}, d.rule)
 		return isStuck || isVisible || r.isViolation(d)
 	}
 

@@ -86,7 +86,8 @@ func (r *replay) becomeLeader(n *node, t term, action rules.Part) {
 	if l == nil || l.node != n || l.bootedAt != n.bootedAt { // otherwise it continues after a role line
 		cause := cmp.Or(r.checkElected(n, t, action), n.forgot(t))
 		if l != nil && l.node != n {
-			r.deviate(n, rules.TwoLeaders, deviation{also: rules.VotePart, rival: l.node, got: entry{term: t}, because: l.at, cause: cause, violation: proven})
+			r.deviate(n, rules.TwoLeaders, deviation{also: rules.VotePart, rival: l.node, got: entry{term: t}, because: l.at, cause: cause,
+				violation: proven})
 		}
 		l = &leadership{candidacy: candidacy{t, n}, at: r.line, since: r.now, until: r.now, bootedAt: n.bootedAt}
 		r.election(t).winner = l

@@ -145,7 +145,8 @@ func (r *replay) checkCandidateAdopts(n *node, q *request) {
 		return
 	}
 	if !n.logsSoon(raftdiag.State, func(e raftdiag.Event) bool { return e.Term >= q.term }) { // another goroutine may step down
-		r.deviate(n, rules.OldTermKept, deviation{also: rules.VotePart, request: q, got: entry{term: n.shownState.term}, want: entry{term: q.term},
+		r.deviate(n, rules.OldTermKept, deviation{also: rules.VotePart, request: q, got: entry{term: n.shownState.term},
+			want:    entry{term: q.term},
 			because: q.at, site: q.at})
 	}
 }

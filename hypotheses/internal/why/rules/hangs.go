@@ -146,7 +146,9 @@ func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
 	if len(requests) < 2 || requests[0].At > s.End-s.Grace/2 || requests.Span() < handling {
 		return nil
 	}
-	if len(later.After(requests[1]).Of(raftdiag.RoleChanged, raftdiag.Committed, raftdiag.Applied, raftdiag.Proposed, raftdiag.SendFailed)) > 0 {
+
+	signsOfLoop := []raftdiag.Kind{raftdiag.RoleChanged, raftdiag.Committed, raftdiag.Applied, raftdiag.Proposed, raftdiag.SendFailed}
+	if len(later.After(requests[1]).Of(signsOfLoop...)) > 0 {
 		return nil
 	}
 

@@ -201,7 +201,8 @@ func findUntoldClients(s *Symptom) *Finding {
 	}
 
 	committed := lines.Before(last).Of(raftdiag.Committed).Last()
-	f := blame(last, len(untold), rule.Values{"count": len(untold), "done": "committed"}, mark(committed, `no "applied" follows`), mark(last, ""))
+	f := blame(last, len(untold), rule.Values{"count": len(untold), "done": "committed"}, mark(committed, `no "applied" follows`),
+		mark(last, ""))
 	f.Step = `Check that each commit wakes the loop that applies entries, and that it wakes the waiter. To tell which fails, log "applied"`
 	return f.in(ApplyPart, ClientPart)
 }
