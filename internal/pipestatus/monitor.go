@@ -117,12 +117,13 @@ func (m *Monitor) status() Status {
 func (m *Monitor) keepDiagnosing(ctx context.Context, diagnose Diagnoser) {
 	var took time.Duration // of the last diagnosis
 	var diagnosed int64
-	ended := time.Now()
+	ended, checked := time.Now(), time.Now()
 
 	for before := int64(0); sleep(ctx, checkEvery); {
 		total := m.status().Bytes
-		isDue := total > diagnosed && time.Since(ended) >= pauseAfter(took, total-before)
-		before = total
+		rate := float64(total-before) / time.Since(checked).Seconds() // a busy machine checks late
+		isDue := total > diagnosed && time.Since(ended) >= pauseAfter(took, rate)
+		before, checked = total, time.Now()
 		if !isDue {
 			continue
 		}
@@ -150,16 +151,20 @@ func (m *Monitor) keepDiagnosing(ctx context.Context, diagnose Diagnoser) {
 
 const checkEvery = 500 * time.Millisecond
 
-// pauseAfter returns how long to wait after a diagnosis that took so long, given the bytes that arrived since the last check.
+// longestPause limits the lag of the state of a live cluster. On a busy machine, a diagnosis mostly waits for a processor, and its
+// duration says little about its cost.
+const longestPause = 2 * time.Second
+
+// pauseAfter returns how long to wait after a diagnosis that took so long, given the bytes per second since the last check.
 //
-// A live cluster may use a fifth of a core, as in watch. A faster pipe is a file being copied: its reader needs the processors,
-// and its present state is soon outdated.
-func pauseAfter(took time.Duration, arrived int64) time.Duration {
-	const fastPipe = 512 << 10 // 1 MB a second
-	if arrived >= fastPipe {
+// A live cluster may use a fifth of a core, as in watch, as long as that keeps the state current. A faster pipe is a file being
+// copied: its reader needs the processors, and its present state is soon outdated.
+func pauseAfter(took time.Duration, rate float64) time.Duration {
+	const fastPipe = 1 << 20
+	if rate >= fastPipe {
 		return max(time.Minute, 50*took)
 	}
-	return 4 * took
+	return min(4*took, longestPause)
 }
 
 // sleep waits for d, and reports whether ctx is still running.

@@ -145,3 +145,12 @@ func TestInterruptHidesTheStatus(t *testing.T) {
 		}
 	})
 }
+
+// A diagnosis that had to wait for a processor does not put off the next one by a multiple of that wait.
+func TestPauseOfLiveClusterIsLimited(t *testing.T) {
+	for took, want := range map[time.Duration]time.Duration{100 * time.Millisecond: 400 * time.Millisecond, 6 * time.Second: longestPause} {
+		if got := pauseAfter(took, 50_000); got != want {
+			t.Errorf("after %v: a pause of %v, want %v", took, got, want)
+		}
+	}
+}
