@@ -17,6 +17,7 @@ type ruleIndex struct {
 	rules      []*Rule
 	index      func() *template.Index // of their anchors
 	digitTexts func() []DigitText
+	renamed    func() []*template.Template // see listRenamed
 	of         [numHeads]func() *selection
 }
 
@@ -105,6 +106,7 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 	})
 
 	x.digitTexts = sync.OnceValue(func() []DigitText { return x.findDigitTexts(fallbacks) })
+	x.renamed = sync.OnceValue(func() []*template.Template { return listRenamed(x.rules) })
 	for h := range numHeads {
 		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, fallbacks) })
 	}
@@ -137,6 +139,10 @@ func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Ru
 		if r := x.firstMatch(p, rec, e, least); r != nil {
 			return r
 		}
+	}
+
+	if r := x.fitRenamed(p, rec, e); r != nil {
+		return r
 	}
 
 	if mayBeLastLine(rec) {

@@ -4,6 +4,7 @@ package template
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -221,6 +222,22 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 		}
 	}
 	return captures, !t.IsWhole || len(s) == 0
+}
+
+// WithSort returns a copy of t in which the holes of one sort have another, or nil if it has no such hole.
+func (t *Template) WithSort(from, to Sort) *Template {
+	if !slices.ContainsFunc(t.Parts, func(p Part) bool { return p.Sort == from }) {
+		return nil
+	}
+
+	changed := *t
+	changed.Parts = slices.Clone(t.Parts)
+	for i := range changed.Parts {
+		if changed.Parts[i].Sort == from {
+			changed.Parts[i].Sort = to
+		}
+	}
+	return &changed
 }
 
 func (t *Template) rejects(hole string, value []byte) bool {
