@@ -73,7 +73,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 	case t.outlivesPeers(f, n, p), t.isLogTruncated(failed, n), t.reachesLaterTerm(by, n):
 		return Proof{}, ""
 	}
-	return by, "its address refuses connections, and its own log has ended"
+	return by, "its address refuses connections, and it logs nothing at this time"
 }
 
 // worksAfter reports whether the node of l, which may be nil, still commits entries well after a peer's line. Followers exchange no

@@ -203,5 +203,5 @@ func (t *Timeline) finish() {
 	if len(seen) > 0 && seen[0] == 0 {
 		seen = seen[1:]
 	}
-	t.Nodes = append(t.Nodes, seen...)
+	t.Nodes = append(t.Nodes, t.dropElectionIDs(seen)...)
 }
