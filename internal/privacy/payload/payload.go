@@ -173,7 +173,11 @@ func maskAfter(key *regexp.Regexp, text string) string {
 			begin++
 		}
 		end := begin + measureValue(text[begin:])
-		b.WriteString(text[:begin] + maskValue(text[begin:end]))
+		if value := text[begin:end]; isRaftMessage(value) {
+			b.WriteString(text[:begin] + maskMessage(value))
+		} else {
+			b.WriteString(text[:begin] + maskValue(value))
+		}
 		text = text[end:]
 	}
 }

@@ -13,6 +13,10 @@ func TestMask(t *testing.T) {
 		`{"msg":"append {\"Command\":\"secret\",\"Term\":1}"}`:           `{"msg":"append {\"Command\":\"***\",\"Term\":1}"}`,
 		`{"msg":"proposed","command":{"op":"put","key":"a}"},"index":3}`: `{"msg":"proposed","command":"***","index":3}`,
 
+		`{"data":{"type":"AppendEntries","term":3,"user":"ann","pin":41,"entries":[{"term":3,"sql":"x"}]},"to":2}`: `{"data":` +
+			`{"type":"AppendEntries","term":3,"user":"***","pin":"***","entries":[{"term":3,"sql":"***"}]},"to":2}`,
+		`{"msg":"append","data":{"term":3,"card":4111}}`: `{"msg":"append","data":"***"}`,
+
 		`1->2 MsgApp Entries:[2/5 EntryNormal "put k v", 2/6 EntryNormal "x"]`: `1->2 MsgApp ` +
 			`Entries:[2/5 EntryNormal "***", 2/6 EntryNormal "***"]`,
 		`sent {Entries:[{Term:8 Command:set x 1 Index:4}] LeaderCommit:3}`: `sent {Entries:[{Term:8 Command:*** Index:4}] LeaderCommit:3}`,

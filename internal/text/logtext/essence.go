@@ -153,12 +153,18 @@ var (
 	quotedError = regexp.MustCompile(`\berr(?:or)?[= ]"(?:[^"\\]|\\.)+"`)
 	payload     = regexp.MustCompile(`([!-~]{24})[!-~]{76,}`)
 
+	// laterEntries matches a list of several entries as JSON prints it. It captures the key and the first entry.
+	laterEntries = regexp.MustCompile(`(?i)(\bentries=\[\{[^{}]*\})(?:, ?\{[^{}]*\})+\]`)
+
+	// maskedEntries matches what is left of such a list if its contents are masked. It captures the key.
+	maskedEntries = regexp.MustCompile(`(?i)(\bentries=)\[\{[^{}]*"\*\*\*"[^{}]*\}[^\[\]{}]*\]`)
+
 	// byteList matches a payload as Go and Rust print it, even in a truncated line. A list of members is shorter than 16.
 	byteList = regexp.MustCompile(`(\[(?:[0-9]{1,3}[, ]+){4})[0-9]{1,3}(?:[, ]+[0-9]{1,3}\b){11,}(?:,? ?…)?`)
 )
 
 // Shorten cuts text that has more than n characters. It drops the fields after a quoted error, then the bulk of
-// encoded payloads, and then the beginning: the reason and the figures are at the end.
+// encoded payloads and of entries, and then the beginning: the reason and the figures are at the end.
 func Shorten(text string, n int, ellipsis string) string {
 	fits := func() bool { return utf8.RuneCountInString(text) <= n }
 	if fits() {
@@ -170,6 +176,12 @@ func Shorten(text string, n int, ellipsis string) string {
 
 	text = byteList.ReplaceAllString(text, "$1"+ellipsis)
 	text = payload.ReplaceAllString(text, "$1"+ellipsis)
+	text = laterEntries.ReplaceAllString(text, "$1,"+ellipsis+"]")
+	if fits() {
+		return text
+	}
+
+	text = maskedEntries.ReplaceAllString(text, "$1["+ellipsis+"]")
 	if fits() {
 		return text
 	}

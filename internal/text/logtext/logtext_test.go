@@ -47,3 +47,24 @@ func TestShortenCutsListsOfBytes(t *testing.T) {
 		}
 	}
 }
+
+func TestShortenKeepsTheFirstEntry(t *testing.T) {
+	got := Shorten(`type=Append entries=[{"index":4},{"index":5},{"index":6}] commit=3`, 50, "…")
+	if want := `type=Append entries=[{"index":4},…] commit=3`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestEssenceKeepsTheFieldsOfAMessage(t *testing.T) {
+	got := Essence(`{"levelname":"INFO","message":"Transmitting a call","procedure":"APPEND_RESPONSE","term":4}`)
+	if want := "Transmitting a call procedure=APPEND_RESPONSE term=4"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestShortenDropsMaskedEntriesBeforeTheType(t *testing.T) {
+	got := Shorten(`type=Append entries=[{"index":4,"data":"***"},{"index":5,"data":"***"}] commit=3`, 40, "…")
+	if want := `type=Append entries=[…] commit=3`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

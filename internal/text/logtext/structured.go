@@ -13,8 +13,12 @@ var (
 	raftField = regexp.MustCompile(`(?i)[".](?:(?:prev|last)?_?log_?term|prev_?log_?index|match(?:ed|_?index)?|commit_?index|vote_?granted|` +
 		`leader_?commit|success|reject)":|[ {:"]Msg(?:App|Heartbeat|Vote|PreVote|Request|Snap)|"append_?entries|"(?:node|server)(?:_?id)?":.*"(?:index|commit)":`)
 
+	// termField and messageName together match a record about a message with other names for its fields.
+	termField   = regexp.MustCompile(`(?i)"term": ?\d`)
+	messageName = regexp.MustCompile(`(?i)"\w*(?:type|procedure|method|rpc)": ?"[\w.*]*(?:append|vote|heartbeat)\w*"`)
+
 	loggerKeys = []string{"pid", "hostname", "version", "level_value", "logger_name", "thread_name", "loggername", "threadname",
-		"sequencenumber", "nanoseconds", "context", "spans", "name", "ecs", "ecs.version", "log.level"}
+		"sequencenumber", "nanoseconds", "context", "spans", "name", "ecs", "ecs.version", "log.level", "asctime", "levelname"}
 )
 
 // describeFields returns the text and the fields of a program's own record about Raft, or "" for any other object:
@@ -27,7 +31,8 @@ func describeFields(object string, members []field) string {
 		isEvent := f.key == "kind" && f.value() == strings.ToLower(f.value())
 		return isEvent || f.key == "log" || f.weight() == 1
 	})
-	if isOfOtherKind || !raftField.MatchString(object) && !statementRecord.MatchString(object) {
+	isOfMessage := raftField.MatchString(object) || termField.MatchString(object) && messageName.MatchString(object)
+	if isOfOtherKind || !isOfMessage && !statementRecord.MatchString(object) {
 		return ""
 	}
 	return joinFields(members)
