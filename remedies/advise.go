@@ -111,7 +111,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		if e.FailurePoint == nil && !showsAbsentMajority(g) && (g.Answer == nil || !isStuck(g, s)) {
 			list = withoutQuorumLoss(list, cause)
 		}
-		if s.isGuessed {
+		if s.isGuessed || isDamageUnproven(g, e, cause) {
 			list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" })
 		}
 
@@ -138,6 +138,13 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			return causes.Has(o.Name, causes.PreventsStart) && containsAll(o.Nodes, c.Nodes)
 		}) {
 			continue
+		}
+
+		if isDamageUnproven(g, e, c.Name) { // the catalogue's sentence replaces data too
+			if e.Remedy == c.Remedy {
+				e.Remedy = answer.CopyFirst().Says
+			}
+			c.Remedy = answer.CopyFirst().Says
 		}
 
 		from := len(e.Remedies)
@@ -175,6 +182,18 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		e.Remedies = append(e.Remedies, a.askCluster(e.System)...)
 	}
 	sortSafestFirst(e.Remedies)
+}
+
+// isDamageUnproven reports whether a cause of an episode is a lost or corrupt log that is only one of several explanations.
+func isDamageUnproven(g *raftdiag.Group, e *raftdiag.Episode, cause string) bool {
+	if cause != causes.LogLost && cause != causes.LogCorrupt {
+		return false
+	}
+
+	a := g.Answer
+	isOfAnswer := a != nil && a.Cause != nil && *a.Cause == cause
+	isSuggested := slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return c.Name == cause && c.Suggested })
+	return isSuggested || isOfAnswer && a.Certainty == raftdiag.Possible
 }
 
 // askCluster returns the status command that shows the running members and the leader, for an episode whose cause is

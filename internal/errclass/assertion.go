@@ -11,6 +11,8 @@ import (
 var assertionPhrases = []string{
 	"out of range", "out of bound", "conflict with committed entry", "unavailable from storage", "requested index is unavailable",
 	"requested entry at index is unavailable", "missing log entry", "invalid slice", "invalid unstable.slice",
+	"conflicts with committed entry", "committed value moving backwards", "unexpected committed entry index",
+	"snapshot from outdated index", "unexpected hole", "has a hole", "overwrite compacted entries",
 }
 
 // IsAssertion reports whether text is a failed comparison of log indexes that does not itself say that data is corrupt.

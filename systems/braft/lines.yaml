@@ -261,7 +261,7 @@ dialects:
         unverified: true
       - text: "Can't truncate logs before _applied_id={applied:int}, last_log_kept={index:int}"
         sign: storage_broken
-        trouble: corrupted
+        raises: indexes-conflict
         what: log
         unverified: true
       - text: 'Truncating storage to last_index_kept={index:int}'

@@ -1178,11 +1178,10 @@ dialects:
         samples: [{line: 'F251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1 leader could not append to its log', means: 'symptom Text:"1 leader could not append to its log" Symptom:died Self:n1=r12/1'}]
       - text: 'match({index:int}) is out of range [lastIndex({last:int})]'
         sign: died
-        raises: log-lost
         quote: true
         applies: {level: fatal}
         source: pkg/raft/raft.go
-        samples: [{line: 'F251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?', means: 'symptom Index:90 Last:80 Text:"match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?" Symptom:died Self:n1=r12/1 Condition:log-lost'}]
+        samples: [{line: 'F251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?', means: 'symptom Index:90 Last:80 Text:"match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?" Symptom:died Self:n1=r12/1'}]
 
       # Corruption and inconsistent replicas.
       - text: consistency check failed

@@ -1321,6 +1321,7 @@
   traits: [breaks-safety]
   says: Two nodes led in the same term.
   remedy: "Stop writes. Nodes voted twice or share an ID: compare the HardState and voters of all nodes before you restart any."
+  code: Check that each node has its own ID, that it saves its vote before it responds, and that a candidate counts only votes of its own term.
   rule: "Raft section 5.2; figure 3, Election Safety. With a library: check your storage of HardState, and your node IDs."
   own_loop:
     remedy: >-
@@ -1433,6 +1434,7 @@
   doc: The term decreases without a restart, or drops below a term in which the node voted.
   says: The term of {node} decreased.
   remedy: HardState was lost. Stop the node before it votes twice.
+  code: Check that the term is saved before any message with it is sent, that it is loaded at startup, and that no message lowers it.
   rule: "Raft section 5.1; figure 2, State (currentTerm is persistent and only rises). With a library: check your storage of HardState."
   own_loop:
     remedy: *hardstate-unpersisted-own-loop
@@ -1445,6 +1447,7 @@
   doc: The commit index decreases between consecutive lines of one process.
   says: The commit index of {node} decreased without a restart.
   remedy: The application or its storage restores an old HardState. Stop the node and compare its stored and logged HardState.
+  code: Check that the commit index is only ever raised, and that nothing loads an old copy of it while the node runs.
   rule: >-
     Raft section 5.3; figure 2, AppendEntries RPC, step 5 (leaderCommit counts only if it is higher, in heartbeats too). With a
     library: check your storage of HardState.
@@ -1472,6 +1475,9 @@
   doc: One row shows applied above commit after the first commit of the run.
   says: The applied index of {node} is above the commit index.
   remedy: The applied index is tracked incorrectly. Compare it with the state machine's own.
+  code: >-
+    Check that the commit index is saved before entries are applied, and that the applied index at startup is not above the stored
+    commit index.
   rule: >-
     Raft section 5.3; figure 2, Rules for Servers, All Servers. With a library: check the applied index that you give it at the
     start.

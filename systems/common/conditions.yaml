@@ -29,6 +29,30 @@ log-too-short:
   step:
     says: Check whether {node} has run before. If so, look for its old data directory. If not, compare its ID and address with the member list.
     run: []
+index-beyond-log:
+  like: log-too-short
+  says: "{Node} found an index beyond the end of its Raft log. That alone does not show that entries were lost."
+  step:
+    says: >-
+      Back up the data directory of {node}, and leave it unchanged. Then look for a crash, a restore or a full disk before this
+      line. If there was none, look for a bug in how the program stores or compacts its log.
+    run: []
+indexes-conflict:
+  like: data-damaged
+  rank: 70
+  certainty: possible
+  says: "{Node} refuses to truncate entries that it has applied. That alone does not show that its data is corrupt."
+  step:
+    says: Back up the data directory of every member. Then compare their last indexes, and check whether the leader started with older data.
+    run: []
+applied-ahead:
+  like: log-corrupt
+  cause: applied-ahead
+  says: The applied index of {node} is above its commit index.
+  step:
+    says: >-
+      Leave the data of {node} unchanged. Check that the commit index is saved before entries are applied, and which applied index
+      is passed to Raft at startup.
 started-empty:
   like: log-corrupt
   rank: 92
@@ -148,6 +172,20 @@ slow-disk:
   step: &watch-disk
     says: Check disk latency and CPU on {node}, and find what else uses them. If both are idle now, look for jobs that ran at the time of the quoted lines.
     run: [iostat -x 1 5, vmstat 1 5]
+slow-compaction:
+  like: slow-disk
+  certainty: possible
+  says: A compaction on {node} took {took}.
+  step:
+    says: Check disk latency on {node}, and how much the compaction removed. If that was far more than usual, find why earlier ones did not run.
+    run: [iostat -x 1 5]
+compacting:  # its end gives the duration for slow-compaction
+  layer: request
+  effect: none
+  needs: 1000000
+  every: 5
+  until: [snapshot-saved, started]
+  says: "{Node} is compacting its Raft log."
 
 # Identity and membership.
 
@@ -607,6 +645,14 @@ overloaded:
   says: "{Node} is overloaded, and drops or rejects work."
   unknown: ""
   harmless: {}
+pool-full:
+  like: overloaded
+  needs: 1
+  certainty: proven
+  says: A thread pool of {node} is full, and rejects tasks.
+  step:
+    says: Take a thread dump of {node}, and find what the threads of that pool wait for before you enlarge it.
+    run: []
 apply-fails:
   layer: process
   effect: impaired

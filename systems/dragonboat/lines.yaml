@@ -673,9 +673,10 @@ dialects:
       # Panics.
       - text: 'invalid commitTo index {commit:int}, lastIndex() {last:int}'
         sign: entries_lost
+        quote: true
         samples:
           - line: '2024-05-06 10:11:52.133456 C | raft: invalid commitTo index 12, lastIndex() 8'
-            means: 'symptom Last:8 Commit:12 Symptom:entries_lost'
+            means: 'symptom Last:8 Commit:12 Text:"invalid commitTo index 12, lastIndex() 8" Symptom:entries_lost'
       - text: 'got out of range state, st.commit {commit:int}, range[{},{last:int}]'
         sign: entries_lost
         unverified: true
@@ -687,10 +688,9 @@ dialects:
             means: 'symptom Index:12 Commit:13 Symptom:died corrupted'
       - text: 'trying to apply not committed entry: {index:int}, {commit:int}'
         sign: died
-        trouble: corrupted
         samples:
           - line: '2024-05-06 10:11:12.123456 W | raft: trying to apply not committed entry: 12, 11'
-            means: 'symptom Index:12 Commit:11 Symptom:died corrupted'
+            means: 'symptom Index:12 Commit:11 Symptom:died'
       - text: 'committed value moving backwards {}index {index:int}, committed {commit:int}'
         sign: died
         trouble: corrupted

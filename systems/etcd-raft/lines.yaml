@@ -730,22 +730,22 @@ dialects:
         samples:
           - line: 'raft2024/05/06 10:11:12 tocommit(7) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost?'
             means: 'symptom Last:7 Commit:7 Text:"tocommit(7) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost?" Symptom:died What:log'
-      - text: 'applied({index:int}) is out of range [prevApplied({:int}), committed({last:int})]'
+      - text: 'applied({index:int}) is out of range [prevApplied({:int}), committed({commit:int})]'
         sign: died
         what: log
         quote: true
         source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 applied(7) is out of range [prevApplied(7), committed(7)]'
-            means: 'symptom Index:7 Last:7 Text:"applied(7) is out of range [prevApplied(7), committed(7)]" Symptom:died What:log'
-      - text: 'applying({index:int}) is out of range [prevApplying({:int}), committed({last:int})]'
+            means: 'symptom Index:7 Commit:7 Text:"applied(7) is out of range [prevApplied(7), committed(7)]" Symptom:died What:log'
+      - text: 'applying({index:int}) is out of range [prevApplying({:int}), committed({commit:int})]'
         sign: died
         what: log
         quote: true
         source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 applying(7) is out of range [prevApplying(7), committed(7)]'
-            means: 'symptom Index:7 Last:7 Text:"applying(7) is out of range [prevApplying(7), committed(7)]" Symptom:died What:log'
+            means: 'symptom Index:7 Commit:7 Text:"applying(7) is out of range [prevApplying(7), committed(7)]" Symptom:died What:log'
       - text: 'entry {index:int} conflict with committed entry [committed({commit:int})]'
         sign: died
         trouble: corrupted

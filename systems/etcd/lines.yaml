@@ -1761,10 +1761,11 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: finished scheduled compaction
         sign: noise
+        what: compaction
         raises: commits  # a compaction is a write
         source: server/storage/mvcc/kvstore_compaction.go v3.6.14
         samples:
-          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore_compaction.go:70","msg":"finished scheduled compaction","compact-revision":9000,"took":"31.2ms"}', means: 'symptom Duration:31.2ms Symptom:noise Condition:commits'}
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore_compaction.go:70","msg":"finished scheduled compaction","compact-revision":9000,"took":"31.2ms"}', means: 'symptom Duration:31.2ms Symptom:noise What:compaction Condition:commits'}
       - text: compacted Raft logs
         sign: noise
         source: server/etcdserver/server.go v3.6.14

@@ -1069,16 +1069,18 @@ dialects:
         samples: [{line: '2018/05/06 10:11:12 [INFO] raft: Snapshot to 7 complete', means: 'symptom Index:7 Symptom:snapshot_made'}]
       - text: compacting logs
         sign: noise
+        raises: compacting
         source: snapshot.go v1.7.3
         samples:
           - line: '2026-11-25T17:32:22.036Z [INFO]  raft: compacting logs: from=1 to=98'
-            means: 'symptom Symptom:noise'
+            means: 'symptom Symptom:noise Condition:compacting'
       - text: 'Compacting logs from {} to {}'
         sign: noise
+        raises: compacting
         source: snapshot.go v1.0.0
         samples:
           - line: '2018/05/06 10:11:12 [INFO] raft: Compacting logs from 1 to 90'
-            means: 'symptom Symptom:noise'
+            means: 'symptom Symptom:noise Condition:compacting'
       - text: no logs to truncate
         sign: noise
         source: snapshot.go v1.7.3

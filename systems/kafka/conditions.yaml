@@ -160,6 +160,14 @@ committed-metadata-conflicts:
   says: The leader lacks metadata that {node} {has|have} committed. This happens when a majority of the controllers start with empty directories.
   step:
     says: Stop all nodes, and back up the metadata directory of every controller and broker. Format none of them.
+log-behind-snapshot:
+  like: index-beyond-log
+  says: The high watermark of the metadata log on {node} is below its own snapshot.
+  step:
+    says: >-
+      Back up the metadata directory of every controller, and format none of them. Then compare the offset in the name of the newest
+      .checkpoint file on {node} with the end of its log, and with the other controllers.
+    run: []
 metadata-not-applied:
   like: apply-fails
   every: 0

@@ -838,7 +838,6 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: The exception below gives the reason.
         source: core/src/main/scala/kafka/Kafka.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka)', means: 'symptom Text:"Exiting Kafka due to fatal exception during startup." Symptom:died What:start'}
@@ -847,7 +846,6 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: The exception below gives the reason.
         source: core/src/main/scala/kafka/server/SharedServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SharedServer id=1] Got exception while starting SharedServer (kafka.server.SharedServer)', means: 'symptom Text:"Got exception while starting SharedServer" Symptom:died Self:1 What:start'}
@@ -856,7 +854,7 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: Startup failed before the server was initialised, usually because of its configuration or directories. The exception below gives the reason.
+        note: Startup failed before the server was initialised, usually because of its configuration or directories.
         source: core/src/main/scala/kafka/Kafka.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Exiting Kafka due to fatal exception (kafka.Kafka)', means: 'symptom Text:"Exiting Kafka due to fatal exception" Symptom:died What:start'}
@@ -864,7 +862,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/ControllerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: caught exception (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: caught exception" Symptom:died What:start'}
@@ -873,7 +871,7 @@ dialects:
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
         applies: *in-kafka
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/SharedServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SharedServer id=1] Unable to install metadata publishers (kafka.server.SharedServer)', means: 'symptom Text:"Unable to install metadata publishers" Symptom:unknown_error Self:1'}
@@ -881,7 +879,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting LogManager (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting LogManager" Symptom:died What:start'}
@@ -889,7 +887,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting ReplicaManager (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting ReplicaManager" Symptom:died What:start'}
@@ -897,7 +895,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting GroupCoordinator (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting GroupCoordinator" Symptom:died What:start'}
@@ -905,7 +903,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting TransactionCoordinator (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting TransactionCoordinator" Symptom:died What:start'}
@@ -913,7 +911,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting Share coordinator (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting Share coordinator" Symptom:died What:start'}
@@ -921,7 +919,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A server component could not be started. The exception below gives the reason.
+        note: A server component could not be started.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting high watermark checkpoint thread during startup (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting high watermark checkpoint thread during startup" Symptom:died What:start'}
@@ -1198,7 +1196,7 @@ dialects:
         sign: noise
         cases: [{if: {message: ['{}apiKey=CONTROLLER_REGISTRATION{}', '{}apiKey=BROKER_REGISTRATION{}', '{}apiKey=BROKER_HEARTBEAT{}']}}, {sign: unknown_error, quote: true}]
         applies: *in-kafka
-        note: A request failed with the exception below. Registrations and heartbeats fail this way when the leader changes, and are retried.
+        note: A request failed with an exception. Registrations and heartbeats fail this way when the leader changes, and are retried.
         source: core/src/main/scala/kafka/server/ControllerApis.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Unexpected error handling request x with context x (kafka.server.ControllerApis)', means: 'symptom Text:"Unexpected error handling request x with context x" Symptom:unknown_error'}
@@ -1271,7 +1269,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
+        note: The controller failed during a transition between active and standby, so the process exits.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Asked to load snapshot snapshot 00000000000000000120-0000000007, but we are the active controller at epoch 7 (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Asked to load snapshot snapshot 00000000000000000120-0000000007, but we are the active controller at epoch 7" Symptom:died What:server'}
@@ -1279,7 +1277,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
+        note: The controller failed during a transition between active and standby, so the process exits.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: exception while claiming leadership (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: exception while claiming leadership" Symptom:died What:server'}
@@ -1287,7 +1285,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
+        note: The controller failed during a transition between active and standby, so the process exits.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: exception while completing controller activation (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: exception while completing controller activation" Symptom:died What:server'}
@@ -1295,7 +1293,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
+        note: The controller failed during a transition between active and standby, so the process exits.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: exception while renouncing leadership (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: exception while renouncing leadership" Symptom:died What:server'}
@@ -1311,7 +1309,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The Raft thread failed, so the process exits. The exception below gives the reason.
+        note: The Raft thread failed, so the process exits.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClientDriver.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Unexpected error in raft IO thread (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Unexpected error in raft IO thread" Symptom:died What:server'}
@@ -1585,7 +1583,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: Old segments or snapshots were not deleted. Raft is not affected, but the directory grows if this repeats.
+        note: Old segments or snapshots were not deleted. The directory grows if this repeats.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Had an error during log cleaning (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"Had an error during log cleaning" Symptom:unknown_error Self:1'}
@@ -1593,7 +1591,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: Old segments or snapshots were not deleted. Raft is not affected, but the directory grows if this repeats.
+        note: Old segments or snapshots were not deleted. The directory grows if this repeats.
         source: raft/src/main/java/org/apache/kafka/snapshot/Snapshots.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Error deleting snapshot files /srv/kafka/__cluster_metadata-0 and /srv/kafka/__cluster_metadata-0 (org.apache.kafka.snapshot.Snapshots)', means: 'symptom Text:"Error deleting snapshot files /srv/kafka/__cluster_metadata-0 and /srv/kafka/__cluster_metadata-0" Symptom:unknown_error'}
@@ -1831,7 +1829,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] INFO Connecting to zookeeper on zk-1:2181 (kafka.server.KafkaServer)', means: 'symptom Symptom:noise'}
       - text: 'Fatal error during KafkaServer {:word}'
         sign: noise
-        note: This broker uses ZooKeeper, not Raft. The exception below shows why it exits.
+        note: This broker uses ZooKeeper, not Raft.
         source: core/src/main/scala/kafka/server/KafkaServer.scala 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Fatal error during KafkaServer startup. Prepare to shutdown (kafka.server.KafkaServer)', means: 'symptom Symptom:noise'}
@@ -1998,6 +1996,18 @@ dialects:
         quote: true
         samples:
           - {line: 'org.apache.kafka.common.KafkaException: The leader requested truncation to offset 3, which is below the current high watermark LogOffsetMetadata(offset=20, metadata=Optional.empty)', means: 'symptom Text:"org.apache.kafka.common.KafkaException: The leader requested truncation to offset 3, which is below the current high watermark LogOffsetMetadata(offset=20, metadata=Optional.empty)" Symptom:died What:server Condition:kafka/committed-metadata-conflicts'}
+      - text: '{}Exception: Cannot increment the log start offset to {:int} of partition __cluster_metadata-0 since it is larger than the high watermark {:int}'
+        sign: storage_broken
+        raises: kafka/log-behind-snapshot
+        quote: true
+        samples:
+          - {line: 'org.apache.kafka.common.errors.OffsetOutOfRangeException: Cannot increment the log start offset to 91 of partition __cluster_metadata-0 since it is larger than the high watermark 70', means: 'symptom Text:"org.apache.kafka.common.errors.OffsetOutOfRangeException: Cannot increment the log start offset to 91 of partition __cluster_metadata-0 since it is larger than the high watermark 70" Symptom:storage_broken Condition:kafka/log-behind-snapshot'}
+      - text: '{}create a new in-memory snapshot at epoch {:int} because there is already a snapshot with epoch {:int}'
+        sign: storage_broken
+        raises: kafka/log-behind-snapshot
+        quote: true
+        samples:
+          - {line: 'java.lang.RuntimeException: Cant create a new in-memory snapshot at epoch 70 because there is already a snapshot with epoch 90', means: 'symptom Text:"java.lang.RuntimeException: Cant create a new in-memory snapshot at epoch 70 because there is already a snapshot with epoch 90" Symptom:storage_broken Condition:kafka/log-behind-snapshot'}
       - text: '{}No `meta.properties` found in {} (have you run'
         sign: died
         what: start

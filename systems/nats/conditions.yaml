@@ -119,8 +119,8 @@ stream-behind-consumer:
   like: data-damaged
   rank: 70
   cause: log-lost
-  certainty: likely
-  says: A consumer on {node} has seen messages that its stream no longer has. The stream's last writes were lost, or it was recreated.
+  certainty: possible
+  says: A consumer on {node} is ahead of its stream. The stream's last writes were lost, it was recreated, or this replica lags.
   step:
     says: Compare the stream's last sequence on all replicas, and check whether {node} lost power. By default the store is synced every two minutes.
     run: [nats stream report]

@@ -12,6 +12,27 @@ leader-not-heard:
   step:
     says: Check which address the leader has for the ID of {node}, and connect to that Raft port from the leader.
   unknown: Whether the path is blocked, or the leader has a different address for this ID.
+pre-vote-rejected:
+  like: votes-denied
+  rank: 34
+  cause: one-way-partition
+  certainty: possible
+  says: A majority has recently heard from a leader, and rejects the pre-votes of {node}.
+  step:
+    says: Check which address the leader has for the ID of {node}, and connect to that Raft port from the leader.
+  unknown: Whether that leader is still running.
+leader-is-asked:
+  like: outsider-campaigns
+  rank: 43
+  needs: 2  # a follower that has just started may ask once
+  until: []
+  cause: one-way-partition
+  certainty: likely
+  says: "{Peer} {sends|send} pre-vote requests to a running leader, so {it does|they do} not receive its heartbeats."
+  step:
+    says: Check which address the leader has for the ID of {peer}, and connect to that Raft port from the leader.
+    run: []
+  unknown: Whether the path is blocked, or the leader has a different address for this ID.
 records-missing:
   like: log-lost
   says: "{Node} is missing the entries between its snapshot and its oldest log file."

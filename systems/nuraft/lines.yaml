@@ -367,12 +367,15 @@ dialects:
         samples:
           - line: '2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: [PRE-VOTE INIT] my id 7, my role 7, term 7, log idx 7, log term 7, priority (target 7 / mine 7)'
             means: 'symptom Type:MsgPreVote Term:7 LogTerm:7 Index:7 Symptom:campaign Self:7'
-      - text: '[PRE-VOTE REQ] my role {}, from peer {peer:int}, log term: req {logterm:int} / mine {}'
+      - text: '[PRE-VOTE REQ] my role {state}, from peer {peer:int}, log term: req {logterm:int} / mine {}'
         sign: noise
+        cases: [{if: {state: leader}, sign: vote_refused, raises: nuraft/leader-is-asked}]
         source: src/handle_vote.cxx b053451
         samples:
           - line: '2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: [PRE-VOTE REQ] my role 7, from peer 7, log term: req 7 / mine 7'
             means: 'symptom LogTerm:7 Symptom:noise Peer:7'
+          - line: '2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: [PRE-VOTE REQ] my role leader, from peer 3, log term: req 4 / mine 5'
+            means: 'symptom LogTerm:4 Symptom:vote_refused Peer:3 Condition:nuraft/leader-is-asked'
       - text: '[PRE-VOTE RESP] peer {peer:int} ({ok}), term {term:int}, resp term {}, my role {}'
         sign: vote_got
         set: {type: MsgPreVoteResp}
@@ -389,10 +392,11 @@ dialects:
             means: 'symptom Term:7 Symptom:noise'
       - text: '[PRE-VOTE] rejected by quorum, count {count:int}'
         sign: vote_denied
+        raises: nuraft/pre-vote-rejected
         source: src/handle_vote.cxx b053451
         samples:
           - line: '2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: [PRE-VOTE] rejected by quorum, count 7'
-            means: 'symptom Count:7 Symptom:vote_denied'
+            means: 'symptom Count:7 Symptom:vote_denied Condition:nuraft/pre-vote-rejected'
       - text: '[VOTE INIT] my id {self:int}, my role {}, term {term:int}, log idx {index:int}, log term {logterm:int}'
         sign: campaign
         source: src/handle_vote.cxx b053451

@@ -332,7 +332,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: '{}GrpcServerProtocolService{}'}
-        note: This node could not handle entries from the leader. The exception below the line gives the reason.
+        note: This node could not handle entries from the leader.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcServerProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcServerProtocolService: s1: Failed APPEND_ENTRIES request s2->s1#118-t3,previous=(t:2, i:63)', means: 'symptom Text:"s1: Failed APPEND_ENTRIES request s2->s1#118-t3,previous=(t:2, i:63)" Symptom:unknown_error Self:s1'}
@@ -573,7 +573,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-ratis
-        note: The thread that runs the election timer or the election failed with the exception below.
+        note: The thread that runs the election timer or the election failed with an exception.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/FollowerState.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.FollowerState: s1@group-1BB0-FollowerState caught an exception', means: 'symptom Text:"s1@group-1BB0-FollowerState caught an exception" Symptom:unknown_error Self:s1'}
@@ -581,7 +581,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-ratis
-        note: The thread that runs the election timer or the election failed with the exception below.
+        note: The thread that runs the election timer or the election failed with an exception.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/LeaderElection.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR org.apache.ratis.server.impl.LeaderElection: s1@group-1BB0-LeaderElection5: Failed, state=x', means: 'symptom Text:"s1@group-1BB0-LeaderElection5: Failed, state=x" Symptom:unknown_error Self:s1'}

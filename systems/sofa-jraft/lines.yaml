@@ -149,11 +149,11 @@ dialects:
             means: 'symptom LogTerm:12 Index:4411 Symptom:link_down corrupted in What:append'
       - text: "FATAL ERROR: Can't truncate logs before appliedId={applied:int}, lastIndexKept={index:int}"
         sign: storage_broken
-        trouble: corrupted
+        raises: indexes-conflict
         what: log
         samples:
           - line: "2025-02-11 08:14:02.551 [JRaft-LogManager-Disruptor-0] ERROR LogManagerImpl:1026 - FATAL ERROR: Can't truncate logs before appliedId=4500, lastIndexKept=4410"
-            means: 'symptom Index:4410 Applied:4500 Symptom:storage_broken corrupted What:log'
+            means: 'symptom Index:4410 Applied:4500 Symptom:storage_broken What:log Condition:indexes-conflict'
       - text: 'Truncating storage to lastIndexKept={index:int}'
         sign: log_conflict
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java v1.4.0
@@ -1384,7 +1384,7 @@ dialects:
       - text: 'Handle {} disruptor event error, event is'
         sign: unknown_error
         quote: true
-        note: One of the node's worker threads caught an exception and dropped that task. This is harmless during shutdown.
+        note: One of the node's worker threads caught an exception and dropped that task.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/util/LogExceptionHandler.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Handle JRaft-FSMCaller disruptor event error, event is x', means: 'symptom Text:"Handle JRaft-FSMCaller disruptor event error, event is x" Symptom:unknown_error'}
@@ -2060,7 +2060,7 @@ dialects:
         sign: died
         what: start
         quote: true
-        note: The exception below gives the reason. It may be unrelated to Raft.
+        note: Its exception gives the reason. It may be unrelated to Raft.
         source: core/src/main/java/com/alibaba/nacos/core/listener/StartingApplicationListener.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Startup errors :', means: 'symptom Text:"Startup errors :" Symptom:died What:start'}

@@ -260,7 +260,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 
 	res.SetCauses(causes)
 	if len(causes) > 0 {
-		res.Says = strings.TrimPrefix(what+": "+causes[0].Summary, ": ")
+		res.Says = strings.TrimPrefix(what+": "+hedgeDamage(&causes[0]), ": ")
 		proof = check.AddQuotes(proof, causes[0].Evidence...)
 	}
 
@@ -299,4 +299,12 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 		}
 	}
 	return ep
+}
+
+// hedgeDamage returns the summary of a cause. It says so if a loss of data is only one of several explanations.
+func hedgeDamage(c *raftdiag.Cause) string {
+	if c.Suggested && causes.Has(c.Name, causes.RemedyMovesData) {
+		return "perhaps " + c.Summary
+	}
+	return c.Summary
 }

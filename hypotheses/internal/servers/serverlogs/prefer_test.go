@@ -23,6 +23,7 @@ func TestEveryPreferenceDecides(t *testing.T) {
 		"a line states the cause":                                      "data-forced-on-a-lagging-member",
 		"a handshake or an address fails, and not the network":         "real/hraft-duplicate-id",
 		"a misconfiguration isolates the node, and gets it removed":    "consul-gossip-key-gets-server-removed",
+		"the node's own lines say why it refuses connections":          "vault-one-voter-empty-and-one-gone",
 		"the table of the present contradicts the pattern":             "present-ended-pause",
 		"the pattern compares several logs":                            "consul-all-suspect-all",
 		"the pattern is a guess, or adds nothing":                      "anonymized-addresses",

@@ -39,7 +39,7 @@ func (v *view) setHeadline(a *raftdiag.Answer, c *condition) {
 	a.Headline, a.Claim = v.valuesOf(c).fill(c.Says), nil
 	if strings.Contains(c.Says, "{count}") {
 		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimCount, Count: c.events}
-	} else if strings.Contains(c.Says, "{took}") {
+	} else if strings.Contains(c.Says, "{took}") && !c.isMeasured {
 		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDuration, Nodes: []string{c.node.Name}, Count: int(c.took.Milliseconds())}
 	}
 }

@@ -34,7 +34,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 		a.Certainty = lower(a.Certainty, raftdiag.Likely)
 	}
 
-	usesPattern := v.preferFinding(a, root)
+	usesPattern := v.preferFinding(a, root) || v.explainByUnstarted(a, worst)
 	if !usesPattern && v.needsAbsence(root) {
 		usesPattern = v.explainByAbsence(a)
 	}
@@ -52,6 +52,8 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	v.addProof(a, worst.best, worst.first)
 	if isOwnCause && worst.name == "exited" && worst.reason == nil {
 		v.addLastErrors(a, worst.first)
+	} else if root.name == "start-failed" && root.reason == nil && len(a.Proof) == 1 {
+		v.addLastErrors(a, root.first)
 	}
 
 	faulty := v.listNodes(func(c *condition) bool { return c.isDown() && slices.Contains(counted, c) })

@@ -33,6 +33,7 @@ type condition struct {
 	isGuessed    bool           // its lines were parsed heuristically, so it only suggests a cause
 	isRecurrence bool           // it counts the recurrences of another condition
 	isProven     bool           // one of its lines is enough
+	isMeasured   bool           // took is the time between two lines, and no line prints it
 
 	folded map[string]foldedRuns // for a recurrence, by the name of the condition that recurs
 

@@ -7,13 +7,14 @@
 //
 // [New] tracks the conditions, and [Judge.Judge] takes the remaining steps for one group:
 //
-//	track.go     raises and clears conditions as signs.yaml specifies (flapping.go)
+//	track.go     raises and clears conditions as signs.yaml specifies (flapping.go, compaction.go)
 //	open.go      which conditions are open, and which hold; package members says whether a leader, a peer or a process is back
 //	derived.go   conditions that only several lines show (derived_*.go)
 //	root.go      which condition explains the others
 //	answer_*.go  the answer for each way in which logs can end (sentences.yaml)
 //	cause.go     its cause and the nodes to blame; proof.go quotes the evidence
 //	unavailable.go  the cause from the table of the present (package members), where no line states one
+//	unstarted.go  the cause if a voter runs, but has not joined
 //	prefer.go    when a cause from package patterns takes precedence
 //	step.go      the step that a quoted line calls for
 //	sideeffect.go  what looks like a cause, and may be an effect

@@ -62,6 +62,10 @@ var Preferences = []Preference{
 		isMisconfigured := c.isOpen && c.root.Cause == causes.BadConfig && c.root.counts()
 		return isMisconfigured && (c.isNetwork || c.pattern.Cause == causes.MemberRemoved)
 	}},
+	{"the node's own lines say why it refuses connections", false, func(c *contest) bool {
+		hasNoRaft := func(m *history.Member) bool { return c.find(m, (*condition).isWaitingToStart) != nil }
+		return c.pattern.Cause == causes.ConnectionRefused && slices.ContainsFunc(c.pattern.Nodes, hasNoRaft)
+	}},
 	{"the table of the present contradicts the pattern", false, func(c *contest) bool {
 		return c.isOpen && !c.fitsPresent(c.pattern, c.root)
 	}},

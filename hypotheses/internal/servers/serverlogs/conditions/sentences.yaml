@@ -104,3 +104,10 @@ silent:
   step:
     says: Check whether {node} {is|are} running. If so, look for a paused process or VM, and test the peer port from another member.
     run: ["nc -vz {host} {port}"]
+
+# A voter runs without having joined, and others are missing.
+unstarted:
+  cause: quorum-lost
+  says: "{Node} {has|have} not joined the cluster, and {peer} {is|are} unreachable. That leaves no majority."
+  step:
+    says: Check whether {node} had data before and lost it, and whether {peer} can be started. Keep the data of the other members.

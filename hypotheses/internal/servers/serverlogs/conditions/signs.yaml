@@ -3,8 +3,10 @@
 # CONTRIBUTING.md explains the keys.
 
 # The process.
-- {sign: died, when: may-reuse-identity, raises: [log-too-short, exited]}
-- {sign: died, when: lacks-entries, raises: [log-lost, exited]}
+- {sign: died, when: lacks-acknowledged-entries, raises: [log-lost, exited]}
+- {sign: died, when: lacks-leaders-commit, raises: [log-too-short, exited]}
+- {sign: died, when: lacks-entries, raises: [index-beyond-log, exited]}
+- {sign: died, when: applies-beyond-commit, raises: [applied-ahead, exited]}
 - {sign: died, what: [bootstrapped before], raises: [started-empty, exited]}
 - {sign: died, trouble: [corrupted], raises: [log-corrupt, exited]}
 - {sign: died, trouble: [peer_removed], raises: [removed, exited]}
@@ -30,7 +32,9 @@
 - {sign: storage_broken, trouble: [version_mismatch], raises: [wrong-version]}
 - {sign: storage_broken, what: [snapshot, compaction], raises: [snapshot-not-saved]}
 - {sign: storage_broken, raises: [storage-error]}
-- {sign: entries_lost, when: may-reuse-identity, raises: [log-too-short]}
+- {sign: entries_lost, when: lacks-acknowledged-entries, raises: [log-lost]}
+- {sign: entries_lost, when: lacks-leaders-commit, raises: [log-too-short]}
+- {sign: entries_lost, when: lacks-own-commit, raises: [index-beyond-log]}
 - {sign: entries_lost, when: lacks-entries, raises: [log-lost]}
 - {sign: entries_lost, when: is-fatal, raises: [data-unusable]}
 - {sign: entries_lost, raises: [log-gap]}
@@ -128,6 +132,7 @@
 - {sign: lower_term, when: shows-newer-term, raises: [election-runs]}
 
 # Requests, and errors that match no rule.
+- {sign: [request_failed, unknown_error], when: has-full-pool, raises: [pool-full]}
 - {sign: request_failed, what: [publish], raises: [cannot-register]}
 - {sign: request_failed, raises: [requests-fail]}
 - {sign: unknown_error, what: [own request], raises: [requests-fail]}

@@ -30,11 +30,14 @@ type signRow struct {
 
 // tests holds the predicates that a signRow can name in When.
 var tests = map[string]func(*history.History, *history.Fact) bool{
-	"lacks-entries": func(_ *history.History, f *history.Fact) bool {
-		needsLaterEntry := f.Commit > f.Last || !f.Has(raftdiag.HasCommit) && f.Index > f.Last
-		return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && needsLaterEntry
+	"lacks-acknowledged-entries": (*history.History).LacksAcknowledgedEntries,
+	"lacks-leaders-commit":       func(_ *history.History, f *history.Fact) bool { return f.IsLeaderCommitBeyondLog() },
+	"lacks-own-commit":           func(_ *history.History, f *history.Fact) bool { return f.IsBeyondLog() && f.Has(raftdiag.HasCommit) },
+	"lacks-entries":              func(_ *history.History, f *history.Fact) bool { return f.IsBeyondLog() },
+	"applies-beyond-commit": func(_ *history.History, f *history.Fact) bool {
+		return f.Has(raftdiag.HasIndex|raftdiag.HasCommit) && f.Index > f.Commit
 	},
-	"may-reuse-identity": mayReuseIdentity,
+	"has-full-pool": func(_ *history.History, f *history.Fact) bool { return errclass.IsPoolFull(f.Text) },
 	"lacks-hard-state": func(_ *history.History, f *history.Fact) bool {
 		return f.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast) && f.Term == 0 && f.Commit == 0 && f.Last > 0
 	},
@@ -112,6 +115,8 @@ type sentences struct {
 	Excluded systems.Meaning   `yaml:"excluded"`
 	Silent   systems.Meaning   `yaml:"silent"`
 	Returned systems.Meaning   `yaml:"returned"`
+
+	Unstarted systems.Meaning `yaml:"unstarted"`
 }
 
 // tables holds the decoded YAML files and the error classes.

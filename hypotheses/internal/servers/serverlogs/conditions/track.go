@@ -116,6 +116,8 @@ func (j *Judge) apply(f *history.Fact) {
 		j.wasLed = true
 	}
 
+	j.measureCompaction(f)
+
 	row := j.findRow(f)
 	if (row == nil || len(row.Raises)+len(row.Shows) == 0) && isAlarming(f) && f.What() != raftdiag.Hint {
 		j.unweighed = append(j.unweighed, f)
@@ -172,7 +174,8 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 	if row != nil && len(row.Raises) > 0 && row.Raises[0] != unknownError && f.What() == raftdiag.Hint {
 		return &signRow{Raises: []string{row.Raises[0], unknownError}}
 	}
-	if f.Condition() == "" {
+	hasKnownReason := f.Condition() == unknownError && row != nil && row.When != "" // its rule accepts any error
+	if f.Condition() == "" || hasKnownReason {
 		return row
 	}
 	if systems.IsSignal(f.Symptom.Condition) {
@@ -304,6 +307,11 @@ func keyOf(row *systems.NodeCondition, name string, f *history.Fact) key {
 	k := key{scope: scope{f.By, f.Group}, name: name}
 	if row.About == "peer" {
 		k.peerName = f.PeerName()
+	}
+
+	// No node refuses its own vote request. That line is another node's, pasted into the candidate's log.
+	if row.About == "peer" && f.Sign == raftdiag.VoteRefused && f.About == f.By {
+		k.peerName = f.By.Name
 	}
 	return k
 }

@@ -22,6 +22,8 @@ type resolver struct {
 	isShared   []bool         // by log: several nodes write to it
 	owner      map[string]int // by root alias: 1 + the index of the node's log, or 0 if it has none
 	duplicates []Duplicate
+
+	hasNamedWriters bool // the writers of a shared log have names instead of IDs
 }
 
 // IdentifyMembers finds the members. Aliases that a line lists together belong to one node, and the aliases
@@ -30,7 +32,9 @@ func IdentifyMembers(logs []*timeline.Speaker) ([]*Member, []Duplicate) {
 	r := &resolver{AliasSets: NewAliasSets(), logs: logs, owner: map[string]int{}}
 	for i, log := range logs {
 		r.owner[r.Find(logAlias(i))] = i + 1
-		r.isShared = append(r.isShared, hasSeveralWriters(log))
+		kind := findWriterKind(log)
+		r.isShared = append(r.isShared, hasSeveralWriters(log, kind))
+		r.hasNamedWriters = r.hasNamedWriters || r.isShared[i] && kind == NameAlias
 	}
 
 	r.joinLoggedAliases()
@@ -230,8 +234,8 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 	}
 
 	list = slices.DeleteFunc(list, func(m *Member) bool {
-		// The writers of a shared log are told apart by their IDs. A name that no line ties to one is one of them again.
-		isUntied := m.HasLog() && len(m.Logs) == 0 && !hasAliasOfKind(m.Aliases, IDAlias)
+		// Where the writers of a shared log have IDs, a name that no line ties to one is one of them again.
+		isUntied := m.HasLog() && len(m.Logs) == 0 && !hasAliasOfKind(m.Aliases, IDAlias) && !r.hasNamedWriters
 		return len(m.Aliases) == 0 && !m.HasLog() || isUntied
 	})
 
@@ -471,51 +475,6 @@ func runAtSameTime(a, b *timeline.Speaker) bool {
 	from := max(a.Spans[0].From, b.Spans[0].From)
 	to := min(a.Spans[len(a.Spans)-1].To, b.Spans[len(b.Spans)-1].To)
 	return to-from > 5e7
-}
-
-// hasSeveralWriters reports whether a log alternates between different IDs for its own node.
-func hasSeveralWriters(log *timeline.Speaker) bool {
-	turns, last := 0, ""
-	first := map[string]int{}
-	for k := range log.Seen {
-		y := log.Seen[k].Symptom
-		if y == nil || len(y.Self) == 0 || KindOf(y.Self[0]) != IDAlias {
-			continue
-		}
-		w := y.Self[0]
-		if w != last {
-			if _, again := first[w]; again {
-				turns++
-			}
-			last = w
-		}
-		first[w]++
-	}
-	return len(first) > 1 && (turns >= 2 || writesAboutOtherWriter(log))
-}
-
-// writesAboutOtherWriter reports whether a line's peer is a node that has written to the log too, with no start since. A
-// member that is restored or replaced gets its new ID only with a start, and logs that follow each other go back in time.
-func writesAboutOtherWriter(log *timeline.Speaker) bool {
-	wroteAt := map[string]raftdiag.Stamp{}
-	for k := range log.Seen {
-		s := &log.Seen[k]
-		if SignOf(&s.Event) == raftdiag.StartedUp {
-			clear(wroteAt)
-		}
-
-		y := s.Symptom
-		if y == nil || len(y.Self) == 0 || KindOf(y.Self[0]) != IDAlias || s.Time == raftdiag.NoStamp {
-			continue
-		}
-		if len(y.Peer) > 0 && y.Peer[0] != y.Self[0] {
-			if at, ok := wroteAt[y.Peer[0]]; ok && at <= s.Time {
-				return true
-			}
-		}
-		wroteAt[y.Self[0]] = s.Time
-	}
-	return false
 }
 
 // logNames returns the candidate names of a log, best first: its line prefix, or else its file name without the

@@ -22,18 +22,26 @@ var (
 
 func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 	return slices.Concat(
-		c.OwnLines(m, func(f *history.Fact) bool {
-			isTruncation := f.What() == "cut to what can be read" // it may remove only a torn write, which was never acknowledged
-			return f.Sign == raftdiag.EntriesLost && !isTruncation
-		}),
+		c.OwnLines(m, func(f *history.Fact) bool { return statesLoss(c, f) }),
 		c.OwnLines(m, func(f *history.Fact) bool {
 			hasEmptyLog := f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0
 			return f.Sign == raftdiag.CampaignBegun && hasEmptyLog && f.Term > history.Repeated && hadEntries(c, f)
 		}),
 		c.OwnLines(m, func(f *history.Fact) bool {
-			endsBeforeCommit := f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit
-			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) && (f.What() == "bootstrapped before" || endsBeforeCommit)
+			startsEmpty := f.HasSign(raftdiag.Died, raftdiag.JoinFailed) && f.What() == "bootstrapped before"
+			return startsEmpty || c.LacksAcknowledgedEntries(f)
 		}))
+}
+
+// statesLoss reports whether a line says that entries are lost, and does not only compare two indexes.
+func statesLoss(c *Incident, f *history.Fact) bool {
+	isTruncation := f.What() == "cut to what can be read" // it may remove only a torn write, which was never acknowledged
+	if f.Sign != raftdiag.EntriesLost || isTruncation || f.Has(raftdiag.HasCommit) {
+		return false
+	}
+
+	named := c.Options.Packs.Condition(f.Condition())
+	return named == nil || named.Certainty != raftdiag.Possible
 }
 
 // hadEntries reports whether an earlier line of f's node shows entries in its log. A high term does not: it also rises in a

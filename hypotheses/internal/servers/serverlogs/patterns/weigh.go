@@ -293,7 +293,7 @@ func (c *Incident) describeReason(x *Explanation, r reason) string {
 	return text
 }
 
-// describeLostEntries describes the entries that a line reports as missing.
+// describeLostEntries describes an index that a line reports beyond the end of the log.
 func describeLostEntries(e *raftdiag.Event) (string, bool) {
 	want := e.Commit
 	if e.Has(raftdiag.HasIndex) && !e.Has(raftdiag.HasCommit) {
@@ -303,14 +303,10 @@ func describeLostEntries(e *raftdiag.Event) (string, bool) {
 		return "", false
 	}
 
-	n := uint64(want - e.Last)
-	switch {
-	case e.Last <= 1:
-		return fmt.Sprintf("entry %d is requested, but its log is empty: all its entries are missing", want), true
-	case n == 1:
-		return fmt.Sprintf("entry %d is missing; its log ends at %d", want, e.Last), true
+	if e.Last <= 1 {
+		return fmt.Sprintf("entry %d is requested, but its log is empty", want), true
 	}
-	return fmt.Sprintf("the last %d entries up to %d are missing; its log ends at %d", n, want, e.Last), true
+	return fmt.Sprintf("entry %d is requested, but its log ends at %d", want, e.Last), true
 }
 
 // The weights of observations. The score of a cause is their sum.

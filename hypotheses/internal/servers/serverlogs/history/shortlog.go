@@ -1,0 +1,37 @@
+package history
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An index beyond the end of a log follows a loss of entries, but also a bug, or an ID that two processes have used.
+
+// IsBeyondLog reports whether a line needs an entry after the last one of its node's log.
+func (f *Fact) IsBeyondLog() bool {
+	needsLaterEntry := f.Commit > f.Last || !f.Has(raftdiag.HasCommit) && f.Index > f.Last
+	return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && needsLaterEntry
+}
+
+// IsLeaderCommitBeyondLog reports whether that entry is the commit index in a leader's message. A leader sends no commit index above
+// what the recipient's ID has acknowledged.
+func (f *Fact) IsLeaderCommitBeyondLog() bool {
+	isFromLeader := strings.Contains(f.Text, "tocommit") || strings.Contains(f.Text, "to_commit") || strings.Contains(f.Text, "commitTo")
+	return isFromLeader && f.Commit > f.Last
+}
+
+// LacksAcknowledgedEntries reports whether the leader's commit index is beyond the log of a node, and another line shows that the
+// node was in the cluster before its last start. It is then the node itself that has acknowledged those entries.
+// h is nil for a single line.
+func (h *History) LacksAcknowledgedEntries(f *Fact) bool {
+	if h == nil || !f.IsLeaderCommitBeyondLog() {
+		return false
+	}
+
+	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
+	isEarlier := func(o *Fact) bool { return len(runs) > 0 && o.Seq < runs[len(runs)-1].Seq }
+	hadLeader := slices.ContainsFunc(h.FactsBy[f.By.Index], func(o *Fact) bool { return isEarlier(o) && o.ShowsLeader() })
+	return hadLeader || slices.ContainsFunc(h.Reached[f.By.Index], isEarlier)
+}
