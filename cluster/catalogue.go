@@ -120,7 +120,7 @@ func catalogue() []FaultInfo {
 			Name: "quorum-lost", Doc: "so many nodes are killed, including the leader, that no leader can be elected; with at=0s they never start",
 			Params: []Param{{"keep", "",
 				"the surviving nodes, one less than a quorum; by default followers, or with at=0s the first nodes", nodeSet}},
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"no-quorum", "proposal-dropped"},
+			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-leader", "proposal-dropped"},
 			Causes:  []string{"quorum-lost", "dead-voters", "node-down", "connection-refused"},
 			Example: "quorum-lost:keep=1",
 			first: func(f *Fault, c *cluster) {
@@ -199,7 +199,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "ghost-bootstrap", Doc: "the nodes are bootstrapped with so many nonexistent voters that no candidate can win",
 			Params:  []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}},
-			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"no-quorum", "proposal-dropped"},
+			Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-leader", "proposal-dropped"},
 			Causes: []string{"ghost-voters", "quorum-lost"}, Example: "ghost-bootstrap:ids=11+12+13",
 			build: func(f *Fault, o *options) {
 				real, ghosts := o.votersOf, ghosts(f, o.Nodes)
@@ -272,7 +272,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "inflight-full", Doc: "the inflight window is small, and the leader does not step the responses that would free it",
 			Params: []Param{{"window", "4", "appends in flight", count}, on("leader", "the nodes that do not step responses"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-quorum"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-broadcast"},
 			Causes:  []string{"inflight-full", "progress-uninitialised", "progress-paused"},
 			Example: "inflight-full:window=2", perGroup: true, leader: true,
 			check: func(f *Fault, _ *options) error {
@@ -298,8 +298,8 @@ func catalogue() []FaultInfo {
 				"so no leader sends it anything; PreVote and CheckQuorum keep it from deposing the leader",
 			Params: []Param{{"ids", "", "the nodes missing from the configuration; by default the last one", idList}},
 			At:     defaultAt, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
-			Hypothesis: "no-broadcast", OrHypothesis: []string{"", "proposal-dropped", "no-leader"},
-			Causes: []string{"not-a-voter"}, Example: "not-a-voter:ids=3", leader: true,
+			OrHypothesis: []string{"no-broadcast", "proposal-dropped", "no-leader"},
+			Causes:       []string{"not-a-voter"}, Example: "not-a-voter:ids=3", leader: true,
 			check: func(f *Fault, o *options) error {
 				if o.Nodes < 3 || 2*len(f.ids("ids")) >= o.Nodes {
 					return errors.New("needs three nodes, most of them in the same configuration")
@@ -339,6 +339,8 @@ func catalogue() []FaultInfo {
 			Causes: []string{"ready-not-drained", "leader-stalled"}, Example: "ready-not-drained:on=leader",
 			perGroup: true, leader: true,
 			inject: func(s *injection) {
+				// An entry that is in flight would still commit, and stop at the apply step instead.
+				defer s.drainClients()()
 				for _, b := range s.hosts("on") {
 					s.onHeal(b.hooks.drains.add(func(g string) bool { return g != s.group }))
 				}
@@ -532,8 +534,8 @@ func catalogue() []FaultInfo {
 		{
 			Name: "slow-network", Doc: "latency is high but below the election timeout, so commits are slow",
 			Params: []Param{{"delay", "120ms", "latency of each message", duration}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Fault},
-			Hypothesis: "no-delivery", OrHypothesis: []string{""}, Causes: []string{"slow-network"},
+			At:     defaultAt, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Fault},
+			OrHypothesis: []string{"no-delivery"}, Causes: []string{"slow-network"},
 			Example: "slow-network:delay=200ms", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				d := s.f.duration("delay")
@@ -737,7 +739,7 @@ func catalogue() []FaultInfo {
 			Name: "wrong-quorum", Doc: "the leader's application applies a configuration change that was never committed, " +
 				"so only the leader counts some nonexistent voters",
 			Params: []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", OrHypothesis: []string{"no-quorum"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-commit-advance"},
 			Causes:  []string{"wrong-quorum", "ghost-voters"},
 			Example: "wrong-quorum:ids=11+12+13", perGroup: true, leader: true,
 			check: withoutPreVote,

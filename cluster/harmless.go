@@ -22,6 +22,8 @@ func harmless() []FaultInfo {
 		}
 	}
 
+	hurry := []Param{{"hurry", "no", "yes: it stops its heartbeats first, and a follower campaigns at once", word}}
+
 	return []FaultInfo{
 		benign("idle", "clients stop proposing", nil, func(s *injection) { s.pauseClient() }),
 		benign("burst", "many proposals arrive at once", []Param{{"count", "60", "number of proposals", count}}, func(s *injection) {
@@ -74,7 +76,7 @@ func harmless() []FaultInfo {
 				s.rule(func(_, to uint64, m raftpb.Message) passage {
 					return passage{lose: s.in("on", to) && m.Type == raftpb.MsgApp}
 				})
-			}),
+			}).degrading(),
 		benign("late-apply", "a follower's state machine stalls for a while, but no client uses that node",
 			[]Param{on("other", "the follower")}, func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -106,18 +108,32 @@ func harmless() []FaultInfo {
 				}))
 			}
 		}),
-		benign("leader-restart", "the leader exits with nothing in flight, and restarts after a new leader is elected", nil, func(s *injection) {
+		benign("leader-restart", "the leader exits while idle, and restarts after a new leader is elected", hurry, func(s *injection) {
 			s.pauseClient()
+
+			// A response to its last heartbeat would be refused, which is reported as an absence.
+			var isLeaving atomic.Bool
+			if s.f.param("hurry") == "yes" {
+				isLeaving.Store(true)
+				s.rule(func(from, _ uint64, m raftpb.Message) passage {
+					return passage{lose: isLeaving.Load() && from == s.lead && m.Type == raftpb.MsgHeartbeat}
+				})
+			}
 			if !s.sleep(4 * s.c.o.Tick) {
 				return
 			}
+			isLeaving.Store(false)
+
 			b := s.c.host(s.lead)
 			if n := b.running(); n != nil {
 				n.stop("terminated")
 			}
+			if s.f.param("hurry") == "yes" {
+				s.do(s.c.host(s.third(s.lead, s.lead)), func(r *replica) { _ = r.rn.Campaign() })
+			}
 			s.await(func() bool { return s.c.settled(s.group) })
 			s.restart(b)
-		}).lasting(4 * time.Second),
+		}).lasting(4*time.Second).taking("no", "yes"),
 		benign("snapshot-catch-up", "a follower is down while its entries are compacted, then catches up from a snapshot",
 			[]Param{on("other", "the follower")}, func(s *injection) {
 				down := s.hosts("on")
@@ -245,6 +261,22 @@ func (s *injection) pauseClient() {
 	s.onHeal(func() { s.c.clientPauses.Add(-1) })
 }
 
+// drainClients pauses the clients until resume is called, and waits until no entry is in flight. On the real clock, a proposal may
+// arrive between the idle moment at which a fault is due and the start of its script.
+func (s *injection) drainClients() (resume func()) {
+	if s.c.o.Virtual != nil || s.f.isFromBoot() {
+		return func() {}
+	}
+
+	s.c.clientPauses.Add(1)
+	timeout := s.c.within(s.ctx, 20*s.c.o.Tick) // another fault may keep the entries from committing
+	defer timeout.end()
+
+	s.c.clock.Sleep(timeout, 2*s.c.o.Tick) // for a proposal that is on its way to the leader
+	s.c.await(timeout, func() bool { return s.c.isIdle(s.group) })
+	return func() { s.c.clientPauses.Add(-1) }
+}
+
 // loseOnce loses the next message of the type to each node.
 func (s *injection) loseOnce(t raftpb.MessageType) {
 	var mu sync.Mutex
@@ -258,4 +290,16 @@ func (s *injection) loseOnce(t raftpb.MessageType) {
 		lost = append(lost, to)
 		return passage{lose: true}
 	})
+}
+
+// degrading returns the event with degraded as its usual verdict: one member is affected for long enough to be reported.
+func (i FaultInfo) degrading() FaultInfo {
+	i.Verdict, i.OrVerdict = raftdiag.Degraded, []raftdiag.RunVerdict{raftdiag.Healthy}
+	return i
+}
+
+// taking returns the event with the values of its parameter of kind word.
+func (i FaultInfo) taking(words ...string) FaultInfo {
+	i.words = words
+	return i
 }

@@ -54,15 +54,20 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "leader-flapping", Doc: "leadership is transferred constantly, as by an overeager balancer",
+			Name: "leader-flapping", Doc: "leadership moves constantly, as by an overeager balancer",
 			At: defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy},
 			Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", ""},
-			Causes: []string{"leader-flapping", "transfer-in-progress", "not-leader"},
-			Params: []Param{paramGroup}, Example: "leader-flapping", perGroup: true, leader: true,
+			Causes:  []string{"leader-flapping", "transfer-in-progress", "not-leader"},
+			Params:  []Param{{"by", "transfer", "transfer: the leader hands over; campaign: a follower deposes it", word}, paramGroup},
+			Example: "leader-flapping", words: []string{"transfer", "campaign"}, perGroup: true, leader: true,
 			inject: func(s *injection) {
 				for s.sleep(3 * s.c.o.Tick) {
 					l := s.leader()
 					if l == nil {
+						continue
+					}
+					if s.f.param("by") == "campaign" {
+						s.do(s.c.host(s.third(l.id, l.id)), func(r *replica) { _ = r.rn.Campaign() })
 						continue
 					}
 					s.do(l, func(r *replica) {
@@ -95,7 +100,7 @@ func more() []FaultInfo {
 			Name: "followers-paused", Doc: "the followers' processes are paused, including their ports",
 			Params: []Param{on("followers", "the paused nodes")},
 			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Undecided},
-			Hypothesis: "no-delivery", OrHypothesis: []string{"no-response", "no-quorum", "proposal-dropped"},
+			Hypothesis: "no-quorum", OrHypothesis: []string{"no-delivery", "no-response", "proposal-dropped"},
 			Causes:  []string{"process-paused", "sender-blocked", "partition", "one-way-partition", "loop-stalled", "slow-network"},
 			Example: "followers-paused:for=2s", leader: true,
 			inject: func(s *injection) {
@@ -147,9 +152,9 @@ func more() []FaultInfo {
 		{
 			Name: "answers-late", Doc: "the followers' responses are delayed by several heartbeat intervals",
 			Params: []Param{{"delay", "700ms", "latency of a response", duration}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy},
-			Hypothesis: "no-delivery", OrHypothesis: []string{""},
-			Causes: []string{"slow-network"}, Example: "answers-late:delay=900ms", perGroup: true, leader: true,
+			At:     defaultAt, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Fault},
+			OrHypothesis: []string{"no-delivery"},
+			Causes:       []string{"slow-network"}, Example: "answers-late:delay=900ms", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				d := s.f.duration("delay")
 				s.rule(func(_, _ uint64, m raftpb.Message) passage {

@@ -124,7 +124,7 @@ func expectation(f cluster.FaultInfo) string {
 // points returns the acceptable failure points of a fault. It includes "" if reporting none is acceptable too, and is empty
 // if none may be reported.
 func points(f cluster.FaultInfo) []string {
-	if f.Hypothesis == "" {
+	if f.Hypothesis == "" && len(f.OrHypothesis) == 0 {
 		return nil
 	}
 	return append([]string{f.Hypothesis}, f.OrHypothesis...)

@@ -78,6 +78,9 @@ With --voice transport, only the verdict and the failure point are compared.`,
 			if d.info, d.text, err = demoFault(name); err != nil {
 				return err
 			}
+			if d.text == d.info.Name && !cmd.Flags().Changed("for") {
+				d.stage()
+			}
 			if d.config.Voice, err = parseVoice(voice); err != nil {
 				return err
 			}
@@ -110,7 +113,7 @@ With --voice transport, only the verdict and the failure point are compared.`,
 
 	outputFlag(cmd, &specs, outputNames)
 	flags := cmd.Flags()
-	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs")
+	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs; a few faults need longer, and get that by default")
 	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR` (by default they are removed)")
 	flags.StringVar(&voice, "voice", cluster.Events.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
 	colorFlags(cmd, &d.color)

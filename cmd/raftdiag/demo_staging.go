@@ -1,0 +1,50 @@
+package main
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// A staging is how the demo runs a fault whose defaults are too close to a threshold of the diagnosis to give one answer.
+type staging struct {
+	params   string
+	duration time.Duration // 0 for demoTime
+	causes   []string      // acceptable with these parameters, beside the fault's own
+}
+
+var stagings = map[string]staging{
+	// The node deposes a leader about every 1.5 s, and it takes three times to show a pattern.
+	"disruptive-node": {duration: 12 * time.Second},
+
+	// A first election may take three seconds in a healthy cluster.
+	"late-addresses": {params: "for=5s", duration: 8 * time.Second},
+
+	// A transfer is routine, and fails a write only if one arrives during it.
+	"leader-flapping": {params: "by=campaign", causes: []string{causes.NeedlessElection}},
+
+	// After a split vote, the node is down for long enough to be reported.
+	"leader-restart": {params: "hurry=yes"},
+
+	// A proposal that is still on its way when the logs end may look stuck.
+	"answers-late": {params: "for=3s"},
+
+	// Silence shows only after some traffic, and a busy machine may elect its first leader late.
+	"followers-paused": {params: "at=3s", duration: 8 * time.Second},
+
+	// A follower that applies nothing for an election timeout is reported.
+	"late-apply": {params: "for=400ms"},
+}
+
+// stage applies the staging of a fault that was given without parameters or a duration.
+func (d *demo) stage() {
+	s := stagings[d.info.Name]
+	if s.params != "" {
+		d.text += ":" + s.params
+	}
+
+	d.config.Duration = cmp.Or(s.duration, demoTime)
+	d.info.Causes = slices.Concat(d.info.Causes, s.causes)
+}
