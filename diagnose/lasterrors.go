@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -95,11 +96,22 @@ func (l *Logs) listPanics(inputs []raftdiag.Input, g *raftdiag.Group, isFine boo
 		}
 
 		searched++
-		if e := cmp.Or(l.quoteExit(in), l.findLastError(in, raftdiag.Fatal)); e != nil {
+		if e := cmp.Or(l.quoteExit(in), l.findLastError(in, raftdiag.Fatal)); e != nil && !isOnlyProminent(in, e) {
 			list = append(list, *e)
 		}
 	}
 	return list
+}
+
+// failureWord matches a word that makes a line an error, whatever its level.
+var failureWord = regexp.MustCompile(`(?i)err|fail|fatal|panic|exception|abort|assert|violat|invalid|corrupt|mismatch|conflict|unable|` +
+	`unexpected|lost|\bno\b|not\b|n't\b`)
+
+// isOnlyProminent reports whether a line has the highest level only to stand out, as some programs log a change of their role. It
+// names no failure, and its process goes on logging.
+func isOnlyProminent(in *raftdiag.Input, e *raftdiag.LastError) bool {
+	const lastWords = 3 // lines that a process may log while it exits
+	return !e.IsCrash && in.Lines-e.Line.Line > lastWords && !failureWord.MatchString(e.Line.Text+" "+e.Message)
 }
 
 // findLastError returns the last line near the end of an input that has at least the given level, or nil.

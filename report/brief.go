@@ -124,13 +124,13 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 
 	f.addCentre(s)
 	f.addEvidence(s)
-	i := 0 // a guess, an untested system and mixed versions are always shown, and do not take the first note's rank
+	i := 0 // the notes that limit the answer are always shown, and do not take the first note's rank
 	for _, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
 		if n.IsWarning() || i == 0 && n.Kind == screen.OutputNote {
 			rank = rankWarning
 		}
-		if n.Kind == screen.GuessedNote || n.Kind == screen.UntestedNote || n.Kind == screen.VersionsNote {
+		if n.LimitsAnswer() {
 			rank = rankWarning
 		} else {
 			i++
@@ -177,6 +177,9 @@ func (f *fitter) addCentre(s *screen.Screen) {
 	isUniform := !slices.ContainsFunc(s.Hypotheses, func(h screen.Hypothesis) bool { return h.Mark != s.Hypotheses[0].Mark })
 	switch {
 	case s.IsOfRows && (!isUniform || s.Label == screen.OK):
+		if rank == rankTable && s.Code == nil { // a source line or a broken rule says more than the counts
+			f.offerFailedRow(rank, s.Hypotheses)
+		}
 	case isUniform: // the counts decide nothing, so the evidence and the notes come first
 		rank = rankRest
 	case s.Label == screen.Unknown:
@@ -185,6 +188,19 @@ func (f *fitter) addCentre(s *screen.Screen) {
 		rank = rankNotes
 	}
 	f.offer(rank, centre, func(p *page) { p.writeRows(s.Hypotheses) })
+}
+
+// offerFailedRow offers the marks with the counts of the step that fails, for a screen without room for all rows.
+func (f *fitter) offerFailedRow(rank int, rows []screen.Hypothesis) {
+	i := slices.IndexFunc(rows, func(h screen.Hypothesis) bool { return h.Mark == screen.Failed })
+	if i < 0 {
+		return
+	}
+
+	f.offer(rank, f.centre, func(p *page) {
+		p.writeMarks(rows)
+		p.writeRows(rows[i : i+1])
+	})
 }
 
 // firstEvidence returns the lines that a first screen offers: the strongest few, and the last errors that follow them.

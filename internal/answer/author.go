@@ -47,6 +47,8 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	switch {
 	case g.IsOfTest() && causes.Has(cause, causes.EndsProcess):
 		step = Say("test-stops-nodes", phrase.Values{})
+	case !e.IsOngoing() && causes.Has(cause, causes.NodeIsDown) && len(a.CauseNodes) > 0 && !IsFailing(a): // they are back
+		step = Say("read-exit", About(g, a.CauseNodes))
 	case len(e.Causes) > 0:
 		a.Rule, step = cmp.Or(e.Causes[0].Rule, a.Rule), cmp.Or(step, e.Causes[0].Remedy)
 	case point != "" && (step == "" || hasJudgesStep):

@@ -38,7 +38,9 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		a.Headline, a.Detail, a.Rule, a.Also = a.Detail, "", "", nil
 	}
 
-	if g.IsInstrumented && v.Remedy != "" {
+	if code := CodeStep(v.Name, "", LibraryOf(g, s.report.System)); g.IsOfTest() && v.Mistake == "" && code != "" {
+		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(code)}} // a test has no cluster to repair
+	} else if g.IsInstrumented && v.Remedy != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(v.Remedy)}}
 	} else if v.Remedy != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(v.Remedy), Destroys: causes.Has(v.Name, causes.RemedyMovesData)}}
@@ -277,7 +279,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 			v.Nodes, v.Who = others, About(g, others).Who
 		}
 	case key == causes.NoQuorum && countsDeadVoters:
-		key, v.Count, v.Voters = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), cmp.Or(g.Members.CountVoters(), len(g.Voters))
+		key, v.Count, v.Voters = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), countVoters(g, e)
 		v.Nodes, v.Who = e.Causes[0].Nodes, About(g, e.Causes[0].Nodes).Who
 		if e.IsOngoing() && mayStillRun(g, e.Causes[0].Nodes) || !e.IsOngoing() && e.Causes[0].Suggested {
 			key = "no-quorum/unreachable"

@@ -85,3 +85,6 @@ func selectProof(list []raftdiag.Quote) []raftdiag.Quote {
 	}
 	return out
 }
+
+// HeldCaption is the caption for the line of a message that was created and never sent.
+const HeldCaption = "logged at its creation; it never left the node"

@@ -20,3 +20,14 @@ func FindStall(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 	}
 	return e
 }
+
+// countVoters returns the number of voters during an episode: those that its entry was followed to, or else the group's.
+func countVoters(g *raftdiag.Group, e *raftdiag.Episode) int {
+	followed := 0
+	for _, f := range e.Followers {
+		if f.Voter {
+			followed++
+		}
+	}
+	return cmp.Or(followed, g.Members.CountVoters(), len(g.Voters))
+}

@@ -96,7 +96,7 @@ func shownMessage(q raftdiag.Quote, message string) string {
 // Quote returns a line as evidence. dir is the result of SharedDir.
 func Quote(q raftdiag.Quote, dir string) Evidence {
 	x := Evidence{Source: q.Source, File: strings.TrimPrefix(q.Source, dir), Line: q.Line, Text: logtext.Essence(ShownText(q))}
-	x.IsDecisive = q.IsDecisive
+	x.Text, x.IsDecisive = renameHeld(q, x.Text), q.IsDecisive
 	if !strings.Contains(x.Text, strings.TrimSuffix(q.Says, "...")) {
 		x.Note = q.Says
 	}
@@ -115,9 +115,19 @@ func QuoteIn(g *raftdiag.Group, q raftdiag.Quote, dir string) Evidence {
 	} else if answer.UsesPaperNames(g) && strings.Contains(q.Text, `"type":"Msg`) { // an adapter's message
 		x.Text = cmp.Or(logtext.InPaperTerms(ShownText(q), false), x.Text)
 	}
-	x.Text = TidyMessage(g.Library, x.Text)
+	x.Text = TidyMessage(g.Library, renameHeld(q, x.Text))
 	x.Text = names.Replace(x.Text)
 	return x
+}
+
+// renameHeld corrects the verb in the text of an event line whose message was never sent. The kind "sent" is logged for each
+// message of a Ready. A program's own words stay as they are.
+func renameHeld(q raftdiag.Quote, text string) string {
+	rest, isSent := strings.CutPrefix(text, "sent ")
+	if isSent && q.Says == answer.HeldCaption && strings.Contains(q.Text, `"kind":"sent"`) {
+		return "created " + rest
+	}
+	return text
 }
 
 // SharedDir returns the directory that holds all logs with Raft events, with its separator, or the empty string.

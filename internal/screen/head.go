@@ -51,10 +51,18 @@ func (b *builder) describeCause(s *Screen) string {
 	switch {
 	case a.Because == "" || a.Because == a.Headline, isIdleGuess(a):
 		return ""
-	case areVotersProvenDead && (len(b.group.Members) > 1 || s.IsOfRows):
-		return "" // the headline or the table names them
+	case areVotersProvenDead && b.namesCauseNodes(s):
+		return ""
 	}
 	return causeLine(a)
+}
+
+// namesCauseNodes reports whether the headline, the rows or the table have the voters that are down.
+func (b *builder) namesCauseNodes(s *Screen) bool {
+	if !s.IsOfRows {
+		return len(b.group.Members) > 1
+	}
+	return b.episode == nil || !b.episode.IsOngoing() || answer.FollowsEntry(b.episode) // without an entry, the rows only count them
 }
 
 // isIdleGuess reports whether an answer offers a single possible cause for a state that it does not know.

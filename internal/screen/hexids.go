@@ -76,5 +76,8 @@ func (s *Screen) sentences() []*string {
 	if s.Next != nil {
 		texts = append(texts, &s.Next.Title)
 	}
+	for i := range s.Pointers {
+		texts = append(texts, &s.Pointers[i].Text)
+	}
 	return texts
 }

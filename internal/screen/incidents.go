@@ -45,19 +45,34 @@ func ListIncidents(source *answer.Source, g *raftdiag.Group, a *raftdiag.Answer)
 		t.Title = "The last " + phrase.Count(maxIncidents) + " of " + t.Title
 	}
 
-	names := HexIDs(g)
+	hex, short := HexIDs(g), ShortenIDs(g)
+	rename := func(text string) string { return short.Replace(hex.Replace(text)) }
 	for _, x := range list {
 		start, duration := describeTimes(source, g, &x)
 		label := LabelOf(&raftdiag.Answer{State: x.State})
-		nodes := names.Replace(strings.Join(x.Nodes[:min(len(x.Nodes), maxMembers)], ", "))
+		nodes := rename(strings.Join(x.Nodes[:min(len(x.Nodes), maxMembers)], ", "))
 		if len(x.Nodes) > maxMembers {
 			nodes += ", ..."
 		}
 		t.Rows = append(t.Rows, IncidentRow{IsMain: a.Episode != nil && slices.Contains(x.Episodes, *a.Episode),
 			Cells: []string{start, duration, string(label), nameHypothesis(&x), cmp.Or(nodes, "-"),
-				names.Replace(answer.WithoutPoints(x.Headline))}})
+				rename(answer.WithoutPoints(x.Headline))}})
 	}
 	return t
+}
+
+// describeOtherIncidents returns the sentence of the answer that counts the incidents which it is not about, or the empty string.
+func (b *builder) describeOtherIncidents() string {
+	if len(b.answer.Also) == 0 {
+		return ""
+	}
+
+	for n := range max(len(b.group.Incidents), len(b.group.Episodes)) {
+		if text := answer.Say("other-incidents", phrase.Values{Count: int64(n + 1)}); slices.Contains(b.answer.Also, text) {
+			return text
+		}
+	}
+	return ""
 }
 
 // findStartLine returns the line at which an incident began, or nil. A report that another program built may lack its episodes.

@@ -17,6 +17,9 @@ import (
 type Note struct {
 	Kind NoteKind `json:"kind"`
 	Text string   `json:"text"`
+
+	// IsOfIncidents marks the count of the other incidents. Without it, the screen would seem to describe the only one.
+	IsOfIncidents bool `json:"-"`
 }
 
 // A NoteKind is the label of a note.
@@ -47,16 +50,21 @@ const (
 // IsWarning reports whether acting without the note could lose data.
 func (n Note) IsWarning() bool { return n.Kind == DataNote || n.Kind == BugNote }
 
+// LimitsAnswer reports whether the answer would seem more certain or more complete than it is without the note.
+func (n Note) LimitsAnswer() bool {
+	return n.IsOfIncidents || slices.Contains([]NoteKind{GuessedNote, UntestedNote, VersionsNote}, n.Kind)
+}
+
 // notes returns the remarks of the first screen, and those of the full report only.
 func (b *builder) notes(s *Screen) (notes, details []Note) {
-	a := b.answer
+	a, incidents := b.answer, b.describeOtherIncidents()
 	notes, details = []Note{}, []Note{}
 	add := func(isOnScreen bool, kind NoteKind, texts ...string) {
 		for _, text := range texts {
 			if text != "" && isOnScreen {
-				notes = append(notes, Note{kind, text})
+				notes = append(notes, Note{Kind: kind, Text: text, IsOfIncidents: text == incidents})
 			} else if text != "" {
-				details = append(details, Note{kind, text})
+				details = append(details, Note{Kind: kind, Text: text})
 			}
 		}
 	}

@@ -135,6 +135,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s.Incidents, s.Procedures = ListIncidents(source, g, a), Procedures(a.Steps)
 	s.Next, s.Pointers = b.chooseNext(s.Procedures)
 	s.useHexIDs(HexIDs(g))
+	s.useShortIDs(ShortenIDs(g))
 
 	if o.Arguments != "" {
 		program := cmp.Or(o.Program, "raftdiag")

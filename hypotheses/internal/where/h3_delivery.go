@@ -66,7 +66,7 @@ func (p *Path) describeReceipts() fact {
 
 	switch n := reached.count(appendsReceived); {
 	case len(silent) > 0 && p.mayLackRunningVoters():
-		return say("%s", silent.say("the {log|logs} of {node} {ends|end} early"))
+		return say("%s", p.describeSilence(silent))
 	case n.total > 0:
 		return n.outOf(reached.count(appendsSent), p.Append).after(reached.names() + " received ")
 	case len(reached) > 0:

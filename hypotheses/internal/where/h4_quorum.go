@@ -191,7 +191,10 @@ func (p *Path) describeMatch(list followers) string {
 // describeAbsentVoters counts the absent voters, without those that were only shut down after the start of the stall.
 func (p *Path) describeAbsentVoters() fact {
 	absent := answer.AbsentVotersDuring(p.group, p.episode)
-	if len(absent) == 0 {
+	switch {
+	case len(absent) == 0 && !p.episode.IsOngoing():
+		return say("no majority responded")
+	case len(absent) == 0:
 		return say("no majority responds")
 	}
 	return say("%d of %d voters unavailable", len(absent), p.group.Members.CountVoters())

@@ -163,11 +163,19 @@ func (h *Hypothesis) describeUnreached(p *Path) fact {
 	case gate < timeline.Matched && len(down) > 0 && len(running) == 0:
 		return say("not reached: %s", down.say("{node} {is|are} down"))
 	case gate < timeline.Matched && len(p.followers.silent()) > 0 && len(running) == 0:
-		return say("not reached: %s", p.followers.silent().say("the {log|logs} of {node} {ends|end} early"))
+		return say("not reached: %s", p.describeSilence(p.followers.silent()))
 	case gate == timeline.Answered && len(ended) > 0:
 		return say("not reached: %s", ended.say("the {log|logs} of {node} {ends|end} as the append arrives"))
 	}
 	return say("not reached")
+}
+
+// describeSilence says that some followers log nothing during the stall. After one that is over, their logs may go on.
+func (p *Path) describeSilence(list followers) string {
+	if !p.episode.IsOngoing() {
+		return list.say("{node} logged nothing at that time")
+	}
+	return list.say("the {log|logs} of {node} {ends|end} early")
 }
 
 // describeMissing says why a step has no counts.

@@ -74,7 +74,8 @@ func compareOutputs(r *raftdiag.Report, outputs []output) (err error) {
 
 		words := toWords(text)
 		for _, want := range listStatements(r.Answer, s, o.isOneScreen) {
-			if !strings.Contains(words, toWords(screen.HexIDs(g).Replace(want))) {
+			want = screen.HexIDs(g).Replace(want)
+			if !strings.Contains(words, toWords(want)) && !strings.Contains(words, toWords(screen.ShortenIDs(g).Replace(want))) {
 				err = errors.Join(err, fmt.Errorf("%s lacks %q:\n%s", o.name, want, text))
 				break
 			}

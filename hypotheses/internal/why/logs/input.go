@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -71,7 +72,7 @@ func (in *input) assume(assumption string, p timeline.Proof) {
 }
 
 // heldCaption is for the line of a message that was not sent. That line may well say "sent".
-const heldCaption = "logged at its creation; it never left the node"
+const heldCaption = answer.HeldCaption
 
 // quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
 func (in *input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
@@ -134,9 +135,24 @@ func (in *input) findVoters() timeline.Voters {
 	if len(in.timeline.Lanes) > 0 {
 		l := in.timeline.Lanes[0]
 		_, hi := l.Bounds()
-		return in.timeline.VotersOf(l, hi)
+		return in.widenByLeader(in.timeline.VotersOf(l, hi))
 	}
 	return timeline.Voters{Incoming: in.timeline.Nodes, From: "seen"}
+}
+
+// widenByLeader returns the voters of the newest leader if it has more. A candidate may log no request to a voter that it cannot reach.
+func (in *input) widenByLeader(v timeline.Voters) timeline.Voters {
+	tenures := in.timeline.Tenures()
+	if len(tenures) == 0 {
+		return v
+	}
+
+	l := tenures[len(tenures)-1].Lane
+	_, hi := l.Bounds()
+	if own := in.timeline.VotersOf(l, hi); len(own.Incoming) > len(v.Incoming) {
+		return own
+	}
+	return v
 }
 
 // votersWithoutLog returns the voters whose logs are not among the inputs.
