@@ -17,13 +17,13 @@ type staging struct {
 
 var stagings = map[string]staging{
 	// The node deposes a leader about every 1.5 s, and it takes three times to show a pattern.
-	"disruptive-node": {duration: 12 * time.Second},
+	causes.DisruptiveNode: {duration: 12 * time.Second},
 
 	// A first election may take three seconds in a healthy cluster.
 	"late-addresses": {params: "for=5s", duration: 8 * time.Second},
 
 	// A transfer is routine, and fails a write only if one arrives during it.
-	"leader-flapping": {params: "by=campaign", causes: []string{causes.NeedlessElection}},
+	causes.LeaderFlapping: {params: "by=campaign", causes: []string{causes.NeedlessElection}},
 
 	// After a split vote, the node is down for long enough to be reported.
 	"leader-restart": {params: "hurry=yes"},

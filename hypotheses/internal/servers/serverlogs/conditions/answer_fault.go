@@ -50,9 +50,10 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 
 	isOwnCause := root == worst && !usesPattern
 	v.addProof(a, worst.best, worst.first)
+	isUnexplainedStart := root.Cause == causes.StartFailed && !root.isOfPack() && root.reason == nil
 	if isOwnCause && worst.name == "exited" && worst.reason == nil {
 		v.addLastErrors(a, worst.first)
-	} else if root.name == "start-failed" && root.reason == nil && len(a.Proof) == 1 {
+	} else if isUnexplainedStart && len(a.Proof) == 1 {
 		v.addLastErrors(a, root.first)
 	}
 
