@@ -167,6 +167,9 @@ type Group struct {
 	// is nil in reports of older releases.
 	Incidents []Incident `json:"incidents,omitzero"`
 
+	// Latency is nil unless the logs time several committed writes, and for the healthy ones of more than [MostTables] groups.
+	Latency *Latency `json:"latency,omitempty"`
+
 	// Members is the status of each member at the end of the logs. It is nil in reports of older
 	// releases, and for the healthy ones of more than [MostTables] groups.
 	Members Members `json:"members,omitzero"`

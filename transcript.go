@@ -33,6 +33,19 @@ type Passage struct {
 	Ambiguous bool           `json:"ambiguous,omitempty"` // other pairings are possible
 }
 
+// An Exchange is a request and its response. Either is nil if no line shows it.
+type Exchange struct {
+	Request  *Passage `json:"request"`
+	Response *Passage `json:"response"`
+
+	// IsUncertain is set if only their order ties the two together, and other requests were unanswered at the time.
+	IsUncertain bool `json:"uncertain,omitempty"`
+
+	// RoundTrip is by the requester's clock, and Handling is from the receipt to the response by the responder's. Each is nil if unknown.
+	RoundTrip *time.Duration `json:"round_trip_ns"`
+	Handling  *time.Duration `json:"handling_ns"`
+}
+
 // A Step is a gate that an entry passed on one node, with the event that shows it.
 type Step struct {
 	Gate string `json:"gate"`
@@ -69,6 +82,8 @@ type Transcript struct {
 	Entry     *EntryPath     `json:"entry,omitempty"` // set if one index was asked for
 	Names     NodeNames      `json:"names,omitempty"` // of the nodes whose IDs are strings
 
+	Exchange *Exchange `json:"exchange,omitempty"` // set if one line was asked for
+
 	// Losses are the statements of a traced program at which messages end that the group still needs. No filter applies to them.
 	Losses []Deviation `json:"losses,omitzero"`
 }
@@ -79,6 +94,8 @@ type EntryPath struct {
 	Index   Index           `json:"index"`
 	Leaders []ProposalPath  `json:"leaders"` // the leaders that appended or inherited it, by term
 	Nodes   []EntryProgress `json:"nodes"`
+
+	Time *WriteTime `json:"time,omitempty"` // nil unless the leader that appended the entry is seen to commit it
 }
 
 // An EntryProgress is when an entry first passed each step on its way to one node. A step that no line shows is nil.

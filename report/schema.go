@@ -338,7 +338,8 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 	}
 
 	switch path {
-	case "Input.first", "Input.last", "Input.last_line", "Episode.start", "Episode.end", "Quote.time", "Answer.since", "Answer.until":
+	case "Input.first", "Input.last", "Input.last_line", "Episode.start", "Episode.end", "Quote.time", "Answer.since", "Answer.until",
+		"Slowdown.since":
 		return object{{"type", "string"}, {"format", "date-time"}}
 	}
 	return object{{"type", "string"}}

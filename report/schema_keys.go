@@ -39,6 +39,8 @@ var enums = map[string][]string{
 	"HypothesisRow.failure_point": hypothesisNames,
 	"HypothesisRow.mark": {string(raftdiag.MarkShown), string(raftdiag.MarkBroken), string(raftdiag.MarkUndecided),
 		string(raftdiag.MarkNotReached)},
+	"StepLatency.step":  latencyStepNames(),
+	"SlowStep.step":     latencyStepNames(),
 	"MemberState.joint": {"old", "new"},
 	"MemberState.role":  {"leader", "follower", "candidate", "pre-candidate"},
 	"LoggedRole.role":   {"leader", "follower", "candidate", "pre-candidate", "leaderless", "started", "stopped", "failed"},
@@ -51,6 +53,13 @@ func verdictNames() []string {
 		out = append(out, string(v))
 	}
 	return out
+}
+
+func latencyStepNames() (names []string) {
+	for _, s := range raftdiag.LatencySteps() {
+		names = append(names, string(s))
+	}
+	return names
 }
 
 // docs describe each key of the report, by type and key.
@@ -645,6 +654,37 @@ var docs = map[string]string{
 	"Incident.headline":      "what happened, in one or two sentences",
 	"Incident.evidence":      "the lines that show it, the strongest first",
 	"Incident.episodes":      "indexes into the group's episodes; the first is the main one",
+
+	"Group.latency":           "absent unless the logs time several committed writes, and for the healthy ones of more than 16 groups",
+	"Latency":                 "how long the writes of a group take; in a long log, the figures come from an even sample",
+	"Latency.writes":          "the entries that were appended and committed within the logs",
+	"Latency.measured":        "the size of the sample",
+	"Latency.median_ns":       "the median time from a proposal to its commit, by the leader's clock",
+	"Latency.p99_ns":          "its 99th percentile",
+	"Latency.resolution_ns":   "the resolution of the timestamps; 0 if they have nanoseconds",
+	"Latency.starts_at_send":  "proposals are not logged, so times begin with the first append",
+	"Latency.ends_at_quorum":  "commits are not logged, so the latency ends with the response that completes the quorum",
+	"Latency.steps":           "the steps along the path that completed each quorum",
+	"Latency.nodes":           "the steps by node, also of followers that no quorum waited for",
+	"Latency.slowdown":        "set if the latency has risen severalfold, and stayed there until the last commit",
+	"StepLatency":             "how long one step of the writes takes",
+	"StepLatency.step":        "the step; those that the logs do not separate are joined by a plus sign",
+	"StepLatency.node":        "the follower for network and follower, and otherwise the leader; absent for all nodes",
+	"StepLatency.count":       "the measured writes that have the step",
+	"StepLatency.on_path":     "those of them whose quorum this node completed or led",
+	"StepLatency.median_ns":   "the median time",
+	"StepLatency.p99_ns":      "its 99th percentile",
+	"Slowdown":                "a lasting rise of the latency; it changes no state or verdict",
+	"Slowdown.since":          "the start of the first slow write, by the leader's clock",
+	"Slowdown.before_ns":      "the median latency before it",
+	"Slowdown.after_ns":       "the median latency since then",
+	"Slowdown.includes_apply": "only applying has slowed down, so both medians last until the entry is applied",
+	"Slowdown.steps":          "the steps that account for the rise, the largest first",
+	"SlowStep":                "a step that takes longer since a slowdown",
+	"SlowStep.step":           "the step; those that the logs do not separate are joined by a plus sign",
+	"SlowStep.nodes":          "the nodes on which it is slow",
+	"SlowStep.before_ns":      "its median before the slowdown",
+	"SlowStep.after_ns":       "its median since then",
 
 	"HistoryRow":           "the incidents of one cause, or the events of one kind, over the whole logs",
 	"HistoryRow.kind":      "a cause; or incident, outage, leader-change, handover, start, restart, stop, member-added, member-retired, backup, defragmentation or upgrade",

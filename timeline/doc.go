@@ -44,6 +44,9 @@
 //	summary.go     summary tables ([Timeline.Ledgers])
 //	links.go       the fates and the latency of each channel ([Timeline.Links])
 //	transcript.go  messages in causal order; proposals.go follows each entry
+//	line.go        the exchange that a line belongs to ([Timeline.ExchangeOf])
+//	writes.go      the time of each write ([Timeline.Writes]); writes_link.go finds its lines, and writes_split.go its steps
+//	dialogue.go    ties responses to requests by counting, for those two
 //
 // Symptoms from servers' own logs belong to no lane, because they refer to nodes by IDs,
 // names and addresses that are resolved later. They are kept per process, in a [Speaker]

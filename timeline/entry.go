@@ -19,7 +19,35 @@ func (t *Timeline) Entry(index raftdiag.Index) *raftdiag.EntryPath {
 			return r.mtype == raftdiag.MsgSnap
 		}
 	}
-	return t.traceEntry(index, t.sequenceSelected(mayConcern).messages)
+	return t.traceEntry(index, t.dropLaterAccepts(index, t.sequenceSelected(mayConcern).messages))
+}
+
+// dropLaterAccepts removes the accepts that cover an entry only because a later leader has it already. It keeps those of the terms in
+// which the entry waited for its commit, and of the links that carry it in their own term. It changes messages.
+func (t *Timeline) dropLaterAccepts(index raftdiag.Index, messages []tracedMessage) []tracedMessage {
+	var committedIn raftdiag.Term
+	for _, ten := range t.Tenures() {
+		if commit, _ := ten.Lane.CommitAt(ten.End); commit >= index {
+			committedIn = ten.Term
+			break
+		}
+	}
+
+	type linkTerm struct {
+		leader, follower raftdiag.NodeID
+		term             raftdiag.Term
+	}
+	isCarried := map[linkTerm]bool{}
+
+	return slices.DeleteFunc(messages, func(m tracedMessage) bool {
+		r, c := m.rec(), m.channel
+		if isLeaderMessage(r.mtype) && (&exchange{request: r}).carries(index) {
+			isCarried[linkTerm{c.From, c.To, r.term()}] = true
+		}
+
+		isLater := committedIn != 0 && r.term() > committedIn
+		return r.mtype == raftdiag.MsgAppResp && isLater && !isCarried[linkTerm{c.To, c.From, r.term()}]
+	})
 }
 
 // traceEntry follows the entry at index to each node, given all messages of the group.
@@ -108,7 +136,7 @@ func (m *tracedMessage) noteAppend(p *raftdiag.EntryProgress) {
 		p.Stopped = raftdiag.AppendNotSent
 	}
 
-	if m.received >= 0 && p.Received == nil && m.receiver.Node == p.Node {
+	if m.received >= 0 && m.receiver.Node == p.Node && m.arrivesBefore(p.Received) {
 		p.Received, p.Stopped = m.receiver.milestone(m.received), ""
 	}
 
@@ -135,6 +163,13 @@ func (m *tracedMessage) noteResponse(p *raftdiag.EntryProgress) {
 	case p.Stopped == raftdiag.AppendRejected:
 		p.Stopped = ""
 	}
+}
+
+// arrivesBefore reports whether the message is received before a milestone in the same log, or there is none. A resend may overtake
+// the first append.
+func (m *tracedMessage) arrivesBefore(first *raftdiag.Milestone) bool {
+	at := m.receiver.Position(int(m.received))
+	return first == nil || at.Source == first.At.Pos.Source && at.Line < first.At.Pos.Line
 }
 
 func (l *Lane) milestone(i int32) *raftdiag.Milestone {

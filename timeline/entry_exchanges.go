@@ -193,7 +193,7 @@ func (v *linkView) chooseExchange(list []exchange) LinkExchange {
 	furthest := slices.MaxFunc(list, func(a, b exchange) int { return cmp.Compare(a.reach(), b.reach()) })
 	list = prefer(list, func(x *exchange) bool { return x.reach() == furthest.reach() })
 	list = prefer(list, func(x *exchange) bool { return x.carries(v.s.Index) })
-	best := prefer(list, func(x *exchange) bool { return x.outcome() == accepted })[0]
+	best := v.chooseByOutcome(list)
 
 	link.IsRejected = best.outcome() == rejected
 	for g := Sent; g <= Heard; g++ {
@@ -217,6 +217,25 @@ func (v *linkView) chooseExchange(list []exchange) LinkExchange {
 
 	v.followResponse(&link)
 	return link
+}
+
+// chooseByOutcome returns the first exchange whose response acknowledges the entry, or else the first with the outcome of the last. The
+// response to an earlier append may be paired with the first of a series of rejections.
+func (v *linkView) chooseByOutcome(list []exchange) exchange {
+	acknowledges := func(x exchange) bool {
+		for _, g := range [...]Gate{Answered, Heard} {
+			if at := x.line(g); at != absent && v.laneAt(g).rec(int(at)).acceptsBelow(v.s.Index) {
+				return false
+			}
+		}
+		return x.outcome() == accepted
+	}
+	if k := slices.IndexFunc(list, acknowledges); k >= 0 {
+		return list[k]
+	}
+
+	last := list[len(list)-1].outcome()
+	return prefer(list, func(x *exchange) bool { return x.outcome() == last })[0]
 }
 
 // prefer keeps the exchanges that fit, or all if none does.

@@ -46,6 +46,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 		note("the logs disagree on the order of events %d times (hint: is a log labelled with the wrong node, or sorted by time?)", s.cycles)
 	}
 	if f.Index > 0 {
+		s.messages = t.dropLaterAccepts(f.Index, s.messages)
 		out.Entry = t.traceEntry(f.Index, s.messages)
 	}
 

@@ -129,11 +129,15 @@ var rules = map[string]rule{
 	"raftdiag.PairRow.Type":          fixed,
 	"raftdiag.MemberRow.From":        fixed,
 	"raftdiag.ClockRow.Grade":        fixed,
+	"raftdiag.Slowdown.Since":        fixed,
 
 	"report.WriteStop.LastSeen": place,
+	"report.Instant.Source":     file,
 
 	"screen.Screen.More":           arguments,
 	"screen.IncidentTable.Columns": fixed,
+	"screen.LatencyTable.Columns":  fixed,
+	"screen.LatencyTable.Note":     fixed,
 	"screen.Code.Source":           omitted,
 	"screen.Code.Around":           omitted,
 	"screen.Hypothesis.ID":         fixed,
@@ -151,6 +155,7 @@ var rules = map[string]rule{
 	"picture.Row.Label":        fixed,
 	"picture.Row.Run":          advice,
 	"picture.Model.Command":    arguments,
+	"picture.View.Command":     arguments,
 	"picture.Model.Remedy":     command,
 	"picture.Model.Cause":      command,
 	"picture.HistoryRow.Name":  fixed,
