@@ -36,6 +36,11 @@ func (a Answers) OfReport() (*raftdiag.Answer, *raftdiag.Group) { return a.decid
 // OfGroup returns the answer of one of the report's groups.
 func (a Answers) OfGroup(g *raftdiag.Group) *raftdiag.Answer { return a.decider.OfGroup(g) }
 
+// OfIncident returns the answer about one of a group's incidents alone, or nil if that has no episode.
+func (a Answers) OfIncident(g *raftdiag.Group, x *raftdiag.Incident) *raftdiag.Answer {
+	return a.decider.OfIncident(g, x)
+}
+
 // MarkOf returns what one of a group's findings shows of its step, for a step that has no row in the answer.
 func MarkOf(g *raftdiag.Group, f *raftdiag.Finding) raftdiag.Mark {
 	return where.MarkOf(g, g.WorstEpisode(), f)

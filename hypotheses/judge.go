@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
+	"github.com/raftdiag/raftdiag/internal/latency"
 	"github.com/raftdiag/raftdiag/internal/tested"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/remedies"
@@ -131,6 +132,10 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 			} else {
 				groups[i] = judgeMessages(lives, checks)
 			}
+
+			if i == 0 || atLeast <= raftdiag.MostTables || groups[i].Verdict != raftdiag.Healthy {
+				groups[i].Latency = latency.Measure(lives[len(lives)-1])
+			}
 		})
 		if isCutOff {
 			preferLaterViolation(&groups[i], t, o)
@@ -150,7 +155,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 // Conclude builds the report from the groups that [Alone] returned, sorted by name. It adds the evidence that spans groups:
 // server logs, status outputs, stored data and unrecognised lines. It does not need the lanes of t.
 func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdiag.Report {
-	ends := check.Endings{}
+	ends, latencies := check.Endings{}, listLatencies(groups)
 	groups, histories := mergeServerLogs(groups, ends, t.Speakers(), o)
 	groups = mergeStatuses(groups, t.Answers(), o)
 	completeTables(groups, histories, t.Answers(), o)
@@ -173,6 +178,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	for i := range groups {
 		g := &groups[i]
 		g.TestRun = o.Test
+		restoreLatency(g, latencies[g.Group])
 		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
 		data[i].Advise(g.Answer)
 	}

@@ -31,6 +31,8 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 
 	for i := range r.Groups {
 		g := &r.Groups[i]
+		dropLaterSlowdown(g, until)
+
 		episodes, states := len(g.Episodes), len(g.Violations)
 		g.Episodes = slices.DeleteFunc(g.Episodes,
 			func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })

@@ -38,6 +38,7 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	n.question(g.ToDecide)
 	n.ledgers(&g.Ledgers)
 	n.replay(g.Replay)
+	n.latency(g.Latency)
 	each(g.Hypotheses, n.finding)
 	each(g.LastWrite, n.row)
 	each(g.Episodes, n.episode)
@@ -170,6 +171,20 @@ func (n Restorer) ledgers(l *raftdiag.Ledgers) {
 		n.lists(&m.Voters)
 	})
 }
+
+func (n Restorer) latency(l *raftdiag.Latency) {
+	if l == nil {
+		return
+	}
+
+	each(l.Steps, n.stepLatency)
+	each(l.Nodes, n.stepLatency)
+	if l.Slowdown != nil {
+		each(l.Slowdown.Steps, func(s *raftdiag.SlowStep) { n.lists(&s.Nodes) })
+	}
+}
+
+func (n Restorer) stepLatency(s *raftdiag.StepLatency) { n.texts(&s.Node) }
 
 func (n Restorer) replay(r *raftdiag.Replay) {
 	if r == nil {

@@ -34,7 +34,7 @@ var stacks = map[string]stack{
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/testrun/gotest", "internal/trace/instrument",
 			"internal/lab", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
-		{"remedies", "internal/screen"},
+		{"remedies", "internal/screen", "internal/latency"},
 		{"hypotheses"},
 		// Output.
 		{"internal/sequence"},

@@ -1,0 +1,25 @@
+package decision
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// OfIncident returns the answer about one of a group's incidents alone, with the hypothesis, nodes and headline that the list of incidents
+// has. One that has ended is recovered. It returns nil if the incident of a stored report has no episode.
+func (dc *Decider) OfIncident(g *raftdiag.Group, x *raftdiag.Incident) *raftdiag.Answer {
+	if len(x.Episodes) == 0 || x.Episodes[0] < 0 || x.Episodes[0] >= len(g.Episodes) {
+		return nil
+	}
+
+	g = observe(g)
+	a := dc.describeEpisode(g, x.Episodes[0])
+	a.Group, a.Since, a.Until = g.Group, x.Start, x.End
+	if !x.Ongoing {
+		a.State = raftdiag.Recovered
+	}
+
+	answer.GuardUnjustifiedLosses(a, g)
+	answer.AddFirstStep(a, g)
+	return a
+}

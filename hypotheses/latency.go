@@ -1,0 +1,64 @@
+package hypotheses
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// The latency of a group is a measurement, and no judge reads it. This file only keeps it with its group.
+
+// listLatencies returns the latencies of the groups by their names.
+func listLatencies(groups []raftdiag.Group) map[string]*raftdiag.Latency {
+	latencies := map[string]*raftdiag.Latency{}
+	for i := range groups {
+		if g := &groups[i]; g.Latency != nil {
+			latencies[g.Group] = g.Latency
+		}
+	}
+	return latencies
+}
+
+// restoreLatency gives a group that was made from its servers' logs the latency that its messages show, under the servers' names.
+func restoreLatency(g *raftdiag.Group, l *raftdiag.Latency) {
+	if g.Latency != nil || l == nil {
+		return
+	}
+
+	g.Latency = l
+	for i := range l.Nodes {
+		l.Nodes[i].Node = findName(g, l.Nodes[i].Node)
+	}
+	if l.Slowdown == nil {
+		return
+	}
+	for _, s := range l.Slowdown.Steps {
+		for i, id := range s.Nodes {
+			s.Nodes[i] = findName(g, id)
+		}
+	}
+}
+
+// findName returns the name of the node with an ID, which its own log may print in hexadecimal. Without one, it returns the ID.
+func findName(g *raftdiag.Group, id string) string {
+	number, err := strconv.ParseUint(id, 10, 64)
+	for _, n := range g.Nodes {
+		if slices.Contains(n.Also, id) || err == nil && slices.Contains(n.Also, strconv.FormatUint(number, 16)) {
+			return n.Node
+		}
+	}
+	return id
+}
+
+// dropLaterSlowdown removes a slowdown that begins after until, which may be NoStamp.
+func dropLaterSlowdown(g *raftdiag.Group, until raftdiag.Stamp) {
+	l := g.Latency
+	if l == nil || l.Slowdown == nil || until == raftdiag.NoStamp {
+		return
+	}
+	if phrase.DecodeStamp(&l.Slowdown.Since) > until {
+		l.Slowdown = nil
+	}
+}
