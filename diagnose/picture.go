@@ -38,6 +38,9 @@ func (l *Logs) draw(r *raftdiag.Report, rec *picture.Recorder, messages bool) *p
 		if len(in.Group.Ledgers.Pairs) > 0 {
 			in.Sequence = l.findSubject(r, in.Group, lives, Options{}).drawer(lives)
 		}
+		if in.Group.Latency != nil {
+			in.Writes = plotWrites(last, in.Group)
+		}
 	}
 	return picture.Build(in)
 }

@@ -21,8 +21,9 @@ func (s *subject) drawStall() *sequence.Diagram {
 
 	if k := slices.IndexFunc(t.Tenures(), func(ten *timeline.Tenure) bool { return isTenureOf(e, ten, t.Names) }); k >= 0 {
 		ten, index := t.Tenures()[k], raftdiag.Index(*e.Index)
-		in.Stuck = convertExchanges(t, t.StuckExchanges(ten, index, phrase.DecodeStamp(e.End), s.patience))
-		in.Committed = convertExchanges(t, t.CommittedExchanges(ten, max(index, 1)-1, s.patience))
+		drawer := newEntryDrawer(t, s.group)
+		in.Stuck = drawer.convert(t.StuckExchanges(ten, index, phrase.DecodeStamp(e.End), s.patience))
+		in.Committed = drawer.convertCommitted(t.CommittedExchanges(ten, max(index, 1)-1, s.patience))
 	}
 	return sequence.New(in)
 }
@@ -41,7 +42,7 @@ func (s *subject) drawCommitted(t *timeline.Timeline, index raftdiag.Index) *seq
 		return nil
 	}
 
-	in := sequence.Input{Group: s.group, Committed: convertExchanges(t, x), Resolution: t.Resolution()}
+	in := sequence.Input{Group: s.group, Committed: newEntryDrawer(t, s.group).convertCommitted(x), Resolution: t.Resolution()}
 	stopsEveryWrite := s.point == causes.NoQuorum || s.point == causes.NoBroadcast
 	if e := s.outage; e != nil && t == s.life && stopsEveryWrite && e.IsOngoing() && e.MemberPoint == "" {
 		in.Stall, in.Point = e, s.point
@@ -49,8 +50,57 @@ func (s *subject) drawCommitted(t *timeline.Timeline, index raftdiag.Index) *seq
 	return sequence.New(in)
 }
 
-// convertExchanges gives the exchanges, which may be nil, the form that outputs can import.
-func convertExchanges(t *timeline.Timeline, x *timeline.EntryExchanges) *sequence.Entry {
+// An entryDrawer gives the entries of one life the form that outputs can import.
+type entryDrawer struct {
+	t      *timeline.Timeline
+	group  *raftdiag.Group
+	writes *timeline.Writes
+	skews  map[[2]raftdiag.NodeID]*time.Duration // each takes a pass over the messages of its link
+}
+
+func newEntryDrawer(t *timeline.Timeline, g *raftdiag.Group) *entryDrawer {
+	return &entryDrawer{t: t, group: g, writes: t.Writes(), skews: map[[2]raftdiag.NodeID]*time.Duration{}}
+}
+
+// findWrite returns the times of the entry of some exchanges, or nil. Another leader may have committed another entry at its index.
+func (d *entryDrawer) findWrite(x *timeline.EntryExchanges) *timeline.Write {
+	if w := d.writes.Find(x.Index); w != nil && w.Tenure == x.Tenure {
+		return w
+	}
+	return nil
+}
+
+// drawTimed returns the diagram of one write.
+func (d *entryDrawer) drawTimed(w *timeline.Write) *sequence.Diagram {
+	x := &timeline.EntryExchanges{Tenure: w.Tenure, Index: w.Index, Start: w.Start, Committed: w.Committed}
+	for _, link := range w.Links {
+		if lines := link.Lines; lines[timeline.Sent].OK() || lines[timeline.Heard].OK() {
+			x.Links = append(x.Links, timeline.LinkExchange{Node: link.Node, Lines: lines})
+		}
+	}
+	return sequence.NewTimed(sequence.Input{Group: d.group, Committed: d.convert(x), Resolution: d.t.Resolution()})
+}
+
+// convertCommitted is convert for a committed entry. Its arrows are the messages from which its times come.
+func (d *entryDrawer) convertCommitted(x *timeline.EntryExchanges) *sequence.Entry {
+	if x == nil {
+		return nil
+	}
+
+	if w := d.findWrite(x); w != nil {
+		for _, timed := range w.Links {
+			k := slices.IndexFunc(x.Links, func(l timeline.LinkExchange) bool { return l.Node == timed.Node })
+			if k >= 0 && timed.Steps != nil {
+				x.Links[k].Lines = timed.Lines
+			}
+		}
+	}
+	return d.convert(x)
+}
+
+// convert returns nil if x is nil.
+func (d *entryDrawer) convert(x *timeline.EntryExchanges) *sequence.Entry {
+	t := d.t
 	if x == nil {
 		return nil
 	}
@@ -64,9 +114,14 @@ func convertExchanges(t *timeline.Timeline, x *timeline.EntryExchanges) *sequenc
 
 	leader := x.Tenure.Leader
 	e := &sequence.Entry{Index: uint64(x.Index), Leader: t.Names.Replace(leader.String()),
-		Start: event(x.Start), Committed: event(x.Committed)}
+		Start: event(x.Start), Committed: event(x.Committed), Times: describeTimes(t, d.group, d.findWrite(x))}
 	for _, l := range x.Links {
-		link := sequence.Link{Node: t.Names.Replace(l.Node.String()), IsRejected: l.IsRejected, Skew: findSkew(t, leader, l.Node)}
+		ends := [2]raftdiag.NodeID{leader, l.Node}
+		if _, isKnown := d.skews[ends]; !isKnown {
+			d.skews[ends] = findSkew(t, leader, l.Node)
+		}
+
+		link := sequence.Link{Node: t.Names.Replace(l.Node.String()), IsRejected: l.IsRejected, Skew: d.skews[ends]}
 		for k := range link.Lines {
 			g := timeline.Sent + timeline.Gate(k)
 			link.Lines[k], link.Ends[k], link.Counts[k] = event(l.Lines[g]), event(l.Ends[g]), l.Counts[g]

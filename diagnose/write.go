@@ -148,6 +148,12 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 	}
 
 	addClocks(w, t)
+	if w.Outcome != report.WriteReplaced {
+		timed := t.Writes().Find(index)
+		w.Times = describeTimes(t, s.group, timed)
+		addResponses(w, t, timed)
+	}
+
 	switch {
 	case stall != nil:
 		w.Sequence = s.drawStall()

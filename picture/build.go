@@ -29,6 +29,7 @@ type Input struct {
 	Sequence func(*sequence.Subject) *sequence.Diagram // draws a write, or the answer's for nil
 	Text     func(raftdiag.Position) string            // rereads a line
 	Writer   func(raftdiag.Position) raftdiag.NodeID   // attributes a line of a log that several nodes share
+	Writes   []TimedWrite                              // for the plot of latencies
 }
 
 // Worst returns the group that the report's answer is about. Without an answer it is the
@@ -84,13 +85,15 @@ func Build(in Input) *Model {
 	b.clocks()
 	b.episodes()
 	b.history()
-	b.stuck()
-	b.sequences()
+	b.m.Stuck = b.stuck(b.main)
+	b.m.Proof = b.proof(b.answer, b.m.Screen)
+	b.m.Culprits = b.culprits(b.main)
+	b.incidents()
 	b.messages()
 	b.entries()
 	b.loggedErrors()
-	b.proof()
 	b.texts()
+	b.latency()
 	return b.m
 }
 
@@ -259,11 +262,10 @@ func (b *builder) history() {
 	}
 }
 
-// stuck follows the entry that did not commit, or was late.
-func (b *builder) stuck() {
-	e := b.main
+// stuck follows the entry of an episode that did not commit, or was late. Both may be nil.
+func (b *builder) stuck(e *raftdiag.Episode) *Stuck {
 	if e == nil || e.Leader == nil || len(e.Followers) == 0 {
-		return
+		return nil
 	}
 
 	s := &Stuck{Leader: b.laneOf(*e.Leader), Followers: []Follower{}}
@@ -280,36 +282,54 @@ func (b *builder) stuck() {
 		}
 	}
 
-	if s.Leader >= 0 && len(s.Followers) > 0 {
-		b.m.Stuck = s
+	if s.Leader < 0 || len(s.Followers) == 0 {
+		return nil
 	}
+	return s
 }
 
-// proof places the screen's evidence on the lanes.
-func (b *builder) proof() {
-	if b.answer == nil {
-		return
+// proof places the evidence of an answer's screen on the lanes. Both may be nil.
+func (b *builder) proof(a *raftdiag.Answer, s *screen.Screen) []Proof {
+	list := []Proof{}
+	if a == nil {
+		return list
 	}
 
-	quotes := slices.Clone(b.answer.Proof)
-	if e := b.answer.UnknownError; e != nil {
+	quotes := slices.Clone(a.Proof)
+	if e := a.UnknownError; e != nil {
 		quotes = append(quotes, e.Last)
 	}
 
-	for _, x := range b.m.Screen.Evidence {
+	for _, x := range s.Evidence {
 		q := raftdiag.Quote{Source: x.Source, Line: x.Line, Text: x.Text, Says: x.Note, ShowsPayload: true} // as the screen has it
 		if i := slices.IndexFunc(quotes, func(q raftdiag.Quote) bool { return q.Source == x.Source && q.Line == x.Line }); i >= 0 {
 			q = quotes[i]
 		}
-		b.m.Proof = append(b.m.Proof, b.quote(q))
+		list = append(list, b.quote(q))
 	}
+	return list
+}
+
+// culprits returns the lanes of the first cause of an episode, which may be nil.
+func (b *builder) culprits(e *raftdiag.Episode) []int {
+	lanes := []int{}
+	if e == nil || len(e.Causes) == 0 {
+		return lanes
+	}
+
+	for _, n := range e.Causes[0].Nodes {
+		if i := b.laneOf(n); i >= 0 {
+			lanes = append(lanes, i)
+		}
+	}
+	return lanes
 }
 
 // texts fills in the prose parts of the model.
 func (b *builder) texts() {
 	m := b.m
 	m.Summary = b.capital(b.Group.Summary)
-	m.Command = b.timelineCommand()
+	m.Command = b.commandFor(m.Stuck)
 	for _, h := range b.Report.Harmless {
 		m.Harmless = append(m.Harmless, Harmless{h.Kind, h.Times, h.Why, path.Base(h.First.Source) + ":" + number(uint64(h.First.Line))})
 	}
@@ -341,18 +361,6 @@ func (b *builder) texts() {
 			x.Steps = append(x.Steps, RemedyStep{s.Run, s.Does, s.Destroys})
 		}
 		m.Remedies = append(m.Remedies, x)
-	}
-
-	if b.main.Index != nil && *b.main.Index > 0 && m.Stuck != nil {
-		m.Command += " --index " + number(*b.main.Index)
-	}
-
-	if len(b.main.Causes) > 0 {
-		for _, n := range b.main.Causes[0].Nodes {
-			if i := b.laneOf(n); i >= 0 {
-				m.Culprits = append(m.Culprits, i)
-			}
-		}
 	}
 
 	if len(b.main.Hypotheses) > 0 {

@@ -18,6 +18,14 @@ const maxCommandFiles = 6
 // inArchive matches the name of a member of an archive, which a command cannot name. The group is the archive.
 var inArchive = regexp.MustCompile(`^(.*?\.(?:zip|tgz|tar|tar\.\w+))/.*`)
 
+// commandFor returns the command that follows a stuck entry. If that is nil, the command lists the events.
+func (b *builder) commandFor(s *Stuck) string {
+	if s == nil || s.Index == 0 {
+		return b.timelineCommand()
+	}
+	return b.timelineCommand() + " --index " + number(s.Index)
+}
+
 // timelineCommand returns the command that lists the events of the page's group. It reveals no absolute path, so it may need to
 // be run in the directory of the logs.
 func (b *builder) timelineCommand() string {

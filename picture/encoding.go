@@ -1,8 +1,12 @@
 package picture
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
+	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -46,10 +50,21 @@ func (t *Track) AppendTo(b []byte) []byte {
 
 // AppendVoices appends the activity of the source's writers to b: when each one logged. writers must list them all.
 func (s *Source) AppendVoices(b []byte, writers []string) []byte {
-	b = binary.AppendUvarint(b, uint64(len(writers)))
+	var authors []author
+	for a := range s.f.activities {
+		if a.node != 0 {
+			authors = append(authors, a)
+		}
+	}
+	slices.SortFunc(authors, func(x, y author) int { return cmp.Compare(x.encode(), y.encode()) })
 	for _, w := range writers {
-		v := s.f.activities[w]
-		b = text(b, w)
+		authors = append(authors, author{writer: w})
+	}
+
+	b = binary.AppendUvarint(b, uint64(len(authors)))
+	for _, a := range authors {
+		v := s.f.activities[a]
+		b = text(b, a.encode())
 		b = binary.AppendVarint(b, int64(v.first))
 		b = binary.AppendVarint(b, int64(v.last))
 		b = binary.AppendUvarint(b, uint64(len(v.silences)))
@@ -61,6 +76,25 @@ func (s *Source) AppendVoices(b []byte, writers []string) []byte {
 	return b
 }
 
+// nodeSeparator joins a writer and a node into one name, so that the encoding stays that of the releases which had only writers.
+const nodeSeparator = "\x00node="
+
+func (a author) encode() string {
+	if a.node == 0 {
+		return a.writer
+	}
+	return a.writer + nodeSeparator + strconv.FormatUint(uint64(a.node), 10)
+}
+
+func decodeAuthor(name string) author {
+	writer, number, _ := strings.Cut(name, nodeSeparator)
+	node, err := strconv.ParseUint(number, 10, 64)
+	if err != nil {
+		return author{writer: name}
+	}
+	return author{writer, raftdiag.NodeID(node)}
+}
+
 // ReadVoices reads what AppendVoices wrote.
 func (s *Source) ReadVoices(b []byte) ([]byte, error) {
 	r := &wire{b: b}
@@ -70,7 +104,7 @@ func (s *Source) ReadVoices(b []byte) ([]byte, error) {
 		for k := r.number(); k > 0 && !r.bad; k-- {
 			v.silences = append(v.silences, silence{r.stamp(), r.stamp()})
 		}
-		s.f.activities[w] = v
+		s.f.activities[decodeAuthor(w)] = v
 	}
 	return r.end()
 }
@@ -88,7 +122,7 @@ func (s *Source) ReadTrack(b []byte, group string) ([]byte, error) {
 		t.marks = append(t.marks, m)
 	}
 
-	t.activity = s.f.activities[t.writer]
+	t.activity = cmp.Or(s.f.activities[author{t.writer, t.node}], s.f.activities[author{writer: t.writer}])
 	if t.activity == nil {
 		return nil, errDamaged
 	}

@@ -96,8 +96,8 @@ func (w *waits) add(p *raftdiag.ProposalPath) {
 		}
 		w.deciders[p.Decider]++
 	}
-	if p.ToApply != nil {
-		w.apply = append(w.apply, p.ToApply.Microseconds())
+	if p.ToApply != nil && p.ToCommit != nil {
+		w.apply = append(w.apply, max(*p.ToApply-*p.ToCommit, 0).Microseconds())
 	}
 }
 

@@ -6,13 +6,14 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/sequence"
 )
 
-// sequences adds the diagram of the answer's write, and the incidents of the screen's table with theirs.
-func (b *builder) sequences() {
+// incidents adds the diagram of the answer's write, and the incidents of the screen's table.
+func (b *builder) incidents() {
 	if b.answer == nil {
 		return
 	}
@@ -23,9 +24,10 @@ func (b *builder) sequences() {
 		return
 	}
 
+	answers, source := hypotheses.AnswersOf(b.Report), answer.NewSource(b.Report)
 	listed := b.Group.Incidents[len(b.Group.Incidents)-len(table.Rows):]
 	for i, x := range listed {
-		incident := Incident{To: b.m.End, IsMain: table.Rows[i].IsMain, Sequence: b.m.Sequence}
+		incident := Incident{To: b.m.End, IsMain: table.Rows[i].IsMain}
 		if start, ok := parse(x.Start); ok {
 			incident.From = b.at(start)
 		}
@@ -33,14 +35,36 @@ func (b *builder) sequences() {
 			incident.To = b.at(end)
 		}
 
-		if !incident.IsMain {
-			incident.Sequence = nil
-			if len(x.Episodes) > 0 && x.Episodes[0] >= 0 && x.Episodes[0] < len(b.Group.Episodes) { // a stored report may be damaged
-				incident.Sequence = b.drawWrite(newSubject(&b.Group.Episodes[x.Episodes[0]], x.FailurePoint, x.OpenPoints))
-			}
+		if incident.IsMain {
+			incident.Sequence = b.m.Sequence
+		} else if a := answers.OfIncident(b.Group, &x); a != nil {
+			incident.Sequence = b.drawWrite(newSubject(&b.Group.Episodes[x.Episodes[0]], x.FailurePoint, x.OpenPoints))
+			incident.View = b.viewOf(source, a, &x)
 		}
 		b.m.Incidents = append(b.m.Incidents, incident)
 	}
+}
+
+// viewOf returns what the page shows of an incident whose answer is a.
+func (b *builder) viewOf(source *answer.Source, a *raftdiag.Answer, x *raftdiag.Incident) *View {
+	// The members' present states, the latency and the other incidents are no part of this one.
+	g := *b.Group
+	g.Incidents, g.Latency = nil, nil
+	if !x.Ongoing {
+		g.Members, g.LastErrors = nil, nil
+	}
+
+	e := &b.Group.Episodes[x.Episodes[0]]
+	s := screen.Of(source, b.Report, a, &g, screen.Options{IsAlone: true})
+	v := &View{Screen: s, Proof: b.proof(a, s), Culprits: b.culprits(e), Stuck: b.stuck(e), Episode: -1}
+	v.Command = b.commandFor(v.Stuck)
+
+	// The model leaves out the episodes without a time.
+	if _, ok := parse(e.Start); ok {
+		earlier := slices.Clone(b.Group.Episodes[:x.Episodes[0]])
+		v.Episode = len(slices.DeleteFunc(earlier, func(e raftdiag.Episode) bool { return e.Start == nil }))
+	}
+	return v
 }
 
 // drawWrite returns the diagram of a write, or of the answer's if x is nil. It may return nil.
@@ -57,6 +81,12 @@ func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
 		return nil
 	}
 
+	b.quoteSequence(d)
+	return d
+}
+
+// quoteSequence gives the lines of a diagram their text.
+func (b *builder) quoteSequence(d *sequence.Diagram) {
 	showsPayloads := slices.ContainsFunc(b.answer.Proof, func(q raftdiag.Quote) bool { return q.ShowsPayload })
 	d.Quote(func(q raftdiag.Quote) raftdiag.Quote {
 		if q.Text == "" && b.Text != nil {
@@ -65,7 +95,6 @@ func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
 		q.ShowsPayload = showsPayloads
 		return raftdiag.Quote{Source: path.Base(q.Source), Line: q.Line, Text: screen.ShownText(q), Says: q.Says}
 	})
-	return d
 }
 
 // drawFromReport draws as much as the report itself holds, for stored reports and status outputs.

@@ -37,6 +37,7 @@ type Model struct {
 
 	Sequence  *sequence.Diagram `json:"sequence,omitempty"` // of the write that the answer is about; may be nil
 	Incidents []Incident        `json:"incidents,omitzero"` // one for each row of Screen.Incidents
+	Latency   *Latency          `json:"latency,omitempty"`  // nil unless the logs time their writes
 
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
@@ -78,6 +79,17 @@ type Incident struct {
 	To       int64             `json:"to"`
 	IsMain   bool              `json:"main"`               // the answer is about it
 	Sequence *sequence.Diagram `json:"sequence,omitempty"` // nil if it follows no write
+	View     *View             `json:"view,omitempty"`     // nil for the main one, which the model itself describes
+}
+
+// A View has the fields of a [Model] that change when the reader selects another incident.
+type View struct {
+	Screen   *screen.Screen `json:"screen"`
+	Proof    []Proof        `json:"proof"`
+	Culprits []int          `json:"culprits"`
+	Stuck    *Stuck         `json:"stuck"`
+	Command  string         `json:"command"`
+	Episode  int            `json:"episode"` // the index of the main one in Model.Episodes, or -1
 }
 
 // A Row is one labelled part of the answer.

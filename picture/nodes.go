@@ -37,8 +37,8 @@ func (b *builder) nodes() {
 				}
 			}
 
-			for writer, v := range f.activities {
-				if !bystanders[writer] {
+			for author, v := range f.activities {
+				if !bystanders[author.writer] {
 					first, last = min(first, v.first), max(last, v.last)
 				}
 			}
@@ -65,10 +65,15 @@ func (b *builder) nodes() {
 		n.Says, n.Logged = states[name].Summary, states[name].Logged
 		if len(tracks[i]) > 0 {
 			b.addRuns(&n, tracks[i], missed[i])
+			b.markWins(&n, name, tracks[i])
 			n.Pause = b.pause(name, tracks[i])
-			n.interrupt()
 		}
 		b.m.Nodes = append(b.m.Nodes, n)
+	}
+
+	b.applyAbsences(tracks)
+	for i := range b.m.Nodes {
+		b.m.Nodes[i].interrupt()
 	}
 }
 
@@ -198,7 +203,8 @@ func (b *builder) enterRole(n *Node, role *Role, m mark, closeRole func(int64)) 
 	switch m.role {
 	case raftdiag.Leader:
 		isLeading := role != nil && role.Role == "leader"
-		if isLeading && (role.Term == uint64(m.term) || m.term == 0) {
+		if isLeading && (role.Term == uint64(m.term) || m.term == 0 || role.Term == 0) {
+			role.Term = max(role.Term, uint64(m.term))
 			return role
 		}
 		closeRole(at)
@@ -301,8 +307,8 @@ func (b *builder) findBystanders(f *feed) map[string]bool {
 	}
 
 	bystanders := map[string]bool{}
-	for writer := range f.activities {
-		bystanders[writer] = len(isNode) > 0 && !isNode[writer] && writer != ""
+	for author := range f.activities {
+		bystanders[author.writer] = len(isNode) > 0 && !isNode[author.writer] && author.writer != ""
 	}
 	return bystanders
 }

@@ -22,11 +22,20 @@ type feed struct {
 	tracks     map[trackKey]*track
 	recent     []*track // a cache of tracks, keyed by the address of the group's name
 	newest     *track
-	activities map[string]*activity
+	activities map[author]*activity
 }
 
-// An activity records when one writer of a source logged anything.
+// An author is a writer of a source. It has a node only where several nodes share that writer, as in a merged log.
+type author struct {
+	writer string
+	node   raftdiag.NodeID
+}
+
+// An activity records when one author logged anything.
 type activity struct {
+	node     raftdiag.NodeID // the first that its lines name
+	isShared bool            // they name several, each of which has an activity of its own
+
 	first, last raftdiag.Stamp
 	silences    []silence      // the longest ones
 	shortest    raftdiag.Stamp // no silence in a full list is shorter
@@ -40,8 +49,8 @@ const bannerLines = 16
 // A silence is a time between two lines of one writer.
 type silence struct{ from, to raftdiag.Stamp }
 
-// maxSilences is how many silences of a writer are kept.
-const maxSilences = 8
+// maxSilences is how many silences of an author are kept: one for each incident that the page lists.
+const maxSilences = 30
 
 // A trackKey identifies the author of a line, as far as the line itself does.
 type trackKey struct {
@@ -55,7 +64,8 @@ type track struct {
 	source   string
 	activity *activity
 	marks    []mark
-	took     roleIn // of the newest mark, if that is a role change
+	took     roleIn        // of the newest mark, if that is a role change
+	term     raftdiag.Term // the highest of the marks of this run
 }
 
 // A roleIn is a role in a term.
@@ -99,7 +109,7 @@ func (r *Recorder) Tap(source string, order int, next func(*raftdiag.Event)) fun
 }
 
 func (r *Recorder) feed(source string, order int) *feed {
-	f := &feed{source: source, order: order, recent: make([]*track, 16), tracks: map[trackKey]*track{}, activities: map[string]*activity{}}
+	f := &feed{source: source, order: order, recent: make([]*track, 16), tracks: map[trackKey]*track{}, activities: map[author]*activity{}}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.feeds = append(r.feeds, f)
@@ -143,21 +153,47 @@ func same(a, b string) bool {
 	return len(a) == len(b) && (unsafe.StringData(a) == unsafe.StringData(b) || a == b)
 }
 
-// begin creates a track. If its writer is new, at is the time of the writer's first line.
+// begin creates a track. at is the time of its first line.
 func (f *feed) begin(key trackKey, at raftdiag.Stamp) *track {
-	v := f.activities[key.writer]
-	if v == nil {
-		v = &activity{first: at, last: at}
-		f.activities[key.writer] = v
+	v := f.activityOf(author{writer: key.writer}, at)
+	switch {
+	case key.node == 0:
+	case v.isShared:
+		v = f.activityOf(author{key.writer, key.node}, at)
+	case v.node == 0 || v.node == key.node:
+		v.node = key.node
+	default:
+		f.share(key.writer, v)
+		v = f.activityOf(author{key.writer, key.node}, at)
 	}
+
 	t := &track{trackKey: key, source: f.source, activity: v}
 	f.tracks[key] = t
 	return t
 }
 
+// activityOf returns the activity of an author. If that is new, at is the time of its first line.
+func (f *feed) activityOf(a author, at raftdiag.Stamp) *activity {
+	if f.activities[a] == nil {
+		f.activities[a] = &activity{first: at, last: at}
+	}
+	return f.activities[a]
+}
+
+// share leaves the activity of a writer to the node that it has named so far. Its lines without a node get a new one.
+func (f *feed) share(writer string, v *activity) {
+	shared := &activity{isShared: true, first: v.first, last: v.last}
+	f.activities[author{writer, v.node}], f.activities[author{writer: writer}] = v, shared
+	for _, t := range f.tracks {
+		if t.activity == v && t.node == 0 {
+			t.activity = shared
+		}
+	}
+}
+
 func (t *track) add(e *raftdiag.Event) {
 	t.activity.observe(e.Time)
-	if changeKinds>>e.Kind&1 == 0 {
+	if changeKinds>>e.Kind&1 == 0 && !t.mayShowRole(e) {
 		return
 	}
 	if e.Symptom != nil && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.NoiseLine) {
@@ -168,6 +204,9 @@ func (t *track) add(e *raftdiag.Event) {
 	}
 
 	m, ok := changeIn(e)
+	if !ok && t.mayShowRole(e) {
+		m, ok = t.inferRole(e)
+	}
 	if !ok {
 		return
 	}
@@ -180,9 +219,40 @@ func (t *track) add(e *raftdiag.Event) {
 
 	m.at, m.word = e.Time, strings.Clone(m.word)
 	if m.what == began {
-		m.down = t.activity.restart()
+		m.down, t.term = t.activity.restart(), 0
 	}
-	t.marks, t.took = append(t.marks, m), roleIn{m.role, m.term, m.what == took}
+	t.marks = append(t.marks, m)
+	if m.what != unreachable {
+		t.took, t.term = roleIn{m.role, m.term, m.what == took}, max(t.term, m.term)
+	}
+}
+
+// mayShowRole reports whether an event may show a role that no line has stated. It is cheap, and false for nearly all.
+func (t *track) mayShowRole(e *raftdiag.Event) bool {
+	if e.Kind != raftdiag.Sent && e.Kind != raftdiag.Received {
+		return false
+	}
+	return e.Term > t.term || t.took.role == raftdiag.Candidate && e.Term == t.term && e.Term > 0
+}
+
+// inferRole returns the role that an event shows, for programs that log none: only a leader sends appends, and only a candidate
+// requests votes.
+func (t *track) inferRole(e *raftdiag.Event) (mark, bool) {
+	m := mark{what: took, term: max(e.Term, t.term)}
+	isOfLeader := e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat || e.Type == raftdiag.MsgSnap
+	switch {
+	case !e.Has(raftdiag.HasType):
+		return m, false
+	case e.Kind == raftdiag.Sent && isOfLeader:
+		m.role = raftdiag.Leader
+	case e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgVote:
+		m.role = raftdiag.Candidate
+	case isOfLeader, e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgVoteResp && e.Term > t.term:
+		m.role = raftdiag.Follower
+	default:
+		return m, false
+	}
+	return m, true
 }
 
 // observe records that a line was written at t.

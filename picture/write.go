@@ -33,7 +33,9 @@ func Write(w io.Writer, m *Model) error {
 
 	safe(reflect.ValueOf(m).Elem())
 	shown := *m
-	shown.Rows, shown.Decide, shown.Remedies, shown.Hypotheses, shown.Harmless = nil, nil, nil, nil, nil // the page takes these from Screen
+
+	// The page takes these from Screen.
+	shown.Rows, shown.Decide, shown.Remedies, shown.Hypotheses, shown.Harmless, shown.Stages = nil, nil, nil, nil, nil, nil
 
 	// Marshal escapes <, > and &: log text cannot end the element that it is in.
 	data, err := json.Marshal(&shown)
@@ -71,7 +73,7 @@ func safe(v reflect.Value) {
 		}
 	case reflect.Slice:
 		switch v.Type().Elem().Kind() {
-		case reflect.String, reflect.Struct:
+		case reflect.String, reflect.Struct, reflect.Slice:
 			for i := range v.Len() {
 				safe(v.Index(i))
 			}

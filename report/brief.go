@@ -124,15 +124,18 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 
 	f.addCentre(s)
 	f.addEvidence(s)
-	i := 0 // the notes that limit the answer are always shown, and do not take the first note's rank
+	i := 0 // a slowdown and the notes that limit the answer are always shown, and do not take the first note's rank
 	for _, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
 		if n.IsWarning() || i == 0 && n.Kind == screen.OutputNote {
 			rank = rankWarning
 		}
-		if n.LimitsAnswer() {
+		switch {
+		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote:
 			rank = rankWarning
-		} else {
+		case n.Kind == screen.LatencyNote:
+			rank = rankNotes
+		default:
 			i++
 		}
 		f.offer(rank, f.add(noteSection, nil), func(p *page) { p.note(n) })

@@ -9,13 +9,14 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
-// entryRows is the height of the screen on one entry.
-const entryRows = 22
+// messageRows is the room for the messages of one entry: two thirds of a screen.
+const messageRows = 15
 
-// Entry writes, on one screen for each transcript that has an Entry, how far that entry got on each node, and its
+// Entry writes, for each transcript that has an Entry, how far that entry got on each node, and its
 // messages with the resends grouped. Timeline lists every message.
 func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
 	var view TimelineView
@@ -27,7 +28,12 @@ func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
 	return view.WriteEntry(w, o)
 }
 
-// WriteEntry writes the write of each part with its messages in groups: on one screen, unless it has a diagram.
+// IntroduceSlowest returns the line above the slowest of some writes.
+func IntroduceSlowest(writes int) string {
+	return "The slowest of " + phrase.Count(writes) + phrase.Plural(writes, " timed write:", " timed writes:")
+}
+
+// WriteEntry writes the write of each part with the positions of its lines, and its messages in groups.
 func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 	parts := v.Parts
 	isAbsent := func(part TimelinePart) bool { return part.Write.Outcome == WriteAbsent }
@@ -37,6 +43,10 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 
 	p := newPage(o)
 	p.resolution = v.findResolution()
+	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
+	if v.Heading != "" {
+		p.wrap(nil, styled(normal, v.Heading))
+	}
 	if len(parts) == 0 {
 		p.line(styled(warn, noMessages))
 	}
@@ -45,15 +55,13 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 			p.blank()
 		}
 
-		top := p.height()
 		p.writeDiagram(part.Write)
-		if canDraw(part.Write.Sequence) { // it is taller than the table, and must not displace the messages
-			top = p.height() - entryRows/3
-		}
+		p.writeLines(part.Write)
+		top := p.height()
 		p.writeLosses(part.Transcript)
 		if list := part.Transcript.Passages; len(list) > 0 {
 			p.blank()
-			p.writeMessageGroups(list, part.Judged, entryRows-(p.height()-top))
+			p.writeMessageGroups(list, part.Judged, messageRows-(p.height()-top))
 		}
 	}
 

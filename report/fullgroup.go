@@ -55,6 +55,10 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		f.writeNodes(g)
 	}
 
+	if g.Verdict != raftdiag.Healthy || g == f.main.group || g.Latency != nil && g.Latency.Slowdown != nil {
+		f.writeLatency(screen.ListLatencies(g))
+	}
+
 	f.writeMissingEvidence(g)
 	for i, n := range g.Notes[:min(len(g.Notes), maxNotes)] {
 		if i == 0 {

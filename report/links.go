@@ -7,7 +7,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/sequence"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -157,7 +156,7 @@ func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn
 			if l.Median == nil || l.Resolution >= time.Second && *l.Median <= time.Second {
 				return span{}
 			}
-			return styled(normal, sequence.FormatSpan(*l.Median, l.Resolution))
+			return styled(normal, phrase.Span(*l.Median, l.Resolution))
 		}},
 		{title: waitColumn, isOptional: true, isNumber: true, cell: func(l *Link) span { return styled(normal, w.countWaiting(l)) }},
 	}

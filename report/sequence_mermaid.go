@@ -39,10 +39,9 @@ func (d *document) sequence(title string, x *sequence.Diagram) {
 			lines = append(lines, fmt.Sprintf("  Note over n0,n%d: %s", len(nodes)-1, escapeMermaid(heading)))
 		}
 
-		for _, s := range w.Steps {
-			if from, to := w.Nodes[s.From], w.Nodes[s.To]; isDrawn(s) {
-				lines = append(lines, formatMermaidStep(&s, slices.Index(nodes, from), slices.Index(nodes, to), d.names.Replace(to)))
-			}
+		lines = append(lines, d.listMermaidSteps(&w, nodes)...)
+		if w.Times != nil {
+			lines = append(lines, fmt.Sprintf("  Note over n0,n%d: %s", len(nodes)-1, d.formatMermaidTimes(w.Times)))
 		}
 	}
 
@@ -51,6 +50,43 @@ func (d *document) sequence(title string, x *sequence.Diagram) {
 		caption = strings.TrimSpace("**" + escapeMarkdown(d.names.Replace(x.Finding)) + "** " + caption)
 	}
 	d.addBlocks(strings.TrimSpace("**" + title + "**\n```mermaid\n" + strings.Join(lines, "\n") + "\n```\n" + caption))
+}
+
+// faultBackground is a translucent red, which works with a light and with a dark theme. Mermaid cannot colour a single arrow.
+const faultBackground = "rgba(220, 60, 30, 0.25)"
+
+// listMermaidSteps returns the statements of a write between some participants. Steps that hold it up get a background.
+func (d *document) listMermaidSteps(w *sequence.Write, nodes []string) (lines []string) {
+	isInFault := false
+	for _, s := range w.Steps {
+		if !isDrawn(s) {
+			continue
+		}
+
+		if s.State.IsFault() && !isInFault {
+			lines = append(lines, "  rect "+faultBackground)
+		} else if !s.State.IsFault() && isInFault {
+			lines = append(lines, "  end")
+		}
+		isInFault = s.State.IsFault()
+
+		from, to := w.Nodes[s.From], w.Nodes[s.To]
+		lines = append(lines, formatMermaidStep(&s, slices.Index(nodes, from), slices.Index(nodes, to), d.names.Replace(to)))
+	}
+
+	if isInFault {
+		lines = append(lines, "  end")
+	}
+	return lines
+}
+
+// formatMermaidTimes returns a line for each step, since a note does not wrap.
+func (d *document) formatMermaidTimes(t *sequence.Times) string {
+	var parts []string
+	for _, p := range t.Parts {
+		parts = append(parts, escapeMermaid(d.names.Replace(p.Label)+" ("+p.Text+")"))
+	}
+	return strings.Join(parts, "<br/>")
 }
 
 // formatMermaidStep returns the statement of a step between two participants. receiver is the name of the second.

@@ -36,7 +36,9 @@ func TestMermaid(t *testing.T) {
   participant n0 as leader 1
   participant n1 as node 2
   n0->>n1: append #35;5
+  rect rgba(220, 60, 30, 0.25)
   n1-xn0: ✗ reply #35;5 ×3 not received
+  end
   Note over n0: quorum expected`
 	if got := drawMermaid(t, lostResponse("1", "2", "append")); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -45,7 +47,7 @@ func TestMermaid(t *testing.T) {
 
 func TestSequenceEscapesNames(t *testing.T) {
 	w := lostResponse("a\n```\n<img src=x>", "\x1b[2J%%{init}%%", "m;click n0")
-	if got := drawMermaid(t, w); strings.ContainsAny(got, "`<%{\x1b") || strings.Contains(got, "m;") || strings.Count(got, "\n") != 5 {
+	if got := drawMermaid(t, w); strings.ContainsAny(got, "`<%{\x1b") || strings.Contains(got, "m;") || strings.Count(got, "\n") != 7 {
 		t.Errorf("a name escapes from its label:\n%s", got)
 	}
 

@@ -272,7 +272,7 @@ func (p *page) quotes(list []screen.Evidence) {
 
 func (p *page) note(n screen.Note) {
 	t := strong
-	if n.IsWarning() {
+	if n.IsWarning() || n.Kind == screen.SlowdownNote {
 		t = warnStrong
 	}
 	p.wrapHanging(nil, 2, p.measure, 0, []span{styled(t, string(n.Kind)+":"), styled(normal, capText(n.Text))})

@@ -17,7 +17,8 @@ type TimelineView struct {
 	Events []raftdiag.Saying // by time
 	Inputs []raftdiag.Input  // positions omit the directory that these share
 
-	HasTimeRange bool // the user has chosen one, so the summary lists all its events
+	Heading      string // says how the entry of WriteEntry was chosen; may be empty
+	HasTimeRange bool   // the user has chosen one, so the summary lists all its events
 }
 
 // A TimelinePart is one group, from one bootstrap to the next.

@@ -27,6 +27,7 @@ type WritePath struct {
 
 	// Sequence is the write as a diagram, beside the last one that committed. Without it, outputs show the table of Nodes.
 	Sequence *sequence.Diagram
+	Times    *sequence.Times // nil unless the leader that appended the write is seen to commit it
 }
 
 // A WriteOutcome is what became of a write, or why it was chosen.
@@ -79,8 +80,10 @@ type WriteNode struct {
 // An Instant is the line that shows a step.
 type Instant struct {
 	Time      raftdiag.Stamp
+	Source    string
 	Line      int64
-	OrEarlier bool // the step may precede the node's log
+	Term      uint64 // of a message; 0 if unknown
+	OrEarlier bool   // the step may precede the node's log
 }
 
 // A WriteStop is the step that a write does not pass.
@@ -213,6 +216,11 @@ func newWriteNode(p *raftdiag.EntryProgress, leaders []raftdiag.ProposalPath, is
 		}
 	}
 
+	// A commit belongs to no term, even if only a later message shows it.
+	if at := n.Steps[StepCommitted]; at != nil {
+		at.Term = 0
+	}
+
 	if stop, ok := entryStops[p.Stopped]; ok {
 		n.Stop = &stop
 	}
@@ -223,7 +231,12 @@ func instantOf(e *raftdiag.Event) *Instant {
 	if e == nil {
 		return nil
 	}
-	return &Instant{Time: e.Time, Line: e.Pos.Line}
+
+	at := &Instant{Time: e.Time, Source: e.Pos.Source, Line: e.Pos.Line}
+	if e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received {
+		at.Term = uint64(e.Term)
+	}
+	return at
 }
 
 // findPlace returns what a stall, which may be nil, says about a node, or nil.

@@ -22,16 +22,34 @@ func StuckWrite(w io.Writer, path *WritePath, o Options) error {
 	return err
 }
 
-// writeDiagram writes what became of a write, and its sequence diagram. Without one that fits, it writes the table.
+// Diagram is [StuckWrite] with the sequence diagram in place of the table, if the write has one that a terminal can show.
+func Diagram(w io.Writer, path *WritePath, o Options) error {
+	p := newPage(o)
+	if path != nil {
+		p.writeDiagram(path)
+	}
+	_, err := io.WriteString(w, p.b.String())
+	return err
+}
+
+// writeDiagram writes what became of a write, its sequence diagram, and where its time went. Without a diagram that fits, it writes
+// the table.
 func (p *page) writeDiagram(w *WritePath) {
 	if !canDraw(w.Sequence) {
 		p.writePath(w)
+		p.writeTimes(w.Times)
 		return
 	}
 
 	p.wrap(nil, w.describeOutcome(), keepTogether(normal, w.describeOrigin()))
 	p.blank()
 	p.writeSequence(w.Sequence)
+
+	if first := &w.Sequence.Writes[0]; first.Index != w.Index && first.Times != nil {
+		title := styledf(faint, "Entry %d by step:", first.Index)
+		p.wrap([]span{styled(normal, "  ")}, append([]span{title}, listParts(faint, first.Times)...)...)
+	}
+	p.writeTimes(w.Times)
 }
 
 // writePath is StuckWrite on a page. The table is the short form of the diagram, and has room for any number of nodes.
@@ -294,6 +312,9 @@ func (t *pathTable) formatStep(n *WriteNode, step WriteStep) string {
 	if n.Steps[step].OrEarlier {
 		sign = "<" + sign
 	}
+	if t.isOfLaterTerm(n.Steps[step]) {
+		return sign + formatDelay(d, t.Resolution) + "*"
+	}
 	return sign + formatDelay(d, t.Resolution)
 }
 
@@ -394,6 +415,9 @@ func (t *pathTable) listNotes() (notes []string) {
 
 	if slices.ContainsFunc(cells, func(c span) bool { return c.text == "-" }) {
 		notes = append(notes, "-:\u00A0no line shows it.")
+	}
+	if slices.ContainsFunc(cells, func(c span) bool { return strings.HasSuffix(c.text, "*") }) {
+		notes = append(notes, "*:\u00A0in a later term.")
 	}
 	if hasCell("<") {
 		notes = append(notes, "<:\u00A0at or before.")

@@ -47,6 +47,7 @@ type Screen struct {
 
 	// These belong to the full report only.
 	Incidents  *IncidentTable `json:"incidents,omitempty"`
+	Latency    *LatencyTable  `json:"latency,omitempty"`
 	Details    []Note         `json:"details"`
 	Procedures []Procedure    `json:"procedures"` // all of them, with the next step
 
@@ -132,6 +133,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s.Headline, s.Lines = b.head(s)
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)
+	b.addLatency(s)
 	s.Incidents, s.Procedures = ListIncidents(source, g, a), Procedures(a.Steps)
 	s.Next, s.Pointers = b.chooseNext(s.Procedures)
 	s.useHexIDs(HexIDs(g))

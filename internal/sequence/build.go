@@ -37,6 +37,7 @@ type Entry struct {
 	Leader           string
 	Start, Committed *raftdiag.Event // on the leader; may be nil
 	Links            []Link
+	Times            *Times // may be nil
 }
 
 // A Link is one exchange between the leader and a follower.
@@ -102,9 +103,17 @@ func New(in Input) *Diagram {
 	return d
 }
 
+// NewTimed returns the diagram of in.Committed alone, even if no message of it is logged.
+func NewTimed(in Input) *Diagram {
+	b := &builder{Input: in, names: screen.HexIDs(in.Group)}
+	write := b.drawCommitted(in.Committed)
+	return &Diagram{Writes: []Write{write}, Notes: b.listNotes()}
+}
+
 // drawCommitted draws a write that no judge has looked at, so by its lines alone.
 func (b *builder) drawCommitted(e *Entry) Write {
-	w := Write{Title: fmt.Sprintf("Entry %d committed", e.Index), Index: e.Index, Nodes: []string{b.names.Replace(e.Leader)}}
+	title := fmt.Sprintf("Entry %d committed", e.Index)
+	w := Write{Title: title, Index: e.Index, Nodes: []string{b.names.Replace(e.Leader)}, Times: e.Times}
 	var responses []Step
 	for i, link := range sortLinks(e.Links) {
 		w.Nodes = append(w.Nodes, b.names.Replace(link.Node))
@@ -117,7 +126,7 @@ func (b *builder) drawCommitted(e *Entry) Write {
 	return w
 }
 
-// drawCommit returns the leader's commit. Its line may be a later message, so the time is only an upper bound.
+// drawCommit returns the leader's commit. Without a line of its own, it is shown by a later message, which gives only an upper bound.
 func (b *builder) drawCommit(e *Entry) Step {
 	s := Step{Name: "committed", State: Done}
 	if e == nil || e.Committed == nil {
@@ -125,8 +134,10 @@ func (b *builder) drawCommit(e *Entry) Step {
 	}
 
 	s.Lines = []raftdiag.Quote{b.quote(e.Committed, "committed")}
-	if d, ok := b.between(e.Start, e.Committed); ok && d > 0 {
-		s.Detail = "within " + FormatSpan(max(d+b.Resolution, finest), b.Resolution)
+	if e.Times != nil && e.Times.latency >= 0 {
+		s.Detail = "after " + phrase.Span(e.Times.latency, b.Resolution)
+	} else if d, ok := b.between(e.Start, e.Committed); ok && d > 0 {
+		s.Detail = "within " + phrase.Span(max(d+b.Resolution, phrase.FinestSpan), b.Resolution)
 	}
 	return s
 }
@@ -148,7 +159,8 @@ func (b *builder) listNotes() []string {
 		notes = append(notes, "×N: one of N such messages while the entry waited.")
 	}
 	if b.skew > 0 {
-		notes = append(notes, "~: by two clocks, which agree within "+FormatSpan(max(b.skew, b.Resolution, finest), b.Resolution)+".")
+		skew := max(b.skew, b.Resolution, phrase.FinestSpan)
+		notes = append(notes, "~: by two clocks, which agree within "+phrase.Span(skew, b.Resolution)+".")
 	}
 	if b.hasRoundTrip {
 		notes = append(notes, "RTT: round trip, by the leader's clock.")

@@ -1,35 +1,11 @@
 package sequence
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
-
-// finest is the shortest time that is shown. Writing a log line takes about as long.
-const finest = 10 * time.Microsecond
-
-// FormatSpan formats the difference of two timestamps with no more digits than their resolution allows: 2.1 ms, 2 ms, <1 s.
-func FormatSpan(d, resolution time.Duration) string {
-	unit := max(resolution, finest)
-	if d < unit {
-		return "<" + FormatSpan(unit, unit)
-	}
-
-	switch d = d.Round(unit); {
-	case d < 100*time.Microsecond:
-		return fmt.Sprintf("%.2f ms", float64(d)/float64(time.Millisecond))
-	case d < 100*time.Millisecond && unit < time.Millisecond:
-		return fmt.Sprintf("%.1f ms", float64(d)/float64(time.Millisecond))
-	case d < time.Second:
-		return fmt.Sprintf("%d ms", d.Round(time.Millisecond).Milliseconds())
-	case d < time.Minute && unit >= time.Second:
-		return fmt.Sprintf("%.0f s", d.Seconds())
-	}
-	return phrase.Duration(d)
-}
 
 // between returns the time from one line to another. Either may be nil. With whole seconds, a difference of one may be no time at all.
 func (b *builder) between(from, to *raftdiag.Event) (d time.Duration, ok bool) {
@@ -50,12 +26,12 @@ func (a *arrow) latency() string {
 			return ""
 		}
 
-		text := FormatSpan(d, a.Resolution)
+		text := phrase.Span(d, a.Resolution)
 		if *skew == 0 {
 			return text
 		}
 		a.skew = max(a.skew, *skew)
-		if d < max(a.Resolution, finest) {
+		if d < max(a.Resolution, phrase.FinestSpan) {
 			return "~0 ms" // an upper bound would ignore the clocks' difference
 		}
 		return "~" + text
@@ -63,7 +39,7 @@ func (a *arrow) latency() string {
 
 	if d, ok := a.between(lines[sent], lines[responseReceived]); ok && a.first == responded {
 		a.hasRoundTrip = true
-		return "RTT " + FormatSpan(d, a.Resolution)
+		return "RTT " + phrase.Span(d, a.Resolution)
 	}
 	return ""
 }

@@ -26,6 +26,8 @@ type Write struct {
 	IsStuck bool     `json:"stuck"`
 	Nodes   []string `json:"nodes"` // the leader comes first
 	Steps   []Step   `json:"steps"`
+
+	Times *Times `json:"times,omitempty"` // nil unless it committed, and the logs time that
 }
 
 // A Step is a message with its repeats, or an action of one node.

@@ -10,24 +10,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
-func TestFormatSpan(t *testing.T) {
-	for _, c := range []struct {
-		d, resolution time.Duration
-		want          string
-	}{
-		{2140 * time.Microsecond, 0, "2.1 ms"},
-		{44 * time.Microsecond, time.Microsecond, "0.04 ms"},
-		{2 * time.Millisecond, time.Millisecond, "2 ms"},
-		{0, time.Millisecond, "<1 ms"},
-		{0, time.Second, "<1 s"},
-		{3 * time.Second, time.Second, "3 s"},
-	} {
-		if got := FormatSpan(c.d, c.resolution); got != c.want {
-			t.Errorf("%v at a resolution of %v: got %q, want %q", c.d, c.resolution, got, c.want)
-		}
-	}
-}
-
 // newLink returns an exchange of entry 5 with node 2, which has a line every 2 ms at the given stages.
 func newLink(stages ...stage) Link {
 	link := Link{Node: "2", Skew: new(time.Duration(0))}
@@ -107,5 +89,20 @@ func TestLostArrowDoesNotQuoteTheRetry(t *testing.T) {
 
 	if lines := New(in).Writes[0].Steps[0].Lines; len(lines) != 1 || lines[0].Line != 99 {
 		t.Errorf("got %+v, want only line 99", lines)
+	}
+}
+
+// The one accept among a follower's rejections answers an earlier append, and must not stand for them.
+func TestRejectionsAreNotDrawnAsAnAccept(t *testing.T) {
+	in := newStall("blocked", Subject{Point: causes.NoQuorum})
+	in.Stuck.Links = []Link{newLink(sent, received, responded, responseReceived)}
+
+	p := &in.Stall.Followers[0]
+	p.Gate, p.Passed = "matched", gates[:]
+	p.Traffic = &raftdiag.Traffic{ResponsesReceived: new(52), Rejections: 51}
+
+	d := New(in)
+	if s := d.Writes[0].Steps[1]; s.State != Rejected || len(s.Lines) > 0 || !strings.Contains(d.Finding, "rejected by node 2") {
+		t.Errorf("got %+v, and %q", s, d.Finding)
 	}
 }

@@ -60,6 +60,10 @@ func (b *builder) newStuckWrite() *stuckWrite {
 
 func (s *stuckWrite) draw() Write {
 	w := Write{Title: s.title(), Index: s.index(), IsStuck: true, Nodes: []string{s.names.Replace(s.leader)}}
+	if s.Stuck != nil {
+		w.Times = s.Stuck.Times
+	}
+
 	var responses []Step
 	for i := range s.links {
 		w.Nodes = append(w.Nodes, s.names.Replace(s.links[i].Node))

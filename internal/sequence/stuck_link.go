@@ -91,10 +91,14 @@ var lateness = [numStages]string{"sent late", "received late", "sent late", "rec
 func (s *stuckWrite) drawPassed(a *arrow, p *raftdiag.Place) Step {
 	isUnmatched := p.Status == "blocked" || p.Status == "late"
 	hasOnlyRejections := p.Traffic != nil && p.Traffic.Rejections > 0 && !p.Traffic.IsAcknowledged && a.line() == nil
+	isRejected := a.link.IsRejected || hasOnlyRejections || isMostlyRejected(p.Traffic)
 	switch {
-	case a.first == responded && isUnmatched && (a.link.IsRejected || hasOnlyRejections):
+	case a.first == responded && isUnmatched && isRejected:
 		if p.Traffic != nil && p.Traffic.Rejections > 0 {
 			a.count = min(a.count, p.Traffic.Rejections)
+		}
+		if !a.link.IsRejected { // its lines are those of some other response
+			a.link = &Link{Node: a.link.Node, Lines: [numStages]*raftdiag.Event{a.link.Lines[sent], a.link.Lines[received]}}
 		}
 		s.blame(causes.NoQuorum, "append rejected by {nodes}", p.Node)
 		return a.draw(Rejected, "rejected")
@@ -104,6 +108,11 @@ func (s *stuckWrite) drawPassed(a *arrow, p *raftdiag.Place) Step {
 		return a.absent(NotLogged, "not logged")
 	}
 	return a.draw(Done, a.latency())
+}
+
+// isMostlyRejected reports whether the responses that the leader gets are rejections, apart from those to earlier appends. t may be nil.
+func isMostlyRejected(t *raftdiag.Traffic) bool {
+	return t != nil && t.Rejections > 0 && !t.IsAcknowledged && 2*t.Rejections > *cmp.Or(t.ResponsesReceived, new(0))
 }
 
 // drawUndecided draws a message whose arrival the judge leaves open, even if some line may belong to it.

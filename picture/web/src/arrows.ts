@@ -1,15 +1,6 @@
 // Draws single messages as labelled arrows, if all labels fit.
 import { NOT_SENT } from "./model";
-import type { Scene } from "./scene";
-
-/** A message, with the equal ones that would be drawn on top of it. */
-export interface Arrow {
-  message: number; count: number;
-  isMixed?: boolean; // the messages differ in their indexes
-  x1: number; y1: number; x2: number; y2: number;
-  text: string;
-  label?: { x: number; y: number; width: number };
-}
+import type { Arrow, Scene } from "./scene";
 
 /** More arrows than this are not laid out at all. */
 const MOST_ARROWS = 60;

@@ -1,8 +1,10 @@
 // Pointer and keyboard interaction with the diagram.
 import { messageAt } from "./arrows";
+import type { LatencyPoint } from "./model";
 import { paint } from "./paint";
 import type { Scene, Spot } from "./scene";
 import { clamp } from "./text";
+import { total } from "./times";
 import { focus, nearestContent } from "./zoom";
 
 const FATES: Record<string, string> = {
@@ -69,6 +71,14 @@ export class Diagram {
     s.interest = from;
     this.period = [from, to];
     this.view(from - room, to + room);
+  }
+
+  /** Shows the messages of a committed write. */
+  showWrite({ at, sequence }: LatencyPoint) {
+    const s = this.scene, { index, times } = sequence.writes[0];
+    s.interest = at;
+    this.follow(index);
+    this.showMoment(at, Math.max(total(times!) / 1e3 * 2, s.leastSpan));
   }
 
   private pan(by: number) { const s = this.scene, d = (s.to - s.from) * by; this.view(s.from + d, s.to + d); }

@@ -1,29 +1,49 @@
-// The strip of incidents. Selecting one shows its write and its period.
+// The strip of incidents. Selecting one makes the whole page describe it.
 import type { Diagram } from "./diagram";
-import type { Model } from "./model";
-import { drawSequence } from "./sequence";
+import type { Model, View } from "./model";
+import { table as tabulate } from "./panels";
 import { element } from "./text";
 
 const $ = (id: string) => document.getElementById(id)!;
 
-/** Draws the strip, if there are several incidents. diagram is null if the logs print no time. */
-export function drawIncidents(model: Model, diagram: Diagram | null) {
+/** Makes the model describe another incident. */
+function adopt(model: Model, { screen, proof, culprits, stuck, command, episode }: View) {
+  Object.assign(model, { screen, proof, culprits, stuck, command, label: screen.label, headline: screen.headline });
+  model.episodes.forEach((e, i) => { e.main = i === episode; });
+}
+
+/** Draws the strip, if there are several incidents. diagram is null if the logs print no time. redraw renders the changed model. */
+export function drawIncidents(model: Model, diagram: Diagram | null, redraw: () => void) {
   const list = model.incidents ?? [], table = model.screen?.incidents;
   if (!list.length || !table) return;
 
+  const { screen, proof, culprits, stuck, command } = model;
+  const own: View = { screen: screen!, proof, culprits, stuck, command, episode: model.episodes.findIndex(e => e.main) };
+  const ownSequence = model.sequence, main = list.findIndex(incident => incident.main);
+
   const track = element("div", undefined, "track"), cards = element("div", undefined, "cards");
+  const rows = tabulate(table.columns, table.rows.map(row => row.cells)), back = element("button", "Back to the answer", "link");
   const mark = (k: number) => {
     for (const box of [track, cards]) [...box.children].forEach((button, i) => { button.ariaCurrent = String(i === k); });
-    $("chosen").textContent = k < 0 ? "" : `Incident ${k + 1}: ${table.rows[k].cells.at(-1)}`;
+    [...rows.rows].forEach((row, i) => row.classList.toggle("main", i === k + 1 && k >= 0));
+    $("chosen").replaceChildren(...(k === main ? [] : [`The page describes incident ${k + 1}. `, back]));
   };
+
+  /** Selects an incident, or for -1 an answer that is about none. */
   const select = (k: number) => {
+    const incident = list[k];
+    adopt(model, incident?.view ?? own);
+    model.sequence = incident ? incident.sequence : ownSequence;
     mark(k);
-    drawSequence(list[k].sequence, "The logs do not follow a single write through this incident.");
+    redraw();
+    if (!incident) return diagram?.view(...diagram.scene.whole);
+
     const isReplaced = (index: number) => model.entries.filter(e => e.index === index).length > 1;
-    const index = list[k].sequence?.writes.at(-1)?.index ?? 0;
+    const index = incident.sequence?.writes.at(-1)?.index ?? 0;
     diagram?.follow(isReplaced(index) ? 0 : index); // the index alone would not tell the two entries apart
-    diagram?.showPeriod(list[k].from, list[k].to);
+    diagram?.showPeriod(incident.from, incident.to);
   };
+  back.onclick = () => select(main);
 
   list.forEach((incident, k) => {
     const [start, length, state, hypothesis] = table.rows[k].cells, share = (us: number) => 100 * us / Math.max(model.end, 1);
@@ -42,5 +62,9 @@ export function drawIncidents(model: Model, diagram: Diagram | null) {
 
   track.hidden = !diagram;
   $("strip").append(track, cards);
-  mark(list.findIndex(incident => incident.main));
+  rows.className = "incidents";
+  $("incidents").querySelector("h2")!.textContent = table.title;
+  $("incidents").querySelector(".scroll")!.append(rows);
+  $("incidents").hidden = false;
+  mark(main);
 }

@@ -2,6 +2,7 @@ import { drawDeviation } from "./deviation";
 import { Diagram } from "./diagram";
 import { drawHistory } from "./history";
 import { drawIncidents } from "./incidents";
+import { clearSelection, drawLatency } from "./latency";
 import { load } from "./model";
 import { filters, sections } from "./panels";
 import { drawReach } from "./reach";
@@ -19,16 +20,20 @@ async function start() {
   const model = await load(), names = new Names(model);
   const button = document.getElementById("theme")!, dark = matchMedia("(prefers-color-scheme: dark)");
   let night = dark.matches;
-  report(model, names);
+  const drawAnswer = (diagram: Diagram | null) => {
+    report(model, names);
+    evidence(model, names, diagram);
+    drawSequence(model.sequence);
+    clearSelection();
+  };
   drawDeviation(model.deviation);
-  drawSequence(model.sequence);
   if (!model.nodes.length || model.end <= 0) { // the logs print no time
     const theme = (on: boolean) => { document.documentElement.dataset.theme = on ? "dark" : "light"; button.textContent = on ? "Light" : "Dark"; };
     theme(night);
     button.onclick = () => theme(night = !night);
     document.getElementById("diagram")!.hidden = true;
-    evidence(model, names, null);
-    drawIncidents(model, null);
+    drawAnswer(null);
+    drawIncidents(model, null, () => drawAnswer(null));
     sections(model, names);
     return;
   }
@@ -38,11 +43,19 @@ async function start() {
   let reach: ReturnType<typeof drawReach> = null;
   const diagram = new Diagram(scene, at => reach?.(at), () => filters(diagram));
   // Links and roles at the end of a trace would contradict the table of nodes, which shows the moment of the deviation.
-  const hasRing = !model.deviation && !model.stuck;
-  const size = () => { if (hasRing) reach = drawReach(model, names); diagram.resize(); };
-  evidence(model, names, diagram);
+  const size = () => {
+    document.getElementById("reach")!.hidden = true;
+    reach = model.deviation || model.stuck ? null : drawReach(model, names);
+    diagram.resize();
+  };
+  drawAnswer(diagram);
   drawHistory(model, names, diagram);
-  drawIncidents(model, diagram);
+  drawIncidents(model, diagram, () => {
+    scene.picked = -1;
+    drawAnswer(diagram);
+    size();
+  });
+  drawLatency(model, names, point => diagram.showWrite(point));
   size();
   filters(diagram);
   sections(model, names);

@@ -4,21 +4,22 @@ export interface Model {
   version: number; start: number; end: number; count_scale?: { origin: number; length: number };
   screen: Screen | null; label: string; unread?: string[]; group: string; headline: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
-  sequence?: Sequence; incidents?: Incident[];
-  proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];
+  sequence?: Sequence; incidents?: Incident[]; latency?: Latency;
+  proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[];
   groups: { name: string; verdict: string; says: string; alike: number }[];
 }
 
 // These are the types of internal/screen.
 export interface Screen {
-  label: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; members?: Members;
+  label: string; headline: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; members?: Members;
   evidence_title: string; evidence: { file: string; line: number; text: string; note?: string }[];
-  notes: Note[]; details: Note[]; incidents?: Incidents;
+  notes: Note[]; details: Note[]; incidents?: Incidents; latency?: LatencyTable;
   next: Procedure | null; pointers: { procedure: number; text: string; destructive: boolean }[]; procedures: Procedure[];
 }
 export interface Hypothesis { id: string; name: string; mark: "passed" | "failed" | "not reached" | "not logged"; counts: string }
 export interface Members { columns: string[]; rows: { status: string; cells: string[] }[]; folded?: string }
 export interface Incidents { title: string; columns: string[]; rows: { cells: string[]; main?: boolean }[] }
+export interface LatencyTable { title: string; columns: string[]; rows: string[][]; note: string }
 export interface Note { kind: string; text: string }
 export interface Procedure {
   number: number; title: string; run: string[]; steps: { text: string; run: string[] }[];
@@ -27,7 +28,9 @@ export interface Procedure {
 
 // These are the types of internal/sequence.
 export interface Sequence { writes: Write[]; finding: string; open: boolean; notes: string[] }
-export interface Write { title: string; index: number; stuck: boolean; nodes: string[]; steps: SequenceStep[] }
+export interface Write { title: string; index: number; stuck: boolean; nodes: string[]; steps: SequenceStep[]; times?: Times }
+export interface Times { title: string; parts: Part[] }
+export interface Part { step: string; label: string; text: string; took_ns: number }
 export interface SequenceStep {
   from: number; to: number; name: string; detail: string;
   state: "done" | "not_logged" | "expected" | "omitted" | "blocked" | "lost" | "unavailable" | "rejected" | "late";
@@ -52,12 +55,14 @@ export interface SceneStep { from: string; to?: string; label: string; at: { sou
 
 export interface Episode { from: number; to: number; main: boolean; open: boolean; impact: string; point: string; says: string }
 export interface HistoryRow { name: string; says: string; routine: boolean; count: number; last: number; days: { day: string; count: number }[]; nodes: string }
-export interface Incident { from: number; to: number; main: boolean; sequence?: Sequence }
+export interface Incident { from: number; to: number; main: boolean; sequence?: Sequence; view?: View }
+export interface View { screen: Screen; proof: Proof[]; culprits: number[]; stuck: Stuck | null; command: string; episode: number }
 export interface Stuck { index: number; leader: number }
 export interface Proof { at: number | null; node: number; says: string; text: string; place: string }
 export interface Trouble { node: number; peers: number[]; from: number; to: number; until: number; times: number; kind: string; says: string }
 export interface Entry { index: number; term: number; leader: number; fate: string; steps: { node: number; gate: string; at: number }[] }
-export interface Stage { name: string; entries: number; median: number; p99: number; longest: number; decider: number }
+export interface Latency { points: LatencyPoint[]; since: number | null }
+export interface LatencyPoint { at: number; from: number; to: number; outlier: boolean; sequence: Sequence }
 
 interface Columns {
   sent: number[]; latency: number[]; from: number[]; to: number[]; type: number[]; fate: number[]; term: number[]; index: number[];

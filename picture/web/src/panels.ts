@@ -78,21 +78,23 @@ export function table(head: Cell[], rows: Cell[][]): HTMLTableElement {
   return t;
 }
 
-export function section(title: string, ...content: HTMLElement[]) {
+/** Makes a collapsed section. */
+export function fold(title: string, ...content: HTMLElement[]): HTMLElement {
   const box = element("details"), scroll = element("div", undefined, "scroll");
   scroll.append(...content);
   box.append(element("summary", title), scroll);
-  $("more").append(box);
+  return box;
 }
+
+function section(title: string, ...content: HTMLElement[]) { $("more").append(fold(title, ...content)); }
 
 /** The collapsed sections below the diagram. */
 export function sections(model: Model, names: Names) {
-  if (model.stages.length) section("Write latency", table(["stage", "entries", "median", "p99", "max", "usually completes the quorum"],
-    model.stages.map(s => [s.name, s.entries, ...[s.median, s.p99, s.longest].map(us => names.span(us)), s.decider < 0 ? "" : names.node(s.decider)])));
+  const latency = model.screen?.latency;
+  if (latency) section(latency.title, table(latency.columns, latency.rows), element("small", latency.note));
   if (model.groups.length > 1) groups(model);
   const rows = chronicle(model, names);
   if (rows.length) section("Timeline as a table", table(["time", "node", "event"], rows));
-  if (model.command) $("more").appendChild(element("footer", "In a terminal:")).append(command(model.command));
 }
 
 /** The maximum number of groups that the table shows at once. The filter finds the rest. */

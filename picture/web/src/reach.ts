@@ -25,7 +25,7 @@ export function drawReach(model: Model, names: Names): ((at: number | null) => v
 
 /** The moment at which most links are known to be broken. */
 function worstMoment(model: Model, links: Trouble[]): number {
-  const hasSeveral = model.history.length > 0 || model.screen?.incidents !== undefined;
+  const hasSeveral = model.history.length > 0 || model.incidents !== undefined;
   const main = hasSeveral ? model.episodes.find(e => e.main) : undefined; // only the incident of the answer counts
   const episode = main ?? model.episodes.find(e => e.to - e.from > model.end / 100);
   if (hasSeveral && !main && model.episodes.length) return model.end;

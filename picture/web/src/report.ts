@@ -1,13 +1,13 @@
 // The report in the layout that all outputs share. internal/screen decides its content.
 import { sources, stacks } from "./code";
 import type { Diagram } from "./diagram";
-import type { Hypothesis, Incidents, Members, Model, Note, Procedure, Screen } from "./model";
-import { command, section, table } from "./panels";
+import type { Hypothesis, Members, Model, Note, Procedure, Screen } from "./model";
+import { command, fold, table } from "./panels";
 import { type Names, element, prose } from "./text";
 
 const $ = (id: string) => document.getElementById(id)!;
 
-/** Renders everything but the evidence. */
+/** Renders everything but the evidence and the incidents, in the place of an earlier answer. */
 export function report(model: Model, names: Names) {
   const { screen, label } = model;
   const when = model.end > 0 ? names.extent() : "";
@@ -16,6 +16,9 @@ export function report(model: Model, names: Names) {
   $("verdict").className = "badge " + label;
   $("where").textContent = [model.group, when].filter(Boolean).join("  ·  ");
   $("headline").textContent = model.headline;
+  for (const id of ["lines", "status", "notes", "procedures"]) $(id).replaceChildren();
+  $("command").hidden = !model.command;
+  $("command").replaceChildren("In a terminal:", command(model.command));
   if (model.unread) $("lines").append(element("pre", model.unread.join("\n"), "unread"));
   if (!screen) return;
   $("lines").append(...(screen.lines ?? []).map(line => element("p", line)));
@@ -23,14 +26,16 @@ export function report(model: Model, names: Names) {
   if (screen.code?.stacks?.length) $("notes").append(stacks(screen.code.stacks));
   if (screen.hypotheses) $("status").append(hypotheses(screen.hypotheses));
   if (screen.members) $("status").append(members(screen.members));
-  $("notes").append(...notes(screen.notes));
+  const slowdowns = screen.notes.filter(note => note.kind === "Slowdown"); // the headline alone may say that all is well
+  $("lines").append(...slowdowns.map(note => element("p", note.text, "slowdown")));
+  $("notes").append(...notes(screen.notes.filter(note => !slowdowns.includes(note))));
   nextStep(screen);
-  if (screen.incidents) incidents(screen.incidents);
   const others = screen.procedures.filter(p => p.number !== screen.next?.number);
   const aboutData = others.length ? screen.details.filter(note => note.kind === "Data") : []; // to be read before any repair
   const details = screen.details.filter(note => !aboutData.includes(note));
-  if (others.length) section(`${screen.next ? "Other procedures" : "Procedures"} (${others.length})`, ...notes(aboutData), ...others.map(numbered));
-  if (details.length) section("Details", ...notes(details));
+  const title = `${screen.next ? "Other procedures" : "Procedures"} (${others.length})`;
+  if (others.length) $("procedures").append(fold(title, ...notes(aboutData), ...others.map(numbered)));
+  if (details.length) $("procedures").append(fold("Details", ...notes(details)));
 }
 
 const GLYPHS = { "passed": "✓", "failed": "✗", "not reached": "–", "not logged": "?" };
@@ -53,16 +58,6 @@ function members({ columns, rows, folded }: Members): HTMLElement {
   return box;
 }
 
-/** Lists the incidents in the order of time, and marks the one that the page is about. */
-function incidents({ title, columns, rows }: Incidents) {
-  const box = table(columns, rows.map(row => row.cells));
-  box.className = "incidents";
-  rows.forEach((row, i) => box.rows[i + 1].classList.toggle("main", !!row.main));
-  $("incidents").querySelector("h2")!.textContent = title;
-  $("incidents").querySelector(".scroll")!.append(box);
-  $("incidents").hidden = false;
-}
-
 /** Lists labelled texts. It leaves out those that are empty, and a label that repeats. */
 function notes(list: Partial<Note>[]): HTMLElement[] {
   const box = element("dl"), shown = list.filter(note => note.text);
@@ -76,6 +71,7 @@ function notes(list: Partial<Note>[]): HTMLElement[] {
 
 function nextStep({ next, pointers }: Screen) {
   $("next").hidden = !next && !pointers.length;
+  $("next").replaceChildren(element("h2", "Next step"));
   if (next) $("next").append(...procedure(next, prose("p", next.title, "title")));
   for (const pointer of pointers) {
     const line = prose("p", pointer.text + " ", pointer.destructive ? "pointer risk" : "pointer");
@@ -113,6 +109,9 @@ const FIRST_LINES = 3;
 export function evidence({ screen, proof }: Model, names: Names, diagram: Diagram | null) {
   $("evidence").hidden = !screen?.evidence.length;
   $("evidence").querySelector("h2")!.textContent = screen?.evidence_title ?? "";
+  $("evidence").querySelector(":scope > button")?.remove();
+  $("proof").replaceChildren();
+  $("proof").classList.remove("all");
   screen?.evidence.forEach((line, k) => {
     const { at, text } = proof[k], item = element("li"), whole = element("code", text, "whole");
     const place = element("button", String(k + 1), "n"), about = [`${line.file}:${line.line}`, at === null ? "" : names.moment(at, 3), line.note];

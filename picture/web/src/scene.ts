@@ -1,9 +1,17 @@
-import type { Arrow } from "./arrows";
 import { type Messages, type Model, type Trouble, LOST, NOT_SENT, arrange, offset } from "./model";
 import { type Names, clamp, element } from "./text";
 
 /** A region of the canvas with a tooltip. */
 export interface Spot { x: number; y: number; width: number; height: number; text: string; more?: string; proof?: number; node?: number }
+
+/** A message, with the equal ones that would be drawn on top of it. */
+export interface Arrow {
+  message: number; count: number;
+  isMixed?: boolean; // the messages differ in their indexes
+  x1: number; y1: number; x2: number; y2: number;
+  text: string;
+  label?: { x: number; y: number; width: number };
+}
 
 /** Where a lane lies on the canvas. */
 export interface Lane { y: number; height: number; rows: number; bottom: number }

@@ -1,17 +1,18 @@
 // The sequence diagram of the stuck write, beside the last committed one. internal/sequence decides its content.
 import type { Sequence, SequenceStep, Write } from "./model";
 import { element, shorten } from "./text";
+import { drawTimes } from "./times";
 
 const $ = (id: string) => document.getElementById(id)!;
 
 const FAULTS = new Set(["blocked", "lost", "unavailable", "rejected", "late"]);
 
-/** Draws a diagram in the place of the previous one. Without one, `reason` is shown instead, or else nothing. */
-export function drawSequence(sequence: Sequence | undefined, reason = "") {
+/** Draws a diagram in the place of the previous one. Without one, the section is hidden. */
+export function drawSequence(sequence: Sequence | undefined, title?: string) {
   const box = $("sequence"), isStuck = sequence?.writes.some(w => w.stuck);
-  box.hidden = !sequence && !reason;
-  box.querySelector("h2")!.textContent = sequence && !isStuck ? "The last committed write" : "Where the write stops";
-  $("finding").textContent = sequence?.finding ?? reason;
+  box.hidden = !sequence;
+  box.querySelector("h2")!.textContent = title ?? (isStuck ? "Where the write stops" : "The last committed write");
+  $("finding").textContent = sequence?.finding ?? "";
   $("finding").className = sequence && !sequence.open ? "decided" : "";
   $("writes").replaceChildren(...(sequence?.writes ?? []).map(drawWrite));
   $("legend").textContent = sequence ? ["Select an arrow to see its log lines.", ...sequence.notes].join(" ") : "";
@@ -26,6 +27,7 @@ function drawWrite(write: Write): HTMLElement {
     names.appendChild(element("b", role + name)).title = write.nodes[i];
   });
   figure.append(element("figcaption", write.title), names, ...write.steps.map(step => drawStep(write, step)));
+  if (write.times) figure.append(drawTimes(write.times));
   return figure;
 }
 

@@ -22,8 +22,11 @@ after(async () => {
   if (folder) rmSync(folder, { recursive: true });
 });
 
-/** One merged log with a write every 200 ms. In each outage, a pair of rounds, the responses are lost. */
-function mergedLog({ nodes, rounds, outages, isInSeconds, hasCounter }) {
+/**
+ * One merged log with a write every 200 ms. In each outage, a pair of rounds, the responses are lost. From round slowFrom on,
+ * followers are slow.
+ */
+function mergedLog({ nodes, rounds, outages, isInSeconds, hasCounter, slowFrom = Infinity }) {
   const lines = [];
   let now = 0, commit = 0;
   const log = (node, text) => {
@@ -41,8 +44,10 @@ function mergedLog({ nodes, rounds, outages, isInSeconds, hasCounter }) {
       const response = `type=MsgAppResp from=${peer} to=1 term=1 index=${round} reject=false`;
       log(1, `msg="sending message" ${request}`);
       log(peer, `msg="received message" ${request}`);
+      if (round >= slowFrom) now += 80;
       log(peer, `msg="sending message" ${response}`);
       if (!isLost) log(1, `msg="received message" ${response}`);
+      if (round >= slowFrom && peer === 2) log(1, `msg=committed index=${commit = round}`);
     }
     if (!isLost) log(1, `msg=committed index=${commit = round}`);
   }
@@ -115,11 +120,39 @@ test("the strip selects one of five incidents", { skip }, async t => {
   assert.equal(await page.locator(".cards button").count(), 5);
   assert.match(await page.locator(".cards [aria-current=true]").textContent(), /^5\. DOWN H3/);
 
+  const parts = () => Promise.all(["#verdict", "#lines", "#status", "#proof", "#command"].map(part => page.locator(part).innerText()));
+  const ofAnswer = await parts();
+
   await page.locator(".track button").nth(1).click();
+  (await parts()).forEach((text, k) => assert.notEqual(text, ofAnswer[k]));
+  assert.equal(await page.locator("#verdict").textContent(), "RECOVERED");
+  assert.match(await page.locator("#proof").textContent(), /index=2\d\d/);
+  assert.doesNotMatch(await page.locator("#proof").textContent(), /index=[67]\d\d/);
+  assert.match(await page.locator("#command").innerText(), /--index 200/);
   assert.match(await page.locator(".cards [aria-current=true]").textContent(), /^2\. /);
   assert.deepEqual(await page.locator(".write figcaption").allTextContents(), ["Entry 199 committed", "Entry 200 was delayed"]);
   const { from, to } = await look(page);
   assert.ok(from > 22e6 && from < 40e6 && to > 52e6 && to < 70e6, `the view is from ${from} to ${to}`);
+
+  await page.locator("#chosen button").click();
+  assert.deepEqual(await parts(), ofAnswer);
+});
+
+test("the plot shows a slow follower, and a point draws its write", { skip }, async t => {
+  const page = await open(t, { nodes: 3, rounds: 120, outages: [], slowFrom: 80 }), bars = page.locator("#bars .median");
+  assert.match(await page.locator(".slowdown").textContent(), /follower's time to respond on nodes 2 and 3/);
+  const heightOf = async bar => (await bar.locator("[data-step=follower]").boundingBox()).height;
+  assert.ok(await heightOf(bars.last()) > 20 * await heightOf(bars.first()));
+
+  await bars.first().click();
+  assert.match(await page.locator(".write figcaption").textContent(), /^Entry [1-3] committed$/);
+  assert.match(await page.locator(".write .times").innerText(), /follower 2\s+1 ms/);
+  await page.locator(".write button").first().click();
+  assert.match(await page.locator("#raw").innerText(), /node=1 msg="sending message" type=MsgApp /);
+
+  await bars.first().click();
+  assert.equal(await page.locator(".write figcaption").textContent(), "Entry 120 committed");
+  assert.match(await page.locator(".write .times").innerText(), /follower 2\s+81 ms/);
 });
 
 test("whole seconds get no fractions", { skip }, async t => {

@@ -1,0 +1,134 @@
+package diagnose
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A Line is what one line of the logs belongs to: an exchange of messages, or else an entry.
+type Line struct {
+	At   raftdiag.Position
+	Life *timeline.Timeline
+
+	Exchange *raftdiag.Exchange // nil if the line is about an entry
+	Index    raftdiag.Index
+}
+
+// ParsePosition reads FILE:LINE.
+func ParsePosition(text string) (raftdiag.Position, error) {
+	cut := strings.LastIndexByte(text, ':')
+	line, err := strconv.ParseInt(text[cut+1:], 10, 64)
+	if cut <= 0 || err != nil || line < 1 {
+		return raftdiag.Position{}, fmt.Errorf("%q is not FILE:LINE (hint: as in node1.log:120)", text)
+	}
+	return raftdiag.Position{Source: text[:cut], Line: line}, nil
+}
+
+// FindLine looks up a line. Its file may be named by the end of its path, as on the screens. The errors are for the user.
+func (l *Logs) FindLine(at raftdiag.Position) (*Line, error) {
+	in, err := l.findInput(at.Source)
+	if err != nil {
+		return nil, err
+	}
+
+	at.Source = in.Source
+	if at.Line > in.Lines {
+		return nil, fmt.Errorf("%s has only %d lines", in.Source, in.Lines)
+	}
+
+	for _, group := range l.Timelines.Groups() {
+		if l.Timelines.CountNodes(group) > hypotheses.MostNodes {
+			continue
+		}
+
+		isFound := false
+		l.Timelines.Visit(group, func(lives []*timeline.Timeline) {
+			isFound = slices.ContainsFunc(lives, func(t *timeline.Timeline) bool { return t.FindLine(at).OK() })
+		})
+		if isFound {
+			return explainLine(l.Timelines.Build(group), at)
+		}
+	}
+	return nil, fmt.Errorf("%s is not a message, a proposal or a commit that was read (hint: raftdiag events lists those that were)", at)
+}
+
+// findInput returns the one input whose name is name, or ends with it.
+func (l *Logs) findInput(name string) (*raftdiag.Input, error) {
+	var found []*raftdiag.Input
+	for i := range l.Inputs {
+		in := &l.Inputs[i]
+		if in.Source == name {
+			return in, nil
+		}
+		if strings.HasSuffix(strings.ReplaceAll(in.Source, `\`, "/"), "/"+strings.ReplaceAll(name, `\`, "/")) {
+			found = append(found, in)
+		}
+	}
+
+	switch len(found) {
+	case 0:
+		return nil, fmt.Errorf("%s is not among the inputs (hint: pass the logs of all nodes, and name one as the report does)", name)
+	case 1:
+		return found[0], nil
+	}
+	return nil, fmt.Errorf("%d inputs are named %s (hint: add its folder, as in %s)", len(found), name, found[0].Source)
+}
+
+// explainLine returns what a line of one of the lives belongs to.
+func explainLine(lives []*timeline.Timeline, at raftdiag.Position) (*Line, error) {
+	t := lives[slices.IndexFunc(lives, func(t *timeline.Timeline) bool { return t.FindLine(at).OK() })]
+	p := t.FindLine(at)
+
+	line := &Line{At: at, Life: t, Exchange: t.ExchangeOf(p)}
+	if line.Exchange != nil {
+		return line, nil
+	}
+
+	if line.Index = findIndex(t, p); line.Index == 0 {
+		return nil, fmt.Errorf("%s is a line of kind %s, and belongs to no single message or entry (hint: select a message or a commit)",
+			at, p.Event().Kind)
+	}
+	return line, nil
+}
+
+// findIndex returns the entry that a line is about, or 0. Of several, it is the last.
+func findIndex(t *timeline.Timeline, p timeline.Proof) raftdiag.Index {
+	switch e := p.Event(); e.Kind {
+	case raftdiag.Proposed, raftdiag.Waiting, raftdiag.ProposalTimedOut, raftdiag.Appended, raftdiag.EntryCommitted, raftdiag.Applied,
+		raftdiag.ApplyFailed, raftdiag.Replied:
+		return e.Index
+	case raftdiag.Committed, raftdiag.HardStateSaved:
+		return max(e.Commit, e.Last)
+	case raftdiag.ProgressRow:
+		return e.Match
+	case raftdiag.Proposing:
+		for w := range t.Writes().All(timeline.Filter{Since: e.Time, Until: e.Time}) {
+			if w.Start == p {
+				return w.Index
+			}
+		}
+	}
+	return 0
+}
+
+// DescribeExchange returns the exchange of a line with its quotes. r is the report on the logs.
+func (l *Logs) DescribeExchange(r *raftdiag.Report, line *Line, showsPayloads bool) *report.ExchangePath {
+	g := &raftdiag.Group{}
+	if k := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == line.Life.Group }); k >= 0 {
+		g = &r.Groups[k]
+	}
+
+	quote := func(at raftdiag.Position) raftdiag.Quote {
+		return raftdiag.Quote{Source: at.Source, Line: at.Line, Text: l.Text(at), ShowsPayload: showsPayloads}
+	}
+	return report.NewExchangePath(report.ExchangeInput{Exchange: line.Exchange, Selected: line.At, Group: g, Quote: quote,
+		Names: screen.WithHexIDs(line.Life.Names, r), Resolution: line.Life.Resolution()})
+}

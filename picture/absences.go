@@ -1,0 +1,149 @@
+package picture
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// A node that is killed logs nothing about it, and may not log its next start either. In logs with messages, a running node is never
+// silent for long, so its silences show when that happened. The report says what they mean.
+
+// An absence is a silence of a node, in the time of the model.
+type absence struct{ from, to int64 }
+
+// listAbsences returns the longest silences of a node in order, and last the time after its last line.
+func (b *builder) listAbsences(tracks []*track) (list []absence) {
+	var activities []*activity
+	last := raftdiag.NoStamp
+	for _, t := range tracks {
+		if !slices.Contains(activities, t.activity) {
+			activities = append(activities, t.activity)
+			last = max(last, t.activity.last)
+		}
+	}
+
+	for _, v := range activities {
+		for _, s := range v.silences {
+			if !slices.ContainsFunc(activities, func(o *activity) bool { return o != v && o.mayLogDuring(s) }) {
+				list = append(list, absence{b.at(s.from), b.at(s.to)})
+			}
+		}
+	}
+
+	// The log of one run may end where that of the next begins.
+	slices.SortFunc(activities, func(x, y *activity) int { return cmp.Compare(x.first, y.first) })
+	for k := 1; k < len(activities); k++ {
+		s := silence{activities[k-1].last, activities[k].first}
+		if s.from < s.to && !slices.ContainsFunc(activities, func(o *activity) bool { return o.mayLogDuring(s) }) {
+			list = append(list, absence{b.at(s.from), b.at(s.to)})
+		}
+	}
+
+	slices.SortFunc(list, func(x, y absence) int { return cmp.Compare(x.from, y.from) })
+	return append(list, absence{b.at(last), b.m.End})
+}
+
+// mayLogDuring reports whether the writer may have a line in the middle of another's silence.
+func (v *activity) mayLogDuring(s silence) bool {
+	middle := s.from + (s.to-s.from)/2
+	isSilent := slices.ContainsFunc(v.silences, func(own silence) bool { return own.from < middle && middle < own.to })
+	return v.first <= middle && middle <= v.last && !isSilent
+}
+
+// applyAbsences makes the lanes agree with the report: a node is down where that says so, and no silent node leads while the report has
+// it absent, or while another one is elected.
+func (b *builder) applyAbsences(tracks [][]*track) {
+	if len(b.Group.Ledgers.Pairs) == 0 {
+		return
+	}
+
+	for i, name := range b.names {
+		if len(tracks[i]) == 0 {
+			continue
+		}
+
+		n := &b.m.Nodes[i]
+		for _, gap := range b.listAbsences(tracks[i]) {
+			isDown, isAbsent := b.explainAbsence(name, gap)
+			if isDown && !b.Group.IsStatusInferred {
+				n.splitRun(gap)
+			}
+			if isAbsent || b.isReplacedDuring(i, gap) {
+				n.suspendRoles(gap, !isDown)
+			}
+		}
+	}
+}
+
+// explainAbsence returns whether an episode has a node down during a silence, and whether it has it down, paused or silent.
+func (b *builder) explainAbsence(name string, gap absence) (isDown, isAbsent bool) {
+	for _, e := range b.Group.Episodes {
+		start, hasStart := parse(e.Start)
+		from, to := b.at(start), b.m.End
+		if end, ok := parse(e.End); ok {
+			to = b.at(end)
+		}
+
+		// The pauses between heartbeats are silences too. An episode outlasts the one that it is about by the time to recover.
+		overlap := min(to, gap.to) - max(from, gap.from)
+		if !hasStart || overlap <= 0 || 3*overlap < to-from {
+			continue
+		}
+
+		cause := findFirstCause(e, name)
+		isSilent := slices.ContainsFunc(e.Followers, func(p raftdiag.Place) bool {
+			return p.Node == name && (p.IsSilent || p.Status == "down")
+		})
+		isDown = isDown || causes.Has(cause, causes.NodeIsDown)
+		isAbsent = isAbsent || isDown || isSilent || cause == causes.ProcessPaused
+	}
+	return isDown, isAbsent
+}
+
+// isReplacedDuring reports whether another node takes over from a leader during its silence.
+func (b *builder) isReplacedDuring(node int, gap absence) bool {
+	roles := b.m.Nodes[node].Roles
+	k := slices.IndexFunc(roles, func(r Role) bool { return r.Role == "leader" && r.From <= gap.from && gap.from < r.To })
+	if k < 0 {
+		return false
+	}
+
+	succeeds := func(r Role) bool {
+		return r.Role == "leader" && r.Term > roles[k].Term && gap.from < r.From && r.From < gap.to
+	}
+	return slices.ContainsFunc(b.m.Nodes, func(n Node) bool { return slices.ContainsFunc(n.Roles, succeeds) })
+}
+
+// splitRun ends the run that spans a silence, and begins another after it. What follows the last line is the business of [builder.end].
+func (n *Node) splitRun(gap absence) {
+	k := slices.IndexFunc(n.Runs, func(r Run) bool { return r.From <= gap.from && gap.to <= r.Last })
+	if k < 0 {
+		return
+	}
+
+	before := Run{From: n.Runs[k].From, To: gap.from, Last: gap.from, End: "died"}
+	n.Runs[k].From = gap.to
+	n.Runs = slices.Insert(n.Runs, k, before)
+}
+
+// suspendRoles removes a silence from the node's roles. A paused node resumes its role afterwards, and one that restarts has lost it.
+func (n *Node) suspendRoles(gap absence, resumes bool) {
+	roles := []Role{}
+	for _, r := range n.Roles {
+		if r.From > gap.from || r.To <= gap.from {
+			roles = append(roles, r)
+			continue
+		}
+
+		before, after := r, r
+		before.To, after.From = gap.from, gap.to
+		roles = append(roles, before)
+		if resumes && after.To > after.From {
+			roles = append(roles, after)
+		}
+	}
+	n.Roles = roles
+}

@@ -1,0 +1,49 @@
+package picture
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/sequence"
+)
+
+// A TimedWrite is a committed write for the plot of latencies.
+type TimedWrite struct {
+	Start     raftdiag.Stamp
+	From, To  raftdiag.Stamp    // the period of the logs that it stands for
+	IsOutlier bool              // it took much longer than the writes around it; any other is their median
+	Sequence  *sequence.Diagram // of this write alone, with its times
+}
+
+// Latency is the plot of the writes' times.
+type Latency struct {
+	Points []LatencyPoint `json:"points"`
+	Since  *int64         `json:"since"` // when a slowdown began; null without one
+}
+
+// A LatencyPoint is a [TimedWrite] in the time of the model.
+type LatencyPoint struct {
+	At        int64             `json:"at"`
+	From      int64             `json:"from"`
+	To        int64             `json:"to"`
+	IsOutlier bool              `json:"outlier"`
+	Sequence  *sequence.Diagram `json:"sequence"`
+}
+
+// latency adds the plot, if the group has a latency and its logs are at hand.
+func (b *builder) latency() {
+	if b.answer == nil || b.Group.Latency == nil || len(b.Writes) == 0 {
+		return
+	}
+
+	plot := &Latency{}
+	for _, w := range b.Writes {
+		b.quoteSequence(w.Sequence)
+		plot.Points = append(plot.Points, LatencyPoint{b.at(w.Start), b.at(w.From), b.at(w.To), w.IsOutlier, w.Sequence})
+	}
+
+	if s := b.Group.Latency.Slowdown; s != nil {
+		if since, ok := parse(&s.Since); ok {
+			plot.Since = new(b.at(since))
+		}
+	}
+	b.m.Latency = plot
+}
