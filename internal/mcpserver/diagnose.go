@@ -1,7 +1,6 @@
 package mcpserver
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -75,7 +74,7 @@ func Describe(r *raftdiag.Report) (string, error) {
 		b.WriteString(report.Safe(describeFields(r.Answer, r.System)) + "\n\n")
 	}
 
-	err := report.Brief(&b, r, report.Options{Width: 100})
+	err := report.Brief(&b, r, report.Options{Width: replyWidth})
 	return b.String(), err
 }
 
@@ -91,37 +90,50 @@ func describeProcedure(layout *screen.Screen, number int) (string, error) {
 	return strings.Join(lines, "\n"), nil
 }
 
-func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
-	text := fmt.Sprintf("state=%s scope=%s", a.State, a.Scope)
-	add := func(key string, values ...string) {
-		const most = 9
-		if len(values) > most {
-			values = append(slices.Clone(values[:most]), "...")
-		}
-		if value := strings.Join(values, ","); value != "" {
-			text += " " + key + "=" + value
-		}
-	}
+// A fieldList has the key=value pairs of an answer or an incident.
+type fieldList []string
 
-	add("nodes", a.Nodes...)
+// add adds a key unless it has no value.
+func (l *fieldList) add(key string, values ...string) {
+	const most = 9
+	if len(values) > most {
+		values = append(slices.Clone(values[:most]), "...")
+	}
+	if value := strings.Join(values, ","); value != "" {
+		*l = append(*l, key+"="+value)
+	}
+}
+
+// addCause adds a name from the catalogue. If the screen lists possible causes, that name is only what was observed, and has no certainty.
+func (l *fieldList) addCause(name string, certainty raftdiag.Certainty, isObservation bool) {
+	if isObservation {
+		l.add("observed", name)
+		return
+	}
+	l.add("cause", name)
+	l.add("certainty", string(certainty))
+}
+
+func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
+	fields := fieldList{"state=" + string(a.State), "scope=" + string(a.Scope)}
+	fields.add("nodes", a.Nodes...)
 	if a.Cause != nil {
-		add("cause", *a.Cause)
-		add("certainty", string(a.Certainty))
-		add("cause_nodes", answer.CauseNodes(a)...)
+		fields.addCause(*a.Cause, a.Certainty, len(a.PossibleCauses) > 0)
+		fields.add("cause_nodes", answer.CauseNodes(a)...)
 	}
 
 	if a.FailurePoint != nil {
-		add("failure_point", *a.FailurePoint)
+		fields.add("failure_point", *a.FailurePoint)
 	}
 
-	add("open_points", a.OpenPoints...)
+	fields.add("open_points", a.OpenPoints...)
 	if a.Unsafe {
-		add("unsafe", "true")
+		fields.add("unsafe", "true")
 	}
 
-	add("group", a.Group)
-	add("system", string(system))
-	return text
+	fields.add("group", a.Group)
+	fields.add("system", string(system))
+	return strings.Join(fields, " ")
 }
 
 // listInputs returns a row for each log with Raft lines, and one that counts the others.
@@ -142,44 +154,6 @@ func listInputs(r *reading, shown *raftdiag.Report) (rows []string) {
 
 	if others := len(shown.Inputs) - len(rows); others > 0 {
 		rows = append(rows, fmt.Sprintf("Files without recognised Raft lines: %d", others))
-	}
-	return rows
-}
-
-// listIncidents returns a row for each impossible state, and then for each episode in the order of time.
-func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
-	type incident struct {
-		start raftdiag.Stamp
-		row   string
-	}
-
-	var incidents []incident
-	for _, g := range shown.Groups {
-		group := ""
-		if len(shown.Groups) > 1 {
-			group = " group=" + g.Group
-		}
-
-		for _, v := range g.Violations {
-			rows = append(rows, report.Safe(fmt.Sprintf("impossible state %s(%s)%s", v.Name, strings.Join(v.Nodes, ","), group)))
-		}
-
-		for _, e := range g.Episodes {
-			end := r.formatTime(parseTime(e.End))
-			if e.Ongoing {
-				end = "the end"
-			}
-			row := fmt.Sprintf("%s to %s%s: %s", r.formatTime(parseTime(e.Start)), end, group, cmp.Or(e.Headline, e.Summary))
-			if len(e.Causes) > 0 && !e.Causes[0].Suggested {
-				row += fmt.Sprintf(" [%s]", strings.TrimSpace(e.Causes[0].Name+" "+strings.Join(e.Causes[0].Nodes, ",")))
-			}
-			incidents = append(incidents, incident{parseTime(e.Start), report.Safe(row)})
-		}
-	}
-
-	slices.SortStableFunc(incidents, func(a, b incident) int { return cmp.Compare(a.start, b.start) })
-	for _, i := range incidents {
-		rows = append(rows, i.row)
 	}
 	return rows
 }

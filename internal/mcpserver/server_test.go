@@ -113,7 +113,7 @@ func TestToolsOnlyReadAndShareTheirArguments(t *testing.T) {
 			}
 		}
 	}
-	if got := strings.Join(names, " "); got != "check diagnose digest explain formats lines links progress prompt" {
+	if got := strings.Join(names, " "); got != "check diagnose digest explain formats lines links progress prompt timeline" {
 		t.Errorf("tools: %s", got)
 	}
 }

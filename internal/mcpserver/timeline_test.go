@@ -1,0 +1,37 @@
+package mcpserver
+
+import (
+	"regexp"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
+)
+
+func TestTimeline(t *testing.T) {
+	c := connect(t, Options{Folders: []string{fixtures + "answers-lost"}})
+	c.want("timeline", arguments{}, `^Entry 5 .*is stuck`, `H3 no delivery`)
+	c.want("timeline", arguments{"slowest": true}, `^The slowest of \d+ timed writes?:`, `Entry \d+ took .* ms`)
+
+	text := c.want("timeline", arguments{"index": 4}, `^Entry 4 .*is committed`, `network to \d and back`)
+	place := regexp.MustCompile(`responded \S*(node\d\.log\S*:\d+)`).FindStringSubmatch(text)[1]
+	c.want("timeline", arguments{"line": place}, `Its response: delivered`, regexp.QuoteMeta(place)+` +← this line`)
+
+	c.wantError("timeline", arguments{"line": "node9.log:1"}, "0 logs are named")
+	c.wantError("timeline", arguments{"line": place, "slowest": true}, "exclude each other")
+}
+
+func TestTimelineIsRedacted(t *testing.T) {
+	c := connect(t, Options{Folders: []string{fixtures + "answers-lost"}, Redactor: redact.New("key")})
+	text := c.want("timeline", arguments{"index": 4}, `!answers-lost`, `!orders-0`)
+	place := regexp.MustCompile(`responded (\S+:\d+)`).FindStringSubmatch(text)[1]
+	c.want("timeline", arguments{"line": place}, `← this line`, `!answers-lost`, `!orders-0`)
+}
+
+func TestObservationHasNoCertainty(t *testing.T) {
+	a := &raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.ClusterScope, Cause: new("packet-loss"), Certainty: raftdiag.Proven,
+		PossibleCauses: []string{"a filter by type", "a size limit"}}
+	if got, want := describeFields(a, ""), "state=down scope=cluster observed=packet-loss"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
