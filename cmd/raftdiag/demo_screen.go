@@ -37,17 +37,14 @@ func (d *demo) print(w, stdout io.Writer, r *raftdiag.Report, write *report.Writ
 		o.Arguments = shell.Files(d.keep)
 	}
 
-	var timeline strings.Builder
-	if err := report.StuckWrite(&timeline, write, o); err != nil {
-		return err
-	}
-	if timeline.Len() > 0 {
-		timeline.WriteString("\n")
-	}
-
 	rows := demoRows(stdout) - 1 // one row is the prompt's
 	footer := "\n" + d.describeResult(differs, true) + "\n" + d.suggestReport() + d.suggestKeeping() + d.suggestNext()
-	if isShort := countRows(timeline.String())+firstScreenRows+countRows(footer) > rows; isShort {
+
+	timeline, err := drawWrite(write, o, rows-firstScreenRows-countRows(footer))
+	if err != nil {
+		return err
+	}
+	if isShort := countRows(timeline)+firstScreenRows+countRows(footer) > rows; isShort {
 		footer = "\n" + d.describeResult(differs, false) + "\n" + d.suggestReport() + d.suggestNext()
 	}
 
@@ -57,12 +54,28 @@ func (d *demo) print(w, stdout io.Writer, r *raftdiag.Report, write *report.Writ
 		return err
 	}
 
-	if timeline.Len() > 0 && countRows(timeline.String()+diagnosis.String()+footer) > rows {
+	if timeline != "" && countRows(timeline+diagnosis.String()+footer) > rows {
 		footer = strings.TrimSuffix(footer, "\n") + " (or scroll up for the timeline)\n"
 	}
 
-	_, err := io.WriteString(w, timeline.String()+diagnosis.String()+footer)
+	_, err = io.WriteString(w, timeline+diagnosis.String()+footer)
 	return err
+}
+
+// drawWrite returns the sequence diagram of a write if that fits into some rows, and otherwise its table. Each ends with a blank row.
+func drawWrite(write *report.WritePath, o report.Options, rows int) (string, error) {
+	if write == nil {
+		return "", nil
+	}
+
+	var b strings.Builder
+	if err := report.Diagram(&b, write, o); err != nil || countRows(b.String()) < rows {
+		return b.String() + "\n", err
+	}
+
+	b.Reset()
+	err := report.StuckWrite(&b, write, o)
+	return b.String() + "\n", err
 }
 
 func countRows(text string) int { return strings.Count(text, "\n") }
