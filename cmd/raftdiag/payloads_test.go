@@ -123,10 +123,18 @@ func TestPayloadsAreMasked(t *testing.T) {
 			}
 
 			call := connectMCP(t, filepath.Join(dir, "logs"))
-			for _, tool := range []string{"diagnose", "digest", "formats", "prompt", "check", "links", "progress", "explain"} {
+			for _, tool := range []string{"diagnose", "digest", "formats", "prompt", "check", "links", "progress", "timeline", "explain"} {
 				check("the tool "+tool, call(tool, nil))
 			}
 			check("the tool lines", call("lines", map[string]any{"pattern": "propos|EntryNormal|Data"}))
+
+			before, _, _ := strings.Cut(log, planted.FindString(log))
+			place := fmt.Sprint("logs/app.log:", strings.Count(before, "\n")+1)
+			result := Run(t, dir, nil, "timeline", "logs", "--line", place)
+			check("timeline --line", string(result.Out)+string(result.Err))
+			if strings.Contains(before[strings.LastIndex(before, "\n")+1:], " message") {
+				check("the tool timeline with a line", call("timeline", map[string]any{"line": strings.TrimPrefix(place, "logs/")}))
+			}
 		})
 	}
 }

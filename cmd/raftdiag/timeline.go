@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
@@ -27,6 +28,8 @@ func newTimeline() *cobra.Command {
 		specs        []string
 		formats      []string
 		index        uint64
+		line         string
+		slowest      bool
 		from, to     string
 		since, until string
 		quiet        bool
@@ -46,9 +49,13 @@ elections, losses, failed connections and slow operations.
 For logs without Raft messages, it prints only the state and the events.
 
 The events are those around the start of the incident, or all between --since and
---until. --full lists every event, message and proposal. --index follows another
-entry. For a traced test, the summary ends at its first failure or its teardown, and
-the lists of messages go on to the end.
+--until. --full lists every event, message and proposal. For a traced test, the
+summary ends at its first failure or its teardown, and the lists of messages go on
+to the end.
+
+--index follows another entry, and --slowest the write that took longest, with its
+time by step and the positions of its lines. --line shows the request and the
+response that a line belongs to, on both nodes, or else the line's entry.
 
 --columns prints all events in one column per node instead, followed by the leader's
 view of each follower's log (match and next). --topic filters the events.
@@ -58,6 +65,8 @@ standard error. --since and --until accept RFC 3339 (2025-10-20T12:00:00Z), a ti
 on the last day of the logs (12:00:00, UTC) or a duration before their end (30s).`,
 		Example: `  raftdiag timeline node1.log node2.log node3.log
   raftdiag timeline logs/ --group orders-7 --index 1841
+  raftdiag timeline logs/ --slowest --since 5m
+  raftdiag timeline logs/ --line node2.log:1196
   raftdiag timeline logs/ --full --from 1 --to 2 --since 30s
   raftdiag timeline etcd-1.log etcd-2.log etcd-3.log --since 5m
   raftdiag timeline logs/ --columns --topic elections --topic errors
@@ -67,6 +76,17 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			outs, err := parseOutputs(specs, timelineFormats)
 			if err != nil {
 				return err
+			}
+
+			if err := checkSelection(cmd.Flags()); err != nil {
+				return err
+			}
+
+			var selected raftdiag.Position
+			if cmd.Flags().Changed("line") {
+				if selected, err = library.ParsePosition(line); err != nil {
+					return exit.Usagef("--line: %w", err)
+				}
 			}
 
 			var grid *grid
@@ -107,7 +127,8 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 
 			stderr := cmd.ErrOrStderr()
 			request := timelineRequest{query: q, window: window, index: raftdiag.Index(index), from: from, to: to, grid: grid,
-				isFull: full, hasText: hasFormat(outs, "text"), hasJSON: hasFormat(outs, "json"), warnings: stderr}
+				line: selected, isSlowest: slowest, isFull: full,
+				hasText: hasFormat(outs, "text"), hasJSON: hasFormat(outs, "json"), warnings: stderr}
 			if quiet {
 				request.warnings = io.Discard
 			}
@@ -123,11 +144,13 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				switch {
 				case format == "json":
 					return writeTranscripts(w, found.transcripts, found.sayings)
+				case found.exchange != nil:
+					return report.Exchange(w, found.exchange, o)
 				case grid != nil:
 					return grid.write(w, o)
 				case full:
 					return found.view.WriteFull(w, o)
-				case index != 0:
+				case request.index != 0:
 					return found.view.WriteEntry(w, o)
 				}
 				return found.view.WriteSummary(w, o)
@@ -140,6 +163,8 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&q.Groups, "group", nil, "show this `GROUP` (repeatable; default the worst affected)")
 	flags.Uint64Var(&index, "index", 0, "follow the entry at this `INDEX`")
+	flags.BoolVar(&slowest, "slowest", false, "follow the write that took longest")
+	flags.StringVar(&line, "line", "", "show the exchange or the entry that `FILE:LINE` belongs to")
 	flags.BoolVar(&full, "full", false, "list every message, proposal and event")
 	flags.StringVar(&from, "from", "", "only messages from this `NODE`")
 	flags.StringVar(&to, "to", "", "only messages to this `NODE`")

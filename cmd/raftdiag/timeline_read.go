@@ -27,11 +27,12 @@ import (
 type timelineRequest struct {
 	query    analysis.Query
 	window   window
-	index    raftdiag.Index
+	index    raftdiag.Index    // read sets it for --line and --slowest
+	line     raftdiag.Position // zero without --line
 	from, to string
 	grid     *grid // receives the events; nil without --columns
 
-	isFull, hasText, hasJSON bool
+	isSlowest, isFull, hasText, hasJSON bool
 
 	warnings io.Writer
 }
@@ -42,6 +43,7 @@ type timelineResult struct {
 	transcripts []raftdiag.Transcript // one for each life of each group
 	sayings     []raftdiag.Saying     // of the lines that are no Raft messages or states
 	names       raftdiag.NodeNames
+	exchange    *report.ExchangePath // takes the place of view, if --line is a message
 }
 
 // hasView reports whether the request prints the stuck write.
@@ -79,6 +81,11 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		return nil, err
 	}
 
+	line, err := x.selectLine(logs)
+	if err != nil {
+		return nil, err
+	}
+
 	f := timeline.Filter{Index: x.index}
 	if f.Since, f.Until, err = x.window.resolve(end(logs.Inputs)); err != nil {
 		return nil, err
@@ -87,6 +94,10 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	rep, err := x.diagnose(ctx, logs)
 	if err != nil {
 		return nil, err
+	}
+
+	if line != nil && line.Exchange != nil {
+		return describeExchange(logs, rep, line), nil
 	}
 
 	names := screen.WithHexIDs(all.Names, rep)
@@ -103,6 +114,18 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		return nil, err
 	}
 
+	// The range of --slowest selects the write, whose messages may lie outside of it.
+	heading := ""
+	if x.isSlowest {
+		var life *timeline.Timeline
+		if life, heading, err = x.selectSlowest(slices.Concat(groups...), f); err != nil {
+			return nil, err
+		}
+		groups, f = [][]*timeline.Timeline{{life}}, timeline.Filter{Index: x.index, From: f.From, To: f.To}
+	} else if line != nil {
+		groups = [][]*timeline.Timeline{{line.Life}}
+	}
+
 	found := &timelineResult{transcripts: []raftdiag.Transcript{}, names: names}
 	if x.listsMessages() {
 		found.transcripts = x.listTranscripts(buildListings(logs, groups), rep, f)
@@ -115,6 +138,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	if x.hasView() {
 		library.Between(rep, f.Since, f.Until)
 		found.view = x.buildView(logs, rep, groups, found, f)
+		found.view.Heading = heading
 	}
 	if x.grid != nil {
 		x.grid.addChronology(found.sayings, timeline.Filter{})
@@ -128,7 +152,8 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*raftdiag.Report, error) {
 	choosesGroup := len(x.query.Groups) == 0 && len(logs.Timelines.Groups()) > 1
 	mayHaveLosses := logs.Calls != nil && len(logs.Calls.Clusters) > 0
-	if !x.hasView() && !choosesGroup && !mayHaveLosses {
+	selectsOne := x.index != 0 || x.isSlowest || !x.line.IsZero()
+	if !x.hasView() && !choosesGroup && !mayHaveLosses && !selectsOne {
 		return nil, nil
 	}
 
@@ -222,8 +247,16 @@ func (x *timelineRequest) listTranscripts(groups []listing, rep *raftdiag.Report
 	list := []raftdiag.Transcript{}
 	for _, group := range groups {
 		lives := group.lives
+		if len(lives) == 0 {
+			continue
+		}
+
+		judged := findJudged(rep, lives[0].Group)
 		for _, t := range lives {
 			transcript := t.Transcript(f)
+			if transcript.Entry != nil {
+				transcript.Entry.Time = library.WriteTime(t, judged, f.Index)
+			}
 			if group.note != "" {
 				transcript.Notes = append(transcript.Notes, group.note)
 			}
@@ -232,15 +265,22 @@ func (x *timelineRequest) listTranscripts(groups []listing, rep *raftdiag.Report
 				x.grid.add(t, &list[len(list)-1], f)
 			}
 		}
-		if rep == nil || len(lives) == 0 {
-			continue
-		}
-
-		if k := slices.IndexFunc(rep.Groups, func(g raftdiag.Group) bool { return g.Group == lives[0].Group }); k >= 0 {
-			list[len(list)-1].Losses = answer.ListLosses(&rep.Groups[k])
+		if judged != nil {
+			list[len(list)-1].Losses = answer.ListLosses(judged)
 		}
 	}
 	return list
+}
+
+// findJudged returns the group of a report that has a name, or nil. rep may be nil.
+func findJudged(rep *raftdiag.Report, name string) *raftdiag.Group {
+	if rep == nil {
+		return nil
+	}
+	if k := slices.IndexFunc(rep.Groups, func(g raftdiag.Group) bool { return g.Group == name }); k >= 0 {
+		return &rep.Groups[k]
+	}
+	return nil
 }
 
 func selectsMessages(f timeline.Filter) bool { return f.Index != 0 || f.From != 0 || f.To != 0 }
@@ -310,6 +350,13 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 // withTranscripts gives each life of a group its messages. A life that began after the test had failed has nothing else.
 func withTranscripts(parts []report.TimelinePart, group string, all []raftdiag.Transcript) []report.TimelinePart {
 	own := slices.DeleteFunc(slices.Clone(all), func(t raftdiag.Transcript) bool { return t.Group != group })
+
+	// --line and --slowest select one life.
+	if len(own) == 1 && len(parts) == 1 {
+		parts[0].Transcript = &own[0]
+		return parts
+	}
+
 	for life := range own {
 		i := slices.IndexFunc(parts, func(p report.TimelinePart) bool { return p.Life == life })
 		if i < 0 {

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"slices"
+
+	"github.com/spf13/pflag"
+
+	"github.com/raftdiag/raftdiag"
+	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// timelineExclusions lists the flags that cannot be combined with each flag that selects one write or one exchange.
+var timelineExclusions = []struct {
+	flag   string
+	others []string
+}{
+	{"line", []string{"slowest", "index", "columns", "full", "group", "from", "to", "since", "until"}},
+	{"slowest", []string{"index", "columns"}},
+}
+
+func checkSelection(flags *pflag.FlagSet) error {
+	for _, x := range timelineExclusions {
+		if k := slices.IndexFunc(x.others, flags.Changed); flags.Changed(x.flag) && k >= 0 {
+			return exit.Usagef("--%s cannot be combined with --%s", x.flag, x.others[k])
+		}
+	}
+	return nil
+}
+
+// selectLine looks up the line of --line, and selects its group and its entry. It returns nil without that flag.
+func (x *timelineRequest) selectLine(logs *analysis.Logs) (*library.Line, error) {
+	if x.line.IsZero() {
+		return nil, nil
+	}
+
+	line, err := logs.FindLine(x.line)
+	if err != nil {
+		return nil, exit.Usagef("--line: %s", report.Safe(err.Error()))
+	}
+	x.query.Groups, x.index = []string{line.Life.Group}, line.Index
+	return line, nil
+}
+
+// describeExchange returns the result for a line that belongs to an exchange.
+func describeExchange(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line) *timelineResult {
+	t := raftdiag.Transcript{Group: line.Life.Group, Names: line.Life.Names, Exchange: line.Exchange,
+		Proposals: []raftdiag.ProposalPath{}, Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
+	for _, p := range []*raftdiag.Passage{line.Exchange.Request, line.Exchange.Response} {
+		if p != nil {
+			t.Passages = append(t.Passages, *p)
+		}
+	}
+	return &timelineResult{transcripts: []raftdiag.Transcript{t}, exchange: logs.DescribeExchange(rep, line, false)}
+}
+
+// selectSlowest selects the entry of the slowest write in the time range of f, and returns its life with a line that introduces it.
+func (x *timelineRequest) selectSlowest(lives []*timeline.Timeline, f timeline.Filter) (*timeline.Timeline, string, error) {
+	w, life, count := library.SlowestWrite(lives, f)
+	if w == nil {
+		return nil, "", exit.Usagef("--slowest: %w", library.ErrNoTimedWrite)
+	}
+
+	x.index = w.Index
+	return life, report.IntroduceSlowest(count), nil
+}
