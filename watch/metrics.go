@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"net/http"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -51,6 +52,9 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 		m.beginMetric("raftdiag_last_line_timestamp_seconds", "gauge", "Arrival time of the newest line at the last analysis.")
 		m.addSample(u.Newest.Unix())
 	}
+	if u.Look != nil && u.Report != nil {
+		m.addLatencies(u.Report)
+	}
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
 	_, _ = m.text.WriteTo(w) // fails only if the client has disconnected
 }
@@ -79,6 +83,10 @@ func replaceControl(r rune) rune {
 
 // addSample writes a sample. labels alternates names and values.
 func (m *metrics) addSample(value int64, labels ...string) {
+	m.writeSample(strconv.FormatInt(value, 10), labels)
+}
+
+func (m *metrics) writeSample(value string, labels []string) {
 	var pairs []string
 	for i := 0; i < len(labels); i += 2 {
 		pairs = append(pairs, labels[i]+`="`+labelEscaper.Replace(strings.Map(replaceControl, labels[i+1]))+`"`)
@@ -87,5 +95,5 @@ func (m *metrics) addSample(value int64, labels ...string) {
 	if len(pairs) > 0 {
 		m.text.WriteString("{" + strings.Join(pairs, ",") + "}")
 	}
-	fmt.Fprintf(&m.text, " %d\n", value)
+	fmt.Fprintf(&m.text, " %s\n", value)
 }
