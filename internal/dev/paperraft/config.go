@@ -36,6 +36,8 @@ type Config struct {
 
 	Phases []Phase // in the order of time; each replaces Latency and Jitter
 
+	Slowness Slowness
+
 	Learners  int           // the last nodes of the first configuration
 	Changes   []Change      // of members, in their order; faults wait for them
 	ChangesAt time.Duration // the start of the first change

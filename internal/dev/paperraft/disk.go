@@ -5,7 +5,7 @@ package paperraft
 func (n *node) afterSync(isWrite bool, done func()) {
 	s := n.sim
 	if isWrite {
-		n.syncedAt = max(n.syncedAt, s.now+s.phase().Disk)
+		n.syncedAt = max(n.syncedAt, s.now+s.phase().Disk+s.delayOf(SlowCommit))
 	}
 
 	if n.syncedAt <= s.now {
@@ -17,7 +17,7 @@ func (n *node) afterSync(isWrite bool, done func()) {
 
 // save starts the write of a follower's new entries.
 func (n *node) save() {
-	d := n.sim.phase().Disk
+	d := n.sim.phase().Disk + n.sim.delayOf(SlowFollower, n.id)
 	if n.has(slowResponse) {
 		d = n.sim.Dialect.CallTimeout * 3 / 2
 	}
@@ -55,7 +55,7 @@ func (n *node) appendEntry(kind Kind) {
 	index := n.indexOfNextEntry()
 	n.log = append(n.log, n.termOfNextEntry())
 	n.record(Record{Kind: kind, Index: index})
-	if n.sim.phase().Disk == 0 {
+	if n.sim.phase().Disk+n.sim.delayOf(SlowCommit) == 0 {
 		return
 	}
 

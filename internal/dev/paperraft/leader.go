@@ -14,7 +14,7 @@ type progress struct {
 
 func (n *node) becomeLeader() {
 	n.role = Leader
-	n.unsynced = 0
+	n.unsynced, n.withheld = 0, 0
 	n.lastAtElection = n.last()
 	n.resetProgress()
 	n.record(Record{Kind: RoleChanged})
@@ -99,7 +99,10 @@ func (n *node) isMajority(is func(*progress) bool) bool {
 
 func (n *node) propose() {
 	n.appendEntry(Proposed)
+	n.releaseEntry()
+}
 
+func (n *node) broadcastEntry() {
 	if n.sim.Dialect.SendsAtOnce {
 		for _, peer := range n.peers() {
 			n.sendAppend(peer)
@@ -133,7 +136,7 @@ func (n *node) sendAppend(peer NodeID) {
 
 // makeAppend returns an append with the entries after previous.
 func (n *node) makeAppend(peer NodeID, previous Index) *Message {
-	entries := n.log[previous:]
+	entries := n.log[previous:max(previous, n.last()-n.withheld)]
 	if most := n.sim.Dialect.MaxEntries; most > 0 {
 		entries = entries[:min(len(entries), most)]
 	}

@@ -57,7 +57,7 @@ func (n *node) encode(m *Message) (failure string) {
 // drawDelay returns how long a message that is sent now takes.
 func (s *simulation) drawDelay(m *Message) time.Duration {
 	p := s.phase()
-	delay := p.Latency + s.upTo(p.Jitter)
+	delay := p.Latency + s.upTo(p.Jitter) + s.delayOf(SlowNetwork, m.From, m.To)/2
 
 	if s.Dialect.KeepsOrder {
 		link := [2]NodeID{m.From, m.To}

@@ -33,6 +33,7 @@ type node struct {
 
 	syncedAt time.Duration // when its last write is on the disk
 	unsynced Index         // how many of a leader's last entries are not
+	withheld Index         // how many of them it does not send yet; see [SlowSend]
 
 	deferred []func() // while it is paused
 
@@ -337,6 +338,6 @@ func (n *node) commitTo(index Index) {
 	if index > n.commit {
 		n.commit = index
 		n.record(Record{Kind: Committed})
-		n.applyCommitted()
+		n.startApplier()
 	}
 }

@@ -71,13 +71,13 @@ func (n *node) failWaiters() {
 }
 
 // applyCommitted is the applier, which runs whenever the commit index has risen.
-func (n *node) applyCommitted() {
+func (n *node) applyCommitted(commit Index) {
 	if !n.sim.HasService || n.has(noApply) && n.role == Leader {
 		return
 	}
 
 	// Only after a breach of safety is the log shorter than what was committed.
-	for goal := min(n.commit, n.last()); n.applied < goal; {
+	for goal := min(commit, n.last()); n.applied < goal; {
 		last := min(goal, n.applied+applyBatch)
 		for index := n.applied + 1; index <= last; index++ {
 			n.apply(index)

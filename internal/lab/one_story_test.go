@@ -1,0 +1,339 @@
+package lab_test
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/mcpserver"
+	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/sequence"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/picture"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// Every output tells the same story: each is read back as its reader would see it, and compared with the JSON report. The logs are cut
+// in an ongoing fault, and after the last one.
+func TestOneStory(t *testing.T) {
+	simulators := map[string]func(*testing.T, uint64, []*faultKind) *history{"etcd": simulateEtcdHistory, "paper": simulatePaperHistory}
+	for raft, kinds := range map[string][]*faultKind{"etcd": commonFaults, "paper": paperFaults} {
+		for seed := *firstSeed; seed < *firstSeed+*histories; seed++ {
+			t.Run(fmt.Sprint(raft, "/", seed), func(t *testing.T) {
+				t.Parallel()
+				h := simulators[raft](t, seed, kinds)
+				t.Log(h.description)
+
+				for i, p := range h.phases {
+					files := h.logsAfter(p)
+					if isLast := i == len(h.phases)-1; isLast || p.fault != nil && i < 8 {
+						t.Run(fmt.Sprint(i), func(t *testing.T) { newTelling(t, files).compare() })
+					}
+				}
+			})
+		}
+	}
+}
+
+// A telling is the report on some logs, whose outputs are compared.
+type telling struct {
+	*testing.T
+	dir    string
+	logs   *diagnose.Logs
+	rec    *picture.Recorder
+	report *raftdiag.Report
+	group  *raftdiag.Group
+	write  *report.WritePath
+}
+
+func newTelling(t *testing.T, files []lab.File) *telling {
+	x := &telling{T: t, dir: t.ArtifactDir(), rec: &picture.Recorder{}}
+	for _, f := range files {
+		path := filepath.Join(x.dir, f.Name)
+		x.must(os.MkdirAll(filepath.Dir(path), 0o755))
+		x.must(os.WriteFile(path, f.Data, 0o644))
+	}
+
+	var err error
+	x.logs, err = diagnose.Open(t.Context(), []string{x.dir}, diagnose.Options{Tap: x.rec.Tap})
+	x.must(err)
+	t.Cleanup(func() { x.logs.Close() })
+
+	x.report, err = x.logs.Report(diagnose.Options{})
+	x.must(err)
+	x.group, x.write = &x.report.Groups[0], x.logs.StuckWrite(x.report, diagnose.Options{})
+	return x
+}
+
+func (x *telling) must(err error) {
+	x.Helper()
+	if err != nil {
+		x.Fatal(err)
+	}
+}
+
+func (x *telling) wantEqual(what string, got, want any) {
+	x.Helper()
+	if !reflect.DeepEqual(got, want) {
+		x.Errorf("%s: got %v, but the report has %v (%s)", what, got, want, x.report.Answer.Headline)
+	}
+}
+
+func (x *telling) compare() {
+	var brief, markdown strings.Builder
+	x.must(report.Brief(&brief, x.report, report.Options{Width: 200}))
+	x.must(report.PostMortem(&markdown, x.report, report.Options{StuckWrite: x.write}))
+
+	x.compareText("screen", brief.String())
+	x.compareMarkdown(markdown.String())
+	x.compareMCP()
+	x.comparePage()
+	if x.write != nil && x.write.Sequence != nil && x.write.IsStuck() {
+		a := x.report.Answer
+		x.compareDiagram("diagram", x.write.Sequence, answer.FindStall(a, x.group), a.FailurePoint)
+	}
+}
+
+// idOf returns H1 to H5, or "" for any other failure point and for none.
+func idOf(point *string) string { return causes.Get(*cmp.Or(point, new(""))).ID }
+
+func labelOf(state raftdiag.AnswerState) string {
+	return string(screen.LabelOf(&raftdiag.Answer{State: state}))
+}
+
+// submatch returns the first group of a pattern, or "".
+func submatch(pattern, text string) string {
+	if m := regexp.MustCompile(pattern).FindStringSubmatch(text); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+// compareText checks the label, the marked hypothesis, and the headline, which has the nodes and the leader.
+func (x *telling) compareText(output, text string) {
+	a := x.report.Answer
+	text = strings.Join(strings.Fields(strings.NewReplacer(`\`, "", "*", "", "|", " ", "·", "").Replace(text)), " ")
+	x.wantEqual(output+": state", submatch(`\b(DOWN|IMPAIRED|RECOVERED|OK|UNKNOWN|UNSAFE)\b`, text), string(screen.LabelOf(a)))
+	x.wantEqual(output+": hypothesis", submatch(`✗ (H\d)`, text), idOf(a.FailurePoint))
+	if !strings.Contains(text, strings.TrimSuffix(a.Headline, ".")) {
+		x.Errorf("%s lacks the headline %q:\n%s", output, a.Headline, text)
+	}
+}
+
+// An incidentStory is what each output says of an incident.
+type incidentStory struct{ state, hypothesis, nodes string }
+
+func (x *telling) listIncidents() (list []incidentStory) {
+	for _, i := range x.group.Incidents {
+		list = append(list, incidentStory{labelOf(i.State), idOf(i.FailurePoint), strings.Join(i.Nodes, ",")})
+	}
+	return list
+}
+
+// readIncidentRow reads the cells of a row of the table of incidents.
+func readIncidentRow(cells []string) incidentStory {
+	nodes := strings.NewReplacer(" ", "", `\`, "").Replace(cells[4])
+	return incidentStory{cells[2], submatch(`^(H\d) no`, cells[3]), strings.TrimPrefix(nodes, "-")}
+}
+
+func (x *telling) compareMarkdown(text string) {
+	table, rest := "", text
+	if len(x.group.Incidents) > 1 {
+		table, rest, _ = strings.Cut(text, "\n## ")
+		var got []incidentStory
+		for _, row := range regexp.MustCompile(`(?m)^\| (.*) \|$`).FindAllStringSubmatch(table, -1)[2:] {
+			got = append(got, readIncidentRow(strings.Split(strings.ReplaceAll(row[1], "*", ""), " | ")))
+		}
+		x.wantEqual("Markdown: incidents", got, x.listIncidents())
+	}
+
+	page, _, _ := strings.Cut(rest, "```mermaid")
+	x.compareText("Markdown", page)
+	if e := answer.FindStall(x.report.Answer, x.group); x.write.IsStuck() && x.write.Sequence != nil && e != nil && e.Index != nil {
+		x.wantEqual("Markdown: leader", submatch(`participant n0 as leader (\S+)`, rest), *e.Leader)
+	}
+}
+
+func (x *telling) compareMCP() {
+	server, err := mcpserver.New(mcpserver.Options{Folders: []string{x.dir}})
+	x.must(err)
+	defer server.Close()
+
+	ours, theirs := mcp.NewInMemoryTransports()
+	done := make(chan error)
+	go func() { done <- server.Run(x.Context(), ours) }()
+	session, err := mcp.NewClient(&mcp.Implementation{Name: "test"}, nil).Connect(x.Context(), theirs, nil)
+	x.must(err)
+	result, err := session.CallTool(x.Context(), &mcp.CallToolParams{Name: "diagnose"})
+	session.Close()
+	<-done
+	x.must(err)
+
+	read := func(fields string) incidentStory {
+		point := submatch(`failure_point=([\w-]+)`, fields)
+		state := raftdiag.AnswerState(submatch(`state=(\w+)`, fields))
+		return incidentStory{labelOf(state), idOf(&point), submatch(` nodes=([^ \]]+)`, fields)}
+	}
+
+	a, text := x.report.Answer, result.Content[0].(*mcp.TextContent).Text
+	fields := submatch(`(?m)^(state=.*)$`, text)
+	x.compareText("MCP", text)
+	x.wantEqual("MCP: fields", read(fields), incidentStory{labelOf(a.State), idOf(a.FailurePoint), strings.Join(a.Nodes, ",")})
+	if strings.Contains(text, "Possible causes") && strings.Contains(fields, "certainty=proven") {
+		x.Errorf("MCP calls a cause proven above its possible causes:\n%s", text)
+	}
+
+	want := x.listIncidents()
+	x.wantEqual("MCP: number of incidents", cmp.Or(submatch(`Incidents \((\d+)`, text), "0"), fmt.Sprint(len(want)))
+
+	// A long list keeps its first rows and its last.
+	first, last, _ := strings.Cut(text, " omitted; narrow")
+	rows := regexp.MustCompile(`(?m)\[(state=.*)\]$`)
+	for i, row := range rows.FindAllStringSubmatch(first, -1) {
+		x.wantEqual(fmt.Sprint("MCP: incident ", i), read(row[1]), want[i])
+	}
+	tail := rows.FindAllStringSubmatch(last, -1)
+	for i, row := range tail {
+		x.wantEqual("MCP: a late incident", read(row[1]), want[len(want)-len(tail)+i])
+	}
+}
+
+// compareDiagram checks the hypothesis and the leader of a diagram, and that it marks each follower at which the episode stops.
+func (x *telling) compareDiagram(output string, d *sequence.Diagram, e *raftdiag.Episode, point *string) {
+	if d == nil || e == nil || e.Index == nil {
+		return
+	}
+
+	w := d.Writes[len(d.Writes)-1]
+	x.wantEqual(output+": hypothesis", submatch(`^(H\d) no`, d.Finding), idOf(point))
+	x.wantEqual(output+": leader", w.Nodes[0], *e.Leader)
+	x.wantEqual(output+": entry", w.Index, *e.Index)
+
+	for _, p := range e.Followers {
+		k := slices.Index(w.Nodes, p.Node)
+		isMarked := slices.ContainsFunc(w.Steps, func(s sequence.Step) bool { return s.State.IsFault() && max(s.From, s.To) == k })
+		stopsOnLink := p.Status == "blocked" && len(p.Passed) < 4 && point != nil
+		if !p.Leader && (stopsOnLink && !isMarked || p.Status == "passed" && isMarked) {
+			x.Errorf("%s: node %s is %s at %s, and marked: %t", output, p.Node, p.Status, p.Gate, isMarked)
+		}
+	}
+}
+
+// readPage returns the data of the HTML report.
+func (x *telling) readPage() *picture.Model {
+	var page bytes.Buffer
+	x.must(picture.Write(&page, x.logs.Picture(x.report, x.rec)))
+	_, rest, _ := strings.Cut(page.String(), `" id="model">`)
+	data, _, _ := strings.Cut(rest, "</script>")
+
+	var r io.Reader = strings.NewReader(data)
+	if data[0] != '{' {
+		var err error
+		r, err = gzip.NewReader(base64.NewDecoder(base64.StdEncoding, r))
+		x.must(err)
+	}
+
+	m := &picture.Model{}
+	x.must(json.NewDecoder(r).Decode(m))
+	return m
+}
+
+// findFailed returns the ID of the hypothesis that a screen marks, or "".
+func findFailed(s *screen.Screen) string {
+	if k := slices.IndexFunc(s.Hypotheses, func(h screen.Hypothesis) bool { return h.Mark == screen.Failed }); k >= 0 {
+		return s.Hypotheses[k].ID
+	}
+	return ""
+}
+
+func (x *telling) comparePage() {
+	a, m := x.report.Answer, x.readPage()
+	x.wantEqual("HTML: state", m.Label, string(screen.LabelOf(a)))
+	x.wantEqual("HTML: hypothesis", findFailed(m.Screen), idOf(a.FailurePoint))
+	x.compareDiagram("HTML", m.Sequence, answer.FindStall(a, x.group), a.FailurePoint)
+	x.compareLanes(m)
+	if len(x.group.Incidents) < 2 {
+		return
+	}
+
+	var got []incidentStory
+	for _, row := range m.Screen.Incidents.Rows {
+		got = append(got, readIncidentRow(row.Cells))
+	}
+	x.wantEqual("HTML: incidents", got, x.listIncidents())
+
+	for i, want := range x.group.Incidents {
+		output, shown := fmt.Sprint("HTML: incident ", i), m.Incidents[i]
+		if shown.IsMain {
+			continue
+		}
+
+		x.wantEqual(output+": headline", shown.View.Screen.Headline, want.Headline)
+		x.wantEqual(output+": hypothesis", findFailed(shown.View.Screen), idOf(want.FailurePoint))
+		x.wantEqual(output+": is over", shown.View.Screen.Label == screen.Recovered, !want.Ongoing)
+		x.compareDiagram(output, shown.Sequence, &x.group.Episodes[want.Episodes[0]], want.FailurePoint)
+		for _, line := range shown.View.Screen.Evidence {
+			if !slices.ContainsFunc(want.Evidence, func(q raftdiag.Quote) bool { return q.Line == line.Line }) {
+				x.Errorf("%s quotes line %d of another", output, line.Line)
+			}
+		}
+	}
+}
+
+// compareLanes checks that the lanes have each episode's leader, and that a node neither runs nor leads while an episode has it down.
+func (x *telling) compareLanes(m *picture.Model) {
+	if m.End == 0 {
+		return
+	}
+
+	at := func(t *string) int64 { return phrase.ParseTime(t).UnixMicro() - m.Start }
+	lane := func(name string) picture.Node {
+		return m.Nodes[slices.IndexFunc(m.Nodes, func(n picture.Node) bool { return n.Name == name })]
+	}
+
+	for _, e := range x.group.Episodes {
+		leadsTerm := func(r picture.Role) bool { return r.Role == "leader" && r.Term == *e.Term }
+		if e.Leader != nil && e.Term != nil && !slices.ContainsFunc(lane(*e.Leader).Roles, leadsTerm) {
+			x.Errorf("HTML: node %s never leads term %d: %+v", *e.Leader, *e.Term, lane(*e.Leader).Roles)
+		}
+
+		// The clocks differ by up to a second, so the middle of a shorter episode may lie outside of it.
+		from, to := at(e.Start), m.End
+		if e.End != nil {
+			to = at(e.End)
+		}
+		isDown := len(e.Causes) > 0 && causes.Has(e.Causes[0].Name, causes.NodeIsDown)
+		if !isDown || e.Start == nil || to-from < 2*time.Second.Microseconds() {
+			continue
+		}
+
+		middle := (from + to) / 2
+		for _, name := range e.Causes[0].Nodes {
+			n := lane(name)
+			runs := slices.ContainsFunc(n.Runs, func(r picture.Run) bool { return r.From < middle && middle < r.To })
+			leads := slices.ContainsFunc(n.Roles, func(r picture.Role) bool { return r.From < middle && middle < r.To })
+			if runs || leads {
+				x.Errorf("HTML: node %s is down from %d to %d, and has %+v and %+v", name, from, to, n.Runs, n.Roles)
+			}
+		}
+	}
+}
