@@ -162,7 +162,7 @@ func TestStallsOfPrints(t *testing.T) {
 		"a later term does not explain an earlier silence": {log: silent.String(), says: []string{"DOWN H2"}, lack: []string{"different term"}},
 		"a deposed leader's loop has not stopped":          {log: deposed.String(), says: []string{"DOWN H1"}, lack: []string{"loop stopped"}},
 		"probes with earlier entries are rejected": {log: proposed().reject(0, 1, "success=false", 0).String(),
-			says: []string{"DOWN H4", "reject the leader's appends"}},
+			says: []string{"DOWN H4", "nodes 2 and 3 rejected prevLogIndex 0"}},
 		"the last index is printed only with commits": {says: []string{"DOWN H1"},
 			log: rewrite(withheld, `msg="proposed" node=1 .*`, `msg="proposing" node=1 key=k`,
 				`^(.*)msg="committed" node=1 index=(\d+)\n`, "$0${1}msg=appended node=1 last_index=$2\n")},

@@ -150,7 +150,7 @@ func TestReading(t *testing.T) {
 		"only probes are rejected": {log: probing.reject(5, 0, "success=false", 0).String(),
 			says: []string{"DOWN H4", "reject"}},
 		"rejections lower the next index": {log: proposed().reject(5, 1, "success=false", 5).String(),
-			says: []string{"reject the leader's appends"}, lack: []string{"not above"}},
+			says: []string{"DOWN H4", "80 AppendEntries rejected"}, lack: []string{"not above"}},
 		"only followers log commits": {log: rewrite(newPaperLog().idle(true), `.*"proposed".*index=6.*\n|.*prev_log_index=5 entries=1.*\n`, "",
 			` leader_commit=\d`, "", `"committed" node=1 index=(\d)`, `"committed" node=2 index=$1`, `^(.*)"committed" node=2 index=(\d)\n`,
 			"${1}\"progress\" node=1 peer=2 match_index=$2\n$0"), lack: []string{"stuck"}},

@@ -322,10 +322,20 @@ func (v *linkView) retractsMatch() bool {
 	return n >= v.pat.Rounds && v.match.Index >= v.s.Index
 }
 
+// endsWithRejection reports whether the voter's last response in the stall is a rejection. An earlier accept may then have been that of
+// a heartbeat.
+func (v *linkView) endsWithRejection() bool {
+	responses := positionsIn(v.l.Receives(v.back()), v.lo, v.hi)
+	return len(responses) > 0 && v.l.rec(int(responses[len(responses)-1])).isReject()
+}
+
 // weighMatch returns the stage Matched of a voter whose match index is not known to cover the entry.
 func (v *linkView) weighMatch() Stage {
 	m, n := v.match, v.p.Node
 	switch {
+	case m.Resent.OK() && v.endsWithRejection():
+		return brokenStage(m.Resent,
+			"the leader keeps resending entries that node %s rejects, so its match index is below entry %d", n, v.s.Index)
 	case m.Resent.OK():
 		return brokenStage(m.Resent,
 			"the leader keeps resending entries that node %s has accepted, so its match index is below entry %d", n, v.s.Index)

@@ -104,11 +104,10 @@ func (l *fieldList) add(key string, values ...string) {
 	}
 }
 
-// addCause adds a name from the catalogue. If the screen lists possible causes, that name is only what was observed, and has no certainty.
+// addCause adds a name from the catalogue. If the screen lists possible causes, only the observation is proven, and no cause.
 func (l *fieldList) addCause(name string, certainty raftdiag.Certainty, isObservation bool) {
 	if isObservation {
-		l.add("observed", name)
-		return
+		certainty = raftdiag.Possible
 	}
 	l.add("cause", name)
 	l.add("certainty", string(certainty))

@@ -28,10 +28,10 @@ func TestTimelineIsRedacted(t *testing.T) {
 	c.want("timeline", arguments{"line": place}, `← this line`, `!answers-lost`, `!orders-0`)
 }
 
-func TestObservationHasNoCertainty(t *testing.T) {
+func TestObservationIsNoProvenCause(t *testing.T) {
 	a := &raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.ClusterScope, Cause: new("packet-loss"), Certainty: raftdiag.Proven,
 		PossibleCauses: []string{"a filter by type", "a size limit"}}
-	if got, want := describeFields(a, ""), "state=down scope=cluster observed=packet-loss"; got != want {
+	if got, want := describeFields(a, ""), "state=down scope=cluster cause=packet-loss certainty=possible"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -36,7 +36,7 @@ func (b *builder) addLatency(s *Screen) {
 	}
 	s.Latency = ListLatencies(b.group)
 
-	note := Note{LatencyNote, describeLatency(l)}
+	note := Note{Kind: LatencyNote, Text: describeLatency(l)}
 	if slices.Contains([]Label{OK, Recovered, Impaired}, s.Label) {
 		s.Notes = append(s.Notes, note)
 	} else {
@@ -44,7 +44,7 @@ func (b *builder) addLatency(s *Screen) {
 	}
 
 	if l.Slowdown != nil {
-		s.Notes = slices.Insert(s.Notes, 0, Note{SlowdownNote, b.describeSlowdown(l)})
+		s.Notes = slices.Insert(s.Notes, 0, Note{Kind: SlowdownNote, Text: b.describeSlowdown(l)})
 	}
 }
 

@@ -42,7 +42,7 @@ var (
 	nextBelowMatch = &messageCheck{Name: "next-below-match", Run: eachLane((*input).findNextBelowMatch),
 		Doc: "A Progress row has next at or below match."}
 	brokenLogRow = &messageCheck{Name: "broken-log-row", Run: eachLane((*input).findBrokenLogRows),
-		Doc: "The applied index exceeds the commit index, or a log ends below its commit index or a peer's match index."}
+		Doc: "The applied index exceeds the commit index, or a leader's log ends below a peer's match index."}
 	ownMatchBehind = &messageCheck{Name: "own-match-behind", Run: eachLane((*input).findOwnMatchBehind),
 		Doc: "A leader's own match index lags behind what it has persisted."}
 	strayMessage = &messageCheck{Name: "stray-message", Run: eachLane((*input).findStrayMessages),
@@ -171,6 +171,8 @@ var (
 		Doc: "A follower's next index repeatedly falls back to the same value."}
 	rejectBelowMatch = &messageCheck{Name: "reject-below-match", Run: eachFollower((*input).findRejectBelowMatch), Fallback: true,
 		Doc: "A follower's last response rejects an entry at or below its match index."}
+	commitBeyondLog = &messageCheck{Name: "commit-beyond-log", Run: eachLane((*input).findCommitBeyondLog), Fallback: true,
+		Doc: "One line has a commit index above the last index."}
 	voterlessNode = &messageCheck{Name: "voterless-node", Run: eachLane((*input).findVoterlessNode), Fallback: true,
 		Doc: "A node reports that its configuration has no voters, and then stays idle."}
 	tooLittleRead = &messageCheck{Name: "too-little-read", Run: (*input).findTooLittleRead, Fallback: true,

@@ -87,7 +87,7 @@ var gateSteps = []gateStep{
 	{edit: noteBlockedWrites},
 	run(unservedClients, unlessWritesWereBlocked, unlessStateIsImpossible),
 	run(finalPanic, unlessNodeIsNamed),
-	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch)),
+	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch), run(commitBeyondLog)),
 	run(voterlessNode),
 	run(tooLittleRead),
 	run(risingTerms),
@@ -290,7 +290,7 @@ var logOnlyChecks = []*messageCheck{
 	staleLogVote, forgottenVote, committedTruncation, twoLeaders, twoLeadersHeard, committedConflict,
 	doubleVote, voteAfterOwn, oldTermCommit, minorityCommit, regression, nextBelowMatch, brokenLogRow,
 	ownMatchBehind, lossAtRestart, forgottenTerm, hardStateLost, retractedAccept, nextZero,
-	staleMatch, appliedOutOfOrder, needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch,
+	staleMatch, appliedOutOfOrder, needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch, commitBeyondLog,
 }
 
 // statingChecks report what a single line states, so no fault that a test injects can trigger them.

@@ -57,16 +57,10 @@ func commitGrows(l *timeline.Lane, before, at int) bool {
 func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
 	who := []raftdiag.NodeID{l.Node}
 	for _, p := range l.BrokenRows() {
-		e := p.Event()
-		switch {
-		case e.Applied > e.Commit:
+		if e := p.Event(); e.Applied > e.Commit {
 			results = in.addViolation(results,
 				in.newViolation(causes.AppliedAhead, false, who, p, 0, in.quote(p, "applied %d, commit %d", e.Applied, e.Commit),
 					"node %s reports applied index %d, above its commit index %d", l.Node, e.Applied, e.Commit))
-		default:
-			results = in.addViolation(results,
-				in.newViolation(causes.LogLost, false, who, p, 0, in.quote(p, "commit %d, last index %d", e.Commit, e.Last),
-					"node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last))
 		}
 	}
 

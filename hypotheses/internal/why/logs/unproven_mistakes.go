@@ -144,3 +144,20 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 		check.AddQuotes(in.quote(list[at-1], "entry %d is applied", before), in.quote(list[at], "then entry %d is applied", now)...)},
 		"log each start of the node, and log each entry once, while holding the lock under which it is applied"))
 }
+
+// findCommitBeyondLog finds a line whose commit index is above its last index. Entries may be lost, or either index may be wrong.
+func (in *input) findCommitBeyondLog(l *timeline.Lane) []*result {
+	for _, p := range l.BrokenRows() {
+		e := p.Event()
+		if e.Applied > e.Commit {
+			continue
+		}
+
+		summary := fmt.Sprintf("node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last)
+		found := cause{causes.LogLost, []raftdiag.NodeID{l.Node}, summary, in.quote(p, "commit %d, last index %d", e.Commit, e.Last)}
+		r := in.newSuspicion(catalogue.NoQuorum, p, found, "log the node's accepted appends, and its last index at each start")
+		r.Causes[0].Suggested = true
+		return one(r)
+	}
+	return nil
+}

@@ -144,8 +144,8 @@ func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 		// A service that has failed its own check may stop reading, so a missing apply then raises no doubt about Raft.
 		isOmission := d.rule == rules.NoResponse || d.rule == rules.NoApply && kind != testfail.Service
 		isStuck := isOmission && !d.isCutOff && r.now-d.until < minTimeout
-		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*rules.Rule{rules.ApplyAgain, rules.ApplyUncommitted,
-			rules.WrongIndex}, d.rule)
+		isVisible := slices.Contains(deliveryRules, d.rule) ||
+			slices.Contains([]*rules.Rule{rules.ApplyAgain, rules.ApplyUncommitted, rules.WrongIndex}, d.rule)
 		return isStuck || isVisible || r.isViolation(d)
 	}
 

@@ -90,10 +90,9 @@ var needNames = []struct {
 	name string
 }{
 	{rules.CoversMessages, "every message"}, {rules.CoversTerm, "every change of term"}, {rules.CoversVote, "every vote"},
-	{rules.CoversLog, "where each log ends (last, in boot and appended)"}, {rules.CoversCommit, "every commit"}, {rules.CoversApply,
-		"every applied entry"},
-	{rules.CoversSaves, "the saved state"}, {rules.CoversProposals, "every proposal"}, {rules.CoversElections,
-		"the elections from the first term on"},
+	{rules.CoversLog, "where each log ends (last, in boot and appended)"}, {rules.CoversCommit, "every commit"},
+	{rules.CoversApply, "every applied entry"}, {rules.CoversSaves, "the saved state"}, {rules.CoversProposals, "every proposal"},
+	{rules.CoversElections, "the elections from the first term on"},
 	{rules.CoversClock, "the time"}, {rules.CoversEntries, "the number of entries in each request"},
 }
 

@@ -10,8 +10,8 @@ import (
 
 // coverageNames are the words by which a tracer declares its coverage.
 var coverageNames = map[string]rules.Coverage{"term": rules.CoversTerm, "vote": rules.CoversVote, "log": rules.CoversLog,
-	"commit": rules.CoversCommit,
-	"apply":  rules.CoversApply, "persist": rules.CoversSaves, "propose": rules.CoversProposals, "messages": rules.CoversMessages}
+	"commit": rules.CoversCommit, "apply": rules.CoversApply, "persist": rules.CoversSaves, "propose": rules.CoversProposals,
+	"messages": rules.CoversMessages}
 
 // A trace is one run of one cluster, with what is known of it before the replay.
 type trace struct {

@@ -151,6 +151,11 @@ func findUncountedAcks(k *link) *Finding {
 		return nil
 	}
 
+	// Writes do not wait for this follower if the leader counts a majority without it.
+	if k.IsDown && k.countsMajorityAt(last.End()) {
+		return nil
+	}
+
 	row := rowAfter(last)
 	if row != nil && k.findOldestInFlight(last).End() <= row.Match {
 		return nil
@@ -171,6 +176,17 @@ func findUncountedAcks(k *link) *Finding {
 		f.Says = "{Leader} had a match index for {peer} that was {error} after a successful reply"
 	}
 	return f
+}
+
+// countsMajorityAt reports whether the leader's last match indexes reach an entry on a majority of the voters, with its own copy.
+func (s *Symptom) countsMajorityAt(index int64) bool {
+	copies := 1
+	for _, n := range s.Voters {
+		if row := s.Reign.Lines.With(n).Of(raftdiag.ProgressRow).Last(); n != s.Reign.Leader && row != nil && row.Match >= index {
+			copies++
+		}
+	}
+	return copies >= s.Majority()
 }
 
 // findOldestInFlight returns the append that the reply to a given one answers if replies come in order. A reply without an index is
