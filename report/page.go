@@ -11,6 +11,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 )
 
@@ -144,6 +145,7 @@ type page struct {
 	styles  *[numTones]lipgloss.Style // nil without colour
 	links   Linker
 	names   raftdiag.NodeNames
+	short   screen.ShortIDs
 
 	resolution time.Duration // of the timestamps; 0 shows milliseconds
 }
@@ -185,7 +187,7 @@ var asciiGlyphs = strings.NewReplacer(
 
 // displayText converts text to what this page can display.
 func (p *page) displayText(text string) string {
-	text = Safe(p.names.Replace(text))
+	text = Safe(p.short.Replace(p.names.Replace(text)))
 	if !p.ascii {
 		return strings.ReplaceAll(text, "\u00A0", " ")
 	}

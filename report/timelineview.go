@@ -3,7 +3,9 @@ package report
 import (
 	"fmt"
 	"io"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/screen"
@@ -93,10 +95,26 @@ func (v *TimelineView) WriteFull(w io.Writer, o Options) error {
 	return p.flush(w, 0)
 }
 
+// shortenIDs returns the short forms of the nodes' long IDs. One that is part of a file's name stays whole, so that positions do. So do
+// those of several groups, which may begin alike.
+func (v *TimelineView) shortenIDs() screen.ShortIDs {
+	isOfOtherGroup := func(part TimelinePart) bool { return part.Judged != v.Parts[0].Judged }
+	if len(v.Parts) == 0 || slices.ContainsFunc(v.Parts, isOfOtherGroup) {
+		return nil
+	}
+
+	short := screen.ShortenIDs(v.Parts[0].Judged)
+	maps.DeleteFunc(short, func(id, _ string) bool {
+		return slices.ContainsFunc(v.Inputs, func(in raftdiag.Input) bool { return strings.Contains(in.Source, id) })
+	})
+	return short
+}
+
 // newPage returns a page that is empty, or has the state of the cluster if no stuck write shows it.
 func (v *TimelineView) newPage(o Options) *page {
 	p := newPage(o)
 	p.resolution = v.findResolution()
+	p.short = v.shortenIDs()
 	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
 
 	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil || len(part.Links) > 0 })

@@ -71,3 +71,18 @@ func TestTimelineShowsCounts(t *testing.T) {
 		t.Errorf("no match for %s in\n%s", want, &b)
 	}
 }
+
+func TestTimelineShortensLongIDs(t *testing.T) {
+	const leader, follower = "0c0ffee0-1111-4222-8333-444455556666", "deadbea7-1111-4222-8333-444455556666"
+	view := stuckView(leader, follower)
+	view.Parts[0].Judged = &raftdiag.Group{Voters: []string{leader, follower}}
+	view.Inputs = []raftdiag.Input{{Source: follower + ".log"}}
+
+	var b strings.Builder
+	if err := view.WriteSummary(&b, report.Options{Width: 130}); err != nil {
+		t.Fatal(err)
+	}
+	if text := b.String(); !strings.Contains(text, "Leader 0c0ffee0 appended") || !strings.Contains(text, follower) {
+		t.Errorf("want the leader's ID short, and the one that names a file whole:\n%s", text)
+	}
+}

@@ -344,6 +344,23 @@ func TestRoutineErrorsAreNotQuoted(t *testing.T) {
 	}
 }
 
+// The accept that precedes a series of rejections may be that of a heartbeat.
+func TestRejectedEntriesAreNotCalledAccepted(t *testing.T) {
+	s := newScript("progress").serve(3)
+	s.propose()
+	for i := range 30 {
+		s.now += scriptBeat
+		for _, n := range s.followers {
+			s.deliver(1, n, "type=AppendEntries term=1 prev_log_index=3 prev_log_term=1 entries=1 commit=3")
+			s.deliver(n, 1, "type=AppendEntriesReply term=1 success=%t", i == 0)
+		}
+	}
+
+	if text := render(t, analyze(t, "rejected", s.files()), "json"); !strings.Contains(text, "resending entries that node 2 rejects") {
+		t.Errorf("the rejections are not named in\n%s", text)
+	}
+}
+
 func TestOutputsGiveTheSameCause(t *testing.T) {
 	s := newScript()
 	commitOneBehind(s)
