@@ -157,7 +157,7 @@ func findUncountedAcks(k *link) *Finding {
 	}
 
 	row := rowAfter(last)
-	if row != nil && k.findOldestInFlight(last).End() <= row.Match {
+	if row != nil && k.findLastAnswered(last, row).End() <= row.Match {
 		return nil
 	}
 
@@ -189,11 +189,13 @@ func (s *Symptom) countsMajorityAt(index int64) bool {
 	return copies >= s.Majority()
 }
 
-// findOldestInFlight returns the append that the reply to a given one answers if replies come in order. A reply without an index is
-// paired with the newest append, although the earlier ones are still in flight.
-func (k *link) findOldestInFlight(paired *recent.Line) *recent.Line {
-	earlier := k.leader.Sent(raftdiag.MsgApp).Since(paired.At - k.Grace).Before(paired)
-	inFlight := len(earlier.Where(func(l *recent.Line) bool { return l.Reply == nil || l.Reply.Proof.I > paired.Reply.Proof.I }))
+// findLastAnswered returns the last append that has surely been answered before a row, if replies come in order. A reply without an
+// index is paired with the newest append, although earlier ones may still be in flight.
+func (k *link) findLastAnswered(paired, row *recent.Line) *recent.Line {
+	earlier := k.leader.Sent(raftdiag.MsgApp).Since(paired.At - k.Grace).Before(paired).Where((*recent.Line).HasEntries)
+	isInFlight := func(l *recent.Line) bool { return l.Reply == nil || l.Reply.Proof.I > max(row.Proof.I, paired.Reply.Proof.I) }
+
+	inFlight := len(earlier.Where(isInFlight))
 	if inFlight == 0 || paired.Reply.Index != recent.Unknown {
 		return paired
 	}
