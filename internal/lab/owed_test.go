@@ -208,6 +208,19 @@ var owedCases = []struct {
 			}
 		}
 	}},
+	{name: "one refusal before a lasting error", state: raftdiag.Down, says: "TLS handshake", play: func(s *script) {
+		s.serve(4).propose()
+		failure := "dial tcp 10.0.0.2:7000: connect: connection refused"
+		for i := range 30 {
+			for _, n := range s.followers {
+				s.log(1, "sending message", "peer=%d type=AppendEntries term=1 prev_log_index=4 entries=1 commit=4", n)
+				s.log(1, "send failed", "peer=%d error=%q", n, failure)
+				s.log(n, "sending message", "peer=1 type=PreVote term=2 last_log_index=4 last_log_term=1")
+			}
+			s.now += scriptBeat
+			failure = fmt.Sprint("tls: failed to verify certificate: x509: certificate has expired, attempt ", i)
+		}
+	}},
 	{name: "only leaders log commits", omitted: []string{"starting node", "applied"}, state: raftdiag.Fine, play: func(s *script) {
 		s.log(2, "role changed", "role=leader term=2")
 		s.log(2, "committed", "commit=1")

@@ -99,7 +99,7 @@ func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to raftdiag.No
 		hi = max(lo, min(hi, shutdown))
 	}
 
-	for _, q := range sender.Failures(to, lo, hi) {
+	for _, q := range c.in.dropBriefRefusals(sender.Failures(to, lo, hi)) {
 		name := errclass.Of(q.Event().Text).InTransport
 		if name == causes.Partition && (c.in.losesAllAppends() || answer.PassesHeartbeats(c.place(p))) {
 			name = causes.PacketLoss

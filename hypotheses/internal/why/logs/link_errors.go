@@ -48,6 +48,23 @@ func (in *input) preferRepeatedError(p timeline.Proof, to raftdiag.NodeID, hi in
 	return p
 }
 
+// dropBriefRefusals returns some send errors without their few refused connections, if another class of error keeps recurring after
+// those. A peer refuses a connection or two while it reopens its port.
+func (in *input) dropBriefRefusals(failures []timeline.Proof) []timeline.Proof {
+	classOf := func(p timeline.Proof) string { return errclass.Of(p.Event().Text).InTransport }
+	isRefusal := func(p timeline.Proof) bool { return classOf(p) == causes.ConnectionRefused }
+
+	few := min(in.patience.Rounds, len(failures))
+	early, later := failures[:few], failures[few:]
+	if len(later) < in.patience.Rounds || !slices.ContainsFunc(early, isRefusal) {
+		return failures
+	}
+	if slices.ContainsFunc(later, isRefusal) || classOf(later[len(later)-1]) == "" {
+		return failures
+	}
+	return slices.Concat(slices.DeleteFunc(slices.Clone(early), isRefusal), later)
+}
+
 // sendErrorCause returns the cause for the send error at p. An error without a class only shows that the peer is unreachable.
 func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
 	text := p.Event().Text
