@@ -56,6 +56,7 @@ func (d *document) sequence(title string, x *sequence.Diagram) {
 const faultBackground = "rgba(220, 60, 30, 0.25)"
 
 // listMermaidSteps returns the statements of a write between some participants. Steps that hold it up get a background.
+// Its start and its end share the line of a step, which keeps a post-mortem within one page of text.
 func (d *document) listMermaidSteps(w *sequence.Write, nodes []string) (lines []string) {
 	isInFault := false
 	for _, s := range w.Steps {
@@ -63,19 +64,20 @@ func (d *document) listMermaidSteps(w *sequence.Write, nodes []string) (lines []
 			continue
 		}
 
-		if s.State.IsFault() && !isInFault {
-			lines = append(lines, "  rect "+faultBackground)
-		} else if !s.State.IsFault() && isInFault {
-			lines = append(lines, "  end")
-		}
-		isInFault = s.State.IsFault()
-
 		from, to := w.Nodes[s.From], w.Nodes[s.To]
-		lines = append(lines, formatMermaidStep(&s, slices.Index(nodes, from), slices.Index(nodes, to), d.names.Replace(to)))
+		line := formatMermaidStep(&s, slices.Index(nodes, from), slices.Index(nodes, to), d.names.Replace(to))
+		if s.State.IsFault() && !isInFault {
+			line = "  rect " + faultBackground + "; " + strings.TrimSpace(line)
+		} else if !s.State.IsFault() && isInFault {
+			lines[len(lines)-1] += "; end"
+		}
+
+		isInFault = s.State.IsFault()
+		lines = append(lines, line)
 	}
 
 	if isInFault {
-		lines = append(lines, "  end")
+		lines[len(lines)-1] += "; end"
 	}
 	return lines
 }

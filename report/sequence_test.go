@@ -36,9 +36,7 @@ func TestMermaid(t *testing.T) {
   participant n0 as leader 1
   participant n1 as node 2
   n0->>n1: append #35;5
-  rect rgba(220, 60, 30, 0.25)
-  n1-xn0: ✗ reply #35;5 ×3 not received
-  end
+  rect rgba(220, 60, 30, 0.25); n1-xn0: ✗ reply #35;5 ×3 not received; end
   Note over n0: quorum expected`
 	if got := drawMermaid(t, lostResponse("1", "2", "append")); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)

@@ -28,8 +28,8 @@ var stagings = map[string]staging{
 	// After a split vote, the node is down for long enough to be reported.
 	"leader-restart": {params: "hurry=yes"},
 
-	// A proposal that is still on its way when the logs end may look stuck.
-	"answers-late": {params: "for=3s"},
+	// A proposal that is still on its way when the logs end may look stuck, and the usual delay is close to that of a stall.
+	"answers-late": {params: "for=3s,delay=400ms"},
 
 	// Silence shows only after some traffic, and a busy machine may elect its first leader late.
 	"followers-paused": {params: "at=3s", duration: 8 * time.Second},

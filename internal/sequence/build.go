@@ -160,7 +160,7 @@ func (b *builder) listNotes() []string {
 	}
 	if b.skew > 0 {
 		skew := max(b.skew, b.Resolution, phrase.FinestSpan)
-		notes = append(notes, "~: by two clocks, which agree within "+phrase.Span(skew, b.Resolution)+".")
+		notes = append(notes, "~: measured across nodes, with a clock error of up to "+phrase.Span(skew, b.Resolution)+".")
 	}
 	if b.hasRoundTrip {
 		notes = append(notes, "RTT: round trip, by the leader's clock.")
