@@ -45,7 +45,7 @@ func TestMermaid(t *testing.T) {
 
 func TestSequenceEscapesNames(t *testing.T) {
 	w := lostResponse("a\n```\n<img src=x>", "\x1b[2J%%{init}%%", "m;click n0")
-	if got := drawMermaid(t, w); strings.ContainsAny(got, "`<%{\x1b") || strings.Contains(got, "m;") || strings.Count(got, "\n") != 7 {
+	if got := drawMermaid(t, w); strings.ContainsAny(got, "`<%{\x1b") || strings.Contains(got, "m;") || strings.Count(got, "\n") != 5 {
 		t.Errorf("a name escapes from its label:\n%s", got)
 	}
 

@@ -193,7 +193,9 @@ func (s *Symptom) countsMajorityAt(index int64) bool {
 // index is paired with the newest append, although earlier ones may still be in flight.
 func (k *link) findLastAnswered(paired, row *recent.Line) *recent.Line {
 	earlier := k.leader.Sent(raftdiag.MsgApp).Since(paired.At - k.Grace).Before(paired).Where((*recent.Line).HasEntries)
-	isInFlight := func(l *recent.Line) bool { return l.Reply == nil || l.Reply.Proof.I > max(row.Proof.I, paired.Reply.Proof.I) }
+	isInFlight := func(l *recent.Line) bool {
+		return l.Reply == nil || l.Reply.Proof.I > max(row.Proof.I, paired.Reply.Proof.I)
+	}
 
 	inFlight := len(earlier.Where(isInFlight))
 	if inFlight == 0 || paired.Reply.Index != recent.Unknown {
