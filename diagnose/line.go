@@ -92,7 +92,8 @@ func explainLine(lives []*timeline.Timeline, at raftdiag.Position) (*Line, error
 		return line, nil
 	}
 
-	if line.Index = findIndex(t, p); line.Index == 0 {
+	line.Index = findIndex(t, p)
+	if line.Index == 0 {
 		return nil, fmt.Errorf("%s is a line of kind %s, and belongs to no single message or entry (hint: select a message or a commit)",
 			at, p.Event().Kind)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/patterns"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -303,7 +304,8 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 
 // hedgeDamage returns the summary of a cause. It says so if a loss of data is only one of several explanations.
 func hedgeDamage(c *raftdiag.Cause) string {
-	if c.Suggested && causes.Has(c.Name, causes.RemedyMovesData) {
+	comparesIndexes := len(c.Evidence) == 1 && errclass.IsAssertion(c.Evidence[0].Text)
+	if (c.Suggested || comparesIndexes) && causes.Has(c.Name, causes.RemedyMovesData) {
 		return "perhaps " + c.Summary
 	}
 	return c.Summary
