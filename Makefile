@@ -6,18 +6,21 @@ CHECKS      ?= 200
 PORT        ?= 8080
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: rust build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants clauses drills soak integration web site site-serve screenshots release ci nightly busy clean
+.PHONY: rust build test full race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants clauses drills soak integration web site site-serve screenshots release ci nightly busy clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
 
-test: ## all tests, as the README says
+test: ## the quick tests, as the README says
 	$(GO) test ./...
+
+full: ## the same tests with all cases of their sweeps, as in CI
+	RAFTDIAG_FULL=1 $(GO) test -timeout 30m ./...
 
 long: ## the staged runs of make nightly, by the thousand
 	RAFTDIAG_ALL=1 RAFTDIAG_WIDE=1 .ci/long
 
-race: ## all tests with the race detector
+race: ## the quick tests with the race detector
 	$(GO) test -race ./...
 
 lint: ## gofmt, vet and staticcheck; ruff, mypy, shellcheck and actionlint

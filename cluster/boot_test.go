@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"go.etcd.io/raft/v3"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // With at=0s every fault is in effect before the first message, or waits for a first commit.
@@ -14,7 +16,7 @@ func TestEveryFaultFromBoot(t *testing.T) {
 			t.Errorf("there is no fault %s", name)
 		}
 	}
-	for i, info := range Faults() {
+	for i, info := range sweep.Every(8, Faults()) {
 		conf := Config{Nodes: 3 + 2*(i%2), Groups: 1 + i%3, Duration: 3 * time.Second, Virtual: &Virtual{Seed: uint64(i)}}
 		o, _ := virtually(t, conf, info.Name+":at=0s")
 		if !info.CanBeginAtBoot() {
@@ -46,7 +48,7 @@ func TestNothingCommitsFromBoot(t *testing.T) {
 		"dropped-before-send:at=0s", "drop-requests:at=0s", "drop-responses:at=0s", "undecodable:at=0s", "step-error:at=0s",
 		"answer-not-sent:at=0s", "stale-answer:at=0s", "progress-uninitialised:at=0s", "messages-lost:from=leader,at=0s",
 	} {
-		for seed := range uint64(5) {
+		for seed := range sweep.Size[uint64](1, 5) {
 			o, _ := virtually(t, Config{Nodes: 3 + int(seed), PreVote: seed%2 == 0, Virtual: &Virtual{Seed: seed}}, fault)
 			check(t, fault, o)
 		}

@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"go.etcd.io/raft/v3"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // stages limits the number of concurrent clusters. They mostly wait, so the limit can exceed the number of CPUs.
@@ -722,7 +724,7 @@ var stageList = []stage{
 // Every fault does what its description says.
 func TestFaults(t *testing.T) {
 	t.Parallel()
-	runAll(t, stageList...)
+	runAll(t, sweep.Every(12, stageList)...)
 }
 
 // Every fault has a stage.
@@ -848,7 +850,7 @@ func TestLeavesNothing(t *testing.T) {
 	t.Setenv("TMPDIR", tmp)
 	before := runtime.NumGoroutine()
 	var addrs []string
-	for _, text := range []string{"healthy", "partition", "process-paused:for=0s", "loop-stalled", "state-machine-blocked", "no-address"} {
+	for _, text := range sweep.Every(6, []string{"healthy", "partition", "process-paused:for=0s", "loop-stalled", "state-machine-blocked", "no-address"}) {
 		f, err := ParseFault(text)
 		if err != nil {
 			t.Fatal(err)

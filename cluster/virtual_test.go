@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // virtually runs a fault on the virtual clock and returns the logs.
@@ -35,7 +37,7 @@ func virtually(t testing.TB, conf Config, faults ...string) (*Outcome, map[uint6
 // and leaves nothing running behind.
 func TestVirtualIsDeterministic(t *testing.T) {
 	before := runtime.NumGoroutine()
-	for i, info := range Faults() {
+	for i, info := range sweep.Every(8, Faults()) {
 		conf := func() Config {
 			return Config{Nodes: 3 + 2*(i%2), Voice: Voice(i % 2), Duration: 4 * time.Second, AsyncWrites: i%4 > 1,
 				Virtual: &Virtual{Seed: uint64(i), Jitter: time.Millisecond, Disk: time.Duration(i%4) * time.Millisecond, Streams: i%3 == 0}}
@@ -63,7 +65,7 @@ func TestVirtualIsDeterministic(t *testing.T) {
 // failed stage is retried with streams and slower ticks.
 func TestFaultsVirtually(t *testing.T) {
 	for i, s := range slices.Concat(stageList, virtualStages) {
-		for _, seed := range []uint64{0, 3} {
+		for _, seed := range sweep.Every(2, []uint64{0, 3}) {
 			if s.until == nil {
 				break // TestLogEnds
 			}

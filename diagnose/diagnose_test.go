@@ -13,6 +13,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // files is the report on the logs in testdata.
@@ -90,6 +91,7 @@ func TestBetween(t *testing.T) {
 // A module that was written against the first release still builds, and one that
 // uses this package needs nothing else.
 func TestConsumer(t *testing.T) {
+	sweep.OnlyFull(t)
 	root, err := filepath.Abs("..")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // A simulation writes the trace of three nodes, with a heartbeat at each tick.
@@ -90,7 +91,7 @@ func TestSimulators(t *testing.T) {
 		"standing":      func(int, int) any { return time.Unix(1.7e9, 123456789).UTC() },
 	}
 	for name, clock := range clocks {
-		for _, ids := range [][3]string{{"1", "2", "3"}, {"10.0.0.1:7000", "east", "n3"}} {
+		for _, ids := range sweep.Every(2, [][3]string{{"10.0.0.1:7000", "east", "n3"}, {"1", "2", "3"}}) {
 			for fault, want := range map[string]string{"": "fine", "unsent": "down no-broadcast", "lost": "down no-delivery"} {
 				s := simulation{ids: ids, clock: clock}
 				s.run(fault)

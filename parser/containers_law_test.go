@@ -17,6 +17,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // TestContainers states the law of containers: the events of a log in any container, in either order of time, are those of the
@@ -42,7 +43,8 @@ func TestContainers(t *testing.T) {
 		logs[filepath.Base(dir)] = shipFixture(t, dir+"/node*")
 	}
 
-	for name, lines := range logs {
+	for _, name := range sweep.Every(8, slices.Sorted(maps.Keys(logs))) {
+		lines := logs[name][:sweep.Size(min(300, len(logs[name])), len(logs[name]))]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			want := eventsIn(t, containers[0], lines)

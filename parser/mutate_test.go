@@ -4,6 +4,7 @@ import (
 	"math/rand"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
@@ -15,12 +16,8 @@ func TestMutated(t *testing.T) {
 	for _, s := range envelope.Samples() {
 		lines = append(lines, s.Line)
 	}
-	n := 30_000
-	if testing.Short() {
-		n = 5_000
-	}
 	r := rand.New(rand.NewSource(1))
-	for range n {
+	for range sweep.Size(2_000, 30_000) {
 		b := []byte(lines[r.Intn(len(lines))])
 		for range 1 + r.Intn(4) {
 			i := r.Intn(len(b) + 1)

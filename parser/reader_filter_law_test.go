@@ -16,6 +16,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -123,7 +124,7 @@ func checkFilter(t *testing.T, files ...string) {
 // errors or the versions.
 func TestFilterChangesNothing(t *testing.T) {
 	samples := packtest.SampleLines(t)
-	for seed := range uint64(20) {
+	for seed := range sweep.Size[uint64](4, 20) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "node.log")
 			if err := os.WriteFile(file, []byte(drawRepeats(rand.New(rand.NewPCG(seed, 1)), samples)), 0o600); err != nil {

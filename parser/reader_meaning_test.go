@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // readRecords returns the events of a log, and the warnings about its records.
@@ -87,7 +88,7 @@ func TestLayoutsChangeNothing(t *testing.T) {
 		t.Fatal("no recordings", err)
 	}
 
-	for _, path := range paths {
+	for _, path := range sweep.Every(8, paths) {
 		slow := readRecords(t, path, Options{parsesAll: true}, (*raftdiag.Event).Line)
 		fast := readRecords(t, path, Options{block: 1000}, (*raftdiag.Event).Line)
 		if len(slow) == 0 || !slices.Equal(slow, fast) {

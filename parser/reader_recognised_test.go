@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
@@ -79,7 +80,7 @@ func TestMangledSamples(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	p := newReader()
 	for _, sample := range packtest.SampleLines(t) {
-		for range 24 {
+		for range sweep.Size(2, 24) {
 			line := []byte(sample)
 			p.IsCut = r.IntN(2) == 0
 			for range 1 + r.IntN(3) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -18,7 +19,7 @@ func each(f func(cause string, c remedies.Cluster, list []raftdiag.Remedy)) {
 		if d.Class != "cause" {
 			continue
 		}
-		for _, s := range systems {
+		for _, s := range sweep.Every(4, systems) {
 			for _, c := range []remedies.Cluster{{}, {Voters: 1}, {Voters: 2}, {Voters: 3}, {Voters: 3, Stuck: true}, {Voters: 1, Stuck: true}} {
 				c.System = s.System
 				f(d.Name, c, remedies.For(d.Name, c))

@@ -18,6 +18,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -469,7 +470,7 @@ func withoutCode(line string) string {
 // Markdown stays within the size limit of job summaries, and notes that it was truncated.
 func TestMarkdownIsBounded(t *testing.T) {
 	var groups []raftdiag.Group
-	for i := range 300 {
+	for i := range sweep.Size(10, 300) {
 		g := lostAnswers().Groups[0]
 		g.Group = fmt.Sprintf("g%d", i)
 		e := &g.Episodes[1]

@@ -18,6 +18,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // recorded are the logs of some incidents, by name.
@@ -86,10 +87,7 @@ func differ(t *testing.T, got, want string) {
 // The same bytes give the same findings as in package diagnose, however the logs grow and are rotated.
 func TestSameFindings(t *testing.T) {
 	for name, logs := range recorded(t) {
-		for seed := range uint64(4) {
-			if testing.Short() && seed > 0 {
-				break
-			}
+		for seed := range sweep.Size[uint64](1, 4) {
 			t.Run(name, func(t *testing.T) {
 				rng := rand.New(rand.NewPCG(seed, 1))
 				dir := t.TempDir()

@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -37,6 +38,7 @@ func simulate(seconds int, faults ...paperraft.Fault) map[string][]byte {
 
 // Each incident and each recovery gets one short line, in order, and a member that is down keeps the cluster from being healthy.
 func TestEachIncidentIsAnnounced(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Parallel()
 	killed := paperraft.Fault{Effect: paperraft.Kill, On: paperraft.Majority}
 	dead := paperraft.Fault{Effect: paperraft.Kill, On: paperraft.OneFollower}

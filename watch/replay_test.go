@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
@@ -135,11 +136,8 @@ func TestHealthyIsQuiet(t *testing.T) {
 	if err != nil || len(dirs) == 0 {
 		t.Fatalf("no recordings, %v", err)
 	}
-	if testing.Short() {
-		dirs = dirs[:3]
-	}
 
-	for i, dir := range dirs {
+	for i, dir := range dirs[:sweep.Size(1, len(dirs))] {
 		// Each second of a recording is a new diagnosis, so all of them take a minute. .ci/nightly sets the variable.
 		if i%5 != 0 && os.Getenv("RAFTDIAG_ALL") == "" {
 			continue

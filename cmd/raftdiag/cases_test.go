@@ -19,6 +19,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // A case is a txtar file: a comment that describes the scenario, the logs as the nodes
@@ -197,7 +198,7 @@ func TestCases(t *testing.T) {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no cases: %v", err)
 	}
-	for _, path := range paths {
+	for _, path := range sweep.Every(5, paths) {
 		c := readCase(t, path)
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -88,6 +89,7 @@ func TestDiffFindsTheGate(t *testing.T) {
 }
 
 func TestDiffFindsTheSlowStage(t *testing.T) {
+	sweep.OnlyFull(t)
 	for _, c := range []struct{ fault, from, to string }{
 		{"slow-disk", "committed", "applied"}, // the leader stores in the same loop
 		{"slow-network", "sent", "heard"},

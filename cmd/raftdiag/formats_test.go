@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -150,7 +151,7 @@ func jsonField(e *raftdiag.Event, key string) string {
 
 // Incidents get the same diagnosis when they are logged in a custom format that a format file describes.
 func TestHomeGrown(t *testing.T) {
-	for _, f := range fixtures(t) {
+	for _, f := range sweep.Every(7, fixtures(t)) {
 		if f.text() {
 			continue
 		}
@@ -220,7 +221,7 @@ func TestHomeGrown(t *testing.T) {
 
 // The output of formats show parses for each built-in dialect, including its samples.
 func TestShownFormats(t *testing.T) {
-	for _, name := range parser.Shown() {
+	for _, name := range sweep.Every(8, parser.Shown()) {
 		text, ok, err := parser.ShowFormat(name)
 		if err != nil || !ok {
 			t.Errorf("%s: %t, %v", name, ok, err)

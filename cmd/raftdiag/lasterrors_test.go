@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -32,7 +33,7 @@ func TestScreenSaysNoLessThanTail(t *testing.T) {
 	}
 
 	checked := 0
-	for _, path := range paths {
+	for _, path := range sweep.Every(5, paths) {
 		c := readCase(t, path)
 		r := c.whole(t).report
 		if r == nil {
@@ -66,7 +67,7 @@ func TestScreenSaysNoLessThanTail(t *testing.T) {
 		checkErrorsAreWhole(t, c.name, r, screen)
 	}
 
-	if checked < 50 {
+	if checked < sweep.Size(5, 50) {
 		t.Errorf("only %d logs end with an error", checked)
 	}
 }

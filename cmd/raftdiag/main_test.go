@@ -18,6 +18,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 func TestMain(m *testing.M) {
@@ -55,6 +57,10 @@ func TestScripts(t *testing.T) {
 			return os.CopyFS(e.WorkDir, os.DirFS("testdata/logs"))
 		},
 		Condition: func(cond string) (bool, error) {
+			if cond == "quick" {
+				return !sweep.IsFull(), nil
+			}
+
 			file, ok := strings.CutPrefix(cond, "exists:")
 			if !ok {
 				return false, fmt.Errorf("unknown condition %q", cond)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -91,6 +92,7 @@ func runInShells(t *testing.T, lines []string, check func(shell string, calls []
 // Every command of every system is understood by sh, bash and zsh, whatever the nodes
 // are called.
 func TestAllCommandsRunInShells(t *testing.T) {
+	sweep.OnlyFull(t)
 	var lines []string
 	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
 		for _, c := range remedies.Commands(s.System) {
@@ -152,7 +154,7 @@ func TestOfferedLines(t *testing.T) {
 		inMarkdown    = regexp.MustCompile("(?ms)^\\*\\*[0-9]+\\.[^\n]*\n\n```text\n(.*?)\n```$")
 		inPage        = regexp.MustCompile(`"(?:command|run)":("(?:[^"\\]|\\.)+")`)
 	)
-	for _, name := range append(shellNames, "-a", "a\x1b'\u202e") {
+	for _, name := range append(sweep.Every(4, shellNames), "-a", "a\x1b'\u202e") {
 		file := filepath.Join(t.TempDir(), name+".log")
 		if err := os.WriteFile(file, bytes.ReplaceAll(log, []byte("m1"), []byte(name)), 0o600); err != nil {
 			t.Fatal(err)

@@ -4,13 +4,17 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // planted matches any part of the payloads that plantPayloads puts into logs: a text, a number, and bytes as %v prints them.
@@ -62,7 +66,9 @@ func plantPayloads(t *testing.T) map[string]string {
 
 // No output for people has a payload, and neither has SARIF.
 func TestPayloadsAreMasked(t *testing.T) {
-	for name, log := range plantPayloads(t) {
+	logs := plantPayloads(t)
+	for _, name := range sweep.Every(len(logs), slices.Sorted(maps.Keys(logs))) {
+		log := logs[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			dir := writePlanted(t, log)
@@ -156,7 +162,7 @@ func TestPayloadInUnknownError(t *testing.T) {
 // JSON, evidence folders, the kept input and --payloads have the lines whole.
 func TestPayloadsStayWhole(t *testing.T) {
 	logs := plantPayloads(t)
-	for _, name := range []string{"whole as JSON", "proposals as JSON"} {
+	for _, name := range sweep.Every(2, []string{"proposals as JSON", "whole as JSON"}) {
 		dir := writePlanted(t, logs[name])
 		check := func(what string, output []byte) {
 			t.Helper()

@@ -21,6 +21,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -425,7 +426,7 @@ func TestPromiseNeverWithoutReading(t *testing.T) {
 		}
 		return nil
 	})
-	law(t, 30, func(rt *rapid.T) {
+	law(t, sweep.Size(6, 30), func(rt *rapid.T) {
 		var files []logFile
 		for i, data := range rapid.SliceOfN(nothing, 1, 3).Draw(rt, "inputs") {
 			files = append(files, logFile{fmt.Sprintf("node%d.log", i+1), data})

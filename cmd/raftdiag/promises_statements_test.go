@@ -20,6 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -33,7 +34,7 @@ var (
 // they change the state, the hypothesis or the members. Other names for the nodes change only the names.
 func TestPromiseStatements(t *testing.T) {
 	t.Parallel()
-	for seed := *statementsSeed; seed < *statementsSeed+*statementsRuns; seed++ {
+	for seed := *statementsSeed; seed < *statementsSeed+sweep.Size(1, *statementsRuns); seed++ {
 		placed := statementlog.DrawPlacements(seed)
 
 		t.Run(fmt.Sprint("paper/", seed), func(t *testing.T) {

@@ -27,6 +27,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -79,7 +80,7 @@ func law(t *testing.T, checks int, property func(t *rapid.T)) {
 }
 
 func checkLawOnFixtures(t *testing.T, checks int, property func(t *rapid.T, f fixture)) {
-	for _, f := range fixtures(t) {
+	for _, f := range sweep.Every(12, fixtures(t)) {
 		t.Run(f.name, func(t *testing.T) {
 			law(t, checks, func(t *rapid.T) { property(t, f) })
 		})

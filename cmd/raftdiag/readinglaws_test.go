@@ -15,6 +15,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // A readingLaw changes logs in a way whose effect on the answer is known, so it needs no answer key.
@@ -37,9 +38,9 @@ var readingLaws = []readingLaw{
 }
 
 func TestReadingLaws(t *testing.T) {
-	for _, name := range []string{"consul-all-partitioned", "consul-follower-paused", "hraft-leader-killed", "nats-leader-paused",
+	for _, name := range sweep.Every(5, []string{"consul-all-partitioned", "consul-follower-paused", "hraft-leader-killed", "nats-leader-paused",
 		"ovsdb-crash-loop", "rabbitmq-two-killed", "swarm-follower-killed", "swarm-two-stopped", "swarm-healthy-plain",
-		"etcd-all-partitioned"} {
+		"etcd-all-partitioned"}) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for law, change := range findBrokenLaws(t, name) {

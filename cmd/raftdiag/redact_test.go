@@ -16,6 +16,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // identifyingPatterns find sensitive words in a log, independently of package redact. Each capture group is such a word, or
@@ -106,7 +107,7 @@ func TestRedact(t *testing.T) {
 		slices.Sort(fixtures)
 		fixtures = slices.Compact(fixtures)
 	}
-	for _, s := range redactCases(t, fixtures, every) {
+	for _, s := range sweep.Every(6, redactCases(t, fixtures, every)) {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			s.check(t)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/process/spool"
 	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
 )
@@ -337,7 +338,7 @@ func checkReleasedLogs(t *testing.T, folder string, count int, flags ...string) 
 
 	points := map[string]string{"healthy": "", "h1": "no-broadcast", "h2": "no-response", "h3": "no-delivery", "h4": "no-quorum",
 		"h5": "no-commit-advance"}
-	for _, log := range logs {
+	for _, log := range sweep.Every(5, logs) {
 		name := strings.TrimSuffix(filepath.Base(log), ".log.gz")
 		t.Run(name, func(t *testing.T) {
 			read := Run(t, dir, nil, append([]string{"events", log}, flags...)...)

@@ -11,6 +11,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // A runWording has a server's lines for each phase of a run. SELF and TERM are filled in.
@@ -69,8 +70,8 @@ func TestOlderLogsHideNoOutage(t *testing.T) {
 				files := []txtar.File{{Name: "server.log", Data: []byte(strings.Join(runs, ""))}}
 				return analyze(t, caseFile{files: files}.write(t), nil, "server.log").report.Answer
 			}
-			outages := 0
-			for seed := range uint64(30) {
+			outages, seeds := 0, sweep.Size(6, 30)
+			for seed := range uint64(seeds) {
 				runs := drawRuns(rand.New(rand.NewPCG(seed, 0)), w)
 				whole := answerOf(runs...)
 				for i, run := range runs {
@@ -86,7 +87,7 @@ func TestOlderLogsHideNoOutage(t *testing.T) {
 					}
 				}
 			}
-			if outages < 20 {
+			if outages < seeds*2/3 {
 				t.Errorf("only %d runs are outages", outages)
 			}
 		})

@@ -16,6 +16,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -360,7 +361,7 @@ func TestSituationPairs(t *testing.T) {
 	}
 	harmlessCases := marked("beside")
 	for _, round := range listSeeds() {
-		for i, s := range marked("pair") {
+		for i, s := range sweep.Every(10, marked("pair")) {
 			pair := []situation{s, harmlessCases[(int(round)+i)%len(harmlessCases)]}
 			t.Run(fmt.Sprint(s.name, "-", pair[1].name, "-", round), func(t *testing.T) {
 				run := stageSituations(t, 100*round+uint64(i), pair...)

@@ -15,6 +15,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // symptomCases are the cases of logs that print no messages: each is cut down
@@ -25,7 +26,7 @@ func symptomCases(t *testing.T) (list []caseFile) {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no cases: %v", err)
 	}
-	for _, path := range paths {
+	for _, path := range sweep.Every(8, paths) {
 		list = append(list, readCase(t, path))
 	}
 	return list

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/collect"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -144,8 +145,8 @@ func TestGather(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, way := range collect.Ways() {
-		for i, shell := range list {
+	for _, way := range sweep.Every(4, collect.Ways()) {
+		for i, shell := range list[:sweep.Size(1, len(list))] {
 			if i > 0 && way != "ssh" {
 				continue // the access methods differ in their commands, not in shell syntax
 			}

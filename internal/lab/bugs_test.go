@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -16,7 +17,7 @@ import (
 // conditions, and no rule is blamed in a correct program. The seeds are fresh unless -seed is given.
 func TestBugs(t *testing.T) {
 	if !isFlagSet("runs") {
-		for _, bug := range paperraft.Bugs() {
+		for _, bug := range sweep.Every(4, paperraft.Bugs()) {
 			t.Run(string(bug.Rule), func(t *testing.T) { checkPlainBug(t, bug) })
 		}
 		return

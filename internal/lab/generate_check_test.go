@@ -24,7 +24,7 @@ func TestGeneratedCheck(t *testing.T) {
 	for name, simulate := range map[string]func(*testing.T, uint64, statementlog.Placements) (statementlog.Logs, string){
 		"etcd": simulateHealthyEtcd, "paper": simulateHealthyPaper, "busy": simulateBusyPaper,
 	} {
-		for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
+		for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
 			t.Run(fmt.Sprint(name, "/", seed), func(t *testing.T) {
 				placed := statementlog.DrawPlacements(seed)
 				logs, story := simulate(t, seed, placed)

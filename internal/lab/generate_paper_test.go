@@ -47,7 +47,7 @@ func TestGeneratedPaperRegressions(t *testing.T) {
 
 func testGeneratedPaper(t *testing.T, analyzeSeed func(*testing.T, uint64) (*paperraft.Run, *raftdiag.Report)) {
 	var stuck, right, wrong, otherUndecided int
-	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
+	for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			run, r := analyzeSeed(t, seed)
 			truth := run.Truth()
@@ -79,7 +79,7 @@ func testGeneratedPaper(t *testing.T, analyzeSeed func(*testing.T, uint64) (*pap
 	}
 
 	t.Logf("%d runs, %d with a false statement; %d stuck, %d of those right; %d of the others undecided",
-		*runs, wrong, stuck, right, otherUndecided)
+		countRuns(), wrong, stuck, right, otherUndecided)
 	if 100*right < 95*stuck {
 		t.Error("fewer than 95 % of the stuck runs are right")
 	}

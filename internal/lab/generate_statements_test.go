@@ -54,7 +54,7 @@ func TestGeneratedHealthy(t *testing.T) {
 	} {
 		t.Run(simulator.name, func(t *testing.T) {
 			undecided := uint64(0)
-			for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
+			for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) {
 					placed := statementlog.DrawPlacements(seed)
 					logs, story := simulator.simulate(t, seed, placed)
@@ -71,8 +71,8 @@ func TestGeneratedHealthy(t *testing.T) {
 				})
 			}
 
-			t.Logf("%d runs, %d undecided", *runs, undecided)
-			if 100*undecided > 5**runs {
+			t.Logf("%d runs, %d undecided", countRuns(), undecided)
+			if 100*undecided > 5*countRuns() {
 				t.Error("more than 5 % of the healthy runs are undecided")
 			}
 		})

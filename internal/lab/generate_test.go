@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -23,6 +24,14 @@ var (
 	binary    = flag.String("raftdiag", "", "grade this program, such as a release, in place of the source")
 	keep      = flag.String("keep", "", "keep the logs of each run below this folder")
 )
+
+// countRuns returns -runs, or a tenth of its default in a quick run.
+func countRuns() uint64 {
+	if isFlagSet("runs") {
+		return *runs
+	}
+	return sweep.Size(*runs/10, *runs)
+}
 
 // No answer on a run with random faults is false, and 95 % of the stuck runs get their hypothesis.
 func TestGenerated(t *testing.T) {
@@ -35,7 +44,7 @@ func TestGenerated(t *testing.T) {
 // testGeneratedEtcd grades the runs of generate. The name of each one's folder starts with prefix.
 func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Context, uint64) (*lab.Generated, error)) {
 	var stuck, right, wrong, hidden int
-	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
+	for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			g, err := generate(t.Context(), seed)
 			if err != nil {
@@ -68,7 +77,7 @@ func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Contex
 		})
 	}
 
-	t.Logf("%d runs, %d with a false statement; %d stuck, %d of those right; %d more have H5 by assumption", *runs, wrong, stuck, right, hidden)
+	t.Logf("%d runs, %d with a false statement; %d stuck, %d of those right; %d more have H5 by assumption", countRuns(), wrong, stuck, right, hidden)
 	if 100*right < 95*stuck {
 		t.Error("fewer than 95 % of the stuck runs are right")
 	}

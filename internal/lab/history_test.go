@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -251,6 +252,7 @@ func (h *history) checkIncidents(r *raftdiag.Report) (problems []string) {
 // Promise 21: at the end of each phase of a long run, the answer is the simulator's truth, or weaker. Each fault is then among the
 // incidents of the whole run.
 func TestHistories(t *testing.T) {
+	sweep.OnlyFull(t)
 	for seed := *firstSeed; seed < *firstSeed+*histories; seed++ {
 		runHistory(t, "etcd", seed, commonFaults...)
 		runHistory(t, "paper", seed, paperFaults...)
@@ -259,8 +261,12 @@ func TestHistories(t *testing.T) {
 
 // The same law on runs that need a rare condition of the checks.
 func TestShortHistories(t *testing.T) {
-	runHistory(t, "paper", 1, killedLeader)                                                // clocks differ by more than an election timeout
-	runHistory(t, "paper", 5, pausedLeader)                                                // between a proposal and its appends
+	runHistory(t, "paper", 1, killedLeader) // clocks differ by more than an election timeout
+	runHistory(t, "paper", 5, pausedLeader) // between a proposal and its appends
+	if !sweep.IsFull() {
+		return
+	}
+
 	runHistory(t, "paper", 12, paperFaults...)                                             // only a leader shows its commit index
 	runHistory(t, "etcd", 14, commonFaults...)                                             // a deposed leader resumes with queued responses
 	runHistory(t, "etcd", 20, killedMajority, lostResponses, pausedFollower, cleanRestart) // no timestamps

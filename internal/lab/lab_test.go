@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 func run(t *testing.T, name string, seed uint64) *Run {
@@ -21,6 +22,7 @@ func run(t *testing.T, name string, seed uint64) *Run {
 
 // One case and one seed give the same files under every damage.
 func TestLogsAreDeterministic(t *testing.T) {
+	sweep.OnlyFull(t)
 	a, b := run(t, "partition", 3), run(t, "partition", 3)
 	for _, d := range Damages() {
 		x, y := a.Logs(d), b.Logs(d)
@@ -38,7 +40,7 @@ func TestLogsAreDeterministic(t *testing.T) {
 // Every case has a plan for every seed, and its fault round-trips through the text form.
 func TestDraw(t *testing.T) {
 	for _, c := range Cases() {
-		for seed := range uint64(12) {
+		for seed := range sweep.Size[uint64](2, 12) {
 			p, err := Draw(c, seed)
 			if err != nil {
 				t.Errorf("%s %d: %v", c.Name, seed, err)
@@ -162,6 +164,7 @@ func TestPlain(t *testing.T) {
 // A node that deposes one leader after another leaves its group without a leader, though
 // never for long at a time. A healthy run has no such finding.
 func TestManyShortElections(t *testing.T) {
+	sweep.OnlyFull(t)
 	if why := run(t, "connection-refused", 32422).refutes("no-leader"); why != "" {
 		t.Errorf("no-leader is refuted: %s", why)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -73,7 +74,7 @@ func (run *timedRun) grade(r *raftdiag.Report) (missing, wrong string) {
 func TestSlowedSteps(t *testing.T) {
 	for name, simulate := range map[string]func(*testing.T, uint64) *timedRun{"paper": simulateSlowedPaper, "etcd": simulateSlowedEtcd} {
 		t.Run(name, func(t *testing.T) {
-			count := uint64(12) // two of each kind
+			count := sweep.Size[uint64](2, 12) // twelve are two of each kind
 			if isFlagSet("runs") {
 				count = *runs
 			}

@@ -18,7 +18,7 @@ import (
 
 // The same facts give the same state and hypothesis as statements, as event lines and through a mapping.
 func TestOneJudge(t *testing.T) {
-	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
+	for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			placed := statementlog.DrawPlacements(seed)
 			run, logs := statementlog.SimulatePaper(paperraft.Draw(seed), placed)

@@ -23,6 +23,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/mcpserver"
 	"github.com/raftdiag/raftdiag/internal/screen"
@@ -40,12 +41,12 @@ func TestOneStory(t *testing.T) {
 		for seed := *firstSeed; seed < *firstSeed+*histories; seed++ {
 			t.Run(fmt.Sprint(raft, "/", seed), func(t *testing.T) {
 				t.Parallel()
-				h := simulators[raft](t, seed, kinds)
+				h := simulators[raft](t, seed, kinds[:sweep.Size(1, len(kinds))])
 				t.Log(h.description)
 
 				for i, p := range h.phases {
 					files := h.logsAfter(p)
-					if isLast := i == len(h.phases)-1; isLast || p.fault != nil && i < 8 {
+					if isLast := i == len(h.phases)-1; isLast || p.fault != nil && i < sweep.Size(2, 8) {
 						t.Run(fmt.Sprint(i), func(t *testing.T) { newTelling(t, files).compare() })
 					}
 				}

@@ -20,7 +20,7 @@ func TestSlowIsNotStuck(t *testing.T) {
 	for _, s := range ordinary.Simulators() {
 		t.Run(s.Name, func(t *testing.T) {
 			// Each run is analysed several times.
-			for _, c := range append(drawSlow(*firstSeed, max(*runs/6, 1)), ordinary.Draw(earlyCut)) {
+			for _, c := range append(drawSlow(*firstSeed, max(countRuns()/6, 1)), ordinary.Draw(earlyCut)) {
 				run, err := s.Run(t.Context(), c)
 				if err != nil {
 					t.Fatal(err)

@@ -5,12 +5,14 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 var seeds = flag.Int("seeds", 25, "runs of each seeded test")
 
 func eachSeed(t *testing.T, test func(*testing.T, *rand.Rand) (problem string)) {
-	for seed := range uint64(*seeds) {
+	for seed := range uint64(sweep.Size(3, *seeds)) {
 		if problem := test(t, rand.New(rand.NewPCG(seed, 1))); problem != "" {
 			t.Fatalf("seed %d: %s", seed, problem)
 		}

@@ -62,7 +62,7 @@ func (e *Entry) followMessages(p *Path) {
 			p.gates[g] = failed
 		default:
 			p.gates[g] = unknown
-			p.why = cmp.Or(p.why, e.pendingWhy(g))
+			p.why = cmp.Or(p.why, e.PendingWhy(g))
 		}
 	}
 
@@ -109,7 +109,7 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 	}
 }
 
-func (e *Entry) pendingWhy(g timeline.Gate) string {
+func (e *Entry) PendingWhy(g timeline.Gate) string {
 	for _, p := range e.Places {
 		if m := p.Marks[g]; e.Answer(&p, g) == timeline.CannotSay && m.Why != "" {
 			return m.Why

@@ -101,7 +101,7 @@ func (e *Entry) mayCountLearners() bool {
 	}
 
 	mayLackVoters := e.Voters.From == "seen" && !e.Stall.Tenure.Lane.BeginsWithBoot()
-	return mayLackVoters || !e.everyoneMatches() && !e.areInitialVoters()
+	return mayLackVoters || !e.EveryoneMatches() && !e.areInitialVoters()
 }
 
 // hasUnprintedConfig reports whether the configuration changed and no log shows the new voters.
@@ -124,7 +124,7 @@ func (e *Entry) areInitialVoters() bool {
 	return hasAskedAll && l.BeginsWithBoot()
 }
 
-func (e *Entry) everyoneMatches() bool {
+func (e *Entry) EveryoneMatches() bool {
 	return !slices.ContainsFunc(e.Places, func(p timeline.Place) bool { return !p.Leader && p.Marks[timeline.Matched].Answer != timeline.Yes })
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -102,7 +103,7 @@ func TestLessEvidenceNamesNoOtherHypothesis(t *testing.T) {
 			continue
 		}
 
-		for _, others := range []string{`^$`, `^1 progress.*`, `^1 (progress|state|proposed|config).*`} {
+		for _, others := range sweep.Every(3, []string{`^$`, `^1 progress.*`, `^1 (progress|state|proposed|config).*`}) {
 			for _, removed := range removals {
 				a := judge(t, without(without(whole, others), removed), hypotheses.Options{})
 				named := a.OpenPoints

@@ -1,4 +1,4 @@
-package where
+package where_test
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -38,16 +39,16 @@ func TestEvidenceOfSending(t *testing.T) {
 		open     []string
 	}{
 		"append unseen":   {timeline.Received, none, []raftdiag.Mark{undecided, unreached, undecided}, []string{"no-broadcast", "no-delivery"}},
-		"append sent":     {timeline.Received, ShowSending, []raftdiag.Mark{shown, unreached, broken}, nil},
+		"append sent":     {timeline.Received, where.ShowSending, []raftdiag.Mark{shown, unreached, broken}, nil},
 		"response unseen": {timeline.Heard, none, []raftdiag.Mark{shown, undecided, undecided}, []string{"no-response", "no-delivery"}},
-		"response sent":   {timeline.Heard, ShowSending, []raftdiag.Mark{shown, shown, broken}, nil},
+		"response sent":   {timeline.Heard, where.ShowSending, []raftdiag.Mark{shown, shown, broken}, nil},
 	} {
 		e := newLoss(test.gate)
-		HideSending(e)
+		where.HideSending(e)
 		test.evidence(e)
 
 		g := &raftdiag.Group{Ledgers: raftdiag.Ledgers{Pairs: []raftdiag.PairRow{{Type: "MsgApp", Sent: 9}}}}
-		ruling := OfEpisode(g, e, *e.FailurePoint).Decide()
+		ruling := where.OfEpisode(g, e, *e.FailurePoint).Decide()
 		rows := ruling.Rows
 		if marks := []raftdiag.Mark{rows[0].Mark, rows[1].Mark, rows[2].Mark}; !slices.Equal(marks, test.marks) {
 			t.Errorf("%s: got the marks %v, want %v", name, marks, test.marks)

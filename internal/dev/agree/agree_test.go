@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 const root = "../../.."
@@ -41,7 +42,7 @@ func TestRecordings(t *testing.T) {
 	applied := map[string]int{}
 
 	// A law that applies to nothing proves nothing. -run may select a recording to which some do not apply.
-	isWholeRun := os.Getenv("RECORDINGS") == "" && !strings.Contains(flag.Lookup("test.run").Value.String(), "/")
+	isWholeRun := sweep.IsFull() && os.Getenv("RECORDINGS") == "" && !strings.Contains(flag.Lookup("test.run").Value.String(), "/")
 	t.Cleanup(func() {
 		for _, l := range laws {
 			t.Logf("%s applies to %d runs", l.name, applied[l.name])
@@ -52,7 +53,7 @@ func TestRecordings(t *testing.T) {
 	})
 
 	runs := listRecordings(t)
-	for _, name := range slices.Sorted(maps.Keys(runs)) {
+	for _, name := range sweep.Every(12, slices.Sorted(maps.Keys(runs))) {
 		t.Run(strings.TrimPrefix(name, root+"/"), func(t *testing.T) {
 			t.Parallel()
 

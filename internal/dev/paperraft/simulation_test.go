@@ -4,6 +4,8 @@ import (
 	"reflect"
 	"slices"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 func TestDeterministic(t *testing.T) {
@@ -16,7 +18,7 @@ func TestDeterministic(t *testing.T) {
 
 // Under every fault, a term has one leader, a leader has all committed entries, and no committed entry changes.
 func TestSafety(t *testing.T) {
-	for seed := range uint64(500) {
+	for seed := range sweep.Size[uint64](50, 500) {
 		s := newSimulation(Draw(seed))
 		leaders := map[Term]NodeID{}
 		var committed []Term

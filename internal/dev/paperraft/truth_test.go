@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // withFaults returns the program of a seed with other faults, which begin after the given number of election timeouts.
@@ -45,7 +47,7 @@ func TestTruth(t *testing.T) {
 		{Fault{Effect: IgnoreAcks, AdvancesNext: true}, H4, true},
 		{Fault{Effect: FreezeCommit}, H5, true},
 	} {
-		for seed := range uint64(100) {
+		for seed := range sweep.Size[uint64](6, 100) {
 			run := Simulate(withFaults(seed, 4*int(seed%2), c.fault))
 			truth := run.Truth()
 
@@ -71,7 +73,7 @@ func TestTruthWithoutStall(t *testing.T) {
 		{{Effect: Kill, On: Followers, For: 100 * time.Millisecond}},
 		{{Effect: RejectAppends, On: OneFollower}},
 	} {
-		for seed := range uint64(100) {
+		for seed := range sweep.Size[uint64](6, 100) {
 			run := Simulate(withFaults(seed, 4, faults...))
 			if truth := run.Truth(); !truth.IsServing || truth.IsStalled || truth.Points != nil {
 				t.Errorf("seed %d: %v: got %+v", seed, run.Config, truth)

@@ -62,6 +62,7 @@ var stacks = map[string]stack{
 		{"internal/servers/serverlogs", "internal/servers/stored"},
 		{"internal/decision"},
 		{"."},
+		{"internal/fromlogs"},
 	},
 	"parser/": {
 		{"internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},

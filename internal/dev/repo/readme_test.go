@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/tested"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -34,6 +35,7 @@ const (
 
 // The documentation's generated screens and tables are current, and its commands and flags exist.
 func TestREADME(t *testing.T) {
+	sweep.OnlyFull(t)
 	bin := build(t)
 	pages := map[string]string{}
 	files, err := filepath.Glob("docs/*.md")

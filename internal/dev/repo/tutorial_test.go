@@ -9,9 +9,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 func TestTutorialInGo(t *testing.T) {
+	sweep.OnlyFull(t)
 	followTutorial(t, t.TempDir(), "In Go", "reply.Success = index")
 }
 

@@ -9,10 +9,12 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lookup"
 )
 
 func TestPagesLinkToOneAnother(t *testing.T) {
+	sweep.OnlyFull(t)
 	files := map[string]string{}
 	err := build("https://example.org/docs/", []byte("program"), func(name string, content []byte) error {
 		if _, ok := files[name]; ok {

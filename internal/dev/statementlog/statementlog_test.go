@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/stage"
 )
@@ -61,6 +62,7 @@ func selectLines(logs Logs, s *stage.Stage) (lines []*Line) {
 
 // Each simulator logs every statement, each placement changes its logs, and none lets a node's time run backwards.
 func TestPlacements(t *testing.T) {
+	sweep.OnlyFull(t)
 	etcd := runEventfulEtcd(t)
 	for name, simulate := range map[string]func(Placements) Logs{
 		"etcd":  func(set Placements) Logs { return FromEtcd(etcd, set) },

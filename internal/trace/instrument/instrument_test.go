@@ -17,6 +17,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
@@ -165,6 +166,7 @@ func (tr trace) expectWellFormed(t *testing.T) {
 }
 
 func TestLab(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Parallel()
 	dir := copyProgram(t, "lab")
 	out := runTraced(t, dir, "go", "test", "-trimpath", "-skip", "TestRace", "./...")
@@ -253,6 +255,7 @@ func TestNetRPC(t *testing.T) {
 }
 
 func TestRefusals(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Parallel()
 	for _, c := range []struct{ args, from, to, want string }{
 		{"-covermode set -toolexec env", "", "", "omit -cover"},

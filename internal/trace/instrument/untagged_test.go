@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
 )
 
@@ -57,6 +58,7 @@ func untaggedRun() *run {
 }
 
 func TestUntagged(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Parallel()
 	out := runTraced(t, copyProgram(t, "typed"), "go", "test", "-trimpath", "./...")
 	expectText(t, out.summary, "tracing typed.Node", "2 RPC calls")

@@ -8,11 +8,12 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
 // The fast path readHead must agree with the first matching reader.
 func TestHead(t *testing.T) {
-	samples := FormatSamples
+	samples := packtest.AllLines(t)
 	parts := rapid.SampledFrom([]string{"2025-10-20T12:00:01.5Z", "2025-10-20 12:00:01", "2025/10/20 12:00:01,123", "[2025-10-20T12:00:01Z] ", "INFO", "WARN", "ERROR:", "DEBUG]", "CRITICAL\t",
 		" ", "  ", "\t", "raft", "raft-0", "x.go:12: ", ": ", "[shard 0] x - ", "[", "INFO[0001] ", "12", "Mon ", "May  6 10:11:12 ", "|", "x=1", "app::x: ", "app::x:", "::", "a::b::", "x::y.go:1: ", "stdout F ", "LIBRAFT::x: a.c:1 ", "error: ", "error::x: ", "logger", "msg=1"})
 	rapid.Check(t, func(t *rapid.T) {
@@ -53,7 +54,7 @@ func TestHead(t *testing.T) {
 
 // After a timestamp, a line without headPunctuation matches only the readers marked unpunctuated.
 func TestUnpunctuated(t *testing.T) {
-	samples := FormatSamples
+	samples := packtest.AllLines(t)
 	rapid.Check(t, func(t *rapid.T) {
 		s := rapid.SampledFrom(samples).Draw(t, "line")
 		with := rapid.SampledFrom([]string{"", " ", "x", "="}).Draw(t, "instead")

@@ -1,16 +1,15 @@
-package envelope_test
+package envelope
 
 import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/dev/draws"
-	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/intern"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-func TestMain(m *testing.M) {
-	for _, f := range parser.Formats() {
-		envelope.FormatSamples = append(envelope.FormatSamples, f.Samples...)
-	}
-	draws.Main(m)
+func TestMain(m *testing.M) { draws.Main(m) }
+
+func newReader() *Reader {
+	return NewReader(intern.NewTable(), &stamp.Clock{}, func([]byte) bool { return false })
 }

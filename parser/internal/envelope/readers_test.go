@@ -8,6 +8,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
@@ -26,7 +27,7 @@ func TestEnvelopesOf(t *testing.T) {
 		klogSamples, log4jSamples, erlangSamples, natsSamples, tikvLogSamples, crdbSamples) {
 		lines = append(lines, []byte(s.Line))
 	}
-	for _, line := range lines {
+	for _, line := range sweep.Every(20, lines) {
 		for from := range line {
 			msg := bytes.TrimSpace(line[from:])
 			if len(msg) == 0 {

@@ -1,4 +1,4 @@
-package contract
+package contract_test
 
 import (
 	"go/ast"
@@ -50,11 +50,34 @@ func TestSentencesHaveTheirValues(t *testing.T) {
 		}
 	}
 
-	for _, r := range readyRules {
-		if says := asyncTexts[r.Name].says; says != "" && !slices.Equal(rule.ValueNames(says), rule.ValueNames(r.Says)) {
-			t.Errorf("%s: the sentence for asynchronous writes needs other values", r.Name)
+	for name, says := range readAsyncSentences(t) {
+		if !slices.Equal(rule.ValueNames(says), rule.ValueNames(sentences[name])) {
+			t.Errorf("%s: the sentence for asynchronous writes needs other values", name)
 		}
 	}
+}
+
+// readAsyncSentences returns the sentences of asyncTexts by the name of their rule's variable.
+func readAsyncSentences(t *testing.T) map[string]string {
+	file, err := parser.ParseFile(token.NewFileSet(), "async.go", nil, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	sentences, name := map[string]string{}, ""
+	for n := range ast.Preorder(file) {
+		switch field, ok := n.(*ast.KeyValueExpr); {
+		case ok && strings.HasSuffix(types.ExprString(field.Key), ".Name"):
+			name = rootOf(field.Key)
+		case ok && rootOf(field.Key) == "says":
+			sentences[name] = textOf(field.Value)
+		}
+	}
+
+	if len(sentences) == 0 {
+		t.Fatal("async.go has no sentence")
+	}
+	return sentences
 }
 
 // isObligation tells the sentence of an obligation, whose age is added later, by its full stop.

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // A simulation is a correct Raft on a network that delays, reorders and drops messages, with partitions, crashes and snapshots.
@@ -235,7 +236,7 @@ func (s *simulation) track(n, peer *server, p packet) {
 
 // TestCorrectRaft checks that a correct Raft breaks no safety rule, and that damage to its trace proves no violation.
 func TestCorrectRaft(t *testing.T) {
-	for seed := range uint64(24) {
+	for seed := range sweep.Size[uint64](3, 24) {
 		events, random := simulate(seed, 15*time.Second, true), rand.New(rand.NewPCG(seed, 1))
 		judge := func(name string, isWhole bool, keep func(*raftdiag.Event) bool) {
 			kept := generic.Filter(events, func(e raftdiag.Event) bool { return keep(&e) })

@@ -1,4 +1,4 @@
-package hypotheses_test
+package fromlogs
 
 import (
 	"os"

@@ -1,4 +1,4 @@
-package statuses_test
+package fromlogs
 
 import (
 	"slices"
@@ -9,17 +9,19 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // Every check has a unique name and a description, and fires on a text case.
-func TestEveryCheckFires(t *testing.T) {
+func TestEveryStatusCheckFires(t *testing.T) {
+	sweep.OnlyFull(t)
 	idle := statuses.ListChecks()
 	for i, c := range idle {
 		if slices.ContainsFunc(idle[:i], func(o *statuses.Check) bool { return o.Name == c.Name }) || !strings.HasSuffix(c.Doc, ".") {
 			t.Errorf("%s: a check needs a unique name and a description", c.Name)
 		}
 	}
-	for _, path := range corpus.Glob(t, "../../../../cmd/raftdiag/testdata/cases/*.txtar") {
+	for _, path := range corpus.Glob(t, "../../../cmd/raftdiag/testdata/cases/*.txtar") {
 		logs, err := diagnose.Open(t.Context(), corpus.UnpackLogs(t, path), diagnose.Options{Workers: 1})
 		if err != nil {
 			continue // some cases test that input is rejected

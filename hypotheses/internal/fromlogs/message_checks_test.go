@@ -1,4 +1,4 @@
-package logs_test
+package fromlogs
 
 import (
 	"strings"
@@ -9,12 +9,14 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Every check has a unique name and a description, and fires on a script, a fixture or a case.
 // With -v the test lists the checks, and how often each fires.
-func TestEveryCheckFires(t *testing.T) {
+func TestEveryMessageCheckFires(t *testing.T) {
+	sweep.OnlyFull(t)
 	checks, fired := logs.ListChecks(), map[string]int{}
 	count := func(lines *timeline.Timelines, o check.Options) {
 		for _, group := range lines.Groups() {
@@ -28,7 +30,7 @@ func TestEveryCheckFires(t *testing.T) {
 			})
 		}
 	}
-	datadriven.Walk(t, "../../../testdata", func(t *testing.T, path string) {
+	datadriven.Walk(t, "../../testdata", func(t *testing.T, path string) {
 		if strings.Contains(path, "fuzz") {
 			return
 		}
@@ -39,7 +41,7 @@ func TestEveryCheckFires(t *testing.T) {
 			return d.Expected // TestJudge checks the report
 		})
 	})
-	for name, paths := range corpus.ListLogs(t, "../../../..") {
+	for name, paths := range corpus.ListLogs(t, "../../..") {
 		read, err := diagnose.Open(t.Context(), paths, diagnose.Options{Workers: 1})
 		if err != nil {
 			t.Logf("%s: %v", name, err) // some cases test that input is rejected

@@ -1,4 +1,4 @@
-package messages_test
+package parser_test
 
 import (
 	"context"

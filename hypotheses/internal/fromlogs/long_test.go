@@ -1,5 +1,5 @@
 //go:build long
 
-package hypotheses_test
+package fromlogs
 
 func init() { isExhaustive = true }

@@ -1,4 +1,4 @@
-package guess_test
+package parser_test
 
 import (
 	"os"

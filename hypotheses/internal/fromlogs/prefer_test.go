@@ -1,4 +1,4 @@
-package serverlogs_test
+package fromlogs
 
 import (
 	"slices"
@@ -35,9 +35,9 @@ func TestEveryPreferenceDecides(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var paths []string
 			if input := inputs[name]; strings.HasPrefix(input, "real/") {
-				paths = corpus.Glob(t, "../../../../fixtures/"+input+"/*.log*")
+				paths = corpus.Glob(t, "../../../fixtures/"+input+"/*.log*")
 			} else {
-				paths = corpus.UnpackLogs(t, "../../../../cmd/raftdiag/testdata/cases/"+input+".txtar")
+				paths = corpus.UnpackLogs(t, "../../../cmd/raftdiag/testdata/cases/"+input+".txtar")
 			}
 			logs, err := diagnose.Open(t.Context(), paths, diagnose.Options{Workers: 1})
 			if err != nil {

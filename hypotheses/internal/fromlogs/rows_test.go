@@ -1,4 +1,4 @@
-package hypotheses_test
+package fromlogs
 
 import (
 	"os"
@@ -16,7 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-const storedTraces = "../internal/dev/calls/testdata/traces/"
+const storedTraces = "../../../internal/dev/calls/testdata/traces/"
 
 func judgeFailed(t *testing.T, path string) *raftdiag.Report {
 	t.Helper()

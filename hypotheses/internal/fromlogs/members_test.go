@@ -1,4 +1,4 @@
-package hypotheses_test
+package fromlogs
 
 import (
 	"fmt"
@@ -65,7 +65,7 @@ func TestMemberStatus(t *testing.T) {
 // Two killed voters are down, in logs of servers and in logs with Raft messages.
 func TestMembersOfFixtures(t *testing.T) {
 	for dir, want := range map[string]string{"real/etcd-two-killed": "m1 down, m2 running, m3 down", "two-of-three-dead": "1 down, 2 stopped, 3 down"} {
-		paths, _ := filepath.Glob("../fixtures/" + dir + "/*.log*")
+		paths, _ := filepath.Glob("../../../fixtures/" + dir + "/*.log*")
 		r, err := diagnose.Files(t.Context(), paths...)
 		if err != nil {
 			t.Fatal(err)

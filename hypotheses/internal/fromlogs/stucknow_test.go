@@ -1,4 +1,4 @@
-package hypotheses_test
+package fromlogs
 
 import (
 	"bytes"
@@ -18,7 +18,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -68,11 +69,11 @@ func (r *recording) hasBlockedWrites() bool { return r.truth.Impact == "blocked"
 
 func readRecordings(t *testing.T) (list []*recording) {
 	t.Helper()
-	paths, err := filepath.Glob("../fixtures/real/*/truth.json")
+	paths, err := filepath.Glob("../../../fixtures/real/*/truth.json")
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no recordings: %v", err)
 	}
-	for _, path := range paths {
+	for _, path := range sweep.Every(5, paths) {
 		dir := filepath.Dir(path)
 		r := &recording{name: filepath.Base(dir)}
 		data, err := os.ReadFile(path)
@@ -221,7 +222,7 @@ func (s *errorTracker) add(e *raftdiag.Event, since raftdiag.Stamp) {
 		s.stopped = true
 	case sign == raftdiag.StartedUp && e.Group == "", sign == raftdiag.Serving && !s.led:
 		s.starting = true
-	case e.Time < since || !hypotheses.IsError(e) || sign == raftdiag.LoopSlow && e.Has(raftdiag.HasDuration) && e.Duration < instant:
+	case e.Time < since || !isError(e) || sign == raftdiag.LoopSlow && e.Has(raftdiag.HasDuration) && e.Duration < instant:
 	case sign == raftdiag.NoLeaderKnown:
 		s.electing = true
 	case sign == raftdiag.CampaignBegun, sign == raftdiag.LeaderLost:
@@ -325,11 +326,16 @@ func TestStuckNow(t *testing.T) {
 // Clients give up their publishes at all three nodes, while the only cause that is found concerns two of
 // them for seconds. That is not a degraded cluster that has recovered.
 func TestWritesGivenUpAtMajority(t *testing.T) {
-	paths, err := filepath.Glob("../fixtures/real/rabbitmq-packet-loss/*.log.gz")
+	paths, err := filepath.Glob("../../../fixtures/real/rabbitmq-packet-loss/*.log.gz")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if rep, _ := diagnosed(t, paths, 0); !is(rep, raftdiag.Undecided) && !is(rep, raftdiag.Fault) {
 		t.Errorf("%s, want undecided or a fault", verdict(rep))
 	}
+}
+
+// isError reports whether an event is an error other than those of every start, shutdown or leadership transfer.
+func isError(e *raftdiag.Event) bool {
+	return history.IsError[history.SignOf(e)] && (e.Symptom == nil || e.Symptom.Trouble != raftdiag.Cancelled)
 }
