@@ -44,6 +44,11 @@ func (v *linkView) findPause() Proof {
 	if !coversWait || !resumesReceiving || v.f.Count(raftdiag.Sent, request, gap.Last+1) == 0 {
 		return Proof{}
 	}
+
+	// A voter that gets no messages has nothing to log. A paused one resumes with those that have queued up.
+	if len(positionsIn(v.l.failures[v.p.Node], max(before, v.s.From), after)) > 0 {
+		return Proof{}
+	}
 	return Proof{v.f, gap.Last}
 }
 

@@ -57,6 +57,7 @@ const (
 	topicFailures
 	topicCampaignVoters
 	topicTenureCommits
+	topicHighestAccept
 )
 
 // shortList is the number of items up to which a scan costs about as much as a look-up in a memo. Most groups of a large

@@ -356,10 +356,8 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 		}
 	}
 
-	for _, i := range positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if r := l.rec(int(i)); r.isAccept() && r.mayHaveTerm(ten.Term) {
-			match, known = max(match, r.index()), true
-		}
+	if best := ten.highestAccept(n); best != nil {
+		match, known = max(match, best.index()), true
 	}
 
 	paired, isPaired := ten.lastAcknowledged(n)
@@ -367,6 +365,22 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 		return ten.extendToStart().Match(n)
 	}
 	return max(match, paired), known || isPaired
+}
+
+// highestAccept returns the peer's accepting response with the highest index in the tenure, or nil.
+func (ten *Tenure) highestAccept(n raftdiag.NodeID) *record {
+	l, c := ten.Lane, Channel{n, ten.Leader, raftdiag.MsgAppResp}
+	responses := positionsIn(l.Receives(c), ten.Begin, ten.End)
+	key := memoKey{topic: topicHighestAccept, channel: c, term: ten.Term, lo: ten.Begin, hi: ten.End}
+
+	return remember(&l.memo, key, len(responses), func() (best *record) {
+		for _, i := range responses {
+			if r := l.rec(int(i)); r.isAccept() && r.mayHaveTerm(ten.Term) && (best == nil || r.index() > best.index()) {
+				best = r
+			}
+		}
+		return best
+	})
 }
 
 // firstAppend returns the position of the append with which the leader begins, or else the start of the tenure. The commit index in
