@@ -3,6 +3,7 @@ package picture
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -17,28 +18,36 @@ type absence struct{ from, to int64 }
 // listAbsences returns the longest silences of a node in order, and last the time after its last line.
 func (b *builder) listAbsences(tracks []*track) (list []absence) {
 	var activities []*activity
-	last := raftdiag.NoStamp
+	isListed := map[*activity]bool{}
 	for _, t := range tracks {
-		if !slices.Contains(activities, t.activity) {
-			activities = append(activities, t.activity)
-			last = max(last, t.activity.last)
+		if !isListed[t.activity] {
+			activities, isListed[t.activity] = append(activities, t.activity), true
 		}
 	}
-
-	for _, v := range activities {
-		for _, s := range v.silences {
-			if !slices.ContainsFunc(activities, func(o *activity) bool { return o != v && o.mayLogDuring(s) }) {
-				list = append(list, absence{b.at(s.from), b.at(s.to)})
-			}
-		}
-	}
-
-	// The log of one run may end where that of the next begins.
 	slices.SortFunc(activities, func(x, y *activity) int { return cmp.Compare(x.first, y.first) })
-	for k := 1; k < len(activities); k++ {
-		s := silence{activities[k-1].last, activities[k].first}
-		if s.from < s.to && !slices.ContainsFunc(activities, func(o *activity) bool { return o.mayLogDuring(s) }) {
+
+	last := raftdiag.NoStamp
+	lastThrough := make([]raftdiag.Stamp, len(activities)) // the latest line of the activities up to each
+	for k, v := range activities {
+		last = max(last, v.last)
+		lastThrough[k] = last
+	}
+
+	// A node may have a log for each of thousands of runs, so only those that reach into a silence are asked.
+	addUnlessCovered := func(s silence) {
+		begun := sort.Search(len(activities), func(k int) bool { return activities[k].first > s.to })
+		reaching, _ := slices.BinarySearch(lastThrough[:begun], s.from)
+		if !slices.ContainsFunc(activities[reaching:begun], func(v *activity) bool { return v.mayLogDuring(s) }) {
 			list = append(list, absence{b.at(s.from), b.at(s.to)})
+		}
+	}
+
+	for k, v := range activities {
+		for _, s := range v.silences {
+			addUnlessCovered(s)
+		}
+		if k > 0 && activities[k-1].last < v.first { // the log of one run may end where that of the next begins
+			addUnlessCovered(silence{activities[k-1].last, v.first})
 		}
 	}
 
@@ -46,7 +55,7 @@ func (b *builder) listAbsences(tracks []*track) (list []absence) {
 	return append(list, absence{b.at(last), b.m.End})
 }
 
-// mayLogDuring reports whether the writer may have a line in the middle of another's silence.
+// mayLogDuring reports whether the writer may have a line in the middle of a silence.
 func (v *activity) mayLogDuring(s silence) bool {
 	middle := s.from + (s.to-s.from)/2
 	isSilent := slices.ContainsFunc(v.silences, func(own silence) bool { return own.from < middle && middle < own.to })
@@ -106,15 +115,21 @@ func (b *builder) explainAbsence(name string, gap absence) (isDown, isAbsent boo
 // isReplacedDuring reports whether another node takes over from a leader during its silence.
 func (b *builder) isReplacedDuring(node int, gap absence) bool {
 	roles := b.m.Nodes[node].Roles
-	k := slices.IndexFunc(roles, func(r Role) bool { return r.Role == "leader" && r.From <= gap.from && gap.from < r.To })
-	if k < 0 {
+	k := countRolesBefore(roles, gap.from+1) - 1
+	if k < 0 || roles[k].Role != "leader" || roles[k].To <= gap.from {
 		return false
 	}
 
-	succeeds := func(r Role) bool {
-		return r.Role == "leader" && r.Term > roles[k].Term && gap.from < r.From && r.From < gap.to
-	}
-	return slices.ContainsFunc(b.m.Nodes, func(n Node) bool { return slices.ContainsFunc(n.Roles, succeeds) })
+	succeeds := func(r Role) bool { return r.Role == "leader" && r.Term > roles[k].Term }
+	return slices.ContainsFunc(b.m.Nodes, func(n Node) bool {
+		later := n.Roles[countRolesBefore(n.Roles, gap.from+1):]
+		return slices.ContainsFunc(later[:countRolesBefore(later, gap.to)], succeeds)
+	})
+}
+
+// countRolesBefore returns how many of a node's roles begin before a time.
+func countRolesBefore(roles []Role, at int64) int {
+	return sort.Search(len(roles), func(k int) bool { return roles[k].From >= at })
 }
 
 // splitRun ends the run that spans a silence, and begins another after it. What follows the last line is the business of [builder.end].

@@ -1,44 +1,60 @@
 package picture
 
-import (
-	"slices"
-
-	"github.com/raftdiag/raftdiag"
-)
+import "github.com/raftdiag/raftdiag"
 
 // markWins makes a candidate the leader of each term that the report has it win. A leader that sends nothing and logs no role shows only
 // in the count of its votes. Its band begins with the campaign, so it is one round trip too long.
 func (b *builder) markWins(n *Node, name string, tracks []*track) {
+	isUndrawn := map[uint64]bool{}
 	for _, row := range b.Group.Ledgers.Leadership {
-		if row.Leader == nil || *row.Leader != name {
+		if row.Leader != nil && *row.Leader == name {
+			isUndrawn[row.Term] = true
+		}
+	}
+
+	for _, r := range n.Roles {
+		if r.Role == "leader" && r.Term == 0 { // it may be any of those terms
+			return
+		}
+		if r.Role == "leader" {
+			delete(isUndrawn, r.Term)
+		}
+	}
+	if len(isUndrawn) == 0 {
+		return
+	}
+
+	campaigns, roles := listCampaigns(tracks), []Role{}
+	for _, r := range n.Roles {
+		if r.Role != "candidate" || !isUndrawn[r.Term] {
+			roles = append(roles, r)
 			continue
 		}
+		delete(isUndrawn, r.Term)
 
-		k := slices.IndexFunc(n.Roles, func(r Role) bool { return r.Role == "candidate" && r.Term == row.Term })
-		isDrawn := slices.ContainsFunc(n.Roles, func(r Role) bool { return r.Role == "leader" && (r.Term == row.Term || r.Term == 0) })
-		if k < 0 || isDrawn {
-			continue
-		}
-
-		earlier, won := n.Roles[k], Role{From: n.Roles[k].From, To: n.Roles[k].To, Role: "leader", Term: row.Term}
-		if at, ok := findCampaign(tracks, raftdiag.Term(row.Term)); ok {
+		won := Role{From: r.From, To: r.To, Role: "leader", Term: r.Term}
+		if at, ok := campaigns[raftdiag.Term(r.Term)]; ok {
 			won.From = min(max(won.From, b.at(at)), won.To)
 		}
 
-		n.Roles[k] = won
-		if earlier.From < won.From {
-			earlier.To, earlier.Term, earlier.Times = won.From, 0, max(1, earlier.Times-1) // the term of the campaign before is not kept
-			n.Roles = slices.Insert(n.Roles, k, earlier)
+		if r.From < won.From {
+			r.To, r.Term, r.Times = won.From, 0, max(1, r.Times-1) // the term of the campaign before is not kept
+			roles = append(roles, r)
 		}
+		roles = append(roles, won)
 	}
+	n.Roles = roles
 }
 
-// findCampaign returns when a node became a candidate in a term.
-func findCampaign(tracks []*track, term raftdiag.Term) (raftdiag.Stamp, bool) {
+// listCampaigns returns when a node first became a candidate in each term.
+func listCampaigns(tracks []*track) map[raftdiag.Term]raftdiag.Stamp {
+	campaigns := map[raftdiag.Term]raftdiag.Stamp{}
 	for _, t := range tracks {
-		if k := slices.IndexFunc(t.marks, func(m mark) bool { return m.role == raftdiag.Candidate && m.term == term }); k >= 0 {
-			return t.marks[k].at, true
+		for _, m := range t.marks {
+			if _, isKnown := campaigns[m.term]; m.role == raftdiag.Candidate && !isKnown {
+				campaigns[m.term] = m.at
+			}
 		}
 	}
-	return 0, false
+	return campaigns
 }
