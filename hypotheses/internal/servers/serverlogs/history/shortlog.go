@@ -33,5 +33,27 @@ func (h *History) LacksAcknowledgedEntries(f *Fact) bool {
 	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
 	isEarlier := func(o *Fact) bool { return len(runs) > 0 && o.Seq < runs[len(runs)-1].Seq }
 	hadLeader := slices.ContainsFunc(h.FactsBy[f.By.Index], func(o *Fact) bool { return isEarlier(o) && o.ShowsLeader() })
-	return hadLeader || slices.ContainsFunc(h.Reached[f.By.Index], isEarlier)
+	wasMember := hadLeader || slices.ContainsFunc(h.Reached[f.By.Index], isEarlier)
+	return wasMember && !h.mayBeOtherProcess(f, runs[len(runs)-1])
+}
+
+// mayBeOtherProcess reports whether the process that writes f, in the run that begins with start, may be a copy of the member: its
+// address differs from the member's, or another log of the member goes on after f without a start.
+func (h *History) mayBeOtherProcess(f, start *Fact) bool {
+	hasMoved := slices.ContainsFunc(h.AddressChanges[f.By], func(o *Fact) bool {
+		return start.At-h.Timeouts(Quiet) < o.At && o.At <= f.At
+	})
+	if hasMoved || f.Sign != raftdiag.Died {
+		return hasMoved
+	}
+
+	for _, o := range Between(h.FactsBy[f.By.Index], f.At, Forever) {
+		if o.BeginsRun {
+			break
+		}
+		if o.Pos.Source != f.Pos.Source && showsActivity(o) && o.At-f.At > h.Timeouts(AtOnce) {
+			return true
+		}
+	}
+	return false
 }
