@@ -135,6 +135,6 @@ func findNeverIdle(in *logs) []Finding {
 
 	return []Finding{{
 		Text:   "The leader is not idle for long enough to compare all its indexes.",
-		Remedy: "Let it run for ten heartbeats after the last write.",
+		Remedy: "Let a healthy cluster run for ten heartbeats after its last write has committed.",
 	}}
 }
