@@ -21,23 +21,34 @@ import (
 
 // raftdiag check finds no mistake in a healthy run, wherever its statements are placed, and wherever its logs start and end.
 func TestGeneratedCheck(t *testing.T) {
-	for name, simulate := range map[string]func(*testing.T, uint64, statementlog.Placements) (statementlog.Logs, string){
+	for name, simulate := range map[string]healthySimulator{
 		"etcd": simulateHealthyEtcd, "paper": simulateHealthyPaper, "busy": simulateBusyPaper,
 	} {
 		for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
-			t.Run(fmt.Sprint(name, "/", seed), func(t *testing.T) {
-				placed := statementlog.DrawPlacements(seed)
-				logs, story := simulate(t, seed, placed)
-				files, program := writeStatements(seed, logs, placed)
+			t.Run(fmt.Sprint(name, "/", seed), func(t *testing.T) { expectNoMistake(t, simulate, seed) })
+		}
+	}
+}
 
-				random := rand.New(rand.NewPCG(seed, 1))
-				for i, part := range [][]lab.File{files, cutFiles(random, files, false), cutFiles(random, files, false),
-					cutFiles(random, files, true)} {
-					if mistakes := checkLogging(t, part); mistakes != "" {
-						t.Fatalf("-seed %d -runs 1, cut %d: %s; %s\n%s", seed, i, story, program, mistakes)
-					}
-				}
-			})
+// Each of these runs once got a false mistake.
+func TestCheckRegressions(t *testing.T) {
+	t.Run("writes through each node in turn", func(t *testing.T) { expectNoMistake(t, simulateHealthyEtcd, 246) })
+	t.Run("a leader that inherits an uncommitted entry", func(t *testing.T) { expectNoMistake(t, simulateHealthyPaper, 187) })
+	t.Run("rival candidates whose logs start after their requests", func(t *testing.T) { expectNoMistake(t, simulateBusyPaper, 189) })
+}
+
+// A healthySimulator returns the logs of a healthy run, and describes it.
+type healthySimulator func(*testing.T, uint64, statementlog.Placements) (statementlog.Logs, string)
+
+func expectNoMistake(t *testing.T, simulate healthySimulator, seed uint64) {
+	placed := statementlog.DrawPlacements(seed)
+	logs, story := simulate(t, seed, placed)
+	files, program := writeStatements(seed, logs, placed)
+
+	random := rand.New(rand.NewPCG(seed, 1))
+	for i, part := range [][]lab.File{files, cutFiles(random, files, false), cutFiles(random, files, false), cutFiles(random, files, true)} {
+		if mistakes := checkLogging(t, part); mistakes != "" {
+			t.Fatalf("-seed %d -runs 1, cut %d: %s; %s\n%s", seed, i, story, program, mistakes)
 		}
 	}
 }
@@ -75,6 +86,13 @@ func cutFiles(random *rand.Rand, files []lab.File, cutsStart bool) (cut []lab.Fi
 // checkLogging returns the text of raftdiag check if it finds a mistake.
 func checkLogging(t *testing.T, files []lab.File) string {
 	dir := t.TempDir()
+	if *keep != "" {
+		dir = filepath.Join(*keep, t.Name())
+		if err := os.MkdirAll(dir, 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+
 	var paths []string
 	for _, f := range files {
 		paths = append(paths, filepath.Join(dir, filepath.Base(f.Name)))

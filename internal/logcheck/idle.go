@@ -21,6 +21,7 @@ type indexes struct {
 	series []*series
 	rounds []*roundCount
 
+	hasOwnEntry     bool // the end has risen in this term
 	hasCommitBeat   bool // a heartbeat has carried a commit index since the last change
 	wasIdleAsLeader bool
 
@@ -108,7 +109,7 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 	}
 	if isNewLeader := s.isRequest() && (e.Term > x.term || s.isOfCaller() != x.isLeader); isNewLeader {
 		x.restart()
-		isFirstAppend := e.Type == raftdiag.MsgApp && e.Index == 0 && e.Commit == 0
+		isFirstAppend := e.Type == raftdiag.MsgApp && e.Index == 0 && e.LogTerm == 0 && e.Commit == 0 // a log may count from 0
 		x.startsMidTerm = s.isOfCaller() && !x.hasSeenElection && !isFirstAppend
 		x.hasSeenElection = true // any later term starts within the log
 		x.term, x.isLeader = e.Term, s.isOfCaller()
@@ -118,6 +119,7 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 		x.compare()
 		if x.end > 0 && e.Entries > 0 {
 			x.rises++
+			x.hasOwnEntry = true
 		}
 		if carriesNextEntry := x.end > 0 && e.Index <= x.end; carriesNextEntry {
 			x.countAhead()
@@ -181,7 +183,7 @@ func (x *indexes) addFact(e *raftdiag.Event, s *stage.Stage) {
 // restart forgets the values, since a new leader may truncate the log, and a restart resets the commit index.
 func (x *indexes) restart() {
 	x.compare()
-	x.end, x.commit, x.rounds = 0, 0, nil
+	x.end, x.commit, x.rounds, x.hasOwnEntry = 0, 0, nil, false
 	for _, s := range x.series {
 		s.value, s.hasRisen = 0, false
 	}
@@ -251,7 +253,9 @@ func (x *indexes) compare() {
 		followsLeadersCommit := s.key != stage.Match && (s.statement.IsMessage() || !s.isLeader)
 		awaitsCommit := followsLeadersCommit && !x.hasCommitBeat && s.value < x.end
 		awaitsApply := s.key == stage.Index && !x.isIdle(appliedRounds)
-		if !s.hasRisen || awaitsCommit || awaitsApply {
+		// A leader commits the entries of earlier terms only with one of its own.
+		awaitsOwnEntry := x.isLeader && s.key == stage.Commit && !x.hasOwnEntry && s.value < x.end
+		if !s.hasRisen || awaitsCommit || awaitsApply || awaitsOwnEntry {
 			continue
 		}
 		if !s.isCompared() {
@@ -312,6 +316,9 @@ func (s *series) offset(missesCommit bool) int {
 	isBelow := below > 0 && wasNeverRight
 	if s.key == stage.Index { // the last entry may be a no-op, which is neither proposed nor applied
 		isBelow = below >= enough
+	}
+	if s.statement == stage.ProposalDone { // the last entry may be a write through another node
+		isBelow = isBelow && !s.wasEqual
 	}
 
 	switch {

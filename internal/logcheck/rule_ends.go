@@ -161,11 +161,18 @@ func findReversedVotes(in *logs, g *group) *Finding {
 		for _, t := range g.terms {
 			for _, x := range t.votes {
 				send, mirror := x.steps[sent], find(t.votes, x.callee, x.caller).steps[sent.otherEnd()]
+
+				// Only the receiver can have swapped the ends. In a log without its lines, the receipt is that of a rival's message.
+				receiver := x.callee
+				if sent == replySent {
+					receiver = x.caller
+				}
+
 				switch {
 				case send.lines == 0:
 				case x.steps[sent.otherEnd()].lines > 0:
 					matched++
-				case mirror.lines > 0:
+				case mirror.lines > 0 && in.hasWriter(mirror.at.Source, receiver):
 					mirrored++
 					evidence = append(evidence, send.at, mirror.at)
 				}
@@ -183,6 +190,13 @@ func findReversedVotes(in *logs, g *group) *Finding {
 		}
 	}
 	return nil
+}
+
+// hasWriter reports whether a source has statements of a node.
+func (in *logs) hasWriter(source string, n raftdiag.NodeID) bool {
+	return slices.ContainsFunc(in.feeds, func(f *feed) bool {
+		return f.source == source && slices.ContainsFunc(f.lanes, func(l *lane) bool { return l.node == n })
+	})
 }
 
 // countLed counts the steps in which a node appears as the leader.
