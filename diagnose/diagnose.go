@@ -216,7 +216,9 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		ByWords:     func(source string) bool { return isHeuristic[source] || l.ByWords(source) },
 		GuessesMessages: func(source string) bool {
 			stats := l.Records(source)
-			return stats.GuessedMessages > 0 || stats.Messages == 0 && (isHeuristic[source] || l.ByWords(source))
+			hasOtherLines := stats.Guessed > 0 || stats.Unread.Lines > 0 // than statements, which need no verification
+			guessesAny := l.ByWords(source) || isHeuristic[source] && hasOtherLines
+			return stats.GuessedMessages > 0 || stats.Messages == 0 && guessesAny
 		},
 		Trust:             l.trust,
 		EndOf:             l.EndOf,

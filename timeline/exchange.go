@@ -139,6 +139,10 @@ func (v *linkView) doubtLastResponses(sent []exchange) {
 
 	unanswered := len(positionsIn(v.l.Sends(v.there()), v.lo, last)) - len(responses)
 	for k := before - 1; k >= max(0, before-unanswered) && v.l.elapsed(int(sent[k].sent), last+1) < longestFlight; k-- {
+		// Losses long ago count as unanswered too. An append whose entries have committed is not what the leader waits for.
+		if r := sent[k].request; hasLastIndex(r) && r.carriesEntries() && lastIndexCarried(r) <= v.s.Commit {
+			return
+		}
 		if r := &sent[k].heard; r.outcome == accepted && !v.l.rec(int(r.at)).has(raftdiag.HasIndex) {
 			r.isAmbiguous = true
 		}

@@ -24,6 +24,7 @@ func TestGeneratedPaperRegressions(t *testing.T) {
 	for seed, story := range map[uint64]string{
 		109:  "ignored accepts of a follower that is several appends behind",
 		121:  "empty appends at a rising index to a voter that is down",
+		173:  "replies without an index that stop, long after others were lost",
 		1211: "lost appends, and a new leader in every election timeout",
 		1378: "ignored accepts for a while, with the match index logged on change",
 		2436: "lost entries to one follower, which rejects the appends that follow them",

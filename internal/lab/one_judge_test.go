@@ -18,7 +18,13 @@ import (
 
 // The same facts give the same state and hypothesis as statements, as event lines and through a mapping.
 func TestOneJudge(t *testing.T) {
+	const withoutMessages = 160 // no node ever sends one
+	seeds := []uint64{withoutMessages}
 	for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
+		seeds = append(seeds, seed)
+	}
+
+	for _, seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			placed := statementlog.DrawPlacements(seed)
 			run, logs := statementlog.SimulatePaper(paperraft.Draw(seed), placed)
