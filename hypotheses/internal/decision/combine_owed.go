@@ -8,16 +8,22 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // In a program's logs, what is owed decides the state, and then one rule may explain it. Neither moves a failure point of the ledger.
 
+// An owedJudge is the judge of package owed.
+type owedJudge interface {
+	FindOverdue() *raftdiag.Episode
+	DescribeReach() string
+	Explain(*raftdiag.Episode, *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string)
+}
+
 // addOverdue adds the episode of what is still owed, unless an ongoing one says as much. If nothing is, it notes how far the logs
 // follow a write.
-func addOverdue(g *raftdiag.Group, j *owed.Judge) {
+func addOverdue(g *raftdiag.Group, j owedJudge) {
 	found := j.FindOverdue()
 	if found == nil {
 		hasFault := len(g.Violations) > 0 || slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
@@ -70,7 +76,7 @@ func followState(g *raftdiag.Group) {
 }
 
 // addExplanation gives the finding that the answer is about its explanation, if it is ongoing.
-func addExplanation(g *raftdiag.Group, j *owed.Judge) {
+func addExplanation(g *raftdiag.Group, j owedJudge) {
 	v, _ := answer.MainFinding(g)
 	e := answer.MainEpisode(g)
 	if e != nil && (!e.IsOngoing() || answer.OngoingStateOf(g, e) == raftdiag.Open) {

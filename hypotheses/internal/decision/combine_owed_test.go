@@ -6,7 +6,47 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/dev/facts"
 )
+
+// An owedScene is a group, and what the judge of package owed says about it.
+type owedScene struct {
+	Group       raftdiag.Group
+	Found       *raftdiag.Episode
+	Reach       string
+	Explanation *raftdiag.Explanation
+	Replaced    []string
+}
+
+func (s *owedScene) FindOverdue() *raftdiag.Episode { return s.Found }
+func (s *owedScene) DescribeReach() string          { return s.Reach }
+
+func (s *owedScene) Explain(*raftdiag.Episode, *raftdiag.Violation) (*raftdiag.Explanation, []string) {
+	return s.Explanation, s.Replaced
+}
+
+func TestOwedConditions(t *testing.T) {
+	changes := func(f func(*raftdiag.Group, owedJudge)) func(*owedScene) any {
+		return func(s *owedScene) any {
+			f(&s.Group, s)
+			return s
+		}
+	}
+
+	facts.Run(t, "testdata/owed", map[string]func(*owedScene) any{
+		"addOverdue":     changes(addOverdue),
+		"addExplanation": changes(addExplanation),
+		"followState":    changes(func(g *raftdiag.Group, _ owedJudge) { followState(g) }),
+		"summaries": func(s *owedScene) any {
+			addOverdue(&s.Group, s)
+			var list []string
+			for _, e := range s.Group.Episodes {
+				list = append(list, e.Summary)
+			}
+			return list
+		},
+	}, nil)
+}
 
 func TestTestedRulesReplaceGuesses(t *testing.T) {
 	for _, c := range []struct {

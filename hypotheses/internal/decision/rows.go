@@ -48,7 +48,7 @@ func (dc *Decider) rule(a *raftdiag.Answer, g *raftdiag.Group) where.Ruling {
 func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 	ruling := dc.rule(a, g)
 	e := generic.Deref(answer.FindStall(a, g))
-	wasConfirmed := a.FailurePoint != nil || ruling.Point != nil
+	wasConfirmed := a.FailurePoint != nil
 
 	a.Hypotheses = ruling.Rows
 	a.FailurePoint, a.OpenPoints = decidePoint(a, g, &e, ruling)

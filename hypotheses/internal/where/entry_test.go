@@ -18,6 +18,9 @@ type staged struct {
 	Without string   // a pattern to remove from the script
 	With    string   // lines of the leader to add to each round, separated by ";"
 
+	Voters    string // in place of 1,2,3
+	Candidate string // its vote requests replace the configuration
+
 	Rounds                                int // of the patience
 	HasCommitted, HidesTerm, HidesMatchAt bool
 	IsOwnRaft, MissesSends, IsAnnounced   bool
@@ -26,7 +29,12 @@ type staged struct {
 }
 
 func (s *staged) follow(t *testing.T) *where.Entry {
-	script := without(stage("voters=1,2,3", s.Ends...), s.Without)
+	script := without(stage("voters="+cmp.Or(s.Voters, "1,2,3"), s.Ends...), s.Without)
+	if s.Candidate != "" {
+		campaign := "C sent type=MsgVote from=C to=A term=2\nC sent type=MsgVote from=C to=3 term=2"
+		other := map[string]string{"1": "2", "2": "1"}[s.Candidate]
+		script = strings.NewReplacer("C", s.Candidate, "A", other).Replace(campaign) + without(script, "^1 config.*")
+	}
 	if s.With != "" {
 		script = strings.Replace(script, "repeat 20", "repeat 20\n1 "+strings.ReplaceAll(s.With, ";", "\n1 "), 1)
 	}

@@ -89,9 +89,7 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 		p.leaveOpen(min(r.From, timeline.Received), timeline.Matched, sayOf(ended, endsEarly))
 
 		// A log that never has a response may also be silent while its node receives appends.
-		hidesResponses := func(v *timeline.Place) bool {
-			return v.Lane != nil && v.Lane.Prints(timeline.Out, raftdiag.MsgAppResp) == 0
-		}
+		hidesResponses := func(v *timeline.Place) bool { return v.Lane.Prints(timeline.Out, raftdiag.MsgAppResp) == 0 }
 		if !slices.ContainsFunc(ended, hidesResponses) {
 			p.set(unreached, timeline.Answered, timeline.Heard)
 		}

@@ -35,11 +35,6 @@ func (e *Entry) isLeaderSlow() bool {
 func (e *Entry) keepsRunningAfter(at int) bool {
 	l := e.Stall.Tenure.Lane
 	row, _ := l.LoopRow(at, e.Stall.To) // without one, the range is empty
-
-	// The only voter has nothing to send, so its next entries show that it runs.
-	if entry, _ := l.Last(raftdiag.Proposed, e.Stall.To); len(e.Places) == 1 && entry.I > row.I {
-		row = entry
-	}
 	return l.Passed(e.Patience, 1, at, row.I+1)
 }
 
