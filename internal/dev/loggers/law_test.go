@@ -57,6 +57,7 @@ var rarePaperSeeds = []uint64{
 	55,  // the term has an invented key; the campaigns are unread
 	68,  // neither the proposals nor the leader's appends are read
 	69,  // the last leader gets the stuck entry acknowledged, and its commit is unread
+	84,  // the leader's appends name their receivers by address, and only its proposals are read
 	110, // a log term has the values of nodes
 }
 

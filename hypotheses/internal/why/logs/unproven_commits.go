@@ -105,6 +105,9 @@ func (in *input) findUncommitted() []*result {
 		if at := in.findOverdueEntry(l); at.OK() && !in.isLagging(l.Node) {
 			return one(in.judgeUncommitted(l, at, "a proposal after its last commit"))
 		}
+		if list := in.listWaitingEntries(l); list != nil && !in.isLagging(l.Node) {
+			return one(in.judgeUncommitted(l, list[0], phrase.CountOf(len(list), "proposal")+" after its last commit"))
+		}
 	}
 	return nil
 }
@@ -161,6 +164,25 @@ func (in *input) findOverdueEntry(l *timeline.Lane) timeline.Proof {
 		return timeline.Proof{}
 	}
 	return at
+}
+
+// listWaitingEntries returns the entries that a node appends after the group's last commit, if they keep coming for longer than an
+// election takes. If its appends are not read, it has no tenure, and so no stall.
+func (in *input) listWaitingEntries(l *timeline.Lane) []timeline.Proof {
+	const longestElection = 2 * time.Second // with the usual timeouts
+
+	lo, hi := l.Bounds()
+	list := l.All(raftdiag.Proposed, lo, hi)
+	list = list[sort.Search(len(list), func(i int) bool { return !in.findCommitSince(list[i]).OK() }):]
+	if len(list) < in.patience.Rounds || len(l.Tenures()) > 0 {
+		return nil
+	}
+
+	commit, isKnown := l.CommitAt(hi)
+	if !isKnown || list[0].Event().Index <= commit || time.Duration(list[len(list)-1].Time()-list[0].Time()) < longestElection {
+		return nil
+	}
+	return list
 }
 
 // judgeUncommitted returns the result for proposals or entries that are not known to have committed. All failure points
