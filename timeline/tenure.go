@@ -369,18 +369,36 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 
 // highestAccept returns the peer's accepting response with the highest index in the tenure, or nil.
 func (ten *Tenure) highestAccept(n raftdiag.NodeID) *record {
-	l, c := ten.Lane, Channel{n, ten.Leader, raftdiag.MsgAppResp}
-	responses := positionsIn(l.Receives(c), ten.Begin, ten.End)
-	key := memoKey{topic: topicHighestAccept, channel: c, term: ten.Term, lo: ten.Begin, hi: ten.End}
+	l, c := cmp.Or(ten.Lane.whole, ten.Lane), Channel{n, ten.Leader, raftdiag.MsgAppResp}
+	count := len(positionsIn(ten.Lane.Receives(c), ten.Begin, ten.End))
+	if count == 0 {
+		return nil
+	}
 
-	return remember(&l.memo, key, len(responses), func() (best *record) {
-		for _, i := range responses {
-			if r := l.rec(int(i)); r.isAccept() && r.mayHaveTerm(ten.Term) && (best == nil || r.index() > best.index()) {
-				best = r
+	// Each incident asks about the tenure up to its own time, so all of them share one list.
+	end := ten.End
+	if whole := l.tenureAt(ten.Begin); whole != nil && whole.Begin == ten.Begin {
+		end = max(end, whole.End)
+	}
+
+	responses := positionsIn(l.Receives(c), ten.Begin, end)
+	key := memoKey{topic: topicHighestAccept, channel: c, term: ten.Term, lo: ten.Begin, hi: end}
+	bestThrough := remember(&l.memo, key, len(responses), func() []int32 {
+		list, best := make([]int32, len(responses)), int32(absent)
+		for k, i := range responses {
+			r := l.rec(int(i))
+			if r.isAccept() && r.mayHaveTerm(ten.Term) && (best == absent || r.index() > l.rec(int(best)).index()) {
+				best = i
 			}
+			list[k] = best
 		}
-		return best
+		return list
 	})
+
+	if best := bestThrough[count-1]; best != absent {
+		return l.rec(int(best))
+	}
+	return nil
 }
 
 // firstAppend returns the position of the append with which the leader begins, or else the start of the tenure. The commit index in

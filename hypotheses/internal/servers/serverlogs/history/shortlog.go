@@ -32,8 +32,13 @@ func (h *History) LacksAcknowledgedEntries(f *Fact) bool {
 
 	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
 	isEarlier := func(o *Fact) bool { return len(runs) > 0 && o.Seq < runs[len(runs)-1].Seq }
-	hadLeader := slices.ContainsFunc(h.FactsBy[f.By.Index], func(o *Fact) bool { return isEarlier(o) && o.ShowsLeader() })
-	wasMember := hadLeader || slices.ContainsFunc(h.Reached[f.By.Index], isEarlier)
+	hadLeader := func(o *Fact) bool { return isEarlier(o) && o.ShowsLeader() }
+	if slices.ContainsFunc(h.FactsBy[f.By.Index], func(o *Fact) bool { return hadLeader(o) && o.Pos.Source == f.Pos.Source }) {
+		return true
+	}
+
+	// Other logs show only that some process had its ID.
+	wasMember := slices.ContainsFunc(h.FactsBy[f.By.Index], hadLeader) || slices.ContainsFunc(h.Reached[f.By.Index], isEarlier)
 	return wasMember && !h.mayBeOtherProcess(f, runs[len(runs)-1])
 }
 
