@@ -850,7 +850,8 @@ func TestLeavesNothing(t *testing.T) {
 	t.Setenv("TMPDIR", tmp)
 	before := runtime.NumGoroutine()
 	var addrs []string
-	for _, text := range sweep.Every(6, []string{"healthy", "partition", "process-paused:for=0s", "loop-stalled", "state-machine-blocked", "no-address"}) {
+	faults := []string{"healthy", "partition", "process-paused:for=0s", "loop-stalled", "state-machine-blocked", "no-address"}
+	for _, text := range sweep.Every(len(faults), faults) {
 		f, err := ParseFault(text)
 		if err != nil {
 			t.Fatal(err)

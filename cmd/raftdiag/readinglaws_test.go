@@ -38,9 +38,10 @@ var readingLaws = []readingLaw{
 }
 
 func TestReadingLaws(t *testing.T) {
-	for _, name := range sweep.Every(5, []string{"consul-all-partitioned", "consul-follower-paused", "hraft-leader-killed", "nats-leader-paused",
+	recordings := []string{"consul-all-partitioned", "consul-follower-paused", "hraft-leader-killed", "nats-leader-paused",
 		"ovsdb-crash-loop", "rabbitmq-two-killed", "swarm-follower-killed", "swarm-two-stopped", "swarm-healthy-plain",
-		"etcd-all-partitioned"}) {
+		"etcd-all-partitioned"}
+	for _, name := range sweep.Every(5, recordings) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for law, change := range findBrokenLaws(t, name) {

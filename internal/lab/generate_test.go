@@ -77,7 +77,8 @@ func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Contex
 		})
 	}
 
-	t.Logf("%d runs, %d with a false statement; %d stuck, %d of those right; %d more have H5 by assumption", countRuns(), wrong, stuck, right, hidden)
+	t.Logf("%d runs, %d with a false statement; %d stuck, %d of those right; %d more have H5 by assumption",
+		countRuns(), wrong, stuck, right, hidden)
 	if 100*right < 95*stuck {
 		t.Error("fewer than 95 % of the stuck runs are right")
 	}
