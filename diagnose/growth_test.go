@@ -7,11 +7,13 @@ import (
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // Four times as many incidents or peers take four times the memory to judge. Listing the exchanges of a whole tenure for each
 // incident, or the votes of all peers for each peer, takes up to sixteen times as much.
 func TestAllocationsAreLinear(t *testing.T) {
+	sweep.OnlyFull(t)
 	const mostGrowth = 6 // allows for slices and maps that double
 
 	for _, c := range []struct {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/limit"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -54,6 +55,7 @@ func manyGroups(n int) string {
 
 // Up to 1,000 groups are reported in full. Above that, JSON has short rows for the healthy ones, and still round-trips.
 func TestVeryManyGroups(t *testing.T) {
+	sweep.OnlyFull(t)
 	for _, c := range []struct{ groups, whole, short int }{{1000, 1000, 0}, {1002, 2, 1000}} {
 		r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(manyGroups(c.groups))})
 		if err != nil {
@@ -113,6 +115,7 @@ func (l *numberedLog) Read(b []byte) (int, error) {
 }
 
 func TestLimitsStopTheReading(t *testing.T) {
+	sweep.OnlyFull(t)
 	for _, c := range []struct{ what, format string }{
 		{"Raft groups", `{"msg":"sending","node":1,"type":"MsgApp","to":2,"term":2,"group":%d}`},
 		{"servers", "consul%d | 2026-01-05T09:00:05.000Z [WARN]  agent.server.raft: Election timeout reached, restarting election"},

@@ -43,7 +43,7 @@ func TestContainers(t *testing.T) {
 		logs[filepath.Base(dir)] = shipFixture(t, dir+"/node*")
 	}
 
-	for _, name := range sweep.Every(8, slices.Sorted(maps.Keys(logs))) {
+	for _, name := range sweep.Every(len(logs), slices.Sorted(maps.Keys(logs))) {
 		lines := logs[name][:sweep.Size(min(300, len(logs[name])), len(logs[name]))]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -67,9 +67,10 @@ func TestTruncatedGzip(t *testing.T) {
 
 // The start of an overlong line is parsed, and so are the following lines.
 func TestLongLines(t *testing.T) {
+	sweep.OnlyFull(t)
 	long := strings.TrimSuffix(aRow, "\n") + ", rest=" + strings.Repeat("x", 10<<20) + "\n"
 	name := write(t, "node1.log", []byte(aRow+long+strings.Repeat("y", 3<<20)+"\n"+aRow))
-	for _, block := range sweep.Every(3, []int{defaultBlock, 1000, 8 << 20}) {
+	for _, block := range []int{1000, defaultBlock, 8 << 20} {
 		res, events := collect(t, []string{name}, Options{block: block})
 		if len(events) != 3 || events[1].Pos.Line != 2 || events[2].Pos.Line != 4 || events[1].Last != 1 {
 			t.Errorf("block %d: %v", block, events)

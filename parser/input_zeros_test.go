@@ -6,6 +6,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 const lostStream = `{"level":"warn","ts":1715000000.5,"msg":"lost TCP streaming connection with remote peer","remote-peer-id":"a1","error":"EOF"}`
@@ -27,6 +29,7 @@ func inEveryForm(t *testing.T, text string, test func(form, input string, o Opti
 
 // An input without line ends is skipped, and is never held in memory.
 func TestNoLineEnds(t *testing.T) {
+	sweep.OnlyFull(t)
 	const size = 16 << 20
 	for fill, note := range map[string]string{"\x00": "only zero bytes", "a": "a single line of more than 256 KiB"} {
 		inEveryForm(t, strings.Repeat(fill, size), func(form, input string, o Options) {

@@ -17,6 +17,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -93,6 +94,7 @@ func readAll(t interface{ Fatal(args ...any) }, o Options, input string) (events
 // read by any number of workers, compressed or through a pipe, are the same
 // events.
 func TestChunks(t *testing.T) {
+	sweep.OnlyFull(t)
 	dir := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {
 		text := []byte(drawLog(t))

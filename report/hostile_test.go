@@ -469,8 +469,9 @@ func withoutCode(line string) string {
 
 // Markdown stays within the size limit of job summaries, and notes that it was truncated.
 func TestMarkdownIsBounded(t *testing.T) {
+	sweep.OnlyFull(t)
 	var groups []raftdiag.Group
-	for i := range sweep.Size(10, 300) {
+	for i := range 300 {
 		g := lostAnswers().Groups[0]
 		g.Group = fmt.Sprintf("g%d", i)
 		e := &g.Episodes[1]

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	sampling "github.com/raftdiag/raftdiag/internal/dev/sweep" // this package has a sweep of its own
 )
 
 // A skew is a simulated clock, which maps true time to displayed time.
@@ -101,6 +102,7 @@ func TestClockCoversTruth(t *testing.T) {
 
 // A step of either clock is found, and both sides of it are covered.
 func TestClockStep(t *testing.T) {
+	sampling.OnlyFull(t)
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, rapid.IntRange(100, 300).Draw(t, "rounds"))
 		a, b := drawSkew(t, "a"), drawSkew(t, "b")

@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	sampling "github.com/raftdiag/raftdiag/internal/dev/sweep" // this package has a sweep of its own
 )
 
 // A wire is a simulated history of three nodes whose messages are delayed or lost. Timestamps are true times.
@@ -158,6 +159,7 @@ func TestOrder(t *testing.T) {
 
 // Duplicating all or part of a file changes nothing, at any timestamp resolution.
 func TestRepetition(t *testing.T) {
+	sampling.OnlyFull(t)
 	rapid.Check(t, func(t *rapid.T) {
 		events := drawWire(t, 40).events
 		tick := rapid.SampledFrom([]int64{0, 1, 1e3, 1e6, 1e9}).Draw(t, "tick")

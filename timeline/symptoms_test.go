@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	sampling "github.com/raftdiag/raftdiag/internal/dev/sweep" // this package has a sweep of its own
 )
 
 // A longLog writes a log of symptoms into a store of its own.
@@ -49,6 +50,7 @@ func (proc *Speaker) times(peer string) (times int, last int64) {
 
 // Repeats beyond the limit are counted rather than dropped, and a new symptom after a million others is still kept.
 func TestManySightings(t *testing.T) {
+	sampling.OnlyFull(t)
 	const lines, peers = 1 << 20, 1 << 10
 	l := newLongLog()
 	down := func(at float64, peer string) {
@@ -110,6 +112,7 @@ func TestFlappingLinkIsAggregated(t *testing.T) {
 
 // A log without repeats drops its oldest sightings, never its newest.
 func TestManySightingsKeepTheEnd(t *testing.T) {
+	sampling.OnlyFull(t)
 	const lines = maxSeen * 5 / 4
 	l := newLongLog()
 	for i := range lines {

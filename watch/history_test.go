@@ -94,6 +94,7 @@ func watchInSteps(t *testing.T, logs map[string][]byte, hold int64, seconds int)
 
 // When its lines are dropped, an incident that is over stays as a summary, and one that lasts keeps its start.
 func TestDroppedLines(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Parallel()
 	frozen := paperraft.Fault{Effect: paperraft.FreezeCommit}
 	u, news := watchInSteps(t, simulate(90, during(lostAppends, 8, 18), during(frozen, 36, 0)), 2*pieceSize, 90)

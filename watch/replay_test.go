@@ -172,6 +172,7 @@ func TestFaultsAreAnnounced(t *testing.T) {
 
 // An idle etcd logs nothing after a recovery. In this recording two members are killed twice, and then one, for 30 s each.
 func TestIdleCluster(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Parallel()
 	var lines, alerts []string
 	for _, u := range replay(t, logsIn(t, filepath.Join("testdata", "idle-etcd")), 20*time.Minute) {

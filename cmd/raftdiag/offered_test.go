@@ -141,6 +141,7 @@ func commandsOf(g *raftdiag.Group) (runs []string) {
 // A line that a report offers for copying holds a command and nothing else, and the
 // names of files in it reach the program as they are.
 func TestOfferedLines(t *testing.T) {
+	sweep.OnlyFull(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("these file names are invalid on Windows")
 	}
@@ -154,7 +155,7 @@ func TestOfferedLines(t *testing.T) {
 		inMarkdown    = regexp.MustCompile("(?ms)^\\*\\*[0-9]+\\.[^\n]*\n\n```text\n(.*?)\n```$")
 		inPage        = regexp.MustCompile(`"(?:command|run)":("(?:[^"\\]|\\.)+")`)
 	)
-	for _, name := range append(sweep.Every(4, shellNames), "-a", "a\x1b'\u202e") {
+	for _, name := range append(shellNames, "-a", "a\x1b'\u202e") {
 		file := filepath.Join(t.TempDir(), name+".log")
 		if err := os.WriteFile(file, bytes.ReplaceAll(log, []byte("m1"), []byte(name)), 0o600); err != nil {
 			t.Fatal(err)

@@ -161,8 +161,9 @@ func TestPayloadInUnknownError(t *testing.T) {
 
 // JSON, evidence folders, the kept input and --payloads have the lines whole.
 func TestPayloadsStayWhole(t *testing.T) {
+	sweep.OnlyFull(t)
 	logs := plantPayloads(t)
-	for _, name := range sweep.Every(2, []string{"proposals as JSON", "whole as JSON"}) {
+	for _, name := range []string{"whole as JSON", "proposals as JSON"} {
 		dir := writePlanted(t, logs[name])
 		check := func(what string, output []byte) {
 			t.Helper()

@@ -177,6 +177,7 @@ func parseWholeSeconds(s []byte) time.Time {
 
 // A pager cuts off "connection refused". Killed nodes must not look paused for the lack of it.
 func TestCutErrorsShowNoPause(t *testing.T) {
+	sweep.OnlyFull(t)
 	const width = 168
 
 	logs, _ := readRecording(t, "etcd-two-killed")

@@ -131,6 +131,7 @@ esac`,
 // The script collects from the nodes that respond, reports those that do not, omits credentials, and writes an archive that
 // raftdiag reads.
 func TestGather(t *testing.T) {
+	sweep.OnlyFull(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("needs programs that are scripts")
 	}
@@ -145,8 +146,8 @@ func TestGather(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, way := range sweep.Every(4, collect.Ways()) {
-		for i, shell := range list[:sweep.Size(1, len(list))] {
+	for _, way := range collect.Ways() {
+		for i, shell := range list {
 			if i > 0 && way != "ssh" {
 				continue // the access methods differ in their commands, not in shell syntax
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/logcheck"
 	"github.com/raftdiag/raftdiag/report"
@@ -32,6 +33,7 @@ func TestGeneratedCheck(t *testing.T) {
 
 // Each of these runs once got a false mistake.
 func TestCheckRegressions(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Run("writes through each node in turn", func(t *testing.T) { expectNoMistake(t, simulateHealthyEtcd, 246) })
 	t.Run("a leader that inherits an uncommitted entry", func(t *testing.T) { expectNoMistake(t, simulateHealthyPaper, 187) })
 	t.Run("rival candidates whose logs start after their requests", func(t *testing.T) { expectNoMistake(t, simulateBusyPaper, 189) })

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -21,6 +22,7 @@ func analyzePaper(t *testing.T, seed uint64) (*paperraft.Run, *raftdiag.Report) 
 
 // Each of these seeds once had a false answer.
 func TestGeneratedPaperRegressions(t *testing.T) {
+	sweep.OnlyFull(t)
 	for seed, story := range map[uint64]string{
 		109:  "ignored accepts of a follower that is several appends behind",
 		121:  "empty appends at a rising index to a voter that is down",

@@ -114,6 +114,7 @@ func analyze(t *testing.T, name string, files []lab.File) (r *raftdiag.Report) {
 
 // Each of these seeds once had a false answer, or none.
 func TestGeneratedRegressions(t *testing.T) {
+	sweep.OnlyFull(t)
 	for seed, story := range map[uint64]string{
 		100007: "transport errors of a fault that has healed",
 		100304: "entries that were held back for a while, with empty appends in between",

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
 // Each of these runs has one ordinary condition that takes a rule of its own.
 func TestOrdinaryCases(t *testing.T) {
+	sweep.OnlyFull(t)
 	for _, c := range []struct {
 		name, simulator string
 		seed            uint64

@@ -10,12 +10,14 @@ import (
 	"text/tabwriter"
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
 // With -runs, no state or hypothesis is false under ordinary conditions, and 95 % of the decidable stalls are right. The seeds
 // are fresh unless -seed is given. Without -runs, only the simulators are checked.
 func TestOrdinary(t *testing.T) {
+	sweep.OnlyFull(t)
 	first := *firstSeed
 	if !isFlagSet("seed") {
 		first = 1e6 + rand.Uint64N(1e9) // above the seeds that tests name

@@ -10,11 +10,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
 // A slow cluster that commits each write is not DOWN, wherever its logs are cut. watch and a pipe judge such cuts.
 func TestSlowIsNotStuck(t *testing.T) {
+	sweep.OnlyFull(t)
 	const cuts = 3
 	const earlyCut = 330 // one of its cuts has too few commits to show the pace
 	for _, s := range ordinary.Simulators() {

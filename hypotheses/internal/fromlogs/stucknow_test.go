@@ -265,6 +265,7 @@ func is(r *raftdiag.Report, v raftdiag.RunVerdict) bool { return r.Verdict != ni
 // An ongoing incident is never reported as healthy: with all logs, with those of the unaffected nodes, or with any window
 // that has one of its errors.
 func TestStuckNow(t *testing.T) {
+	sweep.OnlyFull(t)
 	type row struct{ all, left, windows string }
 	var faults, shown [2]int
 	for _, r := range recordings(t) {

@@ -231,6 +231,7 @@ func TestLab(t *testing.T) {
 }
 
 func TestNetRPC(t *testing.T) {
+	sweep.OnlyFull(t)
 	t.Parallel()
 	out := runTraced(t, copyProgram(t, "netrpc"), "go", "test", "-trimpath", "-parallel=2")
 	expectText(t, out.summary, "currentTerm=epoch", "missed:  nextIndex, matchIndex", "//raftdiag:nextIndex")

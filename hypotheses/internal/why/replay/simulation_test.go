@@ -286,6 +286,7 @@ func TestCorruptedTrace(t *testing.T) {
 }
 
 func TestMemoryIsBounded(t *testing.T) {
+	sweep.OnlyFull(t)
 	heap := func() int64 {
 		var stats runtime.MemStats
 		runtime.GC()
