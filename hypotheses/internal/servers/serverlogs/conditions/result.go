@@ -50,7 +50,7 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*cond
 		r.State = check.Impaired
 	}
 
-	if !end.HasLeader && (v.Table.IsFragmented(v.group) || len(v.dead) > 0) {
+	if !end.HasLeader && (v.Table.IsFragmented(v.group) || len(v.dead) > 0 || v.lacksStartedQuorum()) {
 		r.State = check.Down
 		r.Confirm(catalogue.NoQuorum, proof)
 	} else if v.lacksLeader() {

@@ -15,31 +15,55 @@ func (c *condition) isWaitingToStart() bool {
 	return c.isConfirmedDown() && (c.Cause == causes.JoinIncomplete || c.Cause == causes.Sealed)
 }
 
+// missedVoters are the peers that one node cannot reach and that other evidence shows to be unavailable.
+type missedVoters struct {
+	waiting, absent []*history.Member
+	lines           []*history.Fact
+}
+
+func (m *missedVoters) all() []*history.Member { return slices.Concat(m.waiting, m.absent) }
+
+// listMissedVoters returns the peers that node cannot reach and that are absent, or have a condition that isWaiting accepts.
+func (v *view) listMissedVoters(node *history.Member, isWaiting func(*condition) bool) *missedVoters {
+	m := &missedVoters{}
+	for _, link := range v.openBy[node] {
+		if !link.missesKnownPeer() || slices.Contains(m.all(), link.peer) {
+			continue
+		}
+
+		if c := v.find(link.peer, isWaiting); c != nil {
+			m.waiting, m.lines = append(m.waiting, link.peer), append(m.lines, c.best)
+		} else if v.Table.IsAbsent(link.peer) {
+			m.absent, m.lines = append(m.absent, link.peer), append(m.lines, link.best)
+		}
+	}
+	return m
+}
+
+// lacksStartedQuorum reports whether a node without a leader misses voters that wait to start, and no majority is left without
+// them. Without their own logs they would count as absent, so adding those logs must not withdraw the verdict.
+func (v *view) lacksStartedQuorum() bool {
+	return slices.ContainsFunc(v.open, func(c *condition) bool {
+		if c.Effect != leaderless {
+			return false
+		}
+		missed := v.listMissedVoters(c.node, (*condition).isWaitingToStart)
+		return len(missed.waiting) > 0 && v.Table.LacksQuorumWithout(v.group, missed.all())
+	})
+}
+
 // explainByUnstarted makes a lost quorum the cause if a node without a leader misses a voter that waits to join, and lacks a
 // majority only together with other missing voters. It reports whether it did.
 func (v *view) explainByUnstarted(a *raftdiag.Answer, worst *condition) bool {
 	isUnjoined := func(c *condition) bool { return c.isWaitingToStart() && c.Cause == causes.JoinIncomplete }
-	var waiting, missing []*history.Member
-	var lines []*history.Fact
-	for _, link := range v.openBy[worst.node] {
-		if !link.missesKnownPeer() || slices.Contains(waiting, link.peer) || slices.Contains(missing, link.peer) {
-			continue
-		}
-
-		if c := v.find(link.peer, isUnjoined); c != nil {
-			waiting, lines = append(waiting, link.peer), append(lines, c.best)
-		} else if v.Table.IsAbsent(link.peer) {
-			missing, lines = append(missing, link.peer), append(lines, link.best)
-		}
-	}
-
-	hasBoth := len(waiting) > 0 && len(missing) > 0
-	if worst.Effect != leaderless || !hasBoth || !v.Table.LacksQuorumWithout(v.group, slices.Concat(waiting, missing)) {
+	missed := v.listMissedVoters(worst.node, isUnjoined)
+	hasBoth := len(missed.waiting) > 0 && len(missed.absent) > 0
+	if worst.Effect != leaderless || !hasBoth || !v.Table.LacksQuorumWithout(v.group, missed.all()) {
 		return false
 	}
 
-	v.setMeaning(a, v.Unstarted, values{nodes: v.nameNodes(waiting), peers: v.nameNodes(missing)})
-	v.suspects, a.Proof = slices.Concat(waiting, missing), nil
-	v.addProof(a, lines...)
+	v.setMeaning(a, v.Unstarted, values{nodes: v.nameNodes(missed.waiting), peers: v.nameNodes(missed.absent)})
+	v.suspects, a.Proof = missed.all(), nil
+	v.addProof(a, missed.lines...)
 	return true
 }
