@@ -13,7 +13,7 @@ import (
 // Campaigns act as network probes: a vote request gets no response, a timely one, or one for an earlier term.
 
 var (
-	cutOff     = &observation{"it has no leader while others have one", seeCutOff}
+	cutOff     = &observation{"it reports having no leader, and other members do not", seeCutOff}
 	neverJoins = &observation{"it has had no leader since it started, while the others have one, and it has no connection to them",
 		seeNeverJoining}
 	closesSince    = &observation{"its connections have closed since it last started", seeClosingSince}
