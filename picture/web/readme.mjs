@@ -1,4 +1,4 @@
-// Draws the README's screenshot, light and dark: the HTML report of raftdiag demo, down to the timeline.
+// Draws the README's screenshot, light and dark: the HTML report of raftdiag demo, down to the diagram of the stuck write.
 // RAFTDIAG is the program; CHROMIUM the browser, if it has another name. pngquant must
 // be installed.
 import { execFileSync } from "node:child_process";
@@ -18,7 +18,7 @@ for (const colorScheme of ["light", "dark"]) {
   const page = await browser.newPage({ viewport: { width: WIDTH, height: 800 }, deviceScaleFactor: 2, colorScheme });
   await page.goto(pathToFileURL(file).href);
   await page.waitForFunction(() => globalThis.picture);
-  const { y, height } = await page.locator("#plot").boundingBox();
+  const { y, height } = await page.locator("#sequence").boundingBox();
   const image = await page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width: WIDTH, height: y + height }, timeout: 120_000 });
   writeFileSync(at(`docs/incident-${colorScheme}.png`), execFileSync("pngquant", ["--strip", "--speed", "1", "64", "-"], { input: image, maxBuffer: 1 << 26 }));
 }
