@@ -33,8 +33,9 @@ func (t *Timeline) findPause(l *Lane, rounds int) Gap {
 		return Gap{}
 	}
 
-	// A node that has not sent anything yet waits for its first election.
-	if l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.Sent, l.lo, best.Last+1) == 0 {
+	// A node that has sent nothing since it started waits for an election, or for a leader that backs off after its downtime.
+	started := max(l.lo, l.Incarnations[l.incarnationAt(best.Last)].Begin)
+	if l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.Sent, started, best.Last+1) == 0 {
 		return Gap{}
 	}
 
