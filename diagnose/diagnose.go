@@ -218,7 +218,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 			stats := l.Records(source)
 			hasOtherLines := stats.Guessed > 0 || stats.Unread.Lines > 0 // than statements, which need no verification
 			guessesAny := l.ByWords(source) || isHeuristic[source] && hasOtherLines
-			return stats.GuessedMessages > 0 || stats.Messages == 0 && guessesAny
+			return stats.GuessedMessages > 0 || stats.Messages == 0 && !stats.IsStated && guessesAny
 		},
 		Trust:             l.trust,
 		EndOf:             l.EndOf,

@@ -32,6 +32,7 @@ func (r *resolver) statedFacts() item.Facts { return r.reading.Stated | r.stated
 func (r *resolver) addDocumented(w *writer, it *item.Item) {
 	e := &it.Event
 	r.stated.facts |= item.StatedBy(e, it.Shape.IsOfLibrary)
+	r.src.recordStats.IsStated = r.reading.IsStated()
 	if it.Shape.IsMessage {
 		r.stated.addMember(e.Node)
 		r.addStatedMessage(w, it)
@@ -39,7 +40,7 @@ func (r *resolver) addDocumented(w *writer, it *item.Item) {
 	}
 
 	// In a program's own "send failed", the key node may have the receiver. A member has logged its start or a message before.
-	if e.Kind == raftdiag.SendFailed && it.Shape.Rule == 0 && r.reading.StatesMessages() && !r.isMember(e.Node) {
+	if e.Kind == raftdiag.SendFailed && it.Shape.Rule == 0 && r.reading.IsStated() && !r.isMember(e.Node) {
 		e.Node = 0
 	}
 	if e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasType|raftdiag.HasPeer) {
@@ -74,7 +75,7 @@ func (r *resolver) admitsGuess(it *item.Item) bool {
 	if isBeside && stated&item.CommitIndexes != 0 {
 		e.Commit, e.Set = 0, e.Set&^raftdiag.HasCommit
 	}
-	if !r.reading.StatesMessages() {
+	if !r.reading.IsStated() {
 		return !isRepeat || e.Kind == raftdiag.State // the state of a node may have more than its role
 	}
 

@@ -31,7 +31,7 @@ type request struct {
 
 func (r *resolver) historyOf(w *writer, e *raftdiag.Event) *nodeHistory {
 	key := historyKey{w, e.Node, e.Group}
-	if e.Node != 0 && r.reading.StatesMessages() { // a prefix may name a thread
+	if e.Node != 0 && r.reading.IsStated() { // a prefix may name a thread
 		key.w = nil
 	}
 

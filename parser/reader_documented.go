@@ -57,7 +57,7 @@ func (p *reader) readDocumented(rec *envelope.Record, it *item.Item) bool {
 
 	p.dateByPrefix(rec, m.Prefix)
 	p.notice |= mentionsRaft
-	if p.meaning.ShowsRaft() || p.reading.StatesMessages() {
+	if p.meaning.ShowsRaft() || p.reading.IsStated() {
 		p.notice |= isCertain
 	}
 	if p.meaning.IsCertain() {

@@ -26,6 +26,9 @@ type RecordStats struct {
 	GuessedAppends         raftdiag.Field `json:",omitempty"` // the fields that any guessed append has
 	HasProposals           bool           `json:",omitempty"` // guessed or not
 
+	// IsStated is set if the log has documented statements, and those outrank all guesses, even if it has no message.
+	IsStated bool `json:",omitempty"`
+
 	Unread    Doubt `json:",omitzero"` // lines that look like messages and were not read
 	Ambiguous Doubt `json:",omitzero"` // messages that were read without one of their fields
 }

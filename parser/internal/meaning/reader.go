@@ -179,15 +179,15 @@ func (p *Reader) Sample(rec *envelope.Record) Line {
 func (p *Reader) WantsSurvey(use Use) bool {
 	s := p.shape
 	if s.IsDocumented {
-		startsMessages := s.plans[0].IsMessage && !p.reading.StatesMessages()
-		return startsMessages || !use.IsOfProgram() && (s.IsNew || p.reading.StatesMessages())
+		startsMessages := s.plans[0].IsMessage && !p.reading.statesMessages()
+		return startsMessages || !use.IsOfProgram() && (s.IsNew || p.reading.IsStated())
 	}
 	if !s.IsNew || len(s.plans) == 0 {
 		return s.IsNew && s.IsUnread
 	}
 
 	plan := s.plans[0]
-	if p.reading.StatesMessages() {
+	if p.reading.IsStated() {
 		isOfWrite := plan.IsMessage || plan.stages()&item.Proposed != 0 || plan.event.Kind == raftdiag.ProgressRow
 		return isOfWrite && plan.NeedsVerification(&plan.event) && !plan.Repeats(&plan.event, p.reading.Stated)
 	}

@@ -20,6 +20,8 @@ type Reading struct {
 
 	Stated item.Facts // what the documented statements in the sample show
 
+	lacksMessages bool // a program on a library logs statements, and the sample has no message in any wording
+
 	Cluster *mapped.Cluster // nil unless a mapping has matched; see [Close]
 
 	isOfOneLine bool
@@ -116,9 +118,12 @@ func ByWords(mapping *Mapping) *Reading {
 	}}
 }
 
-// next returns the start of another decision. What a verified reading has decided stays, since events rest on it.
+// isFinal reports whether what the reading has decided stays, since events rest on it. Only messages tie a node's names together.
+func (r *Reading) isFinal() bool { return r.IsVerified && !r.lacksMessages }
+
+// next returns the start of another decision.
 func (r *Reading) next() *Reading {
-	if !r.IsVerified {
+	if !r.isFinal() {
 		return ByWords(r.mapping)
 	}
 

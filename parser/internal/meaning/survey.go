@@ -96,12 +96,12 @@ type statement struct {
 
 // Decide returns the reading of a cluster's logs. previous is the reading that was used until now.
 func Decide(previous *Reading, logs []*Log) *Reading {
-	s := &survey{Reading: previous.next(), sample: logs, isFrozen: previous.IsVerified}
+	s := &survey{Reading: previous.next(), sample: logs, isFrozen: previous.isFinal()}
 	s.reader = NewReader(item.NewContext(), s.Reading)
 	s.listVoices()
 
 	s.run(s.listStated, s.ignoreRepeatedFacts)
-	if s.StatesMessages() {
+	if s.IsStated() {
 		s.run(s.identifyByStatements,
 			s.findWriters, s.ignoreStrayWriters, s.findPeers, s.findLabels, s.findDirections, s.ignoreRepeatedFacts,
 			s.findFlags, s.findOmittedZeros, s.findPositions, s.chooseStatements, s.checkCommits, s.checkStarts, s.findProposals,

@@ -60,7 +60,7 @@ func (s *survey) chooseLogs(previous *Reading) {
 		if use == AsRecords && !isStructured(keyed, others) && !usesLibrary {
 			use = AsProse
 		}
-		if s.StatesMessages() && slices.ContainsFunc(logs, func(l *Log) bool { return counts[l].stated > 0 }) {
+		if s.IsStated() && slices.ContainsFunc(logs, func(l *Log) bool { return counts[l].stated > 0 }) {
 			use = AsRecords
 		}
 

@@ -21,6 +21,12 @@ func (s *survey) listStated() {
 	for _, l := range filter(s.lines, (*line).isStated) {
 		s.Stated |= item.StatedBy(&l.e, l.plan.IsOfLibrary)
 	}
+
+	// A library that is never ticked, or has no voters, sends nothing. Its own lines must not make the program pass for a server.
+	isOnLibrary := slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.UsesLibrary || l.Exact.KnowsTypeNumbers })
+	hasStatements := slices.ContainsFunc(s.lines, func(l *line) bool { return l.shape.showsRaft() })
+	hasMessages := s.Exact&Sent != 0 || slices.ContainsFunc(s.lines, (*line).isExchanged)
+	s.lacksMessages = isOnLibrary && hasStatements && !hasMessages && !s.isFrozen
 }
 
 // identifyByStatements takes the lessons on identity from the statements alone.
@@ -45,7 +51,7 @@ func (s *survey) identifyByStatements() {
 // findStatedBase decides whether the keys node and peer are hexadecimal, by the IDs in a library's messages and lines.
 func (s *survey) findStatedBase() {
 	lead := 0
-	for _, l := range filter(s.lines, (*line).isExchanged) {
+	for _, l := range filter(s.lines, func(l *line) bool { return l.isExchanged() || s.lacksMessages }) {
 		plain, _ := s.spell(l.value(v.Self), false)
 		hex, _ := s.spell(l.value(v.Self), true)
 		if l.plan.IsOfLibrary {
@@ -86,7 +92,7 @@ func (s *survey) ignoreRepeatedFacts() {
 		}
 
 		// The state of a node may have more than its role.
-		if l.plan.Repeats(&l.e, s.Stated) && (l.e.Kind != raftdiag.State || s.StatesMessages()) {
+		if l.plan.Repeats(&l.e, s.Stated) && (l.e.Kind != raftdiag.State || s.IsStated()) {
 			s.learn(st, func(l *lesson) { l.isIgnored, l.isRepeat = true, true })
 		}
 	}
@@ -222,8 +228,10 @@ func (s *survey) ignoreUnverified() {
 	}
 }
 
-// StatesMessages reports whether the cluster logs its messages with the documented statements.
-func (r *Reading) StatesMessages() bool { return r.Stated&item.Messages != 0 }
+// IsStated reports whether the reading rests on the documented statements: they show the messages, or nothing does.
+func (r *Reading) IsStated() bool { return r.statesMessages() || r.lacksMessages }
+
+func (r *Reading) statesMessages() bool { return r.Stated&item.Messages != 0 }
 
 // statedStages returns the stages of an append that have a statement.
 func (r *Reading) statedStages() (stages item.Stages) {

@@ -129,7 +129,7 @@ func (s *survey) verify() {
 	s.findContradictions(busy, agreeing)
 	s.agreeing |= agreeing
 	isConsistent := agreeing|electing != 0 || isExact || s.hasRisingCommit || rises >= fewLines
-	s.IsVerified = s.isFrozen || s.StatesMessages() || s.Problem == "" && isConsistent
+	s.IsVerified = s.isFrozen || s.IsStated() || s.Problem == "" && isConsistent
 	if !s.IsVerified && s.Problem == "" {
 		s.Problem = nothingAgrees
 	}
@@ -247,9 +247,9 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 		}
 
 		stage, isGeneric := exchangeStages[k], s.wordings[st.wording] || st.typeSlot != 0
-		logsVotes := !l.isReplication() || isGeneric && !s.StatesMessages() // beside statements, its votes are repeats
+		logsVotes := !l.isReplication() || isGeneric && !s.IsStated() // beside statements, its votes are repeats
 		agrees := l.isReplication() && agreeing&stage != 0 || logsVotes && electing&stage != 0
-		if s.IsVerified && (agrees || isExact && !s.StatesMessages()) {
+		if s.IsVerified && (agrees || isExact && !s.IsStated()) {
 			s.learn(st, func(l *lesson) { l.isVerified = true })
 		}
 		if isGeneric && s.IsVerified && agrees {
