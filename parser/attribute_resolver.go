@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/crash"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -50,6 +51,7 @@ type resolver struct {
 	panicAt int64
 	kafka   map[string]item.KafkaMode // by writer; kept after the first pass
 	failure heldFailure
+	crashes crashesSoFar
 	node    raftdiag.NodeID // from the label
 	named   map[string]bool // groups seen
 	only    string          // the group, if named has exactly one
@@ -227,6 +229,12 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		e.Time = w.latest
 	}
 	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
+	if it.Effect != crash.None {
+		if !r.firstPass {
+			r.addCrashItem(w, it)
+		}
+		return
+	}
 	r.hasSends = r.hasSends || e.Has(raftdiag.HasType) && e.Kind != raftdiag.Received && e.Kind != raftdiag.SymptomSeen
 	if it.Part != item.NoPart {
 		r.addDescriberPart(w, it)
@@ -253,6 +261,9 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 	}
 	if e.Kind == raftdiag.SymptomSeen {
 		r.setOVNGroup(it)
+		if r.reading.IsClosed() && isUnexplainedError(e.Symptom) && !w.all.merged {
+			e.Node = cmp.Or(e.Node, w.namedNode)
+		}
 		if !r.firstPass {
 			w.all.symptoms = w.all.symptoms || it.Dialect != dialect.None
 			w.rememberTerm(it)
@@ -477,7 +488,9 @@ func (r *resolver) emitOrHoldPanic(it *item.Item, id *identity) {
 func (r *resolver) flushPanic() {
 	if p := r.panic; p != nil {
 		r.panic = nil
-		r.emit(p, r.writer(p.Event.Writer).ident(p.Event.Group))
+		if !r.deferCrash(p) {
+			r.emit(p, r.writer(p.Event.Writer).ident(p.Event.Group))
+		}
 	}
 }
 
@@ -488,6 +501,10 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 	}
 
 	e := &it.Event
+	if r.crashes.isRead && e.Node != 0 {
+		r.noteEvent(e)
+	}
+
 	s := r.src
 	s.events++
 	s.formats[it.Dialect][it.Envelope]++
@@ -534,4 +551,7 @@ func (r *resolver) finish() {
 	r.closeAll()
 	r.flushFailure()
 	r.flushPanic()
+	for len(r.crashes.pending) > 0 {
+		r.settleOldestCrash()
+	}
 }

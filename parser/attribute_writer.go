@@ -50,6 +50,7 @@ type writer struct {
 	blocks         map[blockKey]*readyBlock
 	links          openLinks
 	panics         int
+	lastCrash      raftdiag.Position
 	openRun        bool
 	named          map[string]bool // groups seen
 	only           string          // the group, if named has exactly one

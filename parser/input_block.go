@@ -64,6 +64,7 @@ type block struct {
 	tests        []TestLine
 	failedTest   int64 // the first line that reports a failed test, from 1; 0 for none
 	ending       ending
+	hasCrashMark bool // in a line that is no statement; only set if the reading is declared
 }
 
 // A blockReader reads the sources of a stream in order, cut into blocks at the ends
@@ -348,7 +349,7 @@ func (b *block) parse(p *reader) {
 	}
 
 	p.outputs = status.Finder{}
-	rest := b.data
+	rest, seeksCrashes := b.data, reading.IsDeclared()
 	for len(rest) > 0 {
 		var line []byte
 		offset := len(b.data) - len(rest)
@@ -428,6 +429,9 @@ func (b *block) parse(p *reader) {
 			b.keepItems(p, p.dateByMapping(v.outcome, it), line, it, n)
 		}
 
+		if seeksCrashes && !b.hasCrashMark && (n == len(b.items) || !isDeclared(&b.items[n])) {
+			b.hasCrashMark = hasCrashMark(line)
+		}
 		if v.notice&wantsSurvey != 0 || v.notice != 0 && b.isSampling {
 			b.noticed = append(b.noticed, noticedLine{first, offset, v.notice})
 		}

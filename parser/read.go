@@ -27,7 +27,7 @@ type Options struct {
 	// Open is called once for each source, before its events; sources of
 	// higher order come later. The function that it returns is called in the
 	// order of the lines, by one goroutine at a time, and must not keep the
-	// event.
+	// event. A crash may come late, but precedes the next event of its node.
 	Open func(source string, order int) func(*raftdiag.Event)
 	// Continue, if set, is called instead of Open for a source that is the next
 	// piece of the same log, as after a rotation.
@@ -190,6 +190,7 @@ type streamJob struct {
 	next               int // the block to resolve
 
 	// Owned by the worker that is resolving.
+	crashes crashReader
 	pending []*block  // within the window
 	lines   int64     // lines in pending
 	open    bool      // the first pass is done
@@ -378,7 +379,10 @@ func (p *workerPool) deliver(r *reader, f *streamJob, b *block, seq int) {
 }
 
 // resolve processes the next block in order and returns the blocks that can be reused.
-func (f *streamJob) resolve(b *block) []*block {
+func (f *streamJob) resolve(p *reader, b *block) []*block {
+	if f.r.crashes.isRead {
+		f.crashes.addCrashes(p, b)
+	}
 	if b.firstLine > 0 && b.src.firstLine == 0 {
 		b.src.firstLine = b.src.lines + b.firstLine
 	}

@@ -107,7 +107,9 @@ func (f *streamJob) takeSample(p *reader, isListed bool) bool {
 		log.Exact.UsesLibrary && seen&wantsSurvey == 0 && log.Exact.Described == 0
 	needsNoSurvey := seen&isCertain == 0 && (notices == 0 || isOfServer && !f.reading.MapsTexts())
 	if needsNoSurvey && !isListed && log.Exact.Named == nil {
-		return f.mapped != nil // the mapping may match in another log, and then closes this one too
+		// The mapping may match in another log, and then closes this one too. Other logs also show whether a crash is a node's.
+		mayBeOnlyCrash := log.Exact.Lines == 0 && slices.ContainsFunc(f.held, func(b *block) bool { return b.offset == 0 && hasCrashMark(b.data) })
+		return f.mapped != nil || mayBeOnlyCrash
 	}
 
 	f.copyLines(p, log)
@@ -249,10 +251,10 @@ func (f *streamJob) admit(p *reader, b *block) (free []*block, waits bool) {
 	if !f.isSampling {
 		head, tail := f.splitAtNews(b)
 		if tail == nil {
-			return f.resolve(b), false
+			return f.resolve(p, b), false
 		}
 		if head != nil {
-			free = f.resolve(f.parseAgain(p, head))
+			free = f.resolve(p, f.parseAgain(p, head))
 		}
 		f.isSampling, f.heldLines, f.weight = true, 0, 0
 		b = f.parseAgain(p, tail)
@@ -295,9 +297,14 @@ func (p *workerPool) decide(batch []*streamJob) bool {
 	}
 
 	p.jobs = slices.DeleteFunc(slices.Clone(batch), func(f *streamJob) bool { return !f.hasSample })
-	if len(p.jobs) > 0 && !p.closeReading(batch) {
+	if len(p.jobs) > 0 && !p.closeReading(batch) && len(samples) > 0 {
 		p.reading = meaning.Decide(p.reading, samples)
 	}
+
+	for _, f := range p.jobs {
+		f.reading, f.r.reading = p.reading, p.reading
+	}
+	chooseCrashLogs(p.jobs)
 
 	for _, f := range p.jobs {
 		var again []*block
@@ -305,7 +312,6 @@ func (p *workerPool) decide(batch []*streamJob) bool {
 			again = append(again, b.reset())
 		}
 		f.again, f.held, f.hasSample, f.waits = append(again, f.again...), nil, false, false
-		f.reading, f.r.reading = p.reading, p.reading
 		for _, s := range f.r.st.sources {
 			s.hasOwnRaft = p.reading.HasOwnRaft(f.r.order())
 		}

@@ -148,6 +148,10 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	if rec.Level >= raftdiag.Error && p.guess.ReadError(rec, it) {
 		return item.Raft
 	}
+	if rec.Level >= raftdiag.Error && p.reading.IsClosed() && p.use.IsOfProgram() {
+		p.guess.ReadAnyError(rec, it)
+		return item.Raft
+	}
 
 	it.Event = raftdiag.Event{}
 	it.Event.Writer = rec.Writer

@@ -47,13 +47,13 @@ type UnknownErrors struct {
 	Last  int64 // the number of the last one
 }
 
-// findUnknownErrors counts only errors in envelopes in which other lines were recognised.
+// findUnknownErrors counts only errors in envelopes in which other lines were recognised. A mapping reads lines in any.
 func (s *source) findUnknownErrors() (found UnknownErrors) {
 	if s.restored != nil {
 		return s.restored.unknownErrors
 	}
 	for _, t := range s.errorTallies {
-		if slices.ContainsFunc(s.formats[:], func(n [envelope.Count]int64) bool { return n[t.env] > 0 }) {
+		if s.mapped.Lines > 0 || slices.ContainsFunc(s.formats[:], func(n [envelope.Count]int64) bool { return n[t.env] > 0 }) {
 			found.Lines, found.Last = found.Lines+t.lines, max(found.Last, s.originalLine(t.last))
 		}
 	}

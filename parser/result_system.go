@@ -57,7 +57,13 @@ func (s *source) system() raftdiag.System {
 	if s.hasOwnRaft { // a marker is a word that any Raft may use
 		return s.described.packsInForce().Detect(&s.formats, nil, s.statusSystem)
 	}
-	return s.described.packsInForce().Detect(&s.formats, s.markers, s.statusSystem)
+
+	// The server has no documented statements. A program that does may import its transport and its WAL.
+	system := s.described.packsInForce().Detect(&s.formats, s.markers, s.statusSystem)
+	if system == raftdiag.Etcd && s.recordStats.IsStated {
+		return raftdiag.EtcdRaft
+	}
+	return system
 }
 
 // SystemOf returns the system that wrote an input.

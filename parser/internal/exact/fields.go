@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -46,6 +48,9 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 
 	for _, key := range st.Stage.Keys {
 		i := f.findKey(key, own)
+		if i == 0 && key == stage.Error {
+			i = f.findErrorMessage()
+		}
 		if !f.take(key, i) && slices.Contains(st.Stage.Defining, key) {
 			if raft := f.findKey(stage.Raft, own); i == 0 && raft != 0 {
 				key, i = stage.Raft, raft
@@ -177,6 +182,26 @@ func (f *Finder) findKey(key stage.Key, own *record.Key) uint8 {
 	}
 	return i
 }
+
+// findErrorMessage returns the slot of the message of an error that is logged as an object, as by pino and bunyan, or 0.
+func (f *Finder) findErrorMessage() uint8 {
+	r := f.record
+	for _, key := range [...]string{`"error":`, `"err":`} {
+		_, object, _ := bytes.Cut(f.text, ascii.Bytes(key))
+		if !ascii.HasAnyPrefix(object, "{", " {") {
+			continue
+		}
+
+		if message := gjson.GetBytes(object, "message").Str; message != "" {
+			r.Slots = append(r.Slots, record.Slot{Key: errorKey, Value: []byte(message), Class: record.Word})
+			return uint8(len(r.Slots))
+		}
+	}
+	return 0
+}
+
+// errorKey stands for such a message, which the scanner takes for words of the line.
+var errorKey = &record.Key{Name: "error", Path: "error", Parent: &record.Key{}}
 
 // findSynonym returns the slot that the vocabulary gives a field, if its value fits. Another key is never a bad value.
 func (f *Finder) findSynonym(field v.Field, own *record.Key) uint8 {

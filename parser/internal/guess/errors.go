@@ -45,6 +45,12 @@ func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 	return true
 }
 
+// ReadAnyError reads an error whatever it is about. Beside a mapping, no guess turns it into a failed send or write.
+func (p *Reader) ReadAnyError(rec *envelope.Record, it *item.Item) {
+	text := withError(rec)
+	p.setSymptom(it, rec, &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: scan.Trouble(text), Level: rec.Level}, text)
+}
+
 // withError returns the message followed by the record's error field, if any.
 func withError(r *envelope.Record) []byte {
 	for _, key := range [...]string{"error", "err"} {

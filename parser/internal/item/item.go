@@ -2,6 +2,7 @@ package item
 
 import (
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/crash"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -51,12 +52,13 @@ type Item struct {
 	Part     Part // for the output of etcd raft's Describe functions
 	Kafka    KafkaMode
 	Flaw     Flaw
-	Zone     stamp.Zone  // offset between the line's two timestamps
-	Guess    stamp.Guess // the part of the timestamp that was inferred
-	Style    stamp.Style // notation of the timestamp
-	Row      int64       // the number that a row prints, or -1
-	Thread   uint32      // the thread that the line prints, or 0
-	Harmless uint16      // 1-based index of its kind of harmless line; 0 for none
+	Effect   crash.Effect // of a PanicPart that package crash has read
+	Zone     stamp.Zone   // offset between the line's two timestamps
+	Guess    stamp.Guess  // the part of the timestamp that was inferred
+	Style    stamp.Style  // notation of the timestamp
+	Row      int64        // the number that a row prints, or -1
+	Thread   uint32       // the thread that the line prints, or 0
+	Harmless uint16       // 1-based index of its kind of harmless line; 0 for none
 
 	Shape *Shape // nil unless package meaning has scanned the line
 	// Fact is set if a mapping has read the line, and earlier lines may complete it. The event is then made from it again.

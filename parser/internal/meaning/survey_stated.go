@@ -231,6 +231,9 @@ func (s *survey) ignoreUnverified() {
 // IsStated reports whether the reading rests on the documented statements: they show the messages, or nothing does.
 func (r *Reading) IsStated() bool { return r.statesMessages() || r.lacksMessages }
 
+// IsDeclared reports whether a mapping or any documented statement is read.
+func (r *Reading) IsDeclared() bool { return r.Stated != 0 || r.IsClosed() }
+
 func (r *Reading) statesMessages() bool { return r.Stated&item.Messages != 0 }
 
 // statedStages returns the stages of an append that have a statement.
