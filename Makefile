@@ -6,7 +6,7 @@ CHECKS      ?= 200
 PORT        ?= 8080
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: rust build test full race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants clauses drills soak integration web site site-serve screenshots release ci nightly busy clean
+.PHONY: rust build test full race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples prune mutants clauses drills soak integration web site site-serve screenshots release ci nightly busy clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -63,6 +63,9 @@ real: ## record real systems with faults in bin/real, and grade raftdiag on them
 examples: ## record the example servers and their bugs again, and grade raftdiag on them; ARGS names runs, such as 'etcd-*'
 	set -f; $(GO) -C examples run ./bugs $(ARGS)
 	$(GO) -C examples test -count=1 ./bugs
+
+prune: ## remove the runs that are no longer false from internal/lab/testdata/known-false.txt
+	$(GO) test ./internal/lab -count=1 -timeout 40m -run '^Test(Ordinary|Bugs)$$' -nightly -prune
 
 mutants: build ## mutation testing of run --trace on examples/ownkv, or on the Raft package in DIR; ARGS='-n 50 -j 8 -- -run 3B'
 	$(GO) run ./internal/dev/mutants -dir "$(DIR)" $(ARGS)

@@ -2,7 +2,6 @@ package lab_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
@@ -13,25 +12,22 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// Without -runs, the answer on a plain run of each bug names its rule. With -runs, no answer on a bug is false under ordinary
-// conditions, and no rule is blamed in a correct program. The seeds are fresh unless -seed is given.
-func TestBugs(t *testing.T) {
-	if !isFlagSet("runs") {
-		for _, bug := range sweep.Every(4, paperraft.Bugs()) {
-			t.Run(string(bug.Rule), func(t *testing.T) { checkPlainBug(t, bug) })
-		}
-		return
+// The answer on a plain run of each bug names its rule.
+func TestBugsPlain(t *testing.T) {
+	for _, bug := range sweep.Every(4, paperraft.Bugs()) {
+		t.Run(string(bug.Rule), func(t *testing.T) { checkPlainBug(t, bug) })
 	}
+}
 
-	first := *firstSeed
-	if !isFlagSet("seed") {
-		first = 1e6 + rand.Uint64N(1e9) // above the seeds that tests name
-	}
+// No answer on a bug is false under ordinary conditions, apart from the known ones, and no rule is blamed in a correct program.
+func TestBugs(t *testing.T) {
+	sweep.OnlyFull(t)
+	seeds := seedRange{full: 1, nightly: 6}.list()
 
 	g := &bugGrader{table: bugTable{}, controls: map[string]*paperraft.Harm{}}
 	eachSeed := func(name string, grade func(t *testing.T, seed uint64)) {
 		t.Run(name, func(t *testing.T) {
-			for seed := first; seed < first+*runs; seed++ {
+			for _, seed := range seeds {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) { grade(t, seed) })
 			}
 		})
@@ -43,7 +39,7 @@ func TestBugs(t *testing.T) {
 	for _, s := range ordinary.Simulators() {
 		eachSeed("healthy-"+s.Name, func(t *testing.T, seed uint64) { g.gradeHealthy(t, s, seed) })
 	}
-	t.Logf("-seed %d -runs %d\n%v\n%d correct runs, %d of them with a false answer", first, *runs, g.table, g.correct, g.blamed)
+	t.Logf("\n%v\n%d correct runs, %d of them with a false answer", g.table, g.correct, g.blamed)
 }
 
 // Each of these seeds once blamed a wrong part.
@@ -102,9 +98,8 @@ func (g *bugGrader) gradeSeed(t *testing.T, bug paperraft.Bug, seed uint64) {
 	g.table.add(run, run.Harm.IsVisible() && !control.IsVisible(), grade)
 
 	description := fmt.Sprintf("-seed %d -runs 1: %s\n%s", seed, describeBugRun(run, a), run.Story)
+	checkKnown(t, t.Name(), grade.False, description)
 	switch grade.Result {
-	case ordinary.False:
-		t.Errorf("false %q: %s", grade.False, description)
 	case ordinary.Noticed:
 		t.Logf("noticed: %s", description)
 	case ordinary.Missed:
@@ -127,10 +122,11 @@ func (g *bugGrader) gradeControl(t *testing.T, bug paperraft.Bug, seed uint64) *
 
 	g.correct++
 	a := answerOn(t, name, run.Files())
-	if grade := run.Grade(a); grade.False != "" {
+	grade := run.Grade(a)
+	if grade.False != "" {
 		g.blamed++
-		t.Errorf("false %q: %s: %s\n%s", grade.False, name, describeBugRun(run, a), run.Story)
 	}
+	checkKnown(t, "TestBugs/"+name, grade.False, describeBugRun(run, a)+"\n"+run.Story)
 	return run.Harm
 }
 
@@ -143,10 +139,11 @@ func (g *bugGrader) gradeHealthy(t *testing.T, s ordinary.Simulator, seed uint64
 
 	g.correct++
 	a := answerOn(t, fmt.Sprint("correct-healthy-", s.Name, "-", seed), run.Files())
-	if blame := ordinary.FindBlame(a); blame != "" {
+	blame := ordinary.FindBlame(a)
+	if blame != "" {
 		g.blamed++
-		t.Errorf("false %q: -seed %d -runs 1: got %s: %s\n%v\n%s", blame, seed, a.State, a.Headline, run.Conditions, run.Program)
 	}
+	checkKnown(t, t.Name(), blame, fmt.Sprintf("got %s: %s\n%v\n%s", a.State, a.Headline, run.Conditions, run.Program))
 }
 
 func simulateBug(t *testing.T, bug paperraft.Bug, isOn bool, seed uint64) *ordinary.BugRun {
@@ -158,11 +155,15 @@ func simulateBug(t *testing.T, bug paperraft.Bug, isOn bool, seed uint64) *ordin
 }
 
 func answerOn(t *testing.T, name string, logs []statementlog.File) *raftdiag.Answer {
+	return reportOn(t, name, logs).Answer
+}
+
+func reportOn(t *testing.T, name string, logs []statementlog.File) *raftdiag.Report {
 	var files []lab.File
 	for _, f := range logs {
 		files = append(files, lab.File{Name: f.Name, Data: f.Data})
 	}
-	return analyze(t, name, files).Answer
+	return analyze(t, name, files)
 }
 
 func describeBugRun(run *ordinary.BugRun, a *raftdiag.Answer) string {

@@ -19,7 +19,7 @@ import (
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 101, "the first seed of TestGenerated, TestOrdinary and TestBugs")
+	firstSeed = flag.Uint64("seed", 101, "the first seed of the tests that draw their runs")
 	runs      = flag.Uint64("runs", 30, "the number of their runs")
 	binary    = flag.String("raftdiag", "", "grade this program, such as a release, in place of the source")
 	keep      = flag.String("keep", "", "keep the logs of each run below this folder")

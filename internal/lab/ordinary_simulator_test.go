@@ -7,7 +7,15 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
+
+func TestOrdinarySimulators(t *testing.T) {
+	sweep.OnlyFull(t)
+	for _, s := range ordinary.Simulators() {
+		t.Run(s.Name, func(t *testing.T) { checkSimulator(t, s) })
+	}
+}
 
 // checkSimulator checks the truth of some runs, and that the logs of some show each condition. It does not run raftdiag.
 func checkSimulator(t *testing.T, s ordinary.Simulator) {

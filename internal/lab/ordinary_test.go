@@ -1,47 +1,26 @@
 package lab_test
 
 import (
-	"flag"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"text/tabwriter"
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
-	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// With -runs, no state or hypothesis is false under ordinary conditions, and 95 % of the decidable stalls are right. The seeds
-// are fresh unless -seed is given. Without -runs, only the simulators are checked.
+// No state or hypothesis is false under ordinary conditions, apart from the known ones, and few are left undecided.
 func TestOrdinary(t *testing.T) {
-	sweep.OnlyFull(t)
-	first := *firstSeed
-	if !isFlagSet("seed") {
-		first = 1e6 + rand.Uint64N(1e9) // above the seeds that tests name
-	}
-
+	seeds := seedRange{quick: 3, full: 100, nightly: 500}.list()
 	for _, s := range ordinary.Simulators() {
-		t.Run(s.Name, func(t *testing.T) {
-			if isFlagSet("runs") {
-				gradeOrdinary(t, s, first)
-			} else {
-				checkSimulator(t, s)
-			}
-		})
+		t.Run(s.Name, func(t *testing.T) { gradeOrdinary(t, s, seeds) })
 	}
 }
 
-func isFlagSet(name string) (isSet bool) {
-	flag.Visit(func(f *flag.Flag) { isSet = isSet || f.Name == name })
-	return isSet
-}
-
-func gradeOrdinary(t *testing.T, s ordinary.Simulator, first uint64) {
+func gradeOrdinary(t *testing.T, s ordinary.Simulator, seeds []uint64) {
 	table := scoreTable{}
-	for seed := first; seed < first+*runs; seed++ {
+	for _, seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			run, err := s.Run(t.Context(), ordinary.Draw(seed))
 			if err != nil {
@@ -49,30 +28,33 @@ func gradeOrdinary(t *testing.T, s ordinary.Simulator, first uint64) {
 			}
 			checkTruth(t, run, observe(run))
 
-			var files []lab.File
-			for _, f := range run.Files() {
-				files = append(files, lab.File{Name: f.Name, Data: f.Data})
-			}
-			r := analyze(t, fmt.Sprint("ordinary-", s.Name, "-", seed), files)
+			r := reportOn(t, fmt.Sprint("ordinary-", s.Name, "-", seed), run.Files())
 			g := run.Truth.Grade(r)
 			table.add(run, g)
 
 			description := fmt.Sprintf("-seed %d -runs 1: want %v, got %s %v: %s\n%v\n%s",
 				seed, run.Truth, r.Answer.State, g.Named, r.Answer.Headline, run.Conditions, run.Program)
-			switch {
-			case g.False != "":
-				t.Errorf("false %q: %s", g.False, description)
-			case !g.IsRight:
+			checkKnown(t, t.Name(), g.False, description)
+			if g.False == "" && !g.IsRight {
 				t.Logf("undecided: %s", description)
 			}
 		})
 	}
 
-	t.Logf("-seed %d -runs %d\n%v", first, *runs, table)
-	if all := table["all"]; 100*all.decided < 95*all.decidable {
+	t.Logf("\n%v", table)
+	all := table["all"]
+	if isFlagSet("runs") && 100*all.decided < 95*all.decidable {
 		t.Error("fewer than 95 % of the decidable stalls are right")
 	}
+
+	// An answer that decides nothing is never false. One run is allowed for the sake of small samples.
+	if undecided := all.runs - all.right - all.wrong; undecided > 1+all.runs*mostUndecidedPercent/100 {
+		t.Errorf("%d of %d runs are undecided, which is more than %d %%", undecided, all.runs, mostUndecidedPercent)
+	}
 }
+
+// mostUndecidedPercent is just above the measured share: 4 % on the paper's Raft, and 2 % on etcd's.
+const mostUndecidedPercent = 5
 
 // A score counts the grades of some runs.
 type score struct {

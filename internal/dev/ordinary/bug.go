@@ -8,7 +8,6 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
-	"github.com/raftdiag/raftdiag/internal/stage"
 )
 
 // After its scenario, a run with a bug lasts for this many of the longest election timeouts, and for this many writes. That is
@@ -89,7 +88,7 @@ func RunBug(ctx context.Context, bug paperraft.Bug, isOn bool, seed uint64) (*Bu
 		return nil, err
 	}
 	r.Files = run.Files
-	r.IsHarmHidden = !c.showsHarm(last, r.Harm, run.logs[len(run.logs)-1])
+	r.IsHarmHidden = (&harmLogs{c, last, r.Harm, placed, run.logs[len(run.logs)-1]}).hidesHarm()
 	return r, nil
 }
 
@@ -131,22 +130,4 @@ func (c *Conditions) extendFor(scenario paperraft.Scenario) {
 	for at := slices.Max(c.Writes) + interval; at < c.Duration; at += interval {
 		c.Writes = append(c.Writes, at)
 	}
-}
-
-// showsHarm reports whether logs have the statements from which a reader can tell that writes fail, or that a member is stalled.
-func (c *Conditions) showsHarm(run *paperraft.Run, h *paperraft.Harm, logs statementlog.Logs) bool {
-	hasRecent := func(is func(*statementlog.Line) bool) bool {
-		return slices.ContainsFunc(logs, func(log statementlog.Log) bool {
-			since := run.Clock(paperraft.NodeID(log.Node), h.Since-c.steadyInterval())
-			return slices.ContainsFunc(log.Lines, func(l *statementlog.Line) bool { return l.Time.After(since) && is(l) })
-		})
-	}
-	isDemand := func(l *statementlog.Line) bool { return l.Stage == stage.Proposing || l.Stage == stage.Proposed }
-	isFailure := func(l *statementlog.Line) bool {
-		return l.Stage == stage.ProposalFailed && l.Fields[stage.Error] != paperraft.NotLeader // followers refuse writes all the time
-	}
-
-	showsFailure := hasRecent(isFailure) || !h.IsCommitting && hasRecent(isDemand)
-	showsStall := h.LacksEntries || c.Hidden != stage.Applied && !h.WritesFail
-	return h.WritesFail && showsFailure || h.Stalled != nil && showsStall || !h.WritesFail && h.Stalled == nil
 }
