@@ -67,7 +67,7 @@ examples: ## record the example servers and their bugs again, and grade raftdiag
 prune: ## remove the runs that are no longer false from internal/lab/testdata/known-false.txt
 	$(GO) test ./internal/lab -count=1 -timeout 40m -run '^Test(Ordinary|Bugs)$$' -nightly -prune
 
-mutants: build ## mutation testing of run --trace on examples/ownkv, or on the Raft package in DIR; ARGS='-n 50 -j 8 -- -run 3B'
+mutants: build ## mutation testing of run --trace on examples/ownkv, or on the Raft package in DIR; ARGS='-n 50 -j 8 -- -run 3B'; of the simulated Raft's logs with ARGS='-paper -n 200'
 	$(GO) run ./internal/dev/mutants -dir "$(DIR)" $(ARGS)
 
 clauses: ## drop each clause of the conditions in where and decision, and fail unless a test notices; ARGS='-match FILE'

@@ -53,8 +53,8 @@ func gradeOrdinary(t *testing.T, s ordinary.Simulator, seeds []uint64) {
 	}
 }
 
-// mostUndecidedPercent is just above the measured share: 4 % on the paper's Raft, and 2 % on etcd's.
-const mostUndecidedPercent = 5
+// mostUndecidedPercent is the top of the measured shares, which are 2 to 4 % in ranges of 500 seeds or more.
+const mostUndecidedPercent = 4
 
 // A score counts the grades of some runs.
 type score struct {

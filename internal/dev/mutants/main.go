@@ -1,11 +1,18 @@
-// Mutants measures the diagnosis of raftdiag run --trace by mutation testing.
+// Mutants measures the diagnosis of raftdiag by mutation testing.
 //
-// It makes one small change at a time in a copy of a Raft package, and runs its tests. If they fail, the changed function is the
+// It makes one small change at a time in a copy of a Raft package, and runs its tests under run --trace.
+// If they fail, the changed function is the
 // answer key: the first deviation should name one of its parts of Raft, and be located in it.
 //
 //	go run ./internal/dev/mutants -raftdiag bin/raftdiag -n 100 -dir ~/labs/src/raft -- -run 2B
 //
 // Arguments after -- go to go test. Without -dir it uses examples/ownkv, without its trace calls.
+//
+// With -paper it mutates the simulated Raft of internal/dev/paperraft, and grades raftdiag analyze on its statements.
+// The simulator's clients and nodes give the truth. -regrade grades the runs that -keep has saved.
+//
+//	go run ./internal/dev/mutants -paper -n 200 -seed 7 -keep /tmp/mutants
+//	go run ./internal/dev/mutants -regrade /tmp/mutants -raftdiag bin/raftdiag
 package main
 
 import (
@@ -27,6 +34,9 @@ type options struct {
 	sample, jobs, need int
 	seed               uint64
 	testFlags          []string
+
+	isPaper bool
+	regrade string
 }
 
 func main() {
@@ -37,7 +47,10 @@ func main() {
 	flag.IntVar(&o.sample, "n", 0, "try a random sample of `N` mutants (default all)")
 	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample")
 	flag.IntVar(&o.jobs, "j", runtime.NumCPU(), "test `N` mutants at once")
-	flag.IntVar(&o.need, "need", 0, "fail unless the part is right for `PERCENT` of the mutants that fail a test")
+	flag.IntVar(&o.need, "need", 0, "fail unless the part is right for `PERCENT` of the mutants that fail a test;\n"+
+		"with -paper, unless the state is an alarm for that share, and OK or RECOVERED for at most 1 %")
+	flag.BoolVar(&o.isPaper, "paper", false, "mutate the simulated Raft; -n then counts the mutants with visible harm")
+	flag.StringVar(&o.regrade, "regrade", "", "grade the runs that -paper has kept in `DIRECTORY`")
 	flag.Parse()
 	o.testFlags = flag.Args()
 	if err := measure(o, os.Stdout); err != nil {
@@ -52,6 +65,15 @@ func measure(o options, out io.Writer) (err error) {
 	}
 	if o.program, err = filepath.Abs(o.program); err != nil {
 		return err
+	}
+
+	switch {
+	case o.regrade != "":
+		return gradeRuns(o, o.regrade, out)
+	case o.isPaper && hasMutants != "":
+		return measurePaper(o, out)
+	case o.isPaper:
+		return rerunWithMutants(out)
 	}
 
 	s, err := readSubject(o.dir)

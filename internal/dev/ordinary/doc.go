@@ -5,6 +5,7 @@
 //	                                              └─Truth─► Truth ─Grade(report)─► Grade
 //
 // [RunBug] replaces the fault by the scenario of a bug in the paper's Raft, and places the statements loosely.
+// A [Stress] puts that Raft through kills, restarts and pauses, with any bug or mutant.
 //
 // The truth comes from the simulator's records, and says whether the logs can decide a stall. Other runs place the
 // statements as documented. The package uses nothing of raftdiag but the statements and the types of a report.

@@ -39,6 +39,7 @@ const (
 	logStream
 	programStream
 	faultStream
+	stressStream
 )
 
 func stream(seed, aspect uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, aspect)) }

@@ -24,6 +24,7 @@ type Config struct {
 	Faults  []Fault
 
 	Bug        Rule // the one that the program breaks, or ""
+	Mutation   Mutation
 	Scenario   Scenario
 	ScenarioAt time.Duration
 

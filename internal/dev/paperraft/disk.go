@@ -1,5 +1,12 @@
 package paperraft
 
+// stored is the persistent state of figure 2 of the paper.
+type stored struct {
+	term     Term
+	votedFor NodeID
+	log      []Entry
+}
+
 // afterSync calls done when the node's earlier writes are on its disk, and a new one too if isWrite is set. Writes overlap, and
 // the node goes on meanwhile.
 func (n *node) afterSync(isWrite bool, done func()) {
@@ -25,7 +32,10 @@ func (n *node) save() {
 }
 
 // load sets the state of a node that starts to what is on its disk.
-func (n *node) load() {
+func (n *node) load(disk stored) {
+	n.term = disk.term
+	n.votedFor = disk.votedFor
+	n.log = disk.log
 	n.commit, n.applied = n.compacted, n.compacted
 
 	if n.has(logLost) {
@@ -51,9 +61,9 @@ func (n *node) replyAfterSync(isWrite bool, request, m *Message) {
 }
 
 // appendEntry adds an entry to the leader's log. It may be sent at once, but is not committed until the leader has written it.
-func (n *node) appendEntry(kind Kind) {
+func (n *node) appendEntry(kind Kind, write WriteID) {
 	index := n.indexOfNextEntry()
-	n.log = append(n.log, n.termOfNextEntry())
+	n.log = append(n.log, Entry{n.termOfNextEntry(), write})
 	n.record(Record{Kind: kind, Index: index})
 	if n.sim.phase().Disk+n.sim.delayOf(SlowCommit) == 0 {
 		return

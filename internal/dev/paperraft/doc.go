@@ -5,6 +5,7 @@
 //	                                     └─Truth─► Truth ─Grade(report)─► Grade
 //
 // A program may also have one of [Bugs]. Its [Scenario] brings the bug out, and [Run.Harm] says what it did.
+// Or it has a [Mutation], in the build that internal/dev/mutants makes. [Run.Outcome] lists what became of each write.
 //
 // The truth comes from the run's own records. The package uses nothing of raftdiag but the types of a report.
 package paperraft

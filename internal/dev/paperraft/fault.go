@@ -199,7 +199,7 @@ func (n *node) run(work func()) {
 		n.deferred = append(n.deferred, work)
 		return
 	}
-	work()
+	n.do(work)
 }
 
 func (n *node) resume() {

@@ -20,7 +20,7 @@ func (n *node) becomeLeader() {
 	n.record(Record{Kind: RoleChanged})
 
 	if n.sim.Dialect.NoOp {
-		n.appendEntry(NoOpAdded)
+		n.appendEntry(NoOpAdded, 0)
 	}
 
 	// A fault "from the start" must already apply to the first append.
@@ -97,8 +97,8 @@ func (n *node) isMajority(is func(*progress) bool) bool {
 	return n.members.isMajority(voters)
 }
 
-func (n *node) propose() {
-	n.appendEntry(Proposed)
+func (n *node) propose(write WriteID) {
+	n.appendEntry(Proposed, write)
 	n.releaseEntry()
 }
 
@@ -149,7 +149,7 @@ func (n *node) makeAppend(peer NodeID, previous Index) *Message {
 	case n.has(wrongPrevTerm):
 		m.LogTerm = 0
 	case n.has(sentBeyondLog):
-		m.Entries = slices.Concat(make([]Term, len(entries)), entries)
+		m.Entries = slices.Concat(make([]Entry, len(entries)), entries)
 	case n.has(entriesWithheld):
 		m.Entries = nil
 	}

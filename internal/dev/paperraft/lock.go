@@ -13,7 +13,7 @@ func (n *node) locked(work func()) {
 		n.lock.waiting = append(n.lock.waiting, work)
 		return
 	}
-	work()
+	n.do(work)
 }
 
 // holdLockDuring keeps the lock until a call has ended, or for ever if call is nil.

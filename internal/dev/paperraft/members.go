@@ -116,7 +116,7 @@ func (s *simulation) awaitChange(e configEntry, id NodeID) {
 // reconfigure appends a configuration on the leader.
 func (n *node) reconfigure(next *Members) {
 	n.sim.configs = append(n.sim.configs, configEntry{n.last() + 1, n.term, next})
-	n.appendEntry(NoOpAdded)
+	n.appendEntry(NoOpAdded, 0)
 	n.adoptMembers()
 
 	known := n.progress

@@ -12,9 +12,7 @@ type node struct {
 	id  NodeID
 
 	// These survive a restart.
-	term      Term
-	votedFor  NodeID
-	log       []Term
+	stored
 	compacted Index // the last entry of its snapshot
 	members   *Members
 
@@ -51,7 +49,15 @@ func (n *node) termAt(i Index) Term {
 	case i > n.last():
 		return -1
 	}
-	return n.log[i-1]
+	return n.log[i-1].Term
+}
+
+// writeAt returns the write in an entry, or 0.
+func (n *node) writeAt(i Index) WriteID {
+	if i < 1 || i > n.last() {
+		return 0
+	}
+	return n.log[i-1].Write
 }
 
 func (n *node) peers() []NodeID { return without(n.members.all(), n.id) }
@@ -89,8 +95,12 @@ func (n *node) afterUnlocked(d time.Duration, fire func()) {
 }
 
 func (n *node) start() {
+	// A new process has only what it loads.
+	disk := n.stored
+	n.stored = stored{}
+	n.load(disk)
+
 	n.isUp = true
-	n.load()
 	n.record(Record{Kind: Started, Members: n.members})
 	n.resetElectionTimer()
 }
@@ -112,8 +122,8 @@ func (n *node) stop(how Effect) {
 }
 
 // crash ends the process with a panic. Nothing restarts it.
-func (n *node) crash(reason string) {
-	n.record(Record{Kind: Panicked, Error: reason})
+func (n *node) crash(function, reason string) {
+	n.record(Record{Kind: Panicked, Function: function, Error: reason})
 	n.sim.kill(0, n.id)
 }
 
@@ -291,7 +301,7 @@ func (n *node) handleAppend(m *Message) {
 	case n.fault(RejectAppends) != nil:
 		reply.IsRefusal = true
 	case n.has(panics) && m.Index > n.last():
-		n.crash(fmt.Sprintf("runtime error: index out of range [%d] with length %d", m.Index-1, n.last()))
+		n.crash("AppendEntries", fmt.Sprintf("runtime error: index out of range [%d] with length %d", m.Index-1, n.last()))
 		return
 	case n.has(matchRejected) && m.Index > 0 && m.Index >= n.last():
 	case n.termAt(m.Index) == m.LogTerm:
@@ -320,9 +330,9 @@ func (n *node) handleAppend(m *Message) {
 
 // store adds the entries of an append. It truncates only at a conflict, since a shorter append may have been overtaken.
 func (n *node) store(m *Message) {
-	for i, term := range m.Entries {
-		if index := m.Index + 1 + Index(i); n.termAt(index) != term {
-			n.log = append(n.log[:index-1], term)
+	for i, e := range m.Entries {
+		if index := m.Index + 1 + Index(i); n.termAt(index) != e.Term {
+			n.log = append(n.log[:index-1], e)
 		}
 	}
 }

@@ -13,6 +13,21 @@ type Run struct {
 	Members    *Members    // the last committed configuration
 
 	ScenarioEnd time.Duration // if it had to wait, later than planned
+
+	EndLogs   map[NodeID][]Entry // the entries that each node has at the end
+	EndLeader NodeID             // the running leader with the highest term at the end, or 0
+
+	// IsRunaway is set if a mutant looped or sent messages without end. The run was cut short, and has no truth.
+	IsRunaway bool
+}
+
+// A WriteID numbers the writes that reach a node with a service. The first is 1.
+type WriteID int
+
+// An Entry is an entry of a log.
+type Entry struct {
+	Term  Term
+	Write WriteID // 0 if it has no command, or the run has no service
 }
 
 // An Injection is the start of a fault, with its nodes resolved.
@@ -35,9 +50,11 @@ type Record struct {
 	Message *Message // of Sent, Received, CallTimedOut and SendFailed
 	Members *Members // of Started and Reconfigured
 
-	Index     Index  // of Proposed as the program states it, of Applied, and of Answered if the write was appended
-	EntryTerm Term   // of Applied
-	Error     string // of SendFailed and Panicked, and of Answered if the write has failed
+	Index     Index   // of Proposed as the program states it, of Applied, and of Answered if the write was appended
+	EntryTerm Term    // of Applied
+	Write     WriteID // of WriteArrived, Applied and Answered
+	Function  string  // of Panicked
+	Error     string  // of SendFailed and Panicked, and of Answered if the write has failed
 
 	// These are set for Progressed.
 	Peer        NodeID
@@ -114,14 +131,14 @@ type Message struct {
 	From, To NodeID
 	Term     Term
 
-	Index   Index  // the previous index of an append, the last index of a candidate or a snapshot, or the ReplyIndex
-	LogTerm Term   // of the entry at Index, in a request
-	Entries []Term // the term of each entry
+	Index   Index // the previous index of an append, the last index of a candidate or a snapshot, or the ReplyIndex
+	LogTerm Term  // of the entry at Index, in a request
+	Entries []Entry
 	Commit  Index
 	Success bool  // the append is accepted, or the vote granted
 	Hint    Index // see [Dialect.SkipsBack]
 
-	Included []Term // the term of each entry that a snapshot replaces
+	Included []Entry // those that a snapshot replaces
 
 	// A one-way reply finds its request by an ID, which is not logged.
 	Request, Reply *Message

@@ -159,8 +159,8 @@ func (l *Logging) describeEntries(m *Message) any {
 		Term  Term `json:"term"`
 	}
 	list := []entry{}
-	for i, term := range m.Entries {
-		list = append(list, entry{l.Printed(m.Index + 1 + Index(i)), term})
+	for i, e := range m.Entries {
+		list = append(list, entry{l.Printed(m.Index + 1 + Index(i)), e.Term})
 	}
 	return list
 }

@@ -14,14 +14,20 @@ const applyBatch = 4
 
 // A waiter is a client whose write has reached a node. See [Config.HasService].
 type waiter struct {
+	write      WriteID
 	index      Index // 0 until the write is appended
 	isAnswered bool
 }
 
+func (s *simulation) nextWrite() WriteID {
+	s.lastWrite++
+	return s.lastWrite
+}
+
 // serveWrite handles a client's write. The client waits for the longest election timeout.
 func (n *node) serveWrite() {
-	w := &waiter{}
-	n.record(Record{Kind: WriteArrived})
+	w := &waiter{write: n.sim.nextWrite()}
+	n.record(Record{Kind: WriteArrived, Write: w.write})
 	n.afterUnlocked(n.sim.LongestElection(), func() { n.answer(w, TimedOut) })
 
 	n.locked(func() {
@@ -32,7 +38,7 @@ func (n *node) serveWrite() {
 		default:
 			w.index = n.indexOfNextEntry()
 			n.waiters = append(n.waiters, w)
-			n.propose()
+			n.propose(w.write)
 		}
 	})
 }
@@ -60,7 +66,7 @@ func (n *node) answer(w *waiter, failure string) {
 
 	w.isAnswered = true
 	n.waiters = slices.DeleteFunc(n.waiters, func(other *waiter) bool { return other == w })
-	n.record(Record{Kind: Answered, Index: w.index, Error: failure})
+	n.record(Record{Kind: Answered, Write: w.write, Index: w.index, Error: failure})
 }
 
 // failWaiters answers the clients of a node that no longer leads.
@@ -91,7 +97,7 @@ func (n *node) applyCommitted(commit Index) {
 }
 
 func (n *node) apply(index Index) {
-	n.record(Record{Kind: Applied, Index: index, EntryTerm: n.termAt(index)})
+	n.record(Record{Kind: Applied, Index: index, EntryTerm: n.termAt(index), Write: n.writeAt(index)})
 
 	i := slices.IndexFunc(n.waiters, func(w *waiter) bool { return w.index == index })
 	if i >= 0 && !n.has(clientNotTold) {

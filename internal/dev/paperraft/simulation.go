@@ -22,6 +22,9 @@ type simulation struct {
 	active         []*activeFault
 	awaitingLeader []Fault
 	isWriteWaiting bool // for a leader
+	lastWrite      WriteID
+
+	work int // of a mutant in this step; see [node.ActiveMutant]
 }
 
 type timer struct {
@@ -32,7 +35,19 @@ type timer struct {
 // Simulate runs a cluster to its end.
 func Simulate(c Config) *Run {
 	s := newSimulation(c)
-	for s.step() {
+	if c.Mutation.Number > 0 {
+		s.runBounded()
+	} else {
+		for s.step() {
+		}
+	}
+
+	s.EndLogs = map[NodeID][]Entry{}
+	for _, n := range s.nodes {
+		s.EndLogs[n.id] = n.log
+	}
+	if leader := s.leader(); leader != nil {
+		s.EndLeader = leader.id
 	}
 	return s.Run
 }
@@ -156,6 +171,6 @@ func (s *simulation) submitWrite() {
 	if s.HasService {
 		leader.serveWrite()
 	} else {
-		leader.propose()
+		leader.propose(0)
 	}
 }

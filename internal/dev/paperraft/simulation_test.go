@@ -21,7 +21,7 @@ func TestSafety(t *testing.T) {
 	for seed := range sweep.Size[uint64](50, 500) {
 		s := newSimulation(Draw(seed))
 		leaders := map[Term]NodeID{}
-		var committed []Term
+		var committed []Entry
 		var committedIn Term // the highest term that has committed any of them
 
 		for s.step() {

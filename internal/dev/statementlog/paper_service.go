@@ -25,13 +25,13 @@ func (w *paperWriter) writeService(r paperraft.Record) {
 	}
 }
 
-// writePanic adds what the Go runtime prints for a panic in the handler of appends.
+// writePanic adds what the Go runtime prints for a panic.
 func (w *paperWriter) writePanic(r paperraft.Record) {
 	for _, text := range []string{
 		"panic: " + r.Error,
 		"",
 		"goroutine 57 [running]:",
-		"main.(*Raft).AppendEntries(0xc000132000, 0xc0001a4140, 0xc00018e2d0)",
+		"main.(*Raft)." + r.Function + "(0xc000132000, 0xc0001a4140, 0xc00018e2d0)",
 		"\t/src/kv/raft.go:212 +0x4c5",
 		"created by main.(*Server).serve in goroutine 1",
 		"\t/src/kv/server.go:64 +0x8d",
