@@ -25,19 +25,11 @@ func TestBugs(t *testing.T) {
 	seeds := seedRange{full: 1, nightly: 6}.list()
 
 	g := &bugGrader{table: bugTable{}, controls: map[string]*paperraft.Harm{}}
-	eachSeed := func(name string, grade func(t *testing.T, seed uint64)) {
-		t.Run(name, func(t *testing.T) {
-			for _, seed := range seeds {
-				t.Run(fmt.Sprint(seed), func(t *testing.T) { grade(t, seed) })
-			}
-		})
-	}
-
 	for _, bug := range paperraft.Bugs() {
-		eachSeed(string(bug.Rule), func(t *testing.T, seed uint64) { g.gradeSeed(t, bug, seed) })
+		forSeeds(t, string(bug.Rule), seeds, func(t *testing.T, seed uint64) { g.gradeSeed(t, bug, seed) })
 	}
 	for _, s := range ordinary.Simulators() {
-		eachSeed("healthy-"+s.Name, func(t *testing.T, seed uint64) { g.gradeHealthy(t, s, seed) })
+		forSeeds(t, "healthy-"+s.Name, seeds, func(t *testing.T, seed uint64) { g.gradeHealthy(t, s, seed) })
 	}
 	t.Logf("\n%v\n%d correct runs, %d of them with a false answer", g.table, g.correct, g.blamed)
 }

@@ -39,7 +39,7 @@ func (r *BugRun) Grade(a *raftdiag.Answer) BugGrade {
 
 	g.False = r.checkState(a)
 	if g.False == "" {
-		g.False = r.checkBlame(a, parts)
+		g.False = r.checkBlame(a)
 	}
 
 	isAlarm := a.Unsafe || a.State == raftdiag.Down || a.State == raftdiag.Impaired
@@ -96,14 +96,24 @@ func (r *BugRun) checkState(a *raftdiag.Answer) string {
 	return ""
 }
 
-func (r *BugRun) checkBlame(a *raftdiag.Answer, parts []string) string {
-	switch {
-	case !r.IsOn:
+func (r *BugRun) checkBlame(a *raftdiag.Answer) string {
+	if !r.IsOn {
 		return FindBlame(a)
-	case parts != nil && !slices.Contains(parts, r.Bug.Part):
-		return fmt.Sprintf("%s in %v for a bug in %s", a.Deviations[0].Rule, parts, r.Bug.Part)
 	}
-	return ""
+	return FindOtherBlame(a, r.Bug)
+}
+
+// FindOtherBlame describes the first deviation if it blames other parts of the program than that of its bug, or returns "".
+func FindOtherBlame(a *raftdiag.Answer, bug paperraft.Bug) string {
+	if len(a.Deviations) == 0 || !a.Deviations[0].Explains {
+		return ""
+	}
+
+	parts := listBlamedParts(a, &a.Deviations[0])
+	if parts == nil || slices.Contains(parts, bug.Part) {
+		return ""
+	}
+	return fmt.Sprintf("%s in %v for a bug in %s", a.Deviations[0].Rule, parts, bug.Part)
 }
 
 // FindBlame describes the first deviation that an answer holds against a correct program, or returns "".

@@ -68,6 +68,25 @@ func DrawHealthy(seed uint64) *Conditions {
 	return drawUntil(seed, func(c *Conditions) bool { return !c.HasFault() })
 }
 
+// DrawSteady returns conditions under which nothing happens to three or more voters that log everything. By the time turn, writes
+// have succeeded. The run ends at a random time after a failure from then on has outlasted any patience.
+func DrawSteady(seed uint64) (c *Conditions, turn time.Duration) {
+	rng := stream(seed, clusterStream)
+	c = &Conditions{Seed: seed, Voters: pick(rng, 3, 3, 3, 5), Pipelines: oneIn(rng, 2)}
+	c.drawSpeeds(rng)
+	c.Speeds = c.Speeds[:1]
+	c.drawTimeouts(rng)
+
+	longest := c.longestElection()
+	turn = (warmUpElections + settleElections) * longest
+	c.Duration = turn + scale(rng, longest, lastingElections, harmElections)
+	c.WriteEvery = scale(rng, longest, 0.25, 1)
+	for at := firstWriteElections * longest; at < c.Duration; at += scale(rng, c.WriteEvery, 0.75, 1.25) {
+		c.Writes = append(c.Writes, at)
+	}
+	return c, turn
+}
+
 // drawUntil returns the first conditions that fit, in a sequence that begins with those of seed.
 func drawUntil(seed uint64, fits func(*Conditions) bool) *Conditions {
 	for ; ; seed += 1 << 40 { // above the seeds of tests and of earlier runs

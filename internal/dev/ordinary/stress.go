@@ -19,7 +19,7 @@ var healingScenarios = []paperraft.Scenario{
 const inventingPlacements = statementlog.DoneBeforeCommit | statementlog.AppliedAtHandOver | statementlog.StartAfterReplay
 
 // A Stress is a run of the paper's Raft under concurrent writes. A leader and a follower are killed and restarted, nodes are
-// paused, a scenario is played, and then nothing disturbs the cluster. Set a bug or a mutation in Config before running it.
+// paused, a scenario is played, and then nothing disturbs the cluster.
 type Stress struct {
 	Config paperraft.Config
 
@@ -55,6 +55,21 @@ func DrawStress(seed uint64) *Stress {
 	if oneIn(rng, 2) {
 		s.placed = statementlog.DrawPlacements(seed) &^ inventingPlacements
 	}
+	return s
+}
+
+// DrawLateBug returns a run without other failures than the scenario of a bug, which sets in after the first writes have succeeded.
+// It ends at a random time after a stall could show.
+func DrawLateBug(bug paperraft.Bug, seed uint64) *Stress {
+	s := DrawStress(seed)
+	c, longest := &s.Config, s.Config.LongestElection()
+	c.Faults = nil
+	c.Bug, c.BugFrom = bug.Rule, warmUpElections*longest
+	c.Scenario, c.ScenarioAt = bug.Scenario, c.BugFrom+longest
+
+	aftermath := scale(stream(seed, faultStream), longest, lastingElections, harmElections)
+	c.Duration = c.ScenarioAt + bug.Scenario.Length(longest) + aftermath
+	bug.Adapt(c)
 	return s
 }
 

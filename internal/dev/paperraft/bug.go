@@ -78,7 +78,7 @@ const (
 	panics           Rule = "panic"
 )
 
-// A Bug is one mistake in the program. All nodes have it, from their start.
+// A Bug is one mistake in the program. All nodes have it, from [Config.BugFrom] on.
 type Bug struct {
 	Rule     Rule
 	Part     string   // of the program, as reports spell it
@@ -186,7 +186,7 @@ func (b Bug) Setting() string {
 }
 
 // has reports whether the program has the bug that breaks a rule.
-func (n *node) has(bug Rule) bool { return n.sim.Bug == bug }
+func (n *node) has(bug Rule) bool { return n.sim.Bug == bug && n.sim.now >= n.sim.BugFrom }
 
 func checkQuorum(c *Config) { c.Dialect.ChecksQuorum = true }
 

@@ -23,7 +23,8 @@ type Config struct {
 	Logging Logging
 	Faults  []Fault
 
-	Bug        Rule // the one that the program breaks, or ""
+	Bug        Rule          // the one that the program breaks, or ""
+	BugFrom    time.Duration // before it, the program is correct
 	Mutation   Mutation
 	Scenario   Scenario
 	ScenarioAt time.Duration

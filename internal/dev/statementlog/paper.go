@@ -95,7 +95,7 @@ func (w *paperWriter) write(r paperraft.Record) {
 	case paperraft.SendFailed:
 		log(stage.SendFailed, Fields{stage.Peer: NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: r.Error})
 	case paperraft.Panicked:
-		w.writePanic(r)
+		w.lines[NodeID(r.Node)] = append(w.lines[NodeID(r.Node)], Panic(w.run.Clock(r.Node, r.At), r.Function, r.Error)...)
 	case paperraft.WriteArrived, paperraft.Applied, paperraft.Answered:
 		w.writeService(r)
 	case paperraft.Proposed:

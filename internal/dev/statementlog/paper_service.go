@@ -1,6 +1,8 @@
 package statementlog
 
 import (
+	"time"
+
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/stage"
 )
@@ -25,18 +27,18 @@ func (w *paperWriter) writeService(r paperraft.Record) {
 	}
 }
 
-// writePanic adds what the Go runtime prints for a panic.
-func (w *paperWriter) writePanic(r paperraft.Record) {
+// Panic returns what the Go runtime prints for a panic in a method of the node.
+func Panic(at time.Time, method, reason string) (lines []*Line) {
 	for _, text := range []string{
-		"panic: " + r.Error,
+		"panic: " + reason,
 		"",
 		"goroutine 57 [running]:",
-		"main.(*Raft)." + r.Function + "(0xc000132000, 0xc0001a4140, 0xc00018e2d0)",
+		"main.(*Raft)." + method + "(0xc000132000, 0xc0001a4140, 0xc00018e2d0)",
 		"\t/src/kv/raft.go:212 +0x4c5",
 		"created by main.(*Server).serve in goroutine 1",
 		"\t/src/kv/server.go:64 +0x8d",
 	} {
-		l := w.log(r.Node, r.At, nil, nil)
-		l.Format, l.isBare = text, true
+		lines = append(lines, &Line{Time: at, Format: text, isBare: true})
 	}
+	return lines
 }
