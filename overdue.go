@@ -7,13 +7,19 @@ type Owed string
 const (
 	OwedLeader         Owed = "leader"
 	OwedSteadyLeader   Owed = "steady-leader" // one that leads for long enough to commit
+	OwedRedirect       Owed = "redirect"      // of the writes that reach a follower
 	OwedEntry          Owed = "entry"         // for each proposal that reaches the leader
 	OwedCommit         Owed = "commit"
 	OwedDurability     Owed = "durability" // of what has committed
 	OwedFollowerCommit Owed = "follower-commit"
 	OwedApply          Owed = "apply"
-	OwedResult         Owed = "result" // for the client
+	OwedResult         Owed = "result"  // for the client
+	OwedSuccess        Owed = "success" // of all writes, and not only of a share
+	OwedMember         Owed = "member"  // that runs, and replicates the leader's log
 )
+
+// IsOfMembers reports whether single members owe it, whatever becomes of the writes.
+func (o Owed) IsOfMembers() bool { return o == OwedFollowerCommit || o == OwedApply || o == OwedMember }
 
 // An Overdue is what is still owed at the end of a program's logs, where no single entry shows that.
 type Overdue struct {

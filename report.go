@@ -174,6 +174,9 @@ type Group struct {
 	// releases, and for the healthy ones of more than [MostTables] groups.
 	Members Members `json:"members,omitzero"`
 
+	// Accounts is nil unless the logs are those of a program, are read exactly, and have timestamps. It is also nil where Members is.
+	Accounts *Accounts `json:"accounts,omitempty"`
+
 	// IsStatusInferred is set if Members comes from the logs of an untested or unidentified server. No recording confirms
 	// such statuses, so screens show each member's LastRole in their place.
 	IsStatusInferred bool `json:"status_inferred,omitempty"`

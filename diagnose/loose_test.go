@@ -34,7 +34,7 @@ func (l *paperLog) then(node int, text, fields string) *paperLog {
 // Lines that correct programs place loosely raise no alarm, and hide no stall.
 func TestLoosePlacements(t *testing.T) {
 	const commits, zeros = `.*msg="committed".*\n`, "prev_log_index=0 entries=0 commit=0"
-	isOK, isDown := []string{"OK Writes commit"}, []string{"DOWN"}
+	isOK, isDown := []string{"OK", "writes committed, and all 3 nodes are level"}, []string{"DOWN"}
 
 	written := func() *paperLog {
 		l := newPaperLog()
@@ -72,16 +72,16 @@ func TestLoosePlacements(t *testing.T) {
 		"a start before the term is loaded":    {log: restarted.String(), lack: []string{"UNSAFE", "term 0"}},
 		"a result before the commit":           {log: proposed().then(1, "proposal done", "index=6").idle(false).String(), says: isDown},
 		"results of writes without entries":    {log: asked(1, "done", 0).String(), says: []string{"DOWN H1"}},
-		"the leader refuses writes at once":    {log: asked(1, "failed", 0).String(), lack: isDown},
+		"the leader refuses writes at once":    {log: asked(1, "failed", 0).String(), says: []string{"DOWN Proposals are dropped"}},
 		"writes fail after a wait":             {log: asked(1, "failed", time.Second).String(), says: []string{"DOWN H1"}},
-		"a follower applies nothing": {lack: isOK,
+		"a follower applies nothing": {lack: []string{"OK"},
 			log: rewrite(forwarded, `^(.*)msg="committed" node=1 index=(\d+)\n`,
 				"${1}msg=committed node=1 commit=$2\n${1}msg=applied node=1 index=$2\n")},
 		"only the leader logs commits": {log: withStatedCommits(forwarded), says: isOK},
 
 		"no commits, and heartbeats of their own type": {log: rewrite(written().heartbeats("Heartbeat", ""), commits, ""), lack: isDown},
 		"no commits, and heartbeats full of zeros":     {log: rewrite(written().heartbeats("AppendEntries", zeros), commits, ""), lack: isDown},
-		"no commits, and the last entry is applied": {says: []string{"OK Writes commit", "commit reached 6"},
+		"no commits, and the last entry is applied": {says: []string{"OK 6 of 6 writes committed", "commit reached 6"},
 			log: rewrite(written().then(1, "applied", "index=6").heartbeats("Heartbeat", ""), commits, "")},
 		"no commits, and the last entry is never sent": {log: rewrite(proposed().heartbeats("Heartbeat", ""), commits, ""),
 			says: []string{"DOWN H1"}},

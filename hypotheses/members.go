@@ -46,7 +46,7 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 func dropHealthyTables(groups []raftdiag.Group) {
 	for i := range groups {
 		if !keepsTable(groups, i) {
-			groups[i].Members, groups[i].LastErrors, groups[i].Latency = nil, nil, nil
+			groups[i].Members, groups[i].LastErrors, groups[i].Latency, groups[i].Accounts = nil, nil, nil, nil
 		}
 	}
 }

@@ -18,6 +18,9 @@ func nameNodes(g *raftdiag.Group, names raftdiag.NodeNames) {
 	slices.Sort(g.Voters)
 	slices.SortFunc(g.Nodes, func(a, b raftdiag.NodeState) int { return cmp.Compare(a.Node, b.Node) })
 	slices.SortFunc(g.Members, func(a, b raftdiag.MemberState) int { return cmp.Compare(a.Name, b.Name) })
+	if a := g.Accounts; a != nil {
+		slices.SortFunc(a.Members, func(a, b raftdiag.MemberAccount) int { return cmp.Compare(a.Name, b.Name) })
+	}
 	for _, e := range g.Episodes {
 		slices.SortFunc(e.Followers, func(a, b raftdiag.Place) int { return cmp.Compare(a.Node, b.Node) })
 		for _, c := range e.Causes {

@@ -95,8 +95,43 @@ func (l *Lane) isRefusal(i, oldest int) bool {
 		return true
 	}
 
-	// A success may be reported before the commit.
-	return r.has(raftdiag.HasText) && l.elapsed(oldest, i+1) < longestRefusal
+	// Some programs report a success before the commit. Others do so at once only for a retry of a write that has committed.
+	return l.elapsed(oldest, i+1) < longestRefusal && (r.has(raftdiag.HasText) || l.AnswersAfterCommit())
+}
+
+// FollowsOwnCommit reports whether the entry of a client's result has committed on its node. If the line has no index, any entry must
+// have committed since the node's last proposal.
+func (p Proof) FollowsOwnCommit() bool {
+	l := p.Lane
+	reached := func(i int) raftdiag.Index {
+		commit, _ := l.CommitAt(i)
+		applied, _ := l.AppliedAt(i)
+		return max(commit, applied)
+	}
+
+	if index, ok := l.indexOf(int32(p.I)); ok {
+		return index <= reached(p.I)
+	}
+	proposal, ok := l.Last(raftdiag.Proposing, p.I)
+	return ok && reached(p.I) > reached(proposal.I)
+}
+
+// AnswersAfterCommit reports whether most of the node's first successes follow their commit, so that none is a mere hand-over.
+func (l *Lane) AnswersAfterCommit() bool {
+	const sample = 5 // another write may arrive or commit in between, and mislead once or twice
+
+	return remember(&l.memo, memoKey{topic: topicAnswersAfterCommit}, len(l.byKind[raftdiag.Replied]), func() bool {
+		successes, later := 0, 0
+		for _, i := range l.byKind[raftdiag.Replied] {
+			if successes < sample && !l.rec(int(i)).has(raftdiag.HasText) {
+				successes++
+				if l.Proof(int(i)).FollowsOwnCommit() {
+					later++
+				}
+			}
+		}
+		return 2*later > successes
+	})
 }
 
 // repliesAfterCommits reports whether the lane has replies to clients that each prove a commit.

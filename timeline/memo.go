@@ -52,6 +52,7 @@ const (
 	topicLossRuns
 	topicLosesOnlyEntries
 	topicHeartbeatInterval
+	topicAnswersAfterCommit
 	topicOwnTerm
 	topicPause
 	topicFailures

@@ -376,7 +376,9 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		if r.mtype == raftdiag.MsgHeartbeatResp && w.l.printed[In][raftdiag.MsgHeartbeat] == 0 {
 			w.noteRound(heardRound, i) // the heartbeat itself is not logged
 		}
-		if own {
+
+		// A node may refuse a vote without adopting the candidate's term, so only a logged term counts then.
+		if isAssumed := r.isReject() && r.has(raftdiag.InferredTerm); own && !isAssumed {
 			w.noteTerm(i, term)
 		}
 	}

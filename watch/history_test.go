@@ -149,9 +149,9 @@ func TestViewOfStoppedLogs(t *testing.T) {
 	u, _ := watchInSteps(t, simulate(9), DefaultHold, 9)
 	u.Newest = time.Unix(1000, 0)
 
-	for quiet, want := range map[time.Duration]string{time.Second: "Writes commit", 5 * time.Second: "No new line for 5 s"} {
+	for quiet, want := range map[time.Duration]string{time.Second: "writes committed", 5 * time.Second: "No new line for 5 s"} {
 		view := strings.Join(renderScreen(u, nil, u.Newest.Add(quiet), 120, 50, false), "\n")
-		isOutdated := !strings.Contains(view, "Writes commit")
+		isOutdated := !strings.Contains(view, "writes committed")
 		if !strings.Contains(view, want) || isOutdated != (quiet > time.Second) || strings.Count(view, "ROLE") != 1 ||
 			strings.Contains(view, "APPLIED") {
 			t.Errorf("after %v:\n%s", quiet, view)

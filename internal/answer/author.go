@@ -30,7 +30,7 @@ func LibraryOf(g *raftdiag.Group, system raftdiag.System) raftdiag.System {
 // IsForAuthor reports whether an episode was found in logs whose reader can change the code that wrote them.
 func IsForAuthor(g *raftdiag.Group, e *raftdiag.Episode, system raftdiag.System) bool {
 	isOwnProgram := HasMessages(g, e) && !IsProduct(system)
-	return g.IsOfTest() || g.IsInstrumented || isOwnProgram
+	return g.IsOfTest() || g.IsInstrumented || e.Overdue != nil || isOwnProgram
 }
 
 func (s *Source) isForAuthor(g *raftdiag.Group, e *raftdiag.Episode) bool {
@@ -49,9 +49,11 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 		step = Say("test-stops-nodes", phrase.Values{})
 	case !e.IsOngoing() && causes.Has(cause, causes.NodeIsDown) && len(a.CauseNodes) > 0 && !IsFailing(a): // they are back
 		step = Say("read-exit", About(g, a.CauseNodes))
+	case e.Overdue != nil && causes.Has(cause, causes.NodeIsDown): // they have crashed
+		step = e.Remedy
 	case len(e.Causes) > 0:
 		a.Rule, step = cmp.Or(e.Causes[0].Rule, a.Rule), cmp.Or(step, e.Causes[0].Remedy)
-	case point != "" && (step == "" || hasJudgesStep):
+	case e.Overdue != nil, point != "" && (step == "" || hasJudgesStep):
 		step = e.Remedy
 	}
 
@@ -62,7 +64,7 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	if len(e.Causes) > 1 && e.Causes[0].Suggested && CodeStep(e.Causes[1].Name, point, library) != "" {
 		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: CodeStep(e.Causes[1].Name, point, library)})
 	}
-	if point == "" && e.ToDecide != nil && e.ToDecide.Logs != "" {
+	if point == "" && e.Overdue == nil && e.ToDecide != nil && e.ToDecide.Logs != "" {
 		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: ToSentence(e.ToDecide.Logs)})
 	}
 	if text := SaySuspects(e); point == "" && text != "" {

@@ -3,6 +3,7 @@ package answer
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -95,6 +96,8 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 	switch {
 	case e.Impact == raftdiag.NoImpact && e.Served != nil:
 		a.Detail = Say("served", phrase.Values{})
+	case e.Served != nil && g.Accounts != nil:
+		a.Detail = strings.TrimSpace(a.Detail + " " + Say("served", phrase.Values{}))
 	case a.State == raftdiag.Open && !e.IsOngoing():
 		a.Unknown = []string{Say("end-unknown", phrase.Values{})}
 	case e.Impact == raftdiag.NoImpact:
@@ -277,6 +280,9 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		if others := slices.DeleteFunc(slices.Clone(v.Nodes), func(n string) bool { return n == v.Leader }); point == causes.NoDelivery &&
 			len(others) > 0 {
 			v.Nodes, v.Who = others, About(g, others).Who
+		} else if len(others) == 0 && len(e.Followers) == 1 { // the cause is the leader's
+			v.Nodes = []string{e.Followers[0].Node}
+			v.Who = About(g, v.Nodes).Who
 		}
 	case key == causes.NoQuorum && countsDeadVoters:
 		key, v.Count, v.Voters = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), countVoters(g, e)

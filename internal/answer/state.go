@@ -61,7 +61,7 @@ func (s *Source) findOutage(g *raftdiag.Group) *raftdiag.Episode {
 
 // StateOf is the state in which an episode leaves its group.
 func (s *Source) StateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
-	isDecided := e.FailurePoint != nil || e.Impact == raftdiag.NoImpact || e.Index != nil
+	isDecided := e.FailurePoint != nil || e.Impact == raftdiag.NoImpact || e.Index != nil || e.Overdue != nil
 	switch {
 	case e.IsOngoing():
 		return OngoingStateOf(g, e)
@@ -79,7 +79,7 @@ func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 	isTracedElection := deref(e.FailurePoint) == causes.NoLeader && len(g.Ledgers.Pairs) > 0
 	isOnlyDelayed := e.Impact == raftdiag.SlowedBy && (FollowsEntry(e) || isTracedElection)
 	switch {
-	case e.Impact == raftdiag.NoImpact:
+	case e.Impact == raftdiag.NoImpact, e.Served != nil && g.Accounts != nil:
 		return raftdiag.Impaired
 	case e.Overdue != nil && e.Impact == raftdiag.Blocked:
 		return raftdiag.Down

@@ -124,15 +124,18 @@ func beatAsLibrary(s *script, rounds int) {
 	}
 }
 
-// Each case is one row of the table of what is owed, or one rule, that no bug of the simulator reaches.
-var owedCases = []struct {
+// A scriptCase is a scripted run, and its answer.
+type scriptCase struct {
 	name    string
 	omitted []string
 	play    func(*script)
 	state   raftdiag.AnswerState
 	says    string // on the first screen
 	rule    string // empty if none may be blamed
-}{
+}
+
+// Each case is one row of the table of what is owed, or one rule, that no bug of the simulator reaches.
+var owedCases = []scriptCase{
 	{name: "healthy", play: func(s *script) { s.serve(8) }, state: raftdiag.Fine},
 	{name: "no results", omitted: []string{"proposal done"}, play: func(s *script) { s.serve(8) },
 		state: raftdiag.Fine, says: "until they are applied, and do not show the clients' results"},
@@ -315,11 +318,13 @@ var owedCases = []struct {
 	}},
 }
 
-func TestOwed(t *testing.T) {
-	verdicts := map[raftdiag.AnswerState]raftdiag.RunVerdict{raftdiag.Fine: raftdiag.Healthy, raftdiag.Impaired: raftdiag.Degraded,
-		raftdiag.Down: raftdiag.Fault, raftdiag.Open: raftdiag.Undecided}
+func TestOwed(t *testing.T) { runScripts(t, owedCases) }
 
-	for _, c := range owedCases {
+func runScripts(t *testing.T, cases []scriptCase) {
+	verdicts := map[raftdiag.AnswerState]raftdiag.RunVerdict{raftdiag.Fine: raftdiag.Healthy, raftdiag.Impaired: raftdiag.Degraded,
+		raftdiag.Down: raftdiag.Fault, raftdiag.Open: raftdiag.Undecided, raftdiag.Recovered: raftdiag.Fault}
+
+	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			s := newScript(c.omitted...)
 			c.play(s)

@@ -129,7 +129,9 @@ func (s *script) stall(writes int, each func()) *script {
 
 func (s *script) files() (files []lab.File) {
 	for node := 1; node <= 3; node++ {
-		files = append(files, lab.File{Name: fmt.Sprintf("node%d.log", node), Data: []byte(s.logs[node].String())})
+		if s.logs[node].Len() > 0 {
+			files = append(files, lab.File{Name: fmt.Sprintf("node%d.log", node), Data: []byte(s.logs[node].String())})
+		}
 	}
 	return files
 }

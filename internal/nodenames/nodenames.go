@@ -44,6 +44,9 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	each(g.Episodes, n.episode)
 	each(g.Members, n.member)
 	each(g.LastErrors, n.lastError)
+	if a := g.Accounts; a != nil {
+		each(a.Members, func(m *raftdiag.MemberAccount) { n.texts(&m.Name, &m.Crash) })
+	}
 
 	each(g.Lanes, func(l *raftdiag.Lane) {
 		n.texts(&l.Node)

@@ -93,9 +93,14 @@ func shownMessage(q raftdiag.Quote, message string) string {
 	return ShownText(q)
 }
 
+// escapedStack is the stack that Go prints after a recovered panic. A structured logger puts it on the same line, where it would
+// displace the message.
+var escapedStack = regexp.MustCompile(`(?:\\n|\s)goroutine \d+ \[running\]:(?s:.*)`)
+
 // Quote returns a line as evidence. dir is the result of SharedDir.
 func Quote(q raftdiag.Quote, dir string) Evidence {
 	x := Evidence{Source: q.Source, File: strings.TrimPrefix(q.Source, dir), Line: q.Line, Text: logtext.Essence(ShownText(q))}
+	x.Text = escapedStack.ReplaceAllString(x.Text, "")
 	x.Text, x.IsDecisive = renameHeld(q, x.Text), q.IsDecisive
 	if !strings.Contains(x.Text, strings.TrimSuffix(q.Says, "...")) {
 		x.Note = q.Says

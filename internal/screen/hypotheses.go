@@ -2,6 +2,7 @@ package screen
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -78,5 +79,6 @@ func (b *builder) isOfRows() bool {
 
 	isUndecidedStall := e != nil && e.FailurePoint == nil && answer.FollowsEntry(e)
 	isUnexplained := a.State == raftdiag.Open && a.Cause == nil
-	return isUndecidedStall || isUnexplained || a.State == raftdiag.Fine && answer.SeesCommits(g)
+	hasOwnRow := e != nil && e.Overdue != nil && slices.ContainsFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool { return r.ID == "" })
+	return hasOwnRow || isUndecidedStall || isUnexplained || a.State == raftdiag.Fine && answer.SeesCommits(g)
 }

@@ -39,5 +39,6 @@ func RespondsSince(ten *timeline.Tenure, n raftdiag.NodeID, p timeline.Patience)
 	}
 
 	last, _ := around(ten.End)
-	return first.I, ok && first.OK() && !l.Passed(p, 2, last, ten.End)
+	hasFallenSilent := l.Passed(p, 2, last, ten.End) || !l.HasRounds() && l.Overdue(p, last, ten.End-1)
+	return first.I, ok && first.OK() && !hasFallenSilent
 }

@@ -39,9 +39,8 @@ func Combine(ev *Evidence) raftdiag.Group {
 
 	g := ev.newGroup(ev.Logs)
 	if j := ev.Logs.Owed; j != nil {
-		addOverdue(&g, j)
+		addAccounts(&g, j)
 		addExplanation(&g, j)
-		followState(&g)
 	}
 	ev.sumUp(&g)
 	return g

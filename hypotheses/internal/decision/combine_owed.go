@@ -10,45 +10,75 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
-// In a program's logs, what is owed decides the state, and then one rule may explain it. Neither moves a failure point of the ledger.
+// In a program's logs, the accounts decide the state, and then one rule may explain it. Neither moves a failure point of the ledger.
 
 // An owedJudge is the judge of package owed.
 type owedJudge interface {
-	FindOverdue() *raftdiag.Episode
+	Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode)
 	DescribeReach() string
+	HasRules() bool
 	Explain(*raftdiag.Episode, *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string)
 }
 
-// addOverdue adds the episode of what is still owed, unless an ongoing one says as much. If nothing is, it notes how far the logs
-// follow a write.
-func addOverdue(g *raftdiag.Group, j owedJudge) {
-	found := j.FindOverdue()
-	if found == nil {
-		hasFault := len(g.Violations) > 0 || slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
-		if reach := j.DescribeReach(); reach != "" && !hasFault {
-			g.Notes = append(g.Notes, raftdiag.Note{Name: answer.Reach, Summary: reach, Evidence: []raftdiag.Quote{}})
+// addAccounts gives a group its accounts, and an episode for what they leave owed. If nothing is, it notes how far the logs follow a write.
+func addAccounts(g *raftdiag.Group, j owedJudge) {
+	accounts, owed := j.Account(g)
+	g.Accounts = accounts
+	for i := range owed {
+		if e := &owed[i]; e.IsOngoing() {
+			addOverdue(g, e)
+		} else {
+			isEarlier := func(o raftdiag.Episode) bool { return phrase.DecodeStamp(o.Start) <= phrase.DecodeStamp(e.Start) }
+			g.Episodes = slices.Insert(g.Episodes, generic.LastIndex(g.Episodes, isEarlier)+1, *e)
 		}
-		return
+	}
+	enterEpisodes(g)
+
+	// An outage is a fault even if the logs do not decide where its entry stops, unless a missing log might show the commit. For the log
+	// of a library's loop, the released verdict of such a stall is undecided.
+	if accounts.Writes.Newest.IsOutage() && len(answer.NodesWithoutLog(g)) == 0 && j.HasRules() {
+		g.Verdict = raftdiag.Fault
 	}
 
+	hasFault := len(g.Violations) > 0 || slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+	if reach := j.DescribeReach(); reach != "" && !hasFault {
+		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.Reach, Summary: reach, Evidence: []raftdiag.Quote{}})
+	}
+}
+
+// addOverdue adds the episode of something that is still owed, unless an ongoing one says as much.
+func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
 	isDown, isLoss := found.Impact == raftdiag.Blocked, found.Overdue.What == raftdiag.OwedDurability
+	isOfSameNodes := func(e *raftdiag.Episode) bool { return overlaps(answer.InvolvedNodes(e), found.Overdue.Nodes) }
 
 	saysAsMuch := func(e raftdiag.Episode) bool {
-		isOfSameNodes := slices.ContainsFunc(answer.InvolvedNodes(&e), func(n string) bool { return slices.Contains(found.Overdue.Nodes, n) })
 		state := answer.OngoingStateOf(g, &e)
 		isOpen := found.Impact == raftdiag.SlowedBy // any finding says more than that
-		isSameImpairment := !isDown && !isLoss && state == raftdiag.Impaired && isOfSameNodes
+		isSameImpairment := !isDown && !isLoss && state == raftdiag.Impaired && isOfSameNodes(&e)
 		return e.IsOngoing() && (state == raftdiag.Down || isOpen || isSameImpairment)
 	}
 	if slices.ContainsFunc(g.Episodes, saysAsMuch) || isLoss && len(g.Violations) > 0 {
 		return
 	}
 
-	// Without a leader, no member lags or is isolated.
+	// An episode that locates where some writes stop explains why all do.
+	for i := range g.Episodes {
+		if e := &g.Episodes[i]; isDown && e.IsOngoing() && generic.Deref(e.FailurePoint) == causes.ProposalDropped {
+			e.Impact, e.Overdue = raftdiag.Blocked, found.Overdue
+			return
+		}
+	}
+
+	// A member's fault does not settle a doubt about the writes. Without a leader, no member lags or is isolated.
+	showsWrites := !found.Overdue.What.IsOfMembers() || len(found.Causes) > 0 || g.Accounts.Writes.Stage == raftdiag.ToResult
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		isDecidedNow := answer.OngoingStateOf(g, &e) == raftdiag.Open && (isDown || e.IsTentative)
+		isDecidedNow := answer.OngoingStateOf(g, &e) == raftdiag.Open && (isDown || e.IsTentative || e.Index == nil && showsWrites)
+		if e.IsOngoing() && isDecidedNow && len(found.Causes) > 0 && isOfSameNodes(&e) {
+			found.Causes = check.AppendNewCauses(found.Causes, e.Causes...)
+		}
 		isOfStoppedNode := len(e.Causes) > 0 && causes.Has(e.Causes[0].Name, causes.NodeIsDown)
 		presumesLeader := found.Overdue.What == raftdiag.OwedLeader && e.Impact == raftdiag.NoImpact && !isOfStoppedNode
 		return e.IsOngoing() && (isDecidedNow || presumesLeader)
@@ -66,12 +96,23 @@ func addOverdue(g *raftdiag.Group, j owedJudge) {
 	g.Episodes = slices.Insert(g.Episodes, first, *found)
 }
 
-// followState gives a group that is down the verdict Fault, even if the logs do not decide where its entry stops. A log that
-// is missing might show the commit.
-func followState(g *raftdiag.Group) {
-	isDown := func(e raftdiag.Episode) bool { return e.IsOngoing() && answer.OngoingStateOf(g, &e) == raftdiag.Down }
-	if slices.ContainsFunc(g.Episodes, isDown) && len(answer.NodesWithoutLog(g)) == 0 {
-		g.Verdict = raftdiag.Fault
+// enterEpisodes enters in the accounts what the ongoing episodes add to them: a write that is stuck, or a member that the ledger has
+// followed to the step at which it stalls.
+func enterEpisodes(g *raftdiag.Group) {
+	writes := &g.Accounts.Writes
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		switch state := answer.OngoingStateOf(g, e); {
+		case !e.IsOngoing():
+		case state == raftdiag.Down && !writes.Newest.IsOutage():
+			writes.Newest = raftdiag.WriteOverdue
+		case e.MemberPoint != "":
+			for k, m := range g.Accounts.Members {
+				if m.Name != generic.Deref(e.Leader) && slices.Contains(answer.InvolvedNodes(e), m.Name) && !m.Standing.IsFault() {
+					g.Accounts.Members[k].Standing = raftdiag.StandingStalled
+				}
+			}
+		}
 	}
 }
 

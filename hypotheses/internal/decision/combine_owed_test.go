@@ -12,14 +12,24 @@ import (
 // An owedScene is a group, and what the judge of package owed says about it.
 type owedScene struct {
 	Group       raftdiag.Group
+	Accounts    raftdiag.Accounts
+	State       raftdiag.AnswerState // of the findings
+	IsOfLoop    bool
 	Found       *raftdiag.Episode
 	Reach       string
 	Explanation *raftdiag.Explanation
 	Replaced    []string
 }
 
-func (s *owedScene) FindOverdue() *raftdiag.Episode { return s.Found }
-func (s *owedScene) DescribeReach() string          { return s.Reach }
+func (s *owedScene) Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode) {
+	if s.Found == nil {
+		return &s.Accounts, nil
+	}
+	return &s.Accounts, []raftdiag.Episode{*s.Found}
+}
+
+func (s *owedScene) HasRules() bool        { return !s.IsOfLoop }
+func (s *owedScene) DescribeReach() string { return s.Reach }
 
 func (s *owedScene) Explain(*raftdiag.Episode, *raftdiag.Violation) (*raftdiag.Explanation, []string) {
 	return s.Explanation, s.Replaced
@@ -34,11 +44,11 @@ func TestOwedConditions(t *testing.T) {
 	}
 
 	facts.Run(t, "testdata/owed", map[string]func(*owedScene) any{
-		"addOverdue":     changes(addOverdue),
+		"addAccounts":    changes(addAccounts),
 		"addExplanation": changes(addExplanation),
-		"followState":    changes(func(g *raftdiag.Group, _ owedJudge) { followState(g) }),
+		"state":          func(s *owedScene) any { return []string{string(stateOfAccounts(&s.Accounts, s.State))} },
 		"summaries": func(s *owedScene) any {
-			addOverdue(&s.Group, s)
+			addAccounts(&s.Group, s)
 			var list []string
 			for _, e := range s.Group.Episodes {
 				list = append(list, e.Summary)

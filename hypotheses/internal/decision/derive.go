@@ -47,6 +47,7 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		a.Headline += " " + dc.HeadlineOf(g, remaining)
 	}
 	a.State = state
+	answer.AddCrash(&a, g)
 
 	for i := range g.Violations {
 		if o := &g.Violations[i]; o.Name != generic.Deref(a.Cause) {
@@ -112,8 +113,11 @@ func (dc *Decider) sayFine(g *raftdiag.Group, why doubt) raftdiag.Answer {
 	}
 
 	a.Headline = answer.Say(key, phrase.Values{Count: dc.Extent().Lines})
+	if g.Accounts != nil {
+		a.Headline, a.Detail = answer.SayAccounts(g)
+	}
 	if l := answer.LastLeader(g); l != nil {
-		a.Detail = answer.Say("last-leader", answer.About(g, []string{*l.Leader}))
+		a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("last-leader", answer.About(g, []string{*l.Leader})))
 	}
 
 	for _, n := range g.Notes {
@@ -148,7 +152,7 @@ func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main,
 			if e.Impact != raftdiag.NoImpact {
 				over++
 			}
-		case !isAlike(e, main):
+		case !isAlike(e, main), e.Overdue != nil && len(e.Causes) == 0:
 			addAlso(a, dc.HeadlineOf(g, e))
 		}
 	}

@@ -84,7 +84,10 @@ func findWorstDecided(groups []raftdiag.Group) int {
 // canDecide reports whether the messages and states of a group show a leader, and a
 // commit or a finding.
 func canDecide(g raftdiag.Group) bool {
-	if slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Index != nil || g.IsInstrumented && e.FailurePoint != nil }) {
+	isDecided := func(e raftdiag.Episode) bool {
+		return e.Index != nil || g.IsInstrumented && e.FailurePoint != nil || e.Overdue != nil && e.Impact == raftdiag.Blocked
+	}
+	if slices.ContainsFunc(g.Episodes, isDecided) {
 		return true
 	}
 	hasLeader := slices.ContainsFunc(g.Ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })

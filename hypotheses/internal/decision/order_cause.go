@@ -223,6 +223,6 @@ func (t *trial) listStopped() []raftdiag.NodeID {
 	return nodes
 }
 
-func overlaps(a, b []raftdiag.NodeID) bool {
-	return slices.ContainsFunc(a, func(id raftdiag.NodeID) bool { return slices.Contains(b, id) })
+func overlaps[Node comparable](a, b []Node) bool {
+	return slices.ContainsFunc(a, func(id Node) bool { return slices.Contains(b, id) })
 }

@@ -20,6 +20,9 @@ const (
 // decideState returns the state of a group whose answer is derived from its violations and episodes, and the doubt that keeps it open.
 func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) {
 	state := dc.StateOfFindings(g)
+	if g.Accounts != nil {
+		state = stateOfAccounts(g.Accounts, state)
+	}
 	if state != raftdiag.Fine {
 		return state, noDoubt
 	}
@@ -27,6 +30,25 @@ func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) 
 		return raftdiag.Open, why
 	}
 	return raftdiag.Fine, noDoubt
+}
+
+// stateOfAccounts derives the state of a program's exactly read logs. found is the state of the findings that the account of writes
+// has not refuted, such as the ledger's stall. OK and RECOVERED need both accounts to balance, and are never the default.
+func stateOfAccounts(a *raftdiag.Accounts, found raftdiag.AnswerState) raftdiag.AnswerState {
+	newest := a.Writes.Newest
+	hasFaultyMember := slices.ContainsFunc(a.Members, func(m raftdiag.MemberAccount) bool { return m.Standing.IsFault() })
+
+	switch {
+	case newest.IsOutage(), found == raftdiag.Down:
+		return raftdiag.Down
+	case found == raftdiag.Open: // it may be down
+		return raftdiag.Open
+	case newest == raftdiag.WriteDegraded, newest == raftdiag.WriteRefused, hasFaultyMember, found == raftdiag.Impaired:
+		return raftdiag.Impaired
+	case newest == raftdiag.WriteSucceeded, newest == raftdiag.NoWrite:
+		return found // fine, or recovered after an incident
+	}
+	return raftdiag.Open
 }
 
 func (dc *Decider) findDoubt(g *raftdiag.Group) doubt {

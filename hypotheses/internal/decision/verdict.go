@@ -57,7 +57,7 @@ func LeaveUndecided(g *raftdiag.Group, doubt *check.Result) {
 
 // SumUpRest updates a group from which some findings were removed.
 func SumUpRest(g *raftdiag.Group, removed int) {
-	g.Answer = nil // it may be about a removed finding
+	g.Answer, g.Accounts = nil, nil // they may be about a removed finding
 	if rest := g.Rank(); g.Verdict.Worse(rest) {
 		g.Verdict = rest
 	}

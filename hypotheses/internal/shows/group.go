@@ -133,13 +133,15 @@ func (g *Group) MarkOutlasted() {
 	}
 }
 
-// IsOfProgram reports whether a lane has the exactly read messages of a program, and nothing of the inner steps of a library's loop.
+// IsOfProgram reports whether a lane has the exactly read lines of a program, and not those of a server.
 func (g *Group) IsOfProgram(l *timeline.Lane) bool {
 	log := g.Log(l)
+	return log.IsExact && !answer.IsProduct(log.System)
+}
 
-	// Beside an author's statements, a state is read from one of the program's other lines, and is no sign of a library's loop.
-	showsState := l.Shows(raftdiag.State) > 0 && !log.IsLoose
-	showsLibraryState := showsState || l.Shows(raftdiag.Ready)+l.Shows(raftdiag.LogRow) > 0
-	isTraced := g.HasEachStep() || g.HasEachCall() || l.Tracer() != "" || showsLibraryState
-	return log.IsExact && !isTraced && !answer.IsProduct(log.System)
+// HasLibraryLoop reports whether a lane has the inner steps of a library's loop.
+func (g *Group) HasLibraryLoop(l *timeline.Lane) bool {
+	// Beside an author's statements, a state is read from one of the program's other lines.
+	showsState := l.Shows(raftdiag.State) > 0 && !g.Log(l).IsLoose
+	return showsState || l.Shows(raftdiag.Ready)+l.Shows(raftdiag.LogRow) > 0 || l.Tracer() != ""
 }

@@ -37,11 +37,6 @@ func replaceBlockedStalls(c *combiner, r *result) bool {
 	return true
 }
 
-// unlessCatchingUp drops an ongoing stall whose entry only waits in a backlog. The table of what is owed reports that backlog.
-func unlessCatchingUp(c *combiner, r *result) bool {
-	return !r.IsOngoing() || c.in.owed == nil || !c.in.owed.IsCatchingUp()
-}
-
 // findStuck returns the first result that left entries stuck in one of the terms, or nil.
 func (c *combiner) findStuck(terms ...raftdiag.Term) *result {
 	for _, r := range c.results {

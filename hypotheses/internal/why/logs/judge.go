@@ -35,7 +35,7 @@ var gateSteps = []gateStep{
 	{edit: setAsideUnprovenStates},
 
 	// Blocked or delayed writes.
-	run(stuckEntry, unlessCatchingUp),
+	run(stuckEntry),
 	run(orphanEntry),
 	run(frozenLoop, replaceBlockedStalls),
 	run(droppedProposals),
@@ -185,15 +185,14 @@ func (f *Findings) StatedOnly() *Findings {
 // Judge runs the checks on all lives of a group.
 func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 	found := &Findings{}
-	var states []*result
+	var states, results []*result
 	for _, t := range lives {
 		c := &combiner{timeline: t, in: newInput(t, o), states: states}
 		if t.Life > 0 {
 			c.previous = lives[t.Life-1]
 		}
 		if t.Life == t.Lives-1 && o.Trace == check.NoTrace {
-			voters := c.in.allVoters()
-			c.in.owed = owed.New(t, voters.All(), o)
+			c.in.owed = owed.New(t, c.in.allVoters(), o)
 			found.Owed = c.in.owed
 		}
 		c.runSteps()
@@ -202,9 +201,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		slices.SortStableFunc(c.results, func(a, b *result) int {
 			return cmp.Or(a.Period-b.Period, cmp.Compare(a.term(), b.term()), cmp.Compare(a.At.I, b.At.I))
 		})
-		for _, r := range c.results {
-			found.Episodes = append(found.Episodes, check.NewEpisode(&r.Result))
-		}
+		results = c.in.settle(append(results, c.results...))
 		found.Notes = append(found.Notes, c.notes...)
 		states = c.states
 
@@ -220,6 +217,9 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		}
 	}
 
+	for _, r := range results {
+		found.Episodes = append(found.Episodes, check.NewEpisode(&r.Result))
+	}
 	for _, s := range states {
 		found.Violations = append(found.Violations, *s.Violation)
 		if s.isStated {
@@ -299,7 +299,7 @@ var statingChecks = []*messageCheck{strayMessage, reportedViolation}
 // canJudge reports whether the logs show what a check needs, and no other judge takes its place.
 func (in *input) canJudge(c *messageCheck) bool {
 	switch {
-	case c == unnotifiedClients && in.owed != nil: // the table tells a client that is never woken from one that waits for a late commit
+	case c == unnotifiedClients && in.owed != nil && in.owed.HasRules(): // those tell a client that is never woken from one that waits for a late commit
 		return false
 	case c == shrunkLeaderLog:
 		return in.shows.HasEachCall()

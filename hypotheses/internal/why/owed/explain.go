@@ -18,6 +18,10 @@ import (
 // Explain tests the rules of the step at which an ongoing episode stops, and those that lead to a violation. Either may be nil, and so may
 // x. replaced lists the guessed causes whose rules have been tested.
 func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string) {
+	if !j.hasRules {
+		return nil, nil
+	}
+
 	s := j.newSymptom(e, v)
 	if len(s.All) == 0 {
 		return nil, nil
@@ -72,6 +76,9 @@ var stepsOfPoint = map[string]rules.Steps{
 }
 
 var stepsOfOwed = map[raftdiag.Owed]rules.Steps{
+	raftdiag.OwedLeader:         rules.Elected | rules.Steady,
+	raftdiag.OwedRedirect:       rules.Appended,
+	raftdiag.OwedSuccess:        rules.Replicated | rules.Applied | rules.Told,
 	raftdiag.OwedSteadyLeader:   rules.Replicated,
 	raftdiag.OwedDurability:     rules.Safe,
 	raftdiag.OwedCommit:         rules.Steady | rules.Replicated,
@@ -146,7 +153,7 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 // listInvolved returns the nodes that an episode is about. It is empty if that may be any.
 func listInvolved(e *raftdiag.Episode) (nodes []string) {
 	if e.Overdue != nil {
-		if e.Overdue.What == raftdiag.OwedFollowerCommit || e.Overdue.What == raftdiag.OwedApply {
+		if e.Overdue.What.IsOfMembers() {
 			return e.Overdue.Nodes
 		}
 		return nil
@@ -233,3 +240,6 @@ func (j *Judge) quoteFinding(f *rules.Finding) []raftdiag.Quote {
 	}
 	return quotes
 }
+
+// HasRules reports whether the rules of the catalogue suit these logs.
+func (j *Judge) HasRules() bool { return j.hasRules }

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/crash"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -39,7 +40,7 @@ var (
 		`nullpointer|outofbounds|classcast`)
 	errorLevel = regexp.MustCompile(`\b(ERROR|FATAL|CRITICAL)\b|level"?[=:]"?(error|fatal)|\|(\x1b\[\d+m)?error\b`)
 	warnLevel  = regexp.MustCompile(`\bWARN(ING)?\b|level"?[=:]"?warn`)
-	digits     = regexp.MustCompile(`\d+`)
+	digits     = regexp.MustCompile(`0x[0-9a-f]+|\d+`)
 )
 
 // findOwnError returns the error that begins with a symptom, or nil. f is the finding that explains it, and may be nil.
@@ -87,10 +88,12 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 		if e := events[raftdiag.Position{Source: source, Line: line}]; e != nil {
 			last = e
 
-			// An error is routine if writes have committed since.
+			// An error is routine if writes have committed since. A crash never is, and counts if it keeps coming.
 			if e.Kind == raftdiag.Committed && line < start {
-				for shape := range byShape {
-					byShape[shape] = nil
+				for shape, known := range byShape {
+					if known == nil || !known.isCrash {
+						byShape[shape] = nil
+					}
 				}
 				best = nil
 			}
@@ -103,8 +106,9 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 			continue
 		}
 
-		isError := exception.MatchString(text) || errorLevel.MatchString(text)
-		if !isError && !warnLevel.MatchString(text) || isRoutineError(text) {
+		_, isHandled := crash.FindHandled(text)
+		isError := isHandled || exception.MatchString(text) || errorLevel.MatchString(text)
+		if !isError && !warnLevel.MatchString(text) || !isHandled && isRoutineError(text) {
 			continue
 		}
 
@@ -117,7 +121,7 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 			}
 		case !isSeen:
 			found := &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last}
-			found.isCrash = isError && unhandled.MatchString(text)
+			found.isCrash = isHandled || isError && unhandled.MatchString(text)
 			byShape[shape] = found
 			if isError && (best == nil || found.isCrash && !best.isCrash) {
 				best = found

@@ -3,9 +3,9 @@ package owed
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -13,64 +13,27 @@ import (
 
 // These rows compare the logs of several nodes, so they need those of all voters: any other might lead and commit.
 
-func (j *Judge) seesAllVoters() bool {
-	return !j.options.HasUnreadMember && !slices.ContainsFunc(j.voters, func(n raftdiag.NodeID) bool { return j.t.Lane(n) == nil })
-}
-
-// align returns the time of a line on the common clock. Relating the clocks is costly, so a row first checks what it can without.
-func (j *Judge) align(p timeline.Proof) time.Duration {
-	if j.offsets == nil {
-		j.offsets = recent.Offsets(j.t)
-	}
-	return timeOf(p) - j.offsets[p.Lane]
-}
-
-// placeAfter returns the first position of a lane that is later than a line of any lane. Without a line, that is its start.
-func (j *Judge) placeAfter(l *timeline.Lane, p timeline.Proof) int {
-	if !p.OK() {
-		lo, _ := l.Bounds()
-		return lo
-	}
-	if p.Lane == l {
-		return p.I + 1
+// findLastCommit finds the highest commit index of any node, and the first line that shows it.
+func (j *Judge) findLastCommit() {
+	// The only leader is the first to know, which spares comparing clocks.
+	lanes, isFirst := j.t.Lanes, len(j.t.Leaders()) == 1 && j.lastTenure() != nil
+	if isFirst {
+		lanes = append([]*timeline.Lane{j.lastTenure().Lane}, lanes...)
 	}
 
-	at := j.align(p)
-	i, _ := l.PlaceAt(raftdiag.Stamp(at+j.offsets[l]) + 1)
-	return i
-}
-
-// findLastCommit returns the highest commit index of any node, and the first line that shows it. isShown is false if no line has one.
-func (j *Judge) findLastCommit() (commit raftdiag.Index, by timeline.Proof, isShown bool) {
-	for _, l := range j.t.Lanes {
+	for _, l := range lanes {
 		_, hi := l.Bounds()
 		for _, valueAt := range []func(int) (raftdiag.Index, bool){l.CommitAt, l.AppliedAt} {
 			value, ok := valueAt(hi)
-			isShown = isShown || ok
-			if value == 0 || value < commit {
+			j.showsCommit = j.showsCommit || ok
+			if value == 0 || value < j.commit || value == j.commit && isFirst {
 				continue
 			}
-			if p := l.Reaches(valueAt, value); p.OK() && (value > commit || j.align(p) < j.align(by)) {
-				commit, by = value, p
+			if p := l.Reaches(valueAt, value); p.OK() && (value > j.commit || j.isBefore(p, j.committed)) {
+				j.commit, j.committed = value, p
 			}
 		}
 	}
-	return commit, by, isShown
-}
-
-// listWritesAfter returns the proposals that arrive after a line, in the order of time.
-func (j *Judge) listWritesAfter(p timeline.Proof) (writes []timeline.Proof) {
-	for _, l := range j.t.Lanes {
-		_, hi := l.Bounds()
-		writes = append(writes, l.All(raftdiag.Proposing, j.placeAfter(l, p), hi)...)
-	}
-	slices.SortStableFunc(writes, func(a, b timeline.Proof) int { return int(j.align(a) - j.align(b)) })
-	return writes
-}
-
-// isLasting reports whether some lines in the order of time are repeated, and go on for longer than anything may take.
-func (j *Judge) isLasting(lines []timeline.Proof) bool {
-	return len(lines) >= repeated && j.align(lines[len(lines)-1])-j.align(lines[0]) >= j.grace
 }
 
 // isQuietlyLed reports whether the last leader is active until the end of its log, and no other log goes on for long. Most logs are,
@@ -112,11 +75,7 @@ func countRepeatedEmpty(l *timeline.Lane, appends []int32) (count int) {
 
 // findLastLead returns the newest line that shows a leader at work.
 func (j *Judge) findLastLead() (last timeline.Proof) {
-	note := func(p timeline.Proof) {
-		if p.OK() && (!last.OK() || j.align(p) > j.align(last)) {
-			last = p
-		}
-	}
+	note := func(p timeline.Proof) { last = j.later(last, p) }
 
 	logsHeartbeats := j.logsHeartbeats()
 	for _, l := range j.t.Lanes {
@@ -157,12 +116,8 @@ func (j *Judge) findNoLeader() *overdue {
 		return nil
 	}
 
-	last := j.findLastLead()
-	if _, committed, _ := j.findLastCommit(); committed.OK() && (!last.OK() || j.align(committed) > j.align(last)) {
-		last = committed
-	}
-
-	demand, what := j.listWritesAfter(last), "writes arrive"
+	last := j.later(j.findLastLead(), j.committed)
+	demand, what := j.listAfter(last, raftdiag.Proposing), "writes arrive"
 	if !j.isLasting(demand) && last.OK() && j.logsHeartbeats() {
 		demand, what = j.listCampaignsAfter(last), "vote requests are sent"
 	}
@@ -172,16 +127,16 @@ func (j *Judge) findNoLeader() *overdue {
 
 	// Logs that were cut early show nothing of the time after them. A voter that does not campaign has no lines either, and the others
 	// would have sent the one that still logs something.
-	running := slices.DeleteFunc(slices.Clone(j.voters), func(n raftdiag.NodeID) bool {
+	isRunning := func(n raftdiag.NodeID) bool {
 		l := j.t.Lane(n)
-		return last.OK() && !l.GoesOn && j.align(l.End())-j.align(demand[0]) < j.grace/2
-	})
-	if 2*len(running) <= len(j.voters) && len(j.listCampaignsAfter(last)) > 0 {
+		return !last.OK() || l.GoesOn || j.align(l.End())-j.align(demand[0]) >= j.grace/2
+	}
+	if !j.isQuorum(isRunning) && len(j.listCampaignsAfter(last)) > 0 {
 		return nil
 	}
 
 	wait := j.align(demand[len(demand)-1]) - j.align(demand[0])
-	return &overdue{isDown: true,
+	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedLeader, point: catalogue.NoLeader,
 		says:  fmt.Sprintf("no node acts as the leader, while %s %s over %s", phrase.Count(len(demand)), what, phrase.Duration(wait)),
 		lines: []mark{{demand[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 }
@@ -205,7 +160,7 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 		return nil
 	}
 
-	return &overdue{isDown: true, nodes: []raftdiag.NodeID{ten.Leader},
+	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedLeader, point: catalogue.NoLeader, nodes: []raftdiag.NodeID{ten.Leader},
 		says:  fmt.Sprintf("leader %s has stopped sending, and no other node has been elected", ten.Leader),
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 }
@@ -236,53 +191,23 @@ func (j *Judge) findFruitlessLeaders() *overdue {
 		return nil
 	}
 
-	_, committed, isShown := j.findLastCommit()
 	isAccepted := (*timeline.Tenure).IsAccepted
-	if !isShown && slices.ContainsFunc(j.t.Tenures(), isAccepted) { // they may have committed without a line
+	if !j.showsCommit && slices.ContainsFunc(j.t.Tenures(), isAccepted) { // they may have committed without a line
 		return nil
 	}
 
 	later := slices.DeleteFunc(slices.Clone(j.t.Tenures()), func(ten *timeline.Tenure) bool {
-		return ten.End <= j.placeAfter(ten.Lane, committed)
+		return ten.End <= j.placeAfter(ten.Lane, j.committed)
 	})
-	writes := j.listWritesAfter(committed)
+	writes := j.listAfter(j.committed, raftdiag.Proposing)
 	if len(later) < repeated || !j.isLasting(writes) {
 		return nil
 	}
 
 	last := later[len(later)-1]
-	return &overdue{isDown: true,
+	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedSteadyLeader, point: catalogue.NoLeader,
 		says:  fmt.Sprintf("%d leaders in a row have committed none of %s", len(later), phrase.CountOf(len(writes), "proposal")),
 		lines: []mark{{writes[0], "no commit follows"}, {last.Lane.Proof(last.Begin), "the last of those leaders"}}}
-}
-
-// findUncommittedTimeouts finds writes that time out after the last commit of any node.
-func (j *Judge) findUncommittedTimeouts() *overdue {
-	if !j.logs(raftdiag.ProposalTimedOut) || !j.seesAllVoters() || j.isQuietlyLed() {
-		return nil
-	}
-	commit, committed, isShown := j.findLastCommit()
-	writes := j.listWritesAfter(committed)
-	if !isShown || len(writes) == 0 {
-		return nil
-	}
-
-	// A timeout soon after the first of those writes may be that of an earlier one, which a new leader replaced.
-	var timeouts []timeline.Proof
-	for _, l := range j.t.Lanes {
-		_, hi := l.Bounds()
-		from := j.placeAfter(l, writes[0])
-		if l.Count(raftdiag.Proposing, j.placeAfter(l, committed), hi) > 0 {
-			timeouts = append(timeouts, l.All(raftdiag.ProposalTimedOut, from, hi)...)
-		}
-	}
-	if len(timeouts) < repeated || !j.isLasting(writes) {
-		return nil
-	}
-
-	return &overdue{isDown: true,
-		says:  fmt.Sprintf("%s time out, and the commit index stays at %d", phrase.CountOf(len(timeouts), "write"), commit),
-		lines: []mark{{writes[0], "no commit follows"}, {timeouts[len(timeouts)-1], ""}}}
 }
 
 // findReusedIndex finds a leader that gives a write the index of an entry that an earlier leader has committed.
@@ -296,7 +221,7 @@ func (j *Judge) findReusedIndex() *overdue {
 		// One of the two numbers may be a length, so an equal one proves nothing.
 		first, ok := ten.Lane.First(raftdiag.Proposed, ten.Begin, ten.End)
 		if ok && first.Event().Set.Has(raftdiag.HasIndex) && first.Event().Index < highest && first.Event().Term == ten.Term {
-			return &overdue{nodes: []raftdiag.NodeID{ten.Leader},
+			return &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedDurability, nodes: []raftdiag.NodeID{ten.Leader},
 				says: fmt.Sprintf("committed entries are replaced: leader %s gives a write the index %d, although entry %d has committed",
 					ten.Leader, first.Event().Index, highest),
 				lines: []mark{{first, "reuses a committed index"}, {committed, "in an earlier term"}}}
@@ -312,14 +237,13 @@ func (j *Judge) findReusedIndex() *overdue {
 // ServesAllWrites reports whether writes are logged, each has committed, and a leader has been at work within the last few election
 // timeouts. Leaders may then keep changing, and no write fails for it.
 func (j *Judge) ServesAllWrites() bool {
-	_, committed, _ := j.findLastCommit()
 	last := j.findLastLead()
-	if !committed.OK() || !last.OK() || !j.logs(raftdiag.Proposing) || len(j.listWritesAfter(committed)) > 0 {
+	if !j.hasRules || !j.committed.OK() || !last.OK() || !j.logs(raftdiag.Proposing) || len(j.listAfter(j.committed, raftdiag.Proposing)) > 0 {
 		return false
 	}
 
 	return !slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
 		_, hi := l.Bounds()
-		return l.Count(raftdiag.ProposalTimedOut, j.placeAfter(l, committed), hi) > 0 || j.align(l.End())-j.align(last) > j.grace
+		return l.Count(raftdiag.ProposalTimedOut, j.placeAfter(l, j.committed), hi) > 0 || j.align(l.End())-j.align(last) > j.grace
 	})
 }

@@ -39,8 +39,8 @@ func (j *Judge) findEndOfHeartbeats() *overdue {
 
 	end, _ := j.shows.EndAfter(last)
 	silence := phrase.Duration(time.Duration(end) - timeOf(last))
-	return &overdue{lines: []mark{{last, "the last statement"}},
-		ask:  `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`,
+	return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedLeader, lines: []mark{{last, "the last statement"}},
+		step: `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`,
 		says: fmt.Sprintf("heartbeats end %s before the logs do, and no later line shows a leader", silence)}
 }
 
@@ -50,7 +50,7 @@ func (j *Judge) findEntriesAfterLastCommit() *overdue {
 	if j.isQuietlyLed() {
 		return nil
 	}
-	_, committed, _ := j.findLastCommit()
+	committed := j.committed
 	if !committed.OK() {
 		return nil
 	}
@@ -62,9 +62,9 @@ func (j *Judge) findEntriesAfterLastCommit() *overdue {
 			return e.Type != raftdiag.MsgApp || e.Entries == 0 || e.Has(raftdiag.HasIndex)
 		})
 		if j.isLasting(entries) {
-			return &overdue{lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
-				ask:  "log each write where it arrives, and prev_log_index of each AppendEntries",
-				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node, phrase.Duration(span(entries)))}
+			return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit, lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
+				step: "log each write where it arrives, and prev_log_index of each AppendEntries",
+				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node, phrase.Duration(timeOf(entries[len(entries)-1])-timeOf(entries[0])))}
 		}
 	}
 	return nil
@@ -89,12 +89,12 @@ func (j *Judge) findHiddenWrites() *overdue {
 		}
 	}
 
-	_, committed, _ := j.findLastCommit()
+	committed := j.committed
 	if !last.OK() || !committed.OK() || j.align(last)-j.align(committed) < j.grace {
 		return nil
 	}
-	return &overdue{lines: []mark{{committed, "the last commit"}},
-		ask:  "log each write where it arrives, and the entries of each AppendEntries",
+	return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit, lines: []mark{{committed, "the last commit"}},
+		step: "log each write where it arrives, and the entries of each AppendEntries",
 		says: "commits have ended, and these logs do not show whether writes are waiting"}
 }
 

@@ -33,7 +33,6 @@ const (
 	Proposal
 	Election
 	CatchUp
-	Join
 	Reply
 )
 
@@ -78,7 +77,7 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 
 	// Causes come before their effects: a client times out because of any of the others.
 	return cmp.Or(x.findIdleLeader(), x.findUnapplied(), x.findUncommitted(), x.findVacancy(), x.findProposal(), x.findStraggler(),
-		x.findUnappliedChange(), x.findTimeouts())
+		x.findTimeouts())
 }
 
 // finalState returns the model of a node after its last event.
@@ -344,23 +343,6 @@ func (x *ending) findStraggler() *Unfinished {
 		}
 	}
 	return nil
-}
-
-// findUnappliedChange looks for a committed membership change without effect, while a new node waits for its first message.
-func (x *ending) findUnappliedChange() *Unfinished {
-	k := slices.IndexFunc(x.Lanes, func(l *timeline.Lane) bool { return l.BeginsWithBoot() && l.Shows(raftdiag.Received) == 0 })
-	if k < 0 || x.leader == nil || x.nodes[k] == x.leader {
-		return nil
-	}
-
-	config, ok := x.tenure.Lane.Last(raftdiag.ConfigChanged, x.tenure.End)
-	if !ok {
-		return nil
-	}
-
-	change := config.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.EntryType != raftdiag.EntryNormal })
-	joiner := x.nodes[k]
-	return x.waits(Join, joiner, 0, change).say("node %s has not joined, and a committed membership change has had no effect", joiner.id)
 }
 
 // findTimeouts looks for a leader whose last clients give up.

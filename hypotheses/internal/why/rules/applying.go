@@ -132,6 +132,12 @@ func findMissingApply(s *Symptom, n raftdiag.NodeID) *Finding {
 		return nil
 	}
 
+	// A witness stores entries and never applies any. Its code is correct, unless no follower applies.
+	isApplyingFollower := func(l *recent.Line) bool { return s.Reign != nil && l.Node != s.Reign.Leader && n != s.Reign.Leader }
+	if run[0].Proof.Lane.Shows(raftdiag.Applied) == 0 && s.All.Of(raftdiag.Applied).Any(isApplyingFollower) {
+		return nil
+	}
+
 	// An empty entry or a change of membership has no line when it is applied.
 	isWrite := map[int64]bool{}
 	for _, l := range s.All.Of(raftdiag.Proposed, raftdiag.Applied) {

@@ -44,7 +44,19 @@ func findPanic(s *Symptom) *Finding {
 		if !s.Runs(n) {
 			f.Cause = causes.NodeDown
 		}
-		if before := s.Of(n).Before(crash).Last(); before != nil {
+		before := s.Of(n).Before(crash).Last()
+
+		// One process may run several nodes, and its panic does not say which of them caused it.
+		isSame := func(l *recent.Line) bool { return l.Proof.Position() == crash.Proof.Position() }
+		if copies := s.All.Of(raftdiag.Panicked).Where(isSame); len(copies) > 1 {
+			f.Says, f.Nodes = "The process panicked: {error}", nil
+			for _, l := range copies {
+				f.Nodes = append(f.Nodes, l.Node)
+			}
+			before = s.All.Where(func(l *recent.Line) bool { return !isSame(l) }).Until(copies.Last().At).Last()
+		}
+
+		if before != nil {
 			f.Parts = PartsOfCrash(before)
 			f.Lines = append(f.Lines, mark(before, "its last statement"))
 		}

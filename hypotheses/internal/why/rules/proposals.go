@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"strings"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
@@ -101,7 +103,7 @@ func findRefusedCommands(s *Symptom) *Finding {
 	lines := s.Reign.Lines.Since(s.Since - handling)
 	writes := lines.Of(raftdiag.Proposing)
 	refusals := lines.Where(func(l *recent.Line) bool {
-		isError := l.Kind == raftdiag.ProposalDropped || l.Kind == raftdiag.Replied && l.Text != ""
+		isError := l.Kind == raftdiag.ProposalDropped || l.Kind == raftdiag.Replied && strings.Contains(strings.ToLower(l.Text), "leader")
 		return isError && len(writes.Before(l).Since(l.At-handling)) > 0
 	})
 	if !isMost(refusals, writes) || len(lines.Of(raftdiag.Proposed)) > 0 {

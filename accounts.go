@@ -1,0 +1,79 @@
+package raftdiag
+
+// Accounts say what became of a group's writes, and where its members stand at the end of the logs. They decide the state of a
+// program whose logs are read exactly. They cover the last run of the cluster.
+type Accounts struct {
+	Writes  WriteAccount    `json:"writes"`
+	Members []MemberAccount `json:"members"` // each process that logs, and each node that a line names
+}
+
+// A WriteAccount counts writes by their outcome. Each attempt of a client counts as one write.
+type WriteAccount struct {
+	Newest WriteOutcome `json:"newest"` // of the newest writes, apart from a lone failure and from those in flight
+	Stage  WriteStage   `json:"stage"`  // that stands for a success
+
+	Succeeded  int `json:"succeeded"`
+	Rejected   int `json:"rejected"`
+	Refused    int `json:"refused"`
+	Failed     int `json:"failed"`
+	Unanswered int `json:"unanswered"` // a leader took them, and they have not reached Stage
+
+	// Commit is the highest commit index of any node.
+	Commit uint64 `json:"commit"`
+}
+
+// A WriteOutcome is what became of a write, or of the newest writes.
+type WriteOutcome string
+
+// The outcomes of writes.
+const (
+	NoWrite        WriteOutcome = "none" // the cluster has a leader, and looks idle
+	WriteSucceeded WriteOutcome = "succeeded"
+	WriteRejected  WriteOutcome = "rejected" // by the application, as after a failed comparison
+	WriteRefused   WriteOutcome = "refused"  // by a follower
+	WriteDegraded  WriteOutcome = "degraded" // some succeed, while a lasting share fails or is late
+	WriteFailed    WriteOutcome = "failed"
+	WriteOverdue   WriteOutcome = "overdue"
+	WriteNotShown  WriteOutcome = "not-shown"
+)
+
+// IsOutage reports whether a group whose newest writes have this outcome is down.
+func (o WriteOutcome) IsOutage() bool { return o == WriteFailed || o == WriteOverdue }
+
+// A WriteStage is how far logs follow a write.
+type WriteStage string
+
+// The stages.
+const (
+	ToResult    WriteStage = "result"  // the logs show the clients' results
+	ToCommit    WriteStage = "commit"  // they show writes, and their commits
+	EntriesOnly WriteStage = "entries" // they show no write, so an entry may be a leader's own
+)
+
+// A MemberAccount is where one member stands.
+type MemberAccount struct {
+	Name     string         `json:"name"`
+	Standing MemberStanding `json:"standing"`
+	Crash    string         `json:"crash,omitempty"` // the message with which it crashed
+}
+
+// A MemberStanding says whether a member takes part in replication. [MemberStatus] says whether its process runs.
+type MemberStanding string
+
+// The standings.
+const (
+	StandingLevel      MemberStanding = "level" // with the leader, apart from the entries in flight
+	StandingCatchingUp MemberStanding = "catching-up"
+	StandingStalled    MemberStanding = "stalled" // it runs, and its log, commit index or applied index does not follow the leader's
+	StandingSilent     MemberStanding = "silent"  // the leader no longer hears from it
+	StandingCrashed    MemberStanding = "crashed"
+	StandingStopped    MemberStanding = "stopped" // it shut down cleanly
+	StandingRemoved    MemberStanding = "removed"
+	StandingOutside    MemberStanding = "outside" // it runs, and has never been added to the configuration
+	StandingNotShown   MemberStanding = "not-shown"
+)
+
+// IsFault reports whether a member that stands so impairs its group.
+func (s MemberStanding) IsFault() bool {
+	return s == StandingStalled || s == StandingSilent || s == StandingCrashed || s == StandingOutside
+}

@@ -1,0 +1,209 @@
+package owed
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A result is a line that ends a client's wait.
+type result struct {
+	timeline.Proof
+	outcome raftdiag.WriteOutcome
+}
+
+var resultKinds = [...]raftdiag.Kind{raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut}
+
+// A meaning is what the text of a client's error says, whichever node returns it.
+type meaning uint8
+
+const (
+	unknownError meaning = iota
+	redirect
+	requestFault // the client asked for something that the application does not allow
+	systemFault  // of the disk, the network or the process
+)
+
+var (
+	redirectWords = regexp.MustCompile(`(?i)leader|redirect|follower`)
+	requestWords  = regexp.MustCompile(`(?i)\bcas\b|compar(e|ison)|precondition|already.?exists|bad.?request|validation|` +
+		`unauthori[sz]ed|unauthenticated|forbidden|insufficient (funds|balance)|` +
+		`(invalid|malformed|empty|missing|unknown|duplicate|no.?such).?(argument|request|input|key|value|command|operation|json)|` +
+		`(key|value|request|version|revision|user|lock|lease)\b.{0,40}(not.?found|not exist|exists|too.?(large|long|big)|mismatch|conflict|held)`)
+)
+
+// mostMeanings bounds the cache of meanings, since an error may hold a request's ID.
+const mostMeanings = 1024
+
+func (j *Judge) meaningOf(text string) meaning {
+	m, isKnown := j.meanings[text]
+	switch {
+	case isKnown:
+		return m
+	case redirectWords.MatchString(text):
+		m = redirect
+	case requestWords.MatchString(text):
+		m = requestFault
+	case errclass.Of(text).InTransport != "" || errclass.Of(text).InStorage != "":
+		m = systemFault
+	}
+
+	if j.meanings == nil || len(j.meanings) == mostMeanings {
+		j.meanings = map[string]meaning{}
+	}
+	j.meanings[text] = m
+	return m
+}
+
+// outcomeOf returns the outcome that a line of one of resultKinds gives its write.
+func (j *Judge) outcomeOf(p timeline.Proof) raftdiag.WriteOutcome {
+	e := p.Event()
+	switch {
+	case e.Kind == raftdiag.ProposalTimedOut:
+		return raftdiag.WriteFailed
+	case e.Kind == raftdiag.Replied && !e.Has(raftdiag.HasText):
+		return raftdiag.WriteSucceeded
+	}
+
+	m := j.meaningOf(e.Text)
+	switch isUnknown := m == unknownError && e.Kind == raftdiag.Replied; {
+	case m == redirect && !e.Has(raftdiag.HasIndex) && !keepsLeading(p):
+		return raftdiag.WriteRefused
+	case m == requestFault, isUnknown && p.FollowsOwnCommit():
+		return raftdiag.WriteRejected
+	case isUnknown && !leadsAt(p):
+		return raftdiag.WriteRefused
+	}
+	return raftdiag.WriteFailed
+}
+
+func leadsAt(p timeline.Proof) bool {
+	role, _ := p.Lane.RoleAt(p.I + 1)
+	return role.Role == raftdiag.Leader
+}
+
+// keepsLeading reports whether a line's node leads, and sends as a leader after it. One that has stepped down without a line does not.
+func keepsLeading(p timeline.Proof) bool {
+	l := p.Lane
+	role, _ := l.RoleAt(p.I + 1)
+	return role.Role == raftdiag.Leader && slices.ContainsFunc(l.Channels(timeline.Out), func(c timeline.Channel) bool {
+		sends := l.Sends(c)
+		next, _ := slices.BinarySearch(sends, int32(p.I))
+		return slices.Contains(recent.FromLeader, c.Type) && next < len(sends) && l.Event(int(sends[next])).Term <= role.Term
+	})
+}
+
+// listResultsAfter returns the results that follow a line, in the order of time.
+func (j *Judge) listResultsAfter(p timeline.Proof) []result {
+	var results []result
+	for _, line := range j.listAfter(p, resultKinds[:]...) {
+		results = append(results, result{line, j.outcomeOf(line)})
+	}
+	return results
+}
+
+// withOutcome returns the lines of the results that have one of some outcomes.
+func withOutcome(results []result, outcomes ...raftdiag.WriteOutcome) (lines []timeline.Proof) {
+	for _, r := range results {
+		if slices.Contains(outcomes, r.outcome) {
+			lines = append(lines, r.Proof)
+		}
+	}
+	return lines
+}
+
+// countWrites fills the totals of the account of writes, and finds the newest success.
+func (j *Judge) countWrites() {
+	w := &j.writes
+	var taken, entries, answered, forwarded int
+	for _, l := range j.t.Lanes {
+		lo, hi := l.Bounds()
+		entries += l.Count(raftdiag.Proposed, lo, hi)
+		for _, ten := range l.Tenures() {
+			taken += l.Count(j.demand, findElection(ten), ten.End)
+		}
+
+		var last timeline.Proof
+		for _, kind := range resultKinds {
+			for _, p := range l.All(kind, lo, hi) {
+				outcome, leads := j.outcomeOf(p), leadsAt(p)
+				if leads || outcome != raftdiag.WriteRefused {
+					answered++
+				}
+
+				switch outcome {
+				case raftdiag.WriteSucceeded:
+					w.Succeeded++
+					last = p
+					if !leads {
+						forwarded++
+					}
+				case raftdiag.WriteRejected:
+					w.Rejected++
+				case raftdiag.WriteRefused:
+					w.Refused++
+				default:
+					w.Failed++
+				}
+			}
+		}
+		j.lastSuccess = j.later(j.lastSuccess, last)
+	}
+
+	// A forwarded write may have a result on both nodes. There are then more results than entries.
+	if entries == 0 {
+		entries = int(j.commit) + 1 // a log may count from zero
+	}
+	if w.Succeeded > entries {
+		w.Succeeded = max(forwarded, w.Succeeded-forwarded)
+	}
+
+	w.Commit = uint64(j.commit)
+	switch {
+	case j.lastSuccess.OK() && !j.isHandOver(j.lastSuccess):
+		w.Stage, w.Unanswered = raftdiag.ToResult, max(0, taken-answered)
+	case j.logs(j.demand):
+		w.Stage = raftdiag.ToCommit
+		j.countCommittedWrites()
+	default:
+		w.Stage, w.Succeeded = raftdiag.EntriesOnly, 0
+	}
+}
+
+// isHandOver reports whether a success may only say that Raft has been given the write.
+func (j *Judge) isHandOver(success timeline.Proof) bool {
+	return !success.Event().Set.Has(raftdiag.HasIndex) && !slices.ContainsFunc(j.t.Lanes, (*timeline.Lane).AnswersAfterCommit)
+}
+
+// countCommittedWrites counts the entries of writes that their own leader commits. Without their indexes, it counts none.
+func (j *Judge) countCommittedWrites() {
+	j.writes.Succeeded = 0
+	for _, ten := range j.t.Tenures() {
+		commit, _ := ten.Lane.CommitAt(ten.End - 1)
+		if final, _ := ten.Lane.CommitAt(ten.End); ten == j.lastTenure() {
+			commit = max(commit, final, j.commit)
+		}
+
+		for _, p := range ten.Lane.All(raftdiag.Proposed, findElection(ten), ten.End) {
+			if e := p.Event(); e.Index > commit || !j.committed.OK() {
+				j.writes.Unanswered++
+			} else if e.Has(raftdiag.HasIndex) {
+				j.writes.Succeeded++
+			}
+		}
+	}
+}
+
+// findElection returns the position from which a leader takes writes. If it logs no role, its tenure begins only with its first entry or
+// append, and the vote that elected it is its last receipt before that.
+func findElection(ten *timeline.Tenure) int {
+	vote, ok := ten.Lane.Last(raftdiag.Received, ten.Begin)
+	if ok && vote.Event().Type == raftdiag.MsgVoteResp && ten.Lane.Shows(raftdiag.RoleChanged) == 0 {
+		return vote.I
+	}
+	return ten.Begin
+}

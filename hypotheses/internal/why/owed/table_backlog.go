@@ -1,0 +1,111 @@
+package owed
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// These rows read the log of the leader that lasts to the end, by its own clock.
+
+// findTrailingCommit finds a leader that commits each entry only when the next write arrives, although its followers respond.
+//
+//	sending message  prev_log_index=4 entries=1     entry 5
+//	...                                             rounds of heartbeats, all answered
+//	sending message  prev_log_index=5 entries=1     entry 6
+//	committed        commit=5
+func (j *Judge) findTrailingCommit() *overdue {
+	ten := j.lastingTenure()
+	if ten == nil {
+		return nil
+	}
+
+	l := ten.Lane
+	commit, _ := l.CommitAt(ten.End)
+	if last, _ := l.LastAt(ten.End); last <= commit || commit <= repeated {
+		return nil
+	}
+
+	var lines []mark
+	for index := commit; index >= commit-repeated; index-- {
+		created, next, committed := l.Reaches(l.LastAt, index), l.Reaches(l.LastAt, index+1), l.Reaches(l.CommitAt, index)
+		if !created.OK() || !next.OK() || !committed.OK() || created.I < ten.Begin {
+			return nil
+		}
+
+		// A leader that commits on a timer takes as many rounds with the next write as without it.
+		rounds := l.Rounds(next.I, committed.I)
+		if committed.I < next.I || rounds > 1 || !j.isAcceptedEarly(l, index, created.I, next.I, rounds+1) {
+			return nil
+		}
+		lines = []mark{{created, fmt.Sprint("entry ", index)}, {next, "the next entry"}, {committed, "only now"}}
+	}
+
+	return &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedCommit, nodes: []raftdiag.NodeID{ten.Leader}, lines: lines,
+		says: fmt.Sprintf("leader %s commits each entry only when the next write arrives", ten.Leader)}
+}
+
+// isAcceptedEarly reports whether a majority's accepts of an entry reach the leader after position from, and at least some rounds before
+// position to.
+func (j *Judge) isAcceptedEarly(l *timeline.Lane, index raftdiag.Index, from, to, rounds int) bool {
+	accepted := map[raftdiag.NodeID]bool{l.Node: true}
+	for request, response := range l.Responses(from, to) {
+		e, reply := l.Event(request), l.Event(response)
+		carries := e.Kind == raftdiag.Sent && e.Index+raftdiag.Index(e.Entries) >= index
+		if !carries || !reply.Has(raftdiag.HasReject) || reply.Reject {
+			continue
+		}
+
+		// While an append is in flight, a reply without an index may be that to an earlier one, and so a round too early.
+		if passed := l.Rounds(response, to); passed >= max(rounds, 2) || passed >= rounds && !hasAppendInFlight(l, e.To, to) {
+			accepted[e.To] = true
+		}
+	}
+	return len(j.voters) > 1 && j.isQuorum(func(n raftdiag.NodeID) bool { return accepted[n] })
+}
+
+// hasAppendInFlight reports whether a node has sent a peer more appends than it has had replies before a position.
+func hasAppendInFlight(l *timeline.Lane, peer raftdiag.NodeID, at int) bool {
+	sent, _ := slices.BinarySearch(l.Sends(timeline.Channel{From: l.Node, To: peer, Type: raftdiag.MsgApp}), int32(at))
+	heard, _ := slices.BinarySearch(l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp}), int32(at))
+	return sent > heard
+}
+
+// findGrowingBacklog finds a leader that commits more slowly than writes arrive, so that each waits longer than the one before.
+func (j *Judge) findGrowingBacklog() *overdue {
+	const samples = 5 // one grace apart; a burst is over by then
+
+	ten := j.lastingTenure()
+	if ten == nil {
+		return nil
+	}
+
+	l := ten.Lane
+	var backlogs, commits []raftdiag.Index
+	var first int
+	for k := range samples {
+		at := ten.End
+		if k > 0 {
+			at, _ = l.PlaceAt(l.StampNear(ten.End-1) - raftdiag.Stamp(k)*raftdiag.Stamp(j.grace))
+		}
+		commit, isKnown := l.CommitAt(at)
+		last, _ := l.LastAt(at)
+		hasBacklog := isKnown && last > commit && at > ten.Begin
+		growsLater := k == 0 || last-commit < backlogs[k-1] && commit < commits[k-1]
+		if !hasBacklog || !growsLater {
+			return nil
+		}
+		backlogs, commits, first = append(backlogs, last-commit), append(commits, commit), at
+	}
+
+	oldest := l.Reaches(l.LastAt, commits[0]+1)
+	if !oldest.OK() || oldest.I >= j.dueIn(ten) || backlogs[0] < 2*backlogs[samples-1] {
+		return nil
+	}
+	return &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedCommit, nodes: []raftdiag.NodeID{ten.Leader},
+		says: fmt.Sprintf("leader %s commits more slowly than writes arrive: its backlog has grown from %d to %d entries",
+			ten.Leader, backlogs[samples-1], backlogs[0]),
+		lines: []mark{{l.Proof(first), "the backlog grows from here on"}, {oldest, "the oldest entry that still waits"}}}
+}

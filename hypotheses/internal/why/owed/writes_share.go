@@ -1,0 +1,94 @@
+package owed
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+const (
+	// shareGraces is how far back a share is counted. With the least grace, a client that writes once a second has ten writes in it.
+	shareGraces = 5
+	// leastShare says that one write in so many must fail, as when one node of five fails those that it gets.
+	leastShare = 5
+)
+
+// findFailingShare finds writes that keep failing among those that succeed, under a leader that lasts.
+func (j *Judge) findFailingShare() *overdue {
+	ten := j.lastingTenure()
+	if ten == nil || j.writes.Stage != raftdiag.ToResult || j.writes.Failed+j.writes.Unanswered < repeated {
+		return nil
+	}
+
+	l := ten.Lane
+	from, _ := l.PlaceAt(l.StampNear(j.placeAfter(l, j.lastSuccess)) - raftdiag.Stamp(shareGraces*j.grace))
+	results := j.listResultsAfter(l.Proof(max(from, ten.Begin)))
+	results = append(results, j.listUnanswered(ten, max(from, ten.Begin), results)...)
+	slices.SortStableFunc(results, func(a, b result) int { return int(j.align(a.Proof) - j.align(b.Proof)) })
+
+	// The failures before the first success belong to an outage, and so do those of one unbroken series.
+	isSuccess := func(r result) bool { return r.outcome == raftdiag.WriteSucceeded }
+	results = results[max(0, slices.IndexFunc(results, isSuccess)):]
+	var series []timeline.Proof
+	var successes, inRow, mostInRow int
+	for _, r := range results {
+		switch {
+		case isSuccess(r):
+			inRow++
+		case r.outcome != raftdiag.WriteRefused && r.outcome != raftdiag.WriteRejected && inRow > 0:
+			if len(series) > 0 {
+				successes, mostInRow = successes+inRow, max(mostInRow, inRow)
+			}
+			series, inRow = append(series, r.Proof), 0
+		}
+	}
+
+	// It is over once twice as many writes have succeeded in a row as ever did between two failures.
+	lost := withOutcome(results, raftdiag.WriteFailed, raftdiag.WriteOverdue)
+	total := len(lost) + successes + inRow
+	if !j.isLasting(series) || leastShare*len(lost) < total || inRow > 2*mostInRow {
+		return nil
+	}
+
+	// The writes of a past outage time out while each new one is served.
+	served := len(results) - len(lost)
+	if j.logs(raftdiag.Proposing) && 2*(len(j.listAfter(results[0].Proof, j.demand))-served) < len(lost) {
+		return nil
+	}
+
+	d := &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedSuccess, nodes: nodesOf(lost), lines: []mark{{lost[0], ""}, {lost[len(lost)-1], ""}},
+		says: fmt.Sprintf("%d of the last %d writes failed, although leader %s commits entries", len(lost), total, ten.Leader)}
+	if len(withOutcome(results, raftdiag.WriteOverdue)) > 0 {
+		d.says = fmt.Sprintf("%d of the last %d writes did not succeed, although leader %s commits entries", len(lost), total, ten.Leader)
+	}
+	if !j.logsFailures() || !j.seesAllVoters() {
+		d.outcome, d.step = raftdiag.WriteNotShown, `log "proposal failed" for each write that fails, and pass the logs of all nodes`
+		d.says = fmt.Sprintf("no line shows a success for %d of the last %d writes", len(lost), total)
+	}
+	return d
+}
+
+// listUnanswered returns the entries of writes from a position on that no result names, although one names a later entry. It is nil if a
+// result may be that of any entry.
+func (j *Judge) listUnanswered(ten *timeline.Tenure, from int, results []result) (unanswered []result) {
+	isAnswered := map[raftdiag.Index]bool{}
+	var newest raftdiag.Index
+	for _, r := range results {
+		e := r.Event()
+		if !e.Has(raftdiag.HasIndex) && r.outcome != raftdiag.WriteRefused {
+			return nil
+		}
+		isAnswered[e.Index], newest = true, max(newest, e.Index)
+	}
+
+	// Threads may log the results of the newest entries in any order.
+	commit, _ := ten.Lane.CommitAt(j.placeBeforeEnd(ten.Lane, j.grace/4))
+	for _, p := range ten.Lane.All(raftdiag.Proposed, from, ten.End) {
+		if index := p.Event().Index; index <= min(commit, newest) && !isAnswered[index] {
+			unanswered = append(unanswered, result{p, raftdiag.WriteOverdue})
+		}
+	}
+	return unanswered
+}

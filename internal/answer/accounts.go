@@ -1,0 +1,131 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// SayAccounts returns the headline of a group without a fault, which says what that rests on, and the sentences for the rest of its
+// accounts. g must have them.
+func SayAccounts(g *raftdiag.Group) (headline, detail string) {
+	w := &g.Accounts.Writes
+	level, others := sayMembers(g)
+	if w.Newest == raftdiag.WriteNotShown {
+		return CommitsUnknown, ""
+	}
+	return ToSentence(sayWrites(g) + level), strings.Join(append(sayOtherWrites(w), others...), " ")
+}
+
+func sayWrites(g *raftdiag.Group) string {
+	w := &g.Accounts.Writes
+	switch isIdle := w.Newest == raftdiag.NoWrite; {
+	case w.Stage == raftdiag.EntriesOnly && !isIdle && ShowsCommit(g):
+		return fmt.Sprintf("entries commit up to index %d", w.Commit)
+	case w.Stage == raftdiag.EntriesOnly:
+		return "the cluster looks idle: no write is logged"
+	case isIdle:
+		return "the cluster looks idle: no recent write is seen to commit"
+	case w.Stage == raftdiag.ToResult:
+		return fmt.Sprintf("%s of %s succeeded", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Rejected+w.Failed+w.Unanswered, "write"))
+	case w.Succeeded > 0:
+		return fmt.Sprintf("%s of %s committed", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Unanswered, "write"))
+	}
+	return fmt.Sprintf("writes commit up to entry %d", w.Commit)
+}
+
+// sayOtherWrites returns the sentences for the writes that did not succeed, and are no fault.
+func sayOtherWrites(w *raftdiag.WriteAccount) (sentences []string) {
+	unanswered := "{has|have} no result"
+	if w.Stage != raftdiag.ToResult {
+		unanswered = "{is|are} not seen to commit"
+	}
+
+	var parts []string
+	for _, kind := range []struct {
+		count int
+		says  string
+	}{{w.Failed, "failed"}, {w.Rejected, "got the application's own error"}, {w.Unanswered, unanswered}} {
+		if kind.count == 0 {
+			continue
+		}
+		count := phrase.Count(kind.count)
+		if parts == nil {
+			count = phrase.CountOf(kind.count, "write")
+		}
+		parts = append(parts, count+" "+phrase.Values{Count: int64(kind.count)}.Fill(kind.says))
+	}
+
+	if parts != nil {
+		sentences = append(sentences, ToSentence(phrase.List(parts)))
+	}
+	if w.Refused > 0 {
+		sentences = append(sentences, fmt.Sprintf("Followers refused %s.", phrase.CountOf(w.Refused, "attempt")))
+	}
+	return sentences
+}
+
+// standings has the sentences for members that are not level, and are no fault.
+var standings = []struct {
+	raftdiag.MemberStanding
+	says string
+}{
+	{raftdiag.StandingCatchingUp, "{who} {is|are} catching up."},
+	{raftdiag.StandingStopped, "{who} shut down cleanly."},
+	{raftdiag.StandingNotShown, "The logs do not show whether {who} {is|are} level."},
+}
+
+// sayMembers returns the clause on the members that are level, and the sentences for the others. A missing log has its own caveat.
+func sayMembers(g *raftdiag.Group) (clause string, sentences []string) {
+	for _, s := range standings {
+		nodes := slices.DeleteFunc(listStanding(g, s.MemberStanding), func(n string) bool { return slices.Contains(NodesWithoutLog(g), n) })
+		if len(nodes) > 0 {
+			sentences = append(sentences, fill(s.says, About(g, nodes)))
+		}
+	}
+
+	level, all := len(listStanding(g, raftdiag.StandingLevel)), len(g.Accounts.Members)-len(listStanding(g, raftdiag.StandingRemoved))
+	switch {
+	case level < 2: // a node is level only with another
+		return "", sentences
+	case level < all:
+		return fmt.Sprintf(", and %d of %d nodes are level", level, all), sentences
+	case all == 2:
+		return ", and both nodes are level", sentences
+	}
+	return fmt.Sprintf(", and all %d nodes are level", all), sentences
+}
+
+func listStanding(g *raftdiag.Group, standing raftdiag.MemberStanding) (nodes []string) {
+	for _, m := range deref(g.Accounts).Members {
+		if m.Standing == standing {
+			nodes = append(nodes, m.Name)
+		}
+	}
+	return nodes
+}
+
+// AddCrash gives an answer the message with which a member crashed, whichever finding it is about.
+func AddCrash(a *raftdiag.Answer, g *raftdiag.Group) {
+	var nodes []string
+	var message string
+	for _, m := range deref(g.Accounts).Members {
+		if m.Crash != "" && (message == "" || m.Crash == message) {
+			nodes, message = append(nodes, m.Name), m.Crash
+		}
+	}
+
+	crashed := fill("{who} crashed.", About(g, nodes))
+	whole := strings.TrimSuffix(crashed, ".") + ": " + strings.TrimSuffix(phrase.Shorten(message), ".") + "."
+	isPanic := func(d raftdiag.Deviation) bool { return d.Rule == "panic" && slices.Contains(nodes, d.Node) }
+	switch {
+	case message == "", slices.ContainsFunc(a.Deviations, isPanic) && !a.Unsafe: // its cause has the message
+	case a.Headline == crashed:
+		a.Headline = whole
+	default:
+		a.Detail = strings.TrimSpace(strings.TrimPrefix(a.Detail, crashed) + " " + whole)
+	}
+}
