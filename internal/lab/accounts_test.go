@@ -73,6 +73,7 @@ func TestAccountOfWrites(t *testing.T) {
 		{name: "leader redirects", state: down, rule: "command-refused", play: func(s *script) { s.serve(4).fail(1, 8, "not the leader") }},
 		{name: "lone failure", state: fine, says: "4 of 5 writes", play: func(s *script) { s.serve(4).fail(1, 1, fullDisk).idle(30) }},
 		{name: "brief failures", state: fine, says: "3 writes failed", play: func(s *script) { s.serve(4).fail(1, 3, fullDisk).serve(8) }},
+		{name: "failures begin", state: open, says: "too briefly", play: func(s *script) { s.serve(4).fail(1, 3, fullDisk) }},
 		{name: "past failures", state: raftdiag.Recovered, says: "no space left", play: func(s *script) { s.serve(4).fail(1, 8, fullDisk).serve(8) }},
 		{name: "bad requests", state: fine, says: "application's own", play: func(s *script) { s.serve(4).fail(1, 8, "invalid key") }},
 		{name: "failed comparisons", state: fine, play: func(s *script) { s.serve(4).commitWith(8, "compare failed") }},

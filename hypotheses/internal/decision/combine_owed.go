@@ -60,7 +60,7 @@ func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
 		isSameImpairment := !isDown && !isLoss && state == raftdiag.Impaired && isOfSameNodes(&e)
 		return e.IsOngoing() && (state == raftdiag.Down || isOpen || isSameImpairment)
 	}
-	if slices.ContainsFunc(g.Episodes, saysAsMuch) || isLoss && len(g.Violations) > 0 {
+	if violation, _ := answer.MainFinding(g); slices.ContainsFunc(g.Episodes, saysAsMuch) || isLoss && violation != nil {
 		return
 	}
 

@@ -44,6 +44,8 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	var remaining *raftdiag.Episode
 	if a.State == raftdiag.Recovered && state == raftdiag.Impaired {
 		remaining = answer.FindRemainingFault(g)
+	}
+	if remaining != nil {
 		a.Headline += " " + dc.HeadlineOf(g, remaining)
 	}
 	a.State = state

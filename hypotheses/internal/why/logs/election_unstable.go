@@ -170,7 +170,8 @@ func (in *input) findFlappingLeaders() (results []*result) {
 	begin := 0
 	for i := range len(tenures) + 1 {
 		if i == len(tenures) || tenures[i].RaisedCommit() || in.timeline.Transferred(tenures[i].Term) {
-			if i-begin >= leaders {
+			// Two processes with one ID split a single leadership into many.
+			if i-begin >= leaders && (tenures[begin].Term == 0 || tenures[begin].Term < tenures[i-1].Term) {
 				results = append(results, in.judgeFlapping(tenures[begin:i]))
 			}
 			begin = i + 1

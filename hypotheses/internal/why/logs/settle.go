@@ -16,6 +16,10 @@ func (in *input) settle(results []*result) []*result {
 	}
 
 	return slices.DeleteFunc(results, func(r *result) bool {
+		if r.IsOngoing() && (r.check == laggingVoter || r.check == absentMember) {
+			r.To = momentAt(in.owed.FindUnloggedLeader(r.Node))
+		}
+
 		isOfEarlierRun := r.Life < in.timeline.Life
 		isOfEntry := r.Index != nil || r.IsStuck || r.Freeze != nil
 		if !r.IsOngoing() || !isOfEarlierRun && (isOfEntry || r.State != check.Down) {

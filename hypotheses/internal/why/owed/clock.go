@@ -2,6 +2,7 @@ package owed
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -13,20 +14,36 @@ import (
 func timeOf(p timeline.Proof) time.Duration { return time.Duration(p.Lane.StampNear(p.I)) }
 
 // align returns the time of a line on the common clock. Relating the clocks is costly, so a row first checks what it can without.
-func (j *Judge) align(p timeline.Proof) time.Duration {
+func (j *Judge) align(p timeline.Proof) time.Duration { return timeOf(p) - j.findOffsets()[p.Lane] }
+
+func (j *Judge) findOffsets() map[*timeline.Lane]time.Duration {
 	if j.offsets == nil {
 		j.offsets = recent.Offsets(j.t)
 	}
-	return timeOf(p) - j.offsets[p.Lane]
+	return j.offsets
 }
 
-// isBefore reports whether a line precedes another. A missing line precedes all.
+// areRelated reports whether messages relate the clocks of two lanes.
+func (j *Judge) areRelated(a, b *timeline.Lane) bool {
+	_, hasA := j.findOffsets()[a]
+	_, hasB := j.findOffsets()[b]
+	return hasA && hasB
+}
+
+func termOf(p timeline.Proof) raftdiag.Term {
+	role, _ := p.Lane.RoleAt(p.I + 1)
+	return role.Term
+}
+
+// isBefore reports whether a line precedes another. A missing line precedes all. Between unrelated clocks, the terms decide first.
 func (j *Judge) isBefore(a, b timeline.Proof) bool {
 	switch {
 	case !a.OK() || !b.OK():
 		return b.OK()
 	case a.Lane == b.Lane:
 		return a.I < b.I
+	case !j.areRelated(a.Lane, b.Lane) && min(termOf(a), termOf(b)) > 0 && termOf(a) != termOf(b):
+		return termOf(a) < termOf(b)
 	}
 	return j.align(a) < j.align(b)
 }
@@ -65,17 +82,8 @@ func (j *Judge) dueIn(ten *timeline.Tenure) int {
 
 // placeAfter returns the first position of a lane that is later than a line of any lane. Without a line, that is its start.
 func (j *Judge) placeAfter(l *timeline.Lane, p timeline.Proof) int {
-	if !p.OK() {
-		lo, _ := l.Bounds()
-		return lo
-	}
-	if p.Lane == l {
-		return p.I + 1
-	}
-
-	at := j.align(p)
-	i, _ := l.PlaceAt(raftdiag.Stamp(at+j.offsets[l]) + 1)
-	return i
+	lo, hi := l.Bounds()
+	return lo + sort.Search(hi-lo, func(k int) bool { return j.isBefore(p, l.Proof(lo+k)) })
 }
 
 // listAfter returns the lines of some kinds that follow a line, in the order of time.

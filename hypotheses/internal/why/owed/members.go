@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -139,4 +140,18 @@ func (j *Judge) findSilence(n raftdiag.NodeID, ten *timeline.Tenure, status raft
 		d.lines = append(d.lines, mark{own.End(), "its last line"})
 	}
 	return d
+}
+
+// FindUnloggedLeader returns the first message that a node receives from the newest leader, if that leader's log is missing. What an
+// earlier leader logged of the node is then out of date.
+func (j *Judge) FindUnloggedLeader(n raftdiag.NodeID) timeline.Proof {
+	l, claims := j.t.Lane(n), j.t.Leaders()
+	if l == nil || len(claims) == 0 || j.lastTenure() != nil {
+		return timeline.Proof{}
+	}
+
+	newest := claims[len(claims)-1]
+	return l.Proof(startOf(l)).Next(raftdiag.Received, func(e raftdiag.Event) bool {
+		return e.From == newest.Leader && e.Term == newest.Term && slices.Contains(recent.FromLeader, e.Type)
+	})
 }

@@ -47,6 +47,11 @@ func (j *Judge) findUnserved() *overdue {
 		return j.limitToCoverage(waiting, writes)
 	case j.isLasting(unserved) && len(refused) > 0:
 		return j.limitToCoverage(j.describeRefusals(refused), unserved)
+	case len(failed) >= repeated && len(writes) >= repeated:
+		d := &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit, lines: []mark{{failed[0], "no write succeeds after this"}},
+			says: fmt.Sprintf("the last %d writes failed, too briefly to count as an outage", len(failed)),
+			step: "read the quoted error, and add more of the logs"}
+		return j.limitToCoverage(d, unserved)
 	}
 	return nil
 }
@@ -215,7 +220,7 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 		ten.Lane.Commits(j.placeAfter(ten.Lane, first)) == ten.Lane.Commits(j.placeAfter(ten.Lane, last))
 
 	switch {
-	case d.outcome == raftdiag.WriteFailed && (isElectedSince || isCommittedSince):
+	case d.outcome != raftdiag.WriteOverdue && d.outcome != raftdiag.WriteRefused && (isElectedSince || isCommittedSince):
 		d.says = fmt.Sprintf("leader %s has a quorum, but no write has been tried since %d in a row failed", ten.Leader, len(unserved))
 		d.step, d.isPast = "make a write, and analyze the logs again", true
 	case hasWorkingLeader, j.seesAllVoters() && (j.coversLeader() || len(j.t.Leaders()) == 0) && j.coversQuorum(last):
