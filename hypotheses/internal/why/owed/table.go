@@ -1,97 +1,13 @@
-// Package owed judges the end of a program's exactly read logs in two steps.
-//
-// First it keeps two accounts, which decide the state: what became of the writes (results.go, writes*.go), and where each member
-// stands (members*.go). The table of this file says what is owed if either does not balance. Then the rules of the step at which writes
-// stop are tested, and the first that is broken is the likely cause (explain.go). A rule explains a symptom, and never creates one.
-//
-// Between an entry and its commit, the ledger times a write. Package logs reads it.
 package owed
 
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
-	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
-
-// A Judge judges the last life of a group.
-type Judge struct {
-	t       *timeline.Timeline
-	options check.Options
-	shows   *shows.Group
-	config  timeline.Voters
-	voters  []raftdiag.NodeID
-	grace   time.Duration // after which anything is overdue
-
-	// hasRules is false if the logs have the steps of a library's loop. Other checks read its elections and its mistakes more exactly.
-	hasRules bool
-
-	demand      raftdiag.Kind // of the first line of a write
-	writes      raftdiag.WriteAccount
-	lastSuccess timeline.Proof
-	unserved    *overdue // what is owed for the newest writes, or nil
-
-	commit      raftdiag.Index // the highest of any node
-	committed   timeline.Proof // the first line that shows it
-	showsCommit bool
-
-	offsets  map[*timeline.Lane]time.Duration // see align
-	shutdown map[*timeline.Lane]int           // see endOf
-	meanings map[string]meaning               // see meaningOf
-}
-
-const (
-	// leastGrace is the least time after which anything is overdue. It is well above the usual election timeouts.
-	leastGrace = 2 * time.Second
-	// graceBeats is that time in heartbeats, for a slow cluster.
-	graceBeats = 6
-	// repeated is how often a pattern must occur to be no race.
-	repeated = 3
-	// mostVoters bounds the work of the rules, which compare each pair of nodes.
-	mostVoters = 32
-)
-
-// New returns the judge of one life of a group, or nil if its logs do not suit the accounts. They do not if they are guessed, are those
-// of a server or of a library alone, or lack timestamps.
-func New(t *timeline.Timeline, config timeline.Voters, o check.Options) *Judge {
-	j := &Judge{t: t, options: o, config: config, voters: config.All(), shows: shows.Of(t.Lanes, &o), grace: leastGrace, hasRules: true}
-	if !slices.ContainsFunc(t.Lanes, showsWork) || max(len(j.voters), len(t.Lanes)) > mostVoters || o.Test == raftdiag.TestPassed {
-		return nil
-	}
-
-	for _, l := range t.Lanes {
-		if l.Len() == 1 && findCrash(l).OK() { // it died before its first statement
-			continue
-		}
-		if l.Len() == 0 || l.Adrift || l.StampNear(l.End().I) == raftdiag.NoStamp || !j.shows.IsOfProgram(l) {
-			return nil
-		}
-		j.hasRules = j.hasRules && !j.shows.HasLibraryLoop(l)
-		j.grace = max(j.grace, graceBeats*l.HeartbeatInterval())
-	}
-	j.grace = max(j.grace, 3*t.Resolution())
-
-	j.demand, j.shutdown = raftdiag.Proposing, t.ShutdownBegins()
-	if !j.logs(j.demand) {
-		j.demand = raftdiag.Proposed
-	}
-	j.findLastCommit()
-	j.countWrites()
-	j.unserved = j.findOverdue()
-	return j
-}
-
-// showsWork reports whether a program has logged more than its library's own lines.
-func showsWork(l *timeline.Lane) bool {
-	return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Proposing) > 0 || l.HasLooseLines() || l.Tracer() != ""
-}
 
 // An overdue is something that the cluster still owes at the end of the logs.
 type overdue struct {
@@ -128,21 +44,6 @@ var table = []struct {
 	{(*Judge).findEndOfHeartbeats, true},
 	{(*Judge).findEntriesAfterLastCommit, true},
 	{(*Judge).findHiddenWrites, true},
-}
-
-// steps has the next step for each thing that is owed, if no rule explains why.
-var steps = map[raftdiag.Owed]string{
-	raftdiag.OwedLeader:         "check that the election timer runs on each node, and that its vote requests are sent and answered",
-	raftdiag.OwedSteadyLeader:   "check that a new leader sends heartbeats at once and steadily, and that they reset the followers' timers",
-	raftdiag.OwedRedirect:       "make clients retry on the leader, or make followers forward writes to it",
-	raftdiag.OwedEntry:          "find where the quoted error is returned, between the arrival of a write and its append to the log",
-	raftdiag.OwedSuccess:        "follow the write of a quoted line from its arrival to its result, and compare it with one that succeeds",
-	raftdiag.OwedMember:         "follow the leader's newest append to that node: what it carries, the response, and the next index after it",
-	raftdiag.OwedCommit:         "on the leader, follow one entry from its first append to the commit rule",
-	raftdiag.OwedDurability:     "check the log comparison before a vote, the commit rule, and what a node stores before it responds",
-	raftdiag.OwedFollowerCommit: "check that each append carries the leader's commit index, and that followers adopt it",
-	raftdiag.OwedApply:          "check that each change of the commit index wakes the loop that applies entries, on followers too",
-	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the time that it takes with its timeout",
 }
 
 // findOverdue returns the first row that stops all writes, or else the first. It returns nil if nothing is owed.
@@ -220,72 +121,4 @@ func (j *Judge) FindService(after timeline.Proof) timeline.Proof {
 		return timeline.Proof{}
 	}
 	return committed
-}
-
-func (j *Judge) describe(d *overdue) raftdiag.Episode {
-	start := d.lines[0]
-	r := &check.Result{State: check.Impaired, Says: d.says, Remedy: cmp.Or(d.step, steps[d.owed]),
-		From: check.Moment{Time: phrase.Stamp(start.Lane.StampNear(start.I)), Line: locate(start.Proof)}}
-	if ten := j.lastTenure(); ten != nil && d.point != catalogue.NoLeader {
-		r.Leader, r.Term = new(ten.Leader.String()), new(uint64(ten.Term))
-	}
-
-	proof := j.quote(d.lines)
-	if d.cause != "" {
-		r.Causes = []raftdiag.Cause{{Name: d.cause, Nodes: formatIDs(d.nodes), Summary: d.says, Evidence: proof,
-			Remedy: cmp.Or(d.step, causes.Get(d.cause).Remedy), Kind: raftdiag.StatedCause}}
-	}
-
-	switch {
-	case d.outcome.IsOutage():
-		r.State = check.Down
-	case d.outcome == raftdiag.WriteNotShown:
-		r.State = check.Open
-	case j.isBefore(start.Proof, j.committed):
-		r.Served = locate(j.committed)
-	}
-
-	switch {
-	case d.point != nil:
-		r.RuleOutAll("proposals fail at another point: " + d.point.Title)
-		r.Confirm(d.point, proof)
-	case r.State == check.Impaired || d.owed == raftdiag.OwedResult:
-		r.RuleOutAll("entries commit")
-	}
-
-	e := check.NewEpisode(r)
-	e.Overdue = &raftdiag.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
-	return e
-}
-
-func locate(p timeline.Proof) *raftdiag.Where {
-	return &raftdiag.Where{Source: p.Position().Source, Line: p.Position().Line}
-}
-
-func (j *Judge) quote(lines []mark) []raftdiag.Quote {
-	quotes := []raftdiag.Quote{}
-	for _, m := range lines {
-		if !m.OK() {
-			continue
-		}
-
-		at := m.Position()
-		q := raftdiag.Quote{Source: at.Source, Line: at.Line, Says: m.says}
-		if j.options.Text != nil {
-			q.Text = j.options.Text(at)
-		}
-		quotes = check.AddQuotes(quotes, q)
-	}
-	return quotes
-}
-
-// formatIDs returns the names of some nodes, numbers in their numeric order.
-func formatIDs(nodes []raftdiag.NodeID) []string {
-	names := make([]string, len(nodes))
-	for i, n := range nodes {
-		names[i] = n.String()
-	}
-
-	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
-	return names
 }

@@ -1,0 +1,97 @@
+package owed
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// steps has the next step for each thing that is owed, if no rule explains why.
+var steps = map[raftdiag.Owed]string{
+	raftdiag.OwedLeader:         "check that the election timer runs on each node, and that its vote requests are sent and answered",
+	raftdiag.OwedSteadyLeader:   "check that a new leader sends heartbeats at once and steadily, and that they reset the followers' timers",
+	raftdiag.OwedRedirect:       "make clients retry on the leader, or make followers forward writes to it",
+	raftdiag.OwedEntry:          "find where the quoted error is returned, between the arrival of a write and its append to the log",
+	raftdiag.OwedSuccess:        "follow the write of a quoted line from its arrival to its result, and compare it with one that succeeds",
+	raftdiag.OwedMember:         "follow the leader's newest append to that node: what it carries, the response, and the next index after it",
+	raftdiag.OwedCommit:         "on the leader, follow one entry from its first append to the commit rule",
+	raftdiag.OwedDurability:     "check the log comparison before a vote, the commit rule, and what a node stores before it responds",
+	raftdiag.OwedFollowerCommit: "check that each append carries the leader's commit index, and that followers adopt it",
+	raftdiag.OwedApply:          "check that each change of the commit index wakes the loop that applies entries, on followers too",
+	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the time that it takes with its timeout",
+}
+
+// describe returns the episode of something that is owed.
+func (j *Judge) describe(d *overdue) raftdiag.Episode {
+	start := d.lines[0]
+	r := &check.Result{State: check.Impaired, Says: d.says, Remedy: cmp.Or(d.step, steps[d.owed]),
+		From: check.Moment{Time: phrase.Stamp(start.Lane.StampNear(start.I)), Line: locate(start.Proof)}}
+	if ten := j.lastTenure(); ten != nil && d.point != catalogue.NoLeader {
+		r.Leader, r.Term = new(ten.Leader.String()), new(uint64(ten.Term))
+	}
+
+	proof := j.quote(d.lines)
+	if d.cause != "" {
+		r.Causes = []raftdiag.Cause{{Name: d.cause, Nodes: formatIDs(d.nodes), Summary: d.says, Evidence: proof,
+			Remedy: cmp.Or(d.step, causes.Get(d.cause).Remedy), Kind: raftdiag.StatedCause}}
+	}
+
+	switch {
+	case d.outcome.IsOutage():
+		r.State = check.Down
+	case d.outcome == raftdiag.WriteNotShown:
+		r.State = check.Open
+	case j.isBefore(start.Proof, j.committed):
+		r.Served = locate(j.committed)
+	}
+
+	switch {
+	case d.point != nil:
+		r.RuleOutAll("proposals fail at another point: " + d.point.Title)
+		r.Confirm(d.point, proof)
+	case r.State == check.Impaired || d.owed == raftdiag.OwedResult:
+		r.RuleOutAll("entries commit")
+	}
+
+	e := check.NewEpisode(r)
+	e.Overdue = &raftdiag.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
+	return e
+}
+
+func locate(p timeline.Proof) *raftdiag.Where {
+	return &raftdiag.Where{Source: p.Position().Source, Line: p.Position().Line}
+}
+
+func (j *Judge) quote(lines []mark) []raftdiag.Quote {
+	quotes := []raftdiag.Quote{}
+	for _, m := range lines {
+		if !m.OK() {
+			continue
+		}
+
+		at := m.Position()
+		q := raftdiag.Quote{Source: at.Source, Line: at.Line, Says: m.says}
+		if j.options.Text != nil {
+			q.Text = j.options.Text(at)
+		}
+		quotes = check.AddQuotes(quotes, q)
+	}
+	return quotes
+}
+
+// formatIDs returns the names of some nodes, numbers in their numeric order.
+func formatIDs(nodes []raftdiag.NodeID) []string {
+	names := make([]string, len(nodes))
+	for i, n := range nodes {
+		names[i] = n.String()
+	}
+
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
+	return names
+}
