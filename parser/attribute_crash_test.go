@@ -131,3 +131,31 @@ func TestCrashesOfNoNode(t *testing.T) {
 	expectCrashes(t, nobody, "two-silent.log", beats(1, 1, 2, 3)+goCrash+beats(9, 1))
 	expectCrashes(t, []string{"2" + died, "3" + died}, "two-crashes.log", beats(1, 1, 2, 3)+goCrash+goCrash+beats(9, 1))
 }
+
+func TestErrorsBesideMapping(t *testing.T) {
+	formats, err := ReadFormats(write(t, "map.yaml", []byte(`mapping:
+  every: ['^{time}', 'self={node}']
+  rules:
+    - {is: append_sent, text: 'push {peer} in {term}'}
+`)))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	path := write(t, "kv.log", []byte("2026-04-01 10:00:01.000 INFO self=2 push 1 in 1\n"+
+		"2026-04-01 10:00:02.000 ERROR self=2 dial: connection refused\n2026-04-01 10:00:03.000 INFO self=2 idle\n"+pythonCrash))
+	r, events := collect(t, []string{path}, Options{Formats: formats})
+
+	isError := func(e raftdiag.Event) bool {
+		return e.Node == 2 && e.Symptom != nil && e.Symptom.Trouble == raftdiag.Refused
+	}
+	if !slices.ContainsFunc(events, isError) || r.UnknownErrors(path).Lines != 1 {
+		t.Errorf("the error does not count: %v", events)
+	}
+	if end := r.EndOf(path).String(); end != "2026-04-01T10:00:03Z" {
+		t.Errorf("the log ends at %s, and not at its last line", end)
+	}
+	if last := events[len(events)-1]; last.Kind != raftdiag.Panicked || last.Node != 2 {
+		t.Errorf("got %s, want the crash of node 2", last.Line())
+	}
+}

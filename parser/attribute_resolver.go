@@ -97,6 +97,7 @@ func (r *resolver) reset() {
 		now := r.writer(name)
 		now.all.merged, now.named, now.only = was.merged, was.list[0].named, was.list[0].only
 		now.all.hasEnds, now.all.ends, now.all.hasUnnamed = was.hasEnds, was.ends, was.hasUnnamed
+		now.all.starts = was.starts
 		now.all.heading.isContradicted = was.heading.isContradicted
 		for _, w := range was.list {
 			now.all.selves = append(now.all.selves, w.self())
@@ -235,6 +236,9 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		}
 		return
 	}
+	if e.Kind == raftdiag.Booted {
+		w.all.starts.add(it)
+	}
 	r.hasSends = r.hasSends || e.Has(raftdiag.HasType) && e.Kind != raftdiag.Received && e.Kind != raftdiag.SymptomSeen
 	if it.Part != item.NoPart {
 		r.addDescriberPart(w, it)
@@ -261,6 +265,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 	}
 	if e.Kind == raftdiag.SymptomSeen {
 		r.setOVNGroup(it)
+		w.all.starts.muteLibrary(it)
 		if r.reading.IsClosed() && isUnexplainedError(e.Symptom) && !w.all.merged {
 			e.Node = cmp.Or(e.Node, w.namedNode)
 		}

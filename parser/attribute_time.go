@@ -2,6 +2,8 @@ package parser
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -57,4 +59,34 @@ func (r *resolver) releaseItems(isEnd bool) {
 	if isEnd {
 		r.undated = nil
 	}
+}
+
+// alignStarts puts the logs whose times have no date on one calendar. They still hold their first blocks.
+func alignStarts(jobs []*streamJob) {
+	starts := map[*streamJob]raftdiag.Stamp{}
+	for _, f := range jobs {
+		if first := f.findFirstTimed(); first != nil && first.Guess == stamp.DayGuessed && f.rounds == 1 {
+			starts[f] = first.Event.Time
+		}
+	}
+	if len(starts) == 0 {
+		return
+	}
+
+	earliest := slices.Min(slices.Collect(maps.Values(starts)))
+	for f, start := range starts {
+		f.r.calendar.AlignStart(start, earliest)
+	}
+}
+
+// findFirstTimed returns the first held item that has a time, or nil.
+func (f *streamJob) findFirstTimed() *item.Item {
+	for _, b := range f.held {
+		for i := range b.items {
+			if b.items[i].Event.Time != raftdiag.NoStamp {
+				return &b.items[i]
+			}
+		}
+	}
+	return nil
 }

@@ -25,6 +25,7 @@ type writerParts struct {
 	isServer    bool              // see provesServer
 	isDated     bool              // some event has a time
 	isBystander bool              // it is another program in a bundle
+	starts      declaredStarts
 	hasEnds     bool
 	ends        []raftdiag.NodeID // the nodes that send or receive every described message in the window
 }

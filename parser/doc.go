@@ -37,6 +37,8 @@
 // formats. The files named *_documented.go read it, drop other lines about the same fact, and
 // report bad values.
 //
+// A crash has several lines and no node, so the files named *_crash.go read it in the order of its stream.
+//
 // The others are tools: dialect names the message formats, scan reads values and JSON, stamp reads
 // times, template matches the text of a rule, shape compares lines apart from their numbers, intern
 // deduplicates names, ascii classifies bytes, and builtin holds the packs.

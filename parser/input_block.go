@@ -349,7 +349,8 @@ func (b *block) parse(p *reader) {
 	}
 
 	p.outputs = status.Finder{}
-	rest, seeksCrashes := b.data, reading.IsDeclared()
+	seeksCrashes, hasColours := reading.IsDeclared(), hasPrintedColours(b.data)
+	rest := b.data
 	for len(rest) > 0 {
 		var line []byte
 		offset := len(b.data) - len(rest)
@@ -400,6 +401,10 @@ func (b *block) parse(p *reader) {
 			if taken > 0 && len(rest) == 0 {
 				p.IsCut = b.cut
 			}
+		}
+
+		if hasColours {
+			line = restoreColours(line)
 		}
 
 		isMapped := p.mapper != nil && b.readMappedRecord(p, line, &rest, it)

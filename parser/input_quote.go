@@ -159,6 +159,7 @@ func (r *Result) Text(p raftdiag.Position) string {
 		raw = intake.Shown(bytes.TrimRight(raw, "\r\n"))
 	}
 
+	raw = restoreColours(withoutJournalBytes(raw))
 	t := sanitize(raw)
 	if s.recordStats.Messages > 0 {
 		t = r.quoteRecord(c, s, line, raw)

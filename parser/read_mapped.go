@@ -53,7 +53,7 @@ func (p *reader) eachRecord(b *block, each func(line int64, record []byte)) (lin
 			line, rest, lines = whole, rest[taken:], lines+more
 		}
 
-		record, taken, more := joinContinuation(&buffer, line, rest)
+		record, taken, more := joinContinuation(&buffer, restoreColours(line), rest)
 		rest, lines = rest[taken:], lines+more
 		each(first, record)
 

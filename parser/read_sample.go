@@ -149,6 +149,7 @@ func (f *streamJob) countExact(log *meaning.Log) {
 			if e.Trace.Names != nil {
 				x.AddNames(*e.Trace.Names)
 			}
+			x.HasMessages = x.HasMessages || e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received
 			x.HasCommits = x.HasCommits || e.Kind != raftdiag.Booted && e.Has(raftdiag.HasCommit)
 			x.Nodes[e.Node], x.Nodes[e.From], x.Nodes[e.To] = true, true, true
 			if e.Config != nil {
@@ -305,6 +306,7 @@ func (p *workerPool) decide(batch []*streamJob) bool {
 		f.reading, f.r.reading = p.reading, p.reading
 	}
 	chooseCrashLogs(p.jobs)
+	alignStarts(p.jobs)
 
 	for _, f := range p.jobs {
 		var again []*block

@@ -20,7 +20,7 @@ var crashMarks = template.NewIndex(crash.Marks())
 
 func hasCrashMark(text []byte) bool {
 	var room [8]int32
-	return len(crashMarks.Find(text, room[:0])) > 0
+	return len(crashMarks.Find(withoutJournalBytes(text), room[:0])) > 0
 }
 
 // A crashReader reads the crashes of one stream.

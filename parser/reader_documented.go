@@ -17,7 +17,8 @@ import (
 
 // readDocumentedLine reads a line that has a statement inside its envelopes. Otherwise it leaves it unchanged.
 func (p *reader) readDocumentedLine(s []byte, it *item.Item) bool {
-	if !p.exact.MayMatch(s) || bytes.Contains(s, []byte(`"kind":"`)) && p.isEventLine(s) {
+	mayMatch := p.exact.MayMatch(withoutJournalBytes(s))
+	if !mayMatch || bytes.Contains(s, []byte(`"kind":"`)) && p.isEventLine(s) {
 		return false
 	}
 
@@ -34,6 +35,14 @@ func (p *reader) readDocumentedLine(s []byte, it *item.Item) bool {
 
 	p.Extra, p.Clock.Yearless, p.Clock.Style, p.rec.Msg = p.Extra[:extra], yearless, 0, nil
 	return false
+}
+
+// withoutJournalBytes returns the text that a record of journald has as numbers, or else the line.
+func withoutJournalBytes(line []byte) []byte {
+	if message := envelope.JournalBytes(line); message != nil {
+		return message
+	}
+	return line
 }
 
 // isEventLine reports whether a line is one of raftdiag's own events, which a logger may give any text.

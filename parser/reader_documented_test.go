@@ -1,8 +1,11 @@
 package parser
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -22,6 +25,21 @@ raft2026/04/01 10:00:00 INFO: newRaft 1 [peers: [1,2,3], term: 1, commit: 0, app
 `
 	if got := eventsOfKinds(t, log, raftdiag.Booted, raftdiag.Proposing, raftdiag.ProposalTimedOut); len(got) != 3 {
 		t.Errorf("got %d events, want one for each statement", len(got))
+	}
+
+	path := write(t, "kv.log", []byte(log))
+	if r, _ := collect(t, []string{path}, Options{}); !r.Records(path).IsStated || r.Verification(path).Untrusted == 0 {
+		t.Errorf("got %+v, want an exact reading in which a missing message proves nothing", r.Verification(path))
+	}
+
+	path = write(t, "kv.log", []byte(log+`{"time":"2026-04-01T10:00:05Z","node":"1","kind":"sent","type":"MsgVote","to":"2","term":2}`+"\n"))
+	if r, _ := collect(t, []string{path}, Options{}); r.Verification(path).Untrusted != 0 {
+		t.Errorf("got %+v, want the messages of event lines trusted", r.Verification(path))
+	}
+
+	path = write(t, "kv.log", []byte(log+"2026-04-01 10:00:05.000000 I | rafthttp: started peer 2\n2026-04-01 10:00:05.000000 I | etcdserver: x\n"))
+	if r, _ := collect(t, []string{path}, Options{}); r.SystemOf(path) != raftdiag.EtcdRaft {
+		t.Errorf("got the system %q for a program that imports etcd's packages", r.SystemOf(path))
 	}
 }
 
@@ -47,6 +65,95 @@ func TestFailedProposalHasText(t *testing.T) {
 			if !e.Has(raftdiag.HasText) || e.Text != want {
 				t.Errorf("%s: got %q, want %q", fields, e.Text, want)
 			}
+		}
+	}
+}
+
+func TestListsWithoutBrackets(t *testing.T) {
+	for fields, want := range map[string]string{
+		"voters=0,1,2":            "voters=(1 2 0)",
+		"voters=1, 2, 3, term=4":  "voters=(1 2 3)",
+		"voters=1,2 learners=3":   "voters=(1 2) learners=(3)",
+		"voters=1,2 learners=3,4": "voters=(1 2) learners=(3 4)",
+		"voters=[1,2] learners=1": "voters=(1 2)",
+		"voters=3,term=4":         "voters=?",
+	} {
+		line := "2026-04-01T10:00:04.000Z INFO starting node node=1 " + fields + "\n"
+		got := eventsOfKinds(t, beats(1, 1)+line+line, raftdiag.Booted)
+		if len(got) != 2 || got[0].Config.String() != want || got[1].Config.String() != want {
+			t.Errorf("%s: got %v, want %s twice", fields, got, want)
+		}
+	}
+}
+
+func TestStatementInCollectors(t *testing.T) {
+	const coloured = "2026-04-01T10:00:04.5Z \x1b[32mINFO\x1b[0m committed \x1b[3mnode\x1b[0m=1 \x1b[3mcommit\x1b[0m=7"
+	for _, line := range []string{
+		`{"_HOSTNAME":"a","MESSAGE":` + strings.ReplaceAll(fmt.Sprint([]byte(coloured)), " ", ",") + `}`,
+		"Apr  1 10:00:04 a kv[1]: " + strings.ReplaceAll(coloured, "\x1b", "#033"),
+		strings.ReplaceAll(coloured, "\x1b", "^["),
+		`{"@t":"2026-04-01T10:00:04.5Z","@m":"committed node=1 commit=7"}`,
+		`{"instant":{"epochSecond":1775037604,"nanoOfSecond":500000000},"level":"INFO","message":"committed node=1 commit=7"}`,
+	} {
+		got := eventsOfKinds(t, line+"\n", raftdiag.Committed)
+		if len(got) != 1 || got[0].Commit != 7 || got[0].Time.String() != "2026-04-01T10:00:04.5Z" {
+			t.Errorf("%s: got %v", line, got)
+		}
+	}
+}
+
+func TestFailedSendBehindRustLoggers(t *testing.T) {
+	for prefix, want := range map[string]int{
+		"[2026-04-01T10:00:04Z ERROR kv::net] ":            1,
+		"[2026-04-01T10:00:04Z ERROR kv] ":                 1,
+		"2026-04-01T10:00:04Z ERROR kv::net - ":            1,
+		"2026-04-01T10:00:04Z ERROR kv::net > ":            1,
+		"[2026-04-01T10:00:04Z] ERROR [kv::net] ":          1,
+		"[2026-04-01T10:00:04Z ERROR kv::net] user wrote ": 0,
+	} {
+		if got := eventsOfKinds(t, prefix+"Failed to send message to peer 2: timed out\n", raftdiag.SendFailed); len(got) != want {
+			t.Errorf("%s: got %d events, want %d", prefix, len(got), want)
+		}
+	}
+}
+
+func TestTimesOfDayPassMidnight(t *testing.T) {
+	for _, c := range []struct {
+		logs []string
+		want time.Duration // from the earliest event to the latest
+	}{
+		{[]string{"23:59:58 00:00:01 23:59:59 00:00:02"}, 4 * time.Second},
+		{[]string{"23:59:58 00:00:03", "00:00:01 00:00:02", "23:59:57"}, 6 * time.Second},
+		{[]string{"00:00:01", "23:59:58"}, 3 * time.Second},
+		{[]string{"07:00:00 22:00:00", "21:00:00"}, 15 * time.Hour},
+		{[]string{"22:00:00 06:00:00 14:00:00 22:00:00 06:00:00"}, 32 * time.Hour},
+	} {
+		var paths []string
+		for i, log := range c.logs {
+			var text []byte
+			for at := range strings.FieldsSeq(log) {
+				text = fmt.Appendf(text, "%s.000 [main] INFO  kv.Node - sending message node=%d peer=9 type=RequestVote term=1\n", at, i+1)
+			}
+			paths = append(paths, write(t, "kv.log", text))
+		}
+
+		_, events := collect(t, paths, Options{})
+		var times []raftdiag.Stamp
+		for _, e := range events {
+			times = append(times, e.Time)
+		}
+		if got := time.Duration(slices.Max(times) - slices.Min(times)); got != c.want {
+			t.Errorf("%q: the events span %s, want %s", c.logs, got, c.want)
+		}
+	}
+}
+
+func TestLibraryStartsInMergedStream(t *testing.T) {
+	const start = "2026-04-01T10:00:01.000Z [INFO]  raft: initial configuration: index=0 servers=[]\n"
+	for second, want := range map[int]bool{1: true, 2: false} {
+		symptoms := eventsOfKinds(t, startOf(1, 1)+start+startOf(1, second)+start+beats(2, 1), raftdiag.SymptomSeen)
+		if got := slices.ContainsFunc(symptoms, func(e raftdiag.Event) bool { return e.Symptom.Sign == raftdiag.StartedUp }); got != want {
+			t.Errorf("nodes 1 and %d: the library's starts count: %t, want %t", second, got, want)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"unsafe"
 
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/shape"
 )
@@ -57,7 +58,7 @@ const (
 // readFiltered is readAndGuess, which it skips for a line that matches a model.
 func (p *reader) readFiltered(s []byte, it *item.Item) verdict {
 	f := p.filter
-	isEligible := len(s) <= maxModelBytes && !p.IsCut && p.sampled == nil
+	isEligible := len(s) <= maxModelBytes && !p.IsCut && p.sampled == nil && envelope.JournalBytes(s) == nil // its numbers are words
 	if f == nil || !isEligible || f.isPaused(!p.isSampling) {
 		return p.readAndGuess(s, it)
 	}

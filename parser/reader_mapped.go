@@ -165,7 +165,7 @@ func (p *reader) withoutRuntimeEnvelope(record []byte) []byte {
 		return record[text:]
 	}
 	if !ascii.HasPrefix(record, dockerOpening) {
-		return record
+		return withoutJournalBytes(record)
 	}
 	if end := bytes.LastIndex(record, []byte(dockerClosing)); end >= len(dockerOpening) {
 		return flat.AppendUnescaped(nil, record[len(dockerOpening):end])

@@ -29,11 +29,12 @@ const (
 
 func keyPartOf(key string) keyPart {
 	switch key {
-	case "message", "msg", "log", "MESSAGE", "line", "@message", "short_message":
+	case "message", "msg", "log", "MESSAGE", "line", "@message", "@m", "short_message":
 		return messageText
-	case "timestamp", "time", "ts", "@timestamp", "asctime", "__REALTIME_TIMESTAMP", "_SOURCE_REALTIME_TIMESTAMP", "t":
+	case "timestamp", "time", "ts", "@timestamp", "asctime", "__REALTIME_TIMESTAMP", "_SOURCE_REALTIME_TIMESTAMP", "t",
+		"@t", "instant", "timeMillis":
 		return timePart
-	case "level", "levelname", "severity", "@level", "lvl", "L", "PRIORITY":
+	case "level", "levelname", "severity", "@level", "@l", "lvl", "L", "PRIORITY":
 		return levelPart
 	case "logger", "@module", "target", "component", "module":
 		return loggerPart
@@ -97,7 +98,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 				}
 				return true
 			})
-			r.IsWrapped = true
+			r.IsWrapped, isCollector = true, true
 		case part == timePart && stamp == raftdiag.NoStamp:
 			stamp = p.JSONStamp(WithNumber(v))
 		case k == "PRIORITY":
@@ -240,6 +241,10 @@ func (p *Reader) JSONStamp(v *gjson.Result) raftdiag.Stamp {
 			return stamp.FromUnix(n)
 		}
 		return stamp.FromUnixFloat(v.Num)
+	case gjson.JSON: // Log4j 2
+		if t := stamp.FromUnix(v.Get("epochSecond").Uint()); t != raftdiag.NoStamp {
+			return t + raftdiag.Stamp(v.Get("nanoOfSecond").Uint()%1e9)
+		}
 	case gjson.String:
 		if t, n := p.clock.Read([]byte(v.Str)); n > 0 {
 			return t

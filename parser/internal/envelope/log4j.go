@@ -95,7 +95,7 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 	}
 
 	if lineTime != raftdiag.NoStamp {
-		r.setTime(lineTime)
+		r.Time, r.Guess = lineTime, stamp.DayGuessed
 		p.clock.Yearless++
 	}
 

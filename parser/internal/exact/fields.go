@@ -240,8 +240,16 @@ func (f *Finder) take(key stage.Key, i uint8) bool {
 		return false
 	}
 
+	if key.Form() == stage.NodeList && x.Class != record.List {
+		x.Value = f.withRestOfList(x.Value)
+	}
+
+	// A single number may be a count, unless the voters show that the program prints lists without brackets.
+	voters := st.At[v.Voters]
+	isOnlyLearner := key == stage.Learners && isNodeID(x) && voters != 0 && f.record.Slots[voters-1].Class != record.List
+
 	// Only a message needs a documented type. That of a failed send may be any call of the program.
-	if !isValid(x, key.Form()) {
+	if !isValid(x, key.Form()) && !isOnlyLearner {
 		if key != stage.MessageType {
 			st.Bad[key] = i
 		}
@@ -293,6 +301,28 @@ func (f *Finder) withRestOfError(value []byte) []byte {
 		}
 	}
 	return value
+}
+
+var inListedName = ascii.NewSet(ascii.Alnum + "_.-@:/")
+
+// withRestOfList extends a list without brackets, which the scanner ends at its first comma. In "voters=1,2, term=3" the last comma
+// separates fields.
+func (f *Finder) withRestOfList(value []byte) []byte {
+	from := ascii.OffsetIn(f.text, value)
+	if from < 0 {
+		return value
+	}
+
+	end := from + len(value)
+	for ascii.At(f.text, end) == ',' {
+		next := bytes.TrimPrefix(f.text[end+1:], []byte(" "))
+		n := inListedName.Span(next, len(next))
+		if n == 0 || ascii.At(next, n) == '=' || next[n-1] == ':' {
+			break
+		}
+		end = len(f.text) - len(next) + n
+	}
+	return f.text[from:end]
 }
 
 // isValid reports whether a value has a form.

@@ -20,7 +20,7 @@ type Reading struct {
 
 	Stated item.Facts // what the documented statements in the sample show
 
-	lacksMessages bool // a program on a library logs statements, and the sample has no message in any wording
+	lacksMessages bool // a program on a library logs statements, and neither those nor its other lines show a message
 
 	Cluster *mapped.Cluster // nil unless a mapping has matched; see [Close]
 

@@ -39,6 +39,7 @@ type Exact struct {
 	UsesLibrary      bool // a pack has recognised the Raft that runs
 	KnowsTypeNumbers bool // it is etcd's raft or raft-rs
 	HasCommits       bool
+	HasMessages      bool
 }
 
 // A Line is one line of a sample.

@@ -130,6 +130,12 @@ func (s *survey) verifyStated() {
 		return
 	}
 
+	// The program may have no statement for its messages. A library's helper logs them without one.
+	if s.lacksMessages && !slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.HasMessages }) {
+		s.Untrusted |= Sent | Received | Answered | Heard
+		return
+	}
+
 	// A statement that logs votes logs appends too, unless entries commit without such lines.
 	var shown item.Stages
 	for _, l := range filter(s.lines, (*line).isStated) {

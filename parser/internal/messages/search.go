@@ -306,7 +306,8 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 		}
 
 		got := p.ReadLoopText(s[i+1:], it)
-		if got == item.Raft && it.Role != item.Groupless && it.Role != item.PanicPart {
+		mayEndSentence := it.Role == item.PanicPart || it.Role == item.Groupless && !endsHeader(s[:i+1])
+		if got == item.Raft && !mayEndSentence {
 			p.wordsAt = s[i+1:]
 			p.markLogged(it, true)
 			return item.Raft
@@ -327,6 +328,19 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 		}
 	}
 	return item.NotRaft
+}
+
+// endsHeader reports whether s ends with a Rust module, as env_logger, flexi_logger, log4rs and pretty_env_logger print it.
+func endsHeader(s []byte) bool {
+	s = bytes.TrimRight(s, " ")
+	module := bytes.TrimRight(s, "]-> ")
+	if len(module) == len(s) {
+		return false
+	}
+
+	// The root of a crate has no "::". It directly follows the level, which has been stripped.
+	start := bytes.LastIndexByte(module, ' ') + 1
+	return bytes.Contains(module[start:], []byte("::")) || start == 0 && ascii.IsLower(ascii.At(module, 0))
 }
 
 // reset discards the partial result of a failed match.

@@ -58,6 +58,7 @@ type Calendar struct {
 
 	firstWithYear, firstWithDay raftdiag.Stamp
 
+	days dayCount // of a stream without any date
 	sequence
 }
 
@@ -65,6 +66,7 @@ type Calendar struct {
 // later ones have.
 func (c *Calendar) Rewind() {
 	c.LatestWithYear, c.latestWithDay = c.firstWithYear, c.firstWithDay
+	c.days.previous = raftdiag.NoStamp
 	c.rewind()
 }
 
@@ -78,7 +80,7 @@ func (c *Calendar) complete(t raftdiag.Stamp, g Guess) raftdiag.Stamp {
 		c.LatestWithYear = t
 	case g == DayGuessed:
 		if c.latestWithDay == raftdiag.NoStamp {
-			return t
+			return c.days.place(t)
 		}
 		at, date := t.Time(), c.latestWithDay.Time()
 		at = time.Date(date.Year(), date.Month(), date.Day(), 0, 0, 0, 0, time.UTC).Add(at.Sub(at.Truncate(24 * time.Hour)))
