@@ -64,7 +64,7 @@ type block struct {
 	tests        []TestLine
 	failedTest   int64 // the first line that reports a failed test, from 1; 0 for none
 	ending       ending
-	hasCrashMark bool // in a line that is no statement; only set if the reading is declared
+	markedLines  []int64 // that may begin a crash, from 0; only listed if the reading is declared
 }
 
 // A blockReader reads the sources of a stream in order, cut into blocks at the ends
@@ -434,8 +434,8 @@ func (b *block) parse(p *reader) {
 			b.keepItems(p, p.dateByMapping(v.outcome, it), line, it, n)
 		}
 
-		if seeksCrashes && !b.hasCrashMark && (n == len(b.items) || !isDeclared(&b.items[n])) {
-			b.hasCrashMark = hasCrashMark(line)
+		if seeksCrashes && (n == len(b.items) || !isDeclared(&b.items[n])) && hasCrashMark(line) {
+			b.markedLines = append(b.markedLines, first)
 		}
 		if v.notice&wantsSurvey != 0 || v.notice != 0 && b.isSampling {
 			b.noticed = append(b.noticed, noticedLine{first, offset, v.notice})

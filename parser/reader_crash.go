@@ -40,7 +40,7 @@ type openTrace struct {
 
 // addCrashes adds the items of crashes to a block whose lines its source has not counted yet.
 func (c *crashReader) addCrashes(p *reader, b *block) {
-	if b.hasCrashMark || len(c.open) > 0 {
+	if len(b.markedLines) > 0 || len(c.open) > 0 {
 		c.readBlock(p, b)
 	}
 
@@ -53,13 +53,14 @@ func (c *crashReader) readBlock(p *reader, b *block) {
 	before, n, next := c.lastLine, int64(-1), 0
 	for line := range bytes.Lines(b.data) {
 		n++
-		first := next
-		for next < len(b.items) && b.items[next].Line <= n {
-			next++
-		}
-
 		previous := before
 		before = line
+		if _, isMarked := slices.BinarySearch(b.markedLines, n); !isMarked && len(c.open) == 0 {
+			continue
+		}
+
+		first := b.findItem(next, n)
+		next = b.findItem(first, n+1)
 		if first < next && isDeclared(&b.items[first]) {
 			continue
 		}
@@ -80,6 +81,14 @@ func (c *crashReader) readBlock(p *reader, b *block) {
 		b.items = slices.Replace(b.items, replaced, next, p.newCrashItem(found, b.src.lines))
 		b.used, next = max(b.used, len(b.items)), replaced+1
 	}
+}
+
+// findItem returns the index of the first item, from a given one on, that is not before a line.
+func (b *block) findItem(from int, line int64) int {
+	for from < len(b.items) && b.items[from].Line < line {
+		from++
+	}
+	return from
 }
 
 // isDeclared reports whether an item is a statement, a mapped line or an event line.
