@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -319,18 +320,25 @@ func unpackReleased(t *testing.T, pattern string) string {
 // gives them a meaning. Each name ends with its fault, and NAME.events.gz is what the binary of 0.9 read. Never write them again.
 const releasedStatements = "testdata/released/d687a033"
 
-func TestReleasedStatements(t *testing.T) { checkReleasedLogs(t, "statements", 33) }
-
-func TestReleasedStages(t *testing.T) {
-	checkReleasedLogs(t, "stages", 5, "--format-file", "mapping.yaml")
+func TestReleasedStatements(t *testing.T) {
+	checkReleasedLogs(t, releasedFolder(t, releasedStatements, "statements"), 33)
+	checkReleasedLogs(t, releasedFolder(t, releasedMappings, "statements"), 8)
 }
 
-// checkReleasedLogs checks that the count logs in a folder of releasedStatements keep their events and their answers.
-func checkReleasedLogs(t *testing.T, folder string, count int, flags ...string) {
-	dir, err := filepath.Abs(filepath.Join(releasedStatements, folder))
+func TestReleasedStages(t *testing.T) {
+	checkReleasedLogs(t, releasedFolder(t, releasedStatements, "stages"), 5, "--format-file", "mapping.yaml")
+}
+
+func releasedFolder(t *testing.T, release, name string) string {
+	dir, err := filepath.Abs(filepath.Join(release, name))
 	if err != nil {
 		t.Fatal(err)
 	}
+	return dir
+}
+
+// checkReleasedLogs checks that the count logs in dir keep their events and their answers.
+func checkReleasedLogs(t *testing.T, dir string, count int, flags ...string) {
 	logs, err := filepath.Glob(filepath.Join(dir, "*.log.gz"))
 	if err != nil || len(logs) != count {
 		t.Fatalf("got %d logs, want %d: %v", len(logs), count, err)
@@ -378,10 +386,71 @@ func compareReleasedEvents(t *testing.T, got, want []byte) {
 		inferred, _ := was["inferred"].([]any)
 		for key, value := range was {
 			isStated := key != "source" && key != "inferred" && !slices.Contains(inferred, any(key))
-			if isStated && is[key] != value {
+			if isStated && !reflect.DeepEqual(is[key], value) {
 				t.Errorf("%s differs:\ngot  %swant %s", key, gotLines[i], wantLines[i])
 				return
 			}
 		}
 	}
+}
+
+// The logs in statements/ are of a scripted cluster that logs every statement and type of 0.10, in three notations. Those in meanings/
+// have arbitrary words for the same lines, and keys/ uses the other keys of a mapping. The binary of 0.10 wrote NAME.events.gz and
+// check/NAME.json.gz. Never write them again.
+const releasedMappings = "testdata/released/6f844bd9"
+
+func TestReleasedMapping(t *testing.T) {
+	checkReleasedLogs(t, releasedFolder(t, releasedMappings, "meanings"), 3, "--format-file", "mapping.yaml")
+
+	dir := releasedFolder(t, releasedMappings, "keys")
+	read := Run(t, dir, nil, "events", "box1.log", "--format-file", "mapping.yaml")
+	compareReleasedEvents(t, read.Out, readUnpacked(t, filepath.Join(dir, "box1.events.gz")))
+}
+
+func TestReleasedCheck(t *testing.T) {
+	dir := releasedFolder(t, releasedMappings, ".")
+	for name, inputs := range map[string]string{
+		"statements": "statements/json-healthy.log.gz",
+		"mistaken":   "check/mistaken.log.gz",
+		"mapping":    "meanings/all-healthy.log.gz --format-file meanings/mapping.yaml",
+	} {
+		got := Run(t, dir, nil, strings.Fields("check -o json "+inputs)...).Out
+		want := readUnpacked(t, filepath.Join(dir, "check", name+".json.gz"))
+
+		var is, was any
+		if err := errors.Join(json.Unmarshal(got, &is), json.Unmarshal(want, &was)); err != nil {
+			t.Fatal(err)
+		}
+		if !keepsFields(is, was, "") {
+			t.Errorf("%s: got\n%s\nwant the fields of\n%s", name, got, want)
+		}
+	}
+}
+
+// changingFields are those of check that have wording, or count the rules of a release. Only their type is stable.
+var changingFields = []string{"text", "remedy", "otherwise", "where", "adds", "code", "read", "rules", "testable"}
+
+// keepsFields reports whether is has all fields and items of was, which is the value of key. A later release may add more.
+func keepsFields(is, was any, key string) bool {
+	if reflect.TypeOf(is) != reflect.TypeOf(was) {
+		return false
+	}
+
+	switch was := was.(type) {
+	case map[string]any:
+		for name, value := range was {
+			if kept, ok := is.(map[string]any)[name]; !ok || !keepsFields(kept, value, name) {
+				return false
+			}
+		}
+	case []any:
+		for _, item := range was {
+			if !slices.ContainsFunc(is.([]any), func(kept any) bool { return keepsFields(kept, item, key) }) {
+				return false
+			}
+		}
+	default:
+		return is == was || slices.Contains(changingFields, key)
+	}
+	return true
 }

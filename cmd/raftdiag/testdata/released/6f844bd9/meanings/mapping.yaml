@@ -1,0 +1,35 @@
+mapping:
+  every: ['^{time}', 'me={node}']
+  rules:
+    - {is: start, text: 'opaa a={term} b={last_index} c={voters} d={learners}'}
+    - {is: pre_vote_sent, text: 'opab a={peer} b={term} c={last_index} d={last_term}'}
+    - {is: pre_vote_received, text: 'opac a={peer} b={term} c={last_index} d={last_term}'}
+    - {is: pre_vote_response_sent, text: 'opad a={peer} b={term} c={ok}'}
+    - {is: pre_vote_response_received, text: 'opae a={peer} b={term} c={ok}'}
+    - {is: role, text: 'opaf a={role} b={term}'}
+    - {is: vote_sent, text: 'opag a={peer} b={term} c={last_index} d={last_term}'}
+    - {is: vote_received, text: 'opah a={peer} b={term} c={last_index} d={last_term}'}
+    - {is: vote_response_sent, text: 'opai a={peer} b={term} c={ok}'}
+    - {is: vote_response_received, text: 'opaj a={peer} b={term} c={ok}'}
+    - {is: heartbeat_sent, text: 'opak a={peer} b={term}'}
+    - {is: heartbeat_received, text: 'opal a={peer} b={term}'}
+    - {is: heartbeat_response_sent, text: 'opam a={peer} b={term}'}
+    - {is: heartbeat_response_received, text: 'opan a={peer} b={term}'}
+    - {is: ignore, text: 'opao'}
+    - {is: proposal, text: 'opap a={index} b={term}'}
+    - {is: append_sent, text: 'opaq a={peer} b={term} c={prev} d={prev_term} e={entries} f={commit}'}
+    - {is: append_received, text: 'opar a={peer} b={term} c={prev} d={prev_term} e={entries} f={commit}'}
+    - {is: response_sent, text: 'opas a={peer} b={term} c={ok} d={match}'}
+    - {is: response_received, text: 'opat a={peer} b={term} c={ok} d={match}'}
+    - {is: match, text: 'opau a={peer} b={match} c={next}'}
+    - {is: commit, text: 'opav a={commit}'}
+    - {is: applied, text: 'opaw a={index}'}
+    - {is: proposal_done, text: 'opax a={index}'}
+    - {is: proposal_failed, text: 'opay a={error}$'}
+    - {is: send_failed, text: 'opaz a={peer} b={error}$'}
+    - {is: membership, text: 'opba a={voters} b={learners}'}
+    - {is: snapshot_sent, text: 'opbb a={peer} b={term} c={index}'}
+    - {is: snapshot_received, text: 'opbc a={peer} b={term} c={index}'}
+    - {is: snapshot_response_sent, text: 'opbd a={peer} b={term}'}
+    - {is: snapshot_response_received, text: 'opbe a={peer} b={term}'}
+    - {is: stop, text: 'opbf'}
