@@ -361,7 +361,7 @@ var kindTable = [numKinds]KindInfo{
 		"entries first to last became committed on this node and are ready to apply"},
 	EntryCommitted:    {EntryCommitted, "entry", HasIndex | HasTerm | HasEntryType | HasSize, "one entry became committed on this node"},
 	Applied:           {Applied, "applied", HasIndex | HasCount | HasSnapshot, "this node's state machine has applied entries up to index"},
-	Replied:           {Replied, "replied", HasIndex | HasDuration, "the client that waited for the entry at index received its reply"},
+	Replied:           {Replied, "replied", HasIndex | HasDuration | HasText, "the client that waited for the entry at index got its reply, or the error in text"},
 	RoleChanged:       {RoleChanged, "role", HasRole | HasOldRole | HasTerm | HasLead, "a node's role or leader changed"},
 	ConfigChanged:     {ConfigChanged, "config", HasConfig | HasIndex, "the configuration now in effect on this node"},
 	SnapshotCreated:   {SnapshotCreated, "snapshot_created", HasIndex | HasTerm, "a snapshot was created"},

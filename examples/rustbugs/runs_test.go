@@ -66,6 +66,7 @@ func TestPiped(t *testing.T) {
 		{raftrs, "-bug no-responses", 0, proposals, "DOWN H2; exit 1$"},
 		{raftrs, "-bug responses-lost", 0, proposals, "DOWN H3; exit 1$"},
 		{raftrs, "-bug no-store", 0, proposals, "DOWN H5; exit 1$"},
+		{raftrs, "-bug disk-full", 0, milestone{100, "Proposal failed"}, "^DOWN; no space left on device; exit 1$"},
 		{openraft, "", 2, milestone{20, "error replication to target"}, "DOWN; 2 of 3; exit 1$"},
 		{openraft, "-bug callback-dropped", 0, fatal, `DOWN Raft has stopped on nodes? \d; append dropped its callback`},
 		{openraft, "-bug callback-kept", 0, timeouts, "append or its callback has not completed"},

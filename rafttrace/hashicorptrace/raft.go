@@ -9,6 +9,8 @@
 // raftdiag identifies nodes by number. The server IDs "3", "n3", "node3" and "server-3" are node 3. Any other ID
 // is hashed in the trace, and reports show its text.
 //
+// To show what clients see, call [Proposing], [ProposalDone] and [ProposalFailed].
+//
 // In a test, call rafttrace.Test first.
 package hashicorptrace
 
@@ -52,6 +54,7 @@ func NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, stable raft.St
 	}
 
 	t.raft.Store(r)
+	tracers.Store(r, t)
 	r.RegisterObserver(raft.NewObserver(nil, false, t.observe))
 	restored := r.GetConfiguration().Configuration()
 	addConfig(t.log.Begin().Event("config"), restored).Flush()
@@ -68,6 +71,8 @@ type tracer struct {
 	raft atomic.Pointer[raft.Raft] // nil until raft.NewRaft returns
 
 	createdSnapshot, openedSnapshot atomic.Uint64 // their indexes
+
+	logsClients atomic.Bool // the program calls Proposing, so a stored command is no further write
 
 	rpcs    chan raft.RPC
 	stopped chan struct{}
@@ -113,6 +118,7 @@ func (t *tracer) observe(o *raft.Observation) bool {
 	case state == raft.Shutdown:
 		t.stop.Do(func() {
 			t.log.Stop()
+			tracers.Delete(t.raft.Load())
 			close(t.stopped)
 		})
 	case state == raft.Leader:

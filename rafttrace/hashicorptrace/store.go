@@ -62,7 +62,7 @@ func (s logStore) store(entries []*raft.Log, write func() error) error {
 	if r := s.t.raft.Load(); r != nil && r.State() == raft.Leader {
 		b := s.t.log.Begin()
 		for _, e := range entries {
-			if e.Type == raft.LogCommand {
+			if e.Type == raft.LogCommand && !s.t.logsClients.Load() {
 				b.Event("proposing").Num("size", uint64(len(e.Data)))
 			}
 			b.Event("proposed").Num("term", e.Term).Num("index", e.Index)

@@ -5,6 +5,7 @@ mod disk;
 mod library_log;
 mod raft_log;
 
+use std::collections::VecDeque;
 use std::net::{SocketAddr, UdpSocket};
 use std::sync::mpsc::Sender;
 use std::thread::{self, Scope};
@@ -18,6 +19,8 @@ pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + S
 const GROUP: &str = "counter-0";
 const MAX_BATCH: usize = 64;
 const TICK: Duration = Duration::from_millis(100);
+const CLIENT_TIMEOUT: Duration = Duration::from_secs(5);
+const WRITES_THAT_FIT: u64 = 10; // with Bug::DiskFull
 
 /// The correct ways to finish a Ready.
 #[derive(Clone, Copy)]
@@ -34,6 +37,7 @@ pub enum Bug {
     NoResponses,
     ResponsesLost,
     NoStore,
+    DiskFull,
 }
 
 /// Runs node `id` until `done`, which gets the counter on every tick, returns true.
@@ -56,7 +60,7 @@ pub fn serve(
     socket.set_read_timeout(Some(TICK / 10))?;
     thread::scope(|senders| {
         let (disk, synced) = disk::start(senders);
-        let mut node = Node { raw, socket, peers, senders, disk, style, bug, counter: 0 };
+        let mut node = Node { raw, socket, peers, senders, disk, style, bug, counter: 0, waiting: VecDeque::new() };
         let mut ticked = Instant::now();
         loop {
             node.receive()?;
@@ -88,6 +92,8 @@ struct Node<'scope, 'env> {
     style: Style,
     bug: Option<Bug>,
     counter: u64,
+    /// The index, the term and the start of each increment that has no result yet.
+    waiting: VecDeque<(u64, u64, Instant)>,
 }
 
 impl Node<'_, '_> {
@@ -120,10 +126,20 @@ impl Node<'_, '_> {
 
     fn tick(&mut self) -> Result<()> {
         self.raw.tick();
+        while self.waiting.front().is_some_and(|(_, _, start)| start.elapsed() > CLIENT_TIMEOUT) {
+            raft_log::proposal_timed_out(GROUP);
+            self.waiting.pop_front();
+        }
         if self.raw.raft.state == StateRole::Leader {
             raft_log::proposing(GROUP, 1);
+            if self.bug == Some(Bug::DiskFull) && self.counter >= WRITES_THAT_FIT {
+                raft_log::proposal_failed(GROUP, &"no space left on device");
+                return Ok(());
+            }
             self.raw.propose(vec![], vec![1])?;
-            raft_log::proposed(GROUP, self.raw.raft.raft_log.last_index());
+            let index = self.raw.raft.raft_log.last_index();
+            raft_log::proposed(GROUP, index);
+            self.waiting.push_back((index, self.raw.raft.term, Instant::now()));
         }
         Ok(())
     }
@@ -194,6 +210,21 @@ impl Node<'_, '_> {
             // A new leader's first entry is empty.
             self.counter += u64::from(!entry.data.is_empty());
             raft_log::applied(GROUP, entry.index);
+            self.reply(&entry);
+        }
+    }
+
+    /// Ends the waits that an applied entry decides: its own, and those for entries of older terms.
+    fn reply(&mut self, applied: &Entry) {
+        while let Some(&(index, term, _)) = self.waiting.front() {
+            if term < applied.term {
+                raft_log::proposal_failed(GROUP, &"leadership lost");
+            } else if (index, term) == (applied.index, applied.term) {
+                raft_log::proposal_done(GROUP, index);
+            } else {
+                break;
+            }
+            self.waiting.pop_front();
         }
     }
 }

@@ -16,6 +16,7 @@ const BUGS: &[(&str, Bug)] = &[
     ("no-responses", Bug::NoResponses),
     ("responses-lost", Bug::ResponsesLost),
     ("no-store", Bug::NoStore),
+    ("disk-full", Bug::DiskFull),
 ];
 
 fn main() -> ExitCode {

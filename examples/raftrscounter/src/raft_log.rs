@@ -130,6 +130,21 @@ pub fn proposed(group: &str, index: u64) {
     info!("Proposed entry at index {} to {}, waiting for commit", index, group);
 }
 
+/// Call it where the client gets the result of the entry at `index`.
+pub fn proposal_done(group: &str, index: u64) {
+    info!("Entry {} committed on {}", index, group);
+}
+
+/// Call it where the client gets an error instead.
+pub fn proposal_failed(group: &str, err: &dyn std::fmt::Display) {
+    info!("Proposal failed for a client of {}: {}", group, err);
+}
+
+/// Call it where the client stops waiting.
+pub fn proposal_timed_out(group: &str) {
+    info!("Timed out waiting for entry to commit on {}", group);
+}
+
 /// Call it with the transport's own error, which identifies the cause.
 pub fn send_failed(peer: u64, err: &dyn std::fmt::Display) {
     error!("Failed to send message to peer {}: {}", peer, err);

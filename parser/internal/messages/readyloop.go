@@ -69,6 +69,8 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 			return p.readProposing(s[len("Proposing entry of "):], it)
 		case ascii.HasPrefix(s, "Proposed entry at index "):
 			return p.readIndexed(s[len("Proposed entry at index "):], " to ", it, raftdiag.Proposed)
+		case ascii.HasPrefix(s, "Proposal failed for a client of "):
+			return p.readClientError(s[len("Proposal failed for a client of "):], it)
 		case ascii.HasPrefix(s, "Persisted message "):
 			return p.readPersistedMessage(s[len("Persisted message "):], it)
 		}

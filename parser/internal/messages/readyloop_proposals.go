@@ -99,6 +99,28 @@ func (p *Reader) readEntryCommitted(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
+// readClientError reads "G: error". The error may be a follower's redirect or the application's own, so it only ends the client's wait.
+func (p *Reader) readClientError(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
+	var ok bool
+	if e.Group, s, ok = p.groupName(s); !ok {
+		return item.Unreadable
+	}
+
+	text := bytes.TrimLeft(s, ": ")
+	if len(text) == 0 { // a reply without an error is a success
+		text = []byte("proposal failed")
+	}
+	p.setTrimmedText(it, text)
+
+	if bytes.Contains(text, []byte("proposal dropped")) { // the library's own error
+		e.Kind = raftdiag.ProposalDropped
+	} else {
+		e.Kind, e.Set = raftdiag.Replied, e.Set|raftdiag.InferredOrder
+	}
+	return item.Raft
+}
+
 // readRefusedProposal reads "to G: error" and "entry of 123 bytes to G: error".
 func (p *Reader) readRefusedProposal(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event

@@ -217,6 +217,14 @@ func (b *Batch) Err(err error) *Batch {
 	return b
 }
 
+// Unordered marks an event that proves nothing about the steps before it, such as a reply with an error.
+func (b *Batch) Unordered() *Batch {
+	if b != nil {
+		b.buf = append(b.key("inferred"), `["order"]`...)
+	}
+	return b
+}
+
 func errorText(err error) (text string) {
 	defer func() {
 		if recover() != nil { // a nil pointer, as package fmt prints it
