@@ -70,6 +70,9 @@ type Report struct {
 	Headline string     `json:"headline" schema:"optional"` // the worst finding in a few words
 	Ongoing  bool       `json:"ongoing" schema:"optional"`  // an episode is not over when the logs end
 
+	// ShowsPayloads is set if the outputs for people are to show credentials, as its quotes then show payloads.
+	ShowsPayloads bool `json:"-"`
+
 	// Stopped is set if nothing was read, and some regular kinds of line stop before the logs end.
 	Stopped *StoppedLines `json:"stopped,omitempty"`
 
@@ -261,6 +264,9 @@ type Quote struct {
 
 	// ShowsPayload is set if the outputs for people are to quote the line whole, with the contents of its entries.
 	ShowsPayload bool `json:"-"`
+
+	// Masked is Text without its payloads, for a line that only a mapping explains. Otherwise it is empty.
+	Masked string `json:"-"`
 }
 
 // Position returns the source and line of the quote.

@@ -21,6 +21,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/nodenames"
+	"github.com/raftdiag/raftdiag/internal/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
@@ -429,6 +430,10 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 	l.explainReading(r)
 	l.declareGuess(r)
 	l.explainNothingRead(r)
+
+	if formats != nil {
+		payload.EachQuote(r, func(q *raftdiag.Quote) { q.Masked = formats.MaskMapped(q.Text) })
+	}
 }
 
 // annotateQuotes sets the time and the node of each quote, where they are known.

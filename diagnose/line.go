@@ -128,7 +128,8 @@ func (l *Logs) DescribeExchange(r *raftdiag.Report, line *Line, showsPayloads bo
 	}
 
 	quote := func(at raftdiag.Position) raftdiag.Quote {
-		return raftdiag.Quote{Source: at.Source, Line: at.Line, Text: l.Text(at), ShowsPayload: showsPayloads}
+		text := l.Text(at)
+		return raftdiag.Quote{Source: at.Source, Line: at.Line, Text: text, Masked: l.MaskMapped(text), ShowsPayload: showsPayloads}
 	}
 	return report.NewExchangePath(report.ExchangeInput{Exchange: line.Exchange, Selected: line.At, Group: g, Quote: quote,
 		Names: screen.WithHexIDs(line.Life.Names, r), Resolution: line.Life.Resolution()})

@@ -16,7 +16,9 @@ func (l *Logs) Picture(r *raftdiag.Report, rec *picture.Recorder) *picture.Model
 // same rec.
 func (l *Logs) Lanes(r *raftdiag.Report, rec *picture.Recorder) {
 	if g := picture.Worst(r); g != nil {
-		g.Lanes = l.draw(r, rec, false).Lanes()
+		whole := *r
+		whole.ShowsPayloads = true // the lanes are for JSON
+		g.Lanes = l.draw(&whole, rec, false).Lanes()
 	}
 }
 
@@ -34,7 +36,7 @@ func (l *Logs) draw(r *raftdiag.Report, rec *picture.Recorder, messages bool) *p
 	if lives := l.Timelines.Build(name); len(lives) > 0 {
 		last := lives[len(lives)-1]
 		in.Messages, in.Proposals = last.Passages(timeline.Filter{}), last.Proposals(timeline.Filter{})
-		in.Text, in.Writer = l.Text, last.Writer
+		in.Text, in.Mask, in.Writer = l.Text, l.MaskMapped, last.Writer
 		if len(in.Group.Ledgers.Pairs) > 0 {
 			in.Sequence = l.findSubject(r, in.Group, lives, Options{}).drawer(lives)
 		}

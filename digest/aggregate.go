@@ -48,6 +48,7 @@ type aggregator struct {
 	offsets       map[string]raftdiag.Stamp // by source; see findClockOffsets
 	redactor      *redact.Redactor          // may be nil
 	showsPayloads bool
+	formats       *parser.Described // may be nil
 
 	nodes    []*node
 	kinds    []*kind
@@ -99,6 +100,8 @@ func (f *aggregator) addLine(l *parser.Line) {
 			text := bytes.TrimSpace(l.Message[:min(len(l.Message), 200)])
 			if f.redactor != nil { // a line of a private key is recognised only before it is joined
 				text = []byte(secrets.MaskCredentials(string(text)))
+			} else if !f.showsPayloads && !bytes.ContainsAny(text, " .:") {
+				text = []byte(secrets.Hide(string(text)))
 			}
 			f.shape.addWords([]byte(" / "))
 			f.shape.addWords(text)

@@ -43,7 +43,7 @@ type Options struct {
 	// pseudonyms; if it is empty, a random key is used.
 	Redact    bool
 	RedactKey string
-	// ShowPayloads quotes the contents of Raft entries and proposals, which are masked by default.
+	// ShowPayloads quotes credentials and the contents of Raft entries and proposals, which are masked by default.
 	ShowPayloads bool
 
 	Stdin    io.Reader               // is read for the input "-"
@@ -68,7 +68,7 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	}
 
 	f := newAggregator(o.Group)
-	f.showsPayloads = o.ShowPayloads
+	f.showsPayloads, f.formats = o.ShowPayloads, o.Formats
 	if err := f.setWindow(o, time.Unix(0, 1)); err != nil { // before the inputs are read
 		return "", err
 	}

@@ -1,9 +1,11 @@
 package digest
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/privacy/payload"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 )
 
 // Like redaction, masking is too slow for every line, so it rewrites only what the page shows.
@@ -15,7 +17,7 @@ func (p *page) mask(text string) string {
 	if p.showsPayloads {
 		return text
 	}
-	return payload.Mask(text)
+	return secrets.Hide(cmp.Or(p.formats.MaskMapped(text), payload.Mask(text)))
 }
 
 // showValue returns a value of slot i as the page shows it. Only the words around it identify a payload, so it is put into the

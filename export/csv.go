@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -49,6 +50,10 @@ func CSV(w io.Writer, r *Run) error {
 
 	rows := 0
 	put := func(x *tableRow) bool {
+		if x.note != "" && !r.Report.ShowsPayloads {
+			x.note = secrets.Hide(x.note)
+		}
+
 		rows++
 		return out.Write(x.cells()) == nil // the writer keeps the error
 	}

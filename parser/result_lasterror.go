@@ -6,9 +6,11 @@ import (
 	"encoding/json"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/parser/internal/guess"
 )
@@ -146,6 +148,11 @@ func (r *Result) WholeMessage(p raftdiag.Position) string {
 		if !strings.Contains(message, strings.TrimPrefix(x, "Caused by: ")) {
 			message += " " + x
 		}
+	}
+
+	// The cut may remove the name before a credential, without which no output could recognise it.
+	if utf8.RuneCountInString(message) > maxMessage {
+		message = secrets.Hide(message)
 	}
 	return logtext.Shorten(message, maxMessage, "…")
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/sequence"
 	"github.com/raftdiag/raftdiag/report"
@@ -28,6 +29,7 @@ type Input struct {
 	// These need the logs, and are nil for a stored report.
 	Sequence func(*sequence.Subject) *sequence.Diagram // draws a write, or the answer's for nil
 	Text     func(raftdiag.Position) string            // rereads a line
+	Mask     func(line string) string                  // gives a line its [raftdiag.Quote.Masked]
 	Writer   func(raftdiag.Position) raftdiag.NodeID   // attributes a line of a log that several nodes share
 	Writes   []TimedWrite                              // for the plot of latencies
 }
@@ -49,8 +51,15 @@ type builder struct {
 	writers map[string][]string // the nodes that write into each source
 }
 
-// Build makes the model of one group.
+// Build makes the model of one group. It has no credentials, unless the report shows payloads.
 func Build(in Input) *Model {
+	if in.Report.ShowsPayloads {
+		return buildWhole(in)
+	}
+	return redact.HideCredentials(buildWhole(in))
+}
+
+func buildWhole(in Input) *Model {
 	b := &builder{Input: in, lane: map[string]int{}, m: &Model{Version: 1, Clock: -1, Culprits: []int{}, Episodes: []Episode{}, History: []HistoryRow{}, Proof: []Proof{},
 		Troubles: []Trouble{}, Entries: []Entry{}, Stages: []Stage{}, Hypotheses: []Finding{}, Harmless: []Harmless{}, Remedies: []Remedy{}, Groups: []GroupRow{}, Nodes: []Node{}, Notes: in.Report.Notes}}
 	b.head()

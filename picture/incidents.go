@@ -92,6 +92,9 @@ func (b *builder) quoteSequence(d *sequence.Diagram) {
 		if q.Text == "" && b.Text != nil {
 			q.Text = b.Text(q.Position())
 		}
+		if b.Mask != nil {
+			q.Masked = b.Mask(q.Text)
+		}
 		q.ShowsPayload = showsPayloads
 		return raftdiag.Quote{Source: path.Base(q.Source), Line: q.Line, Text: screen.ShownText(q), Says: q.Says}
 	})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
@@ -22,6 +23,7 @@ const (
 // Brief writes the first screen of a report, in at most 22 rows: the headline, the five hypotheses, a member
 // table, quoted evidence and one next step. A procedure is shown whole or as a pointer. Text writes everything.
 func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
+	r = redact.ShownReport(r)
 	p := newPage(o)
 	how := screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(o.Arguments, "--")}
 	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {

@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -157,7 +158,7 @@ func (c *Columns) Say(list []raftdiag.Saying) {
 		c.nodes[k].name = s.Node // prefer the name to the numeric ID
 		at := c.newCell(k, s.Event)
 		at.times, at.until = max(s.Times, 1), max(s.Until, s.Event.Time)
-		text := s.Says
+		text := secrets.Hide(s.Says)
 		if s.Longest > 0 {
 			text += ", " + formatDuration(s.Longest)
 		}

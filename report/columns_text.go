@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 )
 
 // A statement is the description of an event in a column.
@@ -121,7 +122,7 @@ func reasonSuffix(e *raftdiag.Event) string {
 	if e.Text == "" {
 		return ""
 	}
-	return ": " + e.Text
+	return ": " + secrets.Hide(e.Text)
 }
 
 // describeState describes what changed in a sample of a node's state.

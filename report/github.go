@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -23,6 +24,7 @@ const (
 // GitHub writes the answers of the worst groups as workflow commands, which GitHub Actions turns into annotations: an error
 // for a fault, a warning for an undecided group, and a notice for a degraded one. A healthy cluster gets none.
 func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
+	r = redact.ShownReport(r)
 	var b strings.Builder
 	h := headOf(r)
 	if r.Verdict == nil {

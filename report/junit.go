@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -21,6 +22,7 @@ import (
 // The case "decided" has an error if any other group is undecided, because skipped cases alone would look green. A report
 // without any Raft event is a single case with an error.
 func JUnit(w io.Writer, r *raftdiag.Report) error {
+	r = redact.ShownReport(r)
 	suites := listSuites(headOf(r))
 
 	x := &xmlWriter{}

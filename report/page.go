@@ -22,6 +22,9 @@ type Options struct {
 	ASCII   bool   // for terminals that do not take UTF-8
 	Version string // of the program, for the last line; may be empty
 
+	// ShowCredentials turns off their masking in timelines, writes and exchanges. For a report, call [ShowPayloads].
+	ShowCredentials bool
+
 	// Names are shown in the place of hashed node IDs in transcripts. It may be nil.
 	Names *raftdiag.NodeNames
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 )
@@ -21,6 +22,7 @@ const (
 // Plain writes the first screen for a display that wraps lines itself: without colours, a width or a limit on rows.
 // Its first line is the label, two spaces and the headline.
 func Plain(w io.Writer, r *raftdiag.Report) error {
+	r = redact.ShownReport(r)
 	_, err := io.WriteString(w, headOf(r).plain(maxPlain)+"\n")
 	return err
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -27,6 +28,10 @@ func Markdown(w io.Writer, r *raftdiag.Report) error { return PostMortem(w, r, O
 // code. The document has at most 65,536 characters, so that it fits into a GitHub comment, and lists the sections that were
 // truncated.
 func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
+	if !r.ShowsPayloads {
+		r, o.StuckWrite = redact.HideCredentials(r), redact.HideCredentials(o.StuckWrite)
+	}
+
 	d := &document{dir: screen.SharedDir(r.Inputs), names: screen.WithHexIDs(nil, r)}
 	f := newFullReport(d, r)
 

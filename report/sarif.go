@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -95,6 +96,7 @@ type (
 // SARIF writes the findings as a SARIF 2.1.0 log. A finding has locations where the code at fault
 // or the lines that prove it are in files of the repository (Options.Files).
 func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
+	r = redact.ShownReport(r)
 	run := sarifRun{Results: []sarifResult{}, Invocations: []sarifInvocation{{Successful: r.Verdict != nil}}}
 	run.Tool.Driver = sarifDriver{Name: "raftdiag", InformationURI: "https://github.com/raftdiag/raftdiag", Version: Safe(o.Version), Rules: []sarifRule{}}
 	notify := func(level, text string) {

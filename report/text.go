@@ -11,12 +11,14 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 )
 
 // Text writes the full report for a terminal. It begins with the answer, of which Brief shows what fits on a screen.
 func Text(w io.Writer, r *raftdiag.Report, o Options) error {
+	r = redact.ShownReport(r)
 	p := newPage(o)
 	p.dir = commonDir(listLogs(r))
 	p.names = screen.WithHexIDs(p.names, r)

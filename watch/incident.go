@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -47,6 +48,8 @@ type Incident struct {
 // listIncidents returns the incidents of a report, earliest first. A problem shared by many groups
 // is one incident.
 func listIncidents(r *raftdiag.Report) []Incident {
+	r = redact.ShownReport(r)
+
 	var out []Incident
 	add := func(g *raftdiag.Group, x Incident) {
 		group := g.Group

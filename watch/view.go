@@ -17,6 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -112,7 +113,7 @@ func renderScreen(u Update, notes []string, now time.Time, width, height int, co
 }
 
 func (v *view) writeDiagnosis(u Update, now time.Time) {
-	r, end := u.Report, newestLineTime(u.Report)
+	r, end := redact.ShownReport(u.Report), newestLineTime(u.Report)
 	list := u.incidents
 	if list == nil {
 		list = listIncidents(r)

@@ -22,6 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/privacy/redact"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
 	"github.com/raftdiag/raftdiag/internal/testrun"
@@ -219,7 +220,7 @@ type analyzeExtras struct {
 }
 
 func payloadsFlag(cmd *cobra.Command, shows *bool) {
-	cmd.Flags().BoolVar(shows, "payloads", false, "quote the contents of entries and proposals")
+	cmd.Flags().BoolVar(shows, "payloads", false, "show credentials, and the contents of entries and proposals")
 }
 
 func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, evidenceOut string, threshold failLevel,
@@ -413,7 +414,7 @@ func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
 	}
 
 	for _, n := range notes {
-		fmt.Fprintf(w, "raftdiag: warning: %s\n", report.Safe(n))
+		fmt.Fprintf(w, "raftdiag: warning: %s\n", report.Safe(secrets.Hide(n)))
 	}
 }
 

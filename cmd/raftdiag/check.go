@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/logcheck"
 	"github.com/raftdiag/raftdiag/internal/overwrite"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -117,9 +118,9 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 		case format == "json":
 			return writeCheckJSON(w, result)
 		case f.full:
-			return result.Text(w, o)
+			return redact.HideCredentials(result).Text(w, o)
 		}
-		return result.Screen(w, o)
+		return redact.HideCredentials(result).Screen(w, o)
 	})
 
 	switch {

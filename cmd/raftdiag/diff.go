@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/diff"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/overwrite"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/report"
@@ -95,7 +96,7 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 				if format == "json" {
 					return diffJSON(w, r)
 				}
-				return diffText(w, r)
+				return diffText(w, redact.HideCredentials(r))
 			})
 
 			if err != nil || r.Same {

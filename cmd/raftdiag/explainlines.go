@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lookup"
+	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -93,7 +94,7 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 }
 
 func (p *page) cards(cards []lookup.Card) {
-	for i, c := range cards {
+	for i, c := range redact.HideCredentials(cards) {
 		if i > 0 {
 			p.line("")
 		}

@@ -72,41 +72,7 @@ func TestPayloadsAreMasked(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			dir := writePlanted(t, log)
-			check := func(what, output string) {
-				t.Helper()
-				if output == "" {
-					t.Errorf("%s is empty", what)
-				}
-				if at := planted.FindStringIndex(output); at != nil {
-					t.Errorf("%s has a payload: %s", what, output[max(at[0]-160, 0):min(at[1]+40, len(output))])
-				}
-			}
-
-			files := []string{"analyze", "logs"}
-			for _, format := range append(formatNames(), exportNames()...) {
-				if format != "json" {
-					files = append(files, "-o", format+"=out/"+format)
-				}
-			}
-			Run(t, dir, nil, files...)
-			for i := 3; i < len(files); i += 2 {
-				_, path, _ := strings.Cut(files[i], "=")
-				text, _ := os.ReadFile(filepath.Join(dir, path)) // check reports a missing file
-				check(path, string(text))
-			}
-
-			Run(t, dir, nil, "scan", "logs", "-o", "scan", "--parts", "1")
-			Run(t, dir, nil, "judge", "scan", "--part", "0", "-o", "part")
-			for _, command := range []string{"analyze -", "analyze --full logs", "timeline logs", "timeline --full logs", "timeline --columns logs",
-				"timeline --index 6 logs", "digest logs", "formats logs", "formats learn logs", "diff logs -", "watch --plain -", "explain",
-				"formats learn --mapping logs", "formats learn --prompt logs",
-				"check logs", "check --full logs", "check -o json logs", "merge part -o markdown", "run --full --logs logs -- false"} {
-				result := Run(t, dir, []byte(log), strings.Fields(command)...)
-				if result.Code > 3 && command != "explain" {
-					t.Errorf("%s: exit code %d: %s", command, result.Code, result.Err)
-				}
-				check(command, string(result.Out)+string(result.Err))
-			}
+			call := checkOutputs(t, dir, log)
 
 			// check quotes lines only for a finding. So each message with a payload gets the wrong text, and each entry a bad index.
 			invalid := regexp.MustCompile(`(?m)^.*(?:zebra|211 212).*$`).ReplaceAllStringFunc(log, func(line string) string {
@@ -125,23 +91,64 @@ func TestPayloadsAreMasked(t *testing.T) {
 				if !regexp.MustCompile(`name it as their|invalid value for index`).MatchString(strings.Join(strings.Fields(output), " ")) {
 					t.Errorf("%s quotes no line with a payload:\n%s", what, output)
 				}
-				check(what+", with a mistake,", output)
+				checkMasked(t, what+", with a mistake,", output)
 			}
-
-			call := connectMCP(t, filepath.Join(dir, "logs"))
-			for _, tool := range []string{"diagnose", "digest", "formats", "prompt", "check", "links", "progress", "timeline", "explain"} {
-				check("the tool "+tool, call(tool, nil))
-			}
-			check("the tool lines", call("lines", map[string]any{"pattern": "propos|EntryNormal|Data"}))
 
 			before, _, _ := strings.Cut(log, planted.FindString(log))
 			place := fmt.Sprint("logs/app.log:", strings.Count(before, "\n")+1)
 			result := Run(t, dir, nil, "timeline", "logs", "--line", place)
-			check("timeline --line", string(result.Out)+string(result.Err))
+			checkMasked(t, "timeline --line", string(result.Out)+string(result.Err))
 			if strings.Contains(before[strings.LastIndex(before, "\n")+1:], " message") {
-				check("the tool timeline with a line", call("timeline", map[string]any{"line": strings.TrimPrefix(place, "logs/")}))
+				checkMasked(t, "the tool timeline with a line", call("timeline", map[string]any{"line": strings.TrimPrefix(place, "logs/")}))
 			}
 		})
+	}
+}
+
+// checkOutputs wants nothing planted in any output for people. dir is the result of writePlanted. It returns the client of its MCP server.
+func checkOutputs(t *testing.T, dir, log string) func(tool string, arguments map[string]any) string {
+	files := []string{"analyze", "logs"}
+	for _, format := range append(formatNames(), exportNames()...) {
+		if format != "json" {
+			files = append(files, "-o", format+"=out/"+format)
+		}
+	}
+	Run(t, dir, nil, files...)
+	for i := 3; i < len(files); i += 2 {
+		_, path, _ := strings.Cut(files[i], "=")
+		text, _ := os.ReadFile(filepath.Join(dir, path)) // checkMasked reports a missing file
+		checkMasked(t, path, string(text))
+	}
+
+	Run(t, dir, nil, "scan", "logs", "-o", "scan", "--parts", "1")
+	Run(t, dir, nil, "judge", "scan", "--part", "0", "-o", "part")
+	for _, command := range []string{"analyze -", "analyze --full logs", "timeline logs", "timeline --full logs", "timeline --columns logs",
+		"timeline --index 6 logs", "digest logs", "formats logs", "formats learn logs", "diff logs -", "watch --plain -", "explain",
+		"formats learn --mapping logs", "formats learn --prompt logs",
+		"check logs", "check --full logs", "check -o json logs", "merge part -o markdown", "run --full --logs logs -- false"} {
+		result := Run(t, dir, []byte(log), strings.Fields(command)...)
+		isCovered := strings.Contains(string(result.Err), "known formats already cover") // a server's log needs no draft
+		if result.Code > 3 && command != "explain" && !isCovered {
+			t.Errorf("%s: exit code %d: %s", command, result.Code, result.Err)
+		}
+		checkMasked(t, command, string(result.Out)+string(result.Err))
+	}
+
+	call := connectMCP(t, filepath.Join(dir, "logs"))
+	for _, tool := range []string{"diagnose", "digest", "formats", "prompt", "check", "links", "progress", "timeline", "explain"} {
+		checkMasked(t, "the tool "+tool, call(tool, nil))
+	}
+	checkMasked(t, "the tool lines", call("lines", map[string]any{"pattern": "propos|EntryNormal|Data|error"}))
+	return call
+}
+
+func checkMasked(t *testing.T, what, output string) {
+	t.Helper()
+	if output == "" {
+		t.Errorf("%s is empty", what)
+	}
+	if at := planted.FindStringIndex(output); at != nil {
+		t.Errorf("%s is not masked: %s", what, output[max(at[0]-160, 0):min(at[1]+40, len(output))])
 	}
 }
 
@@ -247,5 +254,25 @@ func connectMCP(t *testing.T, args ...string) func(tool string, arguments map[st
 			t.Fatal(err)
 		}
 		return result.Content[0].(*mcp.TextContent).Text
+	}
+}
+
+// No word of these lines shows that they are about entries.
+func TestMappedPayloadsAreMasked(t *testing.T) {
+	sweep.OnlyFull(t)
+	samples := releasedFolder(t, releasedMappings, "meanings")
+	log := readUnpacked(t, filepath.Join(samples, "all-h2.log.gz"))
+	dir := writePlanted(t, regexp.MustCompile(`(?m) f=\d+$`).ReplaceAllString(string(log), "$0 data=zebra"))
+	output := func(command string) string {
+		return string(Run(t, dir, nil, append(strings.Fields(command), "--format-file", filepath.Join(samples, "mapping.yaml"))...).Out)
+	}
+
+	output("scan logs -o scan --parts 1")
+	output("judge scan --part 0 -o part")
+	for _, command := range []string{"analyze logs --full", "analyze logs -o html", "analyze logs -o sarif", "merge part -o markdown", "digest logs"} {
+		checkMasked(t, command, output(command))
+	}
+	if !planted.MatchString(output("analyze logs --full --payloads")) {
+		t.Error("--payloads shows none")
 	}
 }

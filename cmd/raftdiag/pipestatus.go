@@ -85,7 +85,7 @@ func reportSoFar(ctx context.Context, q analysis.Query, w window, lines, head []
 		q.Redactor.LearnReport(r)
 		return redact.Copy(q.Redactor, r)
 	}
-	return r
+	return redact.ShownReport(r)
 }
 
 // diagnosePiped returns the report on q, or nil. The final analysis reports any error that lasts.

@@ -214,7 +214,8 @@ func (in *logs) quote(positions ...raftdiag.Position) []Quote {
 		case in.isMapped():
 			quotes = append(quotes, quoteFlat(parser.MappedLine{At: at, Text: parser.Flatten(in.read.Text(at))})...)
 		case !at.IsZero():
-			quotes = append(quotes, Quote{Source: at.Source, Line: at.Line, Text: payload.Mask(in.read.Text(at))})
+			text := in.read.Text(at)
+			quotes = append(quotes, Quote{Source: at.Source, Line: at.Line, Text: cmp.Or(in.read.MaskMapped(text), payload.Mask(text))})
 		}
 	}
 	return quotes

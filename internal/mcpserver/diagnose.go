@@ -34,11 +34,12 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 		shown = redact.Copy(s.options.Redactor, shown)
 	}
 
-	found, group := hypotheses.AnswersOf(shown).OfReport()
 	if s.options.ShowPayloads {
 		report.ShowPayloads(shown)
 	}
+	shown = redact.ShownReport(shown)
 
+	found, group := hypotheses.AnswersOf(shown).OfReport()
 	layout := screen.New(shown, found, group, screen.Options{})
 	if in.Procedure != 0 {
 		return describeProcedure(layout, in.Procedure)

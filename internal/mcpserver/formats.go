@@ -36,7 +36,7 @@ func (s *Server) formats(ctx context.Context, in Selection) (string, error) {
 	b.WriteString(report.Safe(s.hide(reading.Describe(list))) + "\n" + mappingHelp + "Kinds of line, the most frequent first:\n")
 	for i, x := range list {
 		row := fmt.Sprintf("%d x %s\n", x.Lines, report.Safe(s.hide(x.Describe())))
-		x.Sample = s.hide(s.mask(x.Sample)) // before it is cut, which could hide a name from the redactor
+		x.Sample = s.hide(s.mask(r.Result, x.Sample)) // before it is cut, which could hide a name from the redactor
 		for _, detail := range x.Details(sampleRunes) {
 			if !strings.HasPrefix(detail, "sample") {
 				detail = s.hide(detail)

@@ -106,7 +106,7 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 		m := &matches{file: s.hideFile(source)}
 		err := r.Raw(source, func(number int64, raw []byte) bool {
 			if number >= at.from && number <= at.to && isSelected(source, number) {
-				if line := s.hide(strings.TrimRight(string(raw), "\r\n")); pattern.MatchString(line) {
+				if line := s.rename(strings.TrimRight(string(raw), "\r\n")); pattern.MatchString(line) {
 					m.add(fmt.Sprintf("%d: %s", number, line))
 				}
 			}
@@ -116,7 +116,7 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 		// Masking is too slow for every match, and must see a line before it is cut.
 		for i, row := range m.rows {
 			number, line, _ := strings.Cut(row, ": ")
-			m.rows[i] = number + ": " + report.Safe(cutMiddle(s.mask(line), limit))
+			m.rows[i] = number + ": " + report.Safe(cutMiddle(s.mask(r.Result, line), limit))
 		}
 
 		if err != nil {

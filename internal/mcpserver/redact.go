@@ -2,20 +2,30 @@ package mcpserver
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/privacy/payload"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
 // maxRedactedBytes is how much text is rewritten for one call. Rewriting is slow, and a digest holds its result in memory.
 const maxRedactedBytes = 32 << 20
 
-// hide replaces the names in a text by pseudonyms, if the server redacts.
+// hide is rename, and also masks credentials unless the server shows them.
 func (s *Server) hide(text string) string {
+	if s.options.ShowPayloads {
+		return s.rename(text)
+	}
+	return secrets.Hide(s.rename(text))
+}
+
+// rename replaces the names in a text by pseudonyms, if the server redacts.
+func (s *Server) rename(text string) string {
 	if s.options.Redactor == nil {
 		return text
 	}
@@ -31,12 +41,12 @@ func (s *Server) hide(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// mask removes the payloads from a line, unless the server shows them.
-func (s *Server) mask(line string) string {
+// mask removes the payloads and credentials from a line, unless the server shows them.
+func (s *Server) mask(r *parser.Result, line string) string {
 	if s.options.ShowPayloads {
 		return line
 	}
-	return payload.Mask(line)
+	return secrets.Hide(cmp.Or(r.MaskMapped(line), payload.Mask(line)))
 }
 
 // hideFile is hide for the name of a file.

@@ -38,7 +38,7 @@ type Options struct {
 	Redactor *redact.Redactor  // nil leaves names as they are
 	Version  string
 
-	// ShowPayloads quotes the contents of Raft entries and proposals, which are masked by default.
+	// ShowPayloads quotes credentials and the contents of Raft entries and proposals, which are masked by default.
 	ShowPayloads bool
 
 	// Explain returns the page of raftdiag explain for a name or a log line. system may be empty.

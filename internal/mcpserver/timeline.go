@@ -89,7 +89,7 @@ func (s *Server) followLine(r *reading, place string) (string, error) {
 		}
 		x = redact.Copy(redactor, x)
 	}
-	err = report.Exchange(&b, x, report.Options{Width: replyWidth})
+	err = report.Exchange(&b, x, report.Options{Width: replyWidth, ShowCredentials: s.options.ShowPayloads})
 	return b.String(), err
 }
 
@@ -113,6 +113,6 @@ func (s *Server) followEntry(r *reading, lives []*timeline.Timeline, f timeline.
 	}
 
 	var b strings.Builder
-	err := report.Write(&b, path, report.Options{Width: replyWidth, Names: &names})
+	err := report.Write(&b, path, report.Options{Width: replyWidth, ShowCredentials: s.options.ShowPayloads, Names: &names})
 	return fitRows(strings.Split(strings.TrimSuffix(b.String(), "\n"), "\n"), linesBudget, "select one exchange with line"), err
 }

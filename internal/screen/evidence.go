@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/privacy/payload"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 )
 
@@ -84,12 +85,12 @@ func ShownText(q raftdiag.Quote) string {
 	if q.ShowsPayload {
 		return q.Text
 	}
-	return payload.Mask(q.Text)
+	return secrets.Hide(cmp.Or(q.Masked, payload.Mask(q.Text)))
 }
 
 // shownMessage is ShownText for the message that was extracted from the line q.
 func shownMessage(q raftdiag.Quote, message string) string {
-	q.Text = message
+	q.Text, q.Masked = message, ""
 	return ShownText(q)
 }
 

@@ -162,17 +162,11 @@ func maskUnnamed(entries string) string {
 func maskAfter(key *regexp.Regexp, text string) string {
 	var b strings.Builder
 	for {
-		at := key.FindStringIndex(text)
-		if at == nil {
+		begin, end, ok := findValue(key, text)
+		if !ok {
 			return b.String() + text
 		}
 
-		// The match may include the start of the value.
-		begin := at[0] + strings.IndexAny(text[at[0]:], ":= ") + 1
-		if strings.HasPrefix(text[begin:], " ") && text[begin-1] == ':' {
-			begin++
-		}
-		end := begin + measureValue(text[begin:])
 		if value := text[begin:end]; isRaftMessage(value) {
 			b.WriteString(text[:begin] + maskMessage(value))
 		} else {
@@ -180,6 +174,21 @@ func maskAfter(key *regexp.Regexp, text string) string {
 		}
 		text = text[end:]
 	}
+}
+
+// findValue returns the value that follows the first match of a key.
+func findValue(key *regexp.Regexp, text string) (begin, end int, ok bool) {
+	at := key.FindStringIndex(text)
+	if at == nil {
+		return 0, 0, false
+	}
+
+	// The match may include the start of the value.
+	begin = at[0] + strings.IndexAny(text[at[0]:], ":= ") + 1
+	if strings.HasPrefix(text[begin:], " ") && text[begin-1] == ':' {
+		begin++
+	}
+	return begin, begin + measureValue(text[begin:]), true
 }
 
 // maskValue hides a value, unless it is empty or a number, which is usually a size.

@@ -1,5 +1,6 @@
 // Package secrets holds the one list of what analyze --redact and the script of collect
 // take out of logs: passwords, tokens, keys, and the host names in DNS and x509 errors.
+// The outputs for people use the same list by default, through [Hide].
 //
 // The patterns are POSIX extended expressions, which Go and every sed -E read alike.
 package secrets
@@ -16,7 +17,11 @@ import (
 const Mask = "***"
 
 // A rule finds a secret by the text before and after it.
-type rule struct{ before, secret, after string }
+type rule struct {
+	before, secret, after string
+
+	isIdentifier bool // it names an account or a machine, and grants no access
+}
 
 // name matches the end of the name of a secret: ETCD_ROOT_PASSWORD, secret_id, Unseal Key 1.
 var name = `(` + anyCase("passwords?", "passwd", "passphrase", "pwd", "secret", "token", "credentials?", "authorization", "cookie", "encrypt") +
@@ -54,7 +59,7 @@ func credentials() []rule {
 	return []rule{
 		{before: `-----BEGIN [A-Z ]*PRIVATE KEY-----`, secret: `[^-"]+`},
 		{before: `^[[:space:]]*`, secret: `[A-Za-z0-9+/]{64}|[A-Za-z0-9+/]{16,63}==?`, after: `[[:space:]]*$`}, // a line of a key
-		{before: `://`, secret: `[^/"\\[:space:],]+`, after: `@`},
+		{before: `:\\*/\\*/`, secret: `[^/"\\[:space:],]+`, after: `@`},
 		{before: `[A-Za-z0-9_]:`, secret: `[^:"[:space:]]+`, after: `@(tcp|unix)\(`},
 		{before: `(^|[ "'])(-u|--user)[ =][^ :"]+:`, secret: bare},
 		{before: `(Bearer|bearer|Basic) +`, secret: `[A-Za-z0-9._~+/=-]+`},
@@ -70,8 +75,8 @@ func credentials() []rule {
 		{before: anyCase("password", "passphrase") + ` (is|was):? +\\*["']?`, secret: bare},
 		// A token is more often described than quoted: "the token is invalid" has no digit.
 		{before: anyCase("token", "secret", "key") + ` (is|was):? +\\*["']?`, secret: `[A-Za-z_.+/-]*[0-9][A-Za-z0-9_.+/=-]{5,}`},
-		{before: `arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]*:`, secret: bare},
-		{before: `^|[^0-9A-Fa-f:]|[G-Zg-z"]:`, secret: `[0-9A-Fa-f]{2}(:[0-9A-Fa-f]{2}){5,}`}, // a MAC address or a fingerprint
+		{before: `arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]*:`, secret: bare, isIdentifier: true},
+		{before: `^|[^0-9A-Fa-f:]|[G-Zg-z"]:`, secret: `[0-9A-Fa-f]{2}(:[0-9A-Fa-f]{2}){5,}`, isIdentifier: true}, // a MAC address or a fingerprint
 		// Tokens of Slack, GitLab, GitHub, Google, npm and several APIs, and temporary keys of AWS.
 		{before: `^|[^A-Za-z0-9_.-]`, secret: `(xox[a-z]|xapp|glpat)-[A-Za-z0-9_-]{10,}|(github_pat_|AIza|ya29\.|npm_|sk-|[rs]k_live_)[A-Za-z0-9_-]{24,}|` +
 			`ASIA[A-Z0-9]{16}`},
@@ -110,15 +115,16 @@ func (r rule) compile() (find *regexp.Regexp, secret, after int) {
 
 // A finder is a compiled rule.
 type finder struct {
-	find   *regexp.Regexp
-	secret int // the number of its group
+	rule
+	find  *regexp.Regexp
+	group int // the number of the secret's group
 }
 
 func compileOnce(rules func() []rule) func() []finder {
 	return sync.OnceValue(func() (list []finder) {
 		for _, r := range rules() {
 			find, secret, _ := r.compile()
-			list = append(list, finder{find, secret})
+			list = append(list, finder{r, find, secret})
 		}
 		return list
 	})
@@ -132,8 +138,8 @@ func MaskCredentials(text string) string {
 		var out strings.Builder
 		at := 0
 		for _, m := range f.find.FindAllStringSubmatchIndex(text, -1) {
-			out.WriteString(text[at:m[2*f.secret]] + Mask)
-			at = m[2*f.secret+1]
+			out.WriteString(text[at:m[2*f.group]] + Mask)
+			at = m[2*f.group+1]
 		}
 		text = out.String() + text[at:]
 	}
@@ -144,7 +150,7 @@ func MaskCredentials(text string) string {
 func FindHosts(text string) (names []string) {
 	for _, f := range hostFinders() {
 		for _, m := range f.find.FindAllStringSubmatch(text, -1) {
-			for _, w := range strings.FieldsFunc(m[f.secret], func(c rune) bool { return strings.ContainsRune(`, "\`, c) }) {
+			for _, w := range strings.FieldsFunc(m[f.group], func(c rune) bool { return strings.ContainsRune(`, "\`, c) }) {
 				names = append(names, strings.TrimLeft(w, "*."))
 			}
 		}

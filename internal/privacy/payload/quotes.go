@@ -1,0 +1,33 @@
+package payload
+
+import (
+	"reflect"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// EachQuote calls mark for each line that r quotes.
+func EachQuote(r *raftdiag.Report, mark func(*raftdiag.Quote)) { markQuotes(reflect.ValueOf(r), mark) }
+
+func markQuotes(v reflect.Value, mark func(*raftdiag.Quote)) {
+	switch v.Kind() {
+	case reflect.Pointer:
+		if !v.IsNil() {
+			markQuotes(v.Elem(), mark)
+		}
+	case reflect.Slice:
+		for i := range v.Len() {
+			markQuotes(v.Index(i), mark)
+		}
+	case reflect.Struct:
+		if q, ok := v.Addr().Interface().(*raftdiag.Quote); ok {
+			mark(q)
+			return
+		}
+		for i := range v.NumField() {
+			if v.Type().Field(i).IsExported() {
+				markQuotes(v.Field(i), mark)
+			}
+		}
+	}
+}
