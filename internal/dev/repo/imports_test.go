@@ -22,7 +22,7 @@ var stacks = map[string]stack{
 		{"internal/process/abort", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
 			"internal/testrun/godump", "internal/privacy/secrets", "internal/privacy/payload", "internal/text/shell", "internal/trace/shim",
 			"internal/snippet", "systems", "status", "diff", "raftlog", "examples"},
-		{"internal/errclass", "internal/overwrite", "internal/limit", "internal/majority", "internal/rule"},
+		{"internal/crash", "internal/errclass", "internal/overwrite", "internal/limit", "internal/majority", "internal/rule"},
 		{"internal/testrun/testfail"},
 		{"internal/process/interrupt", "internal/process/spool", "internal/tested", "internal/testrun/testrecord"},
 		{"internal/trace/calltrace", "internal/pipestatus", "internal/mistakes", "internal/nodenames",
