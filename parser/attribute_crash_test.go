@@ -116,6 +116,13 @@ func TestSurvivedCrashes(t *testing.T) {
 		"a.log", beats(1, 2)+`{"time":"2026-04-01T10:00:02Z","level":"ERROR","msg":"recovered from panic","panic":"no entry"}`+"\n")
 }
 
+// The filter skips repeated lines, and must not hide them.
+func TestRepeatedCrashes(t *testing.T) {
+	const times = 40
+	log := strings.Repeat(beats(1, 2)+"2026/04/01 10:00:01 http: panic serving [::1]:5000: no entry\n", times)
+	expectCrashes(t, slices.Repeat([]string{"2 survived: no entry"}, times), "a.log", log)
+}
+
 func TestCrashesOfNoNode(t *testing.T) {
 	expectCrashes(t, nil, "a.log", beats(1, 2)+strings.Replace(pythonCrash, "ValueError: empty", "KeyboardInterrupt", 1))
 	expectCrashes(t, nil, "a.log", beats(1, 2)+"TypeError: printed\n    at run (/src/a.js:2:1)\n")

@@ -64,7 +64,7 @@ type block struct {
 	tests        []TestLine
 	failedTest   int64 // the first line that reports a failed test, from 1; 0 for none
 	ending       ending
-	markedLines  []int64 // that may begin a crash, from 0; only listed if the reading is declared
+	markedLines  []int64 // that may begin a crash, from 0; complete only if the reading is declared
 }
 
 // A blockReader reads the sources of a stream in order, cut into blocks at the ends
@@ -349,7 +349,7 @@ func (b *block) parse(p *reader) {
 	}
 
 	p.outputs = status.Finder{}
-	seeksCrashes, hasColours := reading.IsDeclared(), hasPrintedColours(b.data)
+	hasColours := hasPrintedColours(b.data)
 	rest := b.data
 	for len(rest) > 0 {
 		var line []byte
@@ -417,12 +417,12 @@ func (b *block) parse(p *reader) {
 		var v verdict
 		records = records[:0]
 		if isMapped {
-			v.notice = p.noticeOfMapped()
+			v.notice, v.hasCrashMark = p.noticeOfMapped(), !isDeclared(it) && hasCrashMark(line)
 			b.keepItems(p, item.Raft, line, it, n)
 		} else if b.readTestLine(s, len(rest) == 0) {
 			b.items = b.items[:n]
 		} else if p.readMessageLine(s, it) {
-			it.Style = p.Clock.Style
+			it.Style, v.hasCrashMark = p.Clock.Style, it.Role == item.PanicPart
 			b.keepItems(p, item.Raft, line, it, n)
 		} else {
 			p.rules.HasFitted = false
@@ -434,7 +434,7 @@ func (b *block) parse(p *reader) {
 			b.keepItems(p, p.dateByMapping(v.outcome, it), line, it, n)
 		}
 
-		if seeksCrashes && (n == len(b.items) || !isDeclared(&b.items[n])) && hasCrashMark(line) {
+		if v.hasCrashMark {
 			b.markedLines = append(b.markedLines, first)
 		}
 		if v.notice&wantsSurvey != 0 || v.notice != 0 && b.isSampling {

@@ -132,6 +132,7 @@ func (p *reader) trimLine(s []byte) []byte {
 type verdict struct {
 	outcome        item.Outcome
 	isUnknownError bool
+	hasCrashMark   bool
 	env            envelope.Kind // of such an error
 	notice         notice
 }
@@ -141,6 +142,7 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	p.rec.Msg, p.hit, p.Clock.Style, p.notice, p.unread.Shape, p.flawed = nil, nil, 0, 0, nil, nil
 	got := p.readAnyLine(s, it)
 	v := verdict{outcome: got, notice: p.notice}
+	v.hasCrashMark = p.reading.IsDeclared() && !(got == item.Raft && isDeclared(it)) && hasCrashMark(s)
 	if p.isUnknownError(got, it) {
 		v.isUnknownError, v.env = true, p.rec.Envelope
 	}

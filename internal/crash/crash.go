@@ -53,7 +53,9 @@ var (
 // client's address, so that repeats are equal.
 func FindHandled(message string) (text string, ok bool) {
 	message, _, _ = strings.Cut(message, "\n")
-	if !handledLine.MatchString(message) {
+	lower := strings.ToLower(message)
+	mayMatch := strings.Contains(lower, "panic") || strings.Contains(lower, "rejection") || strings.Contains(lower, "exception")
+	if !mayMatch || !handledLine.MatchString(message) {
 		return "", false
 	}
 	return clientOfPanic.ReplaceAllString(message, ""), true
