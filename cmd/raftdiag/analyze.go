@@ -220,7 +220,7 @@ type analyzeExtras struct {
 }
 
 func payloadsFlag(cmd *cobra.Command, shows *bool) {
-	cmd.Flags().BoolVar(shows, "payloads", false, "show credentials, and the contents of entries and proposals")
+	cmd.Flags().BoolVar(shows, "payloads", false, "show credentials and the data of entries")
 }
 
 func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, evidenceOut string, threshold failLevel,
