@@ -80,8 +80,8 @@ func (w *wholeRun) check(t *testing.T, seed uint64) {
 	}
 }
 
-// saysCommits matches the statement that writes commit now.
-var saysCommits = regexp.MustCompile(`(\bW|(and|but) w)rites (still )?(commit|succeed)\b`)
+// saysCommits matches the statement that writes commit now. A count of those that have succeeded is none.
+var saysCommits = regexp.MustCompile(`(Writes|Entries|(and|but) (writes|entries)) (still )?(commit|succeed)\b`)
 
 // findNewClaim describes what the report on fewer lines must not claim, or returns "".
 func (w *wholeRun) findNewClaim(whole, fewer *raftdiag.Report, r reduction) string {

@@ -17,6 +17,15 @@ func TestOrdinarySimulators(t *testing.T) {
 	}
 }
 
+// The kills, restarts and pauses that mutants get do no harm to the correct program.
+func TestStressIsHarmless(t *testing.T) {
+	for seed := range sweep.Size[uint64](3, 30) {
+		if truth, _ := ordinary.DrawStress(seed).Run(); !truth.IsHealthy() || truth.IsVisible {
+			t.Errorf("seed %d: %v, lost %v, diverged %v\n%s", seed, truth.Harm, truth.Outcome.Lost, truth.Outcome.Diverged, truth.Story)
+		}
+	}
+}
+
 // checkSimulator checks the truth of some runs, and that the logs of some show each condition. It does not run raftdiag.
 func checkSimulator(t *testing.T, s ordinary.Simulator) {
 	type need struct {
