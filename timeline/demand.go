@@ -75,7 +75,7 @@ func (u *Unsent) toStall() Stall {
 
 	last, _ := l.LastAt(s.To)
 	s.Last, s.Rounds = max(last, s.Index), l.Rounds(s.From, s.To)
-	s.Unlogged = len(l.commits) == 0 && !l.group.commits
+	s.Unlogged = l.hidesCommits() && !l.group.commits
 	return s
 }
 
@@ -123,7 +123,7 @@ func (t *Timeline) findInterruptedStall(ten *Tenure, p Patience) (Stall, bool) {
 	if commits := stepsBetween(l.commits, ten.End-1, s.Until); len(commits) > 0 {
 		s.Until = int(commits[0].At)
 	}
-	s.Unlogged = len(l.commits) == 0 && !l.group.commits
+	s.Unlogged = l.hidesCommits() && !l.group.commits
 
 	isLong := l.Passed(p, healedFactor, s.From, s.Until) || l.elapsed(s.From, s.Until) >= p.Clock
 	return s, s.Until > s.To && (isLong || failed >= 2)

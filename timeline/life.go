@@ -197,6 +197,7 @@ func (t *Timeline) finish() {
 	}
 
 	t.collectTenures()
+	t.addAnnouncedCommits()
 	t.shareLogging()
 	slices.Sort(seen)
 	seen = slices.Compact(seen)

@@ -27,6 +27,7 @@ type scan struct {
 
 	hasLoggedMessages   bool     // some message comes from a log, and not from a tracer
 	statesCommit        bool     // some State row has the commit index
+	hasAnnouncedCommits bool     // see addAnnouncedCommits
 	printsAppendIndexes bool     // some append that the node sends has its previous index
 	emptyHandOvers      int32    // lines that report an empty batch of messages
 	scratch             *scratch // backs the lists; nil once they are detached

@@ -61,9 +61,18 @@ type Stall struct {
 	Receipt, CommitHeard Proof
 }
 
+// A wait is that of the oldest pending entry, at a commit or at the end of the tenure.
+type wait struct {
+	from, to     int
+	still        int // from, or the last commit after it: the entries of a backlog are old, and not stuck
+	commit, last raftdiag.Index
+	open         bool
+	steady       int // the rounds that the entries before it waited
+}
+
 // Stalls returns the stalls in the leader's own lane, in order.
 //
-// Entries are queued from their first appearance until the commit index covers them, and the wait of the oldest is measured.
+// A stall needs an entry that waits while the commit index stands still. It includes the time in which its backlog drains.
 func (ten *Tenure) Stalls(p Patience) []Stall {
 	l := ten.Lane
 	if l == nil {
@@ -85,22 +94,13 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		queue = append(queue, pendingEntry{ten.Begin, last})
 	}
 
-	// A wait is that of the oldest pending entry at a commit or at the end of the tenure. Completed waits are kept only if
-	// they are long.
-	type wait struct {
-		from, to     int
-		commit, last raftdiag.Index
-		open         bool
-		steady       int // the wait of the entries before it
-	}
-
 	long := func(from, to, rounds int) bool {
 		return rounds >= healedFactor*p.Rounds || rounds == 0 && l.elapsed(from, to) >= healedFactor*p.Clock
 	}
 	var all []wait
 	var histogram waitHistogram
 	var recent pace
-	next := 0
+	next, moved := 0, ten.Begin
 
 	for _, c := range append(slices.Clip(commits), Step{At: int32(ten.End)}) {
 		for ; next < len(lasts) && lasts[next].At <= c.At; next++ {
@@ -124,7 +124,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 				recent.add(from, int(c.At), waited)
 			}
 			if open || long(from, int(c.At), rounds) {
-				all = append(all, wait{from, int(c.At), commit, last, open, steady})
+				all = append(all, wait{from, int(c.At), max(from, moved), commit, last, open, steady})
 			}
 		}
 
@@ -132,6 +132,9 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 			break
 		}
 
+		if commitKnown && c.Value > commit {
+			moved = int(c.At)
+		}
 		commit, commitKnown = max(commit, c.Value), true
 		for head < len(queue) && queue[head].last <= commit {
 			head++
@@ -144,15 +147,17 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 
 	usual := histogram.lowerQuartile()
 	for _, w := range all {
-		s, ok := ten.evaluateStall(p, max(usual, w.steady), w.from, w.to, w.commit, w.last, w.open)
-		if !ok {
-			continue
-		}
 		// Overlapping waits form one stall. An open wait stays separate, because the earlier stall's entry did commit.
-		if n := len(stalls); n > 0 && stalls[n-1].To >= s.From && !s.Open {
+		n := len(stalls)
+		overlaps := n > 0 && stalls[n-1].To >= w.from && !w.open
+		if overlaps {
+			w.still = w.from
+		}
+
+		if s, ok := ten.evaluateStall(p, max(usual, w.steady), w); ok && overlaps {
 			stalls[n-1].To, stalls[n-1].Last = s.To, s.Last
 			stalls[n-1].Rounds = l.Rounds(stalls[n-1].From, s.To)
-		} else {
+		} else if ok {
 			stalls = append(stalls, s)
 		}
 	}
@@ -200,16 +205,14 @@ func (ten *Tenure) findWaiting(p Patience) (Stall, bool) {
 		return Stall{}, false
 	}
 
-	s := Stall{Tenure: ten, Index: commit + 1, Last: last, From: ten.Begin, To: ten.End, Open: true, Commit: commit}
-	for _, st := range l.lasts {
-		if int(st.At) >= ten.Begin && st.Value > commit {
-			s.From = int(st.At)
-			break
-		}
-	}
-
+	s := Stall{Tenure: ten, Index: commit + 1, Last: last, From: ten.findEntryAbove(commit), To: ten.End, Open: true, Commit: commit}
 	s.Rounds = l.Rounds(s.From, s.To)
 	return s, true
+}
+
+// findEntryAbove returns the position at which the leader's log first grows beyond an index, or else the start of the tenure.
+func (ten *Tenure) findEntryAbove(index raftdiag.Index) int {
+	return max(ten.Begin, positionReaching(stepsBetween(ten.Lane.lasts, ten.Begin-1, ten.End), index+1))
 }
 
 func stepsBetween(steps []Step, lo, hi int) []Step {
@@ -247,11 +250,11 @@ func (w *waitHistogram) lowerQuartile() int {
 	return 0
 }
 
-// evaluateStall decides whether the wait of entry commit+1, between positions from and to, is a stall.
-func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last raftdiag.Index, open bool) (Stall, bool) {
-	l := ten.Lane
-	s := Stall{Tenure: ten, Index: commit + 1, Last: last, From: from, To: to, Open: open, Commit: commit}
-	s.Rounds, s.Unlogged = l.Rounds(from, to), len(l.commits) == 0 && !l.group.commits
+// evaluateStall decides whether a wait is a stall, if entries usually wait for some rounds.
+func (ten *Tenure) evaluateStall(p Patience, usual int, w wait) (Stall, bool) {
+	l, from, to, open := ten.Lane, w.still, w.to, w.open
+	s := Stall{Tenure: ten, Index: w.commit + 1, Last: w.last, From: w.from, To: to, Open: open, Commit: w.commit}
+	s.Rounds, s.Unlogged = l.Rounds(from, to), l.hidesCommits() && !l.group.commits
 	need := max(p.Rounds, slowFactor*usual)
 	if open {
 		s.Rounds = l.Waits(from, to)
@@ -272,9 +275,8 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	case open && ten.Ended == "log end" && ten.isInFlight(from, to):
 	case !open && ten.isUsualWait(from, to):
 	case s.Rounds >= need && open && (l.isBurst(from, to) || ten.isSettling(from, p)):
-	case open && countBetween(l.rounds[beatRound], from, to) < need && l.isStillCommitting(p, from, to):
 	case s.Rounds >= need:
-		return s, l.confirmsCommit(from, to, need, commit)
+		return s, l.confirmsCommit(w.from, to, need, w.commit)
 	case s.Rounds == 0:
 		// Either the loop is blocked or rounds are not logged.
 		wait := l.elapsed(from, to)
@@ -285,21 +287,10 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 		s.ByClock = true
 		proposal, _ := l.Last(raftdiag.Proposed, to)
 		keepsProposing := open && l.Count(raftdiag.Proposed, from, to) >= p.Rounds && l.Overdue(p, from, proposal.I)
-		keepsTimingOut := open && l.Count(raftdiag.ProposalTimedOut, from, to) > 1 // one may be that of an earlier write
-		return s, (wait >= clock || keepsProposing || keepsTimingOut) && l.confirmsCommit(from, to, 0, commit)
+		keepsTimingOut := open && from == w.from && l.Count(raftdiag.ProposalTimedOut, from, to) > 1 // one may be that of an earlier write
+		return s, (wait >= clock || keepsProposing || keepsTimingOut) && l.confirmsCommit(w.from, to, 0, w.commit)
 	}
 	return s, false
-}
-
-// isStillCommitting reports whether the commit index rose in (i, j), within the patience before j. Under load, an entry
-// queues behind earlier ones for many Readys.
-func (l *Lane) isStillCommitting(p Patience, i, j int) bool {
-	rises := stepsBetween(l.commits, i, j)
-	if len(rises) == 0 {
-		return false
-	}
-	last := int(rises[len(rises)-1].At)
-	return l.Waits(last, j) < p.Rounds && l.elapsed(last, j) < p.Clock
 }
 
 // isBurst reports whether the rounds between i and j passed within one heartbeat interval. An implementation without
@@ -331,7 +322,7 @@ func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
 
 	// A node that logs its commits would have logged this one.
 	logsCommits := l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.repliesAfterCommits()
-	return logsCommits || len(l.commits) == 0
+	return logsCommits || l.hidesCommits()
 }
 
 // sendsNothingAbove reports whether the leader keeps sending in [from, to), and no append carries an entry above commit. No follower can
@@ -444,7 +435,7 @@ func (l *Lane) atOnce(i, j int) bool {
 	return d > 0 && d < l.HeartbeatInterval()
 }
 
-// Behind returns a stall of voter n alone, if its match index stays below the leader's commit index for longer than the
+// Behind returns a stall of voter n alone, if its match index stands still below the leader's commit index for longer than the
 // patience and until the end of the tenure.
 func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	l := ten.Lane
@@ -463,13 +454,7 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 		return Stall{}, false
 	}
 
-	from := ten.Begin
-	for _, s := range l.lasts {
-		if int(s.At) >= ten.Begin && s.Value > match {
-			from = int(s.At)
-			break
-		}
-	}
+	from := ten.findEntryAbove(match)
 
 	// Appends sent while the voter was unreachable do not explain why it fails to catch up now.
 	if list := ten.Absences(n, p); len(list) > 0 && list[len(list)-1].Back.OK() && list[len(list)-1].Back.I > from {
@@ -483,12 +468,23 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 
 	s := Stall{Tenure: ten, Index: match + 1, Last: commit, From: from, To: ten.End, Open: true, Commit: match}
 	s.Rounds = l.Rounds(from, ten.End)
-	since := from
-	if matched := ten.FirstAccept(n, match); matched < ten.End {
-		since = max(from, matched) // its latest progress
-	}
+	since := max(from, ten.findProgress(n, match))
 
 	trip := ten.roundTrip(n)
-	isInFlight := trip > 0 && l.elapsed(from, ten.End) < slowFactor*trip && !ten.isRejectedSince(n, from)
-	return s, l.Passed(p, 1, from, ten.End) && !isInFlight && !l.isBurst(from, ten.End) && !ten.isSettling(since, p)
+	isInFlight := trip > 0 && l.elapsed(since, ten.End) < slowFactor*trip && !ten.isRejectedSince(n, from)
+	return s, l.Passed(p, 1, since, ten.End) && !isInFlight && !l.isBurst(since, ten.End) && !ten.isSettling(since, p)
+}
+
+// findProgress returns the position at which a voter's match index reaches a value. If its accepts have no index, that is no earlier
+// than the first append that ends there.
+func (ten *Tenure) findProgress(n raftdiag.NodeID, match raftdiag.Index) int {
+	if at := ten.FirstAccept(n, match); at < ten.End {
+		return at
+	}
+	for _, i := range positionsIn(ten.Lane.Sends(Channel{ten.Leader, n, raftdiag.MsgApp}), ten.Begin, ten.End) {
+		if r := ten.Lane.rec(int(i)); r.carriesEntries() && lastIndexCarried(r) == match {
+			return int(i)
+		}
+	}
+	return ten.Begin
 }

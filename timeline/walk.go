@@ -99,6 +99,7 @@ func (l *Lane) walk() {
 	}
 
 	w.endTenure(l.hi, "log end", Proof{})
+	l.dropUnannouncedCommits()
 	from.lendTo(l)
 }
 

@@ -10,13 +10,23 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findNextZero looks for a next index of 0, which is invalid since the first entry has index 1.
+// findNextZero looks for a next index of 0, if the follower makes no progress after it. Where the first entry has index 0, or the
+// program treats 0 as 1, the leader just sends its whole log.
 func (in *input) findNextZero(l *timeline.Lane) (results []*result) {
+	progressAt := map[raftdiag.NodeID]int{}
 	for _, p := range l.RowsWithNextZero() {
 		e := p.Event()
-		if e.Peer == l.Node || e.Has(raftdiag.HasMatch) && e.Match == 0 {
-			continue // an uninitialised row
+		mayBeEmpty := e.Match == 0 && (e.Has(raftdiag.HasMatch) || l.HasLooseLines())
+		if e.Peer == l.Node || mayBeEmpty || p.I < progressAt[e.Peer] {
+			continue
 		}
+
+		isProgress := func(row raftdiag.Event) bool { return row.Peer == e.Peer && row.Match >= max(e.Match, 1) && row.Next == row.Match+1 }
+		if row := p.Next(raftdiag.ProgressRow, isProgress); row.OK() {
+			progressAt[e.Peer] = row.I
+			continue
+		}
+
 		ev := in.quote(p, "next is 0")
 		summary := "leader %s sets the next index of node %s to 0"
 		if answer, ok := in.findStaleResponse(l, p); ok {

@@ -69,7 +69,7 @@ func (in *input) confirmState(state *result, h *catalogue.Hypothesis) *result {
 	if l := at.Lane; l != nil {
 		_, hi := l.Bounds()
 		then, _ := l.CommitAt(at.I + 1)
-		if now, _ := l.CommitAt(hi); now <= then {
+		if now, _ := l.CommitAt(hi); now <= then && !in.findCommitSince(at).OK() {
 			r.State = check.Down
 		}
 

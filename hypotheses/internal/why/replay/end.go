@@ -325,6 +325,7 @@ func (x *ending) findStraggler() *Unfinished {
 
 		l := x.tenure.Lane
 		match, isKnown := x.tenure.Match(n.id)
+		match = max(match, n.commit) // its last accept may precede the logs
 		acceptsUnknownIndex := !isKnown && x.tenure.FirstAccept(n.id, 0) < x.tenure.End
 		since, isResponding := check.RespondsSince(x.tenure, n.id, x.patience)
 

@@ -245,8 +245,14 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 		decisive = acks[s.Majority()-2]
 	}
 
-	until := later.Since(decisive.At + wait).First()
+	due := later.Since(decisive.At + wait)
+	until := due.First()
 	if until == nil || s.CommitAt(until.At-1) >= index {
+		return nil
+	}
+
+	// Without a line of its own, a commit shows only in the next append.
+	if next := due.Sent(raftdiag.MsgApp).First(); next != nil && next.Commit >= index && len(r.Lines.Of(raftdiag.Committed)) == 0 {
 		return nil
 	}
 
