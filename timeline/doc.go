@@ -57,6 +57,7 @@
 //
 // A [Ledger] counts how far the appends with a stuck entry got on the link to one voter. It assumes no library.
 //
+//	announced.go       the commit index that messages state
 //	demand.go          when a stall begins and ends ([Timeline.Stalls])
 //	response.go        pairs responses with their appends, within one log
 //	exchange.go        joins both logs: an append is sent, received, responded to, and its response received

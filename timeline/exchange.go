@@ -62,12 +62,18 @@ func (x *exchange) line(g Gate) int32 {
 		return x.sent
 	case g == Received:
 		return x.received
-	case g == Answered && x.answer.isCertain():
-		return x.answer.at
-	case g == Heard && x.heard.isCertain():
-		return x.heard.at
+	case x.responseAt(g).isCertain():
+		return x.responseAt(g).at
 	}
 	return absent
+}
+
+// responseAt returns the response at the stage Answered or Heard.
+func (x *exchange) responseAt(g Gate) *response {
+	if g == Heard {
+		return &x.heard
+	}
+	return &x.answer
 }
 
 // listExchanges returns the exchanges of the leader's term from the first append that may reach above an index, and a few
@@ -79,6 +85,10 @@ func (v *linkView) listExchanges(above raftdiag.Index) []exchange {
 	}
 	if v.f != nil {
 		list = v.addReceipts(list, above)
+		v.reorderAccepts(list, Answered)
+	}
+	v.reorderAccepts(list, Heard)
+	if v.f != nil {
 		v.doubtUndelivered(list)
 	}
 	return list
@@ -122,6 +132,41 @@ func (v *linkView) listSends(above raftdiag.Index) []exchange {
 
 // longestFlight is how long before a response its append may have been sent, on the slowest links that Raft is run on.
 const longestFlight = 2 * time.Second
+
+// reorderAccepts gives the accepts without an index to the appends before the stuck entry first, if those were still in flight. A
+// voter accepts entries in order, whereas [Lane.pairResponses] prefers the newest append.
+//
+//	received AppendEntries prevLogIndex=9  entries=1
+//	received AppendEntries prevLogIndex=10 entries=1    the stuck entry
+//	sent reply success=true                             acknowledges entry 10
+func (v *linkView) reorderAccepts(list []exchange, g Gate) {
+	head := slices.IndexFunc(list, func(x exchange) bool { return x.sent != absent && reachesAbove(x.request, v.s.Index-1) })
+	if head < 0 || !v.s.Open {
+		return
+	}
+
+	isMovable := func(r *response) bool {
+		return r.outcome == accepted && !v.laneAt(g).rec(int(r.at)).has(raftdiag.HasIndex)
+	}
+	logsStageBefore := g == Answered || slices.ContainsFunc(list, func(x exchange) bool { return x.answer.outcome != noResponse })
+	isPipelined := false
+	for k := max(0, head-pendingWindow); k < head; k++ {
+		x, own := &list[k], list[k].responseAt(g)
+		isLost := x.received == absent || g == Heard && x.answer.outcome == noResponse
+		if isLost && logsStageBefore || v.l.elapsed(int(x.sent), int(list[head].sent)+1) >= longestFlight {
+			continue
+		}
+
+		isPipelined = isPipelined || x.isFull() && own.outcome == noResponse
+		for j := k + 1; isPipelined && j < min(len(list), head+pendingWindow) && list[j].sent != absent; j++ {
+			other := list[j].responseAt(g)
+			isEarlier := own.outcome == noResponse || isMovable(own) && other.at < own.at
+			if isEarlier && isMovable(other) && lastIndexCarried(list[j].request) >= lastIndexCarried(x.request) {
+				*own, *other = *other, *own
+			}
+		}
+	}
+}
 
 // doubtLastResponses marks the last responses of a link as ambiguous, if they have no index and the link then falls silent. With
 // appends in flight, they belong to earlier appends than the newest: as many earlier as were unanswered.

@@ -219,10 +219,7 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 // listShort returns the accepts at a stage, before position end, whose index is too low for their append.
 func (v *linkView) listShort(g Gate, end int) (short []int32) {
 	for _, x := range v.all {
-		r := x.answer
-		if g == Heard {
-			r = x.heard
-		}
+		r := x.responseAt(g)
 		if r.outcome == fallsShort && int(r.at) < end && int(x.sent) >= v.s.From {
 			short = append(short, r.at)
 		}

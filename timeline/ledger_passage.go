@@ -199,7 +199,7 @@ func (v *linkView) countUnprocessed(reply int) int {
 			arrived = append(arrived, v.ofTerm(v.f, positionsIn(receipts, reply, v.f.hi))...)
 		}
 	}
-	if len(arrived) < v.pat.Rounds {
+	if len(arrived) < v.pat.Rounds || v.f.elapsed(reply, v.f.hi) < v.f.HeartbeatInterval() { // a burst waits for the next iteration
 		return 0
 	}
 

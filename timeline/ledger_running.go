@@ -137,7 +137,7 @@ func (v *linkView) receivesLateSend(p *Pairing) bool {
 
 	// If all sends are logged, the nth receive belongs to the nth send or a later one. The margin allows for a few lost lines.
 	if n := min(len(p.Receives), len(p.Sends)) - 2*v.pat.Rounds; n > 0 {
-		logsAllSends := v.l.BeginsWithBoot() && !slices.Contains(p.Twice, true) && !slices.Contains(p.SendOf, -1)
+		logsAllSends := v.l.BeginsWithBoot() && v.t.missingShare(v.l) == 0 && !slices.Contains(p.Twice, true) && !slices.Contains(p.SendOf, -1)
 		if logsAllSends && isLate(p.Sends[n-1]) {
 			return true
 		}

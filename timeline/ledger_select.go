@@ -29,7 +29,7 @@ func (v *linkView) selectExchanges() {
 		list = v.dropPastEchoes(list)
 	}
 	if len(list) == 0 && v.s.Open {
-		list = v.listRejectedProbes(has)
+		list = v.dropSettled(v.listRejectedProbes(has))
 	}
 	v.counted = list
 	v.listLines()
@@ -81,10 +81,15 @@ func (v *linkView) listRejectedProbes(has raftdiag.Index) []exchange {
 	return probes
 }
 
-// rejectsOnlyEchoes reports whether the voter's log shows its rejections, and each is of an append beyond the entry. A rejection in
+// rejectsOnlyEchoes reports whether each append that the voter may have rejected, by its own log, is beyond the entry. A rejection in
 // the leader's log whose append is not logged is then one of those.
 func (v *linkView) rejectsOnlyEchoes() bool {
-	refused := keep(v.all, func(x *exchange) bool { return x.received != absent && x.answer.outcome == rejected })
+	refused := keep(v.all, func(x *exchange) bool {
+		if x.received == absent {
+			return false
+		}
+		return x.answer.outcome == rejected || v.f.Prints(Out, raftdiag.MsgAppResp) == 0 && reachesAbove(x.request, v.s.Index-1)
+	})
 	refused = refused[len(refused)/2:] // the first may precede the stall
 	return len(refused) > 0 && !slices.ContainsFunc(refused, func(x exchange) bool { return x.start() < int64(v.s.Index) })
 }
@@ -187,8 +192,12 @@ func (v *linkView) dropSettled(list []exchange) []exchange {
 	}
 
 	settled := list[last]
-	later := keep(list[last+1:], func(x *exchange) bool { return int(x.sent) > at || x.sent == absent && x.received > settled.received })
-	later = slices.DeleteFunc(later, func(x exchange) bool { return x.sent == absent && settled.received == absent })
+	later := keep(list[last+1:], func(x *exchange) bool {
+		if x.sent == absent {
+			return settled.received != absent && x.received > settled.received
+		}
+		return int(x.sent) > at || x.start() < settled.start() // it backs off with the first rejection of a burst
+	})
 
 	// A leader may take an election timeout to retry. Several retries without a response need no such wait.
 	hasTimedOut := countBetween(v.l.rounds[beatRound], at, v.hi) >= timeoutFactor*v.pat.Rounds || v.isDeposedAfter(at)
@@ -260,8 +269,9 @@ func (v *linkView) listLines() {
 	for k := range v.all {
 		x := &v.all[k]
 		for _, g := range [...]Gate{Answered, Heard} {
-			if len(v.lines[g]) == 0 && x.sent != absent && v.acceptsHead(x, g) {
-				v.lines[g] = append(v.lines[g], x.line(g))
+			isFirst := len(v.lines[g]) == 0 || g == Answered && x.line(g) < v.lines[g][0]
+			if isFirst && x.sent != absent && v.acceptsHead(x, g) && !slices.Contains(v.lines[g], x.line(g)) {
+				v.lines[g] = slices.Insert(v.lines[g], 0, x.line(g))
 			}
 		}
 	}
@@ -280,10 +290,7 @@ func (v *linkView) listLines() {
 
 // acceptsHead reports whether the response of x at a stage states an index that covers the first append that counts.
 func (v *linkView) acceptsHead(x *exchange, g Gate) bool {
-	r := x.answer
-	if g == Heard {
-		r = x.heard
-	}
+	r := x.responseAt(g)
 	return r.isCertain() && r.outcome == accepted && v.laneAt(g).rec(int(r.at)).accepts(v.p.HeadLast)
 }
 

@@ -56,6 +56,8 @@ func (v *linkView) weighAbsence(g Gate) Stage {
 		return untrustedStage("", "it is unknown whether it was sent")
 	case g == Answered && !v.p.Receipt.OK() && v.coverageAt(g) != NotLogged:
 		return untrustedStage("", "it is unknown whether node %s received it", v.p.Node)
+	case g == Answered && v.resumesAt(v.p.Receipt), g == Heard && v.resumesAt(v.p.Reply):
+		return untrustedStage("", "node %s logged nothing for most of the wait, and responded after that", v.p.Node)
 	}
 
 	coverage := v.coverageAt(g)
@@ -459,7 +461,8 @@ func (v *linkView) countDelivered(sentAfter, receivedAfter int) (n int) {
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
 		p := v.t.Pair(Channel{v.leader, v.p.Node, mt})
 		for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > sentAfter; k-- {
-			if j := p.ReceiveOf[k]; j >= 0 && int(p.Receives[j]) > receivedAfter {
+			mayBeEarlier := p.Vague(k) && v.t.missingShare(v.l) > 0 // the receipt of an equal message whose send is not logged
+			if j := p.ReceiveOf[k]; j >= 0 && int(p.Receives[j]) > receivedAfter && !mayBeEarlier {
 				n++
 			}
 		}
@@ -569,6 +572,18 @@ func (v *linkView) weighUnheard() Stage {
 		return v.endsTooSoon(v.leader, "node %s's log may end before the response could arrive", v.leader)
 	}
 	return brokenStage(Proof{}, "no response to it from node %s arrived", v.p.Node)
+}
+
+// resumesAt reports whether a line of the voter closely follows a gap in its log of half the wait, and its responses arrive
+// after the tenure. A process that was paused answers too late, and no message is lost.
+func (v *linkView) resumesAt(line Proof) bool {
+	if !line.OK() || v.l == nil || len(positionsIn(v.l.Receives(v.back()), v.hi, v.l.hi)) == 0 {
+		return false
+	}
+
+	half := v.l.elapsed(v.s.From, v.hi) / 2
+	resumed, _ := v.f.PlaceAt(line.Time() - raftdiag.Stamp(half))
+	return v.f.logsHeartbeats(v.pat) && v.f.longestGap(max(v.f.lo, resumed-1), line.I+1) > max(half, slowFactor*v.l.HeartbeatInterval())
 }
 
 // leaderLogCoversResponse reports whether the leader's log lasts long enough to show the voter's first response. It does if a later

@@ -199,11 +199,21 @@ type Exchange struct {
 
 // Exchange counts the requests and responses between two lanes.
 func (t *Timeline) Exchange(leader, peer *Lane, p Patience) (x Exchange) {
+	// A peer whose log ends early in its silence has received no request since, however sampling and earlier faults affect the counts.
+	heard := leader.lastReceiptFrom(peer.Node)
+	isSilent := heard >= 0 && leader.Overdue(p, heard, leader.hi-1) && peer.logsHeartbeats(p)
+	endsEarly := isSilent && t.CutAt(Proof{leader, heard}, leader.elapsed(heard, leader.hi)/2)[peer.Node] == peer.hi
+
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
 		there, back := Channel{leader.Node, peer.Node, mt}, Channel{peer.Node, leader.Node, responseTo[mt]}
 		if peer.Coverage(In, mt, p) == NotLogged {
 			continue
 		}
+		if endsEarly {
+			x.Lost += countBetween(leader.Sends(there), heard, leader.hi)
+			continue
+		}
+
 		x.Lost += max(0, len(leader.Sends(there))-len(peer.Receives(there)))
 		if peer.Coverage(Out, back.Type, p) != NotLogged {
 			x.Unanswered += max(0, len(peer.Receives(there))-len(peer.Sends(back)))

@@ -170,8 +170,16 @@ func (l *Lane) Receives(c Channel) []int32 { return l.receives.positionsOf(c) }
 // Rounds counts the rounds in (i, j), using the kind of round that is most frequent there.
 func (l *Lane) Rounds(i, j int) int {
 	most := 0
-	for _, r := range l.rounds {
-		most = max(most, countBetween(r, i, j))
+	for kind, r := range l.rounds {
+		n := countBetween(r, i, j)
+
+		// A leader may resend to each peer with each proposal and response. Such a burst takes no longer than its heartbeats do.
+		if kind == resentRound && n > max(1, most) && len(l.rounds[beatRound]) >= DefaultPatience.Rounds {
+			if beat := l.HeartbeatInterval(); beat > 0 {
+				n = min(n, 1+int(l.elapsed(i, j)/beat))
+			}
+		}
+		most = max(most, n)
 	}
 	return most
 }

@@ -277,7 +277,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual int, w wait) (Stall, bool) {
 	case s.Rounds >= need && open && (l.isBurst(from, to) || ten.isSettling(from, p)):
 	case s.Rounds >= need:
 		return s, l.confirmsCommit(w.from, to, need, w.commit)
-	case s.Rounds == 0:
+	case s.Rounds == 0 && l.Rounds(w.from, to) == 0:
 		// Either the loop is blocked or rounds are not logged.
 		wait := l.elapsed(from, to)
 		clock := p.Clock
@@ -287,7 +287,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual int, w wait) (Stall, bool) {
 		s.ByClock = true
 		proposal, _ := l.Last(raftdiag.Proposed, to)
 		keepsProposing := open && l.Count(raftdiag.Proposed, from, to) >= p.Rounds && l.Overdue(p, from, proposal.I)
-		keepsTimingOut := open && from == w.from && l.Count(raftdiag.ProposalTimedOut, from, to) > 1 // one may be that of an earlier write
+		keepsTimingOut := open && l.Count(raftdiag.ProposalTimedOut, from, to) > 1 // one may be that of an earlier write
 		return s, (wait >= clock || keepsProposing || keepsTimingOut) && l.confirmsCommit(w.from, to, 0, w.commit)
 	}
 	return s, false
@@ -468,16 +468,16 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 
 	s := Stall{Tenure: ten, Index: match + 1, Last: commit, From: from, To: ten.End, Open: true, Commit: match}
 	s.Rounds = l.Rounds(from, ten.End)
-	since := max(from, ten.findProgress(n, match))
+	since := max(from, ten.MatchedAt(n, match))
 
 	trip := ten.roundTrip(n)
 	isInFlight := trip > 0 && l.elapsed(since, ten.End) < slowFactor*trip && !ten.isRejectedSince(n, from)
 	return s, l.Passed(p, 1, since, ten.End) && !isInFlight && !l.isBurst(since, ten.End) && !ten.isSettling(since, p)
 }
 
-// findProgress returns the position at which a voter's match index reaches a value. If its accepts have no index, that is no earlier
+// MatchedAt returns the position at which a voter's match index reaches a value. If its accepts have no index, that is no earlier
 // than the first append that ends there.
-func (ten *Tenure) findProgress(n raftdiag.NodeID, match raftdiag.Index) int {
+func (ten *Tenure) MatchedAt(n raftdiag.NodeID, match raftdiag.Index) int {
 	if at := ten.FirstAccept(n, match); at < ten.End {
 		return at
 	}

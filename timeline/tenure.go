@@ -254,10 +254,8 @@ func (t *Timeline) CommittedLater(s *Stall) (Proof, bool) {
 		if own := t.OwnTerm(ten); own == 0 || own <= s.Index {
 			continue
 		}
-		for _, c := range stepsBetween(ten.Lane.commits, ten.Begin-1, ten.End) {
-			if c.Value >= s.Index {
-				return Proof{ten.Lane, int(c.At)}, true
-			}
+		if at := positionReaching(stepsBetween(ten.Lane.commits, ten.Begin-1, ten.End), s.Index); at >= 0 {
+			return Proof{ten.Lane, at}, true
 		}
 	}
 	return Proof{}, false
@@ -307,10 +305,8 @@ func (t *Timeline) CommitUnderLaterLeader(s *Stall) Proof {
 		if ten.Lane == nil || !ten.succeeds(s) {
 			continue
 		}
-		for _, c := range stepsBetween(ten.Lane.commits, ten.Begin-1, ten.End) {
-			if c.Value >= s.Index {
-				return Proof{ten.Lane, int(c.At)}
-			}
+		if at := positionReaching(stepsBetween(ten.Lane.commits, ten.Begin-1, ten.End), s.Index); at >= 0 {
+			return Proof{ten.Lane, at}
 		}
 	}
 	return Proof{}

@@ -56,7 +56,8 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 		later := stepsBetween(l.commits, from, to)
 		last, isLastKnown := l.LastAt(from)
 		showsEntries := func(k int) bool {
-			return isLastKnown && later[k].Value > last || ten.maySendEntries(from, int(later[k].At), 1)
+			isFirstEntry := later[k].Value == 0 && l.rec(int(later[k].At)).kind == raftdiag.Committed // of a log that starts at 0
+			return isFirstEntry || isLastKnown && later[k].Value > last || ten.maySendEntries(from, int(later[k].At), 1)
 		}
 		if k := sort.Search(len(later), showsEntries); k < len(later) {
 			to = int(later[k].At)

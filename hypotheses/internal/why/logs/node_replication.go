@@ -232,9 +232,14 @@ func (in *input) isRemoved(n raftdiag.NodeID) bool {
 	if len(tenures) == 0 {
 		return false
 	}
-	configs := tenures[len(tenures)-1].Lane.Configs()
-	has := includesNode(n)
-	return slices.ContainsFunc(configs, has) && !has(configs[len(configs)-1])
+
+	// Both may precede a window.
+	l := tenures[len(tenures)-1].Lane
+	last := in.timeline.VotersOf(l, l.End().I+1)
+	if last.From != "config" || includesNode(n)(last.At) {
+		return false
+	}
+	return slices.ContainsFunc(last.At.Lane.Configs(), func(p timeline.Proof) bool { return p.I < last.At.I && includesNode(n)(p) })
 }
 
 // includesNode returns a test for configurations that list n in any role.

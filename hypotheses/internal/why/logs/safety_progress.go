@@ -16,12 +16,14 @@ func (in *input) findNextZero(l *timeline.Lane) (results []*result) {
 	progressAt := map[raftdiag.NodeID]int{}
 	for _, p := range l.RowsWithNextZero() {
 		e := p.Event()
-		mayBeEmpty := e.Match == 0 && (e.Has(raftdiag.HasMatch) || l.HasLooseLines())
-		if e.Peer == l.Node || mayBeEmpty || p.I < progressAt[e.Peer] {
+		isUninitialised := e.Has(raftdiag.HasMatch) && e.Match == 0
+		if e.Peer == l.Node || isUninitialised || p.I < progressAt[e.Peer] {
 			continue
 		}
 
-		isProgress := func(row raftdiag.Event) bool { return row.Peer == e.Peer && row.Match >= max(e.Match, 1) && row.Next == row.Match+1 }
+		isProgress := func(row raftdiag.Event) bool {
+			return row.Peer == e.Peer && int64(row.Next) > int64(max(e.Match, 1)) // an underflow is none
+		}
 		if row := p.Next(raftdiag.ProgressRow, isProgress); row.OK() {
 			progressAt[e.Peer] = row.I
 			continue

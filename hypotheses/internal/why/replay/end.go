@@ -334,11 +334,7 @@ func (x *ending) findStraggler() *Unfinished {
 			continue
 		}
 
-		advanced := l.Proof(x.tenure.Begin).Next(raftdiag.Received, func(e raftdiag.Event) bool {
-			isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
-			return isAccept && e.From == n.id && e.Index >= match
-		})
-
+		advanced := l.Proof(x.tenure.MatchedAt(n.id, match))
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
 			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, match+1)
 		}

@@ -42,6 +42,9 @@ func (k *link) listLastingRejections() recent.Lines {
 	if len(k.appends.Since(rejected.Last().At+k.Grace)) >= repeated {
 		return nil
 	}
+	if want, by := k.newest(); k.IsDown && by != nil && k.countsMajorityAt(want) { // writes do not wait for this follower
+		return nil
+	}
 	return rejected
 }
 
