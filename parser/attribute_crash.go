@@ -2,6 +2,7 @@ package parser
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -100,12 +101,21 @@ func (r *resolver) emitSurvived(it *item.Item, at raftdiag.Stamp) {
 	r.emitSymptom(it)
 }
 
+var connectionError = regexp.MustCompile(
+	`^thread .*\b(OS|IO|EOF|Socket|Connect\w*|BrokenPipe|ClosedChannel|Interrupted)(Error|Exception)\b`)
+
 // deferCrash reports whether a complete crash has to wait for later lines, and keeps it if so.
 func (r *resolver) deferCrash(it *item.Item) bool {
 	all, e := &r.crashes, &it.Event
 	c := &pendingCrash{Item: *it, time: all.now}
 	if !all.isRead || e.Node != 0 && !c.mayBeSurvived() {
 		return false
+	}
+
+	// The thread of a connection ends with its peer, as it does in the last lines of each teardown.
+	if c.Effect == crash.MayEnd && connectionError.MatchString(e.Text) && errclass.Of(e.Text).InStorage == "" {
+		r.emitSurvived(&c.Item, all.now)
+		return true
 	}
 
 	w := r.writer(e.Writer)

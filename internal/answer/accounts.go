@@ -24,7 +24,7 @@ func sayWrites(g *raftdiag.Group) string {
 	w := &g.Accounts.Writes
 	switch isIdle := w.Newest == raftdiag.NoWrite; {
 	case w.Stage == raftdiag.EntriesOnly && !isIdle && ShowsCommit(g):
-		return fmt.Sprintf("entries commit up to index %d", w.Commit)
+		return fmt.Sprintf("the commit index rose to %d", w.Commit)
 	case w.Stage == raftdiag.EntriesOnly:
 		return "the cluster looks idle: no write is logged"
 	case isIdle:
@@ -33,15 +33,17 @@ func sayWrites(g *raftdiag.Group) string {
 		return fmt.Sprintf("%s of %s succeeded", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Rejected+w.Failed+w.Unanswered, "write"))
 	case w.Succeeded > 0:
 		return fmt.Sprintf("%s of %s committed", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Unanswered, "write"))
+	case len(NodesWithoutLog(g)) > 0: // the newest writes may wait there
+		return fmt.Sprintf("the commit index rose to %d", w.Commit)
 	}
 	return fmt.Sprintf("writes commit up to entry %d", w.Commit)
 }
 
 // sayOtherWrites returns the sentences for the writes that did not succeed, and are no fault.
 func sayOtherWrites(w *raftdiag.WriteAccount) (sentences []string) {
-	unanswered := "{has|have} no result"
+	unanswered := phrase.Plural(w.Unanswered, "has", "have") + " no result"
 	if w.Stage != raftdiag.ToResult {
-		unanswered = "{is|are} not seen to commit"
+		unanswered = phrase.Plural(w.Unanswered, "is", "are") + " not seen to commit"
 	}
 
 	var parts []string
@@ -56,7 +58,7 @@ func sayOtherWrites(w *raftdiag.WriteAccount) (sentences []string) {
 		if parts == nil {
 			count = phrase.CountOf(kind.count, "write")
 		}
-		parts = append(parts, count+" "+phrase.Values{Count: int64(kind.count)}.Fill(kind.says))
+		parts = append(parts, count+" "+kind.says)
 	}
 
 	if parts != nil {

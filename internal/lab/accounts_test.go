@@ -80,6 +80,7 @@ func TestAccountOfWrites(t *testing.T) {
 		{name: "errors after commits", state: open, says: "E1042", play: func(s *script) { s.serve(4).commitWith(8, "E1042") }},
 
 		{name: "no results", state: down, says: "no result", play: func(s *script) { s.serve(4).commitWith(8, "") }},
+		{name: "results end", state: open, says: "no result", play: func(s *script) { s.serve(4).commitWith(3, "") }},
 		{name: "one still waits", state: down, play: func(s *script) { s.fail(2, 1, "not leader").serve(4).commitWith(1, "").idle(20) }},
 		{name: "one in flight", state: fine, play: func(s *script) { s.fail(2, 1, "not leader").serve(4).commitWith(1, "") }},
 		{name: "one may be rejected", state: fine, says: "1 write has no result", play: func(s *script) { s.serve(4).commitWith(1, "").idle(20) }},
@@ -112,6 +113,16 @@ func TestAccountOfWrites(t *testing.T) {
 		{name: "elected after the last write", state: open, says: "no write has been tried", play: func(s *script) {
 			s.serve(4).fail(1, 8, "E1042").elect(1)
 			s.idle(20)
+		}},
+
+		{name: "never ticked", state: down, says: "no line shows a leader", play: func(s *script) {
+			s.logs = [4]strings.Builder{}
+			s.start()
+			s.commitTo(3)
+			for i := range 5 {
+				s.now += 2 * time.Second
+				s.log(1+i%3, "proposing", "")
+			}
 		}},
 
 		{name: "a share fails", state: impaired, says: "writes failed", play: repeat(8, func(s *script) { s.serve(2).fail(1, 1, "E1042") })},
@@ -150,6 +161,17 @@ func TestAccountOfMembers(t *testing.T) {
 		{name: "majority crashes", state: raftdiag.Down, says: "out of range [7]", rule: "panic", play: func(s *script) {
 			s.serve(6).logs[3].WriteString(crash)
 			s.logs[2].WriteString(crash)
+		}},
+		{name: "a connection's thread ends", state: raftdiag.Open, says: "short read", play: func(s *script) {
+			s.serve(6).logs[3].WriteString("Exception in thread Thread-4:\nTraceback (most recent call last):\n" +
+				"  File \"link.py\", line 9, in read\nOSError: short read\n")
+		}},
+		{name: "only errors follow", state: raftdiag.Open, says: "logs errors and no Raft message", play: func(s *script) {
+			s.serve(6)
+			for range 20 {
+				s.now += 2 * scriptBeat
+				s.print(1, "ERROR code 17")
+			}
 		}},
 		{name: "handler panics", state: impaired, says: "nil map ←", rule: "panic", play: func(s *script) {
 			s.serve(4).serveBeside(16, func() {

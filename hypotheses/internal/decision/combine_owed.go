@@ -110,6 +110,9 @@ func enterEpisodes(g *raftdiag.Group) {
 			for k, m := range g.Accounts.Members {
 				if m.Name != generic.Deref(e.Leader) && slices.Contains(answer.InvolvedNodes(e), m.Name) && !m.Standing.IsFault() {
 					g.Accounts.Members[k].Standing = raftdiag.StandingStalled
+					if g.Members.StatusOf(m.Name).IsAbsent() {
+						g.Accounts.Members[k].Standing = raftdiag.StandingSilent
+					}
 				}
 			}
 		}

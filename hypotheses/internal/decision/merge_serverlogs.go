@@ -110,7 +110,7 @@ func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings,
 		symptoms.Ledgers.Pairs = g.Ledgers.Pairs
 		symptoms.Ledgers.Clocks = g.Ledgers.Clocks
 		symptoms.Ledgers.Membership = g.Ledgers.Membership
-		symptoms.IsInstrumented = g.IsInstrumented
+		symptoms.IsInstrumented = g.IsInstrumented && generic.Deref(claim.Cause) != causes.OneNodeGroups // no message would show that
 		if keepsNotes {
 			symptoms.Notes = append(g.Notes, symptoms.Notes...)
 		}

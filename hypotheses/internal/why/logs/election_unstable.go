@@ -135,7 +135,8 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 		if d.count < in.patience.Rounds {
 			continue
 		}
-		if s, waits := in.lastTenure().Waiting(); waits && s.Commit > 0 && !in.findCommitSince(d.first).OK() && len(in.findStalls()) > 0 {
+		tenures := in.timeline.Tenures() // the newest leader's log may be missing
+		if s, waits := tenures[len(tenures)-1].Waiting(); waits && s.Commit > 0 && !in.findCommitSince(d.first).OK() && len(in.findStalls()) > 0 {
 			continue // the elections do not merely delay writes, and may follow from the stall
 		}
 		r := in.newResult(check.Delayed, d.first, d.term,

@@ -236,7 +236,7 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 
 	last := failures[len(failures)-1]
 	_, hasResponded := in.lastTenure().FirstResponse(l.Node)
-	if hasResponded || !leader.Passed(in.patience, manyRounds, failures[0].I, last.I) {
+	if hasResponded || l.Prints(timeline.Out, raftdiag.MsgAppResp) > 0 || !leader.Passed(in.patience, manyRounds, failures[0].I, last.I) {
 		return nil
 	}
 	if errclass.Of(last.Event().Text).InTransport == causes.TLSFailure { // something listens there, and the error states the cause

@@ -33,12 +33,27 @@ func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 				return a, false
 			}
 
+			if _, hasFailed := ten.Lane.FailuresTo(n, a.First.I, a.End()); !hasFailed && in.hidesResponses(ten) {
+				return a, false
+			}
+
 			hasRestarted := f != nil && len(f.Incarnations) > 1
 			startedLate := a.IsFirst && a.Back.OK() && !hasRestarted
 			return a, !startedLate
 		}
 	}
 	return a, false
+}
+
+// hidesResponses reports whether a leader keeps committing, although it logs responses from too few voters for that.
+func (in *input) hidesResponses(ten *timeline.Tenure) bool {
+	voters, unheard := in.allVoters(), map[raftdiag.NodeID]timeline.Proof{}
+	for _, n := range voters.All() {
+		if _, hasResponded := ten.FirstResponse(n); !hasResponded && n != ten.Leader {
+			unheard[n] = ten.Lane.Proof(ten.Begin)
+		}
+	}
+	return voters.Printed() && lacksQuorum(unheard, &voters) && ten.Lane.Commits(ten.Begin)-ten.Lane.Commits(ten.End) >= in.patience.Rounds
 }
 
 // endOfAbsence returns the line that shows the member responding or leading again, if there is one.

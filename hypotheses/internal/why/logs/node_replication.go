@@ -219,7 +219,7 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 // findDownNode looks for a node that is down while a quorum commits without it.
 func (in *input) findDownNode(n raftdiag.NodeID) []*result {
 	by, why := in.timeline.DownProof(n, in.patience)
-	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) {
+	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) || in.mayHaveLeft(n) {
 		return nil
 	}
 
@@ -235,6 +235,21 @@ func (in *input) findDownNode(n raftdiag.NodeID) []*result {
 
 	found := []cause{{causes.NodeDown, []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
 	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum continues without it", n)))
+}
+
+// mayHaveLeft reports whether a node that has shut down may have been removed before the leader's log begins: no logged configuration
+// lists it any more, and the leader has long been committing without trying to reach it.
+func (in *input) mayHaveLeft(n raftdiag.NodeID) bool {
+	f, ten, voters := in.timeline.Lane(n), in.lastTenure(), in.allVoters()
+	if f == nil || ten == nil || ten.Lane.BeginsWithBoot() {
+		return false
+	}
+
+	_, hasStopped := f.FinalStop()
+	failure, _ := ten.Lane.FailuresTo(n, ten.Begin, ten.End)
+	isListed := voters.From == "config" && voters.At.Lane == ten.Lane && voters.Has(n)
+	isTried := ten.StillAddresses(n, in.patience) || ten.Lane.Commits(max(failure.I, ten.Begin)) < in.patience.Rounds
+	return hasStopped && !isListed && !isTried
 }
 
 // isRemoved reports whether the newest leader's last configuration lacks a node that an earlier one had.

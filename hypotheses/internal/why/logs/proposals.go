@@ -166,6 +166,8 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 		switch {
 		case in.isDuringStall(l, p.I):
 			return "" // the stall's consequence
+		case p.Event().Text != "" && !has("drop") && in.owed != nil:
+			return "" // the program's own error, which the account of writes quotes
 		case l.Uncommitted(p.I):
 			return causes.UncommittedLimit
 		}

@@ -35,7 +35,7 @@ func (in *input) settle(results []*result) []*result {
 				r.Says = phrase.NodeID(r.Node) + " was down until the cluster started again"
 			}
 			return r.Point() == nil && len(r.Causes) == 0 // it only says that its logs end too soon
-		case r.check == leaderlessEnd, r.check == endlessVotes, r.check == unservedClients:
+		case r.check == leaderlessEnd, r.check == endlessVotes, r.check == quorumDown, r.check == unservedClients:
 			return true
 		case r.check == flappingLeader, r.check == disruptiveNode:
 			r.State = check.Delayed

@@ -50,13 +50,13 @@ func (j *Judge) coversLeader() bool {
 	})
 }
 
-// coversQuorum reports whether the logs that end long before a line are too few for their nodes to serve writes.
+// coversQuorum reports whether the logs that do not go on after a line are too few for their nodes to serve writes.
 func (j *Judge) coversQuorum(p timeline.Proof) bool {
 	return !j.isQuorum(func(n raftdiag.NodeID) bool {
 		l := j.t.Lane(n)
 		_, hasExited := l.Exit()
 		_, isIdle := l.IdleSinceBoot()
-		return !hasExited && !isIdle && !l.GoesOn && j.align(p)-j.align(l.End()) > j.grace
+		return !hasExited && !isIdle && !l.GoesOn && j.align(l.End())-j.align(p) < j.grace/2
 	})
 }
 

@@ -142,15 +142,21 @@ func (j *Judge) findSilence(n raftdiag.NodeID, ten *timeline.Tenure, status raft
 	return d
 }
 
-// FindUnloggedLeader returns the first message that a node receives from the newest leader, if that leader's log is missing. What an
+// FindUnloggedLeader returns the first line that shows a node to be or to hear the newest leader, if that leader's log is missing. What an
 // earlier leader logged of the node is then out of date.
 func (j *Judge) FindUnloggedLeader(n raftdiag.NodeID) timeline.Proof {
 	l, claims := j.t.Lane(n), j.t.Leaders()
-	if l == nil || len(claims) == 0 || j.lastTenure() != nil {
+	if len(claims) == 0 || j.lastTenure() != nil {
 		return timeline.Proof{}
 	}
 
 	newest := claims[len(claims)-1]
+	switch {
+	case newest.Leader == n:
+		return newest.By
+	case l == nil:
+		return timeline.Proof{}
+	}
 	return l.Proof(startOf(l)).Next(raftdiag.Received, func(e raftdiag.Event) bool {
 		return e.From == newest.Leader && e.Term == newest.Term && slices.Contains(recent.FromLeader, e.Type)
 	})

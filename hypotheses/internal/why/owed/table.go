@@ -41,6 +41,7 @@ var table = []struct {
 	{(*Judge).findGrowingBacklog, true},
 	{(*Judge).findUnserved, false},
 	{(*Judge).findFailingShare, false},
+	{(*Judge).findErrorsAfterEnd, true},
 	{(*Judge).findEndOfHeartbeats, true},
 	{(*Judge).findEntriesAfterLastCommit, true},
 	{(*Judge).findHiddenWrites, true},
@@ -111,7 +112,12 @@ func (j *Judge) findNewest() raftdiag.WriteOutcome {
 func (j *Judge) FindService(after timeline.Proof) timeline.Proof {
 	ten := j.lastingTenure()
 	isServing := j.unserved == nil || j.unserved.outcome == raftdiag.WriteDegraded
-	if ten == nil || !isServing || !after.OK() || j.isOutlasted(ten.Lane) || !j.hearsQuorum(ten) {
+	if ten == nil || !isServing || !after.OK() || j.isOutlasted(ten.Lane) {
+		return timeline.Proof{}
+	}
+
+	// Unless the voters are logged, the nodes that it does not hear may be learners.
+	if j.config.Printed() && !j.hearsQuorum(ten) {
 		return timeline.Proof{}
 	}
 

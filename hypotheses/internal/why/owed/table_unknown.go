@@ -12,6 +12,31 @@ import (
 
 // These rows find logs whose end proves neither a stall nor health.
 
+// findErrorsAfterEnd finds a leader that logs only errors for long after the last statement of any node. With several groups, those may
+// be about another.
+func (j *Judge) findErrorsAfterEnd() *overdue {
+	ten := j.lastTenure()
+	if ten == nil || !ten.Lane.GoesOn || j.options.Text == nil || j.t.Group != "" || !j.logsHeartbeats() || j.isOutlasted(ten.Lane) {
+		return nil
+	}
+
+	last, count := ten.Lane.End(), 0
+	readError := j.options.ReadErrors(last.Position().Source)
+	for line := range int64(errorWindow) {
+		if errorLevel.MatchString(readError(last.Position().Line + 1 + line)) {
+			count++
+		}
+	}
+	if _, hasStopped := ten.Lane.FinalStop(); hasStopped || count < repeated {
+		return nil
+	}
+
+	end, _ := j.shows.EndAfter(last)
+	return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedLeader, lines: []mark{{last, "its last statement"}},
+		step: "read the errors after the quoted line, and check that the other nodes run",
+		says: fmt.Sprintf("leader %s logs errors and no Raft message for the last %s", ten.Leader, phrase.Duration(time.Duration(end)-timeOf(last)))}
+}
+
 // findEndOfHeartbeats finds heartbeats that end long before the program's own lines do. The nodes may campaign without a statement for
 // that, or have been stopped.
 func (j *Judge) findEndOfHeartbeats() *overdue {

@@ -177,23 +177,34 @@ func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue 
 	if ten == nil || j.writes.Stage != raftdiag.ToResult {
 		return nil
 	}
-	l, due := ten.Lane, j.placeBeforeEnd(ten.Lane, max(j.grace, repeated*j.measureAnswer()))
-	isExcused := func(p timeline.Proof) bool { return p.Lane != l || p.I < ten.Begin || l.Commits(p.I) <= l.Commits(due) }
-	waiting := slices.DeleteFunc(slices.Clone(writes), isExcused)
-	count := len(waiting) - len(withOutcome(results, raftdiag.WriteSucceeded, raftdiag.WriteRejected, raftdiag.WriteFailed))
+	l, usual := ten.Lane, repeated*j.measureAnswer()
+	answered := len(withOutcome(results, raftdiag.WriteSucceeded, raftdiag.WriteRejected, raftdiag.WriteFailed))
+	listCommittedBefore := func(due int) []timeline.Proof {
+		isExcused := func(p timeline.Proof) bool { return p.Lane != l || p.I < ten.Begin || l.Commits(p.I) <= l.Commits(due) }
+		taken := slices.DeleteFunc(slices.Clone(writes), isExcused)
+		return taken[min(answered, len(taken)):]
+	}
 
 	// A program that logs no failure may have rejected a write or two, and a leader's own entry has no client.
-	least := repeated
+	wait, least, outcome := j.grace, repeated, raftdiag.WriteOverdue
+	due := j.placeBeforeEnd(l, max(wait, usual))
 	if j.logsFailures() && j.demand == raftdiag.Proposing && !l.Uncommitted(due) {
 		least = 1
 	}
-	if count < least {
+
+	// Several writes that have waited for a part of the grace are no outage yet, and no success either.
+	waiting := listCommittedBefore(due)
+	if len(waiting) < least {
+		wait, least, outcome = j.grace/4, repeated, raftdiag.WriteNotShown
+		waiting = listCommittedBefore(j.placeBeforeEnd(l, max(wait, usual)))
+	}
+	if len(waiting) < least {
 		return nil
 	}
 
-	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedResult, nodes: []raftdiag.NodeID{ten.Leader},
-		says: fmt.Sprintf("%s %s had no result for over %s, although leader %s commits entries", phrase.CountOf(count, "write"),
-			phrase.Plural(count, "has", "have"), phrase.Duration(j.grace), ten.Leader),
+	return &overdue{outcome: outcome, owed: raftdiag.OwedResult, nodes: []raftdiag.NodeID{ten.Leader},
+		says: fmt.Sprintf("%s %s had no result for over %s, although leader %s commits entries", phrase.CountOf(len(waiting), "write"),
+			phrase.Plural(len(waiting), "has", "have"), phrase.Duration(wait), ten.Leader),
 		lines: []mark{{waiting[0], "no write succeeds after this"}, {j.lastSuccess, "the last success"}}}
 }
 
@@ -215,15 +226,17 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 	hasWorkingLeader := ten != nil && j.coversLeader() && j.hearsQuorum(ten)
 
 	// The clients have given up, and only then has the cluster elected a leader or committed their entries.
+	hasFailed := first.Event().Kind != j.demand && d.outcome != raftdiag.WriteRefused
 	isElectedSince := hasWorkingLeader && j.isBefore(last, ten.Lane.Proof(ten.Begin))
 	isCommittedSince := hasWorkingLeader && j.isBefore(last, j.committed) &&
 		ten.Lane.Commits(j.placeAfter(ten.Lane, first)) == ten.Lane.Commits(j.placeAfter(ten.Lane, last))
 
 	switch {
-	case d.outcome != raftdiag.WriteOverdue && d.outcome != raftdiag.WriteRefused && (isElectedSince || isCommittedSince):
+	case hasFailed && (isElectedSince || isCommittedSince):
 		d.says = fmt.Sprintf("leader %s has a quorum, but no write has been tried since %d in a row failed", ten.Leader, len(unserved))
-		d.step, d.isPast = "make a write, and analyze the logs again", true
-	case hasWorkingLeader, j.seesAllVoters() && (j.coversLeader() || len(j.t.Leaders()) == 0) && j.coversQuorum(last):
+		d.step = "make a write, and analyze the logs again"
+		d.isPast = j.isBefore(last, ten.Lane.Proof(j.placeBeforeEnd(ten.Lane, j.grace))) // otherwise the next leader may fail as well
+	case hasWorkingLeader, j.seesAllVoters() && (j.coversLeader() || len(j.t.Leaders()) == 0) && j.coversQuorum(first):
 		return d
 	default:
 		d.says = fmt.Sprintf("the last %s on %s did not succeed, and these logs do not show whether others do",

@@ -42,7 +42,8 @@ func findUnansweredAppends(k *link) *Finding {
 	}
 
 	// The replies that cannot be paired may be theirs, and a node that never logs one may send them all.
-	logsReplies := k.All.Sent().Any(func(l *recent.Line) bool { return l.Type.IsResponse() })
+	// While entries commit, some node sends them.
+	logsReplies := k.All.Sent().Any(func(l *recent.Line) bool { return l.Type == raftdiag.MsgAppResp || k.IsDown && l.Type.IsResponse() })
 	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) || !logsReplies {
 		return nil
 	}

@@ -28,12 +28,12 @@ var ConfNotApplied = &Rule{
 		OnLibrary: "Pass each committed change of membership to the library, and store the resulting configuration with each snapshot"},
 }
 
-func findLostVoters(s *Symptom) *Finding {
-	hasVoters := func(l *recent.Line) bool {
-		c := l.Proof.Event().Config
-		return c != nil && len(c.Voters) > 0
-	}
+func hasVoters(l *recent.Line) bool {
+	c := l.Proof.Event().Config
+	return c != nil && len(c.Voters) > 0
+}
 
+func findLostVoters(s *Symptom) *Finding {
 	var found *Finding
 	for _, n := range s.Voters {
 		run := s.Run(n)

@@ -55,6 +55,11 @@ func findIdleVoters(s *Symptom) *Finding {
 			continue
 		}
 
+		// A node that has lost its voters rightly does not campaign.
+		if !run.Any(hasVoters) && s.Of(n).Any(hasVoters) {
+			continue
+		}
+
 		// A leader has no election timer.
 		if role := run.Of(raftdiag.RoleChanged).Last(); role != nil && role.Role == raftdiag.Leader {
 			continue
