@@ -16,7 +16,8 @@ type WriteAccount struct {
 	Rejected   int `json:"rejected"`
 	Refused    int `json:"refused"`
 	Failed     int `json:"failed"`
-	Unanswered int `json:"unanswered"` // a leader took them, and they have not reached Stage
+	InFlight   int `json:"in_flight"`  // the leader took them just before the end of the logs
+	Unanswered int `json:"unanswered"` // a leader took them earlier, and they have not reached Stage
 
 	// Commit is the highest commit index of any node.
 	Commit uint64 `json:"commit"`

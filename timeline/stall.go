@@ -194,14 +194,10 @@ func (l *Lane) startsEmpty(i int) bool {
 	return !isKnown && l.incarnationAt(i) == 0 && l.BeginsWithBoot()
 }
 
-// Waiting returns the first entry that is uncommitted at the end of the tenure, however briefly it has waited. ten may be nil.
+// Waiting returns the first entry that is uncommitted at the end of the tenure, however briefly it has waited.
 func (ten *Tenure) Waiting() (Stall, bool) { return ten.findWaiting(Patience{}) }
 
 func (ten *Tenure) findWaiting(p Patience) (Stall, bool) {
-	if ten == nil {
-		return Stall{}, false
-	}
-
 	l := ten.Lane
 	commit, ok := ten.commitAt(ten.End, p)
 	last, known := l.LastAt(ten.End)

@@ -50,7 +50,10 @@ func sayOtherWrites(w *raftdiag.WriteAccount) (sentences []string) {
 	for _, kind := range []struct {
 		count int
 		says  string
-	}{{w.Failed, "failed"}, {w.Rejected, "got the application's own error"}, {w.Unanswered, unanswered}} {
+	}{
+		{w.Failed, "failed"}, {w.Rejected, "got the application's own error"}, {w.Unanswered, unanswered},
+		{w.InFlight, phrase.Plural(w.InFlight, "is", "are") + " still in flight"},
+	} {
 		if kind.count == 0 {
 			continue
 		}
@@ -121,12 +124,13 @@ func AddCrash(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 
 	crashed := fill("{who} crashed.", About(g, nodes))
-	whole := strings.TrimSuffix(crashed, ".") + ": " + strings.TrimSuffix(phrase.Shorten(message), ".") + "."
+	whole := strings.TrimSuffix(crashed, ".") + ": " + strings.TrimRight(phrase.Shorten(message), ".:") + "."
 	isPanic := func(d raftdiag.Deviation) bool { return d.Rule == "panic" && slices.Contains(nodes, d.Node) }
 	switch {
 	case message == "", slices.ContainsFunc(a.Deviations, isPanic) && !a.Unsafe: // its cause has the message
 	case a.Headline == crashed:
 		a.Headline = whole
+	case len(a.Proof) > 0 && strings.Contains(a.Proof[0].Text, message): // the screen always has that line
 	default:
 		a.Detail = strings.TrimSpace(strings.TrimPrefix(a.Detail, crashed) + " " + whole)
 	}

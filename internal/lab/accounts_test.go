@@ -61,6 +61,12 @@ func TestAccountOfWrites(t *testing.T) {
 	runScripts(t, []scriptCase{
 		{name: "all succeed", state: fine, says: "8 of 8 writes succeeded, and all 3 nodes are level", play: func(s *script) { s.serve(8) }},
 		{name: "all commit", omitted: noSuccesses, state: fine, says: "8 of 8 writes committed", play: func(s *script) { s.serve(8) }},
+		{name: "an empty entry is no write", omitted: noSuccesses, state: fine, says: "8 of 8 writes committed", play: func(s *script) {
+			s.last++
+			s.log(1, "proposed", "index=1 term=1")
+			s.replicate(1)
+			s.serve(8)
+		}},
 		{name: "idle", state: fine, says: "no write is logged", play: func(s *script) { s.idle(20) }},
 		{name: "results on both nodes", state: fine, says: "8 of 8 writes", play: repeat(8, func(s *script) {
 			s.log(2, "proposing", "")
@@ -82,7 +88,9 @@ func TestAccountOfWrites(t *testing.T) {
 		{name: "no results", state: down, says: "no result", play: func(s *script) { s.serve(4).commitWith(8, "") }},
 		{name: "results end", state: open, says: "no result", play: func(s *script) { s.serve(4).commitWith(3, "") }},
 		{name: "one still waits", state: down, play: func(s *script) { s.fail(2, 1, "not leader").serve(4).commitWith(1, "").idle(20) }},
-		{name: "one in flight", state: fine, play: func(s *script) { s.fail(2, 1, "not leader").serve(4).commitWith(1, "") }},
+		{name: "one in flight", state: fine, says: "1 write is still in flight", play: func(s *script) {
+			s.fail(2, 1, "not leader").serve(4).commitWith(1, "")
+		}},
 		{name: "one may be rejected", state: fine, says: "1 write has no result", play: func(s *script) { s.serve(4).commitWith(1, "").idle(20) }},
 		{name: "retries", state: fine, play: func(s *script) {
 			s.serve(4)
@@ -177,6 +185,13 @@ func TestAccountOfMembers(t *testing.T) {
 			s.serve(4).serveBeside(16, func() {
 				commitOnly(s)
 				s.print(3, `http: panic serving 10.0.0.1:4000: assignment to entry in nil map\ngoroutine 7 [running]:\nmain.apply()`)
+			})
+		}},
+
+		{name: "another node's handler panics", state: impaired, rule: "no-apply", play: func(s *script) {
+			s.serve(4).serveBeside(16, func() {
+				commitOnly(s)
+				s.print(2, "http: panic serving 10.0.0.1:4000: assignment to entry in nil map")
 			})
 		}},
 

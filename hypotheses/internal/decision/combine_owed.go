@@ -72,10 +72,11 @@ func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
 		}
 	}
 
-	// A member's fault does not settle a doubt about the writes. Without a leader, no member lags or is isolated.
-	showsWrites := !found.Overdue.What.IsOfMembers() || len(found.Causes) > 0 || g.Accounts.Writes.Stage == raftdiag.ToResult
+	// A missing member does not settle a doubt about the writes. Without a leader, no member lags or is isolated.
+	showsWrites := found.Overdue.What != raftdiag.OwedMember || len(found.Causes) > 0 || g.Accounts.Writes.Stage == raftdiag.ToResult
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		isDecidedNow := answer.OngoingStateOf(g, &e) == raftdiag.Open && (isDown || e.IsTentative || e.Index == nil && showsWrites)
+		isMereDoubt := e.IsTentative || e.Index == nil
+		isDecidedNow := answer.OngoingStateOf(g, &e) == raftdiag.Open && (isDown || isMereDoubt && showsWrites)
 		if e.IsOngoing() && isDecidedNow && len(found.Causes) > 0 && isOfSameNodes(&e) {
 			found.Causes = check.AppendNewCauses(found.Causes, e.Causes...)
 		}

@@ -35,6 +35,7 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 				continue
 			}
 
+			e.Explanation = nil // it only says that a node panicked
 			c.Remedy = mistakes.Advice(mistake, raftdiag.RaftRs)
 			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []raftdiag.Cause{c})
 			if end := ends.FindLogEnd(g.Group); end != nil {

@@ -27,8 +27,6 @@ func (p *Path) addOtherStep(a *raftdiag.Answer) {
 		p.after = []Row{p.newOverdueRow("apply", "committed entries are not applied on {node}")}
 	case raftdiag.OwedResult:
 		p.after = []Row{p.newOverdueRow("result", "writes do not succeed on {node}")}
-	case raftdiag.OwedSuccess:
-		p.after = []Row{p.newOverdueRow("result", "some writes did not succeed on {node}")}
 	case raftdiag.OwedRedirect:
 		p.before = []Row{p.newOverdueRow("proposal", "writes are refused on {node}")}
 		p.before[0].Point = catalogue.ProposalDropped.Name

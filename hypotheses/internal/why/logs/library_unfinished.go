@@ -43,6 +43,9 @@ func requireCleanEnd(c *combiner) {
 	if u == nil {
 		return
 	}
+	if u.Work == replay.CatchUp && !u.IsOverdue && c.in.owed != nil && c.in.owed.HasRules() {
+		return // the account of members says that it is catching up
+	}
 	proof := check.AddQuotes(c.in.cite(u.Since, "pending from here on"), c.in.cite(u.Until, "the log ends here")...)
 
 	// Some kinds of work show a mistake once they are overdue.

@@ -222,17 +222,6 @@ func (in *input) findDownNode(n raftdiag.NodeID) []*result {
 	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) || in.mayHaveLeft(n) {
 		return nil
 	}
-
-	// Its removal may precede the logs, if it stops in order and the leader no longer tries to reach it.
-	if ten, voters := in.lastTenure(), in.allVoters(); ten != nil && by.Event().Kind == raftdiag.Stopped && !ten.Lane.BeginsWithBoot() {
-		isListed := voters.From == "config" && (voters.Has(n) || slices.Contains(voters.Learners, n))
-		failure, hasFailed := ten.Lane.FailuresTo(n, ten.Begin, ten.End)
-		isSought := ten.StillAddresses(n, in.patience) || hasFailed && !ten.Lane.Overdue(in.patience, failure.I, ten.End-1)
-		if !isListed && !isSought {
-			return nil
-		}
-	}
-
 	found := []cause{{causes.NodeDown, []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
 	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum continues without it", n)))
 }

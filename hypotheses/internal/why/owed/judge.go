@@ -75,7 +75,7 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options) *Judge {
 	j.grace = max(j.grace, 3*t.Resolution())
 
 	j.demand, j.shutdown = raftdiag.Proposing, t.ShutdownBegins()
-	if !j.logs(j.demand) {
+	if logsEachWrite := t.Lanes[0].Tracer() == "hashicorptrace"; !logsEachWrite && !j.logs(j.demand) {
 		j.demand = raftdiag.Proposed
 	}
 	j.findLastCommit()
@@ -86,5 +86,6 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options) *Judge {
 
 // showsWork reports whether a program has logged more than its library's own lines.
 func showsWork(l *timeline.Lane) bool {
-	return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Proposing) > 0 || l.HasLooseLines() || l.Tracer() != ""
+	messages, writes := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received), l.Shows(raftdiag.Proposing)+l.Shows(raftdiag.ProposalDropped)
+	return messages+writes > 0 || l.HasLooseLines() || l.Tracer() != ""
 }

@@ -3,6 +3,7 @@ package owed
 import (
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,11 +24,12 @@ import (
 
 // An ownError is a line that no rule reads, and that reports an error.
 type ownError struct {
-	line     raftdiag.Quote
-	count    int          // of its shape, among the lines that were read
-	follows  *recent.Line // the last event before it in its file, or nil
-	isCrash  bool         // an exception or a panic that nothing handled
-	location *raftdiag.Location
+	line      raftdiag.Quote
+	count     int          // of its shape, among the lines that were read
+	follows   *recent.Line // the last event before it in its file, or nil
+	isCrash   bool         // an exception or a panic that nothing handled
+	isHandled bool         // a panic from which a handler recovered
+	location  *raftdiag.Location
 }
 
 // errorWindow is how many lines are read after the start of the symptom, and before it to tell new errors from routine ones.
@@ -65,6 +67,12 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 
 	for _, source := range sources {
 		found := j.scanErrors(source, starts[source], events)
+		if found != nil && found.isHandled && found.count >= repeated && found.follows != nil {
+			// The handlers of a node that is not at fault, and a single panic, may be about anything.
+			n := found.follows.Node
+			isAtFault := slices.Contains(s.Followers, n) && (f == nil || slices.Contains(f.Nodes, n))
+			found.isCrash = found.isCrash || isAtFault
+		}
 		if found != nil && (best == nil || found.isCrash && !best.isCrash) {
 			best = found
 		}
@@ -88,10 +96,10 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 		if e := events[raftdiag.Position{Source: source, Line: line}]; e != nil {
 			last = e
 
-			// An error is routine if writes have committed since. A crash never is, and counts if it keeps coming.
+			// An error is routine if writes have committed since. A handler's panic never is, and counts if it keeps coming.
 			if e.Kind == raftdiag.Committed && line < start {
 				for shape, known := range byShape {
-					if known == nil || !known.isCrash {
+					if known == nil || !known.isHandled {
 						byShape[shape] = nil
 					}
 				}
@@ -121,7 +129,7 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 			}
 		case !isSeen:
 			found := &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last}
-			found.isCrash = isHandled || isError && unhandled.MatchString(text)
+			found.isCrash, found.isHandled = isError && unhandled.MatchString(text), isHandled
 			byShape[shape] = found
 			if isError && (best == nil || found.isCrash && !best.isCrash) {
 				best = found

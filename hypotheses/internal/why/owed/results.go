@@ -172,6 +172,28 @@ func (j *Judge) countWrites() {
 	default:
 		w.Stage, w.Succeeded = raftdiag.EntriesOnly, 0
 	}
+
+	w.InFlight = min(w.Unanswered, j.countInFlight())
+	w.Unanswered -= w.InFlight
+}
+
+// countInFlight counts the writes that the lasting leader took within its last grace, and that have not reached the account's stage.
+func (j *Judge) countInFlight() int {
+	ten := j.lastingTenure()
+	if ten == nil {
+		return 0
+	}
+
+	l, from := ten.Lane, findElection(ten)
+	last, _ := l.LastAt(ten.End)
+	open := int(last) - int(j.commit)
+	if j.writes.Stage == raftdiag.ToResult {
+		open = l.Count(j.demand, from, ten.End)
+		for _, kind := range resultKinds {
+			open -= l.Count(kind, from, ten.End)
+		}
+	}
+	return max(0, min(open, l.Count(j.demand, j.dueIn(ten), ten.End)))
 }
 
 // isHandOver reports whether a success may only say that Raft has been given the write.
@@ -182,6 +204,15 @@ func (j *Judge) isHandOver(success timeline.Proof) bool {
 // countCommittedWrites counts the entries of writes that their own leader commits. Without their indexes, it counts none.
 func (j *Judge) countCommittedWrites() {
 	j.writes.Succeeded = 0
+	arrived, forwarded := -j.writes.Refused, 0
+	for _, l := range j.t.Lanes {
+		arrived += l.Shows(j.demand)
+		forwarded += l.Prints(timeline.In, raftdiag.MsgProp)
+	}
+	if forwarded > 0 && !j.hasRules { // a library's helper logs no index for those
+		return
+	}
+
 	for _, ten := range j.t.Tenures() {
 		commit, _ := ten.Lane.CommitAt(ten.End - 1)
 		if final, _ := ten.Lane.CommitAt(ten.End); ten == j.lastTenure() {
@@ -196,6 +227,9 @@ func (j *Judge) countCommittedWrites() {
 			}
 		}
 	}
+
+	// A leader may also log its empty entry and each change of membership as proposed.
+	j.writes.Succeeded = max(0, min(j.writes.Succeeded, arrived-j.writes.Unanswered))
 }
 
 // findElection returns the position from which a leader takes writes. If it logs no role, its tenure begins only with its first entry or

@@ -18,7 +18,7 @@ const (
 // findFailingShare finds writes that keep failing among those that succeed, under a leader that lasts.
 func (j *Judge) findFailingShare() *overdue {
 	ten := j.lastingTenure()
-	if ten == nil || j.writes.Stage != raftdiag.ToResult || j.writes.Failed+j.writes.Unanswered < repeated {
+	if ten == nil || j.writes.Stage != raftdiag.ToResult || j.writes.Failed+j.writes.Unanswered+j.writes.InFlight < repeated {
 		return nil
 	}
 
