@@ -170,10 +170,6 @@ func TestAccountOfMembers(t *testing.T) {
 			s.serve(6).logs[3].WriteString(crash)
 			s.logs[2].WriteString(crash)
 		}},
-		{name: "a connection's thread ends", state: raftdiag.Open, says: "short read", play: func(s *script) {
-			s.serve(6).logs[3].WriteString("Exception in thread Thread-4:\nTraceback (most recent call last):\n" +
-				"  File \"link.py\", line 9, in read\nOSError: short read\n")
-		}},
 		{name: "only errors follow", state: raftdiag.Open, says: "logs errors and no Raft message", play: func(s *script) {
 			s.serve(6)
 			for range 20 {
@@ -245,5 +241,28 @@ func TestEarlierRunIsOver(t *testing.T) {
 	r := analyze(t, "earlier-run", s.serve(8).files())
 	if screen := render(t, r, "screen"); r.Ongoing || strings.Contains(screen, "is down") {
 		t.Errorf("the earlier run's incident is not over:\n%s", screen)
+	}
+}
+
+// In a teardown, the thread that reads from a peer ends as that peer does.
+func TestLostConnectionIsNoCrash(t *testing.T) {
+	s := newScript().serve(6)
+	s.logs[3].WriteString("Exception in thread Thread-4:\nTraceback (most recent call last):\n" +
+		"  File \"link.py\", line 9, in read\nOSError: short read\n")
+
+	if r := analyze(t, "lost-connection", s.files()); *r.Verdict != raftdiag.Healthy {
+		t.Errorf("got the verdict %s:\n%s", *r.Verdict, render(t, r, "screen"))
+	}
+}
+
+// A crash is on the screen even if another finding leads.
+func TestCrashBesideLostLog(t *testing.T) {
+	s := newScript().serve(6)
+	s.log(3, "starting node", "term=0 last_index=0 voters=[1,2,3]")
+	s.logs[3].WriteString("panic: no entry 6\n\ngoroutine 9 [running]:\n")
+
+	screen := render(t, analyze(t, "crash-beside-loss", s.serveBeside(8, func() {}).files()), "screen")
+	if !strings.Contains(screen, "lost entries") || !strings.Contains(screen, "no entry 6") {
+		t.Errorf("want the loss and the panic:\n%s", screen)
 	}
 }

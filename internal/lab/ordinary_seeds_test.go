@@ -32,6 +32,22 @@ func TestOrdinaryCases(t *testing.T) {
 		{"the only voter logs no entries", "etcd", 708617636, true},
 		{"the leader ignores one follower's responses", "etcd", 708617860, true},
 		{"followers pause before their responses leave", "etcd", 708618189, false},
+		{"the commit of entry 0, whose append is not logged", "paper", 39, true},
+		{"a follower that pauses before its response", "paper", 158, true},
+		{"a dead follower in sampled logs", "paper", 300, true},
+		{"accepts without an index, and many appends in flight", "paper", 332, true},
+		{"the same, and the later appends are lost", "paper", 375, true},
+		{"followers that stop, and sampled heartbeats", "paper", 749, true},
+		{"a burst of resends", "paper", 889, true},
+		{"a member that was removed before the last incident", "paper", 911300354, true},
+		{"rejections of later appends, and only receipts are logged", "paper", 911300383, true},
+		{"followers that resume in the next term", "paper", 911300464, true},
+		{"a dead follower that was paused before", "paper", 911300518, true},
+		{"a dead follower, and sampled heartbeats", "paper", 911300546, true},
+		{"an accept of the entry that is paired with a heartbeat", "paper", 911301028, true},
+		{"an unanswered retry within a burst of rejections", "etcd", 264, true},
+		{"no retry after a burst of rejections", "etcd", 513, true},
+		{"followers that are killed during a burst", "etcd", 996, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			all := ordinary.Simulators()

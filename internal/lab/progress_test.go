@@ -1,15 +1,10 @@
 package lab_test
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
-	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
 // drainBacklog takes 60 writes at once, and commits one with each of 40 heartbeats.
@@ -119,47 +114,5 @@ func TestCommitInLateHeartbeatCounts(t *testing.T) {
 	}
 	if text := render(t, analyze(t, "late", s.files()), "screen"); strings.Contains(text, "did not commit entry") {
 		t.Error(text)
-	}
-}
-
-// Each of these seeds once had a false answer.
-func TestOrdinaryRegressions(t *testing.T) {
-	sweep.OnlyFull(t)
-	for _, c := range []struct {
-		simulator string
-		seed      uint64
-		story     string
-	}{
-		{"paper", 39, "the commit of entry 0, whose append is not logged"},
-		{"paper", 158, "a follower that pauses before its response"},
-		{"paper", 300, "a dead follower in sampled logs"},
-		{"paper", 332, "accepts without an index, and many appends in flight"},
-		{"paper", 375, "the same, and the later appends are lost"},
-		{"paper", 749, "followers that stop, and sampled heartbeats"},
-		{"paper", 889, "a burst of resends"},
-		{"paper", 911300354, "a member that was removed before the last incident"},
-		{"paper", 911300383, "rejections of later appends, and only receipts are logged"},
-		{"paper", 911300464, "followers that resume in the next term"},
-		{"paper", 911300518, "a dead follower that was paused before"},
-		{"paper", 911300546, "a dead follower, and sampled heartbeats"},
-		{"paper", 911301028, "an accept of the entry that is paired with a heartbeat"},
-		{"etcd", 264, "an unanswered retry within a burst of rejections"},
-		{"etcd", 513, "no retry after a burst of rejections"},
-		{"etcd", 996, "followers that are killed during a burst"},
-	} {
-		all := ordinary.Simulators()
-		s := all[slices.IndexFunc(all, func(s ordinary.Simulator) bool { return s.Name == c.simulator })]
-		run, err := s.Run(t.Context(), ordinary.Draw(c.seed))
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		var files []lab.File
-		for _, f := range run.Files() {
-			files = append(files, lab.File{Name: f.Name, Data: f.Data})
-		}
-		if g := run.Truth.Grade(analyze(t, fmt.Sprint("ordinary-", s.Name, "-", c.seed), files)); g.False != "" {
-			t.Errorf("%s %d, %s: %s", s.Name, c.seed, c.story, g.False)
-		}
 	}
 }

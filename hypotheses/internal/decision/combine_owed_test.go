@@ -14,6 +14,7 @@ type owedScene struct {
 	Group       raftdiag.Group
 	Accounts    raftdiag.Accounts
 	State       raftdiag.AnswerState // of the findings
+	Derived     raftdiag.AnswerState
 	IsOfLoop    bool
 	Found       *raftdiag.Episode
 	Reach       string
@@ -46,7 +47,10 @@ func TestOwedConditions(t *testing.T) {
 	facts.Run(t, "testdata/owed", map[string]func(*owedScene) any{
 		"addAccounts":    changes(addAccounts),
 		"addExplanation": changes(addExplanation),
-		"state":          func(s *owedScene) any { return []string{string(stateOfAccounts(&s.Accounts, s.State))} },
+		"state": func(s *owedScene) any {
+			s.Derived = stateOfAccounts(&s.Accounts, s.State)
+			return s
+		},
 		"summaries": func(s *owedScene) any {
 			addAccounts(&s.Group, s)
 			var list []string

@@ -33,7 +33,7 @@ func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 				return a, false
 			}
 
-			if _, hasFailed := ten.Lane.FailuresTo(n, a.First.I, a.End()); !hasFailed && in.hidesResponses(ten) {
+			if _, hasFailed := ten.Lane.FailuresTo(n, a.First.I, a.End()); a.IsFirst && !hasFailed && in.hidesResponses(ten) {
 				return a, false
 			}
 
@@ -47,13 +47,17 @@ func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 
 // hidesResponses reports whether a leader keeps committing, although it logs responses from too few voters for that.
 func (in *input) hidesResponses(ten *timeline.Tenure) bool {
+	if ten.Lane.Commits(ten.Begin)-ten.Lane.Commits(ten.End) < in.patience.Rounds {
+		return false
+	}
+
 	voters, unheard := in.allVoters(), map[raftdiag.NodeID]timeline.Proof{}
 	for _, n := range voters.All() {
 		if _, hasResponded := ten.FirstResponse(n); !hasResponded && n != ten.Leader {
 			unheard[n] = ten.Lane.Proof(ten.Begin)
 		}
 	}
-	return voters.Printed() && lacksQuorum(unheard, &voters) && ten.Lane.Commits(ten.Begin)-ten.Lane.Commits(ten.End) >= in.patience.Rounds
+	return voters.Printed() && lacksQuorum(unheard, &voters)
 }
 
 // endOfAbsence returns the line that shows the member responding or leading again, if there is one.

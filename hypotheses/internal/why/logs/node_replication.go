@@ -244,7 +244,7 @@ func (in *input) mayHaveLeft(n raftdiag.NodeID) bool {
 // isRemoved reports whether the newest leader's last configuration lacks a node that an earlier one had.
 func (in *input) isRemoved(n raftdiag.NodeID) bool {
 	tenures := in.timeline.Tenures()
-	if len(tenures) == 0 {
+	if len(tenures) == 0 || in.allVoters().From != "config" { // inferring the voters again for each node is quadratic
 		return false
 	}
 

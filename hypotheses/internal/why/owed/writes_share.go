@@ -28,6 +28,13 @@ func (j *Judge) findFailingShare() *overdue {
 	results = append(results, j.listUnanswered(ten, max(from, ten.Begin), results)...)
 	slices.SortStableFunc(results, func(a, b result) int { return int(j.align(a.Proof) - j.align(b.Proof)) })
 
+	// A node that is cut off fails its writes for as long as that lasts, which the account of members shows.
+	for _, f := range j.t.Lanes {
+		if f != l && wasCutOff(f, ten, from) {
+			results = slices.DeleteFunc(results, func(r result) bool { return r.Lane == f && r.outcome == raftdiag.WriteFailed })
+		}
+	}
+
 	// The failures before the first success belong to an outage, and so do those of one unbroken series.
 	isSuccess := func(r result) bool { return r.outcome == raftdiag.WriteSucceeded }
 	results = results[max(0, slices.IndexFunc(results, isSuccess)):]
@@ -45,10 +52,15 @@ func (j *Judge) findFailingShare() *overdue {
 		}
 	}
 
-	// It is over once twice as many writes have succeeded in a row as ever did between two failures.
 	lost := withOutcome(results, raftdiag.WriteFailed, raftdiag.WriteOverdue)
 	total := len(lost) + successes + inRow
-	if !j.isLasting(series) || leastShare*len(lost) < total || inRow > 2*mostInRow {
+	if !j.isLasting(series) || leastShare*len(lost) < total {
+		return nil
+	}
+
+	// It is over once twice as many writes succeed in a row as ever did between two failures or, for a while, as the least share allows.
+	hasPaused := j.align(j.lastSuccess)-j.align(lost[len(lost)-1]) > j.grace/2
+	if inRow > 2*mostInRow || hasPaused && inRow > 2*leastShare {
 		return nil
 	}
 
@@ -68,6 +80,11 @@ func (j *Judge) findFailingShare() *overdue {
 		d.says = fmt.Sprintf("no line shows a success for %d of the last %d writes", len(lost), total)
 	}
 	return d
+}
+
+// wasCutOff reports whether a leader has missed the responses of a follower at some time since a position.
+func wasCutOff(f *timeline.Lane, ten *timeline.Tenure, from int) bool {
+	return slices.ContainsFunc(ten.Absences(f.Node, timeline.DefaultPatience), func(a timeline.Absence) bool { return a.End() > from })
 }
 
 // listUnanswered returns the entries of writes from a position on that no result names, although one names a later entry. It is nil if a
