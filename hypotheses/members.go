@@ -28,7 +28,9 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 			_, isListed := rowOf[m.Name]
 			return !isListed
 		}
-		g.Members = members.Merge(g.Members, slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted))
+		rows := slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted)
+		rows = slices.DeleteFunc(rows, func(m raftdiag.MemberState) bool { return precedesExit(m, g.Members[rowOf[m.Name]]) })
+		g.Members = members.Merge(g.Members, rows)
 		g.LastErrors = logs[h].ListLastErrors(name)
 	}
 
@@ -40,6 +42,14 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 			g.IsStatusInferred = false // a status output states it
 		}
 	}
+}
+
+// precedesExit reports whether a library's line shows a member running before the line with which it went down. A panic has no time of
+// its own, so only their order in the file says so.
+func precedesExit(library, own raftdiag.MemberState) bool {
+	a, b := library.Evidence, own.Evidence
+	isContradiction := library.Status == raftdiag.MemberRunning && own.Status == raftdiag.MemberDown
+	return isContradiction && a != nil && b != nil && a.Source == b.Source && a.Line < b.Line
 }
 
 // dropHealthyTables keeps a report of many groups small.

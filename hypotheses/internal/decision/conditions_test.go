@@ -192,9 +192,12 @@ var steps = map[string]step{
 	"setHeadlines":     changes(func(s *scene) { setHeadlines(&s.Report) }),
 	"SetReportVerdict": changes(func(s *scene) { SetReportVerdict(&s.Report, 0) }),
 	"addOtherEpisodes": changes(func(s *scene) { s.decider().addOtherEpisodes(s.answer(), &s.Group, s.episode(), nil) }),
-	"addAlso":          changes(func(s *scene) { addAlso(s.answer(), s.Claim.Headline) }),
-	"addLosses":        changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, raftdiag.NoTest) }),
-	"requireCommits":   changes(func(s *scene) { requireCommits(s.answer(), s.Pack) }),
+	"preferSymptoms": changes(func(s *scene) {
+		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: &s.Claim}}, check.Endings{}, false)
+	}),
+	"addAlso":        changes(func(s *scene) { addAlso(s.answer(), s.Claim.Headline) }),
+	"addLosses":      changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, raftdiag.NoTest) }),
+	"requireCommits": changes(func(s *scene) { requireCommits(s.answer(), s.Pack) }),
 	"MergeOpenraft": changes(func(s *scene) {
 		ends := check.Endings{}
 		MergeOpenraft(&s.Group, ends, &openraft.Result{Fault: &s.Fault})

@@ -42,7 +42,7 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 
 	// The main episode is over, and another is not.
 	var remaining *raftdiag.Episode
-	if a.State == raftdiag.Recovered && state == raftdiag.Impaired {
+	if a.State == raftdiag.Recovered {
 		remaining = answer.FindRemainingFault(g)
 	}
 	if remaining != nil {
