@@ -118,11 +118,16 @@ func TestAccountOfWrites(t *testing.T) {
 			s.serve(4).idle(30)
 			s.logs[1].Reset()
 		}},
-		{name: "elected after the last write", state: open, says: "no write has been tried", play: func(s *script) {
+		{name: "elected after the last write", state: open, says: "no write has succeeded", play: func(s *script) {
 			s.serve(4).fail(1, 8, "E1042").elect(1)
 			s.idle(20)
 		}},
 
+		{name: "no results under the next leader", state: down, says: "no result", play: func(s *script) {
+			s.serve(4).fail(1, 8, "E1042").elect(1)
+			s.idle(2)
+			s.commitWith(8, "")
+		}},
 		{name: "never ticked", state: down, says: "no line shows a leader", play: func(s *script) {
 			s.logs = [4]strings.Builder{}
 			s.start()

@@ -36,12 +36,16 @@ func (j *Judge) findUnserved() *overdue {
 
 	// Two timeouts fill the grace with their waits. A single one is routine, however long it took.
 	waitsFail := len(failed) > 1 && len(writes) > 1 && isTimeout(failed[0]) && j.align(failed[len(failed)-1])-j.align(writes[0]) >= j.grace
-	switch waiting := j.findWaiting(writes, results); {
+	keepsFailing := waitsFail || j.isLasting(failed)
+	waiting := j.findWaiting(writes, results)
+	waitsAfterFailures := keepsFailing && waiting != nil && j.isBefore(failed[len(failed)-1], waiting.lines[0].Proof)
+
+	switch {
 	case j.isLasting(unexplained):
 		return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedResult, lines: []mark{{unexplained[0], "its entry has committed"}},
 			step: "check whether the state machine should return this error",
 			says: fmt.Sprintf("the last %s committed, and each returned an error", phrase.CountOf(len(unexplained), "write"))}
-	case waitsFail || j.isLasting(failed):
+	case keepsFailing && !waitsAfterFailures:
 		return j.limitToCoverage(j.describeFailures(failed, writes), unserved)
 	case waiting != nil:
 		return j.limitToCoverage(waiting, writes)
@@ -178,6 +182,7 @@ func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue 
 		return nil
 	}
 	l, usual := ten.Lane, repeated*j.measureAnswer()
+	results = slices.DeleteFunc(slices.Clone(results), func(r result) bool { return j.isBefore(r.Proof, l.Proof(ten.Begin)) })
 	answered := len(withOutcome(results, raftdiag.WriteSucceeded, raftdiag.WriteRejected, raftdiag.WriteFailed))
 	listCommittedBefore := func(due int) []timeline.Proof {
 		isExcused := func(p timeline.Proof) bool { return p.Lane != l || p.I < ten.Begin || l.Commits(p.I) <= l.Commits(due) }
@@ -233,9 +238,10 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 
 	switch {
 	case hasFailed && (isElectedSince || isCommittedSince):
-		d.says = fmt.Sprintf("leader %s has a quorum, but no write has been tried since %d in a row failed", ten.Leader, len(unserved))
+		d.says = fmt.Sprintf("leader %s has a quorum, but no write has succeeded since %d in a row failed", ten.Leader, len(unserved))
 		d.step = "make a write, and analyze the logs again"
-		d.isPast = j.isBefore(last, ten.Lane.Proof(j.placeBeforeEnd(ten.Lane, j.grace))) // otherwise the next leader may fail as well
+		hasLasted := j.isBefore(last, ten.Lane.Proof(j.placeBeforeEnd(ten.Lane, j.grace))) // this leader may fail as well
+		d.isPast = hasLasted && len(j.listAfter(last, j.demand)) < repeated
 	case hasWorkingLeader, j.seesAllVoters() && (j.coversLeader() || len(j.t.Leaders()) == 0) && j.coversQuorum(first):
 		return d
 	default:
