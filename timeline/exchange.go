@@ -140,6 +140,11 @@ const longestFlight = 2 * time.Second
 //	received AppendEntries prevLogIndex=10 entries=1    the stuck entry
 //	sent reply success=true                             acknowledges entry 10
 func (v *linkView) reorderAccepts(list []exchange, g Gate) {
+	// A library's accept always states an index. If that was not read, it may be lower than that of any append.
+	if v.pat.HasHeartbeatType {
+		return
+	}
+
 	head := slices.IndexFunc(list, func(x exchange) bool { return x.sent != absent && reachesAbove(x.request, v.s.Index-1) })
 	if head < 0 || !v.s.Open {
 		return

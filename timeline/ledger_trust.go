@@ -458,10 +458,14 @@ func (v *linkView) explainShortLog() string {
 
 // countDelivered counts the leader's appends and heartbeats that were sent after one position and received after another.
 func (v *linkView) countDelivered(sentAfter, receivedAfter int) (n int) {
+	// If the voter's log ends early in the wait, a receipt may be that of an earlier, equal message whose send is not logged.
+	mayPairEarlier := v.l != nil && v.t.missingShare(v.l) > 0 &&
+		v.t.CutAt(Proof{v.l, sentAfter}, v.l.elapsed(sentAfter, v.l.hi)/2)[v.p.Node] == v.f.hi
+
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
 		p := v.t.Pair(Channel{v.leader, v.p.Node, mt})
 		for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > sentAfter; k-- {
-			mayBeEarlier := p.Vague(k) && v.t.missingShare(v.l) > 0 // the receipt of an equal message whose send is not logged
+			mayBeEarlier := mayPairEarlier && p.Vague(k)
 			if j := p.ReceiveOf[k]; j >= 0 && int(p.Receives[j]) > receivedAfter && !mayBeEarlier {
 				n++
 			}
