@@ -103,7 +103,7 @@ func TestTraced(t *testing.T) {
 	const (
 		notStored = `DOWN H5; src/lib.rs:\d+, in handle_ready`
 		dropped   = `Raft has stopped on nodes? \d; append dropped its callback`
-		correct   = `No call into raft-rs explains|Writes commit, and no fault; !DOWN|IMPAIRED|UNSAFE|src/lib.rs`
+		correct   = `No call into raft-rs explains|\d+ of \d+ writes committed; !DOWN|IMPAIRED|UNSAFE|src/lib.rs`
 	)
 	passing := strings.Fields("--fail-on unsafe -- cargo test --locked --test cluster")
 	failing := strings.Fields("-- cargo test --locked --test cluster -- --ignored")
