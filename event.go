@@ -58,6 +58,7 @@ type Event struct {
 type Message struct {
 	Type      MessageType
 	Reject    bool
+	Done      bool // MsgSnap: it is the last chunk of its snapshot
 	From      NodeID
 	To        NodeID
 	Term      Term
@@ -65,7 +66,7 @@ type Message struct {
 	Index     Index // MsgApp: the previous index; MsgAppResp: the last acknowledged index, or the rejected previous index
 	Commit    Index
 	Entries   uint64 // the number of entries
-	EntryTerm Term   // term of the last entry
+	EntryTerm Term   // term of the last entry; of Applied, that of the entry at Index
 	Hint      Index  // the index that a rejection suggests
 	Snapshot  Index  // the index of the snapshot that a MsgSnap carries, or that is restored at boot or applied
 }
@@ -197,6 +198,9 @@ func (e *Event) message(w *words) {
 	if e.Has(HasSnapshot) {
 		w.num("Snapshot:", uint64(e.Snapshot))
 	}
+	if e.Has(HasDone) {
+		w.add("Done:" + strconv.FormatBool(e.Done))
+	}
 }
 
 // String describes the event in Raft's terms, without its position, time, node and group.
@@ -320,7 +324,7 @@ type KindInfo struct {
 }
 
 const messageFields = HasType | HasFrom | HasTo | HasTerm | HasLogTerm | HasIndex | HasCommit |
-	HasEntries | HasEntryTerm | HasReject | HasHint | HasSnapshot
+	HasEntries | HasEntryTerm | HasReject | HasHint | HasSnapshot | HasDone
 
 var kindTable = [numKinds]KindInfo{
 	NoKind: {NoKind, "none", 0, "no event; never emitted"},
@@ -359,8 +363,9 @@ var kindTable = [numKinds]KindInfo{
 	ProposalTimedOut: {ProposalTimedOut, "proposal_timeout", HasText | HasIndex | HasDuration, "a client timed out waiting for an entry"},
 	Committed: {Committed, "committed", HasCount | HasFirst | HasLast | HasCommit | HasTerm,
 		"entries first to last became committed on this node and are ready to apply"},
-	EntryCommitted:    {EntryCommitted, "entry", HasIndex | HasTerm | HasEntryType | HasSize, "one entry became committed on this node"},
-	Applied:           {Applied, "applied", HasIndex | HasCount | HasSnapshot, "this node's state machine has applied entries up to index"},
+	EntryCommitted: {EntryCommitted, "entry", HasIndex | HasTerm | HasEntryType | HasSize, "one entry became committed on this node"},
+	Applied: {Applied, "applied", HasIndex | HasCount | HasSnapshot | HasEntryTerm,
+		"this node's state machine has applied entries up to index"},
 	Replied:           {Replied, "replied", HasIndex | HasDuration | HasText, "the client that waited for the entry at index got its reply, or the error in text"},
 	RoleChanged:       {RoleChanged, "role", HasRole | HasOldRole | HasTerm | HasLead, "a node's role or leader changed"},
 	ConfigChanged:     {ConfigChanged, "config", HasConfig | HasIndex, "the configuration now in effect on this node"},
@@ -485,6 +490,8 @@ const (
 	// InferredOrder marks a line that a program's author has placed near its step, and not exactly at it. Its values may be those
 	// of just before or after the step.
 	InferredOrder
+
+	HasDone
 )
 
 // inferredKeys maps the Inferred bits to the JSON keys of their fields.

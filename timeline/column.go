@@ -37,6 +37,10 @@ const (
 	// flagLoose stands for InferredOrder, for which the fields have no bit left. Only a Progress row can be paused.
 	flagLoose = flagPaused
 
+	// These stand for HasDone and its value, likewise in flags that only a Progress row uses.
+	flagHasDone = flagRecent
+	flagDone    = flagLearner
+
 	extendedBit = 1 << 46
 	wideBit     = 1 << 47
 	setMask     = 1<<46 - 1
@@ -108,7 +112,7 @@ func packUint32s(hi, lo uint64) (uint64, bool) {
 func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	set := e.Set
 	if e.Kind != raftdiag.ProgressRow {
-		set &^= raftdiag.InferredOrder
+		set &^= raftdiag.InferredOrder | raftdiag.HasDone
 	}
 
 	fitsHeader := uint64(e.Pos.Line) < 1<<32 && set <= setMask
@@ -125,7 +129,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	if e.Reject {
 		r.flags |= flagReject
 	}
-	if set != e.Set {
+	if e.Has(raftdiag.InferredOrder) {
 		r.flags |= flagLoose
 	}
 	if e.Text != "" {
@@ -148,6 +152,13 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 			} else {
 				r.set &^= uint64(raftdiag.HasPeer)
 			}
+		}
+
+		if e.Has(raftdiag.HasDone) {
+			r.flags |= flagHasDone
+		}
+		if e.Done {
+			r.flags |= flagDone
 		}
 
 		r.from, r.to = f.internNode(from), f.internNode(to)
@@ -215,6 +226,9 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 			return false
 		}
 		r.d = uint64(e.Duration)
+		if e.Has(raftdiag.HasEntryTerm) { // of Applied, which has no duration
+			r.d = uint64(e.EntryTerm)
+		}
 	case raftdiag.Appended, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled:
 		r.a, r.b, r.c, r.d = uint64(e.Index), uint64(e.Term), e.Count, uint64(e.Last)
 	case raftdiag.Outgoing:
@@ -256,6 +270,10 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 			e.Peer = from
 		} else {
 			e.From = from
+		}
+
+		if r.flags&flagHasDone != 0 {
+			e.Done, e.Set = r.flags&flagDone != 0, e.Set|raftdiag.HasDone
 		}
 
 		e.To = to
@@ -302,7 +320,11 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 		} else {
 			e.Size = r.c
 		}
-		e.Duration = time.Duration(r.d)
+		if e.Has(raftdiag.HasEntryTerm) {
+			e.EntryTerm = raftdiag.Term(r.d)
+		} else {
+			e.Duration = time.Duration(r.d)
+		}
 	case raftdiag.Appended, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled:
 		e.Index, e.Term, e.Count, e.Last = raftdiag.Index(r.a), raftdiag.Term(r.b), r.c, raftdiag.Index(r.d)
 	case raftdiag.Outgoing:

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// An extension holds the fields that only tracers write, so that the records of other logs stay at 64 bytes.
+// An extension holds the fields of tracers, and the hash of an applied entry, so that the records of other logs stay at 64 bytes.
 // It is stored in its feed as a length and varints, about 10 bytes. The text of an extended record is its offset.
 type extension [6]uint64
 

@@ -34,8 +34,9 @@ var typeNotes = map[string]string{
 	"AppendEntries": "commit is the message's leaderCommit. A heartbeat that is an empty append has this type, with 0 entries.",
 	"AppendEntriesReply": "Keep match only if the reply itself carries the follower's last matching index. " +
 		"Do not compute it, and do not log a conflict hint as match.",
-	"PreVote":   "Only if the program has a pre-vote phase.",
-	"Heartbeat": "Only if heartbeats are a message of their own.",
+	"PreVote":    "Only if the program has a pre-vote phase.",
+	"Heartbeat":  "Only if heartbeats are a message of their own.",
+	"TimeoutNow": "Only if the program transfers leadership.",
 }
 
 // statementList prints the statements and the types of message, in no language.
@@ -58,10 +59,23 @@ func (p *page) statementList() {
 		row(t.Name, keyList(t.Keys))
 	}
 
-	p.line("")
+	p.line("\nOptional additions:")
+	p.additions()
+
 	p.text("", "Any logger and any language will do. On a healthy run, raftdiag check LOG... tells whether the logging is right. "+
 		"For lines in other words, raftdiag formats LOG shows how each kind was read, "+
 		"and raftdiag formats learn --mapping LOG drafts an exact mapping.")
+}
+
+// additions prints what a program may log beyond the two levels.
+func (p *page) additions() {
+	for _, a := range stage.Additions {
+		p.hanging("* ", "  ", fmt.Sprintf("%q: add %s. It shows %s.", a.To, a.What, a.Shows))
+	}
+
+	p.line("")
+	p.text("", stage.HashNote)
+	p.line("")
 }
 
 func keyList(keys []stage.Key) string {
@@ -95,6 +109,9 @@ func languageGuide(language string) string {
 
 	g.level(stage.Where)
 	g.level(stage.Why)
+
+	g.line("# Optional additions\n")
+	g.additions()
 
 	g.line("# Several Raft groups\n")
 	g.text("", "If a process runs several groups, add group to every statement, with the same value on all members of a group:")

@@ -3,7 +3,7 @@ package stage
 import "github.com/raftdiag/raftdiag"
 
 // Facts is a set of things that a log can show: a statement, or some keys of one. A rule declares which it needs.
-type Facts uint16
+type Facts uint32
 
 // The facts.
 const (
@@ -23,6 +23,8 @@ const (
 	Applies
 	Roles
 	Starts
+	AppliedTerms
+	AppliedHashes
 )
 
 // factTexts completes "log ...", in the order of the facts.
@@ -43,6 +45,8 @@ var factTexts = [...]string{
 	`"applied"`,
 	`"role changed"`,
 	`"starting node" with last_index`,
+	`"applied" with entry_term`,
+	`"applied" with hash`,
 }
 
 // Has reports whether the set has all of some facts.
@@ -76,7 +80,11 @@ func FactsOf(e *raftdiag.Event) Facts {
 	case raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
 		return Results
 	case raftdiag.Applied:
-		return Applies
+		facts := Applies | AppliedTerms.given(e, raftdiag.HasEntryTerm)
+		if e.Trace.Hash != 0 {
+			facts |= AppliedHashes
+		}
+		return facts
 	case raftdiag.RoleChanged:
 		return Roles
 	case raftdiag.Booted:

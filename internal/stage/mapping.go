@@ -34,6 +34,7 @@ var Meanings = slices.Concat(
 	bothEnds("pre_vote", "PreVote"), bothEnds("pre_vote_response", "PreVoteReply"),
 	bothEnds("heartbeat", "Heartbeat"), bothEnds("heartbeat_response", "HeartbeatReply"),
 	bothEnds("snapshot", "InstallSnapshot"), bothEnds("snapshot_response", "InstallSnapshotReply"),
+	bothEnds("timeout_now", "TimeoutNow"),
 	[]*Meaning{
 		Proposal,
 		{Name: "proposal_done", Stage: ProposalDone},
@@ -69,9 +70,9 @@ func (m *Meaning) Keys() []Key {
 		return nil
 	}
 
-	keys := slices.Concat([]Key{Node, Group}, m.Stage.Keys)
+	keys := slices.Concat([]Key{Node, Group}, m.Stage.Keys, m.Stage.Optional)
 	if m.Type != nil {
-		keys = append(keys, m.Type.Keys...)
+		keys = slices.Concat(keys, m.Type.Keys, m.Type.Optional)
 	}
 	if m.Type != nil && m.Type.Name == "Heartbeat" { // the reader of statements takes it too
 		keys = append(keys, Commit)
@@ -106,6 +107,10 @@ const (
 	VotersHole
 	LearnersHole
 	ErrorHole
+	EntryTermHole
+	HashHole
+	DoneHole
+	OutgoingVotersHole
 	NumHoles
 )
 
@@ -113,28 +118,32 @@ var holes = [NumHoles]struct {
 	name string
 	form Form
 }{
-	TimeHole:      {"time", AnyText},
-	NodeHole:      {"node", NodeID},
-	GroupHole:     {"group", NodeID},
-	PeerHole:      {"peer", NodeID},
-	AliasHole:     {"alias", NodeID},
-	TermHole:      {"term", TermNumber},
-	PrevHole:      {"prev", LogIndex},
-	PrevTermHole:  {"prev_term", TermNumber},
-	EntriesHole:   {"entries", Count},
-	LastHole:      {"last", LogIndex},
-	CommitHole:    {"commit", LogIndex},
-	MatchHole:     {"match", LogIndex},
-	NextHole:      {"next", LogIndex},
-	IndexHole:     {"index", LogIndex},
-	LastIndexHole: {"last_index", LogIndex},
-	LastTermHole:  {"last_term", TermNumber},
-	OKHole:        {"ok", Flag},
-	RejectHole:    {"reject", Flag},
-	RoleHole:      {"role", RoleName},
-	VotersHole:    {"voters", NodeList},
-	LearnersHole:  {"learners", NodeList},
-	ErrorHole:     {"error", AnyText},
+	TimeHole:           {"time", AnyText},
+	NodeHole:           {"node", NodeID},
+	GroupHole:          {"group", NodeID},
+	PeerHole:           {"peer", NodeID},
+	AliasHole:          {"alias", NodeID},
+	TermHole:           {"term", TermNumber},
+	PrevHole:           {"prev", LogIndex},
+	PrevTermHole:       {"prev_term", TermNumber},
+	EntriesHole:        {"entries", Count},
+	LastHole:           {"last", LogIndex},
+	CommitHole:         {"commit", LogIndex},
+	MatchHole:          {"match", LogIndex},
+	NextHole:           {"next", LogIndex},
+	IndexHole:          {"index", LogIndex},
+	LastIndexHole:      {"last_index", LogIndex},
+	LastTermHole:       {"last_term", TermNumber},
+	OKHole:             {"ok", Flag},
+	RejectHole:         {"reject", Flag},
+	RoleHole:           {"role", RoleName},
+	VotersHole:         {"voters", NodeList},
+	LearnersHole:       {"learners", NodeList},
+	ErrorHole:          {"error", AnyText},
+	EntryTermHole:      {"entry_term", TermNumber},
+	HashHole:           {"hash", Checksum},
+	DoneHole:           {"done", Flag},
+	OutgoingVotersHole: {"outgoing_voters", NodeList},
 }
 
 // String returns the hole's name, without braces.
@@ -177,4 +186,5 @@ var holeOfKey = [NumKeys]Hole{
 	LastLogIndex: LastIndexHole, LastLogTerm: LastTermHole, LastIndex: LastIndexHole,
 	LastIncludedIndex: IndexHole, LastIncludedTerm: LastTermHole,
 	Voters: VotersHole, Learners: LearnersHole, Index: IndexHole, Role: RoleHole, Error: ErrorHole,
+	EntryTerm: EntryTermHole, Hash: HashHole, Done: DoneHole, OutgoingVoters: OutgoingVotersHole,
 }

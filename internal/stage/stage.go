@@ -19,6 +19,9 @@ type Stage struct {
 	// A message also has those of its [Type].
 	Keys []Key
 
+	// Optional are further keys, which the code of explain logging leaves out. See [Additions].
+	Optional []Key
+
 	// Defining are the keys beside Node without which a line is not this statement. Any other may be missing.
 	// A message may have Raft in their place.
 	Defining []Key
@@ -47,9 +50,17 @@ func (l Level) String() string { return [...]string{Where: "where", Why: "why"}[
 
 // A Type is a type of message, by its name in the Raft paper.
 type Type struct {
-	Name    string
-	Message raftdiag.MessageType // of its events
-	Keys    []Key
+	Name     string
+	Message  raftdiag.MessageType // of its events
+	Keys     []Key
+	Optional []Key // as of a [Stage]
+}
+
+// An Addition is something optional that a program can log.
+type Addition struct {
+	To    string // the text of a statement, or the name of a type
+	What  string
+	Shows string
 }
 
 // A Key is the name of a field.
@@ -81,6 +92,10 @@ const (
 	Index
 	Role
 	Error
+	EntryTerm
+	Hash
+	Done
+	OutgoingVoters
 	NumKeys
 )
 
@@ -105,6 +120,7 @@ const (
 	TypeName
 	RoleName
 	LibraryMessage
+	Checksum
 )
 
 // String describes the valid values, as the object of "want".

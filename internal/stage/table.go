@@ -69,7 +69,7 @@ var (
 	}
 	Applied = &Stage{
 		Text: "applied", Level: Why, Kind: raftdiag.Applied, IsLoose: true,
-		Keys: []Key{Index}, Defining: []Key{Index},
+		Keys: []Key{Index}, Defining: []Key{Index}, Optional: []Key{EntryTerm, Hash},
 		Where: "after an entry, a batch or a snapshot is applied",
 		Adds:  "a state machine that stalls",
 	}
@@ -87,7 +87,7 @@ var (
 	}
 	MembershipChanged = &Stage{
 		Text: "membership changed", Level: Why, Kind: raftdiag.ConfigChanged, IsLoose: true,
-		Keys: []Key{Voters, Learners}, Defining: []Key{Voters},
+		Keys: []Key{Voters, Learners}, Defining: []Key{Voters}, Optional: []Key{OutgoingVoters},
 		Where: "where a configuration takes effect",
 		Adds:  "the quorum after members join or leave",
 	}
@@ -100,17 +100,32 @@ var (
 
 // Types has the types of message in the order of the manual.
 var Types = []*Type{
-	{"AppendEntries", raftdiag.MsgApp, []Key{PrevLogIndex, PrevLogTerm, Entries, Commit}},
-	{"AppendEntriesReply", raftdiag.MsgAppResp, []Key{Success, Match}},
-	{"RequestVote", raftdiag.MsgVote, []Key{LastLogIndex, LastLogTerm}},
-	{"RequestVoteReply", raftdiag.MsgVoteResp, []Key{Granted}},
-	{"PreVote", raftdiag.MsgPreVote, []Key{LastLogIndex, LastLogTerm}},
-	{"PreVoteReply", raftdiag.MsgPreVoteResp, []Key{Granted}},
-	{"InstallSnapshot", raftdiag.MsgSnap, []Key{LastIncludedIndex, LastIncludedTerm}},
-	{"InstallSnapshotReply", raftdiag.MsgAppResp, nil}, // as in etcd's raft, which has no type for it
-	{"Heartbeat", raftdiag.MsgHeartbeat, nil},
-	{"HeartbeatReply", raftdiag.MsgHeartbeatResp, nil},
+	{Name: "AppendEntries", Message: raftdiag.MsgApp, Keys: []Key{PrevLogIndex, PrevLogTerm, Entries, Commit}},
+	{Name: "AppendEntriesReply", Message: raftdiag.MsgAppResp, Keys: []Key{Success, Match}},
+	{Name: "RequestVote", Message: raftdiag.MsgVote, Keys: []Key{LastLogIndex, LastLogTerm}},
+	{Name: "RequestVoteReply", Message: raftdiag.MsgVoteResp, Keys: []Key{Granted}},
+	{Name: "PreVote", Message: raftdiag.MsgPreVote, Keys: []Key{LastLogIndex, LastLogTerm}},
+	{Name: "PreVoteReply", Message: raftdiag.MsgPreVoteResp, Keys: []Key{Granted}},
+	{Name: "InstallSnapshot", Message: raftdiag.MsgSnap, Keys: []Key{LastIncludedIndex, LastIncludedTerm}, Optional: []Key{Done}},
+	{Name: "InstallSnapshotReply", Message: raftdiag.MsgAppResp}, // as in etcd's raft, which has no type for it
+	{Name: "Heartbeat", Message: raftdiag.MsgHeartbeat},
+	{Name: "HeartbeatReply", Message: raftdiag.MsgHeartbeatResp},
+	{Name: "TimeoutNow", Message: raftdiag.MsgTimeoutNow},
 }
+
+// Additions has the optional additions in the order of the manual. Logs without them keep their meaning.
+var Additions = []Addition{
+	{Applied.Text, "entry_term, the term of the entry at index; and hash, any checksum of that entry's command as stored, " +
+		"left out for a snapshot", "nodes that apply different entries at one index"},
+	{"InstallSnapshot", "done, which is false for each chunk but the last", "a transfer in progress"},
+	{"TimeoutNow", "this type of message, at both ends", "a leadership transfer"},
+	{MembershipChanged.Text, "outgoing_voters, the old voters while both sets must agree", "a joint configuration"},
+	{Progress.Text, "a line with the leader as its own peer, and its last stored index as match", "a leader whose own disk lags"},
+}
+
+// HashNote is what an author must know before logging the key Hash.
+const HashNote = "Use the same checksum on all nodes, such as CRC-32, and none that is seeded for each process. " +
+	"A short secret can be guessed from its hash, and reports quote hashes: if commands hold secrets, use an HMAC or leave hash out."
 
 var keys = [NumKeys]struct {
 	name string
@@ -140,6 +155,10 @@ var keys = [NumKeys]struct {
 	Index:             {"index", LogIndex},
 	Role:              {"role", RoleName},
 	Error:             {"error", AnyText},
+	EntryTerm:         {"entry_term", TermNumber},
+	Hash:              {"hash", Checksum},
+	Done:              {"done", Flag},
+	OutgoingVoters:    {"outgoing_voters", NodeList},
 }
 
 var forms = [...]string{
@@ -153,4 +172,5 @@ var forms = [...]string{
 	TypeName:       "a type of message, such as AppendEntries",
 	RoleName:       "leader, candidate or follower",
 	LibraryMessage: "a raftpb.Message, or the text of raft.DescribeMessage",
+	Checksum:       "a number or a text; 0 is not compared",
 }

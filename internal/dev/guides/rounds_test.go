@@ -121,6 +121,7 @@ func (r round) events(isEtcdInGuide bool) []event {
 		{"type": "MsgAppResp"},
 		{"type": "MsgHeartbeat"},
 		{"type": "MsgHeartbeatResp"},
+		{"type": "MsgTimeoutNow"},
 	}
 	for _, m := range messages {
 		all = append(all, m.with(event{"kind": "sent", "from": id, "to": peer, "term": term}),

@@ -50,11 +50,12 @@ type Record struct {
 	Message *Message // of Sent, Received, CallTimedOut and SendFailed
 	Members *Members // of Started and Reconfigured
 
-	Index     Index   // of Proposed as the program states it, of Applied, and of Answered if the write was appended
-	EntryTerm Term    // of Applied
-	Write     WriteID // of WriteArrived, Applied and Answered
-	Function  string  // of Panicked
-	Error     string  // of SendFailed and Panicked, and of Answered if the write has failed
+	Index      Index   // of Proposed as the program states it, of Applied, and of Answered if the write was appended
+	EntryTerm  Term    // of Applied
+	IsSnapshot bool    // of Applied
+	Write      WriteID // of WriteArrived, Applied and Answered
+	Function   string  // of Panicked
+	Error      string  // of SendFailed and Panicked, and of Answered if the write has failed
 
 	// These are set for Progressed.
 	Peer        NodeID

@@ -28,5 +28,5 @@ func (n *node) install(m *Message) {
 
 	n.compacted, n.applied = m.Index, m.Index
 	n.commitTo(m.Index)
-	n.record(Record{Kind: Applied, Index: m.Index, EntryTerm: m.LogTerm, Write: n.writeAt(m.Index)})
+	n.record(Record{Kind: Applied, Index: m.Index, EntryTerm: m.LogTerm, Write: n.writeAt(m.Index), IsSnapshot: true})
 }

@@ -64,6 +64,7 @@ func TestREADME(t *testing.T) {
 		{"docs/LOGS.md", "systems", systemsList},
 		{"docs/STRUCTURED-LOGS.md", "statements", statementTables},
 		{"docs/STRUCTURED-LOGS.md", "message-types", typesTable},
+		{"docs/STRUCTURED-LOGS.md", "additions", additionsTable},
 		{"docs/STRUCTURED-LOGS.md", "values", valuesTable},
 	} {
 		begin, end := "<!-- begin "+part.name+" -->\n", "<!-- end "+part.name+" -->"

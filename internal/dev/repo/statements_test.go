@@ -62,6 +62,14 @@ func statementTables() string {
 	return strings.Join(tables, "\n")
 }
 
+func additionsTable() string {
+	table := "| Statement or type | Add | What it shows |\n| --- | --- | --- |\n"
+	for _, a := range stage.Additions {
+		table += fmt.Sprintf("| `%s` | %s | %s |\n", a.To, a.What, a.Shows)
+	}
+	return table + "\n" + stage.HashNote + "\n"
+}
+
 func typesTable() string {
 	table := "| `type` | Further keys |\n| --- | --- |\n"
 	for _, t := range stage.Types {

@@ -1,6 +1,8 @@
 package statementlog
 
 import (
+	"fmt"
+	"hash/crc32"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
@@ -15,7 +17,11 @@ func (w *paperWriter) writeService(r paperraft.Record) {
 	case r.Kind == paperraft.WriteArrived:
 		w.arrive(r.Node, r.At, r.Last+1)
 	case r.Kind == paperraft.Applied:
-		log(stage.Applied, Fields{stage.Index: w.index(r.Index)}).isNoOp = w.entries[r.Index].Kind == paperraft.NoOpAdded
+		f := Fields{stage.Index: w.index(r.Index), stage.EntryTerm: int64(r.EntryTerm)}
+		if !r.IsSnapshot {
+			f[stage.Hash] = fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, r.Write)))
+		}
+		log(stage.Applied, f).isNoOp = w.entries[r.Index].Kind == paperraft.NoOpAdded
 	case r.Error == "":
 		log(stage.ProposalDone, Fields{stage.Index: w.index(r.Index)})
 	default:

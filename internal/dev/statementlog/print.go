@@ -74,7 +74,7 @@ func (p printer) split(node NodeID, l *Line) (text string, fields []Pair) {
 		fields = append(fields, Pair{stage.Group.String(), l.Group})
 	}
 
-	keys := l.Stage.Keys
+	keys := slices.Concat(l.Stage.Keys, l.Stage.Optional)
 	if l.Fields[stage.Raft] != nil && p.Messages != AsFields {
 		keys = []stage.Key{stage.Raft}
 	} else if l.Stage.IsMessage() {

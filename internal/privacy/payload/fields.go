@@ -32,8 +32,9 @@ var (
 	figureKey  = regexp.MustCompile(`^(?:\w*(?:index|idx|term)|commit|committed|applied|match|next|slot|seq|from|to|id|nodeid|pid|line|v|` +
 		`entries|count|size|bytes|len|(?:took|duration|elapsed|latency|timeout)(?:[mun]?s)?)$`)
 
-	figure = regexp.MustCompile(`^-?(?:\d{1,12}|(?:[\d.]+(?:h|m|s|ms|µs|us|ns))+|\d{1,9}\.\d+)$`)
-	blank  = regexp.MustCompile(`^(?:null|nil|<nil>|None|[Tt]rue|[Ff]alse|\[\]|\{\}|)$`)
+	figure   = regexp.MustCompile(`^-?(?:\d{1,12}|(?:[\d.]+(?:h|m|s|ms|µs|us|ns))+|\d{1,9}\.\d+)$`)
+	checksum = regexp.MustCompile(`^(?:-|0x)?[[:xdigit:]]+$`)
+	blank    = regexp.MustCompile(`^(?:null|nil|<nil>|None|[Tt]rue|[Ff]alse|\[\]|\{\}|)$`)
 )
 
 const writeTexts = `proposing|proposed|proposal done|proposal failed|applied|committed`
@@ -56,6 +57,9 @@ func findWriteText(line string) int {
 // statement's text, or -1. A value that contains it is a collector's copy of the whole line.
 // keepsFigures leaves the numbers under any key.
 func maskFields(text string, textAt int, keepsFigures bool) string {
+	// The hash of an applied entry is the evidence that two nodes differ.
+	keepsHash := textAt >= 0 && strings.HasPrefix(text[min(textAt, len(text)):], "applied")
+
 	var b strings.Builder
 	for {
 		m := field.FindStringSubmatchIndex(text)
@@ -74,6 +78,7 @@ func maskFields(text string, textAt int, keepsFigures bool) string {
 		case isNested && wrapperKey.MatchString(name):
 			value = maskFields(value, -1, keepsFigures)
 		case isKnownField(name, content), keepsFigures && figure.MatchString(content):
+		case keepsHash && name == "hash" && checksum.MatchString(content):
 		case isQuotedKey && quote == "": // so that the record can still be parsed
 			quote = openingQuote(text[m[0]:])
 			value = quote + Hidden + quote

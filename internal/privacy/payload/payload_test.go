@@ -52,6 +52,8 @@ func TestMaskAnyField(t *testing.T) {
 		"10:00:00\tINFO\tkv/main.go:12\tproposing\t{\"node\": 1, \"sql\": \"«a»\"}",
 		`INFO:root:proposing {'node': 1, 'sql': '«a b»'}`,
 		`INFO applied node=1 upto=4 result=«ann»`,
+		`INFO applied node=1 index=4 entry_term=2 hash=00c0ffee key=«ann»`,
+		`INFO proposing node=1 hash=«00c0ffee»`,
 		`proposing sql="«say "hi" now»" node=1`,
 		`INFO committed node=1 commit=4 sql="«cut sho»"`,
 		`node 1 proposes a write key=«ann» value="«a b»"`,

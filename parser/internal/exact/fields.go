@@ -59,6 +59,8 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 		}
 	}
 
+	f.takeAll(st.Stage.Optional, own)
+
 	switch {
 	case st.Stage.IsMessage():
 		if !f.readMessage(own) {
@@ -97,9 +99,9 @@ func (f *Finder) readFailedSend(own *record.Key) {
 // documented statement and would otherwise be a request.
 func (f *Finder) readMessage(own *record.Key) bool {
 	st := &f.record.Stated
-	for _, key := range typeOf(f.valueOf(st.At[v.Type])).Keys {
-		f.take(key, f.findKey(key, own))
-	}
+	t := typeOf(f.valueOf(st.At[v.Type]))
+	f.takeAll(t.Keys, own)
+	f.takeAll(t.Optional, own)
 	if st.At[v.Peer] == 0 {
 		f.takeSynonyms(own, v.From, v.To)
 	}
@@ -228,6 +230,12 @@ func (f *Finder) takeSynonyms(own *record.Key, fields ...v.Field) {
 	}
 }
 
+func (f *Finder) takeAll(keys []stage.Key, own *record.Key) {
+	for _, key := range keys {
+		f.take(key, f.findKey(key, own))
+	}
+}
+
 // take gives a key its slot, which may be 0, and reports whether that has a valid value.
 func (f *Finder) take(key stage.Key, i uint8) bool {
 	if i == 0 {
@@ -246,10 +254,10 @@ func (f *Finder) take(key stage.Key, i uint8) bool {
 
 	// A single number may be a count, unless the voters show that the program prints lists without brackets.
 	voters := st.At[v.Voters]
-	isOnlyLearner := key == stage.Learners && isNodeID(x) && voters != 0 && f.record.Slots[voters-1].Class != record.List
+	isListOfOne := key.Form() == stage.NodeList && isNodeID(x) && voters != 0 && f.record.Slots[voters-1].Class != record.List
 
 	// Only a message needs a documented type. That of a failed send may be any call of the program.
-	if !isValid(x, key.Form()) && !isOnlyLearner {
+	if !isValid(x, key.Form()) && !isListOfOne {
 		if key != stage.MessageType {
 			st.Bad[key] = i
 		}
@@ -261,11 +269,8 @@ func (f *Finder) take(key stage.Key, i uint8) bool {
 		st.Type = typeOf(x.Value).Message
 	case stage.Error:
 		x.Value = f.withRestOfError(x.Value)
-	case stage.Learners:
-		st.Learners = i
-		return true
 	}
-	st.At[record.FieldOf(key)] = i
+	*st.SlotOf(key) = i
 	return true
 }
 

@@ -129,7 +129,7 @@ func NodesOf(e *raftdiag.Event) iter.Seq[raftdiag.NodeID] {
 	return func(yield func(raftdiag.NodeID) bool) {
 		nodes := []raftdiag.NodeID{e.Node, e.From, e.To, e.Peer, e.Lead, e.Vote}
 		if e.Config != nil {
-			nodes = slices.Concat(nodes, e.Config.Voters, e.Config.Learners)
+			nodes = slices.Concat(nodes, e.Config.Voters, e.Config.VotersOutgoing, e.Config.Learners)
 		}
 
 		for _, n := range nodes {

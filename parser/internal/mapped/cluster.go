@@ -170,7 +170,7 @@ func (c *Cluster) Resolve(o Origin, f *Fact) {
 	}
 
 	v[stage.NodeHole], v[stage.PeerHole] = c.usualName(v[stage.NodeHole]), c.usualName(v[stage.PeerHole])
-	for _, h := range [...]stage.Hole{stage.VotersHole, stage.LearnersHole} {
+	for _, h := range [...]stage.Hole{stage.VotersHole, stage.LearnersHole, stage.OutgoingVotersHole} {
 		names := strings.FieldsFunc(v[h], func(r rune) bool { return strings.ContainsRune(`[](){}, "'`, r) })
 		for i, name := range names {
 			names[i] = c.usualName(name)

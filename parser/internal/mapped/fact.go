@@ -43,7 +43,10 @@ func (m *Rules) take(f *Fact, c capture, scratch []byte) []byte {
 
 	case stage.Flag:
 		isTrue := m.translate(value) == "true"
-		f.Values[stage.OKHole] = strconv.FormatBool(isTrue == (h == stage.OKHole))
+		if h == stage.RejectHole {
+			h, isTrue = stage.OKHole, !isTrue
+		}
+		f.Values[h] = strconv.FormatBool(isTrue)
 	case stage.RoleName:
 		f.Values[h], f.oddRole = m.translate(value), ""
 		if !isRole(f.Values[h]) {

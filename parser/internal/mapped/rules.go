@@ -285,6 +285,9 @@ func (m *Rules) mayFill(r *Rule, h stage.Hole) bool {
 	return isCounted || slices.Contains(r.carry, h) || slices.ContainsFunc(slices.Concat(m.every, r.text, r.maybe, r.each), fills)
 }
 
+// ReadsTable reports whether a line of the rule gives an event for each occurrence of a pattern.
+func (r *Rule) ReadsTable() bool { return len(r.each) > 0 }
+
 // GivesEvents reports whether the lines of the rule are statements. r may be nil.
 func (r *Rule) GivesEvents() bool {
 	return r != nil && slices.ContainsFunc(r.Is, func(m *stage.Meaning) bool { return m.Stage != nil })

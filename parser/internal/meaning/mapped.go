@@ -43,7 +43,7 @@ func (p *Reader) ReadFact(rules *mapped.Rules, f *mapped.Fact, it *item.Item) bo
 	s := p.shapeOfFact(rules, f)
 	for i, h := range s.holes {
 		s.example.Slots[i].Value = ascii.Bytes(f.Values[h])
-		if h == stage.VotersHole || h == stage.LearnersHole {
+		if h.Form() == stage.NodeList {
 			s.example.Slots[i].Class = classOfNodes(f.Values[h])
 		}
 	}
@@ -55,9 +55,10 @@ func (p *Reader) ReadFact(rules *mapped.Rules, f *mapped.Fact, it *item.Item) bo
 		e.Kind, e.Text, e.Set = raftdiag.ProposalTimedOut, "", e.Set&^(raftdiag.HasText|raftdiag.InferredOrder)
 	}
 
-	// A broadcast or a table of match indexes may include the node itself.
+	// A broadcast or a table of match indexes may include the node itself, whose own element many programs never update.
+	isOwnProgress := e.Kind == raftdiag.ProgressRow && e.Match > 0 && !f.Rule.ReadsTable()
 	isAboutItself := e.Node != 0 && (e.From == e.Node || e.To == e.Node || e.Peer == e.Node)
-	return !isAboutItself
+	return !isAboutItself || isOwnProgress
 }
 
 // classOfNodes tells a list in brackets from one that only has commas.
@@ -112,12 +113,10 @@ func (p *Reader) newMappedShape(rules *mapped.Rules, f *mapped.Fact, kind mapped
 
 		s.holes = append(s.holes, key.Hole())
 		r.Slots = append(r.Slots, record.Slot{Key: &record.Key{Path: key.Hole().String()}, Class: record.Word})
-		if key == stage.Learners {
-			st.Learners = uint8(len(r.Slots))
-		} else {
-			st.At[record.FieldOf(key)] = uint8(len(r.Slots))
-			s.at[record.FieldOf(key)] = slot(len(r.Slots))
-		}
+		*st.SlotOf(key) = uint8(len(r.Slots))
+	}
+	for field, i := range st.At {
+		s.at[field] = slot(i)
 	}
 
 	s.used = make([]v.Field, len(r.Slots))

@@ -62,6 +62,8 @@ const (
 	libraryEndForm
 	statedVotersForm
 	learnersForm
+	outgoingVotersForm
+	hashForm
 )
 
 func (s *shape) newPlan(kind raftdiag.Kind) *plan {
@@ -223,8 +225,10 @@ func (p *Reader) copyValue(e *raftdiag.Event, s *step, x *record.Slot, plan *pla
 		n, _, _ := record.ParseNumber(x.Value)
 		*(*uint64)(to) = n
 		return n != 0 // raft-rs sets the sender late
-	case statedVotersForm, learnersForm:
-		return p.copyStatedMembers(e, x, s.form == learnersForm)
+	case statedVotersForm, learnersForm, outgoingVotersForm:
+		return p.copyStatedMembers(e, x, s.form)
+	case hashForm:
+		e.Trace.Hash = parseChecksum(x.Value)
 	}
 	return true
 }

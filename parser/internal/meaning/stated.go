@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"hash/fnv"
 	"slices"
 	"strings"
 	"unsafe"
@@ -36,7 +37,8 @@ func (p *Reader) TakeStated(r *record.Record, rec *envelope.Record) bool {
 func appendStatedSignature(b []byte, r *record.Record) []byte {
 	st := &r.Stated
 	b = append(append(b, 0), st.Stage.Text...)
-	b = append(b, byte(st.Type), st.Learners, st.EntryTerm, flagByte(st.IsOfLibrary), flagByte(st.IsWhole), flagByte(r.IsCut))
+	b = append(b, byte(st.Type), flagByte(st.IsOfLibrary), flagByte(st.IsWhole), flagByte(r.IsCut))
+	b = append(b, st.Learners, st.OutgoingVoters, st.EntryTerm, st.Hash, st.Done)
 	b = append(b, st.At[:]...)
 	for i := range r.Slots {
 		b = append(append(b, r.Slots[i].Key.Path...), 0, byte(r.Slots[i].Class))
@@ -104,10 +106,10 @@ func (s *shape) describeStated() {
 		s.Message = st.Type.String()
 	}
 
-	keys := slices.Concat([]stage.Key{stage.Node, stage.Group}, st.Stage.Keys)
+	keys := slices.Concat([]stage.Key{stage.Node, stage.Group}, st.Stage.Keys, st.Stage.Optional)
 	for _, t := range stage.Types {
 		if p.IsMessage && t.Message == st.Type {
-			keys = append(keys, t.Keys...)
+			keys = slices.Concat(keys, t.Keys, t.Optional)
 		}
 	}
 
@@ -115,9 +117,12 @@ func (s *shape) describeStated() {
 		use := item.FieldUse{Key: x.Key.Path}
 		field := v.Field(max(slices.Index(s.at[:], slot(i+1)), 0))
 		k := slices.IndexFunc(keys, func(k stage.Key) bool { return record.FieldOf(k) == field })
+		apart := slices.IndexFunc(keys, func(k stage.Key) bool { return field == v.None && *st.SlotOf(k) == uint8(i+1) })
 		switch {
-		case st.Learners == uint8(i+1):
-			use.Meaning, field = stage.Learners.String(), v.Voters
+		case apart >= 0 && keys[apart].Form() == stage.NodeList:
+			use.Meaning, field = keys[apart].String(), v.Voters
+		case apart >= 0:
+			use.Meaning = keys[apart].String()
 		case field == v.Time, field == v.None && (x.Key.Field == v.Ignored || x.Class == record.Tag):
 			continue
 		case st.IsOfLibrary && strings.Contains(strings.ToLower(use.Key)+".", "raft.") && field != v.Self && field != v.Group:
@@ -154,9 +159,8 @@ func (s *shape) planStated() *plan {
 		if !take(p, &e.Config, raftdiag.HasConfig, statedVotersForm, v.Voters) {
 			take(p, &e.Config, raftdiag.HasConfig, peersForm, v.Peers)
 		}
-		if st.Learners != 0 {
-			p.steps = append(p.steps, step{slot: slot(st.Learners), form: learnersForm, offset: unsafe.Offsetof(e.Config)})
-		}
+		takeSlot(p, &e.Config, 0, learnersForm, st.Learners)
+		takeSlot(p, &e.Config, 0, outgoingVotersForm, st.OutgoingVoters)
 
 	case stage.Progress:
 		take(p, &e.Peer, raftdiag.HasPeer, statedPeerForm, v.Peer)
@@ -175,11 +179,21 @@ func (s *shape) planStated() *plan {
 		take(p, &e.Index, raftdiag.HasIndex, indexForm, v.Index)
 	}
 
+	takeSlot(p, &e.EntryTerm, raftdiag.HasEntryTerm, termForm, st.EntryTerm)
+	takeSlot(p, &e.Trace.Hash, 0, hashForm, st.Hash)
 	take(p, &e.Text, 0, textForm, v.Error)
 	if st.Stage.IsLoose {
 		e.Set |= raftdiag.InferredOrder
 	}
 	return p
+}
+
+// takeSlot is [take] for a key that the vocabulary has no field for. at is its slot, or 0.
+func takeSlot[T any](p *plan, to *T, bit raftdiag.Field, form form, at uint8) {
+	if at != 0 {
+		offset := uintptr(unsafe.Pointer(to)) - uintptr(unsafe.Pointer(&p.event))
+		p.steps = append(p.steps, step{slot: slot(at), form: form, bit: bit, offset: offset})
+	}
 }
 
 func (s *shape) planStatedMessage(p *plan) {
@@ -205,10 +219,7 @@ func (s *shape) planStatedMessage(p *plan) {
 	take(p, &e.Commit, raftdiag.HasCommit, indexForm, v.Commit)
 	take(p, &e.Entries, raftdiag.HasEntries, entriesForm, v.Entries)
 	take(p, &e.Snapshot, raftdiag.HasSnapshot, indexForm, v.Snapshot)
-	if st.EntryTerm != 0 {
-		p.steps = append(p.steps, step{slot: slot(st.EntryTerm), form: termForm, bit: raftdiag.HasEntryTerm, offset: unsafe.Offsetof(e.Message) +
-			unsafe.Offsetof(e.Message.EntryTerm)})
-	}
+	takeSlot(p, &e.Done, raftdiag.HasDone, flagForm, st.Done)
 
 	// The match index of a rejection says where to try next, and acknowledges nothing.
 	if !take(p, &e.Reject, raftdiag.HasReject, successForm, v.Success, v.Granted) {
@@ -240,7 +251,7 @@ func isWaitError(text string) bool {
 }
 
 // copyStatedMembers reads a list of voters or learners. Voters are empty before a bootstrap, which says nothing about the quorum.
-func (p *Reader) copyStatedMembers(e *raftdiag.Event, x *record.Slot, areLearners bool) bool {
+func (p *Reader) copyStatedMembers(e *raftdiag.Event, x *record.Slot, form form) bool {
 	var nodes []raftdiag.NodeID
 	for name := range record.Names(x) {
 		nodes = append(nodes, p.parseStatedNode(bytes.TrimSpace(name), asEnd, e))
@@ -249,12 +260,29 @@ func (p *Reader) copyStatedMembers(e *raftdiag.Event, x *record.Slot, areLearner
 
 	switch {
 	case len(nodes) == 0:
-	case !areLearners:
+	case form == statedVotersForm:
 		e.Config = &raftdiag.Config{Voters: slices.Compact(nodes)}
-	case e.Config != nil:
+	case e.Config == nil:
+	case form == outgoingVotersForm:
+		e.Config.VotersOutgoing = slices.Compact(nodes)
+	default:
 		e.Config.Learners = slices.Compact(nodes)
 	}
 	return e.Config != nil
+}
+
+// parseChecksum returns a number that is equal for equal checksums, or 0 for none. One that fits keeps its digits in an event line.
+func parseChecksum(value []byte) uint64 {
+	if n, ok := record.ParseHex(bytes.TrimPrefix(value, []byte("0x"))); ok {
+		return n
+	}
+	if record.ClassOf(value) == record.Null {
+		return 0
+	}
+
+	h := fnv.New64a()
+	_, _ = h.Write(value) // never fails
+	return h.Sum64()
 }
 
 // parseStatedNode returns the node that a statement names. Any name is one, and so is 0.

@@ -148,6 +148,8 @@ func (f *Finder) match(i, at int) bool {
 		return f.matchLongest(i, at, f.run(i, at, &notSpace))
 	case wordPart:
 		return f.matchLongest(i, at, f.run(i, at, &ascii.InIdentifier))
+	case checksumPart:
+		return f.matchLongest(i, at, f.run(i, at, &inChecksum))
 	case listPart:
 		n := measureList(f.line[at:])
 		return n > 0 && f.take(i, at, at+n)
@@ -290,3 +292,6 @@ func measureList(s []byte) int {
 	}
 	return len(bytes.TrimRight(s[:inNames.Span(s, len(s))], ",.:"))
 }
+
+// inChecksum allows for a negative number, as Java prints it, and for base64.
+var inChecksum = ascii.NewSet(ascii.Alnum + "-_+/=")

@@ -65,6 +65,7 @@ const (
 	numberPart
 	namePart
 	wordPart // a flag or a role
+	checksumPart
 	timePart
 	listPart
 )
@@ -212,6 +213,8 @@ func kindOf(h stage.Hole) kind {
 		return namePart
 	case h.Form() == stage.NodeList:
 		return listPart
+	case h.Form() == stage.Checksum:
+		return checksumPart
 	case h.Form() == stage.AnyText:
 		return anyText
 	}

@@ -17,14 +17,32 @@ type Stated struct {
 	Stage *stage.Stage
 	Type  raftdiag.MessageType // of a message, or of the one that could not be sent; 0 if the line names none
 
-	At        [vocabulary.NumFields]uint8
-	Learners  uint8
-	EntryTerm uint8
+	At [vocabulary.NumFields]uint8
+
+	// The guesser's vocabulary has no field for these.
+	Learners, OutgoingVoters, EntryTerm, Hash, Done uint8
 
 	IsOfLibrary bool // its message is a raftpb.Message, with the fields and the IDs of that
 	IsWhole     bool // an encoder has printed that message, so a field that is missing is zero
 
 	Bad [stage.NumKeys]uint8 // the values that do not fit their keys
+}
+
+// SlotOf returns where the slot of a documented key is kept.
+func (st *Stated) SlotOf(key stage.Key) *uint8 {
+	switch key {
+	case stage.Learners:
+		return &st.Learners
+	case stage.OutgoingVoters:
+		return &st.OutgoingVoters
+	case stage.EntryTerm:
+		return &st.EntryTerm
+	case stage.Hash:
+		return &st.Hash
+	case stage.Done:
+		return &st.Done
+	}
+	return &st.At[FieldOf(key)]
 }
 
 // FieldOf returns the field under which a documented key is in [Stated.At], or None.
