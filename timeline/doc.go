@@ -27,6 +27,7 @@
 //	numbered.go     does the same for a trace, by the numbers of its lines
 //	group.go        builds the lanes of a group
 //	incarnation.go  finds process restarts; life.go finds repeated bootstraps
+//	instance.go     drops what a stopped instance logs after its successor has started
 //	walk.go         indexes a lane in one pass; scan.go and lookup.go query the result
 //	memo.go         keeps what depends on a whole lane, so that no stall has to scan one
 //

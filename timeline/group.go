@@ -338,6 +338,7 @@ func (t *Timelines) buildGroup(group string, isUncut bool, from *columnPool) []*
 		add(id, &nodeRows{})
 	}
 
+	lanes = dropLateLines(lanes)
 	mark := findCutoff(lanes)
 	isCutOff := mark != nil && !isUncut
 	if isCutOff {
