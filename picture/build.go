@@ -20,6 +20,7 @@ import (
 type Input struct {
 	Report    *raftdiag.Report
 	Group     *raftdiag.Group                                    // the one to draw; nil means the worst of the report
+	LoggedAs  *string                                            // its name in the events, if the report has renamed it
 	Recorder  *Recorder                                          // of the run that read the inputs
 	Node      func(source, writer, group string) raftdiag.NodeID // attributes lines that name no node; may be nil
 	Messages  iter.Seq[raftdiag.Passage]                         // all messages of the group; nil where the logs have none

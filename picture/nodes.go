@@ -23,7 +23,7 @@ func (b *builder) nodes() {
 			bystanders := b.findBystanders(f)
 			var of []*track
 			for _, t := range f.tracks {
-				if (t.group == "" || t.group == b.Group.Group) && !bystanders[t.writer] {
+				if (t.group == "" || t.group == *cmp.Or(b.LoggedAs, &b.Group.Group)) && !bystanders[t.writer] {
 					of = append(of, t)
 				}
 			}

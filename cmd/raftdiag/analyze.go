@@ -245,7 +245,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	if draws || lanes {
 		q.Recorder = &picture.Recorder{}
 	}
-	q.StuckWrites = stuckWritesFor(outs)
+	q.StuckWrites, q.KeepsRuns = stuckWritesFor(outs), draws
 	pods := loadPods(q, stderr)
 	var minimalErr error
 	var r *raftdiag.Report
@@ -257,13 +257,20 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	if err == nil && tests == nil {
 		logs, tests, err = testrun.ReadRecorded(ctx, &judged, evidenceOut)
 	}
+	defer tests.Close()
+
 	switch {
 	case err != nil:
 	case tests != nil:
 		if x.showsPayloads {
 			report.ShowPayloads(tests.Report)
 		}
-		r, drawn = tests.Report, picture.Build(picture.Input{Report: tests.Report})
+		r = tests.Report
+		if drawn, logs, err = tests.Draw(ctx); logs != nil {
+			defer logs.Close()
+			since, until, _ := w.resolve(end(r.Inputs)) // an error is reported below
+			traffic = listTraffic(logs, nil, since, until)
+		}
 		if !quiet {
 			fmt.Fprint(stderr, tests.EvidenceNotes)
 		}
@@ -271,8 +278,8 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 		defer logs.Close()
 
 		r, err = logs.DiagnoseThen(ctx, judged, func(r *analysis.Logs, rep *raftdiag.Report) error {
-			if q.UnreadFailure != "" {
-				rep.Notes = slices.Insert(rep.Notes, 0, q.UnreadFailure)
+			if judged.UnreadFailure != "" {
+				rep.Notes = slices.Insert(rep.Notes, 0, judged.UnreadFailure)
 			}
 			if evidenceOut != "" && rep.Verdict != nil {
 				minimal, minimalErr = r.WriteEvidence(ctx, judged, rep, evidenceOut, evidence.Usual)

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/overwrite"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/testrun"
+	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -114,15 +115,18 @@ through a pipe, so the command may turn off colour.`,
 			}
 
 			q.FormatFiles = formats
-			q.StuckWrites = stuckWritesFor(outs)
+			q.StuckWrites, q.KeepsRuns = stuckWritesFor(outs), hasFormat(outs, "html")
 			s.ChecksSafety = failOn == string(raftdiag.Unsafe)
 			s.ScreenOptions = renderOptions(cmd.ErrOrStderr(), color)
-			s.WriteReports = func(r *raftdiag.Report, o report.Options) error {
+			s.WriteReports = func(r *raftdiag.Report, drawn *picture.Model, o report.Options) error {
 				inputs.Found = sourcesOf(r).Found
 				if err := refuseOverwritingInputs(outs, inputs); err != nil { // the command has written its logs by now
 					return err
 				}
 				return writeAll(outs, io.Discard, o, func(format string, w io.Writer, o report.Options) error {
+					if format == "html" && drawn != nil {
+						return picture.Write(w, drawn)
+					}
 					return writeReport(format, w, r, o)
 				})
 			}

@@ -35,6 +35,8 @@ type timelineRequest struct {
 	isSlowest, isFull, hasText, hasJSON bool
 
 	warnings io.Writer
+
+	ofTests *raftdiag.Report // on the runs, if the output of tests is read as one log
 }
 
 // A timelineResult has what the outputs of a request need.
@@ -64,7 +66,8 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	}
 
 	x.query.Progress = m.progress()
-	logs, err := analysis.Read(ctx, x.query)
+	logs, release, err := x.readLogs(ctx)
+	defer release()
 	m.clear()
 	if err != nil {
 		return nil, err
@@ -307,8 +310,11 @@ func sortInRange(list []raftdiag.Saying, f timeline.Filter) []raftdiag.Saying {
 func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, groups [][]*timeline.Timeline, found *timelineResult,
 	f timeline.Filter) report.TimelineView {
 	view := report.TimelineView{Answer: rep.Answer, Inputs: rep.Inputs, HasTimeRange: x.window != window{}}
-	if len(logs.Tests()) > 1 || testrun.AreOutputs(x.query.Inputs) {
+	if len(logs.Tests()) > 1 || x.ofTests != nil {
 		view.Answer = nil // analyze judges each run by itself, and here they are one log
+	}
+	if x.ofTests != nil && len(x.query.Groups) == 0 {
+		view.Answer = x.ofTests.Answer
 	}
 
 	var events []raftdiag.Saying

@@ -42,6 +42,8 @@ type Query struct {
 
 	Intercept func([]parser.Held) bool // see parser.Options; may be nil
 
+	KeepsRuns bool // the lines of each test run are needed again, for a timeline or a diagram
+
 	GivenOutcome raftdiag.TestOutcome // by --test-outcome
 
 	TestOutput string        // the file that Test was read from; may be empty

@@ -74,6 +74,10 @@ var sentences = map[string]string{
 	"ceased":          "The errors stopped at {what}, but these logs do not confirm that all nodes recovered.",
 	"no-end":          "These logs show errors, and no recovery after them.",
 	"test-open":       "The Raft logs do not show why the test failed.",
+	"test-timeout":    "The test timed out, and the Raft logs do not show why.",
+	"test-stalls":     "They end in a stall that the test may have injected.",
+	"test-drops":      "The test may drop these messages on purpose.",
+	"read-stacks":     "Read where the test waits in the stacks below its message. If it was only slow, raise -timeout.",
 	"test-stops-node": "{who} stopped, which the test may have intended.",
 
 	// Details, other incidents, and what is not known.

@@ -42,6 +42,8 @@ type Diagnosis struct {
 	results      []report.FailedRun // see failures
 	extraResults int                // those among them for the further failed subtests of a run
 
+	kept *os.File // see keep; may be nil
+
 	silent        []silentRun
 	sharedReports map[*gotest.Run]*raftdiag.Report // by gotest.Run.Shared
 }
@@ -56,6 +58,8 @@ type judgedRun struct {
 	isMixed bool     // see gotest.Run.Mixed
 	trace   string   // the path of its logs, if these are not in the output
 	groups  []string // only these are judged; nil means all
+
+	query *analysis.Query // reads its logs again; may be nil
 }
 
 func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
@@ -73,7 +77,9 @@ func (r judgedRun) hasOwnViolation() bool {
 }
 
 const (
-	noOwnLines = "no Raft log line is known to belong to this run"
+	noOwnLines      = "no Raft log line is known to belong to this run"
+	mixedClusters   = "several clusters ran at once, and the output does not show which test printed each line"
+	separateGoTests = "run the tests again with go test -json -parallel 1, or log t.Name() under the key group"
 
 	mixedNote = "this go test output does not show which test printed each line, " +
 		"so lines from other tests may be included (hint: go test -v or -json)"
@@ -119,8 +125,8 @@ func (d *Diagnosis) tests(ctx context.Context, outputs []analysis.Output) (bool,
 
 // conclude makes the report on all runs, once each is judged.
 func (d *Diagnosis) conclude(ctx context.Context, outputs []analysis.Output, all []*gotest.Run) error {
-	if i := slices.IndexFunc(gotest.All(all), func(r *gotest.Run) bool { return r.Interleaved }); i >= 0 && len(d.runs) == 0 {
-		if err := d.interleaved(ctx, outputs, gotest.All(all)[i]); err != nil {
+	if len(d.runs) == 0 {
+		if err := d.addUnattributed(ctx, outputs, gotest.All(all)); err != nil {
 			return err
 		}
 	}
@@ -186,14 +192,18 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 		}
 	}
 
-	run := judgedRun{TestRun: r.TestRun, isMixed: r.Mixed}
-	if failed := gotest.Failed([]*gotest.Run{r}); len(failed) == 1 {
+	run := judgedRun{TestRun: r.TestRun, isMixed: r.Mixed && !r.IsGrouped}
+	failed := gotest.Failed([]*gotest.Run{r})
+	if len(failed) == 1 {
 		run.TestRun = failed[0].TestRun
 	}
 
 	if run.Outcome == raftdiag.TestFailed {
-		if f := d.readFailure(o, r, run.Name); analysis.DependsOnOutput(f) { // any other line may be part of the Raft logs
+		if f := d.readFailure(o, r, run.Name); analysis.DependsOnOutput(f) || isOwnMessage(f) {
 			run.Failure = f
+			if len(failed) == 1 {
+				failed[0].Failure = f // for its report, if it has no Raft lines
+			}
 		}
 	}
 
@@ -201,22 +211,37 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 		run.note = interleavedNote
 	}
 
-	if r.Mixed {
+	if r.Mixed && !r.IsGrouped {
 		run.note = mixedNote
-		line, err := newestCluster(ctx, p.held(), d.q.Formats)
-		if err != nil {
-			return err
-		}
-		if err := p.skipTo(line); err != nil {
-			return err
-		}
 		if r.Outcome == raftdiag.TestPassed {
 			run.note = lastClusterNote
 		}
 	}
 
+	if r.Mixed {
+		started, err := findClusters(ctx, p.held(), d.q.Formats)
+		if err != nil {
+			return err
+		}
+		if started.endInParallel() {
+			run.name, run.note, run.report = d.name(run.TestRun), "", openReport(run.TestRun, mixedClusters, separateGoTests)
+			d.runs = append(d.runs, run)
+			return nil
+		}
+		if err := p.skipTo(started.newestStart()); err != nil {
+			return err
+		}
+	}
+	return d.judgeExcerpt(ctx, run, p)
+}
+
+// judgeExcerpt adds the report on a run's lines, without the text of the test.
+func (d *Diagnosis) judgeExcerpt(ctx context.Context, run judgedRun, p *excerpt) error {
 	if p.Text.Size() == 0 {
 		return nil
+	}
+	if err := p.dropTestText(run.Failure, len(d.q.FormatFiles) > 0); err != nil {
+		return err
 	}
 	return d.judge(ctx, run, nil, []parser.Held{p.held()})
 }
@@ -267,14 +292,22 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			"run the test again with go test -v or -json")
+	} else if q.KeepsRuns && slices.ContainsFunc(run.report.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 }) {
+		run.query, err = d.keep(q)
 	}
 
 	d.runs = append(d.runs, run)
-	return nil
+	return err
 }
 
-// interleaved covers outputs whose Raft lines were all printed by parallel tests, such as r.
-func (d *Diagnosis) interleaved(ctx context.Context, outputs []analysis.Output, r *gotest.Run) error {
+// addUnattributed covers outputs that look like a Raft log as a whole, although no run has Raft lines: parallel tests have printed them, or
+// they are a test's message.
+func (d *Diagnosis) addUnattributed(ctx context.Context, outputs []analysis.Output, all []*gotest.Run) error {
+	i := slices.IndexFunc(all, func(r *gotest.Run) bool { return r.Interleaved || r.Failure != nil && !r.IsRust })
+	if i < 0 {
+		return nil
+	}
+	r := all[i]
 	if len(d.failed) > 0 {
 		r = d.failed[0]
 	}
@@ -284,7 +317,9 @@ func (d *Diagnosis) interleaved(ctx context.Context, outputs []analysis.Output, 
 			return err
 		} else if has {
 			d.runs = append(d.runs, d.unjudged(r))
-			d.runs[0].note = interleavedNote
+			if all[i].Interleaved {
+				d.runs[0].note = interleavedNote
+			}
 			break
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
@@ -45,7 +44,7 @@ func (d *Diagnosis) merge() *raftdiag.Report {
 		hypotheses.MergeVerdict(all, r)
 
 		for _, g := range r.Groups {
-			g.Group = strings.TrimPrefix(strings.TrimSuffix(run.name+"/"+g.Group, "/"), "/")
+			g.Group = run.nameGroup(g.Group)
 			if len(runs) > 1 && len(r.Inputs) > 0 && r.Inputs[0].Last != nil {
 				g.TestRun.LastLine = cmp.Or(r.Inputs[0].LastLine, *r.Inputs[0].Last)
 			}
@@ -74,7 +73,7 @@ func (d *Diagnosis) unjudged(r *gotest.Run) judgedRun {
 		summary, ask = "this run has printed a report of its own", fmt.Sprintf("read the test's output after %q", gotest.Reported)
 	}
 	if r.Interleaved {
-		run.note, ask = interleavedNote, "run the tests again with go test -json -parallel 1"
+		run.note, ask = interleavedNote, separateGoTests
 	}
 	run.report = openReport(r.TestRun, summary, ask)
 	return run

@@ -2,13 +2,14 @@ package testrun
 
 import (
 	"context"
+	"io"
+	"math"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
-	"github.com/raftdiag/raftdiag/parser"
 )
 
 const (
@@ -53,7 +54,7 @@ func (d *Diagnosis) rustTest(ctx context.Context, o analysis.Output, r *gotest.R
 
 	before := len(d.runs)
 	if hasRaft {
-		err = d.judge(ctx, judgedRun{TestRun: r.TestRun}, nil, []parser.Held{p.held()})
+		err = d.judgeExcerpt(ctx, judgedRun{TestRun: r.TestRun}, p)
 	}
 	if len(d.runs) == before {
 		d.silent = append(d.silent, silentRun{r, o})
@@ -120,7 +121,9 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 	defer p.close()
 
 	starts, lastLine := map[string][]raftdiag.NodeID{}, map[string]int64{}
+	var started clusterStarts
 	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *raftdiag.Event) {
+		started.observe(e)
 		if e.Kind == raftdiag.Booted {
 			starts[e.Group] = append(starts[e.Group], e.Node)
 		}
@@ -143,7 +146,7 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 	}
 
 	if len(run.groups) == 0 {
-		return len(lastLine) > 0, nil
+		return len(lastLine) > 0, d.judgeInTurn(ctx, r.Shared, p, started.all)
 	}
 
 	var failed []string
@@ -158,7 +161,7 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 	}
 
 	before := len(d.runs)
-	err = d.judge(ctx, run, nil, []parser.Held{p.held()})
+	err = d.judgeExcerpt(ctx, run, p)
 	if len(d.runs) == before {
 		return true, err
 	}
@@ -172,4 +175,54 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 	rep.Notes = append(rep.Notes, run.note)
 	d.sharedReports[r.Shared] = rep
 	return true, err
+}
+
+// judgeInTurn judges shared lines in which one cluster runs after another, as with cargo test -q -- --test-threads=1. A cluster is a
+// test's if it starts after the previous result, and ends before that test's own. Without a failure, each is judged as a passing run.
+func (d *Diagnosis) judgeInTurn(ctx context.Context, shared *gotest.Run, p *excerpt, all clusters) error {
+	if !slices.ContainsFunc(all, func(c *cluster) bool { return c.hasVote }) { // nothing would show that clusters overlap
+		return nil
+	}
+	for k := range all {
+		if all[:k+1].endInParallel() {
+			return nil
+		}
+	}
+
+	for k, c := range all {
+		end := int64(math.MaxInt64)
+		if k+1 < len(all) {
+			end = all[k+1].from
+		}
+
+		run := judgedRun{TestRun: shared.TestRun}
+		i := slices.IndexFunc(d.silent, func(r silentRun) bool {
+			isInTurn := r.Turn[0] <= c.from && max(c.from, c.lastReceipt) < r.Turn[1]
+			return r.Shared == shared && isInTurn && r.Turn[1] <= end
+		})
+		if i >= 0 {
+			run.TestRun, end = d.silent[i].TestRun, d.silent[i].Turn[1]
+		} else if shared.Outcome != raftdiag.TestPassed {
+			continue
+		}
+
+		if err := d.judgeLines(ctx, run, p, c.from, end); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// judgeLines judges the lines of p in [from, end), and drops those before them from p.
+func (d *Diagnosis) judgeLines(ctx context.Context, run judgedRun, p *excerpt, from, end int64) error {
+	if err := p.skipTo(from); err != nil {
+		return err
+	}
+	own := &excerpt{Output: p.Output, before: p.before}
+	defer own.close()
+
+	if rest := *own; rest.skipTo(end) == nil { // otherwise no line follows
+		own.Text = io.NewSectionReader(p.Text, 0, p.Text.Size()-rest.Text.Size())
+	}
+	return d.judgeExcerpt(ctx, run, own)
 }

@@ -60,6 +60,16 @@ func (d *Diagnosis) failures(ctx context.Context, w *watcher) error {
 		origins = append(origins, slices.Repeat([]*gotest.Run{r.Run}, len(results))...)
 	}
 
+	// The file of a Rust test lacks the lines that it shares with others.
+	arguments := ""
+	if slices.ContainsFunc(d.silent, func(r silentRun) bool { return r.Shared != nil }) {
+		path, err := w.saveWhole()
+		if err != nil {
+			return err
+		}
+		whole.Name, arguments = path, shell.Files(path)
+	}
+
 	if err := d.silentTests(ctx, whole); err != nil {
 		return err
 	}
@@ -68,8 +78,12 @@ func (d *Diagnosis) failures(ctx context.Context, w *watcher) error {
 	}
 
 	for i, r := range origins {
-		if shared := d.sharedReports[r.Shared]; d.results[i].Report == nil && shared != nil {
-			d.results[i].Report, d.results[i].Arguments = shared, "" // its file lacks the shared lines
+		shared := d.sharedReports[r.Shared]
+		if k := slices.IndexFunc(d.runs, func(j judgedRun) bool { return j.TestRun == r.TestRun && len(j.report.Inputs) > 0 }); k >= 0 {
+			shared = d.runs[k].report
+		}
+		if d.results[i].Report == nil && r.Shared != nil && shared != nil {
+			d.results[i].Report, d.results[i].Logs, d.results[i].Arguments = shared, whole.Name, arguments
 		}
 		if d.results[i].Report == nil && r.Interleaved && d.Report != nil {
 			d.results[i].Report = d.unjudged(r).report

@@ -2,50 +2,105 @@ package testrun
 
 import (
 	"context"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// newestCluster returns the line at which the last cluster starts in a log that several tests wrote in turn. A new cluster
-// is recognised by nodes that boot with an empty Raft log. It returns 1 if no cluster is seen to start.
-func newestCluster(ctx context.Context, log parser.Held, formats *parser.Described) (int64, error) {
+// A cluster is one of those that several tests start in one log. It is recognised by nodes that boot with an empty Raft log.
+type cluster struct {
+	from  int64 // its first line
+	nodes map[string]bool
+
+	lastReceipt int64 // the line, or 0
+	hasVote     bool  // a vote request has been received
+	isStopped   bool
+	strays      int // appends that were received before any vote request, and so come from the leader of another cluster
+}
+
+// clusters are in the order of their starts.
+type clusters []*cluster
+
+func findClusters(ctx context.Context, log parser.Held, formats *parser.Described) (clusters, error) {
 	var c clusterStarts
 	res, err := eachEvent(ctx, log, formats, c.observe)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	return max(c.from, 1), res.Close()
+	return c.all, res.Close()
+}
+
+// newestStart returns the line at which the last cluster starts, or 1 if none is seen to.
+func (all clusters) newestStart() int64 {
+	if len(all) == 0 {
+		return 1
+	}
+	return all[len(all)-1].from
+}
+
+// endInParallel reports whether the last cluster runs beside an earlier one, so that their lines cannot be told apart.
+func (all clusters) endInParallel() bool {
+	if len(all) < 2 {
+		return false
+	}
+
+	// One append to each node may have been in flight when the earlier cluster was stopped.
+	before, last := all[len(all)-2], all[len(all)-1]
+	logsVotes := slices.ContainsFunc(all, func(c *cluster) bool { return c.hasVote })
+	startTogether := before.lastReceipt == 0 && !before.isStopped && last.lastReceipt > 0
+	return startTogether || logsVotes && last.strays >= len(before.nodes)
 }
 
 // clusterStarts tracks the nodes that boot with an empty Raft log.
 type clusterStarts struct {
-	from      int64 // the first line of the newest cluster
-	nodes     map[string]bool
-	nextFrom  int64 // the line at which one of its nodes booted empty again; a new cluster if others follow
-	nextNodes map[string]bool
+	all  clusters
+	next *cluster // one node of the newest has booted empty again; a new cluster if others follow
 }
 
 func (c *clusterStarts) observe(e *raftdiag.Event) {
-	if e.Kind != raftdiag.Booted || !e.Set.Has(raftdiag.HasTerm) || e.Term != 0 || e.Last != 0 {
+	if e.Kind == raftdiag.Booted && e.Set.Has(raftdiag.HasTerm) && e.Term == 0 && e.Last == 0 {
+		c.observeStart(e)
+	}
+	if len(c.all) == 0 {
 		return
 	}
 
+	switch newest := c.all[len(c.all)-1]; e.Kind {
+	case raftdiag.Stopped:
+		newest.isStopped = true
+	case raftdiag.Received:
+		newest.lastReceipt = e.Pos.Line
+		newest.hasVote = newest.hasVote || e.Type == raftdiag.MsgVote
+		if !newest.hasVote && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) {
+			newest.strays++
+		}
+	}
+}
+
+func (c *clusterStarts) observeStart(e *raftdiag.Event) {
 	node := e.Writer
 	if e.Node != 0 {
 		node = e.Node.String()
 	}
+	if node == "" {
+		return
+	}
+	if gotest.IsTestName(e.Group) { // the group already tells its cluster from the others
+		node += " " + e.Group
+	}
 
-	switch {
-	case node == "":
-	case c.nodes == nil:
-		c.from, c.nodes = e.Pos.Line, map[string]bool{node: true}
-	case c.nextNodes == nil && !c.nodes[node]:
-		c.nodes[node] = true
-	case c.nextNodes == nil || c.nextNodes[node]: // a single node may just have lost its disk
-		c.nextFrom, c.nextNodes = e.Pos.Line, map[string]bool{node: true}
+	started := &cluster{from: e.Pos.Line, nodes: map[string]bool{node: true}}
+	switch n := len(c.all); {
+	case n == 0:
+		c.all = clusters{started}
+	case c.next == nil && !c.all[n-1].nodes[node]:
+		c.all[n-1].nodes[node] = true
+	case c.next == nil || c.next.nodes[node]: // a single node may just have lost its disk
+		c.next = started
 	default:
-		c.from, c.nodes, c.nextNodes = c.nextFrom, c.nextNodes, nil
-		c.nodes[node] = true
+		c.next.nodes[node] = true
+		c.all, c.next = append(c.all, c.next), nil
 	}
 }

@@ -32,8 +32,8 @@ func TestNewestCluster(t *testing.T) {
 			fmt.Fprintf(&b, "raft2026/12/18 17:13:02.853575 INFO: newRaft %s [peers: [], term: %d, commit: %[2]d, applied: 0, lastindex: %[2]d, lastterm: %[2]d]\n", node, last)
 		}
 		log := excerpt{Output: analysis.Output{Name: "output", Text: io.NewSectionReader(strings.NewReader(b.String()), 0, int64(b.Len()))}}
-		if got, err := newestCluster(t.Context(), log.held(), nil); err != nil || got != want {
-			t.Errorf("%q: line %d, %v, want %d", starts, got, err, want)
+		if got, err := findClusters(t.Context(), log.held(), nil); err != nil || got.newestStart() != want {
+			t.Errorf("%q: line %d, %v, want %d", starts, got.newestStart(), err, want)
 		}
 	}
 }

@@ -52,16 +52,65 @@ func DiagnoseOutputs(ctx context.Context, q *analysis.Query, evidenceOut string)
 		}
 	}
 
-	d = &Diagnosis{q: *q, evidenceOut: evidenceOut}
-	d.q.Groups, d.q.Recorder, d.q.Progress = nil, nil, nil
-	if _, err := d.tests(ctx, outputs); err != nil || d.Report == nil {
-		q.UnreadFailure = d.firstFailure
-		return nil, release, err
-	}
-	if isCut {
+	d, err = diagnoseRuns(ctx, q, outputs, evidenceOut)
+	if d != nil && isCut {
 		d.Report.Notes = slices.Insert(d.Report.Notes, 0, cutNote)
 	}
-	return d, release, filterGroups(d.Report, q.Groups)
+	return d, release, err
+}
+
+// DiagnoseLogs is [DiagnoseOutputs] for an input that has been read as a log, because only its end shows what it is: go test without -v
+// begins with the nodes' lines, and the end of a pipe or of a large compressed file is not known before.
+func DiagnoseLogs(ctx context.Context, logs *analysis.Logs, q *analysis.Query, evidenceOut string) (*Diagnosis, error) {
+	if len(logs.Inputs) != 1 || len(logs.Tests()) > 0 || !endsLikeTests(logs, q.Inputs) {
+		return nil, nil
+	}
+
+	file, err := spool.CreateUnlinked("")
+	if err != nil {
+		return nil, err
+	}
+	defer spool.Remove(file)
+
+	copies := &lineCopier{logs: logs, file: file, whole: map[string]analysis.Output{}}
+	output := copies.copyWhole(logs.Inputs[0])
+	if copies.err != nil {
+		return nil, nil // it was not kept, so it is judged as it was read
+	}
+	return diagnoseRuns(context.WithoutCancel(ctx), q, []analysis.Output{output}, evidenceOut)
+}
+
+// endsLikeTests reports whether the only input is the output of tests, and its end could not be sniffed.
+func endsLikeTests(logs *analysis.Logs, inputs []string) bool {
+	const lastLines = 64 // packages without tests may follow the last result
+
+	files, in := parser.Find(inputs), logs.Inputs[0]
+	if len(files) != 1 || files[0].Label != "" {
+		return false
+	}
+	if !files[0].Pipe {
+		if head, tail := sniff(files[0].Name); head == nil || tail != nil {
+			return false
+		}
+	}
+
+	_, mayBeOutput := logs.FailedTest()
+	for line := max(1, in.Lines-lastLines); line <= in.Lines && !mayBeOutput; line++ {
+		mayBeOutput = gotest.Ends([]byte(logs.Text(raftdiag.Position{Source: in.Source, Line: line})))
+	}
+	return mayBeOutput && isOutputSource(logs, in.Source)
+}
+
+// diagnoseRuns returns nil if no run of the outputs has Raft lines.
+func diagnoseRuns(ctx context.Context, q *analysis.Query, outputs []analysis.Output, evidenceOut string) (*Diagnosis, error) {
+	d := &Diagnosis{q: *q, evidenceOut: evidenceOut}
+	d.q.Groups, d.q.Recorder, d.q.Progress = nil, nil, nil
+	if _, err := d.tests(ctx, outputs); err != nil || d.Report == nil {
+		d.Close()
+		q.UnreadFailure = d.firstFailure
+		return nil, err
+	}
+	return d, filterGroups(d.Report, q.Groups)
 }
 
 // filterGroups restricts a report to the wanted groups. An empty list keeps all.
@@ -86,9 +135,6 @@ func filterGroups(r *raftdiag.Report, wanted []string) error {
 	hypotheses.Decide(r)
 	return nil
 }
-
-// AreOutputs reports whether all inputs are files with the output of tests.
-func AreOutputs(inputs []string) bool { return len(testOutputs(inputs)) > 0 }
 
 // testOutputs returns the files that inputs name, if each is an output of go test.
 func testOutputs(inputs []string) []string {

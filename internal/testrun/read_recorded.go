@@ -50,6 +50,11 @@ func ReadRecorded(ctx context.Context, q *analysis.Query, evidenceOut string) (*
 		return nil, nil, err
 	}
 
+	if d, err := DiagnoseLogs(ctx, logs, q, evidenceOut); d != nil || err != nil {
+		_ = logs.Close()
+		return nil, d, err
+	}
+
 	if all != nil {
 		unparsed := logs // it has the files that were extracted from an archive
 		unparsed.OnClose = all.close

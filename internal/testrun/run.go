@@ -21,6 +21,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -43,8 +44,8 @@ type Settings struct {
 
 	ScreenOptions report.Options // for standard error
 
-	// WriteReports writes the reports that the user has asked for, beside the screen.
-	WriteReports func(*raftdiag.Report, report.Options) error
+	// WriteReports writes the reports that the user has asked for, beside the screen. The page may be nil.
+	WriteReports func(*raftdiag.Report, *picture.Model, report.Options) error
 }
 
 // Run runs a command and diagnoses it if it fails. It returns the command's exit code, or that of a safety violation, as an
@@ -56,6 +57,8 @@ func Run(c *Command, q analysis.Query, evidenceOut string, s Settings) error {
 	}
 
 	r := runner{Diagnosis: Diagnosis{q: q, evidenceOut: evidenceOut, stderr: c.Stderr}, Settings: s}
+	defer r.Close()
+
 	if s.IsTraced {
 		return r.runTraced(c)
 	}

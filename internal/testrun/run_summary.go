@@ -78,6 +78,9 @@ func (r *runner) writeChecked() {
 	case total > 0 && len(checked) > 0:
 		fmt.Fprintf(r.stderr, "raftdiag: %s; no safety violation in %s\n", passed, strings.Join(checked, " and "))
 	case tally.cut > 0: // the warning below is all that can be said
+	case r.watcher != nil && r.watcher.hasRust:
+		r.warn("safety was not checked: no test has Raft logs of its own in the output " +
+			"(hint: cargo test -- --test-threads=1 --nocapture 2>&1, without -q)")
 	case total > 0:
 		fmt.Fprintf(r.stderr, "raftdiag: %s; no run has Raft logs of its own in the output, so only tests that use "+
 			"rafttrace or raftdiagtest were checked\n", passed)

@@ -2,6 +2,8 @@ package testrun
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -139,5 +141,16 @@ func (r *runner) writeOutputs(rep *raftdiag.Report, o report.Options) error {
 		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
 		hypotheses.Decide(rep)
 	}
-	return r.WriteReports(rep, r.forFiles(rep, o))
+	if r.Report == nil || !r.q.KeepsRuns {
+		return r.WriteReports(rep, nil, r.forFiles(rep, o))
+	}
+
+	drawn, logs, err := r.Draw(context.Background())
+	if logs != nil {
+		defer logs.Close()
+	}
+	if r.q.Redactor != nil {
+		drawn = redact.Copy(r.q.Redactor, drawn)
+	}
+	return errors.Join(err, r.WriteReports(rep, drawn, r.forFiles(rep, o)))
 }

@@ -35,6 +35,7 @@ type watcher struct {
 	saved          int // files so far
 	total, failed  int // finished runs, and the failed ones among them
 	unattributable int // runs whose lines may be those of other tests
+	hasRust        bool
 	kept           []savedRun
 	interrupted    *savedRun // a run that neither passed nor failed; may be nil
 	err            error     // the first error in saving a run
@@ -76,6 +77,7 @@ func (w *watcher) ended(r *gotest.Run) {
 		return
 	}
 
+	w.hasRust = w.hasRust || r.IsRust
 	if r.Mixed {
 		w.unattributable++
 	}
@@ -141,6 +143,17 @@ func (w *watcher) save(r *gotest.Run) (savedRun, error) {
 	}
 	saved, err := r.Save(f, w.output.Whole(), w.output.Dropped)
 	return savedRun{Run: saved, path: path, order: w.saved}, errors.Join(err, f.Close())
+}
+
+// saveWhole writes the output of all runs to a file, and returns its path.
+func (w *watcher) saveWhole() (string, error) {
+	path := outputPath(w.dir, &gotest.Run{TestRun: raftdiag.TestRun{Name: "output"}})
+	f, err := os.Create(path)
+	if err != nil {
+		return "", err
+	}
+	_, err = io.Copy(f, w.output.Reader())
+	return path, errors.Join(err, f.Close())
 }
 
 func copyFile(to io.Writer, path string) error {

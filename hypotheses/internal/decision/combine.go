@@ -35,6 +35,8 @@ func Combine(ev *Evidence) raftdiag.Group {
 		return combinePaperTest(ev)
 	case ev.Paper != nil:
 		return combinePaper(ev)
+	case ev.Logs.Owed != nil && ev.Options.Test == raftdiag.TestFailed:
+		return combineFailure(ev)
 	}
 
 	g := ev.newGroup(ev.Logs)

@@ -20,7 +20,10 @@ func (dc *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
 	if g.Replay != nil {
 		return dc.deriveReplayed(g)
 	}
-	return dc.deriveFromFindings(g)
+
+	a := dc.deriveFromFindings(g)
+	relateToTest(&a, g)
+	return a
 }
 
 func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {

@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -27,11 +29,13 @@ func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
 		Headline: answer.Say("test-open", phrase.Values{}), Also: also, Proof: a.Proof, Harmless: a.Harmless}
 }
 
-// reportPanic makes the panic that ended a test the answer, where the logs show no other fault.
+// reportPanic makes the panic that ended a test the answer. In a program's exactly read logs it precedes any stall. Other
+// inputs must show no fault.
 func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 	f := g.TestRun.Failure
-	isUnexplained := a.State == raftdiag.Open && a.FailurePoint == nil && !a.Unsafe
-	if f == nil || !f.IsPanic || !isUnexplained {
+	isUnexplained := a.State == raftdiag.Open && a.FailurePoint == nil
+	comesFirst := !a.Unsafe && (isUnexplained || g.Accounts != nil)
+	if f == nil || !f.IsPanic || !comesFirst {
 		return
 	}
 
@@ -47,5 +51,33 @@ func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 		Steps: []raftdiag.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}
 	if g.Verdict == raftdiag.Healthy || g.Verdict == raftdiag.Degraded { // writes committed until then
 		a.State = raftdiag.Open
+	}
+}
+
+// relateToTest words the answer on a failed test's exactly read logs for that test.
+func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
+	if g.Accounts == nil || g.TestRun.Outcome != raftdiag.TestFailed {
+		return
+	}
+
+	kind, _ := testfail.Classify(g.TestRun.Failure)
+	if v, e := answer.MainFinding(g); v != nil || e != nil {
+		if e != nil && isLoss(*e) && len(a.Deviations) == 0 {
+			a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("test-drops", phrase.Values{}))
+		}
+		return
+	}
+
+	a.Headline, a.Steps = answer.Say("test-open", phrase.Values{}), nil
+	if g.Verdict != raftdiag.Healthy {
+		a.Detail = answer.Say("test-stalls", phrase.Values{})
+	}
+
+	step := kind.NextStep()
+	if testfail.IsTimeout(g.TestRun.Failure) {
+		a.Headline, step = answer.Say("test-timeout", phrase.Values{}), answer.Say("read-stacks", phrase.Values{})
+	}
+	if step != "" {
+		a.Steps = []raftdiag.AnswerStep{{Says: step}}
 	}
 }

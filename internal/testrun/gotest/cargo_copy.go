@@ -14,6 +14,9 @@ func (r *Run) rustLine(line string) string {
 	if r.isIndented {
 		text = strings.TrimPrefix(text, "    ")
 	}
+	if m := libtestMarks.FindStringSubmatch(text); m != nil {
+		return text[len(m[1]):]
+	}
 	return text[len(libtestName.FindString(text)):]
 }
 

@@ -28,7 +28,9 @@ var (
 	harnessLine = regexp.MustCompile(`^(running 1 test$|(ok|FAILED|failures:|successes:)$|test result: |---- .+ stdout ----$|` +
 		` +\d+: +(0x|\S*::)| {13,}at )`)
 	raftLibrary = regexp.MustCompile(`raft[\w-]*-(\d+\.\d+\.\d+|[0-9a-f]{16})[^/\\]*[/\\]`)
-	rustPath    = regexp.MustCompile(`^\w+(::\w+)+$`)
+	// followsPanic matches the errors with which a mutex, a join or a channel reports that another thread has died.
+	followsPanic = regexp.MustCompile(`PoisonError|poisoned|JoinError::Panic|Any \{ \.\. \}|(Recv|Send)Error|Disconnected`)
+	rustPath     = regexp.MustCompile(`^\w+(::\w+)+$`)
 )
 
 // isTestThread reports whether a thread is named by a Rust path, which only libtest is likely to do.
@@ -119,12 +121,17 @@ func (r *Run) readRustReasons(output io.ReaderAt) (own, other, harness *rustReas
 var shouldPanicNote = regexp.MustCompile(`^(note: panic did not contain| expected substring: )`)
 
 // readRustFailure returns why a Rust test failed, or nil. Its assertions panic too, so IsPanic is set only for a panic
-// inside a Raft library, or one that ended the process.
+// inside a Raft library, one that ended the process, or that of another thread which the test only passes on.
 func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestFailure {
 	own, other, harness := r.readRustReasons(output)
 	m := cmp.Or(own, other, harness)
 	if m == nil {
 		return nil
+	}
+
+	isPassedOn := other != nil && own != nil && other.first.Line < own.first.Line && followsPanic.MatchString(own.text)
+	if isPassedOn {
+		m = other
 	}
 
 	f := &raftdiag.TestFailure{Message: m.text, Shown: m.first}
@@ -135,7 +142,7 @@ func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestF
 			at.File = at.File[strings.LastIndexAny(at.File[:library[0]], `/\`)+1:] // without cargo's cache
 			f.Message, f.IsPanic = at.String()+": "+text, true
 		} else {
-			f.IsPanic = harness != nil && strings.Contains(harness.text, "ABRT")
+			f.IsPanic = isPassedOn || harness != nil && strings.Contains(harness.text, "ABRT")
 			if f.IsPanic {
 				f.Location = at
 			}

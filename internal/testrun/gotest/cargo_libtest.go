@@ -20,6 +20,7 @@ var (
 	libtestSection = regexp.MustCompile(`^---- (.+) stdout ----$`)
 	libtestTotals  = regexp.MustCompile(`^test result: \w+\. (\d+) passed`)
 	libtestDots    = regexp.MustCompile(`^[.iF]*( \d+/\d+)?$`)
+	libtestMarks   = regexp.MustCompile(`^([.iF]+)(?:$|[{\[]| +[A-Z]{4}|\d{4}-|time=)`) // the results of -q, before a log line
 	cargoRerun     = regexp.MustCompile(`to rerun pass .*--(?:test|bin|example|bench) ([\w-]+)`)
 	cargoExit      = regexp.MustCompile(`^ +process didn't exit successfully: .*\((.+)\)$`)
 )
@@ -37,6 +38,8 @@ type libtestReader struct {
 	message rustText // that the latest loose line is part of
 	serial  int      // the loose lines between a name and its result, minus the others
 
+	current, lastResult int64 // lines
+
 	listed  raftdiag.TestOutcome // of the tests below the latest "failures:" or "successes:"
 	section *Run                 // whose captured output follows
 
@@ -52,7 +55,8 @@ type piece struct {
 	span
 	turn    int    // how many results precede it
 	thread  string // whose panic it is
-	isError bool   // it is the Err that some test returned
+	group   string
+	isError bool // it is the Err that some test returned
 }
 
 func (b *libtestReader) find(name string) *Run {
@@ -64,6 +68,7 @@ func (b *libtestReader) find(name string) *Run {
 }
 
 func (b *libtestReader) line(at span, text string) {
+	b.current = at.line
 	section, totals := libtestSection.FindStringSubmatch(text), libtestTotals.FindStringSubmatch(text)
 	switch {
 	case strings.HasPrefix(text, "error: test failed"):
@@ -79,7 +84,7 @@ func (b *libtestReader) line(at span, text string) {
 	case b.hasTotals, b.hasFailed && b.listed == "" && text == "Caused by:", b.exit.lines > 0:
 		b.message.read(text)
 		if b.message.thread != "" { // a panic on standard error may arrive late
-			b.keep(at)
+			b.keep(at, "")
 		}
 	case text == "failures:":
 		b.listed, b.section, b.message = raftdiag.TestFailed, nil, rustText{}
@@ -128,6 +133,7 @@ func (b *libtestReader) end(result string) {
 	}
 
 	b.started, b.message, r.Aborted = nil, rustText{}, false
+	r.Turn, b.lastResult = [2]int64{b.lastResult, b.current}, b.current
 	switch result {
 	case "ok":
 		r.Outcome, b.ended = raftdiag.TestPassed, append(b.ended, r)
@@ -139,6 +145,9 @@ func (b *libtestReader) end(result string) {
 }
 
 func (b *libtestReader) print(at span, text string) {
+	if libtestMarks.MatchString(text) {
+		b.lastResult = at.line
+	}
 	if libtestDots.MatchString(text) {
 		return
 	}
@@ -148,13 +157,14 @@ func (b *libtestReader) print(at span, text string) {
 		b.serial--
 	}
 	b.message.read(text)
-	b.keep(at)
+	b.keep(at, findGroup([]byte(text)))
 }
 
-func (b *libtestReader) keep(at span) {
-	p := piece{at, len(b.ended), b.message.thread, b.message.isError}
+func (b *libtestReader) keep(at span, group string) {
+	p := piece{at, len(b.ended), b.message.thread, group, b.message.isError}
 	if n := len(b.loose) - 1; n >= 0 {
-		if last := &b.loose[n]; last.to == at.from && b.message.lines != 1 && *last == (piece{last.span, p.turn, p.thread, p.isError}) {
+		last := &b.loose[n]
+		if last.to == at.from && b.message.lines != 1 && *last == (piece{last.span, p.turn, p.thread, p.group, p.isError}) {
 			last.to, last.lines = at.to, last.lines+1
 			return
 		}
@@ -243,6 +253,8 @@ func (b *libtestReader) assignLoose() {
 			b.runs[0].add(p.span)
 		case p.thread != "" && b.byName[p.thread] != nil:
 			b.byName[p.thread].add(p.span)
+		case b.findOwner(p.group) != nil:
+			b.findOwner(p.group).add(p.span)
 		case b.serial > 0, p.isError && errorsInTurn[p.turn] == 1 && next.Outcome == raftdiag.TestFailed:
 			// Serial tests print before their own result, and a test prints its Err just before it fails.
 			next.add(p.span)

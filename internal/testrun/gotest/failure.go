@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/testrun/godump"
 	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
@@ -129,7 +131,12 @@ func (f *failureReader) read(q raftdiag.Quote) {
 	}
 
 	q.Text = strings.ToValidUTF8(q.Text[:min(len(q.Text), maxMessage)], "")
-	switch text := q.Text; {
+	text := q.Text
+	if message := findRecordMessage(text); testfail.Verdict.MatchString(message) {
+		text = message
+	}
+
+	switch {
 	case strings.TrimSpace(text) == "":
 	case isLogged([]byte(text)):
 		f.readLogged(q)
@@ -263,4 +270,12 @@ func (f *failureReader) bestMessage() (best *message, isCertain bool) {
 		}
 	}
 	return best, highest == worded+rare
+}
+
+// findRecordMessage returns the message of a JSON record, or "". After slog.SetDefault, log.Fatal prints one.
+func findRecordMessage(line string) string {
+	if !strings.HasPrefix(line, `{"`) {
+		return ""
+	}
+	return gjson.Get(line, "msg").Str
 }

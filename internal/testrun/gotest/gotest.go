@@ -3,7 +3,7 @@
 // of its own, so their logs must not be merged.
 //
 // splitter.go cuts the output into lines, plain.go and json.go read the two formats, and
-// tracker.go assigns lines to runs. copy.go and save.go write the lines of one run.
+// tracker.go and group.go assign lines to runs. copy.go and save.go write the lines of one run.
 // failure.go reads why it failed, timeout.go reads the goroutine dump of a
 // timeout, and module.go quotes the source under test. The files cargo*.go cover Rust.
 package gotest
@@ -32,10 +32,12 @@ type Run struct {
 	Reported    bool // its output holds a report of package raftdiagtest
 	Mixed       bool // without -v or -json: earlier tests that passed may have printed some of its lines
 	Interleaved bool // it ran beside other tests, so only what it printed through t.Log is known to be its own
+	IsGrouped   bool // it is Mixed, but the group of its Raft lines names their test
 	Aborted     bool // the test binary or its output ended during it
 	Cut         bool // Save could not write its first lines
 
-	Shared *Run // the uncaptured lines that any parallel Rust test of its binary may have printed; may be nil
+	Shared *Run     // the uncaptured lines that any parallel Rust test of its binary may have printed; may be nil
+	Turn   [2]int64 // the lines of the previous result in its binary, and of its own; the second is 0 if unknown
 
 	Logs      []string // the paths of the logs that rafttrace or raftdiagtest kept for it
 	StacksDir string   // where run --trace has kept the stacks of a failed Go test; may be empty

@@ -111,9 +111,10 @@ func (p *jsonPackage) output(at span, e event) (isLoose bool) {
 			return false
 		}
 
-		p.named = nil
 		if e.test != "" && isLogged(text) {
 			p.named = p.find(e.test)
+		} else {
+			p.named = p.findOwner(text)
 		}
 	}
 

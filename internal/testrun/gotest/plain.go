@@ -65,7 +65,12 @@ func (p *plainReader) line(at span, text []byte) {
 		if !p.isVerbose && !t.hasTimedOut && !p.hasTestPanicked { // the output of the next test begins
 			p.named, t.last = nil, nil
 		}
-		t.print(at, text, nil)
+
+		if p.isVerbose {
+			t.print(at, text, t.findOwner(text))
+		} else if !t.holdGrouped(at, text) {
+			t.print(at, text, nil)
+		}
 	}
 }
 

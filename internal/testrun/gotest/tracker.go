@@ -21,13 +21,14 @@ const (
 
 // A tracker follows the tests of one test binary and assigns its lines to them.
 type tracker struct {
-	isJSON bool
-	pkg    string          // empty until the end, without -json
-	runs   []*Run          // of top-level tests
-	newest map[string]*Run // the latest run of each test and subtest
-	active []*Run          // runs that are running or parallel
-	last   *Run            // gets the lines that are printed while no test is running
-	loose  Run             // holds lines that no run has claimed yet
+	isJSON  bool
+	pkg     string          // empty until the end, without -json
+	runs    []*Run          // of top-level tests
+	newest  map[string]*Run // the latest run of each test and subtest
+	active  []*Run          // runs that are running or parallel
+	last    *Run            // gets the lines that are printed while no test is running
+	loose   Run             // holds lines that no run has claimed yet
+	grouped map[string]*Run // likewise, by the test that their group names
 
 	ended   func(*Run)        // see Splitter
 	tallies map[string]*tally // of the runs that were passed to ended, by name
@@ -316,6 +317,7 @@ func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
 func (t *tracker) claim(r *Run) {
 	r.spans, r.Logs, r.Reported, r.Mixed = t.loose.spans, t.loose.Logs, t.loose.Reported, true
 	t.loose = Run{}
+	t.claimGrouped(r)
 }
 
 // contains reports whether o is r or one of its subtests at any depth.

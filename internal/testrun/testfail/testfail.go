@@ -2,7 +2,11 @@
 // harnesses of particular test suites is in suites.go.
 package testfail
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // A Kind is what a failed test observed.
 type Kind string
@@ -29,6 +33,14 @@ const (
 func (k Kind) IsStall() bool {
 	return k == Hang || k == NoLeader || k == UnstableTerms || k == NoAgreement
 }
+
+// MayBeWait reports whether a stall can cause a failure of this kind. The other kinds have observed something wrong.
+func (k Kind) MayBeWait() bool {
+	return k.IsStall() || k == Unknown || k == OverBudget || k == Race
+}
+
+// IsViolation reports whether the test's own check has found that Raft is unsafe.
+func (k Kind) IsViolation() bool { return k == ApplyMismatch || k == ApplyOrder || k == ExtraLeader }
 
 // Classify returns the kind of a failure, which may be nil, and the node that its message names, if any.
 func Classify(f *raftdiag.TestFailure) (kind Kind, node string) {
@@ -68,4 +80,9 @@ func (k Kind) NextStep() string {
 		return "Check the heartbeat interval, retries without a pause, entries that are sent again, and that snapshots trim the log."
 	}
 	return ""
+}
+
+// IsTimeout reports whether go test ended the test at its -timeout. f may be nil.
+func IsTimeout(f *raftdiag.TestFailure) bool {
+	return f != nil && strings.HasPrefix(f.Message, "panic: test timed out")
 }

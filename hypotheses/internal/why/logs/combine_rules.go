@@ -234,15 +234,20 @@ func unlessQuorumIsDown(c *combiner, _ *result) bool {
 	return len(quorumDown.Run(c.in)) == 0
 }
 
-// dropInjectedFaults drops faults that a Go test may have injected. If the test passed, only ongoing bugs remain. If it
-// failed with an ongoing fault, the injectable faults that do not explain the failure are dropped.
+// dropInjectedFaults drops faults that a Go test may have injected. If the test passed, only ongoing bugs remain, and none in
+// the statements, whose breaches are reported instead. If it failed with an ongoing fault, the injectable faults that do not explain
+// the failure are dropped.
 func dropInjectedFaults(c *combiner) {
+	if c.in.owed.Failure() != nil { // it knows which nodes were connected, and the decision asks it
+		return
+	}
+
 	hasPassed := c.in.test == raftdiag.TestPassed
 	if !hasPassed && (c.in.test != raftdiag.TestFailed || !slices.ContainsFunc(c.results, (*result).IsOngoing)) {
 		return
 	}
 
-	before := len(c.results)
+	before, isStated := len(c.results), slices.ContainsFunc(c.timeline.Lanes, (*timeline.Lane).HasLooseLines)
 	isLocated := slices.ContainsFunc(c.results, func(r *result) bool { return r.IsOngoing() && r.Point() != nil })
 	c.results = slices.DeleteFunc(c.results, func(r *result) bool {
 		isInjected := r.Point() != catalogue.NoResponse && r.Point() != catalogue.NoCommitAdvance // those are a running node's own steps
@@ -250,15 +255,14 @@ func dropInjectedFaults(c *combiner) {
 			isInjected = causes.Has(r.Causes[0].Name, causes.IsInjectable)
 		}
 		if hasPassed {
-			return isInjected || !r.IsOngoing()
+			return isInjected || !r.IsOngoing() || isStated
 		}
 		isSideIssue := r.State == check.Impaired && isLocated
 		return isInjected && (!r.IsOngoing() || isSideIssue)
 	})
 
 	if n := before - len(c.results); n > 0 {
-		summary := phrase.CountOf(n, "incident") + " that the test may have injected " + phrase.Plural(n, "is", "are") + " omitted"
-		c.notes = append(c.notes, raftdiag.Note{Name: "injected-faults", Summary: summary, Evidence: []raftdiag.Quote{}})
+		c.notes = append(c.notes, answer.NoteInjected(n))
 	}
 }
 

@@ -197,6 +197,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		}
 		c.runSteps()
 		c.judgePeriods()
+		c.judgeBeforeFailure()
 
 		slices.SortStableFunc(c.results, func(a, b *result) int {
 			return cmp.Or(a.Period-b.Period, cmp.Compare(a.term(), b.term()), cmp.Compare(a.At.I, b.At.I))

@@ -68,6 +68,25 @@ func (c *combiner) judgePeriods() {
 	noteLaterCommits(c)
 }
 
+// judgeBeforeFailure judges the last period of a failed test from its own lines, unless the whole life already shows an entry or a member
+// that is stuck in it. Otherwise the test's earlier changes of leader can hide that.
+func (c *combiner) judgeBeforeFailure() {
+	f := c.in.owed.Failure()
+	if f == nil || !f.Begin().OK() || len(c.states) > 0 {
+		return
+	}
+	if slices.ContainsFunc(c.results, func(r *result) bool {
+		return r.Point() != catalogue.NoLeader && f.Concerns(new(check.NewEpisode(&r.Result)))
+	}) {
+		return
+	}
+
+	if own, ok := c.judgeWindow(c.timeline.CutAt(f.Begin(), 0), nil); ok {
+		c.results = append(slices.DeleteFunc(c.results, (*result).IsOngoing), generic.Filter(own, (*result).IsOngoing)...)
+		noteLaterCommits(c)
+	}
+}
+
 // judgeWindow runs the checks on the rows between two cuts. It reports false if they find an impossible state that the whole life does
 // not have, which only the cuts can have caused.
 func (c *combiner) judgeWindow(from, to timeline.Cut) (results []*result, ok bool) {

@@ -129,6 +129,8 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 			s.Since = findTime(log, raftdiag.Position{Source: at.Source, Line: at.Line}, 0)
 		}
 
+		j.failure.narrow(s)
+
 		// The stall may have outlasted its leader.
 		if s.IsDown && !s.HasLeader() {
 			s.Steps |= rules.Elected | rules.Steady

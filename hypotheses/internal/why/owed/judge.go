@@ -33,6 +33,7 @@ type Judge struct {
 	writes      raftdiag.WriteAccount
 	lastSuccess timeline.Proof
 	unserved    *overdue // what is owed for the newest writes, or nil
+	failure     *Failure // see [Judge.Failure]
 
 	commit      raftdiag.Index // the highest of any node
 	committed   timeline.Proof // the first line that shows it
@@ -81,6 +82,7 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options) *Judge {
 	j.findLastCommit()
 	j.countWrites()
 	j.unserved = j.findOverdue()
+	j.failure = j.newFailure()
 	return j
 }
 

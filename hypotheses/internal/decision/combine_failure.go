@@ -1,0 +1,48 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// A failed test's logs are judged in the order of its trace:
+//
+//  1. its panic, or the hang that the runner's timeout shows (testrun.go, stacks.go);
+//  2. a broken invariant that fits the failure;
+//  3. what the connected nodes owed in the last period in which the links did not change (package owed);
+//  4. otherwise nothing: the answer is open, and quotes the test.
+
+// combineFailure is [Combine] for the exactly read logs of a program whose test has failed.
+func combineFailure(ev *Evidence) raftdiag.Group {
+	g := ev.newGroup(ev.Logs)
+
+	var j owedJudge = ev.Logs.Owed
+	concerns := (*raftdiag.Episode).IsOngoing
+	if f := ev.Logs.Owed.Failure(); f != nil {
+		j, concerns = f, f.Concerns
+	}
+	omitEpisodes(&g, concerns)
+
+	addAccounts(&g, j)
+	addExplanation(&g, j)
+	ev.sumUp(&g)
+	return g
+}
+
+// omitEpisodes removes the episodes that do not concern the failure. A write that is still stuck rules out a healthy verdict, as in a trace.
+func omitEpisodes(g *raftdiag.Group, concerns func(*raftdiag.Episode) bool) {
+	before := len(g.Episodes)
+	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
+		isOmitted := !concerns(&e)
+		if isOmitted && e.IsOngoing() && e.Impact != raftdiag.NoImpact {
+			g.Verdict = raftdiag.Undecided
+		}
+		return isOmitted
+	})
+
+	if n := before - len(g.Episodes); n > 0 {
+		g.Notes = append(g.Notes, answer.NoteInjected(n))
+	}
+}

@@ -1,0 +1,39 @@
+package recent
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Among returns the lines of some nodes up to the failure of a test, which runs them all until then. A node that has long been silent
+// gets the stop line of the test's teardown as a last line without a kind, so that it is seen to run.
+func (log *Log) Among(nodes []raftdiag.NodeID, failure time.Duration) *Log {
+	part := *log
+	part.End = failure
+	part.All = log.All.Until(failure).Where(func(l *Line) bool { return slices.Contains(nodes, l.Node) })
+
+	part.Reigns = nil
+	for _, r := range log.Reigns {
+		if r.Lines = r.Lines.Until(failure); len(r.Lines) > 0 && slices.Contains(nodes, r.Leader) {
+			part.Reigns = append(part.Reigns, r)
+		}
+	}
+
+	part.lines = map[raftdiag.NodeID]Lines{}
+	for _, n := range nodes {
+		lines := log.lines[n].Until(failure)
+		part.lines[n] = lines
+		if len(lines) == 0 || part.Runs(n) {
+			continue
+		}
+
+		if stop, ok := lines[0].Proof.Lane.FinalStop(); ok && stop.I > lines.Last().Proof.I {
+			sign := newLine(&raftdiag.Event{Node: n})
+			sign.Proof, sign.At = stop, failure
+			part.lines[n] = append(slices.Clip(lines), &sign)
+		}
+	}
+	return &part
+}
