@@ -35,7 +35,8 @@ func (l *Lane) dropUnannouncedCommits() {
 
 // announcesCommit reports whether a record is a leader's message with its commit index. hashicorp/raft's heartbeats have only zeros.
 func (r *record) announcesCommit() bool {
-	return !r.isWide() && r.isMessage() && isAppendOrHeartbeat(r.mtype) && r.has(raftdiag.HasCommit) && (r.c > 0 || r.index() > 0)
+	isFromLeader := !r.isWide() && r.isMessage() && isAppendOrHeartbeat(r.mtype)
+	return isFromLeader && r.has(raftdiag.HasCommit) && (r.c > 0 || r.index() > 0)
 }
 
 // addAnnouncedCommits gives each leader the commit indexes that its followers receive, if no lane shows one of its own.

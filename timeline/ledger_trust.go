@@ -581,15 +581,16 @@ func (v *linkView) weighUnheard() Stage {
 // resumesAt reports whether a line of the voter closely follows a gap in its log of half the wait, and its responses arrive
 // after the tenure. A process that was paused answers too late, and no message is lost.
 func (v *linkView) resumesAt(line Proof) bool {
-	// A library's loop logs nothing between two Readys, so a follower that is only slow to respond has such a gap too.
-	if v.pat.HasHeartbeatType {
-		return false
-	}
 	if !line.OK() || v.l == nil || len(positionsIn(v.l.Receives(v.back()), v.hi, v.l.hi)) == 0 {
 		return false
 	}
 
+	// A gap that the leader's log has too is a step of the clocks, or a pause of the whole machine.
 	half := v.l.elapsed(v.s.From, v.hi) / 2
+	if v.l.longestGap(v.s.From, v.hi) > half {
+		return false
+	}
+
 	resumed, _ := v.f.PlaceAt(line.Time() - raftdiag.Stamp(half))
 	return v.f.logsHeartbeats(v.pat) && v.f.longestGap(max(v.f.lo, resumed-1), line.I+1) > max(half, slowFactor*v.l.HeartbeatInterval())
 }
