@@ -13,9 +13,10 @@ import (
 
 // A File is the content of errors.yaml.
 type File struct {
-	Classes      []Class  `yaml:"classes,required"` // by precedence
-	AboutStorage []string `yaml:"about_storage"`
-	AboutNetwork []string `yaml:"about_network"`
+	Classes      []Class      `yaml:"classes,required"` // by precedence
+	AboutStorage []string     `yaml:"about_storage"`
+	AboutNetwork []string     `yaml:"about_network"`
+	ClientErrors ClientErrors `yaml:"client_errors"`
 }
 
 // A Class is a kind of error, independent of how a program words it.

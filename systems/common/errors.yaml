@@ -373,3 +373,14 @@ about_storage: [wal, snapshot*, segment, segments, rocksdb, bolt*, bbolt, log st
   start raft, high watermark, write ahead, snap file, keyindex]
 about_network: [dial*, connect*, i/o timeout, tcp, socket, handshake, heartbeat*, append*, vote*, poll*, probe, ping, peer*,
   send*, join*]
+
+# The errors that a client gets for a write. A fault of its request is one of request_faults, or one of request_parts together with
+# one of faults_of_part.
+client_errors:
+  redirects: [leader*, not leader, no leader, wrong leader, redirect*, follower*]
+  request_faults: [cas, compare, comparison, precondition, already exists, bad request, validation, unauthorized, unauthorised,
+    unauthenticated, forbidden, insufficient funds, insufficient balance, invalid argument, invalid input, invalid json, malformed json,
+    invalid command, unknown command, invalid operation, unknown operation, unknown key]
+  request_parts: [key, value, request, version, revision, user, lock, lease]
+  faults_of_part: [invalid, malformed, empty, missing, duplicate, no such, not found, not exist, exists, too large, too long, too big,
+    mismatch, conflict, held]

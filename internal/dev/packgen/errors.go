@@ -24,5 +24,5 @@ var Table = File`)
 
 	writeValue(b, reflect.ValueOf(file), 0)
 	b.WriteString("\n")
-	return bytes.Replace(b.Bytes(), []byte("[]errclass."), []byte("[]"), 1), nil
+	return bytes.ReplaceAll(b.Bytes(), []byte("errclass."), nil), nil
 }
