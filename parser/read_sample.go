@@ -108,7 +108,9 @@ func (f *streamJob) takeSample(p *reader, isListed bool) bool {
 	needsNoSurvey := seen&isCertain == 0 && (notices == 0 || isOfServer && !f.reading.MapsTexts())
 	if needsNoSurvey && !isListed && log.Exact.Named == nil {
 		// The mapping may match in another log, and then closes this one too. Other logs also show whether a crash is a node's.
-		mayBeOnlyCrash := log.Exact.Lines == 0 && slices.ContainsFunc(f.held, func(b *block) bool { return b.offset == 0 && hasCrashMark(b.data) })
+		mayBeOnlyCrash := log.Exact.Lines == 0 && slices.ContainsFunc(f.held, func(b *block) bool {
+			return b.offset == 0 && hasCrashMark(b.data)
+		})
 		return f.mapped != nil || mayBeOnlyCrash
 	}
 

@@ -16,8 +16,8 @@ var draftSample = regexp.MustCompile(`(?m)^( +- line: )(".*")(\n +means: .*\n)`)
 // draftComment matches a comment of that draft, which may quote a kind of line.
 var draftComment = regexp.MustCompile(`(?m)^ *#.*`)
 
-// maskSamples masks the payloads and credentials in the samples of a draft, which its author will commit. It drops a sample whose meaning that
-// would change.
+// maskSamples masks the payloads and credentials in the samples of a draft, which its author will commit. It drops a sample whose
+// meaning that would change.
 func maskSamples(draft string) string {
 	draft = draftComment.ReplaceAllStringFunc(draft, secrets.Hide)
 	mapping := draftSample.ReplaceAllString(draft, "")

@@ -80,5 +80,6 @@ func (b *builder) isOfRows() bool {
 	isUndecidedStall := e != nil && e.FailurePoint == nil && answer.FollowsEntry(e)
 	isUnexplained := a.State == raftdiag.Open && a.Cause == nil
 	hasOwnRow := e != nil && e.Overdue != nil && slices.ContainsFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool { return r.ID == "" })
-	return hasOwnRow || isUndecidedStall || isUnexplained || a.State == raftdiag.Fine && answer.SeesCommits(g)
+	isCommitting := a.State == raftdiag.Fine && answer.SeesCommits(g)
+	return hasOwnRow || isUndecidedStall || isUnexplained || isCommitting
 }

@@ -57,7 +57,8 @@ func buildWithMutants(tmp string) (program string, err error) {
 	}
 
 	program = filepath.Join(tmp, "mutants.exe") // Windows needs the extension
-	build := exec.Command("go", "build", "-trimpath", "-overlay", overlay, "-ldflags", "-w -X main.hasMutants=true", "-o", program, "./internal/dev/mutants")
+	build := exec.Command("go", "build", "-trimpath", "-overlay", overlay, "-ldflags", "-w -X main.hasMutants=true",
+		"-o", program, "./internal/dev/mutants")
 	if output, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build the mutants: %w\n%s", err, output)
 	}

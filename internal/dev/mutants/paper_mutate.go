@@ -38,7 +38,8 @@ var (
 	designedBug   = regexp.MustCompile(`\bn\.(has|fault)\(`)
 
 	// indexOrTerm matches the values that an author gets wrong by one, or forgets to fill in.
-	indexOrTerm = regexp.MustCompile(`(?i)^(\w+\.)*(last\(\)|termAt\([\w.()]*\)|last|index|(log|last)?term|commit|match|next|previous|applied|compacted|goal)$`)
+	indexOrTerm = regexp.MustCompile(`(?i)^(\w+\.)*(last\(\)|termAt\([\w.()]*\)|last|index|(log|last)?term|` +
+		`commit|match|next|previous|applied|compacted|goal)$`)
 )
 
 // A paperFile is a source file of the simulated Raft, with its mutants.

@@ -126,7 +126,8 @@ func (s *Stress) findTruth(run *paperraft.Run, logs statementlog.Logs) *StressTr
 	t.ShareFails = !h.WritesFail && o.HasFailingShare(until-2*half, until-half) && o.HasFailingShare(until-half, until)
 
 	shown := &harmLogs{s.conditions, run, h, s.placed, logs}
-	t.IsVisible = (h.WritesFail || t.ShareFails) && shown.showsFailingWrites() || h.Stalled != nil && shown.showsStall()
+	showsFailures := (h.WritesFail || t.ShareFails) && shown.showsFailingWrites()
+	t.IsVisible = showsFailures || h.Stalled != nil && shown.showsStall()
 	return t
 }
 

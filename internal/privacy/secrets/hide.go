@@ -39,8 +39,9 @@ func Hide(text string) string {
 }
 
 // hints has a part of each match of a rule, in lower case.
-var hints = []string{"pass", "pwd", "secret", "token", "credential", "auth", "cookie", "encrypt", "key", "sig=", `sig"`, `sig\`, "signature",
-	"://", `\/`, "@tcp(", "@unix(", "-u ", "-u=", "--user", "bearer", "basic", "xox", "xapp-", "glpat-", "github_pat_", "aiza", "ya29.", "npm_",
+var hints = []string{"pass", "pwd", "secret", "token", "credential", "auth", "cookie", "encrypt", "key",
+	"sig=", `sig"`, `sig\`, "signature", "://", `\/`, "@tcp(", "@unix(", "-u ", "-u=", "--user", "bearer", "basic",
+	"xox", "xapp-", "glpat-", "github_pat_", "aiza", "ya29.", "npm_",
 	"sk-", "k_live_", "asia", "akia", "slack", "hvs.", "hvb.", "hvr.", "swm", "ghp_", "gho_", "ghu_", "ghs_", "ghr_", "eyj", "=="}
 
 // mayBeLineOfKey reports whether text has a run of base64 as long as the shortest secret that has no hint.
@@ -50,7 +51,8 @@ func mayBeLineOfKey(text string) bool {
 	run := 0
 	for _, c := range []byte(text) {
 		isLetter := 'a' <= c|0x20 && c|0x20 <= 'z'
-		if isLetter || '0' <= c && c <= '9' || c == '+' || c == '/' || c == '=' {
+		isDigit, isSign := '0' <= c && c <= '9', c == '+' || c == '/' || c == '='
+		if isLetter || isDigit || isSign {
 			run++
 		} else {
 			run = 0
@@ -69,8 +71,10 @@ var cutFinders = compileOnce(func() []rule {
 	const ellipsis = `…|\.\.\.`
 	return []rule{
 		// A port begins with a digit, and is followed by punctuation.
-		{before: `://`, secret: `[A-Za-z0-9_.%-]*:([0-9]+[A-Za-z]|[0-9]{6}|[^0-9/@"\\[:space:].…<{$])[^/@"\\[:space:]…]*`, after: ellipsis + `|$`},
-		{before: `^|[^A-Za-z0-9_.-]`, secret: `(eyJ|hv[sbr]\.|gh[pousr]_|github_pat_|glpat-|xox[a-z]-|[rs]k_live_|sk-|npm_|AIza|ya29\.|A[KS]IA|K10)` +
+		{before: `://`, secret: `[A-Za-z0-9_.%-]*:([0-9]+[A-Za-z]|[0-9]{6}|[^0-9/@"\\[:space:].…<{$])[^/@"\\[:space:]…]*`,
+			after: ellipsis + `|$`},
+		{before: `^|[^A-Za-z0-9_.-]`, secret: `(eyJ|hv[sbr]\.|gh[pousr]_|github_pat_|glpat-|xox[a-z]-|` +
+			`[rs]k_live_|sk-|npm_|AIza|ya29\.|A[KS]IA|K10)` +
 			`[A-Za-z0-9_.-]+`, after: ellipsis},
 	}
 })

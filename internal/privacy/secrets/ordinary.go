@@ -13,7 +13,8 @@ const context = 48
 
 var (
 	// noValue matches what stands for a missing secret, and the placeholders of a suggested command.
-	noValue = regexp.MustCompile(`^(?:|\*+|(?i:true|false|null|nil|none|some)|<[\w -]+>?|\$[{(]?[A-Z_]+\}?|\$\(.*|\{\w+\}?|[A-Z_]*(?:TOKEN|PASSWORD|SECRET|KEY))$`)
+	noValue = regexp.MustCompile(`^(?:|\*+|(?i:true|false|null|nil|none|some)|<[\w -]+>?|\$[{(]?[A-Z_]+\}?|\$\(.*|` +
+		`\{\w+\}?|[A-Z_]*(?:TOKEN|PASSWORD|SECRET|KEY))$`)
 
 	// publicName matches the tokens that grant no access. Members with different cluster tokens form different clusters.
 	publicName = regexp.MustCompile(`(?i)(?:initial.cluster|fenc(?:e|ing)|unexpected|unrecognized).?token\W*$`)
@@ -24,12 +25,14 @@ var (
 	quotedObject = regexp.MustCompile(`(?i)(?:^|[^\w-])(?:secret|cookie) \\*["']$`)
 
 	// reason matches the words with which an error goes on after naming a credential.
-	reason = regexp.MustCompile(`(?i)^(?:[a-z]+(?:ed|ing|tion|able)|is|was|has|must|not?|and|or|to|of|in|on|for|with|from|the|an?|flag|file|auth|tokens?|` +
+	reason = regexp.MustCompile(`(?i)^(?:[a-z]+(?:ed|ing|tion|able)|is|was|has|must|not?|` +
+		`and|or|to|of|in|on|for|with|from|the|an?|flag|file|auth|tokens?|` +
 		`realm=?|error=?|eof|empty|(?:in)?valid|(?:in)?correct|wrong|bad|timeout|unknown|(?:un)?set|forbidden|mismatch|failure|[1-5]\d\d)$`)
 
 	// word matches a word of prose, and errorName what may stand before the colon of a wrapped error.
 	word      = regexp.MustCompile(`^(?:[A-Z]?[a-z]{1,14}(?:['/-][a-z]{1,14})?|[A-Z]{2,12})$`)
-	errorName = regexp.MustCompile(`^(?:x509|http2|oauth2|base64|[\w.$]*(?:Exception|Error)|[A-Z][a-z]+(?:[A-Z][a-z]{2,})+|\.?(?:/[a-z][a-z0-9_.-]*){2,})$`)
+	errorName = regexp.MustCompile(`^(?:x509|http2|oauth2|base64|[\w.$]*(?:Exception|Error)|` +
+		`[A-Z][a-z]+(?:[A-Z][a-z]{2,})+|\.?(?:/[a-z][a-z0-9_.-]*){2,})$`)
 
 	// moreProse matches the rest of a sentence, and nextField what looks like that in a list of settings.
 	moreProse = regexp.MustCompile(`^:? +[^\s(-]`)
@@ -80,5 +83,6 @@ func (m match) isProse() bool {
 
 	goesOn := moreProse.MatchString(m.after) && !nextField.MatchString(m.after)
 	isOfPassword := strings.Contains(strings.ToLower(m.before), "pass") // which may consist of capitalised words too
-	return word.MatchString(m.value) && goesOn || errorName.MatchString(m.value) && (goesOn || !isOfPassword)
+	namesError := errorName.MatchString(m.value) && (goesOn || !isOfPassword)
+	return word.MatchString(m.value) && goesOn || namesError
 }

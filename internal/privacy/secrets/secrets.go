@@ -76,7 +76,7 @@ func credentials() []rule {
 		// A token is more often described than quoted: "the token is invalid" has no digit.
 		{before: anyCase("token", "secret", "key") + ` (is|was):? +\\*["']?`, secret: `[A-Za-z_.+/-]*[0-9][A-Za-z0-9_.+/=-]{5,}`},
 		{before: `arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]*:`, secret: bare, isIdentifier: true},
-		{before: `^|[^0-9A-Fa-f:]|[G-Zg-z"]:`, secret: `[0-9A-Fa-f]{2}(:[0-9A-Fa-f]{2}){5,}`, isIdentifier: true}, // a MAC address or a fingerprint
+		{before: `^|[^0-9A-Fa-f:]|[G-Zg-z"]:`, secret: `[0-9A-Fa-f]{2}(:[0-9A-Fa-f]{2}){5,}`, isIdentifier: true}, // a MAC or a fingerprint
 		// Tokens of Slack, GitLab, GitHub, Google, npm and several APIs, and temporary keys of AWS.
 		{before: `^|[^A-Za-z0-9_.-]`, secret: `(xox[a-z]|xapp|glpat)-[A-Za-z0-9_-]{10,}|(github_pat_|AIza|ya29\.|npm_|sk-|[rs]k_live_)[A-Za-z0-9_-]{24,}|` +
 			`ASIA[A-Z0-9]{16}`},
