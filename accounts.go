@@ -36,6 +36,7 @@ const (
 	WriteFailed    WriteOutcome = "failed"
 	WriteOverdue   WriteOutcome = "overdue"
 	WriteNotShown  WriteOutcome = "not-shown"
+	WriteUncovered WriteOutcome = "not-covered" // those in these logs succeeded, and the leader's missing lines may have newer ones
 )
 
 // IsOutage reports whether a group whose newest writes have this outcome is down.
@@ -65,8 +66,9 @@ type MemberStanding string
 const (
 	StandingLevel      MemberStanding = "level" // with the leader, apart from the entries in flight
 	StandingCatchingUp MemberStanding = "catching-up"
-	StandingStalled    MemberStanding = "stalled" // it runs, and its log, commit index or applied index does not follow the leader's
-	StandingSilent     MemberStanding = "silent"  // the leader no longer hears from it
+	StandingStalled    MemberStanding = "stalled"  // it runs, and its log, commit index or applied index does not follow the leader's
+	StandingSilent     MemberStanding = "silent"   // the leader no longer hears from it
+	StandingDegraded   MemberStanding = "degraded" // it has another fault, such as a slow disk or a failed snapshot
 	StandingCrashed    MemberStanding = "crashed"
 	StandingStopped    MemberStanding = "stopped" // it shut down cleanly
 	StandingRemoved    MemberStanding = "removed"
@@ -76,5 +78,9 @@ const (
 
 // IsFault reports whether a member that stands so impairs its group.
 func (s MemberStanding) IsFault() bool {
-	return s == StandingStalled || s == StandingSilent || s == StandingCrashed || s == StandingOutside
+	switch s {
+	case StandingStalled, StandingSilent, StandingDegraded, StandingCrashed, StandingOutside:
+		return true
+	}
+	return false
 }

@@ -49,7 +49,8 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 func precedesExit(library, own raftdiag.MemberState) bool {
 	a, b := library.Evidence, own.Evidence
 	isContradiction := library.Status == raftdiag.MemberRunning && own.Status == raftdiag.MemberDown
-	return isContradiction && a != nil && b != nil && a.Source == b.Source && a.Line < b.Line
+	isSameLog := a != nil && b != nil && a.Source == b.Source
+	return isContradiction && isSameLog && a.Line < b.Line
 }
 
 // dropHealthyTables keeps a report of many groups small.

@@ -33,7 +33,7 @@ func sayWrites(g *raftdiag.Group) string {
 		return fmt.Sprintf("%s of %s succeeded", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Rejected+w.Failed+w.Unanswered, "write"))
 	case w.Succeeded > 0:
 		return fmt.Sprintf("%s of %s committed", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Unanswered, "write"))
-	case len(NodesWithoutLog(g)) > 0: // the newest writes may wait there
+	case w.Newest == raftdiag.WriteUncovered:
 		return fmt.Sprintf("the commit index rose to %d", w.Commit)
 	}
 	return fmt.Sprintf("writes commit up to entry %d", w.Commit)

@@ -271,3 +271,15 @@ func TestCrashBesideLostLog(t *testing.T) {
 		t.Errorf("want the loss and the panic:\n%s", screen)
 	}
 }
+
+// A follower that keeps rejecting is not why an entry with a majority is stuck.
+func TestRejectionsBesideMajority(t *testing.T) {
+	runScripts(t, []scriptCase{{name: "commit rule", state: raftdiag.Down, rule: "no-commit", omitted: []string{"proposed"},
+		play: func(s *script) {
+			s.serve(4).followers = []int{2}
+			s.stall(10, func() {
+				s.deliver(1, 3, "type=AppendEntries term=1 prev_log_index=5 prev_log_term=1 entries=%d commit=4", s.last-5)
+				s.deliver(3, 1, "type=AppendEntriesReply term=1 success=false")
+			})
+		}}})
+}

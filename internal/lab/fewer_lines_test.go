@@ -97,6 +97,8 @@ func (w *wholeRun) findNewClaim(whole, fewer *raftdiag.Report, r reduction) stri
 		return "new broken invariant: unsafe"
 	case w.isStalled && saysCommits.MatchString(after.Headline+" "+after.Detail):
 		return "a stall is said to commit writes"
+	case w.isStalled && hasNewestSucceeded(fewer) && !hasNewestSucceeded(whole):
+		return "the newest writes of a stall are said to succeed"
 	case r.dropsMessages && !w.isCommitting:
 		// A message type that never appears while the commit index stands still may be taken for the fault.
 		return ""
@@ -106,6 +108,12 @@ func (w *wholeRun) findNewClaim(whole, fewer *raftdiag.Report, r reduction) stri
 		return "new blame: " + w.findBlame(after)
 	}
 	return ""
+}
+
+func hasNewestSucceeded(r *raftdiag.Report) bool {
+	return slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool {
+		return g.Accounts != nil && g.Accounts.Writes.Newest == raftdiag.WriteSucceeded
+	})
 }
 
 // rankAlarm returns 2 if the cluster is said to be down or unsafe, 1 for any other alarm, and otherwise 0.

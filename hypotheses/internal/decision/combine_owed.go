@@ -39,7 +39,7 @@ func addAccounts(g *raftdiag.Group, j owedJudge) {
 
 	// An outage is a fault even if the logs do not decide where its entry stops, unless a missing log might show the commit. For the log
 	// of a library's loop, the released verdict of such a stall is undecided.
-	if accounts.Writes.Newest.IsOutage() && len(answer.NodesWithoutLog(g)) == 0 && j.HasRules() {
+	if g.Accounts.Writes.Newest.IsOutage() && len(answer.NodesWithoutLog(g)) == 0 && j.HasRules() {
 		g.Verdict = raftdiag.Fault
 	}
 
@@ -95,29 +95,6 @@ func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
 		}
 	}
 	g.Episodes = slices.Insert(g.Episodes, first, *found)
-}
-
-// enterEpisodes enters in the accounts what the ongoing episodes add to them: a write that is stuck, or a member that the ledger has
-// followed to the step at which it stalls.
-func enterEpisodes(g *raftdiag.Group) {
-	writes := &g.Accounts.Writes
-	for i := range g.Episodes {
-		e := &g.Episodes[i]
-		switch state := answer.OngoingStateOf(g, e); {
-		case !e.IsOngoing():
-		case state == raftdiag.Down && !writes.Newest.IsOutage():
-			writes.Newest = raftdiag.WriteOverdue
-		case e.MemberPoint != "":
-			for k, m := range g.Accounts.Members {
-				if m.Name != generic.Deref(e.Leader) && slices.Contains(answer.InvolvedNodes(e), m.Name) && !m.Standing.IsFault() {
-					g.Accounts.Members[k].Standing = raftdiag.StandingStalled
-					if g.Members.StatusOf(m.Name).IsAbsent() {
-						g.Accounts.Members[k].Standing = raftdiag.StandingSilent
-					}
-				}
-			}
-		}
-	}
 }
 
 // addExplanation gives the finding that the answer is about its explanation, if it is ongoing.

@@ -13,7 +13,6 @@ import (
 type owedScene struct {
 	Group       raftdiag.Group
 	Accounts    raftdiag.Accounts
-	State       raftdiag.AnswerState // of the findings
 	Derived     raftdiag.AnswerState
 	IsOfLoop    bool
 	Found       *raftdiag.Episode
@@ -48,7 +47,8 @@ func TestOwedConditions(t *testing.T) {
 		"addAccounts":    changes(addAccounts),
 		"addExplanation": changes(addExplanation),
 		"state": func(s *owedScene) any {
-			s.Derived = stateOfAccounts(&s.Accounts, s.State)
+			s.Group.Accounts = &s.Accounts
+			s.Derived, _ = New(&raftdiag.Report{}, true).decideState(&s.Group)
 			return s
 		},
 		"summaries": func(s *owedScene) any {

@@ -19,10 +19,14 @@ const (
 
 // decideState returns the state of a group whose answer is derived from its violations and episodes, and the doubt that keeps it open.
 func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) {
-	state := dc.StateOfFindings(g)
+	var state raftdiag.AnswerState
 	if g.Accounts != nil {
-		state = stateOfAccounts(g.Accounts, state)
+		other := dc.closeAccounts(g)
+		state = stateOfAccounts(g.Accounts, other)
+	} else {
+		state = dc.StateOfFindings(g)
 	}
+
 	if state != raftdiag.Fine {
 		return state, noDoubt
 	}
@@ -32,23 +36,33 @@ func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) 
 	return raftdiag.Fine, noDoubt
 }
 
-// stateOfAccounts derives the state of a program's exactly read logs. found is the state of the findings that the account of writes
-// has not refuted, such as the ledger's stall. OK and RECOVERED need both accounts to balance, and are never the default.
-func stateOfAccounts(a *raftdiag.Accounts, found raftdiag.AnswerState) raftdiag.AnswerState {
+// A background is what the accounts leave out, since they are about writes and members at the end of the logs.
+type background struct {
+	mayBeDown   bool // the logs lack what would rule out an outage
+	hasFault    bool // see hasFaultOfGroup
+	hasIncident bool
+}
+
+// stateOfAccounts derives the state of a program's exactly read logs. OK and RECOVERED need both accounts to balance, and are never
+// the default.
+func stateOfAccounts(a *raftdiag.Accounts, other background) raftdiag.AnswerState {
 	newest := a.Writes.Newest
 	hasFaultyMember := slices.ContainsFunc(a.Members, func(m raftdiag.MemberAccount) bool { return m.Standing.IsFault() })
+	isBalanced := slices.Contains([]raftdiag.WriteOutcome{raftdiag.WriteSucceeded, raftdiag.WriteUncovered, raftdiag.NoWrite}, newest)
 
 	switch {
-	case newest.IsOutage(), found == raftdiag.Down:
+	case newest.IsOutage():
 		return raftdiag.Down
-	case found == raftdiag.Open: // it may be down
+	case other.mayBeDown:
 		return raftdiag.Open
-	case newest == raftdiag.WriteDegraded, newest == raftdiag.WriteRefused, hasFaultyMember, found == raftdiag.Impaired:
+	case newest == raftdiag.WriteDegraded, newest == raftdiag.WriteRefused, hasFaultyMember, other.hasFault:
 		return raftdiag.Impaired
-	case newest == raftdiag.WriteSucceeded, newest == raftdiag.NoWrite:
-		return found // fine, or recovered after an incident
+	case !isBalanced:
+		return raftdiag.Open
+	case other.hasIncident:
+		return raftdiag.Recovered
 	}
-	return raftdiag.Open
+	return raftdiag.Fine
 }
 
 func (dc *Decider) findDoubt(g *raftdiag.Group) doubt {

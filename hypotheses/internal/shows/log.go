@@ -31,6 +31,9 @@ type Log struct {
 	System        raftdiag.System // the server or library whose own log this is
 	Library       raftdiag.System // the library that the tracer or the library's own lines identify
 	HasPaperNames bool            // it has messages, and names them as no library does
+
+	// ProposesOwnEntries is set if the library's own entries are logged as proposed too, so that such a line does not stand for a write.
+	ProposesOwnEntries bool
 }
 
 // logOf returns what a lane shows, from what the reader says of its files. mayBeLibrary is set if [showsLibrary] holds for any
@@ -51,6 +54,7 @@ func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 	}
 	log.System = ask(o.SystemOf, first)
 	log.Library = cmp.Or(libraryOfTracer[l.Tracer()], ask(o.LibraryOf, last))
+	log.ProposesOwnEntries = libraryOfTracer[l.Tracer()] == raftdiag.HashicorpRaft
 
 	isOfServer := l.Shows(raftdiag.Ready) == 0 && answer.IsProduct(log.System)
 	log.IsSelective = log.IsGuessed || ask(o.MayOmitTypes, first) || isOfServer

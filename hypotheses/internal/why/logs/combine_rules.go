@@ -306,8 +306,15 @@ func unlessEntryIsStalled(c *combiner, _ *result) bool {
 
 // unlessNodeIsNamed drops a result whose node already appears in a cause of its incident, or in an impossible state.
 func unlessNodeIsNamed(c *combiner, r *result) bool {
-	stillNamesNode := func(o *result) bool { return namesNode(o, r.Node) && !isOverBefore(o, r) }
-	return !slices.ContainsFunc(slices.Concat(c.states, c.results), stillNamesNode)
+	return !isNamedIn(c.states, r) && !isNamedIn(c.results, r)
+}
+
+// unlessCauseNamesNode is unlessNodeIsNamed without the impossible states.
+func unlessCauseNamesNode(c *combiner, r *result) bool { return !isNamedIn(c.earlier, r) }
+
+// isNamedIn reports whether one of some results of r's incident names its node.
+func isNamedIn(results []*result, r *result) bool {
+	return slices.ContainsFunc(results, func(o *result) bool { return namesNode(o, r.Node) && !isOverBefore(o, r) })
 }
 
 // isOverBefore reports whether o belongs to an earlier incident than r, and so does not explain it. Without times it may.
@@ -339,11 +346,9 @@ func namesNode(r *result, n raftdiag.NodeID) bool {
 	return slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return slices.Contains(x.Nodes, n.String()) })
 }
 
-// unlessBlamed drops a result whose node is named by one of c.blaming, in its incident. Only the two functions below change that
-// list, so unlike unlessNodeIsNamed it lets later checks report several faults of one node.
-func unlessBlamed(c *combiner, r *result) bool {
-	return !slices.ContainsFunc(c.blaming, func(o *result) bool { return namesNode(o, r.Node) && !isOverBefore(o, r) })
-}
+// unlessBlamed drops a result whose node was named before noteBlamedNodes. Unlike unlessNodeIsNamed, it lets later checks report several
+// faults of one node.
+func unlessBlamed(c *combiner, r *result) bool { return !isNamedIn(c.blaming, r) }
 
 // unlessStallMatchesNode drops H4 for a member if an ongoing stall shows that the leader matches it at the stuck entry. A leader
 // that has lost that entry keeps sending snapshots, although it counts the member's responses.
@@ -355,20 +360,15 @@ func unlessStallMatchesNode(c *combiner, r *result) bool {
 	return r.MemberPoint != catalogue.NoQuorum.Name || !slices.ContainsFunc(c.results, matchesNode)
 }
 
-// blameNodesOfCauses resets c.blaming to the results so far.
-func blameNodesOfCauses(c *combiner) { c.blaming = slices.Clone(c.results) }
-
-func blameNodesOfStates(c *combiner) { c.blaming = append(c.blaming, c.states...) }
-
-// noteBlockedWrites records for unlessWritesWereBlocked the results so far that may have blocked a write.
-func noteBlockedWrites(c *combiner) {
-	c.blocking = generic.Filter(c.results, func(r *result) bool { return r.State != check.Impaired })
-}
+// noteBlamedNodes records for unlessBlamed the results and impossible states so far.
+func noteBlamedNodes(c *combiner) { c.blaming = slices.Concat(c.results, c.states) }
 
 // unlessWritesWereBlocked drops a result if writes may have been blocked in its incident or after it. One that outlasts a stall
 // whose entry has committed is a fault of its own.
 func unlessWritesWereBlocked(c *combiner, r *result) bool {
-	return !slices.ContainsFunc(c.blocking, func(o *result) bool { return !isOverBefore(o, r) && !c.outlasts(r, o) })
+	return !slices.ContainsFunc(c.earlier, func(o *result) bool {
+		return o.State != check.Impaired && !isOverBefore(o, r) && !c.outlasts(r, o)
+	})
 }
 
 // outlasts reports whether r lasts to the end of its log, and that goes on for an election timeout after the entry of o has committed.

@@ -55,8 +55,7 @@ var gateSteps = []gateStep{
 	run(unappendedProposals, unlessProposalsAreExplained),
 	run(unnotifiedClients, unlessOngoing),
 	run(commitLag, unlessOngoing, unlessApplyStalls, unlessStateIsImpossible),
-	{edit: blameNodesOfCauses},
-	run(endlessRejections, unlessEntryIsStalled, unlessBlamed),
+	run(endlessRejections, unlessEntryIsStalled, unlessCauseNamesNode),
 	run(applyFailures),
 	{edit: dropFinalShutdown},
 	{edit: fileUnderImpossibleStates},
@@ -68,9 +67,7 @@ var gateSteps = []gateStep{
 	run(uncommitted, unlessOngoing, unlessStateIsImpossible),
 
 	// Faults of nodes that no result names yet.
-	{edit: blameNodesOfCauses},
-	{edit: blameNodesOfStates},
-	{edit: noteBlockedWrites},
+	{edit: noteBlamedNodes},
 	run(snapshotLoop, unlessBlamed, unlessStallMatchesNode),
 	run(quorumDown, unlessFaultExplainsIt),
 	firstByNode(
@@ -84,7 +81,6 @@ var gateSteps = []gateStep{
 	// Unproven findings, library mistakes and final edits.
 	{edit: lowerInferredPoints},
 	{edit: addUnprovenStates},
-	{edit: noteBlockedWrites},
 	run(unservedClients, unlessWritesWereBlocked, unlessStateIsImpossible),
 	run(finalPanic, unlessNodeIsNamed),
 	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch), run(commitBeyondLog)),
@@ -103,7 +99,6 @@ var gateSteps = []gateStep{
 	{edit: dropInjectedFaults},
 	{edit: requireCleanEnd},
 	{edit: noteEmptyRestart},
-	{edit: noteEarlierRuns},
 	{edit: reportUnnamedGroups},
 	{edit: noteLaterCommits},
 	{edit: markStatedCauses},
@@ -158,7 +153,6 @@ type combiner struct {
 	notes    []raftdiag.Note
 
 	blaming      []*result // see unlessBlamed
-	blocking     []*result // see noteBlockedWrites
 	consequences []*result // the results that follow from an impossible state
 }
 
@@ -211,6 +205,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 			found.SilentLeader = c.in.silentLeader
 			found.Activity = c.in.describeCommits()
 			found.Gaps = c.in.findGaps()
+			found.Notes = append(found.Notes, c.in.noteEarlierRuns()...)
 			if len(c.results)+len(states) == 0 {
 				found.Notes = append(found.Notes, c.in.noteIdleness()...)
 				found.Notes = append(found.Notes, c.in.noteCommitsAlone()...)
@@ -294,13 +289,16 @@ var logOnlyChecks = []*messageCheck{
 	staleMatch, appliedOutOfOrder, needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch, commitBeyondLog,
 }
 
+// replacedByAccounts are the checks of clients' results and of crashes for logs that have no accounts, such as guessed ones.
+var replacedByAccounts = []*messageCheck{unnotifiedClients, unservedClients, finalPanic}
+
 // statingChecks report what a single line states, so no fault that a test injects can trigger them.
 var statingChecks = []*messageCheck{strayMessage, reportedViolation}
 
 // canJudge reports whether the logs show what a check needs, and no other judge takes its place.
 func (in *input) canJudge(c *messageCheck) bool {
 	switch {
-	case c == unnotifiedClients && in.owed != nil && in.owed.HasRules(): // those tell a client that is never woken from one that waits for a late commit
+	case in.owed != nil && in.owed.HasRules() && slices.Contains(replacedByAccounts, c):
 		return false
 	case c == shrunkLeaderLog:
 		return in.shows.HasEachCall()

@@ -127,11 +127,12 @@ func noteEmptyRestart(c *combiner) {
 }
 
 // noteEarlierRuns says that the counts of messages are those of the last of several runs.
-func noteEarlierRuns(c *combiner) {
-	t := c.timeline
+func (in *input) noteEarlierRuns() []raftdiag.Note {
+	t := in.timeline
 	hasMessages := slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 })
-	if t.Lives > 1 && t.Life == t.Lives-1 && hasMessages && c.in.test == raftdiag.NoTest {
-		c.notes = append(c.notes, raftdiag.Note{Name: answer.SeveralRuns, Evidence: []raftdiag.Quote{},
-			Summary: fmt.Sprintf("these logs hold %d runs of the cluster; the totals are those of the last", t.Lives)})
+	if t.Lives == 1 || !hasMessages || in.test != raftdiag.NoTest {
+		return nil
 	}
+	return []raftdiag.Note{{Name: answer.SeveralRuns, Evidence: []raftdiag.Quote{},
+		Summary: fmt.Sprintf("these logs hold %d runs of the cluster; the totals are those of the last", t.Lives)}}
 }

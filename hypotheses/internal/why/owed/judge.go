@@ -41,7 +41,6 @@ type Judge struct {
 
 	offsets  map[*timeline.Lane]time.Duration // see align
 	shutdown map[*timeline.Lane]int           // see endOf
-	meanings map[string]meaning               // see meaningOf
 }
 
 const (
@@ -76,7 +75,7 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options) *Judge {
 	j.grace = max(j.grace, 3*t.Resolution())
 
 	j.demand, j.shutdown = raftdiag.Proposing, t.ShutdownBegins()
-	if logsEachWrite := t.Lanes[0].Tracer() == "hashicorptrace"; !logsEachWrite && !j.logs(j.demand) {
+	if !j.logs(j.demand) && !j.shows.Log(t.Lanes[0]).ProposesOwnEntries {
 		j.demand = raftdiag.Proposed
 	}
 	j.findLastCommit()

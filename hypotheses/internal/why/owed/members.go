@@ -105,9 +105,13 @@ func (j *Judge) wasMember(n raftdiag.NodeID) bool {
 func (j *Judge) waitsToJoin(l *timeline.Lane, ten *timeline.Tenure) bool {
 	const joinGraces = 3
 
-	if l == nil || !l.BeginsWithBoot() || l.Committed() || l.ShowsIn() || findLastReceipt(ten.Lane, l.Node).OK() {
+	if l == nil || !l.BeginsWithBoot() {
 		return false
 	}
+	if hasTakenPart := l.Committed() || l.ShowsIn() || findLastReceipt(ten.Lane, l.Node).OK(); hasTakenPart {
+		return false
+	}
+
 	due := j.placeBeforeEnd(ten.Lane, joinGraces*j.grace)
 	return due > ten.Begin && j.isBefore(l.Proof(startOf(l)), ten.Lane.Proof(due))
 }
@@ -116,7 +120,8 @@ func (j *Judge) waitsToJoin(l *timeline.Lane, ten *timeline.Tenure) bool {
 func (j *Judge) findSilence(n raftdiag.NodeID, ten *timeline.Tenure, status raftdiag.MemberStatus) *overdue {
 	l, due := ten.Lane, j.dueIn(ten)
 	heard := findLastReceipt(l, n)
-	if n == ten.Leader || due == ten.Begin || heard.I >= due || j.options.Test != raftdiag.NoTest || !j.hearsQuorum(ten) {
+	isOverdue := n != ten.Leader && due > ten.Begin && heard.I < due
+	if !isOverdue || j.options.Test != raftdiag.NoTest || !j.hearsQuorum(ten) {
 		return nil
 	}
 

@@ -91,8 +91,9 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 
 	isCommitStill := commit < goal && committed.I < due
 	newest := receipts[len(receipts)-1]
-	switch match, isKnown := ten.Match(f.Node); {
-	case isCommitStill && isKnown && match < goal && (showsCommits || showsApplies):
+	match, isKnown := ten.Match(f.Node)
+	switch lacksEntries := isKnown && match < goal; {
+	case isCommitStill && lacksEntries && (showsCommits || showsApplies):
 		return stall(raftdiag.OwedMember, match, "{node} {hears|hear} from the leader, and {does|do} not catch up", mark{newest, ""})
 	case isCommitStill && (showsCommits || isUntold):
 		return stall(raftdiag.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"})

@@ -1,7 +1,6 @@
 package owed
 
 import (
-	"regexp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -28,35 +27,16 @@ const (
 	systemFault  // of the disk, the network or the process
 )
 
-var (
-	redirectWords = regexp.MustCompile(`(?i)leader|redirect|follower`)
-	requestWords  = regexp.MustCompile(`(?i)\bcas\b|compar(e|ison)|precondition|already.?exists|bad.?request|validation|` +
-		`unauthori[sz]ed|unauthenticated|forbidden|insufficient (funds|balance)|` +
-		`(invalid|malformed|empty|missing|unknown|duplicate|no.?such).?(argument|request|input|key|value|command|operation|json)|` +
-		`(key|value|request|version|revision|user|lock|lease)\b.{0,40}(not.?found|not exist|exists|too.?(large|long|big)|mismatch|conflict|held)`)
-)
-
-// mostMeanings bounds the cache of meanings, since an error may hold a request's ID.
-const mostMeanings = 1024
-
-func (j *Judge) meaningOf(text string) meaning {
-	m, isKnown := j.meanings[text]
-	switch {
-	case isKnown:
-		return m
-	case redirectWords.MatchString(text):
-		m = redirect
-	case requestWords.MatchString(text):
-		m = requestFault
-	case errclass.Of(text).InTransport != "" || errclass.Of(text).InStorage != "":
-		m = systemFault
+func meaningOf(text string) meaning {
+	switch class := errclass.Of(text); {
+	case errclass.IsRedirect(text):
+		return redirect
+	case errclass.IsFaultOfRequest(text):
+		return requestFault
+	case class.InTransport != "", class.InStorage != "":
+		return systemFault
 	}
-
-	if j.meanings == nil || len(j.meanings) == mostMeanings {
-		j.meanings = map[string]meaning{}
-	}
-	j.meanings[text] = m
-	return m
+	return unknownError
 }
 
 // outcomeOf returns the outcome that a line of one of resultKinds gives its write.
@@ -69,7 +49,7 @@ func (j *Judge) outcomeOf(p timeline.Proof) raftdiag.WriteOutcome {
 		return raftdiag.WriteSucceeded
 	}
 
-	m := j.meaningOf(e.Text)
+	m := meaningOf(e.Text)
 	switch isUnknown := m == unknownError && e.Kind == raftdiag.Replied; {
 	case m == redirect && !e.Has(raftdiag.HasIndex) && !keepsLeading(p):
 		return raftdiag.WriteRefused

@@ -96,12 +96,16 @@ func (j *Judge) findNewest() raftdiag.WriteOutcome {
 		return ok && j.isBefore(first, committed)
 	})
 
+	hasSuccess, hasLeader := w.Stage == raftdiag.ToResult || commitsWrite, len(j.t.Leaders()) > 0
+	hasOnlyFailures := w.Failed > 0 && w.Succeeded == 0
+	commitsNow := isRecent && (hasSuccess || w.Stage == raftdiag.EntriesOnly)
+
 	switch {
-	case w.Stage == raftdiag.ToResult && len(j.t.Leaders()) == 0: // no line would name the leader
+	case (hasSuccess || commitsNow) && j.coversLeader():
 		return raftdiag.WriteSucceeded
-	case (w.Stage == raftdiag.ToResult || commitsWrite) && (isRecent || j.coversLeader()), w.Stage == raftdiag.EntriesOnly && isRecent:
-		return raftdiag.WriteSucceeded
-	case len(j.t.Leaders()) == 0 && !commitsWrite && !isRecent, w.Failed > 0 && w.Succeeded == 0 && !commitsWrite:
+	case commitsNow, w.Stage == raftdiag.ToResult && !hasLeader:
+		return raftdiag.WriteUncovered
+	case !commitsWrite && (hasOnlyFailures || !hasLeader && !isRecent):
 		return raftdiag.WriteNotShown
 	}
 	return raftdiag.NoWrite

@@ -238,7 +238,8 @@ func (j *Judge) findReusedIndex() *overdue {
 // timeouts. Leaders may then keep changing, and no write fails for it.
 func (j *Judge) ServesAllWrites() bool {
 	last := j.findLastLead()
-	if !j.hasRules || !j.committed.OK() || !last.OK() || !j.logs(raftdiag.Proposing) || len(j.listAfter(j.committed, raftdiag.Proposing)) > 0 {
+	showsService := j.committed.OK() && last.OK() && j.logs(raftdiag.Proposing)
+	if !j.hasRules || !showsService || len(j.listAfter(j.committed, raftdiag.Proposing)) > 0 {
 		return false
 	}
 

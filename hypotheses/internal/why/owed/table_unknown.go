@@ -16,7 +16,8 @@ import (
 // be about another.
 func (j *Judge) findErrorsAfterEnd() *overdue {
 	ten := j.lastTenure()
-	if ten == nil || !ten.Lane.GoesOn || j.options.Text == nil || j.t.Group != "" || !j.logsHeartbeats() || j.isOutlasted(ten.Lane) {
+	hasLaterLines := ten != nil && ten.Lane.GoesOn && j.options.Text != nil
+	if !hasLaterLines || j.t.Group != "" || !j.logsHeartbeats() || j.isOutlasted(ten.Lane) {
 		return nil
 	}
 
@@ -34,7 +35,8 @@ func (j *Judge) findErrorsAfterEnd() *overdue {
 	end, _ := j.shows.EndAfter(last)
 	return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedLeader, lines: []mark{{last, "its last statement"}},
 		step: "read the errors after the quoted line, and check that the other nodes run",
-		says: fmt.Sprintf("leader %s logs errors and no Raft message for the last %s", ten.Leader, phrase.Duration(time.Duration(end)-timeOf(last)))}
+		says: fmt.Sprintf("leader %s logs errors and no Raft message for the last %s", ten.Leader,
+			phrase.Duration(time.Duration(end)-timeOf(last)))}
 }
 
 // findEndOfHeartbeats finds heartbeats that end long before the program's own lines do. The nodes may campaign without a statement for
@@ -87,9 +89,11 @@ func (j *Judge) findEntriesAfterLastCommit() *overdue {
 			return e.Type != raftdiag.MsgApp || e.Entries == 0 || e.Has(raftdiag.HasIndex)
 		})
 		if j.isLasting(entries) {
-			return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit, lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
-				step: "log each write where it arrives, and prev_log_index of each AppendEntries",
-				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node, phrase.Duration(timeOf(entries[len(entries)-1])-timeOf(entries[0])))}
+			return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit,
+				lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
+				step:  "log each write where it arrives, and prev_log_index of each AppendEntries",
+				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node,
+					phrase.Duration(timeOf(entries[len(entries)-1])-timeOf(entries[0])))}
 		}
 	}
 	return nil

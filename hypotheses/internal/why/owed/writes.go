@@ -31,7 +31,7 @@ func (j *Judge) findUnserved() *overdue {
 	failed, refused := withOutcome(results, raftdiag.WriteFailed), withOutcome(results, raftdiag.WriteRefused)
 	unserved := withOutcome(results, raftdiag.WriteFailed, raftdiag.WriteRefused)
 	unexplained := slices.DeleteFunc(withOutcome(results, raftdiag.WriteRejected), func(p timeline.Proof) bool {
-		return j.meaningOf(p.Event().Text) == requestFault
+		return meaningOf(p.Event().Text) == requestFault
 	})
 
 	// Two timeouts fill the grace with their waits. A single one is routine, however long it took.
@@ -164,7 +164,8 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 	}
 
 	last := refused[len(refused)-1]
-	return &overdue{outcome: raftdiag.WriteFailed, owed: raftdiag.OwedLeader, lines: []mark{{refused[0], "no write succeeds after this"}, {last, ""}},
+	return &overdue{outcome: raftdiag.WriteFailed, owed: raftdiag.OwedLeader,
+		lines: []mark{{refused[0], "no write succeeds after this"}, {last, ""}},
 		says: fmt.Sprintf("clients have found no leader: %s in a row %s refused", phrase.CountOf(len(refused), "write"),
 			phrase.Plural(len(refused), "was", "were"))}
 }

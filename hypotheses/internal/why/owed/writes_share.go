@@ -70,8 +70,9 @@ func (j *Judge) findFailingShare() *overdue {
 		return nil
 	}
 
-	d := &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedSuccess, nodes: nodesOf(lost), lines: []mark{{lost[0], ""}, {lost[len(lost)-1], ""}},
-		says: fmt.Sprintf("%d of the last %d writes failed, although leader %s commits entries", len(lost), total, ten.Leader)}
+	d := &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedSuccess, nodes: nodesOf(lost),
+		lines: []mark{{lost[0], ""}, {lost[len(lost)-1], ""}},
+		says:  fmt.Sprintf("%d of the last %d writes failed, although leader %s commits entries", len(lost), total, ten.Leader)}
 	if len(withOutcome(results, raftdiag.WriteOverdue)) > 0 {
 		d.says = fmt.Sprintf("%d of the last %d writes did not succeed, although leader %s commits entries", len(lost), total, ten.Leader)
 	}
