@@ -54,7 +54,7 @@ type Answer struct {
 	Harmless []Harmless   `json:"harmless"`
 	Steps    []AnswerStep `json:"steps"` // in order; the first is read-only unless the cause is proven
 
-	// Deviations are the rules that a program broke, best first. Its logs give at most one, and a server's give none.
+	// Deviations are the rules that a program broke, best first. Its logs give one and the breaches, and a server's give none.
 	Deviations []Deviation `json:"deviations,omitzero"`
 	// Pending is the oldest work that was still open when a traced test failed, if nothing explains that.
 	Pending []Obligation `json:"pending,omitzero"`
@@ -463,6 +463,9 @@ type Deviation struct {
 	Unsafe   bool     `json:"unsafe"`   // the trace proves a safety violation
 	Explains bool     `json:"explains"` // it can have caused the failure
 	Cause    *string  `json:"cause"`    // the matching name from the cause catalogue
+
+	// IsInvariant is set for a breach that the [Audit] found.
+	IsInvariant bool `json:"invariant,omitempty"`
 
 	// Each of these is one or more whole sentences.
 	Summary  string `json:"summary"`

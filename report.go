@@ -180,6 +180,9 @@ type Group struct {
 	// Accounts is nil unless the logs are those of a program, are read exactly, and have timestamps. It is also nil where Members is.
 	Accounts *Accounts `json:"accounts,omitempty"`
 
+	// Audit is nil unless the logs are those of a program, are read exactly, and are no trace. It is also nil where Members is.
+	Audit *Audit `json:"audit,omitempty"`
+
 	// IsStatusInferred is set if Members comes from the logs of an untested or unidentified server. No recording confirms
 	// such statuses, so screens show each member's LastRole in their place.
 	IsStatusInferred bool `json:"status_inferred,omitempty"`
@@ -622,10 +625,13 @@ func (v *Violation) Verdict() RunVerdict {
 	return Fault
 }
 
-// Rank returns the worst verdict of the group's violations and episodes, or Healthy if it
+// Rank returns the worst verdict of the group's breaches, violations and episodes, or Healthy if it
 // has none. A deviation that explains a failure is a fault, unless it cost no write. It does not read g.Verdict.
 func (g *Group) Rank() RunVerdict {
 	worst := Healthy
+	if len(g.Breaches()) > 0 {
+		worst = Degraded
+	}
 	if g.Replay.IsExplained() && !slices.ContainsFunc(g.Episodes, func(e Episode) bool { return e.Impact == NoImpact }) {
 		worst = Fault
 	}

@@ -63,6 +63,8 @@ type Options struct {
 	Patience int
 	// Complete marks the logs as complete, so an entry still pending at their end is stuck.
 	Complete bool
+	// IsOneRun says that the logs are of one run of separate processes, so an empty restart of all nodes is a loss, and no new run.
+	IsOneRun bool
 	// Quiet is how long live logs have stayed silent since their last line. If a server's logs end with a recovery,
 	// this time counts as free of errors.
 	Quiet time.Duration
@@ -166,7 +168,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	return &Logs{result, store.Finish(result.Node), calls}, nil
 }
 
-// Report judges the logs. Of o it uses Groups, Patience, Complete, Test, Workers and
+// Report judges the logs. Of o it uses Groups, Patience, Complete, IsOneRun, Test, Workers and
 // Formats.
 func (l *Logs) Report(o Options) (r *raftdiag.Report, err error) {
 	defer recovered(&err)
@@ -203,6 +205,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Calls:       l.Calls,
 		Patience:    o.Patience,
 		Complete:    o.Complete,
+		IsOneRun:    o.IsOneRun,
 		Quiet:       o.Quiet,
 		Test:        l.Test(o.Test),
 		Text:        l.Text,
@@ -391,6 +394,10 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 		g := &r.Groups[i]
 		if g.Answer != nil {
 			cite(g.Answer.Proof)
+		}
+
+		for _, d := range g.Breaches() {
+			cite(d.Proof)
 		}
 
 		findings(g.Hypotheses)

@@ -11,6 +11,19 @@ import (
 // A group keeps the answer that it has: after changing its findings, set that to nil.
 func Decide(r *raftdiag.Report) { decision.New(r, true).Fill() }
 
+// DropRisks removes the breaches that only put writes at risk from a decided report, for a caller that announces them once and then
+// follows the present state.
+func DropRisks(r *raftdiag.Report) {
+	isOutdated := false
+	for i := range r.Groups {
+		isOutdated = decision.DropRisks(&r.Groups[i]) || isOutdated
+	}
+	if isOutdated {
+		SetVerdict(r)
+		Decide(r)
+	}
+}
+
 // SetVerdict gives r the verdict and the summary of its worst group. Call it after adding or removing groups, and before [Decide].
 // A report without groups keeps its verdict.
 func SetVerdict(r *raftdiag.Report) { decision.SetReportVerdict(r, 0) }

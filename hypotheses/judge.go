@@ -30,6 +30,9 @@ type Options struct {
 	Groups   []string                       // only these; nil means all
 	Workers  int                            // 0 means one for each processor
 
+	// IsOneRun says that the logs are of one run of separate processes, so an empty restart of all nodes is a loss, and no new run.
+	IsOneRun bool
+
 	// System and SystemOf select the remedies, for all logs and for one source. Both are optional.
 	System   raftdiag.System
 	SystemOf func(source string) raftdiag.System
@@ -86,7 +89,7 @@ func (o Options) forChecks() check.Options {
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
 		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
-		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
+		IsOneRun: o.IsOneRun, HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
 }
 
 // Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].

@@ -58,6 +58,7 @@ func dropHealthyTables(groups []raftdiag.Group) {
 	for i := range groups {
 		if !keepsTable(groups, i) {
 			groups[i].Members, groups[i].LastErrors, groups[i].Latency, groups[i].Accounts = nil, nil, nil, nil
+			groups[i].Audit = nil
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -59,6 +60,9 @@ func Rules() []Rule {
 	for _, r := range rules.InOrderOfCause {
 		add(r.ForAuthors())
 	}
+	for _, v := range audit.All {
+		add(v.Rule)
+	}
 	return describeRules(all, raftdiag.UnknownSystem)
 }
 
@@ -77,6 +81,18 @@ func LogRules() (list []LogRule) {
 		test := r.InLogs
 		list = append(list, LogRule{Name: r.Name, Part: string(r.ForAuthors().Part), Needs: test.Needs.List(),
 			IsOfLibrary: test.OnLibrary != ""})
+	}
+	return list
+}
+
+// UntestedInvariants lists the invariants that the audit cannot test in logs with some statements and keys, which are worded as in
+// [LogRule.Needs]. For none, it lists each invariant with all that it needs.
+func UntestedInvariants(logged []string) (list []raftdiag.UntestedInvariant) {
+	for _, v := range audit.Untested(0) {
+		v.Needs = slices.DeleteFunc(v.Needs, func(need string) bool { return slices.Contains(logged, need) })
+		if len(v.Needs) > 0 {
+			list = append(list, v)
+		}
 	}
 	return list
 }

@@ -37,7 +37,8 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 		g.Episodes = slices.DeleteFunc(g.Episodes,
 			func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
 		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool { return isAllOutside(v.Evidence) })
-		if removed := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside)); removed > 0 {
+		breaches := decision.DropBreaches(g, func(d raftdiag.Deviation) bool { return isAllOutside(d.Proof) })
+		if removed := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside), breaches); removed > 0 {
 			decision.SumUpRest(g, removed)
 		} else if g.Answer != nil && outside(phrase.DecodeStamp(g.Answer.Since), phrase.DecodeStamp(g.Answer.Until)) {
 			decision.SumUpRest(g, 1)

@@ -211,6 +211,9 @@ func (f *fitter) offerFailedRow(rank int, rows []screen.Hypothesis) {
 // firstEvidence returns the lines that a first screen offers: the strongest few, and the last errors that follow them.
 func firstEvidence(s *screen.Screen) []screen.Evidence {
 	shown := min(len(s.Evidence), screenEvidence)
+	if s.Label == screen.Unsafe && s.IsOfLogs { // two lines for the harm, and two for its cause
+		shown = min(len(s.Evidence), screenEvidence+1)
+	}
 	for shown < len(s.Evidence) && s.Evidence[shown].IsLastError {
 		shown++
 	}
@@ -242,7 +245,7 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 		case i == 0 && s.Label == screen.Unknown: // the line is the answer
 			f.offer(rankFirstEvidence, part, draw(4))
 			f.offer(rankFirstEvidence, part, draw(0))
-		case s.IsOfDeviation && i == 2: // the table is more useful than a third line
+		case s.IsOfDeviation && i == 2 && (s.Label != screen.Unsafe || !s.IsOfLogs): // the table is more useful than a third line
 			f.offer(rankWholeEvidence, part, draw(2))
 		case s.Label == screen.Unsafe || s.IsOfDeviation: // only all lines together prove a violation
 			f.offer(rankFirstEvidence, part, draw(2))

@@ -53,6 +53,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		f.writeEpisodeList(h)
 		f.writeLeaders(g)
 		f.writeNodes(g)
+		f.writeUntested(g)
 	}
 
 	if g.Verdict != raftdiag.Healthy || g == f.main.group || g.Latency != nil && g.Latency.Slowdown != nil {
@@ -520,4 +521,14 @@ func describeNode(n *raftdiag.NodeState) string {
 		also += " and " + phrase.Count(more) + " more"
 	}
 	return strings.TrimPrefix(summary+"; "+also, "; ")
+}
+
+// writeUntested lists the invariants that the audit could not test.
+func (f *fullReport) writeUntested(g *raftdiag.Group) {
+	if g.Audit != nil && len(g.Audit.Untested) > 0 {
+		f.title("Invariants that these logs cannot test")
+		for _, text := range answer.SayUntestedInvariants(g.Audit.Untested) {
+			f.writeSentence(text)
+		}
+	}
 }

@@ -500,6 +500,15 @@ var docs = map[string]string{
 	"Overdue.nodes":    "the nodes that owe it; empty if the whole cluster does",
 	"Overdue.evidence": "the lines that show it",
 
+	"Group.audit":             "the invariants of Raft over the whole run; set for a program's exactly read logs",
+	"Audit":                   "the result of checking the invariants of Raft over a whole run",
+	"Audit.breaches":          "one for each broken invariant, the worst first; the one that explains is the earliest that can have led to it",
+	"Audit.untested":          "the invariants for which the logs lack a statement or a field",
+	"UntestedInvariant":       "an invariant that the logs cannot test",
+	"UntestedInvariant.rule":  "a name that raftdiag explain knows",
+	"UntestedInvariant.needs": "what to log",
+	"Deviation.invariant":     "the audit of the whole run found it",
+
 	"Explanation":           "what the rules of Raft and the program's own errors say of an ongoing finding in its logs",
 	"Explanation.deviation": "the first broken rule of the step at which writes stop; absent if none is",
 	"Explanation.errors":    "the program's own errors that begin with the finding",

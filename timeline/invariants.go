@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -214,6 +215,7 @@ func (t *Timeline) isMatched(l *Lane, i, end int) bool {
 // a later one added it again. It is then a new member, which starts with an empty log.
 func (t *Timeline) WasRemovedAfter(ack Proof) bool {
 	e := ack.Event()
+	e.From = cmp.Or(e.From, ack.Lane.Node)
 	for _, l := range t.Lanes {
 		wasMember, wasRemoved := false, false
 		for _, p := range l.Configs() {
@@ -234,6 +236,9 @@ func (t *Timeline) WasRemovedAfter(ack Proof) bool {
 func (t *Timeline) HasLeft(p Proof) bool {
 	return t.responseWasSent(p.Lane, p.I, p.Lane.Incarnations[p.Lane.incarnationAt(p.I)].End)
 }
+
+// IsReceived reports whether the receiver has logged a sent message.
+func (t *Timeline) IsReceived(sent Proof) bool { return t.isReceived(sent.Lane, sent.I) }
 
 // isReceived reports whether the receiver logged the message that l sends at position i.
 func (t *Timeline) isReceived(l *Lane, i int) bool {
@@ -256,99 +261,6 @@ func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
 		}
 	}
 	return Proof{}
-}
-
-// LostAfterRestart finds an index that the node acknowledged before a restart and no longer has after it.
-func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdiag.Index, ok bool) {
-	for k := 1; k < len(l.Incarnations); k++ {
-		was, now := l.Incarnations[k-1], l.Incarnations[k]
-		if now.Opened == "file" {
-			continue
-		}
-
-		ack, index = Proof{}, 0
-		var term raftdiag.Term
-		for c, positions := range l.sends.all() {
-			if c.Type != raftdiag.MsgAppResp || c.From != l.Node {
-				continue
-			}
-			for _, i := range positionsIn(positions, was.Begin, was.End) {
-				r := l.rec(int(i))
-				isAck := r.isAccept() && r.has(raftdiag.HasTerm)
-				isNewer := r.term() > term || r.term() == term && r.index() > index
-				if isAck && isNewer && t.responseWasSent(l, int(i), was.End) {
-					ack, index, term = Proof{l, int(i)}, r.index(), r.term()
-				}
-			}
-		}
-
-		if !ack.OK() {
-			continue
-		}
-
-		isLost := func(last raftdiag.Index) bool { return last < index && (last > 0 || !t.WasRemovedAfter(ack)) }
-		for i := now.Begin; i < now.End && i < now.Begin+4*blockRows; i++ {
-			r := l.rec(i)
-			if r.isWide() {
-				if e := l.Event(i); e.Kind == raftdiag.Booted && e.Has(raftdiag.HasLast) {
-					if isLost(e.Last) {
-						return ack, Proof{l, i}, index, e.Last, true
-					}
-					break
-				}
-				continue
-			}
-
-			if r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) {
-				if isLost(raftdiag.Index(r.a)) {
-					return ack, Proof{l, i}, index, raftdiag.Index(r.a), true
-				}
-				break
-			}
-		}
-	}
-	return Proof{}, Proof{}, 0, 0, false
-}
-
-// TermLostAfterRestart finds a node that restarts in a lower term than that of a vote or an accept that it had sent.
-func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raftdiag.Term, ok bool) {
-	for k := 1; k < len(l.Incarnations); k++ {
-		before, after := l.Incarnations[k-1], l.Incarnations[k]
-		if after.Opened == "file" {
-			continue
-		}
-
-		vote, was = Proof{}, 0
-		for c, positions := range l.sends.all() {
-			if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgAppResp || c.From != l.Node {
-				continue
-			}
-			for _, i := range positionsIn(positions, before.Begin, before.End) {
-				r := l.rec(int(i))
-				promisesHigherTerm := !r.isReject() && r.has(raftdiag.HasTerm) && r.term() > was
-				if promisesHigherTerm && t.responseWasSent(l, int(i), before.End) {
-					vote, was = Proof{l, int(i)}, r.term()
-				}
-			}
-		}
-
-		if !vote.OK() {
-			continue
-		}
-
-		for i := after.Begin; i < after.End && i < after.Begin+4*blockRows; i++ {
-			e := l.Event(i)
-			if (e.Kind == raftdiag.State || e.Kind == raftdiag.Booted) && e.Has(raftdiag.HasTerm) {
-				// An author may log the start before the term is loaded.
-				hasLogWithoutTerm := e.Kind == raftdiag.Booted && e.Last > 1 && !e.Has(raftdiag.InferredOrder)
-				if (e.Term > 0 || hasLogWithoutTerm) && e.Term < was {
-					return vote, Proof{l, i}, was, e.Term, true
-				}
-				break
-			}
-		}
-	}
-	return Proof{}, Proof{}, 0, 0, false
 }
 
 // Term returns the term of a message event, if it is logged.

@@ -13,6 +13,7 @@ type Announcer struct{ incidents incidentTracker }
 
 // Observe takes the newest report. isPartial says that the oldest lines of its logs have been dropped.
 func (a *Announcer) Observe(r *raftdiag.Report, isPartial bool, now time.Time) {
+	a.incidents.observeRisks(listRisks(r), now)
 	a.incidents.observeReport(r, isPartial, 0, now)
 }
 

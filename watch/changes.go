@@ -53,6 +53,9 @@ func (x *Incident) isUnproven() bool {
 
 // saysSameAs ignores the sentence if both name the same source line, since a trace's counts and durations change with each diagnosis.
 func (x *Incident) saysSameAs(o *Incident) bool {
+	if x.State { // its sentence may count lost writes
+		return true
+	}
 	if x.isListed && x.place == "" { // its sentence may count messages, and gains nodes one by one
 		return x.label == o.label && x.point == o.point
 	}
@@ -65,6 +68,7 @@ func (x *Incident) isOver() bool { return !x.Open && !x.State }
 // An incidentTracker remembers which incidents have been announced.
 type incidentTracker struct {
 	entries []*trackedIncident
+	risks   []*risk
 	began   bool      // there has been a diagnosis
 	end     time.Time // the end of the logs at the newest diagnosis
 	at      time.Time // when that diagnosis ran
@@ -214,7 +218,7 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		}
 	}
 
-	var out []Change
+	out := l.takeRisks(now, final)
 	l.entries = slices.DeleteFunc(l.entries, func(e *trackedIncident) bool {
 		isSuperseded := e.isListed && e.isOver() && e.End.Before(newest)
 		needs := settle
@@ -294,6 +298,9 @@ func (e *trackedIncident) hasNewCause() bool {
 
 // hasPending reports whether a change is waiting to be announced.
 func (l *incidentTracker) hasPending() bool {
+	if slices.ContainsFunc(l.risks, func(r *risk) bool { return !r.isAnnounced }) {
+		return true
+	}
 	return slices.ContainsFunc(l.entries, func(e *trackedIncident) bool {
 		if e.past {
 			return false

@@ -83,6 +83,9 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			v := &g.Violations[k]
 			x := incidentOfViolation(v, source.OfViolation(g, v))
 			x.isMain = v == mainViolation
+			if g.Audit != nil {
+				x.What = answer.ToSentence(v.Summary)
+			}
 			if x.isMain && g.Answer != nil {
 				x.takeAnswer(screen.Of(source, r, g.Answer, g, screen.Options{}))
 			}
@@ -95,7 +98,8 @@ func listIncidents(r *raftdiag.Report) []Incident {
 
 		// A trace can show a fault although Raft goes on to commit, such as a blocked apply.
 		hasFinding := mainViolation != nil || mainEpisode != nil && mainEpisode.Ongoing
-		if d := answer.MainDeviation(g); d != nil && !hasFinding && g.Answer != nil && !answer.IsAllClear(g.Answer) {
+		hasFault := g.Answer != nil && !answer.IsAllClear(g.Answer)
+		if d := answer.MainDeviation(g); d != nil && !d.IsInvariant && !hasFinding && hasFault {
 			x := incidentOfDeviation(g, d)
 			x.takeAnswer(screen.Of(source, r, g.Answer, g, screen.Options{}))
 			add(g, x)
@@ -314,7 +318,10 @@ func (x *Incident) overlaps(o *Incident) bool {
 func (x *Incident) isSameAs(o *Incident) bool {
 	shared := slices.ContainsFunc(x.Groups, func(g string) bool { return slices.Contains(o.Groups, g) })
 	isSameKind := x.State == o.State && (!x.State || x.Cause == o.Cause)
-	return shared && isSameKind && x.overlaps(o)
+
+	// The first line of a repeated violation moves on as the oldest lines are dropped.
+	isRepeated := x.State && slices.Equal(x.Nodes, o.Nodes)
+	return shared && isSameKind && (isRepeated || x.overlaps(o))
 }
 
 // beginsWith reports whether two incidents begin at the same time, or nearly.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
@@ -44,7 +45,8 @@ type Look struct {
 	cost  time.Duration // Took, without the time that it waited for a CPU
 	quiet time.Duration // for how long no line had arrived; see quiet.go
 
-	lacksStart bool // the ongoing incident is older than the buffered lines
+	lacksStart bool       // the ongoing incident is older than the buffered lines
+	risks      []Incident // which Report no longer has
 }
 
 const (
@@ -244,6 +246,9 @@ func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
 		return
 	}
 
+	if isFresh {
+		w.incidents.observeRisks(l.risks, now)
+	}
 	w.incidents.observeReport(l.Report, w.files.hasDroppedLines(), l.quiet, now)
 	if isFresh { // an earlier report has been published, and must not change
 		l.lacksStart = w.incidents.restoreStart(l.Report)
@@ -293,6 +298,8 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 	l.Report, l.Err = logs.Report(o)
 	if l.Err == nil {
 		l.Report = afterQuiet(l.Report, logs, o, quiet)
+		l.risks = listRisks(l.Report)
+		hypotheses.DropRisks(l.Report)
 	}
 	if w.AddSourceLines != nil && l.Report != nil {
 		w.AddSourceLines(l.Report)

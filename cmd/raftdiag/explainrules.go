@@ -72,6 +72,13 @@ const handWritten = "a hand-written Raft"
 
 // ruleInLogs says what logs must have to be checked against a rule, if any are.
 func (p *page) ruleInLogs(name string) {
+	for _, v := range hypotheses.UntestedInvariants(nil) {
+		if v.Rule == name {
+			p.block("In logs", "The audit checks the whole of each run against this invariant. That needs "+phrase.List(v.Needs)+".")
+			return
+		}
+	}
+
 	for _, r := range hypotheses.LogRules() {
 		if r.Name != name {
 			continue

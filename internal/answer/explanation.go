@@ -32,6 +32,9 @@ func addExplanation(a *raftdiag.Answer, x *raftdiag.Explanation) {
 	a.Proof = slices.Insert(slices.Clone(a.Proof), min(1, len(a.Proof)), x.Errors...)
 }
 
+// LikelyCause begins the sentence for a cause that is not proven.
+const LikelyCause = "Likely cause: "
+
 // explainViolation is addExplanation for an impossible state, which stays the proven cause.
 func explainViolation(a *raftdiag.Answer, v *raftdiag.Violation) {
 	x := v.Explanation
@@ -51,7 +54,7 @@ func explainViolation(a *raftdiag.Answer, v *raftdiag.Violation) {
 	a.Cause = new(v.Name)
 	if v.Unsafe {
 		a.Certainty, a.Because = raftdiag.Proven, ""
-		a.Also = append([]string{"Likely cause: " + Uncapitalize(x.Deviation.Summary, x.Deviation.Nodes)}, a.Also...)
+		a.Also = append([]string{LikelyCause + Uncapitalize(x.Deviation.Summary, x.Deviation.Nodes)}, a.Also...)
 		a.Proof, a.Steps = slices.Concat(proof, a.Proof), slices.Concat(a.Steps, steps)
 	}
 }

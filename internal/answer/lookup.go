@@ -177,3 +177,6 @@ func PassesHeartbeats(f *raftdiag.Place) bool {
 	}
 	return t.HeartbeatResponses > 1
 }
+
+// IsRisk reports whether a deviation is a breach that only puts writes at risk, and so is no violation.
+func IsRisk(d raftdiag.Deviation) bool { return d.IsInvariant && d.Cause == nil }

@@ -81,7 +81,7 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 	if e == nil {
 		return v, nil
 	}
-	if StopPoint(e) != "" || len(e.Causes) > 0 && e.Causes[0].Name == v.Name {
+	if StopPoint(e) != "" || deref(e.Explanation).Deviation != nil || len(e.Causes) > 0 && e.Causes[0].Name == v.Name {
 		return nil, e // unlike a violation, it has a start time and remedies
 	}
 	return v, nil

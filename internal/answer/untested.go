@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/tested"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // SayUntested returns the caveat for an answer about a system that raftdiag has not been run against, or the empty string.
@@ -42,4 +43,22 @@ func SayUntested(r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, info
 		return ""
 	}
 	return tested.Caveat(infoOf(system))
+}
+
+// SayUntestedInvariants returns a sentence for each set of invariants that lack the same statements and fields.
+func SayUntestedInvariants(list []raftdiag.UntestedInvariant) (sentences []string) {
+	var needs []string
+	names := map[string][]string{}
+	for _, v := range list {
+		need := phrase.List(v.Needs)
+		if names[need] == nil {
+			needs = append(needs, need)
+		}
+		names[need] = append(names[need], v.Rule)
+	}
+
+	for _, need := range needs {
+		sentences = append(sentences, "To audit "+strings.Join(names[need], ", ")+", log "+need+".")
+	}
+	return sentences
 }

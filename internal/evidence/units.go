@@ -238,6 +238,9 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 	}
 
 	findings(g.Hypotheses)
+	for _, d := range g.Breaches() {
+		quotes(d.Proof)
+	}
 	for _, v := range g.Violations {
 		quotes(v.Evidence)
 		quotes(slices.Concat(v.Explanation.Quotes()...))

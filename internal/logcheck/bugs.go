@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
@@ -37,18 +38,26 @@ var classes = []struct {
 	{"hangs", []string{"lock", "hang", "panic"}},
 }
 
-// listBugClasses returns the classes that the program's own code can have. It is empty for guessed messages, which no rule reads.
-func (in *logs) listBugClasses() []BugClass {
-	list := []BugClass{}
+// listFacts returns the statements and keys that the rules can read. There are none if the messages are guessed.
+func (in *logs) listFacts() []string {
 	if in.guessed[stage.Sending] || in.guessed[stage.Received] || in.lines[stage.Sending]+in.lines[stage.Received] == 0 {
-		return list
+		return nil
 	}
 
 	var facts stage.Facts
 	for _, f := range in.feeds {
 		facts |= f.facts
 	}
-	shown, rules := facts.List(), hypotheses.LogRules()
+	return facts.List()
+}
+
+// listBugClasses returns the classes that the program's own code can have.
+func (in *logs) listBugClasses() []BugClass {
+	list := []BugClass{}
+	shown, rules := in.listFacts(), hypotheses.LogRules()
+	if shown == nil {
+		return list
+	}
 	isOnLibrary := len(in.implied) > 0
 
 	for _, class := range classes {
@@ -80,6 +89,9 @@ func (c *BugClass) add(r hypotheses.LogRule, shown []string) {
 	}
 }
 
+// screenUntested leaves room on the first screen for the two optional fields of "applied".
+const screenUntested = 2
+
 // writeBugClasses writes the classes that the logs can show. In full, it adds what each of the others lacks.
 func (r *Result) writeBugClasses(p *page, isFull bool) {
 	var whole, partial []string
@@ -106,5 +118,13 @@ func (r *Result) writeBugClasses(p *page, isFull bool) {
 		if isFull && len(c.Needs) > 0 {
 			p.wrap(warn, "  ? ", "For all bugs in "+c.Class+", also log "+phrase.List(c.Needs)+".", 4, 0)
 		}
+	}
+
+	untested := answer.SayUntestedInvariants(r.Untested)
+	if !isFull && len(untested) > screenUntested {
+		untested = []string{"The audit cannot test " + phrase.CountOf(len(r.Untested), "invariant") + "; --full lists what they need."}
+	}
+	for _, text := range untested {
+		p.wrap(warn, "  ? ", text, 4, 0)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser"
 )
@@ -72,6 +73,9 @@ func (c *Collector) Check(read *parser.Result) *Result {
 
 	in.applyRules(r)
 	r.Hypotheses, r.Bugs = in.listHypotheses(r.Mistakes), in.listBugClasses()
+	if facts := in.listFacts(); facts != nil {
+		r.Untested = hypotheses.UntestedInvariants(facts)
+	}
 	if in.mapping != nil {
 		r.Mapping = summariseMapping(in.mapping)
 	}

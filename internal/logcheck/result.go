@@ -3,6 +3,7 @@ package logcheck
 import (
 	"slices"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stage"
 )
 
@@ -21,9 +22,12 @@ type Result struct {
 
 	Hypotheses []Hypothesis `json:"hypotheses"`
 	Bugs       []BugClass   `json:"bugs"` // empty if the messages are guessed
-	Mistakes   []Finding    `json:"mistakes"`
-	Hints      []Finding    `json:"hints"`
-	Missing    *Missing     `json:"missing"` // nil if the logs have every statement that a healthy run logs
+
+	Untested []raftdiag.UntestedInvariant `json:"untested_invariants,omitzero"` // by the audit
+
+	Mistakes []Finding `json:"mistakes"`
+	Hints    []Finding `json:"hints"`
+	Missing  *Missing  `json:"missing"` // nil if the logs have every statement that a healthy run logs
 
 	Mapping *Mapping `json:"mapping,omitempty"` // nil without one
 }

@@ -68,6 +68,7 @@ func (n Restorer) Group(g *raftdiag.Group) {
 		n.lists(&s.Also, &s.OwnWords)
 	})
 
+	each(g.Breaches(), n.deviation)
 	each(g.Violations, func(v *raftdiag.Violation) {
 		n.texts(&v.Summary, &v.Remedy, &v.Title)
 		n.lists(&v.Nodes)

@@ -115,6 +115,9 @@ func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 	if b.deviation == nil && b.group.TestRun.Outcome == raftdiag.TestFailed && !b.isOfCalls() {
 		return texts, AlsoNote
 	}
+	if b.deviation == nil && len(b.group.Breaches()) > 0 {
+		return texts, AlsoNote
+	}
 	if b.deviation == nil {
 		return texts, HintNote
 	}

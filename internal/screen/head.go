@@ -83,7 +83,7 @@ func causeLine(a *raftdiag.Answer) string {
 	switch {
 	case a.Cause == nil && !isOfLoggedDeviation(a), len(a.PossibleCauses) > 0: // an observation
 		return a.Because
-	case a.Certainty == raftdiag.Proven:
+	case a.Certainty == raftdiag.Proven && !isOfLoggedDeviation(a):
 		label = "Cause: "
 	case a.Certainty == raftdiag.Possible:
 		label = "Possible cause: "
@@ -93,7 +93,7 @@ func causeLine(a *raftdiag.Answer) string {
 
 // isOfLoggedDeviation reports whether a rule that is broken in logs is the likely cause. It need not have a name among the causes.
 func isOfLoggedDeviation(a *raftdiag.Answer) bool {
-	return len(a.Deviations) == 1 && a.Deviations[0].Certainty == raftdiag.Likely && a.Deviations[0].Summary == a.Because
+	return len(a.Deviations) > 0 && a.Deviations[0].Certainty == raftdiag.Likely && a.Deviations[0].Summary == a.Because
 }
 
 // Summary is an answer's headline and its cause in one text, for alerts and CI annotations.

@@ -25,6 +25,8 @@ const (
 	Starts
 	AppliedTerms
 	AppliedHashes
+	DeclaredVoters
+	ResultIndexes
 )
 
 // factTexts completes "log ...", in the order of the facts.
@@ -47,6 +49,8 @@ var factTexts = [...]string{
 	`"starting node" with last_index`,
 	`"applied" with entry_term`,
 	`"applied" with hash`,
+	`"starting node" with voters`,
+	`"proposal done" with index`,
 }
 
 // Has reports whether the set has all of some facts.
@@ -77,7 +81,9 @@ func FactsOf(e *raftdiag.Event) Facts {
 		return Proposals
 	case raftdiag.Proposed:
 		return NewEntries.given(e, raftdiag.HasIndex)
-	case raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
+	case raftdiag.Replied:
+		return Results | ResultIndexes.given(e, raftdiag.HasIndex)
+	case raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
 		return Results
 	case raftdiag.Applied:
 		facts := Applies | AppliedTerms.given(e, raftdiag.HasEntryTerm)
@@ -88,7 +94,9 @@ func FactsOf(e *raftdiag.Event) Facts {
 	case raftdiag.RoleChanged:
 		return Roles
 	case raftdiag.Booted:
-		return Starts.given(e, raftdiag.HasLast)
+		return Starts.given(e, raftdiag.HasLast) | DeclaredVoters.given(e, raftdiag.HasConfig)
+	case raftdiag.ConfigChanged:
+		return DeclaredVoters.given(e, raftdiag.HasConfig)
 	}
 	return 0
 }

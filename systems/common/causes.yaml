@@ -1406,6 +1406,33 @@
   remedy: Commit index N only if matchIndex >= N on a majority, counting the leader once.
   rule: Raft section 5.3; figure 2, Rules for Servers, Leaders.
 
+- name: minority-leader
+  class: violation
+  title: a node leads without the votes of a majority
+  doc: A node sends appends in a term in which at most half of the voters have voted for it.
+  traits: [breaks-safety]
+  says: "{Node} led a term without the votes of a majority."
+  remedy: Count only granted votes of the current term, once per voter, and stop leading whenever the term changes.
+  rule: Raft section 5.2; figure 2, Rules for Servers, Candidates.
+
+- name: leader-incomplete
+  class: violation
+  title: a leader lacks committed entries
+  doc: The log of a leader ends below an index that an earlier term has committed.
+  traits: [breaks-safety]
+  says: "{Node} led without entries that had committed."
+  remedy: Check the log comparison before a vote, the commit rule, and what a node stores before it responds.
+  rule: Raft section 5.4; figure 3, Leader Completeness.
+
+- name: write-lost
+  class: violation
+  title: an acknowledged write was lost
+  doc: A write has succeeded at an index, and another entry commits there or another write succeeds there.
+  traits: [breaks-safety]
+  says: An acknowledged write was lost.
+  remedy: Check that a write is answered only after a majority has stored it, and the log comparison before a vote.
+  rule: Raft section 5.4; figure 3, Leader Completeness.
+
 - name: old-term-committed
   class: violation
   title: a leader commits an entry of an older term by counting replicas

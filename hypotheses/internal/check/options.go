@@ -10,6 +10,7 @@ import (
 
 // Options are those of hypotheses.Options that the judges need.
 type Options struct {
+	IsOneRun bool
 	Patience int                            // rounds; 0 means the default of three
 	Complete bool                           // the end of the input is final
 	Quiet    time.Duration                  // for how long no line has followed the last one; 0 if unknown

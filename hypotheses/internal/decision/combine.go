@@ -54,6 +54,7 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 	g.Episodes = generic.OrEmpty(slices.Clone(found.Episodes))
 	g.Violations = generic.OrEmpty(slices.Clone(found.Violations))
 	g.Notes = generic.OrEmpty(slices.Concat(found.Notes, found.Remarks))
+	g.Audit = found.Audit
 	g.Ledgers = found.Ledgers
 	g.IsCommitStatic = found.IsCommitStatic
 	g.IsInstrumented = found.IsInstrumented

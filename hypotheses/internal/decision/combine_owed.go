@@ -115,8 +115,9 @@ func addExplanation(g *raftdiag.Group, j owedJudge) {
 
 	x, replaced := j.Explain(e, violation)
 	d := generic.Deref(x).Deviation
+	hasOtherCause := e != nil && d != nil && generic.Deref(d.Cause) != generic.Deref(v).Name
 	switch {
-	case v != nil:
+	case v != nil && (v.Unsafe || !hasOtherCause || !isBreach(g, v)):
 		v.Explanation = x
 	case d != nil && isOutranked(d, e):
 	case d != nil && isWhyVotersAreDown(d, e):

@@ -52,10 +52,11 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		a.Headline += " " + dc.HeadlineOf(g, remaining)
 	}
 	a.State = state
+	e = dc.addBreaches(&a, g, v, e)
 	answer.AddCrash(&a, g)
 
 	for i := range g.Violations {
-		if o := &g.Violations[i]; o.Name != generic.Deref(a.Cause) {
+		if o := &g.Violations[i]; o.Name != generic.Deref(a.Cause) && !isBreach(g, o) {
 			addAlso(&a, answer.SayCause(o.Name, o.Title, answer.About(g, o.Nodes)))
 		}
 	}
@@ -129,6 +130,10 @@ func (dc *Decider) sayFine(g *raftdiag.Group, why doubt) raftdiag.Answer {
 		if n.Name == "last-commit" || n.Name == answer.Reach {
 			a.Detail = strings.TrimSpace(a.Detail + " " + answer.ToSentence(n.Summary))
 		}
+	}
+
+	if g.Audit != nil && why == noDoubt {
+		a.Detail = strings.TrimSpace(a.Detail + " The audit found no broken invariant.")
 	}
 
 	switch {

@@ -3,6 +3,7 @@ package decision
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
@@ -24,6 +25,9 @@ func SetVerdict(g *raftdiag.Group) { g.Verdict = rank(g) }
 func sumUp(g *raftdiag.Group, activity string, gaps []check.CoverageGap) {
 	SetVerdict(g)
 	check.Describe(g, activity, gaps)
+	if list := g.Breaches(); len(list) > 0 && len(g.Violations)+len(g.Episodes) == 0 {
+		g.Summary = answer.Uncapitalize(strings.TrimSuffix(list[0].Summary, "."), list[0].Nodes)
+	}
 }
 
 // rankAgain updates the verdict, the hypotheses and the summary after episodes were added or decided.

@@ -55,6 +55,7 @@ var stacks = map[string]stack{
 		{"internal/check"},
 		{"internal/shows", "internal/where", "internal/why/recent"},
 		{"internal/why/rules"},
+		{"internal/why/audit"},
 		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/follow", "internal/why/openraft",
 			"internal/why/owed"},
 		{"internal/members"},

@@ -242,7 +242,7 @@ func (p *Reader) copyIndex(e *raftdiag.Event, s *step, x *record.Slot, to *uint6
 	case isMinusOne && !p.reading.IsShifted && s.bit == raftdiag.HasCommit: // 0 says the same once the first entries have committed
 		e.Set |= raftdiag.InferredCommit
 	case isMinusOne && !p.reading.IsShifted:
-		return s.bit == raftdiag.HasMatch
+		return s.bit == raftdiag.HasMatch || s.bit == raftdiag.HasLast && e.Kind == raftdiag.Booted // 0 also means no entry
 	}
 
 	if s.form == nextForm {

@@ -11,56 +11,28 @@ type messageCheck = check.Check[*input, *result]
 
 // Impossible states. One counts only if no restart can have occurred between the lines that show it.
 var (
-	twoLeaders = &messageCheck{Name: causes.TwoLeaders, Run: (*input).findTwoLeaders,
-		Doc: "Two nodes with overlapping voter sets lead the same term."}
+	brokenInvariant = &messageCheck{Name: "broken-invariant", Run: (*input).listViolatedInvariants,
+		Doc: "The audit has found a breach that is worse than a risk."}
 	oneNodeGroups = &messageCheck{Name: causes.OneNodeGroups, Run: (*input).findOneNodeGroups,
 		Doc: "Two nodes lead the same term, and neither knows of the other."}
-	twoLeadersHeard = &messageCheck{Name: "two-leaders-heard", Run: (*input).findTwoLeadersHeard,
-		Doc: "A node receives messages from two leaders in the same term."}
-	committedConflict = &messageCheck{Name: causes.CommittedConflict, Run: (*input).findCommittedConflicts,
-		Doc: "The same index is committed with two different terms."}
-	doubleVote = &messageCheck{Name: causes.DoubleVote, Run: (*input).findDoubleVotes,
-		Doc: "A node votes for two candidates in the same term."}
-	voteAfterOwn = &messageCheck{Name: "vote-after-own", Run: eachLane((*input).findVoteAfterOwn),
-		Doc: "A candidate votes for itself and for another in one term."}
-	staleLogVote = &messageCheck{Name: causes.StaleLogVote, Run: eachLane((*input).findStaleLogVotes),
-		Doc: "A node votes for a candidate whose log is less up to date than its own."}
-	forgottenVote = &messageCheck{Name: "forgotten-vote", Run: eachLane((*input).findForgottenVote),
-		Doc: "A node restarts in the term in which it voted, without the vote."}
-	forgottenTerm = &messageCheck{Name: "forgotten-term", Run: eachLane((*input).findForgottenTerm),
-		Doc: "After a restart a node sends messages of a lower term than before."}
-	committedTruncation = &messageCheck{Name: "committed-truncation", Run: eachLane((*input).findCommittedTruncation),
-		Doc: "A running node removes a committed entry from its log."}
-	oldTermCommit = &messageCheck{Name: "old-term-commit", Run: (*input).findOldTermCommits,
-		Doc: "A leader commits an entry from an earlier term by counting replicas."}
-	minorityCommit = &messageCheck{Name: causes.MinorityCommit, Run: (*input).findMinorityCommit,
-		Doc: "A leader keeps committing entries that a majority has never received."}
-	regression = &messageCheck{Name: "regression", Run: eachLane((*input).findRegressions),
-		Doc: "A term, commit index or last index decreases without a restart."}
 	shrunkLeaderLog = &messageCheck{Name: "shrunk-leader-log", Run: eachLane((*input).findShrunkLeaderLog),
-		Doc: "In a trace of calls, a leader's last index decreases within its term."}
+		Doc: "A leader's last index decreases within its term."}
 	nextBelowMatch = &messageCheck{Name: "next-below-match", Run: eachLane((*input).findNextBelowMatch),
 		Doc: "A Progress row has next at or below match."}
 	brokenLogRow = &messageCheck{Name: "broken-log-row", Run: eachLane((*input).findBrokenLogRows),
-		Doc: "The applied index exceeds the commit index, or a leader's log ends below a peer's match index."}
+		Doc: "A leader's log ends below a peer's match index."}
 	ownMatchBehind = &messageCheck{Name: "own-match-behind", Run: eachLane((*input).findOwnMatchBehind),
 		Doc: "A leader's own match index lags behind what it has persisted."}
 	strayMessage = &messageCheck{Name: "stray-message", Run: eachLane((*input).findStrayMessages),
 		Doc: "A node receives a message addressed to another node, or sent from its own ID."}
-	lossAtRestart = &messageCheck{Name: "loss-at-restart", Run: eachLane((*input).findLosses),
-		Doc: "A node has lost entries or a term that it had acknowledged."}
 	hardStateLost = &messageCheck{Name: "hardstate-lost", Run: eachLane((*input).findLostHardState),
 		Doc: "A node restarts with its log but without its term."}
-	retractedAccept = &messageCheck{Name: "retracted-accept", Run: eachLane((*input).findRetractedAccept),
-		Doc: "A node rejects an entry that it accepted in the same term."}
 	reportedViolation = &messageCheck{Name: "reported-violation", Run: eachLane((*input).findReportedViolations),
 		Doc: "The program's own check reports a violated invariant."}
 	nextZero = &messageCheck{Name: "next-zero", Run: eachLane((*input).findNextZero),
 		Doc: "A leader sets a follower's next index to 0."}
 	staleMatch = &messageCheck{Name: causes.StaleMatch, Run: eachLane((*input).findStaleMatch),
 		Doc: "A leader updates a match index from a response of an earlier term."}
-	appliedOutOfOrder = &messageCheck{Name: causes.AppliedOutOfOrder, Run: eachLane((*input).findAppliedOutOfOrder),
-		Doc: "An entry is applied before an earlier one."}
 )
 
 // Blocked or delayed writes.

@@ -324,3 +324,8 @@ func (in *input) findEndlessVotes() (results []*result) {
 	}
 	return results
 }
+
+func (in *input) quoteLeaders(a, b *timeline.Tenure) []raftdiag.Quote {
+	return check.AddQuotes(in.quote(a.Lane.Proof(a.Begin), "node %s leads term %d", a.Leader, a.Term),
+		in.quote(b.Lane.Proof(b.Begin), "node %s leads term %d", b.Leader, b.Term)...)
+}

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -24,10 +25,10 @@ type input struct {
 	options  check.Options
 	shows    *shows.Group
 	patience timeline.Patience
-	owed     *owed.Judge // of the end of the logs; nil for an earlier period or life, and for logs that do not suit it
+	audit    *audit.Result // of the whole life; nil for a period
+	owed     *owed.Judge   // of the end of the logs; nil for an earlier period or life, and for logs that do not suit it
 
 	voters       *timeline.Voters                     // cached by allVoters
-	campaigns    map[campaign]timeline.Proof          // cached by findCampaign
 	vacancies    *vacancies                           // cached by sortVacancies
 	silentLeader members.Silence                      // see confirmLeaderless
 	inferred     map[raftdiag.Position]bool           // quoted lines that are weak evidence; see restsOnInference

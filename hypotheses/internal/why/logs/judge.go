@@ -14,22 +14,13 @@ import (
 // gateSteps is the pipeline for one life of a group. A step either runs checks, with rules that relate their results to
 // earlier ones, or edits the results so far.
 var gateSteps = []gateStep{
-	// Impossible states. Those that identify a bug come before those that follow from it.
-	run(staleLogVote),
-	run(forgottenVote),
-	run(committedTruncation),
-	run(twoLeaders),
+	// Impossible states.
+	run(brokenInvariant),
 	run(oneNodeGroups),
-	run(twoLeadersHeard),
-	run(committedConflict),
-	run(doubleVote),
-	run(voteAfterOwn),
-	run(oldTermCommit),
-	run(minorityCommit),
 	byNode(
-		run(regression), run(shrunkLeaderLog), run(nextBelowMatch), run(brokenLogRow), run(ownMatchBehind), run(strayMessage),
-		run(lossAtRestart), run(forgottenTerm), run(hardStateLost, unlessLogIsLost), run(retractedAccept),
-		run(reportedViolation), run(nextZero), run(staleMatch), run(appliedOutOfOrder),
+		run(shrunkLeaderLog), run(nextBelowMatch), run(brokenLogRow), run(ownMatchBehind), run(strayMessage),
+		run(hardStateLost, unlessLogIsLost),
+		run(reportedViolation), run(nextZero), run(staleMatch),
 	),
 	{edit: dropStatesOfSharedIDs},
 	{edit: setAsideUnprovenStates},
@@ -161,6 +152,7 @@ type Findings struct {
 	Episodes   []raftdiag.Episode
 	Violations []raftdiag.Violation
 	Stated     []raftdiag.Violation // those of Violations that a single line states
+	Audit      *raftdiag.Audit      // of all lives; may be nil
 	Notes      []raftdiag.Note      // on the episodes
 
 	// These are about the last life of the group.
@@ -180,14 +172,19 @@ func (f *Findings) StatedOnly() *Findings {
 func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 	found := &Findings{}
 	var states, results []*result
+	var audits auditor
 	for _, t := range lives {
 		c := &combiner{timeline: t, in: newInput(t, o), states: states}
 		if t.Life > 0 {
 			c.previous = lives[t.Life-1]
 		}
+		audits.run(c.in)
 		if t.Life == t.Lives-1 && o.Trace == check.NoTrace {
 			c.in.owed = owed.New(t, c.in.allVoters(), o)
 			found.Owed = c.in.owed
+			if found.Owed != nil {
+				found.Owed.Breaches = c.in.audit.Suspects
+			}
 		}
 		c.runSteps()
 		c.judgePeriods()
@@ -213,6 +210,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		}
 	}
 
+	found.Audit = audits.sumUp(states)
 	for _, r := range results {
 		found.Episodes = append(found.Episodes, check.NewEpisode(&r.Result))
 	}
@@ -283,10 +281,8 @@ func (c *combiner) add(r *result) {
 // logOnlyChecks infer from a few lines what a trace states outright. On a trace, the rules of the paper or of the library's
 // contract decide those questions.
 var logOnlyChecks = []*messageCheck{
-	staleLogVote, forgottenVote, committedTruncation, twoLeaders, twoLeadersHeard, committedConflict,
-	doubleVote, voteAfterOwn, oldTermCommit, minorityCommit, regression, nextBelowMatch, brokenLogRow,
-	ownMatchBehind, lossAtRestart, forgottenTerm, hardStateLost, retractedAccept, nextZero,
-	staleMatch, appliedOutOfOrder, needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch, commitBeyondLog,
+	nextBelowMatch, brokenLogRow, ownMatchBehind, hardStateLost, nextZero, staleMatch,
+	needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch, commitBeyondLog,
 }
 
 // replacedByAccounts are the checks of clients' results and of crashes for logs that have no accounts, such as guessed ones.
@@ -301,7 +297,7 @@ func (in *input) canJudge(c *messageCheck) bool {
 	case in.owed != nil && in.owed.HasRules() && slices.Contains(replacedByAccounts, c):
 		return false
 	case c == shrunkLeaderLog:
-		return in.shows.HasEachCall()
+		return !in.shows.HasEachStep()
 	case !in.shows.HasEachCall() && !in.shows.HasEachStep():
 		return true
 	case in.shows.HidesCommits() && c == commitLag, in.shows.HidesApplies() && c == applyStall:

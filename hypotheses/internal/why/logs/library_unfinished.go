@@ -8,7 +8,9 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -115,6 +117,10 @@ func isLoose(log shows.Log) bool { return log.IsLoose }
 func noteEmptyRestart(c *combiner) {
 	isLastOfSeveral := c.previous != nil && c.timeline.Life == c.timeline.Lives-1
 	if !isLastOfSeveral || c.in.test != raftdiag.NoTest || !c.in.shows.Any(isLoose) {
+		return
+	}
+
+	if slices.ContainsFunc(c.in.audit.Breaches, func(b *audit.Breach) bool { return b.Rule.Part == rules.PersistPart }) {
 		return
 	}
 

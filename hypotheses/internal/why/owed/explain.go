@@ -107,7 +107,7 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 	log := recent.Read(j.t, j.voters, j.grace)
 	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace}
 	s.IsOnLibrary = s.Library != raftdiag.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
-	s.Reign = log.LastReign()
+	s.Reign, s.Breaches = log.LastReign(), j.listBreaches(log)
 
 	var involved []string
 	if v != nil {
@@ -214,7 +214,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *o
 	if r == rules.Panic && own != nil && own.location != nil {
 		d.Location = own.location
 	} else if f.Site != nil && j.options.Text != nil {
-		d.Location = findSourcePosition(j.options.Text(f.Site.Proof.Position()))
+		d.Location = FindSourcePosition(j.options.Text(f.Site.Proof.Position()))
 		d.IsNear = d.Location != nil
 	}
 	return d

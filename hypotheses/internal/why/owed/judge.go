@@ -14,11 +14,15 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/audit"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Judge judges the last life of a group.
 type Judge struct {
+	// Breaches are those of the audit. One of them may explain a symptom.
+	Breaches []*audit.Breach
+
 	t       *timeline.Timeline
 	options check.Options
 	shows   *shows.Group

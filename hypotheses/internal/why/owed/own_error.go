@@ -202,8 +202,8 @@ var (
 	positionInText = regexp.MustCompile(`([\w./-]+\.(?:go|py|java|kt|scala|rs|ts|js|mjs|cjs|c|cc|cpp|cs|ex|erl|rb)):(\d+)`)
 )
 
-// findSourcePosition returns the place of a log statement, if its logger records that.
-func findSourcePosition(text string) *raftdiag.Location {
+// FindSourcePosition returns the place of a log statement, if its logger records that.
+func FindSourcePosition(text string) *raftdiag.Location {
 	if m := positionInKeys.FindStringSubmatch(text); m != nil {
 		return newLocation(m[1], m[2], "")
 	}

@@ -36,7 +36,6 @@ var table = []struct {
 }{
 	{(*Judge).findNoLeader, true},
 	{(*Judge).findFruitlessLeaders, true},
-	{(*Judge).findReusedIndex, true},
 	{(*Judge).findTrailingCommit, true},
 	{(*Judge).findGrowingBacklog, true},
 	{(*Judge).findUnserved, false},

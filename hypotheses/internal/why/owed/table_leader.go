@@ -210,30 +210,6 @@ func (j *Judge) findFruitlessLeaders() *overdue {
 		lines: []mark{{writes[0], "no commit follows"}, {last.Lane.Proof(last.Begin), "the last of those leaders"}}}
 }
 
-// findReusedIndex finds a leader that gives a write the index of an entry that an earlier leader has committed.
-//
-//	node1.log  committed commit=13     in term 1
-//	node3.log  proposed  index=7 term=5
-func (j *Judge) findReusedIndex() *overdue {
-	var committed timeline.Proof // the highest so far
-	var highest raftdiag.Index
-	for _, ten := range j.t.Tenures() {
-		// One of the two numbers may be a length, so an equal one proves nothing.
-		first, ok := ten.Lane.First(raftdiag.Proposed, ten.Begin, ten.End)
-		if ok && first.Event().Set.Has(raftdiag.HasIndex) && first.Event().Index < highest && first.Event().Term == ten.Term {
-			return &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedDurability, nodes: []raftdiag.NodeID{ten.Leader},
-				says: fmt.Sprintf("committed entries are replaced: leader %s gives a write the index %d, although entry %d has committed",
-					ten.Leader, first.Event().Index, highest),
-				lines: []mark{{first, "reuses a committed index"}, {committed, "in an earlier term"}}}
-		}
-
-		if last, ok := ten.Lane.Last(raftdiag.Committed, ten.End); ok && last.I >= ten.Begin && last.Event().Commit > highest {
-			committed, highest = last, last.Event().Commit
-		}
-	}
-	return nil
-}
-
 // ServesAllWrites reports whether writes are logged, each has committed, and a leader has been at work within the last few election
 // timeouts. Leaders may then keep changing, and no write fails for it.
 func (j *Judge) ServesAllWrites() bool {

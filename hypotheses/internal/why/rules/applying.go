@@ -65,30 +65,8 @@ var ApplyAgain = &Rule{
 		Paper: "figure 2, rules for all servers",
 	},
 	Proof: "the previous apply", Needs: CoversApply,
-	InLogs: &LogTest{Explains: Applied | Told | Safe, Needs: stage.Applies, Find: forEachVoter(findRepeatedApplies),
+	InLogs: &LogTest{Explains: Applied | Told, Needs: stage.Applies, Find: fromAudit("apply-again"),
 		OnLibrary: "Apply each committed entry once, and keep the applied index with the state machine"},
-}
-
-func findRepeatedApplies(s *Symptom, n raftdiag.NodeID) *Finding {
-	// A program may log its applied index after a batch that was empty, so only a lower index counts, or one that never rises.
-	applies := s.Run(n).Since(s.Since - s.Grace).Of(raftdiag.Applied)
-	committed, _ := recent.Committed(s.Run(n).Until(s.Due()).Of(raftdiag.Committed))
-	isStuck := applies.Highest(recent.IndexOf) < committed-1
-
-	var found *Finding
-	count := 0
-	for i := 1; i < len(applies); i++ {
-		if before, l := applies[i-1], applies[i]; l.Index < before.Index || l.Index == before.Index && isStuck {
-			count++
-			found = blame(l, count, rule.Values{"got.index": l.Index, "want.index": before.Index},
-				mark(before, ""), expect(l, "should be %d", before.Index+1))
-		}
-	}
-
-	if count < repeated {
-		return nil
-	}
-	return found
 }
 
 // CommandsDiffer requires a node to apply the same command everywhere.

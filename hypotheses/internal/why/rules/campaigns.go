@@ -125,10 +125,7 @@ func listCampaigns(lines recent.Lines) (list []*campaign) {
 	return list
 }
 
-// MinorityLeader is broken where a node leads without the votes for it:
-//
-//	received message peer=2 type=RequestVoteReply term=3 granted=false
-//	sending message  peer=2 type=AppendEntries term=3
+// MinorityLeader requires a node to lead only with votes from a majority.
 var MinorityLeader = &Rule{
 	Rule: rule.Rule{
 		Name: "leader-without-majority", Part: CampaignPart, IsMust: true,
@@ -139,39 +136,6 @@ var MinorityLeader = &Rule{
 	},
 	Proof: "its campaign", Needs: CoversElections,
 	Stalls: StuckWrite,
-	InLogs: &LogTest{Explains: Safe, Needs: stage.Votes | stage.Receipts, Find: findMinorityLeader},
-}
-
-func findMinorityLeader(s *Symptom) *Finding {
-	if s.changesMembers() {
-		return nil
-	}
-
-	for _, r := range s.Reigns {
-		leads := r.Lines.Sent(recent.FromLeader...).First()
-		asked := s.Of(r.Leader).Sent(raftdiag.MsgVote).Where(func(l *recent.Line) bool { return l.Term == r.Term }).First()
-		if leads == nil || asked == nil {
-			continue
-		}
-
-		// A grant counts if either end has its line.
-		voters := map[raftdiag.NodeID]bool{r.Leader: true}
-		for _, l := range s.All.Since(asked.At - s.Grace).Until(leads.At + s.Resolution) {
-			switch isGrant := l.Type == raftdiag.MsgVoteResp && !l.Fails(); {
-			case isGrant && l.Kind == raftdiag.Received && l.Node == r.Leader && l.Proof.I > asked.Proof.I:
-				voters[l.Peer] = true
-			case isGrant && l.Kind == raftdiag.Sent && l.Peer == r.Leader && l.Term >= r.Term:
-				voters[l.Node] = true
-			}
-		}
-
-		showsReplies := len(s.All.Received(raftdiag.MsgVoteResp)) > 0
-		if showsReplies && len(voters) < s.Majority() && s.Of(r.Leader)[0].Proof.I < asked.Proof.I {
-			values := rule.Values{"got.term": r.Term, "count": len(voters), "total": len(s.Voters)}
-			return blame(leads, 1, values, mark(asked, "its campaign"), mark(leads, "it needs %d votes first", s.Majority()))
-		}
-	}
-	return nil
 }
 
 // TwoLeaders requires a node to elect at most one leader per term.

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -16,10 +15,7 @@ import (
 
 // The leader's commit rule.
 
-// CommitWithoutMajority is broken where the leader commits an entry that no majority has received:
-//
-//	proposed   index=7
-//	committed  commit=7
+// CommitWithoutMajority requires a node to commit only what a majority has.
 var CommitWithoutMajority = &Rule{
 	Rule: rule.Rule{
 		Name: "commit-without-majority", Part: CommitPart, IsMust: true, IsUnsafe: true,
@@ -29,49 +25,9 @@ var CommitWithoutMajority = &Rule{
 		Paper: "figure 2, rules for leaders",
 	},
 	Proof: "the last copy made", Needs: CoversCommit | CoversEntries, Violation: causes.MinorityCommit,
-	InLogs: &LogTest{Explains: Safe, Needs: stage.Commits | stage.NewEntries | stage.AppendIndexes | stage.Receipts,
-		Find: findMinorityCommit},
 }
 
-func findMinorityCommit(s *Symptom) *Finding {
-	hasAllLogs := !slices.ContainsFunc(s.Voters, func(n raftdiag.NodeID) bool { return len(s.Of(n)) == 0 })
-	if !hasAllLogs || s.changesMembers() {
-		return nil
-	}
-
-	for _, r := range s.Reigns {
-		last := r.Lines.Of(raftdiag.Committed).Last()
-		entry := r.Lines.Of(raftdiag.Proposed).Where(func(l *recent.Line) bool { return last != nil && l.Index == last.Commit }).Last()
-		if entry == nil {
-			continue
-		}
-
-		copies := 1
-		for _, n := range s.Voters {
-			acknowledged, _ := recent.Heard(r.Lines, n)
-			received := s.Of(n).Received(raftdiag.MsgApp).Any(func(l *recent.Line) bool {
-				isRefused := l.Reply != nil && l.Reply.Fails()
-				mayCarryEntry := l.End() == recent.Unknown || l.End() >= last.Commit
-				return l.Term == r.Term && !isRefused && mayCarryEntry && l.At < last.At+s.Grace
-			})
-			if n != r.Leader && (received || acknowledged >= last.Commit || s.Of(n)[0].At > entry.At) {
-				copies++
-			}
-		}
-
-		if copies < s.Majority() {
-			values := rule.Values{"got.index": last.Commit, "copies": fmt.Sprintf("with %d of %d copies", copies, len(s.Voters))}
-			return blame(last, 1, values, mark(entry, ""), mark(last, "it needs %d copies first", s.Majority())).in(CommitPart, ProgressPart)
-		}
-	}
-	return nil
-}
-
-// CommitUnacknowledged is broken where the leader keeps committing entries that it has not even sent:
-//
-//	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
-//	progress         peer=2 match=5
-//	committed        commit=6
+// CommitUnacknowledged requires a node to commit only what a majority has acknowledged.
 var CommitUnacknowledged = &Rule{
 	Rule: rule.Rule{
 		Name: "commit-unacknowledged", Part: CommitPart, IsMust: true,
@@ -81,46 +37,9 @@ var CommitUnacknowledged = &Rule{
 		Paper: "figure 2, rules for leaders",
 	},
 	Proof: "the last copy known to it", Needs: CoversCommit | CoversEntries,
-	InLogs: &LogTest{Explains: Applied | Told | Safe, Needs: stage.Commits | stage.AppendIndexes | stage.Sends, PrecedesCrash: true,
-		Find: findUnsentCommits,
-		Says: "{Leader} committed entry {got.index} before it had sent that entry to a majority",
+	InLogs: &LogTest{Explains: Applied | Told, Needs: stage.Commits | stage.AppendIndexes | stage.Sends, PrecedesCrash: true,
+		Find: fromAudit("commit-unacknowledged"),
 		Step: "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches"},
-}
-
-func findUnsentCommits(s *Symptom) *Finding {
-	const newest = 20
-
-	if s.changesMembers() {
-		return nil
-	}
-
-	for _, r := range s.Reigns {
-		commits := r.Lines.Of(raftdiag.Committed).Newest(newest)
-		early := commits.Where(func(l *recent.Line) bool {
-			before, copies := r.Lines.Before(l), 1
-			for _, n := range s.Voters {
-				heard, _ := recent.Heard(before, n)
-				if sent := before.With(n).Sent(raftdiag.MsgApp).Highest((*recent.Line).End); max(sent, heard) >= l.Commit {
-					copies++
-				}
-			}
-			return copies < s.Majority()
-		})
-		if !isMost(early, commits) {
-			continue
-		}
-
-		last := early.Last()
-		before := r.Lines.Before(last)
-		f := blame(last, len(early), rule.Values{"got.index": last.Commit}, mark(before.Sent(raftdiag.MsgApp).Last(), "its last append"))
-		if row := before.Of(raftdiag.ProgressRow).Last(); row != nil && row.Match >= last.Commit {
-			f.Lines = append(f.Lines, mark(row, "above what was sent"))
-			f.in(ProgressPart, CommitPart)
-		}
-		f.Lines = append(f.Lines, mark(last, "too high"))
-		return f
-	}
-	return nil
 }
 
 // changesMembers reports whether the voters change once there has been a leader, so that a majority of that time is unknown.

@@ -73,7 +73,7 @@ func findNoBackOff(k *link) *Finding {
 func (k *link) partOfRejection(rejected *recent.Line) Part {
 	row := k.leader.Of(raftdiag.ProgressRow).Last()
 	hasAcknowledged := row != nil && row.Match > 0 && row.Match >= rejected.Index
-	if _, start := k.findLoss(k.follower); start != nil || hasAcknowledged {
+	if k.findLoss(k.follower) != nil || hasAcknowledged {
 		return PersistPart
 	}
 	return AppendPart

@@ -1,15 +1,12 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/rule"
-	"github.com/raftdiag/raftdiag/internal/stage"
-	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // Stable storage.
@@ -62,11 +59,7 @@ var TermForgotten = &Rule{
 	Proof: "before the restart", Needs: CoversTerm, Violation: causes.TermRegressed,
 }
 
-// VoteForgotten is broken where a node votes again in a term after a restart:
-//
-//	sending message peer=2 type=RequestVoteReply term=4 granted=true
-//	starting node   term=4
-//	sending message peer=3 type=RequestVoteReply term=4 granted=true
+// VoteForgotten requires a node to restart with the saved vote.
 var VoteForgotten = &Rule{
 	Rule: rule.Rule{
 		Name: causes.VoteForgotten, Part: PersistPart, Cause: causes.VoteForgotten, IsMust: true, IsUnsafe: true,
@@ -76,22 +69,6 @@ var VoteForgotten = &Rule{
 		Paper: "figure 2, persistent state",
 	},
 	Proof: "the vote", Needs: CoversVote, Violation: causes.VoteForgotten,
-	InLogs: &LogTest{Explains: Safe, Needs: stage.Votes, Find: forEachVoter(findForgottenVote)},
-}
-
-func findForgottenVote(s *Symptom, n raftdiag.NodeID) *Finding {
-	first, second := findSecondGrant(s, n)
-	if second == nil {
-		return nil
-	}
-
-	start := s.Of(n).After(first.reply).Before(second.reply).Of(raftdiag.Booted).First()
-	if start == nil {
-		return nil
-	}
-	values := rule.Values{"term": first.request.Term, "rival": phrase.NodeID(first.request.Peer)}
-	return blame(start, 1, values, mark(first.reply, "the vote"), mark(start, ""),
-		expect(second.reply, "should be refused")).in(PersistPart, VotePart)
 }
 
 // LogLost is broken where a node restarts without entries that it had acknowledged:
@@ -112,60 +89,34 @@ var LogLost = &Rule{
 		OnLibrary: "Save each entry and the hard state before sending the library's messages, and restart the node from that storage"},
 }
 
-// findLoss returns a line which shows that a node had a committed entry, and the later start without it. Both are nil if there is none.
-func (s *Symptom) findLoss(n raftdiag.NodeID) (had, start *recent.Line) {
-	for _, start := range slices.Backward(s.Of(n).Of(raftdiag.Booted)) {
-		// A replay may precede the start line, and one of the two numbers may be a length.
-		before := s.Of(n).Before(start).Until(start.At - handling)
-		held, ack := recent.Held(before)
-		if committed, by := recent.Committed(before); committed > held {
-			held, ack = committed, by
-		}
-		if last := s.lastIndexAt(start); last != recent.Unknown && last+1 < min(held, s.CommitAt(start.At)) {
-			return ack, start
-		}
+// findLoss returns the audit's finding that a node has lost entries, or nil.
+func (s *Symptom) findLoss(n raftdiag.NodeID) *Finding {
+	losses := s.Breaches[causes.LogLost]
+	if k := slices.IndexFunc(losses, func(f *Finding) bool { return f.Nodes[0] == n }); k >= 0 {
+		return losses[k]
 	}
-	return nil, nil
+	return nil
 }
 
-// lastIndexAt returns the last index with which a node starts. If that line has none, a vote request before any append does.
-func (s *Symptom) lastIndexAt(start *recent.Line) int64 {
-	first := s.Of(start.Node).After(start).Where(func(l *recent.Line) bool {
-		return l.Type == raftdiag.MsgApp || l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote
-	}).First()
-	if start.Index == recent.Unknown && first != nil && first.Type == raftdiag.MsgVote {
-		return first.Index
-	}
-	return start.Index
-}
-
+// findLostLog returns a node's loss of entries if that explains the symptom.
 func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
-	had, start := s.findLoss(n)
-	if start == nil {
+	// Without a restart, the entries may never have been stored, which later rules tell.
+	loss := s.findLoss(n)
+	if own := s.Of(n).Last(); loss == nil || own == nil || len(own.Proof.Lane.Incarnations) == 1 {
 		return nil
 	}
 
-	index, _ := recent.Held(s.Of(n).Before(start))
-	committed, _ := recent.Committed(s.Of(n).Before(start))
-	index = max(index, committed)
-
-	// The loss no longer matters once the node has caught up, or if it loaded its log only after the start line.
-	later := s.Of(n).After(start)
-	regained, _ := recent.Held(later)
-	stated := later.Sent(recent.Campaigns...).Highest(recent.IndexOf)
-	isEffect := func(l *recent.Line) bool { return l.Kind == raftdiag.Panicked || l.Kind == raftdiag.Sent && l.Fails() }
-	hasEcho := stated != recent.Unknown || later.Any(isEffect)
-	if s.Steps&Safe == 0 && (max(regained, stated) >= index || !hasEcho) {
+	// The loss no longer matters once the node has caught up.
+	if regained, _ := recent.Held(s.Run(n)); regained > 0 && regained >= s.CommitAt(loss.Site.At) {
 		return nil
 	}
 
 	// A hand-written leader can refill one follower whose disk is new. If it does not, that is the bug to fix first.
-	isLedThroughout := s.HasLeader() && s.Reign.Start() < start.At && s.Reign.Leader != n
-	isRefillable := !s.IsOnLibrary && start.Term <= 0 && isLedThroughout
+	start := s.Of(n).Of(raftdiag.Booted).Last()
+	isLedThroughout := start != nil && s.HasLeader() && s.Reign.Start() < start.At && s.Reign.Leader != n
+	isRefillable := !s.IsOnLibrary && isLedThroughout && start.Term <= 0
 	if k := s.findLink(n); isRefillable && k != nil && k.listLastingRejections() != nil {
 		return nil
 	}
-
-	values := rule.Values{"got.ends": fmt.Sprint("ends at index ", s.lastIndexAt(start)), "want.index": index}
-	return blame(start, 1, values, mark(had, "before the restart"), expect(start, "its last index should be at least %d", index))
+	return loss
 }

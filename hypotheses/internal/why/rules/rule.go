@@ -151,9 +151,7 @@ var Traced = []*Rule{
 var InOrderOfCause = []*Rule{
 	// What happened to a node, or to its messages, may break any later rule.
 	LogLost, Panic, WaitsWhileLocked, LoopBlocked, MessageChanged, MessageUnsendable, WrongRequestTerm, OldTermKept, TermIgnored,
-
-	// Safety.
-	VoteForgotten, DoubleVote, StaleLogVote, MinorityLeader, CommitUnacknowledged, CommitWithoutMajority,
+	CommitUnacknowledged,
 
 	// The path of a write.
 	NoHeartbeat, WrongIndex, WrongEntryTerm, CommandRefused, ProposalStuck,

@@ -43,6 +43,8 @@ type Symptom struct {
 	Reign     *recent.Reign     // of the last leader, or nil
 	Followers []raftdiag.NodeID // the voters that it may be about, without that leader
 
+	Breaches map[string][]*Finding // of the audit, by the names of their rules
+
 	IsOnLibrary bool
 	Library     raftdiag.System // may be unknown even then
 }
@@ -114,6 +116,16 @@ func findAmong(nodes []raftdiag.NodeID, find func(raftdiag.NodeID) *Finding) (fi
 		}
 	}
 	return first
+}
+
+// fromAudit returns the test of an invariant that can also stop writes: the audit has found a breach of it.
+func fromAudit(name string) func(*Symptom) *Finding {
+	return func(s *Symptom) *Finding {
+		if found := s.Breaches[name]; len(found) > 0 {
+			return found[0]
+		}
+		return nil
+	}
 }
 
 // forEachVoter returns a test of each voter.
@@ -215,8 +227,8 @@ func (s *Symptom) newest() (index int64, by *recent.Line) {
 // elapsed returns a duration as the end of a sentence.
 func elapsed(d time.Duration) string { return " for " + phrase.Duration(d) }
 
-// nameRPC returns the paper's name for a type of message.
-func nameRPC(t raftdiag.MessageType) string {
+// NameRPC returns the paper's name for a type of message.
+func NameRPC(t raftdiag.MessageType) string {
 	for _, known := range stage.Types {
 		if known.Message == t {
 			return known.Name

@@ -200,7 +200,7 @@ func findNeedlessElections(s *Symptom) *Finding {
 		if last == nil || t.ask.At-last.At > t.usualGap()*6/5 {
 			return nil
 		}
-		values := rule.Values{"delay": phrase.Duration(t.ask.At - last.At), "response": "receiving " + nameRPC(last.Type) + " from",
+		values := rule.Values{"delay": phrase.Duration(t.ask.At - last.At), "response": "receiving " + NameRPC(last.Type) + " from",
 			"sender": phrase.NodeID(last.Peer)}
 		f := blame(t.ask, 0, values, expect(last, "this should reset the timer"), mark(t.ask, ""))
 		if last.Type == raftdiag.MsgApp && !last.IsAccepted() { // the handler may return before it gets to the timer

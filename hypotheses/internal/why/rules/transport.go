@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"cmp"
-	"fmt"
 	"regexp"
 
 	"github.com/raftdiag/raftdiag"
@@ -11,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
-	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The transport.
@@ -28,106 +25,10 @@ var MessageChanged = &Rule{
 		Step:  "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields",
 		Docs:  "{RawNode.step}",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, PrecedesCrash: true, Find: findChangedMessages,
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, PrecedesCrash: true, Find: fromAudit("message-changed"),
 		Part:      TransportPart,
-		Says:      "{count} {type} from {sender} reached {node} with {field}={got}, which was sent as {want}",
 		Step:      "Check how that field is encoded and decoded: one that is not exported or is named differently is dropped silently",
 		OnLibrary: "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields"},
-}
-
-// A field is one that both ends of a message log.
-type field struct {
-	name  string
-	types []raftdiag.MessageType
-	value func(*recent.Line) int64
-}
-
-func flagOf(l *recent.Line) int64 {
-	return map[timeline.Answer]int64{timeline.CannotSay: recent.Unknown, timeline.Yes: 1}[l.Success]
-}
-
-// The term of a response is left out: many programs log their own where the call returns.
-var fields = []field{
-	{"term", []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgVote}, recent.TermOf},
-	{"success", []raftdiag.MessageType{raftdiag.MsgAppResp}, flagOf},
-	{"granted", []raftdiag.MessageType{raftdiag.MsgVoteResp}, flagOf},
-	{"entries", []raftdiag.MessageType{raftdiag.MsgApp}, func(l *recent.Line) int64 { return l.Entries }},
-	{"prev_log_index", []raftdiag.MessageType{raftdiag.MsgApp}, recent.IndexOf},
-	{"prev_log_term", []raftdiag.MessageType{raftdiag.MsgApp}, func(l *recent.Line) int64 { return l.LogTerm }},
-	{"commit", []raftdiag.MessageType{raftdiag.MsgApp}, recent.CommitOf},
-	{"last_log_index", []raftdiag.MessageType{raftdiag.MsgVote}, recent.IndexOf},
-	{"last_log_term", []raftdiag.MessageType{raftdiag.MsgVote}, func(l *recent.Line) int64 { return l.LogTerm }},
-}
-
-func findChangedMessages(s *Symptom) *Finding {
-	for _, from := range s.Voters {
-		for _, to := range s.Voters {
-			sent, received := s.Of(from).With(to).Sent(), s.Of(to).With(from).Received()
-			for _, f := range fields {
-				for _, t := range f.types {
-					if found := f.findChange(s, sent.Sent(t), received.Received(t)); found != nil {
-						return found
-					}
-				}
-			}
-		}
-	}
-	return nil
-}
-
-// findChange compares the sends and the receipts of one link and type.
-func (f *field) findChange(s *Symptom, sent, received recent.Lines) *Finding {
-	isLogged := func(l *recent.Line) bool { return f.value(l) != recent.Unknown }
-	sent, received = sent.Where(isLogged), received.Where(isLogged)
-	if len(sent) == 0 {
-		return nil
-	}
-
-	// A log that lacks lines has receipts without a send. So the two ends must have as many lines, apart from those in flight.
-	since := max(s.Since, sent[0].At)
-	received = received.Since(since).Until(sent.Last().At + handling)
-	during := sent.Since(since - handling)
-	if len(received) < repeated || len(received) > len(during) || 10*len(received) < 8*len(during) {
-		return nil
-	}
-
-	unsent := map[int64]int{}
-	for _, l := range received {
-		unsent[f.value(l)]++
-	}
-	isConstant := len(unsent) == 1
-	for _, l := range sent.Since(since - s.Grace) {
-		unsent[f.value(l)]--
-	}
-	if isConstant { // a field that is dropped reads as zero, which earlier messages may really have had
-		unsent[f.value(received[0])] = len(received) - len(during.Where(func(l *recent.Line) bool { return f.value(l) == f.value(received[0]) }))
-	}
-
-	count := 0
-	for _, n := range unsent {
-		count += max(0, n)
-	}
-
-	got := received.Where(func(l *recent.Line) bool { return unsent[f.value(l)] > 0 }).Last()
-	others := during.Where(func(l *recent.Line) bool { return got != nil && f.value(l) != f.value(got) })
-	isMostChanged := 10*count >= 9*len(received) || isConstant && 10*count >= 7*len(others)
-	if count < repeated || !isMostChanged || len(others) == 0 {
-		return nil
-	}
-
-	want := cmp.Or(others.Until(got.At).Last(), others[0])
-	values := rule.Values{"count": count, "type": nameRPC(got.Type), "sender": phrase.NodeID(got.Peer), "field": f.name,
-		"got": f.format(got), "want": f.format(want)}
-	found := blame(got, count, values, mark(want, ""), expect(got, "%s should be %s", f.name, f.format(want))).in(TransportPart)
-	found.Site = nil // either end may be at fault
-	return found
-}
-
-func (f *field) format(l *recent.Line) string {
-	if l.Type.IsResponse() {
-		return fmt.Sprint(l.Succeeds())
-	}
-	return fmt.Sprint(f.value(l))
 }
 
 // MessageUnsendable is broken if sends fail with an error that no network causes:

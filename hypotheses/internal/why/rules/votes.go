@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"slices"
-
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
@@ -14,10 +12,7 @@ import (
 
 // The RequestVote handler.
 
-// DoubleVote is broken where a node grants two votes in one term:
-//
-//	sending message  peer=2 type=RequestVoteReply term=4 granted=true
-//	sending message  peer=3 type=RequestVoteReply term=4 granted=true
+// DoubleVote requires a node to vote at most once per term.
 var DoubleVote = &Rule{
 	Rule: rule.Rule{
 		Name: causes.DoubleVote, Part: VotePart, Cause: causes.DoubleVote, IsMust: true, IsUnsafe: true,
@@ -27,18 +22,6 @@ var DoubleVote = &Rule{
 		Paper: "figure 2, RequestVote",
 	},
 	Proof: "the first vote", Needs: CoversVote | CoversTerm, Violation: causes.DoubleVote,
-	InLogs: &LogTest{Explains: Safe, Needs: stage.Votes, Find: forEachVoter(findDoubleVote)},
-}
-
-func findDoubleVote(s *Symptom, n raftdiag.NodeID) *Finding {
-	first, second := findSecondGrant(s, n)
-	if second == nil {
-		return nil
-	}
-
-	values := rule.Values{"rival": phrase.NodeID(first.request.Peer), "sender": phrase.NodeID(second.request.Peer),
-		"request.term": second.request.Term}
-	return blame(second.reply, 1, values, mark(first.reply, "the first vote"), expect(second.reply, "should be refused"))
 }
 
 // A ballot is a vote request that a node receives, and its reply, which may be nil.
@@ -63,27 +46,7 @@ func listBallots(lines recent.Lines) (ballots []*ballot) {
 
 func (b *ballot) isGranted() bool { return b.reply != nil && b.reply.Succeeds() }
 
-// findSecondGrant returns two votes of a node for different candidates of one term.
-func findSecondGrant(s *Symptom, n raftdiag.NodeID) (first, second *ballot) {
-	granted := map[int64]*ballot{}
-	for _, b := range listBallots(s.Of(n)) {
-		term := b.request.Term
-		switch earlier := granted[term]; {
-		case !b.isGranted() || term <= 0:
-		case earlier == nil:
-			granted[term] = b
-		case earlier.request.Peer != b.request.Peer:
-			return earlier, b
-		}
-	}
-	return nil, nil
-}
-
-// StaleLogVote is broken where a node that lacks committed entries is elected:
-//
-//	committed        commit=14
-//	received message peer=3 type=RequestVote last_log_index=6
-//	sending message  peer=3 type=RequestVoteReply granted=true
+// StaleLogVote requires a node to vote only for a log that is at least as up to date.
 var StaleLogVote = &Rule{
 	Rule: rule.Rule{
 		Name: causes.StaleLogVote, Part: VotePart, Cause: causes.StaleLogVote, IsMust: true, IsUnsafe: true,
@@ -93,25 +56,6 @@ var StaleLogVote = &Rule{
 		Paper: "section 5.4.1",
 	},
 	Proof: "the voter's log", Violation: causes.StaleLogVote,
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.VoteLogs, Find: forEachVoter(findStaleLogVote),
-		Says: "{Node} voted for {sender}, whose log ends at index {got.index}, after committing entry {want.index}"},
-}
-
-func findStaleLogVote(s *Symptom, n raftdiag.NodeID) *Finding {
-	for _, b := range listBallots(s.Of(n)) {
-		q := b.request
-		hasWon := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool { return r.Leader == q.Peer && r.Term == q.Term })
-		if !b.isGranted() || !hasWon || q.Index == recent.Unknown {
-			continue
-		}
-
-		// One of the two numbers may be a length, and the other an index.
-		if commit, by := recent.Committed(s.RunAt(q)); q.Index+1 < commit {
-			values := rule.Values{"sender": phrase.NodeID(q.Peer), "got.index": q.Index, "want.index": commit}
-			return blame(b.reply, 1, values, mark(by, "the voter has this entry"), mark(q, ""), expect(b.reply, "should be refused"))
-		}
-	}
-	return nil
 }
 
 // VoteRefused is broken where a node refuses candidates whose logs equal its own, in terms that are new to it:

@@ -1,0 +1,130 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// addBreaches puts the audit's result into an answer about a violation or an episode, either of which may be nil. It returns the episode
+// that the answer is then about.
+//
+// The worst breach leads, unless it is no safety violation and another fault is ongoing. That fault then keeps its rows and its cause.
+func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdiag.Violation, e *raftdiag.Episode) *raftdiag.Episode {
+	breaches := g.Breaches()
+	if len(breaches) == 0 {
+		return e
+	}
+
+	harm := &breaches[0]
+	cause := &breaches[max(0, slices.IndexFunc(breaches, func(d raftdiag.Deviation) bool { return d.Explains }))]
+	isOngoing := e != nil && e.IsOngoing() && answer.IsFailing(a)
+	switch {
+	case v != nil && v.Mistake == "" && v.Name == generic.Deref(harm.Cause):
+		explainViolation(a, harm, cause)
+	case v != nil, isOngoing:
+		if !hasRule(a.Deviations, harm.Rule) && generic.Deref(harm.Cause) != cmp.Or(generic.Deref(a.Cause), harm.Rule) {
+			a.Also = slices.Insert(slices.Clone(a.Also), 0, answer.SayDeviation(harm))
+		}
+	default:
+		*a, e = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: harm.Nodes, Cause: harm.Cause}, nil
+		a.Certainty = cmp.Or(harm.Certainty, raftdiag.Proven)
+		leadWithBreach(a, harm, cause)
+		if harm.Certainty == "" {
+			a.Detail = "That puts writes at risk. No line shows that one was lost."
+		}
+	}
+
+	a.Deviations = slices.Clone(a.Deviations)
+	for _, d := range breaches {
+		if k := slices.IndexFunc(a.Deviations, func(o raftdiag.Deviation) bool { return o.Rule == d.Rule }); k >= 0 {
+			a.Deviations[k].IsInvariant = true
+		} else {
+			d.Explains = false
+			a.Deviations = append(a.Deviations, d)
+		}
+	}
+	return e
+}
+
+func hasRule(list []raftdiag.Deviation, name string) bool {
+	return slices.ContainsFunc(list, func(d raftdiag.Deviation) bool { return d.Rule == name })
+}
+
+// isBreach reports whether a violation is among the breaches, which the answer lists as deviations.
+func isBreach(g *raftdiag.Group, v *raftdiag.Violation) bool {
+	return slices.ContainsFunc(g.Breaches(), func(d raftdiag.Deviation) bool { return generic.Deref(d.Cause) == v.Name })
+}
+
+// explainViolation rewords the answer about the violation of a breach. A rule that explains an ongoing stall becomes a further finding.
+func explainViolation(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
+	others := generic.Filter(a.Deviations, func(d raftdiag.Deviation) bool { return d.Rule != harm.Rule && d.Rule != cause.Rule })
+	a.Also = slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return strings.HasPrefix(text, answer.LikelyCause) })
+	a.Certainty = raftdiag.Proven
+
+	leadWithBreach(a, harm, cause)
+	for _, d := range others {
+		d.Explains = false
+		a.Deviations, a.Also = append(a.Deviations, d), append(a.Also, answer.SayDeviation(&d))
+	}
+}
+
+// leadWithBreach makes the harm the headline of an answer, and the breach that explains it the cause.
+func leadWithBreach(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
+	a.Headline, a.Because, a.Detail, a.Rule = harm.Summary, "", "", ""
+	a.CauseNodes, a.CauseKind, a.Proof = cause.Nodes, raftdiag.ProvenCause, harm.Proof
+	a.Steps = []raftdiag.AnswerStep{{Says: cause.NextStep}}
+	a.Deviations = []raftdiag.Deviation{*cause}
+	a.Deviations[0].Explains = true
+
+	if cause != harm {
+		a.Because, a.Deviations[0].Certainty = cause.Summary, raftdiag.Likely
+		a.Proof = check.AddQuotes(keyLines(cause), keyLines(harm)...)
+	}
+	if at := keyLines(cause); at[len(at)-1].Time != "" {
+		a.Since = new(at[len(at)-1].Time)
+	}
+}
+
+// keyLines returns the line that breaks an invariant, and the first other one.
+func keyLines(d *raftdiag.Deviation) []raftdiag.Quote {
+	if k := slices.IndexFunc(d.Proof, func(q raftdiag.Quote) bool { return q.IsDecisive }); k > 1 {
+		return []raftdiag.Quote{d.Proof[0], d.Proof[k]}
+	}
+	return slices.Clone(d.Proof[:min(2, len(d.Proof))])
+}
+
+// DropBreaches removes some breaches of a group, and returns their number.
+func DropBreaches(g *raftdiag.Group, isDropped func(raftdiag.Deviation) bool) int {
+	before := g.Breaches()
+	if !slices.ContainsFunc(before, isDropped) {
+		return 0
+	}
+
+	// Without any, the audit would seem to have found nothing.
+	kept := slices.DeleteFunc(slices.Clone(before), isDropped)
+	g.Audit = &raftdiag.Audit{Breaches: kept, Untested: g.Audit.Untested}
+	if len(kept) == 0 {
+		g.Audit = nil
+	}
+	return len(before) - len(kept)
+}
+
+// DropRisks removes the breaches that are only a risk, and reports whether the group then needs a new answer.
+func DropRisks(g *raftdiag.Group) bool {
+	isAboutRisk := answer.IsRisk(generic.Deref(answer.MainDeviation(g))) && g.Answer.Episode == nil && !g.Answer.Unsafe
+	if DropBreaches(g, answer.IsRisk) == 0 || !isAboutRisk {
+		return false
+	}
+
+	if g.Verdict == raftdiag.Degraded {
+		g.Verdict = g.Rank()
+	}
+	g.Answer = nil
+	return true
+}

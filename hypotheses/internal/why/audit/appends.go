@@ -1,0 +1,285 @@
+package audit
+
+import (
+	"fmt"
+	"math"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// OldTermAccepted is broken where a node accepts the append of a deposed leader:
+//
+//	sending message  peer=2 type=AppendEntriesReply term=2
+//	received message peer=1 type=AppendEntries term=1
+//	sending message  peer=1 type=AppendEntriesReply success=true
+var OldTermAccepted = &Invariant{
+	Rule: &rules.OldTermAccepted.Rule, OtherPart: rules.StepDownPart, Needs: stage.Sends | stage.Receipts | stage.AppendOutcomes,
+}
+
+// MismatchAccepted is broken where a node accepts an append that starts beyond its log, or at an entry of another term:
+//
+//	starting node    term=1 last_index=3
+//	received message type=AppendEntries prev_log_index=9 commit=8
+//	sending message  type=AppendEntriesReply success=true
+var MismatchAccepted = &Invariant{Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts}
+
+// A follower is what a process's lines show of its Raft log.
+type follower struct {
+	held   entry // the highest index that it has accepted, and the term of that leader
+	agreed entry // the first previous entry of the highest term that it has accepted from that leader
+	stored entry // the end of its log by an Appended event
+	tail   tail
+
+	// These are upper bounds.
+	mostLast    int64
+	mostLogTerm int64
+	grown       timeline.Proof // the line that gives mostLast
+	told        sighting       // the commit index that it has received
+	confirmed   int64          // how far a leader has compared their logs
+
+	unconfirmed sighting // a commit above that
+	retraction  retraction
+}
+
+// A tail is the entries from first on that a node has appended as a leader, and that no later leader has touched.
+type tail struct {
+	entry
+	first int64
+}
+
+// openAppends are the appends on a link that the next reply may answer. They stay open until each has a reply, since a receipt may be
+// logged long before it is handled.
+type openAppends struct {
+	count, total        int // those without a reply, and all
+	first               request
+	leastEnd, mostEnd   int64
+	leastTerm, mostTerm int64
+}
+
+// A request is a received append, with the state in which it found the node.
+type request struct {
+	at                              timeline.Proof
+	term, previous, logTerm, commit int64
+
+	usedTerm sighting
+	mostLast sighting
+	tail     tail
+}
+
+// follow reads a message from a leader.
+func (n *node) follow(l *line, k *link) {
+	if n.reign != nil && l.From != n.id && (l.term() >= n.reign.term || l.term() == unknown) {
+		n.reign = nil
+	}
+	if l.Type != raftdiag.MsgSnap && l.commit() == unknown {
+		n.mayBeTold = true
+	}
+	if l.Type == raftdiag.MsgHeartbeat {
+		return
+	}
+
+	end, o := n.mostEnd(l), &k.appends
+	if l.Type == raftdiag.MsgApp && o.count == 0 && l.entries() > 0 {
+		n.checkUnconfirmed(l.at, l.index()+1, l.commit())
+	}
+	if o.count == 0 {
+		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
+		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
+	}
+	o.count++
+	o.total++
+	o.leastEnd, o.mostEnd = min(o.leastEnd, l.leastEnd()), max(o.mostEnd, end)
+	o.leastTerm, o.mostTerm = min(o.leastTerm, l.term()), max(o.mostTerm, orUnbounded(l.term()))
+
+	if l.Type == raftdiag.MsgSnap {
+		o.first.previous = unknown
+		n.forgetLog()
+		n.told.raise(end, l.at)
+	}
+	n.allowChange(l, end)
+}
+
+// allowChange widens the bounds of the log by what an append or a snapshot may do to it.
+func (n *node) allowChange(l *line, end int64) {
+	term := orUnbounded(l.term())
+	if n.mostLogTerm == unbounded || term > n.mostLogTerm {
+		n.mostLogTerm = max(term, n.term.value)
+	}
+	n.highest = max(n.highest, end)
+	if l.entries() != 0 && end > n.mostLast {
+		n.mostLast, n.grown = end, l.at
+	}
+
+	// A later leader may replace entries. Some followers also drop the conflicting one when they reject.
+	if term > n.held.term {
+		n.held, n.agreed, n.retraction = entry{}, entry{}, retraction{}
+	}
+	if term >= n.tail.term && l.entries() != 0 && l.index() < n.tail.index {
+		n.tail = tail{}
+	}
+}
+
+// forgetLog drops what a snapshot may have changed.
+func (n *node) forgetLog() {
+	n.tail, n.retraction, n.unconfirmed, n.applied = tail{}, retraction{}, sighting{}, sighting{}
+	n.mostLast, n.confirmed, n.highest, n.mayBeTold = unbounded, unbounded, unbounded, true
+}
+
+func (n *node) answerAppend(l *line, k *link) {
+	o := &k.appends
+	isOpen := o.count > 0
+	o.count = max(o.count-1, 0)
+	if !isOpen {
+		n.forgetLog() // the request has no line
+		o.total, o.leastEnd, o.leastTerm, o.mostTerm = 0, l.index(), l.term(), l.term()
+	}
+	if !l.Reject {
+		n.confirmed = max(n.confirmed, o.mostEnd)
+	} else if o.total == 1 && n.grown == o.first.at && n.mostLast == o.mostEnd && !n.hasOpenAppends() {
+		n.mostLast, n.grown = o.first.mostLast.value, o.first.mostLast.at
+	}
+	if l.term() > n.held.term && o.mostTerm != n.held.term {
+		n.held, n.agreed = entry{}, entry{}
+	}
+	if !n.accuses(l.at) {
+		return
+	}
+
+	n.checkTermKept(l)
+	n.usedTerm.raise(l.term(), l.at)
+	isOfOneLeader := o.leastTerm == o.mostTerm && l.term() <= o.mostTerm && o.mostTerm >= n.term.value
+	switch isSingle := o.total == 1 && o.first.previous != unknown; {
+	case l.succeeds() && isOpen && o.mostTerm < o.first.usedTerm.value:
+		n.checkOldTerm(l, &o.first)
+	case !isOfOneLeader:
+	case l.succeeds():
+		if isSingle {
+			n.checkMatch(l, o)
+			n.confirmRetraction(&o.first)
+		}
+		n.hold(l, o, isSingle)
+	case l.Reject && isSingle:
+		n.checkRetraction(l, &o.first)
+		n.checkUnconfirmed(l.at, o.first.previous+1, o.first.commit)
+	}
+}
+
+// hold notes what an accept shows the node to have.
+func (n *node) hold(l *line, o *openAppends, isSingle bool) {
+	// A follower may take fewer entries than it was sent, and say so.
+	index := o.leastEnd
+	if stated := l.index(); stated != unknown {
+		index = min(stated, max(o.mostEnd, o.leastEnd))
+	}
+
+	if o.mostTerm != n.held.term {
+		n.held, n.agreed = entry{term: o.mostTerm}, entry{}
+	}
+	if index > n.held.index {
+		n.held = entry{o.mostTerm, index, l.at}
+	}
+
+	// Below the commit index, the previous entry may be compacted, and is then not compared.
+	if q := &o.first; isSingle && q.logTerm > n.agreed.term && q.logTerm <= q.term && q.previous >= n.committed.value {
+		n.agreed = entry{q.logTerm, q.previous, q.at}
+	}
+}
+
+// leastLog returns an entry that the node's log certainly has, the most up to date one. Its term is a lower bound.
+func (n *node) leastLog() entry {
+	switch {
+	case n.stored.at.OK():
+		return n.stored
+	case n.lane.Shows(raftdiag.Ready) > 0 || !n.showsReceivedAppends: // a library compares with its storage, which may lag
+		return entry{}
+	case n.tail.at.OK() && n.mostLogTerm == n.tail.term && n.ledCommit.value >= n.tail.first:
+		return entry{n.tail.term, min(n.tail.index, n.ledCommit.value-n.commitSlack()), n.ledCommit.at} // later proposals may not be stored yet
+	case !n.held.at.OK() || !n.isPaired(n.held.at):
+		return entry{}
+	}
+
+	if ten := n.findTenure(n.held.at.Event().To, n.held.term); ten != nil {
+		if own := int64(n.timeline.OwnTerm(ten)); own > 0 && own <= n.held.index && !n.isLoose {
+			return n.held
+		}
+	}
+	return entry{max(n.agreed.term, 1), n.held.index, n.held.at}
+}
+
+// isPaired reports whether each of a node's replies on a link follows a receipt of its own, until well after the given one. Otherwise
+// receipts are missing, and a reply may belong to one of those.
+func (n *node) isPaired(reply timeline.Proof) bool {
+	const margin = 256 // lines
+
+	peer := reply.Event().To
+	outrun, isKnown := n.outruns[peer]
+	if !isKnown {
+		outrun = n.findOutrun(peer)
+		put(&n.outruns, peer, outrun)
+	}
+	return reply.I+margin < outrun
+}
+
+// findOutrun returns the position of the first reply to a peer for which there is no receipt.
+func (n *node) findOutrun(peer raftdiag.NodeID) int {
+	appends := n.lane.Receives(timeline.Channel{From: peer, To: n.id, Type: raftdiag.MsgApp})
+	snapshots := n.lane.Receives(timeline.Channel{From: peer, To: n.id, Type: raftdiag.MsgSnap})
+	for _, reply := range n.lane.Sends(timeline.Channel{From: n.id, To: peer, Type: raftdiag.MsgAppResp}) {
+		switch {
+		case len(appends) > 0 && appends[0] < reply:
+			appends = appends[1:]
+		case len(snapshots) > 0 && snapshots[0] < reply:
+			snapshots = snapshots[1:]
+		default:
+			return int(reply)
+		}
+	}
+	return math.MaxInt
+}
+
+// isCertain reports whether a reply is known to answer the open appends of its link.
+func (n *node) isCertain(reply timeline.Proof) bool {
+	return n.isPaired(reply) && n.isComplete(n.lane, n.Begin, reply.I)
+}
+
+func (n *node) checkOldTerm(reply *line, q *request) {
+	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything.
+	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, raftdiag.MsgHeartbeat)
+	mayOnlyInform := reply.term() != q.term && (reply.index() == 0 || reply.index() == unknown && isLikeEtcd)
+	if mayOnlyInform || q.term <= 0 || !n.showsStarts || !n.isCertain(reply.at) {
+		return
+	}
+
+	n.blame(OldTermAccepted, reply.at, q.usedTerm.value,
+		fmt.Sprintf("node %s accepted AppendEntries of term %d after it had reached term %d", n.id, q.term, q.usedTerm.value),
+		mark(q.usedTerm.at, "it is in term %d", q.usedTerm.value), mark(q.at, "an older term"), mark(reply.at, "should be rejected"))
+}
+
+// checkMatch checks the accept of a single append against the log that it found.
+func (n *node) checkMatch(reply *line, o *openAppends) {
+	q := &o.first
+	isBeyond := q.previous > q.mostLast.value+1 && n.mostLast <= o.mostEnd // one of the two may be a length
+	isInTail := q.tail.at.OK() && q.tail.first <= q.previous && q.previous <= q.tail.index
+	if !isBeyond && (!isInTail || q.logTerm <= q.tail.term) {
+		return
+	}
+
+	// A snapshot without a line may have brought any committed entry.
+	mayHaveSnapshot := !n.showsSnapshots && q.previous <= orUnbounded(q.commit)
+	isDisclaimed := reply.index() != unknown && reply.index() < q.previous
+	if mayHaveSnapshot || isDisclaimed || q.previous <= n.committed.value && !isBeyond || !n.isCertain(reply.at) {
+		return
+	}
+
+	says := fmt.Sprintf("its log ends at index %d at most", q.mostLast.value)
+	shown := q.mostLast.at
+	if !isBeyond {
+		says, shown = fmt.Sprintf("its entry %d is of term %d", q.previous, q.tail.term), q.tail.at
+	}
+	n.blame(MismatchAccepted, reply.at, q.term,
+		fmt.Sprintf("node %s accepted an append that does not match its log at index %d: %s", n.id, q.previous, says),
+		Mark{shown, says}, mark(q.at, ""), mark(reply.at, "should be rejected"))
+}

@@ -1,0 +1,189 @@
+package audit
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// CommitLowered is broken where the commit index of a running node falls:
+//
+//	committed        commit=12
+//	received message type=AppendEntries commit=0
+//	committed        commit=0
+var CommitLowered = &Invariant{Rule: &rules.CommitLowered.Rule, OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts}
+
+// CommitUnconfirmed is broken where a follower commits an index before its log matches the leader's there:
+//
+//	received message type=Heartbeat term=3
+//	committed        commit=17
+//	received message type=AppendEntries term=3 prev_log_index=16 entries=1 commit=17
+var CommitUnconfirmed = &Invariant{
+	Rule: &rules.CommitUnconfirmed.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
+}
+
+// ApplyUncommitted is broken where a node applies an entry that cannot have committed:
+//
+//	received message type=AppendEntries prev_log_index=6 entries=1 commit=6
+//	applied          index=7
+var ApplyUncommitted = &Invariant{
+	Rule: &rules.ApplyUncommitted.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Applies | stage.AppendCommits,
+	OnLibrary: checkApply,
+}
+
+// ApplyAgain is broken where a running node keeps going back to entries that it has applied or passed:
+//
+//	applied index=2
+//	applied index=1
+//	applied index=2
+var ApplyAgain = &Invariant{Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies | stage.Starts, OnLibrary: checkApply, least: repeated}
+
+// ApplyOutOfOrder is broken where a node that logs each entry skips several, and applies them later:
+//
+//	applied index=4
+//	applied index=9
+//	applied index=5
+var ApplyOutOfOrder = &Invariant{
+	Rule: &rules.ApplyOutOfOrder.Rule, Needs: stage.Applies,
+	Severity: Unsafe, Violation: causes.AppliedOutOfOrder, SuitsAnyLog: true, OnLibrary: checkApply,
+}
+
+// An applier is the part of a process that commits and applies.
+type applier struct {
+	committed sighting // the highest
+	applied   sighting // the last
+	mayBeTold bool     // a message may have had a commit index that its line lacks
+
+	inOrder int      // how many entries in a row have followed their predecessors
+	skipped sighting // the last of those, if the node has since skipped ahead
+}
+
+// isComparable reports whether two lines with an index, of which l is the later, certainly come from one process.
+func (n *node) isComparable(earlier sighting, l *line) bool {
+	mayBeOfPredecessor := n.hasLateLines && earlier.value <= n.startLast
+	return earlier.at.OK() && n.showsStarts && l.at.I < n.settled && !mayBeOfPredecessor
+}
+
+func (n *node) commitTo(l *line, commit int64) {
+	if !n.isOwn(commit) {
+		return
+	}
+
+	// Two threads may log their commits in the wrong order, with no message between them.
+	was := n.committed
+	hasFallen := l.Kind == raftdiag.Committed && commit < was.value && n.lastMessage > was.at.I
+	if hasFallen && n.isComparable(was, l) {
+		n.blame(CommitLowered, l.at, n.term.value, fmt.Sprintf("node %s lowered its commit index from %d to %d", n.id, was.value, commit),
+			mark(was.at, ""), mark(l.at, "should be at least %d", was.value))
+	}
+	n.committed.raise(commit, l.at)
+
+	// Without its receipts, nothing shows when a leader has become a follower.
+	switch {
+	case n.reign != nil && n.showsReceivedAppends:
+		n.commitAsLeader(l, commit)
+	case n.reign == nil && commit > n.confirmed && n.unconfirmed.value <= n.confirmed:
+		n.unconfirmed = sighting{commit, l.at}
+	}
+}
+
+// checkUnconfirmed reads a line which shows that the leader does not take the node to have its entries from an index on. Without one,
+// a snapshot that has no line may have raised the commit index.
+func (n *node) checkUnconfirmed(at timeline.Proof, lacksFrom, leaderCommit int64) {
+	early := n.unconfirmed
+	if early.value <= n.confirmed || lacksFrom <= 0 || leaderCommit < early.value {
+		return
+	}
+
+	// hashicorp/raft commits up to its own last index.
+	index := early.value - n.commitSlack()
+	isOfLibrary := n.IsOnLibrary || n.findNumbering().hasBlankBeats
+	if index <= n.confirmed || index < lacksFrom || isOfLibrary && index <= n.mostLast {
+		return
+	}
+
+	n.unconfirmed = sighting{}
+	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, raftdiag.MsgAppResp) > 0 && n.isComplete(n.lane, n.Begin, at.I) {
+		n.blame(CommitUnconfirmed, early.at, n.term.value,
+			fmt.Sprintf("node %s committed entry %d, but a leader had confirmed its log only up to %d", n.id, early.value, n.confirmed),
+			mark(early.at, "should be at most %d", n.confirmed), mark(at, "it lacks the leader's entry %d", early.value))
+	}
+}
+
+func (n *node) hasOpenAppends() bool {
+	for _, k := range n.links {
+		if k.appends.count > 0 && k.appends.mostEnd > n.confirmed {
+			return true
+		}
+	}
+	return false
+}
+
+func (n *node) apply(l *line) {
+	index := l.index()
+	if !n.isOwn(index) {
+		return
+	}
+
+	n.compareApplied(l)
+	n.checkApplyOrder(l, index)
+	n.applied = sighting{index, l.at}
+
+	// The line may precede that of the commit, so only the messages bound it.
+	switch g := n.reign; {
+	case index <= n.committed.value || l.at.I >= n.settled:
+	case g != nil && index >= g.firstOwn().value && n.showsReceivedAppends:
+		n.checkBacked(ApplyUncommitted, l, index)
+	case n.ledTerm == 0 && !n.mayBeTold && index > max(n.told.value, n.startLast):
+		n.checkTold(l, index)
+	}
+}
+
+// checkTold reads an applied index of a follower above each commit index that it has received. A snapshot without a line would be above
+// its log too.
+func (n *node) checkTold(l *line, index int64) {
+	isReceived := n.told.at.OK() && n.mostLast != unbounded && index <= n.mostLast
+	if isReceived && n.held.at.OK() && n.showsEachCommit() && n.isCertain(n.held.at) {
+		n.blame(ApplyUncommitted, l.at, n.term.value,
+			fmt.Sprintf("node %s applied entry %d when its leader had announced commit index %d", n.id, index, n.told.value),
+			mark(n.told.at, "the highest commit index so far"), mark(l.at, "not committed yet"))
+	}
+}
+
+// showsEachCommit reports whether the node logs the heartbeats, which may be all that carries a commit index.
+func (n *node) showsEachCommit() bool {
+	return n.lane.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0 || !n.IsOnLibrary && n.findNumbering().showsEmptyAppends
+}
+
+func (n *node) checkApplyOrder(l *line, index int64) {
+	was, skipped := n.applied, n.skipped
+	switch {
+	case !was.at.OK():
+		n.inOrder, n.skipped = 0, sighting{}
+	case index == was.value+1:
+		n.inOrder++
+	case index > was.value+repeated && n.inOrder >= repeated: // a smaller skip may be two threads that log out of order
+		n.inOrder, n.skipped = 0, was
+	case index > was.value:
+		n.inOrder = 0
+	case skipped.at.OK() && index > skipped.value && index < was.value && n.shows.IsAllGuessed():
+		n.blame(ApplyOutOfOrder, was.at, n.term.value, fmt.Sprintf("node %s applied entry %d before entry %d", n.id, was.value, index),
+			mark(skipped.at, "entry %d is applied", skipped.value), mark(was.at, "then entry %d", was.value),
+			mark(l.at, "and only then entry %d", index))
+	case n.isComparable(was, l) && n.isAppliedAgain(l, was):
+		n.blame(ApplyAgain, l.at, n.term.value,
+			fmt.Sprintf("node %s applied entry %d when it had already applied up to %d", n.id, index, was.value),
+			mark(was.at, ""), mark(l.at, "should be %d", was.value+1))
+	}
+}
+
+// isAppliedAgain reads an applied index that has not risen. The same one may be that of an empty batch, a snapshot, or another write of
+// the same entry, unless the node has committed more since its last line.
+func (n *node) isAppliedAgain(l *line, was sighting) bool {
+	isBehind := n.committed.at.I > was.at.I && n.committed.value > was.value+1
+	return l.index() < was.value || isBehind
+}

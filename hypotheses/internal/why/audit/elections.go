@@ -1,0 +1,260 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/majority"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// TwoLeaders is broken where two nodes with common voters lead one term:
+//
+//	node1.log  sending message peer=3 type=AppendEntries term=4
+//	node2.log  sending message peer=3 type=AppendEntries term=4
+var TwoLeaders = &Invariant{
+	Rule: &rules.TwoLeaders.Rule, OtherPart: rules.VotePart, Needs: stage.Sends,
+	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
+	CausedBy: []*Invariant{DoubleVote, VoteRepeated, VoteForgotten, TermForgotten, TermLowered, MinorityLeader, UnelectedLeader, SharedID},
+}
+
+// MinorityLeader is broken where a candidate leads without the votes for it:
+//
+//	received message peer=2 type=RequestVoteReply term=3 granted=false
+//	sending message  peer=2 type=AppendEntries term=3
+var MinorityLeader = &Invariant{
+	Rule: &rules.MinorityLeader.Rule, Needs: stage.Votes | stage.Sends | stage.Receipts | stage.DeclaredVoters,
+	Severity: Unsafe, Violation: causes.MinorityLeader,
+}
+
+// UnelectedLeader is broken where a node leads a term that it has only heard of:
+//
+//	received message peer=2 type=AppendEntriesReply term=5 success=false
+//	sending message  peer=2 type=AppendEntries term=5
+var UnelectedLeader = &Invariant{
+	Rule: &rules.UnelectedLeader.Rule, OtherPart: rules.CampaignPart, Needs: MinorityLeader.Needs,
+	Severity: Unsafe, Violation: causes.MinorityLeader,
+}
+
+// A campaign is a node's attempt to win one term.
+type campaign struct {
+	entry       // the end of the log, as its first request states it
+	ballot      ballot
+	isFromStart bool // earlier lines show that none of it is cut off
+
+	asked, granted, refused []raftdiag.NodeID
+
+	// These are what the candidate's other lines show of its log.
+	least       entry
+	mostLogTerm int64
+	isEmpty     bool
+}
+
+func addNode(nodes *[]raftdiag.NodeID, n raftdiag.NodeID) {
+	if !slices.Contains(*nodes, n) {
+		*nodes = append(*nodes, n)
+	}
+}
+
+// note counts a reply. One of an older term may still be for this campaign, if the voter sets its term late.
+func (c *campaign) note(reply *line) {
+	if reply.Reject {
+		addNode(&c.refused, reply.From)
+	} else {
+		addNode(&c.granted, reply.From)
+	}
+}
+
+func (n *node) askForVote(l *line, k *link) {
+	k.asking.add(l, entry{})
+	b := ballot{n.id, l.term()}
+	if b.term <= 0 {
+		return
+	}
+
+	c := n.campaigns[b]
+	if c == nil || c.at.I < n.Begin {
+		c = &campaign{entry: entry{l.logTerm(), l.index(), l.at}, ballot: b, least: n.leastLog(), mostLogTerm: n.mostLogTerm,
+			isFromStart: n.start.OK() || n.term.at.OK() && n.term.value < b.term,
+			isEmpty:     n.mostLast == 0 && n.showsReceivedAppends}
+		put(&n.campaigns, b, c)
+	}
+	addNode(&c.asked, k.peer)
+	if !n.accuses(l.at) {
+		return
+	}
+
+	n.checkTermKept(l)
+	if n.campaign == nil || n.campaign.ballot.term < b.term {
+		n.campaign = c
+	}
+
+	// A thread that builds its request late may read a term that the node has since adopted from another. That is no vote.
+	if b.term > max(n.heardTerm, n.lastVote.value) && c.isFromStart && n.logs(timeline.In, raftdiag.MsgVoteResp) {
+		n.ownTerm = b.term
+	}
+	if n.ownTerm == b.term && n.IsOfProgram {
+		n.voteForItself(b.term, l.at)
+	}
+}
+
+// hearLeader checks that a term's messages come from one leader. That also proves that their voters overlap.
+func (n *node) hearLeader(l *line) {
+	switch term := l.term(); {
+	case term > n.leader.term:
+		n.leader, n.leaderID = entry{term: term, at: l.at}, l.From
+	case term == n.leader.term && term > 0 && l.From != n.leaderID:
+		n.rivals = append(n.rivals[:min(len(n.rivals), mostRivals)], rivalry{term, vote{n.leaderID, n.leader.at}, vote{l.From, l.at}})
+	}
+}
+
+// A rivalry is two leaders of one term, each with a line that shows it.
+type rivalry struct {
+	term int64
+	a, b vote
+}
+
+// mostRivals bounds the comparisons of one leader. Nodes that restart without their state lead one term again and again.
+const mostRivals = 128
+
+// checkLeaders reports the terms with two leaders, and notes the leaders of one term that do not know of each other.
+func (r *run) checkLeaders() {
+	if r.sharesTerms {
+		return
+	}
+
+	var found []rivalry
+	tenures := r.timeline.Tenures()
+	for i, a := range tenures {
+		for _, b := range tenures[i+1 : min(i+1+mostRivals, len(tenures))] {
+			if b.Term != a.Term {
+				break
+			}
+
+			first, second := vote{a.Leader, a.Lane.Proof(a.Begin)}, vote{b.Leader, b.Lane.Proof(b.Begin)}
+			switch {
+			case a.Leader == b.Leader || !r.isShown(a) || !r.isShown(b):
+			case r.shareVoters(a, b):
+				found = append(found, rivalry{int64(a.Term), first, second})
+			default:
+				put(&r.LoneLeaders, a.Leader, first.at)
+				put(&r.LoneLeaders, b.Leader, second.at)
+			}
+		}
+	}
+
+	for _, x := range append(found, r.rivals...) {
+		nodes := []raftdiag.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
+		r.report(Breach{Invariant: TwoLeaders, Nodes: nodes, At: x.b.at, Term: raftdiag.Term(x.term),
+			Says:  fmt.Sprintf("nodes %s and %s both lead term %d", nodes[0], nodes[1], x.term),
+			Lines: []Mark{mark(x.a.at, "node %s leads term %d", x.a.candidate, x.term), mark(x.b.at, "node %s leads term %d", x.b.candidate, x.term)}})
+	}
+}
+
+// isShown reports whether the lines of a tenure prove that its node led that term.
+func (r *run) isShown(ten *timeline.Tenure) bool {
+	isTermUnknown := ten.Term == 0 && !ten.Lane.Event(ten.Begin).Set.Has(raftdiag.HasTerm)
+	if ten.Lane.Adrift || isTermUnknown || ten.IsOnlyClaimed() {
+		return false
+	}
+	return !r.hasLateLines || r.findReign(ten) != nil
+}
+
+// shareVoters reports whether the voter sets of two leaders overlap. For a leader that logs no configuration, a message to
+// the other or a Progress row for it counts as overlap.
+func (r *run) shareVoters(a, b *timeline.Tenure) bool {
+	reaches := func(x, y *timeline.Tenure) bool {
+		if v := r.timeline.VotersOf(x.Lane, x.End); v.From == "config" && v.At.Lane == x.Lane {
+			w := r.timeline.VotersOf(y.Lane, y.End)
+			if w.From == "config" && w.At.Lane == y.Lane {
+				return slices.ContainsFunc(v.All(), w.Has)
+			}
+			return v.Has(y.Leader)
+		}
+		isAddressed := slices.ContainsFunc(x.Lane.Channels(timeline.Out), func(c timeline.Channel) bool { return c.To == y.Leader })
+		return isAddressed || slices.Contains(x.Lane.Peers(), y.Leader)
+	}
+	return reaches(a, b) || reaches(b, a)
+}
+
+// checkElections checks that each leader has won its term.
+func (r *run) checkElections() {
+	if r.sharesTerms || !r.logs(timeline.In, raftdiag.MsgVoteResp) || !r.logs(timeline.Out, raftdiag.MsgVote) {
+		return
+	}
+
+	for _, g := range r.reigns {
+		leads := g.firstSend
+		if !leads.OK() {
+			continue
+		}
+
+		// With one voter, there is no campaign to log.
+		voters := r.fewestVoters(leads)
+		switch c := r.campaigns[ballot{g.lane.Node, g.term}]; {
+		case len(voters) < 2:
+		case c == nil && g.heard.OK() && !r.hasAnyVote(g, voters) && r.isComplete(g.lane, g.heard.I, leads.I):
+			r.blame(UnelectedLeader, leads, g.term,
+				fmt.Sprintf("node %s acted as the leader of term %d without campaigning for it", g.lane.Node, g.term),
+				mark(g.heard, "it learns of term %d", g.term), mark(leads, "it leads that term"))
+		case c != nil && c.isFromStart && c.at.I < leads.I:
+			r.checkVoteCount(g, c, voters)
+		}
+	}
+}
+
+func (r *run) hasAnyVote(g *reign, voters []raftdiag.NodeID) bool {
+	return slices.ContainsFunc(voters, func(v raftdiag.NodeID) bool { return r.votes[ballot{v, g.term}].candidate == g.lane.Node })
+}
+
+// checkVoteCount counts a vote if either end has its line, or if the voter's log is missing and it has not refused.
+func (r *run) checkVoteCount(g *reign, c *campaign, voters []raftdiag.NodeID) {
+	supporters := slices.Clone(c.granted)
+	addNode(&supporters, g.lane.Node)
+	for _, v := range voters {
+		isUnseen := r.timeline.Lane(v) == nil && !slices.Contains(c.refused, v)
+		if isUnseen || r.votes[ballot{v, g.term}].candidate == g.lane.Node {
+			addNode(&supporters, v)
+		}
+	}
+
+	// A voter that it does not ask may have been removed without a line.
+	total := min(len(voters), len(c.asked)+1)
+	if !majority.Reached(len(supporters), total) && r.isComplete(g.lane, c.at.I, g.firstSend.I) {
+		r.blame(MinorityLeader, g.firstSend, g.term,
+			fmt.Sprintf("node %s acted as the leader of term %d with %d of %d votes", g.lane.Node, g.term, len(supporters), len(voters)),
+			mark(c.at, "its campaign"), mark(g.firstSend, "it needs %d votes first", majority.Of(len(voters))))
+	}
+}
+
+// fewestVoters returns the smallest of the configurations that a node may use at a line, or nil if it declares none with itself. A change
+// may take effect before or after its own line, so the neighbouring ones count too.
+func (r *run) fewestVoters(p timeline.Proof) (fewest []raftdiag.NodeID) {
+	configs, isKnown := r.configs[p.Lane]
+	if !isKnown {
+		configs = p.Lane.Configs()
+		put(&r.configs, p.Lane, configs)
+	}
+
+	next := sort.Search(len(configs), func(k int) bool { return configs[k].I > p.I })
+	if next == 0 {
+		return nil
+	}
+	for _, at := range configs[max(0, next-2):min(next+1, len(configs))] {
+		c := at.Event().Config
+		if !slices.Contains(c.Voters, p.Lane.Node) {
+			return nil
+		}
+		for _, half := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing} {
+			if len(half) > 0 && (fewest == nil || len(half) < len(fewest)) {
+				fewest = half
+			}
+		}
+	}
+	return fewest
+}

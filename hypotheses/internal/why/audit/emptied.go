@@ -1,0 +1,134 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// ClusterEmptied is broken where all nodes come back empty soon after they were killed. A new run of the program looks the same:
+//
+//	committed     commit=13
+//	starting node term=0 last_index=0     on each node
+var ClusterEmptied = &Invariant{
+	Rule: &rule.Rule{
+		Name: "restarted-empty", Part: rules.PersistPart, IsMust: true,
+		Title: "keep the log when all nodes restart",
+		Step:  "If this is one run, store the term, the vote and the log, and load them at startup. Otherwise analyse each run on its own",
+	},
+	Needs: stage.Starts, IsLikely: true,
+	OnLibrary: "If this is one run, give the library durable storage, and bootstrap only once. Otherwise analyse each run on its own",
+}
+
+// longestRestart is the pause after which empty nodes are taken for a new run.
+const longestRestart = time.Minute
+
+// checkEmptyRestart judges the restart between two lives. No terms or indexes are compared across it.
+func (r *run) checkEmptyRestart(previous *Result) {
+	if previous == nil || !r.isLoose || r.options.Test != raftdiag.NoTest {
+		return
+	}
+
+	var had sighting
+	writes := 0
+	for _, g := range previous.reigns {
+		had.raise(g.acknowledged.value, g.acknowledged.at)
+		if g.firstWrite.at.OK() || g.lane.Shows(raftdiag.Proposing) > 0 { // otherwise only a library's own entries have committed
+			had.raise(g.commit.value, g.commit.at)
+		}
+		count, _ := g.countWrites(0)
+		writes += count
+	}
+
+	starts := r.listEmptyStarts(previous.timeline)
+	if len(starts) == 0 {
+		return
+	}
+
+	b := Breach{Invariant: ClusterEmptied, At: starts[0], Lines: []Mark{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
+	for _, start := range starts {
+		b.Nodes = append(b.Nodes, start.Lane.Node)
+	}
+	b.Says = phrase.NodeIDs(b.Nodes) + " restarted without any entry"
+
+	switch survivor := r.findSurvivor(); {
+	case survivor.OK() && r.isRestart(previous.timeline, starts):
+		r.reportMajorityLoss(previous, starts, survivor)
+	case !had.at.OK():
+	case r.options.IsOneRun:
+		b.Invariant = LogLost
+		r.report(b)
+		if len(starts) == len(r.timeline.Lanes) {
+			r.reportTotalLoss(b, writes, had.value)
+		}
+	case r.isRestart(previous.timeline, starts):
+		b.Says += fmt.Sprintf(" after entry %d was written: either their state is not durable, or this is a new run", had.value)
+		r.report(b)
+	}
+}
+
+func (r *run) reportTotalLoss(b Breach, writes int, index int64) {
+	b.Invariant, b.Says = LeaderIncomplete, fmt.Sprintf("the committed entries up to %d were lost when all nodes restarted", index)
+	if writes > 0 {
+		b.Invariant, b.Says = WriteLost, sayLost(writes)+" when all nodes restarted"
+	}
+	r.report(b)
+}
+
+// reportMajorityLoss blames the nodes that restart empty beside one that has kept its log. That is no new run.
+func (r *run) reportMajorityLoss(previous *Result, starts []timeline.Proof, survivor timeline.Proof) {
+	for _, start := range starts {
+		if held := previous.lastHeld[start.Lane.Node]; held.at.OK() {
+			r.blame(LogLost, start, unknown,
+				fmt.Sprintf("node %s acknowledged entry %d, but after a restart its log is empty", start.Lane.Node, held.index),
+				mark(held.at, "it acknowledged entry %d", held.index), mark(start, "it starts empty"),
+				mark(survivor, "node %s has kept its log", survivor.Lane.Node))
+		}
+	}
+}
+
+// listEmptyStarts returns the start lines of the nodes of the earlier life that begin this one without entries.
+func (r *run) listEmptyStarts(before *timeline.Timeline) (starts []timeline.Proof) {
+	for _, l := range r.timeline.Lanes {
+		lo, hi := l.Bounds()
+		start, _ := l.First(raftdiag.Booted, lo, hi)
+		if before.Lane(l.Node) == nil || !l.BeginsWithBoot() {
+			continue
+		}
+
+		if last := r.findStartLast(start, hi); last.at.OK() && last.value <= 1 { // a bootstrap may have written one entry
+			starts = append(starts, start)
+		}
+	}
+	return starts
+}
+
+// findSurvivor returns the line with which a node restarts with its log, while the others begin a new life.
+func (r *run) findSurvivor() timeline.Proof {
+	for _, l := range r.timeline.Lanes {
+		start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
+		if l.Adrift && len(l.Incarnations) > 1 && start.Event().Last > 1 {
+			return start
+		}
+	}
+	return timeline.Proof{}
+}
+
+// isRestart reports whether the same members start again soon, and not all after an orderly stop.
+func (r *run) isRestart(before *timeline.Timeline, starts []timeline.Proof) bool {
+	isSoon, wasKilled := false, false
+	for _, start := range starts {
+		old := before.Lane(start.Lane.Node)
+		pause := time.Duration(start.Time() - old.End().Time())
+		_, hasStopped := old.FinalStop()
+		isSoon, wasKilled = isSoon || pause > 0 && pause < longestRestart, wasKilled || !hasStopped
+	}
+	return r.options.IsOneRun || isSoon && wasKilled && slices.Equal(before.Nodes, r.timeline.Nodes)
+}

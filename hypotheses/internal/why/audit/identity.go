@@ -1,0 +1,87 @@
+package audit
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// SharedID is broken where two processes run under one ID at the same time:
+//
+//	node2.log  starting node node=2
+//	node3.log  starting node node=2     and both logs go on
+var SharedID = &Invariant{
+	Rule: &rule.Rule{
+		Name: "shared-id", Part: rules.MembershipPart, Cause: causes.DuplicateID, IsMust: true,
+		Title: "run one process for each node ID",
+		Step:  giveOwnID,
+	},
+	Needs: stage.Starts, OnLibrary: giveOwnID,
+}
+
+const giveOwnID = "Give each process its own node ID and storage, and check that the peers' addresses match those IDs"
+
+// checkSharedID reports whether a lane mixes the lines of two processes, which then prove nothing else.
+func (r *run) checkSharedID(l *timeline.Lane) bool {
+	if l.Shows(raftdiag.Booted) < 2 || !r.IsOfProgram {
+		return false
+	}
+
+	lo, hi := l.Bounds()
+	starts := l.All(raftdiag.Booted, lo, hi)
+	for k := 1; k < len(starts); k++ {
+		a, b, end := starts[k-1], starts[k], hi
+		if k+1 < len(starts) {
+			end = starts[k+1].I
+		}
+		if a.Position().Source == b.Position().Source {
+			continue
+		}
+
+		if last := findConcurrentSend(a, b, end); last.OK() {
+			r.hasSharedID = true
+			r.blame(SharedID, b, unknown, fmt.Sprintf("two processes run as node %s at the same time", l.Node),
+				mark(a, ""), mark(b, "the same ID"), mark(last, "the first process still runs"))
+			return true
+		}
+	}
+	return false
+}
+
+// findConcurrentSend returns the last send in the file of start a, if that file keeps alternating with that of the later start b. Two
+// copies of one log, with the times of different collectors, alternate too, but have about as many messages.
+func findConcurrentSend(a, b timeline.Proof, end int) (last timeline.Proof) {
+	const leastTurns = 2 * repeated
+
+	first, second := a.Position().Source, b.Position().Source
+	var sends [2]int
+	turns, previous := 0, second
+	var l line
+	for i := a.I; i < end; i++ {
+		l.read(a.Lane.Proof(i))
+		source := l.Pos.Source
+		switch {
+		case l.Kind != raftdiag.Sent:
+			continue
+		case source == first:
+			sends[0]++
+			last = l.at
+		case source == second:
+			sends[1]++
+		}
+		if source != previous {
+			turns, previous = turns+1, source
+		}
+	}
+
+	mayBeCopies := isNearlyAll(min(sends[0], sends[1]), max(sends[0], sends[1]))
+	if turns < leastTurns || mayBeCopies {
+		return timeline.Proof{}
+	}
+	return last
+}

@@ -1,0 +1,110 @@
+package audit
+
+import (
+	"math"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+const (
+	unknown   = -1                // a number that a line lacks; as a lower bound, it says nothing
+	unbounded = math.MaxInt64 / 2 // the upper bound that says nothing
+)
+
+// A line is an event with its place. Its numbers are signed, and unknown unless they are logged.
+type line struct {
+	raftdiag.Event
+	at timeline.Proof
+}
+
+func lineAt(p timeline.Proof) (l line) {
+	l.read(p)
+	return l
+}
+
+func (l *line) read(p timeline.Proof) {
+	l.at = p
+	p.Lane.ReadEvent(p.I, &l.Event)
+
+	// The reader guesses the index of a reply from the newest request.
+	if l.Type == raftdiag.MsgAppResp && l.Has(raftdiag.InferredIndex) {
+		l.Set &^= raftdiag.HasIndex
+	}
+}
+
+// number treats a value that has wrapped around below zero as unknown.
+func (l *line) number(field raftdiag.Field, value uint64) int64 {
+	if l.Set&field == 0 || value >= unbounded/2 {
+		return unknown
+	}
+	return int64(value)
+}
+
+func (l *line) term() int64    { return l.number(raftdiag.HasTerm, uint64(l.Term)) }
+func (l *line) index() int64   { return l.number(raftdiag.HasIndex, uint64(l.Index)) }
+func (l *line) logTerm() int64 { return l.number(raftdiag.HasLogTerm, uint64(l.LogTerm)) }
+func (l *line) entries() int64 { return l.number(raftdiag.HasEntries, l.Entries) }
+func (l *line) commit() int64  { return l.number(raftdiag.HasCommit, uint64(l.Commit)) }
+func (l *line) last() int64    { return l.number(raftdiag.HasLast, uint64(l.Last)) }
+
+func (l *line) isMessage() bool { return l.Kind == raftdiag.Sent || l.Kind == raftdiag.Received }
+
+func (l *line) is(k raftdiag.Kind, t raftdiag.MessageType) bool { return l.Kind == k && l.Type == t }
+
+// succeeds reports whether a response is known to accept or to grant.
+func (l *line) succeeds() bool { return l.Has(raftdiag.HasReject) && !l.Reject }
+
+// leastEnd returns the index that an append reaches at least, or unknown.
+func (l *line) leastEnd() int64 {
+	if l.Type != raftdiag.MsgApp || l.index() == unknown {
+		return unknown
+	}
+	return l.index() + max(l.entries(), 0)
+}
+
+// mostEnd returns the index that an append or a snapshot reaches at most.
+func (r *run) mostEnd(l *line) int64 {
+	switch {
+	case l.Type == raftdiag.MsgSnap && l.Snapshot > 0:
+		return orUnbounded(l.number(raftdiag.HasSnapshot, uint64(l.Snapshot)))
+	case l.Type == raftdiag.MsgSnap, l.entries() == unknown:
+		return unbounded
+	case l.index() != unknown:
+		return l.index() + l.entries()
+	case r.findNumbering().hasNegativeIndex:
+		return l.entries()
+	}
+	return unbounded
+}
+
+func orUnbounded(n int64) int64 {
+	if n == unknown {
+		return unbounded
+	}
+	return n
+}
+
+// A sighting is a number with the line that shows it. The zero value has none.
+type sighting struct {
+	value int64
+	at    timeline.Proof
+}
+
+// raise keeps the first line with the highest value.
+func (s *sighting) raise(value int64, at timeline.Proof) {
+	if value > s.value {
+		*s = sighting{value, at}
+	}
+}
+
+// An entry is a place in a Raft log, with the line that shows it.
+type entry struct {
+	term, index int64
+	at          timeline.Proof
+}
+
+// isBehind reports whether a log that ends at a is less up to date than one that ends at b (Raft, section 5.4.1).
+func (a entry) isBehind(b entry) bool {
+	return a.term < b.term || a.term == b.term && a.index < b.index
+}

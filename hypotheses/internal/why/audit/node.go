@@ -1,0 +1,218 @@
+package audit
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A node is what the lines read so far show of one node.
+type node struct {
+	*run
+	lane *timeline.Lane
+	id   raftdiag.NodeID
+
+	promise sighting                // the highest term in which it has voted or accepted entries, before this process
+	outruns map[raftdiag.NodeID]int // see isPaired
+	reached map[ballot]int64        // see mayHaveReceived
+
+	proposals      [recentWrites]sighting // by index
+	hasHeardAccept bool
+
+	process
+}
+
+// A process is the state that begins anew with each start of a node.
+type process struct {
+	timeline.Incarnation
+	start     timeline.Proof // its start line, if it has one
+	startLast int64          // the last index that it started with, at most
+	settled   int            // the position from which lines may be the replay of the next process
+
+	links       []*link
+	lastMessage int      // the position of the newest message
+	term        sighting // the highest of its lines, pre-votes apart
+	heardTerm   int64    // the highest that it has received, pre-votes apart
+	usedTerm    sighting // the highest with which it has sent or answered an append
+	highest     int64    // the highest index that it can know of
+
+	voter
+	follower
+	applier
+	reign     *reign   // nil unless it leads
+	ledTerm   int64    // the last
+	ledCommit sighting // the highest commit index that it had as a leader
+	hasSpoken bool     // see checkTermKept
+}
+
+// A link is what a process has exchanged with one peer.
+type link struct {
+	peer raftdiag.NodeID
+
+	appends      openAppends  // that the peer has sent
+	asks, asking openRequests // the vote requests of the peer, and those to it
+
+	// These are upper bounds, within the present reign.
+	offered, accepted int64
+	lastOffer         timeline.Proof
+}
+
+func (p *process) linkTo(peer raftdiag.NodeID) *link {
+	for _, k := range p.links {
+		if k.peer == peer {
+			return k
+		}
+	}
+
+	// More peers than any group has come from a misread field. They share one link, so that the search stays short.
+	const mostLinks = 512
+	if len(p.links) < mostLinks {
+		p.links = append(p.links, &link{peer: peer})
+	}
+	return p.links[len(p.links)-1]
+}
+
+// readLog checks what one log can show alone, and notes the rest for the comparison of the nodes.
+func (r *run) readLog(lane *timeline.Lane) {
+	n := node{run: r, lane: lane, id: lane.Node}
+	var l line
+	for k, inc := range lane.Incarnations {
+		n.restart(k)
+		for i := inc.Begin; i < inc.End; i++ {
+			l.read(lane.Proof(i))
+			r.Facts |= stage.FactsOf(&l.Event)
+			n.visit(&l)
+		}
+	}
+
+	if t := r.timeline; t.Life < t.Lives-1 {
+		put(&r.lastHeld, n.id, n.held)
+	}
+
+	n.checkFalls()
+	n.checkLogRows()
+	n.checkPanic()
+	n.checkStatedRetraction()
+}
+
+func (n *node) visit(l *line) {
+	switch l.Kind {
+	case raftdiag.Sent:
+		if l.From == n.id && l.To != 0 {
+			n.visitSend(l, n.linkTo(l.To))
+		}
+	case raftdiag.Received:
+		if l.To == n.id && l.From != 0 {
+			n.visitReceipt(l, n.linkTo(l.From))
+		}
+	case raftdiag.RoleChanged, raftdiag.State:
+		n.visitRole(l)
+	case raftdiag.HardStateSaved:
+		n.saveVote(l)
+	case raftdiag.Appended:
+		n.store(l)
+	case raftdiag.Proposed:
+		n.propose(l)
+	case raftdiag.Replied:
+		n.answerClient(l)
+	case raftdiag.Committed:
+		n.commitTo(l, l.commit())
+	case raftdiag.EntryCommitted:
+		n.noteCommittedEntry(entry{l.term(), l.index(), l.at})
+		n.commitTo(l, l.index())
+	case raftdiag.Applied:
+		n.apply(l)
+	case raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled, raftdiag.SnapshotRestoring:
+		n.forgetLog()
+	case raftdiag.Stopped:
+		n.reign, n.settled = nil, min(n.settled, l.at.I)
+	}
+}
+
+func (n *node) visitSend(l *line, k *link) {
+	n.lastMessage = l.at.I
+	switch l.Type {
+	case raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgHeartbeat:
+		n.lead(l, k)
+	case raftdiag.MsgAppResp:
+		n.answerAppend(l, k)
+	case raftdiag.MsgVote:
+		n.askForVote(l, k)
+	case raftdiag.MsgVoteResp:
+		n.answerVote(l, k)
+	case raftdiag.MsgHeartbeatResp:
+	default:
+		return
+	}
+
+	if l.term() > n.term.value && n.accuses(l.at) {
+		n.enterTerm(l)
+	}
+}
+
+func (n *node) visitReceipt(l *line, k *link) {
+	n.lastMessage = l.at.I
+	n.told.raise(l.commit(), l.at) // raft-rs also commits what a vote message states
+	switch l.Type {
+	case raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgHeartbeat:
+		n.hearLeader(l)
+		n.follow(l, k)
+	case raftdiag.MsgAppResp:
+		n.countAccept(l, k)
+	case raftdiag.MsgVote:
+		k.asks.add(l, n.leastLog())
+	case raftdiag.MsgVoteResp:
+		n.countVote(l, k)
+	case raftdiag.MsgHeartbeatResp:
+	case raftdiag.MsgPreVoteResp:
+		if !l.Reject { // only a refusal has the voter's own term
+			return
+		}
+	default:
+		return
+	}
+
+	n.heardTerm = max(n.heardTerm, l.term())
+	if l.term() > n.term.value {
+		n.enterTerm(l)
+	}
+}
+
+// enterTerm notes a line with a higher term. The node may step down at any time after it, so its later lines are no leader's.
+func (n *node) enterTerm(l *line) {
+	n.term = sighting{l.term(), l.at}
+	if n.reign != nil && n.reign.term < l.term() {
+		n.reign = nil
+	}
+}
+
+func (n *node) visitRole(l *line) {
+	switch {
+	case l.Role == raftdiag.Leader:
+		n.mostLast, n.confirmed = unbounded, unbounded // it may append and commit alone
+		n.claimed = l.term()
+	case l.Role == raftdiag.UnknownRole:
+	case n.reign != nil && (l.term() >= n.reign.term || l.term() == unknown):
+		n.reign, n.claimed = nil, 0
+	default:
+		n.claimed = 0
+	}
+
+	if l.Role == raftdiag.Candidate && l.term() > n.heardTerm {
+		n.ownTerm = l.term()
+	}
+}
+
+// isOwn reports whether a line about an index, which is no message, belongs to this run. The indexes of an instance that was stopped
+// in an earlier test do not fit.
+func (n *node) isOwn(index int64) bool {
+	return index != unknown && (!n.hasLateLines || index <= n.highest+1)
+}
+
+// findSettled returns the position from which the lines of a process may be those of its successor, which can replay its log before it
+// logs its start.
+func (n *node) findSettled() int {
+	sent, _ := n.lane.Last(raftdiag.Sent, n.End)
+	received, _ := n.lane.Last(raftdiag.Received, n.End)
+	return max(sent.I, received.I)
+}

@@ -1,0 +1,123 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// OldTermCommitted is broken where a leader commits an entry of an earlier term by counting its replicas (Raft, figure 8):
+//
+//	sending message  type=AppendEntries term=4 prev_log_index=7 prev_log_term=2 entries=0 commit=5
+//	received message type=AppendEntriesReply term=4 success=true
+//	committed        commit=7
+var OldTermCommitted = &Invariant{
+	Rule: &rules.OldTermCommitted.Rule, Needs: exchanges | stage.AppendTerms | stage.AppendCommits,
+	Severity: Fault, Violation: causes.OldTermCommitted, SuitsAnyLog: true,
+}
+
+func (r *run) checkOldTermCommits() {
+	for _, ten := range r.timeline.Tenures() {
+		if ten.Lane != nil && !ten.Lane.Adrift && ten.End-ten.Begin >= 2 {
+			r.checkFirstCommit(ten)
+		}
+	}
+}
+
+// checkFirstCommit checks the first rise of a leader's commit index after an accept.
+func (r *run) checkFirstCommit(ten *timeline.Tenure) {
+	l := ten.Lane
+	shown, ok := findFirstCommit(ten)
+	if !ok {
+		return
+	}
+
+	before, _ := l.CommitAt(shown.I + 1)
+	n := sort.Search(ten.End-shown.I-1, func(i int) bool { now, _ := l.CommitAt(shown.I + i + 2); return now > before })
+	if n == ten.End-shown.I-1 {
+		return
+	}
+
+	rise := l.Proof(shown.I + 1 + n)
+	now, _ := l.CommitAt(rise.I + 1)
+	old, ok := findOlderUpTo(ten, now, rise.I)
+	if !ok || !isAcceptedBetween(l, shown.I, rise.I, 0) {
+		return
+	}
+
+	// Commits may be logged entry by entry, and the leader's own entry then follows.
+	last := old.Event().Index
+	next, _ := l.First(raftdiag.Received, rise.I, ten.End)
+	then, _ := l.CommitAt(cmp.Or(next.I, ten.End))
+	if then > last || rise.Event().Kind == raftdiag.EntryCommitted && isAcceptedBetween(l, shown.I, rise.I, last+1) {
+		return
+	}
+
+	r.blame(OldTermCommitted, rise, int64(ten.Term),
+		fmt.Sprintf("leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term", l.Node, ten.Term, now),
+		mark(old, "entry %d is from a term before %d", last, ten.Term), mark(rise, "the commit index is %d", now))
+}
+
+// findFirstCommit returns the first line of a leadership that prints the leader's commit index.
+func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
+	for i := ten.Begin; i < ten.End; i++ {
+		e := ten.Lane.Event(i)
+		isStateRow := e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow || e.Kind == raftdiag.Ready
+		isSentAppend := e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp // a heartbeat may carry a lower commit index
+		if e.Has(raftdiag.HasCommit) && (isStateRow || isSentAppend) {
+			return ten.Lane.Proof(i), true
+		}
+	}
+	return timeline.Proof{}, false
+}
+
+// findOlderUpTo returns a line before end that shows the leader's entries up to index to be from earlier terms: its vote
+// request, or the append of its first entry.
+func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timeline.Proof, bool) {
+	l := ten.Lane
+	for _, c := range l.Channels(timeline.Out) {
+		if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgApp {
+			continue
+		}
+
+		for _, i := range l.MessagesAround(timeline.Out, c, ten.Term) {
+			if int(i) >= end {
+				break
+			}
+			p := l.Proof(int(i))
+			e := p.Event()
+			if e.Term != ten.Term || !e.Has(raftdiag.HasTerm|raftdiag.HasIndex) || e.Index < index {
+				continue
+			}
+			if c.Type == raftdiag.MsgVote || e.Has(raftdiag.HasLogTerm) && e.LogTerm < ten.Term {
+				return p, true
+			}
+		}
+	}
+	return timeline.Proof{}, false
+}
+
+// isAcceptedBetween reports whether l receives an acknowledgement of at least index between two positions.
+func isAcceptedBetween(l *timeline.Lane, from, to int, index raftdiag.Index) bool {
+	for _, c := range l.Channels(timeline.In) {
+		if c.Type != raftdiag.MsgAppResp {
+			continue
+		}
+		positions := l.Receives(c)
+		for _, i := range positions[sort.Search(len(positions), func(k int) bool { return int(positions[k]) > from }):] {
+			if int(i) > to {
+				break
+			}
+			if e := l.Event(int(i)); !e.Reject && e.Index >= index {
+				return true
+			}
+		}
+	}
+	return false
+}

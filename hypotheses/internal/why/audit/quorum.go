@@ -1,0 +1,219 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/majority"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// exchanges are the facts that show what each follower has accepted.
+const exchanges = stage.Sends | stage.Receipts | stage.AppendIndexes | stage.AppendOutcomes
+
+// MinorityCommit is broken where a leader commits an entry that no majority has accepted:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
+//	received message peer=2 type=AppendEntriesReply success=true
+//	committed        commit=6
+var MinorityCommit = &Invariant{
+	Rule: &rules.CommitWithoutMajority.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
+	Severity: Unsafe, Violation: causes.MinorityCommit,
+	CausedBy: []*Invariant{MessageChanged},
+	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
+}
+
+// commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
+// same, so it is no breach, and only explains a stall.
+var commitAhead = &Invariant{Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated}
+
+// EarlyAnswer is broken where a write succeeds before a majority has accepted it:
+//
+//	proposed        index=7
+//	proposal done   index=7
+//	sending message peer=2 type=AppendEntries prev_log_index=6 entries=1
+var EarlyAnswer = &Invariant{
+	Rule: &rule.Rule{
+		Name: "answered-before-commit", Part: rules.ClientPart, IsMust: true,
+		Title: "answer a write only once it has committed",
+		Step:  "Answer the client only when its entry is applied, and check that this entry still has the term of the proposal",
+		Paper: "section 5.3",
+	},
+	OtherPart: rules.CommitPart, Needs: exchanges | stage.ResultIndexes | stage.DeclaredVoters,
+	OnLibrary: "Answer the client when its entry is applied, and not when the library has taken the proposal",
+}
+
+// commitAsLeader reads a commit index in a line of the present reign.
+func (n *node) commitAsLeader(l *line, commit int64) {
+	g := n.reign
+	if commit <= g.commit.value {
+		return
+	}
+
+	g.commit = sighting{commit, l.at}
+	n.ledCommit.raise(commit, l.at)
+	if commit > min(g.base, g.firstOwn().value-1) {
+		n.checkBacked(MinorityCommit, l, commit)
+	}
+}
+
+// checkBacked checks that a majority can have accepted an index before a line of its leader.
+func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
+	g := n.reign
+	if index <= g.backed {
+		return
+	}
+
+	// A majority of all nodes in the logs is one of any configuration. That settles a correct run without a look at its voters.
+	if majority.Reached(n.countCopies(index), len(n.timeline.Nodes)) {
+		g.backed = index
+		return
+	}
+
+	isReported := n.found[accusation{broken, n.id, n.id}] != nil
+	if isReported || !n.IsOfProgram || n.incomplete[n.lane] || !n.showsAccepts() {
+		return
+	}
+
+	// Where a commit index counts entries, the other indexes may do so too.
+	least := index - n.commitSlack()
+	if broken != MinorityCommit && n.findNumbering().isUnknown {
+		least = index
+	}
+
+	if least < index && broken == MinorityCommit {
+		n.noteCommitAhead(l, index)
+	}
+
+	declared := n.votersAt(l.at)
+	voters := n.dropRemoved(declared, l.at.I)
+	copies, lacking := n.countCopies(least), timeline.Proof{}
+	for _, v := range voters {
+		switch k := n.linkTo(v); {
+		case v == n.id || k.accepted >= least:
+		case n.mayHaveAccepted(k, least, l.at.I):
+			copies++
+		case k.lastOffer.I >= lacking.I:
+			lacking = k.lastOffer
+		}
+	}
+	if len(voters) > 0 && !majority.Reached(copies, len(voters)) && n.isComplete(n.lane, g.begin, l.at.I) {
+		n.reportUnbacked(broken, l, index, copies, len(declared), lacking)
+	}
+}
+
+func (n *node) noteCommitAhead(l *line, index int64) {
+	if g := n.reign; g.sent.at.OK() && !slices.ContainsFunc(n.links, func(k *link) bool { return k.offered >= index }) {
+		n.blame(commitAhead, l.at, g.term, fmt.Sprintf("leader %s committed entry %d before it had sent that entry", n.id, index),
+			mark(g.sent.at, "its longest append"), mark(l.at, "too high"))
+	}
+}
+
+func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, voters int, lastOffer timeline.Proof) {
+	did := map[*Invariant]string{MinorityCommit: "committed entry", EarlyAnswer: "acknowledged write", ApplyUncommitted: "applied entry"}
+	lines := []Mark{mark(l.at, "it needs %d copies first", majority.Of(voters))}
+	if proposal := n.proposals[index%recentWrites]; proposal.value == index {
+		lines = append(lines, mark(proposal.at, ""))
+	}
+	if lastOffer.OK() && lastOffer != l.at {
+		says := "no accept has arrived"
+		if offer := lineAt(lastOffer); n.mostEnd(&offer) < index {
+			says = fmt.Sprintf("it ends before entry %d", index)
+		}
+		lines = append(lines, Mark{lastOffer, says})
+	}
+	if len(lines) == 1 {
+		lines = append(lines, mark(n.lane.Proof(n.reign.begin), "it leads"))
+	}
+
+	slices.SortFunc(lines, func(a, b Mark) int { return a.At.I - b.At.I })
+	n.blame(broken, l.at, n.reign.term,
+		fmt.Sprintf("leader %s %s %d when only %d of %d voters had accepted it", n.id, did[broken], index, copies, voters), lines...)
+}
+
+// countCopies counts the leader and each peer whose accept may cover an index. A peer that is no declared voter may have become one.
+func (n *node) countCopies(index int64) int {
+	copies := 1
+	for _, k := range n.links {
+		if k.accepted >= index && k.peer != n.id {
+			copies++
+		}
+	}
+	return copies
+}
+
+// showsAccepts reports whether the node would log an append with entries, and its accept.
+func (n *node) showsAccepts() bool {
+	return n.lane.Prints(timeline.Out, raftdiag.MsgApp) > 0 && n.hasHeardAccept && n.findNumbering().showsEntries
+}
+
+// votersAt returns the voters that the leader declares, or else those that it has asked for their votes.
+func (n *node) votersAt(p timeline.Proof) []raftdiag.NodeID {
+	voters, c := n.fewestVoters(p), n.reign.campaign
+	if len(n.configs[n.lane]) > 0 || c == nil {
+		return voters
+	}
+	voters = slices.Clone(c.asked)
+	addNode(&voters, n.id)
+	return voters
+}
+
+// dropRemoved leaves out the voters that the leader may have removed without a line: it never addresses them after position i.
+func (n *node) dropRemoved(voters []raftdiag.NodeID, i int) []raftdiag.NodeID {
+	return slices.DeleteFunc(slices.Clone(voters), func(v raftdiag.NodeID) bool {
+		for _, positions := range n.lane.MessagesWith(timeline.Out, v) {
+			if len(positions) > 0 && int(positions[len(positions)-1]) >= i {
+				return false
+			}
+		}
+		return v != n.id
+	})
+}
+
+// longestHandler is how long after its effects the receipt of a reply may be logged, by an author who logs it last.
+const longestHandler = 100 * time.Millisecond
+
+// mayHaveAccepted reports whether a voter may have accepted an index by position i of the leader's log, which has no line for that.
+func (n *node) mayHaveAccepted(k *link, index int64, i int) bool {
+	replies := timeline.Channel{From: k.peer, To: n.id, Type: raftdiag.MsgAppResp}
+	heard, own := n.lane.Receives(replies), n.timeline.Lane(k.peer)
+	switch {
+	case own == nil: // nothing shows whether the leader logs all messages of this link
+		return len(heard) > 0
+	case k.offered < index:
+		return false
+	}
+
+	next, _ := slices.BinarySearch(heard, int32(i))
+	if next < len(heard) && !n.lane.Event(int(heard[next])).Reject && elapsed(n.lane, i, int(heard[next])) <= longestHandler {
+		return true
+	}
+
+	// The voter has sent a reply for which the leader has no line. It may have been lost, or only its line.
+	sent := own.Sends(replies)
+	hasEqualCounts := len(sent) == len(heard) && n.logs(timeline.Out, raftdiag.MsgAppResp)
+	return !hasEqualCounts && n.mayHaveReceived(own, index)
+}
+
+// mayHaveReceived reports whether a follower's log allows that it got an index in the present reign.
+func (n *node) mayHaveReceived(follower *timeline.Lane, index int64) bool {
+	b := ballot{follower.Node, n.reign.term}
+	most, isKnown := n.reached[b]
+	if !isKnown {
+		most = unknown
+		var l line
+		for _, i := range follower.MessagesAround(timeline.In, timeline.Channel{From: n.id, To: b.node, Type: raftdiag.MsgApp}, raftdiag.Term(b.term)) {
+			if l.read(follower.Proof(int(i))); l.term() == b.term || l.term() == unknown {
+				most = max(most, n.mostEnd(&l))
+			}
+		}
+		put(&n.reached, b, most)
+	}
+	return most >= index || !n.showsReceivedAppends
+}

@@ -1,0 +1,221 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// IndexReused is broken where a leader gives a second write the index of an entry that it has sent. Writes that are batched into one
+// entry share its index, and are all proposed before that:
+//
+//	proposed        index=7 term=2
+//	sending message type=AppendEntries term=2 prev_log_index=6 entries=1
+//	proposed        index=7 term=2
+var IndexReused = &Invariant{
+	Rule: &rule.Rule{
+		Name: "index-reused", Part: rules.ProposePart, IsMust: true,
+		Title: "use each index once in a term",
+		Step:  "Choose the index and append the entry under one lock, and never remove an entry from a leader's log, even if its write fails",
+		Paper: "figure 3, Leader Append-Only",
+	},
+	Needs:     stage.NewEntries | stage.AppendIndexes | stage.Sends,
+	OnLibrary: "Take the index of a write from the library, and check that the storage returns every entry that was appended",
+}
+
+// A reign is what one process did as the leader of one term, until it saw a later one.
+type reign struct {
+	lane     *timeline.Lane
+	term     int64
+	begin    int
+	campaign *campaign      // may be nil
+	heard    timeline.Proof // the receipt from which it learnt of its own term, if there is one
+
+	firstSend   timeline.Proof
+	firstAppend sighting // how far its first append reaches at most
+	inherited   entry    // the last entry from before its term, if the campaign and an append agree on it
+	sent        sighting // the highest index that it has sent
+
+	firstWrite, lastWrite sighting
+	commit                sighting
+	acknowledged          sighting // the highest index of a write that has succeeded
+	successes             []int32  // the positions of those results
+
+	base   int64 // the commit index that it may have had before its term
+	backed int64 // the highest index that is known to need no further check
+}
+
+// openReign begins the reign of a term, unless the node has seen a later one or has led this one before.
+func (n *node) openReign(l *line) {
+	term := l.term()
+	if term <= n.ledTerm || term < n.term.value {
+		return
+	}
+
+	g := &reign{lane: n.lane, term: term, begin: l.at.I, base: unbounded}
+	if c := n.campaign; c != nil && c.ballot.term == term {
+		g.campaign = c
+	}
+	if n.term.value == term && n.start.OK() {
+		if e := n.term.at.Event(); e.Kind == raftdiag.Received && (e.Reject || !e.Type.IsResponse()) {
+			g.heard = n.term.at
+		}
+	}
+	for _, k := range n.links {
+		k.offered, k.accepted, k.lastOffer = unknown, unknown, timeline.Proof{}
+	}
+
+	n.reign, n.ledTerm = g, term
+	n.mostLast, n.mostLogTerm, n.tail = unbounded, term, tail{}
+	if !n.lane.Adrift {
+		n.reigns = append(n.reigns, g)
+	}
+}
+
+// lead reads a message that only a leader sends.
+func (n *node) lead(l *line, k *link) {
+	accuses := n.accuses(l.at)
+	if accuses {
+		n.openReign(l)
+		n.usedTerm.raise(l.term(), l.at)
+	}
+
+	if l.Type != raftdiag.MsgHeartbeat {
+		end := n.mostEnd(l)
+		k.offered, k.lastOffer = max(k.offered, end), l.at
+		if l.Type == raftdiag.MsgSnap { // its reply may have no line
+			k.accepted = max(k.accepted, end)
+		}
+		if accuses {
+			n.highest = max(n.highest, end)
+		}
+	}
+
+	g := n.reign
+	if g == nil || g.term != l.term() || !accuses {
+		return
+	}
+
+	if !g.firstSend.OK() {
+		g.firstSend = l.at
+	}
+	if l.Type == raftdiag.MsgApp {
+		n.noteAppend(l, g)
+	}
+	n.commitAsLeader(l, l.commit())
+}
+
+func (n *node) noteAppend(l *line, g *reign) {
+	if !g.firstAppend.at.OK() {
+		g.firstAppend = sighting{n.mostEnd(l), l.at}
+		if c := g.campaign; c != nil {
+			g.base = max(n.told.value, n.committed.value, min(n.startLast, orUnbounded(c.index)), l.commit())
+		} else if n.start.OK() && l.leastEnd() != unknown { // it may have led alone until now
+			g.base = max(l.leastEnd(), l.commit(), n.committed.value, n.told.value)
+		}
+	}
+	if l.entries() > 0 {
+		g.sent.raise(l.leastEnd(), l.at)
+	}
+
+	c := g.campaign
+	if c != nil && !g.inherited.at.OK() && c.term == l.logTerm() && c.index == l.index() {
+		g.inherited = entry{c.term, c.index, l.at}
+	}
+}
+
+// countAccept takes an accept for the reply to the longest append so far, which is the most generous pairing.
+func (n *node) countAccept(l *line, k *link) {
+	if !l.Reject {
+		k.accepted = max(k.accepted, k.offered, l.index())
+		n.confirmed = max(n.confirmed, k.accepted)
+		n.hasHeardAccept = true
+	}
+}
+
+// recentWrites is how many of the newest proposals are kept, to find the first use of an index.
+const recentWrites = 64
+
+func (n *node) propose(l *line) {
+	index := l.index()
+	if n.reign == nil && l.term() == n.claimed && n.isOwn(index) { // it may have no follower to send to
+		n.openReign(l)
+	}
+
+	// A follower may log a write that it forwards, with the leader's index.
+	g := n.reign
+	isOfReign := g != nil && (l.term() == g.term || l.term() == unknown)
+	if !isOfReign || !n.isOwn(index) {
+		return
+	}
+
+	first := &n.proposals[index%recentWrites]
+	if first.at.OK() && first.at.I >= g.begin && first.value == index {
+		n.checkReuse(l, first.at)
+	}
+	*first = sighting{index, l.at}
+
+	if !g.firstWrite.at.OK() || index < g.firstWrite.value {
+		g.firstWrite = sighting{index, l.at}
+	}
+	g.lastWrite.raise(index, l.at)
+	n.highest = max(n.highest, index)
+	n.tail = tail{entry{g.term, g.lastWrite.value, g.lastWrite.at}, g.firstWrite.value}
+}
+
+func (n *node) checkReuse(l *line, first timeline.Proof) {
+	if g := n.reign; g.sent.at.OK() && g.sent.value >= l.index() {
+		n.blame(IndexReused, l.at, g.term, fmt.Sprintf("leader %s gave two writes the index %d in term %d", n.id, l.Index, g.term),
+			mark(first, "the first write"), mark(g.sent.at, "entries up to %d are sent", g.sent.value),
+			mark(l.at, "index should be above %d", g.sent.value))
+	}
+}
+
+// answerClient reads a client's result. Only that of the leader for an entry of its own reign says which entry it is about: a retry gets
+// the index of its first attempt, which another leader may have made.
+func (n *node) answerClient(l *line) {
+	g, index := n.reign, l.index()
+	if g == nil || l.Text != "" || !n.isOwn(index) || index < g.firstOwn().value {
+		return
+	}
+
+	g.acknowledged.raise(index, l.at)
+	g.successes = append(g.successes, int32(l.at.I))
+	n.checkBacked(EarlyAnswer, l, index)
+}
+
+// firstOwn returns an index from which on the leader's entries are of its own term, which may be unbounded.
+func (g *reign) firstOwn() sighting {
+	if g.firstWrite.at.OK() {
+		return g.firstWrite
+	}
+
+	// A request may leave its last index at zero, or count from another base than the appends.
+	c := g.campaign
+	if c != nil && g.firstAppend.at.OK() && (c.index > 0 || c.isEmpty) {
+		return sighting{max(c.index, g.firstAppend.value) + 1, c.at}
+	}
+	return sighting{value: unbounded}
+}
+
+func (r *run) sortReigns() {
+	slices.SortStableFunc(r.reigns, func(a, b *reign) int { return cmp.Compare(a.term, b.term) })
+}
+
+// findReign returns the reign of a tenure, if its leader has sent a message that counts.
+func (r *run) findReign(ten *timeline.Tenure) *reign {
+	first := sort.Search(len(r.reigns), func(k int) bool { return r.reigns[k].term >= int64(ten.Term) })
+	for _, g := range r.reigns[first:min(first+mostRivals, len(r.reigns))] {
+		if g.term == int64(ten.Term) && g.lane == ten.Lane && g.firstSend.OK() {
+			return g
+		}
+	}
+	return nil
+}

@@ -1,0 +1,210 @@
+package audit
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// LogLost is broken where a node restarts without entries that it had acknowledged:
+//
+//	sending message type=AppendEntriesReply success=true match=8
+//	starting node   term=1 last_index=0
+var LogLost = &Invariant{
+	Rule: &rules.LogLost.Rule, Needs: exchanges | stage.Starts,
+	Severity: Fault, Violation: causes.LogLost, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Step: "Store each entry before counting or acknowledging it, on the leader too, and load the whole log at startup",
+}
+
+// TermForgotten is broken where a node restarts in a lower term than one in which it has voted or accepted entries:
+//
+//	sending message type=RequestVoteReply term=3 granted=true
+//	starting node   term=0
+//	sending message type=RequestVote term=1
+var TermForgotten = &Invariant{
+	Rule: &rules.TermForgotten.Rule, Needs: stage.Sends | stage.Starts,
+	Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true, OnLibrary: checkStorage,
+}
+
+// VoteForgotten is broken where a start line shows that a node lacks its vote. Without that field, only [VoteRepeated] shows it.
+//
+//	sent type=MsgVoteResp to=2 term=3
+//	boot term=3 vote=0
+var VoteForgotten = &Invariant{
+	Rule:     &rules.VoteForgotten.Rule,
+	Severity: Unsafe, Violation: causes.VoteForgotten, SuitsAnyLog: true, OnLibrary: checkStorage,
+}
+
+// restart begins incarnation k of the node, and compares its state with what its predecessor had promised.
+func (n *node) restart(k int) {
+	old := n.process
+	old.committed.raise(old.ledCommit.value, old.ledCommit.at)
+	n.process = process{Incarnation: n.lane.Incarnations[k], startLast: unbounded}
+	n.settled, n.mostLogTerm = n.findSettled(), unbounded
+
+	last := n.readStart()
+	n.highest, n.confirmed = n.startLast, n.startLast
+	n.mostLast, n.grown = n.startLast, last.at
+	if n.IsOnLibrary { // a bootstrap writes and commits an entry for each member
+		n.mostLast = max(n.mostLast, int64(len(n.timeline.Nodes)))
+	}
+	if k == 0 || n.Opened == "file" { // the order of such files is unknown
+		n.promise = sighting{}
+		return
+	}
+
+	restart := n.timeline.RestartOf(n.lane, k)
+	if restart.Promise.OK() && n.accuses(restart.Promise) {
+		n.promise.raise(int64(restart.Promised), restart.Promise)
+	}
+	if n.promise.at.OK() && n.wasReplaced(n.promise.at) {
+		n.promise = sighting{}
+		return
+	}
+
+	n.checkLogKept(&old, &restart, last)
+	n.checkVoteKept(old.lastVote)
+	if restart.LosesTerm() && n.accuses(restart.Promise) {
+		n.blame(TermForgotten, restart.TermRow, int64(restart.Term),
+			fmt.Sprintf("node %s voted or responded in term %d, but after a restart its term is %d", n.id, restart.Promised, restart.Term),
+			mark(restart.Promise, "it voted or responded in term %d", restart.Promised),
+			mark(restart.TermRow, "after a restart its term is %d", restart.Term))
+	}
+	if old.held.at.OK() && n.timeline.HasLeft(old.held.at) {
+		n.held, n.agreed = old.held, old.agreed
+	}
+}
+
+// wasReplaced reports whether the node was removed after a line of an earlier process, and was added anew.
+func (n *node) wasReplaced(p timeline.Proof) bool {
+	return p.I < n.Begin && n.timeline.WasRemovedAfter(p)
+}
+
+// readStart finds the start line of the process, and returns the last index with which it starts.
+func (n *node) readStart() sighting {
+	if n.Opened != "boot" {
+		return sighting{}
+	}
+
+	// A process and its library may each log the start.
+	n.start = n.lane.Proof(n.Begin)
+	for i := n.Begin; i < n.End && n.lane.Event(i).Kind == raftdiag.Booted; i++ {
+		if !n.start.Event().Set.Has(raftdiag.HasTerm) {
+			n.start = n.lane.Proof(i)
+		}
+	}
+
+	last := n.findStartLast(n.start, n.End)
+	if last.at.OK() {
+		n.startLast = last.value
+	}
+	return last
+}
+
+// findStartLast returns the last index of a starting node, if its lines show it. A start line may precede the loading of the log, or
+// leave out a snapshot, so the node's first messages outrank it.
+func (r *run) findStartLast(start timeline.Proof, end int) (last sighting) {
+	const lookAhead = 256 // lines
+
+	l := lineAt(start)
+	isBlank := l.term() <= 0 && l.last() <= 0
+	if l.last() != unknown {
+		last = sighting{max(l.last(), int64(l.Snapshot)), start}
+	}
+
+	probed := int64(unbounded)
+	for i := start.I + 1; i < min(end, start.I+lookAhead); i++ {
+		l.read(start.Lane.Proof(i))
+		isBeyond := l.index() > last.value+1
+		switch {
+		case l.is(raftdiag.Sent, raftdiag.MsgVote) && r.accuses(l.at):
+			if isBeyond || !last.at.OK() && l.index() > 0 {
+				return sighting{l.index(), l.at}
+			}
+			return last
+		case l.Kind == raftdiag.Applied && isBeyond && !r.hasLateLines:
+			return sighting{}
+		case l.is(raftdiag.Received, raftdiag.MsgSnap), l.is(raftdiag.Sent, raftdiag.MsgApp), l.is(raftdiag.Sent, raftdiag.MsgAppResp) && l.Reject:
+			return last
+		case l.is(raftdiag.Received, raftdiag.MsgApp) && !isBeyond && l.entries() != 0:
+			return last
+		case l.is(raftdiag.Received, raftdiag.MsgApp):
+			probed = l.index()
+		case l.is(raftdiag.Sent, raftdiag.MsgAppResp) && isBlank && probed > 1 && l.index() != 0:
+			return sighting{}
+		}
+	}
+	return last
+}
+
+func (n *node) checkLogKept(old *process, restart *timeline.Restart, last sighting) {
+	had, did := sighting{}, "acknowledged"
+	switch {
+	case !n.isLoose && restart.LosesLog():
+		had, last = sighting{int64(restart.Acknowledged), restart.Ack}, sighting{int64(restart.Last), restart.LastRow}
+	case !n.IsOfProgram || !last.at.OK():
+		return
+	case n.lacksAccepted(old.held, last.value):
+		had = sighting{old.held.index, old.held.at}
+	case n.lacksCommitted(old, last.value):
+		had, did = old.committed, "committed"
+	default:
+		return
+	}
+
+	n.blame(LogLost, last.at, old.term.value,
+		fmt.Sprintf("node %s lost entries in a restart: it had %s entry %d, and its log ends at %d", n.id, did, had.value, last.value),
+		mark(had.at, "it %s entry %d", did, had.value), mark(last.at, "after a restart its log ends at %d", last.value))
+}
+
+func (n *node) lacksAccepted(held entry, last int64) bool {
+	if held.index <= last || !n.timeline.HasLeft(held.at) {
+		return false
+	}
+	ack := lineAt(held.at)
+	return ack.index() != unknown || n.isPaired(held.at)
+}
+
+// lacksCommitted reports whether a node restarts without entries that it had committed. The followers' copies can commit an entry before
+// the node's own disk has it, so only an empty log proves a loss.
+func (n *node) lacksCommitted(old *process, last int64) bool {
+	hadEntries := old.ledTerm > 0 || old.confirmed >= old.committed.value
+	return last == 0 && old.committed.value >= repeated && hadEntries && !n.wasReplaced(old.committed.at)
+}
+
+func (n *node) checkVoteKept(voted sighting) {
+	if !n.start.OK() || !voted.at.OK() || n.lane.Adrift {
+		return
+	}
+
+	s := lineAt(n.start)
+	if s.Has(raftdiag.HasVote) && s.Vote == 0 && s.term() == voted.value && n.timeline.HasLeft(voted.at) {
+		to := voted.at.Event().To
+		n.blame(VoteForgotten, n.start, s.term(),
+			fmt.Sprintf("node %s voted for node %s in term %d, and restarted in that term without a vote", n.id, to, s.Term),
+			mark(voted.at, "a vote for node %s in term %d", to, s.Term), mark(n.start, "it restarts without a vote"))
+	}
+}
+
+// checkTermKept reads the first request or response of a process. A start in term 0 proves nothing alone: it may be logged before the
+// state is loaded.
+func (n *node) checkTermKept(l *line) {
+	if n.hasSpoken || l.term() <= 0 || !n.accuses(l.at) {
+		return
+	}
+	n.hasSpoken = true
+
+	promised := n.promise.value
+	if l.term() >= promised || !n.start.OK() || n.lane.Adrift {
+		return
+	}
+	if s := lineAt(n.start); s.term() != unknown && s.term() <= l.term() {
+		n.blame(TermForgotten, l.at, l.term(),
+			fmt.Sprintf("node %s forgot its term across a restart: it was in term %d before and in term %d after it", n.id, promised, l.Term),
+			mark(n.promise.at, "it responds in term %d", promised), mark(n.start, "it restarts"), mark(l.at, "it is in term %d", l.Term))
+	}
+}

@@ -1,0 +1,181 @@
+package audit
+
+import (
+	"fmt"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// AcceptRetracted is broken where a running node rejects an index that it has accepted from the same leader:
+//
+//	received message type=AppendEntries term=1 prev_log_index=8 prev_log_term=1 entries=2     which it accepts
+//	received message type=AppendEntries term=1 prev_log_index=10 prev_log_term=1
+//	sending message  type=AppendEntriesReply term=1 success=false
+var AcceptRetracted = &Invariant{
+	Rule: &rule.Rule{
+		Name: "accept-retracted", Part: rules.AppendPart, IsMust: true,
+		Title: "keep the entries that were accepted",
+		Step: "Truncate only at an entry whose term conflicts, since a delayed request may end before the log does, " +
+			"and accept every prevLogIndex that the log has with prevLogTerm",
+		Paper: "figure 2, AppendEntries",
+	},
+	Needs: exchanges | stage.AppendTerms, OnLibrary: checkStorage,
+}
+
+// CommittedTruncated is broken where the log of a running node gets shorter, and loses a committed entry. Only event lines show that
+// directly; with the statements it is [AcceptRetracted].
+//
+//	appended last=5
+//	entry    index=4
+//	appended last=3
+var CommittedTruncated = &Invariant{
+	Rule:     &rules.CommittedTruncated.Rule,
+	Severity: Unsafe, Violation: causes.CommittedTruncated, SuitsAnyLog: true, OnLibrary: checkStorage,
+}
+
+// A retraction is the rejection of an index that the node had accepted.
+type retraction struct {
+	held           entry
+	request, reply timeline.Proof
+	previous       int64
+}
+
+func (n *node) checkRetraction(reply *line, q *request) {
+	// The leader may have sent a wrong previous term, so it must be one that the node has accepted at or below that index.
+	isHeld := n.held.term == q.term && q.previous > 0 && q.previous <= n.held.index
+	isOfAgreedTerm := q.logTerm == n.agreed.term && (q.previous == n.agreed.index || q.previous > n.agreed.index && q.logTerm == q.term)
+	if !isHeld || !isOfAgreedTerm || !n.agreed.at.OK() || reply.index() != unknown {
+		return
+	}
+
+	n.retraction = retraction{n.held, q.at, reply.at, q.previous}
+	if mayBeCompacted := n.mayBeTold || q.previous <= max(n.told.value, n.committed.value); !mayBeCompacted {
+		n.reportRetraction()
+	}
+}
+
+// confirmRetraction reads an accepted append. If it starts below a rejected one, that index was not compacted.
+func (n *node) confirmRetraction(q *request) {
+	if x := &n.retraction; x.reply.OK() && q.previous < x.previous && q.commit > 0 { // a blank heartbeat is always accepted
+		n.reportRetraction()
+	}
+}
+
+func (n *node) reportRetraction() {
+	x := n.retraction
+	n.retraction = retraction{}
+	if !n.showsStarts || !n.isCertain(x.reply) || n.wasReplaced(x.held.at) {
+		return
+	}
+
+	broken, restart := AcceptRetracted, timeline.Proof{}
+	says := fmt.Sprintf("node %s accepted entry %d, and then rejected entry %d of the same leader", n.id, x.held.index, x.previous)
+	if x.held.at.I < n.Begin {
+		broken, restart = LogLost, n.start
+		says = fmt.Sprintf("node %s acknowledged entry %d, but after a restart it rejects entry %d", n.id, x.held.index, x.previous)
+	}
+	n.blame(broken, x.reply, x.held.term, says, mark(x.held.at, "it accepts entries up to %d", x.held.index), mark(restart, "it restarts"),
+		mark(x.request, ""), mark(x.reply, "should be accepted"))
+}
+
+// checkStatedRetraction checks the responses that state the rejected index, as those of etcd's raft do. The leader's log shows them too.
+func (n *node) checkStatedRetraction() {
+	l := n.lane
+	ack, reject, ok := l.TakenBack()
+	if !ok {
+		return
+	}
+
+	a, r := ack.Event(), reject.Event()
+	hasRestarted := l.RestartBetween(ack.I, reject.I)
+	diedBeforeSend := a.Kind == raftdiag.Sent && hasRestarted && !n.timeline.HasLeft(ack)
+	if diedBeforeSend || r.Hint == 0 && n.timeline.WasRemovedAfter(ack) {
+		return
+	}
+
+	// A bare refusal does not say that the entry is missing. The append may have had the wrong previous term.
+	// A library's rejection always has a hint, so a line without one shows only a part of the message.
+	mayOmitHint := l.Prints(timeline.Out, raftdiag.MsgHeartbeatResp) > 0
+	isBare := r.Has(raftdiag.InferredIndex) || mayOmitHint && !hasRestarted
+	if isBare && !r.Has(raftdiag.HasHint) {
+		return
+	}
+
+	commit, _ := l.CommitAt(reject.I)
+	mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit && !hasRestarted
+	if mayBeCompacted || keepsCommitted(n.timeline.Lane(a.From), r.Index) {
+		return
+	}
+
+	n.report(Breach{Invariant: LogLost, Nodes: []raftdiag.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
+		Says: fmt.Sprintf("node %s accepted entry %d, then rejects entry %d in the same term %d: its log lost entries",
+			a.From, a.Index, r.Index, a.Term),
+		Lines: []Mark{mark(ack, "node %s has entries up to %d", a.From, a.Index), mark(reject, "in the same term it rejects entry %d", r.Index)}})
+}
+
+// keepsCommitted reports whether a follower runs on with an entry committed, and no line shows where its log ends. A rejection of
+// that entry then proves no loss: it is also the right response to a wrong prevLogTerm. f may be nil.
+func keepsCommitted(f *timeline.Lane, i raftdiag.Index) bool {
+	if f == nil || len(f.Incarnations) > 1 || f.Shows(raftdiag.LogRow) > 0 {
+		return false
+	}
+	commit, _ := f.CommitAt(f.End().I + 1)
+	_, hasExited := f.Exit()
+	return commit >= i && !hasExited && f.Prints(timeline.Out, raftdiag.MsgHeartbeatResp) > 0
+}
+
+// store reads the end of the log. An index alone may be that of a repeated append, and with a Ready loop, the storage lags.
+func (n *node) store(l *line) {
+	before := n.stored
+	n.stored = entry{}
+	if l.last() == unknown || n.lane.Shows(raftdiag.Ready) > 0 {
+		return
+	}
+
+	n.stored = entry{l.term(), l.last(), l.at}
+	if l.last() >= before.index || n.lane.Adrift {
+		return
+	}
+	if proof := n.proveCommitted(l, l.Last+1); proof != nil {
+		lines := append([]Mark{mark(before.at, "its log ends at index %d", before.index), mark(l.at, "then at index %d", l.Last)}, proof...)
+		n.blame(CommittedTruncated, l.at, n.term.value,
+			fmt.Sprintf("node %s truncated its log from index %d to %d, although entry %d is committed", n.id, before.index, l.Last, l.Last+1),
+			lines...)
+	}
+}
+
+// proveCommitted returns the lines that show a node's entry to be committed when a truncation removes it: the node's own commit, or
+// its acknowledgment and the commit of the leader that it still follows.
+func (n *node) proveCommitted(truncation *line, index raftdiag.Index) []Mark {
+	if reached, _ := n.lane.CommitAt(truncation.at.I); reached >= index {
+		if commit := n.lane.CommitBetween(n.Begin, truncation.at.I, index); commit.OK() {
+			return []Mark{mark(commit, "it had committed entry %d", index)}
+		}
+	}
+	if n.held.index < int64(index) || n.held.term != n.term.value || n.lane.Prints(timeline.In, raftdiag.MsgApp) == 0 {
+		return nil
+	}
+
+	if ten := n.findTenure(n.held.at.Event().To, n.held.term); ten != nil {
+		if commit := ten.Lane.CommitBetween(ten.Begin-1, ten.End, index); commit.OK() {
+			return []Mark{mark(commit, "leader %s commits entry %d", ten.Leader, index), mark(n.held.at, "it had acknowledged that entry")}
+		}
+	}
+	return nil
+}
+
+// findTenure returns the first tenure of a term if it is that of the given leader, or nil.
+func (r *run) findTenure(leader raftdiag.NodeID, term int64) *timeline.Tenure {
+	all := r.timeline.Tenures()
+	k := sort.Search(len(all), func(k int) bool { return int64(all[k].Term) >= term })
+	if k == len(all) || int64(all[k].Term) != term || all[k].Leader != leader || all[k].Lane.Adrift {
+		return nil
+	}
+	return all[k]
+}

@@ -1,0 +1,260 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// DoubleVote is broken where a node votes for two candidates in one term. One of them may be the node itself:
+//
+//	sending message peer=2 type=RequestVoteReply term=4 granted=true
+//	sending message peer=3 type=RequestVoteReply term=4 granted=true
+var DoubleVote = &Invariant{
+	Rule: &rules.DoubleVote.Rule, Needs: stage.Votes | stage.Receipts,
+	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true,
+}
+
+// VoteRepeated is [DoubleVote] with a restart between the votes:
+//
+//	sending message peer=2 type=RequestVoteReply term=4 granted=true
+//	starting node   term=4
+//	sending message peer=3 type=RequestVoteReply term=4 granted=true
+var VoteRepeated = &Invariant{
+	Rule: &rules.VoteForgotten.Rule, OtherPart: rules.VotePart, Needs: stage.Votes | stage.Receipts,
+	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true, OnLibrary: checkStorage,
+}
+
+// StaleLogVote is broken where a node votes for a log that is less up to date than its own:
+//
+//	received message peer=1 type=AppendEntries prev_log_index=4 prev_log_term=2     which it accepts
+//	received message peer=3 type=RequestVote last_log_index=6 last_log_term=1
+//	sending message  peer=3 type=RequestVoteReply granted=true
+var StaleLogVote = &Invariant{
+	Rule: &rules.StaleLogVote.Rule, OtherPart: rules.AppendPart, Needs: exchanges | stage.VoteLogs,
+	Severity: Unsafe, Violation: causes.StaleLogVote, SuitsAnyLog: true, OnLibrary: checkStorage,
+	CausedBy: []*Invariant{AcceptRetracted, CommittedTruncated},
+}
+
+// A ballot is a node in a term.
+type ballot struct {
+	node raftdiag.NodeID
+	term int64
+}
+
+// A vote is a line that shows whom a node voted for.
+type vote struct {
+	candidate raftdiag.NodeID
+	at        timeline.Proof
+}
+
+// A voter is the part of a process that votes.
+type voter struct {
+	ownTerm  int64    // the last term that it has opened itself, as a candidate
+	ownVote  sighting // the last term in which it has voted for itself
+	lastVote sighting // the last term in which it has voted for another
+	campaign *campaign
+	claimed  int64 // the term that its last role line says it leads, or 0
+	leader   entry // the first message from the leader of the highest term
+	leaderID raftdiag.NodeID
+}
+
+// openRequests are the vote requests on a link that the next reply may answer.
+type openRequests struct {
+	count           int
+	lowest, highest int64 // their terms
+	first           timeline.Proof
+	voterLog        entry // when the first arrived
+}
+
+func (o *openRequests) add(l *line, voterLog entry) {
+	if o.count == 0 {
+		o.lowest, o.first, o.voterLog = l.term(), l.at, voterLog
+	}
+	o.count++
+	o.lowest, o.highest = min(o.lowest, l.term()), max(o.highest, l.term())
+}
+
+// answer returns the term of the request that a reply answers, or unknown if there are several or none.
+func (o *openRequests) answer() int64 {
+	if o.count == 0 {
+		return unknown
+	}
+	o.count--
+	if o.lowest != o.highest {
+		return unknown
+	}
+	return o.highest
+}
+
+// A grant is a vote, with the voter's log at that time.
+type grant struct {
+	request, reply timeline.Proof
+	term           int64
+	voterLog       entry
+}
+
+func (n *node) answerVote(l *line, k *link) {
+	n.checkTermKept(l)
+	asked := k.asks.answer()
+	if !l.succeeds() || !n.accuses(l.at) || n.isLostInCrash(l) {
+		return
+	}
+
+	// A vote belongs to the term of its request. Many handlers set the term of the reply before they adopt that.
+	term := asked
+	isOfNewest := l.term() == k.asks.highest || l.term() > k.asks.highest && !n.isLoose
+	if term == unknown && isOfNewest {
+		term = l.term()
+	}
+	if term <= 0 {
+		return
+	}
+
+	if l.To == n.id { // only a candidate answers itself, and any other such line has the wrong peer
+		if n.ownTerm == term {
+			n.voteForItself(term, l.at)
+		}
+		return
+	}
+
+	// A repeated request may be granted again without a look at the log.
+	if asked != unknown && term > n.lastVote.value {
+		log := k.asks.voterLog
+		if now := n.leastLog(); now.isBehind(log) {
+			log = now
+		}
+		n.grants = append(n.grants, grant{k.asks.first, l.at, term, log})
+	}
+
+	n.lastVote.raise(term, l.at)
+	n.castVote(ballot{n.id, term}, vote{l.To, l.at})
+	if n.ownVote.value == term {
+		n.reportOwnVote(l.at, l.at)
+	}
+}
+
+// isLostInCrash reports whether a Ready loop created a response, and its node restarted before anything shows that it was sent.
+func (n *node) isLostInCrash(l *line) bool {
+	_, hi := n.lane.Bounds()
+	return n.lane.Shows(raftdiag.Ready) > 0 && n.End < hi && !n.timeline.HasLeft(l.at)
+}
+
+// countVote reads a vote in the candidate's log.
+func (n *node) countVote(l *line, k *link) {
+	asked := k.asking.answer()
+	if n.campaign != nil {
+		n.campaign.note(l)
+	}
+
+	// Some authors log the candidate's own term where the call returns, and that may have risen.
+	isOfStatedTerm := l.term() == asked || l.term() >= k.asking.highest && !n.isLoose
+	if l.succeeds() && isOfStatedTerm && l.term() > 0 && l.From != n.id {
+		n.castVote(ballot{l.From, l.term()}, vote{n.id, l.at})
+	}
+}
+
+func (n *node) saveVote(l *line) {
+	if l.Has(raftdiag.HasVote) && l.Vote == n.id {
+		n.voteForItself(l.term(), l.at)
+	}
+}
+
+// voteForItself notes a candidate's own vote. It binds only this process: the request may leave before that vote is stored.
+func (n *node) voteForItself(term int64, at timeline.Proof) {
+	if term > n.ownVote.value {
+		n.ownVote = sighting{term, at}
+		if n.lastVote.value == term {
+			n.reportOwnVote(n.lastVote.at, at)
+		}
+	}
+}
+
+func (n *node) reportOwnVote(granted, second timeline.Proof) {
+	if n.sharesTerms || n.lane.Adrift {
+		return
+	}
+	term, rival := n.ownVote.value, granted.Event().To
+	n.blame(DoubleVote, second, term, fmt.Sprintf("node %s voted for itself and for node %s in term %d", n.id, rival, term),
+		mark(n.ownVote.at, "a vote for itself in term %d", term), mark(granted, "a vote for node %s", rival))
+}
+
+func (n *node) castVote(b ballot, second vote) {
+	if n.sharesTerms || n.lane.Adrift {
+		return
+	}
+
+	// The voter's own lines also show its restarts, so a candidate's line counts only without them.
+	own := n.timeline.Lane(b.node)
+	if own != nil && own != n.lane && own.Prints(timeline.Out, raftdiag.MsgVoteResp) > 0 && own.Prints(timeline.In, raftdiag.MsgVote) > 0 {
+		return
+	}
+
+	first, hasVoted := n.votes[b]
+	if !hasVoted {
+		put(&n.votes, b, second)
+	}
+	if !hasVoted || first.candidate == second.candidate {
+		return
+	}
+
+	broken, restart := DoubleVote, timeline.Proof{}
+	says := fmt.Sprintf("node %s voted for node %s and for node %s in term %d", b.node, first.candidate, second.candidate, b.term)
+	if own == n.lane && first.at.Lane == own && first.at.I < n.Begin {
+		broken, restart = VoteRepeated, own.Proof(n.Begin)
+		says = fmt.Sprintf("node %s lost its vote in a restart: in term %d it voted for node %s before the restart and for node %s after it",
+			b.node, b.term, first.candidate, second.candidate)
+	}
+
+	n.report(Breach{Invariant: broken, Nodes: []raftdiag.NodeID{b.node}, At: second.at, Term: raftdiag.Term(b.term), Says: says,
+		Lines: []Mark{mark(first.at, "a vote for node %s in term %d", first.candidate, b.term), mark(restart, "it restarts"),
+			mark(second.at, "a vote for node %s in term %d", second.candidate, b.term)}})
+}
+
+// checkGrants compares the log of each voter with that of its candidate.
+func (r *run) checkGrants() {
+	for _, g := range r.grants {
+		request, own := lineAt(g.request), g.voterLog
+		if !own.at.OK() || g.reply.Lane.Adrift || !r.isCandidateBehind(&request, own) {
+			continue
+		}
+
+		ends := fmt.Sprintf("index %d", request.Index)
+		if request.logTerm() > 0 {
+			ends += fmt.Sprintf(" of term %d", request.LogTerm)
+		}
+		r.blame(StaleLogVote, g.reply, g.term,
+			fmt.Sprintf("node %s voted for node %s, whose log ends at %s, although it had index %d of term %d",
+				g.reply.Lane.Node, request.From, ends, own.index, own.term),
+			mark(own.at, "it has index %d of term %d", own.index, own.term),
+			mark(g.request, "the candidate's log ends at index %d", request.Index), mark(g.reply, "it grants the vote"))
+	}
+}
+
+// isCandidateBehind reports whether the log of a vote request is less up to date than one that has an entry. A request may leave its
+// fields at zero, or count from another base, so the candidate's own lines outrank it.
+func (r *run) isCandidateBehind(request *line, own entry) bool {
+	stated := entry{term: request.logTerm(), index: request.index()}
+	c := r.campaigns[ballot{request.From, request.term()}]
+	switch {
+	case stated.index <= 0:
+		return c != nil && c.isEmpty && stated.index == 0
+	case c != nil && !c.least.isBehind(own):
+		return false
+	case stated.term > 0 && stated.term != own.term:
+		return stated.term < own.term
+	case c == nil && r.isLoose:
+		return stated.term > 0 && stated.index+1 < own.index
+	case c == nil:
+		return stated.term > 0 && stated.index < own.index
+	}
+
+	last, _ := c.at.Lane.LastAt(c.at.I)
+	stated.term = cmp.Or(max(stated.term, 0), c.mostLogTerm)
+	return stated.isBehind(own) && int64(last) < own.index
+}

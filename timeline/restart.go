@@ -1,0 +1,101 @@
+package timeline
+
+import "github.com/raftdiag/raftdiag"
+
+// A Restart is what the responses of a process had promised, and the state with which its successor starts. Each line may be missing.
+type Restart struct {
+	Ack          Proof // the accept with the highest term and index
+	Acknowledged raftdiag.Index
+	Promise      Proof // the first vote or accept of the highest term
+	Promised     raftdiag.Term
+
+	LastRow Proof
+	Last    raftdiag.Index
+	TermRow Proof // it is unset if that line may precede the loading of the term
+	Term    raftdiag.Term
+}
+
+// LosesLog reports whether the node restarts without an entry that it had acknowledged.
+func (r *Restart) LosesLog() bool { return r.LastRow.OK() && r.Last < r.Acknowledged }
+
+// LosesTerm reports whether the node restarts in a lower term than that of a vote or an accept that it had sent.
+func (r *Restart) LosesTerm() bool { return r.TermRow.OK() && r.Term < r.Promised }
+
+// RestartOf describes the start of incarnation k of a lane. It is zero if no process is known to precede that.
+func (t *Timeline) RestartOf(l *Lane, k int) (r Restart) {
+	if k == 0 || l.Incarnations[k].Opened == "file" {
+		return r
+	}
+
+	r.readPromises(t, l, l.Incarnations[k-1])
+	r.readState(l, l.Incarnations[k])
+	if r.LosesLog() && r.Last == 0 && t.WasRemovedAfter(r.Ack) {
+		return Restart{}
+	}
+	return r
+}
+
+func (r *Restart) readPromises(t *Timeline, l *Lane, inc Incarnation) {
+	var ackTerm raftdiag.Term
+	for c, positions := range l.sends.all() {
+		if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgAppResp || c.From != l.Node {
+			continue
+		}
+
+		for _, i := range positionsIn(positions, inc.Begin, inc.End) {
+			sent := l.rec(int(i))
+			if sent.isReject() || !sent.has(raftdiag.HasTerm) {
+				continue
+			}
+
+			isNewer := sent.term() > ackTerm || sent.term() == ackTerm && sent.index() > r.Acknowledged
+			if c.Type == raftdiag.MsgAppResp && sent.isAccept() && isNewer && t.responseWasSent(l, int(i), inc.End) {
+				r.Ack, r.Acknowledged, ackTerm = Proof{l, int(i)}, sent.index(), sent.term()
+			}
+			if sent.term() > r.Promised && t.responseWasSent(l, int(i), inc.End) {
+				r.Promise, r.Promised = Proof{l, int(i)}, sent.term()
+			}
+		}
+	}
+}
+
+func (r *Restart) readState(l *Lane, inc Incarnation) {
+	hasTerm := false
+	for i := inc.Begin; i < min(inc.End, inc.Begin+4*blockRows); i++ {
+		e := l.Event(i)
+		isStart := e.Kind == raftdiag.Booted
+		if (isStart || e.Kind == raftdiag.LogRow) && e.Has(raftdiag.HasLast) && !r.LastRow.OK() {
+			r.LastRow, r.Last = Proof{l, i}, e.Last
+		}
+
+		if (isStart || e.Kind == raftdiag.State) && e.Has(raftdiag.HasTerm) && !hasTerm {
+			hasTerm = true
+
+			// An author may log the start before the term is loaded.
+			if hasLog := isStart && e.Last > 1 && !e.Has(raftdiag.InferredOrder); hasLog || e.Term > 0 {
+				r.TermRow, r.Term = Proof{l, i}, e.Term
+			}
+		}
+	}
+}
+
+func (t *Timeline) findRestart(l *Lane, fits func(*Restart) bool) (Restart, bool) {
+	for k := 1; k < len(l.Incarnations); k++ {
+		if r := t.RestartOf(l, k); fits(&r) {
+			return r, true
+		}
+	}
+	return Restart{}, false
+}
+
+// LostAfterRestart returns the first restart for which [Restart.LosesLog] holds.
+func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdiag.Index, ok bool) {
+	r, ok := t.findRestart(l, (*Restart).LosesLog)
+	return r.Ack, r.LastRow, r.Acknowledged, r.Last, ok
+}
+
+// TermLostAfterRestart returns the first restart for which [Restart.LosesTerm] holds.
+func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raftdiag.Term, ok bool) {
+	r, ok := t.findRestart(l, (*Restart).LosesTerm)
+	return r.Promise, r.TermRow, r.Promised, r.Term, ok
+}
