@@ -2,7 +2,6 @@ package parser
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -101,9 +100,6 @@ func (r *resolver) emitSurvived(it *item.Item, at raftdiag.Stamp) {
 	r.emitSymptom(it)
 }
 
-var connectionError = regexp.MustCompile(
-	`^thread .*\b(OS|IO|EOF|Socket|Connect\w*|BrokenPipe|ClosedChannel|Interrupted)(Error|Exception)\b`)
-
 // deferCrash reports whether a complete crash has to wait for later lines, and keeps it if so.
 func (r *resolver) deferCrash(it *item.Item) bool {
 	all, e := &r.crashes, &it.Event
@@ -113,7 +109,7 @@ func (r *resolver) deferCrash(it *item.Item) bool {
 	}
 
 	// The thread of a connection ends with its peer, as it does in the last lines of each teardown.
-	if c.Effect == crash.MayEnd && connectionError.MatchString(e.Text) && errclass.Of(e.Text).InStorage == "" {
+	if c.Effect == crash.MayEnd && strings.HasPrefix(e.Text, "thread ") && crash.MayBeOfConnection(e.Text) {
 		r.emitSurvived(&c.Item, all.now)
 		return true
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
 // Survived is the What of an UnknownError symptom for a panic or an exception after which its node went on.
@@ -31,7 +32,7 @@ type Report struct {
 	Effect Effect
 	Line   int64 // the one to quote
 	Text   string
-	Frame  *raftdiag.Location // the innermost outside the runtime; may be nil
+	Frame  *raftdiag.Location // the innermost in the user's code; may be nil
 }
 
 // Marks returns texts of which each line that [Begin] or [FindHandled] accepts has one. They spare other lines the patterns.
@@ -59,4 +60,11 @@ func FindHandled(message string) (text string, ok bool) {
 		return "", false
 	}
 	return clientOfPanic.ReplaceAllString(message, ""), true
+}
+
+var connectionError = regexp.MustCompile(`\b(OS|IO|EOF|Socket|Connect\w*|BrokenPipe|ClosedChannel|Interrupted)(Error|Exception)\b`)
+
+// MayBeOfConnection reports whether an exception is one with which the thread of a connection ends when its peer does.
+func MayBeOfConnection(text string) bool {
+	return connectionError.MatchString(text) && errclass.Of(text).InStorage == ""
 }

@@ -12,8 +12,6 @@ import "regexp"
 const pythonHead = "Traceback (most recent call last):"
 
 var (
-	pythonFrame     = regexp.MustCompile(`^File "([^"]+)", line (\d+), in (\S+)`)
-	pythonLibrary   = regexp.MustCompile(`/lib(?:64)?/python\d|^<`)
 	pythonException = regexp.MustCompile(`^(?:(?:\w+\.)*_?[A-Z]\w*[a-z]\w*|\w+\.(?:\w*error|timeout))(?:: |$)`)
 	pythonChain     = regexp.MustCompile(`^(?:During handling of the above exception|The above exception was the direct cause)`)
 
@@ -33,8 +31,8 @@ func (t *Trace) readPython(line int64, s string) Report {
 		if isOutermost && t.thread == "" && (m[3] == "<module>" || m[3] == "_run_module_as_main") {
 			r.Effect = EndsMain
 		}
-		if isOutermost || !pythonLibrary.MatchString(m[1]) {
-			r.Frame = newFrame(m[1], m[2], m[3])
+		if isOutermost || !foreignFile.MatchString(m[1]) {
+			r.Frame = NewFrame(m[1], m[2], m[3])
 		}
 		return Report{}
 	}

@@ -2,12 +2,8 @@ package crash
 
 import (
 	"cmp"
-	"path"
 	"regexp"
-	"strconv"
 	"strings"
-
-	"github.com/raftdiag/raftdiag"
 )
 
 // A Trace follows the lines of one crash. They come without indentation, which collectors drop.
@@ -16,6 +12,9 @@ type Trace struct {
 	report Report                                      // so far
 	thread string
 	last   string // the previous line
+
+	hasFrames bool
+	gap       int // lines since the last frame
 }
 
 var (
@@ -38,30 +37,30 @@ var (
 func Begin(line int64, s string, isLogged bool) (*Trace, Report) {
 	first := Report{Effect: EndsWhole, Line: line, Text: s}
 	if m := rustHead.FindStringSubmatch(s); m != nil {
-		t := &Trace{report: first}
+		t := &Trace{read: (*Trace).readStack, report: first}
 		if strings.HasSuffix(s, ":") { // since Rust 1.73
 			t.read = (*Trace).readRust
 		}
-		return t, Report{Effect: Detail, Frame: newFrame(m[1], m[2], "")}
+		return t, Report{Effect: Detail, Frame: newOwnFrame(m[1], m[2], "")}
 	}
 	if m := javaHead.FindStringSubmatch(s); m != nil {
 		first.Effect, first.Text = MayEnd, inThread(m[1], m[2])
 		if m[1] == "main" {
 			first.Effect, first.Text = EndsMain, m[2]
 		}
-		return &Trace{read: (*Trace).readJava}, first
+		return &Trace{read: (*Trace).readStack}, first
 	}
 	if m := threadHead.FindStringSubmatch(s); m != nil {
 		return &Trace{read: (*Trace).readPython, report: Report{Effect: MayEnd}, thread: m[1]}, Report{}
 	}
 	if m := assertLine.FindStringSubmatch(s); m != nil {
-		first.Text, first.Frame = m[3], newFrame(m[1], m[2], "")
+		first.Text, first.Frame = m[3], newOwnFrame(m[1], m[2], "")
 		return &Trace{}, first
 	}
 
 	switch {
 	case goHead.MatchString(s):
-		return &Trace{read: (*Trace).readGo}, Report{}
+		return &Trace{read: (*Trace).readStack}, Report{}
 	case s == pythonHead && isLogged, pythonBanner.MatchString(s):
 		return &Trace{read: (*Trace).readPython, report: Report{Effect: Handled}}, Report{}
 	case s == pythonHead:
@@ -71,7 +70,7 @@ func Begin(line int64, s string, isLogged bool) (*Trace, Report) {
 	case strings.HasPrefix(s, "terminate called "):
 		return &Trace{read: (*Trace).readWhat, report: first}, first
 	case abortLine.MatchString(s):
-		return &Trace{}, first
+		return &Trace{read: (*Trace).readStack}, first
 	}
 	return nil, Report{}
 }
@@ -100,7 +99,7 @@ func (t *Trace) Expects(s string) bool {
 func inThread(name, exception string) string { return "thread '" + name + "' raised " + exception }
 
 func (t *Trace) readRust(_ int64, s string) Report {
-	t.read = nil
+	t.read = (*Trace).readStack
 	return Report{Effect: Detail, Text: t.report.Text + " " + s}
 }
 
@@ -109,7 +108,7 @@ func (t *Trace) readRust(_ int64, s string) Report {
 //	terminate called after throwing an instance of 'std::out_of_range'
 //	  what():  map::at
 func (t *Trace) readWhat(_ int64, s string) Report {
-	t.read = nil
+	t.read = (*Trace).readStack
 	what, hasWhat := strings.CutPrefix(s, "what():")
 	if !hasWhat {
 		return Report{}
@@ -119,57 +118,35 @@ func (t *Trace) readWhat(_ int64, s string) Report {
 	return Report{Effect: Detail, Text: class + ": " + strings.TrimSpace(what)}
 }
 
-var (
-	goFrame = regexp.MustCompile(`^(\S+\.go):(\d+)(?: |$)`)
-	// goPlumbing matches the functions that raise a panic for their caller.
-	goPlumbing = regexp.MustCompile(`^(?:panic\(|(?:runtime|log|sync|testing)\.|internal/|go\.uber\.org/zap)|\.Panic[a-z]*\(`)
-)
-
-func (t *Trace) readGo(_ int64, s string) Report {
-	m, arguments := goFrame.FindStringSubmatch(s), strings.LastIndexByte(t.last, '(')
-	if m == nil || arguments < 0 || goPlumbing.MatchString(t.last) {
-		return Report{}
+// readStack looks for the first frame in the user's code. The stacks of other threads may follow, and have nothing to do with the crash.
+func (t *Trace) readStack(_ int64, s string) Report {
+	frame, isFrame := readFrame(t.last, s)
+	if frame != nil {
+		t.read = nil
+		return Report{Effect: Detail, Frame: frame}
 	}
 
-	t.read = nil
-	return Report{Effect: Detail, Frame: newFrame(m[1], m[2], path.Base(t.last[:arguments]))}
-}
-
-var (
-	javaFrame   = regexp.MustCompile(`^at (\S+)\(([^():]+):(\d+)\)`)
-	javaRuntime = regexp.MustCompile(`^(?:javax?|jdk|sun|kotlin|scala)\.`)
-)
-
-func (t *Trace) readJava(_ int64, s string) Report {
-	m := javaFrame.FindStringSubmatch(s)
-	if m == nil || javaRuntime.MatchString(m[1]) {
-		return Report{}
+	t.gap++
+	if isFrame {
+		t.hasFrames, t.gap = true, 0
 	}
 
-	t.read = nil
-	return Report{Effect: Detail, Frame: newFrame(m[2], m[3], m[1])}
+	// Twice the usual gap allows for a message of several lines, and for frames without a file.
+	isNextGoroutine := t.hasFrames && strings.HasPrefix(s, "goroutine ")
+	if isNextGoroutine || t.gap > 2*frameGap {
+		t.read = nil
+	}
+	return Report{}
 }
-
-var nodeFrame = regexp.MustCompile(`^at (?:async )?(?:(.+) \()?(?:file://)?([^():]+):(\d+):\d+`)
 
 // readNode waits for the version, which Node.js prints as it exits. Up to there, an error that was caught and printed looks the same.
 func (t *Trace) readNode(_ int64, s string) Report {
-	if m := nodeFrame.FindStringSubmatch(s); m != nil {
-		t.report.Frame = cmp.Or(t.report.Frame, newFrame(m[2], m[3], m[1]))
-	}
+	frame, _ := readFrame(t.last, s)
+	t.report.Frame = cmp.Or(t.report.Frame, frame)
 	if !strings.HasPrefix(s, "Node.js v") {
 		return Report{}
 	}
 
 	t.read = nil
 	return t.report
-}
-
-// newFrame keeps only the name of an absolute file, since its folders are those of another machine.
-func newFrame(file, line, function string) *raftdiag.Location {
-	if path.IsAbs(file) {
-		file = path.Base(file)
-	}
-	n, _ := strconv.Atoi(line) // digits; too many of them give no usable line either way
-	return &raftdiag.Location{File: file, Line: n, Function: function}
 }

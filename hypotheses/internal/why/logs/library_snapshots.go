@@ -306,6 +306,9 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 	accept := received.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isAck(e) && e.Index >= index })
 	applyError := received.Next(raftdiag.ApplyFailed, nil)
 	stepError := received.Next(raftdiag.StepFailed, isSnapshot)
+
+	// A library answers a snapshot that it ignores with its old commit index.
+	isIgnored := x.shows.IsOnReadyLibrary() && response.OK() && new(response.Event()).Has(raftdiag.HasIndex)
 	switch {
 	case !x.isOverdue(cmp.Or(accept, received)):
 		return nil
@@ -321,7 +324,7 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 	case stepError.OK():
 		return x.fail("stored", causes.SnapshotFailed, timeline.Answered, received, stepError,
 			"node %s refuses snapshot %d: %s", f.Node, index, stepError.Event().Text)
-	case !f.IsRaftlog():
+	case !f.IsRaftlog() && !isIgnored:
 		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, sent,
 			"node %s has received snapshot %d, and has not finished storing and restoring it", f.Node, index)
 	case !response.OK():

@@ -19,7 +19,7 @@ import (
 // x. replaced lists the guessed causes whose rules have been tested.
 func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string) {
 	if !j.hasRules {
-		return nil, nil
+		return j.quoteFatalError(e), nil
 	}
 
 	s := j.newSymptom(e, v)
@@ -49,13 +49,13 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 			if own != nil && own.isCrash && !test.PrecedesCrash {
 				break
 			}
-			return &raftdiag.Explanation{Deviation: j.report(r, f, s, own), Errors: own.quote()}, replaced
+			return &raftdiag.Explanation{Deviation: j.report(r, f, s), Errors: own.quote()}, replaced
 		}
 	}
 
 	own := j.findOwnError(s, nil)
 	if own != nil && own.isCrash {
-		return &raftdiag.Explanation{Deviation: j.report(rules.Panic, own.blame(), s, own), Errors: own.quote()}, replaced
+		return &raftdiag.Explanation{Deviation: j.report(rules.Panic, own.blame(), s), Errors: own.quote()}, replaced
 	}
 	if own == nil && lacking == 0 {
 		return nil, replaced
@@ -183,8 +183,8 @@ func findTime(log *recent.Log, at raftdiag.Position, otherwise time.Duration) ti
 // mostProof is how many lines a deviation quotes.
 const mostProof = 4
 
-// report puts a finding into words. own may be nil.
-func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *ownError) *raftdiag.Deviation {
+// report puts a finding into words.
+func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *raftdiag.Deviation {
 	names := formatIDs(f.Nodes)
 	values := rule.Values{"Leader": phrase.Plural(len(names), "Leader ", "Leaders ") + phrase.List(names)}
 	for name, value := range f.Values {
@@ -211,8 +211,8 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom, own *o
 
 	d.Proof = j.quoteFinding(f)
 
-	if r == rules.Panic && own != nil && own.location != nil {
-		d.Location = own.location
+	if f.Frame != nil {
+		d.Location = f.Frame
 	} else if f.Site != nil && j.options.Text != nil {
 		d.Location = FindSourcePosition(j.options.Text(f.Site.Proof.Position()))
 		d.IsNear = d.Location != nil

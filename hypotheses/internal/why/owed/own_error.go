@@ -1,10 +1,9 @@
 package owed
 
 import (
-	"path"
+	"cmp"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -13,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/crash"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -25,11 +25,13 @@ import (
 // An ownError is a line that no rule reads, and that reports an error.
 type ownError struct {
 	line      raftdiag.Quote
-	count     int          // of its shape, among the lines that were read
-	follows   *recent.Line // the last event before it in its file, or nil
-	isCrash   bool         // an exception or a panic that nothing handled
-	isHandled bool         // a panic from which a handler recovered
-	location  *raftdiag.Location
+	count     int             // of its shape, among the lines that were read
+	follows   *recent.Line    // the last event before it in its file, or nil
+	isCrash   bool            // an exception or a panic that nothing handled
+	isHandled bool            // a panic from which a handler recovered
+	isLast    bool            // the log of a dead node ends with it
+	node      raftdiag.NodeID // 0 if several nodes log to its file
+	crash.Stack
 }
 
 // errorWindow is how many lines are read after the start of the symptom, and before it to tell new errors from routine ones.
@@ -53,12 +55,15 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 
 	events := map[raftdiag.Position]*recent.Line{}
 	starts := map[string]int64{}
+	writers := map[string]raftdiag.NodeID{} // 0 for several
 	var sources []string
 	for _, l := range s.All {
 		at := l.Proof.Position()
 		events[at] = l
 		if _, isKnown := starts[at.Source]; !isKnown {
-			sources = append(sources, at.Source)
+			sources, writers[at.Source] = append(sources, at.Source), l.Node
+		} else if writers[at.Source] != l.Node {
+			writers[at.Source] = 0
 		}
 		if l.At < s.Since-s.Grace/2 || starts[at.Source] == 0 {
 			starts[at.Source] = at.Line
@@ -66,28 +71,125 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 	}
 
 	for _, source := range sources {
-		found := j.scanErrors(source, starts[source], events)
-		if found != nil && found.isHandled && found.count >= repeated && found.follows != nil {
+		found := j.scanErrors(s, source, starts[source], events)
+		if found == nil || !found.isCrash {
+			found = cmp.Or(j.findLastWords(s, writers[source]), found)
+		}
+		if found == nil {
+			continue
+		}
+
+		found.node = writers[source]
+		if found.isHandled && found.count >= repeated && found.follows != nil {
 			// The handlers of a node that is not at fault, and a single panic, may be about anything.
 			n := found.follows.Node
 			isAtFault := slices.Contains(s.Followers, n) && (f == nil || slices.Contains(f.Nodes, n))
 			found.isCrash = found.isCrash || isAtFault
 		}
-		if found != nil && (best == nil || found.isCrash && !best.isCrash) {
+		if best == nil || found.outranks(best) {
 			best = found
 		}
 	}
 
 	// A single line at error level may be about anything.
-	if best != nil && !best.isCrash && best.count < repeated && f == nil {
+	if best != nil && f == nil && best.rank() == singleError {
 		return nil
 	}
 	return best
 }
 
+// quoteFatalError returns an explanation with only the uncaught error or the last line of a node, or nil. It serves the logs of a
+// library's helper, whose other errors are read by the checks of that library. e may be nil.
+func (j *Judge) quoteFatalError(e *raftdiag.Episode) *raftdiag.Explanation {
+	if e == nil || j.options.Test != raftdiag.NoTest {
+		return nil
+	}
+	if own := j.findOwnError(j.newSymptom(e, nil), nil); own != nil && own.rank() >= lastWords {
+		return &raftdiag.Explanation{Errors: own.quote()}
+	}
+	return nil
+}
+
+// The ranks of errors, by how much they say.
+const (
+	singleError = iota
+	repeatedError
+	lastWords
+	uncaughtError
+)
+
+func (e *ownError) rank() int {
+	switch {
+	case e.isCrash:
+		return uncaughtError
+	case e.isLast:
+		return lastWords
+	case e.count >= repeated:
+		return repeatedError
+	}
+	return singleError
+}
+
+// outranks prefers the earlier of two errors of one rank, since the later one may be its consequence.
+func (e *ownError) outranks(other *ownError) bool {
+	if e.rank() != other.rank() || e.follows == nil || other.follows == nil {
+		return e.rank() > other.rank()
+	}
+	return e.follows.At < other.follows.At
+}
+
+func (j *Judge) readerOf(source string) func(int64) string {
+	return func(line int64) string { return j.options.Text(raftdiag.Position{Source: source, Line: line}) }
+}
+
+var failure = regexp.MustCompile(`(?i)\b(?:fail|fatal|error|cannot|can't|could not|unable|invalid|corrupt|unexpected)`)
+
+// findLastWords returns the failure with which the log of a dead node ends, as Go's log.Fatal prints it without a level, or nil.
+func (j *Judge) findLastWords(s *rules.Symptom, n raftdiag.NodeID) *ownError {
+	const mostLines = 10 // after its last statement; a node that logs more has outlived it
+
+	last := s.Of(n).Last()
+	if last == nil || s.Runs(n) || last.Kind == raftdiag.Stopped || last.Kind == raftdiag.Panicked {
+		return nil
+	}
+
+	end := last.Proof.Lane.End().Position()
+	read, q := j.readerOf(end.Source), raftdiag.Quote{Source: end.Source}
+	for line := end.Line + 1; line <= end.Line+mostLines; line++ {
+		if text := read(line); text != "" {
+			q.Line, q.Text = line, text
+		}
+	}
+	if q.Line == end.Line+mostLines || !failure.MatchString(q.Text) || errclass.IsAboutNetwork(q.Text) {
+		return nil
+	}
+
+	// A node does not die of an error that it has survived in the same run.
+	shape, start := digits.ReplaceAllString(q.Text, ""), s.Run(n)[0].Proof.Position().Line
+	for line := max(start, q.Line-errorWindow); line < q.Line; line++ {
+		if digits.ReplaceAllString(read(line), "") == shape {
+			return nil
+		}
+	}
+	return &ownError{line: q, count: 1, follows: last, isLast: true}
+}
+
+// stopsSending reports whether a node has messages to send after a line, and sends none. last may be nil.
+func stopsSending(s *rules.Symptom, last *recent.Line) bool {
+	if last == nil {
+		return false
+	}
+
+	later := s.Of(last.Node).After(last)
+	callsForMessage := func(l *recent.Line) bool {
+		isRequest := l.Kind == raftdiag.Received && !l.Type.IsResponse()
+		return l.At < s.Due() && (isRequest || l.Kind == raftdiag.Proposed)
+	}
+	return s.Facts.Has(stage.Sends) && len(later.Sent()) == 0 && slices.ContainsFunc(later, callsForMessage)
+}
+
 // scanErrors returns the first new crash of a file from a line on, or else its first new error.
-func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Position]*recent.Line) (best *ownError) {
-	read := func(line int64) string { return j.options.Text(raftdiag.Position{Source: source, Line: line}) }
+func (j *Judge) scanErrors(s *rules.Symptom, source string, start int64, events map[raftdiag.Position]*recent.Line) (best *ownError) {
 	readError := j.options.ReadErrors(source)
 
 	byShape := map[string]*ownError{} // nil for a routine one
@@ -116,7 +218,7 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 
 		_, isHandled := crash.FindHandled(text)
 		isError := isHandled || exception.MatchString(text) || errorLevel.MatchString(text)
-		if !isError && !warnLevel.MatchString(text) || !isHandled && isRoutineError(text) {
+		if !isError && !warnLevel.MatchString(text) {
 			continue
 		}
 
@@ -129,16 +231,23 @@ func (j *Judge) scanErrors(source string, start int64, events map[raftdiag.Posit
 			}
 		case !isSeen:
 			found := &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last}
-			found.isCrash, found.isHandled = isError && unhandled.MatchString(text), isHandled
+			if isHandled || exception.MatchString(text) {
+				found.Stack = crash.FindStack(line, j.readerOf(source))
+			}
+
+			// The thread of one connection may end with its peer. The thread that sends to all peers must not.
+			endsSender := found.EndsThread && stopsSending(s, last)
+			if !isHandled && !endsSender && isRoutineError(text) {
+				continue
+			}
+
+			endsWorker := found.EndsThread && !crash.MayBeOfConnection(text)
+			found.isCrash, found.isHandled = endsSender || endsWorker || isError && unhandled.MatchString(text), isHandled
 			byShape[shape] = found
 			if isError && (best == nil || found.isCrash && !best.isCrash) {
 				best = found
 			}
 		}
-	}
-
-	if best != nil && best.isCrash {
-		best.location = findFrame(best.line.Line, read)
 	}
 	return best
 }
@@ -159,6 +268,9 @@ func (e *ownError) quote() []raftdiag.Quote {
 
 	q := e.line
 	q.Says, q.IsDecisive = "begins with the symptom", true
+	if e.isLast {
+		q.Says = "its log ends with this line"
+	}
 	if e.count > 1 {
 		q.Says += ", at least " + phrase.Times(e.count)
 	}
@@ -168,31 +280,19 @@ func (e *ownError) quote() []raftdiag.Quote {
 // blame returns the finding for a crash that no other rule explains.
 func (e *ownError) blame() *rules.Finding {
 	f := &rules.Finding{Count: e.count, Says: "The program logs an unhandled error as the symptom begins", Parts: []rule.Part{rules.PanicPart}}
+	f.Frame, f.Step = e.Frame, rules.StepForCrash(e.line.Text, e.Frame)
+	if e.node != 0 {
+		f.Nodes, f.Says = []raftdiag.NodeID{e.node}, "{Node} logs an unhandled error as the symptom begins"
+		if e.EndsThread {
+			f.Says = "{Node} lost a thread to an uncaught exception"
+		}
+	}
+
 	if e.follows != nil {
 		f.Parts = rules.PartsOfCrash(e.follows)
 		f.Lines = []rules.Mark{{Line: e.follows, Says: "the last statement before the error"}}
 	}
 	return f
-}
-
-var (
-	pythonFrame = regexp.MustCompile(`^\s+File "([^"]+)", line (\d+), in (\S+)`)
-	otherFrame  = regexp.MustCompile(`^\s+at (?:async )?([\w.$<>]+) ?\(([^():]+):(\d+)`)
-)
-
-// findFrame returns the innermost frame of the stack that is printed around a line: before it in Python, and otherwise after it.
-func findFrame(line int64, read func(int64) string) *raftdiag.Location {
-	const reach = 4 // a frame of Python has its source below it, and may have markers below that
-
-	for distance := int64(1); distance <= reach; distance++ {
-		if m := pythonFrame.FindStringSubmatch(read(line - distance)); m != nil {
-			return newLocation(m[1], m[2], m[3])
-		}
-	}
-	if m := otherFrame.FindStringSubmatch(read(line + 1)); m != nil {
-		return newLocation(m[2], m[3], m[1])
-	}
-	return nil
 }
 
 var (
@@ -205,24 +305,15 @@ var (
 // FindSourcePosition returns the place of a log statement, if its logger records that.
 func FindSourcePosition(text string) *raftdiag.Location {
 	if m := positionInKeys.FindStringSubmatch(text); m != nil {
-		return newLocation(m[1], m[2], "")
+		return crash.NewFrame(m[1], m[2], "")
 	}
 
 	// go test puts the place of its own call before each line, and an error may mention any other.
 	text, _, _ = strings.Cut(text, "error")
 	for _, m := range positionInText.FindAllStringSubmatch(text, -1) {
 		if !strings.HasSuffix(m[1], "_test.go") {
-			return newLocation(m[1], m[2], "")
+			return crash.NewFrame(m[1], m[2], "")
 		}
 	}
 	return nil
-}
-
-// newLocation keeps the name of an absolute file only, since its folders are those of another machine.
-func newLocation(file, line, function string) *raftdiag.Location {
-	if path.IsAbs(file) {
-		file = path.Base(file)
-	}
-	n, _ := strconv.Atoi(line) // digits; too many of them give no usable line either way
-	return &raftdiag.Location{File: file, Line: n, Function: function}
 }

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -40,7 +41,8 @@ func findPanic(s *Symptom) *Finding {
 		}
 
 		f := blame(crash, 1, rule.Values{"error": crash.Text}, mark(crash, ""))
-		f.Site = nil
+		f.Site, f.Frame = nil, crash.Proof.Event().Trace.Site
+		f.Step = StepForCrash(crash.Text, f.Frame)
 		if !s.Runs(n) {
 			f.Cause = causes.NodeDown
 		}
@@ -63,6 +65,20 @@ func findPanic(s *Symptom) *Finding {
 		return f
 	}
 	return nil
+}
+
+var badIndex = regexp.MustCompile(`(?i)out.?of.?(?:range|bounds)|IndexError`)
+
+// StepForCrash returns the next step for a crash with a message. frame may be nil.
+func StepForCrash(message string, frame *raftdiag.Location) string {
+	step := "Find the code that raises the quoted error"
+	if frame != nil {
+		step = "Read the code at the innermost frame of your program, where the quoted error arises"
+	}
+	if badIndex.MatchString(message) {
+		step += ". For an index into the log, check nextIndex, prevLogIndex and the snapshot offset"
+	}
+	return step
 }
 
 // partAfter has the part that runs after each kind of statement, and partHandling the one that handles each type of message.

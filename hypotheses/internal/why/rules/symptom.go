@@ -54,8 +54,9 @@ type Finding struct {
 	Nodes  []raftdiag.NodeID // that break the rule
 	Count  int
 	Values rule.Values
-	Lines  []Mark       // two to four, which prove it
-	Site   *recent.Line // the statement that is nearest to the faulty code; may be nil
+	Lines  []Mark             // two to four, which prove it
+	Site   *recent.Line       // the statement that is nearest to the faulty code; may be nil
+	Frame  *raftdiag.Location // of a crash; may be nil
 
 	// These replace the rule's own, if they are set. Parts has two if both fit.
 	Parts      []Part
