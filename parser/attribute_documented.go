@@ -2,6 +2,7 @@ package parser
 
 import (
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -31,6 +32,10 @@ func (r *resolver) statedFacts() item.Facts { return r.reading.Stated | r.stated
 // addDocumented emits the event of a statement.
 func (r *resolver) addDocumented(w *writer, it *item.Item) {
 	e := &it.Event
+	if isResult(it.Shape.Text) && it.Shape.Rule == 0 && !r.countsResults() {
+		return
+	}
+
 	r.stated.facts |= item.StatedBy(e, it.Shape.IsOfLibrary)
 	r.src.recordStats.IsStated = r.reading.IsStated()
 	if it.Shape.IsMessage {
@@ -60,6 +65,16 @@ func (r *resolver) addDocumented(w *writer, it *item.Item) {
 		return
 	}
 	r.addFact(w, it)
+}
+
+// isResult reports whether a text is that of a client's result, which a program on a library may log as its only statement.
+func isResult(text string) bool {
+	return text == stage.ProposalDone.Text || text == stage.ProposalFailed.Text
+}
+
+// countsResults reports whether other lines show the log to be about Raft.
+func (r *resolver) countsResults() bool {
+	return r.reading.UseOf(r.order()).IsOfProgram() || r.census.hasExactRaft
 }
 
 // admitsGuess reports whether a guessed event counts beside the statements, and takes from it what those show.

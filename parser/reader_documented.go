@@ -78,7 +78,9 @@ func (p *reader) readDocumented(rec *envelope.Record, it *item.Item) bool {
 	if p.sampled != nil {
 		*p.sampled = append(*p.sampled, p.meaning.Sample(rec))
 	}
-	return (isOfProgram || p.meaning.IsCertain() || p.sampled != nil) && p.meaning.Read(rec, it, p.log)
+
+	mayCount := isOfProgram || p.meaning.IsCertain() || isResult(m.Stage.Text)
+	return (mayCount || p.sampled != nil) && p.meaning.Read(rec, it, p.log)
 }
 
 // dateByPrefix takes the time of a record from a prefix that no envelope knows. It outranks that of a collector if it is complete.

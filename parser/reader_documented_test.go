@@ -157,3 +157,16 @@ func TestLibraryStartsInMergedStream(t *testing.T) {
 		}
 	}
 }
+
+func TestResultsBesideHelper(t *testing.T) {
+	const (
+		head   = "2026-04-01T10:00:04.000Z  INFO kv::raft_log: "
+		ready  = head + "ready() HAS_READY for kv-0: raft_state=Leader, term=1, commit=7, leader=1\n"
+		result = "2026-04-01T10:00:04.000Z  INFO kv: proposal done node=1 index=7\n"
+	)
+	for log, want := range map[string]int{strings.Repeat(ready, 20) + result: 1, result: 0} {
+		if got := eventsOfKinds(t, log, raftdiag.Replied); len(got) != want {
+			t.Errorf("got %d results, want %d, from\n%s", len(got), want, log)
+		}
+	}
+}

@@ -149,6 +149,9 @@ func (p *reader) matchRecord(record []byte) []mapped.Fact {
 
 	p.Clock.Style = 0
 	m.time, m.guess, m.isSinceStart = m.ReadTime(&p.Clock, &facts[0])
+	if own := p.findSecondTime(text, facts[0].Values[stage.TimeHole]); own != raftdiag.NoStamp {
+		m.time, m.guess, m.isSinceStart = own, stamp.Exact, false
+	}
 	if m.time == raftdiag.NoStamp && m.rule != nil && !m.HasTimeUnit() {
 		rec := p.openRecord(ascii.CloneWithSpareCapacity(record))
 		if rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec) {
@@ -157,6 +160,18 @@ func (p *reader) matchRecord(record []byte) []mapped.Fact {
 		p.envelopes.Waiting = p.envelopes.Waiting[:0]
 	}
 	return facts
+}
+
+// findSecondTime returns the time that directly follows the one with which a line begins, or NoStamp. The first is then that of a
+// collector, such as a CI job, which may print buffered output all at once.
+func (p *reader) findSecondTime(line []byte, first string) raftdiag.Stamp {
+	rest, ok := bytes.CutPrefix(line, ascii.Bytes(first))
+	if !ok || first == "" {
+		return raftdiag.NoStamp
+	}
+
+	own, _ := p.Clock.Read(bytes.TrimLeft(rest, " \t["))
+	return own
 }
 
 // withoutRuntimeEnvelope returns the program's line within a record of Docker or CRI, or else the record.

@@ -207,6 +207,10 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 
 func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
 	items, elem := n.Content, v.Type().Elem()
+	if n.ShortTag() == "!!null" && elem == reflect.TypeFor[MappingRule]() { // a draft whose rules are all commented out
+		return
+	}
+
 	isSingleScalar := n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && isScalar(elem)
 	if n.Kind == yaml.MappingNode && elem == reflect.TypeFor[Text]() { // an unquoted pattern that starts with a hole
 		isSingleScalar = true

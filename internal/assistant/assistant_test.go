@@ -142,6 +142,7 @@ func TestCommand(t *testing.T) {
 		{"cat", time.Minute, prompt, "<nil>"},
 		{"printf part; exit 3", time.Minute, "part", "exit status 3"},
 		{"sleep 600 | cat", time.Millisecond, "", "no reply within 1ms"},
+		{"echo a; sleep 3 &", time.Minute, "a\n", "<nil>"},
 		{"yes", time.Minute, strings.Repeat("y\n", maxReply/2), "longer than 1 MiB"},
 	} {
 		reply, err := Command{Text: c.text, Timeout: c.timeout}.Ask(t.Context(), prompt)

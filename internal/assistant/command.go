@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os/exec"
 	"strings"
 	"time"
 )
@@ -38,7 +39,9 @@ func (c Command) Ask(ctx context.Context, prompt string) (string, error) {
 	if ctx.Err() != nil {
 		err = context.Cause(ctx)
 	}
-	if err != nil {
+
+	// ErrWaitDelay means that the command has succeeded, and a process that it started still has its output open.
+	if err != nil && !errors.Is(err, exec.ErrWaitDelay) {
 		return reply.text.String(), fmt.Errorf("run the assistant: %w", err)
 	}
 	return reply.text.String(), nil

@@ -20,6 +20,10 @@ type History struct {
 // A speaker is a node of a log. Without a node it stands for all of them.
 type speaker struct{ writer, node string }
 
+// maxBroadcast is the most members that a broadcast goes to. With more, {node} has probably captured another value, and the events
+// would grow with the square of the lines.
+const maxBroadcast = 64
+
 // Complete calls each with the complete fact, or for a broadcast with one for each peer. f must be a clone that the cluster has resolved.
 // writer is the process that a collector's prefix names.
 func (h *History) Complete(c *Cluster, f Fact, writer string, at raftdiag.Stamp, each func(*Fact)) {
@@ -37,6 +41,10 @@ func (h *History) Complete(c *Cluster, f Fact, writer string, at raftdiag.Stamp,
 	}
 
 	members, self := c.members[f.Values[stage.GroupHole]], c.ID(f.Values[stage.NodeHole])
+	if len(members) > maxBroadcast {
+		members = nil
+	}
+
 	peers := slices.DeleteFunc(slices.Sorted(maps.Keys(members)), func(id raftdiag.NodeID) bool { return id == self })
 	for _, id := range peers {
 		f.Values[stage.PeerHole] = members[id]

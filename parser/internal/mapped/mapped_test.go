@@ -125,6 +125,7 @@ func TestMistakesHaveTheirPlace(t *testing.T) {
 		"first_index: 2" + rule:                               `my.yaml:1:14: first_index cannot be "2" (valid values: 0, 1)`,
 		"words: {L: baron}" + rule:                            `my.yaml:1:12: "L" cannot mean "baron" (valid values: true,`,
 		"file: a.log" + rule:                                  "my.yaml:1:7: a pattern under file needs {node}",
+		"rules:\n  # - {is: stop, text: a}":                   "has 0 rules enabled",
 		"rules: []":                                           "has 0 rules",
 
 		"rules:" + strings.Repeat("\n- {is: stop, text: a}", MaxRules+1): "may have 1 to 256",

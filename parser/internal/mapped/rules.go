@@ -75,7 +75,11 @@ func (c *compiler) report(at systems.Position, format string, args ...any) {
 // Compile compiles a mapping. The error names every mistake, with its line, its column and the valid values.
 func Compile(m *systems.Mapping) (*Rules, error) {
 	c := &compiler{Rules: &Rules{File: m.At.File, words: map[string]string{}, names: map[string]string{}}}
-	if n := len(m.Rules); n == 0 || n > MaxRules {
+	if len(m.Rules) == 0 {
+		c.report(m.At, "the mapping has 0 rules enabled (hint: in a draft, remove the # before each rule that you want, and fill in its is)")
+		return nil, c.problems[0]
+	}
+	if n := len(m.Rules); n > MaxRules {
 		c.report(m.At, "the mapping has %d rules, and may have 1 to %d", n, MaxRules)
 		return nil, c.problems[0]
 	}

@@ -3,6 +3,7 @@ package meaning
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stage"
@@ -34,9 +35,13 @@ func (p *Reader) Propose(e *raftdiag.Event) *Proposal {
 		return nil
 	}
 
-	x := &Proposal{Meaning: meaning}
+	x, known := &Proposal{Meaning: meaning}, e.Set
 	for i, field := range p.shape.used {
 		slot := &p.record.Slots[i]
+		if numbered, ok := findNumbered(slot.Key.Name); ok && field == v.Entries {
+			field, known = numbered, known&^raftdiag.HasEntries
+		}
+
 		value := ProposedValue{Key: slot.Key.Name, Value: string(slot.Value), IsList: slot.Class == record.List}
 		if p.placeValue(&value, field, e) && x.wants(value.Hole) {
 			x.Values = append(x.Values, value)
@@ -44,7 +49,7 @@ func (p *Reader) Propose(e *raftdiag.Event) *Proposal {
 	}
 
 	imply := func(h stage.Hole, bit raftdiag.Field, value string) {
-		if e.Has(bit) && x.wants(h) {
+		if known.Has(bit) && x.wants(h) {
 			x.Set = append(x.Set, [2]string{h.String(), value})
 		}
 	}
@@ -57,10 +62,22 @@ func (p *Reader) Propose(e *raftdiag.Event) *Proposal {
 // wants reports whether the meaning has a hole that no value fills yet.
 func (x *Proposal) wants(h stage.Hole) bool {
 	same := func(other stage.Hole) bool {
-		return other == h || other.Form() == stage.Flag && h.Form() == stage.Flag
+		return other == h || isOutcome(other) && isOutcome(h)
 	}
 	isFilled := slices.ContainsFunc(x.Values, func(value ProposedValue) bool { return same(value.Hole) })
 	return !isFilled && slices.ContainsFunc(x.Meaning.Keys(), func(k stage.Key) bool { return same(k.Hole()) })
+}
+
+func isOutcome(h stage.Hole) bool { return h == stage.OKHole || h == stage.RejectHole }
+
+// findNumbered returns the field of a key such as prev_log_term_number, whose last word the guesser takes for a count of entries.
+func findNumbered(key string) (v.Field, bool) {
+	words := v.Split([]byte(key))
+	n := len(words) - 1
+	if n < 1 || !slices.Contains([]string{"term", "index", "idx"}, words[n-1]) {
+		return v.None, false
+	}
+	return v.Keys[strings.Join(words[:n], "")].Field, true
 }
 
 // findMeaning returns the meaning whose statement gives an event like e, or nil.

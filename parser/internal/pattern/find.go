@@ -151,6 +151,12 @@ func (f *Finder) match(i, at int) bool {
 	case checksumPart:
 		return f.matchLongest(i, at, f.run(i, at, &inChecksum))
 	case listPart:
+		// The pattern may have the brackets itself, and the list may then be empty.
+		if at > 0 && ascii.IsOpenBracket(f.line[at-1]) {
+			if n := measureList(f.line[at-1:]) - len("[]"); n >= 0 && f.take(i, at, at+n) {
+				return true
+			}
+		}
 		n := measureList(f.line[at:])
 		return n > 0 && f.take(i, at, at+n)
 	}

@@ -46,6 +46,7 @@ func TestFind(t *testing.T) {
 		{"Vote{Term:{term}}", "Vote{Term:7}", "7"},
 		{"a  b {ok}", "a b True,", "True"},
 		{"voters {voters} x", "voters [1 2 3] x", "[1 2 3]"},
+		{"voters [{voters}] x", "voters [1, 2, 3] x", "1, 2, 3"},
 		{"voters {voters}", "voters a,b.", "a,b"},
 		{`re:n(?P<peer>\d)( t(?P<term>\d))?`, "n4", "4|"},
 		{"^{time} x", "2025-10-20T12:00:00.123+02:00 x", "2025-10-20T12:00:00.123+02:00"},
