@@ -47,7 +47,8 @@ With a mapping in --format-file, it shows what each rule has read, and how far e
 pattern that fails has matched. A mapping that matches nothing is a mistake.
 
 A faulty cluster can look like wrong logging. Where either may be the cause, check
-says both. It does not judge the health of the cluster; analyze does.
+says both. It also says if analyze finds a fault. For a cluster that has never
+worked, it checks the statements that the run reaches.
 
 The exit code is 1 for a mistake, and 0 if there are only hints or missing
 statements. It is 64 for a usage error, and 65 if nothing about Raft can be read.
@@ -87,7 +88,7 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 		return err
 	}
 
-	var events logcheck.Collector
+	events := logcheck.Collector{Diagnoses: true}
 	m := newMeter(cmd.ErrOrStderr(), f.quiet)
 	m.announceWait(inputs, "")
 	logs, err := events.Read(cmd.Context(), inputs,

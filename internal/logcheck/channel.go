@@ -35,6 +35,7 @@ type channel struct {
 	channelKey
 	tally
 	fields raftdiag.Field // that any line prints
+	sample sample
 
 	unpaired  []content
 	pairs     int64

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/stage"
@@ -32,29 +31,32 @@ type rule struct {
 var rules = []*rule{
 	matchesNothing, shadowedRule, missingHole, wrongWriter, unknownPeer, impossibleValue,
 	droppedFields, badValue, swappedEnds, peerIsSelf, foreignMessage, twoSpellings, votersWithoutSelf, loggedTwice, offByOne,
+	endsDisagree,
 	unusedPattern, unreadVariant, oddValue, timeUnit, unmappedStage,
 	unreadLines, missingLog, indexTooHigh, oneEnd, missingKeys, unequalCounts, coarseTimes, noWrites, neverIdle,
 }
 
-// Read reads logs for [Collector.Check], and does not store their events. If ctx is cancelled, it returns the part read so far.
+// Read reads logs for [Collector.Check]. If ctx is cancelled, it returns the part read so far.
 // The caller must close the result.
 func (c *Collector) Read(ctx context.Context, paths []string, o diagnose.Options) (*diagnose.Logs, error) {
-	o.Tap = func(source string, order int, _ func(*raftdiag.Event)) func(*raftdiag.Event) {
-		return c.tap(source, order)
+	o.Tap = c.tap
+	logs, err := diagnose.Open(ctx, paths, o)
+	if err != nil {
+		return nil, err
 	}
 
-	logs, err := diagnose.Open(ctx, paths, o)
-	if err == nil {
-		c.mapping = logs.TryMapping(context.WithoutCancel(ctx)) // an interrupt only ends the reading of a pipe
+	c.mapping = logs.TryMapping(context.WithoutCancel(ctx)) // an interrupt only ends the reading of a pipe
+	if c.Diagnoses {
+		c.report, _ = logs.Report(o) // logs that cannot be diagnosed need their check all the more
 	}
-	return logs, err
+	return logs, nil
 }
 
 // Check applies the rules, once all events are collected. read must still be open.
 func (c *Collector) Check(read *parser.Result) *Result {
 	in := c.join(read)
 	r := &Result{Groups: len(in.groups), Nodes: in.countByNode(), Guessed: []string{}, Mistakes: []Finding{}, Hints: []Finding{},
-		Implied: in.implied, Missing: in.findMissing()}
+		Implied: in.implied, Missing: in.findMissing(), Run: in.summariseRun()}
 
 	var all tally
 	for _, f := range in.feeds {
@@ -103,7 +105,7 @@ func (in *logs) applyRules(r *Result) {
 				f.Evidence = []Quote{}
 			}
 
-			if u.isHint || u.readsMessages && in.restsOnGuess(f) {
+			if u.isHint || mayBeOfProgram(f) && in.showsFailure() || u.readsMessages && in.restsOnGuess(f) {
 				r.Hints = append(r.Hints, f)
 			} else {
 				r.Mistakes = append(r.Mistakes, f)

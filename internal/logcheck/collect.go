@@ -1,6 +1,7 @@
 package logcheck
 
 import (
+	"slices"
 	"strings"
 	"sync"
 
@@ -14,9 +15,13 @@ type Collector struct {
 	// Selects, if set, chooses the events that are checked. It is called from several goroutines.
 	Selects func(*raftdiag.Event) bool
 
+	// Diagnoses has the events stored and judged too, as by analyze. Otherwise memory does not grow with the length of a log.
+	Diagnoses bool
+
 	mu      sync.Mutex
 	feeds   []*feed
 	mapping *parser.MappingOutcome // nil without a mapping
+	report  *raftdiag.Report       // may be nil
 }
 
 // A feed has the counts of one source. Only the goroutine that reads the source changes it.
@@ -31,33 +36,49 @@ type feed struct {
 	timed     int64 // lines that have a time
 	subsecond int64 // lines whose time has a fraction of a second
 	facts     stage.Facts
+
+	tracer                   string
+	hasReadies               bool
+	showsLeader, showsCommit bool
 }
 
 // tap returns the function that takes the events of a source, in the order of its lines.
-func (c *Collector) tap(source string, order int) func(*raftdiag.Event) {
+func (c *Collector) tap(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
 	f := &feed{source: source, order: order, byKey: map[laneKey]*lane{}, names: map[string]bool{}}
 	c.feeds = append(c.feeds, f)
-	if c.Selects == nil {
-		return f.add
-	}
-
 	return func(e *raftdiag.Event) {
-		if c.Selects(e) {
-			f.add(e)
+		if c.Selects != nil && !c.Selects(e) {
+			return
+		}
+
+		f.add(e)
+		if c.Diagnoses {
+			next(e)
 		}
 	}
 }
 
 func (f *feed) add(e *raftdiag.Event) {
+	f.hasReadies = f.hasReadies || e.Kind == raftdiag.Ready
+	if e.Trace.Tracer != nil {
+		f.tracer = e.Trace.Tracer.Name
+	}
+
 	s := statementOf(e)
 	if s == nil {
 		return
 	}
 
 	f.lines.add(e)
+	f.showsLeader = f.showsLeader || e.Role == raftdiag.Leader || e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgAppResp
+
+	// A library commits its bootstrap entries without a leader.
+	isCommit := e.Commit > 0 || slices.Contains([]*stage.Stage{stage.Committed, stage.Applied, stage.ProposalDone}, s)
+	f.showsCommit = f.showsCommit || isCommit && f.showsLeader
+
 	f.facts |= stage.FactsOf(e)
 	if e.Time != raftdiag.NoStamp {
 		f.timed++
@@ -80,6 +101,7 @@ func (f *feed) laneOf(e *raftdiag.Event) *lane {
 	l := f.byKey[laneKey{e.Writer, e.Group, e.Node}]
 	if l == nil {
 		l = newLane(laneKey{strings.Clone(e.Writer), strings.Clone(e.Group), e.Node}) // the names may be part of a large buffer
+		l.isSampled = len(f.lanes) < sampledLanes
 		f.byKey[l.laneKey], f.lanes = l, append(f.lanes, l)
 	}
 	return l

@@ -1,6 +1,7 @@
 package logcheck
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -99,17 +100,20 @@ func (in *logs) shows(s *stage.Stage) bool {
 }
 
 // findMissing returns the most useful statement that the logs lack, or have only in other words.
-// It never asks for one that a healthy run has no reason to log.
+// It never asks for one that this run has no reason to log, or that the program's library has no hook for.
 func (in *logs) findMissing() *Missing {
+	hidden := in.findLibrary().Hidden
+	isDue := func(s *stage.Stage, t *stage.Type) bool { return in.reaches(s, t) && !slices.Contains(hidden, s) }
+
 	for s := range numSteps {
-		if !in.hasStep(s) || in.guessed[s.statement()] {
+		if (!in.hasStep(s) || in.guessed[s.statement()]) && isDue(s.statement(), s.appendType()) {
 			return in.describeMissing(s.statement(), s.appendType(), placeOf(s))
 		}
 	}
 
 	for _, s := range []*stage.Stage{stage.Proposing, stage.Progress, stage.Committed, stage.Starting} {
 		isProposal := s == stage.Proposing && in.isMapped() && in.shows(s) // a mapping has one meaning for both statements
-		if in.lines[s] == 0 && !isProposal || in.guessed[s] {
+		if (in.lines[s] == 0 && !isProposal || in.guessed[s]) && isDue(s, nil) {
 			return in.describeMissing(s, nil, s.Where)
 		}
 	}
@@ -119,7 +123,7 @@ func (in *logs) findMissing() *Missing {
 		if s.isRequest() {
 			vote = raftdiag.MsgVote
 		}
-		if !in.hasMessage(vote, s) || in.areVotesGuessed {
+		if (!in.hasMessage(vote, s) || in.areVotesGuessed) && isDue(s.statement(), typeOf(vote)) {
 			m := in.describeMissing(s.statement(), typeOf(vote), placeOf(s))
 			m.Adds = "why an election fails"
 			return m
@@ -127,7 +131,7 @@ func (in *logs) findMissing() *Missing {
 	}
 
 	for _, s := range []*stage.Stage{stage.Applied, stage.RoleChanged, stage.Proposed, stage.ProposalDone} {
-		if in.lines[s] == 0 || in.guessed[s] {
+		if (in.lines[s] == 0 || in.guessed[s]) && isDue(s, nil) {
 			return in.describeMissing(s, nil, s.Where)
 		}
 	}
@@ -135,7 +139,9 @@ func (in *logs) findMissing() *Missing {
 }
 
 func (in *logs) describeMissing(s *stage.Stage, t *stage.Type, where string) *Missing {
-	m := &Missing{Statement: s.Text, Where: where, Adds: s.Adds, Language: in.chooseLanguage()}
+	library := in.findLibrary()
+	m := &Missing{Statement: s.Text, Where: where, Adds: s.Adds, Language: cmp.Or(library.Language, in.chooseLanguage())}
+	m.Guide = cmp.Or(library.Guide, m.Language)
 	if t != nil {
 		m.Type = t.Name
 	}
@@ -144,6 +150,7 @@ func (in *logs) describeMissing(s *stage.Stage, t *stage.Type, where string) *Mi
 	if slices.ContainsFunc(in.groups, func(g *group) bool { return g.name != "" }) {
 		m.Code = snippet.CodeWithGroup(m.Language, s, t)
 	}
+	m.Code = cmp.Or(library.Code[s], m.Code)
 	return m
 }
 

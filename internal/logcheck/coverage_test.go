@@ -102,13 +102,15 @@ func TestLanguageOf(t *testing.T) {
 		`{"timestamp":"2026-03-04T10:00:00.1Z","level":"INFO","message":"proposing","node":1,"target":"kv::raft"}`: "rust",
 		`2026-03-04T10:00:00.100000Z  INFO kv::raft: proposing node=1`:                                             "rust",
 		`2026-03-04T10:00:00.100000Z  INFO kv: proposing node=1`:                                                   "rust",
-		`INFO:raft:proposing node=1`:                                           "python",
-		`2026-03-04 10:00:00,100 - raft - INFO - proposing node=1`:             "python",
-		`2026-03-04 10:00:00,100 INFO raft.node proposing node=1`:              "python",
-		`2026-03-04 10:00:00,100 INFO 10.0.0.1:7001 takes a write`:             "python",
-		`2026-03-04 10:00:00,100 INFO  NodeImpl  - proposing node=1`:           "java",
-		`2026-03-04T10:00:00.100Z INFO com.example.kv.Node - proposing node=1`: "java",
-		`10:00:00.100 [main] INFO com.example.kv.Node - proposing node=1`:      "java",
+		`2026-03-04T10:00:00.100Z INFO proposing node=1`:                                                           "python",
+		`2026-03-04T10:00:00.100000Z proposing node=1`:                                                             "c",
+		`INFO:raft:proposing node=1`:                                                                               "python",
+		`2026-03-04 10:00:00,100 - raft - INFO - proposing node=1`:                                                 "python",
+		`2026-03-04 10:00:00,100 INFO raft.node proposing node=1`:                                                  "python",
+		`2026-03-04 10:00:00,100 INFO 10.0.0.1:7001 takes a write`:                                                 "python",
+		`2026-03-04 10:00:00,100 INFO  NodeImpl  - proposing node=1`:                                               "java",
+		`2026-03-04T10:00:00.100Z INFO com.example.kv.Node - proposing node=1`:                                     "java",
+		`10:00:00.100 [main] INFO com.example.kv.Node - proposing node=1`:                                          "java",
 	} {
 		if got := languageOf(line); got != want || !slices.Contains(snippet.Languages, got) {
 			t.Errorf("%s: got %s, want %s", line, got, want)

@@ -1,6 +1,6 @@
 // Package logcheck tells an author whether a program logs the statements of package stage correctly. It serves raftdiag check.
 //
-// A [Collector] reduces the events to counts while they are read, so memory does not grow with the length of a log.
+// A [Collector] reduces the events to counts while they are read, and can have them diagnosed as analyze does.
 // [Collector.Check] then applies the rules to those counts. They work on events, and so on any format that the parser reads.
 //
 //	collect.go    takes the events of each source
@@ -12,7 +12,8 @@
 //	check.go      the list of rules; each is in a file rule_*.go
 //	mapping.go    what each rule of the user's mapping has read, and the findings in its words
 //	coverage.go   the hypotheses that the statements decide, and the most useful missing statement
-//	language.go   the program's language, from the format of its lines
+//	health.go     the diagnosis of the run, and how far a cluster that has never worked gets
+//	language.go   the program's language, from the format of its lines; library.go finds its library
 //	result.go     the result, as it is written in JSON
 //	screen.go     the result as text, with the table in screen_nodes.go; page.go wraps and colours it
 //

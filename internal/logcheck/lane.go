@@ -23,6 +23,9 @@ type lane struct {
 	links   []*link // the same, in the order of their first lines
 	commits channel
 
+	isSampled bool // its channels keep the values of their first messages
+	hasVotes  bool
+
 	hasProgressOfOthers bool // a row has another peer than the node, whatever its match index
 
 	terms map[termKey]*tally
@@ -104,7 +107,15 @@ func (l *lane) addMessage(e *raftdiag.Event) {
 		return
 	}
 
-	l.linkTo(peer).add(e, channelKey{peer, e.Type, s})
+	c := l.linkTo(peer).add(e, channelKey{peer, e.Type, s})
+	if l.isSampled {
+		if c.lines == 1 {
+			c.sample.isFromStart = l.statements[stage.Starting] > 0 || l.hasVotes
+		}
+		c.sample.add(e)
+	}
+
+	l.hasVotes = l.hasVotes || isVote(e.Type)
 	l.addToTerm(e, termKey{e.Term, peer, s, isVote(e.Type)})
 	if !isVote(e.Type) {
 		l.indexes.addMessage(e, s, peer)
@@ -135,7 +146,7 @@ func (k *link) addProgress(e *raftdiag.Event) {
 	k.match = e.Match
 }
 
-func (k *link) add(e *raftdiag.Event, key channelKey) {
+func (k *link) add(e *raftdiag.Event, key channelKey) *channel {
 	var own *channel
 	for _, c := range k.channels {
 		switch {
@@ -151,6 +162,7 @@ func (k *link) add(e *raftdiag.Event, key channelKey) {
 		k.channels = append(k.channels, own)
 	}
 	own.add(e)
+	return own
 }
 
 // addToTerm counts a message that shows who leads or campaigns in its term.

@@ -23,6 +23,9 @@ var loggers = []struct {
 	{"java", regexp.MustCompile(`\b(?:DEBUG|INFO) +(?:\[[^\]]+\] +)?(?:[a-z]\w*\.)*[A-Z]\w* +[-:] |"(?:logger_name|loggerName)":`)},
 	// the same time with a comma, and no logger: Java's layouts have a thread, a class or a padded level
 	{"python", regexp.MustCompile(`^[\d-]{10} [\d:]{8},\d{3} (?:DEBUG|INFO) [^\s\[]`)},
+	// the set-ups of explain logging, which print no logger
+	{"python", regexp.MustCompile(`^[\d-]{10}T[\d:]{8}\.\d{3}Z INFO [a-z ]+ node=`)},
+	{"c", regexp.MustCompile(`^[\d-]{10}T[\d:]{8}\.\d{6}Z [a-z ]+ node=`)},
 }
 
 // chooseLanguage returns the language that the format of the first statement or line shows, or else Go.

@@ -22,6 +22,7 @@ type logs struct {
 	bad    []parser.BadStatement // of all logs together
 
 	mapping *parser.MappingOutcome // nil without one
+	report  *raftdiag.Report       // without an answer if the logs cannot be diagnosed
 
 	lines           map[*stage.Stage]int64
 	fields          map[channelKey]raftdiag.Field // by type and step, without a peer
@@ -33,7 +34,7 @@ type logs struct {
 // join ends the collection. It attributes the lanes whose lines name no node.
 func (c *Collector) join(read *parser.Result) *logs {
 	in := &logs{read: read, names: raftdiag.NodeNames{}, lines: map[*stage.Stage]int64{}, fields: map[channelKey]raftdiag.Field{}}
-	in.mapping = c.mapping
+	in.mapping, in.report = c.mapping, cmp.Or(c.report, &raftdiag.Report{})
 	slices.SortStableFunc(c.feeds, func(a, b *feed) int { return cmp.Compare(a.order, b.order) })
 
 	byGroup := map[string][]*lane{}

@@ -83,6 +83,7 @@ var mappedRemedies = map[*rule]string{
 	votersWithoutSelf: "Capture a list as {voters} only if it has the node itself.",
 	loggedTwice:       "Map only one of the lines that the node logs for a message: the fullest that every message gets.",
 	offByOne:          "Shift the index, as in {match-1} or {prev+1}, or write first_index: 0.",
+	endsDisagree:      "Capture the same value of the message in both rules.",
 	missingLog:        "Pass the logs of all nodes, and capture {peer} in the spelling of {node}.",
 	oneEnd:            "Add a rule if the program logs it.",
 	missingKeys:       "Capture what the line shows, or set what it implies.",

@@ -29,6 +29,7 @@ type Result struct {
 	Hints    []Finding `json:"hints"`
 	Missing  *Missing  `json:"missing"` // nil if the logs have every statement that a healthy run logs
 
+	Run     *Run     `json:"run"`               // nil if the logs cannot be diagnosed
 	Mapping *Mapping `json:"mapping,omitempty"` // nil without one
 }
 
@@ -83,6 +84,7 @@ type Missing struct {
 	Where     string `json:"where"`
 	Adds      string `json:"adds"`
 	Language  string `json:"language"`
+	Guide     string `json:"guide"` // the topic of raftdiag explain logging
 	Code      string `json:"code"`
 }
 
@@ -93,6 +95,9 @@ func (r *Result) Redact(text, file func(string) string) {
 	}
 	for i := range r.Nodes {
 		r.Nodes[i].Node = text(r.Nodes[i].Node)
+	}
+	if r.Run != nil {
+		r.Run.Headline = text(r.Run.Headline)
 	}
 	if r.Mapping != nil {
 		for i := range r.Mapping.Rules {

@@ -126,6 +126,10 @@ func TestRules(t *testing.T) {
 		"a healthy run": {run: healthyRun()},
 		"one node":      {run: newRun(1, habits{}).elect(1).work(4)},
 
+		// Values.
+		"another value at one end": {healthyRun().change(sentAppends, set("prev_log_term", 7)), "ends-disagree", "", "disagree on prev_log_term"},
+		"a key at one end only":    {run: healthyRun().change(sentAppends, set("prev_log_term", nil))},
+
 		// Fields.
 		"no line has fields": {healthyRun().change(all, dropFields), "dropped-fields", "", "without the field node"},
 		"only messages are logged, without fields": {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -211,7 +212,11 @@ func (r *Result) writeHeadline(p *page) {
 	if len(r.Guessed) > 0 {
 		note("Guessed from other words, not read as documented statements: " + strings.Join(r.Guessed, ", ") + ".")
 	}
-	if r.Missing != nil && r.Lines > 0 || slices.ContainsFunc(slices.Concat(r.Mistakes, r.Hints), mayBeOfProgram) {
+
+	mayHideFault := r.Missing != nil && r.Lines > 0 && (r.Run == nil || r.Run.State != raftdiag.Fine)
+	if fault := r.Run.describeFault(); fault != "" {
+		note(fault)
+	} else if mayHideFault || slices.ContainsFunc(slices.Concat(r.Mistakes, r.Hints), mayBeOfProgram) {
 		note("check wants a healthy run: a fault can look like bad logging.")
 	}
 }
@@ -367,7 +372,7 @@ func (r *Result) writeMore(p *page, l layout, o report.Options, areNodesFolded b
 	}
 
 	if r.Missing != nil && l.hasMissing {
-		p.wrap(strong, "All statements: ", "raftdiag explain logging "+r.Missing.Language, 2, 0)
+		p.wrap(strong, "All statements: ", "raftdiag explain logging "+r.Missing.Guide, 2, 0)
 	}
 	if len(omitted) > 0 {
 		label, command := "For "+phrase.List(omitted)+":", strings.TrimSpace(cmp.Or(o.Command, "raftdiag check")+" --full "+o.Arguments)

@@ -1,0 +1,23 @@
+package logcheck
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/snippet"
+)
+
+// findLibrary returns how a program on a library logs, or the zero value if the logs identify none.
+func (in *logs) findLibrary() snippet.Library {
+	if slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.tracer == "hashicorptrace" }) {
+		return snippet.ForLibrary(raftdiag.HashicorpRaft, true)
+	}
+
+	hasHelper := slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.hasReadies })
+	for _, g := range in.report.Groups {
+		if g.Library != raftdiag.UnknownSystem {
+			return snippet.ForLibrary(g.Library, hasHelper)
+		}
+	}
+	return snippet.ForLibrary(in.read.System(), hasHelper)
+}
