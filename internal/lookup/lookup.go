@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/privacy/payload"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -179,7 +180,7 @@ func (x *Index) explainReading(reading parser.Reading, line string) Entry {
 
 	own := rule{Rule: cmp.Or(reading.Rule, &systems.Rule{}), pack: x.packs.Find(raftdiag.UnknownSystem), dialect: reading.Dialect}
 	e := x.explainEvent(own, &reading.Event, line)
-	e.Text = cmp.Or(e.Text, x.formats.ReadMessage(line))
+	e.Text = cmp.Or(e.Text, x.formats.ReadMessage(payload.Mask(line)))
 	if reading.Event.Kind == raftdiag.Panicked {
 		e.Dialect = "a panic"
 	}
