@@ -315,6 +315,9 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 	}
 	if x.ofTests != nil && len(x.query.Groups) == 0 {
 		view.Answer = x.ofTests.Answer
+		if !x.listsMessages() { // merged clusters would look faulty
+			return view
+		}
 	}
 
 	var events []raftdiag.Saying

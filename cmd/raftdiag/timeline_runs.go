@@ -67,7 +67,12 @@ func (x *timelineRequest) chooseRun(tests *testrun.Diagnosis) *analysis.Query {
 		return nil
 	}
 
-	chosen := tests.Report.Answer.Group
+	a := tests.Report.Answer
+	chosen := a.Group
+	if tests.QueryOf(chosen) == nil && len(a.Steps) > 0 {
+		fmt.Fprintf(x.warnings, "raftdiag: warning: no Raft line is known to belong to %s. %s\n",
+			report.Safe(chosen), report.Safe(a.Steps[0].Says))
+	}
 	if others := slices.DeleteFunc(tests.Groups(), func(g string) bool { return g == chosen }); len(others) > 0 {
 		fmt.Fprintf(x.warnings, "raftdiag: test run %s; other runs: %s (hint: --group)\n",
 			report.Safe(strconv.Quote(chosen)), report.Safe(quoteFirstFew(others)))

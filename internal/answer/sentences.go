@@ -75,7 +75,7 @@ var sentences = map[string]string{
 	"no-end":          "These logs show errors, and no recovery after them.",
 	"test-open":       "The Raft logs do not show why the test failed.",
 	"test-timeout":    "The test timed out, and the Raft logs do not show why.",
-	"test-stalls":     "They end in a stall that the test may have injected.",
+	"test-stalls":     "They end during an incident that the test may have injected.",
 	"test-drops":      "The test may drop these messages on purpose.",
 	"read-stacks":     "Read where the test waits in the stacks below its message. If it was only slow, raise -timeout.",
 	"test-stops-node": "{who} stopped, which the test may have intended.",

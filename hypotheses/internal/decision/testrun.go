@@ -21,6 +21,11 @@ func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
 	if g.Test == "" || a.FailurePoint != nil || !causes.Has(generic.Deref(a.Cause), causes.EndsProcess) {
 		return
 	}
+	hasCrashed := func(m raftdiag.MemberAccount) bool { return m.Standing == raftdiag.StandingCrashed }
+	if slices.ContainsFunc(generic.Deref(g.Accounts).Members, hasCrashed) {
+		return
+	}
+
 	also := a.Also
 	if len(a.Nodes) > 0 {
 		also = slices.Insert(slices.Clone(also), 0, answer.Say("test-stops-node", answer.About(g, a.Nodes)))

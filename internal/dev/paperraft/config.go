@@ -40,6 +40,9 @@ type Config struct {
 
 	Slowness Slowness
 
+	// Linger makes the run a test: a stopped node goes on logging for this long, and all are stopped at the end.
+	Linger time.Duration
+
 	Learners  int           // the last nodes of the first configuration
 	Changes   []Change      // of members, in their order; faults wait for them
 	ChangesAt time.Duration // the start of the first change

@@ -106,6 +106,10 @@ func (n *node) start() {
 }
 
 func (n *node) stop(how Effect) {
+	if n.sim.Linger > 0 {
+		n.linger()
+	}
+
 	n.isUp = false
 	n.stops++
 	n.role = Follower

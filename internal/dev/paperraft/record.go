@@ -9,6 +9,8 @@ type Run struct {
 	Records  []Record   // of all nodes, in the order of time
 	Messages []*Message // in the order of their creation, also those that were never sent
 
+	LateRecords []Record // of stopped nodes; see [Config.Linger]
+
 	Injections []Injection // in the order of time
 	Members    *Members    // the last committed configuration
 

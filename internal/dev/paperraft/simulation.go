@@ -49,6 +49,9 @@ func Simulate(c Config) *Run {
 	if leader := s.leader(); leader != nil {
 		s.EndLeader = leader.id
 	}
+	if c.Linger > 0 {
+		s.tearDown()
+	}
 	return s.Run
 }
 

@@ -20,10 +20,7 @@ func SimulatePaper(c paperraft.Config, set Placements) (*paperraft.Run, Logs) {
 		c.Logging.Matches = paperraft.Never
 	}
 
-	w := &paperWriter{run: paperraft.Simulate(c), set: set, lines: map[NodeID][]*Line{}, entries: map[paperraft.Index]paperraft.Record{}}
-	for i := range c.Nodes {
-		w.nodes = append(w.nodes, &paperNode{id: paperraft.NodeID(i + 1)})
-	}
+	w := newPaperWriter(paperraft.Simulate(c), set)
 	for _, r := range w.run.Records {
 		w.expireWaits(r.At)
 		w.write(r)
@@ -38,6 +35,14 @@ type paperWriter struct {
 	lines   map[NodeID][]*Line
 	nodes   []*paperNode
 	entries map[paperraft.Index]paperraft.Record // the append at each index in the highest term
+}
+
+func newPaperWriter(run *paperraft.Run, set Placements) *paperWriter {
+	w := &paperWriter{run: run, set: set, lines: map[NodeID][]*Line{}, entries: map[paperraft.Index]paperraft.Record{}}
+	for i := range run.Nodes {
+		w.nodes = append(w.nodes, &paperNode{id: paperraft.NodeID(i + 1)})
+	}
+	return w
 }
 
 type paperNode struct {

@@ -105,7 +105,8 @@ func (f *Failure) Concerns(e *raftdiag.Episode) bool {
 	case isOfElections:
 		// A test that reaches the runner's timeout while writes commit was not waiting for a leader.
 		isServed := e.Impact != raftdiag.Blocked && f.kind == testfail.Hang
-		return f.beginsInPeriod(e) && !isServed && !blamesLinks(cause)
+		isAboutOthers := f.debt != nil && slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return blamesLinks(c.Name) })
+		return f.beginsInPeriod(e) && !isServed && !blamesLinks(cause) && !isAboutOthers
 	case e.Impact == raftdiag.NoImpact:
 		return !blamesLinks(cause) && f.involvesFollower(e)
 	case e.Index != nil:

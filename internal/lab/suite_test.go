@@ -1,0 +1,199 @@
+package lab_test
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+)
+
+func answerOnTest(t *testing.T, output []byte, run raftdiag.TestRun) *raftdiag.Answer {
+	return answerOnTestFiles(t, []statementlog.File{{Name: "test.log", Data: output}}, run)
+}
+
+func answerOnTestFiles(t *testing.T, files []statementlog.File, run raftdiag.TestRun) *raftdiag.Answer {
+	dir := t.TempDir()
+	for _, f := range files {
+		if err := os.WriteFile(filepath.Join(dir, f.Name), f.Data, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	r, err := diagnose.Read(t.Context(), []string{dir}, diagnose.Options{Test: run, Workers: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r.Answer
+}
+
+func failedWith(message string) raftdiag.TestRun {
+	return raftdiag.TestRun{Name: "TestA", Outcome: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: message}}
+}
+
+// A correct program is not blamed for the faults of its test, or for the late lines of its stopped instances and of the previous test.
+func TestCorrectSuites(t *testing.T) {
+	forSeeds(t, "seed", seedRange{quick: 3, full: 15, nightly: 300}.list(), func(t *testing.T, seed uint64) {
+		var suite statementlog.Suite
+		suite.Run(paperraft.DrawTest(2*seed), "")
+		c := paperraft.DrawTest(2*seed + 1)
+		output := suite.Run(c, "")
+
+		a := answerOnTest(t, output, raftdiag.TestRun{Outcome: raftdiag.TestPassed})
+		if a.Unsafe || a.State != raftdiag.Fine {
+			t.Errorf("passed: %s: %s %s\n%v", a.State, a.Headline, a.Detail, c)
+		}
+
+		a = answerOnTest(t, output, failedWith("wrong value"))
+		isBlamed := a.Unsafe || len(a.Deviations) > 0
+		if isBlamed || a.State != raftdiag.Open && (a.State != raftdiag.Down || hasServed(paperraft.Simulate(c))) {
+			t.Errorf("failed: %s: %s %s %s\n%v", a.State, a.Headline, a.Because, a.Detail, c)
+		}
+	})
+}
+
+// hasServed reports whether a write commits just before the end of a run.
+func hasServed(run *paperraft.Run) bool {
+	return slices.ContainsFunc(run.Records, func(r paperraft.Record) bool {
+		return r.Kind == paperraft.Committed && r.Role == paperraft.Leader && run.End-r.At < run.Election
+	})
+}
+
+// A bug that the plain logs show is also named if they are those of a failed test.
+func TestBugsInFailedTests(t *testing.T) {
+	for _, bug := range sweep.Every(8, paperraft.Bugs()) {
+		t.Run(string(bug.Rule), func(t *testing.T) {
+			run := ordinary.RunPlain(bug, true)
+			if a := answerOnTestFiles(t, run.Files(), failedWith("gave up")); !run.Grade(a).NamesRule {
+				t.Error(describeBugRun(run, a))
+			}
+		})
+	}
+}
+
+// cutOff sends rounds of heartbeats, of which those to some nodes are lost.
+func (s *script) cutOff(rounds int, nodes ...int) {
+	s.followers = slices.DeleteFunc([]int{2, 3}, func(n int) bool { return slices.Contains(nodes, n) })
+	for range rounds {
+		s.idle(1)
+		for _, n := range nodes {
+			s.log(1, "sending message", "type=AppendEntries peer=%d term=%d prev_log_index=%d prev_log_term=1 entries=%d commit=%d",
+				n, s.term, s.commit, s.last-s.commit, s.commit)
+		}
+	}
+}
+
+// commitOnLeader makes a write of which the followers log nothing but the messages.
+func (s *script) commitOnLeader() {
+	s.propose()
+	s.replicate(s.last)
+	followers := s.followers
+	s.followers = nil
+	s.commitTo(s.last)
+	s.log(1, "proposal done", "index=%d", s.last)
+	s.followers = followers
+}
+
+// tearDown stops the nodes, and returns their lines as one output.
+func (s *script) tearDown() []byte {
+	var lines [][]byte
+	for node := 1; node <= 3; node++ {
+		s.log(node, "stopping node", "")
+		lines = slices.AppendSeq(lines, bytes.Lines([]byte(s.logs[node].String())))
+	}
+	slices.SortFunc(lines, bytes.Compare)
+	return bytes.Join(lines, nil)
+}
+
+func TestFailedTests(t *testing.T) {
+	unapplied := func(rounds int) func(*script) {
+		return func(s *script) {
+			s.commitOnLeader()
+			s.log(2, "committed", "commit=%d", s.last)
+			s.log(3, "committed", "commit=%d", s.last)
+			s.idle(rounds)
+		}
+	}
+	isolated := func(s *script) {
+		s.propose()
+		s.cutOff(50, 2, 3)
+	}
+	allApart := func(s *script) {
+		s.propose()
+		for term := 2; term < 8; term++ {
+			s.cutOff(4, 2, 3)
+			s.log(2, "sending message", "type=RequestVote peer=3 term=%d", term)
+			s.log(3, "sending message", "type=RequestVote peer=2 term=%d", term)
+		}
+	}
+
+	for name, c := range map[string]struct {
+		play       func(*script)
+		message    string
+		state      raftdiag.AnswerState
+		rule, says string
+	}{
+		"one write is not applied": {play: unapplied(8), state: raftdiag.Impaired, rule: "no-apply"},
+		"the test does not wait":   {play: unapplied(2), state: raftdiag.Open, says: "do not show why"},
+		"the test saw no stall":    {play: unapplied(8), message: "got index 4 but expected 3", state: raftdiag.Open, says: "a proposal returns"},
+		"one commit is not learned": {state: raftdiag.Impaired, rule: "commit-not-learned", play: func(s *script) {
+			s.commitOnLeader()
+			s.idle(10)
+		}},
+		"a follower rejects what it has": {state: raftdiag.Impaired, rule: "match-rejected", play: func(s *script) {
+			s.followers = []int{2}
+			for range 10 {
+				s.idle(1)
+				s.deliver(1, 3, "type=AppendEntries term=1 prev_log_index=2 prev_log_term=1 entries=0 commit=2")
+				s.deliver(3, 1, "type=AppendEntriesReply term=1 success=false")
+			}
+		}},
+		"a follower is cut off": {state: raftdiag.Open, says: "do not show why", play: func(s *script) {
+			for range 6 {
+				s.cutOff(3, 3)
+				s.serve(1)
+			}
+		}},
+		"no commit beside a follower that is cut off": {state: raftdiag.Down, rule: "no-commit", play: func(s *script) {
+			s.cutOff(3, 3)
+			s.stall(1, func() { s.cutOff(12, 3) })
+		}},
+		"a partition has healed": {state: raftdiag.Open, says: "do not show why", play: func(s *script) {
+			isolated(s)
+			s.cutOff(0)
+			s.replicate(s.last)
+			s.commitTo(s.last)
+			s.serve(2)
+		}},
+		"the majority does not campaign": {play: isolated, state: raftdiag.Down, rule: "no-campaign", says: "2 and 3 are a majority"},
+		"no majority is connected":       {play: allApart, state: raftdiag.Down, says: "may drop these messages"},
+		"a timeout without a stall": {play: func(*script) {}, message: "panic: test timed out after 9s", state: raftdiag.Open,
+			says: "The test timed out"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScript().serve(2)
+			c.play(s)
+			output := s.tearDown()
+
+			a, rule := answerOnTest(t, output, failedWith(c.message)), ""
+			if len(a.Deviations) > 0 {
+				rule = a.Deviations[0].Rule
+			}
+			if says := fmt.Sprint(a.Headline, a.Detail, a.Steps); a.State != c.state || rule != c.rule || !strings.Contains(says, c.says) {
+				t.Errorf("%s by the rule %q: %s", a.State, rule, says)
+			}
+			if a := answerOnTest(t, output, raftdiag.TestRun{Outcome: raftdiag.TestPassed}); a.State != raftdiag.Fine {
+				t.Errorf("if it passes: %s: %s", a.State, a.Headline)
+			}
+		})
+	}
+}
