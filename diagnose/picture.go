@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
@@ -43,6 +44,10 @@ func (l *Logs) draw(in picture.Input, messages bool) *picture.Model {
 		return picture.Build(in)
 	}
 	if lives := l.Timelines.Build(name); len(lives) > 0 {
+		if l.Timelines.HadLateLines(name) {
+			in.Recorder = recordLanes(lives)
+		}
+
 		last := lives[len(lives)-1]
 		in.Messages, in.Proposals = last.Passages(timeline.Filter{}), last.Proposals(timeline.Filter{})
 		in.Text, in.Mask, in.Writer = l.Text, l.MaskMapped, last.Writer
@@ -54,4 +59,27 @@ func (l *Logs) draw(in picture.Input, messages bool) *picture.Model {
 		}
 	}
 	return picture.Build(in)
+}
+
+// recordLanes records the lines that the lanes of one source have kept. The recorder of the reading has also seen those of stopped
+// instances, and would draw a node as the leader for the last heartbeat of its predecessor.
+func recordLanes(lives []*timeline.Timeline) *picture.Recorder {
+	var rows []timeline.Proof
+	for _, life := range lives {
+		for _, lane := range life.Lanes {
+			for i, end := lane.Bounds(); i < end; i++ {
+				rows = append(rows, lane.Proof(i))
+			}
+		}
+	}
+	slices.SortStableFunc(rows, func(a, b timeline.Proof) int { return cmp.Compare(a.Position().Line, b.Position().Line) })
+
+	rec := &picture.Recorder{}
+	add := rec.Tap(rows[0].Position().Source, 0, func(*raftdiag.Event) {})
+	var e raftdiag.Event
+	for _, p := range rows {
+		p.Lane.ReadEvent(p.I, &e)
+		add(&e)
+	}
+	return rec
 }

@@ -21,6 +21,8 @@ type TimelineView struct {
 
 	Heading      string // says how the entry of WriteEntry was chosen; may be empty
 	HasTimeRange bool   // the user has chosen one, so the summary lists all its events
+
+	IsOnlyAnswer bool // the lines that Answer is about are not known, so there are no parts or events
 }
 
 // A TimelinePart is one group, from one bootstrap to the next.
@@ -124,7 +126,7 @@ func (v *TimelineView) newPage(o Options) *page {
 	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil && part.Write.Outcome == WriteStuck })
 
 	switch a := v.Answer; {
-	case !hasContent:
+	case !hasContent && !v.IsOnlyAnswer:
 		p.line(styled(warn, "No Raft messages or events to show."))
 	case a != nil && (!isExplained || a.Unsafe) && (screen.LabelOf(a) != screen.OK || !hasWrite):
 		// A write that commits, or is merely under way, would read as an all-clear.

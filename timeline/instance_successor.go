@@ -1,7 +1,6 @@
 package timeline
 
 import (
-	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -18,14 +17,15 @@ const lastTimer = 3 * time.Second
 type instance struct {
 	start raftdiag.Event // zero if the log begins later
 
-	term, led       raftdiag.Term // the highest, and the last in which it sent a leader's message
+	term, led       raftdiag.Term // the highest that others have seen or sent, and the last in which it sent a leader's message
 	commit, applied raftdiag.Index
 	told            raftdiag.Index // the highest index that a leader has called committed
 
-	campaign  raftdiag.Term   // its last
-	answered  []raftdiag.Term // its campaigns that reached a voter
-	isElected bool            // a line says so, or it needs no votes
-	isStopped bool
+	campaign  raftdiag.Term          // its last
+	answered  map[raftdiag.Term]bool // its campaigns that reached a voter
+	isElected bool                   // a line says so, or it needs no votes
+
+	hasCampaigned, isStopped bool
 }
 
 // mayHaveLed reports whether any line of a leader fits the instance.
@@ -43,8 +43,11 @@ type lateFinder struct {
 	l    *Lane
 	late []int
 
-	own      instance
-	previous []instance // the newest last
+	own, previous instance
+
+	// Several predecessors may run on. These are the terms that they have reached, and the commit index in each that they lead.
+	reached map[raftdiag.Term]bool
+	leading map[raftdiag.Term]raftdiag.Index
 
 	campaigns, commits, applies []suspect
 
@@ -53,7 +56,8 @@ type lateFinder struct {
 }
 
 func (log *sharedLog) listLateRows(l *Lane) []int {
-	f := lateFinder{sharedLog: log, l: l, requests: map[raftdiag.NodeID]raftdiag.Message{}, failing: map[Channel]int{}}
+	f := lateFinder{sharedLog: log, l: l, requests: map[raftdiag.NodeID]raftdiag.Message{}, failing: map[Channel]int{},
+		reached: map[raftdiag.Term]bool{}, leading: map[raftdiag.Term]raftdiag.Index{}}
 	var e raftdiag.Event
 	for i := range l.hi {
 		l.ReadEvent(i, &e)
@@ -67,16 +71,18 @@ func (log *sharedLog) listLateRows(l *Lane) []int {
 }
 
 func (f *lateFinder) restart(e *raftdiag.Event) {
-	const mostPrevious = 4 // a test may restart a node several times within one election timeout
-
 	if e.Has(raftdiag.HasTerm) {
 		f.settle(&f.campaigns, uint64(e.Term)+1)
 	}
 	f.campaigns, f.commits, f.applies = nil, nil, nil
 
-	f.previous = append(f.previous[max(0, len(f.previous)-mostPrevious):], f.own)
+	f.previous, f.reached[max(f.own.term, f.own.campaign)] = f.own, true
+	if f.own.led > 0 {
+		f.leading[f.own.led] = f.own.commit
+	}
+
 	needsNoVotes := e.Config != nil && len(e.Config.Voters) < 2
-	f.own = instance{start: *e, term: e.Term, isElected: needsNoVotes || !f.logsRoles && !f.logsVotes}
+	f.own = instance{start: *e, term: e.Term, answered: map[raftdiag.Term]bool{}, isElected: needsNoVotes || !f.logsRoles && !f.logsVotes}
 }
 
 // settle gives the predecessor the suspects with at least some value, and clears the others.
@@ -93,14 +99,15 @@ func (f *lateFinder) isSoonAfterStart(e *raftdiag.Event) bool {
 	return time.Duration(e.Time-f.own.start.Time) < lastTimer
 }
 
-// findPrevious returns the predecessor that a line continues, or nil. One whose start the log lacks may be in any state.
-func (f *lateFinder) findPrevious(e *raftdiag.Event, continues func(*instance) bool) *instance {
-	for k := len(f.previous) - 1; k >= 0; k-- {
-		if p := &f.previous[k]; continues(p) || p.start.Kind != raftdiag.Booted && f.isSoonAfterStart(e) {
-			return p
-		}
-	}
-	return nil
+// mayFollowAny reports whether a line may continue a predecessor whose own lines precede the log, and which may be in any state.
+func (f *lateFinder) mayFollowAny(e *raftdiag.Event) bool {
+	return f.previous.start.Kind != raftdiag.Booted && f.isSoonAfterStart(e)
+}
+
+// settleCampaigns takes a line that shows the successor not to have campaigned in a term or later.
+func (f *lateFinder) settleCampaigns(term raftdiag.Term) {
+	f.settle(&f.campaigns, uint64(term))
+	f.own.campaign = min(f.own.campaign, term-1)
 }
 
 func (f *lateFinder) visit(i int, e *raftdiag.Event) {
@@ -114,12 +121,7 @@ func (f *lateFinder) visit(i int, e *raftdiag.Event) {
 	case raftdiag.SendFailed:
 		f.visitFailure(i, e)
 	case raftdiag.RoleChanged:
-		if e.Role == raftdiag.Leader {
-			f.own.isElected = f.own.isElected || !f.logsVotes
-			f.own.answered = append(f.own.answered, e.Term)
-		} else if e.Role == raftdiag.Candidate || len(f.campaigns) > 0 && uint64(e.Term) == f.campaigns[len(f.campaigns)-1].value {
-			f.visitCampaign(i, e)
-		}
+		f.visitRole(i, e)
 	case raftdiag.ProgressRow:
 		if !f.own.mayHaveLed() && f.isSoonAfterStart(e) {
 			f.late = append(f.late, i)
@@ -131,13 +133,26 @@ func (f *lateFinder) visit(i int, e *raftdiag.Event) {
 	}
 }
 
+func (f *lateFinder) visitRole(i int, e *raftdiag.Event) {
+	// A stopped leader steps down if it checks its quorum, and a stopped candidate may give up.
+	stepsDownInOtherTerm := e.Term > f.own.term && (f.reached[e.Term] || f.mayFollowAny(e))
+
+	switch {
+	case e.Role == raftdiag.Leader:
+		f.own.isElected = f.own.isElected || !f.logsVotes
+		f.own.answered[e.Term] = true
+	case e.Role == raftdiag.Candidate, stepsDownInOtherTerm:
+		f.visitCampaign(i, e)
+	}
+}
+
 func (f *lateFinder) visitReceipt(e *raftdiag.Event) {
 	own := &f.own
 	own.term, own.told = max(own.term, e.Term), max(own.told, e.Commit, e.Snapshot)
 	if !e.Type.IsResponse() {
 		f.requests[e.From] = e.Message
 	} else if e.Type == raftdiag.MsgVoteResp && own.campaign > 0 { // the voter's own lines may be missing
-		own.answered = append(own.answered, own.campaign)
+		own.answered[own.campaign] = true
 	}
 }
 
@@ -157,51 +172,71 @@ func (f *lateFinder) visitSend(i int, e *raftdiag.Event) {
 	case e.Type == raftdiag.MsgVote && !f.isDelivered(f.l, i):
 		f.visitCampaign(i, e)
 	case e.Type == raftdiag.MsgVote:
-		f.own.term, f.own.campaign, f.own.answered = max(f.own.term, e.Term), e.Term, append(f.own.answered, e.Term)
-		f.settle(&f.campaigns, uint64(e.Term)+1)
+		f.own.term, f.own.campaign, f.own.hasCampaigned = max(f.own.term, e.Term), e.Term, true
+		f.own.answered[e.Term] = true
+		f.settleCampaigns(e.Term + 1)
 		f.settleIndexes(e.Index)
 	case e.Type == raftdiag.MsgVoteResp && request.Type == raftdiag.MsgVote && agrees: // a candidate has voted for itself
-		f.settle(&f.campaigns, uint64(request.Term))
+		f.settleCampaigns(request.Term)
 		f.settleIndexes(request.Index)
 	case e.Type == raftdiag.MsgAppResp && request.Type == raftdiag.MsgApp && agrees:
-		f.settle(&f.campaigns, uint64(request.Term)+1)
+		f.settleCampaigns(request.Term + 1)
 	case e.Type == raftdiag.MsgHeartbeatResp && e.Term == request.Term:
-		f.settle(&f.campaigns, uint64(request.Term)+1)
+		f.settleCampaigns(request.Term + 1)
 	}
 }
 
 // visitCampaign takes a line of a campaign, other than a request that is delivered.
 func (f *lateFinder) visitCampaign(i int, e *raftdiag.Event) {
-	f.own.campaign = e.Term
-	p := f.findPrevious(e, func(p *instance) bool { return e.Term == p.term+1 || e.Term == p.campaign })
-	if p != nil || f.own.isStopped {
+	own := &f.own
+	isAtOrAfter := func(term raftdiag.Term) bool { return e.Term == term || e.Term == term+1 }
+
+	// A start may be logged with term 0 before the state is loaded, and a request long after its campaign.
+	isUnknown := own.term == 0 || !e.Has(raftdiag.HasTerm)
+	isNext := isAtOrAfter(own.term) || isAtOrAfter(own.campaign)
+	fits := isUnknown || isNext || own.answered[e.Term]
+
+	continues := f.reached[e.Term] || f.reached[e.Term-1] || f.mayFollowAny(e)
+	if continues {
+		f.reached[e.Term] = true
+	}
+	if continues && !fits {
+		f.drop(i, e)
+		return
+	}
+
+	own.campaign = max(own.campaign, e.Term)
+	own.hasCampaigned = true
+	if continues || own.isStopped {
 		f.campaigns = append(f.campaigns, suspect{i, uint64(e.Term)})
 	}
-	if p != nil {
-		p.term, p.campaign = e.Term, e.Term
-	}
-	if p == nil || e.Term == f.own.term+1 {
-		f.own.term = max(f.own.term, e.Term)
+}
+
+// drop gives the predecessor a row and, if that is a send, its failure.
+func (f *lateFinder) drop(i int, e *raftdiag.Event) {
+	f.late = append(f.late, i)
+	if e.Kind == raftdiag.Sent {
+		f.failing[Channel{To: e.To, Type: e.Type}]++
 	}
 }
 
 func (f *lateFinder) visitLeadersMessage(i int, e *raftdiag.Event) {
 	own := &f.own
-	fits := own.isElected || e.Term == own.led || slices.Contains(own.answered, e.Term)
-	p := f.findPrevious(e, func(p *instance) bool { return p.led == e.Term })
+	fits := own.isElected || e.Term == own.led || own.answered[e.Term]
+	commit, continues := f.leading[e.Term]
 
 	// The same node may lead the same term in two tests. Then only the commit index tells them apart.
-	hasOldCommit := p != nil && e.Commit > 0 && e.Commit == p.commit && e.Commit != own.commit
-	if p != nil && (!fits || hasOldCommit) && !f.isDelivered(f.l, i) {
-		p.led, p.commit = e.Term, max(p.commit, e.Commit)
-		f.late = append(f.late, i)
-		f.failing[Channel{To: e.To, Type: e.Type}]++
+	hasOldCommit := e.Commit > 0 && e.Commit == commit && e.Commit != own.commit
+	isOfPredecessor := hasOldCommit || !fits && (continues || f.mayFollowAny(e))
+	if isOfPredecessor && !f.isDelivered(f.l, i) {
+		f.leading[e.Term], f.reached[e.Term] = e.Commit, true
+		f.drop(i, e)
 		return
 	}
 
 	own.led, own.commit = e.Term, max(own.commit, e.Commit)
 	if len(f.campaigns) > 0 && f.isDelivered(f.l, i) {
-		f.settle(&f.campaigns, uint64(e.Term)+1)
+		f.settleCampaigns(e.Term + 1)
 	}
 }
 
@@ -209,7 +244,7 @@ func (f *lateFinder) visitLeadersMessage(i int, e *raftdiag.Event) {
 func (f *lateFinder) visitFailure(i int, e *raftdiag.Event) {
 	c := Channel{To: max(e.To, e.Peer), Type: e.Type}
 	isOfOtherLeader := isLeadersType(e.Type) && !f.own.mayHaveLed()
-	isOfOtherCandidate := e.Type == raftdiag.MsgVote && f.logsRoles && f.own.campaign == 0
+	isOfOtherCandidate := e.Type == raftdiag.MsgVote && f.logsRoles && !f.own.hasCampaigned
 	if f.failing[c] > 0 || isOfOtherLeader || isOfOtherCandidate {
 		f.failing[c] = max(0, f.failing[c]-1)
 		f.late = append(f.late, i)
@@ -217,9 +252,10 @@ func (f *lateFinder) visitFailure(i int, e *raftdiag.Event) {
 }
 
 // visitIndex takes a line with the commit index or the applied index, which field selects.
-func (f *lateFinder) visitIndex(i int, e *raftdiag.Event, index raftdiag.Index, suspects *[]suspect, field func(*instance) *raftdiag.Index) {
+func (f *lateFinder) visitIndex(i int, e *raftdiag.Event, index raftdiag.Index, suspects *[]suspect,
+	field func(*instance) *raftdiag.Index) {
 	isUntold := index > f.own.told && !f.own.mayHaveLed() && f.isSoonAfterStart(e)
-	isSuspect := isUntold && index > *field(&f.previous[len(f.previous)-1])
+	isSuspect := isUntold && index > *field(&f.previous)
 	if n := len(*suspects); n > 0 && (!isSuspect || uint64(index) <= (*suspects)[n-1].value) {
 		f.settle(suspects, uint64(index))
 	}

@@ -179,7 +179,7 @@ func TestTimelineOfAnotherRun(t *testing.T) {
 	dir := t.TempDir()
 	writeSuiteFile(t, dir, "out", listSuiteOutputs()["go -v"].text)
 
-	for flag, want := range map[string]string{"--group=TestGet": "OK", "--line=out:6": "RequestVote"} {
+	for flag, want := range map[string]string{"--group=TestGet": "last committed write", "--line=out:6": "RequestVote"} {
 		if a := program.Run(t, dir, nil, "timeline", flag, "out"); !strings.Contains(string(a.Out), want) {
 			t.Errorf("%s: want %q in:\n%s%s", flag, want, a.Out, a.Err)
 		}

@@ -316,6 +316,7 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 	if x.ofTests != nil && len(x.query.Groups) == 0 {
 		view.Answer = x.ofTests.Answer
 		if !x.listsMessages() { // merged clusters would look faulty
+			view.IsOnlyAnswer = true
 			return view
 		}
 	}

@@ -42,6 +42,8 @@ func TestLateLines(t *testing.T) {
 			-sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=7 commit=7
 			-send failed node=1 peer=2 type=AppendEntries error=closed
 			sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=2 commit=2`,
+		"the earlier leader steps down": start + `
+			-role changed node=1 role=follower term=2` + elect,
 		"a leader restarts": led + `
 			starting node node=1 term=1 last_index=2 voters=[1,2]
 			-sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=2`,
@@ -57,6 +59,12 @@ func TestLateLines(t *testing.T) {
 			-sending message node=2 peer=1 type=RequestVote term=2` + beat,
 		"a campaign beside a successor that votes": start + `
 			-role changed node=2 role=candidate term=1` + elect,
+		"two instances keep campaigning": led + `
+			-role changed node=2 role=candidate term=20
+			-role changed node=2 role=candidate term=40
+			starting node node=2 term=1 last_index=2 voters=[1,2]
+			-sending message node=2 peer=1 type=RequestVote term=21
+			-sending message node=2 peer=1 type=RequestVote term=41`,
 		"a campaign that fits both": led + `
 			starting node node=2 term=1 last_index=2 voters=[1,2]
 			sending message node=2 peer=1 type=RequestVote term=2`,

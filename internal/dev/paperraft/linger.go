@@ -13,7 +13,7 @@ func DrawTest(seed uint64) Config {
 	rng := rand.New(rand.NewPCG(seed, 3))
 	c := drawCluster(rng)
 	c.Seed, c.HasService, c.Logging.ClockOffsets = seed, true, nil
-	c.Linger = pick(rng, c.Heartbeat, c.LongestElection())
+	c.Linger = pick(rng, c.Heartbeat, c.LongestElection(), 20*c.LongestElection()) // some programs never notice
 	elections := func(least, most float64) time.Duration { return scale(rng, c.LongestElection(), least, most) }
 
 	at := elections(2, 3)

@@ -164,7 +164,8 @@ func (f *Failure) Account(g *raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Epi
 
 // narrow limits the symptom of a stall to the last period and, if they are a majority, to the connected nodes. f may be nil.
 func (f *Failure) narrow(s *rules.Symptom) {
-	if f == nil || s.Steps&rules.Safe != 0 {
+	hasCrashed := func(l *timeline.Lane) bool { return findCrash(l).OK() } // no test injects a panic
+	if f == nil || s.Steps&rules.Safe != 0 || slices.ContainsFunc(f.t.Lanes, hasCrashed) {
 		return
 	}
 	s.Since = max(s.Since, f.begin)

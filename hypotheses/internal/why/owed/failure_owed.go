@@ -37,7 +37,8 @@ func (f *Failure) findMissingLeader() *overdue {
 	}
 
 	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedLeader, point: catalogue.NoLeader,
-		says:  fmt.Sprintf("%s are a majority, and elected no leader in %s", phrase.Nodes(formatIDs(f.connected)), phrase.Duration(f.end-from.At)),
+		says: fmt.Sprintf("%s are a majority, and elected no leader in %s",
+			phrase.Nodes(formatIDs(f.connected)), phrase.Duration(f.end-from.At)),
 		lines: []mark{{from.Proof, "they have no leader from here on"}}}
 }
 
