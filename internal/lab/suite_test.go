@@ -114,6 +114,36 @@ func (s *script) tearDown() []byte {
 	return bytes.Join(lines, nil)
 }
 
+// A breach explains a failure only if it can cause what the test saw.
+func TestBreachInFailedTest(t *testing.T) {
+	play := func(rounds int) []byte {
+		s := newScript().serve(2)
+		s.propose()
+		s.elect(1)
+		s.replicate(s.last) // by counting the replicas of an older term's entry
+		s.commitTo(s.last)
+		s.idle(2)
+		s.commitOnLeader()
+		s.idle(rounds)
+		return s.tearDown()
+	}
+
+	for _, c := range []struct {
+		rounds        int
+		message, rule string
+		isDoubted     bool
+	}{
+		{1, "committed values do not match", "old-term-committed", false},
+		{1, "failed to reach agreement", "old-term-committed", true},
+		{10, "failed to reach agreement", "commit-not-learned", false},
+	} {
+		a := answerOnTest(t, play(c.rounds), failedWith(c.message))
+		if len(a.Deviations) == 0 || a.Deviations[0].Rule != c.rule || strings.Contains(a.Detail, "why the test failed") != c.isDoubted {
+			t.Errorf("%+v: %s %s %s", c, a.Headline, a.Because, a.Detail)
+		}
+	}
+}
+
 func TestFailedTests(t *testing.T) {
 	unapplied := func(rounds int) func(*script) {
 		return func(s *script) {

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
@@ -26,7 +28,14 @@ func combineFailure(ev *Evidence) raftdiag.Group {
 	omitEpisodes(&g, concerns)
 
 	addAccounts(&g, j)
-	addExplanation(&g, j)
+
+	// The copy shares the episodes, so a stall is explained without the breaches that cannot have caused it.
+	fitting := g
+	if areBreachesAside(&g, ev.Options.Failure) {
+		fitting.Violations = nil
+	}
+	addExplanation(&fitting, j)
+
 	ev.sumUp(&g)
 	return g
 }
@@ -45,4 +54,12 @@ func omitEpisodes(g *raftdiag.Group, concerns func(*raftdiag.Episode) bool) {
 	if n := before - len(g.Episodes); n > 0 {
 		g.Notes = append(g.Notes, answer.NoteInjected(n))
 	}
+}
+
+// areBreachesAside reports whether all violations of a group are breaches that are not unsafe, and cannot have caused a failure.
+func areBreachesAside(g *raftdiag.Group, f *raftdiag.TestFailure) bool {
+	return !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool {
+		isAside := func(d raftdiag.Deviation) bool { return generic.Deref(d.Cause) == v.Name && !replay.CanCause(&d, f) }
+		return v.Unsafe || !slices.ContainsFunc(g.Breaches(), isAside)
+	})
 }

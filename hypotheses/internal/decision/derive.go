@@ -30,7 +30,7 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	state, doubt := dc.decideState(g)
 
 	var a raftdiag.Answer
-	v, e := answer.MainFinding(g)
+	v, e := findSubject(g)
 	switch {
 	case v != nil:
 		a = dc.OfViolation(g, v)

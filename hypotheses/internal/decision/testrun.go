@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
@@ -51,33 +52,64 @@ func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 		headline = fmt.Sprintf("The program panicked in %s, at %s:%d.", at.Function, path.Base(at.File), at.Line)
 	}
 
+	var also []string
+	if breaches := g.Breaches(); len(breaches) > 0 {
+		also = []string{answer.SayDeviation(&breaches[0])}
+	}
+	invariants := generic.Filter(a.Deviations, func(d raftdiag.Deviation) bool { return d.IsInvariant })
+	for i := range invariants {
+		invariants[i].Explains = false
+	}
+
 	*a = raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group, Headline: headline,
 		CauseKind: raftdiag.StatedCause, Proof: []raftdiag.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
+		Also: also, Deviations: invariants,
 		Steps: []raftdiag.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}
 	if g.Verdict == raftdiag.Healthy || g.Verdict == raftdiag.Degraded { // writes committed until then
 		a.State = raftdiag.Open
+		if len(invariants) > 0 {
+			a.State = raftdiag.Impaired
+		}
 	}
 }
 
-// relateToTest words the answer on a failed test's exactly read logs for that test.
-func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
-	if g.Accounts == nil || g.TestRun.Outcome != raftdiag.TestFailed {
-		return
-	}
+// isJudgedByFailure reports whether combineFailure has made a group.
+func isJudgedByFailure(g *raftdiag.Group) bool {
+	return g.Accounts != nil && g.TestRun.Outcome == raftdiag.TestFailed
+}
 
-	kind, _ := testfail.Classify(g.TestRun.Failure)
-	if v, e := answer.MainFinding(g); v != nil || e != nil {
-		if e != nil && isLoss(*e) && len(a.Deviations) == 0 {
+// findSubject is [answer.MainFinding], except that the stall of a failed test precedes a breach which cannot have caused it.
+func findSubject(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
+	if isJudgedByFailure(g) && len(g.Episodes) > 0 && areBreachesAside(g, g.TestRun.Failure) {
+		return nil, answer.MainEpisode(g)
+	}
+	return answer.MainFinding(g)
+}
+
+// relateToTest says how the answer on a failed test's exactly read logs relates to the failure.
+func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
+	switch {
+	case !isJudgedByFailure(g):
+	case len(a.Deviations) > 0 && a.Deviations[0].IsInvariant && a.Episode == nil:
+		if !replay.CanCause(&a.Deviations[0], g.TestRun.Failure) {
+			a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("test-other-cause", phrase.Values{}))
+		}
+	case a.Episode != nil:
+		if isLoss(g.Episodes[*a.Episode]) && len(a.Deviations) == 0 {
 			a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("test-drops", phrase.Values{}))
 		}
-		return
+	case a.State == raftdiag.Open:
+		sayUnexplained(a, g)
 	}
+}
 
+func sayUnexplained(a *raftdiag.Answer, g *raftdiag.Group) {
 	a.Headline, a.Steps = answer.Say("test-open", phrase.Values{}), nil
 	if g.Verdict != raftdiag.Healthy {
 		a.Detail = answer.Say("test-stalls", phrase.Values{})
 	}
 
+	kind, _ := testfail.Classify(g.TestRun.Failure)
 	step := kind.NextStep()
 	if testfail.IsTimeout(g.TestRun.Failure) {
 		a.Headline, step = answer.Say("test-timeout", phrase.Values{}), answer.Say("read-stacks", phrase.Values{})

@@ -72,7 +72,7 @@ func (c *combiner) judgePeriods() {
 // that is stuck in it. Otherwise the test's earlier changes of leader can hide that.
 func (c *combiner) judgeBeforeFailure() {
 	f := c.in.owed.Failure()
-	if f == nil || !f.Begin().OK() || len(c.states) > 0 {
+	if f == nil || !f.Begin().OK() {
 		return
 	}
 	if slices.ContainsFunc(c.results, func(r *result) bool {

@@ -92,7 +92,7 @@ func (f *Failure) Concerns(e *raftdiag.Episode) bool {
 	switch {
 	case !e.IsOngoing():
 		return false
-	case isCrash, isOwnError, e.Mistake != "", generic.Deref(e.Overdue).What == raftdiag.OwedDurability:
+	case isCrash, isOwnError, e.Mistake != "":
 		return true
 	case !f.kind.MayBeWait():
 		return false

@@ -56,6 +56,18 @@ func (s causeSet) has(d *deviation) bool {
 	return slices.Contains(s.rules, d.rule) || isIncluded && !slices.Contains(quietRules, d.rule)
 }
 
+// CanCause reports whether an invariant that a log breaks can have caused a test's failure, which may be nil.
+func CanCause(breach *raftdiag.Deviation, f *raftdiag.TestFailure) bool {
+	i := slices.IndexFunc(rules.Traced, func(r *rules.Rule) bool { return r.Name == breach.Rule })
+	if i < 0 { // nothing is known of its effects
+		return true
+	}
+
+	kind, _ := testfail.Classify(f)
+	broken := rules.Traced[i]
+	return causesOf[kind].has(&deviation{rule: broken}) && (!kind.IsStall() || broken.Stalls != 0)
+}
+
 // testsService reports whether the failed test checks a service: by its message, or because it is outside Raft's package.
 func (r *replay) testsService(kind testfail.Kind) bool {
 	f := r.options.Failure
