@@ -23,6 +23,7 @@ type instance struct {
 
 	campaign  raftdiag.Term          // its last
 	answered  map[raftdiag.Term]bool // its campaigns that reached a voter
+	ask       raftdiag.Message       // its last vote request that was delivered
 	isElected bool                   // a line says so, or it needs no votes
 
 	hasCampaigned, isStopped bool
@@ -30,6 +31,11 @@ type instance struct {
 
 // mayHaveLed reports whether any line of a leader fits the instance.
 func (n *instance) mayHaveLed() bool { return n.isElected || n.led > 0 || len(n.answered) > 0 }
+
+// hasOtherLog reports whether a line is a vote request of the same term as the instance's own, with another last entry.
+func (n *instance) hasOtherLog(e *raftdiag.Event) bool {
+	return e.Kind == raftdiag.Sent && e.Term == n.ask.Term && (e.Index != n.ask.Index || e.LogTerm != n.ask.LogTerm)
+}
 
 // A suspect is a row that fits both instances, with its term or index.
 type suspect struct {
@@ -172,10 +178,7 @@ func (f *lateFinder) visitSend(i int, e *raftdiag.Event) {
 	case e.Type == raftdiag.MsgVote && !f.isDelivered(f.l, i):
 		f.visitCampaign(i, e)
 	case e.Type == raftdiag.MsgVote:
-		f.own.term, f.own.campaign, f.own.hasCampaigned = max(f.own.term, e.Term), e.Term, true
-		f.own.answered[e.Term] = true
-		f.settleCampaigns(e.Term + 1)
-		f.settleIndexes(e.Index)
+		f.visitOwnCampaign(e)
 	case e.Type == raftdiag.MsgVoteResp && request.Type == raftdiag.MsgVote && agrees: // a candidate has voted for itself
 		f.settleCampaigns(request.Term)
 		f.settleIndexes(request.Index)
@@ -186,6 +189,21 @@ func (f *lateFinder) visitSend(i int, e *raftdiag.Event) {
 	}
 }
 
+// visitOwnCampaign takes a vote request that is delivered.
+func (f *lateFinder) visitOwnCampaign(e *raftdiag.Event) {
+	own := &f.own
+	own.term, own.campaign, own.ask = max(own.term, e.Term), e.Term, e.Message
+	own.hasCampaigned, own.answered[e.Term] = true, true
+
+	for _, s := range f.campaigns {
+		if earlier := f.l.Event(s.at); own.hasOtherLog(&earlier) {
+			f.late = append(f.late, s.at)
+		}
+	}
+	f.settleCampaigns(e.Term + 1)
+	f.settleIndexes(e.Index)
+}
+
 // visitCampaign takes a line of a campaign, other than a request that is delivered.
 func (f *lateFinder) visitCampaign(i int, e *raftdiag.Event) {
 	own := &f.own
@@ -194,13 +212,14 @@ func (f *lateFinder) visitCampaign(i int, e *raftdiag.Event) {
 	// A start may be logged with term 0 before the state is loaded, and a request long after its campaign.
 	isUnknown := own.term == 0 || !e.Has(raftdiag.HasTerm)
 	isNext := isAtOrAfter(own.term) || isAtOrAfter(own.campaign)
-	fits := isUnknown || isNext || own.answered[e.Term]
+	hasWonAlready := e.Role == raftdiag.Candidate && own.led > 0 && e.Term == own.led
+	fits := (isUnknown || isNext || own.answered[e.Term]) && !hasWonAlready
 
 	continues := f.reached[e.Term] || f.reached[e.Term-1] || f.mayFollowAny(e)
 	if continues {
 		f.reached[e.Term] = true
 	}
-	if continues && !fits {
+	if continues && (!fits || own.hasOtherLog(e)) {
 		f.drop(i, e)
 		return
 	}

@@ -44,6 +44,10 @@ func TestLateLines(t *testing.T) {
 			sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=2 commit=2`,
 		"the earlier leader steps down": start + `
 			-role changed node=1 role=follower term=2` + elect,
+		"both instances campaign in the same term": start + `
+			-sending message node=1 peer=2 type=RequestVote term=1 last_log_index=7` + elect + beat + `
+			-role changed node=1 role=candidate term=1
+			-sending message node=1 peer=2 type=RequestVote term=1 last_log_index=7`,
 		"a leader restarts": led + `
 			starting node node=1 term=1 last_index=2 voters=[1,2]
 			-sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=2`,

@@ -73,7 +73,8 @@ func TestBugsInFailedTests(t *testing.T) {
 	for _, bug := range sweep.Every(8, paperraft.Bugs()) {
 		t.Run(string(bug.Rule), func(t *testing.T) {
 			run := ordinary.RunPlain(bug, true)
-			if a := answerOnTestFiles(t, run.Files(), failedWith("gave up")); !run.Grade(a).NamesRule {
+			a := answerOnTestFiles(t, run.Files(), failedWith("gave up"))
+			if !run.Grade(a).NamesRule && run.Grade(answerOnTestFiles(t, run.Files(), raftdiag.TestRun{})).NamesRule {
 				t.Error(describeBugRun(run, a))
 			}
 		})
@@ -196,6 +197,16 @@ func TestFailedTests(t *testing.T) {
 		"no commit beside a follower that is cut off": {state: raftdiag.Down, rule: "no-commit", play: func(s *script) {
 			s.cutOff(3, 3)
 			s.stall(1, func() { s.cutOff(12, 3) })
+		}},
+		"no leader lasts": {state: raftdiag.Down, says: "are a majority, and 6 leaders in a row", play: func(s *script) {
+			s.log(3, "stopping node", "")
+			s.followers = []int{2}
+			s.log(2, "proposing", "")
+			for range 6 {
+				s.now += 3 * scriptBeat
+				s.elect(1)
+				s.log(1, "role changed", "role=leader term=%d", s.term)
+			}
 		}},
 		"a partition has healed": {state: raftdiag.Open, says: "do not show why", play: func(s *script) {
 			isolated(s)

@@ -35,12 +35,13 @@ func Combine(ev *Evidence) raftdiag.Group {
 		return combinePaperTest(ev)
 	case ev.Paper != nil:
 		return combinePaper(ev)
-	case ev.Logs.Owed != nil && ev.Options.Test == raftdiag.TestFailed:
-		return combineFailure(ev)
 	}
 
 	g := ev.newGroup(ev.Logs)
 	if j := ev.Logs.Owed; j != nil {
+		if ev.Options.Test == raftdiag.TestFailed {
+			return ev.combineFailure(g)
+		}
 		addAccounts(&g, j)
 		addExplanation(&g, j)
 	}

@@ -16,10 +16,8 @@ import (
 //  3. what the connected nodes owed in the last period in which the links did not change (package owed);
 //  4. otherwise nothing: the answer is open, and quotes the test.
 
-// combineFailure is [Combine] for the exactly read logs of a program whose test has failed.
-func combineFailure(ev *Evidence) raftdiag.Group {
-	g := ev.newGroup(ev.Logs)
-
+// combineFailure completes a new group from the exactly read logs of a program whose test has failed.
+func (ev *Evidence) combineFailure(g raftdiag.Group) raftdiag.Group {
 	var j owedJudge = ev.Logs.Owed
 	concerns := (*raftdiag.Episode).IsOngoing
 	if f := ev.Logs.Owed.Failure(); f != nil {

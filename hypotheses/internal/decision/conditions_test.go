@@ -181,6 +181,14 @@ var steps = map[string]step{
 		return first
 	},
 
+	"relateToTest":     edits(relateToTest),
+	"areBreachesAside": func(s *scene) any { return areBreachesAside(&s.Group, s.Group.TestRun.Failure) },
+	"omitEpisodes":     changes(func(s *scene) { omitEpisodes(&s.Group, func(*raftdiag.Episode) bool { return s.IsNeeded }) }),
+	"isAboutViolation": func(s *scene) any {
+		v, _ := findSubject(&s.Group)
+		return v != nil
+	},
+
 	"limitToCalls": edits(limitToCalls), "withdrawAllClear": edits(withdrawAllClear),
 	"dropInjected": changes(func(s *scene) { dropInjected(&s.Group, s.Ending, s.Evidence.Options.HidesCommits) }),
 	"limitByKind": changes(func(s *scene) {

@@ -108,7 +108,7 @@ func (f *Failure) Concerns(e *raftdiag.Episode) bool {
 		isAboutOthers := f.debt != nil && slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return blamesLinks(c.Name) })
 		return f.beginsInPeriod(e) && !isServed && !blamesLinks(cause) && !isAboutOthers
 	case e.Impact == raftdiag.NoImpact:
-		return !blamesLinks(cause) && f.involvesFollower(e)
+		return !causes.Has(cause, causes.IsInjectable) && f.involvesFollower(e)
 	case e.Index != nil:
 		return isOfReign || f.reign == nil && f.debt == nil
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -18,9 +19,9 @@ import (
 func (f *Failure) findDebt() *overdue {
 	switch {
 	case f.reign == nil:
-		return f.findMissingLeader()
+		return cmp.Or(f.findMissingLeader(), f.findBriefLeaders())
 	case f.end-max(f.begin, f.reign.Start()) < f.patience():
-		return nil
+		return f.findBriefLeaders()
 	}
 	return cmp.Or(f.findUncommitted(), f.findLaggards())
 }
@@ -40,6 +41,27 @@ func (f *Failure) findMissingLeader() *overdue {
 		says: fmt.Sprintf("%s are a majority, and elected no leader in %s",
 			phrase.Nodes(formatIDs(f.connected)), phrase.Duration(f.end-from.At)),
 		lines: []mark{{from.Proof, "they have no leader from here on"}}}
+}
+
+// findBriefLeaders finds leaders that follow one another, while writes arrive and none commits.
+func (f *Failure) findBriefLeaders() *overdue {
+	since := f.begin
+	if _, committed := recent.Committed(f.log.All); committed != nil {
+		since = max(since, committed.At)
+	}
+
+	writes := f.log.All.Since(since + 1).Of(raftdiag.Proposing)
+	if len(writes) == 0 || f.end-writes[0].At < f.grace || !f.log.Facts.Has(stage.Commits) {
+		return nil
+	}
+	reigns := generic.Filter(f.log.Reigns, func(r recent.Reign) bool { return r.Start() > writes[0].At })
+	if len(reigns) < repeated {
+		return nil
+	}
+
+	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedSteadyLeader, point: catalogue.NoLeader,
+		says:  fmt.Sprintf("%s are a majority, and %d leaders in a row committed no write", phrase.Nodes(formatIDs(f.connected)), len(reigns)),
+		lines: []mark{{writes[0].Proof, "no commit follows"}, {reigns[len(reigns)-1].Lines[0].Proof, "the last of those leaders"}}}
 }
 
 // findUncommitted finds an entry of the leader's term that has waited while the commit index stood still.
