@@ -208,6 +208,15 @@ func TestFailedTests(t *testing.T) {
 				s.log(1, "role changed", "role=leader term=%d", s.term)
 			}
 		}},
+		"the majority is between two leaders": {state: raftdiag.Open, play: func(s *script) {
+			isolated(s)
+			s.deliver(2, 3, "type=RequestVote term=2 last_log_index=2 last_log_term=1")
+			s.deliver(3, 2, "type=RequestVoteReply term=2 granted=true")
+			s.deliver(2, 3, "type=AppendEntries term=2 prev_log_index=2 prev_log_term=1 entries=0 commit=2")
+			s.deliver(3, 2, "type=RequestVote term=3 last_log_index=2 last_log_term=1")
+			s.log(2, "role changed", "role=follower term=3")
+			s.cutOff(1, 2, 3)
+		}},
 		"a partition has healed": {state: raftdiag.Open, says: "do not show why", play: func(s *script) {
 			isolated(s)
 			s.cutOff(0)

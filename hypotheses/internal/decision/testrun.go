@@ -95,7 +95,7 @@ func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
 			a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("test-other-cause", phrase.Values{}))
 		}
 	case a.Episode != nil:
-		if isLoss(g.Episodes[*a.Episode]) && len(a.Deviations) == 0 {
+		if e := g.Episodes[*a.Episode]; isLoss(e) && generic.Deref(e.Explanation).Deviation == nil {
 			a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("test-drops", phrase.Values{}))
 		}
 	case a.State == raftdiag.Open:

@@ -110,7 +110,9 @@ func (f *Failure) Concerns(e *raftdiag.Episode) bool {
 	case e.Impact == raftdiag.NoImpact:
 		return !causes.Has(cause, causes.IsInjectable) && f.involvesFollower(e)
 	case e.Index != nil:
-		return isOfReign || f.reign == nil && f.debt == nil
+		// A leader that is cut off blocks writes only until the majority has had the time to replace it.
+		isReplaced := generic.Deref(f.log.LastReign()).Term > int64(generic.Deref(e.Term))
+		return isOfReign || f.debt == nil && !isReplaced
 	}
 	return f.debt == nil && f.beginsInPeriod(e) && !blamesLinks(cause)
 }
