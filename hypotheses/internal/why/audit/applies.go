@@ -42,13 +42,14 @@ var ApplyUncommitted = &Invariant{
 //	applied index=2
 var ApplyAgain = &Invariant{Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies | stage.Starts, OnLibrary: checkApply, least: repeated}
 
-// ApplyOutOfOrder is broken where a node that logs each entry skips several, and applies them later:
+// ApplyOutOfOrder is broken where a node that logs each entry skips several, and applies them later. It is for debug prints,
+// which show no starts; with the statements it is [ApplyAgain].
 //
 //	applied index=4
 //	applied index=9
 //	applied index=5
 var ApplyOutOfOrder = &Invariant{
-	Rule: &rules.ApplyOutOfOrder.Rule, Needs: stage.Applies,
+	Rule:     &rules.ApplyOutOfOrder.Rule,
 	Severity: Unsafe, Violation: causes.AppliedOutOfOrder, SuitsAnyLog: true, OnLibrary: checkApply,
 }
 
@@ -86,6 +87,9 @@ func (n *node) commitTo(l *line, commit int64) {
 	switch {
 	case n.reign != nil && n.showsReceivedAppends:
 		n.commitAsLeader(l, commit)
+		n.confirmed = max(n.confirmed, commit)
+	case n.claimed != 0, n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
+		n.confirmed = max(n.confirmed, commit)
 	case n.reign == nil && commit > n.confirmed && n.unconfirmed.value <= n.confirmed:
 		n.unconfirmed = sighting{commit, l.at}
 	}

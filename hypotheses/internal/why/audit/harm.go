@@ -90,6 +90,7 @@ func (r *run) checkSuccession() {
 		if g.acknowledged.at.OK() && (acknowledger == nil || g.acknowledged.value > acknowledger.acknowledged.value) {
 			acknowledger = g
 		}
+		r.checkLateAnswer(g, r.reigns[k+1:])
 		r.noteCommitsOf(g)
 	}
 }

@@ -43,7 +43,7 @@ func (r *run) checkSharedID(l *timeline.Lane) bool {
 			continue
 		}
 
-		if last := findConcurrentSend(a, b, end); last.OK() {
+		if last := findConcurrentLine(a, b, end); last.OK() {
 			r.hasSharedID = true
 			r.blame(SharedID, b, unknown, fmt.Sprintf("two processes run as node %s at the same time", l.Node),
 				mark(a, ""), mark(b, "the same ID"), mark(last, "the first process still runs"))
@@ -53,34 +53,31 @@ func (r *run) checkSharedID(l *timeline.Lane) bool {
 	return false
 }
 
-// findConcurrentSend returns the last send in the file of start a, if that file keeps alternating with that of the later start b. Two
-// copies of one log, with the times of different collectors, alternate too, but have about as many messages.
-func findConcurrentSend(a, b timeline.Proof, end int) (last timeline.Proof) {
+// findConcurrentLine returns the last line in the file of start a, if that file keeps alternating with that of the later start b. Two
+// copies of one log, with the times of different collectors, alternate too, but have about as many lines.
+func findConcurrentLine(a, b timeline.Proof, end int) (last timeline.Proof) {
 	const leastTurns = 2 * repeated
 
 	first, second := a.Position().Source, b.Position().Source
-	var sends [2]int
-	turns, previous := 0, second
+	lines, sends := map[string]int{}, map[string]bool{}
+	turns, previous := 0, first
 	var l line
 	for i := a.I; i < end; i++ {
 		l.read(a.Lane.Proof(i))
 		source := l.Pos.Source
-		switch {
-		case l.Kind != raftdiag.Sent:
-			continue
-		case source == first:
-			sends[0]++
+		lines[source]++
+		sends[source] = sends[source] || l.Kind == raftdiag.Sent
+		if source == first {
 			last = l.at
-		case source == second:
-			sends[1]++
 		}
 		if source != previous {
 			turns, previous = turns+1, source
 		}
 	}
 
-	mayBeCopies := isNearlyAll(min(sends[0], sends[1]), max(sends[0], sends[1]))
-	if turns < leastTurns || mayBeCopies {
+	// A program and its library may each have a file, of which only one has messages.
+	mayBeCopies := isNearlyAll(min(lines[first], lines[second]), max(lines[first], lines[second]))
+	if turns < leastTurns || mayBeCopies || !sends[first] || !sends[second] {
 		return timeline.Proof{}
 	}
 	return last

@@ -60,7 +60,7 @@ var All = []*Invariant{
 	SharedID, MessageChanged,
 	ClusterEmptied, LogLost, VoteForgotten, VoteRepeated, TermForgotten, TermLowered,
 	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
-	IndexReused, MinorityCommit, OldTermCommitted, EarlyAnswer,
+	IndexReused, MinorityCommit, OldTermCommitted, EarlyAnswer, ReplacedAnswer,
 	OldTermAccepted, MismatchAccepted, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
 	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
 }

@@ -39,10 +39,12 @@ type process struct {
 	voter
 	follower
 	applier
-	reign     *reign   // nil unless it leads
-	ledTerm   int64    // the last
-	ledCommit sighting // the highest commit index that it had as a leader
-	hasSpoken bool     // see checkTermKept
+	reign       *reign // nil unless it leads
+	lastReign   *reign
+	ledTerm     int64    // of that, or 0
+	laterWrites int      // see takeWrite
+	ledCommit   sighting // the highest commit index that it had as a leader
+	hasSpoken   bool     // see checkTermKept
 }
 
 // A link is what a process has exchanged with one peer.
@@ -111,6 +113,8 @@ func (n *node) visit(l *line) {
 		n.saveVote(l)
 	case raftdiag.Appended:
 		n.store(l)
+	case raftdiag.Proposing:
+		n.takeWrite()
 	case raftdiag.Proposed:
 		n.propose(l)
 	case raftdiag.Replied:
@@ -189,7 +193,7 @@ func (n *node) enterTerm(l *line) {
 func (n *node) visitRole(l *line) {
 	switch {
 	case l.Role == raftdiag.Leader:
-		n.mostLast, n.confirmed = unbounded, unbounded // it may append and commit alone
+		n.mostLast = unbounded
 		n.claimed = l.term()
 	case l.Role == raftdiag.UnknownRole:
 	case n.reign != nil && (l.term() >= n.reign.term || l.term() == unknown):

@@ -9,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
-	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -32,22 +31,6 @@ var MinorityCommit = &Invariant{
 // commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
 // same, so it is no breach, and only explains a stall.
 var commitAhead = &Invariant{Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated}
-
-// EarlyAnswer is broken where a write succeeds before a majority has accepted it:
-//
-//	proposed        index=7
-//	proposal done   index=7
-//	sending message peer=2 type=AppendEntries prev_log_index=6 entries=1
-var EarlyAnswer = &Invariant{
-	Rule: &rule.Rule{
-		Name: "answered-before-commit", Part: rules.ClientPart, IsMust: true,
-		Title: "answer a write only once it has committed",
-		Step:  "Answer the client only when its entry is applied, and check that this entry still has the term of the proposal",
-		Paper: "section 5.3",
-	},
-	OtherPart: rules.CommitPart, Needs: exchanges | stage.ResultIndexes | stage.DeclaredVoters,
-	OnLibrary: "Answer the client when its entry is applied, and not when the library has taken the proposal",
-}
 
 // commitAsLeader reads a commit index in a line of the present reign.
 func (n *node) commitAsLeader(l *line, commit int64) {
@@ -81,9 +64,9 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 		return
 	}
 
-	// Where a commit index counts entries, the other indexes may do so too.
+	// Where a commit index counts entries, the other indexes may do so too, unless a write has index 0.
 	least := index - n.commitSlack()
-	if broken != MinorityCommit && n.findNumbering().isUnknown {
+	if broken == EarlyAnswer && g.firstWrite.at.OK() && g.firstWrite.value == 0 {
 		least = index
 	}
 

@@ -48,6 +48,9 @@ type reign struct {
 	acknowledged          sighting // the highest index of a write that has succeeded
 	successes             []int32  // the positions of those results
 
+	lateAnswer   sighting // the same after the reign
+	lateProposal timeline.Proof
+
 	base   int64 // the commit index that it may have had before its term
 	backed int64 // the highest index that is known to need no further check
 }
@@ -72,7 +75,7 @@ func (n *node) openReign(l *line) {
 		k.offered, k.accepted, k.lastOffer = unknown, unknown, timeline.Proof{}
 	}
 
-	n.reign, n.ledTerm = g, term
+	n.reign, n.lastReign, n.ledTerm, n.laterWrites = g, g, term, 0
 	n.mostLast, n.mostLogTerm, n.tail = unbounded, term, tail{}
 	if !n.lane.Adrift {
 		n.reigns = append(n.reigns, g)
@@ -176,19 +179,6 @@ func (n *node) checkReuse(l *line, first timeline.Proof) {
 			mark(first, "the first write"), mark(g.sent.at, "entries up to %d are sent", g.sent.value),
 			mark(l.at, "index should be above %d", g.sent.value))
 	}
-}
-
-// answerClient reads a client's result. Only that of the leader for an entry of its own reign says which entry it is about: a retry gets
-// the index of its first attempt, which another leader may have made.
-func (n *node) answerClient(l *line) {
-	g, index := n.reign, l.index()
-	if g == nil || l.Text != "" || !n.isOwn(index) || index < g.firstOwn().value {
-		return
-	}
-
-	g.acknowledged.raise(index, l.at)
-	g.successes = append(g.successes, int32(l.at.I))
-	n.checkBacked(EarlyAnswer, l, index)
 }
 
 // firstOwn returns an index from which on the leader's entries are of its own term, which may be unbounded.

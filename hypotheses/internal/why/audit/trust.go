@@ -79,7 +79,6 @@ type numbering struct {
 	// commitSlack is 1 if the commit index may be a number of entries, and so one above the index of the last of them. An idle leader
 	// then sends prev_log_index=4 entries=0 commit=5.
 	commitSlack int64
-	isUnknown   bool // no commit index shows that
 
 	showsEntries, showsEmptyAppends bool
 }
@@ -108,8 +107,9 @@ func (r *run) findNumbering() *numbering {
 	}
 
 	r.numbering = &numbering{hasNegativeIndex: count.indexed > 0 && count.unindexed > 0, hasBlankBeats: count.blank >= repeated,
-		isUnknown: count.ahead+count.level == 0, showsEntries: count.indexed > 0, showsEmptyAppends: count.empty > 0}
-	if count.ahead >= count.level {
+		showsEntries: count.indexed > 0, showsEmptyAppends: count.empty > 0}
+	countsFromOne := count.first > 0 && count.unindexed+count.ahead == 0
+	if count.ahead >= count.level && !countsFromOne {
 		r.numbering.commitSlack = 1
 	}
 	return r.numbering
@@ -121,6 +121,7 @@ func (r *run) commitSlack() int64 { return r.findNumbering().commitSlack }
 // An appendCount counts the kinds of appends that show a numbering.
 type appendCount struct {
 	indexed, unindexed int // with entries
+	first              int // with entries that follow index 0 of term 0
 	empty              int
 	blank              int // after the leader has committed
 	level, ahead       int // the previous indexes at which the commit index comes to rest, and those at which it rests one higher
@@ -153,6 +154,9 @@ func (c *appendCount) add(lane *timeline.Lane, positions []int32) {
 			c.unindexed++
 		} else if l.entries() > 0 {
 			c.indexed++
+		}
+		if l.entries() > 0 && previous == 0 && l.logTerm() == 0 {
+			c.first++
 		}
 	}
 }

@@ -1,0 +1,102 @@
+package audit
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// EarlyAnswer is broken where a write succeeds before a majority has accepted it:
+//
+//	proposed        index=7
+//	proposal done   index=7
+//	sending message peer=2 type=AppendEntries prev_log_index=6 entries=1
+var EarlyAnswer = &Invariant{
+	Rule: &rule.Rule{
+		Name: "answered-before-commit", Part: rules.ClientPart, IsMust: true,
+		Title: "answer a write only once it has committed",
+		Step:  "Answer the client only when its entry is applied, and check that this entry still has the term of the proposal",
+		Paper: "section 5.3",
+	},
+	OtherPart: rules.CommitPart, Needs: exchanges | stage.ResultIndexes | stage.DeclaredVoters,
+	OnLibrary: "Answer the client when its entry is applied, and not when the library has taken the proposal",
+}
+
+// ReplacedAnswer is broken where a deposed leader acknowledges a write whose entry a later leader has replaced. That is right only if
+// the client has retried there, and the same write got the same index, which no line shows.
+//
+//	node1.log  proposed      index=11 term=1
+//	node2.log  proposed      index=11 term=2
+//	node1.log  proposal done index=11
+var ReplacedAnswer = &Invariant{
+	Rule: &rule.Rule{
+		Name: "replaced-write-answered", Part: rules.ClientPart, IsMust: true,
+		Title: "answer a write only for its own entry",
+		Step:  checkEntry,
+		Paper: "section 8",
+	},
+	Needs: stage.Proposals | stage.NewEntries | stage.ResultIndexes, IsLikely: true, OnLibrary: checkEntry,
+}
+
+const checkEntry = "Before answering a waiting client, check that the applied entry has the term or the request ID of its proposal"
+
+// takeWrite counts the writes that reach a node which no longer leads. It may forward them, or find that they are retries.
+func (n *node) takeWrite() {
+	if n.reign == nil {
+		n.laterWrites++
+	}
+}
+
+// answerClient reads a client's result. Only that of a leader for an entry of its own reign says which entry it is about: a retry gets
+// the index of its first attempt, which another leader may have made.
+func (n *node) answerClient(l *line) {
+	g, index := n.reign, l.index()
+	switch {
+	case g == nil:
+		n.answerLate(l)
+	case l.Text == "" && n.isOwn(index) && index >= g.firstOwn().value:
+		g.acknowledged.raise(index, l.at)
+		g.successes = append(g.successes, int32(l.at.I))
+		n.checkBacked(EarlyAnswer, l, index)
+	}
+}
+
+// answerLate notes the highest success of a deposed leader for a write of its reign.
+func (n *node) answerLate(l *line) {
+	// An error without an index directly after a write is its refusal.
+	g, index := n.lastReign, l.index()
+	if index == unknown && n.laterWrites > 0 && n.lane.Event(l.at.I-1).Kind == raftdiag.Proposing {
+		n.laterWrites--
+	}
+
+	isSuccess := l.Text == "" && index != unknown
+	if g == nil || !isSuccess || n.laterWrites > 0 || n.lane.Shows(raftdiag.Proposing) == 0 {
+		return
+	}
+	if proposal := n.proposals[index%recentWrites]; proposal.value == index && proposal.at.I >= g.begin && index > g.lateAnswer.value {
+		g.lateAnswer, g.lateProposal = sighting{index, l.at}, proposal.at
+	}
+}
+
+// checkLateAnswer checks the late success of a reign against the next leader that commits an entry of its own.
+func (r *run) checkLateAnswer(old *reign, later []*reign) {
+	answer := old.lateAnswer
+	if !answer.at.OK() {
+		return
+	}
+
+	for _, g := range later[:min(len(later), mostRivals)] {
+		first := g.replacesFrom()
+		if g.term > old.term && first.value <= min(answer.value, g.commit.value-r.commitSlack()) && areOfOneCluster(g.lane, old.lane) {
+			r.blame(ReplacedAnswer, answer.at, g.term,
+				fmt.Sprintf("node %s acknowledged write %d after term %d had replaced its entry: that write is lost, unless the new entry is its retry",
+					old.lane.Node, answer.value, g.term),
+				mark(old.lateProposal, "the write"), mark(first.at, "term %d has other entries from index %d on", g.term, first.value),
+				mark(answer.at, "should fail"))
+			return
+		}
+	}
+}

@@ -1,0 +1,171 @@
+package lab_test
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/watch"
+)
+
+var auditWords = strings.NewReplacer(
+	"append ", "type=AppendEntries ", "accept ", "type=AppendEntriesReply success=true ", "reject ", "type=AppendEntriesReply success=false ",
+	"ask ", "type=RequestVote ", "grant ", "type=RequestVoteReply granted=true ", "refuse ", "type=RequestVoteReply granted=false ")
+
+var auditEntry = regexp.MustCompile(`(prev|last)=(-?\d+)/(\d+)`)
+
+// perform logs one line of testdata/audit.txt, whose head describes the notation.
+func (s *script) perform(line string) {
+	who, rest, _ := strings.Cut(line, " ")
+	number, _ := strconv.Atoi(rest)
+	keys := auditEntry.ReplaceAllString(auditWords.Replace(rest), "${1}_log_index=$2 ${1}_log_term=$3")
+	node, peer := int(who[0]-'0'), int(who[len(who)-1]-'0')
+	term := regexp.MustCompile(`\bterm=\d+`).FindString(keys)
+
+	switch link := strings.Trim(who, "123"); link {
+	case "serve":
+		s.serve(number)
+	case "idle":
+		s.idle(number)
+	case "wait":
+		s.now += time.Duration(number) * time.Second
+	case "without":
+		s.followers = slices.DeleteFunc(s.followers, func(n int) bool { return n == number })
+	case "-":
+		s.log(node, "sending message", "%s peer=%d", keys, peer)
+	case "<":
+		s.log(node, "received message", "%s peer=%d", keys, peer)
+	case ">", "=":
+		s.deliver(node, peer, "%s", keys)
+		if link == "=" && strings.HasPrefix(rest, "ask") {
+			s.deliver(peer, node, "type=RequestVoteReply granted=true %s", term)
+		} else if link == "=" {
+			s.deliver(peer, node, "type=AppendEntriesReply success=true %s", term)
+		}
+	default:
+		text, keys, _ := strings.Cut(rest, ": ")
+		for _, n := range who {
+			s.log(int(n-'0'), text, "%s", keys)
+		}
+	}
+}
+
+// playAudit performs the lines of a case, without those that have the given mark.
+func playAudit(lines []string, leftOut string) *script {
+	s := newScript()
+	for _, line := range lines {
+		if line = strings.TrimSpace(line); !strings.HasPrefix(line, leftOut) {
+			s.perform(strings.TrimLeft(line, "!+ "))
+		}
+	}
+	return s
+}
+
+func listBreaches(r *raftdiag.Report) (names []string) {
+	for _, d := range r.Groups[0].Breaches() {
+		names = append(names, d.Rule)
+	}
+	return names
+}
+
+func TestAudit(t *testing.T) {
+	data, err := os.ReadFile("testdata/audit.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	tested := []string{"shared-id"} // by TestSharedID
+	for _, text := range strings.Split(strings.TrimSpace(string(data)), "\n\n")[1:] {
+		lines := strings.Split(text, "\n")
+		names, says, _ := strings.Cut(lines[1], ": ")
+		want := strings.Fields(names)
+		tested = append(tested, want...)
+
+		t.Run(lines[0][2:], func(t *testing.T) {
+			if r := analyze(t, "audit-legal", playAudit(lines[2:], "!").files()); listBreaches(r) != nil || r.Answer.Unsafe {
+				t.Errorf("the legal run breaks %v:\n%s", listBreaches(r), render(t, r, "screen"))
+			}
+			if names != "legal" {
+				checkBreaches(t, analyze(t, "audit-broken", playAudit(lines[2:], "+").files()), want, says)
+			}
+		})
+	}
+
+	for _, v := range hypotheses.UntestedInvariants(nil) {
+		if !slices.Contains(tested, v.Rule) {
+			t.Errorf("no case breaks %s", v.Rule)
+		}
+	}
+}
+
+func checkBreaches(t *testing.T, r *raftdiag.Report, want []string, says string) {
+	t.Helper()
+	if screen := render(t, r, "screen"); !slices.Equal(listBreaches(r), want) || !strings.Contains(screen, says) {
+		t.Errorf("got %v, want %v and %q:\n%s", listBreaches(r), want, says, screen)
+	}
+
+	for _, d := range r.Groups[0].Breaches() {
+		isListed := slices.ContainsFunc(r.Answer.Deviations, func(o raftdiag.Deviation) bool { return o.Rule == d.Rule && o.IsInvariant })
+		if !isListed || len(d.Proof) < 2 || len(d.Proof) > 4 || *r.Verdict == raftdiag.Healthy {
+			t.Errorf("%s: listed %t, with %d lines and the verdict %s", d.Rule, isListed, len(d.Proof), *r.Verdict)
+		}
+	}
+}
+
+func TestSharedID(t *testing.T) {
+	s := newScript()
+	twin := &script{now: s.now}
+	s.serve(8)
+	twin.log(2, "starting node", "term=0 last_index=0 voters=[1,2,3]")
+	for range 8 {
+		twin.now += 3 * scriptBeat
+		twin.log(2, "sending message", "peer=1 type=PreVote term=1")
+	}
+	files := append(s.files(), lab.File{Name: "other.log", Data: twin.files()[0].Data})
+	checkBreaches(t, analyze(t, "shared-id", files), []string{"shared-id"}, "Two processes run as node 2")
+
+	files[3].Data = []byte(strings.ReplaceAll(string(files[1].Data), "Z ", "4Z "))
+	if got := listBreaches(analyze(t, "collected-twice", files)); got != nil {
+		t.Errorf("a second copy of a log breaks %v", got)
+	}
+}
+
+func TestOKNamesTheAudit(t *testing.T) {
+	r := analyze(t, "audited", newScript().serve(3).files())
+	if screen := render(t, r, "screen"); !strings.Contains(screen, "The audit found no broken invariant.") {
+		t.Errorf("the audit is not named:\n%s", screen)
+	}
+	if full := render(t, r, "text"); !strings.Contains(full, `To audit commands-differ, log "applied" with hash.`) {
+		t.Errorf("the untested invariants are not listed:\n%s", full)
+	}
+}
+
+func TestRiskIsAnnouncedOnce(t *testing.T) {
+	s := newScript().serve(3)
+	s.log(2, "committed", "commit=1")
+
+	var announcer watch.Announcer
+	var news []watch.Change
+	var r *raftdiag.Report
+	for i := range 4 {
+		now := time.Unix(int64(60*i), 0)
+		r = analyze(t, "risk", s.serve(1).files())
+		announcer.Observe(r, false, now)
+		news = append(news, announcer.Changes(now)...)
+	}
+	if len(news) != 1 || news[0].Cause != "commit-lowered" || *r.Verdict != raftdiag.Degraded {
+		t.Errorf("got %+v and the verdict %s", news, *r.Verdict)
+	}
+
+	hypotheses.DropRisks(r)
+	if r.Answer.State != raftdiag.Fine || *r.Verdict != raftdiag.Healthy || strings.Contains(r.Answer.Detail, "audit") {
+		t.Errorf("without its risk, the report is %s and %s: %s", r.Answer.State, *r.Verdict, r.Answer.Detail)
+	}
+}
