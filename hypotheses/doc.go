@@ -9,7 +9,8 @@
 // [Judge] runs one judge for each kind of evidence. Each is a package below internal/:
 //
 //	where                the step at which writes stop, and the rows H1 to H5; it knows no cause
-//	why/logs             logs with Raft messages: the causes of H1 to H5, elections, safety
+//	why/logs             logs with Raft messages: the causes of H1 to H5, elections
+//	why/audit            the same logs: the invariants of Raft, over the whole run
 //	why/replay           traces of a hand-written Raft: the rules of the paper
 //	why/contract         traces of the calls into a library: its contract
 //	why/follow           probes in the user's code: the line at which a message or a command ends

@@ -92,8 +92,8 @@
 //   - Nodes that are down, paused, slow or leaderless: [Timeline.DownProof],
 //     [Timeline.Refusal], [Timeline.Pause], [Timeline.Freezes], [Timeline.Hang],
 //     [Tenure.Absences], [Lane.Turns], [Lane.RepeatsReady], [Lane.Vacancies].
-//   - Violated invariants: [Lane.BrokenRows], [Lane.TakenBack], [Lane.OwnMatchBehind],
-//     [Timeline.BelowMatch], [Timeline.LostAfterRestart], [Timeline.TermLostAfterRestart].
+//   - Rows that contradict each other: [Lane.BrokenRows], [Lane.TakenBack], [Lane.OwnMatchBehind],
+//     [Timeline.BelowMatch], [Timeline.RestartOf]. The audit of package hypotheses decides what they prove.
 //   - Messages that were lost or never sent: [Timeline.LostSends], [Timeline.LossRuns],
 //     [Timeline.HasLeft], [Lane.HeldBack], and the fates in [Timeline.Transcript] and
 //     [Timeline.Ledgers].

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"iter"
 	"slices"
 	"sort"
 
@@ -401,4 +402,47 @@ func (l *Lane) HasOldAnswer(rows int) bool {
 		}
 	}
 	return false
+}
+
+// CommittedEntries are the rows that name a committed entry.
+func (l *Lane) CommittedEntries() iter.Seq[Proof] {
+	return func(yield func(Proof) bool) {
+		for _, i := range l.byKind[raftdiag.EntryCommitted] {
+			if !yield(Proof{l, int(i)}) {
+				return
+			}
+		}
+	}
+}
+
+// Panic is the lane's last panic.
+func (l *Lane) Panic() (Proof, bool) { return l.Last(raftdiag.Panicked, l.hi) }
+
+// CommitBetween returns the first event in (lo, hi) that shows index committed, or the zero Proof.
+func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
+	for _, s := range stepsBetween(l.commits, lo, hi) {
+		if s.Value >= index {
+			return Proof{l, int(s.At)}
+		}
+	}
+	return Proof{}
+}
+
+// Term returns the term of a message event, if it is logged.
+func (p Proof) Term() (raftdiag.Term, bool) {
+	r := p.Lane.rec(p.I)
+	if r.isWide() {
+		return 0, false
+	}
+	return r.term(), r.has(raftdiag.HasTerm)
+}
+
+// Entry returns the index and term of a committed entry, if both are logged.
+func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
+	r := p.Lane.rec(p.I)
+	if r.isWide() {
+		e := p.Event()
+		return e.Index, e.Term, e.Has(raftdiag.HasIndex | raftdiag.HasTerm)
+	}
+	return raftdiag.Index(r.a), raftdiag.Term(r.b), r.has(raftdiag.HasIndex | raftdiag.HasTerm)
 }

@@ -1,6 +1,11 @@
 package timeline
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // A Restart is what the responses of a process had promised, and the state with which its successor starts. Each line may be missing.
 type Restart struct {
@@ -98,4 +103,35 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raftdiag.Term, ok bool) {
 	r, ok := t.findRestart(l, (*Restart).LosesTerm)
 	return r.Promise, r.TermRow, r.Promised, r.Term, ok
+}
+
+// RestartBetween reports whether the node restarted in (i, j], or may have: a leader became a follower in the same term.
+func (l *Lane) RestartBetween(i, j int) bool {
+	if l.incarnationAt(i) != l.incarnationAt(j) {
+		return true
+	}
+	a, _ := l.RoleAt(i + 1)
+	b, _ := l.RoleAt(j + 1)
+	return a.Role == raftdiag.Leader && b.Role == raftdiag.Follower && a.Term == b.Term
+}
+
+// WasRemovedAfter reports whether a configuration change removed the sender of an accept after that entry had committed, and
+// a later one added it again. It is then a new member, which starts with an empty log.
+func (t *Timeline) WasRemovedAfter(ack Proof) bool {
+	e := ack.Event()
+	e.From = cmp.Or(e.From, ack.Lane.Node)
+	for _, l := range t.Lanes {
+		wasMember, wasRemoved := false, false
+		for _, p := range l.Configs() {
+			c := p.Event().Config
+			isMember := slices.Contains(c.Voters, e.From) || slices.Contains(c.Learners, e.From)
+			if isMember && wasRemoved {
+				return true
+			}
+			commit, _ := l.CommitAt(p.I)
+			isRemoval := wasMember && !isMember && len(c.Voters) > 0 // a node that starts empty lists no voters
+			wasMember, wasRemoved = isMember, wasRemoved || isRemoval && commit >= e.Index
+		}
+	}
+	return false
 }

@@ -142,7 +142,7 @@ func TestOKNamesTheAudit(t *testing.T) {
 	if screen := render(t, r, "screen"); !strings.Contains(screen, "The audit found no broken invariant.") {
 		t.Errorf("the audit is not named:\n%s", screen)
 	}
-	if full := render(t, r, "text"); !strings.Contains(full, `To audit commands-differ, log "applied" with hash.`) {
+	if full := render(t, r, "full"); !strings.Contains(full, `To audit commands-differ, log "applied" with hash.`) {
 		t.Errorf("the untested invariants are not listed:\n%s", full)
 	}
 }

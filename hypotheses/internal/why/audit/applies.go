@@ -42,6 +42,9 @@ var ApplyUncommitted = &Invariant{
 //	applied index=2
 var ApplyAgain = &Invariant{Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies | stage.Starts, OnLibrary: checkApply, least: repeated}
 
+// applyStuck is an applied index that is repeated, and never reaches the commit index. A program may also log it after an empty batch.
+var applyStuck = &Invariant{Rule: &rules.ApplyAgain.Rule, least: repeated, onlyExplains: true}
+
 // ApplyOutOfOrder is broken where a node that logs each entry skips several, and applies them later. It is for debug prints,
 // which show no starts; with the statements it is [ApplyAgain].
 //
@@ -178,16 +181,17 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 		n.blame(ApplyOutOfOrder, was.at, n.term.value, fmt.Sprintf("node %s applied entry %d before entry %d", n.id, was.value, index),
 			mark(skipped.at, "entry %d is applied", skipped.value), mark(was.at, "then entry %d", was.value),
 			mark(l.at, "and only then entry %d", index))
-	case n.isComparable(was, l) && n.isAppliedAgain(l, was):
-		n.blame(ApplyAgain, l.at, n.term.value,
-			fmt.Sprintf("node %s applied entry %d when it had already applied up to %d", n.id, index, was.value),
-			mark(was.at, ""), mark(l.at, "should be %d", was.value+1))
+	case !n.isComparable(was, l):
+	case index < was.value:
+		n.reportRepeat(ApplyAgain, l, was)
+	case n.committed.value > index+1:
+		if last, _ := n.lane.AppliedAt(n.End); last == l.Index {
+			n.reportRepeat(applyStuck, l, was)
+		}
 	}
 }
 
-// isAppliedAgain reads an applied index that has not risen. The same one may be that of an empty batch, a snapshot, or another write of
-// the same entry, unless the node has committed more since its last line.
-func (n *node) isAppliedAgain(l *line, was sighting) bool {
-	isBehind := n.committed.at.I > was.at.I && n.committed.value > was.value+1
-	return l.index() < was.value || isBehind
+func (n *node) reportRepeat(broken *Invariant, l *line, was sighting) {
+	n.blame(broken, l.at, n.term.value, fmt.Sprintf("node %s applied entry %d when it had already applied up to %d", n.id, l.Index, was.value),
+		mark(was.at, ""), mark(l.at, "should be %d", was.value+1))
 }

@@ -119,7 +119,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 
 	result := r.Result
 	result.Suspects = generic.Filter(r.Breaches, func(b *Breach) bool { return b.Count >= b.least })
-	result.Breaches = generic.Filter(result.Suspects, func(b *Breach) bool { return b.Invariant != commitAhead })
+	result.Breaches = generic.Filter(result.Suspects, func(b *Breach) bool { return !b.onlyExplains })
 	slices.SortStableFunc(result.Breaches, func(a, b *Breach) int { return a.rank() - b.rank() })
 	return &result
 }

@@ -39,7 +39,8 @@ type Invariant struct {
 	SuitsAnyLog bool // it is also tested on servers' logs and on guessed lines
 	IsLikely    bool // its lines have a second, harmless reading
 
-	least int // how often it must occur, if threads that log out of order can imitate it
+	least        int  // how often it must occur, if threads that log out of order can imitate it
+	onlyExplains bool // a correct program can log the same, so it is no breach; see [Result.Suspects]
 }
 
 // repeated is how often a pattern must occur to be no race between the threads that log it.
@@ -58,9 +59,9 @@ var All = []*Invariant{
 	WriteLost, CommandsDiffer, CommittedConflict, LeaderIncomplete, TwoLeaders,
 
 	SharedID, MessageChanged,
-	ClusterEmptied, LogLost, VoteForgotten, VoteRepeated, TermForgotten, TermLowered,
+	ClusterEmptied, VoteForgotten, VoteRepeated, TermForgotten, TermLowered,
 	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
-	IndexReused, MinorityCommit, OldTermCommitted, EarlyAnswer, ReplacedAnswer,
+	IndexReused, MinorityCommit, EarlyAnswer, LogLost, OldTermCommitted, ReplacedAnswer,
 	OldTermAccepted, MismatchAccepted, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
 	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
 }

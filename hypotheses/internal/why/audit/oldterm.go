@@ -51,6 +51,11 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 		return
 	}
 
+	// The last index of a vote request may be a length.
+	if g := r.findReign(ten); g != nil && g.firstWrite.at.OK() && g.firstWrite.value <= int64(now) {
+		return
+	}
+
 	// Commits may be logged entry by entry, and the leader's own entry then follows.
 	last := old.Event().Index
 	next, _ := l.First(raftdiag.Received, rise.I, ten.End)

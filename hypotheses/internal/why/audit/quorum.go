@@ -30,7 +30,7 @@ var MinorityCommit = &Invariant{
 
 // commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
 // same, so it is no breach, and only explains a stall.
-var commitAhead = &Invariant{Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated}
+var commitAhead = &Invariant{Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated, onlyExplains: true}
 
 // commitAsLeader reads a commit index in a line of the present reign.
 func (n *node) commitAsLeader(l *line, commit int64) {
@@ -77,9 +77,9 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 	declared := n.votersAt(l.at)
 	voters := n.dropRemoved(declared, l.at.I)
 	copies, lacking := n.countCopies(least), timeline.Proof{}
-	for _, v := range voters {
-		switch k := n.linkTo(v); {
-		case v == n.id || k.accepted >= least:
+	for _, k := range n.links {
+		switch {
+		case k.peer == n.id || k.accepted >= least:
 		case n.mayHaveAccepted(k, least, l.at.I):
 			copies++
 		case k.lastOffer.I >= lacking.I:

@@ -79,9 +79,10 @@ func (n *node) restart(k int) {
 	}
 }
 
-// wasReplaced reports whether the node was removed after a line of an earlier process, and was added anew.
+// wasReplaced reports whether the node was removed after a line of an earlier process, and was added anew with an empty log.
 func (n *node) wasReplaced(p timeline.Proof) bool {
-	return p.I < n.Begin && n.timeline.WasRemovedAfter(p)
+	mayBeEmpty := n.startLast == 0 || n.startLast == unbounded
+	return p.I < n.Begin && mayBeEmpty && n.timeline.WasRemovedAfter(p)
 }
 
 // readStart finds the start line of the process, and returns the last index with which it starts.
@@ -120,6 +121,7 @@ func (r *run) findStartLast(start timeline.Proof, end int) (last sighting) {
 	for i := start.I + 1; i < min(end, start.I+lookAhead); i++ {
 		l.read(start.Lane.Proof(i))
 		isBeyond := l.index() > last.value+1
+		addsEntries := l.Kind == raftdiag.Appended || l.Kind == raftdiag.Proposed || l.is(raftdiag.Received, raftdiag.MsgApp) && l.entries() != 0
 		switch {
 		case l.is(raftdiag.Sent, raftdiag.MsgVote) && r.accuses(l.at):
 			if isBeyond || !last.at.OK() && l.index() > 0 {
@@ -128,9 +130,9 @@ func (r *run) findStartLast(start timeline.Proof, end int) (last sighting) {
 			return last
 		case l.Kind == raftdiag.Applied && isBeyond && !r.hasLateLines:
 			return sighting{}
-		case l.is(raftdiag.Received, raftdiag.MsgSnap), l.is(raftdiag.Sent, raftdiag.MsgApp), l.is(raftdiag.Sent, raftdiag.MsgAppResp) && l.Reject:
+		case l.is(raftdiag.Received, raftdiag.MsgSnap), l.is(raftdiag.Sent, raftdiag.MsgApp):
 			return last
-		case l.is(raftdiag.Received, raftdiag.MsgApp) && !isBeyond && l.entries() != 0:
+		case addsEntries && !isBeyond, l.is(raftdiag.Sent, raftdiag.MsgAppResp) && l.Reject:
 			return last
 		case l.is(raftdiag.Received, raftdiag.MsgApp):
 			probed = l.index()
@@ -162,7 +164,7 @@ func (n *node) checkLogKept(old *process, restart *timeline.Restart, last sighti
 }
 
 func (n *node) lacksAccepted(held entry, last int64) bool {
-	if held.index <= last || !n.timeline.HasLeft(held.at) {
+	if held.index <= last || !n.timeline.HasLeft(held.at) || n.wasReplaced(held.at) {
 		return false
 	}
 	ack := lineAt(held.at)

@@ -14,7 +14,9 @@
 //	proposals.go           proposals are rejected or lost before they become entries
 //	apply.go               committed entries are not applied, or clients are not notified
 //	election_*.go          there is no leader, or no stable one
-//	safety_*.go            impossible states: violations of Raft's invariants
+//	audit.go               the breaches that package audit finds, as violations and deviations
+//	state_*.go             other impossible states, most of which block writes
+//	one_node_groups.go     each node leads a cluster of its own
 //	node_*.go              a node is down, slow or lagging
 //	link_errors.go         errors that state why messages do not arrive
 //	routine.go             staggered starts and the final shutdown, which are no faults

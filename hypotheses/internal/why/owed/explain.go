@@ -80,7 +80,6 @@ var stepsOfOwed = map[raftdiag.Owed]rules.Steps{
 	raftdiag.OwedRedirect:       rules.Appended,
 	raftdiag.OwedSuccess:        rules.Replicated | rules.Applied | rules.Told,
 	raftdiag.OwedSteadyLeader:   rules.Replicated,
-	raftdiag.OwedDurability:     rules.Safe,
 	raftdiag.OwedCommit:         rules.Steady | rules.Replicated,
 	raftdiag.OwedFollowerCommit: rules.Learned,
 	raftdiag.OwedApply:          rules.Applied,

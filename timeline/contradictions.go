@@ -1,33 +1,10 @@
 package timeline
 
 import (
-	"cmp"
-	"iter"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
-
-// RestartBetween reports whether the node restarted in (i, j], or may have: a leader became a follower in the same term.
-func (l *Lane) RestartBetween(i, j int) bool {
-	if l.incarnationAt(i) != l.incarnationAt(j) {
-		return true
-	}
-	a, _ := l.RoleAt(i + 1)
-	b, _ := l.RoleAt(j + 1)
-	return a.Role == raftdiag.Leader && b.Role == raftdiag.Follower && a.Term == b.Term
-}
-
-// CommittedEntries are the rows that name a committed entry.
-func (l *Lane) CommittedEntries() iter.Seq[Proof] {
-	return func(yield func(Proof) bool) {
-		for _, i := range l.byKind[raftdiag.EntryCommitted] {
-			if !yield(Proof{l, int(i)}) {
-				return
-			}
-		}
-	}
-}
 
 // BrokenRows returns up to two log rows that violate Raft's invariants: the first with applied > commit (after the
 // incarnation's first commit), and the first with commit > last, where last includes unstable entries.
@@ -150,136 +127,6 @@ func (l *Lane) countUnorderedFiles(i int) (n int) {
 		}
 	}
 	return n
-}
-
-// Panic is the lane's last panic.
-func (l *Lane) Panic() (Proof, bool) { return l.Last(raftdiag.Panicked, l.hi) }
-
-// responseWasSent reports whether a response left the node before its incarnation ended. A response
-// that waits for the disk is logged when it is created, and a process that dies meanwhile has
-// promised nothing. The evidence is its hand-over or its receipt or, in a lane without hand-overs,
-// that the lane continues.
-func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
-	r := l.rec(i)
-	if ready, ok := l.Last(raftdiag.Ready, i); ok && ready.Event().Persisted > 0 {
-		// A program may take raft-rs's persisted messages early, and hold them until its write completes.
-		return t.isReceived(l, i) || t.isMatched(l, i, end)
-	}
-	if l.handed.has(r.mtype) {
-		return l.handOver(i, DefaultPatience) == Yes
-	}
-	if t.isReceived(l, i) {
-		return true
-	}
-	if l.IsRaftlog() && l.kinds[raftdiag.HardStateSaved] == 0 {
-		return false // with asynchronous storage writes the loop continues while responses wait for the disk
-	}
-
-	loop := l.kinds[raftdiag.Ready]+l.kinds[raftdiag.State] > 0
-	// raft-rs's own log continues while the response waits, until it reports the entry as persisted.
-	awaitsStorage := !loop && !l.ShowsIn() && l.kinds[raftdiag.Appended] > 0 && r.mtype == raftdiag.MsgAppResp
-	for k := i + 1; k < end; k++ {
-		switch kind := l.rec(k).kind; {
-		case awaitsStorage && (kind != raftdiag.Appended || l.Event(k).Index < r.index()):
-		case kind == raftdiag.Ready, kind == raftdiag.State:
-			return true
-		case !loop && isRaft(kind) && kind != raftdiag.Sent:
-			return true
-		}
-	}
-	return false
-}
-
-// isMatched reports whether the leader's match index covers the accept at position i, although no accept from position end
-// on can account for that.
-func (t *Timeline) isMatched(l *Lane, i, end int) bool {
-	r := l.rec(i)
-	if r.mtype != raftdiag.MsgAppResp {
-		return false
-	}
-
-	later := positionsIn(l.Sends(Channel{l.Node, l.store.nodes.list[r.to], r.mtype}), end, l.hi)
-	return slices.ContainsFunc(t.Tenures(), func(ten *Tenure) bool {
-		if ten.Term != r.term() {
-			return false
-		}
-		match, _ := ten.Match(l.Node)
-		return match >= r.index()
-	}) && !slices.ContainsFunc(later, func(k int32) bool {
-		o := l.rec(int(k))
-		return o.hasTerm(r.term()) && o.accepts(r.index())
-	})
-}
-
-// WasRemovedAfter reports whether a configuration change removed the sender of an accept after that entry had committed, and
-// a later one added it again. It is then a new member, which starts with an empty log.
-func (t *Timeline) WasRemovedAfter(ack Proof) bool {
-	e := ack.Event()
-	e.From = cmp.Or(e.From, ack.Lane.Node)
-	for _, l := range t.Lanes {
-		wasMember, wasRemoved := false, false
-		for _, p := range l.Configs() {
-			c := p.Event().Config
-			isMember := slices.Contains(c.Voters, e.From) || slices.Contains(c.Learners, e.From)
-			if isMember && wasRemoved {
-				return true
-			}
-			commit, _ := l.CommitAt(p.I)
-			isRemoval := wasMember && !isMember && len(c.Voters) > 0 // a node that starts empty lists no voters
-			wasMember, wasRemoved = isMember, wasRemoved || isRemoval && commit >= e.Index
-		}
-	}
-	return false
-}
-
-// HasLeft reports whether a response left its node before the process ended.
-func (t *Timeline) HasLeft(p Proof) bool {
-	return t.responseWasSent(p.Lane, p.I, p.Lane.Incarnations[p.Lane.incarnationAt(p.I)].End)
-}
-
-// IsReceived reports whether the receiver has logged a sent message.
-func (t *Timeline) IsReceived(sent Proof) bool { return t.isReceived(sent.Lane, sent.I) }
-
-// isReceived reports whether the receiver logged the message that l sends at position i.
-func (t *Timeline) isReceived(l *Lane, i int) bool {
-	r := l.rec(i)
-	p := t.Pair(Channel{l.Node, l.store.nodes.list[r.to], r.mtype})
-	k, ok := slices.BinarySearch(p.Sends, int32(i))
-	return ok && p.ReceiveOf[k] >= 0
-}
-
-// isHandedOver reports whether the message that l creates at position i is known to have reached the transport.
-func (t *Timeline) isHandedOver(l *Lane, i int) bool {
-	return t.isReceived(l, i) || l.handOver(i, DefaultPatience) == Yes
-}
-
-// CommitBetween returns the first event in (lo, hi) that shows index committed, or the zero Proof.
-func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
-	for _, s := range stepsBetween(l.commits, lo, hi) {
-		if s.Value >= index {
-			return Proof{l, int(s.At)}
-		}
-	}
-	return Proof{}
-}
-
-// Term returns the term of a message event, if it is logged.
-func (p Proof) Term() (raftdiag.Term, bool) {
-	r := p.Lane.rec(p.I)
-	if r.isWide() {
-		return 0, false
-	}
-	return r.term(), r.has(raftdiag.HasTerm)
-}
-
-// Entry returns the index and term of a committed entry, if both are logged.
-func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
-	r := p.Lane.rec(p.I)
-	if r.isWide() {
-		e := p.Event()
-		return e.Index, e.Term, e.Has(raftdiag.HasIndex | raftdiag.HasTerm)
-	}
-	return raftdiag.Index(r.a), raftdiag.Term(r.b), r.has(raftdiag.HasIndex | raftdiag.HasTerm)
 }
 
 // TakenBack finds an accept that is followed, in the same term, by rejections at or below its index.
