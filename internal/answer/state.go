@@ -12,10 +12,11 @@ import (
 // healthy. Only the verifier may weaken the result.
 func (s *Source) StateOfFindings(g *raftdiag.Group) raftdiag.AnswerState {
 	v, main := MainFinding(g)
+	isOnlyAtRisk := g.Verdict == raftdiag.Degraded && len(g.Breaches()) > 0
 	switch {
 	case v != nil:
 		return s.stateOfViolation(g, v)
-	case main == nil && g.Verdict == raftdiag.Healthy:
+	case main == nil && (g.Verdict == raftdiag.Healthy || isOnlyAtRisk):
 		return raftdiag.Fine
 	case main == nil:
 		return raftdiag.Open

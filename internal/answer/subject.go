@@ -120,11 +120,10 @@ func rankEpisodes(g *raftdiag.Group, episodes []*raftdiag.Episode, isEligible fu
 
 		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == causes.NotLeader // any fault of a member says more
 		isActive := e.IsOngoing() && HasBeginning(e)
-		isLoss := deref(e.Overdue).What == raftdiag.OwedDurability
 		weight := 0
 		for _, counts := range []bool{
 			isActive && e.Impact != raftdiag.NoImpact && !isRedirect,
-			e.Mistake != "" && !e.IsTentative || isLoss,
+			e.Mistake != "" && !e.IsTentative,
 			StopPoint(e) != "" && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
 			isActive,
 			!isRedirect,

@@ -51,16 +51,16 @@ func addAccounts(g *raftdiag.Group, j owedJudge) {
 
 // addOverdue adds the episode of something that is still owed, unless an ongoing one says as much.
 func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
-	isDown, isLoss := found.Impact == raftdiag.Blocked, found.Overdue.What == raftdiag.OwedDurability
+	isDown := found.Impact == raftdiag.Blocked
 	isOfSameNodes := func(e *raftdiag.Episode) bool { return overlaps(answer.InvolvedNodes(e), found.Overdue.Nodes) }
 
 	saysAsMuch := func(e raftdiag.Episode) bool {
 		state := answer.OngoingStateOf(g, &e)
 		isOpen := found.Impact == raftdiag.SlowedBy // any finding says more than that
-		isSameImpairment := !isDown && !isLoss && state == raftdiag.Impaired && isOfSameNodes(&e)
+		isSameImpairment := !isDown && state == raftdiag.Impaired && isOfSameNodes(&e)
 		return e.IsOngoing() && (state == raftdiag.Down || isOpen || isSameImpairment)
 	}
-	if violation, _ := answer.MainFinding(g); slices.ContainsFunc(g.Episodes, saysAsMuch) || isLoss && violation != nil {
+	if slices.ContainsFunc(g.Episodes, saysAsMuch) {
 		return
 	}
 

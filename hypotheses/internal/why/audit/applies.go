@@ -88,7 +88,7 @@ func (n *node) commitTo(l *line, commit int64) {
 
 	// Without its receipts, nothing shows when a leader has become a follower.
 	switch {
-	case n.reign != nil && n.showsReceivedAppends:
+	case n.reign != nil && n.showsReceivedAppends && n.commitsAsLeader(commit, l.at.I):
 		n.commitAsLeader(l, commit)
 		n.confirmed = max(n.confirmed, commit)
 	case n.claimed != 0, n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap

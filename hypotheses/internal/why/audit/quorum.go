@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/majority"
@@ -147,16 +148,26 @@ func (n *node) votersAt(p timeline.Proof) []raftdiag.NodeID {
 	return voters
 }
 
-// dropRemoved leaves out the voters that the leader may have removed without a line: it never addresses them after position i.
+// dropRemoved leaves out the voters that the leader may have removed without a line.
 func (n *node) dropRemoved(voters []raftdiag.NodeID, i int) []raftdiag.NodeID {
-	return slices.DeleteFunc(slices.Clone(voters), func(v raftdiag.NodeID) bool {
-		for _, positions := range n.lane.MessagesWith(timeline.Out, v) {
-			if len(positions) > 0 && int(positions[len(positions)-1]) >= i {
-				return false
-			}
+	return generic.Filter(voters, func(v raftdiag.NodeID) bool { return v == n.id || n.stillLeads(v, i) })
+}
+
+// stillLeads reports whether the node sends a peer an append or a heartbeat of its present reign from position i on.
+func (n *node) stillLeads(peer raftdiag.NodeID, i int) bool {
+	for _, t := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+		sends := n.lane.Sends(timeline.Channel{From: n.id, To: peer, Type: t})
+		if k, _ := slices.BinarySearch(sends, int32(i)); k < len(sends) && int64(n.lane.Event(int(sends[k])).Term) == n.reign.term {
+			return true
 		}
-		return v != n.id
-	})
+	}
+	return false
+}
+
+// commitsAsLeader reports whether a commit at position i is the leader's own. The message that deposes it may have no line yet.
+func (n *node) commitsAsLeader(commit int64, i int) bool {
+	isAlone := !n.reign.firstSend.OK() && commit <= n.reign.lastWrite.value
+	return isAlone || n.countCopies(commit) > 1 || slices.ContainsFunc(n.links, func(k *link) bool { return n.stillLeads(k.peer, i) })
 }
 
 // longestHandler is how long after its effects the receipt of a reply may be logged, by an author who logs it last.

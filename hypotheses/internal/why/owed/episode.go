@@ -21,7 +21,6 @@ var steps = map[raftdiag.Owed]string{
 	raftdiag.OwedSuccess:        "follow the write of a quoted line from its arrival to its result, and compare it with one that succeeds",
 	raftdiag.OwedMember:         "follow the leader's newest append to that node: what it carries, the response, and the next index after it",
 	raftdiag.OwedCommit:         "on the leader, follow one entry from its first append to the commit rule",
-	raftdiag.OwedDurability:     "check the log comparison before a vote, the commit rule, and what a node stores before it responds",
 	raftdiag.OwedFollowerCommit: "check that each append carries the leader's commit index, and that followers adopt it",
 	raftdiag.OwedApply:          "check that each change of the commit index wakes the loop that applies entries, on followers too",
 	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the time that it takes with its timeout",
