@@ -26,6 +26,15 @@ var CommitUnconfirmed = &Invariant{
 	Rule: &rules.CommitUnconfirmed.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
 }
 
+// ConflictKept is broken where a follower applies its own older entry in place of one that it has accepted:
+//
+//	received message type=AppendEntries term=2 prev_log_index=6 entries=1     which it accepts; the leader proposed entry 7 in term 2
+//	applied          index=7 entry_term=1
+var ConflictKept = &Invariant{
+	Rule: &rules.ConflictKept.Rule, Needs: exchanges | stage.NewEntries | stage.AppliedTerms,
+	OnLibrary: "When the library hands over entries at indexes that are already stored, replace the stored ones",
+}
+
 // ApplyUncommitted is broken where a node applies an entry that cannot have committed:
 //
 //	received message type=AppendEntries prev_log_index=6 entries=1 commit=6
@@ -137,6 +146,7 @@ func (n *node) apply(l *line) {
 	}
 
 	n.compareApplied(l)
+	n.noteOlderEntry(l)
 	n.checkApplyOrder(l, index)
 	n.applied = sighting{index, l.at}
 
@@ -147,6 +157,32 @@ func (n *node) apply(l *line) {
 		n.checkBacked(ApplyUncommitted, l, index)
 	case n.ledTerm == 0 && !n.mayBeTold && index > max(n.told.value, n.startLast):
 		n.checkTold(l, index)
+	}
+}
+
+// An olderEntry is the highest that a follower applies with a term below that of the leader from which it has accepted that index.
+type olderEntry struct{ applied, held entry }
+
+func (n *node) noteOlderEntry(l *line) {
+	term := l.entryTerm()
+	if term <= 0 || term >= n.held.term || l.index() > n.held.index || !n.held.at.OK() {
+		return
+	}
+	put(&n.olderEntries, ballot{n.id, n.held.term}, olderEntry{entry{term, l.index(), l.at}, n.held})
+}
+
+// checkOlderEntries checks that those entries precede the leader's own.
+func (r *run) checkOlderEntries(g *reign) {
+	first := g.replacesFrom()
+	for _, lane := range r.timeline.Lanes {
+		x, isKnown := r.olderEntries[ballot{lane.Node, g.term}]
+		if isKnown && x.applied.index >= first.value && x.held.at.Event().To == g.lane.Node {
+			r.blame(ConflictKept, x.applied.at, g.term,
+				fmt.Sprintf("node %s accepted entry %d of term %d, but kept and applied its own of term %d", lane.Node, x.applied.index, g.term,
+					x.applied.term),
+				mark(x.held.at, "it accepts entries up to %d", x.held.index), mark(first.at, "term %d has its own from index %d on", g.term, first.value),
+				mark(x.applied.at, "entry_term should be %d", g.term))
+		}
 	}
 }
 

@@ -76,6 +76,7 @@ type run struct {
 	found          map[accusation]*Breach
 	campaigns      map[ballot]*campaign
 	votes          map[ballot]vote
+	olderEntries   map[ballot]olderEntry
 	grants         []grant
 	rivals         []rivalry // that a follower hears
 	configs        map[*timeline.Lane][]timeline.Proof

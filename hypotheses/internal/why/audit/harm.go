@@ -57,7 +57,7 @@ var lossCauses = []*Invariant{TwoLeaders, MinorityLeader, UnelectedLeader, Stale
 var CommittedConflict = &Invariant{
 	Rule: &rules.CommittedConflict.Rule, OtherPart: rules.AppendPart, Needs: stage.AppliedTerms,
 	Severity: Unsafe, Violation: causes.CommittedConflict, SuitsAnyLog: true,
-	CausedBy: append([]*Invariant{CommitUnconfirmed, ApplyUncommitted}, lossCauses...),
+	CausedBy: append([]*Invariant{ConflictKept, CommitUnconfirmed, ApplyUncommitted}, lossCauses...),
 }
 
 // CommandsDiffer is broken where different commands are applied at one index:
@@ -91,6 +91,7 @@ func (r *run) checkSuccession() {
 			acknowledger = g
 		}
 		r.checkLateAnswer(g, r.reigns[k+1:])
+		r.checkOlderEntries(g)
 		r.noteCommitsOf(g)
 	}
 }
@@ -274,7 +275,7 @@ type command struct {
 // compareApplied compares an applied entry with those of the other nodes, and of this node before a restart.
 func (n *node) compareApplied(l *line) {
 	index := l.index()
-	n.noteCommittedEntry(entry{l.number(raftdiag.HasEntryTerm, uint64(l.EntryTerm)), index, l.at})
+	n.noteCommittedEntry(entry{l.entryTerm(), index, l.at})
 
 	// The writes of one entry may have a line each, and a cut log may begin among them.
 	isFirstOfEntry := n.applied.value != index && (n.applied.at.OK() || n.start.OK())

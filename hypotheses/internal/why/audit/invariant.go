@@ -62,7 +62,7 @@ var All = []*Invariant{
 	ClusterEmptied, VoteForgotten, VoteRepeated, TermForgotten, TermLowered,
 	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
 	IndexReused, MinorityCommit, EarlyAnswer, LogLost, OldTermCommitted, ReplacedAnswer,
-	OldTermAccepted, MismatchAccepted, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
+	OldTermAccepted, MismatchAccepted, ConflictKept, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
 	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
 }
 

@@ -41,12 +41,13 @@ func (l *line) number(field raftdiag.Field, value uint64) int64 {
 	return int64(value)
 }
 
-func (l *line) term() int64    { return l.number(raftdiag.HasTerm, uint64(l.Term)) }
-func (l *line) index() int64   { return l.number(raftdiag.HasIndex, uint64(l.Index)) }
-func (l *line) logTerm() int64 { return l.number(raftdiag.HasLogTerm, uint64(l.LogTerm)) }
-func (l *line) entries() int64 { return l.number(raftdiag.HasEntries, l.Entries) }
-func (l *line) commit() int64  { return l.number(raftdiag.HasCommit, uint64(l.Commit)) }
-func (l *line) last() int64    { return l.number(raftdiag.HasLast, uint64(l.Last)) }
+func (l *line) term() int64      { return l.number(raftdiag.HasTerm, uint64(l.Term)) }
+func (l *line) index() int64     { return l.number(raftdiag.HasIndex, uint64(l.Index)) }
+func (l *line) logTerm() int64   { return l.number(raftdiag.HasLogTerm, uint64(l.LogTerm)) }
+func (l *line) entries() int64   { return l.number(raftdiag.HasEntries, l.Entries) }
+func (l *line) commit() int64    { return l.number(raftdiag.HasCommit, uint64(l.Commit)) }
+func (l *line) entryTerm() int64 { return l.number(raftdiag.HasEntryTerm, uint64(l.EntryTerm)) }
+func (l *line) last() int64      { return l.number(raftdiag.HasLast, uint64(l.Last)) }
 
 func (l *line) isMessage() bool { return l.Kind == raftdiag.Sent || l.Kind == raftdiag.Received }
 

@@ -40,6 +40,11 @@ func (n *node) commitAsLeader(l *line, commit int64) {
 		return
 	}
 
+	// An author who logs a receipt after its effects logs the commit before it too.
+	if l.Kind == raftdiag.Committed && commit == g.acknowledged.value && commit > g.backed && n.isSurelyBacked(commit) {
+		g.earlyAnswers++
+	}
+
 	g.commit = sighting{commit, l.at}
 	n.ledCommit.raise(commit, l.at)
 	if commit > min(g.base, g.firstOwn().value-1) {
@@ -54,8 +59,10 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 		return
 	}
 
-	// A majority of all nodes in the logs is one of any configuration. That settles a correct run without a look at its voters.
-	if majority.Reached(n.countCopies(index), len(n.timeline.Nodes)) {
+	if n.isSurelyBacked(index) {
+		if broken == EarlyAnswer {
+			g.earlyAnswers = 0
+		}
 		g.backed = index
 		return
 	}
@@ -75,13 +82,14 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 		n.noteCommitAhead(l, index)
 	}
 
+	isHabit := broken == EarlyAnswer && g.earlyAnswers >= repeated
 	declared := n.votersAt(l.at)
 	voters := n.dropRemoved(declared, l.at.I)
 	copies, lacking := n.countCopies(least), timeline.Proof{}
 	for _, k := range n.links {
 		switch {
 		case k.peer == n.id || k.accepted >= least:
-		case n.mayHaveAccepted(k, least, l.at.I):
+		case !isHabit && n.mayHaveAccepted(k, least, l.at.I):
 			copies++
 		case k.lastOffer.I >= lacking.I:
 			lacking = k.lastOffer
@@ -119,6 +127,11 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 	slices.SortFunc(lines, func(a, b Mark) int { return a.At.I - b.At.I })
 	n.blame(broken, l.at, n.reign.term,
 		fmt.Sprintf("leader %s %s %d when only %d of %d voters had accepted it", n.id, did[broken], index, copies, voters), lines...)
+}
+
+// isSurelyBacked settles a correct run without a look at its voters: a majority of all nodes in the logs is enough for any configuration.
+func (n *node) isSurelyBacked(index int64) bool {
+	return majority.Reached(n.countCopies(index), len(n.timeline.Nodes))
 }
 
 // countCopies counts the leader and each peer whose accept may cover an index. A peer that is no declared voter may have become one.

@@ -53,6 +53,8 @@ type reign struct {
 
 	base   int64 // the commit index that it may have had before its term
 	backed int64 // the highest index that is known to need no further check
+
+	earlyAnswers int // writes in a row whose success, accept and commit are logged in that order
 }
 
 // openReign begins the reign of a term, unless the node has seen a later one or has led this one before.
