@@ -204,6 +204,9 @@ type Group struct {
 	// TestRun is the run of a Go test that wrote these logs; zero for other logs.
 	TestRun TestRun `json:"test_run,omitzero"`
 
+	// Stress is set for the worst group in the folder of a run of raftdiag stress.
+	Stress *StressRun `json:"stress,omitempty"`
+
 	// Replay is set for the trace of a hand-written Raft, or of the calls into a library.
 	Replay *Replay `json:"replay,omitempty"`
 
@@ -634,6 +637,9 @@ func (g *Group) Rank() RunVerdict {
 	}
 	if g.Replay.IsExplained() && !slices.ContainsFunc(g.Episodes, func(e Episode) bool { return e.Impact == NoImpact }) {
 		worst = Fault
+	}
+	if g.Stress != nil && g.Stress.Outcome.Verdict().Worse(worst) {
+		worst = g.Stress.Outcome.Verdict()
 	}
 
 	for i := range g.Violations {

@@ -22,6 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/nodenames"
 	"github.com/raftdiag/raftdiag/internal/privacy/payload"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
 	"github.com/raftdiag/raftdiag/internal/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
@@ -117,11 +118,18 @@ type Logs struct {
 	Timelines *timeline.Timelines
 
 	Calls *calltrace.Trace // from which timelines were derived; may be nil
+
+	journal *journal.Journal // of raftdiag stress; may be nil
 }
 
 // Open reads logs. They must be closed.
 func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	defer recovered(&err)
+
+	paths, staged, err := takeJournal(paths)
+	if err != nil {
+		return nil, err
+	}
 
 	store := timeline.New()
 	open, resume := store.Open, store.Continue
@@ -165,7 +173,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 
 	store.Discard(result.IsLeftOut)
 	store.DiscardSpeakers(result.IsBystander)
-	return &Logs{result, store.Finish(result.Node), calls}, nil
+	return &Logs{result, store.Finish(result.Node), calls, staged}, nil
 }
 
 // Report judges the logs. Of o it uses Groups, Patience, Complete, IsOneRun, Test, Workers and
@@ -256,6 +264,7 @@ func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
 	}
 
 	l.removeZones(r)
+	l.addStress(r)
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if g.TestRun.Outcome == raftdiag.TestFailed {

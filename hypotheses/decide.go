@@ -28,6 +28,10 @@ func DropRisks(r *raftdiag.Report) {
 // A report without groups keeps its verdict.
 func SetVerdict(r *raftdiag.Report) { decision.SetReportVerdict(r, 0) }
 
+// AddStress gives r the outcome of the run of raftdiag stress that wrote its logs, and removes the findings that only describe what
+// was staged. Call it before [Decide].
+func AddStress(r *raftdiag.Report, run *raftdiag.StressRun) { decision.AddStress(r, run) }
+
 // MergeVerdict is for a report that combines others. It gives all the verdict, the summary and the system of part, if that
 // verdict is the first or a worse one. Unlike [SetVerdict], it also counts a part that is undecided and has no group.
 func MergeVerdict(all, part *raftdiag.Report) { decision.MergeVerdict(all, part) }

@@ -133,6 +133,8 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 			rank = rankWarning
 		}
 		switch {
+		case n.IsOfStress:
+			rank = rankMore
 		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote:
 			rank = rankWarning
 		case n.Kind == screen.LatencyNote:

@@ -273,6 +273,11 @@ func (p *page) quotes(list []screen.Evidence) {
 }
 
 func (p *page) note(n screen.Note) {
+	if n.Kind == screen.RepeatNote {
+		p.writeRuns([]span{styled(strong, string(n.Kind)+": "), styled(normal, p.displayText(n.Text))})
+		return
+	}
+
 	t := strong
 	if n.IsWarning() || n.Kind == screen.SlowdownNote {
 		t = warnStrong

@@ -23,6 +23,9 @@ type TimelineView struct {
 	HasTimeRange bool   // the user has chosen one, so the summary lists all its events
 
 	IsOnlyAnswer bool // the lines that Answer is about are not known, so there are no parts or events
+
+	// LeadsWithAnswer is set if the answer rests on more than the logs, so that no write can stand for it.
+	LeadsWithAnswer bool
 }
 
 // A TimelinePart is one group, from one bootstrap to the next.
@@ -126,9 +129,10 @@ func (v *TimelineView) newPage(o Options) *page {
 	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil && part.Write.Outcome == WriteStuck })
 
 	switch a := v.Answer; {
-	case !hasContent && !v.IsOnlyAnswer:
+	case !hasContent && !v.IsOnlyAnswer && !v.LeadsWithAnswer:
 		p.line(styled(warn, "No Raft messages or events to show."))
-	case a != nil && (!isExplained || a.Unsafe) && (screen.LabelOf(a) != screen.OK || !hasWrite):
+	case a == nil:
+	case v.LeadsWithAnswer, (!isExplained || a.Unsafe) && (screen.LabelOf(a) != screen.OK || !hasWrite):
 		// A write that commits, or is merely under way, would read as an all-clear.
 		label := screen.LabelOf(a)
 		p.wrap([]span{styled(labelTone(label), string(label)), styled(normal, "  ")}, styled(strong, a.Headline))

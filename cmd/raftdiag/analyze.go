@@ -32,7 +32,6 @@ import (
 )
 
 func newAnalyze() *cobra.Command {
-	analyzeFormats := slices.Concat(formatNames(), exportNames())
 	var (
 		q           analysis.Query
 		w           window
@@ -105,15 +104,9 @@ No output may replace an input, under any name; analyze exits with 64 instead.`,
   raftdiag analyze --fail-on down logs/
   raftdiag analyze --format-file my.yaml logs/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			outs, err := parseOutputs(specs, analyzeFormats)
+			outs, err := parseAnalyzeOutputs(specs, full)
 			if err != nil {
 				return err
-			}
-
-			for i := range outs {
-				if outs[i] == (output{format: "text"}) && !full {
-					outs[i].format = "summary"
-				}
 			}
 
 			threshold, err := parseFailLevel(failOn)
@@ -164,7 +157,7 @@ No output may replace an input, under any name; analyze exits with 64 instead.`,
 		},
 	}
 
-	outputFlag(cmd, &specs, analyzeFormats)
+	outputFlag(cmd, &specs, analyzeFormats())
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&q.Groups, "group", nil, "analyze only this `GROUP` (repeatable)")
@@ -190,6 +183,19 @@ No output may replace an input, under any name; analyze exits with 64 instead.`,
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
+}
+
+func analyzeFormats() []string { return slices.Concat(formatNames(), exportNames()) }
+
+// parseAnalyzeOutputs parses the values of -o. Text on standard output is the first screen, unless isFull is set.
+func parseAnalyzeOutputs(specs []string, isFull bool) ([]output, error) {
+	outs, err := parseOutputs(specs, analyzeFormats())
+	for i := range outs {
+		if outs[i] == (output{format: "text"}) && !isFull {
+			outs[i].format = "summary"
+		}
+	}
+	return outs, err
 }
 
 // redactKeyVariable supplies the secret for --redact when --redact-key is not set.

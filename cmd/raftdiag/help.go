@@ -43,7 +43,7 @@ func groupCommands(cmd *cobra.Command) []commandGroup {
 	}
 
 	groups := []commandGroup{
-		take("Diagnose", "analyze", "run", "watch", "check", "explain"),
+		take("Diagnose", "analyze", "run", "stress", "watch", "check", "explain"),
 		take("Investigate", "timeline", "digest", "diff", "events", "formats", "mcp"),
 		take("Collect", "collect", "kube", "data"),
 		take("Lab", "demo", "cluster", "grade"),
@@ -64,6 +64,7 @@ var commonFlags = map[string][]string{
 	"merge":    {"full", "output", "fail-on", "scan"},
 	"run":      {"trace", "logs", "output", "full"},
 	"scan":     {"output", "parts", "under", "keep-lines"},
+	"stress":   {"write", "read", "setup", "steps", "timeout"},
 	"timeline": {"index", "group", "columns", "since", "until"},
 	"watch":    {"until", "serve", "output"},
 }

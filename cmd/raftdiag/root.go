@@ -59,6 +59,7 @@ it as a path, such as ./data.`,
 	root.AddCommand(
 		newAnalyze(),
 		newRun(),
+		newStress(),
 		newWatch(),
 		newTimeline(),
 		newDigest(),
@@ -121,7 +122,7 @@ func addDefaultCommand(root *cobra.Command, args []string) []string {
 
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
-	if cmd, _, _ := root.Find(args); cmd != root && !isPathNamedCheck(cmd, args) {
+	if cmd, _, _ := root.Find(args); cmd != root && !isPathNamedAsCommand(cmd, args) {
 		return args
 	}
 
@@ -138,18 +139,19 @@ func addDefaultCommand(root *cobra.Command, args []string) []string {
 	return slices.Concat([]string{"analyze"}, args)
 }
 
-// isPathNamedCheck reports whether args mean a path named check, as they did before there was such a command. They do if it
-// exists, unless the command comes first and has an input or asks for help.
-func isPathNamedCheck(cmd *cobra.Command, args []string) bool {
-	if cmd.Name() != "check" || !isInput("check") {
+// isPathNamedAsCommand reports whether args mean a path named check or stress, as they did before there were such commands. They do
+// if it exists, unless the command comes first and has an input, a flag of its own, or asks for help.
+func isPathNamedAsCommand(cmd *cobra.Command, args []string) bool {
+	name := cmd.Name()
+	if name != "check" && name != "stress" || !isInput(name) {
 		return false
 	}
 
 	analyze := newAnalyze()
 	analyze.InitDefaultHelpFlag()
-	_ = analyze.ParseFlags(args) // the command that runs reports a bad flag
+	hasOwnFlag := analyze.ParseFlags(args) != nil
 	hasInput := len(analyze.Flags().Args()) > 1
-	return args[0] != "check" || !hasInput && !analyze.Flags().Changed("help")
+	return args[0] != name || !hasInput && !hasOwnFlag && !analyze.Flags().Changed("help")
 }
 
 // isInput reports whether word is meant as an input: it exists, or it has a character that no command has.

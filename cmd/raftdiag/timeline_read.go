@@ -77,7 +77,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	warn(x.warnings, logs.Inputs, logs.Notes)
 
 	all := logs.Timelines
-	if len(all.Groups()) == 0 && len(all.Speakers()) == 0 && len(all.Answers()) == 0 {
+	if _, isOfStress := logs.StagedFaults(); !isOfStress && len(all.Groups())+len(all.Speakers())+len(all.Answers()) == 0 {
 		return nil, analysis.NoEventError()
 	}
 	if err := checkGroups(x.query.Groups, slices.Concat(all.Groups(), all.SymptomGroups(), hypotheses.StatusGroups(all.Answers()))); err != nil {
@@ -353,6 +353,10 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 		for i := range view.Events {
 			view.Events[i].Node = phrase.Node(view.Events[i].Node)
 		}
+	}
+
+	if faults, ok := logs.StagedFaults(); ok {
+		view.Events, view.LeadsWithAnswer = sortInRange(slices.Concat(view.Events, faults), f), true
 	}
 	return view
 }

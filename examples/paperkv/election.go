@@ -17,6 +17,7 @@ type RequestVoteReply struct {
 func (r *Raft) startElection() {
 	r.currentTerm++
 	r.votedFor = r.id
+	r.persist()
 	r.setRole(candidate)
 	r.resetElectionTimer()
 
@@ -71,6 +72,7 @@ func (r *Raft) RequestVote(args RequestVoteArgs, reply *RequestVoteReply) error 
 	*reply = RequestVoteReply{Term: r.currentTerm, VoteGranted: args.Term == r.currentTerm && canVote && isUpToDate}
 	if reply.VoteGranted {
 		r.votedFor = args.CandidateID
+		r.persist()
 		r.resetElectionTimer()
 	}
 

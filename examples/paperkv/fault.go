@@ -21,11 +21,16 @@ const (
 	lowMatch   fault = "low-match"   // the leader sets matchIndex one too low
 	keptVote   fault = "kept-vote"   // votedFor is not cleared in a new term, and the launcher stops the leader
 	lostWakeup fault = "lost-wakeup" // the client that waits for an entry is not woken when it is applied
+
+	// Writes keep succeeding with these. They do harm when raftdiag stress kills nodes.
+	forgottenLog fault = "forgotten-log" // new entries are not stored
+	earlyAnswer  fault = "early-answer"  // the leader responds to a write before it commits
+	noTruncation fault = "no-truncation" // a follower keeps the entries that conflict with the leader's
 )
 
 var faults = []fault{
 	noFault, omittedEntries, blockedHandler, lostAppends, lostReplies, ignoredAcks, stuckCommit, killedFollowers,
-	lowMatch, keptVote, lostWakeup,
+	lowMatch, keptVote, lostWakeup, forgottenLog, earlyAnswer, noTruncation,
 }
 
 func (f *fault) choose(name string) error {

@@ -67,7 +67,7 @@ func startAll(processes map[int]*process, program string, f fault, log *os.File)
 			return nil, fmt.Errorf("configure node %d: %w", id, err)
 		}
 	}
-	return dial(addresses, 0)
+	return newConnections(addresses, 0), nil
 }
 
 // startProcess returns once the node listens.

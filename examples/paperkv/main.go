@@ -4,7 +4,7 @@
 //
 //	go run ./paperkv -fault h3 | raftdiag -
 //
-// Nothing is stored on disk, so a node cannot restart.
+// Those nodes store nothing. With -node, -peers and -data, it runs one node that can restart, as in the Procfile.
 package main
 
 import (
@@ -13,23 +13,32 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"strings"
 )
 
 func main() {
 	f := noFault
 	flag.Func("fault", fmt.Sprintf("the `fault` that starts after %d writes, one of %v", healthyWrites, faults), f.choose)
-	id := flag.Int("node", 0, "run only the node with this `ID`; the launcher sets it")
+	id := flag.Int("node", 0, "run only the node with this `ID`")
+	peers := flag.String("peers", "", "with -node: the `addresses` of all three nodes, separated by commas")
+	data := flag.String("data", "", "with -peers: the `folder` for the node's state")
 	flag.Parse()
-	if flag.NArg() > 0 || *id < 0 || *id > clusterSize {
+
+	addresses, isAlone := strings.Split(*peers, ","), *peers+*data != ""
+	lacksFlag := isAlone && (*id == 0 || *data == "" || len(addresses) != clusterSize)
+	if flag.NArg() > 0 || *id < 0 || *id > clusterSize || lacksFlag {
 		flag.Usage()
 		os.Exit(2)
 	}
 
 	var err error
-	if *id == 0 {
+	switch {
+	case isAlone:
+		err = serveAlone(*id, f, addresses, *data)
+	case *id == 0:
 		err = launch(f)
-	} else {
-		err = serve(*id, f)
+	default:
+		err = serveLaunched(*id, f)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "paperkv:", err)

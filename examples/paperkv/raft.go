@@ -35,6 +35,7 @@ type Raft struct {
 	id     int
 	peers  connections
 	fault  fault
+	dir    string // for its state; empty if it stores nothing
 	logger *slog.Logger
 
 	mu          sync.Mutex // guards all below; unexported methods expect it to be held, unless they take it
@@ -51,17 +52,20 @@ type Raft struct {
 	waiting     map[int]chan Entry // by index; gets the entry that is applied there
 }
 
-func newRaft(id int, peers connections, f fault, logger *slog.Logger) *Raft {
+func newRaft(id int, peers connections, f fault, dir string, logger *slog.Logger) (*Raft, error) {
 	r := &Raft{
-		id: id, peers: peers, fault: f, logger: logger,
+		id: id, peers: peers, fault: f, dir: dir, logger: logger,
 		role: follower, log: make([]Entry, 1), values: map[string]string{}, waiting: map[int]chan Entry{},
+	}
+	if err := r.load(); err != nil {
+		return nil, err
 	}
 	r.resetElectionTimer()
 
 	voters := append(slices.Collect(maps.Keys(peers)), id)
 	slices.Sort(voters)
 	logger.Info("starting node", "term", r.currentTerm, "last_index", r.lastIndex(), "voters", voters)
-	return r
+	return r, nil
 }
 
 func (r *Raft) run() {
@@ -107,6 +111,7 @@ func (r *Raft) observeTerm(term int) {
 	if keepsVote := r.fault == keptVote && r.lastIndex() > 0; !keepsVote {
 		r.votedFor = 0
 	}
+	r.persist()
 	r.setRole(follower)
 }
 

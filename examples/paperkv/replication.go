@@ -138,8 +138,9 @@ func (r *Raft) accept(args AppendEntriesArgs) bool {
 	// Only a conflict truncates the log, since a delayed request may be shorter than it.
 	for i, entry := range args.Entries {
 		index := args.PrevLogIndex + 1 + i
-		if index > r.lastIndex() || r.log[index].Term != entry.Term {
+		if index > r.lastIndex() || r.log[index].Term != entry.Term && !r.fault.affectsIndex(noTruncation, index) {
 			r.log = append(r.log[:index], args.Entries[i:]...)
+			r.persist()
 			break
 		}
 	}

@@ -1,6 +1,10 @@
 package main
 
-import "time"
+import (
+	"fmt"
+	"hash/crc32"
+	"time"
+)
 
 const commitTimeout = 400 * time.Millisecond
 
@@ -9,6 +13,8 @@ type Command struct {
 	Key   string
 	Value string
 }
+
+func (c Command) hash() uint32 { return crc32.ChecksumIEEE(fmt.Appendf(nil, "%q %q", c.Key, c.Value)) }
 
 // An Outcome is the response to a write.
 type Outcome string
@@ -32,9 +38,14 @@ func (r *Raft) Put(command Command, outcome *Outcome) error {
 
 	entry := Entry{Term: r.currentTerm, Command: command}
 	r.log = append(r.log, entry)
+	r.persist()
 	index := r.lastIndex()
 	applied := make(chan Entry, 1)
-	r.waiting[index] = applied
+	if r.fault.affectsIndex(earlyAnswer, index) {
+		applied <- entry
+	} else {
+		r.waiting[index] = applied
+	}
 	r.logger.Info("proposed", "index", index, "term", entry.Term)
 	r.replicate()
 	r.mu.Unlock()
@@ -66,7 +77,7 @@ func (r *Raft) commit(index int) {
 		r.lastApplied++
 		entry := r.log[r.lastApplied]
 		r.values[entry.Command.Key] = entry.Command.Value
-		r.logger.Debug("applied", "index", r.lastApplied)
+		r.logger.Debug("applied", "index", r.lastApplied, "entry_term", entry.Term, "hash", entry.Command.hash())
 
 		if applied, ok := r.waiting[r.lastApplied]; ok && !r.fault.affectsIndex(lostWakeup, r.lastApplied) {
 			applied <- entry

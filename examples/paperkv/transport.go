@@ -2,11 +2,8 @@ package main
 
 import (
 	"errors"
-	"fmt"
-	"io"
-	"net"
 	"net/rpc"
-	"os"
+	"sync"
 	"time"
 )
 
@@ -14,63 +11,65 @@ const rpcTimeout = time.Second
 
 var errTimeout = errors.New("rpc timed out")
 
-// connections has a connection for each node ID. A broken one is not dialled again, since no node restarts.
-type connections map[int]*rpc.Client
+// A connection is dialled at its first call, and again after it breaks.
+type connection struct {
+	address string
 
-// serve runs one node. It prints its address, reads those of all nodes from standard input, and returns when that ends.
-func serve(id int, f fault) error {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return err
-	}
-	fmt.Println(listener.Addr())
+	mu     sync.Mutex
+	client *rpc.Client // nil until then
+}
 
-	addresses := make([]string, clusterSize)
-	for i := range addresses {
-		if _, err := fmt.Scan(&addresses[i]); err != nil {
-			return fmt.Errorf("read the address of node %d: %w", i+1, err)
+// connections has a connection for each node ID.
+type connections map[int]*connection
+
+// newConnections covers each node except self. The addresses are in the order of the IDs, which start at 1.
+func newConnections(addresses []string, self int) connections {
+	nodes := connections{}
+	for i, address := range addresses {
+		if id := i + 1; id != self {
+			nodes[id] = &connection{address: address}
 		}
 	}
-	peers, err := dial(addresses, id)
+	return nodes
+}
+
+func (c *connection) open() (client *rpc.Client, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	if c.client == nil {
+		c.client, err = rpc.DialHTTP("tcp", c.address)
+	}
+	return c.client, err
+}
+
+// send waits for the reply without a timeout. No handler returns an error, so any error means that the connection is broken.
+func (c *connection) send(method string, args, reply any) error {
+	client, err := c.open()
 	if err != nil {
 		return err
 	}
-
-	r := newRaft(id, peers, f, newLogger(os.Stderr).With("node", id))
-	if err := rpc.Register(r); err != nil {
-		return err
+	if err = client.Call(method, args, reply); err == nil {
+		return nil
 	}
-	go rpc.Accept(listener)
-	go r.run()
 
-	_, err = io.Copy(io.Discard, os.Stdin)
-	r.stop()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.client == client {
+		_ = client.Close()
+		c.client = nil
+	}
 	return err
 }
 
-// dial connects to each node except self. The addresses are in the order of the IDs, which start at 1.
-func dial(addresses []string, self int) (connections, error) {
-	nodes := connections{}
-	for i, address := range addresses {
-		id := i + 1
-		if id == self {
-			continue
-		}
-
-		conn, err := rpc.Dial("tcp", address)
-		if err != nil {
-			return nil, fmt.Errorf("connect to node %d: %w", id, err)
-		}
-		nodes[id] = conn
-	}
-	return nodes, nil
-}
-
-func call[Reply any](conn *rpc.Client, method string, args any, timeout time.Duration) (Reply, error) {
+func call[Reply any](conn *connection, method string, args any, timeout time.Duration) (Reply, error) {
 	var reply, none Reply
+	done := make(chan error, 1)
+	go func() { done <- conn.send(method, args, &reply) }()
+
 	select {
-	case result := <-conn.Go(method, args, &reply, nil).Done:
-		return reply, result.Error
+	case err := <-done:
+		return reply, err
 	case <-time.After(timeout):
 		return none, errTimeout // a late response may still be written to reply
 	}

@@ -152,6 +152,13 @@ func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raft
 		return nil, err
 	}
 
+	// A user's commands and their outputs may hold anything.
+	for i := range rep.Groups {
+		if run := rep.Groups[i].Stress; run != nil && q.Redactor != nil {
+			run.Repeat, run.Output = "", ""
+		}
+	}
+
 	q.quoteOwnErrors(rep)
 	q.QuoteSource(rep)
 	r.keepStuckWrite(q, rep)

@@ -20,6 +20,9 @@ type Note struct {
 
 	// IsOfIncidents marks the count of the other incidents. Without it, the screen would seem to describe the only one.
 	IsOfIncidents bool `json:"-"`
+
+	// IsOfStress marks what the journal of raftdiag stress adds to the answer.
+	IsOfStress bool `json:"-"`
 }
 
 // A NoteKind is the label of a note.
@@ -58,7 +61,7 @@ func (n Note) LimitsAnswer() bool {
 // notes returns the remarks of the first screen, and those of the full report only.
 func (b *builder) notes(s *Screen) (notes, details []Note) {
 	a, incidents := b.answer, b.describeOtherIncidents()
-	notes, details = []Note{}, []Note{}
+	notes, details = append([]Note{}, b.stressNotes()...), []Note{}
 	add := func(isOnScreen bool, kind NoteKind, texts ...string) {
 		for _, text := range texts {
 			if text != "" && isOnScreen {

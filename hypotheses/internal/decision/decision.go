@@ -93,6 +93,10 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 		dc.review(&a, g, isKept)
 	}
 
+	if reportStress(&a, g) {
+		return &a
+	}
+
 	// The remedies may have added steps since Weigh.
 	answer.GuardUnjustifiedLosses(&a, g)
 	dc.NameLastError(&a)
@@ -192,6 +196,9 @@ var statesWorstFirst = []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, 
 // isWorse orders answers by safety, then a broken call, then state, then verdict. Of two that are fine, the
 // one that leaves more unknown is worse.
 func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanGroup *raftdiag.Group) bool {
+	if g.Stress != thanGroup.Stress { // the other groups may only be waiting for a node that the run has stopped
+		return g.Stress != nil
+	}
 	if a.Unsafe != than.Unsafe {
 		return a.Unsafe
 	}

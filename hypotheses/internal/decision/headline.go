@@ -57,7 +57,7 @@ func groupHeadline(g *raftdiag.Group) string {
 	switch {
 	case len(titles) > 0:
 		return strings.Join(titles, "; ")
-	case g.Replay.IsExplained():
+	case g.Replay.IsExplained(), g.Stress != nil:
 		return g.Summary
 	case g.Verdict == raftdiag.Undecided:
 		return "nothing shows that proposals commit"

@@ -14,7 +14,7 @@ import (
 
 // withRows returns a, or a copy with its rows if it is from a release whose answers had none.
 func (dc *Decider) withRows(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Answer {
-	if a.Hypotheses != nil {
+	if a.Hypotheses != nil || g.Stress != nil {
 		return a
 	}
 	completed := *a

@@ -59,6 +59,8 @@ func LeaveUndecided(g *raftdiag.Group, doubt *check.Result) {
 	g.Hypotheses = slices.Clone(e.Hypotheses)
 }
 
+const outsideRange = "confirmed only outside this time range"
+
 // SumUpRest updates a group from which some findings were removed.
 func SumUpRest(g *raftdiag.Group, removed int) {
 	g.Answer, g.Accounts = nil, nil // they may be about a removed finding
@@ -84,7 +86,7 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 	for i := range g.Hypotheses {
 		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && worst == nil {
 			f.Verdict = raftdiag.Unknown
-			f.Summary = "confirmed only outside this time range"
+			f.Summary = outsideRange
 			f.Evidence = []raftdiag.Quote{}
 		}
 	}

@@ -23,7 +23,7 @@ var stacks = map[string]stack{
 			"internal/testrun/godump", "internal/privacy/secrets", "internal/privacy/payload", "internal/text/shell", "internal/trace/shim",
 			"internal/snippet", "systems", "status", "diff", "raftlog", "examples"},
 		{"internal/crash", "internal/errclass", "internal/overwrite", "internal/limit", "internal/majority", "internal/rule"},
-		{"internal/testrun/testfail"},
+		{"internal/testrun/testfail", "internal/stress/journal"},
 		{"internal/process/interrupt", "internal/process/spool", "internal/tested", "internal/testrun/testrecord"},
 		{"internal/trace/calltrace", "internal/pipestatus", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/testrun/stacks", "cluster"},
@@ -43,7 +43,7 @@ var stacks = map[string]stack{
 		// The whole pipeline, and its users.
 		{"diagnose", "export"},
 		{"digest", "steps", "watch", "raftdiagtest", "internal/evidence", "internal/logcheck"},
-		{"internal/assistant"},
+		{"internal/assistant", "internal/stress"},
 		{"internal/mcpserver", "internal/analysis", "scale"},
 		{"internal/testrun"},
 		{"cmd"},

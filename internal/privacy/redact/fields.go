@@ -60,6 +60,7 @@ var rules = map[string]rule{
 	"raftdiag.LineTime.Source":       file,
 	"raftdiag.Quote.Source":          file,
 	"raftdiag.Location.File":         file,
+	"raftdiag.StressRun.Stopped":     file,
 	"raftdiag.Location.Source":       omitted,
 	"raftdiag.Location.Before":       omitted,
 	"raftdiag.Location.After":        omitted,

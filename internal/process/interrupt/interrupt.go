@@ -120,3 +120,10 @@ func TakeSignals() (release func()) {
 	isForwarding.Store(true)
 	return func() { isForwarding.Store(false) }
 }
+
+// ExitIfInterrupted ends the process by the signal that has cancelled ctx, if one has.
+func ExitIfInterrupted(ctx context.Context) {
+	if i, ok := context.Cause(ctx).(interruption); ok && i.signal != nil {
+		kill(i.signal)
+	}
+}

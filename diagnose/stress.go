@@ -1,0 +1,55 @@
+package diagnose
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
+)
+
+// takeJournal replaces the folder or the journal of a run of raftdiag stress by the logs of that run. j is nil if paths have neither.
+func takeJournal(paths []string) (logs []string, j *journal.Journal, err error) {
+	taken := ""
+	for _, path := range paths {
+		switch found := journal.Find(path); {
+		case found == "":
+			logs = append(logs, path)
+		case taken == "":
+			taken = found
+		case found != taken:
+			return nil, nil, exit.Usagef("%s and %s are different runs of raftdiag stress (hint: pass one at a time)", taken, found)
+		}
+	}
+	if taken == "" {
+		return paths, nil, nil
+	}
+
+	if j, err = journal.Read(taken); err != nil {
+		return nil, nil, exit.Usagef("%w", err)
+	}
+	return append(logs, j.Logs...), j, nil
+}
+
+// StagedFaults returns what raftdiag stress did to the nodes. ok is false if the logs are not those of such a run.
+func (l *Logs) StagedFaults() (faults []raftdiag.Saying, ok bool) {
+	if l.journal == nil {
+		return nil, false
+	}
+	return l.journal.Faults, true
+}
+
+// addStress adds the outcome in the journal to r, if the logs have one.
+func (l *Logs) addStress(r *raftdiag.Report) {
+	if l.journal == nil {
+		return
+	}
+
+	run := l.journal.Run
+	run.Evidence = slices.Clone(run.Evidence)
+	for i, q := range run.Evidence {
+		run.Evidence[i].Text = l.Text(q.Position())
+	}
+	hypotheses.AddStress(r, &run)
+}

@@ -1,0 +1,88 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// OfStress returns the answer for a run of raftdiag stress to which the logs of g add nothing.
+func OfStress(g *raftdiag.Group) raftdiag.Answer {
+	run := g.Stress
+	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope, Certainty: raftdiag.Proven, Group: g.Group,
+		Unsafe: run.Outcome == raftdiag.StressLost, Headline: SayStress(run), Proof: run.Evidence}
+
+	switch run.Outcome {
+	case raftdiag.StressPassed:
+		a.State, a.Detail = raftdiag.Fine, sayReadBack(run)
+	case raftdiag.StressUnfinished:
+		a.State = raftdiag.Open
+	case raftdiag.StressNoWrites:
+		a.State = raftdiag.Down
+	}
+
+	if advice := AdviseOnStress(run); advice != "" {
+		a.Steps = []raftdiag.AnswerStep{{Says: advice}}
+	}
+	return a
+}
+
+// LeadWithLoss turns the answer about a breach that put data at risk into one about the loss that the clients have seen.
+func LeadWithLoss(a *raftdiag.Answer, run *raftdiag.StressRun) {
+	a.Unsafe, a.Certainty = true, raftdiag.Likely
+	a.Headline, a.Because = run.Summary, cmp.Or(a.Because, a.Headline)
+}
+
+// SayStress returns the sentence for the outcome of a run.
+func SayStress(run *raftdiag.StressRun) string {
+	steps := phrase.CountOf(len(run.Passed), "step")
+	switch run.Outcome {
+	case raftdiag.StressPassed:
+		return "The cluster passed " + steps + ", and failed none."
+	case raftdiag.StressUnfinished:
+		return "The run did not finish. It had passed " + steps + "."
+	}
+	return run.Summary
+}
+
+func sayReadBack(run *raftdiag.StressRun) string {
+	writes := phrase.CountOf(run.Acknowledged, "write")
+	if run.ReadBack == 0 {
+		return writes + " succeeded. Pass --read to check that none is lost."
+	}
+	return fmt.Sprintf("%s succeeded, and none of the %s that were read back was lost.", writes, phrase.Count(run.ReadBack))
+}
+
+// AdviseOnStress returns the next step after a failure whose cause the logs do not show, or the empty string if nothing failed.
+func AdviseOnStress(run *raftdiag.StressRun) string {
+	switch run.Outcome {
+	case raftdiag.StressNoWrites:
+		return adviseOnNoWrites(run)
+	case raftdiag.StressExited:
+		return "Read the end of that node's log. A restart repeats its command, with the same $DATA."
+	case raftdiag.StressBehind:
+		return "Check that the node has joined, that the leader reconnects to it and resends what it lacks, and that it applies those entries."
+	case raftdiag.StressNoMajority:
+		return "Check that the write command tests the reply, and that the server reports success only after the entry is committed."
+	case raftdiag.StressUnreadable:
+		return "Check that the read command fits the write command, that each $N has its own key, and that committed entries are applied."
+	case raftdiag.StressLost:
+		return "Check that the write command tests the reply, that the server reports success only for that write's own committed entry, " +
+			"and that a restart restores the log and the state machine."
+	}
+	return ""
+}
+
+func adviseOnNoWrites(run *raftdiag.StressRun) string {
+	switch {
+	case run.Acknowledged == 0 && len(run.Stopped) > 0:
+		return "Check the write command against its output. If the cluster needs all nodes for its first start, omit late-start from --steps."
+	case run.Acknowledged == 0:
+		return "Check the write command against its output, and that the nodes form a cluster."
+	case len(run.Stopped) > 0:
+		return "Check that elections, commits and replies need only a majority, and that no call to the stopped node blocks the others."
+	}
+	return "Check that the nodes reconnect and elect a leader, and that the leader responds to its clients."
+}

@@ -1,0 +1,149 @@
+package stress
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// someWrites is how many successes show that writes have resumed.
+const someWrites = 3
+
+// grace is how long a follower may take to learn of a commit: 2 s with the default timeout.
+func (r *run) grace() time.Duration { return r.Timeout / 15 }
+
+// expectWrites waits until count new writes have succeeded. The timeout applies to each.
+func (r *run) expectWrites(count int) error {
+	since := time.Now()
+	for done := range count {
+		ok, err := r.await(r.Timeout, func() bool { return len(r.clients.acknowledgedSince(since)) > done })
+		if err != nil {
+			return err
+		}
+		if ok {
+			continue
+		}
+
+		f := fail(raftdiag.StressNoWrites, "No write succeeded for %s, with %d of %d nodes running.",
+			phrase.Duration(r.Timeout), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
+		if len(r.clients.acknowledged()) == 0 {
+			f.Output = r.clients.describeFailures()
+		}
+		return f
+	}
+	return nil
+}
+
+// expectNoWrites is called once a majority is confirmed to be stopped. It waits up to limit for the leader's response to a write.
+func (r *run) expectNoWrites(leader *node, limit time.Duration) error {
+	since := time.Now()
+	response := r.clients.begin(leader)
+	_, err := r.await(limit, func() bool { return len(response) > 0 && time.Since(since) > r.grace() })
+
+	succeeded := r.clients.acknowledgedSince(since)
+	if err != nil || len(succeeded) == 0 {
+		return err
+	}
+
+	stopped := namesOf(filter(r.nodes, func(n *node) bool { return !n.isRunning() }))
+	f := fail(raftdiag.StressNoMajority, "%s began and succeeded without a majority, while %s were stopped.",
+		phrase.CountOf(len(succeeded), "write"), phrase.List(stopped))
+	f.Writes, f.Output = numbersOf(succeeded), succeeded[0].output
+	return f
+}
+
+// expectRecovery ends each step. The last one reads all writes back again.
+func (r *run) expectRecovery(isLast bool) error {
+	since := time.Now()
+	if err := r.expectWrites(someWrites); err != nil {
+		return err
+	}
+	if err := r.expectCatchUp(); err != nil {
+		return err
+	}
+
+	// This comes before the audit's result, since it shows whether a breach has lost data.
+	if r.Read != "" {
+		if err := r.expectReads(since, isLast); err != nil {
+			return err
+		}
+	}
+	return r.expectNoBreach()
+}
+
+// expectCatchUp waits until the logs show that each node has what is committed now. Without such logs, the clients have to show it.
+func (r *run) expectCatchUp() error {
+	if err := r.observe(); err != nil {
+		return err
+	}
+
+	switch {
+	case r.seen.showsMembers:
+	case r.Read != "": // expectReads does it
+		return nil
+	default:
+		return r.expectOfAll("accepts no write, while other nodes do", func() ([]*node, bool, error) {
+			behind := selectInParallel(r.nodes, func(n *node) bool { return !<-r.clients.begin(n) })
+			return behind, includesFollower(len(r.nodes) - len(behind)), nil
+		})
+	}
+
+	goal, isFresh := r.seen.commit, true
+	return r.expectOfAll("lags in the logs", func() ([]*node, bool, error) {
+		if !isFresh {
+			if err := r.observe(); err != nil {
+				return nil, false, err
+			}
+		}
+		isFresh = false
+
+		seen := r.seen
+		behind := filter(r.nodes, func(n *node) bool { return seen.reached[n] < goal || slices.Contains(seen.faulty, n) })
+		ahead := filter(r.nodes, func(n *node) bool { return seen.reached[n] > goal })
+		return behind, len(seen.faulty) > 0 || includesFollower(len(ahead)), nil
+	})
+}
+
+// includesFollower reports whether so many nodes are more than the leader.
+func includesFollower(nodes int) bool { return nodes > 1 }
+
+// expectOfAll waits until a probe finds no node behind. In some programs only the leader logs commits, or serves clients. So
+// the wait ends after a grace unless the probe is conclusive, as it is if another follower passes.
+func (r *run) expectOfAll(symptom string, probe func() (behind []*node, isConclusive bool, err error)) error {
+	var lagging []*node
+	concluded := time.Now()
+	ok, err := r.poll(r.Timeout, probeInterval, func() (bool, error) {
+		isGraceOver := time.Since(concluded) > r.grace()
+		behind, isConclusive, err := probe()
+
+		// A breach fails the step anyway.
+		if isConclusive && !r.seen.hasBreach {
+			lagging, concluded, isGraceOver = behind, time.Now(), false
+		}
+		return len(behind) == 0 || isGraceOver, err
+	})
+	if ok || err != nil || lagging == nil {
+		return err
+	}
+
+	names := namesOf(lagging)
+	f := fail(raftdiag.StressBehind, "The %s %s did not catch up within %s: %s %s.", phrase.Plural(len(names), "process", "processes"),
+		phrase.List(names), phrase.Duration(r.Timeout), phrase.Plural(len(names), "it", "each"), symptom)
+	f.Nodes = names
+	return f
+}
+
+// expectNoBreach checks the last observation. A line that refutes a breach may have been in its pipe, so a breach has to be found twice.
+func (r *run) expectNoBreach() error {
+	if !r.seen.hasBreach {
+		return nil
+	}
+
+	sleep(r.ctx, probeInterval)
+	if err := r.observe(); err != nil || !r.seen.hasBreach {
+		return err
+	}
+	return fail(raftdiag.StressBreach, "The logs show a broken invariant.")
+}

@@ -1,0 +1,20 @@
+//go:build unix
+
+package stress
+
+import (
+	"os/exec"
+	"syscall"
+)
+
+// IsSupported reports whether this platform has process groups, and signals that pause them.
+const IsSupported = true
+
+// joinGroup makes cmd start in the process group id, or in a new one if id is 0.
+func joinGroup(cmd *exec.Cmd, id int) {
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: id}
+}
+
+func signalGroup(id int, s signal) error {
+	return syscall.Kill(-id, [...]syscall.Signal{sigKill: syscall.SIGKILL, sigStop: syscall.SIGSTOP, sigCont: syscall.SIGCONT}[s])
+}

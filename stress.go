@@ -1,0 +1,47 @@
+package raftdiag
+
+// A StressRun is what the journal of raftdiag stress says of a run. It calls nodes by their names in the Procfile.
+type StressRun struct {
+	Outcome StressOutcome `json:"outcome"`
+	Passed  []string      `json:"passed"`           // steps, in order
+	Step    string        `json:"step,omitempty"`   // that failed or did not finish
+	Staged  string        `json:"staged,omitempty"` // what that step did, as a clause
+	Stopped []string      `json:"stopped,omitzero"` // the logs of the nodes that it had killed, paused or not started by its end
+
+	Summary  string  `json:"summary,omitempty"` // how it failed, as a sentence
+	Evidence []Quote `json:"evidence,omitzero"`
+	Output   string  `json:"output,omitempty"` // of clients whose command may be at fault, one on each line
+	Repeat   string  `json:"repeat,omitempty"` // the command that runs the step again
+
+	Acknowledged int `json:"acknowledged"` // writes
+	ReadBack     int `json:"read_back"`    // those of them that a read has found
+}
+
+// A StressOutcome says how a run of raftdiag stress ended.
+type StressOutcome string
+
+// The outcomes. All but the first two are failures of a step.
+const (
+	StressPassed     StressOutcome = "passed"
+	StressUnfinished StressOutcome = "unfinished" // it was interrupted, or a command was unusable
+	StressNoWrites   StressOutcome = "no-writes"
+	StressExited     StressOutcome = "exited"
+	StressBehind     StressOutcome = "behind"
+	StressNoMajority StressOutcome = "no-majority" // a write succeeded without one
+	StressUnreadable StressOutcome = "unreadable"  // no node finds a recent write
+	StressLost       StressOutcome = "lost"
+	StressBreach     StressOutcome = "breach"
+)
+
+// Verdict returns the least severe verdict that a run with this outcome can have.
+func (o StressOutcome) Verdict() RunVerdict {
+	switch o {
+	case StressPassed:
+		return Healthy
+	case StressUnfinished:
+		return Undecided
+	case StressLost:
+		return Unsafe
+	}
+	return Fault
+}
