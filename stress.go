@@ -3,6 +3,7 @@ package raftdiag
 // A StressRun is what the journal of raftdiag stress says of a run. It calls nodes by their names in the Procfile.
 type StressRun struct {
 	Outcome StressOutcome `json:"outcome"`
+	Nodes   []string      `json:"nodes"`
 	Passed  []string      `json:"passed"`           // steps, in order
 	Step    string        `json:"step,omitempty"`   // that failed or did not finish
 	Staged  string        `json:"staged,omitempty"` // what that step did, as a clause

@@ -216,6 +216,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		IsOneRun:    o.IsOneRun,
 		Quiet:       o.Quiet,
 		Test:        l.Test(o.Test),
+		Stress:      l.stressRun(),
 		Text:        l.Text,
 		Groups:      o.Groups,
 		Workers:     o.Workers,
@@ -264,7 +265,10 @@ func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
 	}
 
 	l.removeZones(r)
-	l.addStress(r)
+	if run := l.stressRun(); run != nil {
+		hypotheses.AddStress(r, run)
+	}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if g.TestRun.Outcome == raftdiag.TestFailed {

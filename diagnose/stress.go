@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
 )
@@ -40,10 +39,10 @@ func (l *Logs) StagedFaults() (faults []raftdiag.Saying, ok bool) {
 	return l.journal.Faults, true
 }
 
-// addStress adds the outcome in the journal to r, if the logs have one.
-func (l *Logs) addStress(r *raftdiag.Report) {
+// stressRun returns a copy of the run in the journal, or nil if the logs have none.
+func (l *Logs) stressRun() *raftdiag.StressRun {
 	if l.journal == nil {
-		return
+		return nil
 	}
 
 	run := l.journal.Run
@@ -51,5 +50,5 @@ func (l *Logs) addStress(r *raftdiag.Report) {
 	for i, q := range run.Evidence {
 		run.Evidence[i].Text = l.Text(q.Position())
 	}
-	hypotheses.AddStress(r, &run)
+	return &run
 }

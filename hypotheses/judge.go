@@ -78,6 +78,9 @@ type Options struct {
 	HasPaperNames func(source string) bool
 	SpellType     func(line string, t raftdiag.MessageType) string
 
+	// Stress is the run of raftdiag stress that wrote the logs, or nil. The caller also passes it to [AddStress].
+	Stress *raftdiag.StressRun
+
 	// Calls are the calls into a library from which groups were derived. Package diagnose sets it; it may be nil.
 	Calls *calltrace.Trace
 }
@@ -89,7 +92,8 @@ func (o Options) forChecks() check.Options {
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
 		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
-		IsOneRun: o.IsOneRun, HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
+		IsOneRun: o.IsOneRun || o.Stress != nil, Stress: o.Stress,
+		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
 }
 
 // Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].

@@ -482,6 +482,7 @@ var docs = map[string]string{
 	"Group.stress":           "set for the worst group in the folder of a run of raftdiag stress",
 	"StressRun":              "what the journal of raftdiag stress says; it calls nodes by their names in the Procfile",
 	"StressRun.outcome":      "how the run ended; all but passed and unfinished are failures of a step",
+	"StressRun.nodes":        "the names in the Procfile",
 	"StressRun.passed":       "the steps that passed, in order",
 	"StressRun.step":         "the step that failed or did not finish",
 	"StressRun.staged":       "what that step did",

@@ -43,6 +43,8 @@ type Options struct {
 
 	// These are set for a trace that does not record such steps, so that their absence shows nothing.
 	HidesCommits, HidesApplies bool
+
+	Stress *raftdiag.StressRun // that wrote the logs; may be nil
 }
 
 // A TraceKind says what the lines of a group record beyond those of a log.

@@ -38,6 +38,9 @@ func Combine(ev *Evidence) raftdiag.Group {
 	}
 
 	g := ev.newGroup(ev.Logs)
+	if run := ev.Options.Stress; run != nil {
+		g.Episodes = slices.DeleteFunc(g.Episodes, staging{run, &g}.isStagedStall)
+	}
 	if j := ev.Logs.Owed; j != nil {
 		if ev.Options.Test == raftdiag.TestFailed {
 			return ev.combineFailure(g)

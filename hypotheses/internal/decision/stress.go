@@ -42,6 +42,17 @@ type staging struct {
 	group *raftdiag.Group
 }
 
+// isStagedStall reports whether the ledger has followed an entry to a leader that the run has stopped, or to voters that were down
+// when the stall began. That stall would hide what the running nodes owe now.
+func (s staging) isStagedStall(e raftdiag.Episode) bool {
+	if e.Index != nil && e.Leader != nil && s.isStopped(*e.Leader) {
+		return true
+	}
+
+	isBack := func(f raftdiag.Place) bool { return f.Status == "down" && !f.IsSilent && !s.isStopped(f.Node) }
+	return s.run.Outcome != raftdiag.StressExited && slices.ContainsFunc(e.Followers, isBack)
+}
+
 func (s staging) dropStaged() {
 	g := s.group
 	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, s.canExplain))

@@ -211,6 +211,12 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 			}
 		}
 
+		if g.Stress != nil {
+			for _, n := range g.Stress.Nodes {
+				r.LearnNode(n)
+			}
+		}
+
 		if f := g.TestRun.Failure; f != nil {
 			r.learnFile(f.Shown.Source)
 			if f.Location != nil {

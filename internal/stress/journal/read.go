@@ -25,7 +25,7 @@ type Journal struct {
 	Faults []raftdiag.Saying  // the staged ones, for a timeline
 
 	path      string
-	header    Record
+	arguments []string
 	isRunning map[string]bool
 	staged    []string // in the present step
 }
@@ -97,7 +97,7 @@ func (j *Journal) add(r Record, line int64) error {
 	run := &j.Run
 	switch r.Kind {
 	case Began:
-		j.header = r
+		run.Nodes, j.arguments = r.Nodes, r.Arguments
 	case StepBegan:
 		run.Step, j.staged = r.Step, nil
 	case StepPassed:
@@ -135,7 +135,7 @@ func (j *Journal) addAction(r Record, line int64) {
 
 func (j *Journal) finish() {
 	run := &j.Run
-	for _, node := range j.header.Nodes {
+	for _, node := range run.Nodes {
 		log := LogOf(filepath.Dir(j.path), node)
 		if _, wasStarted := j.isRunning[node]; wasStarted || len(j.isRunning) == 0 {
 			j.Logs = append(j.Logs, log)
@@ -151,7 +151,7 @@ func (j *Journal) finish() {
 	}
 
 	run.Staged, run.Repeat = strings.Join(j.staged, ", "), "raftdiag stress"
-	for _, word := range append(j.header.Arguments, "--steps", run.Step) {
+	for _, word := range append(j.arguments, "--steps", run.Step) {
 		run.Repeat += " " + shell.Quote(word)
 	}
 }

@@ -1,0 +1,161 @@
+//go:build unix
+
+package stress
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
+)
+
+// The mock cluster has no Raft. Its nodes sleep, and a write creates a file in their shared folder if two of them exist.
+const (
+	mockNode  = `echo $$ >pid$I; echo $$ >>pids; echo ready; exec sleep 600`
+	mockWrite = `up=0; for p in $(cat pid[1-3]); do kill -0 $p && up=$((up+1)); done; [ $up -ge 2 ] && : >k$N`
+	mockRead  = `[ -e k$N ]`
+
+	// onRestart begins a command that a node runs at each start but its first.
+	onRestart = `mkdir "$DATA/seen" 2>/dev/null || `
+)
+
+type mockCase struct {
+	node, write, read, setup, steps string
+	timeout                         time.Duration // short, where the case waits for its end
+
+	outcome raftdiag.StressOutcome
+	says    string // in the error, or else in the summary or the client's output
+}
+
+func (c mockCase) run(ctx context.Context, t *testing.T, dir string) (*journal.Journal, error) {
+	inDir := func(command string) string {
+		if command == "" {
+			return ""
+		}
+		return "cd '" + dir + "'; " + command
+	}
+
+	steps, err := ParseSteps(strings.Split(cmp.Or(c.steps, "start"), ","))
+	if err != nil {
+		t.Fatal(err)
+	}
+	node, out := cmp.Or(c.node, mockNode), t.TempDir()
+	runErr := Run(ctx, Options{Procfile: &Procfile{Dir: dir, Names: []string{"a", "b", "c"}, Commands: []string{node, node, node}},
+		Write: inDir(cmp.Or(c.write, mockWrite)), Read: inDir(c.read), Setup: inDir(c.setup), Steps: steps,
+		Timeout: cmp.Or(c.timeout, 10*time.Second), Dir: out, Progress: io.Discard})
+
+	pids, _ := os.ReadFile(filepath.Join(dir, "pids")) // not each mock writes it
+	for word := range strings.FieldsSeq(string(pids)) {
+		pid, _ := strconv.Atoi(word)
+		eventually(t, "a node is gone", func() bool { return syscall.Kill(pid, 0) != nil })
+	}
+
+	j, err := journal.Read(journal.Find(out))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return j, runErr
+}
+
+func eventually(t *testing.T, what string, holds func() bool) {
+	t.Helper()
+	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(pollInterval) {
+		if time.Now().After(deadline) {
+			t.Errorf("gave up waiting until %s", what)
+			return
+		}
+	}
+}
+
+func TestOutcomes(t *testing.T) {
+	sweep.OnlyFull(t)
+	const short = 5 * time.Second
+	passed, unfinished := raftdiag.StressPassed, raftdiag.StressUnfinished
+
+	// The runs mostly wait, so all run at once.
+	var runs sync.WaitGroup
+	for name, c := range map[string]mockCase{
+		"healthy":          {read: mockRead, steps: "late-start,majority-restart,all-restart", outcome: passed},
+		"silent nodes":     {node: "exec sleep 600", write: "true", outcome: passed},
+		"a node hangs":     {write: "[ $I = 2 ] || sleep 600; " + mockWrite, read: mockRead, outcome: passed},
+		"one node reads":   {read: "[ $I = 2 ] && " + mockRead, steps: "steady", outcome: passed},
+		"reads fail twice": {read: "! mkdir $I-$N 2>&- && ! mkdir $I+$N 2>&- && " + mockRead, steps: "steady", outcome: passed},
+		"setup runs once": {setup: "[ -e pid3 ] && mkdir joined", write: "[ -e joined ]", steps: "late-start,all-restart",
+			outcome: passed},
+
+		"no write":      {write: "echo denied; exit 7", timeout: short, outcome: raftdiag.StressNoWrites, says: "exit status 7: denied"},
+		"exit":          {node: onRestart + "exit 0; " + mockNode, steps: "all-restart", outcome: raftdiag.StressExited, says: "status 0"},
+		"no majority":   {write: "true", steps: "majority-pause", outcome: raftdiag.StressNoMajority, says: "b and c were stopped"},
+		"late success":  {write: mockWrite + " || sleep 2", steps: "majority-restart", outcome: raftdiag.StressNoMajority},
+		"lagging reads": {read: "[ $I != 3 ] && " + mockRead, timeout: short, outcome: raftdiag.StressBehind, says: "process c "},
+		"not joined":    {write: "[ $I != 3 ]", timeout: short, outcome: raftdiag.StressBehind, says: "process c "},
+		"no read":       {read: "echo 404; false", timeout: short, outcome: raftdiag.StressUnreadable, says: "404"},
+		"one key":       {write: "echo $N >key", read: "grep -qx $N key", timeout: short, outcome: raftdiag.StressUnreadable},
+		"lost": {node: onRestart + "rm -f k*; " + mockNode, read: mockRead, steps: "all-restart", outcome: raftdiag.StressLost,
+			says: "lost on a, b and c"},
+
+		"read finds all": {read: "true", outcome: unfinished, says: "never written"},
+		"setup fails":    {setup: "echo refused; false", outcome: unfinished, says: "refused"},
+		"background":     {node: "sleep 600 &", outcome: unfinished, says: "daemonizes"},
+		"no command":     {node: "./missing", outcome: unfinished, says: "cannot be run"},
+	} {
+		runs.Go(func() {
+			t.Run(name, func(t *testing.T) {
+				j, err := c.run(t.Context(), t, t.TempDir())
+				said := j.Run.Summary + j.Run.Output
+				if err != nil {
+					said = err.Error()
+				}
+				if j.Run.Outcome != c.outcome || !strings.Contains(said, c.says) {
+					t.Errorf("got %s: %s, want %s: %s", j.Run.Outcome, said, c.outcome, c.says)
+				}
+			})
+		})
+	}
+	runs.Wait()
+}
+
+func TestEachNodeInTurn(t *testing.T) {
+	sweep.OnlyFull(t)
+	j, err := mockCase{steps: "leader-restart"}.run(t.Context(), t, t.TempDir())
+
+	killed := ""
+	for _, fault := range j.Faults {
+		killed += fault.Node
+	}
+	if err != nil || killed != "abc" {
+		t.Errorf("killed %q (error: %v), want a, b and c", killed, err)
+	}
+}
+
+func TestInterruptEndsNodesAndClients(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	dir := t.TempDir()
+	go func() {
+		defer interrupt()
+		eventually(t, "a client runs", func() bool { return os.Remove(filepath.Join(dir, "writing")) == nil })
+	}()
+
+	c := mockCase{node: `echo "$DATA" >>data; ` + mockNode, write: "[ -s data ] || exit; echo $$ >>pids; : >writing; exec sleep 600"}
+	if j, err := c.run(ctx, t, dir); err == nil || j.Run.Outcome != raftdiag.StressUnfinished {
+		t.Errorf("got %s and the error %v", j.Run.Outcome, err)
+	}
+
+	folders, _ := os.ReadFile(filepath.Join(dir, "data"))
+	for folder := range strings.Lines(string(folders)) {
+		if _, err := os.Stat(strings.TrimSpace(folder)); err == nil {
+			t.Errorf("%s remains", folder)
+		}
+	}
+}
