@@ -57,9 +57,9 @@ func (r *run) read(n *node, number int) result {
 // findMarkers returns a marker for each node that serves reads.
 func (r *run) findMarkers(since time.Time) (markers map[*node]write, err error) {
 	err = r.expectOfAll("finds no recent write, while other nodes do", func() ([]*node, bool, error) {
-		// The first write may itself be lost, and followers need time for the newest.
+		// A newer marker covers more writes, and an older one suits a follower that lags.
 		recent := r.clients.acknowledgedSince(since)
-		candidates := []write{recent[0], recent[len(recent)/2]}
+		candidates := []write{recent[len(recent)-2], recent[(len(recent)-2)/2]}
 
 		var mu sync.Mutex
 		markers = map[*node]write{}
