@@ -382,6 +382,12 @@ func (d *document) list(items [][]span) {
 func (d *document) notes(list []screen.Note) {
 	var items [][]span
 	for _, n := range list {
+		if n.Kind == screen.RepeatNote {
+			d.list(items)
+			d.command(string(n.Kind)+":", n.Text)
+			items = nil
+			continue
+		}
 		items = append(items, []span{styled(strong, string(n.Kind)+":"), styled(normal, n.Text)})
 	}
 	d.list(items)

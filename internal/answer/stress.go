@@ -3,6 +3,8 @@ package answer
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -23,6 +25,11 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 		a.State = raftdiag.Down
 	}
 
+	if breaches := g.Breaches(); len(breaches) > 0 {
+		a.Also = []string{SayDeviation(&breaches[0])}
+	} else if g.Audit != nil {
+		a.Detail = strings.TrimSpace(a.Detail + " The audit found no broken invariant.")
+	}
 	if advice := AdviseOnStress(run); advice != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: advice}}
 	}
@@ -31,8 +38,17 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 
 // LeadWithLoss turns the answer about a breach that put data at risk into one about the loss that the clients have seen.
 func LeadWithLoss(a *raftdiag.Answer, run *raftdiag.StressRun) {
-	a.Unsafe, a.Certainty = true, raftdiag.Likely
+	a.Unsafe, a.Certainty, a.Detail = true, raftdiag.Likely, ""
 	a.Headline, a.Because = run.Summary, cmp.Or(a.Because, a.Headline)
+	if len(a.Deviations) > 0 {
+		a.Deviations = slices.Clone(a.Deviations)
+		a.Deviations[0].Certainty = raftdiag.Likely
+	}
+}
+
+// FailsAudit reports whether the logs of a group fail a step of raftdiag stress. A breach that is only possible does not.
+func FailsAudit(g *raftdiag.Group) bool {
+	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), func(d raftdiag.Deviation) bool { return d.Certainty != raftdiag.Possible })
 }
 
 // SayStress returns the sentence for the outcome of a run.
@@ -55,11 +71,13 @@ func sayReadBack(run *raftdiag.StressRun) string {
 	return fmt.Sprintf("%s succeeded, and none of the %s that were read back was lost.", writes, phrase.Count(run.ReadBack))
 }
 
-// AdviseOnStress returns the next step after a failure whose cause the logs do not show, or the empty string if nothing failed.
+// AdviseOnStress returns the next step after a failure whose cause the logs do not show, or the empty string if there is none.
 func AdviseOnStress(run *raftdiag.StressRun) string {
 	switch run.Outcome {
 	case raftdiag.StressNoWrites:
 		return adviseOnNoWrites(run)
+	case raftdiag.StressUnfinished:
+		return "Run it again."
 	case raftdiag.StressExited:
 		return "Read the end of that node's log. A restart repeats its command, with the same $DATA."
 	case raftdiag.StressBehind:

@@ -38,7 +38,7 @@ func (b *builder) stressNotes() (notes []Note) {
 		add(RepeatNote, run.Repeat)
 	}
 
-	if b.group.Accounts == nil && len(b.group.Violations) == 0 {
+	if b.group.Audit == nil {
 		add(HintNote, `to audit the run and name a bug, log the statements of "raftdiag explain logging".`)
 	}
 	return notes

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser"
@@ -40,7 +41,7 @@ func (r *run) observe() error {
 	seen := &observation{reached: map[*node]raftdiag.Index{}}
 	r.seen = seen
 
-	o := diagnose.Options{Formats: r.Formats}
+	o := diagnose.Options{Formats: r.Formats, IsOneRun: true}
 	for _, n := range r.nodes {
 		size := n.log.size().bytes
 		o.Held = append(o.Held, parser.Held{Name: n.log.file.Name(), Size: size, Written: time.Now(),
@@ -55,7 +56,7 @@ func (r *run) observe() error {
 		return err
 	}
 
-	seen.hasBreach = slices.ContainsFunc(report.Groups, func(g raftdiag.Group) bool { return len(g.Violations) > 0 })
+	seen.hasBreach = slices.ContainsFunc(report.Groups, func(g raftdiag.Group) bool { return answer.FailsAudit(&g) })
 	if len(report.Groups) == 1 && report.Answer.Guess == nil {
 		r.observeMembers(&report.Groups[0])
 	}

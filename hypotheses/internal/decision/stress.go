@@ -26,10 +26,10 @@ func AddStress(r *raftdiag.Report, run *raftdiag.StressRun) {
 
 	g := answer.GroupOfVerdict(r)
 	g.Stress = run
-	if run.Outcome == raftdiag.StressPassed && len(g.Violations) > 0 { // in the lines after the last audit
+	if run.Outcome == raftdiag.StressPassed && answer.FailsAudit(g) { // in the lines after the last audit
 		run.Outcome = raftdiag.StressBreach
 	}
-	if g.Verdict == raftdiag.Healthy {
+	if len(g.Episodes)+len(g.Violations) == 0 {
 		g.Summary = answer.SayStress(run)
 	}
 	SetVerdict(g)
@@ -60,6 +60,8 @@ func (s staging) dropStaged() {
 		s.dropStagedCauses(&g.Episodes[i])
 	}
 
+	s.markStopped()
+
 	// The answer to a server's logs is weighed already, and may name a cause that no episode has.
 	a, accounts := g.Answer, g.Accounts
 	SumUpRest(g, 0)
@@ -79,7 +81,22 @@ func (s staging) dropStaged() {
 	}
 }
 
-// isStall reports whether the step failed in a way that the end of the logs can explain. Lost writes need a violation.
+// markStopped corrects the member table, in which a node that has only just stopped still runs.
+func (s staging) markStopped() {
+	for i := range s.group.Members {
+		m := &s.group.Members[i]
+		hasExited := slices.ContainsFunc(s.run.Evidence, func(q raftdiag.Quote) bool { return q.Source == generic.Deref(m.LastLine).Source })
+		switch {
+		case m.Status.IsAbsent():
+		case hasExited:
+			m.Status, m.Role = raftdiag.MemberDown, nil
+		case s.isStopped(m.Name):
+			m.Status, m.Role = raftdiag.MemberUnreachable, nil
+		}
+	}
+}
+
+// isStall reports whether the step failed in a way that the end of the logs can explain. Lost writes need a breach.
 func (s staging) isStall() bool {
 	return slices.Contains([]raftdiag.StressOutcome{raftdiag.StressNoWrites, raftdiag.StressExited, raftdiag.StressBehind,
 		raftdiag.StressUnreadable}, s.run.Outcome)
@@ -158,7 +175,7 @@ func reportStress(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	hasFinding := len(g.Episodes) > 0 || a.Cause != nil
 	switch {
 	case a.Unsafe && len(g.Violations) > 0:
-	case len(g.Violations) > 0:
+	case answer.FailsAudit(g) && !(staging{run, g}).isStall():
 		if run.Outcome == raftdiag.StressLost {
 			answer.LeadWithLoss(a, run)
 		}

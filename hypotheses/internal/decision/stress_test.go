@@ -118,14 +118,15 @@ func TestStressHeadline(t *testing.T) {
 		group    raftdiag.Group
 		isOfLogs bool
 	}{
-		"an outage":            {raftdiag.StressNoWrites, raftdiag.Answer{State: raftdiag.Down}, raftdiag.Group{Episodes: episodes}, true},
-		"a server's cause":     {raftdiag.StressBehind, raftdiag.Answer{State: raftdiag.Impaired, Cause: new("")}, raftdiag.Group{}, true},
-		"a doubt":              {raftdiag.StressNoWrites, raftdiag.Answer{State: raftdiag.Open}, raftdiag.Group{Episodes: episodes}, false},
-		"only the accounts":    {raftdiag.StressNoWrites, raftdiag.Answer{State: raftdiag.Down}, raftdiag.Group{}, false},
-		"a proven loss":        {raftdiag.StressLost, raftdiag.Answer{Unsafe: true}, raftdiag.Group{Violations: violations}, true},
-		"a loss after a risk":  {raftdiag.StressLost, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, false},
-		"a loss without lines": {raftdiag.StressLost, raftdiag.Answer{Unsafe: true}, raftdiag.Group{}, false},
-		"a risk":               {raftdiag.StressBreach, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, true},
+		"an outage":             {raftdiag.StressNoWrites, raftdiag.Answer{State: raftdiag.Down}, raftdiag.Group{Episodes: episodes}, true},
+		"a server's cause":      {raftdiag.StressBehind, raftdiag.Answer{State: raftdiag.Impaired, Cause: new("")}, raftdiag.Group{}, true},
+		"a doubt":               {raftdiag.StressNoWrites, raftdiag.Answer{State: raftdiag.Open}, raftdiag.Group{Episodes: episodes}, false},
+		"only the accounts":     {raftdiag.StressNoWrites, raftdiag.Answer{State: raftdiag.Down}, raftdiag.Group{}, false},
+		"a proven loss":         {raftdiag.StressLost, raftdiag.Answer{Unsafe: true}, raftdiag.Group{Violations: violations}, true},
+		"a loss after a risk":   {raftdiag.StressLost, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, false},
+		"a loss without lines":  {raftdiag.StressLost, raftdiag.Answer{Unsafe: true}, raftdiag.Group{}, false},
+		"a risk beside a stall": {raftdiag.StressNoWrites, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, false},
+		"a risk":                {raftdiag.StressBreach, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, true},
 	} {
 		c.group.Stress, c.answer.Headline = newStaging(c.outcome).run, "The logs show it."
 		reportStress(&c.answer, &c.group)
@@ -141,5 +142,14 @@ func TestStressAnswerGetsNoRowsLater(t *testing.T) {
 	s.group.Stress, s.group.Summary = s.run, "it passed"
 	if New(&raftdiag.Report{}, true).withRows(a, s.group) != a || groupHeadline(s.group) != "it passed" {
 		t.Error("the answer or the headline is derived from the logs again")
+	}
+}
+
+func TestStoppedMembersDoNotRun(t *testing.T) {
+	s := newStaging(raftdiag.StressExited)
+	s.run.Evidence = []raftdiag.Quote{{Source: "1.log"}}
+	s.markStopped()
+	if m := s.group.Members; m[0].Status != raftdiag.MemberDown || m[1].Status.IsAbsent() || m[2].Status != raftdiag.MemberUnreachable {
+		t.Errorf("got %+v", m)
 	}
 }
