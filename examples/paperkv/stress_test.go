@@ -29,9 +29,9 @@ func TestStress(t *testing.T) {
 		code          int
 	}{
 		{noFault, "", `^OK The cluster passed 12 steps`, 0},
-		{forgottenLog, "steady,steady,all-restart", `^UNSAFE .*restarted without.*Step: all-restart`, 3},
-		{earlyAnswer, "steady,steady,majority-pause", `^IMPAIRED .*before a majority`, 1},
-		{noTruncation, "steady,steady,stale-leader", `^UNSAFE .*conflict.*Step: stale-leader`, 3},
+		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Step: all-restart`, 3},
+		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1},
+		{noTruncation, "steady,stale-leader", `^UNSAFE .*conflict.*Step: stale-leader`, 3},
 	} {
 		ports = findFreePorts(ports + 1)
 		address := fmt.Sprint("127.0.0.1:", ports)

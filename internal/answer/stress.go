@@ -85,7 +85,8 @@ func AdviseOnStress(run *raftdiag.StressRun) string {
 	case raftdiag.StressNoMajority:
 		return "Check that the write command tests the reply, and that the server reports success only after the entry is committed."
 	case raftdiag.StressUnreadable:
-		return "Check that the read command fits the write command, that each $N has its own key, and that committed entries are applied."
+		return "Check that the read command fits the write command, that each $N has its own key, " +
+			"and that the server reports success only after the entry is applied."
 	case raftdiag.StressLost:
 		return "Check that the write command tests the reply, that the server reports success only for that write's own committed entry, " +
 			"and that a restart restores the log and the state machine."

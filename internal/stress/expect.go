@@ -18,7 +18,7 @@ func (r *run) grace() time.Duration { return r.Timeout / 15 }
 func (r *run) expectWrites(count int) error {
 	since := time.Now()
 	for done := range count {
-		ok, err := r.await(r.Timeout, func() bool { return len(r.clients.acknowledgedSince(since)) > done })
+		ok, err := r.awaitThroughElections(func() bool { return len(r.clients.acknowledgedSince(since)) > done })
 		if err != nil {
 			return err
 		}
@@ -26,7 +26,7 @@ func (r *run) expectWrites(count int) error {
 			continue
 		}
 
-		f := fail(raftdiag.StressNoWrites, "No write succeeded for %s, with %d of %d nodes running.",
+		f := fail(raftdiag.StressNoWrites, "No write succeeded within %s, with %d of %d nodes running.",
 			phrase.Duration(r.Timeout), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
 		if len(r.clients.acknowledged()) == 0 {
 			f.Output = r.clients.describeFailures()
@@ -34,6 +34,23 @@ func (r *run) expectWrites(count int) error {
 		return f
 	}
 	return nil
+}
+
+// fewTerms is how many elections a correct cluster may need, after split votes.
+const fewTerms = 3
+
+// awaitThroughElections is await, but begins again after a wait in which the logs show a new term. With election timeouts of 10 to 15 s,
+// one split vote uses up the default timeout. More than a few terms are no bad luck.
+func (r *run) awaitThroughElections(holds func() bool) (bool, error) {
+	for first := r.seen.term; ; {
+		before := r.seen.term
+		if ok, err := r.await(r.Timeout, holds); ok || err != nil {
+			return ok, err
+		}
+		if err := r.observe(); err != nil || r.seen.term == before || r.seen.term > first+fewTerms {
+			return holds(), err
+		}
+	}
 }
 
 // expectNoWrites is called once a majority is confirmed to be stopped. It waits up to limit for the leader's response to a write.

@@ -21,13 +21,14 @@ type observation struct {
 	hasBreach bool
 	leader    *node // nil if unknown
 
-	// The other fields count only if showsMembers is set, which needs the exactly read logs of one group.
+	// These count only if showsMembers is set, which needs the exactly read logs of one group.
 	showsMembers bool
 	voters       int
 	nonVoters    []*node
 	faulty       []*node // by the account of members
 
 	mu      sync.Mutex
+	term    raftdiag.Term            // the highest in any line
 	commit  raftdiag.Index           // the highest that a node has logged since it returned
 	reached map[*node]raftdiag.Index // the highest index that each has accepted, sent, committed or applied since then
 }
@@ -76,6 +77,10 @@ func (o *observation) follow(n *node, next func(*raftdiag.Event)) func(*raftdiag
 	var offered raftdiag.Index // by the last append that it received
 	return func(e *raftdiag.Event) {
 		defer next(e)
+		o.mu.Lock()
+		defer o.mu.Unlock()
+
+		o.term = max(o.term, e.Term)
 		if n == nil || e.Pos.Line <= n.returnedAt {
 			return
 		}
@@ -94,8 +99,6 @@ func (o *observation) follow(n *node, next func(*raftdiag.Event)) func(*raftdiag
 			stored, commit = e.LastIndex(), e.Commit
 		}
 
-		o.mu.Lock()
-		defer o.mu.Unlock()
 		o.commit, o.reached[n] = max(o.commit, commit), max(o.reached[n], stored, commit)
 	}
 }

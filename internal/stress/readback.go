@@ -59,7 +59,8 @@ func (r *run) findMarkers(since time.Time) (markers map[*node]write, err error) 
 	err = r.expectOfAll("finds no recent write, while other nodes do", func() ([]*node, bool, error) {
 		// A newer marker covers more writes, and an older one suits a follower that lags.
 		recent := r.clients.acknowledgedSince(since)
-		candidates := []write{recent[len(recent)-2], recent[(len(recent)-2)/2]}
+		candidates := []write{recent[len(recent)-2], recent[len(recent)/2], recent[0]}
+		candidates = slices.CompactFunc(candidates, func(a, b write) bool { return a.n == b.n })
 
 		var mu sync.Mutex
 		markers = map[*node]write{}

@@ -66,7 +66,7 @@ func Run(ctx context.Context, o Options) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 
-	r := &run{Options: &o, ctx: ctx, readBack: map[int]bool{}}
+	r := &run{Options: &o, ctx: ctx, seen: &observation{}, readBack: map[int]bool{}}
 	for i := range o.Procfile.Names {
 		n, err := r.newNode(i, data)
 		if err != nil {

@@ -91,6 +91,8 @@ func TestOutcomes(t *testing.T) {
 		"a node hangs":     {write: "[ $I = 2 ] || sleep 600; " + mockWrite, read: mockRead, outcome: passed},
 		"one node reads":   {read: "[ $I = 2 ] && " + mockRead, steps: "steady", outcome: passed},
 		"reads fail twice": {read: "! mkdir $I-$N 2>&- && ! mkdir $I+$N 2>&- && " + mockRead, steps: "steady", outcome: passed},
+		"slow election": {node: `echo "2025-01-01T00:00:00.000Z role changed node=$I role=candidate term=1"; sleep 6; : >led; ` + mockNode,
+			write: "[ -e led ]", timeout: short, outcome: passed},
 		"setup runs once": {setup: "[ -e pid3 ] && mkdir joined", write: "[ -e joined ]", steps: "late-start,all-restart",
 			outcome: passed},
 
