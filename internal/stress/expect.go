@@ -28,6 +28,9 @@ func (r *run) expectWrites(count int) error {
 
 		f := fail(raftdiag.StressNoWrites, "No write succeeded within %s, with %d of %d nodes running.",
 			phrase.Duration(r.Timeout), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
+		if paused := filter(r.nodes, func(n *node) bool { return n.isPaused.Load() }); len(paused) > 0 {
+			f.Summary += " Calls to a paused node block, so check that nothing waits for " + phrase.List(namesOf(paused)) + "."
+		}
 		if len(r.clients.acknowledged()) == 0 {
 			f.Output = r.clients.describeFailures()
 		}
@@ -117,7 +120,10 @@ func (r *run) expectCatchUp() error {
 		isFresh = false
 
 		seen := r.seen
-		behind := filter(r.nodes, func(n *node) bool { return seen.reached[n] < goal || slices.Contains(seen.faulty, n) })
+		behind := filter(r.nodes, func(n *node) bool { return seen.reached[n] < goal })
+		if len(behind) == 0 { // one may accept entries, and not commit or apply them
+			behind = filter(r.nodes, func(n *node) bool { return slices.Contains(seen.faulty, n) })
+		}
 		ahead := filter(r.nodes, func(n *node) bool { return seen.reached[n] > goal })
 		return behind, len(seen.faulty) > 0 || includesFollower(len(ahead)), nil
 	})
