@@ -58,7 +58,9 @@ func (r *run) observe() error {
 	}
 
 	seen.hasBreach = slices.ContainsFunc(report.Groups, func(g raftdiag.Group) bool { return answer.FailsAudit(&g) })
-	if len(report.Groups) == 1 && report.Answer.Guess == nil {
+
+	// A guessed leader may be the wrong node. Accounts need exact messages, whatever other lines are guessed.
+	if len(report.Groups) == 1 && (report.Answer.Guess == nil || report.Groups[0].Accounts != nil) {
 		r.observeMembers(&report.Groups[0])
 	}
 	return nil
