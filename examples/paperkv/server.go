@@ -14,7 +14,8 @@ import (
 
 const maxValueBytes = 1 << 20
 
-// serveLaunched runs a node of the launcher. It prints its address, reads those of all nodes from standard input, and returns when that ends.
+// serveLaunched runs a node of the launcher. It prints its address, reads those of all nodes from standard input, and returns
+// when that ends.
 func serveLaunched(id int, f fault) error {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

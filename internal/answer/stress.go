@@ -48,7 +48,8 @@ func LeadWithLoss(a *raftdiag.Answer, run *raftdiag.StressRun) {
 
 // FailsAudit reports whether the logs of a group fail a step of raftdiag stress. A breach that is only possible does not.
 func FailsAudit(g *raftdiag.Group) bool {
-	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), func(d raftdiag.Deviation) bool { return d.Certainty != raftdiag.Possible })
+	isFirm := func(d raftdiag.Deviation) bool { return d.Certainty != raftdiag.Possible }
+	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), isFirm)
 }
 
 // SayStress returns the sentence for the outcome of a run.

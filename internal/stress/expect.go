@@ -110,23 +110,28 @@ func (r *run) expectCatchUp() error {
 		})
 	}
 
-	goal, isFresh := r.seen.commit, true
-	return r.expectOfAll("lags in the logs", func() ([]*node, bool, error) {
-		if !isFresh {
-			if err := r.observe(); err != nil {
-				return nil, false, err
-			}
-		}
-		isFresh = false
+	goal := r.seen.commit
+	if len(r.listBehind(goal)) == 0 {
+		return nil
+	}
 
-		seen := r.seen
-		behind := filter(r.nodes, func(n *node) bool { return seen.reached[n] < goal })
-		if len(behind) == 0 { // one may accept entries, and not commit or apply them
-			behind = filter(r.nodes, func(n *node) bool { return slices.Contains(seen.faulty, n) })
-		}
-		ahead := filter(r.nodes, func(n *node) bool { return seen.reached[n] > goal })
-		return behind, len(seen.faulty) > 0 || includesFollower(len(ahead)), nil
+	// Only later commits show whether followers log their progress.
+	if err := r.expectWrites(someWrites); err != nil {
+		return err
+	}
+	return r.expectOfAll("lags in the logs", func() ([]*node, bool, error) {
+		err := r.observe()
+		ahead := filter(r.nodes, func(n *node) bool { return r.seen.reached[n] > goal })
+		return r.listBehind(goal), len(r.seen.faulty) > 0 || includesFollower(len(ahead)), err
 	})
+}
+
+// listBehind returns the nodes that lack the entry at goal, or else those that have it and are stalled, as when they do not apply it.
+func (r *run) listBehind(goal raftdiag.Index) []*node {
+	if behind := filter(r.nodes, func(n *node) bool { return r.seen.reached[n] < goal }); len(behind) > 0 {
+		return behind
+	}
+	return filter(r.nodes, func(n *node) bool { return slices.Contains(r.seen.faulty, n) })
 }
 
 // includesFollower reports whether so many nodes are more than the leader.

@@ -47,7 +47,8 @@ func (l *nodeLog) store(lines []byte) {
 	switch {
 	case l.err != nil:
 	case l.extent.bytes+int64(len(lines)) > l.limit:
-		l.err = exit.Usagef("%s has reached the limit of %d MiB (hint: look for a line that repeats, or run fewer steps)", l.file.Name(), l.limit>>20)
+		l.err = exit.Usagef("%s has reached the limit of %d MiB (hint: look for a line that repeats, or run fewer steps)",
+			l.file.Name(), l.limit>>20)
 	default:
 		_, l.err = l.file.Write(lines)
 		l.extent.bytes += int64(len(lines))

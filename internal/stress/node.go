@@ -168,7 +168,8 @@ func (n *node) explainExit() error {
 	case code == 0:
 		return exit.Usagef("the command of %s returned with exit code 0, like one that daemonizes %s", n.name, foregroundHint)
 	case code == notExecutable, code == notFound:
-		return exit.Usagef("the command of %s cannot be run: %v (hint: it runs in the Procfile's folder; see %s)", n.name, state, n.log.file.Name())
+		return exit.Usagef("the command of %s cannot be run: %v (hint: it runs in the Procfile's folder; see %s)",
+			n.name, state, n.log.file.Name())
 	}
 
 	f := fail(raftdiag.StressExited, "The process %s exited by itself (%v).", n.name, state)
