@@ -23,6 +23,7 @@ type watchedCluster struct {
 
 // TestWatched gives the running nodes one fault after another. Each lasts until watch has announced it.
 func TestWatched(t *testing.T) {
+	t.Parallel()
 	c := startWatched(t)
 	c.write(5 * healthyWrites)
 
