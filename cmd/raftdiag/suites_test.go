@@ -196,12 +196,21 @@ func TestTextOfSuites(t *testing.T) {
 	before, _, _ := strings.Cut(all["go -v"].text, "    kv_test.go")
 	const worker = "thread '<unnamed>' panicked at src/store.rs:31:9:\nno such slot\n\nthread 'TestPut'"
 	for want, text := range map[string]string{
-		"store.go:31": before + "panic: no such slot\n\ngoroutine 9 [running]:\nexample.com/kv.load()\n\t/kv/store.go:31 +0x1\nFAIL\tkv\t6.000s\n",
+		"store.go:31": before + "panic: no such slot\n\ngoroutine 9 [running]:\nexample.com/kv.load()\n" +
+			"\t/kv/store.go:31 +0x1\nFAIL\tkv\t6.000s\n",
 		"store.rs:31": strings.NewReplacer("thread 'TestPut'", worker, suiteMessage, "PoisonError { .. }").Replace(all["cargo"].text),
 	} {
 		if a := analyze(t, t.TempDir(), []byte(text), "-").report.Answer; !strings.Contains(a.Headline, want) {
 			t.Errorf("want the panic at %s, got: %s", want, a.Headline)
 		}
+	}
+}
+
+func TestUncheckedCargoTests(t *testing.T) {
+	dir := t.TempDir()
+	writeSuiteFile(t, dir, "out", "running 2 tests\n"+simulateParallel("", "")+"test a ... ok\ntest b ... ok\n\ntest result: ok. 2 passed\n")
+	if output, _ := runShell(dir, "raftdiag run --fail-on unsafe cat out >/dev/null"); !strings.Contains(output, "--test-threads=1") {
+		t.Errorf("the hint is not for cargo: %s", output)
 	}
 }
 
@@ -231,7 +240,8 @@ func TestRecipe(t *testing.T) {
 		if !isStuck {
 			continue
 		}
-		if !strings.Contains(readWords(t, dir, "raftdiag.md"), suiteMessage) || !hasTimeline.MatchString(readWords(t, dir, "raftdiag.html")) {
+		if !strings.Contains(readWords(t, dir, "raftdiag.md"), suiteMessage) ||
+			!hasTimeline.MatchString(readWords(t, dir, "raftdiag.html")) {
 			t.Error("the reports lack the test's message or the timeline")
 		}
 	}

@@ -175,7 +175,8 @@ func TestFailedTests(t *testing.T) {
 	}{
 		"one write is not applied": {play: unapplied(8), state: raftdiag.Impaired, rule: "no-apply"},
 		"the test does not wait":   {play: unapplied(2), state: raftdiag.Open, says: "do not show why"},
-		"the test saw no stall":    {play: unapplied(8), message: "got index 4 but expected 3", state: raftdiag.Open, says: "a proposal returns"},
+		"the test saw no stall": {play: unapplied(8), message: "got index 4 but expected 3", state: raftdiag.Open,
+			says: "a proposal returns"},
 		"one commit is not learned": {state: raftdiag.Impaired, rule: "commit-not-learned", play: func(s *script) {
 			s.commitOnLeader()
 			s.idle(10)

@@ -14,6 +14,8 @@ type cluster struct {
 	from  int64 // its first line
 	nodes map[string]bool
 
+	needsVotes bool // its first node starts with other voters
+
 	lastReceipt int64 // the line, or 0
 	hasVote     bool  // a vote request has been received
 	isStopped   bool
@@ -42,15 +44,21 @@ func (all clusters) newestStart() int64 {
 
 // endInParallel reports whether the last cluster runs beside an earlier one, so that their lines cannot be told apart.
 func (all clusters) endInParallel() bool {
-	if len(all) < 2 {
+	n := len(all)
+	if n == 0 {
 		return false
 	}
 
+	last := all[n-1]
+	if n > 1 && last.lastReceipt > 0 {
+		if before := all[n-2]; before.lastReceipt == 0 && !before.isStopped { // they start together
+			return true
+		}
+	}
+
 	// One append to each node may have been in flight when the earlier cluster was stopped.
-	before, last := all[len(all)-2], all[len(all)-1]
 	logsVotes := slices.ContainsFunc(all, func(c *cluster) bool { return c.hasVote })
-	startTogether := before.lastReceipt == 0 && !before.isStopped && last.lastReceipt > 0
-	return startTogether || logsVotes && last.strays >= len(before.nodes)
+	return logsVotes && last.needsVotes && last.strays > len(last.nodes)
 }
 
 // clusterStarts tracks the nodes that boot with an empty Raft log.
@@ -91,7 +99,7 @@ func (c *clusterStarts) observeStart(e *raftdiag.Event) {
 		node += " " + e.Group
 	}
 
-	started := &cluster{from: e.Pos.Line, nodes: map[string]bool{node: true}}
+	started := &cluster{from: e.Pos.Line, nodes: map[string]bool{node: true}, needsVotes: e.Config != nil && len(e.Config.Voters) > 1}
 	switch n := len(c.all); {
 	case n == 0:
 		c.all = clusters{started}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 )
 
@@ -34,6 +35,39 @@ func TestNewestCluster(t *testing.T) {
 		log := excerpt{Output: analysis.Output{Name: "output", Text: io.NewSectionReader(strings.NewReader(b.String()), 0, int64(b.Len()))}}
 		if got, err := findClusters(t.Context(), log.held(), nil); err != nil || got.newestStart() != want {
 			t.Errorf("%q: line %d, %v, want %d", starts, got.newestStart(), err, want)
+		}
+	}
+}
+
+// C starts a cluster, and B one that grows from a single voter. v and a are a vote request and an append that arrive, and s is a stop.
+func TestClustersInParallel(t *testing.T) {
+	for steps, want := range map[string]bool{
+		"CvaCva": false, "CCva": true, "CsCva": false, "CC": false,
+		"CvaCaav": false, "CvaCaaav": true, "Caaav": true, "CaCaaa": false, "CvaBaaav": false,
+	} {
+		var c clusterStarts
+		for i, step := range steps {
+			e := raftdiag.Event{Kind: raftdiag.Received, Node: 1, Set: raftdiag.HasTerm, Pos: raftdiag.Position{Line: int64(i + 1)}}
+			switch step {
+			case 'C', 'B':
+				e.Kind = raftdiag.Booted
+				if step == 'C' {
+					e.Config = &raftdiag.Config{Voters: []raftdiag.NodeID{1, 2}}
+				}
+				c.observe(&e)
+				e.Node = 2
+			case 's':
+				e.Kind = raftdiag.Stopped
+			case 'v':
+				e.Type = raftdiag.MsgVote
+			case 'a':
+				e.Type = raftdiag.MsgApp
+			}
+			c.observe(&e)
+		}
+
+		if got := c.all.endInParallel(); got != want {
+			t.Errorf("%s: got %t", steps, got)
 		}
 	}
 }

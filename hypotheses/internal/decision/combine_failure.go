@@ -38,7 +38,8 @@ func (ev *Evidence) combineFailure(g raftdiag.Group) raftdiag.Group {
 	return g
 }
 
-// omitEpisodes removes the episodes that do not concern the failure. A write that is still stuck rules out a healthy verdict, as in a trace.
+// omitEpisodes removes the episodes that do not concern the failure. A write that is still stuck rules out a healthy verdict, as in
+// a trace.
 func omitEpisodes(g *raftdiag.Group, concerns func(*raftdiag.Episode) bool) {
 	before := len(g.Episodes)
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {

@@ -20,7 +20,8 @@ func DrawTest(seed uint64) Config {
 	for range 1 + rng.IntN(4) {
 		on, lasts := pick(rng, TheLeader, TheLeader, OneFollower, Majority, All), pick(rng, time.Millisecond, elections(0.2, 4))
 		if oneIn(rng, 3) {
-			c.Faults = append(c.Faults, Fault{Effect: DropOnWire, At: at, For: lasts, On: on}, Fault{Effect: DropOnWire, At: at, For: lasts, To: on})
+			c.Faults = append(c.Faults, Fault{Effect: DropOnWire, At: at, For: lasts, On: on},
+				Fault{Effect: DropOnWire, At: at, For: lasts, To: on})
 		} else {
 			c.Faults = append(c.Faults, Fault{Effect: ShutDown, At: at, For: lasts, On: on})
 		}

@@ -60,7 +60,8 @@ func (f *Failure) findBriefLeaders() *overdue {
 	}
 
 	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedSteadyLeader, point: catalogue.NoLeader,
-		says:  fmt.Sprintf("%s are a majority, and %d leaders in a row committed no write", phrase.Nodes(formatIDs(f.connected)), len(reigns)),
+		says: fmt.Sprintf("%s are a majority, and %d leaders in a row committed no write",
+			phrase.Nodes(formatIDs(f.connected)), len(reigns)),
 		lines: []mark{{writes[0].Proof, "no commit follows"}, {reigns[len(reigns)-1].Lines[0].Proof, "the last of those leaders"}}}
 }
 
@@ -109,7 +110,8 @@ func (f *Failure) findLag(n raftdiag.NodeID, write int64) *overdue {
 	held, _ := recent.Held(own.Since(f.reign.Start()))
 	heldBefore, _ := recent.Held(own.Since(f.reign.Start()).Until(due))
 	if len(rejected.Since(due)) >= repeated && rejected[0].At < due && held == heldBefore {
-		return &overdue{owed: raftdiag.OwedMember, says: fmt.Sprintf("{node} {keeps|keep} rejecting the appends of leader %s", f.reign.Leader),
+		return &overdue{owed: raftdiag.OwedMember,
+			says:  fmt.Sprintf("{node} {keeps|keep} rejecting the appends of leader %s", f.reign.Leader),
 			lines: []mark{{rejected[0].Reply.Proof, "the first rejection"}, {rejected.Last().Reply.Proof, "the last"}}}
 	}
 
