@@ -569,7 +569,7 @@ var docs = map[string]string{
 
 	"Deviation":           "one rule that was broken at one place in the code; also a panic, a hang or a data race",
 	"Deviation.rule":      "a name that raftdiag explain knows",
-	"Deviation.parts":     "the rule's part of Raft, and possibly the handler that was running or a part that looks the same in a trace",
+	"Deviation.parts":     "the rule's part of Raft, and possibly the running handler or a part that looks the same; none for a mere harm",
 	"Deviation.node":      "of the occurrence that is described; empty for a panic, a hang or a data race",
 	"Deviation.must":      "the rule protects safety; any other is needed for progress",
 	"Deviation.count":     "how often it occurred",

@@ -19,7 +19,7 @@ var unchanged = regexp.MustCompile(`\b(` + strings.Join(strings.Fields(`
 	Place.(Status|Passed) Remedy.Tried Question.Decides TermRow.(From|To) MemberRow.From ClockRow.Grade Replay.(Untraced|Contract)
 	Complaint.(From|To|Until) SceneNode.Injected SceneStep.Label HistoryRow.(First|Last|Leaderless\w+)
 	Incident.(Start|End) MessageRow.(Sent|Received) Ending.(Time|LastWrite) HypothesisRow.(ID|Step|Point) MessageLoss.Point
-	Group\.Stress\b.* Explanation.Missing Slowdown.Since Guess.Problem Report\.Stopped\b.*`), "|") + `)$`)
+	Group\.Stress\b.* Explanation.Missing UntestedInvariant.Needs Slowdown.Since Guess.Problem Report\.Stopped\b.*`), "|") + `)$`)
 
 // visitStrings gives each pointer and slice below v one value, and visits the plain strings.
 func visitStrings(v reflect.Value, path string, visit func(string, reflect.Value)) {

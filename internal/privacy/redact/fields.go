@@ -70,6 +70,7 @@ var rules = map[string]rule{
 	"raftdiag.Deviation.Parts":       fixed,
 	"raftdiag.Deviation.Cause":       fixed,
 	"raftdiag.Deviation.NextStep":    command,
+	"raftdiag.UntestedInvariant.*":   fixed,
 	"raftdiag.SceneNode.Role":        fixed,
 	"raftdiag.SceneNode.Injected":    fixed,
 	"raftdiag.SceneStep.Label":       fixed,

@@ -98,6 +98,7 @@ func (n *node) follow(l *line, k *link) {
 		o.first.previous = unknown
 		n.forgetLog()
 		n.told.raise(end, l.at)
+		n.snapshot = max(n.snapshot, end)
 	}
 	n.allowChange(l, end)
 }
@@ -270,7 +271,8 @@ func (n *node) checkMatch(reply *line, o *openAppends) {
 	// A snapshot without a line may have brought any committed entry.
 	mayHaveSnapshot := !n.showsSnapshots && q.previous <= orUnbounded(q.commit)
 	isDisclaimed := reply.index() != unknown && reply.index() < q.previous
-	if mayHaveSnapshot || isDisclaimed || q.previous <= n.committed.value && !isBeyond || !n.isCertain(reply.at) {
+	mayBeCompacted := q.previous <= n.committed.value && !isBeyond
+	if mayHaveSnapshot || isDisclaimed || mayBeCompacted || !n.isCertain(reply.at) {
 		return
 	}
 

@@ -69,6 +69,7 @@ var ApplyOutOfOrder = &Invariant{
 type applier struct {
 	committed sighting // the highest
 	applied   sighting // the last
+	snapshot  int64    // the highest index of any that it has received
 	mayBeTold bool     // a message may have had a commit index that its line lacks
 
 	inOrder int      // how many entries in a row have followed their predecessors
@@ -78,7 +79,8 @@ type applier struct {
 // isComparable reports whether two lines with an index, of which l is the later, certainly come from one process.
 func (n *node) isComparable(earlier sighting, l *line) bool {
 	mayBeOfPredecessor := n.hasLateLines && earlier.value <= n.startLast
-	return earlier.at.OK() && n.showsStarts && l.at.I < n.settled && !mayBeOfPredecessor
+	isOfSameFile := earlier.at.OK() && earlier.at.Position().Source == l.Pos.Source
+	return isOfSameFile && n.showsStarts && l.at.I < n.settled && !mayBeOfPredecessor
 }
 
 func (n *node) commitTo(l *line, commit int64) {
@@ -180,7 +182,8 @@ func (r *run) checkOlderEntries(g *reign) {
 			r.blame(ConflictKept, x.applied.at, g.term,
 				fmt.Sprintf("node %s accepted entry %d of term %d, but kept and applied its own of term %d", lane.Node, x.applied.index, g.term,
 					x.applied.term),
-				mark(x.held.at, "it accepts entries up to %d", x.held.index), mark(first.at, "term %d has its own from index %d on", g.term, first.value),
+				mark(x.held.at, "it accepts entries up to %d", x.held.index),
+				mark(first.at, "term %d has its own from index %d on", g.term, first.value),
 				mark(x.applied.at, "entry_term should be %d", g.term))
 		}
 	}
@@ -217,7 +220,7 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 		n.blame(ApplyOutOfOrder, was.at, n.term.value, fmt.Sprintf("node %s applied entry %d before entry %d", n.id, was.value, index),
 			mark(skipped.at, "entry %d is applied", skipped.value), mark(was.at, "then entry %d", was.value),
 			mark(l.at, "and only then entry %d", index))
-	case !n.isComparable(was, l):
+	case !n.isComparable(was, l), index <= n.snapshot: // an outdated snapshot may be handed over, and then be declined
 	case index < was.value:
 		n.reportRepeat(ApplyAgain, l, was)
 	case n.committed.value > index+1:

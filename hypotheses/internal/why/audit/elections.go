@@ -18,7 +18,7 @@ import (
 //	node1.log  sending message peer=3 type=AppendEntries term=4
 //	node2.log  sending message peer=3 type=AppendEntries term=4
 var TwoLeaders = &Invariant{
-	Rule: &rules.TwoLeaders.Rule, OtherPart: rules.VotePart, Needs: stage.Sends,
+	Rule: &rules.TwoLeaders.Rule, IsHarm: true, Needs: stage.Sends,
 	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
 	CausedBy: []*Invariant{DoubleVote, VoteRepeated, VoteForgotten, TermForgotten, TermLowered, MinorityLeader, UnelectedLeader, SharedID},
 }
@@ -151,8 +151,9 @@ func (r *run) checkLeaders() {
 	for _, x := range append(found, r.rivals...) {
 		nodes := []raftdiag.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
 		r.report(Breach{Invariant: TwoLeaders, Nodes: nodes, At: x.b.at, Term: raftdiag.Term(x.term),
-			Says:  fmt.Sprintf("nodes %s and %s both lead term %d", nodes[0], nodes[1], x.term),
-			Lines: []Mark{mark(x.a.at, "node %s leads term %d", x.a.candidate, x.term), mark(x.b.at, "node %s leads term %d", x.b.candidate, x.term)}})
+			Says: fmt.Sprintf("nodes %s and %s both lead term %d", nodes[0], nodes[1], x.term),
+			Lines: []Mark{mark(x.a.at, "node %s leads term %d", x.a.candidate, x.term),
+				mark(x.b.at, "node %s leads term %d", x.b.candidate, x.term)}})
 	}
 }
 

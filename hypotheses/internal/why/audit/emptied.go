@@ -52,7 +52,8 @@ func (r *run) checkEmptyRestart(previous *Result) {
 		return
 	}
 
-	b := Breach{Invariant: ClusterEmptied, At: starts[0], Lines: []Mark{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
+	b := Breach{Invariant: ClusterEmptied, At: starts[0],
+		Lines: []Mark{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
 	for _, start := range starts {
 		b.Nodes = append(b.Nodes, start.Lane.Node)
 	}

@@ -26,7 +26,7 @@ var WriteLost = &Invariant{
 		Step:  "Check that a write is answered only after a majority has stored it, and the log comparison before a vote",
 		Paper: "figure 3, Leader Completeness",
 	},
-	OtherPart: rules.VotePart, Needs: stage.NewEntries | stage.ResultIndexes,
+	IsHarm: true, Needs: stage.NewEntries | stage.ResultIndexes,
 	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer}, lossCauses...),
 }
 
@@ -41,7 +41,7 @@ var LeaderIncomplete = &Invariant{
 		Step:  "Check the log comparison before a vote, the commit rule, and what a node stores before it responds",
 		Paper: "figure 3, Leader Completeness",
 	},
-	OtherPart: rules.PersistPart, Needs: stage.Sends | stage.VoteLogs | stage.AppendIndexes | stage.AppendCommits,
+	IsHarm: true, Needs: stage.Sends | stage.VoteLogs | stage.AppendIndexes | stage.AppendCommits,
 	Severity: Unsafe, Violation: causes.LeaderIncomplete,
 	CausedBy: lossCauses,
 }
@@ -55,7 +55,7 @@ var lossCauses = []*Invariant{TwoLeaders, MinorityLeader, UnelectedLeader, Stale
 //	node1.log  applied index=7 entry_term=2
 //	node2.log  applied index=7 entry_term=3
 var CommittedConflict = &Invariant{
-	Rule: &rules.CommittedConflict.Rule, OtherPart: rules.AppendPart, Needs: stage.AppliedTerms,
+	Rule: &rules.CommittedConflict.Rule, IsHarm: true, Needs: stage.AppliedTerms,
 	Severity: Unsafe, Violation: causes.CommittedConflict, SuitsAnyLog: true,
 	CausedBy: append([]*Invariant{ConflictKept, CommitUnconfirmed, ApplyUncommitted}, lossCauses...),
 }
@@ -65,7 +65,7 @@ var CommittedConflict = &Invariant{
 //	node1.log  applied index=7 hash=5c1e
 //	node2.log  applied index=7 hash=90ab
 var CommandsDiffer = &Invariant{
-	Rule: &rules.CommandsDiffer.Rule, OtherPart: rules.AppendPart, Needs: stage.AppliedHashes,
+	Rule: &rules.CommandsDiffer.Rule, IsHarm: true, Needs: stage.AppliedHashes,
 	Severity: Unsafe, Violation: causes.CommittedConflict,
 	CausedBy: append([]*Invariant{IndexReused}, CommittedConflict.CausedBy...),
 }
@@ -148,7 +148,8 @@ func (r *run) checkWritesKept(g, acknowledger *reign, earlier []*reign) {
 	r.hasLostWrites = true
 	highest := acknowledger.acknowledged.value
 	r.blame(WriteLost, first.at, g.term,
-		fmt.Sprintf("%s: %s %s replaced", sayLost(lost), sayEntries(lowest.value, highest), phrase.Plural(int(highest-lowest.value+1), "was", "were")),
+		fmt.Sprintf("%s: %s %s replaced", sayLost(lost), sayEntries(lowest.value, highest),
+			phrase.Plural(int(highest-lowest.value+1), "was", "were")),
 		mark(lowest.at, "acknowledged"), mark(first.at, "term %d has other entries from index %d on", g.term, first.value),
 		mark(g.commit.at, "and commits them"))
 }
@@ -257,7 +258,8 @@ func (r *run) reportConflict(old, later entry) {
 		return
 	}
 
-	says := fmt.Sprintf("entry %d is committed with term %d on node %s and with term %d on node %s", later.index, old.term, a.Node, later.term, b.Node)
+	says := fmt.Sprintf("entry %d is committed with term %d on node %s and with term %d on node %s",
+		later.index, old.term, a.Node, later.term, b.Node)
 	if later.index < r.committedTerms[old.term].low.value {
 		says = fmt.Sprintf("node %s committed entry %d of term %d, but node %s committed the earlier entry %d with the later term %d",
 			a.Node, old.index, old.term, b.Node, later.index, later.term)

@@ -27,6 +27,9 @@ type Invariant struct {
 	OtherPart rule.Part   // that logs cannot tell from the rule's own; may be empty
 	Needs     stage.Facts // what a program logs so that it is tested
 
+	// IsHarm is set if correct code breaks it too, once another invariant is broken. It then blames no part.
+	IsHarm bool
+
 	Severity  Severity
 	Violation string // the name under which it is listed among the violations; empty if it is at risk
 
@@ -79,6 +82,9 @@ func (v *Invariant) NextStep(isOnLibrary bool) string {
 
 // Parts returns the parts of a program that may be at fault.
 func (v *Invariant) Parts() []rules.Part {
+	if v.IsHarm {
+		return nil
+	}
 	if v.OtherPart == "" {
 		return []rules.Part{v.Rule.Part}
 	}

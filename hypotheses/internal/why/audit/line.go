@@ -49,8 +49,6 @@ func (l *line) commit() int64    { return l.number(raftdiag.HasCommit, uint64(l.
 func (l *line) entryTerm() int64 { return l.number(raftdiag.HasEntryTerm, uint64(l.EntryTerm)) }
 func (l *line) last() int64      { return l.number(raftdiag.HasLast, uint64(l.Last)) }
 
-func (l *line) isMessage() bool { return l.Kind == raftdiag.Sent || l.Kind == raftdiag.Received }
-
 func (l *line) is(k raftdiag.Kind, t raftdiag.MessageType) bool { return l.Kind == k && l.Type == t }
 
 // succeeds reports whether a response is known to accept or to grant.

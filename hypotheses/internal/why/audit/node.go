@@ -54,6 +54,8 @@ type link struct {
 	appends      openAppends  // that the peer has sent
 	asks, asking openRequests // the vote requests of the peer, and those to it
 
+	match sighting // of the newest Progress row; see isLeftBehind
+
 	// These are upper bounds, within the present reign.
 	offered, accepted int64
 	lastOffer         timeline.Proof
@@ -106,6 +108,12 @@ func (n *node) visit(l *line) {
 	case raftdiag.Received:
 		if l.To == n.id && l.From != 0 {
 			n.visitReceipt(l, n.linkTo(l.From))
+		} else if l.Type.IsNetwork() { // it may act on a message that no link accounts for
+			put(&n.incomplete, n.lane, true)
+		}
+	case raftdiag.ProgressRow:
+		if !n.IsOfProgram && l.Has(raftdiag.HasMatch) {
+			n.linkTo(l.Peer).match = sighting{int64(l.Match), l.at}
 		}
 	case raftdiag.RoleChanged, raftdiag.State:
 		n.visitRole(l)

@@ -3,6 +3,7 @@ package audit
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
@@ -56,16 +57,21 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 		return
 	}
 
-	// Commits may be logged entry by entry, and the leader's own entry then follows.
+	// Commits may be logged entry by entry, and the leader's own entry then follows. Once that is accepted, all before it are safe.
 	last := old.Event().Index
 	next, _ := l.First(raftdiag.Received, rise.I, ten.End)
 	then, _ := l.CommitAt(cmp.Or(next.I, ten.End))
-	if then > last || rise.Event().Kind == raftdiag.EntryCommitted && isAcceptedBetween(l, shown.I, rise.I, last+1) {
+	isMatched := slices.ContainsFunc(l.All(raftdiag.ProgressRow, shown.I, rise.I), func(p timeline.Proof) bool {
+		row := p.Event()
+		return row.Peer != l.Node && row.Match > last
+	})
+	if then > last || isMatched || isAcceptedBetween(l, shown.I, rise.I, last+1) {
 		return
 	}
 
 	r.blame(OldTermCommitted, rise, int64(ten.Term),
-		fmt.Sprintf("leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term", l.Node, ten.Term, now),
+		fmt.Sprintf("leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term",
+			l.Node, ten.Term, now),
 		mark(old, "entry %d is from a term before %d", last, ten.Term), mark(rise, "the commit index is %d", now))
 }
 

@@ -24,7 +24,7 @@ const exchanges = stage.Sends | stage.Receipts | stage.AppendIndexes | stage.App
 //	committed        commit=6
 var MinorityCommit = &Invariant{
 	Rule: &rules.CommitWithoutMajority.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
-	Severity: Unsafe, Violation: causes.MinorityCommit,
+	Severity: Unsafe, Violation: causes.MinorityCommit, SuitsAnyLog: true,
 	CausedBy: []*Invariant{MessageChanged},
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
 }
@@ -68,7 +68,8 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 	}
 
 	isReported := n.found[accusation{broken, n.id, n.id}] != nil
-	if isReported || !n.IsOfProgram || n.incomplete[n.lane] || !n.showsAccepts() {
+	isTested := n.IsOfProgram || broken.SuitsAnyLog
+	if isReported || !isTested || n.incomplete[n.lane] || !n.showsAccepts() {
 		return
 	}
 
@@ -89,8 +90,10 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 	for _, k := range n.links {
 		switch {
 		case k.peer == n.id || k.accepted >= least:
-		case !isHabit && n.mayHaveAccepted(k, least, l.at.I):
+		case !n.IsOfProgram && !n.isLeftBehind(k, least), !isHabit && n.mayHaveAccepted(k, least, l.at.I):
 			copies++
+		case !n.IsOfProgram:
+			lacking = k.match.at
 		case k.lastOffer.I >= lacking.I:
 			lacking = k.lastOffer
 		}
@@ -107,18 +110,20 @@ func (n *node) noteCommitAhead(l *line, index int64) {
 	}
 }
 
-func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, voters int, lastOffer timeline.Proof) {
+func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, voters int, lacking timeline.Proof) {
 	did := map[*Invariant]string{MinorityCommit: "committed entry", EarlyAnswer: "acknowledged write", ApplyUncommitted: "applied entry"}
 	lines := []Mark{mark(l.at, "it needs %d copies first", majority.Of(voters))}
-	if proposal := n.proposals[index%recentWrites]; proposal.value == index {
+	if proposal := n.proposals[index%recentWrites]; proposal.value == index && n.IsOfProgram {
 		lines = append(lines, mark(proposal.at, ""))
 	}
-	if lastOffer.OK() && lastOffer != l.at {
+	if lacking.OK() && lacking != l.at {
 		says := "no accept has arrived"
-		if offer := lineAt(lastOffer); n.mostEnd(&offer) < index {
+		if offer := lineAt(lacking); offer.Kind == raftdiag.ProgressRow {
+			says = "its last match index"
+		} else if n.mostEnd(&offer) < index {
 			says = fmt.Sprintf("it ends before entry %d", index)
 		}
-		lines = append(lines, Mark{lastOffer, says})
+		lines = append(lines, Mark{lacking, says})
 	}
 	if len(lines) == 1 {
 		lines = append(lines, mark(n.lane.Proof(n.reign.begin), "it leads"))
@@ -183,6 +188,14 @@ func (n *node) commitsAsLeader(commit int64, i int) bool {
 	return isAlone || n.countCopies(commit) > 1 || slices.ContainsFunc(n.links, func(k *link) bool { return n.stillLeads(k.peer, i) })
 }
 
+// isLeftBehind reports whether both ends show a follower to be far below an index. Logs that are not read exactly need that much, since
+// any single message may have been missed or misread.
+func (n *node) isLeftBehind(k *link, index int64) bool {
+	own := n.timeline.Lane(k.peer)
+	isFarBelow := k.match.at.OK() && k.match.value+2*repeated <= index
+	return isFarBelow && own != nil && !n.mayHaveReceived(own, index)
+}
+
 // longestHandler is how long after its effects the receipt of a reply may be logged, by an author who logs it last.
 const longestHandler = 100 * time.Millisecond
 
@@ -215,7 +228,8 @@ func (n *node) mayHaveReceived(follower *timeline.Lane, index int64) bool {
 	if !isKnown {
 		most = unknown
 		var l line
-		for _, i := range follower.MessagesAround(timeline.In, timeline.Channel{From: n.id, To: b.node, Type: raftdiag.MsgApp}, raftdiag.Term(b.term)) {
+		appends := timeline.Channel{From: n.id, To: b.node, Type: raftdiag.MsgApp}
+		for _, i := range follower.MessagesAround(timeline.In, appends, raftdiag.Term(b.term)) {
 			if l.read(follower.Proof(int(i))); l.term() == b.term || l.term() == unknown {
 				most = max(most, n.mostEnd(&l))
 			}

@@ -75,7 +75,8 @@ func (n *node) checkPanic() {
 	mayBeNew := e.Last == 0 && n.shows.IsOwnRaft() && n.lane.Shows(raftdiag.Sent) == 0
 	if e.Has(raftdiag.HasCommit|raftdiag.HasLast) && e.Commit > e.Last && !mayBeNew && n.showsMessages {
 		n.blame(LogLost, p, unknown,
-			fmt.Sprintf("node %s's log ends at %d, but the cluster committed up to %d: %d entries are missing", n.id, e.Last, e.Commit, e.Commit-e.Last),
+			fmt.Sprintf("node %s's log ends at %d, but the cluster committed up to %d: %d entries are missing",
+				n.id, e.Last, e.Commit, e.Commit-e.Last),
 			Mark{p, e.Text})
 	}
 }

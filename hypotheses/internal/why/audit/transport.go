@@ -120,7 +120,9 @@ func findChange(p *timeline.Pairing, field int) (all change) {
 			}
 		}
 
-		isCovered := firstSend > 0 || p.From.BeginsWithBoot()
+		// The receipts before the first intact message may be older than the sender's log.
+		isAlwaysZero := field != anyField && endReceipt == len(p.Receives)
+		isCovered := firstSend > 0 || isAlwaysZero || p.From.BeginsWithBoot()
 		if isCovered && received.count >= repeated && isNearlyAll(received.count, sent.count) {
 			all = change{all.count + received.count, cmp.Or(all.send, sent.send), cmp.Or(all.receipt, received.receipt)}
 		}

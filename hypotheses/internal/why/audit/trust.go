@@ -32,7 +32,9 @@ func (r *run) surveyLogs() {
 	})
 
 	r.showsStarts = slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.Booted) > 0 })
-	r.showsMessages = slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 })
+	r.showsMessages = slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
+		return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
+	})
 	r.showsSnapshots = r.logs(timeline.In, raftdiag.MsgSnap)
 	r.showsReceivedAppends = r.logs(timeline.In, raftdiag.MsgApp)
 
@@ -59,7 +61,7 @@ func (r *run) accuses(sent timeline.Proof) bool {
 // isComplete reports whether a message without a line in [from, to] of a log is a message that did not exist. The logs of the peers
 // show whether lines are missing, so one of them must be there. The first gap settles it for the rest of that log.
 func (r *run) isComplete(l *timeline.Lane, from, to int) bool {
-	if !r.IsOfProgram || r.incomplete[l] {
+	if r.incomplete[l] {
 		return false
 	}
 

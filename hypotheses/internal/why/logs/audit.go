@@ -92,7 +92,7 @@ func (in *input) quoteBreach(b *audit.Breach) (quotes []raftdiag.Quote) {
 
 func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
 	d := raftdiag.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == audit.Unsafe, Count: b.Count,
-		Node: b.Nodes[0].String(), Nodes: formatIDs(b.Nodes), Proof: in.quoteBreach(b),
+		Node: b.Nodes[0].String(), Nodes: formatIDs(b.Nodes), Parts: []string{}, Proof: in.quoteBreach(b),
 		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary)}
 	for _, part := range b.Parts() {
 		d.Parts = append(d.Parts, string(part))
@@ -107,7 +107,7 @@ func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
 	if b.IsLikely {
 		d.Certainty = raftdiag.Likely
 	}
-	if in.options.Text != nil {
+	if in.options.Text != nil && !b.IsHarm {
 		d.Location = owed.FindSourcePosition(in.options.Text(b.At.Position()))
 		d.IsNear = d.Location != nil
 	}
@@ -118,7 +118,8 @@ func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
 func (in *input) listViolatedInvariants() (results []*result) {
 	for _, b := range generic.Deref(in.audit).Breaches {
 		if b.Severity > audit.AtRisk {
-			results = append(results, in.newViolation(b.Violation, b.Severity == audit.Unsafe, b.Nodes, b.At, b.Term, in.quoteBreach(b), "%s", b.Says))
+			results = append(results, in.newViolation(b.Violation, b.Severity == audit.Unsafe, b.Nodes, b.At, b.Term,
+				in.quoteBreach(b), "%s", b.Says))
 		}
 	}
 	return results

@@ -73,8 +73,3 @@ func isAppend(c timeline.Channel) bool {
 
 // isFromLeader reports whether only a leader sends the messages of c.
 func isFromLeader(c timeline.Channel) bool { return isAppend(c) || c.Type == raftdiag.MsgHeartbeat }
-
-func isAppendResponse(c timeline.Channel) bool { return c.Type == raftdiag.MsgAppResp }
-func isAccept(e *raftdiag.Event) bool {
-	return e.Has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasReject) && !e.Reject
-}

@@ -56,9 +56,6 @@ func (log *Log) Of(n raftdiag.NodeID) Lines { return log.lines[n] }
 // Run returns a node's lines since its last start.
 func (log *Log) Run(n raftdiag.NodeID) Lines { return sinceStart(log.lines[n]) }
 
-// RunAt returns the lines of a line's node from its last start before that line, up to the line.
-func (log *Log) RunAt(l *Line) Lines { return sinceStart(log.lines[l.Node].Before(l)) }
-
 func sinceStart(lines Lines) Lines {
 	for k, l := range slices.Backward(lines) {
 		if l.Kind == raftdiag.Booted {

@@ -42,11 +42,6 @@ var CommitUnacknowledged = &Rule{
 		Step: "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches"},
 }
 
-// changesMembers reports whether the voters change once there has been a leader, so that a majority of that time is unknown.
-func (s *Symptom) changesMembers() bool {
-	return len(s.Reigns) > 0 && len(s.All.Since(s.Reigns[0].Start()).Of(raftdiag.ConfigChanged)) > 0
-}
-
 // OldTermCommitted requires a node to count copies only for an entry of the current term.
 var OldTermCommitted = &Rule{
 	Rule: rule.Rule{
