@@ -276,7 +276,7 @@ func checkNothingNew(t tester, what string, whole, part *raftdiag.Report) {
 	}
 }
 
-// everConfirmed returns the confirmed hypotheses and the violations of a report, with their groups.
+// everConfirmed returns the confirmed hypotheses, the violations and the breaches of a report, with their groups.
 func everConfirmed(r *raftdiag.Report) map[string]bool {
 	m := map[string]bool{}
 	for i := range r.Groups {
@@ -286,6 +286,9 @@ func everConfirmed(r *raftdiag.Report) map[string]bool {
 		}
 		for _, v := range g.Violations {
 			m[g.Group+" violation "+v.Name] = true
+		}
+		for _, d := range g.Breaches() {
+			m[g.Group+" breach "+d.Rule] = true
 		}
 	}
 	return m

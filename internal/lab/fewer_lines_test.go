@@ -44,6 +44,8 @@ func TestFewerLinesFewerClaims(t *testing.T) {
 		runStress(ordinary.DrawStress(seed), ordinary.FindBlame).check(t, seed)
 	})
 
+	forSeeds(t, "unsafe", seeds, func(t *testing.T, seed uint64) { drawUnsafeRun(seed).check(t, seed) })
+
 	forSeeds(t, "bug", seeds, func(t *testing.T, seed uint64) {
 		bug := pickOne(rand.New(rand.NewPCG(seed, 1)), paperraft.Bugs())
 		w := runStress(ordinary.DrawLateBug(bug, seed), func(a *raftdiag.Answer) string { return ordinary.FindOtherBlame(a, bug) })
@@ -133,7 +135,7 @@ func listViolations(r *raftdiag.Report) (names []string) {
 			names = append(names, v.Name)
 		}
 	}
-	return names
+	return append(names, paperraft.ListBreaches(r)...)
 }
 
 // A reduction removes lines.

@@ -44,6 +44,8 @@ func (g *Generated) Compare(ctx context.Context, r *raftdiag.Report) (c Comparis
 	switch {
 	case a.Unsafe:
 		c.False = append(c.False, "state: unsafe")
+	case slices.ContainsFunc(a.Deviations, func(d raftdiag.Deviation) bool { return d.IsInvariant }):
+		c.False = append(c.False, "state: a broken invariant")
 	case isStuck && isCalm, idle < g.election()/2 && a.State == raftdiag.Down && named != nil:
 		c.False = append(c.False, fmt.Sprintf("state: %s, %v after the last commit", a.State, idle))
 	}

@@ -86,6 +86,9 @@ func listAlarms(r *raftdiag.Report) (alarms []string) {
 	}
 
 	for _, g := range r.Groups {
+		for _, d := range g.Breaches() {
+			alarms = append(alarms, "breach: "+d.Rule)
+		}
 		for _, v := range g.Violations {
 			alarms = append(alarms, "violation: "+v.Name)
 		}

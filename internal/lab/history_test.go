@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -198,6 +199,8 @@ func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
 	switch {
 	case a.Unsafe:
 		return "it is unsafe"
+	case paperraft.FindBreach(a) != "":
+		return "it has a breach of " + paperraft.FindBreach(a)
 	case a.State == raftdiag.Open && p.fault == nil && a.Cause != nil && *a.Cause == "node-down":
 		return "every node runs"
 	case a.State == raftdiag.Open:

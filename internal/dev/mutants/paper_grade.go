@@ -14,6 +14,8 @@ import (
 	"text/tabwriter"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 )
 
@@ -22,11 +24,22 @@ const mostCalmPercent = 1
 
 // The grades of a state.
 const (
-	alarm     = "alarm"      // DOWN, IMPAIRED or UNSAFE
-	falseDown = "false-down" // writes are said to fail, and all succeed
-	unknown   = "unknown"
-	calm      = "calm" // OK or RECOVERED
+	alarm       = "alarm"        // DOWN, IMPAIRED or UNSAFE
+	falseDown   = "false-down"   // writes are said to fail, and all succeed
+	falseBreach = "false-breach" // writes are said to be lost or nodes to diverge, and neither has happened
+	unknown     = "unknown"
+	calm        = "calm" // OK or RECOVERED
 )
+
+// The grades of the audit, on a run that loses an acknowledged write or diverges.
+const (
+	unsafe = "unsafe"
+	atRisk = "at-risk"
+	missed = "missed"
+)
+
+// harmRules are the invariants that the truth can refute. A mutant may break any other without doing harm.
+var harmRules = []string{causes.WriteLost, "commands-differ"}
 
 // The rows of the table, besides the classes of visible harm.
 const (
@@ -61,12 +74,31 @@ func gradeRuns(o options, dir string, out io.Writer) error {
 		return err
 	}
 
-	sum := paperScore{}
+	sum, audits := paperScore{}, map[string]int{}
 	for i, r := range runs {
 		a := answers[i]
-		fmt.Fprintf(out, "%-10s %s (%s) %s => %s: %s\n", sum.add(r, a), names[i], r.Class(), r.Mutant, a.State, a.Headline)
+		class := r.Class()
+		if r.losesData() {
+			class += "; loss: " + gradeAudit(a)
+			audits[gradeAudit(a)]++
+		}
+		fmt.Fprintf(out, "%-12s %s (%s) %s => %s: %s\n", sum.add(r, a), names[i], class, r.Mutant, a.State, a.Headline)
 	}
+
+	fmt.Fprintf(out, "\nlost writes or diverged: %d UNSAFE, %d with another breach, %d missed\n", audits[unsafe], audits[atRisk], audits[missed])
 	return errors.Join(sum.print(out), sum.check(o.need))
+}
+
+func (r *paperRun) losesData() bool { return r.Outcome.Lost != nil || r.Outcome.Diverged != nil }
+
+func gradeAudit(a *raftdiag.Answer) string {
+	switch {
+	case a.Unsafe:
+		return unsafe
+	case paperraft.FindBreach(a) != "":
+		return atRisk
+	}
+	return missed
 }
 
 // analyzeRun returns the truth of a saved run, and a program's answer on its logs.
@@ -90,7 +122,10 @@ func analyzeRun(program, dir string) (*paperRun, *raftdiag.Answer, error) {
 
 func (r *paperRun) grade(a *raftdiag.Answer) string {
 	allSucceed := r.Harm.IsServing && !r.ShareFails
+	claimsLoss := slices.ContainsFunc(a.Deviations, func(d raftdiag.Deviation) bool { return slices.Contains(harmRules, d.Rule) })
 	switch {
+	case claimsLoss && !r.losesData():
+		return falseBreach
 	case a.Unsafe:
 		return alarm
 	case a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope && allSucceed:
@@ -132,6 +167,8 @@ func (s paperScore) check(need int) error {
 	runs, grades := s.countRuns(allVisible), s[allVisible]
 	switch {
 	case need == 0:
+	case grades[falseBreach]+s[onlyUnsafe][falseBreach] > 0:
+		return errors.New("some runs get a false breach")
 	case 100*grades[calm] > mostCalmPercent*runs:
 		return fmt.Errorf("more than %d %% of the runs with visible harm are OK or RECOVERED", mostCalmPercent)
 	case 100*grades[alarm] < need*max(runs, 1):
@@ -142,10 +179,10 @@ func (s paperScore) check(need int) error {
 
 func (s paperScore) print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(w, "\n\truns\talarm\tfalse DOWN\tUNKNOWN\tOK or RECOVERED\t")
+	fmt.Fprintln(w, "\n\truns\talarm\tfalse DOWN\tfalse breach\tUNKNOWN\tOK or RECOVERED\t")
 	for _, row := range slices.Sorted(maps.Keys(s)) {
 		g := s[row]
-		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%d\t%d\t\n", row, s.countRuns(row), g[alarm], g[falseDown], g[unknown], g[calm])
+		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%d\t%d\t%d\t\n", row, s.countRuns(row), g[alarm], g[falseDown], g[falseBreach], g[unknown], g[calm])
 	}
 	return w.Flush()
 }

@@ -119,7 +119,7 @@ func FindOtherBlame(a *raftdiag.Answer, bug paperraft.Bug) string {
 // FindBlame describes the first deviation that an answer holds against a correct program, or returns "".
 func FindBlame(a *raftdiag.Answer) string {
 	for _, d := range a.Deviations {
-		if d.Explains {
+		if d.Explains || d.IsInvariant {
 			return d.Rule + " in a correct program"
 		}
 	}

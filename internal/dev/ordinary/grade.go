@@ -22,6 +22,9 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	g := Grade{Named: paperraft.ListNamed(a)}
 
 	g.False = t.checkState(a, g.Named)
+	if rules := paperraft.ListBreaches(r); rules != nil { // no fault of these runs breaks an invariant
+		g.False = fmt.Sprint("breach of ", rules)
+	}
 
 	// On etcd's raft, H5 may rest on the stated assumption that the leader counts what arrives. That is neither right nor false.
 	assumesCount := slices.Equal(g.Named, []string{paperraft.H5}) && a.Episode != nil && r.Groups[0].Episodes[*a.Episode].Assumes != ""

@@ -58,6 +58,8 @@ func (t *Truth) checkState(a *raftdiag.Answer, named []string) []string {
 	switch {
 	case a.Unsafe:
 		return []string{"state: unsafe"}
+	case FindBreach(a) != "":
+		return []string{"breach: " + FindBreach(a)}
 	case t.IsStalled && isCalm:
 		return []string{fmt.Sprintf("state: %s in a stall", a.State)}
 	case t.IsServing && saysWritesFail:
@@ -81,4 +83,25 @@ func (t *Truth) checkHypotheses(named []string) []string {
 		return []string{fmt.Sprintf("hypothesis: %v, but faults act only at %v", named, t.Touched)}
 	}
 	return nil
+}
+
+// ListBreaches returns the rules of the invariants that a report calls broken, in order and each once.
+func ListBreaches(r *raftdiag.Report) (rules []string) {
+	for i := range r.Groups {
+		for _, d := range r.Groups[i].Breaches() {
+			rules = append(rules, d.Rule)
+		}
+	}
+	slices.Sort(rules)
+	return slices.Compact(rules)
+}
+
+// FindBreach returns the rule of a broken invariant in an answer, or "". One that is only at risk does not make the answer unsafe.
+func FindBreach(a *raftdiag.Answer) string {
+	for _, d := range a.Deviations {
+		if d.IsInvariant {
+			return d.Rule
+		}
+	}
+	return ""
 }

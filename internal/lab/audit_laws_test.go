@@ -1,0 +1,118 @@
+package lab_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+)
+
+// The full range has each bug that breaks safety once.
+var auditSeeds = seedRange{quick: 1, full: 13, nightly: 130}
+
+// drawUnsafeRun returns a run with one of the bugs that can break an invariant.
+func drawUnsafeRun(seed uint64) *wholeRun {
+	bugs := slices.DeleteFunc(paperraft.Bugs(), func(b paperraft.Bug) bool { return !b.BreaksSafety() })
+	bug := bugs[seed%uint64(len(bugs))]
+
+	w := runStress(ordinary.DrawLateBug(bug, seed), func(a *raftdiag.Answer) string { return ordinary.FindOtherBlame(a, bug) })
+	w.story = fmt.Sprintf("%s; %s", bug.Rule, w.story)
+	return w
+}
+
+// Later lines of the same run remove no proven breach.
+func TestBreachStays(t *testing.T) {
+	const cuts = 5
+
+	forSeeds(t, "bug", auditSeeds.list(), func(t *testing.T, seed uint64) {
+		w, rng := drawUnsafeRun(seed), rand.New(rand.NewPCG(seed, 2))
+		later := reportOnLogs(t, w.logs)
+		for cut := cuts - 1; cut > 0; cut-- {
+			share := (float64(cut) + rng.Float64()) / cuts
+			t.Run(fmt.Sprint("cut-", cut), func(t *testing.T) {
+				earlier := reportOnLogs(t, keepHeads(w.logs, func() float64 { return share }))
+				for _, d := range earlier.Groups[0].Breaches() {
+					if d.Certainty == raftdiag.Proven && !slices.Contains(paperraft.ListBreaches(later), d.Rule) {
+						t.Errorf("%s is gone from %v: %s\n%s", d.Rule, paperraft.ListBreaches(later), d.Summary, w.story)
+					}
+				}
+				later = earlier
+			})
+		}
+	})
+}
+
+// A correct program breaks no invariant under kills, restarts and pauses, wherever each log ends and whatever the clocks say.
+func TestCorrectRunHasNoBreach(t *testing.T) {
+	forSeeds(t, "restarts", auditSeeds.list(), func(t *testing.T, seed uint64) {
+		w, rng := runStress(ordinary.DrawStress(seed), nil), rand.New(rand.NewPCG(seed, 3))
+		for name, logs := range map[string]statementlog.Logs{
+			"whole": w.logs, "cut": keepHeads(w.logs, rng.Float64), "clock": changeClock(rng, w.logs),
+		} {
+			t.Run(name, func(t *testing.T) {
+				if r := reportOnLogs(t, logs); listViolations(r) != nil {
+					t.Errorf("got %v: %s\n%s", listViolations(r), r.Answer.Headline, w.story)
+				}
+			})
+		}
+	})
+}
+
+// A strictly increasing change of one node's clock changes no breach.
+func TestClocksChangeNoBreach(t *testing.T) {
+	forSeeds(t, "bug", auditSeeds.list(), func(t *testing.T, seed uint64) {
+		w := drawUnsafeRun(seed)
+		want := paperraft.ListBreaches(reportOnLogs(t, w.logs))
+
+		t.Run("clock", func(t *testing.T) {
+			changed := changeClock(rand.New(rand.NewPCG(seed, 4)), w.logs)
+			if got := paperraft.ListBreaches(reportOnLogs(t, changed)); !slices.Equal(got, want) {
+				t.Errorf("got %v, want %v\n%s", got, want, w.story)
+			}
+		})
+	})
+}
+
+// keepHeads ends each log after a share of the run's time.
+func keepHeads(logs statementlog.Logs, share func() float64) (heads statementlog.Logs) {
+	var length time.Duration
+	for _, log := range logs {
+		length = max(length, lengthOf(log))
+	}
+
+	for _, log := range logs {
+		end := log.Lines[0].Time.Add(time.Duration(share() * float64(length)))
+		if i := slices.IndexFunc(log.Lines, func(l *statementlog.Line) bool { return l.Time.After(end) }); i >= 0 {
+			log.Lines = log.Lines[:i]
+		}
+		heads = append(heads, log)
+	}
+	return heads
+}
+
+// changeClock gives the clock of one node an offset, another rate, and one step forward.
+func changeClock(rng *rand.Rand, logs statementlog.Logs) statementlog.Logs {
+	logs = slices.Clone(logs)
+	log := &logs[rng.IntN(len(logs))]
+	log.Lines = slices.Clone(log.Lines)
+
+	start, stepAt := log.Lines[0].Time, rng.IntN(len(log.Lines))
+	offset := pickOne(rng, []time.Duration{-time.Hour, -3 * time.Second, 3 * time.Second, time.Hour})
+	rate := pickOne(rng, []float64{0.5, 1, 2})
+	for i, l := range log.Lines {
+		if i == stepAt {
+			offset += 5 * time.Second
+		}
+
+		changed := *l
+		changed.Time = start.Add(offset + time.Duration(rate*float64(l.Time.Sub(start))))
+		log.Lines[i] = &changed
+	}
+	return logs
+}
