@@ -376,6 +376,13 @@ dialects:
         samples:
           - line: '2025-02-11T08:14:02.551209Z  WARN storage::content_manager::consensus_manager: Failed to send message to http://vec-b:6335/ with error: status: Unavailable, message: "Connection refused"'
             means: 'symptom Text:"status: Unavailable, message: \"Connection refused\"" Symptom:link_down refused out Peer:vec-b:6335 What:consensus'
+      - text: 'Failed to forward message{} to message sender task {peer:int}: message sender task queue is full'
+        sign: send_dropped
+        trouble: buffer_full
+        way: out
+        samples:
+          - line: '2025-02-11T08:14:02.551209Z ERROR qdrant::consensus: Failed to forward message to message sender task 4127: message sender task queue is full. Message will be dropped.'
+            means: 'symptom Symptom:send_dropped buffer_full out Peer:4127'
       - text: 'Failed to send Raft message to peer {peer:int}: {err}'
         sign: link_down
         way: out

@@ -1368,12 +1368,13 @@ dialects:
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN FSMCaller is stopped, can not apply new task.', means: 'symptom Symptom:noise'}
       - text: 'FSMCaller already in error status, ignore new error'
-        sign: unknown_error
+        sign: apply_broken
+        raises: error-state
         quote: true
         note: The node is already in its error state. The first error is the one that matters.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/FSMCallerImpl.java v1.4.0
         samples:
-          - {line: '2025-10-20 12:00:00,250 WARN FSMCaller already in error status, ignore new error.', means: 'symptom Text:"FSMCaller already in error status, ignore new error." Symptom:unknown_error'}
+          - {line: '2025-10-20 12:00:00,250 WARN FSMCaller already in error status, ignore new error.', means: 'symptom Text:"FSMCaller already in error status, ignore new error." Symptom:apply_broken Condition:error-state'}
       - text: 'Iterator is still valid, did you return before iterator reached the end?'
         sign: unknown_error
         quote: true

@@ -39,7 +39,8 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 
 	end, own := r.conditions.Judge(g.Group, finding), n
 	outage := generic.LastIndex(outcomes, func(o patterns.Outcome) bool { return o.Point != nil })
-	if outage >= 0 && outage < n && end.Claim.State == raftdiag.Fine { // an outage matters more than later slowness
+	isOver := end.Claim.State == raftdiag.Fine || end.Claim.State == raftdiag.Recovered
+	if outage >= 0 && outage < n && isOver { // an outage matters more than a later incident without one
 		end, own = r.conditions.Judge(g.Group, newFinding(incidents[outage], &outcomes[outage])), outage
 	}
 

@@ -62,6 +62,11 @@ func (v *view) findLastIncident(hasLeader bool) (*condition, *Finding) {
 	}
 
 	past := findWorst(generic.Filter(v.past, func(c *condition) bool {
+		// A peer that was back before the incident began, or was lost after its end, is no cause of one that is about others.
+		isApart := c.endedBy != nil && (c.endedBy.At < f.First.At || c.first.At > f.To)
+		if isApart && c.missesKnownPeer() && len(f.Nodes) > 0 && !slices.Contains(f.Nodes, c.first.About) {
+			return false
+		}
 		return c.Effect != noEffect && f.First.At-c.last.End <= v.Timeouts(history.LongQuiet)
 	}))
 	if f.HadOutage || f.IsOngoing {

@@ -39,6 +39,7 @@ func IdentifyMembers(logs []*timeline.Speaker) ([]*Member, []Duplicate) {
 
 	r.joinLoggedAliases()
 	r.joinByLogName()
+	r.joinByHostName()
 	r.joinSideFiles()
 	hosts := r.joinHostLogs()
 	r.identifyByElimination()

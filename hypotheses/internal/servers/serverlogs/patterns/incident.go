@@ -75,7 +75,7 @@ func findIncidents(h *history.History, table *members.Logs) []*Incident {
 			next++
 		}
 
-		if len(part) > 0 && h.SeparatesIncidents(f.At-until) && covered < f.At {
+		if len(part) > 0 && covered < f.At && (h.SeparatesIncidents(f.At-until) || isOfOtherPeer(h, part, until, f)) {
 			cut()
 		}
 		if len(part) == 0 {
@@ -89,6 +89,22 @@ func findIncidents(h *history.History, table *members.Logs) []*Incident {
 		list[n-1].IsLast = true
 	}
 	return list
+}
+
+// isOfOtherPeer reports whether an error begins another fault than the errors of part, which end at until: it follows a quiet
+// period, those were about other peers, and each of them has been reached again. The gap alone decides only if the timeout is known.
+func isOfOtherPeer(h *history.History, part []*history.Fact, until raftdiag.Stamp, f *history.Fact) bool {
+	isLinkError := func(x *history.Fact) bool { return history.IsLink[x.Sign] && x.IsAboutPeer() }
+	if !h.HasStamps || !f.IsAboutPeer() || f.At-until <= h.Timeouts(history.Missed) {
+		return false
+	}
+
+	links := generic.Filter(part, isLinkError)
+	return len(links) > 0 && !slices.ContainsFunc(links, func(x *history.Fact) bool {
+		// A call that began before the peer was back may fail just after that.
+		isReached := len(history.Between(h.Reached[x.About.Index], x.End-h.Timeouts(history.Around), f.At)) > 0
+		return x.About == f.About || x.By == f.About || !isReached
+	})
 }
 
 // findFinalIncident returns the errors since the leader was lost, if the logs end without one. If members are still
