@@ -22,7 +22,7 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	g := Grade{Named: paperraft.ListNamed(a)}
 
 	g.False = t.checkState(a, g.Named)
-	if rules := paperraft.ListBreaches(r); rules != nil { // no fault of these runs breaks an invariant
+	if rules := t.listFalseBreaches(r); len(rules) > 0 {
 		g.False = fmt.Sprint("breach of ", rules)
 	}
 
@@ -37,6 +37,17 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	}
 	g.IsRight = g.False == "" && t.isDecided(a, g.Named)
 	return g
+}
+
+// listFalseBreaches returns the breaches that nothing in the run accounts for.
+func (t *Truth) listFalseBreaches(r *raftdiag.Report) []string {
+	return slices.DeleteFunc(paperraft.ListBreaches(r), func(rule string) bool {
+		// No log tells a run that follows another at once from a total loss, and the report gives both readings.
+		isNextRun := rule == "restarted-empty" && t.hasEarlierRuns
+		// One fault of H4 has followers reject the entries that they have accepted.
+		isStaged := rule == "log-lost" && slices.Contains(t.Points, paperraft.H4)
+		return isNextRun || isStaged
+	})
 }
 
 func (t *Truth) checkState(a *raftdiag.Answer, named []string) string {

@@ -74,6 +74,7 @@ func (s Simulator) Run(ctx context.Context, c *Conditions) (*Run, error) {
 		logs, _ := c.thin(earlier)
 		r.logs = slices.Insert(r.logs, 0, shift(logs, -before))
 		r.Truth.isUndisturbed = r.Truth.isUndisturbed && earlier.isSmooth
+		r.Truth.hasEarlierRuns = true
 	}
 	return r, nil
 }

@@ -27,10 +27,11 @@ type Truth struct {
 	// Obstacle is why the logs cannot decide a stall, or "".
 	Obstacle string
 
-	hasPause      bool // a node was paused for a while
-	isMatchHidden bool // acknowledgements arrive, and no line shows whether the leader counts them
-	isIntact      bool // at the end, there is no fault, and all members run
-	isUndisturbed bool // nor did any write ever fail or wait for a leader
+	hasPause       bool // a node was paused for a while
+	isMatchHidden  bool // acknowledgements arrive, and no line shows whether the leader counts them
+	isIntact       bool // at the end, there is no fault, and all members run
+	isUndisturbed  bool // nor did any write ever fail or wait for a leader
+	hasEarlierRuns bool
 }
 
 // IsDecidable reports whether the run is stalled, and its logs show that, and at which point.
