@@ -11,13 +11,14 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The frames of each runtime. A collector's prefix may precede them.
+// The frames of each runtime. A collector's prefix may precede them. Rust's have the form of Node.js's, and the
+// native ones are those of a sanitizer or of gdb.
 var (
 	goFrame     = regexp.MustCompile(`(?:^|\s)(\S+\.go):(\d+)(?: \+0x.*)?$`)
 	goCall      = regexp.MustCompile(`(\S+)\([^()]*\)$`) // the line above it
 	javaFrame   = regexp.MustCompile(`(?:^|\s)at (\S+)\(([^():]+):(\d+)\)`)
-	nodeFrame   = regexp.MustCompile(`(?:^|\s)at (?:async )?(?:(.+) \()?(?:file://)?((?:node:)?[^():\s]+\D):(\d+):\d+`) // and Rust's
-	nativeFrame = regexp.MustCompile(`#\d+ +0x[[:xdigit:]]+ in ([^(]*[^( ]).* (\S+?):(\d+)(?::\d+)?$`)                  // of a sanitizer or gdb
+	nodeFrame   = regexp.MustCompile(`(?:^|\s)at (?:async )?(?:(.+) \()?(?:file://)?((?:node:)?[^():\s]+\D):(\d+):\d+`)
+	nativeFrame = regexp.MustCompile(`#\d+ +0x[[:xdigit:]]+ in ([^(]*[^( ]).* (\S+?):(\d+)(?::\d+)?$`)
 	pythonFrame = regexp.MustCompile(`(?:^|\s)File "([^"]+)", line (\d+), in (\S+)`)
 )
 
@@ -89,7 +90,8 @@ const (
 // unescape restores the lines of a stack that a logger has put into one field.
 var unescape = strings.NewReplacer(`\n`, "\n", `\t`, "\t")
 
-// FindStack reads the stack of the error at a line: above it in Python, and otherwise within it or below it. read returns "" outside the log.
+// FindStack reads the stack of the error at a line: above it in Python, and otherwise within it or below it.
+// read returns "" outside the log.
 func FindStack(line int64, read func(int64) string) Stack {
 	if s, ok := findTraceback(line, read); ok {
 		return s

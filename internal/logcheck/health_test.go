@@ -58,7 +58,8 @@ func TestAdviceForLibraries(t *testing.T) {
 		}
 		return slogJSON(l)
 	})
-	if got := textOf(r.diagnose(t)); !strings.Contains(got, "hashicorptrace.ProposalDone") || !strings.Contains(got, "logging hashicorp-raft") {
+	got := textOf(r.diagnose(t))
+	if !strings.Contains(got, "hashicorptrace.ProposalDone") || !strings.Contains(got, "logging hashicorp-raft") {
 		t.Errorf("want the adapter's call, and no progress:\n%s", got)
 	}
 }

@@ -85,7 +85,8 @@ func gradeRuns(o options, dir string, out io.Writer) error {
 		fmt.Fprintf(out, "%-12s %s (%s) %s => %s: %s\n", sum.add(r, a), names[i], class, r.Mutant, a.State, a.Headline)
 	}
 
-	fmt.Fprintf(out, "\nlost writes or diverged: %d UNSAFE, %d with another breach, %d missed\n", audits[unsafe], audits[atRisk], audits[missed])
+	fmt.Fprintf(out, "\nlost writes or diverged: %d UNSAFE, %d with another breach, %d missed\n",
+		audits[unsafe], audits[atRisk], audits[missed])
 	return errors.Join(sum.print(out), sum.check(o.need))
 }
 
