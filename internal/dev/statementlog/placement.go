@@ -28,7 +28,7 @@ const (
 
 	ForwardedWrites  // a forwarded write is logged on the follower and on the leader
 	RefusedWrites    // a follower refuses a write, and the client retries elsewhere
-	DoneBeforeCommit // "proposal done" follows the append
+	DoneBeforeCommit // "proposal done" follows the append, as a hand-over; with an index it would be a breach
 	NoTimeouts       // a client waits for ever
 
 	SkippedNoOps        // a leader's empty entry has no applied line
@@ -148,7 +148,7 @@ func finishAtAppend(lines []*Line) (placed []*Line) {
 		_, wasAppended := l.Fields[stage.Index]
 		switch {
 		case l.Stage == stage.Proposed:
-			placed = append(placed, l, l.derive(stage.ProposalDone, Fields{stage.Index: l.Fields[stage.Index]}))
+			placed = append(placed, l, l.derive(stage.ProposalDone, Fields{}))
 		case l.Stage == stage.ProposalDone, l.Stage == stage.ProposalFailed && (wasAppended || l.isTimeout):
 		default:
 			placed = append(placed, l)

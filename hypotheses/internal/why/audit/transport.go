@@ -3,6 +3,7 @@ package audit
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -79,7 +80,13 @@ func (r *run) checkLink(p *timeline.Pairing) {
 			surplus++
 		}
 	}
-	if surplus < repeated {
+
+	// A reply has only its flag, so a few dropped lines can imitate a change.
+	least := repeated
+	if p.Channel.Type == raftdiag.MsgAppResp {
+		least *= repeated
+	}
+	if surplus < least || r.findSampling().dropsLines() {
 		return
 	}
 
@@ -142,14 +149,15 @@ func findChange(p *timeline.Pairing, field int) (all change) {
 // isNearlyAll allows for one message in four that is lost, or still in flight.
 func isNearlyAll(received, sent int) bool { return received <= sent && 4*received >= 3*sent }
 
-// reportChange reports false if the two lines differ only in what this invariant leaves out.
+// reportChange reports false if the two lines may be those of different messages.
 func (r *run) reportChange(p *timeline.Pairing, c change, field int) bool {
 	want, got := headerAt(p.From, c.send), headerAt(p.To, c.receipt)
 	if field == anyField {
+		// A sampler keeps different messages at the two ends, whose indexes then differ. No leader sends two terms for one index.
 		field = want.differsAt(got)
-	}
-	if field < 0 {
-		return false
+		if field < 0 || !strings.HasSuffix(fieldNames[p.Channel.Type][field], "log_term") {
+			return false
+		}
 	}
 
 	t, receipt := p.Channel.Type, p.To.Proof(int(c.receipt))

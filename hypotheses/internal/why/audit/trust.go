@@ -18,6 +18,7 @@ type survey struct {
 	showsMessages, showsStarts, showsSnapshots, showsReceivedAppends bool
 
 	numbering  *numbering // see findNumbering
+	sampling   *sampling  // see findSampling
 	incomplete map[*timeline.Lane]bool
 }
 
@@ -66,7 +67,10 @@ func (r *run) isComplete(l *timeline.Lane, from, to int) bool {
 	}
 
 	hasWitness := slices.ContainsFunc(r.timeline.Lanes, func(o *timeline.Lane) bool { return o != l && o.Shows(raftdiag.Received) > 0 })
-	if hasWitness && r.shows.Log(l).Untrusted == 0 && r.timeline.Chance(l, from, to) == 1 {
+	signs := r.findSampling()
+	mayBeSampled := signs.dropsLines() || signs.unsent >= repeated
+	isTrusted := r.showsReceivedAppends && !mayBeSampled && r.shows.Log(l).Untrusted == 0
+	if hasWitness && isTrusted && r.timeline.Chance(l, from, to) == 1 {
 		return true
 	}
 	put(&r.incomplete, l, true)

@@ -102,6 +102,9 @@ type grant struct {
 func (n *node) answerVote(l *line, k *link) {
 	n.checkTermKept(l)
 	asked := k.asks.answer()
+	if l.term() > asked { // its own request may have no line
+		asked = unknown
+	}
 	if !l.succeeds() || !n.accuses(l.at) || n.isLostInCrash(l) {
 		return
 	}
