@@ -122,6 +122,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	calls := checkCalls(o.Calls)
 	laterUnsafe := judgeUncut(o)
 	checks := o.forChecks()
+	checks.Speakers = t.Speakers()
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
 			groups[i] = check.NewGroup(names[i])

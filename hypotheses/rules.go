@@ -58,7 +58,9 @@ func Rules() []Rule {
 		add(r)
 	}
 	for _, r := range rules.InOrderOfCause {
-		add(r.ForAuthors())
+		if !r.InLogs.IsOfWiring {
+			add(r.ForAuthors())
+		}
 	}
 	for _, v := range audit.All {
 		add(v.Rule)

@@ -55,7 +55,12 @@ func (s *source) system() raftdiag.System {
 		return s.restored.system
 	}
 	if s.hasOwnRaft { // a marker is a word that any Raft may use
-		return s.described.packsInForce().Detect(&s.formats, nil, s.statusSystem)
+		system := s.described.packsInForce().Detect(&s.formats, nil, s.statusSystem)
+		_, isBuiltIn := raftdiag.SystemByName(string(system))
+		if s.recordStats.IsStated && isBuiltIn && !system.IsLibrary() { // no server logs the statements, whatever other lines resemble
+			return raftdiag.UnknownSystem
+		}
+		return system
 	}
 
 	// The server has no documented statements. A program that does may import its transport and its WAL.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
@@ -16,10 +17,11 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 	if f != nil {
 		if exit, ok := f.Exit(); ok {
 			kind := f.rec(exit.I).kind
-			if t.outlivesPeers(f, n, p) {
+			isMissed := t.refusesLastLeader(f)
+			if t.outlivesPeers(f, n, p) && !isMissed {
 				return Proof{}, "" // it was partitioned before it exited
 			}
-			if kind == raftdiag.Stopped && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
+			if kind == raftdiag.Stopped && !isMissed && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
 				return Proof{}, "" // the others stopped at the same time
 			}
 			if t.IsInFinalShutdown(f) {
@@ -356,4 +358,19 @@ func (l *Lane) endsRefused(failures []int32) bool {
 		}
 	}
 	return false
+}
+
+// refusesLastLeader reports whether a node has never responded to the last leader, whose first error about it is already a refused
+// connection. That it was alone before its exit then no longer matters.
+func (t *Timeline) refusesLastLeader(f *Lane) bool {
+	tenures := t.Tenures()
+	if len(tenures) == 0 {
+		return false
+	}
+
+	ten := tenures[len(tenures)-1]
+	failures := positionsIn(ten.Lane.failures[f.Node], ten.Begin, ten.End)
+	_, hasResponded := ten.FirstResponse(f.Node)
+	isRefused := len(failures) > 0 && errclass.Of(ten.Lane.Event(int(failures[0])).Text).InTransport == causes.ConnectionRefused
+	return isRefused && !hasResponded && ten.Term >= f.Term()
 }

@@ -45,6 +45,9 @@ func (v *linkView) findExchangesAndMatch() {
 		v.p.Row = Proof{v.l, int(rows[len(rows)-1])}
 	}
 	rows, covering := v.listMatchRows()
+	if v.precedesEntry(covering) {
+		rows, covering = nil, absent
+	}
 
 	// Most logs state the index of an accept. That spares pairing the exchanges of the whole tenure.
 	stated := v.listStatedAccepts(v.hi)
@@ -84,6 +87,17 @@ func (v *linkView) listMatchRows() (rows []int32, covering int) {
 		return rows, int(rows[k])
 	}
 	return rows, absent
+}
+
+// precedesEntry reports whether a Progress row that covers the entry is logged well before the leader creates that entry. The rows of
+// that voter then say nothing of what it has. row may be absent.
+func (v *linkView) precedesEntry(row int) bool {
+	if row == absent {
+		return false
+	}
+	created, ok := v.l.First(raftdiag.Proposed, row, v.hi)
+	return ok && v.l.rec(created.I).has(raftdiag.HasIndex) && created.Event().Index == v.s.Index &&
+		v.l.elapsed(row, created.I+1) > time.Duration(minBeatInterval)
 }
 
 func (v *linkView) matchOf(row int32) raftdiag.Index { return raftdiag.Index(v.l.rec(int(row)).a) }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
 // Whether the voter was running while the entry waited. A later stop, such as a teardown or Ctrl-C, explains nothing.
@@ -155,6 +156,10 @@ func (v *linkView) receivesLateSend(p *Pairing) bool {
 func (v *linkView) findSilence() {
 	p, stages := &v.p, &v.ledger.Stages
 	if p.Down.OK() || stages[Heard].IsPassed && v.f == nil || v.f != nil && v.f.GoesOn || v.runsMeanwhile() {
+		return
+	}
+
+	if n := len(p.Failures); n > 0 && errclass.IsErrorReply(p.Failures[n-1].Event().Text) {
 		return
 	}
 

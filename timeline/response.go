@@ -228,10 +228,27 @@ func (l *Lane) acknowledged(r response, request *record) (raftdiag.Index, bool) 
 	return lastIndexCarried(request), true
 }
 
-// Responses yields the position of each append in [lo, hi) that certainly has a response in that range, and the position of the
-// response. It covers the appends that the node sends, and those that it receives.
+// Responses yields the positions of those of [Lane.Pairs] that are certain.
 func (l *Lane) Responses(lo, hi int) iter.Seq2[int, int] {
 	return func(yield func(request, response int) bool) {
+		for pair := range l.Pairs(lo, hi) {
+			if pair.IsCertain && !yield(pair.Request, pair.Response) {
+				return
+			}
+		}
+	}
+}
+
+// A ResponsePair is the position of an append in a lane, and that of its response.
+type ResponsePair struct {
+	Request, Response int
+	IsCertain         bool // no other pairing would acknowledge less
+}
+
+// Pairs yields each append in [lo, hi) that has a response in that range. It covers the appends that the node sends, and those that
+// it receives.
+func (l *Lane) Pairs(lo, hi int) iter.Seq[ResponsePair] {
+	return func(yield func(ResponsePair) bool) {
 		for _, d := range [...]Direction{Out, In} {
 			back := map[Direction]Direction{Out: In, In: Out}[d]
 			for _, c := range l.Channels(d) {
@@ -243,7 +260,7 @@ func (l *Lane) Responses(lo, hi int) iter.Seq2[int, int] {
 				responses := positionsIn(l.messagesOf(back, Channel{c.To, c.From, raftdiag.MsgAppResp}), lo, hi)
 				paired, _ := l.pairResponses(back, appends, responses, false)
 				for k, r := range paired {
-					if r.isCertain() && !yield(int(appends[k]), int(r.at)) {
+					if r.outcome != noResponse && !yield(ResponsePair{int(appends[k]), int(r.at), r.isCertain()}) {
 						return
 					}
 				}

@@ -295,7 +295,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	case key == causes.NoLeader && e.IsOngoing() && (e.Impact == raftdiag.SlowedBy || cause == causes.LeaderFlapping),
 		deref(e.Overdue).What == raftdiag.OwedSteadyLeader:
 		key = "no-leader/unstable"
-	case key == causes.NoBroadcast && cause == causes.NoTick:
+	case key == causes.NoBroadcast && cause == causes.NoTick && e.Explanation == nil: // a rule names that cause for a follower
 		key = "no-broadcast/silent"
 	case key == causes.NoLeader && scopeOf(g, e) == raftdiag.NodeScope:
 		key = "no-leader/seen"

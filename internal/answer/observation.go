@@ -22,6 +22,12 @@ func SayObservation(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, 
 		return
 	}
 
+	isNotRunning := func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberRunning }
+	areAllRunning := len(g.Members) > 1 && a.Until == nil && !slices.ContainsFunc(g.Members, isNotRunning)
+	if areAllRunning && len(observed.IfAllRun) > 0 {
+		observed.Possible, observed.Check = observed.IfAllRun, observed.CheckIfAllRun
+	}
+
 	// The nodes to repair may be the leader, while the sentences are about the followers that it affects.
 	nodes := CauseNodes(a)
 	if e != nil && len(e.Causes) > 0 && e.Causes[0].Name == name {

@@ -53,6 +53,10 @@ type Observation struct {
 	SaysAt   map[string]string `yaml:"says_at"`  // by failure point; an empty text if the headline says it all
 	Possible []string          `yaml:"possible"` // two or three causes that fit
 	Check    string            `yaml:"check"`    // separates them; empty if the row's step does. {what} is the sending nodes
+
+	// These replace Possible and Check if every member is seen to run.
+	IfAllRun      []string `yaml:"if_all_run"`
+	CheckIfAllRun string   `yaml:"check_if_all_run"`
 }
 
 // Under returns the observation's sentence under a failure point, which may be empty.

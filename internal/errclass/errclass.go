@@ -17,6 +17,7 @@ type File struct {
 	AboutStorage []string     `yaml:"about_storage"`
 	AboutNetwork []string     `yaml:"about_network"`
 	ClientErrors ClientErrors `yaml:"client_errors"`
+	ErrorReplies ErrorReplies `yaml:"error_replies"`
 }
 
 // A Class is a kind of error, independent of how a program words it.

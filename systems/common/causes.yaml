@@ -256,6 +256,10 @@
   observed:
     says: Too few voters [respond|responded] to elect a leader.
     possible: [the other voters are not running, messages to or from them are lost, they do not handle the requests]
+    if_all_run: [the voters listen on other addresses than their peers use, messages to or from them are lost, they do not handle the requests]
+    check_if_all_run: >-
+      Compare the address on which each voter listens with the one that its peers use. If a request arrives and gets no response, fix
+      its handler.
     check: >-
       Check that the other voters run, and log each vote request and response on them. If a request arrives and gets no response, fix
       its handler.

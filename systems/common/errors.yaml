@@ -384,3 +384,8 @@ client_errors:
   request_parts: [key, value, request, version, revision, user, lock, lease]
   faults_of_part: [invalid, malformed, empty, missing, duplicate, no such, not found, not exist, exists, too large, too long, too big,
     mismatch, conflict, held]
+
+# The errors of a send that the peer itself has returned. A proxy returns 502 to 504 for a peer that is down, so those are none.
+error_replies:
+  of_handler: [internal server error, status 500, status code 500, http 500, http error 500]
+  other: [status 4*, status code 4*, http 4*, http error 4*, payload too large, entity too large, bad request]

@@ -30,6 +30,7 @@ type Options struct {
 
 	ErrorLines *ErrorLines // shared by all groups; may be nil
 
+	Speakers  []*timeline.Speaker                 // with the symptoms in a library's own lines
 	LibraryOf func(source string) raftdiag.System // may be nil
 	Trace     TraceKind                           // of the group that is judged
 

@@ -20,6 +20,7 @@ type owedJudge interface {
 	Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode)
 	DescribeReach() string
 	HasRules() bool
+	ListRefuted(*raftdiag.Episode) []string
 	Explain(*raftdiag.Episode, *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string)
 }
 
@@ -97,12 +98,17 @@ func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
 	g.Episodes = slices.Insert(g.Episodes, first, *found)
 }
 
-// addExplanation gives the finding that the answer is about its explanation, if it is ongoing.
+// addExplanation gives the finding that the answer is about its explanation, and drops the causes that lack their premises.
 func addExplanation(g *raftdiag.Group, j owedJudge) {
 	v, _ := answer.MainFinding(g)
 	e := answer.MainEpisode(g)
-	if e != nil && (!e.IsOngoing() || answer.OngoingStateOf(g, e) == raftdiag.Open) {
+	switch {
+	case e == nil:
+	case !e.IsOngoing() && len(g.Violations) > 0, e.IsOngoing() && answer.OngoingStateOf(g, e) == raftdiag.Open:
 		e = nil
+	case e.IsOngoing():
+		refuted := j.ListRefuted(e)
+		e.Causes, e.Remedy = keepCauses(e, func(c raftdiag.Cause) bool { return !slices.Contains(refuted, c.Name) })
 	}
 	if v == nil && (e == nil || e.Mistake != "" && g.Library != raftdiag.UnknownSystem) { // that has its own sentence and step
 		return
@@ -147,20 +153,34 @@ func isWhyVotersAreDown(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
 // listCauses returns the causes of an episode whose rules have been tested, and its remedy. The broken rule d comes first, and leaves no
 // guess. Without one, only the guesses remain that no tested rule replaces.
 func listCauses(g *raftdiag.Group, e *raftdiag.Episode, d *raftdiag.Deviation, replaced []string) ([]raftdiag.Cause, string) {
-	kept := slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool {
+	kept, remedy := keepCauses(e, func(c raftdiag.Cause) bool {
 		isGuess := answer.KindOf(g, e, &c) == raftdiag.InferredCause && !causes.Has(c.Name, causes.NodeIsDown)
 		if d == nil {
-			return isGuess && slices.Contains(replaced, c.Name)
+			return !isGuess || !slices.Contains(replaced, c.Name)
 		}
-		return isGuess || c.Name == generic.Deref(d.Cause)
+		return !isGuess && c.Name != generic.Deref(d.Cause)
 	})
 
 	switch {
-	case d != nil && d.Cause != nil:
-		return check.PutFirst(kept, []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Kind: raftdiag.ProvenCause,
-			Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes), Remedy: d.NextStep}}), d.NextStep
-	case d != nil:
+	case d == nil:
+		return kept, remedy
+	case d.Cause == nil:
 		return kept, d.NextStep
+	}
+
+	// The headline names the member that is stalled, also if its leader breaks the rule.
+	nodes := d.Nodes
+	if e.MemberPoint != "" && len(e.Followers) == 0 {
+		nodes = answer.InvolvedNodes(e)
+	}
+	return check.PutFirst(kept, []raftdiag.Cause{{Name: *d.Cause, Nodes: nodes, Evidence: d.Proof, Kind: raftdiag.ProvenCause,
+		Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes), Remedy: d.NextStep}}), d.NextStep
+}
+
+// keepCauses returns some of the causes of an episode, and the remedy that goes with them.
+func keepCauses(e *raftdiag.Episode, keeps func(raftdiag.Cause) bool) ([]raftdiag.Cause, string) {
+	kept := slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool { return !keeps(c) })
+	switch {
 	case len(kept) == len(e.Causes):
 		return kept, e.Remedy
 	case len(kept) > 0:

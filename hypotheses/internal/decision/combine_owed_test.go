@@ -19,7 +19,10 @@ type owedScene struct {
 	Reach       string
 	Explanation *raftdiag.Explanation
 	Replaced    []string
+	Refuted     []string
 }
+
+func (s *owedScene) ListRefuted(*raftdiag.Episode) []string { return s.Refuted }
 
 func (s *owedScene) Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode) {
 	if s.Found == nil {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -103,6 +104,9 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 		received, sent := findLastMessage(l, timeline.In, n), findLastMessage(l, timeline.Out, n)
 		if failures := l.Failures(n, max(lo, received, hi-recentRows), hi); len(failures) > 0 {
 			missed = failures[len(failures)-1]
+			if errclass.IsErrorReply(missed.Event().Text) {
+				heard = missed
+			}
 		} else if sent > received && (t.GoesOn(l.Node, n, p) || campaignsWithout(t, l, n, p)) && l.ShowsIn() {
 			missed = l.Proof(sent)
 		} else if received >= 0 && !t.GoesOn(l.Node, n, p) && !isOutlived(t, l, p) {

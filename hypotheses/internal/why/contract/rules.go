@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/rule"
@@ -18,15 +19,8 @@ var readyRules = []*libraryRule{
 // The loop.
 var (
 	noAdvance = &libraryRule{
-		Rule: rule.Rule{
-			Name: "no-advance", Part: "loop", Cause: causes.ReadyNotDrained,
-			Title: "advance each Ready before taking the next",
-			Says:  "{Node} called {ready()} again without passing Ready {number} to {advance()}",
-			Step:  "Pass every Ready to {advance()} once it is stored, also on early returns and errors",
-			Docs:  "{RawNode.ready}",
-			ByLibrary: onEtcd("Node.Advance",
-				"Call Advance() once each Ready is stored, also on early returns and errors"),
-		},
+		Rule: withWords(rules.NoAdvance.Rule, onEtcd("Node.Advance",
+			"Call Advance() once each Ready is stored, also on early returns and errors")),
 		call: "{advance}", mayStall: true,
 	}
 	notAdvanced = noAdvance.variant("{advance}",
@@ -103,13 +97,7 @@ var (
 	}
 
 	noTick = &libraryRule{
-		Rule: rule.Rule{
-			Name: "never-ticked", Part: "timer", Cause: causes.NoTick,
-			Title: "tick every node",
-			Says:  "{Node} never called {tick()}",
-			Step:  "Call {tick()} at a fixed interval in this loop, from a timer that other events do not reset",
-			Docs:  "{doc.tick}",
-		},
+		Rule: rules.NoTick.Rule,
 		call: "{tick}", mayStall: true,
 		needsStart: true,
 	}
@@ -305,15 +293,8 @@ var (
 // Membership and snapshots.
 var (
 	noVoters = &libraryRule{
-		Rule: rule.Rule{
-			Name: "no-voters", Part: "membership", Cause: causes.EmptyVoters,
-			Title: "start a new cluster with its voters",
-			Says:  "{Node} started without voters in the ConfState, and no leader supplied any",
-			Step:  "Unless the node joins an existing cluster, store a ConfState with all voters before {new}",
-			Docs:  "{doc.create}",
-			ByLibrary: onEtcd("Usage",
-				"Unless the node joins a cluster, pass all voters to StartNode, or return them from Storage.InitialState"),
-		},
+		Rule: withWords(rules.NoVoters.Rule, onEtcd("Usage",
+			"Unless the node joins a cluster, pass all voters to StartNode, or return them from Storage.InitialState")),
 		call: "{Storage.initial_state}", mayStall: true, isNear: true,
 	}
 
@@ -490,16 +471,15 @@ var (
 		"{Node} stepped snapshot {index} with other data than node {peer} sent: {size} bytes instead of {sentSize}").stalling()
 
 	neverStepped = &libraryRule{
-		Rule: rule.Rule{
-			Name: "never-stepped", Part: "send",
-			Title: "pass each message to the recipient's node",
-			Says:  "{Node} took {count} {type} for node {peer}, which passed none to {step()}",
-			Step: "Unless that link was cut on purpose, check the transport from here to {step()}: the address, a filter by type, " +
-				"a size limit, an ignored error",
-			Docs: "{doc.ready}",
-		},
+		Rule: rules.NeverStepped.Rule,
 		call: "{step}", mayStall: true, isNear: true,
 	}
 	proposalsLost = neverStepped.variant("{step}",
 		"{Node} forwarded {count} {type} to node {peer}, which passed none to {step()}").causing(causes.ForwardLost)
 )
+
+// withWords returns a rule of the catalogue with the words for some libraries.
+func withWords(r rule.Rule, words map[raftdiag.System]rule.Advice) rule.Rule {
+	r.ByLibrary = words
+	return r
+}

@@ -175,6 +175,9 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 	var audits auditor
 	for _, t := range lives {
 		c := &combiner{timeline: t, in: newInput(t, o), states: states}
+		if c.in.hidesFailedSends() {
+			c.in.patience.Untrusted = c.in.patience.Untrusted.With(timeline.Sent)
+		}
 		if t.Life > 0 {
 			c.previous = lives[t.Life-1]
 		}

@@ -133,3 +133,27 @@ func (in *input) isSenderPanic(q raftdiag.Quote) bool {
 func (in *input) quoteUnlisted(ready timeline.Proof) []raftdiag.Quote {
 	return in.quote(ready, "%s, not listed as outgoing", phrase.CountOf(int(ready.Event().Persisted), "persisted message"))
 }
+
+// hidesFailedSends reports whether the last leader of a hand-written Raft keeps logging refused connections after its last logged send.
+// It then logs a send only once it is connected, so a missing line is no missing attempt.
+func (in *input) hidesFailedSends() bool {
+	const reach = 100 // lines; each heartbeat adds an error
+
+	ten := in.lastTenure()
+	if ten == nil || !in.shows.IsOwnRaft() || in.options.Text == nil {
+		return false
+	}
+	last, ok := ten.Lane.Last(raftdiag.Sent, ten.End)
+	if !ok || !ten.Lane.Overdue(in.patience, last.I, ten.End-1) || len(in.othersInStream(ten.Lane)) > 0 {
+		return false
+	}
+
+	at, refusals := last.Position(), 0
+	read := in.options.ReadErrors(at.Source)
+	for line := at.Line + 1; line < min(at.Line+reach, ten.Lane.Position(ten.End-1).Line); line++ {
+		if errclass.Of(read(line)).InTransport == causes.ConnectionRefused {
+			refusals++
+		}
+	}
+	return refusals >= manyRounds*in.patience.Rounds
+}

@@ -283,7 +283,7 @@ func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
 // findIsolatedNode looks for the first period in which a node repeatedly campaigned alone.
 func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 	l := in.timeline.Lane(n)
-	if l == nil {
+	if l == nil || in.isRemoved(n) { // a removed node may never learn of that, and its requests are rightly ignored
 		return nil
 	}
 

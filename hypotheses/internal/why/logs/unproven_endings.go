@@ -88,6 +88,10 @@ func isFollowing(l *timeline.Lane, i int) bool {
 func (in *input) findRisingTerms() []*result {
 	last := in.lastLeaderTerm()
 	for _, l := range in.timeline.Lanes {
+		if in.isRemoved(l.Node) {
+			continue
+		}
+
 		isFarAhead := l.Term() >= last+raftdiag.Term(in.patience.Rounds)
 		if last == 0 || !isFarAhead && (l.Term() <= last || !in.campaignsAlone(l)) {
 			continue

@@ -15,7 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
-// Explain tests the rules of the step at which an ongoing episode stops, and those that lead to a violation. Either may be nil, and so may
+// Explain tests the rules of the step at which an episode stops, and those that lead to a violation. Either may be nil, and so may
 // x. replaced lists the guessed causes whose rules have been tested.
 func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string) {
 	if !j.hasRules {
@@ -28,14 +28,16 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 	}
 
 	var lacking stage.Facts
+	isPast := e != nil && !e.IsOngoing()
 	for _, r := range rules.InOrderOfCause {
 		test := r.InLogs
-		if test.Explains&s.Steps == 0 || !test.Suits(s) {
+		if test.Explains&s.Steps == 0 || !test.Suits(s) || isPast && !test.ExplainsPast {
 			continue
 		}
 
 		if !s.Facts.Has(test.Needs) {
-			if test.Explains != rules.AnyStep && lacking == 0 {
+			isReached := len(s.Reigns) > 0 || test.Explains&rules.Elected != 0
+			if isReached && test.Explains|rules.Safe != rules.AnyStep && lacking == 0 {
 				lacking = test.Needs &^ s.Facts
 			}
 			continue
@@ -44,13 +46,13 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 		if test.Replaces != "" {
 			replaced = append(replaced, test.Replaces)
 		}
-		if f := test.Find(s); f != nil {
-			own := j.findOwnError(s, f)
-			if own != nil && own.isCrash && !test.PrecedesCrash {
-				break
-			}
-			return &raftdiag.Explanation{Deviation: j.report(r, f, s), Errors: own.quote()}, replaced
+		if c := s.Test(r); c != nil {
+			own := j.findOwnError(s, c.Finding)
+			return &raftdiag.Explanation{Deviation: j.report(c.Rule, c.Finding, s), Errors: own.quote()}, replaced
 		}
+	}
+	if isPast {
+		return nil, nil
 	}
 
 	own := j.findOwnError(s, nil)
@@ -61,6 +63,35 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 		return nil, replaced
 	}
 	return &raftdiag.Explanation{Errors: own.quote(), Missing: lacking.List()}, replaced
+}
+
+// ListRefuted returns those causes of an ongoing episode whose premises do not hold.
+func (j *Judge) ListRefuted(e *raftdiag.Episode) (names []string) {
+	s := j.newSymptom(e, nil)
+	for _, cause := range e.Causes {
+		f := &rules.Finding{Cause: cause.Name}
+		for _, q := range cause.Evidence {
+			quoted := s.All.Where(func(l *recent.Line) bool { return l.Proof.Position() == q.Position() })
+			f.Lines = append(f.Lines, rules.Mark{Line: quoted.First()})
+		}
+		if s.Admit(&rules.Claim{Finding: f}) == nil {
+			names = append(names, cause.Name)
+		}
+	}
+	return names
+}
+
+// isCampaignBarred reports whether a library keeps saying that its node cannot campaign yet. A node that is no voter has no term there.
+func (j *Judge) isCampaignBarred() bool {
+	count := 0
+	for _, speaker := range j.options.Speakers {
+		for _, seen := range speaker.Seen {
+			if seen.Symptom != nil && seen.Symptom.Sign == raftdiag.CampaignBarred && seen.Term > 0 {
+				count += seen.Times
+			}
+		}
+	}
+	return count >= repeated
 }
 
 // stepsOfPoint has the steps of each failure point. A leader that keeps being replaced also shows as each stall that it leaves behind.
@@ -103,9 +134,16 @@ func findSteps(e *raftdiag.Episode) (steps rules.Steps) {
 }
 
 func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Symptom {
-	log := recent.Read(j.t, j.voters, j.grace)
-	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace}
+	if j.recent == nil {
+		j.recent = recent.Read(j.t, j.voters, j.grace)
+	}
+
+	log := j.recent
+	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace, Until: log.End}
 	s.IsOnLibrary = s.Library != raftdiag.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
+	s.HasReadyLoop = j.shows.IsOnReadyLibrary() && (s.Library != raftdiag.UnknownSystem || len(log.All.Sent()) > 0)
+	s.IsCampaignBarred = j.isCampaignBarred()
+	s.HasCrash = func(f *rules.Finding) bool { return generic.Deref(j.findOwnError(s, f)).isCrash }
 	s.Reign, s.Breaches = log.LastReign(), j.listBreaches(log)
 
 	var involved []string
@@ -126,6 +164,10 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 		involved = listInvolved(e)
 		if at := e.StartAt; at != nil {
 			s.Since = findTime(log, raftdiag.Position{Source: at.Source, Line: at.Line}, 0)
+		}
+
+		if at := e.EndAt; at != nil {
+			s.Until = findTime(log, raftdiag.Position{Source: at.Source, Line: at.Line}, 0)
 		}
 
 		j.failure.narrow(s)

@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shows"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/audit"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -45,6 +46,7 @@ type Judge struct {
 
 	offsets  map[*timeline.Lane]time.Duration // see align
 	shutdown map[*timeline.Lane]int           // see endOf
+	recent   *recent.Log                      // see newSymptom
 }
 
 const (

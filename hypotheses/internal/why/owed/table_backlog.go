@@ -1,8 +1,9 @@
 package owed
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -54,41 +55,43 @@ func (j *Judge) isAcceptedEarly(l *timeline.Lane, index raftdiag.Index, from, to
 	for request, response := range l.Responses(from, to) {
 		e, reply := l.Event(request), l.Event(response)
 		carries := e.Kind == raftdiag.Sent && e.Index+raftdiag.Index(e.Entries) >= index
-		if !carries || !reply.Has(raftdiag.HasReject) || reply.Reject {
-			continue
-		}
-
-		// While an append is in flight, a reply without an index may be that to an earlier one, and so a round too early.
-		if passed := l.Rounds(response, to); passed >= max(rounds, 2) || passed >= rounds && !hasAppendInFlight(l, e.To, to) {
+		isAccept := reply.Has(raftdiag.HasReject) && !reply.Reject
+		if carries && isAccept && l.Rounds(response, to) >= rounds {
 			accepted[e.To] = true
 		}
 	}
 	return len(j.voters) > 1 && j.isQuorum(func(n raftdiag.NodeID) bool { return accepted[n] })
 }
 
-// hasAppendInFlight reports whether a node has sent a peer more appends than it has had replies before a position.
-func hasAppendInFlight(l *timeline.Lane, peer raftdiag.NodeID, at int) bool {
-	sent, _ := slices.BinarySearch(l.Sends(timeline.Channel{From: l.Node, To: peer, Type: raftdiag.MsgApp}), int32(at))
-	heard, _ := slices.BinarySearch(l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp}), int32(at))
-	return sent > heard
-}
-
 // findGrowingBacklog finds a leader that commits more slowly than writes arrive, so that each waits longer than the one before.
 func (j *Judge) findGrowingBacklog() *overdue {
-	const samples = 5 // one grace apart; a burst is over by then
-
 	ten := j.lastingTenure()
 	if ten == nil {
 		return nil
 	}
+	commit, _ := ten.Lane.CommitAt(ten.End)
+	oldest := ten.Lane.Reaches(ten.Lane.LastAt, commit+1)
+	if !oldest.OK() || oldest.I >= j.dueIn(ten) {
+		return nil
+	}
 
+	// A burst is over within a few graces. Rarer commits show only over the whole wait of the oldest entry.
+	wait := timeOf(ten.Lane.Proof(ten.End-1)) - timeOf(oldest)
+	return cmp.Or(sampleBacklog(ten, oldest, j.grace), sampleBacklog(ten, oldest, max(leastGrace, wait/(samples-1))))
+}
+
+// samples is how often a backlog is measured.
+const samples = 5
+
+// sampleBacklog finds a backlog that grows from each of the last samples to the next, and doubles, while entries commit.
+func sampleBacklog(ten *timeline.Tenure, oldest timeline.Proof, interval time.Duration) *overdue {
 	l := ten.Lane
 	var backlogs, commits []raftdiag.Index
 	var first int
 	for k := range samples {
 		at := ten.End
 		if k > 0 {
-			at, _ = l.PlaceAt(l.StampNear(ten.End-1) - raftdiag.Stamp(k)*raftdiag.Stamp(j.grace))
+			at, _ = l.PlaceAt(l.StampNear(ten.End-1) - raftdiag.Stamp(k)*raftdiag.Stamp(interval))
 		}
 		commit, isKnown := l.CommitAt(at)
 		last, _ := l.LastAt(at)
@@ -100,8 +103,7 @@ func (j *Judge) findGrowingBacklog() *overdue {
 		backlogs, commits, first = append(backlogs, last-commit), append(commits, commit), at
 	}
 
-	oldest := l.Reaches(l.LastAt, commits[0]+1)
-	if !oldest.OK() || oldest.I >= j.dueIn(ten) || backlogs[0] < 2*backlogs[samples-1] {
+	if backlogs[0] < 2*backlogs[samples-1] {
 		return nil
 	}
 	return &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedCommit, nodes: []raftdiag.NodeID{ten.Leader},

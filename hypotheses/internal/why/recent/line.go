@@ -16,6 +16,9 @@ import (
 // Unknown stands for a number that a line lacks. It is below every logged one, so that max ignores it.
 const Unknown = math.MinInt64 / 4
 
+// IsLogged reports whether a number is neither Unknown, nor a sum or a difference with Unknown in it.
+func IsLogged(n int64) bool { return n > Unknown/2 && n < -Unknown/2 }
+
 // A Line is one event. Its numbers are signed, since a log that counts from zero has -1 for the index before its first entry.
 type Line struct {
 	Proof timeline.Proof
@@ -38,7 +41,8 @@ type Line struct {
 	Text    string          // an error
 
 	// Reply is the response to an append in the same node's log, if it certainly is that.
-	Reply *Line
+	Reply           *Line
+	HasGuessedReply bool // it has no Reply, and one of the responses may be its own
 
 	// isPaired is set for the Reply of an append whose last index is known. That outranks the response's own, which may be a wrong value.
 	isPaired bool

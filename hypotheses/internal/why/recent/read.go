@@ -79,9 +79,13 @@ func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
 		lines[i-lo] = &all[i-lo]
 	}
 
-	for request, response := range l.Responses(lo, hi) {
-		lines[request-lo].Reply = lines[response-lo]
-		lines[response-lo].isPaired = lines[request-lo].End() != Unknown
+	for pair := range l.Pairs(lo, hi) {
+		request, response := lines[pair.Request-lo], lines[pair.Response-lo]
+		if pair.IsCertain {
+			request.Reply, response.isPaired = response, request.End() != Unknown
+		} else {
+			request.HasGuessedReply = true
+		}
 	}
 	return lines
 }
@@ -99,6 +103,14 @@ func newLine(e *raftdiag.Event) Line {
 		LogTerm: number(raftdiag.HasLogTerm, uint64(e.LogTerm)), Entries: number(raftdiag.HasEntries, e.Entries),
 		Commit: number(raftdiag.HasCommit, uint64(e.Commit)),
 		Match:  number(raftdiag.HasMatch, uint64(e.Match)), Next: number(raftdiag.HasNext, uint64(e.Next))}
+
+	// The parser fills these in from other lines, so they accuse nobody.
+	if e.Has(raftdiag.InferredTerm) {
+		l.Term = Unknown
+	}
+	if e.Has(raftdiag.InferredIndex) {
+		l.Index = Unknown
+	}
 
 	switch e.Kind {
 	case raftdiag.Sent:

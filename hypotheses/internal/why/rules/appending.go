@@ -36,7 +36,9 @@ var NoResponse = &Rule{
 func findUnansweredAppends(k *link) *Finding {
 	all := k.own.Since(k.since).Received(raftdiag.MsgApp)
 	replies := k.own.Since(k.since).Sent(raftdiag.MsgAppResp)
-	unanswered := k.received.Until(k.End - k.Grace/2).Where(func(l *recent.Line) bool { return l.Reply == nil && l.Entries != 0 })
+	unanswered := k.received.Until(k.End - k.Grace/2).Where(func(l *recent.Line) bool {
+		return l.Reply == nil && !l.HasGuessedReply && l.Entries != 0
+	})
 	if len(replies) == 0 {
 		unanswered = k.received.Until(k.End - k.Grace/2)
 	}
@@ -134,7 +136,10 @@ var OldTermAccepted = &Rule{
 	Stalls: StuckWrite,
 }
 
-// WrongReplyTerm requires a node to respond with the current term.
+// WrongReplyTerm is broken where a follower accepts with an older term, which a correct leader ignores:
+//
+//	received message type=AppendEntries term=1 entries=1
+//	sending message  type=AppendEntriesReply term=0 success=true
 var WrongReplyTerm = &Rule{
 	Rule: rule.Rule{
 		Name: "wrong-reply-term", Part: AppendPart,
@@ -145,6 +150,32 @@ var WrongReplyTerm = &Rule{
 	},
 	Proof:  "the current term",
 	Stalls: NoLeader | StuckWrite,
+	InLogs: &LogTest{Explains: Counted, Needs: stage.AppendOutcomes, Find: forEachLink(findWrongReplyTerm)},
+}
+
+func findWrongReplyTerm(k *link) *Finding {
+	isOld := func(l *recent.Line) bool {
+		return l.IsAccepted() && recent.IsLogged(l.Reply.Term) && l.Reply.Term < l.Term
+	}
+	accepted := k.appends.Where((*recent.Line).IsAccepted)
+	wrong := accepted.Where(isOld)
+	if !isMost(wrong, accepted) {
+		return nil
+	}
+
+	// Many leaders do not compare that term. One that has moved on after such a reply is among them.
+	since := k.leader.After(k.leader.Where(isOld)[0].Reply)
+	rows, appends := since.Of(raftdiag.ProgressRow), since.Sent(raftdiag.MsgApp)
+	hasCounted := len(rows) > 0 && rows.Last().Match > rows[0].Match
+	hasAdvanced := len(rows) == 0 && len(appends) > 0 && appends.Highest(recent.IndexOf) > appends[0].Index
+	if hasCounted || hasAdvanced || k.countsMajorityAt(k.CommitAt(k.End)+1) {
+		return nil
+	}
+
+	last := wrong.Last()
+	return &Finding{Nodes: []raftdiag.NodeID{k.follower}, Count: len(wrong), Parts: []Part{AppendPart, ProgressPart},
+		Values: rule.Values{"request": "AppendEntries", "got.term": last.Reply.Term, "want.term": last.Term},
+		Lines:  []Mark{mark(last, ""), expect(last.Reply, "term should be %d", last.Term)}}
 }
 
 // MismatchAccepted requires a node to reject an append that does not match the log.
@@ -175,7 +206,8 @@ var MatchRejected = &Rule{
 	Proof: "the follower's log", Needs: CoversLog,
 	Stalls: StuckWrite, Point: catalogue.NoQuorum,
 	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findRejectedMatch),
-		Says: "{Node} rejected prevLogIndex {got.index}, which {its|their} log has"},
+		Requires: []*Rule{WrongPrevTerm, SentBeyondLog},
+		Says:     "{Node} rejected prevLogIndex {got.index}, which {its|their} log has"},
 }
 
 func findRejectedMatch(k *link) *Finding {
@@ -345,7 +377,8 @@ var CommitNotLearned = &Rule{
 	Proof: "the latest response", Needs: CoversCommit,
 	Stalls: StuckWrite, Point: catalogue.ApplyStalled, IsOmission: true,
 	InLogs: &LogTest{Explains: Learned, Needs: stage.AppendCommits | stage.Commits, Find: forEachLink(findUnlearnedCommit),
-		Says: "{Node} accepted appends with leaderCommit {want.index} and did not commit that entry"},
+		Requires: []*Rule{WrongLeaderCommit},
+		Says:     "{Node} accepted appends with leaderCommit {want.index} and did not commit that entry"},
 }
 
 func findUnlearnedCommit(k *link) *Finding {
@@ -353,7 +386,7 @@ func findUnlearnedCommit(k *link) *Finding {
 	told := k.own.Until(k.End - k.Grace/2).Received(raftdiag.MsgApp).Where(func(l *recent.Line) bool {
 		return !l.IsRejected() && min(l.Commit, l.End()) > max(own, k.Empty, 0)
 	})
-	if len(told) < repeated {
+	if len(told) < repeated || !k.Runs(k.follower) {
 		return nil
 	}
 

@@ -82,7 +82,8 @@ var NoCommit = &Rule{
 	},
 	Proof: "its last commit", Needs: CoversCommit | CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoCommitAdvance, IsOmission: true,
-	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit)},
+	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit),
+		Requires: []*Rule{MatchTooHigh, WrongReplyTerm, AckNotCounted}, NeedsLaterWork: true},
 }
 
 func findMissingCommit(s *Symptom) *Finding {
@@ -131,14 +132,14 @@ func indexOfEntry(l *recent.Line) int64 {
 func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.Duration) *Finding {
 	index, later := indexOfEntry(entry), r.Lines.Since(entry.At)
 
-	var acks, rows recent.Lines
+	if lacksOwnCopy(later, index) {
+		return nil
+	}
+
+	acks := s.listAccepts(later, index)
+	var rows recent.Lines
 	for _, n := range s.Voters {
 		lines := later.With(n)
-		if ack := lines.Where(func(l *recent.Line) bool {
-			return l.Kind == raftdiag.Sent && l.IsAccepted() && l.End() >= index
-		}).First(); ack != nil {
-			acks = append(acks, ack.Reply)
-		}
 		row := lines.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match >= index }).First()
 		if row != nil && n != r.Leader {
 			rows = append(rows, row)
@@ -153,7 +154,7 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 		return nil
 	}
 
-	slices.SortFunc(acks, func(a, b *recent.Line) int { return cmp.Compare(a.Proof.I, b.Proof.I) })
+	slices.SortFunc(acks, byPosition)
 	decisive := entry
 	if s.Majority() > 1 {
 		decisive = acks[s.Majority()-2]
@@ -179,6 +180,26 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 		return f
 	}
 
-	f.Step = `Check that a successful reply sets matchIndex, and that the commit rule counts the leader. To tell which fails, log "progress"`
+	f.Step = "Check that a successful reply sets matchIndex, and that the commit rule counts the leader"
+	f.Asks = stage.MatchIndexes
 	return f.in(CommitPart, ProgressPart)
+}
+
+func byPosition(a, b *recent.Line) int { return cmp.Compare(a.Proof.I, b.Proof.I) }
+
+// listAccepts returns each voter's first accept of an entry among a leader's lines, in the order of their arrival.
+func (s *Symptom) listAccepts(lines recent.Lines, index int64) (accepts recent.Lines) {
+	for _, n := range s.Voters {
+		if sent := lines.With(n).Sent().Where(func(l *recent.Line) bool { return l.IsAccepted() && l.End() >= index }).First(); sent != nil {
+			accepts = append(accepts, sent.Reply)
+		}
+	}
+	slices.SortFunc(accepts, byPosition)
+	return accepts
+}
+
+// lacksOwnCopy reports whether a leader's last line about its own progress is below an entry, which it then must not count for itself.
+func lacksOwnCopy(lines recent.Lines, index int64) bool {
+	own := lines.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Peer == l.Node }).Last()
+	return own != nil && recent.IsLogged(own.Match) && own.Match < index
 }

@@ -30,7 +30,8 @@ var NoBackOff = &Rule{
 	},
 	Proof: "the latest rejection", Needs: CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findNoBackOff)},
+	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findNoBackOff),
+		Requires: []*Rule{WrongPrevTerm, MatchRejected}},
 }
 
 // listLastingRejections returns the appends whose rejections reach the leader, if those go on to the end of its reign.
@@ -123,6 +124,7 @@ var AckNotCounted = &Rule{
 	},
 	InLogs: &LogTest{Explains: Steady | Sent | Counted | Committed,
 		Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findUncountedAcks),
+		Requires: []*Rule{MessageChanged, WrongReplyTerm}, NeedsLaterWork: true,
 		Replaces: causes.ProgressUninitialised},
 }
 
@@ -202,7 +204,8 @@ var NextNotAdvanced = &Rule{
 		Paper: "figure 2, rules for leaders",
 	},
 	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes,
-		Find: forEachLink(findRepeatedEntries)},
+		Find:     forEachLink(findRepeatedEntries),
+		Requires: []*Rule{WrongReplyTerm}},
 }
 
 func findRepeatedEntries(k *link) *Finding {
@@ -226,4 +229,47 @@ func findRepeatedEntries(k *link) *Finding {
 		return f.in(ProgressPart, SendPart)
 	}
 	return f.in(ProgressPart, CommitPart)
+}
+
+// MatchTooHigh is broken if the leader counts an entry for a follower that has accepted nothing as far:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1    the highest that is accepted
+//	progress         peer=2 match=6
+var MatchTooHigh = &Rule{
+	Rule: rule.Rule{
+		Name: "match-too-high", Part: ProgressPart,
+		Title: "count only what a follower has accepted",
+		Says:  "{Leader} had the match index {got.index} for {peer}, which had accepted the entries only up to {want.index}",
+		Step:  "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded. Do not add to it, since requests overlap",
+		Paper: "figure 2, rules for leaders",
+	},
+	InLogs: &LogTest{Explains: afterRejection | Committed, PrecedesCrash: true, Find: forEachLink(findHighMatch),
+		Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes},
+}
+
+func findHighMatch(k *link) *Finding {
+	rows := k.leader.Of(raftdiag.ProgressRow)
+	row := rows.Where(func(l *recent.Line) bool { return l.Match == rows.Last().Match }).First()
+	if row == nil || row.Match <= k.CommitAt(k.End) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0 {
+		return nil
+	}
+
+	// Whichever append a reply belongs to, it acknowledges no more than had been sent. Either end may have the line.
+	sent := k.leader.Before(row).Sent(raftdiag.MsgApp)
+	accepted, _ := recent.Heard(k.Reign.Lines, k.follower)
+	held, _ := recent.Held(k.own)
+	most := max(sent.Highest((*recent.Line).End), accepted, held)
+
+	// A program that counts lengths is one higher throughout.
+	countsIndexes := rows.Before(row).Any(func(l *recent.Line) bool { return l.Match == most })
+	if most <= 0 || row.Match <= most || row.Match == most+1 && !countsIndexes {
+		return nil
+	}
+	f := blame(row, 1, rule.Values{"peer": k.peer(), "got.index": row.Match, "want.index": most},
+		mark(sent.Where(func(l *recent.Line) bool { return l.End() == most }).First(), "the highest that it has sent"),
+		expect(row, "should be at most %d", most))
+	if most > k.CommitAt(k.End) { // it has accepted entries that do not commit either
+		return f.in(ProgressPart, CommitPart)
+	}
+	return f
 }

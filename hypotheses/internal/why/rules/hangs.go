@@ -165,12 +165,20 @@ var LoopBlocked = &Rule{
 func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
 	run := s.Run(n)
 	last := run.Sent().Last()
-	if last == nil || last.At > s.Due() || !s.Runs(n) {
+	if last == nil || last.At > s.Due() {
 		return nil
 	}
 
 	later := run.After(last)
 	requests := later.Received().Where(func(l *recent.Line) bool { return !l.Type.IsResponse() })
+
+	// A library's leader sends heartbeats whatever it receives, so writes alone show that its process runs without its loop.
+	isLeftAlone := len(requests) == 0 && s.HasReadyLoop && s.Beat > 0 && slices.Contains(recent.FromLeader, last.Type)
+	if isLeftAlone {
+		requests = later.Since(last.At + s.Grace/2).Of(raftdiag.Proposing)
+	} else if !s.Runs(n) {
+		return nil
+	}
 	if len(requests) < 2 || requests[0].At > s.End-s.Grace/2 || requests.Span() < handling {
 		return nil
 	}
@@ -191,11 +199,18 @@ func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
 	}
 
 	f := blame(last, len(requests), rule.Values{"after": ""}, mark(last, "its last message"), mark(requests.Last(), "it still receives"))
+	if isLeftAlone {
+		f.Cause = causes.LeaderStalled
+	}
+
 	committed, by := recent.Committed(run.Of(raftdiag.Committed))
 	if s.Facts.Has(stage.Applies) && by != nil && by.At > last.At-s.Grace && committed > run.Of(raftdiag.Applied).Highest(recent.IndexOf) {
 		f.Values["after"], f.Site = " after a commit that was never applied", by
 		f.Lines = slices.Insert(f.Lines, 1, mark(by, `no "applied" follows`))
 		return f.in(HangPart, ApplyPart)
+	}
+	if s.HasReadyLoop {
+		f.OnLibrary = "Check that every path of the Ready loop calls {advance()}. Then take a stack dump, and look for what blocks that loop"
 	}
 	return f.in(HangPart, LockPart)
 }

@@ -166,6 +166,7 @@ var ClientNotTold = &Rule{
 		Paper: "figure 2, rules for leaders",
 	},
 	InLogs: &LogTest{Explains: Told, Needs: stage.Results, Find: findUntoldClients,
+		Requires:  []*Rule{NoApply},
 		OnLibrary: "Register the waiter before proposing, wake it where the entry is applied, and check that both places use the same key"},
 }
 
@@ -205,6 +206,7 @@ func findUntoldClients(s *Symptom) *Finding {
 	committed := lines.Before(last).Of(raftdiag.Committed).Last()
 	f := blame(last, len(untold), rule.Values{"count": len(untold), "done": "committed"}, mark(committed, `no "applied" follows`),
 		mark(last, ""))
-	f.Step = `Check that each commit wakes the loop that applies entries, and that it wakes the waiter. To tell which fails, log "applied"`
+	f.Step = "Check that each commit wakes the loop that applies entries, and that it wakes the waiter"
+	f.Asks = stage.Applies
 	return f.in(ApplyPart, ClientPart)
 }

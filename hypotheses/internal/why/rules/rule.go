@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // A Part is a handler or a loop that every Raft has.
@@ -88,6 +89,13 @@ type LogTest struct {
 	Needs    stage.Facts // without which a missing line would prove nothing
 	Find     func(*Symptom) *Finding
 
+	// Requires are the rules that give the blamed node its inputs. Each comes earlier in [InOrderOfCause].
+	Requires []*Rule
+
+	NeedsLaterWork bool // the node is blamed for what it did not do with a message, as a hung one would be
+	ExplainsPast   bool // its lines show both ends of a wait, so it can explain an incident that has ended
+	IsOfWiring     bool // only a program that drives a library's Ready loop can break it
+
 	// PrecedesCrash is set if the deviation can make correct code crash. Otherwise a crash is the cause, and the deviation its effect.
 	PrecedesCrash bool
 
@@ -103,7 +111,12 @@ type LogTest struct {
 }
 
 // Suits reports whether the rule is about the program's own code.
-func (t *LogTest) Suits(s *Symptom) bool { return !s.IsOnLibrary || t.OnLibrary != "" }
+func (t *LogTest) Suits(s *Symptom) bool {
+	if t.IsOfWiring {
+		return s.HasReadyLoop
+	}
+	return !s.IsOnLibrary || t.OnLibrary != ""
+}
 
 // ForLogs returns the words for a finding in logs.
 func (r *Rule) ForLogs(s *Symptom, f *Finding) rule.Rule {
@@ -112,7 +125,10 @@ func (r *Rule) ForLogs(s *Symptom, f *Finding) rule.Rule {
 	worded.Step = cmp.Or(f.Step, r.InLogs.Step, r.Step)
 
 	if s.IsOnLibrary {
-		worded.Step, worded.Paper = r.InLogs.OnLibrary, ""
+		worded.Step, worded.Paper = cmp.Or(f.OnLibrary, r.InLogs.OnLibrary), ""
+	}
+	if f.Asks != 0 {
+		worded.Step += ". To tell which part fails, log " + phrase.List(f.Asks.List())
 	}
 	return worded
 }
@@ -154,15 +170,16 @@ var InOrderOfCause = []*Rule{
 	CommitUnacknowledged,
 
 	// The path of a write.
-	NoHeartbeat, WrongIndex, WrongEntryTerm, CommandRefused, ProposalStuck,
+	WaitsForAll, NoHeartbeat, WrongIndex, WrongEntryTerm, CommandRefused, ProposalStuck,
 	SnapshotRepeated, NoInstall,
-	PrevIsNext, WrongPrevTerm, SentBeyondLog,
-	SlowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,
+	MatchTooHigh, PrevIsNext, WrongPrevTerm, SentBeyondLog, WrongLastEntry, RequestFails,
+	WrongReplyTerm, SlowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,
 	EntriesWithheld, AckNotCounted, NextNotAdvanced, NoCommit,
 	WrongLeaderCommit, CommitNotLearned,
 	ApplyAgain, NoApply, ClientNotTold,
 
 	// Followers that cannot use a leader's appends also campaign against it, so the elections come last.
-	ConfNotApplied, NoVoteRequest, HastyCampaign, WinUnused, WrongLastEntry, VoteRefused, NoNewTerm, NoCampaign,
+	ConfNotApplied, NoVoters, NoAdvance, NoTick, NeverStepped,
+	NoVoteRequest, HastyCampaign, WinUnused, VoteRefused, NoNewTerm, NoCampaign,
 	NeedlessStepDown, LeaderCampaigns, NeedlessElection, SilentLeader, SplitVotes,
 }

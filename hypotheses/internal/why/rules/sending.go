@@ -423,7 +423,8 @@ func findWithheldEntries(k *link) *Finding {
 	values := rule.Values{"want.index": want, "peer": k.peer(), "count": len(responses)}
 	f := blame(requests.Last(), len(requests), values, mark(entry, ""), expect(requests.Last(), "should carry entry %d", want))
 	if isEntryUnseen {
-		f.Step = `Check that the leader appends each write, and sends the entries from nextIndex on. To tell which fails, log "proposed"`
+		f.Step = "Check that the leader appends each write, and sends the entries from nextIndex on"
+		f.Asks = stage.NewEntries
 		return f.in(SendPart, ProposePart).saying("{Leader} sent no entry for its writes to {peer}, which answered {count} requests")
 	}
 	return f.in(SendPart, ProgressPart)

@@ -16,8 +16,8 @@ import (
 // listSnapshots returns the snapshots that the leader sends the follower in its run, and those that arrive. Both are empty if the
 // follower has accepted entries since the last, or may still do so.
 func (k *link) listSnapshots() (sent, received recent.Lines) {
-	sent = k.leader.Since(k.Run(k.follower)[0].At - k.Grace).Sent(raftdiag.MsgSnap)
-	received = k.own.Received(raftdiag.MsgSnap)
+	sent = k.leader.Since(k.Run(k.follower)[0].At - k.Grace).Sent(raftdiag.MsgSnap).Where(isLastChunk)
+	received = k.own.Received(raftdiag.MsgSnap).Where(isLastChunk)
 	if len(sent) == 0 || sent[0].At > k.Due() {
 		return nil, nil
 	}
@@ -25,6 +25,11 @@ func (k *link) listSnapshots() (sent, received recent.Lines) {
 		return nil, nil
 	}
 	return sent, received
+}
+
+func isLastChunk(l *recent.Line) bool {
+	e := l.Proof.Event()
+	return e.Done || !e.Has(raftdiag.HasDone)
 }
 
 // SnapshotBackwards forbids a node to move the state machine backwards.
@@ -75,7 +80,7 @@ var NoInstall = &Rule{
 func findUninstalledSnapshot(k *link) *Finding {
 	_, received := k.listSnapshots()
 	snapshot := received.First()
-	if snapshot == nil || snapshot.Index == recent.Unknown {
+	if snapshot == nil || snapshot.Index == recent.Unknown || !k.Runs(k.follower) {
 		return nil
 	}
 

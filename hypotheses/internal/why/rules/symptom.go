@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -39,14 +40,20 @@ type Symptom struct {
 
 	Steps     Steps             // at which writes stop; several if the logs do not decide
 	Since     time.Duration     // when it began
+	Until     time.Duration     // when it ended, or the end of the logs
 	IsDown    bool              // writes fail, and not only some members
 	Reign     *recent.Reign     // of the last leader, or nil
 	Followers []raftdiag.NodeID // the voters that it may be about, without that leader
 
 	Breaches map[string][]*Finding // of the audit, by the names of their rules
 
-	IsOnLibrary bool
-	Library     raftdiag.System // may be unknown even then
+	IsOnLibrary      bool
+	Library          raftdiag.System // may be unknown even then
+	HasReadyLoop     bool            // the library is etcd's raft or raft-rs
+	IsCampaignBarred bool            // it keeps saying that unapplied entries prevent a campaign
+
+	// HasCrash reports whether the program logs an uncaught error that may have led to a finding.
+	HasCrash func(*Finding) bool
 }
 
 // A Finding is a deviation in logs.
@@ -62,6 +69,9 @@ type Finding struct {
 	Parts      []Part
 	Says, Step string
 	Cause      string
+	OnLibrary  string
+
+	Asks stage.Facts // that would tell its two parts apart
 }
 
 // A Mark is a line with what it shows. Line may be nil.
@@ -70,15 +80,16 @@ type Mark struct {
 	Says string
 
 	IsDecisive bool // a screen with room for one line shows this one
+	hasUnknown bool // Says has a number that is not logged
 }
 
 func mark(l *recent.Line, says string, args ...any) Mark {
-	return Mark{Line: l, Says: fmt.Sprintf(says, args...)}
+	return Mark{Line: l, Says: fmt.Sprintf(says, args...), hasUnknown: slices.ContainsFunc(args, isUnknown)}
 }
 
 // expect marks the line with the wrong value, and says what it should be.
 func expect(l *recent.Line, says string, args ...any) Mark {
-	return Mark{Line: l, Says: fmt.Sprintf(says, args...), IsDecisive: true}
+	return Mark{Line: l, Says: fmt.Sprintf(says, args...), hasUnknown: slices.ContainsFunc(args, isUnknown), IsDecisive: true}
 }
 
 // repeated is how often a pattern must occur to be no race, and no missing line.
@@ -187,10 +198,13 @@ func forEachReign(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 	}
 }
 
-// findLink returns nil if the follower's log does not show that it runs, or no leader is known.
+// findLink returns nil if no line shows that the follower runs, or no leader is known.
 func (s *Symptom) findLink(n raftdiag.NodeID) *link {
 	reign := s.Reign
-	if reign == nil || n == reign.Leader || !s.Runs(n) {
+	if reign == nil || n == reign.Leader || len(s.Run(n)) == 0 {
+		return nil
+	}
+	if isHeard := len(reign.Lines.Since(s.Due()).With(n).Received()) > 0; !s.Runs(n) && !isHeard { // its log may have been cut
 		return nil
 	}
 

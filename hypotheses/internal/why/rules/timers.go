@@ -31,6 +31,7 @@ var NoCampaign = &Rule{
 	},
 	Stalls: NoLeader, Point: catalogue.NoLeader, IsOmission: true,
 	InLogs: &LogTest{Explains: Elected, Find: findIdleVoters,
+		Requires:  []*Rule{LoopBlocked},
 		Says:      "{Node} heard from no leader for at least {silence} and started no election",
 		OnLibrary: "Check that the program calls {tick()} at a steady interval, and that nothing blocks the loop that does"},
 }

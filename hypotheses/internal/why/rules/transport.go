@@ -2,10 +2,12 @@ package rules
 
 import (
 	"regexp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -67,3 +69,46 @@ func findUnsendable(s *Symptom) *Finding {
 }
 
 var brokenConnection = regexp.MustCompile(`(?i)\bEOF|connect|broken pipe|time(d )?out|closed|reset`)
+
+// RequestFails is broken if a running peer keeps answering requests with an error:
+//
+//	send failed peer=2 type=AppendEntries error="HTTP 413 Payload Too Large"
+var RequestFails = &Rule{
+	Rule: rule.Rule{
+		Name: "request-fails", Part: TransportPart,
+		Title: "handle each request without an error",
+		Says:  "{Node} answered {count} requests from {sender} with an error",
+		Step:  "Find where that node returns the quoted error, and check the values of the request that it fails on",
+	},
+	InLogs: &LogTest{Explains: Elected | Steady | Replicated, Find: findErrorReplies, Requires: []*Rule{MessageUnsendable, WrongLastEntry},
+		OnLibrary: "Find where that node returns the quoted error, between its server and the library"},
+}
+
+func findErrorReplies(s *Symptom) *Finding {
+	isErrorReply := func(l *recent.Line) bool {
+		return slices.Contains(s.Followers, l.Peer) && errclass.IsErrorReply(l.Text)
+	}
+	last := s.All.Since(s.Due()).Of(raftdiag.SendFailed).Where(isErrorReply).Last()
+	if last == nil {
+		return nil
+	}
+
+	link := s.Of(last.Node).Since(s.Since).With(last.Peer)
+	failures := link.Of(raftdiag.SendFailed).Where(isErrorReply)
+	if len(failures) < repeated {
+		return nil
+	}
+
+	f := &Finding{Nodes: []raftdiag.NodeID{last.Peer}, Count: len(failures),
+		Values: rule.Values{"count": len(failures), "sender": phrase.NodeID(last.Node)},
+		Lines:  []Mark{mark(link.Before(last).Sent().Last(), ""), expect(last, "an error reply, so the node is reachable")}}
+	if errclass.Trouble(last.Text) == raftdiag.TooLarge {
+		f.Step = "Limit the size of each request, or raise the size limit of the receiving server"
+		f.OnLibrary = f.Step
+		return f.in(SendPart, TransportPart)
+	}
+	if handler := partHandling[last.Type]; handler != "" && !s.IsOnLibrary {
+		return f.in(handler, TransportPart)
+	}
+	return f
+}

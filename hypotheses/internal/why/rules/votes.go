@@ -75,6 +75,7 @@ var VoteRefused = &Rule{
 	Proof: "the voter's log", Needs: CoversElections | CoversVote,
 	Stalls: NoLeader, Point: catalogue.NoLeader,
 	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs | stage.Sends | stage.Receipts, Find: findRefusedVotes,
+		Requires: []*Rule{WrongLastEntry},
 		Replaces: causes.ElectionStorm},
 }
 

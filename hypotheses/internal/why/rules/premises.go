@@ -1,0 +1,168 @@
+package rules
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/stage"
+)
+
+// Several rules fit most symptoms. One is named as the cause only if the premises in this file hold.
+
+// A Claim is a possible cause: a deviation from a rule or, without a Rule, a cause that another judge has found.
+type Claim struct {
+	Rule *Rule
+	*Finding
+}
+
+// test returns what the claim's rule declares. Another judge's cause declares nothing.
+func (c *Claim) test() *LogTest {
+	if c.Rule == nil {
+		return &LogTest{}
+	}
+	return c.Rule.InLogs
+}
+
+// quotes reports whether one of the claim's lines fits.
+func (c *Claim) quotes(fits func(*recent.Line) bool) bool {
+	return slices.ContainsFunc(c.Lines, func(m Mark) bool { return m.Line != nil && fits(m.Line) })
+}
+
+// Admit returns a claim if its premises hold, another one that explains the same lines better, or nil.
+func (s *Symptom) Admit(c *Claim) *Claim {
+	if !c.hasLoggedValues() || !c.hasCertainPairs() || s.refutes(c) {
+		return nil
+	}
+	if earlier := s.findWrongInput(c); earlier != nil {
+		return earlier
+	}
+	if hang := s.findHang(c); hang != nil {
+		c = hang
+	}
+	if s.followsCrash(c) {
+		return nil
+	}
+
+	s.fitStep(c)
+	return c
+}
+
+// Test returns what is admitted of a rule's deviation, or nil.
+func (s *Symptom) Test(r *Rule) *Claim {
+	f := r.InLogs.Find(s)
+	if f == nil {
+		return nil
+	}
+	if f.Parts == nil {
+		f.Parts = []Part{r.Part}
+	}
+	return s.Admit(&Claim{r, f})
+}
+
+// hasLoggedValues reports whether each number that a claim states, or has computed, comes from the logs.
+func (c *Claim) hasLoggedValues() bool {
+	for _, value := range c.Values {
+		if isUnknown(value) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(c.Lines, func(m Mark) bool { return m.Line != nil && m.hasUnknown })
+}
+
+func isUnknown(value any) bool {
+	n, isNumber := value.(int64)
+	return isNumber && !recent.IsLogged(n)
+}
+
+// hasCertainPairs reports whether a claim about the responses to some appends quotes none whose response is a guess.
+func (c *Claim) hasCertainPairs() bool {
+	isOfResponses := c.Rule == NoResponse || c.test().Needs.Has(stage.AppendOutcomes)
+	return !isOfResponses || !c.quotes(func(l *recent.Line) bool { return l.HasGuessedReply })
+}
+
+// refutes reports whether a claim rests on send errors that no longer hold, or that show something else.
+func (s *Symptom) refutes(c *Claim) bool {
+	isUnreached := slices.Contains([]string{causes.ConnectionRefused, causes.Unreachable, causes.Partition}, c.Cause)
+	isOfCodec := c.Rule == MessageUnsendable || c.Cause == causes.Undecodable
+
+	isFailure := func(l *recent.Line) bool { return l.Kind == raftdiag.SendFailed }
+	stands := func(l *recent.Line) bool {
+		switch {
+		case !isFailure(l):
+			return false
+		case isOfCodec: // the body of such a reply is not a message, so no codec can read it
+			return !errclass.IsHandlerError(l.Text)
+		case isUnreached:
+			return !errclass.IsErrorReply(l.Text) && !s.isRetired(l)
+		}
+		return true
+	}
+	return c.quotes(isFailure) && !c.quotes(stands)
+}
+
+// isRetired reports whether the peer of a failed send keeps responding after the last such failure.
+func (s *Symptom) isRetired(failure *recent.Line) bool {
+	link := s.Of(failure.Node).With(failure.Peer)
+	if last := link.Of(raftdiag.SendFailed).Last(); last != nil {
+		link = link.After(last)
+	}
+	responses := link.Received().Where(func(l *recent.Line) bool { return l.Type.IsResponse() })
+	return len(responses) >= repeated && responses.Span() >= s.Grace
+}
+
+// findWrongInput returns the deviation from a rule that the claim's rule requires, whichever steps that one explains by itself.
+func (s *Symptom) findWrongInput(c *Claim) *Claim {
+	for _, r := range c.test().Requires {
+		if r.InLogs.Suits(s) && s.Facts.Has(r.InLogs.Needs) {
+			if earlier := s.Test(r); earlier != nil {
+				return earlier
+			}
+		}
+	}
+	return nil
+}
+
+// findHang returns the claim that a node is hung, if it is blamed for what it did not do with a message, and never takes another although
+// it keeps sending.
+//
+//	node1.log  received message peer=2 type=AppendEntriesReply success=true    its last receipt, and no "progress" follows
+//	node1.log  sending message  peer=2 type=AppendEntries                      many more
+func (s *Symptom) findHang(c *Claim) *Claim {
+	if !c.test().NeedsLaterWork || c.Site == nil {
+		return nil
+	}
+
+	n := c.Site.Node
+	last := s.Run(n).Received().Last()
+	if last == nil || last.Proof.I > c.Site.Proof.I || len(s.Run(n).Since(last.At+handling).Of(raftdiag.ProgressRow)) > 0 {
+		return nil
+	}
+	requests := s.Run(n).Since(last.At + handling).Sent()
+	if len(requests) < repeated {
+		return nil
+	}
+
+	f := blame(last, 1, nil, mark(last, "the last message that it takes"), mark(requests.Last(), "it still sends"))
+	f.Step = "Take a stack dump of that node, and look for an endless loop or a wait in the handler of the quoted message"
+	return &Claim{LoopBlocked, f.in(HangPart, c.Parts[0]).saying("{Node} did not act on a reply, and has taken no message since")}
+}
+
+// followsCrash reports whether the program's own uncaught error comes before a deviation, which is then its effect.
+func (s *Symptom) followsCrash(c *Claim) bool {
+	return c.Rule != nil && !c.test().PrecedesCrash && s.HasCrash(c.Finding)
+}
+
+// fitStep names the part of a required rule that these logs cannot test, and asks for a statement only if they lack it.
+func (s *Symptom) fitStep(c *Claim) {
+	for _, r := range c.test().Requires {
+		part := r.ForAuthors().Part
+		isUntested := r.InLogs.Suits(s) && !s.Facts.Has(r.InLogs.Needs)
+		if isUntested && len(c.Parts) == 1 && c.Parts[0] != part {
+			c.Parts, c.Asks = append(c.Parts, part), c.Asks|r.InLogs.Needs
+		}
+	}
+	c.Asks &^= s.Facts
+}

@@ -1,0 +1,53 @@
+package rules
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/rule"
+)
+
+func TestCatalogue(t *testing.T) {
+	for i, r := range InOrderOfCause {
+		test, earlier := r.InLogs, InOrderOfCause[:i]
+		switch {
+		case test == nil || test.Find == nil || test.Explains == 0:
+			t.Fatalf("%s has no test on logs, or explains no step", r.Name)
+		case slices.ContainsFunc(earlier, func(o *Rule) bool { return o.Name == r.Name }):
+			t.Errorf("%s is listed twice", r.Name)
+		case r.Says+test.Says == "", r.Step+test.Step == "", r.Part == "":
+			t.Errorf("%s lacks its sentence, its step or its part", r.Name)
+		case test.IsOfWiring && test.OnLibrary == "":
+			t.Errorf("%s is about a library, and has no step for one", r.Name)
+		}
+
+		// This also rules out a cycle.
+		for _, required := range test.Requires {
+			if !slices.Contains(earlier, required) {
+				t.Errorf("%s requires %s, which is not listed before it", r.Name, required.Name)
+			}
+		}
+	}
+}
+
+func TestOnlyLoggedAndCertainLinesAccuse(t *testing.T) {
+	const unknown = int64(recent.Unknown)
+
+	s := &Symptom{Log: &recent.Log{}, HasCrash: func(*Finding) bool { return false }}
+	for name, c := range map[string]struct {
+		Finding
+		isAdmitted bool
+	}{
+		"logged":          {Finding{Values: rule.Values{"got": int64(-1)}, Lines: []Mark{expect(&recent.Line{}, "%d", int64(7))}}, true},
+		"unknown":         {Finding{Values: rule.Values{"got": unknown}}, false},
+		"difference":      {Finding{Values: rule.Values{"got": 7 - unknown}}, false},
+		"in a caption":    {Finding{Lines: []Mark{expect(&recent.Line{}, "%d", unknown+1)}}, false},
+		"without a line":  {Finding{Lines: []Mark{mark(nil, "%d", unknown)}}, true},
+		"a guessed reply": {Finding{Lines: []Mark{mark(&recent.Line{HasGuessedReply: true}, "")}}, false},
+	} {
+		if isAdmitted := s.Admit(&Claim{SlowBackOff, &c.Finding}) != nil; isAdmitted != c.isAdmitted {
+			t.Errorf("%s: admitted is %t", name, isAdmitted)
+		}
+	}
+}

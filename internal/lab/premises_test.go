@@ -1,0 +1,239 @@
+package lab_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// offer logs that the leader sends a follower the entries after previous.
+func (s *script) offer(to, previous int) string {
+	keys := fmt.Sprintf("type=AppendEntries term=%d prev_log_index=%d prev_log_term=%d entries=%d commit=%d",
+		s.term, previous, min(previous, 1), s.last-previous, s.commit)
+	s.log(1, "sending message", "%s peer=%d", keys, to)
+	return keys
+}
+
+// retry makes writes of which none commits. play is called for each write and follower.
+func (s *script) retry(writes int, play func(follower int)) {
+	for range writes {
+		s.propose()
+		for _, n := range s.followers {
+			play(n)
+		}
+		s.now += 2 * scriptBeat
+	}
+}
+
+// ignoreAccepts makes writes whose accepts have some term, and do not raise the match index.
+func (s *script) ignoreAccepts(writes, term int) {
+	s.retry(writes, func(n int) {
+		s.log(n, "received message", "%s peer=1", s.offer(n, s.commit))
+		s.deliver(n, 1, "type=AppendEntriesReply term=%d success=true", term)
+		s.log(1, "progress", "peer=%d match=%d", n, s.commit)
+	})
+}
+
+func failSends(err string) func(*script) {
+	return func(s *script) {
+		s.serve(4).retry(20, func(n int) {
+			s.offer(n, s.commit)
+			s.log(1, "send failed", "peer=%d type=AppendEntries error=%q", n, err)
+		})
+	}
+}
+
+func TestPremises(t *testing.T) {
+	const down = raftdiag.Down
+
+	runScripts(t, []scriptCase{
+		{name: "right replies", state: down, rule: "ack-not-counted", play: func(s *script) { s.ignoreAccepts(15, 1) }},
+		{name: "replies of term 0", state: down, rule: "wrong-reply-term", play: func(s *script) { s.ignoreAccepts(15, 0) }},
+		{name: "the followers' logs are cut", state: down, rule: "ack-not-counted", play: func(s *script) {
+			s.ignoreAccepts(4, 1)
+			kept := []string{2: s.logs[2].String(), 3: s.logs[3].String()}
+			s.ignoreAccepts(15, 1)
+			for _, n := range s.followers {
+				s.logs[n].Reset()
+				s.logs[n].WriteString(kept[n])
+			}
+		}},
+		{name: "match too high", state: down, says: "H1", rule: "match-too-high", play: func(s *script) {
+			s.serve(4)
+			for _, n := range s.followers {
+				s.log(1, "progress", "peer=%d match=5", n)
+			}
+			s.now += scriptBeat
+			s.retry(15, func(n int) { s.append(n, 4, 0) })
+		}},
+		{name: "the leader's disk lags", state: down, play: func(s *script) {
+			s.serve(4).followers = []int{2}
+			s.stall(10, func() { s.log(1, "progress", "peer=1 match=4") })
+		}},
+		{name: "the leader hangs in a reply", state: down, rule: "loop-blocked", play: func(s *script) {
+			s.serve(4).propose()
+			s.append(2, 4, 1)
+			s.now += scriptBeat
+			s.retry(15, func(n int) {
+				s.log(n, "received message", "%s peer=1", s.offer(n, 4))
+				s.log(n, "sending message", "type=AppendEntriesReply term=1 success=true peer=1")
+			})
+		}},
+
+		{name: "one commit in five seconds", omitted: []string{"proposal done"}, state: raftdiag.Impaired, rule: "no-commit", play: func(s *script) {
+			s.serve(4).stall(80, func() {
+				if s.last%8 == 4 {
+					s.commitTo(s.commit + 1)
+				}
+			})
+		}},
+		{name: "the leader pauses after a write", state: raftdiag.Open, says: "logged nothing from just after", play: func(s *script) {
+			s.serve(8).propose()
+			s.now += 10 * time.Second
+			s.log(1, "sending message", "peer=2 type=AppendEntries term=1 prev_log_index=8 prev_log_term=1 entries=0 commit=8")
+			s.deliver(2, 1, "type=AppendEntries term=2 prev_log_index=8 prev_log_term=1 entries=0 commit=8")
+		}},
+
+		{name: "lines like those of a server", state: raftdiag.Fine, says: "8 of 8 writes succeeded", play: func(s *script) {
+			for n := 1; n <= 3; n++ {
+				s.print(n, "INFO Received vote request: {Term:1}")
+			}
+			s.serve(8)
+		}},
+
+		{name: "codec", state: down, rule: "message-unsendable", play: failSends("cannot marshal the entry")},
+		{name: "handler", state: down, rule: "request-fails", play: failSends("status 500: cannot unmarshal an empty body")},
+		{name: "size limit", state: down, says: "H3 no delivery", rule: "request-fails", play: failSends("HTTP 413 Payload Too Large")},
+		{name: "a proxy's reply", state: down, play: failSends("HTTP 502 Bad Gateway")},
+
+		{name: "snapshot in chunks", state: raftdiag.Impaired, play: sendChunks(false)},
+		{name: "whole snapshots", state: raftdiag.Impaired, rule: "snapshot-not-installed", play: sendChunks(true)},
+		{name: "a removed node campaigns", state: raftdiag.Fine, play: func(s *script) {
+			s.serve(4)
+			s.log(1, "membership changed", "voters=[1,2]")
+			s.log(2, "membership changed", "voters=[1,2]")
+			s.serveBeside(20, func() { s.deliver(3, 1, "type=RequestVote term=%d last_log_index=4 last_log_term=1", s.last) })
+		}},
+		{name: "sends are logged once connected", state: down, says: "the logs do not show", play: func(s *script) {
+			s.serve(4).retry(20, func(n int) { s.print(1, fmt.Sprint("ERROR connection refused by ", n)) })
+		}},
+	})
+}
+
+func sendChunks(isDone bool) func(*script) {
+	return func(s *script) {
+		s.serve(4).serveBeside(20, func() {
+			s.deliver(1, 3, "type=InstallSnapshot term=1 last_included_index=5 last_included_term=1 done=%t", isDone)
+			s.deliver(3, 1, "type=InstallSnapshotReply term=1")
+		})
+	}
+}
+
+// waitForThird makes writes while node 3 is paused. The leader commits each when that call times out, after meanwhile.
+func waitForThird(writes int, meanwhile func(*script)) func(*script) {
+	return func(s *script) {
+		s.serve(4).followers = []int{2}
+		for range writes {
+			s.propose()
+			s.offer(3, 4)
+			s.replicate(s.last)
+			meanwhile(s)
+			s.log(1, "send failed", "peer=3 type=AppendEntries error=timeout")
+			s.commitTo(s.last)
+			s.log(1, "proposal done", "index=%d", s.last)
+		}
+		s.serveBeside(8, func() { s.offer(3, 4) })
+	}
+}
+
+func TestWaitsForAll(t *testing.T) {
+	const impaired, waits = raftdiag.Impaired, "waits-for-all"
+	pause := func(s *script) { s.now += time.Second }
+
+	runScripts(t, []scriptCase{
+		{name: "commit", state: impaired, rule: waits, says: "had a majority for", play: waitForThird(1, func(s *script) { s.idle(6) })},
+		{name: "each commit", state: impaired, rule: waits, play: waitForThird(4, pause)},
+		{name: "the leader is paused once", state: impaired, play: waitForThird(1, pause)},
+		{name: "no wait", state: impaired, play: waitForThird(4, func(*script) {})},
+		{name: "a candidate asks nobody else", state: raftdiag.Down, rule: waits, says: "never asked", play: func(s *script) {
+			s.serve(4).askPausedLeader()
+		}},
+		{name: "a winner asks on", state: raftdiag.Down, rule: waits, says: "had a majority", play: func(s *script) {
+			s.serve(4).deliver(2, 3, "type=RequestVote term=2 last_log_index=4 last_log_term=1")
+			s.deliver(3, 2, "type=RequestVoteReply term=2 granted=true")
+			s.askPausedLeader()
+		}},
+		{name: "calls in turn", state: impaired, rule: waits, says: "sent nothing to its other", play: callThirdAfter(scriptBeat)},
+		{name: "calls time out with the round", state: impaired, play: callThirdAfter(0)},
+	})
+}
+
+func (s *script) askPausedLeader() {
+	s.log(2, "sending message", "peer=1 type=RequestVote term=2 last_log_index=4 last_log_term=1")
+	for i := range 20 {
+		s.now += time.Second
+		s.log(2+i%2, "proposing", "")
+	}
+}
+
+// callThirdAfter calls the paused node 3 some time after node 2, which gets its next append as that call times out.
+func callThirdAfter(delay time.Duration) func(*script) {
+	return func(s *script) {
+		s.serve(4).serveBeside(8, func() {
+			s.now += delay
+			s.offer(3, 4)
+			s.now += time.Second
+			s.log(1, "send failed", "peer=3 type=AppendEntries error=timeout")
+		})
+	}
+}
+
+// neverLead plays a new cluster on etcd's raft, whose nodes each take a write and do one more thing in every second.
+func neverLead(voters string, each func(s *script, node, term int)) func(*script) {
+	return func(s *script) {
+		for n := 1; n <= 3; n++ {
+			s.logs[n].Reset()
+			s.log(n, "starting node", "term=0 last_index=0 voters=[%s]", voters)
+			s.printOfLibrary(n, "became follower at term 0")
+		}
+		for term := 1; term <= 15; term++ {
+			s.now += time.Second
+			for n := 1; n <= 3; n++ {
+				s.log(n, "proposing", "")
+				each(s, n, term)
+				s.log(n, "proposal failed", "error=timeout")
+			}
+		}
+	}
+}
+
+func (s *script) printOfLibrary(node int, text string) {
+	fmt.Fprintf(&s.logs[node], "raft2026/03/02 08:00:%02d INFO: %d %s\n", int(s.now.Seconds()), node, text)
+}
+
+func TestWiring(t *testing.T) {
+	const down, all = raftdiag.Down, "1,2,3"
+	idle := func(*script, int, int) {}
+	campaign := func(ends ...string) func(*script, int, int) {
+		return func(s *script, n, term int) {
+			s.log(n, "role changed", "role=candidate term=%d", term)
+			for k, text := range ends {
+				s.log([]int{n, n%3 + 1}[k], text, `raft="%d->%d MsgVote Term:%d Log:0/0"`, n, n%3+1, term)
+			}
+		}
+	}
+
+	runScripts(t, []scriptCase{
+		{name: "no Tick", state: down, rule: "never-ticked", says: "Advance", play: neverLead(all, idle)},
+		{name: "no voters", state: down, rule: "no-voters", play: neverLead("", idle)},
+		{name: "no Advance", state: down, rule: "no-advance", play: neverLead(all, func(s *script, n, _ int) {
+			s.printOfLibrary(n, "cannot campaign at term 1 since there are still pending configuration changes to apply")
+		})},
+		{name: "not sent", state: down, rule: "never-stepped", says: "logged no vote request", play: neverLead(all, campaign())},
+		{name: "not delivered", state: down, rule: "never-stepped", says: "address", play: neverLead(all, campaign("sending message"))},
+		{name: "not stepped", state: down, rule: "never-stepped", says: "responded to none",
+			play: neverLead(all, campaign("sending message", "received message"))},
+	})
+}
