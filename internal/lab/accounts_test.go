@@ -283,3 +283,16 @@ func TestRejectionsBesideMajority(t *testing.T) {
 			})
 		}}})
 }
+
+func TestBacklogWithRareCommits(t *testing.T) {
+	s := newScript("proposal done")
+	s.serve(4).stall(80, func() {
+		if s.last%8 == 4 {
+			s.commitTo(s.commit + 1)
+		}
+	})
+
+	if a := analyze(t, "backlog", s.files()).Answer; a.State != raftdiag.Impaired {
+		t.Errorf("got %s: %s", a.State, a.Headline)
+	}
+}

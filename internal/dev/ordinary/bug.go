@@ -28,6 +28,8 @@ type BugRun struct {
 	IsHarmHidden bool
 
 	Files func() []statementlog.File // prints the logs, which takes longer than the run
+
+	hasEarlierRuns bool
 }
 
 // RunPlain runs the scenario of a bug on a fast network, in a program that logs all statements as documented.
@@ -87,7 +89,7 @@ func RunBug(ctx context.Context, bug paperraft.Bug, isOn bool, seed uint64) (*Bu
 	if err != nil {
 		return nil, err
 	}
-	r.Files = run.Files
+	r.Files, r.hasEarlierRuns = run.Files, c.EarlierRuns > 0
 	r.IsHarmHidden = (&harmLogs{c, last, r.Harm, placed, run.logs[len(run.logs)-1]}).hidesHarm()
 	return r, nil
 }

@@ -29,6 +29,10 @@ type BugGrade struct {
 
 // Grade compares an answer with the harm of the run, and with its bug. A correct program is Harmless or False.
 func (r *BugRun) Grade(a *raftdiag.Answer) BugGrade {
+	if r.hasEarlierRuns {
+		a = readAsNextRun(a)
+	}
+
 	var parts []string
 	var g BugGrade
 	if len(a.Deviations) > 0 && a.Deviations[0].Explains {

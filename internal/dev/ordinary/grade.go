@@ -19,6 +19,9 @@ type Grade struct {
 // and must not get a wrong answer.
 func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	a := r.Answer
+	if t.hasEarlierRuns {
+		a = readAsNextRun(a)
+	}
 	g := Grade{Named: paperraft.ListNamed(a)}
 
 	g.False = t.checkState(a, g.Named)
@@ -37,6 +40,22 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	}
 	g.IsRight = g.False == "" && t.isDecided(a, g.Named)
 	return g
+}
+
+// readAsNextRun returns the second reading of an answer that gives two for an empty restart of all nodes: a loss, or the next run. If that
+// restart is all that it reports, it is an all-clear for the last run, and is graded as one.
+func readAsNextRun(a *raftdiag.Answer) *raftdiag.Answer {
+	k := slices.IndexFunc(a.Deviations, func(d raftdiag.Deviation) bool { return d.Rule == "restarted-empty" })
+	if k < 0 {
+		return a
+	}
+
+	next := *a
+	next.Deviations = slices.Delete(slices.Clone(a.Deviations), k, k+1)
+	if a.Deviations[k].Explains && a.State == raftdiag.Impaired {
+		next.State = raftdiag.Fine
+	}
+	return &next
 }
 
 // listFalseBreaches returns the breaches that nothing in the run accounts for.
