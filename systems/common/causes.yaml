@@ -1434,7 +1434,7 @@
   doc: A write has succeeded at an index, and another entry commits there or another write succeeds there.
   traits: [breaks-safety]
   says: An acknowledged write was lost.
-  remedy: Check that a write is answered only after a majority has stored it, and the log comparison before a vote.
+  remedy: Check that a write succeeds only after a majority has stored it, and the log comparison before a vote.
   rule: Raft section 5.4; figure 3, Leader Completeness.
 
 - name: old-term-committed
