@@ -411,9 +411,10 @@ func TestRunsWithStarts(t *testing.T) {
 		log += l.String()
 	}
 
+	const readings = "either their state is not durable, or this is a new run"
 	const joins = `time=2026-01-01T10:00:22Z level=INFO msg="starting node" node=4 term=0 last_index=0 voters=[1,2,3] learners=[4]`
-	screenCase{says: []string{"OK"}}.check(t, firstScreen(t, log+joins+"\n"))
-	screenCase{says: []string{"OK", "a new run, or their state is not durable"}}.check(t, firstScreen(t, log))
+	screenCase{says: []string{"IMPAIRED", readings}, lack: []string{"UNSAFE"}}.check(t, firstScreen(t, log+joins+"\n"))
+	screenCase{says: []string{"IMPAIRED", readings}, lack: []string{"UNSAFE"}}.check(t, firstScreen(t, log))
 }
 
 // The only voter owes no append, so a commit that it never makes is H5.

@@ -124,6 +124,9 @@ func (r *Result) Text(p raftdiag.Position) string {
 		if ok {
 			return t
 		}
+		if s.path == "" && s.restored.text != nil { // a search for errors also asks for lines that were not kept, or do not exist
+			return ""
+		}
 		if s.path == "" {
 			r.texts.Lock()
 			defer r.texts.Unlock()

@@ -105,7 +105,8 @@ func (in *logs) applyRules(r *Result) {
 				f.Evidence = []Quote{}
 			}
 
-			if u.isHint || mayBeOfProgram(f) && in.showsFailure() || u.readsMessages && in.restsOnGuess(f) {
+			mayBeFault := mayBeOfProgram(f) && in.showsFailure()
+			if u.isHint || mayBeFault || u.readsMessages && in.restsOnGuess(f) {
 				r.Hints = append(r.Hints, f)
 			} else {
 				r.Mistakes = append(r.Mistakes, f)

@@ -63,7 +63,7 @@ func TestExcerpts(t *testing.T) {
 				for _, g := range rep.Groups {
 					for _, e := range g.Episodes {
 						if e.Served != nil && !shows(text, e.Served.Line) {
-							t.Errorf("%s, %s: line %d is said to show a write", r.name, l.node, e.Served.Line)
+							t.Errorf("%s, %s: line %d is said to show a write in\n%s", r.name, l.node, e.Served.Line, text)
 						}
 					}
 				}

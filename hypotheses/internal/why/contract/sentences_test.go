@@ -113,6 +113,10 @@ var sharedRules = map[string]*catalogue.Rule{
 	"rules.ConfNotApplied.Rule":   catalogue.ConfNotApplied,
 	"rules.NoSnapshotReport.Rule": catalogue.NoSnapshotReport,
 	"rules.MessageChanged.Rule":   catalogue.MessageChanged,
+	"rules.NoAdvance.Rule":        catalogue.NoAdvance,
+	"rules.NoTick.Rule":           catalogue.NoTick,
+	"rules.NoVoters.Rule":         catalogue.NoVoters,
+	"rules.NeverStepped.Rule":     catalogue.NeverStepped,
 }
 
 // sentenceOf returns the sentence of the rule that an expression creates, or "". A variant follows its rule.
@@ -121,12 +125,11 @@ func sentenceOf(value ast.Expr, sentences map[string]string) string {
 		return textOf(calls[0].Args[1])
 	}
 	for n := range ast.Preorder(value) {
-		field, ok := n.(*ast.KeyValueExpr)
-		switch {
-		case ok && rootOf(field.Key) == "Says":
+		if field, ok := n.(*ast.KeyValueExpr); ok && rootOf(field.Key) == "Says" {
 			return textOf(field.Value)
-		case ok && rootOf(field.Key) == "Rule" && rootOf(field.Value) == "rules":
-			return sharedRules[types.ExprString(field.Value)].Says
+		}
+		if name, ok := n.(*ast.SelectorExpr); ok && sharedRules[types.ExprString(name)] != nil {
+			return sharedRules[types.ExprString(name)].Says
 		}
 	}
 	return sentences[rootOf(value)]

@@ -1,5 +1,10 @@
 package logs
 
+import (
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
 // ListChecks returns all checks in the order in which they run.
 func ListChecks() (list []*messageCheck) {
 	for _, step := range gateSteps {
@@ -11,4 +16,8 @@ func ListChecks() (list []*messageCheck) {
 }
 
 // NewInput returns the input of the checks.
-var NewInput = newInput
+func NewInput(t *timeline.Timeline, o check.Options) *input {
+	in := newInput(t, o)
+	new(auditor).run(in)
+	return in
+}

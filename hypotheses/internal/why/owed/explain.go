@@ -18,6 +18,10 @@ import (
 // Explain tests the rules of the step at which an episode stops, and those that lead to a violation. Either may be nil, and so may
 // x. replaced lists the guessed causes whose rules have been tested.
 func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string) {
+	isPast := e != nil && !e.IsOngoing()
+	if isPast && (!j.hasRules || j.shows.IsOnReadyLibrary()) { // no rule for a library explains an incident that has ended
+		return nil, nil
+	}
 	if !j.hasRules {
 		return j.quoteFatalError(e), nil
 	}
@@ -28,7 +32,6 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 	}
 
 	var lacking stage.Facts
-	isPast := e != nil && !e.IsOngoing()
 	for _, r := range rules.InOrderOfCause {
 		test := r.InLogs
 		if test.Explains&s.Steps == 0 || !test.Suits(s) || isPast && !test.ExplainsPast {

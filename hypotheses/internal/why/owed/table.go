@@ -100,7 +100,7 @@ func (j *Judge) findNewest() raftdiag.WriteOutcome {
 	commitsNow := isRecent && (hasSuccess || w.Stage == raftdiag.EntriesOnly)
 
 	switch {
-	case (hasSuccess || commitsNow) && j.coversLeader():
+	case (hasSuccess || commitsNow) && j.coversLeader(), commitsNow && len(j.t.Nodes) == 1:
 		return raftdiag.WriteSucceeded
 	case commitsNow, w.Stage == raftdiag.ToResult && !hasLeader:
 		return raftdiag.WriteUncovered

@@ -128,7 +128,7 @@ func (r *Rule) ForLogs(s *Symptom, f *Finding) rule.Rule {
 		worded.Step, worded.Paper = cmp.Or(f.OnLibrary, r.InLogs.OnLibrary), ""
 	}
 	if f.Asks != 0 {
-		worded.Step += ". To tell which part fails, log " + phrase.List(f.Asks.List())
+		worded.Step += ". To tell which fails, log " + phrase.List(f.Asks.List())
 	}
 	return worded
 }

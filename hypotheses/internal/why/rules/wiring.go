@@ -61,8 +61,9 @@ var NoTick = &Rule{
 		Docs:  "{doc.tick}",
 	},
 	InLogs: &LogTest{Explains: Elected, IsOfWiring: true, Find: beforeAnyLeader(findNoTick), Requires: []*Rule{NoVoters, NoAdvance},
-		Says:      "{Node} never campaigned",
-		OnLibrary: "Check that the program calls {tick()} at a fixed interval and {advance()} after each Ready, and that nothing blocks that loop"},
+		Says: "{Node} never campaigned",
+		OnLibrary: "Check that the program calls {tick()} at a fixed interval and {advance()} after each Ready, " +
+			"and that nothing blocks that loop"},
 }
 
 // NeverStepped is broken where nodes campaign, and no request ever reaches another node's library:

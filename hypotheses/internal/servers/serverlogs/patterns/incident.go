@@ -99,6 +99,11 @@ func isOfOtherPeer(h *history.History, part []*history.Fact, until raftdiag.Stam
 		return false
 	}
 
+	// Errors that are over within an election timeout, as when a member joins, are no incident of their own.
+	if until-part[0].At < h.Timeouts(1) {
+		return false
+	}
+
 	links := generic.Filter(part, isLinkError)
 	return len(links) > 0 && !slices.ContainsFunc(links, func(x *history.Fact) bool {
 		// A call that began before the peer was back may fail just after that.
