@@ -135,11 +135,14 @@ func (l *Lane) markOutnumbered(appends []int32, paired []response) {
 		inOrder--
 	}
 
+	// No stall waits for entries that have committed.
+	commit, _ := l.CommitAt(min(int(paired[last].at)+blockRows, l.hi))
 	for k := inOrder + 1; k <= last; k++ {
 		r, answered := l.rec(int(appends[k])), l.rec(int(appends[inOrder]))
 		isCovered := hasLastIndex(r) && hasLastIndex(answered) && lastIndexCarried(answered) >= lastIndexCarried(r)
 		isGuess := paired[k].outcome == accepted && !l.rec(int(paired[k].at)).has(raftdiag.HasIndex)
-		if isGuess && !isCovered {
+		isSettled := r.carriesEntries() && hasLastIndex(r) && lastIndexCarried(r) <= commit
+		if isGuess && !isCovered && !isSettled {
 			paired[k].isAmbiguous = true
 		}
 	}

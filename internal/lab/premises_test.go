@@ -84,6 +84,8 @@ func TestPremises(t *testing.T) {
 
 		{name: "the leader pauses after a write", state: raftdiag.Recovered, says: "logged nothing from just after", play: func(s *script) {
 			s.serve(8).propose()
+			s.append(3, 8, 0)
+			s.log(1, "progress", "peer=3 match=8")
 			s.now += 10 * time.Second
 			s.log(1, "sending message", "peer=2 type=AppendEntries term=1 prev_log_index=8 prev_log_term=1 entries=0 commit=8")
 			s.log(1, "received message", "peer=2 type=RequestVote term=2 last_log_index=8 last_log_term=1")
