@@ -245,8 +245,6 @@ func (v *linkView) weighUnsent() Stage {
 			asking(v.leader, "add the earlier part of the log of {node}")
 	case v.until > v.hi && (!v.isDeposedAfter(s.From) || v.mayHaveSteppedDown()):
 		return untrustedStage("", "node %s lost its leadership before the append was due", v.leader)
-	case v.isLeaderPaused():
-		return untrustedStage("", "node %s logged nothing from just after the entry until it was replaced", v.leader)
 	case v.mayLackLines(v.l, s.From, v.hi, v.countExpectedAppends(v.hi)):
 		return v.lacksLines(v.l, "an append")
 	}
@@ -256,14 +254,6 @@ func (v *linkView) weighUnsent() Stage {
 		by = r // a Ready row states its number of messages
 	}
 	return brokenStage(by, "the leader sends node %s no append that covers entry %d", v.p.Node, max(v.match.Index+1, s.Index))
-}
-
-// isLeaderPaused reports whether the leader has been replaced during a gap in its log, and ran for less than a heartbeat interval of the
-// wait. It may send entries only with its heartbeats.
-func (v *linkView) isLeaderPaused() bool {
-	beat, gap := v.l.HeartbeatInterval(), v.l.longestGap(v.s.From, v.hi)
-	isReplaced := v.l.hearsTerm(v.term+1, v.s.From, min(v.hi+blockRows, v.l.hi))
-	return isReplaced && gap > slowFactor*beat && v.l.elapsed(v.s.From, v.hi)-gap < beat
 }
 
 // mayHaveSteppedDown reports whether the leader would not log that it steps down, and takes no proposal after its heartbeats end.

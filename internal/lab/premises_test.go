@@ -82,23 +82,6 @@ func TestPremises(t *testing.T) {
 			})
 		}},
 
-		{name: "the leader pauses after a write", state: raftdiag.Recovered, says: "logged nothing from just after", play: func(s *script) {
-			s.serve(8).propose()
-			s.append(3, 8, 0)
-			s.log(1, "progress", "peer=3 match=8")
-			s.now += 10 * time.Second
-			s.log(1, "sending message", "peer=2 type=AppendEntries term=1 prev_log_index=8 prev_log_term=1 entries=0 commit=8")
-			s.log(1, "received message", "peer=2 type=RequestVote term=2 last_log_index=8 last_log_term=1")
-			s.log(1, "role changed", "role=follower term=2")
-			for last := 8; last < 20; last++ {
-				s.log(2, "proposed", "index=%d term=2", last+1)
-				for _, n := range []int{1, 3} {
-					s.deliver(2, n, "type=AppendEntries term=2 prev_log_index=%d entries=1 commit=%d", last, last)
-					s.deliver(n, 2, "type=AppendEntriesReply term=2 success=true")
-				}
-				s.commitTo(last + 1)
-			}
-		}},
 		{name: "lines like those of a server", state: raftdiag.Fine, says: "8 of 8 writes succeeded", play: func(s *script) {
 			for n := 1; n <= 3; n++ {
 				s.print(n, "INFO Received vote request: {Term:1}")

@@ -48,7 +48,7 @@ var LeaderIncomplete = &Invariant{
 
 // lossCauses are the breaches that let a committed entry be replaced.
 var lossCauses = []*Invariant{TwoLeaders, MinorityLeader, UnelectedLeader, StaleLogVote, LogLost, TermForgotten, MinorityCommit,
-	OldTermCommitted, OldTermAccepted, MismatchAccepted, AcceptRetracted, CommittedTruncated, MessageChanged}
+	OvercountedCommit, OldTermCommitted, OldTermAccepted, MismatchAccepted, AcceptRetracted, CommittedTruncated, MessageChanged}
 
 // CommittedConflict is broken where an index is committed with two terms:
 //

@@ -64,7 +64,7 @@ var All = []*Invariant{
 	SharedID, MessageChanged,
 	ClusterEmptied, VoteForgotten, VoteRepeated, TermForgotten, TermLowered,
 	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
-	IndexReused, MinorityCommit, EarlyAnswer, LogLost, OldTermCommitted, ReplacedAnswer,
+	IndexReused, MinorityCommit, OvercountedCommit, EarlyAnswer, LogLost, OldTermCommitted, ReplacedAnswer,
 	OldTermAccepted, MismatchAccepted, ConflictKept, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
 	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
 }

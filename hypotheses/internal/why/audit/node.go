@@ -112,7 +112,7 @@ func (n *node) visit(l *line) {
 			put(&n.incomplete, n.lane, true)
 		}
 	case raftdiag.ProgressRow:
-		if !n.IsOfProgram && l.Has(raftdiag.HasMatch) {
+		if l.Has(raftdiag.HasMatch) {
 			n.linkTo(l.Peer).match = sighting{int64(l.Match), l.at}
 		}
 	case raftdiag.RoleChanged, raftdiag.State:

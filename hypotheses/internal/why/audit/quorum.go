@@ -29,6 +29,16 @@ var MinorityCommit = &Invariant{
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
 }
 
+// OvercountedCommit is [MinorityCommit] where the leader's match indexes claim the majority, so that its commit rule is right:
+//
+//	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
+//	progress         peer=2 match=6
+//	committed        commit=6
+var OvercountedCommit = &Invariant{
+	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, Needs: MinorityCommit.Needs,
+	Severity: Unsafe, Violation: causes.MinorityCommit, CausedBy: MinorityCommit.CausedBy,
+}
+
 // commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
 // same, so it is no breach, and only explains a stall.
 var commitAhead = &Invariant{Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated, onlyExplains: true}
@@ -67,7 +77,8 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 		return
 	}
 
-	isReported := n.found[accusation{broken, n.id, n.id}] != nil
+	hasBroken := func(x *Invariant) bool { return n.found[accusation{x, n.id, n.id}] != nil }
+	isReported := hasBroken(broken) || broken == MinorityCommit && hasBroken(OvercountedCommit)
 	isTested := n.IsOfProgram || broken.SuitsAnyLog
 	if isReported || !isTested || n.incomplete[n.lane] || !n.showsAccepts() {
 		return
@@ -130,8 +141,22 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 	}
 
 	slices.SortFunc(lines, func(a, b Mark) int { return a.At.I - b.At.I })
-	n.blame(broken, l.at, n.reign.term,
-		fmt.Sprintf("leader %s %s %d when only %d of %d voters had accepted it", n.id, did[broken], index, copies, voters), lines...)
+	says := fmt.Sprintf("leader %s %s %d when only %d of %d voters had accepted it", n.id, did[broken], index, copies, voters)
+	if broken == MinorityCommit && n.IsOfProgram && majority.Reached(n.countMatches(index), voters) {
+		broken = OvercountedCommit
+	}
+	n.blame(broken, l.at, n.reign.term, says, lines...)
+}
+
+// countMatches counts the leader, and the peers whose match index in the present reign covers an index.
+func (n *node) countMatches(index int64) int {
+	count := 1
+	for _, k := range n.links {
+		if k.peer != n.id && k.match.at.I >= n.reign.begin && k.match.value >= index {
+			count++
+		}
+	}
+	return count
 }
 
 // isSurelyBacked settles a correct run without a look at its voters: a majority of all nodes in the logs is enough for any configuration.
