@@ -86,7 +86,7 @@ func leadWithBreach(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
 		a.Because, a.Deviations[0].Certainty = cause.Summary, raftdiag.Likely
 		a.Proof = check.AddQuotes(keyLines(cause), keyLines(harm)...)
 	}
-	if at := keyLines(cause); at[len(at)-1].Time != "" {
+	if at := keyLines(cause); len(at) > 0 && at[len(at)-1].Time != "" {
 		a.Since = new(at[len(at)-1].Time)
 	}
 }
