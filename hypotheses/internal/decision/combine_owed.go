@@ -98,15 +98,15 @@ func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
 	g.Episodes = slices.Insert(g.Episodes, first, *found)
 }
 
-// addExplanation gives the finding that the answer is about its explanation, and drops the causes that lack their premises.
+// addExplanation gives the finding that the answer is about its explanation if it is ongoing, and drops its refuted causes.
 func addExplanation(g *raftdiag.Group, j owedJudge) {
 	v, _ := answer.MainFinding(g)
 	e := answer.MainEpisode(g)
 	switch {
 	case e == nil:
-	case !e.IsOngoing() && len(g.Violations) > 0, e.IsOngoing() && answer.OngoingStateOf(g, e) == raftdiag.Open:
+	case !e.IsOngoing(), answer.OngoingStateOf(g, e) == raftdiag.Open:
 		e = nil
-	case e.IsOngoing():
+	default:
 		refuted := j.ListRefuted(e)
 		e.Causes, e.Remedy = keepCauses(e, func(c raftdiag.Cause) bool { return !slices.Contains(refuted, c.Name) })
 	}

@@ -50,6 +50,8 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 			position[g.Group] = len(groups)
 			ends[g.Group] = []*check.Result{j.End}
 		case i < 0:
+		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.End.Claim.Cause) == causes.OneNodeGroups:
+			preferSymptoms(&groups[i], &j, ends, hasMessages) // each node's commits are those of another cluster
 		case hasCalls(&groups[i]) && !o.Test.IsFinished():
 			mergeWithCalls(&groups[i], &j, ends)
 		case isJudged && canDecide(groups[i]):
@@ -110,7 +112,7 @@ func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings,
 		symptoms.Ledgers.Pairs = g.Ledgers.Pairs
 		symptoms.Ledgers.Clocks = g.Ledgers.Clocks
 		symptoms.Ledgers.Membership = g.Ledgers.Membership
-		symptoms.IsInstrumented = g.IsInstrumented
+		symptoms.IsInstrumented = g.IsInstrumented && generic.Deref(claim.Cause) != causes.OneNodeGroups // no message would show that
 		if keepsNotes {
 			symptoms.Notes = append(g.Notes, symptoms.Notes...)
 		}

@@ -25,7 +25,7 @@ func (in *input) findOneNodeGroups() []*result {
 		configs := l.Configs()
 		n := len(configs)
 		isOnlyVoter := n > 0 && slices.Equal(configs[n-1].Event().Config.Voters, []raftdiag.NodeID{l.Node})
-		hasEntries := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Proposed)+l.Shows(raftdiag.Committed) > 0
+		hasEntries := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Proposed) > 0
 		writesWithoutPeers := hasEntries && l.Shows(raftdiag.Received) == 0
 		if isOnlyVoter && writesWithoutPeers && !alone[l.Node].OK() {
 			alone[l.Node] = configs[n-1]

@@ -15,13 +15,9 @@ import (
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
-// Explain tests the rules of the step at which an episode stops, and those that lead to a violation. Either may be nil, and so may
+// Explain tests the rules of the step at which an ongoing episode stops, and those that lead to a violation. Either may be nil, and so may
 // x. replaced lists the guessed causes whose rules have been tested.
 func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string) {
-	isPast := e != nil && !e.IsOngoing()
-	if isPast && (!j.hasRules || j.shows.IsOnReadyLibrary()) { // no rule for a library explains an incident that has ended
-		return nil, nil
-	}
 	if !j.hasRules {
 		return j.quoteFatalError(e), nil
 	}
@@ -34,7 +30,7 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 	var lacking stage.Facts
 	for _, r := range rules.InOrderOfCause {
 		test := r.InLogs
-		if test.Explains&s.Steps == 0 || !test.Suits(s) || isPast && !test.ExplainsPast {
+		if test.Explains&s.Steps == 0 || !test.Suits(s) {
 			continue
 		}
 
@@ -53,9 +49,6 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 			own := j.findOwnError(s, c.Finding)
 			return &raftdiag.Explanation{Deviation: j.report(c.Rule, c.Finding, s), Errors: own.quote()}, replaced
 		}
-	}
-	if isPast {
-		return nil, nil
 	}
 
 	own := j.findOwnError(s, nil)
@@ -142,7 +135,7 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 	}
 
 	log := j.recent
-	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace, Until: log.End}
+	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace}
 	s.IsOnLibrary = s.Library != raftdiag.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
 	s.HasReadyLoop = j.shows.IsOnReadyLibrary() && (s.Library != raftdiag.UnknownSystem || len(log.All.Sent()) > 0)
 	s.IsCampaignBarred = j.isCampaignBarred()
@@ -167,10 +160,6 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 		involved = listInvolved(e)
 		if at := e.StartAt; at != nil {
 			s.Since = findTime(log, raftdiag.Position{Source: at.Source, Line: at.Line}, 0)
-		}
-
-		if at := e.EndAt; at != nil {
-			s.Until = findTime(log, raftdiag.Position{Source: at.Source, Line: at.Line}, 0)
 		}
 
 		j.failure.narrow(s)

@@ -93,7 +93,6 @@ type LogTest struct {
 	Requires []*Rule
 
 	NeedsLaterWork bool // the node is blamed for what it did not do with a message, as a hung one would be
-	ExplainsPast   bool // its lines show both ends of a wait, so it can explain an incident that has ended
 	IsOfWiring     bool // only a program that drives a library's Ready loop can break it
 
 	// PrecedesCrash is set if the deviation can make correct code crash. Otherwise a crash is the cause, and the deviation its effect.

@@ -40,7 +40,6 @@ type Symptom struct {
 
 	Steps     Steps             // at which writes stop; several if the logs do not decide
 	Since     time.Duration     // when it began
-	Until     time.Duration     // when it ended, or the end of the logs
 	IsDown    bool              // writes fail, and not only some members
 	Reign     *recent.Reign     // of the last leader, or nil
 	Followers []raftdiag.NodeID // the voters that it may be about, without that leader

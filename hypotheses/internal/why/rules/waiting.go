@@ -24,7 +24,7 @@ var WaitsForAll = &Rule{
 		Step:  "Call all peers in parallel and without the lock, count each reply as it arrives, and go on as soon as a majority has replied",
 		Paper: "sections 5.2 and 5.3",
 	},
-	InLogs: &LogTest{Explains: AnyStep &^ Safe, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findWaitForAll), ExplainsPast: true},
+	InLogs: &LogTest{Explains: AnyStep &^ Safe, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findWaitForAll)},
 }
 
 // leastWait is below the usual timeouts of calls. The interval of heartbeats is no measure, since such waits stretch it.
@@ -42,8 +42,7 @@ func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
 	count, isAwake := 0, false
 	for _, w := range slices.Concat(s.listWaitsToLead(n), s.listWaitsToCommit(n), s.listWaitsToSend(n)) {
 		length := w.act.At - w.ready.At
-		isDuringSymptom := w.act.At >= s.Since && w.ready.At <= s.Until
-		if !isDuringSymptom || length < max(leastWait, 2*s.Resolution) {
+		if w.act.At < s.Since || length < max(leastWait, 2*s.Resolution) {
 			continue
 		}
 
