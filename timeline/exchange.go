@@ -2,6 +2,8 @@ package timeline
 
 import (
 	"slices"
+	"sort"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -83,6 +85,10 @@ func (v *linkView) listExchanges(above raftdiag.Index) []exchange {
 	}
 	if v.f != nil {
 		list = v.addReceipts(list, above)
+		v.reorderAccepts(list, Answered)
+	}
+	v.reorderAccepts(list, Heard)
+	if v.f != nil {
 		v.doubtUndelivered(list)
 	}
 	return list
@@ -105,7 +111,7 @@ func (v *linkView) listSends(above raftdiag.Index) []exchange {
 	}
 	v.listedFrom = from
 
-	paired, unpaired := v.l.pairResponses(In, sends, v.responsesAmong(v.l, positionsIn(v.l.Receives(v.back()), from, v.until)), false)
+	paired, unpaired := v.l.pairResponses(In, sends, v.responsesAmong(v.l, positionsIn(v.l.Receives(v.back()), from, v.until)))
 
 	list := make([]exchange, 0, len(sends)+len(unpaired))
 	for k, i := range sends {
@@ -120,7 +126,77 @@ func (v *linkView) listSends(above raftdiag.Index) []exchange {
 			r.outcome = fallsShort
 		}
 	}
+	v.doubtLastResponses(list[:len(sends)])
 	return list
+}
+
+// longestFlight is how long before a response its append may have been sent, on the slowest links that Raft is run on.
+const longestFlight = 2 * time.Second
+
+// reorderAccepts gives the accepts without an index to the appends before the stuck entry first, if those were still in flight. A
+// voter accepts entries in order, whereas [Lane.pairResponses] prefers the newest append.
+//
+//	received AppendEntries prevLogIndex=9  entries=1
+//	received AppendEntries prevLogIndex=10 entries=1    the stuck entry
+//	sent reply success=true                             acknowledges entry 10
+func (v *linkView) reorderAccepts(list []exchange, g Gate) {
+	// A library's accept always states an index. If that was not read, it may be lower than that of any append.
+	if v.pat.HasHeartbeatType {
+		return
+	}
+
+	head := slices.IndexFunc(list, func(x exchange) bool { return x.sent != absent && reachesAbove(x.request, v.s.Index-1) })
+	if head < 0 || !v.s.Open {
+		return
+	}
+
+	isMovable := func(r *response) bool {
+		return r.outcome == accepted && !v.laneAt(g).rec(int(r.at)).has(raftdiag.HasIndex)
+	}
+	logsStageBefore := g == Answered || slices.ContainsFunc(list, func(x exchange) bool { return x.answer.outcome != noResponse })
+	isPipelined := false
+	for k := max(0, head-pendingWindow); k < head; k++ {
+		x, own := &list[k], list[k].responseAt(g)
+		isLost := x.received == absent || g == Heard && x.answer.outcome == noResponse
+		if isLost && logsStageBefore || v.l.elapsed(int(x.sent), int(list[head].sent)+1) >= longestFlight {
+			continue
+		}
+
+		isPipelined = isPipelined || x.isFull() && own.outcome == noResponse
+		for j := k + 1; isPipelined && j < min(len(list), head+pendingWindow) && list[j].sent != absent; j++ {
+			other := list[j].responseAt(g)
+			isEarlier := own.outcome == noResponse || isMovable(own) && other.at < own.at
+			if isEarlier && isMovable(other) && lastIndexCarried(list[j].request) >= lastIndexCarried(x.request) {
+				*own, *other = *other, *own
+			}
+		}
+	}
+}
+
+// doubtLastResponses marks the last responses of a link as ambiguous, if they have no index and the link then falls silent. With
+// appends in flight, they belong to earlier appends than the newest: as many earlier as were unanswered.
+func (v *linkView) doubtLastResponses(sent []exchange) {
+	responses := positionsIn(v.l.Receives(v.back()), v.lo, v.until)
+	if len(responses) == 0 {
+		return
+	}
+
+	last := int(responses[len(responses)-1])
+	before := sort.Search(len(sent), func(k int) bool { return int(sent[k].sent) > last })
+	if len(sent)-before < v.pat.Rounds {
+		return
+	}
+
+	unanswered := len(positionsIn(v.l.Sends(v.there()), v.lo, last)) - len(responses)
+	for k := before - 1; k >= max(0, before-unanswered) && v.l.elapsed(int(sent[k].sent), last+1) < longestFlight; k-- {
+		// Losses long ago count as unanswered too. An append whose entries have committed is not what the leader waits for.
+		if r := sent[k].request; hasLastIndex(r) && r.carriesEntries() && lastIndexCarried(r) <= v.s.Commit {
+			return
+		}
+		if r := &sent[k].heard; r.outcome == accepted && !v.l.rec(int(r.at)).has(raftdiag.HasIndex) {
+			r.isAmbiguous = true
+		}
+	}
 }
 
 // addReceipts adds what the voter's lane shows to the exchanges in list, and appends those that the leader's lacks.

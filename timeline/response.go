@@ -2,7 +2,6 @@ package timeline
 
 import (
 	"iter"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -43,9 +42,8 @@ const pendingWindow = 256
 
 // pairResponses returns the response to each of some appends, and the responses that belong to none of them. The leader's
 // lane pairs its sends with its receipts (d is In), and a follower's the reverse. Equal values decide, and then the order: a
-// response belongs to the newest append that has none yet, since older ones may never get one. Such a pair is
-// certain only if no other pairing would acknowledge less. acceptsFollow is set if the link has later accepts than these.
-func (l *Lane) pairResponses(d Direction, appends, responses []int32, acceptsFollow bool) (paired, unpaired []response) {
+// response belongs to the newest append that has none yet, since older ones may never get one.
+func (l *Lane) pairResponses(d Direction, appends, responses []int32) (paired, unpaired []response) {
 	paired = make([]response, len(appends))
 	var pending []int
 	isByOrder := make([]bool, len(appends))
@@ -74,9 +72,6 @@ func (l *Lane) pairResponses(d Direction, appends, responses []int32, acceptsFol
 	}
 
 	l.markAmbiguous(appends, paired, isByOrder)
-	if !acceptsFollow {
-		l.markOutnumbered(appends, paired)
-	}
 	return paired, unpaired
 }
 
@@ -105,63 +100,6 @@ func (l *Lane) markAmbiguous(appends []int32, paired []response, isByOrder []boo
 			unanswered = unanswered[1:]
 		}
 	}
-}
-
-// longestFlight is how long before a response its append may have been sent, on the slowest links that Raft is run on.
-const longestFlight = 2 * time.Second
-
-// markOutnumbered marks the accepts that only their order ties to the newest entries, while earlier appends have no response. If responses
-// come in order, those take the accepts first. So an index is acknowledged only once its accepts outnumber them.
-//
-//	received AppendEntries prevLogIndex=9  entries=1
-//	received AppendEntries prevLogIndex=10 entries=1
-//	sent reply success=true                             acknowledges entry 10, and perhaps 11
-func (l *Lane) markOutnumbered(appends []int32, paired []response) {
-	last := findLastAccept(paired)
-	first, unanswered := max(0, last-pendingWindow), 0
-	for _, r := range paired[first : last+1] {
-		if r.outcome == noResponse {
-			unanswered++
-		}
-	}
-
-	if unanswered == 0 {
-		return
-	}
-
-	// In order, the last accept is that of this append. Losses count as unanswered too, but none of long ago is in flight.
-	inOrder := last
-	for inOrder > last-unanswered && l.elapsed(int(appends[inOrder-1]), int(paired[last].at)+1) < longestFlight {
-		inOrder--
-	}
-
-	// No stall waits for entries that have committed.
-	commit, _ := l.CommitAt(min(int(paired[last].at)+blockRows, l.hi))
-	for k := inOrder + 1; k <= last; k++ {
-		r, answered := l.rec(int(appends[k])), l.rec(int(appends[inOrder]))
-		isCovered := hasLastIndex(r) && hasLastIndex(answered) && lastIndexCarried(answered) >= lastIndexCarried(r)
-		isGuess := paired[k].outcome == accepted && !l.rec(int(paired[k].at)).has(raftdiag.HasIndex)
-		isSettled := r.carriesEntries() && hasLastIndex(r) && lastIndexCarried(r) <= commit
-		if isGuess && !isCovered && !isSettled {
-			paired[k].isAmbiguous = true
-		}
-	}
-
-	// Whichever append the last accept belongs to, it acknowledges the entries of that one.
-	r, answered := l.rec(int(appends[last])), l.rec(int(appends[inOrder]))
-	isExtended := answered.carriesEntries() && hasLastIndex(answered) && reachesAbove(r, lastIndexCarried(answered))
-	if isExtended && paired[last].isAmbiguous && paired[inOrder].outcome == noResponse {
-		paired[inOrder] = response{at: paired[last].at, outcome: accepted}
-	}
-}
-
-// findLastAccept returns the index of the last accept among some responses, or -1.
-func findLastAccept(paired []response) int {
-	last := len(paired) - 1
-	for last >= 0 && paired[last].outcome != accepted {
-		last--
-	}
-	return last
 }
 
 // outcomeOf returns what the line of a response states. A log that marks some rejections marks all.
@@ -245,7 +183,7 @@ func (l *Lane) Responses(lo, hi int) iter.Seq2[int, int] {
 // A ResponsePair is the position of an append in a lane, and that of its response.
 type ResponsePair struct {
 	Request, Response int
-	IsCertain         bool // no other pairing would acknowledge less
+	IsCertain         bool // it is not just as well the response to an earlier heartbeat
 }
 
 // Pairs yields each append in [lo, hi) that has a response in that range. It covers the appends that the node sends, and those that
@@ -261,7 +199,7 @@ func (l *Lane) Pairs(lo, hi int) iter.Seq[ResponsePair] {
 
 				appends := positionsIn(l.messagesOf(d, c), lo, hi)
 				responses := positionsIn(l.messagesOf(back, Channel{c.To, c.From, raftdiag.MsgAppResp}), lo, hi)
-				paired, _ := l.pairResponses(back, appends, responses, false)
+				paired, _ := l.pairResponses(back, appends, responses)
 				for k, r := range paired {
 					if r.outcome != noResponse && !yield(ResponsePair{int(appends[k]), int(r.at), r.isCertain()}) {
 						return

@@ -66,10 +66,3 @@ func incarnationAt(p timeline.Proof) timeline.Incarnation {
 	k, _ := slices.BinarySearchFunc(all, p.I+1, func(inc timeline.Incarnation, i int) int { return inc.Begin - i })
 	return all[max(k-1, 0)]
 }
-
-func isAppend(c timeline.Channel) bool {
-	return c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgSnap
-}
-
-// isFromLeader reports whether only a leader sends the messages of c.
-func isFromLeader(c timeline.Channel) bool { return isAppend(c) || c.Type == raftdiag.MsgHeartbeat }
