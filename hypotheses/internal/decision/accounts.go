@@ -28,7 +28,11 @@ func (dc *Decider) closeAccounts(g *raftdiag.Group) background {
 	if mayBeDown {
 		writes.Newest = raftdiag.WriteNotShown
 	}
-	return background{mayBeDown: mayBeDown, hasFault: hasFaultOfGroup(g), hasIncident: len(g.Episodes) > 0}
+
+	// A node that still lacks the entry of an outage has not recovered from it, even while it is catching up.
+	isOngoing := func(e raftdiag.Episode) bool { return e.IsOngoing() }
+	isRecovering := found == raftdiag.Impaired && !slices.ContainsFunc(g.Episodes, isOngoing)
+	return background{mayBeDown: mayBeDown, hasFault: hasFaultOfGroup(g) || isRecovering, hasIncident: len(g.Episodes) > 0}
 }
 
 // enterEpisodes replaces the accounts of a group by a copy that has what its ongoing episodes observe.
