@@ -45,8 +45,8 @@ type Look struct {
 	cost  time.Duration // Took, without the time that it waited for a CPU
 	quiet time.Duration // for how long no line had arrived; see quiet.go
 
-	lacksStart bool       // the ongoing incident is older than the buffered lines
-	risks      []Incident // which Report no longer has
+	lacksStart bool        // the ongoing incident is older than the buffered lines
+	risks      *[]Incident // which Report no longer has; a slice would make a Look incomparable
 }
 
 const (
@@ -246,8 +246,8 @@ func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
 		return
 	}
 
-	if isFresh {
-		w.incidents.observeRisks(l.risks, now)
+	if isFresh && l.risks != nil {
+		w.incidents.observeRisks(*l.risks, now)
 	}
 	w.incidents.observeReport(l.Report, w.files.hasDroppedLines(), l.quiet, now)
 	if isFresh { // an earlier report has been published, and must not change
@@ -298,7 +298,7 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 	l.Report, l.Err = logs.Report(o)
 	if l.Err == nil {
 		l.Report = afterQuiet(l.Report, logs, o, quiet)
-		l.risks = listRisks(l.Report)
+		l.risks = new(listRisks(l.Report))
 		hypotheses.DropRisks(l.Report)
 	}
 	if w.AddSourceLines != nil && l.Report != nil {
