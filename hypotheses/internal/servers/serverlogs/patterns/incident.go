@@ -99,8 +99,8 @@ func isOfOtherPeer(h *history.History, part []*history.Fact, until raftdiag.Stam
 		return false
 	}
 
-	// Errors that are over within an election timeout, as when a member joins, are no incident of their own.
-	if until-part[0].At < h.Timeouts(1) {
+	// Refused connections that end within an election timeout, as when a member joins, are no incident of their own.
+	if part[0].Trouble == raftdiag.Refused && until-part[0].At < h.Timeouts(1) {
 		return false
 	}
 
