@@ -99,7 +99,12 @@ func (j *Judge) findNewest() raftdiag.WriteOutcome {
 	hasOnlyFailures := w.Failed > 0 && w.Succeeded == 0
 	commitsNow := isRecent && (hasSuccess || w.Stage == raftdiag.EntriesOnly)
 
+	// Once the leader's log has ended, newer writes may go to a voter whose log is missing.
+	mayBeReplaced := j.coversLeader() && !j.seesAllVoters() && j.isOutlasted(j.lastTenure().Lane)
+
 	switch {
+	case hasSuccess && mayBeReplaced:
+		return raftdiag.WriteUncovered
 	case (hasSuccess || commitsNow) && j.coversLeader(), commitsNow && len(j.t.Nodes) == 1:
 		return raftdiag.WriteSucceeded
 	case commitsNow, w.Stage == raftdiag.ToResult && !hasLeader:
