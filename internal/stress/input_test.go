@@ -42,7 +42,8 @@ func TestParseSteps(t *testing.T) {
 		for _, s := range steps {
 			got += s.Name + " "
 		}
-		if got += fmt.Sprint(err); !strings.HasPrefix(got, want) {
+		got += fmt.Sprint(err)
+		if !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %s, want %s", list, got, want)
 		}
 	}
