@@ -81,7 +81,7 @@ func askForMessages(system raftdiag.System) string {
 	const goal = "To see where a write stops, "
 	switch system {
 	case raftdiag.EtcdRaft:
-		return goal + "wrap the node with etcdtrace.Wrap (see raftdiag explain logging etcd-raft)."
+		return goal + "log each message at both ends (see raftdiag explain logging etcd-raft)."
 	case raftdiag.RaftRs:
 		return goal + "log the Ready loop and each call of step (see raftdiag explain logging raft-rs)."
 	case raftdiag.HashicorpRaft:
