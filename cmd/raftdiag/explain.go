@@ -30,7 +30,8 @@ to do next. Pass the whole line or a part of it. With piped input or -, each
 distinct message is explained once.
 
 It also explains the names used in reports: states (DOWN), hypotheses (H3),
-causes, safety violations, rules, mistakes and log formats. Without arguments, it lists them.
+causes, safety violations, rules, mistakes, the findings of check, and log formats.
+Without arguments, it lists all names and topics.
 Add --system to print the recovery procedures for a cause.
 
 Other topics:
@@ -39,6 +40,9 @@ Other topics:
   logging LANGUAGE   the log statements and the logger's set-up, ready to paste
   logging LIBRARY    the helper or setting for one Raft library
   logging json       event lines; add a LANGUAGE for a helper that writes them
+  mapping            how to say what your program's existing lines mean
+  inputs             how exports, clocks and bundles are read
+  latency            the steps of a write's commit latency
   commands [SYSTEM]  read-only status commands that complement the logs
   limits             what logs without Raft messages can and cannot show
   restore            how to recover when every member's data is damaged
@@ -146,14 +150,14 @@ func explainable() []section {
 		contractSection(),
 		ruleSection("a program on hashicorp/raft", hypotheses.HashicorpRules()),
 		ruleSection("a Go program's own code", hypotheses.ProbeRules()),
-		mistakeSection(), openraftSection())
+		mistakeSection(), openraftSection(), checkSection())
 
 	logs := section{title: "Log formats"}
 	for _, f := range parser.Formats() {
 		logs.topics = append(logs.topics, topic{f.Name, firstSentence(f.Doc), func(p *page) { p.format(f) }})
 	}
 
-	return append(list, logs, section{"More", []topic{
+	return append(list, logs, guideSection(), section{"More", []topic{
 		{"commands", "read-only status commands for each system", (*page).commands},
 		{"gates", "the stages of a write, and the hypothesis for a failure at each", (*page).gates},
 		{"exit-codes", "what each exit code means", (*page).exitCodes},

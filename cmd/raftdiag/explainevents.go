@@ -71,6 +71,7 @@ var lineKinds = []struct {
 func (p *page) eventLines() {
 	p.eventFormat()
 	p.line("")
+	p.line(loggingFile("events.md"))
 	p.text("", "For a helper that writes these lines in "+strings.Join(helperLanguages(), ", ")+":")
 	p.line("\n    raftdiag explain logging json LANGUAGE\n")
 	p.text("", "In Go, package rafttrace writes them (see raftdiag explain logging rafttrace).")

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/logcheck"
 	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -140,6 +141,24 @@ func openraftSection() section {
 				p.block("Next step", fill(c.Step.Says))
 			}})
 		}
+	}
+	return s
+}
+
+// checkSection lists what raftdiag check can find in a program's logging.
+func checkSection() section {
+	s := section{title: "Findings of raftdiag check"}
+	for _, d := range logcheck.Catalogue() {
+		class := "logging mistake"
+		if d.IsHint {
+			class = "logging hint"
+		}
+
+		s.topics = append(s.topics, topic{d.Name, d.Title, func(p *page) {
+			p.hanging(d.Name+" ("+class+"): ", "  ", d.Title)
+			p.block("What the logs show", d.Shows)
+			p.block("Next step", d.Step)
+		}})
 	}
 	return s
 }

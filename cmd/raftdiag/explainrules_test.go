@@ -18,7 +18,9 @@ func TestExplainKnowsEveryName(t *testing.T) {
 		}
 		return string(text)
 	}
-	reference := read("docs/REFERENCE.md") + read("docs/CAUSES.md")
+	list := page{width: 80}
+	list.list(explainable())
+
 	placeholder := regexp.MustCompile(`(^|\s)\{[\w.|]+\}|%!|\[\[`)
 	const rule, mistake = `\bRule\{\s*(?:Name: +)?"NAME"`, `(?:newMistake\(|\b[mM]istake(?:, [\w.]+)* = )"NAME"[,\n]`
 	for _, source := range []struct{ files, pattern string }{
@@ -27,6 +29,7 @@ func TestExplainKnowsEveryName(t *testing.T) {
 		{"hypotheses/internal/why/*/*.go", mistake},
 		{"hypotheses/internal/decision/*.go", mistake},
 		{"internal/mistakes/mistakes.go", `\bName: +"NAME"`},
+		{"internal/logcheck/*.go", `&rule\{name: "NAME"`},
 		{"systems/openraft/conditions.yaml", `(?m)^NAME:`},
 		{"systems/common/causes.yaml", `(?m)^- name: NAME`},
 	} {
@@ -42,8 +45,8 @@ func TestExplainKnowsEveryName(t *testing.T) {
 				if !p.explainName(name) || placeholder.MatchString(p.String()) {
 					t.Errorf("%s: explain %s is missing or has a placeholder:\n%s", file, name, p.String())
 				}
-				if !regexp.MustCompile("\\| `" + name + "` \\| \\w").MatchString(reference) {
-					t.Errorf("%s: the reference does not describe %s (hint: make picture)", file, name)
+				if !regexp.MustCompile(`\n  ` + name + ` +\w`).MatchString(list.String()) {
+					t.Errorf("%s: the list of names does not describe %s", file, name)
 				}
 			}
 		}
@@ -71,6 +74,22 @@ func TestHelpLeadsWithLogs(t *testing.T) {
 		before, _, ok := strings.Cut(strings.ToLower(out.String()), "run --trace")
 		if code != 0 || !ok || !strings.Contains(before, "structured logs") || strings.Count(before, "\n") > 12 {
 			t.Errorf("%s exits with %d, want 0, and structured logs and then --trace at the top:\n%s", command, code, &out)
+		}
+	}
+}
+
+// Some of these words also occur in servers' log lines, which must not take their place.
+func TestExplainPrintsGuides(t *testing.T) {
+	files, err := topicFiles.ReadDir("topics")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, file := range files {
+		var out strings.Builder
+		name := strings.TrimSuffix(file.Name(), ".txt")
+		if code := run(t.Context(), []string{"explain", name}, nil, &out, &out); code != 0 || out.String() != topicText(name) {
+			t.Errorf("explain %s exits with %d, want 0 and only its guide:\n%s", name, code, &out)
 		}
 	}
 }

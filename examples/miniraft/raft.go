@@ -1,4 +1,4 @@
-// Package miniraft is a minimal Raft on net/rpc, with one deliberate bug that docs/TUTORIAL.md finds.
+// Package miniraft is a minimal Raft on net/rpc, with one deliberate bug that docs/TRACING-TUTORIAL.md finds.
 // It saves nothing and has no state machine, so a node that has stopped must not rejoin its cluster.
 package miniraft
 

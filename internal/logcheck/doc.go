@@ -9,7 +9,7 @@
 //	idle.go       compares the indexes of a lane whenever it is idle
 //	logs.go       attributes the lanes once all is read; group.go joins those of a group
 //	exchange.go   the four lines of a request and its reply
-//	check.go      the list of rules; each is in a file rule_*.go
+//	check.go      the list of rules; each is in a file rule_*.go, and catalogue.go describes it for explain
 //	mapping.go    what each rule of the user's mapping has read, and the findings in its words
 //	coverage.go   the hypotheses that the statements decide, and the most useful missing statement
 //	health.go     the diagnosis of the run, and how far a cluster that has never worked gets

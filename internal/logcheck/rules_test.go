@@ -2,7 +2,6 @@ package logcheck
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -399,14 +398,10 @@ func TestEndlessElections(t *testing.T) {
 	}
 }
 
-func TestManualListsEveryRule(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/STRUCTURED-LOGS.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, u := range rules {
-		if !strings.Contains(string(manual), "| `"+u.name+"` |") {
-			t.Errorf("docs/STRUCTURED-LOGS.md has no row for %s", u.name)
+func TestCatalogueDescribesEveryRule(t *testing.T) {
+	for _, d := range Catalogue() {
+		if d.Title == "" || d.Shows == "" || d.Step == "" {
+			t.Errorf("catalogue.go does not describe %s", d.Name)
 		}
 	}
 }

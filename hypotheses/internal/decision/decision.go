@@ -1,20 +1,3 @@
-// Package decision decides the answer of each group and of the report.
-//
-// [Combine] makes a group, with its verdict, from what the judges found in its messages, states and calls (combine*.go).
-// The Merge functions add the results of the other judges (merge_*.go). No other package writes a verdict (verdict.go).
-//
-// An answer is made in one of two ways, and is verified where it is made:
-//
-//   - [Weigh] ranks the claims that the judges of server logs, status outputs and stored data make about the end of
-//     the logs (choose.go).
-//   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
-//     deviations.go, contract.go, testrun.go, stacks.go). That needs the report's inputs and remedies, so it comes last.
-//
-// For logs with messages, decideState (state.go) sets the state, and decidePoint (rows.go) the failure point.
-//
-// What an answer may say of its cause depends on the kind of that cause (cause_kind.go).
-// Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 and the hypotheses
-// that stay open come last, from package where (rows.go, open.go).
 package decision
 
 import (

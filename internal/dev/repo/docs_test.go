@@ -67,7 +67,7 @@ func TestDocsAreIndexed(t *testing.T) {
 }
 
 func TestDocsLinks(t *testing.T) {
-	for _, file := range glob(t, "*.md", "*/*.md", "fixtures/real/*.md", "internal/dev/real/*.md") {
+	for _, file := range glob(t, "*.md", "*/*.md", "fixtures/real/*.md", "internal/*/README.md", "internal/dev/real/*.md") {
 		for _, m := range link.FindAllStringSubmatch(codeSpan.ReplaceAllString(prose(t, file), ""), -1) {
 			address := m[1] + m[2]
 			if strings.Contains(address, "://") {

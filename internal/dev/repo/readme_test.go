@@ -2,7 +2,6 @@ package repo
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -21,16 +20,10 @@ import (
 
 var update = flag.Bool("update", false, "regenerate the screens and tables in the README and docs/")
 
-// The screens in the documentation: each command, and the directory in which it runs.
+// The README's screen: its command, and the directory in which it runs.
 const (
 	demoPicture = "raftdiag analyze node1.log.gz node2.log node3.log"
 	demoLogs    = "fixtures/answers-lost" // a recording of the demo's default fault
-
-	picture     = "raftdiag analyze node1.log node2.log node3.log"
-	pictureLogs = "cmd/raftdiag/testdata/logs/stuck"
-
-	etcdPicture = "raftdiag analyze node1.log.gz node2.log.gz node3.log.gz"
-	etcdLogs    = "cmd/raftdiag/testdata/logs/etcd"
 )
 
 // The documentation's generated screens and tables are current, and its commands and flags exist.
@@ -54,13 +47,8 @@ func TestREADME(t *testing.T) {
 		make       func() string
 	}{
 		{"README.md", "picture-demo", func() string { return screen(t, bin, demoLogs, demoPicture) }},
-		{"docs/TUTORIAL.md", "picture-trace", func() string { return traceScreen(t, bin) }},
-		{"docs/LOGS.md", "picture-etcd", func() string { return screen(t, bin, etcdLogs, etcdPicture) }},
-		{"docs/REPORT.md", "picture", func() string { return screen(t, bin, pictureLogs, picture) }},
+		{"docs/TRACING-TUTORIAL.md", "picture-trace", func() string { return traceScreen(t, bin) }},
 		{"docs/CAUSES.md", "hypotheses", hypothesesTable},
-		{"docs/REFERENCE.md", "causes", causesTable},
-		{"docs/REFERENCE.md", "violations", violationsTable},
-		{"docs/REFERENCE.md", "rules", func() string { return ruleTables(t, bin) }},
 		{"docs/LOGS.md", "systems", systemsList},
 		{"docs/STRUCTURED-LOGS.md", "statements", statementTables},
 		{"docs/STRUCTURED-LOGS.md", "message-types", typesTable},
@@ -125,57 +113,12 @@ func traceScreen(t *testing.T, bin string) string {
 	return "```console\n$ " + command + "\n...\n" + string(diagnosis[1]) + "```\n"
 }
 
-// ruleTables returns the sections of explain's list between the violations and the log formats.
-func ruleTables(t *testing.T, bin string) string {
-	_, list, _ := strings.Cut(raftdiagRun(t, bin, ".", 0, "explain"), "\nSafety violations\n")
-	list, _, ok := strings.Cut(list, "\n\nLog formats\n")
-	if !ok {
-		t.Fatal("explain does not list the violations and then the log formats")
-	}
-	list = regexp.MustCompile(`\n {3,}`).ReplaceAllString(list, " ") // wrapped titles
-	var w strings.Builder
-	for _, section := range strings.Split(list, "\n\n")[1:] {
-		rows := strings.Split(section, "\n  ")
-		fmt.Fprintf(&w, "## %s\n\n| Name | Meaning |\n| --- | --- |\n", rows[0])
-		for _, row := range rows[1:] {
-			name, title, _ := strings.Cut(row, " ")
-			fmt.Fprintf(&w, "| `%s` | %s |\n", name, strings.TrimSpace(title))
-		}
-		w.WriteString("\n")
-	}
-	return w.String()
-}
-
 func hypothesesTable() string {
 	var w strings.Builder
 	w.WriteString("| | Failure point | Meaning |\n| --- | --- | --- |\n")
 	for _, d := range hypotheses.Catalogue() {
 		if d.Class == "hypothesis" {
 			fmt.Fprintf(&w, "| %s | `%s` | %s |\n", d.ID, d.Name, d.Title)
-		}
-	}
-	return w.String()
-}
-
-func causesTable() string {
-	var w strings.Builder
-	w.WriteString("| Cause | Meaning | Failure points |\n| --- | --- | --- |\n")
-	for _, d := range hypotheses.Catalogue() {
-		if d.Class != "cause" {
-			continue
-		}
-		under := cmp.Or(strings.Join(d.Under, ", "), "any")
-		fmt.Fprintf(&w, "| `%s` | %s | %s |\n", d.Name, d.Title, under)
-	}
-	return w.String()
-}
-
-func violationsTable() string {
-	var w strings.Builder
-	w.WriteString("| Name | Meaning |\n| --- | --- |\n")
-	for _, d := range hypotheses.Catalogue() {
-		if d.Class == "violation" {
-			fmt.Fprintf(&w, "| `%s` | %s |\n", d.Name, d.Title)
 		}
 	}
 	return w.String()
@@ -252,6 +195,21 @@ func TestTwoCommands(t *testing.T) {
 	}
 	if !bytes.Contains(ci, []byte("<!-- commands -->")) {
 		t.Error(".ci/run does not take the commands from README.md")
+	}
+}
+
+// The README's lost write is an excerpt of the tutorial, which TestTutorialFromLogs runs.
+func TestLostWriteIsOfTheTutorial(t *testing.T) {
+	example := regexp.MustCompile("\\$ FAULT=[^`]*UNSAFE[^`]*").FindString(readPage(t, "README.md"))
+	if example == "" {
+		t.Fatal("README.md shows no lost write")
+	}
+
+	tutorial := readPage(t, "docs/TUTORIAL.md")
+	for line := range strings.Lines(example) {
+		if !strings.Contains(tutorial, line) {
+			t.Errorf("the tutorial lacks %q", line)
+		}
 	}
 }
 

@@ -60,6 +60,7 @@ func followTutorial(t *testing.T, root, part, inPicture string) {
 		switch language, text := block[1], block[2]; language {
 		case "console":
 			for _, step := range strings.Split(text, "\n$ ")[1:] {
+				step = strings.ReplaceAll(step, "\\\n", "") // a command may continue on the next line
 				command, shown, _ := strings.Cut(step, "\n")
 				run(command, shown)
 			}
@@ -80,7 +81,8 @@ func followTutorial(t *testing.T, root, part, inPicture string) {
 }
 
 func tutorialPart(t *testing.T, title string) string {
-	_, rest, _ := strings.Cut(readPage(t, "docs/TUTORIAL.md"), "\n## "+title+"\n")
+	tutorials := readPage(t, "docs/TUTORIAL.md") + readPage(t, "docs/TRACING-TUTORIAL.md")
+	_, rest, _ := strings.Cut(tutorials, "\n## "+title+"\n")
 	text, _, _ := strings.Cut(rest, "\n## ")
 	if !fencedBlock.MatchString(text) {
 		t.Fatalf("the tutorial has no commands under %q", title)

@@ -1,9 +1,3 @@
-// Package goshim adds tracing to every go command that another command runs, and records the tests that it starts.
-//
-// A [Session] links the raftdiag binary as go, first in PATH (tool.go). That shim sends each [Call] to the session, whose tracers
-// fill an [Overlay] (build.go), and then runs the real go with it. The overlay also hooks the tests (hook.go): each run makes a
-// directory for its trace and notes its outcome (journal.go). A wrapper sends the session the output of each test binary, so
-// nothing depends on what the command prints. A call that measures coverage also needs the overlay in its cover tool (cover*.go).
 package goshim
 
 import (

@@ -18,4 +18,38 @@
 //	historyrows.go  past incidents and routine events, counted by kind
 //
 // [Chronology] describes the lines in time order without judging them.
+//
+// # The state and its cause
+//
+// The newest line about each process, link and leader counts:
+//
+//   - leader: The winner of the highest term, whatever the clocks say, until it steps down, restarts, fails or loses its majority.
+//   - lost majority: Too many voters are absent, report no leader, reject the leader or cannot be reached by it. That is DOWN even
+//     if the leader does not step down.
+//   - a member that goes quiet: It counts as absent if its regular retries stop while those of its peers go on, and a peer then
+//     loses its leader.
+//   - "Since": The time at which the cluster lost its leader, or at which a peer first reported the missing member.
+//
+// Unless a line states a cause, such as a full disk, the cause is the first of these that applies now. The others are listed under
+// "Also".
+//
+//   - node-down, dead-voters: Members have exited, or refuse connections.
+//   - partition: Links between running members keep timing out.
+//   - unreachable: Members do not respond, and no line shows whether they run. After a single timeout it is only possible.
+//
+// A pause, packet loss or a slow network is inferred only while no other fault has begun or ended during the incident. If a system
+// logs no recovery, and a node's errors stop while its log goes on, the state is UNKNOWN with the time of the last error.
+//
+// # Thresholds
+//
+// Thresholds are multiples of the election timeout. raftdiag takes that from the logs, infers it from the campaigns if it is not
+// logged, and otherwise uses the system's default.
+//
+// The last problem in a long log decides its state. Each OK also needs evidence of health after the last warning.
+//
+//   - an outage or a fault, and a later line shows that it ended: RECOVERED
+//   - waits shorter than a quarter of the logged timeout: OK
+//   - one short burst of slow operations, at least 36 timeouts before the end: OK
+//   - another problem that stopped no node or write, at least 600 timeouts before the end: OK
+//   - five or more unplanned elections, at most 600 timeouts apart, up to the end: IMPAIRED (leader-flapping)
 package serverlogs

@@ -27,4 +27,17 @@
 //	end.go                   a library's trace: the work that is unfinished at its end
 //
 // Memory is bounded by the constants named most*, whatever the number of messages.
+//
+// # Limits
+//
+// The replay has these requirements and limits:
+//
+//   - The replay needs event lines from 2 to 63 nodes, including each boot and both ends of each RPC.
+//   - A library has rules of its own. A log counts as a library's, and is not replayed, if its boot event names one in tracer, or
+//     if it has ready events, heartbeat messages, or repeated state events without a saved vote.
+//   - --full lists the rules that the trace cannot decide under skipped-rules.
+//   - During a membership change, a majority of either configuration may commit. A pre-vote does not count as a vote, and does not
+//     start a term.
+//   - If lines are missing, only violations that the remaining lines state are UNSAFE.
+//   - Votes and commands are compared over the last 16,384 terms and indexes.
 package replay
