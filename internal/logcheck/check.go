@@ -105,7 +105,7 @@ func (in *logs) applyRules(r *Result) {
 				f.Evidence = []Quote{}
 			}
 
-			mayBeFault := mayBeOfProgram(f) && in.showsFailure()
+			mayBeFault := f.isCorroborated || mayBeOfProgram(f) && in.showsFailure()
 			if u.isHint || mayBeFault || u.readsMessages && in.restsOnGuess(f) {
 				r.Hints = append(r.Hints, f)
 			} else {

@@ -58,6 +58,10 @@ func (in *logs) showsFailure() bool {
 	})
 }
 
+func (in *logs) hasFailedWrites() bool {
+	return slices.ContainsFunc(in.report.Groups, func(g raftdiag.Group) bool { return g.Accounts != nil && g.Accounts.Writes.Failed > 0 })
+}
+
 // reaches reports whether the run gets as far as a statement. If it does not, the program may well have that statement.
 func (in *logs) reaches(s *stage.Stage, t *stage.Type) bool {
 	if !in.hasNeverWorked() {

@@ -47,7 +47,7 @@ type commitRange struct {
 	first, last raftdiag.Index
 }
 
-// maxRemembered bounds the deliveries and the ranges of a lane. The newest half is replaced once there are more.
+// maxRemembered bounds the deliveries, the ranges and the led terms of a lane. The newest half is replaced once there are more.
 const maxRemembered = 64
 
 func remember[T any](list []T, item T) []T {
@@ -73,6 +73,7 @@ type series struct {
 	rises    int
 	hasRisen bool // since it was last compared
 	wasEqual bool // to the end of the appends, when it was logged
+	atCommit int  // the rises to the newest commit index of the requests
 
 	// These count the idle periods in which it was 1 below the end of the appends, 1 above it, or anything else.
 	below, above, other int
@@ -199,6 +200,9 @@ func (x *indexes) observe(key seriesKey, value raftdiag.Index, at raftdiag.Posit
 	if s := x.series[i]; value > s.value {
 		s.value, s.at, s.hasRisen = value, at, true
 		s.rises++
+		if value == x.commit {
+			s.atCommit++
+		}
 		s.wasEqual = s.wasEqual || value == x.end
 		x.markBusy()
 	}

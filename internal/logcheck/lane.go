@@ -31,6 +31,7 @@ type lane struct {
 	terms map[termKey]*tally
 	// fullFrom is the lowest term that terms had no room for.
 	fullFrom raftdiag.Term
+	ledTerms []raftdiag.Term // by "role changed"
 
 	// These count whole messages, which name both ends, that the writer did not send or receive as the text says.
 	reversed, foreign [numSteps]tally
@@ -78,6 +79,8 @@ func (l *lane) add(e *raftdiag.Event, s *stage.Stage) {
 	case s.IsMessage():
 		l.addMessage(e)
 		return
+	case s == stage.RoleChanged && e.Role == raftdiag.Leader && e.Term > 0:
+		l.ledTerms = remember(l.ledTerms, e.Term)
 	case s == stage.Committed:
 		l.commits.add(e)
 	case s == stage.Progress && e.Has(raftdiag.HasPeer) && e.Match > 0:

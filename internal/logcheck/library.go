@@ -9,7 +9,7 @@ import (
 
 // findLibrary returns how a program on a library logs, or the zero value if the logs identify none.
 func (in *logs) findLibrary() snippet.Library {
-	if slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.tracer == "hashicorptrace" }) {
+	if in.hasHashicorpAdapter() {
 		return snippet.ForLibrary(raftdiag.HashicorpRaft, true)
 	}
 
@@ -20,4 +20,8 @@ func (in *logs) findLibrary() snippet.Library {
 		}
 	}
 	return snippet.ForLibrary(in.read.System(), hasHelper)
+}
+
+func (in *logs) hasHashicorpAdapter() bool {
+	return slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.tracer == "hashicorptrace" })
 }

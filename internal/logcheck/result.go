@@ -66,6 +66,8 @@ type Finding struct {
 	Evidence []Quote `json:"evidence"`
 
 	statements []*stage.Stage // that it is limited to; nil if it may concern any
+
+	isCorroborated bool // other lines support Otherwise, so it is only a hint
 }
 
 // A Quote is a line of a log, without the contents of entries.

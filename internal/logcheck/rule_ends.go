@@ -27,7 +27,7 @@ func findSwappedEnds(in *logs, g *group) *Finding {
 	}
 
 	for _, t := range g.terms {
-		if f := findReversedAppends(in, t); f != nil {
+		if f := findReversedAppends(in, g, t); f != nil {
 			return f
 		}
 		if f := findSharedFollower(in, g, t); f != nil {
@@ -95,14 +95,28 @@ func findReversedMessages(in *logs, g *group) *Finding {
 				Remedy:    fmt.Sprintf("Log %q there, with the writer as node.", right.Text),
 				Otherwise: "the program swaps the ends of its messages",
 				Evidence:  in.quote(t.at),
+
+				isCorroborated: l.isAtWrongAddress(step(s)),
 			}
 		}
 	}
 	return nil
 }
 
+// isAtWrongAddress reports whether the messages of a step name another node because they were meant for it: the writer sends
+// under the ID that it logs, and receives nothing under it.
+func (l *lane) isAtWrongAddress(s step) bool {
+	own := l.channels()
+	return !s.isSend() && len(own) > 0 && !slices.ContainsFunc(own, func(c *channel) bool { return !c.step.isSend() })
+}
+
+// claimsToLead reports whether a node logs that it has become the leader of a term. That statement has no ends to swap.
+func (g *group) claimsToLead(n raftdiag.NodeID, t term) bool {
+	return slices.ContainsFunc(g.lanes, func(l *lane) bool { return l.node == n && slices.Contains(l.ledTerms, t.number) })
+}
+
 // findReversedAppends finds two nodes of which each seems to lead the other.
-func findReversedAppends(in *logs, t term) *Finding {
+func findReversedAppends(in *logs, g *group, t term) *Finding {
 	for _, wrong := range t.appends {
 		right := find(t.appends, wrong.callee, wrong.caller)
 
@@ -120,6 +134,8 @@ func findReversedAppends(in *logs, t term) *Finding {
 			Remedy:    endsRemedy,
 			Otherwise: "both nodes lead the same term",
 			Evidence:  in.quote(wrong.steps[w].at, right.steps[r].at),
+
+			isCorroborated: g.claimsToLead(wrong.caller, t) && g.claimsToLead(right.caller, t),
 		}
 	}
 	return nil
@@ -147,6 +163,8 @@ func findSharedFollower(in *logs, g *group, t term) *Finding {
 				Remedy:    endsRemedy,
 				Otherwise: "both nodes lead the same term",
 				Evidence:  in.quote(x.steps[x.firstStep()].at, y.steps[y.firstStep()].at),
+
+				isCorroborated: g.claimsToLead(x.caller, t) && g.claimsToLead(y.caller, t),
 			}
 		}
 	}
@@ -287,6 +305,8 @@ func findForeignMessage(in *logs, g *group) *Finding {
 					Remedy:    "Log the writer's Raft ID as node.",
 					Otherwise: "messages reach the wrong node",
 					Evidence:  in.quote(t.at),
+
+					isCorroborated: l.isAtWrongAddress(step(s)),
 				}
 			}
 		}

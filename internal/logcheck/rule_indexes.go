@@ -32,11 +32,24 @@ func findOffByOne(in *logs, g *group) *Finding {
 			}
 
 			if len(off) > 0 {
-				return describeOffset(in, l, off, offset, len(off) == compared)
+				f := describeOffset(in, l, off, offset, len(off) == compared)
+				f.isCorroborated = !slices.ContainsFunc(off, func(s *series) bool { return !in.explainsOffset(s, offset) })
+				return f
 			}
 		}
 	}
 	return findNextAtMatch(in, g)
+}
+
+// explainsOffset reports whether other lines show a fault that gives a series its offset.
+func (in *logs) explainsOffset(s *series, offset int) bool {
+	// A leader that holds its newest entry back has a client that fails.
+	if offset > 0 {
+		return s.statement == stage.Proposed && in.hasFailedWrites()
+	}
+
+	// A follower that ignores the commit index of heartbeats logs the right one, with the next entry.
+	return !s.isLeader && s.atCommit == s.rises
 }
 
 // missesCommit reports whether a follower never logs a request whose commit index is the end of the appends, although its

@@ -84,6 +84,8 @@ func findSplitExchange(in *logs, g *group) *Finding {
 					Remedy:    spellingRemedy,
 					Otherwise: "two nodes lead the same term",
 					Evidence:  in.quote(x.steps[x.firstStep()].at, y.steps[y.firstStep()].at),
+
+					isCorroborated: in.hasHashicorpAdapter(), // it logs the IDs that the library uses
 				}
 				if x.caller == y.caller { // which name belongs to which follower is unknown
 					f.Text = fmt.Sprintf("The statements disagree on the followers' IDs: one has %s, and another %s.", in.name(a), in.name(b))

@@ -38,6 +38,9 @@ func findLoggedTwice(in *logs, g *group) *Finding {
 				Remedy:    fmt.Sprintf("Log it in one place: %s.", placeOf(c.step)),
 				Otherwise: otherwise,
 				Evidence:  in.quote(c.firstPair[:]...),
+
+				// Both ends have two lines, and a fault can explain why there are fewer replies.
+				isCorroborated: g.exchangeOf(l, c).isPaired[c.step.otherEnd()] && in.summariseRun().describeFault() != "",
 			}
 		}
 	}
@@ -56,13 +59,16 @@ func (l *lane) findDoubledLogger() *channel {
 	return channels[i]
 }
 
+func (g *group) exchangeOf(l *lane, c *channel) *exchange {
+	if c.step.isOfCaller() {
+		return find(g.links, l.node, c.peer)
+	}
+	return find(g.links, c.peer, l.node)
+}
+
 // isTwiceAnotherStep reports whether the repeats of a channel are a surplus over another step of the same messages.
 func (g *group) isTwiceAnotherStep(l *lane, c *channel) bool {
-	x := find(g.links, c.peer, l.node)
-	if c.step.isOfCaller() {
-		x = find(g.links, l.node, c.peer)
-	}
-
+	x := g.exchangeOf(l, c)
 	others := []step{c.step.counterpart()}
 	// Without replies between them, only fine timestamps tell pairs from heartbeats to a peer that is down half of the time.
 	if hasFineTimes := c.first.Time().Nanosecond()+c.last.Time().Nanosecond() > 0; x.steps[others[0]].lines == 0 && hasFineTimes {
