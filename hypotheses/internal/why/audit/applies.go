@@ -149,6 +149,7 @@ func (n *node) apply(l *line) {
 
 	n.compareApplied(l)
 	n.noteOlderEntry(l)
+	n.noteLateCommit(l)
 	n.checkApplyOrder(l, index)
 	n.applied = sighting{index, l.at}
 

@@ -35,6 +35,8 @@ type Breach struct {
 
 	// UsesReplyIndex is set if it takes the index of a reply from the reader, which may have inferred it.
 	UsesReplyIndex bool
+
+	step string // replaces that of the invariant, if set
 }
 
 // A Mark is a line with what it shows.
@@ -83,6 +85,9 @@ type run struct {
 	committedTerms map[int64]*committedRange // by the term of the entries
 	commands       map[int64]command         // by index
 
+	blankStarts map[timeline.Proof]bool // restarts in term 0 with an empty log
+	hasRestored bool                    // some restart has a term and entries
+
 	hasSharedID, hasLostWrites bool
 	comparedReigns             int // see checkSharedIndex
 }
@@ -117,6 +122,9 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	if len(r.Breaches) > 0 && r.findNumbering().hasBlankBeats {
 		r.IsOnLibrary = true
 	}
+
+	r.adviseOnBlankStarts()
+	r.adviseOnUnexplainedHarms()
 
 	result := r.Result
 	result.Suspects = generic.Filter(r.Breaches, func(b *Breach) bool { return b.Count >= b.least })

@@ -70,6 +70,20 @@ var CommandsDiffer = &Invariant{
 	CausedBy: append([]*Invariant{IndexReused}, CommittedConflict.CausedBy...),
 }
 
+// adviseOnUnexplainedHarms asks for the fields with which a cause of a harm could be tested. A program that omits a check of the protocol
+// often lacks its fields too.
+func (r *run) adviseOnUnexplainedHarms() {
+	if !r.IsOfProgram || r.IsOnLibrary || slices.ContainsFunc(r.Breaches, func(b *Breach) bool { return !b.IsHarm }) {
+		return
+	}
+
+	for _, b := range r.Breaches {
+		if i := slices.IndexFunc(b.CausedBy, func(v *Invariant) bool { return !r.Facts.Has(v.Needs) }); i >= 0 {
+			b.step = b.NextStep(false) + " To name the bug, also log " + phrase.List((b.CausedBy[i].Needs &^ r.Facts).List()) + "."
+		}
+	}
+}
+
 // checkSuccession compares the log of each leader with what the earlier ones have committed and acknowledged.
 func (r *run) checkSuccession() {
 	var committer, acknowledger *reign // those that got furthest
@@ -264,6 +278,7 @@ func (r *run) reportConflict(old, later entry) {
 		says = fmt.Sprintf("node %s committed entry %d of term %d, but node %s committed the earlier entry %d with the later term %d",
 			a.Node, old.index, old.term, b.Node, later.index, later.term)
 	}
+	r.checkLateCommit(old, later)
 	r.report(Breach{Invariant: CommittedConflict, Nodes: slices.Compact([]raftdiag.NodeID{a.Node, b.Node}), At: later.at, Says: says,
 		Lines: []Mark{mark(old.at, "term %d reaches entry %d", old.term, old.index), mark(later.at, "committed with term %d", later.term)}})
 }

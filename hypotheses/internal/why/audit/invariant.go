@@ -80,6 +80,11 @@ func (v *Invariant) NextStep(isOnLibrary bool) string {
 	return worded.NextStep(raftdiag.UnknownSystem)
 }
 
+// NextStep is that of the invariant, unless the lines narrow it.
+func (b *Breach) NextStep(isOnLibrary bool) string {
+	return cmp.Or(b.step, b.Invariant.NextStep(isOnLibrary))
+}
+
 // Parts returns the parts of a program that may be at fault.
 func (v *Invariant) Parts() []rules.Part {
 	if v.IsHarm {

@@ -148,6 +148,37 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 	n.blame(broken, l.at, n.reign.term, says, lines...)
 }
 
+// noteLateCommit reads an applied entry. It notes the commit of a deposed leader for an entry of its own that no follower has accepted,
+// and that no later leader has announced as committed:
+//
+//	proposed         index=7 term=2
+//	received message type=AppendEntriesReply term=3 success=false
+//	committed        commit=7
+//	applied          index=7 entry_term=2
+func (n *node) noteLateCommit(l *line) {
+	g, index := n.lastReign, l.index()
+	if g == nil || n.reign != nil || l.entryTerm() != g.term || index != n.committed.value {
+		return
+	}
+
+	isUnbacked := index > max(n.confirmed, n.told.value) && !n.mayBeTold
+	if isUnbacked && n.showsAccepts() && n.showsReceivedAppends && n.isComplete(n.lane, g.begin, l.at.I) {
+		g.lateCommit = n.committed
+	}
+}
+
+// checkLateCommit blames such a commit once a later term has committed another entry there. Until then, the message that
+// justifies it may only lack its line.
+func (r *run) checkLateCommit(old, later entry) {
+	for _, g := range r.reigns {
+		if commit := g.lateCommit; g.term == old.term && commit.value >= later.index && r.IsOfProgram {
+			r.blame(MinorityCommit, commit.at, g.term,
+				fmt.Sprintf("node %s was deposed, and then committed its entry %d although no follower had accepted it", g.lane.Node, commit.value),
+				mark(g.lastWrite.at, "its last write"), mark(commit.at, "no accept has arrived"))
+		}
+	}
+}
+
 // countMatches counts the leader, and the peers whose match index in the present reign covers an index.
 func (n *node) countMatches(index int64) int {
 	count := 1

@@ -50,6 +50,7 @@ type reign struct {
 
 	lateAnswer   sighting // the same after the reign
 	lateProposal timeline.Proof
+	lateCommit   sighting // see noteLateCommit
 
 	base   int64 // the commit index that it may have had before its term
 	backed int64 // the highest index that is known to need no further check

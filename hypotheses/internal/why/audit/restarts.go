@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -66,6 +67,7 @@ func (n *node) restart(k int) {
 		return
 	}
 
+	n.noteRestoredState()
 	n.checkLogKept(&old, &restart, last)
 	n.checkVoteKept(old.lastVote)
 	if restart.LosesTerm() && n.accuses(restart.Promise) {
@@ -76,6 +78,30 @@ func (n *node) restart(k int) {
 	}
 	if old.held.at.OK() && n.timeline.HasLeft(old.held.at) {
 		n.held, n.agreed = old.held, old.agreed
+	}
+}
+
+func (n *node) noteRestoredState() {
+	if !n.start.OK() {
+		return
+	}
+
+	switch s := lineAt(n.start); {
+	case s.term() > 0 && s.last() > 0:
+		n.hasRestored = true
+	case s.term() == 0 && n.startLast == 0:
+		put(&n.blankStarts, n.start, true)
+	}
+}
+
+// adviseOnBlankStarts changes the step for a restart that has lost everything, if another shows that the program does store its state.
+func (r *run) adviseOnBlankStarts() {
+	for _, b := range r.Breaches {
+		isOfRestart := b.Invariant == LogLost || b.Invariant == TermForgotten
+		if isOfRestart && r.hasRestored && slices.ContainsFunc(b.Lines, func(m Mark) bool { return r.blankStarts[m.At] }) {
+			b.step = "Unless its data was deleted, check that a kill cannot leave a half-written state file, " +
+				"and that a failed load stops the node. Another restart kept its state."
+		}
 	}
 }
 
