@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"slices"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
@@ -38,7 +40,53 @@ var OldTermKept = &Rule{
 	},
 	Proof: "the higher term", Needs: CoversTerm,
 	Stalls: NoLeader,
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findKeptTerm(recent.FromLeader...))},
+	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findOldTerm)},
+}
+
+func findOldTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+	if f := findKeptTerm(recent.FromLeader...)(s, n); f != nil {
+		return f
+	}
+	return findTermKeptByVoter(s, n)
+}
+
+// findTermKeptByVoter finds a node that refuses candidates without adopting their terms. The term of its reply may be set before it
+// adopts one, so only its own next campaign shows that:
+//
+//	received message peer=2 type=RequestVote term=7
+//	sending message  peer=2 type=RequestVoteReply term=6 granted=false
+//	sending message  peer=2 type=RequestVote term=7
+func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
+	// A node that has a leader may disregard candidates (Raft section 6). Once it campaigns, it has none.
+	run := s.Run(n)
+	if led := run.Where(func(l *recent.Line) bool { return slices.Contains(recent.FromLeader, l.Type) }).Last(); led != nil {
+		run = run.After(led)
+	}
+	campaigns := run.Sent(raftdiag.MsgVote)
+	if len(campaigns) == 0 || !s.hasRunningMajority() {
+		return nil
+	}
+
+	var found *Finding
+	terms := map[int64]bool{}
+	for _, b := range listBallots(run.After(campaigns[0])) {
+		if b.reply == nil || !b.reply.Fails() || b.reply.Term <= 0 {
+			continue
+		}
+
+		own := campaigns.After(b.reply).First()
+		if own != nil && b.reply.Term < own.Term && own.Term <= b.request.Term {
+			terms[own.Term] = true
+			found = blame(b.reply, len(terms), rule.Values{"got.term": b.reply.Term, "want.term": b.request.Term},
+				mark(b.request, "the higher term"), expect(b.reply, "term should be %d", b.request.Term), mark(own, "it had not adopted that term"))
+		}
+	}
+
+	if len(terms) < repeated {
+		return nil
+	}
+	found.Step = "On a RequestVote with a higher term, set currentTerm and reset votedFor before deciding on the vote"
+	return found.in(StepDownPart, VotePart)
 }
 
 // findKeptTerm returns a test for a node that keeps its term after several messages of some types with a higher one.
