@@ -31,7 +31,7 @@ func TestStress(t *testing.T) {
 		{noFault, "", `^OK The cluster passed 12 steps`, 0},
 		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Step: all-restart`, 3},
 		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1},
-		{noTruncation, "steady,stale-leader", `^UNSAFE .*Step: stale-leader.*conflicting entries`, 3},
+		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Step: stale-leader`, 3},
 	} {
 		ports = findFreePorts(ports + 1)
 		address := fmt.Sprint("127.0.0.1:", ports)

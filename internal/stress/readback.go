@@ -43,7 +43,10 @@ func (r *run) expectReads(since time.Time, isLast bool) error {
 
 	w := r.clients.acknowledgedSince(since)[0]
 	f := fail(raftdiag.StressUnreadable, "Acknowledged writes could not be read back from any node for %s.", phrase.Duration(r.Timeout))
-	f.Writes, f.Output = []int{w.n}, r.read(w.node, w.n).output
+	f.Writes = []int{w.n}
+	if last := r.read(w.node, w.n); !last.ok { // a slow cluster may have applied it by now
+		f.Output = last.output
+	}
 	return f
 }
 
@@ -168,9 +171,16 @@ func (r *run) describeLoss(missing map[*node][]write) *failure {
 	lost := slices.Concat(slices.Collect(maps.Values(missing))...)
 	numbers := slices.Compact(slices.Sorted(slices.Values(numbersOf(lost))))
 
-	f := fail(raftdiag.StressLost, "%s %s lost on %s, which %s later writes. The first is N=%d.",
+	// This tells a write that may never have committed from one that was applied, and lost afterwards.
+	history := "no read has found it"
+	if r.readBack[numbers[0]] {
+		history = "another read has found it"
+	}
+	first := lost[slices.Index(numbersOf(lost), numbers[0])]
+
+	f := fail(raftdiag.StressLost, "%s %s lost on %s, which %s later writes. The first is N=%d, sent to %s; %s.",
 		phrase.CountOf(len(numbers), "acknowledged write"), phrase.Plural(len(numbers), "was", "were"), phrase.List(names),
-		phrase.Plural(len(names), "has", "have"), numbers[0])
+		phrase.Plural(len(names), "has", "have"), first.n, first.node.name, history)
 	f.Nodes, f.Writes = names, numbers
 	return f
 }

@@ -113,6 +113,10 @@ func TestOutcomes(t *testing.T) {
 			says: "process c "},
 		"lost": {node: onRestart + "rm -f k*; " + mockNode, read: mockRead, steps: "all-restart", outcome: raftdiag.StressLost,
 			says: "lost on a, b and c"},
+		"never stored": {write: "mkdir first || : >k$N", read: mockRead, steps: "steady", outcome: raftdiag.StressLost,
+			says: "no read has found it"},
+		"lost on one": {write: ": >k$N", read: "[ $I$N != 3100001 ] && " + mockRead, steps: "steady", outcome: raftdiag.StressLost,
+			says: "another read has found it"},
 
 		"read finds all": {read: "true", outcome: unfinished, says: "never written"},
 		"setup fails":    {setup: "echo refused; false", outcome: unfinished, says: "refused"},

@@ -6,8 +6,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/audit"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // raftdiag stress kills and pauses nodes on purpose, and its clients have seen whether the cluster recovered. So its journal decides
@@ -175,14 +177,33 @@ func reportStress(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	hasFinding := len(g.Episodes) > 0 || a.Cause != nil
 	switch {
 	case a.Unsafe && len(g.Violations) > 0:
-	case answer.FailsAudit(g) && !(staging{run, g}).isStall():
+	case answer.FailsAudit(g) && staging{run, g}.fitsBreach():
 		if run.Outcome == raftdiag.StressLost {
 			answer.LeadWithLoss(a, run)
 		}
 	case isFault && hasFinding:
 	default:
 		*a = answer.OfStress(g)
+		staging{run, g}.askForResults(a)
 		return true
 	}
 	return false
+}
+
+// fitsBreach reports whether the first breach can explain how the step failed. A commit index that falls removes no entry, and an
+// entry that is applied again sets only its own key.
+func (s staging) fitsBreach() bool {
+	if breaches := s.group.Breaches(); s.run.Outcome == raftdiag.StressLost && len(breaches) > 0 {
+		return !slices.Contains([]string{audit.CommitLowered.Rule.Name, audit.ApplyAgain.Rule.Name}, breaches[0].Rule)
+	}
+	return !s.isStall()
+}
+
+// askForResults adds what the audit lacks to tell whether lost writes were acknowledged too early.
+func (s staging) askForResults(a *raftdiag.Answer) {
+	for _, v := range generic.Deref(s.group.Audit).Untested {
+		if s.run.Outcome == raftdiag.StressLost && v.Rule == audit.EarlyAnswer.Rule.Name {
+			a.Steps[0].Says += " To name the bug, also log " + phrase.List(v.Needs) + "."
+		}
+	}
 }

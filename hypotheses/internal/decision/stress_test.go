@@ -1,6 +1,7 @@
 package decision
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
@@ -151,5 +152,26 @@ func TestStoppedMembersDoNotRun(t *testing.T) {
 	s.markStopped()
 	if m := s.group.Members; m[0].Status != raftdiag.MemberDown || m[1].Status.IsAbsent() || m[2].Status != raftdiag.MemberUnreachable {
 		t.Errorf("got %+v", m)
+	}
+}
+
+func TestLossIsExplainedOnlyByWhatCanLoseWrites(t *testing.T) {
+	for _, c := range []struct {
+		outcome           raftdiag.StressOutcome
+		breach, untested  string
+		isExplained, asks bool
+	}{
+		{raftdiag.StressLost, "accept-retracted", "", true, false},
+		{raftdiag.StressBreach, "commit-lowered", "", true, false},
+		{raftdiag.StressLost, "commit-lowered", "answered-before-commit", false, true},
+		{raftdiag.StressLost, "apply-again", "commands-differ", false, false},
+		{raftdiag.StressNoWrites, "apply-again", "answered-before-commit", false, false},
+	} {
+		g := &raftdiag.Group{Stress: newStaging(c.outcome).run, Audit: &raftdiag.Audit{Breaches: []raftdiag.Deviation{{Rule: c.breach}},
+			Untested: []raftdiag.UntestedInvariant{{Rule: c.untested, Needs: []string{"an index"}}}}}
+		a := &raftdiag.Answer{Steps: []raftdiag.AnswerStep{{}}}
+		if isReplaced := reportStress(a, g); isReplaced == c.isExplained || strings.Contains(a.Steps[0].Says, "an index") != c.asks {
+			t.Errorf("%+v: got %+v", c, a)
+		}
 	}
 }
