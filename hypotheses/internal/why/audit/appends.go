@@ -57,6 +57,16 @@ type openAppends struct {
 	first               request
 	leastEnd, mostEnd   int64
 	leastTerm, mostTerm int64
+
+	carried carriedEntries
+}
+
+// carriedEntries are the entries of the open appends. Many handlers apply them before they reply.
+type carriedEntries struct {
+	previous, last int64 // of the longest append
+	older          entry // the highest of those indexes that is applied with a term below the leader's
+	awaited        int   // the appends that were open then, less the accepts since
+	mayBeRejected  bool
 }
 
 // A request is a received append, with the state in which it found the node.
@@ -88,6 +98,10 @@ func (n *node) follow(l *line, k *link) {
 	if o.count == 0 {
 		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
 		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
+		o.carried = carriedEntries{}
+	}
+	if l.entries() > 0 && l.leastEnd() > o.carried.last {
+		o.carried.previous, o.carried.last = l.index(), l.leastEnd()
 	}
 	o.count++
 	o.total++
@@ -137,6 +151,7 @@ func (n *node) answerAppend(l *line, k *link) {
 		n.forgetLog() // the request has no line
 		o.total, o.leastEnd, o.leastTerm, o.mostTerm = 0, l.index(), l.term(), l.term()
 	}
+	o.carried.mayBeRejected = o.carried.mayBeRejected || !isOpen || !l.succeeds()
 	if !l.Reject {
 		n.confirmed = max(n.confirmed, o.mostEnd)
 	} else if o.total == 1 && n.grown == o.first.at && n.mostLast == o.mostEnd && !n.hasOpenAppends() {
@@ -162,6 +177,7 @@ func (n *node) answerAppend(l *line, k *link) {
 			n.confirmRetraction(&o.first)
 		}
 		n.hold(l, o, isSingle)
+		n.confirmOlderEntry(l, o)
 	case l.Reject && isSingle:
 		n.checkRetraction(l, &o.first)
 		n.checkUnconfirmed(l.at, o.first.previous+1, o.first.commit)

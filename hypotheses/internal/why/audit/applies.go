@@ -168,10 +168,28 @@ type olderEntry struct{ applied, held entry }
 
 func (n *node) noteOlderEntry(l *line) {
 	term := l.entryTerm()
-	if term <= 0 || term >= n.held.term || l.index() > n.held.index || !n.held.at.OK() {
+	if term <= 0 {
 		return
 	}
-	put(&n.olderEntries, ballot{n.id, n.held.term}, olderEntry{entry{term, l.index(), l.at}, n.held})
+
+	applied := entry{term, l.index(), l.at}
+	if term < n.held.term && applied.index <= n.held.index && n.held.at.OK() {
+		put(&n.olderEntries, ballot{n.id, n.held.term}, olderEntry{applied, n.held})
+	}
+	for _, k := range n.links {
+		if c := &k.appends.carried; term < k.appends.leastTerm && c.previous < applied.index && applied.index <= c.last {
+			c.older, c.awaited = applied, k.appends.count
+		}
+	}
+}
+
+// confirmOlderEntry reads an accept. Once there is one for each append that was open when an entry was applied, its carrier has one too.
+func (n *node) confirmOlderEntry(reply *line, o *openAppends) {
+	c := &o.carried
+	c.awaited--
+	if c.awaited == 0 && !c.mayBeRejected {
+		put(&n.olderEntries, ballot{n.id, o.mostTerm}, olderEntry{c.older, entry{o.mostTerm, c.last, reply.at}})
+	}
 }
 
 // checkOlderEntries checks that those entries precede the leader's own.
