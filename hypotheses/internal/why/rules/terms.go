@@ -70,7 +70,9 @@ func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
 	var found *Finding
 	terms := map[int64]bool{}
 	for _, b := range listBallots(run.After(campaigns[0])) {
-		if b.reply == nil || !b.reply.Fails() || b.reply.Term <= 0 {
+		// A refusal explains nothing if a leader was elected in spite of it.
+		isOvercome := s.Reign != nil && s.Reign.Term >= b.request.Term
+		if isOvercome || b.reply == nil || !b.reply.Fails() || b.reply.Term <= 0 {
 			continue
 		}
 

@@ -38,6 +38,10 @@ type wait struct {
 }
 
 func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
+	if f := s.findWaitToAnswer(n); f != nil {
+		return f
+	}
+
 	var found *Finding
 	count, isAwake := 0, false
 	for _, w := range slices.Concat(s.listWaitsToLead(n), s.listWaitsToCommit(n), s.listWaitsToSend(n)) {

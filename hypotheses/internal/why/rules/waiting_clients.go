@@ -1,0 +1,52 @@
+package rules
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// findWaitToAnswer finds a leader that keeps committing, and whose writes stopped succeeding just when one follower fell silent:
+//
+//	received message peer=3 type=AppendEntriesReply     the last from node 3
+//	proposal done    index=6                            the last success
+//	proposed         index=7
+//	committed        commit=7                           and so on
+func (s *Symptom) findWaitToAnswer(n raftdiag.NodeID) *Finding {
+	if s.Reign == nil || s.Reign.Leader != n || s.Steps&Told == 0 {
+		return nil
+	}
+
+	run := s.Run(n)
+	success := run.Of(raftdiag.Replied).Where(func(l *recent.Line) bool { return l.Text == "" }).Last()
+	if success == nil {
+		return nil
+	}
+
+	commit, committed := recent.Committed(run.Until(s.Due()))
+	waiting := run.After(success).Of(raftdiag.Proposed).Where(func(l *recent.Line) bool { return l.Index > 0 && l.Index <= commit })
+	if len(waiting) < repeated {
+		return nil
+	}
+
+	// A state machine that stopped at the same write explains as much. One that had stopped before it holds up no client.
+	applied := run.Of(raftdiag.Applied).Highest(recent.IndexOf)
+	if applied != recent.Unknown && applied >= success.Index && applied < waiting.Last().Index {
+		return nil
+	}
+
+	answered := run.Before(success).Of(raftdiag.Proposed).Last()
+	for _, peer := range s.Voters {
+		heard := run.With(peer).Received().Last()
+		if heard == nil || answered == nil || heard.At < answered.At || heard.At > waiting[0].At {
+			continue
+		}
+
+		f := blame(waiting[0], len(waiting), rule.Values{"peer": phrase.NodeID(peer)}, mark(heard, "the last from that node"),
+			expect(waiting[0], "no write succeeds from here on"), mark(committed, "a majority has them"))
+		f.Step = "Answer the client once a majority has its entry, and do not wait for a call to each follower in the write handler"
+		return f.in(ClientPart, SendPart).saying("{Node} kept committing writes, but acknowledged none after {peer} stopped responding")
+	}
+	return nil
+}
