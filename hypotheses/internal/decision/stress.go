@@ -182,6 +182,7 @@ func reportStress(a *raftdiag.Answer, g *raftdiag.Group) bool {
 			answer.LeadWithLoss(a, run)
 		}
 	case isFault && hasFinding:
+		staging{run, g}.putBreachFirst(a)
 	default:
 		*a = answer.OfStress(g)
 		staging{run, g}.askForResults(a)
@@ -204,6 +205,17 @@ func (s staging) askForResults(a *raftdiag.Answer) {
 	for _, v := range generic.Deref(s.group.Audit).Untested {
 		if s.run.Outcome == raftdiag.StressLost && v.Rule == audit.EarlyAnswer.Rule.Name {
 			a.Steps[0].Says += " To name the bug, also log " + phrase.List(v.Needs) + "."
+		}
+	}
+}
+
+// putBreachFirst replaces the next step after a crash, since a broken invariant can make correct code crash. The earlier steps have
+// passed the audit, so the breach is recent.
+func (s staging) putBreachFirst(a *raftdiag.Answer) {
+	for _, d := range s.group.Breaches() {
+		if s.run.Outcome == raftdiag.StressExited && d.Explains {
+			a.Also = generic.Filter(a.Also, func(text string) bool { return text != answer.SayDeviation(&d) })
+			a.Steps = []raftdiag.AnswerStep{{Says: "First fix what may have led to the crash. " + d.Summary + " " + d.NextStep}}
 		}
 	}
 }

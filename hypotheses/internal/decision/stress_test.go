@@ -175,3 +175,15 @@ func TestLossIsExplainedOnlyByWhatCanLoseWrites(t *testing.T) {
 		}
 	}
 }
+
+func TestBreachIsFixedBeforeACrash(t *testing.T) {
+	breaches := []raftdiag.Deviation{{NextStep: "Reject it.", Explains: true}, {NextStep: "Later."}}
+	for outcome, want := range map[raftdiag.StressOutcome]string{raftdiag.StressExited: "Reject it.", raftdiag.StressNoWrites: "Its own."} {
+		g := &raftdiag.Group{Stress: newStaging(outcome).run, Audit: &raftdiag.Audit{Breaches: breaches}, Episodes: []raftdiag.Episode{{}}}
+		a := &raftdiag.Answer{State: raftdiag.Down, Steps: []raftdiag.AnswerStep{{Says: "Its own."}}}
+		reportStress(a, g)
+		if !strings.HasSuffix(a.Steps[0].Says, want) {
+			t.Errorf("%s: got %+v", outcome, a.Steps)
+		}
+	}
+}
