@@ -105,6 +105,7 @@ func (r *run) checkSuccession() {
 			acknowledger = g
 		}
 		r.checkLateAnswer(g, r.reigns[k+1:])
+		r.checkLateWrite(g, r.reigns[k+1:])
 		r.checkOlderEntries(g)
 		r.noteCommitsOf(g)
 	}

@@ -50,6 +50,7 @@ type reign struct {
 
 	lateAnswer   sighting // the same after the reign
 	lateProposal timeline.Proof
+	lateWrite    entry    // the first that it proposes in a later term, without leading that
 	lateCommit   sighting // see noteLateCommit
 
 	base   int64 // the commit index that it may have had before its term
@@ -155,6 +156,10 @@ func (n *node) propose(l *line) {
 		n.openReign(l)
 	}
 
+	if old := n.lastReign; old != nil && l.term() > old.term && !old.lateWrite.at.OK() {
+		old.lateWrite = entry{l.term(), index, l.at}
+	}
+
 	// A follower may log a write that it forwards, with the leader's index.
 	g := n.reign
 	isOfReign := g != nil && (l.term() == g.term || l.term() == unknown)
@@ -181,6 +186,34 @@ func (n *node) checkReuse(l *line, first timeline.Proof) {
 		n.blame(IndexReused, l.at, g.term, fmt.Sprintf("leader %s gave two writes the index %d in term %d", n.id, l.Index, g.term),
 			mark(first, "the first write"), mark(g.sent.at, "entries up to %d are sent", g.sent.value),
 			mark(l.at, "index should be above %d", g.sent.value))
+	}
+}
+
+// checkLateWrite blames a deposed leader for a write in its successor's term. A forwarded write has the same line, so that takes two
+// commands with its index and its term.
+//
+//	node1.log  role changed role=follower term=3
+//	node1.log  proposed     index=7 term=3
+//	node1.log  applied      index=7 entry_term=3 hash=5c1e
+//	node2.log  applied      index=7 entry_term=3 hash=90ab
+func (r *run) checkLateWrite(old *reign, later []*reign) {
+	write := old.lateWrite
+	isSuccessor := func(g *reign) bool { return g.term == write.term && g.lane != old.lane }
+	if !write.at.OK() || !slices.ContainsFunc(later[:min(len(later), mostRivals)], isSuccessor) {
+		return
+	}
+
+	isOtherEntry := func(m Mark) bool {
+		applied := lineAt(m.At)
+		return applied.index() != write.index || applied.entryTerm() != write.term
+	}
+	hasDiverged := slices.ContainsFunc(r.Breaches, func(b *Breach) bool {
+		return b.Invariant == CommandsDiffer && slices.Contains(b.Nodes, old.lane.Node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
+	})
+	if hasDiverged {
+		r.blame(UnelectedLeader, write.at, write.term,
+			fmt.Sprintf("node %s appended write %d in term %d, which another node leads", old.lane.Node, write.index, write.term),
+			mark(old.firstSend, "it led term %d", old.term), mark(write.at, "should be refused"))
 	}
 }
 
