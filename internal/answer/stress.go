@@ -84,7 +84,8 @@ func AdviseOnStress(run *raftdiag.StressRun) string {
 	case raftdiag.StressBehind:
 		return "Check that the node has joined, that the leader reconnects to it and resends what it lacks, and that it applies those entries."
 	case raftdiag.StressNoMajority:
-		return "Check that the write command tests the reply, and that the server reports success only after the entry is committed."
+		return "Check that the write command tests the reply, that the server reports success only after the entry is committed, " +
+			"and that its quorum counts all voters, also unreachable ones."
 	case raftdiag.StressUnreadable:
 		return "Check that the read command fits the write command, that each $N has its own key, " +
 			"and that the server reports success only after the entry is applied."
