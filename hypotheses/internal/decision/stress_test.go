@@ -127,6 +127,7 @@ func TestStressHeadline(t *testing.T) {
 		"a loss after a risk":   {raftdiag.StressLost, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, false},
 		"a loss without lines":  {raftdiag.StressLost, raftdiag.Answer{Unsafe: true}, raftdiag.Group{}, false},
 		"a risk beside a stall": {raftdiag.StressNoWrites, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, false},
+		"no breach":             {raftdiag.StressNoMajority, raftdiag.Answer{}, raftdiag.Group{}, false},
 		"a risk":                {raftdiag.StressBreach, raftdiag.Answer{}, raftdiag.Group{Violations: violations}, true},
 	} {
 		c.group.Stress, c.answer.Headline = newStaging(c.outcome).run, "The logs show it."
