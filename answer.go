@@ -543,38 +543,3 @@ const (
 	LatentLevel DeviationLevel = "latent" // it is broken, without harm in this run
 	HintLevel   DeviationLevel = "hint"   // a correct program, or a passing test, can do this too
 )
-
-// A Scene is the cluster at the moment of a deviation.
-type Scene struct {
-	Nodes []SceneNode `json:"nodes"`
-	Steps []SceneStep `json:"steps"` // about twenty messages and the offending step, in order
-}
-
-// A SceneNode is the state of a node right after the offending step.
-type SceneNode struct {
-	Node         string       `json:"node"`
-	Role         string       `json:"role"` // leader, candidate, follower or stopped
-	Term         uint64       `json:"term"`
-	Log          []EntryRange `json:"log,omitzero"` // nil if the trace does not show it
-	Commit       uint64       `json:"commit"`
-	CommitBefore uint64       `json:"commit_before"`      // before the step
-	Injected     string       `json:"injected,omitempty"` // what the test did to it: disconnected or crashed
-}
-
-// An EntryRange is a range of log entries of one term.
-type EntryRange struct {
-	First uint64  `json:"first"`
-	Last  uint64  `json:"last"`
-	Term  *uint64 `json:"term"` // nil if the trace does not show it
-}
-
-// A SceneStep is a message, or an action of one node.
-type SceneStep struct {
-	From        string `json:"from"`
-	To          string `json:"to,omitempty"` // empty for an action
-	Label       string `json:"label"`        // such as "AppendEntries term=2 prev=4/1 entries=2 commit=3"
-	At          Where  `json:"at"`
-	IsRejection bool   `json:"rejection,omitempty"`
-	IsLost      bool   `json:"lost,omitempty"` // no line shows that it arrived
-	IsOffending bool   `json:"offending,omitempty"`
-}

@@ -79,6 +79,26 @@ type Latency struct {
 	Nodes []StepLatency `json:"nodes"` // by step and node, also for followers that no quorum waited for
 
 	Slowdown *Slowdown `json:"slowdown,omitempty"`
+
+	Slow *SlowWrites `json:"slow,omitempty"` // nil if no write takes much longer than the median
+
+	// SlowFollowers are the steps of the followers that are often far slower than the commits, which did not wait for them.
+	SlowFollowers []StepLatency `json:"slow_followers,omitzero"`
+
+	// Since and Until are RFC 3339. They are set if the figures cover only the writes that begin in a time range.
+	Since string `json:"since,omitempty"`
+	Until string `json:"until,omitempty"`
+}
+
+// SlowWrites are the measured writes that take several times the median latency.
+type SlowWrites struct {
+	Count  int           `json:"count"`
+	Median time.Duration `json:"median_ns"`
+
+	// Step is where they spend most of their time. It is empty if there is no such step, or the logs do not show it.
+	Step    LatencyStep `json:"step,omitempty"`
+	Percent int         `json:"percent,omitempty"` // of their time
+	Nodes   []string    `json:"nodes,omitzero"`    // as in [StepTime]
 }
 
 // A StepLatency sums up one step.

@@ -83,6 +83,8 @@ type Transcript struct {
 	Names     NodeNames      `json:"names,omitempty"` // of the nodes whose IDs are strings
 
 	Exchange *Exchange `json:"exchange,omitempty"` // set if one line was asked for
+	Election *Election `json:"election,omitempty"` // set if one term was asked for
+	Scene    *Scene    `json:"scene,omitempty"`    // of that line or term
 
 	// Losses are the statements of a traced program at which messages end that the group still needs. No filter applies to them.
 	Losses []Deviation `json:"losses,omitzero"`

@@ -505,3 +505,9 @@ func recovered(err *error) {
 
 // Between limits a report to a time range, as [hypotheses.Between] does.
 func Between(r *raftdiag.Report, since, until raftdiag.Stamp) { hypotheses.Between(r, since, until) }
+
+// Between is [Between] for the report on l. It also limits the latencies to the time range, which needs the logs.
+func (l *Logs) Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
+	hypotheses.LimitLatencies(r, l.Timelines, since, until)
+	Between(r, since, until)
+}

@@ -1,6 +1,7 @@
 package diagnose
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -13,13 +14,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Line is what one line of the logs belongs to: an exchange of messages, or else an entry.
+// A Line is what one line of the logs belongs to: an exchange of messages, an entry, or neither.
 type Line struct {
 	At   raftdiag.Position
 	Life *timeline.Timeline
 
-	Exchange *raftdiag.Exchange // nil if the line is about an entry
-	Index    raftdiag.Index
+	Exchange *raftdiag.Exchange // nil if the line is about no message
+	Index    raftdiag.Index     // 0 for a message, and for a line such as a start or a change of role
 }
 
 // ParsePosition reads FILE:LINE.
@@ -54,7 +55,7 @@ func (l *Logs) FindLine(at raftdiag.Position) (*Line, error) {
 			isFound = slices.ContainsFunc(lives, func(t *timeline.Timeline) bool { return t.FindLine(at).OK() })
 		})
 		if isFound {
-			return explainLine(l.Timelines.Build(group), at)
+			return explainLine(l.Timelines.Build(group), at), nil
 		}
 	}
 	return nil, fmt.Errorf("%s is not a message, a proposal or a commit that was read (hint: raftdiag events lists those that were)", at)
@@ -73,6 +74,11 @@ func (l *Logs) findInput(name string) (*raftdiag.Input, error) {
 		}
 	}
 
+	// The report on a pipe calls its input "-", also once that is kept in a file.
+	if name == "-" && len(l.Inputs) == 1 {
+		return &l.Inputs[0], nil
+	}
+
 	switch len(found) {
 	case 0:
 		return nil, fmt.Errorf("%s is not among the inputs (hint: pass the logs of all nodes, and name one as the report does)", name)
@@ -83,28 +89,22 @@ func (l *Logs) findInput(name string) (*raftdiag.Input, error) {
 }
 
 // explainLine returns what a line of one of the lives belongs to.
-func explainLine(lives []*timeline.Timeline, at raftdiag.Position) (*Line, error) {
+func explainLine(lives []*timeline.Timeline, at raftdiag.Position) *Line {
 	t := lives[slices.IndexFunc(lives, func(t *timeline.Timeline) bool { return t.FindLine(at).OK() })]
 	p := t.FindLine(at)
 
 	line := &Line{At: at, Life: t, Exchange: t.ExchangeOf(p)}
-	if line.Exchange != nil {
-		return line, nil
+	if line.Exchange == nil {
+		line.Index = findIndex(t, p)
 	}
-
-	line.Index = findIndex(t, p)
-	if line.Index == 0 {
-		return nil, fmt.Errorf("%s is a line of kind %s, and belongs to no single message or entry (hint: select a message or a commit)",
-			at, p.Event().Kind)
-	}
-	return line, nil
+	return line
 }
 
 // findIndex returns the entry that a line is about, or 0. Of several, it is the last.
 func findIndex(t *timeline.Timeline, p timeline.Proof) raftdiag.Index {
 	switch e := p.Event(); e.Kind {
 	case raftdiag.Proposed, raftdiag.Waiting, raftdiag.ProposalTimedOut, raftdiag.Appended, raftdiag.EntryCommitted, raftdiag.Applied,
-		raftdiag.ApplyFailed, raftdiag.Replied:
+		raftdiag.ApplyFailed, raftdiag.Replied, raftdiag.RuleBroken:
 		return e.Index
 	case raftdiag.Committed, raftdiag.HardStateSaved:
 		return max(e.Commit, e.Last)
@@ -122,11 +122,7 @@ func findIndex(t *timeline.Timeline, p timeline.Proof) raftdiag.Index {
 
 // DescribeExchange returns the exchange of a line with its quotes. r is the report on the logs.
 func (l *Logs) DescribeExchange(r *raftdiag.Report, line *Line, showsPayloads bool) *report.ExchangePath {
-	g := &raftdiag.Group{}
-	if k := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == line.Life.Group }); k >= 0 {
-		g = &r.Groups[k]
-	}
-
+	g := cmp.Or(findGroup(r, line.Life.Group), &raftdiag.Group{})
 	quote := func(at raftdiag.Position) raftdiag.Quote {
 		text := l.Text(at)
 		return raftdiag.Quote{Source: at.Source, Line: at.Line, Text: text, Masked: l.MaskMapped(text), ShowsPayload: showsPayloads}

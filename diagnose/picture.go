@@ -54,6 +54,9 @@ func (l *Logs) draw(in picture.Input, messages bool) *picture.Model {
 		if len(in.Group.Ledgers.Pairs) > 0 {
 			in.Sequence = l.findSubject(r, in.Group, lives, Options{}).drawer(lives)
 		}
+		in.Scenes = func(a *raftdiag.Answer, hasWrite bool) []raftdiag.Scene {
+			return l.drawFindings(a, in.Group, lives, hasWrite)
+		}
 		if in.Group.Latency != nil {
 			in.Writes = plotWrites(last, in.Group)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -55,7 +56,8 @@ func plotWrites(t *timeline.Timeline, g *raftdiag.Group) (points []picture.Timed
 	var columns [plotColumns]plotColumn
 	width := max(to-from, 0)/plotColumns + 1
 	columnOf := func(w *timeline.Write) raftdiag.Stamp { return min(max((w.Start.Time()-from)/width, 0), plotColumns-1) }
-	for w := range t.Writes().All(timeline.Filter{}) {
+	period := timeline.Filter{Since: phrase.DecodeStamp(&g.Latency.Since), Until: phrase.DecodeStamp(&g.Latency.Until)}
+	for w := range t.Writes().All(period) {
 		columns[columnOf(w)].add(w)
 	}
 

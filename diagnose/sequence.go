@@ -78,7 +78,11 @@ func (d *entryDrawer) drawTimed(w *timeline.Write) *sequence.Diagram {
 			x.Links = append(x.Links, timeline.LinkExchange{Node: link.Node, Lines: lines})
 		}
 	}
-	return sequence.NewTimed(sequence.Input{Group: d.group, Committed: d.convert(x), Resolution: d.t.Resolution()})
+
+	// A later leader may have committed the same index again.
+	entry := d.convert(x)
+	entry.Times = describeTimes(d.t, d.group, w)
+	return sequence.NewTimed(sequence.Input{Group: d.group, Committed: entry, Resolution: d.t.Resolution()})
 }
 
 // convertCommitted is convert for a committed entry. Its arrows are the messages from which its times come.

@@ -18,10 +18,7 @@ func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeli
 		return nil, nil
 	}
 
-	var g *raftdiag.Group
-	if k := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == lives[0].Group }); k >= 0 {
-		g = &r.Groups[k]
-	}
+	g := findGroup(r, lives[0].Group)
 	s := l.findSubject(r, g, lives, o)
 
 	var parts []report.TimelinePart
@@ -39,6 +36,10 @@ func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeli
 		if f.Index == 0 {
 			part.Links = nameLinks(links, t)
 			events = append(events, listEvents(t, links, g, f)...)
+		}
+		isOfAll := f.Index == 0 && f.From == 0 && f.To == 0
+		if isOfAll && t == s.life || f.Index != 0 && part.Write.IsDisputed {
+			part.Scenes = l.drawFindings(answerOn(r, g), g, lives, s.hasDiagram())
 		}
 		parts = append(parts, part)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/scene"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -41,6 +42,8 @@ type subject struct {
 	openPoints []string
 	outage     *raftdiag.Episode
 
+	harm []raftdiag.Quote // the proof of a safety violation
+
 	patience    timeline.Patience
 	isUncounted bool // the rows H1 to H3 count another period than the wait of the write
 }
@@ -62,6 +65,15 @@ func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timel
 	s.patience = hypotheses.Patience(s.life, l.judgeOptions(o))
 	a := answerOn(r, g)
 	if a == nil {
+		return s
+	}
+
+	if a.Unsafe {
+		s.harm = a.Proof
+	}
+
+	// The path of the write would show the changed response, such as a rejection, as the follower's.
+	if d := answer.MainDeviation(g); d != nil && d.Rule == scene.MessageChanged && g.Replay == nil {
 		return s
 	}
 
@@ -147,6 +159,7 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 		}
 	}
 
+	w.Result, w.IsDisputed = findResult(w, t), s.disputes(w, t)
 	addClocks(w, t)
 	if w.Outcome != report.WriteReplaced {
 		timed := t.Writes().Find(index)
@@ -216,4 +229,40 @@ func addClocks(w *report.WritePath, t *timeline.Timeline) {
 	for k := range w.Nodes { // in the order of t.Nodes
 		w.Nodes[k].Offset, _ = t.Offset(t.Nodes[leader], t.Nodes[k])
 	}
+}
+
+// findResult returns the first result with the index of a write that its leader logs, before it uses that index again or restarts.
+func findResult(w *report.WritePath, t *timeline.Timeline) *report.WriteResult {
+	if w.Appended == nil {
+		return nil
+	}
+	p := t.FindLine(raftdiag.Position{Source: w.Appended.Source, Line: w.Appended.Line})
+	if !p.OK() {
+		return nil
+	}
+
+	_, hi := p.Lane.Bounds()
+	for i := p.I + 1; i < hi; i++ {
+		e := p.Lane.Event(i)
+		isOwn, isTimeout := uint64(e.Index) == w.Index, e.Kind == raftdiag.ProposalTimedOut
+		switch {
+		case e.Kind == raftdiag.Booted, isOwn && e.Kind == raftdiag.Proposed:
+			return nil
+		case isOwn && (isTimeout || e.Kind == raftdiag.Replied):
+			return &report.WriteResult{Instant: report.Instant{Time: e.Time, Source: e.Pos.Source, Line: e.Pos.Line},
+				Node: w.Leader, HasFailed: isTimeout || e.Text != "", IsTimeout: isTimeout}
+		}
+	}
+	return nil
+}
+
+// disputes reports whether the answer is a safety violation, and quotes the index of a write or that index has had another entry.
+func (s *subject) disputes(w *report.WritePath, t *timeline.Timeline) bool {
+	if len(s.harm) > 0 && w.Earlier > 0 {
+		return true
+	}
+	return slices.ContainsFunc(s.harm, func(q raftdiag.Quote) bool {
+		p := t.FindLine(q.Position())
+		return p.OK() && uint64(findIndex(t, p)) == w.Index
+	})
 }

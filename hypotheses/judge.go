@@ -142,7 +142,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 			}
 
 			if i == 0 || atLeast <= raftdiag.MostTables || groups[i].Verdict != raftdiag.Healthy {
-				groups[i].Latency = latency.Measure(lives[len(lives)-1])
+				groups[i].Latency = latency.Measure(lives[len(lives)-1], &groups[i], timeline.Filter{})
 			}
 		})
 		if isCutOff {

@@ -5,7 +5,9 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/latency"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The latency of a group is a measurement, and no judge reads it. This file only keeps it with its group.
@@ -28,16 +30,45 @@ func restoreLatency(g *raftdiag.Group, l *raftdiag.Latency) {
 	}
 
 	g.Latency = l
-	for i := range l.Nodes {
-		l.Nodes[i].Node = findName(g, l.Nodes[i].Node)
+	for _, rows := range [][]raftdiag.StepLatency{l.Nodes, l.SlowFollowers} {
+		for i := range rows {
+			rows[i].Node = findName(g, rows[i].Node)
+		}
 	}
-	if l.Slowdown == nil {
+
+	rename := func(ids []string) {
+		for i, id := range ids {
+			ids[i] = findName(g, id)
+		}
+	}
+	if l.Slow != nil {
+		rename(l.Slow.Nodes)
+	}
+	if l.Slowdown != nil {
+		for _, s := range l.Slowdown.Steps {
+			rename(s.Nodes)
+		}
+	}
+}
+
+// LimitLatencies measures the latencies of r again, for the writes that begin in a time range. all are the logs of r.
+func LimitLatencies(r *raftdiag.Report, all *timeline.Timelines, since, until raftdiag.Stamp) {
+	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
 		return
 	}
-	for _, s := range l.Slowdown.Steps {
-		for i, id := range s.Nodes {
-			s.Nodes[i] = findName(g, id)
+
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		if g.Latency == nil {
+			continue
 		}
+
+		g.Latency = nil
+		all.Visit(g.Group, func(lives []*timeline.Timeline) {
+			measured := raftdiag.Group{Latency: latency.Measure(lives[len(lives)-1], g, timeline.Filter{Since: since, Until: until})}
+			nameNodes(&measured, all.Names)
+			restoreLatency(g, measured.Latency)
+		})
 	}
 }
 

@@ -324,3 +324,6 @@ func (r *Result) rawLine(s *source, line int64) string {
 	}
 	return string(bytes.ToValidUTF8(bytes.TrimSpace(raw[:min(len(raw), longestSample)]), nil))
 }
+
+// ShiftNote is the note of a result whose indexes are the logged ones plus 1.
+const ShiftNote = meaning.ShiftNote

@@ -80,7 +80,8 @@ func (b *builder) applyAbsences(tracks [][]*track) {
 			if isDown && !b.Group.IsStatusInferred {
 				n.splitRun(gap)
 			}
-			if isAbsent || b.isReplacedDuring(i, gap) {
+			isGone := gap.from >= n.Runs[len(n.Runs)-1].Last && b.Group.Members.StatusOf(name).IsAbsent()
+			if isAbsent || isGone || b.isReplacedDuring(i, gap) {
 				n.suspendRoles(gap, !isDown)
 			}
 		}

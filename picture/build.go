@@ -33,6 +33,9 @@ type Input struct {
 	Mask     func(line string) string                  // gives a line its [raftdiag.Quote.Masked]
 	Writer   func(raftdiag.Position) raftdiag.NodeID   // attributes a line of a log that several nodes share
 	Writes   []TimedWrite                              // for the plot of latencies
+
+	// Scenes draws the findings of an answer. hasWrite says that the page has its stuck write. It may be nil.
+	Scenes func(a *raftdiag.Answer, hasWrite bool) []raftdiag.Scene
 }
 
 // Worst returns the group that the report's answer is about. Without an answer it is the

@@ -18,6 +18,7 @@ func (b *builder) incidents() {
 		return
 	}
 	b.m.Sequence = b.drawWrite(nil)
+	b.m.Scenes = b.drawScenes(b.answer, b.m.Sequence)
 
 	table := b.m.Screen.Incidents
 	if table == nil {
@@ -40,6 +41,7 @@ func (b *builder) incidents() {
 		} else if a := answers.OfIncident(b.Group, &x); a != nil {
 			incident.Sequence = b.drawWrite(newSubject(&b.Group.Episodes[x.Episodes[0]], x.FailurePoint, x.OpenPoints))
 			incident.View = b.viewOf(source, a, &x)
+			incident.View.Scenes = b.drawScenes(a, incident.Sequence)
 		}
 		b.m.Incidents = append(b.m.Incidents, incident)
 	}
@@ -83,6 +85,27 @@ func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
 
 	b.quoteSequence(d)
 	return d
+}
+
+// drawScenes returns the scenes of an answer. write is its diagram, or nil.
+func (b *builder) drawScenes(a *raftdiag.Answer, write *sequence.Diagram) []raftdiag.Scene {
+	if b.Scenes == nil {
+		return nil
+	}
+
+	// The page has no paths.
+	scenes := b.Scenes(a, write != nil)
+	for _, s := range scenes {
+		for i := range s.Steps {
+			s.Steps[i].At.Source = path.Base(s.Steps[i].At.Source)
+		}
+		for _, n := range slices.Concat(s.Nodes, s.Before) {
+			if n.AsOf != nil {
+				n.AsOf.Source = path.Base(n.AsOf.Source)
+			}
+		}
+	}
+	return scenes
 }
 
 // quoteSequence gives the lines of a diagram their text.

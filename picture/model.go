@@ -33,7 +33,8 @@ type Model struct {
 	// Proof has an element for each line of its evidence, in the same order.
 	Screen *screen.Screen `json:"screen"`
 
-	Deviation *Deviation `json:"deviation,omitempty"` // nil unless a replay has found one
+	Deviation *Deviation       `json:"deviation,omitempty"` // nil unless a replay has found one
+	Scenes    []raftdiag.Scene `json:"scenes,omitzero"`     // of the findings in logs, the main one first
 
 	Sequence  *sequence.Diagram `json:"sequence,omitempty"` // of the write that the answer is about; may be nil
 	Incidents []Incident        `json:"incidents,omitzero"` // one for each row of Screen.Incidents
@@ -90,6 +91,8 @@ type View struct {
 	Stuck    *Stuck         `json:"stuck"`
 	Command  string         `json:"command"`
 	Episode  int            `json:"episode"` // the index of the main one in Model.Episodes, or -1
+
+	Scenes []raftdiag.Scene `json:"scenes,omitzero"`
 }
 
 // A Row is one labelled part of the answer.

@@ -18,6 +18,8 @@ const (
 	screenRows     = 22 // leaves a 24-row terminal room for the command and the next prompt
 	screenEvidence = 3
 	screenNotes    = 8
+
+	mostCommandRows = 3
 )
 
 // Brief writes the first screen of a report, in at most 22 rows: the headline, the five hypotheses, a member
@@ -25,7 +27,7 @@ const (
 func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
 	r = redact.ShownReport(r)
 	p := newPage(o)
-	how := screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(o.Arguments, "--")}
+	how := screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(cmp.Or(o.Arguments, o.PipeArguments), "--")}
 	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {
 		how.Program = program
 	}
@@ -339,17 +341,22 @@ func (f *fitter) addSteps(s *screen.Screen) {
 	}
 }
 
-// addMore adds the last row, which says how to get the full report.
+// addMore adds the last rows, which say how to get the full report, or to narrow the answer.
 func (f *fitter) addMore(s *screen.Screen, o Options) {
 	if len(s.More) == 0 && o.Command == "" {
 		return
 	}
 
 	more := f.add(moreSection, func(p *page) { p.line(styled(strong, "More: "), styled(normal, "run the same command with --full")) })
+	if s.Narrow != "" {
+		f.offerNarrow(more, s, o)
+		return
+	}
+
 	for i := range slices.Backward(s.More) {
 		limit := f.page.width
 		if i == len(s.More)-1 { // only the command for the full report may wrap
-			limit *= 3
+			limit *= mostCommandRows
 		}
 		if lipgloss.Width("More: "+s.More[i]) > limit { // a long list of files
 			return
@@ -362,6 +369,35 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 				label = "      "
 			}
 		})
+	}
+}
+
+// offerNarrow offers the forms of the last rows for an answer without a cause. Each also says how to get the full report.
+func (f *fitter) offerNarrow(more *screenPart, s *screen.Screen, o Options) {
+	offer := func(full, narrow string) {
+		f.offer(rankMore, more, func(p *page) {
+			p.line(styled(strong, "More: "), styled(normal, full))
+			p.writeRuns([]span{styled(normal, p.displayText("      "+narrow))})
+		})
+	}
+
+	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {
+		command := program + " " + s.Narrow
+		f.offer(rankMore, more, func(p *page) { p.writeLabelled("More:", "add --full, or pass the same logs to "+command) })
+		if o.PipeArguments != "" {
+			offer("add --full or --keep-input FILE, or pipe the same lines into", command+" "+o.PipeArguments)
+		}
+	}
+	if len(s.More) == 0 {
+		return
+	}
+
+	// A long list of files is printed once at most.
+	switch full, narrow := s.More[0], s.More[1]; {
+	case lipgloss.Width("More: "+full) <= f.page.width:
+		offer(full, narrow)
+	case lipgloss.Width("More: "+narrow) <= mostCommandRows*f.page.width:
+		offer("run the same command with --full, or", narrow)
 	}
 }
 

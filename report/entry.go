@@ -58,6 +58,7 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 
 		p.writeDiagram(part.Write)
 		p.writeLines(part.Write)
+		p.writeScenes(part.Scenes)
 		top := p.height()
 		p.writeLosses(part.Transcript)
 		if list := part.Transcript.Passages; len(list) > 0 {

@@ -34,6 +34,8 @@ type Options struct {
 	// Arguments are what raftdiag analyze needs to read the same again, quoted for a shell: flags, then inputs.
 	// Brief's last row is then a command that can be copied.
 	Arguments string
+	// PipeArguments take the place of Arguments if one of the inputs is standard input, and was not kept.
+	PipeArguments string
 	// Rows is the height of Brief on a display that cuts long lines; 0 means 22 rows that wrap.
 	// A procedure with a command that is wider than Width is then shown as a pointer.
 	Rows int
@@ -46,6 +48,8 @@ type Options struct {
 	SourceRoot string
 	// StuckWrite is the write whose timeline PostMortem shows. It may be nil.
 	StuckWrite *WritePath
+	// Scenes are the findings that PostMortem draws. All but the first are folded. It may be nil.
+	Scenes *[]raftdiag.Scene
 }
 
 // A Linker provides the URLs of inputs.
@@ -149,6 +153,7 @@ type page struct {
 	links   Linker
 	names   raftdiag.NodeNames
 	short   screen.ShortIDs
+	stated  string // the headline at its top, which no title repeats
 
 	resolution time.Duration // of the timestamps; 0 shows milliseconds
 }
@@ -186,7 +191,7 @@ func newPage(o Options) *page {
 // asciiGlyphs replaces raftdiag's own glyphs on terminals without UTF-8.
 var asciiGlyphs = strings.NewReplacer(
 	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "×", "x", "←", "<-",
-	"├", "+", "┤", "+", "┐", "+", "►", ">", "◄", "<", "–", "-", "\u00A0", " ")
+	"├", "+", "┤", "+", "┐", "+", "┌", "+", "└", "`", "┆", ":", "■", "#", "►", ">", "◄", "<", "–", "-", "\u00A0", " ")
 
 // displayText converts text to what this page can display.
 func (p *page) displayText(text string) string {

@@ -22,7 +22,7 @@ const maxOpenProcedure = 25
 func Markdown(w io.Writer, r *raftdiag.Report) error { return PostMortem(w, r, Options{}) }
 
 // PostMortem writes about one page of Markdown: the incidents if there are several, the first screen with its source excerpt, the
-// timeline of o.StuckWrite, and the command that o.Arguments complete. The rest of the full report follows in one fold.
+// timeline of o.StuckWrite, the first of o.Scenes, and the command that o.Arguments complete. The rest follows in one fold.
 //
 // Paths are relative to the directory that the inputs share. All text that may come from logs is escaped or formatted as
 // code. The document has at most 65,536 characters, so that it fits into a GitHub comment, and lists the sections that were
@@ -30,6 +30,11 @@ func Markdown(w io.Writer, r *raftdiag.Report) error { return PostMortem(w, r, O
 func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
 	if !r.ShowsPayloads {
 		r, o.StuckWrite = redact.HideCredentials(r), redact.HideCredentials(o.StuckWrite)
+	}
+
+	var scenes []raftdiag.Scene
+	if o.Scenes != nil {
+		scenes = *hideCredentials(o.Scenes, Options{ShowCredentials: r.ShowsPayloads})
 	}
 
 	d := &document{dir: screen.SharedDir(r.Inputs), names: screen.WithHexIDs(nil, r)}
@@ -47,6 +52,10 @@ func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
 	}
 
 	d.timeline(o.StuckWrite)
+	if len(scenes) > 0 {
+		d.scene(&scenes[0])
+		scenes = scenes[1:]
+	}
 	if o.Arguments != "" {
 		d.command("Reproduce:", cmp.Or(o.Command, "raftdiag analyze")+" "+o.Arguments)
 	}
@@ -57,6 +66,9 @@ func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
 			d.stacks(s.Code.Stacks)
 		}
 		f.writeAnswer(s, "More evidence")
+	}
+	for i := range scenes {
+		d.scene(&scenes[i])
 	}
 	f.writeDetails()
 	d.writeBlock("</details>")
@@ -117,7 +129,7 @@ func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
 // timeline writes the diagram or else the table of a write, which may be nil. Its outcome becomes the title.
 func (d *document) timeline(w *WritePath) {
 	if w != nil && w.Sequence != nil {
-		outcome := strings.TrimSpace(w.describeOutcome().text + " " + w.describeOrigin())
+		outcome := strings.TrimSpace(w.describeOutcome().text + " " + w.describeOrigin() + " " + w.describeFailure())
 		d.sequence(escapeMarkdown(d.names.Replace(outcome)), w.Sequence)
 		return
 	}

@@ -11,8 +11,10 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -121,7 +123,7 @@ func (p *page) writeKind(k *failureKind, write func(io.Writer, *raftdiag.Report,
 	return nil
 }
 
-// writeMore offers the explanation of a run's rule or cause, and its full report.
+// writeMore offers the explanation of a run's rule or cause, its full report, and the command that narrows an answer without a cause.
 func (p *page) writeMore(r *FailedRun) {
 	var commands []string
 	if d := r.deviation(); d != nil {
@@ -131,6 +133,11 @@ func (p *page) writeMore(r *FailedRun) {
 	}
 	if r.Arguments != "" {
 		commands = append(commands, "raftdiag analyze --full "+r.Arguments)
+
+		a, g := hypotheses.AnswersOf(r.Report).OfReport()
+		if s := screen.New(r.Report, a, g, screen.Options{HasFlags: true}); s != nil && s.Narrow != "" {
+			commands = append(commands, "raftdiag "+s.Narrow+" "+r.Arguments)
+		}
 	}
 
 	label := "More: "

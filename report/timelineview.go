@@ -34,6 +34,7 @@ type TimelinePart struct {
 	Transcript *raftdiag.Transcript // only the summary does without its messages and proposals
 	Write      *WritePath           // nil if the logs show none
 	Links      []Link
+	Scenes     []raftdiag.Scene // of the findings on its group, the main one first
 
 	Life, Lives int // Life counts from 0
 }
@@ -50,7 +51,12 @@ func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 	for i := range v.Parts {
 		part := &v.Parts[i]
 		if isAnotherLife := i > 0 && v.Parts[i-1].Transcript.Group == part.Transcript.Group; !isAnotherLife {
-			p.writePart(part, foldLinks(part.Links, part.findLeader()))
+			brief := *part
+			brief.Scenes = part.Scenes[:min(len(part.Scenes), 1)]
+			if len(part.Scenes) > 0 && !part.Write.isHeldUp() { // a write that Raft has completed says nothing about a finding
+				brief.Write = nil
+			}
+			p.writePart(&brief, foldLinks(part.Links, part.findLeader()))
 		}
 	}
 
@@ -124,9 +130,13 @@ func (v *TimelineView) newPage(o Options) *page {
 	p.short = v.shortenIDs()
 	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
 
-	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil || len(part.Links) > 0 })
+	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
+		return part.Write != nil || len(part.Links)+len(part.Scenes) > 0
+	})
 	hasWrite := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil })
-	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil && part.Write.Outcome == WriteStuck })
+	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
+		return part.Write.isHeldUp() && part.Write.Outcome == WriteStuck
+	})
 
 	switch a := v.Answer; {
 	case !hasContent && !v.IsOnlyAnswer && !v.LeadsWithAnswer:
@@ -134,15 +144,21 @@ func (v *TimelineView) newPage(o Options) *page {
 	case a == nil:
 	case v.LeadsWithAnswer, (!isExplained || a.Unsafe) && (screen.LabelOf(a) != screen.OK || !hasWrite):
 		// A write that commits, or is merely under way, would read as an all-clear.
-		label := screen.LabelOf(a)
-		p.wrap([]span{styled(labelTone(label), string(label)), styled(normal, "  ")}, styled(strong, a.Headline))
+		p.writeState(a)
 	}
 	return p
 }
 
-// separate writes a blank line unless the page is empty.
+// writeState writes the label and the headline of an answer.
+func (p *page) writeState(a *raftdiag.Answer) {
+	label := screen.LabelOf(a)
+	p.wrap([]span{styled(labelTone(label), string(label)), styled(normal, "  ")}, styled(strong, a.Headline))
+	p.stated = a.Headline
+}
+
+// separate writes a blank line unless the page is empty or ends with one.
 func (p *page) separate() {
-	if p.b.Len() > 0 {
+	if p.b.Len() > 0 && !strings.HasSuffix(p.b.String(), "\n\n") {
 		p.blank()
 	}
 }
@@ -156,7 +172,7 @@ func (part *TimelinePart) findLeader() string {
 
 // writePart writes the write of a part, the lines at which its messages end, and the given links.
 func (p *page) writePart(part *TimelinePart, links []Link) {
-	if part.Write == nil && len(links) == 0 {
+	if part.Write == nil && len(links)+len(part.Scenes) == 0 {
 		return
 	}
 
@@ -164,14 +180,17 @@ func (p *page) writePart(part *TimelinePart, links []Link) {
 	if part.Lives > 1 {
 		p.wrap(nil, styledf(warn, "The cluster was bootstrapped %s. This is number %d; --full shows all.", phrase.Times(part.Lives), part.Life+1))
 	}
-	if part.Write != nil {
+	switch group := part.Transcript.Group; {
+	case part.Write != nil:
 		p.writeDiagram(part.Write)
-	} else if group := part.Transcript.Group; group != "" {
+	case len(part.Scenes) > 0:
+	case group != "":
 		p.wrap(nil, styledf(strong, "No write of group %s is logged.", group))
-	} else {
+	default:
 		p.wrap(nil, styled(strong, "No write is logged."))
 	}
 	p.writeLosses(part.Transcript)
+	p.writeScenes(part.Scenes)
 
 	if len(links) == 0 {
 		return

@@ -21,6 +21,9 @@ type WritePath struct {
 	Appended *Instant // nil if no log shows it
 	Earlier  int      // how many other entries earlier leaders had appended at this index
 
+	Result     *WriteResult // nil unless a line shows what its client was told
+	IsDisputed bool         // after a safety violation, the nodes may have different entries at its index
+
 	Nodes       []WriteNode
 	HasOneClock bool
 	Resolution  time.Duration // of the timestamps; 0 if they have nanoseconds
@@ -28,6 +31,14 @@ type WritePath struct {
 	// Sequence is the write as a diagram, beside the last one that committed. Without it, outputs show the table of Nodes.
 	Sequence *sequence.Diagram
 	Times    *sequence.Times // nil unless the leader that appended the write is seen to commit it
+}
+
+// A WriteResult is the line on which a client's write ends.
+type WriteResult struct {
+	Instant
+	Node      string
+	HasFailed bool
+	IsTimeout bool
 }
 
 // A WriteOutcome is what became of a write, or why it was chosen.
@@ -48,6 +59,11 @@ const (
 // IsStuck reports whether the write is the subject of an incident or is still waiting. w may be nil.
 func (w *WritePath) IsStuck() bool {
 	return w != nil && slices.Contains([]WriteOutcome{WriteStuck, WriteWaiting, WriteDelayed, WriteReplaced}, w.Outcome)
+}
+
+// isHeldUp is IsStuck, except for a write that all nodes have applied while its client waits.
+func (w *WritePath) isHeldUp() bool {
+	return w.IsStuck() && (w.Outcome != WriteStuck || w.countPassed(StepApplied) < len(w.Nodes))
 }
 
 // A WriteStep is a step of a write between the leader and one node.

@@ -58,6 +58,9 @@ func (w *WritePath) listLines(n *WriteNode, dir string) (spans []span) {
 	for step, at := range n.Steps {
 		add(strings.ToLower(stepTitles[step]), at)
 	}
+	if r := w.Result; r != nil && r.Node == n.Name {
+		add("client's result", &r.Instant)
+	}
 	return spans
 }
 

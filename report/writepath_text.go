@@ -43,7 +43,7 @@ func (p *page) writeDiagram(w *WritePath) {
 		return
 	}
 
-	p.wrap(nil, w.describeOutcome(), keepTogether(normal, w.describeOrigin()))
+	p.writeOutcome(w)
 	p.blank()
 	p.writeSequence(w.Sequence)
 
@@ -60,7 +60,7 @@ func (p *page) writePath(w *WritePath) {
 		return
 	}
 
-	p.wrap(nil, w.describeOutcome(), keepTogether(normal, w.describeOrigin()))
+	p.writeOutcome(w)
 	if w.Outcome == WriteAbsent {
 		return
 	}
@@ -69,6 +69,28 @@ func (p *page) writePath(w *WritePath) {
 	t := newPathTable(w)
 	notes := p.writePathTable(t)
 	p.writeNote(strings.Join(append(notes, t.listNotes()...), " "))
+}
+
+func (p *page) writeOutcome(w *WritePath) {
+	p.wrap(nil, w.describeOutcome(), keepTogether(normal, w.describeOrigin()), keepTogether(badStrong, w.describeFailure()))
+}
+
+// describeFailure says that the write failed for its client, or returns "".
+func (w *WritePath) describeFailure() string {
+	r := w.Result
+	if r == nil || !r.HasFailed {
+		return ""
+	}
+
+	text := "The client's write failed on "
+	if r.IsTimeout {
+		text = "The client's write timed out on "
+	}
+	text += phrase.Node(r.Node)
+	if r.Time != raftdiag.NoStamp {
+		text += " at " + formatClock(r.Time, w.Resolution)
+	}
+	return text + "."
 }
 
 // writeNote writes a remark below a table, unless it is empty.
@@ -97,10 +119,14 @@ func (w *WritePath) describeOutcome() span {
 		return styledf(warnStrong, "%s does not appear in these logs.", entry)
 	case w.Outcome == WriteReplaced:
 		return styledf(badStrong, "%s was lost: a later leader replaced it.", entry)
+	case w.IsDisputed:
+		return styledf(badStrong, "%s may differ between the nodes: these logs show a safety violation.", entry)
 	case w.Outcome == WriteStuck && progress == "":
 		return styledf(badStrong, "%s is stuck.", entry)
 	case w.Outcome == WriteStuck && len(stopped) > 0:
 		return styledf(badStrong, "%s is stuck for %s. It is %s.", entry, phrase.Nodes(stopped), progress)
+	case w.Outcome == WriteStuck && !w.isHeldUp():
+		return styledf(strong, "%s is %s.", entry, progress)
 	case w.Outcome == WriteStuck:
 		return styledf(badStrong, "%s is stuck. It is %s.", entry, progress)
 	case w.Outcome == WriteDelayed && progress != "":

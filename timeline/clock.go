@@ -82,7 +82,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	mem := clockMemories.Get().(*clockMemory)
 	defer clockMemories.Put(mem)
 
-	uppers, lowers, x0, d0 := t.offsetBounds(a, b, mem)
+	uppers, lowers, x0, d0 := t.offsetBounds(a, b, mem, false)
 	c.Pairs = len(uppers) + len(lowers)
 	if a.sharesClock(b) {
 		c.Grade, c.Low, c.High = accurate, new(time.Duration), new(time.Duration)
@@ -98,6 +98,13 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 		c.regimes = []clockRegime{r}
 		c.mergeRegimes()
 		return c
+	}
+
+	// Where messages overtake each other, a receipt may be paired with a later, equal send. That is no clock step.
+	if r.b1 > r.b2 {
+		spare := &clockMemory{}
+		uppers, lowers, x0, d0 := t.offsetBounds(a, b, spare, true)
+		r = newRegime(x0, d0, spare, uppers, lowers)
 	}
 
 	var bounds []offsetBound
@@ -152,8 +159,9 @@ type clockMemory struct {
 var clockMemories = sync.Pool{New: func() any { return &clockMemory{} }}
 
 // offsetBounds returns the bounds from the paired messages of two lanes, relative to an origin,
-// each direction in the order of a's log. They are valid until mem is reused.
-func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []offsetBound, x0, d0 int64) {
+// each direction in the order of a's log. They are valid until mem is reused. With isEarliest, each receipt counts from the earliest send
+// that it can belong to.
+func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory, isEarliest bool) (uppers, lowers []offsetBound, x0, d0 int64) {
 	ta, tb := a.timeResolution(), b.timeResolution()
 	add := func(out []offsetBound, p *Pairing, upper bool) []offsetBound {
 		sender, receiver := p.From, p.To
@@ -161,6 +169,10 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 			i := p.SendOf[j]
 			if i < 0 || p.Twice[j] || p.Vague(int(i)) {
 				continue
+			}
+
+			if isEarliest {
+				i = p.findEarliestSend(j)
 			}
 
 			sendAt, receiveAt := p.Sends[i], p.Receives[j]
@@ -208,6 +220,23 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 		}
 	}
 	return uppers, lowers, x0, d0
+}
+
+// findEarliestSend returns the send of receipt j if all equal sends shortly before it had arrived, and in order.
+func (p *Pairing) findEarliestSend(j int) int32 {
+	paired := p.SendOf[j]
+	own := p.From.rec(int(p.Sends[paired]))
+
+	equal, skipped := []int32{paired}, 0
+	for k := paired - 1; k >= max(0, paired-pairWindow); k-- {
+		if sameHeader(p.From.rec(int(p.Sends[k])), own, ^raftdiag.Field(0)) {
+			equal = append(equal, k)
+			if p.ReceiveOf[k] < 0 || int(p.ReceiveOf[k]) > j {
+				skipped++
+			}
+		}
+	}
+	return equal[skipped]
 }
 
 // precedesInBothLogs reports whether a bound comes before another in the order of both logs.

@@ -446,3 +446,20 @@ func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
 	}
 	return raftdiag.Index(r.a), raftdiag.Term(r.b), r.has(raftdiag.HasIndex | raftdiag.HasTerm)
 }
+
+// AcceptsAfter reports whether the node's last response to some leader follows r, and accepts an append in its term. Only a follower does
+// that, and a program may not log a role that it has had since its start.
+func (l *Lane) AcceptsAfter(r RoleStep) bool {
+	for _, c := range l.Channels(Out) {
+		sends := l.Sends(c)
+		if c.Type != raftdiag.MsgAppResp || len(sends) == 0 {
+			continue
+		}
+
+		at := sends[len(sends)-1]
+		if last := l.rec(int(at)); at >= r.At && !last.isReject() && last.term() == r.Term {
+			return true
+		}
+	}
+	return false
+}

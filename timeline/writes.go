@@ -48,8 +48,32 @@ func (w *Writes) Len() int { return w.count }
 
 // At measures write number k, from 0. It returns nil if the lines do not show its time.
 func (w *Writes) At(k int) *Write {
+	x, index := w.locate(k)
+	return x.measure(index)
+}
+
+func (w *Writes) locate(k int) (*tenureWrites, raftdiag.Index) {
 	x := w.tenures[sort.Search(len(w.tenures), func(n int) bool { return w.tenures[n].before > k })-1]
-	return x.measure(x.first + raftdiag.Index(k-x.before))
+	return x, x.first + raftdiag.Index(k-x.before)
+}
+
+// Range returns the numbers [first, end) of the writes that are appended in the time range of f.
+func (w *Writes) Range(f Filter) (first, end int) {
+	countBefore := func(at raftdiag.Stamp) int {
+		return sort.Search(w.count, func(k int) bool {
+			x, index := w.locate(k)
+			return x.l.StampNear(positionReaching(x.lasts, index)) >= at
+		})
+	}
+
+	end = w.count
+	if f.Since != raftdiag.NoStamp {
+		first = countBefore(f.Since)
+	}
+	if f.Until != raftdiag.NoStamp {
+		end = max(first, countBefore(f.Until+1))
+	}
+	return first, end
 }
 
 // Find measures the write at an index. It returns nil if there is none, or the lines do not show its time.

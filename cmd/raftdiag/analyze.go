@@ -124,12 +124,8 @@ No output may replace an input, under any name; analyze exits with 64 instead.`,
 			if err := checkKeepInput(x.keepInput, inputs, outs); err != nil {
 				return err
 			}
-			if q.Patience < 0 || q.Jobs < 0 {
-				return exit.Usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
-			}
-
-			if o := string(q.GivenOutcome); o != "" && !slices.Contains(testOutcomes, o) {
-				return exit.Usagef("--test-outcome %s: unknown outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
+			if err := checkJudgeFlags(&q); err != nil {
+				return err
 			}
 			if q.Formats, err = formatFiles(formats); err != nil {
 				return err
@@ -149,7 +145,6 @@ No output may replace an input, under any name; analyze exits with 64 instead.`,
 			}
 
 			q.Stdin, q.FormatFiles, q.Module = cmd.InOrStdin(), formats, gotest.FindModule(".")
-			q.Test.Outcome = q.GivenOutcome
 			if err := testrun.TakeTestOutput(&q); err != nil {
 				return err
 			}
@@ -161,11 +156,7 @@ No output may replace an input, under any name; analyze exits with 64 instead.`,
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&q.Groups, "group", nil, "analyze only this `GROUP` (repeatable)")
-	flags.IntVar(&q.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
-	flags.BoolVar(&q.Complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
-	flags.StringVar((*string)(&q.GivenOutcome), "test-outcome", "",
-		"the logs are from one Go test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
-	complete(cmd, "test-outcome", testOutcomes)
+	judgeFlags(cmd, &q)
 	flags.StringVar(&w.since, "since", "", "ignore incidents that ended before `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
 	flags.StringVar(&w.until, "until", "", "ignore incidents that began after `TIME`")
 	maxGroupsFlag(cmd, &q.MaxGroups)
@@ -183,6 +174,29 @@ No output may replace an input, under any name; analyze exits with 64 instead.`,
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
+}
+
+// judgeFlags adds the flags that change the answer.
+func judgeFlags(cmd *cobra.Command, q *analysis.Query) {
+	flags := cmd.Flags()
+	flags.IntVar(&q.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
+	flags.BoolVar(&q.Complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
+	flags.StringVar((*string)(&q.GivenOutcome), "test-outcome", "",
+		"the logs are from one Go test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
+	complete(cmd, "test-outcome", testOutcomes)
+}
+
+// checkJudgeFlags rejects their invalid values, and gives the test its outcome.
+func checkJudgeFlags(q *analysis.Query) error {
+	if q.Patience < 0 || q.Jobs < 0 {
+		return exit.Usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
+	}
+
+	if o := string(q.GivenOutcome); o != "" && !slices.Contains(testOutcomes, o) {
+		return exit.Usagef("--test-outcome %s: unknown outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
+	}
+	q.Test.Outcome = q.GivenOutcome
+	return nil
 }
 
 func analyzeFormats() []string { return slices.Concat(formatNames(), exportNames()) }
@@ -295,12 +309,13 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 				r.Messages(rep)
 			}
 
+			since, until, err := w.resolve(end(rep.Inputs))
+			if err != nil {
+				return err
+			}
+			r.Between(rep, since, until) // the drawings must show the same answer as the report
+
 			if draws {
-				since, until, err := w.resolve(end(rep.Inputs))
-				if err != nil {
-					return err
-				}
-				library.Between(rep, since, until) // the page must show the same answer as the report
 				pods.Rewrite(rep)
 				if x.showsPayloads {
 					report.ShowPayloads(rep)
@@ -362,11 +377,14 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	}
 	o := renderOptions(stdout, color)
 	o.Command, o.Arguments = programName()+" analyze", repeatArguments(repeated, w)
+	if q.Redactor == nil && slices.ContainsFunc(repeated.Inputs, isStdin) {
+		o.PipeArguments = listArguments(repeated, w)
+	}
 	if x.areLogsTemporary {
 		o.Command, o.Arguments, o.Links = "", "", nil
 	}
 	o.SourceRoot = q.Module.Root
-	o.StuckWrite = q.StuckWriteOf(whole)
+	q.AddDrawings(&o, whole)
 	if q.Redactor != nil {
 		o.Links, o.Files, o.SourceRoot = nil, nil, "" // these would reveal the paths of the logs
 	}

@@ -19,7 +19,11 @@ func repeatArguments(q analysis.Query, w window) string {
 	if len(q.Inputs) == 0 || q.Redactor != nil || slices.ContainsFunc(q.Inputs, isStream) {
 		return ""
 	}
+	return listArguments(q, w)
+}
 
+// listArguments is repeatArguments for any inputs.
+func listArguments(q analysis.Query, w window) string {
 	var words []string
 	add := func(flag string, values ...string) {
 		for _, value := range values {

@@ -10,8 +10,10 @@ import (
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
 	"github.com/raftdiag/raftdiag/internal/mcpserver"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -41,7 +43,11 @@ func checkScreen(t *testing.T, r *raftdiag.Report) {
 			t.Error(err)
 		}
 	}
-	if rows > 22 || r.Answer != nil && !strings.HasSuffix(out, " raftdiag analyze --full logs/\n") {
+	ending := " raftdiag analyze --full logs/\n"
+	if s := screen.New(r, r.Answer, answer.MainGroup(r), screen.Options{}); s != nil && s.Narrow != "" {
+		ending += "      raftdiag " + s.Narrow + " logs/\n"
+	}
+	if rows > 22 || r.Answer != nil && !strings.HasSuffix(out, ending) {
 		t.Errorf("the screen has %d rows, or lacks its last:\n%s", rows, out)
 	}
 	if r.Answer == nil {

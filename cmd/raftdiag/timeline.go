@@ -27,7 +27,7 @@ func newTimeline() *cobra.Command {
 		q            analysis.Query
 		specs        []string
 		formats      []string
-		index        uint64
+		index, term  uint64
 		line         string
 		slowest      bool
 		from, to     string
@@ -41,9 +41,11 @@ func newTimeline() *cobra.Command {
 
 	cmd := &cobra.Command{
 		Use:   "timeline [INPUT...]",
-		Short: "Follow the stuck write, and list all nodes' events in order",
+		Short: "Draw the finding, and list all nodes' events in order",
 		Long: `timeline draws the stuck write as a sequence diagram, beside the last write that
-committed, and marks where it stops. For a healthy cluster, it draws the last write.
+committed, and marks where it stops. It draws any other finding from the messages
+around its evidence, with the wrong value marked, and the nodes' logs if entries are
+lost or in conflict. For a healthy cluster, it draws the last write.
 It then counts the messages on each link, and lists the events in time order: starts,
 elections, losses, failed connections and slow operations.
 For logs without Raft messages, it prints only the state and the events.
@@ -55,7 +57,9 @@ to the end.
 
 --index follows another entry, and --slowest the write that took longest, with its
 time by step and the positions of its lines. --line shows the request and the
-response that a line belongs to, on both nodes, or else the line's entry.
+response that a line belongs to, on both nodes, or else the line's entry, and each
+node's role, term, commit and applied index at that line. --term shows an election:
+the candidates' last entries, each vote, the winner and what it committed.
 
 --columns prints all events in one column per node instead, followed by the leader's
 view of each follower's log (match and next). --topic filters the events.
@@ -66,6 +70,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 		Example: `  raftdiag timeline node1.log node2.log node3.log
   raftdiag timeline logs/ --group orders-7 --index 1841
   raftdiag timeline logs/ --slowest --since 5m
+  raftdiag timeline logs/ --term 8
   raftdiag timeline logs/ --line node2.log:1196
   raftdiag timeline logs/ --full --from 1 --to 2 --since 30s
   raftdiag timeline etcd-1.log etcd-2.log etcd-3.log --since 5m
@@ -79,6 +84,13 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			}
 
 			if err := checkSelection(cmd.Flags()); err != nil {
+				return err
+			}
+
+			if cmd.Flags().Changed("term") && term == 0 {
+				return exit.Usagef("--term 0: the first election is that of term 1")
+			}
+			if err := checkJudgeFlags(&q); err != nil {
 				return err
 			}
 
@@ -127,7 +139,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 
 			stderr := cmd.ErrOrStderr()
 			request := timelineRequest{query: q, window: window, index: raftdiag.Index(index), from: from, to: to, grid: grid,
-				line: selected, isSlowest: slowest, isFull: full,
+				line: selected, term: raftdiag.Term(term), isSlowest: slowest, isFull: full,
 				hasText: hasFormat(outs, "text"), hasJSON: hasFormat(outs, "json"), warnings: stderr}
 			if quiet {
 				request.warnings = io.Discard
@@ -141,19 +153,13 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			stdout := cmd.OutOrStdout()
 			return writeAll(outs, stdout, renderOptions(stdout, color), func(format string, w io.Writer, o report.Options) error {
 				o.Names = &found.names
-				switch {
-				case format == "json":
+				if format == "json" {
 					return writeTranscripts(w, found.transcripts, found.sayings)
-				case found.exchange != nil:
-					return report.Exchange(w, found.exchange, o)
-				case grid != nil:
-					return grid.write(w, o)
-				case full:
-					return found.view.WriteFull(w, o)
-				case request.index != 0:
-					return found.view.WriteEntry(w, o)
 				}
-				return found.view.WriteSummary(w, o)
+				if err := request.writeText(w, found, o); err != nil || found.scene == nil {
+					return err
+				}
+				return found.scene.Write(w, o)
 			})
 		},
 	}
@@ -163,8 +169,9 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&q.Groups, "group", nil, "show this `GROUP` (repeatable; default the worst affected)")
 	flags.Uint64Var(&index, "index", 0, "follow the entry at this `INDEX`")
+	flags.Uint64Var(&term, "term", 0, "show the election of this `TERM`")
 	flags.BoolVar(&slowest, "slowest", false, "follow the write that took longest")
-	flags.StringVar(&line, "line", "", "show the exchange or the entry that `FILE:LINE` belongs to")
+	flags.StringVar(&line, "line", "", "show the exchange or the entry of `FILE:LINE`, and each node's state")
 	flags.BoolVar(&full, "full", false, "list every message, proposal and event")
 	flags.StringVar(&from, "from", "", "only messages from this `NODE`")
 	flags.StringVar(&to, "to", "", "only messages to this `NODE`")
@@ -173,11 +180,29 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags.BoolVar(&columns, "columns", false, "show all events in one column per node")
 	flags.StringArrayVar(&topics, "topic", nil, "with --columns, only this `TOPIC` (repeatable): "+strings.Join(report.TopicNames(), ", "))
 	_ = cmd.RegisterFlagCompletionFunc("topic", cobra.FixedCompletions(report.TopicNames(), cobra.ShellCompDirectiveNoFileComp))
+	judgeFlags(cmd, &q)
 	maxGroupsFlag(cmd, &q.MaxGroups)
 	flags.IntVar(&q.Jobs, "jobs", 0, "use `N` CPUs (default all)")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
+}
+
+// writeText writes what precedes the scene of a term or a line, or else the whole result.
+func (x *timelineRequest) writeText(w io.Writer, found *timelineResult, o report.Options) error {
+	switch {
+	case found.exchange != nil:
+		return report.Exchange(w, found.exchange, o)
+	case x.grid != nil:
+		return x.grid.write(w, o)
+	case x.isFull:
+		return found.view.WriteFull(w, o)
+	case x.index != 0:
+		return found.view.WriteEntry(w, o)
+	case found.scene != nil:
+		return nil
+	}
+	return found.view.WriteSummary(w, o)
 }
 
 var timelineFormats = []string{"text", "json"}

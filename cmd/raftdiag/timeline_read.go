@@ -29,6 +29,7 @@ type timelineRequest struct {
 	window   window
 	index    raftdiag.Index    // read sets it for --line and --slowest
 	line     raftdiag.Position // zero without --line
+	term     raftdiag.Term     // 0 without --term
 	from, to string
 	grid     *grid // receives the events; nil without --columns
 
@@ -46,6 +47,7 @@ type timelineResult struct {
 	sayings     []raftdiag.Saying     // of the lines that are no Raft messages or states
 	names       raftdiag.NodeNames
 	exchange    *report.ExchangePath // takes the place of view, if --line is a message
+	scene       *report.SceneView    // of --term or --line
 }
 
 // hasView reports whether the request prints the stuck write.
@@ -99,8 +101,8 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		return nil, err
 	}
 
-	if line != nil && line.Exchange != nil {
-		return describeExchange(logs, rep, line), nil
+	if line != nil && line.Index == 0 {
+		return describeLine(logs, rep, line), nil
 	}
 
 	names := screen.WithHexIDs(all.Names, rep)
@@ -115,6 +117,10 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	}
 	if err := x.checkNodes(slices.Concat(groups...), names); err != nil {
 		return nil, err
+	}
+
+	if x.term != 0 {
+		return x.describeTerm(logs, rep, groups)
 	}
 
 	// The range of --slowest selects the write, whose messages may lie outside of it.
@@ -132,6 +138,10 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	found := &timelineResult{transcripts: []raftdiag.Transcript{}, names: names}
 	if x.listsMessages() {
 		found.transcripts = x.listTranscripts(buildListings(logs, groups), rep, f)
+	}
+	if line != nil {
+		found.scene = logs.DescribeStates(rep, line)
+		found.transcripts[0].Scene = found.scene.Scene
 	}
 	if len(all.Groups()) <= 1 {
 		chosen = x.query.Groups // server logs may name groups that have no messages
@@ -155,7 +165,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*raftdiag.Report, error) {
 	choosesGroup := len(x.query.Groups) == 0 && len(logs.Timelines.Groups()) > 1
 	mayHaveLosses := logs.Calls != nil && len(logs.Calls.Clusters) > 0
-	selectsOne := x.index != 0 || x.isSlowest || !x.line.IsZero()
+	selectsOne := x.index != 0 || x.term != 0 || x.isSlowest || !x.line.IsZero()
 	if !x.hasView() && !choosesGroup && !mayHaveLosses && !selectsOne {
 		return nil, nil
 	}

@@ -13,12 +13,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// timelineExclusions lists the flags that cannot be combined with each flag that selects one write or one exchange.
+// timelineExclusions lists the flags that cannot be combined with each flag that selects one write, exchange or term.
 var timelineExclusions = []struct {
 	flag   string
 	others []string
 }{
 	{"line", []string{"slowest", "index", "columns", "full", "group", "from", "to", "since", "until"}},
+	{"term", []string{"line", "slowest", "index", "columns", "full", "from", "to"}},
 	{"slowest", []string{"index", "columns"}},
 }
 
@@ -45,16 +46,42 @@ func (x *timelineRequest) selectLine(logs *analysis.Logs) (*library.Line, error)
 	return line, nil
 }
 
-// describeExchange returns the result for a line that belongs to an exchange.
-func describeExchange(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line) *timelineResult {
-	t := raftdiag.Transcript{Group: line.Life.Group, Names: line.Life.Names, Exchange: line.Exchange,
-		Proposals: []raftdiag.ProposalPath{}, Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
+// newSceneResult returns the result for a term or a line of a group.
+func newSceneResult(life *timeline.Timeline, view *report.SceneView) *timelineResult {
+	t := raftdiag.Transcript{Group: life.Group, Names: life.Names, Election: view.Election, Scene: view.Scene,
+		Passages: []raftdiag.Passage{}, Proposals: []raftdiag.ProposalPath{}, Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
+	return &timelineResult{transcripts: []raftdiag.Transcript{t}, scene: view}
+}
+
+// describeLine returns the result for a line that belongs to no entry.
+func describeLine(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line) *timelineResult {
+	found := newSceneResult(line.Life, logs.DescribeStates(rep, line))
+	if line.Exchange == nil {
+		return found
+	}
+
+	t := &found.transcripts[0]
+	t.Exchange, found.exchange = line.Exchange, logs.DescribeExchange(rep, line, false)
 	for _, p := range []*raftdiag.Passage{line.Exchange.Request, line.Exchange.Response} {
 		if p != nil {
 			t.Passages = append(t.Passages, *p)
 		}
 	}
-	return &timelineResult{transcripts: []raftdiag.Transcript{t}, exchange: logs.DescribeExchange(rep, line, false)}
+	return found
+}
+
+// describeTerm returns the result for --term.
+func (x *timelineRequest) describeTerm(logs *analysis.Logs, rep *raftdiag.Report, groups [][]*timeline.Timeline) (*timelineResult, error) {
+	if len(groups) > 1 || x.ofTests != nil {
+		return nil, exit.Usagef("--term needs the lines of one cluster (hint: choose one group or test run with --group)")
+	}
+
+	lives := slices.Concat(groups...)
+	view, err := logs.DescribeTerm(rep, lives, x.term)
+	if err != nil {
+		return nil, exit.Usagef("--term: %w", err)
+	}
+	return newSceneResult(lives[0], view), nil
 }
 
 // selectSlowest selects the entry of the slowest write in the time range of f, and returns its life with a line that introduces it.

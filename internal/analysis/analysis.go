@@ -161,8 +161,9 @@ func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raft
 
 	q.quoteOwnErrors(rep)
 	q.QuoteSource(rep)
-	r.keepStuckWrite(q, rep)
-	return rep, then(r, rep)
+	err = then(r, rep)
+	r.keepStuckWrite(q, rep) // then may have limited the report to a time range
+	return rep, err
 }
 
 // NoEventError returns the error for inputs without any Raft event.

@@ -8,13 +8,19 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// StuckWrites keeps the stuck write of each diagnosis, for an output that is written after the logs are closed. The zero value
-// is empty and ready to use.
+// StuckWrites keeps the stuck write and the scenes of each diagnosis, for an output that is written after the logs are closed. The
+// zero value is empty and ready to use.
 //
 // An answer is identified by its first line of proof, which stays the same when the reports on several runs are merged.
 type StuckWrites struct {
 	mu      sync.Mutex
-	byProof map[raftdiag.Position]*report.WritePath
+	byProof map[raftdiag.Position]*drawings
+}
+
+// drawings are those of one answer. The fields are exported for the redactor.
+type drawings struct {
+	Write  *report.WritePath
+	Scenes []raftdiag.Scene
 }
 
 // firstProof returns the position that identifies the answer of rep, which may be nil.
@@ -25,7 +31,7 @@ func firstProof(rep *raftdiag.Report) (at raftdiag.Position, ok bool) {
 	return rep.Answer.Proof[0].Position(), true
 }
 
-// keepStuckWrite adds the stuck write of rep to q.StuckWrites, if there are both.
+// keepStuckWrite adds the drawings of rep to q.StuckWrites, if there are both.
 func (r *Logs) keepStuckWrite(q Query, rep *raftdiag.Report) {
 	kept := q.StuckWrites
 	at, ok := firstProof(rep)
@@ -33,32 +39,34 @@ func (r *Logs) keepStuckWrite(q Query, rep *raftdiag.Report) {
 		return
 	}
 
-	path := r.StuckWrite(q, rep)
-	if path == nil || !path.IsStuck() {
-		return
+	d := &drawings{Scenes: r.Scenes(rep, r.WithRecordedTest(q).options())}
+	if path := r.StuckWrite(q, rep); path.IsStuck() {
+		d.Write = path
 	}
 
 	kept.mu.Lock()
 	defer kept.mu.Unlock()
 	if kept.byProof == nil {
-		kept.byProof = map[raftdiag.Position]*report.WritePath{}
+		kept.byProof = map[raftdiag.Position]*drawings{}
 	}
-	kept.byProof[at] = path
+	kept.byProof[at] = d
 }
 
-// StuckWriteOf returns the kept write that the answer of rep is about, or nil. rep must not be redacted; the write is, if q
-// has a redactor.
-func (q Query) StuckWriteOf(rep *raftdiag.Report) *report.WritePath {
+// AddDrawings gives o what is kept for the answer of rep. rep must not be redacted; the drawings are, if q has a redactor.
+func (q Query) AddDrawings(o *report.Options, rep *raftdiag.Report) {
 	kept := q.StuckWrites
 	at, ok := firstProof(rep)
 	if kept == nil || !ok {
-		return nil
+		return
 	}
 
 	kept.mu.Lock()
 	defer kept.mu.Unlock()
+	d := kept.byProof[at]
 	if q.Redactor != nil {
-		return redact.Copy(q.Redactor, kept.byProof[at])
+		d = redact.Copy(q.Redactor, d)
 	}
-	return kept.byProof[at]
+	if d != nil {
+		o.StuckWrite, o.Scenes = d.Write, &d.Scenes
+	}
 }

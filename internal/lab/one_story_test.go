@@ -23,6 +23,8 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/mcpserver"
@@ -34,8 +36,23 @@ import (
 )
 
 // Every output tells the same story: each is read back as its reader would see it, and compared with the JSON report. The logs are cut
-// in an ongoing fault, and after the last one.
+// in an ongoing fault, and after the last one. Each simulated bug is told too.
 func TestOneStory(t *testing.T) {
+	bugs := paperraft.Bugs()
+	for k := 0; k < len(bugs); k += sweep.Size(len(bugs)/2, 1) {
+		t.Run("bug/"+string(bugs[k].Rule), func(t *testing.T) {
+			t.Parallel()
+			var files []lab.File
+			for _, f := range ordinary.RunPlain(bugs[k], true).Files() {
+				files = append(files, lab.File{Name: f.Name, Data: f.Data})
+			}
+
+			x := newTelling(t, files)
+			x.compare()
+			x.compareValues()
+		})
+	}
+
 	simulators := map[string]func(*testing.T, uint64, []*faultKind) *history{"etcd": simulateEtcdHistory, "paper": simulatePaperHistory}
 	for raft, kinds := range map[string][]*faultKind{"etcd": commonFaults, "paper": paperFaults} {
 		for seed := *firstSeed; seed < *firstSeed+*histories; seed++ {
@@ -64,6 +81,7 @@ type telling struct {
 	report *raftdiag.Report
 	group  *raftdiag.Group
 	write  *report.WritePath
+	scenes []raftdiag.Scene
 }
 
 func newTelling(t *testing.T, files []lab.File) *telling {
@@ -82,6 +100,7 @@ func newTelling(t *testing.T, files []lab.File) *telling {
 	x.report, err = x.logs.Report(diagnose.Options{})
 	x.must(err)
 	x.group, x.write = &x.report.Groups[0], x.logs.StuckWrite(x.report, diagnose.Options{})
+	x.scenes = x.logs.Scenes(x.report, diagnose.Options{})
 	return x
 }
 
@@ -102,12 +121,14 @@ func (x *telling) wantEqual(what string, got, want any) {
 func (x *telling) compare() {
 	var brief, markdown strings.Builder
 	x.must(report.Brief(&brief, x.report, report.Options{Width: 200}))
-	x.must(report.PostMortem(&markdown, x.report, report.Options{StuckWrite: x.write}))
+	x.must(report.PostMortem(&markdown, x.report, report.Options{StuckWrite: x.write, Scenes: &x.scenes}))
 
 	x.compareText("screen", brief.String())
 	x.compareMarkdown(markdown.String())
 	x.compareMCP()
-	x.comparePage()
+	page := x.readPage()
+	x.comparePage(page)
+	x.compareScenes(markdown.String(), page)
 	if x.write != nil && x.write.Sequence != nil && x.write.IsStuck() {
 		a := x.report.Answer
 		x.compareDiagram("diagram", x.write.Sequence, answer.FindStall(a, x.group), a.FailurePoint)
@@ -266,8 +287,8 @@ func findFailed(s *screen.Screen) string {
 	return ""
 }
 
-func (x *telling) comparePage() {
-	a, m := x.report.Answer, x.readPage()
+func (x *telling) comparePage(m *picture.Model) {
+	a := x.report.Answer
 	x.wantEqual("HTML: state", m.Label, string(screen.LabelOf(a)))
 	x.wantEqual("HTML: hypothesis", findFailed(m.Screen), idOf(a.FailurePoint))
 	x.compareDiagram("HTML", m.Sequence, answer.FindStall(a, x.group), a.FailurePoint)
@@ -309,6 +330,18 @@ func (x *telling) compareLanes(m *picture.Model) {
 	at := func(t *string) int64 { return phrase.ParseTime(t).UnixMicro() - m.Start }
 	lane := func(name string) picture.Node {
 		return m.Nodes[slices.IndexFunc(m.Nodes, func(n picture.Node) bool { return n.Name == name })]
+	}
+
+	for _, member := range x.group.Members {
+		leadsOn := func(r picture.Role) bool { return r.To == m.End && r.To > member.LastLine.Time.UnixMicro()-m.Start+1 }
+		if member.Status.IsAbsent() && member.LastLine != nil && slices.ContainsFunc(lane(member.Name).Roles, leadsOn) {
+			x.Errorf("HTML: node %s is %s, and keeps its role after its last line", member.Name, member.Status)
+		}
+	}
+	if m.Latency != nil {
+		for _, p := range m.Latency.Points {
+			x.wantEqual("HTML: a point of the plot has times", p.Sequence.Writes[0].Times != nil, true)
+		}
 	}
 
 	for _, e := range x.group.Episodes {

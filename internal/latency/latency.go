@@ -19,10 +19,15 @@ const (
 	fewestWrites = 5    // fewer are mostly those of a start, which are slower than the rest
 )
 
-// Measure returns the latency of the writes in t, or nil if too few can be timed.
-func Measure(t *timeline.Timeline) *raftdiag.Latency {
+// Measure returns the latency of the writes in t that begin in the time range of f, or nil if too few can be timed. g has the incidents
+// of t, and may be nil.
+func Measure(t *timeline.Timeline, g *raftdiag.Group, f timeline.Filter) *raftdiag.Latency {
 	writes := &cache{Writes: t.Writes(), measured: map[int]*timeline.Write{}}
-	numbers := spreadEvenly(writes.Len())
+	first, end := writes.Range(f)
+	numbers := spreadEvenly(end - first)
+	for k := range numbers {
+		numbers[k] += first
+	}
 	sample := writes.measure(numbers)
 
 	// The writes that cannot be timed tend to be the slow ones, whose messages overlap.
@@ -30,7 +35,7 @@ func Measure(t *timeline.Timeline) *raftdiag.Latency {
 		return nil
 	}
 
-	l := &raftdiag.Latency{Writes: int64(writes.Len()), Measured: len(sample)}
+	l := &raftdiag.Latency{Writes: int64(end - first), Measured: len(sample), Since: f.Since.String(), Until: f.Until.String()}
 	for _, w := range sample {
 		l.Resolution = max(l.Resolution, w.Resolution)
 	}
@@ -39,6 +44,7 @@ func Measure(t *timeline.Timeline) *raftdiag.Latency {
 	l.StartsAtSend = holdsForMost(sample, func(w *timeline.Write) bool { return w.StartsAtSend })
 	l.EndsAtQuorum = holdsForMost(sample, func(w *timeline.Write) bool { return w.EndsAtQuorum })
 	l.Steps, l.Nodes = tabulate(sample)
+	l.Slow, l.SlowFollowers = explainSlow(sample, l, g), listSlowFollowers(sample, l)
 	l.Slowdown = findSlowdown(writes, l.Resolution)
 	return l
 }

@@ -43,7 +43,7 @@ func measureLog(n int, interval time.Duration, commitOf func(k int, at time.Dura
 		state := raftdiag.Message{Commit: raftdiag.Index(committed)}
 		log(at, raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Message: state})
 	}
-	return Measure(store.Finish(nil).Build("")[0])
+	return Measure(store.Finish(nil).Build("")[0], nil, timeline.Filter{})
 }
 
 // takes returns commit times with one latency for the writes in [from, to), and another for the rest.

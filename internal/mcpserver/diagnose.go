@@ -61,6 +61,9 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 
 	const least = 300 // bytes for each list, however long the screen is
 	b.WriteString("\nLogs:\n" + fitRows(listInputs(r, shown), least+100, "digest lists the logs"))
+	if violations := listViolations(shown); len(violations) > 0 {
+		b.WriteString("Violations:\n" + fitRows(violations, least, "narrow since, until or group"))
+	}
 	if incidents := listIncidents(r, shown); len(incidents) > 0 {
 		fmt.Fprintf(&b, "Incidents (%d, times in UTC):\n", len(incidents))
 		b.WriteString(fitRows(incidents, max(diagnoseBudget-b.Len(), least), "narrow since, until or group"))

@@ -20,7 +20,21 @@ type incidentRow struct {
 	text       string
 }
 
-// listIncidents returns a row for each impossible state, and then for each incident in the order of time.
+// listViolations returns a row for each impossible state.
+func listViolations(shown *raftdiag.Report) (rows []string) {
+	for _, g := range shown.Groups {
+		for _, v := range g.Violations {
+			row := fmt.Sprintf("impossible state %s(%s)", v.Name, strings.Join(v.Nodes, ","))
+			if len(shown.Groups) > 1 {
+				row += " group=" + g.Group
+			}
+			rows = append(rows, report.Safe(row))
+		}
+	}
+	return rows
+}
+
+// listIncidents returns a row for each incident, in the order of time.
 func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
 	answers := hypotheses.AnswersOf(shown)
 
@@ -29,10 +43,6 @@ func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
 		g, group := &shown.Groups[i], ""
 		if len(shown.Groups) > 1 {
 			group = " group=" + g.Group
-		}
-
-		for _, v := range g.Violations {
-			rows = append(rows, report.Safe(fmt.Sprintf("impossible state %s(%s)%s", v.Name, strings.Join(v.Nodes, ","), group)))
 		}
 
 		for _, x := range g.Incidents {

@@ -85,7 +85,7 @@ func (s *Server) read(ctx context.Context, in Selection) (_ *reading, err error)
 		return nil, err
 	}
 
-	diagnose.Between(r.report, r.since, r.until)
+	r.Between(r.report, r.since, r.until)
 	s.learnReport(r)
 	return r, nil
 }

@@ -96,7 +96,8 @@ func (s *Server) Run(ctx context.Context, t mcp.Transport) error {
 	addTool(s, m, "progress", s.progress, "Role, term, commit index and the leader's match indexes of each node over time, as far as the logs print them.")
 	addTool(s, m, "timeline", s.timeline,
 		"One write on its way to each node, with its time by step and its lines: the stuck one, the slowest, or that of an index. "+
-			"With line, the request and the response that a line belongs to, and their fate.")
+			"With line, the request and the response that a line belongs to, their fate, and each node's role, term, commit and "+
+			"applied index. With term, that election. Without a stuck write, the messages around the finding.")
 	addTool(s, m, "explain", s.explain, "What a log line, an error or a name in a diagnosis means, and the commands that repair a cause. Without text, it explains the cause that diagnose finds.")
 	return m.Run(ctx, t)
 }

@@ -17,16 +17,17 @@ import (
 
 type timelineArguments struct {
 	Selection
-	Line    string `json:"line,omitempty" jsonschema:"FILE:LINE; the reply is the exchange or the entry that this line belongs to"`
+	Line    string `json:"line,omitempty" jsonschema:"FILE:LINE; the reply is the exchange or the entry of this line, and each node's state"`
+	Term    uint64 `json:"term,omitempty" jsonschema:"a term; the reply is its election"`
 	Index   uint64 `json:"index,omitempty" jsonschema:"the index of an entry"`
 	Slowest bool   `json:"slowest,omitempty" jsonschema:"the write that took longest"`
 }
 
-// timeline replies with one exchange or one write, as raftdiag timeline shows it. Without arguments, that is the write of the diagnosis.
+// timeline replies with one exchange, write or term, as raftdiag timeline shows it. Without arguments, it draws the diagnosis.
 func (s *Server) timeline(ctx context.Context, in timelineArguments) (string, error) {
-	choices := slices.DeleteFunc([]bool{in.Line != "", in.Index != 0, in.Slowest}, func(isSet bool) bool { return !isSet })
+	choices := slices.DeleteFunc([]bool{in.Line != "", in.Term != 0, in.Index != 0, in.Slowest}, func(isSet bool) bool { return !isSet })
 	if len(choices) > 1 {
-		return "", errors.New("line, index and slowest exclude each other")
+		return "", errors.New("term, line, index and slowest exclude each other")
 	}
 
 	r, err := s.read(ctx, in.Selection)
@@ -45,6 +46,14 @@ func (s *Server) timeline(ctx context.Context, in timelineArguments) (string, er
 	}
 
 	lives := r.Timelines.Build(g.Group)
+	if in.Term != 0 {
+		view, err := r.DescribeTerm(r.report, lives, raftdiag.Term(in.Term))
+		if err != nil {
+			return "", err
+		}
+		return s.appendScene(s.hide(text), view)
+	}
+
 	f := timeline.Filter{Index: raftdiag.Index(in.Index), Since: r.since, Until: r.until}
 	if in.Slowest {
 		w, life, count := diagnose.SlowestWrite(lives, f)
@@ -75,10 +84,36 @@ func (s *Server) followLine(r *reading, place string) (string, error) {
 	if err != nil {
 		return "", errors.New(strings.ReplaceAll(err.Error(), at.Source, s.hideFile(at.Source)))
 	}
-	if line.Exchange == nil {
-		return s.followEntry(r, []*timeline.Timeline{line.Life}, timeline.Filter{Index: line.Index})
+
+	text := ""
+	if line.Exchange != nil {
+		text, err = s.followExchange(r, line)
+	} else if line.Index != 0 {
+		text, err = s.followEntry(r, []*timeline.Timeline{line.Life}, timeline.Filter{Index: line.Index})
+		text += "\n"
+	}
+	if err != nil {
+		return "", err
+	}
+	return s.appendScene(text, r.DescribeStates(r.report, line))
+}
+
+// appendScene returns the reply that has a scene after some text.
+func (s *Server) appendScene(text string, view *report.SceneView) (string, error) {
+	if redactor := s.options.Redactor; redactor != nil {
+		for _, step := range view.Scene.Steps {
+			redactor.Learn(step.Text)
+		}
+		view = redact.Copy(redactor, view)
 	}
 
+	// A box-drawing character takes three bytes of the budget.
+	var b strings.Builder
+	err := view.Write(&b, report.Options{Width: replyWidth, ASCII: true, ShowCredentials: s.options.ShowPayloads})
+	return fitRows(strings.Split(strings.TrimSuffix(text+b.String(), "\n"), "\n"), linesBudget, "select one exchange with line"), err
+}
+
+func (s *Server) followExchange(r *reading, line *diagnose.Line) (string, error) {
 	var b strings.Builder
 	x := r.DescribeExchange(r.report, line, s.options.ShowPayloads)
 	if redactor := s.options.Redactor; redactor != nil {
@@ -89,7 +124,7 @@ func (s *Server) followLine(r *reading, place string) (string, error) {
 		}
 		x = redact.Copy(redactor, x)
 	}
-	err = report.Exchange(&b, x, report.Options{Width: replyWidth, ShowCredentials: s.options.ShowPayloads})
+	err := report.Exchange(&b, x, report.Options{Width: replyWidth, ShowCredentials: s.options.ShowPayloads})
 	return b.String(), err
 }
 
@@ -102,6 +137,9 @@ func (s *Server) followEntry(r *reading, lives []*timeline.Timeline, f timeline.
 		if part.Write != nil && (path == nil || part.Write.Outcome != report.WriteAbsent) {
 			path = part.Write
 		}
+	}
+	if f.Index == 0 && !path.IsStuck() && len(parts) > 0 && len(parts[0].Scenes) > 0 {
+		return s.appendScene("", &report.SceneView{Scene: &parts[0].Scenes[0]})
 	}
 	if path == nil {
 		return "No write is logged. Most systems do not log Raft messages.", nil

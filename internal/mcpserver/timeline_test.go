@@ -16,7 +16,10 @@ func TestTimeline(t *testing.T) {
 	text := c.want("timeline", arguments{"index": 4}, `^Entry 4 .*is committed`, `network to \d and back`)
 	place := regexp.MustCompile(`responded \S*(node\d\.log\S*:\d+)`).FindStringSubmatch(text)[1]
 	c.want("timeline", arguments{"line": place}, `Its response: delivered`, regexp.QuoteMeta(place)+` +← this line`)
+	c.want("timeline", arguments{"line": place}, `ROLE +TERM +COMMIT +APPLIED`, `\d +leader +\d`)
+	c.want("timeline", arguments{"term": 2}, `led term 2`, `CANDIDATE +LAST ENTRY`, `granted=true`)
 
+	c.wantError("timeline", arguments{"term": 99}, "no line shows a candidate or a leader of term 99")
 	c.wantError("timeline", arguments{"line": "node9.log:1"}, "0 logs are named")
 	c.wantError("timeline", arguments{"line": place, "slowest": true}, "exclude each other")
 }
@@ -26,6 +29,7 @@ func TestTimelineIsRedacted(t *testing.T) {
 	text := c.want("timeline", arguments{"index": 4}, `!answers-lost`, `!orders-0`)
 	place := regexp.MustCompile(`responded (\S+:\d+)`).FindStringSubmatch(text)[1]
 	c.want("timeline", arguments{"line": place}, `← this line`, `!answers-lost`, `!orders-0`)
+	c.want("timeline", arguments{"term": 2}, `granted=true`, `!answers-lost`, `!orders-0`)
 }
 
 func TestObservationIsNoProvenCause(t *testing.T) {

@@ -183,6 +183,10 @@ func (n Restorer) latency(l *raftdiag.Latency) {
 
 	each(l.Steps, n.stepLatency)
 	each(l.Nodes, n.stepLatency)
+	each(l.SlowFollowers, n.stepLatency)
+	if l.Slow != nil {
+		n.lists(&l.Slow.Nodes)
+	}
 	if l.Slowdown != nil {
 		each(l.Slowdown.Steps, func(s *raftdiag.SlowStep) { n.lists(&s.Nodes) })
 	}
@@ -205,9 +209,18 @@ func (n Restorer) replay(r *raftdiag.Replay) {
 	}
 
 	if r.Scene != nil {
-		each(r.Scene.Nodes, func(s *raftdiag.SceneNode) { n.texts(&s.Node) })
-		each(r.Scene.Steps, func(s *raftdiag.SceneStep) { n.texts(&s.From, &s.To) })
+		n.Scene(r.Scene)
 	}
+}
+
+// Scene restores the names in a scene.
+func (n Restorer) Scene(s *raftdiag.Scene) {
+	n.texts(&s.Title, &s.Moment)
+	n.lists(&s.Notes)
+	for _, nodes := range [][]raftdiag.SceneNode{s.Nodes, s.Before} {
+		each(nodes, func(x *raftdiag.SceneNode) { n.texts(&x.Node) })
+	}
+	each(s.Steps, func(x *raftdiag.SceneStep) { n.texts(&x.From, &x.To, &x.Text, &x.Caption) })
 }
 
 func (n Restorer) obligation(o *raftdiag.Obligation) {

@@ -17,7 +17,8 @@ var unchanged = regexp.MustCompile(`\b(` + strings.Join(strings.Fields(`
 	Input.(Format|First|Last|LastLine|Error) Deviation.(Parts|Call) NodeData.(ClusterID|Damage) MemberState.(Joint|Version) Claim.Until
 	NodeState.(DataDir|PeerScheme|UnreadLog) Finding.ID (Finding|Violation|Cause|Note).Name Episode.(Start|End|MemberPoint)
 	Place.(Status|Passed) Remedy.Tried Question.Decides TermRow.(From|To) MemberRow.From ClockRow.Grade Replay.(Untraced|Contract)
-	Complaint.(From|To|Until) SceneNode.Injected SceneStep.Label HistoryRow.(First|Last|Leaderless\w+)
+	Complaint.(From|To|Until) SceneNode.(Injected|Time) SceneStep.(Label|Wrong|Time) Latency.(Since|Until)
+	HistoryRow.(First|Last|Leaderless\w+)
 	Incident.(Start|End) MessageRow.(Sent|Received) Ending.(Time|LastWrite) HypothesisRow.(ID|Step|Point) MessageLoss.Point
 	Group\.Stress\b.* Explanation.Missing UntestedInvariant.Needs Slowdown.Since Guess.Problem Report\.Stopped\b.*`), "|") + `)$`)
 

@@ -51,14 +51,44 @@ func (b *builder) addLatency(s *Screen) {
 func describeLatency(l *raftdiag.Latency) string {
 	span := func(d time.Duration) string { return phrase.Span(d, l.Resolution) }
 	text := fmt.Sprintf("median %s, p99 %s over %s writes", span(l.Median), span(l.P99), phrase.Count(l.Writes))
+	if l.Since+l.Until != "" {
+		text += " in the time range"
+	}
 	if l.EndsAtQuorum {
 		text += ", up to the quorum (commits are not logged)"
 	}
 
-	if s := findLargestStep(l); s != nil {
+	if l.Slow != nil {
+		text += ". " + describeSlowWrites(l)
+	} else if s := findLargestStep(l); s != nil {
 		text += fmt.Sprintf(". Largest step: %s, %s", phrase.Step(s.Step), span(s.Median))
 	}
+
+	for _, s := range l.SlowFollowers {
+		text += fmt.Sprintf(". Follower %s took a median of %s for %s that no commit waited for",
+			s.Node, span(s.Median), phrase.CountOf(s.Count, "response"))
+	}
 	return text + "."
+}
+
+// describeSlowWrites says how many writes are slow, and where their time goes.
+func describeSlowWrites(l *raftdiag.Latency) string {
+	x := l.Slow
+	text := phrase.CountOf(x.Count, "slow write")
+	if int64(l.Measured) < l.Writes {
+		text += " of " + phrase.Count(l.Measured) + " measured"
+	}
+	text += phrase.Plural(x.Count, " took ", " took a median of ") + phrase.Span(x.Median, l.Resolution)
+
+	if x.Step == "" {
+		return text + "; the logs show no single step as the reason"
+	}
+	return fmt.Sprintf("%s: %d%% is %s", text, x.Percent, locateStep(x.Step, x.Nodes))
+}
+
+// locateStep says where a step takes its time, or returns "".
+func locateStep(step raftdiag.LatencyStep, nodes []string) string {
+	return strings.ReplaceAll(slowSteps[step], "{nodes}", phrase.SomeNodes(nodes, "varying nodes"))
 }
 
 // findLargestStep returns the step of the commit latency with the highest median, among those that most writes have. It returns nil if
@@ -104,12 +134,9 @@ func (b *builder) describeSlowdown(l *raftdiag.Latency) string {
 
 	var steps []string
 	for _, s := range x.Steps {
-		where := slowSteps[s.Step]
-		if where == "" {
-			continue
+		if where := locateStep(s.Step, s.Nodes); where != "" {
+			steps = append(steps, where+", "+rise(s.Before, s.After))
 		}
-		where = strings.ReplaceAll(where, "{nodes}", phrase.SomeNodes(s.Nodes, "varying nodes"))
-		steps = append(steps, where+", "+rise(s.Before, s.After))
 	}
 
 	if len(steps) == 0 {

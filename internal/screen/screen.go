@@ -8,7 +8,6 @@ package screen
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -42,8 +41,10 @@ type Screen struct {
 	// Next is the one next step. It is nil if there is nothing to do, or if that destroys data: the first pointer then names it.
 	Next     *Procedure `json:"next"`
 	Pointers []Pointer  `json:"pointers"`
-	// More are commands that show more. The last is that of the full report.
+	// More are commands that show more. The last narrows an answer without a cause, and is otherwise that of the full report.
 	More []string `json:"more"`
+	// Narrow is the command that narrows an answer without a cause, without the program and the inputs. It is empty for any other.
+	Narrow string `json:"-"`
 
 	// These belong to the full report only.
 	Incidents  *IncidentTable `json:"incidents,omitempty"`
@@ -91,7 +92,7 @@ type Options struct {
 	// Arguments are the inputs as the user typed them, with the flags that select what is read, quoted for a shell.
 	// Without them a screen has no More.
 	Arguments string
-	// HasFlags is set if Arguments holds flags of raftdiag analyze, which other commands may lack.
+	// HasFlags is set if Arguments holds flags of raftdiag analyze, which only timeline shares.
 	HasFlags bool
 	// Program is how the user calls raftdiag, if not by that name.
 	Program string
@@ -139,15 +140,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s.useHexIDs(HexIDs(g))
 	s.useShortIDs(ShortenIDs(g))
 
-	if o.Arguments != "" {
-		program := cmp.Or(o.Program, "raftdiag")
-		e := b.episode
-		followsEntry := s.IsOfRows && e != nil && e.Index != nil
-		if followsEntry && !o.HasFlags && b.Groups <= 1 {
-			s.More = append(s.More, fmt.Sprintf("%s timeline --index %d %s", program, *e.Index, o.Arguments))
-		}
-		s.More = append(s.More, program+" analyze --full "+o.Arguments)
-	}
+	b.addMore(s, o)
 	return s
 }
 

@@ -11,7 +11,7 @@ import (
 // forFiles returns the options for the reports of -o, which are read without the terminal's output: they need the stuck write,
 // and the command that gives the answer of rep again.
 func (r *runner) forFiles(rep *raftdiag.Report, o report.Options) report.Options {
-	o.StuckWrite = r.q.StuckWriteOf(r.Report)
+	r.q.AddDrawings(&o, r.Report)
 	if arguments := r.findArguments(rep); arguments != "" {
 		o.Command, o.Arguments = "raftdiag analyze", arguments
 	}

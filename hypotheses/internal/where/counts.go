@@ -14,6 +14,8 @@ type fact struct {
 	text         string
 	count, total *int64
 	isReason     bool // the text says why the row is undecided
+
+	ifUndecided string // takes the place of a text that would decide the row; may be empty
 }
 
 // say returns a fact without figures.

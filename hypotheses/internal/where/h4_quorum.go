@@ -112,7 +112,9 @@ func (p *Path) holders() followers {
 
 func (p *Path) describeLastQuorum() fact {
 	if commits := listCommits(p.group); commits != nil {
-		return say("a majority acknowledged entry %d", slices.Max(commits))
+		f := say("a majority acknowledged entry %d", slices.Max(commits))
+		f.ifUndecided = say("commit %d alone proves no majority", slices.Max(commits)).text
+		return f
 	}
 	return fact{}
 }

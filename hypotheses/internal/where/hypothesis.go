@@ -84,6 +84,9 @@ func (h *Hypothesis) Check(p *Path) Row {
 	case p.isCut:
 		f = f.after("before the cut: ")
 	case o != failed && !f.isReason:
+		if doubt == "" {
+			f.text = cmp.Or(f.ifUndecided, f.text)
+		}
 		f = f.after("undecided: ")
 		f.text += doubt
 	}

@@ -49,7 +49,7 @@ func (p *Path) describeApply(nodes []string) fact {
 			return say("%s applied up to %d of %d", phrase.Node(n.Node), *n.Applied, *n.Commit)
 		}
 	}
-	return say("committed entries are not applied in time")
+	return say("committed entries are applied late, or their clients are not told")
 }
 
 func (p *Path) describeElection(cause string) fact {

@@ -38,7 +38,7 @@ var stacks = map[string]stack{
 		{"remedies", "internal/screen", "internal/latency"},
 		{"hypotheses"},
 		// Output.
-		{"internal/sequence"},
+		{"internal/sequence", "internal/scene"},
 		{"report"},
 		{"picture", "internal/lookup"},
 		// The whole pipeline, and its users.

@@ -1,46 +1,91 @@
-// The picture of a deviation: the messages around the offending step, and each node's log right after it.
-import type { Deviation, SceneNode, SceneStep } from "./model";
+// The picture of a finding: the messages around its evidence, and each node's log. Traces and logs share it.
+import type { Model, SceneData, SceneNode, SceneStep } from "./model";
 import { element, shorten } from "./text";
 
-/** Renders the picture. It is laid out by the style sheet, so it needs no redrawing. */
-export function drawDeviation(deviation?: Deviation) {
-  if (!deviation) return;
-  const nodes = deviation.scene.nodes ?? [], steps = deviation.scene.steps ?? [], box = document.getElementById("deviation")!;
-  box.hidden = false;
-  if (steps.length) box.append(sequence(nodes, steps, deviation));
-  if (nodes.length) box.append(logs(nodes, deviation.node));
+/** Draws the findings in the place of the previous ones. The style sheet lays them out, so they need no redrawing. */
+export function drawDeviation({ deviation, scenes = [] }: Model) {
+  const box = document.getElementById("deviation")!, [main, ...others] = scenes;
+  box.replaceChildren();
+  if (deviation) {
+    const steps = deviation.scene.steps?.map(step => step.offending ? { ...step, caption: deviation.summary } : step) ?? [];
+    box.append(drawScene({ ...deviation.scene, steps }, `Messages of node ${deviation.node} around the deviation`, deviation.node));
+  }
+  if (main) box.append(drawScene(main, "Messages around the evidence"));
+  for (const scene of others) {
+    const picture = drawScene({ ...scene, title: undefined }, "Messages around its evidence");
+    box.appendChild(element("details")).append(element("summary", "Also: " + scene.title), picture);
+  }
+  box.hidden = !box.childElementCount;
+
   const scroller = box.querySelector(".scroll"), focus = [...box.querySelectorAll<HTMLElement>(".offending .committed")].pop();
-  if (scroller && focus) scroller.scrollLeft = focus.offsetLeft - scroller.clientWidth / 2;
+  if (scroller) scroller.scrollLeft = focus ? focus.offsetLeft - scroller.clientWidth / 2 : scroller.scrollWidth;
 }
 
-function sequence(nodes: SceneNode[], steps: SceneStep[], { node, summary }: Deviation): HTMLElement {
+/** offender is the node that broke a rule in a trace. */
+function drawScene(scene: SceneData, heading: string, offender?: string): HTMLElement {
+  const box = element("div", undefined, "scene"), nodes = [...scene.nodes ?? [], ...scene.before ?? []];
+  if (scene.steps?.length) box.append(sequence(scene, heading, offender));
+  if (offender === undefined ? nodes.some(n => n.log?.length) : nodes.length) box.append(logs(scene, offender));
+  return box;
+}
+
+const STROKES = { lost: "Dashed: not received.", unconfirmed: "Dotted: delivery unknown.", gap: "Broken lifelines: lines skipped." };
+
+function sequence(scene: SceneData, heading: string, offender?: string): HTMLElement {
+  const nodes = scene.nodes ?? [], steps = scene.steps ?? [], hasTimes = steps.some(step => step.time);
   const lanes = [...new Set([...nodes.map(n => n.node), ...steps.flatMap(s => [s.from, s.to ?? ""])])].filter(Boolean);
   const box = element("div", undefined, "sequence"), head = element("div", undefined, "step"), names = element("div", undefined, "names");
-  const rows = element("ol");
   box.style.setProperty("--lanes", String(lanes.length));
+  box.classList.toggle("timed", hasTimes);
+
   // A lane has room for about eight letters, and addresses differ only at their end.
   const brief = shorten(lanes, 9);
   lanes.forEach((name, i) => {
     const isNumber = lanes.length <= 5 && /^\d{1,3}$/.test(name);
-    names.appendChild(element("b", isNumber ? "node " + name : brief[i], name === node ? "risk" : undefined)).title = name;
+    names.appendChild(element("b", isNumber ? "node " + name : brief[i], name === offender ? "risk" : undefined)).title = name;
   });
-  head.append(element("small", "line"), names);
-  for (const step of steps) {
-    const row = rows.appendChild(element("li", undefined, "step")), line = element("small", String(step.at.line || ""));
-    const label = element("div", undefined, "label"), [type] = step.label.split(/ \w+=/);
-    line.title = step.at.source;
-    label.append(element("b", type), step.label.slice(type.length));
-    if (step.offending) label.append(element("p", summary));
-    for (const flag of ["offending", "rejection", "lost"] as const) row.classList.toggle(flag, !!step[flag]);
-    row.append(line, arrow(step, lanes), label);
-  }
-  box.append(element("h2", `Messages of node ${node} around the deviation`), head, rows, element("p", "Dashed: not received.", "legend"));
+  head.append(element("small", hasTimes ? "time" : "line"), names);
+
+  const rows = element("ol");
+  steps.forEach((step, i) => {
+    if (step.gap) {
+      const gap = rows.appendChild(element("li", undefined, "step gap"));
+      gap.append(element("small"), element("div", undefined, "lanes"));
+      gap.title = gap.ariaLabel = "lines skipped";
+    }
+    const row = rows.appendChild(element("li", undefined, "step")), time = step.time === steps[i - 1]?.time ? "" : step.time;
+    for (const flag of ["offending", "evidence", "rejection", "lost", "unconfirmed", "process"] as const) {
+      row.classList.toggle(flag, !!step[flag]);
+    }
+    row.title = placeOf(step);
+    row.append(element("small", hasTimes ? time : String(step.at.line || "")), arrow(step, lanes), label(step));
+  });
+
+  const strokes = Object.entries(STROKES).filter(([name]) => rows.querySelector("." + name)).map(([, text]) => text);
+  box.append(element("h2", heading));
+  if (scene.title) box.append(element("p", scene.title, "title"));
+  box.append(head, rows, element("p", [...strokes, ...scene.notes ?? []].join(" "), "legend"));
+  return box;
+}
+
+const placeOf = (step: SceneStep) => `${step.at.source}:${step.at.line}`;
+
+function label(step: SceneStep): HTMLElement {
+  const box = element("div", undefined, "label"), [type] = step.label.split(/ \w+=/);
+  box.append(element("b", type));
+  for (const word of step.label.slice(type.length).split(" ").slice(1)) box.append(" ", word === step.wrong ? element("mark", word) : word);
+  if (step.text) box.append(" " + step.text);
+  if (step.count) box.append(" ", element("span", "×" + step.count.toLocaleString("en"), "count"));
+  if (step.evidence) box.append(" ", element("small", placeOf(step)));
+  if (step.caption) box.append(element("p", step.caption));
   return box;
 }
 
 /** Draws a message as an arrow between two lanes, and an action as a dot on one. */
 function arrow(step: SceneStep, lanes: string[]): HTMLElement {
   const from = lanes.indexOf(step.from), to = step.to ? lanes.indexOf(step.to) : from, box = element("div", undefined, "lanes");
+  if (from < 0) return box; // the line names no node
+
   const mark = box.appendChild(element("span", undefined, from === to ? "action" : from < to ? "arrow" : "arrow back"));
   mark.style.left = 100 * (Math.min(from, to) + .5) / lanes.length + "%";
   mark.style.width = 100 * Math.abs(to - from) / lanes.length + "%";
@@ -49,37 +94,48 @@ function arrow(step: SceneStep, lanes: string[]): HTMLElement {
   return box;
 }
 
-/** Logs up to this length have a column for each entry. */
+/** In a trace, logs up to this length have a column for each entry. */
 const SHORT_LOG = 12;
 
 /** Splits the indexes into ranges in which no node's term or commit state changes. */
-function columns(nodes: SceneNode[]): [number, number][] {
+function columns(nodes: SceneNode[], short: number): [number, number][] {
   const ends = nodes.flatMap(n => [n.commit, n.commit_before, ...(n.log ?? []).flatMap(run => [run.first - 1, run.last])]);
   const last = ends.reduce((a, b) => Math.max(a, b), 0);
-  const sorted = last <= SHORT_LOG ? Array.from({ length: last }, (_, i) => i + 1) : [...new Set(ends)].filter(i => i > 0).sort((a, b) => a - b);
+  const sorted = last <= short ? Array.from({ length: last }, (_, i) => i + 1)
+    : [...new Set(ends)].filter(i => i > 0).sort((a, b) => a - b);
   return sorted.map((end, i) => [(sorted[i - 1] ?? 0) + 1, end]);
 }
 
 /** The term of an entry: null if the trace does not show it, undefined if the node has no such entry. */
 const termAt = (n: SceneNode, index: number) => n.log ? n.log.find(run => run.first <= index && index <= run.last)?.term : null;
 
-const LEGEND = { committed: "committed", changed: "commit changed in this step", conflict: "terms differ", missing: "committed, but not in the log" };
+const LEGEND = {
+  committed: "committed", changed: "commit changed in this step", conflict: "terms differ", missing: "committed, but not in the log",
+  absent: "not in its log", unshown: "no line shows that it has the entry",
+};
 
-function logs(nodes: SceneNode[], offender: string): HTMLElement {
-  const box = element("div", undefined, "logs"), table = element("table"), ranges = columns(nodes);
+function logs(scene: SceneData, offender?: string): HTMLElement {
+  const before = scene.before ?? [], nodes = (scene.nodes ?? []).flatMap(n => [...before.filter(x => x.node === n.node), n]);
+  const box = element("div", undefined, "logs"), table = element("table"), ranges = columns(nodes, scene.moment ? 0 : SHORT_LOG);
+  const whole = [...new Set(nodes.map(n => n.node))], brief = shorten(whole, 9);
   const conflicts = ranges.map(([index]) => new Set(nodes.map(n => termAt(n, index)).filter(term => typeof term === "number")).size > 1);
   if (ranges.length) table.insertRow().append(element("th", "index"), ...ranges.map(([a, b]) => element("th", a === b ? String(a) : `${a}–${b}`)));
   for (const n of nodes) {
-    const row = table.insertRow(), name = row.appendChild(element("th", "node " + n.node));
+    const row = table.insertRow(), title = "node " + brief[whole.indexOf(n.node)] + (before.includes(n) ? ", before" : "");
+    const name = row.appendChild(element("th", title));
     row.classList.toggle("offending", n.node === offender);
-    name.append(element("small", `${n.role}, term ${n.term}`));
+    const state = [n.role, n.term_unknown ? "" : `term ${n.term}`, `commit ${n.commit_unknown ? "?" : n.commit}`];
+    name.append(element("small", state.filter(Boolean).join(", ")));
     if (n.injected) name.append(element("small", n.injected + " by the test"));
     if (!ranges.length) row.append(element("td", n.log ? "empty" : "not traced", "none"));
     ranges.forEach(([index], k) => {
       const term = termAt(n, index), cell = row.appendChild(element("td", term === undefined ? "" : String(term ?? "?")));
+      const isAbsent = term === undefined && !n.end_unknown;
       cell.classList.toggle("entry", term !== undefined);
       cell.classList.toggle("committed", index <= n.commit);
-      cell.classList.toggle("missing", index <= n.commit && term === undefined);
+      cell.classList.toggle("missing", index <= n.commit && isAbsent);
+      cell.classList.toggle("absent", index > n.commit && isAbsent && !!scene.moment);
+      cell.classList.toggle("unshown", term === undefined && !isAbsent);
       cell.classList.toggle("changed", (index <= n.commit) !== (index <= n.commit_before));
       cell.classList.toggle("conflict", conflicts[k] && typeof term === "number");
     });
@@ -89,6 +145,8 @@ function logs(nodes: SceneNode[], offender: string): HTMLElement {
   for (const [name, text] of Object.entries(LEGEND)) {
     if (table.querySelector("." + name)) legend.appendChild(element("span")).append(element("i", "", "entry " + name), text);
   }
-  box.append(element("h2", "Logs after that step: the term of each entry"), scroller, legend);
+  if (nodes.some(n => n.log?.some(run => run.term === null))) legend.append(element("span", "? term unknown"));
+  if (scene.moment) legend.append(element("span", "A log is what its node reports to have appended, sent or accepted."));
+  box.append(element("h2", `Logs ${scene.moment ?? "after that step"}: the term of each entry`), scroller, legend);
   return box;
 }

@@ -10,10 +10,10 @@ const MOST_CELLS = 92;
 const hasHistory = ({ history, screen }: Model) =>
   history.length > 0 && !!screen && [...screen.notes, ...screen.details].some(note => note.kind === "Earlier" || note.kind === "Routine");
 
-export function drawHistory(model: Model, names: Names, diagram: Diagram) {
+export function drawHistory(model: Model, names: Names, diagram: Diagram | null) {
   if (!hasHistory(model)) return;
   const first = -(model.start % DAY), days = Math.floor((model.end - first) / DAY) + 1, step = Math.ceil(days / MOST_CELLS) * DAY;
-  const show = (from: number, to: number) => { diagram.view(from, to); diagram.scene.canvas.scrollIntoView({ block: "nearest" }); };
+  const show = (from: number, to: number) => { diagram?.view(from, to); diagram?.scene.canvas.scrollIntoView({ block: "nearest" }); };
 
   /** The days of a row, each as dark as its share of the worst day. */
   const strip = (row: HistoryRow) => {

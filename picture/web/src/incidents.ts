@@ -7,8 +7,8 @@ import { element } from "./text";
 const $ = (id: string) => document.getElementById(id)!;
 
 /** Makes the model describe another incident. */
-function adopt(model: Model, { screen, proof, culprits, stuck, command, episode }: View) {
-  Object.assign(model, { screen, proof, culprits, stuck, command, label: screen.label, headline: screen.headline });
+function adopt(model: Model, { screen, proof, culprits, stuck, command, scenes, episode }: View) {
+  Object.assign(model, { screen, proof, culprits, stuck, command, scenes, label: screen.label, headline: screen.headline });
   model.episodes.forEach((e, i) => { e.main = i === episode; });
 }
 
@@ -17,8 +17,8 @@ export function drawIncidents(model: Model, diagram: Diagram | null, redraw: () 
   const list = model.incidents ?? [], table = model.screen?.incidents;
   if (!list.length || !table) return;
 
-  const { screen, proof, culprits, stuck, command } = model;
-  const own: View = { screen: screen!, proof, culprits, stuck, command, episode: model.episodes.findIndex(e => e.main) };
+  const { screen, proof, culprits, stuck, command, scenes } = model;
+  const own: View = { screen: screen!, proof, culprits, stuck, command, scenes, episode: model.episodes.findIndex(e => e.main) };
   const ownSequence = model.sequence, main = list.findIndex(incident => incident.main);
 
   const track = element("div", undefined, "track"), cards = element("div", undefined, "cards");

@@ -1,9 +1,10 @@
 import { drawDeviation } from "./deviation";
 import { Diagram } from "./diagram";
+import { guard } from "./guard";
 import { drawHistory } from "./history";
 import { drawIncidents } from "./incidents";
 import { clearSelection, drawLatency } from "./latency";
-import { load } from "./model";
+import { type Model, load } from "./model";
 import { filters, sections } from "./panels";
 import { drawReach } from "./reach";
 import { evidence, report } from "./report";
@@ -16,56 +17,73 @@ declare global {
   var picture: Scene | undefined;
 }
 
-async function start() {
-  const model = await load(), names = new Names(model);
-  const button = document.getElementById("theme")!, dark = matchMedia("(prefers-color-scheme: dark)");
-  let night = dark.matches;
-  const drawAnswer = (diagram: Diagram | null) => {
-    report(model, names);
-    evidence(model, names, diagram);
-    drawSequence(model.sequence);
-    clearSelection();
-  };
-  drawDeviation(model.deviation);
-  if (!model.nodes.length || model.end <= 0) { // the logs print no time
-    const theme = (on: boolean) => { document.documentElement.dataset.theme = on ? "dark" : "light"; button.textContent = on ? "Light" : "Dark"; };
-    theme(night);
-    button.onclick = () => theme(night = !night);
-    document.getElementById("diagram")!.hidden = true;
-    drawAnswer(null);
-    drawIncidents(model, null, () => drawAnswer(null));
-    sections(model, names);
-    return;
-  }
-  const canvas = document.getElementById("canvas") as HTMLCanvasElement, scene = new Scene(model, names, canvas);
-  const theme = (on: boolean) => { document.documentElement.dataset.theme = on ? "dark" : "light"; button.textContent = on ? "Light" : "Dark"; scene.readColours(); };
-  theme(night);
-  let reach: ReturnType<typeof drawReach> = null;
-  const diagram = new Diagram(scene, at => reach?.(at), () => filters(diagram));
-  // Links and roles at the end of a trace would contradict the table of nodes, which shows the moment of the deviation.
-  const size = () => {
-    document.getElementById("reach")!.hidden = true;
-    reach = model.deviation || model.stuck ? null : drawReach(model, names);
-    diagram.resize();
-  };
-  drawAnswer(diagram);
-  drawHistory(model, names, diagram);
-  drawIncidents(model, diagram, () => {
-    scene.picked = -1;
-    drawAnswer(diagram);
-    size();
-  });
-  drawLatency(model, names, point => diagram.showWrite(point));
-  size();
-  filters(diagram);
-  sections(model, names);
-  canvas.setAttribute("aria-label", `${model.headline} ${model.nodes.length} nodes over ${duration(model.end)}. Arrow keys pan, plus and minus zoom, n and p step through the evidence. The timeline is also available as a table below.`);
-  button.onclick = () => { theme(night = !night); diagram.draw(); };
-  dark.onchange = () => { theme(night = dark.matches); diagram.draw(); };
-  addEventListener("resize", size);
-  addEventListener("beforeprint", () => { theme(false); document.documentElement.classList.add("paper"); size(); });
-  addEventListener("afterprint", () => { document.documentElement.classList.remove("paper"); theme(night); size(); });
-  globalThis.picture = scene;
+type Reach = ReturnType<typeof drawReach>;
+
+const $ = (id: string) => document.getElementById(id)!;
+
+function setTheme(isDark: boolean) {
+  document.documentElement.dataset.theme = isDark ? "dark" : "light";
+  $("theme").textContent = isDark ? "Light" : "Dark";
 }
 
-void start();
+function drawTimeline(model: Model, names: Names, moved: NonNullable<Reach>): Diagram {
+  const canvas = $("canvas") as HTMLCanvasElement, scene = new Scene(model, names, canvas);
+  scene.readColours();
+  const diagram: Diagram = new Diagram(scene, moved, () => filters(diagram));
+  diagram.resize();
+  filters(diagram);
+  canvas.ariaLabel = `${model.headline} ${model.nodes.length} nodes over ${duration(model.end)}. Arrow keys pan, plus and minus zoom, ` +
+    "n and p step through the evidence. The timeline is also available as a table below.";
+  return diagram;
+}
+
+async function start() {
+  const model = await load(), names = new Names(model), dark = matchMedia("(prefers-color-scheme: dark)");
+  let night = dark.matches, reach: Reach | undefined;
+  setTheme(night);
+
+  const hasTimes = model.nodes.length > 0 && model.end > 0;
+  $("diagram").hidden = !hasTimes;
+  const diagram = hasTimes ? guard("diagram", "timeline", () => drawTimeline(model, names, at => reach?.(at))) ?? null : null;
+
+  const size = () => {
+    // Links and roles at the end of the logs would contradict a table of nodes at the moment of a deviation.
+    const hasRing = hasTimes && !model.deviation && !model.stuck && !model.scenes?.[0]?.moment;
+    $("reach").hidden = true;
+    reach = hasRing ? guard("reach", "ring of nodes", () => drawReach(model, names)) : null;
+    if (diagram) guard("diagram", "timeline", () => diagram.resize());
+  };
+  const drawAnswer = () => {
+    guard("status", "answer", () => report(model, names));
+    guard("evidence", "evidence", () => evidence(model, names, diagram));
+    guard("deviation", "diagram of the finding", () => drawDeviation(model));
+    guard("sequence", "diagram of the write", () => drawSequence(model.sequence));
+    clearSelection();
+  };
+
+  drawAnswer();
+  if (hasTimes) guard("history", "history", () => drawHistory(model, names, diagram));
+  guard("incidents", "list of incidents", () => drawIncidents(model, diagram, () => {
+    if (diagram) diagram.scene.picked = -1;
+    drawAnswer();
+    size();
+  }));
+  guard("latency", "plot of latencies", () => drawLatency(model, names, point => diagram?.showWrite(point)));
+  size();
+  guard("more", "full report", () => sections(model, names));
+
+  const restyle = (isDark: boolean, isPaper = false) => {
+    setTheme(isDark);
+    document.documentElement.classList.toggle("paper", isPaper);
+    diagram?.scene.readColours();
+    size();
+  };
+  $("theme").onclick = () => restyle(night = !night);
+  dark.onchange = () => restyle(night = dark.matches);
+  addEventListener("resize", size);
+  addEventListener("beforeprint", () => restyle(false, true));
+  addEventListener("afterprint", () => restyle(night));
+  globalThis.picture = diagram?.scene;
+}
+
+start().catch(error => guard("diagram", "report", () => { throw error; }));

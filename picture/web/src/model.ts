@@ -4,7 +4,7 @@ export interface Model {
   version: number; start: number; end: number; count_scale?: { origin: number; length: number };
   screen: Screen | null; label: string; unread?: string[]; group: string; headline: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
-  sequence?: Sequence; incidents?: Incident[]; latency?: Latency;
+  scenes?: SceneData[]; sequence?: Sequence; incidents?: Incident[]; latency?: Latency;
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[];
   groups: { name: string; verdict: string; says: string; alike: number }[];
 }
@@ -44,19 +44,28 @@ export interface Node {
   pause: [number, number] | null;
 }
 
-export interface Deviation { node: string; summary: string; scene: { nodes: SceneNode[] | null; steps: SceneStep[] | null } }
+export interface Deviation { node: string; summary: string; scene: SceneData }
+export interface SceneData {
+  nodes: SceneNode[] | null; steps: SceneStep[] | null; title?: string; moment?: string; before?: SceneNode[]; notes?: string[];
+}
 export interface SceneNode {
   node: string; role: string; term: number; commit: number; commit_before: number; injected?: string;
-  log?: { first: number; last: number; term: number | null }[];
+  log?: { first: number; last: number; term: number | null }[]; term_unknown?: boolean; commit_unknown?: boolean; end_unknown?: boolean;
 }
 export interface Code { place: string; source?: string; line?: number; first?: number; around?: string[]; others?: Code[]; stacks?: Stack[] }
 export interface Stack { label: string; state: string; count: number; frames: { file: string; line: number; function: string }[] | null }
-export interface SceneStep { from: string; to?: string; label: string; at: { source: string; line: number }; rejection?: boolean; lost?: boolean; offending?: boolean }
+export interface SceneStep {
+  from: string; to?: string; label: string; at: { source: string; line: number }; rejection?: boolean; lost?: boolean; offending?: boolean;
+  time?: string; text?: string; caption?: string; wrong?: string; count?: number;
+  evidence?: boolean; unconfirmed?: boolean; process?: boolean; gap?: boolean;
+}
 
 export interface Episode { from: number; to: number; main: boolean; open: boolean; impact: string; point: string; says: string }
 export interface HistoryRow { name: string; says: string; routine: boolean; count: number; last: number; days: { day: string; count: number }[]; nodes: string }
 export interface Incident { from: number; to: number; main: boolean; sequence?: Sequence; view?: View }
-export interface View { screen: Screen; proof: Proof[]; culprits: number[]; stuck: Stuck | null; command: string; episode: number }
+export interface View {
+  screen: Screen; proof: Proof[]; culprits: number[]; stuck: Stuck | null; command: string; episode: number; scenes?: SceneData[];
+}
 export interface Stuck { index: number; leader: number }
 export interface Proof { at: number | null; node: number; says: string; text: string; place: string }
 export interface Trouble { node: number; peers: number[]; from: number; to: number; until: number; times: number; kind: string; says: string }

@@ -4,7 +4,7 @@
 // FIXTURES=all opens every fixture, not only one of each kind.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
@@ -231,4 +231,40 @@ test("of several incidents, the ring shows the one of the answer", { skip }, asy
   } finally {
     await page.close();
   }
+});
+
+/** Writes the page of a follower that restarts without an entry that it has accepted, and returns its path. */
+function writeLostEntry() {
+  const append = "type=AppendEntries term=1 prev_log_index=0 prev_log_term=0 entries=1 commit=0";
+  const reply = "type=AppendEntriesReply term=1 success=true", file = join(folder, "lost.html");
+  const lines = [
+    "starting node node=1 term=0 last_index=0 voters=[1,2,3]", "starting node node=2 term=0 last_index=0 voters=[1,2,3]",
+    "role changed node=1 role=leader term=1", "proposed node=1 index=1 term=1", `sending message node=1 peer=3 ${append}`,
+    `sending message node=1 peer=2 ${append}`, `received message node=2 peer=1 ${append}`,
+    `sending message node=2 peer=1 ${reply}`, `received message node=1 peer=2 ${reply}`,
+    "committed node=1 commit=1", "committed node=2 commit=1", "starting node node=2 term=1 last_index=0 voters=[1,2,3]",
+  ];
+  const input = lines.map((line, i) => `${new Date(17e11 + 101 * i).toISOString()} INFO ${line}\n`).join("");
+  execFileSync(program, ["analyze", "-q", "--fail-on", "never", "-o", "html=" + file, "-"], { input });
+  return file;
+}
+
+test("a finding in logs: its wrong value, and logs that tell a missing entry from an unknown one", { skip }, async () => {
+  const { page, wrong } = await open(pathToFileURL(writeLostEntry()).href, 390, "light");
+  assert.equal(await page.locator(".step.offending mark").textContent(), "last_index=0");
+  const cells = await page.locator(".logs td").evaluateAll(list => list.map(cell => cell.className));
+  assert.deepEqual(cells, ["entry committed", "entry committed", "absent", "unshown"]);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
+  assert.deepEqual(wrong, []);
+  await page.close();
+});
+
+test("a panel that fails says so, and the others work", { skip }, async () => {
+  const file = writeLostEntry();
+  writeFileSync(file, readFileSync(file, "utf8").replace('"scenes":[', '"scenes":[{"steps":[null]},'));
+  const { page, wrong } = await open(pathToFileURL(file).href, 1440, "light");
+  assert.match(await page.locator(".failure").textContent(), /^The diagram of the finding could not be drawn/);
+  assert.ok(await page.locator("#canvas").isVisible() && await page.locator("#evidence").isVisible());
+  assert.equal(wrong.length, 1);
+  await page.close();
 });

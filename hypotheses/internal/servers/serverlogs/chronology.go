@@ -272,7 +272,7 @@ var signTemplates = map[raftdiag.Sign]signTemplate{
 	raftdiag.SnapshotSent:       {raftdiag.Routine, "sends a snapshot[ to PEER]"},
 	raftdiag.SnapshotSendFailed: {raftdiag.Ailing, "fails to send a snapshot[ to PEER][: TROUBLE]"},
 	raftdiag.SnapshotArrived:    {raftdiag.Routine, "receives a snapshot[ from PEER]"},
-	raftdiag.SnapshotApplied:    {raftdiag.Routine, "installs a snapshot[ up to INDEX]"},
+	raftdiag.SnapshotApplied:    {raftdiag.Routine, "accepts a snapshot[ up to INDEX]"},
 
 	raftdiag.AppendRefused: {raftdiag.Ailing, "has a log mismatch[ with PEER][ at INDEX]"},
 	raftdiag.LogConflict:   {raftdiag.Routine, "overwrites conflicting entries[ from INDEX]"},

@@ -122,6 +122,9 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	}
 
 	if r, ok := l.RoleAt(hi); ok {
+		if r.Role == raftdiag.UnknownRole && l.AcceptsAfter(r) {
+			r.Role = raftdiag.Follower
+		}
 		s.Role = r.Role.String()
 		put(&s.Term, raftdiag.Index(r.Term), r.Term > 0)
 	}

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"cmp"
-
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
@@ -91,9 +89,15 @@ func findUninstalledSnapshot(k *link) *Finding {
 		return nil
 	}
 
-	proof := cmp.Or(rejected.Last(), later.Last())
+	proof := mark(later.Last(), "no line shows that it has applied the snapshot")
+	switch {
+	case len(rejected) > 0:
+		proof = mark(rejected.Last(), "it still rejects appends")
+	case len(received) >= repeated:
+		proof = mark(received.Last(), "it is sent another snapshot")
+	}
 	return blame(snapshot, len(received), rule.Values{"want.index": snapshot.Index, "elapsed": ""},
-		mark(snapshot, ""), mark(proof, "its log still ends before that index"))
+		mark(snapshot, ""), proof)
 }
 
 // SnapshotRepeated is broken if the leader sends a snapshot again that the follower has applied:

@@ -2,6 +2,7 @@ package patterns
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
@@ -22,7 +23,16 @@ type Cause struct {
 
 // describe returns a clause stating that the members have the cause.
 func (c *Cause) describe(who []*history.Member) string {
-	return phrase.Values{Nodes: make([]string, len(who)), Who: history.JoinNames(who)}.Clause(causes.Get(c.Name).MemberSentence())
+	subject := nameSubject(history.JoinNames(who), len(who))
+	return phrase.Values{Nodes: make([]string, len(who)), Who: subject}.Clause(causes.Get(c.Name).MemberSentence())
+}
+
+// nameSubject returns the names of so many members for the start of a clause, where a bare number would read as a count: "2 lost entries".
+func nameSubject(names string, count int) string {
+	if first, _, _ := strings.Cut(names, " "); strings.Trim(first, "0123456789,") != "" {
+		return names
+	}
+	return phrase.Plural(count, "node ", "nodes ") + names
 }
 
 // A weight scores an observation as evidence for a cause.

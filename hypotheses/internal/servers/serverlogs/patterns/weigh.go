@@ -45,7 +45,7 @@ func (r reason) describe() string {
 	if at == nil || r.of == nil {
 		return r.text
 	}
-	name := r.of.Name
+	name := nameSubject(r.of.Name, 1)
 	if r.text[at[0]:at[1]] == "its" {
 		name += "'s"
 	}

@@ -1,0 +1,169 @@
+package diagnose
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/scene"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/picture"
+	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// mostScenes is how many findings of one answer are drawn.
+const mostScenes = 5
+
+// Scenes draws the findings of the answer of r from their evidence, the main one first. It returns nil for logs without messages and for
+// traces. o are the options of the report.
+func (l *Logs) Scenes(r *raftdiag.Report, o Options) []raftdiag.Scene {
+	g := picture.Worst(r)
+	if g == nil || l.Timelines.CountNodes(g.Group) > hypotheses.MostNodes {
+		return nil
+	}
+
+	lives := l.Timelines.Build(g.Group)
+	if len(lives) == 0 {
+		return nil
+	}
+	return l.drawFindings(answerOn(r, g), g, lives, l.findSubject(r, g, lives, o).hasDiagram())
+}
+
+// hasDiagram reports whether the subject is a write that is drawn.
+func (s *subject) hasDiagram() bool { return s.stall != nil && s.drawStall() != nil }
+
+func (l *Logs) sceneInput(g *raftdiag.Group, lives []*timeline.Timeline) scene.Input {
+	in := scene.Input{Group: cmp.Or(g, &raftdiag.Group{}), Lives: lives}
+	faults, _ := l.StagedFaults()
+	for _, f := range faults {
+		in.Faults = append(in.Faults, scene.Fault{Saying: f, Log: journal.LogOf(filepath.Dir(f.Event.Pos.Source), f.Node)})
+	}
+	return in
+}
+
+// drawFindings draws an answer on g. Both may be nil. hasWrite says that its stuck write is drawn, which shows the same messages. Its
+// scene is then left out unless it adds a broken rule, the nodes' logs, or a start or an exit.
+func (l *Logs) drawFindings(a *raftdiag.Answer, g *raftdiag.Group, lives []*timeline.Timeline, hasWrite bool) (list []raftdiag.Scene) {
+	if a == nil || g.Replay != nil || len(g.Ledgers.Pairs) == 0 && g.Accounts == nil {
+		return nil
+	}
+
+	for _, f := range listFindings(a, g) {
+		s := scene.OfFinding(l.sceneInput(g, lives), f)
+		if s == nil {
+			continue
+		}
+
+		hasProcess := slices.ContainsFunc(s.Steps, func(s raftdiag.SceneStep) bool { return s.IsOfProcess })
+		addsToWrite := f.Rule != "" || s.Moment != "" || hasProcess
+		if !hasWrite || addsToWrite {
+			l.explainIndexes(s)
+			list = append(list, *s)
+		}
+	}
+	return list
+}
+
+var minusOne = regexp.MustCompile(`[=:] ?-1\b`)
+
+// explainIndexes says where the numbers of a scene are not those of its lines, as in a program whose first entry has index 0.
+func (l *Logs) explainIndexes(s *raftdiag.Scene) {
+	if slices.Contains(l.Notes, parser.ShiftNote) {
+		s.Notes = append(s.Notes, "Each index is the logged one plus 1, since the first entry has index 0.")
+	}
+
+	// Reading a line again is slow in a compressed log.
+	if slices.ContainsFunc(s.Steps, func(x raftdiag.SceneStep) bool {
+		mayDiffer := strings.Contains(x.Label, "=?") || strings.Contains(x.Label, "=0")
+		return mayDiffer && minusOne.MatchString(l.Text(raftdiag.Position(x.At)))
+	}) {
+		s.Notes = append(s.Notes, "A logged -1 is drawn as 0, or as unknown.")
+	}
+}
+
+// causesOfEntries are about lost or conflicting entries, also where they are not proven to be unsafe.
+var causesOfEntries = []string{causes.LogLost, causes.LogMismatch, causes.CommittedConflict, causes.CommittedTruncated}
+
+// listFindings returns what an answer states, and then its other deviations. a may be nil.
+func listFindings(a *raftdiag.Answer, g *raftdiag.Group) (list []scene.Finding) {
+	if a == nil {
+		return nil
+	}
+
+	e := answer.FindIncident(a, g)
+	isLost := e != nil && e.Impact == raftdiag.Lost || a.Cause != nil && slices.Contains(causesOfEntries, *a.Cause)
+	main := scene.Finding{Title: a.Headline, Proof: a.Proof, IsOfEntries: a.Unsafe || isLost}
+	others := a.Deviations
+	if len(others) > 0 && others[0].Explains {
+		d := &others[0]
+		main.Title, main.Rule, main.Proof = d.Summary, d.Rule, slices.Concat(d.Proof, a.Proof)
+		main.IsOfEntries = main.IsOfEntries || d.IsInvariant
+		others = others[1:]
+	}
+	if a.State != raftdiag.Fine || a.Unsafe {
+		list = append(list, main)
+	}
+
+	for _, d := range others {
+		list = append(list, scene.Finding{Title: d.Summary, Rule: d.Rule, Proof: d.Proof, IsOfEntries: d.IsInvariant})
+	}
+	return list[:min(len(list), mostScenes)]
+}
+
+// DescribeTerm returns the election of a term in the lives of one group of r. The errors are for the user.
+func (l *Logs) DescribeTerm(r *raftdiag.Report, lives []*timeline.Timeline, term raftdiag.Term) (*report.SceneView, error) {
+	var terms []raftdiag.Term
+	for _, t := range lives {
+		for _, c := range t.Leaders() {
+			terms = append(terms, c.Term)
+		}
+		for term := range t.Candidates() {
+			terms = append(terms, term)
+		}
+	}
+
+	if len(lives) > 0 {
+		g := findGroup(r, lives[0].Group)
+		if x, s := scene.OfTerm(l.sceneInput(g, lives), term, listFindings(answerOn(r, g), g)); x != nil {
+			l.explainIndexes(s)
+			return &report.SceneView{Scene: s, Election: x, Inputs: r.Inputs}, nil
+		}
+	}
+	if len(terms) == 0 {
+		return nil, errors.New("these logs have no votes or roles with a term (hint: omit the term to list their events)")
+	}
+	return nil, fmt.Errorf("no line shows a candidate or a leader of term %d (hint: the lowest term with one is %d, and the highest %d)",
+		term, slices.Min(terms), slices.Max(terms))
+}
+
+// DescribeStates returns each node's state at a line. If that belongs to no exchange or entry, it adds the lines around it.
+func (l *Logs) DescribeStates(r *raftdiag.Report, line *Line) *report.SceneView {
+	text := l.Text(line.At)
+	q := raftdiag.Quote{Source: line.At.Source, Line: line.At.Line, Text: text, Masked: l.MaskMapped(text), Says: "this line"}
+	in := l.sceneInput(findGroup(r, line.Life.Group), []*timeline.Timeline{line.Life})
+
+	s := scene.OfFinding(in, scene.Finding{Proof: []raftdiag.Quote{q}, HasStates: true})
+	if line.Exchange != nil || line.Index != 0 {
+		s = &raftdiag.Scene{Nodes: s.Nodes, Steps: []raftdiag.SceneStep{}}
+	}
+	l.explainIndexes(s)
+	return &report.SceneView{Scene: s, IsOfLine: true, Inputs: r.Inputs}
+}
+
+// findGroup returns the group of r with a name, or nil.
+func findGroup(r *raftdiag.Report, name string) *raftdiag.Group {
+	if k := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == name }); k >= 0 {
+		return &r.Groups[k]
+	}
+	return nil
+}
