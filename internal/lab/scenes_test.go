@@ -116,11 +116,13 @@ func TestOvertakingIsNoClockStep(t *testing.T) {
 	for range 6 {
 		const request = "type=AppendEntries term=1 prev_log_index=%d prev_log_term=1 entries=%d commit=%[1]d peer=%[3]d"
 		s.serve(1)
-		s.log(1, "sending message", request, s.last, 0, 2)
-		s.log(1, "sending message", request, s.last, 1, 2)
-		s.log(2, "received message", request, s.last, 1, 1)
-		s.log(2, "received message", request, s.last, 0, 1)
-		s.idle(2)
+		for range 2 {
+			s.now += scriptBeat
+			s.log(1, "sending message", request, s.last, 0, 2)
+			s.log(1, "sending message", request, s.last, 1, 2)
+			s.log(2, "received message", request, s.last, 1, 1)
+			s.log(2, "received message", request, s.last, 0, 1)
+		}
 	}
 
 	for _, c := range analyze(t, "overtaking", s.files()).Groups[0].Ledgers.Clocks {

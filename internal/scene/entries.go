@@ -16,6 +16,7 @@ type entries struct {
 	last       raftdiag.Index // it has the entries up to this one
 	isEndKnown bool           // and no others
 
+	applied    raftdiag.Index // the last entry whose term it has logged on applying it; no accepted append outranks that
 	withdrawn  raftdiag.Index // the last entry that it has denied, and may still have
 	proposedIn raftdiag.Term  // the last term in which it logs the entries that it appends
 
@@ -126,6 +127,7 @@ func (x *entries) read(e *raftdiag.Event) {
 		x.isEndKnown = x.isEndKnown && e.Index <= x.last
 		if hasIndex && e.Has(raftdiag.HasEntryTerm) {
 			x.put(e.Index, e.EntryTerm)
+			x.applied = e.Index
 		}
 	case raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.HardStateSaved, raftdiag.State, raftdiag.LogRow:
 		x.isEndKnown = x.isEndKnown && max(e.Commit, e.Last, e.Index) <= x.last
@@ -163,6 +165,7 @@ func (x *entries) readMessage(e *raftdiag.Event) {
 
 // restart keeps the terms only if the log is as long as before. Which entries a shorter one lacks is not logged.
 func (x *entries) restart(e *raftdiag.Event) {
+	x.applied, x.withdrawn = 0, 0
 	if !e.Has(raftdiag.HasLast) {
 		x.runs, x.last, x.isEndKnown = nil, 0, false
 		return
@@ -177,7 +180,7 @@ func (x *entries) restart(e *raftdiag.Event) {
 // accept takes in an append that the node has accepted. firstOwn is an entry that its leader is known to have appended itself, or 0.
 func (x *entries) accept(request, response *raftdiag.Event, firstOwn raftdiag.Index) {
 	// etcd's raft accepts an outdated append by naming its own commit index. A faulty node accepts one that does not fit its log.
-	first, last := request.Index+1, request.LastIndex()
+	first, last := max(request.Index, x.applied)+1, request.LastIndex()
 	isOfOther := response.Has(raftdiag.HasIndex) && response.Index != last
 	isBeyondEnd := x.isEndKnown && request.Index > x.last
 	isFitting := request.Has(raftdiag.HasIndex) && x.fits(request.Index, request.LogTerm)
@@ -187,7 +190,7 @@ func (x *entries) accept(request, response *raftdiag.Event, firstOwn raftdiag.In
 	}
 
 	x.put(request.Index, request.LogTerm)
-	if request.Entries == 0 {
+	if last < first {
 		return
 	}
 
@@ -203,7 +206,7 @@ func (x *entries) accept(request, response *raftdiag.Event, firstOwn raftdiag.In
 		if isOwn && had >= firstOwn && x.termAt(had) != 0 && x.termAt(had) < request.Term {
 			x.losses, term = append(x.losses, x.position), 0
 		}
-		x.forgetAfter(request.Index)
+		x.forgetAfter(first - 1)
 	}
 
 	x.put(last, 0)

@@ -41,6 +41,7 @@ var wrongWords = map[string][]string{
 	"commit-unacknowledged":   {"commit="},
 	"commit-unconfirmed":      {"commit="},
 	"commit-without-majority": {"commit="},
+	"conflict-kept":           {"entry_term="},
 	causes.DoubleVote:         {"granted=true"},
 	"entries-withheld":        {"entries="},
 	"index-reused":            {"index="},
