@@ -2,8 +2,6 @@ package timeline
 
 import (
 	"slices"
-	"sort"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -83,18 +81,17 @@ func (v *linkView) listExchanges(above raftdiag.Index) []exchange {
 	if v.l != nil {
 		list = v.listSends(above)
 	}
+	sends := len(list)
 	if v.f != nil {
 		list = v.addReceipts(list, above)
-		v.reorderAccepts(list, Answered)
 	}
-	v.reorderAccepts(list, Heard)
-	if v.f != nil {
-		v.doubtUndelivered(list)
+	if v.l != nil {
+		list = v.addHeard(list, sends)
 	}
 	return list
 }
 
-// listSends returns the exchanges as far as the leader's lane shows them.
+// listSends returns an exchange for each of the leader's sends.
 func (v *linkView) listSends(above raftdiag.Index) []exchange {
 	sends := v.tenureAppends()
 	reach := sequence[raftdiag.Index]{&v.l.memo, v.tenureKey(topicLastIndexes), len(sends), func(k int) (raftdiag.Index, bool) {
@@ -111,103 +108,47 @@ func (v *linkView) listSends(above raftdiag.Index) []exchange {
 	}
 	v.listedFrom = from
 
-	paired, unpaired := v.l.pairResponses(In, sends, v.responsesAmong(v.l, positionsIn(v.l.Receives(v.back()), from, v.until)))
-
-	list := make([]exchange, 0, len(sends)+len(unpaired))
+	list := make([]exchange, len(sends))
 	for k, i := range sends {
-		list = append(list, exchange{request: v.l.rec(int(i)), sent: i, received: absent, heard: paired[k]})
+		list[k] = exchange{request: v.l.rec(int(i)), sent: i, received: absent}
 	}
-	for _, r := range unpaired {
-		list = append(list, exchange{reply: v.l.rec(int(r.at)), sent: absent, received: absent, heard: r})
+	return list
+}
+
+// addHeard adds the responses that the leader receives to a list whose first exchanges are its sends.
+func (v *linkView) addHeard(list []exchange, sends int) []exchange {
+	responses := v.responsesAmong(v.l, positionsIn(v.l.Receives(v.back()), v.listedFrom, v.until))
+	paired, unpaired := v.l.pairResponses(In, listSent(list[:sends]), responses, linkFacts{isUnanswered: v.listUnanswered(list, sends)})
+	for k, r := range paired {
+		list[k].heard = r
 	}
+
+	unsent := make([]exchange, len(unpaired))
+	for k, r := range unpaired {
+		unsent[k] = exchange{reply: v.l.rec(int(r.at)), sent: absent, received: absent, heard: r}
+	}
+	list = slices.Insert(list, sends, unsent...)
 
 	for k := range list {
 		if r := &list[k].heard; r.outcome != noResponse && r.outcome != rejected && !v.l.rec(int(r.at)).mayHaveTerm(v.term) {
 			r.outcome = fallsShort
 		}
 	}
-	v.doubtLastResponses(list[:len(sends)])
 	return list
 }
 
-// longestFlight is how long before a response its append may have been sent, on the slowest links that Raft is run on.
-const longestFlight = 2 * time.Second
-
-// reorderAccepts gives the accepts without an index to the appends before the stuck entry first, if those were still in flight. A
-// voter accepts entries in order, whereas [Lane.pairResponses] prefers the newest append.
-//
-//	received AppendEntries prevLogIndex=9  entries=1
-//	received AppendEntries prevLogIndex=10 entries=1    the stuck entry
-//	sent reply success=true                             acknowledges entry 10
-func (v *linkView) reorderAccepts(list []exchange, g Gate) {
-	// A library's accept always states an index. If that was not read, it may be lower than that of any append.
-	if v.pat.HasHeartbeatType {
-		return
+// listSent returns the positions of the sends of some exchanges, each of which has one.
+func listSent(list []exchange) []int32 {
+	sends := make([]int32, len(list))
+	for k := range list {
+		sends[k] = list[k].sent
 	}
-
-	head := slices.IndexFunc(list, func(x exchange) bool { return x.sent != absent && reachesAbove(x.request, v.s.Index-1) })
-	if head < 0 || !v.s.Open {
-		return
-	}
-
-	isMovable := func(r *response) bool {
-		return r.outcome == accepted && !v.laneAt(g).rec(int(r.at)).has(raftdiag.HasIndex)
-	}
-	logsStageBefore := g == Answered || slices.ContainsFunc(list, func(x exchange) bool { return x.answer.outcome != noResponse })
-	isPipelined := false
-	for k := max(0, head-pendingWindow); k < head; k++ {
-		x, own := &list[k], list[k].responseAt(g)
-		isLost := x.received == absent || g == Heard && x.answer.outcome == noResponse
-		if isLost && logsStageBefore || v.l.elapsed(int(x.sent), int(list[head].sent)+1) >= longestFlight {
-			continue
-		}
-
-		isPipelined = isPipelined || x.isFull() && own.outcome == noResponse
-		for j := k + 1; isPipelined && j < min(len(list), head+pendingWindow) && list[j].sent != absent; j++ {
-			other := list[j].responseAt(g)
-			isEarlier := own.outcome == noResponse || isMovable(own) && other.at < own.at
-			if isEarlier && isMovable(other) && lastIndexCarried(list[j].request) >= lastIndexCarried(x.request) {
-				*own, *other = *other, *own
-			}
-		}
-	}
-}
-
-// doubtLastResponses marks the last responses of a link as ambiguous, if they have no index and the link then falls silent. With
-// appends in flight, they belong to earlier appends than the newest: as many earlier as were unanswered.
-func (v *linkView) doubtLastResponses(sent []exchange) {
-	responses := positionsIn(v.l.Receives(v.back()), v.lo, v.until)
-	if len(responses) == 0 {
-		return
-	}
-
-	last := int(responses[len(responses)-1])
-	before := sort.Search(len(sent), func(k int) bool { return int(sent[k].sent) > last })
-	if len(sent)-before < v.pat.Rounds {
-		return
-	}
-
-	unanswered := len(positionsIn(v.l.Sends(v.there()), v.lo, last)) - len(responses)
-	for k := before - 1; k >= max(0, before-unanswered) && v.l.elapsed(int(sent[k].sent), last+1) < longestFlight; k-- {
-		// Losses long ago count as unanswered too. An append whose entries have committed is not what the leader waits for.
-		if r := sent[k].request; hasLastIndex(r) && r.carriesEntries() && lastIndexCarried(r) <= v.s.Commit {
-			return
-		}
-		if r := &sent[k].heard; r.outcome == accepted && !v.l.rec(int(r.at)).has(raftdiag.HasIndex) {
-			r.isAmbiguous = true
-		}
-	}
+	return sends
 }
 
 // addReceipts adds what the voter's lane shows to the exchanges in list, and appends those that the leader's lacks.
 func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange {
-	sends := make([]int32, 0, len(list))
-	for _, x := range list {
-		if x.sent != absent {
-			sends = append(sends, x.sent)
-		}
-	}
-
+	sends := listSent(list)
 	key := memoKey{topic: topicAppends, direction: In, channel: v.there(), term: v.term}
 	receipts := remember(&v.f.memo, key, len(v.f.Receives(v.there())), func() []int32 { return v.appendsIn(v.f, In, v.f.lo, v.f.hi) })
 	first, needed := v.findListedReceipts(receipts, above)
@@ -252,35 +193,24 @@ func (v *linkView) responsesAmong(l *Lane, positions []int32) []int32 {
 	})
 }
 
-// doubtUndelivered marks a response as ambiguous if only its order ties it to an append that the voter's log shows no
-// response to. It then more likely belongs to a heartbeat that was sent just before.
-func (v *linkView) doubtUndelivered(list []exchange) {
-	if v.f.Prints(In, raftdiag.MsgApp) == 0 && v.f.Coverage(In, raftdiag.MsgApp, v.pat) == NotLogged {
-		return
+// listUnanswered returns, for each of the sends with which a list begins, whether the voter's log shows that it has not responded.
+func (v *linkView) listUnanswered(list []exchange, sends int) []bool {
+	if v.f == nil || v.f.Prints(In, raftdiag.MsgApp) == 0 && v.f.Coverage(In, raftdiag.MsgApp, v.pat) == NotLogged {
+		return nil
+	}
+	if slices.ContainsFunc(list[sends:], func(x exchange) bool { return x.isFull() }) {
+		return nil // appends arrive that differ from those that were sent
 	}
 
-	if slices.ContainsFunc(list, func(x exchange) bool { return x.sent == absent && x.isFull() }) {
-		return // appends arrive that differ from those that were sent
-	}
-
-	pair := v.t.Pair(v.there())
-	for k := range list {
-		x := &list[k]
-		if x.sent == absent || x.heard.outcome == noResponse {
-			continue
-		}
-		if r := v.l.rec(int(x.heard.at)); r.has(raftdiag.HasIndex) && !r.isReject() { // appends from the same index get equal rejections
-			continue
-		}
-
-		isUnanswered := x.answer.outcome == noResponse && v.f.Prints(Out, raftdiag.MsgAppResp) > 0
-		if x.received != absent && !isUnanswered {
-			continue
-		}
-		if n, isAppend := slices.BinarySearch(pair.Sends, x.sent); isAppend && !pair.Vague(n) {
-			x.heard.isAmbiguous = true
+	pair, logsResponses := v.t.Pair(v.there()), v.f.Prints(Out, raftdiag.MsgAppResp) > 0
+	isUnanswered := make([]bool, sends)
+	for k, x := range list[:sends] {
+		if x.received == absent || logsResponses && x.answer.outcome == noResponse {
+			n, isAppend := slices.BinarySearch(pair.Sends, x.sent)
+			isUnanswered[k] = isAppend && !pair.Vague(n)
 		}
 	}
+	return isUnanswered
 }
 
 // tenureKey names a value that is computed from the link's lines in the leader's lane, up to the end of the tenure.

@@ -12,10 +12,11 @@ import (
 // laterAnswers is how a voter's receipts of one term are paired with its responses, from one receipt to the end of its lane.
 // Receipts are counted from the first of the term.
 type laterAnswers struct {
-	start    int
-	paired   []response // by receipt, from start on
-	unpaired []response
-	unsent   []int32 // the receipts whose send is not logged
+	start      int
+	lastAccept int
+	paired     []response // by receipt, from start on
+	unpaired   []response
+	unsent     []int32 // the receipts whose send is not logged
 
 	// restarts are the receipts from which the pairing would go on in the same way without the earlier ones: no later response belongs
 	// to one of those, and none of them makes a later response ambiguous.
@@ -32,13 +33,13 @@ type answeredReceipt struct {
 // may leave out those whose send is logged.
 func (v *linkView) pairReceipts(receipts []int32, start, needed, from int) (list []answeredReceipt, unpaired []response) {
 	later, end := v.findRestartOfPairing(receipts, start, needed, from)
-	paired, unpaired := v.pairBetween(receipts, start, end, from)
+	paired, unpaired := v.pairBetween(receipts, start, end, from, later != nil && end <= later.lastAccept)
 
 	// A response to a receipt before start may have gone to another one, which a later response then cannot take.
 	isEquallyPending := func(a, b response) bool { return (a.outcome == noResponse) == (b.outcome == noResponse) }
 	if end < len(receipts) && !slices.EqualFunc(paired, later.paired[start-later.start:end-later.start], isEquallyPending) {
 		end = len(receipts)
-		paired, unpaired = v.pairBetween(receipts, start, end, from)
+		paired, unpaired = v.pairBetween(receipts, start, end, from, false)
 	}
 
 	list = make([]answeredReceipt, len(paired))
@@ -77,7 +78,7 @@ func (v *linkView) findRestartOfPairing(receipts []int32, start, needed, from in
 }
 
 // pairBetween pairs receipts[start:end] with the responses from position from up to the next receipt.
-func (v *linkView) pairBetween(receipts []int32, start, end, from int) (paired, unpaired []response) {
+func (v *linkView) pairBetween(receipts []int32, start, end, from int, acceptsFollow bool) (paired, unpaired []response) {
 	// Before the first append of this term, a response with an older term belongs to that term.
 	begin, until := v.f.hi, v.f.hi
 	if start < len(receipts) {
@@ -91,16 +92,18 @@ func (v *linkView) pairBetween(receipts []int32, start, end, from int) (paired, 
 	lo, hi := v.f.findTermSpan(Out, v.back(), v.term)
 	responses := slices.Concat(v.ofTerm(v.f, positionsIn(all[lo:max(lo, hi)], from, begin)),
 		v.responsesAmong(v.f, positionsIn(all[:hi], begin, until)))
-	return v.f.pairResponses(Out, receipts[start:end], responses)
+	return v.f.pairResponses(Out, receipts[start:end], responses, linkFacts{acceptsFollow: acceptsFollow})
 }
 
 func (v *linkView) pairToEnd(receipts []int32, start, from int) *laterAnswers {
 	later := &laterAnswers{start: start}
-	later.paired, later.unpaired = v.pairBetween(receipts, start, len(receipts), from)
+	later.paired, later.unpaired = v.pairBetween(receipts, start, len(receipts), from, false)
+	later.lastAccept = start + findLastAccept(later.paired)
 
 	lastAnswer, doubtedUntil := int32(absent), -1
 	for k := start; k < len(receipts); k++ {
-		if lastAnswer < receipts[k] && k > doubtedUntil {
+		splitsLastAccepts := k > later.lastAccept-pendingWindow && k <= later.lastAccept // see markOutnumbered
+		if lastAnswer < receipts[k] && k > doubtedUntil && !splitsLastAccepts {
 			later.restarts = append(later.restarts, int32(k))
 		}
 		if v.sendOf(receipts[k]) == absent {

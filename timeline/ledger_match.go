@@ -456,7 +456,7 @@ func (ten *Tenure) lastAcknowledged(n raftdiag.NodeID) (match raftdiag.Index, is
 		return 0, false
 	}
 
-	paired, _ := l.pairResponses(In, appends, positionsIn(responses[:end], int(appends[0]), ten.End))
+	paired, _ := l.pairResponses(In, appends, positionsIn(responses[:end], int(appends[0]), ten.End), linkFacts{})
 	for k, r := range paired {
 		if r.outcome == unknownOutcome { // the follower is not known to lack these entries
 			r.outcome = accepted

@@ -149,7 +149,7 @@ func (l *Lane) pairDialogue(c Channel, term raftdiag.Term) (pairs []dialoguePair
 		isTaken[response] = true
 	}
 
-	guessed, _ := l.pairResponses(back, d.requests, d.responses)
+	guessed, _ := l.pairResponses(back, d.requests, d.responses, linkFacts{})
 	for k, at := range d.requests {
 		var x dialoguePair
 		switch response, isStated := byIndex[at]; {

@@ -60,7 +60,7 @@ func TestLaterAnswersChangeNoPairing(t *testing.T) {
 			start := random.IntN(len(receipts))
 			needed, from := start+random.IntN(50), int(receipts[start])
 			got, gotUnpaired := v.pairReceipts(receipts, start, needed, from)
-			paired, wantUnpaired := v.pairBetween(receipts, start, len(receipts), from)
+			paired, wantUnpaired := v.pairBetween(receipts, start, len(receipts), from, false)
 			if len(got) < len(paired) {
 				shortened++
 			}

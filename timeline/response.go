@@ -42,8 +42,9 @@ const pendingWindow = 256
 
 // pairResponses returns the response to each of some appends, and the responses that belong to none of them. The leader's
 // lane pairs its sends with its receipts (d is In), and a follower's the reverse. Equal values decide, and then the order: a
-// response belongs to the newest append that has none yet, since older ones may never get one.
-func (l *Lane) pairResponses(d Direction, appends, responses []int32) (paired, unpaired []response) {
+// response belongs to the newest append that has none yet, since older ones may never get one. [Lane.markGuesses] says which pairs are
+// not certain.
+func (l *Lane) pairResponses(d Direction, appends, responses []int32, known linkFacts) (paired, unpaired []response) {
 	paired = make([]response, len(appends))
 	var pending []int
 	isByOrder := make([]bool, len(appends))
@@ -71,35 +72,8 @@ func (l *Lane) pairResponses(d Direction, appends, responses []int32) (paired, u
 		pending = append(pending[:k], pending[k+1:]...)
 	}
 
-	l.markAmbiguous(appends, paired, isByOrder)
+	l.markGuesses(d, appends, paired, isByOrder, known)
 	return paired, unpaired
-}
-
-// mostOvertaken is how many later appends a leader may send before the response to a heartbeat arrives, as on a busy machine.
-const mostOvertaken = 8
-
-// markAmbiguous marks the responses that only their order ties to an append, and that may just as well be the missing response to an
-// earlier heartbeat, which would acknowledge less. Each such heartbeat accounts for one.
-func (l *Lane) markAmbiguous(appends []int32, paired []response, isByOrder []bool) {
-	var unanswered []int
-	for k, i := range appends {
-		for len(unanswered) > 0 && (k-unanswered[0] > mostOvertaken || l.elapsed(int(appends[unanswered[0]]), int(i)+1) > minOverdue) {
-			unanswered = unanswered[1:]
-		}
-
-		r := l.rec(int(i))
-		acknowledgesMore := func(heartbeat int) bool {
-			return !r.isEmptyAppend() || r.index() > l.rec(int(appends[heartbeat])).index()
-		}
-		switch {
-		case paired[k].outcome == noResponse && !r.carriesEntries():
-			unanswered = append(unanswered, k)
-		case isByOrder[k] && len(unanswered) > 0 && acknowledgesMore(unanswered[0]):
-			// Equal responses within a millisecond share a row. A collector's duplicates would repeat the append too.
-			paired[k].isAmbiguous = l.rec(int(paired[k].at)).repeatCount() <= r.repeatCount()
-			unanswered = unanswered[1:]
-		}
-	}
 }
 
 // outcomeOf returns what the line of a response states. A log that marks some rejections marks all.
@@ -183,7 +157,10 @@ func (l *Lane) Responses(lo, hi int) iter.Seq2[int, int] {
 // A ResponsePair is the position of an append in a lane, and that of its response.
 type ResponsePair struct {
 	Request, Response int
-	IsCertain         bool // it is not just as well the response to an earlier heartbeat
+	IsCertain         bool // no other pairing would acknowledge less
+
+	// IsAlone is set if the link had no other append without a response. Otherwise the true response may be a later one of equal effect.
+	IsAlone bool
 }
 
 // Pairs yields each append in [lo, hi) that has a response in that range. It covers the appends that the node sends, and those that
@@ -197,11 +174,12 @@ func (l *Lane) Pairs(lo, hi int) iter.Seq[ResponsePair] {
 					continue
 				}
 
-				appends := positionsIn(l.messagesOf(d, c), lo, hi)
-				responses := positionsIn(l.messagesOf(back, Channel{c.To, c.From, raftdiag.MsgAppResp}), lo, hi)
-				paired, _ := l.pairResponses(back, appends, responses)
+				all, responses := l.messagesOf(d, c), l.messagesOf(back, Channel{c.To, c.From, raftdiag.MsgAppResp})
+				appends := positionsIn(all, lo, hi)
+				paired, _ := l.pairResponses(back, appends, positionsIn(responses, lo, hi), linkFacts{})
 				for k, r := range paired {
-					if r.outcome != noResponse && !yield(ResponsePair{int(appends[k]), int(r.at), r.isCertain()}) {
+					isAlone := len(positionsIn(all, 0, int(r.at))) <= len(positionsIn(responses, 0, int(r.at)+1))
+					if r.outcome != noResponse && !yield(ResponsePair{int(appends[k]), int(r.at), r.isCertain(), isAlone}) {
 						return
 					}
 				}

@@ -3,7 +3,6 @@ package owed
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -53,26 +52,19 @@ func (j *Judge) findTrailingCommit() *overdue {
 // position to.
 func (j *Judge) isAcceptedEarly(l *timeline.Lane, index raftdiag.Index, from, to, rounds int) bool {
 	accepted := map[raftdiag.NodeID]bool{l.Node: true}
-	for request, response := range l.Responses(from, to) {
-		e, reply := l.Event(request), l.Event(response)
+	for pair := range l.Pairs(from, to) {
+		e, reply := l.Event(pair.Request), l.Event(pair.Response)
 		carries := e.Kind == raftdiag.Sent && e.Index+raftdiag.Index(e.Entries) >= index
-		if !carries || !reply.Has(raftdiag.HasReject) || reply.Reject {
+		if !pair.IsCertain || !carries || !reply.Has(raftdiag.HasReject) || reply.Reject {
 			continue
 		}
 
 		// While an append is in flight, a reply without an index may be that to an earlier one, and so a round too early.
-		if passed := l.Rounds(response, to); passed >= max(rounds, 2) || passed >= rounds && !hasAppendInFlight(l, e.To, to) {
+		if passed := l.Rounds(pair.Response, to); passed >= max(rounds, 2) || passed >= rounds && pair.IsAlone {
 			accepted[e.To] = true
 		}
 	}
 	return len(j.voters) > 1 && j.isQuorum(func(n raftdiag.NodeID) bool { return accepted[n] })
-}
-
-// hasAppendInFlight reports whether a node has sent a peer more appends than it has had replies before a position.
-func hasAppendInFlight(l *timeline.Lane, peer raftdiag.NodeID, at int) bool {
-	sent, _ := slices.BinarySearch(l.Sends(timeline.Channel{From: l.Node, To: peer, Type: raftdiag.MsgApp}), int32(at))
-	heard, _ := slices.BinarySearch(l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp}), int32(at))
-	return sent > heard
 }
 
 // findGrowingBacklog finds a leader that commits more slowly than writes arrive, so that each waits longer than the one before.
