@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/watch"
@@ -167,5 +168,25 @@ func TestRiskIsAnnouncedOnce(t *testing.T) {
 	hypotheses.DropRisks(r)
 	if r.Answer.State != raftdiag.Fine || *r.Verdict != raftdiag.Healthy || strings.Contains(r.Answer.Detail, "audit") {
 		t.Errorf("without its risk, the report is %s and %s: %s", r.Answer.State, *r.Verdict, r.Answer.Detail)
+	}
+}
+
+func TestEmptyRestartOfOneRunIsALoss(t *testing.T) {
+	s := newScript()
+	s.idle(1)
+	s.serve(3)
+	s.term, s.last, s.commit = 0, 0, 0
+	s.start()
+	s.elect(1)
+	dir := writeLogs(t, "one-run", s.serve(1).files())
+
+	for _, isOneRun := range []bool{false, true} {
+		r, err := diagnose.Read(t.Context(), []string{dir}, diagnose.Options{IsOneRun: isOneRun})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if a := r.Answer; a.Unsafe != isOneRun || strings.HasPrefix(a.Headline, "3 acknowledged writes were lost") != isOneRun {
+			t.Errorf("IsOneRun %t: %s: %s", isOneRun, a.State, a.Headline)
+		}
 	}
 }

@@ -86,17 +86,7 @@ func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Contex
 
 // analyze writes the logs of a run to a folder with the given name, and returns the report on them.
 func analyze(t *testing.T, name string, files []lab.File) (r *raftdiag.Report) {
-	dir := filepath.Join(cmp.Or(*keep, t.ArtifactDir()), name)
-	for _, f := range files {
-		path := filepath.Join(dir, f.Name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, f.Data, 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-
+	dir := writeLogs(t, name, files)
 	if *binary != "" {
 		out, exit := exec.CommandContext(t.Context(), *binary, "analyze", "-q", "-o", "json", dir).Output() // a fault is an exit code too
 		if err := json.Unmarshal(out, &r); err != nil {
@@ -110,6 +100,21 @@ func analyze(t *testing.T, name string, files []lab.File) (r *raftdiag.Report) {
 		t.Fatal(err)
 	}
 	return r
+}
+
+// writeLogs writes files into a new folder, and returns it.
+func writeLogs(t *testing.T, name string, files []lab.File) string {
+	dir := filepath.Join(cmp.Or(*keep, t.ArtifactDir()), name)
+	for _, f := range files {
+		path := filepath.Join(dir, f.Name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, f.Data, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
 }
 
 // Each of these seeds once had a false answer, or none.

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -157,10 +158,30 @@ func (n *node) apply(l *line) {
 	switch g := n.reign; {
 	case index <= n.committed.value || l.at.I >= n.settled:
 	case g != nil && index >= g.firstOwn().value && n.showsReceivedAppends:
-		n.checkBacked(ApplyUncommitted, l, index)
+		if n.showsUncommitted(index, l.at.I) {
+			n.checkBacked(ApplyUncommitted, l, index)
+		}
 	case n.ledTerm == 0 && !n.mayBeTold && index > max(n.told.value, n.startLast):
 		n.checkTold(l, index)
 	}
+}
+
+// showsUncommitted reports whether the log of a leader would show it, had it committed an index by position i. If not, its commit rule
+// may be what is wrong.
+func (n *node) showsUncommitted(index int64, i int) bool {
+	if n.committed.at.OK() {
+		return true
+	}
+
+	var next line
+	for _, k := range n.links {
+		sends := n.lane.Sends(timeline.Channel{From: n.id, To: k.peer, Type: raftdiag.MsgApp})
+		if at, _ := slices.BinarySearch(sends, int32(i)); at < len(sends) {
+			next.read(n.lane.Proof(int(sends[at])))
+			return next.commit() != unknown && next.commit() < index
+		}
+	}
+	return false
 }
 
 // An olderEntry is the highest that a follower applies with a term below that of the leader from which it has accepted that index.

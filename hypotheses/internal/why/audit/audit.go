@@ -11,6 +11,7 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -32,6 +33,9 @@ type Breach struct {
 	Says  string // a clause
 	Lines []Mark
 	Count int // of the occurrences that were seen
+
+	// Advice is the invariant whose parts and step fit these lines, which is mostly its own.
+	Advice *Invariant
 
 	// UsesReplyIndex is set if it takes the index of a reply from the reader, which may have inferred it.
 	UsesReplyIndex bool
@@ -152,7 +156,7 @@ func (r *run) report(b Breach) {
 		return
 	}
 
-	b.Count, b.Life = 1, r.timeline.Life
+	b.Count, b.Life, b.Advice = 1, r.timeline.Life, cmp.Or(b.Advice, b.Invariant)
 	b.Lines = slices.DeleteFunc(b.Lines, func(m Mark) bool { return !m.At.OK() })
 	put(&r.found, key, &b)
 	r.Breaches = append(r.Breaches, &b)

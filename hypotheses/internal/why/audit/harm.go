@@ -27,7 +27,7 @@ var WriteLost = &Invariant{
 		Paper: "figure 3, Leader Completeness",
 	},
 	IsHarm: true, Needs: stage.NewEntries | stage.ResultIndexes,
-	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer}, lossCauses...),
+	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer, IndexReused}, lossCauses...),
 }
 
 // LeaderIncomplete is broken where a leader lacks an entry that an earlier term has committed:
@@ -48,7 +48,7 @@ var LeaderIncomplete = &Invariant{
 
 // lossCauses are the breaches that let a committed entry be replaced.
 var lossCauses = []*Invariant{TwoLeaders, MinorityLeader, UnelectedLeader, StaleLogVote, LogLost, TermForgotten, MinorityCommit,
-	OvercountedCommit, OldTermCommitted, OldTermAccepted, MismatchAccepted, AcceptRetracted, CommittedTruncated, MessageChanged}
+	OldTermCommitted, OldTermAccepted, MismatchAccepted, AcceptRetracted, CommittedTruncated, MessageChanged}
 
 // CommittedConflict is broken where an index is committed with two terms:
 //
@@ -111,10 +111,12 @@ func (r *run) checkSuccession() {
 	}
 }
 
-// replacesFrom is [reign.firstOwn], unless the leader's own campaign says that its log was longer. The index of the write is then wrong.
+// replacesFrom is [reign.firstOwn], unless the leader's own campaign says that its log was longer. The index of the write is then wrong,
+// if no append confirms it.
 func (g *reign) replacesFrom() sighting {
 	first := g.firstOwn()
-	if g.inherited.at.OK() && first.value <= g.inherited.index || g.campaign != nil && first.value < g.campaign.index {
+	isWithinLog := g.inherited.at.OK() && first.value <= g.inherited.index || g.campaign != nil && first.value < g.campaign.index
+	if isWithinLog && !g.overwrites {
 		return sighting{value: unbounded}
 	}
 	return first

@@ -64,7 +64,7 @@ var All = []*Invariant{
 	SharedID, MessageChanged,
 	ClusterEmptied, VoteForgotten, VoteRepeated, TermForgotten, TermLowered,
 	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
-	IndexReused, MinorityCommit, OvercountedCommit, EarlyAnswer, LogLost, OldTermCommitted, ReplacedAnswer,
+	IndexReused, OvercountedCommit, MinorityCommit, EarlyAnswer, LogLost, OldTermCommitted, ReplacedAnswer,
 	OldTermAccepted, MismatchAccepted, ConflictKept, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
 	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
 }
@@ -82,7 +82,7 @@ func (v *Invariant) NextStep(isOnLibrary bool) string {
 
 // NextStep is that of the invariant, unless the lines narrow it.
 func (b *Breach) NextStep(isOnLibrary bool) string {
-	return cmp.Or(b.step, b.Invariant.NextStep(isOnLibrary))
+	return cmp.Or(b.step, b.Advice.NextStep(isOnLibrary))
 }
 
 // Parts returns the parts of a program that may be at fault.

@@ -54,6 +54,8 @@ type link struct {
 	appends      openAppends  // that the peer has sent
 	asks, asking openRequests // the vote requests of the peer, and those to it
 
+	hasSnapshot bool // one was sent to the peer. Its reply reads as an accept, even where those of appends are not logged.
+
 	match sighting // of the newest Progress row; see isLeftBehind
 
 	// These are upper bounds, within the present reign.

@@ -25,18 +25,18 @@ const exchanges = stage.Sends | stage.Receipts | stage.AppendIndexes | stage.App
 var MinorityCommit = &Invariant{
 	Rule: &rules.CommitWithoutMajority.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityCommit, SuitsAnyLog: true,
-	CausedBy: []*Invariant{MessageChanged},
+	CausedBy: []*Invariant{MessageChanged, OvercountedCommit},
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
 }
 
-// OvercountedCommit is [MinorityCommit] where the leader's match indexes claim the majority, so that its commit rule is right:
+// OvercountedCommit explains a [MinorityCommit] where the leader's match indexes claim the majority, so that its commit rule is right:
 //
 //	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
 //	progress         peer=2 match=6
 //	committed        commit=6
 var OvercountedCommit = &Invariant{
-	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, Needs: MinorityCommit.Needs,
-	Severity: Unsafe, Violation: causes.MinorityCommit, CausedBy: MinorityCommit.CausedBy,
+	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
+	CausedBy: []*Invariant{MessageChanged},
 }
 
 // commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
@@ -78,7 +78,8 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 	}
 
 	hasBroken := func(x *Invariant) bool { return n.found[accusation{x, n.id, n.id}] != nil }
-	isReported := hasBroken(broken) || broken == MinorityCommit && hasBroken(OvercountedCommit)
+	mayBeOvercounted := broken == MinorityCommit && n.IsOfProgram && !hasBroken(OvercountedCommit)
+	isReported := hasBroken(broken) && !(mayBeOvercounted && n.findHighMatch(index) != nil)
 	isTested := n.IsOfProgram || broken.SuitsAnyLog
 	if isReported || !isTested || n.incomplete[n.lane] || !n.showsAccepts() {
 		return
@@ -142,10 +143,28 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 
 	slices.SortFunc(lines, func(a, b Mark) int { return a.At.I - b.At.I })
 	says := fmt.Sprintf("leader %s %s %d when only %d of %d voters had accepted it", n.id, did[broken], index, copies, voters)
-	if broken == MinorityCommit && n.IsOfProgram && majority.Reached(n.countMatches(index), voters) {
-		broken = OvercountedCommit
-	}
 	n.blame(broken, l.at, n.reign.term, says, lines...)
+
+	isCounted := broken == MinorityCommit && majority.Reached(n.countMatches(index), voters)
+	if k := n.findHighMatch(index); isCounted && k != nil {
+		n.blame(OvercountedCommit, k.match.at, n.reign.term,
+			fmt.Sprintf("leader %s had the match index %d for node %s before any accept of entry %d", n.id, k.match.value, k.peer, index),
+			mark(k.match.at, "too high"), mark(l.at, "it counts that copy"))
+	}
+}
+
+// findHighMatch returns a link whose match index in the present reign covers an index that no accept does, or nil.
+func (n *node) findHighMatch(index int64) *link {
+	for _, k := range n.links {
+		if n.matches(k, index) && k.accepted < index {
+			return k
+		}
+	}
+	return nil
+}
+
+func (n *node) matches(k *link, index int64) bool {
+	return k.peer != n.id && k.match.at.I >= n.reign.begin && k.match.value >= index
 }
 
 // noteLateCommit reads an applied entry. It notes the commit of a deposed leader for an entry of its own that no follower has accepted,
@@ -183,7 +202,7 @@ func (r *run) checkLateCommit(old, later entry) {
 func (n *node) countMatches(index int64) int {
 	count := 1
 	for _, k := range n.links {
-		if k.peer != n.id && k.match.at.I >= n.reign.begin && k.match.value >= index {
+		if n.matches(k, index) {
 			count++
 		}
 	}

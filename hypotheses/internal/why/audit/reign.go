@@ -23,7 +23,8 @@ var IndexReused = &Invariant{
 	Rule: &rule.Rule{
 		Name: "index-reused", Part: rules.ProposePart, IsMust: true,
 		Title: "use each index once in a term",
-		Step:  "Choose the index and append the entry under one lock, and never remove an entry from a leader's log, even if its write fails",
+		Step: "Choose the index after that of the last entry, and append under the same lock. " +
+			"Never remove an entry from a leader's log, even if its write fails",
 		Paper: "figure 3, Leader Append-Only",
 	},
 	Needs:     stage.NewEntries | stage.AppendIndexes | stage.Sends,
@@ -56,7 +57,8 @@ type reign struct {
 	base   int64 // the commit index that it may have had before its term
 	backed int64 // the highest index that is known to need no further check
 
-	earlyAnswers int // writes in a row whose success, accept and commit are logged in that order
+	overwrites   bool // see checkOverwrite
+	earlyAnswers int  // writes in a row whose success, accept and commit are logged in that order
 }
 
 // openReign begins the reign of a term, unless the node has seen a later one or has led this one before.
@@ -98,7 +100,7 @@ func (n *node) lead(l *line, k *link) {
 		end := n.mostEnd(l)
 		k.offered, k.lastOffer = max(k.offered, end), l.at
 		if l.Type == raftdiag.MsgSnap { // its reply may have no line
-			k.accepted = max(k.accepted, end)
+			k.accepted, k.hasSnapshot = max(k.accepted, end), true
 		}
 		if accuses {
 			n.highest = max(n.highest, end)
@@ -136,6 +138,23 @@ func (n *node) noteAppend(l *line, g *reign) {
 	if c != nil && !g.inherited.at.OK() && c.term == l.logTerm() && c.index == l.index() {
 		g.inherited = entry{c.term, c.index, l.at}
 	}
+	if c != nil && !g.overwrites {
+		n.checkOverwrite(l, g)
+	}
+}
+
+// checkOverwrite reads an append which may confirm that the leader's first write has an index within the log that it was elected with.
+func (n *node) checkOverwrite(l *line, g *reign) {
+	write, c := g.firstWrite, g.campaign
+	isWithinLog := write.at.OK() && write.value < c.index // a request may state a length
+	if !isWithinLog || l.index() != write.value || l.logTerm() != g.term {
+		return
+	}
+
+	g.overwrites = true
+	n.blame(IndexReused, write.at, g.term,
+		fmt.Sprintf("leader %s gave a write the index %d, although its log already reached index %d", n.id, write.value, c.index),
+		mark(c.at, "its last entry"), mark(write.at, "index should be above %d", c.index), mark(l.at, "that entry is now of term %d", g.term))
 }
 
 // countAccept takes an accept for the reply to the longest append so far, which is the most generous pairing.
@@ -143,7 +162,7 @@ func (n *node) countAccept(l *line, k *link) {
 	if !l.Reject {
 		k.accepted = max(k.accepted, k.offered, l.index())
 		n.confirmed = max(n.confirmed, k.accepted)
-		n.hasHeardAccept = true
+		n.hasHeardAccept = n.hasHeardAccept || !k.hasSnapshot
 	}
 }
 

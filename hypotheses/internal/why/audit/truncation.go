@@ -113,7 +113,15 @@ func (n *node) checkStatedRetraction() {
 		return
 	}
 
-	n.report(Breach{Invariant: LogLost, Nodes: []raftdiag.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
+	// Storage is read only at a start.
+	advice := LogLost
+	own := n.timeline.Lane(a.From)
+	keptRunning := own == l && !hasRestarted || own != nil && len(own.Incarnations) == 1
+	if n.IsOfProgram && n.showsStarts && keptRunning {
+		advice = AcceptRetracted
+	}
+
+	n.report(Breach{Invariant: LogLost, Advice: advice, Nodes: []raftdiag.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
 		Says: fmt.Sprintf("node %s accepted entry %d, then rejects entry %d in the same term %d: its log lost entries",
 			a.From, a.Index, r.Index, a.Term),
 		Lines: []Mark{mark(ack, "node %s has entries up to %d", a.From, a.Index), mark(reject, "in the same term it rejects entry %d", r.Index)}})

@@ -102,17 +102,19 @@ func (r *run) findNumbering() *numbering {
 	for _, l := range r.timeline.Lanes {
 		for _, c := range l.Channels(timeline.Out) {
 			if c.Type == raftdiag.MsgApp {
-				count.add(l, l.Sends(c))
+				count.add(l, timeline.Out, l.Sends(c))
 			}
 		}
 		for _, c := range l.Channels(timeline.In) {
 			if c.Type == raftdiag.MsgApp {
-				count.add(l, l.Receives(c))
+				count.add(l, timeline.In, l.Receives(c))
 			}
 		}
 	}
 
-	r.numbering = &numbering{hasNegativeIndex: count.indexed > 0 && count.unindexed > 0, hasBlankBeats: count.blank >= repeated,
+	// A statement that never has the index says nothing of its value.
+	isOmitted := count.omitsIndex(timeline.Out) || count.omitsIndex(timeline.In)
+	r.numbering = &numbering{hasNegativeIndex: count.unindexed > 0 && !isOmitted, hasBlankBeats: count.blank >= repeated,
 		showsEntries: count.indexed > 0, showsEmptyAppends: count.empty > 0}
 	countsFromOne := count.first > 0 && count.unindexed+count.ahead == 0
 	if count.ahead >= count.level && !countsFromOne {
@@ -131,9 +133,15 @@ type appendCount struct {
 	empty              int
 	blank              int // after the leader has committed
 	level, ahead       int // the previous indexes at which the commit index comes to rest, and those at which it rests one higher
+
+	hasIndexed, hasUnindexed [2]bool // by direction
 }
 
-func (c *appendCount) add(lane *timeline.Lane, positions []int32) {
+func (c *appendCount) omitsIndex(d timeline.Direction) bool {
+	return c.hasUnindexed[d] && !c.hasIndexed[d]
+}
+
+func (c *appendCount) add(lane *timeline.Lane, d timeline.Direction, positions []int32) {
 	var l line
 	var level, ahead, committedTerm int64
 	for _, i := range positions[:min(len(positions), numberingSample)] {
@@ -158,8 +166,10 @@ func (c *appendCount) add(lane *timeline.Lane, positions []int32) {
 		}
 		if l.entries() > 0 && previous == unknown {
 			c.unindexed++
+			c.hasUnindexed[d] = true
 		} else if l.entries() > 0 {
 			c.indexed++
+			c.hasIndexed[d] = true
 		}
 		if l.entries() > 0 && previous == 0 && l.logTerm() == 0 {
 			c.first++

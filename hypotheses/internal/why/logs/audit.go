@@ -94,7 +94,7 @@ func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
 	d := raftdiag.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == audit.Unsafe, Count: b.Count,
 		Node: b.Nodes[0].String(), Nodes: formatIDs(b.Nodes), Parts: []string{}, Proof: in.quoteBreach(b),
 		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary)}
-	for _, part := range b.Parts() {
+	for _, part := range b.Advice.Parts() {
 		d.Parts = append(d.Parts, string(part))
 	}
 	for i := range d.Proof {

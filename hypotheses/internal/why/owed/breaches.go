@@ -19,7 +19,8 @@ func (j *Judge) listBreaches(log *recent.Log) map[string][]*rules.Finding {
 
 	found := map[string][]*rules.Finding{}
 	for _, b := range j.Breaches {
-		f := &rules.Finding{Nodes: b.Nodes, Count: b.Count, Site: lineOf(b.At), Parts: b.Parts(), Says: answer.ToSentence(b.Says), Step: b.Step}
+		f := &rules.Finding{Nodes: b.Nodes, Count: b.Count, Site: lineOf(b.At), Says: answer.ToSentence(b.Says),
+			Parts: b.Advice.Parts(), Step: cmp.Or(b.Advice.Step, b.Advice.Rule.Step)}
 		for _, m := range b.Lines {
 			f.Lines = append(f.Lines, rules.Mark{Line: lineOf(m.At), Says: m.Says, IsDecisive: m.At == b.At})
 		}
