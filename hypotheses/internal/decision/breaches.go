@@ -23,7 +23,7 @@ func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdia
 
 	harm := &breaches[0]
 	cause := &breaches[max(0, slices.IndexFunc(breaches, func(d raftdiag.Deviation) bool { return d.Explains }))]
-	isOngoing := e != nil && e.IsOngoing() && answer.IsFailing(a)
+	isOngoing := e != nil && e.IsOngoing()
 	switch {
 	case v != nil && v.Mistake == "" && v.Name == generic.Deref(harm.Cause):
 		explainViolation(a, harm, cause)
@@ -32,7 +32,7 @@ func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdia
 			a.Also = slices.Insert(slices.Clone(a.Also), 0, answer.SayDeviation(harm))
 		}
 	default:
-		*a, e = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: harm.Nodes, Cause: harm.Cause}, nil
+		*a, e = raftdiag.Answer{State: a.State, Scope: raftdiag.NodeScope, Nodes: harm.Nodes, Cause: harm.Cause}, nil
 		a.Certainty = cmp.Or(harm.Certainty, raftdiag.Proven)
 		leadWithBreach(a, harm, cause)
 		if harm.Certainty == "" {

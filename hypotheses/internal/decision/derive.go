@@ -52,6 +52,9 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		a.Headline += " " + dc.HeadlineOf(g, remaining)
 	}
 	a.State = state
+	if doubt == onlyAtRisk {
+		e = nil
+	}
 	e = dc.addBreaches(&a, g, v, e)
 	answer.AddCrash(&a, g)
 

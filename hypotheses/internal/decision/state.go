@@ -15,9 +15,10 @@ const (
 	testHasFailed        // and its logs show no reason
 	noSignOfHealth       // the lines are guessed, and none shows a commit or a leader
 	linesAreSkipped
+	onlyAtRisk // the audit has found a breach, and nothing else is failing
 )
 
-// decideState returns the state of a group whose answer is derived from its violations and episodes, and the doubt that keeps it open.
+// decideState returns the state of a group whose answer is derived from its violations and episodes, and the doubt that denies an all-clear.
 func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) {
 	var state raftdiag.AnswerState
 	if g.Accounts != nil {
@@ -25,6 +26,12 @@ func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) 
 		state = stateOfAccounts(g.Accounts, other)
 	} else {
 		state = dc.StateOfFindings(g)
+	}
+
+	// A violation has had its effect above.
+	isFailing := state == raftdiag.Down || state == raftdiag.Impaired
+	if v, _ := findSubject(g); v == nil && !isFailing && len(g.Breaches()) > 0 {
+		return raftdiag.Impaired, onlyAtRisk
 	}
 
 	if state != raftdiag.Fine {
