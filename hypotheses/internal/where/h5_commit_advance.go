@@ -34,7 +34,8 @@ func (e *Entry) doubtCommit(p *Path) {
 		p.ask = "on the leader, log the commit index after each change"
 
 	case e.mayCountLearners():
-		p.doubtCount(mayBeLearners, askForVoters)
+		p.leaveOpen(e.findEarliestStop(), timeline.Committed, mayBeLearners)
+		p.ask = askForVoters
 
 	case (!e.AssumesCounting || e.Patience.Untrusted.Has(timeline.Sent)) && e.LacksQuorumWithout(e.placesWhere(lacksLoggedMatch)):
 		p.doubtCount("responses that accept the entry arrive, and no line shows a match index after them", askForMatch)
@@ -102,6 +103,19 @@ func (e *Entry) mayCountLearners() bool {
 
 	mayLackVoters := e.Voters.From == "seen" && !e.Stall.Tenure.Lane.BeginsWithBoot()
 	return mayLackVoters || !e.EveryoneMatches() && !e.areInitialVoters()
+}
+
+// findEarliestStop returns the first gate up to Matched by which the entry has stopped for two nodes. With the leader, they may be
+// the true voters. A cluster of three or more voters commits without any one.
+func (e *Entry) findEarliestStop() timeline.Gate {
+	stopped := 0
+	for g := timeline.Sent; g < timeline.Matched; g++ {
+		stopped += len(e.StoppedAt(g))
+		if stopped >= 2 {
+			return g
+		}
+	}
+	return timeline.Matched
 }
 
 // hasUnprintedConfig reports whether the configuration changed and no log shows the new voters.
