@@ -38,6 +38,13 @@ const (
 	missed = "missed"
 )
 
+// The grades of a cause.
+const (
+	ownPart   = "own-part"
+	otherPart = "other-part"
+	noPart    = "no-part"
+)
+
 // harmRules are the invariants that the truth can refute. A mutant may break any other without doing harm.
 var harmRules = []string{causes.WriteLost, "commands-differ"}
 
@@ -74,7 +81,7 @@ func gradeRuns(o options, dir string, out io.Writer) error {
 		return err
 	}
 
-	sum, audits := paperScore{}, map[string]int{}
+	sum, audits, parts := paperScore{}, map[string]int{}, map[string]int{}
 	for i, r := range runs {
 		a := answers[i]
 		class := r.Class()
@@ -82,11 +89,16 @@ func gradeRuns(o options, dir string, out io.Writer) error {
 			class += "; loss: " + gradeAudit(a)
 			audits[gradeAudit(a)]++
 		}
+		if r.IsVisible {
+			class += "; " + r.gradePart(a)
+			parts[r.gradePart(a)]++
+		}
 		fmt.Fprintf(out, "%-12s %s (%s) %s => %s: %s\n", sum.add(r, a), names[i], class, r.Mutant, a.State, a.Headline)
 	}
 
 	fmt.Fprintf(out, "\nlost writes or diverged: %d UNSAFE, %d with another breach, %d missed\n",
 		audits[unsafe], audits[atRisk], audits[missed])
+	fmt.Fprintf(out, "visible harm: %d name the mutated part, %d only other parts, %d none\n", parts[ownPart], parts[otherPart], parts[noPart])
 	return errors.Join(sum.print(out), sum.check(o.need))
 }
 
@@ -100,6 +112,22 @@ func gradeAudit(a *raftdiag.Answer) string {
 		return atRisk
 	}
 	return missed
+}
+
+// gradePart grades the parts of the first deviation. A panic is located by its frame, and blames no part of Raft.
+func (r *paperRun) gradePart(a *raftdiag.Answer) string {
+	if len(a.Deviations) == 0 {
+		return noPart
+	}
+
+	named := a.Deviations[0].Parts
+	switch {
+	case slices.ContainsFunc(named, func(part string) bool { return slices.Contains(r.Parts, part) }):
+		return ownPart
+	case len(named) == 0, slices.Equal(named, []string{"panic"}):
+		return noPart
+	}
+	return otherPart
 }
 
 // analyzeRun returns the truth of a saved run, and a program's answer on its logs.

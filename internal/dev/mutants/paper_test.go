@@ -112,3 +112,12 @@ func TestPaperGate(t *testing.T) {
 		}
 	}
 }
+
+func TestGradePart(t *testing.T) {
+	r := paperRun{Parts: []string{"send"}}
+	for want, parts := range map[string][]string{ownPart: {"progress", "send"}, otherPart: {"vote"}, noPart: {"panic"}} {
+		if got := r.gradePart(&raftdiag.Answer{Deviations: []raftdiag.Deviation{{Parts: parts}}}); got != want {
+			t.Errorf("%v: got %s, want %s", parts, got, want)
+		}
+	}
+}
