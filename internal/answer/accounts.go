@@ -124,7 +124,10 @@ func AddCrash(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 
 	crashed := fill("{who} crashed.", About(g, nodes))
-	whole := strings.TrimSuffix(crashed, ".") + ": " + strings.TrimRight(phrase.Shorten(message), ".:") + "."
+	whole := strings.TrimSuffix(crashed, ".") + ": " + strings.TrimRight(phrase.Shorten(message), ".:")
+	if !strings.HasSuffix(whole, "?") {
+		whole += "."
+	}
 	isPanic := func(d raftdiag.Deviation) bool { return d.Rule == "panic" && slices.Contains(nodes, d.Node) }
 	switch {
 	case message == "", slices.ContainsFunc(a.Deviations, isPanic) && !a.Unsafe: // its cause has the message

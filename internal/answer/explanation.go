@@ -32,6 +32,9 @@ func addExplanation(a *raftdiag.Answer, x *raftdiag.Explanation) {
 	a.Proof = slices.Insert(slices.Clone(a.Proof), min(1, len(a.Proof)), x.Errors...)
 }
 
+// WaitsForAll names the rule that a node breaks if it waits for more than a majority.
+const WaitsForAll = "waits-for-all"
+
 // LikelyCause begins the sentence for a cause that is not proven.
 const LikelyCause = "Likely cause: "
 

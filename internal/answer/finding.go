@@ -129,6 +129,10 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(e.Remedy), Destroys: causes.Has(deref(a.Cause), causes.RemedyMovesData)}}
 	}
 
+	// That rule does not explain why a member is absent, but why the others have suffered from it.
+	if deref(deref(e.Explanation).Deviation).Rule == WaitsForAll && e.Impact == raftdiag.NoImpact {
+		a.Headline += " " + Say("delayed-others", phrase.Values{})
+	}
 	addExplanation(&a, e.Explanation)
 	return a
 }

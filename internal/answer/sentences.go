@@ -62,6 +62,7 @@ var sentences = map[string]string{
 	"fine":             "No fault found in {this|these} {count} {line|lines}.",
 	"fine-commits":     "Writes commit, and no fault was found in {this|these} {count} {line|lines}.",
 	"fine-status":      "No entries were uncommitted when the status was taken.",
+	"delayed-others":   "That has delayed the other nodes.",
 	"still-absent":     "The incident has ended, but {who} {is|are} still down or unreachable.",
 	"absent":           "{who} {is|are} down or unreachable, and these logs do not show why.",
 	"not-responding":   "{who} {does|do} not respond: down, paused or partitioned.",

@@ -2,6 +2,7 @@ package lab_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -82,6 +83,38 @@ func TestPremises(t *testing.T) {
 			})
 		}},
 
+		{name: "all followers have the entry", state: down, rule: "no-commit", says: "has stored the entry", play: func(s *script) {
+			s.serve(4).stall(12, func() {})
+		}},
+		{name: "no reply has an effect", state: down, rule: "ack-not-counted", says: "dropped as stale", play: func(s *script) {
+			s.serve(4).retry(15, func(n int) { s.append(n, 4, s.last-4) })
+		}},
+		{name: "no grant has an effect", state: down, rule: "win-unused", says: "dropped as stale", play: func(s *script) {
+			for range 15 {
+				s.now += time.Second
+				s.log(1, "role changed", "role=candidate term=%d", s.term+1)
+				s.log(2, "proposing", "")
+				s.elect(1)
+			}
+		}},
+		{name: "a follower that is not needed keeps its term", state: down, rule: "no-commit", play: func(s *script) {
+			s.elect(1)
+			s.serve(4).followers = []int{2}
+			s.stall(12, func() {
+				s.log(3, "received message", "%s peer=1", s.offer(3, 4))
+				s.deliver(3, 1, "type=AppendEntriesReply term=1 success=false")
+			})
+		}},
+		{name: "a follower applies a shifted log", state: raftdiag.Impaired, rule: "no-apply", says: "far below", play: func(s *script) {
+			s.serve(4).serveBeside(30, func() {
+				s.append(3, s.last-1, 1)
+				s.log(3, "committed", "commit=%d", s.last)
+				if s.last > 8 {
+					s.log(3, "applied", "index=%d", s.last-4)
+				}
+			})
+		}},
+
 		{name: "lines like those of a server", state: raftdiag.Fine, says: "8 of 8 writes succeeded", play: func(s *script) {
 			for n := 1; n <= 3; n++ {
 				s.print(n, "INFO Received vote request: {Term:1}")
@@ -106,6 +139,32 @@ func TestPremises(t *testing.T) {
 			s.serve(4).retry(20, func(n int) { s.print(1, fmt.Sprint("ERROR connection refused by ", n)) })
 		}},
 	})
+}
+
+func TestPausedLeaderIsNotBlamed(t *testing.T) {
+	s := newScript()
+	s.log(1, "role changed", "role=leader term=1")
+	s.idle(20)
+	s.serve(4).propose()
+	s.now += time.Second
+	for _, line := range []string{"2=3 ask term=2 last=4/1", "2 proposed: index=5 term=2", "2=3 append term=2 prev=4/1 entries=1 commit=4",
+		"23 committed: commit=5", "23 applied: index=5", "2 proposal done: index=5"} {
+		s.perform(line)
+	}
+	for range 60 {
+		s.now += scriptBeat
+		s.perform("2=3 append term=2 prev=5/2 entries=0 commit=5")
+	}
+	for _, line := range []string{"1<2 ask term=2 last=4/1", "1 role changed: role=follower term=2",
+		"2=1 append term=2 prev=4/1 entries=1 commit=5",
+		"1 committed: commit=5", "1 applied: index=5", "1 proposal failed: error=deposed"} {
+		s.perform(line)
+	}
+
+	a := analyze(t, "paused-leader", s.files()).Answer
+	if a.State != raftdiag.Recovered || !strings.HasPrefix(a.Headline, "Node 1 logged nothing for 13 s") {
+		t.Errorf("got %s: %s", a.State, a.Headline)
+	}
 }
 
 func sendChunks(isDone bool) func(*script) {
@@ -140,6 +199,21 @@ func TestWaitsForAll(t *testing.T) {
 
 	runScripts(t, []scriptCase{
 		{name: "commit", state: impaired, rule: waits, says: "had a majority for", play: waitForThird(1, func(s *script) { s.idle(6) })},
+		{name: "retries", state: impaired, rule: waits, says: "That has delayed the other nodes.", play: waitForThird(1, retryThirdAfter(3))},
+		{name: "calls fail at once", state: impaired, play: waitForThird(1, retryThirdAfter(1))},
+		{name: "the peer resumes", state: raftdiag.Recovered, rule: waits, play: func(s *script) {
+			s.serve(4).followers = []int{2}
+			s.propose()
+			keys := s.offer(3, 4)
+			s.replicate(5)
+			s.idle(30)
+			s.log(3, "received message", "%s peer=1", keys)
+			s.deliver(3, 1, "type=AppendEntriesReply term=1 success=true")
+			s.followers = []int{2, 3}
+			s.commitTo(5)
+			s.log(1, "proposal done", "index=5")
+			s.serve(6)
+		}},
 		{name: "each commit", state: impaired, rule: waits, play: waitForThird(4, pause)},
 		{name: "the leader is paused once", state: impaired, play: waitForThird(1, pause)},
 		{name: "no wait", state: impaired, play: waitForThird(4, func(*script) {})},
@@ -154,6 +228,16 @@ func TestWaitsForAll(t *testing.T) {
 		{name: "calls in turn", state: impaired, rule: waits, says: "sent nothing to its other", play: callThirdAfter(scriptBeat)},
 		{name: "calls time out with the round", state: impaired, play: callThirdAfter(0)},
 	})
+}
+
+// retryThirdAfter repeats the call to node 3, whose first attempt fails after some rounds.
+func retryThirdAfter(rounds int) func(*script) {
+	return func(s *script) {
+		s.idle(rounds)
+		s.log(1, "send failed", "peer=3 type=AppendEntries error=timeout")
+		s.offer(3, 4)
+		s.idle(7 - rounds)
+	}
 }
 
 func (s *script) askPausedLeader() {

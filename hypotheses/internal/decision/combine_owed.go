@@ -20,6 +20,7 @@ type owedJudge interface {
 	Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode)
 	DescribeReach() string
 	HasRules() bool
+	ExplainPast(*raftdiag.Episode) *raftdiag.Deviation
 	ListRefuted(*raftdiag.Episode) []string
 	Explain(*raftdiag.Episode, *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string)
 }
@@ -98,13 +99,19 @@ func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
 	g.Episodes = slices.Insert(g.Episodes, first, *found)
 }
 
-// addExplanation gives the finding that the answer is about its explanation if it is ongoing, and drops its refuted causes.
+// addExplanation gives the finding that the answer is about its explanation, and drops its refuted causes.
 func addExplanation(g *raftdiag.Group, j owedJudge) {
 	v, _ := answer.MainFinding(g)
 	e := answer.MainEpisode(g)
 	switch {
 	case e == nil:
-	case !e.IsOngoing(), answer.OngoingStateOf(g, e) == raftdiag.Open:
+	case !e.IsOngoing():
+		if d := j.ExplainPast(e); d != nil {
+			e.Explanation = &raftdiag.Explanation{Deviation: d}
+			e.Causes, e.Remedy = listCauses(g, e, d, nil)
+		}
+		e = nil
+	case answer.OngoingStateOf(g, e) == raftdiag.Open:
 		e = nil
 	default:
 		refuted := j.ListRefuted(e)

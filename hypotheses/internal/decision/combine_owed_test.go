@@ -34,6 +34,8 @@ func (s *owedScene) Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Epi
 func (s *owedScene) HasRules() bool        { return !s.IsOfLoop }
 func (s *owedScene) DescribeReach() string { return s.Reach }
 
+func (s *owedScene) ExplainPast(*raftdiag.Episode) *raftdiag.Deviation { return nil }
+
 func (s *owedScene) Explain(*raftdiag.Episode, *raftdiag.Violation) (*raftdiag.Explanation, []string) {
 	return s.Explanation, s.Replaced
 }

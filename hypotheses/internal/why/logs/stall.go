@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"go.etcd.io/raft/v3/quorum"
 
@@ -52,6 +53,9 @@ func (in *input) isProvenStall(r *result) bool {
 	if s.Until > 0 && !r.failsBeforeCommit() { // in so short a term, only a message that never arrives shows a fault
 		return false
 	}
+	if in.isPausedAtOnce(s) {
+		return false
+	}
 	if r.isHeldByMajority && (in.awaitsOwnEntry(r) || in.isEmptyFirstEntry(r) || in.timeline.IsCommittedUnseen(s)) {
 		return false
 	}
@@ -63,6 +67,17 @@ func (in *input) isProvenStall(r *result) bool {
 	}
 	r.Assumes = "the program logs every entry that it commits"
 	return r.Point() != nil && l.Shows(raftdiag.Applied) == 0 && in.showsClientFailure(l, s.From, s.To)
+}
+
+// isPausedAtOnce reports whether a leader pauses within a round of taking an entry, and is replaced before it resumes. No step of the
+// write was due before that, so the pause is the only finding.
+func (in *input) isPausedAtOnce(s *timeline.Stall) bool {
+	l := s.Tenure.Lane
+	gap, isPaused := in.timeline.Pause(l, in.patience)
+	if !isPaused || gap.Last < s.From || gap.Last >= s.To {
+		return false
+	}
+	return s.Open && time.Duration(l.StampNear(gap.Last)-l.StampNear(s.From)) < l.HeartbeatInterval()
 }
 
 // awaitsOwnEntry reports whether a stall may consist of entries from earlier terms only. A Raft whose leaders append no

@@ -61,6 +61,25 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 	return &raftdiag.Explanation{Errors: own.quote(), Missing: lacking.List()}, replaced
 }
 
+// ExplainPast returns the deviation that made an episode last, if it has ended within the newest lines, or else nil.
+func (j *Judge) ExplainPast(e *raftdiag.Episode) *raftdiag.Deviation {
+	if !j.hasRules || e.EndAt == nil {
+		return nil
+	}
+
+	s := j.newSymptom(e, nil)
+	s.Until = findTime(s.Log, raftdiag.Position{Source: e.EndAt.Source, Line: e.EndAt.Line}, 0)
+	for _, r := range rules.InOrderOfCause {
+		if !s.IsOver() || !r.InLogs.ExplainsPast || !s.CanTest(r) {
+			continue
+		}
+		if c := s.Test(r); c != nil {
+			return j.report(c.Rule, c.Finding, s)
+		}
+	}
+	return nil
+}
+
 // ListRefuted returns those causes of an ongoing episode whose premises do not hold.
 func (j *Judge) ListRefuted(e *raftdiag.Episode) (names []string) {
 	s := j.newSymptom(e, nil)
@@ -69,8 +88,11 @@ func (j *Judge) ListRefuted(e *raftdiag.Episode) (names []string) {
 		for _, q := range cause.Evidence {
 			quoted := s.All.Where(func(l *recent.Line) bool { return l.Proof.Position() == q.Position() })
 			f.Lines = append(f.Lines, rules.Mark{Line: quoted.First()})
+			if l := quoted.First(); l != nil && slices.Contains(cause.Nodes, l.Node.String()) {
+				f.Site, f.Nodes = l, []raftdiag.NodeID{l.Node}
+			}
 		}
-		if s.Admit(&rules.Claim{Finding: f}) == nil {
+		if !s.AdmitsCause(f) {
 			names = append(names, cause.Name)
 		}
 	}
@@ -139,7 +161,9 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 	s.IsOnLibrary = s.Library != raftdiag.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
 	s.HasReadyLoop = j.shows.IsOnReadyLibrary() && (s.Library != raftdiag.UnknownSystem || len(log.All.Sent()) > 0)
 	s.IsCampaignBarred = j.isCampaignBarred()
-	s.HasCrash = func(f *rules.Finding) bool { return generic.Deref(j.findOwnError(s, f)).isCrash }
+	s.HasCrash = func(f *rules.Finding) bool {
+		return j.hasRules && generic.Deref(j.findOwnError(s, f)).isCrash // the checks of a loop report its crashes themselves
+	}
 	s.Reign, s.Breaches = log.LastReign(), j.listBreaches(log)
 
 	var involved []string

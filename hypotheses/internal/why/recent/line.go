@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -54,6 +55,30 @@ func (l *Line) End() int64 {
 		return Unknown
 	}
 	return l.Index + l.Entries
+}
+
+// Lacks returns the facts that a line of its kind can show, and for which this one has no logged value.
+func (l *Line) Lacks() (facts stage.Facts) {
+	need := func(fact stage.Facts, value int64) {
+		if value == Unknown {
+			facts |= fact
+		}
+	}
+
+	switch {
+	case l.Kind == raftdiag.SendFailed:
+	case l.Kind == raftdiag.ProgressRow:
+		need(stage.MatchIndexes, l.Match)
+	case l.Kind == raftdiag.Proposed:
+		need(stage.NewEntries, l.Index)
+	case l.Type == raftdiag.MsgApp:
+		need(stage.AppendIndexes, l.End())
+		need(stage.AppendTerms, l.LogTerm)
+		need(stage.AppendCommits, l.Commit)
+	case l.Type == raftdiag.MsgVote:
+		need(stage.VoteLogs, l.LogTerm) // the index may be -1
+	}
+	return facts
 }
 
 // HasEntries reports whether an append is known to carry an entry.

@@ -10,10 +10,11 @@ import (
 
 // A Log is the newest lines of the nodes of one group.
 type Log struct {
-	All    Lines // of all nodes
-	Voters []raftdiag.NodeID
-	Facts  stage.Facts // what any of the lines shows
-	Reigns []Reign     // by term
+	All      Lines // of all nodes
+	Voters   []raftdiag.NodeID
+	Facts    stage.Facts // what any of the lines shows
+	OneSided stage.Facts // those of them that only the sends show, or only the receipts
+	Reigns   []Reign     // by term
 
 	End        time.Duration // the time of the last line before the final shutdown
 	Grace      time.Duration // after which anything that a node owes is overdue

@@ -34,6 +34,7 @@ func Read(t *timeline.Timeline, voters []raftdiag.NodeID, grace time.Duration) *
 		log.cutShutdown(t)
 	}
 
+	log.findOneSided()
 	log.findFirstIndex()
 	log.retypeBlankAppends()
 	log.findReigns(t)
@@ -154,12 +155,28 @@ func (log *Log) cutShutdown(t *timeline.Timeline) {
 	}
 }
 
+// findOneSided notes the fields of requests that the statement at one end always lacks.
+func (log *Log) findOneSided() {
+	for _, t := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgVote} {
+		for _, lines := range [...]Lines{log.All.Sent(t), log.All.Received(t)} {
+			lacking := log.Facts
+			for _, l := range lines {
+				lacking &= l.Lacks()
+			}
+			if len(lines) > 0 {
+				log.OneSided |= lacking
+			}
+		}
+	}
+}
+
 // findFirstIndex notices a log that counts from zero, and restores the index -1 of the appends, which events cannot hold.
 func (log *Log) findFirstIndex() {
 	isAppend := func(l *Line) bool { return l.Type == raftdiag.MsgApp && l.Kind != raftdiag.SendFailed }
+	logsIndex := (log.Facts &^ log.OneSided).Has(stage.AppendIndexes)
 	countsFromZero := log.All.Any(func(l *Line) bool {
 		startsBelowZero := isAppend(l) && l.HasEntries() && l.Index == Unknown && l.IsAccepted()
-		return l.Kind == raftdiag.Proposed && l.Index == 0 || startsBelowZero && log.Facts.Has(stage.AppendIndexes)
+		return l.Kind == raftdiag.Proposed && l.Index == 0 || startsBelowZero && logsIndex
 	})
 	if !countsFromZero {
 		return
@@ -167,7 +184,8 @@ func (log *Log) findFirstIndex() {
 
 	log.Empty = -1
 	for _, l := range log.All {
-		hasOtherFields := isAppend(l) && l.Entries != Unknown || l.Type == raftdiag.MsgVote && l.LogTerm != Unknown
+		isWholeAppend := isAppend(l) && l.Entries != Unknown && !log.OneSided.Has(stage.AppendIndexes)
+		hasOtherFields := isWholeAppend || l.Type == raftdiag.MsgVote && l.LogTerm != Unknown
 		if l.Index == Unknown && hasOtherFields {
 			l.Index = -1
 		}

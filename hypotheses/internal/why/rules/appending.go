@@ -29,8 +29,9 @@ var NoResponse = &Rule{
 	},
 	Stalls: NoLeader | UnstableLeaders | StuckWrite, Point: catalogue.NoResponse,
 	InLogs: &LogTest{Explains: Answered, Needs: stage.Sends | stage.Receipts, Find: forEachLink(findUnansweredAppends),
-		Says: "{Node} received AppendEntries from {sender} again and again, and sent no response",
-		Step: "In the AppendEntries handler, look for a return or an exception before the reply, and for a wait on a lock, a channel or a save"},
+		Says:   "{Node} received AppendEntries from {sender} again and again, and sent no response",
+		Step:   "In the AppendEntries handler, look for a return or an exception before the reply, and for a wait on a lock, a channel or a save",
+		Covers: []string{causes.AnswerNotSent, causes.StepError}},
 }
 
 func findUnansweredAppends(k *link) *Finding {
@@ -376,15 +377,15 @@ var CommitNotLearned = &Rule{
 	},
 	Proof: "the latest response", Needs: CoversCommit,
 	Stalls: StuckWrite, Point: catalogue.ApplyStalled, IsOmission: true,
-	InLogs: &LogTest{Explains: Learned, Needs: stage.AppendCommits | stage.Commits, Find: forEachLink(findUnlearnedCommit),
-		Requires: []*Rule{WrongLeaderCommit},
-		Says:     "{Node} accepted appends with leaderCommit {want.index} and did not commit that entry"},
+	InLogs: &LogTest{Explains: Learned, Needs: stage.AppendCommits | stage.Commits | stage.AppendOutcomes,
+		Find: forEachLink(findUnlearnedCommit), Requires: []*Rule{WrongLeaderCommit},
+		Says: "{Node} accepted appends with leaderCommit {want.index} and did not commit that entry"},
 }
 
 func findUnlearnedCommit(k *link) *Finding {
 	own, by := recent.Committed(k.Run(k.follower))
 	told := k.own.Until(k.End - k.Grace/2).Received(raftdiag.MsgApp).Where(func(l *recent.Line) bool {
-		return !l.IsRejected() && min(l.Commit, l.End()) > max(own, k.Empty, 0)
+		return l.IsAccepted() && min(l.Commit, l.End()) > max(own, k.Empty, 0)
 	})
 	if len(told) < repeated || !k.Runs(k.follower) {
 		return nil

@@ -98,7 +98,8 @@ var NoApply = &Rule{
 	Proof: "the commit", Needs: CoversApply | CoversCommit,
 	Stalls: StuckWrite, Point: catalogue.ApplyStalled, IsOmission: true,
 	InLogs: &LogTest{Explains: Applied | Told | Learned, Needs: stage.Applies | stage.Commits, Find: forEachVoter(findMissingApply),
-		OnLibrary: "Check that the program applies all committed entries that the library hands it, and that nothing blocks its state machine"},
+		OnLibrary: "Check that the program applies all committed entries that the library hands it, and that nothing blocks its state machine",
+		Covers:    []string{causes.StateMachineBlocked}},
 }
 
 func findMissingApply(s *Symptom, n raftdiag.NodeID) *Finding {
@@ -140,6 +141,14 @@ func findMissingApply(s *Symptom, n raftdiag.NodeID) *Finding {
 
 	if !isStuck {
 		last := late.Last()
+
+		// An apply loop that is only late catches up with the previous commit. One that reads a shifted log does not.
+		next := applies.After(last).Until(last.At + handling).Last()
+		if next != nil && next.Index < late[len(late)-repeated].Commit {
+			return blame(last, len(late), nil, mark(last, ""), expect(next, "should reach %d", last.Commit)).in(ApplyPart, AppendPart).
+				saying("{Node} applied entries after each commit, but far below the commit index").
+				advising("Check that the apply loop goes on up to commitIndex, and that each entry is stored at its own index, without duplicates")
+		}
 		return blame(last, len(late), nil, mark(last, ""), expect(applies.After(last).First(), "should be %d", last.Commit)).
 			saying("{Node} applied each committed entry late, or only after the next commit")
 	}

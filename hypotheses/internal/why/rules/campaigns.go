@@ -200,7 +200,8 @@ var WinUnused = &Rule{
 	},
 	Proof:  "its campaign",
 	Stalls: NoLeader | UnstableLeaders, Point: catalogue.NoLeader,
-	InLogs: &LogTest{Explains: Elected | Steady, Needs: stage.Votes | stage.Receipts, Find: findUnusedWins},
+	InLogs: &LogTest{Explains: Elected | Steady, Needs: stage.Votes | stage.Receipts, Find: findUnusedWins,
+		Covers: []string{causes.VotesNotCounted}},
 }
 
 func findUnusedWins(s *Symptom) *Finding {
@@ -235,8 +236,14 @@ func findUnusedWins(s *Symptom) *Finding {
 	if !s.Facts.Has(stage.Roles) && len(s.Reigns) == 0 { // it may lead, and send nothing
 		return f.in(CampaignPart, SendPart)
 	}
+	if len(c.grants) >= s.Majority() { // its own vote is not needed, so the grants may not reach the count at all
+		return f.in(CampaignPart, StepDownPart).advising(checkReplyTerms + ". Then check that each grant is counted, and that a majority wins")
+	}
 	return f
 }
+
+// checkReplyTerms is the step for replies that have no effect at all.
+const checkReplyTerms = "Check that a reply of the current term is not dropped as stale, and does not make its receiver step down"
 
 // handling is the time within which a node that is not busy handles a message that it has logged.
 const handling = 50 * time.Millisecond

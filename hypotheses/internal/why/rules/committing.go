@@ -83,7 +83,8 @@ var NoCommit = &Rule{
 	Proof: "its last commit", Needs: CoversCommit | CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoCommitAdvance, IsOmission: true,
 	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit),
-		Requires: []*Rule{MatchTooHigh, WrongReplyTerm, AckNotCounted}, NeedsLaterWork: true},
+		Requires: []*Rule{MatchTooHigh, WrongReplyTerm, AckNotCounted}, NeedsLaterWork: true,
+		Covers: []string{causes.WrongQuorum, causes.LeaderUnmatched}},
 }
 
 func findMissingCommit(s *Symptom) *Finding {
@@ -136,16 +137,7 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 		return nil
 	}
 
-	acks := s.listAccepts(later, index)
-	var rows recent.Lines
-	for _, n := range s.Voters {
-		lines := later.With(n)
-		row := lines.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match >= index }).First()
-		if row != nil && n != r.Leader {
-			rows = append(rows, row)
-		}
-	}
-
+	acks, rows := s.listAccepts(later, index), s.listMatches(later, index)
 	isCounted := len(rows)+1 >= s.Majority()
 	if isCounted {
 		acks = rows
@@ -154,7 +146,6 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 		return nil
 	}
 
-	slices.SortFunc(acks, byPosition)
 	decisive := entry
 	if s.Majority() > 1 {
 		decisive = acks[s.Majority()-2]
@@ -177,6 +168,11 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 		expect(decisive, "a majority; commit should become %d", index))
 	if isCounted {
 		f.Step = "After each change of a match index, commit the highest N of the current term that a majority has, counting the leader"
+
+		// If the followers alone are a majority, no mistake in counting is needed: the rule also reads the leader's own log.
+		if len(acks.Until(until.At)) >= s.Majority() {
+			return f.in(CommitPart, ProposePart).advising(f.Step + ". Check that it has stored the entry, with its current term")
+		}
 		return f
 	}
 
@@ -196,6 +192,18 @@ func (s *Symptom) listAccepts(lines recent.Lines, index int64) (accepts recent.L
 	}
 	slices.SortFunc(accepts, byPosition)
 	return accepts
+}
+
+// listMatches returns the first match index of each other voter that covers an entry, in the order of a leader's lines.
+func (s *Symptom) listMatches(lines recent.Lines, index int64) (rows recent.Lines) {
+	for _, n := range s.Voters {
+		row := lines.With(n).Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match >= index }).First()
+		if row != nil && n != row.Node {
+			rows = append(rows, row)
+		}
+	}
+	slices.SortFunc(rows, byPosition)
+	return rows
 }
 
 // lacksOwnCopy reports whether a leader's last line about its own progress is below an entry, which it then must not count for itself.

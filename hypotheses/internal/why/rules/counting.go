@@ -31,7 +31,7 @@ var NoBackOff = &Rule{
 	Proof: "the latest rejection", Needs: CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoQuorum,
 	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findNoBackOff),
-		Requires: []*Rule{WrongPrevTerm, MatchRejected}},
+		Requires: []*Rule{WrongPrevTerm, MatchRejected, PrevIsNext}},
 }
 
 // listLastingRejections returns the appends whose rejections reach the leader, if those go on to the end of its reign.
@@ -162,14 +162,11 @@ func findUncountedAcks(k *link) *Finding {
 	}
 
 	row := rowAfter(last)
-	if row != nil && k.findLastAnswered(last, row).End() <= row.Match {
-		return nil
-	}
-
 	values := rule.Values{"peer": k.peer(), "count": len(uncounted), "error": "too low", "want.index": last.End()}
 	if row == nil || row.Proof.I < last.Reply.Proof.I {
 		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""),
-			expect(last.Reply, "match should become %d", last.End())).
+			expect(last.Reply, "match should become %d", last.End())).in(ProgressPart, StepDownPart).
+			advising("On a successful reply, set matchIndex to prevLogIndex + len(entries) of the request. " + checkReplyTerms).
 			saying("{Leader} did not update its match index for {peer}, which had accepted the entries up to {want.index}")
 	}
 
@@ -192,21 +189,6 @@ func (s *Symptom) countsMajorityAt(index int64) bool {
 		}
 	}
 	return copies >= s.Majority()
-}
-
-// findLastAnswered returns the last append that has surely been answered before a row, if replies come in order. A reply without an
-// index is paired with the newest append, although earlier ones may still be in flight.
-func (k *link) findLastAnswered(paired, row *recent.Line) *recent.Line {
-	earlier := k.leader.Sent(raftdiag.MsgApp).Since(paired.At - k.Grace).Before(paired).Where((*recent.Line).HasEntries)
-	isInFlight := func(l *recent.Line) bool {
-		return l.Reply == nil || l.Reply.Proof.I > max(row.Proof.I, paired.Reply.Proof.I)
-	}
-
-	inFlight := len(earlier.Where(isInFlight))
-	if inFlight == 0 || paired.Reply.Index != recent.Unknown {
-		return paired
-	}
-	return earlier[len(earlier)-inFlight]
 }
 
 // NextNotAdvanced is broken if the leader sends accepted entries again in place of the next ones:

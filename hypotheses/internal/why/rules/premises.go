@@ -12,13 +12,15 @@ import (
 
 // Several rules fit most symptoms. One is named as the cause only if the premises in this file hold.
 
-// A Claim is a possible cause: a deviation from a rule or, without a Rule, a cause that another judge has found.
+// A Claim is a possible cause. Its Rule is nil if it blames no code, such as a full disk or a lost connection.
 type Claim struct {
 	Rule *Rule
 	*Finding
+
+	isOfOtherJudge bool // which has compared other fields than the rule would
 }
 
-// test returns what the claim's rule declares. Another judge's cause declares nothing.
+// test returns what the claim's rule declares.
 func (c *Claim) test() *LogTest {
 	if c.Rule == nil {
 		return &LogTest{}
@@ -31,9 +33,12 @@ func (c *Claim) quotes(fits func(*recent.Line) bool) bool {
 	return slices.ContainsFunc(c.Lines, func(m Mark) bool { return m.Line != nil && fits(m.Line) })
 }
 
+// mostParts is how many parts of a program a cause may leave open. With more, it says no more than the step at which writes stop.
+const mostParts = 2
+
 // Admit returns a claim if its premises hold, another one that explains the same lines better, or nil.
 func (s *Symptom) Admit(c *Claim) *Claim {
-	if !c.hasLoggedValues() || !c.hasCertainPairs() || s.refutes(c) {
+	if !c.hasLoggedValues() || !c.hasCertainPairs() || s.refutes(c) || s.isBystander(c) {
 		return nil
 	}
 	if earlier := s.findWrongInput(c); earlier != nil {
@@ -47,8 +52,26 @@ func (s *Symptom) Admit(c *Claim) *Claim {
 	}
 
 	s.fitStep(c)
+	if len(c.Parts) > mostParts {
+		return nil
+	}
 	return c
 }
+
+// AdmitsCause reports whether the premises hold for a cause that another judge has found. If it stands for the breach of a rule, it has
+// the premises of that rule.
+func (s *Symptom) AdmitsCause(f *Finding) bool {
+	c := &Claim{Finding: f, isOfOtherJudge: true}
+	for _, r := range InOrderOfCause {
+		if r.InLogs.Replaces == f.Cause || slices.Contains(r.InLogs.Covers, f.Cause) {
+			c.Rule, f.Parts = r, []Part{r.Part}
+		}
+	}
+	return s.Admit(c) == c
+}
+
+// CanTest reports whether a rule is about the program's own code, and the logs have what it needs.
+func (s *Symptom) CanTest(r *Rule) bool { return r.InLogs.Suits(s) && s.Facts.Has(r.InLogs.Needs) }
 
 // Test returns what is admitted of a rule's deviation, or nil.
 func (s *Symptom) Test(r *Rule) *Claim {
@@ -59,11 +82,15 @@ func (s *Symptom) Test(r *Rule) *Claim {
 	if f.Parts == nil {
 		f.Parts = []Part{r.Part}
 	}
-	return s.Admit(&Claim{r, f})
+	return s.Admit(&Claim{Rule: r, Finding: f})
 }
 
-// hasLoggedValues reports whether each number that a claim states, or has computed, comes from the logs.
+// hasLoggedValues reports whether each number that a claim compares, states or has computed comes from the logs.
 func (c *Claim) hasLoggedValues() bool {
+	if !c.isOfOtherJudge && c.quotes(func(l *recent.Line) bool { return l.Lacks()&c.test().Needs != 0 }) {
+		return false
+	}
+
 	for _, value := range c.Values {
 		if isUnknown(value) {
 			return false
@@ -103,6 +130,15 @@ func (s *Symptom) refutes(c *Claim) bool {
 	return c.quotes(isFailure) && !c.quotes(stands)
 }
 
+// isBystander reports whether a claim blames only followers for an entry that the leader already counts on a majority.
+func (s *Symptom) isBystander(c *Claim) bool {
+	if c.Rule == nil || s.Steps != Committed || s.Reign == nil {
+		return false
+	}
+	blamesFollowers := len(c.Nodes) > 0 && !slices.Contains(c.Nodes, s.Reign.Leader)
+	return blamesFollowers && s.countsMajorityAt(s.CommitAt(s.End)+1)
+}
+
 // isRetired reports whether the peer of a failed send keeps responding after the last such failure.
 func (s *Symptom) isRetired(failure *recent.Line) bool {
 	link := s.Of(failure.Node).With(failure.Peer)
@@ -116,7 +152,7 @@ func (s *Symptom) isRetired(failure *recent.Line) bool {
 // findWrongInput returns the deviation from a rule that the claim's rule requires, whichever steps that one explains by itself.
 func (s *Symptom) findWrongInput(c *Claim) *Claim {
 	for _, r := range c.test().Requires {
-		if r.InLogs.Suits(s) && s.Facts.Has(r.InLogs.Needs) {
+		if s.CanTest(r) {
 			if earlier := s.Test(r); earlier != nil {
 				return earlier
 			}
@@ -147,7 +183,8 @@ func (s *Symptom) findHang(c *Claim) *Claim {
 
 	f := blame(last, 1, nil, mark(last, "the last message that it takes"), mark(requests.Last(), "it still sends"))
 	f.Step = "Take a stack dump of that node, and look for an endless loop or a wait in the handler of the quoted message"
-	return &Claim{LoopBlocked, f.in(HangPart, c.Parts[0]).saying("{Node} did not act on a reply, and has taken no message since")}
+	f.Says = "{Node} did not act on a reply, and has taken no message since"
+	return &Claim{Rule: LoopBlocked, Finding: f.in(HangPart, c.Parts[0])}
 }
 
 // followsCrash reports whether the program's own uncaught error comes before a deviation, which is then its effect.
@@ -165,4 +202,11 @@ func (s *Symptom) fitStep(c *Claim) {
 		}
 	}
 	c.Asks &^= s.Facts
+
+	// A required rule may read the end of a message that lacks a field.
+	for _, r := range c.test().Requires {
+		if part := r.ForAuthors().Part; s.CanTest(r) && r.InLogs.Needs&s.OneSided != 0 && !slices.Contains(c.Parts, part) {
+			c.Parts, c.Asks = append(c.Parts, part), c.Asks|r.InLogs.Needs&s.OneSided
+		}
+	}
 }

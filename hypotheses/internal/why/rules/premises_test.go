@@ -4,7 +4,9 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/rule"
 )
 
@@ -39,15 +41,37 @@ func TestOnlyLoggedAndCertainLinesAccuse(t *testing.T) {
 		Finding
 		isAdmitted bool
 	}{
-		"logged":          {Finding{Values: rule.Values{"got": int64(-1)}, Lines: []Mark{expect(&recent.Line{}, "%d", int64(7))}}, true},
-		"unknown":         {Finding{Values: rule.Values{"got": unknown}}, false},
-		"difference":      {Finding{Values: rule.Values{"got": 7 - unknown}}, false},
-		"in a caption":    {Finding{Lines: []Mark{expect(&recent.Line{}, "%d", unknown+1)}}, false},
-		"without a line":  {Finding{Lines: []Mark{mark(nil, "%d", unknown)}}, true},
-		"a guessed reply": {Finding{Lines: []Mark{mark(&recent.Line{HasGuessedReply: true}, "")}}, false},
+		"logged":           {Finding{Values: rule.Values{"got": int64(-1)}, Lines: []Mark{expect(&recent.Line{}, "%d", int64(7))}}, true},
+		"unknown":          {Finding{Values: rule.Values{"got": unknown}}, false},
+		"difference":       {Finding{Values: rule.Values{"got": 7 - unknown}}, false},
+		"in a caption":     {Finding{Lines: []Mark{expect(&recent.Line{}, "%d", unknown+1)}}, false},
+		"without a line":   {Finding{Lines: []Mark{mark(nil, "%d", unknown)}}, true},
+		"a compared field": {Finding{Lines: []Mark{mark(&recent.Line{Type: raftdiag.MsgApp, Index: unknown}, "")}}, false},
+		"another field":    {Finding{Lines: []Mark{mark(&recent.Line{Type: raftdiag.MsgApp, Commit: unknown}, "")}}, true},
+		"a guessed reply":  {Finding{Lines: []Mark{mark(&recent.Line{HasGuessedReply: true}, "")}}, false},
 	} {
-		if isAdmitted := s.Admit(&Claim{SlowBackOff, &c.Finding}) != nil; isAdmitted != c.isAdmitted {
+		if isAdmitted := s.Admit(&Claim{Rule: SlowBackOff, Finding: &c.Finding}) != nil; isAdmitted != c.isAdmitted {
 			t.Errorf("%s: admitted is %t", name, isAdmitted)
+		}
+	}
+}
+
+func TestCausesOfOtherJudgesHavePremises(t *testing.T) {
+	for _, c := range []struct {
+		cause                           string
+		hasCrash, isGuessed, isAdmitted bool
+	}{
+		{cause: causes.AnswerNotSent, isAdmitted: true},
+		{cause: causes.AnswerNotSent, hasCrash: true},
+		{cause: causes.AnswerNotSent, isGuessed: true},
+		{cause: causes.WrongQuorum, isAdmitted: true},
+		{cause: causes.ProgressUninitialised, hasCrash: true},
+		{cause: causes.DiskFull, hasCrash: true, isGuessed: true, isAdmitted: true},
+	} {
+		s := &Symptom{Log: &recent.Log{}, HasCrash: func(*Finding) bool { return c.hasCrash }}
+		quoted := &recent.Line{Type: raftdiag.MsgApp, Index: recent.Unknown, HasGuessedReply: c.isGuessed}
+		if s.AdmitsCause(&Finding{Cause: c.cause, Lines: []Mark{{Line: quoted}}}) != c.isAdmitted {
+			t.Errorf("got the opposite of %+v", c)
 		}
 	}
 }

@@ -167,7 +167,8 @@ var ClientNotTold = &Rule{
 	},
 	InLogs: &LogTest{Explains: Told, Needs: stage.Results, Find: findUntoldClients,
 		Requires:  []*Rule{NoApply},
-		OnLibrary: "Register the waiter before proposing, wake it where the entry is applied, and check that both places use the same key"},
+		OnLibrary: "Register the waiter before proposing, wake it where the entry is applied, and check that both places use the same key",
+		Covers:    []string{causes.WaiterNotNotified}},
 }
 
 func findUntoldClients(s *Symptom) *Finding {

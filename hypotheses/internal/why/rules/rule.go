@@ -93,6 +93,7 @@ type LogTest struct {
 	Requires []*Rule
 
 	NeedsLaterWork bool // the node is blamed for what it did not do with a message, as a hung one would be
+	ExplainsPast   bool // its lines also show why an incident that is over took so long
 	IsOfWiring     bool // only a program that drives a library's Ready loop can break it
 
 	// PrecedesCrash is set if the deviation can make correct code crash. Otherwise a crash is the cause, and the deviation its effect.
@@ -107,6 +108,9 @@ type LogTest struct {
 
 	// Replaces is the cause that other logs get as a guess for the same symptom. Logs in which the rule is tested do not get it.
 	Replaces string
+
+	// Covers are further causes of package logs that blame the same code. They are kept if the premises of this rule hold.
+	Covers []string
 }
 
 // Suits reports whether the rule is about the program's own code.

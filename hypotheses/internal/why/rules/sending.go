@@ -20,14 +20,22 @@ const afterRejection = Sent | Delivered | Answered | Counted
 
 // listRejected returns the appends of the symptom that the follower rejects, by its own log or else by the leader's.
 func (k *link) listRejected() recent.Lines {
-	if rejected := k.received.Where((*recent.Line).IsRejected); len(rejected) > 0 {
+	if rejected := k.keepRejected(k.received); len(rejected) > 0 {
 		return rejected
 	}
-	return k.appends.Where((*recent.Line).IsRejected)
+	return k.listRejectedSends()
 }
 
 // listRejectedSends returns the appends of the symptom whose rejection reaches the leader.
-func (k *link) listRejectedSends() recent.Lines { return k.appends.Where((*recent.Line).IsRejected) }
+func (k *link) listRejectedSends() recent.Lines { return k.keepRejected(k.appends) }
+
+// keepRejected returns the appends that are rejected for their contents. If the follower has a later term, only logged terms show that.
+func (k *link) keepRejected(appends recent.Lines) recent.Lines {
+	hasLaterTerm := k.Reign.Term > 0 && k.own.Sent(raftdiag.MsgAppResp).Highest(recent.TermOf) > k.Reign.Term
+	return appends.Where(func(l *recent.Line) bool {
+		return l.IsRejected() && (!hasLaterTerm || min(l.Term, l.Reply.Term) != recent.Unknown)
+	})
+}
 
 // explains reports whether some wrong appends account for the rejected ones. The first rejection on a link may push the leader's next
 // index out of range, so that it never sends entries again. One wrong append is then all that there is.
@@ -390,7 +398,8 @@ var EntriesWithheld = &Rule{
 	},
 	Proof: "the latest response", Needs: CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoBroadcast,
-	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes, Find: forEachLink(findWithheldEntries)},
+	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes, Find: forEachLink(findWithheldEntries),
+		Covers: []string{causes.DroppedBeforeSend}},
 }
 
 func findWithheldEntries(k *link) *Finding {

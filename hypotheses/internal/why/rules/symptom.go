@@ -34,12 +34,13 @@ const (
 	AnyStep    = Safe<<1 - 1
 )
 
-// A Symptom is what is wrong at the end of some logs.
+// A Symptom is what is wrong at the end of some logs, or was in their last lines.
 type Symptom struct {
 	*recent.Log
 
 	Steps     Steps             // at which writes stop; several if the logs do not decide
 	Since     time.Duration     // when it began
+	Until     time.Duration     // when it ended; 0 if it lasts
 	IsDown    bool              // writes fail, and not only some members
 	Reign     *recent.Reign     // of the last leader, or nil
 	Followers []raftdiag.NodeID // the voters that it may be about, without that leader
@@ -114,6 +115,12 @@ func (f *Finding) saying(says string) *Finding {
 	return f
 }
 
+// advising sets the step for a hand-written Raft, and returns f.
+func (f *Finding) advising(step string) *Finding {
+	f.Step = step
+	return f
+}
+
 // findAmong returns the first finding for any of some nodes. Those whose sentence would be the same join its Nodes.
 func findAmong(nodes []raftdiag.NodeID, find func(raftdiag.NodeID) *Finding) (first *Finding) {
 	for _, n := range nodes {
@@ -145,6 +152,9 @@ func forEachVoter(find func(*Symptom, raftdiag.NodeID) *Finding) func(*Symptom) 
 		return findAmong(s.Voters, func(n raftdiag.NodeID) *Finding { return find(s, n) })
 	}
 }
+
+// IsOver reports whether the symptom has ended.
+func (s *Symptom) IsOver() bool { return s.Until > 0 }
 
 // HasLeader reports whether the last leader still leads at the end of the logs.
 func (s *Symptom) HasLeader() bool {

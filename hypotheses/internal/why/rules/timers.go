@@ -33,7 +33,8 @@ var NoCampaign = &Rule{
 	InLogs: &LogTest{Explains: Elected, Find: findIdleVoters,
 		Requires:  []*Rule{LoopBlocked},
 		Says:      "{Node} heard from no leader for at least {silence} and started no election",
-		OnLibrary: "Check that the program calls {tick()} at a steady interval, and that nothing blocks the loop that does"},
+		OnLibrary: "Check that the program calls {tick()} at a steady interval, and that nothing blocks the loop that does",
+		Covers:    []string{causes.NoTick}},
 }
 
 func findIdleVoters(s *Symptom) *Finding {
@@ -188,7 +189,8 @@ var NeedlessElection = &Rule{
 	},
 	Needs:  CoversClock,
 	Stalls: UnstableLeaders, Point: catalogue.NoLeader, IsRacy: true,
-	InLogs: &LogTest{Explains: Steady, Needs: stage.Votes | stage.Receipts, Find: findNeedlessElections},
+	InLogs: &LogTest{Explains: Steady, Needs: stage.Votes | stage.Receipts, Find: findNeedlessElections,
+		Covers: []string{causes.NeedlessElection}},
 }
 
 func findNeedlessElections(s *Symptom) *Finding {

@@ -152,7 +152,9 @@ func isUpToDate(s *Symptom, q *recent.Line, run recent.Lines) bool {
 	})
 	stated := run.Sent(recent.Campaigns...).Last()
 	if stated != nil && (len(grew) == 0 || grew.Last().At <= min(stated.At, q.At)) {
-		return q.LogTerm > stated.LogTerm || q.LogTerm == stated.LogTerm && q.Index >= stated.Index
+		// Only an empty log, whose last term is 0, has the index -1 that lines cannot hold.
+		isStated := stated.LogTerm == 0 || min(stated.LogTerm, stated.Index) != recent.Unknown
+		return isStated && (q.LogTerm > stated.LogTerm || q.LogTerm == stated.LogTerm && q.Index >= stated.Index)
 	}
 
 	// Otherwise its log has at most what any leader ever offered. An empty entry or a change of membership has no other line.

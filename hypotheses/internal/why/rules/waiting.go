@@ -24,7 +24,8 @@ var WaitsForAll = &Rule{
 		Step:  "Call all peers in parallel and without the lock, count each reply as it arrives, and go on as soon as a majority has replied",
 		Paper: "sections 5.2 and 5.3",
 	},
-	InLogs: &LogTest{Explains: AnyStep &^ Safe, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findWaitForAll)},
+	InLogs: &LogTest{Explains: AnyStep &^ Safe, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findWaitForAll),
+		ExplainsPast: true},
 }
 
 // leastWait is below the usual timeouts of calls. The interval of heartbeats is no measure, since such waits stretch it.
@@ -50,6 +51,11 @@ func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
 			continue
 		}
 
+		// A short wait, or a later one, is not why an incident that is over took so long.
+		if s.IsOver() && min(w.act.At, s.Until)-max(w.ready.At, s.Since) < max(s.Grace, (s.Until-s.Since)/2) {
+			continue
+		}
+
 		between := s.Of(n).After(w.ready).Before(w.act)
 		end := s.findEndOfCall(w, between)
 		if end == nil {
@@ -57,7 +63,7 @@ func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
 		}
 
 		count++
-		isOwed := w.ready.Kind == raftdiag.Received // an idle leader owes no send
+		isOwed := w.ready.Kind != raftdiag.Sent // an idle leader owes no send
 		isAwake = isAwake || isOwed && len(between.Since(w.ready.At+length/4).Until(w.act.At-length/4)) > 0
 		if found == nil {
 			values := rule.Values{"had": w.had, "acted": w.acted, "elapsed": elapsed(length), "peer": phrase.NodeID(end.Peer)}
@@ -79,7 +85,7 @@ func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
 func (s *Symptom) findOpenCampaign(n raftdiag.NodeID) *Finding {
 	run := s.Run(n)
 	call := run.Sent().Where(func(l *recent.Line) bool { return !l.Type.IsResponse() }).Last()
-	if call == nil || call.Type != raftdiag.MsgVote || s.Steps&Elected == 0 {
+	if call == nil || call.Type != raftdiag.MsgVote || s.Steps&Elected == 0 || s.IsOver() {
 		return nil
 	}
 	isOpen := len(run.After(call).With(call.Peer)) == 0 && run.Last().At-call.At > s.Grace
@@ -118,7 +124,12 @@ func (s *Symptom) findEndOfCall(w wait, between recent.Lines) *recent.Line {
 	return ends.Since(w.act.At - tick).Where(func(l *recent.Line) bool {
 		calls := s.Of(l.Node).Since(w.ready.At - s.Grace/4).Until(w.ready.At + handling).With(l.Peer).Sent()
 		isStraggler := (l.Peer == w.ready.Peer) == (w.ready.Kind == raftdiag.Sent) // the peer that is called, or one that has not replied
-		return isStraggler && len(calls) > 0 && len(ends.Until(half).With(l.Peer)) == 0
+
+		// A call may be retried after each timeout. One of many timeouts can precede any tick, so the node must then act at once.
+		earlier := ends.Until(half).With(l.Peer)
+		onlyTimesOut := len(earlier.Received()) == 0 && len(earlier.Until(w.ready.At+leastWait)) == 0
+		isOpenThroughout := len(earlier) == 0 || onlyTimesOut && w.act.At-l.At <= handling
+		return isStraggler && len(calls) > 0 && isOpenThroughout
 	}).Last()
 }
 
@@ -148,6 +159,9 @@ func (s *Symptom) listWaitsToCommit(n raftdiag.NodeID) (waits []wait) {
 			later := r.Lines.After(entry)
 			commit := later.Of(raftdiag.Committed).Where(func(l *recent.Line) bool { return l.Commit >= entry.Index }).First()
 			accepts := s.listAccepts(later, entry.Index)
+			if len(accepts) == 0 { // the appends may lack their indexes
+				accepts = s.listMatches(later, entry.Index)
+			}
 			if commit != nil && len(accepts)+1 >= s.Majority() && !lacksOwnCopy(later.Before(commit), entry.Index) {
 				waits = append(waits, wait{accepts[s.Majority()-2], commit, "had a majority for an entry", "committed it",
 					[]Part{CommitPart, SendPart}})
