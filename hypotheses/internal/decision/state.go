@@ -18,7 +18,7 @@ const (
 	onlyAtRisk // the audit has found a breach, and nothing else is failing
 )
 
-// decideState returns the state of a group whose answer is derived from its violations and episodes, and the doubt that denies an all-clear.
+// decideState returns the state of a group whose answer is derived from its violations and episodes, and any doubt that denies an OK.
 func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) {
 	var state raftdiag.AnswerState
 	if g.Accounts != nil {
