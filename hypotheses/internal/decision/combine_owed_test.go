@@ -20,6 +20,8 @@ type owedScene struct {
 	Explanation *raftdiag.Explanation
 	Replaced    []string
 	Refuted     []string
+	Answer      raftdiag.Answer
+	IsDoubted   bool
 }
 
 func (s *owedScene) ListRefuted(*raftdiag.Episode) []string { return s.Refuted }
@@ -53,9 +55,24 @@ func TestOwedConditions(t *testing.T) {
 		"addExplanation": changes(addExplanation),
 		"state": func(s *owedScene) any {
 			s.Group.Accounts = &s.Accounts
-			s.Derived, _ = New(&raftdiag.Report{}, true).decideState(&s.Group)
+			state, why := New(&raftdiag.Report{}, true).decideState(&s.Group)
+			s.Derived, s.IsDoubted = state, why != noDoubt
 			return s
 		},
+		"addBreaches": func(s *owedScene) any {
+			v, e := findSubject(&s.Group)
+			New(&raftdiag.Report{}, true).addBreaches(&s.Answer, &s.Group, v, e)
+			return s
+		},
+		"derive": func(s *owedScene) any {
+			s.Answer = New(&raftdiag.Report{}, true).deriveFromFindings(&s.Group)
+			return s
+		},
+		"withRows": func(s *owedScene) any {
+			return New(&raftdiag.Report{}, true).withRows(&s.Answer, &s.Group) == &s.Answer
+		},
+		"dropRisks": func(s *owedScene) any { return DropRisks(&s.Group) },
+		"sumUp":     changes(func(g *raftdiag.Group, _ owedJudge) { sumUp(g, "", nil) }),
 		"summaries": func(s *owedScene) any {
 			addAccounts(&s.Group, s)
 			var list []string
