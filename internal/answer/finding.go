@@ -184,7 +184,10 @@ func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 		if deref(n.Commit) == 0 && deref(n.Last) >= deref(e.Index) { // it may log its commit index only at its start
 			continue
 		}
-		if !e.IsOngoing() && n.Logged && n.Commit != nil && *n.Commit < deref(e.Index) && slices.Contains(g.Voters, n.Node) {
+
+		// A program may log commits only on its leader.
+		isBehind := n.Commit != nil && max(*n.Commit, deref(n.Applied)) < deref(e.Index)
+		if !e.IsOngoing() && n.Logged && isBehind && slices.Contains(g.Voters, n.Node) {
 			out = append(out, n.Node)
 		}
 	}
