@@ -57,7 +57,10 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 
 	var requests, heard [][]int32
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
-		if l.Coverage(In, responseTo[mt], p) != NotLogged {
+		// The reply to a snapshot has the same type, and may be the only one that is logged.
+		replies := l.Prints(In, responseTo[mt])
+		areOfSnapshots := mt == raftdiag.MsgApp && replies > 0 && replies <= l.Prints(Out, raftdiag.MsgSnap)
+		if l.Coverage(In, responseTo[mt], p) != NotLogged && !areOfSnapshots {
 			requests = append(requests, l.Sends(Channel{l.Node, n, mt}))
 		}
 	}
