@@ -131,7 +131,7 @@ func (g *bugGrader) gradeHealthy(t *testing.T, s ordinary.Simulator, seed uint64
 
 	g.correct++
 	a := answerOn(t, fmt.Sprint("correct-healthy-", s.Name, "-", seed), run.Files())
-	blame := ordinary.FindBlame(a)
+	blame := ordinary.FindBlame(run.Truth.OfLastRun(a))
 	if blame != "" {
 		g.blamed++
 	}

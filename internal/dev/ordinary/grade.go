@@ -18,10 +18,7 @@ type Grade struct {
 // Grade compares the state and the hypothesis of a report with the truth. A stall that the logs cannot decide may be left open,
 // and must not get a wrong answer.
 func (t *Truth) Grade(r *raftdiag.Report) Grade {
-	a := r.Answer
-	if t.hasEarlierRuns {
-		a = readAsNextRun(a)
-	}
+	a := t.OfLastRun(r.Answer)
 	g := Grade{Named: paperraft.ListNamed(a)}
 
 	g.False = t.checkState(a, g.Named)
@@ -40,6 +37,14 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 	}
 	g.IsRight = g.False == "" && t.isDecided(a, g.Named)
 	return g
+}
+
+// OfLastRun returns what an answer says about the last run of its logs.
+func (t *Truth) OfLastRun(a *raftdiag.Answer) *raftdiag.Answer {
+	if t.hasEarlierRuns {
+		return readAsNextRun(a)
+	}
+	return a
 }
 
 // readAsNextRun returns the second reading of an answer that gives two for an empty restart of all nodes: a loss, or the next run. If that

@@ -107,6 +107,14 @@ func (n *node) checkStatedRetraction() {
 		return
 	}
 
+	// Many programs leave the index of a rejection at 0. It stands for an empty log only after a restart.
+	own := n.timeline.Lane(a.From)
+	hasOneProcess := own == l && !hasRestarted || own != nil && len(own.Incarnations) == 1
+	keptRunning := n.IsOfProgram && n.showsStarts && hasOneProcess
+	if isBare && r.Hint == 0 && keptRunning {
+		return
+	}
+
 	commit, _ := l.CommitAt(reject.I)
 	mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit && !hasRestarted
 	if mayBeCompacted || keepsCommitted(n.timeline.Lane(a.From), r.Index) {
@@ -115,9 +123,7 @@ func (n *node) checkStatedRetraction() {
 
 	// Storage is read only at a start.
 	advice := LogLost
-	own := n.timeline.Lane(a.From)
-	keptRunning := own == l && !hasRestarted || own != nil && len(own.Incarnations) == 1
-	if n.IsOfProgram && n.showsStarts && keptRunning {
+	if keptRunning {
 		advice = AcceptRetracted
 	}
 
