@@ -69,7 +69,7 @@ const longestFlight = 2 * time.Second
 //	sent reply success=true                             acknowledges entry 10, and perhaps 11
 func (l *Lane) markOutnumbered(d Direction, appends []int32, paired []response) {
 	last := findLastAccept(paired)
-	unanswered := l.countInFlight(d, appends, paired, last)
+	unanswered, isPipelined := l.countInFlight(d, appends, paired, last)
 	if unanswered == 0 {
 		return
 	}
@@ -80,13 +80,13 @@ func (l *Lane) markOutnumbered(d Direction, appends []int32, paired []response) 
 		inOrder--
 	}
 
-	// No stall waits for entries that have committed.
+	// Without recent entries in flight, the count may be that of old losses. The commit of an entry then speaks for its accept.
 	commit, _ := l.CommitAt(min(int(paired[last].at)+blockRows, l.hi))
 	for k := inOrder + 1; k <= last; k++ {
 		r, answered := l.rec(int(appends[k])), l.rec(int(appends[inOrder]))
 		isCovered := hasLastIndex(r) && hasLastIndex(answered) && lastIndexCarried(answered) >= lastIndexCarried(r)
 		isGuess := paired[k].outcome == accepted && !l.rec(int(paired[k].at)).has(raftdiag.HasIndex)
-		isSettled := r.carriesEntries() && hasLastIndex(r) && lastIndexCarried(r) <= commit
+		isSettled := !isPipelined && r.carriesEntries() && hasLastIndex(r) && lastIndexCarried(r) <= commit
 		if isGuess && !isCovered && !isSettled {
 			paired[k].isAmbiguous = true
 		}
@@ -100,24 +100,28 @@ func (l *Lane) markOutnumbered(d Direction, appends []int32, paired []response) 
 	}
 }
 
-// countInFlight returns how many appends may still await their responses at the last accept. If the link then falls silent, that is any
-// without one. While it responds, older ones were lost, or their responses are not logged; markAmbiguous covers the heartbeats.
-func (l *Lane) countInFlight(d Direction, appends []int32, paired []response, last int) (count int) {
+// countInFlight returns how many appends may still await their responses at the last accept, and whether a recent one has entries. If
+// the link then falls silent, any append without a response counts. While it responds, older ones were lost, or their responses are not
+// logged; markAmbiguous covers the heartbeats.
+func (l *Lane) countInFlight(d Direction, appends []int32, paired []response, last int) (count int, isPipelined bool) {
 	fallsSilent := len(appends)-1-last >= DefaultPatience.Rounds
 	for k := max(0, last-pendingWindow); k < last; k++ {
-		if paired[k].outcome != noResponse {
+		mayRejectLater := paired[k].outcome == rejected && paired[k].at > appends[k+1] && !l.rec(int(paired[k].at)).has(raftdiag.HasIndex)
+		if paired[k].outcome != noResponse && !mayRejectLater {
 			continue
 		}
 
 		// A voter may log no response to a heartbeat, and a receipt without its indexes may be one.
 		r := l.rec(int(appends[k]))
-		isOwed := d == In || hasLastIndex(r)
-		isRecent := l.elapsed(int(appends[k]), int(paired[last].at)+1) < longestFlight
-		if fallsSilent && isOwed || isRecent && r.carriesEntries() {
+		isOwed := !mayRejectLater && (d == In || hasLastIndex(r))
+		switch {
+		case r.carriesEntries() && l.elapsed(int(appends[k]), int(paired[last].at)+1) < longestFlight:
+			count, isPipelined = count+1, true
+		case fallsSilent && isOwed:
 			count++
 		}
 	}
-	return count
+	return count, isPipelined
 }
 
 // findLastAccept returns the index of the last accept among some responses, or -1.

@@ -37,6 +37,8 @@ func TestOrdinaryCases(t *testing.T) {
 		{"a dead follower in sampled logs", "paper", 300, true},
 		{"accepts without an index, and many appends in flight", "paper", 332, true},
 		{"the same, and the later appends are lost", "paper", 375, true},
+		{"a rejection among the appends in flight", "paper", 7700201, true},
+		{"appends in flight to one follower, which the others commit", "paper", 7700851, true},
 		{"followers that stop, and sampled heartbeats", "paper", 749, true},
 		{"a burst of resends", "paper", 889, true},
 		{"a member that was removed before the last incident", "paper", 911300354, true},
