@@ -307,3 +307,21 @@ func TestWiring(t *testing.T) {
 			play: neverLead(all, campaign("sending message", "received message"))},
 	})
 }
+
+func TestChangedRepliesBlameNeitherEnd(t *testing.T) {
+	s := newScript().serve(4)
+	s.propose()
+	for range 5 {
+		for _, n := range s.followers {
+			s.log(n, "received message", "%s peer=1", s.offer(n, 4))
+			s.log(n, "sending message", "type=AppendEntriesReply term=1 success=true peer=1")
+			s.log(1, "received message", "type=AppendEntriesReply term=1 success=false peer=%d", n)
+		}
+		s.now += 2 * time.Second
+	}
+
+	a := analyze(t, "accepting-follower", s.files()).Answer
+	if a.State != raftdiag.Down || len(a.Deviations) > 0 && a.Deviations[0].Rule != "message-changed" {
+		t.Errorf("got %s: %s %s", a.State, a.Headline, a.Because)
+	}
+}

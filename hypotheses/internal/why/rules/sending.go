@@ -27,7 +27,19 @@ func (k *link) listRejected() recent.Lines {
 }
 
 // listRejectedSends returns the appends of the symptom whose rejection reaches the leader.
-func (k *link) listRejectedSends() recent.Lines { return k.keepRejected(k.appends) }
+func (k *link) listRejectedSends() recent.Lines {
+	rejected := k.keepRejected(k.appends)
+	if len(rejected) == 0 {
+		return nil
+	}
+
+	// The follower's own lines outrank the leader's, since a reply may change on its way.
+	replies := k.own.Since(rejected[0].At).Sent(raftdiag.MsgAppResp)
+	if replies.Any((*recent.Line).Succeeds) && !replies.Any((*recent.Line).Fails) {
+		return nil
+	}
+	return rejected
+}
 
 // keepRejected returns the appends that are rejected for their contents. If the follower has a later term, only logged terms show that.
 func (k *link) keepRejected(appends recent.Lines) recent.Lines {
