@@ -190,3 +190,20 @@ func TestEmptyRestartOfOneRunIsALoss(t *testing.T) {
 		}
 	}
 }
+
+func TestLaterRestartExplainsNoLoss(t *testing.T) {
+	lines := []string{"idle 1", "serve 2", "without 2", "serve 2",
+		"3 starting node: term=1 last_index=0 voters=[1,2,3]",
+		"! 2=3 ask term=2 last=2/1",
+		"+ 2=1 ask term=2",
+		"2>3 append term=2 prev=2/1 entries=0 commit=2",
+		"2 proposed: index=3 term=2",
+		"2=1 append term=2 prev=2/1 entries=1 commit=2",
+		"2 committed: commit=3"}
+	for leftOut, hasVoted := range map[string]bool{"+": true, "!": false} {
+		a := analyze(t, "later-restart", playAudit(lines, leftOut).files()).Answer
+		if !strings.Contains(a.Headline, "were lost") || strings.Contains(a.Because, "in a restart") != hasVoted {
+			t.Errorf("the restarted node has voted: %t; got %s %s", hasVoted, a.Headline, a.Because)
+		}
+	}
+}

@@ -236,3 +236,23 @@ func (n *node) checkTermKept(l *line) {
 			mark(n.promise.at, "it responds in term %d", promised), mark(n.start, "it restarts"), mark(l.at, "it is in term %d", l.Term))
 	}
 }
+
+// findRejoinedTerm returns the term of the leader that a starting node hears before it has granted a vote or led, or else 0. What the
+// node has lost had no part in that leader's election.
+func findRejoinedTerm(start timeline.Proof) raftdiag.Term {
+	if start.Event().Kind != raftdiag.Booted || start.Lane.Prints(timeline.Out, raftdiag.MsgVoteResp) == 0 {
+		return 0
+	}
+
+	var l line
+	for i := start.I + 1; i <= start.Lane.End().I; i++ {
+		l.read(start.Lane.Proof(i))
+		switch {
+		case l.is(raftdiag.Sent, raftdiag.MsgVoteResp) && !l.Reject, l.is(raftdiag.Sent, raftdiag.MsgApp):
+			return 0
+		case l.is(raftdiag.Received, raftdiag.MsgApp):
+			return l.Term
+		}
+	}
+	return 0
+}
