@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"go.etcd.io/raft/v3/quorum"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
@@ -40,7 +42,13 @@ func (c *stalledEntry) restsOnEndOfLog(x *raftdiag.Cause) bool {
 // possibleCauses returns the causes that the logs suggest when the failure point is unknown.
 func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 	var out []cause
-	for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
+
+	// If a majority of the nodes has the entry, the links to the others are not known to matter.
+	from := max(r.From, timeline.Sent)
+	if c.Stall.Open && c.Vote(timeline.Matched) == quorum.VoteWon {
+		from = max(from, timeline.Matched)
+	}
+	for g := from; g <= min(r.To, timeline.Matched); g++ {
 		if at := c.StoppedAt(g); len(at) > 0 {
 			out = append(out, gateCauses(catalogue.PointAt(g), c, at)...)
 		}
