@@ -314,12 +314,12 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 				return err
 			}
 			r.Between(rep, since, until) // the drawings must show the same answer as the report
+			if x.showsPayloads {
+				report.ShowPayloads(rep)
+			}
 
 			if draws {
 				pods.Rewrite(rep)
-				if x.showsPayloads {
-					report.ShowPayloads(rep)
-				}
 				drawn = r.Picture(rep, judged.Recorder)
 				traffic = listTraffic(r, q.Groups, since, until)
 			}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 )
 
 // A tally counts lines.
@@ -54,7 +55,7 @@ type content struct {
 const maxUnpaired = 8
 
 func (c *channel) add(e *raftdiag.Event) {
-	set := logged(e)
+	set := stage.LoggedFields(e)
 	c.tally.add(e)
 	c.fields |= set
 

@@ -128,18 +128,3 @@ func statementOfKind(k raftdiag.Kind) *stage.Stage {
 	}
 	return nil
 }
-
-// logged returns the fields that the line of e prints.
-func logged(e *raftdiag.Event) raftdiag.Field {
-	set := e.Set
-	if e.Has(raftdiag.InferredTerm) {
-		set &^= raftdiag.HasTerm
-	}
-	if e.Has(raftdiag.InferredIndex) {
-		set &^= raftdiag.HasIndex
-	}
-	if e.Has(raftdiag.InferredCommit) {
-		set &^= raftdiag.HasCommit
-	}
-	return set
-}

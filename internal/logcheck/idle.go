@@ -104,7 +104,7 @@ const (
 const calmRounds = 8
 
 func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
-	set := logged(e)
+	set := stage.LoggedFields(e)
 	if s.isRequest() && e.Term < x.term { // of a deposed leader
 		return
 	}
@@ -165,7 +165,7 @@ func (x *indexes) addCommit(commit raftdiag.Index) {
 }
 
 func (x *indexes) addFact(e *raftdiag.Event, s *stage.Stage) {
-	switch set := logged(e); {
+	switch set := stage.LoggedFields(e); {
 	case s == stage.Starting:
 		x.restart()
 		x.term = 0

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -144,7 +145,7 @@ func (b *builder) countVote(x *raftdiag.Election, e *raftdiag.Event) {
 	list := &c.Unanswered
 	switch {
 	case !e.Type.IsResponse():
-		c.LastIndex = cmp.Or(c.LastIndex, numberIf(loggedFields(e).Has(raftdiag.HasIndex), uint64(e.Index)))
+		c.LastIndex = cmp.Or(c.LastIndex, numberIf(stage.LoggedFields(e).Has(raftdiag.HasIndex), uint64(e.Index)))
 		c.LastTerm = cmp.Or(c.LastTerm, numberIf(e.Has(raftdiag.HasLogTerm), uint64(e.LogTerm)))
 	case e.Reject:
 		list = &c.Refused

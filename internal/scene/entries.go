@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -84,7 +85,7 @@ func (b *builder) readEntries(end timeline.Proof) *entries {
 // readLogged returns an event without its inferred and implausible values.
 func readLogged(l *timeline.Lane, i int) raftdiag.Event {
 	e := l.Event(i)
-	e.Set = loggedFields(&e)
+	e.Set = stage.LoggedFields(&e)
 	if !isPlausible(max(uint64(e.Index), uint64(e.Last), e.Entries)) {
 		e.Set &^= raftdiag.HasIndex | raftdiag.HasLast
 	}

@@ -10,27 +10,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/logtext"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // longestText keeps an error within three rows of a terminal.
 const longestText = 140
-
-// loggedFields returns the fields that the line of e has itself.
-func loggedFields(e *raftdiag.Event) raftdiag.Field {
-	set := e.Set
-	if e.Has(raftdiag.InferredTerm) {
-		set &^= raftdiag.HasTerm
-	}
-	if e.Has(raftdiag.InferredIndex) {
-		set &^= raftdiag.HasIndex
-	}
-	if e.Has(raftdiag.InferredCommit) {
-		set &^= raftdiag.HasCommit
-	}
-	return set
-}
 
 // A label is a name, and the values that a line has.
 type label struct {
@@ -66,14 +52,14 @@ func (l *label) addOutcome(key string, e *raftdiag.Event) {
 
 // describe words the line of e.
 func describe(s *raftdiag.SceneStep, e *raftdiag.Event, g *raftdiag.Group) {
-	l := &label{logged: loggedFields(e)}
+	l := &label{logged: stage.LoggedFields(e)}
 	if isMessage(e) {
 		l.words = []string{answer.NameMessage(g, e.Type)}
 		l.addHeader(e)
 	} else {
 		l.words = []string{nameAction(e)}
 		l.addValues(e)
-		s.Text = describeDetails(e)
+		s.Text = describeDetails(e, showsPayloads(g))
 	}
 
 	s.Label = strings.Join(l.words, " ")
@@ -156,7 +142,7 @@ func isFailedWrite(e *raftdiag.Event) bool {
 }
 
 // describeDetails returns the parts of an action that may identify a cluster.
-func describeDetails(e *raftdiag.Event) string {
+func describeDetails(e *raftdiag.Event, isWhole bool) string {
 	var words []string
 	if peer := peerOf(e); peer != 0 {
 		words = append(words, "for "+phrase.NodeID(peer))
@@ -165,9 +151,15 @@ func describeDetails(e *raftdiag.Event) string {
 		words = append(words, e.Config.String())
 	}
 	if e.Text != "" && e.Kind != raftdiag.Booted {
-		words = append(words, "("+logtext.Shorten(screen.ShownText(raftdiag.Quote{Text: e.Text}), longestText, "...")+")")
+		text := screen.ShownText(raftdiag.Quote{Text: e.Text, ShowsPayload: isWhole})
+		words = append(words, "("+logtext.Shorten(text, longestText, "...")+")")
 	}
 	return strings.Join(words, " ")
+}
+
+// showsPayloads reports whether the evidence of a group is quoted whole. The rows around it then are too.
+func showsPayloads(g *raftdiag.Group) bool {
+	return g.Answer != nil && len(g.Answer.Proof) > 0 && g.Answer.Proof[0].ShowsPayload
 }
 
 // explainNotation explains what the rows use, other than their arrows.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -54,7 +55,7 @@ func (b *builder) readState(id raftdiag.NodeID, end timeline.Proof) raftdiag.Sce
 	var e raftdiag.Event
 	for i := lo; i < end.I; i++ {
 		l.ReadEvent(i, &e)
-		e.Set = loggedFields(&e)
+		e.Set = stage.LoggedFields(&e)
 		updateRole(&s, &e)
 		updateIndexes(&s, &e)
 	}

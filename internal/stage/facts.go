@@ -121,3 +121,18 @@ func (f Facts) given(e *raftdiag.Event, fields raftdiag.Field) Facts {
 	}
 	return f
 }
+
+// LoggedFields returns the fields that the line of e has itself.
+func LoggedFields(e *raftdiag.Event) raftdiag.Field {
+	set := e.Set
+	if e.Has(raftdiag.InferredTerm) {
+		set &^= raftdiag.HasTerm
+	}
+	if e.Has(raftdiag.InferredIndex) {
+		set &^= raftdiag.HasIndex
+	}
+	if e.Has(raftdiag.InferredCommit) {
+		set &^= raftdiag.HasCommit
+	}
+	return set
+}
