@@ -121,9 +121,9 @@ func (n *node) checkStatedRetraction() {
 		return
 	}
 
-	// Storage is read only at a start.
+	// A hand-written Raft reads its storage only at a start, and a library all the time.
 	advice := LogLost
-	if keptRunning {
+	if keptRunning && !n.IsOnLibrary {
 		advice = AcceptRetracted
 	}
 
