@@ -11,28 +11,26 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
-// addBreaches puts the audit's result into an answer about a violation or an episode, either of which may be nil. It returns the episode
-// that the answer is then about.
+// addBreaches puts the audit's result into an answer about a violation or an ongoing episode, either of which may be nil.
 //
 // The worst breach leads, unless it is no safety violation and another fault is ongoing. That fault then keeps its rows and its cause.
-func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdiag.Violation, e *raftdiag.Episode) *raftdiag.Episode {
+func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdiag.Violation, e *raftdiag.Episode) {
 	breaches := g.Breaches()
 	if len(breaches) == 0 {
-		return e
+		return
 	}
 
 	harm := &breaches[0]
 	cause := &breaches[max(0, slices.IndexFunc(breaches, func(d raftdiag.Deviation) bool { return d.Explains }))]
-	isOngoing := e != nil && e.IsOngoing()
 	switch {
 	case v != nil && v.Mistake == "" && v.Name == generic.Deref(harm.Cause):
 		explainViolation(a, harm, cause)
-	case v != nil, isOngoing:
+	case v != nil, e != nil:
 		if !hasRule(a.Deviations, harm.Rule) && generic.Deref(harm.Cause) != cmp.Or(generic.Deref(a.Cause), harm.Rule) {
 			a.Also = slices.Insert(slices.Clone(a.Also), 0, answer.SayDeviation(harm))
 		}
 	default:
-		*a, e = raftdiag.Answer{State: a.State, Scope: raftdiag.NodeScope, Nodes: harm.Nodes, Cause: harm.Cause}, nil
+		*a = raftdiag.Answer{State: a.State, Scope: raftdiag.NodeScope, Nodes: harm.Nodes, Cause: harm.Cause}
 		a.Certainty = cmp.Or(harm.Certainty, raftdiag.Proven)
 		leadWithBreach(a, harm, cause)
 		if harm.Certainty == "" {
@@ -49,7 +47,6 @@ func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdia
 			a.Deviations = append(a.Deviations, d)
 		}
 	}
-	return e
 }
 
 func hasRule(list []raftdiag.Deviation, name string) bool {

@@ -21,6 +21,7 @@ type owedScene struct {
 	Replaced    []string
 	Refuted     []string
 	Answer      raftdiag.Answer
+	Inputs      []raftdiag.Input
 	IsDoubted   bool
 }
 
@@ -65,7 +66,7 @@ func TestOwedConditions(t *testing.T) {
 			return s
 		},
 		"derive": func(s *owedScene) any {
-			s.Answer = New(&raftdiag.Report{}, true).deriveFromFindings(&s.Group)
+			s.Answer = New(&raftdiag.Report{Inputs: s.Inputs}, true).deriveFromFindings(&s.Group)
 			return s
 		},
 		"withRows": func(s *owedScene) any {

@@ -55,7 +55,7 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	if doubt == onlyAtRisk {
 		e = nil
 	}
-	e = dc.addBreaches(&a, g, v, e)
+	dc.addBreaches(&a, g, v, e)
 	answer.AddCrash(&a, g)
 
 	for i := range g.Violations {

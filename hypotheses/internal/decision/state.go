@@ -28,9 +28,10 @@ func (dc *Decider) decideState(g *raftdiag.Group) (raftdiag.AnswerState, doubt) 
 		state = dc.StateOfFindings(g)
 	}
 
-	// A violation has had its effect above.
-	isFailing := state == raftdiag.Down || state == raftdiag.Impaired
-	if v, _ := findSubject(g); v == nil && !isFailing && len(g.Breaches()) > 0 {
+	// A violation has had its effect above. An outage that stress has staged is in the accounts, but has no episode.
+	v, e := findSubject(g)
+	isFailing := e != nil && e.IsOngoing() && state != raftdiag.Open
+	if v == nil && !isFailing && len(g.Breaches()) > 0 {
 		return raftdiag.Impaired, onlyAtRisk
 	}
 
