@@ -57,7 +57,8 @@ func (s *sample) add(e *raftdiag.Event) {
 	if e.Reject {
 		reject = 1
 	}
-	v := variant{set: stage.LoggedFields(e), values: [...]uint64{uint64(e.Term), e.Entries, reject, uint64(e.LogTerm), uint64(e.Commit), uint64(e.Index)}}
+	v := variant{set: stage.LoggedFields(e),
+		values: [...]uint64{uint64(e.Term), e.Entries, reject, uint64(e.LogTerm), uint64(e.Commit), uint64(e.Index)}}
 
 	i := slices.IndexFunc(s.variants, func(o variant) bool { return o.set == v.set && o.values == v.values })
 	if i < 0 {

@@ -107,11 +107,12 @@ func (n *node) checkStatedRetraction() {
 		return
 	}
 
-	// Many hand-written Rafts leave the index of a rejection at 0. It stands for an empty log only after a restart.
+	// Many hand-written Rafts leave the index of a rejection at 0. It stands for an empty log only after a logged restart.
 	own := n.timeline.Lane(a.From)
 	hasOneProcess := own == l && !hasRestarted || own != nil && len(own.Incarnations) == 1
 	keptRunning := n.IsOfProgram && n.showsStarts && hasOneProcess
-	if r.Has(raftdiag.InferredIndex) && r.Hint == 0 && keptRunning {
+	showsRestart := own != nil && !hasOneProcess
+	if n.IsOfProgram && r.Has(raftdiag.InferredIndex) && r.Hint == 0 && !showsRestart {
 		return
 	}
 
