@@ -508,6 +508,8 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) { hypotheses.Betwe
 
 // Between is [Between] for the report on l. It also limits the latencies to the time range, which needs the logs.
 func (l *Logs) Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
-	hypotheses.LimitLatencies(r, l.Timelines, since, until)
+	for i := range r.Groups {
+		hypotheses.LimitLatency(&r.Groups[i], r.Groups[i].Group, l.Timelines, since, until)
+	}
 	Between(r, since, until)
 }

@@ -51,25 +51,18 @@ func restoreLatency(g *raftdiag.Group, l *raftdiag.Latency) {
 	}
 }
 
-// LimitLatencies measures the latencies of r again, for the writes that begin in a time range. all are the logs of r.
-func LimitLatencies(r *raftdiag.Report, all *timeline.Timelines, since, until raftdiag.Stamp) {
-	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
+// LimitLatency measures the latency of g again, if it has one, for the writes that begin in a time range. logged is its name in all.
+func LimitLatency(g *raftdiag.Group, logged string, all *timeline.Timelines, since, until raftdiag.Stamp) {
+	if g.Latency == nil || since == raftdiag.NoStamp && until == raftdiag.NoStamp {
 		return
 	}
 
-	for i := range r.Groups {
-		g := &r.Groups[i]
-		if g.Latency == nil {
-			continue
-		}
-
-		g.Latency = nil
-		all.Visit(g.Group, func(lives []*timeline.Timeline) {
-			measured := raftdiag.Group{Latency: latency.Measure(lives[len(lives)-1], g, timeline.Filter{Since: since, Until: until})}
-			nameNodes(&measured, all.Names)
-			restoreLatency(g, measured.Latency)
-		})
-	}
+	g.Latency = nil
+	all.Visit(logged, func(lives []*timeline.Timeline) {
+		measured := raftdiag.Group{Latency: latency.Measure(lives[len(lives)-1], g, timeline.Filter{Since: since, Until: until})}
+		nameNodes(&measured, all.Names)
+		restoreLatency(g, measured.Latency)
+	})
 }
 
 // findName returns the name of the node with an ID, which its own log may print in hexadecimal. Without one, it returns the ID.

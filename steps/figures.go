@@ -114,10 +114,19 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 
 // DrawnPart returns the part whose files Lanes and Picture read, or NoPart.
 func (m *Merged) DrawnPart() int {
-	if g := picture.Worst(m.Report); g != nil && slices.Contains(m.clusters, g.Group) {
-		return callsPart
-	} else if g != nil && g.Group != "" {
-		return partOf(g.Group, m.scanSet.parts)
+	if g := picture.Worst(m.Report); g != nil {
+		return m.findPart(g.Group)
 	}
 	return NoPart
+}
+
+// findPart returns the part whose files have the events of a group, or NoPart if the facts have them.
+func (m *Merged) findPart(group string) int {
+	switch {
+	case slices.Contains(m.clusters, group):
+		return callsPart
+	case group == "":
+		return NoPart
+	}
+	return partOf(group, m.scanSet.parts)
 }

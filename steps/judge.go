@@ -83,25 +83,13 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		return fmt.Errorf("part %d does not exist (hint: the logs were scanned in %d parts, numbered from 0)", part, l.parts)
 	}
 
-	store := timeline.New()
-	l.shard(store, part == 0)
-	calls := &calltrace.Trace{}
-	defer calls.Close()
-
-	if err := l.replay(ctx, store, []int{factsFile, part}, nil, o.Workers, calls.Tap); err != nil {
-		return err
-	}
-
-	notes, err := calls.Finish()
+	logs, notes, err := l.readPart(ctx, part, o.Workers)
 	if err != nil {
 		return err
 	}
+	defer logs.Calls.Close()
 
-	store.Discard(l.result.IsLeftOut)
-	store.DiscardSpeakers(l.result.IsBystander)
-	logs := &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node), Calls: calls}
 	atLeast := 0
-
 	for _, s := range l.logs {
 		if s.Symptom {
 			atLeast = 0
@@ -120,7 +108,7 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 
 	head := partial{Part: part, Parts: l.parts, Patience: o.Patience, Complete: o.Complete, Logs: l.sum(), Scans: o.Scans,
 		Mixed: logs.Timelines.Mixed, Unattributed: logs.Timelines.Unattributed, Notes: notes}
-	for _, c := range calls.Clusters {
+	for _, c := range logs.Calls.Clusters {
 		head.Clusters = append(head.Clusters, c.Name)
 	}
 
@@ -143,6 +131,23 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		}
 	}
 	return w.end()
+}
+
+// readPart returns the logs of the groups of one part, and the notes on their calls. The caller must close the Calls.
+func (l *scanSet) readPart(ctx context.Context, part, workers int) (logs *diagnose.Logs, notes []string, err error) {
+	store, calls := timeline.New(), &calltrace.Trace{}
+	l.shard(store, part == 0)
+
+	if err = l.replay(ctx, store, []int{factsFile, part}, nil, workers, calls.Tap); err == nil {
+		notes, err = calls.Finish()
+	}
+	if err != nil {
+		return nil, nil, errors.Join(err, calls.Close())
+	}
+
+	store.Discard(l.result.IsLeftOut)
+	store.DiscardSpeakers(l.result.IsBystander)
+	return &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node), Calls: calls}, notes, nil
 }
 
 // A Partial is a partial report that was read.

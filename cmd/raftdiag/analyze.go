@@ -16,7 +16,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
-	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/export"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/evidence"
@@ -265,7 +264,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	if draws || lanes {
 		q.Recorder = &picture.Recorder{}
 	}
-	q.StuckWrites, q.KeepsRuns = stuckWritesFor(outs), draws
+	q.StuckWrites, q.KeepsRuns = stuckWritesFor(outs), draws || w.since != "" || w.until != ""
 	pods := loadPods(q, stderr)
 	var minimalErr error
 	var r *raftdiag.Report
@@ -286,9 +285,15 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 			report.ShowPayloads(tests.Report)
 		}
 		r = tests.Report
-		if drawn, logs, err = tests.Draw(ctx); logs != nil {
+		var since, until raftdiag.Stamp
+		if since, until, err = w.resolve(end(r.Inputs)); err == nil {
+			err = tests.Between(ctx, since, until)
+		}
+		if err == nil && draws {
+			drawn, logs, err = tests.Draw(ctx)
+		}
+		if logs != nil {
 			defer logs.Close()
-			since, until, _ := w.resolve(end(r.Inputs)) // an error is reported below
 			traffic = listTraffic(logs, nil, since, until)
 		}
 		if !quiet {
@@ -329,10 +334,6 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	m.clear()
 	kept.readRest(ctx, err, stderr)
 
-	var since, until raftdiag.Stamp
-	if err == nil {
-		since, until, err = w.resolve(end(r.Inputs))
-	}
 	if err == nil {
 		err = refuseOverwritingInputs(outs, sourcesOf(r))
 	}
@@ -341,7 +342,6 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 		return err
 	}
 
-	library.Between(r, since, until)
 	pods.Rewrite(r)
 	if x.showsPayloads {
 		report.ShowPayloads(r)

@@ -92,17 +92,11 @@ they have moved.`,
 				return err
 			}
 
-			r, drawn, err := mergeParts(cmd.Context(), dirs, partials, o, outs)
+			r, drawn, err := mergeParts(cmd.Context(), dirs, partials, o, w, outs)
 			if err != nil {
 				return err
 			}
 
-			since, until, err := w.resolve(end(r.Inputs))
-			if err != nil {
-				return err
-			}
-
-			library.Between(r, since, until)
 			if !quiet && (r.Verdict != nil || !toStdout(outs, "summary")) {
 				notes := r.Notes
 				if toStdout(outs, "text") || toStdout(outs, "summary") {
@@ -162,7 +156,7 @@ func readPartials(names []string) ([]*steps.Partial, error) {
 
 // mergeParts builds the report, and the lanes and picture if an output needs them.
 func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o steps.MergeOptions,
-	outs []output) (r *raftdiag.Report, drawn *picture.Model, err error) {
+	w window, outs []output) (r *raftdiag.Report, drawn *picture.Model, err error) {
 	scans, _, err := scanDirs(dirs)
 	if err != nil {
 		return nil, nil, err
@@ -182,6 +176,14 @@ func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o
 		if err := m.Lanes(); err != nil {
 			return nil, nil, err
 		}
+	}
+
+	since, until, err := w.resolve(end(m.Report.Inputs))
+	if err == nil {
+		err = m.Between(since, until)
+	}
+	if err != nil {
+		return nil, nil, err
 	}
 
 	if wants("html") {

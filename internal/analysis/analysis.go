@@ -42,7 +42,7 @@ type Query struct {
 
 	Intercept func([]parser.Held) bool // see parser.Options; may be nil
 
-	KeepsRuns bool // the lines of each test run are needed again, for a timeline or a diagram
+	KeepsRuns bool // the lines of each test run are needed again, for a timeline, a diagram or a time range
 
 	GivenOutcome raftdiag.TestOutcome // by --test-outcome
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/process/spool"
 	"github.com/raftdiag/raftdiag/parser"
@@ -108,6 +109,49 @@ func (d *Diagnosis) QueryAt(at raftdiag.Position) *analysis.Query {
 	return nil
 }
 
+// Between limits the report to a time range. To measure the latencies in the range, it reads their runs again.
+func (d *Diagnosis) Between(ctx context.Context, since, until raftdiag.Stamp) error {
+	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
+		return nil
+	}
+
+	timed := map[string]*raftdiag.Group{}
+	for i := range d.Report.Groups {
+		if g := &d.Report.Groups[i]; g.Latency != nil {
+			timed[g.Group] = g
+		}
+	}
+
+	for _, run := range d.runs {
+		isUntimed := func(g raftdiag.Group) bool { return timed[run.nameGroup(g.Group)] == nil }
+		groups := slices.DeleteFunc(slices.Clone(run.report.Groups), isUntimed)
+		if len(groups) == 0 || run.query == nil {
+			continue
+		}
+
+		logs, err := run.readAgain(ctx, nil)
+		if err != nil {
+			return err
+		}
+		for _, g := range groups {
+			hypotheses.LimitLatency(timed[run.nameGroup(g.Group)], g.Group, logs.Timelines, since, until)
+		}
+		if err := logs.Close(); err != nil {
+			return err
+		}
+	}
+
+	hypotheses.Between(d.Report, since, until)
+	return nil
+}
+
+// readAgain reads the lines of a run that has a query. rec may be nil.
+func (r judgedRun) readAgain(ctx context.Context, rec *picture.Recorder) (*analysis.Logs, error) {
+	q := *r.query
+	q.Recorder = rec
+	return analysis.Read(context.WithoutCancel(ctx), q) // an interrupt has only stopped the first reading
+}
+
 // Draw returns the page of the report, with the timeline of the run that its answer is about, and the logs of that run. They are nil if
 // its lines are not known, and must otherwise be closed.
 func (d *Diagnosis) Draw(ctx context.Context) (*picture.Model, *analysis.Logs, error) {
@@ -116,11 +160,10 @@ func (d *Diagnosis) Draw(ctx context.Context) (*picture.Model, *analysis.Logs, e
 		return picture.Build(picture.Input{Report: d.Report}), nil, nil
 	}
 
-	q := *run.query
-	q.Recorder = &picture.Recorder{}
-	logs, err := analysis.Read(context.WithoutCancel(ctx), q) // an interrupt has only stopped the first reading
+	rec := &picture.Recorder{}
+	logs, err := run.readAgain(ctx, rec)
 	if err != nil {
 		return nil, nil, err
 	}
-	return logs.PictureAs(d.Report, q.Recorder, g.Group), logs, nil
+	return logs.PictureAs(d.Report, rec, g.Group), logs, nil
 }
