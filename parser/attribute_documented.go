@@ -13,18 +13,26 @@ import (
 // statedSoFar is what the statements of a stream have shown.
 type statedSoFar struct {
 	facts   item.Facts
-	members map[raftdiag.NodeID]bool // the writers of messages, and the nodes in a start or a membership
-	newest  raftdiag.NodeID
+	members map[raftdiag.NodeID]bool     // the writers of messages, and the nodes in a start or a membership
+	recent  [cachedNodes]raftdiag.NodeID // some of the members
+
+	lastSend struct {
+		raftdiag.Message
+		group string
+		time  raftdiag.Stamp
+		line  int64
+	}
 }
 
 func (s *statedSoFar) addMember(n raftdiag.NodeID) {
-	if n == s.newest {
+	cached := &s.recent[n%cachedNodes]
+	if n == *cached {
 		return
 	}
 	if s.members == nil {
 		s.members = map[raftdiag.NodeID]bool{}
 	}
-	s.members[n], s.newest = true, n
+	s.members[n], *cached = true, n
 }
 
 func (r *resolver) statedFacts() item.Facts { return r.reading.Stated | r.stated.facts }
@@ -32,7 +40,7 @@ func (r *resolver) statedFacts() item.Facts { return r.reading.Stated | r.stated
 // addDocumented emits the event of a statement.
 func (r *resolver) addDocumented(w *writer, it *item.Item) {
 	e := &it.Event
-	if isResult(it.Shape.Text) && it.Shape.Rule == 0 && !r.countsResults() {
+	if !it.Shape.IsMessage && isResult(it.Shape.Text) && it.Shape.Rule == 0 && !r.countsResults() {
 		return
 	}
 
@@ -65,6 +73,25 @@ func (r *resolver) addDocumented(w *writer, it *item.Item) {
 		return
 	}
 	r.addFact(w, it)
+}
+
+// namesItsNode reports whether an item is a statement that needs no attribution.
+func namesItsNode(it *item.Item) bool {
+	return it.Shape != nil && it.Shape.IsDocumented && it.Event.Node != 0
+}
+
+// noteStatedLink tracks the message of a statement for the send errors that name no node. A duplicated line counts once.
+func (r *resolver) noteStatedLink(w *writer, e *raftdiag.Event) {
+	if e.Kind == raftdiag.Sent {
+		last := &r.stated.lastSend
+		isAtOnce := e.Time == last.time && e.Time != raftdiag.NoStamp && r.at == last.line+1
+		last.line = r.at
+		if isAtOnce && e.Message == last.Message && e.Group == last.group {
+			return
+		}
+		last.Message, last.group, last.time = e.Message, e.Group, e.Time
+	}
+	w.links.attribute(e, r.at)
 }
 
 // isResult reports whether a text is that of a client's result, which a program on a library may log as its only statement.

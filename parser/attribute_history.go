@@ -23,6 +23,16 @@ type nodeHistory struct {
 	pending [len(requestTypes)][]request // unanswered requests, oldest first
 }
 
+// A cachedHistory spares each message of a group the hashing of its key.
+type cachedHistory struct {
+	w    *writer
+	node raftdiag.NodeID
+	*nodeHistory
+}
+
+// cachedNodes is more than the nodes of a usual group.
+const cachedNodes = 8
+
 // A request is a received message that awaits its response.
 type request struct {
 	raftdiag.Message
@@ -35,10 +45,20 @@ func (r *resolver) historyOf(w *writer, e *raftdiag.Event) *nodeHistory {
 		key.w = nil
 	}
 
+	id := w.ident(e.Group)
+	for _, known := range id.histories {
+		if known.node == key.node && known.w == key.w {
+			return known.nodeHistory
+		}
+	}
+
 	n := r.histories[key]
 	if n == nil {
 		n = &nodeHistory{}
 		r.histories[key] = n
+	}
+	if len(id.histories) < cachedNodes {
+		id.histories = append(id.histories, cachedHistory{key.w, key.node, n})
 	}
 	return n
 }

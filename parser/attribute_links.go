@@ -2,7 +2,6 @@ package parser
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -23,19 +22,29 @@ const failingMessages = 3
 
 // attribute tracks the message of e, or sets its node if it is a send error. line is its position in the stream.
 func (links *openLinks) attribute(e *raftdiag.Event, line int64) {
-	isOfMessage := func(o openLink) bool { return o.from == e.From && o.to == e.To }
 	switch {
 	case e.Kind == raftdiag.Received:
-		*links = slices.DeleteFunc(*links, isOfMessage)
+		links.remove(e, 0)
 	case e.Kind == raftdiag.Sent && hasNetworkSender(e):
-		sent := openLink{e.From, e.To, 1, line}
-		if i := slices.IndexFunc(*links, isOfMessage); i >= 0 {
-			sent.messages += (*links)[i].messages
-		}
-		*links = append(slices.DeleteFunc(*links, func(o openLink) bool { return isOfMessage(o) || line-o.line > blockLife }), sent)
+		earlier := links.remove(e, line-blockLife)
+		*links = append(*links, openLink{e.From, e.To, earlier + 1, line})
 	case e.Kind == raftdiag.SendFailed && e.Node == 0:
 		e.Node = links.findSender(cmp.Or(e.Peer, e.To))
 	}
+}
+
+// remove drops the link of a message, and those that were last used before a line. It returns the messages of that link.
+func (links *openLinks) remove(e *raftdiag.Event, before int64) (messages int) {
+	kept := (*links)[:0]
+	for _, o := range *links {
+		if o.from == e.From && o.to == e.To {
+			messages = o.messages
+		} else if o.line >= before {
+			kept = append(kept, o)
+		}
+	}
+	*links = kept
+	return messages
 }
 
 // findSender returns the latest node whose message to peer is outstanding, if it is the only one or its link keeps failing.

@@ -379,6 +379,9 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 
 	r.countRuns(it, id)
 	switch {
+	case w.all.merged && namesItsNode(it) && len(w.blocks) == 0: // no Ready is there to be interleaved with
+		r.noteStatedLink(w, e)
+		r.emitInOrder(it, id, nil)
 	case w.all.merged:
 		r.attributeMerged(w, h, it)
 	default:

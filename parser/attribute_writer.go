@@ -85,6 +85,7 @@ type identity struct {
 	sampled      bool
 	openRun      bool
 
+	histories    []cachedHistory
 	now          [2]uint64      // term and commit
 	term, commit uint64         // of this run
 	sent         []messageEnds  // distinct endpoints of the received messages

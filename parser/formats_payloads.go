@@ -23,12 +23,12 @@ func (f *Described) MaskMapped(line string) string {
 		line = sanitizeUpTo([]byte(line), longestProbed)
 	}
 
-	_, facts := mapped.NewMatcher(rules).Read([]byte(line))
+	_, facts := mapped.NewUncachedMatcher(rules).Read([]byte(line))
 	if !slices.ContainsFunc(facts, func(x mapped.Fact) bool { return x.IsStatement() }) {
 		return ""
 	}
 
-	probe := mapped.NewMatcher(rules) // the facts refer to the buffers of the first
+	probe := mapped.NewUncachedMatcher(rules) // the facts refer to the buffers of the first
 	return payload.Mapped{
 		Line:         line,
 		IsAboutWrite: slices.ContainsFunc(facts, func(x mapped.Fact) bool { return slices.Contains(aboutWrites, x.Meaning.Stage) }),

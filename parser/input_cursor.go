@@ -106,7 +106,7 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 // skipTo discards whole chunks that end before the given line. It may stop in the middle of an earlier line.
 func (c *cursor) skipTo(line int64) {
 	const piece = 2 << 10
-	for {
+	for c.line < line {
 		text, err := c.r.Peek(piece)
 		n := int64(bytes.Count(text, []byte{'\n'}))
 		if err != nil || c.line+n >= line {

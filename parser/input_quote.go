@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"strings"
@@ -109,7 +110,10 @@ func (s *source) raw(each func(line int64, raw []byte) bool) error {
 	return nil
 }
 
-const maxQuote = 400
+const (
+	maxQuote     = 400
+	cachedQuotes = 4096 // of a source; a finding quotes the same lines several times
+)
 
 // Text rereads the line at p for display: truncated, and without colours or control characters. It returns "" if the line is
 // no longer available.
@@ -163,15 +167,18 @@ func (r *Result) Text(p raftdiag.Position) string {
 	}
 
 	raw = restoreColours(withoutJournalBytes(raw))
-	t := sanitize(raw)
+	var t string
 	if s.recordStats.Messages > 0 {
 		t = r.quoteRecord(c, s, line, raw)
+	} else {
+		t = sanitize(raw)
 	}
 
 	t = c.withPanicMessage(s, line, t)
-	if len(c.cache) < 4096 {
-		c.cache[p.Line] = t
+	if len(c.cache) == cachedQuotes {
+		clear(c.cache)
 	}
+	c.cache[p.Line] = t
 	return t
 }
 
@@ -240,6 +247,14 @@ func sanitizeUpTo(s []byte, limit int) string {
 
 // isPrintable reports whether s has only printable ASCII.
 func isPrintable(s []byte) bool {
+	const ones, tops = 0x0101010101010101, 0x8080808080808080
+	for ; len(s) >= 8; s = s[8:] {
+		x := binary.LittleEndian.Uint64(s)
+		if below, above := x-' '*ones, x|(x+ones); (below|above)&tops != 0 {
+			return false
+		}
+	}
+
 	for _, c := range s {
 		if c < ' ' || c > '~' {
 			return false

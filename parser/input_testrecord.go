@@ -49,7 +49,15 @@ func (b *block) readTestLine(line []byte, isLast bool) bool {
 			line = line[i:]
 		}
 	}
-	if len(line) == 0 || line[0] != '{' || !ascii.HasPrefix(bytes.TrimLeft(line[1:], " \t"), testrecord.Key) {
+	if len(line) == 0 || line[0] != '{' {
+		return false
+	}
+
+	key := line[1:]
+	for len(key) > 0 && (key[0] == ' ' || key[0] == '\t') {
+		key = key[1:]
+	}
+	if !ascii.HasPrefix(key, testrecord.Key) {
 		return false
 	}
 

@@ -5,9 +5,10 @@ import "math/bits"
 // ReadUint returns the decimal number that s begins with, and its length. Both are 0 if it
 // overflows.
 func ReadUint(s []byte) (v uint64, n int) {
+	const safeDigits = 19
 	for n < len(s) && IsDigit(s[n]) {
 		d := uint64(s[n] - '0')
-		if v > (1<<64-1-d)/10 {
+		if n >= safeDigits && v > (1<<64-1-d)/10 {
 			return 0, 0
 		}
 		v = v*10 + d

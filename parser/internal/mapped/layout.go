@@ -40,7 +40,7 @@ type layouts struct {
 	seed   maphash.Seed
 	size   int // in bytes
 
-	sightings [1 << 12]sighting // of records without a layout, by hash
+	sightings []sighting // of records without a layout, by hash
 
 	// These are about the last record.
 	zeroed []byte // nil if it cannot have a layout
@@ -70,6 +70,7 @@ func (c *layouts) find(record []byte, isOff bool) *match {
 	}
 	if c.byHash == nil {
 		c.byHash, c.seed, c.buffer = map[uint64]*layout{}, maphash.MakeSeed(), make([]byte, maxLayoutBytes)
+		c.sightings = make([]sighting, 1<<12)
 	}
 
 	c.zeroed = zeroDigits(c.buffer, record)
@@ -131,7 +132,7 @@ func (c *layouts) learn(record []byte, m *Matcher) {
 	c.size += 3*len(record) + overhead
 	if c.size > maxCacheBytes {
 		clear(c.byHash)
-		clear(c.sightings[:])
+		clear(c.sightings)
 		c.size = 0
 	}
 

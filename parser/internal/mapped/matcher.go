@@ -17,9 +17,10 @@ const maxRepetitions = 256
 type Matcher struct {
 	*Rules
 
-	flat    flat.Writer
-	finder  pattern.Finder
-	layouts layouts
+	flat       flat.Writer
+	finder     pattern.Finder
+	layouts    layouts
+	isUncached bool
 
 	// These are about the last record.
 	line    []byte // flat; nil if a layout has stood in for it
@@ -39,11 +40,14 @@ type match struct {
 // NewMatcher returns a matcher.
 func NewMatcher(rules *Rules) *Matcher { return &Matcher{Rules: rules} }
 
+// NewUncachedMatcher returns a matcher for a few records, which would not repay a cache.
+func NewUncachedMatcher(rules *Rules) *Matcher { return &Matcher{Rules: rules, isUncached: true} }
+
 // Read returns the rule of a record, and its facts. If no rule fits, there is one fact without a meaning. So there is if the
 // rule's pattern under each does not occur. The facts are valid until the next call.
 func (m *Matcher) Read(record []byte) (*Rule, []Fact) {
 	m.line = nil
-	found := m.layouts.find(record, m.isPicky)
+	found := m.layouts.find(record, m.isPicky || m.isUncached)
 	if found == nil {
 		m.line = m.flat.Line(record)
 		found = m.search(m.line)

@@ -27,6 +27,7 @@ type part struct {
 	literal  string
 	pivot    int // an offset at which literal differs from that of the most similar sibling, or 0
 	variable variable
+	hits     int
 	next     []*part
 	layout   *layout // at the end
 }
@@ -47,7 +48,16 @@ type layout struct {
 	slots    []slot // of each value; 0 for the time
 	envelope envelope.Kind
 	writer   string
+	direct   *directPlan // may be nil
 }
+
+// A value is a part of a line that has matched a variable.
+type value struct {
+	from, to int32
+	number   uint64 // of a numberValue
+}
+
+func (x *value) in(line []byte) []byte { return line[x.from:x.to] }
 
 const (
 	maxValues   = 32
@@ -62,36 +72,26 @@ func (p *Reader) ReadRepeated(s []byte, it *item.Item, order int) bool {
 }
 
 func (p *Reader) matchLayout(s []byte, it *item.Item, order int) bool {
-	var bounds [maxValues]struct{ from, to int32 }
-	var time raftdiag.Stamp
-	at, offset := &p.layouts.root, 0
-
-	for i := 0; ; i++ {
-		var width int
-		at, width = p.follow(at, s[offset:], &time)
-		if at == nil {
-			p.Clock.Style = 0
-			return false
-		}
-		if at.variable == endOfLine {
-			break
-		}
-
-		offset += len(at.literal)
-		bounds[i].from = int32(offset)
-		offset += width
-		bounds[i].to = int32(offset)
+	l, time := p.findLayout(s)
+	if l == nil || l.shape == nil {
+		p.Clock.Style = 0
+		return false
 	}
 
-	l := at.layout
+	if l.direct != nil {
+		p.buildDirectly(l.direct, s, it)
+		it.Event.Time, it.Envelope = time, l.envelope
+		return true
+	}
+
 	for i, slot := range l.slots {
 		if slot != 0 {
-			l.record.Slots[slot-1].Value = s[bounds[i].from:bounds[i].to]
+			l.record.Slots[slot-1].Value = p.values[i].in(s)
 		}
 	}
 
 	it.Event.Time, it.Event.Writer, it.Envelope = time, l.writer, l.envelope
-	if l.shape == nil || !p.build(l.shape, &l.record, it, order) {
+	if !p.build(l.shape, &l.record, it, order) {
 		*it = item.Item{Line: it.Line, Row: -1}
 		p.Clock.Style = 0
 		return false
@@ -99,47 +99,65 @@ func (p *Reader) matchLayout(s []byte, it *item.Item, order int) bool {
 	return true
 }
 
-// follow returns the part after from that s begins with, and the length of its value.
-func (p *Reader) follow(from *part, s []byte, time *raftdiag.Stamp) (*part, int) {
-	for i, next := range from.next {
-		// Siblings share long prefixes, so one byte rules most of them out sooner than a comparison does.
-		if k := next.pivot; k > 0 && (k >= len(s) || s[k] != next.literal[k]) || !ascii.HasPrefix(s, next.literal) {
+// findLayout returns the layout of a line and its time, and fills p.values. The layout is nil if there is none.
+func (p *Reader) findLayout(s []byte) (_ *layout, time raftdiag.Stamp) {
+	siblings, offset, n := p.layouts.root.next, 0, 0
+	for i := 0; i < len(siblings); {
+		at := siblings[i]
+		from := offset + len(at.literal)
+		if from > len(s) || !at.matches(s[offset:from]) {
+			i++
 			continue
 		}
 
-		value, width := s[len(next.literal):], 0
-		switch next.variable {
-		case timeValue:
-			*time, width = p.ReadTime(value)
+		rest, width, number := s[from:], 0, uint64(0)
+		switch at.variable {
 		case numberValue:
-			width = numberLength(value)
+			number, width = readNumber(rest)
+		case timeValue:
+			time, width = p.ReadTime(rest)
 		case wordValue:
-			width = wordLength(value)
+			width = wordLength(rest)
 		case listValue:
-			width = record.ListLength(value)
+			width = record.ListLength(rest)
+		case endOfLine:
+			if len(rest) == 0 {
+				return at.layout, time
+			}
+		}
+		if width == 0 {
+			i++
+			continue
 		}
 
-		if width > 0 || next.variable == endOfLine && len(value) == 0 {
-			if i > 0 { // frequent statements move to the front
-				from.next[i-1], from.next[i] = next, from.next[i-1]
-			}
-			return next, width
+		// Frequent statements move to the front.
+		at.hits++
+		if i > 0 && at.hits > 2*siblings[i-1].hits {
+			siblings[i-1], siblings[i] = at, siblings[i-1]
 		}
+
+		offset = from + width
+		p.values[n] = value{int32(from), int32(offset), number}
+		siblings, i, n = at.next, 0, n+1
 	}
-	return nil, 0
+	return nil, raftdiag.NoStamp
 }
 
-// numberLength returns the length of the number that s begins with, or 0 if it is invalid in JSON or may overflow.
-func numberLength(s []byte) int {
+// matches reports whether s, which is as long as the literal, equals it. Siblings share long prefixes, so one byte rules most of them out.
+func (a *part) matches(s []byte) bool {
+	return len(s) == 0 || s[a.pivot] == a.literal[a.pivot] && string(s) == a.literal
+}
+
+// readNumber returns the number that s begins with, and its length. That is 0 if the number is invalid in JSON or may overflow.
+func readNumber(s []byte) (number uint64, n int) {
 	const safeDigits = 19
-	n := 0
-	for n < len(s) && ascii.IsDigit(s[n]) {
-		n++
+	for ; n < len(s) && s[n]-'0' <= 9; n++ {
+		number = 10*number + uint64(s[n]-'0')
 	}
 	if n > safeDigits || n > 1 && s[0] == '0' {
-		return 0
+		return 0, 0
 	}
-	return n
+	return number, n
 }
 
 func wordLength(s []byte) int {
@@ -200,6 +218,8 @@ func (p *Reader) Remember(s []byte, it *item.Item, order int) {
 	again := item.Item{Line: it.Line, Style: it.Style}
 	if !p.matchLayout(s, &again, order) || again != *it {
 		at.layout.shape = nil
+	} else {
+		at.layout.direct = p.newDirectPlan(at.layout, it)
 	}
 	p.Clock.Style = style
 }
@@ -214,6 +234,7 @@ func (p *Reader) variableOf(i slot, it *item.Item) variable {
 	}
 	isOfEnvelope := envelope.IsOwnKey(x.Key.Name) || it.Event.Writer == string(x.Value)
 	isUnused := f == v.None || f == v.Ignored
+	_, digits := readNumber(x.Value)
 
 	switch {
 	case p.shape.at[v.Time] == i:
@@ -222,7 +243,7 @@ func (p *Reader) variableOf(i slot, it *item.Item) variable {
 	case isOfEnvelope, len(x.Value) == 0, x.Key.Origin == record.InHead, x.Class == record.Tag:
 	case x.Class == record.List && f == v.Entries && x.Value[0] == '[':
 		return listValue
-	case numberLength(x.Value) == len(x.Value) && (isUnused || f.IsNumber() || f.IsNode() || f == v.Group):
+	case digits == len(x.Value) && (isUnused || f.IsNumber() || f.IsNode() || f == v.Group):
 		return numberValue
 	case wordLength(x.Value) == len(x.Value) && x.Key.Origin == record.InField && (isUnused || f == v.Group && x.Key.Spelling != "region"):
 		return wordValue

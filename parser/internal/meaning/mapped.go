@@ -2,7 +2,7 @@ package meaning
 
 import (
 	"fmt"
-	"maps"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stage"
@@ -193,7 +193,7 @@ func Close(previous *Reading, rules *mapped.Rules, logs []*MappedLog) *Reading {
 	r := ByWords(previous.mapping)
 	r.IsVerified, r.CountsFromZero = true, true
 	if previous.IsClosed() {
-		maps.Copy(r.logs, previous.logs)
+		r.logs = slices.Clone(previous.logs)
 	}
 
 	var all MappedLog
@@ -207,7 +207,7 @@ func Close(previous *Reading, rules *mapped.Rules, logs []*MappedLog) *Reading {
 	for _, l := range logs {
 		if l.IsMatched || l.hasStatements {
 			hasCommits := l.hasCommits || rules.Has("commit")
-			r.logs[l.Order] = &logReading{use: AsRecords, hasCommits: hasCommits, hasRPCs: true, hasOwnRaft: !all.UsesLibrary}
+			r.setLog(l.Order, &logReading{use: AsRecords, hasCommits: hasCommits, hasRPCs: true, hasOwnRaft: !all.UsesLibrary})
 		}
 	}
 

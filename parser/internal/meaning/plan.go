@@ -36,6 +36,10 @@ type step struct {
 	offset      uintptr // of the field in an event
 }
 
+func (s *step) isOfOtherOutcome(e *raftdiag.Event) bool {
+	return s.only != 0 && e.Reject != (s.only == v.Rejects)
+}
+
 // A form says how a step reads its value.
 type form uint8
 
@@ -156,10 +160,9 @@ func (p *Reader) fill(e *raftdiag.Event, plan *plan, r *record.Record) (tie *ste
 	for i := range plan.steps {
 		s := &plan.steps[i]
 		x := &r.Slots[s.slot-1]
-		isOfOtherOutcome := s.only != 0 && e.Reject != (s.only == v.Rejects)
 
 		switch {
-		case isOfOtherOutcome:
+		case s.isOfOtherOutcome(e):
 		case s.rival != 0 && !bytes.Equal(x.Value, r.Slots[s.rival-1].Value):
 			tie = s
 			e.Set &^= s.bit

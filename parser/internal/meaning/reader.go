@@ -33,6 +33,7 @@ type Reader struct {
 	record *record.Record
 	shape  *shape
 	level  raftdiag.Level
+	values [maxValues]value // if a layout has matched it
 
 	scratch []byte
 	found   []int32

@@ -27,7 +27,7 @@ type Reading struct {
 	isOfOneLine bool
 	mapping     *Mapping
 	lessons
-	logs map[int]*logReading // by Log.Order
+	logs []*logReading // by Log.Order; nil for those without a sample
 }
 
 // lessons are the corrections that values have made to the vocabulary.
@@ -109,7 +109,7 @@ func ByWords(mapping *Mapping) *Reading {
 	if mapping == nil {
 		mapping = &Mapping{}
 	}
-	return &Reading{mapping: mapping, logs: map[int]*logReading{}, lessons: lessons{
+	return &Reading{mapping: mapping, lessons: lessons{
 		keys: map[string]v.Field{}, appendKeys: map[string]v.Field{}, statements: map[string]lesson{},
 		directions: map[direction]raftdiag.Kind{}, wordings: map[string]bool{}, chosen: map[exchangeStep]choice{},
 		aliases: map[raftdiag.NodeID]raftdiag.NodeID{}, writers: map[raftdiag.NodeID]raftdiag.NodeID{},
@@ -128,7 +128,7 @@ func (r *Reading) next() *Reading {
 	}
 
 	n := *r
-	n.logs = map[int]*logReading{}
+	n.logs = nil
 	n.keys, n.appendKeys, n.statements = maps.Clone(r.keys), maps.Clone(r.appendKeys), maps.Clone(r.statements)
 	n.directions, n.wordings, n.chosen = maps.Clone(r.directions), maps.Clone(r.wordings), maps.Clone(r.chosen)
 	n.forms, n.Warnings = maps.Clone(r.forms), slices.Clone(r.Warnings)
@@ -137,10 +137,15 @@ func (r *Reading) next() *Reading {
 }
 
 func (r *Reading) log(order int) *logReading {
-	if l := r.logs[order]; l != nil {
-		return l
+	if order < len(r.logs) && r.logs[order] != nil {
+		return r.logs[order]
 	}
 	return &unsampled
+}
+
+func (r *Reading) setLog(order int, l *logReading) {
+	r.logs = append(r.logs, make([]*logReading, max(0, order+1-len(r.logs)))...)
+	r.logs[order] = l
 }
 
 var unsampled logReading
@@ -172,7 +177,7 @@ func (r *Reading) MapsTexts() bool { return len(r.mapping.texts) > 0 }
 // OfOneLine returns a copy for a line without its log, such as a sample in a format file.
 func (r *Reading) OfOneLine() *Reading {
 	n := *r
-	n.logs, n.CountsFromZero, n.isOfOneLine = map[int]*logReading{0: {use: AsRecords}}, true, true
+	n.logs, n.CountsFromZero, n.isOfOneLine = []*logReading{{use: AsRecords}}, true, true
 	return &n
 }
 

@@ -138,7 +138,7 @@ func (s *survey) run(steps ...func()) {
 func (s *survey) listVoices() {
 	const rewind = raftdiag.Stamp(2 * time.Second)
 	for _, log := range s.sample {
-		s.logs[log.Order] = &logReading{nodes: map[string]raftdiag.NodeID{}}
+		s.setLog(log.Order, &logReading{nodes: map[string]raftdiag.NodeID{}})
 		s.knowsTypeNumbers, s.Exact = s.knowsTypeNumbers || log.Exact.KnowsTypeNumbers, s.Exact|log.Exact.Stages
 		if !s.isFrozen {
 			maps.Copy(s.named, log.Exact.Named)
