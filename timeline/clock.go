@@ -73,12 +73,17 @@ type point struct{ x, d float64 }
 
 // Clock estimates the clock of one node against another's.
 func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
-	c := &Clock{From: from, To: to, Grade: noClock}
 	a, b := t.Lane(from), t.Lane(to)
 	if a == nil || b == nil || a == b {
-		return c
+		return &Clock{From: from, To: to, Grade: noClock}
 	}
 
+	key := memoKey{topic: topicClock, channel: Channel{From: from, To: to}}
+	return new(*remember(&t.memo, key, a.Len(), func() *Clock { return t.estimateClock(a, b) }))
+}
+
+func (t *Timeline) estimateClock(a, b *Lane) *Clock {
+	c := &Clock{From: a.Node, To: b.Node, Grade: noClock}
 	mem := clockMemories.Get().(*clockMemory)
 	defer clockMemories.Put(mem)
 

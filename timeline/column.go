@@ -246,10 +246,9 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 
 // unpack is the inverse of pack. It does not set the source, node or group.
 func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []string) {
-	*e = raftdiag.Event{
-		Kind: r.kind, Set: raftdiag.Field(r.set & setMask), Time: raftdiag.Stamp(r.time), Role: r.role(),
-		OldRole: raftdiag.Role(r.flags >> oldRoleShift & 7), EntryType: raftdiag.EntryType(r.flags >> entryShift & 3),
-	}
+	*e = raftdiag.Event{} // a literal with fields would be built apart, and copied
+	e.Kind, e.Set, e.Time, e.Role = r.kind, raftdiag.Field(r.set&setMask), raftdiag.Stamp(r.time), r.role()
+	e.OldRole, e.EntryType = raftdiag.Role(r.flags>>oldRoleShift&7), raftdiag.EntryType(r.flags>>entryShift&3)
 
 	if r.kind == raftdiag.LogRow {
 		e.First = raftdiag.Index(r.text)

@@ -160,10 +160,16 @@ func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange
 	}
 
 	answered, unpaired := v.pairReceipts(receipts, start, needed, from)
+	k := -1
 	for _, receipt := range answered {
 		i, answer := receipt.at, receipt.answer
 		sent := v.sendOf(i)
-		k, isListed := slices.BinarySearch(sends, sent)
+		k++ // most receipts are in the order of their sends
+		isListed := k < len(sends) && sends[k] == sent
+		if !isListed {
+			k, isListed = slices.BinarySearch(sends, sent)
+		}
+
 		switch {
 		case isListed && list[k].received == absent:
 			list[k].received, list[k].answer = i, answer

@@ -30,6 +30,7 @@ type Timelines struct {
 	hintProcesses []*Speaker
 	answers       []*raftdiag.Event
 	pool          columnPool
+	only          []*Timeline // see buildOnlyGroup
 }
 
 // A nodeRows holds one node's rows of one group: as segments and, from the first Build on, as one
@@ -282,6 +283,11 @@ func (t *Timelines) CountNodes(group string) int { return len(t.groups[group]) }
 func (t *Timelines) Visit(group string, see func([]*Timeline)) { t.visit(group, false, see) }
 
 func (t *Timelines) visit(group string, isUncut bool, see func([]*Timeline)) {
+	if len(t.groups) == 1 && t.groups[group] != nil {
+		see(t.buildOnlyGroup(group, isUncut))
+		return
+	}
+
 	lives := t.buildGroup(group, isUncut, &t.pool)
 	see(lives)
 	for _, tl := range lives {
@@ -300,6 +306,19 @@ func (t *Timelines) visit(group string, isUncut bool, see func([]*Timeline)) {
 
 // spareLanes pools zeroed lanes. A Lane takes kilobytes, more than the events of a small group.
 var spareLanes = sync.Pool{New: func() any { return new(Lane) }}
+
+// buildOnlyGroup keeps the timelines for the next visit, since no other group could use their memory.
+func (t *Timelines) buildOnlyGroup(group string, isUncut bool) []*Timeline {
+	if isUncut {
+		return t.buildGroup(group, true, &t.pool)
+	}
+
+	isChangedByJudge := func(tl *Timeline) bool { return slices.ContainsFunc(tl.Lanes, func(l *Lane) bool { return l.GoesOn }) }
+	if t.only == nil || slices.ContainsFunc(t.only, isChangedByJudge) {
+		t.only = t.buildGroup(group, false, &t.pool)
+	}
+	return t.only
+}
 
 // buildGroup builds the timelines of a group. With a pool, they are valid until their columns and
 // lanes are released.

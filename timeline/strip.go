@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"math/bits"
 	"sync"
+	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -281,7 +282,7 @@ const maxSpare = 64
 // get returns uninitialised room for n records. A nil pool allocates.
 func (p *columnPool) get(n int) []record {
 	if p == nil {
-		return make([]record, n)
+		return makeRecords(n)
 	}
 
 	p.mu.Lock()
@@ -300,7 +301,17 @@ func (p *columnPool) get(n int) []record {
 	}
 
 	const step = 1 << 10
-	return make([]record, (n+n/8+step-1)/step*step)
+	return makeRecords((n + n/8 + step - 1) / step * step)
+}
+
+// makeRecords allocates a column. A long one gets huge pages, since page faults would take longer than decoding its rows.
+func makeRecords(n int) []record {
+	const leastBytes = 4 << 20
+	rows := make([]record, n)
+	if size := n * int(unsafe.Sizeof(record{})); size >= leastBytes {
+		preferLargePages(unsafe.Slice((*byte)(unsafe.Pointer(&rows[0])), size))
+	}
+	return rows
 }
 
 // put returns a column's memory to the pool.

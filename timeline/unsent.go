@@ -46,10 +46,26 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 
 	var out []Unsent
 	proposals := ten.listProposals()
+	lasts, beats := stepsBetween(l.lasts, ten.Begin-1, ten.End), positionsIn(l.rounds[beatRound], ten.Begin, ten.End)
 	for len(proposals) > 0 {
 		from, to := int(proposals[0]), ten.End
-		if later := stepsBetween(l.lasts, from, ten.End); len(later) > 0 {
-			to = int(later[0].At)
+		for len(lasts) > 0 && int(lasts[0].At) <= from {
+			lasts = lasts[1:]
+		}
+		for len(beats) > 0 && int(beats[0]) <= from {
+			beats = beats[1:]
+		}
+		if len(lasts) > 0 {
+			to = int(lasts[0].At)
+		}
+
+		// Nearly all proposals have their entry before the rounds or the further proposals that checkUnsent needs.
+		hasFew := func(positions []int32) bool {
+			return p.Rounds > len(positions) || p.Rounds > 0 && int(positions[p.Rounds-1]) >= to
+		}
+		if hasFew(beats) && hasFew(proposals) {
+			proposals = proposals[1:]
+			continue
 		}
 
 		// Without the indexes of entries, the next commit is the first sign of them.
