@@ -265,6 +265,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 		q.Recorder = &picture.Recorder{}
 	}
 	q.StuckWrites, q.KeepsRuns = stuckWritesFor(outs), draws || w.since != "" || w.until != ""
+	q.ShowsPayloads = x.showsPayloads
 	pods := loadPods(q, stderr)
 	var minimalErr error
 	var r *raftdiag.Report

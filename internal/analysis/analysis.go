@@ -18,6 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
+	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -42,7 +43,8 @@ type Query struct {
 
 	Intercept func([]parser.Held) bool // see parser.Options; may be nil
 
-	KeepsRuns bool // the lines of each test run are needed again, for a timeline, a diagram or a time range
+	ShowsPayloads bool // in the report, and in the drawings of StuckWrites
+	KeepsRuns     bool // the lines of each test run are needed again, for a timeline, a diagram or a time range
 
 	GivenOutcome raftdiag.TestOutcome // by --test-outcome
 
@@ -162,6 +164,9 @@ func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raft
 	q.quoteOwnErrors(rep)
 	q.QuoteSource(rep)
 	err = then(r, rep)
+	if q.ShowsPayloads {
+		report.ShowPayloads(rep)
+	}
 	r.keepStuckWrite(q, rep) // then may have limited the report to a time range
 	return rep, err
 }
