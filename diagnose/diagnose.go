@@ -452,8 +452,19 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 	l.explainNothingRead(r)
 
 	if formats != nil {
-		payload.EachQuote(r, func(q *raftdiag.Quote) { q.Masked = formats.MaskMapped(q.Text) })
+		maskQuotes(r, formats)
 	}
+}
+
+// maskQuotes gives each quote that a mapping reads its text without payloads. Most lines are quoted several times.
+func maskQuotes(r *raftdiag.Report, formats *parser.Described) {
+	masked := map[string]string{}
+	payload.EachQuote(r, func(q *raftdiag.Quote) {
+		if _, isKnown := masked[q.Text]; !isKnown {
+			masked[q.Text] = formats.MaskMapped(q.Text)
+		}
+		q.Masked = masked[q.Text]
+	})
 }
 
 // annotateQuotes sets the time and the node of each quote, where they are known.

@@ -12,13 +12,13 @@ import (
 
 // Picture builds the HTML model for the report's worst group. rec must have been attached with Options.Tap.
 func (l *Logs) Picture(r *raftdiag.Report, rec *picture.Recorder) *picture.Model {
-	return l.draw(picture.Input{Report: r, Recorder: rec}, true)
+	return l.draw(picture.Input{Report: r, Recorder: rec})
 }
 
 // PictureAs is Picture for a report that has renamed its groups, as one on several test runs does. logged is the name of the worst group
 // in these logs.
 func (l *Logs) PictureAs(r *raftdiag.Report, rec *picture.Recorder, logged string) *picture.Model {
-	return l.draw(picture.Input{Report: r, Recorder: rec, LoggedAs: &logged}, true)
+	return l.draw(picture.Input{Report: r, Recorder: rec, LoggedAs: &logged})
 }
 
 // Lanes sets the lanes of the report's worst group. It is much cheaper than Picture, which pairs the messages, and takes the
@@ -27,11 +27,11 @@ func (l *Logs) Lanes(r *raftdiag.Report, rec *picture.Recorder) {
 	if g := picture.Worst(r); g != nil {
 		whole := *r
 		whole.ShowsPayloads = true // the lanes are for JSON
-		g.Lanes = l.draw(picture.Input{Report: &whole, Recorder: rec}, false).Lanes()
+		g.Lanes = l.draw(picture.Input{Report: &whole, Recorder: rec, IsOnlyLanes: true}).Lanes()
 	}
 }
 
-func (l *Logs) draw(in picture.Input, messages bool) *picture.Model {
+func (l *Logs) draw(in picture.Input) *picture.Model {
 	r := in.Report
 	in.Group, in.Node = picture.Worst(r), l.Node
 	if in.Group == nil {
@@ -40,7 +40,7 @@ func (l *Logs) draw(in picture.Input, messages bool) *picture.Model {
 
 	name := *cmp.Or(in.LoggedAs, &in.Group.Group)
 	in.Sayings = hypotheses.GroupChronology(l.Timelines.Speakers(), name, l.judgeOptions(Options{}))
-	if !messages || l.Timelines.CountNodes(name) > hypotheses.MostNodes {
+	if in.IsOnlyLanes || l.Timelines.CountNodes(name) > hypotheses.MostNodes {
 		return picture.Build(in)
 	}
 	if lives := l.Timelines.Build(name); len(lives) > 0 {

@@ -27,6 +27,8 @@ type Input struct {
 	Proposals iter.Seq[raftdiag.ProposalPath]                    // all entries of the group; nil as above
 	Sayings   []raftdiag.Saying                                  // the chronology of everything other than messages
 
+	IsOnlyLanes bool // the model is for [Model.Lanes], and needs no screen, proof or diagram
+
 	// These need the logs, and are nil for a stored report.
 	Sequence func(*sequence.Subject) *sequence.Diagram // draws a write, or the answer's for nil
 	Text     func(raftdiag.Position) string            // rereads a line
@@ -97,6 +99,11 @@ func buildWhole(in Input) *Model {
 	b.nodes()
 	b.clocks()
 	b.episodes()
+	if in.IsOnlyLanes {
+		b.loggedErrors()
+		return b.m
+	}
+
 	b.history()
 	b.m.Stuck = b.stuck(b.main)
 	b.m.Proof = b.proof(b.answer, b.m.Screen)
@@ -124,6 +131,10 @@ func (b *builder) head() {
 	b.Group, b.answer, b.m.Rows = g, a, []Row{}
 	if a == nil {
 		b.nothingRead()
+		return
+	}
+
+	if b.IsOnlyLanes {
 		return
 	}
 

@@ -115,6 +115,10 @@ func (p *indenter) write(b []byte) {
 		case '}', ']':
 			p.depth--
 			out = append(appendNewline(out, p.depth), c)
+			if len(out) >= p.w.Size() { // one group may have megabytes
+				p.w.Write(out)
+				out = out[:0]
+			}
 		case ',':
 			out = appendNewline(append(out, c), p.depth)
 		case ':':

@@ -25,19 +25,19 @@ func (s *series) isOutage() bool {
 // continuesIn reports whether an episode that begins no earlier than the others belongs to the series. A member that stays down does
 // not make one incident of all later faults: an episode has to begin with the series, follow from an outage, or share its nodes.
 func (s *series) continuesIn(e *raftdiag.Episode) bool {
-	start := phrase.ParseTime(e.Start)
+	startsAfter := func(t *string) time.Duration { return phrase.ParseTime(e.Start).Sub(phrase.ParseTime(t)) }
 	return slices.ContainsFunc(s.episodes, func(o *raftdiag.Episode) bool {
 		isOtherPeriod := e.Period != o.Period && e.Period != 0 && o.Period != 0
 		if e.Start == nil || o.Start == nil {
 			return !isOtherPeriod
 		}
-		if !o.IsOngoing() && (isOtherPeriod || start.Sub(phrase.ParseTime(o.End)) > Aftermath) {
+		if !o.IsOngoing() && (isOtherPeriod || startsAfter(o.End) > Aftermath) {
 			return false
 		}
 
 		isOfNode := func(n string) bool { return slices.Contains(InvolvedNodes(e), n) }
 		sharesNode := e.Impact == raftdiag.NoImpact && slices.ContainsFunc(InvolvedNodes(o), isOfNode)
-		return o.Impact != raftdiag.NoImpact || sharesNode || start.Sub(phrase.ParseTime(o.Start)) <= Aftermath
+		return o.Impact != raftdiag.NoImpact || sharesNode || startsAfter(o.Start) <= Aftermath
 	})
 }
 

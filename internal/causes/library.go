@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -95,11 +96,22 @@ func Fill(text string, library raftdiag.System) string {
 
 // For is [Get] in the words of a library.
 func For(name string, library raftdiag.System) *Row {
-	if i := slices.IndexFunc(templates, func(r Row) bool { return r.Name == name }); i >= 0 {
-		return new(templates[i].wordFor(library))
+	key := [2]string{name, string(library)}
+	if row, ok := worded.Load(key); ok {
+		return row.(*Row)
 	}
-	return &Row{}
+
+	i := slices.IndexFunc(templates, func(r Row) bool { return r.Name == name })
+	if i < 0 {
+		return &Row{}
+	}
+	row := new(templates[i].wordFor(library))
+	worded.Store(key, row)
+	return row
 }
+
+// worded caches the results of [For], which each incident asks for several times.
+var worded sync.Map
 
 // Rows are the rows of causes.yaml in its order, worded for an unknown library. Callers must not change them.
 var Rows = func() []Row {

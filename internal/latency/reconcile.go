@@ -25,7 +25,30 @@ func Reconcile(w *timeline.Write, g *raftdiag.Group) *raftdiag.WriteTime {
 	if w == nil {
 		return nil
 	}
-	if g == nil || !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return contradicts(&e, w) }) {
+	return reconcile(w, listDelays(g))
+}
+
+// A delay is an episode whose hypothesis names a step.
+type delay struct {
+	from, to raftdiag.Stamp // to is NoStamp if it goes on
+	step     raftdiag.LatencyStep
+}
+
+// listDelays returns the delays of a group, which may be nil.
+func listDelays(g *raftdiag.Group) (delays []delay) {
+	if g == nil {
+		return nil
+	}
+	for i := range g.Episodes {
+		if e := &g.Episodes[i]; e.FailurePoint != nil && e.Start != nil && stepOfPoint[*e.FailurePoint] != "" {
+			delays = append(delays, delay{phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End), stepOfPoint[*e.FailurePoint]})
+		}
+	}
+	return delays
+}
+
+func reconcile(w *timeline.Write, delays []delay) *raftdiag.WriteTime {
+	if !isContradicted(w, delays) {
 		return &w.WriteTime
 	}
 
@@ -40,14 +63,12 @@ func Reconcile(w *timeline.Write, g *raftdiag.Group) *raftdiag.WriteTime {
 	return &joined
 }
 
-// contradicts reports whether a write spent most of its time in an episode whose hypothesis is not its largest step.
-func contradicts(e *raftdiag.Episode, w *timeline.Write) bool {
-	if e.FailurePoint == nil || e.Start == nil || stepOfPoint[*e.FailurePoint] == "" {
-		return false
-	}
-
+// isContradicted reports whether a write spent most of its time in a delay whose step is not its largest.
+func isContradicted(w *timeline.Write, delays []delay) bool {
 	from, to := w.Start.Time(), w.Committed.Time()
-	overlap := min(to, cmp.Or(phrase.DecodeStamp(e.End), to)) - max(from, phrase.DecodeStamp(e.Start))
-	largest := slices.MaxFunc(w.Steps, func(a, b raftdiag.StepTime) int { return cmp.Compare(a.Took, b.Took) })
-	return 2*overlap > to-from && !largest.Step.Includes(stepOfPoint[*e.FailurePoint])
+	byTime := func(a, b raftdiag.StepTime) int { return cmp.Compare(a.Took, b.Took) }
+	return slices.ContainsFunc(delays, func(d delay) bool {
+		overlap := min(to, cmp.Or(d.to, to)) - max(from, d.from)
+		return 2*overlap > to-from && !slices.MaxFunc(w.Steps, byTime).Step.Includes(d.step)
+	})
 }

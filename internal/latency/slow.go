@@ -24,10 +24,10 @@ func explainSlow(sample []*timeline.Write, l *raftdiag.Latency, g *raftdiag.Grou
 
 	var total time.Duration
 	byStep, byNode := map[raftdiag.LatencyStep]time.Duration{}, map[rowKey]time.Duration{}
-	nodes := map[raftdiag.NodeID]bool{}
+	nodes, delays := map[raftdiag.NodeID]bool{}, listDelays(g)
 	for _, w := range slow {
 		total += w.Latency
-		for _, s := range Reconcile(w, g).Steps {
+		for _, s := range reconcile(w, delays).Steps {
 			isLocated := !s.Step.Includes(raftdiag.ReplicationStep)
 			if isLocated && !s.Step.Includes(raftdiag.ApplyStep) {
 				byStep[s.Step] += s.Took

@@ -1,11 +1,10 @@
 package check
 
 import (
-	"slices"
-	"strings"
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/wordset"
 )
 
 // ErrorLines remembers which lines of the inputs may report an error. Groups that share a file and stall together search the same lines.
@@ -18,7 +17,7 @@ type ErrorLines struct {
 const errorBlock = 64
 
 // errorWords has a part of each usual text for an exception, and for the levels from warning up.
-var errorWords = []string{"rror", "ERROR", "xception", "panic", "fatal", "FATAL", "CRITICAL", "ssertion", "warn", "WARN"}
+var errorWords = wordset.New("rror", "ERROR", "xception", "panic", "fatal", "FATAL", "CRITICAL", "ssertion", "warn", "WARN")
 
 // ReadErrors returns a function that gives the text of a line of one source if it may report an error, and otherwise "".
 func (o *Options) ReadErrors(source string) func(line int64) string {
@@ -42,7 +41,7 @@ func (o *Options) readErrorBlock(first raftdiag.Position) map[int64]string {
 	block := map[int64]string{}
 	for at := first; at.Line < first.Line+errorBlock; at.Line++ {
 		text := o.Text(at)
-		if slices.ContainsFunc(errorWords, func(word string) bool { return strings.Contains(text, word) }) {
+		if errorWords.IsIn(text) {
 			block[at.Line] = text
 		}
 	}

@@ -31,13 +31,13 @@ func (in *input) restsOnInference(p timeline.Proof) bool {
 	case raftdiag.Sent:
 		c.From = p.Lane.Node
 		pair := in.timeline.Pair(c)
-		k := slices.Index(pair.Sends, here)
-		return k < 0 || pair.ReceiveOf[k] < 0
+		k, ok := slices.BinarySearch(pair.Sends, here)
+		return !ok || pair.ReceiveOf[k] < 0
 	case raftdiag.Received:
 		c.To = p.Lane.Node
 		pair := in.timeline.Pair(c)
-		k := slices.Index(pair.Receives, here)
-		return k < 0 || pair.SendOf[k] < 0
+		k, ok := slices.BinarySearch(pair.Receives, here)
+		return !ok || pair.SendOf[k] < 0
 	}
 	return true
 }

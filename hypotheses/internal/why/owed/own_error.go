@@ -53,33 +53,16 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 		return nil
 	}
 
-	events := map[raftdiag.Position]*recent.Line{}
-	starts := map[string]int64{}
-	writers := map[string]raftdiag.NodeID{} // 0 for several
-	var sources []string
-	for _, l := range s.All {
-		at := l.Proof.Position()
-		events[at] = l
-		if _, isKnown := starts[at.Source]; !isKnown {
-			sources, writers[at.Source] = append(sources, at.Source), l.Node
-		} else if writers[at.Source] != l.Node {
-			writers[at.Source] = 0
-		}
-		if l.At < s.Since-s.Grace/2 || starts[at.Source] == 0 {
-			starts[at.Source] = at.Line
-		}
-	}
-
-	for _, source := range sources {
-		found := j.scanErrors(s, source, starts[source], events)
+	for _, file := range listFiles(s) {
+		found := j.scanErrors(s, file)
 		if found == nil || !found.isCrash {
-			found = cmp.Or(j.findLastWords(s, writers[source]), found)
+			found = cmp.Or(j.findLastWords(s, file.writer), found)
 		}
 		if found == nil {
 			continue
 		}
 
-		found.node = writers[source]
+		found.node = file.writer
 		if found.isHandled && found.count >= repeated && found.follows != nil {
 			// The handlers of a node that is not at fault, and a single panic, may be about anything.
 			n := found.follows.Node
@@ -188,14 +171,53 @@ func stopsSending(s *rules.Symptom, last *recent.Line) bool {
 	return s.Facts.Has(stage.Sends) && len(later.Sent()) == 0 && slices.ContainsFunc(later, callsForMessage)
 }
 
-// scanErrors returns the first new crash of a file from a line on, or else its first new error.
-func (j *Judge) scanErrors(s *rules.Symptom, source string, start int64, events map[raftdiag.Position]*recent.Line) (best *ownError) {
+// A logFile is a source with recent lines.
+type logFile struct {
+	source string
+	writer raftdiag.NodeID // 0 for several
+	start  int64           // the line at which the symptom begins
+	lines  recent.Lines
+}
+
+// listFiles returns the sources of the recent lines, in the order of their first.
+func listFiles(s *rules.Symptom) (files []*logFile) {
+	bySource := map[string]*logFile{}
+	for _, l := range s.All {
+		at := l.Proof.Position()
+		file := bySource[at.Source]
+		if file == nil {
+			file = &logFile{source: at.Source, writer: l.Node}
+			bySource[at.Source], files = file, append(files, file)
+		}
+
+		file.lines = append(file.lines, l)
+		if file.writer != l.Node {
+			file.writer = 0
+		}
+		if l.At < s.Since-s.Grace/2 || file.start == 0 {
+			file.start = at.Line
+		}
+	}
+	return files
+}
+
+// scanErrors returns the first new crash of a file from its start on, or else its first new error.
+func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
+	source, start := file.source, file.start
+	from, to := max(1, start-errorWindow), start+errorWindow
+	events := make(recent.Lines, to-from)
+	for _, l := range file.lines {
+		if line := l.Proof.Position().Line; from <= line && line < to {
+			events[line-from] = l
+		}
+	}
+
 	readError := j.options.ReadErrors(source)
 
 	byShape := map[string]*ownError{} // nil for a routine one
 	var last *recent.Line
-	for line := max(1, start-errorWindow); line < start+errorWindow; line++ {
-		if e := events[raftdiag.Position{Source: source, Line: line}]; e != nil {
+	for line := from; line < to; line++ {
+		if e := events[line-from]; e != nil {
 			last = e
 
 			// An error is routine if writes have committed since. A handler's panic never is, and counts if it keeps coming.

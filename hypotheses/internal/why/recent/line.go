@@ -108,11 +108,21 @@ var (
 )
 
 // Where returns the lines that fit.
-func (ls Lines) Where(fits func(*Line) bool) (kept Lines) {
-	for _, l := range ls {
+func (ls Lines) Where(fits func(*Line) bool) Lines {
+	// The positions need no heap for a usual group, so the result is allocated once.
+	found := make([]int32, 0, 512)
+	for i, l := range ls {
 		if fits(l) {
-			kept = append(kept, l)
+			found = append(found, int32(i))
 		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+
+	kept := make(Lines, len(found))
+	for k, i := range found {
+		kept[k] = ls[i]
 	}
 	return kept
 }
