@@ -250,16 +250,22 @@ func (v *linkView) sendOf(receipt int32) int32 {
 		return absent
 	}
 
-	mt := v.f.rec(int(receipt)).mtype
-	if v.pairing == nil || v.pairing.Channel.Type != mt {
-		v.pairing = v.t.Pair(Channel{v.leader, v.p.Node, mt})
+	// Callers mostly go through the receipts in order, from either end. That needs neither a search nor the row.
+	isAt := func(k int) bool {
+		return v.pairing != nil && k >= 0 && k < len(v.pairing.Receives) && v.pairing.Receives[k] == receipt
 	}
-
-	// Callers mostly go through the receipts in order.
-	v.cursor++
-	if v.cursor >= len(v.pairing.Receives) || v.pairing.Receives[v.cursor] != receipt {
+	switch {
+	case isAt(v.cursor + 1):
+		v.cursor++
+	case isAt(v.cursor - 1):
+		v.cursor--
+	default:
+		if mt := v.f.rec(int(receipt)).mtype; v.pairing == nil || v.pairing.Channel.Type != mt {
+			v.pairing = v.t.Pair(Channel{v.leader, v.p.Node, mt})
+		}
 		v.cursor, _ = slices.BinarySearch(v.pairing.Receives, receipt)
 	}
+
 	if k := v.pairing.SendOf[v.cursor]; k >= 0 {
 		return v.pairing.Sends[k]
 	}

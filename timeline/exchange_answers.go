@@ -127,8 +127,11 @@ func (v *linkView) findListedReceipts(receipts []int32, above raftdiag.Index) (f
 		return int(sent), sent != absent
 	}}
 	unsent := sequence[raftdiag.Index]{&v.f.memo, v.receiptsKey(topicUnsentIndexes), len(receipts), func(k int) (raftdiag.Index, bool) {
+		if v.sendOf(receipts[k]) != absent {
+			return 0, false
+		}
 		r := v.f.rec(int(receipts[k]))
-		return lastIndexCarried(r), hasLastIndex(r) && v.sendOf(receipts[k]) == absent
+		return lastIndexCarried(r), hasLastIndex(r)
 	}}
 	first = min(sends.first(func(sent int) bool { return sent >= v.listedFrom }),
 		unsent.first(func(last raftdiag.Index) bool { return last > above }))

@@ -131,7 +131,8 @@ func (v *linkView) keepDecisive(accepts []acknowledgement, rows []int32) (kept [
 }
 
 // listPairedAccepts returns what the responses of the listed exchanges acknowledge, in the order of their arrival.
-func (v *linkView) listPairedAccepts() (list []acknowledgement) {
+func (v *linkView) listPairedAccepts() []acknowledgement {
+	list := make([]acknowledgement, 0, len(v.all))
 	for k := range v.all {
 		x := &v.all[k]
 		heard := x.heard

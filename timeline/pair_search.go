@@ -83,7 +83,7 @@ func (t *Timeline) selectSends(p *Pairing, of topic, fits func(k int) bool) []in
 	return remember(&t.memo, memoKey{topic: of, channel: p.Channel}, len(p.Sends), func() (list []int32) {
 		for k := range p.Sends {
 			if fits(k) {
-				list = append(list, int32(k))
+				push(&list, int32(k))
 			}
 		}
 		return list

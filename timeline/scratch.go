@@ -72,7 +72,15 @@ func (s *scratch) appendPosition(list *int, i int) {
 		*list = s.used
 	}
 	l := &s.lists[*list-1]
-	*l = append(*l, int32(i))
+	push(l, int32(i))
+}
+
+// push appends to a list that may grow as long as a lane. It doubles the room, where append would copy each item five times.
+func push[T any](list *[]T, item T) {
+	if n := len(*list); n == cap(*list) {
+		*list = append(make([]T, 0, 2*n+4), *list...)
+	}
+	*list = append(*list, item)
 }
 
 // addPeer records a Progress row for peer n at position i.

@@ -102,7 +102,7 @@ func (t *Timeline) sequenceSelected(keep func(tracedMessage) bool) *messageSeque
 	s := &messageSequence{}
 	add := func(m tracedMessage) {
 		if keep(m) {
-			s.messages = append(s.messages, m)
+			push(&s.messages, m)
 		}
 	}
 

@@ -105,6 +105,7 @@ func (l *Lane) HeartbeatInterval() time.Duration {
 func (l *Lane) measureHeartbeatInterval() time.Duration {
 	gaps := make([]time.Duration, 0, 128)
 	for _, list := range [][]int32{l.rounds[beatRound], l.rounds[heardRound]} {
+		gaps = slices.Grow(gaps, len(list))
 		for k := 1; k < len(list); k++ {
 			if a, b := l.rec(int(list[k-1])).time, l.rec(int(list[k])).time; a != 0 && b > a {
 				gaps = append(gaps, time.Duration(b-a))

@@ -71,7 +71,7 @@ func (l *Lane) walk() {
 		w.then = r.time
 		k := r.kind & 63
 		l.kinds[k]++
-		l.byKind[k] = append(l.byKind[k], int32(i))
+		push(&l.byKind[k], int32(i))
 		if r.isWide() {
 			w.visitWide(i, r)
 			continue
@@ -205,7 +205,7 @@ func (w *walker) noteApplied(i int, v raftdiag.Index) {
 func (w *walker) noteStateMachineIndex(i int, v raftdiag.Index) {
 	if v > w.top {
 		w.top = v
-		w.l.machine = append(w.l.machine, Step{int32(i), v})
+		push(&w.l.machine, Step{int32(i), v})
 	}
 }
 
@@ -214,12 +214,12 @@ func appendRise(steps *[]Step, now *raftdiag.Index, begin, i int, v raftdiag.Ind
 	isInitialZero := v == 0 && (n == 0 || int((*steps)[n-1].At) < begin)
 	if v > *now || isInitialZero {
 		*now = v
-		*steps = append(*steps, Step{int32(i), v})
+		push(steps, Step{int32(i), v})
 	}
 }
 
 func (w *walker) noteRound(sort, i int) {
-	w.l.rounds[sort] = append(w.l.rounds[sort], int32(i))
+	push(&w.l.rounds[sort], int32(i))
 }
 
 // noteTerm records that the node is at least in term t.
@@ -335,7 +335,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		if r.has(raftdiag.HasCommit) {
 			w.noteCommit(i, raftdiag.Index(r.c))
 			if r.mtype == raftdiag.MsgApp {
-				w.l.samples = append(w.l.samples, int32(i))
+				push(&w.l.samples, int32(i))
 			}
 		}
 
@@ -551,7 +551,7 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 			} else {
 				c.newest, c.known = now, true
 				if now.entries > 0 {
-					w.l.busy = append(w.l.busy, int32(i))
+					push(&w.l.busy, int32(i))
 				}
 			}
 		}
@@ -611,7 +611,7 @@ func (w *walker) visitRow(i int, r *record) {
 			w.noteVote(i, r, r.a)
 			if r.has(raftdiag.HasCommit) {
 				w.noteCommit(i, raftdiag.Index(r.b))
-				w.l.samples = append(w.l.samples, int32(i))
+				push(&w.l.samples, int32(i))
 				w.l.statesCommit = true
 			}
 			if r.has(raftdiag.HasLast) {
@@ -619,7 +619,7 @@ func (w *walker) visitRow(i int, r *record) {
 			}
 			if r.has(raftdiag.HasApplied) {
 				w.noteApplied(i, raftdiag.Index(r.c))
-				w.l.sampled = append(w.l.sampled, int32(i))
+				push(&w.l.sampled, int32(i))
 			}
 			w.noteIdleReady(i, r)
 		}
@@ -650,11 +650,11 @@ func (w *walker) visitRow(i int, r *record) {
 
 		if r.has(raftdiag.HasCommit) {
 			w.noteCommit(i, raftdiag.Index(r.b))
-			w.l.samples = append(w.l.samples, int32(i))
+			push(&w.l.samples, int32(i))
 		}
 		if r.has(raftdiag.HasApplied) {
 			w.noteApplied(i, raftdiag.Index(r.c))
-			w.l.sampled = append(w.l.sampled, int32(i))
+			push(&w.l.sampled, int32(i))
 		}
 	case raftdiag.ProgressRow:
 		p := nodes[r.from]
@@ -734,7 +734,7 @@ func (w *walker) noteIdleReady(i int, r *record) {
 	case !moved:
 		w.noteRound(idleRound, i)
 	case w.commit == w.idleCommit && !w.idleHeard:
-		w.l.busy = append(w.l.busy, int32(i))
+		push(&w.l.busy, int32(i))
 	}
 
 	if moved || fresh {
