@@ -83,3 +83,22 @@ func BenchmarkAnalyzeRecorded(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkAnalyzeIncidents is the same for one log with the statements of all nodes.
+func BenchmarkAnalyzeIncidents(b *testing.B) {
+	for _, n := range []int{0, 1, 500} {
+		b.Run(fmt.Sprint(n), func(b *testing.B) {
+			path, log := filepath.Join(b.TempDir(), "app.log"), loggen.Incidents(n, 64<<20)
+			if err := os.WriteFile(path, log, 0o600); err != nil {
+				b.Fatal(err)
+			}
+
+			b.SetBytes(int64(len(log)))
+			for b.Loop() {
+				if code := run(b.Context(), []string{"analyze", "-q", "-o", "json", path}, strings.NewReader(""), io.Discard, os.Stderr); code > 1 {
+					b.Fatalf("exit code %d", code)
+				}
+			}
+		})
+	}
+}

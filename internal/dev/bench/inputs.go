@@ -34,13 +34,14 @@ var inputs = []input{
 	{"generated Ready-loop text", generated(loggen.ReadyLoop), countByText(29)},
 	{"generated events", generated(loggen.Events), countByKey("kind")},
 	{"generated slog JSON", generated(loggen.Slog), countByKey("msg")},
-	{"generated statements", generated(loggen.Statements), countByKey("msg")},
-	{"generated statements, through a mapping", mappedStatements, countByKey("msg")},
 	{"generated calls, one cluster", generatedCalls(1), countCalls},
 	{"generated calls, 64 clusters", generatedCalls(64), countCalls},
+	{"generated statements, healthy", generatedIncidents(0), countByKey("msg")},
 	{"generated statements, 1 incident", generatedIncidents(1), countByKey("msg")},
 	{"generated statements, 100 incidents", generatedIncidents(100), countByKey("msg")},
 	{"generated statements, 1,000 incidents", generatedIncidents(1000), countByKey("msg")},
+	{"generated statements, many groups", generated(loggen.Statements), countByKey("msg")},
+	{"generated statements, through a mapping", mappedStatements, countByKey("msg")},
 }
 
 // recorded prolongs a recording of a real cluster, after an edit if there is one.
