@@ -12,11 +12,12 @@ import (
 
 // A cursor rereads lines of one source, moving forwards where possible.
 type cursor struct {
-	file  io.ReadSeekCloser
-	r     *bufio.Reader
-	done  func() error
-	line  int64 // the line that comes next
-	cache map[int64]string
+	file   io.ReadSeekCloser
+	r      *bufio.Reader
+	done   func() error
+	line   int64 // the line that comes next
+	cache  map[int64]string
+	buffer []byte
 
 	seekable bool  // file is plain text, so that the marks of the source apply
 	unpacked int64 // lines that were read from a compressed file
@@ -31,7 +32,8 @@ func (c *cursor) close() {
 	}
 }
 
-// seek returns a line, starting at the nearest mark in a plain file, or reading sequentially in a compressed one.
+// seek returns a line, starting at the nearest mark in a plain file, or reading sequentially in a compressed one. The line is
+// valid until the next call.
 func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 	i := sort.Search(len(s.marks), func(i int) bool { return s.marks[i].line >= line }) - 1
 	at := mark{}
@@ -75,7 +77,7 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 	}
 
 	for {
-		var kept []byte
+		kept := c.buffer[:0]
 		for {
 			part, err := c.r.ReadSlice('\n')
 			if len(kept) == 0 {
@@ -98,6 +100,7 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 			c.unpacked++
 		}
 		if c.line > line {
+			c.buffer = kept
 			return kept, nil
 		}
 	}

@@ -148,8 +148,11 @@ func (r *Result) Text(p raftdiag.Position) string {
 	defer r.texts.Unlock()
 
 	c := r.openCursor(s)
-	if t, ok := c.cache[p.Line]; ok {
-		return t
+	isNext := c.seekable && c.line == line // as in a search, whose lines would displace the quotes
+	if !isNext {
+		if t, ok := c.cache[p.Line]; ok {
+			return t
+		}
 	}
 
 	r.makeSeekable(c, s)
@@ -175,6 +178,9 @@ func (r *Result) Text(p raftdiag.Position) string {
 	}
 
 	t = c.withPanicMessage(s, line, t)
+	if isNext {
+		return t
+	}
 	if len(c.cache) == cachedQuotes {
 		clear(c.cache)
 	}

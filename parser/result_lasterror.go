@@ -176,7 +176,7 @@ func (r *Result) reread(s *source, from int64, each func(line int64, raw []byte)
 			return
 		}
 
-		raw = bytes.TrimRight(raw, "\r\n")
+		raw = bytes.Clone(bytes.TrimRight(raw, "\r\n")) // a reader keeps parts of its last line
 		if s.log != nil && s.log.Form != "" {
 			raw = intake.Shown(raw)
 		}

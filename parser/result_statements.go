@@ -133,9 +133,15 @@ const (
 
 // statementTallies count the lines of a source by statement.
 type statementTallies struct {
-	list    []*statementTally
-	byKey   map[[2]string]*statementTally
-	byShape map[*item.Statement]*statementTally // a cache; nil for those beyond the limit
+	list     []*statementTally
+	byKey    map[[2]string]*statementTally
+	byShape  map[*item.Statement]*statementTally // a cache; nil for those beyond the limit
+	frequent []cachedTally                       // some of byShape, which a scan finds sooner
+}
+
+type cachedTally struct {
+	of *item.Statement
+	*statementTally
 }
 
 type statementTally struct {
@@ -191,8 +197,18 @@ func (s *source) countStatement(it *item.Item, at int64) {
 }
 
 func (ts *statementTallies) find(st *item.Statement, at int64) *statementTally {
+	for _, known := range ts.frequent {
+		if known.of == st {
+			return known.statementTally
+		}
+	}
+
 	t, isCached := ts.byShape[st]
 	if isCached {
+		const mostFrequent = 32 // the statements of a write, from two readers
+		if st.IsDocumented && len(ts.frequent) < mostFrequent {
+			ts.frequent = append(ts.frequent, cachedTally{st, t})
+		}
 		return t
 	}
 	if ts.byKey == nil {

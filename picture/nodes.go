@@ -275,10 +275,12 @@ func findFirstCause(e raftdiag.Episode, node string) string {
 func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 	isOfPause := func(s silence) bool {
 		return slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool {
+			if b.Group.IsStatusInferred || findFirstCause(e, name) != causes.ProcessPaused {
+				return false
+			}
 			from, _ := parse(e.Start)
 			to, hasEnd := parse(e.End)
-			overlaps := s.to >= from && (!hasEnd || s.from < to)
-			return overlaps && !b.Group.IsStatusInferred && findFirstCause(e, name) == causes.ProcessPaused
+			return s.to >= from && (!hasEnd || s.from < to)
 		})
 	}
 

@@ -61,7 +61,11 @@ type followers []raftdiag.Place
 func (list followers) where(keep func(*raftdiag.Place) bool) followers {
 	kept := list[:0:0]
 	for i := range list { // the address of a copy would move each Place to the heap
-		if keep(&list[i]) {
+		switch {
+		case !keep(&list[i]):
+		case len(kept) == i: // all so far, which need no copy
+			kept = list[: i+1 : i+1]
+		default:
 			kept = append(kept, list[i])
 		}
 	}

@@ -93,6 +93,10 @@ func maskEntries(line string) string {
 
 // maskFormatted masks the entries of raft.DescribeMessage that have no quotes. The last one ends at the last bracket.
 func maskFormatted(line string) string {
+	if !strings.Contains(line, " EntryNormal ") { // the pattern is slow
+		return line
+	}
+
 	var b strings.Builder
 	for {
 		at := formatted.FindStringIndex(line)

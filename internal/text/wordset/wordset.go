@@ -26,13 +26,6 @@ func New(words ...string) *Set {
 	return s
 }
 
-// AnyCase is [New] for words in lower case, whose ASCII letters match in either case.
-func AnyCase(words ...string) *Set {
-	s := New(words...)
-	copy(s.bitsOf['A':'Z'+1], s.bitsOf['a':])
-	return s
-}
-
 // IsIn reports whether text contains one of the words.
 func (s *Set) IsIn(text string) bool {
 	var matching, seen uint64

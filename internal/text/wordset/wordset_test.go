@@ -13,15 +13,15 @@ func TestAgreesWithContains(t *testing.T) {
 		return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(text, word) })
 	}
 
-	exact, anyCase := New(words...), AnyCase(words...)
+	set := New(words...)
 	rng := rand.New(rand.NewPCG(1, 1))
 	for range 10_000 {
 		text := ""
 		for range rng.IntN(12) {
 			text += string("abzAZ "[rng.IntN(6)])
 		}
-		if exact.IsIn(text) != contains(text) || anyCase.IsIn(text) != contains(strings.ToLower(text)) {
-			t.Fatalf("%q: %v, and %v in any case", text, exact.IsIn(text), anyCase.IsIn(text))
+		if got := set.IsIn(text); got != contains(text) {
+			t.Fatalf("%q: %v", text, got)
 		}
 	}
 }
