@@ -128,30 +128,25 @@ func (s sequence[V]) last(isLow func(V) bool) int {
 
 // search returns how many items precede the first that fits, counted from the start or from the end.
 func (s sequence[V]) search(isReverse bool, fits func(V) bool) int {
-	scan := func(from, to int) int {
-		for k := from; k < to; k++ {
-			if v, ok := s.at(k, isReverse); ok && fits(v) {
-				return k
-			}
+	from := 0
+	if s.n > shortList {
+		key := s.key
+		key.isReverse = isReverse
+		extremes := remember(s.memo, key, s.n, func() []extreme[V] { return s.listExtremes(isReverse) })
+
+		k := sort.Search(len(extremes), func(k int) bool { return fits(extremes[k].value) })
+		if k == len(extremes) {
+			return s.n
 		}
-		return s.n
+		from = extremes[k].from
 	}
 
-	if s.n <= shortList {
-		return scan(0, s.n)
+	for k := from; k < s.n; k++ {
+		if v, ok := s.at(k, isReverse); ok && fits(v) {
+			return k
+		}
 	}
-	if scan(0, 1) == 0 { // a lane with one term needs no pass
-		return 0
-	}
-
-	key := s.key
-	key.isReverse = isReverse
-	extremes := remember(s.memo, key, s.n, func() []extreme[V] { return s.listExtremes(isReverse) })
-	k := sort.Search(len(extremes), func(k int) bool { return fits(extremes[k].value) })
-	if k == len(extremes) {
-		return s.n
-	}
-	return scan(extremes[k].from, s.n)
+	return s.n
 }
 
 func (s sequence[V]) at(k int, isReverse bool) (V, bool) {

@@ -94,8 +94,18 @@ func (l *Lane) findTermSpan(d Direction, c Channel, term raftdiag.Term) (first, 
 		}}
 	}
 
-	first = terms(math.MaxUint64).first(func(t raftdiag.Term) bool { return t >= term })
-	end = terms(0).last(func(t raftdiag.Term) bool { return t <= term }) + 1
+	if len(positions) == 0 {
+		return 0, 0
+	}
+
+	// The first and the last term of a lane need no pass over it.
+	end = len(positions)
+	if oldest, _ := terms(math.MaxUint64).value(0); oldest < term {
+		first = terms(math.MaxUint64).first(func(t raftdiag.Term) bool { return t >= term })
+	}
+	if newest, _ := terms(0).value(end - 1); newest > term {
+		end = terms(0).last(func(t raftdiag.Term) bool { return t <= term }) + 1
+	}
 	return first, end
 }
 
