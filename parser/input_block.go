@@ -334,7 +334,7 @@ func (b *block) parse(p *reader) {
 	defer func() { b.yearless, b.markers = p.Clock.Yearless, p.rules.Markers }()
 
 	b.findMarkers(p)
-	b.failedTest, b.ending = findTestFailure(b.data), findEnding(b.data)
+	b.failedTest = findTestFailure(b.data)
 	reading := cmp.Or(b.reading, p.reading)
 	p.setting = setting{dayOrder: b.dayOrder, isAtStart: b.offset < markedFrom, isSampling: b.isSampling}
 	p.setReading(reading, b.log)
@@ -350,7 +350,7 @@ func (b *block) parse(p *reader) {
 
 	p.outputs = status.Finder{}
 	hasColours := hasPrintedColours(b.data)
-	rest := b.data
+	rest, harmless := b.data, int64(0)
 	for len(rest) > 0 {
 		var line []byte
 		offset := len(b.data) - len(rest)
@@ -362,6 +362,9 @@ func (b *block) parse(p *reader) {
 		}
 
 		b.lines++
+		if !mayStartCrash(line) {
+			harmless++
+		}
 		if len(line) > 0 && (line[0] == 0xef || line[0] == 0) { // each of several concatenated files may start with a BOM or zeros
 			line = bytes.TrimPrefix(bytes.TrimLeft(line, "\x00"), []byte("\ufeff"))
 		}
@@ -458,6 +461,11 @@ func (b *block) parse(p *reader) {
 			p.strayLines = p.strayLines[:0]
 		}
 	}
+
+	if harmless < b.lines {
+		b.ending = findEnding(b.data)
+	}
+	b.ending.HasExit = b.ending.HasExit || endsFatally(b.data)
 }
 
 // keepItems keeps or drops a line's item, b.items[n], according to the outcome, and appends the line's extra items.

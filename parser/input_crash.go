@@ -27,28 +27,38 @@ type ending struct {
 	HasExit bool  `json:",omitempty"` // a line matches exitMark, or the last one fatalLevel
 }
 
+// crashLineBytes is how much of a line the patterns get.
+const crashLineBytes = 200
+
+func mayStartCrash(line []byte) bool {
+	const start = 4
+	return len(line) >= start && 'A' <= line[0] && line[0] <= 'z' && crashStarts[string(line[:start])]
+}
+
 func findEnding(data []byte) (e ending) {
-	const start, longest = 4, 200 // bytes of a line
 	n := int64(0)
 	for line := range bytes.Lines(data) {
 		n++
-		if len(line) < start || line[0] < 'A' || line[0] > 'z' || !crashStarts[string(line[:start])] {
+		if !mayStartCrash(line) {
 			continue
 		}
 
-		line = bytes.TrimSpace(line[:min(len(line), longest)])
+		line = bytes.TrimSpace(line[:min(len(line), crashLineBytes)])
 		isAfterCrash := e.Crash > 0 && bytes.HasPrefix(line, []byte("signal: ")) // it only repeats how that ended
 		if crashLine.Match(line) && !isAfterCrash {
 			e.Crash = n
 		}
 		e.HasExit = e.HasExit || exitMark.Match(line)
 	}
+	return e
+}
 
+// endsFatally reports whether the last of some lines has the fatal level.
+func endsFatally(data []byte) bool {
 	data = bytes.TrimSpace(data)
 	last := data[bytes.LastIndexByte(data, '\n')+1:]
-	mayBeFatal := containsOneOf(bytes.ToLower(last[:min(len(last), 4*longest+len("critical"))]), "fatal", "ftl", "crit") // the pattern is slow
-	e.HasExit = e.HasExit || mayBeFatal && fatalLevel.Match(last)
-	return e
+	head := bytes.ToLower(last[:min(len(last), 4*crashLineBytes+len("critical"))])
+	return containsOneOf(head, "fatal", "ftl", "crit") && fatalLevel.Match(last) // the pattern is slow
 }
 
 // LastCrash returns the line of a source on which the last panic or crash of a program begins, or 0.

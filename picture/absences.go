@@ -91,6 +91,14 @@ func (b *builder) applyAbsences(tracks [][]*track) {
 // explainAbsence returns whether an episode has a node down during a silence, and whether it has it down, paused or silent.
 func (b *builder) explainAbsence(name string, gap absence) (isDown, isAbsent bool) {
 	for _, e := range b.Group.Episodes {
+		cause := findFirstCause(e, name)
+		isSilent := slices.ContainsFunc(e.Followers, func(p raftdiag.Place) bool {
+			return p.Node == name && (p.IsSilent || p.Status == "down")
+		})
+		if cause == "" && !isSilent {
+			continue
+		}
+
 		start, hasStart := parse(e.Start)
 		from, to := b.at(start), b.m.End
 		if end, ok := parse(e.End); ok {
@@ -103,10 +111,6 @@ func (b *builder) explainAbsence(name string, gap absence) (isDown, isAbsent boo
 			continue
 		}
 
-		cause := findFirstCause(e, name)
-		isSilent := slices.ContainsFunc(e.Followers, func(p raftdiag.Place) bool {
-			return p.Node == name && (p.IsSilent || p.Status == "down")
-		})
 		isDown = isDown || causes.Has(cause, causes.NodeIsDown)
 		isAbsent = isAbsent || isDown || isSilent || cause == causes.ProcessPaused
 	}

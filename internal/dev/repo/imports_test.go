@@ -20,6 +20,7 @@ var stacks = map[string]stack{
 		{".", "intake", "fetch", "rafttrace", "internal/process/exit", "internal/process/stream"}, // these import nothing of ours
 		{"internal/causes", "internal/stage"},
 		{"internal/process/abort", "internal/text/logpath", "internal/text/logtext", "internal/text/moment", "internal/text/phrase",
+			"internal/text/wordset",
 			"internal/testrun/godump", "internal/privacy/secrets", "internal/privacy/payload", "internal/text/shell", "internal/trace/shim",
 			"internal/snippet", "systems", "status", "diff", "raftlog", "examples"},
 		{"internal/errclass", "internal/overwrite", "internal/limit", "internal/majority", "internal/rule"},

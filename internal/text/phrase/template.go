@@ -52,6 +52,10 @@ func (v Values) Fill(template string) string {
 	if strings.Contains(template, "[") {
 		template = tensePart.ReplaceAllString(optionalPart.ReplaceAllString(template, optional), tense)
 	}
+	if !strings.Contains(template, "{") {
+		return strings.TrimSpace(template)
+	}
+
 	number := v.firstNumber(strings.ToLower(template))
 	return strings.TrimSpace(placeholder.ReplaceAllStringFunc(template, func(p string) string {
 		name := p[1 : len(p)-1]

@@ -1,6 +1,7 @@
 package meaning
 
 import (
+	"encoding/binary"
 	"slices"
 	"strings"
 
@@ -26,10 +27,21 @@ type layouts struct {
 type part struct {
 	literal  string
 	pivot    int // an offset at which literal differs from that of the most similar sibling, or 0
+	ends     ends
+	isShort  bool // ends has the whole literal
 	variable variable
 	hits     int
 	next     []*part
 	layout   *layout // at the end
+}
+
+// ends are the first and the last word of a text. Most keys fit them, and are compared without a call.
+type ends struct{ first, last uint64 }
+
+const wordBytes = 8
+
+func readEnds(s []byte) ends {
+	return ends{binary.LittleEndian.Uint64(s), binary.LittleEndian.Uint64(s[len(s)-wordBytes:])}
 }
 
 type variable uint8
@@ -105,7 +117,13 @@ func (p *Reader) findLayout(s []byte) (_ *layout, time raftdiag.Stamp) {
 	for i := 0; i < len(siblings); {
 		at := siblings[i]
 		from := offset + len(at.literal)
-		if from > len(s) || !at.matches(s[offset:from]) {
+		isMatch := from <= len(s)
+		if isMatch && at.isShort {
+			isMatch = readEnds(s[offset:from]) == at.ends
+		} else if isMatch {
+			isMatch = at.matches(s[offset:from])
+		}
+		if !isMatch {
 			i++
 			continue
 		}
@@ -267,6 +285,9 @@ func (t *layouts) add(from *part, literal []byte, f variable) *part {
 		return nil
 	}
 	next := &part{literal: string(literal), variable: f}
+	if n := len(literal); wordBytes <= n && n <= 2*wordBytes {
+		next.ends, next.isShort = readEnds(literal), true
+	}
 	for _, sibling := range from.next {
 		next.separate(sibling)
 		sibling.separate(next)
