@@ -6,7 +6,7 @@
 //
 // A shape is a record without its values: its words, its keys and the names of its types. Words propose what a shape means
 // (shape.go), as a message (message*.go), as another fact (fact.go) or as a failed check (violation.go). The result is a plan,
-// which says which slot fills which field of an event (plan.go). A line then costs one look-up, or less (layout.go).
+// which says which slot fills which field of an event (plan.go). A line then costs one look-up, or less (layout*.go).
 //
 // Values confirm or correct the words. [Decide] surveys a sample of all logs, in this order:
 //

@@ -59,6 +59,12 @@ func (j *Judge) describe(d *overdue) raftdiag.Episode {
 	}
 
 	e := check.NewEpisode(r)
+	for i := range e.Hypotheses {
+		if h := &e.Hypotheses[i]; r.State == check.Open && h.Verdict == raftdiag.Unknown {
+			h.Ask = "add the complete logs of all nodes, up to the results of later writes"
+		}
+	}
+
 	e.Overdue = &raftdiag.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
 	return e
 }
