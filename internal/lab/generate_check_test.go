@@ -37,6 +37,9 @@ func TestCheckRegressions(t *testing.T) {
 	t.Run("writes through each node in turn", func(t *testing.T) { expectNoMistake(t, simulateHealthyEtcd, 246) })
 	t.Run("a leader that inherits an uncommitted entry", func(t *testing.T) { expectNoMistake(t, simulateHealthyPaper, 187) })
 	t.Run("rival candidates whose logs start after their requests", func(t *testing.T) { expectNoMistake(t, simulateBusyPaper, 189) })
+	t.Run("receipts before the sender's log, by a clock that is ahead", func(t *testing.T) { expectNoMistake(t, simulateHealthyEtcd, 132) })
+	t.Run("receipts after the sender's log, by a clock that is behind", func(t *testing.T) { expectNoMistake(t, simulateHealthyEtcd, 191) })
+	t.Run("a receiver's log that starts after the sender's has ended", func(t *testing.T) { expectNoMistake(t, simulateHealthyEtcd, 201) })
 }
 
 // A healthySimulator returns the logs of a healthy run, and describes it.

@@ -81,9 +81,9 @@ func (v *variant) differences(other *variant) (set raftdiag.Field) {
 // isOfSameMessages reports whether the samples of a sender and a receiver agree in their size and their period, but for a fifth.
 // A log that is cut or lacks some lines has other values too.
 func (s *sample) isOfSameMessages(other *sample) bool {
-	// Without the start of the sender's log, the first receipts may lack their sends. Few lines can be as many by chance.
+	// Without the starts of both logs, the receipts may be of other sends. Few lines can be as many by chance.
 	const manyLines = 50
-	if !s.isFromStart && (s.lines != other.lines || s.lines < manyLines) {
+	if hasStarts := s.isFromStart && other.isFromStart; !hasStarts && (s.lines != other.lines || s.lines < manyLines) {
 		return false
 	}
 
@@ -127,7 +127,7 @@ func findDisagreement(in *logs, g *group) *Finding {
 func (in *logs) compareEnds(sent, received *channel) *Finding {
 	var lines int64
 	var send, receipt *variant
-	for _, r := range received.sample.variants {
+	for _, r := range received.sample.listCovered(&sent.sample) {
 		distance := func(s variant) int { return bits.OnesCount64(uint64(r.differences(&s))) }
 		nearest := slices.MinFunc(sent.sample.variants, func(a, b variant) int {
 			return cmp.Or(distance(a)-distance(b), cmp.Compare(a.timeTo(r.first), b.timeTo(r.first)))
@@ -155,6 +155,19 @@ func (in *logs) compareEnds(sent, received *channel) *Finding {
 		Otherwise: "the transport or its encoding changes the message",
 		Evidence:  in.quote(send.at, receipt.at),
 	}
+}
+
+// listCovered returns the variants of some receipts, without those before the sender's first values and after its last. Two clocks may
+// differ by seconds, so equal periods do not show that the sender's log covers them.
+func (s *sample) listCovered(sent *sample) []variant {
+	list := s.variants
+	find := func(send *variant) int {
+		return slices.IndexFunc(list, func(r variant) bool { return r.differences(send) == 0 })
+	}
+	if i := find(&sent.variants[len(sent.variants)-1]); i >= 0 {
+		list = list[:i+1]
+	}
+	return list[max(find(&sent.variants[0]), 0):]
 }
 
 // timeTo returns how far a time is outside the period of the lines.
