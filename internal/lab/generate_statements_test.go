@@ -79,6 +79,17 @@ func TestGeneratedHealthy(t *testing.T) {
 	}
 }
 
+// A follower may apply what a heartbeat has committed, although the line of that has only zeros.
+func TestZeroHeartbeatsHideCommits(t *testing.T) {
+	const seed = 161
+	placed := statementlog.DrawPlacements(seed)
+	logs, _ := simulateHealthyPaper(t, seed, placed)
+	files, _ := writeStatements(seed, logs, placed)
+	if alarms := listAlarms(analyze(t, "zero-heartbeats", files)); alarms != nil || !placed.Has(statementlog.ZeroHeartbeats) {
+		t.Errorf("statements %v: %q", placed, alarms)
+	}
+}
+
 // listAlarms returns what a report holds against a cluster. An election or a restart that is over is no alarm.
 func listAlarms(r *raftdiag.Report) (alarms []string) {
 	if a := r.Answer; a.State == raftdiag.Down || a.State == raftdiag.Impaired || a.Unsafe {

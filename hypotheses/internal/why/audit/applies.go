@@ -240,9 +240,13 @@ func (n *node) checkTold(l *line, index int64) {
 	}
 }
 
-// showsEachCommit reports whether the node logs the heartbeats, which may be all that carries a commit index.
+// showsEachCommit reports whether the node logs the heartbeats, which may be all that carries a commit index. One that is logged as
+// an append full of zeros may carry it too.
 func (n *node) showsEachCommit() bool {
-	return n.lane.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0 || !n.IsOnLibrary && n.findNumbering().showsEmptyAppends
+	if n.lane.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0 {
+		return true
+	}
+	return !n.IsOnLibrary && n.findNumbering().showsEmptyAppends && !n.findNumbering().hasBlankBeats
 }
 
 func (n *node) checkApplyOrder(l *line, index int64) {
