@@ -103,7 +103,7 @@ var docs = map[*rule]Doc{
 	endsDisagree: {
 		Title: "the two ends log different values",
 		Shows: "On one link, a third of the first 512 receipts of a type have values that no send has. Both ends log about as many " +
-			"lines in that period.",
+			"lines in that period. Receipts before the sender's first values or after its last do not count.",
 		Step: "Log the message's own fields at both ends, and not the node's state.",
 	},
 	unusedPattern: {
