@@ -104,8 +104,11 @@ func isOfOtherPeer(h *history.History, part []*history.Fact, until raftdiag.Stam
 		return false
 	}
 
-	links := generic.Filter(part, isLinkError)
-	return len(links) > 0 && !slices.ContainsFunc(links, func(x *history.Fact) bool {
+	return slices.ContainsFunc(part, isLinkError) && !slices.ContainsFunc(part, func(x *history.Fact) bool {
+		if !isLinkError(x) {
+			return false
+		}
+
 		// A call that began before the peer was back may fail just after that.
 		isReached := len(history.Between(h.Reached[x.About.Index], x.End-h.Timeouts(history.Around), f.At)) > 0
 		return x.About == f.About || x.By == f.About || !isReached
