@@ -252,6 +252,7 @@ func (p *Reader) variableOf(i slot, it *item.Item) variable {
 	}
 	isOfEnvelope := envelope.IsOwnKey(x.Key.Name) || it.Event.Writer == string(x.Value)
 	isUnused := f == v.None || f == v.Ignored
+	takesNumber := f.IsNumber() || f.IsNode() || f == v.Group
 	_, digits := readNumber(x.Value)
 
 	switch {
@@ -261,7 +262,7 @@ func (p *Reader) variableOf(i slot, it *item.Item) variable {
 	case isOfEnvelope, len(x.Value) == 0, x.Key.Origin == record.InHead, x.Class == record.Tag:
 	case x.Class == record.List && f == v.Entries && x.Value[0] == '[':
 		return listValue
-	case digits == len(x.Value) && (isUnused || f.IsNumber() || f.IsNode() || f == v.Group):
+	case digits == len(x.Value) && (isUnused || takesNumber):
 		return numberValue
 	case wordLength(x.Value) == len(x.Value) && x.Key.Origin == record.InField && (isUnused || f == v.Group && x.Key.Spelling != "region"):
 		return wordValue
