@@ -14,7 +14,8 @@ var (
 // withPanicMessage returns the quote of a line, followed by its message if it begins a Rust panic. It is unchanged if
 // the next line is from another writer.
 func (c *cursor) withPanicMessage(s *source, line int64, quote string) string {
-	if !strings.HasSuffix(quote, ":") || line >= s.lines {
+	mayBeHead := strings.HasSuffix(quote, ":") && strings.Contains(quote, "panicked at ")
+	if !mayBeHead || line >= s.lines {
 		return quote
 	}
 
