@@ -13,7 +13,7 @@ import (
 func (j *Judge) listBreaches(log *recent.Log) map[string][]*rules.Finding {
 	// A breach may be older than the kept lines.
 	lineOf := func(p timeline.Proof) *recent.Line {
-		kept := log.Of(p.Lane.Node).Where(func(l *recent.Line) bool { return l.Proof == p }).First()
+		kept := log.Of(p.Lane.Node).Find(func(l *recent.Line) bool { return l.Proof == p })
 		return cmp.Or(kept, &recent.Line{Proof: p, Node: p.Lane.Node})
 	}
 

@@ -86,9 +86,9 @@ func (j *Judge) ListRefuted(e *raftdiag.Episode) (names []string) {
 	for _, cause := range e.Causes {
 		f := &rules.Finding{Cause: cause.Name}
 		for _, q := range cause.Evidence {
-			quoted := s.All.Where(func(l *recent.Line) bool { return l.Proof.Position() == q.Position() })
-			f.Lines = append(f.Lines, rules.Mark{Line: quoted.First()})
-			if l := quoted.First(); l != nil && slices.Contains(cause.Nodes, l.Node.String()) {
+			l := s.All.Find(func(l *recent.Line) bool { return l.Proof.Position() == q.Position() })
+			f.Lines = append(f.Lines, rules.Mark{Line: l})
+			if l != nil && slices.Contains(cause.Nodes, l.Node.String()) {
 				f.Site, f.Nodes = l, []raftdiag.NodeID{l.Node}
 			}
 		}

@@ -68,7 +68,7 @@ func (f *Failure) findBriefLeaders() *overdue {
 // findUncommitted finds an entry of the leader's term that has waited while the commit index stood still.
 func (f *Failure) findUncommitted() *overdue {
 	due, commit := f.end-f.patience(), f.log.CommitAt(f.end)
-	entry := f.reign.Lines.Until(due).Of(raftdiag.Proposed).Where(func(l *recent.Line) bool { return l.Index > commit }).First()
+	entry := f.reign.Lines.Until(due).Of(raftdiag.Proposed).Find(func(l *recent.Line) bool { return l.Index > commit })
 	if entry == nil || commit > f.log.CommitAt(due) || !entry.Proof.Lane.WouldShowCommit(entry.Proof.I) {
 		return nil
 	}
@@ -122,7 +122,7 @@ func (f *Failure) findLag(n raftdiag.NodeID, write int64) *overdue {
 	}
 
 	commit, committed := recent.Committed(own)
-	told := appends.Until(due).Where(func(l *recent.Line) bool { return l.IsAccepted() && l.End() >= write }).First()
+	told := appends.Until(due).Find(func(l *recent.Line) bool { return l.IsAccepted() && l.End() >= write })
 	logsApplies := f.log.Facts.Has(stage.Applies)
 	wouldShowCommit := logsApplies || slices.ContainsFunc(f.t.Lanes, commitsAsFollower)
 	switch {

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/text/wordset"
 )
 
 // A program's own error often names the bug. It counts if it begins with the symptom, so only the lines around that start are read:
@@ -46,6 +47,9 @@ var (
 	warnLevel  = regexp.MustCompile(`\bWARN(ING)?\b|level"?[=:]"?warn`)
 	digits     = regexp.MustCompile(`0x[0-9a-f]+|\d+`)
 )
+
+// errorParts has a part of each text that exception and errorLevel match. It spares warnings those two searches.
+var errorParts = wordset.New("rror", "ERROR", "Exception", "panic", "fatal", "FATAL", "CRITICAL", "ssertion")
 
 // findOwnError returns the error that begins with a symptom, or nil. f is the finding that explains it, and may be nil.
 func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError) {
@@ -239,7 +243,9 @@ func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
 		}
 
 		_, isHandled := crash.FindHandled(text)
-		isError := isHandled || exception.MatchString(text) || errorLevel.MatchString(text)
+		mayBeError := errorParts.IsIn(text)
+		isException := isHandled || mayBeError && exception.MatchString(text)
+		isError := isException || mayBeError && errorLevel.MatchString(text)
 		if !isError && !warnLevel.MatchString(text) {
 			continue
 		}
@@ -253,7 +259,7 @@ func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
 			}
 		case !isSeen:
 			found := &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last}
-			if isHandled || exception.MatchString(text) {
+			if isException {
 				found.Stack = crash.FindStack(line, j.readerOf(source))
 			}
 
@@ -277,11 +283,15 @@ func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
 // isRoutineError reports whether an error is one that any cluster logs while a peer or a leader is missing.
 func isRoutineError(text string) bool {
 	lower := strings.ToLower(text)
+	if slices.ContainsFunc(routineWords, func(word string) bool { return strings.Contains(lower, word) }) {
+		return true
+	}
+
 	isOfMissingPeer := errclass.IsAboutNetwork(text) || errclass.Trouble(text) == raftdiag.TimedOut || strings.Contains(lower, "leader")
-	return isOfMissingPeer && !unhandled.MatchString(text) || routineException.MatchString(lower)
+	return isOfMissingPeer && !unhandled.MatchString(text)
 }
 
-var routineException = regexp.MustCompile(`connect|broken ?pipe|eof|timeout|timed out|interrupt|cancel|socket hang`)
+var routineWords = []string{"connect", "broken pipe", "brokenpipe", "eof", "timeout", "timed out", "interrupt", "cancel", "socket hang"}
 
 func (e *ownError) quote() []raftdiag.Quote {
 	if e == nil {

@@ -127,6 +127,14 @@ func (ls Lines) Where(fits func(*Line) bool) Lines {
 	return kept
 }
 
+// Find returns the first line that fits, or nil.
+func (ls Lines) Find(fits func(*Line) bool) *Line {
+	if i := slices.IndexFunc(ls, fits); i >= 0 {
+		return ls[i]
+	}
+	return nil
+}
+
 // Any reports whether a line fits.
 func (ls Lines) Any(fits func(*Line) bool) bool { return slices.ContainsFunc(ls, fits) }
 

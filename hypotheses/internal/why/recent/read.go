@@ -140,10 +140,10 @@ func newLine(e *raftdiag.Event) Line {
 
 // cutShutdown drops the lines from the first stop of the final shutdown on. The order in which the nodes stop is no symptom.
 func (log *Log) cutShutdown(t *timeline.Timeline) {
-	first := log.All.Of(raftdiag.Stopped).Where(func(l *Line) bool {
+	first := log.All.Of(raftdiag.Stopped).Find(func(l *Line) bool {
 		stop, _ := l.Proof.Lane.FinalStop()
 		return stop == l.Proof && t.IsInFinalShutdown(l.Proof.Lane)
-	}).First()
+	})
 	if first == nil || first.At == log.All[0].At {
 		return
 	}
@@ -197,7 +197,7 @@ func (log *Log) findFirstIndex() {
 func (log *Log) retypeBlankAppends() {
 	const leastBlank = 10 // a leader that searches backwards may arrive at an empty log a few times
 
-	first := log.All.Sent(raftdiag.MsgApp).Where(func(l *Line) bool { return l.Index > 0 && l.LogTerm > 0 }).First()
+	first := log.All.Sent(raftdiag.MsgApp).Find(func(l *Line) bool { return l.Index > 0 && l.LogTerm > 0 })
 	isBlank := func(l *Line) bool {
 		return l.Type == raftdiag.MsgApp && l.Entries == 0 && max(l.Index, l.LogTerm, l.Commit) <= 0
 	}

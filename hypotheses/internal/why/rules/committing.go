@@ -100,7 +100,7 @@ func findMissingCommit(s *Symptom) *Finding {
 		}
 	}
 
-	stuck := entries.Where(func(l *recent.Line) bool { return indexOfEntry(l) > s.CommitAt(s.End) }).First()
+	stuck := entries.Find(func(l *recent.Line) bool { return indexOfEntry(l) > s.CommitAt(s.End) })
 	if stuck != nil {
 		if f := findUncommitted(s, r, stuck, s.Grace/2); f != nil {
 			return f
@@ -186,7 +186,7 @@ func byPosition(a, b *recent.Line) int { return cmp.Compare(a.Proof.I, b.Proof.I
 // listAccepts returns each voter's first accept of an entry among a leader's lines, in the order of their arrival.
 func (s *Symptom) listAccepts(lines recent.Lines, index int64) (accepts recent.Lines) {
 	for _, n := range s.Voters {
-		if sent := lines.With(n).Sent().Where(func(l *recent.Line) bool { return l.IsAccepted() && l.End() >= index }).First(); sent != nil {
+		if sent := lines.With(n).Sent().Find(func(l *recent.Line) bool { return l.IsAccepted() && l.End() >= index }); sent != nil {
 			accepts = append(accepts, sent.Reply)
 		}
 	}
@@ -197,7 +197,7 @@ func (s *Symptom) listAccepts(lines recent.Lines, index int64) (accepts recent.L
 // listMatches returns the first match index of each other voter that covers an entry, in the order of a leader's lines.
 func (s *Symptom) listMatches(lines recent.Lines, index int64) (rows recent.Lines) {
 	for _, n := range s.Voters {
-		row := lines.With(n).Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match >= index }).First()
+		row := lines.With(n).Of(raftdiag.ProgressRow).Find(func(l *recent.Line) bool { return l.Match >= index })
 		if row != nil && n != row.Node {
 			rows = append(rows, row)
 		}

@@ -250,7 +250,7 @@ var MatchTooHigh = &Rule{
 
 func findHighMatch(k *link) *Finding {
 	rows := k.leader.Of(raftdiag.ProgressRow)
-	row := rows.Where(func(l *recent.Line) bool { return l.Match == rows.Last().Match }).First()
+	row := rows.Find(func(l *recent.Line) bool { return l.Match == rows.Last().Match })
 	if row == nil || row.Match <= k.CommitAt(k.End) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0 {
 		return nil
 	}
@@ -267,7 +267,7 @@ func findHighMatch(k *link) *Finding {
 		return nil
 	}
 	f := blame(row, 1, rule.Values{"peer": k.peer(), "got.index": row.Match, "want.index": most},
-		mark(sent.Where(func(l *recent.Line) bool { return l.End() == most }).First(), "the highest that it has sent"),
+		mark(sent.Find(func(l *recent.Line) bool { return l.End() == most }), "the highest that it has sent"),
 		expect(row, "should be at most %d", most))
 	if most > k.CommitAt(k.End) { // it has accepted entries that do not commit either
 		return f.in(ProgressPart, CommitPart)

@@ -234,7 +234,7 @@ func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 		}
 
 		// A term that the node has adopted is its current one. It then should not lead, which is another bug.
-		first := run.After(ask).Where(func(o *recent.Line) bool { return o.Term == l.Term && o.Kind != raftdiag.Proposed }).First()
+		first := run.After(ask).Find(func(o *recent.Line) bool { return o.Term == l.Term && o.Kind != raftdiag.Proposed })
 		isInvented := l.Term > ask.Term && first.Kind == raftdiag.Sent
 		return l.Term < ask.Term || isInvented
 	})

@@ -121,7 +121,7 @@ func findRepeatedSnapshots(k *link) *Finding {
 		return nil
 	}
 
-	applied := k.own.After(received[0]).Of(raftdiag.Applied).Where(func(l *recent.Line) bool { return l.Index >= received[0].Index }).First()
+	applied := k.own.After(received[0]).Of(raftdiag.Applied).Find(func(l *recent.Line) bool { return l.Index >= received[0].Index })
 	if applied == nil || len(sent.Since(applied.At+handling)) < repeated-1 || k.leader.Since(applied.At).Any((*recent.Line).HasEntries) {
 		return nil
 	}

@@ -170,9 +170,9 @@ func findNeedlessStepDowns(s *Symptom) *Finding {
 	count := 0
 	for _, r := range s.Reigns {
 		lines := s.Of(r.Leader)
-		quit := lines.After(r.Lines[0]).Of(raftdiag.RoleChanged, raftdiag.Booted).Where(func(l *recent.Line) bool {
+		quit := lines.After(r.Lines[0]).Of(raftdiag.RoleChanged, raftdiag.Booted).Find(func(l *recent.Line) bool {
 			return l.Role != raftdiag.Leader
-		}).First()
+		})
 		if quit == nil || quit.Role != raftdiag.Follower || quit.Term != r.Term {
 			continue
 		}

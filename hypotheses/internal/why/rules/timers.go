@@ -127,7 +127,7 @@ type takeover struct {
 func (s *Symptom) listTakeovers() (list []takeover) {
 	for k := range s.Reigns {
 		r := &s.Reigns[k]
-		ask := s.All.Since(r.Start()).Sent(raftdiag.MsgVote).Where(func(l *recent.Line) bool { return l.Term > r.Term }).First()
+		ask := s.All.Since(r.Start()).Sent(raftdiag.MsgVote).Find(func(l *recent.Line) bool { return l.Term > r.Term })
 		if ask == nil || ask.At < s.Since-2*s.Grace {
 			continue
 		}

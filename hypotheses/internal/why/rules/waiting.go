@@ -157,7 +157,7 @@ func (s *Symptom) listWaitsToCommit(n raftdiag.NodeID) (waits []wait) {
 		entries := r.Lines.Since(s.Since - handling).Of(raftdiag.Proposed)
 		for _, entry := range entries[:min(len(entries), most)] {
 			later := r.Lines.After(entry)
-			commit := later.Of(raftdiag.Committed).Where(func(l *recent.Line) bool { return l.Commit >= entry.Index }).First()
+			commit := later.Of(raftdiag.Committed).Find(func(l *recent.Line) bool { return l.Commit >= entry.Index })
 			accepts := s.listAccepts(later, entry.Index)
 			if len(accepts) == 0 { // the appends may lack their indexes
 				accepts = s.listMatches(later, entry.Index)
