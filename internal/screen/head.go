@@ -122,11 +122,14 @@ func (b *builder) describeTime() string {
 		return "At " + b.Clock(from) + "."
 	}
 
-	ends := phrase.Plural(logs, "log ends", "logs end")
+	start, lasted := b.Clock(from), phrase.Duration(end.Sub(from))
 	if answer.MayLackStart(b.group) {
-		return fmt.Sprintf("Since %s or earlier, at least %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), ends)
+		start, lasted = start+" or earlier", "at least "+lasted
 	}
-	return fmt.Sprintf("Since %s, %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), ends)
+	if logs > 1 && mayEndOnOtherClock(b.report.Inputs, from) {
+		return "Since " + start + "."
+	}
+	return fmt.Sprintf("Since %s, %s before the %s.", start, lasted, phrase.Plural(logs, "log ends", "logs end"))
 }
 
 // describeExtent gives the period that an all-clear covers, so that a short log is not mistaken for a healthy cluster.

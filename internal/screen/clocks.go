@@ -1,0 +1,43 @@
+package screen
+
+import (
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+)
+
+// mayEndOnOtherClock reports whether one node's logs begin after a moment, and after all other logs have ended. Nothing then shows
+// that the clocks agree, so the time from that moment to the end of the logs may be only their offset.
+func mayEndOnOtherClock(inputs []raftdiag.Input, moment time.Time) bool {
+	var latest raftdiag.Input
+	for _, in := range inputs {
+		if endOfInput(in).After(endOfInput(latest)) {
+			latest = in
+		}
+	}
+	if latest.Node == nil {
+		return false
+	}
+
+	start, othersEnd := endOfInput(latest), time.Time{}
+	for _, in := range inputs {
+		first, last := phrase.ParseTime(in.First), endOfInput(in)
+		isOwn := in.Node != nil && *in.Node == *latest.Node // rotated files share a clock
+		switch {
+		case isOwn && !first.IsZero() && first.Before(start):
+			start = first
+		case !isOwn && last.After(othersEnd):
+			othersEnd = last
+		}
+	}
+	return !othersEnd.IsZero() && start.After(othersEnd) && start.After(moment)
+}
+
+// endOfInput returns the time of the last line, which is zero if there is none.
+func endOfInput(in raftdiag.Input) time.Time {
+	if in.LastLine != "" {
+		return phrase.ParseTime(&in.LastLine)
+	}
+	return phrase.ParseTime(in.Last)
+}
