@@ -2,6 +2,7 @@ package main
 
 import (
 	_ "embed"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -92,12 +93,18 @@ func generatedCalls(clusters int) writer {
 // generatedIncidents writes one log of one group. It has fewer than n incidents if the size is too small for them.
 func generatedIncidents(n int) writer {
 	return func(o options, dir string) ([]string, int64, error) {
-		log := loggen.Incidents(min(n, int(o.size/loggen.IncidentSize)), o.size)
 		path := filepath.Join(dir, "app.log")
 		if err := os.MkdirAll(dir, 0o700); err != nil {
 			return nil, 0, err
 		}
-		return []string{path}, int64(len(log)), os.WriteFile(path, log, 0o600)
+		f, err := os.Create(path)
+		if err != nil {
+			return nil, 0, err
+		}
+
+		// A log in memory would count towards the peak of each later command; see [peak.Of].
+		size, err := loggen.WriteIncidents(f, min(n, int(o.size/loggen.IncidentSize)), o.size)
+		return []string{path}, size, errors.Join(err, f.Close())
 	}
 }
 

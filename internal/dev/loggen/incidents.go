@@ -1,7 +1,10 @@
 package loggen
 
 import (
+	"bufio"
+	"bytes"
 	"fmt"
+	"io"
 	"time"
 )
 
@@ -17,13 +20,26 @@ const (
 
 // Incidents returns one log of three nodes, in the documented statements, with one proposal a second. The replies to the leader
 // are lost n times, at even intervals. Healthy time fills the log to at least size bytes.
-func Incidents(n int, size int64) []byte { return writeIncidents(n, size, false) }
+func Incidents(n int, size int64) []byte { return formatIncidents(n, size, false) }
 
 // Elections is like [Incidents], but each incident ends with an election, which node 1 wins again.
-func Elections(n int, size int64) []byte { return writeIncidents(n, size, true) }
+func Elections(n int, size int64) []byte { return formatIncidents(n, size, true) }
 
-func writeIncidents(n int, size int64, hasElections bool) []byte {
-	l := incidentLog{text: make([]byte, 0, size+IncidentSize), term: 1}
+// WriteIncidents is like [Incidents], but does not hold the log in memory. It returns its size.
+func WriteIncidents(to io.Writer, n int, size int64) (int64, error) {
+	w := bufio.NewWriter(to)
+	written := writeIncidents(w, n, size, false)
+	return written, w.Flush()
+}
+
+func formatIncidents(n int, size int64, hasElections bool) []byte {
+	text := bytes.NewBuffer(make([]byte, 0, size+IncidentSize))
+	writeIncidents(text, n, size, hasElections)
+	return text.Bytes()
+}
+
+func writeIncidents(w io.Writer, n int, size int64, hasElections bool) (written int64) {
+	l := incidentLog{out: w, term: 1}
 	for i := range int64(n) {
 		l.runUntil(size * (i + 1) / int64(n+1))
 		for range lostBeats {
@@ -35,12 +51,13 @@ func writeIncidents(n int, size int64, hasElections bool) []byte {
 	}
 
 	l.runUntil(size)
-	return l.text
+	return l.size
 }
 
 // Peers returns the log of one incident, whose leader also sends an append to each of n peers that never reply.
 func Peers(n int) []byte {
-	l := incidentLog{term: 1}
+	var text bytes.Buffer
+	l := incidentLog{out: &text, term: 1}
 	l.runUntil(0)
 
 	for i := range n {
@@ -49,7 +66,7 @@ func Peers(n int) []byte {
 	for range lostBeats {
 		l.beat(false)
 	}
-	return l.text
+	return text.Bytes()
 }
 
 const (
@@ -61,7 +78,9 @@ const (
 
 // An incidentLog is the log of a cluster that node 1 leads.
 type incidentLog struct {
-	text         []byte
+	out          io.Writer
+	size         int64
+	line         []byte
 	beats        int
 	now          time.Duration
 	term         int
@@ -70,7 +89,7 @@ type incidentLog struct {
 
 // runUntil logs healthy time, until the log has size bytes and the last incident is over.
 func (l *incidentLog) runUntil(size int64) {
-	for i := 0; i < healthyBeats || int64(len(l.text)) < size; i++ {
+	for i := 0; i < healthyBeats || l.size < size; i++ {
 		l.beat(true)
 	}
 }
@@ -115,6 +134,8 @@ func (l *incidentLog) say(node int, message, fields string, args ...any) {
 	l.now += 10 * time.Microsecond
 	at := time.Date(2026, 3, 4, 0, 0, 0, 0, time.UTC).Add(l.now).Format("2006-01-02T15:04:05.000000Z")
 
-	l.text = fmt.Appendf(l.text, `{"time":%q,"level":"INFO","msg":%q,"node":%d`, at, message, node)
-	l.text = append(fmt.Appendf(l.text, fields, args...), "}\n"...)
+	l.line = fmt.Appendf(l.line[:0], `{"time":%q,"level":"INFO","msg":%q,"node":%d`, at, message, node)
+	l.line = append(fmt.Appendf(l.line, fields, args...), "}\n"...)
+	l.size += int64(len(l.line))
+	_, _ = l.out.Write(l.line) // Flush reports the error
 }
