@@ -51,7 +51,7 @@ func NewSource(r *raftdiag.Report) *Source {
 			s.logs++
 		}
 		s.isDateGuessed = s.isDateGuessed || in.IsDateGuessed
-		first, last := phrase.ParseTime(in.First), phrase.ParseTime(new(cmp.Or(in.LastLine, deref(in.Last))))
+		first, last := phrase.ParseTime(in.First), endOfInput(in)
 		if !first.IsZero() && (s.from.IsZero() || first.Before(s.from)) {
 			s.from = first
 		}

@@ -30,9 +30,17 @@ func TestNoDurationAcrossUnrelatedClocks(t *testing.T) {
 		"one log":                 {[]raftdiag.Input{log("2", 20, 30)}, true},
 	} {
 		r, a := &raftdiag.Report{Inputs: c.inputs}, &raftdiag.Answer{State: raftdiag.Down, Since: at(10)}
-		got := fmt.Sprint(screen.Of(answer.NewSource(r), r, a, nil, screen.Options{}).Lines)
-		if !strings.Contains(got, "Since 08:10:00") || strings.Contains(got, "20 min before") != c.hasDuration {
-			t.Errorf("%s: %s", name, got)
+		a.UnknownError = &raftdiag.ErrorLine{Last: raftdiag.Quote{Source: "a.log", Line: 3, Time: *at(10)}, Message: "no space"}
+		g := &raftdiag.Group{Incidents: []raftdiag.Incident{{Start: at(1), End: at(2)}, {Start: at(10), Ongoing: true}}}
+
+		s := screen.Of(answer.NewSource(r), r, a, g, screen.Options{})
+		if !strings.Contains(fmt.Sprint(s.Lines), "Since 08:10:00") {
+			t.Errorf("%s: no start in %q", name, s.Lines)
+		}
+		for _, part := range []any{s.Lines, s.Incidents, s.Notes} {
+			if got := fmt.Sprint(part); strings.Contains(got, "20 min") != c.hasDuration {
+				t.Errorf("%s: %s", name, got)
+			}
 		}
 	}
 }

@@ -126,7 +126,7 @@ func (b *builder) describeTime() string {
 	if answer.MayLackStart(b.group) {
 		start, lasted = start+" or earlier", "at least "+lasted
 	}
-	if logs > 1 && mayEndOnOtherClock(b.report.Inputs, from) {
+	if logs > 1 && b.MayEndOnOtherClock(from) {
 		return "Since " + start + "."
 	}
 	return fmt.Sprintf("Since %s, %s before the %s.", start, lasted, phrase.Plural(logs, "log ends", "logs end"))

@@ -93,7 +93,7 @@ func describeTimes(source *answer.Source, g *raftdiag.Group, x *raftdiag.Inciden
 	}
 
 	switch {
-	case x.Start == nil && x.Ongoing:
+	case x.Ongoing && (x.Start == nil || source.MayEndOnOtherClock(from)):
 		return start, "ongoing"
 	case x.Ongoing:
 		return start, phrase.Duration(max(source.Extent().To.Sub(from), 0)) + ", ongoing"

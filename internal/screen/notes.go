@@ -164,7 +164,7 @@ func (b *builder) describeUnknownError(e *raftdiag.ErrorLine) string {
 	if e.Lines > 1 {
 		text += ", the last of " + phrase.Count(e.Lines)
 	}
-	if at := phrase.ParseTime(&e.Last.Time); !at.IsZero() && b.To.Sub(at).Minutes() >= 1 {
+	if at := phrase.ParseTime(&e.Last.Time); !at.IsZero() && b.To.Sub(at).Minutes() >= 1 && !b.MayEndOnOtherClock(at) {
 		text += ", " + phrase.Duration(b.To.Sub(at)) + " before the end"
 	}
 	return strings.TrimSpace(text + `: "` + shownMessage(e.Last, e.Message) + `". ` + e.Reason)

@@ -1,17 +1,18 @@
-package screen
+package answer
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
-// mayEndOnOtherClock reports whether one node's logs begin after a moment, and after all other logs have ended. Nothing then shows
+// MayEndOnOtherClock reports whether one node's logs begin after a moment, and after all other logs have ended. Nothing then shows
 // that the clocks agree, so the time from that moment to the end of the logs may be only their offset.
-func mayEndOnOtherClock(inputs []raftdiag.Input, moment time.Time) bool {
+func (s *Source) MayEndOnOtherClock(moment time.Time) bool {
 	var latest raftdiag.Input
-	for _, in := range inputs {
+	for _, in := range s.report.Inputs {
 		if endOfInput(in).After(endOfInput(latest)) {
 			latest = in
 		}
@@ -21,7 +22,7 @@ func mayEndOnOtherClock(inputs []raftdiag.Input, moment time.Time) bool {
 	}
 
 	start, othersEnd := endOfInput(latest), time.Time{}
-	for _, in := range inputs {
+	for _, in := range s.report.Inputs {
 		first, last := phrase.ParseTime(in.First), endOfInput(in)
 		isOwn := in.Node != nil && *in.Node == *latest.Node // rotated files share a clock
 		switch {
@@ -36,8 +37,5 @@ func mayEndOnOtherClock(inputs []raftdiag.Input, moment time.Time) bool {
 
 // endOfInput returns the time of the last line, which is zero if there is none.
 func endOfInput(in raftdiag.Input) time.Time {
-	if in.LastLine != "" {
-		return phrase.ParseTime(&in.LastLine)
-	}
-	return phrase.ParseTime(in.Last)
+	return phrase.ParseTime(new(cmp.Or(in.LastLine, deref(in.Last))))
 }
