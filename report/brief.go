@@ -374,8 +374,9 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 
 // offerNarrow offers the forms of the last rows for an answer without a cause. Each also says how to get the full report.
 func (f *fitter) offerNarrow(more *screenPart, s *screen.Screen, o Options) {
+	// A second row must not displace a warning, or a note that limits the answer. Those have been offered already.
 	offer := func(full, narrow string) {
-		f.offer(rankMore, more, func(p *page) {
+		f.offer(rankWarning, more, func(p *page) {
 			p.line(styled(strong, "More: "), styled(normal, full))
 			p.writeRuns([]span{styled(normal, p.displayText("      "+narrow))})
 		})

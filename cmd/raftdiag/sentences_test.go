@@ -38,3 +38,25 @@ func TestScreenSentences(t *testing.T) {
 		})
 	}
 }
+
+func TestSecondCommandDoesNotHideOtherIncidents(t *testing.T) {
+	r := diagnoseVirtually(t, 10*time.Second, "step-error:for=2s", "drop-responses:at=6s")
+	for rows := 10; rows <= 24; rows++ {
+		var short, long strings.Builder
+		o := report.Options{Width: 80, Rows: rows, Command: "raftdiag analyze"}
+		if err := report.Brief(&short, r, o); err != nil {
+			t.Fatal(err)
+		}
+
+		o.Arguments = "logs/" // the commands then take two rows
+		if err := report.Brief(&long, r, o); err != nil {
+			t.Fatal(err)
+		}
+
+		const note = "1 other incident"
+		hasRoom := rows == 24 || strings.Contains(short.String(), note)
+		if hasRoom && !strings.Contains(long.String(), note) {
+			t.Errorf("%d rows lack %q:\n%s", rows, note, &long)
+		}
+	}
+}
