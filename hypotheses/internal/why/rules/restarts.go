@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
@@ -98,6 +99,19 @@ func (s *Symptom) findLoss(n raftdiag.NodeID) *Finding {
 	return nil
 }
 
+// hearsIntactMajority reports whether the last leader has a majority with the running followers that have lost no entries, and that
+// respond after a moment.
+func (s *Symptom) hearsIntactMajority(since time.Duration) bool {
+	received, count := s.Reign.Lines.Since(since).Received(), 1
+	for _, n := range s.Voters {
+		responds := n != s.Reign.Leader && received.With(n).Any(func(l *recent.Line) bool { return l.Type.IsResponse() })
+		if responds && s.Runs(n) && s.findLoss(n) == nil {
+			count++
+		}
+	}
+	return count >= s.Majority()
+}
+
 // findLostLog returns a node's loss of entries if that explains the symptom.
 func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
 	// Without a restart, the entries may never have been stored, which later rules tell.
@@ -111,9 +125,15 @@ func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
 		return nil
 	}
 
-	// A hand-written leader can refill one follower whose disk is new. If it does not, that is the bug to fix first.
+	// A follower's restart does not explain an outage that began before it, if the leader does not need that follower.
 	start := s.Of(n).Of(raftdiag.Booted).Last()
 	isLedThroughout := start != nil && s.HasLeader() && s.Reign.Start() < start.At && s.Reign.Leader != n
+	isDuringOutage := isLedThroughout && s.IsDown && s.Since < start.At
+	if isDuringOutage && s.hearsIntactMajority(start.At) {
+		return nil
+	}
+
+	// A hand-written leader can refill one follower whose disk is new. If it does not, that is the bug to fix first.
 	isRefillable := !s.IsOnLibrary && isLedThroughout && start.Term <= 0
 	if k := s.findLink(n); isRefillable && k != nil && k.listLastingRejections() != nil {
 		return nil
