@@ -162,7 +162,7 @@ func runForOutcome(dir, command string) (outcome, stderr string) {
 	args := strings.Fields(command)
 	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Dir, cmd.Stderr = dir, &errors
-	if slices.Contains(args, "-race") { // conda's Go 1.19 has cgo off, and names a compiler of its own
+	if slices.Contains(args, "-race") { // conda's Go has cgo off, and names a compiler of its own
 		cmd.Env = append(cmd.Environ(), "CGO_ENABLED=1", "CC=gcc")
 	}
 
