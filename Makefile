@@ -44,7 +44,10 @@ bench: ## the whole program's speed and memory beside DuckDB, ripgrep and wc
 	$(GO) run ./internal/dev/bench
 
 profile: ## regenerate the PGO profile of releases and benchmarks; run it after changing hot code
-	$(GO) test -trimpath ./cmd/raftdiag -run '^$$' -bench BenchmarkAnalyze -benchtime 10s -cpu 1 -cpuprofile cmd/raftdiag/release.pgo -o /dev/null
+	mkdir -p bin
+	$(GO) test -trimpath ./cmd/raftdiag -run '^$$' -bench BenchmarkAnalyze -benchtime 10s -cpu 1 -cpuprofile bin/cpu.pprof -o bin/raftdiag.test
+	@# Naming the binary replaces its temporary path in the profile.
+	$(GO) tool pprof -proto -symbolize=none -output cmd/raftdiag/release.pgo bin/raftdiag.test bin/cpu.pprof
 
 same: ## list the outputs that differ from those of BASE (the merge base with main); ARGS='-sample -diff FOLDER'
 	$(GO) run ./internal/dev/same -base "$(BASE)" $(ARGS)
