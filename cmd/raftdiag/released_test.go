@@ -421,7 +421,7 @@ func TestReleasedCheck(t *testing.T) {
 		if err := errors.Join(json.Unmarshal(got, &is), json.Unmarshal(want, &was)); err != nil {
 			t.Fatal(err)
 		}
-		if !keepsFields(is, was, "") {
+		if !keepsFields(is, was, "", changingFields) {
 			t.Errorf("%s: got\n%s\nwant the fields of\n%s", name, got, want)
 		}
 	}
@@ -430,8 +430,9 @@ func TestReleasedCheck(t *testing.T) {
 // changingFields are those of check that have wording, or count the rules of a release. Only their type is stable.
 var changingFields = []string{"text", "remedy", "otherwise", "where", "adds", "code", "read", "rules", "testable"}
 
-// keepsFields reports whether is has all fields and items of was, which is the value of key. A later release may add more.
-func keepsFields(is, was any, key string) bool {
+// keepsFields reports whether is has all fields and items of was, which is the value of key. A later release may add more,
+// and change the values of the keys in changing.
+func keepsFields(is, was any, key string, changing []string) bool {
 	if reflect.TypeOf(is) != reflect.TypeOf(was) {
 		return false
 	}
@@ -439,18 +440,55 @@ func keepsFields(is, was any, key string) bool {
 	switch was := was.(type) {
 	case map[string]any:
 		for name, value := range was {
-			if kept, ok := is.(map[string]any)[name]; !ok || !keepsFields(kept, value, name) {
+			if kept, ok := is.(map[string]any)[name]; !ok || !keepsFields(kept, value, name, changing) {
 				return false
 			}
 		}
 	case []any:
 		for _, item := range was {
-			if !slices.ContainsFunc(is.([]any), func(kept any) bool { return keepsFields(kept, item, key) }) {
+			if !slices.ContainsFunc(is.([]any), func(kept any) bool { return keepsFields(kept, item, key, changing) }) {
 				return false
 			}
 		}
 	default:
-		return is == was || slices.Contains(changingFields, key)
+		return is == was || slices.Contains(changing, key)
 	}
 	return true
+}
+
+// The binary of 0.11 ran raftdiag stress on examples/paperkv, and wrote the report NAME.json.gz on each folder NAME. The logs in
+// additions/ have every optional addition to the statements, with the events that it read. Never write them again.
+const releasedStress = "testdata/released/524daaf8"
+
+func TestReleasedAdditions(t *testing.T) {
+	checkReleasedLogs(t, releasedFolder(t, releasedStress, "additions"), 2)
+}
+
+func TestReleasedStress(t *testing.T) {
+	// These have wording, a choice of evidence, or a judgement. Only their type is stable.
+	changing := []string{"summary", "next_step", "staged", "repeat", "says", "text", "source", "line", "time", "standing"}
+
+	for name, code := range map[string]int{"passed": 0, "stalled": 1, "lost": 3} {
+		t.Run(name, func(t *testing.T) {
+			stored := readUnpacked(t, filepath.Join(releasedStress, name+".json.gz"))
+			decoder := json.NewDecoder(bytes.NewReader(stored))
+			decoder.DisallowUnknownFields()
+			if err := decoder.Decode(&raftdiag.Report{}); err != nil {
+				t.Errorf("the stored report: %v", err)
+			}
+
+			dir := unpackReleased(t, filepath.Join(releasedStress, name, "*.gz"))
+			result := Run(t, dir, nil, "analyze", ".", "-o", "json")
+			var is, was struct{ Groups []map[string]any }
+			if err := errors.Join(json.Unmarshal(result.Out, &is), json.Unmarshal(stored, &was)); err != nil || result.Code != code {
+				t.Fatalf("exit code %d, want %d: %v: %s", result.Code, code, err, result.Err)
+			}
+
+			for _, key := range []string{"accounts", "audit", "stress"} {
+				if got, want := is.Groups[0][key], was.Groups[0][key]; !keepsFields(got, want, key, changing) {
+					t.Errorf("%s: got\n%v\nwant the fields of\n%v", key, got, want)
+				}
+			}
+		})
+	}
 }
