@@ -12,7 +12,9 @@ import (
 func takeJournal(paths []string) (logs []string, j *journal.Journal, err error) {
 	taken := ""
 	for _, path := range paths {
-		switch found := journal.Find(path); {
+		switch found, err := journal.Find(path); {
+		case err != nil:
+			return nil, nil, exit.Usagef("%w", err)
 		case found == "":
 			logs = append(logs, path)
 		case taken == "":

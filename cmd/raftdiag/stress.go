@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -107,7 +108,7 @@ func (f *stressFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	fmt.Fprintln(f.Progress)
 
-	if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: []string{journal.Find(f.Dir)}}); err != nil {
+	if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: []string{filepath.Join(f.Dir, journal.FileName)}}); err != nil {
 		return err
 	}
 	q := analysis.Query{Inputs: []string{f.Dir}, Formats: f.Formats, FormatFiles: f.formatFiles, Module: gotest.FindModule(".")}

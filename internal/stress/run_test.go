@@ -61,7 +61,7 @@ func (c mockCase) run(ctx context.Context, t *testing.T, dir string) (*journal.J
 		eventually(t, "a node is gone", func() bool { return syscall.Kill(pid, 0) != nil })
 	}
 
-	j, err := journal.Read(journal.Find(out))
+	j, err := journal.Read(filepath.Join(out, journal.FileName))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/majority"
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 )
 
@@ -108,7 +109,7 @@ func (r *run) startAll(roles) error {
 	}
 
 	if result := r.clients.call(r.Setup, r.nodes[0], neverWritten-1); !result.ok {
-		return exit.Usagef("--setup failed: %q (hint: it runs once, so let it retry until the nodes are ready)", result.output)
+		return exit.Usagef("--setup failed: %q (hint: it runs once, so let it retry until the nodes are ready)", secrets.Hide(result.output))
 	}
 	r.clients.writers.Store(1)
 	return nil

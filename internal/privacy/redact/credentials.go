@@ -5,6 +5,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
+	"github.com/raftdiag/raftdiag/internal/text/shell"
 )
 
 // ShownReport returns r as the outputs for people show it: without credentials, unless its lines are to be quoted whole.
@@ -53,7 +55,7 @@ func (h hider) visitText(v reflect.Value) (copied reflect.Value) {
 	s := v.String()
 	hidden, ok := h.texts[s]
 	if !ok {
-		hidden = secrets.Hide(s)
+		hidden = hideText(s)
 		h.texts[s] = hidden
 	}
 
@@ -61,6 +63,20 @@ func (h hider) visitText(v reflect.Value) (copied reflect.Value) {
 		copied = reflect.ValueOf(hidden).Convert(v.Type())
 	}
 	return copied
+}
+
+// hideText masks one text. The command that repeats a step of raftdiag stress has the user's commands as its arguments. Their quoting
+// would disguise a credential, and a mask could take a closing quote with it, so each is masked unquoted.
+func hideText(s string) string {
+	words, ok := journal.SplitRepeat(s)
+	if !ok {
+		return secrets.Hide(s)
+	}
+
+	for i, word := range words {
+		words[i] = secrets.HideInCommand(word)
+	}
+	return shell.Join(words)
 }
 
 func (h hider) visitPointer(v reflect.Value) (copied reflect.Value) {

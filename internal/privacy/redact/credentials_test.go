@@ -34,3 +34,18 @@ func TestHideCredentials(t *testing.T) {
 		t.Errorf("got %v from %v", got, names)
 	}
 }
+
+func TestHideInRepeat(t *testing.T) {
+	for whole, want := range map[string]string{
+		`--write 'put --token='\''a b'\''' --read 'get; get --token=ab' --steps steady`: `--write 'put --token=***' --read 'get; get --token=***' --steps steady`,
+
+		// These only begin like that command.
+		`was given --token abc1`:       `was given --token ***`,
+		`'--token=abc1 --steps steady`: `'--token=*** --steps steady`,
+	} {
+		const start = "raftdiag stress Procfile "
+		if got := HideCredentials(start + whole); got != start+want || HideCredentials(got) != got {
+			t.Errorf("got  %s\nwant %s", got, start+want)
+		}
+	}
+}

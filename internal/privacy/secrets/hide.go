@@ -40,7 +40,8 @@ func Hide(text string) string {
 
 // hints has a part of each match of a rule, in lower case.
 var hints = []string{"pass", "pwd", "secret", "token", "credential", "auth", "cookie", "encrypt", "key",
-	"sig=", `sig"`, `sig\`, "signature", "://", `\/`, "@tcp(", "@unix(", "-u ", "-u=", "--user", "bearer", "basic",
+	"sig=", `sig"`, `sig\`, "signature", "://", `\/`, "@tcp(", "@unix(", "bearer", "basic",
+	"-u ", "-u=", "fu ", "su ", "ku ", "lu ", "iu ", "vu ", "-user", " -a ", " -p",
 	"xox", "xapp-", "glpat-", "github_pat_", "aiza", "ya29.", "npm_",
 	"sk-", "k_live_", "asia", "akia", "slack", "hvs.", "hvb.", "hvr.", "swm", "ghp_", "gho_", "ghu_", "ghs_", "ghr_", "eyj", "=="}
 
@@ -63,6 +64,9 @@ func mayBeLineOfKey(text string) bool {
 	}
 	return false
 }
+
+// maskedWord matches a secret that [HideInCommand] has masked, with the operator that follows it.
+var maskedWord = regexp.MustCompile(`^\*\*\*'?[;&|<>)]`)
 
 var colour = regexp.MustCompile(`(?:\x1b|\\u001[bB])\[[\d;]*m`)
 
@@ -91,14 +95,16 @@ func (f finder) hide(text string) string {
 
 		from, to := at+m[2*f.group], at+m[2*f.group+1]
 		at = to
-		if !strings.HasPrefix(text[to:], `"`) { // the punctuation of the sentence stays
-			to = from + len(strings.TrimRight(text[from:to], ":.…"))
+		if !strings.HasPrefix(text[to:], `"`) { // the punctuation of the sentence stays, and so does a closing quote
+			to = from + len(strings.TrimRight(text[from:to], ":.…'"))
 		}
 
 		found := match{before: text[max(from-context, 0):from], value: text[from:to], after: text[to:min(to+context, len(text))]}
 		switch {
 		case found.isNextField() && m[2*f.group] > 0: // the search goes on in that field, which may have a secret itself
 			at = from
+		case maskedWord.MatchString(found.value): // and here in the next command
+			at = from + len(Mask)
 		case !found.isOrdinary():
 			out.WriteString(text[written:from] + Mask)
 			written = to

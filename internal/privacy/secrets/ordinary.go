@@ -19,6 +19,9 @@ var (
 	// publicName matches the tokens that grant no access. Members with different cluster tokens form different clusters.
 	publicName = regexp.MustCompile(`(?i)(?:initial.cluster|fenc(?:e|ing)|unexpected|unrecognized).?token\W*$`)
 
+	// urlFlag matches a -u that has a URL, and no user.
+	urlFlag = regexp.MustCompile(`-u ["']?(?:rediss?|https?):$`)
+
 	hash = regexp.MustCompile(`^[0-9a-f]{64}$`)
 
 	// quotedObject matches what precedes the name of an object, as in Kubernetes' `secret "etcd-tls" not found`.
@@ -57,6 +60,8 @@ func (m match) isOrdinary() bool {
 		return true
 	case strings.TrimSpace(m.before) == "":
 		return hash.MatchString(m.value) || errorName.MatchString(m.value)
+	case urlFlag.MatchString(m.before) && strings.HasPrefix(m.value, "//"):
+		return true
 	case strings.HasSuffix(m.before, "://"):
 		return m.isPublicPartOfURL()
 	case strings.HasSuffix(m.before, " ") && !strings.HasSuffix(m.before, "= "):

@@ -51,17 +51,33 @@ const (
 	host = `[A-Za-z0-9*_]([A-Za-z0-9._-]*[A-Za-z0-9])?`
 )
 
+// Clients take a password behind short flags, which mean something else to other programs.
+const (
+	userFlag    = `(-[fsSkLiv]*u|--(proxy-)?user)` // USER:PASSWORD, also at the end of curl's switches
+	redisClient = `(redis|valkey|keydb)-(cli|benchmark)`
+	mysqlClient = `(mysql|mysqladmin|mysqlsh|mariadb|obclient)`
+	otherClient = `(mongo|mongosh|y?cqlsh|cypher-shell|sshpass)`
+
+	otherWords = `( [^|;&]*)? `
+	clientFlag = `(` + redisClient + otherWords + `-a +|` + mysqlClient + otherWords + `-p|` + otherClient + otherWords + `-p +)`
+)
+
 // credentials lists passwords, tokens and keys.
 func credentials() []rule {
 	// What leads to a quoted value: password="x", "password": "x", PASSWORD 'x',
 	// password: Some("x"), {password,<<"x">>} and "--password","x".
 	quoted := `(` + name + `(\\*["']?` + assign + `(\[|Some\(|<<|b)?| +|, *<<)|(` + flag + name + `\\*["']|\{[a-z_]*` + name + `), *)`
+	user := `(^|[ "'])` + userFlag + `[ =]`
+	quoted = `(` + quoted + `|` + clientFlag + `)`
 	return []rule{
 		{before: `-----BEGIN [A-Z ]*PRIVATE KEY-----`, secret: `[^-"]+`},
 		{before: `^[[:space:]]*`, secret: `[A-Za-z0-9+/]{64}|[A-Za-z0-9+/]{16,63}==?`, after: `[[:space:]]*$`}, // a line of a key
 		{before: `:\\*/\\*/`, secret: `[^/"\\[:space:],]+`, after: `@`},
 		{before: `[A-Za-z0-9_]:`, secret: `[^:"[:space:]]+`, after: `@(tcp|unix)\(`},
-		{before: `(^|[ "'])(-u|--user)[ =][^ :"]+:`, secret: bare},
+		{before: user + `\\*"[^ :"]*:`, secret: `[^"\\]+`},
+		{before: user + `'[^ :"']*:`, secret: `[^'"]+`},
+		{before: user + `[^ :"']+:`, secret: bare},
+		{before: clientFlag, secret: bare},
 		{before: `(Bearer|bearer|Basic) +`, secret: `[A-Za-z0-9._~+/=-]+`},
 		// A value is more than a comma or a brace: "msg":"bad token:","term":2 has none.
 		{before: quoted + `"`, secret: `([,}]*([^",}\\]|\\.))+`},

@@ -21,6 +21,12 @@ Config { password: ⟦Some⟧("⟦hunter2⟧") } [{default_pass,<<"⟦guest⟧">
 <password>⟦hunter2⟧</password> ?x=1&token%3D⟦abc⟧
 etcdctl --user root:⟦hunter2⟧ --password ⟦hunter2⟧ -encrypt=⟦abc=⟧ get
 {"error":"EOF: X-Vault-Token: ⟦abc⟧ with Bearer ⟦a.b.c⟧"}
+curl -u "bob:⟦two words⟧" -fsu 'bob:⟦two words⟧' {"run":"curl -u \"bob:⟦hunter2⟧\""}
+curl -su bob:⟦hunter2⟧ n1
+redis-cli -p 7001 -a ⟦hunter⟧ get k | grep -a value; valkey-cli -a '⟦a b⟧'
+mysql -P3306 -p⟦hunter2⟧ db; mysql -p db; mkdir -pvv a
+mariadb -p"⟦a b⟧"
+cqlsh -p ⟦hunter2⟧
 Authorization: Token ⟦abc⟧
 connect https://⟦admin:p@ss⟧@10.0.0.1/ or root:⟦hunter2⟧@tcp(db:3306)/
 join with ⟦SWMTKN-1-abc-def⟧ or ⟦hvs.0123456789abcdefghijkl⟧ or ⟦eyJhbGci.eyJzdWIi.c2ln⟧

@@ -74,9 +74,9 @@ type Writer struct {
 	err  error
 }
 
-// Create begins the journal in dir, which must have none.
+// Create begins the journal in dir, which must have none. Only its owner may read it, since the arguments may have passwords.
 func Create(dir string, nodes, arguments []string) (*Writer, error) {
-	file, err := os.OpenFile(filepath.Join(dir, FileName), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	file, err := os.OpenFile(filepath.Join(dir, FileName), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return nil, err
 	}

@@ -2,11 +2,13 @@ package journal
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -30,28 +32,55 @@ type Journal struct {
 	staged    []string // in the present step
 }
 
-// Find returns the path of the journal that an input is or contains, or the empty string.
-func Find(input string) string {
+// Find returns the path of the journal that an input is or contains, or the empty string. Another program's file of that name is none.
+//
+// One that cannot be read is an error, since the logs alone may look healthy after a run that lost writes.
+func Find(input string) (string, error) {
 	path := input
 	if filepath.Base(input) != FileName {
 		path = filepath.Join(input, FileName)
 	}
 
-	// Reading a pipe would take its first bytes from the parser.
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-		return ""
+	// An input that is itself missing or unreadable is reported with the logs.
+	if _, err := os.Lstat(path); err != nil {
+		return "", nil
 	}
+
+	// Reading a pipe would take its first bytes from the parser.
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		return "", nil
+	}
+	head, err := readHead(path)
+	if err != nil {
+		return "", fmt.Errorf("%w (hint: only the user who ran raftdiag stress may read its journal; or pass only the logs)", err)
+	}
+
+	var header struct{ Schema string }
+	switch {
+	case json.NewDecoder(bytes.NewReader(head)).Decode(&header) == nil && strings.HasPrefix(header.Schema, schemaFamily):
+		return path, nil
+	case isDamaged(head):
+		return "", fmt.Errorf("read %s: the first line is missing or damaged (hint: copy the journal again, or pass only the logs)", path)
+	}
+	return "", nil
+}
+
+func readHead(path string) ([]byte, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return ""
+		return nil, err
 	}
 	defer file.Close()
 
-	var header struct{ Schema string }
-	if json.NewDecoder(io.LimitReader(file, longestLine)).Decode(&header) != nil || !strings.HasPrefix(header.Schema, schemaFamily) {
-		return ""
-	}
-	return path
+	return io.ReadAll(io.LimitReader(file, longestLine))
+}
+
+// ownRecord matches a part of a record that other programs do not write.
+var ownRecord = regexp.MustCompile(`"schema":"` + schemaFamily + `|"what":"[a-z-]+","(?:processes|step|outcome)":`)
+
+// isDamaged reports whether a file without a header is a journal all the same. A full disk or a power loss leaves its first bytes, or zeros.
+func isDamaged(head []byte) bool {
+	return bytes.HasPrefix([]byte(`{"schema":"`+schemaFamily), bytes.TrimRight(head, "\x00\n")) || ownRecord.Match(head)
 }
 
 // Read reads the journal at path. One that breaks off is that of an unfinished run.
@@ -150,8 +179,16 @@ func (j *Journal) finish() {
 		return
 	}
 
-	run.Staged, run.Repeat = strings.Join(j.staged, ", "), "raftdiag stress"
-	for _, word := range append(j.arguments, "--steps", run.Step) {
-		run.Repeat += " " + shell.Quote(word)
+	run.Staged = strings.Join(j.staged, ", ")
+	run.Repeat = repeatStart + shell.Join(append(j.arguments, "--steps", run.Step))
+}
+
+const repeatStart = "raftdiag stress "
+
+// SplitRepeat returns the words of a text, if that is the Repeat of a run.
+func SplitRepeat(text string) (words []string, ok bool) {
+	if !strings.HasPrefix(text, repeatStart) || !strings.Contains(text, " --steps ") {
+		return nil, false
 	}
+	return shell.Split(text)
 }
