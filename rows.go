@@ -12,6 +12,15 @@ type HypothesisRow struct {
 	// acknowledged the entry (H4), or the commit index (H5). Total is what it is out of. Each is nil where it is not counted.
 	Count *int64 `json:"count,omitempty"`
 	Total *int64 `json:"total,omitempty"`
+
+	// IsInapplicable is set in all five rows if the finding is not a stall, as with a crash or a broken invariant. They are then
+	// undecided, and count nothing.
+	IsInapplicable bool `json:"inapplicable,omitempty"`
+}
+
+// IsNoStall reports whether the rows of an answer do not apply to its finding. a may be nil.
+func (a *Answer) IsNoStall() bool {
+	return a != nil && len(a.Hypotheses) > 0 && a.Hypotheses[0].IsInapplicable
 }
 
 // A Mark is what the lines show of one step of a write.

@@ -10,6 +10,9 @@ type Scene struct {
 	Moment string      `json:"moment,omitempty"` // when Nodes have their states, such as "after the marked line"
 	Before []SceneNode `json:"before,omitzero"`  // the earlier states of the nodes that have lost entries by then
 	Notes  []string    `json:"notes,omitzero"`   // sentences on the notation, and on what is left out
+
+	// IsSecondary is set if the scene is about another finding than the headline's.
+	IsSecondary bool `json:"secondary,omitempty"`
 }
 
 // A SceneNode is the state of a node right after the offending step.

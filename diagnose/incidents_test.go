@@ -157,7 +157,7 @@ func TestPostMortemOfHistory(t *testing.T) {
 		return b.String()
 	}
 
-	want := regexp.MustCompile(`(?s)^## 2 incidents\n.*\| DOWN \| H2 no response \|.*H3 no delivery.*\n## RECOVERED · H3.*#### Incident: H3`)
+	want := regexp.MustCompile(`(?s)^## RECOVERED · H3.*<details>.*# 2 incidents\n.*\| DOWN \| H2 no response \|.*H3 no delivery.*#### Incident: H3`)
 	if text := write(); !want.MatchString(text) || strings.Contains(text, "hunter2") || strings.Contains(text, "(proven)") {
 		t.Error(text)
 	}

@@ -58,11 +58,13 @@ func (l *Logs) drawFindings(a *raftdiag.Answer, g *raftdiag.Group, lives []*time
 		return nil
 	}
 
-	for _, f := range listFindings(a, g) {
+	for i, f := range listFindings(a, g) {
 		s := scene.OfFinding(l.sceneInput(g, lives), f)
 		if s == nil {
 			continue
 		}
+
+		s.IsSecondary = i > 0
 
 		hasProcess := slices.ContainsFunc(s.Steps, func(s raftdiag.SceneStep) bool { return s.IsOfProcess })
 		addsToWrite := f.Rule != "" || s.Moment != "" || hasProcess

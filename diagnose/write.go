@@ -71,6 +71,9 @@ func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timel
 	if a.Unsafe {
 		s.harm = a.Proof
 	}
+	if a.IsNoStall() { // any write that waits belongs to another incident
+		return s
+	}
 
 	// The path of the write would show the changed response, such as a rejection, as the follower's.
 	if d := answer.MainDeviation(g); d != nil && d.Rule == scene.MessageChanged && g.Replay == nil {

@@ -105,7 +105,9 @@ func buildWhole(in Input) *Model {
 	}
 
 	b.history()
-	b.m.Stuck = b.stuck(b.main)
+	if !b.answer.IsNoStall() {
+		b.m.Stuck = b.stuck(b.main)
+	}
 	b.m.Proof = b.proof(b.answer, b.m.Screen)
 	b.m.Culprits = b.culprits(b.main)
 	b.incidents()

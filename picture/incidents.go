@@ -17,7 +17,9 @@ func (b *builder) incidents() {
 	if b.answer == nil {
 		return
 	}
-	b.m.Sequence = b.drawWrite(nil)
+	if !b.answer.IsNoStall() {
+		b.m.Sequence = b.drawWrite(nil)
+	}
 	b.m.Scenes = b.drawScenes(b.answer, b.m.Sequence)
 
 	table := b.m.Screen.Incidents

@@ -113,7 +113,11 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	f.offer(rankHeadline, headline, func(p *page) { p.headline(s, 5) })
 	for i, line := range s.Lines {
 		x, short := f.add(headSection, nil), s.Abridge(line)
-		f.offer(min(rankCause+i*rankLines, rankLines), x, func(p *page) { p.subline(s, short, 3) })
+		rank := min(rankCause+i*rankLines, rankLines)
+		if s.NamesFailedTest(i) {
+			rank = rankHeadline
+		}
+		f.offer(rank, x, func(p *page) { p.subline(s, short, 3) })
 		f.offer(rankFirstNote, x, func(p *page) { p.subline(s, short, 0) })
 		if short != line {
 			f.offer(rankUnabridged, x, func(p *page) { p.subline(s, line, 0) })
@@ -164,12 +168,14 @@ func (f *fitter) addCentre(s *screen.Screen) {
 
 	centre := f.add(tableSection, nil)
 	f.centre = centre
-	f.offer(rankHeadline, centre, func(p *page) { p.writeMarks(s.Hypotheses) })
+	f.offer(rankHeadline, centre, func(p *page) { p.writeOneRow(s) })
 	if s.Members != nil {
 		f.offer(rank, centre, func(p *page) {
-			p.writeMarks(s.Hypotheses)
+			p.writeOneRow(s)
 			p.writeMembers(s)
 		})
+	}
+	if s.Members != nil || s.NoStall != "" {
 		return
 	}
 

@@ -261,6 +261,8 @@ func (d *document) head(s *screen.Screen) {
 		}
 	}
 
+	d.paragraph(styled(normal, s.NoStall))
+
 	var rows [][]span
 	for _, h := range s.Hypotheses {
 		_, t := markTones(h.Mark)

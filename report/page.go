@@ -48,7 +48,7 @@ type Options struct {
 	SourceRoot string
 	// StuckWrite is the write whose timeline PostMortem shows. It may be nil.
 	StuckWrite *WritePath
-	// Scenes are the findings that PostMortem draws. All but the first are folded. It may be nil.
+	// Scenes are the findings that PostMortem draws. All but the headline's are folded. It may be nil.
 	Scenes *[]raftdiag.Scene
 }
 

@@ -21,8 +21,8 @@ const maxOpenProcedure = 25
 // Markdown is [PostMortem] without options, and so without the stuck write's timeline and the command.
 func Markdown(w io.Writer, r *raftdiag.Report) error { return PostMortem(w, r, Options{}) }
 
-// PostMortem writes about one page of Markdown: the incidents if there are several, the first screen with its source excerpt, the
-// timeline of o.StuckWrite, the first of o.Scenes, and the command that o.Arguments complete. The rest follows in one fold.
+// PostMortem writes about one page of Markdown: the first screen with its source excerpt, the timeline of o.StuckWrite, the scene
+// of the headline's finding, and the command that o.Arguments complete. Other incidents and the rest follow in one fold.
 //
 // Paths are relative to the directory that the inputs share. All text that may come from logs is escaped or formatted as
 // code. The document has at most 65,536 characters, so that it fits into a GitHub comment, and lists the sections that were
@@ -44,15 +44,11 @@ func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
 	if s == nil {
 		d.nothingRead(r)
 	} else {
-		if s.Incidents != nil {
-			d.addBlocks("## " + escapeMarkdown(s.Incidents.Title))
-			f.writeIncidents(s.Incidents)
-		}
 		writeFirstPage(d, f, s)
 	}
 
 	d.timeline(o.StuckWrite)
-	if len(scenes) > 0 {
+	if len(scenes) > 0 && !scenes[0].IsSecondary {
 		d.scene(&scenes[0])
 		scenes = scenes[1:]
 	}
@@ -66,6 +62,10 @@ func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
 			d.stacks(s.Code.Stacks)
 		}
 		f.writeAnswer(s, "More evidence")
+		if s.Incidents != nil {
+			d.title(s.Incidents.Title)
+			f.writeIncidents(s.Incidents)
+		}
 	}
 	for i := range scenes {
 		d.scene(&scenes[i])

@@ -105,6 +105,7 @@ var docs = map[string]string{
 	"HypothesisRow.mark":          "shown: the step works; broken: writes stop here; undecided: the lines do not tell; not_reached: writes stop before it",
 	"HypothesisRow.counts":        "what decides the row, as a fragment of a sentence",
 	"HypothesisRow.count":         "messages sent (H1, H2) or received (H3), voters that acknowledged (H4), or the commit index (H5); absent where not counted",
+	"HypothesisRow.inapplicable":  "set in all five rows if the finding is not a stall, as with a crash or a broken invariant; they are then undecided",
 	"HypothesisRow.total":         "what count is out of; absent where not counted",
 
 	"Report.answer": "the answer of the worst affected group; null if no input yielded a Raft event",
@@ -613,6 +614,7 @@ var docs = map[string]string{
 	"Scene.title":             "what a scene from logs is about",
 	"Scene.moment":            "when the nodes have their states",
 	"Scene.before":            "the earlier states of the nodes that have lost entries by then",
+	"Scene.secondary":         "set if it is about another finding than the headline's",
 	"Scene.notes":             "sentences on the notation, and on what is left out",
 	"SceneNode":               "the state of one node",
 	"SceneNode.node":          "its name",

@@ -74,7 +74,7 @@ func (p *page) head(s *screen.Screen) {
 		p.stacks(s.Code.Stacks)
 	}
 
-	if s.Hypotheses != nil || s.Members != nil {
+	if s.Hypotheses != nil || s.NoStall != "" || s.Members != nil {
 		p.blank()
 		p.writeCentre(s)
 	}
@@ -103,11 +103,24 @@ func (p *page) stacks(all []raftdiag.Stack) {
 
 // writeCentre writes the hypotheses or the member table.
 func (p *page) writeCentre(s *screen.Screen) {
+	p.writeNoStall(s)
 	p.writeRows(s.Hypotheses)
-	if s.Hypotheses != nil && s.Members != nil {
+	if (s.Hypotheses != nil || s.NoStall != "") && s.Members != nil {
 		p.blank()
 	}
 	p.writeMembers(s)
+}
+
+// writeOneRow writes the shortest form of the hypotheses.
+func (p *page) writeOneRow(s *screen.Screen) {
+	p.writeNoStall(s)
+	p.writeMarks(s.Hypotheses)
+}
+
+func (p *page) writeNoStall(s *screen.Screen) {
+	if s.NoStall != "" {
+		p.wrap(indent, styled(faint, s.NoStall))
+	}
 }
 
 // writeMarks writes the hypotheses in one line, without their counts.

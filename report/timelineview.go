@@ -53,7 +53,10 @@ func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 		if isAnotherLife := i > 0 && v.Parts[i-1].Transcript.Group == part.Transcript.Group; !isAnotherLife {
 			brief := *part
 			brief.Scenes = part.Scenes[:min(len(part.Scenes), 1)]
-			if len(part.Scenes) > 0 && !part.Write.isHeldUp() { // a write that Raft has completed says nothing about a finding
+			if len(brief.Scenes) > 0 && brief.Scenes[0].IsSecondary {
+				brief.Scenes = nil
+			}
+			if len(brief.Scenes) > 0 && !part.Write.isHeldUp() { // a write that Raft has completed says nothing about a finding
 				brief.Write = nil
 			}
 			p.writePart(&brief, foldLinks(part.Links, part.findLeader()))

@@ -6,6 +6,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
+// NamesFailedTest reports whether s.Lines[i] has the name and the message of a test that failed.
+func (s *Screen) NamesFailedTest(i int) bool {
+	return s.testRun.Outcome == raftdiag.TestFailed && i == s.testLine
+}
+
 // Abridge returns a shorter form of one of s.Lines, for a screen that is short of rows. The line with a test's failure loses
 // the message if the first evidence quotes it, and otherwise the package.
 func (s *Screen) Abridge(line string) string {

@@ -27,7 +27,7 @@ type LatencyTable struct {
 // maxLatencyRows is how many rows the table has: all those of nine nodes under one leader.
 const maxLatencyRows = 30
 
-// addLatency adds what the group's writes take. Beside a failure, the latency of the earlier writes would read as a sign of health, so it
+// addLatency adds what the group's writes take. Beside a fault, the latency of the earlier writes would read as a sign of health, so it
 // is left to the full report.
 func (b *builder) addLatency(s *Screen) {
 	l := b.group.Latency
@@ -37,7 +37,7 @@ func (b *builder) addLatency(s *Screen) {
 	s.Latency = ListLatencies(b.group)
 
 	note := Note{Kind: LatencyNote, Text: describeLatency(l)}
-	if slices.Contains([]Label{OK, Recovered, Impaired}, s.Label) {
+	if s.Label == OK {
 		s.Notes = append(s.Notes, note)
 	} else {
 		s.Details = append(s.Details, note)

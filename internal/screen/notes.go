@@ -134,8 +134,9 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))
 	}
 
+	shown := slices.IndexFunc(b.report.Notes, func(text string) bool { return !s.Label.isFault() || !isRoutineReading(text) })
 	for i, text := range b.report.Notes {
-		add(i == 0, InputNote, text)
+		add(i == shown, InputNote, text)
 	}
 	return notes, details
 }

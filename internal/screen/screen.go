@@ -8,6 +8,7 @@ package screen
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -32,6 +33,7 @@ type Screen struct {
 	IsOfRows bool `json:"-"`
 
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
+	NoStall    string       `json:"no_stall,omitempty"` // the sentence that replaces hypotheses which do not apply
 	Members    *Table       `json:"members,omitempty"`
 
 	EvidenceTitle string     `json:"evidence_title"`
@@ -52,7 +54,8 @@ type Screen struct {
 	Details    []Note         `json:"details"`
 	Procedures []Procedure    `json:"procedures"` // all of them, with the next step
 
-	testRun raftdiag.TestRun // see Abridge
+	testRun  raftdiag.TestRun // see Abridge
+	testLine int              // its index in Lines, or -1
 }
 
 // A Label is the first word of a screen.
@@ -67,6 +70,8 @@ const (
 	Unknown   Label = "UNKNOWN"
 	Unsafe    Label = "UNSAFE"
 )
+
+func (l Label) isFault() bool { return l != OK && l != Unknown }
 
 // LabelOf returns the label of an answer.
 func LabelOf(a *raftdiag.Answer) Label {
@@ -126,15 +131,21 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s.IsOfLogs = b.deviation != nil && g.Replay == nil && len(b.deviation.Stacks) == 0
 	d := cmp.Or(b.deviation, b.suspect())
 	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
-	s.Hypotheses, s.IsOfRows = b.hypotheses(), b.isOfRows()
+	if a.IsNoStall() {
+		s.NoStall = NoStall
+	} else {
+		s.Hypotheses, s.IsOfRows = b.hypotheses(), b.isOfRows()
+	}
 	if !s.IsOfRows {
 		s.Members = b.table()
 	}
 
 	s.Headline, s.Lines = b.head(s)
+	s.testLine = slices.Index(s.Lines, b.describeTest())
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)
 	b.addLatency(s)
+	b.moveAsides(s)
 	s.Incidents, s.Procedures = ListIncidents(source, g, a), Procedures(a.Steps)
 	s.Next, s.Pointers = b.chooseNext(s.Procedures)
 	s.useHexIDs(HexIDs(g))

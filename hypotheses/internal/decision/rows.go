@@ -38,10 +38,45 @@ func (dc *Decider) rule(a *raftdiag.Answer, g *raftdiag.Group) where.Ruling {
 	decidesStep := slices.ContainsFunc(ruling.Rows, func(r where.Row) bool { return r.Mark == raftdiag.MarkShown || r.Mark == raftdiag.MarkBroken })
 	isProgramsStall := g.IsInstrumented && point != ""
 	followsEntry := isProgramsEntry && (g.IsInstrumented || decidesStep)
-	if hasMessages || isProgramsStall || followsEntry {
-		return ruling
+	switch {
+	case !hasMessages && !isProgramsStall && !followsEntry:
+		return where.Ruling{}
+	case isNoStall(a, g):
+		return ruling.WithoutStall()
 	}
-	return where.Ruling{}
+	return ruling
+}
+
+// isNoStall reports whether the headline of an answer is a breach or a crash. The marks and counts would then be those of another
+// incident, or of the healthy part of the run.
+func isNoStall(a *raftdiag.Answer, g *raftdiag.Group) bool {
+	e := generic.Deref(answer.FindStall(a, g))
+	hasOwnStall := a.Episode != nil && (a.FailurePoint != nil || answer.FollowsEntry(&e))
+	switch {
+	case hasOwnStall, where.LeadingLoss(a) != nil:
+		return false
+	case a.Unsafe:
+		return true
+	case a.FailurePoint != nil, a.State != raftdiag.Impaired: // if writes fail, the rows show how far they get
+		return false
+	}
+	return isOfCrash(a, g) || a.Episode == nil && isOfBreach(a, g)
+}
+
+func isOfCrash(a *raftdiag.Answer, g *raftdiag.Group) bool {
+	hasExited := a.Episode == nil && generic.Deref(g.Stress).Outcome == raftdiag.StressExited
+	return hasExited || causes.Has(generic.Deref(a.Cause), causes.EndsProcess)
+}
+
+func isOfBreach(a *raftdiag.Answer, g *raftdiag.Group) bool {
+	// A misuse of a library, such as entries that are not stored, often stops the last write too.
+	if generic.Deref(g.Replay).Contract != "" {
+		return false
+	}
+
+	isViolated := func(v raftdiag.Violation) bool { return v.Name == generic.Deref(a.Cause) }
+	isBroken := func(d raftdiag.Deviation) bool { return (d.Must || d.IsInvariant) && d.Summary == a.Headline }
+	return slices.ContainsFunc(g.Violations, isViolated) || slices.ContainsFunc(a.Deviations, isBroken)
 }
 
 // addRuling gives an answer its rows, and the failure point or the open points that they show.
@@ -51,6 +86,11 @@ func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 	wasConfirmed := a.FailurePoint != nil
 
 	a.Hypotheses = ruling.Rows
+	if a.IsNoStall() {
+		a.FailurePoint = nil // an outage beside the finding keeps its point in its own episode
+		return
+	}
+
 	a.FailurePoint, a.OpenPoints = decidePoint(a, g, &e, ruling)
 	if a.OpenPoints == nil {
 		return

@@ -66,6 +66,18 @@ func OfAnswer(a *raftdiag.Answer, g *raftdiag.Group, isHeuristic bool) *Path {
 	return p
 }
 
+// WithoutStall returns the ruling for a finding that is not a stall: the rows H1 to H5, with none of the marks and counts of r.
+func (r Ruling) WithoutStall() Ruling {
+	var rows []Row
+	for _, row := range r.Rows {
+		if row.ID != "" {
+			rows = append(rows, Row{ID: row.ID, Step: row.Step, Point: row.Point, Mark: raftdiag.MarkUndecided,
+				Counts: "this finding is not a stall", IsInapplicable: true})
+		}
+	}
+	return Ruling{Rows: rows}
+}
+
 // doubtByOtherStalls doubts each step at which an episode still stops writes. That is often a consequence of the answer, as when
 // a loop that is blocked in applying no longer sends.
 func (p *Path) doubtByOtherStalls() {

@@ -81,12 +81,17 @@ func compareOutputs(r *raftdiag.Report, outputs []output) (err error) {
 			}
 		}
 
+		if found := markedRow.FindString(text); found != "" && len(r.Groups) == 1 && r.Answer.IsNoStall() {
+			err = errors.Join(err, fmt.Errorf("%s has %q, although the finding is not a stall", o.name, found))
+		}
 		if found := secondVerdict.FindString(text); found != "" && len(r.Groups) == 1 && r.Answer.Hypotheses != nil {
 			err = errors.Join(err, fmt.Errorf("%s has a verdict beside the row: %q", o.name, found))
 		}
 	}
 	return err
 }
+
+var markedRow = regexp.MustCompile(`[✓✗?][ |*]+H[1-5]`)
 
 // secondVerdict matches a row of the full report's table about one of H1 to H5.
 var secondVerdict = regexp.MustCompile(`(?m)^  (confirmed|ruled out|not reached|unknown) +H[1-5] .*`)
@@ -103,6 +108,9 @@ func listStatements(a *raftdiag.Answer, s *screen.Screen, isOneScreen bool) []st
 		text := symbols[row.Mark] + " " + row.ID
 		if !isOneScreen {
 			text += " " + row.Step + " " + row.Counts
+		}
+		if row.IsInapplicable {
+			text = screen.NoStall
 		}
 		list = append(list, text)
 	}
@@ -157,7 +165,7 @@ func readHTML(r *raftdiag.Report) (string, error) {
 	m := picture.Build(picture.Input{Report: r})
 	s := m.Screen
 
-	texts := append([]string{m.Label, m.Headline}, s.Lines...)
+	texts := append([]string{m.Label, m.Headline, s.NoStall}, s.Lines...)
 	for _, h := range s.Hypotheses {
 		texts = append(texts, h.Mark.Glyph(), h.ID, h.Name, h.Counts)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 var hypothesisIDs = []string{"H1", "H2", "H3", "H4", "H5"}
@@ -31,7 +32,12 @@ func checkRows(s *subject) (breaches []string, applies bool) {
 		if i < 0 {
 			return []string{"the answer has no row " + id}, true
 		}
-		if want := symbols[a.Hypotheses[i].Mark] + " " + id; !strings.Contains(s.screen, want) {
+
+		want := symbols[a.Hypotheses[i].Mark] + " " + id
+		if a.IsNoStall() {
+			want = screen.NoStall
+		}
+		if !strings.Contains(s.screen, want) {
 			return []string{fmt.Sprintf("the first screen lacks %q", want)}, true
 		}
 	}

@@ -142,6 +142,7 @@ var rules = map[string]rule{
 	"report.WriteStop.LastSeen": place,
 	"report.Instant.Source":     file,
 
+	"screen.Screen.NoStall":        fixed,
 	"screen.Screen.Narrow":         fixed,
 	"screen.Screen.More":           arguments,
 	"screen.IncidentTable.Columns": fixed,

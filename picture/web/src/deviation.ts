@@ -4,14 +4,14 @@ import { element, shorten } from "./text";
 
 /** Draws the findings in the place of the previous ones. The style sheet lays them out, so they need no redrawing. */
 export function drawDeviation({ deviation, scenes = [] }: Model) {
-  const box = document.getElementById("deviation")!, [main, ...others] = scenes;
+  const box = document.getElementById("deviation")!, main = scenes[0]?.secondary ? undefined : scenes[0];
   box.replaceChildren();
   if (deviation) {
     const steps = deviation.scene.steps?.map(step => step.offending ? { ...step, caption: deviation.summary } : step) ?? [];
     box.append(drawScene({ ...deviation.scene, steps }, `Messages of node ${deviation.node} around the deviation`, deviation.node));
   }
   if (main) box.append(drawScene(main, "Messages around the evidence"));
-  for (const scene of others) {
+  for (const scene of scenes.slice(main ? 1 : 0)) {
     const picture = drawScene({ ...scene, title: undefined }, "Messages around its evidence");
     box.appendChild(element("details")).append(element("summary", "Also: " + scene.title), picture);
   }

@@ -11,7 +11,7 @@ export interface Model {
 
 // These are the types of internal/screen.
 export interface Screen {
-  label: string; headline: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; members?: Members;
+  label: string; headline: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; no_stall?: string; members?: Members;
   evidence_title: string; evidence: { file: string; line: number; text: string; note?: string }[];
   notes: Note[]; details: Note[]; incidents?: Incidents; latency?: LatencyTable;
   next: Procedure | null; pointers: { procedure: number; text: string; destructive: boolean }[]; procedures: Procedure[];
@@ -47,6 +47,7 @@ export interface Node {
 export interface Deviation { node: string; summary: string; scene: SceneData }
 export interface SceneData {
   nodes: SceneNode[] | null; steps: SceneStep[] | null; title?: string; moment?: string; before?: SceneNode[]; notes?: string[];
+  secondary?: boolean;
 }
 export interface SceneNode {
   node: string; role: string; term: number; commit: number; commit_before: number; injected?: string;

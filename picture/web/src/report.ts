@@ -25,6 +25,7 @@ export function report(model: Model, names: Names) {
   if (screen.code) $("lines").append(sources(screen.code));
   if (screen.code?.stacks?.length) $("notes").append(stacks(screen.code.stacks));
   if (screen.hypotheses) $("status").append(hypotheses(screen.hypotheses));
+  if (screen.no_stall) $("status").append(element("p", screen.no_stall));
   if (screen.members) $("status").append(members(screen.members));
   const slowdowns = screen.notes.filter(note => note.kind === "Slowdown"); // the headline alone may say that all is well
   $("lines").append(...slowdowns.map(note => element("p", note.text, "slowdown")));
@@ -64,7 +65,9 @@ function notes(list: Partial<Note>[]): HTMLElement[] {
   shown.forEach(({ kind, text }, i) => {
     const term = element("dt", shown[i - 1]?.kind === kind ? "" : kind);
     term.dataset.kind = kind;
-    box.append(term, prose("dd", text));
+    const value = kind === "Repeat" ? element("dd") : prose("dd", text);
+    if (kind === "Repeat") value.append(command(text!)); // as prose, it would lose its backticks
+    box.append(term, value);
   });
   return shown.length ? [box] : [];
 }
