@@ -6,7 +6,8 @@
 //
 // [RunBug] replaces the fault by the scenario of a bug in the paper's Raft, and places the statements loosely.
 // A [Stress] puts that Raft through kills, restarts and pauses, with any bug or mutant.
+// [RunJournaled] does so as raftdiag stress would, and writes its folder.
 //
 // The truth comes from the simulator's records, and says whether the logs can decide a stall. Other runs place the
-// statements as documented. The package uses nothing of raftdiag but the statements and the types of a report.
+// statements as documented. The package uses nothing of raftdiag but the statements and the types of a report and a journal.
 package ordinary

@@ -40,6 +40,8 @@ const (
 	programStream
 	faultStream
 	stressStream
+	backlogStream
+	journalStream
 )
 
 func stream(seed, aspect uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, aspect)) }

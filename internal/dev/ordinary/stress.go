@@ -73,6 +73,31 @@ func DrawLateBug(bug paperraft.Bug, seed uint64) *Stress {
 	return s
 }
 
+// DrawBacklogs returns a correct program whose nodes are cut off or paused in turn, and then get all that was sent to them meanwhile.
+// No node restarts.
+func DrawBacklogs(seed uint64) *Stress {
+	s, rng := DrawStress(seed), stream(seed, backlogStream)
+	c, longest := &s.Config, s.Config.LongestElection()
+	c.Faults, c.Scenario = nil, paperraft.Steady
+	c.Dialect.KeepsOrder = oneIn(rng, 4)
+
+	// This placement prints each heartbeat as accepted, which would be a breach for those of a deposed leader.
+	s.placed &^= statementlog.ZeroHeartbeats
+
+	// It is mostly the leader, so that most nodes come to have a backlog with an election in it.
+	at := (warmUpElections + 1) * longest
+	for range c.Nodes + rng.IntN(3) {
+		node := pick(rng, paperraft.TheLeader, paperraft.TheLeader, paperraft.TheLeader, paperraft.OneFollower)
+		lasts := scale(rng, longest, 1.5, 3)
+		c.Faults = append(c.Faults,
+			paperraft.Fault{Effect: paperraft.HoldOnWire, At: at, For: lasts, To: node},
+			paperraft.Fault{Effect: pick(rng, paperraft.HoldOnWire, paperraft.HoldOnWire, paperraft.Suspend), At: at, For: lasts, On: node})
+		at += lasts + settleElections*longest
+	}
+	c.Duration = at + lastingElections*longest
+	return s
+}
+
 // drawBursts adds groups of writes that are in flight together.
 func (c *Conditions) drawBursts(rng *rand.Rand) {
 	longest := c.longestElection()

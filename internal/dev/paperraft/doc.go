@@ -6,6 +6,7 @@
 //
 // A program may also have one of [Bugs]. Its [Scenario] brings the bug out, and [Run.Harm] says what it did.
 // Or it has a [Mutation], in the build that internal/dev/mutants makes. [Run.Outcome] lists what became of each write.
+// [SimulateStress] puts it through the steps of raftdiag stress, and also returns their journal.
 //
-// The truth comes from the run's own records. The package uses nothing of raftdiag but the types of a report.
+// The truth comes from the run's own records. The package uses nothing of raftdiag but the types of a report and a journal.
 package paperraft

@@ -41,11 +41,12 @@ const (
 	CampaignEarly // the election timer fires once; nothing is broken
 	Pause         // timers and messages wait until the node resumes
 	Suspend       // so does the rest of the process, which logs nothing meanwhile
+	HoldOnWire    // messages arrive after the fault, which must end, as TCP delivers them after a partition
 )
 
 func (e Effect) String() string {
 	return [...]string{"dropped before the send", "dropped on the wire", "dropped after the receipt", "killed", "shut down",
-		"ignoring acknowledgements", "rejecting appends", "never committing", "campaigning early", "paused", "suspended"}[e]
+		"ignoring acknowledgements", "rejecting appends", "never committing", "campaigning early", "paused", "suspended", "held on the wire"}[e]
 }
 
 func (e Effect) dropsMessages() bool { return e <= DropAfterReceive }
@@ -94,7 +95,7 @@ func (n Nodes) resolve(m *Members, leader NodeID) []NodeID {
 // String describes the fault for a failed test.
 func (f Fault) String() string {
 	what := f.On.String()
-	if f.Effect.dropsMessages() {
+	if f.Effect.dropsMessages() || f.Effect == HoldOnWire {
 		what = fmt.Sprintf("%v->%v", f.On, f.To)
 	}
 	if f.Types != nil {
@@ -130,6 +131,7 @@ func (f Fault) selects(m *Message) bool {
 type activeFault struct {
 	Fault
 	on, to []NodeID
+	since  time.Duration
 }
 
 // inject starts a fault as soon as its nodes are known.
@@ -150,12 +152,13 @@ func (s *simulation) inject(f Fault) {
 	// A fault that had to wait still gets its whole time.
 	s.End = max(s.End, s.Duration+s.now-f.At)
 
-	s.activate(&activeFault{f, f.On.resolve(s.Members, leader), f.To.resolve(s.Members, leader)})
+	s.activate(&activeFault{Fault: f, on: f.On.resolve(s.Members, leader), to: f.To.resolve(s.Members, leader)})
 }
 
 // activate starts a fault whose nodes are known, and schedules its end.
 func (s *simulation) activate(a *activeFault) {
 	f := a.Fault
+	a.since = s.now
 	s.active = append(s.active, a)
 	s.Injections = append(s.Injections, Injection{At: s.now, On: a.on, To: a.to})
 	for _, id := range a.on {
@@ -212,9 +215,22 @@ func (n *node) resume() {
 
 // drops reports whether a fault with the given effect applies to m.
 func (s *simulation) drops(effect Effect, m *Message) bool {
-	return slices.ContainsFunc(s.active, func(a *activeFault) bool {
-		return a.Effect == effect && slices.Contains(a.on, m.From) && slices.Contains(a.to, m.To) && a.selects(m)
-	})
+	return slices.ContainsFunc(s.active, func(a *activeFault) bool { return a.Effect == effect && a.appliesTo(m) })
+}
+
+func (a *activeFault) appliesTo(m *Message) bool {
+	return slices.Contains(a.on, m.From) && slices.Contains(a.to, m.To) && a.selects(m)
+}
+
+// drawHold returns for how long a partition holds back a message that is sent now.
+func (s *simulation) drawHold(m *Message) (hold time.Duration) {
+	for _, a := range s.active {
+		// Each connection retransmits on a timer of its own, so newer messages overtake the backlog unless they share one.
+		if a.Effect == HoldOnWire && a.appliesTo(m) {
+			hold = max(hold, a.since+a.For-s.now+s.upTo(s.Heartbeat))
+		}
+	}
+	return hold
 }
 
 // fault returns a fault of the node that has the given effect, or nil.

@@ -37,7 +37,7 @@ func (n *node) linger() {
 	s := n.sim
 	alone := &simulation{Run: &Run{Config: s.Config, End: s.now + s.Linger, Members: s.Members}, now: s.now, configs: s.configs,
 		nodes: s.nodes, rng: rand.New(rand.NewPCG(uint64(s.now), uint64(n.id)))}
-	alone.active = []*activeFault{{Fault{Effect: DropOnWire}, []NodeID{n.id}, n.peers()}}
+	alone.active = []*activeFault{{Fault: Fault{Effect: DropOnWire}, on: []NodeID{n.id}, to: n.peers()}}
 
 	old := &node{sim: alone, id: n.id, isUp: true, stored: n.stored, members: n.members, role: n.role, commit: n.commit, applied: n.applied}
 	old.log = slices.Clone(n.log)

@@ -57,7 +57,7 @@ func (n *node) encode(m *Message) (failure string) {
 // drawDelay returns how long a message that is sent now takes.
 func (s *simulation) drawDelay(m *Message) time.Duration {
 	p := s.phase()
-	delay := p.Latency + s.upTo(p.Jitter) + s.delayOf(SlowNetwork, m.From, m.To)/2
+	delay := p.Latency + s.upTo(p.Jitter) + s.delayOf(SlowNetwork, m.From, m.To)/2 + s.drawHold(m)
 
 	if s.Dialect.KeepsOrder {
 		link := [2]NodeID{m.From, m.To}
@@ -100,7 +100,7 @@ func (n *node) receive(m *Message) {
 	n.locked(func() { n.handle(m) })
 }
 
-// expireCall gives up a call that has not returned. The timeout is above the round trip, so only a paused node replies later.
+// expireCall gives up a call that has not returned. The timeout is above the round trip, so only a pause or a partition delays a reply.
 func (n *node) expireCall(request *Message) {
 	if request.Reply != nil && request.Reply.hasArrived() {
 		return

@@ -196,7 +196,7 @@ func (s *simulation) kill(d time.Duration, ids ...NodeID) {
 
 // lose drops the messages of the given types, or all, for some time, or for good if that is 0.
 func (s *simulation) lose(d time.Duration, from, to []NodeID, types ...Type) {
-	s.activate(&activeFault{Fault{Effect: DropOnWire, For: d, Types: types}, from, to})
+	s.activate(&activeFault{Fault: Fault{Effect: DropOnWire, For: d, Types: types}, on: from, to: to})
 }
 
 func (s *simulation) cut(d time.Duration, these, those []NodeID) {

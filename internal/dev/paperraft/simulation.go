@@ -42,6 +42,11 @@ func Simulate(c Config) *Run {
 		}
 	}
 
+	return s.finish()
+}
+
+// finish records the state at the end of the run.
+func (s *simulation) finish() *Run {
 	s.EndLogs = map[NodeID][]Entry{}
 	for _, n := range s.nodes {
 		s.EndLogs[n.id] = n.log
@@ -49,13 +54,14 @@ func Simulate(c Config) *Run {
 	if leader := s.leader(); leader != nil {
 		s.EndLeader = leader.id
 	}
-	if c.Linger > 0 {
+	if s.Linger > 0 {
 		s.tearDown()
 	}
 	return s.Run
 }
 
-func newSimulation(c Config) *simulation {
+// newStoppedCluster returns a simulation in which no node has started, and nothing is scheduled.
+func newStoppedCluster(c Config) *simulation {
 	s := &simulation{Run: &Run{Config: c, End: c.Duration}, rng: rand.New(rand.NewPCG(c.Seed, 1))}
 	s.Members = c.bootstrap()
 	s.configs = []configEntry{{members: s.Members}}
@@ -65,6 +71,11 @@ func newSimulation(c Config) *simulation {
 	for i := range c.Nodes {
 		s.nodes = append(s.nodes, &node{sim: s, id: NodeID(i + 1), members: s.Members})
 	}
+	return s
+}
+
+func newSimulation(c Config) *simulation {
+	s := newStoppedCluster(c)
 	for _, id := range s.Members.all() {
 		s.node(id).start()
 	}
@@ -126,8 +137,7 @@ func (s *simulation) node(id NodeID) *node { return s.nodes[id-1] }
 // leader returns the running leader with the highest term, or nil.
 func (s *simulation) leader() (leader *node) {
 	for _, n := range s.nodes {
-		isRunning := n.isUp && !n.isPaused()
-		if isRunning && n.role == Leader && (leader == nil || n.term > leader.term) {
+		if isRunning(n) && n.role == Leader && (leader == nil || n.term > leader.term) {
 			leader = n
 		}
 	}

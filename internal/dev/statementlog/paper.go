@@ -20,12 +20,18 @@ func SimulatePaper(c paperraft.Config, set Placements) (*paperraft.Run, Logs) {
 		c.Logging.Matches = paperraft.Never
 	}
 
-	w := newPaperWriter(paperraft.Simulate(c), set)
+	run := paperraft.Simulate(c)
+	return run, OfPaper(run, set)
+}
+
+// OfPaper returns the statements of a run of the hand-written Raft.
+func OfPaper(run *paperraft.Run, set Placements) Logs {
+	w := newPaperWriter(run, set)
 	for _, r := range w.run.Records {
 		w.expireWaits(r.At)
 		w.write(r)
 	}
-	return w.run, set.place(sortLogs(w.lines))
+	return set.place(sortLogs(w.lines))
 }
 
 // A paperWriter turns records into statements. It adds the clients and the state machines, unless the run has its own.
