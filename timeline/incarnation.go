@@ -71,6 +71,7 @@ func (l *Lane) findIncarnations() {
 			if w.live || w.exit != "" || l.Incarnations[len(l.Incarnations)-1].Opened != "boot" {
 				w.openIncarnation(i, "boot")
 			}
+			runs.visitStart()
 			continue
 		case raftdiag.Panicked, raftdiag.Stopped:
 			w.exit, w.resumed = r.kind.String(), 0

@@ -8,7 +8,11 @@ import "github.com/raftdiag/raftdiag"
 //	sending message  node=1 type=RequestVote term=1                             a term in which entries have committed
 //	sending message  node=1 type=AppendEntries term=1 prev_log_index=0 commit=0  below entries that have committed
 //
-// A late message can look like either line. So a run begins only where both follow each other, on most nodes.
+// A late message can look like either line, and the backlog after a pause or a partition has both. But a backlog begins where the log
+// was when the node was cut off. So a run begins only where both lines follow each other at an empty log, on most nodes.
+
+// mostBootstrapEntries allows for a library that begins its log with an entry for each member. The next run may have more members.
+const mostBootstrapEntries = 9
 
 // A runFinder finds the positions at which the messages of a lane start again from an empty log.
 type runFinder struct {
@@ -19,11 +23,17 @@ type runFinder struct {
 	term      raftdiag.Term  // of the append that carries it
 	last      raftdiag.Index // the highest that an append of this run carries
 	oldCommit raftdiag.Index // that of the run before
+	emptyLog  raftdiag.Index // the highest at which a log without writes may end; 0 before the first append
+
+	logsStarts bool // the node has logged a start, so it would log that of a new run too
+	hasStarted bool // since commit last rose
 
 	lastAppend   int  // the position of the newest append
 	staleVote    int  // that of the first vote since then in a term up to term, or 0
 	hasZeroBeats bool // heartbeats have no position, so they say nothing about the log
 }
+
+func (f *runFinder) visitStart() { f.logsStarts, f.hasStarted = true, true }
 
 // visit notes the message at position i.
 func (f *runFinder) visit(i int, r *record) {
@@ -56,16 +66,33 @@ func (f *runFinder) visitAppend(i int, r *record) {
 		f.starts, f.oldCommit = f.starts[:len(f.starts)-1], 0
 	}
 
-	if f.staleVote > 0 && commit < f.commit && lastIndexCarried(r) < f.commit {
+	if f.emptyLog == 0 {
+		f.emptyLog = boundEmptyLog(r.index())
+	}
+
+	isBelowCommit := commit < f.commit && lastIndexCarried(r) < f.commit
+	mayBeNewProcess := f.hasStarted || !f.logsStarts
+	if f.staleVote > 0 && isBelowCommit && r.index() <= f.emptyLog && mayBeNewProcess {
 		f.starts = append(f.starts, f.findStart())
 		f.oldCommit, f.commit, f.last = f.commit, 0, 0
 	}
 
 	f.last = max(f.last, lastIndexCarried(r))
 	f.lastAppend, f.staleVote = i, 0
+	if commit > f.commit {
+		f.hasStarted = false
+	}
 	if commit >= f.commit {
 		f.commit, f.term = commit, r.term()
 	}
+}
+
+// boundEmptyLog returns the highest index at which a program's log may end before any write, given the previous index of its first append.
+func boundEmptyLog(first raftdiag.Index) raftdiag.Index {
+	if first <= 1 {
+		return 1 // a placeholder, a configuration, or the leader's empty entry
+	}
+	return max(first, mostBootstrapEntries)
 }
 
 // findStart returns the first line of the run that the stale vote belongs to: its start, or the first line of its election.
