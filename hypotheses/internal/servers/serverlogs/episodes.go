@@ -130,6 +130,9 @@ func newFinding(t *patterns.ExplainedIncident, o *patterns.Outcome) *conditions.
 		x := t.Causes[0]
 		f.Cause, f.Nodes, f.Lines, f.Certainty = x.Cause.Name, t.MembersOf(x), x.Lines, t.CertaintyOf(x)
 	}
+	if n := len(o.Outages); n > 0 && !o.IsBlocked {
+		f.Failover = o.Outages[n-1]
+	}
 	if len(o.Dead) > 0 && !o.IsOngoing {
 		f.Cause, f.Nodes, f.Certainty = causes.DeadVoters, o.Dead, raftdiag.Likely
 	}

@@ -84,6 +84,14 @@ func (v *view) findLastIncident(hasLeader bool) (*condition, *Finding) {
 // One of past and f may be nil. The results are those of answerQuiet.
 func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	a := v.newAnswer(raftdiag.Open, "lapsed", v.logged)
+
+	// A minority that campaigns in vain beside a leader is no lost quorum. The cluster lacked a leader only once that was deposed.
+	hasOnlyFailovers := f != nil && f.Failover != nil && f.Cause == ""
+	isOfMinority := hasOnlyFailovers && past != nil && v.findRoot(past, v.past).Cause == causes.QuorumLost
+	if isOfMinority {
+		past = nil
+	}
+
 	var first *history.Fact
 	var last raftdiag.Stamp
 	var root *condition
@@ -95,6 +103,9 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 
 	if f != nil {
 		first, last = f.First, f.To
+		if isOfMinority {
+			first, last = f.Failover.First, f.Failover.To
+		}
 
 		// The symptoms of successive faults add up to a network fault that never existed. Across several outages, name
 		// the peer that was missed most.

@@ -20,6 +20,9 @@ type Finding struct {
 	To          raftdiag.Stamp // the time of its last error
 	HadOutage   bool           // writes were blocked
 	IsOngoing   bool           // it lasts to the end of the logs
+
+	// Failover is the last time without a leader, if the majority elected one promptly each time.
+	Failover *history.Span
 }
 
 // A view holds the conditions of one group at the end of the logs.
