@@ -84,3 +84,20 @@ func (s MemberStanding) IsFault() bool {
 	}
 	return false
 }
+
+// An Account is one of the three records from which the incidents of logs with messages come.
+type Account string
+
+// The accounts.
+const (
+	WritesAccount     Account = "writes"
+	LeadershipAccount Account = "leadership"
+	MembersAccount    Account = "members"
+)
+
+// An AccountSpan says what was owed during an episode. Unlike the episode's causes, it does not depend on any explanation.
+type AccountSpan struct {
+	Account Account     `json:"account"`
+	State   AnswerState `json:"state"` // of the cluster meanwhile: down, impaired or open
+	Nodes   []string    `json:"nodes"` // that owed it; empty if the whole cluster did
+}

@@ -448,6 +448,9 @@ type Episode struct {
 	// joiner-bootstraps. If it is set, Summary is the answer's headline and Remedy its next step.
 	Mistake string `json:"mistake,omitempty"`
 
+	// Span is set for logs with messages. It is nil for the episodes of servers' own logs and status outputs.
+	Span *AccountSpan `json:"span,omitempty"`
+
 	// Overdue is set if the episode rests on what the cluster still owes. Explanation is set for the ongoing episode of exactly read logs.
 	Overdue     *Overdue     `json:"overdue,omitempty"`
 	Explanation *Explanation `json:"explanation,omitempty"`
@@ -628,6 +631,12 @@ func (v *Violation) Verdict() RunVerdict {
 	return Fault
 }
 
+// stallsOnlyMembers reports whether e shows that the explaining deviation cost no write. Of those in the calls into a library, only a
+// lost message is confined to the members that miss it.
+func (r *Replay) stallsOnlyMembers(e Episode) bool {
+	return e.Impact == NoImpact && (r.Contract == "" || e.IsOngoing() && e.MemberPoint != "" && r.Deviations[0].Loss != nil)
+}
+
 // Rank returns the worst verdict of the group's breaches, violations and episodes, or Healthy if it
 // has none. A deviation that explains a failure is a fault, unless it cost no write. It does not read g.Verdict.
 func (g *Group) Rank() RunVerdict {
@@ -635,7 +644,7 @@ func (g *Group) Rank() RunVerdict {
 	if len(g.Breaches()) > 0 {
 		worst = Degraded
 	}
-	if g.Replay.IsExplained() && !slices.ContainsFunc(g.Episodes, func(e Episode) bool { return e.Impact == NoImpact }) {
+	if g.Replay.IsExplained() && !slices.ContainsFunc(g.Episodes, g.Replay.stallsOnlyMembers) {
 		worst = Fault
 	}
 	if g.Stress != nil && g.Stress.Outcome.Verdict().Worse(worst) {

@@ -14,6 +14,11 @@ type StressRun struct {
 	Output   string  `json:"output,omitempty"` // of clients whose command may be at fault, one on each line
 	Repeat   string  `json:"repeat,omitempty"` // the command that runs the step again
 
+	// These times are in RFC 3339, and empty if there is none.
+	LastAction  string `json:"last_action,omitempty"`  // at which it last started, killed, paused or resumed a node
+	LastSuccess string `json:"last_success,omitempty"` // at which the newest write that succeeded began
+	End         string `json:"end,omitempty"`          // of its last record
+
 	Acknowledged int `json:"acknowledged"` // writes
 	ReadBack     int `json:"read_back"`    // those of them that a read has found
 }

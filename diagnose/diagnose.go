@@ -66,6 +66,9 @@ type Options struct {
 	Complete bool
 	// IsOneRun says that the logs are of one run of separate processes, so an empty restart of all nodes is a loss, and no new run.
 	IsOneRun bool
+
+	// SkipsExplainers reports the incidents of logs with messages without a search for their causes.
+	SkipsExplainers bool
 	// Quiet is how long live logs have stayed silent since their last line. If a server's logs end with a recovery,
 	// this time counts as free of errors.
 	Quiet time.Duration
@@ -210,23 +213,24 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	}
 
 	return hypotheses.Options{
-		Calls:       l.Calls,
-		Patience:    o.Patience,
-		Complete:    o.Complete,
-		IsOneRun:    o.IsOneRun,
-		Quiet:       o.Quiet,
-		Test:        l.Test(o.Test),
-		Stress:      l.stressRun(),
-		Text:        l.Text,
-		Groups:      o.Groups,
-		Workers:     o.Workers,
-		System:      l.System(),
-		SystemOf:    func(source string) raftdiag.System { return detected[source] },
-		LibraryOf:   func(source string) raftdiag.System { return libraries[source] },
-		Packs:       o.Formats.Packs(),
-		Alarms:      l.Alarms(),
-		LastVersion: l.LastVersion,
-		ByWords:     func(source string) bool { return isHeuristic[source] || l.ByWords(source) },
+		Calls:           l.Calls,
+		Patience:        o.Patience,
+		Complete:        o.Complete,
+		IsOneRun:        o.IsOneRun,
+		SkipsExplainers: o.SkipsExplainers,
+		Quiet:           o.Quiet,
+		Test:            l.Test(o.Test),
+		Stress:          l.stressRun(),
+		Text:            l.Text,
+		Groups:          o.Groups,
+		Workers:         o.Workers,
+		System:          l.System(),
+		SystemOf:        func(source string) raftdiag.System { return detected[source] },
+		LibraryOf:       func(source string) raftdiag.System { return libraries[source] },
+		Packs:           o.Formats.Packs(),
+		Alarms:          l.Alarms(),
+		LastVersion:     l.LastVersion,
+		ByWords:         func(source string) bool { return isHeuristic[source] || l.ByWords(source) },
 		GuessesMessages: func(source string) bool {
 			stats := l.Records(source)
 			hasOtherLines := stats.Guessed > 0 || stats.Unread.Lines > 0 // than statements, which need no verification
@@ -265,9 +269,6 @@ func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
 	}
 
 	l.removeZones(r)
-	if run := l.stressRun(); run != nil {
-		hypotheses.AddStress(r, run)
-	}
 
 	for i := range r.Groups {
 		g := &r.Groups[i]

@@ -97,6 +97,11 @@ func (l *Logs) withdrawBadGuess(r *raftdiag.Report) {
 
 	r.Harmless = r.Harmless[:0]
 	hypotheses.SetVerdict(r)
+
+	// What the clients of a stress run have seen needs no reading of the logs.
+	if run := l.stressRun(); run != nil {
+		hypotheses.AddStress(r, run)
+	}
 }
 
 // isStatedFault reports whether a line states what is wrong with a group, as a panic or a test's own check does. That is no guess.

@@ -28,7 +28,11 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, results *callResult
 	followed := results.findFollowed(o)
 	o.Probes = followed.Probes()
 
-	g := decision.Combine(&decision.Evidence{Options: o, Logs: logs.Judge(lives, o), Calls: calls, Followed: followed})
+	ev := &decision.Evidence{Options: o, Calls: calls, Facts: calls.Describe(o), Followed: followed}
+	o.Staging = ev.StagingOfCalls()
+	ev.Logs = logs.Judge(lives, o)
+
+	g := decision.Combine(ev)
 	if isBystander {
 		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.NotAtFailure, Evidence: []raftdiag.Quote{},
 			Summary: "the test was not using this cluster at its first failure"})
@@ -45,12 +49,15 @@ func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 		o.HidesApplies = !profile.CoversApplies()
 	}
 
-	ev := &decision.Evidence{Options: o, Logs: logs.Judge(lives, o)}
-	switch {
-	case o.Trace == check.NoTrace:
-	case o.Test.IsFinished():
+	ev := &decision.Evidence{Options: o}
+	if o.Trace == check.PaperTrace && o.Test.IsFinished() {
 		ev.Paper = replay.Judge(lives, o, nil)
-	default: // without a failed test, only a stuck write says what there is to explain
+		o.Staging = decision.StagingOfPaper(ev.Paper, o)
+	}
+	ev.Logs = logs.Judge(lives, o)
+
+	// Without a failed test, only a stuck write says what there is to explain.
+	if o.Trace == check.PaperTrace && ev.Paper == nil {
 		_, e := answer.MainFinding(&raftdiag.Group{Episodes: ev.Logs.Episodes, Violations: ev.Logs.Violations, Ledgers: ev.Logs.Ledgers})
 		ev.Paper = replay.Judge(lives, o, where.OngoingPoint(e))
 	}

@@ -78,8 +78,12 @@ type Options struct {
 	HasPaperNames func(source string) bool
 	SpellType     func(line string, t raftdiag.MessageType) string
 
-	// Stress is the run of raftdiag stress that wrote the logs, or nil. The caller also passes it to [AddStress].
+	// Stress is the run of raftdiag stress that wrote the logs, or nil. What it has staged is no finding.
 	Stress *raftdiag.StressRun
+
+	// SkipsExplainers leaves out the search for the causes of incidents in logs with messages. The states, the incidents and their
+	// times stay the same.
+	SkipsExplainers bool
 
 	// Calls are the calls into a library from which groups were derived. Package diagnose sets it; it may be nil.
 	Calls *calltrace.Trace
@@ -92,8 +96,15 @@ func (o Options) forChecks() check.Options {
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
 		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
-		IsOneRun: o.IsOneRun || o.Stress != nil, Stress: o.Stress,
+		IsOneRun: o.IsOneRun || o.Stress != nil, Journal: o.journal(), SkipsExplainers: o.SkipsExplainers,
 		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
+}
+
+func (o Options) journal() *check.Journal {
+	if o.Stress == nil {
+		return nil
+	}
+	return &check.Journal{StressRun: o.Stress}
 }
 
 // Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].
@@ -187,6 +198,10 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		g := &groups[i]
 		g.TestRun = o.Test
 		restoreLatency(g, latencies[g.Group])
+		if j := o.journal(); j != nil {
+			g.Members, g.Latency = j.Correct(g.Members), nil // its latencies are those of the staged faults
+			ends[g.Group] = decision.AdmitClaims(j, ends[g.Group])
+		}
 		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
 		data[i].Advise(g.Answer)
 	}
@@ -200,6 +215,9 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: groups, Inputs: []raftdiag.Input{}, Notes: []string{}}
 	decision.SetReportVerdict(r, countUnattributed(t))
+	if o.Stress != nil {
+		decision.SetStress(r, o.Stress)
+	}
 	r.System = o.System
 	catalogue.CiteRules(r)
 	remedies.Advisor{Packs: o.Packs, ByWords: o.ByWords}.Advise(r, o.SystemOf)

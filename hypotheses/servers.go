@@ -60,6 +60,10 @@ func judgeStored(groups []raftdiag.Group, ends check.Endings, histories history.
 
 // mergeOpenraft judges openraft's own log, and has its faults merged into the groups.
 func mergeOpenraft(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker, o Options) {
+	if j := o.journal(); j != nil && !j.EndsInStall() {
+		return
+	}
+
 	names := make([]string, len(groups))
 	for i := range groups {
 		names[i] = groups[i].Group

@@ -301,7 +301,7 @@ func (s *sweep) measure(a, b place) (lasts time.Duration, isLong bool) {
 	}
 
 	if s.timeout == 0 {
-		s.timeout = s.t.estimateElectionTimeout(to.Lane)
+		s.timeout = s.t.EstimateElectionTimeout(to.Lane)
 	}
 	lasts = time.Duration(to.Time()-from.Time()) - s.t.offsetAt(from, to.Lane)
 	return lasts, lasts >= max(time.Duration(timeoutFactor*s.patience.Rounds)*s.beat, failoverTimeouts*s.timeout)

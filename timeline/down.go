@@ -8,11 +8,18 @@ import (
 	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
+// MarkRunning records the nodes whose processes are known to run at the end of the logs, from a source other than those.
+func (t *Timeline) MarkRunning(nodes []raftdiag.NodeID) { t.running = nodes }
+
 // DownProof looks for evidence that n's process is down while others keep running. Either its log ends with a panic, or with
 // a stop that a peer notices, or it refuses connections and its log ends soon after its last contact.
 //
 // Without n's log, two peers must report refusals, since a single one could have the wrong port.
 func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why string) {
+	if slices.Contains(t.running, n) {
+		return Proof{}, ""
+	}
+
 	f := t.Lane(n)
 	if f != nil {
 		if exit, ok := f.Exit(); ok {

@@ -247,7 +247,8 @@ type Timeline struct {
 	// IsCutOff is set if the lanes of the group end at the first failure of a test, or at its teardown, although the trace goes on.
 	IsCutOff bool
 
-	whole   *Timeline // of which this is a window, or nil
+	running []raftdiag.NodeID // see MarkRunning
+	whole   *Timeline         // of which this is a window, or nil
 	tenures []*Tenure
 	claimed sync.Once // initializes claims
 	claims  []Claim

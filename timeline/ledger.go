@@ -236,7 +236,7 @@ func (v *linkView) isDeposedAfter(i int) bool {
 	if !v.s.Open || ten.Ended != "term" && ten.Ended != "stepped down" {
 		return false
 	}
-	timeout := v.t.estimateElectionTimeout(v.l)
+	timeout := v.t.EstimateElectionTimeout(v.l)
 	return timeout > 0 && 2*v.l.elapsed(i, ten.End+1) > timeout
 }
 

@@ -212,7 +212,7 @@ const silentTimeouts = 3
 // isSilentSince reports whether the voter's log ends with its last message to the leader, which is at position heard, and the
 // leader's goes on for so long that a running voter would have logged a campaign.
 func (v *linkView) isSilentSince(heard int) bool {
-	timeout := v.t.estimateElectionTimeout(v.l)
+	timeout := v.t.EstimateElectionTimeout(v.l)
 	wait := max((silentTimeouts-1)*timeout, silentTimeouts*min(timeout, minOverdue))
 	if heard < 0 || timeout == 0 || !v.l.Outlasts(heard, wait) || v.lacksLastSends() {
 		return false
@@ -266,11 +266,11 @@ func (v *linkView) lacksLastSends() bool {
 	return missing >= v.pat.Rounds // a killed process may not have written its last lines
 }
 
-// estimateElectionTimeout returns the usual time from a node's last contact, start or campaign to its next campaign. If the logs
+// EstimateElectionTimeout returns the usual time from a node's last contact, start or campaign to its next campaign. If the logs
 // have no such interval, it goes by the heartbeats of a leader. It is 0 if the logs would not show a campaign.
-func (t *Timeline) estimateElectionTimeout(leader *Lane) time.Duration {
+func (t *Timeline) EstimateElectionTimeout(leader *Lane) time.Duration {
 	if t.whole != nil {
-		return t.whole.estimateElectionTimeout(leader)
+		return t.whole.EstimateElectionTimeout(leader)
 	}
 
 	var waits []time.Duration

@@ -566,7 +566,7 @@ func (v *linkView) staysInTerm(i int) bool {
 	if k := slices.IndexFunc(v.f.roles, func(r RoleStep) bool { return r.Term > v.term }); k >= 0 {
 		end = int(v.f.roles[k].At) + 1
 	}
-	return 4*v.f.elapsed(i, end) > v.t.estimateElectionTimeout(v.l)
+	return 4*v.f.elapsed(i, end) > v.t.EstimateElectionTimeout(v.l)
 }
 
 func (v *linkView) weighUnheard() Stage {

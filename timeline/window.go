@@ -122,7 +122,14 @@ func (t *Timeline) offsetAt(p Proof, l *Lane) time.Duration {
 // VisitWindow calls see with the rows between two cuts as a timeline of their own. That still knows the voters, the election timeout
 // and the kinds of line that each node logs. Its positions are those of t, and it must not be used after see has returned.
 func (t *Timeline) VisitWindow(from, to Cut, see func(*Timeline)) {
-	w := &Timeline{Group: t.Group, Life: t.Life, Lives: t.Lives, Names: t.Names, whole: t}
+	w, release := t.Window(from, to)
+	see(w)
+	release()
+}
+
+// Window is [Timeline.VisitWindow] for a caller that needs several windows at once. w must not be used after release.
+func (t *Timeline) Window(from, to Cut) (w *Timeline, release func()) {
+	w = &Timeline{Group: t.Group, Life: t.Life, Lives: t.Lives, Names: t.Names, whole: t}
 	for _, l := range t.Lanes {
 		lo, hi := max(l.lo, from[l.Node]), l.hi
 		if to != nil {
@@ -135,14 +142,18 @@ func (t *Timeline) VisitWindow(from, to Cut, see func(*Timeline)) {
 
 	w.finish()
 	w.Nodes = t.Nodes
+	if to == nil {
+		w.running = t.running
+	}
 	for _, l := range w.Lanes {
 		l.inheritLogging(t.Lane(l.Node))
 	}
 
-	see(w)
-	w.arena.release()
-	for _, l := range w.Lanes {
-		l.release()
+	return w, func() {
+		w.arena.release()
+		for _, l := range w.Lanes {
+			l.release()
+		}
 	}
 }
 

@@ -148,8 +148,9 @@ func incidentsOfEpisodes(source *answer.Source, r *raftdiag.Report, g *raftdiag.
 		case isAnswered && e.Ongoing:
 			a = *g.Answer
 		case whole != nil:
-			a = raftdiag.Answer{State: whole.State, FailurePoint: whole.FailurePoint, Nodes: whole.Nodes, Cause: whole.Cause,
-				Certainty: whole.Certainty, Headline: whole.Headline, Proof: whole.Evidence}
+			a = raftdiag.Answer{FailurePoint: whole.FailurePoint, Nodes: whole.Nodes, Cause: whole.Cause, Certainty: whole.Certainty,
+				Proof: whole.Evidence}
+			answer.Conclude(&a, g, answer.Subject{Topic: answer.Listed, Incident: whole})
 		case isAnswered && isLast && explainsRecovery(g.Answer):
 			a.Cause, a.CauseNodes, a.Certainty, a.Because = g.Answer.Cause, g.Answer.CauseNodes, g.Answer.Certainty, g.Answer.Because
 		}
@@ -160,7 +161,7 @@ func incidentsOfEpisodes(source *answer.Source, r *raftdiag.Report, g *raftdiag.
 		x.point = tracedPoint(r, &a)
 		x.mayVanish = answer.MayLackStart(g)
 
-		x.label = screen.LabelOf(&raftdiag.Answer{State: answer.OngoingStateOf(g, e)})
+		x.label = screen.LabelOfState(answer.OngoingStateOf(g, e))
 		if g.Answer != nil && answer.IsAllClear(g.Answer) {
 			x.after = screen.LabelOf(g.Answer)
 		}
@@ -178,7 +179,7 @@ func incidentsOfEpisodes(source *answer.Source, r *raftdiag.Report, g *raftdiag.
 // takeListed gives the incident of a main episode the times and the state of all its episodes.
 func (x *Incident) takeListed(whole *raftdiag.Incident) {
 	x.Start, x.End, x.isListed = phrase.ParseTime(whole.Start), phrase.ParseTime(whole.End), true
-	x.label, x.after = screen.LabelOf(&raftdiag.Answer{State: whole.State}), screen.Recovered
+	x.label, x.after = screen.LabelOfState(whole.State), screen.Recovered
 	if whole.FailurePoint != nil {
 		x.point = *whole.FailurePoint
 	}

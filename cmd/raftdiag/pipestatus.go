@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/analysis"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/pipestatus"
 	"github.com/raftdiag/raftdiag/internal/privacy/redact"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
@@ -141,7 +142,9 @@ func (l *statusLine) show(s pipestatus.Status) {
 		fmt.Fprintf(l.w, "\r\x1b[K%s\n", ansi.Wrap(change.String(), stream.Columns(l.w), ""))
 	}
 	if s.Answer != nil && l.report != nil && screen.IsOutdated(l.report, s.Answer, s.Quiet) {
-		s.Answer, s.Quiet = &raftdiag.Answer{State: raftdiag.Open, Headline: screen.SayOutdated(s.Quiet)}, 0
+		outdated := answer.Subject{Topic: answer.Undecided, Says: screen.SayOutdated(s.Quiet)}
+		s.Answer, s.Quiet = &raftdiag.Answer{}, 0
+		answer.Conclude(s.Answer, &raftdiag.Group{}, outdated)
 	}
 
 	// Text that wraps cannot be erased, so leave room for the echo of Ctrl-C too.

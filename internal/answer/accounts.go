@@ -113,28 +113,42 @@ func listStanding(g *raftdiag.Group, standing raftdiag.MemberStanding) (nodes []
 	return nodes
 }
 
-// AddCrash gives an answer the message with which a member crashed, whichever finding it is about.
-func AddCrash(a *raftdiag.Answer, g *raftdiag.Group) {
-	var nodes []string
-	var message string
+// A crash is the message with which some members ended, and its sentence with and without that.
+type crash struct {
+	nodes                 []string
+	message, brief, whole string
+}
+
+func findCrash(g *raftdiag.Group) (c crash) {
 	for _, m := range deref(g.Accounts).Members {
-		if m.Crash != "" && (message == "" || m.Crash == message) {
-			nodes, message = append(nodes, m.Name), m.Crash
+		if m.Crash != "" && (c.message == "" || m.Crash == c.message) {
+			c.nodes, c.message = append(c.nodes, m.Name), m.Crash
 		}
 	}
-
-	crashed := fill("{who} crashed.", About(g, nodes))
-	whole := strings.TrimSuffix(crashed, ".") + ": " + strings.TrimRight(phrase.Shorten(message), ".:")
-	if !strings.HasSuffix(whole, "?") {
-		whole += "."
+	if c.message == "" {
+		return c
 	}
-	isPanic := func(d raftdiag.Deviation) bool { return d.Rule == "panic" && slices.Contains(nodes, d.Node) }
-	switch {
-	case message == "", slices.ContainsFunc(a.Deviations, isPanic) && !a.Unsafe: // its cause has the message
-	case a.Headline == crashed:
-		a.Headline = whole
-	case len(a.Proof) > 0 && strings.Contains(a.Proof[0].Text, message): // the screen always has that line
-	default:
-		a.Detail = strings.TrimSpace(strings.TrimPrefix(a.Detail, crashed) + " " + whole)
+
+	c.brief = fill("{who} crashed.", About(g, c.nodes))
+	c.whole = strings.TrimSuffix(c.brief, ".") + ": " + strings.TrimRight(phrase.Shorten(c.message), ".:")
+	if !strings.HasSuffix(c.whole, "?") {
+		c.whole += "."
+	}
+	return c
+}
+
+// isExplainedBy reports whether d, which may be nil, has the message already.
+func (c crash) isExplainedBy(d *raftdiag.Deviation) bool {
+	return d != nil && d.Rule == "panic" && slices.Contains(c.nodes, d.Node)
+}
+
+// AddCrash gives an answer the message with which a member crashed, whichever finding it is about.
+func AddCrash(a *raftdiag.Answer, g *raftdiag.Group) {
+	c := findCrash(g)
+	isCause := !a.Unsafe && slices.ContainsFunc(a.Deviations, func(d raftdiag.Deviation) bool { return c.isExplainedBy(&d) })
+	isQuoted := len(a.Proof) > 0 && strings.Contains(a.Proof[0].Text, c.message) // the screen always has that line
+
+	if c.message != "" && !isCause && !isQuoted && a.Headline != c.whole {
+		a.Detail = strings.TrimSpace(strings.TrimPrefix(a.Detail, c.brief) + " " + c.whole)
 	}
 }

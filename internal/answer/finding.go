@@ -13,9 +13,16 @@ import (
 
 // OfViolation derives an answer from one impossible state of a group.
 func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.Answer {
-	a := raftdiag.Answer{State: s.stateOfViolation(g, v), Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: new(v.Name),
-		Certainty: raftdiag.Proven, Unsafe: v.Unsafe,
-		Headline: SayCause(v.Name, v.Title, About(g, v.Nodes)), Proof: selectProof(v.Evidence)}
+	return Subject{Topic: OneFinding, Logs: s, Violation: v}.OfViolation(g)
+}
+
+// OfViolation returns the answer about a subject with an impossible state.
+func (about Subject) OfViolation(g *raftdiag.Group) raftdiag.Answer {
+	s, v := about.Logs, about.Violation
+	a := raftdiag.Answer{Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: new(v.Name), Certainty: raftdiag.Proven, Unsafe: v.Unsafe,
+		Proof: selectProof(v.Evidence)}
+	Conclude(&a, g, about)
+
 	a.Detail = ToSentence(v.Summary)
 	a.CauseKind = raftdiag.ProvenCause
 	if v.SelfReported {
@@ -36,7 +43,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		a.Rule = v.Rule
 	}
 	if v.Mistake != "" {
-		a.Headline, a.Detail, a.Rule, a.Also = a.Detail, "", "", nil
+		a.Detail, a.Rule, a.Also = "", "", nil
 	}
 
 	if code := CodeStep(v.Name, "", LibraryOf(g, s.report.System)); g.IsOfTest() && v.Mistake == "" && code != "" {
@@ -55,29 +62,33 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 
 // OfEpisode derives an answer from one episode of a group.
 func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer {
+	return Subject{Topic: OneFinding, Logs: s, Episode: e}.OfEpisode(g)
+}
+
+// OfEpisode returns the answer about a subject with an episode.
+func (about Subject) OfEpisode(g *raftdiag.Group) raftdiag.Answer {
 	for i := range g.Episodes {
-		if e == &g.Episodes[i] {
-			return s.OfEpisodeAt(g, i)
+		if about.Episode == &g.Episodes[i] {
+			return about.OfEpisodeAt(g, new(i))
 		}
 	}
-	return s.ofEpisode(g, e, nil)
+	return about.OfEpisodeAt(g, nil)
 }
 
-// OfEpisodeAt is [Source.OfEpisode] without the search, for a caller that goes through all episodes.
-func (s *Source) OfEpisodeAt(g *raftdiag.Group, index int) raftdiag.Answer {
-	return s.ofEpisode(g, &g.Episodes[index], &index)
-}
+// OfEpisodeAt is [Subject.OfEpisode] without the search for its index, for a caller that goes through all episodes.
+func (about Subject) OfEpisodeAt(g *raftdiag.Group, index *int) raftdiag.Answer {
+	s, e := about.Logs, about.Episode
+	a := raftdiag.Answer{Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven, FailurePoint: pointOf(e),
+		Episode: index, Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
+	Conclude(&a, g, about)
 
-func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) raftdiag.Answer {
-	a := raftdiag.Answer{State: s.StateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven,
-		FailurePoint: pointOf(e), Episode: index,
-		Headline: s.HeadlineOf(g, e), Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
+	symptom := s.HeadlineOf(g, e)
 
 	if len(e.Causes) > 0 {
 		c := &e.Causes[0]
 		a.Cause, a.CauseNodes, a.Certainty = new(c.Name), c.Nodes, certaintyOf(g, e, c)
 		a.CauseKind = KindOf(g, e, c)
-		if because := s.causeOf(g, e); because != a.Headline {
+		if because := s.causeOf(g, e); because != symptom {
 			a.Because = because
 		}
 	}
@@ -85,12 +96,6 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 	a.IsStartUnknown = e.Start != nil && len(g.Ledgers.Pairs) == 0 && phrase.ParseTime(e.Start).Equal(s.from)
 	if e.Leader != nil && isLeadersFault(&a) {
 		a.CauseNodes = []string{*e.Leader}
-	}
-
-	if out := s.listAbsent(g, e); len(out) > 0 {
-		a.Headline += " " + Say("not-back", About(g, out))
-	} else if behind := nodesBehind(g, e); a.State == raftdiag.Impaired && len(behind) > 0 {
-		a.Headline += " " + Say("behind", About(g, behind))
 	}
 
 	switch {
@@ -111,7 +116,7 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 	if e.Mistake != "" {
 		a.Because, a.Rule, a.Steps = "", "", []raftdiag.AnswerStep{{Says: e.Remedy}}
 	}
-	if a.Detail == a.Headline {
+	if a.Detail == symptom {
 		a.Detail = ""
 	}
 
@@ -129,10 +134,6 @@ func (s *Source) ofEpisode(g *raftdiag.Group, e *raftdiag.Episode, index *int) r
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(e.Remedy), Destroys: causes.Has(deref(a.Cause), causes.RemedyMovesData)}}
 	}
 
-	// That rule does not explain why a member is absent, but why the others have suffered from it.
-	if deref(deref(e.Explanation).Deviation).Rule == WaitsForAll && e.Impact == raftdiag.NoImpact {
-		a.Headline += " " + Say("delayed-others", phrase.Values{})
-	}
 	addExplanation(&a, e.Explanation)
 	return a
 }
@@ -304,6 +305,8 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		key = "no-leader/unstable"
 	case key == causes.NoBroadcast && cause == causes.NoTick && e.Explanation == nil: // a rule names that cause for a follower
 		key = "no-broadcast/silent"
+	case key == causes.NoBroadcast && e.IsOngoing() && isDeposed(g, e):
+		key = "no-broadcast/deposed"
 	case key == causes.NoLeader && scopeOf(g, e) == raftdiag.NodeScope:
 		key = "no-leader/seen"
 	case key == causes.NoResponse && (slices.ContainsFunc(e.Followers, rejectsOthers) || slices.ContainsFunc(e.Followers, respondsToEmpty)):
@@ -333,6 +336,13 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		return LeadWithPoints(fill(text, v), e.OpenPoints)
 	}
 	return fill(text, v)
+}
+
+// isDeposed reports whether the leader of an episode has moved to a later term, and does not lead that.
+func isDeposed(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	return e.Term != nil && slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+		return n.Node == deref(e.Leader) && deref(n.Term) > *e.Term && n.Role != raftdiag.Leader.String()
+	})
 }
 
 // detailOf gives the figures of an episode: its entry, or the judge's own summary.

@@ -35,10 +35,18 @@ func (s *series) continuesIn(e *raftdiag.Episode) bool {
 			return false
 		}
 
-		isOfNode := func(n string) bool { return slices.Contains(InvolvedNodes(e), n) }
-		sharesNode := e.Impact == raftdiag.NoImpact && slices.ContainsFunc(InvolvedNodes(o), isOfNode)
+		isOfNode := func(n string) bool { return slices.Contains(listOwing(e), n) }
+		sharesNode := e.Impact == raftdiag.NoImpact && slices.ContainsFunc(listOwing(o), isOfNode)
 		return o.Impact != raftdiag.NoImpact || sharesNode || startsAfter(o.Start) <= Aftermath
 	})
+}
+
+// listOwing returns the nodes that owe something during an episode. Its causes may name others.
+func listOwing(e *raftdiag.Episode) []string {
+	if e.Span != nil {
+		return e.Span.Nodes
+	}
+	return InvolvedNodes(e)
 }
 
 // findMain returns the eligible episode that explains a series best, or nil. While the series lasts, that is an ongoing one.

@@ -105,6 +105,8 @@ func InvolvedNodes(e *raftdiag.Episode) []string {
 		return atGate
 	case len(e.Causes) > 0 && len(e.Causes[0].Nodes) > 0:
 		return e.Causes[0].Nodes
+	case len(stopped) == 0 && deref(e.Span).Account == raftdiag.MembersAccount:
+		return e.Span.Nodes
 	}
 	return stopped
 }

@@ -73,7 +73,7 @@ func SpellMessages(a *raftdiag.Answer, g *raftdiag.Group) {
 
 	// The lists may be shared with an earlier answer.
 	a.Also, a.Unknown, a.Steps = slices.Clone(a.Also), slices.Clone(a.Unknown), slices.Clone(a.Steps)
-	texts := []*string{&a.Headline, &a.Because, &a.Detail, &a.Rule}
+	texts := []*string{&a.Because, &a.Detail, &a.Rule}
 	for _, list := range [][]string{a.Also, a.Unknown} {
 		for i := range list {
 			texts = append(texts, &list[i])
@@ -84,14 +84,20 @@ func SpellMessages(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 
 	for _, text := range texts {
-		if !strings.Contains(*text, "Msg") { // only for speed: a report may have thousands of groups
-			continue
-		}
-		*text = messageType.ReplaceAllStringFunc(*text, func(name string) string {
-			if t, ok := raftdiag.MessageTypeByName(name); ok && name == t.String() {
-				return NameMessage(g, t)
-			}
-			return name
-		})
+		*text = spell(*text, g)
 	}
+}
+
+func spell(text string, g *raftdiag.Group) string {
+	// The first test is only for speed: a report may have thousands of groups.
+	if !strings.Contains(text, "Msg") || !uses(g, raftdiag.RaftRs) && !UsesPaperNames(g) {
+		return text
+	}
+
+	return messageType.ReplaceAllStringFunc(text, func(name string) string {
+		if t, ok := raftdiag.MessageTypeByName(name); ok && name == t.String() {
+			return NameMessage(g, t)
+		}
+		return name
+	})
 }

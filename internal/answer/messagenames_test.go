@@ -13,7 +13,8 @@ func TestSpellMessages(t *testing.T) {
 	for library, want := range map[raftdiag.System]string{raftdiag.EtcdRaft: etcd, raftdiag.RaftRs: raftRs,
 		raftdiag.HashicorpRaft: paper, "openraft": paper} {
 		steps := []raftdiag.AnswerStep{{Says: etcd}}
-		a := &raftdiag.Answer{Headline: etcd, Unknown: []string{etcd}, Steps: steps}
+		a := &raftdiag.Answer{Unknown: []string{etcd}, Steps: steps}
+		Conclude(a, &raftdiag.Group{Library: library}, Subject{Topic: Undecided, Says: etcd})
 		for range 2 { // an answer may be decided again
 			SpellMessages(a, &raftdiag.Group{Library: library})
 		}

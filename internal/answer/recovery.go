@@ -34,6 +34,9 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 			key = "past/incident"
 		} else if key == "past/no-leader" {
 			from, to = trimLed(g, from, to, time.Second)
+			if countLeadersWithin(g, from, to) > 1 { // one may be elected without a quorum ever hearing it
+				key = "past/unstable"
+			}
 		} else if key == "past/no-quorum" { // a leader takes up to two election timeouts to notice
 			from, to = trimLed(g, from, to, 10*time.Second)
 		}
@@ -77,6 +80,16 @@ func isMostlyLed(g *raftdiag.Group, from, to time.Time) bool {
 		}
 	}
 	return 2*led > to.Sub(from)
+}
+
+// countLeadersWithin counts the leaderships that begin and end within a period.
+func countLeadersWithin(g *raftdiag.Group, from, to time.Time) (count int) {
+	for _, row := range g.Ledgers.Leadership {
+		if row.Leader != nil && row.To != nil && phrase.ParseTime(row.From).After(from) && phrase.ParseTime(row.To).Before(to) {
+			count++
+		}
+	}
+	return count
 }
 
 // outageKeys are the sentences that deny any leader with a quorum.

@@ -15,6 +15,7 @@ var sentences = map[string]string{
 	causes.NoBroadcast:      "H1 no broadcast: {leader} [accepts|accepted] proposals but [sends|sent] no {append}.",
 	"no-leader/unstable":    "No stable leader.",
 	"no-broadcast/silent":   "H1 no broadcast: each new leader [sends|sent] nothing until it [is|was] deposed.",
+	"no-broadcast/deposed":  "H1 no broadcast: {leader} did not send its new entries before it was deposed.",
 	"no-broadcast/some":     "H1 no broadcast: {leader} [sends|sent] {who} no {append} with the new entries.",
 	"no-broadcast/empty":    "H1 no broadcast: {leader} accepts proposals but sends no {append} with the new entries.",
 	causes.NoResponse:       "H2 no response: {who} [{receives|receive}|received] {append} but [{sends|send}|sent] no {response}[| in time].",
@@ -50,6 +51,7 @@ var sentences = map[string]string{
 	// Past incidents without Raft messages. {what} is the time.
 	"past/incident":         "Incident[[ of {took}]] {what}.",
 	"past/no-leader":        "No leader[[ for {took}]] {what}.",
+	"past/unstable":         "No stable leader[[ for {took}]] {what}.",
 	"past/no-quorum":        "No quorum[[ for {took}]] {what}.",
 	"past/proposal-dropped": "Writes were rejected[[ for {took}]] {what}.",
 

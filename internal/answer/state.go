@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -8,35 +9,57 @@ import (
 	"github.com/raftdiag/raftdiag/internal/majority"
 )
 
-// StateOfFindings returns the state in which the violations and episodes of a group leave it. Without any, that is Fine if its verdict is
-// healthy. Only the verifier may weaken the result.
-func (s *Source) StateOfFindings(g *raftdiag.Group) raftdiag.AnswerState {
-	v, main := MainFinding(g)
-	isOnlyAtRisk := g.Verdict == raftdiag.Degraded && len(g.Breaches()) > 0
-	switch {
-	case v != nil:
-		return s.stateOfViolation(g, v)
-	case main == nil && (g.Verdict == raftdiag.Healthy || isOnlyAtRisk):
-		return raftdiag.Fine
-	case main == nil:
-		return raftdiag.Open
-	}
+// StateOfGroup returns the state in which its open spans, its breaches and a journal leave a group. OK and RECOVERED are never the default.
+func (s *Source) StateOfGroup(g *raftdiag.Group) raftdiag.AnswerState {
+	open := findOpenState(g)
+	showsWork := deref(g.Accounts).Writes.Newest != raftdiag.WriteNotShown
 
-	state := s.StateOf(g, main)
-	if state == raftdiag.Recovered && FindRemainingFault(g) != nil {
+	switch main := MainEpisode(g); {
+	case open == raftdiag.Down, deref(g.Stress).Outcome == raftdiag.StressNoWrites:
+		return raftdiag.Down
+	case open == raftdiag.Impaired, g.Stress != nil:
 		return raftdiag.Impaired
+	case len(g.Violations) > 0:
+		return s.stateOfViolation(g, &g.Violations[0])
+	case len(g.Breaches()) > 0:
+		return raftdiag.Impaired
+	case open == raftdiag.Open:
+		return raftdiag.Open
+	case main != nil && showsWork:
+		return s.StateOf(g, main)
+	case main == nil && showsWork && g.Verdict == raftdiag.Healthy:
+		return raftdiag.Fine
 	}
-	return state
+	return raftdiag.Open
 }
 
-// FindRemainingFault returns the first episode that has a beginning and no end, or nil.
-func FindRemainingFault(g *raftdiag.Group) *raftdiag.Episode {
+// findOpenState returns the worst state of the ongoing episodes, or the empty string if there is none. A member's fault does not
+// settle a doubt about the writes: they may be down.
+func findOpenState(g *raftdiag.Group) raftdiag.AnswerState {
+	var ofWrites, ofMembers []raftdiag.AnswerState
 	for i := range g.Episodes {
-		if e := &g.Episodes[i]; HasBeginning(e) && e.IsOngoing() {
-			return e
+		switch e := &g.Episodes[i]; {
+		case !e.IsOngoing(), !HasBeginning(e) && len(g.Episodes) > 1:
+		case e.Impact == raftdiag.NoImpact:
+			ofMembers = append(ofMembers, raftdiag.Impaired)
+		default:
+			ofWrites = append(ofWrites, OngoingStateOf(g, e))
 		}
 	}
-	return nil
+
+	for _, state := range []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, raftdiag.Open} {
+		if slices.Contains(ofWrites, state) {
+			return state
+		}
+	}
+	return cmp.Or(ofMembers...)
+}
+
+func (about Subject) stateOfFinding(g *raftdiag.Group) raftdiag.AnswerState {
+	if about.Violation != nil {
+		return about.Logs.stateOfViolation(g, about.Violation)
+	}
+	return about.Logs.StateOf(g, about.Episode)
 }
 
 // stateOfViolation is the state of a group whose answer is about an impossible state.
@@ -44,7 +67,7 @@ func (s *Source) stateOfViolation(g *raftdiag.Group, v *raftdiag.Violation) raft
 	switch {
 	case s.findOutage(g) != nil:
 		return raftdiag.Down
-	case SeesCommits(g):
+	case SeesCommits(g), deref(g.Accounts).Writes.Newest == raftdiag.WriteSucceeded:
 		return raftdiag.Impaired
 	case causes.Has(v.Name, causes.StopsNode):
 		return raftdiag.Down
@@ -68,14 +91,20 @@ func (s *Source) StateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer
 		return OngoingStateOf(g, e)
 	case !isDecided || !s.showsSuccess(g, e):
 		return raftdiag.Open
-	case len(s.listAbsent(g, e))+len(nodesBehind(g, e)) > 0:
-		return raftdiag.Impaired
+	case len(s.listAbsent(g, e))+len(nodesBehind(g, e)) == 0:
+		return raftdiag.Recovered
+	case e.Span != nil: // a member that is overdue has a span of its own, so it is too early to tell
+		return raftdiag.Open
 	}
-	return raftdiag.Recovered
+	return raftdiag.Impaired
 }
 
 // OngoingStateOf returns the state of a group during an episode that has not ended.
 func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
+	if e.Span != nil {
+		return e.Span.State
+	}
+
 	hasProvenCause := len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven
 	isTracedElection := deref(e.FailurePoint) == causes.NoLeader && len(g.Ledgers.Pairs) > 0
 	isOnlyDelayed := e.Impact == raftdiag.SlowedBy && (FollowsEntry(e) || isTracedElection)

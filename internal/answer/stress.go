@@ -13,16 +13,11 @@ import (
 // OfStress returns the answer for a run of raftdiag stress to which the logs of g add nothing.
 func OfStress(g *raftdiag.Group) raftdiag.Answer {
 	run := g.Stress
-	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope, Certainty: raftdiag.Proven, Group: g.Group,
-		Unsafe: run.Outcome == raftdiag.StressLost, Headline: SayStress(run), Proof: run.Evidence}
-
-	switch run.Outcome {
-	case raftdiag.StressPassed:
-		a.State, a.Detail = raftdiag.Fine, sayReadBack(run)
-	case raftdiag.StressUnfinished:
-		a.State = raftdiag.Open
-	case raftdiag.StressNoWrites:
-		a.State = raftdiag.Down
+	a := raftdiag.Answer{Scope: raftdiag.ClusterScope, Certainty: raftdiag.Proven, Group: g.Group,
+		Unsafe: run.Outcome == raftdiag.StressLost, Proof: run.Evidence}
+	Conclude(&a, g, Subject{Topic: Journal})
+	if run.Outcome == raftdiag.StressPassed {
+		a.Detail = sayReadBack(run)
 	}
 
 	if breaches := g.Breaches(); len(breaches) > 0 {
@@ -36,10 +31,15 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 	return a
 }
 
-// LeadWithLoss turns the answer about a breach that put data at risk into one about the loss that the clients have seen.
-func LeadWithLoss(a *raftdiag.Answer, run *raftdiag.StressRun) {
+// ExplainRun completes an answer whose headline is what the clients of a stress run have seen. The subject's finding explains that.
+func (about Subject) ExplainRun(a *raftdiag.Answer, g *raftdiag.Group) {
+	if g.Stress.Outcome != raftdiag.StressLost {
+		a.Scope, a.Detail, a.Since, a.Unknown = raftdiag.ClusterScope, about.sayFinding(g), nil, nil
+		return
+	}
+
 	a.Unsafe, a.Certainty, a.Detail = true, raftdiag.Likely, ""
-	a.Headline, a.Because = run.Summary, cmp.Or(a.Because, a.Headline)
+	a.Because = cmp.Or(a.Because, about.sayFinding(g))
 	if len(a.Deviations) > 0 {
 		a.Deviations = slices.Clone(a.Deviations)
 		a.Deviations[0].Certainty = raftdiag.Likely

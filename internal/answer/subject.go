@@ -57,8 +57,15 @@ func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 	if e := namedEpisode(a, g); e != nil {
 		return e
 	}
+
+	// An answer about a misuse of a library is not about a member that lags beside it, or an incident that is over.
+	isOfCall := g.Replay.IsExplained() && g.Replay.Contract != "" && a.FailurePoint == nil
 	for i := range slices.Backward(g.Episodes) {
-		if e := &g.Episodes[i]; a.State != raftdiag.Fine && (i == 0 || HasBeginning(e)) {
+		e := &g.Episodes[i]
+		if isOfCall && (e.Impact == raftdiag.NoImpact || !e.IsOngoing()) {
+			continue
+		}
+		if a.State != raftdiag.Fine && (i == 0 || HasBeginning(e)) {
 			return e
 		}
 	}
@@ -122,6 +129,7 @@ func rankEpisodes(g *raftdiag.Group, episodes []*raftdiag.Episode, isEligible fu
 		isActive := e.IsOngoing() && HasBeginning(e)
 		weight := 0
 		for _, counts := range []bool{
+			isActive && deref(e.Span).State == raftdiag.Down,
 			isActive && e.Impact != raftdiag.NoImpact && !isRedirect,
 			e.Mistake != "" && !e.IsTentative,
 			StopPoint(e) != "" && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline

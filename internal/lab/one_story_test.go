@@ -178,9 +178,9 @@ func readIncidentRow(cells []string) incidentStory {
 }
 
 func (x *telling) compareMarkdown(text string) {
-	table, rest := "", text
+	rest, fold, _ := strings.Cut(text, "<details>")
 	if len(x.group.Incidents) > 1 {
-		table, rest, _ = strings.Cut(text, "\n## ")
+		table := submatch(`(?s) incidents\n\n(.*?)\n\n`, fold)
 		var got []incidentStory
 		for _, row := range regexp.MustCompile(`(?m)^\| (.*) \|$`).FindAllStringSubmatch(table, -1)[2:] {
 			got = append(got, readIncidentRow(strings.Split(strings.ReplaceAll(row[1], "*", ""), " | ")))

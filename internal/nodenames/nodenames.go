@@ -129,6 +129,9 @@ func (n Restorer) episode(e *raftdiag.Episode) {
 	n.texts(e.Leader, &e.Summary, &e.Headline, &e.Remedy, &e.Assumes)
 	n.question(e.ToDecide)
 	n.explanation(e.Explanation)
+	if span := e.Span; span != nil {
+		n.lists(&span.Nodes)
+	}
 	if o := e.Overdue; o != nil {
 		n.lists(&o.Nodes)
 		each(o.Evidence, n.quote)

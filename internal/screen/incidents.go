@@ -49,7 +49,7 @@ func ListIncidents(source *answer.Source, g *raftdiag.Group, a *raftdiag.Answer)
 	rename := func(text string) string { return short.Replace(hex.Replace(text)) }
 	for _, x := range list {
 		start, duration := describeTimes(source, g, &x)
-		label := LabelOf(&raftdiag.Answer{State: x.State})
+		label := LabelOfState(x.State)
 		nodes := rename(strings.Join(x.Nodes[:min(len(x.Nodes), maxMembers)], ", "))
 		if len(x.Nodes) > maxMembers {
 			nodes += ", ..."

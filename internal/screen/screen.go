@@ -79,7 +79,12 @@ func LabelOf(a *raftdiag.Answer) Label {
 		return Unsafe
 	}
 
-	switch a.State {
+	return LabelOfState(a.State)
+}
+
+// LabelOfState returns the label of a state.
+func LabelOfState(state raftdiag.AnswerState) Label {
+	switch state {
 	case raftdiag.Down:
 		return Down
 	case raftdiag.Impaired:

@@ -79,6 +79,7 @@ type Progress struct {
 
 	Voters   []raftdiag.NodeID
 	Leader   raftdiag.NodeID                    // the running leader of the highest term, or 0
+	Remote   []raftdiag.NodeID                  // the nodes in other processes than the leader
 	LastCall map[raftdiag.NodeID]raftdiag.Stamp // of each node that was not stopped
 
 	Stopped []string // the nodes that the program stopped for good, while the others went on committing

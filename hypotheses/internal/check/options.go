@@ -45,7 +45,10 @@ type Options struct {
 	// These are set for a trace that does not record such steps, so that their absence shows nothing.
 	HidesCommits, HidesApplies bool
 
-	Stress *raftdiag.StressRun // that wrote the logs; may be nil
+	SkipsExplainers bool // see hypotheses.Options
+
+	Journal *Journal // of the stress run that wrote the logs; may be nil
+	Staging Staging  // of the trace that is judged; may be nil
 }
 
 // A TraceKind says what the lines of a group record beyond those of a log.
@@ -57,3 +60,10 @@ const (
 	PaperTrace           // the steps of a hand-written Raft, enough to replay them
 	CallTrace            // every call into a library
 )
+
+// A Staging is what a trace records of the faults that its test has staged.
+type Staging interface {
+	// Expects reports whether those faults account for a span, which is given as an episode without explanation. hasOwnError says
+	// that its sends fail with an error that no missing peer causes.
+	Expects(e *raftdiag.Episode, hasOwnError bool) bool
+}

@@ -65,12 +65,13 @@ type Result struct {
 	Followers   []raftdiag.Place
 	Remedy      string
 	ToDecide    *raftdiag.Question
-	Served      *raftdiag.Where // a line that shows a commit after From
-	MemberPoint string          // where replication to one member stops, while a quorum commits
-	Assumes     string          // what the program must log for the result to hold; empty if the lines prove it
-	Mistake     string          // see raftdiag.Episode
-	Period      int             // likewise
-	IsTentative bool            // its entry has not been shown to wait for too long
+	Served      *raftdiag.Where   // a line that shows a commit after From
+	MemberPoint string            // where replication to one member stops, while a quorum commits
+	Assumes     string            // what the program must log for the result to hold; empty if the lines prove it
+	Mistake     string            // see raftdiag.Episode
+	Period      int               // likewise
+	Overdue     *raftdiag.Overdue // likewise
+	IsTentative bool              // its entry has not been shown to wait for too long
 
 	Claim  *Claim              // what it states about the end of the logs; nil if that follows from its episode
 	Began  raftdiag.Stamp      // the time of the claim's Since; NoStamp if it has none

@@ -11,10 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
-// addBreaches puts the audit's result into an answer about a violation or an ongoing episode, either of which may be nil.
-//
-// The worst breach leads, unless it is no safety violation and another fault is ongoing. That fault then keeps its rows and its cause.
-func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdiag.Violation, e *raftdiag.Episode) {
+// addBreaches puts the audit's result into an answer. Another fault that leads keeps its rows and its cause.
+func addBreaches(a *raftdiag.Answer, g *raftdiag.Group, about answer.Subject) {
 	breaches := g.Breaches()
 	if len(breaches) == 0 {
 		return
@@ -23,14 +21,14 @@ func (dc *Decider) addBreaches(a *raftdiag.Answer, g *raftdiag.Group, v *raftdia
 	harm := &breaches[0]
 	cause := &breaches[max(0, slices.IndexFunc(breaches, func(d raftdiag.Deviation) bool { return d.Explains }))]
 	switch {
-	case v != nil && v.Mistake == "" && v.Name == generic.Deref(harm.Cause):
-		explainViolation(a, harm, cause)
-	case v != nil, e != nil:
+	case about.Deviation == nil:
 		if !hasRule(a.Deviations, harm.Rule) && generic.Deref(harm.Cause) != cmp.Or(generic.Deref(a.Cause), harm.Rule) {
 			a.Also = slices.Insert(slices.Clone(a.Also), 0, answer.SayDeviation(harm))
 		}
+	case about.Violation != nil:
+		explainViolation(a, harm, cause)
 	default:
-		*a = raftdiag.Answer{State: a.State, Scope: raftdiag.NodeScope, Nodes: harm.Nodes, Cause: harm.Cause}
+		a.Scope, a.Nodes, a.Cause = raftdiag.NodeScope, harm.Nodes, harm.Cause
 		a.Certainty = cmp.Or(harm.Certainty, raftdiag.Proven)
 		leadWithBreach(a, harm, cause)
 		if harm.Certainty == "" {
@@ -71,9 +69,9 @@ func explainViolation(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
 	}
 }
 
-// leadWithBreach makes the harm the headline of an answer, and the breach that explains it the cause.
+// leadWithBreach gives an answer about a harm its lines, and the breach that explains it as the cause.
 func leadWithBreach(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
-	a.Headline, a.Because, a.Detail, a.Rule = harm.Summary, "", "", ""
+	a.Because, a.Detail, a.Rule = "", "", ""
 	a.CauseNodes, a.CauseKind, a.Proof = cause.Nodes, raftdiag.ProvenCause, harm.Proof
 	a.Steps = []raftdiag.AnswerStep{{Says: cause.NextStep}}
 	a.Deviations = []raftdiag.Deviation{*cause}

@@ -21,7 +21,7 @@ func limitByKind(in verify.Input) {
 	}
 
 	if in.RestsOnHeuristics() {
-		limitHeuristic(a)
+		limitHeuristic(a, in.Group)
 	}
 	if a.Cause == nil {
 		if e := in.FindEpisode(); e != nil && len(e.Causes) == 0 && len(e.Followers) > 0 && in.Origin() == answer.Program {
@@ -53,12 +53,12 @@ func limitByKind(in verify.Input) {
 }
 
 // limitHeuristic weakens an answer whose lines may all be misread.
-func limitHeuristic(a *raftdiag.Answer) {
+func limitHeuristic(a *raftdiag.Answer, g *raftdiag.Group) {
 	answer.DropLosses(a)
 
 	switch {
 	case causes.Has(generic.Deref(a.Cause), causes.NeedsExactLines):
-		withdrawCause(a)
+		withdrawCause(a, g)
 		a.Detail = "" // it describes that fault
 		a.Steps = []raftdiag.AnswerStep{{Says: answer.Say("check-parsing", phrase.Values{}), Run: []string{}}}
 	case a.Certainty != raftdiag.Proven:

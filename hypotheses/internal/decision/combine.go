@@ -23,6 +23,7 @@ type Evidence struct {
 	Paper   *replay.Result   // nil unless the group is the trace of a hand-written Raft
 	Calls   *contract.Result // nil unless it is a trace of calls
 
+	Facts    *check.Calls    // what Calls describes; nil if the library's contract is not known
 	Followed follow.Findings // of the probes in a trace of calls
 }
 
@@ -38,15 +39,13 @@ func Combine(ev *Evidence) raftdiag.Group {
 	}
 
 	g := ev.newGroup(ev.Logs)
-	if run := ev.Options.Stress; run != nil {
-		g.Episodes = slices.DeleteFunc(g.Episodes, staging{run, &g}.isStagedStall)
-	}
+
 	if j := ev.Logs.Owed; j != nil {
 		if ev.Options.Test == raftdiag.TestFailed {
 			return ev.combineFailure(g)
 		}
-		addAccounts(&g, j)
-		addExplanation(&g, j)
+		noteAccounts(&g, j)
+		ev.explain(&g)
 	}
 	ev.sumUp(&g)
 	return g
@@ -58,7 +57,7 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 	g.Episodes = generic.OrEmpty(slices.Clone(found.Episodes))
 	g.Violations = generic.OrEmpty(slices.Clone(found.Violations))
 	g.Notes = generic.OrEmpty(slices.Concat(found.Notes, found.Remarks))
-	g.Audit = found.Audit
+	g.Audit, g.Accounts = found.Audit, found.Accounts
 	g.Ledgers = found.Ledgers
 	g.IsCommitStatic = found.IsCommitStatic
 	g.IsInstrumented = found.IsInstrumented
@@ -85,8 +84,11 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 		}
 	}
 
-	g.Members = members.Lanes{Timeline: found.Timeline, Patience: found.Patience, Voters: found.Voters, Nodes: found.Nodes,
-		Roles: roles, Silence: found.SilentLeader}.Table()
+	g.Members = slices.Clone(found.Members)
+	if roles != nil {
+		g.Members = members.Lanes{Timeline: found.Timeline, Patience: found.Patience, Voters: found.Voters, Nodes: found.Nodes,
+			Roles: roles}.Table()
+	}
 	markSilentMembers(&g)
 	return g
 }

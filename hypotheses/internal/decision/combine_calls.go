@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -22,20 +23,15 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 
 	run := tracedRun{Test: test, IsCut: calls.Gap != nil, IsLeaderless: calls.IsLeaderless, HasSilentStall: calls.HasSilentStall()}
 	hasFailed := run.hasFailed(g.Episodes)
-	facts := calls.Describe(ev.Options)
-	if facts == nil { // the library's contract is not known
+	if ev.Facts == nil {
 		ev.sumUp(&g)
 		return g
 	}
 
-	// Who is running is decided first: no message to a stopped node is lost.
-	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		return isOfStoppedMember(&e, facts.Stopped)
-	})
-	if test == raftdiag.TestFailed {
-		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return isOnlySlow(e, ev.Followed) })
-	}
-	g.Replay = rankCalls(facts, &g, test, hasFailed)
+	// An entry that merely waits at the failure is no incident, but shows which deviations concern the failed write.
+	waiting := g
+	waiting.Episodes = slices.Concat(g.Episodes, generic.Filter(ev.Logs.StagedStalls, func(e raftdiag.Episode) bool { return e.IsTentative }))
+	g.Replay = rankCalls(ev.Facts, &waiting, test, hasFailed)
 	g.IsInstrumented = true
 
 	// The calls of one node prove a shrunk log, so that does not rest on a guessed cluster.
@@ -48,8 +44,6 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 		}
 	}
 	addFollowed(&g, ev.Followed, test)
-
-	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, func(e raftdiag.Episode) bool { return run.keeps(&e, g.Replay) }))
 
 	noteEarlyEnds(&g, calls.Instances)
 	ev.sumUp(&g)
@@ -72,6 +66,34 @@ func noteEarlyEnds(g *raftdiag.Group, instances []*calltrace.Instance) {
 	}
 }
 
+// A callStaging is what a trace of calls knows of its run.
+type callStaging struct {
+	test           raftdiag.TestOutcome
+	isCut          bool
+	hidesTransport bool // and no probe has seen a loss, so an entry that is not yet overdue shows nothing
+	stopped        []string
+	followed       follow.Findings
+}
+
+// StagingOfCalls returns what the run of a trace of calls has staged, or nil if that is unknown. It does not need ev.Logs.
+func (ev *Evidence) StagingOfCalls() check.Staging {
+	if ev.Facts == nil {
+		return nil
+	}
+	hidesTransport := ev.Calls.Library == string(raftdiag.EtcdRaft) && len(ev.Followed.Losses) == 0
+	return callStaging{ev.Options.Test, ev.Calls.Gap != nil, hidesTransport, ev.Facts.Stopped, ev.Followed}
+}
+
+func (s callStaging) Expects(e *raftdiag.Episode, _ bool) bool {
+	switch {
+	case s.test == raftdiag.TestPassed, s.isCut: // the test injected it, or its end is missing
+		return true
+	case isOfStoppedMember(e, s.stopped): // no message to a stopped node is lost
+		return true
+	}
+	return s.test == raftdiag.TestFailed && (!e.IsOngoing() || isOnlySlow(*e, s.followed) || e.IsTentative && s.hidesTransport)
+}
+
 // isOfStoppedMember reports whether e is only about replication to one of the stopped nodes.
 func isOfStoppedMember(e *raftdiag.Episode, stopped []string) bool {
 	return e.MemberPoint != "" && len(e.Followers) == 1 && slices.Contains(stopped, e.Followers[0].Node)
@@ -92,24 +114,8 @@ func (run tracedRun) isSilentlyStalled() bool {
 
 // hasFailed reports whether the test failed, or writes have stopped.
 func (run tracedRun) hasFailed(episodes []raftdiag.Episode) bool {
-	isOngoing := slices.ContainsFunc(episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
-	isStalled := isOngoing && run.Test != raftdiag.TestPassed && !run.IsCut
+	isStalled := slices.ContainsFunc(episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
 	return run.Test == raftdiag.TestFailed || isStalled || run.isSilentlyStalled()
-}
-
-// keeps reports whether an episode belongs in the report, beside the deviations of r.
-func (run tracedRun) keeps(e *raftdiag.Episode, r *raftdiag.Replay) bool {
-	switch {
-	case r.IsExplained():
-		// If the cause is a lost message, even an episode without impact says which hypothesis holds.
-		showsLoss := e.MemberPoint != "" && r.Deviations[0].Rule == follow.MessageLost.Name
-		return e.IsOngoing() && (e.Impact != raftdiag.NoImpact || showsLoss)
-	case run.Test == raftdiag.TestPassed, run.IsCut: // the test injected it, or its end is missing
-		return false
-	case run.Test == raftdiag.TestFailed:
-		return e.IsOngoing() && !isUnexplainedWait(*e, r)
-	}
-	return true
 }
 
 // doubtHealth keeps a group without episodes from ruling the hypotheses out, where the calls show a reason for doubt.

@@ -10,14 +10,12 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // In a program's logs, the accounts decide the state, and then one rule may explain it. Neither moves a failure point of the ledger.
 
 // An owedJudge is the judge of package owed.
 type owedJudge interface {
-	Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode)
 	DescribeReach() string
 	HasRules() bool
 	ExplainPast(*raftdiag.Episode) *raftdiag.Deviation
@@ -25,20 +23,8 @@ type owedJudge interface {
 	Explain(*raftdiag.Episode, *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string)
 }
 
-// addAccounts gives a group its accounts, and an episode for what they leave owed. If nothing is, it notes how far the logs follow a write.
-func addAccounts(g *raftdiag.Group, j owedJudge) {
-	accounts, owed := j.Account(g)
-	g.Accounts = accounts
-	for i := range owed {
-		if e := &owed[i]; e.IsOngoing() {
-			addOverdue(g, e)
-		} else {
-			isEarlier := func(o raftdiag.Episode) bool { return phrase.DecodeStamp(o.Start) <= phrase.DecodeStamp(e.Start) }
-			g.Episodes = slices.Insert(g.Episodes, generic.LastIndex(g.Episodes, isEarlier)+1, *e)
-		}
-	}
-	enterEpisodes(g)
-
+// noteAccounts gives a group the verdict of its accounts. If nothing is owed, it notes how far the logs follow a write.
+func noteAccounts(g *raftdiag.Group, j owedJudge) {
 	// An outage is a fault even if the logs do not decide where its entry stops, unless a missing log might show the commit. For the log
 	// of a library's loop, the released verdict of such a stall is undecided.
 	if g.Accounts.Writes.Newest.IsOutage() && len(answer.NodesWithoutLog(g)) == 0 && j.HasRules() {
@@ -51,52 +37,10 @@ func addAccounts(g *raftdiag.Group, j owedJudge) {
 	}
 }
 
-// addOverdue adds the episode of something that is still owed, unless an ongoing one says as much.
-func addOverdue(g *raftdiag.Group, found *raftdiag.Episode) {
-	isDown := found.Impact == raftdiag.Blocked
-	isOfSameNodes := func(e *raftdiag.Episode) bool { return overlaps(answer.InvolvedNodes(e), found.Overdue.Nodes) }
-
-	saysAsMuch := func(e raftdiag.Episode) bool {
-		state := answer.OngoingStateOf(g, &e)
-		isOpen := found.Impact == raftdiag.SlowedBy // any finding says more than that
-		isSameImpairment := !isDown && state == raftdiag.Impaired && isOfSameNodes(&e)
-		return e.IsOngoing() && (state == raftdiag.Down || isOpen || isSameImpairment)
+func (ev *Evidence) explain(g *raftdiag.Group) {
+	if !ev.Options.SkipsExplainers {
+		addExplanation(g, ev.Logs.Owed)
 	}
-	if slices.ContainsFunc(g.Episodes, saysAsMuch) {
-		return
-	}
-
-	// An episode that locates where some writes stop explains why all do.
-	for i := range g.Episodes {
-		if e := &g.Episodes[i]; isDown && e.IsOngoing() && generic.Deref(e.FailurePoint) == causes.ProposalDropped {
-			e.Impact, e.Overdue = raftdiag.Blocked, found.Overdue
-			return
-		}
-	}
-
-	// A missing member does not settle a doubt about the writes. Without a leader, no member lags or is isolated.
-	showsWrites := found.Overdue.What != raftdiag.OwedMember || len(found.Causes) > 0 || g.Accounts.Writes.Stage == raftdiag.ToResult
-	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		isMereDoubt := e.IsTentative || e.Index == nil
-		isDecidedNow := answer.OngoingStateOf(g, &e) == raftdiag.Open && (isDown || isMereDoubt && showsWrites)
-		if e.IsOngoing() && isDecidedNow && len(found.Causes) > 0 && isOfSameNodes(&e) {
-			found.Causes = check.AppendNewCauses(found.Causes, e.Causes...)
-		}
-		isOfStoppedNode := len(e.Causes) > 0 && causes.Has(e.Causes[0].Name, causes.NodeIsDown)
-		presumesLeader := found.Overdue.What == raftdiag.OwedLeader && e.Impact == raftdiag.NoImpact && !isOfStoppedNode
-		return e.IsOngoing() && (isDecidedNow || presumesLeader)
-	})
-
-	// It belongs to the last period, and leads the other ongoing episodes of its state.
-	first := len(g.Episodes)
-	for i, e := range slices.Backward(g.Episodes) {
-		if e.IsOngoing() {
-			first, found.Period = i, max(found.Period, e.Period)
-		} else if first == len(g.Episodes) && e.Period > 0 {
-			found.Period = max(found.Period, e.Period+1)
-		}
-	}
-	g.Episodes = slices.Insert(g.Episodes, first, *found)
 }
 
 // addExplanation gives the finding that the answer is about its explanation, and drops its refuted causes.
@@ -106,7 +50,7 @@ func addExplanation(g *raftdiag.Group, j owedJudge) {
 	switch {
 	case e == nil:
 	case !e.IsOngoing():
-		if d := j.ExplainPast(e); d != nil {
+		if d := j.ExplainPast(copyOf(e)); d != nil {
 			e.Explanation = &raftdiag.Explanation{Deviation: d}
 			e.Causes, e.Remedy = listCauses(g, e, d, nil)
 		}
@@ -114,7 +58,7 @@ func addExplanation(g *raftdiag.Group, j owedJudge) {
 	case answer.OngoingStateOf(g, e) == raftdiag.Open:
 		e = nil
 	default:
-		refuted := j.ListRefuted(e)
+		refuted := j.ListRefuted(copyOf(e))
 		e.Causes, e.Remedy = keepCauses(e, func(c raftdiag.Cause) bool { return !slices.Contains(refuted, c.Name) })
 	}
 	if v == nil && (e == nil || e.Mistake != "" && g.Library != raftdiag.UnknownSystem) { // that has its own sentence and step
@@ -126,7 +70,7 @@ func addExplanation(g *raftdiag.Group, j owedJudge) {
 		violation = cmp.Or(v, &g.Violations[0])
 	}
 
-	x, replaced := j.Explain(e, violation)
+	x, replaced := j.Explain(copyOf(e), copyOf(violation))
 	d := generic.Deref(x).Deviation
 	hasOtherCause := e != nil && d != nil && generic.Deref(d.Cause) != generic.Deref(v).Name
 	switch {
@@ -140,6 +84,14 @@ func addExplanation(g *raftdiag.Group, j owedJudge) {
 		e.Explanation = x
 		e.Causes, e.Remedy = listCauses(g, e, d, replaced)
 	}
+}
+
+// copyOf keeps an explainer from changing the state or the times of a finding, which may be nil.
+func copyOf[T any](finding *T) *T {
+	if finding == nil {
+		return nil
+	}
+	return new(*finding)
 }
 
 // isOutranked reports whether a line states another cause of an episode. That a node is down does not say why the others stall,

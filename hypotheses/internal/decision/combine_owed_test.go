@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/dev/facts"
 )
@@ -15,24 +16,16 @@ type owedScene struct {
 	Accounts    raftdiag.Accounts
 	Derived     raftdiag.AnswerState
 	IsOfLoop    bool
-	Found       *raftdiag.Episode
 	Reach       string
 	Explanation *raftdiag.Explanation
 	Replaced    []string
 	Refuted     []string
 	Answer      raftdiag.Answer
 	Inputs      []raftdiag.Input
-	IsDoubted   bool
+	BreachLeads bool
 }
 
 func (s *owedScene) ListRefuted(*raftdiag.Episode) []string { return s.Refuted }
-
-func (s *owedScene) Account(*raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode) {
-	if s.Found == nil {
-		return &s.Accounts, nil
-	}
-	return &s.Accounts, []raftdiag.Episode{*s.Found}
-}
 
 func (s *owedScene) HasRules() bool        { return !s.IsOfLoop }
 func (s *owedScene) DescribeReach() string { return s.Reach }
@@ -52,17 +45,22 @@ func TestOwedConditions(t *testing.T) {
 	}
 
 	facts.Run(t, "testdata/owed", map[string]func(*owedScene) any{
-		"addAccounts":    changes(addAccounts),
+		"noteAccounts": func(s *owedScene) any {
+			s.Group.Accounts = &s.Accounts
+			noteAccounts(&s.Group, s)
+			return s
+		},
 		"addExplanation": changes(addExplanation),
 		"state": func(s *owedScene) any {
 			s.Group.Accounts = &s.Accounts
-			state, why := New(&raftdiag.Report{}, true).decideState(&s.Group)
-			s.Derived, s.IsDoubted = state, why != noDoubt
+			dc := New(&raftdiag.Report{}, true)
+			s.Derived, s.BreachLeads = dc.StateOfGroup(&s.Group), dc.findLead(&s.Group).Deviation != nil
 			return s
 		},
 		"addBreaches": func(s *owedScene) any {
-			v, e := findSubject(&s.Group)
-			New(&raftdiag.Report{}, true).addBreaches(&s.Answer, &s.Group, v, e)
+			about := New(&raftdiag.Report{}, true).findLead(&s.Group)
+			answer.Conclude(&s.Answer, &s.Group, about)
+			addBreaches(&s.Answer, &s.Group, about)
 			return s
 		},
 		"derive": func(s *owedScene) any {
@@ -74,14 +72,6 @@ func TestOwedConditions(t *testing.T) {
 		},
 		"dropRisks": func(s *owedScene) any { return DropRisks(&s.Group) },
 		"sumUp":     changes(func(g *raftdiag.Group, _ owedJudge) { sumUp(g, "", nil) }),
-		"summaries": func(s *owedScene) any {
-			addAccounts(&s.Group, s)
-			var list []string
-			for _, e := range s.Group.Episodes {
-				list = append(list, e.Summary)
-			}
-			return list
-		},
 	}, nil)
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
@@ -39,13 +40,10 @@ func combinePaper(ev *Evidence) raftdiag.Group {
 //	the test's calls that disconnect 2 and 3   no fault, since the stall was injected
 //	neither                                    H3 no delivery
 func combinePaperTest(ev *Evidence) raftdiag.Group {
-	found := ev.Logs
-	if ev.Options.Test != raftdiag.TestFailed || ev.Paper.IsExplained() {
-		found = found.StatedOnly()
+	g := ev.newGroup(ev.Logs)
+	if !ev.Paper.IsExplained() {
+		noteStagedStall(&g, ev.Logs.StagedStalls, ev.Paper.Ending)
 	}
-	g := ev.newGroup(found)
-
-	dropInjected(&g, ev.Paper.Ending, ev.Logs.HidesCommits)
 	if stall := ev.addReplay(&g); stall != nil {
 		g.Episodes = slices.Insert(g.Episodes, 0, check.NewEpisode(stall))
 	}
@@ -69,28 +67,39 @@ type testEnding interface {
 	HasHealed(*raftdiag.Episode) bool
 }
 
-// dropInjected removes the episodes that the test may have caused.
-func dropInjected(g *raftdiag.Group, ending testEnding, hidesCommits bool) {
-	affectsWritesAtEnd := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
-	isProgramsFault := func(e raftdiag.Episode) bool {
-		if isOutsideRaft(e) {
-			return true
-		}
+// A paperStaging is what the trace of a hand-written Raft's test has staged.
+type paperStaging struct {
+	ending       testEnding
+	isExplained  bool // the replay has found why the test failed, and reports that stall itself
+	hidesCommits bool
+}
 
-		// No injected fault keeps a leader from committing what it knows a majority to have.
-		isLeadersFault := where.OngoingPoint(&e) == catalogue.NoCommitAdvance && !hidesCommits
-		isInjected := ending.IsInjected(&e) || ending.NeedsElection(&e)
-		return affectsWritesAtEnd(e) && (isLoss(e) || isLeadersFault) && !isInjected
+// StagingOfPaper returns what a test has staged, by the replay of its trace.
+func StagingOfPaper(paper *replay.Result, o check.Options) check.Staging {
+	return paperStaging{paper.Ending, paper.IsExplained(), o.HidesCommits}
+}
+
+func (s paperStaging) Expects(e *raftdiag.Episode, hasOwnError bool) bool {
+	switch {
+	case s.isExplained, !e.IsOngoing():
+		return true
+	case hasOwnError, isOutsideRaft(*e):
+		return false
+	case e.Impact == raftdiag.NoImpact, s.ending.HasHealed(e), s.ending.IsInjected(e), s.ending.NeedsElection(e):
+		return true
 	}
 
-	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return !isOutsideRaft(e) && ending.HasHealed(&e) })
+	// No injected fault keeps a leader from committing what it knows a majority to have.
+	isLeadersFault := where.OngoingPoint(e) == catalogue.NoCommitAdvance && !s.hidesCommits
+	return !isLoss(*e) && !isLeadersFault
+}
 
-	// A stall that lasts rules out a healthy verdict, even if the test may have caused it.
-	if i := slices.IndexFunc(g.Episodes, affectsWritesAtEnd); i >= 0 && !isProgramsFault(g.Episodes[i]) {
+// noteStagedStall rules out a healthy verdict for a trace that ends in a stall, even if the test may have caused that.
+func noteStagedStall(g *raftdiag.Group, stalls []raftdiag.Episode, ending testEnding) {
+	if i := slices.IndexFunc(stalls, func(e raftdiag.Episode) bool { return !ending.HasHealed(&e) }); i >= 0 && len(g.Episodes) == 0 {
 		g.Verdict = raftdiag.Undecided
-		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: g.Episodes[i].Summary, Evidence: []raftdiag.Quote{}})
+		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: stalls[i].Summary, Evidence: []raftdiag.Quote{}})
 	}
-	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, isProgramsFault))
 }
 
 // addReplay adds the deviations and violations of the replay to g. It returns the stall that the first deviation causes, or nil.

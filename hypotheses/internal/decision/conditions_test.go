@@ -119,7 +119,7 @@ var steps = map[string]step{
 	"addRuling":        changes(func(s *scene) { s.decider().addRuling(s.answer(), &s.Group) }),
 	"addSymptoms":      changes(func(s *scene) { addSymptoms(&s.Group, &s.Other) }),
 	"askNoMoreOfTrace": changes(func(s *scene) { askNoMoreOfTrace(&s.Group) }),
-	"limitHeuristic":   changes(func(s *scene) { limitHeuristic(s.answer()) }),
+	"limitHeuristic":   edits(limitHeuristic),
 	"confirmSending":   changes(func(s *scene) { confirmSending(s.episode(), s.Loss, append(s.Losses, s.Loss)) }),
 	"addFollowed": changes(func(s *scene) {
 		addFollowed(&s.Group, follow.Findings{Deviations: []raftdiag.Deviation{s.Loss.Deviation}}, s.Group.TestRun.Outcome)
@@ -160,8 +160,10 @@ var steps = map[string]step{
 		return supportEpisode(&s.Group, &statuses.Finding{Result: &check.Result{}, About: catalogue.NoQuorum})
 	},
 
-	"hasFailed":         func(s *scene) any { return s.Run.hasFailed(s.Group.Episodes) },
-	"keeps":             func(s *scene) any { return s.Run.keeps(s.episode(), s.Group.Replay) },
+	"hasFailed": func(s *scene) any { return s.Run.hasFailed(s.Group.Episodes) },
+	"callsExpect": func(s *scene) any {
+		return callStaging{test: s.Run.Test, isCut: s.Run.IsCut}.Expects(s.episode(), false)
+	},
 	"isOfStoppedMember": func(s *scene) any { return isOfStoppedMember(s.episode(), s.Calls.Stopped) },
 	"isOnlySlow":        func(s *scene) any { return isOnlySlow(*s.episode(), s.Evidence.Followed) },
 	"Combine":           func(s *scene) any { return Combine(&s.Evidence) },
@@ -183,14 +185,20 @@ var steps = map[string]step{
 
 	"relateToTest":     edits(relateToTest),
 	"areBreachesAside": func(s *scene) any { return areBreachesAside(&s.Group, s.Group.TestRun.Failure) },
-	"omitEpisodes":     changes(func(s *scene) { omitEpisodes(&s.Group, func(*raftdiag.Episode) bool { return s.IsNeeded }) }),
+	"paperExpects": func(s *scene) any {
+		return paperStaging{s.Ending, s.Group.Replay.IsExplained(), s.Evidence.Options.HidesCommits}.Expects(s.episode(), s.HasFailed)
+	},
 	"isAboutViolation": func(s *scene) any {
 		v, _ := findSubject(&s.Group)
 		return v != nil
 	},
 
-	"limitToCalls": edits(limitToCalls), "withdrawAllClear": edits(withdrawAllClear),
-	"dropInjected": changes(func(s *scene) { dropInjected(&s.Group, s.Ending, s.Evidence.Options.HidesCommits) }),
+	"ofJournal":           func(s *scene) any { return s.decider().ofJournal(&s.Group) },
+	"showsWhyRunFailed":   func(s *scene) any { return showsWhyRunFailed(&s.Group) },
+	"saysLessThanJournal": func(s *scene) any { return saysLessThanJournal(s.answer(), s.Group.Stress) },
+	"hidesTransport":      func(s *scene) any { return s.Evidence.StagingOfCalls().(callStaging).hidesTransport },
+	"limitToCalls":        edits(limitToCalls), "withdrawAllClear": edits(withdrawAllClear),
+	"noteStagedStall": changes(func(s *scene) { noteStagedStall(&s.Group, s.Other.Episodes, s.Ending) }),
 	"limitByKind": changes(func(s *scene) {
 		limitByKind(verify.Input{Answer: s.answer(), Group: &s.Group, System: s.Report.System})
 	}),
@@ -216,7 +224,7 @@ var steps = map[string]step{
 	"leaveTransportOpen":  changes(func(s *scene) { leaveTransportOpen(s.episode()) }),
 	"rankAgain":           changes(func(s *scene) { rankAgain(&s.Group) }),
 	"SumUpRest":           changes(func(s *scene) { SumUpRest(&s.Group, 1) }),
-	"withdrawCause":       changes(func(s *scene) { withdrawCause(s.answer()) }),
+	"withdrawCause":       edits(withdrawCause),
 	"recordEpisode":       changes(func(s *scene) { recordEpisode(&s.Group, &s.Status, s.answer()) }),
 	"Weigh": changes(func(s *scene) {
 		var results []*check.Result

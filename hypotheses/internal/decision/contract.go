@@ -19,7 +19,7 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) raftdiag.Answer {
 	r := g.Replay
 	a, others := dc.ofCalls(g)
 
-	if r.Contract == string(raftdiag.EtcdRaft) && !r.IsExplained() {
+	if !r.IsExplained() {
 		limitToCalls(&a, g)
 	}
 	preferSendError(&a, g)
@@ -48,7 +48,7 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) raftdiag.Answer {
 // ofCalls returns the main statement about a trace of calls, and the deviations that it does not use.
 func (dc *Decider) ofCalls(g *raftdiag.Group) (a raftdiag.Answer, others []raftdiag.Deviation) {
 	r := g.Replay
-	others = r.Deviations
+	a.Certainty, others = raftdiag.Proven, r.Deviations
 
 	switch {
 	case r.IsExplained():
@@ -63,17 +63,13 @@ func (dc *Decider) ofCalls(g *raftdiag.Group) (a raftdiag.Answer, others []raftd
 		others = others[1:]
 
 	case r.Cut != nil && r.IsAtLimit:
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven,
-			Headline: "The trace reached its size limit before the run ended, and shows no fault up to there.",
-			Steps:    []raftdiag.AnswerStep{{Says: "Raise RAFTDIAG_TRACE_MIB (default 256), and run the test again."}}}
-
+		leaveOpen(&a, g, "The trace reached its size limit before the run ended, and shows no fault up to there.")
+		a.Steps = []raftdiag.AnswerStep{{Says: "Raise RAFTDIAG_TRACE_MIB (default 256), and run the test again."}}
 	case r.Cut != nil:
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace is cut, and shows no fault up to there.",
-			Steps: []raftdiag.AnswerStep{{Says: "Check that the disk has room, record again, and pass the files unchanged."}}}
-
+		leaveOpen(&a, g, "The trace is cut, and shows no fault up to there.")
+		a.Steps = []raftdiag.AnswerStep{{Says: "Check that the disk has room, record again, and pass the files unchanged."}}
 	case dc.failsWithoutStall(g):
-		a = ofUnexplainedFailure(g)
-		a.Headline = "No call into " + r.Contract + " explains the failure."
+		a = ofUnexplainedFailure(g, "No call into "+r.Contract+" explains the failure.")
 		if applied := findCommonApplied(g); applied > 0 { // the state machine is not traced
 			a.Detail = fmt.Sprintf("All nodes were given the committed entries up to index %d.", applied)
 		}
@@ -81,7 +77,7 @@ func (dc *Decider) ofCalls(g *raftdiag.Group) (a raftdiag.Answer, others []raftd
 
 	case g.TestRun.Outcome == raftdiag.TestPassed && (len(g.Members.AbsentVoters()) > 0 || g.Verdict == raftdiag.Undecided):
 		// It stopped its nodes, or never let them run.
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
+		leaveOpen(&a, g, "The trace shows no safety violation.")
 
 	default:
 		a = dc.deriveFromFindings(g)
@@ -104,17 +100,19 @@ func sayMissingCalls(r *raftdiag.Replay) string {
 	return ""
 }
 
+// sayFineCalls returns the headline for the calls into etcd's raft if they show no fault.
+func sayFineCalls(g *raftdiag.Group) string {
+	const limit = " Whether the program applies entries and answers clients is not traced."
+	if answer.ShowsCommit(g) {
+		return "Raft commits entries." + limit
+	}
+	return "No fault found in the calls into Raft." + limit
+}
+
 // limitToCalls keeps an answer within what the calls into etcd's raft show, which is nothing between a Ready and a peer's Step.
 func limitToCalls(a *raftdiag.Answer, g *raftdiag.Group) {
 	e := answer.MainEpisode(g)
-	switch {
-	case a.State == raftdiag.Fine:
-		a.Headline = "No fault found in the calls into Raft."
-		if answer.ShowsCommit(g) {
-			a.Headline = "Raft commits entries."
-		}
-		a.Headline += " Whether the program applies entries and answers clients is not traced."
-	case a.State != raftdiag.Open && generic.Deref(e).IsLossUntraced:
+	if a.State != raftdiag.Open && generic.Deref(e).IsLossUntraced {
 		if e.OpenPoints == nil { // otherwise the headline says so
 			a.Unknown = append(a.Unknown, "The transport is not traced, so a message that is not sent or not stepped looks lost.")
 		}
@@ -148,7 +146,14 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 	a, isStalled := dc.ofStall(g)
 	// A Node still accepts input while its loop stands still, so the stage at which a write waits is chance.
 	isLoopStuck := g.Replay.Contract == string(raftdiag.EtcdRaft) && (d.Rule == "loop-blocked" || d.Rule == "no-advance")
-	if isStalled && !isLoopStuck && !d.Unsafe {
+
+	// Only a lost message is known to be why a single member lags.
+	e := answer.MainEpisode(g)
+	isItsStall := isStalled && (e.Impact != raftdiag.NoImpact || d.Rule == answer.MessageLost)
+
+	about := answer.Subject{Topic: answer.BrokenRule, Logs: dc.Source, Deviation: d}
+	if isItsStall && !isLoopStuck && !d.Unsafe {
+		about.Episode = e
 		a.Because = d.Summary
 		a.Detail = ""
 		a.Since = nil
@@ -156,16 +161,10 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 			a.Because = "Cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
 		}
 	} else {
-		isDown := a.State == raftdiag.Down
-		a = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: headlineOf(d), Detail: sayOtherNodes(d)}
-		if isDown {
-			a.State = raftdiag.Down
-		}
-	}
-	if generic.Deref(g.Replay.Ending).IsHalted || d.StopsWrites {
-		a.State = raftdiag.Down
+		a = raftdiag.Answer{Scope: raftdiag.NodeScope, Nodes: d.Nodes, Detail: sayOtherNodes(d)}
 	}
 
+	answer.Conclude(&a, g, about)
 	blameDeviation(&a, d, d.Certainty)
 	a.Unsafe = g.Verdict == raftdiag.Unsafe
 	return a
@@ -192,7 +191,8 @@ func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftd
 	}
 
 	if !isStalled {
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Likely, Headline: "No call into " + g.Replay.Contract + " is proven wrong."}
+		a = raftdiag.Answer{Certainty: raftdiag.Likely}
+		leaveOpen(&a, g, "No call into "+g.Replay.Contract+" is proven wrong.")
 		e := answer.MainEpisode(g)
 		isUnlocated := e != nil && e.IsOngoing() && e.FailurePoint == nil
 		if isUnlocated && !dc.decidesNothing(g) {

@@ -70,14 +70,17 @@ func (dc *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
 // decide returns the final answer of g, which it does not change.
 func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	g = observe(g)
+	if g.Stress != nil && !showsWhyRunFailed(g) {
+		return dc.ofJournal(g)
+	}
 
 	a, isKept := dc.draft(g)
 	if !isKept || !dc.isVerified {
 		dc.review(&a, g, isKept)
 	}
 
-	if reportStress(&a, g) {
-		return &a
+	if g.Stress != nil && saysLessThanJournal(&a, g.Stress) {
+		return dc.ofJournal(g)
 	}
 
 	// The remedies may have added steps since Weigh.
@@ -114,7 +117,7 @@ func (dc *Decider) draft(g *raftdiag.Group) (a raftdiag.Answer, isKept bool) {
 	a.Scope = cmp.Or(a.Scope, raftdiag.NodeScope)
 	a.Certainty = cmp.Or(a.Certainty, raftdiag.Likely)
 	if !slices.Contains(statesWorstFirst, a.State) {
-		a.State = raftdiag.Open
+		leaveOpen(&a, g, a.Headline)
 	}
 	return a, isKept
 }

@@ -27,35 +27,28 @@ func (dc *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
 }
 
 func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
-	state, doubt := dc.decideState(g)
+	about := dc.findLead(g)
+	e := about.Episode
 
 	var a raftdiag.Answer
-	v, e := findSubject(g)
 	switch {
-	case v != nil:
-		a = dc.OfViolation(g, v)
+	case about.Violation != nil:
+		a = about.OfViolation(g)
 	case e != nil:
-		a = dc.OfEpisode(g, e)
+		a = about.OfEpisode(g)
+	case about.Deviation != nil:
+		answer.Conclude(&a, g, about)
 	case g.Verdict == raftdiag.Healthy:
-		a = dc.sayFine(g, doubt)
+		a = dc.sayFine(g)
 	default:
-		a = raftdiag.Answer{Certainty: raftdiag.Proven, Headline: answer.Say("commits-unknown", phrase.Values{}),
-			Detail: answer.ToSentence(g.Summary), Steps: answer.AskSteps(g.ToDecide)}
+		a = raftdiag.Answer{Certainty: raftdiag.Proven, Detail: answer.ToSentence(g.Summary), Steps: answer.AskSteps(g.ToDecide)}
+		leaveOpen(&a, g, answer.Say("commits-unknown", phrase.Values{}))
 	}
 
-	// The main episode is over, and another is not.
-	var remaining *raftdiag.Episode
-	if a.State == raftdiag.Recovered {
-		remaining = answer.FindRemainingFault(g)
+	addBreaches(&a, g, about)
+	if about.IsBelowJournal(g) {
+		about.ExplainRun(&a, g)
 	}
-	if remaining != nil {
-		a.Headline += " " + dc.HeadlineOf(g, remaining)
-	}
-	a.State = state
-	if doubt == onlyAtRisk {
-		e = nil
-	}
-	dc.addBreaches(&a, g, v, e)
 	answer.AddCrash(&a, g)
 
 	for i := range g.Violations {
@@ -82,10 +75,11 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	}
 
 	answer.GuardUnjustifiedLosses(&a, g)
-	dc.addOtherEpisodes(&a, g, e, remaining)
+	dc.addOtherEpisodes(&a, g, e, about.FindRemainingFault(g))
 
 	// A member that was added under a wrong ID does not exist, so it has no log to ask for.
-	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
+	// The folder of a stress run has the log of each node that was started.
+	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" && g.Stress == nil {
 		key := "logs-missing"
 		wasPassed := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
 			return n.UnreadLog != "" && slices.Contains(missing, n.Node)
@@ -107,8 +101,13 @@ func (dc *Decider) hasAnonymousInput(node string) bool {
 	})
 }
 
-// sayFine words the answer where nothing was found. It leaves the state unset.
-func (dc *Decider) sayFine(g *raftdiag.Group, why doubt) raftdiag.Answer {
+// sayFine words the answer where nothing was found.
+func (dc *Decider) sayFine(g *raftdiag.Group) raftdiag.Answer {
+	why := noDoubt
+	if dc.StateOfGroup(g) == raftdiag.Fine {
+		why = dc.findDoubt(g)
+	}
+
 	a := raftdiag.Answer{Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
 	key := "fine"
 	switch {
@@ -121,9 +120,9 @@ func (dc *Decider) sayFine(g *raftdiag.Group, why doubt) raftdiag.Answer {
 		a.Unknown = []string{answer.Say("commits-unknown", phrase.Values{})}
 	}
 
-	a.Headline = answer.Say(key, phrase.Values{Count: dc.Extent().Lines})
+	headline := answer.Say(key, phrase.Values{Count: dc.Extent().Lines})
 	if g.Accounts != nil {
-		a.Headline, a.Detail = answer.SayAccounts(g)
+		headline, a.Detail = answer.SayAccounts(g)
 	}
 	if l := answer.LastLeader(g); l != nil {
 		a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("last-leader", answer.About(g, []string{*l.Leader})))
@@ -141,16 +140,26 @@ func (dc *Decider) sayFine(g *raftdiag.Group, why doubt) raftdiag.Answer {
 
 	switch {
 	case why == testHasFailed:
-		a.Headline, a.Detail = answer.Say("test-open", phrase.Values{}), a.Headline
+		headline, a.Detail = answer.Say("test-open", phrase.Values{}), headline
 	case why == noSignOfHealth:
-		a.Headline, a.Unknown = answer.CommitsUnknown, nil
+		headline, a.Unknown = answer.CommitsUnknown, nil
 	case why == linesAreSkipped:
-		a.Headline, a.Unknown = answer.CommitsUnknown, nil
+		headline, a.Unknown = answer.CommitsUnknown, nil
 		a.Steps = []raftdiag.AnswerStep{{Says: "Pass one log per node, because most lines could not be attributed to one."}}
 	case len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0:
 		a.Steps = answer.WithCondition(answer.AskSteps(g.ToDecide), "writes fail")
 		a.Steps = a.Steps[:min(len(a.Steps), 1)]
 	}
+
+	if why != noDoubt {
+		leaveOpen(&a, g, headline)
+		return a
+	}
+
+	if generic.Deref(g.Replay).Contract == string(raftdiag.EtcdRaft) {
+		headline = sayFineCalls(g)
+	}
+	answer.Conclude(&a, g, answer.Subject{Topic: answer.WholeGroup, Logs: dc.Source, Says: headline})
 	return a
 }
 

@@ -29,7 +29,7 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	case isCleared(g):
 		a = ofService(g)
 	case dc.failsWithoutStall(g) && !hasOtherViolation(g):
-		a = ofUnexplainedFailure(g)
+		a = ofUnexplainedFailure(g, "The trace shows no broken rule of Raft that explains the failure.")
 	default:
 		a = dc.deriveFromFindings(g)
 	}
@@ -54,18 +54,16 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 }
 
 func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
-	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayRepeats(d)}
+	about := answer.Subject{Topic: answer.BrokenRule, Logs: dc.Source, Deviation: d}
+	a := raftdiag.Answer{Scope: raftdiag.NodeScope, Nodes: d.Nodes, Detail: sayRepeats(d)}
+	answer.Conclude(&a, g, about)
+
 	switch e := answer.MainEpisode(g); {
-	case e == nil && d.Explains: // damage, or what stacks show
-		a.State = stateOfDeviation(d)
 	case e == nil || !e.IsOngoing():
 	case !d.Explains && dc.StateOf(g, e) == raftdiag.Open: // it only asks for more logs
 	case !d.Explains:
 		// The stall and the deviation are separate findings, and the state is that of the worse.
 		a.Also = []string{dc.HeadlineOf(g, e)}
-		if dc.StateOf(g, e) == raftdiag.Down {
-			a.State = raftdiag.Down
-		}
 	case !g.TestRun.Outcome.IsFinished(): // the deviation is the reason for the hypothesis that fails
 		a = dc.OfEpisode(g, e)
 		a.Because, a.Rule = d.Summary, ""
@@ -74,9 +72,6 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 		a.Episode = new(0)
 		if point := cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint); point != "" {
 			a.FailurePoint = &point
-		}
-		if e.Impact != raftdiag.NoImpact {
-			a.State = raftdiag.Down
 		}
 		if e.Assumes != "" {
 			a.Unknown = []string{answer.Say("assumes", phrase.Values{What: e.Assumes})}
@@ -125,12 +120,13 @@ func isCleared(g *raftdiag.Group) bool {
 }
 
 func ofService(g *raftdiag.Group) raftdiag.Answer {
-	return raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Likely,
-		Headline: "Look at the service: Raft committed and applied the same commands in the same order.",
-		Detail:   fmt.Sprintf("No node skipped, repeated or changed an entry, up to index %d.", g.Replay.Agreed),
-		Unknown:  []string{"The trace does not show the contents of snapshots, or reads that bypass the log."},
+	a := raftdiag.Answer{Certainty: raftdiag.Likely,
+		Detail:  fmt.Sprintf("No node skipped, repeated or changed an entry, up to index %d.", g.Replay.Agreed),
+		Unknown: []string{"The trace does not show the contents of snapshots, or reads that bypass the log."},
 		Steps: []raftdiag.AnswerStep{{Says: "Check how the service executes commands, detects duplicate requests, " +
 			"matches results to waiting clients, and restores its state."}}}
+	leaveOpen(&a, g, "Look at the service: Raft committed and applied the same commands in the same order.")
+	return a
 }
 
 func sayRepeats(d *raftdiag.Deviation) string {
@@ -164,9 +160,10 @@ func addViolation(a *raftdiag.Answer, g *raftdiag.Group, others []raftdiag.Devia
 	return others
 }
 
-func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
-	a := raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven,
-		Headline: "The trace shows no broken rule of Raft that explains the failure."}
+func ofUnexplainedFailure(g *raftdiag.Group, headline string) raftdiag.Answer {
+	a := raftdiag.Answer{Certainty: raftdiag.Proven}
+	leaveOpen(&a, g, headline)
+
 	step := "Check what the trace does not show: the state machine, the contents of commands and snapshots, and the test's own expectations."
 	if i := slices.IndexFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == answer.StalledAtEnd }); i >= 0 {
 		a.Also = []string{"At the end of the trace, " + g.Notes[i].Summary + "."}

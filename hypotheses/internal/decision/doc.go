@@ -10,7 +10,8 @@
 //   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
 //     deviations.go, contract.go, testrun.go, stacks.go). That needs the report's inputs and remedies, so it comes last.
 //
-// For logs with messages, decideState (state.go) sets the state, and decidePoint (rows.go) the failure point.
+// For logs with messages, this package chooses what the answer is about (subject.go), and [answer.Conclude] sets its state and headline.
+// decidePoint (rows.go) gives the failure point.
 //
 // What an answer may say of its cause depends on the kind of that cause (cause_kind.go).
 // Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 and the hypotheses

@@ -2,9 +2,7 @@ package decision
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -58,16 +56,6 @@ func isOnlySlow(e raftdiag.Episode, found follow.Findings) bool {
 		return (f.Gate == "received" || f.Gate == "heard") && slices.Contains(found.UnderWay, f.Node)
 	})
 	return len(inFlight) > 0 && len(found.Losses) == 0 && len(inFlight) == len(waiting)
-}
-
-// isUnexplainedWait reports whether the entry of an episode is not yet overdue, and nothing in a trace suggests that it will be.
-func isUnexplainedWait(e raftdiag.Episode, r *raftdiag.Replay) bool {
-	hasSuspect := slices.ContainsFunc(r.Deviations, func(d raftdiag.Deviation) bool { return d.IsSuspect })
-
-	// Such an entry has no failure point, and leaveTransportOpen has put this cause in the place of a guess about the network.
-	isUnlocated := e.FailurePoint == nil && len(e.OpenPoints) == 0 && e.MemberPoint == ""
-	hasOnlyGuess := e.Index != nil && isUnlocated && len(e.Causes) == 1 && e.Causes[0].Name == causes.Unreachable
-	return (e.IsTentative || hasOnlyGuess) && r.Contract == string(raftdiag.EtcdRaft) && !hasSuspect
 }
 
 // weighLoss returns the deviation of a loss. blocked is the episode that waits for its messages, and may be nil: nothing waits
@@ -175,12 +163,4 @@ func mergeFollowed(calls, followed []raftdiag.Deviation) []raftdiag.Deviation {
 	}
 	slices.SortStableFunc(all, func(a, b raftdiag.Deviation) int { return weight(a) - weight(b) })
 	return all
-}
-
-// headlineOf returns the headline for a deviation that explains a failure without a stall, as when a test fails early.
-func headlineOf(d *raftdiag.Deviation) string {
-	if d.Loss == nil {
-		return d.Summary
-	}
-	return fmt.Sprintf("%s %s: %s", causes.Get(d.Loss.Point).ID, strings.ReplaceAll(d.Loss.Point, "-", " "), d.Summary)
 }

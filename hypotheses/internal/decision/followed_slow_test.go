@@ -25,11 +25,11 @@ func TestBusyMachineIsNoFault(t *testing.T) {
 		"an overdue response":           {episode{Followers: waitsAt("3", "heard")}, false},
 		"a response that was not made":  {episode{Followers: waitsAt("2", "answered")}, false},
 		"a new entry":                   {episode{Index: index, IsTentative: true}, true},
-		"a new entry with a guess":      {episode{Index: index, Causes: cause("unreachable")}, true},
+		"a new entry with a guess":      {episode{Index: index, IsTentative: true, Causes: cause("unreachable")}, true},
 		"an overdue entry with a guess": {episode{Index: index, Causes: cause("unreachable"), FailurePoint: new("no-delivery")}, false},
 	} {
-		isDropped := isOnlySlow(c.episode, follow.Findings{UnderWay: []string{"2"}}) ||
-			isUnexplainedWait(c.episode, &raftdiag.Replay{Contract: string(raftdiag.EtcdRaft)})
+		staging := callStaging{test: raftdiag.TestFailed, hidesTransport: true, followed: follow.Findings{UnderWay: []string{"2"}}}
+		isDropped := staging.Expects(&c.episode, false)
 		if isDropped != c.isDropped {
 			t.Errorf("%s: dropped: %t", name, isDropped)
 		}

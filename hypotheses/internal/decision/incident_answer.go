@@ -12,12 +12,14 @@ func (dc *Decider) OfIncident(g *raftdiag.Group, x *raftdiag.Incident) *raftdiag
 		return nil
 	}
 
-	g = observe(g)
-	a := dc.describeEpisode(g, x.Episodes[0])
-	a.Group, a.Since, a.Until = g.Group, x.Start, x.End
-	if !x.Ongoing {
-		a.State = raftdiag.Recovered
+	topic := answer.AfterEpisode
+	if x.Ongoing {
+		topic = answer.DuringEpisode
 	}
+
+	g = observe(g)
+	a := dc.describeEpisode(g, x.Episodes[0], topic)
+	a.Group, a.Since, a.Until = g.Group, x.Start, x.End
 
 	answer.GuardUnjustifiedLosses(a, g)
 	answer.AddFirstStep(a, g)

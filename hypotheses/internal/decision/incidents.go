@@ -15,7 +15,7 @@ func (dc *Decider) listIncidents(g *raftdiag.Group, a *raftdiag.Answer) []raftdi
 		x := &list[i]
 		own := a
 		if isAnswered := a.Episode != nil && *a.Episode == x.Episodes[0]; !x.Ongoing || !isAnswered || answer.IsAllClear(a) {
-			own = dc.describeEpisode(g, x.Episodes[0])
+			own = dc.describeEpisode(g, x.Episodes[0], answer.DuringEpisode)
 		}
 
 		x.State, x.FailurePoint, x.OpenPoints = own.State, own.FailurePoint, own.OpenPoints
@@ -26,14 +26,10 @@ func (dc *Decider) listIncidents(g *raftdiag.Group, a *raftdiag.Answer) []raftdi
 }
 
 // describeEpisode returns an answer about one episode alone: what has happened to the group since then is no part of it.
-func (dc *Decider) describeEpisode(g *raftdiag.Group, index int) *raftdiag.Answer {
-	e := &g.Episodes[index]
-	a := dc.OfEpisodeAt(g, index)
-	a.Headline = dc.HeadlineOf(g, e)
-
+func (dc *Decider) describeEpisode(g *raftdiag.Group, index int, topic answer.Topic) *raftdiag.Answer {
+	a := answer.Subject{Topic: topic, Logs: dc.Source, Episode: &g.Episodes[index]}.OfEpisodeAt(g, &index)
 	limitByKind(verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested})
 	dc.addRuling(&a, g)
 	answer.SpellMessages(&a, g)
-	a.State = answer.StateDuring(g, e)
 	return &a
 }

@@ -72,6 +72,7 @@ func decideOpenEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 
 	open := &g.Episodes[i]
 	by := check.NewEpisode(r.Result)
+	open.Span = nil // the status output decides what the accounts left open
 	open.FailurePoint = by.FailurePoint
 	open.Gate = by.Gate
 	open.Summary = by.Summary

@@ -62,9 +62,10 @@ func (t *trial) isHalted(causes []*check.Lead) bool {
 	return t.outcome == raftdiag.TestFailed && (t.Leader == 0 || isStuck)
 }
 
-// outlives reports whether the cluster went on after the panic of l.
+// outlives reports whether the cluster went on after the panic of l. That ends only the nodes of its own process.
 func (t *trial) outlives(l *check.Lead) bool {
-	return t.LastCommit > l.Until || time.Duration(t.LastCall[t.Leader]-l.Until) > survival
+	isRemote := slices.ContainsFunc(t.Remote, func(n raftdiag.NodeID) bool { return n.String() == l.Node })
+	return isRemote || t.LastCommit > l.Until || time.Duration(t.LastCall[t.Leader]-l.Until) > survival
 }
 
 // addPending lists what was still owed, if nothing explains the failure.
@@ -121,10 +122,8 @@ func ofLongWait(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
 		return a, false
 	}
 
-	a = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: o.Nodes, Headline: o.Summary}
-	if g.Replay.Ending.IsHalted && g.Verdict != raftdiag.Degraded {
-		a.State = raftdiag.Down
-	}
+	a = raftdiag.Answer{Scope: raftdiag.NodeScope, Nodes: o.Nodes}
+	answer.Conclude(&a, g, answer.Subject{Topic: answer.LongWait, Says: o.Summary})
 	return a, true
 }
 

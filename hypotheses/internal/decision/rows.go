@@ -87,7 +87,10 @@ func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 
 	a.Hypotheses = ruling.Rows
 	if a.IsNoStall() {
-		a.FailurePoint = nil // an outage beside the finding keeps its point in its own episode
+		// One of the five would contradict its row. An outage beside the finding keeps it in its own episode.
+		if causes.Get(generic.Deref(a.FailurePoint)).ID != "" {
+			a.FailurePoint = nil
+		}
 		return
 	}
 
@@ -96,9 +99,10 @@ func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 		return
 	}
 
+	about := answer.Subject{Topic: answer.OpenPoints}
 	switch {
 	case !wasConfirmed:
-		a.Headline += askForMissing(a, &e)
+		about.Says = askForMissing(a, &e)
 
 		// The steps for causes that the answer does not name come after the one that decides.
 		if ask := answer.AskSteps(e.ToDecide); a.Cause == nil && len(a.Deviations) == 0 && len(ask) > 0 {
@@ -111,9 +115,9 @@ func (dc *Decider) addRuling(a *raftdiag.Answer, g *raftdiag.Group) {
 
 	// The check that separates the causes of lost messages logs each send, and so decides the hypotheses too.
 	case len(a.PossibleCauses) == 0 || !causes.Has(generic.Deref(a.Cause), causes.BlamesNetwork):
-		a.Headline += " To decide, " + answer.AskToDecide(&e) + "."
+		about.Says = " To decide, " + answer.AskToDecide(&e) + "."
 	}
-	a.Headline = answer.LeadWithPoints(a.Headline, a.OpenPoints)
+	answer.Conclude(a, g, about)
 }
 
 // decidePoint returns the failure point of an answer about the stall e, or the points between which its rows do not decide. At most one

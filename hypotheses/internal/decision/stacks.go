@@ -16,7 +16,7 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 	// The replay of a hand-written Raft has merged them already, and ofDeviation has blamed one that explains the failure.
 	if slices.ContainsFunc(a.Deviations, testfail.IsFromStacks) {
 		if !a.Deviations[0].Explains {
-			blameStacks(a)
+			blameStacks(a, g)
 		}
 		return
 	}
@@ -26,7 +26,7 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 		return
 	}
 	mergeStacks(a, g, found)
-	if blameStacks(a) {
+	if blameStacks(a, g) {
 		found = found[1:]
 	}
 
@@ -38,7 +38,7 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 // blameStacks offers the first deviation of an answer as its cause, if that is a hang or a data race. It reports whether it did.
-func blameStacks(a *raftdiag.Answer) bool {
+func blameStacks(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	d := &a.Deviations[0]
 	switch {
 	case !isHangOrRace(d):
@@ -48,9 +48,10 @@ func blameStacks(a *raftdiag.Answer) bool {
 		a.Because = "Likely cause: " + answer.Uncapitalize(d.Summary, nil)
 		a.Certainty = raftdiag.Likely
 	case d.Explains:
-		*a = raftdiag.Answer{State: stateOfDeviation(d), Scope: raftdiag.NodeScope, Certainty: cmp.Or(d.Certainty, raftdiag.Proven),
-			Group: a.Group, Headline: d.Summary, Detail: sayCertainty(d),
+		*a = raftdiag.Answer{Scope: raftdiag.NodeScope, Certainty: cmp.Or(d.Certainty, raftdiag.Proven),
+			Group: a.Group, Detail: sayCertainty(d),
 			Also: a.Also, Deviations: a.Deviations, Harmless: a.Harmless, Members: a.Members}
+		answer.Conclude(a, g, answer.Subject{Topic: answer.Stacks, Deviation: d})
 	case suspectsStacks(a):
 		a.Because = "Possible cause: " + answer.Uncapitalize(d.Summary, nil)
 	default:
@@ -110,13 +111,4 @@ func includesBlocked(held, blocked *raftdiag.Deviation) bool {
 	return isKnown && at != nil && slices.ContainsFunc(held.Stacks, func(s raftdiag.Stack) bool {
 		return len(s.Frames) > 0 && s.Frames[0].Line == at.Line && path.Base(s.Frames[0].File) == path.Base(at.File)
 	})
-}
-
-// stateOfDeviation returns the state for a deviation that explains a failure without an episode.
-func stateOfDeviation(d *raftdiag.Deviation) raftdiag.AnswerState {
-	// The race detector fails a test whose cluster still commits.
-	if d.Rule == testfail.DataRace.Name {
-		return raftdiag.Impaired
-	}
-	return raftdiag.Down
 }

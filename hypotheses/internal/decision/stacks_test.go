@@ -25,7 +25,7 @@ func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
 
 func TestStepFitsUnexplainedFailure(t *testing.T) {
 	g := raftdiag.Group{TestRun: raftdiag.TestRun{Failure: &raftdiag.TestFailure{Message: "sent too many idle RPCs"}}}
-	if a := ofUnexplainedFailure(&g); a.Steps[0].Says != testfail.OverBudget.NextStep() {
+	if a := ofUnexplainedFailure(&g, ""); a.Steps[0].Says != testfail.OverBudget.NextStep() {
 		t.Errorf("got the step %q", a.Steps[0].Says)
 	}
 }

@@ -31,8 +31,9 @@ func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
 	if len(a.Nodes) > 0 {
 		also = slices.Insert(slices.Clone(also), 0, answer.Say("test-stops-node", answer.About(g, a.Nodes)))
 	}
-	*a = raftdiag.Answer{State: raftdiag.Open, Scope: a.Scope, Certainty: raftdiag.Proven, Group: a.Group, Nodes: a.Nodes,
-		Headline: answer.Say("test-open", phrase.Values{}), Also: also, Proof: a.Proof, Harmless: a.Harmless}
+	*a = raftdiag.Answer{Scope: a.Scope, Certainty: raftdiag.Proven, Group: a.Group, Nodes: a.Nodes,
+		Also: also, Proof: a.Proof, Harmless: a.Harmless}
+	leaveOpen(a, g, answer.Say("test-open", phrase.Values{}))
 }
 
 // reportPanic makes the panic that ended a test the answer. In a program's exactly read logs it precedes any stall. Other
@@ -61,16 +62,11 @@ func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 		invariants[i].Explains = false
 	}
 
-	*a = raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group, Headline: headline,
+	*a = raftdiag.Answer{Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group,
 		CauseKind: raftdiag.StatedCause, Proof: []raftdiag.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
 		Also: also, Deviations: invariants,
 		Steps: []raftdiag.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}
-	if g.Verdict == raftdiag.Healthy || g.Verdict == raftdiag.Degraded { // writes committed until then
-		a.State = raftdiag.Open
-		if len(invariants) > 0 {
-			a.State = raftdiag.Impaired
-		}
-	}
+	answer.Conclude(a, g, answer.Subject{Topic: answer.Panic, Says: headline})
 }
 
 // isJudgedByFailure reports whether combineFailure has made a group.
@@ -104,16 +100,18 @@ func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 func sayUnexplained(a *raftdiag.Answer, g *raftdiag.Group) {
-	a.Headline, a.Steps = answer.Say("test-open", phrase.Values{}), nil
+	a.Steps = nil
 	if g.Verdict != raftdiag.Healthy {
 		a.Detail = answer.Say("test-stalls", phrase.Values{})
 	}
 
 	kind, _ := testfail.Classify(g.TestRun.Failure)
-	step := kind.NextStep()
+	key, step := "test-open", kind.NextStep()
 	if testfail.IsTimeout(g.TestRun.Failure) {
-		a.Headline, step = answer.Say("test-timeout", phrase.Values{}), answer.Say("read-stacks", phrase.Values{})
+		key, step = "test-timeout", answer.Say("read-stacks", phrase.Values{})
 	}
+
+	leaveOpen(a, g, answer.Say(key, phrase.Values{}))
 	if step != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: step}}
 	}

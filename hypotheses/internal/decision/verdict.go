@@ -59,10 +59,13 @@ func LeaveUndecided(g *raftdiag.Group, doubt *check.Result) {
 	g.Hypotheses = slices.Clone(e.Hypotheses)
 }
 
-const outsideRange = "confirmed only outside this time range"
-
 // SumUpRest updates a group from which some findings were removed.
 func SumUpRest(g *raftdiag.Group, removed int) {
+	sumUpAgain(g, fmt.Sprintf("no fault in this time range; findings outside it: %d", removed), "confirmed only outside this time range")
+}
+
+// sumUpAgain is SumUpRest with the summary if no finding is left, and the reason for which a hypothesis is then no longer confirmed.
+func sumUpAgain(g *raftdiag.Group, summary, unconfirmed string) {
 	g.Answer, g.Accounts = nil, nil // they may be about a removed finding
 	if rest := g.Rank(); g.Verdict.Worse(rest) {
 		g.Verdict = rest
@@ -75,7 +78,7 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 	case len(g.Violations) > 0:
 		g.Summary = g.Violations[0].Summary
 	default:
-		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", removed)
+		g.Summary = summary
 	}
 
 	if worst != nil && len(worst.Hypotheses) == len(g.Hypotheses) {
@@ -86,7 +89,7 @@ func SumUpRest(g *raftdiag.Group, removed int) {
 	for i := range g.Hypotheses {
 		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && worst == nil {
 			f.Verdict = raftdiag.Unknown
-			f.Summary = outsideRange
+			f.Summary = unconfirmed
 			f.Evidence = []raftdiag.Quote{}
 		}
 	}

@@ -31,7 +31,7 @@ func withdrawUnsupported(in verify.Input) {
 // withdraw removes a claim from an answer, with the sentences and the steps that rest on it.
 func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 	if f.IsHeadline {
-		withdrawState(a, answer.Say("unverified", phrase.Values{}))
+		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
 		return
 	}
 
@@ -41,10 +41,11 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 	case raftdiag.ClaimSince:
 		a.Since = nil
 	case raftdiag.ClaimVerdict:
-		a.State = raftdiag.Impaired
+		about := answer.Subject{Topic: answer.Unrecovered, Says: a.Headline}
 		if g.Verdict == raftdiag.Healthy {
-			a.State = raftdiag.Open
+			about.Topic = answer.Undecided
 		}
+		answer.Conclude(a, g, about)
 	case raftdiag.ClaimFine, raftdiag.ClaimRecovered:
 		withdrawAllClear(a, g)
 	case raftdiag.ClaimDestructive:
@@ -52,27 +53,26 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 	case raftdiag.ClaimDown:
 		withdrawDown(a, g, f.Nodes)
 	case raftdiag.ClaimExact:
-		limitHeuristic(a)
+		limitHeuristic(a, g)
 	case raftdiag.ClaimProven:
-		withdrawState(a, answer.Say("one-warning", phrase.Values{}))
+		withdrawState(a, g, answer.Say("one-warning", phrase.Values{}))
 	case raftdiag.ClaimFailurePoint, raftdiag.ClaimMajorityDown, raftdiag.ClaimQuorumLost, raftdiag.ClaimCurrent,
 		raftdiag.ClaimTable, raftdiag.ClaimReported:
-		withdrawCause(a)
-		withdrawState(a, answer.Say("unverified", phrase.Values{}))
+		withdrawCause(a, g)
+		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
 	case raftdiag.ClaimMember:
-		withdrawCause(a)
-		withdrawState(a, answer.Say("other-program", phrase.Values{}))
+		withdrawCause(a, g)
+		withdrawState(a, g, answer.Say("other-program", phrase.Values{}))
 		a.Nodes = []string{}
 	default:
-		withdrawCause(a)
+		withdrawCause(a, g)
 	}
 }
 
 // withdrawState leaves the state open. The cause stays as a guess if it has a sentence of its own.
-func withdrawState(a *raftdiag.Answer, headline string) {
-	a.State = raftdiag.Open
+func withdrawState(a *raftdiag.Answer, g *raftdiag.Group, headline string) {
+	leaveOpen(a, g, headline)
 	a.Scope = raftdiag.NodeScope
-	a.Headline = headline
 	a.Certainty = raftdiag.Possible
 
 	// All of these rest on the state.
@@ -88,7 +88,7 @@ func withdrawState(a *raftdiag.Answer, headline string) {
 }
 
 // withdrawCause drops the cause. A headline that states it goes too.
-func withdrawCause(a *raftdiag.Answer) {
+func withdrawCause(a *raftdiag.Answer, g *raftdiag.Group) {
 	isInHeadline := a.Because == "" && len(a.PossibleCauses) == 0
 
 	dropCause(a)
@@ -97,17 +97,17 @@ func withdrawCause(a *raftdiag.Answer) {
 	a.Steps = []raftdiag.AnswerStep{}
 
 	if isInHeadline {
-		withdrawState(a, answer.Say("unverified", phrase.Values{}))
+		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
 	}
 }
 
 // withdrawDown calls nodes unreachable instead. To its peers, a node behind a partition looks the same as one that is down.
 func withdrawDown(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) {
 	if generic.Deref(a.Cause) == causes.DeadVoters { // the headline counts them as down
-		a.Headline = answer.Say("plain/no-quorum", phrase.Values{})
+		answer.Conclude(a, g, answer.Subject{Topic: answer.UnreachableVoters})
 		a.Claim = nil
 	}
-	withdrawCause(a)
+	withdrawCause(a, g)
 
 	a.Cause = new(causes.Unreachable)
 	a.CauseNodes = nodes
@@ -121,14 +121,16 @@ func withdrawAllClear(a *raftdiag.Answer, g *raftdiag.Group) {
 	absent := g.Members.AbsentAfter(phrase.ParseTime(a.Until))
 	switch {
 	case a.State == raftdiag.Recovered && len(absent) > 0:
-		a.State, a.Nodes, a.Headline = raftdiag.Impaired, absent, answer.Say("still-absent", answer.About(g, absent))
+		answer.Conclude(a, g, answer.Subject{Topic: answer.Unrecovered, Says: answer.Say("still-absent", answer.About(g, absent))})
+		a.Nodes = absent
 	case a.State == raftdiag.Recovered:
-		a.State, a.Until, a.Headline = raftdiag.Open, nil, answer.Say("no-end", phrase.Values{})
+		leaveOpen(a, g, answer.Say("no-end", phrase.Values{}))
+		a.Until = nil
 	case len(absent) > 0:
-		withdrawState(a, answer.Say("absent", answer.About(g, absent)))
+		withdrawState(a, g, answer.Say("absent", answer.About(g, absent)))
 		a.Nodes = absent
 		a.Proof = []raftdiag.Quote{}
 	default:
-		withdrawState(a, answer.Say("unverified", phrase.Values{}))
+		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
 	}
 }

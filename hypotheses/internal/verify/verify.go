@@ -111,7 +111,8 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 		lasts = isOpenInLines || isFailing && e.IsOngoing()
 	}
 
-	add(in.Unsafe, raftdiag.ClaimUnsafe)
+	isLossOfClients := in.Group.Stress != nil && in.Group.Stress.Outcome == raftdiag.StressLost // that needs no line
+	add(in.Unsafe && !isLossOfClients, raftdiag.ClaimUnsafe)
 	add(in.State == raftdiag.Fine, raftdiag.ClaimFine)
 	add(in.State == raftdiag.Recovered, raftdiag.ClaimRecovered)
 	add(isFailing, raftdiag.ClaimVerdict)

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
@@ -124,6 +125,8 @@ func (j *Journal) add(r Record, line int64) error {
 	}
 
 	run := &j.Run
+	run.End = formatTime(r.Time)
+
 	switch r.Kind {
 	case Began:
 		run.Nodes, j.arguments = r.Nodes, r.Arguments
@@ -132,10 +135,16 @@ func (j *Journal) add(r Record, line int64) error {
 	case StepPassed:
 		run.Passed = append(run.Passed, r.Step)
 	case Started, Killed, Paused, Resumed:
+		run.LastAction = run.End
 		j.addAction(r, line)
 	case Wrote:
 		if r.OK {
 			run.Acknowledged++
+		}
+
+		// Clients run side by side, so a slow write may be recorded after a newer one.
+		if r.OK && r.Since.After(phrase.ParseTime(&run.LastSuccess)) {
+			run.LastSuccess = formatTime(r.Since)
 		}
 	case Ended:
 		run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, r.ReadBack
@@ -192,3 +201,5 @@ func SplitRepeat(text string) (words []string, ok bool) {
 	}
 	return shell.Split(text)
 }
+
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) }

@@ -292,6 +292,12 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 		g.progress.Leader = c.Message.From
 	}
 
+	for _, n := range g.nodes {
+		if leader != nil && !n.SharesProcess(leader.Instance) {
+			g.progress.Remote = append(g.progress.Remote, n.ID)
+		}
+	}
+
 	// A node whose file ends early owes nothing that the trace could show, but it has not stopped.
 	for _, n := range g.nodes {
 		if n.EndsEarly {

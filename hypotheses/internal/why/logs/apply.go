@@ -7,13 +7,19 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // findApplyStall looks for an applied index that stays behind commit.
-func (in *input) findApplyStall(l *timeline.Lane) []*result {
+func (in *input) findApplyStall(l *timeline.Lane) []*span {
+	if in.isTrace() && in.shows.HidesApplies() {
+		return nil
+	}
+
 	a, ok := l.ApplyStall(in.patience)
 	if !ok {
 		a, ok = in.timeline.Unapplied(l, in.patience)
@@ -23,6 +29,10 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 	}
 
 	found := in.applyStallCause(l, &a)
+	if v := in.findUnstored(l); v != nil && a.Open && found.name != causes.ReadyNotDrained {
+		found = cause{v.Name, []raftdiag.NodeID{v.At.Lane.Node}, v.Summary, v.Evidence}
+	}
+
 	role, _ := l.RoleAt(a.CommitBy.I + 1)
 
 	state := check.Down
@@ -43,7 +53,7 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 		return one(r)
 	}
 
-	r := in.newResult(state, a.CommitBy, role.Term, found.summary, found)
+	r := in.newSpan(state, a.CommitBy, role.Term, found.summary, found)
 	r.To = end
 	r.Index = new(uint64(a.Applied) + 1)
 	r.Assumes = a.Assumes
@@ -103,7 +113,7 @@ func (in *input) blocksWrites(l *timeline.Lane, a timeline.ApplyStall, role raft
 }
 
 // findSkippedEntries looks for committed entries that never reach the state machine, although the applied index passes them.
-func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
+func (in *input) findSkippedEntries(l *timeline.Lane) []*span {
 	isAlone := len(in.timeline.Nodes) == 1
 	listsEntries := l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
 	if l.Tracer() != "" || !listsEntries && !isAlone {
@@ -134,7 +144,7 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
 }
 
 // suspectSkippedEntry covers a stream of several nodes, in which Readies that interleave are attributed to none of them.
-func (in *input) suspectSkippedEntry(l *timeline.Lane) []*result {
+func (in *input) suspectSkippedEntry(l *timeline.Lane) []*span {
 	if len(in.othersInStream(l)) == 0 {
 		return nil
 	}
@@ -145,16 +155,16 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*result {
 	}
 
 	at := skips[0].Applied
-	r := in.newResult(check.Open, at, termAt(at), fmt.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
+	r := in.newSpan(check.Open, at, termAt(at), fmt.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
 		"pass one log per node, because some lines of this stream could belong to any node")
 	return one(r)
 }
 
 // findUnnotifiedClients looks for a leader whose clients keep timing out while it commits and applies their entries.
-func (in *input) findUnnotifiedClients() []*result {
+func (in *input) findUnnotifiedClients() []*span {
 	tenures := in.timeline.Tenures()
-	if len(tenures) == 0 {
+	if len(tenures) == 0 || in.hasResults() {
 		return nil
 	}
 
@@ -172,7 +182,7 @@ func (in *input) findUnnotifiedClients() []*result {
 	}
 
 	summary := fmt.Sprintf("leader %s keeps applying entries, but its clients time out (%s)", l.Node, phrase.Times(timeouts))
-	r := in.newResult(check.Down, first, ten.Term, summary,
+	r := in.newSpan(check.Down, first, ten.Term, summary,
 		cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
 			check.AddQuotes(in.quote(first, "the first client timeout"), in.quote(applied, "entries are applied")...)})
 	r.setLeader(l.Node)
@@ -181,7 +191,7 @@ func (in *input) findUnnotifiedClients() []*result {
 }
 
 // findWaitingClient looks for a client that gets no reply for an entry that is applied.
-func (in *input) findWaitingClient(l *timeline.Lane) []*result {
+func (in *input) findWaitingClient(l *timeline.Lane) []*span {
 	w, applied, ok := l.Untold(in.patience)
 	if !ok {
 		return nil
@@ -191,7 +201,7 @@ func (in *input) findWaitingClient(l *timeline.Lane) []*result {
 	summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, index)
 	found := cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
 		check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)}
-	r := in.newResult(check.Down, w, termAt(w), summary, append(in.snapshotCauses(l, index), found)...)
+	r := in.newSpan(check.Down, w, termAt(w), summary, append(in.snapshotCauses(l, index), found)...)
 	r.Index = new(uint64(index))
 	return one(in.confirm(r, catalogue.ApplyStalled))
 }
@@ -212,7 +222,7 @@ func (in *input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 }
 
 // findApplyFailures looks for a state machine that fails repeatedly and applies nothing after the first failure.
-func (in *input) findApplyFailures(l *timeline.Lane) []*result {
+func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 	lo, hi := l.Bounds()
 	fails := l.All(raftdiag.ApplyFailed, lo, hi)
 	if len(fails) <= in.patience.Rounds {
@@ -226,7 +236,7 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*result {
 
 	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
 		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
-	r := in.newResult(check.Down, first, 0, summary,
+	r := in.newSpan(check.Down, first, 0, summary,
 		cause{causes.StateMachineBlocked, []raftdiag.NodeID{l.Node}, summary,
 			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
 	return one(in.suspect(r, catalogue.ApplyStalled, "add the lines before the first failure, and the state machine's log",
@@ -234,10 +244,10 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*result {
 }
 
 // findCommitLags looks for followers that hold committed entries and never commit them. One
-// result names them all.
-func (in *input) findCommitLags() []*result {
+// span names them all. Programs log a commit where they apply it, so a node in one of the spans of unapplied has no lag of its own.
+func (in *input) findCommitLags(unapplied []*span) []*span {
 	tenures := in.timeline.Tenures()
-	if len(tenures) == 0 {
+	if len(tenures) == 0 || in.isTrace() && in.shows.HidesCommits() || len(in.violations) > 0 {
 		return nil
 	}
 
@@ -248,6 +258,9 @@ func (in *input) findCommitLags() []*result {
 	for _, f := range in.timeline.Lanes {
 		if _, isBehind := ten.Behind(f.Node, in.patience); isBehind {
 			continue // it lacks the entries
+		}
+		if slices.ContainsFunc(unapplied, func(s *span) bool { return s.IsOngoing() && slices.Contains(s.Nodes, f.Node) }) {
+			continue
 		}
 		if lag, ok := in.timeline.CommitLag(ten, f, in.patience); ok && f != ten.Lane && !in.isRemoved(f.Node) {
 			who = append(who, f.Node)
@@ -282,4 +295,17 @@ func (in *input) findCommitLags() []*result {
 		in.confirm(r, catalogue.ApplyStalled)
 	}
 	return one(r)
+}
+
+// areFollowers reports whether writes succeed while some nodes do not apply them: none of those has led, and they are a minority, or
+// the leader applies all its entries.
+func (in *input) areFollowers(nodes []raftdiag.NodeID) bool {
+	claims := in.timeline.Leaders()
+	if len(claims) == 0 || slices.ContainsFunc(claims, func(c timeline.Claim) bool { return slices.Contains(nodes, c.Leader) }) {
+		return false
+	}
+
+	voters, leader := in.allVoters(), in.describeNode(claims[len(claims)-1].Leader)
+	isLeaderCurrent := leader.Applied != nil && *leader.Applied >= generic.Deref(leader.Commit)
+	return isLeaderCurrent || majority.Reached(len(voters.All())-len(nodes), len(voters.All()))
 }

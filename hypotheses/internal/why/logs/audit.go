@@ -43,16 +43,16 @@ func (a *auditor) run(in *input) {
 
 // sumUp returns the audit of the group, or nil if its logs are not those of a program. It moves the violation of the worst breach to
 // the front of states.
-func (a *auditor) sumUp(states []*result) *raftdiag.Audit {
+func (a *auditor) sumUp(states []*violation) *raftdiag.Audit {
 	if a.isOfTrace || !a.last.IsOfProgram || a.facts&(stage.Sends|stage.Receipts|stage.Proposals|stage.AppliedHashes) == 0 {
 		return nil
 	}
 
 	// The lane of a shared ID mixes two nodes, and a violation whose lines do not prove it has been set aside.
-	isShared := slices.ContainsFunc(states, func(s *result) bool { return s.Violation.Name == causes.DuplicateID })
+	isShared := slices.ContainsFunc(states, func(s *violation) bool { return s.Name == causes.DuplicateID })
 	findState := func(b *audit.Breach) int {
-		return slices.IndexFunc(states, func(s *result) bool {
-			return s.Violation.Name == b.Violation && slices.Equal(s.Violation.Nodes, a.deviations[b].Nodes)
+		return slices.IndexFunc(states, func(s *violation) bool {
+			return s.Name == b.Violation && slices.Equal(s.Nodes, a.deviations[b].Nodes)
 		})
 	}
 	breaches := generic.Filter(a.breaches, func(b *audit.Breach) bool { return b.Severity == audit.AtRisk && !isShared || findState(b) >= 0 })
@@ -115,12 +115,12 @@ func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
 }
 
 // listViolatedInvariants returns the breaches that are worse than a risk.
-func (in *input) listViolatedInvariants() (results []*result) {
+func (in *input) listViolatedInvariants() (found []*violation) {
 	for _, b := range generic.Deref(in.audit).Breaches {
 		if b.Severity > audit.AtRisk {
-			results = append(results, in.newViolation(b.Violation, b.Severity == audit.Unsafe, b.Nodes, b.At, b.Term,
+			found = append(found, in.newViolation(b.Violation, b.Severity == audit.Unsafe, b.Nodes, b.At, b.Term,
 				in.quoteBreach(b), "%s", b.Says))
 		}
 	}
-	return results
+	return found
 }

@@ -21,10 +21,10 @@ func (in *input) logsCreationOnly() bool {
 
 // suggestUnsentResponses explains a stall in which every follower creates a response, and the leader never sends a second
 // append. Any response that arrived, even to a heartbeat, would make it send the next entries or repeat its probe.
-func (c *stalledEntry) suggestUnsentResponses(r *result) {
+func (c *stalledEntry) suggestUnsentResponses() []raftdiag.Cause {
 	ten := c.Stall.Tenure
-	if !c.in.patience.CreatedOnly || !c.Stall.Open || ten.Lane == nil || len(r.Causes) > 0 {
-		return
+	if !c.in.patience.CreatedOnly || !c.Stall.Open || ten.Lane == nil {
+		return nil
 	}
 
 	var found []cause
@@ -34,37 +34,37 @@ func (c *stalledEntry) suggestUnsentResponses(r *result) {
 		}
 		appends := ten.Lane.Sends(timeline.Channel{From: ten.Leader, To: p.Node, Type: raftdiag.MsgApp})
 		if !p.Reply.OK() || len(appends) > 1 && int(appends[len(appends)-2]) >= ten.Begin {
-			return
+			return nil
 		}
 		found = append(found, cause{causes.AnswerNotSent, []raftdiag.NodeID{p.Node},
 			"the leader reacts to no response that its followers create",
 			c.in.quote(p.Reply, "created; raft-rs does not log the send")})
 	}
 
-	r.SetCauses(mergeCauses(found))
+	list := mergeCauses(found)
 	if len(found) > 0 {
-		r.Causes[0].Suggested = true
+		list[0].Suggested = true
 	}
+	return list
 }
 
 // suggestUnsentVotes explains a leaderless period in which all voters keep creating vote requests, and none
 // creates anything else. The first request to arrive would get a response.
-func (in *input) suggestUnsentVotes(r *result) {
-	isUnexplained := len(r.Causes) > 0 && r.Causes[0].Name == causes.QuorumLost
+func (in *input) suggestUnsentVotes(found []raftdiag.Cause) explanation {
+	isUnexplained := len(found) > 0 && found[0].Name == causes.QuorumLost
 	if !in.patience.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.timeline.Leaders()) > 0 {
-		return
+		return explanation{causes: found}
 	}
 
 	for _, l := range in.timeline.Lanes {
 		requests := l.Prints(timeline.Out, raftdiag.MsgVote) + l.Prints(timeline.Out, raftdiag.MsgPreVote)
 		if requests < in.patience.Rounds || requests < l.Shows(raftdiag.Sent) {
-			return
+			return explanation{causes: found}
 		}
 	}
 
-	r.Mistake = "votes-not-received"
-	r.Says = "no leader: every voter creates vote requests, and none receives one"
-	r.Causes = append(mergeCauses([]cause{{causes.DroppedBeforeSend, in.timeline.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
-	r.Causes[0].Suggested = true
-	r.Remedy = mistakes.Advice(r.Mistake, raftdiag.RaftRs)
+	const mistake, says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
+	guess := mergeCauses([]cause{{causes.DroppedBeforeSend, in.timeline.Nodes, says, found[0].Evidence}})
+	guess[0].Suggested = true
+	return explanation{append(guess, found...), mistake, says, mistakes.Advice(mistake, raftdiag.RaftRs)}
 }

@@ -197,7 +197,7 @@ func (in *input) describeCommits() string {
 }
 
 // findCommitAfter returns the first line by which a commit index rises after r begins, or nil.
-func (in *input) findCommitAfter(r *result) *raftdiag.Where {
+func (in *input) findCommitAfter(r *span) *raftdiag.Where {
 	// A follower that only learns of earlier commits does not end a stall.
 	coversEntry := func(l *timeline.Lane) bool { return len(l.CommitRange()) > 0 && l.CommitRange()[1] >= r.Stall.Index }
 	if r.Stall != nil && !slices.ContainsFunc(in.timeline.Lanes, coversEntry) {

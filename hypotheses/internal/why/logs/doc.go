@@ -1,36 +1,30 @@
-// Package logs finds the incidents in logs that print Raft messages, and their causes. [Judge] is its entry point.
+// Package logs finds the incidents in logs that print Raft messages, and then their causes. [Judge] is its entry point.
 //
-// The main check has package where follow each stuck entry, and then looks for the cause of the hypothesis that holds:
+//	accounts -> spans -> incidents -> explainers -> episodes
 //
-//	stall*.go              find the stuck entries, and quote their evidence or ask for it
-//	h1_broadcast.go        H1: the leader sends no append
-//	h2_response.go         H2: followers receive the append but do not respond
-//	h3_delivery.go         H3: appends or responses do not arrive
-//	h4_quorum.go           H4: too few voters acknowledge the entry
-//	h5_commit_advance.go   H5: a quorum acknowledges it, but the commit index does not advance
+// Three accounts return spans (span.go): periods in which something was owed. Package owed adds those that the clients' results and the
+// members' indexes show, if the logs are read exactly.
 //
-// The other checks:
+//	accounts.go             which lines the accounts read, and in which order their spans lead
+//	account_entries.go      writes: entries that do not commit, which package where follows (stall*.go)
+//	account_clients.go      writes: before they become entries (proposals.go), and after their commit (apply.go)
+//	account_violations.go   writes: the steps that an impossible state blocks (violation.go, audit.go, state_*.go)
+//	account_uncovered.go    writes: the logs prove no fault, and no health either (unproven_*.go)
+//	account_leadership.go   there is no leader, or no stable one (election_*.go, one_node_groups.go)
+//	account_members.go      a member is down, silent or stalled, or has a fault of its own (node_*.go, library*.go)
+//	account_past.go         the spans that closed when the cluster recovered
 //
-//	proposals.go           proposals are rejected or lost before they become entries
-//	apply.go               committed entries are not applied, or clients are not notified
-//	election_*.go          there is no leader, or no stable one
-//	audit.go               the breaches that package audit finds, as violations and deviations
-//	state_*.go             other impossible states, most of which block writes
-//	one_node_groups.go     each node leads a cluster of its own
-//	node_*.go              a node is down, slow or lagging
-//	link_errors.go         errors that state why messages do not arrive
-//	routine.go             staggered starts and the final shutdown, which are no faults
-//	library*.go            a program misuses its Raft library
-//	unproven_*.go          the logs prove no fault, but are not healthy either
+// A span is expected if a test, a stress run or the final shutdown accounts for it (staged*.go, routine.go). The others are joined into
+// incidents (incident.go), each of which is one episode of the report. balance.go says what they leave owed.
 //
-// The framework:
+// An explainer (explain*.go) gets a copy of an incident, and returns causes. It cannot add, end or relabel one.
 //
-//	checks.go, judge.go        the list of checks, and their order
-//	combine_*.go               how results replace or explain each other
-//	input.go, search.go        a check's input, and queries on it
-//	result.go, inferred.go     a check's output, and how much a quoted line proves
-//	stated.go                  which causes a line states
-//	describe.go, coverage.go   the group's final state, and the gaps in its logs
+//	stall_causes.go, h*.go  why an entry stops at H1 to H5
+//	election_causes.go      why no candidate wins
+//	link_errors.go          errors that state why messages do not arrive
+//	cause.go, stated.go     a cause, and whether a line states it
+//
+// input.go, search.go and inferred.go serve both. describe.go and coverage.go give the group's final state, and the gaps in its logs.
 //
 // A life is the history of a group from one bootstrap to the next. The patience ([timeline.Patience]) is how long
 // something may be pending before it counts as stuck.

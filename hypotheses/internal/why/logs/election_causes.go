@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -40,6 +41,30 @@ func (in *input) emptyVoterCauses() (out []cause) {
 		}
 	}
 	return out
+}
+
+// explainVacancies explains why the nodes of an incident have no leader.
+func explainVacancies(x symptom) explanation {
+	if len(x.vacancies) == 0 {
+		return explanation{}
+	}
+
+	in, v := x.in, x.vacancies[0]
+	found := in.vacancyCauses(x.vacancies, in.allVoters())
+
+	// The failed campaigns of a single node follow from whatever cuts it off.
+	if x.account == raftdiag.MembersAccount {
+		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
+	}
+
+	switch n := v.Lane.Node; {
+	case len(found) == 0 && !x.affectsWrites:
+		found = []cause{{causes.Partition, []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
+			in.quote(v.Lane.Proof(v.From), "no leader from here on")}}
+	case len(found) > 0 && x.point == catalogue.NoLeader && v.Open:
+		return in.nameElectionMistake(mergeCauses(found), v)
+	}
+	return explanation{causes: mergeCauses(found)}
 }
 
 // vacancyCauses explains why no candidate wins.

@@ -86,7 +86,7 @@ func (in *input) isUnanswered(v timeline.Vacancy) bool {
 }
 
 // findLeaderlessEnd judges logs that end without a leader.
-func (in *input) findLeaderlessEnd() (results []*result) {
+func (in *input) findLeaderlessEnd() (spans []*span) {
 	open := in.sortVacancies().open
 	if len(open) == 0 {
 		return nil
@@ -101,9 +101,9 @@ func (in *input) findLeaderlessEnd() (results []*result) {
 	}
 
 	if len(vacs) == 0 {
-		results = in.judgeOutsiders(open, voters)
+		spans = in.judgeOutsiders(open, voters)
 	} else if r := in.judgeLeaderlessVoters(vacs, voters); r != nil {
-		results = one(r)
+		spans = one(r)
 	}
 
 	terms := []raftdiag.Term{in.lastLeaderTerm()}
@@ -117,10 +117,10 @@ func (in *input) findLeaderlessEnd() (results []*result) {
 		}
 	}
 
-	for _, r := range results {
+	for _, r := range spans {
 		r.LeaderTerms = terms
 	}
-	return results
+	return spans
 }
 
 // findLeaderAtEnd returns a node that is not down, and whose log ends as a leader's in a term no
@@ -152,7 +152,7 @@ func (in *input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 
 // judgeLeaderlessVoters judges the voters whose logs end without a leader. It returns nil if
 // the others have one.
-func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.Voters) *result {
+func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.Voters) *span {
 	slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int { return b.Rounds - a.Rounds })
 
 	var who []raftdiag.NodeID
@@ -164,10 +164,12 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	canLead, isAlive, unheard := in.pollVoters(vacs, voters)
 
 	at := vacs[0].Lane.Proof(vacs[0].From)
-	found := in.vacancyCauses(vacs, voters)
+	var found []cause
 	campaigns := in.describeCampaigns(vacs)
-	say := func(format string, args ...any) *result {
-		return in.newResult(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
+	say := func(format string, args ...any) *span {
+		r := in.newSpan(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
+		r.Nodes, r.vacancies = append(r.Nodes, who...), vacs
+		return r
 	}
 
 	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
@@ -178,22 +180,21 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	}
 
 	if gone := in.findDeadVoters(voters); len(gone) > 0 && !in.stopsAfterStorm(gone) {
-		found = in.putDeathsFirst(found, gone)
+		found = in.describeDeaths(gone)
 		return in.confirm(say("%s %s down or never started, so there is no quorum to elect a leader: %s", phrase.NodeIDs(gone),
 			phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
 	}
 
 	if silent, ok := in.findSilentMajority(vacs[0], voters); ok && !in.stopsAfterStorm(silent.nodes) {
-		found = []cause{silent}
+		found, vacs = []cause{silent}, nil // their silence says why no vote arrives
 		return in.confirm(say("%s: %s", silent.summary, campaigns), catalogue.NoQuorum)
 	}
 
-	askFor := func(r *result, missing string) *result {
+	askFor := func(r *span, missing string) *span {
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}
 	isLost := voters.Vote(canLead) == quorum.VoteLost
 	leader := in.findLeaderAtEnd()
-	hasGhostVoters := len(found) > 0 && found[0].name == causes.GhostVoters
 	needsUnheard := len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost
 
 	switch {
@@ -202,7 +203,7 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 			noLeader, campaigns, leader), fmt.Sprintf("more of node %s's log", leader))
 	case leader != 0:
 		return nil // those without a leader are cut off
-	case isLost && needsUnheard && !hasGhostVoters:
+	case isLost && needsUnheard && !in.haveNeverRun(unheard, voters):
 		logs := "the log of " + phrase.NodeIDs(unheard)
 		r := askFor(say("%s (%s); the missing logs would show whether %s %s down", noLeader, campaigns, phrase.NodeIDs(unheard),
 			phrase.Plural(len(unheard), "is", "are")), logs)
@@ -213,13 +214,12 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	case isLost:
 		r := say("%s, and without %s no leader can be elected: %s", noLeader, phrase.Plural(len(who), "it", "them"), campaigns)
 		isElectionDue := func(v timeline.Vacancy) bool { return v.Campaigns > 0 || v.Rounds >= bootPatience*in.patience.Rounds }
-		if len(found) == 0 && !slices.ContainsFunc(vacs, isElectionDue) {
+		if len(in.emptyVoterCauses()) == 0 && !slices.ContainsFunc(vacs, isElectionDue) {
 			return in.suspect(r, catalogue.NoLeader, "add more of the logs: no node has campaigned yet", "more of the logs")
 		}
 		if in.shows.IsAllGuessed() && len(in.timeline.Leaders()) > 0 && !slices.ContainsFunc(in.timeline.Lanes, printsVoteRequests) {
 			return askFor(r, "the vote requests and their responses") // the last election may be in lines that were not recognised
 		}
-		in.nameElectionMistake(r, vacs[0])
 		return in.confirm(r, catalogue.NoLeader)
 	}
 
@@ -238,9 +238,8 @@ func printsVoteRequests(l *timeline.Lane) bool {
 	return l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.Out, raftdiag.MsgVote) > 0
 }
 
-// putDeathsFirst orders the causes of a leaderless period in which too many voters are down: first the reasons in their
-// panics, then the lost quorum, then the rest.
-func (in *input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []cause) {
+// describeDeaths returns what the lines state about voters that leave no quorum: the reasons in their panics, and that they are down.
+func (in *input) describeDeaths(gone []raftdiag.NodeID) (out []cause) {
 	var lines []raftdiag.Quote
 	down := slices.DeleteFunc(slices.Clone(gone), func(n raftdiag.NodeID) bool { return !in.isDown(n) })
 	for _, n := range down {
@@ -249,11 +248,11 @@ func (in *input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []ca
 		lines = check.AddQuotes(lines, in.cite(by, why)...)
 	}
 
-	if len(down) == len(gone) && !slices.ContainsFunc(found, func(c cause) bool { return c.name == causes.DeadVoters }) {
+	if len(down) == len(gone) {
 		out = append(out, cause{causes.DeadVoters, down,
 			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(down), phrase.Plural(len(down), "is", "are")), lines})
 	}
-	return append(out, found...)
+	return out
 }
 
 func (in *input) knowsLeaderAtEnd(n raftdiag.NodeID) bool {
@@ -303,7 +302,7 @@ func (in *input) pollVoters(vacs []timeline.Vacancy, voters timeline.Voters) (
 // judgeOutsiders judges leaderless nodes that are not voters in their own configuration and repeatedly reject proposals,
 // when no voter has a log or is ever heard from. A process that was given another node's ID stays in that state
 // indefinitely.
-func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voters timeline.Voters) (results []*result) {
+func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voters timeline.Voters) (spans []*span) {
 	isSeen := func(n raftdiag.NodeID) bool { return in.timeline.Lane(n) != nil || in.timeline.EverHeard(n) }
 	if voters.From != "config" || slices.ContainsFunc(voters.All(), isSeen) {
 		return nil
@@ -320,7 +319,7 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 		at := v.Lane.Proof(v.From)
 		others := phrase.NodeIDs(voters.All())
 		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first rejected proposal")...)
-		r := in.newResult(check.Down, at, termAt(at),
+		r := in.newSpan(check.Down, at, termAt(at),
 			fmt.Sprintf("node %s has no leader and rejects proposals (%s); it is not a voter in its own configuration, "+
 				"and there is no sign of the voters (%s)", n, phrase.Times(len(refused)), others),
 			cause{causes.DuplicateID, []raftdiag.NodeID{n},
@@ -328,10 +327,10 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 					n), lines},
 			cause{causes.MemberRemoved, []raftdiag.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
 
-		results = append(results, in.suspect(r, catalogue.NoLeader,
+		spans = append(spans, in.suspect(r, catalogue.NoLeader,
 			fmt.Sprintf("add the log of %s, and check which ID each process was given", others), "the log of "+others))
 	}
-	return results
+	return spans
 }
 
 // isUnknownToAll reports whether no node ever heard from n, and every log reports that it has no address for n.
@@ -416,4 +415,10 @@ func (in *input) describeCampaigns(vacs []timeline.Vacancy) string {
 		return "one campaign without a winner"
 	}
 	return fmt.Sprintf("%d campaigns without a winner", n)
+}
+
+// haveNeverRun reports whether some voters without a log exist only in the configuration. Logs that begin with a start would show them.
+func (in *input) haveNeverRun(nodes []raftdiag.NodeID, voters timeline.Voters) bool {
+	wouldShow := slices.ContainsFunc(nodes, in.isUnknownToAll) || len(in.timeline.Lanes) > 1 && in.areAllFromBoot()
+	return wouldShow && !slices.ContainsFunc(nodes, in.timeline.EverHeard) && !in.hasCommittedWith(voters, nodes)
 }

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -19,8 +21,12 @@ type needlessElection struct {
 }
 
 // findNeedlessElections looks for followers that campaign just after a valid heartbeat. It is a hint: the
-// election timeout is not logged, and a test may start an election on purpose. One result names all nodes.
-func (in *input) findNeedlessElections() []*result {
+// election timeout is not logged, and a test may start an election on purpose. It also returns the terms of the deposed leaders.
+func (in *input) findNeedlessElections() (hint []raftdiag.Cause, terms []raftdiag.Term) {
+	if in.isTrace() {
+		return nil, nil
+	}
+
 	var all []needlessElection
 	var nodes []raftdiag.NodeID
 	for _, l := range in.timeline.Lanes {
@@ -38,7 +44,7 @@ func (in *input) findNeedlessElections() []*result {
 	}
 
 	if len(all) == 0 {
-		return nil
+		return nil, nil
 	}
 
 	first := slices.MinFunc(all, func(a, b needlessElection) int { return int(a.after - b.after) })
@@ -49,12 +55,33 @@ func (in *input) findNeedlessElections() []*result {
 	}
 
 	lines := check.AddQuotes(in.quote(first.heartbeat, "it responds to its leader"), in.quote(first.campaign, "it campaigns")...)
-	r := in.newResult(check.Open, first.campaign, 0, summary, cause{causes.NeedlessElection, slices.Compact(nodes), summary, lines})
 	for _, e := range all {
 		term, _ := e.heartbeat.Term()
-		r.LeaderTerms = append(r.LeaderTerms, term)
+		terms = append(terms, term)
 	}
-	return one(r)
+	return mergeCauses([]cause{{causes.NeedlessElection, slices.Compact(nodes), summary, lines}}), terms
+}
+
+func (in *input) noteNeedlessElections() (notes []raftdiag.Note) {
+	hints, _ := in.findNeedlessElections()
+	for _, hint := range hints {
+		notes = append(notes, raftdiag.Note{Name: hint.Name, Summary: hint.Summary, Evidence: hint.Evidence})
+	}
+	return notes
+}
+
+// explainByTimers blames needless elections, if they have deposed a third of an incident's leaders. One may be chance.
+func explainByTimers(x symptom) explanation {
+	if x.point != catalogue.NoLeader || len(x.LeaderTerms) < 2 {
+		return explanation{}
+	}
+
+	hint, terms := x.in.findNeedlessElections()
+	deposed := generic.Filter(x.LeaderTerms, func(t raftdiag.Term) bool { return slices.Contains(terms, t) })
+	if len(deposed) < 2 || 3*len(deposed) < len(x.LeaderTerms) {
+		return explanation{}
+	}
+	return explanation{causes: hint}
 }
 
 // findHeartbeatBefore checks whether a node campaigns within one heartbeat interval of responding to the leader of a term.

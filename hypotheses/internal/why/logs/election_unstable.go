@@ -19,7 +19,7 @@ import (
 // findLongElections judges leaderless periods that ended: between the same two leaders, enough voters to block a quorum went
 // through many campaigns. For the group's first leader its own campaigns suffice, since the other nodes, whose logs begin at
 // boot, had no leader either.
-func (in *input) findLongElections() (results []*result) {
+func (in *input) findLongElections() (spans []*span) {
 	if len(in.sortVacancies().closed) == 0 {
 		return nil
 	}
@@ -42,11 +42,11 @@ func (in *input) findLongElections() (results []*result) {
 
 		hasCampaigns := slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool { return v.Campaigns > 0 })
 		if hasCampaigns && voters.Vote(canLead) == quorum.VoteLost {
-			results = append(results, in.confirmLongElection(vacs, voters, before, after))
+			spans = append(spans, in.confirmLongElection(vacs, before, after))
 		}
 		before = after
 	}
-	return results
+	return spans
 }
 
 // listVacanciesBetween returns the vacancies of voters between the terms of two leaders. before is 0 for the first leader.
@@ -87,26 +87,26 @@ func (in *input) listVacanciesBetween(before, after raftdiag.Term, voters timeli
 	return vacs
 }
 
-// confirmLongElection returns the result for the vacancies between two leaders. The longest gives its times.
-func (in *input) confirmLongElection(vacs []timeline.Vacancy, voters timeline.Voters, before, after raftdiag.Term) *result {
+// confirmLongElection returns the span for the vacancies between two leaders. The longest gives its times.
+func (in *input) confirmLongElection(vacs []timeline.Vacancy, before, after raftdiag.Term) *span {
 	slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int { return cmp.Or(b.Rounds-a.Rounds, int(a.Lane.Node)-int(b.Lane.Node)) })
 	v := vacs[0]
 	at := v.Lane.Proof(v.From)
 
 	summary := fmt.Sprintf("there was no leader before term %d: %s", after, in.describeCampaigns(vacs))
-	r := in.newResult(check.Delayed, at, termAt(at), summary, in.vacancyCauses(vacs, voters)...)
+	r := in.newSpan(check.Delayed, at, termAt(at), summary)
+	r.vacancies = vacs
 	r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
 	r.LeaderTerms = []raftdiag.Term{before}
 	return in.confirm(r, catalogue.NoLeader)
 }
 
 // findDisruptiveNodes looks for a node that repeatedly deposes leaders with a higher term, and never leads.
-func (in *input) findDisruptiveNodes() (results []*result) {
+func (in *input) findDisruptiveNodes() (spans []*span) {
 	type deposed struct {
-		count int
-		first timeline.Proof
-		last  timeline.Proof
-		term  raftdiag.Term
+		first   timeline.Proof
+		last    timeline.Proof
+		leaders []*timeline.Tenure
 	}
 
 	by := map[raftdiag.NodeID]*deposed{}
@@ -123,30 +123,32 @@ func (in *input) findDisruptiveNodes() (results []*result) {
 		}
 		d := by[n]
 		if d == nil {
-			d = &deposed{first: p, term: ten.Term}
+			d = &deposed{first: p}
 			by[n] = d
 		}
-		d.count++
+		d.leaders = append(d.leaders, ten)
 		d.last = p
 	}
 
 	for _, n := range generic.SortedKeys(by) {
 		d := by[n]
-		if d.count < in.patience.Rounds {
+		if len(d.leaders) < in.patience.Rounds {
 			continue
 		}
 		tenures := in.timeline.Tenures() // the newest leader's log may be missing
-		if s, waits := tenures[len(tenures)-1].Waiting(); waits && s.Commit > 0 && !in.findCommitSince(d.first).OK() && len(in.findStalls()) > 0 {
+		s, waits := tenures[len(tenures)-1].Waiting()
+		if waits && s.Commit > 0 && !in.findCommitSince(d.first).OK() && len(in.listStuckEntries()) > 0 {
 			continue // the elections do not merely delay writes, and may follow from the stall
 		}
-		r := in.newResult(check.Delayed, d.first, d.term,
-			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(d.count)),
+		r := in.newSpan(check.Delayed, d.first, d.leaders[0].Term,
+			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(len(d.leaders))),
 			cause{causes.DisruptiveNode, []raftdiag.NodeID{n},
-				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(d.count)),
+				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(len(d.leaders))),
 				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
-		results = append(results, in.confirm(r, catalogue.NoLeader))
+		r.To = momentAt(in.findSteadyLeader(d.leaders))
+		spans = append(spans, in.confirm(r, catalogue.NoLeader))
 	}
-	return results
+	return spans
 }
 
 // isNeverAccepted reports whether a leader's log shows that no follower accepted any of its appends.
@@ -156,14 +158,14 @@ func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
 
 // findFlappingLeaders looks for consecutive leaders that commit nothing, and for logs that end with a series of brief
 // leaderships.
-func (in *input) findFlappingLeaders() (results []*result) {
+func (in *input) findFlappingLeaders() (spans []*span) {
 	const leaders = 5
 	tenures := in.timeline.Tenures()
 	brief := in.findBriefRun(tenures)
 
 	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.patience.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
 		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == causes.NoTick {
-			results = one(r)
+			spans = one(r)
 			tenures = tenures[:brief]
 		}
 	}
@@ -173,12 +175,12 @@ func (in *input) findFlappingLeaders() (results []*result) {
 		if i == len(tenures) || tenures[i].RaisedCommit() || in.timeline.Transferred(tenures[i].Term) {
 			// Two processes with one ID split a single leadership into many.
 			if i-begin >= leaders && (tenures[begin].Term == 0 || tenures[begin].Term < tenures[i-1].Term) {
-				results = append(results, in.judgeFlapping(tenures[begin:i]))
+				spans = append(spans, in.judgeFlapping(tenures[begin:i]))
 			}
 			begin = i + 1
 		}
 	}
-	return results
+	return spans
 }
 
 // findBriefRun returns the first of the last leaderships that were all lost to an election or for lack of a quorum, within a few
@@ -207,7 +209,7 @@ func (in *input) findBriefRun(tenures []*timeline.Tenure) int {
 func hasHeartbeats(ten *timeline.Tenure) bool { return ten.Heartbeats() > 0 }
 
 // judgeFlapping judges a run of leaderships.
-func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
+func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 	first, last := run[0], run[len(run)-1]
 	var who []raftdiag.NodeID
 	var terms []raftdiag.Term
@@ -234,7 +236,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 	}
 
 	// Leaders may keep changing while no write fails for it.
-	if state == check.Down && in.owed != nil && in.owed.ServesAllWrites() {
+	if state == check.Down && in.owed != nil && (in.owed.ServesAllWrites() || in.isServedSince(first.Lane.Proof(first.Begin))) {
 		state = check.Delayed
 	}
 
@@ -264,9 +266,9 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 		begin = first.End - 1
 	}
 
-	r := in.newResult(state, first.Lane.Proof(begin), first.Term,
+	r := in.newSpan(state, first.Lane.Proof(begin), first.Term,
 		fmt.Sprintf("%d consecutive leaders (terms %d to %d) %s", len(run), first.Term, last.Term, what), found)
-	r.LeaderTerms = terms
+	r.LeaderTerms, r.To = terms, momentAt(in.findSteadyLeader(run))
 
 	// Each leader is then taken to commit, but nothing shows whether writes are delayed or fail.
 	if state == check.Delayed && !in.hasCommit() {
@@ -279,15 +281,15 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
 
 // findEndlessVotes looks for an election storm in heuristically parsed logs: vote requests in many terms, and no sign of a
 // leader.
-func (in *input) findEndlessVotes() (results []*result) {
+func (in *input) findEndlessVotes() (spans []*span) {
 	if !in.shows.IsAllGuessed() {
-		return results
+		return spans
 	}
 
 	for _, l := range in.timeline.Lanes {
 		hearsLeader := l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
 		if l.EverLed() || hearsLeader || l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
-			return results // there was a leader
+			return spans // there was a leader
 		}
 	}
 
@@ -320,9 +322,9 @@ func (in *input) findEndlessVotes() (results []*result) {
 		lines := check.AddQuotes(in.quote(first, "a vote request in term %d", first.Event().Term),
 			in.quote(last, "another vote request in term %d", e.Term)...)
 		storm := cause{causes.ElectionStorm, by, summary, lines}
-		return one(in.confirm(in.newResult(check.Down, first, e.Term, summary, storm), catalogue.NoLeader))
+		return one(in.confirm(in.newSpan(check.Down, first, e.Term, summary, storm), catalogue.NoLeader))
 	}
-	return results
+	return spans
 }
 
 func (in *input) quoteLeaders(a, b *timeline.Tenure) []raftdiag.Quote {

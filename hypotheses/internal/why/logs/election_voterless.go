@@ -12,7 +12,7 @@ import (
 
 // findVoterlessNode looks for a node that reports an empty configuration as an error, and takes no part in Raft afterwards.
 // The other nodes may still work, so one such log proves no outage.
-func (in *input) findVoterlessNode(l *timeline.Lane) []*result {
+func (in *input) findVoterlessNode(l *timeline.Lane) []*span {
 	_, hi := l.Bounds()
 	report, ok := l.Last(raftdiag.Misconfigured, hi)
 	if !ok || !reportsNoVoters(report.Event().Text) || len(in.timeline.Leaders()) > 0 {
@@ -32,6 +32,6 @@ func (in *input) findVoterlessNode(l *timeline.Lane) []*result {
 
 	summary := fmt.Sprintf("node %s reports that its configuration has no voters", l.Node)
 	found := cause{causes.EmptyVoters, []raftdiag.NodeID{l.Node}, summary, in.cite(report, report.Event().Text)}
-	r := in.newResult(check.Down, report, termAt(report), summary, found)
+	r := in.newSpan(check.Down, report, termAt(report), summary, found)
 	return one(in.suspect(r, catalogue.NoLeader, "add the logs of all nodes, from their start", "the logs of all nodes"))
 }

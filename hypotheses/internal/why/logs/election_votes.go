@@ -18,7 +18,7 @@ import (
 // a candidate with a majority becomes leader.
 
 // findIdleVoters looks for a group in which no node has campaigned, led or committed since it started.
-func (in *input) findIdleVoters() []*result {
+func (in *input) findIdleVoters() []*span {
 	voters := in.allVoters()
 	if len(in.timeline.Lanes) < 2 || len(in.votersWithoutLog()) > 0 || !in.hasRoutineLines() {
 		return nil
@@ -50,7 +50,7 @@ func (in *input) findIdleVoters() []*result {
 	lines := check.AddQuotes(in.quote(waited, "still no campaign"), starts...)
 	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, phrase.NodeIDs(who) + " never campaign", lines})
 	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
-	r := in.confirm(in.newResult(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
+	r := in.confirm(in.newSpan(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
 	showsRoles := func(l *timeline.Lane) bool { return l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged) > 0 }
 	if !slices.ContainsFunc(in.timeline.Lanes, showsRoles) {
 		r.Assumes = timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote)

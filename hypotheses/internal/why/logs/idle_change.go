@@ -13,7 +13,7 @@ import (
 
 // findIdleChange prevents an all-clear if the only membership change of the last leader commits, and changes none of the peers that
 // it tracks. The program may never apply such changes. That is no proof, since a change may also repeat the present members.
-func (in *input) findIdleChange() []*result {
+func (in *input) findIdleChange() []*span {
 	t := in.lastTenure()
 	if t == nil || t.Lane == nil || t.Lane.Count(raftdiag.ConfigChanged, t.Begin, t.End) > 0 {
 		return nil
@@ -40,7 +40,7 @@ func (in *input) findIdleChange() []*result {
 
 	summary := fmt.Sprintf("membership change %d is committed, but leader %s tracks the same peers as before", change.Event().Index, t.Leader)
 	proof := append(in.quote(change, "the change"), in.quote(rows[len(rows)-1], "the same peers afterwards")...)
-	r := in.newResult(check.Open, change, t.Term, summary)
+	r := in.newSpan(check.Open, change, t.Term, summary)
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, proof,
 		"check that the program passes each committed membership change to its Raft library")
 	return one(r)

@@ -55,12 +55,12 @@ func (in *input) isHeuristic(p timeline.Proof) bool {
 
 // isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove no fault of safety or
 // identity, since they may be attributed to the wrong node.
-func (in *input) isProven(v *raftdiag.Violation) bool {
+func (in *input) isProven(v *violation) bool {
 	needsExactLines := v.Unsafe || causes.Has(v.Name, causes.NeedsExactLines)
 	return !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
 		return in.inferred[q.Position()] || needsExactLines && q.IsHeuristic
 	})
 }
 
-// isInferred reports whether a line that a check has quoted rests on inferred fields.
+// isInferred reports whether a line that has been quoted rests on inferred fields.
 func (in *input) isInferred(q raftdiag.Quote) bool { return in.inferred[q.Position()] }

@@ -2,6 +2,7 @@ package logs
 
 import (
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -14,10 +15,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// An input is one life of one group, as the checks see it.
+// An input is one life of one group, or a part of it.
 type input struct {
-	// stalls explain the proposals that a leader rejects meanwhile. passOnStalls sets them from the earlier checks.
-	stalls []*timeline.Stall
+	previous   *timeline.Timeline // the life before this one, or nil
+	life       *input             // the whole life, if this is a part of it, and otherwise itself
+	violations []*violation       // the proven ones of the life
+	suspected  []*violation       // those that rest on guessed or inferred values
+	periods    []period           // of the life; nil for a part of it
 
 	test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
 
@@ -28,11 +32,14 @@ type input struct {
 	audit    *audit.Result // of the whole life; nil for a period
 	owed     *owed.Judge   // of the end of the logs; nil for an earlier period or life, and for logs that do not suit it
 
+	shutdown     func() map[*timeline.Lane]int        // where it begins in each lane of the life
+	releases     []func()                             // of its windows
+	stuck        *[]*span                             // cached by listStuckEntries
 	voters       *timeline.Voters                     // cached by allVoters
 	vacancies    *vacancies                           // cached by sortVacancies
 	silentLeader members.Silence                      // see confirmLeaderless
 	inferred     map[raftdiag.Position]bool           // quoted lines that are weak evidence; see restsOnInference
-	quoted       map[raftdiag.Position]timeline.Proof // see markStatedCauses
+	quoted       map[raftdiag.Position]timeline.Proof // see withKinds
 	assumed      map[raftdiag.Position]string         // see assume
 	senderPanics []raftdiag.Position                  // panics that are taken for those of the thread that sends
 }
@@ -49,6 +56,7 @@ func newInput(t *timeline.Timeline, o check.Options) *input {
 	pat.OneProcess = o.Test.IsFinished()
 
 	in := &input{test: o.Test, timeline: t, options: o, patience: pat, shows: shows.Of(t.Lanes, &o)}
+	in.life, in.shutdown = in, sync.OnceValue(t.ShutdownBegins)
 	in.shows.Assume(&in.patience)
 	in.shows.MarkOutlasted()
 	in.patience.CreatedOnly = in.logsCreationOnly()
@@ -60,7 +68,7 @@ func Patience(t *timeline.Timeline, o check.Options) timeline.Patience {
 	return newInput(t, o).patience
 }
 
-// assume records an assumption about the logging, which a result inherits if p is its first evidence. An empty one is
+// assume records an assumption about the logging, which a span inherits if p is its first evidence. An empty one is
 // ignored.
 func (in *input) assume(assumption string, p timeline.Proof) {
 	if assumption == "" {
@@ -97,10 +105,10 @@ func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 		in.inferred[pos] = true
 	}
 
-	if in.quoted == nil {
-		in.quoted = map[raftdiag.Position]timeline.Proof{}
+	if in.life.quoted == nil {
+		in.life.quoted = map[raftdiag.Position]timeline.Proof{}
 	}
-	in.quoted[pos] = p
+	in.life.quoted[pos] = p
 
 	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says, IsHeuristic: in.isHeuristic(p)}
 	if in.options.Text != nil {
@@ -179,4 +187,49 @@ const testElection = 500 * time.Millisecond
 func (in *input) isDown(n raftdiag.NodeID) bool {
 	by, _ := in.timeline.DownProof(n, in.patience)
 	return by.OK()
+}
+
+// window returns the part of a life between two cuts. to is nil for the end of the logs.
+// The part is valid until it or the life is released.
+func (in *input) window(from, to timeline.Cut) *input {
+	t, release := in.timeline.Window(from, to)
+	release = sync.OnceFunc(release)
+	in.releases = append(in.releases, release)
+
+	w := &input{life: in, test: in.test, timeline: t, options: in.options, shows: in.shows, patience: in.patience,
+		violations: in.violations, owed: in.owed, releases: []func(){release}}
+
+	// What is known about the end of the logs says nothing about an earlier moment.
+	if to != nil {
+		w.owed = nil
+		w.options.Complete, w.options.Quiet, w.options.Probes = false, 0, nil
+		w.patience.Complete, w.patience.Probes = false, nil
+	}
+	return w
+}
+
+func (in *input) release() {
+	for _, release := range in.releases {
+		release()
+	}
+}
+
+// isTrace reports whether the lines record each step or call. What a log only suggests is then decided by the rules of the paper, or
+// of the library's contract.
+func (in *input) isTrace() bool { return in.shows.HasEachCall() || in.shows.HasEachStep() }
+
+// hasResults reports whether package owed follows the clients' results and the crashes, which it does more exactly than this one can.
+func (in *input) hasResults() bool { return in.life.owed != nil && in.life.owed.HasRules() }
+
+// isServedSince reports whether writes succeed from some time after a line to the end of the logs.
+func (in *input) isServedSince(at timeline.Proof) bool {
+	return in.owed != nil && in.owed.FindService(in.inLife(at)).OK()
+}
+
+// inLife returns a line of a window as one of the whole life.
+func (in *input) inLife(p timeline.Proof) timeline.Proof {
+	if !p.OK() {
+		return p
+	}
+	return in.life.timeline.Lane(p.Lane.Node).Proof(p.I)
 }

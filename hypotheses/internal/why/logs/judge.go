@@ -1,312 +1,146 @@
 package logs
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/timeline"
 )
-
-// gateSteps is the pipeline for one life of a group. A step either runs checks, with rules that relate their results to
-// earlier ones, or edits the results so far.
-var gateSteps = []gateStep{
-	// Impossible states.
-	run(brokenInvariant),
-	run(oneNodeGroups),
-	byNode(
-		run(shrunkLeaderLog), run(nextBelowMatch), run(brokenLogRow), run(ownMatchBehind), run(strayMessage),
-		run(hardStateLost, unlessLogIsLost),
-		run(reportedViolation), run(nextZero), run(staleMatch),
-	),
-	{edit: dropStatesOfSharedIDs},
-	{edit: setAsideUnprovenStates},
-
-	// Blocked or delayed writes.
-	run(stuckEntry),
-	run(orphanEntry),
-	run(frozenLoop, replaceBlockedStalls),
-	run(droppedProposals),
-	run(endlessVotes),
-	{edit: extendStallToVacancy},
-	{edit: extendStallToLaterTerms},
-	run(idleVoters),
-	run(leaderlessEnd, unlessLeaderWasStuck, unlessLeaderlessAlready),
-	run(longElection, unlessLeaderWasStuck),
-	run(disruptiveNode),
-	run(flappingLeader, replaceIncidentalStalls, unlessLeaderWasStuck),
-	run(needlessElections, keepAsHint),
-	{edit: passOnStalls},
-	run(refusedProposals, unlessClientsSearchLeader),
-	run(lostForwards, fileUnderAbsenceOrLeader, joinAlike),
-	firstByNode(run(applyStall, replaceUnloggedCommits, unlessStallExplainsTimeouts, joinAlike), run(waitingClient)),
-	run(unappendedProposals, unlessProposalsAreExplained),
-	run(unnotifiedClients, unlessOngoing),
-	run(commitLag, unlessOngoing, unlessApplyStalls, unlessStateIsImpossible),
-	run(endlessRejections, unlessEntryIsStalled, unlessCauseNamesNode),
-	run(applyFailures),
-	{edit: dropFinalShutdown},
-	{edit: fileUnderImpossibleStates},
-
-	// Writes that are not known to commit.
-	run(repeatedWarnings),
-	run(earlyStall),
-	run(absentMajority, unlessOngoing, unlessQuorumIsDown),
-	run(uncommitted, unlessOngoing, unlessStateIsImpossible),
-
-	// Faults of nodes that no result names yet.
-	{edit: noteBlamedNodes},
-	run(snapshotLoop, unlessBlamed, unlessStallMatchesNode),
-	run(quorumDown, unlessFaultExplainsIt),
-	firstByNode(
-		run(downNode, unlessBlamed), run(returnedNode, unlessBlamed), run(unknownVoter, unlessBlamed),
-		run(ignoredNode, unlessOngoing), run(laggingVoter, unlessBlamed), run(isolatedNode, unlessBlamed, unlessWritesWereBlocked),
-	),
-	byNode(run(storageFault, unlessBlamed), run(overload, unlessBlamed), run(processPause, unlessBlamed)),
-	run(restartAfterPanic, unlessBlamed),
-	run(absentMember, unlessNodeIsNamed, unlessWritesWereBlocked),
-
-	// Unproven findings, library mistakes and final edits.
-	{edit: lowerInferredPoints},
-	{edit: addUnprovenStates},
-	run(unservedClients, unlessWritesWereBlocked, unlessStateIsImpossible),
-	run(finalPanic, unlessNodeIsNamed),
-	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch), run(commitBeyondLog)),
-	run(voterlessNode),
-	run(tooLittleRead),
-	run(risingTerms),
-	run(troubledEnding),
-	run(outlastedEntry),
-	run(idleChange),
-	{edit: dropFinalShutdown},
-	{edit: joinStalls},
-	run(failedSnapshot, explainByMistake),
-	run(stuckSnapshot, explainByMistake),
-	run(misaddedMember, explainByMistake),
-	run(extraBootstrap, unlessHarmless, explainByMistake),
-	{edit: dropInjectedFaults},
-	{edit: requireCleanEnd},
-	{edit: noteEmptyRestart},
-	{edit: reportUnnamedGroups},
-	{edit: noteLaterCommits},
-	{edit: markStatedCauses},
-}
-
-// A gateStep has either checks or an edit.
-type gateStep struct {
-	checks      []scheduledCheck
-	isFirstOnly bool // of the results about one node, only the first counts
-	edit        func(*combiner)
-}
-
-type scheduledCheck struct {
-	*messageCheck
-	rules []rule
-}
-
-// A rule reports whether a new result is kept. It may change earlier results.
-type rule func(c *combiner, r *result) bool
-
-// run returns the step that runs a check, and keeps the results that all rules keep.
-func run(check *messageCheck, rules ...rule) gateStep {
-	return gateStep{checks: []scheduledCheck{{check, rules}}}
-}
-
-// byNode merges steps whose checks examine each node, so that their results are ordered by node.
-func byNode(steps ...gateStep) (joined gateStep) {
-	for _, s := range steps {
-		joined.checks = append(joined.checks, s.checks...)
-	}
-	return joined
-}
-
-// firstByNode is byNode for checks that exclude one another.
-func firstByNode(steps ...gateStep) gateStep {
-	joined := byNode(steps...)
-	joined.isFirstOnly = true
-	return joined
-}
-
-// A combiner holds the results of one life of a group.
-type combiner struct {
-	timeline *timeline.Timeline
-	in       *input
-
-	previous *timeline.Timeline // the life before this one, or nil
-
-	results  []*result // all but impossible states
-	earlier  []*result // results as it was before the current step
-	states   []*result // the impossible states of this life and of earlier ones
-	unproven []*result // see setAsideUnprovenStates
-	notes    []raftdiag.Note
-
-	blaming      []*result // see unlessBlamed
-	consequences []*result // the results that follow from an impossible state
-}
 
 // Findings are what the messages and states of a group show. They hold no verdict.
 type Findings struct {
 	Episodes   []raftdiag.Episode
 	Violations []raftdiag.Violation
-	Stated     []raftdiag.Violation // those of Violations that a single line states
-	Audit      *raftdiag.Audit      // of all lives; may be nil
-	Notes      []raftdiag.Note      // on the episodes
+	Audit      *raftdiag.Audit // of all lives; may be nil
+	Notes      []raftdiag.Note // on the episodes
 
 	// These are about the last life of the group.
 	Cluster
-	SilentLeader members.Silence     // of the last leader, if a follower's log shows one
+	Members      raftdiag.Members
+	Accounts     *raftdiag.Accounts  // nil without Owed
+	StagedStalls []raftdiag.Episode  // that block writes at the end, and that a test may have staged
 	Activity     string              // how the commit index advanced; empty if the logs show no commit
 	Gaps         []check.CoverageGap // what the logs lack
 	Owed         *owed.Judge         // nil unless the logs are those of a program, and are read exactly
 }
 
-// StatedOnly returns the findings without those that an injected fault can explain.
-func (f *Findings) StatedOnly() *Findings {
-	return &Findings{Violations: f.Stated, Stated: f.Stated, Cluster: f.Cluster, Activity: f.Activity, Gaps: f.Gaps}
-}
-
-// Judge runs the checks on all lives of a group.
+// Judge keeps the accounts of all lives of a group, and explains their incidents.
 func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
-	found := &Findings{}
-	var states, results []*result
 	var audits auditor
+	var inputs []*input
 	for _, t := range lives {
-		c := &combiner{timeline: t, in: newInput(t, o), states: states}
-		if c.in.hidesFailedSends() {
-			c.in.patience.Untrusted = c.in.patience.Untrusted.With(timeline.Sent)
-		}
-		if t.Life > 0 {
-			c.previous = lives[t.Life-1]
-		}
-		audits.run(c.in)
-		if t.Life == t.Lives-1 && o.Trace == check.NoTrace {
-			c.in.owed = owed.New(t, c.in.allVoters(), o)
-			found.Owed = c.in.owed
-			if found.Owed != nil {
-				found.Owed.Breaches = c.in.audit.Suspects
-			}
-		}
-		c.runSteps()
-		c.judgePeriods()
-		c.judgeBeforeFailure()
+		in := openLife(lives, t.Life, o, &audits)
+		defer in.release()
+		inputs = append(inputs, in)
+	}
 
-		slices.SortStableFunc(c.results, func(a, b *result) int {
-			return cmp.Or(a.Period-b.Period, cmp.Compare(a.term(), b.term()), cmp.Compare(a.At.I, b.At.I))
-		})
-		results = c.in.settle(append(results, c.results...))
-		found.Notes = append(found.Notes, c.notes...)
-		states = c.states
+	last := inputs[len(inputs)-1]
+	found := &Findings{Cluster: last.describe(), Activity: last.describeCommits(), Gaps: last.findGaps(), Owed: last.owed}
 
-		if t.Life == t.Lives-1 {
-			found.Cluster = c.in.describe()
-			found.SilentLeader = c.in.silentLeader
-			found.Activity = c.in.describeCommits()
-			found.Gaps = c.in.findGaps()
-			found.Notes = append(found.Notes, c.in.noteEarlierRuns()...)
-			if len(c.results)+len(states) == 0 {
-				found.Notes = append(found.Notes, c.in.noteIdleness()...)
-				found.Notes = append(found.Notes, c.in.noteCommitsAlone()...)
-			}
+	var violations []*violation
+	for _, in := range inputs {
+		spans := in.listSpans()
+		if in == last {
+			spans = append(spans, found.readMembers(in)...)
+		} else {
+			spans = last.endEarlierRun(spans)
+		}
+
+		incidents := found.addIncidents(in, spans)
+		for _, v := range in.violations {
+			violations = in.addViolation(violations, in.explainViolation(v, spans))
+		}
+
+		if in == last {
+			found.Accounts = in.balance(found.Accounts, found.Members, incidents)
+			found.Notes = slices.Concat(found.Notes, in.noteEmptyRestart(), in.noteEarlierRuns())
+		}
+		if in == last && len(incidents)+len(violations) == 0 {
+			found.Notes = slices.Concat(found.Notes, in.noteIdleness(), in.noteCommitsAlone())
 		}
 	}
 
-	found.Audit = audits.sumUp(states)
-	for _, r := range results {
-		found.Episodes = append(found.Episodes, check.NewEpisode(&r.Result))
-	}
-	for _, s := range states {
-		found.Violations = append(found.Violations, *s.Violation)
-		if s.isStated {
-			found.Stated = append(found.Stated, *s.Violation)
-		}
+	found.Audit = audits.sumUp(violations)
+	for _, v := range violations {
+		found.Violations = append(found.Violations, v.Violation)
 	}
 	return found
 }
 
-func (c *combiner) runSteps() {
-	for i := range gateSteps {
-		c.do(&gateSteps[i])
+// openLife returns the input for one of a group's lives, with its audit.
+func openLife(lives []*timeline.Timeline, life int, o check.Options, audits *auditor) *input {
+	in := newInput(lives[life], o)
+	if in.hidesFailedSends() {
+		in.patience.Untrusted = in.patience.Untrusted.With(timeline.Sent)
 	}
+	if life > 0 {
+		in.previous = lives[life-1]
+	}
+
+	in.markRunning()
+	audits.run(in)
+	in.violations, in.suspected = in.listViolations()
+
+	if life == len(lives)-1 && o.Trace == check.NoTrace {
+		in.owed = owed.New(in.timeline, in.allVoters(), o, in.audit.Suspects)
+	}
+	return in
 }
 
-func (c *combiner) do(step *gateStep) {
-	if step.edit != nil {
-		step.edit(c)
-		return
+// readMembers fills the member table, and returns the spans that the members' final standings open.
+func (f *Findings) readMembers(in *input) []*span {
+	f.Members = members.Lanes{Timeline: f.Timeline, Patience: f.Patience, Voters: f.Voters, Nodes: f.Nodes, Silence: in.silentLeader}.Table()
+	if j := in.options.Journal; j != nil {
+		f.Members = j.Correct(f.Members)
+	}
+	if in.owed == nil {
+		return nil
 	}
 
-	type candidate struct {
-		*result
-		rules []rule
-	}
+	standings, spans := in.owed.Members(f.Members)
+	f.Accounts = &raftdiag.Accounts{Writes: in.owed.Totals(), Members: standings}
+	return in.enter(raftdiag.MembersAccount, in.adopt(spans))
+}
 
-	var found []candidate
-	for _, check := range step.checks {
-		if !c.in.canJudge(check.messageCheck) || check.Fallback && len(c.results)+len(c.states) > 0 {
-			continue
+// addIncidents adds an episode for each incident among the spans of a life, and returns those incidents.
+func (f *Findings) addIncidents(in *input, spans []*span) []incident {
+	var staged, faults []*span
+	for _, s := range spans {
+		switch {
+		case in.isInShutdown(s):
+		case in.isStaged(s):
+			staged = append(staged, s)
+		default:
+			faults = append(faults, s)
 		}
-		for _, r := range check.Run(c.in) {
-			r.check = check.messageCheck
-			r.isStated = slices.Contains(statingChecks, check.messageCheck)
-			found = append(found, candidate{r, check.rules})
+	}
+
+	incidents := in.join(faults)
+	for _, x := range incidents {
+		f.Episodes = append(f.Episodes, x.describe())
+		if note := x.lead().Note; note != nil {
+			f.Notes = append(f.Notes, *note)
 		}
 	}
+	f.Notes = append(f.Notes, in.noteNeedlessElections()...)
 
-	if len(step.checks) > 1 {
-		slices.SortStableFunc(found, func(a, b candidate) int { return a.Order - b.Order })
+	if len(staged) > 0 && in.test != raftdiag.NoTest {
+		f.noteStaged(in, in.join(staged))
 	}
-	if step.isFirstOnly {
-		found = slices.CompactFunc(found, func(a, b candidate) bool { return a.Order == b.Order })
-	}
+	return incidents
+}
 
-	c.earlier = slices.Clone(c.results)
-	for _, r := range found {
-		if !slices.ContainsFunc(r.rules, func(keeps rule) bool { return !keeps(c, r.result) }) {
-			c.add(r.result)
+func (f *Findings) noteStaged(in *input, incidents []incident) {
+	if in.options.Staging == nil { // a trace records its faults, so nothing is left to doubt
+		f.Notes = append(f.Notes, answer.NoteInjected(len(incidents)))
+	}
+	for _, x := range incidents {
+		if s := x.lead(); s.IsOngoing() && s.affectsWrites() {
+			f.StagedStalls = append(f.StagedStalls, check.NewEpisode(&s.Result))
 		}
 	}
-}
-
-func (c *combiner) add(r *result) {
-	if r.Violation != nil {
-		c.states = c.in.addViolation(c.states, r)
-		return
-	}
-	c.results = append(c.results, r)
-	if r.Note != nil {
-		c.notes = append(c.notes, *r.Note)
-	}
-}
-
-// logOnlyChecks infer from a few lines what a trace states outright. On a trace, the rules of the paper or of the library's
-// contract decide those questions.
-var logOnlyChecks = []*messageCheck{
-	nextBelowMatch, brokenLogRow, ownMatchBehind, hardStateLost, nextZero, staleMatch,
-	needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch, commitBeyondLog,
-}
-
-// replacedByAccounts are the checks of clients' results and of crashes for logs that have no accounts, such as guessed ones.
-var replacedByAccounts = []*messageCheck{unnotifiedClients, unservedClients, finalPanic}
-
-// statingChecks report what a single line states, so no fault that a test injects can trigger them.
-var statingChecks = []*messageCheck{strayMessage, reportedViolation}
-
-// canJudge reports whether the logs show what a check needs, and no other judge takes its place.
-func (in *input) canJudge(c *messageCheck) bool {
-	switch {
-	case in.owed != nil && in.owed.HasRules() && slices.Contains(replacedByAccounts, c):
-		return false
-	case c == shrunkLeaderLog:
-		return !in.shows.HasEachStep()
-	case !in.shows.HasEachCall() && !in.shows.HasEachStep():
-		return true
-	case in.shows.HidesCommits() && c == commitLag, in.shows.HidesApplies() && c == applyStall:
-		return false
-	case in.shows.HasEachStep() && in.options.Test == raftdiag.TestPassed: // every stall in it was injected
-		return slices.Contains(statingChecks, c)
-	}
-	return !slices.Contains(logOnlyChecks, c)
 }

@@ -53,9 +53,9 @@ func (in *input) isLibraryTrace() bool {
 	return shows.OriginOf(lanes) != shows.HandWritten && !slices.ContainsFunc(lanes, isPartial) && in.isInstrumented()
 }
 
-// newMistake returns the result for a mistake that blocks no write. name is a row of mistakes.Advice.
+// newMistake returns the span for a mistake that blocks no write. name is a row of mistakes.Advice.
 func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
-	says string, args ...any) *result {
+	says string, args ...any) *span {
 	says = fmt.Sprintf(says, args...)
 	library := in.shows.Library
 	if library == raftdiag.UnknownSystem && at.Lane.IsRaftlog() {
@@ -66,16 +66,6 @@ func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at 
 	r.Remedy = mistakes.Advice(name, library)
 	r.Causes[0].Remedy = r.Remedy
 	return r
-}
-
-// ofLibraries restricts a check to the traces of programs on a library.
-func ofLibraries(find func(*input) []*result) func(*input) []*result {
-	return func(in *input) []*result {
-		if !in.isLibraryTrace() {
-			return nil
-		}
-		return find(in)
-	}
 }
 
 // lastTenure returns the newest leader's tenure, or nil if its log is missing.

@@ -104,37 +104,41 @@ func (in *input) areSeparateClusters(nodes []raftdiag.NodeID) bool {
 	})
 }
 
-// reportUnnamedGroups prevents a healthy verdict for a test in which every node starts again before it has done anything. These
+// findUnnamedGroups prevents a healthy verdict for a test in which every node starts again before it has done anything. These
 // are several groups with the same IDs, of which an adapter traces only the last.
-func reportUnnamedGroups(c *combiner) {
-	if c.in.test == raftdiag.NoTest || len(c.results)+len(c.states) > 0 || len(c.timeline.Lanes) < 2 {
-		return
+func (in *input) findUnnamedGroups() []*span {
+	if in.test == raftdiag.NoTest || len(in.timeline.Lanes) < 2 {
+		return nil
 	}
 
 	var boots []timeline.Proof
-	for _, l := range c.timeline.Lanes {
+	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		boots = l.All(raftdiag.Booted, lo, hi)
 		if len(boots) < 2 || l.Tracer() != "hashicorptrace" && l.Tracer() != "etcdtrace" {
-			return
+			return nil
 		}
 		if l.Count(raftdiag.Stopped, lo, boots[1].I)+l.Count(raftdiag.Sent, lo, boots[1].I) > 0 {
-			return
+			return nil
 		}
 	}
 
-	r := c.in.newMistake("groups-unnamed", "", nil, boots[1], nil,
+	r := in.newMistake("groups-unnamed", "", nil, boots[1], nil,
 		"each node ID starts several times without a stop, and only its last instance was traced")
 	step := r.Remedy
-	r.SuspectAny(catalogue.Points, append(c.in.cite(boots[0], ""), c.in.cite(boots[1], "the same ID")...), "name the groups")
+	r.SuspectAny(catalogue.Points, append(in.cite(boots[0], ""), in.cite(boots[1], "the same ID")...), "name the groups")
 	r.State = check.Open
 	r.Causes = nil
 	r.Remedy = step
-	c.add(r)
+	return one(r)
 }
 
 // findExtraBootstraps looks for nodes that bootstrap although another node adds them to its cluster.
-func (in *input) findExtraBootstraps() []*result {
+func (in *input) findExtraBootstraps() []*span {
+	if !in.isLibraryTrace() {
+		return nil
+	}
+
 	for _, l := range in.timeline.Lanes {
 		if before, again := findSecondBootstrap(l); again.OK() {
 			return one(in.newMistake("restart-bootstraps", causes.OneNodeGroups, []raftdiag.NodeID{l.Node}, again,
@@ -176,7 +180,7 @@ func (in *input) findExtraBootstraps() []*result {
 }
 
 // findMisaddedMembers looks for running nodes that were added without a vote, or under an ID or an address that is not theirs.
-func (in *input) findMisaddedMembers() (results []*result) {
+func (in *input) findMisaddedMembers() (spans []*span) {
 	ten := in.lastTenure()
 	if ten == nil || len(ten.Lane.Configs()) == 0 {
 		return nil
@@ -191,7 +195,7 @@ func (in *input) findMisaddedMembers() (results []*result) {
 		case !added.OK() && len(unknown) > 0 && isReplicatedUnaddressed(ten, l):
 			unlisted = append(unlisted, l.Node)
 		case added.I > ten.Begin && l.Shows(raftdiag.Received) == 0:
-			results = append(results, in.findWrongAddress(added, l)...)
+			spans = append(spans, in.findWrongAddress(added, l)...)
 		case slices.Contains(config.Event().Config.Learners, l.Node):
 			learners = append(learners, l.Node)
 		}
@@ -203,17 +207,17 @@ func (in *input) findMisaddedMembers() (results []*result) {
 			"%s %s, and cannot campaign", phrase.NodeIDs(unlisted),
 			phrase.Plural(len(unlisted), "was added under an ID that is not its own", "were added under IDs that are not their own"))
 		in.confirmLeaderless(r, unlisted)
-		results = append(results, r)
+		spans = append(spans, r)
 	}
 
 	if len(learners) > 0 && len(unknown) == 0 {
 		r := in.newMistake("added-as-non-voter", causes.NotAVoter, learners, config, proof, "%s %s, and cannot replace leader %s",
 			phrase.NodeIDs(learners), phrase.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), ten.Leader)
 		if len(config.Event().Config.Voters) == 1 && in.confirmLeaderless(r, learners) {
-			results = append(results, r)
+			spans = append(spans, r)
 		}
 	}
-	return results
+	return spans
 }
 
 // isReplicatedUnaddressed reports whether a node receives appends in a tenure whose leader sends none to its ID.
@@ -225,7 +229,7 @@ func isReplicatedUnaddressed(ten *timeline.Tenure, l *timeline.Lane) bool {
 }
 
 // findWrongAddress looks for a new member that has started, and to which every send fails.
-func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*result {
+func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*span {
 	lo, _ := l.Bounds()
 	leader := added.Lane
 	since, _ := leader.PlaceAt(l.StampNear(lo))
@@ -252,7 +256,7 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 }
 
 // confirmLeaderless makes r an outage if one of its nodes still waits for a leader well after the last one has fallen silent.
-func (in *input) confirmLeaderless(r *result, nodes []raftdiag.NodeID) bool {
+func (in *input) confirmLeaderless(r *span, nodes []raftdiag.NodeID) bool {
 	ten := in.lastTenure()
 	for _, n := range nodes {
 		l := in.timeline.Lane(n)
@@ -268,7 +272,7 @@ func (in *input) confirmLeaderless(r *result, nodes []raftdiag.NodeID) bool {
 			r.From = momentAt(heard)
 			r.Says = "no leader: " + r.Says
 			r.Causes[0].Evidence = append(r.Causes[0].Evidence, in.quote(waiting, "node %s no longer hears from a leader", n)...)
-			in.silentLeader = members.Silence{Node: in.lastTenure().Leader, Shown: waiting}
+			in.life.silentLeader = members.Silence{Node: in.lastTenure().Leader, Shown: in.inLife(waiting)}
 			in.confirm(r, catalogue.NoLeader)
 			return true
 		}

@@ -17,7 +17,7 @@ import (
 const snapshotPatience = 3
 
 // findFailedSnapshots looks for nodes whose last attempt to take, store or open a snapshot failed.
-func (in *input) findFailedSnapshots() []*result {
+func (in *input) findFailedSnapshots() []*span {
 	var who []raftdiag.NodeID
 	var first timeline.Proof
 	var proof []raftdiag.Quote
@@ -99,7 +99,7 @@ type transfer struct {
 }
 
 // findStuckSnapshot looks for the stage at which the snapshot for a node stops.
-func (in *input) findStuckSnapshot(l *timeline.Lane) []*result {
+func (in *input) findStuckSnapshot(l *timeline.Lane) []*span {
 	x := transfer{in, l, in.lastTenure()}
 	r := cmp.Or(x.checkStored(), x.checkRestored())
 	if r == nil && x.tenure != nil && x.tenure.Lane != l && in.findAwaitedTransfer(l.Node) == nil {
@@ -111,8 +111,8 @@ func (in *input) findStuckSnapshot(l *timeline.Lane) []*result {
 	return one(r)
 }
 
-// fail returns the result for a stage. gate is where that stops replication to the follower.
-func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then timeline.Proof, says string, args ...any) *result {
+// fail returns the span for a stage. gate is where that stops replication to the follower.
+func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then timeline.Proof, says string, args ...any) *span {
 	r := x.newMistake("snapshot-not-"+stage, causeName, []raftdiag.NodeID{x.follower.Node}, at,
 		append(x.cite(at, ""), x.cite(then, "")...), "snapshot not "+stage+": "+says, args...)
 	if x.tenure != nil {
@@ -146,7 +146,7 @@ func endsLoop(p timeline.Proof) bool {
 }
 
 // checkStored follows the last snapshot that Raft has accepted into the follower's storage.
-func (x transfer) checkStored() *result {
+func (x transfer) checkStored() *span {
 	l := x.follower
 	accepted, ok := l.Last(raftdiag.SnapshotReceived, l.End().I+1)
 	if !ok || !l.IsRaftlog() {
@@ -196,7 +196,7 @@ func firstAttempt(p timeline.Proof) timeline.Proof {
 }
 
 // checkRestored follows the follower's last stored snapshot into its state machine.
-func (x transfer) checkRestored() *result {
+func (x transfer) checkRestored() *span {
 	l := x.follower
 	begun, ok := l.Last(raftdiag.SnapshotRestoring, l.End().I+1)
 	if !ok && l.IsRaftlog() {
@@ -222,7 +222,7 @@ func (x transfer) checkRestored() *result {
 }
 
 // checkSent follows the snapshots that the leader sends to a follower that is behind and responds.
-func (x transfer) checkSent() *result {
+func (x transfer) checkSent() *span {
 	ten := x.tenure
 	l := x.tenure.Lane
 	n := x.follower.Node
@@ -266,7 +266,7 @@ func (x transfer) checkSent() *result {
 }
 
 // checkTaken looks for a leader that has compacted the entries that the follower needs, and has no snapshot that covers them.
-func (x transfer) checkTaken(row, progress timeline.Proof) *result {
+func (x transfer) checkTaken(row, progress timeline.Proof) *span {
 	if !row.OK() || !progress.OK() || progress.Event().Match+1 >= row.Event().First {
 		return nil
 	}
@@ -291,7 +291,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 
 // checkReceived follows a snapshot that was sent but not acknowledged. isPaused is true if the leader is waiting for its
 // result.
-func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *result {
+func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *span {
 	f := x.follower
 	leader := x.tenure.Leader
 	index := snapshotIndex(sent)
@@ -341,7 +341,7 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *r
 }
 
 // judgeLost judges a snapshot that the follower's log does not show, although it shows later messages.
-func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *result {
+func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span {
 	f := x.follower
 	leader := x.tenure.Leader
 	index := snapshotIndex(sent)

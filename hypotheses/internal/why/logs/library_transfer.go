@@ -10,10 +10,10 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findAwaitedTransfer returns an open result if, in a trace of calls, a follower lags only because its leader waits for the
+// findAwaitedTransfer returns an open span if, in a trace of calls, a follower lags only because its leader waits for the
 // program to build or deliver a snapshot. That has no deadline, and the trace does not show whether it is under way.
 // Otherwise it returns nil.
-func (in *input) findAwaitedTransfer(n raftdiag.NodeID) *result {
+func (in *input) findAwaitedTransfer(n raftdiag.NodeID) *span {
 	ten := in.lastTenure()
 	follower := in.timeline.Lane(n)
 	if ten == nil || follower == nil || ten.Lane == follower || ten.Lane.Tracer() != calltrace.TracerName {
@@ -54,7 +54,7 @@ func (in *input) findAwaitedTransfer(n raftdiag.NodeID) *result {
 		return nil
 	}
 
-	r := in.newResult(check.Open, at, ten.Term, fmt.Sprintf("node %s is behind, and leader %s still waits for %s", n, ten.Leader, awaited))
+	r := in.newSpan(check.Open, at, ten.Term, fmt.Sprintf("node %s is behind, and leader %s still waits for %s", n, ten.Leader, awaited))
 	r.setLeader(ten.Leader)
 	return in.suspect(r, point, "let the program run until that snapshot is due", "the end of the transfer")
 }

@@ -26,33 +26,26 @@ var overdueWork = map[replay.Work]struct {
 	replay.CatchUp:     {"member-behind", causes.FollowerLagging, nil},
 }
 
-// requireCleanEnd prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
+// findUnfinishedWork prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
 // passed is exempt, since it stopped on purpose.
-func requireCleanEnd(c *combiner) {
-	if c.timeline.Life != c.timeline.Lives-1 || c.in.test == raftdiag.TestPassed || !c.in.isLibraryTrace() {
-		return
+func (in *input) findUnfinishedWork() []*span {
+	if in.timeline.Life != in.timeline.Lives-1 || in.test == raftdiag.TestPassed || !in.isLibraryTrace() {
+		return nil
 	}
 
-	isExplained := len(c.states) > 0 || slices.ContainsFunc(c.results, func(r *result) bool { return r.IsOngoing() && !r.isVague() })
-	if isExplained {
-		return
-	}
-	if r := findLostCommits(c); r != nil {
-		c.add(r)
-	}
-
-	u := replay.FindUnfinished(c.timeline, c.in.patience)
+	spans := in.life.findLostCommits()
+	u := replay.FindUnfinished(in.timeline, in.patience)
 	if u == nil {
-		return
+		return spans
 	}
-	if u.Work == replay.CatchUp && !u.IsOverdue && c.in.owed != nil && c.in.owed.HasRules() {
-		return // the account of members says that it is catching up
+	if u.Work == replay.CatchUp && !u.IsOverdue && in.hasResults() {
+		return spans // the account of members says that it is catching up
 	}
-	proof := check.AddQuotes(c.in.cite(u.Since, "pending from here on"), c.in.cite(u.Until, "the log ends here")...)
+	proof := check.AddQuotes(in.cite(u.Since, "pending from here on"), in.cite(u.Until, "the log ends here")...)
 
 	// Some kinds of work show a mistake once they are overdue.
 	if fault, ok := overdueWork[u.Work]; ok && u.IsOverdue {
-		r := c.in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
+		r := in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
 		if u.Until.Lane != u.Since.Lane {
 			r.Assumes = "its process is running and its log is complete"
 		}
@@ -60,24 +53,19 @@ func requireCleanEnd(c *combiner) {
 			r.State = check.Down
 			r.RuleOutAll("writes fail at another point: " + fault.point.Title)
 			r.Confirm(fault.point, proof)
-			c.results = slices.DeleteFunc(c.results, (*result).isVague)
 		}
-		c.add(r)
-		return
+		return append(spans, r)
 	}
-
-	if !slices.ContainsFunc(c.results, (*result).isVague) {
-		c.add(c.in.suspectPendingWork(u, proof))
-	}
+	return append(spans, in.suspectPendingWork(u, proof))
 }
 
 // isVague reports whether r says only that something is wrong at the end of the logs.
-func (r *result) isVague() bool {
-	return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Followers) == 0
+func (r *span) isVague() bool {
+	return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Nodes) == 0
 }
 
-// suspectPendingWork returns the open result for work that proves no fault.
-func (in *input) suspectPendingWork(u *replay.Unfinished, proof []raftdiag.Quote) *result {
+// suspectPendingWork returns the open span for work that proves no fault.
+func (in *input) suspectPendingWork(u *replay.Unfinished, proof []raftdiag.Quote) *span {
 	r := in.newMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
 	step := r.Remedy
 	r.SuspectAny(catalogue.Points, proof, "add more of the logs")
@@ -94,42 +82,43 @@ func (in *input) suspectPendingWork(u *replay.Unfinished, proof []raftdiag.Quote
 
 // findLostCommits looks for a restart of the whole cluster that loses its log. It skips tests, which may start a second
 // cluster, and a program's own logs, to which the next run may be appended.
-func findLostCommits(c *combiner) *result {
-	if c.previous == nil || c.in.test != raftdiag.NoTest || c.in.shows.Any(isLoose) {
+func (in *input) findLostCommits() []*span {
+	if in.previous == nil || in.test != raftdiag.NoTest || in.shows.Any(isLoose) {
 		return nil
 	}
 
-	commit, committed, restart := replay.FindLostCommits(c.previous, c.timeline)
+	commit, committed, restart := replay.FindLostCommits(in.previous, in.timeline)
 	if commit == 0 {
 		return nil
 	}
 
-	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
-	r := c.in.newMistake("state-not-durable", causes.LogLost, c.timeline.Nodes, restart, proof,
+	proof := append(in.cite(committed, "the last commit before the restart"), in.cite(restart, "it starts empty")...)
+	r := in.newMistake("state-not-durable", causes.LogLost, in.timeline.Nodes, restart, proof,
 		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
 	r.Assumes = "the cluster was meant to keep its data"
-	return r
+	return one(r)
 }
 
 func isLoose(log shows.Log) bool { return log.IsLoose }
 
 // noteEmptyRestart names both meanings of such a restart in a program's own logs, which cannot tell them apart.
-func noteEmptyRestart(c *combiner) {
-	isLastOfSeveral := c.previous != nil && c.timeline.Life == c.timeline.Lives-1
-	if !isLastOfSeveral || c.in.test != raftdiag.NoTest || !c.in.shows.Any(isLoose) {
-		return
+func (in *input) noteEmptyRestart() (notes []raftdiag.Note) {
+	isLastOfSeveral := in.previous != nil && in.timeline.Life == in.timeline.Lives-1
+	if !isLastOfSeveral || in.test != raftdiag.NoTest || !in.shows.Any(isLoose) {
+		return nil
 	}
 
-	if slices.ContainsFunc(c.in.audit.Breaches, func(b *audit.Breach) bool { return b.Rule.Part == rules.PersistPart }) {
-		return
+	if slices.ContainsFunc(in.audit.Breaches, func(b *audit.Breach) bool { return b.Rule.Part == rules.PersistPart }) {
+		return nil
 	}
 
-	if commit, committed, restart := replay.FindLostCommits(c.previous, c.timeline); commit > 0 {
-		c.notes = append(c.notes, raftdiag.Note{Name: answer.RestartedEmpty,
+	if commit, committed, restart := replay.FindLostCommits(in.previous, in.timeline); commit > 0 {
+		notes = append(notes, raftdiag.Note{Name: answer.RestartedEmpty,
 			Summary: fmt.Sprintf("the nodes started again with empty logs after entry %d had committed: "+
 				"that is a new run, or their state is not durable", commit),
-			Evidence: append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)})
+			Evidence: append(in.cite(committed, "the last commit before the restart"), in.cite(restart, "it starts empty")...)})
 	}
+	return notes
 }
 
 // noteEarlierRuns says that the counts of messages are those of the last of several runs.

@@ -109,21 +109,22 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 	return cause{}, false
 }
 
-// nameElectionMistake gives the leaderless period r a specific summary and step, if the errors in v's log state them.
-func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
+// nameElectionMistake gives the causes of a leaderless period a specific summary and step, if the errors in v's log state them.
+func (in *input) nameElectionMistake(found []raftdiag.Cause, v timeline.Vacancy) explanation {
 	missing := generic.Filter(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return in.lacksGroup(n, v) })
+
+	why := explanation{causes: found}
 	switch {
-	case len(r.Causes) > 0 && slices.ContainsFunc(r.Causes[0].Evidence, in.isSenderPanic):
-		r.Mistake = "sender-panics"
-		r.Says = "no leader: a thread panics in every campaign, and no vote request arrives"
-	case len(missing) > 0 && len(r.Causes) > 0 && r.Causes[0].Name == causes.StepError:
-		r.Mistake = "group-not-created"
-		r.Says = "no leader: this Raft group does not exist on " + phrase.NodeIDs(missing)
+	case slices.ContainsFunc(found[0].Evidence, in.isSenderPanic):
+		why.mistake, why.says = "sender-panics", "no leader: a thread panics in every campaign, and no vote request arrives"
+	case len(missing) > 0 && found[0].Name == causes.StepError:
+		why.mistake, why.says = "group-not-created", "no leader: this Raft group does not exist on "+phrase.NodeIDs(missing)
 	default:
-		in.suggestUnsentVotes(r)
-		return
+		return in.suggestUnsentVotes(found)
 	}
-	r.Remedy = mistakes.Advice(r.Mistake, in.shows.Library)
+
+	why.remedy = mistakes.Advice(why.mistake, in.shows.Library)
+	return why
 }
 
 func (in *input) isSenderPanic(q raftdiag.Quote) bool {

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -82,7 +83,7 @@ func (in *input) endOfAbsence(a *timeline.Absence) timeline.Proof {
 
 // findAbsentMember looks for a member that does not respond to the leader for longer than an
 // election timeout, whether or not an entry waits for it.
-func (in *input) findAbsentMember(n raftdiag.NodeID) []*result {
+func (in *input) findAbsentMember(n raftdiag.NodeID) []*span {
 	a, ok := in.lastAbsence(n)
 	if !ok {
 		return nil
@@ -101,7 +102,7 @@ func (in *input) findAbsentMember(n raftdiag.NodeID) []*result {
 	}
 
 	r := in.newDegraded(a.First, []cause{why}, summary)
-	r.To = momentAt(end)
+	r.To = momentAt(cmp.Or(end, in.findUnloggedLeader(n)))
 	if doc, _ := catalogue.Lookup(r.Causes[0].Name); len(doc.Under) > 0 {
 		r.MemberPoint = doc.Under[0]
 	}
@@ -109,7 +110,7 @@ func (in *input) findAbsentMember(n raftdiag.NodeID) []*result {
 }
 
 // findAbsentMajority looks for a leader that gets no responses from a majority at the end of the logs.
-func (in *input) findAbsentMajority() []*result {
+func (in *input) findAbsentMajority() []*span {
 	voters := in.allVoters()
 	absent := map[raftdiag.NodeID]timeline.Proof{}
 	var found []cause
@@ -128,7 +129,7 @@ func (in *input) findAbsentMajority() []*result {
 		return nil
 	}
 
-	r := in.newResult(check.Down, newest.First, newest.Tenure.Term,
+	r := in.newSpan(check.Down, newest.First, newest.Tenure.Term,
 		fmt.Sprintf("no majority responds to leader %s", newest.Tenure.Leader), found...)
 	r.setLeader(newest.Tenure.Leader)
 	for _, h := range []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoResponse} {
@@ -145,22 +146,16 @@ func (in *input) findAbsentMajority() []*result {
 	return one(in.confirm(r, catalogue.NoQuorum))
 }
 
-// explainByAbsence makes the last absence of r's node the first cause of r and gives r its start and end, if the absence has
-// ended, is in r's term and is long enough to explain r. It reports whether it did so.
-func (in *input) explainByAbsence(r *result) bool {
-	a, ok := in.lastAbsence(r.Node)
-	if !ok || !a.Back.OK() || r.term() != a.Tenure.Term {
-		return false
+// findAbsenceAround returns the absence of a follower that has ended, and is long enough to have lost its messages from first to last.
+func (in *input) findAbsenceAround(first, last timeline.Proof) (timeline.Absence, bool) {
+	l := first.Lane
+	a, ok := in.lastAbsence(l.Node)
+	if !ok || !a.Back.OK() || termAt(first) != a.Tenure.Term {
+		return a, false
 	}
 
 	// Only the durations are compared: the clocks of two nodes may differ.
-	if lost := r.LastAt.Lane.StampNear(r.LastAt.I) - r.At.Lane.StampNear(r.At.I); time.Duration(lost) > 2*absenceDuration(&a) {
-		return false
-	}
-
-	r.SetCauses(append(mergeCauses([]cause{in.absenceCause(&a)}), r.Causes...))
-	r.From, r.To = momentAt(a.First), momentAt(a.Back)
-	return true
+	return a, time.Duration(l.StampNear(last.I)-l.StampNear(first.I)) <= 2*absenceDuration(&a)
 }
 
 func absenceDuration(a *timeline.Absence) time.Duration {

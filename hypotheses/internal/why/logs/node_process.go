@@ -14,10 +14,10 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findFinalPanic looks for a panic in the last process. The result stays open, since the other nodes may have kept working.
-func (in *input) findFinalPanic(l *timeline.Lane) []*result {
+// findFinalPanic looks for a panic in the last process. The span stays open, since the other nodes may have kept working.
+func (in *input) findFinalPanic(l *timeline.Lane) []*span {
 	p, ok := l.Panic()
-	if !ok || len(l.Incarnations) > 0 && l.Incarnations[len(l.Incarnations)-1].Begin > p.I {
+	if !ok || in.hasResults() || len(l.Incarnations) > 0 && l.Incarnations[len(l.Incarnations)-1].Begin > p.I {
 		return nil
 	}
 
@@ -26,7 +26,7 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 	if exit, _ := l.Exit(); exit != p {
 		summary = fmt.Sprintf("a thread of %s panicked, and the process kept running: %s", phrase.NodeID(l.Node), p.Event().Text)
 		line := in.cite(p, "the panic")
-		r := in.newResult(check.Open, p, role.Term, summary, in.panicCauses(l.Node)...)
+		r := in.newSpan(check.Open, p, role.Term, summary, in.panicCauses(l.Node)...)
 		r.SuspectAny(catalogue.Points, line, "fix the panic first; RUST_BACKTRACE=1 shows its callers")
 		return one(r)
 	}
@@ -37,14 +37,14 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 	}
 
 	line := in.cite(p, "it crashed here")
-	r := in.newResult(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{causes.NodeDown, who, summary, line})...)
+	r := in.newSpan(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{causes.NodeDown, who, summary, line})...)
 	r.SuspectAny(catalogue.Points, line,
 		"fix the reason for the panic first. The logs of the other nodes show whether a majority is still working")
 	return one(r)
 }
 
 // findRestartAfterPanic looks for the first panic after which a process was started again.
-func (in *input) findRestartAfterPanic(l *timeline.Lane) []*result {
+func (in *input) findRestartAfterPanic(l *timeline.Lane) []*span {
 	if len(l.Incarnations) < 2 {
 		return nil
 	}
@@ -64,7 +64,7 @@ func (in *input) findRestartAfterPanic(l *timeline.Lane) []*result {
 }
 
 // findOverload looks for a node that repeatedly reports late ticks or a lack of CPU.
-func (in *input) findOverload(l *timeline.Lane) []*result {
+func (in *input) findOverload(l *timeline.Lane) []*span {
 	lo, hi := l.Bounds()
 	var late []timeline.Proof
 	for _, p := range l.All(raftdiag.Slow, lo, hi) {
@@ -86,7 +86,7 @@ func (in *input) findOverload(l *timeline.Lane) []*result {
 }
 
 // findPause looks for a node that paused and resumed without a restart, while others waited for it.
-func (in *input) findPause(l *timeline.Lane) []*result {
+func (in *input) findPause(l *timeline.Lane) []*span {
 	gap, ok := in.timeline.Pause(l, in.patience)
 	if !ok || l.Event(gap.Last+1).Kind == raftdiag.Stopped { // a node whose next line is its stop has not resumed
 		return nil

@@ -15,7 +15,7 @@ import (
 
 // findUnknownVoter looks for a node that considers itself a voter, campaigns and hears from no leader, and that has never
 // been in the leader's configurations or Progress rows. A removed node would have appeared there earlier.
-func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
+func (in *input) findUnknownVoter(n raftdiag.NodeID) []*span {
 	l := in.timeline.Lane(n)
 	if l == nil || l.Elections(l.Bounds()) < in.patience.Rounds {
 		return nil
@@ -58,7 +58,7 @@ func (in *input) canOthersCommit(n raftdiag.NodeID, down map[raftdiag.NodeID]tim
 }
 
 // findLaggingVoter looks for a voter whose match index stays behind the newest leader's commit index.
-func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
+func (in *input) findLaggingVoter(n raftdiag.NodeID) []*span {
 	tenures := in.timeline.Tenures()
 	voters := in.allVoters()
 	if len(tenures) == 0 {
@@ -95,9 +95,10 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 		return in.findStuckProgress(&s, n)
 	}
 
-	// Without a cause or an unanswered receipt, only a long lag of a node that is surely a member counts.
-	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
-	if len(found) == 0 && p.Stop != timeline.Answered && (!ten.Lane.Passed(in.patience, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
+	// Where no line shows the break, only a long lag of a node that is surely a member counts.
+	isWithheld := p.Row.OK() && (p.Row.Event().Paused || p.Row.Event().State == raftdiag.Snapshot) || len(p.Failures) > 0
+	isShown := p.Stop > timeline.Sent || p.Head.OK() || isWithheld
+	if !isShown && (!ten.Lane.Passed(in.patience, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
 		return nil
 	}
 
@@ -106,7 +107,9 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 		at = p.Head
 	}
 
-	r := in.newDegraded(at, found, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
+	c.ruling.Point, c.blocked = catalogue.PointAt(p.Stop), []*timeline.Place{p}
+	r := in.newDegraded(at, nil, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
+	r.entries, r.To = []*stalledEntry{c}, momentAt(in.findUnloggedLeader(n))
 	r.Followers = []raftdiag.Place{*c.place(p)}
 	r.Assumes = p.Marks[p.Stop].Assumes
 	r.stopMember(p.Stop, ten.Leader)
@@ -128,7 +131,7 @@ func (in *input) isProbingBackwards(ten *timeline.Tenure, n raftdiag.NodeID) boo
 
 // findStuckProgress handles a lagging voter whose gate is unknown. The leader's Progress rows still prove the lag if they
 // show the same match index for a long time.
-func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*result {
+func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*span {
 	l := s.Tenure.Lane
 	rows := slices.DeleteFunc(l.Rows(n, s.From, s.To), func(p timeline.Proof) bool {
 		e := p.Event()
@@ -145,17 +148,19 @@ func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*resu
 	if last.Event().Progress.State == raftdiag.Snapshot {
 		found = []cause{{causes.SnapshotPending, []raftdiag.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
 	}
-	return one(in.newDegraded(rows[0], found, summary))
+	r := in.newDegraded(rows[0], found, summary)
+	r.To = momentAt(in.findUnloggedLeader(n))
+	return one(r)
 }
 
 // isLagging reports whether the gates show why a voter stays behind.
 func (in *input) isLagging(n raftdiag.NodeID) bool {
-	return slices.ContainsFunc(in.findLaggingVoter(n), func(r *result) bool { return len(r.Followers)+len(r.Causes) > 0 })
+	return slices.ContainsFunc(in.findLaggingVoter(n), func(r *span) bool { return len(r.Followers)+len(r.Causes) > 0 })
 }
 
 // findIgnoredNode looks for a node that has started, and to which no leader has ever sent an
 // append or a heartbeat, while the others commit.
-func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
+func (in *input) findIgnoredNode(n raftdiag.NodeID) []*span {
 	f := in.timeline.Lane(n)
 	tenures := in.timeline.Tenures()
 	if f == nil || len(tenures) == 0 {
@@ -217,7 +222,7 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 }
 
 // findDownNode looks for a node that is down while a quorum commits without it.
-func (in *input) findDownNode(n raftdiag.NodeID) []*result {
+func (in *input) findDownNode(n raftdiag.NodeID) []*span {
 	by, why := in.timeline.DownProof(n, in.patience)
 	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) || in.mayHaveLeft(n) {
 		return nil
@@ -265,7 +270,7 @@ func includesNode(n raftdiag.NodeID) func(config timeline.Proof) bool {
 }
 
 // findReturnedNode looks for a node that refused connections, and then restarted and caught up.
-func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
+func (in *input) findReturnedNode(n raftdiag.NodeID) []*span {
 	_, refused := in.timeline.Refusal(n)
 	if !refused.OK() {
 		return nil
@@ -281,7 +286,7 @@ func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
 }
 
 // findIsolatedNode looks for the first period in which a node repeatedly campaigned alone.
-func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
+func (in *input) findIsolatedNode(n raftdiag.NodeID) []*span {
 	l := in.timeline.Lane(n)
 	if l == nil || in.isRemoved(n) { // a removed node may never learn of that, and its requests are rightly ignored
 		return nil
@@ -292,19 +297,15 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 			continue
 		}
 
-		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
-		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
 		if len(in.timeline.Lanes) == 1 || len(in.timeline.Leaders()) == 0 || v.Open && in.mayOutliveOthers(v) {
-			return one(in.judgeSingleLog(v, found))
-		}
-		if len(found) == 0 {
-			found = []cause{{causes.Partition, []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
-				in.quote(l.Proof(v.From), "no leader from here on")}}
+			return one(in.judgeSingleLog(v))
 		}
 
-		r := in.newDegraded(l.Proof(v.From), found,
+		r := in.newDegraded(l.Proof(v.From), nil,
 			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns)))
-		if all := l.Vacancies(); !all[len(all)-1].Open && l.Commits(all[len(all)-1].To) > 0 {
+		r.vacancies = []timeline.Vacancy{v}
+		last := l.Vacancies()[len(l.Vacancies())-1]
+		if !last.Open && (l.Commits(last.To) > 0 || isFollowing(l, last.To)) {
 			r.To = momentAt(l.Proof(v.To))
 		}
 		return one(r)
@@ -364,9 +365,9 @@ func (in *input) mayOutliveOthers(v timeline.Vacancy) bool {
 	})
 }
 
-// judgeSingleLog judges a leaderless period that only one node's log covers. The result stays open, since the other nodes
+// judgeSingleLog judges a leaderless period that only one node's log covers. The span stays open, since the other nodes
 // may have had a leader.
-func (in *input) judgeSingleLog(v timeline.Vacancy, found []cause) *result {
+func (in *input) judgeSingleLog(v timeline.Vacancy) *span {
 	l := v.Lane
 	at := v.Lane.Proof(v.From)
 	logs := "the logs of the other nodes"
@@ -376,9 +377,10 @@ func (in *input) judgeSingleLog(v timeline.Vacancy, found []cause) *result {
 		logs = "more of the other nodes' logs, or check that those nodes are still running"
 	}
 
-	r := in.newResult(check.Open, at, termAt(at),
+	r := in.newSpan(check.Open, at, termAt(at),
 		fmt.Sprintf("node %s had no leader and campaigned %s; the other nodes' logs would show whether they had one",
-			l.Node, phrase.Times(v.Campaigns)), found...)
+			l.Node, phrase.Times(v.Campaigns)))
+	r.vacancies = []timeline.Vacancy{v}
 	_, hi := l.Bounds()
 	if !v.Open {
 		r.To = check.Moment{Time: phrase.Stamp(l.StampNear(v.To)), Line: lineOf(l.Proof(min(v.To, hi-1)))}

@@ -11,21 +11,21 @@ import (
 )
 
 // findSnapshotLoops looks for followers that get one snapshot after another.
-func (in *input) findSnapshotLoops() (results []*result) {
+func (in *input) findSnapshotLoops() (spans []*span) {
 	for _, l := range in.timeline.Lanes {
 		for _, ten := range l.Tenures() {
 			for _, c := range l.Channels(timeline.Out) {
 				if c.Type == raftdiag.MsgSnap && !in.isDown(c.To) {
-					results = append(results, in.findSnapshotLoop(ten, c)...)
+					spans = append(spans, in.findSnapshotLoop(ten, c)...)
 				}
 			}
 		}
 	}
-	return results
+	return spans
 }
 
 // findSnapshotLoop judges the snapshots that one leader sends on c. They may be newer each time, or the same again.
-func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*result {
+func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*span {
 	sent := findNewerSnapshots(ten, c)
 	repeated := in.findRepeatedSnapshot(ten, c)
 	if len(sent) <= in.patience.Rounds {
@@ -43,7 +43,6 @@ func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*r
 		fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
 		check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}
 	r := in.newDegraded(first, []cause{found}, fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
-	r.Node = c.To
 	return one(r)
 }
 
@@ -54,6 +53,18 @@ func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent 
 	for _, p := range ten.Lane.All(raftdiag.Received, sent[0].I, ten.End) {
 		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == follower && !e.Reject {
 			accepted = append(accepted, e.Index)
+		}
+	}
+
+	// A reply need not have an index. The leader's rows show how far the follower has got then, and so do its appends.
+	for _, p := range ten.Lane.Rows(follower, sent[0].I, ten.End) {
+		accepted = append(accepted, p.Event().Match)
+	}
+	for pair := range ten.Lane.Pairs(sent[0].I, ten.End) {
+		e, reply := ten.Lane.Event(pair.Request), ten.Lane.Event(pair.Response)
+		isAccept := pair.IsCertain && reply.Has(raftdiag.HasReject) && !reply.Reject
+		if isAccept && e.Type == raftdiag.MsgApp && e.To == follower {
+			accepted = append(accepted, e.Index+raftdiag.Index(e.Entries))
 		}
 	}
 
@@ -91,7 +102,7 @@ func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int
 
 // findRepeatedSnapshot looks for a follower that accepts snapshots, yet is sent more of them and no append until the log
 // ends.
-func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) []*result {
+func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) []*span {
 	l, from := ten.Lane, ten.Begin
 	if appends := l.Sends(timeline.Channel{From: c.From, To: c.To, Type: raftdiag.MsgApp}); len(appends) > 0 {
 		from = max(from, int(appends[len(appends)-1]))
@@ -108,7 +119,6 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
 		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []raftdiag.NodeID{c.To}, summary,
 			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
-		r.Node = c.To
 		r.stopMember(timeline.Matched, ten.Leader)
 		return one(r)
 	}

@@ -33,9 +33,9 @@ func TestSnapshotLoopNeedsLackOfProgress(t *testing.T) {
 		}
 		lines, loops := corpus.RunScript(t, script), 0
 		lines.Visit(lines.Groups()[0], func(lives []*timeline.Timeline) {
-			for _, c := range logs.ListChecks() {
-				if c.Name == "snapshot-loop" {
-					loops += len(c.Run(logs.NewInput(lives[0], check.Options{})))
+			for _, e := range logs.Judge(lives, check.Options{}).Episodes {
+				if len(e.Causes) > 0 && e.Causes[0].Name == "snapshot-loop" {
+					loops++
 				}
 			}
 		})

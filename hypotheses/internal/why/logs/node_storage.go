@@ -19,7 +19,7 @@ import (
 )
 
 // findStorageFault looks for a storage error on a node, or else for repeatedly slow storage.
-func (in *input) findStorageFault(l *timeline.Lane) []*result {
+func (in *input) findStorageFault(l *timeline.Lane) []*span {
 	lo, hi := l.Bounds()
 	if p, ok := l.First(raftdiag.StorageFailed, lo, hi); ok {
 		return in.judgeStorageError(p)
@@ -40,7 +40,7 @@ func (in *input) findStorageFault(l *timeline.Lane) []*result {
 
 // findSlowWrites infers a slow disk from timestamps: the node's loop repeatedly delays work by a heartbeat interval after
 // iterations that write, but rarely after those that do not.
-func (in *input) findSlowWrites(l *timeline.Lane) []*result {
+func (in *input) findSlowWrites(l *timeline.Lane) []*span {
 	t := l.Turns()
 	if n := len(t.Slow); n < 2*in.patience.Rounds || 2*n < t.Writes || n < 4*t.Others {
 		return nil
@@ -58,7 +58,7 @@ func (in *input) findSlowWrites(l *timeline.Lane) []*result {
 
 // judgeStorageError judges a storage error. It is known to have blocked no write only if the node commits afterwards, or the
 // other voters form a quorum and commit.
-func (in *input) judgeStorageError(p timeline.Proof) []*result {
+func (in *input) judgeStorageError(p timeline.Proof) []*span {
 	l := p.Lane
 	text := p.Event().Text
 	summary := fmt.Sprintf("node %s's storage failed: %s", l.Node, text)
@@ -71,7 +71,7 @@ func (in *input) judgeStorageError(p timeline.Proof) []*result {
 	}
 
 	role, _ := l.RoleAt(p.I)
-	r := in.newResult(check.Open, p, role.Term, summary, found...)
+	r := in.newSpan(check.Open, p, role.Term, summary, found...)
 	r.SuspectAny(catalogue.Points, in.cite(p, text), "add later logs from all nodes to show whether a majority is still working")
 	return one(r)
 }
@@ -83,4 +83,28 @@ func storageCause(text string) string { return cmp.Or(errclass.Of(text).InStorag
 func mentions(text string, words ...string) bool {
 	text = strings.ToLower(text)
 	return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(text, w) })
+}
+
+// findLostHardState looks for a node that comes back with its log and without its term. One
+// that has lost both has lost its disk.
+func (in *input) findLostHardState(l *timeline.Lane) []*span {
+	vote, row, was, now, ok := in.timeline.TermLostAfterRestart(l)
+	hasLostLog := func(v *violation) bool { return v.Name == causes.LogLost && slices.Contains(v.Nodes, l.Node.String()) }
+	if !ok || in.isTrace() || slices.ContainsFunc(in.violations, hasLostLog) {
+		return nil
+	}
+
+	_, last, _ := l.LastRow(row.I, row.I+16)
+	last = max(last, row.Event().Last)
+	if last <= 1 {
+		return nil
+	}
+
+	found := cause{causes.HardstateUnpersisted, []raftdiag.NodeID{l.Node},
+		fmt.Sprintf(in.word("node %s restarts with its log up to %d, but in term %d instead of %d: its {HardState} was not persisted"),
+			l.Node, last, now, was),
+		check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}
+	r := in.newDegraded(row, []cause{found}, fmt.Sprintf("node %s lost its term and vote in a restart, but kept its log", l.Node))
+	r.isBreach = true
+	return one(r)
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findOneNodeGroups looks for nodes that each lead a cluster of one. One result names them all.
-func (in *input) findOneNodeGroups() []*result {
+// findOneNodeGroups looks for nodes that each lead a cluster of one. One span names them all.
+func (in *input) findOneNodeGroups() []*span {
 	alone := map[raftdiag.NodeID]timeline.Proof{}
 	if in.audit != nil {
 		maps.Copy(alone, in.audit.LoneLeaders)
@@ -50,7 +50,7 @@ func (in *input) findOneNodeGroups() []*result {
 
 	at := alone[who[0]]
 	says := fmt.Sprintf("%s each lead without knowing of the others: every node formed its own cluster", phrase.NodeIDs(who))
-	r := in.newResult(check.Down, at, termAt(at), says,
+	r := in.newSpan(check.Down, at, termAt(at), says,
 		cause{causes.OneNodeGroups, who, "each leads the group with itself as the only voter", lines})
 	r.Assumes = assumes
 	return one(in.confirm(r, catalogue.NoLeader))

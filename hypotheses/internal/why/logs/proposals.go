@@ -17,8 +17,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findRefusedProposals judges the proposals that a node rejects, with one result for each reason.
-func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
+// findRefusedProposals judges the proposals that a node rejects, with one span for each reason.
+func (in *input) findRefusedProposals(l *timeline.Lane) (spans []*span) {
 	lo, hi := l.Bounds()
 	byCause := map[string][]timeline.Proof{}
 	for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
@@ -49,7 +49,7 @@ func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 			continue // the transfer completed in time
 		}
 
-		r := in.newResult(check.Down, first, role.Term,
+		r := in.newSpan(check.Down, first, role.Term,
 			fmt.Sprintf("node %s rejects proposals (%s): %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
 			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
 				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
@@ -63,9 +63,9 @@ func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 		} else {
 			in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(name)
 		}
-		results = append(results, r)
+		spans = append(spans, r)
 	}
-	return results
+	return spans
 }
 
 // retryDelay is the longest that a client usually waits before it asks another node.
@@ -205,7 +205,10 @@ func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 
 // isDuringStall reports whether position i of a leader's lane lies within a known stall.
 func (in *input) isDuringStall(l *timeline.Lane, i int) bool {
-	return slices.ContainsFunc(in.stalls, func(s *timeline.Stall) bool { return s.Tenure.Lane == l && i >= s.From && i < s.To })
+	return slices.ContainsFunc(in.listStuckEntries(), func(r *span) bool {
+		s := r.Stall
+		return s != nil && s.Tenure.Lane == l && i >= s.From && i < s.To
+	})
 }
 
 // countAccepted counts the node's successful proposals between its first and last rejected one.
@@ -225,7 +228,7 @@ func (in *input) transportCause(to raftdiag.NodeID, p timeline.Proof) []cause {
 const nearFailure = 16
 
 // findLostForwards judges MsgProp that a node sends to a leader.
-func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
+func (in *input) findLostForwards(l *timeline.Lane) (spans []*span) {
 	for _, c := range l.Channels(timeline.Out) {
 		if c.Type != raftdiag.MsgProp || c.To == l.Node {
 			continue
@@ -267,15 +270,20 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 
 		first := cause{causes.ForwardLost, who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", l.Node, c.To, detail),
 			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
-		r := in.newResult(check.Lost, lost[0], termAt(lost[0]),
+		r := in.newSpan(check.Lost, lost[0], termAt(lost[0]),
 			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
 		r.Leader = new(c.To.String())
-		r.LastAt = lost[len(lost)-1]
 		r.Assumes = assumes
 		in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
-		results = append(results, r)
+
+		// They are lost only for as long as their sender is cut off.
+		if a, ok := in.findAbsenceAround(lost[0], lost[len(lost)-1]); ok {
+			r.SetCauses(append(mergeCauses([]cause{in.absenceCause(&a)}), r.Causes...))
+			r.At, r.From, r.To = a.First, momentAt(a.First), momentAt(a.Back)
+		}
+		spans = append(spans, r)
 	}
-	return results
+	return spans
 }
 
 // findUnreceivedForwards returns the proposals that a node forwards to a leader that logs every
@@ -311,7 +319,7 @@ func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 
 // findUnappendedProposals looks for a leader that appends far fewer entries than it receives MsgProp messages, each of which
 // carries at least one.
-func (in *input) findUnappendedProposals() []*result {
+func (in *input) findUnappendedProposals() []*span {
 	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 {
 		return nil
@@ -345,7 +353,7 @@ func (in *input) findUnappendedProposals() []*result {
 
 	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
 		l.Node, len(forwards), after-before)
-	r := in.newResult(check.Lost, first, ten.Term, summary,
+	r := in.newSpan(check.Lost, first, ten.Term, summary,
 		cause{causes.StepError, []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
 	r.setLeader(l.Node)
 	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded

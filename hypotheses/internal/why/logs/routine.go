@@ -1,8 +1,6 @@
 package logs
 
 import (
-	"slices"
-
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -29,29 +27,20 @@ func (in *input) isStaggeredStart(vacs []timeline.Vacancy, voters timeline.Voter
 	return false
 }
 
-// dropFinalShutdown drops what begins once the shutdown of the whole cluster has begun, except for panics.
-func dropFinalShutdown(c *combiner) {
-	if len(c.results) == 0 {
-		return
+// isInShutdown reports whether a span opens once the shutdown of the whole cluster has begun. A panic counts even then.
+func (in *input) isInShutdown(s *span) bool {
+	at := in.inLife(s.At)
+	if !at.OK() || at.Event().Kind == raftdiag.Panicked || s.Overdue != nil || s.Mistake != "" {
+		return false
 	}
 
-	begins := c.timeline.ShutdownBegins()
-	c.results = slices.DeleteFunc(c.results, func(r *result) bool {
-		if !r.At.OK() || r.At.Event().Kind == raftdiag.Panicked {
-			return false
-		}
+	l := at.Lane
+	begin, isShutDown := in.shutdown()[l]
+	if !isShutDown || l.Outlasts(at.I, in.patience.Clock) { // that is too long for a shutdown, whatever the other nodes' clocks say
+		return false
+	}
 
-		l := r.At.Lane
-		begin, isShutDown := begins[l]
-		if !isShutDown || l.Outlasts(r.At.I, c.in.patience.Clock) { // that is too long for a shutdown, whatever the other nodes' clocks say
-			return false
-		}
-		if r.At.I >= begin {
-			return true
-		}
-
-		// An entry or a heartbeat that was in flight at the first stop is not stuck either.
-		isRequest := r.Stall != nil || r.At.Event().Kind == raftdiag.Sent
-		return isRequest && !l.Passed(c.in.patience, 1, r.At.I, begin) && l.Committed()
-	})
+	// An entry or a heartbeat that was in flight at the first stop is not stuck either.
+	isRequest := s.Stall != nil || at.Event().Kind == raftdiag.Sent
+	return at.I >= begin || isRequest && !l.Passed(in.patience, 1, at.I, begin) && l.Committed()
 }

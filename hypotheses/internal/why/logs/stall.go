@@ -20,6 +20,7 @@ import (
 type stalledEntry struct {
 	*where.Entry
 	in        *input
+	ruling    where.Ruling
 	blocked   []*timeline.Place // the voters that it stops for at its failure point
 	later     timeline.Proof    // a later leader's commit of the entry
 	described []raftdiag.Place  // parallel to Places; cached by place
@@ -29,7 +30,7 @@ type stalledEntry struct {
 }
 
 // findStalls judges the stuck entries of every tenure.
-func (in *input) findStalls() (results []*result) {
+func (in *input) findStalls() (spans []*span) {
 	for _, ten := range in.timeline.Tenures() {
 		for _, s := range in.timeline.Stalls(ten, in.patience) {
 			r := in.judgeStall(&s)
@@ -39,21 +40,21 @@ func (in *input) findStalls() (results []*result) {
 				}
 			}
 			if in.isProvenStall(r) {
-				results = append(results, r)
+				spans = append(spans, r)
 			}
 		}
 	}
-	return results
+	return spans
 }
 
 // isProvenStall reports whether the entry of a stall should have committed, and is known not to have.
-func (in *input) isProvenStall(r *result) bool {
+func (in *input) isProvenStall(r *span) bool {
 	s := r.Stall
 	l := r.Stall.Tenure.Lane
 	if s.Until > 0 && !r.failsBeforeCommit() { // in so short a term, only a message that never arrives shows a fault
 		return false
 	}
-	if in.isPausedAtOnce(s) {
+	if in.isPausedAtOnce(s) || in.mayLackCommitLine(r) {
 		return false
 	}
 	if r.isHeldByMajority && (in.awaitsOwnEntry(r) || in.isEmptyFirstEntry(r) || in.timeline.IsCommittedUnseen(s)) {
@@ -82,14 +83,14 @@ func (in *input) isPausedAtOnce(s *timeline.Stall) bool {
 
 // awaitsOwnEntry reports whether a stall may consist of entries from earlier terms only. A Raft whose leaders append no
 // empty entry commits those with its next proposal.
-func (in *input) awaitsOwnEntry(r *result) bool {
+func (in *input) awaitsOwnEntry(r *span) bool {
 	own := in.timeline.OwnTerm(r.Stall.Tenure)
 	hasOwnEntry := own != 0 && own <= r.Stall.Last
 	return r.Point() == nil && !hasOwnEntry && r.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
 }
 
 // isEmptyFirstEntry reports whether a stall ends at a new leader's empty entry, whose commit the program may not log.
-func (in *input) isEmptyFirstEntry(r *result) bool {
+func (in *input) isEmptyFirstEntry(r *span) bool {
 	s := r.Stall
 	l := r.Stall.Tenure.Lane
 	if s.Last != in.timeline.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
@@ -100,17 +101,23 @@ func (in *input) isEmptyFirstEntry(r *result) bool {
 }
 
 // findOrphanStalls judges the stuck entries of leaders whose logs are missing.
-func (in *input) findOrphanStalls() (results []*result) {
+func (in *input) findOrphanStalls() (spans []*span) {
 	for _, s := range in.timeline.Orphans(in.patience) {
-		results = append(results, in.judgeStall(&s))
+		spans = append(spans, in.judgeStall(&s))
 	}
-	return results
+	return spans
 }
 
-// judgeStall returns the result of a stall, confirmed if the gates show where its entry stopped.
-func (in *input) judgeStall(s *timeline.Stall) *result {
+// judgeStall returns the span of a stall, confirmed if the gates show where its entry stopped.
+func (in *input) judgeStall(s *timeline.Stall) *span {
 	r, ruling, proof := in.followEntry(s)
-	if ruling.Point != nil {
+	if v, point := in.findBlocking(s, ruling.Point); v != nil {
+		if point != ruling.Point {
+			proof = nil
+		}
+		r.violation = v
+		r.confirmBlocked(point, proof)
+	} else if ruling.Point != nil {
 		r.Confirm(ruling.Point, proof)
 		r.Gate = ruling.Gate
 	} else if l := s.Tenure.Lane; l != nil && s.Open && !in.patience.Complete {
@@ -123,18 +130,20 @@ func (in *input) judgeStall(s *timeline.Stall) *result {
 }
 
 // followEntry follows the stuck entry through the gates. If they show where it stopped, the
-// caller has to confirm or suspect that point with the proof; all else is in the result.
-func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling, proof []raftdiag.Quote) {
+// caller has to confirm or suspect that point with the proof; all else is in the span.
+func (in *input) followEntry(s *timeline.Stall) (r *span, ruling where.Ruling, proof []raftdiag.Quote) {
 	oldest := s.Index
 	c := &stalledEntry{Entry: where.Follow(in.timeline, s, in.patience), in: in}
 	c.AssumesCounting = in.shows.IsOnReadyLibrary() || in.shows.HasEachStep()
-	r = c.newResult()
+	c.excuseStopped()
+	r = c.newSpan()
 	if oldest != s.Index && c.IsHeldByMajority(oldest) {
 		r.Note = c.noteOldTerm(oldest)
 	}
 
 	ruling, c.blocked = c.Locate()
-	c.explain(r, ruling)
+	c.ruling = ruling
+	c.describe(r, ruling)
 	if ruling.Point != nil {
 		proof = c.quoteProof(r, ruling)
 	}
@@ -186,4 +195,19 @@ func (c *stalledEntry) slowLoopCause() string {
 // logsOnlyTransport reports whether a program on a library logs its messages, and nothing of what the library does with them.
 func logsOnlyTransport(l *timeline.Lane) bool {
 	return l.Prints(timeline.Out, raftdiag.MsgHeartbeat) > 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.Ready) == 0
+}
+
+// mayLackCommitLine reports whether a stall begins after its leader has stopped applying. A program that logs commits entry by entry
+// does so as it applies them, so those lines stop too.
+func (in *input) mayLackCommitLine(r *span) bool {
+	l := r.At.Lane
+	if r.failsBeforeCommit() || l.SamplesCommit() {
+		return false
+	}
+	return slices.ContainsFunc(in.findApplyStall(l), func(a *span) bool { return a.IsOngoing() && a.At.I <= r.At.I })
+}
+
+// isSuperseded reports whether a voter was in a later term before the append arrived.
+func (c *stalledEntry) isSuperseded() bool {
+	return slices.ContainsFunc(c.blocked, func(p *timeline.Place) bool { return termAt(p.Receipt) > c.Stall.Tenure.Term })
 }

@@ -14,6 +14,48 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// explainEntries explains why the entries of a stall, or of a member that lags, stop where the ledger says.
+func explainEntries(x symptom) (found explanation) {
+	for _, c := range x.entries {
+		// Where an impossible state decides the point, the ledger's own is a consequence.
+		if x.violation == nil || c.ruling.Point == x.point {
+			found.causes = check.AppendNewCauses(found.causes, c.listCauses()...)
+		}
+	}
+	return found
+}
+
+// listCauses has a copy of the entry, on which the search notes its guess.
+func (c stalledEntry) listCauses() []raftdiag.Cause {
+	point := c.ruling.Point
+	if point == nil {
+		list := mergeCauses(c.addNodeCauses(c.possibleCauses(c.ruling)))
+		for i := range list {
+			list[i].Suggested = c.restsOnEndOfLog(&list[i])
+		}
+		if len(list) == 0 {
+			return c.suggestUnsentResponses()
+		}
+		return list
+	}
+
+	found := gateCauses(point, &c, c.blocked)
+	if c.isOfOneVoter {
+		return mergeCauses(found)
+	}
+
+	// If a majority has the entry, other nodes' faults are no cause.
+	if len(found) > 0 || point != catalogue.NoCommitAdvance {
+		found = c.addNodeCauses(found)
+	}
+
+	list := mergeCauses(found)
+	if len(list) > 0 && list[0].Name == c.guessedCause {
+		list[0].Suggested = true
+	}
+	return list
+}
+
 // gateCauses explains why the voters are stopped at the hypothesis's gates.
 func gateCauses(h *catalogue.Hypothesis, c *stalledEntry, blocked []*timeline.Place) []cause {
 	switch h {

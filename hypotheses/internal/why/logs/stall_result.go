@@ -14,8 +14,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// newResult returns a result with the stall's start, end and state, and the progress of each voter.
-func (c *stalledEntry) newResult() *result {
+// newSpan returns a span with the stall's start, end and state, and the progress of each voter.
+func (c *stalledEntry) newSpan() *span {
 	s := c.Stall
 	ten := c.Stall.Tenure
 	at, end := s.Receipt, s.CommitHeard
@@ -44,16 +44,20 @@ func (c *stalledEntry) newResult() *result {
 		end = by
 	}
 
-	r := c.in.newResult(state, at, 0, "")
+	r := c.in.newSpan(state, at, 0, "")
 	r.To = momentAt(end)
-	r.Stall = s
+	r.Stall, r.entries = s, []*stalledEntry{c}
 	r.IsStuck = s.Open
 	r.Leader = new(ten.Leader.String())
 	r.Term = new(uint64(ten.Term))
 	r.Index = new(uint64(s.Index))
 	r.Followers = make([]raftdiag.Place, len(c.Places))
 	for i := range c.Places {
-		r.Followers[i] = *c.place(&c.Places[i])
+		p := &c.Places[i]
+		r.Followers[i] = *c.place(p)
+		if p.Stop != timeline.Committed || p.Down.OK() {
+			r.Nodes = append(r.Nodes, p.Node)
+		}
 	}
 	return r
 }
@@ -69,8 +73,8 @@ func (in *input) seesAllVoters() bool {
 	return in.test == raftdiag.NoTest && len(in.votersWithoutLog()) == 0
 }
 
-// explain sets r's summary, its causes, and the findings for all failure points except the ruling's.
-func (c *stalledEntry) explain(r *result, ruling where.Ruling) {
+// describe sets r's summary, and the findings for all failure points except the ruling's.
+func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 	ten := c.Stall.Tenure
 	what := fmt.Sprintf("entry %d of leader %s in term %d", c.Stall.Index, ten.Leader, ten.Term)
 	still := "does not commit"
@@ -89,23 +93,10 @@ func (c *stalledEntry) explain(r *result, ruling where.Ruling) {
 	}
 
 	if ruling.Point != nil {
-		found := gateCauses(ruling.Point, c, c.blocked)
-		if len(found) > 0 || ruling.Point != catalogue.NoCommitAdvance { // if a majority has the entry, other nodes' faults are no cause
-			found = c.addNodeCauses(found)
-		}
-		r.SetCauses(mergeCauses(found))
-		if len(r.Causes) > 0 && r.Causes[0].Name == c.guessedCause {
-			r.Causes[0].Suggested = true
-		}
 		r.Says = fmt.Sprintf("%s %s: %s%s", what, still, cmp.Or(ruling.Why, c.describeGate(ruling.Gate, c.blocked)), clock)
 	} else {
 		r.Says = fmt.Sprintf("%s %s; the failure point is unknown: %s%s", what, still, ruling.Why, clock)
 		r.Suspects = c.suspects(ruling)
-		r.SetCauses(mergeCauses(c.addNodeCauses(c.possibleCauses(ruling))))
-		for i := range r.Causes {
-			r.Causes[i].Suggested = c.restsOnEndOfLog(&r.Causes[i])
-		}
-		c.suggestUnsentResponses(r)
 		r.Ask(c.ask(ruling))
 	}
 
@@ -128,15 +119,11 @@ func (c *stalledEntry) explain(r *result, ruling where.Ruling) {
 const maxProof = 12
 
 // quoteProof returns the lines that show the point of the ruling.
-func (c *stalledEntry) quoteProof(r *result, ruling where.Ruling) (proof []raftdiag.Quote) {
-	for _, cause := range r.Causes {
-		proof = check.AddQuotes(proof, cause.Evidence...)
-	}
-
+func (c *stalledEntry) quoteProof(r *span, ruling where.Ruling) (proof []raftdiag.Quote) {
+	// The line at the break leads.
 	for _, p := range c.blocked {
-		if m := p.Marks[p.Stop]; len(r.Causes) == 0 { // the line at the break leads
-			proof = check.AddQuotes(proof, c.in.cite(m.Proof, m.Why)...)
-		}
+		m := p.Marks[p.Stop]
+		proof = check.AddQuotes(proof, c.in.cite(m.Proof, m.Why)...)
 	}
 	for _, p := range c.blocked {
 		proof = check.AddQuotes(proof, c.place(p).Evidence...)
@@ -156,7 +143,7 @@ func (c *stalledEntry) quoteProof(r *result, ruling where.Ruling) (proof []raftd
 }
 
 // judgeOtherPoint sets the finding for h, one of H1 to H5 that the ruling does not confirm.
-func (c *stalledEntry) judgeOtherPoint(r *result, h *catalogue.Hypothesis, ruling where.Ruling) {
+func (c *stalledEntry) judgeOtherPoint(r *span, h *catalogue.Hypothesis, ruling where.Ruling) {
 	first, final := h.Gates[0], h.Gates[len(h.Gates)-1]
 	switch isKnown := ruling.Point != nil; {
 	case isKnown && first < ruling.Gate, !isKnown && final < ruling.From:

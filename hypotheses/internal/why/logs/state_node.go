@@ -13,7 +13,7 @@ import (
 )
 
 // findShrunkLeaderLog looks for a leader whose last index falls within its term, which blocks its writes.
-func (in *input) findShrunkLeaderLog(l *timeline.Lane) (results []*result) {
+func (in *input) findShrunkLeaderLog(l *timeline.Lane) (found []*violation) {
 	for _, f := range l.Falls {
 		role, _ := l.RoleAt(f.At + 1)
 		before, _ := l.RoleAt(f.Before + 1)
@@ -24,14 +24,14 @@ func (in *input) findShrunkLeaderLog(l *timeline.Lane) (results []*result) {
 		}
 
 		lines := check.AddQuotes(in.quote(l.Proof(f.Before), "last is %d", f.From), in.quote(l.Proof(f.At), "last is %d", f.To)...)
-		results = in.addViolation(results, in.newViolation(causes.LogRegressed, false, []raftdiag.NodeID{l.Node}, l.Proof(f.At), role.Term, lines,
+		found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, []raftdiag.NodeID{l.Node}, l.Proof(f.At), role.Term, lines,
 			"the last index of leader %s decreased from %d to %d within term %d", l.Node, f.From, f.To, role.Term))
 	}
-	return results
+	return found
 }
 
 // findBrokenLogRows looks for a leader's log that stays below a peer's match index.
-func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
+func (in *input) findBrokenLogRows(l *timeline.Lane) (found []*violation) {
 	who := []raftdiag.NodeID{l.Node}
 	for _, ten := range l.Tenures() {
 		if row, match, ok := in.timeline.BelowMatch(ten); ok {
@@ -41,18 +41,18 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (results []*result) {
 			if m.Kind == raftdiag.Received {
 				peer, value = m.From, m.Index
 			}
-			results = in.addViolation(results,
+			found = in.addViolation(found,
 				in.newViolation(causes.LogRegressed, false, who, row, ten.Term,
 					check.AddQuotes(in.quote(match, "node %s has entries up to %d", peer, value), in.quote(row, "the leader's log ends at %d", e.Last)...),
 					"node %s acknowledged entry %d, but the log of leader %s ends at %d in term %d", peer, value, l.Node, e.Last, ten.Term))
 		}
 	}
-	return results
+	return found
 }
 
 // findStrayMessages looks at received messages that are for another node, or from the
 // node itself.
-func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
+func (in *input) findStrayMessages(l *timeline.Lane) (found []*violation) {
 	for _, c := range l.Channels(timeline.In) {
 		if !c.Type.IsNetwork() {
 			continue
@@ -62,21 +62,21 @@ func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
 		switch {
 		case c.From == l.Node && c.To != l.Node && !l.EverLed() && !isLoopedBack(l, c):
 			// A node that never led receives a message from its own ID, so another process uses that ID.
-			results = in.addViolation(results, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
+			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		case c.To != l.Node && c.To != 0 && c.From != 0: // a line that names only its peer may have been read in the wrong direction
-			results = in.addViolation(results, in.newViolation(causes.WrongPeerAddress, false, []raftdiag.NodeID{l.Node}, p, 0,
+			found = in.addViolation(found, in.newViolation(causes.WrongPeerAddress, false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from node %s to node %s, received by node %s", c.From, c.To, l.Node),
 				"node %s receives messages that node %s sends to node %s", l.Node, c.From, c.To))
 		case c.From == l.Node && c.To == l.Node:
 			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
 				continue // async storage writes send responses to the node itself, and some programs broadcast to themselves
 			}
-			results = in.addViolation(results, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
+			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		}
 	}
-	return results
+	return found
 }
 
 // isLoopedBack reports whether the messages that l receives on c are the ones that the same process has just sent: its
@@ -102,7 +102,7 @@ func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
 }
 
 // findReportedViolations returns the violations that the program's own assertions, or its test harness, reported.
-func (in *input) findReportedViolations(l *timeline.Lane) (results []*result) {
+func (in *input) findReportedViolations(l *timeline.Lane) (found []*violation) {
 	lo, hi := l.Bounds()
 	for _, p := range l.All(raftdiag.RuleBroken, lo, hi) {
 		e := p.Event()
@@ -130,29 +130,8 @@ func (in *input) findReportedViolations(l *timeline.Lane) (results []*result) {
 
 		r := in.newViolation(e.Text, causes.Has(e.Text, causes.BreaksSafety), nodes, p, e.Term,
 			in.cite(p, "the program's own check"), "the program's own check reports a violation%s: %s", about, doc.Title)
-		r.Violation.SelfReported = true
-		results = in.addViolation(results, r)
+		r.SelfReported = true
+		found = in.addViolation(found, r)
 	}
-	return results
-}
-
-// findLostHardState looks for a node that comes back with its log and without its term. One
-// that has lost both has lost its disk.
-func (in *input) findLostHardState(l *timeline.Lane) []*result {
-	vote, row, was, now, ok := in.timeline.TermLostAfterRestart(l)
-	if !ok {
-		return nil
-	}
-
-	_, last, _ := l.LastRow(row.I, row.I+16)
-	last = max(last, row.Event().Last)
-	if last <= 1 {
-		return nil
-	}
-
-	found := cause{causes.HardstateUnpersisted, []raftdiag.NodeID{l.Node},
-		fmt.Sprintf(in.word("node %s restarts with its log up to %d, but in term %d instead of %d: its {HardState} was not persisted"),
-			l.Node, last, now, was),
-		check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}
-	return one(in.newDegraded(row, []cause{found}, fmt.Sprintf("node %s lost its term and vote in a restart, but kept its log", l.Node)))
+	return found
 }

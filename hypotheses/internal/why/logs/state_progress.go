@@ -12,7 +12,7 @@ import (
 
 // findNextZero looks for a next index of 0, if the follower makes no progress after it. Where the first entry has index 0, or the
 // program treats 0 as 1, the leader just sends its whole log.
-func (in *input) findNextZero(l *timeline.Lane) (results []*result) {
+func (in *input) findNextZero(l *timeline.Lane) (found []*violation) {
 	progressAt := map[raftdiag.NodeID]int{}
 	for _, p := range l.RowsWithNextZero() {
 		e := p.Event()
@@ -35,11 +35,11 @@ func (in *input) findNextZero(l *timeline.Lane) (results []*result) {
 			ev = check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), ev...)
 			summary += ", after a response from an earlier term"
 		}
-		results = in.addViolation(results,
+		found = in.addViolation(found,
 			in.newViolation(causes.ProgressBroken, false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
-		return results
+		return found
 	}
-	return results
+	return found
 }
 
 // rowsAfterResponse is the number of events within which a leader logs the Progress row that a response changed.
@@ -62,9 +62,9 @@ func (in *input) findStaleResponse(l *timeline.Lane, row timeline.Proof) (timeli
 
 // findStaleMatch looks for a leader that raises a match index on a response from an earlier term. The entries that the
 // follower had then may have been replaced since.
-func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
+func (in *input) findStaleMatch(l *timeline.Lane) (found []*violation) {
 	if !l.HasOldAnswer(rowsAfterResponse) {
-		return results
+		return found
 	}
 
 	lo, hi := l.Bounds()
@@ -90,16 +90,16 @@ func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
 		}
 
 		role, _ := l.RoleAt(p.I + 1)
-		results = in.addViolation(results, in.newViolation(causes.StaleMatch, false, []raftdiag.NodeID{l.Node}, p, role.Term,
+		found = in.addViolation(found, in.newViolation(causes.StaleMatch, false, []raftdiag.NodeID{l.Node}, p, role.Term,
 			check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
 			"leader %s of term %d updates the match index of node %s from a response of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
-		return results
+		return found
 	}
-	return results
+	return found
 }
 
 // findNextBelowMatch looks for a follower that makes no progress while its next index is at or below its match index.
-func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
+func (in *input) findNextBelowMatch(l *timeline.Lane) (found []*violation) {
 	for _, ten := range l.Tenures() {
 		var at timeline.Proof
 		var ev []raftdiag.Quote
@@ -117,14 +117,14 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
 
 		if at.OK() {
 			e := at.Event()
-			results = in.addViolation(results, in.newViolation(causes.ProgressBroken, false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
+			found = in.addViolation(found, in.newViolation(causes.ProgressBroken, false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
 				"leader %s's Progress for %s has next at or below match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
 		}
 	}
-	return results
+	return found
 }
 
-// followsRejection reports whether a Progress row of the paper's Raft results from a rejection. Its leader lowers the next index
+// followsRejection reports whether a Progress row of the paper's Raft found from a rejection. Its leader lowers the next index
 // without regard to the match index.
 func (in *input) followsRejection(l *timeline.Lane, row timeline.Proof) bool {
 	responses := l.Receives(timeline.Channel{From: row.Event().Peer, To: l.Node, Type: raftdiag.MsgAppResp})
@@ -133,14 +133,14 @@ func (in *input) followsRejection(l *timeline.Lane, row timeline.Proof) bool {
 }
 
 // findOwnMatchBehind looks for a leader whose own match stays behind what it persisted.
-func (in *input) findOwnMatchBehind(l *timeline.Lane) (results []*result) {
+func (in *input) findOwnMatchBehind(l *timeline.Lane) (found []*violation) {
 	for _, ten := range l.Tenures() {
 		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.patience)
 		if ok {
-			results = in.addViolation(results, in.newViolation(causes.LeaderUnmatched, false, []raftdiag.NodeID{l.Node}, from, ten.Term,
+			found = in.addViolation(found, in.newViolation(causes.LeaderUnmatched, false, []raftdiag.NodeID{l.Node}, from, ten.Term,
 				check.AddQuotes(in.quote(from, "its own match index is %d", match), in.quote(to, "it has persisted up to %d", stored)...),
 				"leader %s has persisted entry %d, but its own match index stays at %d", l.Node, stored, match))
 		}
 	}
-	return results
+	return found
 }

@@ -4,24 +4,24 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
-// markStatedCauses sets the kind of each cause that one of its quoted lines states. The others rest on messages or their absence.
-func markStatedCauses(c *combiner) {
-	for _, r := range c.results {
-		for i := range r.Causes {
-			cause := &r.Causes[i]
-			isStating := func(q raftdiag.Quote) bool {
-				p, ok := c.in.quoted[q.Position()]
-				return ok && statesCause(p.Event(), cause.Name)
-			}
-			if slices.ContainsFunc(cause.Evidence, isStating) {
-				cause.Kind = raftdiag.StatedCause
-			}
+// withKinds returns some causes, with the kind of each that one of its quoted lines states. The others rest on messages or their absence.
+func (in *input) withKinds(list []raftdiag.Cause) []raftdiag.Cause {
+	list = generic.OrEmpty(slices.Clone(list))
+	for i, c := range list {
+		isStating := func(q raftdiag.Quote) bool {
+			p, ok := in.life.quoted[q.Position()]
+			return ok && statesCause(p.Event(), c.Name)
+		}
+		if slices.ContainsFunc(c.Evidence, isStating) {
+			list[i].Kind = raftdiag.StatedCause
 		}
 	}
+	return list
 }
 
 // statesCause reports whether an event that is quoted for a cause says it, and is more than a symptom of it.

@@ -2,7 +2,6 @@ package logs
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -13,8 +12,8 @@ import (
 
 // findUnservedClients looks for repeatedly rejected or timed-out client requests in logs that omit the Raft state. Such logs
 // cannot show the reason, but the group must not be reported as healthy.
-func (in *input) findUnservedClients() []*result {
-	if !in.isSparse() {
+func (in *input) findUnservedClients() []*span {
+	if !in.isSparse() || in.hasResults() {
 		return nil
 	}
 
@@ -31,7 +30,7 @@ func (in *input) findUnservedClients() []*result {
 	}
 
 	areTooFew := n < in.patience.Rounds || all < manyRounds*in.patience.Rounds
-	if areTooFew || in.patience.InfersTypes && in.isServedAfter(first, last) {
+	if areTooFew || in.isServedSince(first) || in.patience.InfersTypes && in.isServedAfter(first, last) {
 		return nil
 	}
 
@@ -52,7 +51,7 @@ func (in *input) findUnservedClients() []*result {
 		open = []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
 	}
 
-	r := in.newResult(check.Down, first, role.Term, summary)
+	r := in.newSpan(check.Down, first, role.Term, summary)
 	r.SuspectAny(open, append(in.quote(first, "the first failed client request"), in.quote(last, "the last failed client request")...), ask)
 	return one(r)
 }
@@ -82,7 +81,7 @@ func (in *input) isSparse() bool {
 func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n int) {
 	lo, hi := l.Bounds()
 	for _, k := range [...]raftdiag.Kind{raftdiag.ProposalDropped, raftdiag.ProposalTimedOut} {
-		list := slices.DeleteFunc(l.All(k, lo, hi), in.failsInPastStall)
+		list := l.All(k, lo, hi)
 		if len(list) == 0 {
 			continue
 		}
@@ -99,13 +98,6 @@ func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n 
 		return first, last, 0
 	}
 	return first, last, n
-}
-
-// failsInPastStall reports whether a client's request failed during a stall that has ended, which is reported on its own.
-func (in *input) failsInPastStall(p timeline.Proof) bool {
-	return slices.ContainsFunc(in.stalls, func(s *timeline.Stall) bool {
-		return !s.Open && s.Tenure.Lane == p.Lane && s.From <= p.I && p.I < s.To
-	})
 }
 
 // showsClientFailure reports whether the test failed, or a proposal timed out between two positions of l.

@@ -45,7 +45,7 @@ func (in *input) isProbingMajority() bool {
 
 // findEarlyStall follows an entry of the newest leader that is pending but not yet overdue. How far it has got is useful to
 // know, but confirms nothing.
-func (in *input) findEarlyStall() []*result {
+func (in *input) findEarlyStall() []*span {
 	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 || !in.hasRoutineLines() {
 		return nil
@@ -65,7 +65,8 @@ func (in *input) findEarlyStall() []*result {
 	}
 
 	r, ruling, lines := in.followEntry(&stall)
-	r.IsTentative = len(r.Causes) == 0 && !in.isProbingMajority()
+	isHopeless := r.lacksVoters() || r.hasOwnError() || in.isProbingMajority() // so waiting would not help
+	r.IsTentative = !isHopeless
 	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
 		stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
 	ask := "add more of the log, or pass --complete if nothing follows its end"
@@ -82,7 +83,7 @@ func (in *input) findEarlyStall() []*result {
 }
 
 // findUncommitted looks for proposals or appends whose outcome no log shows.
-func (in *input) findUncommitted() []*result {
+func (in *input) findUncommitted() []*span {
 	if !in.hasRoutineLines() {
 		return nil
 	}
@@ -185,9 +186,9 @@ func (in *input) listWaitingEntries(l *timeline.Lane) []timeline.Proof {
 	return list
 }
 
-// judgeUncommitted returns the result for proposals or entries that are not known to have committed. All failure points
+// judgeUncommitted returns the span for proposals or entries that are not known to have committed. All failure points
 // except ruledOut stay open.
-func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *result {
+func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *span {
 	role, _ := l.RoleAt(at.I + 1)
 	lack := "nothing in these logs shows a commit"
 	note := "no commit follows"
@@ -198,7 +199,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
 	}
 
-	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, but %s", phrase.NodeID(l.Node), what, lack))
+	r := in.newSpan(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, but %s", phrase.NodeID(l.Node), what, lack))
 	r.setLeader(role.Lead)
 	ask := "add more of the logs, and log the result of each proposal"
 	if !in.hasCommit() {
@@ -245,7 +246,7 @@ func (in *input) hasCommit() bool {
 }
 
 // findTooLittleRead prevents a healthy verdict for heuristically parsed logs in which no commit index rises.
-func (in *input) findTooLittleRead() []*result {
+func (in *input) findTooLittleRead() []*span {
 	if !in.shows.IsAllGuessed() {
 		return nil
 	}
@@ -259,7 +260,7 @@ func (in *input) findTooLittleRead() []*result {
 	}
 
 	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
-	r := in.newResult(check.Open, timeline.Proof{}, 0,
+	r := in.newSpan(check.Open, timeline.Proof{}, 0,
 		fmt.Sprintf("these logs have %s that raftdiag recognises, too few to tell whether entries commit", phrase.CountOf(n, "event")))
 	r.Ask(ask)
 	for _, h := range catalogue.Points {

@@ -13,7 +13,7 @@ import (
 
 // findTroubledEnding prevents an all-clear if a node ends its log with many rejections or campaigns, and nothing commits meanwhile.
 // Debug prints often lack the indexes and the receivers by which the other checks would follow those.
-func (in *input) findTroubledEnding() []*result {
+func (in *input) findTroubledEnding() []*span {
 	if !in.patience.MayUseCalls && !in.shows.IsAllGuessed() {
 		return nil
 	}
@@ -34,7 +34,7 @@ func (in *input) findTroubledEnding() []*result {
 
 // findOutlastedEntry prevents an all-clear if a proposed entry does not commit, although its log goes on in lines
 // that were not recognised. The wait is then longer than the events show.
-func (in *input) findOutlastedEntry() []*result {
+func (in *input) findOutlastedEntry() []*span {
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		commit, isKnown := l.CommitAt(hi)
@@ -85,7 +85,7 @@ func isFollowing(l *timeline.Lane, i int) bool {
 
 // findRisingTerms prevents a healthy verdict if a log ends many terms after the last leader. Each term is an election, whether or not
 // its lines were recognised. One term is enough if the node campaigns alone.
-func (in *input) findRisingTerms() []*result {
+func (in *input) findRisingTerms() []*span {
 	last := in.lastLeaderTerm()
 	for _, l := range in.timeline.Lanes {
 		if in.isRemoved(l.Node) {
@@ -98,7 +98,7 @@ func (in *input) findRisingTerms() []*result {
 		}
 
 		const missing = "each change of role, and each vote request with its response"
-		r := in.newResult(check.Open, l.End(), l.Term(),
+		r := in.newSpan(check.Open, l.End(), l.Term(),
 			fmt.Sprintf("node %s has reached term %d, and the last term with a known leader is %d", l.Node, l.Term(), last))
 		r.SuspectAny([]*catalogue.Hypothesis{catalogue.NoLeader}, in.quote(l.End(), "in term %d", l.Term()), "log "+missing)
 		return one(r)

@@ -15,35 +15,32 @@ import (
 
 // These mistakes are common in a hand-written Raft. Each also has a harmless explanation, so none is ever confirmed.
 
-// eachFollower turns a function of one follower's Progress rows into a check of all followers in each node's last tenure.
-// The check applies only to heuristically parsed logs.
-func eachFollower(find func(*input, []timeline.Proof, raftdiag.Term) []*result) func(*input) []*result {
-	return eachLane(func(in *input, l *timeline.Lane) (results []*result) {
-		if !in.shows.IsAllGuessed() || len(l.Tenures()) == 0 {
-			return nil
-		}
-		last := l.Tenures()[len(l.Tenures())-1]
-		rows := map[raftdiag.NodeID][]timeline.Proof{}
-		for _, p := range l.All(raftdiag.ProgressRow, last.Begin, last.End) {
-			rows[p.Event().Peer] = append(rows[p.Event().Peer], p)
-		}
-		for _, peer := range generic.SortedKeys(rows) {
-			results = append(results, find(in, rows[peer], last.Term)...)
-		}
-		return results
-	})
+// findOddProgress reads each follower's Progress rows in a node's last tenure. Exactly read logs have the audit for that.
+func (in *input) findOddProgress(l *timeline.Lane) (spans []*span) {
+	if !in.shows.IsAllGuessed() || len(l.Tenures()) == 0 {
+		return nil
+	}
+	last := l.Tenures()[len(l.Tenures())-1]
+	rows := map[raftdiag.NodeID][]timeline.Proof{}
+	for _, p := range l.All(raftdiag.ProgressRow, last.Begin, last.End) {
+		rows[p.Event().Peer] = append(rows[p.Event().Peer], p)
+	}
+	for _, peer := range generic.SortedKeys(rows) {
+		spans = slices.Concat(spans, in.findOscillatingNext(rows[peer]), in.findRejectBelowMatch(rows[peer], last.Term))
+	}
+	return spans
 }
 
-// newSuspicion returns the result for a cause that the lines suggest and do not prove.
-func (in *input) newSuspicion(h *catalogue.Hypothesis, at timeline.Proof, c cause, ask string) *result {
-	r := in.newResult(check.Open, at, termAt(at), c.summary, c)
+// newSuspicion returns the span for a cause that the lines suggest and do not prove.
+func (in *input) newSuspicion(h *catalogue.Hypothesis, at timeline.Proof, c cause, ask string) *span {
+	r := in.newSpan(check.Open, at, termAt(at), c.summary, c)
 	r.SuspectAny([]*catalogue.Hypothesis{h}, c.evidence, ask)
 	return r
 }
 
 // findOscillatingNext looks for a follower whose next index repeatedly falls back to the same value, while its match index
 // does not advance again.
-func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*result {
+func (in *input) findOscillatingNext(rows []timeline.Proof) []*span {
 	falls := map[raftdiag.Index][]timeline.Proof{}
 	var next, match, newest raftdiag.Index
 	for _, p := range rows {
@@ -75,7 +72,7 @@ func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 }
 
 // findRejectBelowMatch looks for a follower whose last response rejects an entry at or below its match index.
-func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term) []*result {
+func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term) []*span {
 	l := rows[0].Lane
 	peer := rows[0].Event().Peer
 	responses := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp})
@@ -104,7 +101,7 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term)
 
 // findAppliedAgain finds an applied index that falls, or repeats in a log that prints each
 // entry once. A fall to the first index is a restart that was not logged.
-func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
+func (in *input) findAppliedAgain(l *timeline.Lane) []*span {
 	if !in.shows.IsAllGuessed() {
 		return nil
 	}
@@ -146,7 +143,7 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
 }
 
 // findCommitBeyondLog finds a line whose commit index is above its last index. Entries may be lost, or either index may be wrong.
-func (in *input) findCommitBeyondLog(l *timeline.Lane) []*result {
+func (in *input) findCommitBeyondLog(l *timeline.Lane) []*span {
 	for _, p := range l.BrokenRows() {
 		e := p.Event()
 		if e.Applied > e.Commit {

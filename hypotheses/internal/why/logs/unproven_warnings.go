@@ -18,7 +18,7 @@ import (
 // findRepeatedWarnings judges logs that contain only warnings and errors. They cannot confirm a failure point, but the group
 // is not healthy if proposals are repeatedly rejected or time out, or if failing links leave no quorum. The transport errors
 // supply the possible causes.
-func (in *input) findRepeatedWarnings() []*result {
+func (in *input) findRepeatedWarnings() []*span {
 	if in.hasRoutineLines() {
 		return nil
 	}
@@ -69,7 +69,7 @@ func (in *input) findRepeatedWarnings() []*result {
 		links = append(links, in.transportCause(l.to, l.at)...)
 	}
 
-	r := in.newResult(check.Down, at, 0, summary+"; warnings and errors alone do not show why writes fail to commit", links...)
+	r := in.newSpan(check.Down, at, 0, summary+"; warnings and errors alone do not show why writes fail to commit", links...)
 	gap, _ := in.findWarningsOnly()
 	r.Ask(gap.Ask)
 	for i, h := range suspects {

@@ -18,7 +18,7 @@ func (j *Judge) listBreaches(log *recent.Log) map[string][]*rules.Finding {
 	}
 
 	found := map[string][]*rules.Finding{}
-	for _, b := range j.Breaches {
+	for _, b := range j.breaches {
 		f := &rules.Finding{Nodes: b.Nodes, Count: b.Count, Site: lineOf(b.At), Says: answer.ToSentence(b.Says),
 			Parts: b.Advice.Parts(), Step: cmp.Or(b.Advice.Step, b.Advice.Rule.Step)}
 		for _, m := range b.Lines {

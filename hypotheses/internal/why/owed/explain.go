@@ -45,7 +45,7 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 		if test.Replaces != "" {
 			replaced = append(replaced, test.Replaces)
 		}
-		if c := s.Test(r); c != nil {
+		if c := s.Test(r); c != nil && !j.areStopped(c.Finding.Nodes) {
 			own := j.findOwnError(s, c.Finding)
 			return &raftdiag.Explanation{Deviation: j.report(c.Rule, c.Finding, s), Errors: own.quote()}, replaced
 		}
@@ -302,3 +302,12 @@ func (j *Judge) quoteFinding(f *rules.Finding) []raftdiag.Quote {
 
 // HasRules reports whether the rules of the catalogue suit these logs.
 func (j *Judge) HasRules() bool { return j.hasRules }
+
+// areStopped reports whether a stress run has stopped all of some nodes, which then owe nothing.
+func (j *Judge) areStopped(nodes []raftdiag.NodeID) bool {
+	journal := j.options.Journal
+	return journal != nil && len(nodes) > 0 && !slices.ContainsFunc(nodes, func(n raftdiag.NodeID) bool {
+		l := j.t.Lane(n)
+		return l != nil && journal.StatusOf(l.End().Position().Source) != raftdiag.MemberUnreachable
+	})
+}

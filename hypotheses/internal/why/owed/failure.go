@@ -9,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/stage"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
@@ -79,7 +78,8 @@ func (f *Failure) Begin() timeline.Proof {
 }
 
 // Concerns reports whether an episode can be why the test failed, and is not merely a fault that the test has injected.
-func (f *Failure) Concerns(e *raftdiag.Episode) bool {
+// nodes are those that owe something in it, and canBeStaged says that stopped nodes or cut links can give its lines.
+func (f *Failure) Concerns(e *raftdiag.Episode, nodes []raftdiag.NodeID, canBeStaged bool) bool {
 	cause := ""
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
@@ -92,7 +92,7 @@ func (f *Failure) Concerns(e *raftdiag.Episode) bool {
 	switch {
 	case !e.IsOngoing():
 		return false
-	case isCrash, isOwnError, e.Mistake != "":
+	case f.debt != nil && e.Summary == f.debt.says, isCrash, isOwnError, e.Mistake != "":
 		return true
 	case !f.kind.MayBeWait():
 		return false
@@ -105,10 +105,10 @@ func (f *Failure) Concerns(e *raftdiag.Episode) bool {
 	case isOfElections:
 		// A test that reaches the runner's timeout while writes commit was not waiting for a leader.
 		isServed := e.Impact != raftdiag.Blocked && f.kind == testfail.Hang
-		isAboutOthers := f.debt != nil && slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return blamesLinks(c.Name) })
+		isAboutOthers := slices.ContainsFunc(nodes, func(n raftdiag.NodeID) bool { return !f.has(n) })
 		return f.beginsInPeriod(e) && !isServed && !blamesLinks(cause) && !isAboutOthers
 	case e.Impact == raftdiag.NoImpact:
-		return !causes.Has(cause, causes.IsInjectable) && f.involvesFollower(e)
+		return !canBeStaged && (len(nodes) == 0 || slices.ContainsFunc(nodes, f.has))
 	case e.Index != nil:
 		// A leader that is cut off blocks writes only until the majority has had the time to replace it.
 		isReplaced := generic.Deref(f.log.LastReign()).Term > int64(generic.Deref(e.Term))
@@ -125,43 +125,6 @@ func blamesLinks(cause string) bool {
 
 func (f *Failure) beginsInPeriod(e *raftdiag.Episode) bool {
 	return time.Duration(phrase.DecodeStamp(e.Start)) >= timeOf(f.first.Proof)-longestDelivery
-}
-
-func (f *Failure) involvesFollower(e *raftdiag.Episode) bool {
-	involved := answer.InvolvedNodes(e)
-	return len(involved) == 0 || slices.ContainsFunc(f.connected, func(n raftdiag.NodeID) bool {
-		return slices.Contains(involved, n.String()) && (len(involved) == 1 || n.String() != generic.Deref(e.Leader))
-	})
-}
-
-// Account is [Judge.Account] without what the test may have caused, and with what the connected nodes owe.
-func (f *Failure) Account(g *raftdiag.Group) (*raftdiag.Accounts, []raftdiag.Episode) {
-	a, episodes := f.Judge.Account(g)
-	episodes = slices.DeleteFunc(episodes, func(e raftdiag.Episode) bool { return !f.Concerns(&e) })
-	if f.unserved != nil && !f.Concerns(new(f.describe(f.unserved))) {
-		a.Writes.Newest = raftdiag.WriteNotShown
-	}
-
-	if d := f.debt; d != nil {
-		episodes = append(episodes, f.describe(d))
-		if d.outcome.IsOutage() {
-			a.Writes.Newest = d.outcome
-		} else if !a.Writes.Newest.IsOutage() {
-			a.Writes.Newest = f.findNewest()
-		}
-	}
-
-	for i, m := range a.Members {
-		owes := slices.ContainsFunc(episodes, func(e raftdiag.Episode) bool {
-			return e.Overdue.What.IsOfMembers() && slices.Contains(e.Overdue.Nodes, m.Name)
-		})
-		if owes && !m.Standing.IsFault() {
-			a.Members[i].Standing = raftdiag.StandingStalled
-		} else if !owes && m.Standing.IsFault() {
-			a.Members[i].Standing = raftdiag.StandingNotShown
-		}
-	}
-	return a, episodes
 }
 
 // narrow limits the symptom of a stall to the last period and, if they are a majority, to the connected nodes. f may be nil.

@@ -1,7 +1,7 @@
 // Package owed judges the end of a program's exactly read logs in two steps.
 //
-// First it keeps two accounts, which decide the state: what became of the writes (results.go, writes*.go), and where each member
-// stands (members*.go). The table of table.go lists what clients can still be owed. Then the rules of the step at which writes
+// First it gives the accounts of package logs the spans that only such logs show: what became of the writes (results.go, writes*.go),
+// and where each member stands (members*.go). table.go lists what clients can still be owed. Then the rules of the step at which writes
 // stop are tested, and the first that is broken is the likely cause (explain.go). A rule explains a symptom, and never creates one.
 //
 // Between an entry and its commit, the ledger times a write. Package logs reads it.
@@ -21,8 +21,7 @@ import (
 
 // A Judge judges the last life of a group.
 type Judge struct {
-	// Breaches are those of the audit. One of them may explain a symptom.
-	Breaches []*audit.Breach
+	breaches []*audit.Breach // of the audit; one of them may explain a symptom
 
 	t       *timeline.Timeline
 	options check.Options
@@ -62,8 +61,9 @@ const (
 
 // New returns the judge of one life of a group, or nil if its logs do not suit the accounts. They do not if they are guessed, are those
 // of a server or of a library alone, or lack timestamps.
-func New(t *timeline.Timeline, config timeline.Voters, o check.Options) *Judge {
-	j := &Judge{t: t, options: o, config: config, voters: config.All(), shows: shows.Of(t.Lanes, &o), grace: leastGrace, hasRules: true}
+func New(t *timeline.Timeline, config timeline.Voters, o check.Options, breaches []*audit.Breach) *Judge {
+	j := &Judge{breaches: breaches,
+		t: t, options: o, config: config, voters: config.All(), shows: shows.Of(t.Lanes, &o), grace: leastGrace, hasRules: true}
 	if !slices.ContainsFunc(t.Lanes, showsWork) || max(len(j.voters), len(t.Lanes)) > mostVoters || o.Test == raftdiag.TestPassed {
 		return nil
 	}

@@ -14,8 +14,9 @@ import (
 
 // The account of members asks where each node stands at the end of the logs. It knows no hypothesis or rule.
 
-// accountForMembers returns the standing of each node, and what those at fault owe. table has a row for each node of the timeline.
-func (j *Judge) accountForMembers(table raftdiag.Members) (accounts []raftdiag.MemberAccount, owed []*overdue) {
+// Members returns the standing of each node, and what those at fault owe. table has a row for each node of the timeline.
+func (j *Judge) Members(table raftdiag.Members) (accounts []raftdiag.MemberAccount, spans []Span) {
+	var owed []*overdue
 	for i, n := range j.t.Nodes {
 		standing, d := j.findStanding(n, table[i].Status)
 		accounts = append(accounts, raftdiag.MemberAccount{Name: n.String(), Standing: standing})
@@ -40,8 +41,9 @@ func (j *Judge) accountForMembers(table raftdiag.Members) (accounts []raftdiag.M
 		if d.cause == causes.NodeDown && !j.isQuorum(isRunning) {
 			d.outcome, d.point, d.cause = raftdiag.WriteFailed, catalogue.NoQuorum, causes.DeadVoters
 		}
+		spans = append(spans, j.describe(d))
 	}
-	return accounts, owed
+	return accounts, spans
 }
 
 // findStanding returns where a node stands and, if that is a fault, what it owes. The sentence of that is a template for its nodes.

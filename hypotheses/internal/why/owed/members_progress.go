@@ -1,6 +1,7 @@
 package owed
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -16,7 +17,7 @@ import (
 func (j *Judge) findProgress(f *timeline.Lane, ten *timeline.Tenure) (raftdiag.MemberStanding, *overdue) {
 	goal := j.commit
 	if ten != nil {
-		if d := j.findStall(f, ten); d != nil {
+		if d := cmp.Or(j.findStall(f, ten), j.findUnapplied(f, ten)); d != nil {
 			return raftdiag.StandingStalled, d
 		}
 		goal, _ = ten.Lane.CommitAt(j.placeBeforeEnd(ten.Lane, j.grace/4)) // later entries may be in flight
@@ -99,12 +100,45 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 		return stall(raftdiag.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"})
 	case showsApplies:
 		d := stall(raftdiag.OwedApply, applied, "{node} {does|do} not apply committed entries", mark{committed, "not applied"})
-		if f.Shows(raftdiag.Applied) == 0 {
-			d.step = "unless the node is a witness, " + steps[raftdiag.OwedApply]
-		}
+		d.step = adviseOnApply(f)
 		return d
 	}
 	return nil
+}
+
+// findUnapplied finds a follower that has committed an entry a grace ago, and has not applied it although a peer has. The peer's line
+// shows that the entry has one, so this needs no later commits, and holds across a change of leader.
+func (j *Judge) findUnapplied(f *timeline.Lane, ten *timeline.Tenure) *overdue {
+	end, due := j.endOf(f), j.placeBeforeEnd(f, j.grace)
+	applied, _ := f.AppliedAt(end)
+	committed, ok := f.Last(raftdiag.Committed, due)
+	if !ok || f == ten.Lane || committed.Event().Commit <= applied || rises(f.AppliedAt, due, end) {
+		return nil
+	}
+
+	// A restart or a snapshot brings entries without any line, and a log without its head may lack that line.
+	hasOtherSource := len(f.Incarnations) > 1 || f.Prints(timeline.In, raftdiag.MsgSnap) > 0 || !f.BeginsWithBoot()
+	if hasOtherSource || j.listSteadyReceipts(f, ten) == nil {
+		return nil
+	}
+
+	// Some programs log applies only on the leader, so the peer has to be a follower.
+	for _, peer := range j.t.Lanes {
+		shown := peer.Reaches(peer.AppliedAt, applied+1)
+		if shown.OK() && shown.Event().Kind == raftdiag.Applied && shown.Event().Index <= committed.Event().Commit && !leadsAt(shown) {
+			return &overdue{owed: raftdiag.OwedApply, says: "{node} {does|do} not apply committed entries", step: adviseOnApply(f),
+				lines: []mark{{committed, "not applied"}, {shown, fmt.Sprintf("node %s applies it", peer.Node)}}}
+		}
+	}
+	return nil
+}
+
+// adviseOnApply returns the next step for a node that does not apply. A witness never does, and never leads.
+func adviseOnApply(f *timeline.Lane) string {
+	if f.Shows(raftdiag.Applied) == 0 && len(f.Tenures()) == 0 {
+		return "unless the node is a witness, " + steps[raftdiag.OwedApply]
+	}
+	return steps[raftdiag.OwedApply]
 }
 
 func rises(valueAt func(int) (raftdiag.Index, bool), from, to int) bool {

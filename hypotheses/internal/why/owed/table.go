@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -62,27 +63,29 @@ func (j *Judge) findOverdue() (found *overdue) {
 	return found
 }
 
-// Account returns both accounts, and an episode for each thing that is or was owed. g has the member table and the ledger's episodes.
-func (j *Judge) Account(g *raftdiag.Group) (a *raftdiag.Accounts, episodes []raftdiag.Episode) {
-	members, owed := j.accountForMembers(g.Members)
-	a = &raftdiag.Accounts{Writes: j.writes, Members: members}
+// Writes returns the spans that the clients' results show, and what a failed test's connected nodes owe.
+func (j *Judge) Writes() []Span {
+	spans := j.listPastFailures()
+	for _, d := range []*overdue{j.unserved, generic.Deref(j.failure).debt} {
+		if d != nil {
+			spans = append(spans, j.describe(d))
+		}
+	}
+	return spans
+}
 
-	isPastOutage := func(e raftdiag.Episode) bool { return !e.IsOngoing() && e.Impact != raftdiag.NoImpact }
-	switch d := j.unserved; {
-	case d == nil:
-		a.Writes.Newest = j.findNewest()
-	case d.isPast && slices.ContainsFunc(g.Episodes, isPastOutage):
-		a.Writes.Newest = raftdiag.NoWrite
+// Totals returns the counts of the writes, and what became of the newest ones if no span is open.
+func (j *Judge) Totals() raftdiag.WriteAccount {
+	totals := j.writes
+	switch {
+	case j.unserved == nil:
+		totals.Newest = j.findNewest()
+	case j.unserved.isPast:
+		totals.Newest = raftdiag.NoWrite
 	default:
-		a.Writes.Newest = d.outcome
-		owed = append(owed, d)
+		totals.Newest = raftdiag.WriteNotShown
 	}
-
-	episodes = j.listPastFailures(g.Episodes)
-	for _, d := range owed {
-		episodes = append(episodes, j.describe(d))
-	}
-	return a, episodes
+	return totals
 }
 
 // findNewest returns the outcome of the newest writes, where nothing is owed for them.

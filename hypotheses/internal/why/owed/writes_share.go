@@ -18,14 +18,22 @@ const (
 // findFailingShare finds writes that keep failing among those that succeed, under a leader that lasts.
 func (j *Judge) findFailingShare() *overdue {
 	ten := j.lastingTenure()
-	if ten == nil || j.writes.Stage != raftdiag.ToResult || j.writes.Failed+j.writes.Unanswered+j.writes.InFlight < repeated {
+	if ten == nil || j.writes.Stage == raftdiag.EntriesOnly || j.writes.Failed+j.writes.Unanswered+j.writes.InFlight < repeated {
 		return nil
 	}
 
-	l := ten.Lane
-	from, _ := l.PlaceAt(l.StampNear(j.placeAfter(l, j.lastSuccess)) - raftdiag.Stamp(shareGraces*j.grace))
+	l, served := ten.Lane, j.lastSuccess
+	if j.writes.Stage == raftdiag.ToCommit {
+		served = j.committed
+	}
+
+	from, _ := l.PlaceAt(l.StampNear(j.placeAfter(l, served)) - raftdiag.Stamp(shareGraces*j.grace))
 	results := j.listResultsAfter(l.Proof(max(from, ten.Begin)))
-	results = append(results, j.listUnanswered(ten, max(from, ten.Begin), results)...)
+	if j.writes.Stage == raftdiag.ToResult {
+		results = append(results, j.listUnanswered(ten, max(from, ten.Begin), results)...)
+	} else {
+		results = withCommits(ten, max(from, ten.Begin), results)
+	}
 	slices.SortStableFunc(results, func(a, b result) int { return int(j.align(a.Proof) - j.align(b.Proof)) })
 
 	// A node that is cut off fails its writes for as long as that lasts, which the account of members shows.
@@ -59,14 +67,14 @@ func (j *Judge) findFailingShare() *overdue {
 	}
 
 	// It is over once twice as many writes succeed in a row as ever did between two failures or, for a while, as the least share allows.
-	hasPaused := j.align(j.lastSuccess)-j.align(lost[len(lost)-1]) > j.grace/2
+	hasPaused := j.align(served)-j.align(lost[len(lost)-1]) > j.grace/2
 	if inRow > 2*mostInRow || hasPaused && inRow > 2*leastShare {
 		return nil
 	}
 
 	// The writes of a past outage time out while each new one is served.
-	served := len(results) - len(lost)
-	if j.logs(raftdiag.Proposing) && 2*(len(j.listAfter(results[0].Proof, j.demand))-served) < len(lost) {
+	others := len(results) - len(lost)
+	if j.logs(raftdiag.Proposing) && 2*(len(j.listAfter(results[0].Proof, j.demand))-others) < len(lost) {
 		return nil
 	}
 
@@ -109,4 +117,25 @@ func (j *Judge) listUnanswered(ten *timeline.Tenure, from int, results []result)
 		}
 	}
 	return unanswered
+}
+
+// withCommits returns the results of a program that logs no success, with one for each entry that commits from a position on. A
+// failed write whose entry commits then counts as both, which only lowers the share.
+func withCommits(ten *timeline.Tenure, from int, results []result) []result {
+	results = slices.DeleteFunc(results, func(r result) bool { return r.outcome == raftdiag.WriteSucceeded }) // those are hand-overs
+
+	l := ten.Lane
+	first, isKnown := l.CommitAt(from)
+	last, _ := l.CommitAt(ten.End)
+
+	// A new leader may learn of many earlier commits at once. Each write has a line, so there are no more writes than lines.
+	if !isKnown {
+		first, _ = l.LastAt(from)
+	}
+	for index := first + 1; index <= min(last, first+raftdiag.Index(ten.End-from)); index++ {
+		if p := l.Reaches(l.CommitAt, index); p.OK() {
+			results = append(results, result{p, raftdiag.WriteSucceeded})
+		}
+	}
+	return results
 }

@@ -26,8 +26,18 @@ var steps = map[raftdiag.Owed]string{
 	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the time that it takes with its timeout",
 }
 
-// describe returns the episode of something that is owed.
-func (j *Judge) describe(d *overdue) raftdiag.Episode {
+// A Span is a period in which something was owed.
+type Span struct {
+	check.Result
+	At      timeline.Proof        // the line that opens it
+	Nodes   []raftdiag.NodeID     // that owe it; empty if the whole cluster does
+	Outcome raftdiag.WriteOutcome // of the writes meanwhile; empty if only members are at fault
+
+	IsAftermath bool // the cluster has recovered since, and has had no write to show that
+}
+
+// describe returns the open span of something that is owed.
+func (j *Judge) describe(d *overdue) Span {
 	start := d.lines[0]
 	r := &check.Result{State: check.Impaired, Says: d.says, Remedy: cmp.Or(d.step, steps[d.owed]),
 		From: check.Moment{Time: phrase.Stamp(start.Lane.StampNear(start.I)), Line: locate(start.Proof)}}
@@ -58,15 +68,14 @@ func (j *Judge) describe(d *overdue) raftdiag.Episode {
 		r.RuleOutAll("entries commit")
 	}
 
-	e := check.NewEpisode(r)
-	for i := range e.Hypotheses {
-		if h := &e.Hypotheses[i]; r.State == check.Open && h.Verdict == raftdiag.Unknown {
-			h.Ask = "add the complete logs of all nodes, up to the results of later writes"
+	for _, h := range catalogue.Points {
+		if f := r.Finding(h); r.State == check.Open && !f.IsRuledOut {
+			f.Ask = "add the complete logs of all nodes, up to the results of later writes"
 		}
 	}
 
-	e.Overdue = &raftdiag.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
-	return e
+	r.Overdue = &raftdiag.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
+	return Span{Result: *r, At: start.Proof, Nodes: d.nodes, Outcome: d.outcome, IsAftermath: d.isPast}
 }
 
 func locate(p timeline.Proof) *raftdiag.Where {

@@ -1,0 +1,51 @@
+package check
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// A Journal is what a run of raftdiag stress knows of its processes and clients. That outranks any inference from silence.
+type Journal struct{ *raftdiag.StressRun }
+
+// EndsInStall reports whether the run failed in a way that the end of the logs can explain. Lost writes need a breach, and in a run
+// that passed, the cluster has recovered from everything that was staged.
+func (j Journal) EndsInStall() bool {
+	switch j.Outcome {
+	case raftdiag.StressNoWrites, raftdiag.StressExited, raftdiag.StressBehind, raftdiag.StressUnreadable:
+		return true
+	}
+	return false
+}
+
+// StatusOf returns the final status of the process that wrote a log: unreachable if the run has killed or paused it, or not started it.
+// Any process that has not logged a Raft line may be the one with the empty source.
+func (j Journal) StatusOf(source string) raftdiag.MemberStatus {
+	switch {
+	case slices.ContainsFunc(j.Evidence, func(q raftdiag.Quote) bool { return q.Source == source }):
+		return raftdiag.MemberDown
+	case slices.Contains(j.Stopped, source), source == "" && len(j.Stopped) > 0:
+		return raftdiag.MemberUnreachable
+	}
+	return raftdiag.MemberRunning
+}
+
+// Correct returns a member table in which no node runs that has only just stopped.
+func (j Journal) Correct(table raftdiag.Members) raftdiag.Members {
+	table = slices.Clone(table)
+	for i, m := range table {
+		if status := j.StatusOf(generic.Deref(m.LastLine).Source); status.IsAbsent() && !m.Status.IsAbsent() {
+			table[i].Status, table[i].Role = status, nil
+		}
+	}
+	return table
+}
+
+// Admits reports whether a lasting fault that only a server's own lines show can be why the run failed. Those lines are full of errors
+// about staged faults, so it takes a cause that stopping a node cannot have.
+func (j Journal) Admits(cause string, kind raftdiag.CauseKind) bool {
+	return j.EndsInStall() && kind == raftdiag.StatedCause && !causes.Has(cause, causes.IsInjectable)
+}

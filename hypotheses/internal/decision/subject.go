@@ -1,0 +1,59 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// A doubt is a reason for which finding nothing is no all-clear.
+type doubt int
+
+const (
+	noDoubt        doubt = iota
+	testHasFailed        // and its logs show no reason
+	noSignOfHealth       // the lines are guessed, and none shows a commit or a leader
+	linesAreSkipped
+)
+
+// findLead returns the subject of a group's answer: its worst breach, unless that is no safety violation and another fault is ongoing.
+func (dc *Decider) findLead(g *raftdiag.Group) answer.Subject {
+	v, e := findSubject(g)
+	about := answer.Subject{Topic: answer.WholeGroup, Logs: dc.Source, Violation: v, Episode: e}
+
+	breaches := g.Breaches()
+	isFailing := e != nil && e.IsOngoing() && answer.OngoingStateOf(g, e) != raftdiag.Open
+	switch {
+	case len(breaches) == 0, isFailing:
+	case v == nil, v.Mistake == "" && v.Name == generic.Deref(breaches[0].Cause):
+		about.Deviation, about.Episode = &breaches[0], nil
+	}
+	return about
+}
+
+// leaveOpen makes an answer say that its logs do not show the state, and why.
+func leaveOpen(a *raftdiag.Answer, g *raftdiag.Group, why string) {
+	answer.Conclude(a, g, answer.Subject{Topic: answer.Undecided, Says: why})
+}
+
+func (dc *Decider) findDoubt(g *raftdiag.Group) doubt {
+	switch {
+	case g.Test != "":
+		return testHasFailed
+	case answer.ShowsCommit(g), answer.HasNote(g, "nothing-waits"):
+		return noDoubt
+	case answer.LastLeader(g) == nil && dc.IsAllHeuristic():
+		return noSignOfHealth
+	case slices.ContainsFunc(dc.report.Inputs, isMostlySkipped):
+		return linesAreSkipped
+	}
+	return noDoubt
+}
+
+// isMostlySkipped reports whether an input mixes nodes, and most of its events name none. If no event names a node, the log
+// is that of one anonymous process, and is judged whole.
+func isMostlySkipped(in raftdiag.Input) bool {
+	return 2*in.Unknown > in.Events && in.Unknown < in.Events
+}

@@ -1,0 +1,94 @@
+package logs
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
+)
+
+// listSpans returns the spans of a whole life.
+//
+// What is owed now is read from the lines since the cluster was last in step, or since the last staged fault. Earlier lines would mix
+// several incidents: a voter that was down an hour ago has nothing to do with the entry that is stuck now.
+func (in *input) listSpans() []*span {
+	if in.isAllStaged() {
+		return nil
+	}
+
+	if in.test == raftdiag.NoTest && in.options.Journal == nil {
+		return in.readHistory()
+	}
+
+	whole, begin := in.readAccounts(), in.findLastStaging()
+	if begin == nil {
+		return whole
+	}
+
+	// The whole life has more evidence for a span. But if that opens during a staged fault, it counts the messages which that has lost.
+	present := generic.Filter(in.window(begin, nil).readAccounts(), (*span).IsOngoing)
+	isClean := func(s *span) bool {
+		return in.options.Journal == nil || begin.Precedes(s.At) && s.Overdue == nil || s.isOwnFault
+	}
+	return slices.Concat(generic.Filter(whole, isClean), present, slices.DeleteFunc(whole, isClean))
+}
+
+// readAccounts returns the spans of the three accounts. Of those that make one incident, the first says most.
+func (in *input) readAccounts() []*span {
+	spans := append(in.readOutages(), in.enter(raftdiag.MembersAccount, in.accountForMembers())...)
+	if in == in.life {
+		spans = append(spans, in.readWholeLife()...)
+	}
+	return append(spans, in.enter(raftdiag.WritesAccount, in.listUncovered(spans))...)
+}
+
+// readOutages returns the spans of writes and of leadership. Elections that begin while an entry is stuck are its consequence, and
+// clients fail for either.
+func (in *input) readOutages() []*span {
+	return slices.Concat(
+		in.accountForEntries(),
+		in.enter(raftdiag.LeadershipAccount, in.accountForLeadership()),
+		in.enter(raftdiag.WritesAccount, in.accountForClients()),
+	)
+}
+
+// readWholeLife returns the spans that no part of a life can show. The reply to a client may come much later, and an impossible state
+// may be the cause of anything after it.
+func (in *input) readWholeLife() []*span {
+	spans := slices.Concat(in.listUnapplied(), in.listBlockedByViolations(), in.listResults())
+	for _, v := range in.suspected {
+		spans = append(spans, in.suspectViolation(v))
+	}
+	return in.enter(raftdiag.WritesAccount, spans)
+}
+
+// enter completes the new spans of an account.
+func (in *input) enter(account raftdiag.Account, spans []*span) []*span {
+	for _, s := range spans {
+		s.account = account
+		if what := generic.Deref(s.Overdue).What; what == raftdiag.OwedLeader || what == raftdiag.OwedSteadyLeader {
+			s.account = raftdiag.LeadershipAccount
+		}
+
+		// One wrong guess at a term or a recipient would give the same lines.
+		isLogged := func(q raftdiag.Quote) bool { return !s.in.isInferred(q) }
+		if h := s.Point(); h != nil && !slices.ContainsFunc(s.Finding(h).Proof, isLogged) {
+			s.Lower(askExact, "the details that these lines omit")
+		}
+
+		if !s.affectsWrites() && s.Overdue == nil {
+			s.Served = lineOf(in.life.findCommitSince(in.inLife(s.At)))
+		}
+	}
+	return spans
+}
+
+// adopt converts the spans of package owed, which refer to the whole life.
+func (in *input) adopt(list []owed.Span) (spans []*span) {
+	for _, s := range list {
+		spans = append(spans, &span{Result: s.Result, basis: basis{in: in.life}, At: s.At, Nodes: s.Nodes,
+			isOwnFault: len(s.Causes) > 0, outcome: s.Outcome, isAftermath: s.IsAftermath})
+	}
+	return spans
+}
