@@ -1,0 +1,110 @@
+package lab_test
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
+	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/lab"
+)
+
+// No report or diagram contradicts the journal of a run of raftdiag stress on which processes ran, whether writes succeeded, or the
+// step in which a quoted line was logged.
+func TestJournalIsRight(t *testing.T) {
+	seeds := seedRange{quick: 4, full: 40, nightly: 200}.list()
+	forSeeds(t, "correct", seeds, func(t *testing.T, seed uint64) {
+		o := checkJournal(t, ordinary.Flaw{}, seed)
+		if o.hasFailed() {
+			t.Fatalf("the simulated Raft fails a step: %s", o.end.Summary)
+		}
+		if alarms := listAlarms(o.report); alarms != nil {
+			t.Errorf("staged-fault-is-alarm: %q", alarms)
+		}
+	})
+	forSeeds(t, "fault", seeds, func(t *testing.T, seed uint64) { checkJournal(t, ordinary.Flaw{HasFault: true}, seed) })
+
+	for i, bug := range paperraft.Bugs() {
+		// Hardly any other bug ends in a lost write or an exit.
+		seeds := seedRange{quick: 1, full: 2, nightly: 10}.list()
+		if bug.Rule == "log-lost" || bug.Rule == "panic" {
+			seeds = seedRange{quick: 3, full: 12, nightly: 50}.list()
+		} else if i%sweep.Size(5, 1) != 0 {
+			continue
+		}
+		forSeeds(t, string(bug.Rule), seeds, func(t *testing.T, seed uint64) { checkJournal(t, ordinary.Flaw{Bug: bug}, varySeed(seed, i)) })
+	}
+}
+
+func checkJournal(t *testing.T, flaw ordinary.Flaw, seed uint64) *journalOracle {
+	o := analyzeJournaled(t, flaw, seed)
+	for _, c := range o.listContradictions() {
+		t.Error(c)
+	}
+	t.Logf("outcome %s in %s; got %s: %s\n%s", o.end.Outcome, o.step.Step, o.report.Answer.State, o.report.Answer.Headline, o.Story)
+	return o
+}
+
+// analyzeJournaled writes the folder of a run, and reads it as raftdiag analyze does.
+func analyzeJournaled(t *testing.T, flaw ordinary.Flaw, seed uint64) *journalOracle {
+	run, err := ordinary.RunJournaled(flaw, seed)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var files []lab.File
+	for _, f := range run.Files {
+		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+	}
+	dir := writeLogs(t, strings.ReplaceAll(t.Name(), "/", "-"), files)
+
+	logs, err := diagnose.Open(t.Context(), []string{dir}, diagnose.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer logs.Close()
+
+	r, err := logs.Report(diagnose.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(r.Groups) != 1 || r.Groups[0].Stress == nil {
+		t.Fatalf("got %d groups, want one with the run", len(r.Groups))
+	}
+	return newJournalOracle(run, r, logs.Scenes(r, diagnose.Options{}))
+}
+
+// The oracle notices each kind of false statement about a run that has passed.
+func TestJournalOracle(t *testing.T) {
+	passed := analyzeJournaled(t, ordinary.Flaw{}, 1)
+	if !passed.isServing() {
+		t.Fatalf("writes do not succeed at the end of %s", passed.Story)
+	}
+	start := passed.Journal[0].Time.Format(time.RFC3339)
+
+	type answer = raftdiag.Answer
+	for class, g := range map[string]raftdiag.Group{
+		"running-called-down":  {Members: raftdiag.Members{{Name: "1", Status: raftdiag.MemberDown}}},
+		"majority-called-down": {Answer: &answer{Claim: &raftdiag.Claim{Kind: raftdiag.ClaimMajorityDown}}},
+		"crash-without-exit":   {Accounts: &raftdiag.Accounts{Members: []raftdiag.MemberAccount{{Name: "1", Standing: raftdiag.StandingCrashed}}}},
+		"down-while-serving":   {Answer: &answer{State: raftdiag.Down, Scope: raftdiag.ClusterScope}},
+		"pass-is-not-ok":       {Answer: &answer{State: raftdiag.Recovered}},
+		"outage-has-successes": {Episodes: []raftdiag.Episode{{Impact: raftdiag.Blocked, Start: &start}}},
+		"wrong-run":            {Stress: &raftdiag.StressRun{Step: "steady"}},
+		"wrong-quote":          {Answer: &answer{Proof: []raftdiag.Quote{{Source: "node1.log", Line: 50, Time: start}}}},
+	} {
+		g.Answer, g.Stress = cmp.Or(g.Answer, &answer{State: raftdiag.Fine}), cmp.Or(g.Stress, passed.group.Stress)
+		r := &raftdiag.Report{Answer: g.Answer, Groups: []raftdiag.Group{g}}
+
+		found := newJournalOracle(passed.JournaledRun, r, nil).listContradictions()
+		if !slices.ContainsFunc(found, func(c string) bool { return strings.HasPrefix(c, class) }) {
+			t.Errorf("got %q, want %s", found, class)
+		}
+	}
+}

@@ -1,0 +1,122 @@
+package lab_test
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/lab"
+)
+
+// A span opens where something is owed, whichever statements show that, and closes when that is no longer so.
+func TestSpans(t *testing.T) {
+	failShare := func(failed, served int) func(*script) {
+		return func(s *script) {
+			for range 8 {
+				s.fail(1, failed, "write wal: input/output error").serve(served)
+			}
+		}
+	}
+	sendSnapshots := func(s *script) {
+		for range 5 {
+			s.serve(4).serveBeside(1, func() {})
+			s.deliver(1, 3, "type=InstallSnapshot term=1 last_included_index=%d last_included_term=1", s.last)
+			s.deliver(3, 1, "type=InstallSnapshotReply term=1")
+			s.followers = []int{2, 3}
+		}
+		s.serve(4)
+	}
+	skipOneApply := func(rounds int) func(*script) {
+		return func(s *script) {
+			s.serve(4).serveBeside(1, func() {
+				s.append(3, s.last-1, 1)
+				s.log(3, "committed", "commit=%d", s.last)
+			})
+			s.followers = []int{2, 3}
+			s.idle(rounds)
+		}
+	}
+
+	noSuccess := []string{"proposal done"}
+	runScripts(t, []scriptCase{
+		{name: "share fails without logged successes", omitted: noSuccess, state: raftdiag.Impaired, says: "writes failed", play: failShare(2, 1)},
+		{name: "few fail without logged successes", omitted: noSuccess, state: raftdiag.Fine, play: failShare(1, 9)},
+		{name: "occasional snapshots", state: raftdiag.Fine, play: sendSnapshots},
+		{name: "occasional snapshots without rows", omitted: []string{"progress"}, state: raftdiag.Fine, play: sendSnapshots},
+		{name: "last entry is not applied", state: raftdiag.Impaired, says: "does not apply", rule: "no-apply", play: skipOneApply(50)},
+		{name: "last entry is not applied yet", state: raftdiag.Fine, play: skipOneApply(2)},
+	})
+}
+
+// A next index that was once too low keeps its entry in the violations, and blocks no later write.
+func TestOddValueIsNoOutage(t *testing.T) {
+	s := newScript().serve(4)
+	s.serveBeside(8, func() { s.log(1, "progress", "peer=3 match=4 next=3") })
+	s.followers = []int{2, 3}
+	s.append(3, 4, s.last-4)
+	s.log(1, "progress", "peer=3 match=%d next=%d", s.last, s.last+1)
+	s.serve(30).propose()
+
+	r := analyze(t, "odd-value", s.files())
+	if violations := listViolations(r); r.Answer.State == raftdiag.Down || len(violations) != 1 {
+		t.Errorf("got the violations %v, and:\n%s", violations, render(t, r, "screen"))
+	}
+}
+
+// withJournal returns the files of a script as those of a stress run. It has started some nodes, and its last step has failed. offset
+// is how far the zone of the logs is from the journal's.
+func (s *script) withJournal(started, ending string, offset time.Duration) []lab.File {
+	begin := time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC).Add(offset)
+	record := func(at time.Duration, fields string) string {
+		return fmt.Sprintf(`{%s,"time":%q}`+"\n", fields, begin.Add(at).Format(time.RFC3339Nano))
+	}
+
+	journal := record(0, `"schema":"raftdiag/stress/v1","what":"began","processes":["node1","node2","node3"]`) +
+		record(0, `"what":"step","step":"late-start"`) +
+		record(0, `"what":"started","processes":`+started) +
+		record(0, fmt.Sprintf(`"what":"write","ok":true,"since":%q`, begin.Format(time.RFC3339))) +
+		record(s.now, `"what":"ended","summary":"The step failed.",`+ending)
+	return append(s.files(), lab.File{Name: "journal.jsonl", Data: []byte(journal)})
+}
+
+// The leader sends its entries only to the node that is not started. Their loss is staged, and the missing appends to node 2 are not.
+func TestUnstartedNodeIsNotBlamed(t *testing.T) {
+	s := &script{followers: []int{2}}
+	s.start()
+	s.logs[3].Reset()
+	s.elect(1)
+	s.serve(4)
+	for range 40 {
+		s.propose()
+		s.now += scriptBeat
+		s.append(2, 4, 0)
+		s.log(1, "sending message", "peer=3 type=AppendEntries term=1 prev_log_index=0 prev_log_term=0 entries=%d commit=4", s.last)
+		s.log(1, "send failed", `peer=3 type=AppendEntries error="no route to host"`)
+	}
+
+	for _, offset := range []time.Duration{0, time.Hour} {
+		r := analyze(t, "unstarted", s.withJournal(`["node1","node2"]`, `"outcome":"no-writes"`, offset))
+		if a := r.Answer; a.State != raftdiag.Down || *cmp.Or(a.FailurePoint, new("")) != "no-broadcast" || slices.Contains(a.Nodes, "3") {
+			t.Errorf("with an offset of %s, want H1 for node 2:\n%s", offset, render(t, r, "screen"))
+		}
+	}
+}
+
+// Node 3 has only just started, and still refuses connections when the leader crashes.
+func TestStartedNodeIsNotDown(t *testing.T) {
+	s := &script{followers: []int{2}}
+	s.start()
+	s.elect(1)
+	for range 8 {
+		s.serve(1).log(1, "send failed", `peer=3 type=AppendEntries error="connect: connection refused"`)
+	}
+	s.logs[1].WriteString("panic: index out of range\n\ngoroutine 9 [running]:\nmain.send()\n\t/app/raft.go:40 +0x1d\n")
+
+	r := analyze(t, "just-started", s.withJournal(`["node1","node2","node3"]`, `"outcome":"exited","processes":["node1"],"line":1`, 0))
+	if a := r.Answer; a.State != raftdiag.Impaired || a.Members.StatusOf("3") == raftdiag.MemberDown || len(a.Deviations) == 0 {
+		t.Errorf("want only the panic of node 1:\n%s", render(t, r, "screen"))
+	}
+}
