@@ -34,3 +34,12 @@ func TestBriefLeadersAreNotNoLeader(t *testing.T) {
 		}
 	}
 }
+
+func TestExitThatLeavesNoMajorityIsDown(t *testing.T) {
+	for stopped, want := range []raftdiag.AnswerState{raftdiag.Impaired, raftdiag.Down} {
+		run := &raftdiag.StressRun{Outcome: raftdiag.StressExited, Nodes: make([]string, 3), Stopped: make([]string, stopped)}
+		if got := OfStress(&raftdiag.Group{Stress: run}).State; got != want {
+			t.Errorf("beside %d stopped nodes: got %s, want %s", stopped, got, want)
+		}
+	}
+}

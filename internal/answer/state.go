@@ -15,7 +15,7 @@ func (s *Source) StateOfGroup(g *raftdiag.Group) raftdiag.AnswerState {
 	showsWork := deref(g.Accounts).Writes.Newest != raftdiag.WriteNotShown
 
 	switch main := MainEpisode(g); {
-	case open == raftdiag.Down, deref(g.Stress).Outcome == raftdiag.StressNoWrites:
+	case open == raftdiag.Down, g.Stress != nil && stateOfRun(g.Stress) == raftdiag.Down:
 		return raftdiag.Down
 	case open == raftdiag.Impaired, g.Stress != nil:
 		return raftdiag.Impaired

@@ -2,6 +2,7 @@ package answer
 
 import (
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/majority"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
@@ -15,6 +16,10 @@ func stateOfRun(run *raftdiag.StressRun) raftdiag.AnswerState {
 		return raftdiag.Open
 	case raftdiag.StressNoWrites:
 		return raftdiag.Down
+	case raftdiag.StressExited:
+		if running := len(run.Nodes) - len(run.Stopped) - 1; !majority.Reached(running, len(run.Nodes)) {
+			return raftdiag.Down
+		}
 	}
 	return raftdiag.Impaired
 }
