@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -118,5 +119,8 @@ func TestStartedNodeIsNotDown(t *testing.T) {
 	r := analyze(t, "just-started", s.withJournal(`["node1","node2","node3"]`, `"outcome":"exited","processes":["node1"],"line":1`, 0))
 	if a := r.Answer; a.State != raftdiag.Impaired || a.Members.StatusOf("3") == raftdiag.MemberDown || len(a.Deviations) == 0 {
 		t.Errorf("want only the panic of node 1:\n%s", render(t, r, "screen"))
+	}
+	if strings.Contains(r.Answer.Detail, "continues") {
+		t.Errorf("no commit follows the panic, but: %s", r.Answer.Detail)
 	}
 }

@@ -228,7 +228,13 @@ func (in *input) findDownNode(n raftdiag.NodeID) []*span {
 		return nil
 	}
 	found := []cause{{causes.NodeDown, []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
-	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum continues without it", n)))
+
+	// The logs may end before the others have elected a leader, or have had anything to commit.
+	rest := "the other voters are enough for a quorum"
+	if in.findCommitSince(by).OK() {
+		rest = "a quorum continues without it"
+	}
+	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and %s", n, rest)))
 }
 
 // mayHaveLeft reports whether a node that has shut down may have been removed before the leader's log begins: no logged configuration
