@@ -634,7 +634,8 @@ func (v *Violation) Verdict() RunVerdict {
 // stallsOnlyMembers reports whether e shows that the explaining deviation cost no write. Of those in the calls into a library, only a
 // lost message is confined to the members that miss it.
 func (r *Replay) stallsOnlyMembers(e Episode) bool {
-	return e.Impact == NoImpact && (r.Contract == "" || e.IsOngoing() && e.MemberPoint != "" && r.Deviations[0].Loss != nil)
+	isOfLostMessage := e.IsOngoing() && e.MemberPoint != "" && r.Deviations[0].Loss != nil
+	return e.Impact == NoImpact && (r.Contract == "" || isOfLostMessage)
 }
 
 // Rank returns the worst verdict of the group's breaches, violations and episodes, or Healthy if it

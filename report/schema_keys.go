@@ -107,8 +107,9 @@ var docs = map[string]string{
 	"HypothesisRow.mark":          "shown: the step works; broken: writes stop here; undecided: the lines do not tell; not_reached: writes stop before it",
 	"HypothesisRow.counts":        "what decides the row, as a fragment of a sentence",
 	"HypothesisRow.count":         "messages sent (H1, H2) or received (H3), voters that acknowledged (H4), or the commit index (H5); absent where not counted",
-	"HypothesisRow.inapplicable":  "set in all five rows if the finding is not a stall, as with a crash or a broken invariant; they are then undecided",
-	"HypothesisRow.total":         "what count is out of; absent where not counted",
+	"HypothesisRow.inapplicable": "set in all five rows if the finding is not a stall, as with a crash or a broken invariant; " +
+		"they are then undecided",
+	"HypothesisRow.total": "what count is out of; absent where not counted",
 
 	"Report.answer": "the answer of the worst affected group; null if no input yielded a Raft event",
 	"Group.test":    "the Go test that failed, where these are its logs; else absent",

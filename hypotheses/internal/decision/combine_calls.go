@@ -91,7 +91,9 @@ func (s callStaging) Expects(e *raftdiag.Episode, _ bool) bool {
 	case isOfStoppedMember(e, s.stopped): // no message to a stopped node is lost
 		return true
 	}
-	return s.test == raftdiag.TestFailed && (!e.IsOngoing() || isOnlySlow(*e, s.followed) || e.IsTentative && s.hidesTransport)
+
+	isMerelyWaiting := isOnlySlow(*e, s.followed) || e.IsTentative && s.hidesTransport
+	return s.test == raftdiag.TestFailed && (!e.IsOngoing() || isMerelyWaiting)
 }
 
 // isOfStoppedMember reports whether e is only about replication to one of the stopped nodes.

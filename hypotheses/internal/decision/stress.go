@@ -70,7 +70,9 @@ func AdmitClaims(j *check.Journal, claims []*check.Result) []*check.Result {
 // showsWhyRunFailed reports whether the logs of a stress run have a breach or an incident that fits its outcome.
 func showsWhyRunFailed(g *raftdiag.Group) bool {
 	isUnsafe := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe })
-	return isUnsafe || answer.FailsAudit(g) && fitsBreach(g) || len(g.Episodes) > 0 || generic.Deref(g.Answer).Cause != nil
+	hasFittingBreach := answer.FailsAudit(g) && fitsBreach(g)
+	hasIncident := len(g.Episodes) > 0 || generic.Deref(g.Answer).Cause != nil
+	return isUnsafe || hasFittingBreach || hasIncident
 }
 
 // saysLessThanJournal reports whether an answer is milder than what the clients have seen. The judge of a server's logs does not know

@@ -45,7 +45,8 @@ type runner struct {
 }
 
 // SimulateStress runs a cluster of voters through the steps of a plan, up to the first that fails. It ignores the writes, the scenario,
-// the mutation and the duration of c, whose faults must neither stop nodes nor end. The last record has no Line, since no log is printed yet.
+// the mutation and the duration of c, whose faults must neither stop nodes nor end.
+// The last record has no Line, since no log is printed yet.
 func SimulateStress(c Config, plan StressPlan) (*Run, []journal.Record) {
 	c.HasService, c.Logging.ClockOffsets = true, nil // all processes are on one machine
 	r := &runner{simulation: newStoppedCluster(c), plan: plan, writers: 1, readBack: map[int]bool{}, machines: map[NodeID]map[WriteID]bool{}}

@@ -79,7 +79,8 @@ func readHead(path string) ([]byte, error) {
 // ownRecord matches a part of a record that other programs do not write.
 var ownRecord = regexp.MustCompile(`"schema":"` + schemaFamily + `|"what":"[a-z-]+","(?:processes|step|outcome)":`)
 
-// isDamaged reports whether a file without a header is a journal all the same. A full disk or a power loss leaves its first bytes, or zeros.
+// isDamaged reports whether a file without a header is a journal all the same.
+// A full disk or a power loss leaves its first bytes, or zeros.
 func isDamaged(head []byte) bool {
 	return bytes.HasPrefix([]byte(`{"schema":"`+schemaFamily), bytes.TrimRight(head, "\x00\n")) || ownRecord.Match(head)
 }

@@ -188,6 +188,7 @@ func (x incident) describe() raftdiag.Episode {
 	}
 
 	e := check.NewEpisode(&r)
-	e.Span = &raftdiag.AccountSpan{Account: s.account, State: s.state(), Nodes: formatIDs(slices.Compact(slices.Sorted(slices.Values(s.Nodes))))}
+	nodes := slices.Compact(slices.Sorted(slices.Values(s.Nodes)))
+	e.Span = &raftdiag.AccountSpan{Account: s.account, State: s.state(), Nodes: formatIDs(nodes)}
 	return withExplanation(e, s.in, explain(x.symptom()))
 }
