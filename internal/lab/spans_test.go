@@ -44,6 +44,11 @@ func TestSpans(t *testing.T) {
 	noSuccess := []string{"proposal done"}
 	runScripts(t, []scriptCase{
 		{name: "share fails without logged successes", omitted: noSuccess, state: raftdiag.Impaired, says: "writes failed", play: failShare(2, 1)},
+		{name: "share fails from the start", state: raftdiag.Impaired, says: "Since 08:00:00", play: func(s *script) {
+			for range 3 {
+				failShare(2, 1)(s)
+			}
+		}},
 		{name: "few fail without logged successes", omitted: noSuccess, state: raftdiag.Fine, play: failShare(1, 9)},
 		{name: "occasional snapshots", state: raftdiag.Fine, play: sendSnapshots},
 		{name: "occasional snapshots without rows", omitted: []string{"progress"}, state: raftdiag.Fine, play: sendSnapshots},

@@ -79,7 +79,7 @@ func (j *Judge) findFailingShare() *overdue {
 	}
 
 	d := &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedSuccess, nodes: nodesOf(lost),
-		lines: []mark{{lost[0], ""}, {lost[len(lost)-1], ""}},
+		lines: []mark{{j.findFirstFailure(ten, lost[0]), ""}, {lost[len(lost)-1], ""}},
 		says:  fmt.Sprintf("%d of the last %d writes failed, although leader %s commits entries", len(lost), total, ten.Leader)}
 	if len(withOutcome(results, raftdiag.WriteOverdue)) > 0 {
 		d.says = fmt.Sprintf("%d of the last %d writes did not succeed, although leader %s commits entries", len(lost), total, ten.Leader)
@@ -89,6 +89,18 @@ func (j *Judge) findFailingShare() *overdue {
 		d.says = fmt.Sprintf("no line shows a success for %d of the last %d writes", len(lost), total)
 	}
 	return d
+}
+
+// findFirstFailure returns where the failures under a leader began that lead up to a given one. The share counts only the newest.
+// A grace without any separates two incidents.
+func (j *Judge) findFirstFailure(ten *timeline.Tenure, first timeline.Proof) timeline.Proof {
+	failed := withOutcome(j.listResultsAfter(ten.Lane.Proof(ten.Begin)), raftdiag.WriteFailed)
+	for _, p := range slices.Backward(failed) {
+		if j.isBefore(p, first) && j.align(first)-j.align(p) < j.grace {
+			first = p
+		}
+	}
+	return first
 }
 
 // wasCutOff reports whether a leader has missed the responses of a follower at some time since a position.
