@@ -29,7 +29,7 @@ func DropRisks(r *raftdiag.Report) {
 func SetVerdict(r *raftdiag.Report) { decision.SetReportVerdict(r, 0) }
 
 // AddStress gives r the outcome of the run of raftdiag stress that wrote its logs. Call it before [Decide]. It does nothing if r was
-// judged with [Options.Stress], which is better: otherwise, only the faults that a line states can be told from the staged ones.
+// judged with [Options.Stress], which is better: otherwise, an incident that began during a staged fault may be left out.
 func AddStress(r *raftdiag.Report, run *raftdiag.StressRun) { decision.AddStress(r, run) }
 
 // MergeVerdict is for a report that combines others. It gives all the verdict, the summary and the system of part, if that

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
@@ -48,4 +49,9 @@ func (j Journal) Correct(table raftdiag.Members) raftdiag.Members {
 // about staged faults, so it takes a cause that stopping a node cannot have.
 func (j Journal) Admits(cause string, kind raftdiag.CauseKind) bool {
 	return j.EndsInStall() && kind == raftdiag.StatedCause && !causes.Has(cause, causes.IsInjectable)
+}
+
+// AdmitsStated is Admits for the first cause of an episode of g.
+func (j Journal) AdmitsStated(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	return e.IsOngoing() && len(e.Causes) > 0 && j.Admits(e.Causes[0].Name, answer.KindOf(g, e, &e.Causes[0]))
 }

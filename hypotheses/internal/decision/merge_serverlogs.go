@@ -30,10 +30,6 @@ func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serv
 
 	judged := len(groups)
 	for _, j := range results {
-		if o.Journal != nil {
-			j.Group, j.End.Claim.Episode = admitStated(o.Journal, j.Group), nil
-		}
-
 		j.Group.Verdict = j.Group.Rank()
 		g := j.Group
 		if hasMessages && g.Verdict == raftdiag.Healthy {

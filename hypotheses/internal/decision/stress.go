@@ -13,7 +13,7 @@ import (
 )
 
 // raftdiag stress kills and pauses nodes on purpose, and its clients have seen whether the cluster recovered. The accounts take its
-// journal as an input. This file has the rest: servers' own logs, and the answer if the logs show less than the clients have seen.
+// journal as an input. This file has the rest: the claims about servers, and the answer if the logs show less than the clients have seen.
 
 // SetStress gives a run to the worst group of its report.
 func SetStress(r *raftdiag.Report, run *raftdiag.StressRun) {
@@ -32,32 +32,6 @@ func SetStress(r *raftdiag.Report, run *raftdiag.StressRun) {
 
 	SetVerdict(g)
 	SetReportVerdict(r, 0)
-}
-
-// AddStress is SetStress for a report that may have been judged without the run's journal. Its groups then count as servers' logs.
-func AddStress(r *raftdiag.Report, run *raftdiag.StressRun) {
-	if slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Stress != nil }) {
-		return
-	}
-
-	for i, g := range r.Groups {
-		r.Groups[i] = admitStated(&check.Journal{StressRun: run}, g)
-	}
-	SetStress(r, run)
-}
-
-// admitStated returns what counts of a group whose judge does not know the journal.
-func admitStated(j *check.Journal, g raftdiag.Group) raftdiag.Group {
-	if g.Short() {
-		return g
-	}
-
-	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, func(e raftdiag.Episode) bool {
-		return e.IsOngoing() && len(e.Causes) > 0 && j.Admits(e.Causes[0].Name, answer.KindOf(&g, &e, &e.Causes[0]))
-	}))
-	g.Members, g.History, g.Latency, g.BadGuess = j.Correct(g.Members), nil, nil, ""
-	sumUpAgain(&g, "no fault apart from those that were staged", "confirmed only while a fault was staged")
-	return g
 }
 
 // AdmitClaims returns those claims about the end of servers' logs that can be why a run failed.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
@@ -63,11 +64,43 @@ func TestClaimsOfServersUnderStress(t *testing.T) {
 		s := newStaging(c.outcome)
 		j := &check.Journal{StressRun: s.run}
 		claim := check.NewClaim(check.LogEnd, raftdiag.Answer{Cause: &c.cause, CauseKind: c.kind, Until: c.until})
-		s.group.Episodes = []raftdiag.Episode{{End: c.until, Causes: claim.Causes}, {}}
+		all := []raftdiag.Episode{{End: c.until, Causes: claim.Causes}, {}}
 
-		claims, episodes := AdmitClaims(j, []*check.Result{claim}), admitStated(j, *s.group).Episodes
+		claims := AdmitClaims(j, []*check.Result{claim})
+		episodes := generic.Filter(all, func(e raftdiag.Episode) bool { return j.AdmitsStated(s.group, &e) })
 		if len(claims) != c.want || len(episodes) != c.want {
 			t.Errorf("%s: got %d claims and %d episodes, want %d of each", name, len(claims), len(episodes), c.want)
+		}
+	}
+}
+
+// A program that was written for 0.11 judges the logs first, and adds the run afterwards.
+func TestAddStressKeepsWhatRunningNodesOwe(t *testing.T) {
+	owedBy := func(node string) raftdiag.Episode {
+		return raftdiag.Episode{Span: &raftdiag.AccountSpan{Nodes: []string{node}}}
+	}
+	ended, ofStoppedLeader, withCause := owedBy("2"), owedBy("2"), owedBy("3")
+	ended.End, ofStoppedLeader.Leader, withCause.Causes = new(""), new("3"), []raftdiag.Cause{{Name: causes.Partition, Nodes: []string{"2"}}}
+
+	for name, c := range map[string]struct {
+		outcome raftdiag.StressOutcome
+		episode raftdiag.Episode
+		want    int
+	}{
+		"a running node":            {raftdiag.StressBehind, owedBy("2"), 1},
+		"a cause on a running node": {raftdiag.StressNoWrites, withCause, 1},
+		"a stopped node":            {raftdiag.StressBehind, owedBy("3"), 0},
+		"a stopped leader":          {raftdiag.StressNoWrites, ofStoppedLeader, 0},
+		"an ended incident":         {raftdiag.StressNoWrites, ended, 0},
+		"a run that passed":         {raftdiag.StressPassed, owedBy("2"), 0},
+		"a server's errors":         {raftdiag.StressNoWrites, raftdiag.Episode{}, 0},
+	} {
+		s := newStaging(c.outcome)
+		s.group.Episodes = []raftdiag.Episode{c.episode}
+		r := &raftdiag.Report{Groups: []raftdiag.Group{*s.group}}
+
+		if AddStress(r, s.run); len(r.Groups[0].Episodes) != c.want {
+			t.Errorf("%s: got %d episodes, want %d", name, len(r.Groups[0].Episodes), c.want)
 		}
 	}
 }

@@ -58,7 +58,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 	}
 
 	switch {
-	case claim.State == raftdiag.Fine:
+	case claim.State == raftdiag.Fine, r.Options.Journal != nil: // staged incidents get no episode, and so have no number
 	case end.First != nil && !isJoined:
 		claim.Episode = new(n + 1)
 	case end.First != nil:
@@ -75,7 +75,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 					Evidence: c.Evidence, Remedy: c.Remedy})
 			}
 		}
-		g.Episodes = append(g.Episodes, r.buildEpisode(t, &outcomes[i]))
+		r.addUnlessStaged(g, r.buildEpisode(t, &outcomes[i]))
 	}
 
 	if !end.IsSettled && !isJoined {
@@ -85,7 +85,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 		if end.First != nil {
 			causes = end.Causes
 		}
-		g.Episodes = append(g.Episodes, r.describeOutcome(end.First, &last, end.Says, causes))
+		r.addUnlessStaged(g, r.describeOutcome(end.First, &last, end.Says, causes))
 	}
 
 	if len(g.Episodes) > 0 {
@@ -98,6 +98,13 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 		}
 	}
 	return end.Result
+}
+
+// addUnlessStaged adds an episode to g, unless a stress run accounts for it.
+func (r *groupBuilder) addUnlessStaged(g *raftdiag.Group, e raftdiag.Episode) {
+	if j := r.Options.Journal; j == nil || j.AdmitsStated(g, &e) {
+		g.Episodes = append(g.Episodes, e)
+	}
 }
 
 // isFirstStartAfter reports whether names is a single member whose log begins after at, with an empty Raft log.

@@ -168,7 +168,9 @@ func (r *groupBuilder) buildGroup(name string) Result {
 	end := r.addEpisodes(g)
 	r.withdrawMembers(g, &end.Claim.Answer)
 	r.withdrawPeers(g, &end.Claim.Answer)
-	g.History = r.listHistory(g)
+	if r.Options.Journal == nil { // otherwise it would list the staged faults
+		g.History = r.listHistory(g)
+	}
 	g.Notes = append(g.Notes, r.noteTwoLeaders(name)...)
 	if len(g.Episodes) > 0 {
 		g.Notes = append(g.Notes, r.noteCampaigner(name)...)
