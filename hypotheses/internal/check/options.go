@@ -63,7 +63,16 @@ const (
 
 // A Staging is what a trace records of the faults that its test has staged.
 type Staging interface {
-	// Expects reports whether those faults account for a span, which is given as an episode without explanation. hasOwnError says
-	// that its sends fail with an error that no missing peer causes.
-	Expects(e *raftdiag.Episode, hasOwnError bool) bool
+	// Expects reports whether those faults account for a span, which is given as an episode without explanation.
+	Expects(*raftdiag.Episode, Origin) bool
 }
+
+// An Origin says what can give the lines of a span.
+type Origin uint8
+
+// The origins.
+const (
+	MayBeStaged Origin = iota // stopped nodes, cut links or a busy machine
+	OwnStep                   // only a running node that leaves out a step
+	OwnError                  // its sends fail with an error that no missing peer causes
+)

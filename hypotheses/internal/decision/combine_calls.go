@@ -84,7 +84,7 @@ func (ev *Evidence) StagingOfCalls() check.Staging {
 	return callStaging{ev.Options.Test, ev.Calls.Gap != nil, hidesTransport, ev.Facts.Stopped, ev.Followed}
 }
 
-func (s callStaging) Expects(e *raftdiag.Episode, _ bool) bool {
+func (s callStaging) Expects(e *raftdiag.Episode, origin check.Origin) bool {
 	switch {
 	case s.test == raftdiag.TestPassed, s.isCut: // the test injected it, or its end is missing
 		return true
@@ -92,8 +92,10 @@ func (s callStaging) Expects(e *raftdiag.Episode, _ bool) bool {
 		return true
 	}
 
-	isMerelyWaiting := isOnlySlow(*e, s.followed) || e.IsTentative && s.hidesTransport
-	return s.test == raftdiag.TestFailed && (!e.IsOngoing() || isMerelyWaiting)
+	// A test cuts off a minority on purpose, and a busy machine slows any node. That holds unless a probe has seen the program lose messages.
+	isOfMinority := e.Impact == raftdiag.NoImpact && origin == check.MayBeStaged && len(s.followed.Losses) == 0
+	isMerelyWaiting := isInFlight(e, s.followed) || e.IsTentative && s.hidesTransport
+	return s.test == raftdiag.TestFailed && (!e.IsOngoing() || isOfMinority || isMerelyWaiting)
 }
 
 // isOfStoppedMember reports whether e is only about replication to one of the stopped nodes.

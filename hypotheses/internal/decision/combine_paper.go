@@ -79,11 +79,11 @@ func StagingOfPaper(paper *replay.Result, o check.Options) check.Staging {
 	return paperStaging{paper.Ending, paper.IsExplained(), o.HidesCommits}
 }
 
-func (s paperStaging) Expects(e *raftdiag.Episode, hasOwnError bool) bool {
+func (s paperStaging) Expects(e *raftdiag.Episode, origin check.Origin) bool {
 	switch {
 	case s.isExplained, !e.IsOngoing():
 		return true
-	case hasOwnError, isOutsideRaft(*e):
+	case origin == check.OwnError, isOutsideRaft(*e):
 		return false
 	case e.Impact == raftdiag.NoImpact, s.ending.HasHealed(e), s.ending.IsInjected(e), s.ending.NeedsElection(e):
 		return true

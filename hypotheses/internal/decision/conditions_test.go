@@ -162,10 +162,10 @@ var steps = map[string]step{
 
 	"hasFailed": func(s *scene) any { return s.Run.hasFailed(s.Group.Episodes) },
 	"callsExpect": func(s *scene) any {
-		return callStaging{test: s.Run.Test, isCut: s.Run.IsCut}.Expects(s.episode(), false)
+		return callStaging{test: s.Run.Test, isCut: s.Run.IsCut}.Expects(s.episode(), check.OwnStep)
 	},
 	"isOfStoppedMember": func(s *scene) any { return isOfStoppedMember(s.episode(), s.Calls.Stopped) },
-	"isOnlySlow":        func(s *scene) any { return isOnlySlow(*s.episode(), s.Evidence.Followed) },
+	"isInFlight":        func(s *scene) any { return isInFlight(s.episode(), s.Evidence.Followed) },
 	"Combine":           func(s *scene) any { return Combine(&s.Evidence) },
 	"newGroup":          func(s *scene) any { return s.Evidence.newGroup(s.Evidence.Logs) },
 	"rankCalls": func(s *scene) any {
@@ -186,7 +186,8 @@ var steps = map[string]step{
 	"relateToTest":     edits(relateToTest),
 	"areBreachesAside": func(s *scene) any { return areBreachesAside(&s.Group, s.Group.TestRun.Failure) },
 	"paperExpects": func(s *scene) any {
-		return paperStaging{s.Ending, s.Group.Replay.IsExplained(), s.Evidence.Options.HidesCommits}.Expects(s.episode(), s.HasFailed)
+		origin := map[bool]check.Origin{true: check.OwnError}[s.HasFailed]
+		return paperStaging{s.Ending, s.Group.Replay.IsExplained(), s.Evidence.Options.HidesCommits}.Expects(s.episode(), origin)
 	},
 	"isAboutViolation": func(s *scene) any {
 		v, _ := findSubject(&s.Group)

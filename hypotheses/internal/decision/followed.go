@@ -44,13 +44,9 @@ func addFollowed(g *raftdiag.Group, found follow.Findings, test raftdiag.TestOut
 	g.Replay.Deviations = mergeFollowed(g.Replay.Deviations, added)
 }
 
-// isOnlySlow reports whether an episode is what any test shows on a busy machine: slow Readys that block no write, or a
-// write whose messages are in flight at the failure. Open work is still listed with its age.
-func isOnlySlow(e raftdiag.Episode, found follow.Findings) bool {
-	if len(e.Followers) == 0 {
-		return e.Impact == raftdiag.NoImpact && len(e.Causes) == 1 && e.Causes[0].Name == causes.SlowDisk
-	}
-
+// isInFlight reports whether all messages that the write of an episode waits for are under way at the failure, as in any test on a busy
+// machine. Open work is still listed with its age.
+func isInFlight(e *raftdiag.Episode, found follow.Findings) bool {
 	waiting := generic.Filter(e.Followers, func(f raftdiag.Place) bool { return !f.Leader && f.Status != "passed" })
 	inFlight := generic.Filter(waiting, func(f raftdiag.Place) bool {
 		return (f.Gate == "received" || f.Gate == "heard") && slices.Contains(found.UnderWay, f.Node)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 )
 
@@ -19,7 +20,6 @@ func TestBusyMachineIsNoFault(t *testing.T) {
 		episode
 		isDropped bool
 	}{
-		"slow Readys":                   {episode{Impact: raftdiag.NoImpact, Causes: cause("slow-disk")}, true},
 		"a disk that blocks writes":     {episode{Impact: raftdiag.Blocked, Causes: cause("slow-disk")}, false},
 		"a response in flight":          {episode{Followers: waitsAt("2", "heard")}, true},
 		"an overdue response":           {episode{Followers: waitsAt("3", "heard")}, false},
@@ -29,9 +29,26 @@ func TestBusyMachineIsNoFault(t *testing.T) {
 		"an overdue entry with a guess": {episode{Index: index, Causes: cause("unreachable"), FailurePoint: new("no-delivery")}, false},
 	} {
 		staging := callStaging{test: raftdiag.TestFailed, hidesTransport: true, followed: follow.Findings{UnderWay: []string{"2"}}}
-		isDropped := staging.Expects(&c.episode, false)
+		isDropped := staging.Expects(&c.episode, check.MayBeStaged)
 		if isDropped != c.isDropped {
 			t.Errorf("%s: dropped: %t", name, isDropped)
+		}
+	}
+}
+
+func TestFailedTestMayStageMembersFault(t *testing.T) {
+	for name, c := range map[string]struct {
+		origin     check.Origin
+		losses     []follow.Loss
+		isExpected bool
+	}{
+		"a member that is cut off, or has slow Readys": {check.MayBeStaged, nil, true},
+		"a member that leaves out a step":              {check.OwnStep, nil, false},
+		"a member whose messages the program loses":    {check.MayBeStaged, make([]follow.Loss, 1), false},
+	} {
+		staging := callStaging{test: raftdiag.TestFailed, followed: follow.Findings{Losses: c.losses}}
+		if got := staging.Expects(&raftdiag.Episode{Impact: raftdiag.NoImpact}, c.origin); got != c.isExpected {
+			t.Errorf("%s: expected: %t", name, got)
 		}
 	}
 }

@@ -39,16 +39,14 @@ func (in *input) readHistory() []*span {
 		return in.withDisturbances(in.periods[0], in.readAccounts())
 	}
 
-	// Going backwards tells whether a span that is open at the end of its period goes on in the next.
-	var spans, later []*span
+	// The newest come first, so that they lead a fault that lasts through several periods.
+	var spans []*span
 	for k, p := range slices.Backward(in.periods) {
-		var own []*span
-		for _, s := range in.window(p.begin, p.end).readAccounts() {
-			if k == len(in.periods)-1 || in.endWithPeriod(s, k, later) {
-				own = append(own, s)
-			}
+		w := in.window(p.begin, p.end)
+		if p.Recovered.OK() {
+			w.period = &in.periods[k]
 		}
-		spans, later = append(spans, in.withDisturbances(p, own)...), append(own, generic.Filter(later, (*span).IsOngoing)...)
+		spans = append(spans, in.withDisturbances(p, w.readAccounts())...)
 	}
 	return append(spans, in.readWholeLife()...)
 }
@@ -58,25 +56,17 @@ func (in *input) periodOf(at timeline.Proof) int {
 	return sort.Search(len(in.periods), func(k int) bool { return at.OK() && !in.periods[k].begin.Precedes(at) })
 }
 
-// endWithPeriod closes a span of period k, since every voter is in step again. It reports false if the span is none of that period.
-// later has the spans that follow it.
-func (in *input) endWithPeriod(s *span, k int, later []*span) bool {
-	p := in.periods[k]
-	if !s.IsOngoing() { // neighbours share their healthy traffic
-		return in.periodOf(s.At) == k+1
+// isOfPeriod reports whether a span opens in the period that is read. A doubt, or a span that opens after the recovery and is still open,
+// only says that the period's lines end too soon.
+func (in *input) isOfPeriod(s *span) bool {
+	p := in.period
+	switch {
+	case p == nil:
+		return true
+	case !s.IsOngoing():
+		return &in.life.periods[in.life.periodOf(s.At)-1] == p
 	}
-
-	// A fault that lets voters respond, such as a slow disk, goes on.
-	for _, o := range later {
-		if s.fault() != "" && o.fault() == s.fault() && slices.Equal(o.Nodes, s.Nodes) && !p.end.Precedes(o.At) {
-			o.From, o.At = s.From, s.At
-			return false
-		}
-	}
-
-	// A doubt, or a span that opens after the recovery, only says that the period ends too soon.
-	s.To = momentAt(p.Recovered)
-	return s.State != check.Open && s.At.OK() && !in.timeline.CutAt(p.Recovered, 0).Precedes(s.At)
+	return s.State != check.Open && s.At.OK() && !in.life.timeline.CutAt(p.Recovered, 0).Precedes(s.At)
 }
 
 // withDisturbances returns the spans of a period together with those of its disturbances, the one that says more first.
@@ -137,7 +127,7 @@ func (in *input) readDisturbance(p period, d timeline.Disturbance) *span {
 	s := spans[k]
 	s.To = momentAt(d.To)
 	s.recalled = explainAt(incident{s}.symptom(), moment)
-	s.At, s.entries, s.vacancies = in.inLife(s.At), nil, nil
+	s.At, s.entries, s.vacancies, s.absences = in.inLife(s.At), nil, nil, nil
 
 	if d.Node != 0 {
 		s.Says = fmt.Sprintf("node %s did not keep up with the leader for %s", d.Node, describeLength(d))

@@ -64,10 +64,9 @@ func (s *span) confirmBlocked(h *catalogue.Hypothesis, proof []raftdiag.Quote) {
 
 // listBlockedByViolations returns a span for each impossible state that blocks a step. No patience applies, since waiting cannot help.
 func (in *input) listBlockedByViolations() (spans []*span) {
-
 	for _, v := range in.violations {
 		h := blockedPoints[v.Name]
-		if h == nil || slices.ContainsFunc(in.listStuckEntries(), func(s *span) bool { return v.isOfLeader(s.Stall) }) {
+		if h == nil || slices.ContainsFunc(in.listStalledEntries(), func(c *stalledEntry) bool { return v.isOfLeader(c.Stall) }) {
 			continue
 		}
 
@@ -91,7 +90,7 @@ func (in *input) followBlockedEntry(v *violation) *span {
 			continue
 		}
 		if stall, ok := ten.Waiting(); ok && v.isOfLeader(&stall) {
-			return in.judgeStall(&stall)
+			return in.follow(&stall).newConfirmedSpan()
 		}
 	}
 	return nil
@@ -135,15 +134,4 @@ func (in *input) suspectViolation(v *violation) *span {
 	s.isBreach = true
 	s.SuspectAny(catalogue.Points, v.Evidence, ask)
 	return s
-}
-
-// findUnstored returns the impossible state for which a node applies nothing, or nil. The followers' copies commit an entry, but
-// raft-rs hands out only those that it counts as persisted. Neither the disk nor the state machine is then slow.
-func (in *input) findUnstored(l *timeline.Lane) *violation {
-	for _, v := range in.violations {
-		if blockedPoints[v.Name] == catalogue.NoCommitAdvance && v.Term <= l.Term() {
-			return v
-		}
-	}
-	return nil
 }

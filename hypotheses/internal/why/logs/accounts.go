@@ -40,14 +40,17 @@ func (in *input) readAccounts() []*span {
 	if in == in.life {
 		spans = append(spans, in.readWholeLife()...)
 	}
-	return append(spans, in.enter(raftdiag.WritesAccount, in.listUncovered(spans))...)
+	if in.period != nil { // the next period shows what became of the work that is left
+		return spans
+	}
+	return append(spans, in.enter(raftdiag.WritesAccount, in.findUncovered(spans))...)
 }
 
 // readOutages returns the spans of writes and of leadership. Elections that begin while an entry is stuck are its consequence, and
 // clients fail for either.
 func (in *input) readOutages() []*span {
 	return slices.Concat(
-		in.accountForEntries(),
+		in.enter(raftdiag.WritesAccount, in.accountForEntries()),
 		in.enter(raftdiag.LeadershipAccount, in.accountForLeadership()),
 		in.enter(raftdiag.WritesAccount, in.accountForClients()),
 	)
@@ -56,29 +59,31 @@ func (in *input) readOutages() []*span {
 // readWholeLife returns the spans that no part of a life can show. The reply to a client may come much later, and an impossible state
 // may be the cause of anything after it.
 func (in *input) readWholeLife() []*span {
-	spans := slices.Concat(in.listUnapplied(), in.listBlockedByViolations(), in.listResults())
+	spans := slices.Concat(in.listUnapplied(), in.listBlockedByViolations(), in.listResults(), in.findLostCommits(), in.findUnnamedGroups())
 	for _, v := range in.suspected {
 		spans = append(spans, in.suspectViolation(v))
 	}
 	return in.enter(raftdiag.WritesAccount, spans)
 }
 
-// enter completes the new spans of an account.
+// enter completes the new spans of an account, and returns those that open in its period. Neighbouring periods share their healthy traffic.
 func (in *input) enter(account raftdiag.Account, spans []*span) []*span {
+	spans = generic.Filter(spans, in.isOfPeriod)
+
 	for _, s := range spans {
 		s.account = account
 		if what := generic.Deref(s.Overdue).What; what == raftdiag.OwedLeader || what == raftdiag.OwedSteadyLeader {
 			s.account = raftdiag.LeadershipAccount
 		}
 
-		// One wrong guess at a term or a recipient would give the same lines.
-		isLogged := func(q raftdiag.Quote) bool { return !s.in.isInferred(q) }
-		if h := s.Point(); h != nil && !slices.ContainsFunc(s.Finding(h).Proof, isLogged) {
+		if h := s.Point(); h != nil && s.in.areAllInferred(s.Finding(h).Proof) {
 			s.Lower(askExact, "the details that these lines omit")
 		}
-
 		if !s.affectsWrites() && s.Overdue == nil {
 			s.Served = lineOf(in.life.findCommitSince(in.inLife(s.At)))
+		}
+		if p := in.period; p != nil && s.IsOngoing() {
+			s.To, s.closedBy = momentAt(p.Recovered), p
 		}
 	}
 	return spans

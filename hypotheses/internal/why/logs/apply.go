@@ -14,89 +14,108 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findApplyStall looks for an applied index that stays behind commit.
-func (in *input) findApplyStall(l *timeline.Lane) []*span {
+// An applyStall is a node's applied index that stays behind its commit index.
+type applyStall struct {
+	timeline.ApplyStall
+	lane     *timeline.Lane
+	repeated timeline.Proof // a Ready that has the same entries as the one before, if storage seems to lack them
+}
+
+func (in *input) findUnapplied(l *timeline.Lane) (applyStall, bool) {
 	if in.isTrace() && in.shows.HidesApplies() {
-		return nil
+		return applyStall{}, false
 	}
 
-	a, ok := l.ApplyStall(in.patience)
+	stall, ok := l.ApplyStall(in.patience)
 	if !ok {
-		a, ok = in.timeline.Unapplied(l, in.patience)
-	}
-	if !ok {
-		return in.findSkippedEntries(l)
+		stall, ok = in.timeline.Unapplied(l, in.patience)
 	}
 
-	found := in.applyStallCause(l, &a)
-	if v := in.findUnstored(l); v != nil && a.Open && found.name != causes.ReadyNotDrained {
-		found = cause{v.Name, []raftdiag.NodeID{v.At.Lane.Node}, v.Summary, v.Evidence}
+	a := applyStall{ApplyStall: stall, lane: l}
+	if ok && a.Open && a.Unstored.OK() {
+		if again, isRepeated := l.RepeatsReady(in.patience, a.CommitBy.I, a.To); isRepeated { // so they were never handed to the disk
+			a.repeated, a.Unstored = again, timeline.Proof{}
+		}
+	}
+	return a, ok
+}
+
+// findApplyStalls returns a span for each apply stall that has ended, and one for all nodes whose stall goes on.
+func (in *input) findApplyStalls() (spans []*span) {
+	var open []applyStall
+	var applying []*timeline.Lane
+	for _, l := range in.timeline.Lanes {
+		switch a, ok := in.findUnapplied(l); {
+		case !ok:
+			spans, applying = append(spans, in.findSkippedEntries(l)...), append(applying, l)
+		case a.Open:
+			open = append(open, a)
+		default:
+			spans = append(spans, in.newApplySpan([]applyStall{a}))
+		}
 	}
 
-	role, _ := l.RoleAt(a.CommitBy.I + 1)
-
-	state := check.Down
-	var end check.Moment
-	if !a.Open {
-		state = check.Delayed
-		end = momentAt(l.Proof(a.To))
+	if len(open) > 0 {
+		spans = slices.Insert(spans, 0, in.newApplySpan(open))
 	}
+	return append(spans, in.findWaitingClients(applying)...)
+}
 
-	isDiskDelay := a.Unstored.OK() && (a.Moving || !a.Open)
-	if !in.blocksWrites(l, a, role.Role) || isDiskDelay {
-		r := in.newDegraded(a.CommitBy, []cause{found}, found.summary)
-		r.To = end
-		r.Assumes = a.Assumes
+// newApplySpan returns the span of some apply stalls. One for which clients wait gives its times.
+func (in *input) newApplySpan(stalls []applyStall) *span {
+	k := slices.IndexFunc(stalls, in.blocksWrites)
+	a := stalls[max(k, 0)]
+	role, _ := a.lane.RoleAt(a.CommitBy.I + 1)
+
+	var r *span
+	if k < 0 {
+		r = in.newDegraded(a.CommitBy, nil, a.describe())
 		if !a.Unstored.OK() {
 			r.stopMember(timeline.Applied, role.Lead)
 		}
-		return one(r)
+	} else {
+		r = in.newSpan(check.Down, a.CommitBy, role.Term, a.describe())
+		r.Index = new(uint64(a.Applied) + 1)
+		r.setLeader(role.Lead)
+		in.confirm(r, catalogue.ApplyStalled)
 	}
 
-	r := in.newSpan(state, a.CommitBy, role.Term, found.summary, found)
-	r.To = end
-	r.Index = new(uint64(a.Applied) + 1)
-	r.Assumes = a.Assumes
-	r.setLeader(role.Lead)
-	return one(in.confirm(r, catalogue.ApplyStalled))
+	if !a.Open {
+		r.To = momentAt(a.lane.Proof(a.To))
+	}
+	if !a.Open && k >= 0 {
+		r.State = check.Delayed
+	}
+
+	r.Assumes, r.unapplied = a.Assumes, slices.Concat([]applyStall{a}, stalls[:max(k, 0)], stalls[max(k, 0)+1:])
+	for _, o := range r.unapplied {
+		r.Nodes = append(r.Nodes, o.lane.Node)
+	}
+	return r
 }
 
-// applyStallCause explains an apply stall. It clears a.Unstored if the disk turns out not to be the reason.
-func (in *input) applyStallCause(l *timeline.Lane, a *timeline.ApplyStall) cause {
-	c := cause{nodes: []raftdiag.NodeID{l.Node}}
-	c.evidence = check.AddQuotes(in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
-		in.quote(a.AppliedBy, "applied index is %d", a.Applied)...)
-
-	switch again, isRepeated := l.RepeatsReady(in.patience, a.CommitBy.I, a.To); {
-	case isRepeated && a.Unstored.OK() && a.Open:
-		c.name = causes.ReadyNotDrained
-		c.summary = fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
-		c.evidence = check.AddQuotes(in.quote(again, "the same entries again"), c.evidence...)
-		a.Unstored = timeline.Proof{}
+func (a applyStall) describe() string {
+	n := a.lane.Node
+	switch {
+	case a.Hang.Last.OK():
+		return fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", n, a.Commit)
+	case a.repeated.OK():
+		return fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", n)
 	case a.Unstored.OK():
-		c.name = causes.SlowDisk
-		c.summary = fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, l.Node)
+		return fmt.Sprintf("entry %d is committed before the storage of node %s has it, and waits to be applied", a.Commit, n)
 	case a.Moving:
-		c.name = causes.SlowApply
-		c.summary = fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", l.Node, a.Commit, a.Applied)
-	default:
-		c.name = causes.StateMachineBlocked
-		c.summary = fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", l.Node, a.Commit, a.Applied)
+		return fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", n, a.Commit, a.Applied)
 	}
-
-	if a.Hang.Last.OK() {
-		c.summary = fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", l.Node, a.Commit)
-		c.evidence = check.AddQuotes(c.evidence, in.quote(a.Hang.Last, "the last line from its Raft loop")...)
-	}
-	if a.Failed.OK() {
-		c.evidence = check.AddQuotes(c.evidence, in.cite(a.Failed, a.Failed.Event().Text)...)
-	}
-	c.evidence = check.AddQuotes(c.evidence, in.quote(a.Unstored, "storage of node %s", l.Node)...)
-	return c
+	return fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", n, a.Commit, a.Applied)
 }
 
-// blocksWrites reports whether clients wait for an apply stall, which began while its node had the given role.
-func (in *input) blocksWrites(l *timeline.Lane, a timeline.ApplyStall, role raftdiag.Role) bool {
+// blocksWrites reports whether clients wait for an apply stall.
+func (in *input) blocksWrites(a applyStall) bool {
+	l := a.lane
+	if isDiskDelay := a.Unstored.OK() && (a.Moving || !a.Open); isDiskDelay {
+		return false
+	}
+
 	// A stall that rests on an assumption about the log needs a failing client to support it.
 	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
 	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
@@ -108,8 +127,9 @@ func (in *input) blocksWrites(l *timeline.Lane, a timeline.ApplyStall, role raft
 		lastLeader = c.Leader
 	}
 
-	isAwaitedAtEnd := a.Open && (role == raftdiag.Leader || in.test == raftdiag.TestFailed)
-	return l.Node == lastLeader || l.ClientsWait(a) || isAwaitedAtEnd
+	role, _ := l.RoleAt(a.CommitBy.I + 1)
+	isAwaitedAtEnd := a.Open && (role.Role == raftdiag.Leader || in.test == raftdiag.TestFailed)
+	return l.Node == lastLeader || l.ClientsWait(a.ApplyStall) || isAwaitedAtEnd
 }
 
 // findSkippedEntries looks for committed entries that never reach the state machine, although the applied index passes them.
@@ -190,35 +210,25 @@ func (in *input) findUnnotifiedClients() []*span {
 	return one(in.confirm(r, catalogue.ApplyStalled))
 }
 
-// findWaitingClient looks for a client that gets no reply for an entry that is applied.
-func (in *input) findWaitingClient(l *timeline.Lane) []*span {
-	w, applied, ok := l.Untold(in.patience)
-	if !ok {
+// findWaitingClients looks in some logs for clients that get no reply for an entry that is applied.
+func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
+	var waiters []timeline.Proof
+	var found []cause
+	for _, l := range lanes {
+		if w, applied, ok := l.Untold(in.patience); ok {
+			summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, w.Event().Index)
+			waiters = append(waiters, w)
+			found = append(found, cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
+				check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)})
+		}
+	}
+	if len(found) == 0 {
 		return nil
 	}
 
-	index := w.Event().Index
-	summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, index)
-	found := cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
-		check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)}
-	r := in.newSpan(check.Down, w, termAt(w), summary, append(in.snapshotCauses(l, index), found)...)
-	r.Index = new(uint64(index))
+	r := in.newSpan(check.Down, waiters[0], termAt(waiters[0]), found[0].summary, found...)
+	r.Index, r.waiters = new(uint64(waiters[0].Event().Index)), waiters
 	return one(in.confirm(r, catalogue.ApplyStalled))
-}
-
-// snapshotCauses explains a client that is never notified because its node receives entry i in one of many snapshots. Only
-// an entry that is applied individually wakes its client.
-func (in *input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
-	lo, hi := l.Bounds()
-	installed := l.All(raftdiag.SnapshotInstalled, lo, hi)
-	at := slices.IndexFunc(installed, func(p timeline.Proof) bool { return p.Event().Index >= i })
-	if len(installed) <= in.patience.Rounds || at < 0 {
-		return nil
-	}
-	return []cause{{causes.SnapshotLoop, []raftdiag.NodeID{l.Node},
-		fmt.Sprintf("node %s received %d snapshots, one of which contained entry %d: the entry was never applied on its own, "+
-			"so its client was not notified", l.Node, len(installed), i),
-		check.AddQuotes(in.quote(installed[0], "the first snapshot"), in.quote(installed[at], "the snapshot that covers the entry")...)}}
 }
 
 // findApplyFailures looks for a state machine that fails repeatedly and applies nothing after the first failure.

@@ -196,16 +196,6 @@ func (in *input) describeCommits() string {
 	return fmt.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
 }
 
-// findCommitAfter returns the first line by which a commit index rises after r begins, or nil.
-func (in *input) findCommitAfter(r *span) *raftdiag.Where {
-	// A follower that only learns of earlier commits does not end a stall.
-	coversEntry := func(l *timeline.Lane) bool { return len(l.CommitRange()) > 0 && l.CommitRange()[1] >= r.Stall.Index }
-	if r.Stall != nil && !slices.ContainsFunc(in.timeline.Lanes, coversEntry) {
-		return nil
-	}
-	return lineOf(in.findCommitSince(r.At))
-}
-
 // findCommitSince returns the first line after at that raises a commit index. It prefers at's own log, and aligns the others
 // by timestamp.
 func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {

@@ -137,7 +137,7 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 		}
 		tenures := in.timeline.Tenures() // the newest leader's log may be missing
 		s, waits := tenures[len(tenures)-1].Waiting()
-		if waits && s.Commit > 0 && !in.findCommitSince(d.first).OK() && len(in.listStuckEntries()) > 0 {
+		if waits && s.Commit > 0 && !in.findCommitSince(d.first).OK() && len(in.listStalledEntries()) > 0 {
 			continue // the elections do not merely delay writes, and may follow from the stall
 		}
 		r := in.newSpan(check.Delayed, d.first, d.leaders[0].Term,

@@ -34,6 +34,12 @@ func (in *input) join(spans []*span) (incidents []incident) {
 		s.Period = in.periodOf(s.At)
 		isEndedStall := s.Stall != nil && s.recalled == nil && !s.IsOngoing()
 
+		// A fault that lets voters respond, such as a slow disk, outlasts its period.
+		if k := s.findSequel(incidents); k >= 0 {
+			incidents[k] = append(incidents[k], s)
+			continue
+		}
+
 		near := slices.Concat(open, others[s.Period], others[s.Period-1])
 		if !isEndedStall {
 			near = slices.Concat(near, stalls[s.Period], stalls[s.Period-1])
@@ -111,6 +117,20 @@ func (s *span) includes(o *span) bool {
 	return s.affectsWrites() && !s.isPartial && !o.isOwnFault
 }
 
+// findSequel returns the incident that has the fault of s again before the lines of its period end, or -1.
+func (s *span) findSequel(incidents []incident) int {
+	if s.closedBy == nil || s.fault() == "" {
+		return -1
+	}
+	return slices.IndexFunc(incidents, func(x incident) bool {
+		return slices.ContainsFunc(x, func(o *span) bool { return o.Period > s.Period && s.isSameFault(o) && !s.closedBy.end.Precedes(o.At) })
+	})
+}
+
+func (s *span) isSameFault(o *span) bool {
+	return s.fault() == o.fault() && slices.Equal(s.Nodes, o.Nodes)
+}
+
 // blocksSameWrites reports whether the writes of o wait for s, which overlaps it.
 func (s *span) blocksSameWrites(o *span) bool {
 	switch {
@@ -172,6 +192,12 @@ func (s *span) isRecoveringFrom(outage *span) bool {
 func (x incident) describe() raftdiag.Episode {
 	s := x.lead()
 	r := s.Result
+
+	for _, o := range x[1:] {
+		if o.closedBy != nil && o.Period < s.Period && o.isSameFault(s) {
+			r.From = o.From
+		}
+	}
 
 	// The lines of one span may end with the term or the process of a leader, which need not be when writes commit again.
 	for _, o := range x[1:] {

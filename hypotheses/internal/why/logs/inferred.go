@@ -64,3 +64,8 @@ func (in *input) isProven(v *violation) bool {
 
 // isInferred reports whether a line that has been quoted rests on inferred fields.
 func (in *input) isInferred(q raftdiag.Quote) bool { return in.inferred[q.Position()] }
+
+// areAllInferred reports whether one wrong guess at a term or a recipient would give the same lines.
+func (in *input) areAllInferred(proof []raftdiag.Quote) bool {
+	return !slices.ContainsFunc(proof, func(q raftdiag.Quote) bool { return !in.isInferred(q) })
+}

@@ -22,6 +22,7 @@ type input struct {
 	violations []*violation       // the proven ones of the life
 	suspected  []*violation       // those that rest on guessed or inferred values
 	periods    []period           // of the life; nil for a part of it
+	period     *period            // that this part is, if the cluster has recovered from it; otherwise nil
 
 	test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
 
@@ -34,7 +35,7 @@ type input struct {
 
 	shutdown     func() map[*timeline.Lane]int        // where it begins in each lane of the life
 	releases     []func()                             // of its windows
-	stuck        *[]*span                             // cached by listStuckEntries
+	stalled      *[]*stalledEntry                     // cached by listStalledEntries
 	voters       *timeline.Voters                     // cached by allVoters
 	vacancies    *vacancies                           // cached by sortVacancies
 	silentLeader members.Silence                      // see confirmLeaderless

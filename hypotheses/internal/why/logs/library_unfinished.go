@@ -26,49 +26,57 @@ var overdueWork = map[replay.Work]struct {
 	replay.CatchUp:     {"member-behind", causes.FollowerLagging, nil},
 }
 
-// findUnfinishedWork prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
-// passed is exempt, since it stopped on purpose.
-func (in *input) findUnfinishedWork() []*span {
+// findUnfinished returns the work that is pending at the end of a library's trace, or nil. A test that passed has stopped on purpose.
+func (in *input) findUnfinished() *replay.Unfinished {
 	if in.timeline.Life != in.timeline.Lives-1 || in.test == raftdiag.TestPassed || !in.isLibraryTrace() {
 		return nil
 	}
-
-	spans := in.life.findLostCommits()
-	u := replay.FindUnfinished(in.timeline, in.patience)
-	if u == nil {
-		return spans
-	}
-	if u.Work == replay.CatchUp && !u.IsOverdue && in.hasResults() {
-		return spans // the account of members says that it is catching up
-	}
-	proof := check.AddQuotes(in.cite(u.Since, "pending from here on"), in.cite(u.Until, "the log ends here")...)
-
-	// Some kinds of work show a mistake once they are overdue.
-	if fault, ok := overdueWork[u.Work]; ok && u.IsOverdue {
-		r := in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
-		if u.Until.Lane != u.Since.Lane {
-			r.Assumes = "its process is running and its log is complete"
-		}
-		if fault.point != nil {
-			r.State = check.Down
-			r.RuleOutAll("writes fail at another point: " + fault.point.Title)
-			r.Confirm(fault.point, proof)
-		}
-		return append(spans, r)
-	}
-	return append(spans, in.suspectPendingWork(u, proof))
+	return replay.FindUnfinished(in.timeline, in.patience)
 }
 
-// isVague reports whether r says only that something is wrong at the end of the logs.
-func (r *span) isVague() bool {
-	return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Nodes) == 0
+// findOverdueWork looks for such work that has made no progress for too long. Some kinds then show a mistake.
+func (in *input) findOverdueWork() []*span {
+	u := in.findUnfinished()
+	if u == nil || !u.IsOverdue {
+		return nil
+	}
+
+	fault, isMistake := overdueWork[u.Work]
+	if !isMistake {
+		return one(in.suspectPendingWork(u))
+	}
+
+	proof := in.quoteUnfinished(u)
+	r := in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
+	if u.Until.Lane != u.Since.Lane {
+		r.Assumes = "its process is running and its log is complete"
+	}
+	if fault.point != nil {
+		r.State = check.Down
+		r.RuleOutAll("writes fail at another point: " + fault.point.Title)
+		r.Confirm(fault.point, proof)
+	}
+	return one(r)
+}
+
+// findPendingWork prevents a healthy verdict for work that is not yet overdue.
+func (in *input) findPendingWork() []*span {
+	u := in.findUnfinished()
+	if u == nil || u.Work == replay.CatchUp && in.hasResults() { // the account of members says that it is catching up
+		return nil
+	}
+	return one(in.suspectPendingWork(u))
+}
+
+func (in *input) quoteUnfinished(u *replay.Unfinished) []raftdiag.Quote {
+	return check.AddQuotes(in.cite(u.Since, "pending from here on"), in.cite(u.Until, "the log ends here")...)
 }
 
 // suspectPendingWork returns the open span for work that proves no fault.
-func (in *input) suspectPendingWork(u *replay.Unfinished, proof []raftdiag.Quote) *span {
+func (in *input) suspectPendingWork(u *replay.Unfinished) *span {
 	r := in.newMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
 	step := r.Remedy
-	r.SuspectAny(catalogue.Points, proof, "add more of the logs")
+	r.SuspectAny(catalogue.Points, in.quoteUnfinished(u), "add more of the logs")
 
 	r.Remedy = step
 	r.State = check.Down
@@ -83,7 +91,8 @@ func (in *input) suspectPendingWork(u *replay.Unfinished, proof []raftdiag.Quote
 // findLostCommits looks for a restart of the whole cluster that loses its log. It skips tests, which may start a second
 // cluster, and a program's own logs, to which the next run may be appended.
 func (in *input) findLostCommits() []*span {
-	if in.previous == nil || in.test != raftdiag.NoTest || in.shows.Any(isLoose) {
+	isLastOfSeveral := in.previous != nil && in.timeline.Life == in.timeline.Lives-1
+	if !isLastOfSeveral || in.test != raftdiag.NoTest || in.shows.Any(isLoose) || !in.isLibraryTrace() {
 		return nil
 	}
 

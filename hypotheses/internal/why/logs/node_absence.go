@@ -8,13 +8,125 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
+
+// An absence is a period in which a member does not respond to the leader, with the place at which their exchanges stop.
+type absence struct {
+	timeline.Absence
+	kind     absenceKind
+	exchange timeline.Exchange // zero without the member's log
+
+	restart timeline.Proof // that ends it
+	failure timeline.Proof // of one of the leader's sends
+	hang    timeline.Proof // the last line of the member's Raft loop, if its process goes on
+}
+
+type absenceKind int
+
+const (
+	notLogged absenceKind = iota // no log shows whether the member runs
+	processStopped
+	processPaused
+	requestsLost // or delayed until afterwards
+	responsesUnsent
+	responsesLost
+)
+
+// absencePoints has the failure point of each kind of absence in which the member runs.
+var absencePoints = map[absenceKind]*catalogue.Hypothesis{
+	requestsLost:    catalogue.NoDelivery,
+	responsesUnsent: catalogue.NoResponse,
+	responsesLost:   catalogue.NoDelivery,
+}
+
+// covers reports whether a count is that of most requests in the absence.
+func (a *absence) covers(count int) bool { return 2*count >= a.Requests }
+
+// locateAbsence finds where the leader's requests to an absent member, or the member's responses, stop.
+func (in *input) locateAbsence(of timeline.Absence) absence {
+	l, f := of.Tenure.Lane, in.timeline.Lane(of.Node)
+	a := absence{Absence: of, restart: in.findRestartDuring(&of)}
+	a.failure, _ = l.FailuresTo(a.Node, a.First.I, a.End())
+	if f == nil {
+		return a
+	}
+
+	a.exchange = in.timeline.Exchange(l, f, in.patience)
+	if hang, isHung := in.timeline.Hang(f, in.patience); isHung && !a.Back.OK() {
+		a.hang = hang.Last
+	}
+
+	switch x, isRunning := a.exchange, in.runsDuring(&a, f); {
+	case a.restart.OK():
+		a.kind = processStopped
+	case a.hang.OK():
+		a.kind = responsesUnsent
+	case !isRunning && a.failure.OK(): // its log may have been cut short, and the error says more
+		a.kind = notLogged
+	case !isRunning:
+		a.kind = processStopped
+	case a.covers(x.Unanswered):
+		a.kind = responsesUnsent
+	case a.hasFailingSends(), a.covers(x.Lost):
+		a.kind = requestsLost
+	case !a.covers(x.Unheard) && 2*f.LongestSilence() > absenceDuration(&of):
+		a.kind = processPaused
+	case !a.covers(x.Unheard):
+		a.kind = requestsLost
+	case in.findHeldResponse(f, l.Node).OK():
+		a.kind = responsesUnsent
+	default:
+		a.kind = responsesLost
+	}
+	return a
+}
+
+// runsDuring reports whether the member's process is shown to run during its absence. f is its log.
+func (in *input) runsDuring(a *absence, f *timeline.Lane) bool {
+	keepsResponding := a.exchange.Unheard >= manyRounds*in.patience.Rounds // more than a crash leaves in flight
+	if a.Back.OK() || keepsResponding {
+		return true
+	}
+
+	endsInEarlierTerm := f.Term() < a.Tenure.Term && !in.timeline.OutlivesPeers(f, in.patience)
+	return !endsInEarlierTerm && (!a.covers(a.exchange.Lost) || in.timeline.GoesOn(a.Node, a.Tenure.Leader, in.patience))
+}
+
+// hasFailingSends reports whether the leader's sends fail: most of them, or any with a known error while few responses are lost.
+func (a *absence) hasFailingSends() bool {
+	isKnown := a.failure.OK() && errclass.Of(a.failure.Event().Text).InTransport != ""
+	return isKnown && !a.covers(a.exchange.Unheard) || a.covers(len(a.Tenure.Lane.Failures(a.Node, a.First.I, a.End())))
+}
+
+// findHeldResponse returns the first of several responses to a leader that a node creates, and never hands to its transport.
+func (in *input) findHeldResponse(f *timeline.Lane, leader raftdiag.NodeID) timeline.Proof {
+	lo, hi := f.Bounds()
+	for _, c := range f.Channels(timeline.Out) {
+		if held := f.HeldBack(c, lo, hi, in.patience); c.To == leader && c.Type.IsResponse() && len(held) >= in.patience.Rounds {
+			return held[0]
+		}
+	}
+	return timeline.Proof{}
+}
+
+// observeStops returns the cause that the lines of some absences show by themselves: that their members are down.
+func (in *input) observeStops(all ...absence) (found []cause) {
+	for _, a := range all {
+		switch {
+		case a.restart.OK():
+			found = append(found, in.blameAbsence(&a, causes.NodeDown, fmt.Sprintf("node %s was down until it was restarted", a.Node),
+				in.quote(a.restart, "node %s restarts", a.Node)))
+		case a.kind == processStopped:
+			found = append(found, in.blameAbsence(&a, causes.NodeDown, fmt.Sprintf("node %s stopped logging and responding", a.Node),
+				in.quote(in.timeline.Lane(a.Node).End(), "the last line from node %s", a.Node)))
+		}
+	}
+	return found
+}
 
 // lastAbsence returns the latest period in which member n did not respond to a leader. A member that starts late, or that
 // has been removed, is not absent.
@@ -84,157 +196,33 @@ func (in *input) endOfAbsence(a *timeline.Absence) timeline.Proof {
 // findAbsentMember looks for a member that does not respond to the leader for longer than an
 // election timeout, whether or not an entry waits for it.
 func (in *input) findAbsentMember(n raftdiag.NodeID) []*span {
-	a, ok := in.lastAbsence(n)
+	last, ok := in.lastAbsence(n)
 	if !ok {
 		return nil
 	}
 
-	end := in.endOfAbsence(&a)
-	verb := "has not responded"
+	a := in.locateAbsence(last)
+	if a.restart.OK() && followsCleanStop(a.restart) { // that is routine
+		return nil
+	}
+
+	end, verb := in.endOfAbsence(&last), "has not responded"
 	if end.OK() {
 		verb = "did not respond"
 	}
 
 	summary := fmt.Sprintf("node %s %s to %s from leader %s", n, verb, phrase.CountOf(a.Requests, "request"), a.Tenure.Leader)
-	why := in.absenceCause(&a)
-	if why.name == causes.NodeRestart && end.OK() {
-		return nil // a clean restart is routine
-	}
-
-	r := in.newDegraded(a.First, []cause{why}, summary)
-	r.To = momentAt(cmp.Or(end, in.findUnloggedLeader(n)))
-	if doc, _ := catalogue.Lookup(r.Causes[0].Name); len(doc.Under) > 0 {
-		r.MemberPoint = doc.Under[0]
+	r := in.newDegraded(a.First, in.observeStops(a), summary)
+	r.To, r.absences = momentAt(cmp.Or(end, in.findUnloggedLeader(n))), []absence{a}
+	if h := absencePoints[a.kind]; h != nil {
+		r.MemberPoint = h.Name
 	}
 	return one(r)
-}
-
-// findAbsentMajority looks for a leader that gets no responses from a majority at the end of the logs.
-func (in *input) findAbsentMajority() []*span {
-	voters := in.allVoters()
-	absent := map[raftdiag.NodeID]timeline.Proof{}
-	var found []cause
-	var newest timeline.Absence
-	for _, n := range voters.All() {
-		if a, ok := in.lastAbsence(n); ok && a.Tenure.Term == in.lastLeaderTerm() && !a.Back.OK() {
-			absent[n] = a.First
-			found = append(found, in.absenceCause(&a))
-			if a.First.I > newest.First.I {
-				newest = a
-			}
-		}
-	}
-
-	if !lacksQuorum(absent, &voters) || !newest.First.OK() || newest.First.Lane.Commits(newest.First.I) > 0 {
-		return nil
-	}
-
-	r := in.newSpan(check.Down, newest.First, newest.Tenure.Term,
-		fmt.Sprintf("no majority responds to leader %s", newest.Tenure.Leader), found...)
-	r.setLeader(newest.Tenure.Leader)
-	for _, h := range []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoResponse} {
-		stopped := map[raftdiag.NodeID]timeline.Proof{}
-		for _, c := range found {
-			if doc, _ := catalogue.Lookup(c.name); slices.Contains(doc.Under, h.Name) {
-				stopped[c.nodes[0]] = absent[c.nodes[0]]
-			}
-		}
-		if lacksQuorum(stopped, &voters) {
-			return one(in.confirm(r, h))
-		}
-	}
-	return one(in.confirm(r, catalogue.NoQuorum))
-}
-
-// findAbsenceAround returns the absence of a follower that has ended, and is long enough to have lost its messages from first to last.
-func (in *input) findAbsenceAround(first, last timeline.Proof) (timeline.Absence, bool) {
-	l := first.Lane
-	a, ok := in.lastAbsence(l.Node)
-	if !ok || !a.Back.OK() || termAt(first) != a.Tenure.Term {
-		return a, false
-	}
-
-	// Only the durations are compared: the clocks of two nodes may differ.
-	return a, time.Duration(l.StampNear(last.I)-l.StampNear(first.I)) <= 2*absenceDuration(&a)
 }
 
 func absenceDuration(a *timeline.Absence) time.Duration {
 	l := a.Tenure.Lane
 	return time.Duration(l.StampNear(a.End()) - l.StampNear(a.First.I))
-}
-
-// absenceCause identifies where the leader's requests to an absent member, or the member's responses, stopped.
-func (in *input) absenceCause(a *timeline.Absence) cause {
-	l := a.Tenure.Lane
-	n := a.Node
-	f := in.timeline.Lane(a.Node)
-	named := func(name string, proof []raftdiag.Quote, summary string, args ...any) cause {
-		lines := check.AddQuotes(in.quote(a.First, "the first request without a response"), proof...)
-		return cause{name, []raftdiag.NodeID{n}, fmt.Sprintf(summary, args...),
-			check.AddQuotes(lines, in.quote(a.Back, "node %s responds again", n)...)}
-	}
-
-	if start, ok := in.findRestartDuring(a); ok {
-		if followsCleanStop(start) {
-			return named(causes.NodeRestart, in.quote(start, "node %s restarts", n), "node %s shut down cleanly and was restarted", n)
-		}
-		return named(causes.NodeDown, in.quote(start, "node %s restarts", n), "node %s was down until it was restarted", n)
-	}
-
-	var x timeline.Exchange
-	if f != nil {
-		x = in.timeline.Exchange(l, f, in.patience)
-	}
-
-	isMost := func(count int) bool { return 2*count >= a.Requests }
-	failure, hasFailed := l.FailuresTo(n, a.First.I, a.End())
-	endsInEarlierTerm := f != nil && f.Term() < a.Tenure.Term && !in.timeline.OutlivesPeers(f, in.patience)
-	logShowsRunning := func() bool {
-		return f != nil && !endsInEarlierTerm && (!isMost(x.Lost) || in.timeline.GoesOn(n, l.Node, in.patience))
-	}
-	keepsResponding := x.Unheard >= manyRounds*in.patience.Rounds // more than a crash leaves in flight
-	isRunning := a.Back.OK() || keepsResponding || logShowsRunning()
-	switch hang, isHung := in.findHang(f); {
-	case isHung && !a.Back.OK():
-		return named(causes.LoopStalled, in.quote(hang.Last, "the last line from its Raft loop"),
-			"the Raft loop of node %s stopped logging while its process kept running", n)
-	case f != nil && !isRunning && !hasFailed:
-		return named(causes.NodeDown, in.quote(f.End(), "the last line from node %s", n), "node %s stopped logging and responding", n)
-	case f == nil || !isRunning:
-		return named(causes.Unreachable,
-			in.cite(failure, "transport error"), "node %s does not respond, and no log from it shows whether it is running", n)
-	case isMost(x.Unanswered):
-		if ready, ok := f.Unlisted(f.End().I-min(f.Len()-1, x.Unanswered*in.patience.Rounds), f.End().I, in.patience); ok {
-			return named(causes.AnswerNotSent, in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", n)
-		}
-		return named(causes.StepError, nil, "node %s receives the leader's requests but does not respond to %d of them", n, x.Unanswered)
-	case !isMost(x.Unheard) && hasFailed && errclass.Of(failure.Event().Text).InTransport != "":
-		text := failure.Event().Text
-		return named(errclass.Of(text).InTransport, in.cite(failure, "transport error"),
-			"the transport from node %s to node %s reports: %s", l.Node, n, text)
-	case isMost(len(l.Failures(n, a.First.I, a.End()))):
-		return named(causes.Unreachable, in.cite(failure, "transport error"), "%s", in.sendErrorCause(failure, n).summary)
-	case isMost(x.Lost):
-		return named(causes.Partition, nil, "%d requests from leader %s do not reach node %s", x.Lost, l.Node, n)
-	case !isMost(x.Unheard) && 2*f.LongestSilence() > absenceDuration(a):
-		return named(causes.ProcessPaused, nil, "node %s logs nothing during that time, then responds to the leader's requests", n)
-	case !isMost(x.Unheard):
-		return named(causes.Partition, nil,
-			"node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, l.Node)
-	}
-
-	lo, hi := f.Bounds()
-	for _, c := range f.Channels(timeline.Out) {
-		if held := f.HeldBack(c, lo, hi, in.patience); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.patience.Rounds {
-			return named(causes.AnswerNotSent, in.quote(held[0], heldCaption),
-				"node %s creates responses but never hands them to the transport", n)
-		}
-	}
-
-	if c, ok := in.repeatedErrorCause(f, l.Node, lo, hi); ok && isMost(len(f.Failures(l.Node, lo, hi))) {
-		return named(c.name, c.evidence, "%s", c.summary)
-	}
-	return named(causes.OneWayPartition, nil, "node %s responds, but %d of its responses do not reach leader %s", n, x.Unheard, l.Node)
 }
 
 // followsCleanStop reports whether the run before a start ends with a shutdown.
@@ -243,54 +231,19 @@ func followsCleanStop(start timeline.Proof) bool {
 	return start.Lane.Count(raftdiag.Stopped, max(lo, start.I-nearFailure), start.I) > 0
 }
 
-func (in *input) findHang(l *timeline.Lane) (timeline.Hang, bool) {
-	if l == nil {
-		return timeline.Hang{}, false
-	}
-	return in.timeline.Hang(l, in.patience)
-}
-
 // findRestartDuring returns the restart that ended an absence: one before which the member's log pauses for at least a third
 // of the time that the leader waited.
-func (in *input) findRestartDuring(a *timeline.Absence) (timeline.Proof, bool) {
+func (in *input) findRestartDuring(a *timeline.Absence) timeline.Proof {
 	f := in.timeline.Lane(a.Node)
 	if f == nil || !in.endOfAbsence(a).OK() {
-		return timeline.Proof{}, false
+		return timeline.Proof{}
 	}
 
 	for _, run := range slices.Backward(f.Incarnations[1:]) {
 		pause := time.Duration(f.StampNear(run.Begin) - f.StampNear(run.Begin-1))
 		if run.Opened != "file" && 3*pause >= absenceDuration(a) {
-			return f.Proof(run.Begin), true
+			return f.Proof(run.Begin)
 		}
 	}
-	return timeline.Proof{}, false
-}
-
-// findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.
-// A process that is killed logs no exit, and its peers need not log why their sends fail.
-func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) (cause, bool) {
-	silent := map[raftdiag.NodeID]timeline.Proof{}
-	var errors, ends []raftdiag.Quote
-	for _, n := range voters.All() {
-		if by, why := in.timeline.DownProof(n, in.patience); by.OK() {
-			silent[n] = by
-			ends = append(ends, in.cite(by, why)...)
-		} else if in.timeline.EndsBefore(n, v, in.patience) && !in.lacksGroup(n, v) {
-			silent[n] = in.timeline.Lane(n).End()
-			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
-			errors = append(errors, in.cite(failure, "transport error")...)
-			ends = append(ends, in.quote(silent[n], "the last line from node %s", n)...)
-		}
-	}
-
-	who := generic.SortedKeys(silent)
-	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
-	return cause{causes.DeadVoters, who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.shows.IsAllGuessed()
-}
-
-// hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.
-func (in *input) hasSilentMajority(v timeline.Vacancy) bool {
-	_, ok := in.findSilentMajority(v, in.allVoters())
-	return ok && slices.ContainsFunc(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return in.timeline.EndsBefore(n, v, in.patience) })
+	return timeline.Proof{}
 }

@@ -116,3 +116,74 @@ func (in *input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) boo
 		return !gone && l.Event(end-1).Time.Time().Sub(last.Time()) > in.patience.Clock
 	})
 }
+
+// findAbsentMajority looks for a leader that gets no responses from a majority at the end of the logs.
+func (in *input) findAbsentMajority() []*span {
+	voters := in.allVoters()
+	var absent []absence
+	for _, n := range voters.All() {
+		if a, ok := in.lastAbsence(n); ok && a.Tenure.Term == in.lastLeaderTerm() && !a.Back.OK() {
+			absent = append(absent, in.locateAbsence(a))
+		}
+	}
+
+	since := map[raftdiag.NodeID]timeline.Proof{}
+	for _, a := range absent {
+		since[a.Node] = a.First
+	}
+	if !lacksQuorum(since, &voters) {
+		return nil
+	}
+
+	newest := slices.MaxFunc(absent, func(a, b absence) int { return a.First.I - b.First.I })
+	if newest.First.Lane.Commits(newest.First.I) > 0 {
+		return nil
+	}
+
+	leader := newest.Tenure.Leader
+	r := in.newSpan(check.Down, newest.First, newest.Tenure.Term, fmt.Sprintf("no majority responds to leader %s", leader),
+		in.observeStops(absent...)...)
+	r.Nodes, r.absences = generic.SortedKeys(since), absent
+	r.setLeader(leader)
+
+	for _, h := range []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoResponse} {
+		stopped := map[raftdiag.NodeID]timeline.Proof{}
+		for _, a := range absent {
+			if absencePoints[a.kind] == h {
+				stopped[a.Node] = a.First
+			}
+		}
+		if lacksQuorum(stopped, &voters) {
+			return one(in.confirm(r, h))
+		}
+	}
+	return one(in.confirm(r, catalogue.NoQuorum))
+}
+
+// findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.
+// A process that is killed logs no exit, and its peers need not log why their sends fail.
+func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) (cause, bool) {
+	silent := map[raftdiag.NodeID]timeline.Proof{}
+	var errors, ends []raftdiag.Quote
+	for _, n := range voters.All() {
+		if by, why := in.timeline.DownProof(n, in.patience); by.OK() {
+			silent[n] = by
+			ends = append(ends, in.cite(by, why)...)
+		} else if in.timeline.EndsBefore(n, v, in.patience) && !in.lacksGroup(n, v) {
+			silent[n] = in.timeline.Lane(n).End()
+			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
+			errors = append(errors, in.cite(failure, "transport error")...)
+			ends = append(ends, in.quote(silent[n], "the last line from node %s", n)...)
+		}
+	}
+
+	who := generic.SortedKeys(silent)
+	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
+	return cause{causes.DeadVoters, who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.shows.IsAllGuessed()
+}
+
+// hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.
+func (in *input) hasSilentMajority(v timeline.Vacancy) bool {
+	_, ok := in.findSilentMajority(v, in.allVoters())
+	return ok && slices.ContainsFunc(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return in.timeline.EndsBefore(n, v, in.patience) })
+}

@@ -17,55 +17,84 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findRefusedProposals judges the proposals that a node rejects, with one span for each reason.
-func (in *input) findRefusedProposals(l *timeline.Lane) (spans []*span) {
-	lo, hi := l.Bounds()
-	byCause := map[string][]timeline.Proof{}
-	for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
-		if name := in.classifyRefusal(l, p); name != "" {
-			byCause[name] = append(byCause[name], p)
+// refusals are the proposals that one node rejects for one reason, in the order of its log.
+type refusals struct {
+	lines        []timeline.Proof
+	mayBeRetried bool // on another node, so that no write need have failed
+}
+
+// findRefusedProposals returns a span for each reason for which nodes keep rejecting proposals.
+func (in *input) findRefusedProposals() (spans []*span) {
+	byReason := map[string][]refusals{}
+	for _, l := range in.timeline.Lanes {
+		lo, hi := l.Bounds()
+		lines := map[string][]timeline.Proof{}
+		for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
+			if reason := in.classifyRefusal(l, p); reason != "" {
+				lines[reason] = append(lines[reason], p)
+			}
+		}
+
+		for reason, list := range lines {
+			slices.SortStableFunc(list, func(a, b timeline.Proof) int { return cmp.Compare(a.I, b.I) })
+			if r, isFault := in.weighRefusals(reason, list); isFault {
+				byReason[reason] = append(byReason[reason], r)
+			}
 		}
 	}
 
-	for _, name := range generic.SortedKeys(byCause) {
-		list := byCause[name]
-		slices.SortStableFunc(list, func(a, b timeline.Proof) int { return cmp.Compare(a.I, b.I) })
-		first, last := list[0], list[len(list)-1]
-
-		// A client can retry elsewhere, so neither a single rejection nor a few among many accepted proposals are a fault.
-		isRepeated := len(list) >= in.patience.Rounds || in.patience.Complete
-		if !isRepeated || in.countAccepted(l, first, last) > len(list) {
-			continue
-		}
-
-		isFollowerRefusal := name == causes.NotLeader || name == causes.ForwardingDisabled && l.Shows(raftdiag.State) == 0
-		if isFollowerRefusal && in.isProbing(l, list) {
-			continue
-		}
-
-		role, _ := l.RoleAt(first.I + 1)
-		isBriefTransfer := name == causes.TransferInProgress && !l.Passed(in.patience, 3, first.I, last.I)
-		if isBriefTransfer && slices.ContainsFunc(in.timeline.Leaders(), func(c timeline.Claim) bool { return c.Term > role.Term }) {
-			continue // the transfer completed in time
-		}
-
-		r := in.newSpan(check.Down, first, role.Term,
-			fmt.Sprintf("node %s rejects proposals (%s): %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
-			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
-				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
-		r.setLeader(role.Lead)
-
-		// A client that pauses between its attempts looks like a load balancer. It has no reason to search if the program forwards.
-		if isFollowerRefusal && in.isAskedElsewhere(l, list, 0, retryDelay) && !slices.ContainsFunc(in.timeline.Lanes, forwardsProposals) {
-			r.State = check.Open
-			r.SuspectAny([]*catalogue.Hypothesis{catalogue.ProposalDropped}, in.quote(first, "the first rejected proposal"),
-				"check whether clients retry a rejected proposal on another node")
-		} else {
-			in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(name)
-		}
-		spans = append(spans, r)
+	for _, reason := range generic.SortedKeys(byReason) {
+		spans = append(spans, in.newRefusalSpan(reason, byReason[reason]))
 	}
 	return spans
+}
+
+// weighRefusals reports whether the refusals of one node are more than routine.
+func (in *input) weighRefusals(reason string, list []timeline.Proof) (r refusals, isFault bool) {
+	l, first, last := list[0].Lane, list[0], list[len(list)-1]
+	isRepeated := len(list) >= in.patience.Rounds || in.patience.Complete
+	isOfFollower := reason == causes.NotLeader || reason == causes.ForwardingDisabled && l.Shows(raftdiag.State) == 0
+	isLaterLeader := func(c timeline.Claim) bool { return c.Term > termAt(first) }
+
+	switch {
+	case !isRepeated, in.countAccepted(l, first, last) > len(list): // a client can retry elsewhere
+		return r, false
+	case isOfFollower && in.isProbing(l, list):
+		return r, false
+	case reason == causes.TransferInProgress && !l.Passed(in.patience, 3, first.I, last.I): // it is harmless if it completes
+		return refusals{lines: list}, !slices.ContainsFunc(in.timeline.Leaders(), isLaterLeader)
+	}
+
+	// A client that pauses between its attempts looks like a load balancer. It has no reason to search if the program forwards.
+	mayBeRetried := isOfFollower && in.isAskedElsewhere(l, list, 0, retryDelay) && !slices.ContainsFunc(in.timeline.Lanes, forwardsProposals)
+	return refusals{list, mayBeRetried}, true
+}
+
+// newRefusalSpan returns the span of all nodes that reject proposals for one reason. It begins on one whose clients do not retry.
+func (in *input) newRefusalSpan(reason string, all []refusals) *span {
+	var found []cause
+	for _, r := range all {
+		first, last := r.lines[0], r.lines[len(r.lines)-1]
+		found = append(found, cause{reason, []raftdiag.NodeID{first.Lane.Node}, fmt.Sprintf("node %s: %s", first.Lane.Node, refusalWords[reason]),
+			check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
+	}
+
+	lead := all[max(0, slices.IndexFunc(all, func(r refusals) bool { return !r.mayBeRetried }))]
+	first := lead.lines[0]
+	role, _ := first.Lane.RoleAt(first.I + 1)
+
+	says := fmt.Sprintf("node %s rejects proposals (%s): %s", first.Lane.Node, phrase.Times(len(lead.lines)), refusalWords[reason])
+	r := in.newSpan(check.Down, first, role.Term, says, found...)
+	r.setLeader(role.Lead)
+	if lead.mayBeRetried {
+		r.State = check.Open
+		r.SuspectAny([]*catalogue.Hypothesis{catalogue.ProposalDropped}, in.quote(first, "the first rejected proposal"),
+			"check whether clients retry a rejected proposal on another node")
+		return r
+	}
+
+	in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(reason)
+	return r
 }
 
 // retryDelay is the longest that a client usually waits before it asks another node.
@@ -205,9 +234,8 @@ func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 
 // isDuringStall reports whether position i of a leader's lane lies within a known stall.
 func (in *input) isDuringStall(l *timeline.Lane, i int) bool {
-	return slices.ContainsFunc(in.listStuckEntries(), func(r *span) bool {
-		s := r.Stall
-		return s != nil && s.Tenure.Lane == l && i >= s.From && i < s.To
+	return slices.ContainsFunc(in.listStalledEntries(), func(c *stalledEntry) bool {
+		return c.Stall.Tenure.Lane == l && i >= c.Stall.From && i < c.Stall.To
 	})
 }
 
@@ -226,136 +254,3 @@ func (in *input) transportCause(to raftdiag.NodeID, p timeline.Proof) []cause {
 
 // nearFailure is the greatest distance, in events, between related lines such as a message and its transport error.
 const nearFailure = 16
-
-// findLostForwards judges MsgProp that a node sends to a leader.
-func (in *input) findLostForwards(l *timeline.Lane) (spans []*span) {
-	for _, c := range l.Channels(timeline.Out) {
-		if c.Type != raftdiag.MsgProp || c.To == l.Node {
-			continue
-		}
-
-		var why []cause
-		lost := in.timeline.LostSends(c)
-		_, hi := l.Bounds()
-		if tail := in.timeline.UnpairedTail(c); len(tail) > 0 {
-			if p, failed := l.FailuresTo(c.To, tail[0].I, hi); failed && in.timeline.GoesOn(c.To, c.From, in.patience) {
-				if to := in.timeline.Lane(c.To); to == nil || to.Prints(timeline.In, c.Type) == 0 {
-					// Proposals sent before the transport error may have arrived without being logged.
-					tail = slices.DeleteFunc(tail, func(s timeline.Proof) bool { return s.I < p.I-nearFailure })
-				}
-				lost = tail // the transport error confirms the loss
-				why = in.transportCause(c.To, p)
-			}
-		}
-
-		lo, _ := l.Bounds()
-		who := []raftdiag.NodeID{l.Node, c.To}
-		detail := "they do not arrive"
-		assumes := ""
-
-		// Rows whose heading is missing may be attributed to the wrong group, in which their recipient never led.
-		hasLed := slices.ContainsFunc(in.timeline.Leaders(), func(claim timeline.Claim) bool { return claim.Leader == c.To })
-		if held := l.HeldBack(c, lo, hi, in.patience); hasLed && len(held) > len(lost) {
-			lost = held
-			who = who[:1]
-			detail = "never hands them to the transport"
-			assumes = l.HandOverCoverage(c.Type, in.patience).Assumption(timeline.AssumesHandOver(c.Type))
-		} else if hasLed && len(lost) == 0 {
-			lost = in.findUnreceivedForwards(l, c)
-		}
-
-		if len(lost) < in.patience.Rounds && !(in.patience.Complete && len(lost) > 0) {
-			continue
-		}
-
-		first := cause{causes.ForwardLost, who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", l.Node, c.To, detail),
-			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
-		r := in.newSpan(check.Lost, lost[0], termAt(lost[0]),
-			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
-		r.Leader = new(c.To.String())
-		r.Assumes = assumes
-		in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
-
-		// They are lost only for as long as their sender is cut off.
-		if a, ok := in.findAbsenceAround(lost[0], lost[len(lost)-1]); ok {
-			r.SetCauses(append(mergeCauses([]cause{in.absenceCause(&a)}), r.Causes...))
-			r.At, r.From, r.To = a.First, momentAt(a.First), momentAt(a.Back)
-		}
-		spans = append(spans, r)
-	}
-	return spans
-}
-
-// findUnreceivedForwards returns the proposals that a node forwards to a leader that logs every
-// message, receives none of them, and has not made entries of them either.
-func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (lost []timeline.Proof) {
-	to := in.timeline.Lane(c.To)
-	if to == nil || !to.BeginsWithBoot() {
-		return nil
-	}
-	if to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.patience) != timeline.Logged {
-		return nil
-	}
-
-	entries := 0
-	for _, ten := range to.Tenures() {
-		first, _ := to.LastAt(ten.Begin)
-		last, _ := to.LastAt(ten.End)
-		entries += int(last-min(first, last)) - 1 - to.Count(raftdiag.Proposing, ten.Begin, ten.End) // less its empty entry and its own clients'
-	}
-
-	_, hi := l.Bounds()
-	for _, i := range l.Sends(c) {
-		if l.Passed(in.patience, 1, int(i), hi) {
-			lost = append(lost, l.Proof(int(i)))
-		}
-	}
-
-	if 2*entries >= len(lost) || len(lost) == 0 || !in.timeline.IsHeardAfter(lost[len(lost)-1], c.To) {
-		return nil
-	}
-	return lost
-}
-
-// findUnappendedProposals looks for a leader that appends far fewer entries than it receives MsgProp messages, each of which
-// carries at least one.
-func (in *input) findUnappendedProposals() []*span {
-	tenures := in.timeline.Tenures()
-	if len(tenures) == 0 {
-		return nil
-	}
-
-	ten := tenures[len(tenures)-1]
-	l := ten.Lane
-	var forwards []timeline.Proof
-	for _, c := range l.Channels(timeline.In) {
-		for _, i := range l.Receives(c) {
-			if c.Type != raftdiag.MsgProp {
-				break
-			}
-			if int(i) > ten.Begin && int(i) < ten.End && l.Passed(in.patience, 1, int(i), ten.End) {
-				forwards = append(forwards, l.Proof(int(i)))
-			}
-		}
-	}
-
-	if len(forwards) < manyRounds*in.patience.Rounds || l.Shows(raftdiag.LogRow) == 0 || l.Transferring(ten.End) {
-		return nil
-	}
-
-	first := slices.MinFunc(forwards, func(a, b timeline.Proof) int { return a.I - b.I })
-	before, isKnown := l.LastAt(first.I)
-	after, isEndKnown := l.LastAt(ten.End) // unknown if a restart ends the tenure
-	missing := len(forwards) - l.Count(raftdiag.StepFailed, first.I, ten.End) - int(after-before)
-	if !isKnown || !isEndKnown || after < before || missing < max(in.patience.Rounds, len(forwards)/4) {
-		return nil
-	}
-
-	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
-		l.Node, len(forwards), after-before)
-	r := in.newSpan(check.Lost, first, ten.Term, summary,
-		cause{causes.StepError, []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
-	r.setLeader(l.Node)
-	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
-	return one(r)
-}

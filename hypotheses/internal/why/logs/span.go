@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -24,14 +25,11 @@ type span struct {
 	Note    *raftdiag.Note    // goes to the group
 
 	outcome     raftdiag.WriteOutcome // of the newest writes, if the clients' results show it
-	IsStuck     bool                  // entries or proposals never committed under its leader
+	closedBy    *period               // at whose end every voter is in step again, if no line of its own closes it
 	isPartial   bool                  // other writes succeed meanwhile
 	isOwnFault  bool                  // of a member's process or storage, and so no effect of an outage
 	isBreach    bool                  // it shows or suggests an impossible state, which is reported whatever else happens
 	isAftermath bool                  // no write has been made since an outage, so nothing shows that it is over
-
-	isHeldByMajority bool           // the entry of Stall
-	majorityMatch    raftdiag.Index // the last entry that a majority holds
 }
 
 // A basis is what an account has read to open a span. The explainers start from it.
@@ -41,6 +39,9 @@ type basis struct {
 	Stall       *timeline.Stall    // the pending entry, if the span follows one
 	entries     []*stalledEntry    // the ledger of Stall, then those of other leaders that stop at the same point
 	vacancies   []timeline.Vacancy // of the nodes without a leader
+	absences    []absence          // of the members that do not respond
+	unapplied   []applyStall       // of the nodes that do not apply, the one for which clients wait first
+	waiters     []timeline.Proof   // the lines of clients that are never notified
 	recalled    *explanation       // of a disturbance, whose lines are released as soon as it is explained
 	violation   *violation         // that blocks the writes
 	LeaderTerms []raftdiag.Term    // of the leaders that were stuck, or whose loss began the elections
@@ -77,6 +78,14 @@ func (s *span) fault() string {
 		return ""
 	}
 	return s.Causes[0].Name
+}
+
+// lacksVoters reports whether too many voters are down or silent for a quorum.
+func (s *span) lacksVoters() bool {
+	if len(s.entries) == 0 {
+		return s.fault() == causes.DeadVoters
+	}
+	return s.entries[0].lacksVoters()
 }
 
 func (s *span) sharesNode(o *span) bool {
@@ -119,11 +128,6 @@ func (in *input) suspect(r *span, h *catalogue.Hypothesis, ask, missing string) 
 	r.ruleOutOthers(h)
 	r.Suspect(h, in.quoteSpan(r), ask, missing)
 	return r
-}
-
-// failsBeforeCommit reports whether a stall has a confirmed failure point at which no majority has acknowledged its entry.
-func (r *span) failsBeforeCommit() bool {
-	return r.Point() != nil && r.Point() != catalogue.NoCommitAdvance
 }
 
 func (r *span) ruleOutOthers(h *catalogue.Hypothesis) {

@@ -46,7 +46,7 @@ func (in *input) isStaged(s *span) bool {
 		return false
 	case f != nil:
 		return !f.Concerns(s.unexplained(), s.Nodes, s.canBeStaged())
-	case trace != nil && trace.Expects(s.unexplained(), s.hasOwnError()):
+	case trace != nil && trace.Expects(s.unexplained(), s.origin()):
 		return true
 	case s.Mistake == "groups-unnamed": // that is about the trace, and not about the cluster
 		return false
@@ -70,19 +70,30 @@ func (s *span) unexplained() *raftdiag.Episode {
 
 // canBeStaged reports whether stopping nodes or cutting links can give the lines of a span.
 func (s *span) canBeStaged() bool {
-	if s.fault() != "" {
-		return causes.Has(s.fault(), causes.IsInjectable)
-	}
-	if s.violation != nil {
-		return false
-	}
-	if len(s.entries) == 0 {
-		return s.Overdue == nil && s.MemberPoint == ""
-	}
+	isUnanswered := func(a absence) bool { return a.kind == responsesUnsent }
 
-	// A test may also drop some messages and pass others, but that gives no error of the program's own.
-	point := s.entries[0].ruling.Point
-	return point == nil || s.lacksVoters() || point == catalogue.NoDelivery && !s.hasOwnError()
+	switch {
+	case s.fault() != "":
+		return causes.Has(s.fault(), causes.IsInjectable)
+	case s.violation != nil, s.hasOwnError():
+		return false
+	case len(s.absences) > 0:
+		return !slices.ContainsFunc(s.absences, isUnanswered)
+	case len(s.entries) > 0: // a test may also drop some messages and pass others
+		point := s.entries[0].ruling.Point
+		return point == nil || s.lacksVoters() || point == catalogue.NoDelivery
+	}
+	return s.Overdue == nil && s.MemberPoint == "" && s.Point() != catalogue.ApplyStalled
+}
+
+func (s *span) origin() check.Origin {
+	switch {
+	case s.hasOwnError():
+		return check.OwnError
+	case s.canBeStaged():
+		return check.MayBeStaged
+	}
+	return check.OwnStep
 }
 
 // isProgramsError reports whether a send has failed for another reason than a missing peer.
@@ -91,9 +102,9 @@ func isProgramsError(failure timeline.Proof) bool {
 	return name != "" && !causes.Has(name, causes.IsInjectable)
 }
 
-// hasOwnError reports whether the sends of a stuck entry fail with such an error.
+// hasOwnError reports whether the sends of a stuck entry, or those to an absent member, fail with such an error.
 func (s *span) hasOwnError() bool {
-	return len(s.entries) > 0 && slices.ContainsFunc(s.entries[0].blocked, func(p *timeline.Place) bool {
-		return slices.ContainsFunc(p.Failures, isProgramsError)
-	})
+	isOfAbsence := func(a absence) bool { return a.kind == requestsLost && a.failure.OK() && isProgramsError(a.failure) }
+	isOfVoter := func(p *timeline.Place) bool { return slices.ContainsFunc(p.Failures, isProgramsError) }
+	return slices.ContainsFunc(s.absences, isOfAbsence) || len(s.entries) > 0 && slices.ContainsFunc(s.entries[0].blocked, isOfVoter)
 }

@@ -168,3 +168,14 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 	}
 	return found
 }
+
+// slowLoopCause returns the name of the cause if the leader repeatedly reports slow operations during the stall, or "".
+func (c *stalledEntry) slowLoopCause() string {
+	switch storage, other := c.CountSlowOperations(); {
+	case storage >= c.in.patience.Rounds:
+		return causes.SlowDisk
+	case storage+other >= c.in.patience.Rounds:
+		return causes.Overloaded
+	}
+	return ""
+}

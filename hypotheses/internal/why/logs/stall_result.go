@@ -10,47 +10,49 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// newSpan returns a span with the stall's start, end and state, and the progress of each voter.
-func (c *stalledEntry) newSpan() *span {
-	s := c.Stall
-	ten := c.Stall.Tenure
-	at, end := s.Receipt, s.CommitHeard
+// findEnd returns what became of the entry under its own leader or the next, and the line that shows it, if there is one.
+func (c *stalledEntry) findEnd() (check.State, timeline.Proof) {
+	s, ten := c.Stall, c.Stall.Tenure
+	end := s.CommitHeard
 	if l := ten.Lane; l != nil {
-		at = l.Proof(s.From)
 		end = timeline.Proof{}
-		_, hi := l.Bounds()
 		if !s.Open {
 			end = l.Proof(s.To)
-		} else if ten.End < hi && !c.leavesNoLeader() {
+		} else if _, hi := l.Bounds(); ten.End < hi && !c.leavesNoLeader() {
 			end = l.Proof(ten.End)
 		}
 	}
 
-	state := check.Down
 	if !s.Open {
-		state = check.Delayed
-	} else if c.in.timeline.Replaced(s) {
-		state = check.Lost
-		end = cmp.Or(end, c.in.timeline.CommitUnderLaterLeader(s)) // a leader that is cut off never learns of its successor
-	} else if by, ok := c.in.timeline.CommittedLater(s); ok {
-		state = check.Delayed
-		c.later = by
-		end = by
-	} else if by := c.in.timeline.CommitUnderLaterLeader(s); by.OK() {
-		end = by
+		return check.Delayed, end
+	}
+	if c.Timeline.Replaced(s) { // a leader that is cut off never learns of its successor
+		return check.Lost, cmp.Or(end, c.Timeline.CommitUnderLaterLeader(s))
+	}
+	if by, ok := c.Timeline.CommittedLater(s); ok {
+		return check.Delayed, by
+	}
+	return check.Down, cmp.Or(c.Timeline.CommitUnderLaterLeader(s), end)
+}
+
+// newSpan returns the entry's span, with the progress of each voter. It confirms no failure point.
+func (c *stalledEntry) newSpan() *span {
+	s := c.Stall
+	state, end := c.findEnd()
+
+	r := c.in.newSpan(state, c.begin(), c.term(), "")
+	r.To, r.Assumes = momentAt(end), c.findAssumption()
+	r.Stall, r.entries = s, []*stalledEntry{c}
+	r.Leader, r.Term, r.Index = new(s.Tenure.Leader.String()), new(uint64(c.term())), new(uint64(s.Index))
+	if c.oldest != s.Index && c.IsHeldByMajority(c.oldest) {
+		r.Note = c.noteOldTerm()
 	}
 
-	r := c.in.newSpan(state, at, 0, "")
-	r.To = momentAt(end)
-	r.Stall, r.entries = s, []*stalledEntry{c}
-	r.IsStuck = s.Open
-	r.Leader = new(ten.Leader.String())
-	r.Term = new(uint64(ten.Term))
-	r.Index = new(uint64(s.Index))
 	r.Followers = make([]raftdiag.Place, len(c.Places))
 	for i := range c.Places {
 		p := &c.Places[i]
@@ -59,7 +61,79 @@ func (c *stalledEntry) newSpan() *span {
 			r.Nodes = append(r.Nodes, p.Node)
 		}
 	}
+
+	c.describe(r, c.ruling)
 	return r
+}
+
+// newConfirmedSpan is newSpan for an entry that is overdue, or that can never commit.
+func (c *stalledEntry) newConfirmedSpan() *span {
+	r, l := c.newSpan(), c.Stall.Tenure.Lane
+
+	var proof []raftdiag.Quote
+	if c.point != nil && c.point == c.ruling.Point {
+		proof = c.quoteProof()
+	}
+	if u := c.Stall.Proposals; u != nil && c.point == catalogue.NoBroadcast {
+		proof = c.doubtProposals(r, u, proof)
+	}
+
+	switch {
+	case c.violation != nil:
+		r.violation = c.violation
+		r.confirmBlocked(c.point, proof)
+	case c.point != nil:
+		r.Confirm(c.point, proof)
+		r.Gate = c.ruling.Gate
+	case l != nil && c.Stall.Open && !c.Patience.Complete:
+		// Ready blocks follow each other at any speed: only timestamps or heartbeats measure the wait.
+		outlastsBurst := l.Shows(raftdiag.Ready) == 0 && c.Stall.Rounds >= bootPatience*c.Patience.Rounds
+		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0 && !outlastsBurst
+	}
+	return r
+}
+
+// findAssumption returns what the program must do for the ledger's ruling to hold, or the empty string.
+func (c *stalledEntry) findAssumption() string {
+	l, isOfCommit := c.Stall.Tenure.Lane, c.ruling.Point == catalogue.NoCommitAdvance
+	switch {
+	case c.Stall.Unlogged && c.point == catalogue.NoCommitAdvance:
+		return "the program logs every entry that it commits"
+	case isOfCommit && logsOnlyTransport(l):
+		return "the leader passes each response that it logs to Raft"
+	case isOfCommit && c.in.shows.HasEachStep() && l.Shows(raftdiag.ProgressRow) == 0:
+		return "the leader raises its match index with each acknowledgement"
+	}
+
+	for _, p := range c.blocked {
+		if assumption := p.Marks[p.Stop].Assumes; assumption != "" {
+			return assumption
+		}
+	}
+	if silent := c.listSilent(); len(silent) > 0 && c.ruling.Point != nil && !c.LacksQuorumWithout(c.DownVoters()) {
+		return phrase.Values{Nodes: formatIDs(silent)}.Fill("the {log|logs} of {node} {was|were} not cut short")
+	}
+	return ""
+}
+
+// listSilent returns the voters that are taken for absent only because their logs end.
+func (c *stalledEntry) listSilent() []raftdiag.NodeID {
+	return where.NodesOf(slices.DeleteFunc(c.AbsentVoters(), func(p *timeline.Place) bool { return p.Down.OK() }))
+}
+
+func (c *stalledEntry) noteOldTerm() *raftdiag.Note {
+	return &raftdiag.Note{
+		Name: causes.OldTermEntries,
+		Summary: fmt.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
+			"Raft requires it to wait for entry %d of the leader's own term",
+			c.oldest, c.Stall.Tenure.Leader, c.Stall.Tenure.Term, c.OwnAt),
+		Evidence: c.in.quote(timeline.Proof{Lane: c.Stall.Tenure.Lane, I: c.Stall.From}, "the leader's log extends past it"),
+	}
+}
+
+// logsOnlyTransport reports whether a program on a library logs its messages, and nothing of what the library does with them.
+func logsOnlyTransport(l *timeline.Lane) bool {
+	return l.Prints(timeline.Out, raftdiag.MsgHeartbeat) > 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.Ready) == 0
 }
 
 // leavesNoLeader reports whether the leader steps down, and the logs of all voters show no successor. Its entry is then still stuck.
@@ -78,13 +152,13 @@ func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 	ten := c.Stall.Tenure
 	what := fmt.Sprintf("entry %d of leader %s in term %d", c.Stall.Index, ten.Leader, ten.Term)
 	still := "does not commit"
-	switch {
+	switch later, isCommitted := c.Timeline.CommittedLater(c.Stall); {
 	case !c.Stall.Open && ten.Lane == nil:
 		still = "was reported committed late"
 	case !c.Stall.Open:
 		still = "committed late"
-	case c.later.OK():
-		still = fmt.Sprintf("commits only under a later leader, node %s", c.later.Lane.Node)
+	case isCommitted && r.State == check.Delayed:
+		still = fmt.Sprintf("commits only under a later leader, node %s", later.Lane.Node)
 	}
 
 	clock := ""
@@ -119,7 +193,7 @@ func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 const maxProof = 12
 
 // quoteProof returns the lines that show the point of the ruling.
-func (c *stalledEntry) quoteProof(r *span, ruling where.Ruling) (proof []raftdiag.Quote) {
+func (c *stalledEntry) quoteProof() (proof []raftdiag.Quote) {
 	// The line at the break leads.
 	for _, p := range c.blocked {
 		m := p.Marks[p.Stop]
@@ -129,7 +203,7 @@ func (c *stalledEntry) quoteProof(r *span, ruling where.Ruling) (proof []raftdia
 		proof = check.AddQuotes(proof, c.place(p).Evidence...)
 	}
 
-	if ruling.Point == catalogue.NoCommitAdvance {
+	if c.ruling.Point == catalogue.NoCommitAdvance {
 		for i := range c.Places {
 			proof = check.AddQuotes(proof, c.place(&c.Places[i]).Evidence...)
 		}
@@ -137,7 +211,7 @@ func (c *stalledEntry) quoteProof(r *span, ruling where.Ruling) (proof []raftdia
 	}
 
 	if len(proof) == 0 { // the evidence is the absence of a line
-		return c.in.quote(r.At, "the incident starts here")
+		return c.in.quote(c.begin(), "the incident starts here")
 	}
 	return proof[:min(len(proof), maxProof)]
 }
@@ -283,87 +357,4 @@ func (c *stalledEntry) passedEvidence(g timeline.Gate) []raftdiag.Quote {
 		}
 	}
 	return out
-}
-
-// suspects scores the possible failure points. Each follower spreads an equal weight over the gates at which it may have
-// stopped, and the scores are normalised to a sum of 1.
-func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
-	score := map[*catalogue.Hypothesis]float64{}
-	total := 0.0
-	for i := range c.Places {
-		p := &c.Places[i]
-		if p.Leader {
-			continue
-		}
-
-		open := c.listOpenGates(p, r)
-		for _, g := range open {
-			score[catalogue.PointAt(g)] += 1 / float64(len(open))
-			total += 1 / float64(len(open))
-		}
-	}
-
-	// Followers that have acknowledged the entry leave H4 open if the leader may not count them.
-	if score[catalogue.NoQuorum] == 0 && slices.Contains(r.Open, catalogue.NoQuorum.Name) && r.From == timeline.Matched {
-		score[catalogue.NoQuorum] += 0.5
-		total += 0.5
-	}
-
-	// H5 is the leader's own gate, and weighs half as much as a follower.
-	if r.To == timeline.Committed {
-		score[catalogue.NoCommitAdvance] += 0.5
-		total += 0.5
-	}
-
-	out := []raftdiag.Suspect{}
-	for _, h := range catalogue.Points {
-		if s := score[h]; s > 0 {
-			percent := int(100*s/total + 0.5)
-			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(percent) / 100})
-		}
-	}
-
-	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int { return cmp.Compare(b.Score, a.Score) })
-	return out
-}
-
-// listOpenGates returns the gates within a ruling at which a follower may have stopped.
-func (c *stalledEntry) listOpenGates(p *timeline.Place, r where.Ruling) (open []timeline.Gate) {
-	for g := r.From; g <= min(r.To, timeline.Matched); g++ {
-		cannotRespond := g == timeline.Heard && (p.Refused || p.EndsEarly)
-		if c.Answer(p, g) != timeline.Yes && !cannotRespond && slices.Contains(r.Open, catalogue.PointAt(g).Name) {
-			open = append(open, g)
-		}
-
-		// A voter that may be down is H4, wherever its messages stop.
-		if c.Answer(p, g) == timeline.No && !p.Refused && !p.IsUnheard {
-			break
-		}
-	}
-	return open
-}
-
-// ask returns a request for the logs, or else for the one log statement, that would locate the failure.
-func (c *stalledEntry) ask(r where.Ruling) string {
-	// The first stage that is open decides, for all voters that lack the same thing there.
-	ask := r.Ask
-	var nodes []raftdiag.NodeID
-	for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
-		for _, p := range c.Places {
-			stage := p.Ledger.Stages[g]
-			if p.Refused {
-				stage.Ask, stage.AskOf = "add the {log|logs} of {node}", p.Node
-			} else if c.Answer(&p, g) != timeline.CannotSay {
-				continue
-			}
-
-			ask = cmp.Or(ask, stage.Ask)
-			if stage.Ask == ask && !slices.Contains(nodes, stage.AskOf) {
-				nodes = append(nodes, stage.AskOf)
-			}
-		}
-	}
-
-	ask = cmp.Or(ask, "repeat the run for longer, and keep the whole log of each node")
-	return phrase.Values{Nodes: formatIDs(nodes)}.Fill(ask)
 }

@@ -11,6 +11,16 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// findFrozenLoops looks for leaders whose loop does nothing while proposals come in.
+func (in *input) findFrozenLoops() (spans []*span) {
+	for _, f := range in.timeline.Freezes(in.patience) {
+		if s := in.judgeFreeze(f); s != nil {
+			spans = append(spans, s)
+		}
+	}
+	return spans
+}
+
 // judgeFreeze returns the span of a leader whose loop does nothing while proposals come in, or nil if its log would not show that.
 func (in *input) judgeFreeze(f timeline.Freeze) *span {
 	if in.shows.IsOwnRaft() && in.shows.Log(f.Last.Lane).MayHideMessages || in.patience.Untrusted.Has(timeline.Sent) {
@@ -36,11 +46,13 @@ func (in *input) judgeFreeze(f timeline.Freeze) *span {
 		leader, f.Tenure.Term, countProposals(f.Waiting), what)
 	r := in.newSpan(check.Down, f.First, f.Tenure.Term, says, cause{name, []raftdiag.NodeID{leader}, detail, evidence})
 	r.Leader = new(leader.String())
-	r.IsStuck = !f.Next.OK()
 	if f.Next.OK() {
-		r.State = check.Delayed
-		r.To = momentAt(f.Next)
-	} else if l := f.Tenure.Lane; l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State) == 0 {
+		r.State, r.To = check.Delayed, momentAt(f.Next)
+		return in.confirm(r, catalogue.NoBroadcast)
+	}
+
+	r.LeaderTerms = []raftdiag.Term{f.Tenure.Term}
+	if l := f.Tenure.Lane; l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State) == 0 {
 		// A log of messages alone does not show that the node still takes itself for the leader.
 		commit, _ := l.CommitAt(f.Tenure.End)
 		r.To = momentAt(in.timeline.CommitUnderLaterLeader(&timeline.Stall{Tenure: f.Tenure, Index: commit + 1, Last: commit}))
@@ -88,7 +100,9 @@ func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 
 	r := in.newSpan(check.Lost, u.First, ten.Term, summary)
 	r.Leader = new(ten.Leader.String())
-	r.IsStuck = !u.Next.OK()
+	if !u.Next.OK() {
+		r.LeaderTerms = []raftdiag.Term{ten.Term}
+	}
 	r.Assumes = u.Assumes
 	r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to %s.", ten.Leader,
 		in.word("{Propose} or {Step}, and log the error that they return", "Raft, and log its error"))

@@ -54,8 +54,15 @@ func (in *input) findEarlyStall() []*span {
 		return nil
 	}
 
-	stall, ok := tenures[len(tenures)-1].Waiting()
+	ten := tenures[len(tenures)-1]
+	stall, ok := ten.Waiting()
 	if !ok {
+		return nil
+	}
+
+	// One that has waited for long is no stall if it may be of an earlier term. More of the log would not decide that.
+	hasWaited := slices.ContainsFunc(in.timeline.Stalls(ten, in.patience), func(s timeline.Stall) bool { return s.Open })
+	if hasWaited && len(in.findUncommitted()) > 0 {
 		return nil
 	}
 
@@ -64,7 +71,8 @@ func (in *input) findEarlyStall() []*span {
 		return nil // normal at the end of a log that begins at boot
 	}
 
-	r, ruling, lines := in.followEntry(&stall)
+	c := in.follow(&stall)
+	r := c.newSpan()
 	isHopeless := r.lacksVoters() || r.hasOwnError() || in.isProbingMajority() // so waiting would not help
 	r.IsTentative = !isHopeless
 	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
@@ -75,8 +83,8 @@ func (in *input) findEarlyStall() []*span {
 	}
 
 	r.Ask(ask)
-	if h := ruling.Point; h != nil {
-		r.Suspect(h, lines, ask, "more of the log")
+	if h := c.point; h != nil {
+		r.Suspect(h, c.quoteProof(), ask, "more of the log")
 		r.Finding(h).Says = "the entry has got this far, and has not waited long enough to count as stuck"
 	}
 	return one(r)
@@ -87,26 +95,29 @@ func (in *input) findUncommitted() []*span {
 	if !in.hasRoutineLines() {
 		return nil
 	}
+	isUnserved := func(l *timeline.Lane, at timeline.Proof) bool {
+		return at.OK() && !in.isLagging(l.Node) && !in.isServedSince(at)
+	}
 
 	committed := in.hasCommit()
 	for _, l := range in.timeline.Lanes {
 		if !committed {
-			if at, what, ok := l.FirstEntry(); ok {
+			if at, what, ok := l.FirstEntry(); ok && !in.isServedSince(at) {
 				return one(in.judgeUncommitted(l, at, what, catalogue.NoLeader, catalogue.ProposalDropped, catalogue.ApplyStalled))
 			}
-		} else if at, n, ok := in.timeline.Unanswered(l, in.patience); ok && !in.hasCommittedElsewhere(at) && !in.isLagging(l.Node) {
+		} else if at, n, ok := in.timeline.Unanswered(l, in.patience); ok && !in.hasCommittedElsewhere(at) && isUnserved(l, at) {
 			return one(in.judgeUncommitted(l, at, phrase.CountOf(n, "proposal")+" after its last commit", catalogue.ApplyStalled))
 		}
 	}
 
 	for _, l := range in.timeline.Lanes {
-		if at, what := in.findOverdueClients(l); at.OK() && !in.isLagging(l.Node) {
+		if at, what := in.findOverdueClients(l); isUnserved(l, at) {
 			return one(in.judgeUncommitted(l, at, what))
 		}
-		if at := in.findOverdueEntry(l); at.OK() && !in.isLagging(l.Node) {
+		if at := in.findOverdueEntry(l); isUnserved(l, at) {
 			return one(in.judgeUncommitted(l, at, "a proposal after its last commit"))
 		}
-		if list := in.listWaitingEntries(l); list != nil && !in.isLagging(l.Node) {
+		if list := in.listWaitingEntries(l); list != nil && isUnserved(l, list[0]) {
 			return one(in.judgeUncommitted(l, list[0], phrase.CountOf(len(list), "proposal")+" after its last commit"))
 		}
 	}
