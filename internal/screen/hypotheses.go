@@ -16,8 +16,8 @@ type Hypothesis struct {
 	Counts string `json:"counts"` // a fragment
 }
 
-// NoStall takes the place of the rows if the finding is a breach or a crash.
-const NoStall = "H1, H2, H3, H4 and H5 do not apply: this finding is not a stall."
+// NoStall takes the place of the rows if no entry of the finding waits to commit, as with a breach, a crash or a slow disk.
+const NoStall = "H1, H2, H3, H4 and H5 do not apply: this finding is not a commit stall."
 
 // A Mark is a [raftdiag.Mark] under the name that the HTML report uses.
 type Mark string

@@ -43,8 +43,12 @@ func (dc *Decider) rule(a *raftdiag.Answer, g *raftdiag.Group) where.Ruling {
 		return where.Ruling{}
 	case isNoStall(a, g):
 		return ruling.WithoutStall()
+	case !isOfOtherWrites(ruling, a, &e):
+		return ruling
+	case a.State == raftdiag.Down && blamesPart(a, "loop", "lock", "hang"): // no write gets an entry any more
+		return ruling.WithoutEntry()
 	}
-	return ruling
+	return ruling.WithoutStall()
 }
 
 // isNoStall reports whether the headline of an answer is a breach or a crash. The marks and counts would then be those of another
@@ -61,6 +65,20 @@ func isNoStall(a *raftdiag.Answer, g *raftdiag.Group) bool {
 		return false
 	}
 	return isOfCrash(a, g) || a.Episode == nil && isOfBreach(a, g)
+}
+
+// isOfOtherWrites reports whether the rows of a fault would only count writes that have committed, in a healthy part of the run. If the
+// fault is about what follows a commit, those counts are its evidence.
+func isOfOtherWrites(ruling where.Ruling, a *raftdiag.Answer, e *raftdiag.Episode) bool {
+	owed := generic.Deref(e.Overdue).What
+	followsCommit := owed == raftdiag.OwedResult || owed == raftdiag.OwedSuccess || blamesPart(a, "apply")
+	isFault := a.State != raftdiag.Fine && a.State != raftdiag.Open
+	return isFault && !followsCommit && !slices.ContainsFunc(ruling.Rows, func(r where.Row) bool { return r.Mark != raftdiag.MarkShown })
+}
+
+// blamesPart reports whether the first deviation of an answer is in one of some parts of a program.
+func blamesPart(a *raftdiag.Answer, parts ...string) bool {
+	return len(a.Deviations) > 0 && slices.ContainsFunc(a.Deviations[0].Parts, func(p string) bool { return slices.Contains(parts, p) })
 }
 
 func isOfCrash(a *raftdiag.Answer, g *raftdiag.Group) bool {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 )
 
 func TestIsNoStall(t *testing.T) {
@@ -41,6 +42,34 @@ func TestIsNoStall(t *testing.T) {
 	} {
 		c.a.State = cmp.Or(c.a.State, raftdiag.Impaired)
 		if got := isNoStall(&c.a, &c.g); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestRowsOfFaultAreNotThoseOfOtherWrites(t *testing.T) {
+	ticks := where.Ruling{Rows: []where.Row{{Mark: raftdiag.MarkShown}, {Mark: raftdiag.MarkShown}}}
+	located := where.Ruling{Rows: []where.Row{{Mark: raftdiag.MarkShown}, {Mark: raftdiag.MarkBroken}}}
+
+	for name, c := range map[string]struct {
+		ruling where.Ruling
+		state  raftdiag.AnswerState
+		owed   raftdiag.Owed
+		part   string
+		want   bool
+	}{
+		"a member's fault":           {ticks, raftdiag.Impaired, raftdiag.OwedMember, "", true},
+		"a past restart":             {ticks, raftdiag.Recovered, "", "", true},
+		"a broken contract":          {ticks, raftdiag.Down, "", "persist", true},
+		"a located stall":            {located, raftdiag.Down, "", "", false},
+		"a healthy run":              {ticks, raftdiag.Fine, "", "", false},
+		"an open answer":             {ticks, raftdiag.Open, "", "", false},
+		"clients without a result":   {ticks, raftdiag.Down, raftdiag.OwedResult, "", false},
+		"a share of failing writes":  {ticks, raftdiag.Impaired, raftdiag.OwedSuccess, "", false},
+		"an entry that is unapplied": {ticks, raftdiag.Down, "", "apply", false},
+	} {
+		a := &raftdiag.Answer{State: c.state, Deviations: []raftdiag.Deviation{{Parts: []string{c.part}}}}
+		if got := isOfOtherWrites(c.ruling, a, &raftdiag.Episode{Overdue: &raftdiag.Overdue{What: c.owed}}); got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

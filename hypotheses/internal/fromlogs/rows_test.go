@@ -75,7 +75,8 @@ func TestVerifierRequiresThePath(t *testing.T) {
 	}
 }
 
-// Every trace with appends has the five rows on its first screen, even a short one, and only the failure point is broken.
+// Every trace with appends has the five hypotheses on its first screen, even a short one, and only the failure point is broken.
+// A broken contract that is no stall has no marks, which would be those of a healthy write.
 func TestRowsAreAlwaysShown(t *testing.T) {
 	marked := regexp.MustCompile(`[✓✗?-] H[1-5]\b`)
 	for _, path := range corpus.Glob(t, storedTraces+"[ehr]*/*/trace.log.gz") {
@@ -93,9 +94,18 @@ func TestRowsAreAlwaysShown(t *testing.T) {
 				if err := report.Brief(&screen, r, report.Options{Width: 80, Rows: rows}); err != nil {
 					t.Fatal(err)
 				}
-				if len(marked.FindAllString(screen.String(), -1)) != 5 {
+
+				marks := marked.FindAllString(screen.String(), -1)
+				switch {
+				case a.IsNoStall() && (len(marks) > 0 || !strings.Contains(screen.String(), "H1, H2, H3, H4 and H5 do not apply")):
+					t.Errorf("want one line in place of the marks in:\n%s", &screen)
+				case !a.IsNoStall() && len(marks) != 5:
 					t.Errorf("want five marks in:\n%s", &screen)
 				}
+			}
+
+			if filepath.Base(filepath.Dir(path)) == "hardstate-not-stored" && !a.IsNoStall() {
+				t.Errorf("%q has the rows %+v", a.Headline, a.Hypotheses)
 			}
 
 			for _, breach := range corpus.CheckRows(a, g) {

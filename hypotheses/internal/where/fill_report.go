@@ -66,13 +66,22 @@ func OfAnswer(a *raftdiag.Answer, g *raftdiag.Group, isHeuristic bool) *Path {
 	return p
 }
 
-// WithoutStall returns the ruling for a finding that is not a stall: the rows H1 to H5, with none of the marks and counts of r.
+// WithoutStall returns the ruling for a finding that is not a commit stall: the rows H1 to H5, with none of the marks and counts of r.
 func (r Ruling) WithoutStall() Ruling {
+	return r.withoutCounts(Row{Counts: "this finding is not a commit stall", IsInapplicable: true})
+}
+
+// WithoutEntry is WithoutStall for a finding that stops writes before any has an entry to follow.
+func (r Ruling) WithoutEntry() Ruling {
+	return r.withoutCounts(Row{Counts: "undecided: no entry is pending"})
+}
+
+func (r Ruling) withoutCounts(like Row) Ruling {
 	var rows []Row
 	for _, row := range r.Rows {
 		if row.ID != "" {
-			rows = append(rows, Row{ID: row.ID, Step: row.Step, Point: row.Point, Mark: raftdiag.MarkUndecided,
-				Counts: "this finding is not a stall", IsInapplicable: true})
+			like.ID, like.Step, like.Point, like.Mark = row.ID, row.Step, row.Point, raftdiag.MarkUndecided
+			rows = append(rows, like)
 		}
 	}
 	return Ruling{Rows: rows}
