@@ -259,6 +259,23 @@ test("a finding in logs: its wrong value, and logs that tell a missing entry fro
   await page.close();
 });
 
+test("a finding that is no stall has no marks, no write, and no other finding's diagram first", { skip }, async () => {
+  const file = writeLostEntry();
+  const own = await open(pathToFileURL(file).href, 1440, "light");
+  assert.match(await own.page.locator("#status").textContent(), /^H1, H2, H3, H4 and H5 do not apply/);
+  assert.equal(await own.page.locator("#status .hypotheses").count(), 0);
+  assert.ok(await own.page.locator("#sequence").isHidden());
+  assert.ok(await own.page.locator(".step.offending").isVisible());
+  await own.page.close();
+
+  writeFileSync(file, readFileSync(file, "utf8").replace('"scenes":[{', '"scenes":[{"secondary":true,'));
+  const other = await open(pathToFileURL(file).href, 1440, "light");
+  assert.match(await other.page.locator("#deviation details summary").first().textContent(), /^Also: /);
+  assert.ok(!await other.page.locator(".step.offending").first().isVisible());
+  assert.deepEqual([...own.wrong, ...other.wrong], []);
+  await other.page.close();
+});
+
 test("a panel that fails says so, and the others work", { skip }, async () => {
   const file = writeLostEntry();
   writeFileSync(file, readFileSync(file, "utf8").replace('"scenes":[', '"scenes":[{"steps":[null]},'));
