@@ -13,7 +13,7 @@ type HypothesisRow struct {
 	Count *int64 `json:"count,omitempty"`
 	Total *int64 `json:"total,omitempty"`
 
-	// IsInapplicable is set in all five rows if the finding is not a stall, as with a crash or a broken invariant. They are then
+	// IsInapplicable is set in all five rows if the finding is no commit stall, as with a crash or a broken invariant. They are then
 	// undecided, and count nothing.
 	IsInapplicable bool `json:"inapplicable,omitempty"`
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findUncovered returns a span for work that the logs neither show to be done, nor prove to be overdue. It leaves the state open, and says
-// what is missing. spans are those of the accounts: where they already rule out an all-clear, no doubt adds to that.
+// findUncovered returns a span for work that the logs do not show to be done, and that no account follows. Mostly it leaves the state open,
+// and says what is missing. spans are those of the accounts: where they already rule out an all-clear, no doubt adds to that.
 func (in *input) findUncovered(spans []*span) []*span {
 	open := generic.Filter(spans, func(s *span) bool { return s.IsOngoing() && !in.life.isInShutdown(s) })
 	if len(in.violations) > 0 || slices.ContainsFunc(open, (*span).affectsWrites) {

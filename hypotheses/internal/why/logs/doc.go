@@ -7,7 +7,7 @@
 //
 //	accounts.go             which lines the accounts read, and in which order their spans lead
 //	account_entries.go      writes: entries that do not commit, which package where follows (stall*.go)
-//	account_clients.go      writes: before they become entries (proposals.go), and after their commit (apply.go)
+//	account_clients.go      writes: before they become entries (proposals*.go), and after their commit (apply.go)
 //	account_violations.go   writes: the steps that an impossible state blocks (violation.go, audit.go, state_*.go)
 //	account_uncovered.go    writes: the logs prove no fault, and no health either (unproven_*.go)
 //	account_leadership.go   there is no leader, or no stable one (election_*.go, one_node_groups.go)
@@ -20,6 +20,8 @@
 // An explainer (explain*.go) gets a copy of an incident, and returns causes. It cannot add, end or relabel one.
 //
 //	stall_causes.go, h*.go  why an entry stops at H1 to H5
+//	apply_causes.go         why a committed entry is not applied, or its client not notified
+//	node_absence_causes.go  why a member does not respond
 //	election_causes.go      why no candidate wins
 //	link_errors.go          errors that state why messages do not arrive
 //	cause.go, stated.go     a cause, and whether a line states it

@@ -86,7 +86,6 @@ func explain(x symptom) (all explanation) {
 	if x.in.options.Journal != nil {
 		all.causes = slices.DeleteFunc(all.causes, x.in.restatesJournal)
 	}
-
 	return all
 }
 

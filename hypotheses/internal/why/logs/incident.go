@@ -193,6 +193,7 @@ func (x incident) describe() raftdiag.Episode {
 	s := x.lead()
 	r := s.Result
 
+	// A fault that outlasts periods began in the oldest, which comes last.
 	for _, o := range x[1:] {
 		if o.closedBy != nil && o.Period < s.Period && o.isSameFault(s) {
 			r.From = o.From

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // describeSpan returns the span that some words stand for.
@@ -114,6 +115,34 @@ func TestBalance(t *testing.T) {
 		outcome, standing := findOutcome(open), new(input).findStanding(open, 2, level, c.status)
 		if outcome != c.outcome || standing != c.standing {
 			t.Errorf("%s: the writes are %q and node 2 is %s, want %q and %s", c.words, outcome, standing, c.outcome, c.standing)
+		}
+	}
+}
+
+// A slow disk lets its node respond, so every voter may be in step while it lasts.
+func TestFaultOutlastsItsPeriod(t *testing.T) {
+	lane := &timeline.Lane{Node: 2}
+	first := period{end: timeline.Cut{2: 120}}
+	in := &input{periods: []period{first, {begin: timeline.Cut{2: 100}}}}
+	newFault := func(name string, at int) *span {
+		s := describeSpan("member 2 own")
+		s.At, s.Causes = timeline.Proof{Lane: lane, I: at}, []raftdiag.Cause{{Name: name}}
+		return s
+	}
+
+	for name, c := range map[string]struct {
+		later     *span
+		incidents int
+	}{
+		"it goes on":          {newFault(causes.SlowDisk, 110), 1},
+		"it comes back later": {newFault(causes.SlowDisk, 130), 2},
+		"another one begins":  {newFault(causes.Overloaded, 110), 2},
+	} {
+		earlier := newFault(causes.SlowDisk, 10)
+		earlier.To.Line, earlier.closedBy = &raftdiag.Where{}, &first
+
+		if got := len(in.join([]*span{c.later, earlier})); got != c.incidents {
+			t.Errorf("%s: got %d incidents, want %d", name, got, c.incidents)
 		}
 	}
 }

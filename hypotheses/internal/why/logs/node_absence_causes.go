@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// explainAbsences explains why members that may be running do not respond to the leader.
+// explainAbsences explains why members do not respond to the leader.
 func explainAbsences(x symptom) explanation {
 	var found []cause
 	for _, a := range x.absences {

@@ -15,7 +15,6 @@ type violation struct {
 	raftdiag.Violation
 	At   timeline.Proof
 	Term raftdiag.Term // 0 if unknown
-
 }
 
 // newViolation returns an impossible state. at and term locate it.
