@@ -72,6 +72,19 @@ func TestOddValueIsNoOutage(t *testing.T) {
 	}
 }
 
+// A client library may repeat its last error after the peer is back.
+func TestRefusalAfterRestartIsNoIncident(t *testing.T) {
+	s := newScript().serve(4)
+	s.log(3, "starting node", "term=1 last_index=%d voters=[1,2,3]", s.last)
+	s.serve(4)
+	s.log(2, "send failed", `peer=3 type=RequestVote error="connect: connection refused"`)
+	s.serve(8)
+
+	if r := analyze(t, "late-refusal", s.files()); len(r.Groups[0].Episodes) > 0 {
+		t.Errorf("want no episode:\n%s", render(t, r, "screen"))
+	}
+}
+
 // withJournal returns the files of a script as those of a stress run. It has started some nodes, and its last step has failed. offset
 // is how far the zone of the logs is from the journal's.
 func (s *script) withJournal(started, ending string, offset time.Duration) []lab.File {

@@ -284,6 +284,10 @@ func (in *input) findReturnedNode(n raftdiag.NodeID) []*span {
 
 	l := in.timeline.Lane(n)
 	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
+	if in.timeline.CutAt(start, 0).Precedes(refused) { // that start cannot have ended the refusals
+		return nil
+	}
+
 	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
 	r := in.newDegraded(refused, []cause{{causes.NodeRestart, []raftdiag.NodeID{n}, summary,
 		check.AddQuotes(in.quote(refused, "node %s refuses connections", n), in.quote(start, "node %s restarts", n)...)}}, summary)
