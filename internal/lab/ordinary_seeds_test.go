@@ -22,6 +22,7 @@ func TestOrdinaryCases(t *testing.T) {
 		{"a new member of a log that counts from zero", "paper", 708617861, true},
 		{"the only voter gets few writes, which time out", "paper", 708618053, false},
 		{"the only voter gets rare writes", "paper", 708617879, false},
+		{"the only voter has no peer yet, and logs no commit", "paper", 9701000, true},
 		{"the leader stops during a burst", "paper", 708618238, false},
 		{"the leader pauses during a burst", "paper", 708618449, false},
 		{"the network becomes slow between two writes", "paper", 802248924, true},

@@ -30,6 +30,13 @@ func (in *input) judgeFreeze(f timeline.Freeze) *span {
 		return nil
 	}
 
+	// A leader without peers has nobody to send to, so a log of messages does not show whether its loop works.
+	voters := in.timeline.VotersOf(f.Tenure.Lane, f.First.I)
+	isAlone := voters.From == "config" && len(voters.All())+len(voters.Learners) == 1
+	if isAlone && !showsLoop(f.Tenure.Lane) {
+		return nil
+	}
+
 	leader := f.Tenure.Leader
 	name := causes.LeaderStalled
 	what := "logs nothing"
@@ -52,13 +59,15 @@ func (in *input) judgeFreeze(f timeline.Freeze) *span {
 	}
 
 	r.LeaderTerms = []raftdiag.Term{f.Tenure.Term}
-	if l := f.Tenure.Lane; l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State) == 0 {
+	if l := f.Tenure.Lane; !showsLoop(l) {
 		// A log of messages alone does not show that the node still takes itself for the leader.
 		commit, _ := l.CommitAt(f.Tenure.End)
 		r.To = momentAt(in.timeline.CommitUnderLaterLeader(&timeline.Stall{Tenure: f.Tenure, Index: commit + 1, Last: commit}))
 	}
 	return in.confirm(r, catalogue.NoBroadcast)
 }
+
+func showsLoop(l *timeline.Lane) bool { return l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State) > 0 }
 
 // doubtProposals completes H1 for a stall that only proposals show. Unless a later append has their entries, the leader may also
 // have dropped them, so that remains a suspect. It returns the proof with the proposals in front.
