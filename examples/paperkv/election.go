@@ -21,7 +21,7 @@ func (r *Raft) startElection() {
 	r.setRole(candidate)
 	r.resetElectionTimer()
 
-	args := RequestVoteArgs{Term: r.currentTerm, CandidateID: r.id, LastLogIndex: r.lastIndex(), LastLogTerm: r.log[r.lastIndex()].Term}
+	args := RequestVoteArgs{Term: r.currentTerm, CandidateID: r.id, LastLogIndex: r.lastIndex(), LastLogTerm: r.entry(r.lastIndex()).Term}
 	votes := 1
 	for peer, conn := range r.peers {
 		r.logSending(peer, args)
@@ -65,7 +65,7 @@ func (r *Raft) RequestVote(args RequestVoteArgs, reply *RequestVoteReply) error 
 	defer r.mu.Unlock()
 
 	r.observeTerm(args.Term)
-	lastTerm := r.log[r.lastIndex()].Term
+	lastTerm := r.entry(r.lastIndex()).Term
 	isUpToDate := args.LastLogTerm > lastTerm || args.LastLogTerm == lastTerm && args.LastLogIndex >= r.lastIndex()
 	canVote := r.votedFor == 0 || r.votedFor == args.CandidateID
 

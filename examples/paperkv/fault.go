@@ -26,11 +26,15 @@ const (
 	forgottenLog fault = "forgotten-log" // new entries are not stored
 	earlyAnswer  fault = "early-answer"  // the leader responds to a write before it commits
 	noTruncation fault = "no-truncation" // a follower keeps the entries that conflict with the leader's
+
+	replacedWrite    fault = "replaced-write"    // a client waits long, and is told of success whichever entry is applied at its index
+	lazyCatchUp      fault = "lazy-catch-up"     // the leader sends entries only when a client writes
+	unloadedSnapshot fault = "unloaded-snapshot" // a follower takes the index of a snapshot, and not its values
 )
 
 var faults = []fault{
 	noFault, omittedEntries, blockedHandler, lostAppends, lostReplies, ignoredAcks, stuckCommit, killedFollowers,
-	lowMatch, keptVote, lostWakeup, forgottenLog, earlyAnswer, noTruncation,
+	lowMatch, keptVote, lostWakeup, forgottenLog, earlyAnswer, noTruncation, replacedWrite, lazyCatchUp, unloadedSnapshot,
 }
 
 func (f *fault) choose(name string) error {

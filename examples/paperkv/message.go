@@ -15,6 +15,14 @@ func (r AppendEntriesReply) fields() []any {
 	return []any{"type", "AppendEntriesReply", "term", r.Term, "success", r.Success}
 }
 
+func (a InstallSnapshotArgs) fields() []any {
+	return []any{"type", "InstallSnapshot", "term", a.Term, "last_included_index", a.Snapshot.Index, "last_included_term", a.Snapshot.Term}
+}
+
+func (r InstallSnapshotReply) fields() []any {
+	return []any{"type", "InstallSnapshotReply", "term", r.Term}
+}
+
 func (a RequestVoteArgs) fields() []any {
 	return []any{"type", "RequestVote", "term", a.Term, "last_log_index", a.LastLogIndex, "last_log_term", a.LastLogTerm}
 }

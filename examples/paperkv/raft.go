@@ -42,7 +42,8 @@ type Raft struct {
 	role        role
 	currentTerm int
 	votedFor    int     // 0 for none
-	log         []Entry // log[0] is a placeholder, so the first entry has index 1
+	log         []Entry // log[0] is a placeholder with the term of the snapshot; see entry
+	snapshot    Snapshot
 	commitIndex int
 	lastApplied int
 	nextIndex   map[int]int
@@ -73,7 +74,9 @@ func (r *Raft) run() {
 		r.mu.Lock()
 		if r.role == leader {
 			r.sendHeartbeats()
-			r.replicate()
+			if !r.fault.affectsIndex(lazyCatchUp, r.lastIndex()) {
+				r.replicate()
+			}
 		} else if time.Now().After(r.electionDue) {
 			r.startElection()
 		}
@@ -87,7 +90,15 @@ func (r *Raft) stop() {
 	r.logger.Info("stopping node")
 }
 
-func (r *Raft) lastIndex() int { return len(r.log) - 1 }
+func (r *Raft) lastIndex() int { return r.snapshot.Index + len(r.log) - 1 }
+
+// entry returns the entry at an index from that of the snapshot, of which only the term is left, to the last.
+func (r *Raft) entry(index int) Entry { return r.log[index-r.snapshot.Index] }
+
+// entries returns a copy of the entries from first, which must follow the snapshot, to last. It is empty if last is less.
+func (r *Raft) entries(first, last int) []Entry {
+	return slices.Clone(r.log[first-r.snapshot.Index : max(first, last+1)-r.snapshot.Index])
+}
 
 func (r *Raft) setRole(next role) {
 	if r.role != next || next == candidate {

@@ -1,7 +1,5 @@
 package main
 
-import "slices"
-
 // maxEntries limits the size of an append.
 const maxEntries = 32
 
@@ -24,27 +22,31 @@ type AppendEntriesReply struct {
 func (a AppendEntriesArgs) lastIndex() int { return a.PrevLogIndex + len(a.Entries) }
 
 func (r *Raft) sendHeartbeats() {
-	for peer := range r.peers {
-		r.sendAppend(peer, nil)
+	for peer, next := range r.nextIndex {
+		if next <= r.snapshot.Index {
+			r.sendSnapshot(peer)
+		} else {
+			r.sendAppend(peer, nil)
+		}
 	}
 }
 
-// replicate sends each follower the entries that it has not acknowledged.
+// replicate sends each follower the entries that it has not acknowledged. One that needs the snapshot gets it as its next heartbeat.
 func (r *Raft) replicate() {
 	for peer, next := range r.nextIndex {
-		if next > r.lastIndex() {
+		if next > r.lastIndex() || next <= r.snapshot.Index {
 			continue
 		}
 
 		last := r.fault.limit(omittedEntries, min(r.lastIndex(), next+maxEntries-1))
-		r.sendAppend(peer, slices.Clone(r.log[next:max(next, last+1)]))
+		r.sendAppend(peer, r.entries(next, last))
 	}
 }
 
 func (r *Raft) sendAppend(peer int, entries []Entry) {
 	prev := r.nextIndex[peer] - 1
 	args := AppendEntriesArgs{
-		Term: r.currentTerm, LeaderID: r.id, PrevLogIndex: prev, PrevLogTerm: r.log[prev].Term,
+		Term: r.currentTerm, LeaderID: r.id, PrevLogIndex: prev, PrevLogTerm: r.entry(prev).Term,
 		Entries: entries, LeaderCommit: r.commitIndex,
 	}
 	r.logSending(peer, args)
@@ -98,7 +100,7 @@ func (r *Raft) advanceCommit() {
 			}
 		}
 
-		if copies >= majority && r.log[index].Term == r.currentTerm {
+		if copies >= majority && r.entry(index).Term == r.currentTerm {
 			r.commit(index)
 			return
 		}
@@ -131,15 +133,20 @@ func (r *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply) 
 
 // accept stores the entries of args, and reports whether the log matches the entry before them.
 func (r *Raft) accept(args AppendEntriesArgs) bool {
-	if args.PrevLogIndex > r.lastIndex() || r.log[args.PrevLogIndex].Term != args.PrevLogTerm {
+	// The snapshot has only committed entries, which match those of any leader.
+	isCompacted := args.PrevLogIndex < r.snapshot.Index
+	if args.PrevLogIndex > r.lastIndex() || !isCompacted && r.entry(args.PrevLogIndex).Term != args.PrevLogTerm {
 		return false
 	}
 
 	// Only a conflict truncates the log, since a delayed request may be shorter than it.
 	for i, entry := range args.Entries {
 		index := args.PrevLogIndex + 1 + i
-		if index > r.lastIndex() || r.log[index].Term != entry.Term && !r.fault.affectsIndex(noTruncation, index) {
-			r.log = append(r.log[:index], args.Entries[i:]...)
+		if index <= r.snapshot.Index {
+			continue
+		}
+		if index > r.lastIndex() || r.entry(index).Term != entry.Term && !r.fault.affectsIndex(noTruncation, index) {
+			r.log = append(r.log[:index-r.snapshot.Index], args.Entries[i:]...)
 			r.persist()
 			break
 		}

@@ -14,7 +14,8 @@ const stateFile = "state.json"
 type storedState struct {
 	CurrentTerm int
 	VotedFor    int
-	Log         []Entry // from index 1
+	Snapshot    Snapshot
+	Log         []Entry // after the snapshot
 }
 
 // persist must precede any message that depends on a change of the state. It replaces the whole file, and does not sync it:
@@ -25,7 +26,8 @@ func (r *Raft) persist() {
 	}
 
 	path, last := filepath.Join(r.dir, stateFile), r.fault.limit(forgottenLog, r.lastIndex())
-	data, err := json.Marshal(storedState{CurrentTerm: r.currentTerm, VotedFor: r.votedFor, Log: r.log[1 : last+1]})
+	state := storedState{CurrentTerm: r.currentTerm, VotedFor: r.votedFor, Snapshot: r.snapshot, Log: r.entries(r.snapshot.Index+1, last)}
+	data, err := json.Marshal(state)
 	if err == nil {
 		err = os.WriteFile(path+".new", data, 0o666)
 	}
@@ -37,7 +39,7 @@ func (r *Raft) persist() {
 	}
 }
 
-// load restores the state, if there is any. The values follow when the log is committed again.
+// load restores the state, if there is any. The values after the snapshot follow when the log is committed again.
 func (r *Raft) load() error {
 	if r.dir == "" {
 		return nil
@@ -55,6 +57,7 @@ func (r *Raft) load() error {
 	if err := json.Unmarshal(data, &state); err != nil {
 		return err
 	}
-	r.currentTerm, r.votedFor, r.log = state.CurrentTerm, state.VotedFor, append(r.log, state.Log...)
+	r.currentTerm, r.votedFor = state.CurrentTerm, state.VotedFor
+	r.restore(state.Snapshot, state.Log)
 	return nil
 }

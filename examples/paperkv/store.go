@@ -50,13 +50,18 @@ func (r *Raft) Put(command Command, outcome *Outcome) error {
 	r.replicate()
 	r.mu.Unlock()
 
+	timeout, checksEntry := commitTimeout, true
+	if r.fault.affectsIndex(replacedWrite, index) {
+		timeout, checksEntry = time.Minute, false
+	}
+
 	select {
 	case got := <-applied:
 		*outcome = committed
-		if got != entry { // a later leader has replaced it
+		if checksEntry && got != entry { // a later leader has replaced it
 			*outcome = notLeader
 		}
-	case <-time.After(commitTimeout):
+	case <-time.After(timeout):
 		*outcome = timedOut
 	}
 
@@ -75,7 +80,7 @@ func (r *Raft) commit(index int) {
 
 	for r.lastApplied < r.commitIndex {
 		r.lastApplied++
-		entry := r.log[r.lastApplied]
+		entry := r.entry(r.lastApplied)
 		r.values[entry.Command.Key] = entry.Command.Value
 		r.logger.Debug("applied", "index", r.lastApplied, "entry_term", entry.Term, "hash", entry.Command.hash())
 
@@ -84,4 +89,5 @@ func (r *Raft) commit(index int) {
 			delete(r.waiting, r.lastApplied)
 		}
 	}
+	r.compact()
 }
