@@ -54,3 +54,13 @@ func (l *Logs) stressRun() *raftdiag.StressRun {
 	}
 	return &run
 }
+
+// dateBreach looks up in the journal during which step the first breach was logged. It needs the times of the quotes.
+func (l *Logs) dateBreach(r *raftdiag.Report) {
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		if breaches := g.Breaches(); l.journal != nil && g.Stress != nil && len(breaches) > 0 {
+			g.Stress.BreachIn = l.journal.FindStep(breaches[0].Proof)
+		}
+	}
+}

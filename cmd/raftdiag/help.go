@@ -64,7 +64,7 @@ var commonFlags = map[string][]string{
 	"merge":    {"full", "output", "fail-on", "scan"},
 	"run":      {"trace", "logs", "output", "full"},
 	"scan":     {"output", "parts", "under", "keep-lines"},
-	"stress":   {"write", "read", "setup", "steps", "timeout"},
+	"stress":   {"put", "get", "build", "steps", "from"},
 	"timeline": {"index", "group", "columns", "since", "until"},
 	"watch":    {"until", "serve", "output"},
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/spool"
 	"github.com/raftdiag/raftdiag/internal/process/stream"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -178,7 +179,7 @@ func (k *keptInput) saveFor(r *raftdiag.Report, inputs []string, w io.Writer) ([
 		fmt.Fprintf(w, "raftdiag: warning: the input is not kept: %s\n", report.Safe(err.Error()))
 		return inputs, nil
 	case k.tail.IsCut:
-		fmt.Fprintf(w, "raftdiag: the last %s of the input are kept in %s\n", formatBytes(k.tail.Reader().Size()), report.Safe(path))
+		fmt.Fprintf(w, "raftdiag: the last %s of the input are kept in %s\n", phrase.Bytes(k.tail.Reader().Size()), report.Safe(path))
 	default:
 		fmt.Fprintf(w, "raftdiag: the input is kept in %s\n", report.Safe(path))
 	}

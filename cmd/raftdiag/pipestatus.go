@@ -172,10 +172,10 @@ func formatStatus(s pipestatus.Status, width int) string {
 		remarks = append(remarks, phrase.Duration(s.Age.Truncate(time.Second))+" ago")
 	}
 	if s.Answer != nil && s.IsPartial {
-		remarks = append(remarks, "last "+formatBytes(pipestatus.Hold))
+		remarks = append(remarks, "last "+phrase.Bytes(pipestatus.Hold))
 	}
 
-	label, text := "", "reading standard input: "+formatBytes(s.Bytes)
+	label, text := "", "reading standard input: "+phrase.Bytes(s.Bytes)
 	if s.Answer != nil {
 		label, text = string(screen.LabelOf(s.Answer))+"  ", report.Safe(s.Answer.Headline)
 	}
@@ -190,14 +190,4 @@ func formatStatus(s pipestatus.Status, width int) string {
 
 	text = ansi.Truncate(text, max(width-len(label+suffix), 0), "...")
 	return ansi.Truncate(label+text+suffix, max(width, 0), "")
-}
-
-func formatBytes(n int64) string {
-	switch {
-	case n < 1<<10:
-		return phrase.CountOf(int(n), "byte")
-	case n < 1<<20:
-		return fmt.Sprintf("%d kB", n>>10)
-	}
-	return phrase.Count(n>>20) + " MB"
 }

@@ -1,14 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -21,33 +20,36 @@ import (
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/internal/text/shell"
+	"github.com/raftdiag/raftdiag/report"
 )
 
 // stressFlags are the flags of the stress command.
 type stressFlags struct {
-	stress.Options
-	steps, outputs, formatFiles []string
-	color                       string
-	isFull, isQuiet             bool
+	stressCluster
+	steps, outputs   []string
+	out, from, color string
+
+	isFull, isQuiet, isConfirmed bool
 }
 
 func newStress() *cobra.Command {
 	var steps strings.Builder
-	for _, s := range stress.AllSteps() {
+	for _, s := range append(stress.AllSteps(), stress.EachLeader) {
 		fmt.Fprintf(&steps, "  %-17s %s\n", s.Name, s.Does)
 	}
 
 	var f stressFlags
 	cmd := &cobra.Command{
-		Use:   "stress PROCFILE --write COMMAND",
+		Use:   "stress PROCFILE --put COMMAND --get COMMAND",
 		Short: "Put your cluster through kills, restarts and pauses, and diagnose the first failure",
 		Long: fmt.Sprintf(`stress starts the nodes of a Procfile, which has a line NAME: COMMAND for each, and
 runs these steps while clients write test data. It stages no partitions or disk faults.
 
 %s
 Each command gets $I, the position of a node from 1. A node gets $DATA, a new folder
-that survives its restarts. Each write gets a new $N, and needs its own key. A
-client's command must exit with 0 only if the write succeeded, or the read found it.
+that survives its restarts. Clients get a new key $K and value $V for each write:
+--put must exit with 0 only if it succeeded, and --get must print the value. For
+other services, --write and --read get a new number $N, and exit with 0 on success.
 
 A step fails if writes do not resume, a node exits or does not catch up, a write
 succeeds without a majority, an acknowledged write cannot be read back, or the logs
@@ -56,22 +58,21 @@ explain logging". The logs, of at most %d MiB each, are kept for analyze and tim
 
 The exit code is 0 if all steps pass, 3 for lost data or UNSAFE, and 1 for another
 failed step.`, &steps, stress.MaxLogMiB),
-		Example: `  raftdiag stress Procfile --write 'curl -fs localhost:800$I/k$N -d v$N' \
-    --read 'curl -fs localhost:800$I/k$N | grep -qx v$N'
-  raftdiag stress Procfile --write ./put.sh --steps leader-restart:5`,
+		Example: `  raftdiag stress Procfile --put 'curl -fs localhost:800$I/$K -d $V' \
+    --get 'curl -fs localhost:800$I/$K'
+  raftdiag stress Procfile --write ./put.sh --steps leader-restart:5
+  raftdiag stress --from logs`,
 		Args: oneArg,
 		RunE: f.run,
 	}
 
-	outputFlag(cmd, &f.outputs, analyzeFormats())
-	formatFileFlag(cmd, &f.formatFiles)
 	flags := cmd.Flags()
-	flags.StringVar(&f.Write, "write", "", "shell `COMMAND` that writes $N through node $I")
-	flags.StringVar(&f.Read, "read", "", "shell `COMMAND` that succeeds if node $I has the write $N")
-	flags.StringVar(&f.Setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
+	f.stressCluster.define(flags)
+	outputFlag(cmd, &f.outputs, analyzeFormats())
 	flags.StringSliceVar(&f.steps, "steps", nil, "run only these `STEPS`, separated by commas; NAME:5 repeats one")
-	flags.DurationVar(&f.Timeout, "timeout", 30*time.Second, "longest `DURATION` of each wait")
-	flags.StringVar(&f.Dir, "out", "", "keep the logs and the journal in `DIR` (default a new one in the temporary directory)")
+	flags.StringVar(&f.from, "from", "", "repeat the run whose journal is in `DIR`; other flags override it")
+	flags.BoolVar(&f.isConfirmed, "yes", false, "with --from: run the commands of another user or machine without asking")
+	flags.StringVar(&f.out, "out", "", "keep the logs and the journal in `DIR` (default a new one in the temporary directory)")
 	flags.BoolVar(&f.isFull, "full", false, "print every finding, not just the first screen")
 	flags.BoolVarP(&f.isQuiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &f.color)
@@ -79,88 +80,103 @@ failed step.`, &steps, stress.MaxLogMiB),
 }
 
 func (f *stressFlags) run(cmd *cobra.Command, args []string) error {
-	if err := f.load(args); err != nil {
-		return err
+	if len(args) > 0 {
+		f.procfile = args[0]
 	}
 
-	outs, err := parseAnalyzeOutputs(f.outputs, f.isFull)
+	o, notes, err := f.load(cmd)
 	if err != nil {
 		return err
 	}
-	if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: slices.Concat(args, f.formatFiles)}); err != nil {
-		return err
-	}
-	if err := f.makeDir(); err != nil {
+	outs, err := f.prepareOutputs()
+	if err != nil {
 		return err
 	}
 
 	ctx, stderr := cmd.Context(), cmd.ErrOrStderr()
-	f.Arguments, f.Progress = f.listArguments(cmd, args[0]), stderr
+	o.Dir, o.Progress, o.Errors = f.out, stderr, stderr
 	if f.isQuiet {
-		f.Progress = io.Discard
+		o.Progress = io.Discard
+	}
+	for _, note := range append(notes, "Logs: "+shell.Files(o.Dir)) {
+		fmt.Fprintln(o.Progress, report.Safe(note))
 	}
 
-	fmt.Fprintf(f.Progress, "Logs: %s\n", shell.Files(f.Dir))
-	err = stress.Run(ctx, f.Options)
+	err = stress.Run(ctx, *o)
 	interrupt.ExitIfInterrupted(ctx)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(f.Progress)
+	fmt.Fprintln(o.Progress)
 
-	if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: []string{filepath.Join(f.Dir, journal.FileName)}}); err != nil {
+	if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: []string{filepath.Join(o.Dir, journal.FileName)}}); err != nil {
 		return err
 	}
-	q := analysis.Query{Inputs: []string{f.Dir}, Formats: f.Formats, FormatFiles: f.formatFiles, Module: gotest.FindModule(".")}
+	q := analysis.Query{Inputs: []string{o.Dir}, Formats: o.Formats, FormatFiles: f.resolveAll(f.formatFiles), Module: gotest.FindModule(".")}
 	return runAnalyze(ctx, q, window{}, outs, "", failLevel(raftdiag.Fault), cmd.OutOrStdout(), stderr, f.isQuiet, f.color, analyzeExtras{})
 }
 
-// load checks the flags, and reads the files that they name.
-func (f *stressFlags) load(args []string) (err error) {
-	switch {
-	case !stress.IsSupported:
-		return exit.Usagef("stress needs process groups and SIGSTOP, which %s lacks (hint: run it on Linux, macOS or WSL)", runtime.GOOS)
-	case len(args) == 0 || strings.TrimSpace(f.Write) == "":
-		return exit.Usagef("stress needs a Procfile and --write (hint: raftdiag stress --help)")
-	case f.Timeout <= 0:
-		return exit.Usagef("--timeout must be positive")
+// load returns the options of the run, and what the user should know about its environment.
+func (f *stressFlags) load(cmd *cobra.Command) (o *stress.Options, notes []string, err error) {
+	var earlier *earlierRun
+	if f.from != "" {
+		if earlier, err = f.adopt(cmd.Flags()); err != nil {
+			return nil, nil, err
+		}
+	} else if f.isConfirmed {
+		return nil, nil, exit.Usagef("--yes needs --from")
 	}
 
-	if f.Steps, err = stress.ParseSteps(f.steps); err != nil {
-		return exit.Usagef("--steps: %w", err)
+	if o, err = f.listOptions(); err != nil {
+		return nil, nil, err
 	}
-	if f.Procfile, err = stress.ReadProcfile(args[0]); err != nil {
-		return exit.Usagef("%w", err)
+	if o.Steps, err = stress.ParseSteps(f.steps, o.Read != ""); err != nil {
+		return nil, nil, exit.Usagef("--steps: %w", err)
 	}
-	f.Formats, err = formatFiles(f.formatFiles)
-	return err
+	if notes, err = o.LoadEnvironment(f.resolve(f.envFile)); err != nil {
+		return nil, nil, exit.Usagef("%w", err)
+	}
+
+	folder, _ := os.Getwd() // without it, a repeat uses its own
+	o.Origin.Folder, o.Origin.Owner = cmp.Or(f.folder, folder), identifyOwner()
+	o.Origin.Arguments = f.listArguments(cmd.Flags())
+
+	if earlier != nil {
+		err = earlier.approve(cmd, o, f.isConfirmed)
+	}
+	return o, notes, err
+}
+
+// prepareOutputs makes the folder of the run, and checks the outputs, which may be in it.
+func (f *stressFlags) prepareOutputs() (outs []output, err error) {
+	_, missing := os.Lstat(f.out)
+	if err := f.makeDir(); err != nil {
+		return nil, err
+	}
+
+	inputs := f.resolveAll(slices.Concat([]string{f.procfile, f.envFile}, f.formatFiles))
+	if outs, err = parseAnalyzeOutputs(f.outputs, f.isFull); err == nil {
+		err = refuseOverwritingInputs(outs, overwrite.Inputs{Files: append(inputs, f.earlierJournal()), Logs: []string{f.from}})
+	}
+	if err != nil && missing != nil {
+		_ = os.Remove(f.out) // we have made it, and it is empty
+	}
+	return outs, err
 }
 
 func (f *stressFlags) makeDir() (err error) {
-	if f.Dir == "" {
-		f.Dir, err = os.MkdirTemp("", "raftdiag-stress-")
-		return err
+	if f.out == "" {
+		if f.out, err = os.MkdirTemp("", "raftdiag-stress-"); err != nil {
+			return exit.Usagef("%w (hint: pass --out, or set TMPDIR)", err)
+		}
+		return nil
 	}
 
-	if list, _ := os.ReadDir(f.Dir); len(list) > 0 {
-		return exit.Usagef("--out %s: the directory is not empty (hint: choose a new directory)", f.Dir)
+	if list, _ := os.ReadDir(f.out); len(list) > 0 {
+		return exit.Usagef("--out %s: the directory is not empty (hint: choose a new directory)", f.out)
 	}
-	if err := os.MkdirAll(f.Dir, 0o777); err != nil {
+	if err := os.MkdirAll(f.out, 0o777); err != nil {
 		return exit.Usagef("--out: %w", err)
 	}
 	return nil
-}
-
-// listArguments returns the arguments that say how to run the cluster and to read its logs.
-func (f *stressFlags) listArguments(cmd *cobra.Command, procfile string) []string {
-	words := []string{procfile}
-	for _, name := range []string{"write", "read", "setup", "timeout"} {
-		if flag := cmd.Flags().Lookup(name); flag.Changed {
-			words = append(words, "--"+name, flag.Value.String())
-		}
-	}
-	for _, file := range f.formatFiles {
-		words = append(words, "--format-file", file)
-	}
-	return words
 }

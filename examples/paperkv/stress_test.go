@@ -4,10 +4,12 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"net"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -15,7 +17,15 @@ import (
 	"testing"
 )
 
-// TestStress runs the Procfile under raftdiag stress, and wants the same answer from the folder that it keeps. It needs curl.
+// A stressCase is a run of the Procfile under raftdiag stress, with the screen and the exit code that it must give.
+type stressCase struct {
+	fault         fault
+	steps, screen string
+	code          int
+	timeout       string // shorter than the default, where the case waits for its end
+}
+
+// TestStress needs curl.
 func TestStress(t *testing.T) {
 	t.Parallel()
 	server, raftdiag := build(t, "."), buildRaftdiag(t)
@@ -23,44 +33,65 @@ func TestStress(t *testing.T) {
 	// The clusters mostly wait, so all run at once.
 	var runs sync.WaitGroup
 	ports := 2000 + rand.N(1000)
-	for _, c := range []struct {
-		fault         fault
-		steps, screen string
-		code          int
-	}{
-		{noFault, "", `^OK The cluster passed 12 steps`, 0},
-		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Step: all-restart`, 3},
-		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1},
-		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Step: stale-leader`, 3},
+	for _, c := range []stressCase{
+		{noFault, "", `^OK The cluster passed 16 steps.*Not tested: partitions, disk faults and stale reads(\.|; the final)`, 0, ""},
+		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Step: all-restart.*Kept: the nodes' data`, 3, ""},
+		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1, ""},
+		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Step: stale-leader`, 3, ""},
+		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*acknowledged in deposed-leader`, 3, ""},
+		{lazyCatchUp, "steady,idle", `^IMPAIRED H1 no broadcast.*Step: idle.*while no client writes`, 1, "15s"},
+		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*Step: long-lag.*loads each snapshot`, 3, ""},
+		{blockedHandler, "steady", `^DOWN H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`, 1, "15s"},
 	} {
 		ports = findFreePorts(ports + 1)
 		address := fmt.Sprint("127.0.0.1:", ports)
 		runs.Go(func() {
-			t.Run(string(c.fault), func(t *testing.T) {
-				logs, url := t.TempDir(), address+"$I/k$N"
-				stress := command(t, raftdiag, "stress", writeProcfile(t, server, address), "--out", logs, "--steps", c.steps,
-					"--write", "curl -fs "+url+" -d v$N", "--read", "curl -fs "+url+" | grep -qx v$N")
-				stress.Env = append(os.Environ(), "FAULT="+string(c.fault), "no_proxy=127.0.0.1")
-
-				screen, err := stress.Output()
-				words := strings.Join(strings.Fields(string(screen)), " ")
-				if !regexp.MustCompile(c.screen).MatchString(words) || stress.ProcessState.ExitCode() != c.code {
-					t.Fatalf("want %q and the exit code %d, got (error: %v):\n%s", c.screen, c.code, err, screen)
-				}
-
-				analyze := command(t, raftdiag, "analyze", logs)
-				if again, err := analyze.Output(); !bytes.Equal(again, screen) || analyze.ProcessState.ExitCode() != c.code {
-					t.Errorf("stress printed:\n%s\nanalyze printed (error: %v):\n%s", screen, err, again)
-				}
-
-				headline, _, _ := bytes.Cut(screen, []byte("\n"))
-				if timeline, err := command(t, raftdiag, "timeline", logs).Output(); !bytes.HasPrefix(timeline, headline) {
-					t.Errorf("want %q from timeline, got (error: %v):\n%s", headline, err, timeline)
-				}
-			})
+			t.Run(string(c.fault), func(t *testing.T) { c.check(t, raftdiag, writeProcfile(t, server, address), address) })
 		})
 	}
 	runs.Wait()
+}
+
+var repeatLine = regexp.MustCompile(`(?m)^Repeat: raftdiag (.*)$`)
+
+// check runs the case, and wants the same answer from the folder that it keeps, and from the line that repeats it.
+func (c stressCase) check(t *testing.T, raftdiag, procfile, address string) {
+	logs, url := t.TempDir(), address+"$I/$K"
+	screen := c.expect(t, command(t, raftdiag, "stress", procfile, "--out", logs, "--steps", c.steps, "--timeout", cmp.Or(c.timeout, "30s"),
+		"--lag", fmt.Sprint(snapshotEntries), "--put", "curl -fs "+url+" -d $V", "--get", "curl -fs "+url))
+
+	analyze := command(t, raftdiag, "analyze", logs)
+	if again, err := analyze.Output(); !bytes.Equal(again, screen) || analyze.ProcessState.ExitCode() != c.code {
+		t.Errorf("stress printed:\n%s\nanalyze printed (error: %v):\n%s", screen, err, again)
+	}
+
+	headline, _, _ := bytes.Cut(screen, []byte("\n"))
+	if timeline, err := command(t, raftdiag, "timeline", logs).Output(); !bytes.HasPrefix(timeline, headline) {
+		t.Errorf("want %q from timeline, got (error: %v):\n%s", headline, err, timeline)
+	}
+
+	// That fault needs no step, and so shows nothing about the line.
+	if c.code == 0 || c.fault == blockedHandler {
+		return
+	}
+	line := repeatLine.FindSubmatch(screen)
+	if line == nil {
+		t.Fatalf("no line repeats the run:\n%s", screen)
+	}
+	c.expect(t, command(t, "sh", "-c", `exec "$0" `+string(line[1]), raftdiag))
+}
+
+// expect runs raftdiag stress with the fault, and returns its screen.
+func (c stressCase) expect(t *testing.T, stress *exec.Cmd) []byte {
+	t.Helper()
+	stress.Env = append(os.Environ(), "FAULT="+string(c.fault), "no_proxy=127.0.0.1", "TMPDIR="+t.TempDir())
+
+	screen, err := stress.Output()
+	words := strings.Join(strings.Fields(string(screen)), " ")
+	if !regexp.MustCompile(c.screen).MatchString(words) || stress.ProcessState.ExitCode() != c.code {
+		t.Fatalf("want %q and the exit code %d, got (error: %v):\n%s", c.screen, c.code, err, screen)
+	}
+	return screen
 }
 
 // findFreePorts returns a number that gives a free port with the ID of each node appended. Ports from the kernel's own range would

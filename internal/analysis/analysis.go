@@ -154,10 +154,11 @@ func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raft
 		return nil, err
 	}
 
-	// A user's commands and their outputs may hold anything.
+	// A user's commands, outputs, paths and stacks may hold anything.
 	for i := range rep.Groups {
 		if run := rep.Groups[i].Stress; run != nil && q.Redactor != nil {
-			run.Repeat, run.Output = "", ""
+			run.Repeat, run.RepeatFrom, run.Output = "", "", ""
+			run.Data, run.Stacks = nil, nil
 		}
 	}
 

@@ -67,7 +67,7 @@ func SayStress(run *raftdiag.StressRun) string {
 func sayReadBack(run *raftdiag.StressRun) string {
 	writes := phrase.CountOf(run.Acknowledged, "write")
 	if run.ReadBack == 0 {
-		return writes + " succeeded. Pass --read to check that none is lost."
+		return writes + " succeeded. Pass --get or --read to check that none is lost."
 	}
 	return fmt.Sprintf("%s succeeded, and none of the %s that were read back was lost.", writes, phrase.Count(run.ReadBack))
 }
@@ -87,9 +87,15 @@ func AdviseOnStress(run *raftdiag.StressRun) string {
 		return "Check that the write command tests the reply, that the server reports success only after the entry is committed, " +
 			"and that its quorum counts all voters, also unreachable ones."
 	case raftdiag.StressUnreadable:
-		return "Check that the read command fits the write command, that each $N has its own key, " +
+		return "Check that the read command fits the write command, that each write has its own key, " +
 			"and that the server reports success only after the entry is applied."
+	case raftdiag.StressUnreliable:
+		return "Find out from the client's output why the reads fail. If that is by design, retry in the read command, or raise --timeout."
 	case raftdiag.StressLost:
+		if run.Lacking != "" {
+			return "Check how " + run.Lacking + " gets its state: that it loads each snapshot that it receives or has stored, " +
+				"replaces conflicting entries, and applies every committed one."
+		}
 		return "Check that the write command tests the reply, that the server reports success only for that write's own committed entry, " +
 			"and that a restart restores the log and the state machine."
 	}

@@ -3,14 +3,14 @@ package stress
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
 )
 
@@ -18,11 +18,8 @@ const (
 	mostWriters   = 6
 	writeInterval = 100 * time.Millisecond
 
-	// neverWritten precedes the first $N. All have six digits, so a search for one does not match another.
-	neverWritten = 100_000
-
-	// mostOutput is how many bytes of a client's output are kept.
-	mostOutput = 1000
+	// mostErrors bounds the distinct errors that the journal quotes, in case each has a word of its own.
+	mostErrors = 200
 )
 
 // A write is one run of the write command.
@@ -33,73 +30,93 @@ type write struct {
 	result
 }
 
-// A result is how a client's command ended.
-type result struct {
-	ok, isTimedOut bool
-	output         string // with the exit status
-}
-
 // clients run the user's commands.
 type clients struct {
 	*Options
-	ctx     context.Context
-	abort   context.CancelCauseFunc // ends the run
-	nodes   []*node
-	journal *journal.Writer
-	writers atomic.Int32 // how many are to write now
-	running sync.WaitGroup
+	ctx      context.Context
+	abort    context.CancelCauseFunc // ends the run
+	nodes    []*node                 // all processes; those that turn out to be no members get no calls
+	journal  *journal.Writer
+	workload workload
+	writers  atomic.Int32 // how many are to write now
+	running  sync.WaitGroup
 
-	mu      sync.Mutex
-	writes  []write       // by $N
-	fastest time.Duration // of those that succeeded
+	mu           sync.Mutex
+	writes       []write       // by $N
+	fastest      time.Duration // of those that succeeded
+	quoted       map[ending]bool
+	hasSucceeded map[journal.Kind]bool
 }
 
-// A head keeps the first bytes that are written to it.
-type head []byte
-
-func (h *head) Write(p []byte) (int, error) {
-	*h = append(*h, p[:min(len(p), mostOutput-len(*h))]...)
-	return len(p), nil
+// flagOf returns the flag that has the command for writes or for reads.
+func (o *Options) flagOf(kind journal.Kind) string {
+	switch {
+	case kind == journal.Wrote && o.HasKeys:
+		return "--put"
+	case kind == journal.Wrote:
+		return "--write"
+	case o.HasKeys:
+		return "--get"
+	}
+	return "--read"
 }
 
-// call runs a command for a node and a $N.
-func (c *clients) call(command string, target *node, n int) result {
-	var output head
-	g, err := startGroup(shellCommand(command, fmt.Sprint("I=", target.position), fmt.Sprint("N=", n)), &output)
-	if err != nil {
-		c.abort(fmt.Errorf("start a client: %w", err))
-		return result{isTimedOut: true}
+// record adds a call to the journal. It ends the run if the command has never worked, and the shell cannot run it.
+func (c *clients) record(kind journal.Kind, target *node, n int, began time.Time, r result) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	record := journal.Record{Kind: kind, N: n, Nodes: []string{target.name}, Since: began.UTC(), OK: r.ok}
+	if c.HasKeys {
+		record.Key = c.workload.key(n)
+	}
+	if r.code != noExit {
+		record.Exit = &r.code
+	}
+	if !r.ok && !c.quoted[r.ending()] && len(c.quoted) < mostErrors {
+		c.quoted[r.ending()] = true
+		record.Output = r.text
+	}
+	c.journal.Add(record)
+
+	c.hasSucceeded[kind] = c.hasSucceeded[kind] || r.ok
+	if r.isUnrunnable() && !c.hasSucceeded[kind] {
+		c.abort(exit.Usagef("%s cannot be run: %q (hint: it runs under /bin/sh, in the working folder)", c.flagOf(kind), secrets.Hide(r.output)))
+	}
+}
+
+// read looks for a write through a node. It may take until deadline, and always for the grace.
+func (c *clients) read(target *node, n int, deadline time.Time) result {
+	if c.ctx.Err() != nil {
+		return result{code: noExit}
 	}
 
-	r, status := result{isTimedOut: true}, "no exit within "+c.Timeout.String()
-	select {
-	case <-g.exited:
-		r, status = result{ok: g.command.ProcessState.Success()}, g.command.ProcessState.String()
-	case <-time.After(c.Timeout):
-	case <-c.ctx.Done():
+	began := time.Now()
+	r := c.call(c.Read, target, n, max(time.Until(deadline), c.grace()))
+	if c.HasKeys {
+		r.ok = r.ok && r.showsValue
 	}
-
-	g.close()
-	text := strings.Join(strings.Fields(string(output)), " ")
-	r.output = fmt.Sprintf("I=%d N=%d, %s: %s", target.position, n, status, cmp.Or(text, "no output"))
+	c.record(journal.ReadFrom, target, n, began, r)
 	return r
 }
 
-// begin starts a write. The channel gets whether it succeeded.
-func (c *clients) begin(target *node) <-chan bool {
+// begin starts a write that may take until the timeout. The channel gets its result.
+func (c *clients) begin(target *node) <-chan result { return c.beginWithin(target, c.Timeout) }
+
+func (c *clients) beginWithin(target *node, limit time.Duration) <-chan result {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
 	i := len(c.writes)
-	w := write{n: neverWritten + 1 + i, node: target, began: time.Now()}
+	w := write{n: c.workload.first + i, node: target, began: time.Now()}
 	c.writes = append(c.writes, w)
 
-	done := make(chan bool, 1)
+	done := make(chan result, 1)
 	c.running.Go(func() {
 		defer abort.ExitOnPanic()
-		w.result = c.call(c.Write, target, w.n)
+		w.result = c.call(c.Write, target, w.n, limit)
 		w.ended = time.Now()
-		c.journal.Add(journal.Record{Kind: journal.Wrote, N: w.n, Nodes: []string{target.name}, Since: w.began.UTC(), OK: w.ok})
+		c.record(journal.Wrote, target, w.n, w.began, w.result)
 
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -107,7 +124,7 @@ func (c *clients) begin(target *node) <-chan bool {
 		if took := w.ended.Sub(w.began); w.ok {
 			c.fastest = min(cmp.Or(c.fastest, took), took)
 		}
-		done <- w.ok
+		done <- w.result
 	})
 	return done
 }
@@ -126,6 +143,12 @@ func (c *clients) startWriters() {
 	}
 }
 
+// useWriters sets how many writers are active, until restore is called.
+func (c *clients) useWriters(count int) (restore func()) {
+	before := c.writers.Swap(int32(count))
+	return func() { c.writers.Store(before) }
+}
+
 // try reports whether a write to a node succeeds promptly. A slow one keeps running while the writer turns to the next node, so that
 // a node that hangs holds up no writer, and a late acknowledgement still counts.
 func (c *clients) try(target *node) bool {
@@ -133,22 +156,31 @@ func (c *clients) try(target *node) bool {
 	if target.isPaused.Load() && len(c.list(func(w write) bool { return w.node == target && w.ended.IsZero() })) == 0 {
 		c.begin(target)
 	}
-	if !target.isRunning() {
+	if !target.isRunning() || target.isOther.Load() {
 		return false
 	}
+	return c.probe(target, c.patience()).ok
+}
 
-	// A client such as a JVM may take seconds for each write.
-	c.mu.Lock()
-	patience := time.Second + 2*c.fastest
-	c.mu.Unlock()
-
+// probe returns the result of a write, or noExit if that takes longer than wait. The write then keeps running.
+func (c *clients) probe(target *node, wait time.Duration) result {
 	select {
-	case ok := <-c.begin(target):
-		return ok
-	case <-time.After(patience):
-		return false
+	case r := <-c.begin(target):
+		return r
+	case <-time.After(wait):
+		return result{code: noExit}
 	}
 }
+
+// writeTime returns how long a write takes while nothing is wrong. A client such as a JVM may take seconds.
+func (c *clients) writeTime() time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return 2 * c.fastest
+}
+
+// patience returns the time after which a write counts as slow.
+func (c *clients) patience() time.Duration { return time.Second + c.writeTime() }
 
 func (c *clients) list(keep func(write) bool) []write {
 	c.mu.Lock()
@@ -163,37 +195,15 @@ func (c *clients) acknowledgedSince(t time.Time) []write {
 	return c.list(func(w write) bool { return w.ok && w.began.After(t) })
 }
 
-// describeFailures returns the last output of a write at each node, since only one of them is the leader's.
-func (c *clients) describeFailures() string {
+// describeFailures returns the last output of a write at each of some nodes, since only one of them is the leader's.
+func (c *clients) describeFailures(nodes []*node) string {
 	var outputs []string
-	for _, n := range c.nodes {
+	for _, n := range nodes {
 		if ended := c.list(func(w write) bool { return w.node == n && !w.ended.IsZero() }); len(ended) > 0 {
 			outputs = append(outputs, ended[len(ended)-1].output)
 		}
 	}
 	return cmp.Or(strings.Join(outputs, "\n"), "no write command has exited")
-}
-
-// selectInParallel returns the items for which test holds. It runs as many tests at once as there are writers at most.
-func selectInParallel[T any](items []T, test func(T) bool) (selected []T) {
-	for batch := range slices.Chunk(items, mostWriters) {
-		var tests sync.WaitGroup
-		holds := make([]bool, len(batch))
-		for i, item := range batch {
-			tests.Go(func() {
-				defer abort.ExitOnPanic()
-				holds[i] = test(item)
-			})
-		}
-		tests.Wait()
-
-		for i, item := range batch {
-			if holds[i] {
-				selected = append(selected, item)
-			}
-		}
-	}
-	return selected
 }
 
 func numbersOf(writes []write) (numbers []int) {

@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -11,162 +12,172 @@ import (
 // someWrites is how many successes show that writes have resumed.
 const someWrites = 3
 
-// grace is how long a follower may take to learn of a commit: 2 s with the default timeout.
-func (r *run) grace() time.Duration { return r.Timeout / 15 }
-
 // expectWrites waits until count new writes have succeeded. The timeout applies to each.
 func (r *run) expectWrites(count int) error {
 	since := time.Now()
 	for done := range count {
-		ok, err := r.awaitThroughElections(func() bool { return len(r.clients.acknowledgedSince(since)) > done })
+		ok, waited, err := r.awaitThroughElections(func() bool { return len(r.clients.acknowledgedSince(since)) > done })
 		if err != nil {
 			return err
 		}
-		if ok {
-			continue
+		if !ok {
+			return r.describeNoWrites(waited)
 		}
-
-		f := fail(raftdiag.StressNoWrites, "No write succeeded within %s, with %d of %d nodes running.",
-			phrase.Duration(r.Timeout), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
-		if paused := filter(r.nodes, func(n *node) bool { return n.isPaused.Load() }); len(paused) > 0 {
-			f.Summary += " Calls to a paused node block, so check that nothing waits for " + phrase.List(namesOf(paused)) + "."
-		}
-		if len(r.clients.acknowledged()) == 0 {
-			f.Output = r.clients.describeFailures()
-		}
-		return f
 	}
 	return nil
+}
+
+func (r *run) describeNoWrites(waited time.Duration) *failure {
+	f := fail(raftdiag.StressNoWrites, "No write succeeded within %s, with %d of %d nodes running.",
+		phrase.Duration(waited), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
+	if paused := filter(r.nodes, func(n *node) bool { return n.isPaused.Load() }); len(paused) > 0 {
+		f.Summary += " Calls to a paused node block, so check that nothing waits for " + phrase.List(namesOf(paused)) + "."
+	}
+	if len(r.clients.acknowledged()) > 0 {
+		return f
+	}
+
+	f.Output = r.clients.describeFailures(r.nodes)
+	if r.seen.showsMembers && !r.seen.showsArrival {
+		f.Summary += " No node has logged the arrival of a write, so the command may be wrong."
+	}
+	return f
 }
 
 // fewTerms is how many elections a correct cluster may need, after split votes.
 const fewTerms = 3
 
-// awaitThroughElections is await, but begins again after a wait in which the logs show a new term. With election timeouts of 10 to 15 s,
-// one split vote uses up the default timeout. More than a few terms are no bad luck.
-func (r *run) awaitThroughElections(holds func() bool) (bool, error) {
-	for first := r.seen.term; ; {
+// awaitThroughElections waits for a write, and begins again after a wait in which the logs show a new term. With election timeouts of
+// 10 to 15 s, one split vote uses up the default timeout. More than a few terms are no bad luck.
+func (r *run) awaitThroughElections(holds func() bool) (ok bool, waited time.Duration, err error) {
+	first, doing := r.seen.term, "waiting for a write to succeed"
+	for {
 		before := r.seen.term
-		if ok, err := r.await(r.Timeout, holds); ok || err != nil {
-			return ok, err
+		done := r.announce(r.Timeout, "%s", doing)
+		ok, err = r.await(r.Timeout, holds)
+		done()
+
+		waited += r.Timeout
+		if ok || err != nil {
+			return ok, waited, err
 		}
 		if err := r.observe(); err != nil || r.seen.term == before || r.seen.term > first+fewTerms {
-			return holds(), err
+			return holds(), waited, err
 		}
+		doing = fmt.Sprintf("waiting again for a write, since term %d has begun", r.seen.term)
 	}
 }
 
 // expectNoWrites is called once a majority is confirmed to be stopped. It waits up to limit for the leader's response to a write.
 func (r *run) expectNoWrites(leader *node, limit time.Duration) error {
+	defer r.announce(limit, "waiting for %s to respond to a write", leader.name)()
+
 	since := time.Now()
 	response := r.clients.begin(leader)
-	_, err := r.await(limit, func() bool { return len(response) > 0 && time.Since(since) > r.grace() })
-
-	succeeded := r.clients.acknowledgedSince(since)
-	if err != nil || len(succeeded) == 0 {
+	if _, err := r.await(limit, func() bool { return len(response) > 0 && time.Since(since) > r.grace() }); err != nil {
 		return err
 	}
+	return r.checkNoneSucceeded(since, filter(r.nodes, func(n *node) bool { return !n.isRunning() }))
+}
 
-	stopped := namesOf(filter(r.nodes, func(n *node) bool { return !n.isRunning() }))
+// checkNoneSucceeded returns a failure if a write has begun and succeeded since a majority was stopped.
+func (r *run) checkNoneSucceeded(since time.Time, stopped []*node) error {
+	succeeded := r.clients.acknowledgedSince(since)
+	if len(succeeded) == 0 {
+		return nil
+	}
+
 	f := fail(raftdiag.StressNoMajority, "%s began and succeeded without a majority, while %s were stopped.",
-		phrase.CountOf(len(succeeded), "write"), phrase.List(stopped))
+		phrase.CountOf(len(succeeded), "write"), phrase.List(namesOf(stopped)))
 	f.Writes, f.Output = numbersOf(succeeded), succeeded[0].output
 	return f
 }
 
-// expectRecovery ends each step. The last one reads all writes back again.
-func (r *run) expectRecovery(isLast bool) error {
+// expectRecovery ends each step.
+func (r *run) expectRecovery(cover coverage) error {
 	since := time.Now()
 	if err := r.expectWrites(someWrites); err != nil {
+		return err
+	}
+	if err := r.observe(); err != nil {
+		return err
+	}
+	if err := r.settleMembers(); err != nil {
 		return err
 	}
 	if err := r.expectCatchUp(); err != nil {
 		return err
 	}
+	if err := r.expectService(); err != nil {
+		return err
+	}
 
 	// This comes before the audit's result, since it shows whether a breach has lost data.
 	if r.Read != "" {
-		if err := r.expectReads(since, isLast); err != nil {
+		if err := r.expectReads(since, cover); err != nil {
 			return err
 		}
 	}
 	return r.expectNoBreach()
 }
 
-// expectCatchUp waits until the logs show that each node has what is committed now. Without such logs, the clients have to show it.
-func (r *run) expectCatchUp() error {
-	if err := r.observe(); err != nil {
-		return err
-	}
+// expectService waits until each restarted node ends a write as some node did before the restart. A follower may refuse writes,
+// but a node whose API never returns gives another exit code, such as that for a refused connection.
+func (r *run) expectService() error {
+	restarted := filter(r.nodes, func(n *node) bool { return n.isRestarted })
+	isUsual := func(code int) bool { return code == 0 || slices.Contains(r.usualCodes, code) }
+	defer r.announce(r.Timeout, "waiting for %s to serve clients again", phrase.List(namesOf(restarted)))()
 
-	switch {
-	case r.seen.showsMembers:
-	case r.Read != "": // expectReads does it
-		return nil
-	default:
-		return r.expectOfAll("accepts no write, while other nodes do", func() ([]*node, bool, error) {
-			behind := selectInParallel(r.nodes, func(n *node) bool { return !<-r.clients.begin(n) })
-			return behind, includesFollower(len(r.nodes) - len(behind)), nil
-		})
-	}
-
-	goal := r.seen.commit
-	if len(r.listBehind(goal)) == 0 {
-		return nil
-	}
-
-	// Only later commits show whether followers log their progress.
-	if err := r.expectWrites(someWrites); err != nil {
-		return err
-	}
-	return r.expectOfAll("lags in the logs", func() ([]*node, bool, error) {
-		err := r.observe()
-		ahead := filter(r.nodes, func(n *node) bool { return r.seen.reached[n] > goal })
-		return r.listBehind(goal), len(r.seen.faulty) > 0 || includesFollower(len(ahead)), err
-	})
-}
-
-// listBehind returns the nodes that lack the entry at goal, or else those that have it and are stalled, as when they do not apply it.
-func (r *run) listBehind(goal raftdiag.Index) []*node {
-	if behind := filter(r.nodes, func(n *node) bool { return r.seen.reached[n] < goal }); len(behind) > 0 {
-		return behind
-	}
-	return filter(r.nodes, func(n *node) bool { return slices.Contains(r.seen.faulty, n) })
-}
-
-// includesFollower reports whether so many nodes are more than the leader.
-func includesFollower(nodes int) bool { return nodes > 1 }
-
-// expectOfAll waits until a probe finds no node behind. In some programs only the leader logs commits, or serves clients. So
-// the wait ends after a grace unless the probe is conclusive, as it is if another follower passes.
-func (r *run) expectOfAll(symptom string, probe func() (behind []*node, isConclusive bool, err error)) error {
-	var lagging []*node
-	concluded := time.Now()
+	var codes []int
+	pending, deadline := r.nodes, time.Now().Add(r.Timeout)
 	ok, err := r.poll(r.Timeout, probeInterval, func() (bool, error) {
-		isGraceOver := time.Since(concluded) > r.grace()
-		behind, isConclusive, err := probe()
+		results := mapInParallel(pending, func(n *node) result {
+			// Where no node has kept a client waiting, a slow response is worth the wait.
+			if n.isRestarted && !isUsual(noExit) {
+				return r.clients.probe(n, max(time.Until(deadline), r.clients.patience()))
+			}
+			return r.clients.probe(n, r.clients.patience())
+		})
 
-		// A breach fails the step anyway.
-		if isConclusive && !r.seen.hasBreach {
-			lagging, concluded, isGraceOver = behind, time.Now(), false
+		var failing []*node
+		for i, n := range pending {
+			if n.isRestarted && !isUsual(results[i].code) {
+				failing = append(failing, n)
+			} else {
+				codes = append(codes, results[i].code)
+			}
 		}
-		return len(behind) == 0 || isGraceOver, err
+		pending = failing
+		return len(pending) == 0, nil
 	})
-	if ok || err != nil || lagging == nil {
+	if err != nil {
 		return err
 	}
 
-	names := namesOf(lagging)
-	f := fail(raftdiag.StressBehind, "The %s %s did not catch up within %s: %s %s.", phrase.Plural(len(names), "process", "processes"),
-		phrase.List(names), phrase.Duration(r.Timeout), phrase.Plural(len(names), "it", "each"), symptom)
-	f.Nodes = names
-	return f
+	if !ok {
+		f := fail(raftdiag.StressBehind, "%s did not come back: for %s after the restart, writes through %s ended as none did before.",
+			nameProcesses(pending), phrase.Duration(r.Timeout), phrase.Plural(len(pending), "it", "them"))
+		f.Nodes, f.Output = namesOf(pending), r.clients.describeFailures(pending)
+		return f
+	}
+
+	// A code from the first step may be that of a node that was still starting, so only the newest ones count.
+	r.usualCodes = codes
+	for _, n := range restarted {
+		n.isRestarted = false
+	}
+	return nil
 }
 
-// expectNoBreach checks the last observation. A line that refutes a breach may have been in its pipe, so a breach has to be found twice.
+// nameProcesses returns the subject of a sentence.
+func nameProcesses(nodes []*node) string {
+	return "The " + phrase.Plural(len(nodes), "process ", "processes ") + phrase.List(namesOf(nodes))
+}
+
+// expectNoBreach audits the logs up to now. A line that refutes a breach may have been in its pipe, so a breach has to be found twice.
 func (r *run) expectNoBreach() error {
-	if !r.seen.hasBreach {
-		return nil
+	if err := r.observe(); err != nil || !r.seen.hasBreach {
+		return err
 	}
 
 	sleep(r.ctx, probeInterval)

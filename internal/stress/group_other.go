@@ -4,6 +4,7 @@ package stress
 
 import (
 	"errors"
+	"os"
 	"os/exec"
 )
 
@@ -13,3 +14,7 @@ const IsSupported = false
 func joinGroup(*exec.Cmd, int) {}
 
 func signalGroup(int, signal) error { return errors.ErrUnsupported }
+
+func resumeProcess(*os.Process) error { return errors.ErrUnsupported }
+
+func quit(*os.Process) error { return errors.ErrUnsupported }

@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
@@ -31,8 +30,8 @@ func TestSignalsReachChildren(t *testing.T) {
 		})
 
 		if _, err := exec.LookPath("ps"); err == nil && c.signal == sigStop {
-			if states, err := listStatesByPS(strconv.Itoa(g.guard.Process.Pid)); string(states) != "TT" {
-				t.Errorf("ps has the states %q (error: %v)", states, err)
+			if list, err := listGroupByPS(g.guard.Process.Pid); len(list) != 2 || list[0].states+list[1].states != "TT" {
+				t.Errorf("ps has the processes %+v (error: %v)", list, err)
 			}
 		}
 	}
@@ -54,6 +53,21 @@ func TestGuardEndsAbandonedGroup(t *testing.T) {
 	if out, err := exec.Command(os.Args[0], "-test.run", t.Name()).Output(); err != nil {
 		t.Errorf("%v: %s", err, out)
 	}
+}
+
+// The end of the guard's input stands for the end of raftdiag. The group is not orphaned, so the kernel does not resume it.
+func TestGuardEndsPausedGroup(t *testing.T) {
+	g, err := startGroup(shellCommand("exec sleep 600"), io.Discard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer g.close()
+
+	g.signal(sigStop)
+	if err := g.lifeline.Close(); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, "the command is killed", func() bool { return isClosed(g.exited) })
 }
 
 func TestEscapedProcessIsNoticed(t *testing.T) {

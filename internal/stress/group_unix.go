@@ -3,6 +3,7 @@
 package stress
 
 import (
+	"os"
 	"os/exec"
 	"syscall"
 )
@@ -18,3 +19,7 @@ func joinGroup(cmd *exec.Cmd, id int) {
 func signalGroup(id int, s signal) error {
 	return syscall.Kill(-id, [...]syscall.Signal{sigKill: syscall.SIGKILL, sigStop: syscall.SIGSTOP, sigCont: syscall.SIGCONT}[s])
 }
+
+func resumeProcess(p *os.Process) error { return p.Signal(syscall.SIGCONT) }
+
+func quit(p *os.Process) error { return p.Signal(syscall.SIGQUIT) }

@@ -36,8 +36,13 @@ func TestParseSteps(t *testing.T) {
 		"steady,late-start":           "late-start starts the cluster",
 		"steady:0":                    "the count",
 		"partition":                   "unknown step",
+		"each-leader":                 "each-leader needs --get",
+
+		"idle with reads":             "start idle each-leader <nil>",
+		"idle,each-leader with reads": "start idle each-leader <nil>",
 	} {
-		steps, err := ParseSteps(strings.Split(list, ","))
+		names, hasReads := strings.CutSuffix(list, " with reads")
+		steps, err := ParseSteps(strings.Split(names, ","), hasReads)
 		got := ""
 		for _, s := range steps {
 			got += s.Name + " "

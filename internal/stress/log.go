@@ -21,7 +21,13 @@ type nodeLog struct {
 	partial []byte
 	extent  extent
 	err     error
+
+	isDiverted bool
+	rest       []byte // what was printed since then
 }
+
+// mostDiverted is enough for the stacks of about 20,000 goroutines.
+const mostDiverted = 32 << 20
 
 // An extent is the size of a log.
 type extent struct{ bytes, lines int64 }
@@ -30,6 +36,11 @@ type extent struct{ bytes, lines int64 }
 func (l *nodeLog) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
+	if l.isDiverted {
+		l.rest = append(l.rest, p[:min(len(p), mostDiverted-len(l.rest))]...)
+		return len(p), nil
+	}
 
 	l.partial = append(l.partial, p...)
 	end := bytes.LastIndexByte(l.partial, '\n') + 1
@@ -50,7 +61,8 @@ func (l *nodeLog) store(lines []byte) {
 		l.err = exit.Usagef("%s has reached the limit of %d MiB (hint: look for a line that repeats, or run fewer steps)",
 			l.file.Name(), l.limit>>20)
 	default:
-		_, l.err = l.file.Write(lines)
+		_, err := l.file.Write(lines)
+		l.err = explainStorage(err)
 		l.extent.bytes += int64(len(lines))
 		l.extent.lines += int64(bytes.Count(lines, []byte{'\n'}))
 	}
@@ -65,6 +77,19 @@ func (l *nodeLog) endProcess(wasKilled bool) {
 		l.store(append(l.partial, '\n'))
 	}
 	l.partial = nil
+}
+
+// divert ends the file. What the node prints from now on is kept for diverted.
+func (l *nodeLog) divert() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.isDiverted = true
+}
+
+func (l *nodeLog) diverted() []byte {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.rest
 }
 
 func (l *nodeLog) size() extent {

@@ -3,26 +3,54 @@ package stress
 import (
 	"cmp"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"sync/atomic"
+	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // A node is one line of the Procfile. Clients read only its constants and its atomic fields.
 type node struct {
 	name, command, data string
-	position            int // from 1
+	position            int      // from 1
+	variables           []string // for its command, and for its clients
 	log                 *nodeLog
 
 	isUp, isPaused atomic.Bool
-	group          *group // nil while it is down
-	hasPassed      bool   // any step
+	isOther        atomic.Bool // it is no member
+	group          *group      // nil while it is down
+	pausedAt       time.Time
+
+	hasPassed   bool // any step
+	isRestarted bool // since it last served a client
+	hasLed      bool // while all writes were read back
 
 	returnedAt int64        // the lines in its log when it was last started or resumed
 	hasFound   map[int]bool // the writes that were read back from it
+}
+
+func (r *run) newNode(i int, data string) (n *node, err error) {
+	n = &node{name: r.Procfile.Names[i], command: r.Procfile.Commands[i], position: i + 1, hasFound: map[int]bool{}}
+	n.variables = []string{fmt.Sprint("I=", n.position)}
+	if len(r.Ports) > 0 {
+		n.variables = append(n.variables, portVariable+"="+r.Ports[i])
+	}
+
+	if n.data, err = filepath.Abs(filepath.Join(data, n.name)); err != nil {
+		return nil, err
+	}
+	if err := os.Mkdir(n.data, 0o700); err != nil {
+		return nil, err
+	}
+
+	n.log = &nodeLog{limit: MaxLogMiB << 20}
+	n.log.file, err = os.OpenFile(journal.LogOf(r.Dir, n.name), os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o666)
+	return n, err
 }
 
 func namesOf(nodes []*node) (names []string) {
@@ -32,43 +60,63 @@ func namesOf(nodes []*node) (names []string) {
 	return names
 }
 
-func filter[T any](list []T, keep func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(list), func(x T) bool { return !keep(x) })
-}
-
 func (n *node) isRunning() bool { return n.isUp.Load() && !n.isPaused.Load() }
 
 // start starts nodes, and waits for their first lines.
 func (r *run) start(nodes ...*node) error {
 	r.journal.Add(journal.Record{Kind: journal.Started, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
-		// Python buffers a piped output, which a kill would lose.
-		cmd := shellCommand(n.command, fmt.Sprint("I=", n.position), "DATA="+n.data, "PYTHONUNBUFFERED=1")
-		cmd.Dir, n.returnedAt = r.Procfile.Dir, n.log.size().lines
-
-		// A server with a console exits at the end of its input.
-		_, err := cmd.StdinPipe()
-		if err == nil {
-			n.group, err = startGroup(cmd, n.log)
+		if err := r.launch(n); err != nil {
+			return err
 		}
-		if err != nil {
-			return fmt.Errorf("start %s: %w", n.name, err)
-		}
-		n.isUp.Store(true)
 	}
 
 	// A server need not print anything, so only the waits that follow can fail.
-	_, err := r.await(r.Timeout, func() bool {
+	defer r.announce(r.Timeout, "waiting for the first lines of %s", phrase.List(namesOf(nodes)))()
+	interval := pollInterval
+	if r.mayHaveOthers() {
+		interval = probeInterval
+	}
+
+	_, err := r.poll(r.Timeout, interval, func() (bool, error) {
 		isQuiet := !slices.ContainsFunc(r.nodes, func(n *node) bool { return n.log.size().lines > 0 })
 		isStarting := slices.ContainsFunc(nodes, func(n *node) bool { return n.log.size().lines == n.returnedAt })
-		return !isStarting || isQuiet && len(r.clients.acknowledged()) > 0
+		if !isStarting || isQuiet && len(r.clients.acknowledged()) > 0 {
+			return true, nil
+		}
+		if !r.mayHaveOthers() {
+			return false, nil
+		}
+
+		// The silent process may be no member.
+		err := r.observe()
+		return r.seen.hasAllVoters && r.seen.leader != nil, err
 	})
 	return err
 }
 
+func (r *run) launch(n *node) error {
+	// Python buffers a piped output, which a kill would lose.
+	own := []string{"DATA=" + n.data, "PYTHONUNBUFFERED=1"}
+	cmd := shellCommand(n.command, slices.Concat(r.Env, r.TraceEnv, n.variables, own)...)
+	cmd.Dir = r.Procfile.Dir
+	n.returnedAt, n.isRestarted = n.log.size().lines, n.hasPassed
+
+	// A server with a console exits at the end of its input.
+	_, err := cmd.StdinPipe()
+	if err == nil {
+		n.group, err = startGroup(cmd, n.log)
+	}
+	if err != nil {
+		return fmt.Errorf("start %s: %w", n.name, err)
+	}
+	n.isUp.Store(true)
+	return nil
+}
+
 // kill returns once no process of the nodes is left.
 func (r *run) kill(nodes ...*node) error {
-	if err := r.checkNodes(); err != nil {
+	if err := r.checkProcesses(); err != nil {
 		return err
 	}
 
@@ -90,12 +138,26 @@ func (r *run) pause(nodes ...*node) error {
 	r.journal.Add(journal.Record{Kind: journal.Paused, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
 		n.isPaused.Store(true)
+		n.pausedAt = time.Now()
 		n.group.signal(sigStop)
 	}
 	return r.confirm(nodes, "SIGSTOP", func(alive, paused int) bool { return alive > 0 && paused == alive })
 }
 
+// leastPause returns twice the election timeout, as far as the run has observed that. After a shorter pause, no timer may have fired.
+func (r *run) leastPause() time.Duration {
+	return min(max(2*cmp.Or(r.longestFailover, r.longestOutage), r.grace()), r.Timeout)
+}
+
+// resume first completes the pause of nodes that were paused together.
 func (r *run) resume(nodes ...*node) error {
+	done := r.announce(r.leastPause(), "keeping %s paused", phrase.List(namesOf(nodes)))
+	err := r.linger(r.leastPause() - time.Since(nodes[0].pausedAt))
+	done()
+	if err != nil {
+		return err
+	}
+
 	r.journal.Add(journal.Record{Kind: journal.Resumed, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
 		n.returnedAt = n.log.size().lines
@@ -137,56 +199,17 @@ func (n *node) release(wasKilled bool) error {
 	return nil
 }
 
-// checkNodes returns an error if a node has exited by itself, or its log cannot be stored.
-func (r *run) checkNodes() error {
-	for _, n := range r.nodes {
-		if err := n.log.check(); err != nil {
-			return err
-		}
-		if n.isUp.Load() && isClosed(n.group.exited) {
-			return n.explainExit()
-		}
-	}
-	return nil
-}
-
-// The shell's exit codes for a command that it cannot run.
-const (
-	notExecutable = 126
-	notFound      = 127
-)
-
-// explainExit distinguishes a node that has failed from a command that is unfit for a Procfile.
-func (n *node) explainExit() error {
-	state := n.group.command.ProcessState
-	if err := n.release(false); err != nil {
-		return err
+// stopProcesses ends all processes, after the steps have ended with cause. They are paused first, so that no log ends with errors about
+// the other nodes.
+func (r *run) stopProcesses(cause error) (err error) {
+	started := filter(r.processes, func(n *node) bool { return n.group != nil })
+	for _, n := range started {
+		n.group.signal(sigStop)
 	}
 
-	switch code := state.ExitCode(); {
-	case n.hasPassed:
-	case code == 0:
-		return exit.Usagef("the command of %s returned with exit code 0, like one that daemonizes %s", n.name, foregroundHint)
-	case code == notExecutable, code == notFound:
-		return exit.Usagef("the command of %s cannot be run: %v (hint: it runs in the Procfile's folder; see %s)",
-			n.name, state, n.log.file.Name())
-	}
-
-	f := fail(raftdiag.StressExited, "The process %s exited by itself (%v).", n.name, state)
-	f.Nodes = []string{n.name}
-	if last := n.log.size().lines; last > n.returnedAt {
-		f.Line = last
-	}
-	return f
-}
-
-// stopNodes ends all nodes. They are paused first, so that no log ends with errors about the other nodes.
-func (r *run) stopNodes() (err error) {
-	started := filter(r.nodes, func(n *node) bool { return n.group != nil })
-	for _, s := range []signal{sigStop, sigKill} {
-		for _, n := range started {
-			n.group.signal(s)
-		}
+	r.takeStacks(cause)
+	for _, n := range started {
+		n.group.signal(sigKill)
 	}
 
 	for _, n := range started {

@@ -11,8 +11,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/process/exit"
-	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -21,17 +19,27 @@ type observation struct {
 	hasBreach bool
 	leader    *node // nil if unknown
 
+	hasAllVoters bool // they are enough for a cluster, and each has written the log of a process
+
 	// These count only if showsMembers is set, which needs the exactly read logs of one group.
 	showsMembers bool
 	voters       int
 	nonVoters    []*node
 	faulty       []*node // by the account of members
 
-	mu      sync.Mutex
-	term    raftdiag.Term            // the highest in any line
-	commit  raftdiag.Index           // the highest that a node has logged since it returned
-	reached map[*node]raftdiag.Index // the highest index that each has accepted, sent, committed or applied since then
+	mu            sync.Mutex
+	term          raftdiag.Term  // the highest in any line
+	commit        raftdiag.Index // the highest that a node has logged since it returned
+	progress      map[*node]progress
+	hasRaftLine   map[*node]bool
+	showsArrival  bool // of a client's write
+	showsSnapshot bool // that a node has received
 }
+
+// progress has the highest indexes that a node has logged since it returned.
+type progress struct{ stored, committed, applied raftdiag.Index }
+
+func (p progress) reached() raftdiag.Index { return max(p.stored, p.committed) }
 
 type section struct{ *io.SectionReader }
 
@@ -39,7 +47,7 @@ func (section) Close() error { return nil }
 
 // observe diagnoses the logs up to their present ends, and sets r.seen.
 func (r *run) observe() error {
-	seen := &observation{reached: map[*node]raftdiag.Index{}}
+	seen := &observation{progress: map[*node]progress{}, hasRaftLine: map[*node]bool{}}
 	r.seen = seen
 
 	o := diagnose.Options{Formats: r.Formats, IsOneRun: true}
@@ -76,33 +84,60 @@ func (r *run) writerOf(source string) *node {
 
 // follow returns a function that notes how far the events of n get, and passes them on. n may be nil.
 func (o *observation) follow(n *node, next func(*raftdiag.Event)) func(*raftdiag.Event) {
-	var offered raftdiag.Index // by the last append that it received
+	var offered raftdiag.Index // by the last append or snapshot that it received
 	return func(e *raftdiag.Event) {
 		defer next(e)
 		o.mu.Lock()
 		defer o.mu.Unlock()
 
 		o.term = max(o.term, e.Term)
+		o.showsArrival = o.showsArrival || slices.Contains(arrivals, e.Kind)
+		o.showsSnapshot = o.showsSnapshot || isSnapshotReceipt(e)
+
+		// Any program may log an error, or crash.
+		if !slices.Contains([]raftdiag.Kind{raftdiag.SymptomSeen, raftdiag.Panicked, raftdiag.Garbled}, e.Kind) {
+			o.hasRaftLine[n] = true
+		}
 		if n == nil || e.Pos.Line <= n.returnedAt {
 			return
 		}
 
-		var stored, commit raftdiag.Index
+		p := o.progress[n]
 		switch isSent := e.Kind == raftdiag.Sent || e.Kind == raftdiag.HandedOver; {
 		case e.Kind == raftdiag.Committed:
-			commit = max(e.Commit, e.Last)
+			p.committed = max(p.committed, e.Commit, e.Last)
 		case e.Kind == raftdiag.Applied:
-			commit = e.Index
+			p.applied = max(p.applied, e.Index)
+			p.committed = max(p.committed, e.Index)
 		case e.Kind == raftdiag.Received && e.Type == raftdiag.MsgApp:
 			offered = e.LastIndex()
+		case e.Kind == raftdiag.Received && e.Type == raftdiag.MsgSnap:
+			offered = e.Snapshot
 		case isSent && e.Type == raftdiag.MsgAppResp && !e.Reject:
-			stored = offered
+			p.stored = max(p.stored, offered)
 		case isSent && e.Type == raftdiag.MsgApp:
-			stored, commit = e.LastIndex(), e.Commit
+			p.stored = max(p.stored, e.LastIndex())
+			p.committed = max(p.committed, e.Commit)
 		}
 
-		o.commit, o.reached[n] = max(o.commit, commit), max(o.reached[n], stored, commit)
+		o.progress[n] = p
+		o.commit = max(o.commit, p.committed)
 	}
+}
+
+// arrivals are the kinds of event that show that a client's write has reached a node.
+var arrivals = []raftdiag.Kind{raftdiag.Proposing, raftdiag.Proposed, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Replied}
+
+func isSnapshotReceipt(e *raftdiag.Event) bool {
+	switch e.Kind {
+	case raftdiag.SnapshotReceived:
+		return true
+	case raftdiag.Received:
+		return e.Type == raftdiag.MsgSnap
+	case raftdiag.SymptomSeen:
+		return e.Symptom != nil && e.Symptom.Sign == raftdiag.SnapshotArrived
+	}
+	return false
 }
 
 func (r *run) observeMembers(g *raftdiag.Group) {
@@ -110,12 +145,18 @@ func (r *run) observeMembers(g *raftdiag.Group) {
 	seen.showsMembers, seen.voters = g.Accounts != nil, len(g.Voters)
 
 	var leaders []*node
+	voters, lacksVoter := map[*node]bool{}, false
 	for _, m := range g.Members {
 		if m.LastLine == nil {
+			lacksVoter = lacksVoter || m.Voter
 			continue
 		}
 
 		n := r.writerOf(m.LastLine.Source)
+		seen.hasRaftLine[n] = true
+		if m.Voter {
+			voters[n] = true
+		}
 		if m.Role != nil && strings.EqualFold(*m.Role, raftdiag.Leader.String()) {
 			leaders = append(leaders, n)
 		}
@@ -131,24 +172,8 @@ func (r *run) observeMembers(g *raftdiag.Group) {
 		}
 	}
 
+	seen.hasAllVoters = !lacksVoter && len(voters) >= max(leastVoters, len(g.Voters))
 	if len(leaders) == 1 {
 		seen.leader = leaders[0]
 	}
-}
-
-// assignRoles returns the roles for each turn of a step. If the logs show no leader, each voter takes that role once.
-func (r *run) assignRoles() (turns []roles, err error) {
-	seen := r.seen
-	voters := filter(r.nodes, func(n *node) bool { return !slices.Contains(seen.nonVoters, n) })
-	if len(voters) < leastVoters || seen.showsMembers && seen.voters > len(voters) {
-		return nil, exit.Usagef("the logs show %s, of which the Procfile starts %d; the next step needs all of them, and at least %d "+
-			"(hint: add the nodes with --setup, or run raftdiag check on the logs)", phrase.CountOf(seen.voters, "voter"), len(voters), leastVoters)
-	}
-
-	for i, n := range voters {
-		if n == seen.leader || !slices.Contains(voters, seen.leader) {
-			turns = append(turns, roles{leader: n, followers: slices.Concat(voters[i+1:], voters[:i])})
-		}
-	}
-	return turns, nil
 }

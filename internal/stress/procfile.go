@@ -51,6 +51,20 @@ func ReadProcfile(path string) (*Procfile, error) {
 	return p, nil
 }
 
+// CheckMembers returns an error unless names is empty, or selects enough processes for a cluster.
+func (p *Procfile) CheckMembers(names []string) error {
+	for _, name := range names {
+		if !slices.Contains(p.Names, name) {
+			return fmt.Errorf("the Procfile has no %q (hint: it has %s)", name, phrase.List(p.Names))
+		}
+	}
+
+	if count := len(slices.Compact(slices.Sorted(slices.Values(names)))); count > 0 && count < leastVoters {
+		return fmt.Errorf("a cluster needs %d nodes to survive a failure", leastVoters)
+	}
+	return nil
+}
+
 func (p *Procfile) add(line string) error {
 	name, command, hasColon := strings.Cut(line, ":")
 	command = strings.TrimSpace(command)

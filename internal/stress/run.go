@@ -1,7 +1,7 @@
 // Package stress runs a cluster from a Procfile, and stages failures while clients write to it.
 //
-// It checks only what a client and a supervisor can see (expect.go, readback.go). What it needs to know of Raft comes from package
-// diagnose (observe.go). Its result is a folder with the logs and a journal, which is analyzed like any other input.
+// It checks only what a client and a supervisor can see (expect.go, catchup.go, readback.go, loss.go). What it needs to know of Raft
+// comes from package diagnose (observe.go). Its result is a folder with the logs and a journal, which is analyzed like any other input.
 package stress
 
 import (
@@ -10,8 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -23,27 +21,59 @@ import (
 
 // Options describe a run.
 type Options struct {
-	Procfile           *Procfile
-	Write, Read, Setup string // shell commands; only Write is required
-	Steps              []Step
-	Timeout            time.Duration // of each wait
-	Formats            *parser.Described
+	Procfile *Procfile
+	Members  []string // the processes that are nodes; if it is empty, the logs decide
+	Env      []string // additions to the environment of each command
+	TraceEnv []string // further ones for the build and the nodes, if those are traced
+	Ports    []string // the $PORT of each process; may be empty
 
-	Dir       string    // an empty folder for the logs and the journal
-	Arguments []string  // with which raftdiag stress repeats the run, apart from --steps
-	Progress  io.Writer // gets a line for each step
+	Write, Read, Setup, Build string // shell commands; only Write is required
+	HasKeys                   bool   // Write and Read are those of --put and --get
+
+	Steps   []Step
+	Lag     int           // the writes that a follower misses in long-lag
+	Timeout time.Duration // of each wait
+	Formats *parser.Described
+
+	Dir      string         // an empty folder for the logs and the journal
+	Origin   journal.Origin // clients run in its folder
+	Progress io.Writer      // gets a line for each step, and for each long wait
+	Errors   io.Writer      // gets the output of a build that fails
+}
+
+// A Command is one of the user's shell commands, with its flag or its label in the Procfile.
+type Command struct{ Name, Text string }
+
+// ListCommands returns all that a run executes.
+func (o *Options) ListCommands() []Command {
+	list := []Command{{"--build", o.Build}}
+	for i, name := range o.Procfile.Names {
+		list = append(list, Command{name + ":", o.Procfile.Commands[i]})
+	}
+
+	list = append(list, Command{"--setup", o.Setup}, Command{o.flagOf(journal.Wrote), o.Write}, Command{o.flagOf(journal.ReadFrom), o.Read})
+	return filter(list, func(c Command) bool { return c.Text != "" })
 }
 
 // A run is the state of the goroutine that stages the steps.
 type run struct {
 	*Options
-	ctx     context.Context
-	nodes   []*node
-	clients *clients
-	journal *journal.Writer
+	ctx       context.Context
+	processes []*node
+	clients   *clients
+	journal   *journal.Writer
 
-	seen     *observation // the newest
-	readBack map[int]bool // by $N
+	nodes             []*node // the processes that are members, or may be
+	areMembersSettled bool
+
+	seen       *observation // the newest
+	readBack   map[int]bool // by $N
+	passes     int          // over the writes, to read them back
+	usualCodes []int        // with which a write through each node ended after the last step
+	untested   []string     // what the steps had to leave out
+
+	// These are how long writes have failed after the leader was stopped, and after the start or the stop of any other node.
+	longestFailover, longestOutage time.Duration
 }
 
 // A failure is the error of a step that the cluster has failed. Any other error leaves the run unfinished.
@@ -57,11 +87,20 @@ func fail(outcome raftdiag.StressOutcome, format string, args ...any) *failure {
 
 // Run runs the steps up to the first that fails, which is no error: the journal has the outcome. It leaves no process behind.
 func Run(ctx context.Context, o Options) error {
-	data, err := abort.MkdirTemp("raftdiag-data-")
-	if err != nil {
+	if err := o.build(ctx); err != nil {
 		return err
 	}
-	defer abort.RemoveAll(data)
+
+	data, err := abort.MkdirTemp("raftdiag-data-")
+	if err != nil {
+		return explainStorage(err)
+	}
+	var end journal.Record
+	defer func() {
+		if end.Data == nil {
+			_ = abort.RemoveAll(data) // a leftover does no harm
+		}
+	}()
 
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -70,44 +109,39 @@ func Run(ctx context.Context, o Options) error {
 	for i := range o.Procfile.Names {
 		n, err := r.newNode(i, data)
 		if err != nil {
-			return err
+			return explainStorage(err)
 		}
 		defer n.log.file.Close()
-		r.nodes = append(r.nodes, n)
+		r.processes = append(r.processes, n)
 	}
+	r.nodes = r.processes
 
-	if r.journal, err = journal.Create(o.Dir, o.Procfile.Names, o.Arguments); err != nil {
-		return err
+	if r.journal, err = journal.Create(o.Dir, o.Procfile.Names, o.Origin); err != nil {
+		return explainStorage(err)
 	}
-	r.clients = &clients{Options: &o, ctx: ctx, abort: cancel, nodes: r.nodes, journal: r.journal}
+	r.clients = &clients{Options: &o, ctx: ctx, abort: cancel, nodes: r.processes, journal: r.journal,
+		workload: newWorkload(time.Now()), quoted: map[ending]bool{}, hasSucceeded: map[journal.Kind]bool{}}
 	r.clients.startWriters()
 
 	// A process that has escaped was never stopped, which voids the result.
 	err = r.runSteps()
-	err = cmp.Or(r.stopNodes(), context.Cause(ctx), err)
+	err = cmp.Or(r.stopProcesses(err), context.Cause(ctx), err)
 	cancel(nil)
 	r.clients.running.Wait()
-	return r.closeJournal(err)
-}
 
-func (r *run) newNode(i int, data string) (n *node, err error) {
-	n = &node{name: r.Procfile.Names[i], command: r.Procfile.Commands[i], position: i + 1, hasFound: map[int]bool{}}
-	if n.data, err = filepath.Abs(filepath.Join(data, n.name)); err != nil {
-		return nil, err
-	}
-	if err := os.Mkdir(n.data, 0o700); err != nil {
-		return nil, err
-	}
-
-	n.log = &nodeLog{limit: MaxLogMiB << 20}
-	n.log.file, err = os.OpenFile(journal.LogOf(r.Dir, n.name), os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o666)
-	return n, err
+	end, err = r.describeEnd(err, data)
+	r.journal.Add(end)
+	return cmp.Or(err, explainStorage(r.journal.Close()))
 }
 
 func (r *run) runSteps() error {
-	for i, s := range r.Steps {
+	if err := r.startOthers(); err != nil {
+		return err
+	}
+
+	for _, s := range r.Steps {
 		began := time.Now()
-		err := r.runStep(s, i == len(r.Steps)-1)
+		err := r.settleMembersAfter(r.runStep(s))
 
 		status := "ok"
 		if _, hasFailed := errors.AsType[*failure](err); hasFailed {
@@ -130,7 +164,7 @@ func (r *run) runSteps() error {
 	return nil
 }
 
-func (r *run) runStep(s Step, isLast bool) error {
+func (r *run) runStep(s Step) error {
 	turns := []roles{{}}
 	if s.needsLeader {
 		var err error
@@ -139,62 +173,36 @@ func (r *run) runStep(s Step, isLast bool) error {
 		}
 	}
 
-	for i, turn := range turns {
-		r.journal.Add(journal.Record{Kind: journal.StepBegan, Step: s.Name})
+	for _, turn := range turns {
+		lines := map[string]int64{}
+		for _, n := range r.nodes {
+			lines[n.name] = n.log.size().lines
+		}
+		r.journal.Add(journal.Record{Kind: journal.StepBegan, Step: s.Name, Lines: lines})
+
 		if err := s.stage(r, turn); err != nil {
 			return err
 		}
-		if err := r.expectRecovery(isLast && i == len(turns)-1); err != nil {
+		if err := r.expectRecovery(r.sample); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// closeJournal records how the steps ended, and returns err unless that is a failure.
-func (r *run) closeJournal(err error) error {
-	end := journal.Record{Outcome: raftdiag.StressPassed}
-	if f, ok := errors.AsType[*failure](err); ok {
+// describeEnd returns the record of how the steps ended, and err unless that is a failure. A failure keeps the folder data.
+func (r *run) describeEnd(err error, data string) (journal.Record, error) {
+	var end journal.Record
+	switch f, hasFailed := errors.AsType[*failure](err); {
+	case hasFailed:
 		end, err = f.Record, nil
-	} else if err != nil {
+		end.Data = keepData(data)
+	case err != nil:
 		end.Outcome = raftdiag.StressUnfinished
+	default:
+		end.Outcome, end.Untested = raftdiag.StressPassed, r.listUntested()
 	}
 
 	end.Kind, end.ReadBack = journal.Ended, len(r.readBack)
-	r.journal.Add(end)
-	return cmp.Or(err, r.journal.Close())
-}
-
-const (
-	pollInterval  = 20 * time.Millisecond
-	probeInterval = 300 * time.Millisecond // for a condition that reads all logs, or runs clients
-)
-
-// poll reports whether a condition comes to hold within limit. It returns an error if the run is interrupted or a node exits.
-func (r *run) poll(limit, interval time.Duration, holds func() (bool, error)) (bool, error) {
-	for deadline := time.Now().Add(limit); ; sleep(r.ctx, interval) {
-		isLate := time.Now().After(deadline)
-		ok, err := holds()
-		if err := cmp.Or(context.Cause(r.ctx), r.checkNodes(), err); err != nil {
-			return false, err
-		}
-		if ok || isLate {
-			return ok, nil
-		}
-	}
-}
-
-// await is poll for a cheap condition.
-func (r *run) await(limit time.Duration, holds func() bool) (bool, error) {
-	return r.poll(limit, pollInterval, func() (bool, error) { return holds(), nil })
-}
-
-// sleep reports whether d has passed before ctx ended.
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
+	return end, err
 }

@@ -5,9 +5,11 @@ package stress
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"sync"
@@ -30,30 +32,45 @@ const (
 	onRestart = `mkdir "$DATA/seen" 2>/dev/null || `
 )
 
+const (
+	short = 5 * time.Second
+	ample = time.Minute // for a verdict that takes hundreds of reads
+
+	passed, unfinished = raftdiag.StressPassed, raftdiag.StressUnfinished
+)
+
 type mockCase struct {
 	node, write, read, setup, steps string
 	timeout                         time.Duration // short, where the case waits for its end
+	fourth                          string        // the command of a further process, d
+	edit                            func(*Options)
 
 	outcome raftdiag.StressOutcome
-	says    string // in the error, or else in the summary or the client's output
+	says    string // matches the error, or else what the journal says of the end
 }
 
 func (c mockCase) run(ctx context.Context, t *testing.T, dir string) (*journal.Journal, error) {
-	inDir := func(command string) string {
-		if command == "" {
-			return ""
-		}
-		return "cd '" + dir + "'; " + command
-	}
-
-	steps, err := ParseSteps(strings.Split(cmp.Or(c.steps, "start"), ","))
+	steps, err := ParseSteps(strings.Split(cmp.Or(c.steps, "start"), ","), c.read != "")
 	if err != nil {
 		t.Fatal(err)
 	}
+
+	// Few cases are about the last step, which takes long.
+	if c.read != "" && !strings.Contains(c.steps, EachLeader.Name) {
+		steps = steps[:len(steps)-1]
+	}
+
 	node, out := cmp.Or(c.node, mockNode), t.TempDir()
-	runErr := Run(ctx, Options{Procfile: &Procfile{Dir: dir, Names: []string{"a", "b", "c"}, Commands: []string{node, node, node}},
-		Write: inDir(cmp.Or(c.write, mockWrite)), Read: inDir(c.read), Setup: inDir(c.setup), Steps: steps,
-		Timeout: cmp.Or(c.timeout, 10*time.Second), Dir: out, Progress: io.Discard})
+	o := Options{Procfile: &Procfile{Dir: dir, Names: []string{"a", "b", "c"}, Commands: []string{node, node, node}},
+		Write: cmp.Or(c.write, mockWrite), Read: c.read, Setup: c.setup, Steps: steps, Lag: 10,
+		Timeout: cmp.Or(c.timeout, 10*time.Second), Dir: out, Origin: journal.Origin{Folder: dir}, Progress: io.Discard, Errors: io.Discard}
+	if c.fourth != "" {
+		o.Procfile.Names, o.Procfile.Commands = append(o.Procfile.Names, "d"), append(o.Procfile.Commands, c.fourth)
+	}
+	if c.edit != nil {
+		c.edit(&o)
+	}
+	runErr := Run(ctx, o)
 
 	pids, _ := os.ReadFile(filepath.Join(dir, "pids")) // not each mock writes it
 	for word := range strings.FieldsSeq(string(pids)) {
@@ -63,9 +80,35 @@ func (c mockCase) run(ctx context.Context, t *testing.T, dir string) (*journal.J
 
 	j, err := journal.Read(filepath.Join(out, journal.FileName))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatal(err, runErr)
+	}
+	if data := j.Run.Data; data != nil {
+		t.Cleanup(func() { _ = os.RemoveAll(data.Path) })
 	}
 	return j, runErr
+}
+
+func withKeys(o *Options) { o.HasKeys = true }
+
+// checkOutcomes runs all cases at once, since they mostly wait.
+func checkOutcomes(t *testing.T, cases map[string]mockCase) {
+	var runs sync.WaitGroup
+	for name, c := range cases {
+		runs.Go(func() {
+			t.Run(name, func(t *testing.T) {
+				j, err := c.run(t.Context(), t, t.TempDir())
+				said := fmt.Sprintf("%s %s untested=%q others=%s acknowledged=%s",
+					j.Run.Summary, j.Run.Output, j.Run.Untested, j.Run.Others, j.Run.AcknowledgedIn)
+				if err != nil {
+					said = err.Error()
+				}
+				if j.Run.Outcome != c.outcome || !regexp.MustCompile(c.says).MatchString(said) {
+					t.Errorf("got %s: %s, want %s: %s", j.Run.Outcome, said, c.outcome, c.says)
+				}
+			})
+		})
+	}
+	runs.Wait()
 }
 
 func eventually(t *testing.T, what string, holds func() bool) {
@@ -80,12 +123,7 @@ func eventually(t *testing.T, what string, holds func() bool) {
 
 func TestOutcomes(t *testing.T) {
 	sweep.OnlyFull(t)
-	const short = 5 * time.Second
-	passed, unfinished := raftdiag.StressPassed, raftdiag.StressUnfinished
-
-	// The runs mostly wait, so all run at once.
-	var runs sync.WaitGroup
-	for name, c := range map[string]mockCase{
+	checkOutcomes(t, map[string]mockCase{
 		"healthy":          {read: mockRead, steps: "late-start,majority-restart,all-restart", outcome: passed},
 		"silent nodes":     {node: "exec sleep 600", write: "true", outcome: passed},
 		"a node hangs":     {write: "[ $I = 2 ] || sleep 600; " + mockWrite, read: mockRead, outcome: passed},
@@ -111,32 +149,14 @@ func TestOutcomes(t *testing.T) {
 			`while sleep 0.5; do [ $I = 3 ] || i=$((i+1)); ` +
 			`echo "$(date -u +%FT%TZ) committed node=$I commit=$((i+1))"; done`, write: "sleep 0.5", outcome: raftdiag.StressBehind,
 			says: "process c "},
-		"lost": {node: onRestart + "rm -f k*; " + mockNode, read: mockRead, steps: "all-restart", outcome: raftdiag.StressLost,
-			says: "lost on a, b and c"},
-		"never stored": {write: "mkdir first || : >k$N", read: mockRead, steps: "steady", outcome: raftdiag.StressLost,
-			says: "no read has found it"},
-		"lost on one": {write: ": >k$N", read: "[ $I$N != 3100001 ] && " + mockRead, steps: "steady", outcome: raftdiag.StressLost,
-			says: "another read has found it"},
 
 		"read finds all": {read: "true", outcome: unfinished, says: "never written"},
 		"setup fails":    {setup: "echo refused; false", outcome: unfinished, says: "refused"},
 		"background":     {node: "sleep 600 &", outcome: unfinished, says: "daemonizes"},
 		"no command":     {node: "./missing", outcome: unfinished, says: "cannot be run"},
-	} {
-		runs.Go(func() {
-			t.Run(name, func(t *testing.T) {
-				j, err := c.run(t.Context(), t, t.TempDir())
-				said := j.Run.Summary + j.Run.Output
-				if err != nil {
-					said = err.Error()
-				}
-				if j.Run.Outcome != c.outcome || !strings.Contains(said, c.says) {
-					t.Errorf("got %s: %s, want %s: %s", j.Run.Outcome, said, c.outcome, c.says)
-				}
-			})
-		})
-	}
-	runs.Wait()
+		"no client":      {write: "./missing", outcome: unfinished, says: "--write cannot be run"},
+		"no reader":      {read: "./missing | grep -q $N", outcome: unfinished, says: "--read cannot be run"},
+	})
 }
 
 func TestEachNodeInTurn(t *testing.T) {

@@ -221,7 +221,7 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 		}
 
 		if g.Stress != nil {
-			for _, n := range g.Stress.Nodes {
+			for _, n := range slices.Concat(g.Stress.Nodes, g.Stress.Others) {
 				r.LearnNode(n)
 			}
 		}

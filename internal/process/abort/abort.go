@@ -80,6 +80,9 @@ func MkdirTemp(pattern string) (string, error) {
 	return Track(func() (string, error) { return os.MkdirTemp("", pattern) })
 }
 
+// Keep makes a path of [Track] or [MkdirTemp] permanent.
+func Keep(path string) { temporary.Delete(path) }
+
 // RemoveAll removes a path of [Track] or [MkdirTemp], if it is still there.
 func RemoveAll(path string) error {
 	defer temporary.Delete(path)

@@ -3,13 +3,9 @@
 package journal
 
 import (
-	"cmp"
-	"encoding/json"
-	"errors"
-	"os"
 	"path/filepath"
 	"regexp"
-	"sync"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -29,20 +25,32 @@ var NodeName = regexp.MustCompile(`^[\w-]+$`)
 // LogOf returns the path of a node's log in the folder of a run.
 func LogOf(dir, node string) string { return filepath.Join(dir, node+".log") }
 
+// NodeOf returns the node to which a file of a run belongs.
+func NodeOf(path string) string {
+	node, _, _ := strings.Cut(filepath.Base(path), ".")
+	return node
+}
+
+// StacksOf returns the path of the stacks that were taken from a node.
+func StacksOf(dir, node string) string { return filepath.Join(dir, node+".stacks") }
+
 // A Kind is the type of a record. Readers skip kinds that they do not know.
 type Kind string
 
 // The kinds, with the fields that they set.
 const (
-	Began      Kind = "began"       // Schema, Nodes, Arguments
-	StepBegan  Kind = "step"        // Step
+	Began      Kind = "began"       // Schema, Nodes, Origin
+	NoMembers  Kind = "no-members"  // Nodes
+	StepBegan  Kind = "step"        // Step, Lines
 	StepPassed Kind = "step-passed" // Step
 	Started    Kind = "started"     // Nodes
 	Killed     Kind = "killed"      // Nodes
 	Paused     Kind = "paused"      // Nodes
 	Resumed    Kind = "resumed"     // Nodes
-	Wrote      Kind = "write"       // N, Nodes, Since, OK
-	Ended      Kind = "ended"       // Outcome, ReadBack, and for a failure Summary, Output, Nodes, Line and Writes
+	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Step, Fault, and Output for the first error of its kind
+	ReadFrom   Kind = "read"        // the same; OK says that it found the write
+	Dumped     Kind = "stacks"      // Nodes, Summary; the runner sent SIGQUIT, so the dump is no crash
+	Ended      Kind = "ended"       // Outcome, ReadBack, Untested, and for a failure Summary, Output, Nodes, Line, Writes, Lacking, Data
 )
 
 // A Record is one line of a journal.
@@ -53,49 +61,31 @@ type Record struct {
 	Step   string    `json:"step,omitempty"`
 	Nodes  []string  `json:"processes,omitempty"`
 
-	Arguments []string `json:"arguments,omitempty"` // of raftdiag stress, without --steps and the outputs
+	Origin
+	Lines map[string]int64 `json:"lines,omitempty"` // in the log of each node
 
 	N     int       `json:"n,omitempty"`
+	Key   string    `json:"key,omitempty"`
 	Since time.Time `json:"since,omitzero"`
 	OK    bool      `json:"ok,omitempty"`
+	Exit  *int      `json:"exit,omitempty"`  // nil if the client did not exit by itself
+	Fault string    `json:"fault,omitempty"` // in force when it ended, such as "killed a, paused b"
 
 	Outcome  raftdiag.StressOutcome `json:"outcome,omitempty"`
 	Summary  string                 `json:"summary,omitempty"`
 	Output   string                 `json:"output,omitempty"`
-	Line     int64                  `json:"line,omitempty"`   // the last in the log of a node that has exited
-	Writes   []int                  `json:"writes,omitempty"` // the $N of those that failed the step
+	Line     int64                  `json:"line,omitempty"`    // the last in the log of a node that has exited
+	Writes   []int                  `json:"writes,omitempty"`  // the $N of those that failed the step
+	Lacking  string                 `json:"lacking,omitempty"` // the node that does not find them, while another does
 	ReadBack int                    `json:"read_back,omitempty"`
+	Untested []string               `json:"untested,omitempty"`
+	Data     *raftdiag.StressData   `json:"data,omitempty"`
 }
 
-// A Writer appends to a journal. It is safe for concurrent use.
-type Writer struct {
-	mu   sync.Mutex
-	file *os.File
-	err  error
+// An Origin is what it takes to start a run again. The journals of 0.11 have only the arguments.
+type Origin struct {
+	Arguments []string `json:"arguments,omitempty"` // of raftdiag stress, without --steps and the outputs
+	Folder    string   `json:"folder,omitempty"`    // the working folder
+	Variables []string `json:"variables,omitempty"` // the names of those that the commands mention, and the environment had
+	Owner     string   `json:"owner,omitempty"`     // a hash of the user and the machine
 }
-
-// Create begins the journal in dir, which must have none. Only its owner may read it, since the arguments may have passwords.
-func Create(dir string, nodes, arguments []string) (*Writer, error) {
-	file, err := os.OpenFile(filepath.Join(dir, FileName), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return nil, err
-	}
-
-	w := &Writer{file: file}
-	w.Add(Record{Schema: schema, Kind: Began, Nodes: nodes, Arguments: arguments})
-	return w, nil
-}
-
-// Add writes r with the present time. Close returns the first error.
-func (w *Writer) Add(r Record) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-
-	r.Time = time.Now().UTC()
-	encoder := json.NewEncoder(w.file)
-	encoder.SetEscapeHTML(false)
-	w.err = cmp.Or(w.err, encoder.Encode(r))
-}
-
-// Close closes the journal's file.
-func (w *Writer) Close() error { return errors.Join(w.err, w.file.Close()) }

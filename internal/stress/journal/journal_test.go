@@ -13,7 +13,7 @@ func TestOnlyOwnerReads(t *testing.T) {
 	}
 
 	dir := t.TempDir()
-	w, err := Create(dir, nil, nil)
+	w, err := Create(dir, nil, Origin{})
 	if err != nil {
 		t.Fatal(err)
 	}

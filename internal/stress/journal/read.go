@@ -15,7 +15,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/text/shell"
 )
 
 // longestLine allows for a record that lists a million lost writes.
@@ -26,9 +25,11 @@ type Journal struct {
 	Run    raftdiag.StressRun // its evidence has positions, and no text
 	Logs   []string           // of the nodes that were started, or of all if none was
 	Faults []raftdiag.Saying  // the staged ones, for a timeline
+	Origin Origin
 
 	path      string
-	arguments []string
+	steps     []Record       // that began one
+	ackStep   map[int]string // of each acknowledged write, by $N
 	isRunning map[string]bool
 	staged    []string // in the present step
 }
@@ -127,12 +128,19 @@ func (j *Journal) add(r Record, line int64) error {
 
 	run := &j.Run
 	run.End = formatTime(r.Time)
+	if line == 1 {
+		j.ackStep = map[int]string{}
+	}
 
 	switch r.Kind {
 	case Began:
-		run.Nodes, j.arguments = r.Nodes, r.Arguments
+		run.Nodes, j.Origin = r.Nodes, r.Origin
+	case NoMembers:
+		run.Others = append(run.Others, r.Nodes...)
+		run.Nodes = slices.DeleteFunc(run.Nodes, func(name string) bool { return slices.Contains(r.Nodes, name) })
 	case StepBegan:
 		run.Step, j.staged = r.Step, nil
+		j.steps = append(j.steps, r)
 	case StepPassed:
 		run.Passed = append(run.Passed, r.Step)
 	case Started, Killed, Paused, Resumed:
@@ -141,14 +149,23 @@ func (j *Journal) add(r Record, line int64) error {
 	case Wrote:
 		if r.OK {
 			run.Acknowledged++
+			j.ackStep[r.N] = run.Step
 		}
 
 		// Clients run side by side, so a slow write may be recorded after a newer one.
 		if r.OK && r.Since.After(phrase.ParseTime(&run.LastSuccess)) {
 			run.LastSuccess = formatTime(r.Since)
 		}
+	case Dumped:
+		for _, node := range r.Nodes {
+			run.Stacks = append(run.Stacks, raftdiag.StressStacks{Node: node, File: StacksOf(filepath.Dir(j.path), node), Blocked: r.Summary})
+		}
 	case Ended:
 		run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, r.ReadBack
+		run.Untested, run.Data, run.Lacking = r.Untested, r.Data, r.Lacking
+		if r.Outcome == raftdiag.StressLost {
+			run.AcknowledgedIn = j.listAckSteps(r.Writes)
+		}
 		if r.Line > 0 && len(r.Nodes) > 0 {
 			run.Evidence = []raftdiag.Quote{{Source: LogOf(filepath.Dir(j.path), r.Nodes[0]), Line: r.Line, Says: "its last line"}}
 		}
@@ -190,17 +207,7 @@ func (j *Journal) finish() {
 	}
 
 	run.Staged = strings.Join(j.staged, ", ")
-	run.Repeat = repeatStart + shell.Join(append(j.arguments, "--steps", run.Step))
-}
-
-const repeatStart = "raftdiag stress "
-
-// SplitRepeat returns the words of a text, if that is the Repeat of a run.
-func SplitRepeat(text string) (words []string, ok bool) {
-	if !strings.HasPrefix(text, repeatStart) || !strings.Contains(text, " --steps ") {
-		return nil, false
-	}
-	return shell.Split(text)
+	run.Repeat, run.RepeatFrom = j.formatRepeats()
 }
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) }

@@ -1,0 +1,142 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"github.com/raftdiag/raftdiag/internal/privacy/secrets"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
+	"github.com/raftdiag/raftdiag/internal/stress"
+)
+
+// stressCluster has the arguments that say how to run a cluster and to read its logs. The journal keeps them for --from.
+type stressCluster struct {
+	procfile, envFile string
+	formatFiles       []string
+	folder            string // to which those paths are relative; empty for the working folder
+
+	put, get, write, read, setup, build string
+
+	nodes   []string
+	lag     int
+	timeout time.Duration
+}
+
+// mostLag catches a mistyped count. So many writes take about half an hour.
+const mostLag = 100_000
+
+func (c *stressCluster) define(flags *pflag.FlagSet) {
+	flags.StringVar(&c.put, "put", "", "shell `COMMAND` that sets the key $K to $V through node $I")
+	flags.StringVar(&c.get, "get", "", "shell `COMMAND` that prints the value of $K through node $I")
+	flags.StringVar(&c.write, "write", "", "in place of --put: shell `COMMAND` that writes $N through node $I")
+	flags.StringVar(&c.read, "read", "", "in place of --get: shell `COMMAND` that succeeds if node $I has the write $N")
+	flags.StringVar(&c.setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
+	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start")
+	flags.StringSliceVar(&c.nodes, "nodes", nil, "the `NAMES` of the members in the Procfile; other processes are only started")
+	flags.StringVar(&c.envFile, "env", "", "load all variables of `FILE`, in place of those that the Procfile needs from .env")
+	flags.IntVar(&c.lag, "lag", 100, "the `NUMBER` of writes that a follower misses in long-lag")
+	flags.DurationVar(&c.timeout, "timeout", 30*time.Second, "longest `DURATION` of each wait")
+	flags.StringArrayVar(&c.formatFiles, "format-file", nil,
+		"load a custom log format or pack from `FILE` (repeatable; see raftdiag formats --help)")
+}
+
+// newClusterFlags returns only the flags of a stressCluster, in the order of their definition.
+func newClusterFlags() *pflag.FlagSet {
+	flags := pflag.NewFlagSet("stress", pflag.ContinueOnError)
+	flags.SortFlags = false
+	flags.Usage = func() {}
+	new(stressCluster).define(flags)
+	return flags
+}
+
+// listValues returns the values with which a flag has to be given again.
+func listValues(flag *pflag.Flag) []string {
+	if list, ok := flag.Value.(pflag.SliceValue); ok {
+		return list.GetSlice()
+	}
+	return []string{flag.Value.String()}
+}
+
+// listArguments returns the arguments that give c, whose flags are among all.
+func (c *stressCluster) listArguments(all *pflag.FlagSet) []string {
+	words := []string{c.procfile}
+	if strings.HasPrefix(c.procfile, "-") {
+		words[0] = "./" + c.procfile
+	}
+
+	newClusterFlags().VisitAll(func(known *pflag.Flag) {
+		flag := all.Lookup(known.Name)
+		if !flag.Changed {
+			return
+		}
+		for _, value := range listValues(flag) {
+			words = append(words, "--"+flag.Name, value)
+		}
+	})
+	return words
+}
+
+func (c *stressCluster) resolve(path string) string {
+	if path == "" || c.folder == "" || filepath.IsAbs(path) {
+		return path
+	}
+	return filepath.Join(c.folder, path)
+}
+
+func (c *stressCluster) resolveAll(paths []string) (resolved []string) {
+	for _, path := range paths {
+		resolved = append(resolved, c.resolve(path))
+	}
+	return resolved
+}
+
+// listOptions checks the arguments, and reads the files that they name.
+func (c *stressCluster) listOptions() (o *stress.Options, err error) {
+	o = &stress.Options{Write: cmp.Or(c.put, c.write), Read: cmp.Or(c.get, c.read), HasKeys: c.put != "",
+		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout}
+
+	switch {
+	case !stress.IsSupported:
+		return nil, exit.Usagef("stress needs process groups and SIGSTOP, which %s lacks (hint: run it on Linux, macOS or WSL)", runtime.GOOS)
+	case c.procfile == "" || strings.TrimSpace(o.Write) == "":
+		return nil, exit.Usagef("stress needs a Procfile and --put or --write (hint: raftdiag stress --help)")
+	case c.put+c.get != "" && c.write+c.read != "":
+		return nil, exit.Usagef("--put and --get cannot be combined with --write or --read (hint: each of them gets $K, $V and $N)")
+	case c.timeout <= 0:
+		return nil, exit.Usagef("--timeout must be positive")
+	case c.lag < 1 || c.lag > mostLag:
+		return nil, exit.Usagef("--lag must be from 1 to %d", mostLag)
+	}
+
+	if o.Procfile, err = stress.ReadProcfile(c.resolve(c.procfile)); err != nil {
+		return nil, exit.Usagef("%w", err)
+	}
+	if err := o.Procfile.CheckMembers(c.nodes); err != nil {
+		return nil, exit.Usagef("--nodes: %w", err)
+	}
+	for _, command := range o.ListCommands() {
+		if err := checkSyntax(command); err != nil {
+			return nil, err
+		}
+	}
+
+	o.Formats, err = formatFiles(c.resolveAll(c.formatFiles))
+	return o, err
+}
+
+// checkSyntax has the shell parse a command without running it.
+func checkSyntax(command stress.Command) error {
+	complaint, err := exec.Command("/bin/sh", "-n", "-c", command.Text).CombinedOutput()
+	if err != nil {
+		return exit.Usagef("%s cannot be run: %q (hint: it runs under /bin/sh, which may not be bash)",
+			command.Name, secrets.Hide(cmp.Or(string(bytes.TrimSpace(complaint)), err.Error())))
+	}
+	return nil
+}

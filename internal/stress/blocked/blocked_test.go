@@ -1,0 +1,60 @@
+package blocked
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// goroutines returns count stacks in a state. Each call is a function and its position.
+func goroutines(count int, state string, calls ...string) (text string) {
+	for id := range count {
+		text += fmt.Sprintf("goroutine %d gp=0xc0 m=nil [%s]:\n", 10*len(state)+id, state)
+		for _, call := range calls {
+			function, position, _ := strings.Cut(call, " ")
+			text += fmt.Sprintf("%s\n\t%s +0x1d\n", function, position)
+		}
+		text += "created by net/rpc.(*Server).ServeCodec in goroutine 1\n\t/none/go/src/net/rpc/server.go:480 +0x1d\n\n"
+	}
+	return text
+}
+
+func javaThread(state string, lines ...string) string {
+	return "\n\"worker\" #9 prio=5\n   java.lang.Thread.State: " + state + "\n\t" + strings.Join(lines, "\n\t") + "\n"
+}
+
+func TestDescribe(t *testing.T) {
+	const (
+		handler = "main.(*Raft).Append(0xc1) /none/kv/raft.go:40"
+		rpc     = "net/rpc.(*service).call(0xc2) /none/go/src/net/rpc/server.go:383"
+		lock    = "sync.(*Mutex).lockSlow(0xc1) /none/go/src/sync/mutex.go:173"
+	)
+	waiter := javaThread("BLOCKED", "at kv.Node.append(Node.java:20)", "- waiting to lock <0x1> (a kv.Node)")
+	parked := "at jdk.internal.misc.Unsafe.park(java.base@17/Native Method)"
+
+	for _, c := range []struct{ name, dump, want string }{
+		{"handlers pile up", goroutines(4, "select", handler, rpc), "4 goroutines are blocked in Append at raft.go:40 (select)"},
+		{"calls in flight", goroutines(2, "select", handler, rpc), ""},
+		{"idle workers", goroutines(8, "chan receive", "main.work() /none/kv/pool.go:9"), ""},
+		{"idle connections", goroutines(8, "IO wait", handler, rpc), ""},
+		{"a send under the lock", goroutines(3, "sync.Mutex.Lock", lock, handler, rpc) +
+			goroutines(1, "chan send", "main.(*Raft).apply(0xc1) /none/kv/raft.go:70", "main.(*Raft).commit(0xc1) /none/kv/raft.go:60"),
+			"apply at raft.go:70"},
+
+		{"a held monitor", javaStart + waiter + waiter + javaThread("WAITING", parked, "at kv.Node.apply(Node.java:50)", "- locked <0x1> (a kv.Node)"),
+			"Node.apply at Node.java:50 (WAITING) holds a monitor that blocks 2 threads"},
+		{"a released monitor", javaStart + waiter + waiter + javaThread("WAITING", "at java.lang.Object.wait(Native Method)",
+			"- waiting on <0x1> (a kv.Node)", "at kv.Node.await(Node.java:60)", "- locked <0x1> (a kv.Node)"), ""},
+		{"a deadlock", javaStart + javaThread("BLOCKED", "at kv.A.f(A.java:1)", "- waiting to lock <0x1> (a B)", "- locked <0x2> (a A)") +
+			javaThread("BLOCKED", "at kv.B.g(B.java:2)", "- waiting to lock <0x2> (a A)", "- locked <0x1> (a B)"), "A.f at A.java:1 is in a deadlock"},
+		{"threads pile up", javaStart + strings.Repeat(javaThread("WAITING", parked, "at kv.Node.put(Node.java:7)"), 3),
+			"3 threads are blocked in Node.put at Node.java:7 (WAITING)"},
+		{"idle threads", javaStart + strings.Repeat(javaThread("WAITING", parked,
+			"at java.util.concurrent.LinkedBlockingQueue.take(java.base@17/LinkedBlockingQueue.java:4)", "at kv.Pool.run(Pool.java:7)"), 3), ""},
+		{"no threads", javaStart, ""},
+	} {
+		if got := Describe([]byte(c.dump)); !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}

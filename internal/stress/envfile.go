@@ -1,0 +1,46 @@
+package stress
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// assignment matches NAME=VALUE up to the end of its line. A quoted value may span lines, and a comment follows a blank.
+	assignment = regexp.MustCompile(`^[ \t]*(?:export[ \t]+)?([A-Za-z_]\w*)[ \t]*=[ \t]*?` +
+		`(?:'([^'\x00]*)'|"((?:[^"\\\x00]|\\[^\x00])*)"|((?:[^'"\s\x00][^\n\x00]*?)??))[ \t]*(?:[ \t]#.*)?(?:\n|$)`)
+
+	escapes = strings.NewReplacer(`\n`, "\n", `\"`, `"`, `\\`, `\`, `\$`, `$`)
+)
+
+// readEnvFile returns the variables of a .env file, apart from our own. Their values are not expanded. Unless isStrict is set, it
+// skips the lines that are no assignments, since the file may be meant for another tool.
+func readEnvFile(path string, isStrict bool) (map[string]string, error) {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+
+	text := strings.ReplaceAll(strings.TrimPrefix(string(data), "\uFEFF"), "\r\n", "\n")
+	values := map[string]string{}
+	for rest := text; rest != ""; {
+		if m := assignment.FindStringSubmatch(rest); m != nil {
+			if !slices.Contains(ownVariables, m[1]) {
+				values[m[1]] = m[2] + escapes.Replace(m[3]) + m[4]
+			}
+			rest = rest[len(m[0]):]
+			continue
+		}
+
+		// The error does not quote the line, which may have a secret.
+		line, next, _ := strings.Cut(rest, "\n")
+		if line = strings.TrimSpace(line); isStrict && line != "" && line[0] != '#' {
+			return nil, fmt.Errorf("%s:%d: want NAME=VALUE", path, 1+strings.Count(text[:len(text)-len(rest)], "\n"))
+		}
+		rest = next
+	}
+	return values, nil
+}
