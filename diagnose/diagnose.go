@@ -145,6 +145,10 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		}
 	}
 
+	if staged != nil {
+		open, resume = preferTraces(open), preferTraces(resume)
+	}
+
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"os"
@@ -54,7 +55,8 @@ other services, --write and --read get a new number $N, and exit with 0 on succe
 A step fails if writes do not resume, a node exits or does not catch up, a write
 succeeds without a majority, an acknowledged write cannot be read back, or the logs
 show a broken invariant. To name the bug, stress needs the statements of "raftdiag
-explain logging". The logs, of at most %d MiB each, are kept for analyze and timeline.
+explain logging", or --trace. The logs, of at most %d MiB each, are kept for analyze
+and timeline.
 
 The exit code is 0 if all steps pass, 3 for lost data or UNSAFE, and 1 for another
 failed step.`, &steps, stress.MaxLogMiB),
@@ -102,7 +104,7 @@ func (f *stressFlags) run(cmd *cobra.Command, args []string) error {
 		fmt.Fprintln(o.Progress, report.Safe(note))
 	}
 
-	err = stress.Run(ctx, *o)
+	module, err := f.runSteps(ctx, o)
 	interrupt.ExitIfInterrupted(ctx)
 	if err != nil {
 		return err
@@ -112,8 +114,28 @@ func (f *stressFlags) run(cmd *cobra.Command, args []string) error {
 	if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: []string{filepath.Join(o.Dir, journal.FileName)}}); err != nil {
 		return err
 	}
-	q := analysis.Query{Inputs: []string{o.Dir}, Formats: o.Formats, FormatFiles: f.resolveAll(f.formatFiles), Module: gotest.FindModule(".")}
+	q := analysis.Query{Inputs: []string{o.Dir}, Formats: o.Formats, FormatFiles: f.resolveAll(f.formatFiles), Module: module}
 	return runAnalyze(ctx, q, window{}, outs, "", failLevel(raftdiag.Fault), cmd.OutOrStdout(), stderr, f.isQuiet, f.color, analyzeExtras{})
+}
+
+// runSteps runs the cluster, and returns the module whose source the report may quote.
+func (f *stressFlags) runSteps(ctx context.Context, o *stress.Options) (gotest.Module, error) {
+	module := gotest.FindModule(".")
+	if !f.isTraced {
+		return module, stress.Run(ctx, *o)
+	}
+
+	tracer, err := startTracer(ctx, o, o.Errors)
+	if err != nil {
+		return module, err
+	}
+	err = stress.Run(ctx, *o)
+
+	if root := tracer.close(); root != "" {
+		module = gotest.FindModule(root)
+		module.Root = root
+	}
+	return module, err
 }
 
 // load returns the options of the run, and what the user should know about its environment.

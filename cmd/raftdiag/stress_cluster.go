@@ -24,9 +24,10 @@ type stressCluster struct {
 
 	put, get, write, read, setup, build string
 
-	nodes   []string
-	lag     int
-	timeout time.Duration
+	nodes    []string
+	lag      int
+	timeout  time.Duration
+	isTraced bool
 }
 
 // mostLag catches a mistyped count. So many writes take about half an hour.
@@ -39,6 +40,7 @@ func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringVar(&c.read, "read", "", "in place of --get: shell `COMMAND` that succeeds if node $I has the write $N")
 	flags.StringVar(&c.setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
 	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start")
+	flags.BoolVar(&c.isTraced, "trace", false, "trace etcd's raft, hashicorp/raft or raft-rs in what --build or the nodes build")
 	flags.StringSliceVar(&c.nodes, "nodes", nil, "the `NAMES` of the members in the Procfile; other processes are only started")
 	flags.StringVar(&c.envFile, "env", "", "load all variables of `FILE`, in place of those that the Procfile needs from .env")
 	flags.IntVar(&c.lag, "lag", 100, "the `NUMBER` of writes that a follower misses in long-lag")
@@ -77,7 +79,11 @@ func (c *stressCluster) listArguments(all *pflag.FlagSet) []string {
 			return
 		}
 		for _, value := range listValues(flag) {
-			words = append(words, "--"+flag.Name, value)
+			if flag.NoOptDefVal != "" { // it takes no further word
+				words = append(words, "--"+flag.Name+"="+value)
+			} else {
+				words = append(words, "--"+flag.Name, value)
+			}
 		}
 	})
 	return words

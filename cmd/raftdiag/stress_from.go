@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -134,7 +135,12 @@ func printCommands(w io.Writer, o *stress.Options, showsCredentials bool) {
 		if !showsCredentials {
 			text = secrets.HideInCommand(text)
 		}
-		fmt.Fprintf(w, "  %s %s\n", command.Name, shell.Quote(text))
+
+		// A control character could hide a part of the command.
+		if strings.ContainsFunc(text, func(c rune) bool { return !unicode.IsPrint(c) }) {
+			text = shell.Quote(text)
+		}
+		fmt.Fprintf(w, "  %s %s\n", command.Name, text)
 	}
 }
 

@@ -30,22 +30,25 @@ func TestStress(t *testing.T) {
 	t.Parallel()
 	server, raftdiag := build(t, "."), buildRaftdiag(t)
 
-	// The clusters mostly wait, so all run at once.
+	// The clusters mostly wait, so several run at once. With all of them, their clients would starve each other.
 	var runs sync.WaitGroup
+	slots := make(chan struct{}, 4)
 	ports := 2000 + rand.N(1000)
 	for _, c := range []stressCase{
-		{noFault, "", `^OK The cluster passed 16 steps.*Not tested: partitions, disk faults and stale reads(\.|; the final)`, 0, ""},
+		{noFault, "", `^OK The cluster passed 16 steps.*Not tested: partitions, disk faults and stale reads(\.|; the final|; some reads)`, 0, ""},
 		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Step: all-restart.*Kept: the nodes' data`, 3, ""},
 		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1, ""},
 		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Step: stale-leader`, 3, ""},
 		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*acknowledged in deposed-leader`, 3, ""},
-		{lazyCatchUp, "steady,idle", `^IMPAIRED H1 no broadcast.*Step: idle.*while no client writes`, 1, "15s"},
-		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*Step: long-lag.*loads each snapshot`, 3, ""},
+		{lazyCatchUp, "steady,idle", `^IMPAIRED .*while no client writes`, 1, "15s"},
+		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*loads each snapshot`, 3, ""},
 		{blockedHandler, "steady", `^DOWN H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`, 1, "15s"},
 	} {
+		slots <- struct{}{}
 		ports = findFreePorts(ports + 1)
 		address := fmt.Sprint("127.0.0.1:", ports)
 		runs.Go(func() {
+			defer func() { <-slots }()
 			t.Run(string(c.fault), func(t *testing.T) { c.check(t, raftdiag, writeProcfile(t, server, address), address) })
 		})
 	}

@@ -28,6 +28,14 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 	if advice := AdviseOnStress(run); advice != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: advice}}
 	}
+
+	// A trace proves that the call is broken, but not that it has caused what the clients saw.
+	if g.Replay.IsExplained() {
+		d := g.Replay.Deviations[0]
+		d.Certainty = raftdiag.Likely
+		a.Certainty, a.Because, a.Proof = d.Certainty, d.Summary, d.Proof
+		a.Deviations, a.Steps = []raftdiag.Deviation{d}, []raftdiag.AnswerStep{{Says: d.NextStep}}
+	}
 	return a
 }
 
@@ -49,7 +57,10 @@ func (about Subject) ExplainRun(a *raftdiag.Answer, g *raftdiag.Group) {
 // FailsAudit reports whether the logs of a group fail a step of raftdiag stress. A breach that is only possible does not.
 func FailsAudit(g *raftdiag.Group) bool {
 	isFirm := func(d raftdiag.Deviation) bool { return d.Certainty != raftdiag.Possible }
-	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), isFirm)
+
+	// A call that only stops progress fails a step by its effect.
+	hasUnsafeCall := g.Replay.IsExplained() && g.Replay.Deviations[0].Must
+	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), isFirm) || hasUnsafeCall
 }
 
 // SayStress returns the sentence for the outcome of a run.

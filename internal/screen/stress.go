@@ -64,10 +64,17 @@ func (b *builder) stressNotes() (notes []Note) {
 	if len(run.Others) > 0 && run.Step == "" {
 		add(InputNote, phrase.List(run.Others)+phrase.Plural(len(run.Others), " is no member, and was", " are no members, and were")+" left alone.")
 	}
-	if b.group.Audit == nil {
-		add(HintNote, `to audit the run and name a bug, log the statements of "raftdiag explain logging".`)
+	if b.group.Audit == nil && !b.isTraced() {
+		add(HintNote, `to name a bug, log the statements of "raftdiag explain logging", or try --trace.`)
 	}
 	return notes
+}
+
+func (b *builder) isTraced() bool {
+	isRecorded := func(n raftdiag.NodeState) bool {
+		return slices.ContainsFunc(n.Sources, func(source string) bool { return journal.LogBeside(source) != source })
+	}
+	return b.group.Replay != nil || slices.ContainsFunc(b.group.Nodes, isRecorded)
 }
 
 func (b *builder) describeStep(run *raftdiag.StressRun) string {

@@ -38,7 +38,9 @@ func (r *run) describeNoWrites(waited time.Duration) *failure {
 	}
 
 	f.Output = r.clients.describeFailures(r.nodes)
-	if r.seen.showsMembers && !r.seen.showsArrival {
+
+	// Some programs log only the writes that arrive at a leader.
+	if r.seen.showsMembers && r.seen.leader != nil && !r.seen.showsArrival {
 		f.Summary += " No node has logged the arrival of a write, so the command may be wrong."
 	}
 	return f

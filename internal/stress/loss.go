@@ -31,11 +31,18 @@ func (r *run) examineMissing(x reading, readers []*node) (isSettled bool, err er
 	// If half of all reads fail, the controls of a single round often do.
 	const silentRounds = 3
 
-	deadline := time.Now().Add(r.Timeout)
-	_, err = r.poll(r.Timeout, writeInterval, func() (bool, error) {
-		r.runRound(t, x, deadline)
+	nextRound := func() (isOver bool, err error) {
+		r.runRound(t, x, time.Now().Add(r.Timeout/2))
 		return t.hasLostControls(silentRounds) || len(filter(t.window(), isLost)) == len(t.window()), nil
-	})
+	}
+	isOver, err := r.poll(r.Timeout, writeInterval, nextRound)
+
+	// Slow clients get the few rounds that a proof takes, as long as each read is as after a loss.
+	for !isOver && err == nil && t.isFlawless() && !slices.ContainsFunc(t.window(), isLost) {
+		done := r.announce(r.Timeout/2, "reading them once more")
+		isOver, err = r.poll(0, 0, nextRound)
+		done()
+	}
 	if err != nil || len(t.suspects) == 0 {
 		return true, err
 	}
@@ -169,14 +176,12 @@ func (r *run) describeUnreliable(n *node, t *trial, failing []*suspect) *failure
 	case !slices.ContainsFunc(first.reads, t.isMiss):
 		reason = "they do not end like the read of a missing key"
 	case len(failed) == 0:
-		reason = "only " + phrase.CountOf(len(first.reads), "read") + " of each fitted into --timeout"
+		reason = "only some of them end like the read of a missing key"
 	}
 
 	f := fail(raftdiag.StressUnreliable, "Reads of %s keep failing through %s. That proves no loss: %s.",
 		phrase.CountOf(len(failing), "acknowledged write"), n.name, reason)
 	f.Nodes, f.Writes = []string{n.name}, numbersOf(writesOf(failing))
-
-	// The last read may have been cut off by the end of the trial.
 	f.Output = first.reads[0].output
 	return f
 }

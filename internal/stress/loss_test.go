@@ -31,6 +31,8 @@ func TestReadBack(t *testing.T) {
 		"lost where only one reads": {write: firstWrite, read: isFirst + " && exit 1; [ $I = 2 ] && " + mockRead, timeout: ample / 2, outcome: lost,
 			says: "lost: not found through b,"},
 
+		"slow reads": {write: "mkdir first || : >k$N", read: "sleep 0.8; " + mockRead, timeout: short * 2, outcome: lost},
+
 		"half of all reads fail": {read: coin + " && " + mockRead, steps: "steady", timeout: ample, outcome: passed},
 		"another exit code": {write: firstWrite, read: isFirst + " && exit 22; " + mockRead, outcome: unreliable,
 			says: "do not end like the read of a missing key"},

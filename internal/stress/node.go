@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
 
 // A node is one line of the Procfile. Clients read only its constants and its atomic fields.
@@ -29,6 +30,8 @@ type node struct {
 	hasPassed   bool // any step
 	isRestarted bool // since it last served a client
 	hasLed      bool // while all writes were read back
+
+	hasUnreadWrites bool // the timeout has ended a reading, and no full one has followed
 
 	returnedAt int64        // the lines in its log when it was last started or resumed
 	hasFound   map[int]bool // the writes that were read back from it
@@ -98,6 +101,14 @@ func (r *run) start(nodes ...*node) error {
 func (r *run) launch(n *node) error {
 	// Python buffers a piped output, which a kill would lose.
 	own := []string{"DATA=" + n.data, "PYTHONUNBUFFERED=1"}
+	if r.TraceEnv != nil {
+		folder, err := r.makeTraceFolder(n)
+		if err != nil {
+			return explainStorage(err)
+		}
+		own = append(own, host.RecordVariable+"="+folder)
+	}
+
 	cmd := shellCommand(n.command, slices.Concat(r.Env, r.TraceEnv, n.variables, own)...)
 	cmd.Dir = r.Procfile.Dir
 	n.returnedAt, n.isRestarted = n.log.size().lines, n.hasPassed

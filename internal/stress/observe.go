@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -51,16 +52,18 @@ func (r *run) observe() error {
 	r.seen = seen
 
 	o := diagnose.Options{Formats: r.Formats, IsOneRun: true}
+	var traces []string
 	for _, n := range r.nodes {
+		traces = append(traces, journal.ListSegments(r.Dir, n.name)...)
 		size := n.log.size().bytes
 		o.Held = append(o.Held, parser.Held{Name: n.log.file.Name(), Size: size, Written: time.Now(),
 			Open: func() io.ReadSeekCloser { return section{io.NewSectionReader(n.log.file, 0, size)} }})
 	}
 	o.Tap = func(source string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
-		return seen.follow(r.writerOf(source), next)
+		return journal.PreferTrace(source, seen.follow(r.writerOf(source), next))
 	}
 
-	report, err := diagnose.Read(r.ctx, nil, o)
+	report, err := diagnose.Read(r.ctx, traces, o)
 	if err != nil && !errors.Is(err, diagnose.ErrNothingRead) {
 		return err
 	}
@@ -74,9 +77,9 @@ func (r *run) observe() error {
 	return nil
 }
 
-// writerOf returns the node whose log is source, or nil.
+// writerOf returns the node whose log or trace is source, or nil.
 func (r *run) writerOf(source string) *node {
-	if i := slices.IndexFunc(r.nodes, func(n *node) bool { return n.log.file.Name() == source }); i >= 0 {
+	if i := slices.IndexFunc(r.nodes, func(n *node) bool { return n.log.file.Name() == journal.LogBeside(source) }); i >= 0 {
 		return r.nodes[i]
 	}
 	return nil

@@ -103,14 +103,12 @@ func (r *run) readFrom(markers map[*node]write, cover coverage) (isComplete bool
 	}
 
 	// With writers, slow reads would leave ever more writes to read after the next step.
-	restore, done := r.clients.useWriters(0), r.announce(r.Timeout, "reading the acknowledged writes back")
+	restore := r.clients.useWriters(0)
 	var readings []reading
 	for _, n := range readers {
-		deadline := time.Now().Add(r.Timeout / time.Duration(len(readers)))
-		readings = append(readings, r.readOnce(n, markers[n], cover(n), deadline))
+		readings = append(readings, r.readOnce(n, markers[n], cover(n)))
 	}
 	r.passes++
-	done()
 	restore()
 
 	for _, x := range readings {
@@ -141,8 +139,11 @@ func (r *run) checkReadCommand(readers []*node) error {
 		r.flagOf(journal.ReadFrom), wrong[0].position, r.clients.label(unused), hint)
 }
 
-// readOnce reads the writes that precede a node's marker, the newest first. What it does not get to by the deadline stays due.
-func (r *run) readOnce(n *node, marker write, stride int, deadline time.Time) reading {
+// readOnce reads the writes that precede a node's marker, the newest first. What it does not get to within the timeout stays due.
+func (r *run) readOnce(n *node, marker write, stride int) reading {
+	defer r.announce(r.Timeout, "reading writes back through %s", n.name)()
+	deadline := time.Now().Add(r.Timeout)
+
 	var due []write
 	earlier := r.clients.list(func(w write) bool { return w.ok && w.ended.Before(marker.began) })
 	for i, w := range slices.Backward(earlier) {
@@ -159,7 +160,10 @@ func (r *run) readOnce(n *node, marker write, stride int, deadline time.Time) re
 		return new(r.clients.read(n, w.n, deadline))
 	})
 
-	x := reading{node: n, found: []write{marker}, isSample: len(due) < len(earlier) || slices.Contains(results, nil)}
+	isCut := slices.Contains(results, nil)
+	n.hasUnreadWrites = isCut || n.hasUnreadWrites && stride > 1
+
+	x := reading{node: n, found: []write{marker}, isSample: len(due) < len(earlier) || isCut}
 	for i, result := range slices.Backward(results) {
 		switch {
 		case result == nil:

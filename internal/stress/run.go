@@ -38,7 +38,7 @@ type Options struct {
 	Dir      string         // an empty folder for the logs and the journal
 	Origin   journal.Origin // clients run in its folder
 	Progress io.Writer      // gets a line for each step, and for each long wait
-	Errors   io.Writer      // gets the output of a build that fails
+	Errors   io.Writer      // gets warnings, and the output of a build that fails
 }
 
 // A Command is one of the user's shell commands, with its flag or its label in the Procfile.
@@ -148,6 +148,10 @@ func (r *run) runSteps() error {
 			status = "FAIL"
 		} else if err != nil {
 			return err
+		}
+
+		if s.isFirst {
+			r.warnIfUntraced()
 		}
 
 		writes := phrase.CountOf(len(r.clients.acknowledgedSince(began)), "write")

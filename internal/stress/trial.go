@@ -67,6 +67,13 @@ func chanceOfMisses(misses, controlsFound, controlsMissed int) float64 {
 	return chance
 }
 
+// isFlawless reports whether each control was found so far, and each read of the first suspect has missed.
+func (t *trial) isFlawless() bool {
+	hasFailedControl := slices.ContainsFunc(slices.Concat(t.controls...), func(r result) bool { return !r.ok })
+	first := t.suspects[0]
+	return !hasFailedControl && len(first.reads) > 0 && len(filter(first.reads, t.isMiss)) == len(first.reads)
+}
+
 // hasLostControls reports whether no control was found in the last rounds. The node then serves no reads, as after it has lost
 // its leadership.
 func (t *trial) hasLostControls(rounds int) bool {

@@ -33,6 +33,10 @@ func (r *run) listUntestedReads() (list []string) {
 		list = append(list, "reads through "+phrase.List(namesOf(unread))+" (none succeeded)")
 	}
 
+	if slow := filter(r.nodes, func(n *node) bool { return n.hasUnreadWrites }); len(slow) > 0 {
+		list = append(list, "some reads through "+phrase.List(namesOf(slow))+" (they did not fit into --timeout)")
+	}
+
 	voters, _ := r.listVoters()
 	switch followers := filter(voters, func(n *node) bool { return !n.hasLed }); len(followers) {
 	case 0:

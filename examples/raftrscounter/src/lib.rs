@@ -36,6 +36,7 @@ pub enum Bug {
     NoAppends,
     NoResponses,
     ResponsesLost,
+    NotTaken,
     NoStore,
     DiskFull,
 }
@@ -156,7 +157,7 @@ impl Node<'_, '_> {
         if let Some(state) = ready.hs() {
             self.raw.store().wl().set_hardstate(state.clone());
         }
-        let messages = ready.take_persisted_messages();
+        let messages = if self.bug == Some(Bug::NotTaken) { Vec::new() } else { ready.take_persisted_messages() };
         let mut light = match self.style {
             Style::Advance => {
                 self.send(messages);

@@ -15,6 +15,7 @@ const BUGS: &[(&str, Bug)] = &[
     ("no-appends", Bug::NoAppends),
     ("no-responses", Bug::NoResponses),
     ("responses-lost", Bug::ResponsesLost),
+    ("not-taken", Bug::NotTaken),
     ("no-store", Bug::NoStore),
     ("disk-full", Bug::DiskFull),
 ];

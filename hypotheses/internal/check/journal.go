@@ -7,10 +7,16 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
 )
 
 // A Journal is what a run of raftdiag stress knows of its processes and clients. That outranks any inference from silence.
 type Journal struct{ *raftdiag.StressRun }
+
+// HasFailed reports whether the cluster has failed a step. j may be nil.
+func (j *Journal) HasFailed() bool {
+	return j != nil && j.Outcome != raftdiag.StressPassed && j.Outcome != raftdiag.StressUnfinished
+}
 
 // EndsInStall reports whether the run failed in a way that the end of the logs can explain. Lost writes need a breach, and in a run
 // that passed, the cluster has recovered from everything that was staged.
@@ -22,9 +28,10 @@ func (j Journal) EndsInStall() bool {
 	return false
 }
 
-// StatusOf returns the final status of the process that wrote a log: unreachable if the run has killed or paused it, or not started it.
-// Any process that has not logged a Raft line may be the one with the empty source.
+// StatusOf returns the final status of the process that wrote a log or a trace: unreachable if the run has killed or paused it, or
+// not started it. Any process that has not logged a Raft line may be the one with the empty source.
 func (j Journal) StatusOf(source string) raftdiag.MemberStatus {
+	source = journal.LogBeside(source)
 	switch {
 	case slices.ContainsFunc(j.Evidence, func(q raftdiag.Quote) bool { return q.Source == source }):
 		return raftdiag.MemberDown

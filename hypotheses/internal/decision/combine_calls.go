@@ -22,7 +22,7 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 	test := ev.Options.Test
 
 	run := tracedRun{Test: test, IsCut: calls.Gap != nil, IsLeaderless: calls.IsLeaderless, HasSilentStall: calls.HasSilentStall()}
-	hasFailed := run.hasFailed(g.Episodes)
+	hasFailed := run.hasFailed(g.Episodes) || ev.Options.Journal.HasFailed()
 	if ev.Facts == nil {
 		ev.sumUp(&g)
 		return g

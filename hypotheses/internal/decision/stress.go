@@ -41,19 +41,19 @@ func AdmitClaims(j *check.Journal, claims []*check.Result) []*check.Result {
 	})
 }
 
-// showsWhyRunFailed reports whether the logs of a stress run have a breach or an incident that fits its outcome.
+// showsWhyRunFailed reports whether the logs of a stress run have a breach, an incident or a broken call that fits its outcome.
 func showsWhyRunFailed(g *raftdiag.Group) bool {
 	isUnsafe := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe })
 	hasFittingBreach := answer.FailsAudit(g) && fitsBreach(g)
 	hasIncident := len(g.Episodes) > 0 || generic.Deref(g.Answer).Cause != nil
-	return isUnsafe || hasFittingBreach || hasIncident
+	return isUnsafe || hasFittingBreach || hasIncident || g.Replay.IsExplained()
 }
 
 // saysLessThanJournal reports whether an answer is milder than what the clients have seen. The judge of a server's logs does not know
 // the journal, and the verifier may withdraw what any logs seemed to show.
 func saysLessThanJournal(a *raftdiag.Answer, run *raftdiag.StressRun) bool {
 	hidesOutage := run.Outcome == raftdiag.StressNoWrites && a.State != raftdiag.Down
-	return !a.Unsafe && (a.State == raftdiag.Open || hidesOutage)
+	return !a.Unsafe && (a.State == raftdiag.Open || hidesOutage || run.Outcome == raftdiag.StressLost)
 }
 
 // fitsBreach reports whether the first breach can explain how the step failed. A commit index that falls removes no entry, and an

@@ -1,7 +1,7 @@
 // Package blocked names the call in which a Go or Java server hangs, from the stacks that it prints after SIGQUIT.
 //
-// Most threads of a healthy server wait too. So it names only the holder of a lock that others wait for, or a line at which
-// several calls have piled up.
+// Most threads of a healthy server wait too. So it names only the holder of a lock that others wait for, a call from a Raft
+// library that has not returned, or a line at which several calls have piled up.
 package blocked
 
 import (
@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 const (
@@ -42,15 +43,17 @@ func Describe(dump []byte) string {
 // A wait is a line of the server's own code, and what a thread does there.
 type wait struct{ place, state string }
 
-// describePile returns the clause for the line at which most threads wait, or the empty string. unit is their name in the plural.
-func describePile(counts map[wait]int, unit string) string {
+// describePile returns the clause for the line at which most threads wait, or the empty string if those are fewer than least.
+func describePile(counts map[wait]int, least int, unit string) string {
 	waits := slices.SortedFunc(maps.Keys(counts), func(a, b wait) int {
 		return cmp.Or(counts[b]-counts[a], cmp.Compare(a.place, b.place), cmp.Compare(a.state, b.state))
 	})
-	if len(waits) == 0 || counts[waits[0]] < leastPile {
+	if len(waits) == 0 || counts[waits[0]] < least {
 		return ""
 	}
-	return fmt.Sprintf("%d %s are blocked in %s (%s)", counts[waits[0]], unit, waits[0].place, waits[0].state)
+
+	top, count := waits[0], counts[waits[0]]
+	return fmt.Sprintf("%s %s blocked in %s (%s)", phrase.CountOf(count, unit), phrase.Plural(count, "is", "are"), top.place, top.state)
 }
 
 func formatPlace(at raftdiag.Location) string {

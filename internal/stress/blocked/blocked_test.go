@@ -27,6 +27,7 @@ func TestDescribe(t *testing.T) {
 	const (
 		handler = "main.(*Raft).Append(0xc1) /none/kv/raft.go:40"
 		rpc     = "net/rpc.(*service).call(0xc2) /none/go/src/net/rpc/server.go:383"
+		library = "github.com/hashicorp/raft.(*Raft).run(0xc3) /none/raft@v1.7.3/raft.go:150"
 		lock    = "sync.(*Mutex).lockSlow(0xc1) /none/go/src/sync/mutex.go:173"
 	)
 	waiter := javaThread("BLOCKED", "at kv.Node.append(Node.java:20)", "- waiting to lock <0x1> (a kv.Node)")
@@ -37,6 +38,9 @@ func TestDescribe(t *testing.T) {
 		{"calls in flight", goroutines(2, "select", handler, rpc), ""},
 		{"idle workers", goroutines(8, "chan receive", "main.work() /none/kv/pool.go:9"), ""},
 		{"idle connections", goroutines(8, "IO wait", handler, rpc), ""},
+		{"a callback", goroutines(1, "chan receive", "main.store.StoreLogs() /none/kv/store.go:5", library), "1 goroutine is blocked in StoreLogs at"},
+		{"a listener", goroutines(1, "chan receive", "main.mux.Accept() /none/kv/mux.go:5", library), ""},
+		{"a wrapper", goroutines(1, "select", library, "main.store.Send() /none/kv/store.go:5", library), ""},
 		{"a send under the lock", goroutines(3, "sync.Mutex.Lock", lock, handler, rpc) +
 			goroutines(1, "chan send", "main.(*Raft).apply(0xc1) /none/kv/raft.go:70", "main.(*Raft).commit(0xc1) /none/kv/raft.go:60"),
 			"apply at raft.go:70"},

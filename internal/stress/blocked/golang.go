@@ -1,8 +1,10 @@
 package blocked
 
 import (
+	"cmp"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -19,14 +21,18 @@ func describeGo(dump string) string {
 		return holder
 	}
 
+	return cmp.Or(describePile(countWaits(all, isInCallback), 1, "goroutine"), describePile(countWaits(all, isHeldUp), leastPile, "goroutine"))
+}
+
+func countWaits(all []*godump.Goroutine, isCounted func(*godump.Goroutine) bool) map[wait]int {
 	counts := map[wait]int{}
 	for _, g := range all {
-		if own := g.Own(); len(own) > 0 && isHeldUp(g) {
+		if own := g.Own(); len(own) > 0 && isCounted(g) {
 			state, _, _ := strings.Cut(g.State, " (") // as in "select (no cases)"
 			counts[wait{formatPlace(own[0].Location()), state}]++
 		}
 	}
-	return describePile(counts, "goroutines")
+	return counts
 }
 
 // describeGoHolder returns the clause for a goroutine that keeps others from a mutex, or the empty string.
@@ -56,7 +62,27 @@ func isHeldUp(g *godump.Goroutine) bool {
 	if _, awaitsMutex := g.Mutex(); awaitsMutex || strings.HasPrefix(g.State, "chan send") {
 		return true
 	}
+	return !isPassing(g) && slices.ContainsFunc(handlerCalls, g.Calls)
+}
 
-	isPassing := g.IsRunning() || slices.Contains([]string{"sleep", "IO wait", "syscall"}, g.State)
-	return !isPassing && slices.ContainsFunc(handlerCalls, g.Calls)
+// isPassing reports whether a goroutine runs, or waits for something outside of the process.
+func isPassing(g *godump.Goroutine) bool {
+	return g.IsRunning() || slices.Contains([]string{"sleep", "IO wait", "syscall"}, g.State)
+}
+
+var (
+	libraryCall = regexp.MustCompile(`^(go\.etcd\.io/(etcd/)?|github\.com/hashicorp/)raft[./]`)
+
+	// idleCallback matches the methods that wait by design: those of a listener, and of a connection that is read.
+	idleCallback = regexp.MustCompile(`\.(Accept|Read)$`)
+)
+
+// isInCallback reports whether a Raft library waits for the server's own storage, transport or state machine.
+func isInCallback(g *godump.Goroutine) bool {
+	isOfLibrary := func(f godump.Frame) bool { return libraryCall.MatchString(f.Name) }
+	isIdle := slices.ContainsFunc(g.Frames, func(f godump.Frame) bool { return idleCallback.MatchString(f.Name) })
+
+	// A wrapper that has called back into the library is not what waits.
+	own, library := slices.IndexFunc(g.Frames, godump.Frame.IsOwn), slices.IndexFunc(g.Frames, isOfLibrary)
+	return own >= 0 && own < library && !isPassing(g) && !isIdle
 }

@@ -54,7 +54,7 @@ func describeJava(dump string) string {
 			counts[t.wait]++
 		}
 	}
-	return describePile(counts, "threads")
+	return describePile(counts, leastPile, "thread")
 }
 
 func readThread(text string) (t thread) {

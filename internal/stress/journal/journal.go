@@ -27,7 +27,7 @@ func LogOf(dir, node string) string { return filepath.Join(dir, node+".log") }
 
 // NodeOf returns the node to which a file of a run belongs.
 func NodeOf(path string) string {
-	node, _, _ := strings.Cut(filepath.Base(path), ".")
+	node, _, _ := strings.Cut(filepath.Base(LogBeside(path)), ".")
 	return node
 }
 

@@ -195,6 +195,7 @@ func (j *Journal) finish() {
 		log := LogOf(filepath.Dir(j.path), node)
 		if _, wasStarted := j.isRunning[node]; wasStarted || len(j.isRunning) == 0 {
 			j.Logs = append(j.Logs, log)
+			j.Logs = append(j.Logs, ListSegments(filepath.Dir(j.path), node)...)
 		}
 		if !j.isRunning[node] {
 			run.Stopped = append(run.Stopped, log)

@@ -40,7 +40,7 @@ func (j *Journal) placeLine(q raftdiag.Quote) int {
 	at, end := phrase.ParseTime(&q.Time), phrase.ParseTime(&j.Run.End)
 
 	for i, step := range slices.Backward(j.steps) {
-		if before, isCounted := step.Lines[node]; isCounted {
+		if before, isCounted := step.Lines[node]; isCounted && LogBeside(q.Source) == q.Source {
 			if q.Line > before {
 				return i
 			}

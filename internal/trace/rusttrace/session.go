@@ -25,6 +25,7 @@ import (
 
 const (
 	dirVariable         = "RAFTDIAG_TRACE_DIR"    // where the hooks write: the session's directory, or testsDir in it
+	sessionVariable     = "RAFTDIAG_RUST_SESSION" // the session's directory, where dirVariable is empty
 	limitVariable       = host.LimitVariable      // the size cap for each process; the user may set it
 	hooksVariable       = "RAFTDIAG_HOOKS"        // see hooksVersion
 	nextWrapperVariable = "RAFTDIAG_NEXT_WRAPPER" // the rustc wrapper that cargo would have used
@@ -102,6 +103,14 @@ func Prepare(self string, args []string) (*Session, error) {
 	return s, nil
 }
 
+// RecordingEnv is Env for a command whose programs are to record to a folder of their own, and not to the session's.
+func (s *Session) RecordingEnv() []string {
+	return append(slices.Clone(s.Env), dirVariable+"=", sessionVariable+"="+s.dir)
+}
+
+// BuildWarnings says which libraries were built without hooks.
+func (s *Session) BuildWarnings() []string { return s.notes(warningNotes) }
+
 // linkTools fills the session's directory, and points the command at the shim if it is cargo.
 func (s *Session) linkTools(self string) error {
 	tools := filepath.Join(s.dir, toolDir)
@@ -126,7 +135,7 @@ func (s *Session) Close() error { return abort.RemoveAll(s.dir) }
 
 // sessionDir returns the directory of the session that a tool runs in, or "".
 func sessionDir() string {
-	return strings.TrimSuffix(os.Getenv(dirVariable), string(filepath.Separator)+testsDir)
+	return cmp.Or(strings.TrimSuffix(os.Getenv(dirVariable), string(filepath.Separator)+testsDir), os.Getenv(sessionVariable))
 }
 
 // note appends a line to a file of the session. A failure must not fail the build.
@@ -199,7 +208,7 @@ func (s *Session) TracedPrograms() (paths []string) {
 
 // Warnings explains what was not traced.
 func (s *Session) Warnings() []string {
-	warnings := s.notes(warningNotes)
+	warnings := s.BuildWarnings()
 	switch {
 	case s.hasFailedWrite: // MarkGaps has said so
 		return warnings

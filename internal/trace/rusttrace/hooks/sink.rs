@@ -20,7 +20,7 @@ pub struct Sink {
 impl Sink {
     /// Returns None unless the process runs under `raftdiag run --trace`.
     pub fn open(extension: &str) -> Option<Sink> {
-        let dir = PathBuf::from(env::var_os("RAFTDIAG_TRACE_DIR")?);
+        let dir = PathBuf::from(env::var_os("RAFTDIAG_TRACE_DIR").filter(|dir| !dir.is_empty())?);
         let mib: usize = env::var("RAFTDIAG_TRACE_MIB").ok()?.parse().ok()?;
         let name = format!("{}-{}.{}", now().as_nanos(), process::id(), extension);
         let path = dir.join(name);
