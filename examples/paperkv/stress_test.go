@@ -35,7 +35,8 @@ func TestStress(t *testing.T) {
 	slots := make(chan struct{}, 4)
 	ports := 2000 + rand.N(1000)
 	for _, c := range []stressCase{
-		{noFault, "", `^OK The cluster passed 16 steps.*Not tested: partitions, disk faults and stale reads(\.|; the final|; some reads)`, 0, ""},
+		{noFault, "", `^OK The cluster passed 16 steps.*Not tested: partitions, disk faults and stale reads(\.|; the final|; some reads)`,
+			0, ""},
 		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Step: all-restart.*Kept: the nodes' data`, 3, ""},
 		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1, ""},
 		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Step: stale-leader`, 3, ""},
@@ -60,8 +61,9 @@ var repeatLine = regexp.MustCompile(`(?m)^Repeat: raftdiag (.*)$`)
 // check runs the case, and wants the same answer from the folder that it keeps, and from the line that repeats it.
 func (c stressCase) check(t *testing.T, raftdiag, procfile, address string) {
 	logs, url := t.TempDir(), address+"$I/$K"
-	screen := c.expect(t, command(t, raftdiag, "stress", procfile, "--out", logs, "--steps", c.steps, "--timeout", cmp.Or(c.timeout, "30s"),
-		"--lag", fmt.Sprint(snapshotEntries), "--put", "curl -fs "+url+" -d $V", "--get", "curl -fs "+url))
+	screen := c.expect(t, exec.CommandContext(t.Context(), raftdiag, "stress", procfile, "--out", logs, "--steps", c.steps,
+		"--timeout", cmp.Or(c.timeout, "30s"), "--lag", fmt.Sprint(snapshotEntries),
+		"--put", "curl -fs "+url+" -d $V", "--get", "curl -fs "+url))
 
 	analyze := command(t, raftdiag, "analyze", logs)
 	if again, err := analyze.Output(); !bytes.Equal(again, screen) || analyze.ProcessState.ExitCode() != c.code {
@@ -81,12 +83,13 @@ func (c stressCase) check(t *testing.T, raftdiag, procfile, address string) {
 	if line == nil {
 		t.Fatalf("no line repeats the run:\n%s", screen)
 	}
-	c.expect(t, command(t, "sh", "-c", `exec "$0" `+string(line[1]), raftdiag))
+	c.expect(t, exec.CommandContext(t.Context(), "sh", "-c", `exec "$0" `+string(line[1]), raftdiag))
 }
 
-// expect runs raftdiag stress with the fault, and returns its screen.
+// expect runs raftdiag stress with the fault, and returns its screen. That bounds each of its waits, so it needs no limit from here.
 func (c stressCase) expect(t *testing.T, stress *exec.Cmd) []byte {
 	t.Helper()
+	stress.Stderr = t.Output()
 	stress.Env = append(os.Environ(), "FAULT="+string(c.fault), "no_proxy=127.0.0.1", "TMPDIR="+t.TempDir())
 
 	screen, err := stress.Output()

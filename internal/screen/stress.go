@@ -62,7 +62,8 @@ func (b *builder) stressNotes() (notes []Note) {
 		add(NotTestedNote, strings.Join(run.Untested, "; ")+".")
 	}
 	if len(run.Others) > 0 && run.Step == "" {
-		add(InputNote, phrase.List(run.Others)+phrase.Plural(len(run.Others), " is no member, and was", " are no members, and were")+" left alone.")
+		verb := phrase.Plural(len(run.Others), " is no member, and was", " are no members, and were")
+		add(InputNote, phrase.List(run.Others)+verb+" left alone.")
 	}
 	if b.group.Audit == nil && !b.isTraced() {
 		add(HintNote, `to name a bug, log the statements of "raftdiag explain logging", or try --trace.`)

@@ -81,7 +81,8 @@ func (c *clients) record(kind journal.Kind, target *node, n int, began time.Time
 
 	c.hasSucceeded[kind] = c.hasSucceeded[kind] || r.ok
 	if r.isUnrunnable() && !c.hasSucceeded[kind] {
-		c.abort(exit.Usagef("%s cannot be run: %q (hint: it runs under /bin/sh, in the working folder)", c.flagOf(kind), secrets.Hide(r.output)))
+		c.abort(exit.Usagef("%s cannot be run: %q (hint: it runs under /bin/sh, in the working folder)",
+			c.flagOf(kind), secrets.Hide(r.output)))
 	}
 }
 

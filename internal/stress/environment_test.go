@@ -48,7 +48,8 @@ func TestLoadEnvironment(t *testing.T) {
 	if len(notes) != 1 || !strings.HasSuffix(notes[0], ": STRESS_BASE, STRESS_PEERS") {
 		t.Errorf("got the notes %q", notes)
 	}
-	if unset := o.ListUnset([]string{"STRESS_PEERS", "STRESS_SET", "STRESS_URL", "STRESS_UNUSED"}); !slices.Equal(unset, []string{"STRESS_URL"}) {
+	unset := o.ListUnset([]string{"STRESS_PEERS", "STRESS_SET", "STRESS_URL", "STRESS_UNUSED"})
+	if !slices.Equal(unset, []string{"STRESS_URL"}) {
 		t.Errorf("got %q as unset", unset)
 	}
 

@@ -1,11 +1,14 @@
 package stress
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/process/exit"
 )
 
 func TestReadProcfile(t *testing.T) {
@@ -51,6 +54,19 @@ func TestParseSteps(t *testing.T) {
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %s, want %s", list, got, want)
 		}
+	}
+}
+
+func TestUnwritableLogIsNoInternalError(t *testing.T) {
+	file, err := os.Create(filepath.Join(t.TempDir(), "a.log"))
+	if err != nil || file.Close() != nil {
+		t.Fatal(err)
+	}
+
+	l := &nodeLog{file: file, limit: 20}
+	fmt.Fprintln(l, "ready")
+	if got, _ := errors.AsType[exit.Error](l.check()); got.Code != exit.Usage {
+		t.Errorf("got %v with the exit code %d", l.check(), got.Code)
 	}
 }
 

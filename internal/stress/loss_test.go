@@ -28,8 +28,8 @@ func TestReadBack(t *testing.T) {
 		"never stored": {write: "mkdir first || : >k$N", read: mockRead, timeout: ample, outcome: lost, says: "no read has found it"},
 		"lost on one": {write: firstWrite, read: isFirst + " && [ $I = 3 ] && exit 1; " + mockRead, timeout: ample, outcome: lost,
 			says: "lost on c, which has later writes; a and b find it"},
-		"lost where only one reads": {write: firstWrite, read: isFirst + " && exit 1; [ $I = 2 ] && " + mockRead, timeout: ample / 2, outcome: lost,
-			says: "lost: not found through b,"},
+		"lost where only one reads": {write: firstWrite, read: isFirst + " && exit 1; [ $I = 2 ] && " + mockRead, timeout: ample / 2,
+			outcome: lost, says: "lost: not found through b,"},
 
 		"slow reads": {write: "mkdir first || : >k$N", read: "sleep 0.8; " + mockRead, timeout: short * 2, outcome: lost},
 

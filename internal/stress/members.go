@@ -99,7 +99,8 @@ func (r *run) assignRoles() (turns []roles, err error) {
 	voters, isComplete := r.listVoters()
 	if !isComplete {
 		return nil, exit.Usagef("the logs show %s, of which the Procfile starts %d; the next step needs all of them, and at least %d "+
-			"(hint: add the nodes with --setup, or run raftdiag check on the logs)", phrase.CountOf(r.seen.voters, "voter"), len(voters), leastVoters)
+			"(hint: add the nodes with --setup, or run raftdiag check on the logs)",
+			phrase.CountOf(r.seen.voters, "voter"), len(voters), leastVoters)
 	}
 
 	for i, n := range voters {

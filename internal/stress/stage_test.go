@@ -42,6 +42,11 @@ func TestWhatStepsProve(t *testing.T) {
 		"no other node leads": {write: isFirstPaused + " && exit 1; : >k$N", read: mockRead, steps: "each-leader", timeout: short,
 			outcome: passed, says: "no write succeeded while a was paused"},
 
+		"it catches up only with a write": {node: "rm -f level$I; " + mockNode, write: ": >k$N >level1 >level2 >level3",
+			read: "[ -e level$I ] && " + mockRead, steps: "idle", timeout: short, outcome: raftdiag.StressBehind, says: "while no client writes"},
+		"setup waits for Raft": {node: "[ $I != 3 ] || { echo building; sleep 6; }; : >began$I; " + statedNode, setup: "[ -e began3 ]",
+			write: "true", timeout: ample, outcome: passed},
+
 		"no arrival": {node: statedNode, write: "false", timeout: short, outcome: raftdiag.StressNoWrites, says: "the command may be wrong"},
 	})
 }
@@ -122,7 +127,9 @@ func TestJournalHasEachCall(t *testing.T) {
 	}
 
 	text, _ := os.ReadFile(filepath.Join(out, journal.FileName))
-	for part, isOnce := range map[string]bool{`"what":"read","step":"start"`: false, `"ok":true,"exit":0`: false, `"exit":22`: false, "refused k": true} {
+	for part, isOnce := range map[string]bool{
+		`"what":"read","step":"start"`: false, `"ok":true,"exit":0`: false, `"exit":22`: false, "refused k": true,
+	} {
 		if count := strings.Count(string(text), part); count == 0 || isOnce != (count == 1) {
 			t.Errorf("the journal has %s %d times:\n%s", part, count, text)
 		}

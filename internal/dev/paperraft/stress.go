@@ -56,7 +56,8 @@ func SimulateStress(c Config, plan StressPlan) (*Run, []journal.Record) {
 	if plan.ReadsBack {
 		arguments = append(arguments, "--read", "./get $I $N")
 	}
-	r.add(journal.Record{Schema: journalSchema, Kind: journal.Began, Nodes: processNames(r.nodes...), Origin: journal.Origin{Arguments: arguments}})
+	r.add(journal.Record{Schema: journalSchema, Kind: journal.Began, Nodes: processNames(r.nodes...),
+		Origin: journal.Origin{Arguments: arguments}})
 
 	for _, f := range c.Faults {
 		r.after(f.At, func() { r.inject(f) })

@@ -38,23 +38,27 @@ func TestDescribe(t *testing.T) {
 		{"calls in flight", goroutines(2, "select", handler, rpc), ""},
 		{"idle workers", goroutines(8, "chan receive", "main.work() /none/kv/pool.go:9"), ""},
 		{"idle connections", goroutines(8, "IO wait", handler, rpc), ""},
-		{"a callback", goroutines(1, "chan receive", "main.store.StoreLogs() /none/kv/store.go:5", library), "1 goroutine is blocked in StoreLogs at"},
+		{"a callback", goroutines(1, "chan receive", "main.store.StoreLogs() /none/kv/store.go:5", library),
+			"1 goroutine is blocked in StoreLogs at"},
 		{"a listener", goroutines(1, "chan receive", "main.mux.Accept() /none/kv/mux.go:5", library), ""},
 		{"a wrapper", goroutines(1, "select", library, "main.store.Send() /none/kv/store.go:5", library), ""},
 		{"a send under the lock", goroutines(3, "sync.Mutex.Lock", lock, handler, rpc) +
 			goroutines(1, "chan send", "main.(*Raft).apply(0xc1) /none/kv/raft.go:70", "main.(*Raft).commit(0xc1) /none/kv/raft.go:60"),
 			"apply at raft.go:70"},
 
-		{"a held monitor", javaStart + waiter + waiter + javaThread("WAITING", parked, "at kv.Node.apply(Node.java:50)", "- locked <0x1> (a kv.Node)"),
+		{"a held monitor", javaStart + waiter + waiter +
+			javaThread("WAITING", parked, "at kv.Node.apply(Node.java:50)", "- locked <0x1> (a kv.Node)"),
 			"Node.apply at Node.java:50 (WAITING) holds a monitor that blocks 2 threads"},
 		{"a released monitor", javaStart + waiter + waiter + javaThread("WAITING", "at java.lang.Object.wait(Native Method)",
 			"- waiting on <0x1> (a kv.Node)", "at kv.Node.await(Node.java:60)", "- locked <0x1> (a kv.Node)"), ""},
 		{"a deadlock", javaStart + javaThread("BLOCKED", "at kv.A.f(A.java:1)", "- waiting to lock <0x1> (a B)", "- locked <0x2> (a A)") +
-			javaThread("BLOCKED", "at kv.B.g(B.java:2)", "- waiting to lock <0x2> (a A)", "- locked <0x1> (a B)"), "A.f at A.java:1 is in a deadlock"},
+			javaThread("BLOCKED", "at kv.B.g(B.java:2)", "- waiting to lock <0x2> (a A)", "- locked <0x1> (a B)"),
+			"A.f at A.java:1 is in a deadlock"},
 		{"threads pile up", javaStart + strings.Repeat(javaThread("WAITING", parked, "at kv.Node.put(Node.java:7)"), 3),
 			"3 threads are blocked in Node.put at Node.java:7 (WAITING)"},
 		{"idle threads", javaStart + strings.Repeat(javaThread("WAITING", parked,
-			"at java.util.concurrent.LinkedBlockingQueue.take(java.base@17/LinkedBlockingQueue.java:4)", "at kv.Pool.run(Pool.java:7)"), 3), ""},
+			"at java.util.concurrent.LinkedBlockingQueue.take(java.base@17/LinkedBlockingQueue.java:4)",
+			"at kv.Pool.run(Pool.java:7)"), 3), ""},
 		{"no threads", javaStart, ""},
 	} {
 		if got := Describe([]byte(c.dump)); !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {

@@ -55,7 +55,7 @@ func describeGoHolder(all []*godump.Goroutine) string {
 }
 
 // handlerCalls are the functions from which servers call the handler of a request.
-var handlerCalls = []string{"rpc.(*service).call", "http.HandlerFunc.ServeHTTP", "http.serverHandler.ServeHTTP", "grpc.(*Server).processUnaryRPC"}
+var handlerCalls = []string{"rpc.(*service).call", "http.serverHandler.ServeHTTP", "grpc.(*Server).processUnaryRPC"}
 
 // isHeldUp reports whether a goroutine waits in the middle of its work. A loop that receives, sleeps or reads a socket may be idle.
 func isHeldUp(g *godump.Goroutine) bool {

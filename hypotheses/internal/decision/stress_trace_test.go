@@ -1,0 +1,33 @@
+package decision
+
+import (
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+func TestBrokenCallUnderStress(t *testing.T) {
+	s := newStaging(raftdiag.StressLost)
+	s.group.Stress = s.run
+	if showsWhyRunFailed(s.group) || !(&check.Journal{StressRun: s.run}).HasFailed() {
+		t.Fatal("want a failure that nothing explains")
+	}
+
+	s.group.Replay = &raftdiag.Replay{Deviations: []raftdiag.Deviation{{Explains: true, Summary: "It skipped an entry."}}}
+	if !showsWhyRunFailed(s.group) || answer.FailsAudit(s.group) {
+		t.Error("want a call that stops progress to explain a step, and not to fail one")
+	}
+
+	// The loss stays the headline.
+	a := answer.OfStress(s.group)
+	if !saysLessThanJournal(&raftdiag.Answer{State: raftdiag.Impaired}, s.run) || !a.Unsafe || a.Because != "It skipped an entry." {
+		t.Errorf("got %+v", a)
+	}
+
+	s.group.Replay.Deviations[0].Must = true
+	if !answer.FailsAudit(s.group) {
+		t.Error("a call that breaks safety passes")
+	}
+}
