@@ -157,7 +157,7 @@ func (r *run) pause(nodes ...*node) error {
 
 // leastPause returns twice the election timeout, as far as the run has observed that. After a shorter pause, no timer may have fired.
 func (r *run) leastPause() time.Duration {
-	return min(max(2*cmp.Or(r.longestFailover, r.longestOutage), r.grace()), r.Timeout)
+	return min(max(2*cmp.Or(r.shortestFailover, r.longestOutage), r.grace()), r.Timeout)
 }
 
 // resume first completes the pause of nodes that were paused together.

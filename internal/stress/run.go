@@ -73,7 +73,7 @@ type run struct {
 	untested   []string     // what the steps had to leave out
 
 	// These are how long writes have failed after the leader was stopped, and after the start or the stop of any other node.
-	longestFailover, longestOutage time.Duration
+	shortestFailover, longestOutage time.Duration
 }
 
 // A failure is the error of a step that the cluster has failed. Any other error leaves the run unfinished.

@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -95,7 +96,7 @@ func (r *run) timeElection(stopped *node) error {
 
 	first := slices.MinFunc(r.clients.acknowledgedSince(since), func(a, b write) int { return a.ended.Compare(b.ended) })
 	if took := first.ended.Sub(since); wasLeader {
-		r.longestFailover = max(r.longestFailover, took)
+		r.shortestFailover = min(cmp.Or(r.shortestFailover, took), took) // a longer one may have had a split vote
 	} else {
 		r.longestOutage = max(r.longestOutage, took)
 	}
