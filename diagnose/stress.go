@@ -35,7 +35,9 @@ func takeJournal(paths []string) (logs []string, j *journal.Journal, err error) 
 
 // preferTraces keeps the logs of a traced run from repeating its traces.
 func preferTraces(open func(string, int) func(*raftdiag.Event)) func(string, int) func(*raftdiag.Event) {
-	return func(source string, order int) func(*raftdiag.Event) { return journal.PreferTrace(source, open(source, order)) }
+	return func(source string, order int) func(*raftdiag.Event) {
+		return journal.PreferTrace(source, open(source, order))
+	}
 }
 
 // StagedFaults returns what raftdiag stress did to the nodes. ok is false if the logs are not those of such a run.
